@@ -22,9 +22,9 @@ func TestLadder(t *testing.T) {
 		return m.AddDate(2026, 0, 0)
 	}
 	cal := calendar.Official()
-	d, err := cal.Deadline(at("09-07 10:00"), calendar.Within(calendar.Workdays(15)), nil)
+	deadline, err := cal.Deadline(at("09-07 10:00"), calendar.Within(calendar.Workdays(15)), nil)
 	require.NoError(t, err)
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		now      string
 		remind   int
 		superior bool
@@ -80,14 +80,14 @@ func TestLadder(t *testing.T) {
 		},
 	} {
 		var got []string
-		for _, a := range Ladder(cal, d, c.remind, c.superior, "", at(c.now)) {
+		for _, a := range Ladder(cal, deadline, test.remind, test.superior, "", at(test.now)) {
 			got = append(got, string(a.Rung)+" "+a.At.In(calendar.Zone).Format("01-02 15:04"))
 		}
-		require.Equal(t, c.want, strings.Join(got, ", "), name)
+		require.Equal(t, test.want, strings.Join(got, ", "), name)
 	}
 
-	d.Open = true
-	require.Empty(t, Ladder(cal, d, 5, true, "", at("09-07 10:00")), "a clock that stands rings no alarm")
+	deadline.Open = true
+	require.Empty(t, Ladder(cal, deadline, 5, true, "", at("09-07 10:00")), "a clock that stands rings no alarm")
 }
 
 // A period that is too short for a day's notice warns within itself, and never as the stage opens.
@@ -106,7 +106,7 @@ func TestLadder_ShortPeriods(t *testing.T) {
 		}
 		return strings.Join(got, ", ")
 	}
-	for name, c := range map[string]struct { // 2026-09-07 is a Monday
+	for name, test := range map[string]struct { // 2026-09-07 is a Monday
 		from   string
 		period calendar.Period
 		want   string
@@ -157,9 +157,9 @@ func TestLadder_ShortPeriods(t *testing.T) {
 			want:   "yellow 09-08 09:00, due 09-09 09:00, red 09-10 00:00, escalate 09-10 09:00",
 		},
 	} {
-		d, err := cal.Deadline(at(c.from), calendar.Within(c.period), nil)
+		d, err := cal.Deadline(at(test.from), calendar.Within(test.period), nil)
 		require.NoError(t, err)
-		require.Equal(t, c.want, rungs(d, 2, at(c.from)), name)
+		require.Equal(t, test.want, rungs(d, 2, at(test.from)), name)
 	}
 
 	today := calendar.DateOf(at("09-07 10:00")) // a day that the matter names

@@ -106,50 +106,50 @@ func New(ctx context.Context, cfg config.Config, p Parts) (*App, error) {
 }
 
 // start opens the database and the engine and builds the modules. It then starts the workers, jobs and
-// listeners that p selects.
-func (a *App) start(ctx context.Context, cfg config.Config, p Parts) error {
-	if err := a.setUpTelemetry(ctx, cfg, p); err != nil {
+// listeners that parts selects.
+func (a *App) start(ctx context.Context, cfg config.Config, parts Parts) error {
+	if err := a.setUpTelemetry(ctx, cfg, parts); err != nil {
 		return err
 	}
 	a.jobs = jobs.Runner{Log: a.log, Now: time.Now}
 	a.log.InfoContext(ctx, "starting", "version", config.Version())
 
-	s, err := a.openStore(ctx, cfg)
+	store, err := a.openStore(ctx, cfg)
 	if err != nil {
 		return err
 	}
-	if err := keyring.Check(ctx, cfg.Keys(), s, false); err != nil { // before the fingerprint of either key is stored
+	if err := keyring.Check(ctx, cfg.Keys(), store, false); err != nil { // before the fingerprint of either key is stored
 		return err
 	}
 	a.startJobs(jobs.Job{
 		Name:  "definitions",
 		Title: "读取新发布的事项",
 		Every: reloadDefinitionsEvery,
-		Run:   s.ReloadPublished,
+		Run:   store.ReloadPublished,
 	})
 
 	cases, machine, err := a.connect(ctx, cfg)
 	if err != nil {
 		return err
 	}
-	if err := a.waitForEngine(ctx, func() error { return binding.Bind(ctx, cfg, s, machine) }); err != nil {
+	if err := a.waitForEngine(ctx, func() error { return binding.Bind(ctx, cfg, store, machine) }); err != nil {
 		return err
 	}
-	a.watchEngine(cfg, s, machine)
-	a.watchRestores(ctx, s)
-	a.startJobs(a.writes.job(s))
+	a.watchEngine(cfg, store, machine)
+	a.watchRestores(ctx, store)
+	a.startJobs(a.writes.job(store))
 
-	eng, err := newEngine(ctx, cfg, cases, s)
+	eng, err := newEngine(ctx, cfg, cases, store)
 	if err != nil {
 		return err
 	}
-	caseClock := &clock{mapping: procedure.RealClock(), store: s, signal: eng.Tell}
-	if err := setUpDemoOrRefuseIt(ctx, p.Demo, s, caseClock); err != nil {
+	caseClock := &clock{mapping: procedure.RealClock(), store: store, signal: eng.Tell}
+	if err := setUpDemoOrRefuseIt(ctx, parts.Demo, store, caseClock); err != nil {
 		return err
 	}
-	if p.Server {
+	if parts.Server {
 		// retried at the next start, or when a year is loaded
-		if err := signalCalendarChange(ctx, s, caseClock.signal); err != nil {
+		if err := signalCalendarChange(ctx, store, caseClock.signal); err != nil {
 			a.log.WarnContext(ctx, "cases do not know the calendar yet", "error", err)
 		}
 	}
@@ -158,27 +158,27 @@ func (a *App) start(ctx context.Context, cfg config.Config, p Parts) error {
 	if err != nil {
 		return err
 	}
-	repairer := repair.Repairer{Inspector: machine, Store: s, Tell: eng.Tell}
-	if err := repairer.SkipLostNumbers(ctx, p.Demo != nil); err != nil {
+	repairer := repair.Repairer{Inspector: machine, Store: store, Tell: eng.Tell}
+	if err := repairer.SkipLostNumbers(ctx, parts.Demo != nil); err != nil {
 		a.log.WarnContext(ctx, "the engine's numbers were not compared with the record's", "error", err)
 	}
 
-	built, err := a.newServices(cfg, p.Demo, eng, sweeps, caseClock, repairer)
+	built, err := a.newServices(cfg, parts.Demo, eng, sweeps, caseClock, repairer)
 	if err != nil {
 		return err
 	}
 	pool := &workers{}
-	if p.Demo != nil {
+	if parts.Demo != nil {
 		a.faults = faults.New(plant{pool, cases})
 	}
 
 	var fallback *fallbackSweep
-	if p.Server {
+	if parts.Server {
 		if err := a.addServerDeps(ctx, built); err != nil {
 			return err
 		}
 		built.vitals = vitals{
-			store:  s,
+			store:  store,
 			clock:  caseClock,
 			cases:  repairer.Inspector,
 			sweeps: engine.NewInspector(sweeps, config.SweepsNamespace(cfg.TemporalNamespace)),
@@ -186,24 +186,24 @@ func (a *App) start(ctx context.Context, cfg config.Config, p Parts) error {
 		}
 		fallback = a.setUpFallbackSweep(built, sweeps)
 		built.sweeper = fallback
-		if p.Console != nil {
-			built.console = p.Console(built.site.Rebase)
+		if parts.Console != nil {
+			built.console = parts.Console(built.site.Rebase)
 		}
 	}
 
 	if err := a.startModules(ctx, built, features); err != nil {
 		return err
 	}
-	if p.Worker {
+	if parts.Worker {
 		if err := a.startWorkers(ctx, built, clients{cases, sweeps}, pool, eng); err != nil {
 			return err
 		}
 	}
-	if err := a.serveMetrics(cfg, p, s, clients{cases, sweeps}, caseClock); err != nil || !p.Server {
+	if err := a.serveMetrics(cfg, parts, store, clients{cases, sweeps}, caseClock); err != nil || !parts.Server {
 		return err
 	}
 
-	return a.startServer(ctx, cfg, s, built, fallback)
+	return a.startServer(ctx, cfg, store, built, fallback)
 }
 
 // setUpDemoOrRefuseIt seeds a demo and gives the clock its virtual time. Without a demo, it refuses a demo's database.

@@ -108,8 +108,8 @@ func newVoting(t *testing.T) (http.Handler, *votes, string) {
 // store, box and ledger.
 func TestAVoteOverHTTP(t *testing.T) {
 	t.Parallel()
-	handler, v, database := newVoting(t)
-	ctx, acts, number := t.Context(), v.acts, votesCase
+	handler, votes, database := newVoting(t)
+	ctx, acts, number := t.Context(), votes.acts, votesCase
 	api := "/polls/" + number
 	rule, err := rules.FindConsentRule("seed75.of_all")
 	require.NoError(t, err)
@@ -194,7 +194,7 @@ func TestAVoteOverHTTP(t *testing.T) {
 
 	// The database's clock closes the vote; here it has come to the close.
 	later := func(t time.Time) time.Time { return t.Add(2 * time.Hour) }
-	_, err = v.store.ClosePoll(ctx, number, later)
+	_, err = votes.store.ClosePoll(ctx, number, later)
 	require.NoError(t, err)
 	servertest.Expect(t, http.StatusConflict, anybody.Do(http.MethodPost, "/vote/cast", map[string]any{
 		"code":   letters.Items[11].Code,

@@ -29,12 +29,12 @@ type clients struct{ cases, sweeps client.Client }
 // startWorkers creates the namespace of the housekeeping if it is missing, sets built.notifier, and starts the
 // workers and their jobs in pool. It then activates this worker version and creates the schedules of messages,
 // housekeeping and sweeps.
-func (a *App) startWorkers(ctx context.Context, built *services, c clients, pool *workers, eng *engine.Engine) error {
+func (a *App) startWorkers(ctx context.Context, built *services, clients clients, pool *workers, eng *engine.Engine) error {
 	cfg := built.cfg
 	s := built.store
 	k := built.caseClock
 	if err := a.waitForEngine(ctx, func() error {
-		return ensureNamespace(ctx, c.cases, config.SweepsNamespace(cfg.TemporalNamespace))
+		return ensureNamespace(ctx, clients.cases, config.SweepsNamespace(cfg.TemporalNamespace))
 	}); err != nil {
 		return err
 	}
@@ -62,17 +62,17 @@ func (a *App) startWorkers(ctx context.Context, built *services, c clients, pool
 			OnFatalError:      a.fail,
 			DeploymentOptions: worker.Versioned(cfg.WorkerVersion()),
 		}
-		h := worker.Housekeeping(c.sweeps, o, chores, watch, batches, notifier)
+		h := worker.Housekeeping(clients.sweeps, o, chores, watch, batches, notifier)
 		o.Interceptors, o.MaxConcurrentWorkflowTaskPollers = around, Pollers
-		w := worker.Cases(c.cases, engine.TaskQueue, o, acts...)
+		w := worker.Cases(clients.cases, engine.TaskQueue, o, acts...)
 		a.kinds.registerWorkflows(w)
-		return []runner{w, h, &jobGroup{runner: &a.jobs, list: built.workerJobs(c.sweeps)}}
+		return []runner{w, h, &jobGroup{runner: &a.jobs, list: built.workerJobs(clients.sweeps)}}
 	}
 	if err := a.waitForEngine(ctx, pool.Start); err != nil {
 		return fmt.Errorf("workers: %w", err)
 	}
 	a.onClose("workers", func(context.Context) error { pool.Stop(); return nil })
-	if err := a.activateWorkerVersion(ctx, cfg, c); err != nil {
+	if err := a.activateWorkerVersion(ctx, cfg, clients); err != nil {
 		return err
 	}
 	for name, every := range map[string]time.Duration{
@@ -80,7 +80,7 @@ func (a *App) startWorkers(ctx context.Context, built *services, c clients, pool
 		worker.Chores:               promptedScheduleEvery,
 		worker.Sweep:                sweepEvery,
 	} {
-		err := a.waitForEngine(ctx, func() error { return worker.Schedule(ctx, c.sweeps, name, every, time.Now()) })
+		err := a.waitForEngine(ctx, func() error { return worker.Schedule(ctx, clients.sweeps, name, every, time.Now()) })
 		if err != nil {
 			return err
 		}

@@ -65,7 +65,7 @@ func TestPauses(t *testing.T) {
 		}
 		return p
 	}
-	for _, tc := range []struct {
+	for _, test := range []struct {
 		name   string
 		rule   Rule
 		pauses []Pause
@@ -148,12 +148,12 @@ func TestPauses(t *testing.T) {
 		},
 		{name: "rolling day is paused, open", rule: Within(Days(6)), pauses: []Pause{span("2026-09-13", "")}},
 	} {
-		t.Run(tc.name, func(t *testing.T) {
+		t.Run(test.name, func(t *testing.T) {
 			t.Parallel()
-			d := mustDeadline(t, Official(), "2026-09-07", tc.rule, tc.pauses...)
-			require.Equal(t, tc.day, d.Day.String())
-			require.Equal(t, tc.day == "", d.Open)
-			require.Equal(t, tc.left, d.Remaining)
+			d := mustDeadline(t, Official(), "2026-09-07", test.rule, test.pauses...)
+			require.Equal(t, test.day, d.Day.String())
+			require.Equal(t, test.day == "", d.Open)
+			require.Equal(t, test.left, d.Remaining)
 			require.Equal(t, d.Open, d.Due.IsZero())
 		})
 	}

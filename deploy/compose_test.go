@@ -248,7 +248,7 @@ func TestGuards(t *testing.T) {
 	t.Parallel()
 	original, err := os.ReadFile(composeFile)
 	require.NoError(t, err)
-	for name, c := range map[string]struct{ old, new, want string }{
+	for name, test := range map[string]struct{ old, new, want string }{
 		"open port": {
 			old:  "- 127.0.0.1:${GONGZHI_PORT:-8080}:8080",
 			new:  "- 8080:8080",
@@ -324,11 +324,11 @@ func TestGuards(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			broken := strings.Replace(string(original), c.old, c.new, 1)
-			require.NotEqual(t, string(original), broken, "the file no longer says %q", c.old)
+			broken := strings.Replace(string(original), test.old, test.new, 1)
+			require.NotEqual(t, string(original), broken, "the file no longer says %q", test.old)
 			file := filepath.Join(t.TempDir(), "docker-compose.yml")
 			require.NoError(t, os.WriteFile(file, []byte(broken), 0o600))
-			require.Contains(t, strings.Join(problems(load(t, file, consoleFile)), "\n"), c.want)
+			require.Contains(t, strings.Join(problems(load(t, file, consoleFile)), "\n"), test.want)
 		})
 	}
 }

@@ -103,7 +103,7 @@ func TestANegativeWordInTheContentIsNamedThere(t *testing.T) {
 // Each row spoils the sample in one way; the sample itself passes.
 func TestAdmissionCheck(t *testing.T) {
 	t.Parallel()
-	for _, c := range []struct {
+	for _, test := range []struct {
 		name  string
 		spoil func(*admission.Form)
 		code  string
@@ -203,10 +203,10 @@ func TestAdmissionCheck(t *testing.T) {
 		},
 	} {
 		f := sample()
-		c.spoil(&f)
+		test.spoil(&f)
 		got := codes(f)
-		if (c.code == "" && len(got) > 0) || (c.code != "" && !slices.Contains(got, c.code)) {
-			t.Errorf("%s: blocked by %v, want %q", c.name, got, c.code)
+		if (test.code == "" && len(got) > 0) || (test.code != "" && !slices.Contains(got, test.code)) {
+			t.Errorf("%s: blocked by %v, want %q", test.name, got, test.code)
 		}
 	}
 }

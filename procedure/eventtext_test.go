@@ -52,7 +52,7 @@ func TestEventText(t *testing.T) {
 	party := Child{Key: "party", Name: "社区党组织换届选举", Case: "XW-DZ-2026-003"}
 	ended := party
 	ended.Outcome = &Outcome{State: Completed, Result: "新一届委员会已选出"}
-	for _, c := range []struct {
+	for _, test := range []struct {
 		kind    EventType
 		actor   Actor
 		payload any
@@ -175,9 +175,9 @@ func TestEventText(t *testing.T) {
 			want:    "示例-白运 改派给 梧桐里街道办事处。",
 		},
 	} {
-		e := NewEvent(c.kind, at, c.actor, "", c.payload)
-		if got, _ := e.Text(); got != c.want {
-			t.Errorf("%s\ngot  %s\nwant %s", c.kind, got, c.want)
+		e := NewEvent(test.kind, at, test.actor, "", test.payload)
+		if got, _ := e.Text(); got != test.want {
+			t.Errorf("%s\ngot  %s\nwant %s", test.kind, got, test.want)
 		}
 	}
 	got, icon := (Event{Type: TaskOpened, Data: json.RawMessage(`"x"`)}).Text()

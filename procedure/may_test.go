@@ -25,7 +25,7 @@ func TestMayTakeBack(t *testing.T) {
 		change(&o)
 		return o
 	}
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		stage  Stage
 		others []TaskSnapshot
 		by     Actor
@@ -146,13 +146,13 @@ func TestMayTakeBack(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			mine := mine
-			mine.Stage = c.stage
-			all := append([]TaskSnapshot{mine}, c.others...)
+			mine.Stage = test.stage
+			all := append([]TaskSnapshot{mine}, test.others...)
 			passed := false
 			d := Snapshot{State: Running, Tasks: all, Passed: func(TaskSnapshot) bool { return passed }}
-			back := Command{Action: ActTakeBack, Task: "t1", Actor: c.by}
+			back := Command{Action: ActTakeBack, Task: "t1", Actor: test.by}
 			err := d.May(back)
-			if c.code == "" {
+			if test.code == "" {
 				require.Nil(t, err)
 				if !slices.ContainsFunc(all, func(o TaskSnapshot) bool { return o.Round == 1 && o.Live }) {
 					passed = true
@@ -160,7 +160,7 @@ func TestMayTakeBack(t *testing.T) {
 				}
 				return
 			}
-			require.Equal(t, c.code, err.Code)
+			require.Equal(t, test.code, err.Code)
 		})
 	}
 }

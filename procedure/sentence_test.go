@@ -70,7 +70,7 @@ func TestSituationSay(t *testing.T) {
 	blocked.Blocked = true
 	closed := day(t, "2026-12-21").Add(time.Hour)
 
-	for _, c := range []struct {
+	for _, test := range []struct {
 		name string
 		in   Situation
 		want string
@@ -287,14 +287,14 @@ func TestSituationSay(t *testing.T) {
 			tone: ToneDone,
 		},
 	} {
-		t.Run(c.name, func(t *testing.T) {
+		t.Run(test.name, func(t *testing.T) {
 			t.Parallel()
-			c.in.Now = now
-			got := c.in.Say()
-			if marked(got) != c.want || got.Tone != c.tone {
-				t.Errorf("got  %s (%s)\nwant %s (%s)", marked(got), got.Tone, c.want, c.tone)
+			test.in.Now = now
+			got := test.in.Say()
+			if marked(got) != test.want || got.Tone != test.tone {
+				t.Errorf("got  %s (%s)\nwant %s (%s)", marked(got), got.Tone, test.want, test.tone)
 			}
-			if got.Text != strings.ReplaceAll(c.want, "**", "") {
+			if got.Text != strings.ReplaceAll(test.want, "**", "") {
 				t.Errorf("text %q does not match its parts", got.Text)
 			}
 		})

@@ -9,7 +9,7 @@ import (
 func TestWrite(t *testing.T) {
 	t.Parallel()
 	const filed = `"text":"甲","day":"2026-11-22"`
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		stage, old, sent, want, refusal string
 		same                            bool
 	}{
@@ -96,15 +96,15 @@ func TestWrite(t *testing.T) {
 			refusal: "「紧急」从申请时起已经生效，补正不能更改。填错了的，请在办件页点「更正」。",
 		},
 	} {
-		w, err := meetingProcedure().Write(c.stage, []byte("{"+c.old+"}"), []byte("{"+c.sent+"}"))
+		w, err := meetingProcedure().Write(test.stage, []byte("{"+test.old+"}"), []byte("{"+test.sent+"}"))
 		require.NoError(t, err, name)
-		require.JSONEq(t, "{"+c.want+"}", string(w.Form), name)
-		require.Equal(t, !c.same, w.Changed, name)
+		require.JSONEq(t, "{"+test.want+"}", string(w.Form), name)
+		require.Equal(t, !test.same, w.Changed, name)
 		refusal := ""
 		for _, f := range w.Refused {
 			refusal += f.Message
 		}
-		require.Equal(t, c.refusal, refusal, name)
+		require.Equal(t, test.refusal, refusal, name)
 	}
 	for _, sent := range []string{`[]`, `null`, `"a"`, `{"unknown":1}`} {
 		_, err := meetingProcedure().Write("list", []byte(`{}`), []byte(sent))

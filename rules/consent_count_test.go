@@ -161,7 +161,7 @@ func TestCountRefuses(t *testing.T) {
 		return units
 	}
 	household := RollOptions{Counting: ByHousehold}
-	for name, tc := range map[string]struct {
+	for name, test := range map[string]struct {
 		units []RollUnit
 		o     RollOptions
 		code  string
@@ -220,8 +220,8 @@ func TestCountRefuses(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			_, err := CountRoll(tc.units, tc.o)
-			requireCode(t, err, tc.code)
+			_, err := CountRoll(test.units, test.o)
+			requireCode(t, err, test.code)
 		})
 	}
 	largest, err := CountRoll(with(func(u *RollUnit) { u.Area = math.MaxInt64 - 100 }), byOwner)

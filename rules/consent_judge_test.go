@@ -38,11 +38,11 @@ func metOf(v Verdict) map[string]bool {
 func TestArt278Cases(t *testing.T) {
 	t.Parallel()
 	estate := Weight{87, 800_000}
-	qh := "quorum.heads"
-	qa := "quorum.area"
-	ch := "consent.heads"
-	ca := "consent.area"
-	for _, tc := range []struct {
+	quorumHeads := "quorum.heads"
+	quorumArea := "quorum.area"
+	consentHeads := "consent.heads"
+	consentArea := "consent.area"
+	for _, test := range []struct {
 		name    string
 		rule    string
 		totals  Totals
@@ -53,93 +53,93 @@ func TestArt278Cases(t *testing.T) {
 			name:    "1: heads exactly 2/3, all agree, area short",
 			rule:    "cc278.special",
 			totals:  ballots(estate, Weight{58, 464_000}, Weight{58, 464_000}),
-			met:     map[string]bool{qh: true, qa: false},
+			met:     map[string]bool{quorumHeads: true, quorumArea: false},
 			outcome: Invalid,
 		},
 		{
 			name:    "2: area of consent short",
 			rule:    "cc278.special",
 			totals:  ballots(estate, Weight{59, 544_000}, Weight{45, 360_000}),
-			met:     map[string]bool{qh: true, qa: true, ch: true, ca: false},
+			met:     map[string]bool{quorumHeads: true, quorumArea: true, consentHeads: true, consentArea: false},
 			outcome: Rejected,
 		},
 		{
 			name:    "3: passed",
 			rule:    "cc278.special",
 			totals:  ballots(estate, Weight{59, 544_000}, Weight{45, 432_000}),
-			met:     map[string]bool{qh: true, qa: true, ch: true, ca: true},
+			met:     map[string]bool{quorumHeads: true, quorumArea: true, consentHeads: true, consentArea: true},
 			outcome: Passed,
 		},
 		{
 			name:    "4: heads of consent short",
 			rule:    "cc278.special",
 			totals:  ballots(estate, Weight{59, 544_000}, Weight{44, 424_000}),
-			met:     map[string]bool{qh: true, qa: true, ch: false, ca: true},
+			met:     map[string]bool{quorumHeads: true, quorumArea: true, consentHeads: false, consentArea: true},
 			outcome: Rejected,
 		},
 		{
 			name:    "5: ordinary matter",
 			rule:    "cc278.ordinary",
 			totals:  ballots(estate, Weight{59, 544_000}, Weight{30, 312_000}),
-			met:     map[string]bool{qh: true, qa: true, ch: true, ca: true},
+			met:     map[string]bool{quorumHeads: true, quorumArea: true, consentHeads: true, consentArea: true},
 			outcome: Passed,
 		},
 		{
 			name:    "6: ordinary, heads short",
 			rule:    "cc278.ordinary",
 			totals:  ballots(estate, Weight{59, 544_000}, Weight{29, 304_000}),
-			met:     map[string]bool{qh: true, qa: true, ch: false, ca: true},
+			met:     map[string]bool{quorumHeads: true, quorumArea: true, consentHeads: false, consentArea: true},
 			outcome: Rejected,
 		},
 		{
 			name:    "7: 8 flats, exactly 3/4 of both",
 			rule:    "cc278.special",
 			totals:  ballots(Weight{8, 75_212}, Weight{8, 75_212}, Weight{6, 56_409}),
-			met:     map[string]bool{qh: true, qa: true, ch: true, ca: true},
+			met:     map[string]bool{quorumHeads: true, quorumArea: true, consentHeads: true, consentArea: true},
 			outcome: Passed,
 		},
 		{
 			name:    "7: one hundredth of a square metre short",
 			rule:    "cc278.special",
 			totals:  ballots(Weight{8, 75_212}, Weight{8, 75_212}, Weight{6, 56_408}),
-			met:     map[string]bool{qh: true, qa: true, ch: true, ca: false},
+			met:     map[string]bool{quorumHeads: true, quorumArea: true, consentHeads: true, consentArea: false},
 			outcome: Rejected,
 		},
 		{
 			name:    "quorum, 57 heads",
 			rule:    "cc278.special",
 			totals:  ballots(estate, Weight{57, 533_334}, Weight{57, 533_334}),
-			met:     map[string]bool{qh: false, qa: true},
+			met:     map[string]bool{quorumHeads: false, quorumArea: true},
 			outcome: Invalid,
 		},
 		{
 			name:    "quorum, 58 heads and 5,333.34 m²",
 			rule:    "cc278.special",
 			totals:  ballots(estate, Weight{58, 533_334}, Weight{58, 533_334}),
-			met:     map[string]bool{qh: true, qa: true, ch: true, ca: true},
+			met:     map[string]bool{quorumHeads: true, quorumArea: true, consentHeads: true, consentArea: true},
 			outcome: Passed,
 		},
 		{
 			name:    "quorum, 5,333.33 m²",
 			rule:    "cc278.special",
 			totals:  ballots(estate, Weight{58, 533_333}, Weight{58, 533_333}),
-			met:     map[string]bool{qh: true, qa: false},
+			met:     map[string]bool{quorumHeads: true, quorumArea: false},
 			outcome: Invalid,
 		},
 		{
 			name:    "nobody took part",
 			rule:    "cc278.special",
 			totals:  ballots(estate, Weight{}, Weight{}),
-			met:     map[string]bool{qh: false, qa: false},
+			met:     map[string]bool{quorumHeads: false, quorumArea: false},
 			outcome: Invalid,
 		},
 	} {
-		t.Run(tc.name, func(t *testing.T) {
+		t.Run(test.name, func(t *testing.T) {
 			t.Parallel()
-			v, err := Judge(named(t, tc.rule), tc.totals)
+			v, err := Judge(named(t, test.rule), test.totals)
 			require.NoError(t, err)
-			require.Equal(t, tc.met, metOf(v))
-			require.Equal(t, tc.outcome, v.Outcome)
+			require.Equal(t, test.met, metOf(v))
+			require.Equal(t, test.outcome, v.Outcome)
 			require.NotEmpty(t, v.Outcome.Label())
 			require.Nil(t, v.Art278, "the rule is art. 278 itself")
 		})
@@ -330,7 +330,7 @@ func TestJudgeRefuses(t *testing.T) {
 	good := ballots(Weight{12, 1200}, Weight{9, 900}, Weight{8, 800})
 	unknown := named(t, "cc278.special")
 	unknown.Silent = ""
-	for name, tc := range map[string]struct {
+	for name, test := range map[string]struct {
 		r    ConsentRule
 		edit func(*Totals)
 		code string
@@ -390,11 +390,11 @@ func TestJudgeRefuses(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			totals := good
-			tc.edit(&totals)
-			_, err := Judge(tc.r, totals)
-			requireCode(t, err, tc.code)
-			_, err = Predict(tc.r, totals, true)
-			requireCode(t, err, tc.code)
+			test.edit(&totals)
+			_, err := Judge(test.r, totals)
+			requireCode(t, err, test.code)
+			_, err = Predict(test.r, totals, true)
+			requireCode(t, err, test.code)
 		})
 	}
 	_, err := Judge(named(t, "cc278.special"), good)

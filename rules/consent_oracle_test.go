@@ -280,7 +280,7 @@ func TestPredictAgainstEveryCompletion(t *testing.T) {
 // are not.
 func TestOracleCatchesWrongFormulas(t *testing.T) {
 	t.Parallel()
-	for name, tc := range map[string]struct {
+	for name, test := range map[string]struct {
 		rule           string
 		edit           func(*trial)
 		unsound, blunt bool
@@ -353,12 +353,12 @@ func TestOracleCatchesWrongFormulas(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			x := trial{rule: named(t, tc.rule), referee: referees[tc.rule], counting: ByOwner, predict: prospectOf}
-			tc.edit(&x)
+			x := trial{rule: named(t, test.rule), referee: referees[test.rule], counting: ByOwner, predict: prospectOf}
+			test.edit(&x)
 			got := x.over(4, false)
-			require.Equal(t, tc.unsound, got.unsound > 0, "%+v", got)
-			require.Equal(t, tc.blunt, got.blunt > 0, "%+v", got)
-			require.Equal(t, tc.misjudged, got.misjudged > 0, "%+v", got)
+			require.Equal(t, test.unsound, got.unsound > 0, "%+v", got)
+			require.Equal(t, test.blunt, got.blunt > 0, "%+v", got)
+			require.Equal(t, test.misjudged, got.misjudged > 0, "%+v", got)
 		})
 	}
 }

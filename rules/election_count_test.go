@@ -125,7 +125,7 @@ func TestCountSheets(t *testing.T) {
 			office(Member, member...),
 		)
 	}
-	for name, tc := range map[string]struct {
+	for name, test := range map[string]struct {
 		mode      ElectionMode // all voters
 		voters    int64        // 2,400
 		seats     map[Office]int64
@@ -264,29 +264,29 @@ func TestCountSheets(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			e := ballot(t, cmp.Or(tc.mode, AllVoters), cmp.Or(tc.voters, 2400), tc.seats, tc.sheet)
-			e.Women, e.Relatives = tc.women, tc.relatives
-			r, err := e.Count(tc.sheet)
+			e := ballot(t, cmp.Or(test.mode, AllVoters), cmp.Or(test.voters, 2400), test.seats, test.sheet)
+			e.Women, e.Relatives = test.women, test.relatives
+			r, err := e.Count(test.sheet)
 			require.NoError(t, err)
 			require.Equal(t, ElectionValid, r.State)
 			members := r.Offices[len(r.Offices)-1]
-			require.Equal(t, tc.need, members.Need)
-			require.Equal(t, tc.members, members.Elected)
-			require.Equal(t, tc.open, members.Open)
-			require.Equal(t, tc.forWomen, members.ForWomen)
-			require.Equal(t, tc.gaveWay, members.GaveWay)
-			require.Equal(t, tc.next, r.Next)
+			require.Equal(t, test.need, members.Need)
+			require.Equal(t, test.members, members.Elected)
+			require.Equal(t, test.open, members.Open)
+			require.Equal(t, test.forWomen, members.ForWomen)
+			require.Equal(t, test.gaveWay, members.GaveWay)
+			require.Equal(t, test.next, r.Next)
 			second, ok := e.SecondBallot(r)
-			require.Equal(t, tc.next == NextSecond, ok,
+			require.Equal(t, test.next == NextSecond, ok,
 				"nothing follows before a re-vote, nor when every seat is filled")
-			if tc.stand != nil {
-				require.Equal(t, []Contest{{Office: Member, Seats: tc.open, Candidates: tc.stand}}, second.Contests)
+			if test.stand != nil {
+				require.Equal(t, []Contest{{Office: Member, Seats: test.open, Candidates: test.stand}}, second.Contests)
 			}
-			if tc.revote == nil {
+			if test.revote == nil {
 				require.Nil(t, r.Revote)
 				return
 			}
-			require.Equal(t, Revote{Office: Member, Seats: 1, Names: tc.revote}, *r.Revote)
+			require.Equal(t, Revote{Office: Member, Seats: 1, Names: test.revote}, *r.Revote)
 		})
 	}
 }

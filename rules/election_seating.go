@@ -72,9 +72,9 @@ func (c *seating) hasWoman() bool {
 // decideContest seats the winners of one office and returns its result. While a re-vote is due, the result is not
 // Settled and names only those who are elected for certain.
 func (c *seating) decideContest(contest Contest, votes []Votes) OfficeResult {
-	o := contest.Office
-	r := OfficeResult{
-		Office:  o,
+	office := contest.Office
+	result := OfficeResult{
+		Office:  office,
 		Seats:   contest.Seats,
 		Need:    c.elects.ratio.Least(c.cast),
 		Tests:   make([]ElectionTest, len(votes)),
@@ -82,8 +82,8 @@ func (c *seating) decideContest(contest Contest, votes []Votes) OfficeResult {
 	}
 	var passed []Votes
 	for i, v := range votes {
-		r.Tests[i] = c.elects.evaluate(v.Name, v.For, c.cast)
-		if r.Tests[i].Pass && !c.isSeated(v.Name) && (o != WomanMember || c.e.isWoman(v)) {
+		result.Tests[i] = c.elects.evaluate(v.Name, v.For, c.cast)
+		if result.Tests[i].Pass && !c.isSeated(v.Name) && (office != WomanMember || c.e.isWoman(v)) {
 			passed = append(passed, v)
 		}
 	}
@@ -94,41 +94,41 @@ func (c *seating) decideContest(contest Contest, votes []Votes) OfficeResult {
 	_, apart := c.e.findContest(WomanMember)
 	if c.revote == nil && c.err == nil {
 		sortByVotes(passed)
-		in, ok := c.keepAnnounced(o, passed, contest.Seats, o == Member && !apart && !c.hasWoman())
+		in, ok := c.keepAnnounced(office, passed, contest.Seats, office == Member && !apart && !c.hasWoman())
 		if ok {
-			r.Settled = c.seatWinners(o, in)
+			result.Settled = c.seatWinners(office, in)
 		} else {
-			c.seatCertain(o, in, passed)
+			c.seatCertain(office, in, passed)
 		}
-		r.Elected = append(r.Elected, namesOf(filterVotes(in, func(v Votes) bool { return c.isSeated(v.Name) }))...)
-		if r.Settled {
-			r.GaveWay = namesOf(filterVotes(slices.Concat(in, unranked), func(v Votes) bool {
+		result.Elected = append(result.Elected, namesOf(filterVotes(in, func(v Votes) bool { return c.isSeated(v.Name) }))...)
+		if result.Settled {
+			result.GaveWay = namesOf(filterVotes(slices.Concat(in, unranked), func(v Votes) bool {
 				return !c.isSeated(v.Name)
 			}))
-			for _, name := range r.GaveWay {
+			for _, name := range result.GaveWay {
 				switch {
 				case slices.Contains(c.e.Barred, name):
-					r.Voided = append(r.Voided, name)
+					result.Voided = append(result.Voided, name)
 				case hasName(c.e.Retired, name):
-					r.Retired = append(r.Retired, name)
+					result.Retired = append(result.Retired, name)
 				default:
-					r.Related = append(r.Related, name)
+					result.Related = append(result.Related, name)
 				}
 			}
 		}
 	}
-	for _, name := range r.Elected {
+	for _, name := range result.Elected {
 		if !slices.Contains(contest.Candidates, name) {
-			r.WriteIns = append(r.WriteIns, name)
+			result.WriteIns = append(result.WriteIns, name)
 		}
 	}
-	r.Open = contest.Seats - int64(len(r.Elected))
-	if o == WomanMember {
-		r.ForWomen = r.Open
-	} else if o == Member && !apart && r.Settled && !c.hasWoman() {
-		r.ForWomen = min(r.Open, 1)
+	result.Open = contest.Seats - int64(len(result.Elected))
+	if office == WomanMember {
+		result.ForWomen = result.Open
+	} else if office == Member && !apart && result.Settled && !c.hasWoman() {
+		result.ForWomen = min(result.Open, 1)
 	}
-	return r
+	return result
 }
 
 // keepAnnounced returns those of passed who were announced as elected, followed by whom pickWinners

@@ -66,7 +66,7 @@ func TestWomensSecondBallot(t *testing.T) {
 func TestWomanFirst(t *testing.T) {
 	t.Parallel()
 	heads := []OfficeCount{office(Chair, "P", 1000), office(ViceChair, "R", 1000)}
-	for name, tc := range map[string]struct {
+	for name, test := range map[string]struct {
 		members []any
 		women   []string
 		elected []string
@@ -111,16 +111,16 @@ func TestWomanFirst(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			s := sheet(1510, 1500, append(heads[:2:2], office(Member, tc.members...))...)
+			s := sheet(1510, 1500, append(heads[:2:2], office(Member, test.members...))...)
 			e := committee(t, s)
-			e.Women = tc.women
+			e.Women = test.women
 			r := count(t, e, s)
-			require.Equal(t, tc.elected, elected(r)[Member])
-			if tc.revote == nil {
+			require.Equal(t, test.elected, elected(r)[Member])
+			if test.revote == nil {
 				require.Nil(t, r.Revote)
 				return
 			}
-			require.Equal(t, tc.revote, r.Revote.Names)
+			require.Equal(t, test.revote, r.Revote.Names)
 		})
 	}
 }

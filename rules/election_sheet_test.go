@@ -30,10 +30,10 @@ func TestSheetFaults(t *testing.T) {
 			},
 		}
 	}
-	e := committee(t, good())
-	e.Contests[1].Seats = 3
-	require.Empty(t, e.Check(good()), "full to the last mark")
-	for name, tc := range map[string]struct {
+	election := committee(t, good())
+	election.Contests[1].Seats = 3
+	require.Empty(t, election.Check(good()), "full to the last mark")
+	for name, test := range map[string]struct {
 		edit    func(*CountSheet)
 		code    string
 		article string
@@ -117,24 +117,24 @@ func TestSheetFaults(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			s := good()
-			tc.edit(&s)
-			found := e.Check(s)
-			require.Equal(t, []string{tc.code}, codes(found))
-			require.Contains(t, found[0].Text, tc.article)
-			require.Equal(t, tc.code == CodeSheetReturned, found[0].Voids)
-			_, err := e.Count(s)
+			test.edit(&s)
+			found := election.Check(s)
+			require.Equal(t, []string{test.code}, codes(found))
+			require.Contains(t, found[0].Text, test.article)
+			require.Equal(t, test.code == CodeSheetReturned, found[0].Voids)
+			_, err := election.Count(s)
 			if found[0].Voids {
 				require.NoError(t, err, "such numbers can be right")
 				return
 			}
-			requireCode(t, err, tc.code)
+			requireCode(t, err, test.code)
 		})
 	}
 	s := good()
 	s.Offices[0].Votes[0].Against = 590
-	require.Empty(t, e.Check(s), "every valid ballot says something of P")
+	require.Empty(t, election.Check(s), "every valid ballot says something of P")
 	s.Issued, s.Returned, s.Offices[1].Void = 1501, 1502, 1600
-	require.Equal(t, []string{CodeSheetReturned, CodeSheetParts}, codes(e.Check(s)), "all faults at once")
+	require.Equal(t, []string{CodeSheetReturned, CodeSheetParts}, codes(election.Check(s)), "all faults at once")
 }
 
 func TestElectionFaults(t *testing.T) {
@@ -152,7 +152,7 @@ func TestElectionFaults(t *testing.T) {
 		}
 	}
 	require.Empty(t, good().Faults())
-	for name, tc := range map[string]struct {
+	for name, test := range map[string]struct {
 		edit func(*Election)
 		code string
 		says string
@@ -229,10 +229,10 @@ func TestElectionFaults(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			e := good()
-			tc.edit(&e)
+			test.edit(&e)
 			found := e.Faults()
-			require.Equal(t, []string{tc.code}, codes(found))
-			require.Contains(t, found[0].Text, tc.says)
+			require.Equal(t, []string{test.code}, codes(found))
+			require.Contains(t, found[0].Text, test.says)
 		})
 	}
 	nine := good()

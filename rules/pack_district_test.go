@@ -115,7 +115,7 @@ func TestDistrictCheck(t *testing.T) {
 			Settings: []Setting{{Pack: "grant", Key: "window", Value: 20, Document: document, Number: number}},
 		}
 	}
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		d          District
 		code, says string
 	}{
@@ -211,15 +211,15 @@ func TestDistrictCheck(t *testing.T) {
 		"number that is none":   {d: paper("办法", "无"), code: CodeOverrideReason, says: "没有编号"},
 		"document of two lines": {d: paper("办\n法", "3号"), code: CodeOverrideReason, says: "一行"},
 	} {
-		found, err := c.d.Check()
+		found, err := test.d.Check()
 		require.NoError(t, err, name)
-		if c.code == "" {
+		if test.code == "" {
 			require.Empty(t, found, name)
 			continue
 		}
 		require.Len(t, found, 1, name)
-		require.Equal(t, c.code, found[0].Code, name)
-		require.Contains(t, found[0].Text, c.says, name)
+		require.Equal(t, test.code, found[0].Code, name)
+		require.Contains(t, found[0].Text, test.says, name)
 	}
 }
 

@@ -93,12 +93,12 @@ func TestWithValues(t *testing.T) {
 
 func TestOverride(t *testing.T) {
 	t.Parallel()
-	p := load(t, "local.xw.admission")
-	digest := p.Digest()
+	pack := load(t, "local.xw.admission")
+	digest := pack.Digest()
 	at := time.Date(2026, 9, 1, 9, 0, 0, 0, time.UTC)
 	change := Change{Key: "decision", Value: 10, By: "示例-孙一", Reason: "区政府决定提速", At: at}
 
-	changed, err := p.Override(change)
+	changed, err := pack.Override(change)
 	require.NoError(t, err)
 	f, err := changed.Figure("decision")
 	require.NoError(t, err)
@@ -107,8 +107,8 @@ func TestOverride(t *testing.T) {
 		{Pack: "local.xw.admission", Key: "decision", From: 15, To: 10, By: "示例-孙一", Reason: "区政府决定提速", At: at},
 	}, changed.Overrides)
 	require.NotEqual(t, digest, changed.Digest())
-	require.Equal(t, digest, p.Digest(), "the pack itself stays as it was")
-	require.Empty(t, p.Overrides)
+	require.Equal(t, digest, pack.Digest(), "the pack itself stays as it was")
+	require.Empty(t, pack.Overrides)
 
 	back, err := changed.Override(Change{Key: "decision", Value: 15, By: "示例-孙一", Reason: "恢复", At: at})
 	require.NoError(t, err)
@@ -152,7 +152,7 @@ func TestOverride(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			same, err := p.Override(tc.c)
+			same, err := pack.Override(tc.c)
 			requireCode(t, err, tc.code)
 			require.Equal(t, digest, same.Digest())
 			require.Empty(t, same.Overrides)

@@ -89,7 +89,7 @@ func TestPartySheets(t *testing.T) {
 		elected []string
 		revote  []string
 	}
-	for name, tc := range map[string]struct {
+	for name, test := range map[string]struct {
 		due, seats    int64
 		sheet         CountSheet
 		state         ElectionState
@@ -166,22 +166,22 @@ func TestPartySheets(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			for base, want := range map[MajorityBase]result{
-				MajorityBoth:    tc.due2,
-				MajorityDue:     tc.due2,
-				MajorityPresent: tc.present,
+				MajorityBoth:    test.due2,
+				MajorityDue:     test.due2,
+				MajorityPresent: test.present,
 			} {
-				r, err := PartyElection{Due: tc.due, Seats: tc.seats, Rule: PartyRule{Base: base}}.Count(tc.sheet)
+				r, err := PartyElection{Due: test.due, Seats: test.seats, Rule: PartyRule{Base: base}}.Count(test.sheet)
 				require.NoError(t, err)
-				require.Equal(t, tc.state, r.State)
+				require.Equal(t, test.state, r.State)
 				require.Equal(t, want.elected, r.Elected, base)
-				require.Equal(t, tc.seats-int64(len(want.elected)), r.Open)
+				require.Equal(t, test.seats-int64(len(want.elected)), r.Open)
 				require.Equal(t, want.revote == nil, r.Revote == nil)
 				if want.revote != nil {
 					require.Equal(t, Revote{Office: PartyMember, Seats: 1, Names: want.revote}, *r.Revote)
 				}
 				if base == MajorityBoth {
-					require.Equal(t, tc.confirm, r.Confirm)
-					require.Equal(t, tc.next, r.Next)
+					require.Equal(t, test.confirm, r.Confirm)
+					require.Equal(t, test.next, r.Next)
 				} else {
 					require.Empty(t, r.Confirm, "the base is settled")
 				}

@@ -13,7 +13,7 @@ import (
 func TestPetition(t *testing.T) {
 	t.Parallel()
 	all := Weight{Heads: 90, Area: 720_000}
-	for _, tc := range []struct {
+	for _, test := range []struct {
 		name              string
 		signed            Weight
 		heads, area       bool
@@ -57,19 +57,19 @@ func TestPetition(t *testing.T) {
 		},
 		{name: "nobody", signed: Weight{}, says: "占 90 人的 0.00%（0/90），不足 20%"},
 	} {
-		t.Run(tc.name, func(t *testing.T) {
+		t.Run(test.name, func(t *testing.T) {
 			t.Parallel()
-			p := Petition{Signed: tc.signed, All: all}
+			p := Petition{Signed: test.signed, All: all}
 			v, err := p.Judge(false)
 			require.NoError(t, err)
-			require.Equal(t, []bool{tc.heads, tc.area, tc.both}, []bool{v.Heads, v.Area, v.Met})
-			require.Contains(t, v.Text, tc.says)
-			if tc.neverSaying != "" {
-				require.NotContains(t, v.Text, tc.neverSaying)
+			require.Equal(t, []bool{test.heads, test.area, test.both}, []bool{v.Heads, v.Area, v.Met})
+			require.Contains(t, v.Text, test.says)
+			if test.neverSaying != "" {
+				require.NotContains(t, v.Text, test.neverSaying)
 			}
 			local, err := p.Judge(true)
 			require.NoError(t, err)
-			require.Equal(t, tc.one, local.Met, "四川: one of the two is enough")
+			require.Equal(t, test.one, local.Met, "四川: one of the two is enough")
 			require.Contains(t, local.Text, "人数或者面积有一项达到 20% 即可")
 		})
 	}

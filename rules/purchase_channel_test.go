@@ -51,7 +51,7 @@ func TestPurchaseLimits(t *testing.T) {
 
 func TestChooseChannel(t *testing.T) {
 	t.Parallel()
-	l := limits(t, "四川", CountyLevel, "2026-09-24")
+	thisLimits := limits(t, "四川", CountyLevel, "2026-09-24")
 	care := Purchase{Item: "居家养老服务", Kind: Services, Day: "2026-09-24", Budget: 960_000_00}
 	with := func(edit func(*Purchase)) Purchase { p := care; edit(&p); return p }
 	same := func(yuan int64, edit ...func(*Bought)) Bought {
@@ -61,7 +61,7 @@ func TestChooseChannel(t *testing.T) {
 		}
 		return b
 	}
-	for name, tc := range map[string]struct {
+	for name, test := range map[string]struct {
 		p       Purchase
 		earlier []Bought
 		usual   Channel
@@ -160,14 +160,14 @@ func TestChooseChannel(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			c, err := ChooseChannel(tc.p, tc.earlier, l)
+			c, err := ChooseChannel(test.p, test.earlier, thisLimits)
 			require.NoError(t, err)
-			require.Equal(t, tc.usual, c.Open[0], c.Text)
-			require.Equal(t, tc.p.InCatalogue, c.Agency)
+			require.Equal(t, test.usual, c.Open[0], c.Text)
+			require.Equal(t, test.p.InCatalogue, c.Agency)
 			require.Contains(t, c.Text, c.Article)
-			err = c.Check(tc.wanted)
-			if tc.refused != "" {
-				requireCode(t, err, tc.refused)
+			err = c.Check(test.wanted)
+			if test.refused != "" {
+				requireCode(t, err, test.refused)
 			} else {
 				require.NoError(t, err)
 			}
@@ -185,11 +185,11 @@ func TestChooseChannel(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			_, err := ChooseChannel(tc.p, nil, l)
+			_, err := ChooseChannel(tc.p, nil, thisLimits)
 			requireCode(t, err, tc.code)
 		})
 	}
-	_, err := ChooseChannel(care, []Bought{same(-2_000_000)}, l)
+	_, err := ChooseChannel(care, []Bought{same(-2_000_000)}, thisLimits)
 	requireCode(t, err, CodeMoney)
 	for name, spoil := range map[string]func(*Limits){
 		"limits of another kind":      func(l *Limits) { l.Kind = Works },
@@ -199,7 +199,7 @@ func TestChooseChannel(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			wrong := l
+			wrong := thisLimits
 			spoil(&wrong)
 			_, err := ChooseChannel(care, nil, wrong)
 			requireCode(t, err, CodePurchaseLimits)

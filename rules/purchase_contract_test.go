@@ -103,7 +103,7 @@ func TestCommittee(t *testing.T) {
 		}
 		return all
 	}
-	for _, tc := range []struct {
+	for _, test := range []struct {
 		name string
 		c    Committee
 		ok   bool
@@ -157,7 +157,7 @@ func TestCommittee(t *testing.T) {
 		{name: "nobody", c: Committee{Channel: Talks, Budget: 960_000_00}, ok: false},
 		{name: "below the limit", c: Committee{Channel: BelowLimit, Budget: 100_00}, ok: true},
 	} {
-		require.Equal(t, tc.ok, len(rule.CheckCommittee(tc.c, nil)) == 0, tc.name)
+		require.Equal(t, test.ok, len(rule.CheckCommittee(test.c, nil)) == 0, test.name)
 	}
 	c := Committee{Channel: Talks, Budget: 960_000_00, Members: people(2, 1)}
 	c.Members[0].Ties = []string{"别处", "春风社工"}

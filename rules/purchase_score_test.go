@@ -202,7 +202,7 @@ func TestScoringDocument(t *testing.T) {
 
 func TestSheets(t *testing.T) {
 	t.Parallel()
-	s := Scoring{
+	scoring := Scoring{
 		Channel:  Talks,
 		Price:    20_00,
 		Criteria: []Criterion{{Name: "方案", Most: 50_00}, {Name: "业绩", Most: 30_00, Objective: true}},
@@ -218,7 +218,7 @@ func TestSheets(t *testing.T) {
 			{Expert: "三", Bidder: "乙", Marks: []int64{10_00, 30_00}, Total: 40_00},
 		}
 	}
-	mean, err := s.Average(experts, bidders, good())
+	mean, err := scoring.Average(experts, bidders, good())
 	require.NoError(t, err)
 	require.Equal(t, "121/2", mean["甲"].RatString())
 	require.Equal(t, "50", mean["乙"].RatString())
@@ -251,12 +251,12 @@ func TestSheets(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			sheets := spoil(good())
-			require.NotEmpty(t, s.CheckSheets(experts, bidders, sheets))
-			_, err := s.Average(experts, bidders, sheets)
+			require.NotEmpty(t, scoring.CheckSheets(experts, bidders, sheets))
+			_, err := scoring.Average(experts, bidders, sheets)
 			requireCode(t, err, CodeScoreSheet)
 		})
 	}
-	_, err = s.Average(nil, bidders, nil)
+	_, err = scoring.Average(nil, bidders, nil)
 	requireCode(t, err, CodeScoreSheet)
 }
 

@@ -151,8 +151,8 @@ func TestDemoOnly(t *testing.T) {
 
 func TestPeople(t *testing.T) {
 	t.Parallel()
-	w := servertest.New(t)
-	administrator, member := w.As("admin"), w.As("member")
+	world := servertest.New(t)
+	administrator, member := world.As("admin"), world.As("member")
 	servertest.RefusedWith(t,
 		administrator.Do(http.MethodPost, "/units", `{"code":"XW","name":"x","level":"district"}`), 409, "unit.exists")
 	servertest.RefusedWith(t,
@@ -165,7 +165,7 @@ func TestPeople(t *testing.T) {
 		administrator.Do(http.MethodPost, "/units",
 			`{"code":"0102","name":"石榴巷社区","level":"community","parent":"XW-01"}`).Code,
 	)
-	require.Equal(t, "/YT/XW/XW-01/0102/", servertest.Ask[string](w, "SELECT path FROM units WHERE code = '0102'"))
+	require.Equal(t, "/YT/XW/XW-01/0102/", servertest.Ask[string](world, "SELECT path FROM units WHERE code = '0102'"))
 	servertest.RefusedWith(t,
 		administrator.Do(http.MethodPost, "/posts", `{"user":"clerk","unit":"XW","role":"king","from":"2026-09-01"}`),
 		422,
@@ -204,10 +204,10 @@ func TestPeople(t *testing.T) {
 	people := servertest.Read[[]admin.Person](t, member.Do(http.MethodGet, "/units/XW-CZ/people", nil))
 	require.Len(t, people, 2)
 	require.Equal(t, "colleague", people[0].User)
-	w.AddSampleLists()
+	world.AddSampleLists()
 	changes := servertest.Read[caseapi.ListDiff](t,
 		member.Do(http.MethodGet, "/lists/XW/diff?from=2026.2", nil)).Changes
-	old, now := w.ListOf("2026.2").Items, w.ListOf("2026.3").Items
+	old, now := world.ListOf("2026.2").Items, world.ListOf("2026.3").Items
 	require.Equal(t, []caseapi.ItemChange{
 		{Op: "change", No: "20", Old: &old[0], New: &now[0]},
 		{Op: "add", No: "21", New: &now[1]},

@@ -17,7 +17,7 @@ import (
 func TestStrictInput(t *testing.T) {
 	t.Parallel()
 	deep := strings.Repeat("[", 40) + strings.Repeat("]", 40)
-	for _, c := range []struct {
+	for _, test := range []struct {
 		name, body, code string
 		status           int
 	}{
@@ -132,16 +132,16 @@ func TestStrictInput(t *testing.T) {
 			status: 200,
 		},
 	} {
-		t.Run(c.name, func(t *testing.T) {
+		t.Run(test.name, func(t *testing.T) {
 			t.Parallel()
 			w := servertest.New(t)
-			r := w.As("clerk").Do(http.MethodPost, "/drafts", c.body)
-			if c.status == 200 {
+			r := w.As("clerk").Do(http.MethodPost, "/drafts", test.body)
+			if test.status == 200 {
 				require.Equal(t, 200, r.Code, r.Body.String())
 				require.Equal(t, 1, w.Rows("drafts"))
 				return
 			}
-			p := servertest.RefusedWithin(t, r, c.status, c.code)
+			p := servertest.RefusedWithin(t, r, test.status, test.code)
 			require.NotContains(t, r.Body.String(), "strict")
 			require.NotContains(t, p.Detail, "expected")
 			require.Zero(t, w.Rows("drafts"))

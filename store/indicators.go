@@ -146,9 +146,9 @@ func (r *Reader) IndicatorItems(
 }
 
 // describeIndicatorRows returns an item for each row, with a title and a note on its outcome. It hides register titles
-// that s may not read.
+// that scope may not read.
 func (r *Reader) describeIndicatorRows(
-	tx *gorm.DB, s record.Scope, way indicators.Way, found []indicatorRow,
+	tx *gorm.DB, scope record.Scope, way indicators.Way, found []indicatorRow,
 ) ([]indicators.Item, error) {
 	if len(found) == 0 {
 		return nil, nil
@@ -170,7 +170,7 @@ func (r *Reader) describeIndicatorRows(
 	}
 	switch {
 	case way.OfRegister():
-		rows, err := assembleRegisterRows(queryReadableEntries(tx, record.RegisterReader{Scope: s}), ids)
+		rows, err := assembleRegisterRows(queryReadableEntries(tx, record.RegisterReader{Scope: scope}), ids)
 		for i, row := range rows {
 			if row.ID == "" {
 				items[i].Title = titleOutOfScope
@@ -187,7 +187,7 @@ func (r *Reader) describeIndicatorRows(
 		if err != nil {
 			return nil, err
 		}
-		return items, hideConfinedTitles(tx, s, items)
+		return items, hideConfinedTitles(tx, scope, items)
 	}
 	list, err := db.Bodies[record.Task](db.Fresh(tx).Table(tasksTable).Where("id IN ?", db.Padded(ids)), "the tasks")
 	tasks := slicex.Index(list, func(t record.Task) (string, record.Task) { return t.ID, t })
@@ -202,7 +202,7 @@ func (r *Reader) describeIndicatorRows(
 	if err != nil {
 		return nil, err
 	}
-	return items, hideConfinedTitles(tx, s, items)
+	return items, hideConfinedTitles(tx, scope, items)
 }
 
 const titleOutOfScope = "（不在您的查看范围内）"

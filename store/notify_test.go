@@ -23,27 +23,27 @@ func TestTenThousandReminders(t *testing.T) {
 	for name, url := range map[string]func(testing.TB) string{"sqlite": storetest.SQLite, "postgres": pgtest.Schema} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			s := storetest.OpenURL(t, url(t))
+			tables := storetest.OpenURL(t, url(t))
 			ctx := t.Context()
 			mailing := notify.DefaultQuietHours()
 			mailing.Channels, mailing.Address = []notify.Channel{notify.Mail}, "li@example.cn"
 			for i := range offices {
 				unit, user := fmt.Sprintf("U%02d", i), fmt.Sprintf("u%02d", i)
-				require.NoError(t, s.SaveUnit(ctx, record.Unit{
+				require.NoError(t, tables.SaveUnit(ctx, record.Unit{
 					Code:  unit,
 					Name:  unit,
 					Level: procedure.Department,
 					Path:  "/" + unit + "/",
 				}))
-				require.NoError(t, s.CreateUser(ctx, record.User{ID: user, Name: user}, "x"))
-				require.NoError(t, s.SavePost(ctx, record.Post{
+				require.NoError(t, tables.CreateUser(ctx, record.User{ID: user, Name: user}, "x"))
+				require.NoError(t, tables.SavePost(ctx, record.Post{
 					User:     user,
 					Unit:     unit,
 					Role:     "office",
 					RoleName: "岗位",
 					From:     "2026-01-01",
 				}))
-				require.NoError(t, s.SaveNotifyChoice(ctx, user, mailing))
+				require.NoError(t, tables.SaveNotifyChoice(ctx, user, mailing))
 			}
 			list := make([]notify.Message, reminders)
 			for i := range list {
@@ -58,14 +58,14 @@ func TestTenThousandReminders(t *testing.T) {
 					To:        procedure.Holder{Unit: fmt.Sprintf("U%02d", i%offices), Role: "office"},
 				}
 			}
-			require.NoError(t, s.QueueMessages(ctx, list))
+			require.NoError(t, tables.QueueMessages(ctx, list))
 
 			tick := notify.Tick{Engine: storetest.Now, Case: storetest.Now, Channels: notify.ExternalChannels()}
-			statements := store.CountStatements(ctx, s.Core)
+			statements := store.CountStatements(ctx, tables.Core)
 			began := time.Now()
 			runs, deliveries := 0, 0
 			for more := true; more; runs++ {
-				f, err := s.FanOut(ctx, tick)
+				f, err := tables.FanOut(ctx, tick)
 				require.NoError(t, err)
 				deliveries += f.Deliveries
 				more = f.Messages > 0
@@ -80,7 +80,7 @@ func TestTenThousandReminders(t *testing.T) {
 			sent := map[string]bool{}
 			runs = 0
 			for more := true; more; runs++ {
-				claimed, err := s.ClaimDeliveries(ctx, tick, storetest.Now.Add(time.Minute), 500)
+				claimed, err := tables.ClaimDeliveries(ctx, tick, storetest.Now.Add(time.Minute), 500)
 				require.NoError(t, err)
 				more = len(claimed) > 0
 				var results []notify.Result
@@ -91,7 +91,7 @@ func TestTenThousandReminders(t *testing.T) {
 						notify.Settle(d, notify.Retries.Judge(d.History(), nil, storetest.Now), storetest.Now))
 				}
 				if more {
-					require.NoError(t, s.SettleDeliveries(ctx, claimed[0].Claim, results))
+					require.NoError(t, tables.SettleDeliveries(ctx, claimed[0].Claim, results))
 				}
 			}
 			require.Len(t, sent, reminders)

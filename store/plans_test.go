@@ -17,8 +17,8 @@ import (
 // console reloads must not read what grows with the district or with the years.
 func TestPlansOfTheDesk(t *testing.T) {
 	t.Parallel()
-	ctx, s := t.Context(), storetest.Open(t)
-	r := s.Reader()
+	ctx, tables := t.Context(), storetest.Open(t)
+	reader := tables.Reader()
 	deputy := record.Scope{{
 		Users: []string{"a", "b"},
 		Paths: []string{"/YT/XW/"},
@@ -29,26 +29,26 @@ func TestPlansOfTheDesk(t *testing.T) {
 		},
 	}}
 	tasks := func(box record.TaskBox) func() error {
-		return func() error { _, err := r.Tasks(ctx, deputy, record.TaskFilter{Box: box}); return err }
+		return func() error { _, err := reader.Tasks(ctx, deputy, record.TaskFilter{Box: box}); return err }
 	}
 	const unbounded = `^SCAN (cases|tasks|copies|deliveries|waits)\b|\(open=\?\)`
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		read            func() error
 		want, forbidden string
 	}{
 		"counts": {
-			read:      func() error { _, err := r.Counts(ctx, deputy, "2026-09-21"); return err },
+			read:      func() error { _, err := reader.Counts(ctx, deputy, "2026-09-21"); return err },
 			want:      "COVERING INDEX tasks_post",
 			forbidden: unbounded + "|USING INDEX tasks_",
 		},
 		"filed": {
-			read:      func() error { _, err := r.Counts(ctx, deputy, "2026-09-21"); return err },
+			read:      func() error { _, err := reader.Counts(ctx, deputy, "2026-09-21"); return err },
 			want:      `INDEX cases_filing_post \(initiator_role=\? AND unit=\? AND open=\?\)`,
 			forbidden: unbounded,
 		},
 		"own cases": {
 			read: func() error {
-				_, err := r.Counts(ctx, record.Scope{{Users: []string{"a"}, Holders: deputy[0].Holders}}, "2026-09-21")
+				_, err := reader.Counts(ctx, record.Scope{{Users: []string{"a"}, Holders: deputy[0].Holders}}, "2026-09-21")
 				return err
 			},
 			want:      `INDEX tasks_case \(case_number=\?`,
@@ -58,58 +58,58 @@ func TestPlansOfTheDesk(t *testing.T) {
 		"todo": {read: tasks(record.BoxTodo), want: "^SCAN part$", forbidden: unbounded},
 		"done": {read: tasks(record.BoxDone), want: "INDEX tasks_actor ", forbidden: unbounded},
 		"copies": {
-			read:      func() error { _, err := r.Copies(ctx, deputy, false, "", 0); return err },
+			read:      func() error { _, err := reader.Copies(ctx, deputy, false, "", 0); return err },
 			want:      "INDEX copies_post",
 			forbidden: unbounded,
 		},
 		"unread": {
-			read:      func() error { _, err := r.UnreadMessages(ctx, "a"); return err },
+			read:      func() error { _, err := reader.UnreadMessages(ctx, "a"); return err },
 			want:      "COVERING INDEX deliveries_unread",
 			forbidden: unbounded,
 		},
 		"waits": {
-			read:      func() error { _, err := r.OpenWaits(ctx, []string{"1", "2", "3"}); return err },
+			read:      func() error { _, err := reader.OpenWaits(ctx, []string{"1", "2", "3"}); return err },
 			want:      `\(case_number=\?`,
 			forbidden: unbounded,
 		},
 		"open waits of a case": {
-			read:      func() error { _, err := r.OpenWaits(ctx, []string{"1"}); return err },
+			read:      func() error { _, err := reader.OpenWaits(ctx, []string{"1"}); return err },
 			want:      "INDEX waits_open",
 			forbidden: unbounded,
 		},
 		"superseded": {
-			read:      func() error { _, err := r.HasSupersededTasks(ctx, "1", 100); return err },
+			read:      func() error { _, err := reader.HasSupersededTasks(ctx, "1", 100); return err },
 			want:      `INDEX tasks_case \(case_number=\? AND superseded=\?\)`,
 			forbidden: unbounded,
 		},
 		"rare events": {
-			read:      func() error { _, err := r.RareEvents(ctx, "1"); return err },
+			read:      func() error { _, err := reader.RareEvents(ctx, "1"); return err },
 			want:      "INDEX events_rare",
 			forbidden: unbounded,
 		},
 		"files": {
-			read:      func() error { _, err := r.EventsWithFiles(ctx, "1", []string{"a", "b"}); return err },
+			read:      func() error { _, err := reader.EventsWithFiles(ctx, "1", []string{"a", "b"}); return err },
 			want:      "INDEX events_with_files",
 			forbidden: unbounded,
 		},
 		"additions": {
-			read:      func() error { _, err := r.ServiceCopies(ctx, "1"); return err },
+			read:      func() error { _, err := reader.ServiceCopies(ctx, "1"); return err },
 			want:      "INDEX events_of_services",
 			forbidden: unbounded,
 		},
 		"doubts": {
-			read:      func() error { _, err := r.DoubtedAnswers(ctx, "1"); return err },
+			read:      func() error { _, err := reader.DoubtedAnswers(ctx, "1"); return err },
 			want:      "INDEX commands_doubted",
 			forbidden: `^SCAN|events_1 \(case_number=\?\)`,
 		},
 		"cases of a kind": {
-			read:      func() error { _, err := r.Concerning(ctx, "XW-01", "party"); return err },
+			read:      func() error { _, err := reader.Concerning(ctx, "XW-01", "party"); return err },
 			want:      "INDEX cases_closed_kind|INDEX case_holders_unit",
 			forbidden: unbounded,
 		},
 		"current clocks": {
 			read: func() error {
-				_, err := r.CurrentDeadlines(ctx, "1", slices.Repeat([]string{"a"}, 500))
+				_, err := reader.CurrentDeadlines(ctx, "1", slices.Repeat([]string{"a"}, 500))
 				return err
 			},
 			want:      "INDEX deadlines_unstopped",
@@ -117,7 +117,7 @@ func TestPlansOfTheDesk(t *testing.T) {
 		},
 		"recent cases": {
 			read: func() error {
-				_, err := r.RecentCases(ctx, []procedure.Kind{"purchase", "election"}, []string{"XW-01"}, storetest.Now)
+				_, err := reader.RecentCases(ctx, []procedure.Kind{"purchase", "election"}, []string{"XW-01"}, storetest.Now)
 				return err
 			},
 			want:      `INDEX cases_closed_kind \(kind=\? AND changed_at>\?\)`,
@@ -125,7 +125,7 @@ func TestPlansOfTheDesk(t *testing.T) {
 		},
 		"unsettled cases": {
 			read: func() error {
-				_, err := r.UnsettledCases(ctx, []procedure.Kind{"purchase", "admission"}, []string{"XW-01"},
+				_, err := reader.UnsettledCases(ctx, []procedure.Kind{"purchase", "admission"}, []string{"XW-01"},
 					storetest.Now)
 				return err
 			},
@@ -133,13 +133,13 @@ func TestPlansOfTheDesk(t *testing.T) {
 			forbidden: `^SCAN`,
 		},
 		"preparations": {
-			read:      func() error { _, err := r.WaitingPreparations(ctx, []string{"XW"}); return err },
+			read:      func() error { _, err := reader.WaitingPreparations(ctx, []string{"XW"}); return err },
 			want:      "INDEX preparations_waiting",
 			forbidden: unbounded,
 		},
 		"overview": {
 			read: func() error {
-				_, err := r.Overview(ctx, deputy, record.OverviewFilter{
+				_, err := reader.Overview(ctx, deputy, record.OverviewFilter{
 					Now:   storetest.Now,
 					Lines: 3,
 					Parts: []string{"XW-01"},
@@ -151,12 +151,12 @@ func TestPlansOfTheDesk(t *testing.T) {
 			forbidden: `^SCAN (cases|tasks|waits|case_areas|case_holders)\b`,
 		},
 	} {
-		steps := store.QueryPlans(t, s.Core, func() { require.NoError(t, c.read(), name) })
+		steps := store.QueryPlans(t, tables.Core, func() { require.NoError(t, test.read(), name) })
 		wanted := false
 		for _, step := range steps {
-			require.NotRegexp(t, c.forbidden, step, name)
-			wanted = wanted || regexp.MustCompile(c.want).MatchString(step)
+			require.NotRegexp(t, test.forbidden, step, name)
+			wanted = wanted || regexp.MustCompile(test.want).MatchString(step)
 		}
-		require.True(t, wanted, "%s: no step matches %s in %q", name, c.want, steps)
+		require.True(t, wanted, "%s: no step matches %s in %q", name, test.want, steps)
 	}
 }

@@ -84,13 +84,13 @@ func (c dueCase) submitFor(t *testing.T, b storetest.Bundle) {
 
 // testAlterations: each route leaves the case in the right lists, also after a rebuild and if an earlier
 // release has recorded it.
-func testAlterations(t *testing.T, b storetest.Bundle) {
+func testAlterations(t *testing.T, bundle storetest.Bundle) {
 	const corrected, earlier, moved = record.AlteredByCorrection, record.AlteredByEarlierDay, record.AlteredDeadline
-	storetest.SaveTree(t, b)
+	storetest.SaveTree(t, bundle)
 	earlierDay := func(typed, happened int) func(dueCase) {
 		return func(c dueCase) {
 			c.answer(typed, happened > 10, &procedure.Happened{Day: inSeptember(happened)})
-			c.submitFor(t, b)
+			c.submitFor(t, bundle)
 		}
 	}
 	correctDay := func(to int) func(dueCase) {
@@ -147,7 +147,7 @@ func testAlterations(t *testing.T, b storetest.Bundle) {
 		return func(c dueCase) {
 			c.pause(5)
 			c.Events[len(c.Events)-2].Actor = holder
-			storetest.AppendAll(t, b, c.Script)
+			storetest.AppendAll(t, bundle, c.Script)
 			c.clock(procedure.ClockResumed, 6, 1, due)
 			c.on(6, procedure.TaskRedated, procedure.Redated{Task: c.task, Due: new(inSeptember(due).End())})
 		}
@@ -159,7 +159,7 @@ func testAlterations(t *testing.T, b storetest.Bundle) {
 			c.answer(5, false, nil)
 			c.Events[len(c.Events)-1].Actor = holder
 			c.on(5, procedure.CaseJoined, procedure.Joined{Into: lead})
-			storetest.AppendAll(t, b, c.Script)
+			storetest.AppendAll(t, bundle, c.Script)
 			c.on(6, procedure.CaseJoined, procedure.Joined{Into: lead, Undone: true})
 			c.Events[len(c.Events)-1].Actor = undoneBy
 			askAgain(c, 6, due)
@@ -179,7 +179,7 @@ func testAlterations(t *testing.T, b storetest.Bundle) {
 		})
 		c.Events[len(c.Events)-1].Actor = holder
 		c.on(6, procedure.CaseCorrected, procedure.Corrected{Amends: procedure.Amends{Version: 2}, Proposal: proposal})
-		c.submitFor(t, b)
+		c.submitFor(t, bundle)
 		askAgain(c, 6, 15)
 	}
 	routes := []struct {
@@ -198,7 +198,7 @@ func testAlterations(t *testing.T, b storetest.Bundle) {
 			script: func(c dueCase) {
 				c.Ends(procedure.Completed)
 				c.on(14, procedure.CaseCorrected, procedure.Corrected{Amends: procedure.Amends{Version: 2}})
-				c.submitFor(t, b)
+				c.submitFor(t, bundle)
 			},
 			want: []record.Alteration{corrected},
 		},
@@ -306,9 +306,9 @@ func testAlterations(t *testing.T, b storetest.Bundle) {
 	names, want := map[string]string{}, map[record.Alteration][]string{}
 	for i, route := range routes {
 		c := newDueCase(fmt.Sprintf("XW-ZR-2026-%03d", i+1))
-		storetest.AppendAll(t, b, c.Script)
+		storetest.AppendAll(t, bundle, c.Script)
 		route.script(c)
-		storetest.AppendAll(t, b, c.Script)
+		storetest.AppendAll(t, bundle, c.Script)
 		names[c.Number] = route.name
 		for _, how := range route.want {
 			want[how] = append(want[how], route.name)
@@ -317,9 +317,9 @@ func testAlterations(t *testing.T, b storetest.Bundle) {
 	list := func(s record.Scope, f record.CaseFilter) []string {
 		found := storetest.AllPages(t, func(after string) (record.Page[record.Case], error) {
 			f.After, f.Limit = after, 1
-			return b.Reader().Cases(t.Context(), s, f)
+			return bundle.Reader().Cases(t.Context(), s, f)
 		})
-		n, err := b.Reader().CountAlteredCases(t.Context(), s, f)
+		n, err := bundle.Reader().CountAlteredCases(t.Context(), s, f)
 		require.NoError(t, err)
 		require.Len(t, found, n)
 		return slicex.Map(found, func(c record.Case) string { return names[c.Number] })
@@ -340,17 +340,17 @@ func testAlterations(t *testing.T, b storetest.Bundle) {
 	require.Empty(t, list(storetest.Everything, record.CaseFilter{Altered: onThe11th, Kind: "consent"}))
 	require.Empty(t, list(storetest.Scopes()["other street"].Scope, record.CaseFilter{Altered: onThe11th}))
 
-	requireRebuildKeeps(t, b, "alterations")
-	recorded := storetest.Dump(t, b, "alterations")
-	storetest.Exec(t, b, "DELETE FROM alterations")
+	requireRebuildKeeps(t, bundle, "alterations")
+	recorded := storetest.Dump(t, bundle, "alterations")
+	storetest.Exec(t, bundle, "DELETE FROM alterations")
 	// as release 5 marks an examined event
-	storetest.Exec(t, b, "INSERT INTO alterations VALUES ('XW-ZR-2026-001', 2, '', 0)")
-	storetest.Exec(t, b, `UPDATE cases SET body = replace(body, '"lateness_derived"', '"a"')`)
+	storetest.Exec(t, bundle, "INSERT INTO alterations VALUES ('XW-ZR-2026-001', 2, '', 0)")
+	storetest.Exec(t, bundle, `UPDATE cases SET body = replace(body, '"lateness_derived"', '"a"')`)
 	log := slog.New(slog.DiscardHandler)
-	require.NoError(t, b.DeriveOpenLateness(t.Context(), log))
-	require.Len(t, storetest.Dump(t, b, "alterations"), len(recorded)-1, "the closed case waits")
-	require.NoError(t, b.DeriveLateness(t.Context(), log))
-	storetest.SameDump(t, recorded, storetest.Dump(t, b, "alterations"))
+	require.NoError(t, bundle.DeriveOpenLateness(t.Context(), log))
+	require.Len(t, storetest.Dump(t, bundle, "alterations"), len(recorded)-1, "the closed case waits")
+	require.NoError(t, bundle.DeriveLateness(t.Context(), log))
+	storetest.SameDump(t, recorded, storetest.Dump(t, bundle, "alterations"))
 }
 
 // A report must not read all cases.

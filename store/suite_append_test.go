@@ -50,15 +50,15 @@ func testAppendRetry(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, list[3:5], tail)
 }
 
-func testAppendRefusals(t *testing.T, b storetest.Bundle) {
-	s := storetest.Full("XW-ZR-2026-001")
-	_, err := b.Append(t.Context(), s.Number, s.Events[:5])
+func testAppendRefusals(t *testing.T, bundle storetest.Bundle) {
+	script := storetest.Full("XW-ZR-2026-001")
+	_, err := bundle.Append(t.Context(), script.Number, script.Events[:5])
 	require.NoError(t, err)
 	try := func(want string, change func(e *procedure.Event), from, to int) {
 		t.Helper()
-		list := slices.Clone(s.Events[from:to])
+		list := slices.Clone(script.Events[from:to])
 		change(&list[len(list)-1])
-		_, err := b.Append(t.Context(), s.Number, list)
+		_, err := bundle.Append(t.Context(), script.Number, list)
 		storetest.Refused(t, err, want)
 	}
 	keep := func(*procedure.Event) {}
@@ -74,14 +74,14 @@ func testAppendRefusals(t *testing.T, b storetest.Bundle) {
 	try(store.CodeEvent, func(e *procedure.Event) { e.Data = json.RawMessage(`{`) }, 5, 6)
 	try(store.CodeEvent, func(e *procedure.Event) { e.Type = "case.guessed" }, 5, 6)
 	try(store.CodeReference, func(e *procedure.Event) { e.Data = json.RawMessage(`{"task":"nobody"}`) }, 5, 6)
-	_, err = b.Append(t.Context(), "XW-ZR-2026-002", storetest.NewScript("XW-ZR-2026-002").Add(
+	_, err = bundle.Append(t.Context(), "XW-ZR-2026-002", storetest.NewScript("XW-ZR-2026-002").Add(
 		procedure.CaseStarted, storetest.Initiator, "", procedure.Started{}).Events)
 	storetest.Refused(t, err, store.CodeEvent)
 
 	// The same JSON, written otherwise, is the same event.
-	again := slices.Clone(s.Events[:5])
+	again := slices.Clone(script.Events[:5])
 	again[0].Data = json.RawMessage("  " + string(again[0].Data))
-	_, err = b.Append(t.Context(), s.Number, again)
+	_, err = bundle.Append(t.Context(), script.Number, again)
 	require.NoError(t, err)
 
 	// A release that says the same in other words, or says more of it, goes on with a running case; the record
@@ -90,21 +90,21 @@ func testAppendRefusals(t *testing.T, b storetest.Bundle) {
 		more := strings.Replace(string(data), `{"task":`, `{"lane":"1","returns":["accept"],"task":`, 1)
 		return json.RawMessage(strings.ReplaceAll(more, `"title":"`, `"title":"新说法：`))
 	}
-	kept, err := b.Events(t.Context(), s.Number, 0, 0)
+	kept, err := bundle.Events(t.Context(), script.Number, 0, 0)
 	require.NoError(t, err)
-	again, reworded := slices.Clone(s.Events[:5]), 0
+	again, reworded := slices.Clone(script.Events[:5]), 0
 	for i := range again {
 		if changed := reword(again[i].Data); string(changed) != string(again[i].Data) {
 			again[i].Data, reworded = changed, reworded+1
 		}
 	}
 	require.NotZero(t, reworded)
-	_, err = b.Append(t.Context(), s.Number, again)
+	_, err = bundle.Append(t.Context(), script.Number, again)
 	require.NoError(t, err)
-	after, err := b.Events(t.Context(), s.Number, 0, 0)
+	after, err := bundle.Events(t.Context(), script.Number, 0, 0)
 	require.NoError(t, err)
 	require.Equal(t, kept, after)
-	storetest.AppendAll(t, b, s)
+	storetest.AppendAll(t, bundle, script)
 }
 
 // testAppendNothingHalf: a refused batch leaves neither events, nor rows, nor lines in the feed.

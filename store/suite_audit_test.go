@@ -22,47 +22,47 @@ import (
 
 // testAuditLog: whatever an administrator does leaves a line with what was before, in the same transaction, and what is
 // refused leaves none.
-func testAuditLog(t *testing.T, b storetest.Bundle) {
-	storetest.SaveTree(t, b)
-	storetest.SaveUsers(t, b, "li") // by the program itself
+func testAuditLog(t *testing.T, bundle storetest.Bundle) {
+	storetest.SaveTree(t, bundle)
+	storetest.SaveUsers(t, bundle, "li") // by the program itself
 	ctx := storetest.Administers(t, storetest.Now)
-	require.NoError(t, b.CreateUser(ctx, record.User{ID: "sun", Name: "孙某"}, "secret hash"))
-	storetest.Refused(t, b.CreateUser(ctx, record.User{ID: "sun", Name: "别人"}, "secret hash"), "user.exists")
-	require.NoError(t, b.SavePost(ctx, record.Post{
+	require.NoError(t, bundle.CreateUser(ctx, record.User{ID: "sun", Name: "孙某"}, "secret hash"))
+	storetest.Refused(t, bundle.CreateUser(ctx, record.User{ID: "sun", Name: "别人"}, "secret hash"), "user.exists")
+	require.NoError(t, bundle.SavePost(ctx, record.Post{
 		ID:   "p",
 		User: "sun",
 		Unit: "XW-01",
 		Role: procedure.StreetOffice,
 		From: "2026-01-01",
 	}))
-	require.NoError(t, b.ChangeUser(ctx, "sun", record.UserChange{
+	require.NoError(t, bundle.ChangeUser(ctx, "sun", record.UserChange{
 		Name:         new("孙改"),
 		PasswordHash: new("other secret hash"),
 	}))
-	require.NoError(t, b.ChangeUser(ctx, "sun", record.UserChange{Name: new("孙改")}), "nothing is otherwise")
-	require.NoError(t, b.ChangeUser(ctx, "sun", record.UserChange{Disabled: new(true)}))
-	require.NoError(t, b.EndPost(ctx, "p", "2026-08-31"))
-	require.NoError(t, b.ChangeUnit(ctx, "0101", record.UnitChange{Name: new("新名社区")}))
-	require.NoError(t, b.SaveDelegation(ctx, record.Delegation{
+	require.NoError(t, bundle.ChangeUser(ctx, "sun", record.UserChange{Name: new("孙改")}), "nothing is otherwise")
+	require.NoError(t, bundle.ChangeUser(ctx, "sun", record.UserChange{Disabled: new(true)}))
+	require.NoError(t, bundle.EndPost(ctx, "p", "2026-08-31"))
+	require.NoError(t, bundle.ChangeUnit(ctx, "0101", record.UnitChange{Name: new("新名社区")}))
+	require.NoError(t, bundle.SaveDelegation(ctx, record.Delegation{
 		ID:    "d",
 		From:  "li",
 		To:    "sun",
 		Begin: "2026-09-01",
 		End:   "2026-09-30",
 	}))
-	require.NoError(t, b.RevokeDelegation(ctx, "d", storetest.Now))
+	require.NoError(t, bundle.RevokeDelegation(ctx, "d", storetest.Now))
 	own := notify.Default(notify.Kinds()[0])
-	require.NoError(t, b.SaveNotifyTemplate(ctx, notify.Template{
+	require.NoError(t, bundle.SaveNotifyTemplate(ctx, notify.Template{
 		Kind:    own.Kind,
 		Subject: "新标题",
 		Text:    own.Text,
 	}, "admin", storetest.Now))
-	require.NoError(t, b.WriteAudit(ctx, record.AuditEntry{
+	require.NoError(t, bundle.WriteAudit(ctx, record.AuditEntry{
 		Kind:  record.AuditExport,
 		What:  "导出档案",
 		Thing: "XW-ZR-2026-001",
 	}))
-	lines := storetest.AuditLines(t, b, record.AuditFilter{})
+	lines := storetest.AuditLines(t, bundle, record.AuditFilter{})
 	require.Equal(t, []string{
 		"新建账号 sun 姓名:→孙某",
 		"任职 sun 岗位:→梧桐里街道办事处·街道社区办 任职起:→2026-01-01",
@@ -75,36 +75,36 @@ func testAuditLog(t *testing.T, b storetest.Bundle) {
 		"修改通知模板 " + string(own.Kind) + " 标题:" + own.Subject + "→新标题",
 		"导出档案 XW-ZR-2026-001",
 	}, lines)
-	require.NotContains(t, strings.Join(storetest.Dump(t, b, "deeds"), "\n"), "secret")
+	require.NotContains(t, strings.Join(storetest.Dump(t, bundle, "deeds"), "\n"), "secret")
 
-	page, err := b.AuditEntries(t.Context(), record.AuditFilter{Limit: 3})
+	page, err := bundle.AuditEntries(t.Context(), record.AuditFilter{Limit: 3})
 	require.NoError(t, err)
 	require.Len(t, page.Items, 3)
 	last := page.Items[0]
 	require.Equal(t, "admin 示例-管 示例区准入办·系统管理 192.0.2.7 "+storetest.Now.UTC().String(),
 		strings.Join([]string{last.By.User, last.By.Name, last.Post, last.Address, last.At.String()}, " "))
 	require.Equal(t, "8", page.Next)
-	require.Len(t, storetest.AuditLines(t, b, record.AuditFilter{Before: 8}), 7)
+	require.Len(t, storetest.AuditLines(t, bundle, record.AuditFilter{Before: 8}), 7)
 
 	for want, f := range map[int]record.AuditFilter{
 		// the words of messages are everybody's
 		0: {Person: "别人"}, 10: {Person: "ADMIN"}, 7: {Thing: "sun"}, 2: {Kind: record.AuditPost}, 1: {Area: "/T/LH/"},
 	} {
-		require.Len(t, storetest.AuditLines(t, b, f), want, "%+v", f)
+		require.Len(t, storetest.AuditLines(t, bundle, f), want, "%+v", f)
 	}
-	require.Empty(t, storetest.AuditLines(t, b, record.AuditFilter{Until: storetest.Now}))
-	require.Len(t, storetest.AuditLines(t, b, record.AuditFilter{
+	require.Empty(t, storetest.AuditLines(t, bundle, record.AuditFilter{Until: storetest.Now}))
+	require.Len(t, storetest.AuditLines(t, bundle, record.AuditFilter{
 		From:  storetest.Now,
 		Until: storetest.Now.Add(time.Second),
 		Of:    "0101",
 	}), 1)
 
 	seen := record.AuditEntry{Kind: record.AuditRoll, What: "查看名单", Thing: "V-1"}
-	storetest.RunConcurrently(t, 5, func(int) error { return b.WriteDailyAudit(ctx, seen) })
-	require.NoError(t, b.WriteDailyAudit(t.Context(), seen), "the program itself reads too")
-	require.Len(t, storetest.AuditLines(t, b, record.AuditFilter{Of: "V-1"}), 1)
-	require.NoError(t, b.WriteDailyAudit(storetest.Administers(t, storetest.Now.AddDate(0, 0, 1)), seen))
-	require.Len(t, storetest.AuditLines(t, b, record.AuditFilter{Of: "V-1"}), 2, "another day")
+	storetest.RunConcurrently(t, 5, func(int) error { return bundle.WriteDailyAudit(ctx, seen) })
+	require.NoError(t, bundle.WriteDailyAudit(t.Context(), seen), "the program itself reads too")
+	require.Len(t, storetest.AuditLines(t, bundle, record.AuditFilter{Of: "V-1"}), 1)
+	require.NoError(t, bundle.WriteDailyAudit(storetest.Administers(t, storetest.Now.AddDate(0, 0, 1)), seen))
+	require.Len(t, storetest.AuditLines(t, bundle, record.AuditFilter{Of: "V-1"}), 2, "another day")
 }
 
 // testAuditChain: the record verifies, also while many write at once and after its oldest months have gone, and every

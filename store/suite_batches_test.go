@@ -51,31 +51,31 @@ func saveBatch(t *testing.T, b storetest.Bundle, id, area string, at time.Time, 
 }
 
 // testBatches: the cases of a batch are settled once; each comes to its turn, and its first result stands.
-func testBatches(t *testing.T, b storetest.Bundle) {
+func testBatches(t *testing.T, bundle storetest.Bundle) {
 	ctx := t.Context()
-	saveBatch(t, b, "b1", "/T/XW/", storetest.Now, 250)
-	saveBatch(t, b, "b2", "/T/LH/", storetest.Now.Add(time.Minute), 1)
-	got, err := b.Batch(ctx, "/T/XW/", "b1")
+	saveBatch(t, bundle, "b1", "/T/XW/", storetest.Now, 250)
+	saveBatch(t, bundle, "b2", "/T/LH/", storetest.Now.Add(time.Minute), 1)
+	got, err := bundle.Batch(ctx, "/T/XW/", "b1")
 	require.NoError(t, err)
 	require.Equal(t, ops.BatchCounts{Total: 251, Planned: 250, Skipped: 1}, got.Counts)
 	require.JSONEq(t, `{"remedy":"urge"}`, string(got.Order))
 	require.Equal(t, "/T/XW/", got.Area)
-	_, err = b.Batch(ctx, "/T/LH/", "b1")
+	_, err = bundle.Batch(ctx, "/T/LH/", "b1")
 	storetest.Refused(t, err, opsstore.CodeBatch)
-	_, err = b.Batch(ctx, "?", "b1")
+	_, err = bundle.Batch(ctx, "?", "b1")
 	storetest.Refused(t, err, opsstore.CodeBatch)
 
-	page, err := b.Batches(ctx, "/T/", "", 1)
+	page, err := bundle.Batches(ctx, "/T/", "", 1)
 	require.NoError(t, err)
 	require.Equal(t, "b2", page.Items[0].ID, "the newest first")
 	require.Equal(t, 2, page.Items[0].Counts.Total)
-	page, err = b.Batches(ctx, "/T/", page.Next, 1)
+	page, err = bundle.Batches(ctx, "/T/", page.Next, 1)
 	require.NoError(t, err)
 	require.Equal(t, "b1", page.Items[0].ID)
 	require.Empty(t, page.Next)
 
 	planned := func(after string) (record.Page[ops.BatchItem], error) {
-		return b.BatchItems(ctx, "b1", ops.ItemPlanned, after, 100)
+		return bundle.BatchItems(ctx, "b1", ops.ItemPlanned, after, 100)
 	}
 	seen := map[int64]bool{}
 	for _, it := range storetest.AllPages(t, planned) {
@@ -85,28 +85,28 @@ func testBatches(t *testing.T, b storetest.Bundle) {
 	}
 	require.Len(t, seen, 250)
 
-	it, found, err := b.NextItem(ctx, "b1")
+	it, found, err := bundle.NextItem(ctx, "b1")
 	require.NoError(t, err)
 	require.True(t, found)
 	require.EqualValues(t, 2, it.N)
-	require.NoError(t, b.SettleItem(ctx, "b1", 2, ops.ItemSent, "已提交。", storetest.Now.Add(time.Minute)))
+	require.NoError(t, bundle.SettleItem(ctx, "b1", 2, ops.ItemSent, "已提交。", storetest.Now.Add(time.Minute)))
 	for n := int64(3); n <= 251; n++ {
-		it, found, err = b.NextItem(ctx, "b1")
+		it, found, err = bundle.NextItem(ctx, "b1")
 		require.NoError(t, err)
 		require.True(t, found)
 		require.Equal(t, n, it.N, "what has not answered waits until the others had their turn")
-		require.NoError(t, b.SettleItem(ctx, "b1", n, ops.ItemDone, "已催办。", storetest.Now.Add(2*time.Minute)))
+		require.NoError(t, bundle.SettleItem(ctx, "b1", n, ops.ItemDone, "已催办。", storetest.Now.Add(2*time.Minute)))
 	}
-	it, found, err = b.NextItem(ctx, "b1")
+	it, found, err = bundle.NextItem(ctx, "b1")
 	require.NoError(t, err)
 	require.True(t, found)
 	require.Equal(t, ops.ItemSent, it.State)
-	require.NoError(t, b.SettleItem(ctx, "b1", 2, ops.ItemSkipped, "已办结。", storetest.Now))
-	require.NoError(t, b.SettleItem(ctx, "b1", 2, ops.ItemDone, "已催办。", storetest.Now), "too late")
-	_, found, err = b.NextItem(ctx, "b1")
+	require.NoError(t, bundle.SettleItem(ctx, "b1", 2, ops.ItemSkipped, "已办结。", storetest.Now))
+	require.NoError(t, bundle.SettleItem(ctx, "b1", 2, ops.ItemDone, "已催办。", storetest.Now), "too late")
+	_, found, err = bundle.NextItem(ctx, "b1")
 	require.NoError(t, err)
 	require.False(t, found)
-	got, err = b.Batch(ctx, "", "b1")
+	got, err = bundle.Batch(ctx, "", "b1")
 	require.NoError(t, err)
 	require.Equal(t, ops.BatchCounts{Total: 251, Done: 249, Skipped: 2}, got.Counts)
 }

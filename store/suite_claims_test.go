@@ -16,15 +16,15 @@ import (
 
 // testStartClaims: a request that another one overtakes between its check and its storing is checked again, and
 // leaves nothing behind.
-func testStartClaims(t *testing.T, b storetest.Bundle) {
-	storetest.SaveTree(t, b)
+func testStartClaims(t *testing.T, bundle storetest.Bundle) {
+	storetest.SaveTree(t, bundle)
 	// fileAlone files a case unless one is running. between runs after the check.
 	fileAlone := func(id string, between func()) (record.Command, error) {
-		return procedure.WithClaims(t.Context(), b.Store, func(ctx context.Context) (record.Command, error) {
+		return procedure.WithClaims(t.Context(), bundle.Store, func(ctx context.Context) (record.Command, error) {
 			if err := procedure.DeclareClaim(ctx, "alone"); err != nil {
 				return record.Command{}, err
 			}
-			running, err := b.Running(ctx, "XW", storetest.Kind)
+			running, err := bundle.Running(ctx, "XW", storetest.Kind)
 			if err != nil {
 				return record.Command{}, err
 			}
@@ -32,7 +32,7 @@ func testStartClaims(t *testing.T, b storetest.Bundle) {
 				return record.Command{}, procedure.Errorf(procedure.Conflict, "running", "已有在办的")
 			}
 			between()
-			stored, _, err := b.StartCase(ctx, storetest.Filing(id))
+			stored, _, err := bundle.StartCase(ctx, storetest.Filing(id))
 			return stored, err
 		})
 	}
@@ -43,40 +43,40 @@ func testStartClaims(t *testing.T, b storetest.Bundle) {
 		require.NoError(t, err)
 	})
 	storetest.Refused(t, err, "running")
-	claim, err := b.Claim(t.Context(), "alone")
+	claim, err := bundle.Claim(t.Context(), "alone")
 	require.NoError(t, err)
 	require.Equal(t, procedure.Claim{Subject: "alone", Version: 1, Command: "first"}, claim)
 
 	ended := storetest.NewScript(first.Case)
 	ended.Ends(procedure.Withdrawn)
-	storetest.AppendAll(t, b, ended)
+	storetest.AppendAll(t, bundle, ended)
 	errs := storetest.Race(8, func(i int) error {
 		_, err := fileAlone(fmt.Sprint("at once ", i), func() {})
 		return err
 	})
 	require.Len(t, storetest.Winners(t, errs, "running"), 1)
-	running, err := b.Running(t.Context(), "XW", storetest.Kind)
+	running, err := bundle.Running(t.Context(), "XW", storetest.Kind)
 	require.NoError(t, err)
 	require.Equal(t, "XW-ZR-2026-002", running[0].Number, "the losers have used no number")
 
 	attempts := 0
-	_, err = procedure.WithClaims(t.Context(), b.Store, func(ctx context.Context) (bool, error) {
+	_, err = procedure.WithClaims(t.Context(), bundle.Store, func(ctx context.Context) (bool, error) {
 		attempts++
 		require.NoError(t, procedure.DeclareClaim(ctx, "alone"))
 		if attempts == 1 {
-			require.NoError(t, b.DB().Write(ctx).Exec("UPDATE claims SET version = version + 1").Error)
+			require.NoError(t, bundle.DB().Write(ctx).Exec("UPDATE claims SET version = version + 1").Error)
 		}
-		_, fresh, err := b.SubmitCommand(ctx, newAnswer("correction", running[0].Number, storetest.Initiator, ""))
+		_, fresh, err := bundle.SubmitCommand(ctx, newAnswer("correction", running[0].Number, storetest.Initiator, ""))
 		return fresh, err
 	})
 	require.NoError(t, err)
 	require.Equal(t, 2, attempts, "an answer locks its claims too")
 
 	const draft = record.DraftClaimPrefix + "filed"
-	storetest.Exec(t, b, "INSERT INTO claims VALUES ('"+draft+"', 1, 'first')")
+	storetest.Exec(t, bundle, "INSERT INTO claims VALUES ('"+draft+"', 1, 'first')")
 	isKept := func(subject string, days int) bool {
-		require.NoError(t, b.EraseExpired(t.Context(), personal.Periods{Private: 30}, first.Stored.AddDate(0, 0, days)))
-		claim, err := b.Claim(t.Context(), subject)
+		require.NoError(t, bundle.EraseExpired(t.Context(), personal.Periods{Private: 30}, first.Stored.AddDate(0, 0, days)))
+		claim, err := bundle.Claim(t.Context(), subject)
 		require.NoError(t, err)
 		return claim.Version > 0
 	}

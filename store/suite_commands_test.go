@@ -73,33 +73,33 @@ func testCommandConcurrent(t *testing.T, b storetest.Bundle) {
 	require.ElementsMatch(t, append(make([]bool, 19), true), results, "exactly one of them is the first")
 }
 
-func testCommandSettle(t *testing.T, b storetest.Bundle) {
+func testCommandSettle(t *testing.T, bundle storetest.Bundle) {
 	ctx := t.Context()
-	waiting, oldest, err := b.CommandBacklog(ctx)
+	waiting, oldest, err := bundle.CommandBacklog(ctx)
 	require.NoError(t, err)
 	require.Zero(t, waiting)
 	require.True(t, oldest.IsZero())
 	for i := range 3 {
-		storetest.Submit(t, b, Command(fmt.Sprint("c", i)))
+		storetest.Submit(t, bundle, Command(fmt.Sprint("c", i)))
 	}
-	waiting, oldest, err = b.CommandBacklog(ctx)
+	waiting, oldest, err = bundle.CommandBacklog(ctx)
 	require.NoError(t, err)
 	require.EqualValues(t, 3, waiting)
 	require.True(t, oldest.Equal(storetest.Now), "%s", oldest)
-	pending, err := b.PendingCommands(ctx, storetest.Now.Add(time.Second), 2)
+	pending, err := bundle.PendingCommands(ctx, storetest.Now.Add(time.Second), 2)
 	require.NoError(t, err)
 	require.Len(t, pending, 2)
-	pending, err = b.PendingCommands(ctx, storetest.Now, 10)
+	pending, err = bundle.PendingCommands(ctx, storetest.Now, 10)
 	require.NoError(t, err)
 	require.Empty(t, pending, "too young")
-	require.NoError(t, b.TouchCommand(ctx, "c0"))
-	require.NoError(t, b.TouchCommand(ctx, "c0"))
+	require.NoError(t, bundle.TouchCommand(ctx, "c0"))
+	require.NoError(t, bundle.TouchCommand(ctx, "c0"))
 	end := record.Refused(procedure.Errorf(procedure.Forbidden, "task.holder", "待办由他人办理"))
 	end.Kept = "意见已存为草稿"
-	require.NoError(t, b.SettleCommand(ctx, "c0", end))
-	require.NoError(t, b.SettleCommand(ctx, "c0", record.CommandEnd{State: record.CommandDone}),
+	require.NoError(t, bundle.SettleCommand(ctx, "c0", end))
+	require.NoError(t, bundle.SettleCommand(ctx, "c0", record.CommandEnd{State: record.CommandDone}),
 		"settling twice is harmless")
-	c, err := b.Command(ctx, "c0")
+	c, err := bundle.Command(ctx, "c0")
 	require.NoError(t, err)
 	require.Equal(t, end, record.CommandEnd{
 		State:   c.State,
@@ -109,18 +109,18 @@ func testCommandSettle(t *testing.T, b storetest.Bundle) {
 		Kept:    c.Kept,
 	})
 	require.Equal(t, 2, c.Attempts)
-	again, fresh, err := b.SubmitCommand(ctx, Command("c0"))
+	again, fresh, err := bundle.SubmitCommand(ctx, Command("c0"))
 	require.NoError(t, err)
 	require.False(t, fresh)
 	require.Equal(t, c, again, "a repeat finds what was answered")
-	storetest.Refused(t, b.SettleCommand(ctx, "c1", record.CommandEnd{State: record.CommandPending}), store.CodeFilter)
+	storetest.Refused(t, bundle.SettleCommand(ctx, "c1", record.CommandEnd{State: record.CommandPending}), store.CodeFilter)
 
 	// What is on record is done, whatever was answered before or comes after.
 	s := storetest.NewScript("XW-ZR-2026-001")
 	s.Add(procedure.TaskAnswered, storetest.Officer, "c0", storetest.Answered(s.Task(storetest.Office, 1)))
-	storetest.AppendAll(t, b, s)
-	require.NoError(t, b.SettleCommand(ctx, "c0", end))
-	c, err = b.Command(ctx, "c0")
+	storetest.AppendAll(t, bundle, s)
+	require.NoError(t, bundle.SettleCommand(ctx, "c0", end))
+	c, err = bundle.Command(ctx, "c0")
 	require.NoError(t, err)
 	require.Equal(t, record.CommandEnd{State: record.CommandDone}, record.CommandEnd{
 		State:   c.State,
@@ -130,10 +130,10 @@ func testCommandSettle(t *testing.T, b storetest.Bundle) {
 		Kept:    c.Kept,
 	})
 	require.EqualValues(t, 3, c.Seq)
-	pending, err = b.PendingCommands(ctx, storetest.Now.Add(time.Second), 10)
+	pending, err = bundle.PendingCommands(ctx, storetest.Now.Add(time.Second), 10)
 	require.NoError(t, err)
 	require.Len(t, pending, 2)
-	waiting, _, err = b.CommandBacklog(ctx)
+	waiting, _, err = bundle.CommandBacklog(ctx)
 	require.NoError(t, err)
 	require.EqualValues(t, 2, waiting)
 }

@@ -12,15 +12,15 @@ import (
 
 // testFoldCorrected: a corrected application (补正) is the one in force, under its new name, everywhere; the first
 // stays as it was filed, and a rebuild finds the same.
-func testFoldCorrected(t *testing.T, b storetest.Bundle) {
-	storetest.SaveTree(t, b)
+func testFoldCorrected(t *testing.T, bundle storetest.Bundle) {
+	storetest.SaveTree(t, bundle)
 	ctx := t.Context()
-	filed, _, err := b.StartCase(ctx, storetest.Filing("start"))
+	filed, _, err := bundle.StartCase(ctx, storetest.Filing("start"))
 	require.NoError(t, err)
 	say := func(id, opinion, fields string) {
 		c := newAnswer(id, filed.Case, storetest.Initiator, opinion)
 		c.Fields = json.RawMessage(fields)
-		storetest.Submit(t, b, c)
+		storetest.Submit(t, bundle, c)
 	}
 	say("back", "依据不全", `{"disputed":["a"]}`)
 	say("again", "已补依据", `{"b":3,"a":"普查表"}`)
@@ -30,10 +30,10 @@ func testFoldCorrected(t *testing.T, b storetest.Bundle) {
 		{Case: "another", Command: "again"}:     `{"a":"统计表","b":2}`,
 		{Case: filed.Case, Command: "forecast"}: `{"a":"统计表","b":2}`,
 	} {
-		f, err := b.CaseFiling(asOf.Context(ctx), filed.Case)
+		f, err := bundle.CaseFiling(asOf.Context(ctx), filed.Case)
 		require.NoError(t, err)
 		require.Equal(t, want, string(f.Form))
-		form, err := b.CaseForm(asOf.Context(ctx), filed.Case)
+		form, err := bundle.CaseForm(asOf.Context(ctx), filed.Case)
 		require.NoError(t, err)
 		require.Equal(t, want, string(form))
 	}
@@ -43,34 +43,34 @@ func testFoldCorrected(t *testing.T, b storetest.Bundle) {
 	corrected := storetest.Answered(s.Task(storetest.Office, 3))
 	corrected.Amends = &procedure.Amends{Version: 2, Title: "养老服务普查表"}
 	s.Add(procedure.TaskAnswered, storetest.Initiator, "again", corrected)
-	storetest.AppendAll(t, b, s)
+	storetest.AppendAll(t, bundle, s)
 
 	look := func() {
-		f, err := b.CaseFiling(ctx, filed.Case)
+		f, err := bundle.CaseFiling(ctx, filed.Case)
 		require.NoError(t, err)
 		require.Equal(t, `{"a":"普查表","b":3}`, string(f.Form))
 		require.Len(t, f.Versions, 2)
-		form, err := b.CaseForm(ctx, filed.Case)
+		form, err := bundle.CaseForm(ctx, filed.Case)
 		require.NoError(t, err)
 		require.Equal(t, f.Form, form)
 		require.Equal(t, `{"a":"统计表","b":2}`, string(f.Versions[0].Form))
 		require.Equal(t, f.FormHash, f.Versions[1].FormHash)
 		require.NotEqual(t, f.FormHash, f.Versions[0].FormHash)
 		require.Equal(t, "示例-孙一", f.Versions[1].By)
-		desk, err := b.CaseDesk(ctx, storetest.Everything, filed.Case)
+		desk, err := bundle.CaseDesk(ctx, storetest.Everything, filed.Case)
 		require.NoError(t, err)
 		require.Equal(t, "养老服务普查表", desk.Case.Title)
 		require.Equal(t, []string{"a"}, desk.Tasks[0].Disputed)
 		for _, task := range desk.Tasks {
 			require.Equal(t, desk.Case.Title, task.CaseTitle)
 		}
-		copies, err := b.CaseCopies(ctx, filed.Case)
+		copies, err := bundle.CaseCopies(ctx, filed.Case)
 		require.NoError(t, err)
 		require.Equal(t, desk.Case.Title, copies[0].CaseTitle)
-		found := verifyCase(t, b, filed.Case)
+		found := verifyCase(t, bundle, filed.Case)
 		require.True(t, found.IsIntact(), found.Broken)
 	}
 	look()
-	rebuild(t, b)
+	rebuild(t, bundle)
 	look()
 }

@@ -88,72 +88,72 @@ func (c closedCase) storeAnswer(id string, answer procedure.Answer) record.Comma
 
 // A closed case takes a correction with a second person, and stays closed on its day. A rebuild gives the
 // same projections.
-func testClosedCaseCorrected(t *testing.T, b storetest.Bundle) {
-	b = b.Reopen(t, storetest.WithCatalog(admission.Procedure())) // for the index of the form
-	ctx, c := t.Context(), newClosedCase(t, b)
-	before := c.desk().Case
-	storetest.Refused(t, c.apply(c.store("copy", procedure.ActCopy, storetest.Initiator, nil)),
+func testClosedCaseCorrected(t *testing.T, bundle storetest.Bundle) {
+	bundle = bundle.Reopen(t, storetest.WithCatalog(admission.Procedure())) // for the index of the form
+	ctx, closedCase := t.Context(), newClosedCase(t, bundle)
+	before := closedCase.desk().Case
+	storetest.Refused(t, closedCase.apply(closedCase.store("copy", procedure.ActCopy, storetest.Initiator, nil)),
 		procedure.CaseOver().Code)
 	for id, outdate := range map[string]func(*record.Command){
 		"assessed before the end": func(cmd *record.Command) { cmd.Correction.Base-- },
 		"without a confirmer":     func(cmd *record.Command) { cmd.Correction.Confirmers = nil },
 	} {
-		storetest.Refused(t, c.apply(c.store(id, procedure.ActCorrect, storetest.Initiator, outdate)), "form.stale")
+		storetest.Refused(t, closedCase.apply(closedCase.store(id, procedure.ActCorrect, storetest.Initiator, outdate)), "form.stale")
 	}
 
-	require.NoError(t, c.apply(c.store("first", procedure.ActCorrect, storetest.Initiator, nil)))
-	require.NoError(t, c.apply(c.storeAnswer("no", procedure.Object)))
-	require.NoError(t, c.apply(c.store("second", procedure.ActCorrect, storetest.Initiator, nil)))
-	require.Zero(t, c.desk().Case.OpenTasks)
-	waiting, err := b.CasesWithOpenTasks(ctx, "", 10)
+	require.NoError(t, closedCase.apply(closedCase.store("first", procedure.ActCorrect, storetest.Initiator, nil)))
+	require.NoError(t, closedCase.apply(closedCase.storeAnswer("no", procedure.Object)))
+	require.NoError(t, closedCase.apply(closedCase.store("second", procedure.ActCorrect, storetest.Initiator, nil)))
+	require.Zero(t, closedCase.desk().Case.OpenTasks)
+	waiting, err := bundle.CasesWithOpenTasks(ctx, "", 10)
 	require.NoError(t, err)
 	require.Len(t, waiting, 1, "the confirmation follows changes of staff")
 	require.Equal(t, []string{`0101 "示例医院" 结对中 联系人="示例-王芬"`},
-		rowsOf(t, b, record.RegisterFilter{Reader: record.AllEntries}))
+		rowsOf(t, bundle, record.RegisterFilter{Reader: record.AllEntries}))
 
-	yes := c.storeAnswer("yes", procedure.Agree)
-	require.NoError(t, c.apply(yes))
-	after := c.desk().Case
-	again, err := b.ApplyToClosedCase(ctx, yes)
+	yes := closedCase.storeAnswer("yes", procedure.Agree)
+	require.NoError(t, closedCase.apply(yes))
+	after := closedCase.desk().Case
+	again, err := bundle.ApplyToClosedCase(ctx, yes)
 	require.NoError(t, err)
 	require.Equal(t, after.Seq, again.Seq)
 	require.NotEmpty(t, after.ResultNote)
 	before.Seq, before.Title, before.ResultNote = after.Seq, "结对共建（更正）", after.ResultNote
-	require.Equal(t, before, c.desk().Case, "state, result and the last change stay")
-	require.Equal(t, "联系人没有错。", c.desk().Tasks[0].Opinion)
+	require.Equal(t, before, closedCase.desk().Case, "state, result and the last change stay")
+	require.Equal(t, "联系人没有错。", closedCase.desk().Tasks[0].Opinion)
 
 	require.Equal(t, []string{`0101 "示例医院" 结对中 联系人="示例-欧阳芳"`},
-		rowsOf(t, b, record.RegisterFilter{Reader: record.AllEntries}))
-	filing, err := b.CaseFiling(ctx, c.Number)
+		rowsOf(t, bundle, record.RegisterFilter{Reader: record.AllEntries}))
+	filing, err := bundle.CaseFiling(ctx, closedCase.Number)
 	require.NoError(t, err)
 	require.Contains(t, string(filing.Versions[0].Form), "示例-王芬")
 	require.Contains(t, string(filing.Form), "示例-欧阳芳")
 	require.Equal(t, storetest.Initiator.Title(), filing.Versions[1].By)
-	notices, err := b.CaseNotices(ctx, c.Number)
+	notices, err := bundle.CaseNotices(ctx, closedCase.Number)
 	require.NoError(t, err)
 	require.Equal(t, []string{notices[1].ID}, notices[0].CorrectedBy)
 	require.Contains(t, notices[1].Text, "现为：示例-欧阳芳")
 	for word, want := range map[string]int{"欧阳芳": 1, "王芬": 0} {
-		found, err := b.Cases(ctx, storetest.Everything, record.CaseFilter{Text: word})
+		found, err := bundle.Cases(ctx, storetest.Everything, record.CaseFilter{Text: word})
 		require.NoError(t, err)
 		require.Len(t, found.Items, want, word)
 	}
-	last, err := b.LastWorkflowEvent(ctx, c.Number)
+	last, err := bundle.LastWorkflowEvent(ctx, closedCase.Number)
 	require.NoError(t, err)
 	require.Equal(t, procedure.CaseClosed, last.Type)
-	verified, err := b.VerifyCase(ctx, c.Number)
+	verified, err := bundle.VerifyCase(ctx, closedCase.Number)
 	require.NoError(t, err)
 	require.True(t, verified.IsIntact())
 
-	events, err := b.Store.Events(ctx, c.Number, 0, 0)
+	events, err := bundle.Store.Events(ctx, closedCase.Number, 0, 0)
 	require.NoError(t, err)
 	require.Subset(t, slicex.Map(events, func(e procedure.Event) procedure.EventType {
 		return e.Type
 	}), correctionEvents)
-	rows := storetest.Dump(t, b, everyTable...)
-	_, err = b.Rebuild(ctx)
+	rows := storetest.Dump(t, bundle, everyTable...)
+	_, err = bundle.Rebuild(ctx)
 	require.NoError(t, err)
-	storetest.SameDump(t, rows, storetest.Dump(t, b, everyTable...))
+	storetest.SameDump(t, rows, storetest.Dump(t, bundle, everyTable...))
 }
 
 // Of several corrections that are sent at once, each of them twice, one is proposed.

@@ -13,9 +13,9 @@ import (
 )
 
 // testCustomPosts: the rows of an appointment follow the duties of its post, and end together.
-func testCustomPosts(t *testing.T, b storetest.Bundle) {
+func testCustomPosts(t *testing.T, bundle storetest.Bundle) {
 	ctx, today := storetest.Administers(t, storetest.Now), "2026-09-21"
-	c := record.CustomPost{
+	post := record.CustomPost{
 		ID:      "c1",
 		Owner:   "XW",
 		Title:   "副主任",
@@ -23,17 +23,17 @@ func testCustomPosts(t *testing.T, b storetest.Bundle) {
 		Version: 1,
 	}
 	term := record.Post{User: "lin", Unit: "NEW", From: "2026-09-01"}
-	require.NoError(t, b.ApplyStaffing(ctx, record.Staffing{
+	require.NoError(t, bundle.ApplyStaffing(ctx, record.Staffing{
 		Units: []record.Unit{
 			{Code: "XW", Name: "星梧区", Level: procedure.District, Path: "/T/XW/"},
 			{Code: "NEW", Name: "银杏社区", Level: procedure.Community, Path: "/T/XW/NEW/"},
 		},
 		Users:  []record.User{{ID: "lin", Name: "示例-林杏"}},
-		Custom: []record.CustomPost{c},
-		Posts:  c.Appoint(term),
+		Custom: []record.CustomPost{post},
+		Posts:  post.Appoint(term),
 	}))
 	held := func() (posts []record.Post, said []string) {
-		posts, err := b.PostsOf(ctx, "lin", today)
+		posts, err := bundle.PostsOf(ctx, "lin", today)
 		require.NoError(t, err)
 		for _, p := range posts {
 			said = append(said, p.Title()+" "+string(p.Role)+" "+p.From)
@@ -41,7 +41,7 @@ func testCustomPosts(t *testing.T, b storetest.Bundle) {
 		return posts, said
 	}
 	asked := func() []procedure.Holder {
-		holders, err := b.Holders(ctx, record.HolderQuery{
+		holders, err := bundle.Holders(ctx, record.HolderQuery{
 			District: "XW",
 			Seat:     procedure.Seat{Role: procedure.Hotline, Where: procedure.AtDistrict},
 		})
@@ -51,34 +51,34 @@ func testCustomPosts(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, []procedure.Holder{
 		{Unit: "NEW", UnitName: "银杏社区", Role: procedure.Hotline, RoleName: "区城运中心"},
 	}, asked())
-	require.ErrorContains(t, b.ApplyStaffing(ctx, record.Staffing{
+	require.ErrorContains(t, bundle.ApplyStaffing(ctx, record.Staffing{
 		Custom: []record.CustomPost{{Owner: "XW", Title: "副主任"}},
 	}), "已经有")
 
-	old := c
-	c.Title, c.Duties = "社区副主任", []procedure.Role{procedure.GridWorker}
-	require.NoError(t, b.ChangeCustomPost(ctx, c, today))
+	old := post
+	post.Title, post.Duties = "社区副主任", []procedure.Role{procedure.GridWorker}
+	require.NoError(t, bundle.ChangeCustomPost(ctx, post, today))
 	require.Empty(t, asked(), "a duty that was removed leaves no vacancy behind")
-	require.ErrorContains(t, b.ChangeCustomPost(ctx, c, today), "刚被修改过")
-	require.ErrorContains(t, b.ApplyStaffing(ctx, record.Staffing{Posts: old.Appoint(term)}), "刚被修改过")
-	c.Version, c.Duties = 2, append(c.Duties, procedure.Assistant)
-	require.NoError(t, b.ChangeCustomPost(ctx, c, today))
+	require.ErrorContains(t, bundle.ChangeCustomPost(ctx, post, today), "刚被修改过")
+	require.ErrorContains(t, bundle.ApplyStaffing(ctx, record.Staffing{Posts: old.Appoint(term)}), "刚被修改过")
+	post.Version, post.Duties = 2, append(post.Duties, procedure.Assistant)
+	require.NoError(t, bundle.ChangeCustomPost(ctx, post, today))
 	posts, said := held()
 	require.Equal(t, []string{"社区副主任 assistant 2026-09-21", "社区副主任 grid.worker 2026-09-01"}, said)
 
-	require.NoError(t, b.EndPost(ctx, posts[1].ID, "2026-09-20"))
+	require.NoError(t, bundle.EndPost(ctx, posts[1].ID, "2026-09-20"))
 	posts, _ = held()
 	require.Empty(t, posts)
 
-	require.NoError(t, b.ApplyStaffing(ctx, record.Staffing{Posts: c.Appoint(term)}))
+	require.NoError(t, bundle.ApplyStaffing(ctx, record.Staffing{Posts: post.Appoint(term)}))
 	posts, _ = held()
 	require.Len(t, posts, 2)
 	day, err := calendar.ParseDate(today)
 	require.NoError(t, err)
-	require.NoError(t, b.DeleteCustomPost(ctx, c.ID, day))
+	require.NoError(t, bundle.DeleteCustomPost(ctx, post.ID, day))
 	posts, _ = held()
 	require.Empty(t, posts)
-	left, err := b.CustomPosts(ctx)
+	left, err := bundle.CustomPosts(ctx)
 	require.NoError(t, err)
 	require.Empty(t, left)
 }

@@ -12,8 +12,8 @@ import (
 )
 
 // testFamily: a case finds its parent, its children and its siblings, each only for whoever sees that case.
-func testFamily(t *testing.T, b storetest.Bundle) {
-	storetest.SaveTree(t, b)
+func testFamily(t *testing.T, bundle storetest.Bundle) {
+	storetest.SaveTree(t, bundle)
 	ctx := t.Context()
 	open := func(number, parent string) *storetest.Script {
 		f := procedure.Filing{Case: number, Kind: storetest.Kind, District: "XW", Initiator: storetest.Initiator}
@@ -35,13 +35,13 @@ func testFamily(t *testing.T, b storetest.Bundle) {
 		open("XW-3", "XW-2"),
 		open("XW-0", ""),
 	} {
-		storetest.AppendAll(t, b, s)
+		storetest.AppendAll(t, bundle, s)
 	}
-	rare, err := b.RareEvents(ctx, "XW-P")
+	rare, err := bundle.RareEvents(ctx, "XW-P")
 	require.NoError(t, err)
 	require.Equal(t, []int64{2, 4}, slicex.Map(rare, func(e procedure.Event) int64 { return e.Seq }),
 		"the two openings")
-	early, err := b.EventsOfTypes(ctx, "XW-P", 3, []procedure.EventType{procedure.ChildOpened, procedure.CaseCorrected})
+	early, err := bundle.EventsOfTypes(ctx, "XW-P", 3, []procedure.EventType{procedure.ChildOpened, procedure.CaseCorrected})
 	require.NoError(t, err)
 	require.Equal(t, rare[:1], early)
 	numbers := func(list []record.Case) []string {
@@ -54,24 +54,24 @@ func testFamily(t *testing.T, b storetest.Bundle) {
 		return out
 	}
 	look := func() {
-		alone, err := b.Family(ctx, storetest.Everything, "XW-0")
+		alone, err := bundle.Family(ctx, storetest.Everything, "XW-0")
 		require.NoError(t, err)
 		require.Nil(t, alone)
 
-		f, err := b.Family(ctx, storetest.Everything, "XW-2")
+		f, err := bundle.Family(ctx, storetest.Everything, "XW-2")
 		require.NoError(t, err)
 		require.Equal(t, "XW-P", f.Parent.Number)
 		require.Equal(t, []string{"XW-3"}, numbers(f.Children))
 		require.Equal(t, []string{"XW-1"}, numbers(f.Siblings))
 
-		f, err = b.Family(ctx, storetest.Everything, "XW-P")
+		f, err = bundle.Family(ctx, storetest.Everything, "XW-P")
 		require.NoError(t, err)
 		require.Nil(t, f.Parent)
 		require.Equal(t, []string{"XW-2", "XW-1"}, numbers(f.Children), "as they were opened")
 		require.Empty(t, f.Siblings)
 
 		street := record.Scope{{Holders: []procedure.Holder{storetest.StreetB}}}
-		f, err = b.Family(ctx, street, "XW-2")
+		f, err = bundle.Family(ctx, street, "XW-2")
 		require.NoError(t, err)
 		require.Equal(t, &record.Family{
 			Children: []record.Case{},
@@ -79,11 +79,11 @@ func testFamily(t *testing.T, b storetest.Bundle) {
 			Later:    []record.Case{},
 		}, f, "what is out of sight is not there")
 
-		ending, err := b.ChildrenEndingWith(ctx, "XW-P")
+		ending, err := bundle.ChildrenEndingWith(ctx, "XW-P")
 		require.NoError(t, err)
 		require.Equal(t, []string{"XW-2"}, ending)
 	}
 	look()
-	rebuild(t, b)
+	rebuild(t, bundle)
 	look()
 }

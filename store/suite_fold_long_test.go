@@ -56,19 +56,19 @@ func (s periodicScript) report(lane string, round int, by procedure.Actor) strin
 }
 
 // testFoldLong follows a case past the length at which appends read only its current rows.
-func testFoldLong(t *testing.T, b storetest.Bundle) {
+func testFoldLong(t *testing.T, bundle storetest.Bundle) {
 	const rounds = 140
-	s := periodicScript{storetest.NewScript("XW-ZR-2026-001")}
+	script := periodicScript{storetest.NewScript("XW-ZR-2026-001")}
 	stored := 0
 	appendNew := func(atOnce int) {
-		for events := range slices.Chunk(s.Events[stored:], atOnce) {
-			_, err := b.Append(t.Context(), s.Number, events)
+		for events := range slices.Chunk(script.Events[stored:], atOnce) {
+			_, err := bundle.Append(t.Context(), script.Number, events)
 			require.NoError(t, err)
 		}
-		stored = len(s.Events)
+		stored = len(script.Events)
 	}
 	currentTasks := func() (ids []string) {
-		desk, err := b.CurrentDesk(t.Context(), storetest.Everything, s.Number)
+		desk, err := bundle.CurrentDesk(t.Context(), storetest.Everything, script.Number)
 		require.NoError(t, err)
 		for _, task := range desk.Tasks {
 			ids = append(ids, task.ID)
@@ -77,15 +77,15 @@ func testFoldLong(t *testing.T, b storetest.Bundle) {
 	}
 	colleague := storetest.Officer
 	colleague.User = "colleague"
-	byColleague := s.report("1.1", 1, colleague)
-	slowAnswered := s.report("1.2", 1, storetest.Officer)
-	slowOpen := s.open("1.2", 2)
-	first := s.report("1.1", 2, storetest.Officer)
-	s.report("1.1", 3, storetest.Officer)
+	byColleague := script.report("1.1", 1, colleague)
+	slowAnswered := script.report("1.2", 1, storetest.Officer)
+	slowOpen := script.open("1.2", 2)
+	first := script.report("1.1", 2, storetest.Officer)
+	script.report("1.1", 3, storetest.Officer)
 	appendNew(100)
 	require.Len(t, currentTasks(), 5, "nothing is superseded in a short case")
 	hasSuperseded := func(n int) bool {
-		has, err := b.HasSupersededTasks(t.Context(), s.Number, n)
+		has, err := bundle.HasSupersededTasks(t.Context(), script.Number, n)
 		require.NoError(t, err)
 		return has
 	}
@@ -94,8 +94,8 @@ func testFoldLong(t *testing.T, b storetest.Bundle) {
 	var sameLane string
 	var newLanes []string
 	for round := 4; round <= rounds; round++ {
-		sameLane = s.report("1.1", round, storetest.Officer)
-		newLanes = append(newLanes, s.report(fmt.Sprintf("2.%d", round), round, storetest.Officer))
+		sameLane = script.report("1.1", round, storetest.Officer)
+		newLanes = append(newLanes, script.report(fmt.Sprintf("2.%d", round), round, storetest.Officer))
 		if round == rounds-2 {
 			appendNew(100)
 		}
@@ -105,7 +105,7 @@ func testFoldLong(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, []string{
 		byColleague, slowAnswered, slowOpen, newLanes[last-1], sameLane, newLanes[last],
 	}, currentTasks())
-	whole, err := b.CaseDesk(t.Context(), storetest.Everything, s.Number)
+	whole, err := bundle.CaseDesk(t.Context(), storetest.Everything, script.Number)
 	require.NoError(t, err)
 	require.Len(t, whole.Tasks, 5+2*(rounds-3))
 	require.Len(t, whole.Superseded, len(whole.Tasks)-6)
@@ -113,38 +113,38 @@ func testFoldLong(t *testing.T, b storetest.Bundle) {
 	require.True(t, hasSuperseded(len(whole.Superseded)))
 	require.False(t, hasSuperseded(len(whole.Superseded)+1))
 	currentClocks := func(named ...string) []string {
-		clocks, err := b.CurrentDeadlines(t.Context(), s.Number, named)
+		clocks, err := bundle.CurrentDeadlines(t.Context(), script.Number, named)
 		require.NoError(t, err)
 		return slicex.Map(clocks, func(d record.Deadline) string { return d.Clock })
 	}
 	require.Equal(t, []string{"1.2#2"}, currentClocks(), "only one clock runs")
 	require.Equal(t, []string{"1.1#1", "1.2#2", "1.1#9"}, currentClocks("1.1#9", "", "1.2#2", "1.1#1"))
 
-	sizes, err := b.CaseSizes(t.Context(), int64(stored))
+	sizes, err := bundle.CaseSizes(t.Context(), int64(stored))
 	require.NoError(t, err)
 	require.Equal(t, []record.CaseSize{
-		{Opened: record.Opened{Case: s.Number, Since: s.Events[stored-1].At.UTC()}},
+		{Opened: record.Opened{Case: script.Number, Since: script.Events[stored-1].At.UTC()}},
 	}, sizes)
-	sizes, err = b.CaseSizes(t.Context(), int64(stored+1))
+	sizes, err = bundle.CaseSizes(t.Context(), int64(stored+1))
 	require.NoError(t, err)
 	require.Empty(t, sizes)
 
 	// Events may name rows that are not current.
-	s.Add(procedure.TaskReopened, storetest.Officer, "", procedure.Tasked{Task: first})
-	s.Add(procedure.ClockPaused, procedure.SystemEngine, "", procedure.Clocked{Clock: "1.2#2"})
-	s.Add(procedure.TaskRead, storetest.Officer, "", procedure.Tasked{Task: slowOpen})
+	script.Add(procedure.TaskReopened, storetest.Officer, "", procedure.Tasked{Task: first})
+	script.Add(procedure.ClockPaused, procedure.SystemEngine, "", procedure.Clocked{Clock: "1.2#2"})
+	script.Add(procedure.TaskRead, storetest.Officer, "", procedure.Tasked{Task: slowOpen})
 	appendNew(1)
-	kase, err := b.Case(t.Context(), storetest.Everything, s.Number)
+	kase, err := bundle.Case(t.Context(), storetest.Everything, script.Number)
 	require.NoError(t, err)
 	require.Equal(t, 2, kase.OpenTasks)
 	require.True(t, kase.Paused)
-	clocks, err := b.ClockDeadlines(t.Context(), s.Number, "1.2#2")
+	clocks, err := bundle.ClockDeadlines(t.Context(), script.Number, "1.2#2")
 	require.NoError(t, err)
 	require.Len(t, clocks, 1)
 	require.Equal(t, "paused", clocks[0].State)
 	require.Equal(t, []string{"1.2#2"}, currentClocks(), "a paused clock has not stopped")
 
-	s.Add(procedure.TaskAnswered, storetest.Officer, "", procedure.Answered{
+	script.Add(procedure.TaskAnswered, storetest.Officer, "", procedure.Answered{
 		Task:   slowOpen,
 		Stage:  "review",
 		Round:  2,
@@ -152,8 +152,8 @@ func testFoldLong(t *testing.T, b storetest.Bundle) {
 		Amends: &procedure.Amends{Title: "改了名称"},
 	})
 	appendNew(1)
-	tasks, err := b.CaseTasks(t.Context(), s.Number)
+	tasks, err := bundle.CaseTasks(t.Context(), script.Number)
 	require.NoError(t, err)
 	require.False(t, slices.ContainsFunc(tasks, func(task record.Task) bool { return task.CaseTitle != "改了名称" }))
-	requireRebuildKeeps(t, b, everyTable...)
+	requireRebuildKeeps(t, bundle, everyTable...)
 }

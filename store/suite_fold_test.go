@@ -23,17 +23,17 @@ var (
 	}, projections...)
 )
 
-func testFold(t *testing.T, b storetest.Bundle) {
-	storetest.SaveTree(t, b)
-	s := storetest.Full("XW-ZR-2026-001")
-	storetest.AppendAll(t, b, s)
+func testFold(t *testing.T, bundle storetest.Bundle) {
+	storetest.SaveTree(t, bundle)
+	script := storetest.Full("XW-ZR-2026-001")
+	storetest.AppendAll(t, bundle, script)
 	ctx := t.Context()
-	desk, err := b.CaseDesk(ctx, storetest.Everything, s.Number)
+	desk, err := bundle.CaseDesk(ctx, storetest.Everything, script.Number)
 	require.NoError(t, err)
-	closed := s.Events[len(s.Events)-1].At
-	due := s.Events[23].At.AddDate(0, 0, 3)
+	closed := script.Events[len(script.Events)-1].At
+	due := script.Events[23].At.AddDate(0, 0, 3)
 	require.Equal(t, record.Case{
-		Number:        s.Number,
+		Number:        script.Number,
 		Kind:          storetest.Kind,
 		KindName:      "社区工作准入",
 		Version:       1,
@@ -50,18 +50,18 @@ func testFold(t *testing.T, b storetest.Bundle) {
 		StartedAt:     storetest.Now.UTC(),
 		ClosedAt:      &closed,
 		ChangedAt:     closed,
-		Seq:           int64(len(s.Events)),
+		Seq:           int64(len(script.Events)),
 		NextDue:       &due,
 		NextDay:       "2026-09-05",
 		NextTitle:     "形式审查",
 		NextWho:       "石板桥街道办事处",
 		OpenTasks:     1,
 	}, desk.Case)
-	c, err := b.Case(ctx, storetest.Everything, s.Number)
+	c, err := bundle.Case(ctx, storetest.Everything, script.Number)
 	require.NoError(t, err)
 	require.Equal(t, desk.Case, c)
 
-	tasks, err := b.CaseTasks(ctx, s.Number)
+	tasks, err := bundle.CaseTasks(ctx, script.Number)
 	require.NoError(t, err)
 	require.Equal(t, tasks, desk.Tasks)
 	require.Len(t, tasks, 3)
@@ -80,31 +80,31 @@ func testFold(t *testing.T, b storetest.Bundle) {
 
 	require.Len(t, desk.Stages, 1)
 	require.Equal(t, "同意 1", desk.Stages[0].Text)
-	deadlines, err := b.CaseDeadlines(ctx, s.Number)
+	deadlines, err := bundle.CaseDeadlines(ctx, script.Number)
 	require.NoError(t, err)
 	require.Len(t, deadlines, 1)
 	require.Equal(t, "stopped", deadlines[0].State)
 	require.NotNil(t, deadlines[0].Stopped)
 	require.Equal(t, 15, deadlines[0].Deadline.Rule.Period.N)
-	waits, err := b.CaseWaits(ctx, s.Number)
+	waits, err := bundle.CaseWaits(ctx, script.Number)
 	require.NoError(t, err)
 	require.Len(t, waits, 2)
 	require.NotNil(t, waits[0].Closed)
 	require.Nil(t, waits[1].Closed)
-	open, err := b.OpenWaits(ctx, []string{s.Number, "XW-ZR-2026-999"})
+	open, err := bundle.OpenWaits(ctx, []string{script.Number, "XW-ZR-2026-999"})
 	require.NoError(t, err)
 	require.Equal(t, waits[1:], open)
-	copies, err := b.CaseCopies(ctx, s.Number)
+	copies, err := bundle.CaseCopies(ctx, script.Number)
 	require.NoError(t, err)
 	require.Len(t, copies, 1)
 	require.Equal(t, "示例-区长", copies[0].ReadBy)
-	notices, err := b.CaseNotices(ctx, s.Number)
+	notices, err := bundle.CaseNotices(ctx, script.Number)
 	require.NoError(t, err)
 	require.Len(t, notices, 1)
-	lists, err := b.Lists(ctx, "XW")
+	lists, err := bundle.Lists(ctx, "XW")
 	require.NoError(t, err)
 	require.Len(t, lists, 1)
-	require.Equal(t, s.Number, lists[0].Case)
+	require.Equal(t, script.Number, lists[0].Case)
 }
 
 func testRebuild(t *testing.T, b storetest.Bundle) {

@@ -142,10 +142,10 @@ func testIndicatorTimely(t *testing.T, b storetest.Bundle) {
 	require.Empty(t, behind(t, b, storetest.Everything, src, inMonth("XW", time.September)))
 }
 
-func testIndicatorAnswers(t *testing.T, b storetest.Bundle) {
-	storetest.SaveTree(t, b)
+func testIndicatorAnswers(t *testing.T, bundle storetest.Bundle) {
+	storetest.SaveTree(t, bundle)
 	file := func(day int) *storetest.Script {
-		return storetest.File(t, b.Store, storetest.Kind, "XW", "0101", storetest.Now.AddDate(0, 0, day-1), `{}`)
+		return storetest.File(t, bundle.Store, storetest.Kind, "XW", "0101", storetest.Now.AddDate(0, 0, day-1), `{}`)
 	}
 	again, advised, several, back := file(1), file(2), file(3), file(5)
 	again.Says("callback", 9, storetest.StreetA, "", "unsolved")
@@ -159,7 +159,7 @@ func testIndicatorAnswers(t *testing.T, b storetest.Bundle) {
 		Task: back.Says("callback", 1, storetest.StreetA, "", "satisfied"),
 	})
 	for _, s := range []*storetest.Script{again, advised, several, back} {
-		storetest.AppendAll(t, b, s)
+		storetest.AppendAll(t, bundle, s)
 	}
 	src := indicators.Source{
 		Way:     indicators.Answers,
@@ -174,15 +174,15 @@ func testIndicatorAnswers(t *testing.T, b storetest.Bundle) {
 			"09-02 0101 回访：unsolved false",
 			"09-01 0101 回访：satisfied true",
 		},
-		behind(t, b, storetest.Everything, src, inMonth("0101", time.September)),
+		behind(t, bundle, storetest.Everything, src, inMonth("0101", time.September)),
 		"of the community, although the street has asked",
 	)
-	require.Empty(t, behind(t, b, storetest.Everything, src, inMonth("0101", time.October)))
-	require.Empty(t, behind(t, b, otherStreet, src, inMonth("XW", time.September)))
+	require.Empty(t, behind(t, bundle, storetest.Everything, src, inMonth("0101", time.October)))
+	require.Empty(t, behind(t, bundle, otherStreet, src, inMonth("XW", time.September)))
 	src.Answers, src.Except = []procedure.Answer{"explained"}, []procedure.Answer{"satisfied"}
 	require.Equal(t,
 		[]string{"09-03 0101 回访：explained true", "09-02 0101 回访：unsolved false"},
-		behind(t, b, storetest.Everything, src, inMonth("0101", time.September)),
+		behind(t, bundle, storetest.Everything, src, inMonth("0101", time.September)),
 		"no earlier round stands in for an answer that is left out",
 	)
 
@@ -195,16 +195,16 @@ func testIndicatorAnswers(t *testing.T, b storetest.Bundle) {
 	settled.Says("callback", 1, storetest.StreetA, "", "satisfied")
 	settled.SetDay(time.September, 9, 9).OpenTask("归档", osmanthus, endOf(time.September, 10))
 	for _, s := range []*storetest.Script{overdue, waiting, settled} {
-		storetest.AppendAll(t, b, s)
+		storetest.AppendAll(t, bundle, s)
 	}
 	const owed = "09-10 0101 办理：超期未办 false"
 	require.Equal(t, []string{owed, "09-03 0101 回访：explained true", "09-02 0101 回访：unsolved false"},
-		behind(t, b, storetest.Everything, src, inMonth("0101", time.September)))
+		behind(t, bundle, storetest.Everything, src, inMonth("0101", time.September)))
 	october := inMonth("0101", time.October)
-	require.Empty(t, behind(t, b, storetest.Everything, src, october), "it has not begun")
+	require.Empty(t, behind(t, bundle, storetest.Everything, src, october), "it has not begun")
 	october.Now = october.Now.AddDate(0, 1, 0)
-	require.Equal(t, []string{owed}, behind(t, b, storetest.Everything, src, october))
-	require.Empty(t, behind(t, b, otherStreet, src, inMonth("XW", time.September)))
+	require.Equal(t, []string{owed}, behind(t, bundle, storetest.Everything, src, october))
+	require.Empty(t, behind(t, bundle, otherStreet, src, inMonth("XW", time.September)))
 
 	// Another unit's late task is not the community's failure. The total period is.
 	elsewhere, total := file(9), file(10)
@@ -215,20 +215,20 @@ func testIndicatorAnswers(t *testing.T, b storetest.Bundle) {
 			Clock:    clock,
 			Deadline: calendar.Deadline{Anchor: storetest.Now, Due: *endOf(time.September, 11)},
 		})
-		storetest.AppendAll(t, b, s)
+		storetest.AppendAll(t, bundle, s)
 	}
 	october.Now = storetest.Now.AddDate(0, 1, 9)
 	require.Equal(t, []string{"09-11 0101 派单：超过全程时限，还没有办完 false", owed},
-		behind(t, b, storetest.Everything, src, october))
+		behind(t, bundle, storetest.Everything, src, october))
 	anew := calendar.Deadline{Anchor: *endOf(time.September, 14), Due: *endOf(time.December, 25)}
 	total.SetDay(time.September, 15, 9).Add(procedure.ClockStarted, procedure.SystemEngine, "",
 		procedure.Clocked{Clock: "total", Deadline: anew})
-	storetest.AppendAll(t, b, total)
-	require.Equal(t, []string{owed}, behind(t, b, storetest.Everything, src, october),
+	storetest.AppendAll(t, bundle, total)
+	require.Equal(t, []string{owed}, behind(t, bundle, storetest.Everything, src, october),
 		"a period that has started anew is in time")
 
 	// A report that was filed in the wrong community counts for the right one.
-	moved := storetest.File(t, b.Store, storetest.Kind, "XW", "XW", storetest.Now, `{}`)
+	moved := storetest.File(t, bundle.Store, storetest.Kind, "XW", "XW", storetest.Now, `{}`)
 	moved.Add(procedure.TaskAnswered, storetest.Officer, "", procedure.Answered{
 		Task:   moved.OpenTask("更正", osmanthus, nil),
 		Stage:  "更正",
@@ -238,11 +238,11 @@ func testIndicatorAnswers(t *testing.T, b storetest.Bundle) {
 	})
 	moved.AnswerTask(moved.OpenTask("办理", storetest.StreetB, nil), "办理", storetest.StreetB, false)
 	moved.Says("again", 1, storetest.Office, "", "explained")
-	storetest.AppendAll(t, b, moved)
+	storetest.AppendAll(t, bundle, moved)
 	src.Stage, src.Kind = "again", storetest.Kind
-	require.NotContains(t, behind(t, b, storetest.Everything, src, inMonth("0101", time.September)),
+	require.NotContains(t, behind(t, bundle, storetest.Everything, src, inMonth("0101", time.September)),
 		"09-01 XW 回访：explained true")
-	require.Contains(t, behind(t, b, storetest.Everything, src, inMonth("XW-02", time.September)),
+	require.Contains(t, behind(t, bundle, storetest.Everything, src, inMonth("XW-02", time.September)),
 		"09-01 XW 回访：explained true")
 
 	// A call back does not count once the resident has reopened the case.
@@ -265,15 +265,15 @@ func testIndicatorAnswers(t *testing.T, b storetest.Bundle) {
 			Answer: answer,
 			Label:  string(answer),
 		})
-		storetest.AppendAll(t, b, s)
+		storetest.AppendAll(t, bundle, s)
 		src.Stage = "ask"
 		reopened := fmt.Sprintf("09-%d 0101 回访：办结后居民要求重办 false", day)
-		require.NotContains(t, behind(t, b, storetest.Everything, src, inMonth("0101", time.September)), reopened)
+		require.NotContains(t, behind(t, bundle, storetest.Everything, src, inMonth("0101", time.September)), reopened)
 		again := storetest.Filing("again/" + s.Number)
 		again.Command.Filing.Follows, again.Command.Filing.Most = s.Number, 1
-		_, _, err := b.Store.StartCase(t.Context(), again)
+		_, _, err := bundle.Store.StartCase(t.Context(), again)
 		require.NoError(t, err)
-		require.Contains(t, behind(t, b, storetest.Everything, src, inMonth("0101", time.September)), reopened)
+		require.Contains(t, behind(t, bundle, storetest.Everything, src, inMonth("0101", time.September)), reopened)
 	}
 }
 

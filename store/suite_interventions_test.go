@@ -14,11 +14,11 @@ import (
 
 // testInterventions: a termination or the withdrawal of a complaint is audited once.
 // The auditor is told only as long as its district has no supervisor.
-func testInterventions(t *testing.T, b storetest.Bundle) {
-	storetest.SaveTree(t, b)
+func testInterventions(t *testing.T, bundle storetest.Bundle) {
+	storetest.SaveTree(t, bundle)
 	appoint := func(user, unit string, role procedure.Role) {
-		storetest.SaveUsers(t, b, user)
-		require.NoError(t, b.SavePost(t.Context(), record.Post{
+		storetest.SaveUsers(t, bundle, user)
+		require.NoError(t, bundle.SavePost(t.Context(), record.Post{
 			ID:   user,
 			User: user,
 			Unit: unit,
@@ -30,12 +30,12 @@ func testInterventions(t *testing.T, b storetest.Bundle) {
 		s := storetest.NewScript(number)
 		command := newAnswer("end-"+number, number, storetest.Officer, "重复")
 		command.Action, command.SecondPerson = procedure.ActTerminate, secondPerson
-		storetest.Submit(t, b, command)
+		storetest.Submit(t, bundle, command)
 		s.Add(procedure.CaseClosed, storetest.Officer, command.ID, procedure.Closed{
 			Outcome: procedure.Outcome{State: procedure.Terminated},
 		})
-		storetest.AppendAll(t, b, s)
-		storetest.AppendAll(t, b, s)
+		storetest.AppendAll(t, bundle, s)
+		storetest.AppendAll(t, bundle, s)
 	}
 	appoint("auditor", "XW-GV", procedure.Auditor)
 	appoint("elsewhere", "LH-CZ", procedure.Supervision)
@@ -55,18 +55,18 @@ func testInterventions(t *testing.T, b storetest.Bundle) {
 		s.Add(procedure.CaseStarted, storetest.Officer, "", procedure.Started{Filing: filing})
 		command := newAnswer("end-"+number, number, storetest.Officer, "登记错了")
 		command.Action = procedure.ActWithdraw
-		storetest.Submit(t, b, command)
+		storetest.Submit(t, bundle, command)
 		s.Add(procedure.CaseClosed, storetest.Officer, command.ID, procedure.Closed{
 			Outcome: procedure.Outcome{State: procedure.Withdrawn},
 		})
-		storetest.AppendAll(t, b, s)
+		storetest.AppendAll(t, bundle, s)
 	}
 	abandoned := storetest.NewScript("C")
 	abandoned.Add(procedure.CaseClosed, storetest.Officer, "", procedure.Closed{
 		Outcome: procedure.Outcome{State: procedure.Terminated},
 	})
 	for range 2 {
-		require.NoError(t, b.AppendAbandonment(t.Context(), "C", abandoned.Events, record.RepairRequest{
+		require.NoError(t, bundle.AppendAbandonment(t.Context(), "C", abandoned.Events, record.RepairRequest{
 			ID:           "end-C",
 			Reason:       "损坏",
 			SecondPerson: "示例-督",
@@ -80,9 +80,9 @@ func testInterventions(t *testing.T, b storetest.Bundle) {
 			"撤销投诉 D 理由:→登记错了 复核人:→没有经过复核",
 			"终止办件 C 理由:→损坏 复核人:→示例-督",
 		},
-		storetest.AuditLines(t, b, record.AuditFilter{Kind: record.AuditIntervention, Area: "/T/XW/"}),
+		storetest.AuditLines(t, bundle, record.AuditFilter{Kind: record.AuditIntervention, Area: "/T/XW/"}),
 	)
-	told := slices.DeleteFunc(storetest.OutboxOf(t, b), func(line string) bool {
+	told := slices.DeleteFunc(storetest.OutboxOf(t, bundle), func(line string) bool {
 		return !strings.HasPrefix(line, "update")
 	})
 	require.Equal(t, []string{

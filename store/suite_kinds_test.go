@@ -38,12 +38,12 @@ func scriptOf(t *testing.T, number string, kind procedure.Kind) *storetest.Scrip
 
 // testScopeKinds: what was delegated for one procedure is seen for that procedure only: in lists, boxes, counts, copies
 // and the feed. Each way in which a grant lets one see is tried alone.
-func testScopeKinds(t *testing.T, b storetest.Bundle) {
-	storetest.SaveTree(t, b)
+func testScopeKinds(t *testing.T, bundle storetest.Bundle) {
+	storetest.SaveTree(t, bundle)
 	ctx := t.Context()
 	const first, second = "XW-ZR-2026-001", "XW-TZ-2026-001"
-	storetest.AppendAll(t, b, scriptOf(t, first, storetest.Kind))
-	storetest.AppendAll(t, b, scriptOf(t, second, otherKind))
+	storetest.AppendAll(t, bundle, scriptOf(t, first, storetest.Kind))
+	storetest.AppendAll(t, bundle, scriptOf(t, second, otherKind))
 	numbers := []string{first, second}
 	day := storetest.Now.Format("2006-01-02")
 
@@ -53,7 +53,7 @@ func testScopeKinds(t *testing.T, b storetest.Bundle) {
 		got := map[string][]string{}
 		saw := func(where, number string) { got[where] = append(got[where], number) }
 		for where, f := range map[string]record.CaseFilter{"cases": {}, "mine": {Mine: true}} {
-			page, err := b.Cases(ctx, s, f)
+			page, err := bundle.Cases(ctx, s, f)
 			require.NoError(t, err)
 			for _, c := range page.Items {
 				saw(where, c.Number)
@@ -65,33 +65,33 @@ func testScopeKinds(t *testing.T, b storetest.Bundle) {
 			"done":    {Box: record.BoxDone},
 			"overdue": {Box: record.BoxOverdue},
 		} {
-			page, err := b.Tasks(ctx, s, f)
+			page, err := bundle.Tasks(ctx, s, f)
 			require.NoError(t, err)
 			for _, task := range page.Items {
 				saw(where, task.Case)
 			}
 		}
 		for where, unread := range map[string]bool{"copies": false, "unread": true} {
-			page, err := b.Copies(ctx, s, unread, "", 0)
+			page, err := bundle.Copies(ctx, s, unread, "", 0)
 			require.NoError(t, err)
 			for _, c := range page.Items {
 				saw(where, c.Case)
 			}
 		}
-		feed, err := b.Visible(ctx, s, numbers)
+		feed, err := bundle.Visible(ctx, s, numbers)
 		require.NoError(t, err)
 		for _, number := range numbers {
 			if feed[number] {
 				saw("feed", number)
 			}
-			if _, err := b.Case(ctx, s, number); err == nil {
+			if _, err := bundle.Case(ctx, s, number); err == nil {
 				saw("case", number)
 			}
-			if _, err := b.Task(ctx, s, number+"/2"); err == nil {
+			if _, err := bundle.Task(ctx, s, number+"/2"); err == nil {
 				saw("task", number)
 			}
 		}
-		counts, err := b.Counts(ctx, s, day)
+		counts, err := bundle.Counts(ctx, s, day)
 		require.NoError(t, err)
 		require.Equal(t, record.Counts{
 			Todo:    len(got["todo"]),

@@ -37,7 +37,7 @@ type latenessRoute struct {
 	script  func(dueCase)
 }
 
-func listLatenessRoutes(t *testing.T, b storetest.Bundle) []latenessRoute {
+func listLatenessRoutes(t *testing.T, bundle storetest.Bundle) []latenessRoute {
 	engine, operator := procedure.SystemEngine, procedure.Actor{User: "ops", Role: procedure.Operator}
 	other := procedure.Holder{Unit: "XW-02", Role: procedure.StreetOffice}
 	pauses := func(day int) func(dueCase) {
@@ -65,7 +65,7 @@ func listLatenessRoutes(t *testing.T, b storetest.Bundle) []latenessRoute {
 				Amends:   procedure.Amends{Version: 2},
 				Proposal: proposal,
 			})
-			c.submitFor(t, b)
+			c.submitFor(t, bundle)
 			extends(engine, moved)(c)
 		}
 	}
@@ -76,7 +76,7 @@ func listLatenessRoutes(t *testing.T, b storetest.Bundle) []latenessRoute {
 				c.on(14, procedure.CorrectionProposed, procedure.Proposal{Task: c.task})
 			}
 			c.answer(14, false, &procedure.Happened{Day: inSeptember(9)})
-			c.submitFor(t, b)
+			c.submitFor(t, bundle)
 		}
 	}
 	return []latenessRoute{
@@ -113,7 +113,7 @@ func listLatenessRoutes(t *testing.T, b storetest.Bundle) []latenessRoute {
 			counted: 1,
 			script: func(c dueCase) {
 				c.on(12, procedure.CorrectionProposed, procedure.Proposal{})
-				c.submitFor(t, b)
+				c.submitFor(t, bundle)
 				proposal, task, stage := int64(len(c.Events)), c.Number+".90", procedure.ConfirmationStage
 				c.on(12, procedure.TaskOpened, procedure.Opened{
 					Task:   task,

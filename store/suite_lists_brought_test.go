@@ -60,9 +60,9 @@ func testListsBrought(t *testing.T, b storetest.Bundle) {
 
 // testListsAdmitted: the entry of an admitted matter and its notice say the work and the conditions, which never went
 // through the engine.
-func testListsAdmitted(t *testing.T, b storetest.Bundle) {
+func testListsAdmitted(t *testing.T, bundle storetest.Bundle) {
 	ctx := t.Context()
-	require.NoError(t, b.SaveUnit(ctx, record.Unit{
+	require.NoError(t, bundle.SaveUnit(ctx, record.Unit{
 		Code:  "0101",
 		Name:  "槐荫社区",
 		Level: procedure.Community,
@@ -70,12 +70,12 @@ func testListsAdmitted(t *testing.T, b storetest.Bundle) {
 	}))
 	start := storetest.Filing("start")
 	start.Form = json.RawMessage(`{"title":"摸底","content":"引导调查员入户","start":"2026-10-26","end":"2026-12-20","communities":["0101"],"person_days":5}`)
-	c, _, err := b.StartCase(ctx, start)
+	command, _, err := bundle.StartCase(ctx, start)
 	require.NoError(t, err)
 	decide := Command("decide")
-	decide.Case, decide.Opinion = c.Case, "只在工作日入户"
-	storetest.Submit(t, b, decide)
-	s := storetest.NewScript(c.Case)
+	decide.Case, decide.Opinion = command.Case, "只在工作日入户"
+	storetest.Submit(t, bundle, decide)
+	s := storetest.NewScript(command.Case)
 	task := s.Task(storetest.Office, 3)
 	s.Add(procedure.TaskAnswered, storetest.Officer, "decide", procedure.Answered{
 		Task:   task,
@@ -87,60 +87,60 @@ func testListsAdmitted(t *testing.T, b storetest.Bundle) {
 		District: "XW",
 		Version:  "2026.1",
 		Changes: []procedure.ListChange{
-			{Op: "add", Item: procedure.ListItem{Title: "摸底", Kind: "assist", Part: "按准入决定协助", Case: c.Case}},
+			{Op: "add", Item: procedure.ListItem{Title: "摸底", Kind: "assist", Part: "按准入决定协助", Case: command.Case}},
 		},
 	})
 	s.Add(procedure.NoticePosted, procedure.SystemEngine, "", procedure.Posted{
-		Notice:  c.Case + ".n5",
+		Notice:  command.Case + ".n5",
 		Title:   "变更公告",
 		Text:    "清单 2026.1 版施行。",
 		Version: "2026.1",
 	})
-	storetest.AppendAll(t, b, s)
-	storetest.AppendAll(t, b, s) // a repetition, as after a lost reply, is the same
-	list, err := b.List(ctx, "XW", "")
+	storetest.AppendAll(t, bundle, s)
+	storetest.AppendAll(t, bundle, s) // a repetition, as after a lost reply, is the same
+	list, err := bundle.List(ctx, "XW", "")
 	require.NoError(t, err)
 	require.Equal(t, "引导调查员入户", list.Items[0].Part)
 	require.Equal(t, "只在工作日入户\n每社区工作量 5 人·天", list.Items[0].Conditions)
 	require.Equal(t, []string{"槐荫社区"}, list.Items[0].Communities)
-	notice, err := b.Notice(ctx, c.Case+".n5")
+	notice, err := bundle.Notice(ctx, command.Case+".n5")
 	require.NoError(t, err)
 	for _, part := range []string{"清单 2026.1 版施行。", "引导调查员入户", "只在工作日入户", "槐荫社区", "2026年12月20日"} {
 		require.True(t, strings.Contains(notice.Text, part), notice.Text)
 	}
-	requireRebuildKeeps(t, b, projections...)
-	require.Empty(t, verifyCase(t, b, c.Case).Broken)
+	requireRebuildKeeps(t, bundle, projections...)
+	require.Empty(t, verifyCase(t, bundle, command.Case).Broken)
 
-	running, err := b.Running(ctx, "XW", storetest.Kind)
+	running, err := bundle.Running(ctx, "XW", storetest.Kind)
 	require.NoError(t, err)
 	require.Len(t, running, 0, "the applicant's unit is not known here")
-	require.NoError(t, b.SaveUnit(ctx, record.Unit{
+	require.NoError(t, bundle.SaveUnit(ctx, record.Unit{
 		Code:  storetest.Initiator.Unit,
 		Name:  "区财政局",
 		Level: procedure.Department,
 		Path:  "/x/",
 	}))
-	running, err = b.Running(ctx, "XW", storetest.Kind)
+	running, err = bundle.Running(ctx, "XW", storetest.Kind)
 	require.NoError(t, err)
-	require.Equal(t, c.Case, running[0].Number)
+	require.Equal(t, command.Case, running[0].Number)
 	require.Equal(t, "区财政局", running[0].UnitName)
 	require.Equal(t, storetest.Initiator.Unit, running[0].Unit)
-	kase, err := b.Case(ctx, record.Scope{{Everything: true}}, c.Case)
+	kase, err := bundle.Case(ctx, record.Scope{{Everything: true}}, command.Case)
 	require.NoError(t, err)
 	for title, want := range map[string][]procedure.Filed{kase.Title: running, "另一件": nil} {
 		var found []procedure.Filed
-		for f, err := range b.RunningTitled(ctx, "XW", storetest.Kind, func(has string) bool { return has == title }) {
+		for f, err := range bundle.RunningTitled(ctx, "XW", storetest.Kind, func(has string) bool { return has == title }) {
 			require.NoError(t, err)
 			found = append(found, f)
 		}
 		require.Equal(t, want, found, title)
 	}
 	for unit, n := range map[string]int{storetest.Initiator.Unit: 1, "nowhere": 0} {
-		of, err := b.Concerning(ctx, unit, "other", storetest.Kind)
+		of, err := bundle.Concerning(ctx, unit, "other", storetest.Kind)
 		require.NoError(t, err)
 		require.Len(t, of, n, unit)
 	}
-	of, err := b.Concerning(ctx, storetest.Initiator.Unit, "other")
+	of, err := bundle.Concerning(ctx, storetest.Initiator.Unit, "other")
 	require.NoError(t, err)
 	require.Empty(t, of)
 
@@ -149,14 +149,14 @@ func testListsAdmitted(t *testing.T, b storetest.Bundle) {
 		code, parent string
 		n            int
 	}{{"0101", "elsewhere", 0}, {"0101", storetest.Initiator.Unit, 1}, {"0102", storetest.Initiator.Unit, 0}} {
-		require.NoError(t, b.SaveUnit(ctx, record.Unit{
+		require.NoError(t, bundle.SaveUnit(ctx, record.Unit{
 			Code:   u.code,
 			Name:   u.code,
 			Level:  procedure.Community,
 			Parent: u.parent,
 			Path:   "/x/" + u.code + "/",
 		}))
-		of, err = b.Mentioning(ctx, u.code, storetest.Kind)
+		of, err = bundle.Mentioning(ctx, u.code, storetest.Kind)
 		require.NoError(t, err)
 		require.Len(t, of, u.n, u)
 	}

@@ -14,7 +14,7 @@ import (
 	"gongzhi/store/storetest"
 )
 
-func testLists(t *testing.T, b storetest.Bundle) {
+func testLists(t *testing.T, bundle storetest.Bundle) {
 	ctx := t.Context()
 	item := func(no, title string) procedure.ListItem {
 		return procedure.ListItem{No: no, Title: title, Kind: "duty"}
@@ -26,27 +26,27 @@ func testLists(t *testing.T, b storetest.Bundle) {
 		Published: storetest.Now.UTC(),
 		Items:     []procedure.ListItem{item("A-1", "一"), item("A-2", "二")},
 	}
-	require.NoError(t, b.ImportList(ctx, first))
-	storetest.Refused(t, b.ImportList(ctx, first), store.CodeListExists)
+	require.NoError(t, bundle.ImportList(ctx, first))
+	storetest.Refused(t, bundle.ImportList(ctx, first), store.CodeListExists)
 	for _, version := range []string{"", "2026", "2026.0", "2026.01", "2026.-1", "x.1"} {
 		bad := first
 		bad.Version = version
-		storetest.Refused(t, b.ImportList(ctx, bad), store.CodeVersion)
+		storetest.Refused(t, bundle.ImportList(ctx, bad), store.CodeVersion)
 	}
 	for range 2 { // asking again with the same key gives the same answer
-		version, base, err := b.AllocateListVersion(ctx, "XW", 2026, "XW-ZR-2026-001/publish")
+		version, base, err := bundle.AllocateListVersion(ctx, "XW", 2026, "XW-ZR-2026-001/publish")
 		require.NoError(t, err)
 		require.Equal(t, []string{"2026.2", "2026.1"}, []string{version, base})
 	}
 	for i := 3; i <= 10; i++ {
-		version, base, err := b.AllocateListVersion(ctx, "XW", 2026, fmt.Sprint("key", i))
+		version, base, err := bundle.AllocateListVersion(ctx, "XW", 2026, fmt.Sprint("key", i))
 		require.NoError(t, err)
 		require.Equal(t, []string{fmt.Sprintf("2026.%d", i), fmt.Sprintf("2026.%d", i-1)}, []string{version, base})
 	}
-	version, base, err := b.AllocateListVersion(ctx, "XW", 2027, "next year")
+	version, base, err := bundle.AllocateListVersion(ctx, "XW", 2027, "next year")
 	require.NoError(t, err)
 	require.Equal(t, []string{"2027.1", "2026.10"}, []string{version, base})
-	version, base, err = b.AllocateListVersion(ctx, "LH", 2026, "other district")
+	version, base, err = bundle.AllocateListVersion(ctx, "LH", 2026, "other district")
 	require.NoError(t, err)
 	require.Equal(t, []string{"2026.1", ""}, []string{version, base})
 
@@ -58,11 +58,11 @@ func testLists(t *testing.T, b storetest.Bundle) {
 			Version:  version,
 			Changes:  changes,
 		})
-		storetest.AppendAll(t, b, s)
+		storetest.AppendAll(t, bundle, s)
 	}
 	titles := func(version string) string {
 		t.Helper()
-		v, err := b.List(ctx, "XW", version)
+		v, err := bundle.List(ctx, "XW", version)
 		require.NoError(t, err)
 		var all []string
 		for _, it := range v.Items {
@@ -82,7 +82,7 @@ func testLists(t *testing.T, b storetest.Bundle) {
 		procedure.ListChange{Op: "add", Item: item("", "五")})
 	publish("XW-ZR-2026-004", "2026.4", procedure.ListChange{Op: "add", Item: item("", "六")})
 	require.Equal(t, "一 三 四 五 六", titles("2026.4"))
-	four, err := b.List(ctx, "XW", "2026.4")
+	four, err := bundle.List(ctx, "XW", "2026.4")
 	require.NoError(t, err)
 	require.Equal(t, []string{"2026.3-1", "2026.3-2", "2026.4-1"}, []string{
 		four.Items[2].No, four.Items[3].No, four.Items[4].No,
@@ -90,19 +90,19 @@ func testLists(t *testing.T, b storetest.Bundle) {
 	publish("XW-ZR-2026-005", "2026.5", procedure.ListChange{Op: "remove", Item: four.Items[3]})
 	require.Equal(t, "壹 三 四 六", titles(""))
 
-	newest, err := b.List(ctx, "XW", "")
+	newest, err := bundle.List(ctx, "XW", "")
 	require.NoError(t, err)
 	require.Equal(t, "2026.10", newest.Version)
-	lists, err := b.Lists(ctx, "XW")
+	lists, err := bundle.Lists(ctx, "XW")
 	require.NoError(t, err)
 	require.Len(t, lists, 6)
 	require.Equal(t, "2026.10", lists[0].Version)
-	requireRebuildKeeps(t, b, projections...)
+	requireRebuildKeeps(t, bundle, projections...)
 	for _, version := range []string{"2026.6", "nonsense"} {
-		_, err = b.List(ctx, "XW", version)
+		_, err = bundle.List(ctx, "XW", version)
 		storetest.Refused(t, err, store.CodeList)
 	}
-	_, err = b.List(ctx, "nowhere", "")
+	_, err = bundle.List(ctx, "nowhere", "")
 	storetest.Refused(t, err, store.CodeList)
 }
 

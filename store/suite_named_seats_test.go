@@ -15,12 +15,12 @@ import (
 
 // testNamedSeats: named units and people, and a post of the district's own, through a departure, a
 // merge and a new title.
-func testNamedSeats(t *testing.T, b storetest.Bundle) {
+func testNamedSeats(t *testing.T, bundle storetest.Bundle) {
 	ctx, today := adminOn(t, 0), calendar.DateOf(storetest.Now)
-	addBelow(t, b, "", "LH", "临河区", procedure.District)
-	addBelow(t, b, "LH", "LH-A", "甲局", procedure.Department)
-	addBelow(t, b, "LH", "LH-B", "乙局", procedure.Department)
-	c := record.CustomPost{
+	addBelow(t, bundle, "", "LH", "临河区", procedure.District)
+	addBelow(t, bundle, "LH", "LH-A", "甲局", procedure.Department)
+	addBelow(t, bundle, "LH", "LH-B", "乙局", procedure.Department)
+	post := record.CustomPost{
 		ID:      "cashier",
 		Owner:   "LH",
 		Title:   "出纳",
@@ -30,23 +30,23 @@ func testNamedSeats(t *testing.T, b storetest.Bundle) {
 	}
 	staffing := record.Staffing{
 		Users:  []record.User{{ID: "an", Name: "示例-安"}, {ID: "bo", Name: "示例-柏"}},
-		Custom: []record.CustomPost{c},
+		Custom: []record.CustomPost{post},
 	}
 	for _, p := range [][2]string{{"an", "LH-A"}, {"an", "LH-B"}, {"bo", "LH-B"}} {
-		staffing.Posts = append(staffing.Posts, c.Appoint(record.Post{
+		staffing.Posts = append(staffing.Posts, post.Appoint(record.Post{
 			ID:   p[0] + p[1],
 			User: p[0],
 			Unit: p[1],
 			From: "2026-01-01",
 		})...)
 	}
-	require.NoError(t, b.ApplyStaffing(ctx, staffing))
+	require.NoError(t, bundle.ApplyStaffing(ctx, staffing))
 	asked := func(user string, everyone bool, units ...string) (names []string) {
-		holders, err := b.Holders(ctx, record.HolderQuery{
+		holders, err := bundle.Holders(ctx, record.HolderQuery{
 			District: "LH",
 			Day:      today.String(),
 			Seat: procedure.Seat{
-				Role:     c.Role,
+				Role:     post.Role,
 				Where:    procedure.AtNamed,
 				Units:    procedure.ListUnits(units...),
 				User:     user,
@@ -62,29 +62,29 @@ func testNamedSeats(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, []string{"乙局的出纳", "甲局的出纳"}, asked("", false, "LH-B", "LH-A"))
 	require.Equal(t, []string{"示例-安（甲局）", "示例-柏（乙局）"}, asked("", true, "LH-A", "LH-B"))
 	require.Equal(t, []string{"示例-柏（乙局）"}, asked("bo", false, "LH-B"))
-	held, err := b.Officers(ctx, today.String(), procedure.AnyOwnRole)
+	held, err := bundle.Officers(ctx, today.String(), procedure.AnyOwnRole)
 	require.NoError(t, err)
 	require.Len(t, held, 3)
 
-	c.Title = "财务"
-	require.NoError(t, b.ChangeCustomPost(ctx, c, today.String()))
-	require.NoError(t, b.EndPost(ctx, "boLH-B", today.AddDays(-1).String()))
+	post.Title = "财务"
+	require.NoError(t, bundle.ChangeCustomPost(ctx, post, today.String()))
+	require.NoError(t, bundle.EndPost(ctx, "boLH-B", today.AddDays(-1).String()))
 	require.Equal(t, []string{"乙局的财务"}, asked("bo", false, "LH-B"))
-	_, err = b.Reorganise(ctx, record.Reorganisation{Unit: "LH-A", To: "LH-B", Merge: true})
+	_, err = bundle.Reorganise(ctx, record.Reorganisation{Unit: "LH-A", To: "LH-B", Merge: true})
 	require.NoError(t, err)
 	require.Equal(t, []string{"乙局的财务"}, asked("", false, "LH-A", "LH-B"))
 
 	d := flow.Template("simple")
-	d.Stage("review").Who = flow.Who{Role: c.Role, At: "district"}
+	d.Stage("review").Who = flow.Who{Role: post.Role, At: "district"}
 	stored := record.Definition{Kind: "lh-simple", District: "LH", Version: 1}
-	require.NoError(t, b.SaveDefinition(ctx, stored, &record.DefinitionVersion{
+	require.NoError(t, bundle.SaveDefinition(ctx, stored, &record.DefinitionVersion{
 		At:   storetest.Now,
 		Text: d.Text(),
 	}, record.AuditEntry{}))
-	require.ErrorContains(t, b.DeleteCustomPost(ctx, c.ID, today), "事项「一般申请」用到「财务」")
+	require.ErrorContains(t, bundle.DeleteCustomPost(ctx, post.ID, today), "事项「一般申请」用到「财务」")
 	stored.Retired, stored.Revision = true, 1
-	require.NoError(t, b.SaveDefinition(ctx, stored, nil, record.AuditEntry{}))
-	require.NoError(t, b.DeleteCustomPost(ctx, c.ID, today))
+	require.NoError(t, bundle.SaveDefinition(ctx, stored, nil, record.AuditEntry{}))
+	require.NoError(t, bundle.DeleteCustomPost(ctx, post.ID, today))
 }
 
 // testNamesakesInSentences: two people of one name differ as the holders of tasks, and in the warnings

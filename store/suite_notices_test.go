@@ -55,12 +55,12 @@ func saveNotices(t *testing.T, b storetest.Bundle) {
 	storetest.AppendAll(t, b, second)
 }
 
-func testNotices(t *testing.T, b storetest.Bundle) {
-	saveNotices(t, b)
+func testNotices(t *testing.T, bundle storetest.Bundle) {
+	saveNotices(t, bundle)
 	ctx := t.Context()
 	ids := func(f record.NoticeFilter) []string {
 		t.Helper()
-		page, err := b.Notices(ctx, f)
+		page, err := bundle.Notices(ctx, f)
 		require.NoError(t, err)
 		got := []string{}
 		for _, n := range page.Items {
@@ -85,7 +85,7 @@ func testNotices(t *testing.T, b storetest.Bundle) {
 		"2026-09-21": {newest, other},
 	} {
 		require.Equal(t, want, ids(record.NoticeFilter{Open: true, Today: day}), day)
-		page, err := b.Notices(ctx, record.NoticeFilter{})
+		page, err := bundle.Notices(ctx, record.NoticeFilter{})
 		require.NoError(t, err)
 		var open []string
 		for _, n := range page.Items {
@@ -97,7 +97,7 @@ func testNotices(t *testing.T, b storetest.Bundle) {
 	}
 	var walked []string
 	for f := (record.NoticeFilter{Limit: 2}); ; {
-		page, err := b.Notices(ctx, f)
+		page, err := bundle.Notices(ctx, f)
 		require.NoError(t, err)
 		require.LessOrEqual(t, len(page.Items), 2)
 		for _, n := range page.Items {
@@ -107,16 +107,16 @@ func testNotices(t *testing.T, b storetest.Bundle) {
 		if f.After == "" {
 			break
 		}
-		_, err = b.Cases(ctx, storetest.Everything, record.CaseFilter{After: page.Next})
+		_, err = bundle.Cases(ctx, storetest.Everything, record.CaseFilter{After: page.Next})
 		storetest.Refused(t, err, db.CodeCursor)
 	}
 	require.Equal(t, ids(record.NoticeFilter{}), walked)
 	for _, bad := range []record.NoticeFilter{{Kind: "guess"}, {Open: true}} {
-		_, err := b.Notices(ctx, bad)
+		_, err := bundle.Notices(ctx, bad)
 		storetest.Refused(t, err, store.CodeFilter)
 	}
 
-	n, err := b.Notice(ctx, shown)
+	n, err := bundle.Notice(ctx, shown)
 	require.NoError(t, err)
 	require.Equal(t, record.Notice{
 		ID:         shown,
@@ -132,7 +132,7 @@ func testNotices(t *testing.T, b storetest.Bundle) {
 	}, n)
 	require.False(t, n.From.IsZero())
 	for id, by := range map[string]string{own: "2026.10", first: "2026.2", newest: "", other: ""} {
-		n, err = b.Notice(ctx, id)
+		n, err = bundle.Notice(ctx, id)
 		require.NoError(t, err)
 		require.Equal(t, by, n.ReplacedBy, id)
 	}
@@ -144,16 +144,16 @@ func testNotices(t *testing.T, b storetest.Bundle) {
 		From:     storetest.Now.AddDate(0, 0, -8).UTC(),
 		Version:  "2026.1",
 		Body:     blocks.Text("首版 A 类"),
-	}, func() record.Notice { n, err = b.Notice(ctx, other); return n }())
+	}, func() record.Notice { n, err = bundle.Notice(ctx, other); return n }())
 	require.NoError(t, err)
-	_, err = b.Notice(ctx, "XW-ZR-2026-001")
+	_, err = bundle.Notice(ctx, "XW-ZR-2026-001")
 	storetest.Refused(t, err, store.CodeNotice)
 
-	mine, err := b.CaseNotices(ctx, "XW-ZR-2026-001")
+	mine, err := bundle.CaseNotices(ctx, "XW-ZR-2026-001")
 	require.NoError(t, err)
 	require.Equal(t, []string{own, shown}, []string{mine[0].ID, mine[1].ID})
 	require.Len(t, mine, 2)
-	requireRebuildKeeps(t, b, projections...)
+	requireRebuildKeeps(t, bundle, projections...)
 	require.Equal(t, walked, ids(record.NoticeFilter{}))
 }
 

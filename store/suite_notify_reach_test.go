@@ -132,13 +132,13 @@ func testDeparted(t *testing.T, b storetest.Bundle) {
 }
 
 // testResidentTexts: the number and the result go to the mobile in the form, by day, and not without limit.
-func testResidentTexts(t *testing.T, b storetest.Bundle) {
-	staff(t, b)
+func testResidentTexts(t *testing.T, bundle storetest.Bundle) {
+	staff(t, bundle)
 	ctx, text := t.Context(), flow.Template("report").Text()
 	d := record.Definition{Kind: "xw-report", District: "XW", Draft: text}
-	require.NoError(t, b.SaveDefinition(ctx, d, nil, record.AuditEntry{}))
+	require.NoError(t, bundle.SaveDefinition(ctx, d, nil, record.AuditEntry{}))
 	d.Revision, d.Version, d.Draft = 1, 1, nil
-	require.NoError(t, b.SaveDefinition(ctx, d, &record.DefinitionVersion{
+	require.NoError(t, bundle.SaveDefinition(ctx, d, &record.DefinitionVersion{
 		By:   "甲",
 		At:   storetest.Now,
 		Text: text,
@@ -146,14 +146,14 @@ func testResidentTexts(t *testing.T, b storetest.Bundle) {
 	filed := 0
 	file := func(phone string) *storetest.Script {
 		filed++
-		s := storetest.File(t, b.Store, d.Kind, "XW", "0101", storetest.Now.Add(time.Duration(filed)*time.Second),
+		s := storetest.File(t, bundle.Store, d.Kind, "XW", "0101", storetest.Now.Add(time.Duration(filed)*time.Second),
 			`{"what":"不亮","phone":"`+phone+`"}`)
-		storetest.AppendAll(t, b, s)
+		storetest.AppendAll(t, bundle, s)
 		return s
 	}
 	texts := func(hour int, ready ...notify.Channel) (all []string) {
 		for _, d := range claimedAt(
-			t, b, calendar.DateOf(storetest.Now).Start().Add(time.Duration(hour)*time.Hour), ready...,
+			t, bundle, calendar.DateOf(storetest.Now).Start().Add(time.Duration(hour)*time.Hour), ready...,
 		) {
 			all = append(all, d.Choice.Phone+" "+d.Text)
 		}
@@ -172,9 +172,9 @@ func testResidentTexts(t *testing.T, b storetest.Bundle) {
 	require.Len(t, texts(11, notify.SMS), 2+1)
 
 	joined := file("13900003333")
-	unsent := claimedAt(t, b, calendar.DateOf(storetest.Now).Start().Add(12*time.Hour), notify.SMS)[0]
+	unsent := claimedAt(t, bundle, calendar.DateOf(storetest.Now).Start().Add(12*time.Hour), notify.SMS)[0]
 	settle := func(d notify.Delivery, err error) {
-		require.NoError(t, b.SettleDeliveries(ctx, d.Claim, []notify.Result{
+		require.NoError(t, bundle.SettleDeliveries(ctx, d.Claim, []notify.Result{
 			notify.Settle(d, notify.Retries.Judge(d.History(), err, storetest.Now), storetest.Now),
 		}))
 	}
@@ -187,33 +187,33 @@ func testResidentTexts(t *testing.T, b storetest.Bundle) {
 		Holder:  storetest.Office,
 		Options: []procedure.Option{{Answer: procedure.Agree, Resident: "满意"}},
 	})
-	storetest.AppendAll(t, b, s)
+	storetest.AppendAll(t, bundle, s)
 	require.Empty(t, texts(23, notify.SMS))
-	answers := claimedAt(t, b, calendar.DateOf(storetest.Now).Start().Add((24+8)*time.Hour), notify.SMS)
+	answers := claimedAt(t, bundle, calendar.DateOf(storetest.Now).Start().Add((24+8)*time.Hour), notify.SMS)
 	require.Len(t, answers, 2)
 	require.Contains(t, answers[0].Text, s.Number+"）已有答复。")
 	require.Contains(t, answers[1].Choice.Phone+answers[1].Text, "13900003333您的事项（编号"+joined.Number+"）已有答复。")
 	settle(answers[1], nil)
-	require.NoError(t, b.RetryDelivery(ctx, joined.Number, unsent.ID, storetest.Now))
+	require.NoError(t, bundle.RetryDelivery(ctx, joined.Number, unsent.ID, storetest.Now))
 	require.Empty(t, texts(24+8, notify.SMS), "the number is not sent after the result")
 	file("13900001111")
 	require.Len(t, texts(24+9, notify.SMS), 1, "the limit is that of a day")
 
 	s.Add(procedure.TaskAnswered, storetest.Officer, "", storetest.Answered(s.Number+"/2"))
 	s.Ends(procedure.Completed)
-	storetest.AppendAll(t, b, s)
+	storetest.AppendAll(t, bundle, s)
 	later := notify.Tick{
 		Engine:   storetest.Now.AddDate(0, 0, 2),
 		Case:     storetest.Now.AddDate(0, 0, 2),
 		Channels: []notify.Channel{notify.SMS},
 	}
-	fanOut(t, b, later)
-	last := claimedAt(t, b, later.Case, notify.SMS)
+	fanOut(t, bundle, later)
+	last := claimedAt(t, bundle, later.Case, notify.SMS)
 	require.Len(t, last, 1)
 	require.Contains(t, last[0].Text, "已办结")
 	settle(last[0], &retry.PermanentError{Reason: "余额不足", Channel: true})
-	lost, err := b.Undelivered(ctx, 10)
+	lost, err := bundle.Undelivered(ctx, 10)
 	require.NoError(t, err)
 	require.Len(t, lost, 1, "though the case is closed")
-	require.NotContains(t, fmt.Sprint(storetest.Dump(t, b, "outbox", "deliveries", "resident_texts")), "13900001111")
+	require.NotContains(t, fmt.Sprint(storetest.Dump(t, bundle, "outbox", "deliveries", "resident_texts")), "13900001111")
 }

@@ -250,25 +250,25 @@ func mailing() notify.Choice {
 	return c
 }
 
-func testFanOutChannels(t *testing.T, b storetest.Bundle) {
-	staff(t, b)
-	require.NoError(t, b.SaveNotifyChoice(t.Context(), "li", mailing()))
+func testFanOutChannels(t *testing.T, bundle storetest.Bundle) {
+	staff(t, bundle)
+	require.NoError(t, bundle.SaveNotifyChoice(t.Context(), "li", mailing()))
 	sms := notify.DefaultQuietHours()
 	sms.Channels, sms.Phone = []notify.Channel{notify.SMS}, "13800000000"
-	require.NoError(t, b.SaveNotifyChoice(t.Context(), "wang", sms))
+	require.NoError(t, bundle.SaveNotifyChoice(t.Context(), "wang", sms))
 	s := storetest.NewScript("XW-ZR-2026-001")
 	task := s.Task(storetest.Office, 3)
 	s.Add(procedure.TaskReminded, procedure.SystemClock, "", procedure.Reminded{Task: task, Rung: procedure.RungRed})
-	storetest.AppendAll(t, b, s)
+	storetest.AppendAll(t, bundle, s)
 	night := notify.Tick{
 		Engine:   storetest.Now,
 		Case:     time.Date(2026, 9, 1, 23, 0, 0, 0, storetest.Now.Location()),
 		Channels: []notify.Channel{notify.Mail},
 	}
-	f := fanOut(t, b, night)
+	f := fanOut(t, bundle, night)
 	require.Equal(t, 8, f.Deliveries)
 	require.True(t, f.Due, "the red card does not wait")
-	all, err := b.CaseDeliveries(t.Context(), s.Number, "", 0)
+	all, err := bundle.CaseDeliveries(t.Context(), s.Number, "", 0)
 	require.NoError(t, err)
 	var seen []string
 	for _, d := range all.Items {
@@ -288,9 +288,9 @@ func testFanOutChannels(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, "短信渠道未配置", all.Items[3].Reason)
 
 	unread := func() (page record.Page[notify.Delivery], n int) {
-		page, err := b.Messages(t.Context(), "li", true, "", 0)
+		page, err := bundle.Messages(t.Context(), "li", true, "", 0)
 		require.NoError(t, err)
-		n, err = b.UnreadMessages(t.Context(), "li")
+		n, err = bundle.UnreadMessages(t.Context(), "li")
 		require.NoError(t, err)
 		return page, n
 	}
@@ -299,11 +299,11 @@ func testFanOutChannels(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, notify.Red, page.Items[0].Kind, "the newest message of a task stands for all")
 	require.Equal(t, 1, n)
 	s.Add(procedure.TaskAnswered, storetest.Officer, "", storetest.Answered(task))
-	storetest.AppendAll(t, b, s)
+	storetest.AppendAll(t, bundle, s)
 	page, n = unread()
 	require.Empty(t, page.Items, "what was said of a task is over with it")
 	require.Zero(t, n)
-	whole, err := b.Messages(t.Context(), "li", false, "", 0)
+	whole, err := bundle.Messages(t.Context(), "li", false, "", 0)
 	require.NoError(t, err)
 	require.Equal(t, notify.Read, whole.Items[0].State)
 }

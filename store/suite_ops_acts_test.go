@@ -18,14 +18,14 @@ func everythingOf(code string) record.Scope {
 	return record.Scope{{Paths: []string{"/T/" + code + "/"}}}
 }
 
-func testOpsActs(t *testing.T, b storetest.Bundle) {
-	storetest.SaveCases(t, b)
+func testOpsActs(t *testing.T, bundle storetest.Bundle) {
+	storetest.SaveCases(t, bundle)
 	ctx := t.Context()
 	seen := fixed{kind: ops.Overdue, found: []ops.Finding{finding("a", "XW-BG", storetest.Now, storetest.CaseOwn)}}
-	storetest.Sweep(t, b, storetest.Now, seen)
-	i := one(t, b)
+	storetest.Sweep(t, bundle, storetest.Now, seen)
+	i := one(t, bundle)
 	act := func(what string, version int64, by string) (ops.Incident, error) {
-		return b.ActOnIncident(ctx, district, i.ID, ops.Act{
+		return bundle.ActOnIncident(ctx, district, i.ID, ops.Act{
 			What:    what,
 			Version: version,
 			By:      by,
@@ -45,13 +45,13 @@ func testOpsActs(t *testing.T, b storetest.Bundle) {
 	require.ErrorContains(t, err, "示例-bai已先一步在9月1日（周二） 10:00登记了知悉")
 
 	// A sweep that sees it again changes nothing about what people did.
-	storetest.Sweep(t, b, storetest.Now.Add(time.Minute), seen)
+	storetest.Sweep(t, bundle, storetest.Now.Add(time.Minute), seen)
 	assigned, err := act(ops.Assign, known.Version, "shui")
 	require.NoError(t, err)
 	require.Equal(t, ops.Assigned, assigned.State)
-	require.Len(t, storetest.Incidents(t, b, ops.Filter{Assignee: "bai"}), 1)
-	require.Empty(t, storetest.Incidents(t, b, ops.Filter{Assignee: "shui"}))
-	require.Len(t, storetest.Incidents(t, b, ops.Filter{State: ops.Assigned}), 1)
+	require.Len(t, storetest.Incidents(t, bundle, ops.Filter{Assignee: "bai"}), 1)
+	require.Empty(t, storetest.Incidents(t, bundle, ops.Filter{Assignee: "shui"}))
+	require.Len(t, storetest.Incidents(t, bundle, ops.Filter{State: ops.Assigned}), 1)
 
 	// Of two who act at once, one is told who was first.
 	refused := storetest.Race(8, func(int) error {
@@ -59,21 +59,21 @@ func testOpsActs(t *testing.T, b storetest.Bundle) {
 		return err
 	})
 	require.Len(t, storetest.Winners(t, refused, ops.CodeStale), 1)
-	require.Empty(t, storetest.Live(t, b))
-	history, err := b.IncidentHistory(ctx, i.ID)
+	require.Empty(t, storetest.Live(t, bundle))
+	history, err := bundle.IncidentHistory(ctx, i.ID)
 	require.NoError(t, err)
 	require.Len(t, history, 4)
 	require.Equal(t, "人工关闭：已联系。", history[3].Text)
 	require.Equal(t, "bai", history[3].By)
 
 	// Closed by a person while its cause stands, it stays closed, until the cause has gone and come back.
-	storetest.Sweep(t, b, storetest.Now.Add(time.Hour+time.Minute), seen)
-	require.Empty(t, storetest.Live(t, b))
-	storetest.Sweep(t, b, storetest.Now.Add(2*time.Hour), fixed{kind: ops.Overdue})
-	storetest.Sweep(t, b, storetest.Now.Add(3*time.Hour), seen)
-	require.NotEqual(t, i.ID, one(t, b).ID)
+	storetest.Sweep(t, bundle, storetest.Now.Add(time.Hour+time.Minute), seen)
+	require.Empty(t, storetest.Live(t, bundle))
+	storetest.Sweep(t, bundle, storetest.Now.Add(2*time.Hour), fixed{kind: ops.Overdue})
+	storetest.Sweep(t, bundle, storetest.Now.Add(3*time.Hour), seen)
+	require.NotEqual(t, i.ID, one(t, bundle).ID)
 
-	foreign, err := b.ActOnIncident(ctx, "/T/LH/", one(t, b).ID, ops.Act{
+	foreign, err := bundle.ActOnIncident(ctx, "/T/LH/", one(t, bundle).ID, ops.Act{
 		What:    ops.Comment,
 		Version: 1,
 		Text:    "x",

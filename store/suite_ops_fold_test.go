@@ -54,52 +54,52 @@ func finding(cause, unit string, since time.Time, cases ...string) ops.Finding {
 	return f
 }
 
-func testOpsFold(t *testing.T, b storetest.Bundle) {
-	storetest.SaveCases(t, b)
+func testOpsFold(t *testing.T, bundle storetest.Bundle) {
+	storetest.SaveCases(t, bundle)
 	ctx := t.Context()
 	at := func(minute int) time.Time { return storetest.Now.Add(time.Duration(minute) * time.Minute) }
 	late := finding("a", "XW-BG", storetest.Now.Add(-time.Hour), storetest.CaseOwn, storetest.CaseOther)
-	storetest.Sweep(t, b, at(0), fixed{kind: ops.Overdue, found: []ops.Finding{late}})
-	i := one(t, b)
+	storetest.Sweep(t, bundle, at(0), fixed{kind: ops.Overdue, found: []ops.Finding{late}})
+	i := one(t, bundle)
 	require.Equal(t, ops.Open, i.State)
 	require.Equal(t, 2, i.Count)
 	require.Equal(t, at(0).UTC(), i.Seen)
-	cases, err := b.IncidentCases(ctx, storetest.Everything, i.ID, "", 1)
+	cases, err := bundle.IncidentCases(ctx, storetest.Everything, i.ID, "", 1)
 	require.NoError(t, err)
 	require.Equal(t, storetest.CaseOwn, cases.Items[0].Number)
 	require.Equal(t, "养老服务\t统计表进社区 𠮷", cases.Items[0].Title)
 	require.Equal(t, storetest.CaseOwn+"/2", cases.Items[0].Task)
-	cases, err = b.IncidentCases(ctx, storetest.Everything, i.ID, cases.Next, 1)
+	cases, err = bundle.IncidentCases(ctx, storetest.Everything, i.ID, cases.Next, 1)
 	require.NoError(t, err)
 	require.Equal(t, storetest.CaseOther, cases.Items[0].Number)
 	require.Empty(t, cases.Next)
 
 	// Seen again as it was: nothing is written but the run, and it is known all the same that it was seen.
-	rows := storetest.Dump(t, b, "incidents", "incident_cases", "incident_log")
-	storetest.Sweep(t, b, at(1), fixed{kind: ops.Overdue, found: []ops.Finding{late}})
-	require.Equal(t, rows, storetest.Dump(t, b, "incidents", "incident_cases", "incident_log"))
-	require.Equal(t, at(1).UTC(), one(t, b).Seen)
+	rows := storetest.Dump(t, bundle, "incidents", "incident_cases", "incident_log")
+	storetest.Sweep(t, bundle, at(1), fixed{kind: ops.Overdue, found: []ops.Finding{late}})
+	require.Equal(t, rows, storetest.Dump(t, bundle, "incidents", "incident_cases", "incident_log"))
+	require.Equal(t, at(1).UTC(), one(t, bundle).Seen)
 
 	// Fewer cases: the list of cases follows, and the history says it.
 	late.Cases = late.Cases[1:]
-	storetest.Sweep(t, b, at(2), fixed{kind: ops.Overdue, found: []ops.Finding{late}})
-	cases, err = b.IncidentCases(ctx, storetest.Everything, i.ID, "", 0)
+	storetest.Sweep(t, bundle, at(2), fixed{kind: ops.Overdue, found: []ops.Finding{late}})
+	cases, err = bundle.IncidentCases(ctx, storetest.Everything, i.ID, "", 0)
 	require.NoError(t, err)
 	require.Len(t, cases.Items, 1)
 	require.Equal(t, storetest.CaseOther, cases.Items[0].Number)
-	require.Empty(t, storetest.Incidents(t, b, ops.Filter{Case: storetest.CaseOwn}))
-	require.Len(t, storetest.Incidents(t, b, ops.Filter{Case: storetest.CaseOther}), 1)
+	require.Empty(t, storetest.Incidents(t, bundle, ops.Filter{Case: storetest.CaseOwn}))
+	require.Len(t, storetest.Incidents(t, bundle, ops.Filter{Case: storetest.CaseOther}), 1)
 
 	// What an earlier sweep saw does not come back over what a later one knows.
-	storetest.Sweep(t, b, at(4), fixed{kind: ops.Overdue})
-	require.Empty(t, storetest.Live(t, b))
-	storetest.Sweep(t, b, at(3), fixed{kind: ops.Overdue, found: []ops.Finding{late}})
-	require.Empty(t, storetest.Live(t, b), "a sweep that began earlier is dropped")
-	storetest.Sweep(t, b, at(5), fixed{kind: ops.Overdue, found: []ops.Finding{late}})
-	again := one(t, b)
+	storetest.Sweep(t, bundle, at(4), fixed{kind: ops.Overdue})
+	require.Empty(t, storetest.Live(t, bundle))
+	storetest.Sweep(t, bundle, at(3), fixed{kind: ops.Overdue, found: []ops.Finding{late}})
+	require.Empty(t, storetest.Live(t, bundle), "a sweep that began earlier is dropped")
+	storetest.Sweep(t, bundle, at(5), fixed{kind: ops.Overdue, found: []ops.Finding{late}})
+	again := one(t, bundle)
 	require.Equal(t, i.ID, again.ID, "back so soon, it is the same")
 	require.Equal(t, 2, again.Times)
-	history, err := b.IncidentHistory(ctx, i.ID)
+	history, err := bundle.IncidentHistory(ctx, i.ID)
 	require.NoError(t, err)
 	var what []string
 	for _, e := range history {
@@ -109,19 +109,19 @@ func testOpsFold(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, []string{ops.Opened, ops.Changed, ops.Ended, ops.Reopened}, what)
 
 	// A detector that fails leaves what it found before, and is an incident itself until it works again.
-	storetest.Sweep(t, b, at(6), fixed{kind: ops.Overdue, err: fmt.Errorf("no answer")})
-	list := storetest.Live(t, b)
+	storetest.Sweep(t, bundle, at(6), fixed{kind: ops.Overdue, err: fmt.Errorf("no answer")})
+	list := storetest.Live(t, bundle)
 	require.Len(t, list, 2)
 	require.Equal(t, ops.Sweeping, list[0].Kind, "the more harmful kind comes first")
-	storetest.Exec(t, b, "INSERT INTO detector_runs VALUES ('of_a_later_release', 1, 0, 0, '', 1)")
-	runs, err := b.Runs(ctx)
+	storetest.Exec(t, bundle, "INSERT INTO detector_runs VALUES ('of_a_later_release', 1, 0, 0, '', 1)")
+	runs, err := bundle.Runs(ctx)
 	require.NoError(t, err)
 	require.Len(t, runs, 2)
 	require.Equal(t, "no answer", runs[1].Error)
 	require.Equal(t, at(5).UTC(), *runs[1].LastOK)
 	require.Equal(t, at(5).UTC(), list[1].Seen, "nobody has seen it since")
-	storetest.Sweep(t, b, at(7), fixed{kind: ops.Overdue, found: []ops.Finding{late}})
-	require.Len(t, storetest.Live(t, b), 1)
+	storetest.Sweep(t, bundle, at(7), fixed{kind: ops.Overdue, found: []ops.Finding{late}})
+	require.Len(t, storetest.Live(t, bundle), 1)
 }
 
 // Two sweeps at once make one incident of a cause.
@@ -194,12 +194,12 @@ func testOpsStanding(t *testing.T, b storetest.Bundle) {
 	require.Empty(t, standing())
 }
 
-func testOpsLists(t *testing.T, b storetest.Bundle) {
-	storetest.SaveCases(t, b)
+func testOpsLists(t *testing.T, bundle storetest.Bundle) {
+	storetest.SaveCases(t, bundle)
 	ctx := t.Context()
 	day := 24 * time.Hour
 	storetest.Sweep(t,
-		b,
+		bundle,
 		storetest.Now,
 		fixed{
 			kind: ops.Overdue,
@@ -222,37 +222,37 @@ func testOpsLists(t *testing.T, b storetest.Bundle) {
 		}
 		return c
 	}
-	require.Equal(t, []string{"machine", "old", "young"}, causes(storetest.Live(t, b)),
+	require.Equal(t, []string{"machine", "old", "young"}, causes(storetest.Live(t, bundle)),
 		"by harm, then by age; not those of another district")
-	require.Equal(t, []string{"young"}, causes(storetest.Incidents(t, b, ops.Filter{Unit: "XW-01"})),
+	require.Equal(t, []string{"young"}, causes(storetest.Incidents(t, bundle, ops.Filter{Unit: "XW-01"})),
 		"of the units below")
-	require.Equal(t, []string{"old", "young"}, causes(storetest.Incidents(t, b, ops.Filter{Kind: ops.Overdue})))
-	require.Equal(t, []string{"old"}, causes(storetest.Incidents(t, b, ops.Filter{Text: "OLD"})))
-	require.Empty(t, storetest.Incidents(t, b, ops.Filter{Text: "%"}), "a wildcard is a character")
+	require.Equal(t, []string{"old", "young"}, causes(storetest.Incidents(t, bundle, ops.Filter{Kind: ops.Overdue})))
+	require.Equal(t, []string{"old"}, causes(storetest.Incidents(t, bundle, ops.Filter{Text: "OLD"})))
+	require.Empty(t, storetest.Incidents(t, bundle, ops.Filter{Text: "%"}), "a wildcard is a character")
 	walked := storetest.AllPages(t, func(after string) (record.Page[ops.Incident], error) {
-		return b.Incidents(ctx, district, ops.Filter{Limit: 1, After: after})
+		return bundle.Incidents(ctx, district, ops.Filter{Limit: 1, After: after})
 	})
 	require.Equal(t, []string{"machine", "old", "young"}, causes(walked))
-	_, err := b.Incidents(ctx, district, ops.Filter{State: "guessed"})
+	_, err := bundle.Incidents(ctx, district, ops.Filter{State: "guessed"})
 	storetest.Refused(t, err, store.CodeFilter)
 
-	machine := storetest.Live(t, b)[0]
+	machine := storetest.Live(t, bundle)[0]
 	mine := everythingOf("XW")
-	first, err := b.FirstCases(ctx, mine, []string{machine.ID, storetest.Live(t, b)[2].ID}, 3)
+	first, err := bundle.FirstCases(ctx, mine, []string{machine.ID, storetest.Live(t, bundle)[2].ID}, 3)
 	require.NoError(t, err)
 	require.Len(t, first[machine.ID], 1, "the case of another district is not shown")
-	require.Len(t, first[storetest.Live(t, b)[2].ID], 1)
-	cases, err := b.IncidentCases(ctx, mine, machine.ID, "", 0)
+	require.Len(t, first[storetest.Live(t, bundle)[2].ID], 1)
+	cases, err := bundle.IncidentCases(ctx, mine, machine.ID, "", 0)
 	require.NoError(t, err)
 	require.Len(t, cases.Items, 1)
-	far, err := b.Incidents(ctx, "/T/LH/", ops.Filter{Kind: ops.Overdue})
+	far, err := bundle.Incidents(ctx, "/T/LH/", ops.Filter{Kind: ops.Overdue})
 	require.NoError(t, err)
 	require.Equal(t, []string{"far"}, causes(far.Items))
-	_, err = b.Incident(ctx, district, far.Items[0].ID)
+	_, err = bundle.Incident(ctx, district, far.Items[0].ID)
 	storetest.Refused(t, err, store.CodeIncident)
 
 	storetest.Sweep(t,
-		b,
+		bundle,
 		storetest.Now.Add(day),
 		fixed{
 			kind:  ops.Overdue,
@@ -265,9 +265,9 @@ func testOpsLists(t *testing.T, b storetest.Bundle) {
 			},
 		},
 	)
-	require.Equal(t, []string{"old"}, causes(storetest.Incidents(t, b, ops.Filter{State: ops.Resolved})))
-	require.Equal(t, []string{"machine", "old", "young"}, causes(storetest.Incidents(t, b, ops.Filter{State: ops.All})))
-	c, err := b.IncidentCounts(ctx, district, calendar.DateOf(storetest.Now).AddDays(1))
+	require.Equal(t, []string{"old"}, causes(storetest.Incidents(t, bundle, ops.Filter{State: ops.Resolved})))
+	require.Equal(t, []string{"machine", "old", "young"}, causes(storetest.Incidents(t, bundle, ops.Filter{State: ops.All})))
+	c, err := bundle.IncidentCounts(ctx, district, calendar.DateOf(storetest.Now).AddDays(1))
 	require.NoError(t, err)
 	require.Equal(t, 2, c.Total)
 	require.Equal(t, ops.KindCount{Kind: ops.Code, Title: "程序出错", Count: 1, Rows: 1}, c.Kinds[2])
@@ -283,7 +283,7 @@ func testOpsLists(t *testing.T, b storetest.Bundle) {
 		f.Facts = map[string]string{ops.FactRow: row}
 		return f
 	}
-	storetest.Sweep(t, b, storetest.Now.Add(2*day), fixed{
+	storetest.Sweep(t, bundle, storetest.Now.Add(2*day), fixed{
 		kind: ops.Overdue,
 		found: []ops.Finding{
 			late("a", "0101", "1/consult"),
@@ -292,7 +292,7 @@ func testOpsLists(t *testing.T, b storetest.Bundle) {
 			late("d", "0101", "1/review"),
 		},
 	})
-	c, err = b.IncidentCounts(ctx, district, calendar.DateOf(storetest.Now))
+	c, err = bundle.IncidentCounts(ctx, district, calendar.DateOf(storetest.Now))
 	require.NoError(t, err)
 	require.Equal(t, []int{5, 3}, []int{c.Total, c.Rows}, "the holders of one stage share a row")
 	require.Contains(t, c.Kinds, ops.KindCount{Kind: ops.Overdue, Title: "超期未办", Count: 4, Rows: 2})

@@ -56,16 +56,16 @@ func testFaults(t *testing.T, b storetest.Bundle) {
 }
 
 // testProposals: one second person, and never the one who proposed it.
-func testProposals(t *testing.T, b storetest.Bundle) {
-	storetest.SaveCases(t, b)
+func testProposals(t *testing.T, bundle storetest.Bundle) {
+	storetest.SaveCases(t, bundle)
 	ctx := t.Context()
-	storetest.Sweep(t, b, storetest.Now, fixed{
+	storetest.Sweep(t, bundle, storetest.Now, fixed{
 		kind:  ops.Code,
 		found: []ops.Finding{finding("a", "XW-BG", storetest.Now, storetest.CaseOwn)},
 	})
 	p := ops.Proposal{
 		ID:       "p1",
-		Incident: one(t, b).ID,
+		Incident: one(t, bundle).ID,
 		Remedy:   ops.Rewind,
 		Label:    "修复后重试",
 		Reason:   "已修复",
@@ -76,45 +76,45 @@ func testProposals(t *testing.T, b storetest.Bundle) {
 		At:       storetest.Now,
 		State:    ops.Pending,
 	}
-	require.NoError(t, b.Propose(ctx, p))
-	require.NoError(t, b.Propose(ctx, p), "the same again is the same")
-	list, err := b.Proposals(ctx, district, ops.Pending, "", 200)
+	require.NoError(t, bundle.Propose(ctx, p))
+	require.NoError(t, bundle.Propose(ctx, p), "the same again is the same")
+	list, err := bundle.Proposals(ctx, district, ops.Pending, "", 200)
 	require.NoError(t, err)
 	require.Len(t, list, 1)
 	require.Equal(t, "已修复", list[0].Reason)
-	testProposalPages(t, b, p)
+	testProposalPages(t, bundle, p)
 
 	// Another district neither sees nor decides it.
 	const elsewhere = "/T/HC/"
-	list, err = b.Proposals(ctx, elsewhere, ops.Pending, "", 200)
+	list, err = bundle.Proposals(ctx, elsewhere, ops.Pending, "", 200)
 	require.NoError(t, err)
 	require.Empty(t, list)
-	_, err = b.Proposal(ctx, elsewhere, "p1")
+	_, err = bundle.Proposal(ctx, elsewhere, "p1")
 	storetest.Refused(t, err, opsstore.CodeProposal)
-	_, err = b.DecideProposal(ctx, elsewhere, "p1", ops.Confirmed, "dc", "示例-华", "", storetest.Now)
+	_, err = bundle.DecideProposal(ctx, elsewhere, "p1", ops.Confirmed, "dc", "示例-华", "", storetest.Now)
 	storetest.Refused(t, err, opsstore.CodeProposal)
-	known, err := b.Proposal(ctx, district, "p1")
+	known, err := bundle.Proposal(ctx, district, "p1")
 	require.NoError(t, err)
 	require.Equal(t, ops.Pending, known.State)
 
-	_, err = b.DecideProposal(ctx, district, "p1", ops.Confirmed, "bai", "示例-白", "", storetest.Now)
+	_, err = bundle.DecideProposal(ctx, district, "p1", ops.Confirmed, "bai", "示例-白", "", storetest.Now)
 	storetest.Refused(t, err, opsstore.CodeSame)
-	_, err = b.DecideProposal(ctx, district, "p2", ops.Confirmed, "dc", "示例-华", "", storetest.Now)
+	_, err = bundle.DecideProposal(ctx, district, "p2", ops.Confirmed, "dc", "示例-华", "", storetest.Now)
 	storetest.Refused(t, err, opsstore.CodeProposal)
 
 	errs := storetest.Race(6, func(n int) error {
-		_, err := b.DecideProposal(ctx, district, "p1", ops.Confirmed, "dc"+string(rune('0'+n)), "示例-华", "",
+		_, err := bundle.DecideProposal(ctx, district, "p1", ops.Confirmed, "dc"+string(rune('0'+n)), "示例-华", "",
 			storetest.Now)
 		return err
 	})
 	require.Len(t, storetest.Winners(t, errs, opsstore.CodeDecided), 1)
-	list, err = b.Proposals(ctx, district, ops.Confirmed, "", 200)
+	list, err = bundle.Proposals(ctx, district, ops.Confirmed, "", 200)
 	require.NoError(t, err)
 	require.Len(t, list, 1)
 	require.Equal(t, "示例-华", list[0].Named)
 	require.Equal(t, "post-1", list[0].Post)
 	require.JSONEq(t, `{"remedy":"rewind"}`, string(list[0].Order))
-	list, err = b.Proposals(ctx, district, ops.Pending, "", 200)
+	list, err = bundle.Proposals(ctx, district, ops.Pending, "", 200)
 	require.NoError(t, err)
 	require.Empty(t, list)
 }

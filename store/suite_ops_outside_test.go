@@ -14,13 +14,13 @@ import (
 )
 
 // Nobody of ours is late, and still nothing moves: an outside body does not answer, or a clock stands.
-func testOpsSilent(t *testing.T, b storetest.Bundle) {
-	storetest.SaveTree(t, b)
-	detector := ops.SilentDetector{Items: b.Reader()}
+func testOpsSilent(t *testing.T, bundle storetest.Bundle) {
+	storetest.SaveTree(t, bundle)
+	detector := ops.SilentDetector{Items: bundle.Reader()}
 	basis := procedure.Basis{Text: "准入办法第九条", Tag: "X"}
 	engine := procedure.SystemEngine
-	s := storetest.NewScript(storetest.CaseOwn)
-	s.Add(procedure.WaitOpened, engine, "", procedure.Waiting{
+	script := storetest.NewScript(storetest.CaseOwn)
+	script.Add(procedure.WaitOpened, engine, "", procedure.Waiting{
 		Wait:    "time",
 		What:    "term",
 		For:     "执行期届满",
@@ -28,7 +28,7 @@ func testOpsSilent(t *testing.T, b storetest.Bundle) {
 		Outside: true,
 		Basis:   basis,
 	})
-	s.Add(procedure.WaitOpened, engine, "", procedure.Waiting{
+	script.Add(procedure.WaitOpened, engine, "", procedure.Waiting{
 		Wait:    "votes",
 		What:    "voting",
 		For:     "投票",
@@ -36,7 +36,7 @@ func testOpsSilent(t *testing.T, b storetest.Bundle) {
 		Outside: true,
 		Basis:   basis,
 	})
-	s.Add(procedure.WaitOpened, engine, "", procedure.Waiting{
+	script.Add(procedure.WaitOpened, engine, "", procedure.Waiting{
 		Wait:  "expert",
 		What:  "opinion",
 		For:   "鉴定意见",
@@ -44,69 +44,69 @@ func testOpsSilent(t *testing.T, b storetest.Bundle) {
 		Basis: basis,
 	})
 	until := storetest.Now.AddDate(0, 1, 0)
-	s.Add(procedure.WaitOpened, engine, "", procedure.Waiting{
+	script.Add(procedure.WaitOpened, engine, "", procedure.Waiting{
 		Wait:  "term",
 		For:   "批复",
 		Court: "省民政厅",
 		Basis: basis,
 		Until: &until,
 	})
-	storetest.AppendAll(t, b, s)
+	storetest.AppendAll(t, bundle, script)
 	tenth := time.Date(2026, 9, 16, 0, 0, 0, 0, calendar.Zone) // the end of the tenth working day after 1 September
 
-	storetest.Sweep(t, b, tenth.Add(-time.Minute), detector)
-	require.Empty(t, storetest.Live(t, b), "patience first")
-	storetest.Sweep(t, b, tenth, detector)
-	i := one(t, b)
+	storetest.Sweep(t, bundle, tenth.Add(-time.Minute), detector)
+	require.Empty(t, storetest.Live(t, bundle), "patience first")
+	storetest.Sweep(t, bundle, tenth, detector)
+	i := one(t, bundle)
 	require.Equal(t, "等 区鉴定机构 回复「鉴定意见」已 11 个工作日。", i.Sentence.Text)
 	require.Equal(t, "区鉴定机构", i.Court)
 	require.Equal(t, "XW-CZ", i.Unit, "whoever filed the case may ask")
 	require.Equal(t, basis, i.Basis)
-	storetest.Sweep(t, b, until, detector)
-	require.Len(t, storetest.Live(t, b), 2, "the time that was given is over")
+	storetest.Sweep(t, bundle, until, detector)
+	require.Len(t, storetest.Live(t, bundle), 2, "the time that was given is over")
 	for _, wait := range []string{"expert", "term"} {
-		s.Add(procedure.WaitClosed, engine, "", procedure.Waiting{Wait: wait})
+		script.Add(procedure.WaitClosed, engine, "", procedure.Waiting{Wait: wait})
 	}
-	storetest.AppendAll(t, b, s)
-	storetest.Sweep(t, b, until.Add(time.Minute), detector)
-	require.Empty(t, storetest.Live(t, b))
+	storetest.AppendAll(t, bundle, script)
+	storetest.Sweep(t, bundle, until.Add(time.Minute), detector)
+	require.Empty(t, storetest.Live(t, bundle))
 
-	s = storetest.NewScript(storetest.CaseOther)
+	script = storetest.NewScript(storetest.CaseOther)
 	clock := procedure.Clocked{
 		Clock:    "approval",
 		Title:    "审批时限",
 		Basis:    basis,
 		Deadline: calendar.Deadline{Anchor: storetest.Now},
 	}
-	s.Add(procedure.ClockStarted, engine, "", clock)
+	script.Add(procedure.ClockStarted, engine, "", clock)
 	paused := clock
 	paused.Ground, paused.Wait = "review", "示例-李四"
-	s.Add(procedure.ClockPaused, storetest.Officer, "", paused)
+	script.Add(procedure.ClockPaused, storetest.Officer, "", paused)
 	supplement := clock
 	supplement.Clock = "acceptance"
 	supplement.Title = "受理时限"
 	supplement.Ground = "supplement"
 	supplement.Wait = procedure.Applicant
-	s.Add(procedure.ClockStarted, engine, "", supplement)
-	s.Add(procedure.ClockPaused, engine, "", supplement)
-	storetest.AppendAll(t, b, s)
+	script.Add(procedure.ClockStarted, engine, "", supplement)
+	script.Add(procedure.ClockPaused, engine, "", supplement)
+	storetest.AppendAll(t, bundle, script)
 	at := until.Add(time.Hour)
-	storetest.Sweep(t, b, at, detector)
-	list := storetest.Live(t, b)
+	storetest.Sweep(t, bundle, at, detector)
+	list := storetest.Live(t, bundle)
 	require.Len(t, list, 2)
 	require.Equal(t, "「审批时限」因专家评审暂停计时已 21 个工作日，等 示例区财政局（department.officer） 跟进。", list[0].Sentence.Text)
 	require.Equal(t, "「受理时限」因补正材料暂停计时已 21 个工作日，等 示例区财政局（department.officer） 跟进。", list[1].Sentence.Text)
 	require.Contains(t, list[1].Basis.Text, "暂停计时", "not the article of the paused period")
 	resumed := clock
 	resumed.Deadline.Pauses = []calendar.Pause{{From: storetest.Now, To: &at}}
-	s.Add(procedure.ClockResumed, storetest.Officer, "", resumed)
-	storetest.AppendAll(t, b, s)
-	storetest.Sweep(t, b, at.Add(time.Minute), detector)
-	require.Len(t, storetest.Live(t, b), 1)
-	s.Add(procedure.CaseClosed, engine, "", procedure.Closed{Outcome: procedure.Outcome{State: procedure.Withdrawn}})
-	storetest.AppendAll(t, b, s)
-	storetest.Sweep(t, b, at.Add(2*time.Minute), detector)
-	require.Empty(t, storetest.Live(t, b), "a closed case waits for nobody")
+	script.Add(procedure.ClockResumed, storetest.Officer, "", resumed)
+	storetest.AppendAll(t, bundle, script)
+	storetest.Sweep(t, bundle, at.Add(time.Minute), detector)
+	require.Len(t, storetest.Live(t, bundle), 1)
+	script.Add(procedure.CaseClosed, engine, "", procedure.Closed{Outcome: procedure.Outcome{State: procedure.Withdrawn}})
+	storetest.AppendAll(t, bundle, script)
+	storetest.Sweep(t, bundle, at.Add(2*time.Minute), detector)
+	require.Empty(t, storetest.Live(t, bundle), "a closed case waits for nobody")
 }
 
 // A notice that was not published in time, or hangs too briefly, whatever the procedure is.
@@ -124,31 +124,31 @@ func testOpsClock(t *testing.T, b storetest.Bundle) {
 		Displays:   b.Reader(),
 		Procedures: func() []procedure.Procedure { return []procedure.Procedure{shows} },
 	}
-	s := storetest.NewScript(storetest.CaseOwn)
-	storetest.AppendAll(t, b, s)
+	script := storetest.NewScript(storetest.CaseOwn)
+	storetest.AppendAll(t, b, script)
 	minute := 0
 	look := func() []ops.Incident {
 		minute++
-		storetest.AppendAll(t, b, s)
-		storetest.Sweep(t, b, s.Next.Add(time.Duration(minute)*time.Minute), detector)
+		storetest.AppendAll(t, b, script)
+		storetest.Sweep(t, b, script.Next.Add(time.Duration(minute)*time.Minute), detector)
 		return storetest.Live(t, b)
 	}
 	post := func(what, title string, days int, least calendar.Period) {
-		until := calendar.DateOf(s.Next).AddDays(days).String()
-		s.Add(procedure.NoticePosted, procedure.SystemEngine, "", procedure.Posted{
-			Notice: fmt.Sprint(s.Number, ".n", len(s.Events)+1),
+		until := calendar.DateOf(script.Next).AddDays(days).String()
+		script.Add(procedure.NoticePosted, procedure.SystemEngine, "", procedure.Posted{
+			Notice: fmt.Sprint(script.Number, ".n", len(script.Events)+1),
 			What:   what,
 			Title:  title,
 			Text:   "正文",
-			From:   s.Next,
+			From:   script.Next,
 			Until:  until,
 			Least:  &least,
 			Basis:  basis,
 		})
 	}
 	require.Empty(t, look())
-	s.Add(procedure.StageEntered, procedure.SystemEngine, "", procedure.Entered{Stage: "review", Title: "会审", Round: 1})
-	s.Add(procedure.ClockStarted, procedure.SystemEngine, "", procedure.Clocked{
+	script.Add(procedure.StageEntered, procedure.SystemEngine, "", procedure.Entered{Stage: "review", Title: "会审", Round: 1})
+	script.Add(procedure.ClockStarted, procedure.SystemEngine, "", procedure.Clocked{
 		Clock:    "voting",
 		Title:    "表决期",
 		Deadline: calendar.Deadline{Anchor: storetest.Now},
@@ -170,11 +170,11 @@ func testOpsClock(t *testing.T, b storetest.Bundle) {
 	require.Empty(t, look(), "published again for long enough, under another title")
 
 	post("list", "名单公示", 6, calendar.Workdays(5)) // Tuesday, 1 September, to Monday
-	s.Add(procedure.NoticePosted, procedure.SystemEngine, "", procedure.Posted{
+	script.Add(procedure.NoticePosted, procedure.SystemEngine, "", procedure.Posted{
 		Notice: "plain",
 		Title:  "方案公示",
 		Text:   "正文",
-		From:   s.Next,
+		From:   script.Next,
 		Until:  "2026-09-02",
 	})
 	list = look()
@@ -186,6 +186,6 @@ func testOpsClock(t *testing.T, b storetest.Bundle) {
 
 	post("result", "结果公示", 1, fifteen)
 	require.Len(t, look(), 1)
-	s.Ends(procedure.Completed)
+	script.Ends(procedure.Completed)
 	require.Empty(t, look(), "a case that has ended")
 }

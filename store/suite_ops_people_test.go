@@ -111,11 +111,11 @@ func firstOf(t *testing.T, b storetest.Bundle, id string) []ops.Affected {
 
 // A post that nobody holds today is one line with all that waits for it; an appointment mends it at once,
 // whatever the record says.
-func testOpsUnmanned(t *testing.T, b storetest.Bundle) {
-	storetest.SaveTree(t, b)
-	storetest.SaveUsers(t, b, "li", "zhao")
+func testOpsUnmanned(t *testing.T, bundle storetest.Bundle) {
+	storetest.SaveTree(t, bundle)
+	storetest.SaveUsers(t, bundle, "li", "zhao")
 	ctx := t.Context()
-	detector := ops.UnmannedDetector{Tasks: b.Reader()}
+	detector := ops.UnmannedDetector{Tasks: bundle.Reader()}
 	post := record.Post{
 		ID:       "1",
 		User:     "li",
@@ -124,43 +124,43 @@ func testOpsUnmanned(t *testing.T, b storetest.Bundle) {
 		RoleName: "准入办",
 		From:     "2026-01-01",
 	}
-	require.NoError(t, b.SavePost(ctx, post))
-	s, other := storetest.NewScript(storetest.CaseOwn), storetest.NewScript(storetest.CaseOther)
-	first := s.Task(storetest.Office, 5)
+	require.NoError(t, bundle.SavePost(ctx, post))
+	script, other := storetest.NewScript(storetest.CaseOwn), storetest.NewScript(storetest.CaseOther)
+	first := script.Task(storetest.Office, 5)
 	other.Task(storetest.Office, 5)
-	closed := s.Task(storetest.StreetB, 5) // nobody holds it, and it is done
-	s.Add(procedure.TaskClosed, procedure.SystemEngine, "", procedure.Dropped{Task: closed, Why: "由他人办理"})
-	storetest.AppendAll(t, b, s)
-	storetest.AppendAll(t, b, other)
+	closed := script.Task(storetest.StreetB, 5) // nobody holds it, and it is done
+	script.Add(procedure.TaskClosed, procedure.SystemEngine, "", procedure.Dropped{Task: closed, Why: "由他人办理"})
+	storetest.AppendAll(t, bundle, script)
+	storetest.AppendAll(t, bundle, other)
 	minute := func(n int) time.Time { return storetest.Now.Add(time.Duration(n) * time.Minute) }
-	storetest.Sweep(t, b, minute(0), detector)
-	require.Empty(t, storetest.Live(t, b), "manned")
+	storetest.Sweep(t, bundle, minute(0), detector)
+	require.Empty(t, storetest.Live(t, bundle), "manned")
 
-	require.NoError(t, b.ChangeUser(ctx, "li", record.UserChange{Disabled: new(true)}))
-	storetest.Sweep(t, b, minute(1), detector)
-	i := one(t, b)
+	require.NoError(t, bundle.ChangeUser(ctx, "li", record.UserChange{Disabled: new(true)}))
+	storetest.Sweep(t, bundle, minute(1), detector)
+	i := one(t, bundle)
 	require.Equal(t, "「形式审查」无人可办：示例-li已停用，2 项待办在等。", i.Sentence.Text)
 	require.Equal(t, 2, i.Count)
 	require.Equal(t, minute(1).UTC(), i.Since, "nobody knows since when: since it is seen")
-	storetest.Sweep(t, b, minute(2), detector)
-	require.Equal(t, minute(1).UTC(), one(t, b).Since)
-	require.NoError(t, b.ChangeUser(ctx, "li", record.UserChange{Disabled: new(false)}))
-	storetest.Sweep(t, b, minute(3), detector)
-	require.Empty(t, storetest.Live(t, b))
+	storetest.Sweep(t, bundle, minute(2), detector)
+	require.Equal(t, minute(1).UTC(), one(t, bundle).Since)
+	require.NoError(t, bundle.ChangeUser(ctx, "li", record.UserChange{Disabled: new(false)}))
+	storetest.Sweep(t, bundle, minute(3), detector)
+	require.Empty(t, storetest.Live(t, bundle))
 
 	// A vacancy that comes about later, although the record says nothing of it.
-	require.NoError(t, b.EndPost(ctx, "1", "2026-09-01"))
-	storetest.Sweep(t, b, storetest.Now.AddDate(0, 0, 0).Add(4*time.Minute), detector)
-	require.Empty(t, storetest.Live(t, b), "the last day of a term counts")
-	storetest.Sweep(t, b, storetest.Now.AddDate(0, 0, 1), detector)
-	require.Equal(t, "「形式审查」无人可办：示例区准入办的「准入办」岗位空缺，2 项待办在等。", one(t, b).Sentence.Text)
-	s.Add(procedure.TaskUnmanned, procedure.SystemEngine, "", procedure.Tasked{Task: first})
-	storetest.AppendAll(t, b, s)
-	storetest.Sweep(t, b, storetest.Now.AddDate(0, 0, 1).Add(time.Minute), detector)
-	require.Equal(t, storetest.Now.Add(time.Hour).UTC(), one(t, b).Since, "the record knows it from the opening")
+	require.NoError(t, bundle.EndPost(ctx, "1", "2026-09-01"))
+	storetest.Sweep(t, bundle, storetest.Now.AddDate(0, 0, 0).Add(4*time.Minute), detector)
+	require.Empty(t, storetest.Live(t, bundle), "the last day of a term counts")
+	storetest.Sweep(t, bundle, storetest.Now.AddDate(0, 0, 1), detector)
+	require.Equal(t, "「形式审查」无人可办：示例区准入办的「准入办」岗位空缺，2 项待办在等。", one(t, bundle).Sentence.Text)
+	script.Add(procedure.TaskUnmanned, procedure.SystemEngine, "", procedure.Tasked{Task: first})
+	storetest.AppendAll(t, bundle, script)
+	storetest.Sweep(t, bundle, storetest.Now.AddDate(0, 0, 1).Add(time.Minute), detector)
+	require.Equal(t, storetest.Now.Add(time.Hour).UTC(), one(t, bundle).Since, "the record knows it from the opening")
 
 	// Handed to somebody by name who does not hold the post: another line, until he does.
-	require.NoError(t, b.SavePost(ctx, record.Post{
+	require.NoError(t, bundle.SavePost(ctx, record.Post{
 		ID:       "2",
 		User:     "li",
 		Unit:     "XW-BG",
@@ -168,15 +168,15 @@ func testOpsUnmanned(t *testing.T, b storetest.Bundle) {
 		RoleName: "准入办",
 		From:     "2026-09-01",
 	}))
-	s.Add(procedure.TaskMoved, storetest.Officer, "", procedure.Moved{
+	script.Add(procedure.TaskMoved, storetest.Officer, "", procedure.Moved{
 		Task:   first,
 		How:    procedure.ActTransfer,
 		Holder: storetest.Helper,
 	})
-	storetest.AppendAll(t, b, s)
-	storetest.Sweep(t, b, storetest.Now.AddDate(0, 0, 2), detector)
-	require.Equal(t, "「形式审查」无人可办：示例-赵六（示例区准入办）已不在原岗位。", one(t, b).Sentence.Text)
-	require.NoError(t, b.SavePost(ctx, record.Post{
+	storetest.AppendAll(t, bundle, script)
+	storetest.Sweep(t, bundle, storetest.Now.AddDate(0, 0, 2), detector)
+	require.Equal(t, "「形式审查」无人可办：示例-赵六（示例区准入办）已不在原岗位。", one(t, bundle).Sentence.Text)
+	require.NoError(t, bundle.SavePost(ctx, record.Post{
 		ID:       "3",
 		User:     "zhao",
 		Unit:     "XW-GV",
@@ -184,9 +184,9 @@ func testOpsUnmanned(t *testing.T, b storetest.Bundle) {
 		RoleName: "督查",
 		From:     "2026-09-01",
 	}))
-	storetest.Sweep(t, b, storetest.Now.AddDate(0, 0, 2).Add(time.Second), detector)
-	require.Len(t, storetest.Live(t, b), 1, "a post elsewhere does not help")
-	require.NoError(t, b.SavePost(ctx, record.Post{
+	storetest.Sweep(t, bundle, storetest.Now.AddDate(0, 0, 2).Add(time.Second), detector)
+	require.Len(t, storetest.Live(t, bundle), 1, "a post elsewhere does not help")
+	require.NoError(t, bundle.SavePost(ctx, record.Post{
 		ID:       "3",
 		User:     "zhao",
 		Unit:     "XW-BG",
@@ -194,19 +194,19 @@ func testOpsUnmanned(t *testing.T, b storetest.Bundle) {
 		RoleName: "准入办",
 		From:     "2026-09-01",
 	}))
-	storetest.Sweep(t, b, storetest.Now.AddDate(0, 0, 2).Add(time.Minute), detector)
-	require.Empty(t, storetest.Live(t, b))
+	storetest.Sweep(t, bundle, storetest.Now.AddDate(0, 0, 2).Add(time.Minute), detector)
+	require.Empty(t, storetest.Live(t, bundle))
 
 	// Held by a party, with nobody above.
-	s.Add(procedure.TaskUnmanned, procedure.SystemEngine, "", procedure.Tasked{Task: first, Recused: true})
-	storetest.AppendAll(t, b, s)
-	storetest.Sweep(t, b, storetest.Now.AddDate(0, 0, 2).Add(2*time.Minute), detector)
-	require.Contains(t, one(t, b).Sentence.Text, "应当回避，上级也没有人能接办")
+	script.Add(procedure.TaskUnmanned, procedure.SystemEngine, "", procedure.Tasked{Task: first, Recused: true})
+	storetest.AppendAll(t, bundle, script)
+	storetest.Sweep(t, bundle, storetest.Now.AddDate(0, 0, 2).Add(2*time.Minute), detector)
+	require.Contains(t, one(t, bundle).Sentence.Text, "应当回避，上级也没有人能接办")
 
-	desks, err := b.OpenDesks(ctx, []string{storetest.CaseOwn, storetest.CaseOther})
+	desks, err := bundle.OpenDesks(ctx, []string{storetest.CaseOwn, storetest.CaseOther})
 	require.NoError(t, err)
 	require.Len(t, desks, 2)
-	filers, err := b.Filers(ctx, []string{storetest.CaseOwn, storetest.CaseOther})
+	filers, err := bundle.Filers(ctx, []string{storetest.CaseOwn, storetest.CaseOther})
 	require.NoError(t, err)
 	for _, d := range desks {
 		require.Len(t, d.Tasks, 1, "without the task that is closed")
@@ -216,10 +216,10 @@ func testOpsUnmanned(t *testing.T, b storetest.Bundle) {
 
 // A case that is sent back three times between the same two stages goes in circles; what is taken back does not count,
 // and communities asked side by side count once.
-func testOpsCircling(t *testing.T, b storetest.Bundle) {
-	storetest.SaveTree(t, b)
-	detector := ops.CirclingDetector{Cases: b.Reader(), Stages: stage}
-	s := storetest.NewScript(storetest.CaseOwn)
+func testOpsCircling(t *testing.T, bundle storetest.Bundle) {
+	storetest.SaveTree(t, bundle)
+	detector := ops.CirclingDetector{Cases: bundle.Reader(), Stages: stage}
+	script := storetest.NewScript(storetest.CaseOwn)
 	enter := func(s *storetest.Script, stage string, round int) {
 		s.Add(procedure.StageEntered, procedure.SystemEngine, "", procedure.Entered{
 			Stage:   stage,
@@ -259,59 +259,59 @@ func testOpsCircling(t *testing.T, b storetest.Bundle) {
 	minute := 0
 	look := func() []ops.Incident {
 		minute++
-		storetest.Sweep(t, b, storetest.Now.AddDate(0, 0, 10).Add(time.Duration(minute)*time.Minute), detector)
-		return storetest.Live(t, b)
+		storetest.Sweep(t, bundle, storetest.Now.AddDate(0, 0, 10).Add(time.Duration(minute)*time.Minute), detector)
+		return storetest.Live(t, bundle)
 	}
 	var first time.Time
 	for round := 1; round <= 3; round++ { // 补正: the answer goes to a stage where the case was before
-		enter(s, "review", round)
-		r := task(s, "review", round, storetest.Office, "correction")
-		answer(s, r, "review", round, storetest.Office, procedure.Submit, "")
-		enter(s, "correction", round)
-		c := task(s, "correction", round, storetest.StreetA, "review")
+		enter(script, "review", round)
+		r := task(script, "review", round, storetest.Office, "correction")
+		answer(script, r, "review", round, storetest.Office, procedure.Submit, "")
+		enter(script, "correction", round)
+		c := task(script, "correction", round, storetest.StreetA, "review")
 		if round == 1 {
-			first = s.Next
+			first = script.Next
 		}
-		answer(s, c, "correction", round, storetest.StreetA, procedure.Submit, "")
-		storetest.AppendAll(t, b, s)
+		answer(script, c, "correction", round, storetest.StreetA, procedure.Submit, "")
+		storetest.AppendAll(t, bundle, script)
 		if round < 3 {
 			require.Empty(t, look(), "round %d", round)
 			continue
 		}
 		require.Len(t, look(), 1)
-		i := one(t, b)
+		i := one(t, bundle)
 		require.Equal(t, "在「形式审查」与「补正材料」之间退回 3 次。", i.Sentence.Text)
 		require.Equal(t, first.UTC(), i.Since)
 		require.Equal(t, "XW-CZ", i.Unit)
 		// Taken back (撤回): two are left, until it is answered again.
-		s.Add(procedure.TaskReopened, storetest.Officer, "", procedure.Tasked{Task: c})
-		storetest.AppendAll(t, b, s)
+		script.Add(procedure.TaskReopened, storetest.Officer, "", procedure.Tasked{Task: c})
+		storetest.AppendAll(t, bundle, script)
 		require.Empty(t, look())
-		answer(s, c, "correction", round, storetest.StreetA, procedure.Submit, "")
-		storetest.AppendAll(t, b, s)
+		answer(script, c, "correction", round, storetest.StreetA, procedure.Submit, "")
+		storetest.AppendAll(t, bundle, script)
 		require.Len(t, look(), 1)
 	}
-	s.Ends(procedure.Withdrawn)
-	storetest.AppendAll(t, b, s)
+	script.Ends(procedure.Withdrawn)
+	storetest.AppendAll(t, bundle, script)
 	require.Empty(t, look(), "a closed case goes nowhere")
 
 	// 退回 to a chosen stage, and four communities that each say once that the money is missing.
-	s = storetest.NewScript(storetest.CaseOther)
-	enter(s, "funding", 1)
-	enter(s, "handover", 1)
+	script = storetest.NewScript(storetest.CaseOther)
+	enter(script, "funding", 1)
+	enter(script, "handover", 1)
 	for range 4 {
-		answer(s, task(s, "handover", 1, storetest.StreetB, "funding"), "handover", 1, storetest.StreetB,
+		answer(script, task(script, "handover", 1, storetest.StreetB, "funding"), "handover", 1, storetest.StreetB,
 			procedure.Submit, "")
 	}
-	storetest.AppendAll(t, b, s)
+	storetest.AppendAll(t, bundle, script)
 	require.Empty(t, look(), "side by side is one round")
 	for round := 1; round <= 3; round++ {
-		answer(s, task(s, "decision", round, storetest.Office, ""), "decision", round, storetest.Office,
+		answer(script, task(script, "decision", round, storetest.Office, ""), "decision", round, storetest.Office,
 			procedure.Return, "review")
 	}
-	storetest.AppendAll(t, b, s)
+	storetest.AppendAll(t, bundle, script)
 	require.Equal(t, "在「形式审查」与「审定」之间退回 3 次。", look()[0].Sentence.Text)
-	rows := storetest.Dump(t, b, "cases")
-	rebuild(t, b)
-	require.Equal(t, rows, storetest.Dump(t, b, "cases"), "the count follows from the record")
+	rows := storetest.Dump(t, bundle, "cases")
+	rebuild(t, bundle)
+	require.Equal(t, rows, storetest.Dump(t, bundle, "cases"), "the count follows from the record")
 }

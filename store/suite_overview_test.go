@@ -27,8 +27,8 @@ func (d fixedFindings) Detect(context.Context, time.Time) ([]ops.Finding, error)
 }
 
 // Each count of the overview is the length of the list with the same filter.
-func testOverview(t *testing.T, b storetest.Bundle) {
-	storetest.SaveTree(t, b)
+func testOverview(t *testing.T, bundle storetest.Bundle) {
+	storetest.SaveTree(t, bundle)
 	ctx, now, engine := t.Context(), storetest.Now.AddDate(0, 0, 3), procedure.SystemEngine
 	file := func(number string, story func(*storetest.Script)) {
 		s := storetest.NewScript(number).Add(procedure.StageEntered, engine, "", procedure.Entered{
@@ -37,7 +37,7 @@ func testOverview(t *testing.T, b storetest.Bundle) {
 			Round:   1,
 		})
 		story(s)
-		storetest.AppendAll(t, b, s)
+		storetest.AppendAll(t, bundle, s)
 	}
 	until := now.AddDate(0, 0, 4)
 	file("late", func(s *storetest.Script) { // it has no card
@@ -57,7 +57,7 @@ func testOverview(t *testing.T, b storetest.Bundle) {
 		ops.Code,
 		[]ops.Finding{{Cause: "panic", Cases: []ops.Affected{{Number: "crashed"}, {Number: "ended"}}}},
 	}
-	storetest.Sweep(t, b, now, crash, fixedFindings{
+	storetest.Sweep(t, bundle, now, crash, fixedFindings{
 		ops.Overdue,
 		[]ops.Finding{{Cause: "late", Cases: []ops.Affected{{Number: "late"}}}},
 	})
@@ -72,15 +72,15 @@ func testOverview(t *testing.T, b storetest.Bundle) {
 		record.FocusUnmanned:  nil,
 	} {
 		require.ElementsMatch(t, want,
-			listed(t, b, storetest.Everything, record.CaseFilter{Focus: focus, Now: now}), focus)
+			listed(t, bundle, storetest.Everything, record.CaseFilter{Focus: focus, Now: now}), focus)
 	}
-	require.Empty(t, listed(t, b, storetest.Everything, record.CaseFilter{
+	require.Empty(t, listed(t, bundle, storetest.Everything, record.CaseFilter{
 		Focus: record.FocusEnded,
 		Now:   now.AddDate(1, 0, 0),
 	}))
 	require.ElementsMatch(t, []string{"late", "crashed"},
-		listed(t, b, storetest.Everything, record.CaseFilter{Area: "XW-01"}))
-	_, err := b.Cases(ctx, storetest.Everything, record.CaseFilter{Focus: "odd"})
+		listed(t, bundle, storetest.Everything, record.CaseFilter{Area: "XW-01"}))
+	_, err := bundle.Cases(ctx, storetest.Everything, record.CaseFilter{Focus: "odd"})
 	require.Error(t, err)
 
 	for _, view := range []struct {
@@ -92,7 +92,7 @@ func testOverview(t *testing.T, b storetest.Bundle) {
 		{storetest.Everything, "XW-02", []string{"soon 形式审查"}},
 		{record.Scope{{Paths: []string{"/T/XW/XW-01/"}}}, "", nil},
 	} {
-		o, err := b.Overview(ctx, view.scope, record.OverviewFilter{
+		o, err := bundle.Overview(ctx, view.scope, record.OverviewFilter{
 			Now:   now,
 			Area:  view.area,
 			Parts: []string{"XW-01", "XW-02"},
@@ -102,9 +102,9 @@ func testOverview(t *testing.T, b storetest.Bundle) {
 		require.NoError(t, err)
 		agree := func(n record.CaseCount, f record.CaseFilter, focuses ...record.Focus) {
 			f.Now, f.Open = now, new(true)
-			require.Len(t, listed(t, b, view.scope, f), n.Open, f)
+			require.Len(t, listed(t, bundle, view.scope, f), n.Open, f)
 			for _, f.Focus = range append(focuses, record.FocusLate, record.FocusStuck, record.FocusSoon) {
-				require.Len(t, listed(t, b, view.scope, f), n.Focus[f.Focus], f)
+				require.Len(t, listed(t, bundle, view.scope, f), n.Focus[f.Focus], f)
 			}
 		}
 		require.Len(t, o.Segments, 1)
@@ -115,7 +115,7 @@ func testOverview(t *testing.T, b storetest.Bundle) {
 		}, record.StuckCauses()...)
 		agree(o.Parts["XW-01"], record.CaseFilter{Area: "XW-01"})
 		agree(o.Parts["XW-02"], record.CaseFilter{Area: "XW-02"})
-		require.Len(t, listed(t, b, view.scope, record.CaseFilter{
+		require.Len(t, listed(t, bundle, view.scope, record.CaseFilter{
 			Area:  view.area,
 			Focus: record.FocusEnded,
 			Now:   now,
@@ -129,12 +129,12 @@ func testOverview(t *testing.T, b storetest.Bundle) {
 	}
 
 	halted := func(number string) bool {
-		since, err := b.HaltedSince(ctx, number)
+		since, err := bundle.HaltedSince(ctx, number)
 		require.NoError(t, err)
 		return since != nil
 	}
 	require.Equal(t, []bool{true, false}, []bool{halted("crashed"), halted("late")})
-	storetest.Sweep(t, b, now.Add(time.Second), fixedFindings{kind: ops.Code})
+	storetest.Sweep(t, bundle, now.Add(time.Second), fixedFindings{kind: ops.Code})
 	require.False(t, halted("crashed"), "as soon as a sweep does not see it")
 }
 

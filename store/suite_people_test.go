@@ -12,9 +12,9 @@ import (
 	"gongzhi/store/storetest"
 )
 
-func testHolders(t *testing.T, b storetest.Bundle) {
-	storetest.SaveTree(t, b)
-	storetest.SaveUsers(t, b, "li", "off", "past")
+func testHolders(t *testing.T, bundle storetest.Bundle) {
+	storetest.SaveTree(t, bundle)
+	storetest.SaveUsers(t, bundle, "li", "off", "past")
 	ctx := t.Context()
 	for _, p := range []record.Post{
 		{ID: "1", User: "li", Unit: "XW-BG", Role: "admission.office", RoleName: "准入办经办"},
@@ -24,16 +24,16 @@ func testHolders(t *testing.T, b storetest.Bundle) {
 		{ID: "5", User: "li", Unit: "LH-CZ", Role: "street.office", RoleName: "街道经办"},
 	} {
 		p.From = "2026-01-01"
-		err := b.SavePost(ctx, p)
+		err := bundle.SavePost(ctx, p)
 		require.NoError(t, err)
 	}
-	require.NoError(t, b.ChangeUser(ctx, "off", record.UserChange{Disabled: new(true)}))
+	require.NoError(t, bundle.ChangeUser(ctx, "off", record.UserChange{Disabled: new(true)}))
 	q := record.HolderQuery{District: "XW", InitiatorUnit: "XW-CZ", Target: "0201", Day: "2026-09-01"}
 	units := func(where procedure.Where, communities ...string) []string {
 		t.Helper()
 		q.Seat = procedure.Seat{Role: "street.office", Where: where}
 		q.Communities = communities
-		holders, err := b.Holders(ctx, q)
+		holders, err := bundle.Holders(ctx, q)
 		require.NoError(t, err)
 		var list []string
 		for _, h := range holders {
@@ -46,45 +46,45 @@ func testHolders(t *testing.T, b storetest.Bundle) {
 	}
 	require.Equal(t, []string{"XW-01", "XW-02", "XW-GV"}, units(procedure.AtDistrict),
 		"manned or not, but not of another district")
-	street, err := b.Unit(ctx, "XW-02")
+	street, err := bundle.Unit(ctx, "XW-02")
 	require.NoError(t, err)
 	street.Name, street.Disabled = "改名街道", true
-	require.NoError(t, b.SaveUnit(ctx, street))
-	got, err := b.Unit(ctx, "XW-02")
+	require.NoError(t, bundle.SaveUnit(ctx, street))
+	got, err := bundle.Unit(ctx, "XW-02")
 	require.NoError(t, err)
 	require.Equal(t, street, got)
 	require.Equal(t, []string{"XW-01", "XW-GV"}, units(procedure.AtDistrict), "one out of use is asked nothing new")
 	street.Disabled = false
-	require.NoError(t, b.SaveUnit(ctx, street))
+	require.NoError(t, bundle.SaveUnit(ctx, street))
 	require.Equal(t, []string{"XW-01", "XW-02"}, units(procedure.AtStreets, "0201", "0101", "0102"))
 	require.Equal(t, []string{"XW-01"}, units(procedure.AtStreets, "0101", "0102"))
 	require.Equal(t, []string{"0101"}, units(procedure.AtCommunities, "0101"))
 	require.Equal(t, []string{"XW-CZ"}, units(procedure.AtInitiator))
 	require.Equal(t, []string{"0201"}, units(procedure.AtTarget))
-	require.Empty(t, holderUnits(t, b, "XW", procedure.StreetHead, procedure.AtDistrict),
+	require.Empty(t, holderUnits(t, bundle, "XW", procedure.StreetHead, procedure.AtDistrict),
 		"no street has ever had the post")
 	everyStreet := procedure.Seat{Role: procedure.StreetHead, Where: procedure.AtDistrict, EveryUnit: true}
-	heads, err := b.Holders(ctx, record.HolderQuery{District: "XW", Seat: everyStreet, Day: q.Day})
+	heads, err := bundle.Holders(ctx, record.HolderQuery{District: "XW", Seat: everyStreet, Day: q.Day})
 	require.NoError(t, err)
 	require.Len(t, heads, 2)
 	q.Communities = []string{"9999"}
 	q.Seat.Where = procedure.AtStreets
-	_, err = b.Holders(ctx, q)
+	_, err = bundle.Holders(ctx, q)
 	storetest.Refused(t, err, store.CodeUnit)
 	q.Seat.Where = "moon"
-	_, err = b.Holders(ctx, q)
+	_, err = bundle.Holders(ctx, q)
 	storetest.Refused(t, err, store.CodeSeat)
 
 	manned := func(want bool, h procedure.Holder, day string) {
 		t.Helper()
-		got, err := b.Manned(ctx, h, day)
+		got, err := bundle.Manned(ctx, h, day)
 		require.NoError(t, err)
 		require.Equal(t, want, got)
-		people, err := b.Incumbents(ctx, h, day)
+		people, err := bundle.Incumbents(ctx, h, day)
 		require.NoError(t, err)
 		require.Equal(t, want, len(people) > 0)
 	}
-	people, err := b.Incumbents(ctx, storetest.Office, "2026-09-01")
+	people, err := bundle.Incumbents(ctx, storetest.Office, "2026-09-01")
 	require.NoError(t, err)
 	require.Equal(t, []procedure.Person{
 		{User: "li", Name: "示例-li", Units: []string{"LH-CZ", "XW-BG"}, Since: "2026-01-01"},
@@ -98,23 +98,23 @@ func testHolders(t *testing.T, b storetest.Bundle) {
 	manned(true, procedure.Holder{Unit: "XW-BG", User: "li"}, "2026-09-01")
 	manned(false, procedure.Holder{Unit: "XW-01", User: "off"}, "2026-09-01")
 	manned(false, storetest.Helper, "2026-09-01")
-	require.NoError(t, b.ChangeUser(ctx, "off", record.UserChange{Disabled: new(false)}))
+	require.NoError(t, bundle.ChangeUser(ctx, "off", record.UserChange{Disabled: new(false)}))
 	manned(true, storetest.StreetA, "2026-09-01")
-	require.NoError(t, b.EndPost(ctx, "1", "2026-09-01"))
+	require.NoError(t, bundle.EndPost(ctx, "1", "2026-09-01"))
 	manned(true, storetest.Office, "2026-09-01")
 	manned(false, storetest.Office, "2026-09-02")
 
-	posts, err := b.PostsOf(ctx, "li", "2026-09-02")
+	posts, err := bundle.PostsOf(ctx, "li", "2026-09-02")
 	require.NoError(t, err)
 	require.Len(t, posts, 1)
 	require.Equal(t, "另一区财政局", posts[0].UnitName)
-	storetest.Refused(t, b.EndPost(ctx, "9", "2026-09-01"), store.CodePost)
-	storetest.Refused(t, b.EndPost(ctx, "1", "2026-02-30"), store.CodeTerm)
-	err = b.SavePost(ctx, record.Post{ID: "6", Unit: "XW", From: "2026-09-01", To: "2026-08-31"})
+	storetest.Refused(t, bundle.EndPost(ctx, "9", "2026-09-01"), store.CodePost)
+	storetest.Refused(t, bundle.EndPost(ctx, "1", "2026-02-30"), store.CodeTerm)
+	err = bundle.SavePost(ctx, record.Post{ID: "6", Unit: "XW", From: "2026-09-01", To: "2026-08-31"})
 	storetest.Refused(t, err, store.CodeTerm)
-	err = b.SavePost(ctx, record.Post{ID: "6", Unit: "none", From: "2026-09-01"})
+	err = bundle.SavePost(ctx, record.Post{ID: "6", Unit: "none", From: "2026-09-01"})
 	storetest.Refused(t, err, store.CodeUnit)
-	err = b.SavePost(ctx, record.Post{ID: "6", Unit: "XW", User: "none", From: "2026-09-01"})
+	err = bundle.SavePost(ctx, record.Post{ID: "6", Unit: "XW", User: "none", From: "2026-09-01"})
 	storetest.Refused(t, err, store.CodeUser)
 }
 
@@ -215,10 +215,10 @@ func testManyAccounts(t *testing.T, b storetest.Bundle) {
 
 // testFoundPeople: people are found by name, unit or post, those who can take something on only, colleagues first; and
 // it is said how many more there are.
-func testFoundPeople(t *testing.T, b storetest.Bundle) {
+func testFoundPeople(t *testing.T, bundle storetest.Bundle) {
 	ctx := t.Context()
-	storetest.SaveTree(t, b)
-	storetest.SaveUsers(t, b, "li", "sun", "wang", "off", "past", "idle")
+	storetest.SaveTree(t, bundle)
+	storetest.SaveUsers(t, bundle, "li", "sun", "wang", "off", "past", "idle")
 	for _, p := range []record.Post{
 		{User: "li", Unit: "XW-BG", Role: "admission.office", RoleName: "准入办经办", From: "2026-01-01"},
 		{User: "li", Unit: "XW-01", Role: "street.head", RoleName: "街道主要负责人", From: "2026-01-01"},
@@ -227,16 +227,16 @@ func testFoundPeople(t *testing.T, b storetest.Bundle) {
 		{User: "off", Unit: "XW-01", Role: "street.office", RoleName: "街道经办", From: "2026-01-01"},
 		{User: "past", Unit: "XW-01", Role: "street.office", RoleName: "街道经办", From: "2026-01-01", To: "2026-08-31"},
 	} {
-		require.NoError(t, b.SavePost(ctx, p))
+		require.NoError(t, bundle.SavePost(ctx, p))
 	}
-	require.NoError(t, b.ChangeUser(ctx, "off", record.UserChange{Disabled: new(true)}))
+	require.NoError(t, bundle.ChangeUser(ctx, "off", record.UserChange{Disabled: new(true)}))
 	find := func(f record.PeopleFilter) (logins []string, more int) {
 		t.Helper()
 		f.Day = "2026-09-21"
 		if f.Limit == 0 {
 			f.Limit = 20
 		}
-		found, more, err := b.FindPeople(ctx, f)
+		found, more, err := bundle.FindPeople(ctx, f)
 		require.NoError(t, err)
 		for _, u := range found {
 			require.Equal(t, "示例-"+u.ID, u.Name)
@@ -269,7 +269,7 @@ func testFoundPeople(t *testing.T, b storetest.Bundle) {
 	first, more := find(record.PeopleFilter{Limit: 2})
 	require.Equal(t, []string{"li", "sun"}, first)
 	require.Equal(t, 1, more)
-	found, _, err := b.FindPeople(ctx, record.PeopleFilter{
+	found, _, err := bundle.FindPeople(ctx, record.PeopleFilter{
 		Text:   "li",
 		Levels: []procedure.Level{procedure.Street},
 		Day:    "2026-09-21",
@@ -278,7 +278,7 @@ func testFoundPeople(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, err)
 	require.Len(t, found[0].Posts, 1, "only the posts that count")
 	require.Equal(t, "梧桐里街道办事处", found[0].Posts[0].UnitName)
-	users, err := b.Users(ctx, record.UserFilter{Text: "街道经办"})
+	users, err := bundle.Users(ctx, record.UserFilter{Text: "街道经办"})
 	require.NoError(t, err)
 	require.Len(t, users, 3, "an administrator also finds those who have gone")
 }

@@ -50,22 +50,22 @@ func rowsOf(t *testing.T, b storetest.Bundle, f record.RegisterFilter) []string 
 
 // A unit has one row of a name, however it is typed. Later cases bring it up to date and leave alone
 // what they do not say.
-func testRegisterRows(t *testing.T, b storetest.Bundle) {
-	storetest.SaveTree(t, b)
+func testRegisterRows(t *testing.T, bundle storetest.Bundle) {
+	storetest.SaveTree(t, bundle)
 	ctx := t.Context()
 	// The later case is recorded first: it is the time of the events that counts.
-	second := enter(t, b, "XW", "0101", 3, "", `{"name":"示例 ＡＢ医院","contact":"示例-李","fund":null}`)
-	first := enter(t, b, "XW", "0101", 1, "结对中", `{"name":"示例ab医院","contact":"示例-王","fund":50000}`)
-	enter(t, b, "XW", "0201", 2, "结对中", `{"name":"示例AB医院","contact":" "}`)
-	enter(t, b, "XW", "0102", 4, "结对中", `{"name":"100%小学"}`)
-	enter(t, b, "XW", "0102", 5, "已解除", `{"name":"100%小学"}`)
-	enter(t, b, "LH", "LH-CZ", 6, "结对中", `{"name":"外区银行"}`)
+	second := enter(t, bundle, "XW", "0101", 3, "", `{"name":"示例 ＡＢ医院","contact":"示例-李","fund":null}`)
+	first := enter(t, bundle, "XW", "0101", 1, "结对中", `{"name":"示例ab医院","contact":"示例-王","fund":50000}`)
+	enter(t, bundle, "XW", "0201", 2, "结对中", `{"name":"示例AB医院","contact":" "}`)
+	enter(t, bundle, "XW", "0102", 4, "结对中", `{"name":"100%小学"}`)
+	enter(t, bundle, "XW", "0102", 5, "已解除", `{"name":"100%小学"}`)
+	enter(t, bundle, "LH", "LH-CZ", 6, "结对中", `{"name":"外区银行"}`)
 	hospital, other, school := `0101 "示例 ＡＢ医院" 结对中 联系人="示例-李" 经费=50000`, `0201 "示例AB医院" 结对中`, `0102 "100%小学" 已解除`
 
 	look := func() {
-		require.Equal(t, []string{school, hospital, other}, rowsOf(t, b, record.RegisterFilter{}))
-		require.Equal(t, []string{school, hospital}, rowsOf(t, b, record.RegisterFilter{Unit: "XW-01"}))
-		require.Equal(t, []string{hospital, other}, rowsOf(t, b, record.RegisterFilter{State: "结对中"}),
+		require.Equal(t, []string{school, hospital, other}, rowsOf(t, bundle, record.RegisterFilter{}))
+		require.Equal(t, []string{school, hospital}, rowsOf(t, bundle, record.RegisterFilter{Unit: "XW-01"}))
+		require.Equal(t, []string{hospital, other}, rowsOf(t, bundle, record.RegisterFilter{State: "结对中"}),
 			"the state of now")
 		for text, want := range map[string][]string{
 			"a Ｂ":        {hospital, other},
@@ -75,23 +75,23 @@ func testRegisterRows(t *testing.T, b storetest.Bundle) {
 			"50000":      nil,
 			"外区":         nil,
 		} {
-			require.Equal(t, want, rowsOf(t, b, record.RegisterFilter{Text: text}), text)
+			require.Equal(t, want, rowsOf(t, bundle, record.RegisterFilter{Text: text}), text)
 		}
 	}
 	look()
-	_, err := b.RegisterRows(ctx, storetest.Everything, record.RegisterFilter{Text: "\x00"})
+	_, err := bundle.RegisterRows(ctx, storetest.Everything, record.RegisterFilter{Text: "\x00"})
 	storetest.Refused(t, err, db.CodeText)
-	before := storetest.Dump(t, b, "register_entries")
-	storetest.Exec(t, b, "UPDATE register_entries SET seq = seq + 100")
-	rebuild(t, b)
-	require.NoError(t, b.Refold(ctx, first.Number))
-	storetest.SameDump(t, before, storetest.Dump(t, b, "register_entries"))
+	before := storetest.Dump(t, bundle, "register_entries")
+	storetest.Exec(t, bundle, "UPDATE register_entries SET seq = seq + 100")
+	rebuild(t, bundle)
+	require.NoError(t, bundle.Refold(ctx, first.Number))
+	storetest.SameDump(t, before, storetest.Dump(t, bundle, "register_entries"))
 	look()
 
 	// Everybody reads the row; its cases have titles only for whoever sees them.
 	f := record.RegisterFilter{District: "XW", Register: storetest.Partners, Unit: "0101"}
 	for path, title := range map[string]string{"/T/XW/XW-01/": "结对共建", "/T/XW/XW-02/": ""} {
-		page, err := b.RegisterRows(ctx, record.Scope{{Paths: []string{path}}}, f)
+		page, err := bundle.RegisterRows(ctx, record.Scope{{Paths: []string{path}}}, f)
 		require.NoError(t, err)
 		entries := page.Items[0].Entries
 		require.Len(t, entries, 2)
@@ -104,20 +104,20 @@ func testRegisterRows(t *testing.T, b storetest.Bundle) {
 		}, entries[0])
 		require.Equal(t, second.Number, entries[1].Case)
 		require.Len(t, entries[1].Replaced, 1)
-		require.Equal(t, []string{hospital}, rowsOf(t, b, record.RegisterFilter{ID: page.Items[0].ID}))
+		require.Equal(t, []string{hospital}, rowsOf(t, bundle, record.RegisterFilter{ID: page.Items[0].ID}))
 	}
 
 	// Another procedure brings another column, and has its own word for the name.
-	more := storetest.File(t, b.Store, otherKind, "XW", "0101", storetest.Now.AddDate(0, 0, 9),
+	more := storetest.File(t, bundle.Store, otherKind, "XW", "0101", storetest.Now.AddDate(0, 0, 9),
 		`{"who":"示例ab医院","beds":0}`)
-	storetest.AppendAll(t, b, more.Add(procedure.RegisterEntered, procedure.SystemEngine, "", procedure.Registered{
+	storetest.AppendAll(t, bundle, more.Add(procedure.RegisterEntered, procedure.SystemEngine, "", procedure.Registered{
 		Register: storetest.Partners,
 		Columns: []procedure.Column{
 			{Title: "结对单位", Field: "who", Type: procedure.FieldText},
 			{Title: "床位", Field: "beds", Type: procedure.FieldNumber},
 		},
 	}))
-	list, err := b.Registers(ctx, record.RegisterReader{}, "XW")
+	list, err := bundle.Registers(ctx, record.RegisterReader{}, "XW")
 	require.NoError(t, err)
 	require.Equal(t, []record.Register{{
 		Title:  storetest.Partners,
@@ -131,7 +131,7 @@ func testRegisterRows(t *testing.T, b storetest.Bundle) {
 		},
 	}}, list)
 	require.Equal(t, []string{`0101 "示例ab医院" 结对中 联系人="示例-李" 经费=50000 床位=0`},
-		rowsOf(t, b, record.RegisterFilter{Unit: "0101"}))
+		rowsOf(t, bundle, record.RegisterFilter{Unit: "0101"}))
 }
 
 // The event takes the values of its columns, and no others, from the form as it is at that moment; it is recorded once.

@@ -39,48 +39,48 @@ func sept(from, to int) record.SpellFilter {
 
 // What took how long, worked out by hand with the calendar of 2026: 19 and 20 September are a weekend but the 20th is
 // worked, and 25 to 27 are the 中秋 break.
-func testSpells(t *testing.T, b storetest.Bundle) {
-	storetest.SaveTree(t, b)
+func testSpells(t *testing.T, bundle storetest.Bundle) {
+	storetest.SaveTree(t, bundle)
 	review, hearing := "review", "hearing"
-	s := storetest.NewScript(storetest.CaseOwn)
+	script := storetest.NewScript(storetest.CaseOwn)
 	// Opened on Tuesday 1 September, answered on Friday the 4th: 3 working days.
-	first := s.SetDay(time.September, 1, 9).OpenTask(review, storetest.Office, endOf(time.September, 7))
-	s.SetDay(time.September, 4, 17).AnswerTask(first, review, storetest.Office, false)
+	first := script.SetDay(time.September, 1, 9).OpenTask(review, storetest.Office, endOf(time.September, 7))
+	script.SetDay(time.September, 4, 17).AnswerTask(first, review, storetest.Office, false)
 	// The same day: 0.
-	same := s.SetDay(time.September, 4, 18).OpenTask(review, storetest.Office, endOf(time.September, 10))
-	s.SetDay(time.September, 4, 19).AnswerTask(same, review, storetest.Office, false)
+	same := script.SetDay(time.September, 4, 18).OpenTask(review, storetest.Office, endOf(time.September, 10))
+	script.SetDay(time.September, 4, 19).AnswerTask(same, review, storetest.Office, false)
 	// From Thursday the 17th to Monday the 28th: 18, 20 (worked), 21 to 24, 28: 7. Late, with both cards.
-	late := s.SetDay(time.September, 17, 9).OpenTask(hearing, storetest.StreetA, endOf(time.September, 22))
-	s.SetDay(time.September, 22, 9).Remind(late, procedure.RungYellow)
-	s.SetDay(time.September, 23, 0).Remind(late, procedure.RungRed)
-	s.SetDay(time.September, 28, 9).AnswerTask(late, hearing, storetest.StreetA, true)
+	late := script.SetDay(time.September, 17, 9).OpenTask(hearing, storetest.StreetA, endOf(time.September, 22))
+	script.SetDay(time.September, 22, 9).Remind(late, procedure.RungYellow)
+	script.SetDay(time.September, 23, 0).Remind(late, procedure.RungRed)
+	script.SetDay(time.September, 28, 9).AnswerTask(late, hearing, storetest.StreetA, true)
 	// Nobody answered: closed by the clock. 22 and 23 and 24: 3 working days.
-	silent := s.SetDay(time.September, 21, 9).OpenTask(hearing, storetest.StreetB, endOf(time.September, 24))
-	s.SetDay(time.September, 25, 0).Remind(silent, procedure.RungRed)
-	s.Add(procedure.TaskClosed, procedure.SystemClock, "", procedure.Dropped{
+	silent := script.SetDay(time.September, 21, 9).OpenTask(hearing, storetest.StreetB, endOf(time.September, 24))
+	script.SetDay(time.September, 25, 0).Remind(silent, procedure.RungRed)
+	script.Add(procedure.TaskClosed, procedure.SystemClock, "", procedure.Dropped{
 		Task:  silent,
 		Cause: procedure.DropSilent,
 		Why:   procedure.WhySilent,
 	})
 	// Withdrawn without an answer: no figure.
-	gone := s.SetDay(time.September, 21, 9).OpenTask(hearing, storetest.StreetB, nil)
-	s.Add(procedure.TaskClosed, procedure.SystemEngine, "", procedure.Dropped{Task: gone, Why: "办件已撤销"})
+	gone := script.SetDay(time.September, 21, 9).OpenTask(hearing, storetest.StreetB, nil)
+	script.Add(procedure.TaskClosed, procedure.SystemEngine, "", procedure.Dropped{Task: gone, Why: "办件已撤销"})
 	// The clock stood from Tuesday the 8th to Thursday the 10th: of 8 to 11 only the 8th and the 11th
 	// count, beside the 7th.
-	paused := s.SetDay(time.September, 6, 9).OpenTask(review, storetest.Office, endOf(time.September, 14))
-	s.SetDay(time.September, 8, 9).Add(procedure.TaskRedated, procedure.SystemEngine, "",
+	paused := script.SetDay(time.September, 6, 9).OpenTask(review, storetest.Office, endOf(time.September, 14))
+	script.SetDay(time.September, 8, 9).Add(procedure.TaskRedated, procedure.SystemEngine, "",
 		procedure.Redated{Task: paused})
-	s.SetDay(time.September, 10, 9).Add(procedure.TaskRedated, procedure.SystemEngine, "", procedure.Redated{
+	script.SetDay(time.September, 10, 9).Add(procedure.TaskRedated, procedure.SystemEngine, "", procedure.Redated{
 		Task: paused,
 		Due:  endOf(time.September, 16),
 		Day:  "2026-09-16",
 	})
-	s.SetDay(time.September, 11, 9).AnswerTask(paused, review, storetest.Office, false)
+	script.SetDay(time.September, 11, 9).AnswerTask(paused, review, storetest.Office, false)
 	// Taken back: it has not ended after all, until it is answered again, 5 working days after it was opened.
-	back := s.SetDay(time.September, 1, 10).OpenTask(review, storetest.Office, nil)
-	s.SetDay(time.September, 2, 9).AnswerTask(back, review, storetest.Office, false)
-	s.SetDay(time.September, 3, 9).Add(procedure.TaskReopened, storetest.Officer, "", procedure.Tasked{Task: back})
-	storetest.AppendAll(t, b, s)
+	back := script.SetDay(time.September, 1, 10).OpenTask(review, storetest.Office, nil)
+	script.SetDay(time.September, 2, 9).AnswerTask(back, review, storetest.Office, false)
+	script.SetDay(time.September, 3, 9).Add(procedure.TaskReopened, storetest.Officer, "", procedure.Tasked{Task: back})
+	storetest.AppendAll(t, bundle, script)
 	task := func(stage, unit string, days, count, dated int) record.SpellSum {
 		return record.SpellSum{
 			What:  record.SpellTask,
@@ -102,38 +102,38 @@ func testSpells(t *testing.T, b storetest.Bundle) {
 		task(review, "XW-BG", 3, 1, 1),
 		task(review, "XW-BG", 3, 1, 1),
 	}
-	require.Equal(t, want, days(t, b, storetest.Everything, sept(1, 30)), "what was taken back is not among them")
+	require.Equal(t, want, days(t, bundle, storetest.Everything, sept(1, 30)), "what was taken back is not among them")
 
-	s.SetDay(time.September, 8, 9).AnswerTask(back, review, storetest.Office, false)
-	storetest.AppendAll(t, b, s)
-	require.Contains(t, days(t, b, storetest.Everything, sept(8, 8)), task(review, "XW-BG", 5, 1, 0))
-	rebuild(t, b)
-	require.Len(t, days(t, b, storetest.Everything, sept(1, 30)), len(want)+1)
+	script.SetDay(time.September, 8, 9).AnswerTask(back, review, storetest.Office, false)
+	storetest.AppendAll(t, bundle, script)
+	require.Contains(t, days(t, bundle, storetest.Everything, sept(8, 8)), task(review, "XW-BG", 5, 1, 0))
+	rebuild(t, bundle)
+	require.Len(t, days(t, bundle, storetest.Everything, sept(1, 30)), len(want)+1)
 
 	// The period is of ends, both days inclusive.
-	require.Equal(t, []record.SpellSum{lateOne}, days(t, b, storetest.Everything, sept(26, 28)))
-	require.Empty(t, days(t, b, storetest.Everything, sept(26, 27)))
+	require.Equal(t, []record.SpellSum{lateOne}, days(t, bundle, storetest.Everything, sept(26, 28)))
+	require.Empty(t, days(t, bundle, storetest.Everything, sept(26, 27)))
 	// A unit is its subtree, and a scope oversees its own only.
 	f := sept(1, 30)
 	f.Unit = "XW-01"
-	require.Equal(t, []record.SpellSum{lateOne}, days(t, b, storetest.Everything, f))
+	require.Equal(t, []record.SpellSum{lateOne}, days(t, bundle, storetest.Everything, f))
 	f.Unit = "XW"
-	require.Len(t, days(t, b, storetest.Everything, f), len(want)+1)
+	require.Len(t, days(t, bundle, storetest.Everything, f), len(want)+1)
 	street := record.Scope{{Paths: []string{"/T/XW/XW-02/"}}}
-	require.Equal(t, []record.SpellSum{silentOne}, days(t, b, street, sept(1, 30)))
+	require.Equal(t, []record.SpellSum{silentOne}, days(t, bundle, street, sept(1, 30)))
 	f.Unit = "XW-01"
-	require.Empty(t, days(t, b, street, f), "a unit that one does not oversee")
-	require.Empty(t, days(t, b, record.Scope{}, sept(1, 30)))
+	require.Empty(t, days(t, bundle, street, f), "a unit that one does not oversee")
+	require.Empty(t, days(t, bundle, record.Scope{}, sept(1, 30)))
 	limited := record.Scope{{Kinds: []procedure.Kind{storetest.Kind}, Paths: []string{"/T/"}}}
-	require.Empty(t, days(t, b, limited, sept(1, 30)), "a deputy for some procedures oversees nobody")
+	require.Empty(t, days(t, bundle, limited, sept(1, 30)), "a deputy for some procedures oversees nobody")
 	f = sept(1, 30)
 	f.Kind = "refusal"
-	require.Empty(t, days(t, b, storetest.Everything, f))
+	require.Empty(t, days(t, bundle, storetest.Everything, f))
 	f.Kind = storetest.Kind
-	require.Len(t, days(t, b, storetest.Everything, f), len(want)+1)
+	require.Len(t, days(t, bundle, storetest.Everything, f), len(want)+1)
 
 	for _, bad := range []record.SpellFilter{sept(2, 1), {From: sept(1, 1).From, To: sept(1, 1).From.AddDays(366)}} {
-		_, err := b.SpellSums(t.Context(), storetest.Everything, calendar.Official(), bad)
+		_, err := bundle.SpellSums(t.Context(), storetest.Everything, calendar.Official(), bad)
 		storetest.Refused(t, err, "filter.invalid")
 	}
 }
@@ -209,8 +209,8 @@ func testSpellsWaits(t *testing.T, b storetest.Bundle) {
 }
 
 // The board counts every open task once, by the column of its deadline; a cell lists what it counts.
-func testBoard(t *testing.T, b storetest.Bundle) {
-	storetest.SaveTree(t, b)
+func testBoard(t *testing.T, bundle storetest.Bundle) {
+	storetest.SaveTree(t, bundle)
 	ctx := t.Context()
 	s := storetest.NewScript(storetest.CaseOwn).SetDay(time.September, 1, 9)
 	overdue := s.OpenTask("a", storetest.Office, endOf(time.September, 4))
@@ -230,9 +230,9 @@ func testBoard(t *testing.T, b storetest.Bundle) {
 		Task: second,
 		Rung: procedure.RungYellow,
 	})
-	storetest.AppendAll(t, b, s)
-	f := record.DueFilter{Now: time.Date(2026, time.September, 7, 9, 0, 0, 0, calendar.Zone), Last: "2026-09-09"}
-	cells, err := b.DueBoard(ctx, storetest.Everything, f)
+	storetest.AppendAll(t, bundle, s)
+	filter := record.DueFilter{Now: time.Date(2026, time.September, 7, 9, 0, 0, 0, calendar.Zone), Last: "2026-09-09"}
+	cells, err := bundle.DueBoard(ctx, storetest.Everything, filter)
 	require.NoError(t, err)
 	want := []record.DueCell{
 		{Unit: "XW-01", Column: "2026-09-07", Count: 1},
@@ -245,7 +245,7 @@ func testBoard(t *testing.T, b storetest.Bundle) {
 	}
 	require.Equal(t, want, cells)
 	ids := func(s record.Scope, f record.DueFilter) []string {
-		page, err := b.DueTasks(ctx, s, f)
+		page, err := bundle.DueTasks(ctx, s, f)
 		require.NoError(t, err)
 		var list []string
 		for _, one := range page.Items {
@@ -263,27 +263,27 @@ func testBoard(t *testing.T, b storetest.Bundle) {
 		"undated":    {undated},
 		"2026-09-10": nil, // beyond the last day: it is in «later»
 	} {
-		f.Column = column
-		require.Equal(t, tasks, ids(storetest.Everything, f), column)
+		filter.Column = column
+		require.Equal(t, tasks, ids(storetest.Everything, filter), column)
 	}
-	f.Column, f.Holder = "2026-09-07", "XW-BG"
-	require.Equal(t, []string{today, second}, ids(storetest.Everything, f))
-	f.Limit = 1
-	page, err := b.DueTasks(ctx, storetest.Everything, f)
+	filter.Column, filter.Holder = "2026-09-07", "XW-BG"
+	require.Equal(t, []string{today, second}, ids(storetest.Everything, filter))
+	filter.Limit = 1
+	page, err := bundle.DueTasks(ctx, storetest.Everything, filter)
 	require.NoError(t, err)
 	require.Equal(t, today, page.Items[0].ID)
-	f.After = page.Next
-	require.Equal(t, []string{second}, ids(storetest.Everything, f))
-	f.Column = "overdue"
-	_, err = b.DueTasks(ctx, storetest.Everything, f)
+	filter.After = page.Next
+	require.Equal(t, []string{second}, ids(storetest.Everything, filter))
+	filter.Column = "overdue"
+	_, err = bundle.DueTasks(ctx, storetest.Everything, filter)
 	storetest.Refused(t, err, "cursor.invalid")
-	f.Column, f.After = "someday", ""
-	_, err = b.DueTasks(ctx, storetest.Everything, f)
+	filter.Column, filter.After = "someday", ""
+	_, err = bundle.DueTasks(ctx, storetest.Everything, filter)
 	storetest.Refused(t, err, "filter.invalid")
 
 	// An hour later the deadline in hours has passed, card or not.
-	f = record.DueFilter{Now: hour, Last: "2026-09-09", Unit: "XW-01"}
-	cells, err = b.DueBoard(ctx, storetest.Everything, f)
+	filter = record.DueFilter{Now: hour, Last: "2026-09-09", Unit: "XW-01"}
+	cells, err = bundle.DueBoard(ctx, storetest.Everything, filter)
 	require.NoError(t, err)
 	require.Equal(t, []record.DueCell{
 		{Unit: "XW-01", Column: "2026-09-08", Count: 1},
@@ -292,17 +292,17 @@ func testBoard(t *testing.T, b storetest.Bundle) {
 
 	// A street oversees itself only.
 	street := record.Scope{{Paths: []string{"/T/XW/XW-02/"}}}
-	f.Unit = ""
-	cells, err = b.DueBoard(ctx, street, f)
+	filter.Unit = ""
+	cells, err = bundle.DueBoard(ctx, street, filter)
 	require.NoError(t, err)
 	require.Equal(t, want[2:5], cells)
-	f.Column = "overdue"
-	require.Empty(t, ids(street, f))
-	f.Column = "paused"
-	require.Equal(t, []string{paused}, ids(street, f))
-	f.Unit = "XW-BG"
-	require.Empty(t, ids(street, f))
-	cells, err = b.DueBoard(ctx, record.Scope{{Users: []string{"li"}}}, record.DueFilter{Now: hour, Last: "2026-09-09"})
+	filter.Column = "overdue"
+	require.Empty(t, ids(street, filter))
+	filter.Column = "paused"
+	require.Equal(t, []string{paused}, ids(street, filter))
+	filter.Unit = "XW-BG"
+	require.Empty(t, ids(street, filter))
+	cells, err = bundle.DueBoard(ctx, record.Scope{{Users: []string{"li"}}}, record.DueFilter{Now: hour, Last: "2026-09-09"})
 	require.NoError(t, err)
 	require.Empty(t, cells)
 }

@@ -58,15 +58,15 @@ func testScopeCases(t *testing.T, b storetest.Bundle) {
 	}
 }
 
-func testScopeBoxes(t *testing.T, b storetest.Bundle) {
-	own, _ := storetest.SaveCases(t, b)
+func testScopeBoxes(t *testing.T, bundle storetest.Bundle) {
+	own, _ := storetest.SaveCases(t, bundle)
 	ctx := t.Context()
 	office := record.Scope{
 		{Holders: []procedure.Holder{{Unit: "XW-BG", Role: "admission.office"}}, Users: []string{"li"}},
 	}
 	ids := func(s record.Scope, f record.TaskFilter) []string {
 		t.Helper()
-		page, err := b.Tasks(ctx, s, f)
+		page, err := bundle.Tasks(ctx, s, f)
 		require.NoError(t, err)
 		var list []string
 		for _, item := range page.Items {
@@ -110,7 +110,7 @@ func testScopeBoxes(t *testing.T, b storetest.Bundle) {
 	}, ids(both, record.TaskFilter{Box: record.BoxTodo, Sort: "opened"}), "the newest first")
 	require.Len(t, ids(both, record.TaskFilter{Box: record.BoxTodo, Kind: "admission"}), 3)
 	require.Empty(t, ids(both, record.TaskFilter{Box: record.BoxTodo, Kind: "consent"}))
-	first, err := b.Tasks(ctx, both, record.TaskFilter{Box: record.BoxTodo, Sort: "opened", Limit: 2})
+	first, err := bundle.Tasks(ctx, both, record.TaskFilter{Box: record.BoxTodo, Sort: "opened", Limit: 2})
 	require.NoError(t, err)
 	require.Equal(t, "示例区财政局", first.Items[0].Applicant)
 	require.Equal(t, []string{storetest.CaseOwn + "/2"}, ids(both, record.TaskFilter{
@@ -128,7 +128,7 @@ func testScopeBoxes(t *testing.T, b storetest.Bundle) {
 		Rung: procedure.RungYellow,
 	})
 	own.Add(procedure.TaskAnswered, storetest.Delegate, "", storetest.Answered(storetest.CaseOwn+"/2"))
-	storetest.AppendAll(t, b, own)
+	storetest.AppendAll(t, bundle, own)
 	require.Equal(t, []string{storetest.CaseOwn + "/3"},
 		ids(record.Scope{{Paths: []string{"/T/XW/"}}}, record.TaskFilter{Box: record.BoxOverdue}))
 	require.Empty(t, ids(record.Scope{{Paths: []string{"/T/XW/XW-02/"}}}, record.TaskFilter{Box: record.BoxOverdue}))
@@ -142,7 +142,7 @@ func testScopeBoxes(t *testing.T, b storetest.Bundle) {
 
 	both[0].Holders = append(both[0].Holders, storetest.Bureau, procedure.Holder{User: "sun"})
 	both[0].Users = append(both[0].Users, "sun")
-	counts, err := b.Counts(ctx, both, day)
+	counts, err := bundle.Counts(ctx, both, day)
 	require.NoError(t, err)
 	require.Equal(t, record.Counts{
 		Todo:    2,
@@ -154,26 +154,26 @@ func testScopeBoxes(t *testing.T, b storetest.Bundle) {
 		Copied:  1,
 		Overdue: 1,
 	}, counts)
-	counts, err = b.Counts(ctx, record.Scope{}, day)
+	counts, err = bundle.Counts(ctx, record.Scope{}, day)
 	require.NoError(t, err)
 	require.Equal(t, record.Counts{}, counts)
 
 	leader := record.Scope{{Holders: []procedure.Holder{storetest.Bureau}}}
-	copies, err := b.Copies(ctx, leader, true, "", 0)
+	copies, err := bundle.Copies(ctx, leader, true, "", 0)
 	require.NoError(t, err)
 	require.Len(t, copies.Items, 1)
 	require.Equal(t, "社区工作准入", copies.Items[0].KindName)
-	none, err := b.Copies(ctx, office, false, "", 0)
+	none, err := bundle.Copies(ctx, office, false, "", 0)
 	require.NoError(t, err)
 	require.Empty(t, none.Items)
 	own.Add(procedure.TaskRead, storetest.Officer, "", procedure.Tasked{Task: storetest.CaseOwn + "/c"})
-	storetest.AppendAll(t, b, own)
-	copies, err = b.Copies(ctx, leader, true, "", 0)
+	storetest.AppendAll(t, bundle, own)
+	copies, err = bundle.Copies(ctx, leader, true, "", 0)
 	require.NoError(t, err)
 	require.Empty(t, copies.Items)
 
 	for _, bad := range []record.TaskFilter{{Box: "guess"}, {Due: "soon"}, {Due: "today"}, {Sort: "luck"}} {
-		_, err := b.Tasks(ctx, office, bad)
+		_, err := bundle.Tasks(ctx, office, bad)
 		storetest.Refused(t, err, store.CodeFilter)
 	}
 }

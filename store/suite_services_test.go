@@ -103,29 +103,29 @@ func testUnreadableSubscription(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, b.DeleteSubscription(ctx, a.Code, sub.ID), "after the loss of a key it can still be removed")
 }
 
-func testPushes(t *testing.T, b storetest.Bundle) {
-	a, ctx := saveHotline(t, b), storetest.Administers(t, storetest.Now)
+func testPushes(t *testing.T, bundle storetest.Bundle) {
+	account, ctx := saveHotline(t, bundle), storetest.Administers(t, storetest.Now)
 	sub := record.Subscription{
 		ID:      "s",
-		Account: a.Code,
+		Account: account.Code,
 		URL:     "https://in.example.cn/hook?key=hush",
 		Secret:  "whsec_AAAA",
 		State:   record.SubscriptionActive,
 	}
-	require.NoError(t, b.CreateSubscription(ctx, sub))
+	require.NoError(t, bundle.CreateSubscription(ctx, sub))
 	var target string
-	require.NoError(t, b.Raw(t).QueryRowContext(ctx, "SELECT target FROM subscriptions").Scan(&target))
-	for _, text := range append(storetest.AuditLines(t, b, record.AuditFilter{Area: "/T/XW/", Limit: 50}), target) {
+	require.NoError(t, bundle.Raw(t).QueryRowContext(ctx, "SELECT target FROM subscriptions").Scan(&target))
+	for _, text := range append(storetest.AuditLines(t, bundle, record.AuditFilter{Area: "/T/XW/", Limit: 50}), target) {
 		require.NotRegexp(t, "hush|whsec_", text)
 	}
 	push := func(id string, position int64) record.Push {
 		return record.Push{ID: id, Position: position, Case: storetest.CaseOwn, Type: procedure.CaseClosed, Body: "{}"}
 	}
-	require.NoError(t, b.QueuePushes(ctx, sub, 2, []record.Push{push("a", 1), push("b", 2)}, storetest.Now))
-	require.NoError(t, b.QueuePushes(ctx, sub, 3, []record.Push{push("late", 3)}, storetest.Now),
+	require.NoError(t, bundle.QueuePushes(ctx, sub, 2, []record.Push{push("a", 1), push("b", 2)}, storetest.Now))
+	require.NoError(t, bundle.QueuePushes(ctx, sub, 3, []record.Push{push("late", 3)}, storetest.Now),
 		"another server has moved it first")
 	log := func() (all string) {
-		read := func(after string) (record.Page[record.Push], error) { return b.Pushes(ctx, sub.ID, "", after, 1) }
+		read := func(after string) (record.Page[record.Push], error) { return bundle.Pushes(ctx, sub.ID, "", after, 1) }
 		for _, p := range storetest.AllPages(t, read) {
 			all += fmt.Sprintf("%s %s %d;", p.ID, p.State, len(p.Attempts))
 		}
@@ -138,7 +138,7 @@ func testPushes(t *testing.T, b storetest.Bundle) {
 	for range 4 {
 		senders.Go(func() {
 			for range 2 {
-				p, err := b.ClaimPush(ctx, sub.ID, storetest.Now, storetest.Now.Add(time.Minute))
+				p, err := bundle.ClaimPush(ctx, sub.ID, storetest.Now, storetest.Now.Add(time.Minute))
 				if assert.NoError(t, err) && p != nil {
 					claims.Add(1)
 				}
@@ -149,7 +149,7 @@ func testPushes(t *testing.T, b storetest.Bundle) {
 	require.EqualValues(t, 2, claims.Load(), "each push has one sender")
 
 	claim := func(minutes time.Duration) record.Push {
-		p, err := b.ClaimPush(ctx, sub.ID, storetest.Now.Add(minutes*time.Minute),
+		p, err := bundle.ClaimPush(ctx, sub.ID, storetest.Now.Add(minutes*time.Minute),
 			storetest.Now.Add((minutes+1)*time.Minute))
 		require.NoError(t, err)
 		require.NotNil(t, p)
@@ -159,21 +159,21 @@ func testPushes(t *testing.T, b storetest.Bundle) {
 		return record.PushOutcome{State: state, Attempt: record.PushAttempt{At: storetest.Now, Error: "502"}}
 	}
 	slow, second := claim(1), claim(1) // their senders have died
-	require.NoError(t, b.SettlePush(ctx, second, ended(record.PushDelivered)))
+	require.NoError(t, bundle.SettlePush(ctx, second, ended(record.PushDelivered)))
 	again := claim(2)
-	require.NoError(t, b.SettlePush(ctx, slow, ended(record.PushDelivered)))
+	require.NoError(t, bundle.SettlePush(ctx, slow, ended(record.PushDelivered)))
 	require.Equal(t, "b delivered 1;a pending 0;", log(), "a sender whose lease has ended settles nothing")
-	require.NoError(t, b.SettlePush(ctx, again, ended(record.PushFailed)))
-	troubles, err := b.PushTroubles(ctx)
+	require.NoError(t, bundle.SettlePush(ctx, again, ended(record.PushFailed)))
+	troubles, err := bundle.PushTroubles(ctx)
 	require.NoError(t, err)
 	require.Equal(t, map[string]record.PushTrouble{"s": {Failed: 1, Cause: "502"}}, troubles)
 
-	n, err := b.ResendPushes(ctx, a.Code, sub.ID, "", storetest.Now)
+	n, err := bundle.ResendPushes(ctx, account.Code, sub.ID, "", storetest.Now)
 	require.NoError(t, err)
 	require.EqualValues(t, 1, n)
-	require.NoError(t, b.ClearPushes(ctx, storetest.Now.Add(time.Hour)))
+	require.NoError(t, bundle.ClearPushes(ctx, storetest.Now.Add(time.Hour)))
 	require.Equal(t, "a pending 1;", log(), "what has not arrived is kept")
-	require.NoError(t, b.DeleteSubscription(ctx, a.Code, sub.ID))
+	require.NoError(t, bundle.DeleteSubscription(ctx, account.Code, sub.ID))
 	require.Empty(t, log())
 }
 

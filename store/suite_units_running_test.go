@@ -15,11 +15,11 @@ import (
 
 // testRenameWhileRunning: what a case publishes or awaits after a renaming or a merge has the new name; earlier
 // notices keep theirs.
-func testRenameWhileRunning(t *testing.T, b storetest.Bundle) {
-	b = b.Reopen(t, storetest.WithCatalog(convention.Procedure()))
-	storetest.SaveTree(t, b)
-	old := unitOf(t, b, "0101").Name
-	kase := storetest.File(t, b.Store, "convention", "XW", "0101", storetest.Now, `{}`)
+func testRenameWhileRunning(t *testing.T, bundle storetest.Bundle) {
+	bundle = bundle.Reopen(t, storetest.WithCatalog(convention.Procedure()))
+	storetest.SaveTree(t, bundle)
+	old := unitOf(t, bundle, "0101").Name
+	kase := storetest.File(t, bundle.Store, "convention", "XW", "0101", storetest.Now, `{}`)
 	kase.Task(procedure.Holder{Unit: "0101", UnitName: old, Role: procedure.CommunityDirector}, 30)
 	post := func(body string) {
 		kase.Add(procedure.NoticePosted, procedure.SystemEngine, "", procedure.Posted{
@@ -27,16 +27,16 @@ func testRenameWhileRunning(t *testing.T, b storetest.Bundle) {
 			From:   kase.Next,
 			Signed: old + body,
 		})
-		storetest.AppendAll(t, b, kase)
+		storetest.AppendAll(t, bundle, kase)
 	}
 	post("居民委员会")
-	require.NoError(t, b.ChangeUnit(adminOn(t, 10), "0101", record.UnitChange{Name: new("东城社区")}))
+	require.NoError(t, bundle.ChangeUnit(adminOn(t, 10), "0101", record.UnitChange{Name: new("东城社区")}))
 	post("居民委员会")
-	desk, err := b.CaseDesk(t.Context(), record.Scope{{Everything: true}}, kase.Number)
+	desk, err := bundle.CaseDesk(t.Context(), record.Scope{{Everything: true}}, kase.Number)
 	require.NoError(t, err)
-	cases, err := b.Cases(t.Context(), record.Scope{{Everything: true}}, record.CaseFilter{})
+	cases, err := bundle.Cases(t.Context(), record.Scope{{Everything: true}}, record.CaseFilter{})
 	require.NoError(t, err)
-	tasks, err := b.Tasks(t.Context(), record.Scope{{Everything: true}}, record.TaskFilter{})
+	tasks, err := bundle.Tasks(t.Context(), record.Scope{{Everything: true}}, record.TaskFilter{})
 	require.NoError(t, err)
 	for i, name := range []string{
 		desk.Tasks[0].Holder.UnitName,
@@ -49,24 +49,24 @@ func testRenameWhileRunning(t *testing.T, b storetest.Bundle) {
 
 	// A task that is answered after the renaming keeps the name of that moment.
 	holder := procedure.Holder{Unit: "0101", UnitName: old, Role: procedure.CommunityDirector}
-	answered := storetest.File(t, b.Store, "convention", "XW", "0101", storetest.Now.AddDate(0, 1, 0), `{}`)
+	answered := storetest.File(t, bundle.Store, "convention", "XW", "0101", storetest.Now.AddDate(0, 1, 0), `{}`)
 	answered.Says("review", 1, holder, "", procedure.Agree)
-	storetest.AppendAll(t, b, answered)
-	desk, err = b.CaseDesk(t.Context(), record.Scope{{Everything: true}}, answered.Number)
+	storetest.AppendAll(t, bundle, answered)
+	desk, err = bundle.CaseDesk(t.Context(), record.Scope{{Everything: true}}, answered.Number)
 	require.NoError(t, err)
 	require.Equal(t, "东城社区", desk.Tasks[0].Holder.UnitName)
 
-	require.Contains(t, reorganise(t, b, record.Reorganisation{
+	require.Contains(t, reorganise(t, bundle, record.Reorganisation{
 		Unit:  "0101",
 		To:    "0201",
 		Merge: true,
 	}), "还有在办的："+kase.Number)
-	desk, err = b.CaseDesk(t.Context(), record.Scope{{Everything: true}}, kase.Number)
+	desk, err = bundle.CaseDesk(t.Context(), record.Scope{{Everything: true}}, kase.Number)
 	require.NoError(t, err)
 	require.Equal(t, "石榴社区（原东城社区）", desk.Case.NextWho)
 	post("居民委员会")
 	post("居民选举委员会")
-	notices, err := b.CaseNotices(t.Context(), kase.Number)
+	notices, err := bundle.CaseNotices(t.Context(), kase.Number)
 	require.NoError(t, err)
 	var signed []string
 	for _, n := range notices {

@@ -40,16 +40,16 @@ func BenchmarkVerify(b *testing.B) {
 	}
 }
 
-// writeLarge writes the export of n voters who all agree, line by line, as no world could hold it.
-func writeLarge(b *testing.B, path string, n int) {
-	f, err := os.Create(path)
+// writeLarge writes the export of voters voters who all agree, line by line, as no world could hold it.
+func writeLarge(b *testing.B, path string, voters int) {
+	file, err := os.Create(path)
 	require.NoError(b, err)
-	sum, out := sha256.New(), bufio.NewWriterSize(f, 1<<20)
+	sum, out := sha256.New(), bufio.NewWriterSize(file, 1<<20)
 	enc := json.NewEncoder(io.MultiWriter(sum, out))
 	enc.SetEscapeHTML(false)
 	line := func(v any) { require.NoError(b, enc.Encode(v)) }
 
-	w := &world{key: verifyKey, secret: signKey, head: header278()}
+	thisWorld := &world{key: verifyKey, secret: signKey, head: header278()}
 	at := func(i int) time.Time { return opens.Add(time.Duration(i) * time.Millisecond) }
 	text := func(i int) string {
 		return ballotLeaf{
@@ -64,22 +64,22 @@ func writeLarge(b *testing.B, path string, n int) {
 			rule:    "cc278.special",
 		}.String()
 	}
-	all := Weight{int64(n), int64(n) * 8000}
-	closing := closeLeaf{poll: number, at: closes, ballots: int64(n), totals: Totals{All: all, Yes: all}}.String()
+	all := Weight{int64(voters), int64(voters) * 8000}
+	closing := closeLeaf{poll: number, at: closes, ballots: int64(voters), totals: Totals{All: all, Yes: all}}.String()
 	var tree frontier
 	var points []checkpointLine
-	for i := range n {
+	for i := range voters {
 		tree.add(leafHash(text(i)))
 		if i%1000 == 999 {
-			points = append(points, w.point(b, tree.size, tree.root(), at(i+1)))
+			points = append(points, thisWorld.point(b, tree.size, tree.root(), at(i+1)))
 		}
 	}
 	tree.add(leafHash(closing))
 	root := tree.root()
-	points = append(points, w.point(b, tree.size, root, closes.Add(time.Second)))
+	points = append(points, thisWorld.point(b, tree.size, root, closes.Add(time.Second)))
 
-	w.head["leaves"], w.head["verifier"], w.head["checkpoints"] = n+1, w.key, len(points)
-	w.head["roll"] = map[string]any{"version": 1, "fingerprint": "ab12", "voters": n, "all": all}
+	thisWorld.head["leaves"], thisWorld.head["verifier"], thisWorld.head["checkpoints"] = voters+1, thisWorld.key, len(points)
+	thisWorld.head["roll"] = map[string]any{"version": 1, "fingerprint": "ab12", "voters": voters, "all": all}
 	var tests []testResult
 	for _, key := range []string{"quorum.heads", "quorum.area", "consent.heads", "consent.area"} {
 		whole := all.Heads
@@ -88,30 +88,30 @@ func writeLarge(b *testing.B, path string, n int) {
 		}
 		tests = append(tests, testResult{Key: key, Left: whole, Right: whole, Met: true, Decides: true})
 	}
-	w.head["result"] = map[string]any{
+	thisWorld.head["result"] = map[string]any{
 		"tests":   tests,
 		"outcome": "passed",
-		"leaves":  n + 1,
+		"leaves":  voters + 1,
 		"root":    hex.EncodeToString(root[:]),
 		"totals":  map[string]any{"counting": "owner", "all": all, "yes": all},
 	}
-	line(w.head)
+	line(thisWorld.head)
 	mask := sha256.New()
-	for i := range n {
+	for i := range voters {
 		v := voterLine{Pseudonym: id(i), Masked: "1-1-1** 张*", Building: "1", Heads: 1, Area: 8000}
 		fmt.Fprintf(mask, "%s\t%s\t%s\t%d\t%d\n", v.Pseudonym, v.Masked, v.Building, v.Heads, v.Area)
 		line(map[string]any{"voter": v})
 	}
-	line(map[string]any{"masked": maskedLine{int64(n), hex.EncodeToString(mask.Sum(nil))}})
-	for i := range n {
+	line(map[string]any{"masked": maskedLine{int64(voters), hex.EncodeToString(mask.Sum(nil))}})
+	for i := range voters {
 		line(map[string]any{"leaf": leafLine{Index: int64(i), Text: text(i)}})
 	}
-	line(map[string]any{"leaf": leafLine{Index: int64(n), Text: closing}})
+	line(map[string]any{"leaf": leafLine{Index: int64(voters), Text: closing}})
 	for _, p := range points {
 		line(map[string]any{"checkpoint": p})
 	}
-	seal := w.sign(b, w.secret, fmt.Sprintf("gongzhi/%s\nexport 1\nsha256 %x\n", number, sum.Sum(nil)))
+	seal := thisWorld.sign(b, thisWorld.secret, fmt.Sprintf("gongzhi/%s\nexport 1\nsha256 %x\n", number, sum.Sum(nil)))
 	line(map[string]string{"seal": seal})
 	require.NoError(b, out.Flush())
-	require.NoError(b, f.Close())
+	require.NoError(b, file.Close())
 }

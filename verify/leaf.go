@@ -77,62 +77,62 @@ func (f *fieldReader) isComplete() bool { return !f.bad && f.rest == "" }
 // vote have one more line.
 func parseLeaf(text string) (*ballotLeaf, *closeLeaf) {
 	kind, rest, _ := strings.Cut(text, "\n")
-	f := fieldReader{rest: rest}
+	reader := fieldReader{rest: rest}
 	switch kind {
 	case "gongzhi ballot 1", "gongzhi ballot 2":
 		b := ballotLeaf{
-			poll:    f.readText("poll"),
-			voter:   f.readText("voter"),
-			n:       f.readNumber("n"),
-			choice:  f.readText("choice"),
-			heads:   f.readNumber("heads"),
-			area:    f.readNumber("area"),
-			channel: f.readText("channel"),
-			at:      f.readTime("at"),
-			rule:    f.readText("rule"),
+			poll:    reader.readText("poll"),
+			voter:   reader.readText("voter"),
+			n:       reader.readNumber("n"),
+			choice:  reader.readText("choice"),
+			heads:   reader.readNumber("heads"),
+			area:    reader.readNumber("area"),
+			channel: reader.readText("channel"),
+			at:      reader.readTime("at"),
+			rule:    reader.readText("rule"),
 		}
 		if kind == "gongzhi ballot 2" {
-			b.salt = f.readText("salt")
+			b.salt = reader.readText("salt")
 		}
-		if f.isComplete() {
+		if reader.isComplete() {
 			return &b, nil
 		}
 	case "gongzhi close 1", "gongzhi close 2":
 		c := closeLeaf{
-			poll:    f.readText("poll"),
-			at:      f.readTime("at"),
-			ballots: f.readNumber("ballots"),
+			poll:    reader.readText("poll"),
+			at:      reader.readTime("at"),
+			ballots: reader.readNumber("ballots"),
 			totals: Totals{
-				All:     f.readWeight("all"),
-				Yes:     f.readWeight("yes"),
-				No:      f.readWeight("no"),
-				Abstain: f.readWeight("abstain"),
-				Signed:  f.readWeight("signed"),
+				All:     reader.readWeight("all"),
+				Yes:     reader.readWeight("yes"),
+				No:      reader.readWeight("no"),
+				Abstain: reader.readWeight("abstain"),
+				Signed:  reader.readWeight("signed"),
 			},
 		}
 		if kind == "gongzhi close 2" {
-			c.lists = f.readText("lists")
+			c.lists = reader.readText("lists")
 		}
-		if f.isComplete() {
+		if reader.isComplete() {
 			return nil, &c
 		}
 	case "gongzhi close 3":
-		heads := func(name string) Weight { return Weight{Heads: f.readNumber(name)} }
+		heads := func(name string) Weight { return Weight{Heads: reader.readNumber(name)} }
 		c := closeLeaf{
-			poll:    f.readText("poll"),
-			at:      f.readTime("at"),
-			ballots: f.readNumber("ballots"),
+			poll:    reader.readText("poll"),
+			at:      reader.readTime("at"),
+			ballots: reader.readNumber("ballots"),
 			totals: Totals{
-				All:     f.readWeight("all"),
+				All:     reader.readWeight("all"),
 				Yes:     heads("yes"),
 				No:      heads("no"),
 				Abstain: heads("abstain"),
-				Signed:  f.readWeight("signed"),
+				Signed:  reader.readWeight("signed"),
 			},
-			lists:   f.readText("lists"),
+			lists:   reader.readText("lists"),
 			noAreas: true,
 		}
-		if f.isComplete() {
+		if reader.isComplete() {
 			return nil, &c
 		}
 	}

@@ -60,15 +60,15 @@ func VerifyReceipt(r io.Reader, key string) (Receipt, error) {
 	if err := json.NewDecoder(text).Decode(&file); err != nil {
 		return Receipt{}, invalidReceipt("文件不是回执：%v", err)
 	}
-	p := file.proof
+	proof := file.proof
 	if file.Saved != nil {
-		p = *file.Saved
+		proof = *file.Saved
 	}
 	verifier, err := note.NewVerifier(key)
 	if err != nil {
 		return Receipt{}, invalidReceipt("公钥格式不正确")
 	}
-	opened, err := note.Open([]byte(p.Checkpoint), note.VerifierList(verifier))
+	opened, err := note.Open([]byte(proof.Checkpoint), note.VerifierList(verifier))
 	if err != nil {
 		return Receipt{}, invalidReceipt("检查点不是这把公钥签的")
 	}
@@ -76,32 +76,32 @@ func VerifyReceipt(r io.Reader, key string) (Receipt, error) {
 	if !ok {
 		return Receipt{}, invalidReceipt("检查点读不懂")
 	}
-	ballot, _ := parseLeaf(p.Leaf)
+	ballot, _ := parseLeaf(proof.Leaf)
 	if ballot == nil {
 		return Receipt{}, invalidReceipt("票的内容读不懂")
 	}
 	if point.origin != "gongzhi/"+ballot.poll || verifier.Name() != point.origin {
 		return Receipt{}, invalidReceipt("检查点属于 %q，票属于 %q", point.origin, ballot.poll)
 	}
-	if p.Index < 0 || p.Index >= point.size {
-		return Receipt{}, invalidReceipt("检查点签到第 %d 条，票在第 %d 条", point.size, p.Index+1)
+	if proof.Index < 0 || proof.Index >= point.size {
+		return Receipt{}, invalidReceipt("检查点签到第 %d 条，票在第 %d 条", point.size, proof.Index+1)
 	}
-	path := make(tlog.RecordProof, len(p.Hashes))
-	for i, text := range p.Hashes {
+	path := make(tlog.RecordProof, len(proof.Hashes))
+	for i, text := range proof.Hashes {
 		b, err := hex.DecodeString(text)
 		if err != nil || len(b) != tlog.HashSize {
 			return Receipt{}, invalidReceipt("第 %d 个摘要读不懂", i+1)
 		}
 		path[i] = tlog.Hash(b)
 	}
-	leaf := tlog.RecordHash([]byte(p.Leaf))
-	if tlog.CheckRecord(path, point.size, point.root, p.Index, leaf) != nil {
+	leaf := tlog.RecordHash([]byte(proof.Leaf))
+	if tlog.CheckRecord(path, point.size, point.root, proof.Index, leaf) != nil {
 		return Receipt{}, invalidReceipt("这张票不在检查点所签的账本里")
 	}
 	receipt := Receipt{
 		Number:  ballot.poll,
 		Tracker: shortCode(leaf),
-		Index:   p.Index,
+		Index:   proof.Index,
 		Voter:   ballot.voter,
 		N:       ballot.n,
 		Choice:  ballot.choice,
@@ -114,7 +114,7 @@ func VerifyReceipt(r io.Reader, key string) (Receipt, error) {
 		salt:    ballot.salt,
 	}
 	if ballot.salt != "" { // its hash is public, and must not lead to the receipt
-		receipt.Tracker = shortCode(sha256.Sum256([]byte("gongzhi tracker 2\n" + p.Leaf)))
+		receipt.Tracker = shortCode(sha256.Sum256([]byte("gongzhi tracker 2\n" + proof.Leaf)))
 		receipt.Listed = shortCode(sha256.Sum256([]byte("gongzhi list number 1\n" + ballot.salt)))[:12]
 	}
 	return receipt, nil

@@ -48,13 +48,13 @@ func TestSchedule(t *testing.T) {
 	})
 	require.NoError(t, err)
 	t.Cleanup(c.Close)
-	l := &looks{fail: 3}
-	w := Housekeeping(c, sdkworker.Options{}, &activities.Housekeeping{}, &activities.Watch{Sweeper: l})
+	thisLooks := &looks{fail: 3}
+	w := Housekeeping(c, sdkworker.Options{}, &activities.Housekeeping{}, &activities.Watch{Sweeper: thisLooks})
 	require.NoError(t, w.Start())
 	t.Cleanup(w.Stop)
 
 	require.NoError(t, Schedule(t.Context(), c, Sweep, time.Hour, time.Now()))
-	require.Eventually(t, func() bool { return l.count.Load() == 1 }, time.Minute, 10*time.Millisecond,
+	require.Eventually(t, func() bool { return thisLooks.count.Load() == 1 }, time.Minute, 10*time.Millisecond,
 		"not only in an hour")
 	handle := c.ScheduleClient().GetHandle(t.Context(), Sweep)
 	often := func(in client.ScheduleUpdateInput) (*client.ScheduleUpdate, error) {
@@ -64,7 +64,7 @@ func TestSchedule(t *testing.T) {
 		return &client.ScheduleUpdate{Schedule: &in.Description.Schedule}, nil
 	}
 	require.NoError(t, handle.Update(t.Context(), client.ScheduleUpdateOptions{DoUpdate: often}))
-	require.Eventually(t, func() bool { return l.done.Load() >= 2 }, time.Minute, 10*time.Millisecond,
+	require.Eventually(t, func() bool { return thisLooks.done.Load() >= 2 }, time.Minute, 10*time.Millisecond,
 		"runs that failed stop no later one")
 	require.NoError(t, Schedule(t.Context(), c, Sweep, time.Hour, time.Now()), "another worker starts")
 	d, err := handle.Describe(t.Context())
@@ -102,9 +102,9 @@ func TestSchedule(t *testing.T) {
 		d, err := handle.Describe(t.Context())
 		return err == nil && d.Schedule.Spec.Intervals[0].Every == p.Rarely
 	}, time.Minute, 50*time.Millisecond)
-	before := l.count.Load()
+	before := thisLooks.count.Load()
 	due.Store(true)
-	require.Eventually(t, func() bool { return l.count.Load() > before+1 }, time.Minute, 10*time.Millisecond,
+	require.Eventually(t, func() bool { return thisLooks.count.Load() > before+1 }, time.Minute, 10*time.Millisecond,
 		"it runs when there is work")
 }
 

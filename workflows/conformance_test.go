@@ -69,34 +69,34 @@ func filesOf(t *testing.T, folder string, kind procedure.Kind, ext string) []str
 }
 
 // faultsOf says everything that is wrong with a definition.
-func faultsOf(t *testing.T, p procedure.Procedure) (faults []string) {
+func faultsOf(t *testing.T, thisProcedure procedure.Procedure) (faults []string) {
 	t.Helper()
 	fault := func(format string, args ...any) { faults = append(faults, fmt.Sprintf(format, args...)) }
-	pack, err := rules.Load(p.Pack)
+	pack, err := rules.Load(thisProcedure.Pack)
 	if err != nil {
-		fault("rule pack %s: %v", p.Pack, err)
+		fault("rule pack %s: %v", thisProcedure.Pack, err)
 	}
 	for what, text := range map[string]string{
-		"name":     p.Name,
-		"summary":  p.Summary,
-		"duration": p.Duration,
-		"prefix":   p.Prefix,
-		"decides":  strings.Join(p.Decides, ""),
-		"prepare":  strings.Join(p.Prepare, ""),
+		"name":     thisProcedure.Name,
+		"summary":  thisProcedure.Summary,
+		"duration": thisProcedure.Duration,
+		"prefix":   thisProcedure.Prefix,
+		"decides":  strings.Join(thisProcedure.Decides, ""),
+		"prepare":  strings.Join(thisProcedure.Prepare, ""),
 	} {
 		if text == "" {
 			fault("no %s", what)
 		}
 	}
-	if p.Version < 1 || !slices.Contains(procedure.Roles(), p.Initiator) {
-		fault("version %d, initiator %q", p.Version, p.Initiator)
+	if thisProcedure.Version < 1 || !slices.Contains(procedure.Roles(), thisProcedure.Initiator) {
+		fault("version %d, initiator %q", thisProcedure.Version, thisProcedure.Initiator)
 	}
 	var form struct{ Properties map[string]any }
-	if json.Unmarshal(p.Schema, &form) != nil || !json.Valid(p.UI) {
+	if json.Unmarshal(thisProcedure.Schema, &form) != nil || !json.Valid(thisProcedure.UI) {
 		fault("the form is not JSON")
 	}
 	names, used := map[string]bool{}, map[string]bool{}
-	for _, s := range p.Stages {
+	for _, s := range thisProcedure.Stages {
 		if names[s.Name] {
 			fault("two stages are named %s", s.Name)
 		}
@@ -109,15 +109,15 @@ func faultsOf(t *testing.T, p procedure.Procedure) (faults []string) {
 		for _, f := range stageFaults(s, pack) {
 			fault("%s: %s", s.Name, f)
 		}
-		if !slices.Contains(p.Segments(), s.Segment) {
+		if !slices.Contains(thisProcedure.Segments(), s.Segment) {
 			fault("%s: the segment %q is not on the stage bar", s.Name, s.Segment)
 		}
 	}
 	var schema struct {
 		Properties map[string]json.RawMessage `json:"properties"`
 	}
-	private, err := p.Private()
-	if err != nil || json.Unmarshal(p.Schema, &schema) != nil {
+	private, err := thisProcedure.Private()
+	if err != nil || json.Unmarshal(thisProcedure.Schema, &schema) != nil {
 		fault("the form cannot be read")
 	}
 	for field, stages := range private {
@@ -125,12 +125,12 @@ func faultsOf(t *testing.T, p procedure.Procedure) (faults []string) {
 			fault("the field %s, or a stage that may read it, does not exist", field)
 		}
 	}
-	for _, d := range p.Displays {
+	for _, d := range thisProcedure.Displays {
 		if d.What == "" || d.Title == "" || d.Basis.Text == "" || len(d.Before) == 0 {
 			fault("the display %s says not what it is, why, or before what", d.What)
 		}
 	}
-	for _, s := range p.Segments() {
+	for _, s := range thisProcedure.Segments() {
 		if !used[s] {
 			fault("no stage belongs to the segment %s", s)
 		}

@@ -89,7 +89,7 @@ type application struct {
 
 func (a *agenda) planAdmissions() {
 	const statistics, trade, health = "tjj.sun", "swj.zhou", "wjj.wu"
-	for _, m := range []application{
+	for _, currentApplication := range []application{
 		{
 			week:        0,
 			by:          statistics,
@@ -171,78 +171,78 @@ func (a *agenda) planAdmissions() {
 			fate:        unread,
 		},
 	} {
-		a.planAdmission(m)
+		a.planAdmission(currentApplication)
 	}
 }
 
-// planAdmission schedules the steps of an admission case week by week. m.fate decides which steps happen
+// planAdmission schedules the steps of an admission case week by week. application.fate decides which steps happen
 // and where they stop.
-func (a *agenda) planAdmission(m application) {
-	p := a.newStory()
+func (a *agenda) planAdmission(application application) {
+	player := a.newStory()
 	f := sampleform.Admission()
-	n := m.week
-	f.Title = m.title
-	f.Content = m.work
+	weeks := application.week
+	f.Title = application.title
+	f.Content = application.work
 	f.Need = "社区熟悉情况，居民信得过"
 	f.Exit = "到期自动退出"
 	f.Legal = "本年度工作计划（文号示例）"
 	f.Training = "提供一页操作说明"
 	f.Impact = "居民自愿参加"
-	f.Start, f.End, f.Communities = week(n+8), week(n+10), f.Communities[:m.communities]
-	f.Contact = personOf(m.by).Name
-	asked, streets := directors[:m.communities], []string{"jd01.jin", "jd02.wei"}[:1+m.communities/4]
-	a.planInWeek(n, p.fileStep(m.by, admission.Kind, f))
-	switch m.fate {
+	f.Start, f.End, f.Communities = week(weeks+8), week(weeks+10), f.Communities[:application.communities]
+	f.Contact = personOf(application.by).Name
+	asked, streets := directors[:application.communities], []string{"jd01.jin", "jd02.wei"}[:1+application.communities/4]
+	a.planInWeek(weeks, player.fileStep(application.by, admission.Kind, f))
+	switch application.fate {
 	case unread:
 		return
 	case orphaned:
-		a.planInWeek(n, p.transferToLeaver)
+		a.planInWeek(weeks, player.transferToLeaver)
 		return
 	case turnedDown:
-		a.planInWeek(n,
-			p.answerStep("formal-review", procedure.Refuse, "这是部门自己的职责，不应交给社区。", "office.qian"))
+		a.planInWeek(weeks,
+			player.answerStep("formal-review", procedure.Refuse, "这是部门自己的职责，不应交给社区。", "office.qian"))
 		return
 	case returned, completed:
-		a.planInWeek(n, func() error {
+		a.planInWeek(weeks, func() error {
 			body := map[string]any{"opinion": "请写明依据文件的文号。", "disputed": []string{"legal"}}
-			return p.answerWithBody("office.qian", "formal-review", procedure.Supplement, body)
+			return player.answerWithBody("office.qian", "formal-review", procedure.Supplement, body)
 		})
-		n++
+		weeks++
 		f.Legal = "本年度工作计划（示例〔2026〕12 号）"
-		a.planInWeek(n, func() error {
-			return p.answerWithBody(m.by, admission.Supplement.Name, procedure.Submit,
+		a.planInWeek(weeks, func() error {
+			return player.answerWithBody(application.by, admission.Supplement.Name, procedure.Submit,
 				map[string]any{"form": f, "opinion": "已补上文号。"})
 		})
 	case slow:
-		n++
+		weeks++
 	}
-	a.planInWeek(n, p.answerStep("formal-review", procedure.Accept, "材料齐全，予以受理。", "office.qian"))
-	last := p.answerStep("community-hearing", procedure.AgreeIf, "经费先到位，不占周末。", asked[len(asked)-1])
-	if m.fate == opposed {
-		last = p.answerStep("community-hearing", procedure.Object, "这个月只有三个人在岗，接不下来。",
+	a.planInWeek(weeks, player.answerStep("formal-review", procedure.Accept, "材料齐全，予以受理。", "office.qian"))
+	last := player.answerStep("community-hearing", procedure.AgreeIf, "经费先到位，不占周末。", asked[len(asked)-1])
+	if application.fate == opposed {
+		last = player.answerStep("community-hearing", procedure.Object, "这个月只有三个人在岗，接不下来。",
 			asked[len(asked)-1])
 	}
-	a.planInWeek(n, last)
+	a.planInWeek(weeks, last)
 	a.planInWeek(
-		n+1,
-		p.answerStep("street-hearing", procedure.Agree, "", streets...),
-		p.answerStep("community-hearing", procedure.Agree, "", asked[:len(asked)-1]...),
-		p.answerStep("joint-review", procedure.Agree, "", "zzb.he", "sgb.lv"),
+		weeks+1,
+		player.answerStep("street-hearing", procedure.Agree, "", streets...),
+		player.answerStep("community-hearing", procedure.Agree, "", asked[:len(asked)-1]...),
+		player.answerStep("joint-review", procedure.Agree, "", "zzb.he", "sgb.lv"),
 	)
-	a.planInWeek(n+2, p.answerStep("joint-review", procedure.Agree, "", "mzj.shi", "sfj.kong", "jw.cao"))
-	if m.fate == forgotten {
+	a.planInWeek(weeks+2, player.answerStep("joint-review", procedure.Agree, "", "mzj.shi", "sfj.kong", "jw.cao"))
+	if application.fate == forgotten {
 		return
 	}
-	a.planInWeek(n+2, p.answerStep("joint-review", procedure.Agree, "经费已列入部门预算。", "czj.zhang"))
-	if m.fate == opposed {
-		a.planInWeek(n+3, p.answerStep("decision", procedure.Object, "社区负担过重，请部门自行安排。", "lxh.zhao"))
+	a.planInWeek(weeks+2, player.answerStep("joint-review", procedure.Agree, "经费已列入部门预算。", "czj.zhang"))
+	if application.fate == opposed {
+		a.planInWeek(weeks+3, player.answerStep("decision", procedure.Object, "社区负担过重，请部门自行安排。", "lxh.zhao"))
 		return
 	}
-	a.planInWeek(n+3, p.answerStep("decision", procedure.Agree, "", "lxh.zhao"),
-		p.answerStep("publication", procedure.Publish, "", "office.qian"))
-	a.planInWeek(n+4, p.attachStep(m.by, "funding", procedure.Paid, nil),
-		p.answerStep("handover", procedure.Received, "", asked...))
-	a.planInWeek(m.week+9, p.answerStep("progress", procedure.Report, "已经做完，没有加码。", asked...))
+	a.planInWeek(weeks+3, player.answerStep("decision", procedure.Agree, "", "lxh.zhao"),
+		player.answerStep("publication", procedure.Publish, "", "office.qian"))
+	a.planInWeek(weeks+4, player.attachStep(application.by, "funding", procedure.Paid, nil),
+		player.answerStep("handover", procedure.Received, "", asked...))
+	a.planInWeek(application.week+9, player.answerStep("progress", procedure.Report, "已经做完，没有加码。", asked...))
 }
 
 // transferToLeaver creates an account, transfers the formal review to it, and disables it without a handover, so that

@@ -15,41 +15,41 @@ func (p *player) attachStep(login, stage string, answer procedure.Answer, form a
 
 // planDisputedPurchase plans a purchase with one supplier's inquiry, and another's challenge and complaint.
 func (a *agenda) planDisputedPurchase() {
-	p := a.newStory()
-	f := newHomeCareBuyer(p).form
+	currentPlayer := a.newStory()
+	f := newHomeCareBuyer(currentPlayer).form
 	f.Title = "槐荫社区老年助餐服务"
 	f.Communities = []string{"0101"}
 	f.Start = week(18)
 	f.From = mustParseDate("2027-01-01")
 	f.Until = mustParseDate("2027-12-31")
 	f.Need = "工作日为老人供应午餐，行动不便的送到家。"
-	a.planInWeek(10, p.fileStep(buyerLogin, purchase.Kind, f),
-		p.answerStep(purchase.Voices.Name, procedure.Agree, "", directors[0]))
+	a.planInWeek(10, currentPlayer.fileStep(buyerLogin, purchase.Kind, f),
+		currentPlayer.answerStep(purchase.Voices.Name, procedure.Agree, "", directors[0]))
 	f.Survey = week(11)
 	f.Asked = []string{"示例-安康养老", "示例-暖阳服务", "示例-邻里家政"}
 	f.Heard = "居民希望少油少盐，已采纳。"
 	f.ScoringRules = homeCareScoring()
 	a.planInWeek(
 		12,
-		p.attachStep(buyerLogin, purchase.Need.Name, procedure.Submit, f),
-		p.answerStep(purchase.Funding.Name, procedure.Accept, "", financeLogin),
-		p.attachStep("jd01.rong", purchase.Counsel.Name, procedure.Agree, nil),
-		p.attachStep("jd01.ren", purchase.Review.Name, procedure.Agree, nil),
+		currentPlayer.attachStep(buyerLogin, purchase.Need.Name, procedure.Submit, f),
+		currentPlayer.answerStep(purchase.Funding.Name, procedure.Accept, "", financeLogin),
+		currentPlayer.attachStep("jd01.rong", purchase.Counsel.Name, procedure.Agree, nil),
+		currentPlayer.attachStep("jd01.ren", purchase.Review.Name, procedure.Agree, nil),
 	)
-	a.planInWeek(12, p.placeNotices)
+	a.planInWeek(12, currentPlayer.placeNotices)
 	f.Open, f.Place = week(lastWeek+2), "街道办事处 301 室"
 	a.planInWeek(
 		18,
-		p.attachStep(buyerLogin, purchase.Invitation.Name, procedure.Publish, f),
-		p.registerSupplierStep(careProvider),
-		p.registerSupplierStep(otherProvider),
+		currentPlayer.attachStep(buyerLogin, purchase.Invitation.Name, procedure.Publish, f),
+		currentPlayer.registerSupplierStep(careProvider),
+		currentPlayer.registerSupplierStep(otherProvider),
 	)
-	a.planInWeek(18, p.placeNotices)
+	a.planInWeek(18, currentPlayer.placeNotices)
 
 	challenge := a.newStory()
 	letter := func(n int, own *player, login string, kind procedure.Kind, l remedy.Form) {
 		a.planInWeek(n, func() error {
-			l.Purchase, l.Received = p.number, week(n)
+			l.Purchase, l.Received = currentPlayer.number, week(n)
 			if kind == purchase.Complaint {
 				l.Challenge = challenge.number
 			}
@@ -66,7 +66,7 @@ func (a *agenda) planDisputedPurchase() {
 		By:     f.Asked[1],
 		Points: "不服质疑答复，请求删去送达时间的要求。",
 	})
-	a.planInWeek(20, p.inquiryStep(careProvider, "法定节假日是否供餐？"))
+	a.planInWeek(20, currentPlayer.inquiryStep(careProvider, "法定节假日是否供餐？"))
 }
 
 // planGrants plans a call for projects that has funded one, and a call that has just been filed.

@@ -49,7 +49,7 @@ func (p *player) reportStep(form map[string]any, kept *apiclient.ReportReceipt, 
 // playBrokenLampReport plays the worked example: 路灯不亮 on a Friday evening.
 func (p *player) playBrokenLampReport() error {
 	const phone = "13900000731"
-	var r apiclient.ReportReceipt
+	var receipt apiclient.ReportReceipt
 	resident := apiclient.New(p.base)
 	reads := func(login string, wanted bool) func() error {
 		return func() error {
@@ -70,9 +70,9 @@ func (p *player) playBrokenLampReport() error {
 			"community": "0101",
 			"place":     "3-1 楼前",
 			"phone":     phone,
-		}, &r, nightPicture()),
+		}, &receipt, nightPicture()),
 		func() error {
-			p.logf("居民用手机报事「路灯不亮」，带一张照片：编号 %s，查询码 %s", r.Number, r.Code)
+			p.logf("居民用手机报事「路灯不亮」，带一张照片：编号 %s，查询码 %s", receipt.Number, receipt.Code)
 			t, err := p.waitForTask("wg0101.gu", "grid")
 			if err != nil {
 				return err
@@ -95,7 +95,7 @@ func (p *player) playBrokenLampReport() error {
 		reads("cy.ye", true),
 		p.advanceStep("2026-11-23 19:00"),
 		func() error {
-			f, err := resident.FollowReport(p.ctx, r.Code)
+			f, err := resident.FollowReport(p.ctx, receipt.Code)
 			if err != nil || len(f.Asks) == 0 {
 				return fmt.Errorf("居民没有被问到是否满意：%w", err)
 			}
@@ -103,7 +103,7 @@ func (p *player) playBrokenLampReport() error {
 			p.expect("给居民的答复", f.Steps[len(f.Steps)-1].Note, "已换好线路，今晚起照常亮灯。")
 			p.expect("居民看得到上报的理由", strings.Contains(fmt.Sprint(f), "电工"), false)
 			ask := f.Asks[0]
-			f, err = resident.AnswerReport(p.ctx, r.Code, ask.Task, ask.Answer)
+			f, err = resident.AnswerReport(p.ctx, receipt.Code, ask.Task, ask.Answer)
 			p.logf("居民答复回访：%s", ask.Label)
 			p.expect("结果", f.Sentence, "已答复居民，回访：满意。")
 			return err

@@ -165,11 +165,11 @@ func personOf(login string) Person {
 
 // Seed fills an empty database with the demo district, or finishes an interrupted seeding; hash hashes the accounts'
 // password. It does nothing if the district is complete, or if the database belongs to a training district.
-func Seed(ctx context.Context, s Seeder, hash func(password string) (string, error)) error {
-	if _, done, err := s.Setting(ctx, seededSetting); err != nil || done {
+func Seed(ctx context.Context, seeder Seeder, hash func(password string) (string, error)) error {
+	if _, done, err := seeder.Setting(ctx, seededSetting); err != nil || done {
 		return err
 	}
-	if use, err := Claim(ctx, s, Fictional); err != nil || use != Fictional {
+	if use, err := Claim(ctx, seeder, Fictional); err != nil || use != Fictional {
 		return err
 	}
 	paths := map[string]string{"": "/"}
@@ -179,7 +179,7 @@ func Seed(ctx context.Context, s Seeder, hash func(password string) (string, err
 		if u.Level != procedure.City {
 			u.District = District
 		}
-		if err := s.SaveUnit(ctx, u); err != nil {
+		if err := seeder.SaveUnit(ctx, u); err != nil {
 			return err
 		}
 	}
@@ -187,12 +187,12 @@ func Seed(ctx context.Context, s Seeder, hash func(password string) (string, err
 	if err != nil {
 		return err
 	}
-	own, err := seedOwnPosts(ctx, s)
+	own, err := seedOwnPosts(ctx, seeder)
 	if err != nil {
 		return err
 	}
 	for _, p := range People() {
-		err := s.CreateUser(ctx, record.User{ID: p.Login, Name: p.Name}, sum)
+		err := seeder.CreateUser(ctx, record.User{ID: p.Login, Name: p.Name}, sum)
 		if err != nil && !isConflict(err) {
 			return err
 		}
@@ -206,19 +206,19 @@ func Seed(ctx context.Context, s Seeder, hash func(password string) (string, err
 				Custom:   own[seat.Role],
 				From:     "2026-01-01",
 			}
-			if err := s.SavePost(ctx, post); err != nil {
+			if err := seeder.SavePost(ctx, post); err != nil {
 				return err
 			}
 		}
 	}
-	if err := errors.Join(seedLists(ctx, s), seedLibrary(ctx, s)); err != nil {
+	if err := errors.Join(seedLists(ctx, seeder), seedLibrary(ctx, seeder)); err != nil {
 		return err
 	}
 	// Thirteen applications went before the sample's: it gets the number of the worked example, XW-ZR-2026-014.
-	if err := s.SetCounter(ctx, District, "ZR", 2026, 13); err != nil {
+	if err := seeder.SetCounter(ctx, District, "ZR", 2026, 13); err != nil {
 		return err
 	}
-	return s.SaveSetting(ctx, seededSetting, "1")
+	return seeder.SaveSetting(ctx, seededSetting, "1")
 }
 
 func isConflict(err error) bool {

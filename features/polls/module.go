@@ -49,63 +49,63 @@ type Deps struct {
 
 // New returns the polls module, and the reader with which intakes look up earlier votes. It calls none of
 // the dependencies.
-func New(d Deps) (module.Module, polling.Votes) {
-	s, secret := pollstore.New(d.Store.Core), secrets{d.Store}
-	box := &ballot.Box{Store: s, Clock: d.CaseTime}
-	checkpointer := &ballot.Checkpointer{Store: s, Secret: secret, Now: d.Clock.Now}
-	if len(d.CheckpointDirs) > 0 {
-		checkpointer.Copies = copies(d.CheckpointDirs)
+func New(deps Deps) (module.Module, polling.Votes) {
+	store, secret := pollstore.New(deps.Store.Core), secrets{deps.Store}
+	box := &ballot.Box{Store: store, Clock: deps.CaseTime}
+	checkpointer := &ballot.Checkpointer{Store: store, Secret: secret, Now: deps.Clock.Now}
+	if len(deps.CheckpointDirs) > 0 {
+		checkpointer.Copies = copies(deps.CheckpointDirs)
 	}
 	acts := &ballot.Activities{
-		Store:    s,
+		Store:    store,
 		Secret:   secret,
-		Clock:    d.CaseTime,
-		Now:      d.Clock.Now,
-		Calendar: func(ctx context.Context) (*calendar.Calendar, error) { return d.Store.Calendar(ctx, "") },
+		Clock:    deps.CaseTime,
+		Now:      deps.Clock.Now,
+		Calendar: func(ctx context.Context) (*calendar.Calendar, error) { return deps.Store.Calendar(ctx, "") },
 		Checkpoint: func(ctx context.Context, number string) error {
 			_, err := checkpointer.Checkpoint(ctx, number)
 			return err
 		},
 	}
 	m := api.New(api.Deps{
-		Access:       d.Access,
-		Cases:        d.Cases,
-		Hooks:        d.Hooks,
-		Reader:       d.Store.Reader(),
-		Messages:     d.Store,
-		Readings:     roll.Readings{AuditLog: d.Store},
-		TableAnswers: d.Store,
-		Proxies:      d.Proxies,
-		Clock:        d.Clock,
-		Logger:       d.Logger,
-		Store:        s,
+		Access:       deps.Access,
+		Cases:        deps.Cases,
+		Hooks:        deps.Hooks,
+		Reader:       deps.Store.Reader(),
+		Messages:     deps.Store,
+		Readings:     roll.Readings{AuditLog: deps.Store},
+		TableAnswers: deps.Store,
+		Proxies:      deps.Proxies,
+		Clock:        deps.Clock,
+		Logger:       deps.Logger,
+		Store:        store,
 		Box:          box,
 		Checkpointer: checkpointer,
 		Secret:       secret,
-		Periods:      d.Periods,
-		PublicURL:    d.PublicURL,
-		Signal:       d.Signal,
+		Periods:      deps.Periods,
+		PublicURL:    deps.PublicURL,
+		Signal:       deps.Signal,
 	}).Module()
 	m.Activities, m.PastActivityResults = []any{acts}, ballot.PastActivityResults(acts)
-	m.Detectors = []ops.Detector{ops.LostDetector{Votes: s.Reader}}
+	m.Detectors = []ops.Detector{ops.LostDetector{Votes: store.Reader}}
 	m.Abandon, m.Close = acts.VoidPoll, box.Wait
 	m.Start = func(ctx context.Context) error {
 		err := checkpointer.DetectRollbacks(ctx, func(number string, err error) {
-			d.Logger.ErrorContext(ctx, "checkpoint not signed", "poll", number, "error", err)
+			deps.Logger.ErrorContext(ctx, "checkpoint not signed", "poll", number, "error", err)
 		})
 		if err != nil {
 			return err
 		}
-		if err := voidAbandoned(ctx, d.Store, acts); err != nil {
-			d.Logger.WarnContext(ctx, "polls of ended cases may still be open", "error", err)
+		if err := voidAbandoned(ctx, deps.Store, acts); err != nil {
+			deps.Logger.WarnContext(ctx, "polls of ended cases may still be open", "error", err)
 		}
 		return nil
 	}
 	m.Jobs = []jobs.Job{
 		{Name: "checkpoints", Title: "给表决的检查点签名", Every: ballot.SignEvery, Run: checkpointer.SignOpenPolls},
 	}
-	if len(d.Witnesses) > 0 {
-		courier := ballot.Courier{Store: s, Witnesses: d.Witnesses, Now: d.Clock.Wall}
+	if len(deps.Witnesses) > 0 {
+		courier := ballot.Courier{Store: store, Witnesses: deps.Witnesses, Now: deps.Clock.Wall}
 		m.Jobs = append(m.Jobs, jobs.Job{
 			Name:    "witnesses",
 			Title:   "给见证人发检查点",
@@ -114,7 +114,7 @@ func New(d Deps) (module.Module, polling.Votes) {
 			Run:     courier.SendDue,
 		})
 	}
-	return m, intakeReader{s.Reader}
+	return m, intakeReader{store.Reader}
 }
 
 // secrets derives the secrets of a poll from the key of its case.

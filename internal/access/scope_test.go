@@ -16,7 +16,7 @@ import (
 
 func TestWhoseCasesAPostSees(t *testing.T) {
 	t.Parallel()
-	for _, c := range []struct {
+	for _, test := range []struct {
 		name  string
 		post  record.Post
 		filer string
@@ -108,11 +108,11 @@ func TestWhoseCasesAPostSees(t *testing.T) {
 			want:  false,
 		},
 	} {
-		t.Run(c.name, func(t *testing.T) {
+		t.Run(test.name, func(t *testing.T) {
 			o := newOffice()
-			who := o.signIn(t, "li", c.post)
+			who := o.signIn(t, "li", test.post)
 
-			assert.Equal(t, c.want, o.sees(who.Scope, c.filer, "grant"))
+			assert.Equal(t, test.want, o.sees(who.Scope, test.filer, "grant"))
 		})
 	}
 }
@@ -181,7 +181,7 @@ func (o *office) readsComplaint(scope record.Scope, about string, day int) bool 
 func TestAComplaintIsHiddenFromThoseWhoWorkedInTheCommunitySinceItsFiling(t *testing.T) {
 	t.Parallel()
 	director := post("willow", procedure.CommunityDirector)
-	for _, c := range []struct {
+	for _, test := range []struct {
 		name    string
 		other   []record.Post // besides his post in the street
 		about   string
@@ -257,13 +257,13 @@ func TestAComplaintIsHiddenFromThoseWhoWorkedInTheCommunitySinceItsFiling(t *tes
 			want:    false,
 		},
 	} {
-		t.Run(c.name, func(t *testing.T) {
+		t.Run(test.name, func(t *testing.T) {
 			o := newOffice()
 			o.appoint("li", post("river", procedure.StreetOffice))
-			who := o.signIn(t, "li", c.other...)
+			who := o.signIn(t, "li", test.other...)
 			inStreet := who.InActivePost()
 
-			assert.Equal(t, c.want, o.readsComplaint(inStreet.Scope, c.about, c.filedOn))
+			assert.Equal(t, test.want, o.readsComplaint(inStreet.Scope, test.about, test.filedOn))
 		})
 	}
 }

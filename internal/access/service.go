@@ -20,20 +20,20 @@ func (dir *Directory) ServicePrincipal(ctx context.Context, code string) (*Princ
 // newServicePrincipal returns the principal of a service account that uses a token from issuer. Complaints that are
 // hidden from the issuer or from the responsible person are hidden from the account too.
 func (dir *Directory) newServicePrincipal(ctx context.Context, code, issuer string) (*Principal, error) {
-	a, err := dir.Reader.ServiceAccount(ctx, code)
-	if err != nil || a.Disabled {
+	account, err := dir.Reader.ServiceAccount(ctx, code)
+	if err != nil || account.Disabled {
 		return nil, err
 	}
 	units, err := dir.Units(ctx)
 	if err != nil {
 		return nil, err
 	}
-	if issuer == a.Responsible {
+	if issuer == account.Responsible {
 		issuer = ""
 	}
 	var posts []record.Post
 	var holders []Account
-	for _, login := range []string{a.Responsible, issuer} {
+	for _, login := range []string{account.Responsible, issuer} {
 		if login == "" {
 			continue
 		}
@@ -47,32 +47,32 @@ func (dir *Directory) newServicePrincipal(ctx context.Context, code, issuer stri
 	}
 	b := dir.newScopeBuilder(units)
 	scope := record.Scope{{
-		Users:    []string{a.User()},
-		Holders:  []procedure.Holder{{User: a.User()}},
+		Users:    []string{account.User()},
+		Holders:  []procedure.Holder{{User: account.User()}},
 		KeptFrom: b.findExclusions(posts).outside,
 	}}
-	if a.Has(record.ScopeRead) {
-		kept := b.findExclusions(append(posts, record.Post{Unit: a.Unit}))
-		scope = append(scope, record.Grant{Paths: []string{a.Path}, KeptFrom: kept.outside})
+	if account.Has(record.ScopeRead) {
+		kept := b.findExclusions(append(posts, record.Post{Unit: account.Unit}))
+		scope = append(scope, record.Grant{Paths: []string{account.Path}, KeptFrom: kept.outside})
 	}
 	post := record.Post{
-		ID:       a.User(),
-		User:     a.User(),
-		Unit:     a.Unit,
-		UnitName: a.UnitName,
+		ID:       account.User(),
+		User:     account.User(),
+		Unit:     account.Unit,
+		UnitName: account.UnitName,
 		Role:     procedure.Service,
 		RoleName: procedure.Service.Title(),
 	}
 	p := &Principal{
-		User:         record.User{ID: a.User(), Name: a.Name},
+		User:         record.User{ID: account.User(), Name: account.Name},
 		Scope:        scope,
-		Service:      &a,
+		Service:      &account,
 		TokenHolders: holders,
 		issuer:       issuer,
 		units:        units,
 	}
 	return p.withPosts([]assignment{
-		{post: post, district: a.District, area: a.Area(), disabled: units[a.Unit].Disabled, scope: scope},
+		{post: post, district: account.District, area: account.Area(), disabled: units[account.Unit].Disabled, scope: scope},
 	}), nil
 }
 

@@ -19,7 +19,7 @@ func TestWhoActsForTheHolderOfATask(t *testing.T) {
 	office := procedure.Holder{Unit: "river", Role: procedure.StreetOffice}
 	liByName := procedure.Holder{Unit: "river", User: "li"}
 	agent := procedure.Holder{Unit: "river", Role: procedure.PurchaseAgent, User: "wang"}
-	for _, c := range []struct {
+	for _, test := range []struct {
 		name   string
 		post   record.Post // of li, who also works in the bureau
 		holder procedure.Holder
@@ -85,14 +85,14 @@ func TestWhoActsForTheHolderOfATask(t *testing.T) {
 			want:   false,
 		},
 	} {
-		t.Run(c.name, func(t *testing.T) {
-			who := newOffice().signIn(t, "li", post("bureau", procedure.DepartmentClerk), c.post)
+		t.Run(test.name, func(t *testing.T) {
+			who := newOffice().signIn(t, "li", post("bureau", procedure.DepartmentClerk), test.post)
 
-			actor, may := who.ActorFor(c.holder, "grant")
+			actor, may := who.ActorFor(test.holder, "grant")
 
-			require.Equal(t, c.want, may)
+			require.Equal(t, test.want, may)
 			if may {
-				assert.Equal(t, procedure.Actor{User: "li", Name: "li", Unit: c.holder.Unit, Role: c.post.Role}, actor)
+				assert.Equal(t, procedure.Actor{User: "li", Name: "li", Unit: test.holder.Unit, Role: test.post.Role}, actor)
 			}
 		})
 	}
@@ -130,7 +130,7 @@ func TestAReaderWhoIsNamedReadsHisCopy(t *testing.T) {
 
 func TestWhenADeputyActs(t *testing.T) {
 	t.Parallel()
-	for _, c := range []struct {
+	for _, test := range []struct {
 		name   string
 		change func(*office)
 		want   bool
@@ -175,17 +175,17 @@ func TestWhenADeputyActs(t *testing.T) {
 			want:   false,
 		},
 	} {
-		t.Run(c.name, func(t *testing.T) {
+		t.Run(test.name, func(t *testing.T) {
 			o := newOffice()
 			o.appoint("wang", post("river", procedure.StreetHead))
 			o.delegate("wang", "li")
-			c.change(o)
+			test.change(o)
 			who := o.signIn(t, "li", post("river", procedure.StreetOffice))
 
 			actor, may := who.ActorFor(procedure.Holder{Unit: "river", Role: procedure.StreetHead}, "grant")
 
-			require.Equal(t, c.want, may)
-			assert.Equal(t, c.want, len(who.Seats("grant")) == 2, "he has the head's seat besides his own")
+			require.Equal(t, test.want, may)
+			assert.Equal(t, test.want, len(who.Seats("grant")) == 2, "he has the head's seat besides his own")
 			if may {
 				assert.Equal(t, "li", actor.User)
 				assert.Equal(t, "wang", actor.For)

@@ -29,7 +29,7 @@ func (o *office) issueToken() string {
 
 func TestWhichTokensAreAccepted(t *testing.T) {
 	t.Parallel()
-	for _, c := range []struct {
+	for _, test := range []struct {
 		name   string
 		change func(o *office, token *string)
 		want   string
@@ -80,14 +80,14 @@ func TestWhichTokensAreAccepted(t *testing.T) {
 			want: "token.malformed",
 		},
 	} {
-		t.Run(c.name, func(t *testing.T) {
+		t.Run(test.name, func(t *testing.T) {
 			o := newOffice()
 			token := o.issueToken()
-			c.change(o, &token)
+			test.change(o, &token)
 
 			_, err := o.PrincipalByToken(t.Context(), token, "")
 
-			assert.Equal(t, c.want, codeOf(t, err))
+			assert.Equal(t, test.want, codeOf(t, err))
 		})
 	}
 }

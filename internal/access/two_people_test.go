@@ -64,7 +64,7 @@ func (o *office) secondHalf(t *testing.T, step access.Step) string {
 
 func TestWhenTwoAccountsCountAsOnePerson(t *testing.T) {
 	t.Parallel()
-	for _, c := range []struct {
+	for _, test := range []struct {
 		name    string
 		history func(*office)
 		want    string
@@ -172,12 +172,12 @@ func TestWhenTwoAccountsCountAsOnePerson(t *testing.T) {
 			want: access.CodeSamePerson,
 		},
 	} {
-		t.Run(c.name, func(t *testing.T) {
+		t.Run(test.name, func(t *testing.T) {
 			o := newOffice()
 			o.appointOfficers()
-			c.history(o)
+			test.history(o)
 
-			assert.Equal(t, c.want, o.secondHalf(t, stepInWillow(access.RefuseAlways)))
+			assert.Equal(t, test.want, o.secondHalf(t, stepInWillow(access.RefuseAlways)))
 		})
 	}
 }
@@ -288,7 +288,7 @@ func TestAccountsAreCheckedOnceAllThreeOfficersAreAppointed(t *testing.T) {
 
 func TestWhoIsAskedToVerifyWhom(t *testing.T) {
 	t.Parallel()
-	for _, c := range []struct {
+	for _, test := range []struct {
 		name       string
 		strictness access.Strictness
 		history    func(*office)
@@ -333,14 +333,14 @@ func TestWhoIsAskedToVerifyWhom(t *testing.T) {
 			},
 		},
 	} {
-		t.Run(c.name, func(t *testing.T) {
+		t.Run(test.name, func(t *testing.T) {
 			o := newOffice()
 			o.appointOfficers()
-			c.history(o)
+			test.history(o)
 
-			require.Equal(t, access.CodeSamePerson, o.secondHalf(t, stepInWillow(c.strictness)))
-			assert.ElementsMatch(t, c.officers, o.askedOfficers)
-			assert.Equal(t, c.about, o.askedAbout)
+			require.Equal(t, access.CodeSamePerson, o.secondHalf(t, stepInWillow(test.strictness)))
+			assert.ElementsMatch(t, test.officers, o.askedOfficers)
+			assert.Equal(t, test.about, o.askedAbout)
 		})
 	}
 }

@@ -12,7 +12,7 @@ import (
 
 func TestWhoMayAnswerATask(t *testing.T) {
 	t.Parallel()
-	for _, c := range []struct {
+	for _, test := range []struct {
 		name   string
 		user   string
 		change func(*workplace)
@@ -66,20 +66,20 @@ func TestWhoMayAnswerATask(t *testing.T) {
 			may: true,
 		},
 	} {
-		t.Run(c.name, func(t *testing.T) {
+		t.Run(test.name, func(t *testing.T) {
 			w := newWorkplace()
-			c.change(w)
+			test.change(w)
 
-			_, err := w.act(t, c.user, w.review(), agreement())
+			_, err := w.act(t, test.user, w.review(), agreement())
 
-			if !c.may {
+			if !test.may {
 				require.NotNil(t, procedure.AsError(err))
 				assert.Equal(t, procedure.Forbidden, procedure.AsError(err).Kind)
 				assert.Empty(t, w.stored)
 				return
 			}
 			require.NoError(t, err)
-			assert.Equal(t, c.user, w.sent[0].Actor.User)
+			assert.Equal(t, test.user, w.sent[0].Actor.User)
 			assert.Equal(t, procedure.StreetOffice, w.sent[0].Actor.Role)
 			assert.Equal(t, w.kase.Seq, w.sent[0].Head, "the command names the event up to which it was checked")
 		})
@@ -88,7 +88,7 @@ func TestWhoMayAnswerATask(t *testing.T) {
 
 func TestWhatAnAnswerMustBring(t *testing.T) {
 	t.Parallel()
-	for _, c := range []struct {
+	for _, test := range []struct {
 		name   string
 		answer TaskAction
 		want   string
@@ -142,7 +142,7 @@ func TestWhatAnAnswerMustBring(t *testing.T) {
 			want:   "disputed.unexpected",
 		},
 	} {
-		t.Run(c.name, func(t *testing.T) {
+		t.Run(test.name, func(t *testing.T) {
 			w := newWorkplace()
 			w.files = []record.Attachment{
 				{ID: "new", By: "li"},
@@ -150,12 +150,12 @@ func TestWhatAnAnswerMustBring(t *testing.T) {
 				{ID: "used", By: "li", Case: "G-2"},
 				{ID: "zhao's", By: "zhao"},
 			}
-			c.answer.Action = procedure.ActAnswer
+			test.answer.Action = procedure.ActAnswer
 
-			_, err := w.act(t, "li", w.review(), c.answer)
+			_, err := w.act(t, "li", w.review(), test.answer)
 
-			assert.Equal(t, c.want, refusalCode(t, err))
-			assert.Equal(t, c.want == accepted, len(w.stored) == 1, "bad input stores nothing")
+			assert.Equal(t, test.want, refusalCode(t, err))
+			assert.Equal(t, test.want == accepted, len(w.stored) == 1, "bad input stores nothing")
 		})
 	}
 }
@@ -172,7 +172,7 @@ func TestToWhomATaskCanBeTransferred(t *testing.T) {
 		}
 	}
 	zhaoIsParty := func(w *workplace) { w.nameParty(procedure.Party{User: "zhao"}) }
-	for _, c := range []struct {
+	for _, test := range []struct {
 		name   string
 		to     Target
 		change func(*workplace)
@@ -256,16 +256,16 @@ func TestToWhomATaskCanBeTransferred(t *testing.T) {
 			want: accepted,
 		},
 	} {
-		t.Run(c.name, func(t *testing.T) {
+		t.Run(test.name, func(t *testing.T) {
 			w := newWorkplace()
-			c.change(w)
+			test.change(w)
 
-			_, err := w.act(t, "li", w.review(), transferTo(c.to))
+			_, err := w.act(t, "li", w.review(), transferTo(test.to))
 
-			require.Equal(t, c.want, refusalCode(t, err))
-			if c.want == accepted {
+			require.Equal(t, test.want, refusalCode(t, err))
+			if test.want == accepted {
 				sent := w.sent[0].Target
-				assert.Equal(t, c.to, Target{Unit: sent.Unit, Role: sent.Role, User: sent.User})
+				assert.Equal(t, test.to, Target{Unit: sent.Unit, Role: sent.Role, User: sent.User})
 			}
 		})
 	}
@@ -275,7 +275,7 @@ func TestNobodyTakesOverASecondSeatOfACosigning(t *testing.T) {
 	t.Parallel()
 	zhao := procedure.Holder{Unit: "street", User: "zhao"}
 	secondHead := func(w *workplace) { w.appoint("wang", "street", procedure.StreetHead) }
-	for _, c := range []struct {
+	for _, test := range []struct {
 		name   string
 		to     procedure.Holder
 		change func(w *workplace, ofHead *record.Task)
@@ -338,13 +338,13 @@ func TestNobodyTakesOverASecondSeatOfACosigning(t *testing.T) {
 			want: accepted,
 		},
 	} {
-		t.Run(c.name, func(t *testing.T) {
+		t.Run(test.name, func(t *testing.T) {
 			w := newWorkplace()
-			c.change(w, w.cosign())
+			test.change(w, w.cosign())
 
-			err := w.service.CheckSuccessor(t.Context(), HandedTask{Case: grantNumber, Task: w.review().ID}, c.to)
+			err := w.service.CheckSuccessor(t.Context(), HandedTask{Case: grantNumber, Task: w.review().ID}, test.to)
 
-			assert.Equal(t, c.want, refusalCode(t, err))
+			assert.Equal(t, test.want, refusalCode(t, err))
 		})
 	}
 }

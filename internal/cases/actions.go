@@ -155,9 +155,9 @@ func removeOperatorActions(actions []Action, who *access.Principal) []Action {
 
 // answerAction returns the action that gives one answer to a task. The action is marked as refused if it is
 // forbidden or blocked.
-func (loaded Loaded) answerAction(t record.Task, option procedure.Option) Action {
+func (loaded Loaded) answerAction(task record.Task, option procedure.Option) Action {
 	loaded = loaded.withSnapshot()
-	stage, _ := loaded.proc.Stage(t.Stage)
+	stage, _ := loaded.proc.Stage(task.Stage)
 	declared, _ := stage.Option(option.Answer)
 	if declared.SkipsForm { // the task may have opened before its stage had fields
 		option.SkipsForm = true
@@ -168,7 +168,7 @@ func (loaded Loaded) answerAction(t record.Task, option procedure.Option) Action
 	o := Action{
 		ActionView: ActionView{
 			Action:   procedure.ActAnswer,
-			Task:     t.ID,
+			Task:     task.ID,
 			Answer:   option.Answer,
 			Label:    option.Label,
 			Danger:   option.Danger,
@@ -179,28 +179,28 @@ func (loaded Loaded) answerAction(t record.Task, option procedure.Option) Action
 				Attachment: option.Attachment,
 				Target:     option.To != nil,
 				To:         option.To,
-				Disputed:   loaded.requestsSupplement(t, option),
-				Form:       loaded.takesForm(t) && option.TakesForm(),
+				Disputed:   loaded.requestsSupplement(task, option),
+				Form:       loaded.takesForm(task) && option.TakesForm(),
 				Revises:    option.Revises,
 				Join:       option.Joins,
 			},
-			Next: loaded.describeNextStep(option, t),
+			Next: loaded.describeNextStep(option, task),
 		},
 	}
-	o.Needs.Private = loaded.proc.Withheld.HasOpinion(t.Stage, option.Answer)
-	o.Button = loaded.nameConsequence(option, t)
+	o.Needs.Private = loaded.proc.Withheld.HasOpinion(task.Stage, option.Answer)
+	o.Button = loaded.nameConsequence(option, task)
 	if option.Opens != nil {
 		o.Needs.Opens = option.Opens.Kind
 	}
-	o = loaded.authorize(o, loaded.actorForTask(t))
-	if isDecidingTask(t) {
+	o = loaded.authorize(o, loaded.actorForTask(task))
+	if isDecidingTask(task) {
 		o.Needs.Public = declared.Publishes
 	}
-	o.Many = stage.Many && option.IsPlainForward() && isDecidingTask(t)
+	o.Many = stage.Many && option.IsPlainForward() && isDecidingTask(task)
 	if o.Allowed {
-		o.Needs.EarliestDay = loaded.earliestDay(t, option)
+		o.Needs.EarliestDay = loaded.earliestDay(task, option)
 	}
-	if lacks, ok := loaded.blockers[t.ID][option.Answer]; ok && o.refusal == nil {
+	if lacks, ok := loaded.blockers[task.ID][option.Answer]; ok && o.refusal == nil {
 		o.First = lacks.First
 		o.defaultOpinion = lacks.Says
 		o.covers = lacks.Covers
@@ -210,7 +210,7 @@ func (loaded Loaded) answerAction(t record.Task, option procedure.Option) Action
 		}
 	}
 	if option.Effect == procedure.Back {
-		o.Needs.ReturnTo = loaded.returnTargets(t)
+		o.Needs.ReturnTo = loaded.returnTargets(task)
 	}
 	return o
 }

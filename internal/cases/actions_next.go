@@ -11,14 +11,14 @@ import (
 )
 
 // describeNextStep returns the sentence that says who acts after an answer, and within what period.
-func (loaded Loaded) describeNextStep(option procedure.Option, t record.Task) string {
+func (loaded Loaded) describeNextStep(option procedure.Option, task record.Task) string {
 	switch {
 	case option.Effect == procedure.Back:
 		return "下一步：回到所选环节。「重走」则其后各环节重新办理，「直达」则办完直接回到您这里；其间改了申请表的，中间的环节可能要重新办理。"
-	case !isDecidingTask(t):
+	case !isDecidingTask(task):
 		return "下一步：交回原办理人决定。"
-	case t.Sign == procedure.ByQuorum:
-		stage, _ := loaded.proc.Stage(t.Stage)
+	case task.Sign == procedure.ByQuorum:
+		stage, _ := loaded.proc.Stage(task.Stage)
 		return "下一步：记下您这一票。" + cmp.Or(stage.Quorum, &procedure.Quorum{}).String() +
 			"才通过，结果一确定就往下办。"
 	case option.After != "":
@@ -28,13 +28,13 @@ func (loaded Loaded) describeNextStep(option procedure.Option, t record.Task) st
 	}
 	when := ""
 	switch {
-	case t.Sign == procedure.All && option.Answer != procedure.Object:
+	case task.Sign == procedure.All && option.Answer != procedure.Object:
 		when = "各家都同意后，"
-	case t.Sign == procedure.Collect:
+	case task.Sign == procedure.Collect:
 		when = "各家意见收齐或到期后，"
 	}
 	declared := loaded.proc.Graph
-	loaded.proc.Graph = loaded.graphAfter(option, t)
+	loaded.proc.Graph = loaded.graphAfter(option, task)
 	var who, periods []string
 	for _, next := range option.Then {
 		stage, ok := loaded.proc.Stage(next)
@@ -50,7 +50,7 @@ func (loaded Loaded) describeNextStep(option procedure.Option, t record.Task) st
 		who, periods = append(who, name), append(periods, loaded.describePeriod(stage))
 	}
 	remarks := ""
-	stage, _ := loaded.proc.Stage(t.Stage)
+	stage, _ := loaded.proc.Stage(task.Stage)
 	if loaded.proc.Definition != "" && slices.Contains(stage.Writes, procedure.Application) {
 		remarks = "改了金额或者前面的环节用到的栏目，则从用到它的环节起重新办理。"
 	}
@@ -58,16 +58,16 @@ func (loaded Loaded) describeNextStep(option procedure.Option, t record.Task) st
 		return "下一步：办结。" + remarks
 	}
 	usually := ""
-	referrals := loaded.listReferrals(t, declared)
+	referrals := loaded.listReferrals(task, declared)
 	isReferral := func(stage string) bool { return slices.Contains(referrals, stage) }
-	if loaded.hasDetour(t) && !slices.ContainsFunc(option.Then, isReferral) {
+	if loaded.hasDetour(task) && !slices.ContainsFunc(option.Then, isReferral) {
 		usually = "一般是"
-		remarks += loaded.describeDetours(option, t)
+		remarks += loaded.describeDetours(option, task)
 	}
 	if len(who) == 0 {
-		steps := loaded.proc.Graph.Following(t.Stage, option.Answer)
+		steps := loaded.proc.Graph.Following(task.Stage, option.Answer)
 		steps = slices.DeleteFunc(steps, func(step procedure.GraphStep) bool { return isReferral(step.ID) })
-		when = cmp.Or(when, loaded.describeRemaining(t, steps))
+		when = cmp.Or(when, loaded.describeRemaining(task, steps))
 		return loaded.describeFollowing(when, usually, steps) + remarks
 	}
 	return "下一步：" + when + usually + joinWithPeriods(who, periods) + "。" + remarks

@@ -93,7 +93,7 @@ func TestActions(t *testing.T) {
 		Holder: procedure.Holder{Unit: "0101", Role: procedure.CommunityDirector},
 	}
 
-	for _, c := range []struct {
+	for _, test := range []struct {
 		name   string
 		who    *access.Principal
 		state  procedure.CaseState
@@ -466,29 +466,29 @@ func TestActions(t *testing.T) {
 			code:   "auth.forbidden",
 		},
 	} {
-		t.Run(c.name, func(t *testing.T) {
+		t.Run(test.name, func(t *testing.T) {
 			t.Parallel()
-			if c.state == "" {
-				c.state = procedure.Running
+			if test.state == "" {
+				test.state = procedure.Running
 			}
 			loaded := Loaded{
-				who:       c.who,
+				who:       test.who,
 				now:       later,
 				proc:      casestest.Procedure(),
-				Case:      record.Case{Number: "n", Kind: "admission", Unit: "XW-TJ", UnitName: "区统计局", State: c.state},
-				Tasks:     append([]record.Task{c.task}, c.others...),
+				Case:      record.Case{Number: "n", Kind: "admission", Unit: "XW-TJ", UnitName: "区统计局", State: test.state},
+				Tasks:     append([]record.Task{test.task}, test.others...),
 				stages:    stages,
-				deadlines: c.clocks,
+				deadlines: test.clocks,
 			}
-			o, err := FindAction(append(loaded.TaskActions(c.task), loaded.CaseActions()...), c.action, c.answer)
+			o, err := FindAction(append(loaded.TaskActions(test.task), loaded.CaseActions()...), test.action, test.answer)
 			require.NoError(t, err)
-			require.Equal(t, c.code == "", o.Allowed, o.WhyNot)
+			require.Equal(t, test.code == "", o.Allowed, o.WhyNot)
 			require.Regexp(t, `\p{Han}`, o.Label)
-			if c.code == "" {
+			if test.code == "" {
 				require.Empty(t, o.WhyNot)
 				return
 			}
-			require.Equal(t, c.code, o.refusal.Code)
+			require.Equal(t, test.code, o.refusal.Code)
 			require.Regexp(t, `\p{Han}`, o.WhyNot)
 		})
 	}

@@ -147,9 +147,9 @@ func (loaded Loaded) applyAnswerForm(t record.Task, stored, sent json.RawMessage
 // checkEditedForm applies sent to the stored form and validates the result. A blocking finding is no error:
 // it clears check.OK.
 func (s *Service) checkEditedForm(
-	ctx context.Context, loaded Loaded, t record.Task, sent json.RawMessage,
+	ctx context.Context, loaded Loaded, task record.Task, sent json.RawMessage,
 ) (answerForm, error) {
-	intake, err := s.findIntakeAt(ctx, loaded, t.Stage)
+	intake, err := s.findIntakeAt(ctx, loaded, task.Stage)
 	if err != nil {
 		return answerForm{}, err
 	}
@@ -157,7 +157,7 @@ func (s *Service) checkEditedForm(
 	if err != nil {
 		return answerForm{}, err
 	}
-	w, err := loaded.applyAnswerForm(t, stored, sent)
+	written, err := loaded.applyAnswerForm(task, stored, sent)
 	if err != nil {
 		return answerForm{}, err
 	}
@@ -167,26 +167,26 @@ func (s *Service) checkEditedForm(
 	}
 	if isResent := s.extension(loaded.proc).IsResent; isResent != nil {
 		reached := slicex.Map(loaded.Tasks, func(t record.Task) string { return t.Stage })
-		w.Refused = slices.DeleteFunc(w.Refused, func(f procedure.Finding) bool {
+		written.Refused = slices.DeleteFunc(written.Refused, func(f procedure.Finding) bool {
 			return isResent(loaded.proc.Kind, f, reached, stored, sent)
 		})
 	}
 	if complete := s.extension(loaded.proc).Complete; complete != nil {
 		var found []procedure.Finding
-		if w.Form, found, err = complete(ctx, loaded.Case, t, w.Form); err != nil {
+		if written.Form, found, err = complete(ctx, loaded.Case, task, written.Form); err != nil {
 			return answerForm{}, err
 		}
-		w.Refused = append(w.Refused, found...)
+		written.Refused = append(written.Refused, found...)
 	}
-	c, who := answerForm{form: w.Form}, loaded.formFiler(t)
+	c, who := answerForm{form: written.Form}, loaded.formFiler(task)
 	check, err := intake.Check(ctx, c.form, who, loaded.actTime())
 	check.Findings = withUnitFindings(loaded.maskNames(check.Findings, stored), c.form, who.Actor, units, false)
-	if c.check, err = mergeFindings(check, err, w.Refused); err != nil {
+	if c.check, err = mergeFindings(check, err, written.Refused); err != nil {
 		return answerForm{}, err
 	}
-	stage, _ := loaded.proc.Stage(t.Stage)
-	unchanged := !w.Changed && len(stage.Asks) == 0 && !stage.Recomputes
-	if unchanged && len(w.Refused) == 0 && stage.Amends != nil && len(stage.Writes) > 0 {
+	stage, _ := loaded.proc.Stage(task.Stage)
+	unchanged := !written.Changed && len(stage.Asks) == 0 && !stage.Recomputes
+	if unchanged && len(written.Refused) == 0 && stage.Amends != nil && len(stage.Writes) > 0 {
 		c.check.Findings = append(c.check.Findings, procedure.Finding{
 			Level:   procedure.Block,
 			Code:    "amend.unchanged",
@@ -204,8 +204,8 @@ func (s *Service) checkEditedForm(
 	if c.form, err = withDerivedFields(c.form, check.Derived); err != nil {
 		return answerForm{}, err
 	}
-	focused, _ := loaded.proc.Focus(t.Stage, t.Set, stored, stored)
-	broken, err := s.findBrokenRules(ctx, loaded, intake, t, focused, c.form)
+	focused, _ := loaded.proc.Focus(task.Stage, task.Set, stored, stored)
+	broken, err := s.findBrokenRules(ctx, loaded, intake, task, focused, c.form)
 	if err != nil || len(broken) > 0 {
 		c.check.Findings, c.check.OK = append(c.check.Findings, broken...), false
 		return c, err
@@ -219,9 +219,9 @@ func (s *Service) checkEditedForm(
 		Urgency: renewed.Urgency,
 		Facts:   renewed.Facts,
 		Base:    loaded.Case.Seq,
-		Filled:  w.Filled,
+		Filled:  written.Filled,
 	}
-	c.form, c.amended.Part = loaded.proc.Unfocus(t.Stage, t.Set, stored, c.form)
+	c.form, c.amended.Part = loaded.proc.Unfocus(task.Stage, task.Set, stored, c.form)
 	changed := loaded.proc.ChangedFields(stored, c.form)
 	c.amended.Clerical = len(changed) == 0 || intake.Corrections.AreClerical(changed)
 	if stage.Revises() {

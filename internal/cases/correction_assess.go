@@ -67,76 +67,76 @@ type failure struct {
 func (s *Service) assess(
 	ctx context.Context, past casePast, slips []slip, wanted json.RawMessage, by procedure.Actor,
 ) (impact, error) {
-	a := assessment{Service: s, casePast: past, slips: slips}
+	currentAssessment := assessment{Service: s, casePast: past, slips: slips}
 	rules := past.intake.Corrections
-	a.by = by
-	a.wanted = wanted
-	a.Base = past.Case.Seq
-	a.ByEffects = true
-	a.progress.Corrected = rules.SpreadNames(past.form, wanted)
-	a.patch = procedure.NewPatch(past.form, a.progress.Corrected)
-	a.noticeTexts = map[string]procedure.NoticeRecord{}
-	a.Since = slices.MinFunc(slips, func(a, b slip) int { return cmp.Compare(a.entry.Seq, b.entry.Seq) }).entry.Seq
+	currentAssessment.by = by
+	currentAssessment.wanted = wanted
+	currentAssessment.Base = past.Case.Seq
+	currentAssessment.ByEffects = true
+	currentAssessment.progress.Corrected = rules.SpreadNames(past.form, wanted)
+	currentAssessment.patch = procedure.NewPatch(past.form, currentAssessment.progress.Corrected)
+	currentAssessment.noticeTexts = map[string]procedure.NoticeRecord{}
+	currentAssessment.Since = slices.MinFunc(slips, func(a, b slip) int { return cmp.Compare(a.entry.Seq, b.entry.Seq) }).entry.Seq
 	for _, slip := range slips {
-		a.Titles = record.AppendOnce(a.Titles, past.slipTitle(slip))
+		currentAssessment.Titles = record.AppendOnce(currentAssessment.Titles, past.slipTitle(slip))
 	}
-	a.noteOpinions()
-	if no := rules.FindFinal(slices.Concat(a.patch.Members(), a.replacedFiles()), nil, a.progress); no != nil {
+	currentAssessment.noteOpinions()
+	if no := rules.FindFinal(slices.Concat(currentAssessment.patch.Members(), currentAssessment.replacedFiles()), nil, currentAssessment.progress); no != nil {
 		return impact{}, no
 	}
 	if rules.Refuse != nil {
-		if err := rules.Refuse(ctx, past.Case.Number, a.progress); err != nil {
+		if err := rules.Refuse(ctx, past.Case.Number, currentAssessment.progress); err != nil {
 			return impact{}, err
 		}
 	}
-	if err := a.walkRecord(ctx); err != nil {
+	if err := currentAssessment.walkRecord(ctx); err != nil {
 		return impact{}, err
 	}
-	a.impact.form, a.progress.Corrected = a.is.form, a.is.form
-	a.Fields = procedure.NewPatch(past.form, a.is.form).Members()
-	i := slices.IndexFunc(slips, func(s slip) bool { return !s.isOpinion() && !slices.Contains(a.Fields, s.field) })
+	currentAssessment.impact.form, currentAssessment.progress.Corrected = currentAssessment.is.form, currentAssessment.is.form
+	currentAssessment.Fields = procedure.NewPatch(past.form, currentAssessment.is.form).Members()
+	i := slices.IndexFunc(slips, func(s slip) bool { return !s.isOpinion() && !slices.Contains(currentAssessment.Fields, s.field) })
 	if i >= 0 {
 		return impact{}, past.errNotEntered(slips[i].field)
 	}
-	facts, err := a.compareFacts(ctx)
+	facts, err := currentAssessment.compareFacts(ctx)
 	if err != nil {
 		return impact{}, err
 	}
-	if no := rules.FindFinal(a.Fields, facts, a.progress); no != nil {
+	if no := rules.FindFinal(currentAssessment.Fields, facts, currentAssessment.progress); no != nil {
 		return impact{}, no
 	}
-	consequences, err := a.findConsequences(ctx, facts)
+	consequences, err := currentAssessment.findConsequences(ctx, facts)
 	if err != nil {
 		return impact{}, err
 	}
-	a.section = rules.OpenSection(a.proc, a.progress.History)
+	currentAssessment.section = rules.OpenSection(currentAssessment.proc, currentAssessment.progress.History)
 	if rules.Trace != nil {
-		if consequences, err = a.traceDefinition(ctx); err != nil {
+		if consequences, err = currentAssessment.traceDefinition(ctx); err != nil {
 			return impact{}, err
 		}
 	}
-	if err := a.planRework(consequences); err != nil {
+	if err := currentAssessment.planRework(consequences); err != nil {
 		return impact{}, err
 	}
-	a.describeSteps(consequences)
+	currentAssessment.describeSteps(consequences)
 	for _, c := range consequences {
-		a.evidence = cmp.Or(a.evidence, c.Evidence)
+		currentAssessment.evidence = cmp.Or(currentAssessment.evidence, c.Evidence)
 		if c.Warning != "" {
-			a.warnings = append(a.warnings, procedure.Finding{
+			currentAssessment.warnings = append(currentAssessment.warnings, procedure.Finding{
 				Level:   procedure.Warn,
 				Code:    procedure.CodeNotUndone,
 				Message: c.Warning,
 			})
 		}
 	}
-	a.retractNotices()
-	if a.Erratum, err = a.writeErratum(); err != nil {
+	currentAssessment.retractNotices()
+	if currentAssessment.Erratum, err = currentAssessment.writeErratum(); err != nil {
 		return impact{}, err
 	}
-	a.Entries = append(a.affectedEntries(), a.Entries...)
-	a.Monetary = slices.ContainsFunc(slices.Concat(a.proc.Amounts, a.proc.Payees), a.changes)
-	err = a.chooseConfirmers(ctx, consequences)
-	return a.impact, err
+	currentAssessment.Entries = append(currentAssessment.affectedEntries(), currentAssessment.Entries...)
+	currentAssessment.Monetary = slices.ContainsFunc(slices.Concat(currentAssessment.proc.Amounts, currentAssessment.proc.Payees), currentAssessment.changes)
+	err = currentAssessment.chooseConfirmers(ctx, consequences)
+	return currentAssessment.impact, err
 }
 
 // changes reports whether the correction changes a field.

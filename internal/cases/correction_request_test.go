@@ -95,7 +95,7 @@ func TestWhoConfirmsTheCorrectionOfAnAmount(t *testing.T) {
 		w.deadlines = []record.Deadline{{Deadline: calendar.Deadline{Due: w.now.Add(left)}}}
 		w.effects.Moved = []string{"审核"}
 	}
-	for _, c := range []struct {
+	for _, test := range []struct {
 		name   string
 		change func(*workplace)
 		want   []procedure.Holder
@@ -181,15 +181,15 @@ func TestWhoConfirmsTheCorrectionOfAnAmount(t *testing.T) {
 			want: []procedure.Holder{superior},
 		},
 	} {
-		t.Run(c.name, func(t *testing.T) {
+		t.Run(test.name, func(t *testing.T) {
 			w := newCorrector()
-			c.change(w)
+			test.change(w)
 
 			command, err := w.correct(t, "sun", rightAmount())
 
 			require.NoError(t, err)
-			assert.ElementsMatch(t, c.want, confirmersOf(command))
-			assert.Equal(t, len(c.want) == 0, command.Amended != nil, "the case changes at once")
+			assert.ElementsMatch(t, test.want, confirmersOf(command))
+			assert.Equal(t, len(test.want) == 0, command.Amended != nil, "the case changes at once")
 			assert.True(t, command.Correction.Monetary, "a payment waits for it")
 		})
 	}
@@ -254,7 +254,7 @@ func TestWhichCorrectionsAreRefused(t *testing.T) {
 	withPaper := rightAmount()
 	withPaper.Files = []string{"paper"}
 	anotherWaits := func(w *workplace) { w.kase.Correction = &procedure.PendingCorrection{Seq: 1, By: w.kase.Filer()} }
-	for _, c := range []struct {
+	for _, test := range []struct {
 		name    string
 		user    string
 		request CorrectionRequest
@@ -359,14 +359,14 @@ func TestWhichCorrectionsAreRefused(t *testing.T) {
 			want:    "correction.ballot",
 		},
 	} {
-		t.Run(c.name, func(t *testing.T) {
+		t.Run(test.name, func(t *testing.T) {
 			w := newCorrector()
-			c.change(w)
+			test.change(w)
 
-			_, err := w.correct(t, c.user, c.request)
+			_, err := w.correct(t, test.user, test.request)
 
-			assert.Equal(t, c.want, refusalCode(t, err))
-			assert.Equal(t, c.want == accepted, len(w.stored) > 0, "a refused correction stores nothing")
+			assert.Equal(t, test.want, refusalCode(t, err))
+			assert.Equal(t, test.want == accepted, len(w.stored) > 0, "a refused correction stores nothing")
 		})
 	}
 }

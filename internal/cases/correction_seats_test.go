@@ -23,7 +23,7 @@ func (w *workplace) correctionBy(t *testing.T, user string) *assessment {
 func TestOnePersonConfirmsACorrectionOnce(t *testing.T) {
 	t.Parallel()
 	office, head := streetOffice(), streetHead()
-	for _, c := range []struct {
+	for _, test := range []struct {
 		name   string
 		change func(*workplace)
 		want   []procedure.Holder
@@ -70,17 +70,17 @@ func TestOnePersonConfirmsACorrectionOnce(t *testing.T) {
 			want: []procedure.Holder{head},
 		},
 	} {
-		t.Run(c.name, func(t *testing.T) {
+		t.Run(test.name, func(t *testing.T) {
 			w := newWorkplace()
-			c.change(w)
+			test.change(w)
 			wanted := []procedure.Confirmer{{Holder: office, Why: "审核过"}, {Holder: head, Why: "批准过"}}
 
 			seated, err := w.correctionBy(t, "sun").seatConfirmers(t.Context(), wanted)
 
 			require.NoError(t, err)
 			posts := slicex.Map(seated, func(c procedure.Confirmer) procedure.Holder { return c.Holder })
-			assert.Equal(t, c.want, posts)
-			if len(c.want) == 1 {
+			assert.Equal(t, test.want, posts)
+			if len(test.want) == 1 {
 				assert.Equal(t, "审核过；批准过", seated[0].Why, "he is told both reasons")
 			}
 		})

@@ -35,33 +35,33 @@ type NoticePreview struct {
 // user holds the task. It returns an empty list if the form is not complete enough yet, or if the user is only a
 // helper or an added signer.
 func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInput) ([]NoticePreview, error) {
-	loaded, t, err := s.loadTask(ctx, task)
+	loaded, currentTask, err := s.loadTask(ctx, task)
 	if err != nil {
 		return nil, err
 	}
-	if no := loaded.requireHolder(t); no != nil {
+	if no := loaded.requireHolder(currentTask); no != nil {
 		return nil, no
 	}
-	if loaded, err = loaded.withEarlierDay(t, in.Answer, in.Happened); err != nil {
+	if loaded, err = loaded.withEarlierDay(currentTask, in.Answer, in.Happened); err != nil {
 		return nil, err
 	}
 	previews := []NoticePreview{}
 	intake := s.Intakes[loaded.Case.Kind]
-	if intake.Announce == nil || !isDecidingTask(t) {
+	if intake.Announce == nil || !isDecidingTask(currentTask) {
 		return previews, nil
 	}
 	form, err := s.Reader.CaseForm(ctx, loaded.Case.Number)
 	if err != nil {
 		return nil, err
 	}
-	if sent := in.Form; len(sent) > 0 && string(sent) != "null" && loaded.takesForm(t) {
-		written, err := loaded.proc.Write(t.Stage, form, restoreNames(form, sent, loaded.withheld.Names))
+	if sent := in.Form; len(sent) > 0 && string(sent) != "null" && loaded.takesForm(currentTask) {
+		written, err := loaded.proc.Write(currentTask.Stage, form, restoreNames(form, sent, loaded.withheld.Names))
 		if err != nil || len(written.Refused) > 0 { // the check says where
 			return previews, err
 		}
 		form = written.Form
 		if len(loaded.proc.Computed) > 0 {
-			corrected, err := s.checkEditedForm(ctx, loaded, t, sent)
+			corrected, err := s.checkEditedForm(ctx, loaded, currentTask, sent)
 			if err != nil {
 				return nil, err
 			}
@@ -73,7 +73,7 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 			}
 		}
 	}
-	filed, _, err := intake.File(ctx, form, loaded.formFiler(t), loaded.actTime())
+	filed, _, err := intake.File(ctx, form, loaded.formFiler(currentTask), loaded.actTime())
 	if procedure.AsError(err) != nil { // it is not filled in far enough: the check says where
 		return previews, nil
 	}
@@ -84,10 +84,10 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 	if on.Calendar, err = s.Reader.Calendar(ctx, ""); err != nil {
 		return nil, err
 	}
-	if a, err := FindAction(loaded.withSnapshot().TaskActions(t), procedure.ActAnswer, in.Answer); err == nil {
+	if a, err := FindAction(loaded.withSnapshot().TaskActions(currentTask), procedure.ActAnswer, in.Answer); err == nil {
 		in.Opinion = a.opinionToRecord(in.Opinion)
 	}
-	before, counted, err := s.simulateEvents(ctx, loaded, t, in)
+	before, counted, err := s.simulateEvents(ctx, loaded, currentTask, in)
 	if err != nil {
 		return nil, err
 	}
@@ -106,7 +106,7 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 	if len(hung) > 0 {
 		on.Signed = hung[len(hung)-1].Signed
 	}
-	posted, err := intake.Announce(filed.Facts, t.Stage, in.Answer, on)
+	posted, err := intake.Announce(filed.Facts, currentTask.Stage, in.Answer, on)
 	if err != nil {
 		return nil, err
 	}

@@ -16,7 +16,7 @@ import (
 func TestWhoReadsAnObjectionAndWhoLearnsItsAuthor(t *testing.T) {
 	t.Parallel()
 	unchanged := func(*workplace) {}
-	for _, c := range []struct {
+	for _, test := range []struct {
 		name                 string
 		user                 string
 		change               func(*workplace)
@@ -60,7 +60,7 @@ func TestWhoReadsAnObjectionAndWhoLearnsItsAuthor(t *testing.T) {
 			readsName: true,
 		},
 	} {
-		t.Run(c.name, func(t *testing.T) {
+		t.Run(test.name, func(t *testing.T) {
 			w := newWorkplace()
 			w.grant.Investigations = []string{"review"}
 			w.appoint("zhou", "district", procedure.Auditor)
@@ -69,14 +69,14 @@ func TestWhoReadsAnObjectionAndWhoLearnsItsAuthor(t *testing.T) {
 			require.NoError(t, err)
 			w.stored["objection"] = record.Command{Fields: words}
 			w.log(procedure.ObjectionRaised, procedure.ResidentOf(""), procedure.Objected{No: 1}).Command = "objection"
-			c.change(w)
+			test.change(w)
 
-			objections, err := w.service.CaseObjections(w.as(t, c.user), grantNumber)
+			objections, err := w.service.CaseObjections(w.as(t, test.user), grantNumber)
 
 			require.NoError(t, err)
 			require.Len(t, objections.Items, 1)
-			assert.Equal(t, c.readsText, objections.Items[0].Text != "", "the text")
-			assert.Equal(t, c.readsName, objections.Items[0].Who != "", "the name")
+			assert.Equal(t, test.readsText, objections.Items[0].Text != "", "the text")
+			assert.Equal(t, test.readsName, objections.Items[0].Who != "", "the name")
 		})
 	}
 }
@@ -110,7 +110,7 @@ func TestWhoPrintsTheSlipOfAResident(t *testing.T) {
 	t.Parallel()
 	unchanged := func(*workplace) {}
 	vacant := func(w *workplace) { w.dismiss("sun") }
-	for _, c := range []struct {
+	for _, test := range []struct {
 		name   string
 		user   string
 		change func(*workplace)
@@ -161,15 +161,15 @@ func TestWhoPrintsTheSlipOfAResident(t *testing.T) {
 			want:   "slip.none",
 		},
 	} {
-		t.Run(c.name, func(t *testing.T) {
+		t.Run(test.name, func(t *testing.T) {
 			w := newWorkplace()
 			w.grant.Public = true
-			c.change(w)
-			ctx := w.as(t, c.user)
+			test.change(w)
+			ctx := w.as(t, test.user)
 			loaded, err := w.service.Load(ctx, grantNumber)
 			require.NoError(t, err)
 
-			assert.Equal(t, c.want, refusalCode(t, w.service.MayIssueSlip(ctx, loaded)))
+			assert.Equal(t, test.want, refusalCode(t, w.service.MayIssueSlip(ctx, loaded)))
 		})
 	}
 }

@@ -23,7 +23,7 @@ func (w *workplace) blockAgreement(blocker Blocker) {
 
 func TestTheSystemEndsATaskOnlyIfItsWorkIsDone(t *testing.T) {
 	t.Parallel()
-	for _, c := range []struct {
+	for _, test := range []struct {
 		name   string
 		change func(*workplace)
 		ends   bool
@@ -85,15 +85,15 @@ func TestTheSystemEndsATaskOnlyIfItsWorkIsDone(t *testing.T) {
 			ends: false,
 		},
 	} {
-		t.Run(c.name, func(t *testing.T) {
+		t.Run(test.name, func(t *testing.T) {
 			w := newWorkplace()
 			review := w.stage("review")
 			review.EndsWhenReady, review.Options = true, review.Options[:1]
-			c.change(w)
+			test.change(w)
 
 			w.service.EndTasksUnprompted(t.Context(), grantNumber)
 
-			if !c.ends {
+			if !test.ends {
 				assert.Empty(t, w.sent)
 				return
 			}

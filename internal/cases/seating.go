@@ -248,36 +248,36 @@ func (loaded Loaded) postToRestore(
 // planReassignment returns the assignment that brings an open task up to date with vacancies and recusals, or nil if
 // nothing changed. taken are the substitutes already chosen for other tasks.
 func (loaded Loaded) planReassignment(
-	ctx context.Context, seating procedure.Seating, t record.Task, taken []procedure.Holder,
+	ctx context.Context, seating procedure.Seating, task record.Task, taken []procedure.Holder,
 ) ([]procedure.Assignment, error) {
-	switch to, err := loaded.findOfficeMove(ctx, seating, t); {
+	switch to, err := loaded.findOfficeMove(ctx, seating, task); {
 	case err != nil:
 		return nil, err
 	case to != nil:
-		return []procedure.Assignment{{Holder: t.Holder, Restored: to}}, nil
+		return []procedure.Assignment{{Holder: task.Holder, Restored: to}}, nil
 	}
-	switch restored, err := loaded.postToRestore(ctx, seating, t); {
+	switch restored, err := loaded.postToRestore(ctx, seating, task); {
 	case err != nil:
 		return nil, err
 	case restored != nil:
-		return []procedure.Assignment{{Holder: t.Holder, Restored: restored}}, nil
+		return []procedure.Assignment{{Holder: task.Holder, Restored: restored}}, nil
 	}
-	post := assignedPost(loaded.Tasks, t)
-	vacant, why, err := seating.Check(ctx, t.Holder, post.Unit)
+	post := assignedPost(loaded.Tasks, task)
+	vacant, why, err := seating.Check(ctx, task.Holder, post.Unit)
 	if err != nil {
 		return nil, err
 	}
 	if why == "" {
-		newcomer, err := loaded.hasOnlyNewHolders(ctx, seating, t)
-		if err != nil || (vacant == t.Unmanned && !t.AllRecused && !newcomer) {
+		newcomer, err := loaded.hasOnlyNewHolders(ctx, seating, task)
+		if err != nil || (vacant == task.Unmanned && !task.AllRecused && !newcomer) {
 			return nil, err
 		}
-		return []procedure.Assignment{{Holder: t.Holder, Vacant: vacant, Newcomer: newcomer}}, nil
+		return []procedure.Assignment{{Holder: task.Holder, Vacant: vacant, Newcomer: newcomer}}, nil
 	}
-	recused := &procedure.Recused{From: t.Holder, Why: why}
+	recused := &procedure.Recused{From: task.Holder, Why: why}
 	// what was handed to a party goes back to where it came from
-	for _, back := range []*procedure.Holder{t.Owner, &post} {
-		if back == nil || recused.To != nil || t.Added != "" {
+	for _, back := range []*procedure.Holder{task.Owner, &post} {
+		if back == nil || recused.To != nil || task.Added != "" {
 			continue
 		}
 		vacant, why, err := seating.Check(ctx, *back, post.Unit)
@@ -289,15 +289,15 @@ func (loaded Loaded) planReassignment(
 		}
 	}
 	if recused.To == nil {
-		seated, _ := loaded.postsInRound(t)
-		stage, _ := loaded.proc.Stage(t.Stage)
+		seated, _ := loaded.postsInRound(task)
+		stage, _ := loaded.proc.Stage(task.Stage)
 		post.Role = cmp.Or(post.Role, stage.Seat.Role) // a person whom an answer has named has no role
 		if recused.To, err = seating.FindSubstitute(ctx, post, append(seated, taken...)); err != nil {
 			return nil, err
 		}
 	}
-	if recused.To == nil && t.AllRecused {
+	if recused.To == nil && task.AllRecused {
 		return nil, nil
 	}
-	return []procedure.Assignment{{Holder: t.Holder, Recused: recused}}, nil
+	return []procedure.Assignment{{Holder: task.Holder, Recused: recused}}, nil
 }

@@ -30,7 +30,7 @@ func TestWhereTheTaskOfARecusedHolderGoes(t *testing.T) {
 		w.appoint("wang", party.Unit, party.Role)
 		w.review().Holder = procedure.Holder{Unit: "street", User: "li"}
 	}
-	for _, c := range []struct {
+	for _, test := range []struct {
 		name   string
 		change func(*workplace)
 		want   procedure.Holder
@@ -75,17 +75,17 @@ func TestWhereTheTaskOfARecusedHolderGoes(t *testing.T) {
 			want: streetHead(),
 		},
 	} {
-		t.Run(c.name, func(t *testing.T) {
+		t.Run(test.name, func(t *testing.T) {
 			w := newWorkplace()
 			w.appoint("feng", government.Unit, government.Role)
 			w.nameParty(procedure.Party{User: "li"})
-			c.change(w)
+			test.change(w)
 
 			assignments := w.reseat(t)
 
 			require.Len(t, assignments, 1)
 			require.NotNil(t, assignments[0].Recused)
-			assert.Equal(t, &c.want, assignments[0].Recused.To)
+			assert.Equal(t, &test.want, assignments[0].Recused.To)
 		})
 	}
 }
@@ -105,7 +105,7 @@ func TestATaskFollowsTheStaffOfItsPost(t *testing.T) {
 	appointedOn := func(day, lastDay string) func(*workplace) {
 		return func(w *workplace) { w.posts[1].From, w.review().Day = day, lastDay }
 	}
-	for _, c := range []struct {
+	for _, test := range []struct {
 		name   string
 		change func(*workplace)
 		want   *procedure.Assignment
@@ -196,16 +196,16 @@ func TestATaskFollowsTheStaffOfItsPost(t *testing.T) {
 		{name: "one who came on the last day is not", change: appointedOn("2026-10-14", "2026-10-14"), want: nil},
 		{name: "nobody is a newcomer to a task without a deadline", change: appointedOn("2026-10-15", ""), want: nil},
 	} {
-		t.Run(c.name, func(t *testing.T) {
+		t.Run(test.name, func(t *testing.T) {
 			w := newWorkplace()
-			c.change(w)
+			test.change(w)
 
 			assignments := w.reseat(t)
 
-			if c.want == nil {
+			if test.want == nil {
 				assert.Empty(t, assignments)
 			} else {
-				assert.Equal(t, []procedure.Assignment{*c.want}, assignments)
+				assert.Equal(t, []procedure.Assignment{*test.want}, assignments)
 			}
 		})
 	}

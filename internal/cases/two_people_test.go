@@ -50,7 +50,7 @@ func TestWhichAnswersNeedTheAccountOfASecondPerson(t *testing.T) {
 		w.stage("decide").Seat.Role = procedure.Witness
 		return w.open("decide", procedure.Holder{Unit: "street", Role: procedure.Witness})
 	}
-	for _, c := range []struct {
+	for _, test := range []struct {
 		name        string
 		taskOfZhao  func(*workplace) *record.Task
 		takesNew    bool
@@ -125,13 +125,13 @@ func TestWhichAnswersNeedTheAccountOfASecondPerson(t *testing.T) {
 			takesResets: false,
 		},
 	} {
-		t.Run(c.name, func(t *testing.T) {
+		t.Run(test.name, func(t *testing.T) {
 			passes := func(isNew bool) bool {
 				w := newWorkplace()
 				w.appointOfficers()
 				w.handle(isNew, "sun", "li", "zhao")
 
-				_, err := w.act(t, "zhao", c.taskOfZhao(w), agreement())
+				_, err := w.act(t, "zhao", test.taskOfZhao(w), agreement())
 
 				code := refusalCode(t, err)
 				require.Contains(t, []string{accepted, access.CodeSamePerson}, code)
@@ -139,8 +139,8 @@ func TestWhichAnswersNeedTheAccountOfASecondPerson(t *testing.T) {
 				return code == accepted
 			}
 
-			assert.Equal(t, c.takesNew, passes(true), "new accounts")
-			assert.Equal(t, c.takesResets, passes(false), "reset accounts")
+			assert.Equal(t, test.takesNew, passes(true), "new accounts")
+			assert.Equal(t, test.takesResets, passes(false), "reset accounts")
 		})
 	}
 }

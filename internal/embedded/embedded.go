@@ -149,32 +149,32 @@ func (o Options) namespaces() map[string]time.Duration {
 // CredentialFile. It takes over the folder's lock: after a failure it releases the lock once no part of the
 // engine is running.
 func startLocked(
-	ctx context.Context, o Options, port int, lock *folderLock, pick func(n, first int) ([]int, error),
+	ctx context.Context, options Options, port int, lock *folderLock, pick func(n, first int) ([]int, error),
 ) (*Server, error) {
 	release := func(err error) error { return errors.Join(err, lock.release()) }
 	b, err := currentBuild()
 	if err != nil {
 		return nil, release(err)
 	}
-	data := dataFile{dir: o.Dir, build: b, logger: o.Logger}
+	data := dataFile{dir: options.Dir, build: b, logger: options.Logger}
 	if err := data.prepare(ctx); err != nil {
 		return nil, release(err)
 	}
-	secured, err := newMutualTLS(o.Credential)
+	secured, err := newMutualTLS(options.Credential)
 	if err != nil {
 		return nil, release(newError(CodeOptions, err, "引擎的凭据无效"))
 	}
 	s := &Server{
-		dynamic:   o.dynamicValues(),
+		dynamic:   options.dynamicValues(),
 		tls:       secured,
-		namespace: o.Namespace,
+		namespace: options.Namespace,
 		data:      data,
 		store:     storeConfig(data.path(), uuid.NewString()),
-		logger:    newEngineLogger(o.Logger),
+		logger:    newEngineLogger(options.Logger),
 		lock:      lock,
 		limit:     stopLimit,
 	}
-	for name, retention := range o.namespaces() {
+	for name, retention := range options.namespaces() {
 		if err := makeNamespace(s.store, name, retention); err != nil {
 			return nil, release(err)
 		}
@@ -198,7 +198,7 @@ func startLocked(
 				err = errors.Join(err, s.stop())
 			}
 			if err != nil { // the caller has its answer already
-				o.Logger.WarnContext(ctx, "中断的引擎启动未能完全撤销", "error", err)
+				options.Logger.WarnContext(ctx, "中断的引擎启动未能完全撤销", "error", err)
 			}
 		}()
 		return nil, newError(CodeNotReady, context.Cause(ctx), "引擎未能在限定时间内启动")
@@ -206,7 +206,7 @@ func startLocked(
 	if err != nil {
 		return nil, errors.Join(err, s.stop())
 	}
-	if err := s.waitUntilServing(ctx, o.namespaces()); err != nil {
+	if err := s.waitUntilServing(ctx, options.namespaces()); err != nil {
 		return nil, errors.Join(err, s.stop())
 	}
 	if err := s.writeCredential(); err != nil {

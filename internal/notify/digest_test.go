@@ -72,7 +72,7 @@ func TestWhoIsToldOfAnItemOnWednesdayThe18th(t *testing.T) {
 	keep := func(*awaited.Item) {}
 	expected := func(i *awaited.Item) { i.Deadline = false }
 	const all = "daily:clerk weekly:head delayed:sun"
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		due    int
 		change func(*awaited.Item)
 		want   string
@@ -119,14 +119,14 @@ func TestWhoIsToldOfAnItemOnWednesdayThe18th(t *testing.T) {
 			want:   "weekly:sun",
 		},
 	} {
-		item := taskDueOn(c.due)
-		c.change(&item)
+		item := taskDueOn(test.due)
+		test.change(&item)
 		var got []string
 		for _, m := range digestInputOn(18, item).Messages() {
 			got = append(got, string(m.Kind)+":"+m.To.User)
 			require.Equal(t, []string{"N.1"}, m.ListedTasks(), name)
 		}
-		require.Equal(t, c.want, strings.Join(got, " "), name)
+		require.Equal(t, test.want, strings.Join(got, " "), name)
 	}
 }
 

@@ -17,64 +17,64 @@ const lateDutiesPage = "/desk?tab=overdue"
 // DutyMessages returns the messages of the level that a duty has reached, as the timers of a task would cause
 // them. Their sources name the duty, its deadline and the level, so that the outbox drops repeats. Later
 // reminders are in the digests.
-func DutyMessages(d awaited.Duty, cal *calendar.Calendar, now time.Time) (list []Message) {
-	if d.IsSuspended() {
+func DutyMessages(duty awaited.Duty, cal *calendar.Calendar, now time.Time) (list []Message) {
+	if duty.IsSuspended() {
 		return nil
 	}
-	m := Message{
+	message := Message{
 		At:        now,
-		Case:      d.Case.Number,
-		Procedure: d.Case.Kind,
-		Contract:  d.Contract,
-		Title:     d.Matter,
-		TaskTitle: d.Title,
-		Page:      d.Page,
-		Except:    d.Except,
+		Case:      duty.Case.Number,
+		Procedure: duty.Case.Kind,
+		Contract:  duty.Contract,
+		Title:     duty.Matter,
+		TaskTitle: duty.Title,
+		Page:      duty.Page,
+		Except:    duty.Except,
 	}
-	if d.HasDeadline {
-		m.Day = d.Day.String()
+	if duty.HasDeadline {
+		message.Day = duty.Day.String()
 	}
 	add := func(kind Kind, to procedure.Holder) {
-		m.Kind = kind
-		m.To = to
-		m.Source = dutySource(d.Cause(), m.Day, kind)
-		if kind == Opened && d.Review != nil {
-			list = append(list, asReviewRequest(m, *d.Review))
+		message.Kind = kind
+		message.To = to
+		message.Source = dutySource(duty.Cause(), message.Day, kind)
+		if kind == Opened && duty.Review != nil {
+			list = append(list, asReviewRequest(message, *duty.Review))
 			return
 		}
-		list = append(list, m)
+		list = append(list, message)
 	}
-	rung := d.Rung(cal, now)
-	kind := chooseDutyKind(d, rung)
-	asksEveryHolder := !d.Announced && d.Author == ""
-	isRecent := !d.Pressing && isShortNotice(cal, d.Since, d.Day)
+	rung := duty.Rung(cal, now)
+	kind := chooseDutyKind(duty, rung)
+	asksEveryHolder := !duty.Announced && duty.Author == ""
+	isRecent := !duty.Pressing && isShortNotice(cal, duty.Since, duty.Day)
 	if kind == Early && asksEveryHolder && isRecent {
 		kind = Opened // the request serves as the warning
 	}
-	if kind == Opened && d.Author != "" {
-		m.Except = append(slices.Clip(m.Except), d.Author)
+	if kind == Opened && duty.Author != "" {
+		message.Except = append(slices.Clip(message.Except), duty.Author)
 	}
-	if kind != "" && !d.Vacant {
-		for _, h := range d.Holders {
+	if kind != "" && !duty.Vacant {
+		for _, h := range duty.Holders {
 			add(kind, h)
 		}
 	}
-	if rung == procedure.RungEscalate && d.Superior.Unit != "" {
-		m.Who = d.Holders[0].Post()
-		if d.Vacant {
-			m.Remark = "这个岗位现在没有人能办，请系统管理员任命"
+	if rung == procedure.RungEscalate && duty.Superior.Unit != "" {
+		message.Who = duty.Holders[0].Post()
+		if duty.Vacant {
+			message.Remark = "这个岗位现在没有人能办，请系统管理员任命"
 		}
-		m.Page = lateDutiesPage
-		if m.Case != "" {
-			m.Page = "/cases/" + url.PathEscape(m.Case)
+		message.Page = lateDutiesPage
+		if message.Case != "" {
+			message.Page = "/cases/" + url.PathEscape(message.Case)
 		}
-		for _, i := range d.Items() {
+		for _, i := range duty.Items() {
 			line := DigestInput{Now: now}.lineOf(i)
-			m.Delays = append(m.Delays, delayKey(i.Cause, line.Holders[0].Name, line.Day))
+			message.Delays = append(message.Delays, delayKey(i.Cause, line.Holders[0].Name, line.Day))
 		}
-		add(Escalated, d.Superior)
-		if d.BecamePayableLate() && !d.Vacant {
-			list[len(list)-1] = m.withoutBlame(d.Since)
+		add(Escalated, duty.Superior)
+		if duty.BecamePayableLate() && !duty.Vacant {
+			list[len(list)-1] = message.withoutBlame(duty.Since)
 		}
 	}
 	return list

@@ -30,31 +30,31 @@ var rungKinds = map[procedure.Rung]Kind{
 
 // MessageOf returns the message for an event for which CausesMessage is true. task looks up a task of the case as
 // it is after the event.
-func MessageOf(e procedure.Event, c record.Case, task func(id string) (record.Task, error)) (Message, error) {
-	m := newMessage(e, c)
-	from := e.Actor.Title()
-	if e.Actor.IsSystem() {
+func MessageOf(event procedure.Event, c record.Case, task func(id string) (record.Task, error)) (Message, error) {
+	message := newMessage(event, c)
+	from := event.Actor.Title()
+	if event.Actor.IsSystem() {
 		from = "系统"
 	}
-	switch e.Type {
+	switch event.Type {
 	case procedure.CaseCopied:
 		var p procedure.Copied
-		err := json.Unmarshal(e.Data, &p)
-		m.Kind = Copied
-		m.To = p.To
-		m.From = from
-		m.Remark = copyRemark(e, p)
+		err := json.Unmarshal(event.Data, &p)
+		message.Kind = Copied
+		message.To = p.To
+		message.From = from
+		message.Remark = copyRemark(event, p)
 		if p.Order {
-			m.Kind = Order
+			message.Kind = Order
 		}
-		return m, err
+		return message, err
 	case procedure.CaseClosed:
-		m.Kind, m.State = Closed, c.State
-		m.To, m.FiledAs = applicantOf(c), filingPostOf(c)
+		message.Kind, message.State = Closed, c.State
+		message.To, message.FiledAs = applicantOf(c), filingPostOf(c)
 		if c.Result != c.State.Ending() {
-			m.Remark = strings.TrimSuffix(c.Result, "。")
+			message.Remark = strings.TrimSuffix(c.Result, "。")
 		}
-		return m, nil
+		return message, nil
 	}
 	var p struct {
 		Task string            `json:"task"`
@@ -62,47 +62,47 @@ func MessageOf(e procedure.Event, c record.Case, task func(id string) (record.Ta
 		To   *procedure.Holder `json:"to"`
 		How  procedure.Action  `json:"how"`
 	}
-	if err := json.Unmarshal(e.Data, &p); err != nil {
-		return m, err
+	if err := json.Unmarshal(event.Data, &p); err != nil {
+		return message, err
 	}
 	t, err := task(p.Task)
 	if err != nil {
-		return m, err
+		return message, err
 	}
-	m.Task = t.ID
-	m.TaskTitle = t.Title
-	m.Subject = t.Subject
-	m.Day = formatDeadline(t.AsOwed())
-	m.To = t.Holder
-	switch e.Type {
+	message.Task = t.ID
+	message.TaskTitle = t.Title
+	message.Subject = t.Subject
+	message.Day = formatDeadline(t.AsOwed())
+	message.To = t.Holder
+	switch event.Type {
 	case procedure.TaskOpened:
-		m.Kind = Opened
+		message.Kind = Opened
 	case procedure.TaskReopened:
-		m.Kind = Reopened
+		message.Kind = Reopened
 	case procedure.TaskMoved:
-		m.Kind, m.From = Moved, from
+		message.Kind, message.From = Moved, from
 		if p.How == procedure.ActReseat { // nobody has handed it on
-			m.Kind, m.From = Opened, ""
+			message.Kind, message.From = Opened, ""
 		}
 	case procedure.TaskUrged:
-		m.Kind, m.From = Urged, from
+		message.Kind, message.From = Urged, from
 	case procedure.TaskReminded:
-		if m.Kind = rungKinds[p.Rung]; m.Kind == "" {
-			return m, fmt.Errorf("rung %q is unknown", p.Rung)
+		if message.Kind = rungKinds[p.Rung]; message.Kind == "" {
+			return message, fmt.Errorf("rung %q is unknown", p.Rung)
 		}
 		if p.To != nil { // 上报上级
-			m.Who, m.To = t.Holder.Renamed(e).Title(), p.To.Renamed(e)
+			message.Who, message.To = t.Holder.Renamed(event).Title(), p.To.Renamed(event)
 			// the delay is not the present holder's
 			if o := t.Overdue; o != nil && o.By != nil && t.Card != procedure.CardRed {
-				m.Day, m.Remark = "", fmt.Sprintf("这件已于 %s 在%s手上超期", formatDay(o.Day), o.By.Title())
-			} else if t.Due != nil && e.At.Before(*t.Due) { // reported by hand, and its holder is not late
-				m.Day = ""
+				message.Day, message.Remark = "", fmt.Sprintf("这件已于 %s 在%s手上超期", formatDay(o.Day), o.By.Title())
+			} else if t.Due != nil && event.At.Before(*t.Due) { // reported by hand, and its holder is not late
+				message.Day = ""
 			} else if t.CanPay() && t.Due != nil && !t.OpenedAt.Before(*t.Due) {
-				m = m.withoutBlame(t.OpenedAt)
+				message = message.withoutBlame(t.OpenedAt)
 			}
 		}
 	}
-	return m, nil
+	return message, nil
 }
 
 // OwnMessage is MessageOf with what follows from the whole case: whose own act has caused the event, whether the task

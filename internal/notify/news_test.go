@@ -312,7 +312,7 @@ func TestNewsOfClocks(t *testing.T) {
 	earlier.Was = "2026-09-16"
 	same, first := vote, later
 	same.Was, first.Was = "2026-09-15", ""
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		kind    procedure.EventType
 		by      procedure.Actor
 		payload any
@@ -358,13 +358,13 @@ func TestNewsOfClocks(t *testing.T) {
 		},
 		"suspended": {kind: procedure.CaseSuspended, by: office, payload: procedure.Suspended{}, want: "挂起"},
 	} {
-		texts := newStory(t, admission.Procedure()).news(c.kind, c.by, c.payload)
-		if c.want == "" {
+		texts := newStory(t, admission.Procedure()).news(test.kind, test.by, test.payload)
+		if test.want == "" {
 			require.Empty(t, texts, name)
 			continue
 		}
 		require.Len(t, texts, 1, name)
-		require.Contains(t, texts[0], c.want, name)
+		require.Contains(t, texts[0], test.want, name)
 	}
 	s := newStory(t, admission.Procedure())
 	s.Case.InitiatorRole = procedure.Resident

@@ -32,7 +32,7 @@ func TestHold(t *testing.T) {
 	never.Quiet = false
 	noon := usual
 	noon.From, noon.To = "12:00", "14:00"
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		choice    notify.Choice
 		kind      notify.Kind
 		channel   notify.Channel
@@ -158,8 +158,8 @@ func TestHold(t *testing.T) {
 			want:    "2026-09-08 03:00",
 		},
 	} {
-		got := c.choice.EarliestSendTime(notify.Message{Kind: c.kind}, c.channel, at(t, c.now))
-		require.Equal(t, at(t, c.want), got.In(calendar.Zone), name)
+		got := test.choice.EarliestSendTime(notify.Message{Kind: test.kind}, test.channel, at(t, test.now))
+		require.Equal(t, at(t, test.want), got.In(calendar.Zone), name)
 	}
 	night := at(t, "2026-09-07 22:00")
 	require.Equal(t,
@@ -201,7 +201,7 @@ func TestSettle(t *testing.T) {
 	t.Parallel()
 	now := at(t, "2026-09-07 10:00")
 	began := now
-	d := notify.Delivery{
+	delivery := notify.Delivery{
 		ID:       "d",
 		Kind:     notify.Urged,
 		Attempts: 1,
@@ -210,11 +210,11 @@ func TestSettle(t *testing.T) {
 		Choice:   notify.DefaultQuietHours(),
 	}
 
-	require.Equal(t, notify.Sent, notify.Settle(d, notify.Retries.Judge(d.History(), nil, now), now).State)
+	require.Equal(t, notify.Sent, notify.Settle(delivery, notify.Retries.Judge(delivery.History(), nil, now), now).State)
 
 	var gaps []time.Duration
-	for d.Attempts = 1; d.Attempts <= 12; d.Attempts++ {
-		r := notify.Settle(d, notify.Retries.Judge(d.History(), errors.New("连接不上"), now), now)
+	for delivery.Attempts = 1; delivery.Attempts <= 12; delivery.Attempts++ {
+		r := notify.Settle(delivery, notify.Retries.Judge(delivery.History(), errors.New("连接不上"), now), now)
 		require.Equal(t, notify.Queued, r.State)
 		require.Equal(t, "连接不上", r.Reason)
 		gaps = append(gaps, r.Next.Sub(now))
@@ -234,28 +234,28 @@ func TestSettle(t *testing.T) {
 		30 * time.Minute,
 	}, gaps)
 
-	d.Attempts = 40
-	r := notify.Settle(d, notify.Retries.Judge(d.History(), errors.New("连接不上"), now.Add(23*time.Hour)), now)
+	delivery.Attempts = 40
+	r := notify.Settle(delivery, notify.Retries.Judge(delivery.History(), errors.New("连接不上"), now.Add(23*time.Hour)), now)
 	require.Equal(t, notify.Queued, r.State, "the last one within a day")
-	r = notify.Settle(d,
-		notify.Retries.Judge(d.History(), errors.New("连接不上"), now.Add(23*time.Hour+31*time.Minute)), now)
+	r = notify.Settle(delivery,
+		notify.Retries.Judge(delivery.History(), errors.New("连接不上"), now.Add(23*time.Hour+31*time.Minute)), now)
 	require.Equal(t, notify.Failed, r.State, "given up after a day")
 
-	d.Attempts = 1
+	delivery.Attempts = 1
 	require.Equal(t,
 		notify.Failed,
-		notify.Settle(d, notify.Retries.Judge(d.History(), &retry.PermanentError{Reason: "拒收"}, now), now).State,
+		notify.Settle(delivery, notify.Retries.Judge(delivery.History(), &retry.PermanentError{Reason: "拒收"}, now), now).State,
 		"no repetition helps",
 	)
-	r = notify.Settle(d, notify.Retries.Judge(d.History(), &retry.Postponed{Reason: "连接不上"}, now), now)
+	r = notify.Settle(delivery, notify.Retries.Judge(delivery.History(), &retry.Postponed{Reason: "连接不上"}, now), now)
 	require.Equal(t, notify.Queued, r.State)
 	require.Zero(t, r.Attempts, "it was not tried")
 
 	night := at(t, "2026-09-07 21:10")
-	r = notify.Settle(d, notify.Retries.Judge(d.History(), errors.New("连接不上"), now), night)
+	r = notify.Settle(delivery, notify.Retries.Judge(delivery.History(), errors.New("连接不上"), now), night)
 	require.Equal(t, at(t, "2026-09-08 08:00"), r.Held.In(calendar.Zone), "a repetition keeps the quiet hours")
-	d.Kind = notify.Red
-	require.Equal(t, now, notify.Settle(d, notify.Retries.Judge(d.History(), errors.New("连接不上"), now), night).Held)
+	delivery.Kind = notify.Red
+	require.Equal(t, now, notify.Settle(delivery, notify.Retries.Judge(delivery.History(), errors.New("连接不上"), now), night).Held)
 }
 
 func TestTemplates(t *testing.T) {
@@ -363,7 +363,7 @@ func TestOf(t *testing.T) {
 		InitiatorName: "示例-孙一",
 		State:         procedure.Completed,
 	}
-	for _, c := range []struct {
+	for _, test := range []struct {
 		kind    procedure.EventType
 		payload any
 		want    notify.Kind
@@ -421,18 +421,18 @@ func TestOf(t *testing.T) {
 			to:      procedure.Holder{Unit: "XW-TJ", User: "sun", UserName: "示例-孙一"},
 		},
 	} {
-		require.True(t, notify.CausesMessage(c.kind))
-		e := procedure.NewEvent(c.kind, time.Now(), by, "", c.payload)
+		require.True(t, notify.CausesMessage(test.kind))
+		e := procedure.NewEvent(test.kind, time.Now(), by, "", test.payload)
 		e.Case, e.Seq, e.Note = kase.Number, 9, "机密意见"
 		m, err := notify.MessageOf(e, kase, func(id string) (record.Task, error) {
 			require.Equal(t, task.ID, id)
 			return task, nil
 		})
 		require.NoError(t, err)
-		require.Equal(t, c.want, m.Kind)
-		require.Equal(t, c.to, m.To)
+		require.Equal(t, test.want, m.Kind)
+		require.Equal(t, test.to, m.To)
 		require.Equal(t, "XW-ZR-2026-014.9", m.Source)
-		if c.want == notify.Escalated {
+		if test.want == notify.Escalated {
 			require.Equal(t, "准入办", m.Who)
 		}
 		words, err := notify.Default(m.Kind).Parse()

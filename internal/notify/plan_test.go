@@ -19,7 +19,7 @@ func TestWaysAndWhyThereAreNone(t *testing.T) {
 	own := func(channels ...notify.Channel) notify.Choice { return notify.Choice{Channels: channels} }
 	robot := notify.Choice{Follow: true, Channels: []notify.Channel{notify.Webhook}, URL: "https://robot.example/"}
 	all, mail := notify.ExternalChannels(), []notify.Channel{notify.Mail}
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		choice                   notify.Choice
 		ready                    []notify.Channel
 		opened, red, copied, why string
@@ -68,13 +68,13 @@ func TestWaysAndWhyThereAreNone(t *testing.T) {
 		"his address is gone": {choice: own(notify.Mail), ready: all, why: "本人在通知设置里选的渠道没有配置，或者没有地址"},
 	} {
 		ways := func(k notify.Kind) string {
-			return notify.Titles(c.choice.ChannelsFor(notify.DefaultRoute(k), c.ready))
+			return notify.Titles(test.choice.ChannelsFor(notify.DefaultRoute(k), test.ready))
 		}
-		require.Equal(t, []string{c.opened, c.red, c.copied, c.why}, []string{
+		require.Equal(t, []string{test.opened, test.red, test.copied, test.why}, []string{
 			ways(notify.Opened),
 			ways(notify.Red),
 			ways(notify.Copied),
-			c.choice.UnreachableReason(nil, c.ready),
+			test.choice.UnreachableReason(nil, test.ready),
 		}, name)
 	}
 }

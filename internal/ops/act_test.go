@@ -15,7 +15,7 @@ var nine = time.Date(2026, 9, 7, 1, 0, 0, 0, time.UTC) // 09:00 at home
 func TestAct(t *testing.T) {
 	t.Parallel()
 	last := Entry{At: nine, By: "bai", ByName: "示例-白", What: Assign, Text: "指派给示例-水。"}
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		state   State
 		act     Act
 		want    State
@@ -75,24 +75,24 @@ func TestAct(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			i := Incident{ID: "i", State: c.state, Version: 5, How: "原因已消除", Count: 3}
-			c.act.By, c.act.ByName, c.act.At = "du", "示例-杜", nine.Add(time.Hour)
-			c.act.Version += i.Version
-			change, err := i.Act(c.act, last)
-			if c.refused != "" {
+			i := Incident{ID: "i", State: test.state, Version: 5, How: "原因已消除", Count: 3}
+			test.act.By, test.act.ByName, test.act.At = "du", "示例-杜", nine.Add(time.Hour)
+			test.act.Version += i.Version
+			change, err := i.Act(test.act, last)
+			if test.refused != "" {
 				var refusal *procedure.Error
 				require.True(t, errors.As(err, &refusal))
-				require.Equal(t, c.refused, refusal.Code)
-				require.Contains(t, refusal.Message, c.says)
+				require.Equal(t, test.refused, refusal.Code)
+				require.Contains(t, refusal.Message, test.says)
 				require.Equal(t, Change{}, change)
 				return
 			}
 			require.NoError(t, err)
-			require.Equal(t, c.want, change.Incident.State)
+			require.Equal(t, test.want, change.Incident.State)
 			require.Equal(t, int64(6), change.Incident.Version)
 			require.False(t, change.Found, "its cases stay as they are")
 			require.Equal(t, []Entry{
-				{At: nine.Add(time.Hour), By: "du", ByName: "示例-杜", What: c.act.What, Text: c.text},
+				{At: nine.Add(time.Hour), By: "du", ByName: "示例-杜", What: test.act.What, Text: test.text},
 			}, change.History)
 		})
 	}

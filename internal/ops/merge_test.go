@@ -21,7 +21,7 @@ func TestMerge(t *testing.T) {
 		want  State                       // empty: no incident
 		times int
 	}
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		kind   Kind
 		sweeps []sweep
 	}{
@@ -69,7 +69,7 @@ func TestMerge(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			var list []Incident
-			for n, s := range c.sweeps {
+			for n, s := range test.sweeps {
 				now := start.Add(s.after)
 				var found []Finding
 				if s.found != nil {
@@ -82,7 +82,7 @@ func TestMerge(t *testing.T) {
 						known = append(known, i)
 					}
 				}
-				for _, change := range Merge(c.kind, known, found, now) {
+				for _, change := range Merge(test.kind, known, found, now) {
 					if change.New {
 						change.Incident.ID = string(rune('a' + len(list)))
 						list = append(list, change.Incident)

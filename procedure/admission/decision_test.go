@@ -30,7 +30,7 @@ func TestTheMeetingMayNarrowTheScopeButNotWidenIt(t *testing.T) {
 	t.Parallel()
 	const longer = "warn admission.longer end 起止日期超出了申请的范围，街道和社区没有就超出的部分发表过意见"
 	longTerm := func(f *Form) { f.Term, f.End = LongTerm, calendar.Date{} }
-	for name, tc := range map[string]formCase{
+	for name, thisCase := range map[string]formCase{
 		"as applied":     {func(*Form) {}, ""},
 		"a day earlier":  {func(f *Form) { f.Start = day("2026-12-13") }, longer},
 		"a day longer":   {func(f *Form) { f.End = day("2027-01-01") }, longer},
@@ -83,7 +83,7 @@ func TestTheMeetingMayNarrowTheScopeButNotWidenIt(t *testing.T) {
 			longer + "\nblock admission.no_end reports 长期事项没有结束日期，请选择不用报送或者每月报送",
 		},
 	} {
-		requireObjections(t, tc.want, CheckDecision(changed(tc.change), application().Facts(""), day(today)), name)
+		requireObjections(t, thisCase.want, CheckDecision(changed(thisCase.change), application().Facts(""), day(today)), name)
 	}
 	require.Empty(t, objections(CheckDecision(application(), changed(longTerm).Facts(""), day(today))),
 		"long-term work gets an end")

@@ -12,28 +12,28 @@ import (
 // planTimetable returns the due days of an application filed now, up to the funding, if every stage
 // uses its full period.
 func (i intake) planTimetable(
-	ctx context.Context, f Form, who procedure.Filer, c Context, now time.Time,
+	ctx context.Context, f Form, who procedure.Filer, context Context, now time.Time,
 ) ([]procedure.PlanStep, error) {
 	chosen := slices.DeleteFunc(slices.Clone(f.Communities), func(code string) bool {
-		return !slices.Contains(c.Communities, code)
+		return !slices.Contains(context.Communities, code)
 	})
-	t := procedure.Timetable{
+	timetable := procedure.Timetable{
 		Seats:       i,
-		Calendar:    c.Calendar,
+		Calendar:    context.Calendar,
 		Who:         who,
-		Figures:     c.Figures,
-		Sources:     c.Sources,
+		Figures:     context.Figures,
+		Sources:     context.Sources,
 		Communities: chosen,
 	}
-	lapse, _ := c.Calendar.AddWorkdays(c.Today, int(c.Figures[Regularisation]))
+	lapse, _ := context.Calendar.AddWorkdays(context.Today, int(context.Figures[Regularisation]))
 	plan := func(s procedure.Stage, from time.Time) time.Time {
-		end := t.Stage(ctx, s, from)
-		if t.Err != nil || !f.Urgent || !calendar.DateOf(end).After(lapse) {
+		end := timetable.Stage(ctx, s, from)
+		if timetable.Err != nil || !f.Urgent || !calendar.DateOf(end).After(lapse) {
 			return end
 		}
-		step := &t.Plan[len(t.Plan)-1]
+		step := &timetable.Plan[len(timetable.Plan)-1]
 		step.DueDay = lapse.String()
-		step.Basis = Emergency.Under(c.Sources, procedure.Workdays(Regularisation))
+		step.Basis = Emergency.Under(context.Sources, procedure.Workdays(Regularisation))
 		return lapse.Start()
 	}
 	review := JointReview
@@ -43,30 +43,30 @@ func (i intake) planTimetable(
 	accepted := plan(FormalReview, now)
 	plan(StreetHearing, accepted)
 	heard := plan(CommunityHearing, accepted)
-	reviewAt := len(t.Plan)
+	reviewAt := len(timetable.Plan)
 	plan(review, accepted)
 	decided := plan(Decision, accepted)
 	published := plan(Publication, decided)
 	plan(Funding, published)
-	if t.Err != nil {
-		return t.Plan, t.Err
+	if timetable.Err != nil {
+		return timetable.Plan, timetable.Err
 	}
 	if !f.Has(ReviewAwaitsEverybody) {
-		day, provisional := c.Calendar.AddWorkdays(calendar.DateOf(decided), -int(c.Figures[MeetingPeriod]))
-		least, _ := c.Calendar.AddWorkdays(calendar.DateOf(heard), 1)
+		day, provisional := context.Calendar.AddWorkdays(calendar.DateOf(decided), -int(context.Figures[MeetingPeriod]))
+		least, _ := context.Calendar.AddWorkdays(calendar.DateOf(heard), 1)
 		day = calendar.Later(day, least)
 		if f.Urgent && day.After(lapse) {
 			day = lapse
 		}
-		t.Plan[reviewAt].DueDay, t.Plan[reviewAt].Provisional = day.String(), provisional
+		timetable.Plan[reviewAt].DueDay, timetable.Plan[reviewAt].Provisional = day.String(), provisional
 	}
 	if !f.Start.IsZero() {
 		day, provisional := f.Start, false // named by the applicant
 		if f.Urgent && !day.After(calendar.DateOf(published)) {
-			day, provisional = c.Calendar.AddWorkdays(calendar.DateOf(published), int(c.Figures[PublicationPeriod]))
+			day, provisional = context.Calendar.AddWorkdays(calendar.DateOf(published), int(context.Figures[PublicationPeriod]))
 		}
-		funding := &t.Plan[len(t.Plan)-1]
+		funding := &timetable.Plan[len(timetable.Plan)-1]
 		funding.DueDay, funding.Provisional = day.String(), provisional
 	}
-	return t.Plan, nil
+	return timetable.Plan, nil
 }

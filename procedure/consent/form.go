@@ -133,64 +133,64 @@ type Context struct {
 }
 
 // Check validates the form of a vote.
-func Check(f Form, c Context) []procedure.Finding {
+func Check(form Form, context Context) []procedure.Finding {
 	var out procedure.Findings
 	text := func(field, value, name string, most int) {
 		if n := utf8.RuneCountInString(value); strings.TrimSpace(value) == "" || n > most {
 			out.Block("form.required", field, "请填写%s，最多 %d 字。", name, most)
 		}
 	}
-	text("estate", f.Estate, "小区、楼栋或单元", 60)
-	text("title", f.Title, "事项名称", 60)
-	text("question", f.Question, "表决问题", 300)
-	if utf8.RuneCountInString(f.Effect) > MaxEffect {
+	text("estate", form.Estate, "小区、楼栋或单元", 60)
+	text("title", form.Title, "事项名称", 60)
+	text("question", form.Question, "表决问题", 300)
+	if utf8.RuneCountInString(form.Effect) > MaxEffect {
 		out.Block("consent.effect", "effect", "通过后的实施内容最多 %d 字。", MaxEffect)
 	}
-	if utf8.RuneCountInString(f.Cost) > MaxCost {
+	if utf8.RuneCountInString(form.Cost) > MaxCost {
 		out.Block("consent.cost", "cost", "花多少、谁出最多 %d 字。", MaxCost)
 	}
-	if strings.TrimSpace(f.Effect+f.Cost) == "" {
+	if strings.TrimSpace(form.Effect+form.Cost) == "" {
 		out.Warn("consent.effect", "effect", "没有填写通过后做什么、多少钱、谁出；公告上只能写「见张贴的方案」。")
 	}
-	if f.Extension < 0 || f.Extension > MaxExtension {
+	if form.Extension < 0 || form.Extension > MaxExtension {
 		out.Block("consent.extension", "extension", "延长的天数为 0 至 %d 日。", MaxExtension)
 	}
-	if f.AffectsAll && f.LegalKind != Resident {
+	if form.AffectsAll && form.LegalKind != Resident {
 		out.Block("consent.affects_all", "affects_all", "只有居民（户）表决的事项须由居民会议或者居民代表会议决定。")
 	}
 	switch {
-	case f.Areas != "" && f.Areas != AreasExact && f.Areas != AreasThresholds:
+	case form.Areas != "" && form.Areas != AreasExact && form.Areas != AreasThresholds:
 		out.Block("consent.areas", "areas", "请选择各选项的面积怎样公布。")
-	case f.Areas == AreasThresholds && f.Counting == rules.ByOwner && f.Platform != "":
+	case form.Areas == AreasThresholds && form.Counting == rules.ByOwner && form.Platform != "":
 		out.Warn("consent.areas", "areas", "在官方平台表决的，结果照该平台认证的公布，各选项的面积也公布。")
-	case f.Areas == AreasExact && f.Counting == rules.ByOwner:
+	case form.Areas == AreasExact && form.Counting == rules.ByOwner:
 		out.Warn("consent.areas", "areas",
 			"各户面积不全相同时，别人可能从面积合计算出谁选了什么；公告和表决票上会写明这一点。")
 	}
-	if f.LateEntry && f.Hidden != nil && !*f.Hidden && f.Platform == "" {
+	if form.LateEntry && form.Hidden != nil && !*form.Hidden && form.Platform == "" {
 		out.Warn("consent.late_entry", "hidden",
 			"截止前看得到票数的，截止后录入纸质票的人就知道还差几票。建议截止前不公开票数；监票人会看到这一提示。")
 	}
-	out = append(out, f.checkProposer(c.Either)...)
-	rule, err := f.ConsentRule()
-	switch usual := usualCounts[f.LegalKind]; {
+	out = append(out, form.checkProposer(context.Either)...)
+	rule, err := form.ConsentRule()
+	switch usual := usualCounts[form.LegalKind]; {
 	case usual.prefix == "":
 		out.Block("consent.animal", "animal", "请选择表决的法律性质。")
 	case err != nil:
 		out.Block("consent.rule", "rule", "请选择适用规则和未交表决票的处理方式。")
-	case !strings.HasPrefix(f.Rule, usual.prefix):
+	case !strings.HasPrefix(form.Rule, usual.prefix):
 		out.Block("consent.rule", "rule", "所选规则不适用于这种表决，请选%s。", usual.choices)
-	case !rule.Admits(f.Counting):
-		out.Block("consent.counting", "counting", "规则「%s」不能按%s计票。", rule.Title, f.Counting.Label())
+	case !rule.Admits(form.Counting):
+		out.Block("consent.counting", "counting", "规则「%s」不能按%s计票。", rule.Title, form.Counting.Label())
 	default:
-		if notice, err := rule.Notice(f.Counting); err == nil {
+		if notice, err := rule.Notice(form.Counting); err == nil {
 			out.Fine("consent.notice", "rule", "公告将写明：%s", notice)
 		}
 	}
-	if w := f.Silent.Warning(); w != "" {
+	if w := form.Silent.Warning(); w != "" {
 		out.Warn("consent.silent", "silent", "%s", w)
 	}
-	return append(out, f.checkCoolOff(c.Today, c.Failed)...)
+	return append(out, form.checkCoolOff(context.Today, context.Failed)...)
 }
 
 // checkCoolOff blocks a scheme that has failed in an earlier vote, until its cooling-off period is over.

@@ -51,7 +51,7 @@ func TestCheck_WhoProposes(t *testing.T) {
 
 func TestCheck_Petition(t *testing.T) {
 	t.Parallel()
-	for name, tc := range map[string]struct {
+	for name, test := range map[string]struct {
 		change func(*Form)
 		field  string
 		says   string
@@ -105,7 +105,7 @@ func TestCheck_Petition(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			f := petition()
-			tc.change(&f)
+			test.change(&f)
 			var found []procedure.Finding
 			for _, x := range Check(f, Context{Today: day("2026-11-22")}) {
 				if x.Level == procedure.Block {
@@ -113,8 +113,8 @@ func TestCheck_Petition(t *testing.T) {
 				}
 			}
 			require.Len(t, found, 1)
-			require.Equal(t, []string{"consent.petition", tc.field}, []string{found[0].Code, found[0].Field})
-			require.Contains(t, found[0].Message, tc.says)
+			require.Equal(t, []string{"consent.petition", test.field}, []string{found[0].Code, found[0].Field})
+			require.Contains(t, found[0].Message, test.says)
 		})
 	}
 	require.Empty(t, refusals(petition()), "exactly a fifth of both")

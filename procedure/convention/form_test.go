@@ -28,7 +28,7 @@ func TestCheck(t *testing.T) {
 		change(&f)
 		return f
 	}
-	for name, tc := range map[string]struct {
+	for name, test := range map[string]struct {
 		stage string
 		form  Form
 		code  string // of the only finding
@@ -102,14 +102,14 @@ func TestCheck(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			var codes []string
-			for _, f := range Check(tc.form, tc.stage, today) {
+			for _, f := range Check(test.form, test.stage, today) {
 				codes = append(codes, f.Code)
 			}
-			if tc.code == "" {
+			if test.code == "" {
 				require.Empty(t, codes)
 				return
 			}
-			require.Contains(t, codes, tc.code)
+			require.Contains(t, codes, test.code)
 		})
 	}
 }

@@ -62,7 +62,7 @@ func whole(t *testing.T) Form {
 func TestCheck(t *testing.T) {
 	t.Parallel()
 	figures, today := pack(t).Values(), day(t, "2026-11-22")
-	for name, tc := range map[string]struct {
+	for name, test := range map[string]struct {
 		stage  procedure.Stage
 		change func(*Form)
 		code   string
@@ -306,7 +306,7 @@ func TestCheck(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			blocks := func(f Form) (all []procedure.Finding) {
-				for _, found := range Check(f, tc.stage.Name, figures, today) {
+				for _, found := range Check(f, test.stage.Name, figures, today) {
 					if found.Level == procedure.Block {
 						all = append(all, found)
 					}
@@ -314,15 +314,15 @@ func TestCheck(t *testing.T) {
 				return all
 			}
 			f := whole(t)
-			if tc.stage.Name == NewDay.Name {
+			if test.stage.Name == NewDay.Name {
 				f.Day = today.AddDays(1)
 			}
 			require.Empty(t, blocks(f))
-			tc.change(&f)
+			test.change(&f)
 			found := blocks(f)
 			require.NotEmpty(t, found)
-			require.Equal(t, tc.code, found[0].Code)
-			require.True(t, strings.Contains(found[0].Message, tc.says), found[0].Message)
+			require.Equal(t, test.code, found[0].Code)
+			require.True(t, strings.Contains(found[0].Message, test.says), found[0].Message)
 		})
 	}
 }

@@ -76,7 +76,7 @@ func TestAnswers_PublishTheNoticesOfTheirStage(t *testing.T) {
 		return f
 	}
 	lacking := with(func(f *Facts) { f.Lacking = true })
-	for _, tc := range []struct {
+	for _, test := range []struct {
 		facts  Facts
 		stage  procedure.Stage
 		answer procedure.Answer
@@ -134,9 +134,9 @@ func TestAnswers_PublishTheNoticesOfTheirStage(t *testing.T) {
 			want:   "",
 		},
 	} {
-		posted := tc.facts.announce(tc.stage.Name, tc.answer, procedure.NoticeInputs{})
+		posted := test.facts.announce(test.stage.Name, test.answer, procedure.NoticeInputs{})
 		got := slicex.Map(posted, func(notice procedure.Posted) string { return notice.What })
-		assert.Equal(t, tc.want, strings.Join(got, " "), "%s %s", tc.stage.Name, tc.answer)
+		assert.Equal(t, test.want, strings.Join(got, " "), "%s %s", test.stage.Name, test.answer)
 	}
 	assert.Contains(t, whats(with(func(f *Facts) { f.Voided = true }), WriteInVetting.Name, procedure.Agree),
 		NoticeBarred)

@@ -89,31 +89,31 @@ func (f Form) postingNote(notice procedure.Posted, s State, before []procedure.E
 
 // noticeBody returns the names, reasons or results that are appended to a notice's fixed text, or nil if
 // the notice has none.
-func (f Form) noticeBody(notice procedure.Posted, s State) blocks.Body {
+func (f Form) noticeBody(notice procedure.Posted, state State) blocks.Body {
 	if IsIncident(notice.What) {
-		return f.Polling().NoticeBody(notice, s.State)
+		return f.Polling().NoticeBody(notice, state.State)
 	}
 	switch notice.What {
 	case NoticeAudit:
-		return blocks.Text(s.LastOpinion(Audit))
+		return blocks.Text(state.LastOpinion(Audit))
 	case NoticeMeeting:
 		if !f.Has(MeetingNoticeWithoutPlace) {
-			return blocks.Text(s.LastOpinion(MeetingNotice))
+			return blocks.Text(state.LastOpinion(MeetingNotice))
 		}
 	case NoticeRoll:
 		if f.Mode == rules.ResidentReps {
 			return blocks.Text("本次由居民代表投票，名单上的是居民代表。")
 		}
 	case NoticeCorrected:
-		return blocks.Join(blocks.Text(cmp.Or(f.resizeReason(s), s.LastOpinion(Objections))), s.rollCorrectionNote())
+		return blocks.Join(blocks.Text(cmp.Or(f.resizeReason(state), state.LastOpinion(Objections))), state.rollCorrectionNote())
 	case NoticeRollChanged:
-		return f.rollCorrectionBody(s)
+		return f.rollCorrectionBody(state)
 	case NoticeOrganisers:
-		return f.changedOrganiserRows(s)
+		return f.changedOrganiserRows(state)
 	case NoticeDisqualified, NoticeDisqualifiedLate:
-		return f.disqualificationBody(notice.What, s)
+		return f.disqualificationBody(notice.What, state)
 	case electing.NoticeReopened, electing.NoticeSetAside:
-		return ReopeningBody(notice.What, s.State)
+		return ReopeningBody(notice.What, state.State)
 	case NoticeCommittee:
 		return blocks.Names(f.Organisers)
 	case NoticeDelegates:
@@ -124,21 +124,21 @@ func (f Form) noticeBody(notice procedure.Posted, s State) blocks.Body {
 		f.Ranking = nil // this notice says stroke order, also in a repeated election that has inherited a pre-selection
 		return blocks.Join(f.candidateList(), blocks.Text(f.quotaNote()))
 	case NoticeFinal:
-		return blocks.Join(f.candidateList(), blocks.Text(f.orderNote()+f.quotaNote()), f.droppedNomineeRows(s))
+		return blocks.Join(f.candidateList(), blocks.Text(f.orderNote()+f.quotaNote()), f.droppedNomineeRows(state))
 	case NoticePreselected:
 		return blocks.Join(f.candidateList(), blocks.Text(f.quotaNote()), f.preselectionResult())
 	case NoticeDay:
 		return blocks.Text(f.quotaNote())
 	case NoticeNewDay:
-		return blocks.Join(s.moveReason(), f.openSeatsBody(s.last))
+		return blocks.Join(state.moveReason(), f.openSeatsBody(state.last))
 	case NoticeRenominated:
-		return blocks.Join(f.restoredAndLeftRows(s.changes), f.nextBallotRows(notice.What, s.last))
+		return blocks.Join(f.restoredAndLeftRows(state.changes), f.nextBallotRows(notice.What, state.last))
 	case NoticeAgain:
-		return f.furtherBallotBody(s)
+		return f.furtherBallotBody(state)
 	case NoticeStoodDown, NoticeReprinted:
-		return f.changedBallotBody(notice.What, s)
+		return f.changedBallotBody(notice.What, state)
 	case NoticeRetired:
-		return blocks.Join(f.departureRows(s.changes), blocks.Text(f.cancellationText(s.changes)))
+		return blocks.Join(f.departureRows(state.changes), blocks.Text(f.cancellationText(state.changes)))
 	case NoticePlace:
 		return Places(f.Hours, f.Stations)
 	case NoticeStaff:
@@ -160,11 +160,11 @@ func (f Form) noticeBody(notice procedure.Posted, s State) blocks.Body {
 		}
 		return blocks.Table("", rows...)
 	case NoticeBarred:
-		return blocks.Join(f.barredWinnersBody(s.last), s.barringReason())
+		return blocks.Join(f.barredWinnersBody(state.last), state.barringReason())
 	case NoticeLeaders:
 		return blocks.Names(f.Supervisors)
 	case NoticeResult:
-		return Result(s.State)
+		return Result(state.State)
 	}
 	return nil
 }

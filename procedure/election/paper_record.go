@@ -14,78 +14,78 @@ import (
 
 // documentRecord gathers from a form and its case's events what printed documents need: seats, people, places,
 // proxies and counts.
-func (i Shared) documentRecord(raw []byte, events []procedure.Event) (r electing.Record, err error) {
-	f, err := i.parse(raw)
+func (i Shared) documentRecord(raw []byte, events []procedure.Event) (record electing.Record, err error) {
+	form, err := i.parse(raw)
 	if err != nil {
-		return r, err
+		return record, err
 	}
-	s, err := Fold(events)
+	state, err := Fold(events)
 	if err != nil {
-		return r, err
+		return record, err
 	}
 	// These stages publish or change the day or the candidates of a ballot.
 	listing := []string{
 		Final.Name, StandDown.Name, EarlyLeave.Name, Revetting.Name, MoveDay.Name, Arrange.Name, MoveNext.Name,
 		NewDay.Name,
 	}
-	r = electing.Record{
-		Community: f.Community,
-		Subject:   f.caseTitle(""),
-		Figures:   s.Pinned.Figures,
-		Quota:     f.quotaNote(),
-		Day:       f.Day,
-		Hours:     f.Hours,
-		Places:    PlacesOf(f.Stations),
-		Counts:    s.Confirmed(listing...),
-		Counting:  s.IsAnyUnfinished(Count.Name, Witnessing.Name),
+	record = electing.Record{
+		Community: form.Community,
+		Subject:   form.caseTitle(""),
+		Figures:   state.Pinned.Figures,
+		Quota:     form.quotaNote(),
+		Day:       form.Day,
+		Hours:     form.Hours,
+		Places:    PlacesOf(form.Stations),
+		Counts:    state.Confirmed(listing...),
+		Counting:  state.IsAnyUnfinished(Count.Name, Witnessing.Name),
 		Seats:     electing.Fact{WaitsFor: "定下选举方式和名额以后"},
-		Arranged:  s.arrangement(Place, "公布投票时间和地点以后"),
-		Filed:     s.Fact(Review.Name, procedure.Agree, "街道备案以后"),
-		FiledBy:   s.DecidingUnit(Review.Name, procedure.Agree),
+		Arranged:  state.arrangement(Place, "公布投票时间和地点以后"),
+		Filed:     state.Fact(Review.Name, procedure.Agree, "街道备案以后"),
+		FiledBy:   state.DecidingUnit(Review.Name, procedure.Agree),
 	}
-	for at, p := range r.Places {
-		r.Places[at].Voters = slices.DeleteFunc(p.Voters, f.isStruckOnPaper)
+	for at, p := range record.Places {
+		record.Places[at].Voters = slices.DeleteFunc(p.Voters, form.isStruckOnPaper)
 	}
-	r.HeldUp = f.heldUpDay(s, r.Counts)
-	if !f.Partial {
-		r.Term = f.Term
+	record.HeldUp = form.heldUpDay(state, record.Counts)
+	if !form.Partial {
+		record.Term = form.Term
 	}
-	if r.Election, err = f.Election(r.Figures); err != nil {
-		return r, err
+	if record.Election, err = form.Election(record.Figures); err != nil {
+		return record, err
 	}
-	r.Preselected = slicex.FilterMap(r.Election.Contests, func(c rules.Contest) (rules.Office, bool) {
-		return c.Office, f.Preselected(c.Office)
+	record.Preselected = slicex.FilterMap(record.Election.Contests, func(c rules.Contest) (rules.Office, bool) {
+		return c.Office, form.Preselected(c.Office)
 	})
-	if f.Mode != "" {
-		r.Seats = electing.Fact{At: cmp.Or(s.LastPassed(Method.Name, SchemeStage), s.Started)}
+	if form.Mode != "" {
+		record.Seats = electing.Fact{At: cmp.Or(state.LastPassed(Method.Name, SchemeStage), state.Started)}
 	}
-	if f.Mode == rules.ResidentReps { // they vote themselves (art. 19)
-		r.Representatives = f.Representatives
+	if form.Mode == rules.ResidentReps { // they vote themselves (art. 19)
+		record.Representatives = form.Representatives
 	} else {
-		r.ProxyList = s.arrangement(Proxies, "公布委托投票名单以后（没有人委托的，提交空的名单）")
-		isRepublished := !r.Arranged.Known() && s.HasEntered(Place.Name) // the day has moved
-		if isRepublished || (!f.Has(ArrangementsByTask) && len(f.Proxies) == 0) {
-			r.ProxyList = r.Arranged
+		record.ProxyList = state.arrangement(Proxies, "公布委托投票名单以后（没有人委托的，提交空的名单）")
+		isRepublished := !record.Arranged.Known() && state.HasEntered(Place.Name) // the day has moved
+		if isRepublished || (!form.Has(ArrangementsByTask) && len(form.Proxies) == 0) {
+			record.ProxyList = record.Arranged
 		}
 	}
-	r.Proxies = f.standingProxies()
-	r.Removals, r.StruckOnPaper = slicex.Map(s.listRemovals(f, events), removal.forPapers), len(f.StruckVoters)
-	r.RollChange, _ = s.describeRollChange(f)
-	r.Coming = f.comingBallot(s, r.Counts)
-	if r.Coming.Known() {
-		r.Coming.At = s.LastPassed(listing...)
+	record.Proxies = form.standingProxies()
+	record.Removals, record.StruckOnPaper = slicex.Map(state.listRemovals(form, events), removal.forPapers), len(form.StruckVoters)
+	record.RollChange, _ = state.describeRollChange(form)
+	record.Coming = form.comingBallot(state, record.Counts)
+	if record.Coming.Known() {
+		record.Coming.At = state.LastPassed(listing...)
 	}
-	r.People, r.Preselection = s.allNominated(), s.lastPreselection()
-	r.Nominated.At = s.LastPassed(Nomination.Name, Renomination.Name)
-	if len(r.People) == 0 {
-		r.Nominated = electing.Fact{WaitsFor: "登记被提名人以后"}
+	record.People, record.Preselection = state.allNominated(), state.lastPreselection()
+	record.Nominated.At = state.LastPassed(Nomination.Name, Renomination.Name)
+	if len(record.People) == 0 {
+		record.Nominated = electing.Fact{WaitsFor: "登记被提名人以后"}
 	}
-	for _, p := range f.People { // a repeated election may have taken its candidates over
-		if !slices.ContainsFunc(r.People, p.forDocuments().Is) {
-			r.People = append(r.People, p.forDocuments())
+	for _, p := range form.People { // a repeated election may have taken its candidates over
+		if !slices.ContainsFunc(record.People, p.forDocuments().Is) {
+			record.People = append(record.People, p.forDocuments())
 		}
 	}
-	return r, nil
+	return record, nil
 }
 
 // arrangement returns when Place or Proxies was published for the present election day, or else the text waitsFor. The

@@ -144,7 +144,7 @@ func TestRollOnTheLastDay(t *testing.T) {
 // TestFindings: on the last permitted day there is nothing to say, on the next the article is named.
 func TestFindings(t *testing.T) {
 	t.Parallel()
-	for name, tc := range map[string]struct {
+	for name, test := range map[string]struct {
 		key, last, beyond string
 		finding, says     string
 	}{
@@ -270,16 +270,16 @@ func TestFindings(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			at := func(d string) Plan { return plan(t, Draft{Day: day(t, "2026-11-22"), Chosen: days(t, tc.key, d)}) }
-			require.NotContains(t, found(at(tc.last)), tc.finding)
-			p := at(tc.beyond)
-			require.Contains(t, found(p), tc.finding)
+			at := func(d string) Plan { return plan(t, Draft{Day: day(t, "2026-11-22"), Chosen: days(t, test.key, d)}) }
+			require.NotContains(t, found(at(test.last)), test.finding)
+			p := at(test.beyond)
+			require.Contains(t, found(p), test.finding)
 			for _, f := range p.Findings {
-				if string(f.Level)+" "+f.Code+" "+f.Field == tc.finding {
-					require.Contains(t, f.Message, tc.says)
+				if string(f.Level)+" "+f.Code+" "+f.Field == test.finding {
+					require.Contains(t, f.Message, test.says)
 				}
 			}
-			s, _ := p.Step(tc.key)
+			s, _ := p.Step(test.key)
 			require.True(t, s.Chosen)
 		})
 	}

@@ -72,7 +72,7 @@ func listMeetings(raw []byte) ([]electing.Met, error) {
 // reportFigures returns an election's statistics. done maps each ended stage to its end day; the figures of a stage
 // that has not ended are "", not zero. voters is the size of the imported roll, or 0 to use the form's number.
 func reportFigures(raw []byte, done map[string]calendar.Date, voters int64) ([]electing.Reported, error) {
-	f, err := Parse(raw)
+	form, err := Parse(raw)
 	if err != nil {
 		return nil, err
 	}
@@ -89,11 +89,11 @@ func reportFigures(raw []byte, done map[string]calendar.Date, voters int64) ([]e
 		return ""
 	}
 	place, proxies := Final, Final
-	if f.Has(ArrangementsByTask) {
+	if form.Has(ArrangementsByTask) {
 		place, proxies = Place, Proxies
 	}
 	var women, party, mobile int64
-	for _, p := range f.People {
+	for _, p := range form.People {
 		if p.Sex == female {
 			women++
 		}
@@ -101,33 +101,33 @@ func reportFigures(raw []byte, done map[string]calendar.Date, voters int64) ([]e
 			party++
 		}
 	}
-	for _, s := range f.Stations {
+	for _, s := range form.Stations {
 		if s.Mobile > 0 {
 			mobile++
 		}
 	}
 	return []electing.Reported{
 		{Title: "离任审计结果公布", Value: on(Audit)},
-		{Title: "选举委员会由谁推选", Value: f.Chooser.Name()},
+		{Title: "选举委员会由谁推选", Value: form.Chooser.Name()},
 		{Title: "选举委员会推选", Value: on(Committee)},
-		{Title: "选举委员会（人）", Value: after(Committee, int64(len(f.Organisers)))},
+		{Title: "选举委员会（人）", Value: after(Committee, int64(len(form.Organisers)))},
 		{Title: "选举办法通过", Value: on(Method)},
-		{Title: "选举方式", Value: f.Mode.Label()},
-		{Title: "应选主任", Value: after(Method, f.Chairs)},
-		{Title: "应选副主任", Value: after(Method, f.Vices)},
-		{Title: "应选委员", Value: after(Method, f.Members)},
+		{Title: "选举方式", Value: form.Mode.Label()},
+		{Title: "应选主任", Value: after(Method, form.Chairs)},
+		{Title: "应选副主任", Value: after(Method, form.Vices)},
+		{Title: "应选委员", Value: after(Method, form.Members)},
 		{Title: "选民名单公布", Value: on(Roll)},
-		{Title: "名单人数", Value: after(Roll, cmp.Or(voters, f.Voters))},
-		{Title: "新推选居民代表（人）", Value: after(Roll, int64(len(f.Representatives)))},
-		{Title: "其中妇女", Value: after(Roll, f.Women)},
-		{Title: "正式候选人（人）", Value: after(Final, int64(len(f.People)))},
+		{Title: "名单人数", Value: after(Roll, cmp.Or(voters, form.Voters))},
+		{Title: "新推选居民代表（人）", Value: after(Roll, int64(len(form.Representatives)))},
+		{Title: "其中妇女", Value: after(Roll, form.Women)},
+		{Title: "正式候选人（人）", Value: after(Final, int64(len(form.People)))},
 		{Title: "其中妇女", Value: after(Final, women)},
 		{Title: "其中党员（已登记的）", Value: after(Final, party)},
 		{Title: "候选人见面会", Value: on(Meeting)},
-		{Title: "投票站（个）", Value: after(place, int64(len(f.Stations))-mobile)},
+		{Title: "投票站（个）", Value: after(place, int64(len(form.Stations))-mobile)},
 		{Title: "流动票箱（个）", Value: after(place, mobile)},
-		{Title: "委托投票（人）", Value: after(proxies, int64(len(f.Proxies)))},
+		{Title: "委托投票（人）", Value: after(proxies, int64(len(form.Proxies)))},
 		{Title: "工作移交", Value: on(Handover)},
-		{Title: "居务监督委员会（人）", Value: after(Leaders, int64(len(f.Supervisors)))},
+		{Title: "居务监督委员会（人）", Value: after(Leaders, int64(len(form.Supervisors)))},
 	}, nil
 }

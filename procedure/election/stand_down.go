@@ -71,15 +71,15 @@ func (ch *checker) checkRemainingCandidates() {
 // checkWithdrawals compares the form with the previous candidates: each missing one must be withdrawn, each new one a
 // vetted nominee for the office. It also blocks a winner or non-candidate as leaver, calls checkShortage, and warns of
 // reprinting ballots.
-func (ch *checker) checkWithdrawals(h *history) {
-	f, free := ch.form, map[rules.Office]int{}
-	for _, p := range h.standing {
+func (ch *checker) checkWithdrawals(history *history) {
+	form, free := ch.form, map[rules.Office]int{}
+	for _, p := range history.standing {
 		switch {
-		case !p.isAmong(f.Withdrawn):
-			if indexOfPerson(f.People, p) < 0 {
+		case !p.isAmong(form.Withdrawn):
+			if indexOfPerson(form.People, p) < 0 {
 				ch.Block("election.withdrawn", "people", "%s还是候选人：本人书面退出的，写在“退出的候选人”里", p.Name)
 			}
-		case electing.HasName(h.last.winners(), p.Name):
+		case electing.HasName(history.last.winners(), p.Name):
 			ch.Block("election.withdrawn", "withdrawn", "%s已经当选：去世或者不愿任职的，请办理「%s」",
 				p.Name, LateLeave.Title)
 			return
@@ -88,48 +88,48 @@ func (ch *checker) checkWithdrawals(h *history) {
 		}
 	}
 	writtenIn := func(name string) bool { // stands in a second ballot by the votes of the first
-		return h.last != nil && !electing.HasName(h.withdrawn, name) &&
-			(slices.ContainsFunc(h.last.Open, func(c rules.Contest) bool {
+		return history.last != nil && !electing.HasName(history.withdrawn, name) &&
+			(slices.ContainsFunc(history.last.Open, func(c rules.Contest) bool {
 				return electing.HasName(c.Candidates, name)
 			}) ||
-				slices.ContainsFunc(h.last.listRunnersUp(nil), func(r Runner) bool {
+				slices.ContainsFunc(history.last.listRunnersUp(nil), func(r Runner) bool {
 					return electing.HasName([]string{r.Name}, name)
 				}))
 	}
-	unknown := slices.DeleteFunc(slices.Clone(f.Withdrawn), func(name string) bool {
-		return electing.HasName(h.withdrawn, name) || writtenIn(name) ||
-			slices.ContainsFunc(slices.Concat(h.standing, h.vetted), func(p Person) bool {
+	unknown := slices.DeleteFunc(slices.Clone(form.Withdrawn), func(name string) bool {
+		return electing.HasName(history.withdrawn, name) || writtenIn(name) ||
+			slices.ContainsFunc(slices.Concat(history.standing, history.vetted), func(p Person) bool {
 				return p.isAmong([]string{name})
 			})
 	})
-	if len(free) == 0 && len(unknown) == 0 && len(f.Reinstated) == 0 && !slices.ContainsFunc(f.Withdrawn, writtenIn) {
-		if unknown = except(f.Withdrawn, h.withdrawn); len(unknown) == 0 && len(f.Withdrawn) > 0 {
+	if len(free) == 0 && len(unknown) == 0 && len(form.Reinstated) == 0 && !slices.ContainsFunc(form.Withdrawn, writtenIn) {
+		if unknown = except(form.Withdrawn, history.withdrawn); len(unknown) == 0 && len(form.Withdrawn) > 0 {
 			ch.Block("election.withdrawn", "withdrawn",
 				"没有新的变动：%s此前已经登记。又有人退出或者去世的，请勾选他；没有的，不用办理",
-				strings.Join(f.Withdrawn, "、"))
+				strings.Join(form.Withdrawn, "、"))
 		}
 	}
 	if len(unknown) > 0 {
 		ch.Block("election.withdrawn", "withdrawn", "%s现在不是候选人，请照候选人名单填写：%s",
-			strings.Join(unknown, "、"), strings.TrimSuffix(joinNames(h.standing)+"。"+h.restoreHint(), "。"))
+			strings.Join(unknown, "、"), strings.TrimSuffix(joinNames(history.standing)+"。"+history.restoreHint(), "。"))
 	}
-	for _, p := range f.People {
-		if at := indexOfPerson(h.standing, p); at >= 0 {
-			ch.checkUnchanged(p, h.standing[at], "这里不能更改")
+	for _, p := range form.People {
+		if at := indexOfPerson(history.standing, p); at >= 0 {
+			ch.checkUnchanged(p, history.standing[at], "这里不能更改")
 			continue
 		}
 		free[p.Office]--
-		ch.checkSuccessor(h, p, free[p.Office] >= 0)
+		ch.checkSuccessor(history, p, free[p.Office] >= 0)
 	}
-	ch.checkShortage(h)
+	ch.checkShortage(history)
 	if ch.stage == EarlyLeave.Name {
 		ch.Warn("election.reprint", "withdrawn",
 			"提交以后选票和计票单随即更改：须重印，或者在每张选票上划去姓名、补上递补的人，再发票")
 		return
 	}
-	poll, move := f.Day, MoveDay.Title
-	if h.voting {
-		poll, move = f.Next, MoveNext.Title
+	poll, move := form.Day, MoveDay.Title
+	if history.voting {
+		poll, move = form.Next, MoveNext.Title
 	}
 	if days := ch.figures[StandDownFigure]; int64(ch.today.DaysUntil(poll)) < days {
 		ch.Warn("election.reprint", "withdrawn", "离投票日不足 %d 日：选票已经印好的须重印，来不及的请办理「%s」",

@@ -29,7 +29,7 @@ func candidates(names ...string) (all []Person) {
 func TestStandDown(t *testing.T) {
 	t.Parallel()
 	figures := pack(t).Values()
-	for name, tc := range map[string]struct {
+	for name, test := range map[string]struct {
 		withdrawn []string
 		people    []Person
 		codes     []string
@@ -86,8 +86,8 @@ func TestStandDown(t *testing.T) {
 				Members:   3,
 				Mode:      rules.AllVoters,
 				Voters:    2400,
-				People:    tc.people,
-				Withdrawn: tc.withdrawn,
+				People:    test.people,
+				Withdrawn: test.withdrawn,
 			}
 			f.Normalize()
 			ch := checker{
@@ -104,7 +104,7 @@ func TestStandDown(t *testing.T) {
 			for _, found := range ch.Findings {
 				codes = append(codes, found.Code)
 			}
-			require.Equal(t, tc.codes, codes, "%v", ch.Findings)
+			require.Equal(t, test.codes, codes, "%v", ch.Findings)
 		})
 	}
 }

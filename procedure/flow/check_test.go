@@ -44,7 +44,7 @@ func TestPlantedMistakes(t *testing.T) {
 	t.Parallel()
 	require.Empty(t, Check(Template("report")).Flaws)
 	callback := func(d *Definition) *Answer { return d.Stage("callback").Answer("unsolved") }
-	for _, c := range []struct {
+	for _, test := range []struct {
 		found string
 		plant func(d *Definition)
 	}{
@@ -181,12 +181,12 @@ func TestPlantedMistakes(t *testing.T) {
 		},
 	} {
 		d := Template("report")
-		c.plant(d)
+		test.plant(d)
 		proof := Check(d)
-		require.Contains(t, codes(proof.Flaws), c.found, "%+v", proof.Flaws)
+		require.Contains(t, codes(proof.Flaws), test.found, "%+v", proof.Flaws)
 		require.Empty(t, proof.Ways)
 		require.NotEmpty(t, d.Words(), "what is wrong can still be read")
-		require.NotPanics(t, func() { d.Picture() }, c.found)
+		require.NotPanics(t, func() { d.Picture() }, test.found)
 	}
 }
 

@@ -81,31 +81,31 @@ func (d *Definition) compileList(p *procedure.Procedure, around []Line, list []L
 
 // compileStage converts the stage of the line list[i] to a procedure.Stage. around has the lines of
 // the enclosing lists.
-func (d *Definition) compileStage(list []Line, i int, around []Line) procedure.Stage {
-	name, s := list[i].Name, list[i].Ask
+func (d *Definition) compileStage(list []Line, index int, around []Line) procedure.Stage {
+	name, stage := list[index].Name, list[index].Ask
 	out := procedure.Stage{
 		Name:       name,
-		Title:      s.Title,
-		Segment:    cmp.Or(s.Segment, s.Title),
-		Does:       s.Does,
-		Basis:      s.Basis,
-		Sign:       s.Sign,
-		Quorum:     s.Quorum,
-		Seat:       d.Seat(s.Who),
-		EscalateTo: d.Seat(*cmp.Or(s.Above, &d.Above)),
-		Undated:    s.Undated,
-		Clock:      s.On,
+		Title:      stage.Title,
+		Segment:    cmp.Or(stage.Segment, stage.Title),
+		Does:       stage.Does,
+		Basis:      stage.Basis,
+		Sign:       stage.Sign,
+		Quorum:     stage.Quorum,
+		Seat:       d.Seat(stage.Who),
+		EscalateTo: d.Seat(*cmp.Or(stage.Above, &d.Above)),
+		Undated:    stage.Undated,
+		Clock:      stage.On,
 		RemindDays: 2,
-		System:     s.System,
+		System:     stage.System,
 	}
-	out.Seat.OrHead = s.fallsToDirector()
+	out.Seat.OrHead = stage.fallsToDirector()
 	out.Excludes, out.OtherLeader = d.recusedParties(out.Seat), d.keepsLeadersRequests(out.Seat)
-	out.Judges = s.Who.Leader != "" // nobody is his own leader
-	if s.Sign == procedure.Single && (d.mayAskSeveral(s.Who) || s.System != "") {
+	out.Judges = stage.Who.Leader != "" // nobody is his own leader
+	if stage.Sign == procedure.Single && (d.mayAskSeveral(stage.Who) || stage.System != "") {
 		out.Sign = procedure.Any
 	}
-	within := s.Within
-	if clock := d.Clock(s.On); clock != nil {
+	within := stage.Within
+	if clock := d.Clock(stage.On); clock != nil {
 		within = clock.Within
 	}
 	// prefer days for the remaining time: a task due within a day shows its hours anyway
@@ -114,31 +114,31 @@ func (d *Definition) compileStage(list []Line, i int, around []Line) procedure.S
 			out.Within = &procedure.Span{Figure: name, Unit: period.Unit}
 		}
 	}
-	if f := d.Field(s.Due); f != nil {
+	if f := d.Field(stage.Due); f != nil {
 		out.Undated = "以「" + f.Title + "」为期限"
 	}
-	if s.Silence != "" {
+	if stage.Silence != "" {
 		out.Silence = procedure.Noted
 	}
 	out.Asks = d.fieldsAskedAt(name)
-	if s.Corrects {
+	if stage.Corrects {
 		out.Writes = []string{procedure.Application}
 	}
-	out.EditsForm, out.Anew = s.Corrects || len(out.Asks) > 0, len(out.Asks) > 0 && !s.Corrects
-	out.Binding = s.Binding || out.EditsForm || s.recordsPayment() || s.System != ""
-	out.CanTakeBack = !out.Binding && s.Sign == procedure.Single
-	for _, a := range s.Answers {
-		o, next := d.compileOption(a, list, i, around)
+	out.EditsForm, out.Anew = stage.Corrects || len(out.Asks) > 0, len(out.Asks) > 0 && !stage.Corrects
+	out.Binding = stage.Binding || out.EditsForm || stage.recordsPayment() || stage.System != ""
+	out.CanTakeBack = !out.Binding && stage.Sign == procedure.Single
+	for _, a := range stage.Answers {
+		o, next := d.compileOption(a, list, index, around)
 		out.Options = append(out.Options, o)
 		out.CanTakeBack = out.CanTakeBack && next && len(a.Clocks) == 0 && !a.Aside
 	}
 	out.Lane = d.compileLane(name)
-	s.compileReporting(&out)
-	d.compileChange(list[i], &out)
-	if s.hasDetour() && s.On == "" {
+	stage.compileReporting(&out)
+	d.compileChange(list[index], &out)
+	if stage.hasDetour() && stage.On == "" {
 		out.Clock = name
 	}
-	if len(s.Back) > 0 {
+	if len(stage.Back) > 0 {
 		out.Options = append(out.Options, procedure.Option{
 			Answer:  procedure.Return,
 			Label:   "退回",
@@ -146,9 +146,9 @@ func (d *Definition) compileStage(list []Line, i int, around []Line) procedure.S
 			Opinion: true,
 		})
 	}
-	out.AwaitsCorrection = slices.ContainsFunc(s.Answers, func(a Answer) bool { return a.Pays })
+	out.AwaitsCorrection = slices.ContainsFunc(stage.Answers, func(a Answer) bool { return a.Pays })
 	out.Reviews = d.checkedFields(name, out.Options)
-	for _, back := range s.Back {
+	for _, back := range stage.Back {
 		out.CanTakeBack = out.CanTakeBack && lineIndex(list, back) >= 0 && len(list[lineIndex(list, back)].When) == 0
 	}
 	return out
@@ -157,8 +157,8 @@ func (d *Definition) compileStage(list []Line, i int, around []Line) procedure.S
 // compileOption converts an answer of the stage list[i] to a button; around has the lines of the enclosing lists. next
 // is true if the answer always leads directly to a stage of the same list that a person answers. Only such an answer
 // can be taken back.
-func (d *Definition) compileOption(a Answer, list []Line, i int, around []Line) (o procedure.Option, next bool) {
-	o = procedure.Option{
+func (d *Definition) compileOption(a Answer, list []Line, index int, around []Line) (option procedure.Option, next bool) {
+	option = procedure.Option{
 		Answer:     a.Answer,
 		Label:      a.Label,
 		Said:       a.summary(),
@@ -168,68 +168,68 @@ func (d *Definition) compileOption(a Answer, list []Line, i int, around []Line) 
 		Danger:     a.Danger,
 		Told:       a.Told,
 		Resident:   a.Resident,
-		Applicant:  a.Resident != "" && list[i].Ask.Corrects,
+		Applicant:  a.Resident != "" && list[index].Ask.Corrects,
 		SkipsForm:  a.SkipsForm,
 		Pays:       a.Pays,
 	}
-	o.Consents = a.meansConsent()
-	o.Returns = a.Means == MeansReturn
-	o.OffPlatform = d.recordsOutsideAct(list[i], a)
+	option.Consents = a.meansConsent()
+	option.Returns = a.Means == MeansReturn
+	option.OffPlatform = d.recordsOutsideAct(list[index], a)
 	if a.Names != nil {
-		o.To = &procedure.Addressee{
+		option.To = &procedure.Addressee{
 			Role:   a.Names.Role,
 			Levels: a.Names.Levels,
 			People: a.Names.People,
 			Least:  a.Names.Least,
 		}
-		o.Label = strings.TrimSuffix(a.Label, "…") + "…"
+		option.Label = strings.TrimSuffix(a.Label, "…") + "…"
 	}
-	i++
+	index++
 	if a.Then != "" {
-		i = lineIndex(list, a.Then)
+		index = lineIndex(list, a.Then)
 	}
 	var to *Line
 	switch {
 	case a.Then == Back:
-		o.After = "回到申请的环节，接着办理"
-	case i < 0:
+		option.After = "回到申请的环节，接着办理"
+	case index < 0:
 		to = findFirst(around, func(l Line) bool { return l.Name == a.Then })
-	case i < len(list):
-		to = &list[i]
+	case index < len(list):
+		to = &list[index]
 	}
 	if to != nil && len(to.When) > 0 && a.Means == MeansRefusal {
 		to = d.skipAlternativeRefusals(to)
 	}
 	if to == nil || len(to.When) > 0 {
-		return o, false
+		return option, false
 	}
 	if to.End != nil && to.End.State != procedure.Completed {
-		o.Effect = procedure.Stop
-		o.Opinion = true
-		o.After = "办件结束，" + to.End.State.Ending()
-		return o, false
+		option.Effect = procedure.Stop
+		option.Opinion = true
+		option.After = "办件结束，" + to.End.State.Ending()
+		return option, false
 	}
-	o.After = d.describeIssuing(to)
+	option.After = d.describeIssuing(to)
 	if to.Issue != nil {
 		if end := refusalAfterDocuments(to, list, around); end != nil {
-			o.Effect, o.Opinion, o.After = procedure.Stop, true, o.After+"；办件结束，"+end.State.Ending()
-			return o, false
+			option.Effect, option.Opinion, option.After = procedure.Stop, true, option.After+"；办件结束，"+end.State.Ending()
+			return option, false
 		}
 	}
-	next = isHumanStage(to) && i >= 0
-	for i >= 0 && i+1 < len(list) && len(list[i+1].When) == 0 && to.isAutomaticStep() {
-		i++
-		to = &list[i] // the button names the next stage, not the automatic lines before it
+	next = isHumanStage(to) && index >= 0
+	for index >= 0 && index+1 < len(list) && len(list[index+1].When) == 0 && to.isAutomaticStep() {
+		index++
+		to = &list[index] // the button names the next stage, not the automatic lines before it
 	}
 	switch {
 	case to.Ask != nil:
-		o.Then = []string{to.Name}
+		option.Then = []string{to.Name}
 	case to.End != nil:
-		o.Last = true
+		option.Last = true
 	case to.Show != nil && to.Show.For != nil:
-		o.After = "公示 " + to.Show.For.Length().String()
+		option.After = "公示 " + to.Show.For.Length().String()
 	}
-	return o, next
+	return option, next
 }
 
 // skipAlternativeRefusals returns the first line without a condition at or after from, if it and all lines passed over

@@ -25,8 +25,8 @@ func (o Op) Title() string {
 }
 
 // describeComputed says how a field is computed, or returns "" if a user fills it in.
-func (d *Definition) describeComputed(f Field) string {
-	c := f.Computed
+func (d *Definition) describeComputed(field Field) string {
+	c := field.Computed
 	if c == nil {
 		return ""
 	}
@@ -37,7 +37,7 @@ func (d *Definition) describeComputed(f Field) string {
 		return d.fieldDisplayName(c.Of[i])
 	}
 	const rounding = "，零头舍去，不进位"
-	capped := textIf(f.isCapped(), "，最多算 "+f.formatValue(c.AtMost))
+	capped := textIf(field.isCapped(), "，最多算 "+field.formatValue(c.AtMost))
 	switch c.Op {
 	case OpSum:
 		if column := d.summedColumn(c); column != nil {
@@ -45,7 +45,7 @@ func (d *Definition) describeComputed(f Field) string {
 		}
 		return strings.ReplaceAll(joinWords(c.Of, d.fieldDisplayName), "」、「", "」加「") + capped
 	case OpCount:
-		if d.countsChoices(f) {
+		if d.countsChoices(field) {
 			return of(0) + "选了几项"
 		}
 		return of(0) + "的行数"
@@ -54,11 +54,11 @@ func (d *Definition) describeComputed(f Field) string {
 	case OpDifference:
 		return of(0) + "减" + of(1) + "，不够减的算 0" + capped
 	case OpProduct:
-		return of(0) + "乘以" + of(1) + textIf(d.mayRound(f), rounding) + capped
+		return of(0) + "乘以" + of(1) + textIf(d.mayRound(field), rounding) + capped
 	case OpQuotient:
 		return of(0) + "除以" + of(1) + rounding + capped
 	case OpAge:
-		return "按" + of(0) + "算到发起当天的周岁" + textIf(d.isUpdatable(f.Name), "，更新时算到那一天")
+		return "按" + of(0) + "算到发起当天的周岁" + textIf(d.isUpdatable(field.Name), "，更新时算到那一天")
 	case OpAfter:
 		return of(0) + "之后满 " + cmp.Or(c.Period, &Period{}).Length().String() + "的那一天"
 	case OpCases:
@@ -76,7 +76,7 @@ func (d *Definition) describeComputed(f Field) string {
 	for _, b := range c.Bands {
 		lead := cmp.Or(textIf(len(b.When) > 0, d.describeTests(b.When)+"的"),
 			textIf(len(c.Bands) > 1, "其他"), "固定为")
-		bands = append(bands, lead+" "+f.formatValue(b.Value))
+		bands = append(bands, lead+" "+field.formatValue(b.Value))
 	}
 	return strings.Join(bands, "；否则，")
 }

@@ -127,7 +127,7 @@ func (g *group) withoutUncomputable(slots []fieldSlot) []fieldSlot {
 func (s fieldSlot) isEmpty() bool { return !s.free && s.value == missing }
 
 // withComputed returns the system with the constraints between computed fields and their sources, except for bands.
-func (g *group) withComputed(s solver.System, slots []fieldSlot, at func(name string) int) solver.System {
+func (g *group) withComputed(system solver.System, slots []fieldSlot, at func(name string) int) solver.System {
 	for v, f := range g.fields {
 		if !slots[v].computed || f.op() == OpBands {
 			continue
@@ -140,25 +140,25 @@ func (g *group) withComputed(s solver.System, slots []fieldSlot, at func(name st
 		}
 		switch {
 		case g.d.hasUnmodelledSource(f):
-			s = g.withRows(s, f, at)
+			system = g.withRows(system, f, at)
 		case slots[v].isEmpty() && f.op() == OpQuotient:
-			s = s.WithBounds(in[1], 0, 0)
+			system = system.WithBounds(in[1], 0, 0)
 		case slots[v].isEmpty() && f.op() == OpDays:
-			s = s.WithRule(solver.AtLeastAfter(in[0], in[1], solver.Span{Days: 1}))
+			system = system.WithRule(solver.AtLeastAfter(in[0], in[1], solver.Span{Days: 1}))
 		case f.op() == OpDays:
-			s = s.WithRule(solver.AtLeastAfter(in[1], in[0], solver.Span{}))
-			s.Formulas = append(s.Formulas, solver.Formula{
+			system = system.WithRule(solver.AtLeastAfter(in[1], in[0], solver.Span{}))
+			system.Formulas = append(system.Formulas, solver.Formula{
 				Op:    solver.Days,
 				Out:   v,
 				In:    []int{in[1], in[0]},
 				Apply: func(of []int64) int64 { return countDays(of[1], of[0]) },
 			})
 		case slots[v].isEmpty():
-			s = s.WithRule(solver.AtLeastAfter(in[0], at(FiledOn), solver.Span{Days: 1}))
+			system = system.WithRule(solver.AtLeastAfter(in[0], at(FiledOn), solver.Span{Days: 1}))
 		case f.op() == OpAfter:
-			s.Rules = slices.Concat(s.Rules, solver.ExactlyAfter(v, in[0], f.Computed.Period.toGap().span()))
+			system.Rules = slices.Concat(system.Rules, solver.ExactlyAfter(v, in[0], f.Computed.Period.toGap().span()))
 		case f.op() == OpAge:
-			s.Formulas = append(s.Formulas, solver.Formula{
+			system.Formulas = append(system.Formulas, solver.Formula{
 				Op:    solver.Age,
 				Out:   v,
 				In:    []int{at(FiledOn), in[0]},
@@ -166,10 +166,10 @@ func (g *group) withComputed(s solver.System, slots []fieldSlot, at func(name st
 			})
 		default:
 			if f.op() == OpQuotient {
-				s = s.WithBounds(in[1], 1, math.MaxInt64)
+				system = system.WithBounds(in[1], 1, math.MaxInt64)
 			}
 			apply := g.d.arithmeticFunc(f)
-			s.Formulas = append(s.Formulas, solver.Formula{
+			system.Formulas = append(system.Formulas, solver.Formula{
 				Op:    f.op().solverOperator(),
 				Out:   v,
 				In:    in,
@@ -178,7 +178,7 @@ func (g *group) withComputed(s solver.System, slots []fieldSlot, at func(name st
 			})
 		}
 	}
-	return s
+	return system
 }
 
 // solverOperator returns what the solver needs to know of an arithmetic operation.

@@ -112,7 +112,7 @@ func TestEffectsOnTheWayAreWarnedOf(t *testing.T) {
 		}
 	}
 
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		fields []Field
 		lines  []Line
 		want   string
@@ -590,13 +590,13 @@ func TestEffectsOnTheWayAreWarnedOf(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			d := newSpending(c.fields, c.lines...)
+			d := newSpending(test.fields, test.lines...)
 			if d.Line(string(Start)) != nil {
 				d.Clocks = []Clock{{Name: "total", Title: "总时限", Within: []Period{days}, Basis: own, Lapses: "逾期失效"}}
 			}
 			proof := CheckWithDoubts(d)
 			require.Empty(t, proof.Flaws)
-			require.Equal(t, appendMissing(nil, c.want), codes(proof.Doubts))
+			require.Equal(t, appendMissing(nil, test.want), codes(proof.Doubts))
 			require.Equal(t, Doubts(d), proof.Doubts)
 		})
 	}

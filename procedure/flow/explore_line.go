@@ -18,92 +18,92 @@ func answerMark(l Line, n int, what string) string {
 	return l.Name + " " + what
 }
 
-// exploreLine returns a trail for each way in which the current line of a list can end in state s, and adds the
+// exploreLine returns a trail for each way in which the current line of a list can end in the given state, and adds the
 // flaws that it meets.
-func (e *explorer) exploreLine(list []Line, s state) (all []trail) {
-	l, values := list[s.At], s.values()
-	s.verdict = e.reopenLine(l, values, s.verdict)
+func (e *explorer) exploreLine(list []Line, state state) (all []trail) {
+	line, values := list[state.At], state.values()
+	state.verdict = e.reopenLine(line, values, state.verdict)
 	after := func(t trail, r Result) {
 		var acts []Act
-		filled := l.Ask != nil && len(t.steps) > 0 && t.steps[len(t.steps)-1].Form != nil
+		filled := line.Ask != nil && len(t.steps) > 0 && t.steps[len(t.steps)-1].Form != nil
 		if e.source != nil {
-			t.verdict.effects = e.followResult(l, r.Answer, t.state)
+			t.verdict.effects = e.followResult(line, r.Answer, t.state)
 		}
-		t.verdict = e.judgeResult(l, r.Answer, t.verdict)
-		t.Walk, acts = e.d.Advance(s.Walk, list, r, s.form, Change{Form: t.form, Filled: filled})
-		e.locateAtLine(l)
+		t.verdict = e.judgeResult(line, r.Answer, t.verdict)
+		t.Walk, acts = e.d.Advance(state.Walk, list, r, state.form, Change{Form: t.form, Filled: filled})
+		e.locateAtLine(line)
 		t.state = e.applyClockActs(t.state, acts...)
-		if filled && l.Ask.Corrects && &list[0] == &e.d.Order[0] {
+		if filled && line.Ask.Corrects && &list[0] == &e.d.Order[0] {
 			e.noteRewinds(t.state)
 		}
 		all = append(all, t)
 	}
 	if e.source != nil {
-		e.warnOfEmptyField(l, s, values)
-		e.warnOfSkippedTier(l, s, values)
+		e.warnOfEmptyField(line, state, values)
+		e.warnOfSkippedTier(line, state, values)
 	}
-	if !values.Hold(l.When) {
-		after(trail{state: s}, Result{})
+	if !values.Hold(line.When) {
+		after(trail{state: state}, Result{})
 		return all
 	}
-	e.locateAtLine(l)
-	if !e.mayCarryOut(l, values) {
+	e.locateAtLine(line)
+	if !e.mayCarryOut(line, values) {
 		return nil
 	}
 	if e.visit != nil {
-		e.visit(l, values)
+		e.visit(line, values)
 	}
-	for _, name := range e.d.requiredNames(l) {
+	for _, name := range e.d.requiredNames(line) {
 		if values.Get(name).Is == "" && name != Unit && name != Round {
-			e.reportMissingValue(l, name)
+			e.reportMissingValue(line, name)
 		}
 	}
 	if e.source != nil {
-		s.verdict.effects = e.followLine(l, s)
+		state.verdict.effects = e.followLine(line, state)
 	}
-	s.verdict = e.judgeLine(l, s)
-	e.checkQuotedAnswers(l, values)
-	t := trail{state: s, marks: []string{l.Name}}
-	for _, a := range l.clockActs() {
+	state.verdict = e.judgeLine(line, state)
+	e.checkQuotedAnswers(line, values)
+	t := trail{state: state, marks: []string{line.Name}}
+	for _, a := range line.clockActs() {
 		if clock := e.d.Clock(a.Clock); clock != nil && a.Do == Start {
 			t.marks = append(t.marks, fmt.Sprint(clock.Name, values.Period(clock.Within).Length()))
 		}
 	}
 	switch {
-	case l.Ask != nil:
-		e.exploreStage(l, t, after)
-	case len(l.Lists()) > 0:
-		for _, inner := range e.exploreNestedLists(l, t) {
-			ways, results := e.joinLanes(l, s, inner)
+	case line.Ask != nil:
+		e.exploreStage(line, t, after)
+	case len(line.Lists()) > 0:
+		for _, inner := range e.exploreNestedLists(line, t) {
+			ways, results := e.joinLanes(line, state, inner)
 			for i, way := range ways {
 				after(way, results[i])
 			}
 		}
-	case l.Open != nil:
-		for n, outcome := range e.d.possibleValues(l.Name) {
-			for _, figures := range e.sampleFigures(l) {
+	case line.Open != nil:
+		for n, outcome := range e.d.possibleValues(line.Name) {
+			for _, figures := range e.sampleFigures(line) {
 				r := Result{Answer: procedure.Answer(outcome), Learnt: figures}
 				after(t.followedBy(trail{
-					state:     s,
-					steps:     []Step{{Line: l.Name, Result: r}},
-					marks:     []string{answerMark(l, n, outcome)},
-					takesTime: l.Open.Who != nil,
+					state:     state,
+					steps:     []Step{{Line: line.Name, Result: r}},
+					marks:     []string{answerMark(line, n, outcome)},
+					takesTime: line.Open.Who != nil,
 				}), r)
 			}
 		}
-	case l.objectionStage() != "":
-		e.exploreDisplay(l, t, after)
-	case l.Phase != "":
+	case line.objectionStage() != "":
+		e.exploreDisplay(line, t, after)
+	case line.Phase != "":
 		e.explorePhase(t, after)
-	case l.Clock != nil:
-		t.state = e.applyClockActs(s, *l.Clock)
+	case line.Clock != nil:
+		t.state = e.applyClockActs(state, *line.Clock)
 		after(t, Result{})
 	default:
-		if l.End != nil {
-			t.end = l.Name
+		if line.End != nil {
+			t.end = line.Name
 		}
-		t.takesTime = len(e.d.periodsOf(l)) > 0
-		after(t, Result{Go: l.Go})
+		t.takesTime = len(e.d.periodsOf(line)) > 0
+		after(t, Result{Go: line.Go})
 	}
 	return all
 }
@@ -119,48 +119,48 @@ func (e *explorer) reportMissingValue(l Line, name string) {
 // exploreStage calls the function after for each way in which a stage can end: each answer with each form, each return,
 // and silence. It adds flaws if no answer can be given, the stage's clock is not running, silence means consent, or
 // another system decides the case.
-func (e *explorer) exploreStage(l Line, t trail, after func(trail, Result)) {
-	s, values := l.Ask, t.values()
+func (e *explorer) exploreStage(line Line, currentTrail trail, after func(trail, Result)) {
+	currentStage, values := line.Ask, currentTrail.values()
 	if len(e.d.Clocks) > 0 {
-		t.asked = []stageClocks{{l.Name, t.clocks}}
+		currentTrail.asked = []stageClocks{{line.Name, currentTrail.clocks}}
 	}
 	switch {
-	case s.On != "":
-		e.applyClockActs(t.state, Act{Do: Extend, Clock: s.On}) // it must run
-	case s.hasDetour():
-		t.state = e.applyClockActs(t.state, Act{Do: Start, Clock: l.Name})
+	case currentStage.On != "":
+		e.applyClockActs(currentTrail.state, Act{Do: Extend, Clock: currentStage.On}) // it must run
+	case currentStage.hasDetour():
+		currentTrail.state = e.applyClockActs(currentTrail.state, Act{Do: Start, Clock: line.Name})
 	}
-	if len(s.Within) > 0 {
-		t.marks = append(t.marks, fmt.Sprint(l.Name, values.Period(s.Within).Length()))
+	if len(currentStage.Within) > 0 {
+		currentTrail.marks = append(currentTrail.marks, fmt.Sprint(line.Name, values.Period(currentStage.Within).Length()))
 	}
-	if len(s.OfferedAnswers(values)) == 0 {
-		e.addFlaw("answer.none", "有时一个答复也不能选%s", e.describeExample(t.form))
+	if len(currentStage.OfferedAnswers(values)) == 0 {
+		e.addFlaw("answer.none", "有时一个答复也不能选%s", e.describeExample(currentTrail.form))
 	}
-	if s.System != "" {
-		if why := e.d.whySystemDecides(e.d.Line(l.Name), values); why != "" {
+	if currentStage.System != "" {
+		if why := e.d.whySystemDecides(e.d.Line(line.Name), values); why != "" {
 			e.addFlaw("system.decides", "外部系统只报告事实和结果，不能替人决定：%s。请让答复转到由人决定的环节", why)
 		}
 	}
 	said := false
 	say := func(r Result, marked string, form Values) {
 		next := trail{
-			state:     t.state,
-			steps:     []Step{{Line: l.Name, Result: r, Form: form}},
+			state:     currentTrail.state,
+			steps:     []Step{{Line: line.Name, Result: r, Form: form}},
 			marks:     []string{marked},
 			takesTime: true,
 		}
 		said = true
 		if form != nil {
-			next.form, next.marks = form, append(next.marks, e.markBands(form, l.Name)...)
+			next.form, next.marks = form, append(next.marks, e.markBands(form, line.Name)...)
 		}
 		if r.Answer == procedure.Silent { // a day or a clock may be over already
-			next.takesTime = len(s.Within) > 0
+			next.takesTime = len(currentStage.Within) > 0
 		}
-		after(t.followedBy(next), r)
+		after(currentTrail.followedBy(next), r)
 	}
-	stage, _ := e.compiled.Stage(l.Name)
-	for n, a := range s.Answers {
-		if !values.Hold(a.When) || e.d.IsTooEarly(l, a, values) {
+	stage, _ := e.compiled.Stage(line.Name)
+	for n, a := range currentStage.Answers {
+		if !values.Hold(a.When) || e.d.IsTooEarly(line, a, values) {
 			continue
 		}
 		r, forms := Result{Answer: a.Answer}, []Values{nil}
@@ -168,31 +168,31 @@ func (e *explorer) exploreStage(l Line, t trail, after func(trail, Result)) {
 			r.Named = procedure.Holder{Unit: "named", Role: a.Names.Role}
 		}
 		if stage.EditsForm && stage.Options[n].TakesForm() {
-			forms = e.cachedForms(t.form, l.Name)
+			forms = e.cachedForms(currentTrail.form, line.Name)
 		}
 		for _, form := range forms {
-			say(r, answerMark(l, n, string(a.Answer)), form)
+			say(r, answerMark(line, n, string(a.Answer)), form)
 		}
 	}
-	for _, back := range s.Back {
-		say(Result{Answer: procedure.Return, ReturnTo: back, Mode: procedure.Rerun}, answerMark(l, 1, "<"+back), nil)
-		say(Result{Answer: procedure.Return, ReturnTo: back, Mode: procedure.Straight}, answerMark(l, 1, "<"+back), nil)
+	for _, back := range currentStage.Back {
+		say(Result{Answer: procedure.Return, ReturnTo: back, Mode: procedure.Rerun}, answerMark(line, 1, "<"+back), nil)
+		say(Result{Answer: procedure.Return, ReturnTo: back, Mode: procedure.Straight}, answerMark(line, 1, "<"+back), nil)
 	}
-	if s.Lapses(values) {
-		if slices.ContainsFunc(s.OfferedAnswers(values), func(a Answer) bool { return a.Aside }) {
-			e.locateAtLine(l)
+	if currentStage.Lapses(values) {
+		if slices.ContainsFunc(currentStage.OfferedAnswers(values), func(a Answer) bool { return a.Aside }) {
+			e.locateAtLine(line)
 			e.addFlaw("silence", "到期不再等的情形下，不能有先去后回的答复：请给那个答复加上条件")
 		}
-		if a := e.d.SilenceConsents(l.Name, values); a != nil {
-			e.locateAtLine(l)
+		if a := e.d.SilenceConsents(line.Name, values); a != nil {
+			e.locateAtLine(line)
 			e.addFlaw("silence",
 				"到期没有答复，不能算作「%s」：沉默不是同意。请让它到期后继续等、交给别人决定，或者不予办理", a.Label)
 		}
-		say(Result{Answer: procedure.Silent}, answerMark(l, 1, string(procedure.Silent)), nil)
+		say(Result{Answer: procedure.Silent}, answerMark(line, 1, string(procedure.Silent)), nil)
 	}
-	if !said && len(s.OfferedAnswers(values)) > 0 {
-		e.locateAtLine(l)
-		e.addFlaw("form.impossible", "有时这一步的表怎样填都通不过，也就不能答复%s", e.describeExample(t.form))
+	if !said && len(currentStage.OfferedAnswers(values)) > 0 {
+		e.locateAtLine(line)
+		e.addFlaw("form.impossible", "有时这一步的表怎样填都通不过，也就不能答复%s", e.describeExample(currentTrail.form))
 	}
 }
 

@@ -50,7 +50,7 @@ func TestConditionsAreDrawnAsBranches(t *testing.T) {
 	urgent := Test{Of: "urgent", Is: []string{Yes}}
 	correcting := stageWhen("a", upTo(2000))
 	correcting.Ask.Corrects = true
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		lines []Line
 		ways  []string
 	}{
@@ -101,7 +101,7 @@ func TestConditionsAreDrawnAsBranches(t *testing.T) {
 			[]string{">a 「紧急」勾了并且「金额」超过 1.00 元", ">done 其他情况", "a>b 「紧急」勾了并且「金额」超过 1.00 元", "b>done"},
 		},
 	} {
-		require.Equal(t, c.ways, waysOf(orderWithSum(c.lines...).Flowchart()), name)
+		require.Equal(t, test.ways, waysOf(orderWithSum(test.lines...).Flowchart()), name)
 	}
 }
 

@@ -49,12 +49,12 @@ func CheckLaw(d *Definition) (flaws []Flaw) {
 	return flaws
 }
 
-// newLegalRules derives from the Fixed marks of the template t the fields and lines that every copy must keep.
-func newLegalRules(t *Definition) *legalRules {
-	w := &legalRules{template: t}
+// newLegalRules derives from the Fixed marks of the template definition the fields and lines that every copy must keep.
+func newLegalRules(definition *Definition) *legalRules {
+	rules := &legalRules{template: definition}
 	add := func(list *[]string, name string) { *list = appendMissing(*list, name) }
-	lines := t.Lines()
-	for _, f := range t.Form {
+	lines := definition.Lines()
+	for _, f := range definition.Form {
 		if f.Ahead == nil || !f.Ahead.Fixed {
 			continue
 		}
@@ -68,52 +68,52 @@ func newLegalRules(t *Definition) *legalRules {
 				s.notice = l.Name
 			}
 		}
-		add(&w.fields, f.Name)
-		w.meetings = append(w.meetings, s)
+		add(&rules.fields, f.Name)
+		rules.meetings = append(rules.meetings, s)
 		for _, name := range []string{s.stage, s.notice, s.wait} {
-			add(&w.lines, name)
+			add(&rules.lines, name)
 		}
 	}
 	// a day that ends a fixed period stays, with its source, the days that it bounds and the waits for it
-	for _, f := range t.Form {
+	for _, f := range definition.Form {
 		if !f.endsFixedPeriod() {
 			continue
 		}
-		for _, o := range t.Form {
+		for _, o := range definition.Form {
 			if o.Name == f.Name || o.Name == f.Computed.Of[0] || o.Within == f.Name {
-				add(&w.fields, o.Name)
-				add(&w.lines, o.At)
+				add(&rules.fields, o.Name)
+				add(&rules.lines, o.At)
 			}
 		}
 		for _, l := range lines {
 			if l.Wait != nil && l.Wait.Until == f.Name {
-				add(&w.lines, l.Name)
+				add(&rules.lines, l.Name)
 			}
 		}
 	}
 	for _, l := range lines {
 		if slices.ContainsFunc(l.When, func(t Test) bool { return t.Fixed }) {
-			for _, name := range t.withSources(t.namesRead(Line{When: l.When})) {
-				if f := t.Field(name); f != nil {
-					add(&w.fields, name)
-					add(&w.lines, f.At)
+			for _, name := range definition.withSources(definition.namesRead(Line{When: l.When})) {
+				if f := definition.Field(name); f != nil {
+					add(&rules.fields, name)
+					add(&rules.lines, f.At)
 					if f.Type == procedure.FieldNumber {
-						add(&w.votes, f.At)
+						add(&rules.votes, f.At)
 					}
 				}
 			}
-			add(&w.failures, l.Name)
-			add(&w.lines, l.Name)
+			add(&rules.failures, l.Name)
+			add(&rules.lines, l.Name)
 		}
 		if (l.Open != nil && l.Open.Fixed) ||
-			slices.ContainsFunc(t.periodsOf(*l), func(p Period) bool { return p.Fixed }) {
-			add(&w.lines, l.Name)
+			slices.ContainsFunc(definition.periodsOf(*l), func(p Period) bool { return p.Fixed }) {
+			add(&rules.lines, l.Name)
 			if l.Show != nil {
-				add(&w.displays, l.Name)
+				add(&rules.displays, l.Name)
 			}
 		}
 	}
-	return w
+	return rules
 }
 
 // comparison holds the state of checking a copy against the legal rules of a template.

@@ -78,7 +78,7 @@ func TestNoWayRoundTheLaw(t *testing.T) {
 			shortcut(from, name)(d)
 		}
 	}
-	for _, c := range []struct {
+	for _, test := range []struct {
 		template, name, says string
 		change               func(*Definition)
 	}{
@@ -384,14 +384,14 @@ func TestNoWayRoundTheLaw(t *testing.T) {
 			change:   end("other", procedure.Completed, "strike"),
 		},
 	} {
-		t.Run(c.template+" "+c.name, func(t *testing.T) {
+		t.Run(test.template+" "+test.name, func(t *testing.T) {
 			t.Parallel()
-			d := fresh(t, c.template)
-			c.change(d)
+			d := fresh(t, test.template)
+			test.change(d)
 			for _, d := range []*Definition{d, disguised(t, d)} {
 				flaws := CheckLaw(d)
 				require.NotEmpty(t, flaws)
-				require.Contains(t, joinWords(flaws, func(f Flaw) string { return f.Message }), c.says)
+				require.Contains(t, joinWords(flaws, func(f Flaw) string { return f.Message }), test.says)
 			}
 		})
 	}

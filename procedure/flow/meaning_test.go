@@ -80,7 +80,7 @@ func TestAnEndMustFitTheAnswers(t *testing.T) {
 			Every: &Every{Period: Period{N: 1, Unit: calendar.Month}, Times: 3, Basis: own, Do: do},
 		}
 	}
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		change func(d *Definition)
 		flaws  []string
 	}{
@@ -196,8 +196,8 @@ func TestAnEndMustFitTheAnswers(t *testing.T) {
 		},
 	} {
 		d := newApplication()
-		c.change(d)
-		require.Equal(t, c.flaws, codes(Check(d).Flaws), name)
+		test.change(d)
+		require.Equal(t, test.flaws, codes(Check(d).Flaws), name)
 	}
 }
 

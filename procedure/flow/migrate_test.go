@@ -68,8 +68,8 @@ func TestMigrate(t *testing.T) {
 		}
 	}
 	winners := func(d *Definition) { d.Line("done").End.Text = "{poll.winners}" }
-	ab := []Line{ask("a"), ask("b")}
-	for name, c := range map[string]struct {
+	twoLines := []Line{ask("a"), ask("b")}
+	for name, test := range map[string]struct {
 		lines         []Line
 		passed        []Result
 		change        func(*Definition)
@@ -77,56 +77,56 @@ func TestMigrate(t *testing.T) {
 		at            string
 		again         bool
 	}{
-		"the same version":  {lines: ab, passed: []Result{agreed}, change: same, at: "b"},
-		"an approval ahead": {lines: ab, passed: []Result{agreed}, change: add("done", ask("x")), at: "b"},
+		"the same version":  {lines: twoLines, passed: []Result{agreed}, change: same, at: "b"},
+		"an approval ahead": {lines: twoLines, passed: []Result{agreed}, change: add("done", ask("x")), at: "b"},
 		"an approval behind": {
-			lines:   ab,
+			lines:   twoLines,
 			passed:  []Result{agreed},
 			change:  add("b", ask("x")),
 			refusal: "须先经过「x」",
 		},
 		"one behind for this sum": {
-			lines:   ab,
+			lines:   twoLines,
 			passed:  []Result{agreed},
 			change:  add("b", onlyIf(ask("x"), reaches("cost", 500))),
 			refusal: "须先经过「x」",
 		},
 		"one behind for larger sums": {
-			lines:  ab,
+			lines:  twoLines,
 			passed: []Result{agreed},
 			change: add("b", onlyIf(ask("x"), reaches("cost", 501))),
 			at:     "b",
 		},
-		"a passed stage is removed":  {lines: ab, passed: []Result{agreed}, change: drop("a"), at: "b"},
-		"the first stage is removed": {lines: ab, change: drop("a"), at: "b", again: true, note: "改从「b」接着办"},
-		"the open stage is removed":  {lines: ab, passed: []Result{agreed}, change: drop("b"), refusal: "新版没有这一步"},
+		"a passed stage is removed":  {lines: twoLines, passed: []Result{agreed}, change: drop("a"), at: "b"},
+		"the first stage is removed": {lines: twoLines, change: drop("a"), at: "b", again: true, note: "改从「b」接着办"},
+		"the open stage is removed":  {lines: twoLines, passed: []Result{agreed}, change: drop("b"), refusal: "新版没有这一步"},
 		"a passed stage comes later": {
-			lines:   ab,
+			lines:   twoLines,
 			passed:  []Result{agreed},
 			refusal: "还要再来一次",
 			change:  func(d *Definition) { d.Order[0], d.Order[1] = d.Order[1], d.Order[0] },
 		},
 		"the open stage is needless": {
-			lines:   ab,
+			lines:   twoLines,
 			passed:  []Result{agreed},
 			refusal: "不经过现在的",
 			change:  func(d *Definition) { d.Line("b").When = []Test{reaches("cost", 501)} },
 		},
 		"the given answer is gone": {
-			lines:   ab,
+			lines:   twoLines,
 			passed:  []Result{agreed},
 			refusal: "不能这样答复",
 			change:  func(d *Definition) { d.Stage("a").Answers[0].Answer = procedure.Known },
 		},
 		"another approver behind": {
-			lines:  ab,
+			lines:  twoLines,
 			passed: []Result{agreed},
 			at:     "b",
 			note:   "已有的答复仍然有效",
 			change: func(d *Definition) { d.Stage("a").Who.Role = procedure.Supervision },
 		},
 		"another approver now": {
-			lines:  ab,
+			lines:  twoLines,
 			passed: []Result{agreed},
 			at:     "b",
 			again:  true,
@@ -134,7 +134,7 @@ func TestMigrate(t *testing.T) {
 			change: func(d *Definition) { d.Stage("b").Who.Role = procedure.Supervision },
 		},
 		"a copy behind": {
-			lines:  ab,
+			lines:  twoLines,
 			passed: []Result{agreed},
 			at:     "b",
 			note:   "不补做",
@@ -144,7 +144,7 @@ func TestMigrate(t *testing.T) {
 			}),
 		},
 
-		"a display behind is new": {lines: ab, passed: []Result{agreed}, change: add("b", shown), refusal: "须先经过"},
+		"a display behind is new": {lines: twoLines, passed: []Result{agreed}, change: add("b", shown), refusal: "须先经过"},
 		"a running display is longer": {
 			lines:  []Line{shown, ask("b")},
 			at:     "shown",
@@ -209,18 +209,18 @@ func TestMigrate(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			old := versioned(slices.Clone(c.lines)...)
-			next, at := changed(t, old, c.change), standing(old, Values{{Name: "cost", Is: "500"}}, c.passed...)
+			old := versioned(slices.Clone(test.lines)...)
+			next, at := changed(t, old, test.change), standing(old, Values{{Name: "cost", Is: "500"}}, test.passed...)
 			m := Migrate(old, next, at, Refit{Facts: at.Facts})
-			require.Contains(t, m.Refusal, c.refusal)
-			if c.refusal != "" {
+			require.Contains(t, m.Refusal, test.refusal)
+			if test.refusal != "" {
 				require.Nil(t, m.Track)
 				return
 			}
 			require.Empty(t, m.Refusal)
-			require.Equal(t, []any{c.at, c.again}, []any{next.Order[m.Track.Walk.At].Name, m.Track.Again})
-			require.Equal(t, c.note == "", len(m.Notes) == 0, m.Notes)
-			require.Contains(t, string(mustMarshal(m.Notes)), c.note)
+			require.Equal(t, []any{test.at, test.again}, []any{next.Order[m.Track.Walk.At].Name, m.Track.Again})
+			require.Equal(t, test.note == "", len(m.Notes) == 0, m.Notes)
+			require.Contains(t, string(mustMarshal(m.Notes)), test.note)
 		})
 	}
 }
@@ -271,7 +271,7 @@ func TestMigrateChecksTheForm(t *testing.T) {
 		}
 	}
 	sum := &Computed{Op: OpSum, Of: []string{"cost"}}
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		change        func(*Definition)
 		refusal, note string
 	}{
@@ -335,7 +335,7 @@ func TestMigrateChecksTheForm(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			next := changed(t, old, c.change)
+			next := changed(t, old, test.change)
 			from, to := &Published{Definition: old}, &Published{Definition: next}
 			was, err := from.Refit(t.Context(), district{}, from, []byte(form), procedure.Filer{}, friday)
 			require.NoError(t, err)
@@ -345,9 +345,9 @@ func TestMigrateChecksTheForm(t *testing.T) {
 			at := standing(old, was.Facts.Values, Result{Answer: procedure.Agree})
 			at.Facts = was.Facts
 			m := Migrate(old, next, at, fit)
-			require.Equal(t, c.refusal == "", m.Refusal == "", m.Refusal)
-			require.Contains(t, m.Refusal, c.refusal)
-			require.Contains(t, string(mustMarshal(m.Notes)), c.note)
+			require.Equal(t, test.refusal == "", m.Refusal == "", m.Refusal)
+			require.Contains(t, m.Refusal, test.refusal)
+			require.Contains(t, string(mustMarshal(m.Notes)), test.note)
 		})
 	}
 }

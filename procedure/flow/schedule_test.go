@@ -12,7 +12,7 @@ import (
 func TestScheduledDays(t *testing.T) {
 	t.Parallel()
 	cal := calendar.Official()
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		Schedule
 		today, latest, next string
 	}{
@@ -83,12 +83,12 @@ func TestScheduledDays(t *testing.T) {
 			next:     "2026-01-04 2025年度",
 		},
 	} {
-		today, err := calendar.ParseDate(c.today)
+		today, err := calendar.ParseDate(test.today)
 		require.NoError(t, err)
 		said := func(o Occurrence) string { return o.Day.String() + " " + o.Period }
-		require.Equal(t, []string{c.latest, c.next}, []string{
-			said(c.Latest(cal, today)),
-			said(c.Next(cal, today, 1)[0]),
+		require.Equal(t, []string{test.latest, test.next}, []string{
+			said(test.Latest(cal, today)),
+			said(test.Next(cal, today, 1)[0]),
 		}, name)
 	}
 	require.True(t, (&Schedule{Every: Yearly, Day: 1}).Next(cal, calendar.DateOf(friday), 10)[9].Provisional)

@@ -29,7 +29,7 @@ func TestSilenceIsFollowedToItsOutcome(t *testing.T) {
 		d.insert("done", approval("head"))
 	}
 	then := func(lines ...Line) func(*Definition) { return func(d *Definition) { d.insert("done", lines...) } }
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		change  func(*Definition)
 		silence string
 		consent bool
@@ -110,10 +110,10 @@ func TestSilenceIsFollowedToItsOutcome(t *testing.T) {
 		},
 	} {
 		d := undeclared(Template("simple"))
-		c.change(d)
-		d.Stage("review").Silence = c.silence
+		test.change(d)
+		d.Stage("review").Silence = test.silence
 		var want []string
-		if c.consent {
+		if test.consent {
 			want = []string{"silence review"}
 		}
 		require.Equal(t, want, codes(Check(d).Flaws), name)

@@ -47,7 +47,7 @@ func TestASystemReportsAndPeopleDecide(t *testing.T) {
 	result := func(more string) string {
 		return "{name: result, ask: {$SYSTEM, answers: [{answer: a, label: 已办好" + more + "}}"
 	}
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		lines []string
 		flaw  string
 	}{
@@ -104,11 +104,11 @@ func TestASystemReportsAndPeopleDecide(t *testing.T) {
 		"it returns the case": {[]string{accept, result("}], back: [accept]"), done}, "system.stage"},
 		"it pays":             {[]string{accept, result(", pays: true}]"), done}, "system.stage"},
 	} {
-		flaws := flawCodes(Check(systemOrder(t, c.lines...)).Flaws)
-		if c.flaw == "" {
+		flaws := flawCodes(Check(systemOrder(t, test.lines...)).Flaws)
+		if test.flaw == "" {
 			require.Empty(t, flaws, name)
 		} else {
-			require.Contains(t, flaws, c.flaw, name)
+			require.Contains(t, flaws, test.flaw, name)
 		}
 	}
 }

@@ -15,62 +15,62 @@ import (
 func Hooks(electing.Reads) electing.Hooks { return electing.Hooks{PartyRecord: buildRecord} }
 
 // buildRecord returns the data for the election's documents.
-func buildRecord(raw []byte, events []procedure.Event) (r electing.PartyRecord, err error) {
-	f, err := Parse(raw)
+func buildRecord(raw []byte, events []procedure.Event) (record electing.PartyRecord, err error) {
+	form, err := Parse(raw)
 	if err != nil {
-		return r, err
+		return record, err
 	}
 	s, err := Fold(events)
 	if err != nil {
-		return r, err
+		return record, err
 	}
 	figures := s.Pinned.Figures
-	r = electing.PartyRecord{
-		Community:  f.electingCommunity(s.Pinned.Initiator.Unit),
-		Term:       f.Term,
-		Seats:      f.Seats,
-		Candidates: f.standing(),
+	record = electing.PartyRecord{
+		Community:  form.electingCommunity(s.Pinned.Initiator.Unit),
+		Term:       form.Term,
+		Seats:      form.Seats,
+		Candidates: form.standing(),
 		Superior:   s.DecidingUnit(Approve.Name, procedure.Agree),
 		Approved:   s.Fact(Approve.Name, procedure.Agree, "街道党工委批准候选人以后"),
 		Elected:    electing.Fact{WaitsFor: "党员大会选出委员以后"},
 	}
-	if err := f.addCorrespondence(&r, s); err != nil {
-		return r, err
+	if err := form.addCorrespondence(&record, s); err != nil {
+		return record, err
 	}
-	t := f.countVotes(figures, f.Due)
+	t := form.countVotes(figures, form.Due)
 	if s.IsUnfinished(Runoff.Name) {
-		r.RunoffDue.At = s.LastPassed(Base.Name)
-		r.Runoff = rules.Contest{
+		record.RunoffDue.At = s.LastPassed(Base.Name)
+		record.Runoff = rules.Contest{
 			Office:     rules.PartyMember,
-			Seats:      f.Seats - int64(len(t.elected)+len(t.confirm)),
+			Seats:      form.Seats - int64(len(t.elected)+len(t.confirm)),
 			Candidates: strokes.Sorted(t.tied),
 		}
 	}
 	counting := []string{Assembly.Name, Recheck.Name, Base.Name, Runoff.Name, Refill.Name, RunoffRecheck.Name}
 	if s.IsAnyUnfinished(counting...) || (!s.HasEntered(Session.Name) && !s.HasEntered(Approval.Name)) {
-		return r, nil
+		return record, nil
 	}
-	r.Elected = electing.Fact{At: s.LastPassed(Assembly.Name, Base.Name, Runoff.Name, Refill.Name, Session.Name)}
-	r.Meetings, r.Members, r.Explanation = f.meetings(), f.electedMembers(figures, s.Ruling), f.Explanation
-	r.Unseated = f.describeUnseated(s)
-	for _, m := range []Meeting{f.Meeting, f.refillMeeting(nil).Meeting} {
-		if int64(len(r.Members)+len(r.Unseated)) < f.Seats && m.hasConsentToFewer() {
-			r.Fewer = m.Fewer
+	record.Elected = electing.Fact{At: s.LastPassed(Assembly.Name, Base.Name, Runoff.Name, Refill.Name, Session.Name)}
+	record.Meetings, record.Members, record.Explanation = form.meetings(), form.electedMembers(figures, s.Ruling), form.Explanation
+	record.Unseated = form.describeUnseated(s)
+	for _, m := range []Meeting{form.Meeting, form.refillMeeting(nil).Meeting} {
+		if int64(len(record.Members)+len(record.Unseated)) < form.Seats && m.hasConsentToFewer() {
+			record.Fewer = m.Fewer
 		}
 	}
 	switch doubtful := strings.Join(slices.Concat(t.confirm, t.tied), "、"); {
 	case doubtful == "":
 	case s.Ruling == procedure.Agree:
-		r.Ruling = doubtful + "的赞成票超过实到会人数的一半、没有超过应到会人数的一半，经街道党工委认定当选。"
+		record.Ruling = doubtful + "的赞成票超过实到会人数的一半、没有超过应到会人数的一半，经街道党工委认定当选。"
 	case s.Ruling == procedure.Object:
-		r.Ruling = doubtful + "的赞成票超过实到会人数的一半、没有超过应到会人数的一半，经街道党工委认定没有当选。"
+		record.Ruling = doubtful + "的赞成票超过实到会人数的一半、没有超过应到会人数的一半，经街道党工委认定没有当选。"
 	}
 	// while it is open, the form may still name a secretary whom the street has not approved
 	if !s.IsUnfinished(Session.Name) {
-		r.Secretary = listedSpelling(r.Members, f.Secretary)
-		r.Deputies = slicex.Map(f.Deputies, func(name string) string { return listedSpelling(r.Members, name) })
+		record.Secretary = listedSpelling(record.Members, form.Secretary)
+		record.Deputies = slicex.Map(form.Deputies, func(name string) string { return listedSpelling(record.Members, name) })
 	}
-	return r, nil
+	return record, nil
 }
 
 // addCorrespondence adds to r what the organisation has requested, and what the street has replied.

@@ -27,7 +27,7 @@ func TestMeeting(t *testing.T) {
 	t.Parallel()
 	pack, err := rules.Load(PackID)
 	require.NoError(t, err)
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		seats, due, present, returned int64
 		votes, again, more            []Vote
 		fewer                         int64
@@ -157,31 +157,31 @@ func TestMeeting(t *testing.T) {
 			t.Parallel()
 			f := Form{
 				Term:   5,
-				Seats:  c.seats,
-				People: six[:len(c.votes)],
+				Seats:  test.seats,
+				People: six[:len(test.votes)],
 				Meeting: Meeting{
 					Held:     today,
-					Due:      c.due,
-					Present:  c.present,
-					Issued:   c.present,
-					Returned: c.returned,
-					Votes:    c.votes,
-					Again:    c.again,
-					More:     c.more,
-					Fewer:    c.fewer,
+					Due:      test.due,
+					Present:  test.present,
+					Issued:   test.present,
+					Returned: test.returned,
+					Votes:    test.votes,
+					Again:    test.again,
+					More:     test.more,
+					Fewer:    test.fewer,
 				},
 			}
 			findings := Check(f, Assembly.Name, pack.Values(), today, State{})
 			require.NotEmpty(t, findings)
-			require.Equal(t, c.code, findings[0].Code, findings[0].Message)
-			if c.field != "" {
-				require.Equal(t, c.field, findings[0].Field)
+			require.Equal(t, test.code, findings[0].Code, findings[0].Message)
+			if test.field != "" {
+				require.Equal(t, test.field, findings[0].Field)
 			}
 			facts, err := f.Facts(rules.District{}, "槐荫社区", "0101")
 			require.NoError(t, err)
-			require.Equal(t, c.elected > 0, facts.Valid)
+			require.Equal(t, test.elected > 0, facts.Valid)
 			if facts.Valid {
-				require.EqualValues(t, c.elected, facts.Elected)
+				require.EqualValues(t, test.elected, facts.Elected)
 			}
 		})
 	}
@@ -220,7 +220,7 @@ func TestCheck(t *testing.T) {
 	t.Parallel()
 	pack, err := rules.Load(PackID)
 	require.NoError(t, err)
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		stage string
 		form  Form
 		code  string
@@ -265,16 +265,16 @@ func TestCheck(t *testing.T) {
 		},
 	} {
 		var blocked []string
-		for _, f := range Check(c.form, c.stage, pack.Values(), today, State{}) {
+		for _, f := range Check(test.form, test.stage, pack.Values(), today, State{}) {
 			if f.Level == procedure.Block {
 				blocked = append(blocked, f.Code)
 			}
 		}
-		if c.code == "" {
+		if test.code == "" {
 			require.Empty(t, blocked, name)
 			continue
 		}
-		require.Contains(t, blocked, c.code, name)
+		require.Contains(t, blocked, test.code, name)
 	}
 }
 

@@ -15,7 +15,7 @@ import (
 func TestAgency(t *testing.T) {
 	t.Parallel()
 	today := calendar.Date{Year: 2027, Month: 3, Day: 1}
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		stage  string
 		change func(ch *checker)
 		says   string // empty: it passes
@@ -114,15 +114,15 @@ func TestAgency(t *testing.T) {
 			form:    form,
 			Context: Context{Today: today, Stored: form, Agents: []procedure.Person{{User: "li", Name: "李代"}}},
 		}
-		c.change(&ch)
-		ch.checkAgency(stageChecks[c.stage].agency)
-		if c.says == "" {
+		test.change(&ch)
+		ch.checkAgency(stageChecks[test.stage].agency)
+		if test.says == "" {
 			require.Empty(t, ch.Findings, name)
 			continue
 		}
 		require.Len(t, ch.Findings, 1, name)
 		require.Equal(t, procedure.Block, ch.Findings[0].Level, name)
-		require.Contains(t, ch.Findings[0].Message, c.says, name)
+		require.Contains(t, ch.Findings[0].Message, test.says, name)
 	}
 }
 

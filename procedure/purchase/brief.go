@@ -62,10 +62,10 @@ func WarnedStages() map[string][]string {
 
 // brief returns the scoring rules to the reviewers, the ranking and the price to the stages that follow the evaluation,
 // the forfeits to the return of deposits, and why a round has failed to the stage that follows that.
-func brief(_ context.Context, in procedure.Briefing) (b procedure.Brief, err error) {
+func brief(_ context.Context, in procedure.Briefing) (brief procedure.Brief, err error) {
 	f, err := Parse(in.Form)
 	if err != nil {
-		return b, err
+		return brief, err
 	}
 	if in.Stage == Opening.Name {
 		return briefOfOpening(f.Channel), nil
@@ -76,46 +76,46 @@ func brief(_ context.Context, in procedure.Briefing) (b procedure.Brief, err err
 	if !slices.Contains([]string{
 		Again.Name, Losers.Name, Evaluation.Name, Award.Name, Notice.Name, Signature.Name, Payment.Name, "",
 	}, in.Stage) {
-		return b, nil
+		return brief, nil
 	}
 	s, err := Fold(in.Events)
 	if err != nil {
-		return b, err
+		return brief, err
 	}
 	switch in.Stage {
 	case Again.Name:
-		b.Headline = f.describeSetback(s)
-		b.Findings = f.askToReportCollusion()
+		brief.Headline = f.describeSetback(s)
+		brief.Findings = f.askToReportCollusion()
 	case Evaluation.Name:
-		b.Findings = f.warnOfColluders(s)
+		brief.Findings = f.warnOfColluders(s)
 	case Losers.Name:
-		b = f.briefOfDeposits(s)
+		brief = f.briefOfDeposits(s)
 	case Award.Name, Notice.Name:
-		b = f.briefOfEvaluation(s)
+		brief = f.briefOfEvaluation(s)
 		if in.Stage == Award.Name {
-			b.Findings = slices.Concat(f.warnOfColluders(s), f.warnOfDropouts(s), b.Findings)
+			brief.Findings = slices.Concat(f.warnOfColluders(s), f.warnOfDropouts(s), brief.Findings)
 		} else {
-			b.Findings = append(b.Findings, f.askToReportCollusion()...)
+			brief.Findings = append(brief.Findings, f.askToReportCollusion()...)
 		}
 		if offer, found := f.candidateAt(s.rule, s.Candidate); found {
-			b.Headline = fmt.Sprintf("第 %d 名：%s，%s 元", s.Candidate, f.offerLabel(offer), rules.Yuan(offer.Price))
-			b.Note = f.compareWithBudget(offer.Price)
+			brief.Headline = fmt.Sprintf("第 %d 名：%s，%s 元", s.Candidate, f.offerLabel(offer), rules.Yuan(offer.Price))
+			brief.Note = f.compareWithBudget(offer.Price)
 		}
 	case Payment.Name:
 		award, isAnswered := s.LastAnswer(Award.Name)
 		if winner := s.Result().Winner; winner != nil && isAnswered {
-			b.Headline = procedure.DescribeApproval(award.Moment, award.Title,
+			brief.Headline = procedure.DescribeApproval(award.Moment, award.Title,
 				fmt.Sprintf("%s，%s 元", winner.Supplier, rules.Yuan(winner.Price)))
 		}
 	case Signature.Name, "":
 		if result := s.Result(); result.Winner != nil && result.Void.Cause == "" {
-			b = f.briefOfEvaluation(s)
-			b.Headline = fmt.Sprintf("%s供应商：%s，%s 元",
+			brief = f.briefOfEvaluation(s)
+			brief.Headline = fmt.Sprintf("%s供应商：%s，%s 元",
 				f.awardWord(), result.Winner.Supplier, rules.Yuan(result.Winner.Price))
-			b.Note = f.compareWithBudget(result.Winner.Price)
+			brief.Note = f.compareWithBudget(result.Winner.Price)
 		}
 	}
-	return b, nil
+	return brief, nil
 }
 
 // describeSetback returns why a round has failed. It counts no suppliers in a form without any, since they may be

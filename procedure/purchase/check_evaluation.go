@@ -21,7 +21,7 @@ func (ch *checker) deriveEvaluation() (derived map[string]any) {
 // checkEvaluation checks the report: the committee, the offers against the opening, and the ranking against the
 // published scoring rules.
 func (ch *checker) checkEvaluation() {
-	f := ch.form
+	form := ch.form
 	ch.checkMeetingDay()
 	ch.checkCommittee()
 	ch.checkExpertsAreOutsiders()
@@ -31,16 +31,16 @@ func (ch *checker) checkEvaluation() {
 	if ch.IsRecheck {            // the committee has gone, and a corrected name or price can make another sign
 		undecided = procedure.Warn
 	}
-	ch.Findings = append(ch.Findings, CheckSigns(f.Signs, ch.standings(), undecided, "勾选「响应无效」")...)
+	ch.Findings = append(ch.Findings, CheckSigns(form.Signs, ch.standings(), undecided, "勾选「响应无效」")...)
 	if !ch.checkFinalPrices() {
 		return
 	}
-	if len(f.Offers) == 0 {
+	if len(form.Offers) == 0 {
 		// otherwise the report is not begun, and is blocked for its committee
-		if len(f.Judges) > 0 || !f.isCompetitive() {
+		if len(form.Judges) > 0 || !form.isCompetitive() {
 			ch.Warn("purchase.nobody", "offers", "没有有效的响应：登记后废标")
 		}
-		if f.Channel == rules.Tender {
+		if form.Channel == rules.Tender {
 			ch.demand("purchase.offer_left_out", "offers",
 				"请列出通过资格审查的各家；投标无效的，勾选「响应无效」并写明理由（%s第五十八条）", lawTender)
 		}
@@ -49,42 +49,42 @@ func (ch *checker) checkEvaluation() {
 	if !ch.requirePrices() {
 		return
 	}
-	ch.checkSoleSupplier("offers", f.countValid(), "只列出公示的那一家")
+	ch.checkSoleSupplier("offers", form.countValid(), "只列出公示的那一家")
 	if !ch.checkOffers() || !ch.checkLowOffers() {
 		return
 	}
-	if err := f.checkEnoughSuppliers(ch.rule, ch.Pack, f.countValid()); err != nil {
-		if f.hasFailed(ch.rule, ch.Pack) {
+	if err := form.checkEnoughSuppliers(ch.rule, ch.Pack, form.countValid()); err != nil {
+		if form.hasFailed(ch.rule, ch.Pack) {
 			ch.Warn(rules.CodeSuppliers, "offers", "有效的响应不足，送交后本次采购废标。%s", errorMessage(err))
 			return
 		}
 		ch.Warn(rules.CodeSuppliers, "offers", "有效的报价只有 %d 家，比选不充分；需要重新询价的，把报价全部移除",
-			f.countValid())
+			form.countValid())
 	}
 	ch.checkSizeDeclarations()
 	if !ch.checkScoringAsPublished() {
 		return
 	}
-	if len(f.Criteria) > 0 && len(f.Sheets) == 0 && isScored(f.Channel) {
+	if len(form.Criteria) > 0 && len(form.Sheets) == 0 && isScored(form.Channel) {
 		ch.Block(rules.CodeScoreSheet, "sheets", "请录入每个人给每家供应商的评分表")
 		return
 	}
-	if _, err := ReadSheets(f.Sheets); err != nil {
+	if _, err := ReadSheets(form.Sheets); err != nil {
 		ch.blockOnRuleError("sheets", err)
 		return
 	}
-	ranked, err := f.Ranked(ch.rule)
+	ranked, err := form.Ranked(ch.rule)
 	ch.blockOnRuleError("offers", err)
 	if err != nil {
 		return
 	}
 	ch.checkTies(ranked)
-	first, found := f.candidateAt(ch.rule, 1)
-	if found && f.isReserved() && !f.Has(AllDeclareSize) && f.lacksDeclaration(first) {
+	first, found := form.candidateAt(ch.rule, 1)
+	if found && form.isReserved() && !form.Has(AllDeclareSize) && form.lacksDeclaration(first) {
 		ch.Block("purchase.declaration", "offers",
 			"请填写排名第一的%s的《中小企业声明函》，成交后随结果公布（%s第十三条）", first.Name, lawSmall)
 	}
-	for i := 1; i < len(ranked) && isScored(f.Channel); i++ {
+	for i := 1; i < len(ranked) && isScored(form.Channel); i++ {
 		if a, b := ranked[i-1], ranked[i]; a.TotalShown == b.TotalShown && a.Fen != b.Fen {
 			ch.Fine("purchase.close_scores", "ranking",
 				"%s和%s都显示为 %s 分：排名按没有四舍五入的得分，仍相同的报价低的在前",
@@ -92,7 +92,7 @@ func (ch *checker) checkEvaluation() {
 		}
 	}
 	ch.checkLateScoring()
-	if want := f.rankingText(ch.rule, ranked); f.Ranking != "" && f.Ranking != want && f.Ranking != ch.Stored.Ranking {
+	if want := form.rankingText(ch.rule, ranked); form.Ranking != "" && form.Ranking != want && form.Ranking != ch.Stored.Ranking {
 		ch.Block("purchase.ranking", "ranking", "排名与报价和得分不符，应为：%s", strings.ReplaceAll(want, "\n", "；"))
 	}
 }

@@ -88,7 +88,7 @@ func TestCheck(t *testing.T) {
 		change       func(*Form, *Context)
 		code, says   string // of the block; empty: nothing stands against it
 	}
-	for name, r := range map[string]row{
+	for name, thisRow := range map[string]row{
 		"whole": {stage: "", today: "2026-08-20", change: func(*Form, *Context) {}},
 		"one year": {
 			stage:  "",
@@ -567,22 +567,22 @@ func TestCheck(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			f, c := homeCare(t), contextOf(t, r.today)
-			r.change(&f, &c)
+			f, c := homeCare(t), contextOf(t, thisRow.today)
+			thisRow.change(&f, &c)
 			codes, text := []string{}, ""
-			for _, found := range Check(f, r.stage, c).Findings {
+			for _, found := range Check(f, thisRow.stage, c).Findings {
 				if found.Level == procedure.Block {
 					codes, text = append(codes, found.Code), text+found.Message
 				}
 			}
-			if r.code == "" && r.says == "" {
+			if thisRow.code == "" && thisRow.says == "" {
 				require.Empty(t, codes, text)
 				return
 			}
-			if r.code != "" {
-				require.Contains(t, codes, r.code, text)
+			if thisRow.code != "" {
+				require.Contains(t, codes, thisRow.code, text)
 			}
-			require.Contains(t, text, r.says)
+			require.Contains(t, text, thisRow.says)
 		})
 	}
 }

@@ -30,27 +30,27 @@ func (l caseLog) progress(changes ...func(*Form)) procedure.Progress {
 
 func TestEachValueHasItsPointOfNoReturn(t *testing.T) {
 	t.Parallel()
-	c := courseOf(t)
+	course := courseOf(t)
 	project, lots := projectWithLots(t)
-	failed := c.opened.fail()
+	failed := course.opened.fail()
 	restarted := failed.answer(Again, procedure.Submit)
-	ruled := c.awarded.add(procedure.ChildEnded, procedure.Child{
+	ruled := course.awarded.add(procedure.ChildEnded, procedure.Child{
 		Kind:    Challenge,
 		Outcome: &procedure.Outcome{Asks: Anew},
 	})
-	renewal := c.preparing.typed(func(f *Form) { f.Origin = &Origin{Year: 2} })
+	renewal := course.preparing.typed(func(f *Form) { f.Origin = &Origin{Year: 2} })
 	for name, row := range map[string]struct {
 		log caseLog
 		// changed is a field and a fact, and says the words of the refusal; empty: the correction is possible.
 		changed, says string
 	}{
-		"the method before the invitation":  {log: c.preparing, changed: "channel", says: ""},
-		"the method after it":               {log: c.invited, changed: "channel", says: "截止时间可以在「澄清和修改」里改"},
-		"the budget while offers are taken": {log: c.invited, changed: "budget", says: ""},
-		"whether a deposit is taken":        {log: c.invited, changed: "deposit", says: "收不收保证金"},
-		"a published clarification":         {log: c.invited, changed: "change", says: "请再办理一次"},
-		"the budget after the closing":      {log: c.opened, changed: "budget", says: "响应已经截止"},
-		"the budget after the result":       {log: c.awarded, changed: "budget", says: "请按公告的内容签订"},
+		"the method before the invitation":  {log: course.preparing, changed: "channel", says: ""},
+		"the method after it":               {log: course.invited, changed: "channel", says: "截止时间可以在「澄清和修改」里改"},
+		"the budget while offers are taken": {log: course.invited, changed: "budget", says: ""},
+		"whether a deposit is taken":        {log: course.invited, changed: "deposit", says: "收不收保证金"},
+		"a published clarification":         {log: course.invited, changed: "change", says: "请再办理一次"},
+		"the budget after the closing":      {log: course.opened, changed: "budget", says: "响应已经截止"},
+		"the budget after the result":       {log: course.awarded, changed: "budget", says: "请按公告的内容签订"},
 		"the budget of a failed round":      {log: failed, changed: "budget", says: "这一次没有成交"},
 		"the budget of the next round":      {log: restarted, changed: "budget", says: ""},
 		"it while deposits are returned":    {log: restarted.enter(Losers), changed: "budget", says: "这一次没有成交"},
@@ -62,9 +62,9 @@ func TestEachValueHasItsPointOfNoReturn(t *testing.T) {
 		"the budget of a lot":              {log: lots[0].invite(), changed: "budget", says: "各采购包的预算已经公布"},
 		"the budget of a divided purchase": {log: project, changed: "budget", says: "各采购包的预算已经公布"},
 		"its title":                        {log: project, changed: "title", says: "各采购包已经另立办件"},
-		"the title of an undivided one":    {log: c.invited, changed: "title", says: ""},
-		"the term before the signing":      {log: c.awarded, changed: "from", says: "顺延或者缩短"},
-		"the term after it":                {log: c.signed, changed: "from", says: ""},
+		"the title of an undivided one":    {log: course.invited, changed: "title", says: ""},
+		"the term before the signing":      {log: course.awarded, changed: "from", says: "顺延或者缩短"},
+		"the term after it":                {log: course.signed, changed: "from", says: ""},
 		"the bidders of a failed round":    {log: failed, changed: "bidders", says: ""},
 		"those of an earlier round":        {log: restarted, changed: "bidders", says: "那一次采购已经终止"},
 		"those of the next round": {
@@ -73,19 +73,19 @@ func TestEachValueHasItsPointOfNoReturn(t *testing.T) {
 			says:    "",
 		},
 		"the offers after a ruling":          {log: ruled, changed: "offers", says: "那一次采购已经终止"},
-		"the winner before the signing":      {log: c.awarded, changed: "first", says: ""},
-		"the winner after it":                {log: c.signed, changed: "first", says: "合同已经签订"},
-		"the winner after a refusal to sign": {log: c.declined, changed: "first", says: ""},
-		"the winner of a cancelled contract": {log: c.signed.propose(2), changed: "first", says: ""},
-		"the order behind a signed winner":   {log: c.signed, changed: "order", says: ""},
+		"the winner before the signing":      {log: course.awarded, changed: "first", says: ""},
+		"the winner after it":                {log: course.signed, changed: "first", says: "合同已经签订"},
+		"the winner after a refusal to sign": {log: course.declined, changed: "first", says: ""},
+		"the winner of a cancelled contract": {log: course.signed.propose(2), changed: "first", says: ""},
+		"the order behind a signed winner":   {log: course.signed, changed: "order", says: ""},
 		"the order after the second has won": {
-			log:     c.declined.award(2).pass(Signature, procedure.Submit),
+			log:     course.declined.award(2).pass(Signature, procedure.Submit),
 			changed: "order",
 			says:    "合同已经签订",
 		},
-		"the closing time of final prices":    {log: c.opened, changed: "final_at", says: "已经按这个时间得到通知"},
-		"the count of paper offers":           {log: c.opened, changed: "on_paper", says: "可能已经据此开启"},
-		"an acceptance":                       {log: c.signed, changed: "checked", says: "取自合同台账"},
+		"the closing time of final prices":    {log: course.opened, changed: "final_at", says: "已经按这个时间得到通知"},
+		"the count of paper offers":           {log: course.opened, changed: "on_paper", says: "可能已经据此开启"},
+		"an acceptance":                       {log: course.signed, changed: "checked", says: "取自合同台账"},
 		"what a renewal has copied":           {log: renewal, changed: "offers", says: "续签沿用"},
 		"the survey that a renewal has taken": {log: renewal, changed: "heard", says: ""},
 	} {
@@ -117,43 +117,43 @@ func consequencesOf(changed string, p procedure.Progress) (all []string) {
 
 func TestACorrectionReopensOnlyWhatItChanges(t *testing.T) {
 	t.Parallel()
-	c := courseOf(t)
+	course := courseOf(t)
 	urgent := func(f *Form) { f.Urgent = true }
-	restarted := c.opened.fail().answer(Again, procedure.Submit)
-	quoted := c.awarded.typed(func(f *Form) { f.Channel = rules.BelowLimit })
+	restarted := course.opened.fail().answer(Again, procedure.Submit)
+	quoted := course.awarded.typed(func(f *Form) { f.Channel = rules.BelowLimit })
 	for name, row := range map[string]struct {
 		progress procedure.Progress
 		changed  string
 		want     []string
 	}{
 		"a community": {
-			progress: c.preparing.progress(),
+			progress: course.preparing.progress(),
 			changed:  "communities",
 			want:     []string{"新增的社区补办「社区意见」"},
 		},
 		"one before the consultation": {
-			progress: filedAs(t, "CG-1", c.preparing.form).progress(),
+			progress: filedAs(t, "CG-1", course.preparing.form).progress(),
 			changed:  "communities",
 			want:     nil,
 		},
 		"one of an ended case": {
-			progress: c.preparing.close(procedure.Withdrawn).progress(),
+			progress: course.preparing.close(procedure.Withdrawn).progress(),
 			changed:  "communities",
 			want:     nil,
 		},
 		"one of a second round": {progress: restarted.progress(), changed: "communities", want: nil},
 		"the urgency": {
-			progress: c.preparing.progress(urgent),
+			progress: course.preparing.progress(urgent),
 			changed:  "urgent",
 			want:     []string{"补办或者不再办理「采购意向公开」"},
 		},
 		"it during the consultation": {
-			progress: filedAs(t, "CG-1", c.preparing.form).enter(Voices).progress(urgent),
+			progress: filedAs(t, "CG-1", course.preparing.form).enter(Voices).progress(urgent),
 			changed:  "urgent",
 			want:     nil,
 		},
 		"a method with an intention too": {
-			progress: c.preparing.progress(func(f *Form) { f.Channel = rules.Tender }),
+			progress: course.preparing.progress(func(f *Form) { f.Channel = rules.Tender }),
 			changed:  "channel",
 			want:     nil,
 		},
@@ -163,41 +163,41 @@ func TestACorrectionReopensOnlyWhatItChanges(t *testing.T) {
 			want:     []string{stepsOfLapse},
 		},
 		"a lapse by the invitation": {
-			progress: c.preparing.pass(Invitation, procedure.Publish).enter(Review).progress(),
+			progress: course.preparing.pass(Invitation, procedure.Publish).enter(Review).progress(),
 			changed:  "lapse",
 			want:     []string{Start},
 		},
-		"a first review": {progress: c.preparing.enter(Review).progress(), changed: "lapse", want: nil},
+		"a first review": {progress: course.preparing.enter(Review).progress(), changed: "lapse", want: nil},
 		"no open review": {progress: restarted.progress(), changed: "lapse", want: nil},
 		"the published need": {
-			progress: c.invited.progress(),
+			progress: course.invited.progress(),
 			changed:  "need",
 			want:     []string{string(procedure.PurchaseReview)},
 		},
-		"the unpublished need": {progress: c.preparing.progress(), changed: "need", want: nil},
+		"the unpublished need": {progress: course.preparing.progress(), changed: "need", want: nil},
 		"a final price on paper": {
-			progress: c.opened.progress(),
+			progress: course.opened.progress(),
 			changed:  "final_paper",
 			want:     []string{string(procedure.StreetHead)},
 		},
-		"enough bidders":              {progress: c.opened.progress(), changed: "enough", want: []string{Decided}},
+		"enough bidders":              {progress: course.opened.progress(), changed: "enough", want: []string{Decided}},
 		"those of an earlier round":   {progress: restarted.invite().progress(), changed: "enough", want: nil},
-		"the first before the report": {progress: c.opened.progress(), changed: "first", want: nil},
-		"the first":                   {progress: c.evaluated.progress(), changed: "first", want: []string{Decided}},
+		"the first before the report": {progress: course.opened.progress(), changed: "first", want: nil},
+		"the first":                   {progress: course.evaluated.progress(), changed: "first", want: []string{Decided}},
 		"a notified winner": {
-			progress: c.awarded.progress(),
+			progress: course.awarded.progress(),
 			changed:  "first",
 			want:     []string{Decided, string(procedure.PurchaseOffice)},
 		},
 		"one below the limit":        {progress: quoted.progress(), changed: "first", want: []string{Decided}},
-		"the order behind the first": {progress: c.evaluated.progress(), changed: "order", want: nil},
+		"the order behind the first": {progress: course.evaluated.progress(), changed: "order", want: nil},
 		"the order at the second": {
-			progress: c.evaluated.answer(Award, Next).propose(2).progress(),
+			progress: course.evaluated.answer(Award, Next).propose(2).progress(),
 			changed:  "order",
 			want:     []string{Decided},
 		},
 		"the order of a failed tender": {
-			progress: c.evaluated.answer(Award, Next).fail().progress(),
+			progress: course.evaluated.answer(Award, Next).fail().progress(),
 			changed:  "order",
 			want:     []string{Decided},
 		},

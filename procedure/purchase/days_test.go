@@ -241,7 +241,7 @@ func TestSettles(t *testing.T) {
 			Milestones: append(all, purchasing.BookedMilestone{Name: "下半年", Due: day(t, "2027-11-30"), Unjudged: true}),
 		}
 	}
-	for name, r := range map[string]struct {
+	for name, test := range map[string]struct {
 		stage      string
 		events     []procedure.Event
 		book       *purchasing.ContractBook
@@ -298,18 +298,18 @@ func TestSettles(t *testing.T) {
 		},
 		"nothing is": {stage: Archive.Name, book: &purchasing.ContractBook{}},
 	} {
-		s, err := Hooks(purchased{form: homeCare(t), events: r.events, book: r.book}).
-			Settles(t.Context(), "XW-CG-1", r.stage)
+		s, err := Hooks(purchased{form: homeCare(t), events: test.events, book: test.book}).
+			Settles(t.Context(), "XW-CG-1", test.stage)
 		require.NoError(t, err, name)
-		if r.code == "" {
+		if test.code == "" {
 			require.Nil(t, s.Lacks, name)
-			require.Equal(t, r.says, s.Says, name)
+			require.Equal(t, test.says, s.Says, name)
 			require.False(t, s.Closes, "%s: in version 1 the clerk answers", name)
 			continue
 		}
 		require.NotNil(t, s.Lacks, name)
-		require.Equal(t, r.code, s.Lacks.Code, name)
-		require.Contains(t, s.Lacks.Message, r.says, name)
+		require.Equal(t, test.code, s.Lacks.Code, name)
+		require.Contains(t, s.Lacks.Message, test.says, name)
 	}
 	s, err := Hooks(purchased{}).Settles(t.Context(), "XW-CG-1", Opening.Name)
 	require.NoError(t, err)

@@ -64,73 +64,73 @@ func (d *discloser) processID(failures int) string {
 
 // addPosting converts a posted notice, or the end of the case, to open data and appends it. It skips those
 // without open data.
-func (d *discloser) addPosting(p purchasing.Posting) error {
-	f, err := Parse(p.Form)
+func (d *discloser) addPosting(posting purchasing.Posting) error {
+	form, err := Parse(posting.Form)
 	if err != nil {
 		return err
 	}
 	var published Publication // stays zero for the end of the case
-	if i := slices.IndexFunc(d.state.Publications, func(o Publication) bool { return o.Index == p.Index }); i >= 0 {
+	if i := slices.IndexFunc(d.state.Publications, func(o Publication) bool { return o.Index == posting.Index }); i >= 0 {
 		published = d.state.Publications[i]
 	}
-	n := p.Notice(d.processID(d.failures))
-	n.Agency, n.Repeats = oneLine(f.Agency.Name), published.Repeats
+	notice := posting.Notice(d.processID(d.failures))
+	notice.Agency, notice.Repeats = oneLine(form.Agency.Name), published.Repeats
 	if d.failures > 0 {
-		n.Retries = d.processID(d.failures - 1)
+		notice.Retries = d.processID(d.failures - 1)
 	} else {
-		n.Lot = d.lot
+		notice.Lot = d.lot
 	}
 	switch {
-	case p.What == NoticeNeed:
-		n.Step = purchasing.Planned
-		n.Title = f.Title
-		n.Need = f.Need
-	case p.What == NoticeIntent:
-		n.Step = purchasing.Planned
-		n.Title = f.Title
-		n.Need = f.Need
-		n.Budget = f.Budget
-	case p.What == NoticeStart:
-		f.addInvitationFacts(&n, purchasing.Invited)
-		d.addEvaluationTerms(&n, f)
-	case p.What == NoticeChange:
-		f.addInvitationFacts(&n, purchasing.Amended)
-		d.addEvaluationTerms(&n, f)
-	case awardedPlace(p.What) > 0:
-		n.Step = purchasing.Awarded
-		d.addAward(&n, f, published.Result)
-		if len(n.Awards) > 0 {
-			n.Tenderers = f.tenderers()
+	case posting.What == NoticeNeed:
+		notice.Step = purchasing.Planned
+		notice.Title = form.Title
+		notice.Need = form.Need
+	case posting.What == NoticeIntent:
+		notice.Step = purchasing.Planned
+		notice.Title = form.Title
+		notice.Need = form.Need
+		notice.Budget = form.Budget
+	case posting.What == NoticeStart:
+		form.addInvitationFacts(&notice, purchasing.Invited)
+		d.addEvaluationTerms(&notice, form)
+	case posting.What == NoticeChange:
+		form.addInvitationFacts(&notice, purchasing.Amended)
+		d.addEvaluationTerms(&notice, form)
+	case awardedPlace(posting.What) > 0:
+		notice.Step = purchasing.Awarded
+		d.addAward(&notice, form, published.Result)
+		if len(notice.Awards) > 0 {
+			notice.Tenderers = form.tenderers()
 		}
-	case p.What == NoticeContract:
+	case posting.What == NoticeContract:
 		if d.Renews != "" && d.award == "" { // a renewal has no earlier notice
-			f.addInvitationFacts(&n, purchasing.Contracted)
-			n.Renewal = "原合同的采购方式是" + f.Channel.Label() + "。" + n.Renewal
-			n.Channel = rules.SoleSource
-			d.addAward(&n, f, published.Result)
+			form.addInvitationFacts(&notice, purchasing.Contracted)
+			notice.Renewal = "原合同的采购方式是" + form.Channel.Label() + "。" + notice.Renewal
+			notice.Channel = rules.SoleSource
+			d.addAward(&notice, form, published.Result)
 		}
-		n.Step = purchasing.Contracted
-		n.Award = d.award
+		notice.Step = purchasing.Contracted
+		notice.Award = d.award
 		d.contracted = true
-		n.Contract = &purchasing.PublicContract{
-			Number: oneLine(cmp.Or(f.Booked.Number, f.ContractNo)),
-			Title:  f.Title,
-			Signed: f.signingDay(published.Signed),
-			Term:   f.serviceTerm(),
+		notice.Contract = &purchasing.PublicContract{
+			Number: oneLine(cmp.Or(form.Booked.Number, form.ContractNo)),
+			Title:  form.Title,
+			Signed: form.signingDay(published.Signed),
+			Term:   form.serviceTerm(),
 		}
-	case p.What == NoticeVoid && published.Void != Voiding{}: // a correction has resumed the tender
+	case posting.What == NoticeVoid && published.Void != Voiding{}: // a correction has resumed the tender
 		return nil
-	case p.What == NoticeVoid && !p.Last:
-		n.Step, n.Withdrawn = purchasing.Failed, d.withdrawAward()
+	case posting.What == NoticeVoid && !posting.Last:
+		notice.Step, notice.Withdrawn = purchasing.Failed, d.withdrawAward()
 		d.failures++
-		d.announced, d.Notices = false, append(d.Notices, n)
+		d.announced, d.Notices = false, append(d.Notices, notice)
 		return nil
-	case p.What == NoticeVoid || (purchasing.IsAborted(p.Closed) && d.announced && !d.contracted):
-		n.Step, n.Withdrawn = purchasing.Cancelled, d.withdrawAward()
+	case posting.What == NoticeVoid || (purchasing.IsAborted(posting.Closed) && d.announced && !d.contracted):
+		notice.Step, notice.Withdrawn = purchasing.Cancelled, d.withdrawAward()
 	default:
 		return nil
 	}
-	d.announced, d.Notices = true, append(d.Notices, n)
+	d.announced, d.Notices = true, append(d.Notices, notice)
 	return nil
 }
 

@@ -20,7 +20,7 @@ func (f Form) ProjectNumber(number string) string {
 
 // projectFacts returns the facts of a form that documents print. number is that of its case.
 func (f Form) projectFacts(number string) purchasing.Project {
-	p := purchasing.Project{
+	project := purchasing.Project{
 		Number:         f.ProjectNumber(number),
 		Title:          f.Title,
 		Need:           f.Need,
@@ -48,7 +48,7 @@ func (f Form) projectFacts(number string) purchasing.Project {
 		Industry:       f.Industry,
 	}
 	for n, l := range f.Lots {
-		p.Lots = append(p.Lots, purchasing.LotTerms{
+		project.Lots = append(project.Lots, purchasing.LotTerms{
 			Title:       l.Title,
 			Need:        l.Need,
 			Communities: l.Communities,
@@ -58,21 +58,21 @@ func (f Form) projectFacts(number string) purchasing.Project {
 		})
 	}
 	if f.isCompetitive() {
-		p.SmallOnly = f.Reserve == KeptWhole
-		p.Deduction = f.Deduction
-		p.ConsortiumDeduction = f.consortiumRate()
-		_, p.TieRule = tieRule(f.Channel)
+		project.SmallOnly = f.Reserve == KeptWhole
+		project.Deduction = f.Deduction
+		project.ConsortiumDeduction = f.consortiumRate()
+		_, project.TieRule = tieRule(f.Channel)
 		if f.Reserve == KeptPart {
-			p.Reserved = f.Kept
+			project.Reserved = f.Kept
 		}
 		if f.Reserve == KeptPart || f.Reserve == KeptWhole {
-			p.ReservedSmall = f.KeptSmall
+			project.ReservedSmall = f.KeptSmall
 		}
 	}
 	if isScored(f.Channel) {
-		p.Weight, p.Criteria = f.Weight, f.Criteria
+		project.Weight, project.Criteria = f.Weight, f.Criteria
 	}
-	return p
+	return project
 }
 
 // BidOf converts a row of the evaluation table to a dossier's bid.

@@ -55,46 +55,46 @@ func (f Form) consortiumRow(o Offer) blocks.Body {
 // writeResult writes the result notice, which names the committee and, as the winner, the candidate at that
 // place of the ranking.
 func (n *notice) writeResult(place int) {
-	f, award := n.form, n.form.awardWord()
+	form, award := n.form, n.form.awardWord()
 	n.Item("项目编号", n.projectNumber())
 	n.Item("项目名称", n.projectTitle())
-	won, found := f.candidateAt(n.state.rule, place)
+	won, found := form.candidateAt(n.state.rule, place)
 	if !found { // an earlier release counted an invalid offer among the candidates
 		n.Section(award+"信息", blocks.Text("没有可以"+award+"的供应商"))
 		return
 	}
-	standings := f.standings(n.state, nil)
-	firm := f.firmOf(won)
-	n.facts.Winner = &NamedWinner{Name: firm.Name, Code: firm.Code, Supplier: f.supplierName(won), Price: won.Price}
+	standings := form.standings(n.state, nil)
+	firm := form.firmOf(won)
+	n.facts.Winner = &NamedWinner{Name: firm.Name, Code: firm.Code, Supplier: form.supplierName(won), Price: won.Price}
 	n.facts.Files = strings.TrimSpace(won.Declared) != ""
 	row, _ := standings.RowOf(firm)
 	score := Field("评审总得分", row.Total)
-	if !standings.Scored && f.isCompetitive() && row.Evaluated != "" {
+	if !standings.Scored && form.isCompetitive() && row.Evaluated != "" {
 		score = Field("评审报价（价格扣除以后）", row.Evaluated+" 元")
 	}
 	n.Section(
 		award+"信息",
-		Field("供应商名称", f.supplierName(won)),
+		Field("供应商名称", form.supplierName(won)),
 		Field("统一社会信用代码", firm.Code),
-		f.consortiumRow(won),
-		Field("供应商地址", oneLine(f.currentAwardee(n.state.StaleAwardee).Address)),
+		form.consortiumRow(won),
+		Field("供应商地址", oneLine(form.currentAwardee(n.state.StaleAwardee).Address)),
 		Field(award+"金额", inYuan(won.Price)),
 		score,
 	)
 	n.Section(
 		"主要标的信息",
-		Field("名称", oneLine(f.Item)),
-		Field("服务范围、要求和标准", f.Need),
+		Field("名称", oneLine(form.Item)),
+		Field("服务范围、要求和标准", form.Need),
 		Field("服务时间", n.servicePeriodText()),
 		n.placeRow(),
 	)
-	if f.Channel == rules.SoleSource {
-		n.Item("单一来源采购人员名单", f.committeeText())
+	if form.Channel == rules.SoleSource {
+		n.Item("单一来源采购人员名单", form.committeeText())
 	} else {
-		n.Item("评审专家名单", f.committeeText())
+		n.Item("评审专家名单", form.committeeText())
 	}
-	n.Item("代理服务收费标准及金额", f.feeLine())
-	if UnderProcurementLaw(f.Channel) {
+	n.Item("代理服务收费标准及金额", form.feeLine())
+	if UnderProcurementLaw(form.Channel) {
 		n.Section("公告期限", blocks.Text(n.periodText("result_notice")))
 	} else {
 		n.Section("公告期限", blocks.Text(n.periodText("display")))
@@ -109,10 +109,10 @@ func (n *notice) writeResult(place int) {
 		cause := cmp.Or(last.Void.Cause, remedyUpheld)
 		notes = append(notes, cause+"，"+voided)
 	}
-	if slices.Contains(f.tiedLabels(n.state.rule), f.offerLabel(won)) && f.TieBy != "" {
-		notes = append(notes, "与其他供应商并列，"+tieBreakTitles[f.TieBy]+"确定名次。")
+	if slices.Contains(form.tiedLabels(n.state.rule), form.offerLabel(won)) && form.TieBy != "" {
+		notes = append(notes, "与其他供应商并列，"+tieBreakTitles[form.TieBy]+"确定名次。")
 	}
-	if UnderProcurementLaw(f.Channel) {
+	if UnderProcurementLaw(form.Channel) {
 		notes = append(notes, fmt.Sprintf(
 			"对结果有异议的，可以在公告期限届满之日起 %d 个工作日内，书面向采购人提出质疑。",
 			n.state.pack.Figures["challenge"].Value,

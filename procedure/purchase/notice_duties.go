@@ -68,18 +68,18 @@ func (s State) nextInvitation(after Publication, placed map[string]calendar.Date
 	return calendar.Date{}
 }
 
-// recountPeriod recounts the legal period that p starts, from p's day in the designated medium (placed), and
+// recountPeriod recounts the legal period that publication starts, from publication's day in the designated medium (placed), and
 // explains the result in text. short is true if the period was cut short or must still be waited for. text is empty
-// if p starts no period.
+// if publication starts no period.
 func (n *notice) recountPeriod(
-	cal *calendar.Calendar, p Publication, placed map[string]calendar.Date,
+	cal *calendar.Calendar, publication Publication, placed map[string]calendar.Date,
 ) (text string, short bool, err error) {
 	const kept, report = "期限仍然足够。", "期限不足，请向财政部门报告。"
-	f, s := n.form, n.state
-	what, day := p.What, placed[p.Notice]
+	form, state := n.form, n.state
+	what, day := publication.What, placed[publication.Notice]
 	figure := func(key string) int { return int(n.state.pack.Figures[key].Value) }
 	if what == NoticeIntent {
-		first, began := day.AddDays(figure("intent")), s.nextInvitation(p, placed)
+		first, began := day.AddDays(figure("intent")), state.nextInvitation(publication, placed)
 		text = fmt.Sprintf("从那天算起，最早%s才能发布采购公告：", first.Long())
 		switch {
 		case began.IsZero():
@@ -93,21 +93,21 @@ func (n *notice) recountPeriod(
 	if place == 0 && what != NoticeStart && what != NoticeChange {
 		return "", false, nil
 	}
-	if p.Round < len(s.Rounds) || (place > 0 && place != s.Result().Place) {
+	if publication.Round < len(state.Rounds) || (place > 0 && place != state.Result().Place) {
 		return "这次采购或者这个结果已经作废。", false, nil
 	}
 	if place > 0 {
 		last, _ := cal.AddWorkdays(day, figure("result_notice")+figure("challenge"))
 		text = fmt.Sprintf("从那天算起，供应商到%s都可以质疑：", last.Long())
-		switch signed := f.signingDay(s.Days[Signed]); {
-		case !s.Contracted:
+		switch signed := form.signingDay(state.Days[Signed]); {
+		case !state.Contracted:
 			return text + "此前的质疑须受理，请过了那一天再签订合同。", true, nil
 		case !signed.After(last):
 			return text + "合同签订时质疑期还没有满，此前的质疑须受理。", true, nil
 		}
 		return text + kept, false, nil
 	}
-	draft := planning.Draft{Channel: f.Channel, Start: day, Chosen: map[string]calendar.Date{Open: f.Open}}
+	draft := planning.Draft{Channel: form.Channel, Start: day, Chosen: map[string]calendar.Date{Open: form.Open}}
 	plan, err := planning.MakePlan(cal, draft, n.state.pack)
 	if err != nil {
 		return "", false, err
@@ -122,16 +122,16 @@ func (n *notice) recountPeriod(
 	} else {
 		open, _ := plan.Step(Open)
 		text = fmt.Sprintf("从那天算起，最早%s才能%s：",
-			open.Earliest.Long(), map[bool]string{true: "协商", false: "截止"}[f.Channel == rules.SoleSource])
-		if !f.Open.Before(open.Earliest) {
+			open.Earliest.Long(), map[bool]string{true: "协商", false: "截止"}[form.Channel == rules.SoleSource])
+		if !form.Open.Before(open.Earliest) {
 			return text + kept, false, nil
 		}
 	}
 	switch {
-	case f.Channel == rules.SoleSource && s.currentRound().Opening == nil:
+	case form.Channel == rules.SoleSource && state.currentRound().Opening == nil:
 		return text + "此前的异议须受理，请等到那一天。", true, nil
-	case slices.ContainsFunc(s.Entries, func(e procedure.StageEntry) bool {
-		return e.Index > p.Index && e.Stage == Open
+	case slices.ContainsFunc(state.Entries, func(e procedure.StageEntry) bool {
+		return e.Index > publication.Index && e.Stage == Open
 	}):
 		return text + report, true, nil
 	}

@@ -69,12 +69,12 @@ func (f Form) closingInBeijingTime() string {
 
 // writeInvitation writes the invitation to submit offers or, for a single-source purchase, the single-source notice.
 func (n *notice) writeInvitation() {
-	f := n.form
-	if f.Channel == rules.SoleSource {
+	form := n.form
+	if form.Channel == rules.SoleSource {
 		n.writeSoleSource()
 		return
 	}
-	offer, page := f.offerWord()+"文件", "采购人的供应商网页 "+PagePath+n.state.Pinned.Case
+	offer, page := form.offerWord()+"文件", "采购人的供应商网页 "+PagePath+n.state.Pinned.Case
 	title, again := n.projectTitle(), ""
 	if round := len(n.state.Rounds); round > 1 {
 		title += fmt.Sprintf("（第 %d 次）", round)
@@ -83,60 +83,60 @@ func (n *notice) writeInvitation() {
 	if slices.ContainsFunc(n.state.listRefusals(), refusal.isBarred) {
 		again += "此前成交后拒绝签订合同的供应商不得参加。"
 	}
-	n.facts.Scoring = f.isCompetitive()
-	documents := planning.TitlesOf(f.Channel).Documents
+	n.facts.Scoring = form.isCompetitive()
+	documents := planning.TitlesOf(form.Channel).Documents
 	n.Text(
 		"项目概况",
-		fmt.Sprintf("%s的潜在供应商应获取%s，并于 %s前提交%s。", title, documents, f.closingInBeijingTime(), offer),
+		fmt.Sprintf("%s的潜在供应商应获取%s，并于 %s前提交%s。", title, documents, form.closingInBeijingTime(), offer),
 		again,
 	)
 	n.Section(
 		"项目基本情况",
 		Field("项目编号", n.projectNumber()),
 		Field("项目名称", title),
-		Field("采购方式", f.Channel.Label()),
-		Field("预算金额", inYuan(f.Budget)),
-		Field("最高限价", f.ceilingText()),
-		Field("采购需求", f.Need),
-		blocks.Text(f.LotsText()),
+		Field("采购方式", form.Channel.Label()),
+		Field("预算金额", inYuan(form.Budget)),
+		Field("最高限价", form.ceilingText()),
+		Field("采购需求", form.Need),
+		blocks.Text(form.LotsText()),
 		Field("合同履行期限", n.servicePeriodText()),
 		n.placeRow(),
-		Field("续签", f.RenewalText()),
-		Field("本项目是否接受联合体", map[bool]string{true: "是", false: "否"}[f.AdmitsConsortia()]),
+		Field("续签", form.RenewalText()),
+		Field("本项目是否接受联合体", map[bool]string{true: "是", false: "否"}[form.AdmitsConsortia()]),
 	)
-	if UnderProcurementLaw(f.Channel) {
+	if UnderProcurementLaw(form.Channel) {
 		n.Section("申请人的资格要求", blocks.Text(
 			"1. 满足《中华人民共和国政府采购法》第二十二条规定。",
-			"2. 落实政府采购政策需满足的资格要求："+f.reserveText(),
-			"3. 本项目的特定资格要求："+procedure.FullStop(cmp.Or(strings.TrimSpace(f.Qualifications), "见"+documents)),
+			"2. 落实政府采购政策需满足的资格要求："+form.reserveText(),
+			"3. 本项目的特定资格要求："+procedure.FullStop(cmp.Or(strings.TrimSpace(form.Qualifications), "见"+documents)),
 		))
 	} else {
-		n.Section("申请人的资格要求", blocks.Text(cmp.Or(strings.TrimSpace(f.Qualifications), "见"+documents+"。")))
+		n.Section("申请人的资格要求", blocks.Text(cmp.Or(strings.TrimSpace(form.Qualifications), "见"+documents+"。")))
 	}
 	n.Section("获取"+documents, Field("时间", "自本公告发布之时起至截止时间"), Field("地点", page),
 		Field("方式", "网上下载，不用登录"), Field("售价", "0 元"))
 	submit := "在" + page + " 注册、登录后网上递交"
-	if len(f.Lots) > 0 {
+	if len(form.Lots) > 0 {
 		submit += "，每个采购包分别递交"
 	}
-	n.Section(offer+"提交", Field("截止时间", f.closingInBeijingTime()), Field("方式", submit),
-		Field("纸质文件递交地点", oneLine(f.Place)))
-	n.Section("开启", Field("时间", f.closingInBeijingTime()), Field("地点", oneLine(f.Place)))
+	n.Section(offer+"提交", Field("截止时间", form.closingInBeijingTime()), Field("方式", submit),
+		Field("纸质文件递交地点", oneLine(form.Place)))
+	n.Section("开启", Field("时间", form.closingInBeijingTime()), Field("地点", oneLine(form.Place)))
 	period := "自本公告发布之日起至截止时间。"
-	if f.Channel == rules.Tender {
+	if form.Channel == rules.Tender {
 		period = n.periodText("tender_notice")
 	}
 	n.Section("公告期限", blocks.Text(period))
 	n.Section(
 		"其他补充事宜",
-		Field("保证金", f.depositText()),
+		Field("保证金", form.depositText()),
 		blocks.Text(n.depositTerms()),
-		Field("中小企业划分标准所属行业", f.Industry),
-		Field("付款方式", f.Rhythm.Title()),
-		Field("预付款", rateText(f.AdvanceRate)),
-		Field("履约保证金", rateText(f.BondRate)),
-		Field("代理服务费", f.feeLine()),
-		blocks.Text(f.scoringParagraph(n.state)),
+		Field("中小企业划分标准所属行业", form.Industry),
+		Field("付款方式", form.Rhythm.Title()),
+		Field("预付款", rateText(form.AdvanceRate)),
+		Field("履约保证金", rateText(form.BondRate)),
+		Field("代理服务费", form.feeLine()),
+		blocks.Text(form.scoringParagraph(n.state)),
 	)
 	n.writeContacts()
 }

@@ -67,34 +67,34 @@ func answeredWith(t *testing.T, stage string, f *Form) procedure.Event {
 
 func TestNoticesHaveTheirContents(t *testing.T) {
 	t.Parallel()
-	f := homeCare(t)
-	f.Ceiling, f.Deposit, f.OpenAt, f.Qualifications, f.ContractNo = 950_000_00, 10_000_00, "09:30", "有食品经营许可证", "HT-7"
-	f.Agency = Agency{Name: "公正代理", Address: "东街 2 号", Phone: "5550111", Fee: 8_000_00, WinnerPays: true}
-	f.SignedOn, f.Checked[1] = day(t, "2026-11-18"), Checked{
+	form := homeCare(t)
+	form.Ceiling, form.Deposit, form.OpenAt, form.Qualifications, form.ContractNo = 950_000_00, 10_000_00, "09:30", "有食品经营许可证", "HT-7"
+	form.Agency = Agency{Name: "公正代理", Address: "东街 2 号", Phone: "5550111", Fee: 8_000_00, WinnerPays: true}
+	form.SignedOn, form.Checked[1] = day(t, "2026-11-18"), Checked{
 		Item:   "助浴",
 		Passed: true,
 		Note:   "减价接收，2,800.00 元减为 1,000.00 元：少做一半",
 	}
-	f.Booked = Booked{
+	form.Booked = Booked{
 		Day:       day(t, "2027-06-01"),
 		Group:     []string{"周六", "王居民"},
 		Asked:     20,
 		Satisfied: 18,
 		Opinion:   "菜再软些",
 	}
-	f.Bidders[2].Members = []purchasing.ConsortiumMember{
+	form.Bidders[2].Members = []purchasing.ConsortiumMember{
 		{Name: "丙", Share: 60, Small: true},
 		{Name: "戊", Share: 40, Small: true},
 	}
-	result := written(t, f, "result-1")
+	result := written(t, form, "result-1")
 	says(t, result, "供应商名称：联合体（丙、戊）\n", "联合体成员：丙（牵头方）、戊", "供应商地址：春晖路 8 号", "成交金额：912,000.00 元", "评审总得分：", "评审专家名单：一",
 		"8,000.00 元，由成交供应商支付", "自本公告发布之日起 1 个工作日", "《中小企业声明函》：微型企业", "名称：公正代理")
-	require.True(t, f.noticeNamesWinner(result, f.Offers[2]))
-	require.False(t, f.noticeNamesWinner(result, f.Offers[1]))
+	require.True(t, form.noticeNamesWinner(result, form.Offers[2]))
+	require.False(t, form.noticeNamesWinner(result, form.Offers[1]))
 	require.NotContains(t, result, "864,000", "the prices of the others are not public")
-	says(t, written(t, f, "result-2"), "供应商名称：乙\n", "由第 2 名候选供应商成交")
+	says(t, written(t, form, "result-2"), "供应商名称：乙\n", "由第 2 名候选供应商成交")
 	for what, contents := range map[string][]string{
-		NoticeNeed:   {f.Need, "即日起至 2026年10月30日", "联系电话：010-5550100"},
+		NoticeNeed:   {form.Need, "即日起至 2026年10月30日", "联系电话：010-5550100"},
 		NoticeIntent: {"预算金额：960,000.00 元（96 万元）", "预计采购时间：2026年11月", "初步安排"},
 		NoticeStart: {
 			"一、项目基本情况", "最高限价：950,000.00 元", "是否接受联合体：是", "不专门面向中小企业", "特定资格要求：有食品经营许可证", "三、获取磋商文件",
@@ -109,18 +109,18 @@ func TestNoticesHaveTheirContents(t *testing.T) {
 			"第 1 期（共 2 期）", "验收日期：2027年6月1日", "周六、王居民", "20 人参加验收，18 人满意", "送餐：合格\n助浴：减价接收，2,800.00 元减为 1,000.00 元",
 		},
 	} {
-		says(t, written(t, f, what, postedOn(t, "2026-10-23", "result-1", result)), contents...)
+		says(t, written(t, form, what, postedOn(t, "2026-10-23", "result-1", result)), contents...)
 	}
 	for _, what := range []string{NoticeNeed, NoticeIntent, NoticeStart, NoticeChange, NoticeVoid} {
-		require.NotRegexp(t, "丙|912,000|一、二、三", written(t, f, what), "%s names no bidder and no expert", what)
+		require.NotRegexp(t, "丙|912,000|一、二、三", written(t, form, what), "%s names no bidder and no expert", what)
 	}
-	says(t, written(t, f, NoticeStart), "以非现金形式交纳", "未成交的，自成交通知书发出之日起 5 个工作日内退还", "自合同签订之日起 5 个工作日内退还")
-	says(t, written(t, f, NoticeVoid), "保证金，自本公告发布之日起 5 个工作日内退还")
-	f.Deposit = 0
-	says(t, written(t, f, NoticeStart), "保证金：不收取")
-	require.NotContains(t, written(t, f, NoticeStart)+written(t, f, NoticeVoid), "退还")
-	f.Channel, f.Weight = rules.Negotiation, 0
-	says(t, written(t, f, "result-1"), "供应商名称：乙\n", "评审报价（价格扣除以后）：777,600.00 元")
+	says(t, written(t, form, NoticeStart), "以非现金形式交纳", "未成交的，自成交通知书发出之日起 5 个工作日内退还", "自合同签订之日起 5 个工作日内退还")
+	says(t, written(t, form, NoticeVoid), "保证金，自本公告发布之日起 5 个工作日内退还")
+	form.Deposit = 0
+	says(t, written(t, form, NoticeStart), "保证金：不收取")
+	require.NotContains(t, written(t, form, NoticeStart)+written(t, form, NoticeVoid), "退还")
+	form.Channel, form.Weight = rules.Negotiation, 0
+	says(t, written(t, form, "result-1"), "供应商名称：乙\n", "评审报价（价格扣除以后）：777,600.00 元")
 }
 
 func TestSoleSourceNotice(t *testing.T) {

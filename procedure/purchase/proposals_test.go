@@ -52,9 +52,9 @@ func TestNoProposedValueDrawsAFinding(t *testing.T) {
 	for _, budget := range []int64{600_000_00, 2_400_000_00} {
 		for filed := day(t, "2026-06-01"); filed.Before(day(t, "2026-09-01")); filed = filed.AddDays(5) {
 			sample := homeCare(t)
-			r := &trial{t: t, c: contextOf(t, filed.String())}
-			r.c.Days, r.c.Stored = map[string]calendar.Date{}, Form{}
-			r.Form = Form{
+			thisTrial := &trial{t: t, c: contextOf(t, filed.String())}
+			thisTrial.c.Days, thisTrial.c.Stored = map[string]calendar.Date{}, Form{}
+			thisTrial.Form = Form{
 				Version:     versions.Latest(),
 				Title:       sample.Title,
 				Item:        sample.Item,
@@ -67,36 +67,36 @@ func TestNoProposedValueDrawsAFinding(t *testing.T) {
 				Reserve:     KeptOpen,
 				KeptWhy:     sample.KeptWhy,
 			}
-			r.answersQuietly("", filed, func() {})
-			r.answersQuietly(Need.Name, filed.AddDays(8), func() { r.Asked, r.Heard = sample.Asked, sample.Heard })
-			require.Equal(t, []string{usualIndustry, "服务期满一次验收、支付"}, []string{r.Industry, r.Rhythm.Title()})
-			r.answersQuietly(Invitation.Name, r.Start, func() {})
-			r.c.ScoringPublished = true
-			for i, name := range r.Asked {
-				r.c.Offered = append(r.c.Offered, purchasing.OpenedOffer{
+			thisTrial.answersQuietly("", filed, func() {})
+			thisTrial.answersQuietly(Need.Name, filed.AddDays(8), func() { thisTrial.Asked, thisTrial.Heard = sample.Asked, sample.Heard })
+			require.Equal(t, []string{usualIndustry, "服务期满一次验收、支付"}, []string{thisTrial.Industry, thisTrial.Rhythm.Title()})
+			thisTrial.answersQuietly(Invitation.Name, thisTrial.Start, func() {})
+			thisTrial.c.ScoringPublished = true
+			for i, name := range thisTrial.Asked {
+				thisTrial.c.Offered = append(thisTrial.c.Offered, purchasing.OpenedOffer{
 					Name: name,
 					Code: []string{codeA, codeC, codeD}[i],
 					Fen:  budget - int64(i+1)*10_000_00,
 				})
 			}
-			r.answersQuietly(Open, r.Open, func() {
-				for i := range r.Bidders {
-					r.Bidders[i].Passed = true
+			thisTrial.answersQuietly(Open, thisTrial.Open, func() {
+				for i := range thisTrial.Bidders {
+					thisTrial.Bidders[i].Passed = true
 				}
 			})
-			r.takeProposals(Reported)
-			for _, f := range Check(r.Form, Reported, r.c).Findings {
+			thisTrial.takeProposals(Reported)
+			for _, f := range Check(thisTrial.Form, Reported, thisTrial.c).Findings {
 				require.True(t, f.Level == procedure.Fine || f.Field == "judges" || f.Field == "sheets",
 					"nothing is typed yet: %v", f)
 			}
-			r.answersQuietly(Reported, r.Open, func() {
-				r.Judges = sample.Judges
-				for i, o := range r.Offers {
+			thisTrial.answersQuietly(Reported, thisTrial.Open, func() {
+				thisTrial.Judges = sample.Judges
+				for i, o := range thisTrial.Offers {
 					if o.Price == 0 {
-						r.Offers[i].Price = r.Bidders[i].Price - 1_000_00
+						thisTrial.Offers[i].Price = thisTrial.Bidders[i].Price - 1_000_00
 					}
-					for _, judge := range r.Judges {
-						r.Sheets = append(r.Sheets, purchasing.Sheet{
+					for _, judge := range thisTrial.Judges {
+						thisTrial.Sheets = append(thisTrial.Sheets, purchasing.Sheet{
 							Expert: judge.Name,
 							Bidder: o.Name,
 							Marks:  "40 20 10",
@@ -105,7 +105,7 @@ func TestNoProposedValueDrawsAFinding(t *testing.T) {
 					}
 				}
 			})
-			r.answersQuietly(Signed, r.From.AddDays(-1), func() {})
+			thisTrial.answersQuietly(Signed, thisTrial.From.AddDays(-1), func() {})
 		}
 	}
 }

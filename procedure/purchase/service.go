@@ -101,22 +101,22 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 	if err != nil {
 		return nil, err
 	}
-	r, err := Read(ctx, i, number)
-	if err != nil || r == nil {
+	record, err := Read(ctx, i, number)
+	if err != nil || record == nil {
 		return nil, err
 	}
 	if stage == ContractChange.Name {
-		return settleChange(book, r.State.History), nil
+		return settleChange(book, record.State.History), nil
 	}
 	if stage == Rectify.Name {
-		return r.Form.settleRework(r.State, book), nil
+		return record.Form.settleRework(record.State, book), nil
 	}
 	if book == nil {
 		return purchasing.BlockStage("", "purchase.unregistered",
 			"合同还没有登记。验收、支付和解除登记在合同里，这里直接读取。"), nil
 	}
 	if stage == Restatement.Name || stage == Payment.Name || stage == Archive.Name {
-		if s := SettleRestatements(r.State.History, stage, book); s != nil {
+		if s := SettleRestatements(record.State.History, stage, book); s != nil {
 			return s, nil
 		}
 	}
@@ -143,9 +143,9 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 		return &purchasing.Settlement{
 			Says:   says + strings.Join(book.Returns, ""),
 			Answer: procedure.Submit,
-			Closes: !r.Form.Has(purchasing.LedgerByHand),
+			Closes: !record.Form.Has(purchasing.LedgerByHand),
 		}, nil
-	case stage == stageAnnouncingTermination(r.Form).Name && len(CollectVerdicts(book.Milestones)) > 0:
+	case stage == stageAnnouncingTermination(record.Form).Name && len(CollectVerdicts(book.Milestones)) > 0:
 		// the termination has ended the tasks that publish them
 		return &purchasing.Settlement{
 			Says: oneLine(book.Termination + "验收结果：" + verdictText(CollectVerdicts(book.Milestones)) + "。"),
@@ -158,7 +158,7 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 	case stage == Archive.Name:
 		return &purchasing.Settlement{}, nil
 	}
-	return r.Form.settlePart(r.State, stage, book), nil
+	return record.Form.settlePart(record.State, stage, book), nil
 }
 
 // settlePart returns a refusal until the ledger has the acceptance or payment that stage records for the contract's

@@ -19,21 +19,21 @@ func standingsOf(t *testing.T, f Form, opened ...purchasing.OpenedOffer) purchas
 
 func TestStandings(t *testing.T) {
 	t.Parallel()
-	f := sheeted(t)
-	f.Weight, f.Deduction, f.Reserve = 20, 10, KeptOpen
-	f.Bidders = []Bidder{
+	form := sheeted(t)
+	form.Weight, form.Deduction, form.Reserve = 20, 10, KeptOpen
+	form.Bidders = []Bidder{
 		{Name: "甲", Passed: true},
 		{Name: "乙", Passed: true},
 		{Name: "丙", Passed: true},
 		{Name: "丁", Why: "没有执照"},
 		{Name: "戊", Passed: true},
 	}
-	f.Offers = []Offer{
+	form.Offers = []Offer{
 		{Name: "甲", Price: 900_000_00},
 		{Name: "乙", Price: 900_000_05, Small: true},
 		{Name: "丙", Price: 500_000_00, Void: true, Proof: "没有盖章"},
 	}
-	s := standingsOf(t, f, purchasing.OpenedOffer{Name: "乙", Code: codeA, Fen: 950_000_00})
+	s := standingsOf(t, form, purchasing.OpenedOffer{Name: "乙", Code: codeA, Fen: 950_000_00})
 
 	second, found := s.RowOf(identity.Firm{Code: codeA})
 	require.True(t, found)
@@ -54,7 +54,7 @@ func TestStandings(t *testing.T) {
 		},
 	)
 	require.Equal(t, purchasing.MemberMarks{
-		Expert: f.Judges[0].Name,
+		Expert: form.Judges[0].Name,
 		Marks:  []string{"41.5", "30"},
 		Total:  "71.5",
 	}, second.Sheets[0])
@@ -70,10 +70,10 @@ func TestStandings(t *testing.T) {
 		require.Empty(t, b.Total)
 	}
 
-	f.Sheets = slices.DeleteFunc(f.Sheets, func(s purchasing.Sheet) bool {
-		return s.Bidder == "乙" && s.Expert == f.Judges[0].Name
+	form.Sheets = slices.DeleteFunc(form.Sheets, func(s purchasing.Sheet) bool {
+		return s.Bidder == "乙" && s.Expert == form.Judges[0].Name
 	})
-	s = standingsOf(t, f)
+	s = standingsOf(t, form)
 	require.Empty(t, s.Ranked(), "a sheet is missing")
 	require.Equal(t, []string{"94.20", "20.00", ""}, []string{
 		s.Bidders[0].Total,

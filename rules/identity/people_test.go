@@ -30,7 +30,7 @@ func TestCompare(t *testing.T) {
 	t.Parallel()
 	const x, y = "990101197001010015", "990101198502020015"
 	const mask, thin = "990101********0015", "9901***********015"
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		mentions []string
 		yes      int // the question that is answered with yes, -1: none
 		asked    int
@@ -184,13 +184,13 @@ func TestCompare(t *testing.T) {
 		},
 	} {
 		asked := 0
-		got := Compare(mentioned(t, c.mentions...), func(d Doubt) bool {
+		got := Compare(mentioned(t, test.mentions...), func(d Doubt) bool {
 			require.Less(t, d.First, d.Second)
 			asked++
-			return asked-1 == c.yes
+			return asked-1 == test.yes
 		})
-		assert.Equal(t, c.want, got, name)
-		assert.Equal(t, c.asked, asked, name)
+		assert.Equal(t, test.want, got, name)
+		assert.Equal(t, test.asked, asked, name)
 	}
 }
 

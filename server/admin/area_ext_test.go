@@ -26,11 +26,11 @@ func logins(t *testing.T, c *servertest.Client) (all []string) {
 // TestAdministratorsHaveAnArea: outside of his district nothing exists for an administrator, and nothing is done there.
 func TestAdministratorsHaveAnArea(t *testing.T) {
 	t.Parallel()
-	w := servertest.New(t)
-	w.Hires("far", "示例-远一", "HC", procedure.Admin)
-	far := w.As("far")
+	world := servertest.New(t)
+	world.Hires("far", "示例-远一", "HC", procedure.Admin)
+	far := world.As("far")
 	require.Equal(t, []string{"far", "stranger"}, logins(t, far))
-	before := w.Number("SELECT count(*) FROM deeds")
+	before := world.Number("SELECT count(*) FROM deeds")
 	for _, no := range []struct{ method, path, body, code string }{
 		{method: http.MethodPut, path: "/users/clerk", body: `{"password":"Haichao-2026-xy"}`, code: "user.not_found"},
 		{
@@ -56,34 +56,34 @@ func TestAdministratorsHaveAnArea(t *testing.T) {
 		servertest.RefusedWith(t, far.Do(http.MethodPost, "/units", body), http.StatusUnprocessableEntity,
 			"unit.parent")
 	}
-	require.Equal(t, before, w.Number("SELECT count(*) FROM deeds"), "nothing was done")
+	require.Equal(t, before, world.Number("SELECT count(*) FROM deeds"), "nothing was done")
 
 	// Whoever has no post belongs to the district of whoever made the account.
 	require.Equal(t, http.StatusOK,
 		far.Do(http.MethodPost, "/users", `{"id":"newbie","name":"示例-新","password":"Lingqi-2026-ab"}`).Code)
 	require.Contains(t, logins(t, far), "newbie")
-	near := w.As("admin")
+	near := world.As("admin")
 	require.NotContains(t, logins(t, near), "newbie")
 	servertest.RefusedWith(t,
 		near.Do(http.MethodPost, "/posts", `{"user":"newbie","unit":"XW","role":"street.office","from":"2026-09-01"}`),
 		http.StatusNotFound,
 		"user.not_found",
 	)
-	require.Equal(t, http.StatusOK, near.Do(http.MethodPut, "/calendars/2026", w.Calendar2026()).Code,
+	require.Equal(t, http.StatusOK, near.Do(http.MethodPut, "/calendars/2026", world.Calendar2026()).Code,
 		"while the city has no administrator")
 
-	w.Hires("city", "示例-市一", "YT", procedure.Admin)
-	city := w.As("city")
+	world.Hires("city", "示例-市一", "YT", procedure.Admin)
+	city := world.As("city")
 	require.Subset(t, logins(t, city), []string{"clerk", "far", "newbie", "city"})
 	require.NotContains(t, logins(t, near), "city")
-	servertest.RefusedWith(t, near.Do(http.MethodPut, "/calendars/2026", w.Calendar2026()), http.StatusForbidden,
+	servertest.RefusedWith(t, near.Do(http.MethodPut, "/calendars/2026", world.Calendar2026()), http.StatusForbidden,
 		"admin.city")
 	servertest.RefusedWith(t, near.Do(http.MethodPut, "/session/rules", `{"factor":false,"days":0,"former":0}`),
 		http.StatusForbidden, "admin.city")
 	servertest.RefusedWith(t, near.Do(http.MethodPut, "/notify/templates/urged", `{"subject":"催办","text":"请办理。"}`),
 		http.StatusForbidden, "admin.city")
-	require.Equal(t, http.StatusOK, city.Do(http.MethodPut, "/calendars/2026", w.Calendar2026()).Code)
-	servertest.RefusedWith(t, city.Do(http.MethodPut, "/calendars/2027", w.Calendar2026()),
+	require.Equal(t, http.StatusOK, city.Do(http.MethodPut, "/calendars/2026", world.Calendar2026()).Code)
+	servertest.RefusedWith(t, city.Do(http.MethodPut, "/calendars/2027", world.Calendar2026()),
 		http.StatusUnprocessableEntity, "calendar.year")
 
 	// Whoever has posts in two districts is seen in both, and neither gets at the other's post through his password.

@@ -64,17 +64,17 @@ func (s *Service) getOfficers(ctx context.Context, _ *rest.None) (*rest.Reply[Of
 	if err != nil {
 		return nil, err
 	}
-	v := Officers{Notes: []string{}}
-	if v.Apart, err = s.Access.DutiesSeparated(ctx, area); err != nil {
+	officers := Officers{Notes: []string{}}
+	if officers.Apart, err = s.Access.DutiesSeparated(ctx, area); err != nil {
 		return nil, err
 	}
-	if !v.Apart {
-		v.Notes = append(v.Notes, "系统管理、运行监控、审计还没有分别任命。"+singleOfficeWarning+
+	if !officers.Apart {
+		officers.Notes = append(officers.Notes, "系统管理、运行监控、审计还没有分别任命。"+singleOfficeWarning+
 			"三个岗位都有人以后，这些都要第二个人，不能再退回。")
 	}
 	for _, role := range procedure.SeparatedRoles() {
-		if v.Apart && !slices.ContainsFunc(posts, access.InRole(role)) {
-			v.Notes = append(v.Notes, role.Title()+
+		if officers.Apart && !slices.ContainsFunc(posts, access.InRole(role)) {
+			officers.Notes = append(officers.Notes, role.Title()+
 				"岗位空缺，或者账号已停用。请任命一位；没有人能复核的，请运维人员用 gongzhi user add 补任。")
 		}
 	}
@@ -82,8 +82,8 @@ func (s *Service) getOfficers(ctx context.Context, _ *rest.None) (*rest.Reply[Of
 	if err != nil {
 		return nil, err
 	}
-	if v.Apart && len(unverified) > 0 {
-		v.Notes = append(v.Notes,
+	if officers.Apart && len(unverified) > 0 {
+		officers.Notes = append(officers.Notes,
 			fmt.Sprintf("%d 个新建或者重置的账号还没有核实本人。%s", len(unverified), verificationAdvice))
 	}
 	var urgent []string
@@ -92,8 +92,8 @@ func (s *Service) getOfficers(ctx context.Context, _ *rest.None) (*rest.Reply[Of
 			urgent = append(urgent, a.Name+"（"+a.User+"）")
 		}
 	}
-	if v.Apart && len(urgent) > 0 {
-		v.Notes = append(v.Notes, "请先核实"+strings.Join(urgent, "、")+
+	if officers.Apart && len(urgent) > 0 {
+		officers.Notes = append(officers.Notes, "请先核实"+strings.Join(urgent, "、")+
 			"：这些账号担任督查、区城运中心、系统管理、运行监控或者审计，"+
 			"经手的人可能还能登录，看到全区的办件或者保密栏目。")
 	}
@@ -115,7 +115,7 @@ func (s *Service) getOfficers(ctx context.Context, _ *rest.None) (*rest.Reply[Of
 			return nil, err
 		}
 		if today.DaysUntil(last) <= warnDays {
-			v.Notes = append(v.Notes,
+			officers.Notes = append(officers.Notes,
 				"最后一位系统管理员的任期到 "+last.Long()+"为止，之后没有人能管理账号。请先任命下一位。")
 		}
 	}
@@ -125,14 +125,14 @@ func (s *Service) getOfficers(ctx context.Context, _ *rest.None) (*rest.Reply[Of
 			if err != nil {
 				return nil, err
 			}
-			v.Notes = append(v.Notes, fmt.Sprintf(
+			officers.Notes = append(officers.Notes, fmt.Sprintf(
 				"%s（%s）同时担任%s和%s。这些岗位应由不同的人担任，请免去其中的一个。",
 				u.Name, u.ID, all[0].Role.Title(), all[1].Role.Title(),
 			))
 			delete(held, p.User)
 		}
 	}
-	return rest.Answer(v), nil
+	return rest.Answer(officers), nil
 }
 
 // warnDays is how many days before the last administrator's term ends a warning appears.

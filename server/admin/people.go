@@ -107,11 +107,11 @@ func (s *Service) createUser(ctx context.Context, in *rest.Body[NewUser]) (*rest
 // It refuses to disable the caller. A change that needs a second person is only proposed, and cannot be
 // combined with another change.
 func (s *Service) changeUser(ctx context.Context, in *rest.IDBody[UserChange]) (*rest.Reply[Person], error) {
-	u, err := s.findChangeableUser(ctx, in.ID)
+	user, err := s.findChangeableUser(ctx, in.ID)
 	if err != nil {
 		return nil, err
 	}
-	if in.Body.Disabled != nil && *in.Body.Disabled && u.ID == access.From(ctx).User.ID {
+	if in.Body.Disabled != nil && *in.Body.Disabled && user.ID == access.From(ctx).User.ID {
 		return nil, procedure.Invalidf("user.self", "不能停用自己的账号。")
 	}
 	if in.Body.Name != nil {
@@ -121,31 +121,31 @@ func (s *Service) changeUser(ctx context.Context, in *rest.IDBody[UserChange]) (
 		}
 		in.Body.Name = &name
 	}
-	if in.Body.Disabled != nil && *in.Body.Disabled != u.Disabled {
+	if in.Body.Disabled != nil && *in.Body.Disabled != user.Disabled {
 		label, roles := "停用账号", overseers
-		if u.Disabled { // enabling gives the posts back
+		if user.Disabled { // enabling gives the posts back
 			label, roles = "恢复使用账号", protectedRoles
 		}
-		switch post, err := s.findGuardedPost(ctx, u.Posts, roles); {
+		switch post, err := s.findGuardedPost(ctx, user.Posts, roles); {
 		case err != nil:
 			return nil, err
 		case post == nil:
 		case in.Body.Name != nil || in.Body.Password != nil:
 			return nil, procedure.Invalidf("user.watched",
-				"%s是%s，%s要另一岗位的人复核。请单独提出，不和姓名、密码一起改。", u.Title(), post.RoleName, label)
+				"%s是%s，%s要另一岗位的人复核。请单独提出，不和姓名、密码一起改。", user.Title(), post.RoleName, label)
 		default:
-			v := personView(u)
+			v := personView(user)
 			v.Waits = true
-			return rest.Answer(v), s.proposeAccountChange(ctx, label, u, *post, record.Watched{
-				Disable: !u.Disabled,
-				Enable:  u.Disabled,
+			return rest.Answer(v), s.proposeAccountChange(ctx, label, user, *post, record.Watched{
+				Disable: !user.Disabled,
+				Enable:  user.Disabled,
 			})
 		}
 	}
 	defer s.Cases.StaffChanged(ctx)
 	change := record.UserChange{Name: in.Body.Name, Disabled: in.Body.Disabled}
 	if in.Body.Password != nil {
-		if err := auth.CheckPassword(u.ID, *in.Body.Password); err != nil {
+		if err := auth.CheckPassword(user.ID, *in.Body.Password); err != nil {
 			return nil, err
 		}
 		if err := s.Auth.RequireProof(ctx); err != nil {
@@ -155,26 +155,26 @@ func (s *Service) changeUser(ctx context.Context, in *rest.IDBody[UserChange]) (
 		if err != nil {
 			return nil, err
 		}
-		post, err := s.findGuardedPost(ctx, u.Posts, protectedRoles)
+		post, err := s.findGuardedPost(ctx, user.Posts, protectedRoles)
 		if err != nil {
 			return nil, err
 		}
 		if post != nil {
 			if in.Body.Name != nil || in.Body.Disabled != nil {
 				return nil, procedure.Invalidf("user.watched",
-					"%s是%s，重置密码要另一岗位的人复核。请单独提出，不和姓名、停用一起改。", u.Title(), post.RoleName)
+					"%s是%s，重置密码要另一岗位的人复核。请单独提出，不和姓名、停用一起改。", user.Title(), post.RoleName)
 			}
-			v := personView(u)
+			v := personView(user)
 			v.Waits = true
-			return rest.Answer(v), s.proposeAccountChange(ctx, "重置密码", u, *post, record.Watched{Password: hash})
+			return rest.Answer(v), s.proposeAccountChange(ctx, "重置密码", user, *post, record.Watched{Password: hash})
 		}
 		change.PasswordHash, change.Given = &hash, true
 	}
-	if err := s.People.ChangeUser(ctx, u.ID, change); err != nil {
+	if err := s.People.ChangeUser(ctx, user.ID, change); err != nil {
 		return nil, err
 	}
-	u, _, err = s.Reader.UserByLogin(ctx, u.ID)
-	return rest.Answer(personView(u)), err
+	user, _, err = s.Reader.UserByLogin(ctx, user.ID)
+	return rest.Answer(personView(user)), err
 }
 
 // createPost appoints a user to a built-in or custom post, or proposes the appointment if it needs a second person.

@@ -92,14 +92,14 @@ func (s *Service) findJoinedStreetRules(
 
 // getDistrictRules returns the rules in force in a district, with their history and the latest proposal.
 func (s *Service) getDistrictRules(ctx context.Context, in *rulesInput) (*rest.Reply[DistrictRules], error) {
-	d, err := s.findDistrictRules(ctx, in.District)
+	district, err := s.findDistrictRules(ctx, in.District)
 	if err != nil {
 		return nil, err
 	}
-	now := d.versionInForce()
-	v := DistrictRules{
-		District:  d.Code,
-		Districts: d.all,
+	now := district.versionInForce()
+	districtRules := DistrictRules{
+		District:  district.Code,
+		Districts: district.all,
 		Version:   now.Version,
 		Choices:   choicesOf(now.Rules),
 		Versions:  []RuleVersionView{},
@@ -108,16 +108,16 @@ func (s *Service) getDistrictRules(ctx context.Context, in *rulesInput) (*rest.R
 	if err != nil {
 		return nil, err
 	}
-	v.Provinces = slicex.Map(provinces, func(p rules.Province) RuleProvince { return RuleProvince(p) })
-	if v.Packs, err = packsOf(now.Rules); err != nil {
+	districtRules.Provinces = slicex.Map(provinces, func(p rules.Province) RuleProvince { return RuleProvince(p) })
+	if districtRules.Packs, err = packsOf(now.Rules); err != nil {
 		return nil, err
 	}
-	for i, version := range d.versions[:len(d.versions)-1] {
-		changes, err := changesBetween(d.versions[i+1].Rules, version.Rules)
+	for i, version := range district.versions[:len(district.versions)-1] {
+		changes, err := changesBetween(district.versions[i+1].Rules, version.Rules)
 		if err != nil {
 			return nil, err
 		}
-		v.Versions = append(v.Versions, RuleVersionView{
+		districtRules.Versions = append(districtRules.Versions, RuleVersionView{
 			Version:   version.Version,
 			At:        version.At,
 			By:        version.By,
@@ -128,12 +128,12 @@ func (s *Service) getDistrictRules(ctx context.Context, in *rulesInput) (*rest.R
 		})
 	}
 	proposer := access.From(ctx).User.ID
-	p, next, err := s.Rules.RuleProposal(ctx, d.Code, now.Version+1)
+	p, next, err := s.Rules.RuleProposal(ctx, district.Code, now.Version+1)
 	if err != nil {
 		return nil, err
 	}
 	if p != nil {
-		v.Proposal = &RuleProposal{
+		districtRules.Proposal = &RuleProposal{
 			ID:      p.ID,
 			State:   string(p.State),
 			By:      p.ByName,
@@ -146,21 +146,21 @@ func (s *Service) getDistrictRules(ctx context.Context, in *rulesInput) (*rest.R
 		if p.State == ops.Pending {
 			proposer = p.By
 		} else if p.Second == "" {
-			v.Proposal.State = "withdrawn"
+			districtRules.Proposal.State = "withdrawn"
 		}
-		if v.Proposal.Changes, err = changesBetween(now.Rules, next); err != nil {
+		if districtRules.Proposal.Changes, err = changesBetween(now.Rules, next); err != nil {
 			return nil, err
 		}
 	}
-	streets, err := s.findJoinedStreetRules(ctx, func(u record.Unit) bool { return u.District == d.Code })
+	streets, err := s.findJoinedStreetRules(ctx, func(u record.Unit) bool { return u.District == district.Code })
 	if err != nil {
 		return nil, err
 	}
-	v.Joined = slicex.Map(streets, func(street administeredDistrict) RuleDistrict {
+	districtRules.Joined = slicex.Map(streets, func(street administeredDistrict) RuleDistrict {
 		return RuleDistrict{street.Code, street.Name}
 	})
-	v.Confirmers, err = s.ruleConfirmers(ctx, d.Path, proposer)
-	return rest.Answer(v), err
+	districtRules.Confirmers, err = s.ruleConfirmers(ctx, district.Path, proposer)
+	return rest.Answer(districtRules), err
 }
 
 // ruleConfirmers returns "name (post)" for each administrator, operator and auditor of area who can confirm

@@ -71,18 +71,18 @@ func findDistrict(districts []record.Unit, code string) (record.Unit, error) {
 
 // getSetup returns a district's steps and checklist, and the posts that the procedures in use need.
 func (s *Service) getSetup(ctx context.Context, in *setupInput) (*rest.Reply[Setup], error) {
-	v := Setup{Districts: administeredDistricts(ctx), PublicURL: s.PublicURL}
-	if len(v.Districts) == 0 && in.District == "" {
-		v.Items = []SetupItem{{
+	currentSetup := Setup{Districts: administeredDistricts(ctx), PublicURL: s.PublicURL}
+	if len(currentSetup.Districts) == 0 && in.District == "" {
+		currentSetup.Items = []SetupItem{{
 			Key:   "units",
 			Title: "单位",
 			State: setupMissing,
 			Text:  "还没有区。请先建区，再建它的部门、街道和社区；一张表可以一次建齐。",
 			Link:  linkImport,
 		}}
-		return rest.Answer(v), nil
+		return rest.Answer(currentSetup), nil
 	}
-	district, err := findDistrict(v.Districts, in.District)
+	district, err := findDistrict(currentSetup.Districts, in.District)
 	if err != nil {
 		return nil, err
 	}
@@ -103,26 +103,26 @@ func (s *Service) getSetup(ctx context.Context, in *setupInput) (*rest.Reply[Set
 	if err != nil {
 		return nil, err
 	}
-	if v.Unclaimed, err = s.findUnclaimed(ctx, users); err != nil {
+	if currentSetup.Unclaimed, err = s.findUnclaimed(ctx, users); err != nil {
 		return nil, err
 	}
-	if v.Items, err = s.setupItems(ctx, district, roster, users, officers); err != nil {
+	if currentSetup.Items, err = s.setupItems(ctx, district, roster, users, officers); err != nil {
 		return nil, err
 	}
 	catalog := s.proceduresInUse(district.Code, setup)
-	v.District, v.Groups = district.Code, groupsOf(setup)
-	v.addPosts(roster, catalog, units)
-	v.VacantOfficers = slices.DeleteFunc([]procedure.Role{procedure.Operator, procedure.Auditor},
+	currentSetup.District, currentSetup.Groups = district.Code, groupsOf(setup)
+	currentSetup.addPosts(roster, catalog, units)
+	currentSetup.VacantOfficers = slices.DeleteFunc([]procedure.Role{procedure.Operator, procedure.Auditor},
 		func(role procedure.Role) bool {
 			return slices.ContainsFunc(officers, access.InRole(role))
 		})
-	v.Steps = []SetupStep{
-		staffStep(v, roster, users),
-		proceduresStep(v, roster, setup),
-		rulesStep(v, setup),
-		peopleStep(v, users, catalog),
+	currentSetup.Steps = []SetupStep{
+		staffStep(currentSetup, roster, users),
+		proceduresStep(currentSetup, roster, setup),
+		rulesStep(currentSetup, setup),
+		peopleStep(currentSetup, users, catalog),
 	}
-	return rest.Answer(v), nil
+	return rest.Answer(currentSetup), nil
 }
 
 // addPosts adds the posts that the procedures of catalog need, and those that are misplaced or left over.

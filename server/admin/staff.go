@@ -203,105 +203,105 @@ func (s *Service) addProposedPosts(ctx context.Context, known staff.Known) error
 
 // readStaff parses an uploaded staff table, and returns the report and the change to apply. The change lacks the
 // workplace accounts and the placements that the administrator cannot set alone.
-func (s *Service) readStaff(ctx context.Context, in *staffInput) (v StaffReport, change record.Staffing, err error) {
+func (s *Service) readStaff(ctx context.Context, in *staffInput) (report StaffReport, change record.Staffing, err error) {
 	form := in.RawBody.Data()
 	content, err := rest.Upload(form.File, staff.MaxBytes)
 	if err != nil {
-		return v, change, err
+		return report, change, err
 	}
 	answers, err := rest.ParseAnswers(form.Answers)
 	if err != nil {
-		return v, change, err
+		return report, change, err
 	}
 	answers, err = table.WithRemembered(ctx, s.Tables, access.From(ctx).Actor().Unit, answers)
 	if err != nil {
-		return v, change, err
+		return report, change, err
 	}
 	known, err := staff.LoadKnown(ctx, s.Reader, access.From(ctx).Area, s.Clock.Today())
 	if err != nil {
-		return v, change, err
+		return report, change, err
 	}
 	if err := s.addProposedPosts(ctx, known); err != nil {
-		return v, change, err
+		return report, change, err
 	}
 	known.KeepsEnded = form.KeepEnded
-	r, err := staff.Read(ctx, form.File.Filename, content, answers, known)
+	currentReport, err := staff.Read(ctx, form.File.Filename, content, answers, known)
 	if err != nil {
-		return v, change, err
+		return report, change, err
 	}
-	v = StaffReport{
-		Units:       r.Units,
-		Same:        r.Same,
-		Summary:     r.Summary,
-		Custom:      r.Custom,
-		Added:       r.Added,
-		Misplaced:   r.Misplaced[:min(len(r.Misplaced), table.MaxReported)],
-		Fingerprint: idempotency.Digest(fmt.Sprint(r.Staffing, r.Departures)),
-		Departures:  r.Departures,
-		Placed:      len(r.Placements),
+	report = StaffReport{
+		Units:       currentReport.Units,
+		Same:        currentReport.Same,
+		Summary:     currentReport.Summary,
+		Custom:      currentReport.Custom,
+		Added:       currentReport.Added,
+		Misplaced:   currentReport.Misplaced[:min(len(currentReport.Misplaced), table.MaxReported)],
+		Fingerprint: idempotency.Digest(fmt.Sprint(currentReport.Staffing, currentReport.Departures)),
+		Departures:  currentReport.Departures,
+		Placed:      len(currentReport.Placements),
 	}
-	if err := s.markGuardedDepartures(ctx, v.Departures); err != nil {
-		return v, change, err
+	if err := s.markGuardedDepartures(ctx, report.Departures); err != nil {
+		return report, change, err
 	}
-	for _, login := range slices.Sorted(maps.Keys(r.Names)) {
+	for _, login := range slices.Sorted(maps.Keys(currentReport.Names)) {
 		u := known.Users[login]
-		v.Renamed = append(v.Renamed, u.Name+"（"+login+"）改为"+r.Names[login])
-		u.Name = r.Names[login]
+		report.Renamed = append(report.Renamed, u.Name+"（"+login+"）改为"+currentReport.Names[login])
+		u.Name = currentReport.Names[login]
 		known.Users[login] = u
 	}
-	if v.Contacts, err = s.holdBackWorkplaces(ctx, &r.Staffing, known.Users, known.Contacts); err != nil {
-		return v, change, err
+	if report.Contacts, err = s.holdBackWorkplaces(ctx, &currentReport.Staffing, known.Users, known.Contacts); err != nil {
+		return report, change, err
 	}
 	at := map[string]int{}
-	for _, u := range r.Users {
-		at[u.ID] = len(v.People)
-		v.People = append(v.People, StaffPerson{User: u.ID, Name: u.Name, New: true})
+	for _, u := range currentReport.Users {
+		at[u.ID] = len(report.People)
+		report.People = append(report.People, StaffPerson{User: u.ID, Name: u.Name, New: true})
 	}
-	for _, p := range r.Posts {
+	for _, p := range currentReport.Posts {
 		if _, listed := at[p.User]; !listed {
-			at[p.User] = len(v.People)
-			v.People = append(v.People, StaffPerson{User: p.User, Name: known.Users[p.User].Name})
+			at[p.User] = len(report.People)
+			report.People = append(report.People, StaffPerson{User: p.User, Name: known.Users[p.User].Name})
 		}
-		v.People[at[p.User]].Posts = append(v.People[at[p.User]].Posts, p)
+		report.People[at[p.User]].Posts = append(report.People[at[p.User]].Posts, p)
 	}
-	waiting, err := s.extractPostsForApproval(ctx, &record.Staffing{Posts: r.Posts})
+	waiting, err := s.extractPostsForApproval(ctx, &record.Staffing{Posts: currentReport.Posts})
 	if err != nil {
-		return v, change, err
+		return report, change, err
 	}
 	for _, rows := range waiting {
-		v.Waiting = append(v.Waiting, v.People[at[rows[0].User]].Name+"任"+rows[0].UnitName+"的"+rows[0].RoleName)
+		report.Waiting = append(report.Waiting, report.People[at[rows[0].User]].Name+"任"+rows[0].UnitName+"的"+rows[0].RoleName)
 	}
 	nameOf := func(login string) string {
 		if i, listed := at[login]; listed {
-			return v.People[i].Name
+			return report.People[i].Name
 		}
 		return known.Users[login].Name
 	}
 	if form.End {
-		if v.ending, err = selectDepartures(v.Departures, form.Keep); err != nil {
-			return v, change, err
+		if report.ending, err = selectDepartures(report.Departures, form.Keep); err != nil {
+			return report, change, err
 		}
 	}
-	r.Ends = map[string]string{}
-	for _, d := range v.ending {
-		r.Ends[d.ID] = calendar.DateOf(s.Clock.Now()).AddDays(-1).String()
+	currentReport.Ends = map[string]string{}
+	for _, d := range report.ending {
+		currentReport.Ends[d.ID] = calendar.DateOf(s.Clock.Now()).AddDays(-1).String()
 	}
-	if v.waitingPlacements, err = s.extractPlacementsForApproval(ctx, &r.Staffing, known); err != nil {
-		return v, change, err
+	if report.waitingPlacements, err = s.extractPlacementsForApproval(ctx, &currentReport.Staffing, known); err != nil {
+		return report, change, err
 	}
-	for _, p := range v.waitingPlacements {
-		v.Waiting = append(v.Waiting, nameOf(p.User)+"："+p.Placement.Describe(nameOf(p.Superior)))
+	for _, p := range report.waitingPlacements {
+		report.Waiting = append(report.Waiting, nameOf(p.User)+"："+p.Placement.Describe(nameOf(p.Superior)))
 	}
-	for _, d := range r.Rosters(known) {
+	for _, d := range currentReport.Rosters(known) {
 		setup, err := s.Reader.DistrictSetup(ctx, d.District.Code)
 		if err != nil {
-			return v, change, err
+			return report, change, err
 		}
 		needs := slices.DeleteFunc(d.Roster.AllNeeds(s.proceduresInUse(d.District.Code, setup)),
 			func(n vacancy.PostNeed) bool { return !n.Missing() })
 		if len(needs) > 0 {
-			v.Vacancies = append(v.Vacancies, DistrictVacancies{District: d.District.Name, Needs: needs})
+			report.Vacancies = append(report.Vacancies, DistrictVacancies{District: d.District.Name, Needs: needs})
 		}
 	}
-	return v, r.Staffing, nil
+	return report, currentReport.Staffing, nil
 }

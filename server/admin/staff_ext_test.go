@@ -79,23 +79,23 @@ func TestStaffFromATableWithoutCodesAndLogins(t *testing.T) {
 
 func TestHandover(t *testing.T) {
 	t.Parallel()
-	w := votetest.New(t)
-	w.Awaits(consent.Roll)
+	world := votetest.New(t)
+	world.Awaits(consent.Roll)
 	for _, unit := range []string{"0101", "0101", "HC"} {
-		w.Record(servertest.PollNumber, procedure.TaskMoved, procedure.Moved{
-			Task:   w.Awaits(consent.Scheme),
+		world.Record(servertest.PollNumber, procedure.TaskMoved, procedure.Moved{
+			Task:   world.Awaits(consent.Scheme),
 			How:    procedure.ActTransfer,
 			Holder: procedure.Holder{Unit: unit, User: "director"},
 		})
 	}
-	require.NoError(t, w.SavePost(t.Context(), record.Post{
+	require.NoError(t, world.SavePost(t.Context(), record.Post{
 		User: "director",
 		Unit: "XW",
 		Role: procedure.Auditor,
 		From: "2026-01-01",
 	}))
-	w.Shuts("colleague")
-	administrator, path := w.As("admin"), "/users/director/handover"
+	world.Shuts("colleague")
+	administrator, path := world.As("admin"), "/users/director/handover"
 	for to, code := range map[string]string{
 		"admin":     "target.self",
 		"director":  "target.self",
@@ -110,28 +110,28 @@ func TestHandover(t *testing.T) {
 		404, "user.not_found")
 	servertest.RefusedWith(t, administrator.Do(http.MethodGet, "/users/stranger/handover", nil), 404, "user.not_found")
 
-	w.OnSend = func(record.Command) error {
-		w.OnSend = nil
+	world.OnSend = func(record.Command) error {
+		world.OnSend = nil
 		return procedure.Conflictf("case.suspended", "办件已挂起。")
 	}
-	told := w.Rows("outbox")
+	told := world.Rows("outbox")
 	done := servertest.Read[admin.OpenWork](t,
 		administrator.Do(http.MethodPost, path, admin.Handover{To: "witness", Reason: "调离"}))
 	require.Len(t, done.Tasks, 3, "not the one in another district")
-	require.Equal(t, told+1, w.Rows("outbox"), "the successor is told of the task that comes with the post")
+	require.Equal(t, told+1, world.Rows("outbox"), "the successor is told of the task that comes with the post")
 	require.Equal(t, "办件已挂起。", done.Tasks[1].Refused+done.Tasks[2].Refused)
-	require.Equal(t, procedure.ActReseat, w.Sent[len(w.Sent)-1].Action, "a task that stays with him is unmanned")
-	require.Len(t, slices.DeleteFunc(w.Sent, func(c record.Command) bool { return c.Action == procedure.ActReseat }), 2)
+	require.Equal(t, procedure.ActReseat, world.Sent[len(world.Sent)-1].Action, "a task that stays with him is unmanned")
+	require.Len(t, slices.DeleteFunc(world.Sent, func(c record.Command) bool { return c.Action == procedure.ActReseat }), 2)
 	require.Equal(t, []string{"admin", "director", "witness"}, []string{
-		w.Sent[1].Actor.User,
-		w.Sent[1].Leaver,
-		w.Sent[1].Target.User,
+		world.Sent[1].Actor.User,
+		world.Sent[1].Leaver,
+		world.Sent[1].Target.User,
 	})
 	for login, want := range map[string][]procedure.Role{
 		"director": {procedure.Auditor},
 		"witness":  {procedure.Witness, procedure.CommunityDirector},
 	} {
-		posts, err := w.PostsOf(t.Context(), login, "2026-09-21")
+		posts, err := world.PostsOf(t.Context(), login, "2026-09-21")
 		require.NoError(t, err)
 		var roles []procedure.Role
 		for _, p := range posts {

@@ -135,7 +135,7 @@ func TestATrainingDistrictRefusesARemoteSignInWithoutTLS(t *testing.T) {
 
 func TestCookie(t *testing.T) {
 	t.Parallel()
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		request func(r *http.Request)
 		change  func(o *servertest.Config)
 		cookie  string // empty: refused
@@ -173,15 +173,15 @@ func TestCookie(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			w := servertest.New(t, c.change)
+			w := servertest.New(t, test.change)
 			r := httptest.NewRequestWithContext(t.Context(), http.MethodPost, urlpath.API+"/session",
 				strings.NewReader(`{"login":"clerk","password":"`+servertest.Password+`"}`))
 			r.Header.Set("Content-Type", "application/json")
 			r.RemoteAddr = "127.0.0.1:1"
-			c.request(r)
+			test.request(r)
 			rec := httptest.NewRecorder()
 			w.App.Server.Handler().ServeHTTP(rec, r)
-			if c.cookie == "" {
+			if test.cookie == "" {
 				servertest.RefusedWith(t, rec, 403, "auth.insecure")
 				require.Zero(t, w.Number(countOpenSessions))
 				return
@@ -190,13 +190,13 @@ func TestCookie(t *testing.T) {
 			cookies := rec.Result().Cookies()
 			require.Len(t, cookies, 1)
 			k := cookies[0]
-			require.Equal(t, c.cookie, k.Name)
-			require.Equal(t, c.cookie == auth.SecureCookie, k.Secure)
+			require.Equal(t, test.cookie, k.Name)
+			require.Equal(t, test.cookie == auth.SecureCookie, k.Secure)
 			require.True(t, k.HttpOnly)
 			require.Equal(t, http.SameSiteLaxMode, k.SameSite)
 			require.Equal(t, "/", k.Path)
 			require.Empty(t, k.Domain)
-			require.Equal(t, c.cookie == auth.SecureCookie, rec.Header().Get("Strict-Transport-Security") != "")
+			require.Equal(t, test.cookie == auth.SecureCookie, rec.Header().Get("Strict-Transport-Security") != "")
 		})
 	}
 }

@@ -49,7 +49,7 @@ func TestUpload(t *testing.T) {
 	require.NoError(t, jpeg.Encode(&jpgFile, picture, nil))
 	ole := append([]byte{0xd0, 0xcf, 0x11, 0xe0, 0xa1, 0xb1, 0x1a, 0xe1}, make([]byte, 1024)...)
 	pdf := []byte("%PDF-1.7\n1 0 obj\n")
-	for _, c := range []struct {
+	for _, test := range []struct {
 		name    string
 		content []byte
 		saved   string // name under which it is kept; empty: refused
@@ -126,40 +126,40 @@ func TestUpload(t *testing.T) {
 		{name: strings.Repeat("长", 121) + ".txt", content: []byte("x"), saved: "", code: "file.name"},
 		{name: "翻转\u202etxt.txt", content: []byte("x"), saved: "", code: "file.name"},
 	} {
-		t.Run(c.name, func(t *testing.T) {
+		t.Run(test.name, func(t *testing.T) {
 			t.Parallel()
 			w := servertest.New(t)
 			client := w.As("clerk")
-			form := servertest.FileForm(c.name, c.content, nil)
+			form := servertest.FileForm(test.name, test.content, nil)
 			key := servertest.NewKey()
 			r := client.Keyed(key, http.MethodPost, "/attachments", form)
-			if c.saved == "" {
-				servertest.RefusedWith(t, r, 422, c.code)
+			if test.saved == "" {
+				servertest.RefusedWith(t, r, 422, test.code)
 				require.Zero(t, w.Rows("attachments"))
 				require.Empty(t, w.Blobs)
 				return
 			}
 			require.Equal(t, 200, r.Code, r.Body.String())
 			a := servertest.Read[record.Attachment](t, r)
-			require.Equal(t, c.saved, a.Name)
-			require.Equal(t, c.content, w.Blobs[a.SHA256])
+			require.Equal(t, test.saved, a.Name)
+			require.Equal(t, test.content, w.Blobs[a.SHA256])
 			require.Equal(t, a.ID,
 				servertest.Read[record.Attachment](t, client.Keyed(key, http.MethodPost, "/attachments", form)).ID)
 			require.Equal(t, 1, w.Rows("attachments"))
 
 			got := client.Do(http.MethodGet, "/attachments/"+a.ID, nil)
-			require.Equal(t, c.content, got.Body.Bytes())
+			require.Equal(t, test.content, got.Body.Bytes())
 			require.Equal(t, a.Type, got.Header().Get("Content-Type"))
 			require.Equal(t, "nosniff", got.Header().Get("X-Content-Type-Options"))
 			require.Contains(t, got.Header().Get("Content-Disposition"), "attachment; filename=\"")
 			_, encoded, _ := strings.Cut(got.Header().Get("Content-Disposition"), "filename*=UTF-8''")
 			name, err := url.PathUnescape(encoded)
 			require.NoError(t, err)
-			require.Equal(t, c.saved, name)
+			require.Equal(t, test.saved, name)
 			require.Contains(t, got.Header().Get("Content-Security-Policy"), "sandbox")
 
 			shown := client.Do(http.MethodGet, "/attachments/"+a.ID+"?inline=true", nil).Header()
-			require.Equal(t, strings.HasSuffix(strings.ToLower(c.saved), ".pdf"),
+			require.Equal(t, strings.HasSuffix(strings.ToLower(test.saved), ".pdf"),
 				strings.HasPrefix(shown.Get("Content-Disposition"), "inline; "))
 			require.Equal(t, a.Type, shown.Get("Content-Type"))
 			require.Contains(t, shown.Get("Content-Security-Policy"), "default-src 'none'")

@@ -24,13 +24,13 @@ type casesExportInput struct {
 
 // casesXLSX returns the filtered case list as an Excel workbook. It refuses if more than cases.MaxExported cases match.
 func (s *Service) casesXLSX(ctx context.Context, in *casesExportInput) (*rest.Stream, error) {
-	f, err := s.caseFilter(ctx, in.CaseQuery)
+	filter, err := s.caseFilter(ctx, in.CaseQuery)
 	if err != nil {
 		return nil, err
 	}
 	list, err := cases.ReadAllForExport(func(after string, limit int) (record.Page[record.Case], error) {
-		f.After, f.Limit = after, limit
-		return s.Reader.Cases(ctx, access.From(ctx).Scope, f)
+		filter.After, filter.Limit = after, limit
+		return s.Reader.Cases(ctx, access.From(ctx).Scope, filter)
 	}, func(c record.Case) string { return c.Number })
 	if err != nil {
 		return nil, err
@@ -61,7 +61,7 @@ func (s *Service) casesXLSX(ctx context.Context, in *casesExportInput) (*rest.St
 			segment, ended = "", formatDateAndMinute(*c.ClosedAt)
 		}
 		wasLate := ""
-		if c.WasLate || isOverdue(row, f.Now) {
+		if c.WasLate || isOverdue(row, filter.Now) {
 			wasLate = "是"
 		}
 		sheet.Rows = append(sheet.Rows, []any{
@@ -73,7 +73,7 @@ func (s *Service) casesXLSX(ctx context.Context, in *casesExportInput) (*rest.St
 			c.NextTitle,
 			describeNextHolder(c),
 			c.NextDay,
-			caseWarning(row, f.Now),
+			caseWarning(row, filter.Now),
 			c.UnitName,
 			cases.StreetOf(units, c.Unit),
 			c.InitiatorName,
@@ -91,15 +91,15 @@ func (s *Service) casesXLSX(ctx context.Context, in *casesExportInput) (*rest.St
 		Rows: [][]any{
 			{
 				fmt.Sprintf("%s 导出，共 %d 件。一次至多导出 %d 件。",
-					formatDateAndMinute(f.Now), len(list), cases.MaxExported),
+					formatDateAndMinute(filter.Now), len(list), cases.MaxExported),
 			},
 		},
 	}
-	for _, line := range describeFilter(f, kinds[f.Kind], units) {
+	for _, line := range describeFilter(filter, kinds[filter.Kind], units) {
 		about.Rows = append(about.Rows, []any{line})
 	}
-	title := "办件 " + calendar.DateOf(f.Now).String()
-	if focus := f.Focus.Title(); focus != "" {
+	title := "办件 " + calendar.DateOf(filter.Now).String()
+	if focus := filter.Focus.Title(); focus != "" {
 		title += " " + focus
 	}
 	s.exporting.Lock()

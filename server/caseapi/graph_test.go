@@ -19,8 +19,8 @@ import (
 // playFund records a case of activity_fund.yaml, in which the head approves only large amounts. The script has +stage
 // to enter a stage, stage=answer to answer it, stage= to close its task unanswered, and !line for a correction that
 // changes that line. ? proposes a correction, and ?stage makes it, with the holder of that stage as its confirmer.
-func playFund(t *testing.T, script string, edits ...func(*flow.Definition)) (g procedure.Graph, paper string) {
-	w := votetest.New(t)
+func playFund(t *testing.T, script string, edits ...func(*flow.Definition)) (graph procedure.Graph, paper string) {
+	world := votetest.New(t)
 	file, err := os.ReadFile("testdata/activity_fund.yaml")
 	require.NoError(t, err)
 	d, err := flow.Read(file)
@@ -28,10 +28,10 @@ func playFund(t *testing.T, script string, edits ...func(*flow.Definition)) (g p
 	for _, edit := range edits {
 		edit(d)
 	}
-	w.Defines("xw-fund", d, true)
+	world.Defines("xw-fund", d, true)
 	c := servertest.SampleCase()
 	c.Filing.Kind, c.Form = "xw-fund", `{"matter":"重阳节"}`
-	number := w.FileCase(c)
+	number := world.FileCase(c)
 	tasks, rounds := map[string]string{}, map[string]int{}
 	var proposal int64
 	for _, word := range strings.Fields(script) {
@@ -39,14 +39,14 @@ func playFund(t *testing.T, script string, edits ...func(*flow.Definition)) (g p
 		switch {
 		case word[0] == '+':
 			rounds[stage]++
-			w.Record(number, procedure.StageEntered, procedure.Entered{Stage: stage, Round: rounds[stage]})
+			world.Record(number, procedure.StageEntered, procedure.Entered{Stage: stage, Round: rounds[stage]})
 			task := servertest.SampleTask()
 			task.Stage, task.Title, task.Round = stage, stage, rounds[stage]
-			tasks[stage] = w.OpenTask(number, task)
+			tasks[stage] = world.OpenTask(number, task)
 			continue
 		case word == "?":
-			w.Record(number, procedure.CorrectionProposed, procedure.Proposal{})
-			events, err := w.App.Cases.Reader.Events(t.Context(), number, 0, 0)
+			world.Record(number, procedure.CorrectionProposed, procedure.Proposal{})
+			events, err := world.App.Cases.Reader.Events(t.Context(), number, 0, 0)
 			require.NoError(t, err)
 			proposal = int64(len(events))
 			continue
@@ -64,20 +64,20 @@ func playFund(t *testing.T, script string, edits ...func(*flow.Definition)) (g p
 					{Holder: servertest.SampleTask().Holder, Review: stage},
 				}
 			}
-			w.RecordCommand(made, procedure.CaseCorrected, procedure.Corrected{
+			world.RecordCommand(made, procedure.CaseCorrected, procedure.Corrected{
 				GoesBack: true,
 				Proposal: proposal,
 				Amends:   procedure.Amends{Version: 2},
 			})
 			continue
 		case answer == "":
-			w.Record(number, procedure.TaskClosed, procedure.Dropped{
+			world.Record(number, procedure.TaskClosed, procedure.Dropped{
 				Task:  tasks[stage],
 				Why:   "内容已更正",
 				Cause: procedure.DropUnneeded,
 			})
 		default:
-			w.RecordCommand(servertest.NewCommand("member", number), procedure.TaskAnswered, procedure.Answered{
+			world.RecordCommand(servertest.NewCommand("member", number), procedure.TaskAnswered, procedure.Answered{
 				Task:   tasks[stage],
 				Stage:  stage,
 				Round:  rounds[stage],
@@ -85,14 +85,14 @@ func playFund(t *testing.T, script string, edits ...func(*flow.Definition)) (g p
 				Label:  stage + "的答复",
 			})
 		}
-		w.Record(number, procedure.StageLeft, procedure.Left{
+		world.Record(number, procedure.StageLeft, procedure.Left{
 			Stage:  stage,
 			Round:  rounds[stage],
 			Answer: procedure.Answer(answer),
 		})
 	}
-	g = servertest.ReadOK[procedure.Graph](t, w.As("office").Do(http.MethodGet, "/cases/"+number+"/graph", nil))
-	return g, wordText(t, w.As("office").Do(http.MethodGet, "/documents/approval/docx?case="+number, nil))
+	graph = servertest.ReadOK[procedure.Graph](t, world.As("office").Do(http.MethodGet, "/cases/"+number+"/graph", nil))
+	return graph, wordText(t, world.As("office").Do(http.MethodGet, "/documents/approval/docx?case="+number, nil))
 }
 
 func TestAnApprovalIsShownOnlyIfItWasGivenAndStands(t *testing.T) {

@@ -19,12 +19,12 @@ import (
 
 func TestTheStarterListIsAdoptedAndEdited(t *testing.T) {
 	t.Parallel()
-	w := servertest.New(t)
-	office := w.As("office")
+	world := servertest.New(t)
+	office := world.As("office")
 	starter := servertest.Read[[]lists.ListEntry](t, office.Do(http.MethodGet, "/lists/starter", nil))
-	r := office.Do(http.MethodPost, "/lists/XW/edits", caseapi.ListEdit{Items: starter})
-	require.Equal(t, http.StatusOK, r.Code, r.Body.String())
-	require.Len(t, w.ListOf("").Items, len(starter))
+	recorder := office.Do(http.MethodPost, "/lists/XW/edits", caseapi.ListEdit{Items: starter})
+	require.Equal(t, http.StatusOK, recorder.Code, recorder.Body.String())
+	require.Len(t, world.ListOf("").Items, len(starter))
 
 	for q, want := range map[string]string{
 		"开具亲属关系证明":          "不可以",
@@ -40,10 +40,10 @@ func TestTheStarterListIsAdoptedAndEdited(t *testing.T) {
 		require.Equal(t, want, answer.Title, q)
 	}
 
-	base, former, err := w.AllocateListVersion(t.Context(), "XW", 2026, servertest.SampleNumber)
+	base, former, err := world.AllocateListVersion(t.Context(), "XW", 2026, servertest.SampleNumber)
 	require.NoError(t, err)
 	admitted := procedure.ListItem{No: "90", Title: "网点登记", Kind: "assist", Case: servertest.SampleNumber}
-	w.Record(servertest.SampleNumber, procedure.ListPublished, procedure.Published{
+	world.Record(servertest.SampleNumber, procedure.ListPublished, procedure.Published{
 		District: "XW",
 		Version:  base,
 		Base:     former,
@@ -77,11 +77,11 @@ func TestTheStarterListIsAdoptedAndEdited(t *testing.T) {
 	twoLines := with()
 	twoLines.Why = "甲\n乙"
 	require.Equal(t, 422, office.Do(http.MethodPost, "/lists/XW/edits", twoLines).Code)
-	require.Equal(t, base, w.ListOf("").Version)
+	require.Equal(t, base, world.ListOf("").Version)
 
-	r = office.Do(http.MethodPost, "/lists/XW/edits", with(lists.ListEntry{Title: "替部门值夜班", Kind: "negative"}))
-	require.Equal(t, http.StatusOK, r.Code, r.Body.String())
-	items := w.ListOf("").Items
+	recorder = office.Do(http.MethodPost, "/lists/XW/edits", with(lists.ListEntry{Title: "替部门值夜班", Kind: "negative"}))
+	require.Equal(t, http.StatusOK, recorder.Code, recorder.Body.String())
+	items := world.ListOf("").Items
 	require.Equal(t, []string{"5", "24", "90"}, slices.Collect(func(yield func(string) bool) {
 		for _, item := range items {
 			yield(item.No)

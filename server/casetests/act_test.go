@@ -70,14 +70,14 @@ func TestAnswerTravels(t *testing.T) {
 func TestIdempotency(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
-	c := w.As("member")
+	client := w.As("member")
 	for key, code := range map[string]string{
 		"":                       "idempotency.missing",
 		"short":                  "idempotency.invalid",
 		"with space in it 12345": "idempotency.invalid",
 	} {
 		servertest.RefusedWith(t,
-			c.Keyed(key, http.MethodPost, w.TaskPath(w.TaskID)+"/actions",
+			client.Keyed(key, http.MethodPost, w.TaskPath(w.TaskID)+"/actions",
 				map[string]any{"action": "answer", "answer": "agree"}),
 			422,
 			code,
@@ -87,14 +87,14 @@ func TestIdempotency(t *testing.T) {
 
 	key := servertest.NewKey()
 	recordAnswers(w)
-	code, first := w.Answer(c, key, map[string]any{"answer": "agree", "opinion": "同意"})
+	code, first := w.Answer(client, key, map[string]any{"answer": "agree", "opinion": "同意"})
 	require.Equal(t, 200, code, first)
-	code, second := w.Answer(c, key, map[string]any{"opinion": "同意", "answer": "agree"})
+	code, second := w.Answer(client, key, map[string]any{"opinion": "同意", "answer": "agree"})
 	require.Equal(t, 200, code)
 	require.Equal(t, first, second)
 	require.Len(t, w.Sent, 1, "the engine was asked once")
 
-	r := c.Keyed(key, http.MethodPost, w.TaskPath(w.TaskID)+"/actions", map[string]any{
+	r := client.Keyed(key, http.MethodPost, w.TaskPath(w.TaskID)+"/actions", map[string]any{
 		"action":  "answer",
 		"answer":  "agree",
 		"opinion": "另一意见",
@@ -110,23 +110,23 @@ func TestIdempotency(t *testing.T) {
 	// A write that is not a command.
 	key = servertest.NewKey()
 	d := servertest.Read[record.Draft](t,
-		c.Keyed(key, http.MethodPost, "/drafts", `{"kind":"admission","title":"x","form":{"b":1,"a":2}}`))
+		client.Keyed(key, http.MethodPost, "/drafts", `{"kind":"admission","title":"x","form":{"b":1,"a":2}}`))
 	again := servertest.Read[record.Draft](t,
-		c.Keyed(key, http.MethodPost, "/drafts", ` {"form":{"a":2,"b":1},"title":"x","kind":"admission"}`))
+		client.Keyed(key, http.MethodPost, "/drafts", ` {"form":{"a":2,"b":1},"title":"x","kind":"admission"}`))
 	require.Equal(t, d, again)
 	require.Equal(t, 1, w.Rows("drafts"))
-	servertest.RefusedWith(t, c.Keyed(key, http.MethodPost, "/drafts", `{"kind":"admission","title":"y","form":{}}`),
+	servertest.RefusedWith(t, client.Keyed(key, http.MethodPost, "/drafts", `{"kind":"admission","title":"y","form":{}}`),
 		409, "idempotency.conflict")
 	servertest.RefusedWith(t,
-		c.Keyed(key, http.MethodPost, "/delegations", `{"to":"clerk","begin":"2026-09-21","end":"2026-09-30"}`),
+		client.Keyed(key, http.MethodPost, "/delegations", `{"to":"clerk","begin":"2026-09-21","end":"2026-09-30"}`),
 		409,
 		"idempotency.conflict",
 	)
 	// The key is given back after a refusal.
 	key = servertest.NewKey()
-	servertest.RefusedWith(t, c.Keyed(key, http.MethodPost, "/drafts", `{"kind":"nothing","title":"y","form":{}}`), 404,
+	servertest.RefusedWith(t, client.Keyed(key, http.MethodPost, "/drafts", `{"kind":"nothing","title":"y","form":{}}`), 404,
 		"procedure.not_found")
-	require.Equal(t, 200, c.Keyed(key, http.MethodPost, "/drafts", `{"kind":"admission","title":"y","form":{}}`).Code)
+	require.Equal(t, 200, client.Keyed(key, http.MethodPost, "/drafts", `{"kind":"admission","title":"y","form":{}}`).Code)
 }
 
 func TestPasswordsLeaveNoDigest(t *testing.T) {
@@ -146,7 +146,7 @@ func TestPasswordsLeaveNoDigest(t *testing.T) {
 // TestRefusals is what the API refuses before anything is stored.
 func TestRefusals(t *testing.T) {
 	t.Parallel()
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		by     string
 		body   map[string]any
 		status int
@@ -322,11 +322,11 @@ func TestRefusals(t *testing.T) {
 			used := servertest.Attachment("f2", "member")
 			used.Case = "XW-ZR-2026-001"
 			w.Uploaded(used)
-			r := w.As(c.by).Do(http.MethodPost, w.TaskPath(w.TaskID)+"/actions", c.body)
-			if c.code == "input.invalid" {
-				servertest.RefusedWithin(t, r, c.status, "input.choice")
+			r := w.As(test.by).Do(http.MethodPost, w.TaskPath(w.TaskID)+"/actions", test.body)
+			if test.code == "input.invalid" {
+				servertest.RefusedWithin(t, r, test.status, "input.choice")
 			} else {
-				servertest.RefusedWith(t, r, c.status, c.code)
+				servertest.RefusedWith(t, r, test.status, test.code)
 			}
 			require.Empty(t, w.Sent)
 			require.Empty(t, w.Commands())
@@ -419,7 +419,7 @@ func TestOperatorReassigns(t *testing.T) {
 
 func TestCaseActions(t *testing.T) {
 	t.Parallel()
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		by     string
 		body   map[string]any
 		status int
@@ -569,14 +569,14 @@ func TestCaseActions(t *testing.T) {
 				Until:  "2026-09-12",
 			})
 			w.Record(servertest.SampleNumber, procedure.NoticePosted, procedure.Posted{Notice: "n2", Title: "清单变更"})
-			r := w.As(c.by).Do(http.MethodPost, "/cases/XW-ZR-2026-014/actions", c.body)
-			if c.code != "" {
-				servertest.RefusedWith(t, r, c.status, c.code)
+			r := w.As(test.by).Do(http.MethodPost, "/cases/XW-ZR-2026-014/actions", test.body)
+			if test.code != "" {
+				servertest.RefusedWith(t, r, test.status, test.code)
 				return
 			}
-			require.Equal(t, c.status, r.Code, r.Body.String())
-			require.Equal(t, procedure.Action(c.body["action"].(string)), w.Sent[0].Action)
-			if c.body["notice"] != nil {
+			require.Equal(t, test.status, r.Code, r.Body.String())
+			require.Equal(t, procedure.Action(test.body["action"].(string)), w.Sent[0].Action)
+			if test.body["notice"] != nil {
 				require.Equal(t, &procedure.Posted{
 					Title: "表决公告",
 					Text:  "全文",
@@ -593,7 +593,7 @@ func TestCaseActions(t *testing.T) {
 func TestAnswerNamesSomebody(t *testing.T) {
 	t.Parallel()
 	to := &procedure.Addressee{Role: procedure.CommunityDirector, Levels: []procedure.Level{procedure.Community}}
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		target map[string]string
 		code   string // empty: it travels
 		want   procedure.Holder
@@ -651,17 +651,17 @@ func TestAnswerNamesSomebody(t *testing.T) {
 			require.True(t, actions[0].Needs.Target)
 			require.Equal(t, to, actions[0].Needs.To)
 			body := map[string]any{"action": "answer", "answer": "accept"}
-			if c.target != nil {
-				body["target"] = c.target
+			if test.target != nil {
+				body["target"] = test.target
 			}
 			r := client.Do(http.MethodPost, w.TaskPath(w.TaskID)+"/actions", body)
-			if c.code != "" {
-				servertest.RefusedWith(t, r, 422, c.code)
+			if test.code != "" {
+				servertest.RefusedWith(t, r, 422, test.code)
 				require.Empty(t, w.Sent)
 				return
 			}
 			require.Equal(t, 200, r.Code, r.Body.String())
-			require.Equal(t, c.want, *w.Sent[0].Command.Target)
+			require.Equal(t, test.want, *w.Sent[0].Command.Target)
 			require.Equal(t, procedure.Community, w.Sent[0].Command.Level)
 		})
 	}

@@ -19,29 +19,29 @@ func TestPrivateFields(t *testing.T) {
 	t.Parallel()
 	const phone, number = "13800138000", servertest.SampleNumber
 	const form = `{"phone":"` + phone + `","place":"槐荫社区","title":"路灯不亮"}`
-	w := servertest.New(t, func(c *servertest.Config) {
+	world := servertest.New(t, func(c *servertest.Config) {
 		c.Case.Title, c.Case.Form = "路灯不亮", form
 		c.Case.Filing.Facts = json.RawMessage(form)
 	})
-	w.Kind.Schema = []byte(
+	world.Kind.Schema = []byte(
 		`{"type":"object","properties":{"title":{"title":"什么事"},"phone":{"title":"联系电话"},"place":{"title":"在哪里"}}}`,
 	)
-	w.Kind.UI = []byte(`{"only":{"phone":["file"]}}`)
+	world.Kind.UI = []byte(`{"only":{"phone":["file"]}}`)
 	correction := servertest.NewCommand("clerk", number)
 	correction.Fields = json.RawMessage(form)
-	w.RecordCommand(correction, procedure.TaskAnswered, procedure.Answered{
-		Task:   w.OpenTask(number, servertest.SupplementTask()),
+	world.RecordCommand(correction, procedure.TaskAnswered, procedure.Answered{
+		Task:   world.OpenTask(number, servertest.SupplementTask()),
 		Label:  "提交",
 		Amends: &procedure.Amends{Version: 2, Title: "路灯不亮"},
 	})
-	hashes := servertest.Ask[string](w,
+	hashes := servertest.Ask[string](world,
 		"SELECT group_concat(hash, '|') FROM (SELECT hash FROM events UNION SELECT form_hash FROM filings)")
 
 	ways := []string{
 		"/cases/" + number,
 		"/cases/" + number + "/events",
 		"/cases/" + number + "/verify",
-		w.TaskPath(w.TaskID),
+		world.TaskPath(world.TaskID),
 		"/tasks",
 		"/cases?text=" + phone,
 	}
@@ -54,12 +54,12 @@ func TestPrivateFields(t *testing.T) {
 	} {
 		all := ""
 		for _, way := range ways {
-			r := w.As(by).Do(http.MethodGet, way, nil)
+			r := world.As(by).Do(http.MethodGet, way, nil)
 			require.Equal(t, http.StatusOK, r.Code, "%s by %s: %s", way, by, r.Body)
 			all += r.Body.String()
 		}
 		require.Contains(t, all, "路灯不亮")
-		exported := w.As(by).Do(http.MethodPost, "/cases/"+number+"/archive.zip", `{}`)
+		exported := world.As(by).Do(http.MethodPost, "/cases/"+number+"/archive.zip", `{}`)
 		if reads {
 			require.Contains(t, all, phone, by)
 			require.Regexp(t, hashes, all, by)
@@ -71,24 +71,24 @@ func TestPrivateFields(t *testing.T) {
 		require.NotContains(t, all, "联系电话", "the page of %s has no empty line", by)
 		require.NotRegexp(t, hashes, all, "who knows the rest could try all numbers there are")
 	}
-	w.Kind.Stages[0].Asks = []string{"phone"}
-	w.Uploads("f1", "text/plain", "office")
+	world.Kind.Stages[0].Asks = []string{"phone"}
+	world.Uploads("f1", "text/plain", "office")
 	answer := servertest.NewCommand("office", number)
 	answer.Files = []string{"f1"}
-	w.RecordCommand(answer, procedure.TaskAnswered, procedure.Answered{Task: w.TaskID, Stage: w.Kind.Stages[0].Name})
+	world.RecordCommand(answer, procedure.TaskAnswered, procedure.Answered{Task: world.TaskID, Stage: world.Kind.Stages[0].Name})
 	for by, reads := range map[string]bool{"clerk": true, "member": false} {
-		events := servertest.Read[[]cases.EventView](t, w.As(by).Do(http.MethodGet, "/cases/"+number+"/events", nil))
+		events := servertest.Read[[]cases.EventView](t, world.As(by).Do(http.MethodGet, "/cases/"+number+"/events", nil))
 		require.Equal(t, reads, len(events[len(events)-1].Files) > 0, "a file that came in with what he may not read")
-		require.Equal(t, reads, w.As(by).Do(http.MethodGet, "/attachments/f1", nil).Code == http.StatusOK,
+		require.Equal(t, reads, world.As(by).Do(http.MethodGet, "/attachments/f1", nil).Code == http.StatusOK,
 			"nor by its address")
 	}
-	detail := servertest.Read[cases.CaseDetail](t, w.As("member").Do(http.MethodGet, "/cases/"+number, nil))
+	detail := servertest.Read[cases.CaseDetail](t, world.As("member").Do(http.MethodGet, "/cases/"+number, nil))
 	require.Equal(t, `{"place":"槐荫社区","title":"路灯不亮"}`, string(detail.Filing.Form))
 	require.Equal(t, `{"type":"object","properties":{"title":{"title":"什么事"},"place":{"title":"在哪里"}}}`,
 		string(detail.Filing.Schema))
 
-	w.Exec("UPDATE events SET note = '改过' WHERE seq = 2")
-	servertest.RefusedWith(t, w.As("auditor").Do(http.MethodPost, "/cases/"+number+"/archive.zip", `{}`), 409,
+	world.Exec("UPDATE events SET note = '改过' WHERE seq = 2")
+	servertest.RefusedWith(t, world.As("auditor").Do(http.MethodPost, "/cases/"+number+"/archive.zip", `{}`), 409,
 		"archive.broken")
 }
 

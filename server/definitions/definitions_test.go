@@ -17,24 +17,24 @@ import (
 
 func TestADefinitionNeedsASecondPerson(t *testing.T) {
 	t.Parallel()
-	w := servertest.New(t)
-	admin, operator := w.As("admin"), w.As("operator")
-	v := servertest.Read[definitions.DefinitionView](t,
+	world := servertest.New(t)
+	admin, operator := world.As("admin"), world.As("operator")
+	view := servertest.Read[definitions.DefinitionView](t,
 		admin.Do(http.MethodPost, "/definitions", servertest.Object{"template": "simple"}))
 	then := func(c *servertest.Client, method, path string, body servertest.Object) {
 		t.Helper()
-		body["revision"] = v.Revision
-		v = servertest.ReadOK[definitions.DefinitionView](t, c.Do(method, servertest.SimplePath+path, body))
+		body["revision"] = view.Revision
+		view = servertest.ReadOK[definitions.DefinitionView](t, c.Do(method, servertest.SimplePath+path, body))
 	}
 	refused := func(c *servertest.Client, path string, body servertest.Object, status int, code string) {
 		t.Helper()
-		body["revision"] = v.Revision
+		body["revision"] = view.Revision
 		servertest.RefusedWith(t, c.Do(http.MethodPost, servertest.SimplePath+path, body), status, code)
 	}
 	refused(operator, "/review", servertest.Object{"agree": true}, 409, "definition.unproposed")
 	servertest.RefusedWith(t,
 		admin.Do(http.MethodPut, servertest.SimplePath+"/retirement", servertest.Object{
-			"revision": v.Revision,
+			"revision": view.Revision,
 			"retired":  true,
 		}),
 		409,
@@ -42,17 +42,17 @@ func TestADefinitionNeedsASecondPerson(t *testing.T) {
 	)
 
 	then(admin, http.MethodPost, "/versions", servertest.Object{})
-	require.Zero(t, v.Version)
+	require.Zero(t, view.Version)
 	refused(admin, "/review", servertest.Object{"agree": true}, 403, "definition.same_person")
 	refused(operator, "/review", servertest.Object{"agree": false, "reason": "　"}, 422, "reason.required")
 	then(operator, http.MethodPost, "/review", servertest.Object{"agree": false, "reason": "期限太长"})
-	require.Equal(t, "期限太长", v.Declined)
+	require.Equal(t, "期限太长", view.Declined)
 
 	// What is changed after it was proposed is not what the second person has read.
 	then(admin, http.MethodPost, "/versions", servertest.Object{})
-	seen := v.Revision
-	v.Definition.Stage("review").Within[0].N = 3
-	then(admin, http.MethodPut, "", servertest.Object{"definition": v.Definition})
+	seen := view.Revision
+	view.Definition.Stage("review").Within[0].N = 3
+	then(admin, http.MethodPut, "", servertest.Object{"definition": view.Definition})
 	servertest.RefusedWith(t,
 		operator.Do(http.MethodPost, servertest.SimplePath+"/review",
 			servertest.Object{"revision": seen, "agree": true}),
@@ -62,27 +62,27 @@ func TestADefinitionNeedsASecondPerson(t *testing.T) {
 	refused(operator, "/review", servertest.Object{"agree": true}, 409, "definition.unproposed")
 
 	then(admin, http.MethodPost, "/versions", servertest.Object{})
-	w.Leaves("street")
-	w.Leaves("street2")
+	world.Leaves("street")
+	world.Leaves("street2")
 	refused(operator, "/review", servertest.Object{"agree": true}, 422, "definition.flawed")
-	w.Hires("street3", "示例-街三", "XW-01", procedure.StreetOffice)
+	world.Hires("street3", "示例-街三", "XW-01", procedure.StreetOffice)
 	then(operator, http.MethodPost, "/review", servertest.Object{"agree": true})
 	require.Equal(t, []any{1, false, "示例-陈十", "示例-冯九"}, []any{
-		v.Version,
-		v.Drafted,
-		v.Versions[0].By,
-		v.Versions[0].Confirmed,
+		view.Version,
+		view.Drafted,
+		view.Versions[0].By,
+		view.Versions[0].Confirmed,
 	})
 	refused(admin, "/versions", servertest.Object{}, 409, "definition.unchanged")
 	require.Contains(t,
-		servertest.Ask[string](w, "SELECT changes FROM deeds WHERE what = '发布事项第 1 版' AND by_user = 'operator'"),
+		servertest.Ask[string](world, "SELECT changes FROM deeds WHERE what = '发布事项第 1 版' AND by_user = 'operator'"),
 		"3 个工作日内",
 	)
 
 	form := servertest.Object{"kind": "xw-simple", "form": servertest.Object{"matter": "借场地", "reason": "开会"}}
-	require.Equal(t, http.StatusCreated, w.As("director").Do(http.MethodPost, "/cases", form).Code)
+	require.Equal(t, http.StatusCreated, world.As("director").Do(http.MethodPost, "/cases", form).Code)
 	then(admin, http.MethodPut, "/retirement", servertest.Object{"retired": true})
-	servertest.RefusedWith(t, w.As("director").Do(http.MethodPost, "/cases", form), 409, "procedure.retired")
+	servertest.RefusedWith(t, world.As("director").Do(http.MethodPost, "/cases", form), 409, "procedure.retired")
 }
 
 func TestAnAdministratorAlonePublishes(t *testing.T) {

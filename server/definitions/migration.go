@@ -107,17 +107,17 @@ var errNewerVersion = procedure.Conflictf("migrate.version", "这个事项又发
 func (s *Service) orderMigration(
 	ctx context.Context, in *rest.KindBody[MigrationRequest],
 ) (*rest.Reply[MigrationView], error) {
-	d, last, err := s.latestMigration(ctx, in.Kind)
+	definition, last, err := s.latestMigration(ctx, in.Kind)
 	if err != nil {
 		return nil, err
 	}
 	who := access.From(ctx)
-	m := record.Migration{
+	migration := record.Migration{
 		ID:           rand.Text(),
-		Kind:         d.Kind,
+		Kind:         definition.Kind,
 		Revision:     last.Revision,
 		State:        record.MigrationRunning,
-		Version:      d.Version,
+		Version:      definition.Version,
 		Reason:       strings.TrimSpace(in.Body.Reason),
 		By:           who.Actor(),
 		At:           s.Clock.Now(),
@@ -127,14 +127,14 @@ func (s *Service) orderMigration(
 		EndedArrears: last.EndedArrears,
 	}
 	switch {
-	case m.Reason == "":
+	case migration.Reason == "":
 		return nil, procedure.Invalidf("reason.required", "请写明为什么要改按新版办理。")
-	case in.Body.Version != d.Version:
+	case in.Body.Version != definition.Version:
 		return nil, errNewerVersion
 	case last.State == record.MigrationProposed || last.State == record.MigrationRunning:
 		return nil, procedure.Conflictf("migrate.busy", "上一批还在等复核或者还没有改完，请先处理那一批。")
 	}
-	running, err := s.Definitions.RunningCases(ctx, d.Kind)
+	running, err := s.Definitions.RunningCases(ctx, definition.Kind)
 	if err != nil {
 		return nil, err
 	}
@@ -147,32 +147,32 @@ func (s *Service) orderMigration(
 		if !slices.ContainsFunc(running, func(o record.Case) bool { return o.Number == number }) {
 			c.Refusal = "不是这个事项在办的办件，可能已经结束"
 		}
-		m.Cases = append(m.Cases, c)
+		migration.Cases = append(migration.Cases, c)
 	}
 	second, err := s.Access.DutiesSeparated(ctx, who.Area)
 	if err != nil {
 		return nil, err
 	}
-	isOnlyStandard, err := s.askApprovers(ctx, &m)
+	isOnlyStandard, err := s.askApprovers(ctx, &migration)
 	if err != nil {
 		return nil, err
 	}
 	what := "在办的改按第 %d 版办理"
 	if second && !isOnlyStandard { // the approving posts are the second person of a new standard
-		m.State, what = record.MigrationProposed, "提请"+what
+		migration.State, what = record.MigrationProposed, "提请"+what
 	}
-	entry := d.auditEntry(fmt.Sprintf(what, m.Version))
+	entry := definition.auditEntry(fmt.Sprintf(what, migration.Version))
 	entry.Changes = []record.AuditChange{
-		{Name: "理由", After: m.Reason},
+		{Name: "理由", After: migration.Reason},
 		{Name: "办件", After: strings.Join(numbers, "、")},
 	}
-	if len(m.Approvals) > 0 {
-		entry.Changes = append(entry.Changes, record.AuditChange{Name: "新标准的执行日期", After: m.From.String()})
+	if len(migration.Approvals) > 0 {
+		entry.Changes = append(entry.Changes, record.AuditChange{Name: "新标准的执行日期", After: migration.From.String()})
 	}
-	if m.NewReaders {
+	if migration.NewReaders {
 		entry.Changes = append(entry.Changes, record.AuditChange{Name: "保密栏目", After: "同意新的办理人查看"})
 	}
-	return s.migrationView(ctx, m), s.Definitions.SaveMigration(ctx, m, entry)
+	return s.migrationView(ctx, migration), s.Definitions.SaveMigration(ctx, migration, entry)
 }
 
 // reviewMigration declines a proposed migration, or approves it so that continueMigration can move its cases. The

@@ -279,7 +279,7 @@ func remedy(w *servertest.World, id string, c ops.Remedy) opsapi.RemedyResult {
 func TestRemedy_Outcomes(t *testing.T) {
 	t.Parallel()
 	ago := func(w *servertest.World, d time.Duration) *time.Time { at := w.Now.Add(-d); return &at }
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		before func(w *servertest.World, i *ops.Incident)       // what was known of the incident
 		sweep  func(w *servertest.World, i *ops.Incident) error // what the detectors make of it; nil: they see it still
 		want   ops.Outcome
@@ -349,13 +349,13 @@ func TestRemedy_Outcomes(t *testing.T) {
 			t.Parallel()
 			w := servertest.New(t)
 			retries := w.Stuck(ops.Retrying, "", "XW-ZR-2026-014")
-			if c.before != nil {
-				require.NoError(t, w.Alter(retries, func(i *ops.Incident) { c.before(w, i) }))
+			if test.before != nil {
+				require.NoError(t, w.Alter(retries, func(i *ops.Incident) { test.before(w, i) }))
 			}
-			if c.sweep != nil {
+			if test.sweep != nil {
 				w.Inspector.Sweeping = func(context.Context) error {
 					i, err := w.Store.Incident(t.Context(), "/", retries)
-					if err := errors.Join(err, c.sweep(w, &i)); err != nil ||
+					if err := errors.Join(err, test.sweep(w, &i)); err != nil ||
 						(i.State == ops.Open && i.Missing == nil) {
 						return err // it is as it was
 					}
@@ -364,18 +364,18 @@ func TestRemedy_Outcomes(t *testing.T) {
 			}
 			r := remedy(w, retries, ops.Retry)
 			require.True(t, r.Results[0].Done)
-			require.Equal(t, c.want, r.Outcome, r.Text)
-			require.Equal(t, c.text, r.Text)
-			require.Equal(t, c.mended, r.Mended)
-			require.Equal(t, c.want == ops.Waiting, r.Until != nil)
+			require.Equal(t, test.want, r.Outcome, r.Text)
+			require.Equal(t, test.text, r.Text)
+			require.Equal(t, test.mended, r.Mended)
+			require.Equal(t, test.want == ops.Waiting, r.Until != nil)
 			history, err := w.IncidentHistory(t.Context(), retries)
 			require.NoError(t, err)
 			require.Equal(t, "立即重试：1 件已执行，0 件未执行。", history[2].Text)
-			if c.want == ops.Mended { // the detectors say so themselves
+			if test.want == ops.Mended { // the detectors say so themselves
 				require.Len(t, history, 3)
 				return
 			}
-			require.Equal(t, "处置后检测："+c.text, history[3].Text)
+			require.Equal(t, "处置后检测："+test.text, history[3].Text)
 		})
 	}
 }
@@ -427,43 +427,43 @@ func TestCaseInside_Console(t *testing.T) {
 // What cannot be undone waits for another person; it is carried out in the name of whoever proposed it.
 func TestRemedy_SecondPerson(t *testing.T) {
 	t.Parallel()
-	w := servertest.New(t)
-	broken := w.Stuck(ops.Code, "", "XW-ZR-2026-014")
-	first := w.As("operator")
-	r := servertest.Read[opsapi.RemedyResult](t,
+	world := servertest.New(t)
+	broken := world.Stuck(ops.Code, "", "XW-ZR-2026-014")
+	first := world.As("operator")
+	result := servertest.Read[opsapi.RemedyResult](t,
 		first.Do(http.MethodPost, "/incidents/"+broken+"/remedies", `{"remedy":"rewind","version":1,"reason":"新版已修复"}`))
-	require.NotEmpty(t, r.Pending)
-	require.Empty(t, w.Inspector.Done, "nothing is done yet")
-	confirm := "/remedies/" + r.Pending + "/confirm"
+	require.NotEmpty(t, result.Pending)
+	require.Empty(t, world.Inspector.Done, "nothing is done yet")
+	confirm := "/remedies/" + result.Pending + "/confirm"
 	servertest.RefusedWith(t, first.Do(http.MethodPost, confirm, `{"reason":"同意"}`), http.StatusConflict,
 		"remedy.same_person")
-	require.Equal(t, http.StatusForbidden, w.As("auditor").Do(http.MethodPost, confirm, `{"reason":"同意"}`).Code)
-	require.Empty(t, w.Inspector.Done)
+	require.Equal(t, http.StatusForbidden, world.As("auditor").Do(http.MethodPost, confirm, `{"reason":"同意"}`).Code)
+	require.Empty(t, world.Inspector.Done)
 
-	second := w.As("inspector")
+	second := world.As("inspector")
 	list := servertest.Read[[]opsapi.ProposalView](t, second.Do(http.MethodGet, "/remedies", nil))
 	require.Len(t, list, 1)
 	require.True(t, list[0].MayDecide)
 	own := servertest.Read[[]opsapi.ProposalView](t, first.Do(http.MethodGet, "/remedies", nil))
 	require.False(t, own[0].MayDecide)
 	require.Contains(t, own[0].WhyNot, "另一位同事")
-	others := servertest.Read[[]opsapi.ProposalView](t, w.As("auditor").Do(http.MethodGet, "/remedies", nil))
+	others := servertest.Read[[]opsapi.ProposalView](t, world.As("auditor").Do(http.MethodGet, "/remedies", nil))
 	require.Equal(t, opsapi.ProposalView{Proposal: others[0].Proposal}, others[0], "who only reads is told nothing")
 	require.Equal(t, "新版已修复", list[0].Reason)
-	w.Mend(broken)
-	r = servertest.Read[opsapi.RemedyResult](t, second.Do(http.MethodPost, confirm, `{"reason":"已核对发布记录"}`))
-	require.True(t, r.Mended)
-	require.Equal(t, []string{"rewind XW-ZR-2026-014 operator 新版已修复（示例-郭三复核）"}, w.Inspector.Done)
+	world.Mend(broken)
+	result = servertest.Read[opsapi.RemedyResult](t, second.Do(http.MethodPost, confirm, `{"reason":"已核对发布记录"}`))
+	require.True(t, result.Mended)
+	require.Equal(t, []string{"rewind XW-ZR-2026-014 operator 新版已修复（示例-郭三复核）"}, world.Inspector.Done)
 	require.Empty(t, servertest.Read[[]ops.Proposal](t, second.Do(http.MethodGet, "/remedies", nil)))
 
-	theirs := w.Stuck(ops.Code, "HC", "XW-ZR-2026-014")
-	require.NoError(t, w.Propose(t.Context(), ops.Proposal{
+	theirs := world.Stuck(ops.Code, "HC", "XW-ZR-2026-014")
+	require.NoError(t, world.Propose(t.Context(), ops.Proposal{
 		ID:       "theirs",
 		Incident: theirs,
 		Remedy:   ops.Rewind,
 		By:       "operator",
 		Post:     "p-operator",
-		At:       w.Now,
+		At:       world.Now,
 		State:    ops.Pending,
 		Order:    []byte(`{"remedy":"rewind"}`),
 	}))
@@ -472,22 +472,22 @@ func TestRemedy_SecondPerson(t *testing.T) {
 		require.Equal(t, http.StatusNotFound,
 			second.Do(http.MethodPost, "/remedies/theirs/"+decision, `{"reason":"同意"}`).Code)
 	}
-	foreign, err := w.Proposal(t.Context(), "/", "theirs")
+	foreign, err := world.Proposal(t.Context(), "/", "theirs")
 	require.NoError(t, err)
 	require.Equal(t, ops.Pending, foreign.State, "a 404 has decided nothing")
 
-	other := w.Stuck(ops.Code, "", "XW-ZR-2026-014")
-	r = servertest.Read[opsapi.RemedyResult](t,
+	other := world.Stuck(ops.Code, "", "XW-ZR-2026-014")
+	result = servertest.Read[opsapi.RemedyResult](t,
 		first.Do(http.MethodPost, "/incidents/"+other+"/remedies", `{"remedy":"rewind","version":1,"reason":"再试"}`))
 	require.Equal(t, http.StatusNoContent,
-		second.Do(http.MethodPost, "/remedies/"+r.Pending+"/decline", `{"reason":"先查原因"}`).Code)
+		second.Do(http.MethodPost, "/remedies/"+result.Pending+"/decline", `{"reason":"先查原因"}`).Code)
 
-	last := w.Stuck(ops.Code, "", "XW-ZR-2026-014")
-	r = servertest.Read[opsapi.RemedyResult](t,
+	last := world.Stuck(ops.Code, "", "XW-ZR-2026-014")
+	result = servertest.Read[opsapi.RemedyResult](t,
 		first.Do(http.MethodPost, "/incidents/"+last+"/remedies", `{"remedy":"rewind","version":1,"reason":"再试"}`))
-	w.Leaves("operator")
-	w.App.Access.InvalidateCache()
-	servertest.RefusedWith(t, second.Do(http.MethodPost, "/remedies/"+r.Pending+"/confirm", `{"reason":"同意"}`),
+	world.Leaves("operator")
+	world.App.Access.InvalidateCache()
+	servertest.RefusedWith(t, second.Do(http.MethodPost, "/remedies/"+result.Pending+"/confirm", `{"reason":"同意"}`),
 		http.StatusConflict, "remedy.proposer")
-	require.Len(t, w.Inspector.Done, 1)
+	require.Len(t, world.Inspector.Done, 1)
 }

@@ -29,11 +29,11 @@ var columnTitles = map[string]string{
 
 // dueTasksXLSX exports the tasks of the deadline board, or of one of its cells.
 func (s *Service) dueTasksXLSX(ctx context.Context, in *boardExportInput) (*rest.Stream, error) {
-	f, today := s.dueFilter(in.BoardFilter)
-	f.Column, f.Holder = in.Column, in.Holder
+	filter, today := s.dueFilter(in.BoardFilter)
+	filter.Column, filter.Holder = in.Column, in.Holder
 	tasks, err := cases.ReadAllForExport(func(after string, limit int) (record.Page[record.Task], error) {
-		f.After, f.Limit = after, limit
-		return s.Reader.DueTasks(ctx, access.From(ctx).Scope, f)
+		filter.After, filter.Limit = after, limit
+		return s.Reader.DueTasks(ctx, access.From(ctx).Scope, filter)
 	}, func(t record.Task) string { return t.ID })
 	if err != nil {
 		return nil, err
@@ -51,7 +51,7 @@ func (s *Service) dueTasksXLSX(ctx context.Context, in *boardExportInput) (*rest
 			state = columnTitles[record.DuePaused]
 		case t.Due == nil:
 			state = columnTitles[record.DueUndated]
-		case !t.Due.After(f.Now):
+		case !t.Due.After(filter.Now):
 			state = columnTitles[record.DueOverdue]
 		}
 		sheet.Rows = append(sheet.Rows, []any{
@@ -67,11 +67,11 @@ func (s *Service) dueTasksXLSX(ctx context.Context, in *boardExportInput) (*rest
 			map[bool]string{true: "是"}[t.Unmanned],
 		})
 	}
-	column, named := columnTitles[f.Column]
+	column, named := columnTitles[filter.Column]
 	if !named {
-		column = f.Column + " 到期"
-	} else if f.Column == record.DueLater {
-		column = f.Last + " 以后到期"
+		column = filter.Column + " 到期"
+	} else if filter.Column == record.DueLater {
+		column = filter.Last + " 以后到期"
 	}
 	about := table.Sheet{
 		Name:  "说明",
@@ -80,16 +80,16 @@ func (s *Service) dueTasksXLSX(ctx context.Context, in *boardExportInput) (*rest
 		Rows: [][]any{
 			{
 				fmt.Sprintf("%s 导出，共 %d 项待办。一次至多导出 %d 项。",
-					f.Now.In(calendar.Zone).Format("2006-01-02 15:04"), len(tasks), cases.MaxExported),
+					filter.Now.In(calendar.Zone).Format("2006-01-02 15:04"), len(tasks), cases.MaxExported),
 			},
 			{"期限：" + column},
 		},
 	}
-	if f.Unit != "" {
-		about.Rows = append(about.Rows, []any{"单位（含下级）：" + unitNameOrCode(units, f.Unit)})
+	if filter.Unit != "" {
+		about.Rows = append(about.Rows, []any{"单位（含下级）：" + unitNameOrCode(units, filter.Unit)})
 	}
-	if f.Holder != "" {
-		about.Rows = append(about.Rows, []any{"在谁处：" + unitNameOrCode(units, f.Holder)})
+	if filter.Holder != "" {
+		about.Rows = append(about.Rows, []any{"在谁处：" + unitNameOrCode(units, filter.Holder)})
 	}
 	title := "期限看板 " + today.String()
 	content, err := table.Workbook(title, []table.Sheet{sheet, about}, in.DateColumns("期限")...)

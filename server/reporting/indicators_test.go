@@ -31,8 +31,8 @@ func behind(w *servertest.World, login, indicator, query string) []indicators.It
 
 func TestIndicators(t *testing.T) {
 	t.Parallel()
-	w := servertest.New(t)
-	require.NoError(t, w.Store.SaveUnit(t.Context(), record.Unit{
+	world := servertest.New(t)
+	require.NoError(t, world.Store.SaveUnit(t.Context(), record.Unit{
 		Code:     "0102",
 		Name:     "石榴巷社区",
 		Level:    procedure.Community,
@@ -40,10 +40,10 @@ func TestIndicators(t *testing.T) {
 		Path:     "/YT/XW/XW-01/0102/",
 		District: "XW",
 	}))
-	w.Hires("city", "示例-市", "YT", procedure.Auditor)
-	w.Pairs(1, "结对中", `{"name":"示例医院"}`)
-	w.Pairs(2, "已解除", `{"name":"示例小学"}`)
-	own := scores(w, "director", "")
+	world.Hires("city", "示例-市", "YT", procedure.Auditor)
+	world.Pairs(1, "结对中", `{"name":"示例医院"}`)
+	world.Pairs(2, "已解除", `{"name":"示例小学"}`)
+	own := scores(world, "director", "")
 	require.Equal(t, []any{"0101", "2026-01", "2026-12", true, false}, []any{
 		own.Unit, own.From, own.To, own.Default, own.MayChange,
 	})
@@ -56,15 +56,15 @@ func TestIndicators(t *testing.T) {
 		Tenths:  26,
 	}, own.Systems[0].Indicators[0].Score)
 	require.Equal(t, indicators.Sum{Tenths: 26, Of: 16, Weight: 100, Without: 13}, own.Sum)
-	require.Equal(t, 6, scores(w, "street", "").Systems[0].Indicators[0].Score.Target, "of two communities")
-	require.Zero(t, scores(w, "street", "?from=2026-07&to=2026-08").Sum.Tenths)
-	require.Equal(t, "XW", scores(w, "office", "").Unit)
-	require.Equal(t, "HC", scores(w, "city", "").Unit)
-	require.True(t, scores(w, "admin", "").MayChange)
+	require.Equal(t, 6, scores(world, "street", "").Systems[0].Indicators[0].Score.Target, "of two communities")
+	require.Zero(t, scores(world, "street", "?from=2026-07&to=2026-08").Sum.Tenths)
+	require.Equal(t, "XW", scores(world, "office", "").Unit)
+	require.Equal(t, "HC", scores(world, "city", "").Unit)
+	require.True(t, scores(world, "admin", "").MayChange)
 
-	require.Len(t, behind(w, "director", "结对的驻区单位", ""), 2)
+	require.Len(t, behind(world, "director", "结对的驻区单位", ""), 2)
 	for counts, want := range map[string]string{"yes": "示例医院", "no": "示例小学"} {
-		items := behind(w, "director", "结对的驻区单位", "&counts="+counts)
+		items := behind(world, "director", "结对的驻区单位", "&counts="+counts)
 		require.Len(t, items, 1)
 		require.Equal(t, want, items[0].Title)
 	}
@@ -77,14 +77,14 @@ func TestIndicators(t *testing.T) {
 			"city":     "YT",
 			"admin":    "none",
 		} {
-			servertest.RefusedWith(t, w.As(login).Do(http.MethodGet, path+"unit="+unit, nil), 404, "unit.not_found")
+			servertest.RefusedWith(t, world.As(login).Do(http.MethodGet, path+"unit="+unit, nil), 404, "unit.not_found")
 		}
 		for _, login := range []string{"street", "city"} {
-			require.Equal(t, http.StatusOK, w.As(login).Do(http.MethodGet, path+"unit=0101", nil).Code)
+			require.Equal(t, http.StatusOK, world.As(login).Do(http.MethodGet, path+"unit=0101", nil).Code)
 		}
-		servertest.RefusedWith(t, w.As("street").Do(http.MethodGet, path+"from=2026-09", nil), 422, "indicators.period")
+		servertest.RefusedWith(t, world.As("street").Do(http.MethodGet, path+"from=2026-09", nil), 422, "indicators.period")
 	}
-	servertest.RefusedWith(t, w.As("street").Do(http.MethodGet, "/indicators/items?indicator=x", nil), 404,
+	servertest.RefusedWith(t, world.As("street").Do(http.MethodGet, "/indicators/items?indicator=x", nil), 404,
 		"indicator.not_found")
 }
 

@@ -152,16 +152,16 @@ func TestDueTasks(t *testing.T) {
 
 func TestPerformance(t *testing.T) {
 	t.Parallel()
-	w := votetest.New(t)
-	addDue(w, "XW-01", 18, 2, "")
-	addDue(w, "XW-01", 22, 1, "")
-	addAnswers(w, 1, 6, procedure.Answered{})
-	addAnswers(w, 3, 2, procedure.Answered{})
-	addAnswers(w, 5, 1, procedure.Answered{Answer: procedure.Return, ReturnTo: "file"})
-	addAnswers(w, 9, 1, procedure.Answered{Late: true})
-	addWaits(w, "专家评审", 4, 4, 7)
+	world := votetest.New(t)
+	addDue(world, "XW-01", 18, 2, "")
+	addDue(world, "XW-01", 22, 1, "")
+	addAnswers(world, 1, 6, procedure.Answered{})
+	addAnswers(world, 3, 2, procedure.Answered{})
+	addAnswers(world, 5, 1, procedure.Answered{Answer: procedure.Return, ReturnTo: "file"})
+	addAnswers(world, 9, 1, procedure.Answered{Late: true})
+	addWaits(world, "专家评审", 4, 4, 7)
 	var v, chosen, own reporting.PerformanceView
-	shows(w, "office", "/reports/performance", &v)
+	shows(world, "office", "/reports/performance", &v)
 	require.Equal(t, "2026-07-01", v.From, "the quarter so far")
 	require.Equal(t, "2026-09-21", v.To)
 	want := reporting.Figures{
@@ -191,25 +191,25 @@ func TestPerformance(t *testing.T) {
 		{Court: "专家评审", Count: 3, Days: 15, Median: 4, P90: 7, Longest: 7},
 	}, v.Waits)
 
-	shows(w, "office", "/reports/performance?from=2026-09-18&to=2026-09-18&kind=admission&unit=XW-CZ", &chosen)
+	shows(world, "office", "/reports/performance?from=2026-09-18&to=2026-09-18&kind=admission&unit=XW-CZ", &chosen)
 	require.Equal(t, want, chosen.Figures)
 	require.Equal(t, "区财政局", chosen.Name)
 	for _, query := range []string{
 		"from=2026-09-01&to=2026-09-17", "from=2026-09-19&to=2026-09-30", "kind=consent", "unit=XW-01",
 	} {
 		var none reporting.PerformanceView
-		shows(w, "office", "/reports/performance?"+query, &none)
+		shows(world, "office", "/reports/performance?"+query, &none)
 		require.Zero(t, none.Figures.Count, query)
 	}
 	for _, bad := range []string{
 		"from=2026-09-01", "to=2026-09-01", "from=2026-9-1&to=2026-09-02", "from=2026-02-30&to=2026-03-01",
 	} {
-		servertest.RefusedWith(t, w.As("office").Do(http.MethodGet, "/reports/performance?"+bad, nil), 422,
+		servertest.RefusedWith(t, world.As("office").Do(http.MethodGet, "/reports/performance?"+bad, nil), 422,
 			"report.period")
 	}
 
 	// A street has no part in these figures, and is not told of them.
-	shows(w, "street", "/reports/performance", &own)
+	shows(world, "street", "/reports/performance", &own)
 	require.Zero(t, own.Figures.Count)
 	require.Empty(t, own.Kinds)
 	require.Len(t, own.Units, 1)

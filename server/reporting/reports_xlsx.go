@@ -52,18 +52,18 @@ var reportNotes = []string{
 }
 
 // reportSheets returns the sheets of a report. The notes come last, because a workbook opens on its first sheet.
-func reportSheets(v PerformanceView) []table.Sheet {
+func reportSheets(view PerformanceView) []table.Sheet {
 	about := table.Sheet{
 		Name:  "说明",
 		Heads: []any{"效能报表"},
 		Texts: []float64{110},
 		Rows: [][]any{
-			{"期间：" + v.From + " 至 " + v.To},
-			{fmt.Sprintf("办理 %d 次，涉及 %d 件办件", v.Figures.Count, v.Cases)},
+			{"期间：" + view.From + " 至 " + view.To},
+			{fmt.Sprintf("办理 %d 次，涉及 %d 件办件", view.Figures.Count, view.Cases)},
 		},
 	}
-	if v.Name != "" {
-		about.Rows = append(about.Rows, []any{"单位：" + v.Name + "（含下级）"})
+	if view.Name != "" {
+		about.Rows = append(about.Rows, []any{"单位：" + view.Name + "（含下级）"})
 	}
 	for _, note := range reportNotes {
 		about.Rows = append(about.Rows, []any{note})
@@ -73,7 +73,7 @@ func reportSheets(v PerformanceView) []table.Sheet {
 		Texts: []float64{14, 16, 24, 14},
 		Heads: append([]any{"事项", "环节", "单位", "法定或规定期限"}, figureHeads...),
 	}
-	for _, k := range v.Kinds {
+	for _, k := range view.Kinds {
 		for _, stage := range k.Stages {
 			stages.Rows = append(stages.Rows,
 				append([]any{k.Name, stage.Title, "合计", stage.Limit}, stage.Figures.cells()...))
@@ -88,7 +88,7 @@ func reportSheets(v PerformanceView) []table.Sheet {
 		Texts: []float64{12},
 		Heads: append([]any{"月份", "涉及办件（件）"}, figureHeads...),
 	}
-	for _, m := range v.Months {
+	for _, m := range view.Months {
 		months.Rows = append(months.Rows, append([]any{m.Month, m.Cases}, m.Figures.cells()...))
 	}
 	units := table.Sheet{
@@ -96,7 +96,7 @@ func reportSheets(v PerformanceView) []table.Sheet {
 		Texts: []float64{28},
 		Heads: append([]any{"单位", "此刻超期未办（件）"}, figureHeads...),
 	}
-	for _, u := range v.Units {
+	for _, u := range view.Units {
 		units.Rows = append(units.Rows, append([]any{u.nameWithStreet(), u.OverdueNow}, u.Figures.cells()...))
 	}
 	waits := table.Sheet{
@@ -104,14 +104,14 @@ func reportSheets(v PerformanceView) []table.Sheet {
 		Texts: []float64{28},
 		Heads: []any{"等谁", "次数", "合计（工作日）", "中位数（工作日）", "九成在几个工作日以内", "最长（工作日）"},
 	}
-	for _, w := range v.Waits {
+	for _, w := range view.Waits {
 		waits.Rows = append(waits.Rows, []any{w.Court, w.Count, w.Days, w.Median, w.P90, w.Longest})
 	}
 	altered := table.Sheet{Name: "事后改动", Texts: []float64{28}, Heads: []any{"期内的改动", "办件（件）"}}
-	for _, a := range v.Altered {
+	for _, a := range view.Altered {
 		altered.Rows = append(altered.Rows, []any{a.Title, a.Cases})
 	}
-	return []table.Sheet{stages, months, units, waits, altered, about, warnedPaymentsSheet(v.WarnedPayments)}
+	return []table.Sheet{stages, months, units, waits, altered, about, warnedPaymentsSheet(view.WarnedPayments)}
 }
 
 func (u UnitFigures) nameWithStreet() string {

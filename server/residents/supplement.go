@@ -67,17 +67,17 @@ func isAnswerable(t record.Task) bool {
 // isSupplement reports whether the applicant gives this answer together with a supplemented form.
 func isSupplement(o procedure.Option) bool { return o.Applicant && o.TakesForm() }
 
-// addApplicantActions sets f.Application, and f.Withdrawal and f.Supplement if available; a question or supplement sets
-// f.Sentence. If a clerk filed the case, it removes the follow-up question (回访) from f.Asks, since the clerk has seen
+// addApplicantActions sets followed.Application, and followed.Withdrawal and followed.Supplement if available; a question or supplement sets
+// followed.Sentence. If a clerk filed the case, it removes the follow-up question (回访) from followed.Asks, since the clerk has seen
 // the tracking code.
 func (s *Service) addApplicantActions(
-	ctx context.Context, f *Followed, desk record.Desk, version *flow.Published, filer procedure.Actor,
+	ctx context.Context, followed *Followed, desk record.Desk, version *flow.Published, filer procedure.Actor,
 ) error {
 	c, d := desk.Case, version.Definition
-	f.Application = audienceOf(d) == personal.Applicant
+	followed.Application = audienceOf(d) == personal.Applicant
 	leave := procedure.Command{Case: c.Number, Action: procedure.ActWithdraw, Actor: procedure.ResidentOf(c.Unit)}
-	if f.Application && desk.Snapshot(version.Procedure, nil, s.Clock.Now()).May(leave) == nil {
-		f.Withdrawal = &FollowedAsk{Task: c.Number, Answer: withdraw, Label: "撤回申请"}
+	if followed.Application && desk.Snapshot(version.Procedure, nil, s.Clock.Now()).May(leave) == nil {
+		followed.Withdrawal = &FollowedAsk{Task: c.Number, Answer: withdraw, Label: "撤回申请"}
 	}
 	callsBack := func(a FollowedAsk) bool {
 		return slices.ContainsFunc(desk.Tasks, func(t record.Task) bool {
@@ -85,15 +85,15 @@ func (s *Service) addApplicantActions(
 		})
 	}
 	if filer.Role != procedure.Resident {
-		f.Asks = slices.DeleteFunc(f.Asks, callsBack)
+		followed.Asks = slices.DeleteFunc(followed.Asks, callsBack)
 	}
 	switch {
-	case slices.ContainsFunc(f.Asks, callsBack) && d.Reopen != nil: // a reported problem
-		f.Sentence = "已经答复您。解决了吗？"
-	case slices.ContainsFunc(f.Asks, callsBack):
-		f.Sentence = "请您看过下面的经过，再作答复。"
-	case len(f.Asks) > 0:
-		f.Sentence = "请您答复。"
+	case slices.ContainsFunc(followed.Asks, callsBack) && d.Reopen != nil: // a reported problem
+		followed.Sentence = "已经答复您。解决了吗？"
+	case slices.ContainsFunc(followed.Asks, callsBack):
+		followed.Sentence = "请您看过下面的经过，再作答复。"
+	case len(followed.Asks) > 0:
+		followed.Sentence = "请您答复。"
 	}
 	i := slices.IndexFunc(desk.Tasks, func(t record.Task) bool {
 		return isAnswerable(t) && slices.ContainsFunc(t.Options, isSupplement)
@@ -125,7 +125,7 @@ func (s *Service) addApplicantActions(
 		}
 	}
 	residentSupplement.addRequestedChanges(desk.Tasks, t)
-	f.Supplement, f.Sentence = residentSupplement, "请您补正：材料不全，或者有的内容要改。"
+	followed.Supplement, followed.Sentence = residentSupplement, "请您补正：材料不全，或者有的内容要改。"
 	return nil
 }
 
@@ -203,7 +203,7 @@ const maxSupplements = 60
 // answers the task. It refuses a supplement that nobody asked for, or that has neither a change nor an opinion.
 // Uploads are rate-limited.
 func (s *Service) storeSupplement(
-	ctx context.Context, filed record.Command, b ResidentAnswer, sent []byte, files []huma.FormFile,
+	ctx context.Context, filed record.Command, answer ResidentAnswer, sent []byte, files []huma.FormFile,
 ) (*record.Command, error) {
 	now, err := s.buildResidentView(ctx, filed)
 	if err != nil {
@@ -213,7 +213,7 @@ func (s *Service) storeSupplement(
 	if asked == nil {
 		return nil, errNotAsked
 	}
-	if err := checkAnswerIn(asked.Answers, b); err != nil {
+	if err := checkAnswerIn(asked.Answers, answer); err != nil {
 		return nil, err
 	}
 	desk, err := s.Cases.Reader.CaseDesk(ctx, access.Everything, filed.Case)
@@ -233,7 +233,7 @@ func (s *Service) storeSupplement(
 		return nil, err
 	}
 	// a task is never removed
-	task := desk.Tasks[slices.IndexFunc(desk.Tasks, func(t record.Task) bool { return t.ID == b.Task })]
+	task := desk.Tasks[slices.IndexFunc(desk.Tasks, func(t record.Task) bool { return t.ID == answer.Task })]
 	c, err := s.Cases.PrepareResidentSupplement(ctx, desk, task, form)
 	if err == nil && len(papers) > 0 {
 		if err := s.rateLimit(ctx, "correction", maxSupplements); err != nil {
@@ -247,7 +247,7 @@ func (s *Service) storeSupplement(
 	if err != nil {
 		return nil, asked.hideStaffFindings(err)
 	}
-	if c.Amended == nil && b.Opinion == "" {
+	if c.Amended == nil && answer.Opinion == "" {
 		return nil, procedure.Invalidf("correction.unchanged",
 			"还没有改动。请补上材料或者改正内容；认为不用补的，请写明原因。")
 	}
@@ -256,9 +256,9 @@ func (s *Service) storeSupplement(
 	}
 	c.Files = record.AppendAttachmentIDs(nil, c.Papers)
 	c.Action = procedure.ActAnswer
-	c.Task = b.Task
-	c.Answer = b.Answer
-	c.Opinion = b.Opinion
+	c.Task = answer.Task
+	c.Answer = answer.Answer
+	c.Opinion = answer.Opinion
 	return s.storeResidentCommand(ctx, filed, c)
 }
 

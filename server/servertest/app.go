@@ -117,178 +117,178 @@ func FeatureOf[T Feature](w *World) T {
 	return w.App.features[i].(T)
 }
 
-func (w *World) assemble(c Config) {
-	f := writer{w.Store, w}
-	catalog := func() []procedure.Procedure { return slices.Concat(w.builtIn(c.Procedures), w.Catalog()) }
-	proxies, err := rest.ReadProxies(c.TrustedProxies)
+func (w *World) assemble(config Config) {
+	currentWriter := writer{w.Store, w}
+	catalog := func() []procedure.Procedure { return slices.Concat(w.builtIn(config.Procedures), w.Catalog()) }
+	proxies, err := rest.ReadProxies(config.TrustedProxies)
 	require.NoError(w.T, err)
 	running := clock.Clock{Engine: w.engineTime, Mapping: w.caseClock, Wall: time.Now}
 	log := telemetry.RequestLogger(slog.New(slog.NewJSONHandler(&lockedWriter{w: w.Log}, nil)))
-	a := &App{Reader: c.Reader, Blobs: BlobStore{w}, Clock: running, Logger: log, PublicURL: c.PublicURL}
-	w.App = a
-	a.Access = &access.Directory{Reader: c.Reader, Controls: w.Store, Catalog: catalog, Clock: running, Logger: log}
-	a.Cases = &cases.Service{
-		Access:      a.Access,
-		Reader:      c.Reader,
-		People:      c.Reader,
-		Lists:       c.Reader,
-		Templates:   c.Reader,
-		Serials:     f,
-		Reseating:   f,
-		Settings:    f,
-		Commands:    f,
-		Drafts:      f,
-		Files:       f,
-		Blobs:       a.Blobs,
-		Inbox:       f,
+	app := &App{Reader: config.Reader, Blobs: BlobStore{w}, Clock: running, Logger: log, PublicURL: config.PublicURL}
+	w.App = app
+	app.Access = &access.Directory{Reader: config.Reader, Controls: w.Store, Catalog: catalog, Clock: running, Logger: log}
+	app.Cases = &cases.Service{
+		Access:      app.Access,
+		Reader:      config.Reader,
+		People:      config.Reader,
+		Lists:       config.Reader,
+		Templates:   config.Reader,
+		Serials:     currentWriter,
+		Reseating:   currentWriter,
+		Settings:    currentWriter,
+		Commands:    currentWriter,
+		Drafts:      currentWriter,
+		Files:       currentWriter,
+		Blobs:       app.Blobs,
+		Inbox:       currentWriter,
 		Engine:      &w.Engine,
 		Simulator:   foreseeing{},
 		Catalog:     catalog,
-		Intakes:     c.Intakes,
-		Groups:      c.Groups,
-		Definitions: f,
+		Intakes:     config.Intakes,
+		Groups:      config.Groups,
+		Definitions: currentWriter,
 		FormReads:   formReads{w.Store},
 		Clock:       running,
 		Logger:      log,
 	}
-	a.Auth = auth.New(auth.Deps{
-		Access:       a.Access,
-		Cases:        a.Cases,
-		Reader:       c.Reader,
-		People:       f,
-		Logins:       f,
-		Sessions:     f.Sessions(),
-		Audit:        f,
-		SSO:          c.SSO,
+	app.Auth = auth.New(auth.Deps{
+		Access:       app.Access,
+		Cases:        app.Cases,
+		Reader:       config.Reader,
+		People:       currentWriter,
+		Logins:       currentWriter,
+		Sessions:     currentWriter.Sessions(),
+		Audit:        currentWriter,
+		SSO:          config.SSO,
 		Clock:        running,
 		Proxies:      proxies,
-		Site:         c.Site,
+		Site:         config.Site,
 		Logger:       log,
-		PlainHTTP:    c.PlainHTTP,
+		PlainHTTP:    config.PlainHTTP,
 		HashParams:   auth.CheapHashParams(),
-		Demo:         c.Demo,
+		Demo:         config.Demo,
 		DemoPassword: Password,
 	})
 	var features []module.Module
-	for _, add := range c.Features {
+	for _, add := range config.Features {
 		feature := add(w)
-		a.features, features = append(a.features, feature), append(features, feature.Module())
+		app.features, features = append(app.features, feature), append(features, feature.Module())
 	}
-	a.Cases.Extensions = module.Extensions(features)
+	app.Cases.Extensions = module.Extensions(features)
 
 	unnamed := &rest.UnnamedProxy{}
-	messages := notifyapi.New(notifyapi.Deps{Access: a.Access, Notifying: w.notifying(), Clock: running}).Module()
-	a.CaseAPI = caseapi.New(caseapi.Deps{
-		Access:      a.Access,
-		Cases:       a.Cases,
-		Auth:        a.Auth,
-		Reader:      c.Reader,
-		Audit:       f,
-		Retention:   f,
-		Lists:       f,
-		Templates:   f,
+	messages := notifyapi.New(notifyapi.Deps{Access: app.Access, Notifying: w.notifying(), Clock: running}).Module()
+	app.CaseAPI = caseapi.New(caseapi.Deps{
+		Access:      app.Access,
+		Cases:       app.Cases,
+		Auth:        app.Auth,
+		Reader:      config.Reader,
+		Audit:       currentWriter,
+		Retention:   currentWriter,
+		Lists:       currentWriter,
+		Templates:   currentWriter,
 		ArchiveKeys: archiveKeys,
 		Forecaster:  foreseeing{},
-		PublicURL:   c.PublicURL,
+		PublicURL:   config.PublicURL,
 		Proxies:     proxies,
 		Clock:       running,
 		Logger:      log,
 	})
-	a.Admin = admin.New(admin.Deps{
-		Access:    a.Access,
-		Cases:     a.Cases,
-		Auth:      a.Auth,
-		Reader:    c.Reader,
-		People:    f,
-		Audit:     f,
-		Proposals: f,
-		Rules:     f,
+	app.Admin = admin.New(admin.Deps{
+		Access:    app.Access,
+		Cases:     app.Cases,
+		Auth:      app.Auth,
+		Reader:    config.Reader,
+		People:    currentWriter,
+		Audit:     currentWriter,
+		Proposals: currentWriter,
+		Rules:     currentWriter,
 		Clock:     running,
 		Logger:    log,
 		Outbox:    w.Store,
 		Tables:    w.Store,
-		PublicURL: c.PublicURL,
+		PublicURL: config.PublicURL,
 	})
-	a.Ops = opsapi.New(opsapi.Deps{
-		Access:       a.Access,
-		Cases:        a.Cases,
-		Auth:         a.Auth,
-		Reader:       c.Reader,
-		Incidents:    f,
-		Views:        f,
-		Proposals:    f,
-		Batches:      f,
-		Deliveries:   f,
+	app.Ops = opsapi.New(opsapi.Deps{
+		Access:       app.Access,
+		Cases:        app.Cases,
+		Auth:         app.Auth,
+		Reader:       config.Reader,
+		Incidents:    currentWriter,
+		Views:        currentWriter,
+		Proposals:    currentWriter,
+		Batches:      currentWriter,
+		Deliveries:   currentWriter,
 		Sweeper:      &w.Inspector,
 		Inspector:    &w.Inspector,
 		Starter:      &w.Inspector,
 		Vitals:       &w.Vitals,
-		Version:      c.Version,
+		Version:      config.Version,
 		Checks:       append(messages.Checks, module.Checks(features)...),
 		UnnamedProxy: unnamed,
 		Clock:        running,
 		Logger:       log,
 	})
 	modules := append([]module.Module{
-		a.Auth.Module(features),
-		a.CaseAPI.Module(),
-		a.Admin.Module(),
-		a.Ops.Module(),
+		app.Auth.Module(features),
+		app.CaseAPI.Module(),
+		app.Admin.Module(),
+		app.Ops.Module(),
 		messages,
 		definitions.New(definitions.Deps{
-			Access:      a.Access,
-			Cases:       a.Cases,
-			Reader:      c.Reader,
-			Definitions: f,
-			Rehearser:   c.Rehearser,
+			Access:      app.Access,
+			Cases:       app.Cases,
+			Reader:      config.Reader,
+			Definitions: currentWriter,
+			Rehearser:   config.Rehearser,
 			Clock:       running,
 		}).Module(),
-		connections.New(connections.Deps{Store: f, Caller: caller{}}).Module(),
+		connections.New(connections.Deps{Store: currentWriter, Caller: caller{}}).Module(),
 		residents.New(residents.Deps{
-			Access:    a.Access,
-			Cases:     a.Cases,
-			Auth:      a.Auth,
-			Residents: f,
+			Access:    app.Access,
+			Cases:     app.Cases,
+			Auth:      app.Auth,
+			Residents: currentWriter,
 			Clock:     running,
 			Logger:    log,
 		}).Module(),
 		reporting.New(reporting.Deps{
-			Access:     a.Access,
-			Cases:      a.Cases,
-			Reader:     c.Reader,
-			Registers:  f,
-			Indicators: f,
+			Access:     app.Access,
+			Cases:      app.Cases,
+			Reader:     config.Reader,
+			Registers:  currentWriter,
+			Indicators: currentWriter,
 			Clock:      running,
 			Topics:     module.Topics(features),
 		}).Module(),
-		feedback.New(feedback.Deps{Access: a.Access, Store: w.Store, Clock: running}).Module(),
+		feedback.New(feedback.Deps{Access: app.Access, Store: w.Store, Clock: running}).Module(),
 	}, features...)
-	a.Cases.DocumentKinds = module.Documents(modules)
-	a.Cases.DutySources = module.Duties(modules)
-	a.Server, err = server.New(server.Options{
+	app.Cases.DocumentKinds = module.Documents(modules)
+	app.Cases.DutySources = module.Duties(modules)
+	app.Server, err = server.New(server.Options{
 		Modules:      modules,
-		Access:       a.Access,
-		Auth:         a.Auth,
-		Cases:        a.Cases,
-		Reader:       c.Reader,
-		News:         f,
-		Audit:        f,
-		Idempotency:  f,
+		Access:       app.Access,
+		Auth:         app.Auth,
+		Cases:        app.Cases,
+		Reader:       config.Reader,
+		News:         currentWriter,
+		Audit:        currentWriter,
+		Idempotency:  currentWriter,
 		Clock:        running,
-		DemoClock:    c.DemoClock,
-		DemoFaults:   c.DemoFaults,
+		DemoClock:    config.DemoClock,
+		DemoFaults:   config.DemoFaults,
 		PollEvery:    2 * time.Millisecond,
 		Heartbeat:    10 * time.Millisecond,
 		Proxies:      proxies,
 		UnnamedProxy: unnamed,
-		Site:         c.Site,
-		Console:      c.Console,
+		Site:         config.Site,
+		Console:      config.Console,
 		Logger:       log,
-		Traces:       c.Traces,
-		Measure:      c.Measure,
+		Traces:       config.Traces,
+		Measure:      config.Measure,
 	})
 	require.NoError(w.T, err)
-	w.T.Cleanup(a.Server.Close)
+	w.T.Cleanup(app.Server.Close)
 }
 
 // noteKeys is one pair of keys, made from a fixed seed, under any name.

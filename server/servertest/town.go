@@ -47,8 +47,8 @@ var emptyDatabase = storetest.Template{Fill: func(context.Context, *stores.Store
 
 // town is a database with the units and people of the world. Every test has a copy.
 var town = storetest.Template{
-	Fill: func(ctx context.Context, s *stores.Store) error {
-		for _, u := range []record.Unit{
+	Fill: func(ctx context.Context, store *stores.Store) error {
+		for _, unit := range []record.Unit{
 			{Code: "YT", Name: "云汀市", Level: procedure.City, Path: "/YT/"},
 			{Code: "XW", Name: "星梧区", Level: procedure.District, Parent: "YT", Path: "/YT/XW/", District: "XW"},
 			{
@@ -101,7 +101,7 @@ var town = storetest.Template{
 			},
 			{Code: "HC", Name: "海潮区", Level: procedure.District, Parent: "YT", Path: "/YT/HC/", District: "HC"},
 		} {
-			if err := s.SaveUnit(ctx, u); err != nil {
+			if err := store.SaveUnit(ctx, unit); err != nil {
 				return err
 			}
 		}
@@ -110,7 +110,7 @@ var town = storetest.Template{
 			return err
 		}
 		for _, p := range people {
-			err := s.CreateAccount(ctx, record.User{ID: p.login, Name: p.name}, hash, Post(p.login, p.unit, p.role))
+			err := store.CreateAccount(ctx, record.User{ID: p.login, Name: p.name}, hash, Post(p.login, p.unit, p.role))
 			if err != nil {
 				return err
 			}

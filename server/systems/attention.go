@@ -37,7 +37,7 @@ const (
 // inspect returns an account's view, with May unset, and what needs attention (its concerns). A disabled
 // account has no concerns.
 func (s *Service) inspect(ctx context.Context, a record.ServiceAccount) (ServiceAccountView, []concern, error) {
-	v := ServiceAccountView{
+	serviceAccountView := ServiceAccountView{
 		ServiceAccount: a,
 		Tokens:         []ServiceTokenView{},
 		Subscriptions:  []SubscriptionView{},
@@ -51,7 +51,7 @@ func (s *Service) inspect(ctx context.Context, a record.ServiceAccount) (Service
 	own := record.Scope{{Holders: []procedure.Holder{{User: a.User()}}}}
 	tasks, err5 := s.Store.Counts(ctx, own, s.Clock.Today())
 	if err := errors.Join(err1, err2, err3, err4, err5); err != nil {
-		return v, nil, err
+		return serviceAccountView, nil, err
 	}
 	ended := 0
 	for _, t := range tokens {
@@ -59,7 +59,7 @@ func (s *Service) inspect(ctx context.Context, a record.ServiceAccount) (Service
 			ended++
 		}
 		if t.ValidAt(now) || ended <= endedTokens {
-			v.Tokens = append(v.Tokens, ServiceTokenView{t, t.ValidAt(now)})
+			serviceAccountView.Tokens = append(serviceAccountView.Tokens, ServiceTokenView{t, t.ValidAt(now)})
 		}
 	}
 	concerns := tokenConcerns(a, tokens, now)
@@ -79,16 +79,16 @@ func (s *Service) inspect(ctx context.Context, a record.ServiceAccount) (Service
 	}
 	for _, sub := range subscriptions {
 		view := subscriptionView(sub, troubles[sub.ID], now)
-		v.Subscriptions = append(v.Subscriptions, view)
+		serviceAccountView.Subscriptions = append(serviceAccountView.Subscriptions, view)
 		concerns = append(concerns, pushConcerns(view, now)...)
 	}
 	if a.Disabled {
-		return v, nil, nil
+		return serviceAccountView, nil, nil
 	}
 	for _, c := range concerns {
-		v.Notes = append(v.Notes, "「"+a.Name+"」"+c.text+"。")
+		serviceAccountView.Notes = append(serviceAccountView.Notes, "「"+a.Name+"」"+c.text+"。")
 	}
-	return v, concerns, nil
+	return serviceAccountView, concerns, nil
 }
 
 func subscriptionView(sub record.Subscription, trouble record.PushTrouble, now time.Time) SubscriptionView {

@@ -168,7 +168,7 @@ const deleteRepeats = `DELETE FROM deliveries WHERE ` + dueCondition + ` AND ((`
 // with their recipients' addresses. It drops outdated deliveries, and deletes each fallback SMS whose message has
 // arrived another way.
 func (s *Store) ClaimDeliveries(
-	ctx context.Context, t notify.Tick, until time.Time, limit int,
+	ctx context.Context, tick notify.Tick, until time.Time, limit int,
 ) ([]notify.Delivery, error) {
 	var rows []deliveryRow
 	var choices map[string]notify.Choice
@@ -182,12 +182,12 @@ func (s *Store) ClaimDeliveries(
 	err := s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		rows = nil
 		if err := tx.Exec(
-			deleteRepeats, db.Micros(t.Case), db.Micros(t.Engine), notify.Standby, notify.Standby,
+			deleteRepeats, db.Micros(tick.Case), db.Micros(tick.Engine), notify.Standby, notify.Standby,
 		).Error; err != nil {
 			return fmt.Errorf("delete repeated messages: %w", err)
 		}
-		day := calendar.DateOf(t.Case).String()
-		err := tx.Exec(dropOutdated, db.Micros(t.Case), db.Micros(t.Engine), day, day).Error
+		day := calendar.DateOf(tick.Case).String()
+		err := tx.Exec(dropOutdated, db.Micros(tick.Case), db.Micros(tick.Engine), day, day).Error
 		if err != nil {
 			return fmt.Errorf("drop outdated deliveries: %w", err)
 		}
@@ -198,7 +198,7 @@ func (s *Store) ClaimDeliveries(
 			rows = append(rows, row)
 			return err
 		}, text+" RETURNING id, n, case_number, task, kind, channel, user_id, digest, at, held, attempts, began, body",
-			[]any{claim, db.Micros(until), db.Micros(t.Engine), db.Micros(t.Case), db.Micros(t.Engine), limit})
+			[]any{claim, db.Micros(until), db.Micros(tick.Engine), db.Micros(tick.Case), db.Micros(tick.Engine), limit})
 		if err != nil {
 			return fmt.Errorf("claim deliveries: %w", err)
 		}
@@ -223,7 +223,7 @@ func (s *Store) ClaimDeliveries(
 		d.Choice = choices[r.UserID]
 		list = append(list, d)
 	}
-	if list, err = s.removeEndedLines(ctx, t, list); err != nil {
+	if list, err = s.removeEndedLines(ctx, tick, list); err != nil {
 		return nil, err
 	}
 	return list, s.fillResidentMobiles(ctx, list)

@@ -18,9 +18,9 @@ const fanBatch = 500
 
 // FanOut turns up to fanBatch messages of the outbox into deliveries to today's holders, their deputies, residents and
 // external recipients, and marks older digests obsolete. Only one process runs it at a time.
-func (s *Store) FanOut(ctx context.Context, t notify.Tick) (notify.Fanned, error) {
+func (s *Store) FanOut(ctx context.Context, tick notify.Tick) (notify.Fanned, error) {
 	var out notify.Fanned
-	mobiles, err := s.pendingMobiles(ctx, t)
+	mobiles, err := s.pendingMobiles(ctx, tick)
 	if err != nil {
 		return out, err
 	}
@@ -42,9 +42,9 @@ func (s *Store) FanOut(ctx context.Context, t notify.Tick) (notify.Fanned, error
 		// queued after the mobile numbers were read
 		messages = slices.DeleteFunc(messages, func(m notify.Message) bool {
 			_, known := mobiles[m.Case]
-			return m.Kind.ForResident() && t.IsConfigured(notify.SMS) && !known
+			return m.Kind.ForResident() && tick.IsConfigured(notify.SMS) && !known
 		})
-		f := fanOut{tick: t, calendar: cal, day: calendar.DateOf(t.Case).String(), last: last, made: map[string]bool{}}
+		f := fanOut{tick: tick, calendar: cal, day: calendar.DateOf(tick.Case).String(), last: last, made: map[string]bool{}}
 		if len(messages) > 0 {
 			if err := f.prepare(s.Reader, script.TX, messages); err != nil {
 				return err
@@ -68,7 +68,7 @@ func (s *Store) FanOut(ctx context.Context, t notify.Tick) (notify.Fanned, error
 			if err := supersedeDigests(script, messages); err != nil {
 				return err
 			}
-			if err := releaseEarlyReminders(script, messages, t.Case); err != nil {
+			if err := releaseEarlyReminders(script, messages, tick.Case); err != nil {
 				return err
 			}
 		}
@@ -76,13 +76,13 @@ func (s *Store) FanOut(ctx context.Context, t notify.Tick) (notify.Fanned, error
 		out.Deliveries = len(f.rows)
 		out.Nobody = f.nobody
 		out.More = read == fanBatch || read > len(messages)
-		return db.Wrap(script.Add("UPDATE outbox_head SET last = ?, ran = ? WHERE id = 1", f.last, db.Micros(t.Engine)),
+		return db.Wrap(script.Add("UPDATE outbox_head SET last = ?, ran = ? WHERE id = 1", f.last, db.Micros(tick.Engine)),
 			"note the fan-out")
 	})
 	if err != nil {
 		return notify.Fanned{}, err
 	}
-	out.Due, err = s.hasDueDeliveries(ctx, t)
+	out.Due, err = s.hasDueDeliveries(ctx, tick)
 	return out, err
 }
 

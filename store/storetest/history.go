@@ -100,7 +100,7 @@ func (s *Script) Task(h procedure.Holder, days int) string {
 
 // Full is a case with every kind of event.
 func Full(number string) *Script {
-	s := NewScript(number)
+	script := NewScript(number)
 	engine, basis := procedure.SystemEngine, procedure.Basis{Text: "准入办法第八条", Tag: "T"}
 	deadline := calendar.Deadline{
 		Anchor:          Now,
@@ -113,61 +113,61 @@ func Full(number string) *Script {
 	paused := clock
 	paused.Ground, paused.Wait = "review", "鉴定机构"
 	until := Now.AddDate(0, 6, 0)
-	s.Add(procedure.StageEntered, engine, "", procedure.Entered{
+	script.Add(procedure.StageEntered, engine, "", procedure.Entered{
 		Stage:   "review",
 		Title:   "形式审查",
 		Segment: "审查",
 		Round:   1,
 	})
-	s.Add(procedure.ClockStarted, engine, "", clock)
-	a := s.Task(Office, 15)
-	s.Add(procedure.TaskUnmanned, engine, "", procedure.Tasked{Task: a, Text: "无人在岗"})
-	s.Add(procedure.TaskRead, Officer, "", procedure.Tasked{Task: a})
-	s.Add(procedure.TaskReminded, procedure.SystemClock, "", procedure.Reminded{Task: a, Rung: procedure.RungYellow})
-	s.Add(procedure.TaskReminded, procedure.SystemClock, "", procedure.Reminded{
+	script.Add(procedure.ClockStarted, engine, "", clock)
+	a := script.Task(Office, 15)
+	script.Add(procedure.TaskUnmanned, engine, "", procedure.Tasked{Task: a, Text: "无人在岗"})
+	script.Add(procedure.TaskRead, Officer, "", procedure.Tasked{Task: a})
+	script.Add(procedure.TaskReminded, procedure.SystemClock, "", procedure.Reminded{Task: a, Rung: procedure.RungYellow})
+	script.Add(procedure.TaskReminded, procedure.SystemClock, "", procedure.Reminded{
 		Task: a,
 		Rung: procedure.RungEscalate,
 		To:   &Bureau,
 	})
-	s.Add(procedure.TaskUrged, Initiator, "", procedure.Urged{Task: a, Nth: 1})
-	s.Add(procedure.TaskMoved, Officer, "", procedure.Moved{Task: a, How: procedure.ActDelegate, Holder: Helper})
-	s.Add(procedure.TaskMoved, Officer, "", procedure.Moved{Task: a, How: procedure.ActAnswer, Holder: Office})
-	s.Add(procedure.TaskBlocked, engine, "", procedure.Tasked{Task: a})
-	s.Add(procedure.TaskUnblocked, engine, "", procedure.Tasked{Task: a})
-	s.Add(procedure.ClockPaused, engine, "", paused)
-	s.Add(procedure.ClockRedated, engine, "", paused)
-	s.Add(procedure.TaskRedated, engine, "", procedure.Redated{Task: a})
-	s.Add(procedure.ClockResumed, engine, "", clock)
-	s.Add(procedure.TaskRedated, engine, "", procedure.Redated{Task: a, Due: &until, Day: "2027-03-01"})
-	s.Add(procedure.TaskAnswered, Delegate, "", Answered(a))
-	s.Add(procedure.TaskReopened, Delegate, "", procedure.Tasked{Task: a, Text: "撤回"})
-	s.Add(procedure.TaskAnswered, Delegate, "", Answered(a))
-	b := s.Task(StreetA, 5)
-	s.Add(procedure.TaskClosed, engine, "", procedure.Dropped{Task: b, Why: "由他人办理"})
-	s.Task(StreetB, 3)
-	s.Add(procedure.ClockStopped, engine, "", clock)
-	s.Add(procedure.StageLeft, engine, "", procedure.Left{
+	script.Add(procedure.TaskUrged, Initiator, "", procedure.Urged{Task: a, Nth: 1})
+	script.Add(procedure.TaskMoved, Officer, "", procedure.Moved{Task: a, How: procedure.ActDelegate, Holder: Helper})
+	script.Add(procedure.TaskMoved, Officer, "", procedure.Moved{Task: a, How: procedure.ActAnswer, Holder: Office})
+	script.Add(procedure.TaskBlocked, engine, "", procedure.Tasked{Task: a})
+	script.Add(procedure.TaskUnblocked, engine, "", procedure.Tasked{Task: a})
+	script.Add(procedure.ClockPaused, engine, "", paused)
+	script.Add(procedure.ClockRedated, engine, "", paused)
+	script.Add(procedure.TaskRedated, engine, "", procedure.Redated{Task: a})
+	script.Add(procedure.ClockResumed, engine, "", clock)
+	script.Add(procedure.TaskRedated, engine, "", procedure.Redated{Task: a, Due: &until, Day: "2027-03-01"})
+	script.Add(procedure.TaskAnswered, Delegate, "", Answered(a))
+	script.Add(procedure.TaskReopened, Delegate, "", procedure.Tasked{Task: a, Text: "撤回"})
+	script.Add(procedure.TaskAnswered, Delegate, "", Answered(a))
+	b := script.Task(StreetA, 5)
+	script.Add(procedure.TaskClosed, engine, "", procedure.Dropped{Task: b, Why: "由他人办理"})
+	script.Task(StreetB, 3)
+	script.Add(procedure.ClockStopped, engine, "", clock)
+	script.Add(procedure.StageLeft, engine, "", procedure.Left{
 		Stage:  "review",
 		Title:  "形式审查",
 		Round:  1,
 		Answer: procedure.Agree,
 		Text:   "同意 1",
 	})
-	s.Add(procedure.CaseCopied, Officer, "", procedure.Copied{Copy: number + "/c1", To: Bureau, Why: "知悉"})
-	s.Add(procedure.TaskRead, procedure.Actor{
+	script.Add(procedure.CaseCopied, Officer, "", procedure.Copied{Copy: number + "/c1", To: Bureau, Why: "知悉"})
+	script.Add(procedure.TaskRead, procedure.Actor{
 		User: "qu",
 		Name: "示例-区长",
 		Unit: Bureau.Unit,
 		Role: Bureau.Role,
 	}, "", procedure.Tasked{Task: number + "/c1"})
-	s.Add(procedure.NoticePosted, engine, "", procedure.Posted{
+	script.Add(procedure.NoticePosted, engine, "", procedure.Posted{
 		Notice: number + "/n1",
 		Title:  "公告",
 		Text:   "准入清单",
-		From:   s.Next,
+		From:   script.Next,
 	})
-	s.Add(procedure.NoticePlaced, Officer, "", struct{}{})
-	s.Add(procedure.ListPublished, engine, "", procedure.Published{
+	script.Add(procedure.NoticePlaced, Officer, "", struct{}{})
+	script.Add(procedure.ListPublished, engine, "", procedure.Published{
 		District: "XW",
 		Version:  "2026.2",
 		Base:     "2026.1",
@@ -176,15 +176,15 @@ func Full(number string) *Script {
 			{Op: "add", Item: procedure.ListItem{No: "A-2", Title: "养老统计", Kind: "assist", Case: number}},
 		},
 	})
-	s.Add(procedure.AmendmentOpened, Officer, "", procedure.Amending{Stage: "move", Title: "变更日期"})
-	s.Add(procedure.ObjectionRaised, engine, "", procedure.Objected{No: 1})
-	s.Add(procedure.ObjectionAnswered, engine, "", procedure.Replied{Nos: []int{1}})
-	s.Add(procedure.CaseJoined, engine, "", procedure.Joined{Case: "XW-BS-2026-002", Undone: true})
-	s.Add(procedure.CaseMigrated, Officer, "", procedure.Migrated{From: 1, To: 1})
-	s.Add(procedure.CaseComplained, Officer, "", procedure.Complained{Unit: "0101"})
-	s.Add(procedure.CaseSuspended, Officer, "", procedure.Suspended{Since: s.Next})
-	s.Add(procedure.CaseContinued, Officer, "", procedure.Suspended{Since: s.Next})
-	s.Add(procedure.CasePhased, engine, "", procedure.Phased{State: procedure.Executing, Text: "进入执行"})
+	script.Add(procedure.AmendmentOpened, Officer, "", procedure.Amending{Stage: "move", Title: "变更日期"})
+	script.Add(procedure.ObjectionRaised, engine, "", procedure.Objected{No: 1})
+	script.Add(procedure.ObjectionAnswered, engine, "", procedure.Replied{Nos: []int{1}})
+	script.Add(procedure.CaseJoined, engine, "", procedure.Joined{Case: "XW-BS-2026-002", Undone: true})
+	script.Add(procedure.CaseMigrated, Officer, "", procedure.Migrated{From: 1, To: 1})
+	script.Add(procedure.CaseComplained, Officer, "", procedure.Complained{Unit: "0101"})
+	script.Add(procedure.CaseSuspended, Officer, "", procedure.Suspended{Since: script.Next})
+	script.Add(procedure.CaseContinued, Officer, "", procedure.Suspended{Since: script.Next})
+	script.Add(procedure.CasePhased, engine, "", procedure.Phased{State: procedure.Executing, Text: "进入执行"})
 	wait := procedure.Waiting{
 		Wait:    "term",
 		For:     "执行期届满",
@@ -193,35 +193,35 @@ func Full(number string) *Script {
 		Basis:   basis,
 		Segment: "执行",
 	}
-	s.Add(procedure.WaitOpened, engine, "", wait)
-	s.Add(procedure.WaitClosed, engine, "", wait)
-	s.Add(procedure.WaitOpened, engine, "", wait)
-	s.Add(procedure.ReceiptIssued, engine, "", procedure.Issued{Receipt: number + "/r1", Text: "拒绝回执"})
-	s.Add(procedure.CallEnded, engine, "", procedure.Called{Line: "send", Round: 1, Title: "派单", Connection: "城运平台"})
-	s.Add(procedure.LetterIssued, engine, "", procedure.IssuedLetter{
+	script.Add(procedure.WaitOpened, engine, "", wait)
+	script.Add(procedure.WaitClosed, engine, "", wait)
+	script.Add(procedure.WaitOpened, engine, "", wait)
+	script.Add(procedure.ReceiptIssued, engine, "", procedure.Issued{Receipt: number + "/r1", Text: "拒绝回执"})
+	script.Add(procedure.CallEnded, engine, "", procedure.Called{Line: "send", Round: 1, Title: "派单", Connection: "城运平台"})
+	script.Add(procedure.LetterIssued, engine, "", procedure.IssuedLetter{
 		Line:   "decision",
 		Title:  "决定书",
 		Text:   "准予。",
 		Signed: "街道",
 	})
 	child := procedure.Child{Key: "first", Kind: Kind, Name: "准入", Refused: "材料不全"}
-	s.Add(procedure.ChildRefused, Officer, "", child)
+	script.Add(procedure.ChildRefused, Officer, "", child)
 	child.Refused, child.Case = "", number+"/k1"
-	s.Add(procedure.ChildOpened, Officer, "", child)
+	script.Add(procedure.ChildOpened, Officer, "", child)
 	child.Outcome = &procedure.Outcome{State: procedure.Completed, Result: "办结"}
-	s.Add(procedure.ChildEnded, engine, "", child)
-	s.Add(procedure.BallotCounted, engine, "", procedure.Counted{
+	script.Add(procedure.ChildEnded, engine, "", child)
+	script.Add(procedure.BallotCounted, engine, "", procedure.Counted{
 		Ballot:   1,
 		State:    rules.ElectionValid,
 		Voters:   100,
 		Issued:   60,
 		Returned: 60,
 	})
-	s.Add(procedure.RegisterEntered, engine, "", PartnersRow("结对中"))
-	s.Add(procedure.CaseClosed, engine, "", procedure.Closed{
+	script.Add(procedure.RegisterEntered, engine, "", PartnersRow("结对中"))
+	script.Add(procedure.CaseClosed, engine, "", procedure.Closed{
 		Outcome: procedure.Outcome{State: procedure.Completed, Result: "执行期满，办结。"},
 	})
-	return s
+	return script
 }
 
 // Answered returns the payload with which the Office agrees to a task.

@@ -410,7 +410,7 @@ func opsSamples() map[string]sample {
 
 // pollSamples are the samples of the routes of votes. An operator sees the case of the poll and may do nothing with it.
 func pollSamples() map[string]sample {
-	n := "/polls/" + servertest.PollNumber
+	pollPath := "/polls/" + servertest.PollNumber
 	code := `{"code":"` + pollstest.Secret().Code(servertest.PollNumber, "0003") + `"`
 	objected := func(t *testing.T) *pollstest.Voting {
 		v := pollstest.Over(t)
@@ -451,95 +451,95 @@ func pollSamples() map[string]sample {
 		"rollTemplate": {vote: open, path: "/polls/roll-template?counting=owner&format=csv", by: "clerk"},
 		"pollsXLSX":    {vote: open, path: "/polls.xlsx?state=open&unit=XW-01&text=听雨", by: "operator"},
 		"polls":        {vote: open, path: "/polls?state=open&unit=XW-01&text=听雨&limit=20", by: "operator"},
-		"poll":         {vote: open, path: n, by: "operator"},
-		"roll":         {vote: open, path: n + "/roll", by: "operator"},
-		"rollLines":    {vote: open, path: n + "/roll/lines", by: "auditor"},
+		"poll":         {vote: open, path: pollPath, by: "operator"},
+		"roll":         {vote: open, path: pollPath + "/roll", by: "operator"},
+		"rollLines":    {vote: open, path: pollPath + "/roll/lines", by: "auditor"},
 		"checkRoll": {
 			vote: open,
-			path: n + "/roll/check",
+			path: pollPath + "/roll/check",
 			by:   "director",
 			roll: map[string]string{},
 			file: servertest.RollFile,
 		},
 		"importRoll": {
 			vote: before,
-			path: n + "/roll",
+			path: pollPath + "/roll",
 			by:   "director",
 			roll: map[string]string{"accept": "true", "why": "更正：面积"},
 			file: servertest.RollFile,
 		},
-		"objections": {vote: open, path: n + "/objections", by: "operator"},
+		"objections": {vote: open, path: pollPath + "/objections", by: "operator"},
 		"object": {
 			vote: before,
-			path: n + "/objections",
+			path: pollPath + "/objections",
 			by:   "street",
 			body: `{"about":"roll","who":"示例-业主乙","text":"面积不对"}`,
 		},
 		"answerObjection": {
 			vote:   objected,
-			path:   n + "/objections/o1/answer",
+			path:   pollPath + "/objections/o1/answer",
 			by:     "director",
 			body:   `{"answer":"已核对登记簿","upheld":false}`,
 			status: 204,
 		},
-		"voters":       {vote: open, path: n + "/voters?silent=true", by: "street"},
-		"voterBallots": {vote: open, path: n + "/voters/0001/ballots", by: "auditor"},
-		"letters":      {vote: open, path: n + "/letters", by: "director", body: `{"building":"1"}`},
-		"printSheets":  {vote: open, path: n + "/sheets/print", by: "director"},
-		"sheets":       {vote: open, path: n + "/sheets?state=once", by: "auditor"},
-		"enterSheet":   {vote: open, path: n + "/sheets", by: "director", body: `{"voter":"0005","choice":"yes"}`},
+		"voters":       {vote: open, path: pollPath + "/voters?silent=true", by: "street"},
+		"voterBallots": {vote: open, path: pollPath + "/voters/0001/ballots", by: "auditor"},
+		"letters":      {vote: open, path: pollPath + "/letters", by: "director", body: `{"building":"1"}`},
+		"printSheets":  {vote: open, path: pollPath + "/sheets/print", by: "director"},
+		"sheets":       {vote: open, path: pollPath + "/sheets?state=once", by: "auditor"},
+		"enterSheet":   {vote: open, path: pollPath + "/sheets", by: "director", body: `{"voter":"0005","choice":"yes"}`},
 		"castAtDoor": {
 			vote: open,
-			path: n + "/door",
+			path: pollPath + "/door",
 			by:   "director",
 			body: `{"voter":"0006","choice":"no","files":["p1"],"witness":"示例-周六"}`,
 		},
-		"markSigned": {vote: open, path: n + "/signed", by: "director", body: `{"voter":"0007"}`, status: 204},
+		"markSigned": {vote: open, path: pollPath + "/signed", by: "director", body: `{"voter":"0007"}`, status: 204},
 		"setSheetAside": {
 			vote: open,
-			path: n + "/sheets/aside",
+			path: pollPath + "/sheets/aside",
 			by:   "director",
 			body: `{"voter":"0005","reason":"没有签名"}`,
 		},
-		"door":       {vote: open, path: n + "/door", by: "director"},
-		"paperEntry": {vote: open, path: n + "/paper", by: "director"},
+		"door":       {vote: open, path: pollPath + "/door", by: "director"},
+		"paperEntry": {vote: open, path: pollPath + "/paper", by: "director"},
 		"nameEnterers": {
 			vote:   open,
-			path:   n + "/enterers",
+			path:   pollPath + "/enterers",
 			by:     "director",
 			body:   `{"users":["clerk"]}`,
 			status: 204,
 		},
 		"nameCanvassers": {
 			vote:   open,
-			path:   n + "/canvassers",
+			path:   pollPath + "/canvassers",
 			by:     "director",
 			body:   `{"users":["clerk"]}`,
 			status: 204,
 		},
 		"chooseVotingDays": {
 			vote:   before,
-			path:   n + "/days",
+			path:   pollPath + "/days",
 			by:     "director",
 			body:   `{"first":"2026-11-02","last":"2026-11-16"}`,
 			status: 204,
 		},
 		"certified": {
 			vote: pollstest.Elsewhere,
-			path: n + "/certified",
+			path: pollPath + "/certified",
 			by:   "director",
 			body: servertest.Certificate,
 		},
-		"withholdAreas":  {vote: before, path: n + "/withhold-areas", by: "director", status: 204},
-		"exportFullPoll": {vote: pollstest.Over, path: n + "/export", by: "auditor"},
-		"resumePoll":     {vote: held, path: n + "/resume", by: "admin", body: `{"reason":"没有更新的备份"}`, status: 204},
-		"reminders":      {vote: open, path: n + "/reminders", by: "director", body: `{}`},
+		"withholdAreas":  {vote: before, path: pollPath + "/withhold-areas", by: "director", status: 204},
+		"exportFullPoll": {vote: pollstest.Over, path: pollPath + "/export", by: "auditor"},
+		"resumePoll":     {vote: held, path: pollPath + "/resume", by: "admin", body: `{"reason":"没有更新的备份"}`, status: 204},
+		"reminders":      {vote: open, path: pollPath + "/reminders", by: "director", body: `{}`},
 		"openVote":       {vote: open, path: "/vote/open", body: code + `}`},
 		"castVote":       {vote: open, path: "/vote/cast", body: code + `,"choice":"yes"}`},
-		"publicPoll":     {vote: open, path: "/public" + n},
-		"receipt":        {vote: open, path: "/public" + n + "/receipts/{tracker}"},
-		"publicPollFile": {vote: withPlan, path: "/public" + n + "/files/plan"},
-		"exportPoll":     {vote: pollstest.Over, path: "/public" + n + "/export"},
+		"publicPoll":     {vote: open, path: "/public" + pollPath},
+		"receipt":        {vote: open, path: "/public" + pollPath + "/receipts/{tracker}"},
+		"publicPollFile": {vote: withPlan, path: "/public" + pollPath + "/files/plan"},
+		"exportPoll":     {vote: pollstest.Over, path: "/public" + pollPath + "/export"},
 	}
 }
 
@@ -677,8 +677,8 @@ func residentSamples() map[string]sample {
 
 // samples has a valid request for every route, and somebody who may make it. The matrix below is complete by
 // construction: a route without a sample fails.
-func samples(w *servertest.World) map[string]sample {
-	n := "/cases/XW-ZR-2026-014"
+func samples(world *servertest.World) map[string]sample {
+	casePath := "/cases/XW-ZR-2026-014"
 	all := map[string]sample{
 		"login":  {path: "/session", body: `{"login":"clerk","password":"` + servertest.Password + `"}`},
 		"logout": {path: "/session", by: "clerk", status: 204},
@@ -711,41 +711,41 @@ func samples(w *servertest.World) map[string]sample {
 		"download":          {path: "/attachments/f1", by: "clerk"},
 		"startCase":         {path: "/cases", by: "clerk", body: `{"kind":"admission","form":{}}`, status: 201},
 		"cases":             {path: "/cases", by: "clerk"},
-		"case":              {path: n, by: "clerk"},
-		"caseEvents":        {path: n + "/events", by: "member"},
-		"caseDeadline":      {path: n + "/deadlines/approval", by: "office"},
-		"verifyCase":        {path: n + "/verify", by: "auditor"},
-		"exportCase":        {path: n + "/archive.zip", by: "auditor", body: `{}`},
+		"case":              {path: casePath, by: "clerk"},
+		"caseEvents":        {path: casePath + "/events", by: "member"},
+		"caseDeadline":      {path: casePath + "/deadlines/approval", by: "office"},
+		"verifyCase":        {path: casePath + "/verify", by: "auditor"},
+		"exportCase":        {path: casePath + "/archive.zip", by: "auditor", body: `{}`},
 		"archiveKey":        {path: "/public/archive-keys/XW-ZR-2026-014"},
-		"proposeCaseRemedy": {path: n + "/remedies", by: "operator", body: `{"remedy":"terminate","reason":"依据不足"}`},
-		"actOnCase":         {path: n + "/actions", by: "operator", body: `{"action":"terminate","opinion":"依据不足"}`},
-		"caseCorrections":   {path: n + "/corrections", by: "member"},
-		"previewCorrection": {path: n + "/corrections/preview", by: "clerk", body: `{"values":{"title":"入户摸底"}}`},
+		"proposeCaseRemedy": {path: casePath + "/remedies", by: "operator", body: `{"remedy":"terminate","reason":"依据不足"}`},
+		"actOnCase":         {path: casePath + "/actions", by: "operator", body: `{"action":"terminate","opinion":"依据不足"}`},
+		"caseCorrections":   {path: casePath + "/corrections", by: "member"},
+		"previewCorrection": {path: casePath + "/corrections/preview", by: "clerk", body: `{"values":{"title":"入户摸底"}}`},
 		"correctCase": {
-			path:    n + "/corrections",
+			path:    casePath + "/corrections",
 			by:      "clerk",
 			prepare: nameFields,
 			body:    `{"values":{"title":"入户摸底"},"reason":"写错了"}`,
 		},
-		"withdrawCorrection": {path: n + "/corrections/withdraw", by: "clerk", prepare: proposeCorrection},
+		"withdrawCorrection": {path: casePath + "/corrections/withdraw", by: "clerk", prepare: proposeCorrection},
 		"tasks":              {path: "/tasks", by: "member"},
 		"deskDuties":         {path: "/duties", by: "member"},
 		"settleDebt": {
-			path:    n + "/settlement",
+			path:    casePath + "/settlement",
 			by:      "clerk",
 			prepare: (*servertest.World).EndsInDebt,
 			body:    `{"note":"已经付清"}`,
 		},
 		"counts":     {path: "/tasks/counts", by: "member"},
-		"duplicates": {path: w.TaskPath(w.TaskID) + "/duplicates", by: "member"},
-		"task":       {path: w.TaskPath(w.TaskID), by: "member"},
+		"duplicates": {path: world.TaskPath(world.TaskID) + "/duplicates", by: "member"},
+		"task":       {path: world.TaskPath(world.TaskID), by: "member"},
 		"actOnTask": {
-			path: w.TaskPath(w.TaskID) + "/actions",
+			path: world.TaskPath(world.TaskID) + "/actions",
 			by:   "member",
 			body: `{"action":"answer","answer":"agree"}`,
 		},
 		"checkCorrection": {
-			path:    w.TaskPath(w.TaskID) + "/check",
+			path:    world.TaskPath(world.TaskID) + "/check",
 			by:      "member",
 			body:    `{"form":{}}`,
 			prepare: func(w *servertest.World) { w.Kind.Stages[0].EditsForm = true },
@@ -787,12 +787,12 @@ func samples(w *servertest.World) map[string]sample {
 			body: `{"held":true,"why":"诉讼未了"}`,
 			vote: func(t *testing.T) *pollstest.Voting { return pollstest.Preparing(t) },
 		},
-		"caseList":       {path: n + "/list", by: "clerk"},
-		"alikeCases":     {path: n + "/alike", by: "clerk"},
+		"caseList":       {path: casePath + "/list", by: "clerk"},
+		"alikeCases":     {path: casePath + "/alike", by: "clerk"},
 		"notices":        {path: "/notices?kind=list&open=true", by: "street"},
 		"notice":         {path: "/notices/XW-ZR-2026-014.n6", by: "stranger"},
 		"noticeFile":     {path: "/notices/XW-ZR-2026-014.n6/docx", by: "stranger"},
-		"previewNotices": {path: w.TaskPath(w.TaskID) + "/notices", by: "member", body: `{"answer":"agree"}`},
+		"previewNotices": {path: world.TaskPath(world.TaskID) + "/notices", by: "member", body: `{"answer":"agree"}`},
 		"roles":          {path: "/roles", by: "street"},
 		"units":          {path: "/units", by: "street"},
 		"createUnit": {
@@ -901,10 +901,10 @@ func samples(w *servertest.World) map[string]sample {
 			by:   "admin",
 			body: `{"text":"关于2027年部分节假日安排的通知 一、元旦：1月1日（周五）放假"}`,
 		},
-		"previewCalendar": {path: "/calendars/2026/preview", by: "admin", body: w.Calendar2026()},
+		"previewCalendar": {path: "/calendars/2026/preview", by: "admin", body: world.Calendar2026()},
 		"calendarChanges": {path: "/calendars/changes", by: "admin"},
 		"redate":          {path: "/calendars/redate", by: "admin", body: `{"all":true,"reason":"放假安排有误"}`},
-		"saveCalendar":    {path: "/calendars/2026", by: "admin", body: w.Calendar2026()},
+		"saveCalendar":    {path: "/calendars/2026", by: "admin", body: world.Calendar2026()},
 		"clock":           {path: "/clock", by: "clerk"},
 		"jump":            {path: "/clock/jump", by: "clerk", body: `{"to":"next"}`},
 		"stream":          {path: "/stream", by: "clerk", streaming: true},
@@ -930,7 +930,7 @@ func samples(w *servertest.World) map[string]sample {
 	maps.Copy(all, signInSamples())
 	maps.Copy(all, ssoSamples())
 	maps.Copy(all, workplaceSamples())
-	maps.Copy(all, documentSamples(w))
+	maps.Copy(all, documentSamples(world))
 	return all
 }
 

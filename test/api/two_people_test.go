@@ -186,8 +186,8 @@ func TestControlledOfficersApproveNothing(t *testing.T) {
 
 func TestReadingPostsAndOfficersNeedASecondPerson(t *testing.T) {
 	t.Parallel()
-	w := servertest.New(t)
-	administrator := w.As("admin")
+	world := servertest.New(t)
+	administrator := world.As("admin")
 	custom := func(title string, duty procedure.Role) string {
 		return servertest.Read[record.CustomPost](t, administrator.Do(http.MethodPost, "/post-types",
 			admin.CustomPostInput{Title: title, Duties: []procedure.Role{duty}})).ID
@@ -205,11 +205,11 @@ func TestReadingPostsAndOfficersNeedASecondPerson(t *testing.T) {
 		{User: "admin", Role: procedure.PurchaseOffice},
 		{User: "member", Custom: watching},
 	} {
-		posts := w.Rows("posts")
+		posts := world.Rows("posts")
 		require.True(t, appoint(p), p)
-		require.Equal(t, posts, w.Rows("posts"))
-		w.Confirms("auditor")
-		require.Greater(t, w.Rows("posts"), posts)
+		require.Equal(t, posts, world.Rows("posts"))
+		world.Confirms("auditor")
+		require.Greater(t, world.Rows("posts"), posts)
 	}
 	require.False(t, appoint(admin.NewPost{User: "office", Custom: plain}))
 	servertest.RefusedWith(t,
@@ -227,24 +227,24 @@ func TestReadingPostsAndOfficersNeedASecondPerson(t *testing.T) {
 	seen := servertest.Read[admin.StaffReport](t, administrator.Brings("/staff/check", file))
 	require.Equal(t, []string{"示例-林杏任区财政局的督查"}, seen.Waiting)
 	servertest.Expect(t, 200, administrator.Brings("/staff", file, "fingerprint", seen.Fingerprint))
-	require.Zero(t, w.Number("SELECT count(*) FROM posts WHERE user_id = 'lin'"))
+	require.Zero(t, world.Number("SELECT count(*) FROM posts WHERE user_id = 'lin'"))
 	require.Zero(t, servertest.Read[admin.StaffReport](t, administrator.Brings("/staff/check", file)).Added,
 		"it is not proposed twice")
-	w.Confirms("auditor")
-	require.Equal(t, 1, w.Number("SELECT count(*) FROM posts WHERE user_id = 'lin'"))
+	world.Confirms("auditor")
+	require.Equal(t, 1, world.Number("SELECT count(*) FROM posts WHERE user_id = 'lin'"))
 
 	servertest.Expect(t, 202, administrator.Do(http.MethodDelete, "/posts/p-inspector", nil))
-	w.As("inspector")
-	w.Confirms("auditor")
-	require.Equal(t, "2026-09-20", servertest.Ask[string](w, "SELECT to_day FROM posts WHERE id = 'p-inspector'"))
+	world.As("inspector")
+	world.Confirms("auditor")
+	require.Equal(t, "2026-09-20", servertest.Ask[string](world, "SELECT to_day FROM posts WHERE id = 'p-inspector'"))
 	require.True(t,
 		servertest.Read[admin.Person](t, administrator.Do(http.MethodPut, "/users/auditor", `{"disabled":true}`)).Waits)
 	require.Contains(t,
 		servertest.Read[[]opsapi.ProposalView](t,
-			w.As("auditor").Do(http.MethodGet, "/remedies?state=pending", nil))[0].WhyNot,
+			world.As("auditor").Do(http.MethodGet, "/remedies?state=pending", nil))[0].WhyNot,
 		"涉及您本人",
 	)
-	w.Confirms("operator")
+	world.Confirms("operator")
 	require.Contains(t,
 		servertest.Read[admin.Officers](t, administrator.Do(http.MethodGet, "/officers", nil)).Notes[0], "审计岗位空缺")
 

@@ -165,15 +165,15 @@ func (p *place) inDistrict(ctx context.Context, work func(l *loader) error) erro
 }
 
 // realDistrict makes the units and accounts. Every community's director is also its Party secretary (一肩挑).
-func realDistrict(ctx context.Context, s *stores.Store) (a *area, err error) {
-	a = &area{code: "DJ", actors: map[procedure.Holder]procedure.Actor{}}
+func realDistrict(ctx context.Context, s *stores.Store) (currentArea *area, err error) {
+	currentArea = &area{code: "DJ", actors: map[procedure.Holder]procedure.Actor{}}
 	hash, err := auth.HashPublished(demo.Password)
 	unit := func(code, name string, level procedure.Level, above record.Unit) record.Unit {
 		u := record.Unit{
 			Code:     code,
 			Name:     name,
 			Level:    level,
-			District: a.code,
+			District: currentArea.code,
 			Parent:   above.Code,
 			Path:     above.Path + code + "/",
 		}
@@ -195,7 +195,7 @@ func realDistrict(ctx context.Context, s *stores.Store) (a *area, err error) {
 			err = s.CreateUser(ctx, user, hash)
 		}
 		for i, role := range roles {
-			a.put(seatOf(u.Code, u.Name, role), user.ID, user.Name)
+			currentArea.put(seatOf(u.Code, u.Name, role), user.ID, user.Name)
 			if err == nil {
 				err = s.SavePost(ctx, record.Post{
 					ID:       fmt.Sprint(user.ID, i),
@@ -209,7 +209,7 @@ func realDistrict(ctx context.Context, s *stores.Store) (a *area, err error) {
 		}
 		accounts++
 	}
-	top := unit(a.code, "东江区", procedure.District, record.Unit{Code: "YT", Path: "/YT/"})
+	top := unit(currentArea.code, "东江区", procedure.District, record.Unit{Code: "YT", Path: "/YT/"})
 	offices := append([]procedure.Role{
 		procedure.AdmissionOffice, procedure.JointMeeting, procedure.Supervision,
 	}, slices.Repeat([]procedure.Role{procedure.AdmissionMember}, 6)...)
@@ -241,5 +241,5 @@ func realDistrict(ctx context.Context, s *stores.Store) (a *area, err error) {
 			hire(u, roles...)
 		}
 	}
-	return a, err
+	return currentArea, err
 }

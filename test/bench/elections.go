@@ -121,7 +121,7 @@ func bringRoll(ctx context.Context, base, number string, n int) (checked, stored
 }
 
 // loadElections puts elections into 梧桐里街道 whose committees have been chosen.
-func loadElections(ctx context.Context, s *stores.Store, n int) error {
+func loadElections(ctx context.Context, store *stores.Store, n int) error {
 	pack, err := rules.Load(election.PackID)
 	if err != nil {
 		return err
@@ -137,7 +137,7 @@ func loadElections(ctx context.Context, s *stores.Store, n int) error {
 			District: "XW",
 		}
 		unit.Path = "/YT/XW/XW-01/" + unit.Code + "/"
-		if err := s.SaveUnit(ctx, unit); err != nil {
+		if err := store.SaveUnit(ctx, unit); err != nil {
 			return err
 		}
 		form := newElectionForm(unit.Code, calendar.DateOf(now).AddDays(30+i%20))
@@ -163,7 +163,7 @@ func loadElections(ctx context.Context, s *stores.Store, n int) error {
 		if err != nil {
 			return err
 		}
-		stored, _, err := s.StartCase(ctx, record.StartCase{Command: c, Prefix: "XJ", Title: facts.Title, Form: raw})
+		stored, _, err := store.StartCase(ctx, record.StartCase{Command: c, Prefix: "XJ", Title: facts.Title, Form: raw})
 		if err != nil {
 			return err
 		}
@@ -192,7 +192,7 @@ func loadElections(ctx context.Context, s *stores.Store, n int) error {
 		for i := range events {
 			events[i].Case, events[i].Seq = stored.Case, int64(i+1)
 		}
-		if _, err := s.Append(ctx, stored.Case, events); err != nil {
+		if _, err := store.Append(ctx, stored.Case, events); err != nil {
 			return err
 		}
 	}

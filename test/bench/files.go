@@ -27,12 +27,12 @@ const (
 )
 
 // files measures the peak memory of gongzhi up while it makes a large archive and takes large pictures.
-func files(ctx context.Context, b *bench) (err error) {
-	binary, err := b.program(ctx, "gongzhi")
+func files(ctx context.Context, bench *bench) (err error) {
+	binary, err := bench.program(ctx, "gongzhi")
 	if err != nil {
 		return err
 	}
-	dir, err := b.folder("files")
+	dir, err := bench.folder("files")
 	if err != nil {
 		return err
 	}
@@ -46,7 +46,7 @@ func files(ctx context.Context, b *bench) (err error) {
 		return err
 	}
 	size := 20 << 20
-	if b.quick {
+	if bench.quick {
 		size = 20 << 10
 	}
 	number, err := clerk.fileWithAttachments(ctx, size)
@@ -72,7 +72,7 @@ func files(ctx context.Context, b *bench) (err error) {
 		{"three JPEG pictures of 16 million pixels", report(0, largeJPEG())},
 		{"three PNG pictures of 16 million pixels, 16 bits a channel", report(1, largePNG())},
 	} {
-		rest, err := p.rested(ctx, b.rest/2)
+		rest, err := p.rested(ctx, bench.rest/2)
 		if err == nil {
 			err = errors.Join(p.resetPeak(), work.do())
 		}
@@ -85,7 +85,7 @@ func files(ctx context.Context, b *bench) (err error) {
 	if out, err := exec.CommandContext(ctx, binary, "verify", "archive", zip).CombinedOutput(); err != nil {
 		return fmt.Errorf("verify the archive: %w\n%s", err, out)
 	}
-	return b.table("work|at rest MB|peak MB|above rest MB|target", rows)
+	return bench.table("work|at rest MB|peak MB|above rest MB|target", rows)
 }
 
 func peakRow(name string, rest, peak int) []string {

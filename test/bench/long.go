@@ -32,21 +32,21 @@ const maxRebuild = time.Minute
 var longStart = time.Date(2026, time.March, 2, 10, 0, 0, 0, calendar.Zone)
 
 // long runs one case of monthly reports for years against Temporal's own server, on the last of the chosen databases.
-func long(ctx context.Context, b *bench) (err error) {
+func long(ctx context.Context, bench *bench) (err error) {
 	binary, err := exec.LookPath("temporal")
 	if err != nil {
 		return fmt.Errorf("the program temporal is missing; `make bench` installs it and puts it on the PATH: %w", err)
 	}
-	databases := b.databases()
+	databases := bench.databases()
 	if len(databases) == 0 {
-		fmt.Fprintln(b.out, "not measured: it needs a database")
+		fmt.Fprintln(bench.out, "not measured: it needs a database")
 		return nil
 	}
 	version, err := exec.CommandContext(ctx, binary, "--version").Output()
 	if err != nil {
 		return err
 	}
-	dir, err := b.folder("long")
+	dir, err := bench.folder("long")
 	if err != nil {
 		return err
 	}
@@ -56,16 +56,16 @@ func long(ctx context.Context, b *bench) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, drop()) }()
-	l := &longCase{bench: b, users: map[string]*user{}, looks: map[string][]pageTime{}}
+	l := &longCase{bench: bench, users: map[string]*user{}, looks: map[string][]pageTime{}}
 	if l.store, err = prepare(ctx, address); err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, l.store.Close()) }()
-	communities, logins, err := seedMonthly(ctx, l.store, b.communities, b.months)
+	communities, logins, err := seedMonthly(ctx, l.store, bench.communities, bench.months)
 	if err != nil {
 		return err
 	}
-	if l.engine, err = b.startDevServer(ctx, binary, dir); err != nil {
+	if l.engine, err = bench.startDevServer(ctx, binary, dir); err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, l.engine.stop()) }()
@@ -80,7 +80,7 @@ func long(ctx context.Context, b *bench) (err error) {
 	product, err := app.New(ctx, l.cfg, app.Parts{
 		Server: true,
 		Worker: true,
-		Logger: slog.New(b.log),
+		Logger: slog.New(bench.log),
 		Demo:   &app.Demo{Now: longStart, Speed: 1},
 	})
 	if err != nil {
@@ -90,18 +90,18 @@ func long(ctx context.Context, b *bench) (err error) {
 	if err := l.file(ctx, "http://"+product.Addr, communities, logins); err != nil {
 		return err
 	}
-	fmt.Fprintf(b.out, "%s, default limits; %s; virtual time.\n", bytes.TrimSpace(version), d.name)
+	fmt.Fprintf(bench.out, "%s, default limits; %s; virtual time.\n", bytes.TrimSpace(version), d.name)
 	fmt.Fprintf(
-		b.out,
+		bench.out,
 		"One case: %d communities report for %d months, and their street reviews. Each task is fetched, marked as read and answered;\n"+
 			"a tenth of each stage is late. %d clients act at once, but the first task of each batch is done alone.\n",
-		b.communities,
-		b.months,
-		b.clients,
+		bench.communities,
+		bench.months,
+		bench.clients,
 	)
-	for month := 1; month <= b.months; month++ {
+	for month := 1; month <= bench.months; month++ {
 		if err := l.playMonth(ctx, month); err != nil {
-			return fmt.Errorf("month %d: %w; %s", month, err, b.log)
+			return fmt.Errorf("month %d: %w; %s", month, err, bench.log)
 		}
 	}
 	return l.report(ctx)

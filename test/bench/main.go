@@ -60,48 +60,48 @@ type options struct {
 }
 
 func parse(args []string) (options, error) {
-	var o options
+	var currentOptions options
 	f := flag.NewFlagSet("bench", flag.ContinueOnError)
-	f.StringVar(&o.only, "only", "", "comma-separated figures: "+strings.Join(names(), ",")+" (default: all)")
-	f.StringVar(&o.database, "database", "", "sqlite or postgresql, for figures that have both (default: both)")
-	f.IntVar(&o.cases, "cases", 10_000, "cases in the database behind the pages, with 20 events each")
-	f.IntVar(&o.decisions, "decisions", 1_000, "decisions to measure on each side")
-	f.IntVar(&o.clients, "clients", 16, "clients that decide at the same time")
-	f.IntVar(&o.seconds, "seconds", 60, "the longest a measured stretch of decisions may take")
-	f.IntVar(&o.open, "open", 1_000, "open cases in the district, and in the folder of gongzhi up")
-	f.IntVar(&o.starts, "starts", 7, "starts of gongzhi up")
-	f.IntVar(&o.casts, "casts", 20_000, "ballots to cast through the API, and on each bare side")
-	f.IntVar(&o.ballots, "ballots", 1_000_000, "ballots to count, export and verify")
-	f.IntVar(&o.stuck, "stuck", 100_000,
+	f.StringVar(&currentOptions.only, "only", "", "comma-separated figures: "+strings.Join(names(), ",")+" (default: all)")
+	f.StringVar(&currentOptions.database, "database", "", "sqlite or postgresql, for figures that have both (default: both)")
+	f.IntVar(&currentOptions.cases, "cases", 10_000, "cases in the database behind the pages, with 20 events each")
+	f.IntVar(&currentOptions.decisions, "decisions", 1_000, "decisions to measure on each side")
+	f.IntVar(&currentOptions.clients, "clients", 16, "clients that decide at the same time")
+	f.IntVar(&currentOptions.seconds, "seconds", 60, "the longest a measured stretch of decisions may take")
+	f.IntVar(&currentOptions.open, "open", 1_000, "open cases in the district, and in the folder of gongzhi up")
+	f.IntVar(&currentOptions.starts, "starts", 7, "starts of gongzhi up")
+	f.IntVar(&currentOptions.casts, "casts", 20_000, "ballots to cast through the API, and on each bare side")
+	f.IntVar(&currentOptions.ballots, "ballots", 1_000_000, "ballots to count, export and verify")
+	f.IntVar(&currentOptions.stuck, "stuck", 100_000,
 		"open cases behind the operators' pages, with 10 events each; SQLite has a tenth")
-	f.IntVar(&o.closed, "closed", 100_000,
+	f.IntVar(&currentOptions.closed, "closed", 100_000,
 		"closed cases in the district, and behind the operators' pages, where SQLite has a tenth")
-	f.IntVar(&o.deadlines, "deadlines", 10_000, "deadlines in the same moment")
-	f.IntVar(&o.mornings, "mornings", 2, "how often each side meets those deadlines")
-	f.IntVar(&o.faults, "faults", 3, "rounds of injected faults")
-	f.IntVar(&o.reports, "reports", 5_000, "reports of residents")
-	f.IntVar(&o.lost, "lost", 10_000, "running cases to rebuild from the record")
-	f.IntVar(&o.people, "people", districtAccounts, "people at work in a district, at least 80")
-	f.IntVar(&o.communities, "communities", 130, "communities that report in the long case, at most 200")
-	f.IntVar(&o.months, "months", 60, "months for which they report, at most 60")
-	f.DurationVar(&o.day, "day", 20*time.Minute, "how long they work")
-	f.DurationVar(&o.rest, "rest", time.Minute, "rest before memory is read")
-	f.Uint64Var(&o.seed, "seed", 1, "of the invented cases")
-	f.StringVar(&o.programs, "programs", "", "a folder with built programs (default: build them from this checkout)")
-	f.StringVar(&o.profile, "profile", "",
+	f.IntVar(&currentOptions.deadlines, "deadlines", 10_000, "deadlines in the same moment")
+	f.IntVar(&currentOptions.mornings, "mornings", 2, "how often each side meets those deadlines")
+	f.IntVar(&currentOptions.faults, "faults", 3, "rounds of injected faults")
+	f.IntVar(&currentOptions.reports, "reports", 5_000, "reports of residents")
+	f.IntVar(&currentOptions.lost, "lost", 10_000, "running cases to rebuild from the record")
+	f.IntVar(&currentOptions.people, "people", districtAccounts, "people at work in a district, at least 80")
+	f.IntVar(&currentOptions.communities, "communities", 130, "communities that report in the long case, at most 200")
+	f.IntVar(&currentOptions.months, "months", 60, "months for which they report, at most 60")
+	f.DurationVar(&currentOptions.day, "day", 20*time.Minute, "how long they work")
+	f.DurationVar(&currentOptions.rest, "rest", time.Minute, "rest before memory is read")
+	f.Uint64Var(&currentOptions.seed, "seed", 1, "of the invented cases")
+	f.StringVar(&currentOptions.programs, "programs", "", "a folder with built programs (default: build them from this checkout)")
+	f.StringVar(&currentOptions.profile, "profile", "",
 		"a file for the CPU profile of the run; the minute of reminders goes to FILE.product and FILE.bare")
-	f.BoolVar(&o.quick, "quick", false, "a smoke run: few cases, short rests")
-	f.BoolVar(&o.headline, "headline", false, "only "+strings.Join(headlineNames(), ",")+", at sizes of their own")
-	f.StringVar(&o.release, "release", "",
+	f.BoolVar(&currentOptions.quick, "quick", false, "a smoke run: few cases, short rests")
+	f.BoolVar(&currentOptions.headline, "headline", false, "only "+strings.Join(headlineNames(), ",")+", at sizes of their own")
+	f.StringVar(&currentOptions.release, "release", "",
 		"with -headline: a folder with the programs gongzhi and bench of a release to compare with")
 	if err := f.Parse(args); err != nil {
-		return o, err
+		return currentOptions, err
 	}
-	if o.release != "" && !o.headline {
-		return o, errors.New("-release needs -headline")
+	if currentOptions.release != "" && !currentOptions.headline {
+		return currentOptions, errors.New("-release needs -headline")
 	}
-	o.forwarded = forwardedFlags(f)
-	if o.quick {
+	currentOptions.forwarded = forwardedFlags(f)
+	if currentOptions.quick {
 		given := map[string]bool{}
 		f.Visit(func(x *flag.Flag) { given[x.Name] = true })
 		for name, value := range map[string]string{
@@ -111,45 +111,45 @@ func parse(args []string) (options, error) {
 		} {
 			if !given[name] {
 				if err := f.Set(name, value); err != nil {
-					return o, err
+					return currentOptions, err
 				}
 			}
 		}
 	}
-	if o.cases < 1 ||
-		o.decisions < rounds ||
-		o.clients < 1 ||
-		o.seconds < 1 ||
-		o.open < 1 ||
-		o.starts < 1 ||
-		o.casts < 1 ||
-		o.ballots < 1 ||
-		o.stuck < 40 ||
-		o.closed < 10 ||
-		o.deadlines < 1 ||
-		o.mornings < 1 ||
-		o.faults < 1 ||
-		o.reports < 1 ||
-		o.lost < 1 ||
-		o.people < 80 ||
-		o.day < time.Second {
-		return o, fmt.Errorf(
+	if currentOptions.cases < 1 ||
+		currentOptions.decisions < rounds ||
+		currentOptions.clients < 1 ||
+		currentOptions.seconds < 1 ||
+		currentOptions.open < 1 ||
+		currentOptions.starts < 1 ||
+		currentOptions.casts < 1 ||
+		currentOptions.ballots < 1 ||
+		currentOptions.stuck < 40 ||
+		currentOptions.closed < 10 ||
+		currentOptions.deadlines < 1 ||
+		currentOptions.mornings < 1 ||
+		currentOptions.faults < 1 ||
+		currentOptions.reports < 1 ||
+		currentOptions.lost < 1 ||
+		currentOptions.people < 80 ||
+		currentOptions.day < time.Second {
+		return currentOptions, fmt.Errorf(
 			"every number must be at least 1, -decisions at least %d, -stuck 40, -closed 10, -people 80, -day 1s",
 			rounds,
 		)
 	}
-	if o.communities < 1 || o.communities > 200 || o.months < 1 || o.months > 60 {
-		return o, errors.New("-communities must be 1 to 200, and -months 1 to 60")
+	if currentOptions.communities < 1 || currentOptions.communities > 200 || currentOptions.months < 1 || currentOptions.months > 60 {
+		return currentOptions, errors.New("-communities must be 1 to 200, and -months 1 to 60")
 	}
-	if !slices.Contains([]string{"", "sqlite", "postgresql"}, o.database) {
-		return o, fmt.Errorf("no database is called %q: there are sqlite and postgresql", o.database)
+	if !slices.Contains([]string{"", "sqlite", "postgresql"}, currentOptions.database) {
+		return currentOptions, fmt.Errorf("no database is called %q: there are sqlite and postgresql", currentOptions.database)
 	}
-	for _, name := range o.chosen() {
-		if !slices.Contains(o.offered(), name) {
-			return o, fmt.Errorf("no figure is called %q: there are %s", name, strings.Join(o.offered(), ", "))
+	for _, name := range currentOptions.chosen() {
+		if !slices.Contains(currentOptions.offered(), name) {
+			return currentOptions, fmt.Errorf("no figure is called %q: there are %s", name, strings.Join(currentOptions.offered(), ", "))
 		}
 	}
-	return o, nil
+	return currentOptions, nil
 }
 
 // offered returns the figures from which -only chooses.

@@ -16,17 +16,17 @@ import (
 )
 
 // recovery measures gongzhi recover on a folder that has lost the engine's data.
-func recovery(ctx context.Context, b *bench) error {
-	binary, err := b.program(ctx, "gongzhi")
+func recovery(ctx context.Context, bench *bench) error {
+	binary, err := bench.program(ctx, "gongzhi")
 	if err != nil {
 		return err
 	}
-	dir, err := b.folder("recover")
+	dir, err := bench.folder("recover")
 	if err != nil {
 		return err
 	}
-	numbers := make([]string, b.lost)
-	filing, err := b.onProgram(ctx, binary, dir, "tjj.sun", b.lost,
+	numbers := make([]string, bench.lost)
+	filing, err := bench.onProgram(ctx, binary, dir, "tjj.sun", bench.lost,
 		func(ctx context.Context, u *user, i int) (err error) {
 			form := sampleform.Admission()
 			form.Title = fmt.Sprintf("%s（%d）", form.Title, i+1)
@@ -38,7 +38,7 @@ func recovery(ctx context.Context, b *bench) error {
 	}
 	// review answers the first task of every other case.
 	review := func(first int) (time.Duration, error) {
-		return b.onProgram(ctx, binary, dir, "office.qian", (b.lost+1-first)/2,
+		return bench.onProgram(ctx, binary, dir, "office.qian", (bench.lost+1-first)/2,
 			func(ctx context.Context, u *user, i int) error {
 				return u.answer(ctx, numbers[first+2*i], admission.FormalReview.Name, "", procedure.Accept, "")
 			})
@@ -65,7 +65,7 @@ func recovery(ctx context.Context, b *bench) error {
 	} {
 		began := time.Now()
 		out, err := exec.CommandContext(ctx, binary, "recover", "--data", dir, run.flag).CombinedOutput()
-		if err != nil || !strings.Contains(string(out), fmt.Sprintf(run.want, b.lost)) {
+		if err != nil || !strings.Contains(string(out), fmt.Sprintf(run.want, bench.lost)) {
 			return errors.Join(err, fmt.Errorf("%s: %s", run.what, out))
 		}
 		rows = append(rows, row(run.what, time.Since(began)))
@@ -74,8 +74,8 @@ func recovery(ctx context.Context, b *bench) error {
 	if err != nil {
 		return err
 	}
-	fmt.Fprintf(b.out, "%d open cases of 社区工作准入 on one machine, half of them past their first stage.\n", b.lost)
-	return b.table("what|seconds|ratio to filing",
+	fmt.Fprintf(bench.out, "%d open cases of 社区工作准入 on one machine, half of them past their first stage.\n", bench.lost)
+	return bench.table("what|seconds|ratio to filing",
 		append(rows, row("answering a task in the other half, while all play their scripts", after)))
 }
 

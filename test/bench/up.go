@@ -31,12 +31,12 @@ const (
 )
 
 // ups measures the real program.
-func ups(ctx context.Context, b *bench) error {
-	binary, err := b.program(ctx, "gongzhi")
+func ups(ctx context.Context, bench *bench) error {
+	binary, err := bench.program(ctx, "gongzhi")
 	if err != nil {
 		return err
 	}
-	dir, err := b.folder("up")
+	dir, err := bench.folder("up")
 	if err != nil {
 		return err
 	}
@@ -44,33 +44,33 @@ func ups(ctx context.Context, b *bench) error {
 	if err != nil {
 		return err
 	}
-	if err := b.fill(ctx, p.base); err != nil {
+	if err := bench.fill(ctx, p.base); err != nil {
 		return errors.Join(err, p.stop())
 	}
-	worked, err := p.rested(ctx, b.rest)
+	worked, err := p.rested(ctx, bench.rest)
 	if err := errors.Join(err, p.stop()); err != nil {
 		return err
 	}
 	var starts sample
 	var fresh memory
-	for i := range b.starts {
+	for i := range bench.starts {
 		p, took, err := startProgram(ctx, binary, dir)
 		if err != nil {
 			return err
 		}
 		starts = append(starts, took)
-		if i == b.starts-1 {
-			fresh, err = p.rested(ctx, b.rest)
+		if i == bench.starts-1 {
+			fresh, err = p.rested(ctx, bench.rest)
 		}
 		if err := errors.Join(err, p.stop()); err != nil {
 			return err
 		}
 	}
-	fmt.Fprintf(b.out,
+	fmt.Fprintf(bench.out,
 		"%d open cases of 社区工作准入, each with a task, a clock and a timer. Ready: /readyz answers. Demonstration data, virtual time.\n",
-		b.open)
-	fmt.Fprintf(b.out, "first start on an empty folder: %d ms\n", empty.Milliseconds())
-	return b.table("figure|value|required", [][]string{
+		bench.open)
+	fmt.Fprintf(bench.out, "first start on an empty folder: %d ms\n", empty.Milliseconds())
+	return bench.table("figure|value|required", [][]string{
 		{
 			fmt.Sprintf("ready on the existing folder, %d starts: min / median / max ms", len(starts)),
 			fmt.Sprintf("%d / %d / %d",
@@ -78,13 +78,13 @@ func ups(ctx context.Context, b *bench) error {
 			fmt.Sprintf("< %s: %s", maxStart, verdict(starts.at(100) < maxStart)),
 		},
 		{
-			fmt.Sprintf("memory %s after the cases were filed: resident / anonymous MiB", b.rest),
+			fmt.Sprintf("memory %s after the cases were filed: resident / anonymous MiB", bench.rest),
 			worked.String(),
 			fmt.Sprintf("≤ %d: %s", maxWorked, verdict(worked.rss <= maxWorked)),
 		},
 		{"… the peak while they were filed, MiB", strconv.Itoa(worked.peak), ""},
 		{
-			fmt.Sprintf("memory %s after the last start: resident / anonymous MiB", b.rest),
+			fmt.Sprintf("memory %s after the last start: resident / anonymous MiB", bench.rest),
 			fresh.String(),
 			fmt.Sprintf("≤ %d: %s", maxResting, verdict(fresh.rss <= maxResting)),
 		},

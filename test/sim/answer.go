@@ -116,42 +116,42 @@ func (w *World) chooseAnswer(task cases.TaskView, offers []cases.ActionView) pro
 }
 
 // send gives a prepared answer. An answer that is offered, with input that is not doubtful, must be accepted.
-func (c *Case) send(t *Turn) bool {
+func (c *Case) send(turn *Turn) bool {
 	find := func(offers []cases.ActionView) cases.ActionView {
-		if i := slices.IndexFunc(offers, func(o cases.ActionView) bool { return o.Answer == t.Answer }); i >= 0 {
+		if i := slices.IndexFunc(offers, func(o cases.ActionView) bool { return o.Answer == turn.Answer }); i >= 0 {
 			return offers[i]
 		}
 		return cases.ActionView{}
 	}
-	offer := find(t.Offers)
-	body, doubtful := c.request(t.By, offer)
+	offer := find(turn.Offers)
+	body, doubtful := c.request(turn.By, offer)
 	if offer.Needs.Form {
-		body["form"] = t.Form
+		body["form"] = turn.Form
 	}
 	if offer.Needs.Public != "" {
 		body["public"] = c.W.Model.Mixed // other worlds answer as released clients do
 	}
-	maps.Copy(body, t.Body)
-	if offer.Needs.Form && c.W.Disturbs(5) && c.overtype(t, body) {
+	maps.Copy(body, turn.Body)
+	if offer.Needs.Form && c.W.Disturbs(5) && c.overtype(turn, body) {
 		return true
 	}
 	hasEarlierDay := !offer.Needs.EarliestDay.IsZero()
 	if c.W.Model.Mixed {
-		c.checkTakesDay(t, offer)
+		c.checkTakesDay(turn, offer)
 	}
-	if c.W.Model.Mixed && offer.Needs.Form && c.answerAltered(t, body) {
+	if c.W.Model.Mixed && offer.Needs.Form && c.answerAltered(turn, body) {
 		return true
 	}
-	if c.W.Model.Mixed && (hasEarlierDay || c.W.Upset(30)) && c.answerOnEarlierDay(t, offer, body) {
+	if c.W.Model.Mixed && (hasEarlierDay || c.W.Upset(30)) && c.answerOnEarlierDay(turn, offer, body) {
 		return true
 	}
 	var prepared *preparation
 	if c.W.Disturbs(8) {
-		prepared = c.prepareAnswer(t, body)
+		prepared = c.prepareAnswer(turn, body)
 	}
-	r := c.postAnswer(t, prepared.signed(body))
-	if t.Done != nil {
-		t.Done(r)
+	r := c.postAnswer(turn, prepared.signed(body))
+	if turn.Done != nil {
+		turn.Done(r)
 	}
 	if r.OK() {
 		c.checkSigned(prepared, answerSigned)
@@ -160,18 +160,18 @@ func (c *Case) send(t *Turn) bool {
 		}
 		return true
 	}
-	if t.Task.Stage == procedure.ConfirmationStage && c.W.isAltered { // the case may have outgrown the correction
-		return t.By.Post("/tasks/"+t.Task.ID+"/actions", Object{
+	if turn.Task.Stage == procedure.ConfirmationStage && c.W.isAltered { // the case may have outgrown the correction
+		return turn.By.Post("/tasks/"+turn.Task.ID+"/actions", Object{
 			"action":  procedure.ActAnswer,
 			"answer":  procedure.Object,
 			"opinion": "已经不能更正。",
 		}).OK()
 	}
-	if !find(c.Answers(t.By, t.Task.ID)).Allowed {
+	if !find(c.Answers(turn.By, turn.Task.ID)).Allowed {
 		return false
 	}
-	if !t.Doubtful && !doubtful {
-		c.Failf("refused."+string(c.Case.Kind)+"."+t.Task.Stage, "%s is offered and its input is valid: %s",
+	if !turn.Doubtful && !doubtful {
+		c.Failf("refused."+string(c.Case.Kind)+"."+turn.Task.Stage, "%s is offered and its input is valid: %s",
 			offer.Label, r)
 	}
 	return !c.W.Calm

@@ -118,35 +118,35 @@ func TestEffects_FaultsInTheRecordAreNoticed(t *testing.T) {
 
 // Each check is given what the program would show if it had the fault, while a purchase waits for its payment.
 func TestEffects_FaultsOnThePageAreNoticed(t *testing.T) {
-	playAudited(t, func(s auditedStreet) {
-		w, c := s.w, s.file(3000)
-		s.answer(c, "approval", procedure.Agree, nil).Must()
-		s.accept(c, 3000).Must()
-		a, head, payment := c.effects, w.Actor(s.street, procedure.StreetHead), OpenTask(c, "payment")
-		w.Advance(w.Now().Add(time.Hour))
-		made := &change{proposal: cases.EventView{Event: procedure.Event{At: w.Now()}}}
+	playAudited(t, func(street auditedStreet) {
+		world, c := street.w, street.file(3000)
+		street.answer(c, "approval", procedure.Agree, nil).Must()
+		street.accept(c, 3000).Must()
+		effectsAudit, head, payment := c.effects, world.Actor(street.street, procedure.StreetHead), OpenTask(c, "payment")
+		world.Advance(world.Now().Add(time.Hour))
+		made := &change{proposal: cases.EventView{Event: procedure.Event{At: world.Now()}}}
 		open := func() *cases.TaskView { return &c.Tasks[len(c.Tasks)-1] }
 		wasDue := func(due time.Time) {
 			open().Due = &due
-			a.before = slices.Clone(c.Tasks)
+			effectsAudit.before = slices.Clone(c.Tasks)
 			open().Due = payment.Due
-			a.checkDeadlines(made)
+			effectsAudit.checkDeadlines(made)
 		}
 		withFault := func(f PlantedFault, check func()) func() {
 			return func() {
-				handler := w.Program.Handler
-				defer func() { w.Program.Handler = handler }()
+				handler := world.Program.Handler
+				defer func() { world.Program.Handler = handler }()
 				f.Plant(c)
 				check()
 			}
 		}
 		for rule, check := range map[string]func(){
-			"money.brief": withFault(PlantedFault{On: "GET /cases/", From: head.Name, To: "某人"}, a.readPayersBriefs),
+			"money.brief": withFault(PlantedFault{On: "GET /cases/", From: head.Name, To: "某人"}, effectsAudit.readPayersBriefs),
 			"money.unwarned": func() {
-				c.Procedure.Defined, a.approved, a.isWarned[payment.ID] = true, 1, false
-				a.checkPayment(procedure.Answered{Task: payment.ID}, "final")
+				c.Procedure.Defined, effectsAudit.approved, effectsAudit.isWarned[payment.ID] = true, 1, false
+				effectsAudit.checkPayment(procedure.Answered{Task: payment.ID}, "final")
 			},
-			"time.late": func() { wasDue(w.Now().Add(-time.Minute)) },
+			"time.late": func() { wasDue(world.Now().Add(-time.Minute)) },
 			"time.shortened": func() {
 				open().Sign = procedure.Collect
 				wasDue(payment.Due.Add(time.Hour))
@@ -158,57 +158,59 @@ func TestEffects_FaultsOnThePageAreNoticed(t *testing.T) {
 					State: record.TaskOpen,
 					Due:   new(payment.Due.AddDate(0, 0, 1)),
 				}
-				confirmation.OpenedAt = w.Now()
+				confirmation.OpenedAt = world.Now()
 				c.Tasks = append(c.Tasks, cases.TaskView{Task: confirmation})
-				a.checkDaysDue()
+				effectsAudit.checkDaysDue()
 			},
 			"time.day-off": func() {
 				open().Stage, open().Due = "approval", new(calendar.Date{Year: 2026, Month: time.October, Day: 1}.End())
-				a.checkDaysDue()
+				effectsAudit.checkDaysDue()
 			},
 			"time.no-day": func() {
-				meeting := cases.TaskView{Task: record.Task{Stage: "meeting", OpenedAt: w.Now().AddDate(0, 0, -1)}}
+				meeting := cases.TaskView{Task: record.Task{Stage: "meeting", OpenedAt: world.Now().AddDate(0, 0, -1)}}
 				c.checkTakesDay(&Turn{Task: meeting, Answer: procedure.Agree}, cases.ActionView{Allowed: true})
 			},
-			"told.approver": func() { a.checkApproversTold(made, "amount", []signature{a.approvals[0].signature}) },
+			"told.approver": func() {
+				effectsAudit.checkApproversTold(made, "amount", []signature{effectsAudit.approvals[0].signature})
+			},
 			"told.task": func() {
-				a.before = slices.Clone(c.Tasks)
-				open().State, open().ClosedAt, c.Case.State = record.TaskClosed, new(w.Now()), procedure.Completed
-				a.noteRemovals(made)
-				a.checkRemovals()
+				effectsAudit.before = slices.Clone(c.Tasks)
+				open().State, open().ClosedAt, c.Case.State = record.TaskClosed, new(world.Now()), procedure.Completed
+				effectsAudit.noteRemovals(made)
+				effectsAudit.checkRemovals()
 			},
 			"told.end": func() {
 				c.Case.State = procedure.Cancelled
-				a.checkEndTold(made.proposal)
+				effectsAudit.checkEndTold(made.proposal)
 			},
 			"told.own-task": withFault(PlantedFault{
 				On:   "/deliveries",
 				From: `(?s).+`,
-				To:   `{"items":[{"kind":"opened","task":"` + payment.ID + `","user":"` + s.clerk().User + `"}]}`,
+				To:   `{"items":[{"kind":"opened","task":"` + payment.ID + `","user":"` + street.clerk().User + `"}]}`,
 			}, func() {
 				answers := EventsOf[procedure.Answered](c, procedure.TaskAnswered)
-				a.hasOwnTask = false
-				a.checkOwnTask([]cases.EventView{answers[len(answers)-1].EventView})
+				effectsAudit.hasOwnTask = false
+				effectsAudit.checkOwnTask([]cases.EventView{answers[len(answers)-1].EventView})
 			}),
 			"truth.done": withFault(PlantedFault{
 				On:   "/graph",
 				From: `"state":"current"`,
 				To:   `"state":"done"`,
-			}, a.checkPicture),
+			}, effectsAudit.checkPicture),
 			"truth.day": func() {
-				c.Tasks[0].HappenedOn = w.Today().AddDays(-1)
-				a.checkPicture()
+				c.Tasks[0].HappenedOn = world.Today().AddDays(-1)
+				effectsAudit.checkPicture()
 			},
 			"truth.signer": func() {
-				a.checkSigner(cases.EventView{
+				effectsAudit.checkSigner(cases.EventView{
 					Event: procedure.Event{Data: Encode(procedure.Posted{Signed: "柳岸社区业主委员会"})},
 				})
 			},
 		} {
-			page, audit := c.CaseDetail, *a
+			page, audit := c.CaseDetail, *effectsAudit
 			c.Tasks = slices.Clone(c.Tasks)
-			assert.Contains(t, ViolationsOf(w, check), rule)
-			c.CaseDetail, *a = page, audit
+			assert.Contains(t, ViolationsOf(world, check), rule)
+			c.CaseDetail, *effectsAudit = page, audit
 		}
 	})
 }

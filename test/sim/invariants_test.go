@@ -44,7 +44,7 @@ func TestCommonInvariants(t *testing.T) {
 		Answer: procedure.Agree,
 	})
 	other := procedure.Actor{User: "u3"}
-	for name, tc := range map[string]struct {
+	for name, test := range map[string]struct {
 		seat   procedure.Holder
 		events []procedure.Event
 		rule   string
@@ -101,13 +101,13 @@ func TestCommonInvariants(t *testing.T) {
 				{Task: record.Task{ID: "t", Stage: "decision", Due: &due, State: record.TaskDone}},
 			}
 			opened := event(procedure.TaskOpened, -48*time.Hour, procedure.SystemEngine,
-				procedure.Opened{Task: "t", Holder: tc.seat})
-			for i, e := range append([]procedure.Event{opened}, tc.events...) {
+				procedure.Opened{Task: "t", Holder: test.seat})
+			for i, e := range append([]procedure.Event{opened}, test.events...) {
 				e.Seq = int64(i + 1)
 				c.Events = append(c.Events, cases.EventView{Event: e})
 			}
 			c.checkCommon()
-			require.Equal(t, tc.rule, strings.Join(RulesOf(w.Violations), " "))
+			require.Equal(t, test.rule, strings.Join(RulesOf(w.Violations), " "))
 		})
 	}
 }

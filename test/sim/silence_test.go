@@ -65,9 +65,9 @@ func TestSilence_Seeds(t *testing.T) {
 // TestSilence_FaultsAreNoticed is the control of each invariant of a silence.
 func TestSilence_FaultsAreNoticed(t *testing.T) {
 	t.Parallel()
-	InCalmDistrict(t, func(w *World) {
-		c, s := silenceAtHandover(w)
-		StepUntil(c, func() bool { return s.daysLate == toldWithinDays })
+	InCalmDistrict(t, func(world *World) {
+		c, silence := silenceAtHandover(world)
+		StepUntil(c, func() bool { return silence.daysLate == toldWithinDays })
 		const anything, messages = `(?s).+`, "GET /me/messages"
 		for _, control := range []struct {
 			rule  string
@@ -76,66 +76,66 @@ func TestSilence_FaultsAreNoticed(t *testing.T) {
 		}{
 			{
 				rule:  "unlisted",
-				check: s.checkListed,
-				fault: PlantedFault{On: "GET /incidents", From: s.task, To: "another"},
+				check: silence.checkListed,
+				fault: PlantedFault{On: "GET /incidents", From: silence.task, To: "another"},
 			},
 			{
 				rule:  "unreminded",
-				check: s.checkReminded,
+				check: silence.checkReminded,
 				fault: PlantedFault{On: messages, From: `"at":"2026`, To: `"at":"2025`},
 			},
 			{
 				rule:  "digests",
-				check: s.checkReminded,
+				check: silence.checkReminded,
 				fault: PlantedFault{On: messages, From: `"at":"[^"]+"`, To: `"at":"2026-01-05T09:00:00+08:00"`},
 			},
 			{
 				rule:  "repeated",
-				check: s.checkReminded,
+				check: silence.checkReminded,
 				fault: PlantedFault{On: messages, From: `"kind":"daily"`, To: `"kind":"weekly"`},
 			},
 			{
 				rule:  "red-card",
-				check: s.checkCard,
+				check: silence.checkCard,
 				fault: PlantedFault{On: "GET /tasks/", From: `"opened_at"`, To: `"card":"red","opened_at"`},
 			},
 			{
 				rule:  "red-card",
-				check: s.checkCard,
+				check: silence.checkCard,
 				fault: PlantedFault{On: messages, From: `"kind":"opened"`, To: `"kind":"red"`},
 			},
-			{rule: "untold", check: s.checkAnotherTold, fault: PlantedFault{On: messages, From: anything, To: `{}`}},
+			{rule: "untold", check: silence.checkAnotherTold, fault: PlantedFault{On: messages, From: anything, To: `{}`}},
 			{
 				rule:  "powerless",
-				check: s.checkAnotherTold,
+				check: silence.checkAnotherTold,
 				fault: PlantedFault{On: "GET /cases/", From: `"allowed":true`, To: `"allowed":false`},
 			},
 			{
 				rule:  "closed-task",
-				check: s.checkReminded,
-				fault: PlantedFault{On: messages, From: s.task, To: c.Tasks[0].ID},
+				check: silence.checkReminded,
+				fault: PlantedFault{On: messages, From: silence.task, To: c.Tasks[0].ID},
 			},
 			{
 				rule:  "end-date",
-				check: s.checkMatterEnded,
+				check: silence.checkMatterEnded,
 				fault: PlantedFault{On: "GET /lists/", From: `"valid_until":"2026`, To: `"valid_until":"2025`},
 			},
 		} {
-			require.Empty(t, ViolationsOf(w, control.check), control.rule)
+			require.Empty(t, ViolationsOf(world, control.check), control.rule)
 			require.Contains(t, ViolationsWithFault(c, control.fault, control.check), "silence."+control.rule)
 		}
 		refused := PlantedFault{On: "POST /tasks/", Status: http.StatusConflict}
-		require.Contains(t, ViolationsWithFault(c, refused, s.stepIn), "silence.remedy")
+		require.Contains(t, ViolationsWithFault(c, refused, silence.stepIn), "silence.remedy")
 
-		require.Empty(t, ViolationsOf(w, s.checkPeersGoOn))
+		require.Empty(t, ViolationsOf(world, silence.checkPeersGoOn))
 		c.Waits = nil
 		c.Tasks = slices.DeleteFunc(c.Tasks, func(task cases.TaskView) bool { return task.Stage == "progress" })
-		require.Contains(t, ViolationsOf(w, s.checkPeersGoOn), "silence.idle.admission/handover")
+		require.Contains(t, ViolationsOf(world, silence.checkPeersGoOn), "silence.idle.admission/handover")
 
 		c.Tasks[slices.IndexFunc(c.Tasks, func(task cases.TaskView) bool {
-			return task.ID == s.task
-		})].ClosedAt = new(w.Now())
-		require.Contains(t, ViolationsOf(w, s.checkForgotten), "silence.still-listed")
+			return task.ID == silence.task
+		})].ClosedAt = new(world.Now())
+		require.Contains(t, ViolationsOf(world, silence.checkForgotten), "silence.still-listed")
 	})
 }
 

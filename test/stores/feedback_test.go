@@ -13,17 +13,17 @@ import (
 	"gongzhi/store/storetest"
 )
 
-func testFeedback(t *testing.T, b bundle) {
+func testFeedback(t *testing.T, bundle bundle) {
 	ctx, start := t.Context(), time.Date(2026, 9, 21, 2, 0, 0, 0, time.UTC)
-	unlockedWith(t, b, privateUI)
-	require.NoError(t, b.SaveUnit(ctx, record.Unit{
+	unlockedWith(t, bundle, privateUI)
+	require.NoError(t, bundle.SaveUnit(ctx, record.Unit{
 		Code:     "FB",
 		Name:     "示例区",
 		Level:    procedure.District,
 		Path:     "/FB/",
 		District: "FB",
 	}))
-	storetest.SaveUsers(t, b.Bundle, "writer")
+	storetest.SaveUsers(t, bundle.Bundle, "writer")
 	add := func(id string, desk record.FeedbackDesk, days int) error {
 		f := record.Feedback{
 			ID:    id,
@@ -35,7 +35,7 @@ func testFeedback(t *testing.T, b bundle) {
 			Text:  "保密的内容",
 			At:    start.AddDate(0, 0, days),
 		}
-		return b.AddFeedback(ctx, f, record.FeedbackLimits{PerDay: 2, Waiting: 3}, nil)
+		return bundle.AddFeedback(ctx, f, record.FeedbackLimits{PerDay: 2, Waiting: 3}, nil)
 	}
 	refusals := storetest.Race(4, func(i int) error { return add(fmt.Sprint("a", i), record.DeskAdmin, 0) })
 	require.Equal(t, 2, strings.Count(fmt.Sprint(refusals), "最多提交 2 条"), refusals)
@@ -46,7 +46,7 @@ func testFeedback(t *testing.T, b bundle) {
 	ids := func(f record.FeedbackFilter) (all string) {
 		items := storetest.AllPages(t, func(after string) (record.Page[record.Feedback], error) {
 			f.Limit, f.After = 1, after
-			return b.Feedback(ctx, f)
+			return bundle.Feedback(ctx, f)
 		})
 		for _, one := range items {
 			all += one.ID[:1]
@@ -67,10 +67,10 @@ func testFeedback(t *testing.T, b bundle) {
 		received("writer", admin, oversight),
 	})
 
-	require.NoError(t, b.AnswerFeedback(ctx, "b", "保密的答复", "示例-王五", start.AddDate(0, 0, 2), nil))
-	require.NoError(t, b.WithdrawFeedback(ctx, "c", start.AddDate(0, 0, 4)))
-	require.NotContains(t, strings.Join(storetest.Dump(t, b.Bundle, "feedback"), ""), "保密")
-	page, err := b.Feedback(ctx, record.FeedbackFilter{User: "writer", Limit: 2})
+	require.NoError(t, bundle.AnswerFeedback(ctx, "b", "保密的答复", "示例-王五", start.AddDate(0, 0, 2), nil))
+	require.NoError(t, bundle.WithdrawFeedback(ctx, "c", start.AddDate(0, 0, 4)))
+	require.NotContains(t, strings.Join(storetest.Dump(t, bundle.Bundle, "feedback"), ""), "保密")
+	page, err := bundle.Feedback(ctx, record.FeedbackFilter{User: "writer", Limit: 2})
 	require.NoError(t, err)
 	require.Equal(t, []string{"", "", "保密的内容", "保密的答复"}, []string{
 		page.Items[0].Text,
@@ -79,9 +79,9 @@ func testFeedback(t *testing.T, b bundle) {
 		page.Items[1].Answer,
 	})
 
-	due, err := b.WaitingFeedback(ctx)
+	due, err := bundle.WaitingFeedback(ctx)
 	require.NoError(t, err)
 	require.Len(t, due, 2)
-	require.NoError(t, b.EraseFeedback(ctx, start.AddDate(0, 0, 3), start.AddDate(1, 0, 0)))
+	require.NoError(t, bundle.EraseFeedback(ctx, start.AddDate(0, 0, 3), start.AddDate(1, 0, 0)))
 	require.Equal(t, "caa", ids(record.FeedbackFilter{User: "writer"}))
 }

@@ -12,7 +12,7 @@ import (
 
 // testPrivateAfterMigration files a case under a form without private fields, and answers it under one that has one.
 func testPrivateAfterMigration(t *testing.T, b bundle) {
-	ctx, old, s := t.Context(), unlockedWith(t, b, ""), unlockedWith(t, b, privateUI)
+	ctx, old, store := t.Context(), unlockedWith(t, b, ""), unlockedWith(t, b, privateUI)
 	storetest.SaveTree(t, b.Bundle)
 	start := storetest.Filing("start")
 	start.Form = []byte(`{"place":"大厅"}`)
@@ -22,19 +22,19 @@ func testPrivateAfterMigration(t *testing.T, b bundle) {
 	task := script.Task(storetest.Office, 3)
 	_, err = old.Append(ctx, filed.Case, script.Events)
 	require.NoError(t, err)
-	running, err := s.RunningCases(ctx, storetest.Kind)
+	running, err := store.RunningCases(ctx, storetest.Kind)
 	require.NoError(t, err)
 	require.Len(t, running, 1)
 
 	for range 2 {
-		require.NoError(t, s.ExtendPrivateFields(ctx, running[0], 2))
+		require.NoError(t, store.ExtendPrivateFields(ctx, running[0], 2))
 	}
 	script.Add(procedure.CaseMigrated, storetest.Officer, "", procedure.Migrated{
 		From:  1,
 		To:    2,
 		Tasks: []procedure.RenewedTask{{Task: task, Title: "改过的"}},
 	})
-	_, _, err = s.SubmitCommand(ctx, record.Command{
+	_, _, err = store.SubmitCommand(ctx, record.Command{
 		Request: "digest",
 		Fields:  []byte(amendedForm),
 		Command: procedure.Command{
@@ -52,20 +52,20 @@ func testPrivateAfterMigration(t *testing.T, b bundle) {
 		Amends: &procedure.Amends{Version: 2},
 	})
 	script.Ends(procedure.Completed)
-	_, err = s.Append(ctx, filed.Case, script.Events)
+	_, err = store.Append(ctx, filed.Case, script.Events)
 	require.NoError(t, err)
 
-	kase, err := s.Case(ctx, record.Scope{{Everything: true}}, filed.Case)
+	kase, err := store.Case(ctx, record.Scope{{Everything: true}}, filed.Case)
 	require.NoError(t, err)
 	require.Equal(t, 2, kase.Version)
 	require.Contains(t, rawRows(t, b), "改过的")
 	require.NotContains(t, rawRows(t, b), phonePrefix)
-	require.Contains(t, readable(t, s, filed.Case), amendedForm)
-	require.True(t, verifies(t, s, filed.Case))
-	eraseOn(t, s, 200, 300)
-	require.NotContains(t, readable(t, s, filed.Case), phonePrefix)
-	require.True(t, verifies(t, s, filed.Case))
-	running, err = s.RunningCases(ctx, storetest.Kind)
+	require.Contains(t, readable(t, store, filed.Case), amendedForm)
+	require.True(t, verifies(t, store, filed.Case))
+	eraseOn(t, store, 200, 300)
+	require.NotContains(t, readable(t, store, filed.Case), phonePrefix)
+	require.True(t, verifies(t, store, filed.Case))
+	running, err = store.RunningCases(ctx, storetest.Kind)
 	require.NoError(t, err)
 	require.Empty(t, running)
 }

@@ -20,74 +20,74 @@ import (
 
 // saveSealed fills every column that is encrypted with the key ring, and returns a function that reads those
 // outside the rolls.
-func saveSealed(t *testing.T, b bundle) (read func() []any) {
+func saveSealed(t *testing.T, bundle bundle) (read func() []any) {
 	t.Helper()
-	ctx, s := t.Context(), unlockedWith(t, b, privateUI)
-	number := correctedCase(t, b, s)
-	saveRolls(t, b)
-	storetest.SaveUsers(t, b.Bundle, "sun")
-	require.NoError(t, b.PrepareFactor(ctx, "sun", "SECRET"))
-	_, err := b.StartFactor(ctx, "sun", "SECRET", 1, []string{"ONE"})
+	ctx, s := t.Context(), unlockedWith(t, bundle, privateUI)
+	number := correctedCase(t, bundle, s)
+	saveRolls(t, bundle)
+	storetest.SaveUsers(t, bundle.Bundle, "sun")
+	require.NoError(t, bundle.PrepareFactor(ctx, "sun", "SECRET"))
+	_, err := bundle.StartFactor(ctx, "sun", "SECRET", 1, []string{"ONE"})
 	require.NoError(t, err)
-	require.NoError(t, b.PrepareFactor(ctx, "sun", "NEXT"))
-	require.NoError(t, b.SaveNotifyChoice(ctx, "sun", notify.Choice{
+	require.NoError(t, bundle.PrepareFactor(ctx, "sun", "NEXT"))
+	require.NoError(t, bundle.SaveNotifyChoice(ctx, "sun", notify.Choice{
 		From:    "21:00",
 		To:      "08:00",
 		Address: "sun@example.cn",
 		URL:     "https://robot.example/k",
 	}))
-	require.NoError(t, b.ChangeContact(ctx, "sun", record.Contact{Phone: "13800000001"}.Change()))
-	_, _, err = b.ReserveKey(ctx, "sun", "k", "digest")
+	require.NoError(t, bundle.ChangeContact(ctx, "sun", record.Contact{Phone: "13800000001"}.Change()))
+	_, _, err = bundle.ReserveKey(ctx, "sun", "k", "digest")
 	require.NoError(t, err)
-	require.NoError(t, b.FinishKey(ctx, "sun", "k", []byte("answer")))
+	require.NoError(t, bundle.FinishKey(ctx, "sun", "k", []byte("answer")))
 	complaint := record.Feedback{ID: "f", User: "sun", Text: "太慢"}
-	require.NoError(t, b.AddFeedback(ctx, complaint, record.FeedbackLimits{PerDay: 1, Waiting: 1}, nil))
-	require.NoError(t, b.AnswerFeedback(ctx, "f", "已经改了", "", complaint.At, nil))
-	require.NoError(t, b.SaveConnection(ctx, record.Connection{
+	require.NoError(t, bundle.AddFeedback(ctx, complaint, record.FeedbackLimits{PerDay: 1, Waiting: 1}, nil))
+	require.NoError(t, bundle.AnswerFeedback(ctx, "f", "已经改了", "", complaint.At, nil))
+	require.NoError(t, bundle.SaveConnection(ctx, record.Connection{
 		ID:       "k",
 		District: "XW",
 		Endpoint: record.Endpoint{Token: "theirs"},
 	}, record.AuditEntry{}))
-	require.NoError(t, b.SaveUnit(ctx, record.Unit{
+	require.NoError(t, bundle.SaveUnit(ctx, record.Unit{
 		Code:     "SA",
 		Name:     "示例区",
 		Level:    procedure.District,
 		Path:     "/SA/",
 		District: "SA",
 	}))
-	require.NoError(t, b.CreateServiceAccount(ctx, record.ServiceAccount{
+	require.NoError(t, bundle.CreateServiceAccount(ctx, record.ServiceAccount{
 		Code:        "hotline",
 		Name:        "热线",
 		Unit:        "SA",
 		Responsible: "sun",
 	}))
-	require.NoError(t, b.CreateSubscription(ctx, record.Subscription{
+	require.NoError(t, bundle.CreateSubscription(ctx, record.Subscription{
 		ID:      "s",
 		Account: "hotline",
 		URL:     "https://in.example.cn/",
 		Secret:  "whsec_AAAA",
 	}))
 	meeting := committee.Meeting{Case: "XW-CG-2026-009", Round: 1}
-	_, err = b.ChangeMember(ctx, meeting, "示例-专家", func(m *committee.Member) error {
+	_, err = bundle.ChangeMember(ctx, meeting, "示例-专家", func(m *committee.Member) error {
 		m.History = make([]committee.Entry, 1)
 		return nil
 	})
 	require.NoError(t, err)
 	return func() []any {
-		factor, err1 := b.Factor(ctx, "sun")
-		choice, err2 := b.NotifyChoice(ctx, "sun")
-		answer, _, err3 := b.ReserveKey(ctx, "sun", "k", "digest")
-		members, err4 := b.Members(ctx, meeting)
-		feedback, err := b.Feedback(ctx, record.FeedbackFilter{User: "sun", Limit: 1})
+		factor, err1 := bundle.Factor(ctx, "sun")
+		choice, err2 := bundle.NotifyChoice(ctx, "sun")
+		answer, _, err3 := bundle.ReserveKey(ctx, "sun", "k", "digest")
+		members, err4 := bundle.Members(ctx, meeting)
+		feedback, err := bundle.Feedback(ctx, record.FeedbackFilter{User: "sun", Limit: 1})
 		require.NoError(t, err)
-		connections, err := b.Connections(ctx, "XW")
+		connections, err := bundle.Connections(ctx, "XW")
 		require.NoError(t, err)
-		subscriptions, err := b.Subscriptions(ctx, "")
+		subscriptions, err := bundle.Subscriptions(ctx, "")
 		require.NoError(t, err)
-		contacts, err := b.Contacts(ctx, "sun")
+		contacts, err := bundle.Contacts(ctx, "sun")
 		require.NoError(t, err)
 		var p people
-		require.Equal(t, make([]error, 5), []error{err1, err2, err3, err4, p.read(ctx, b)})
+		require.Equal(t, make([]error, 5), []error{err1, err2, err3, err4, p.read(ctx, bundle)})
 		return []any{
 			connections,
 			subscriptions,
@@ -98,7 +98,7 @@ func saveSealed(t *testing.T, b bundle) (read func() []any) {
 			members,
 			feedback,
 			p,
-			readable(t, b.Store, number),
+			readable(t, bundle.Store, number),
 		}
 	}
 }

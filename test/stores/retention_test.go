@@ -59,10 +59,10 @@ func (k keptRolls) after(p personal.Periods, days ...int) string {
 }
 
 // testErasure: telephones and then names go on their day and not one earlier. What is counted and proven stays.
-func testErasure(t *testing.T, b bundle) {
-	ctx, k := t.Context(), keepRolls(t, b)
+func testErasure(t *testing.T, bundle bundle) {
+	ctx, k := t.Context(), keepRolls(t, bundle)
 	for id, content := range map[string]string{"photo": "own", "list": "shared", "plan": "shared"} {
-		require.NoError(t, b.SaveAttachment(ctx, record.Attachment{
+		require.NoError(t, bundle.SaveAttachment(ctx, record.Attachment{
 			ID:     id,
 			Name:   id,
 			SHA256: content,
@@ -73,18 +73,18 @@ func testErasure(t *testing.T, b bundle) {
 		"UPDATE attachments SET case_number = '" + voteOf + "', ballot = (id <> 'plan')",
 		"UPDATE electorates SET settled = TRUE",
 	} {
-		storetest.Exec(t, b.Bundle, statement)
+		storetest.Exec(t, bundle.Bundle, statement)
 	}
 	counted := func() []any {
-		masked, err1 := b.MaskedVoters(ctx, voteOf, "", 1000)
-		leaves, err2 := b.Leaves(ctx, voteOf, 0, 10)
-		totals, err3 := b.CountBallots(ctx, voteOf)
-		shares, err4 := b.Compositions(ctx, []string{electorateOf})
+		masked, err1 := bundle.MaskedVoters(ctx, voteOf, "", 1000)
+		leaves, err2 := bundle.Leaves(ctx, voteOf, 0, 10)
+		totals, err3 := bundle.CountBallots(ctx, voteOf)
+		shares, err4 := bundle.Compositions(ctx, []string{electorateOf})
 		require.NoError(t, errors.Join(err1, err2, err3, err4))
 		return []any{masked, leaves, totals, shares}
 	}
 	former := func() string {
-		f, err := b.PreviousRoll(ctx, "XW-BX-2027-001", electorate.Place{
+		f, err := bundle.PreviousRoll(ctx, "XW-BX-2027-001", electorate.Place{
 			District:  "XW",
 			Community: "0201",
 			Day:       "2027-12-01",
@@ -105,29 +105,29 @@ func testErasure(t *testing.T, b bundle) {
 		require.Contains(t, named, text)
 		require.NotContains(t, anonymous, text)
 	}
-	require.Empty(t, storetest.Dump(t, b.Bundle, "poll_lines", "poll_sheets", "roll_texts"))
+	require.Empty(t, storetest.Dump(t, bundle.Bundle, "poll_lines", "poll_sheets", "roll_texts"))
 	require.Empty(t, former(), "no by-election takes it over")
 	require.Equal(t, before, counted())
 
 	var removed []string
-	require.Error(t, b.RemoveErasedFiles(ctx, func(context.Context, string) error { return errors.New("not now") }))
+	require.Error(t, bundle.RemoveErasedFiles(ctx, func(context.Context, string) error { return errors.New("not now") }))
 	for range 2 {
-		require.NoError(t, b.RemoveErasedFiles(ctx, func(_ context.Context, key string) error {
+		require.NoError(t, bundle.RemoveErasedFiles(ctx, func(_ context.Context, key string) error {
 			removed = append(removed, key)
 			return nil
 		}))
 	}
 	require.Equal(t, []string{"own"}, removed)
-	require.Len(t, storetest.Dump(t, b.Bundle, "attachments"), 1)
+	require.Len(t, storetest.Dump(t, bundle.Bundle, "attachments"), 1)
 
 	require.Equal(t, []string{
 		"联系电话保存期满，30 天以后删除 " + voteOf, "删除期满的联系电话 " + voteOf,
 		"姓名、住址和证件号码保存期满，30 天以后删除 " + voteOf, "删除期满的姓名、住址和证件号码 " + voteOf,
-	}, storetest.AuditLines(t, b.Bundle, record.AuditFilter{Of: voteOf}))
-	auditEntries, err := b.VerifyAuditLog(ctx)
+	}, storetest.AuditLines(t, bundle.Bundle, record.AuditFilter{Of: voteOf}))
+	auditEntries, err := bundle.VerifyAuditLog(ctx)
 	require.NoError(t, err)
 	require.True(t, auditEntries.IsIntact())
-	storetest.Refused(t, b.HoldRoll(ctx, voteOf, true, personal.Hold{By: "示例-审", Why: "太迟", At: storetest.Now}),
+	storetest.Refused(t, bundle.HoldRoll(ctx, voteOf, true, personal.Hold{By: "示例-审", Why: "太迟", At: storetest.Now}),
 		"roll.erased")
 }
 

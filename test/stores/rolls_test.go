@@ -42,7 +42,7 @@ const (
 )
 
 // saveRolls brings a roll of a vote and one of an election, the latter in two versions.
-func saveRolls(t *testing.T, b bundle) {
+func saveRolls(t *testing.T, bundle bundle) {
 	t.Helper()
 	ctx := t.Context()
 	lines := make([]ballot.Line, 600) // more than one statement has
@@ -61,21 +61,21 @@ func saveRolls(t *testing.T, b bundle) {
 	options := rules.RollOptions{Counting: rules.ByOwner, BuyerKey: rules.ExactSet}
 	count, err := ballot.CountVoters(lines, options)
 	require.NoError(t, err)
-	require.NoError(t, b.PreparePoll(ctx, ballot.Terms{
+	require.NoError(t, bundle.PreparePoll(ctx, ballot.Terms{
 		Number:   voteOf,
 		District: "XW",
 		Unit:     "XW-01",
 		Options:  options,
 		Proxies:  1,
 	}))
-	_, err = b.AddRoll(ctx, voteOf, lines, ballot.RollVersion{
+	_, err = bundle.AddRoll(ctx, voteOf, lines, ballot.RollVersion{
 		Fingerprint: "f",
 		Voters:      count.Voters,
 		Total:       count.Total,
 		At:          storetest.Now,
 	})
 	require.NoError(t, err)
-	o, err := b.AddObjection(ctx, voteOf, ballot.Objection{
+	o, err := bundle.AddObjection(ctx, voteOf, ballot.Objection{
 		About: "roll",
 		Who:   "示例-户主3",
 		Text:  "面积不对",
@@ -84,17 +84,17 @@ func saveRolls(t *testing.T, b bundle) {
 	require.NoError(t, err)
 	answered := storetest.Now
 	o.Answer, o.Answered, o.By = "已核对", &answered, "示例-李四"
-	require.NoError(t, b.AnswerObjection(ctx, voteOf, o))
-	frozen, err := (&ballot.Activities{Store: b, Secret: ballot.Secret{1}}).FreezeRoll(ctx, voteOf)
+	require.NoError(t, bundle.AnswerObjection(ctx, voteOf, o))
+	frozen, err := (&ballot.Activities{Store: bundle, Secret: ballot.Secret{1}}).FreezeRoll(ctx, voteOf)
 	require.NoError(t, err)
 	require.Empty(t, frozen.Why)
-	require.NoError(t, b.OpenPoll(ctx, voteOf, storetest.Now, storetest.Now.AddDate(0, 0, 9)))
+	require.NoError(t, bundle.OpenPoll(ctx, voteOf, storetest.Now, storetest.Now.AddDate(0, 0, 9)))
 	clock := func(time.Time) time.Time { return storetest.Now.Add(time.Hour) }
-	accepted := b.Cast(ctx, []ballot.Cast{
+	accepted := bundle.Cast(ctx, []ballot.Cast{
 		{Number: voteOf, Voter: "0001", Choice: ballot.Yes, Channel: ballot.Web, Request: "r1", Proxy: "示例-户主9"},
 	}, clock)
 	require.NoError(t, accepted[0].Err)
-	_, _, err = b.EnterSheet(ctx, ballot.Cast{
+	_, _, err = bundle.EnterSheet(ctx, ballot.Cast{
 		Number:  voteOf,
 		Voter:   "0002",
 		Choice:  ballot.No,
@@ -103,7 +103,7 @@ func saveRolls(t *testing.T, b bundle) {
 	}, clock)
 	require.NoError(t, err)
 
-	require.NoError(t, b.AddSupplier(ctx, bidding.Supplier{
+	require.NoError(t, bundle.AddSupplier(ctx, bidding.Supplier{
 		ID:      "s1",
 		Code:    "91",
 		Name:    "示例-公司",
@@ -113,11 +113,11 @@ func saveRolls(t *testing.T, b bundle) {
 
 	at := electorate.Place{District: "XW", Community: "0201", Day: "2026-11-22"}
 	v := electorate.Edition{Why: "导入", By: "示例-池选", At: storetest.Now}
-	_, err = b.BringElectorate(ctx, electorateOf, at, electionstest.Voters(1, 600), v)
+	_, err = bundle.BringElectorate(ctx, electorateOf, at, electionstest.Voters(1, 600), v)
 	require.NoError(t, err)
-	_, err = b.CorrectElectorate(ctx, electorateOf, []string{"00007"}, electionstest.Voters(700, 700), v)
+	_, err = bundle.CorrectElectorate(ctx, electorateOf, []string{"00007"}, electionstest.Voters(700, 700), v)
 	require.NoError(t, err)
-	_, err = b.AddRollObjection(ctx, electorateOf, electorate.Appeal{
+	_, err = bundle.AddRollObjection(ctx, electorateOf, electorate.Appeal{
 		ID:   "o1",
 		Who:  "示例-吴四",
 		Text: "漏了我",
@@ -209,11 +209,11 @@ var sealedTables = []string{
 // testRollsSealed: nobody on a roll can be read in the database, whoever has the key finds all of them by a part of a
 // name or a home, and nobody else does. Rolls from before are sealed when the key comes; a program that ended on the
 // way goes on with the rest.
-func testRollsSealed(t *testing.T, b bundle) {
+func testRollsSealed(t *testing.T, bundle bundle) {
 	ctx := t.Context()
-	saveRolls(t, b)
+	saveRolls(t, bundle)
 	var first people
-	require.NoError(t, first.read(ctx, b))
+	require.NoError(t, first.read(ctx, bundle))
 	require.Equal(t, "示例-户主590", first.Found[0].Names[0])
 	require.Len(t, first.Found, 10)
 	require.Equal(t, "示例-户主9", first.Papers[1].Proxy)
@@ -222,7 +222,7 @@ func testRollsSealed(t *testing.T, b bundle) {
 	require.Len(t, first.Elected, 59, "7, 17 … 597, without the one who was struck off")
 	require.Len(t, first.Namesakes, 2, "without the one who was struck off")
 	clear := func() (found []string) {
-		for _, row := range storetest.Dump(t, b.Bundle, sealedTables...) {
+		for _, row := range storetest.Dump(t, bundle.Bundle, sealedTables...) {
 			for _, text := range []string{"户主", "1990000", "示例-选", "吴四", "面积"} {
 				if strings.Contains(row, text) {
 					found = append(found, row)
@@ -234,23 +234,23 @@ func testRollsSealed(t *testing.T, b bundle) {
 	}
 	require.Empty(t, clear())
 
-	unseal(t, b, first)
+	unseal(t, bundle, first)
 	require.Len(t, clear(), 2*600+1+1+2+601+1+1, "the control")
-	require.Error(t, (&people{}).read(ctx, b))
-	require.NoError(t, storetest.OpenURL(t, b.URL).WipePlainText(ctx))
-	require.Len(t, storetest.Dump(t, b.Bundle, "unsealed_rolls"), 4,
+	require.Error(t, (&people{}).read(ctx, bundle))
+	require.NoError(t, storetest.OpenURL(t, bundle.URL).WipePlainText(ctx))
+	require.Len(t, storetest.Dump(t, bundle.Bundle, "unsealed_rolls"), 4,
 		"a program without the features leaves their rolls for a later one")
 	// the program ends here
-	storetest.Exec(t, b.Bundle, "UPDATE electorate_voters SET body = '{' || body WHERE no = '00600'")
-	require.Error(t, b.EncryptWith(ctx, storetest.SealKey))
+	storetest.Exec(t, bundle.Bundle, "UPDATE electorate_voters SET body = '{' || body WHERE no = '00600'")
+	require.Error(t, bundle.EncryptWith(ctx, storetest.SealKey))
 	require.Len(t, clear(), 601+1+1, "the vote is sealed, of the election nothing")
-	storetest.Exec(t, b.Bundle, "UPDATE electorate_voters SET body = substr(body, 2) WHERE no = '00600'")
+	storetest.Exec(t, bundle.Bundle, "UPDATE electorate_voters SET body = substr(body, 2) WHERE no = '00600'")
 	for range 2 {
-		require.NoError(t, b.EncryptWith(ctx, storetest.SealKey))
-		require.NoError(t, b.WipePlainText(ctx))
+		require.NoError(t, bundle.EncryptWith(ctx, storetest.SealKey))
+		require.NoError(t, bundle.WipePlainText(ctx))
 		require.Empty(t, clear())
 		var again people
-		require.NoError(t, again.read(ctx, b))
+		require.NoError(t, again.read(ctx, bundle))
 		require.Equal(t, first, again)
 	}
 	second := ballot.Cast{
@@ -262,12 +262,12 @@ func testRollsSealed(t *testing.T, b bundle) {
 		Proxy:   "示例 - 户主9",
 	}
 	storetest.Refused(t,
-		b.Cast(ctx, []ballot.Cast{second}, func(time.Time) time.Time { return storetest.Now.Add(time.Hour) })[0].Err,
+		bundle.Cast(ctx, []ballot.Cast{second}, func(time.Time) time.Time { return storetest.Now.Add(time.Hour) })[0].Err,
 		ballot.CodeProxy,
 	)
 
-	require.NoError(t, b.EncryptWith(ctx, [32]byte{9}))
-	require.ErrorContains(t, (&people{}).read(ctx, b), "another key")
+	require.NoError(t, bundle.EncryptWith(ctx, [32]byte{9}))
+	require.ErrorContains(t, (&people{}).read(ctx, bundle), "another key")
 }
 
 // testSchemaGrows: statements that are prepared go on working when the next release adds columns.

@@ -16,65 +16,65 @@ import (
 // and rebuilding give the same rows.
 func testSearchWords(t *testing.T, all bundle) {
 	ctx, unaware := t.Context(), all.Bundle
-	b := unaware.Reopen(t, storetest.WithCatalog(purchase.Procedure()))
-	storetest.SaveTree(t, b)
+	bundle := unaware.Reopen(t, storetest.WithCatalog(purchase.Procedure()))
+	storetest.SaveTree(t, bundle)
 	listed := func(s record.Scope, f record.CaseFilter) []record.Case {
-		page, err := b.Cases(ctx, s, f)
+		page, err := bundle.Cases(ctx, s, f)
 		require.NoError(t, err)
 		return page.Items
 	}
-	s := storetest.File(t, b.Store, purchase.Kind, "XW", "0101", storetest.Now, `{"need":"人口变动抽样住址核对，ＡＰＰ 100%","channel":"talks",
+	script := storetest.File(t, bundle.Store, purchase.Kind, "XW", "0101", storetest.Now, `{"need":"人口变动抽样住址核对，ＡＰＰ 100%","channel":"talks",
 		"budget":960000,"communities":["0201"],"asked":["明德社工"],"judges":[{"name":"评委甲"}],"bidders":[{"name":"密封公司"}],"unknown":"表外文字"}`)
-	storetest.AppendAll(t, b, s)
+	storetest.AppendAll(t, bundle, script)
 	finds := func(text string) bool {
 		return len(listed(storetest.Everything, record.CaseFilter{Text: text})) == 1
 	}
 	for text, want := range map[string]bool{
-		"住址 核对":                true,
-		`"住址"`:                 true,
-		"“住址”「核对」":             true,
-		"核对　住址":                true,
-		"核对，抽样、人口":             true,
-		"结对 桂花 住址 " + s.Number: true,
-		"app 100%":             true,
-		"竞争性磋商":                true,
-		"明德":                   true,
-		"住址 没有":                false,
-		"1%0":                  false,
-		"talks":                false,
-		"need":                 false,
-		"，，":                   false,
-		"评委甲":                  false,
-		"密封公司":                 false,
-		"住址 密封":                false,
-		"表外文字":                 false,
-		"政府购买服务 住址":            true,
-		"9600":                 true,
-		"9,600.00":             true,
-		"960000":               false,
-		"石榴社区":                 true,
-		"银杏社区":                 false,
+		"住址 核对":                     true,
+		`"住址"`:                      true,
+		"“住址”「核对」":                  true,
+		"核对　住址":                     true,
+		"核对，抽样、人口":                  true,
+		"结对 桂花 住址 " + script.Number: true,
+		"app 100%":                  true,
+		"竞争性磋商":                     true,
+		"明德":                        true,
+		"住址 没有":                     false,
+		"1%0":                       false,
+		"talks":                     false,
+		"need":                      false,
+		"，，":                        false,
+		"评委甲":                       false,
+		"密封公司":                      false,
+		"住址 密封":                     false,
+		"表外文字":                      false,
+		"政府购买服务 住址":                 true,
+		"9600":                      true,
+		"9,600.00":                  true,
+		"960000":                    false,
+		"石榴社区":                      true,
+		"银杏社区":                      false,
 	} {
 		require.Equal(t, want, finds(text), text)
 	}
 	require.Empty(t, listed(record.Scope{{Paths: []string{"/T/XW/XW-02/"}}}, record.CaseFilter{Text: "住址"}),
 		"another street")
 
-	for phrase, want := range map[string]int{s.Number: 1, s.Number + " " + s.Number: 0, "住址": 0} {
+	for phrase, want := range map[string]int{script.Number: 1, script.Number + " " + script.Number: 0, "住址": 0} {
 		require.Len(t, listed(storetest.Everything, record.CaseFilter{Phrase: phrase}), want, phrase)
 	}
 
-	require.NoError(t, b.ChangeUnit(ctx, "0201", record.UnitChange{Name: new("改名社区")}))
+	require.NoError(t, bundle.ChangeUnit(ctx, "0201", record.UnitChange{Name: new("改名社区")}))
 	require.True(t, finds("改名社区"))
 
 	c := record.Command{Request: "again", Fields: json.RawMessage(`{"need":"独居老人探访","judges":[{"name":"评委乙"}]}`)}
-	c.ID, c.Case, c.Action, c.Actor = "again", s.Number, procedure.ActAnswer, storetest.Initiator
-	storetest.Submit(t, b, c)
-	corrected := storetest.Answered(s.Task(storetest.Office, 3))
+	c.ID, c.Case, c.Action, c.Actor = "again", script.Number, procedure.ActAnswer, storetest.Initiator
+	storetest.Submit(t, bundle, c)
+	corrected := storetest.Answered(script.Task(storetest.Office, 3))
 	corrected.Amends = &procedure.Amends{Version: 2, Title: "结对共建"}
-	storetest.AppendAll(t, b, s.Add(procedure.TaskAnswered, storetest.Initiator, "again", corrected))
-	s.Task(storetest.Office, 3)
-	storetest.AppendAll(t, b, s)
+	storetest.AppendAll(t, bundle, script.Add(procedure.TaskAnswered, storetest.Initiator, "again", corrected))
+	script.Task(storetest.Office, 3)
+	storetest.AppendAll(t, bundle, script)
 	require.Equal(t, []bool{true, false, false, false}, []bool{
 		finds("探访 独居"), finds("改名社区"), finds("住址"), finds("评委乙"),
 	})
@@ -82,26 +82,26 @@ func testSearchWords(t *testing.T, all bundle) {
 	// A store that does not know the procedure indexes nothing, like an earlier release.
 	storetest.AppendAll(t,
 		unaware,
-		storetest.File(t, b.Store, purchase.Kind, "XW", "0102", storetest.Now,
+		storetest.File(t, bundle.Store, purchase.Kind, "XW", "0102", storetest.Now,
 			`{"need":"楼道堆物清理","judges":[{"name":"评委丙"}]}`),
 	)
 	require.False(t, finds("堆物"))
-	require.NoError(t, b.IndexForms(ctx))
+	require.NoError(t, bundle.IndexForms(ctx))
 	require.Equal(t, []bool{true, false}, []bool{finds("堆物"), finds("评委丙")})
 
-	before := storetest.Dump(t, b, "case_words")
+	before := storetest.Dump(t, bundle, "case_words")
 	require.Len(t, before, 2)
 	for name, redo := range map[string]func() error{
-		"start-up": func() error { return b.IndexForms(ctx) },
+		"start-up": func() error { return bundle.IndexForms(ctx) },
 		"rebuild": func() error {
-			_, err := b.Rebuild(ctx)
+			_, err := bundle.Rebuild(ctx)
 			return err
 		},
 	} {
-		storetest.Exec(t, b, "DELETE FROM case_words")
+		storetest.Exec(t, bundle, "DELETE FROM case_words")
 		require.NoError(t, redo(), name)
-		storetest.SameDump(t, before, storetest.Dump(t, b, "case_words"))
+		storetest.SameDump(t, before, storetest.Dump(t, bundle, "case_words"))
 	}
-	require.NoError(t, b.Refold(ctx, s.Number))
-	storetest.SameDump(t, before, storetest.Dump(t, b, "case_words"))
+	require.NoError(t, bundle.Refold(ctx, script.Number))
+	storetest.SameDump(t, before, storetest.Dump(t, bundle, "case_words"))
 }

@@ -57,15 +57,15 @@ func TestABatchIsKilledAndGoesOn(t *testing.T) {
 	t.Parallel()
 	const n = 60
 	dir := t.TempDir()
-	p, w := startDemo(t, nil, dir)
+	program, town := startDemo(t, nil, dir)
 	var numbers []string
 	for i := range n {
 		numbers = append(numbers,
-			w.file(t, "tjj.sun", admission.Kind, application(fmt.Sprintf("批量的一件之 %d", i), "0101")))
+			town.file(t, "tjj.sun", admission.Kind, application(fmt.Sprintf("批量的一件之 %d", i), "0101")))
 	}
-	other := w.file(t, "tjj.sun", admission.Kind, application("不在其中", "0101"))
+	other := town.file(t, "tjj.sun", admission.Kind, application("不在其中", "0101"))
 	for _, number := range append(numbers, other) {
-		w.task(t, number, "formal-review", "office.qian")
+		town.task(t, number, "formal-review", "office.qian")
 	}
 	var b opsapi.BatchView
 	order := map[string]any{
@@ -73,44 +73,44 @@ func TestABatchIsKilledAndGoesOn(t *testing.T) {
 		"remedy": "urge",
 		"reason": "月底前办结",
 	}
-	w.as(t, "ops.bai").post(t, "/batches", order, &b)
+	town.as(t, "ops.bai").post(t, "/batches", order, &b)
 	require.Equal(t, ops.BatchCounts{Total: n, Planned: n}, b.Counts)
-	require.Contains(t, w.items(t, b.ID, "planned")[0].Plan, "催办：「形式审查」，现由")
-	require.Empty(t, w.urged(t, numbers[0]), "it was a dry run")
-	w.answer(t, "office.qian", numbers[n-1], "formal-review", procedure.Accept, "")
+	require.Contains(t, town.items(t, b.ID, "planned")[0].Plan, "催办：「形式审查」，现由")
+	require.Empty(t, town.urged(t, numbers[0]), "it was a dry run")
+	town.answer(t, "office.qian", numbers[n-1], "formal-review", procedure.Accept, "")
 
 	// Stopped, it stands still; resumed, it goes on.
-	b = w.decideBatch(t, b.ID, "run", b.Version)
-	eventually(t, "some are done", settleLimit, func() bool { return w.batch(t, b.ID).Counts.Done >= 3 })
-	b = w.decideBatch(t, b.ID, "stop", b.Version)
+	b = town.decideBatch(t, b.ID, "run", b.Version)
+	eventually(t, "some are done", settleLimit, func() bool { return town.batch(t, b.ID).Counts.Done >= 3 })
+	b = town.decideBatch(t, b.ID, "stop", b.Version)
 	for range 3 { // takes longer than several cases of the batch
-		other = w.file(t, "tjj.sun", admission.Kind, application("不在其中", "0101"))
-		w.task(t, other, "formal-review", "office.qian")
+		other = town.file(t, "tjj.sun", admission.Kind, application("不在其中", "0101"))
+		town.task(t, other, "formal-review", "office.qian")
 	}
-	stood := w.batch(t, b.ID)
+	stood := town.batch(t, b.ID)
 	require.LessOrEqual(t, stood.Counts.Done, b.Counts.Done+1,
 		"the case whose turn it was comes to its end, and no other begins")
 	require.Positive(t, stood.Counts.Planned, "it was over before it was stopped")
-	b = w.decideBatch(t, b.ID, "resume", b.Version)
-	eventually(t, "it goes on", settleLimit, func() bool { return w.batch(t, b.ID).Counts.Done >= stood.Counts.Done+5 })
-	p.kill()
+	b = town.decideBatch(t, b.ID, "resume", b.Version)
+	eventually(t, "it goes on", settleLimit, func() bool { return town.batch(t, b.ID).Counts.Done >= stood.Counts.Done+5 })
+	program.kill()
 
-	p, w = w.restart(t, dir)
-	found := w.batch(t, b.ID)
+	program, town = town.restart(t, dir)
+	found := town.batch(t, b.ID)
 	t.Logf("killed with %+v", found.Counts)
 	require.Positive(t, found.Counts.Planned, "it was over before the program died: the test proves nothing")
-	eventually(t, "each has its result", 2*sweepLimit, func() bool { return w.batch(t, b.ID).State == ops.BatchDone })
-	done := w.batch(t, b.ID)
+	eventually(t, "each has its result", 2*sweepLimit, func() bool { return town.batch(t, b.ID).State == ops.BatchDone })
+	done := town.batch(t, b.ID)
 	require.Equal(t, ops.BatchCounts{Total: n, Done: n - 1, Skipped: 1}, done.Counts)
-	require.Len(t, w.items(t, b.ID, "skipped"), 1)
-	require.Equal(t, numbers[n-1], w.items(t, b.ID, "skipped")[0].Number)
-	require.NotEmpty(t, w.items(t, b.ID, "skipped")[0].Text)
+	require.Len(t, town.items(t, b.ID, "skipped"), 1)
+	require.Equal(t, numbers[n-1], town.items(t, b.ID, "skipped")[0].Number)
+	require.NotEmpty(t, town.items(t, b.ID, "skipped")[0].Text)
 	for _, number := range numbers[:n-1] {
-		require.Equal(t, map[string]int{"ops.bai": 1}, w.urged(t, number), number)
+		require.Equal(t, map[string]int{"ops.bai": 1}, town.urged(t, number), number)
 	}
-	require.Empty(t, w.urged(t, numbers[n-1]))
-	require.Empty(t, w.urged(t, other), "it came after the batch was made")
-	p.stopCleanly(t)
+	require.Empty(t, town.urged(t, numbers[n-1]))
+	require.Empty(t, town.urged(t, other), "it came after the batch was made")
+	program.stopCleanly(t)
 	wholeAndRebuilt(t, dir)
 }
 

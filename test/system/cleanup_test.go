@@ -22,10 +22,10 @@ var oldestData = filepath.Join("testdata", "released", "2805cae", "data.tar.gz")
 // an admitted matter and a case of a definition. Each leaves as little behind as when its workflow ends it.
 func TestAbandoningCleansUp(t *testing.T) {
 	t.Parallel()
-	dir, k := openKept(t, filepath.Join("testdata", "released", "b10c125", "data.tar.gz"))
-	data, vote, admitted := filepath.Join(dir, "data"), k.Cases["voting"], k.Cases["progress"]
-	p, w := startDemo(t, nil, data)
-	pairing := scriptCase{w, map[string]string{}, "pairing"}
+	dir, kept := openKept(t, filepath.Join("testdata", "released", "b10c125", "data.tar.gz"))
+	data, vote, admitted := filepath.Join(dir, "data"), kept.Cases["voting"], kept.Cases["progress"]
+	p, town := startDemo(t, nil, data)
+	pairing := scriptCase{town, map[string]string{}, "pairing"}
 	for _, act := range []scriptAct{
 		files("sq0101.jing", "xw-pairing", fields{
 			"partner":   "示例中学",
@@ -52,38 +52,38 @@ func TestAbandoningCleansUp(t *testing.T) {
 	}
 	out, _ := runs(t, "", "recover", "--data", data)
 	require.Contains(t, out, "3 件不能重建")
-	w = w.moved(up(t, nil, data, "--demo").url)
-	w.jump(t, w.now(t).AddDate(0, 0, 1))
+	town = town.moved(up(t, nil, data, "--demo").url)
+	town.jump(t, town.now(t).AddDate(0, 0, 1))
 
 	listed := func() bool {
 		var list record.ListVersion
-		w.as(t, "office.qian").get(t, "/lists/XW/versions/current", &list)
+		town.as(t, "office.qian").get(t, "/lists/XW/versions/current", &list)
 		return slices.ContainsFunc(list.Items, func(i procedure.ListItem) bool { return i.Case == admitted })
 	}
 	rowState := func() (state string) {
-		for _, e := range w.events(t, pairing.number()) {
+		for _, e := range town.events(t, pairing.number()) {
 			if e.Type == procedure.RegisterEntered {
 				state = string(e.Data)
 			}
 		}
 		return state
 	}
-	w.cast(t, k.Codes[0], ballot.Yes)
+	town.cast(t, kept.Codes[0], ballot.Yes)
 	require.True(t, listed())
 	require.Contains(t, rowState(), "结对中")
 
-	lost := w.stuck(t, ops.Disagree)
+	lost := town.stuck(t, ops.Disagree)
 	for _, number := range []string{vote, admitted, pairing.number()} {
 		i := slices.IndexFunc(lost, func(i opsapi.IncidentView) bool { return i.Facts[ops.FactCase] == number })
 		require.GreaterOrEqual(t, i, 0, number)
-		r := w.abandon(t, lost[i])
+		r := town.abandon(t, lost[i])
 		require.True(t, r.Results[0].Done, "%+v", r)
-		require.Equal(t, procedure.Terminated, w.look(t, number).Case.State)
-		events := w.events(t, number)
+		require.Equal(t, procedure.Terminated, town.look(t, number).Case.State)
+		events := town.events(t, number)
 		require.Equal(t, "ops.bai", events[len(events)-1].Actor.User)
-		w.requireWhole(t, number)
+		town.requireWhole(t, number)
 	}
-	requireVoid(t, w, vote, k.Codes[1])
+	requireVoid(t, town, vote, kept.Codes[1])
 	require.False(t, listed())
 	require.Contains(t, rowState(), "已中止")
 }

@@ -243,11 +243,11 @@ func state(t *testing.T, p *person, command string) (v struct {
 // middle of actions.
 func TestClusterSurvives(t *testing.T) {
 	t.Parallel()
-	c := newCluster(t, sweepsNamespace())
-	db := c.open(t)
-	one, two, hand := c.server(t), c.server(t), c.worker(t)
-	w := newTown(one.url, c.password)
-	clerk := w.as(t, "tjj.sun")
+	cluster := newCluster(t, sweepsNamespace())
+	db := cluster.open(t)
+	one, two, hand := cluster.server(t), cluster.server(t), cluster.worker(t)
+	town := newTown(one.url, cluster.password)
+	clerk := town.as(t, "tjj.sun")
 
 	// The same key at both servers at once: one case, one decision.
 	file := request{Method: "POST", Path: "/cases", Body: filing(admission.Kind, soon("两台同收")), Key: crand.Text()}
@@ -260,15 +260,15 @@ func TestClusterSurvives(t *testing.T) {
 	require.Equal(t, a, b)
 	number := a.Number
 	require.Len(t, storetest.QueryRows(t, db, "SELECT number FROM cases"), 1)
-	task := w.task(t, number, "formal-review", "office.qian")
-	office := w.as(t, "office.qian")
+	task := town.task(t, number, "formal-review", "office.qian")
+	office := town.as(t, "office.qian")
 	accept := request{Method: "POST", Path: actions(task.ID), Body: decision(procedure.Accept, ""), Key: crand.Text()}
 	for _, r := range together(t, func() (reply, error) { return office.send(accept) }, func() (reply, error) {
 		return office.at(two.url).send(accept)
 	}) {
 		require.Equal(t, http.StatusOK, r.Status, "%s", r)
 	}
-	require.Equal(t, 1, answers(t, w, number, "formal-review", ""))
+	require.Equal(t, 1, answers(t, town, number, "formal-review", ""))
 
 	// The worker is killed while seven give their opinion.
 	hearing := map[string]string{
@@ -280,34 +280,34 @@ func TestClusterSurvives(t *testing.T) {
 		"sq0201.xie":   "community-hearing",
 		"sq0202.zou":   "community-hearing",
 	}
-	written := c.underFire(t, w, w, number, hearing, hand)
-	hand = c.worker(t)
-	c.kept(t, w, db, written)
-	require.Equal(t, 2, answers(t, w, number, "street-hearing", ""))
-	require.Equal(t, 5, answers(t, w, number, "community-hearing", ""))
+	written := cluster.underFire(t, town, town, number, hearing, hand)
+	hand = cluster.worker(t)
+	cluster.kept(t, town, db, written)
+	require.Equal(t, 2, answers(t, town, number, "street-hearing", ""))
+	require.Equal(t, 5, answers(t, town, number, "community-hearing", ""))
 
 	// The server is killed while six members assess; who got no answer asks the other server with the same key.
 	members := map[string]string{}
 	for _, login := range []string{"zzb.he", "sgb.lv", "mzj.shi", "czj.zhang", "sfj.kong", "jw.cao"} {
 		members[login] = "joint-review"
-		w.as(t, login)
+		town.as(t, login)
 	}
-	other := w.moved(two.url)
-	written = c.underFire(t, w, other, number, members, one)
-	c.kept(t, other, db, written)
+	other := town.moved(two.url)
+	written = cluster.underFire(t, town, other, number, members, one)
+	cluster.kept(t, other, db, written)
 	require.Equal(t, 6, answers(t, other, number, "joint-review", ""))
 
 	other.answer(t, "lxh.zhao", number, "decision", procedure.AgreeIf, "经费先到位")
-	one = c.server(t)
-	w = other.moved(one.url)
-	listBefore := w.list(t, "current").Version // its number depends on the year
-	w.answer(t, "office.xu", number, "publication", procedure.Publish, "")
-	require.NotEqual(t, listBefore, w.list(t, "current").Version)
-	require.Contains(t, c.command(t, "", "verify", "case", number), "记录完整")
-	require.Contains(t, c.command(t, "", "verify", "all"), "记录完整")
-	before := w.look(t, number)
-	require.Contains(t, c.command(t, "", "rebuild"), "重建 1 件")
-	require.Equal(t, before, w.look(t, number), "rebuilding changed something")
+	one = cluster.server(t)
+	town = other.moved(one.url)
+	listBefore := town.list(t, "current").Version // its number depends on the year
+	town.answer(t, "office.xu", number, "publication", procedure.Publish, "")
+	require.NotEqual(t, listBefore, town.list(t, "current").Version)
+	require.Contains(t, cluster.command(t, "", "verify", "case", number), "记录完整")
+	require.Contains(t, cluster.command(t, "", "verify", "all"), "记录完整")
+	before := town.look(t, number)
+	require.Contains(t, cluster.command(t, "", "rebuild"), "重建 1 件")
+	require.Equal(t, before, town.look(t, number), "rebuilding changed something")
 
 	// Everything ends cleanly.
 	for _, p := range []*program{one, two, hand} {

@@ -73,7 +73,7 @@ func TestAWrongChangeIsNamed(t *testing.T) {
 		"Case":        {{"number", false, "string", ""}, {"state", false, "string", "draft|running"}},
 		"Filing":      {{"kind", false, "string", "admission|refusal"}, {"note", true, "string", ""}},
 	}
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		change func(api)
 		says   []string
 	}{
@@ -124,8 +124,8 @@ func TestAWrongChangeIsNamed(t *testing.T) {
 		for block, members := range offered {
 			changed[block] = slices.Clone(members)
 		}
-		c.change(changed)
-		require.Equal(t, c.says, broken(offered, changed), name)
+		test.change(changed)
+		require.Equal(t, test.says, broken(offered, changed), name)
 	}
 
 	packages := exported(t, checkout)

@@ -96,8 +96,8 @@ func testTwoOfficialsDecideAtOnce(t *testing.T, w *town) {
 }
 
 // testSameKey: repeated it is the same answer and one effect; with other content it is a conflict.
-func testSameKey(t *testing.T, w *town) {
-	clerk, office, key := w.as(t, "tjj.sun"), w.as(t, "office.qian"), rand.Text()
+func testSameKey(t *testing.T, town *town) {
+	clerk, office, key := town.as(t, "tjj.sun"), town.as(t, "office.qian"), rand.Text()
 
 	file := request{Method: "POST", Path: "/cases", Body: filing(admission.Kind, application("只此一件")), Key: key}
 	first := clerk.expect(t, http.StatusCreated, file)
@@ -133,14 +133,14 @@ func testSameKey(t *testing.T, w *town) {
 	} {
 		who := clerk
 		if name == "another person" {
-			who = w.as(t, "ops.bai")
+			who = town.as(t, "ops.bai")
 		}
 		r := who.do(t, other)
 		require.Equal(t, http.StatusConflict, r.Status, "%s: %s", name, r)
 		require.Equal(t, "idempotency.conflict", r.Refusal().Code, name)
 	}
 
-	task := w.task(t, filed.Number, "formal-review", "office.qian")
+	task := town.task(t, filed.Number, "formal-review", "office.qian")
 	act := request{Method: "POST", Path: actions(task.ID), Body: decision(procedure.Accept, ""), Key: rand.Text()}
 	send := func() (reply, error) { return office.send(act) }
 	replies := together(t, send, send, send, send)
@@ -151,7 +151,7 @@ func testSameKey(t *testing.T, w *town) {
 		replies[0].read(t, &b)
 		require.Equal(t, b.Command, a.Command)
 	}
-	require.Equal(t, 1, answers(t, w, filed.Number, "formal-review", ""))
+	require.Equal(t, 1, answers(t, town, filed.Number, "formal-review", ""))
 	require.Equal(t, http.StatusOK, office.do(t, act).Status, "also when the task is long closed")
 	act.Body = decision(procedure.Refuse, "改主意了")
 	r := office.do(t, act)
@@ -179,15 +179,15 @@ func testSameKey(t *testing.T, w *town) {
 
 // testActionsThatAreRefused: on closed tasks, in another's place, with too little: a reason each, and the
 // record stays as it was.
-func testActionsThatAreRefused(t *testing.T, w *town) {
-	number := w.file(t, "tjj.sun", admission.Kind, application("不该办的"))
-	done := w.task(t, number, "formal-review", "office.qian")
-	w.answer(t, "office.qian", number, "formal-review", procedure.Accept, "")
-	open := w.task(t, number, "street-hearing", "jd01.jin")
-	w.task(t, number, "community-hearing", "sq0202.zou") // all tasks stand: nothing moves by itself now
-	before := w.look(t, number).Head
+func testActionsThatAreRefused(t *testing.T, town *town) {
+	number := town.file(t, "tjj.sun", admission.Kind, application("不该办的"))
+	done := town.task(t, number, "formal-review", "office.qian")
+	town.answer(t, "office.qian", number, "formal-review", procedure.Accept, "")
+	open := town.task(t, number, "street-hearing", "jd01.jin")
+	town.task(t, number, "community-hearing", "sq0202.zou") // all tasks stand: nothing moves by itself now
+	before := town.look(t, number).Head
 
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		login  string
 		path   string
 		body   map[string]any
@@ -375,13 +375,13 @@ func testActionsThatAreRefused(t *testing.T, w *town) {
 			code:   "clock.running",
 		},
 	} {
-		r := w.as(t, c.login).do(t, request{Method: "POST", Path: c.path, Body: c.body})
-		if r.Status != c.status || (c.code != "" && !r.says(c.code)) {
-			t.Errorf("%s: want %d %s, got %s", name, c.status, c.code, r)
+		r := town.as(t, test.login).do(t, request{Method: "POST", Path: test.path, Body: test.body})
+		if r.Status != test.status || (test.code != "" && !r.says(test.code)) {
+			t.Errorf("%s: want %d %s, got %s", name, test.status, test.code, r)
 		}
 	}
-	require.Equal(t, before, w.look(t, number).Head, "a refused action left something in the record")
+	require.Equal(t, before, town.look(t, number).Head, "a refused action left something in the record")
 	// The control: what is allowed changes it.
-	w.answer(t, "jd01.jin", number, "street-hearing", procedure.Agree, "")
-	require.NotEqual(t, before, w.look(t, number).Head)
+	town.answer(t, "jd01.jin", number, "street-hearing", procedure.Agree, "")
+	require.NotEqual(t, before, town.look(t, number).Head)
 }

@@ -30,14 +30,14 @@ func TestDrillClusterKills(t *testing.T) {
 			config.SweepsNamespace(embedded.DefaultNamespace)).ready(t, "the engine answers")
 	}
 	eng := engine()
-	c := clusterOn(t, pg.Schema(t), listen)
-	c.env = append(c.env, engineAccess(credential)...)
-	db := c.open(t)
-	one, _ := c.server(t), c.worker(t)
-	w := newTown(one.url, c.password)
-	w.signInCrowd(t)
+	cluster := clusterOn(t, pg.Schema(t), listen)
+	cluster.env = append(cluster.env, engineAccess(credential)...)
+	db := cluster.open(t)
+	one, _ := cluster.server(t), cluster.worker(t)
+	town := newTown(one.url, cluster.password)
+	town.signInCrowd(t)
 	for range 4 {
-		w.file(t, "tjj.sun", admission.Kind, soon("先来的"))
+		town.file(t, "tjj.sun", admission.Kind, soon("先来的"))
 	}
 
 	var written []acknowledged
@@ -46,7 +46,7 @@ func TestDrillClusterKills(t *testing.T) {
 			eng.kill()
 			eventually(t, "the list names the engine, unasked", sweepLimit, func() bool {
 				var list struct{ Items []ops.Incident }
-				w.as(t, "ops.bai").get(t, "/incidents", &list)
+				town.as(t, "ops.bai").get(t, "/incidents", &list)
 				return len(list.Items) > 0 && list.Items[0].Kind == ops.NoEngine
 			})
 			eng = engine()
@@ -59,7 +59,7 @@ func TestDrillClusterKills(t *testing.T) {
 		var over atomic.Bool
 		strike := make(chan struct{})
 		k := &crowd{
-			town:   w,
+			town:   town,
 			after:  10 + r.Int64N(30),
 			over:   over.Load,
 			strike: func() { close(strike) },
@@ -98,9 +98,9 @@ func TestDrillClusterKills(t *testing.T) {
 			"SELECT command FROM events WHERE type = 'task.answered' GROUP BY command HAVING count(*) > 1"),
 		"answered twice",
 	)
-	goOn(t, w)
+	goOn(t, town)
 	for _, number := range storetest.QueryRows(t, db, "SELECT number FROM cases ORDER BY number LIMIT 5") {
-		require.Contains(t, c.command(t, "", "verify", "case", number), "记录完整")
+		require.Contains(t, cluster.command(t, "", "verify", "case", number), "记录完整")
 	}
-	noticesLoss(t, c, written)
+	noticesLoss(t, cluster, written)
 }

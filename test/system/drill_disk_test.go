@@ -43,7 +43,7 @@ func TestDrillDisk(t *testing.T) {
 	dir, r := filepath.Join(work, "disk", "data"), random(t)
 	var written []acknowledged
 	var p *program
-	var w *town
+	var thisTown *town
 	whole := func() {
 		db := openFile(t, filepath.Join(dir, "gongzhi.db"))
 		defer db.Close()
@@ -52,17 +52,17 @@ func TestDrillDisk(t *testing.T) {
 		must(t, "verify", "all", "--data", dir)
 	}
 	start := func() {
-		p, w = startDemo(t, nil, dir)
-		w.signInCrowd(t)
+		p, thisTown = startDemo(t, nil, dir)
+		thisTown.signInCrowd(t)
 	}
 	const cuts = 10
 	for cut := range cuts {
 		start()
-		number := w.file(t, "tjj.sun", admission.Kind, application("有附件的"))
+		number := thisTown.file(t, "tjj.sun", admission.Kind, application("有附件的"))
 		var paper struct{ ID string }
-		w.as(t, "office.qian").do(t, upload("意见.txt", []byte("第 "+strconv.Itoa(cut)+" 次"))).read(t, &paper)
-		w.answer(t, "office.qian", number, "formal-review", procedure.Accept, "", paper.ID)
-		k := &crowd{town: w, after: 10 + r.Int64N(30), strike: func() { _ = p.cmd.Process.Kill() }}
+		thisTown.as(t, "office.qian").do(t, upload("意见.txt", []byte("第 "+strconv.Itoa(cut)+" 次"))).read(t, &paper)
+		thisTown.answer(t, "office.qian", number, "formal-review", procedure.Accept, "", paper.ID)
+		k := &crowd{town: thisTown, after: 10 + r.Int64N(30), strike: func() { _ = p.cmd.Process.Kill() }}
 		k.work(r.Uint64())
 		<-p.exited
 		require.Empty(t, k.failures)
@@ -78,10 +78,10 @@ func TestDrillDisk(t *testing.T) {
 	_, err := record.Exec("PRAGMA wal_checkpoint(TRUNCATE)") // or its log would have room of its own
 	require.NoError(t, errors.Join(err, record.Close()))
 	sh("! cat /dev/zero >disk/ballast")
-	full, err := w.as(t, "office.qian").send(upload("凭证.txt", bytes.Repeat([]byte("没有地方了"), 100_000)))
+	full, err := thisTown.as(t, "office.qian").send(upload("凭证.txt", bytes.Repeat([]byte("没有地方了"), 100_000)))
 	require.NoError(t, err)
 	require.True(t, full.Status == http.StatusServiceUnavailable && full.says("server.disk_full"), "%s", full)
-	k, stop := busy(t, w)
+	k, stop := busy(t, thisTown)
 	eventually(t, "writes are refused", 2*sweepLimit, func() bool {
 		k.mu.Lock()
 		defer k.mu.Unlock()
@@ -94,7 +94,7 @@ func TestDrillDisk(t *testing.T) {
 	t.Logf("with the disk full %d writes were refused", len(k.unknown))
 	written = slices.Concat(written, k.written, k.repeat(t))
 	whole()
-	goOn(t, w)
+	goOn(t, thisTown)
 }
 
 // TestDrillNearlyFullDisk fills the disk of the backups, which is a small tmpfs, so it needs root.

@@ -22,11 +22,11 @@ func TestDrillKills(t *testing.T) {
 	r, pg, listen := random(t), pgtest.Private(t), freeAddress(t)
 	engineDSN := pg.Schema(t)
 	engine := temporalOn(t, engineDSN, listen)
-	c := clusterOn(t, pg.Schema(t), listen)
-	db, ours := c.open(t), []*program{c.server(t), c.server(t), c.worker(t), c.worker(t)}
+	cluster := clusterOn(t, pg.Schema(t), listen)
+	db, ours := cluster.open(t), []*program{cluster.server(t), cluster.server(t), cluster.worker(t), cluster.worker(t)}
 	base, to := balancer(t)
 	to(ours[0], ours[1])
-	w := newTown(base, c.password)
+	w := newTown(base, cluster.password)
 	w.signInCrowd(t)
 	k, stop := busy(t, w)
 	dead, all := map[string]int{}, 0
@@ -60,7 +60,7 @@ func TestDrillKills(t *testing.T) {
 		if noEngine {
 			engine = temporalOn(t, engineDSN, listen)
 		}
-		c.supervise(t, ours)
+		cluster.supervise(t, ours)
 		to(ours[0], ours[1])
 	}
 	k.more(t, 10)
@@ -77,9 +77,9 @@ func TestDrillKills(t *testing.T) {
 		"answered twice",
 	)
 	goOn(t, w)
-	require.Contains(t, c.command(t, "", "verify", "all"),
+	require.Contains(t, cluster.command(t, "", "verify", "all"),
 		strconv.Itoa(len(storetest.QueryRows(t, db, "SELECT case_number FROM filings")))+" 件办件")
-	noticesLoss(t, c, written)
+	noticesLoss(t, cluster, written)
 	require.GreaterOrEqual(t, all, *kills, "nothing was lost, but the time was too short for all kills")
 }
 

@@ -37,24 +37,24 @@ func TestDrillUpgrade(t *testing.T) {
 	listen := freeAddress(t)
 	temporalOn(t, pgtest.Schema(t), listen)
 	seeded := clusterOn(t, pgtest.Schema(t), listen)
-	c := seeded.with(pgtest.Schema(t), "GONGZHI_WORKER_VERSIONS=yes", "GONGZHI_PAYLOAD_KEY="+strings.Repeat("0c", 32))
-	plain := c.changed("GONGZHI_WORKER_VERSIONS=") // all builds are called dev: only the last worker carries a version
+	cluster := seeded.with(pgtest.Schema(t), "GONGZHI_WORKER_VERSIONS=yes", "GONGZHI_PAYLOAD_KEY="+strings.Repeat("0c", 32))
+	plain := cluster.changed("GONGZHI_WORKER_VERSIONS=") // all builds are called dev: only the last worker carries a version
 	require.Zero(t, launch(t, plain.env, former+"/gongzhi-server", "migrate").ends(t))
-	copyPeople(t, seeded, c)
+	copyPeople(t, seeded, cluster)
 	oldWorker := launch(t, plain.env, former+"/gongzhi-worker").ready(t, "共治办理程序已启动")
 	oldServer := launch(t, plain.env, former+"/gongzhi-server").ready(t, "共治接口")
 	base, to := balancer(t)
 	to(oldServer)
-	w := newTown(base, c.password)
-	idle := w.file(t, "tjj.sun", admission.Kind, soon(leftAlone))
-	before, stop := busy(t, w)
+	town := newTown(base, cluster.password)
+	idle := town.file(t, "tjj.sun", admission.Kind, soon(leftAlone))
+	before, stop := busy(t, town)
 	before.more(t, 60)
 	stop()
 	require.Empty(t, before.failures)
 	require.Empty(t, before.unknown)
 	oldServer.stop(t)
 	oldWorker.stop(t)
-	c.command(t, "", "migrate")
+	cluster.command(t, "", "migrate")
 	for _, name := range []string{"/gongzhi-server", "/gongzhi-worker"} {
 		refused := launch(t, plain.env, former+name)
 		require.NotZero(t, refused.ends(t))
@@ -63,16 +63,16 @@ func TestDrillUpgrade(t *testing.T) {
 	oldWorker, oldServer = plain.worker(t), plain.server(t)
 	to(oldServer)
 
-	k, stop := busy(t, w)
+	k, stop := busy(t, town)
 	var newServer *program
 	for _, step := range []func(){
 		func() {},
-		func() { c.command(t, "", "migrate") },
-		func() { c.worker(t) },
-		func() { newServer = c.server(t); to(oldServer, newServer) },
+		func() { cluster.command(t, "", "migrate") },
+		func() { cluster.worker(t) },
+		func() { newServer = cluster.server(t); to(oldServer, newServer) },
 		func() { to(newServer) },
 		func() { oldServer.stop(t); oldWorker.stop(t) },
-		func() { c.command(t, "", "rebuild") },
+		func() { cluster.command(t, "", "rebuild") },
 	} {
 		step()
 		k.more(t, 60)
@@ -82,13 +82,13 @@ func TestDrillUpgrade(t *testing.T) {
 	require.Empty(t, k.unknown)
 	t.Logf("%d acknowledged, %d of them as promises", len(k.written),
 		len(slices.DeleteFunc(slices.Clone(k.written), func(a acknowledged) bool { return a.status != 202 })))
-	db := c.open(t)
+	db := cluster.open(t)
 	eventually(t, "every command is settled", sweepLimit, func() bool { return pending(t, db) == 0 })
 	require.Empty(t, lost(t, db, slices.Concat(before.written, k.written)))
-	goOn(t, w)
-	require.Contains(t, c.command(t, "", "verify", "all"), "记录完整")
+	goOn(t, town)
+	require.Contains(t, cluster.command(t, "", "verify", "all"), "记录完整")
 	for _, kind := range []ops.Kind{ops.Code, ops.NoWorker, ops.Disagree, ops.Sweeping} {
-		require.Empty(t, w.stuck(t, kind))
+		require.Empty(t, town.stuck(t, kind))
 	}
 
 	direct, err := client.Dial(client.Options{HostPort: listen, Namespace: embedded.DefaultNamespace})
@@ -100,15 +100,15 @@ func TestDrillUpgrade(t *testing.T) {
 		return d.GetWorkflowExecutionInfo().GetVersioningInfo().GetDeploymentVersion().GetBuildId()
 	}
 	require.Empty(t, version(idle))
-	w.answer(t, "office.qian", idle, "formal-review", procedure.Accept, "")
+	town.answer(t, "office.qian", idle, "formal-review", procedure.Accept, "")
 	require.NotEmpty(t, version(idle), "a case moves over with its next step")
 
 	// The way back, and a worker that is started again takes nothing by itself.
 	plain.worker(t)
 	require.Zero(t, launch(t, plain.env, "gongzhi-worker", "take-over").ends(t))
-	require.Contains(t, c.worker(t).out.String(), "another version has the work")
+	require.Contains(t, cluster.worker(t).out.String(), "another version has the work")
 	eventually(t, "workers without a version have the work", sweepLimit, func() bool {
-		return version(w.file(t, "tjj.sun", admission.Kind, soon("退回"))) == ""
+		return version(town.file(t, "tjj.sun", admission.Kind, soon("退回"))) == ""
 	})
 }
 

@@ -108,13 +108,13 @@ func looksWell(t *testing.T, c client.Client, insp *engine.Inspector) {
 func TestTheMachineSaysWhatStandsStill(t *testing.T) {
 	t.Parallel()
 	eng := startEngine(t, t.TempDir(), nil)
-	c := dialEngine(t, eng)
-	insp := engine.NewInspector(c, eng.Namespace())
+	thisClient := dialEngine(t, eng)
+	insp := engine.NewInspector(thisClient, eng.Namespace())
 	by := record.RepairRequest{Actor: procedure.Actor{User: "ops.bai"}, Reason: "已修复", ID: "a-request"}
 
 	// No worker: work lies in the queue, and nobody has ever asked for it.
 	begin := func(number string) {
-		_, err := c.ExecuteWorkflow(t.Context(), client.StartWorkflowOptions{
+		_, err := thisClient.ExecuteWorkflow(t.Context(), client.StartWorkflowOptions{
 			ID:        "case:" + number,
 			TaskQueue: engine.TaskQueue,
 		}, "ill")
@@ -126,25 +126,25 @@ func TestTheMachineSaysWhatStandsStill(t *testing.T) {
 		return err == nil && q.Seen == nil && q.Backlog == 1 && q.Oldest > 0
 	})
 
-	x, notes := &ill{}, &faults{notes: map[string]record.Fault{}}
-	w := sdkworker.New(c, engine.TaskQueue, sdkworker.Options{
+	patient, notes := &ill{}, &faults{notes: map[string]record.Fault{}}
+	w := sdkworker.New(thisClient, engine.TaskQueue, sdkworker.Options{
 		Interceptors: []interceptor.WorkerInterceptor{
 			worker.NewFaultRecorder(notes, time.Now, slog.New(slog.DiscardHandler)),
 		},
 	})
-	w.RegisterWorkflowWithOptions(x.step, workflow.RegisterOptions{Name: "ill"})
-	w.RegisterActivityWithOptions(x.write, activity.RegisterOptions{Name: "write"})
+	w.RegisterWorkflowWithOptions(patient.step, workflow.RegisterOptions{Name: "ill"})
+	w.RegisterActivityWithOptions(patient.write, activity.RegisterOptions{Name: "write"})
 	require.NoError(t, w.Start())
 	t.Cleanup(w.Stop)
 	eventually(t, "a worker asks for work", settleLimit, func() bool {
 		q, err := insp.Queue(t.Context(), engine.TaskQueue, "办件")
 		return err == nil && q.Seen != nil && q.Workers > 0 && q.Backlog == 0
 	})
-	looksWell(t, c, insp)
+	looksWell(t, thisClient, insp)
 
 	// An activity fails again and again: its worker notes it, the engine says when it will be tried
 	// next; held, it is not.
-	x.fails.Store(true)
+	patient.fails.Store(true)
 	begin("retries")
 	eventually(t, "the failing activity is noted", settleLimit, func() bool {
 		n, ok := notes.of("retries")
@@ -163,7 +163,7 @@ func TestTheMachineSaysWhatStandsStill(t *testing.T) {
 		in, _, err := insp.Inside(t.Context(), "retries")
 		return err == nil && len(in.Pending) == 1 && in.Pending[0].State == "paused"
 	})
-	x.fails.Store(false)
+	patient.fails.Store(false)
 	require.NoError(t, insp.Retry(t.Context(), "retries", by))
 	eventually(t, "the activity has ended", settleLimit, func() bool {
 		in, _, err := insp.Inside(t.Context(), "retries")
@@ -173,8 +173,8 @@ func TestTheMachineSaysWhatStandsStill(t *testing.T) {
 
 	// Workflow code fails: the engine marks it, and the step is taken again once the code is mended.
 	require.ErrorContains(t, insp.Rewind(t.Context(), "waits", by), "machine.sound")
-	x.panics.Store(true)
-	require.NoError(t, c.SignalWorkflow(t.Context(), "case:waits", "", "go", nil))
+	patient.panics.Store(true)
+	require.NoError(t, thisClient.SignalWorkflow(t.Context(), "case:waits", "", "go", nil))
 	eventually(t, "the failing code is marked", settleLimit, func() bool {
 		p, err := insp.Problems(t.Context())
 		return err == nil && len(p) == 1 && p[0].Case == "waits" && p[0].Cause != "unknown"
@@ -192,8 +192,8 @@ func TestTheMachineSaysWhatStandsStill(t *testing.T) {
 	eventually(t, "the step is taken again", settleLimit, func() bool {
 		return insp.Rewind(t.Context(), "waits", by) == nil
 	})
-	x.panics.Store(false)
-	require.NoError(t, c.GetWorkflow(t.Context(), "case:waits", "").Get(t.Context(), nil))
+	patient.panics.Store(false)
+	require.NoError(t, thisClient.GetWorkflow(t.Context(), "case:waits", "").Get(t.Context(), nil))
 	eventually(t, "the mark is gone", settleLimit, func() bool {
 		p, err := insp.Problems(t.Context())
 		return err == nil && len(p) == 0

@@ -42,18 +42,18 @@ func keepFaulty(t *testing.T) {
 
 // faultyStories lead to wrong results, and to cases that are stuck.
 func faultyStories() *script {
-	s, day := newScript(), civil("2026-11-08")
-	s.election("voided chair", chaosheng, day, 90, 85, 80, 45)
-	s.on("voided chair", day.AddDays(1), says(chaosheng.street, "review", "object"),
+	script, day := newScript(), civil("2026-11-08")
+	script.election("voided chair", chaosheng, day, 90, 85, 80, 45)
+	script.on("voided chair", day.AddDays(1), says(chaosheng.street, "review", "object"),
 		fills(chaosheng.street, "bar", "submit", fields{"barred": chaosheng.names(0)}))
-	s.on("voided chair", day.AddDays(1), chaosheng.certifies()...)
+	script.on("voided chair", day.AddDays(1), chaosheng.certifies()...)
 
 	c := dengta
-	s.election("never vetted", c, day)
-	for i, step := range s.steps { // another name at the final list, who wins
+	script.election("never vetted", c, day)
+	for i, step := range script.steps { // another name at the final list, who wins
 		switch {
 		case step.story == "never vetted" && step.at.Equal(evening(day)):
-			s.steps[i].acts = c.counts(
+			script.steps[i].acts = c.counts(
 				1,
 				c.votes("chair", 10, 70, 30),
 				c.votes("vice_chair", 2, 65, 35),
@@ -65,7 +65,7 @@ func faultyStories() *script {
 			step.acts[0] = fills(c.organiser, "final", "submit", fields{"people": people})
 		}
 	}
-	s.on("never vetted", day.AddDays(1), c.certifies()...)
+	script.on("never vetted", day.AddDays(1), c.certifies()...)
 
 	for _, e := range []struct {
 		story, secretary string
@@ -88,8 +88,8 @@ func faultyStories() *script {
 			votes:     []int{22, 35, 34, 33, 30, 10},
 		},
 	} {
-		s.partyElection(e.story, e.in, e.secretary, civil("2026-11-11"), e.votes...)
-		s.on(
+		script.partyElection(e.story, e.in, e.secretary, civil("2026-11-11"), e.votes...)
+		script.on(
 			e.story,
 			civil("2026-11-11"),
 			says(e.in.street, "base", e.ruling),
@@ -100,7 +100,7 @@ func faultyStories() *script {
 		)
 	}
 
-	s.on("suppliers", civil("2026-09-07"), ankang.registers, nuanyang.registers, linli.registers)
+	script.on("suppliers", civil("2026-09-07"), ankang.registers, nuanyang.registers, linli.registers)
 	void, overtyped := offers(), offers()
 	void[0]["void"], overtyped[0]["price"] = true, 880_000_00
 	open := civil("2026-11-16")
@@ -114,17 +114,17 @@ func faultyStories() *script {
 		{story: "signed past a challenge", item: "助医服务", channel: "talks", offers: offers()},
 		{story: "sound tender", item: "助行服务", channel: "tender", offers: offers()},
 	} {
-		s.invitationBy(p.channel, 21, p.story, p.item, open, civil("2027-03-01"))
-		s.opening(p.story, open)
-		s.on(p.story, open, awards(p.offers)...)
+		script.invitationBy(p.channel, 21, p.story, p.item, open, civil("2027-03-01"))
+		script.opening(p.story, open)
+		script.on(p.story, open, awards(p.offers)...)
 	}
-	s.on("signed past a challenge", civil("2026-11-25"), nuanyang.challenges)
-	s.on("sound tender", civil("2026-11-30"), nuanyang.challenges) // too late
+	script.on("signed past a challenge", civil("2026-11-25"), nuanyang.challenges)
+	script.on("sound tender", civil("2026-11-30"), nuanyang.challenges) // too late
 	for _, story := range []string{"signed past a challenge", "sound tender"} {
-		s.on(story, civil("2026-11-30"), signs("2027-05-31")...)
+		script.on(story, civil("2026-11-30"), signs("2027-05-31")...)
 	}
 
-	s.on("self-approval", civil("2026-09-07"), func(t *testing.T, c scriptCase) {
+	script.on("self-approval", civil("2026-09-07"), func(t *testing.T, c scriptCase) {
 		c.numbers[c.story] = c.file(t, "tjj.sun", "admission", application("自己受理", "0101"))
 		task := c.task(t, c.number(), "formal-review", "office.qian")
 		c.as(t, "office.qian").post(t, actions(task.ID), fields{
@@ -136,7 +136,7 @@ func faultyStories() *script {
 	})
 
 	for _, story := range []string{"stuck", "stuck and withdrawn"} {
-		s.on(story, civil("2026-11-30"), files("jd01.jin", "xw-survey", fields{
+		script.on(story, civil("2026-11-30"), files("jd01.jin", "xw-survey", fields{
 			"theme":  story,
 			"places": []string{"0101"},
 			"method": "随机抽样",
@@ -145,7 +145,7 @@ func faultyStories() *script {
 			"ends":   "9999-12-31",
 		}), says("jd01.shao", "approve", "agree"))
 	}
-	s.on("stuck and withdrawn", civil("2026-12-07"), func(t *testing.T, c scriptCase) {
+	script.on("stuck and withdrawn", civil("2026-12-07"), func(t *testing.T, c scriptCase) {
 		eventually(t, "an activity fails again and again", settleLimit, func() bool {
 			return len(c.inside(t, c.number()).Pending) > 0
 		})
@@ -155,7 +155,7 @@ func faultyStories() *script {
 		}, nil)
 		require.Equal(t, http.StatusAccepted, got.Status)
 	})
-	return s
+	return script
 }
 
 // challenges writes to the buyer about the result.

@@ -32,18 +32,18 @@ func (w *town) incidents(t *testing.T, query string) []opsapi.IncidentView {
 // gone when mended.
 func TestIncidents(t *testing.T) {
 	t.Parallel()
-	_, w := demonstration(t)
+	_, town := demonstration(t)
 	eventually(t, "the schedule has not had anybody look", time.Minute, func() bool {
 		var runs opsapi.RunsView
-		w.as(t, "ops.bai").get(t, "/incidents/runs", &runs)
+		town.as(t, "ops.bai").get(t, "/incidents/runs", &runs)
 		return len(runs.Runs) > 0
 	})
-	number := w.file(t, "tjj.sun", admission.Kind, application("网点摸底登记", "0101", "0201"))
-	w.task(t, number, "formal-review", "office.qian")
-	require.Empty(t, w.incidents(t, "case="+number), "nothing is wrong yet")
+	number := town.file(t, "tjj.sun", admission.Kind, application("网点摸底登记", "0101", "0201"))
+	town.task(t, number, "formal-review", "office.qian")
+	require.Empty(t, town.incidents(t, "case="+number), "nothing is wrong yet")
 
-	w.jump(t, moment(t, "2026-09-14 10:00"))
-	list := w.incidents(t, "case="+number)
+	town.jump(t, moment(t, "2026-09-14 10:00"))
+	list := town.incidents(t, "case="+number)
 	require.Len(t, list, 1)
 	late := list[0]
 	require.Equal(t, ops.Overdue, late.Kind)
@@ -52,7 +52,7 @@ func TestIncidents(t *testing.T) {
 	require.Equal(t, number, late.Cases[0].Number)
 
 	// Two people of the district hold the post; without both it is nobody's.
-	administrator := w.as(t, "admin.shui")
+	administrator := town.as(t, "admin.shui")
 	var people []admin.Person
 	administrator.get(t, "/users?text=office.", &people)
 	holders := 0
@@ -70,23 +70,23 @@ func TestIncidents(t *testing.T) {
 		}
 	}
 	require.Equal(t, 2, holders)
-	list = w.incidents(t, "case="+number)
+	list = town.incidents(t, "case="+number)
 	require.Len(t, list, 2)
 	require.Equal(t, ops.Unmanned, list[0].Kind, "the more harmful kind comes first")
 	require.Contains(t, list[0].Sentence.Text, "「形式审查」无人可办：")
 	for _, p := range people {
 		administrator.do(t, request{Method: "PUT", Path: "/users/" + p.User, Body: map[string]any{"disabled": false}})
 	}
-	require.Len(t, w.incidents(t, "case="+number), 1)
+	require.Len(t, town.incidents(t, "case="+number), 1)
 
-	w.answer(t, "office.qian", number, "formal-review", procedure.Accept, "")
-	require.Empty(t, w.incidents(t, "case="+number))
+	town.answer(t, "office.qian", number, "formal-review", procedure.Accept, "")
+	require.Empty(t, town.incidents(t, "case="+number))
 	var page record.Page[opsapi.IncidentView]
-	w.as(t, "audit.dou").get(t, "/incidents?state=resolved&case="+number, &page)
+	town.as(t, "audit.dou").get(t, "/incidents?state=resolved&case="+number, &page)
 	require.Len(t, page.Items, 2)
 	require.Equal(t, "原因已消除", page.Items[0].How)
 	var runs opsapi.RunsView
-	w.as(t, "audit.dou").get(t, "/incidents/runs", &runs)
+	town.as(t, "audit.dou").get(t, "/incidents/runs", &runs)
 	require.GreaterOrEqual(t, len(runs.Runs), 7)
 	for _, r := range runs.Runs {
 		require.Empty(t, r.Error, "%s", r.Title)

@@ -245,32 +245,32 @@ func testBadApplications(t *testing.T, w *town) {
 }
 
 // testBadRequests: what is wrong with a request before its content is looked at.
-func testBadRequests(t *testing.T, w *town) {
-	clerk, foreign := w.as(t, "tjj.sun"), w.as(t, "swj.zhou")
-	number := w.file(t, "tjj.sun", admission.Kind, application("门外"))
-	task := w.task(t, number, "formal-review", "office.qian")
+func testBadRequests(t *testing.T, town *town) {
+	clerk, foreign := town.as(t, "tjj.sun"), town.as(t, "swj.zhou")
+	number := town.file(t, "tjj.sun", admission.Kind, application("门外"))
+	task := town.task(t, number, "formal-review", "office.qian")
 	good := filing(admission.Kind, application("门内"))
 	file := clerk.do(t, upload("凭证.pdf", voucher))
 	var attachment, draft struct{ ID string }
 	file.read(t, &attachment)
 	clerk.post(t, "/drafts", map[string]any{"kind": "admission", "title": "草稿", "form": map[string]any{}}, &draft)
 	var acted result
-	w.as(t, "tjj.sun").post(t, "/cases", good, &acted)
+	town.as(t, "tjj.sun").post(t, "/cases", good, &acted)
 
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		who    *person
 		q      request
 		status int
 		code   string
 	}{
 		"no session": {
-			who:    stranger(w.base),
+			who:    stranger(town.base),
 			q:      request{Method: "GET", Path: "/cases"},
 			status: 401,
 			code:   "auth.signed_out",
 		},
 		"write, no session": {
-			who:    stranger(w.base),
+			who:    stranger(town.base),
 			q:      request{Method: "POST", Path: "/cases", Body: good},
 			status: 401,
 			code:   "auth.signed_out",
@@ -300,7 +300,7 @@ func testBadRequests(t *testing.T, w *town) {
 			code:   "idempotency.invalid",
 		},
 		"key of an action": {
-			who:    w.as(t, "office.qian"),
+			who:    town.as(t, "office.qian"),
 			q:      request{Method: "POST", Path: actions(task.ID), Body: decision("accept", ""), Key: apiclient.NoKey},
 			status: 422,
 			code:   "idempotency.missing",
@@ -362,7 +362,7 @@ func testBadRequests(t *testing.T, w *town) {
 			code:   "route.method",
 		},
 		"not an initiator": {
-			who:    w.as(t, "sq0101.tao"),
+			who:    town.as(t, "sq0101.tao"),
 			q:      request{Method: "POST", Path: "/cases", Body: good},
 			status: 403,
 			code:   "",
@@ -500,7 +500,7 @@ func testBadRequests(t *testing.T, w *town) {
 			code:   "",
 		},
 		"office as admin": {
-			who: w.as(t, "office.qian"),
+			who: town.as(t, "office.qian"),
 			q: request{
 				Method: "POST",
 				Path:   "/users",
@@ -510,7 +510,7 @@ func testBadRequests(t *testing.T, w *town) {
 			code:   "auth.forbidden",
 		},
 		"a name with control": {
-			who: w.as(t, "admin.shui"),
+			who: town.as(t, "admin.shui"),
 			q: request{
 				Method: "POST",
 				Path:   "/users",
@@ -520,7 +520,7 @@ func testBadRequests(t *testing.T, w *town) {
 			code:   "input.control",
 		},
 		"a weak password": {
-			who: w.as(t, "admin.shui"),
+			who: town.as(t, "admin.shui"),
 			q: request{
 				Method: "POST",
 				Path:   "/users",
@@ -530,7 +530,7 @@ func testBadRequests(t *testing.T, w *town) {
 			code:   "password.weak",
 		},
 		"a unit with control": {
-			who: w.as(t, "admin.shui"),
+			who: town.as(t, "admin.shui"),
 			q: request{
 				Method: "POST",
 				Path:   "/units",
@@ -540,7 +540,7 @@ func testBadRequests(t *testing.T, w *town) {
 			code:   "input.control",
 		},
 		"time backwards": {
-			who: w.as(t, "ops.bai"),
+			who: town.as(t, "ops.bai"),
 			q: request{
 				Method: "POST",
 				Path:   "/clock/jump",
@@ -550,7 +550,7 @@ func testBadRequests(t *testing.T, w *town) {
 			code:   "clock.past",
 		},
 		"time too far": {
-			who: w.as(t, "ops.bai"),
+			who: town.as(t, "ops.bai"),
 			q: request{
 				Method: "POST",
 				Path:   "/clock/jump",
@@ -560,24 +560,24 @@ func testBadRequests(t *testing.T, w *town) {
 			code:   "clock.far",
 		},
 		"no time": {
-			who:    w.as(t, "ops.bai"),
+			who:    town.as(t, "ops.bai"),
 			q:      request{Method: "POST", Path: "/clock/jump", Body: map[string]any{"to": "soon"}},
 			status: 422,
 			code:   "clock.time",
 		},
 	} {
-		c.q.Path = strings.ReplaceAll(c.q.Path, " ", "%20")
-		r, err := c.who.send(c.q)
+		test.q.Path = strings.ReplaceAll(test.q.Path, " ", "%20")
+		r, err := test.who.send(test.q)
 		require.NoError(t, err, name)
 		if fault := r.fault(); fault != "" {
 			t.Errorf("%s: %s", name, fault)
 		}
-		if r.Status != c.status || (c.code != "" && !r.says(c.code)) {
-			t.Errorf("%s: want %d %s, got %s", name, c.status, c.code, r)
+		if r.Status != test.status || (test.code != "" && !r.says(test.code)) {
+			t.Errorf("%s: want %d %s, got %s", name, test.status, test.code, r)
 		}
 	}
-	require.EqualValues(t, w.look(t, number).Case.Seq, w.look(t, number).Head.Seq)
-	require.Len(t, w.events(t, number), int(w.look(t, number).Case.Seq))
+	require.EqualValues(t, town.look(t, number).Case.Seq, town.look(t, number).Head.Seq)
+	require.Len(t, town.events(t, number), int(town.look(t, number).Case.Seq))
 }
 
 // testFiles: a file is what its name says, and its name is one line without folders.

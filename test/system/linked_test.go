@@ -40,25 +40,25 @@ func campaign(t *testing.T, w *town) (parent, first, second string) {
 func TestLinked_KilledBetween(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
-	p := launch(t, nil, "linked", dir, "dying").ready(t, "http")
-	w := newTown(p.url, demo.Password)
-	parent, first, second := campaign(t, w)
-	d := w.look(t, first)
+	program := launch(t, nil, "linked", dir, "dying").ready(t, "http")
+	town := newTown(program.url, demo.Password)
+	parent, first, second := campaign(t, town)
+	d := town.look(t, first)
 	require.Equal(t, "拒绝：督促商户扫码率达到 95%", d.Case.Title, "taken from the parent's form")
 	require.Equal(t, "示例-陶槐", d.Case.InitiatorName)
-	require.Contains(t, w.look(t, parent).Sentence.Text, "共 2 件，还差 2 件")
+	require.Contains(t, town.look(t, parent).Sentence.Text, "共 2 件，还差 2 件")
 
-	w.answer(t, "office.qian", first, "office-knows", procedure.Known, "")
-	w.answer(t, "dc.hua", first, "supervision-knows", procedure.Known, "")
-	task := w.task(t, first, "department-knows", "swj.zhou")
+	town.answer(t, "office.qian", first, "office-knows", procedure.Known, "")
+	town.answer(t, "dc.hua", first, "supervision-knows", procedure.Known, "")
+	task := town.task(t, first, "department-knows", "swj.zhou")
 	// it may die before it answers
-	_, _ = w.as(t, "swj.zhou").send(request{
+	_, _ = town.as(t, "swj.zhou").send(request{
 		Method: "POST",
 		Path:   actions(task.ID),
 		Body:   decision(procedure.Known, ""),
 		Key:    "the-last-answer-0",
 	})
-	<-p.exited
+	<-program.exited
 
 	db := openFile(t, filepath.Join(dir, "gongzhi.db"))
 	require.Equal(t, []string{"completed"},
@@ -69,15 +69,15 @@ func TestLinked_KilledBetween(t *testing.T) {
 	)
 	require.NoError(t, db.Close())
 
-	p = launch(t, nil, "linked", dir).ready(t, "http")
-	w = w.moved(p.url)
-	w.answer(t, "sq0101.tao", parent, "conclude", procedure.Agree, "")
-	d = w.look(t, parent)
+	program = launch(t, nil, "linked", dir).ready(t, "http")
+	town = town.moved(program.url)
+	town.answer(t, "sq0101.tao", parent, "conclude", procedure.Agree, "")
+	d = town.look(t, parent)
 	require.Equal(t, procedure.Completed, d.Case.State)
 	require.Equal(t, "第一件的结果：已拒绝，各方已阅", d.Case.Result)
-	require.True(t, w.look(t, second).Case.State.Open(), "nobody waited for it")
+	require.True(t, town.look(t, second).Case.State.Open(), "nobody waited for it")
 	var told []procedure.Child
-	for _, e := range w.events(t, parent) {
+	for _, e := range town.events(t, parent) {
 		if e.Type == procedure.ChildEnded {
 			var c procedure.Child
 			require.NoError(t, json.Unmarshal(e.Data, &c))
@@ -88,25 +88,25 @@ func TestLinked_KilledBetween(t *testing.T) {
 	require.Equal(t, first, told[0].Case)
 
 	// A case that is withdrawn ends the child that was opened so; the other goes on and can end without it.
-	parent, first, second = campaign(t, w)
-	got := w.as(t, "sq0101.tao").post(t, "/cases/"+parent+"/actions", map[string]any{
+	parent, first, second = campaign(t, town)
+	got := town.as(t, "sq0101.tao").post(t, "/cases/"+parent+"/actions", map[string]any{
 		"action":  procedure.ActWithdraw,
 		"opinion": "已另行处理",
 	}, nil)
 	require.Equal(t, http.StatusOK, got.Status, "%s", got)
 	eventually(t, "the first child ends with its parent", settleLimit, func() bool {
-		return !w.look(t, first).Case.State.Open()
+		return !town.look(t, first).Case.State.Open()
 	})
-	require.Equal(t, "主办件 "+parent+" 提前结束（已撤销），本件随之终止", w.look(t, first).Case.Result)
+	require.Equal(t, "主办件 "+parent+" 提前结束（已撤销），本件随之终止", town.look(t, first).Case.Result)
 	for login, stage := range map[string]string{
 		"office.qian": "office-knows",
 		"dc.hua":      "supervision-knows",
 		"swj.zhou":    "department-knows",
 	} {
-		w.answer(t, login, second, stage, procedure.Known, "")
+		town.answer(t, login, second, stage, procedure.Known, "")
 	}
-	require.Equal(t, procedure.Completed, w.look(t, second).Case.State, "its parent has ended before it")
-	p.stopCleanly(t)
+	require.Equal(t, procedure.Completed, town.look(t, second).Case.State, "its parent has ended before it")
+	program.stopCleanly(t)
 	// The parents' procedure exists in this test only, so the program that rebuilds cannot index their
 	// forms for search.
 	execOn(t, filepath.Join(dir, "gongzhi.db"), "DELETE FROM case_words WHERE case_number LIKE 'XW-JZ-%'")

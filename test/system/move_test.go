@@ -104,12 +104,12 @@ func TestMove(t *testing.T) {
 	const password = "Real-move-2026-1a"
 	data := realFolder(t, password)
 	p := up(t, nil, data)
-	c, w := emptyCluster(t, data), newTown(p.url, password)
-	number, file := w.file(t, "tjj.sun", admission.Kind, soon("搬到集群")), w.attach(t, "office.qian")
-	w.answer(t, "office.qian", number, "formal-review", procedure.Accept, "", file)
-	task := w.task(t, number, "street-hearing", "jd01.jin")
+	c, thisTown := emptyCluster(t, data), newTown(p.url, password)
+	number, file := thisTown.file(t, "tjj.sun", admission.Kind, soon("搬到集群")), thisTown.attach(t, "office.qian")
+	thisTown.answer(t, "office.qian", number, "formal-review", procedure.Accept, "", file)
+	task := thisTown.task(t, number, "street-hearing", "jd01.jin")
 	register := "?register=" + url.QueryEscape("驻区单位")
-	clerk := w.as(t, "sq0101.jing")
+	clerk := thisTown.as(t, "sq0101.jing")
 	rows, answers := []byte("单位名称,单位类别\n示例小学,事业单位\n示例银行,国有企业\n"), map[string]string{}
 	var report struct{ Questions []table.Question }
 	require.NoError(t, clerk.Upload(t.Context(), "/registers/check"+register, "旧账.csv", rows, nil, &report))
@@ -129,7 +129,7 @@ func TestMove(t *testing.T) {
 		}
 		return all
 	}
-	before := served(w)
+	before := served(thisTown)
 	require.Contains(t, before[0], "示例小学")
 	c.move(t, data, false, "正被另一个进程使用")
 	p.kill()
@@ -151,12 +151,12 @@ func TestMove(t *testing.T) {
 	must(t, "verify", "case", number, "--data", data)
 
 	c.worker(t)
-	w = w.moved(c.server(t).url)
-	require.Equal(t, before, served(w))
-	again := w.task(t, number, "street-hearing", "jd01.jin")
+	thisTown = thisTown.moved(c.server(t).url)
+	require.Equal(t, before, served(thisTown))
+	again := thisTown.task(t, number, "street-hearing", "jd01.jin")
 	require.Equal(t, task, again)
-	w.answer(t, "jd01.jin", number, "street-hearing", procedure.Agree, "")
-	require.Greater(t, w.file(t, "tjj.sun", admission.Kind, soon("搬迁以后")), number)
+	thisTown.answer(t, "jd01.jin", number, "street-hearing", procedure.Agree, "")
+	require.Greater(t, thisTown.file(t, "tjj.sun", admission.Kind, soon("搬迁以后")), number)
 }
 
 func count(t *testing.T, db *sql.DB, from string) string {

@@ -83,21 +83,21 @@ func TestAReleaseIsRecoveredWhole(t *testing.T) {
 func TestAnEngineOfAnotherTime(t *testing.T) {
 	t.Parallel()
 	data, older := t.TempDir(), t.TempDir()
-	p, w := startDemo(t, nil, data)
+	program, town := startDemo(t, nil, data)
 	file := func(title string) string {
-		number := w.file(t, "tjj.sun", admission.Kind, application(title, "0101"))
-		w.task(t, number, "formal-review", "office.qian")
+		number := town.file(t, "tjj.sun", admission.Kind, application(title, "0101"))
+		town.task(t, number, "formal-review", "office.qian")
 		return number
 	}
 	untouched, answered, damaged, withdrawn := file("没有动过"), file("办过一步"), file("操作丢了"), file("已经撤销")
-	p.stop(t)
+	program.stop(t)
 	copyEngine(t, data, older)
-	p, w = w.restart(t, data)
-	w.answer(t, "office.qian", answered, "formal-review", procedure.Accept, "")
-	w.answer(t, "office.qian", damaged, "formal-review", procedure.Accept, "")
-	w.onCase(t, "tjj.sun", withdrawn, http.StatusOK, "", fields{"action": "withdraw", "opinion": "不办了"})
-	hearing := w.task(t, answered, "street-hearing", "jd01.jin")
-	p.stop(t)
+	program, town = town.restart(t, data)
+	town.answer(t, "office.qian", answered, "formal-review", procedure.Accept, "")
+	town.answer(t, "office.qian", damaged, "formal-review", procedure.Accept, "")
+	town.onCase(t, "tjj.sun", withdrawn, http.StatusOK, "", fields{"action": "withdraw", "opinion": "不办了"})
+	hearing := town.task(t, answered, "street-hearing", "jd01.jin")
+	program.stop(t)
 	loseAnswers(t, data, damaged)
 
 	// Each case that the older engine lacks events of is listed, says so to its holder, and goes on after 校正.
@@ -112,14 +112,14 @@ func TestAnEngineOfAnotherTime(t *testing.T) {
 	execOn(t, filepath.Join(data, "gongzhi.db"), `DELETE FROM case_inputs WHERE case_number = ?`, damaged)
 	require.Contains(t, must(t, "backup", filepath.Join(t.TempDir(), "record.zip"), "--record-only", "--data", data),
 		"不一定能重建："+damaged)
-	p, w = w.restart(t, data)
-	w.act(t, "jd01.jin", hearing.ID, http.StatusConflict, record.CodeEngineBehind, decision(procedure.Agree, ""))
-	w.jump(t, w.now(t).Add(time.Hour))
+	program, town = town.restart(t, data)
+	town.act(t, "jd01.jin", hearing.ID, http.StatusConflict, record.CodeEngineBehind, decision(procedure.Agree, ""))
+	town.jump(t, town.now(t).Add(time.Hour))
 	mended := map[string]bool{}
-	for _, i := range w.stuck(t, ops.Disagree) {
-		for _, now := range w.stuck(t, ops.Disagree) { // each remedy changes the versions
+	for _, i := range town.stuck(t, ops.Disagree) {
+		for _, now := range town.stuck(t, ops.Disagree) { // each remedy changes the versions
 			if now.ID == i.ID && i.Cause == answered {
-				refused := w.as(t, "ops.bai").do(t, request{
+				refused := town.as(t, "ops.bai").do(t, request{
 					Method: "POST",
 					Path:   "/incidents/" + i.ID + "/remedies",
 					Body:   fields{"remedy": "abandon", "reason": "不要了", "version": now.Version},
@@ -127,15 +127,15 @@ func TestAnEngineOfAnotherTime(t *testing.T) {
 				require.Contains(t, string(refused.Body), "「校正」就能恢复")
 			}
 			if now.ID == i.ID {
-				mended[i.Cause] = w.remedy(t, now, fields{"remedy": "reconcile"}).Results[0].Done
+				mended[i.Cause] = town.remedy(t, now, fields{"remedy": "reconcile"}).Results[0].Done
 			}
 		}
 	}
 	require.Equal(t, map[string]bool{answered: true, damaged: false}, mended)
-	require.True(t, w.look(t, damaged).Case.State.Open(), "校正 ends no case")
-	w.answer(t, "jd01.jin", answered, "street-hearing", procedure.Agree, "")
-	recorded := w.events(t, answered)
-	p.stop(t)
+	require.True(t, town.look(t, damaged).Case.State.Open(), "校正 ends no case")
+	town.answer(t, "jd01.jin", answered, "street-hearing", procedure.Agree, "")
+	recorded := town.events(t, answered)
+	program.stop(t)
 
 	// An empty engine is refused, and leaves no file. The one case that cannot be rebuilt is named.
 	loseEngine(t, data)
@@ -148,11 +148,11 @@ func TestAnEngineOfAnotherTime(t *testing.T) {
 		require.Regexp(t, "共 3 件：0 件本来就一致，2 件.*重建，1 件不能重建", out)
 	}
 	require.Contains(t, must(t, "recover", "--data", data, untouched, answered), "2 件本来就一致")
-	p, w = w.restart(t, data)
-	require.Equal(t, recorded, w.events(t, answered))
-	w.answer(t, "sq0101.tao", answered, "community-hearing", procedure.Agree, "")
-	w.task(t, answered, "joint-review", "czj.zhang")
-	p.stop(t)
+	program, town = town.restart(t, data)
+	require.Equal(t, recorded, town.events(t, answered))
+	town.answer(t, "sq0101.tao", answered, "community-hearing", procedure.Agree, "")
+	town.task(t, answered, "joint-review", "czj.zhang")
+	program.stop(t)
 
 	// A gap in a history is mended, and a damaged file is named.
 	execOn(t, filepath.Join(data, "temporal.db"), `DELETE FROM history_node WHERE node_id BETWEEN 2 AND 6

@@ -74,16 +74,16 @@ func keep(t *testing.T, name, release string) {
 	receiver := newReceiver(t)
 	p, w := startDemo(t, receiver.settings(), data, "--metrics", "127.0.0.1:0")
 	w.script = releasedStories()
-	k := w.live(t, dir)
+	kept := w.live(t, dir)
 	morning := keptOn.Start().Add(9 * time.Hour)
 	w.script.play(t, w, morning)
 	require.False(t, t.Failed())
 	w.jump(t, morning)
 	connected := w.connectHotline(t, receiver)
-	k.Hotline = &connected
-	k.Cases["report"] = connected.fileReport(t, w)
-	k.Stories = w.script.numbers
-	k.ArchiveKey = w.archive(t, k.Stories["election ended"], filepath.Join(dir, "archive.zip"))
+	kept.Hotline = &connected
+	kept.Cases["report"] = connected.fileReport(t, w)
+	kept.Stories = w.script.numbers
+	kept.ArchiveKey = w.archive(t, kept.Stories["election ended"], filepath.Join(dir, "archive.zip"))
 	lists := map[string][]string{
 		offeredMeasures: measures(t, p),
 		offeredPackages: exported(t, release),
@@ -94,7 +94,7 @@ func keep(t *testing.T, name, release string) {
 	for file, lines := range lists {
 		require.NoError(t, os.WriteFile(filepath.Join(into, file), []byte(strings.Join(lines, "\n")+"\n"), 0o644))
 	}
-	k.At = w.now(t)
+	kept.At = w.now(t)
 	lengths := map[string]int64{}
 	running := map[stepsVersion]bool{}
 	for _, c := range w.allCases(t) {
@@ -109,14 +109,14 @@ func keep(t *testing.T, name, release string) {
 		}
 	}
 	p.stop(t)
-	requireContinued(t, data, k.Stories[fromCheckpoint], true)
-	requireContinued(t, data, k.Stories[fromJournal], false)
+	requireContinued(t, data, kept.Stories[fromCheckpoint], true)
+	requireContinued(t, data, kept.Stories[fromJournal], false)
 
 	// The folder will be opened in some months or years, and nothing may be overdue then: the cases are told
 	// that it is ten years ago, and sleep until they are told otherwise. Somebody must have been in office
 	// then, to see that they do.
 	execOn(t, filepath.Join(data, "gongzhi.db"), "UPDATE posts SET from_day = '2010-01-01' WHERE user_id = 'ops.bai'")
-	setTime(t, data, k.At.AddDate(-10, 0, 0))
+	setTime(t, data, kept.At.AddDate(-10, 0, 0))
 	p, w = startDemo(t, nil, data) // the sessions of the others begin in the future
 	for number, length := range lengths {
 		eventually(t, number+" sleeps", settleLimit, func() bool { return w.inside(t, number).Events >= length+4 })
@@ -125,7 +125,7 @@ func keep(t *testing.T, name, release string) {
 	compact(t, data)
 	must(t, "backup", filepath.Join(dir, "backup.zip"), "--data", data)
 	require.NoError(t, os.Remove(filepath.Join(data, "lock")))
-	require.NoError(t, os.WriteFile(filepath.Join(dir, "kept.json"), mustJSON(t, k), 0o644))
+	require.NoError(t, os.WriteFile(filepath.Join(dir, "kept.json"), mustJSON(t, kept), 0o644))
 	pack(t, dir, filepath.Join(into, "data.tar.gz"))
 }
 
@@ -197,7 +197,7 @@ func (w *town) allCases(t *testing.T) []record.Case {
 
 // live lets some months go by in 星梧区. In the end two admissions, a refusal, a revision and a vote are under way; the
 // export and a receipt of another vote lie in a folder.
-func (w *town) live(t *testing.T, dir string) (k kept) {
+func (w *town) live(t *testing.T, dir string) (kept kept) {
 	t.Helper()
 	long := application("长期协助网点登记", "0101", "0201")
 	long.Term, long.End = admission.LongTerm, calendar.Date{}
@@ -248,8 +248,8 @@ func (w *town) live(t *testing.T, dir string) (k kept) {
 	w.answer(t, "jd01.jin", revised, "hearing", procedure.Agree, "")
 	w.answer(t, "jd02.wei", revised, "hearing", procedure.Agree, "")
 	w.task(t, revised, "decision", "lxh.zhao")
-	k.Codes, k.Key = codes[5:], public.Verifier
-	k.Cases = map[string]string{
+	kept.Codes, kept.Key = codes[5:], public.Verifier
+	kept.Cases = map[string]string{
 		"progress":         carried,
 		"works":            passed,
 		"voting":           open,
@@ -257,7 +257,7 @@ func (w *town) live(t *testing.T, dir string) (k kept) {
 		"department-knows": refused,
 		"decision":         revised,
 	}
-	return k
+	return kept
 }
 
 // openVote takes a vote of the owners of 听雨花园 to its open window, and returns the codes of the voters.

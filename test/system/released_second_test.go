@@ -75,27 +75,27 @@ func (s *script) secondElection() {
 
 // secondMidterm has a departure, a recall and a by-election in a committee that was not elected on the platform.
 func (s *script) secondMidterm() {
-	c, story := huaiyin, "departure 2"
-	s.on(story, civil("2026-12-21"), files(c.street, "departure", fields{
+	community, story := huaiyin, "departure 2"
+	s.on(story, civil("2026-12-21"), files(community.street, "departure", fields{
 		"version":   2,
-		"community": c.code,
+		"community": community.code,
 		"name":      "示例-江宁",
 		"cause":     "death",
 		"day":       "2026-12-18",
 		"proof":     "死亡证明（示例）",
 		"serving":   7,
 	}))
-	s.on(story, keptOn, says(c.street, "verify", "agree"), says(c.street, "change", "publish"),
+	s.on(story, keptOn, says(community.street, "verify", "agree"), says(community.street, "change", "publish"),
 		endsWith(procedure.Completed, "职务已终止"))
 
 	story = "recall 2"
-	member, day := voterName(c.code, 10), civil("2026-12-27")
+	member, day := voterName(community.code, 10), civil("2026-12-27")
 	s.on(
 		story,
 		civil("2026-12-14"),
-		files(c.street, "recall", fields{
+		files(community.street, "recall", fields{
 			"version":   2,
-			"community": c.code,
+			"community": community.code,
 			"received":  "2026-12-14",
 			"by":        "all_voters",
 			"signed":    30,
@@ -104,29 +104,29 @@ func (s *script) secondMidterm() {
 			"people":    []fields{{"name": member, "office": "member"}},
 			"reasons":   "半年没有参加会议。",
 		}),
-		says(c.street, "check", "accept"),
-		fills(c.street, "defence", "submit", fields{"defence": "因病请过假。"}),
-		fills(c.director, "call", "submit", fields{
+		says(community.street, "check", "accept"),
+		fills(community.street, "defence", "submit", fields{"defence": "因病请过假。"}),
+		fills(community.director, "call", "submit", fields{
 			"mode":     "all_voters",
 			"voters":   votersOnRoll,
 			"day":      day,
 			"hours":    "8:00 至 18:00",
-			"stations": c.arrangements()["stations"],
+			"stations": community.arrangements()["stations"],
 		}),
 	)
 	s.at(story, evening(day),
-		c.shortCount(fields{"office": "recalled", "votes": []fields{{"name": member, "for": 30, "against": 70}}})...)
+		community.shortCount(fields{"office": "recalled", "votes": []fields{{"name": member, "for": 30, "against": 70}}})...)
 	s.on(story, day.AddDays(1), endsWith(procedure.Rejected, "罢免没有通过"))
 
 	story, day = "by-election 2", civil("2027-01-10")
-	s.on(story, civil("2026-11-23"), files(c.street, "by-election", fields{
+	s.on(story, civil("2026-11-23"), files(community.street, "by-election", fields{
 		"version":   2,
-		"community": c.code,
+		"community": community.code,
 		"since":     "2026-11-23",
-	}), c.plansByElection(day))
-	s.shortCampaign(story, c, day, c.candidates("member", 12, 13))
-	s.at(story, evening(day), c.shortCount(c.votes("member", 12, 60, 40))...)
-	s.on(story, day.AddDays(1), says(c.street, "review", "agree"), endsWith(procedure.Completed, "现有成员 5 人"))
+	}), community.plansByElection(day))
+	s.shortCampaign(story, community, day, community.candidates("member", 12, 13))
+	s.at(story, evening(day), community.shortCount(community.votes("member", 12, 60, 40))...)
+	s.on(story, day.AddDays(1), says(community.street, "review", "agree"), endsWith(procedure.Completed, "现有成员 5 人"))
 }
 
 // secondParty has a Party election that has gone back to its vetting, because a correction names a department.

@@ -27,22 +27,22 @@ func civil(text string) calendar.Date {
 // Admissions, refusals, revisions and votes are in live. The steps before keptOn are in the kept data: changing them
 // changes nothing there.
 func releasedStories() *script {
-	s := newScript()
-	s.elections()
-	s.midterm()
-	s.party()
-	s.purchases()
-	s.grants()
-	s.templates()
-	s.secondVersions()
-	s.thirdVersions()
-	s.seventhFormat()
-	s.eighthFormat()
-	s.earlierDays()
-	s.correctedDefinitions()
-	s.continuedCases()
+	script := newScript()
+	script.elections()
+	script.midterm()
+	script.party()
+	script.purchases()
+	script.grants()
+	script.templates()
+	script.secondVersions()
+	script.thirdVersions()
+	script.seventhFormat()
+	script.eighthFormat()
+	script.earlierDays()
+	script.correctedDefinitions()
+	script.continuedCases()
 
-	s.on("small purchase", civil("2026-12-21"), files(buyer, "small-purchase", fields{
+	script.on("small purchase", civil("2026-12-21"), files(buyer, "small-purchase", fields{
 		"title":       "音响租赁",
 		"item":        "活动服务",
 		"supplier":    "示例-东风商行",
@@ -50,7 +50,7 @@ func releasedStories() *script {
 		"budget_line": "社区工作经费",
 		"from":        "2026-12-21",
 	}), says(buyerHead, "approval", "agree"))
-	s.on(
+	script.on(
 		"small purchase",
 		keptOn,
 		fills(buyer, "acceptance", "submit", fields{"accepted_on": "2026-12-21", "final": 2800_00}),
@@ -58,14 +58,14 @@ func releasedStories() *script {
 		endsWith(procedure.Completed, "已支付 2,800.00 元"),
 	)
 
-	s.on("convention", civil("2026-11-30"), files("sq0101.tao", "convention", fields{
+	script.on("convention", civil("2026-11-30"), files("sq0101.tao", "convention", fields{
 		"title": "槐荫社区居民公约",
 		"why":   "补上养犬的约定。",
 		"text":  "一、遛狗牵绳。\n二、电动自行车不进楼道。",
 		"body":  "representatives",
 	}), says("sq0101.jing", "study", "agree"))
-	s.on("convention", civil("2026-12-23"), fills("sq0101.tao", "draft", "submit", fields{}))
-	s.on(
+	script.on("convention", civil("2026-12-23"), fills("sq0101.tao", "draft", "submit", fields{}))
+	script.on(
 		"convention",
 		civil("2027-01-06"),
 		fills("sq0101.tao", "assembly", "submit", fields{
@@ -78,7 +78,7 @@ func releasedStories() *script {
 		reaches("jd01.jin", "filing"),
 	)
 
-	s.on(
+	script.on(
 		"definition",
 		civil("2026-12-14"),
 		files("sq0101.jing", "xw-transfer", fields{
@@ -92,9 +92,9 @@ func releasedStories() *script {
 		says("sq0101.jing", "review", "agree"),
 		says("jd01.dang", "issue", "outside"),
 	)
-	s.on("definition", keptOn, says("sq0101.jing", "receipt", "received"),
+	script.on("definition", keptOn, says("sq0101.jing", "receipt", "received"),
 		endsWith(procedure.Completed, "组织关系已转入示例公司党委"))
-	return s
+	return script
 }
 
 // templates has definitions of format 2 under way: one between two yearly rounds, one on public display with a running
@@ -381,50 +381,50 @@ func (c community) plansByElection(day calendar.Date) scriptAct {
 
 // midterm has a member of an elected committee resign and his seat filled, a departure and a recall.
 func (s *script) midterm() {
-	c := chaosheng
+	community := chaosheng
 	s.on(
 		"departure ended",
 		civil("2026-11-23"),
-		files(c.street, "departure", fields{
-			"community": c.code,
-			"name":      voterName(c.code, 5),
+		files(community.street, "departure", fields{
+			"community": community.code,
+			"name":      voterName(community.code, 5),
 			"cause":     "resignation",
 			"day":       "2026-11-10",
 			"proof":     "辞职书（示例）",
 			"serving":   5,
 		}),
-		fills(c.director, "adopt", "submit", fields{
+		fills(community.director, "adopt", "submit", fields{
 			"body":     "representatives",
 			"held":     "2026-11-23",
 			"eligible": 45,
 			"present":  40,
 			"yes":      36,
 		}),
-		says(c.street, "change", "publish"),
+		says(community.street, "change", "publish"),
 	)
 	day := civil("2027-01-10")
-	s.on("by-election", civil("2026-11-23"), c.fillsVacancy("departure ended", "2026-11-23"), c.plansByElection(day))
-	s.campaign("by-election", c, day, c.candidates("member", 8, 9))
-	s.at("by-election", evening(day), c.counts(1, c.votes("member", 8, 60, 40))...)
-	s.on("by-election", day.AddDays(1), says(c.street, "review", "agree"), endsWith(procedure.Completed, "现有成员 5 人"))
+	s.on("by-election", civil("2026-11-23"), community.fillsVacancy("departure ended", "2026-11-23"), community.plansByElection(day))
+	s.campaign("by-election", community, day, community.candidates("member", 8, 9))
+	s.at("by-election", evening(day), community.counts(1, community.votes("member", 8, 60, 40))...)
+	s.on("by-election", day.AddDays(1), says(community.street, "review", "agree"), endsWith(procedure.Completed, "现有成员 5 人"))
 
 	ended := map[string]string{"election": "election ended"}
-	s.on("election complaint", civil("2026-12-21"), filesAbout(c.street, "election-complaint",
-		fields{"community": c.code, "by": "示例-申诉人", "received": "2026-12-21", "points": "唱票没有公开。"}, ended))
-	s.on("election complaint", keptOn, says(c.street, "decide", "object"), endsWith(procedure.Rejected, "申诉不成立"))
+	s.on("election complaint", civil("2026-12-21"), filesAbout(community.street, "election-complaint",
+		fields{"community": community.code, "by": "示例-申诉人", "received": "2026-12-21", "points": "唱票没有公开。"}, ended))
+	s.on("election complaint", keptOn, says(community.street, "decide", "object"), endsWith(procedure.Rejected, "申诉不成立"))
 	s.on("election void", civil("2026-12-21"),
-		filesAbout(c.street, "election-void", fields{"community": c.code, "points": "唱票没有公开。"}, ended))
-	s.on("election void", keptOn, says(c.street, "annul", "abandon"), endsWith(procedure.Rejected, "不认定无效"))
-	s.on("postponement", civil("2026-12-21"), files(c.street, "election-postponement", fields{
-		"communities": []string{c.code},
+		filesAbout(community.street, "election-void", fields{"community": community.code, "points": "唱票没有公开。"}, ended))
+	s.on("election void", keptOn, says(community.street, "annul", "abandon"), endsWith(procedure.Rejected, "不认定无效"))
+	s.on("postponement", civil("2026-12-21"), files(community.street, "election-postponement", fields{
+		"communities": []string{community.code},
 		"until":       "2032-03-31",
 		"reason":      "整体搬迁。",
 	}))
 	s.on("postponement", keptOn, says("zfb.yan", "approve", "object"), endsWith(procedure.Rejected, "不批准延期"))
 
-	c = huaiyin
-	s.on("departure", civil("2026-12-21"), files(c.street, "departure", fields{
-		"community": c.code,
+	community = huaiyin
+	s.on("departure", civil("2026-12-21"), files(community.street, "departure", fields{
+		"community": community.code,
 		"name":      "示例-海平",
 		"cause":     "death",
 		"day":       "2026-12-18",
@@ -434,27 +434,27 @@ func (s *script) midterm() {
 	s.on(
 		"departure",
 		keptOn,
-		says(c.street, "verify", "agree"),
-		says(c.street, "change", "publish"),
+		says(community.street, "verify", "agree"),
+		says(community.street, "change", "publish"),
 		endsWith(procedure.Completed, "职务已终止"),
 	)
 
 	s.on(
 		"recall",
 		civil("2026-12-14"),
-		files(c.street, "recall", fields{
-			"community": c.code,
+		files(community.street, "recall", fields{
+			"community": community.code,
 			"received":  "2026-12-14",
 			"by":        "all_voters",
 			"signed":    30,
 			"all":       votersOnRoll,
-			"people":    []fields{{"name": voterName(c.code, 9), "office": "member"}},
+			"people":    []fields{{"name": voterName(community.code, 9), "office": "member"}},
 			"reasons":   "分管的账目一年没有公开。",
 			"serving":   7,
 		}),
-		says(c.street, "check", "accept"),
-		fills(c.street, "defence", "submit", fields{"defence": "账目已经补登。"}),
-		fills(c.director, "call", "submit", fields{
+		says(community.street, "check", "accept"),
+		fills(community.street, "defence", "submit", fields{"defence": "账目已经补登。"}),
+		fills(community.director, "call", "submit", fields{
 			"mode":     "all_voters",
 			"voters":   votersOnRoll,
 			"day":      "2026-12-27",
@@ -462,11 +462,11 @@ func (s *script) midterm() {
 			"stations": []fields{{"name": pollingStation, "place": "党群服务中心"}},
 		}),
 	)
-	s.at("recall", evening(civil("2026-12-27")), c.counts(1, fields{
+	s.at("recall", evening(civil("2026-12-27")), community.counts(1, fields{
 		"office": "recalled",
-		"votes":  []fields{{"name": voterName(c.code, 9), "for": 70, "against": 30}},
+		"votes":  []fields{{"name": voterName(community.code, 9), "for": 70, "against": 30}},
 	})...)
-	s.on("recall", civil("2026-12-28"), says(c.street, "change", "publish"), endsWith(procedure.Completed, "罢免通过：1 人"))
+	s.on("recall", civil("2026-12-28"), says(community.street, "change", "publish"), endsWith(procedure.Completed, "罢免通过：1 人"))
 }
 
 // partyElection goes from the request to the count of the members' meeting.

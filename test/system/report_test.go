@@ -21,17 +21,17 @@ func TestTheAccusedNeverSeesWhoReported(t *testing.T) {
 	t.Parallel()
 	const phone = "13900000731"
 	dir := t.TempDir()
-	p, w := startDemo(t, nil, dir)
+	program, town := startDemo(t, nil, dir)
 	report := func(form map[string]any) apiclient.ReportReceipt {
 		form["what"], form["community"], form["place"], form["phone"] = "请处理", "0101", "服务大厅", phone
-		r, err := stranger(p.url).FileReport(t.Context(), "xw-report", form)
+		r, err := stranger(program.url).FileReport(t.Context(), "xw-report", form)
 		require.NoError(t, err)
 		return r
 	}
 	open := func(number string) (task record.Task) {
 		eventually(t, "an open task", time.Minute, func() bool {
 			var d detail
-			w.as(t, "ops.bai").get(t, "/cases/"+number, &d)
+			town.as(t, "ops.bai").get(t, "/cases/"+number, &d)
 			if len(d.Tasks) > 0 {
 				task = d.Tasks[len(d.Tasks)-1]
 			}
@@ -41,10 +41,10 @@ func TestTheAccusedNeverSeesWhoReported(t *testing.T) {
 	}
 	says := func(login, number string, body map[string]any) {
 		body["action"] = "answer"
-		w.as(t, login).post(t, "/tasks/"+open(number).ID+"/actions", body, nil)
+		town.as(t, login).post(t, "/tasks/"+open(number).ID+"/actions", body, nil)
 	}
 	reads := func(login, number string) (all string) {
-		c := w.as(t, login)
+		c := town.as(t, login)
 		for _, path := range []string{
 			"/cases/" + number,
 			"/cases/" + number + "/events",
@@ -72,17 +72,17 @@ func TestTheAccusedNeverSeesWhoReported(t *testing.T) {
 	for _, login := range []string{"sq0101.tao", "jd01.jin"} {
 		require.Equal(t,
 			http.StatusNotFound,
-			w.as(t, login).do(t, request{Method: http.MethodGet, Path: "/cases/" + complaint.Number}).Status,
+			town.as(t, login).do(t, request{Method: http.MethodGet, Path: "/cases/" + complaint.Number}).Status,
 			"a complaint is nobody's until it is given to him",
 		)
 	}
 	status := func(login, number string) int {
-		return w.as(t, login).do(t, request{Method: http.MethodGet, Path: "/cases/" + number}).Status
+		return town.as(t, login).do(t, request{Method: http.MethodGet, Path: "/cases/" + number}).Status
 	}
 	registers := func(login, topic string) string {
 		var filed struct{ Number string }
 		form := map[string]any{"topic": topic, "what": "请处理", "community": "0101", "place": "服务大厅", "phone": phone}
-		w.as(t, login).post(t, "/cases", map[string]any{"kind": "xw-report", "form": form}, &filed)
+		town.as(t, login).post(t, "/cases", map[string]any{"kind": "xw-report", "form": form}, &filed)
 		open(filed.Number)
 		return filed.Number
 	}
@@ -94,7 +94,7 @@ func TestTheAccusedNeverSeesWhoReported(t *testing.T) {
 	require.Contains(t, reads("wg0101.gu", byGrid), phone)
 
 	byHotline, today := registers("cy.ye", "投诉单位或工作人员"), calendar.DateOf(open(byGrid).OpenedAt)
-	w.as(t, "cy.ye").post(t, "/delegations", map[string]any{
+	town.as(t, "cy.ye").post(t, "/delegations", map[string]any{
 		"to":    "sq0101.tao",
 		"begin": today.String(),
 		"end":   today.AddDays(1).String(),
@@ -112,8 +112,8 @@ func TestTheAccusedNeverSeesWhoReported(t *testing.T) {
 		"answer": "assign_street",
 		"target": map[string]string{"unit": "XW-01", "role": "street.office"},
 	})
-	p.kill()
-	p, w = w.restart(t, dir)
+	program.kill()
+	program, town = town.restart(t, dir)
 	says("jd01.jin", complaint.Number, map[string]any{"answer": "sign"})
 	for login, sees := range map[string]bool{
 		"jd01.jin":   false,
@@ -126,9 +126,9 @@ func TestTheAccusedNeverSeesWhoReported(t *testing.T) {
 		require.Equal(t, sees, bytes.Contains([]byte(reads(login, complaint.Number)), []byte(phone)), login)
 	}
 	var found record.Page[record.Case]
-	w.as(t, "jd01.jin").get(t, "/cases?text="+phone, &found)
+	town.as(t, "jd01.jin").get(t, "/cases?text="+phone, &found)
 	require.Empty(t, found.Items, "nor can he try numbers")
-	followed, err := stranger(p.url).FollowReport(t.Context(), complaint.Code)
+	followed, err := stranger(program.url).FollowReport(t.Context(), complaint.Code)
 	require.NoError(t, err)
 	require.Contains(t, fmt.Sprint(followed), "梧桐里街道：已签收")
 

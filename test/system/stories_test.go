@@ -165,8 +165,8 @@ func testOneClickRefusal(t *testing.T, w *town) {
 // TestListRevision: three changes become version n+1, and the comparison of the versions shows exactly them.
 func TestListRevision(t *testing.T) {
 	t.Parallel()
-	_, w := demonstration(t)
-	old := w.list(t, "current")
+	_, town := demonstration(t)
+	old := town.list(t, "current")
 	changed, removed := old.Items[0], old.Items[1]
 	changed.Part = "只转告，不登记"
 	form := revision.Form{
@@ -178,24 +178,24 @@ func TestListRevision(t *testing.T) {
 			{Op: "remove", Item: removed},
 		},
 	}
-	r := w.as(t, "tjj.sun").do(t, request{Method: "POST", Path: "/cases", Body: filing(revision.Kind, form)})
+	r := town.as(t, "tjj.sun").do(t, request{Method: "POST", Path: "/cases", Body: filing(revision.Kind, form)})
 	require.Equal(t, http.StatusForbidden, r.Status, "only the office may: %s", r)
-	number := w.file(t, "office.qian", revision.Kind, form)
-	w.answer(t, "jd01.jin", number, "hearing", procedure.Agree, "")
-	w.answer(t, "jd02.wei", number, "hearing", procedure.AgreeIf, "保留一个月过渡")
-	w.answer(t, "lxh.zhao", number, "decision", procedure.Agree, "")
-	w.answer(t, "office.xu", number, "publication", procedure.Publish, "")
+	number := town.file(t, "office.qian", revision.Kind, form)
+	town.answer(t, "jd01.jin", number, "hearing", procedure.Agree, "")
+	town.answer(t, "jd02.wei", number, "hearing", procedure.AgreeIf, "保留一个月过渡")
+	town.answer(t, "lxh.zhao", number, "decision", procedure.Agree, "")
+	town.answer(t, "office.xu", number, "publication", procedure.Publish, "")
 	eventually(t, "the revision is complete", settleLimit, func() bool {
-		return w.look(t, number).Case.State == procedure.Completed
+		return town.look(t, number).Case.State == procedure.Completed
 	})
 
-	v := w.list(t, "current")
+	v := town.list(t, "current")
 	require.Equal(t, "2026.3", v.Version)
 	require.Equal(t, old.Version, v.Base)
 	require.Len(t, v.Items, len(old.Items))
-	require.Len(t, w.list(t, old.Version).Items, len(old.Items), "an old version never changes")
+	require.Len(t, town.list(t, old.Version).Items, len(old.Items), "an old version never changes")
 	var diff caseapi.ListDiff
-	w.as(t, "sq0101.tao").get(t, "/lists/"+demo.District+"/diff?from="+old.Version+"&to="+v.Version, &diff)
+	town.as(t, "sq0101.tao").get(t, "/lists/"+demo.District+"/diff?from="+old.Version+"&to="+v.Version, &diff)
 	var ops []string
 	for _, c := range diff.Changes {
 		switch c.Op {
@@ -216,7 +216,7 @@ func TestListRevision(t *testing.T) {
 
 	// The notice of the new list is public; the old list, which was imported, is no longer in force.
 	var notices record.Page[cases.NoticeView]
-	w.as(t, "sq0101.tao").get(t, "/notices?kind=list&limit=2", &notices)
+	town.as(t, "sq0101.tao").get(t, "/notices?kind=list&limit=2", &notices)
 	require.Equal(t, []string{"2026.3", "2026.2"}, []string{notices.Items[0].Version, notices.Items[1].Version})
 	require.Equal(t, []bool{true, false}, []bool{notices.Items[0].Open, notices.Items[1].Open})
 	require.Equal(t, number, notices.Items[0].Case)

@@ -17,22 +17,22 @@ import (
 func TestASuspendedCaseIsKilled(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
-	p, w := startDemo(t, nil, dir)
-	number := w.file(t, "tjj.sun", admission.Kind, application("挂起的一件", "0101"))
-	beside := w.file(t, "tjj.sun", admission.Kind, application("没有挂起的一件", "0101"))
-	task := w.task(t, number, "formal-review", "office.qian")
-	w.task(t, beside, "formal-review", "office.qian")
-	w.onCase(t, "ops.bai", number, http.StatusOK, "", map[string]any{
+	program, town := startDemo(t, nil, dir)
+	number := town.file(t, "tjj.sun", admission.Kind, application("挂起的一件", "0101"))
+	beside := town.file(t, "tjj.sun", admission.Kind, application("没有挂起的一件", "0101"))
+	task := town.task(t, number, "formal-review", "office.qian")
+	town.task(t, beside, "formal-review", "office.qian")
+	town.onCase(t, "ops.bai", number, http.StatusOK, "", map[string]any{
 		"action":  procedure.ActSuspend,
 		"opinion": "群众来信反映加码，核查中",
 	})
-	suspended := w.look(t, number)
+	suspended := town.look(t, number)
 	require.NotNil(t, suspended.Case.Suspended)
-	p.kill()
+	program.kill()
 
-	p, w = w.restart(t, dir)
-	require.Equal(t, suspended.Case.Suspended, w.look(t, number).Case.Suspended)
-	refused := w.as(t, "office.qian").do(t, request{
+	program, town = town.restart(t, dir)
+	require.Equal(t, suspended.Case.Suspended, town.look(t, number).Case.Suspended)
+	refused := town.as(t, "office.qian").do(t, request{
 		Method: "POST",
 		Path:   actions(task.ID),
 		Body:   decision(procedure.Accept, ""),
@@ -42,35 +42,35 @@ func TestASuspendedCaseIsKilled(t *testing.T) {
 
 	// Due on 10 September: the other case reaches every rung in the time in which this one lies still.
 	due := task.Due
-	length := w.inside(t, number).Events
-	w.jump(t, moment(t, "2026-09-17 10:00"))
+	length := town.inside(t, number).Events
+	town.jump(t, moment(t, "2026-09-17 10:00"))
 	eventually(t, "the control: whoever is not suspended is reminded", settleLimit, func() bool {
-		return reminded(t, w, beside, procedure.RungEscalate)
+		return reminded(t, town, beside, procedure.RungEscalate)
 	})
 	for _, rung := range []procedure.Rung{
 		procedure.RungYellow, procedure.RungDue, procedure.RungRed, procedure.RungEscalate,
 	} {
-		require.False(t, reminded(t, w, number, rung), rung)
+		require.False(t, reminded(t, town, number, rung), rung)
 	}
-	require.LessOrEqual(t, w.inside(t, number).Events, length+4, "one signal, and the workflow task that took notice")
-	p.kill()
+	require.LessOrEqual(t, town.inside(t, number).Events, length+4, "one signal, and the workflow task that took notice")
+	program.kill()
 
-	p, w = w.restart(t, dir)
-	w.onCase(t, "ops.bai", number, http.StatusOK, "", map[string]any{
+	program, town = town.restart(t, dir)
+	town.onCase(t, "ops.bai", number, http.StatusOK, "", map[string]any{
 		"action":  procedure.ActContinue,
 		"opinion": "核查完毕，没有加码",
 	})
-	again := w.look(t, number)
+	again := town.look(t, number)
 	require.Nil(t, again.Case.Suspended)
-	require.Equal(t, due, w.task(t, number, "formal-review", "office.qian").Due, "no law moves the deadline")
-	require.False(t, reminded(t, w, number, procedure.RungEscalate),
+	require.Equal(t, due, town.task(t, number, "formal-review", "office.qian").Due, "no law moves the deadline")
+	require.False(t, reminded(t, town, number, procedure.RungEscalate),
 		"what rang while it lay still rings by as much later")
-	w.jump(t, moment(t, "2026-09-24 10:00"))
+	town.jump(t, moment(t, "2026-09-24 10:00"))
 	eventually(t, "the reminders that were put off", settleLimit, func() bool {
-		return reminded(t, w, number, procedure.RungEscalate)
+		return reminded(t, town, number, procedure.RungEscalate)
 	})
-	w.answer(t, "office.qian", number, "formal-review", procedure.Accept, "")
-	p.stopCleanly(t)
+	town.answer(t, "office.qian", number, "formal-review", procedure.Accept, "")
+	program.stopCleanly(t)
 	wholeAndRebuilt(t, dir)
 }
 

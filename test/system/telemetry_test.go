@@ -193,12 +193,12 @@ func boardPanels(t *testing.T, content []byte) map[string]string {
 // by a running program.
 func TestWhatIsWatchedExists(t *testing.T) {
 	t.Parallel()
-	p := up(t, nil, t.TempDir(), "--demo", "--metrics", "127.0.0.1:0")
+	program := up(t, nil, t.TempDir(), "--demo", "--metrics", "127.0.0.1:0")
 	eventually(t, "it says where its measures are", startLimit, func() bool {
-		return measuresAt.MatchString(p.out.String())
+		return measuresAt.MatchString(program.out.String())
 	})
-	at := measuresAt.FindStringSubmatch(p.out.String())[1]
-	w := newTown(p.url, demo.Password)
+	at := measuresAt.FindStringSubmatch(program.out.String())[1]
+	w := newTown(program.url, demo.Password)
 	number := w.file(t, "tjj.sun", admission.Kind, application("看得见"))
 	w.answer(t, "office.qian", number, "formal-review", procedure.Accept, "")
 	w.stuck(t, "")
@@ -247,7 +247,7 @@ func TestWhatIsWatchedExists(t *testing.T) {
 	}
 	require.Contains(t, text, `route="/tasks/{id}/actions"`, "control")
 	require.Contains(t, fetch(t, at+"/readyz", http.StatusOK), "ok")
-	require.NotContains(t, fetch(t, p.url+"/metrics", anyStatus), "gongzhi_", "whatever the console answers there")
+	require.NotContains(t, fetch(t, program.url+"/metrics", anyStatus), "gongzhi_", "whatever the console answers there")
 }
 
 var measuresAt = regexp.MustCompile(`指标：(http://127\.0\.0\.1:\d+)/metrics`)

@@ -34,30 +34,30 @@ type box struct {
 // openBox opens a vote of households in a database of its own. With unsafe, PostgreSQL confirms before it has written.
 func openBox(t *testing.T, unsafe bool) *box {
 	t.Helper()
-	b := &box{server: pgtest.Private(t), number: "XW-BJ-2026-001"}
-	dsn := b.server.Schema(t)
+	thisBox := &box{server: pgtest.Private(t), number: "XW-BJ-2026-001"}
+	dsn := thisBox.server.Schema(t)
 	if unsafe {
 		dsn = storetest.With(t, dsn, "synchronous_commit", "off")
 	}
 	ctx := t.Context()
 	require.NoError(t, store.Migrate(ctx, dsn))
 	var err error
-	b.core, err = stores.Open(ctx, store.Options{URL: dsn, AllowUnsafe: unsafe})
+	thisBox.core, err = stores.Open(ctx, store.Options{URL: dsn, AllowUnsafe: unsafe})
 	require.NoError(t, err)
-	b.store = pollstore.New(b.core.Core)
-	require.NoError(t, b.core.EncryptWith(ctx, ballot.Secret{1}))
+	thisBox.store = pollstore.New(thisBox.core.Core)
+	require.NoError(t, thisBox.core.EncryptWith(ctx, ballot.Secret{1}))
 	same := func(now time.Time) time.Time { return now }
-	b.Box = ballot.Box{Store: b.store, Clock: same}
+	thisBox.Box = ballot.Box{Store: thisBox.store, Clock: same}
 	t.Cleanup(func() {
-		b.Wait()
-		require.NoError(t, b.core.Close())
+		thisBox.Wait()
+		require.NoError(t, thisBox.core.Close())
 	})
 
 	rule, err := rules.FindConsentRule("seed75.of_all")
 	require.NoError(t, err)
-	a := ballot.Activities{Secret: ballot.Secret{}, Store: b.store, Clock: same, Now: time.Now}
+	a := ballot.Activities{Secret: ballot.Secret{}, Store: thisBox.store, Clock: same, Now: time.Now}
 	require.NoError(t, a.PreparePoll(ctx, ballot.Terms{
-		Number:    b.number,
+		Number:    thisBox.number,
 		District:  demo.District,
 		Unit:      "XW-0101",
 		LegalKind: ballot.Resident,
@@ -69,7 +69,7 @@ func openBox(t *testing.T, unsafe bool) *box {
 	}))
 	lines := demo.HuaiyinHouseholds()
 	n := len(lines)
-	_, err = b.store.AddRoll(ctx, b.number, lines, ballot.RollVersion{
+	_, err = thisBox.store.AddRoll(ctx, thisBox.number, lines, ballot.RollVersion{
 		Fingerprint: ballot.Fingerprint(lines),
 		Voters:      n,
 		Total:       rules.Weight{Heads: int64(n)},
@@ -78,18 +78,18 @@ func openBox(t *testing.T, unsafe bool) *box {
 		At:          time.Now(),
 	})
 	require.NoError(t, err)
-	frozen, err := a.FreezeRoll(ctx, b.number)
+	frozen, err := a.FreezeRoll(ctx, thisBox.number)
 	require.NoError(t, err)
 	require.Empty(t, frozen.Why)
 	require.NoError(t, a.OpenPoll(ctx, ballot.Window{
-		Number: b.number,
+		Number: thisBox.number,
 		Opens:  time.Now().Add(-time.Hour),
 		Closes: time.Now().Add(time.Hour),
 	}))
-	b.voters, err = b.store.Voters(ctx, b.number, ballot.VoterFilter{}, "", n)
+	thisBox.voters, err = thisBox.store.Voters(ctx, thisBox.number, ballot.VoterFilter{}, "", n)
 	require.NoError(t, err)
-	require.Len(t, b.voters, n)
-	return b
+	require.Len(t, thisBox.voters, n)
+	return thisBox
 }
 
 // attempt is one ballot that a voter hands in, perhaps several times, always under the same key.

@@ -142,11 +142,11 @@ func TestKilledWhilePeopleVote(t *testing.T) {
 		return up(t, []string{"GONGZHI_BALLOT_KEY=" + strings.Join(secrets, ",")}, dir, "--demo")
 	}
 	start().stop(t)
-	p := start()
-	number, codes, err := demo.OpenVote(t.Context(), p.url, t.Output())
+	program := start()
+	number, codes, err := demo.OpenVote(t.Context(), program.url, t.Output())
 	require.NoError(t, err)
 	var announced, public struct{ Verifier string }
-	stranger(p.url).get(t, "/public/polls/"+number, &announced)
+	stranger(program.url).get(t, "/public/polls/"+number, &announced)
 	require.NotEmpty(t, announced.Verifier)
 	choices := []ballot.Choice{ballot.Yes, ballot.No, ballot.Abstain}
 	todo := make([]given, len(codes))
@@ -158,10 +158,10 @@ func TestKilledWhilePeopleVote(t *testing.T) {
 	var receipts []given
 	for round := 0; len(todo) > 0; round++ {
 		v := &voting{
-			base:  p.url,
+			base:  program.url,
 			after: 100 + r.Int64N(300),
 			strike: func() {
-				time.AfterFunc(time.Duration(r.IntN(5000))*time.Microsecond, func() { _ = p.cmd.Process.Kill() })
+				time.AfterFunc(time.Duration(r.IntN(5000))*time.Microsecond, func() { _ = program.cmd.Process.Kill() })
 			},
 		}
 		if round == 3 {
@@ -184,19 +184,19 @@ func TestKilledWhilePeopleVote(t *testing.T) {
 		todo = left
 		if round < 3 {
 			require.NotEmpty(t, v.unknown, "the program did not die under load: the round proves nothing")
-			<-p.exited
-			p = start()
+			<-program.exited
+			program = start()
 		}
 	}
 	require.Len(t, receipts, len(codes))
-	stranger(p.url).get(t, "/public/polls/"+number, &public)
+	stranger(program.url).get(t, "/public/polls/"+number, &public)
 	require.Equal(t, announced, public)
 
 	var board struct {
 		Poll   ballot.Poll
 		Totals rules.Totals
 	}
-	newTown(p.url, demo.Password).as(t, "sq0101.tao").get(t, "/polls/"+number, &board)
+	newTown(program.url, demo.Password).as(t, "sq0101.tao").get(t, "/polls/"+number, &board)
 	require.EqualValues(t, len(codes), board.Poll.Leaves, "one leaf for each voter")
 	require.Equal(t, want[ballot.Yes], board.Totals.Yes.Heads)
 	require.Equal(t, want[ballot.No], board.Totals.No.Heads)

@@ -15,7 +15,7 @@ func TestOrdinaryValuesStopNothing(t *testing.T) {
 	t.Parallel()
 	const owners, homes = "楼栋,房号,建筑面积,业主,", "楼栋,房号,姓名,"
 	const doors = "楼号,楼层,户号,姓名,面积;7,1,东户,陈一,80;7,1,西户,林二,80;7,2,东户,周三,80;7,2,西户,吴四,80"
-	for name, c := range map[string]struct{ who, rows, subjects, has string }{
+	for name, test := range map[string]struct{ who, rows, subjects, has string }{
 		"doors of owners":     {who: "owners", rows: doors, subjects: "陈一 林二 周三 吴四", has: "Room:东户"},
 		"doors of households": {who: "households", rows: doors, subjects: "陈一 林二 周三 吴四", has: "Room:东户"},
 		"a day of moving in": {
@@ -94,11 +94,11 @@ func TestOrdinaryValuesStopNothing(t *testing.T) {
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
-			got := importers[c.who].answered(t, gridOf(c.rows).csv(t))
+			got := importers[test.who].answered(t, gridOf(test.rows).csv(t))
 			require.Empty(t, got.Bad)
 			require.Empty(t, got.Doubts)
-			require.ElementsMatch(t, strings.Fields(c.subjects), got.subjects)
-			require.Contains(t, fmt.Sprint(got.entries), c.has)
+			require.ElementsMatch(t, strings.Fields(test.subjects), got.subjects)
+			require.Contains(t, fmt.Sprint(got.entries), test.has)
 		})
 	}
 }

@@ -17,7 +17,7 @@ func TestTablesOfOneImporter(t *testing.T) {
 		voters   = "姓名,证件号码,居民小组,类别"
 		contract = "节点,完成日期,服务内容,金额"
 	)
-	for name, c := range map[string]struct{ who, rows, answers, total, has string }{
+	for name, test := range map[string]struct{ who, rows, answers, total, has string }{
 		"a tenant above the owner": {
 			who:     "owners",
 			rows:    owners + ",关系;1,101" + home + "陈一,#0,业主;1,102" + home + "林二,#1,租户;,,,,,周三,#2,业主",
@@ -372,13 +372,13 @@ func TestTablesOfOneImporter(t *testing.T) {
 			t.Parallel()
 			var g grid
 			for row := range strings.SplitSeq(
-				strings.NewReplacer("#0", card(0), "#1", card(1), "#2", card(2)).Replace(c.rows), ";",
+				strings.NewReplacer("#0", card(0), "#1", card(1), "#2", card(2)).Replace(test.rows), ";",
 			) {
 				g = append(g, strings.Split(row, ","))
 			}
-			got := importers[c.who].answered(t, g.csv(t), strings.Fields(c.answers)...)
-			require.Equal(t, c.total, got.total, "%+v", got.Summary)
-			require.Contains(t, strings.Join(got.entries, "\n"), c.has)
+			got := importers[test.who].answered(t, g.csv(t), strings.Fields(test.answers)...)
+			require.Equal(t, test.total, got.total, "%+v", got.Summary)
+			require.Contains(t, strings.Join(got.entries, "\n"), test.has)
 		})
 	}
 }

@@ -19,7 +19,7 @@ func TestAQuestionThatTheFifthReleaseLacksMayStayOpen(t *testing.T) {
 	)
 	both := []string{"王建国", "李秀兰"}
 
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		who, rows string
 		subjects  []string
 		marked    []int
@@ -96,15 +96,15 @@ func TestAQuestionThatTheFifthReleaseLacksMayStayOpen(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			i := importers[c.who]
-			f := gridOf(c.rows).csv(t)
+			i := importers[test.who]
+			f := gridOf(test.rows).csv(t)
 
 			got := i.readWith(t, f, nil)
 			require.Len(t, got.Questions, 1)
 			require.Empty(t, got.Questions[0].Answer, "a page still asks")
 			require.Zero(t, table.CountUnanswered(got.Questions))
-			require.Equal(t, c.subjects, got.subjects)
-			require.Equal(t, c.marked, got.doubtfulRows())
+			require.Equal(t, test.subjects, got.subjects)
+			require.Equal(t, test.marked, got.doubtfulRows())
 
 			q := got.Questions[0]
 			answered := i.readWith(t, f, map[string]string{q.ID: q.Choices[0].Value})

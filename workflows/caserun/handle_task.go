@@ -222,33 +222,33 @@ func (c Case) revokeLaterTurns(t *task) {
 // applyAnswer records the answer to a task, applies the corrected form that came with it, and wakes the round. A
 // helper's answer only returns the task to its owner. An objection by a signer added afterwards reopens the original
 // task, unless it is a veto.
-func (c Case) applyAnswer(t *task, cmd procedure.Command) {
-	if t.owner != nil {
-		owner := *t.owner
-		t.owner = nil
-		c.moveTask(t, owner, cmd, nil)
+func (c Case) applyAnswer(task *task, cmd procedure.Command) {
+	if task.owner != nil {
+		owner := *task.owner
+		task.owner = nil
+		c.moveTask(task, owner, cmd, nil)
 		return
 	}
-	if t.unmanned && cmd.Action == procedure.ActAnswer { // the post was filled before the case was notified
-		c.resumeTask(t)
+	if task.unmanned && cmd.Action == procedure.ActAnswer { // the post was filled before the case was notified
+		c.resumeTask(task)
 	}
-	t.happened = cmd.Happened
-	if t.happened == nil || t.isLate(t.happened.Time()) {
-		c.noteMissedDeadline(c.ctx, t)
+	task.happened = cmd.Happened
+	if task.happened == nil || task.isLate(task.happened.Time()) {
+		c.noteMissedDeadline(c.ctx, task)
 	}
-	t.state = taskDone
-	t.answer = cmd.Answer
-	t.actor = cmd.Actor
-	t.returnTo = cmd.ReturnTo
-	t.mode = cmd.Mode
-	c.noteFiling(t, cmd)
-	if o, _ := t.round.stage.Option(cmd.Answer); o.To != nil && t.parent == nil {
-		t.to = asAssignee(*cmd.Target)
+	task.state = taskDone
+	task.answer = cmd.Answer
+	task.actor = cmd.Actor
+	task.returnTo = cmd.ReturnTo
+	task.mode = cmd.Mode
+	c.noteFiling(task, cmd)
+	if o, _ := task.round.stage.Option(cmd.Answer); o.To != nil && task.parent == nil {
+		task.to = asAssignee(*cmd.Target)
 		for _, h := range cmd.AlsoTo {
-			t.also = append(t.also, *asAssignee(h))
+			task.also = append(task.also, *asAssignee(h))
 		}
 	}
-	t.joins = cmd.Join
+	task.joins = cmd.Join
 	var amends *procedure.Amends
 	switch {
 	case cmd.Correction != nil:
@@ -256,36 +256,36 @@ func (c Case) applyAnswer(t *task, cmd procedure.Command) {
 	case cmd.HeldFacts != nil:
 		c.correction.pending.renewFacts(cmd.HeldFacts)
 	case cmd.Amended != nil:
-		amends = c.applyForm(cmd, t.round.stage)
-		t.round.facts = cmd.Amended.Facts
+		amends = c.applyForm(cmd, task.round.stage)
+		task.round.facts = cmd.Amended.Facts
 		if !cmd.Amended.Clerical {
 			c.rewrites++
-			t.round.lane.section.lapseAnswers()
+			task.round.lane.section.lapseAnswers()
 		}
 	}
 	c.emit(c.ctx, procedure.TaskAnswered, cmd.Actor, cmd.ID, procedure.Answered{
 		Amends:   amends,
-		To:       t.to,
-		AlsoTo:   t.also,
+		To:       task.to,
+		AlsoTo:   task.also,
 		Covers:   cmd.Covers,
-		Task:     t.id,
-		Stage:    t.round.stage.Name,
-		Title:    t.round.stage.Title,
-		Round:    t.round.n,
-		Holder:   t.holder,
+		Task:     task.id,
+		Stage:    task.round.stage.Name,
+		Title:    task.round.stage.Title,
+		Round:    task.round.n,
+		Holder:   task.holder,
 		Answer:   cmd.Answer,
-		Label:    t.label(),
+		Label:    task.label(),
 		ReturnTo: cmd.ReturnTo,
 		Mode:     cmd.Mode,
-		Late:     c.isAnswerLate(t, cmd),
+		Late:     c.isAnswerLate(task, cmd),
 		Happened: cmd.Happened,
 		Public:   cmd.Public,
 	})
-	if t.added == addedAfter && t.answer == procedure.Object && !t.vetoes() && t.round.stage.Sign != procedure.Collect {
-		c.reopenTask(t.parent, "后加签人不同意，请再作决定", procedure.SystemEngine, "")
-		c.resumeTask(t.parent)
+	if task.added == addedAfter && task.answer == procedure.Object && !task.vetoes() && task.round.stage.Sign != procedure.Collect {
+		c.reopenTask(task.parent, "后加签人不同意，请再作决定", procedure.SystemEngine, "")
+		c.resumeTask(task.parent)
 	}
-	c.wakeRound(t.round)
+	c.wakeRound(task.round)
 }
 
 // asAssignee returns the holder that an answer names. For a named person it drops the role, so that any post will do.

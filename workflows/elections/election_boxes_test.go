@@ -26,12 +26,12 @@ func boxScripts(stories []wt.Script) (all []wt.Script) {
 }
 
 // withIncidents follows a story until its first poll opens.
-func withIncidents(s wt.Script) wt.Script {
+func withIncidents(script wt.Script) wt.Script {
 	day := map[procedure.Kind]string{
 		"election":    "2026-11-22",
 		"by-election": "2027-05-16",
 		"recall":      "2027-04-11",
-	}[s.Filing.Kind]
+	}[script.Filing.Kind]
 	office, later := wt.Street("XW-02"), wt.Date(day).AddDays(3)
 	decides := func(
 		moment, stage string, by procedure.Actor, m electing.Measure, on calendar.Date, stations ...string,
@@ -67,10 +67,10 @@ func withIncidents(s wt.Script) wt.Script {
 		}
 	}
 	var none calendar.Date
-	opened := slices.IndexFunc(s.Scenes, func(c wt.Scene) bool { return c.At == day+" 01:00" })
-	s.Name, s.State = string(s.Filing.Kind)+"-boxes", procedure.Terminated
-	s.Scenes = slices.Concat(
-		s.Scenes[:opened+1],
+	opened := slices.IndexFunc(script.Scenes, func(c wt.Scene) bool { return c.At == day+" 01:00" })
+	script.Name, script.State = string(script.Filing.Kind)+"-boxes", procedure.Terminated
+	script.Scenes = slices.Concat(
+		script.Scenes[:opened+1],
 		amends("07", electing.AddStation, organiser, none),
 		amends("09", electing.Suspend, organiser, none, "一站", "二站"),
 		[]wt.Scene{
@@ -90,7 +90,7 @@ func withIncidents(s wt.Script) wt.Script {
 			wt.Does(later.String()+" 20:00", "", procedure.Command{Action: procedure.ActTerminate, Actor: wt.Ops}),
 		},
 	)
-	return s
+	return script
 }
 
 // withDroppedBox follows an election until its poll opens. The result may depend on an over-full mobile box, so the

@@ -54,58 +54,58 @@ func (c rulingCase) decideAndPost(stage procedure.Stage, how ...caserun.Option) 
 
 // ElectionComplaint is the workflow of a complaint against the result of an election, or of the review of its decision.
 func ElectionComplaint(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, error) {
-	c, err := openRuling(ctx, ruling.Complaints(), filing)
+	rulingCase, err := openRuling(ctx, ruling.Complaints(), filing)
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
-	if c.matter.Own {
-		return c.correctFiledResult()
+	if rulingCase.matter.Own {
+		return rulingCase.correctFiledResult()
 	}
 	var notes []string
-	if c.matter.Above {
+	if rulingCase.matter.Above {
 		notes = append(notes, "原决定是区里作出的：请报上一级机关复核，在这里登记它的决定")
 	}
-	if c.matter.AfterAnnulment {
+	if rulingCase.matter.AfterAnnulment {
 		notes = append(notes, ruling.Irreversible)
 	}
-	level, subject := c.matter.Level(), strings.Join(notes, "。")
+	level, subject := rulingCase.matter.Level(), strings.Join(notes, "。")
 	lastDay := func(lane caserun.Case) calendar.Date {
-		return lane.DeadlineFrom(c.matter.Received.Start(), level.Decide.Title,
+		return lane.DeadlineFrom(rulingCase.matter.Received.Start(), level.Decide.Title,
 			calendar.Days(int(filing.Figures[ruling.DecisionFigure]))).Day
 	}
-	day := lastDay(c.Case)
+	day := lastDay(rulingCase.Case)
 	due := func() caserun.Option { return caserun.DueOn(day) } // a correction may move the day
-	c.Deadlines().RedateOnCorrection("received", func(c caserun.Case) calendar.Date {
+	rulingCase.Deadlines().RedateOnCorrection("received", func(c caserun.Case) calendar.Date {
 		day = lastDay(c)
 		return day
 	})
-	for !c.IsOver() {
+	for !rulingCase.IsOver() {
 		var by procedure.Actor
 		stage := level.Decide
-		answer := c.decideAndPost(level.Decide, due(), caserun.About(subject), caserun.AnsweredBy(&by))
+		answer := rulingCase.decideAndPost(level.Decide, due(), caserun.About(subject), caserun.AnsweredBy(&by))
 		if answer == election.Recount {
-			c.orderRecount(by)
-			stage, answer = level.Recount, c.decideAndPost(level.Recount, due(), caserun.About(recountAdvice))
+			rulingCase.orderRecount(by)
+			stage, answer = level.Recount, rulingCase.decideAndPost(level.Recount, due(), caserun.About(recountAdvice))
 		}
 		if answer == ruling.Reseat {
-			if c.decideAndPost(level.Reseat, due()) == procedure.Submit {
-				return c.Close(procedure.Completed, c.matter.Outcome(level.Reseat.Name, procedure.Submit))
+			if rulingCase.decideAndPost(level.Reseat, due()) == procedure.Submit {
+				return rulingCase.Close(procedure.Completed, rulingCase.matter.Outcome(level.Reseat.Name, procedure.Submit))
 			}
 			continue
 		}
 		switch answer {
 		case procedure.Abandon:
-			return c.Close(procedure.Withdrawn, "申诉人撤回申诉")
+			return rulingCase.Close(procedure.Withdrawn, "申诉人撤回申诉")
 		case procedure.Object:
-			return c.Close(procedure.Rejected, c.matter.Outcome(stage.Name, answer))
+			return rulingCase.Close(procedure.Rejected, rulingCase.matter.Outcome(stage.Name, answer))
 		case procedure.Keep:
-			return c.Close(procedure.Completed, c.matter.Outcome(stage.Name, answer))
+			return rulingCase.Close(procedure.Completed, rulingCase.matter.Outcome(stage.Name, answer))
 		}
-		if c.decideAndPost(level.Annul, due()) == procedure.Submit {
-			return c.Close(procedure.Completed, "申诉成立，"+c.carryOutAnnulment())
+		if rulingCase.decideAndPost(level.Annul, due()) == procedure.Submit {
+			return rulingCase.Close(procedure.Completed, "申诉成立，"+rulingCase.carryOutAnnulment())
 		}
 	}
-	return c.Close(procedure.Terminated, "")
+	return rulingCase.Close(procedure.Terminated, "")
 }
 
 // correctFiledResult has a filed result corrected although nobody has complained, and closes the case.

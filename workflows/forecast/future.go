@@ -109,20 +109,20 @@ func (p *simulation) answerTime(t *task) time.Time {
 	return t.from
 }
 
-// answerTask answers t with the first option that moves the case on and is not yet in given for this question, and adds
+// answerTask answers task with the first option that moves the case on and is not yet in given for this question, and adds
 // it to given. An optional task is marked unused instead. If no answer fits or the workflow refuses, it sets
 // p.dependsOn to end the simulation.
-func (p *simulation) answerTask(ctx workflow.Context, t *task, given map[string][]procedure.Answer) error {
-	stage, _ := p.Procedure.Stage(t.Stage)
-	options, advises := t.Options, t.helper || t.Parent != ""
-	if t.helper {
+func (p *simulation) answerTask(ctx workflow.Context, task *task, given map[string][]procedure.Answer) error {
+	stage, _ := p.Procedure.Stage(task.Stage)
+	options, advises := task.Options, task.helper || task.Parent != ""
+	if task.helper {
 		options = procedure.HelperOptions()
 	}
-	var s procedure.Supposed
+	var supposed procedure.Supposed
 	if p.Suppose != nil && !advises {
 		var err error
-		s, err = p.Suppose(procedure.Supposing{
-			Stage:    t.Stage,
+		supposed, err = p.Suppose(procedure.Supposing{
+			Stage:    task.Stage,
 			Day:      calendar.DateOf(p.caseTime(ctx)),
 			Form:     p.Form,
 			Facts:    p.facts,
@@ -134,46 +134,46 @@ func (p *simulation) answerTask(ctx workflow.Context, t *task, given map[string]
 			return err
 		}
 	}
-	isOfferedAgain := t.Round > 1 && p.timeline.isWaiting(stage.OptionalDuring)
-	t.unused = stage.Optional || s.Unused || isOfferedAgain
-	if t.unused {
+	isOfferedAgain := task.Round > 1 && p.timeline.isWaiting(stage.OptionalDuring)
+	task.unused = stage.Optional || supposed.Unused || isOfferedAgain
+	if task.unused {
 		return nil
 	}
-	question := fmt.Sprint(t.Stage, t.Holder, t.Subject, t.Parent)
+	question := fmt.Sprint(task.Stage, task.Holder, task.Subject, task.Parent)
 	i := slices.IndexFunc(options, func(o procedure.Option) bool {
 		return o.Effect == procedure.Forward &&
 			!o.Danger &&
 			o.To == nil &&
-			!slices.Contains(o.Then, t.Stage) &&
+			!slices.Contains(o.Then, task.Stage) &&
 			!slices.Contains(given[question], o.Answer)
 	})
-	if i < 0 || s.Unknown {
-		p.dependsOn = t.Title
+	if i < 0 || supposed.Unknown {
+		p.dependsOn = task.Title
 		return nil
 	}
 	given[question] = append(given[question], options[i].Answer)
 	c := procedure.Command{
 		ID:     fmt.Sprint("forecast ", p.timeline.seq),
 		Action: procedure.ActAnswer,
-		Task:   t.Task,
+		Task:   task.Task,
 		Answer: options[i].Answer,
 		Actor: procedure.Actor{
-			User: "forecast " + t.Task,
-			For:  t.Holder.User,
-			Unit: t.Holder.Unit,
-			Role: t.Holder.Role,
+			User: "forecast " + task.Task,
+			For:  task.Holder.User,
+			Unit: task.Holder.Unit,
+			Role: task.Holder.Role,
 		},
 	}
-	if s.Facts != nil {
-		facts, err := mergeFacts(p.facts, s.Facts)
+	if supposed.Facts != nil {
+		facts, err := mergeFacts(p.facts, supposed.Facts)
 		if err != nil {
 			return err
 		}
 		c.Amended = &procedure.Amended{Facts: facts}
 	}
-	p.noteAssumption(s.Text)
+	p.noteAssumption(supposed.Text)
 	if p.sendCommand(ctx, c) != nil {
-		p.dependsOn = t.Title
+		p.dependsOn = task.Title
 	}
 	return nil
 }

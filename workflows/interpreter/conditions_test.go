@@ -124,7 +124,7 @@ func TestFlow_ACorrectionIsJudgedAgain(t *testing.T) {
 		})
 	}
 	asked := flowMove{stage: "fin", answer: procedure.Supplement}
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		change func(*flow.Definition)
 		form   flow.Values
 		older  []string
@@ -220,19 +220,19 @@ func TestFlow_ACorrectionIsJudgedAgain(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			d := testDefinition("expenses")
-			if c.change != nil {
-				c.change(d)
+			if test.change != nil {
+				test.change(d)
 			}
 			proof := flow.Check(d)
 			require.Empty(t, proof.Flaws)
-			if c.state == "" {
-				c.state = procedure.Completed
+			if test.state == "" {
+				test.state = procedure.Completed
 			}
 			var want []string
-			for _, m := range c.moves {
+			for _, m := range test.moves {
 				want = append(want, m.stage)
 			}
-			require.Equal(t, want, playFlow(t, d, c.form, c.state, c.older, c.moves...))
+			require.Equal(t, want, playFlow(t, d, test.form, test.state, test.older, test.moves...))
 			for _, way := range proof.Ways {
 				require.Equal(t, planned(d, way), said(rehearse(t, d, way)), "checker and workflow agree")
 			}
@@ -306,9 +306,9 @@ func TestFlow_SilenceIsNoConsentInAVersionInForce(t *testing.T) {
 
 func TestFlow_AFailedChildIsNoDecision(t *testing.T) {
 	t.Parallel()
-	d := flow.Template("simple")
-	d.Order = slices.Insert(
-		d.Order,
+	definition := flow.Template("simple")
+	definition.Order = slices.Insert(
+		definition.Order,
 		1,
 		flow.Line{
 			Name: "vote",
@@ -364,7 +364,7 @@ func TestFlow_AFailedChildIsNoDecision(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			filing := flowFiling(d, wt.Director("0101"), yuan(0))
+			filing := flowFiling(definition, wt.Director("0101"), yuan(0))
 			filing.Parent = &procedure.Parent{
 				Case:  "XW-SQ-2026-001",
 				Key:   "above-1",

@@ -138,39 +138,39 @@ type answeredStep struct {
 
 // walkLines runs a frame's lines (the steps of a definition) until its list ends, a line jumps out or the lane is
 // cancelled, and returns the position. A frame that was restored from a checkpoint resumes its current line.
-func (c flowCase) walkLines(f *frame) flow.Walk {
+func (c flowCase) walkLines(frame *frame) flow.Walk {
 	var again []caserun.Option
-	for f.restored || (!f.Walk.IsOver(f.list) && !c.IsOver() && !c.isLaneCancelled()) {
-		carried := f.restored || c.beginLine(f)
-		line, values := f.line(), f.values()
-		if !f.restored {
+	for frame.restored || (!frame.Walk.IsOver(frame.list) && !c.IsOver() && !c.isLaneCancelled()) {
+		carried := frame.restored || c.beginLine(frame)
+		line, values := frame.line(), frame.values()
+		if !frame.restored {
 			c.followSupplement(line, values)
 		}
 		var result flow.Result
 		var asked *caserun.Round
 		var stands, filled bool
-		f.standing, stands = f.TakeStanding(line.Name)
+		frame.standing, stands = frame.TakeStanding(line.Name)
 		switch {
 		case !carried:
-		case stands && len(f.standing.Inner)+len(f.standing.Signed) == 0 && line.Each == nil:
-			c.takeOverLine(f, f.standing.Result)
+		case stands && len(frame.standing.Inner)+len(frame.standing.Signed) == 0 && line.Each == nil:
+			c.takeOverLine(frame, frame.standing.Result)
 			continue
 		case line.Ask == nil:
 			if why := c.flow.ExplainFailedCount(line, values); why != "" && c.usesNewPathFromNow(gate.FlowFailedCount) {
 				again = append(again, caserun.WithFailedCount(why))
 			}
-			result = c.runLineWithTotals(line, values, f.Walk.Known)
+			result = c.runLineWithTotals(line, values, frame.Walk.Known)
 		default:
-			if f.takeRestored() {
-				asked = c.ResumeRound(f.round, f.last.round, c.isLaneCancelled)
+			if frame.takeRestored() {
+				asked = c.ResumeRound(frame.round, frame.last.round, c.isLaneCancelled)
 			} else {
-				asked = c.runStageLine(line, values, f.last.round,
-					slices.Concat(c.KeepingTasks(f.standing.Signed), again))
+				asked = c.runStageLine(line, values, frame.last.round,
+					slices.Concat(c.KeepingTasks(frame.standing.Signed), again))
 			}
-			f.round = nil
+			frame.round = nil
 			again = nil
 			if asked == nil || c.isLaneCancelled() {
-				return f.Walk
+				return frame.Walk
 			}
 			result = asked.Result()
 			result.Learnt = slices.Concat(c.takeFilledFields(asked),
@@ -179,14 +179,14 @@ func (c flowCase) walkLines(f *frame) flow.Walk {
 			filled = form != nil
 			c.lapseStanding(filled)
 		}
-		line, values = f.line(), f.values() // the case may have been migrated meanwhile
+		line, values = frame.line(), frame.values() // the case may have been migrated meanwhile
 		var answered answeredStep
 		switch r := asked; {
 		case r == nil:
 		case r.IsTakenBack():
 			c.stopLineClock(line)
-			f.Walk, again, f.last = f.last.from, []caserun.Option{
-				caserun.AfterTakeBack(f.last.round, r),
+			frame.Walk, again, frame.last = frame.last.from, []caserun.Option{
+				caserun.AfterTakeBack(frame.last.round, r),
 			}, answeredStep{}
 			continue
 		case r.IsReplaced():
@@ -194,12 +194,12 @@ func (c flowCase) walkLines(f *frame) flow.Walk {
 			again = []caserun.Option{caserun.KeepingAnswers(r)}
 			continue
 		case r.Answer() == procedure.Silent && c.wouldSilenceConsent(line, values): // it was asked by older code
-			f.last = answeredStep{}
+			frame.last = answeredStep{}
 			continue
 		case r.Stage().CanTakeBack && r.Answer() != procedure.Silent:
-			answered = answeredStep{f.Walk, r}
+			answered = answeredStep{frame.Walk, r}
 		}
-		next, acts := c.flow.Advance(f.Walk, f.list, result, f.form, flow.Change{
+		next, acts := c.flow.Advance(frame.Walk, frame.list, result, frame.form, flow.Change{
 			Form:    c.formValues(),
 			Filled:  filled,
 			Allowed: func() bool { return c.usesNewPathFromNow(gate.FlowReevaluates) },
@@ -210,10 +210,10 @@ func (c flowCase) walkLines(f *frame) flow.Walk {
 		if asked != nil {
 			c.applyAnswerEffects(line.Ask, asked, filled, values)
 		}
-		f.Move(f.list, next, result)
-		f.last = answered
+		frame.Move(frame.list, next, result)
+		frame.last = answered
 	}
-	return f.Walk
+	return frame.Walk
 }
 
 // beginLine copies the current form into f, marks f's current line as reached, and reports whether that

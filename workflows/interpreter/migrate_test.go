@@ -187,17 +187,17 @@ func dueDays(c *wt.Harness) map[*wt.LedgerTask]string {
 }
 
 // migrate makes a dry run, moves the case, and checks a moment later that the dry run was right.
-func migrate(c *wt.Harness, old, next *flow.Definition, form flow.Values) flow.Migration {
+func migrate(harness *wt.Harness, old, next *flow.Definition, form flow.Values) flow.Migration {
 	var at flow.Position
-	answer, err := c.QueryWorkflow(flow.PositionQuery)
-	c.Must(err)
-	c.Must(answer.Get(&at))
-	at.Now = c.Now()
+	answer, err := harness.QueryWorkflow(flow.PositionQuery)
+	harness.Must(err)
+	harness.Must(answer.Get(&at))
+	at.Now = harness.Now()
 	fit := flow.Refit{Facts: next.Facts(form, procedure.Holder{Unit: "XW-01", UnitName: wt.UnitNames["XW-01"]})}
 	raw, err := json.Marshal(fit)
-	c.Must(err)
-	m, head, before := flow.Migrate(old, next, at, fit), c.Head(), dueDays(c)
-	c.Send(procedure.Command{
+	harness.Must(err)
+	m, head, before := flow.Migrate(old, next, at, fit), harness.Head(), dueDays(harness)
+	harness.Send(procedure.Command{
 		Action: procedure.ActMigrate,
 		Actor:  wt.Person("管理员", "XW", procedure.Admin),
 		Migrating: &procedure.Migrating{
@@ -209,37 +209,37 @@ func migrate(c *wt.Harness, old, next *flow.Definition, form flow.Values) flow.M
 		},
 	}, func(err error) {
 		if m.Refusal == "" {
-			c.Must(err)
+			harness.Must(err)
 		} else {
-			require.ErrorContains(c.T, err, m.Refusal)
+			require.ErrorContains(harness.T, err, m.Refusal)
 		}
 	})
-	c.RegisterDelayedCallback(func() {
+	harness.RegisterDelayedCallback(func() {
 		if m.Refusal != "" {
-			require.Equal(c.T, head, c.Head(), "a refusal changes nothing")
+			require.Equal(harness.T, head, harness.Head(), "a refusal changes nothing")
 			return
 		}
 		var promised []string
 		for _, s := range m.Stands {
-			day, err := m.Deadline(s, at, c.Cal)
-			c.Must(err)
+			day, err := m.Deadline(s, at, harness.Cal)
+			harness.Must(err)
 			promised = append(promised, s.Title+" "+map[bool]string{false: day.String()}[day.IsZero()])
 		}
 		settled := slices.ContainsFunc(m.Notes, func(note string) bool { return strings.Contains(note, "已经答复的不用再答") })
-		for task, day := range dueDays(c) {
+		for task, day := range dueDays(harness) {
 			for was, earlier := range before {
-				require.True(c.T, was.ID != task.ID || day >= earlier, "%s was due on %s, and is on %q",
+				require.True(harness.T, was.ID != task.ID || day >= earlier, "%s was due on %s, and is on %q",
 					task.Stage, earlier, day)
 			}
 			if !settled { // the answers that stand may have ended the stage
-				require.Contains(c.T, promised, task.Stage+" "+day)
+				require.Contains(harness.T, promised, task.Stage+" "+day)
 			}
 		}
 		for _, s := range m.Stands {
-			asked := slices.ContainsFunc(c.Ledger().In("open", "blocked"), func(t *wt.LedgerTask) bool {
+			asked := slices.ContainsFunc(harness.Ledger().In("open", "blocked"), func(t *wt.LedgerTask) bool {
 				return t.Stage == s.Title
 			})
-			require.True(c.T, asked || settled || s.Who == "", "nobody is asked at %s", s.Title)
+			require.True(harness.T, asked || settled || s.Who == "", "nobody is asked at %s", s.Title)
 		}
 	}, time.Second)
 	return m

@@ -133,9 +133,9 @@ func (a *author) list(around []string, depth int, each bool) []flow.Line {
 	return list
 }
 
-func (a *author) stage(list []flow.Line, i int, around []string, depth int, each bool) *flow.Stage {
-	s := &flow.Stage{
-		Title:   list[i].Name,
+func (a *author) stage(list []flow.Line, index int, around []string, depth int, each bool) *flow.Stage {
+	stage := &flow.Stage{
+		Title:   list[index].Name,
 		Does:    "办",
 		Basis:   ownBasis,
 		Who:     flow.Who{Role: procedure.StreetOffice, At: "initiator"},
@@ -145,28 +145,28 @@ func (a *author) stage(list []flow.Line, i int, around []string, depth int, each
 	other := flow.Answer{Answer: procedure.Object, Label: "不同意", Then: oneOf(a, around...), When: a.when()}
 	switch {
 	case each:
-		s.Who = flow.Who{Role: procedure.CommunityDirector, At: flow.Unit}
+		stage.Who = flow.Who{Role: procedure.CommunityDirector, At: flow.Unit}
 	case a.rarely(4):
-		s.Who, s.Sign = flow.Who{
+		stage.Who, stage.Sign = flow.Who{
 			Role: procedure.StreetOffice,
 			At:   "district",
 		}, oneOf(a, procedure.Any, procedure.All, procedure.InTurn)
 		if a.rarely(2) {
-			s.Who.Units = []flow.NamedUnit{{Code: "XW-02", Name: "望潮街道"}, {Code: "XW-01", Name: "梧桐里街道"}}
+			stage.Who.Units = []flow.NamedUnit{{Code: "XW-02", Name: "望潮街道"}, {Code: "XW-01", Name: "梧桐里街道"}}
 		}
 		if a.rarely(3) {
-			s.Sign, s.Quorum = procedure.ByQuorum, &procedure.Quorum{Count: oneOf[int64](a, 1, 2)}
+			stage.Sign, stage.Quorum = procedure.ByQuorum, &procedure.Quorum{Count: oneOf[int64](a, 1, 2)}
 		}
 	case a.rarely(12) && a.lines > 1:
-		s.Who = flow.Who{At: "handler"}
+		stage.Who = flow.Who{At: "handler"}
 	case a.rarely(3):
-		s.Answers[0].Names = &flow.Naming{As: "handler", Role: procedure.Supervision}
-	case a.rarely(4) && i > 0 && list[i-1].Ask != nil: // the stage before may ask this one meanwhile
-		list[i-1].Ask.Answers = append(list[i-1].Ask.Answers, flow.Answer{
+		stage.Answers[0].Names = &flow.Naming{As: "handler", Role: procedure.Supervision}
+	case a.rarely(4) && index > 0 && list[index-1].Ask != nil: // the stage before may ask this one meanwhile
+		list[index-1].Ask.Answers = append(list[index-1].Ask.Answers, flow.Answer{
 			Answer: "aside",
 			Label:  "先问",
 			Aside:  true,
-			Then:   list[i].Name,
+			Then:   list[index].Name,
 		})
 		other.Then, other.Clocks = flow.Back, []flow.Act{{Do: flow.Extend, Clock: flow.OwnClock, By: new(a.period())}}
 	}
@@ -174,28 +174,28 @@ func (a *author) stage(list []flow.Line, i int, around []string, depth int, each
 		other.Clocks = append(other.Clocks, a.act())
 	}
 	if depth == 0 && a.rarely(8) {
-		s.Within, s.On = nil, "total"
+		stage.Within, stage.On = nil, "total"
 	}
 	if !a.rarely(3) {
-		s.Answers = append(s.Answers, other)
+		stage.Answers = append(stage.Answers, other)
 	}
-	if i > 0 && list[i-1].Ask != nil && a.rarely(2) {
-		s.Back = []string{list[i-1].Name}
+	if index > 0 && list[index-1].Ask != nil && a.rarely(2) {
+		stage.Back = []string{list[index-1].Name}
 	}
 	if a.rarely(6) {
-		s.Silence = oneOf(a, append([]string{flow.Onward}, around...)...)
+		stage.Silence = oneOf(a, append([]string{flow.Onward}, around...)...)
 	}
-	if depth > 0 && s.Sign == procedure.Single && a.rarely(2) {
+	if depth > 0 && stage.Sign == procedure.Single && a.rarely(2) {
 		a.fields = append(a.fields, flow.Field{
-			Name:     "of_" + s.Title,
-			Title:    s.Title,
+			Name:     "of_" + stage.Title,
+			Title:    stage.Title,
 			Type:     procedure.FieldNumber,
 			Optional: true,
-			At:       s.Title,
+			At:       stage.Title,
 		})
 	}
-	a.stages = append(a.stages, list[i].Name)
-	return s
+	a.stages = append(a.stages, list[index].Name)
+	return stage
 }
 
 func anyDefinition(t *rapid.T) (*flow.Definition, []string) {

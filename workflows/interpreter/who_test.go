@@ -75,7 +75,7 @@ func TestFlow_AQuorumEndsWhenItIsCertain(t *testing.T) {
 	again, deputy := wt.Member(bureaus[0]), wt.Member(bureaus[1])
 	again.Unit, deputy.For = bureaus[1], again.User
 	two, half := procedure.Quorum{Count: 2}, procedure.Quorum{Share: &rules.MoreThanHalf}
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		quorum procedure.Quorum
 		scenes []wt.Scene
 		state  procedure.CaseState
@@ -146,8 +146,8 @@ func TestFlow_AQuorumEndsWhenItIsCertain(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			left := wt.All[procedure.Left](playWho(t, voted(c.quorum), c.state, "", c.scenes...), procedure.StageLeft)
-			require.Equal(t, c.count, left[0].Text)
+			left := wt.All[procedure.Left](playWho(t, voted(test.quorum), test.state, "", test.scenes...), procedure.StageLeft)
+			require.Equal(t, test.count, left[0].Text)
 		})
 	}
 

@@ -202,7 +202,7 @@ func plannedHolderOf(t procedure.Opened) procedure.Holder {
 // the tasks that opened.
 func (a *attempt) reconstructHolders(
 	key string, r activities.PlanRequest, lane string, tasks []procedure.Opened, today activities.Plan,
-) (p activities.Plan) {
+) (plan activities.Plan) {
 	rest := a.events[a.matched:]
 	inTurn := r.Opening.Sign == procedure.InTurn && len(tasks) > 0 && !tasks[0].Holder.IsMissing()
 	if inTurn {
@@ -234,17 +234,17 @@ func (a *attempt) reconstructHolders(
 	if a.hasGoneBack() && len(today.Holders) > len(recorded) { // holders whose answers stand get no new task
 		candidates = slices.Insert(candidates, 0, today.Holders)
 	}
-	p.Holders = candidates[a.pick(key+" holders", len(candidates), true)]
-	a.seated[round], a.seated[seatKey(r)] = p.Holders, p.Holders
+	plan.Holders = candidates[a.pick(key+" holders", len(candidates), true)]
+	a.seated[round], a.seated[seatKey(r)] = plan.Holders, plan.Holders
 
-	for i, h := range p.Holders {
+	for i, h := range plan.Holders {
 		at := slices.IndexFunc(tasks, func(t procedure.Opened) bool { return plannedHolderOf(t) == h })
 		if at < 0 {
 			if slices.Contains(today.Unmanned, slices.Index(today.Holders, h)) {
-				p.Unmanned = append(p.Unmanned, i)
+				plan.Unmanned = append(plan.Unmanned, i)
 			}
-			p.Recused = append(
-				p.Recused,
+			plan.Recused = append(
+				plan.Recused,
 				slices.DeleteFunc(slices.Clone(today.Recused), func(o procedure.Recused) bool {
 					return o.From != h
 				})...,
@@ -253,15 +253,15 @@ func (a *attempt) reconstructHolders(
 		}
 		switch unmanned := a.findUnmannedEvent(tasks[at].Task); {
 		case unmanned != nil && unmanned.Recused && tasks[at].Recused == nil:
-			p.Recused = append(p.Recused, procedure.Recused{From: h})
+			plan.Recused = append(plan.Recused, procedure.Recused{From: h})
 		case unmanned != nil:
-			p.Unmanned = append(p.Unmanned, i)
+			plan.Unmanned = append(plan.Unmanned, i)
 		}
 		if recused := tasks[at].Recused; recused != nil {
-			p.Recused = append(p.Recused, *recused)
+			plan.Recused = append(plan.Recused, *recused)
 		}
 	}
-	return p
+	return plan
 }
 
 // sortLikeEarlierRound sorts holders in place into the order that they have in earlier, and returns them. New

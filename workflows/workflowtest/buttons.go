@@ -72,9 +72,9 @@ type asked struct {
 
 // everything that somebody could do to a case now. Of tasks that are over only what can still be done about an
 // answer, and answering.
-func (c *Harness) everything(p procedure.Procedure, f procedure.Filing) (list []procedure.Command) {
+func (c *Harness) everything(currentProcedure procedure.Procedure, filing procedure.Filing) (list []procedure.Command) {
 	stages := []string{""}
-	for _, s := range p.Stages {
+	for _, s := range currentProcedure.Stages {
 		stages = append(stages, s.Name)
 	}
 	people := []procedure.Actor{Clerk, Office, Operator, Director("0101"), Person("陈十", "XW", procedure.Admin)}
@@ -143,9 +143,9 @@ func (c *Harness) everything(p procedure.Procedure, f procedure.Filing) (list []
 			Days:   1,
 		}, people...)
 	}
-	for _, s := range p.Amendments() { // of other units the rows know too little: the case has the last word
-		seat := s.Decider(f.Figures)
-		unit := f.Initiator.Unit
+	for _, s := range currentProcedure.Amendments() { // of other units the rows know too little: the case has the last word
+		seat := s.Decider(filing.Figures)
+		unit := filing.Initiator.Unit
 		if seat.Where != procedure.AtInitiator {
 			unit = "any"
 		}

@@ -73,17 +73,17 @@ func (c *Harness) Ledger() *Ledger {
 	return l
 }
 
-func (l *Ledger) read(e procedure.Event) {
-	switch e.Type {
+func (l *Ledger) read(event procedure.Event) {
+	switch event.Type {
 	case procedure.CaseClosed:
 		l.closed = true
 		for name, state := range l.clocks {
 			if state != "stopped" {
-				l.fault(e, "the clock %s is %s", name, state)
+				l.fault(event, "the clock %s is %s", name, state)
 			}
 		}
 	case procedure.TaskOpened:
-		p := Payload[procedure.Opened](e)
+		p := Payload[procedure.Opened](event)
 		t := &LedgerTask{
 			ID:      p.Task,
 			Parent:  p.Parent,
@@ -95,48 +95,48 @@ func (l *Ledger) read(e procedure.Event) {
 			state:   "open",
 		}
 		if l.Tasks[p.Task] != nil {
-			l.fault(e, "opened twice")
+			l.fault(event, "opened twice")
 		}
 		l.Tasks[p.Task], l.Order = t, append(l.Order, t)
 	case procedure.TaskBlocked:
-		l.turn(e, Payload[procedure.Tasked](e).Task, "open", "blocked")
+		l.turn(event, Payload[procedure.Tasked](event).Task, "open", "blocked")
 	case procedure.TaskUnblocked:
-		l.turn(e, Payload[procedure.Tasked](e).Task, "blocked", "open")
+		l.turn(event, Payload[procedure.Tasked](event).Task, "blocked", "open")
 	case procedure.TaskReopened:
-		l.turn(e, Payload[procedure.Tasked](e).Task, "answered", "open")
+		l.turn(event, Payload[procedure.Tasked](event).Task, "answered", "open")
 	case procedure.TaskMoved:
-		p := Payload[procedure.Moved](e)
-		isReseated := p.How == procedure.ActReseat && e.Actor.IsSystem()
-		if t := l.Tasks[p.Task]; t == nil || !t.Live() || (!t.Holder.IsHeldBy(e.Actor) && !isReseated) {
-			l.fault(e, "moved by somebody incompetent, or when it was over")
+		p := Payload[procedure.Moved](event)
+		isReseated := p.How == procedure.ActReseat && event.Actor.IsSystem()
+		if t := l.Tasks[p.Task]; t == nil || !t.Live() || (!t.Holder.IsHeldBy(event.Actor) && !isReseated) {
+			l.fault(event, "moved by somebody incompetent, or when it was over")
 		} else {
 			t.Holder, t.lent = p.Holder, p.How == procedure.ActDelegate
 		}
 	case procedure.TaskAnswered:
-		l.answered(e, Payload[procedure.Answered](e))
+		l.answered(event, Payload[procedure.Answered](event))
 	case procedure.TaskClosed:
-		p := Payload[procedure.Dropped](e)
+		p := Payload[procedure.Dropped](event)
 		if t := l.Tasks[p.Task]; t == nil || !t.Live() {
-			l.fault(e, "%s ends twice", p.Task)
+			l.fault(event, "%s ends twice", p.Task)
 		} else {
 			t.state = "closed"
 		}
 	case procedure.TaskReminded:
-		p := Payload[procedure.Reminded](e)
+		p := Payload[procedure.Reminded](event)
 		if t := l.Tasks[p.Task]; t == nil || !t.Live() {
-			l.fault(e, "reminded of what is over")
-		} else if !e.Actor.IsSystem() &&
-			(e.Actor.Role != procedure.Operator || p.Rung != procedure.RungEscalate || p.To == nil) {
-			l.fault(e, "a person reminded of something but an operator who reports it")
+			l.fault(event, "reminded of what is over")
+		} else if !event.Actor.IsSystem() &&
+			(event.Actor.Role != procedure.Operator || p.Rung != procedure.RungEscalate || p.To == nil) {
+			l.fault(event, "a person reminded of something but an operator who reports it")
 		}
 	case procedure.ClockStarted:
-		l.run(e, "", "running")
+		l.run(event, "", "running")
 	case procedure.ClockPaused:
-		l.run(e, "running", "paused")
+		l.run(event, "running", "paused")
 	case procedure.ClockResumed:
-		l.run(e, "paused", "running")
+		l.run(event, "paused", "running")
 	case procedure.ClockStopped:
-		l.clocks[Payload[procedure.Clocked](e).Clock] = "stopped"
+		l.clocks[Payload[procedure.Clocked](event).Clock] = "stopped"
 	}
 }
 

@@ -24,30 +24,30 @@ import (
 
 // outsideChecks returns the checks of the configured services and folders other than the database and the engine.
 func (e *examination) outsideChecks() (checks []Check) {
-	c := e.Config
+	config := e.Config
 	if e.Server {
-		checks = append(checks, newURLCheck("附件存储", c.BlobURL, e.settingName("GONGZHI_BLOB_URL"), e.checkFileStore))
+		checks = append(checks, newURLCheck("附件存储", config.BlobURL, e.settingName("GONGZHI_BLOB_URL"), e.checkFileStore))
 	}
-	if c.SMTPAddress+e.MailTo != "" {
+	if config.SMTPAddress+e.MailTo != "" {
 		checks = append(checks, Check{
 			Name:     "邮件",
-			Target:   c.SMTPAddress[strings.LastIndex(c.SMTPAddress, "@")+1:],
+			Target:   config.SMTPAddress[strings.LastIndex(config.SMTPAddress, "@")+1:],
 			Settings: "GONGZHI_SMTP_ADDRESS",
 			Run:      e.checkMail,
 		})
 	}
-	if c.SMS.Provider+c.SMS.Account+e.SMSTo != "" {
+	if config.SMS.Provider+config.SMS.Account+e.SMSTo != "" {
 		checks = append(checks, Check{
 			Name:     "短信",
-			Target:   c.SMS.Provider,
+			Target:   config.SMS.Provider,
 			Settings: "GONGZHI_SMS_URL",
 			Run:      e.checkSMSProvider,
 		})
 	}
-	if e.Server && c.OIDC.Issuer != "" {
+	if e.Server && config.OIDC.Issuer != "" {
 		checks = append(checks, Check{
 			Name:     "统一身份认证",
-			Target:   c.OIDC.Issuer,
+			Target:   config.OIDC.Issuer,
 			Settings: "GONGZHI_OIDC_ISSUER",
 			Run:      e.checkIdentityProvider,
 		})
@@ -73,27 +73,27 @@ func (e *examination) outsideChecks() (checks []Check) {
 			})
 		}
 	}
-	path("短信目录", c.SMSDir, "GONGZHI_SMS_DIR", func() error { return CheckWritableFolder(c.SMSDir, false) })
-	if c.SMSDir == "" {
-		path("短信文件", c.SMSFile, "GONGZHI_SMS_FILE", func() error { return CheckWritableFile(c.SMSFile) })
+	path("短信目录", config.SMSDir, "GONGZHI_SMS_DIR", func() error { return CheckWritableFolder(config.SMSDir, false) })
+	if config.SMSDir == "" {
+		path("短信文件", config.SMSFile, "GONGZHI_SMS_FILE", func() error { return CheckWritableFile(config.SMSFile) })
 	}
-	path("检查点目录", c.CheckpointDir, "GONGZHI_CHECKPOINT_DIR", func() error {
-		return CheckWritableFolder(c.CheckpointDir, true)
+	path("检查点目录", config.CheckpointDir, "GONGZHI_CHECKPOINT_DIR", func() error {
+		return CheckWritableFolder(config.CheckpointDir, true)
 	})
-	witnesses, _ := c.WitnessList() // a mistake is reported with the settings
+	witnesses, _ := config.WitnessList() // a mistake is reported with the settings
 	for _, w := range witnesses {
 		path("见证目录", w.Folder, "GONGZHI_WITNESSES", func() error { return CheckWritableFolder(w.Folder, true) })
 	}
 	for _, d := range [][2]string{
-		{"GONGZHI_TEMPORAL_DATABASE_URL", c.TemporalDatabaseURL},
-		{"GONGZHI_TEMPORAL_VISIBILITY_URL", c.TemporalVisibilityURL},
+		{"GONGZHI_TEMPORAL_DATABASE_URL", config.TemporalDatabaseURL},
+		{"GONGZHI_TEMPORAL_VISIBILITY_URL", config.TemporalVisibilityURL},
 	} {
 		if setting, address := d[0], d[1]; address != "" {
 			checks = append(checks, newURLCheck("备份用的引擎数据库", address, setting,
 				func(ctx context.Context) Finding { return checkDatabaseForBackup(ctx, address, setting) }))
 		}
 	}
-	if c.WebhookHosts != "" {
+	if config.WebhookHosts != "" {
 		checks = append(checks, Check{
 			Name: "群机器人",
 			Run: func(context.Context) Finding {

@@ -36,16 +36,16 @@ func VerifyResults(
 	if err != nil {
 		return err
 	}
-	r := resultReader{
+	reader := resultReader{
 		store:      s,
 		reads:      reads,
 		purchases:  purchasestore.NewReader(s.Core.Reader()),
 		procedures: map[procedure.Kind]procedure.Procedure{},
 	}
 	for _, p := range catalog.All() {
-		r.procedures[p.Kind] = p
+		reader.procedures[p.Kind] = p
 	}
-	if r.unlocked, err = keyring.Unlock(ctx, s, keys); err != nil {
+	if reader.unlocked, err = keyring.Unlock(ctx, s, keys); err != nil {
 		return err
 	}
 	units, err := s.Units(ctx)
@@ -59,14 +59,14 @@ func VerifyResults(
 	}
 	var failed []error
 	noteFailure := func(what string, err error) {
-		if !r.unlocked && errors.Is(err, store.ErrPrivateLocked) {
-			r.skipped = true
+		if !reader.unlocked && errors.Is(err, store.ErrPrivateLocked) {
+			reader.skipped = true
 		} else if err != nil {
 			failed = append(failed, fmt.Errorf("%s 的结果没有核对完：%w", what, err))
 		}
 	}
 	for _, number := range numbers {
-		found, err := r.checkCase(ctx, number)
+		found, err := reader.checkCase(ctx, number)
 		noteFailure(number, err)
 		for _, f := range found {
 			name(number, f)
@@ -76,20 +76,20 @@ func VerifyResults(
 		if unit.Level != procedure.Street { // only streets buy
 			continue
 		}
-		found, err := r.checkSplitPurchases(ctx, unit)
+		found, err := reader.checkSplitPurchases(ctx, unit)
 		noteFailure(unit.Name+"采购", err)
 		for _, number := range slices.Sorted(maps.Keys(found)) {
 			name(number, found[number])
 		}
 	}
-	overpaid, err := r.checkAdvances(ctx, out)
+	overpaid, err := reader.checkAdvances(ctx, out)
 	noteFailure("合同", err)
 	for _, contract := range slices.Sorted(maps.Keys(overpaid)) {
 		for _, f := range overpaid[contract] {
 			name(contract, f)
 		}
 	}
-	if r.skipped {
+	if reader.skipped {
 		fmt.Fprintln(out,
 			"没有这个数据库的表决密钥（GONGZHI_BALLOT_KEY），没有核对网上递交的报价和质疑，也没有核对有保密栏目的办件的结果")
 	}

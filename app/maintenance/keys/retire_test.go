@@ -40,19 +40,19 @@ func TestRetiringBallotKeys(t *testing.T) {
 	})
 	url := "sqlite:" + filepath.Join(t.TempDir(), "gongzhi.db")
 	require.NoError(t, store.Migrate(ctx, url))
-	s, err := stores.Open(ctx, store.Options{URL: url})
+	tables, err := stores.Open(ctx, store.Options{URL: url})
 	require.NoError(t, err)
-	defer func() { require.NoError(t, s.Close()) }()
+	defer func() { require.NoError(t, tables.Close()) }()
 	start := func(keys string) error {
-		ring, err := keyring.OpenRing(ctx, keyring.Keys{BallotKey: keysNamed(keys)}, s)
+		ring, err := keyring.OpenRing(ctx, keyring.Keys{BallotKey: keysNamed(keys)}, tables)
 		if err == nil {
-			s.Unlock(ring)
+			tables.Unlock(ring)
 		}
 		return err
 	}
 	retire := func(keys string, dry bool) (string, error) {
 		var out bytes.Buffer
-		err := Retire(ctx, &out, config.Config{BallotKey: keysNamed(keys)}, s, nil, "ballot", dry)
+		err := Retire(ctx, &out, config.Config{BallotKey: keysNamed(keys)}, tables, nil, "ballot", dry)
 		return out.String(), err
 	}
 	refused := func(keys, why string) {
@@ -60,14 +60,14 @@ func TestRetiringBallotKeys(t *testing.T) {
 		_, err := retire(keys, false)
 		require.ErrorContains(t, err, why)
 	}
-	exec := func(statement string) { require.NoError(t, s.DB().Write(ctx).Exec(statement).Error) }
+	exec := func(statement string) { require.NoError(t, tables.DB().Write(ctx).Exec(statement).Error) }
 	secretOf := func(number string) seal.Key {
-		key, err := s.CaseSecret(ctx, number)
+		key, err := tables.CaseSecret(ctx, number)
 		require.NoError(t, err)
 		return key
 	}
 	require.NoError(t, start("a"))
-	filed, _, err := s.StartCase(ctx, storetest.Filing("start"))
+	filed, _, err := tables.StartCase(ctx, storetest.Filing("start"))
 	require.NoError(t, err)
 	first := secretOf(filed.Case)
 	refused("ba", "还没有程序用")
@@ -80,7 +80,7 @@ func TestRetiringBallotKeys(t *testing.T) {
 		require.NoError(t, err)
 		require.Contains(t, out, filed.Case+"：已经提交")
 	}
-	_, err = s.Append(ctx, filed.Case, storetest.NewScript(filed.Case).Events)
+	_, err = tables.Append(ctx, filed.Case, storetest.NewScript(filed.Case).Events)
 	require.NoError(t, err)
 	for _, kind := range []string{"purchase", "grant", "consent"} {
 		exec("UPDATE cases SET kind = '" + kind + "'")
@@ -106,13 +106,13 @@ func TestRetiringBallotKeys(t *testing.T) {
 	require.NoError(t, err)
 	require.NoError(t, start("c"))
 	require.Equal(t, first, secretOf(filed.Case))
-	kept, err := keyring.ReadFingerprints(ctx, s, keyring.BallotSetting)
+	kept, err := keyring.ReadFingerprints(ctx, tables, keyring.BallotSetting)
 	require.NoError(t, err)
 	keys, publics, err := keyring.ParseBallotKeys(keysNamed("b"))
 	require.NoError(t, err)
 	keys, _ = keyring.WithRetired(keys, publics, kept)
 	require.Len(t, keys, 1, "a retired key opens no other")
-	log, err := s.AuditEntries(ctx, record.AuditFilter{Area: record.Everywhere, Kind: record.AuditOperation, Limit: 10})
+	log, err := tables.AuditEntries(ctx, record.AuditFilter{Area: record.Everywhere, Kind: record.AuditOperation, Limit: 10})
 	require.NoError(t, err)
 	require.Equal(t, "停用旧密钥", log.Items[0].What)
 }

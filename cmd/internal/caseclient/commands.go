@@ -95,7 +95,7 @@ func casePath(typed string) (string, error) {
 
 const maxPage = 200
 
-func listCasesCommand(o *options) *cobra.Command {
+func listCasesCommand(options *options) *cobra.Command {
 	var kind, text string
 	var open, closed bool
 	var limit int
@@ -107,7 +107,7 @@ func listCasesCommand(o *options) *cobra.Command {
 			if (open && closed) || limit < 0 {
 				return errors.New("--open 和 --closed 只能选一个，--limit 不能是负数")
 			}
-			api, err := o.newClient(c)
+			api, err := options.newClient(c)
 			if err != nil {
 				return err
 			}
@@ -138,7 +138,7 @@ func listCasesCommand(o *options) *cobra.Command {
 					break
 				}
 			}
-			return printValue(c.OutOrStdout(), o.json, rows, printCases)
+			return printValue(c.OutOrStdout(), options.json, rows, printCases)
 		},
 	}
 	c.Flags().StringVar(&kind, "kind", "", "只列这种事项，如 xw-report")
@@ -146,7 +146,7 @@ func listCasesCommand(o *options) *cobra.Command {
 	c.Flags().BoolVar(&open, "open", false, "只列在办的")
 	c.Flags().BoolVar(&closed, "closed", false, "只列已结束的")
 	c.Flags().IntVar(&limit, "limit", 50, "至多列多少件；0 是全部")
-	return o.addCommonFlags(c)
+	return options.addCommonFlags(c)
 }
 
 func showCaseCommand(o *options) *cobra.Command {

@@ -240,26 +240,26 @@ func (s *Service) getElection(ctx context.Context, in *rest.CasePath) (*rest.Rep
 	if err != nil {
 		return nil, err
 	}
-	b := ElectionBoard{Ballots: []ElectionBallot{}}
+	board := ElectionBoard{Ballots: []ElectionBallot{}}
 	franchise, err := s.loadFranchise(ctx, kase)
 	if err != nil {
 		return nil, err
 	}
-	b.Roll = franchise.Community != ""
-	p, err := s.loadSchedule(ctx, kase)
+	board.Roll = franchise.Community != ""
+	election, err := s.loadSchedule(ctx, kase)
 	if err != nil {
 		return nil, err
 	}
-	b.ElectionRow, b.Findings = p.row, p.findings
-	if b.Findings == nil {
-		b.Findings = []procedure.Finding{}
+	board.ElectionRow, board.Findings = election.row, election.findings
+	if board.Findings == nil {
+		board.Findings = []procedure.Finding{}
 	}
 	rulings, err := s.Terms.Rulings(ctx)
 	if err != nil {
 		return nil, err
 	}
-	b.Case, b.Rulings = cases[0], rulingsOn(rulings, kase, p.unit)
-	if b.Contests, err = s.loadContests(ctx, kase); err != nil {
+	board.Case, board.Rulings = cases[0], rulingsOn(rulings, kase, election.unit)
+	if board.Contests, err = s.loadContests(ctx, kase); err != nil {
 		return nil, err
 	}
 	ballots, err := s.Counting.ElectionBallots(ctx, in.Number)
@@ -284,8 +284,8 @@ func (s *Service) getElection(ctx context.Context, in *rest.CasePath) (*rest.Rep
 		if err != nil {
 			return nil, err
 		}
-		ballot.Election.Voters = electing.Rulings(b.Rulings).TrueVoters(ballot.Election.Voters)
-		view := newBallotView(ballot, p.announced, sheets, who.User, enters)
+		ballot.Election.Voters = electing.Rulings(board.Rulings).TrueVoters(ballot.Election.Voters)
+		view := newBallotView(ballot, election.announced, sheets, who.User, enters)
 		if view.Readings, err = s.listCountReadings(ctx, kase, ballot, sheets); err != nil {
 			return nil, err
 		}
@@ -293,25 +293,25 @@ func (s *Service) getElection(ctx context.Context, in *rest.CasePath) (*rest.Rep
 		addStationDecisions(&view, ballot, s.Clock.Now())
 		view.Closes, view.Polling = ballot.ClosesAt(), ballot.CheckPollsClosed(s.Clock.Now()) != nil
 		view.Recount = recountView(ballot)
-		view.MayCorrect = enters && checkReopening(state, b.Rulings, ballot.N) == nil
+		view.MayCorrect = enters && checkReopening(state, board.Rulings, ballot.N) == nil
 		if c := ballot.ClosedEarly; c != nil {
 			view.ClosedEarly = &EnteredBy{c.Name, c.At}
 			view.CloseDoubt, view.MayReopen =
 				ballot.DoubtOnEarlyClose(sheets), enters && ballot.MayReopenPolls(s.Clock.Now())
 		}
-		if b.Roll {
+		if board.Roll {
 			if err := s.addAttendance(ctx, in.Number, &view, sheets, franchise.Places); err != nil {
 				return nil, err
 			}
 		}
 		view.Result.markVoided(ballots)
-		view.applyRulings(b.Rulings)
-		b.Ballots = append(b.Ballots, view)
-		p.addLastBallot(&b.ElectionRow, count.Held{Ballot: ballot, Sheets: sheets})
-		b.applyRulings(b.Rulings)
-		b.May.Enter = enters && ballot.Result == nil
+		view.applyRulings(board.Rulings)
+		board.Ballots = append(board.Ballots, view)
+		election.addLastBallot(&board.ElectionRow, count.Held{Ballot: ballot, Sheets: sheets})
+		board.applyRulings(board.Rulings)
+		board.May.Enter = enters && ballot.Result == nil
 	}
-	return rest.Answer(b), nil
+	return rest.Answer(board), nil
 }
 
 // loadContests returns the offices with the candidates that the current form names.

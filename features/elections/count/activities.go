@@ -205,41 +205,41 @@ func Ready(ctx context.Context, r Reader, number string) error {
 	return last.CheckReady(sheets)
 }
 
-// CountBallot counts ballot o.N and stores the result. If the sheets are not ready, it returns the reason in j.Why
+// CountBallot counts the ballot opening.N and stores the result. If the sheets are not ready, it returns the reason in judged.Why
 // instead. If their sum is impossible, it also sets them aside to be entered again. It may be called again after a
 // winner's election has become void.
-func (a *Activities) CountBallot(ctx context.Context, o Opening) (j Judged, err error) {
-	ctx = o.AsOf.Context(ctx)
-	ballots, err := a.Store.ElectionBallots(ctx, o.Number)
+func (a *Activities) CountBallot(ctx context.Context, opening Opening) (judged Judged, err error) {
+	ctx = opening.AsOf.Context(ctx)
+	ballots, err := a.Store.ElectionBallots(ctx, opening.Number)
 	if err != nil {
-		return j, err
+		return judged, err
 	}
-	at := slices.IndexFunc(ballots, func(b Ballot) bool { return b.N == o.N })
+	at := slices.IndexFunc(ballots, func(b Ballot) bool { return b.N == opening.N })
 	if at < 0 {
-		return j, fmt.Errorf("there is no ballot %d of %s", o.N, o.Number)
+		return judged, fmt.Errorf("there is no ballot %d of %s", opening.N, opening.Number)
 	}
-	sheets, err := a.Store.CountSheets(ctx, o.Number, o.N)
+	sheets, err := a.Store.CountSheets(ctx, opening.Number, opening.N)
 	if err != nil {
-		return j, err
+		return judged, err
 	}
-	now, _, err := a.loadElection(ctx, o.Number, o.Figures) // the current form says who is barred or retired
+	now, _, err := a.loadElection(ctx, opening.Number, opening.Figures) // the current form says who is barred or retired
 	if err != nil {
-		return j, err
+		return judged, err
 	}
-	disqualified, err := a.listDisqualified(ctx, o.Number)
+	disqualified, err := a.listDisqualified(ctx, opening.Number)
 	if err != nil {
-		return j, err
+		return judged, err
 	}
 	ballots[at].Election.Retired = now.Retired
-	announced := ballots[at].keepAnnouncedWinners(ballots[:at], sheets, now, disqualified, o.Revised)
+	announced := ballots[at].keepAnnouncedWinners(ballots[:at], sheets, now, disqualified, opening.Revised)
 	r, err := ballots[at].Count(ballots[:at], sheets, now.Barred)
 	h, err := procedure.AsBlockReason(err)
 	if h.Code == CodeResult { // agreed sheets are locked, and the witness is not asked without a result
-		err = a.Store.ReopenSheets(ctx, o.Number, o.N, ballots[at].Round)
+		err = a.Store.ReopenSheets(ctx, opening.Number, opening.N, ballots[at].Round)
 	}
-	j.Why = h.Why
-	if err != nil || j.Why != "" {
-		return j, err
+	judged.Why = h.Why
+	if err != nil || judged.Why != "" {
+		return judged, err
 	}
 	r.At = a.Now()
 	r.Day = ballots[at].Day
@@ -250,28 +250,28 @@ func (a *Activities) CountBallot(ctx context.Context, o Opening) (j Judged, err 
 	if old := ballots[at].Result; old != nil {
 		r.At = old.At
 	}
-	if r.Unlisted, err = a.findUnlistedWinners(ctx, o.Number, r.Result.Seated); err != nil {
-		return j, err
+	if r.Unlisted, err = a.findUnlistedWinners(ctx, opening.Number, r.Result.Seated); err != nil {
+		return judged, err
 	}
-	j.Counted = r.summary(ballots[at])
-	j.Excess = len(r.Excess)
-	j.Unlisted = len(r.Unlisted)
-	j.Doubtful = len(r.Doubts)
+	judged.Counted = r.summary(ballots[at])
+	judged.Excess = len(r.Excess)
+	judged.Unlisted = len(r.Unlisted)
+	judged.Doubtful = len(r.Doubts)
 	r.Incidents, r.Voided = ballots[at].incidentNotes(ballots[:at], sheets)
 	notes, tooEarly := ballots[at].earlyCloseNotes(sheets)
 	r.Incidents = append(notes, r.Incidents...)
 	if ballots[at].Tie != nil && r.Result.State == rules.ElectionValid {
 		r.Incidents = append(r.Incidents, "这次只在得票相同的人之间投票；应选和当选的人数，包括此前的投票已经确定的。")
 	}
-	j.Voided, j.ClosedTooEarly = r.Voided, tooEarly
-	j.DroppedMayDecide = len(r.Void) > 0 && r.Voided != electing.VoidHarmless
-	if err := a.compareWriteIns(ctx, o.Number, ballots[at], &r, &j); err != nil {
-		return j, err
+	judged.Voided, judged.ClosedTooEarly = r.Voided, tooEarly
+	judged.DroppedMayDecide = len(r.Void) > 0 && r.Voided != electing.VoidHarmless
+	if err := a.compareWriteIns(ctx, opening.Number, ballots[at], &r, &judged); err != nil {
+		return judged, err
 	}
-	if err := a.assessCandidates(ctx, o, ballots[at], now, &r, &j); err != nil {
-		return j, err
+	if err := a.assessCandidates(ctx, opening, ballots[at], now, &r, &judged); err != nil {
+		return judged, err
 	}
-	return j, a.Store.SettleBallot(ctx, o.Number, o.N, &r)
+	return judged, a.Store.SettleBallot(ctx, opening.Number, opening.N, &r)
 }
 
 // RecountBallot drops ballot n's result and sets aside the sheets that the witness has chosen, or all, to

@@ -11,7 +11,7 @@ import (
 
 func TestImplausibleSheetsAreQuestionedOnRequest(t *testing.T) {
 	t.Parallel()
-	b := Ballot{
+	ballot := Ballot{
 		Unreturned: 10,
 		Stations:   []electing.Station{{Name: "一站"}, {Name: "流动", Mobile: 100}},
 		Election: rules.Election{
@@ -66,24 +66,24 @@ func TestImplausibleSheetsAreQuestionedOnRequest(t *testing.T) {
 		"columns swapped":        {"一站", sheet(100, 100, 10, line{3, 60}, line{5, 28}), "两栏是否写反"},
 		"rows swapped":           {"一站", sheet(100, 100, 60, line{10}, line{30}), "超过收回选票的一半"},
 	} {
-		require.NoError(t, b.Check(c.station, c.entry.Count), name)
-		require.NoError(t, b.CheckPlausible(c.station, c.entry), name)
+		require.NoError(t, ballot.Check(c.station, c.entry.Count), name)
+		require.NoError(t, ballot.CheckPlausible(c.station, c.entry), name)
 		c.entry.Ask = true
-		err := b.CheckPlausible(c.station, c.entry)
+		err := ballot.CheckPlausible(c.station, c.entry)
 		if c.says == "" {
 			require.NoError(t, err, name)
 			continue
 		}
 		require.ErrorContains(t, err, c.says, name)
 		c.entry.Explanation = "已核对"
-		require.NoError(t, b.CheckPlausible(c.station, c.entry), name)
+		require.NoError(t, ballot.CheckPlausible(c.station, c.entry), name)
 	}
 
-	b.Election = rules.Recall{Mode: rules.AllVoters, Voters: 1000, Members: []string{"甲", "乙"}}.Ballot()
+	ballot.Election = rules.Recall{Mode: rules.AllVoters, Voters: 1000, Members: []string{"甲", "乙"}}.Ballot()
 	recall := sheet(100, 100, 0, line{30, 70}, line{20, 60})
 	recall.Ask = true
 	recall.Count.Offices[0].Office = rules.Recalled
-	require.ErrorContains(t, b.CheckPlausible("一站", recall), "乙的赞成、反对、弃权共 80 票")
+	require.ErrorContains(t, ballot.CheckPlausible("一站", recall), "乙的赞成、反对、弃权共 80 票")
 	recall.Count.Offices[0].Votes[1].Abstain = 20
-	require.NoError(t, b.CheckPlausible("一站", recall), "a recall may well fail")
+	require.NoError(t, ballot.CheckPlausible("一站", recall), "a recall may well fail")
 }

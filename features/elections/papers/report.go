@@ -129,13 +129,13 @@ func (s Source) defineReport() document.Kind {
 func (s Source) fillReport(
 	ctx context.Context, e election, title string, a confirmedResult, later []confirmedResult,
 ) (Report, error) {
-	b := a.ballot
-	r := Report{
+	round := a.ballot
+	report := Report{
 		Heading:  e.heading(a.At),
 		Title:    title,
-		Round:    b.name(),
-		Day:      b.Day.Start(),
-		Mode:     b.Election.Mode.Label(),
+		Round:    round.name(),
+		Day:      round.Day.Start(),
+		Mode:     round.Election.Mode.Label(),
 		Voters:   a.Voters,
 		Issued:   a.result.Sheet.Issued,
 		Returned: a.result.Sheet.Returned,
@@ -144,50 +144,50 @@ func (s Source) fillReport(
 	}
 	rulings, err := s.loadRulingsAbout(ctx, e)
 	if err != nil {
-		return r, err
+		return report, err
 	}
 	changes := describeAnnulments(rulings)
-	r.Changed, r.Remarks = len(changes) > 0, append(r.Remarks, changes...)
+	report.Changed, report.Remarks = len(changes) > 0, append(report.Remarks, changes...)
 	if slices.ContainsFunc(later, func(l confirmedResult) bool { return l.Ballot <= a.Ballot }) {
 		rulings = nil // they are about the result that has replaced this one
 	}
 	ruled := a.afterRulings(rulings)
-	r.Outcome = ruled.result.Result.String()
+	report.Outcome = ruled.result.Result.String()
 	if rulings.Void() || len(ruled.winners()) < len(a.winners()) {
-		r.Outcome = strings.Join(changes, "")
+		report.Outcome = strings.Join(changes, "")
 	}
-	if e.isBeingRecounted(b) && len(later) == 0 {
-		r.Remarks = append(r.Remarks, "这次投票的计票单正在重新录入，以此后的报告单为准。")
+	if e.isBeingRecounted(round) && len(later) == 0 {
+		report.Remarks = append(report.Remarks, "这次投票的计票单正在重新录入，以此后的报告单为准。")
 	}
 	if !e.isRecall() {
-		r.Seated, r.Open = ruled.describeWinners(), a.describeOpenSeats()
+		report.Seated, report.Open = ruled.describeWinners(), a.describeOpenSeats()
 	}
 	// the sheets are no longer those of this result
-	if b.Result == nil || !reflect.DeepEqual(b.Result.Sheet, a.result.Sheet) {
-		r.addOffices(a, rulings, []rules.CountSheet{a.result.Sheet})
-		return r, nil
+	if round.Result == nil || !reflect.DeepEqual(round.Result.Sheet, a.result.Sheet) {
+		report.addOffices(a, rulings, []rules.CountSheet{a.result.Sheet})
+		return report, nil
 	}
-	sheets, err := s.Counts.CountSheets(ctx, e.kase.Number, b.N)
-	r.addOffices(a, rulings, b.CountedSheets(sheets))
-	r.Remarks = append(r.Remarks, b.DescribeUnknownTotals(sheets)...)
-	for _, station := range b.Stations {
+	sheets, err := s.Counts.CountSheets(ctx, e.kase.Number, round.N)
+	report.addOffices(a, rulings, round.CountedSheets(sheets))
+	report.Remarks = append(report.Remarks, round.DescribeUnknownTotals(sheets)...)
+	for _, station := range round.Stations {
 		line := ReportStation{Name: station.Name, Issued: "—", Returned: "—"}
-		if b.BoxNote(station.Name) != "" {
+		if round.BoxNote(station.Name) != "" {
 			line.Note = map[electing.BoxState]string{
 				electing.BoxVoid:     "票箱作废，",
 				electing.BoxRepolled: "重新投票，",
-			}[b.Box(station.Name).State] +
+			}[round.Box(station.Name).State] +
 				"见说明"
 		}
 		at := slices.IndexFunc(sheets, func(s count.Sheet) bool { return s.Station == station.Name && s.Agreed() })
 		if at >= 0 {
 			line.Issued = fmt.Sprint(sheets[at].First.Count.Issued)
 			line.Returned = fmt.Sprint(sheets[at].First.Count.Returned)
-			line.Note = cmp.Or(line.Note, b.WhyLeftOut(sheets[at]))
+			line.Note = cmp.Or(line.Note, round.WhyLeftOut(sheets[at]))
 		}
-		r.Stations = append(r.Stations, line)
+		report.Stations = append(report.Stations, line)
 	}
-	return r, err
+	return report, err
 }
 
 const writeInNote = "另选他人"

@@ -274,43 +274,43 @@ func (s Source) defineHandoutRegister() document.Kind {
 // fillRegister returns the data of a station's register (发票登记册), and logs that voters' names are printed. It lists
 // the groups that the station serves. A mobile box gets its named voters and empty lines for the rest.
 func (s Source) fillRegister(
-	ctx context.Context, e election, r round, station electing.Station, at time.Time,
+	ctx context.Context, election election, r round, station electing.Station, at time.Time,
 ) (Register, error) {
-	e, err := s.withoutLapsedProxies(ctx, e)
+	election, err := s.withoutLapsedProxies(ctx, election)
 	if err != nil {
 		return Register{}, err
 	}
 	reg := Register{
-		Heading: e.heading(at),
+		Heading: election.heading(at),
 		Round:   r.name(),
 		Station: station.Name,
 		Day:     r.dayAt(station.Name),
 		Note:    r.BoxNote(station.Name),
 		OnRoll:  r.Election.Voters,
 		Mobile:  station.MobileVoters(),
-		Proxies: len(e.Proxies),
+		Proxies: len(election.Proxies),
 		ByProxy: r.Election.Mode != rules.ResidentReps,
 	}
 	if station.Struck > 0 {
 		reg.Note += fmt.Sprintf("登记过的选民有 %d 人已经除名，本票箱至多发票 %d 张。", station.Struck, reg.Mobile)
 	}
 	if station.Mobile > 0 {
-		reg.Voters, err = s.listMobileVoters(ctx, e, station)
+		reg.Voters, err = s.listMobileVoters(ctx, election, station)
 		return reg, err
 	}
-	voters, err := s.loadVotersAndLog(ctx, e, "发票登记册")
+	voters, err := s.loadVotersAndLog(ctx, election, "发票登记册")
 	if err != nil {
 		return reg, err
 	}
 	if len(voters) == 0 {
-		for _, p := range e.Proxies {
+		for _, p := range election.Proxies {
 			reg.Voters = append(reg.Voters, Voter{
 				No:    electing.RollNumber(p.VoterNo),
 				Name:  p.Voter,
 				Agent: electing.WithRollNumber(p.Agent, p.AgentNo),
 			})
 		}
-		for _, p := range e.Places {
+		for _, p := range election.Places {
 			for _, name := range p.Voters {
 				reg.Voters = append(reg.Voters, Voter{Name: name, Agent: "在" + p.Name + "投票"})
 			}
@@ -318,26 +318,26 @@ func (s Source) fillRegister(
 		hasNames := len(reg.Voters) > 0
 		reg.Voters = append(reg.Voters, make([]Voter, linesOnPage)...)
 		if hasNames {
-			err = s.Readings.Print(ctx, e.kase.Case, "发票登记册", "")
+			err = s.Readings.Print(ctx, election.kase.Case, "发票登记册", "")
 		}
 		return reg, err
 	}
-	proxies, err := s.loadProxiesWithRollNumbers(ctx, e)
+	proxies, err := s.loadProxiesWithRollNumbers(ctx, election)
 	agents := map[string]string{}
 	for _, p := range proxies {
 		agents[p.VoterNo] = electing.WithRollNumber(p.Agent, p.AgentNo)
 	}
 	for i := range voters {
 		voters[i].Agent = agents[voters[i].No]
-		if box := electing.MobileBoxOf(e.Places, voters[i].line()); box != "" {
+		if box := electing.MobileBoxOf(election.Places, voters[i].line()); box != "" {
 			voters[i].Agent = strings.TrimSpace(voters[i].Agent + " 在" + box + "投票")
 		}
 	}
 	reg.OnRoll = int64(len(voters))
 	var served []string
-	groups := groupVoters(voters, e.Places)
+	groups := groupVoters(voters, election.Places)
 	for _, g := range groups {
-		if electing.IsServedAt(e.Places, g.Name, station.Name) {
+		if electing.IsServedAt(election.Places, g.Name, station.Name) {
 			reg.Voters, served = append(reg.Voters, g.Voters...), append(served, g.Name)
 		}
 	}

@@ -44,16 +44,16 @@ func reading(by string, votes int64) count.Entry {
 
 // testCounts: a count sheet is kept as two people entered it, also when they do so at the same moment; a count that is
 // ordered again has sheets of its own.
-func testCounts(t *testing.T, b bundle) {
+func testCounts(t *testing.T, bundle bundle) {
 	ctx, number := t.Context(), "XW-XJ-2026-001"
 	for range 2 { // told twice
-		require.NoError(t, b.OpenBallot(ctx, number, aBallot(1)))
+		require.NoError(t, bundle.OpenBallot(ctx, number, aBallot(1)))
 	}
 	storetest.RunConcurrently(t, 2, func(i int) error {
-		_, err := b.EnterCount(ctx, number, 1, "一站", reading([]string{"li", "wang"}[i], 40))
+		_, err := bundle.EnterCount(ctx, number, 1, "一站", reading([]string{"li", "wang"}[i], 40))
 		return err
 	})
-	sheets, err := b.CountSheets(ctx, number, 1)
+	sheets, err := bundle.CountSheets(ctx, number, 1)
 	require.NoError(t, err)
 	require.Len(t, sheets, 1)
 	require.True(t, sheets[0].Agreed(), "%+v", sheets)
@@ -70,36 +70,36 @@ func testCounts(t *testing.T, b bundle) {
 		"agreed on":               {1, "一站", reading("li", 39), count.CodeSettled},
 		"what no database keeps":  {1, "二站", reading("li\x00", 40), db.CodeText},
 	} {
-		_, err := b.EnterCount(ctx, number, c.n, c.station, c.entry)
+		_, err := bundle.EnterCount(ctx, number, c.n, c.station, c.entry)
 		require.Error(t, err, name)
 		storetest.Refused(t, err, c.code)
 	}
 
 	result := count.Result{Signed: []string{"示例-li"}, At: storetest.Now.UTC()}
-	require.NoError(t, b.SettleBallot(ctx, number, 1, &result))
-	_, err = b.EnterCount(ctx, number, 1, "二站", reading("li", 40))
+	require.NoError(t, bundle.SettleBallot(ctx, number, 1, &result))
+	_, err = bundle.EnterCount(ctx, number, 1, "二站", reading("li", 40))
 	storetest.Refused(t, err, count.CodeBallot)
-	require.NoError(t, b.SettleBallot(ctx, number, 1, nil)) // the witness has them counted again
-	sheets, err = b.CountSheets(ctx, number, 1)
+	require.NoError(t, bundle.SettleBallot(ctx, number, 1, nil)) // the witness has them counted again
+	sheets, err = bundle.CountSheets(ctx, number, 1)
 	require.NoError(t, err)
 	require.Empty(t, sheets)
-	_, err = b.EnterCount(ctx, number, 1, "一站", reading("li", 40))
+	_, err = bundle.EnterCount(ctx, number, 1, "一站", reading("li", 40))
 	require.NoError(t, err)
 	for round, left := range []int{1, 0} { // only the sheets of the round that is named
-		require.NoError(t, b.ReopenSheets(ctx, number, 1, round))
-		sheets, err = b.CountSheets(ctx, number, 1)
+		require.NoError(t, bundle.ReopenSheets(ctx, number, 1, round))
+		sheets, err = bundle.CountSheets(ctx, number, 1)
 		require.NoError(t, err)
 		require.Len(t, sheets, left)
 	}
-	readings, err := b.CountReadings(ctx, number, 1)
+	readings, err := bundle.CountReadings(ctx, number, 1)
 	require.NoError(t, err)
 	require.Len(t, readings, 3, "those of every round, and none that was refused")
-	storetest.Exec(t, b.Bundle, "DELETE FROM count_sheet_versions") // as an earlier release leaves its sheets
-	former, err := b.CountReadings(ctx, number, 1)
+	storetest.Exec(t, bundle.Bundle, "DELETE FROM count_sheet_versions") // as an earlier release leaves its sheets
+	former, err := bundle.CountReadings(ctx, number, 1)
 	require.NoError(t, err)
 	require.Equal(t, readings, former)
-	require.NoError(t, b.OpenBallot(ctx, number, aBallot(2)))
-	all, err := b.ElectionBallots(ctx, number)
+	require.NoError(t, bundle.OpenBallot(ctx, number, aBallot(2)))
+	all, err := bundle.ElectionBallots(ctx, number)
 	require.NoError(t, err)
 	require.Len(t, all, 2)
 	require.Nil(t, all[0].Result)

@@ -16,22 +16,22 @@ import (
 
 // testElectorate: a voters' roll is brought, corrected person by person, found against those of other communities, and
 // settled. Earlier versions stay, and nobody's number is given to another.
-func testElectorate(t *testing.T, b bundle) {
+func testElectorate(t *testing.T, bundle bundle) {
 	ctx, number := t.Context(), "XW-XJ-2026-001"
 	at := electorate.Place{District: "XW", Community: "0201", Day: "2026-11-22"}
-	v := electorate.Edition{Why: "导入", By: "示例-池选", At: storetest.Now.UTC()}
-	none, err := b.Electorate(ctx, number)
+	edition := electorate.Edition{Why: "导入", By: "示例-池选", At: storetest.Now.UTC()}
+	none, err := bundle.Electorate(ctx, number)
 	require.NoError(t, err)
 	require.Zero(t, none)
-	voters, err := b.SettleElectorate(ctx, number)
+	voters, err := bundle.SettleElectorate(ctx, number)
 	require.NoError(t, err)
 	require.Zero(t, voters, "an election without a roll")
-	_, err = b.CorrectElectorate(ctx, number, []string{"00001"}, nil, v)
+	_, err = bundle.CorrectElectorate(ctx, number, []string{"00001"}, nil, edition)
 	storetest.Refused(t, err, electorate.CodeNone)
 
 	roll := electionstest.Voters(1, 1200) // more than one statement has
 	for range 2 {
-		first, err := b.BringElectorate(ctx, number, at, roll, v)
+		first, err := bundle.BringElectorate(ctx, number, at, roll, edition)
 		require.NoError(t, err)
 		require.Equal(t, electorate.Edition{
 			Version:     1,
@@ -42,114 +42,114 @@ func testElectorate(t *testing.T, b bundle) {
 			At:          storetest.Now.UTC(),
 		}, first, "told twice it is one")
 	}
-	groups, err := b.ElectorateGroups(ctx, number)
+	groups, err := bundle.ElectorateGroups(ctx, number)
 	require.NoError(t, err)
 	require.Len(t, groups, 120)
 	require.Equal(t, electorate.ResidentGroup{Name: "2组", Voters: 10}, groups[1])
-	page, err := b.RollVoters(ctx, number, electorate.Filter{Group: "2组"}, "00011", 3)
+	page, err := bundle.RollVoters(ctx, number, electorate.Filter{Group: "2组"}, "00011", 3)
 	require.NoError(t, err)
 	require.Equal(t, roll[11:14], page)
-	page, err = b.RollVoters(ctx, number, electorate.Filter{Text: "选1200"}, "", 3)
+	page, err = bundle.RollVoters(ctx, number, electorate.Filter{Text: "选1200"}, "", 3)
 	require.NoError(t, err)
 	require.Equal(t, roll[1199:], page)
-	page, err = b.RollVoters(ctx, number, electorate.Filter{Text: "选　12 00"}, "", 3)
+	page, err = bundle.RollVoters(ctx, number, electorate.Filter{Text: "选　12 00"}, "", 3)
 	require.NoError(t, err)
 	require.Equal(t, roll[1199:], page, "spaces make no difference")
 
-	namesakes, err := b.Namesakes(ctx, number, []string{"示例-选7", "示例 - 选7（1组）", "示例-某人"})
+	namesakes, err := bundle.Namesakes(ctx, number, []string{"示例-选7", "示例 - 选7（1组）", "示例-某人"})
 	require.NoError(t, err)
 	require.Equal(t, []electing.RollLine{
 		{No: roll[6].No, Name: "示例-选7", Group: roll[6].Group, Home: roll[6].Home},
 	}, namesakes)
 
-	v.Why = "更正"
+	edition.Why = "更正"
 	more := electionstest.Voters(2000, 2000)
-	_, err = b.CorrectElectorate(ctx, number, []string{"09999"}, nil, v)
+	_, err = bundle.CorrectElectorate(ctx, number, []string{"09999"}, nil, edition)
 	storetest.Refused(t, err, electorate.CodeNone)
-	_, err = b.CorrectElectorate(ctx, number, nil, electionstest.Voters(5, 5), v)
+	_, err = bundle.CorrectElectorate(ctx, number, nil, electionstest.Voters(5, 5), edition)
 	storetest.Refused(t, err, electorate.CodePerson)
-	_, err = b.CorrectElectorate(ctx, number, nil,
-		append(electionstest.Voters(3000, 3000), electionstest.Voters(3000, 3000)...), v)
+	_, err = bundle.CorrectElectorate(ctx, number, nil,
+		append(electionstest.Voters(3000, 3000), electionstest.Voters(3000, 3000)...), edition)
 	storetest.Refused(t, err, electorate.CodePerson)
-	second, err := b.CorrectElectorate(ctx, number, []string{"00001", "01200"}, more, v)
+	second, err := bundle.CorrectElectorate(ctx, number, []string{"00001", "01200"}, more, edition)
 	require.NoError(t, err)
 	require.Equal(t, [2]int{2, 1199}, [2]int{second.Version, second.Voters})
-	page, err = b.RollVoters(ctx, number, electorate.Filter{}, "01198", 9)
+	page, err = bundle.RollVoters(ctx, number, electorate.Filter{}, "01198", 9)
 	require.NoError(t, err)
 	require.Len(t, page, 2)
 	require.Equal(t, "01201", page[1].No, "a number is never given twice")
-	versions, err := b.ElectorateVersions(ctx, number)
+	versions, err := bundle.ElectorateVersions(ctx, number)
 	require.NoError(t, err)
 	require.Equal(t, []string{"更正", "导入"}, []string{versions[0].Why, versions[1].Why})
 
 	other := electorate.Place{District: "XW", Community: "0202", Day: "2026-12-06"}
 	theirs := electionstest.Voters(3, 4)
 	theirs[1].Number = "" // masked there
-	_, err = b.BringElectorate(ctx, "XW-XJ-2026-002", other, theirs, v)
+	_, err = bundle.BringElectorate(ctx, "XW-XJ-2026-002", other, theirs, edition)
 	require.NoError(t, err)
-	twice, err := electorate.FindDuplicates(ctx, b, number, at)
+	twice, err := electorate.FindDuplicates(ctx, bundle, number, at)
 	require.NoError(t, err)
 	require.Equal(t, []electorate.Twice{
 		{No: "00003", Name: "示例-选3", Case: "XW-XJ-2026-002", Community: "0202"},
 		{No: "00004", Name: "示例-选4", Case: "XW-XJ-2026-002", Community: "0202"},
 	}, twice)
-	storetest.Refused(t, electorate.Ready(ctx, b, number, at), electorate.CodeTwice)
+	storetest.Refused(t, electorate.Ready(ctx, bundle, number, at), electorate.CodeTwice)
 	for _, elsewhere := range []electorate.Place{
 		{District: "YZ", Community: "0202", Day: "2026-12-06"},
 		{District: "XW", Community: "0202", Day: "2028-12-06"},
 	} {
-		found, err := b.OnRolls(ctx, "x", elsewhere, roll)
+		found, err := bundle.OnRolls(ctx, "x", elsewhere, roll)
 		require.NoError(t, err)
 		require.Empty(t, found, "%+v", elsewhere)
 	}
-	_, err = b.CorrectElectorate(ctx, number, []string{"00003", "00004"}, nil, v)
+	_, err = bundle.CorrectElectorate(ctx, number, []string{"00003", "00004"}, nil, edition)
 	require.NoError(t, err)
-	require.NoError(t, electorate.Ready(ctx, b, number, at))
+	require.NoError(t, electorate.Ready(ctx, bundle, number, at))
 
 	o := electorate.Appeal{ID: "o1", Who: "示例-吴四", Text: "漏了我", At: storetest.Now.UTC(), Due: "2026-11-05"}
 	for range 2 {
-		_, err = b.AddRollObjection(ctx, number, o)
+		_, err = bundle.AddRollObjection(ctx, number, o)
 		require.NoError(t, err)
 	}
-	storetest.Refused(t, electorate.Ready(ctx, b, number, at), electorate.CodeObjection)
+	storetest.Refused(t, electorate.Ready(ctx, bundle, number, at), electorate.CodeObjection)
 	answered := storetest.Now.UTC().Add(time.Hour)
 	o.Answer, o.Upheld, o.By, o.Answered = "已补登", true, "示例-池选", &answered
 	for range 2 {
-		require.NoError(t, b.AnswerRollObjection(ctx, number, o))
+		require.NoError(t, bundle.AnswerRollObjection(ctx, number, o))
 	}
-	objections, err := b.RollObjections(ctx, number)
+	objections, err := bundle.RollObjections(ctx, number)
 	require.NoError(t, err)
 	require.Equal(t, []electorate.Appeal{o}, objections)
 	o.Answer = "另一个答复"
-	storetest.Refused(t, b.AnswerRollObjection(ctx, number, o), electorate.CodeObjection)
-	require.NoError(t, electorate.Ready(ctx, b, number, at))
+	storetest.Refused(t, bundle.AnswerRollObjection(ctx, number, o), electorate.CodeObjection)
+	require.NoError(t, electorate.Ready(ctx, bundle, number, at))
 
-	voters, err = b.SettleElectorate(ctx, number)
+	voters, err = bundle.SettleElectorate(ctx, number)
 	require.NoError(t, err)
 	require.EqualValues(t, 1197, voters)
-	_, err = b.BringElectorate(ctx, number, at, electionstest.Voters(1, 3), v)
+	_, err = bundle.BringElectorate(ctx, number, at, electionstest.Voters(1, 3), edition)
 	storetest.Refused(t, err, electorate.CodeSettled)
-	_, err = b.CorrectElectorate(ctx, number, []string{"00005"}, nil, v)
+	_, err = bundle.CorrectElectorate(ctx, number, []string{"00005"}, nil, edition)
 	storetest.Refused(t, err, electorate.CodeSettled)
-	_, err = b.AddRollObjection(ctx, number, electorate.Appeal{
+	_, err = bundle.AddRollObjection(ctx, number, electorate.Appeal{
 		ID:   "o2",
 		Who:  "某人",
 		Text: "晚了",
 		At:   storetest.Now.UTC(),
 	})
 	storetest.Refused(t, err, electorate.CodeSettled)
-	require.NoError(t, b.ReopenElectorate(ctx, number))
-	_, err = b.CorrectElectorate(ctx, number, nil, []electorate.Elector{
+	require.NoError(t, bundle.ReopenElectorate(ctx, number))
+	_, err = bundle.CorrectElectorate(ctx, number, nil, []electorate.Elector{
 		{Name: "x\x00", Prints: electorate.Prints{Shown: "x"}},
-	}, v)
+	}, edition)
 	storetest.Refused(t, err, db.CodeText)
 
 	var both errgroup.Group // two people correct it at the same moment: nothing is lost
 	for _, no := range []string{"00010", "00011"} {
-		both.Go(func() error { _, err := b.CorrectElectorate(ctx, number, []string{no}, nil, v); return err })
+		both.Go(func() error { _, err := bundle.CorrectElectorate(ctx, number, []string{no}, nil, edition); return err })
 	}
 	require.NoError(t, both.Wait())
-	now, err := b.Electorate(ctx, number)
+	now, err := bundle.Electorate(ctx, number)
 	require.NoError(t, err)
 	require.Equal(t, 1195, now.Voters)
 }

@@ -112,21 +112,21 @@ func (r *Reader) Came(ctx context.Context, numbers []string) (map[string]map[int
 // HandOut records that a voter on the settled roll collected a ballot paper, under the roll's lock. A repeat by the
 // same user and station returns the first handout. It refuses any other second handout, and one that a station
 // incident rules out.
-func (w *Writer) HandOut(ctx context.Context, number string, h electorate.Handout) (electorate.Handout, error) {
-	if err := db.CheckText(h.No, h.Station, h.By, h.Name); err != nil {
-		return h, err
+func (w *Writer) HandOut(ctx context.Context, number string, handout electorate.Handout) (electorate.Handout, error) {
+	if err := db.CheckText(handout.No, handout.Station, handout.By, handout.Name); err != nil {
+		return handout, err
 	}
 	err := w.changeRoll(ctx, number, func(tx *gorm.DB, roll *rollRow) error {
 		if !roll.Settled {
 			return db.Conflict(electorate.CodeHandout, "选民名单还没有确定，不能登记领票")
 		}
-		voter, err := db.One[voterRow](tx.Where("case_number = ? AND no = ? AND until = 0", number, h.No), "a voter",
-			db.NotFound(electorate.CodeNone, "名单上没有第 %.10s 号", h.No))
+		voter, err := db.One[voterRow](tx.Where("case_number = ? AND no = ? AND until = 0", number, handout.No), "a voter",
+			db.NotFound(electorate.CodeNone, "名单上没有第 %.10s 号", handout.No))
 		if err != nil {
 			return err
 		}
 		var last handoutRow
-		err = tx.Where("case_number = ? AND ballot = ? AND no = ?", number, h.Ballot, h.No).
+		err = tx.Where("case_number = ? AND ballot = ? AND no = ?", number, handout.Ballot, handout.No).
 			Order("turn DESC").
 			Limit(1).
 			Find(&last).Error
@@ -135,7 +135,7 @@ func (w *Writer) HandOut(ctx context.Context, number string, h electorate.Handou
 		}
 		if last.Turn > 0 && last.BackAt == 0 {
 			first := last.handout()
-			if first.Station != h.Station || first.By != h.By {
+			if first.Station != handout.Station || first.By != handout.By {
 				people, err := w.rolls.Roll(tx, number)
 				if err != nil {
 					return err
@@ -147,31 +147,31 @@ func (w *Writer) HandOut(ctx context.Context, number string, h electorate.Handou
 				return db.Conflict(electorate.CodeHandout, "%s已经在%s领过票（%s登记）。每人一张，请核对证件",
 					who.Name, first.Station, first.Name)
 			}
-			h = first
+			handout = first
 			return nil
 		}
-		if err := checkHandoutAllowed(tx, number, h); err != nil {
+		if err := checkHandoutAllowed(tx, number, handout); err != nil {
 			return err
 		}
 		row := handoutRow{
 			CaseNumber: number,
-			Ballot:     h.Ballot,
-			No:         h.No,
+			Ballot:     handout.Ballot,
+			No:         handout.No,
 			Turn:       last.Turn + 1,
 			Version:    roll.Version,
 			Residents:  voter.Residents,
-			Station:    h.Station,
-			ByUser:     h.By,
-			ByName:     h.Name,
-			At:         db.Micros(h.At),
+			Station:    handout.Station,
+			ByUser:     handout.By,
+			ByName:     handout.Name,
+			At:         db.Micros(handout.At),
 		}
 		if err := tx.Create(&row).Error; err != nil {
 			return fmt.Errorf("note that a voter has collected a ballot paper: %w", err)
 		}
-		h = row.handout()
+		handout = row.handout()
 		return nil
 	})
-	return h, err
+	return handout, err
 }
 
 // TakeBackHandout cancels voter h.No's handout in ballot h.Ballot, if there is one. h.Name and h.At say who

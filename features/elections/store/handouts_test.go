@@ -14,7 +14,7 @@ import (
 
 // testHandouts: a voter collects one ballot paper, whoever is asked for it, and a mistake is taken back. Who has come
 // is counted by the group of the voter and by the roll that stood then.
-func testHandouts(t *testing.T, b bundle) {
+func testHandouts(t *testing.T, bundle bundle) {
 	ctx, number := t.Context(), "XW-XJ-2026-001"
 	at := electorate.Place{District: "XW", Community: "0201", Day: "2026-11-22"}
 	paper := func(no, station, by string) electorate.Handout {
@@ -28,21 +28,24 @@ func testHandouts(t *testing.T, b bundle) {
 		}
 	}
 	voters := electionstest.Voters(1, 30) // ten in each of three groups
-	_, err := b.BringElectorate(ctx, number, at, voters, electorate.Edition{
+	_, err := bundle.BringElectorate(ctx, number, at, voters, electorate.Edition{
 		Why: "导入",
 		By:  "示例-池选",
 		At:  storetest.Now.UTC(),
 	})
 	require.NoError(t, err)
-	_, err = b.HandOut(ctx, number, paper("00001", "一站", "li"))
+	_, err = bundle.HandOut(ctx, number, paper("00001", "一站", "li"))
 	storetest.Refused(t, err, electorate.CodeHandout) // nobody knows yet who may vote
-	_, err = b.SettleElectorate(ctx, number)
+	_, err = bundle.SettleElectorate(ctx, number)
 	require.NoError(t, err)
 
 	var crowd errgroup.Group // he asks at two stations at once
 	refused := make([]error, 2)
 	for i, station := range []string{"一站", "二站"} {
-		crowd.Go(func() error { _, refused[i] = b.HandOut(ctx, number, paper("00001", station, station)); return nil })
+		crowd.Go(func() error {
+			_, refused[i] = bundle.HandOut(ctx, number, paper("00001", station, station))
+			return nil
+		})
 	}
 	require.NoError(t, crowd.Wait())
 	first := 0
@@ -53,28 +56,28 @@ func testHandouts(t *testing.T, b bundle) {
 	storetest.Refused(t, refused[1-first], electorate.CodeHandout)
 
 	later := paper("00011", "一站", "li")
-	_, err = b.HandOut(ctx, number, later)
+	_, err = bundle.HandOut(ctx, number, later)
 	require.NoError(t, err)
 	later.At = later.At.Add(time.Minute)
-	again, err := b.HandOut(ctx, number, later)
+	again, err := bundle.HandOut(ctx, number, later)
 	require.NoError(t, err)
 	require.True(t, again.At.Equal(storetest.Now), "told twice it is one")
-	_, err = b.HandOut(ctx, number, paper("00011", "一站", "wang"))
+	_, err = bundle.HandOut(ctx, number, paper("00011", "一站", "wang"))
 	storetest.Refused(t, err, electorate.CodeHandout)
-	_, err = b.HandOut(ctx, number, paper("00099", "一站", "li"))
+	_, err = bundle.HandOut(ctx, number, paper("00099", "一站", "li"))
 	storetest.Refused(t, err, electorate.CodeNone)
 	for _, no := range []string{"00012", "00013"} {
-		_, err = b.HandOut(ctx, number, paper(no, "流动票箱", "li"))
+		_, err = bundle.HandOut(ctx, number, paper(no, "流动票箱", "li"))
 		require.NoError(t, err)
 	}
 	for range 2 {
-		require.NoError(t, b.TakeBackHandout(ctx, number, paper("00013", "", "wang")))
+		require.NoError(t, bundle.TakeBackHandout(ctx, number, paper("00013", "", "wang")))
 	}
 
-	papers, err := b.Handouts(ctx, number, 1, []string{"00011", "00013", "00014"})
+	papers, err := bundle.Handouts(ctx, number, 1, []string{"00011", "00013", "00014"})
 	require.NoError(t, err)
 	require.Equal(t, map[string]electorate.Handout{"00011": paper("00011", "一站", "li")}, papers)
-	came, err := b.Attendance(ctx, number, 1)
+	came, err := bundle.Attendance(ctx, number, 1)
 	require.NoError(t, err)
 	require.Equal(t, [2]int{30, 3}, [2]int{came.Voters, came.Came})
 	require.Equal(t, 1, came.Stations["流动票箱"])
@@ -83,23 +86,23 @@ func testHandouts(t *testing.T, b bundle) {
 		{ResidentGroup: electorate.ResidentGroup{Name: "1组", Voters: 10}, Came: 1},
 		{ResidentGroup: electorate.ResidentGroup{Name: "2组", Voters: 10}, Came: 2},
 	}, came.Groups, "the lowest share first")
-	_, err = b.HandOut(ctx, number, paper("00013", "一站", "wang")) // he comes after all
+	_, err = bundle.HandOut(ctx, number, paper("00013", "一站", "wang")) // he comes after all
 	require.NoError(t, err)
-	all, err := b.Came(ctx, []string{number, "XW-XJ-2026-002"})
+	all, err := bundle.Came(ctx, []string{number, "XW-XJ-2026-002"})
 	require.NoError(t, err)
 	require.Equal(t, map[string]map[int]int{number: {1: 4}}, all)
 
-	require.NoError(t, b.ReopenElectorate(ctx, number)) // another election day, another roll
-	_, err = b.BringElectorate(ctx, number, at, electionstest.Voters(1, 5), electorate.Edition{
+	require.NoError(t, bundle.ReopenElectorate(ctx, number)) // another election day, another roll
+	_, err = bundle.BringElectorate(ctx, number, at, electionstest.Voters(1, 5), electorate.Edition{
 		Why: "重新核实",
 		By:  "示例-池选",
 		At:  storetest.Now.UTC(),
 	})
 	require.NoError(t, err)
-	came, err = b.Attendance(ctx, number, 1)
+	came, err = bundle.Attendance(ctx, number, 1)
 	require.NoError(t, err)
 	require.Equal(t, [2]int{30, 4}, [2]int{came.Voters, came.Came}, "the first ballot keeps its own")
-	came, err = b.Attendance(ctx, number, 2)
+	came, err = bundle.Attendance(ctx, number, 2)
 	require.NoError(t, err)
 	require.Equal(t, [2]int{5, 0}, [2]int{came.Voters, came.Came})
 }

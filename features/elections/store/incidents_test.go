@@ -14,23 +14,23 @@ import (
 )
 
 // testIncidents: a repeated poll cancels the handouts of its station once, and admits whom its ruling says.
-func testIncidents(t *testing.T, b bundle) {
+func testIncidents(t *testing.T, bundle bundle) {
 	ctx, number, now := t.Context(), "XW-XJ-2026-001", storetest.Now.UTC()
 	today := calendar.DateOf(now)
-	_, err := b.BringElectorate(ctx,
+	_, err := bundle.BringElectorate(ctx,
 		number,
 		electorate.Place{District: "XW", Community: "0201", Day: "2026-11-22"},
 		electionstest.Voters(1, 5),
 		electorate.Edition{Why: "导入", By: "示例-池选", At: now},
 	)
 	require.NoError(t, err)
-	_, err = b.SettleElectorate(ctx, number)
+	_, err = bundle.SettleElectorate(ctx, number)
 	require.NoError(t, err)
 	ballot := aBallot(1)
 	ballot.Day = today.AddDays(-1)
-	require.NoError(t, b.OpenBallot(ctx, number, ballot))
+	require.NoError(t, bundle.OpenBallot(ctx, number, ballot))
 	collect := func(no, station string) error {
-		_, err := b.HandOut(ctx, number, electorate.Handout{
+		_, err := bundle.HandOut(ctx, number, electorate.Handout{
 			Ballot:  1,
 			No:      no,
 			Station: station,
@@ -45,8 +45,8 @@ func testIncidents(t *testing.T, b bundle) {
 		if m == electing.Repoll {
 			d.Day, d.Hours = today, "0:00 至 23:00"
 		}
-		require.NoError(t, b.AddIncident(ctx, number, 1, electing.Incident{Decision: d, ID: id, At: now}, nil))
-		came, err := b.Attendance(ctx, number, 1)
+		require.NoError(t, bundle.AddIncident(ctx, number, 1, electing.Incident{Decision: d, ID: id, At: now}, nil))
+		came, err := bundle.Attendance(ctx, number, 1)
 		require.NoError(t, err)
 		return came.Stations
 	}
@@ -65,6 +65,6 @@ func testIncidents(t *testing.T, b bundle) {
 	require.NoError(t, collect("00003", "二站"))
 	decide("e", electing.VoidBox, false)
 	storetest.Refused(t, collect("00004", "二站"), count.CodeVoid)
-	_, err = b.EnterCount(ctx, number, 1, "二站", reading("li", 30))
+	_, err = bundle.EnterCount(ctx, number, 1, "二站", reading("li", 30))
 	storetest.Refused(t, err, count.CodeVoid)
 }

@@ -56,21 +56,21 @@ func voted(kind count.Kind, month time.Month, day int, counted bool) count.Ballo
 
 // testTerms: a term ends five years after the people voted, or on the day that somebody entered since; and a street
 // that was reminded stays reminded, whatever is entered afterwards.
-func testTerms(t *testing.T, b bundle) {
-	storetest.SaveTree(t, b.Bundle)
+func testTerms(t *testing.T, bundle bundle) {
+	storetest.SaveTree(t, bundle.Bundle)
 	ctx := t.Context()
 	electionOf(t,
-		b,
+		bundle,
 		"0101",
 		procedure.Completed,
 		voted(count.First, 10, 1, true),
 		voted(count.Again, 10, 20, true),
 		voted(count.Second, 10, 25, true),
 	)
-	electionOf(t, b, "0102", procedure.Withdrawn, voted(count.First, 10, 1, true))
-	running := electionOf(t, b, "0201", "", voted(count.First, 10, 1, true))
+	electionOf(t, bundle, "0102", procedure.Withdrawn, voted(count.First, 10, 1, true))
+	running := electionOf(t, bundle, "0201", "", voted(count.First, 10, 1, true))
 	look := func() map[string]electing.Term {
-		terms, err := b.Terms(ctx)
+		terms, err := bundle.Terms(ctx)
 		require.NoError(t, err)
 		all := map[string]electing.Term{}
 		for _, term := range terms {
@@ -99,13 +99,13 @@ func testTerms(t *testing.T, b bundle) {
 
 	on := day(2026, 9, 7)
 	entry := electing.TermEntry{Ends: day(2027, 1, 31), On: on, By: "示例-韦"}
-	require.NoError(t, b.EnterTerms(storetest.Administers(t, storetest.Now), map[string]electing.TermEntry{
+	require.NoError(t, bundle.EnterTerms(storetest.Administers(t, storetest.Now), map[string]electing.TermEntry{
 		"0101": entry,
 		"0102": entry,
 	}))
 	require.Equal(t, []string{
 		"填写届满日期 XW-01 桂花社区:→2027-01-31 银杏社区:→2027-01-31",
-	}, storetest.AuditLines(t, b.Bundle, record.AuditFilter{}))
+	}, storetest.AuditLines(t, bundle.Bundle, record.AuditFilter{}))
 	all = look()
 	require.Equal(t, day(2031, 10, 20), all["0101"].Ends, "they have voted since")
 	require.Equal(t, entry, all["0102"].Entry)
@@ -119,19 +119,19 @@ func testTerms(t *testing.T, b bundle) {
 		Ending: []notify.Ending{{Community: "0102", Name: "银杏社区", Day: "2027-01-31"}},
 	}
 	for range 2 { // told twice it is one
-		require.NoError(t, b.RemindTerms(ctx, on, []notify.Message{reminder}))
+		require.NoError(t, bundle.RemindTerms(ctx, on, []notify.Message{reminder}))
 	}
 	require.Equal(t, []string{
 		"term_ends XW-01 street.office", "closed XW-CZ  sun", "closed XW-CZ  sun",
-	}, storetest.OutboxOf(t, b.Bundle))
+	}, storetest.OutboxOf(t, bundle.Bundle))
 	require.Equal(t, on, look()["0102"].Told)
-	require.NoError(t, b.EnterTerms(ctx, map[string]electing.TermEntry{"0102": {On: on, By: "示例-韦"}}))
+	require.NoError(t, bundle.EnterTerms(ctx, map[string]electing.TermEntry{"0102": {On: on, By: "示例-韦"}}))
 	require.Zero(t, look()["0102"].Ends, "taken back")
 	require.Equal(t, on, look()["0102"].Told, "who was reminded stays reminded")
 
-	_, err := b.Reorganise(ctx, record.Reorganisation{Unit: "0101", To: "0102", Merge: true})
+	_, err := bundle.Reorganise(ctx, record.Reorganisation{Unit: "0101", To: "0102", Merge: true})
 	require.NoError(t, err)
-	terms, err := b.Terms(ctx)
+	terms, err := bundle.Terms(ctx)
 	require.NoError(t, err)
 	require.Equal(t, []any{"0102", entry.Ends}, []any{terms[0].Community, terms[0].Ends},
 		"it continues the merged community's term")

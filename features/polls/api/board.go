@@ -20,83 +20,83 @@ const shownLetterRuns = 20
 // Board returns the organiser's view of a vote to anybody who sees the case, without the data that the caller may not
 // read. It reads the store's running totals, never ballots, so its cost does not grow with the number of voters.
 func (h *Handlers) Board(ctx context.Context, in *PollPath) (*rest.Reply[Board], error) {
-	m, err := h.loadPoll(ctx, in.Number)
+	loaded, err := h.loadPoll(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
-	p, err := h.withVotingWindow(ctx, m.kase.Kind, m.poll)
+	poll, err := h.withVotingWindow(ctx, loaded.kase.Kind, loaded.poll)
 	if err != nil {
 		return nil, err
 	}
-	m.poll.Opens = p.Opens
-	b := Board{Poll: redactCertified(p, m.who.User.ID), Now: h.Clock.Now(), May: m.rights(), Secrecy: m.secrecy()}
-	if b.Notice, err = p.Rule.Notice(p.Options.Counting); err != nil {
+	loaded.poll.Opens = poll.Opens
+	board := Board{Poll: redactCertified(poll, loaded.who.User.ID), Now: h.Clock.Now(), May: loaded.rights(), Secrecy: loaded.secrecy()}
+	if board.Notice, err = poll.Rule.Notice(poll.Options.Counting); err != nil {
 		return nil, err
 	}
-	channels, err := h.Store.Channels(ctx, p.Number)
+	channels, err := h.Store.Channels(ctx, poll.Number)
 	if err != nil {
 		return nil, err
 	}
 	for _, c := range []ballot.Channel{ballot.Web, ballot.Paper, ballot.Door} {
-		b.Channels = append(b.Channels, ChannelCount{Channel: c, Label: c.Label(), Ballots: channels[c]})
-		b.Turnout.Ballots += channels[c]
+		board.Channels = append(board.Channels, ChannelCount{Channel: c, Label: c.Label(), Ballots: channels[c]})
+		board.Turnout.Ballots += channels[c]
 	}
-	if b.Cells, err = h.loadCells(ctx, p, m.canReadRoll()); err != nil {
+	if board.Cells, err = h.loadCells(ctx, poll, loaded.canReadRoll()); err != nil {
 		return nil, err
 	}
-	totals, err := h.Store.Totals(ctx, p.Number)
+	totals, err := h.Store.Totals(ctx, poll.Number)
 	if err != nil {
 		return nil, err
 	}
-	b.Turnout.fill(p, totals)
-	b.Canvassers, b.Enterers = p.Canvassers, p.Enterers
-	if b.Sheets, err = h.Store.SheetCounts(ctx, p.Number); err != nil {
+	board.Turnout.fill(poll, totals)
+	board.Canvassers, board.Enterers = poll.Canvassers, poll.Enterers
+	if board.Sheets, err = h.Store.SheetCounts(ctx, poll.Number); err != nil {
 		return nil, err
 	}
-	if m.isOrganiser {
-		if b.Days, err = h.previewVotingDays(ctx, m.kase.Kind, p); err != nil {
+	if loaded.isOrganiser {
+		if board.Days, err = h.previewVotingDays(ctx, loaded.kase.Kind, poll); err != nil {
 			return nil, err
 		}
 	}
-	stands := pollStanding{poll: p, totals: totals, channels: channels}
-	stands.poll.Hidden = p.Hidden || b.Secrecy.Restricted
-	if b.Forecast, err = stands.forecast(); err != nil {
+	stands := pollStanding{poll: poll, totals: totals, channels: channels}
+	stands.poll.Hidden = poll.Hidden || board.Secrecy.Restricted
+	if board.Forecast, err = stands.forecast(); err != nil {
 		return nil, err
 	}
-	if b.Forecast != nil {
-		b.Totals = &totals
+	if board.Forecast != nil {
+		board.Totals = &totals
 	}
-	if b.Measures, err = stands.measures(); err != nil {
+	if board.Measures, err = stands.measures(); err != nil {
 		return nil, err
 	}
-	b.Left = windowLeft(p, b.Now)
-	if b.Prospects, err = h.assessProspects(ctx, stands); err != nil {
+	board.Left = windowLeft(poll, board.Now)
+	if board.Prospects, err = h.assessProspects(ctx, stands); err != nil {
 		return nil, err
 	}
-	if b.May.People {
-		if b.Letters, err = h.Store.LetterRuns(ctx, p.Number, shownLetterRuns); err != nil {
+	if board.May.People {
+		if board.Letters, err = h.Store.LetterRuns(ctx, poll.Number, shownLetterRuns); err != nil {
 			return nil, err
 		}
-		if b.Readings, err = h.Readings.Of(ctx, p.Number); err != nil {
+		if board.Readings, err = h.Readings.Of(ctx, poll.Number); err != nil {
 			return nil, err
 		}
 	}
-	if b.Gaps, err = h.loadGaps(ctx, p); err != nil {
+	if board.Gaps, err = h.loadGaps(ctx, poll); err != nil {
 		return nil, err
 	}
-	if b.Witnesses, err = h.Store.Sendings(ctx, p.Number); err != nil {
+	if board.Witnesses, err = h.Store.Sendings(ctx, poll.Number); err != nil {
 		return nil, err
 	}
-	if b.Checkpoint, err = h.lastCheckpoint(ctx, p.Number); err != nil {
+	if board.Checkpoint, err = h.lastCheckpoint(ctx, poll.Number); err != nil {
 		return nil, err
 	}
-	if err := h.addGuidance(ctx, m.kase.Kind, &b); err != nil {
+	if err := h.addGuidance(ctx, loaded.kase.Kind, &board); err != nil {
 		return nil, err
 	}
-	if b.Secrecy.Restricted {
-		b.removeNonPublic()
+	if board.Secrecy.Restricted {
+		board.removeNonPublic()
 	}
-	return rest.Answer(b), nil
+	return rest.Answer(board), nil
 }
 
 // addGuidance sets b's timeline, next step and notice preview. It also clears b.May.Letters while the voting

@@ -19,13 +19,13 @@ import (
 // secret is in the answer.
 func TestCompression(t *testing.T) {
 	t.Parallel()
-	w := pollstest.NewVoting(t, func(o *servertest.Config) { o.TrustedProxies = []string{"127.0.0.1"} })
-	w.Prepare()
-	w.Enrol()
-	w.Freeze()
-	w.Begin()
-	code := `{"code":"` + codeOf(w, "0003") + `"}`
-	for _, tc := range []struct {
+	voting := pollstest.NewVoting(t, func(o *servertest.Config) { o.TrustedProxies = []string{"127.0.0.1"} })
+	voting.Prepare()
+	voting.Enrol()
+	voting.Freeze()
+	voting.Begin()
+	code := `{"code":"` + codeOf(voting, "0003") + `"}`
+	for _, test := range []struct {
 		name, method, path, body string
 		heads                    map[string]string
 		packed                   bool
@@ -77,18 +77,18 @@ func TestCompression(t *testing.T) {
 			heads:  map[string]string{"Accept-Encoding": "identity"},
 		},
 	} {
-		t.Run(tc.name, func(t *testing.T) {
-			r := httptest.NewRequestWithContext(t.Context(), tc.method, tc.path, strings.NewReader(tc.body))
+		t.Run(test.name, func(t *testing.T) {
+			r := httptest.NewRequestWithContext(t.Context(), test.method, test.path, strings.NewReader(test.body))
 			r.RemoteAddr = "127.0.0.1:1"
 			r.Header.Set("Accept-Encoding", "gzip, deflate, br")
 			r.Header.Set("Content-Type", "application/json")
-			for name, value := range tc.heads {
+			for name, value := range test.heads {
 				r.Header.Set(name, value)
 			}
 			rec := httptest.NewRecorder()
-			w.App.Server.Handler().ServeHTTP(rec, r)
+			voting.App.Server.Handler().ServeHTTP(rec, r)
 			require.Equal(t, http.StatusOK, rec.Code)
-			if !tc.packed {
+			if !test.packed {
 				require.Empty(t, rec.Header().Get("Content-Encoding"))
 				require.Contains(t, rec.Body.String(), servertest.PollNumber)
 				return

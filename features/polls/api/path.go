@@ -31,7 +31,7 @@ type NextStep struct {
 
 // buildTimeline returns a vote's steps with dates and states. imported is when the roll was imported, letters
 // whether all are printed.
-func buildTimeline(p ballot.Poll, deadlines []record.Deadline, imported *time.Time, letters bool) []PathStep {
+func buildTimeline(poll ballot.Poll, deadlines []record.Deadline, imported *time.Time, letters bool) []PathStep {
 	clock := func(name string) (from, until, state string) {
 		i := slices.IndexFunc(deadlines, func(d record.Deadline) bool { return d.Clock == name })
 		if i < 0 {
@@ -50,39 +50,39 @@ func buildTimeline(p ballot.Poll, deadlines []record.Deadline, imported *time.Ti
 	notice.From, notice.Until, noticed = clock("notice")
 	scheme := PathStep{Key: "scheme", Title: "方案", From: notice.From}
 	vote := PathStep{Key: "vote", Title: "表决"}
-	if p.Opens != nil && p.Closes != nil {
-		vote.From = calendar.DateOf(*p.Opens).String()
-		vote.Until = calendar.DateOf(procedure.LastMoment(*p.Closes)).String()
+	if poll.Opens != nil && poll.Closes != nil {
+		vote.From = calendar.DateOf(*poll.Opens).String()
+		vote.Until = calendar.DateOf(procedure.LastMoment(*poll.Closes)).String()
 	}
 	result := PathStep{Key: "result", Title: "结果"}
-	if p.Result != nil {
-		result.From = calendar.DateOf(p.Result.At).String()
+	if poll.Result != nil {
+		result.From = calendar.DateOf(poll.Result.At).String()
 	}
-	opened := p.State != ballot.Preparing
-	voted := (opened && p.State != ballot.Open) || p.Result != nil
+	opened := poll.State != ballot.Preparing
+	voted := (opened && poll.State != ballot.Open) || poll.Result != nil
 	steps := []struct {
 		PathStep
 		begun, done bool
 	}{
-		{PathStep: roll, begun: true, done: p.Frozen || (p.Roll > 0 && display.From != "")},
-		{PathStep: display, begun: display.From != "", done: p.Frozen},
-		{PathStep: scheme, begun: p.Frozen, done: notice.From != "" || opened},
+		{PathStep: roll, begun: true, done: poll.Frozen || (poll.Roll > 0 && display.From != "")},
+		{PathStep: display, begun: display.From != "", done: poll.Frozen},
+		{PathStep: scheme, begun: poll.Frozen, done: notice.From != "" || opened},
 		{PathStep: notice, begun: notice.From != "", done: noticed == "stopped" || opened},
 		// printed during the notice's period
-		{PathStep: PathStep{Key: "letters", Title: "信"}, begun: p.Opens != nil, done: letters || voted},
+		{PathStep: PathStep{Key: "letters", Title: "信"}, begun: poll.Opens != nil, done: letters || voted},
 		{PathStep: vote, begun: opened || noticed == "stopped", done: voted},
-		{PathStep: result, begun: voted, done: p.State == ballot.Final},
+		{PathStep: result, begun: voted, done: poll.State == ballot.Final},
 	}
 	path := make([]PathStep, 0, len(steps))
 	for _, s := range steps {
-		if s.Key == "letters" && p.Platform != "" {
+		if s.Key == "letters" && poll.Platform != "" {
 			continue // the platform asks its own voters
 		}
 		s.State = "todo"
 		switch {
 		case s.done:
 			s.State = "done"
-		case s.begun && p.State != ballot.Void:
+		case s.begun && poll.State != ballot.Void:
 			s.State = "now"
 		}
 		path = append(path, s.PathStep)

@@ -126,25 +126,25 @@ func (h *Handlers) documents() []document.Kind {
 // written to the audit log. load must refuse a session that may not print it, and return a conflict while it cannot be
 // printed at all. fill builds the items for a batch.
 func definePrintout[T any](
-	h *Handlers,
+	handlers *Handlers,
 	key, title, template string,
 	load func(context.Context, string) (loadedPoll, error),
 	fill func(context.Context, loadedPoll, ballot.VoterFilter, []ballot.Voter) ([]T, error),
 	sample T,
 ) document.Kind {
 	read := func(ctx context.Context, m loadedPoll, f ballot.VoterFilter, after string) (out printout[T], err error) {
-		voters, err := h.Store.Voters(ctx, m.poll.Number, f, after, int(m.poll.Voters))
+		voters, err := handlers.Store.Voters(ctx, m.poll.Number, f, after, int(m.poll.Voters))
 		if err != nil {
 			return out, err
 		}
 		if len(voters) == 0 {
 			return out, procedure.Conflictf("poll.nobody", "按这个条件没有要打印%s的人家。", title)
 		}
-		out.printedPoll, err = h.describePoll(ctx, m.poll)
+		out.printedPoll, err = handlers.describePoll(ctx, m.poll)
 		if err != nil {
 			return out, err
 		}
-		if err := h.Readings.Print(ctx, m.kase, title, ""); err != nil {
+		if err := handlers.Readings.Print(ctx, m.kase, title, ""); err != nil {
 			return out, err
 		}
 		out.ReadBy = describeWhoReadsChoices(m.poll)
@@ -197,7 +197,7 @@ func definePrintout[T any](
 				batch.Last = ballot.VoterNo(min(done+size, all), all)
 				d := document.Document[printout[T]]{
 					ID: strconv.Itoa(len(docs) + 1),
-					At: h.Clock.Now(),
+					At: handlers.Clock.Now(),
 					Data: func(ctx context.Context) (printout[T], error) {
 						return read(ctx, m, batch, ballot.VoterNo(done, all))
 					},

@@ -43,13 +43,13 @@ func sample(t *testing.T) ballot.Poll {
 // of Tuesday, 22 September 2026; five days more end on Sunday, and so on Monday the 28th.
 func TestProspects(t *testing.T) {
 	t.Parallel()
-	h := New(Deps{Reader: official{}})
+	handlers := New(Deps{Reader: official{}})
 	closes := time.Date(2026, 9, 22, 16, 0, 0, 0, time.UTC)
 	weight := func(n int64) rules.Weight { return rules.Weight{Heads: n, Area: n * 8_000} }
 	outside := func(p *ballot.Poll) { p.State, p.Platform = ballot.Preparing, "省平台" }
 	state := func(s ballot.PollState) func(*ballot.Poll) { return func(p *ballot.Poll) { p.State = s } }
 	final := func(p *ballot.Poll) { p.Revisable = false }
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		yes, no int64
 		web     int64
 		change  func(*ballot.Poll)
@@ -112,24 +112,24 @@ func TestProspects(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			p := sample(t)
 			p.Closes = &closes
-			if c.change != nil {
-				c.change(&p)
+			if test.change != nil {
+				test.change(&p)
 			}
-			totals := rules.Totals{Counting: rules.ByOwner, All: weight(12), Yes: weight(c.yes), No: weight(c.no)}
-			got, err := h.assessProspects(t.Context(), pollStanding{
+			totals := rules.Totals{Counting: rules.ByOwner, All: weight(12), Yes: weight(test.yes), No: weight(test.no)}
+			got, err := handlers.assessProspects(t.Context(), pollStanding{
 				p,
 				totals,
-				map[ballot.Channel]int64{ballot.Web: c.web, ballot.Paper: c.yes + c.no - c.web},
+				map[ballot.Channel]int64{ballot.Web: test.web, ballot.Paper: test.yes + test.no - test.web},
 			})
 			require.NoError(t, err)
-			require.Equal(t, c.chance, got.Chance)
-			require.Equal(t, c.certain, got.Certain)
-			require.Contains(t, got.Text, c.text)
+			require.Equal(t, test.chance, got.Chance)
+			require.Equal(t, test.certain, got.Certain)
+			require.Contains(t, got.Text, test.text)
 			latest := ""
 			if got.Latest != nil {
 				latest = got.Latest.Add(-time.Microsecond).In(calendar.Zone).Format(time.DateOnly)
 			}
-			require.Equal(t, c.latest, latest)
+			require.Equal(t, test.latest, latest)
 			require.Equal(t, p.State == ballot.Open, got.Until != nil)
 		})
 	}
@@ -137,11 +137,11 @@ func TestProspects(t *testing.T) {
 	verdict, err := rules.Judge(p.Rule, totals)
 	require.NoError(t, err)
 	p.State, p.Result = ballot.Counted, &ballot.Result{Totals: totals, Verdict: verdict}
-	got, err := h.assessProspects(t.Context(), pollStanding{p, totals, nil})
+	got, err := handlers.assessProspects(t.Context(), pollStanding{p, totals, nil})
 	require.NoError(t, err)
 	require.Equal(t, Prospects{Chance: "over", Text: "初步统计结果是参与未达规定比例，表决不成立，询异结束后确定。"}, got)
 	p.State = ballot.Final
-	got, err = h.assessProspects(t.Context(), pollStanding{p, totals, nil})
+	got, err = handlers.assessProspects(t.Context(), pollStanding{p, totals, nil})
 	require.NoError(t, err)
 	require.True(t, got.Certain)
 }

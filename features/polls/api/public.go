@@ -29,76 +29,76 @@ func (h *Handlers) Public(ctx context.Context, in *PollPath) (*rest.Reply[Public
 
 // loadPublicView returns the public data of a vote: its terms, its roll's fingerprint, its checkpoints and its result.
 func (h *Handlers) loadPublicView(ctx context.Context, number string) (PublicPoll, error) {
-	p, err := h.Store.Poll(ctx, number)
+	poll, err := h.Store.Poll(ctx, number)
 	if err != nil {
 		return PublicPoll{}, err
 	}
-	v := PublicPoll{
-		LegalKind: p.LegalKind,
-		State:     p.State,
-		Extended:  p.Extended,
-		Hidden:    p.Hidden,
-		Proxies:   p.Proxies,
-		Rule:      p.Rule,
-		Frozen:    p.Frozen,
-		Result:    p.PublicResult(),
+	publicPoll := PublicPoll{
+		LegalKind: poll.LegalKind,
+		State:     poll.State,
+		Extended:  poll.Extended,
+		Hidden:    poll.Hidden,
+		Proxies:   poll.Proxies,
+		Rule:      poll.Rule,
+		Frozen:    poll.Frozen,
+		Result:    poll.PublicResult(),
 		Now:       h.Clock.Now(),
-		counting:  p.Options.Counting,
-		platform:  identity.MaskCards(p.Platform),
-		Listed:    hasBallotList(p),
+		counting:  poll.Options.Counting,
+		platform:  identity.MaskCards(poll.Platform),
+		Listed:    hasBallotList(poll),
 	}
-	if v.PollHead, err = h.buildPollHead(ctx, p); err != nil {
-		return v, err
+	if publicPoll.PollHead, err = h.buildPollHead(ctx, poll); err != nil {
+		return publicPoll, err
 	}
-	if v.NoticeFacts, err = h.loadNoticeFacts(ctx, p); err != nil {
-		return v, err
+	if publicPoll.NoticeFacts, err = h.loadNoticeFacts(ctx, poll); err != nil {
+		return publicPoll, err
 	}
 	versions, err := h.Store.RollVersions(ctx, number)
 	if err != nil {
-		return v, err
+		return publicPoll, err
 	}
 	if len(versions) > 0 {
 		roll := versions[0]
 		roll.By = "" // the names of officials are not public
 		roll.Why = identity.MaskCards(roll.Why)
-		v.Roll = &roll
+		publicPoll.Roll = &roll
 	}
-	if v.Checkpoints, err = h.Store.LastCheckpoints(ctx, number, shownCheckpoints); err != nil {
-		return v, err
+	if publicPoll.Checkpoints, err = h.Store.LastCheckpoints(ctx, number, shownCheckpoints); err != nil {
+		return publicPoll, err
 	}
-	if v.Gaps, err = h.loadGaps(ctx, p); err != nil {
-		return v, err
+	if publicPoll.Gaps, err = h.loadGaps(ctx, poll); err != nil {
+		return publicPoll, err
 	}
-	for i := range v.Gaps {
-		v.Gaps[i].By = ""
-		v.Gaps[i].Reason = identity.MaskCards(v.Gaps[i].Reason)
+	for i := range publicPoll.Gaps {
+		publicPoll.Gaps[i].By = ""
+		publicPoll.Gaps[i].Reason = identity.MaskCards(publicPoll.Gaps[i].Reason)
 	}
-	if v.Verifier, err = ballot.VerifierOf(ctx, h.Secret, number); err != nil {
-		return v, err
+	if publicPoll.Verifier, err = ballot.VerifierOf(ctx, h.Secret, number); err != nil {
+		return publicPoll, err
 	}
-	if p.Result != nil {
-		v.Headline, v.Bars = v.Result.Headline(), publicBars(*v.Result)
-		v.ResultTitle = "初步统计结果"
-		if p.State == ballot.Final {
-			v.ResultTitle = "结果"
+	if poll.Result != nil {
+		publicPoll.Headline, publicPoll.Bars = publicPoll.Result.Headline(), publicBars(*publicPoll.Result)
+		publicPoll.ResultTitle = "初步统计结果"
+		if poll.State == ballot.Final {
+			publicPoll.ResultTitle = "结果"
 		}
 	}
-	if p.IsCountVoid() {
-		v.Headline = voidOutcome
-		v.Bars = nil
-		v.ResultTitle = "原计票结果（不作数）"
+	if poll.IsCountVoid() {
+		publicPoll.Headline = voidOutcome
+		publicPoll.Bars = nil
+		publicPoll.ResultTitle = "原计票结果（不作数）"
 	}
-	if c := p.Imported; c != nil && p.Result != nil {
-		v.Certified = &PublicCertified{
+	if c := poll.Imported; c != nil && poll.Result != nil {
+		publicPoll.Certified = &PublicCertified{
 			Platform: identity.MaskCards(c.Platform),
 			Document: identity.MaskCards(c.Document),
 			Totals:   c.Totals,
 		}
 	}
-	if isExportable(p) {
-		v.Export = rest.Path(ctx, urlpath.API+"/public/polls/"+url.PathEscape(number)+"/export")
+	if isExportable(poll) {
+		publicPoll.Export = rest.Path(ctx, urlpath.API+"/public/polls/"+url.PathEscape(number)+"/export")
 	}
-	return v, nil
+	return publicPoll, nil
 }
 
 // isExportable reports whether a vote has ballots to export: it is counted, and was not held on an official platform.

@@ -121,7 +121,7 @@ func (h *Handlers) CheckRoll(ctx context.Context, in *rollCheckInput) (*rest.Rep
 // workflow. It refuses a frozen roll, a report of CheckRoll that the user has not accepted, open questions, and bad
 // rows that the user has not chosen to skip.
 func (h *Handlers) ImportRoll(ctx context.Context, in *rollImportInput) (*rest.Reply[ballot.RollVersion], error) {
-	m, err := h.loadAsOrganiser(ctx, in.Number)
+	loaded, err := h.loadAsOrganiser(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
@@ -129,7 +129,7 @@ func (h *Handlers) ImportRoll(ctx context.Context, in *rollImportInput) (*rest.R
 	if err := rollImport.CheckAccepted(form.Accept); err != nil {
 		return nil, err
 	}
-	if m.poll.Frozen || m.poll.State != ballot.Preparing {
+	if loaded.poll.Frozen || loaded.poll.State != ballot.Preparing {
 		return nil, procedure.Errorf(
 			procedure.Conflict,
 			ballot.CodeRoll,
@@ -142,7 +142,7 @@ func (h *Handlers) ImportRoll(ctx context.Context, in *rollImportInput) (*rest.R
 	if err != nil {
 		return nil, err
 	}
-	file, err := h.readRoll(ctx, form.File, form.Answers, form.Add, m.poll)
+	file, err := h.readRoll(ctx, form.File, form.Answers, form.Add, loaded.poll)
 	if err != nil {
 		return nil, err
 	}
@@ -152,17 +152,17 @@ func (h *Handlers) ImportRoll(ctx context.Context, in *rollImportInput) (*rest.R
 	if len(file.Lines) == file.Kept {
 		return nil, procedure.Invalidf("roll.empty", "文件里没有可用的行，没有导入。")
 	}
-	count, err := ballot.CountVoters(file.Lines, m.poll.Options)
+	count, err := ballot.CountVoters(file.Lines, loaded.poll.Options)
 	if err != nil {
 		return nil, err
 	}
-	err = h.TableAnswers.SaveTableAnswers(ctx, m.poll.Unit, file.Remembered(), m.actor.Title(), h.Clock.Now())
+	err = h.TableAnswers.SaveTableAnswers(ctx, loaded.poll.Unit, file.Remembered(), loaded.actor.Title(), h.Clock.Now())
 	if err != nil {
 		return nil, err
 	}
 	next := 0
 	if file.Kept > 0 {
-		next = m.poll.Roll + 1
+		next = loaded.poll.Roll + 1
 	}
 	v, err := h.Store.AddRoll(ctx, in.Number, file.Lines, ballot.RollVersion{
 		Version:     next,
@@ -172,11 +172,11 @@ func (h *Handlers) ImportRoll(ctx context.Context, in *rollImportInput) (*rest.R
 		Total:       count.Total,
 		Excluded:    len(count.Excluded),
 		Why:         why,
-		By:          m.actor.Title(),
+		By:          loaded.actor.Title(),
 		At:          h.Clock.Now(),
 		Exposure:    count.Exposure,
 	})
-	if err == nil && v.Version > m.poll.Roll {
+	if err == nil && v.Version > loaded.poll.Roll {
 		h.signalRoll(ctx, in.Number)
 	}
 	return rest.Answer(v), err

@@ -141,8 +141,8 @@ func (h *Handlers) buildTallySheet(ctx context.Context, number string) (tallyShe
 	if err != nil {
 		return tallySheet{}, err
 	}
-	b := board.Body
-	p := board.Body.Poll
+	currentBoard := board.Body
+	poll := board.Body.Poll
 	r := board.Body.Poll.Result
 	if r == nil {
 		return tallySheet{}, procedure.Conflictf(ballot.CodeResult, "还没有计票。")
@@ -153,22 +153,22 @@ func (h *Handlers) buildTallySheet(ctx context.Context, number string) (tallyShe
 		Area:  t.Yes.Area + t.No.Area + t.Abstain.Area,
 	}
 	if r.AreasWithheld {
-		cast.Area = b.Turnout.Cast.Area
+		cast.Area = currentBoard.Turnout.Cast.Area
 	}
 	sheet := tallySheet{
-		LegalKind: legalKinds[p.LegalKind],
-		RuleTitle: p.Rule.Title,
-		Extended:  p.Extended,
+		LegalKind: legalKinds[poll.LegalKind],
+		RuleTitle: poll.Rule.Title,
+		Extended:  poll.Extended,
 		Counted:   formatDateTime(r.At),
-		Internal:  p.WithholdAreas && !r.AreasWithheld,
-		Heads:     headUnit(p.Options.Counting) + "数",
-		ByArea:    p.Options.Counting == rules.ByOwner,
+		Internal:  poll.WithholdAreas && !r.AreasWithheld,
+		Heads:     headUnit(poll.Options.Counting) + "数",
+		ByArea:    poll.Options.Counting == rules.ByOwner,
 		Rows:      slices.Insert(countRows(*r), 1, newCountRow("收回有效票", cast, t.All, false)),
 		Marks:     r.Marks(),
-		Outcome:   outcomeLabel(p),
+		Outcome:   outcomeLabel(poll),
 		Proof: fmt.Sprintf("清册第 %d 版，核对码 %s。账本 %s 条，根 %s。",
 			r.Roll, r.Print, rules.Thousands(r.Leaves), r.Root),
-		Printed: formatDateTime(b.Now),
+		Printed: formatDateTime(currentBoard.Now),
 	}
 	for _, test := range verdict.Tests {
 		sheet.Tests = append(sheet.Tests, tallyTest{
@@ -188,15 +188,15 @@ func (h *Handlers) buildTallySheet(ctx context.Context, number string) (tallyShe
 	if verdict.Art278 != nil {
 		sheet.Remarks = append(sheet.Remarks, verdict.Art278.Text)
 	}
-	if p.Imported != nil {
-		sheet.Remarks = append(sheet.Remarks, "本结果由 "+p.Imported.Platform+" 认证，证书 "+p.Imported.Document+"。")
+	if poll.Imported != nil {
+		sheet.Remarks = append(sheet.Remarks, "本结果由 "+poll.Imported.Platform+" 认证，证书 "+poll.Imported.Document+"。")
 	} else {
 		var channels []string
-		for _, c := range b.Channels {
+		for _, c := range currentBoard.Channels {
 			channels = append(channels, c.Label+" "+rules.Thousands(c.Ballots)+" 张")
 		}
 		sheet.Channels = strings.Join(channels, "，")
 	}
-	sheet.printedPoll, err = h.describePoll(ctx, p)
+	sheet.printedPoll, err = h.describePoll(ctx, poll)
 	return sheet, err
 }

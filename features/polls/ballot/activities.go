@@ -320,34 +320,34 @@ func (a *Activities) CountPoll(ctx context.Context, number string) (Tally, error
 // countAndSaveResult counts a poll, stores the result and returns its public summary. For a poll that is counted
 // already it returns the stored result.
 func (a *Activities) countAndSaveResult(ctx context.Context, number string) (Tally, error) {
-	p, err := a.Store.Poll(ctx, number)
+	poll, err := a.Store.Poll(ctx, number)
 	if err != nil {
 		return Tally{}, err
 	}
-	if p.Result != nil && p.State != Closed {
-		return p.PublicResult().Tally(), nil
+	if poll.Result != nil && poll.State != Closed {
+		return poll.PublicResult().Tally(), nil
 	}
-	if p.State == Closed && p.EntryUntil != nil {
+	if poll.State == Closed && poll.EntryUntil != nil {
 		if err := a.ClosePoll(ctx, number); err != nil {
 			return Tally{}, err
 		}
-		if p, err = a.Store.Poll(ctx, number); err != nil {
+		if poll, err = a.Store.Poll(ctx, number); err != nil {
 			return Tally{}, err
 		}
 	}
 	var t rules.Totals
 	switch {
-	case p.Imported != nil || p.State == Preparing:
-		if err := checkCertified(p); err != nil {
+	case poll.Imported != nil || poll.State == Preparing:
+		if err := checkCertified(poll); err != nil {
 			return Tally{}, err
 		}
-		t = p.Imported.Totals
+		t = poll.Imported.Totals
 	default:
 		if t, err = a.recount(ctx, number); err != nil {
 			return Tally{}, err
 		}
 	}
-	verdict, err := rules.Judge(p.Rule, t)
+	verdict, err := rules.Judge(poll.Rule, t)
 	if err != nil {
 		return Tally{}, err
 	}
@@ -358,7 +358,7 @@ func (a *Activities) countAndSaveResult(ctx context.Context, number string) (Tal
 	r := Result{
 		Totals:   t,
 		Verdict:  verdict,
-		Leaves:   p.Leaves,
+		Leaves:   poll.Leaves,
 		At:       a.Now(),
 		Late:     sheets.Late,
 		SetAside: sheets.SetAside,
@@ -377,8 +377,8 @@ func (a *Activities) countAndSaveResult(ctx context.Context, number string) (Tal
 	if len(last) > 0 {
 		r.Root = last[0].Root
 	}
-	p.Result = &r
-	return p.PublicResult().Tally(), a.Store.SaveResult(ctx, number, r)
+	poll.Result = &r
+	return poll.PublicResult().Tally(), a.Store.SaveResult(ctx, number, r)
 }
 
 // recount returns the totals counted from the ballots themselves, and fails if they differ from the running totals.

@@ -210,12 +210,12 @@ func chooseExportFormat(ctx context.Context, r Reader, p Poll) (string, error) {
 	return ExportFormat, nil
 }
 
-func newExportHeader(p Poll, checkpoints int, s Secret) (exportHeader, error) {
-	verifier, err := s.Verifier(Origin(p.Number))
+func newExportHeader(poll Poll, checkpoints int, s Secret) (exportHeader, error) {
+	verifier, err := s.Verifier(Origin(poll.Number))
 	if err != nil {
-		return exportHeader{}, fmt.Errorf("verifier of %s: %w", p.Number, err)
+		return exportHeader{}, fmt.Errorf("verifier of %s: %w", poll.Number, err)
 	}
-	r := p.Result
+	r := poll.Result
 	result := exportResult{
 		Totals:  r.Totals,
 		Outcome: r.Verdict.Outcome,
@@ -240,30 +240,30 @@ func newExportHeader(p Poll, checkpoints int, s Secret) (exportHeader, error) {
 	if r.Late > 0 {
 		late = &exportLate{From: r.Leaves - 1 - r.Late, Ballots: r.Late}
 	}
-	p = p.Masked()
+	poll = poll.Masked()
 	return exportHeader{
 		Format:        ExportFormat,
-		Number:        p.Number,
-		LegalKind:     p.LegalKind,
-		Title:         p.Title,
-		Question:      p.Question,
-		Estate:        p.Estate,
-		Rule:          p.Rule,
-		Options:       p.Options,
-		Revisable:     p.Revisable,
-		Proxies:       p.Proxies,
-		Roll:          exportRoll{Version: p.Roll, Fingerprint: r.Print, Voters: p.Voters, All: p.All},
-		Opens:         p.Opens.UTC(),
-		Closes:        p.Closes.UTC(),
-		Leaves:        p.Leaves,
+		Number:        poll.Number,
+		LegalKind:     poll.LegalKind,
+		Title:         poll.Title,
+		Question:      poll.Question,
+		Estate:        poll.Estate,
+		Rule:          poll.Rule,
+		Options:       poll.Options,
+		Revisable:     poll.Revisable,
+		Proxies:       poll.Proxies,
+		Roll:          exportRoll{Version: poll.Roll, Fingerprint: r.Print, Voters: poll.Voters, All: poll.All},
+		Opens:         poll.Opens.UTC(),
+		Closes:        poll.Closes.UTC(),
+		Leaves:        poll.Leaves,
 		Checkpoints:   checkpoints,
-		Origin:        Origin(p.Number),
+		Origin:        Origin(poll.Number),
 		Verifier:      verifier,
 		Result:        result,
 		AreasWithheld: r.AreasWithheld,
 		Late:          late,
 		SetAside:      r.SetAside,
-		Void:          p.IsCountVoid(),
+		Void:          poll.IsCountVoid(),
 	}, nil
 }
 

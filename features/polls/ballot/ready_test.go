@@ -22,7 +22,7 @@ func TestReady(t *testing.T) {
 	upheld := []ballot.Objection{{ID: "o2", Answered: &imported, Upheld: true}}
 	once := &ballot.Poll{Imported: &ballot.Certified{By: "a"}}
 	twice := &ballot.Poll{Imported: &ballot.Certified{By: "a", Second: "b"}}
-	for name, tc := range map[string]struct {
+	for name, test := range map[string]struct {
 		kept   kept
 		stage  procedure.Stage
 		answer procedure.Answer
@@ -151,17 +151,17 @@ func TestReady(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			tc.kept.poll = cmp.Or(tc.kept.poll, &ballot.Poll{})
-			option, ok := tc.stage.Option(tc.answer)
+			test.kept.poll = cmp.Or(test.kept.poll, &ballot.Poll{})
+			option, ok := test.stage.Option(test.answer)
 			require.True(t, ok)
-			err := ballot.CheckPrecondition(t.Context(), &tc.kept, "", option.Requires, tc.shown)
-			if tc.code == "" {
+			err := ballot.CheckPrecondition(t.Context(), &test.kept, "", option.Requires, test.shown)
+			if test.code == "" {
 				require.NoError(t, err)
 				return
 			}
 			var refusal *procedure.Error
 			require.ErrorAs(t, err, &refusal)
-			require.Equal(t, tc.code, refusal.Code)
+			require.Equal(t, test.code, refusal.Code)
 		})
 	}
 }

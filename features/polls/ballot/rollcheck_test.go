@@ -21,7 +21,7 @@ import (
 func TestBadLines(t *testing.T) {
 	t.Parallel()
 	long := strings.Repeat("长", 41)
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		change []string
 		column string
 		why    string
@@ -133,13 +133,13 @@ func TestBadLines(t *testing.T) {
 			why:    "不对应",
 		},
 	} {
-		rows := []row{owned("0001"), owned("0002", c.change...), owned("0003")}
+		rows := []row{owned("0001"), owned("0002", test.change...), owned("0003")}
 		for _, format := range []string{"csv", "xlsx"} {
 			report := read(t, "a."+format, filled(t, rules.ByOwner, format, rows...), rules.ByOwner)
 			if assert.NotEmpty(t, report.Bad, name+" "+format) {
 				bad := report.Bad[0]
-				assert.Equal(t, c.column, bad.Column, name)
-				assert.Contains(t, bad.Why, c.why, name)
+				assert.Equal(t, test.column, bad.Column, name)
+				assert.Contains(t, bad.Why, test.why, name)
 				assert.Len(t, report.Bad, 1, name+" %v", report.Bad)
 				assert.Equal(t, 3, bad.Row, name)
 				assert.Len(t, report.Lines, 2, name)

@@ -68,11 +68,11 @@ type layout struct {
 	at   [fields]int // the column of each field; -1: this roll has none
 }
 
-// newLayout returns the columns of a roll of owners, households or residents, and refuses any other c.
-func newLayout(c rules.Counting, limits Limits) (layout, error) {
+// newLayout returns the columns of a roll of owners, households or residents, and refuses any other counting.
+func newLayout(counting rules.Counting, limits Limits) (layout, error) {
 	all := commonColumns()
 	code, ids := &all[fieldCode], &all[fieldIDs]
-	switch c {
+	switch counting {
 	case rules.ByOwner:
 		addOwnerColumns(&all)
 	case rules.ByHousehold:
@@ -105,22 +105,22 @@ func newLayout(c rules.Counting, limits Limits) (layout, error) {
 			Like:     regexp.MustCompile(`^(人员|成员|家庭成员|住户)姓名$|^名字$`),
 		}
 	default:
-		return layout{}, refuse(procedure.Invalid, CodeRollCounting, "计票单位“%.20s”无效", string(c))
+		return layout{}, refuse(procedure.Invalid, CodeRollCounting, "计票单位“%.20s”无效", string(counting))
 	}
 	l := layout{
-		spec: table.Spec{Name: "清册", Code: "roll", Limits: limits, Partial: true, Everyone: c == rules.ByResident},
+		spec: table.Spec{Name: "清册", Code: "roll", Limits: limits, Partial: true, Everyone: counting == rules.ByResident},
 	}
 	l.spec.Opinions = []string{Yes.Label(), Abstain.Label(), "反对", "意见", "建议", "不参加", "放弃"}
 	for f, column := range all {
 		l.at[f] = -1
 		if column.Head != "" {
-			column.Shared = c != rules.ByResident && slices.Contains(homeFields, field(f))
+			column.Shared = counting != rules.ByResident && slices.Contains(homeFields, field(f))
 			l.at[f], l.spec.Columns = len(l.spec.Columns), append(l.spec.Columns, column)
 		}
 	}
 	l.spec.Subject = l.at[fieldNames]
 	l.spec.Place = []int{l.at[fieldBuilding], l.at[fieldStair], l.at[fieldAddress], l.at[fieldRoom]}
-	if c == rules.ByOwner {
+	if counting == rules.ByOwner {
 		l.spec.Standing = []string{"业主", "业主本人", "产权人", "权利人", "房主", householdHead}
 		l.spec.Unfit = isTenant
 		l.spec.Caution = "房屋不列入，总人数和总面积就少算这一处；业主换了人的，请改写成现在的业主。"

@@ -158,7 +158,7 @@ func TestWhoIsWho(t *testing.T) {
 		return owned(fmt.Sprintf("1-1-%d01", n),
 			append([]string{"楼层", fmt.Sprint(n), "房号", fmt.Sprintf("%d01", n), "业主姓名", name, "证件号码", id}, more...)...)
 	}
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		rows      []row
 		answer    string
 		questions int
@@ -268,19 +268,19 @@ func TestWhoIsWho(t *testing.T) {
 			heads:     1,
 		},
 	} {
-		report := brought(t, rules.ByOwner, c.answer, c.rows...)
+		report := brought(t, rules.ByOwner, test.answer, test.rows...)
 		assert.Empty(t, report.Bad, name)
-		assert.Len(t, report.Questions, c.questions, name)
+		assert.Len(t, report.Questions, test.questions, name)
 		voters := built(t, byOwner(rules.ExactSet), stored(t, report.Lines)...)
-		assert.Len(t, voters, c.heads, name)
-		if c.heads == 1 {
-			assert.Len(t, voters[0].Units, len(c.rows), name)
+		assert.Len(t, voters, test.heads, name)
+		if test.heads == 1 {
+			assert.Len(t, voters[0].Units, len(test.rows), name)
 			assert.Equal(t, name == "couples", voters[0].Speaker == "", name+": only joint owners have still to choose")
 		}
-		slices.Reverse(c.rows)
+		slices.Reverse(test.rows)
 		assert.Equal(t,
 			ballot.Fingerprint(report.Lines),
-			ballot.Fingerprint(brought(t, rules.ByOwner, c.answer, c.rows...).Lines),
+			ballot.Fingerprint(brought(t, rules.ByOwner, test.answer, test.rows...).Lines),
 			name+": in another order",
 		)
 	}

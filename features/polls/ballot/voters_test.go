@@ -111,7 +111,7 @@ func TestVoters(t *testing.T) {
 func TestSameBuyer(t *testing.T) {
 	t.Parallel()
 	key := func(l ballot.Line, k string) ballot.Line { return with(l, func(l *ballot.Line) { l.Buyer = k }) }
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		lines         []ballot.Line
 		exact, shared int
 	}{
@@ -161,8 +161,8 @@ func TestSameBuyer(t *testing.T) {
 			shared: 2,
 		},
 	} {
-		assert.Len(t, built(t, byOwner(rules.ExactSet), c.lines...), c.exact, name)
-		assert.Len(t, built(t, byOwner(rules.AnySharedOwner), c.lines...), c.shared, name)
+		assert.Len(t, built(t, byOwner(rules.ExactSet), test.lines...), test.exact, name)
+		assert.Len(t, built(t, byOwner(rules.AnySharedOwner), test.lines...), test.shared, name)
 	}
 }
 

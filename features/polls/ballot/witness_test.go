@@ -43,8 +43,8 @@ func (d memorySendings) SaveSending(_ context.Context, _ string, s ballot.Sent) 
 // until they have it.
 func TestWitnessesGetCheckpoints(t *testing.T) {
 	t.Parallel()
-	s := vote(t, 9)
-	k, d := checkpointer(s), memorySendings{s, map[string]ballot.Sent{}}
+	poll := vote(t, 9)
+	thisCheckpointer, d := checkpointer(poll), memorySendings{poll, map[string]ballot.Sent{}}
 	now := opens
 	var got []int64
 	var refuses error
@@ -69,8 +69,8 @@ func TestWitnessesGetCheckpoints(t *testing.T) {
 		require.Equal(t, want, got)
 	}
 	grow := func(i int) {
-		s.cast(i, ballot.Yes)
-		_, err := k.Checkpoint(t.Context(), number)
+		poll.cast(i, ballot.Yes)
+		_, err := thisCheckpointer.Checkpoint(t.Context(), number)
 		require.NoError(t, err)
 	}
 	round(0)
@@ -95,6 +95,6 @@ func TestWitnessesGetCheckpoints(t *testing.T) {
 	require.Zero(t, d.sent["街道"].Failures)
 
 	grow(3)
-	s.count(t, k)
+	poll.count(t, thisCheckpointer)
 	round(0, 1, 2, 3, 5)
 }

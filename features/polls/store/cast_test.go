@@ -82,11 +82,11 @@ func testPollClock(t *testing.T, b bundle) {
 	require.Equal(t, r.At, r2.At)
 }
 
-func testPollReceipt(t *testing.T, b bundle) {
+func testPollReceipt(t *testing.T, bundle bundle) {
 	ctx := t.Context()
-	openPoll(t, b, terms(poll), 3)
-	r := casts(t, b, web(poll, 3, ballot.No, "r"))
-	v, err := b.Voter(ctx, poll, "0003")
+	openPoll(t, bundle, terms(poll), 3)
+	r := casts(t, bundle, web(poll, 3, ballot.No, "r"))
+	v, err := bundle.Voter(ctx, poll, "0003")
 	require.NoError(t, err)
 	when := within(time.Time{})
 	text := ballot.LeafText(poll, v.Pseudonym, 1, ballot.No, v.Weight, ballot.Web, when, "cc278.special")
@@ -99,12 +99,12 @@ func testPollReceipt(t *testing.T, b bundle) {
 		Channel: ballot.Web,
 		At:      when.UTC(),
 	}, r)
-	leaf, err := b.LeafByTracker(ctx, poll, r.Tracker)
+	leaf, err := bundle.LeafByTracker(ctx, poll, r.Tracker)
 	require.NoError(t, err)
 	require.Equal(t, ballot.LeafRow{Text: text}, leaf)
-	_, err = b.LeafByTracker(ctx, poll, "0000000000000000")
+	_, err = bundle.LeafByTracker(ctx, poll, "0000000000000000")
 	storetest.Refused(t, err, ballot.CodeReceipt)
-	_, err = b.LeafByTracker(ctx, "XW-YZ-2026-002", r.Tracker)
+	_, err = bundle.LeafByTracker(ctx, "XW-YZ-2026-002", r.Tracker)
 	storetest.Refused(t, err, ballot.CodeReceipt)
 
 	for name, tc := range map[string]struct {
@@ -137,10 +137,10 @@ func testPollReceipt(t *testing.T, b bundle) {
 		c := web(poll, 1, ballot.Yes, "x")
 		tc.edit(&c)
 		t.Log(name)
-		refuses(t, b, c, tc.code)
+		refuses(t, bundle, c, tc.code)
 	}
-	casts(t, b, door(poll, 1, ballot.Yes, "x"))
-	exact(t, b, poll)
+	casts(t, bundle, door(poll, 1, ballot.Yes, "x"))
+	exact(t, bundle, poll)
 }
 
 // testPollAgain: the same request gives the same receipt whenever it comes, and no other ballot.
@@ -246,50 +246,50 @@ func testPollReplace(t *testing.T, b bundle) {
 }
 
 // testPollProxy: one person may stand for so many voters, counted by the ballots that count.
-func testPollProxy(t *testing.T, b bundle) {
+func testPollProxy(t *testing.T, bundle bundle) {
 	ctx := t.Context()
 	none := terms("XW-YZ-2026-002")
-	openPoll(t, b, none, 3)
+	openPoll(t, bundle, none, 3)
 	by := func(number string, voter int, agent, request string) ballot.Cast {
 		c := door(number, voter, ballot.Yes, request)
 		c.Proxy, c.Files = agent, append(c.Files, "mandate-"+number+request)
 		return c
 	}
-	refuses(t, b, by(none.Number, 1, "0002", "r"), ballot.CodeProxy)
+	refuses(t, bundle, by(none.Number, 1, "0002", "r"), ballot.CodeProxy)
 
 	some := terms(poll)
 	some.Proxies, some.Revisable = 2, true
-	openPoll(t, b, some, 11)
-	refuses(t, b, by(poll, 1, "0001", "r"), ballot.CodeProxy)
-	refuses(t, b, by(poll, 1, "０００１", "r"), ballot.CodeProxy)
-	refuses(t, b, by(poll, 1, "0999", "r"), ballot.CodeProxy)
+	openPoll(t, bundle, some, 11)
+	refuses(t, bundle, by(poll, 1, "0001", "r"), ballot.CodeProxy)
+	refuses(t, bundle, by(poll, 1, "０００１", "r"), ballot.CodeProxy)
+	refuses(t, bundle, by(poll, 1, "0999", "r"), ballot.CodeProxy)
 	three := []ballot.Cast{by(poll, 1, "示例-钱", "a"), by(poll, 2, " 示例-钱 ", "b"), by(poll, 3, "示例-钱", "c")}
 	for _, c := range three {
-		uploads(t, b, c)
+		uploads(t, bundle, c)
 	}
-	ends := b.Cast(ctx, three, within)
+	ends := bundle.Cast(ctx, three, within)
 	require.NoError(t, ends[0].Err)
 	require.NoError(t, ends[1].Err)
 	storetest.Refused(t, ends[2].Err, ballot.CodeProxy) // in the same transaction
-	refuses(t, b, by(poll, 3, "示例-钱", "d"), ballot.CodeProxy)
-	refuses(t, b, by(poll, 3, "示例－　钱", "written otherwise"), ballot.CodeProxy)
-	casts(t, b, by(poll, 3, "0004", "e"))
-	casts(t, b, web(poll, 4, ballot.Yes, "own")) // the agent's own ballot is none of these
+	refuses(t, bundle, by(poll, 3, "示例-钱", "d"), ballot.CodeProxy)
+	refuses(t, bundle, by(poll, 3, "示例－　钱", "written otherwise"), ballot.CodeProxy)
+	casts(t, bundle, by(poll, 3, "0004", "e"))
+	casts(t, bundle, web(poll, 4, ballot.Yes, "own")) // the agent's own ballot is none of these
 
 	// A mandate is written.
 	bare := by(poll, 11, "示例-周", "bare")
 	bare.Files = bare.Files[:1]
-	refuses(t, b, bare, ballot.CodeProxy)
+	refuses(t, bundle, bare, ballot.CodeProxy)
 	onPaper := sheet(poll, 11, ballot.Yes, reader1, "paper 1")
 	onPaper.Proxy = "示例-周"
-	_, _, err := b.EnterSheet(ctx, onPaper, within)
+	_, _, err := bundle.EnterSheet(ctx, onPaper, within)
 	require.NoError(t, err)
 	onPaper.By, onPaper.Request = reader2, "paper 2"
-	_, _, err = b.EnterSheet(ctx, onPaper, within)
+	_, _, err = bundle.EnterSheet(ctx, onPaper, within)
 	storetest.Refused(t, err, ballot.CodeProxy)
 	onPaper.Files = []string{"mandate of 9"}
-	uploads(t, b, onPaper)
-	_, receipt, err := b.EnterSheet(ctx, onPaper, within)
+	uploads(t, bundle, onPaper)
+	_, receipt, err := bundle.EnterSheet(ctx, onPaper, within)
 	require.NoError(t, err)
 	require.NotNil(t, receipt)
 
@@ -299,13 +299,13 @@ func testPollProxy(t *testing.T, b bundle) {
 		c.Proxy = agent
 		return c
 	}
-	casts(t, b, webBy(5, "示例-孙", "f"))
-	casts(t, b, webBy(6, "示例-孙", "g"))
-	casts(t, b, webBy(6, "示例-孙", "h"))
-	refuses(t, b, webBy(7, "示例-孙", "i"), ballot.CodeProxy)
-	casts(t, b, web(poll, 5, ballot.Yes, "j"))
-	casts(t, b, webBy(7, "示例-孙", "i"))
-	ends = b.Cast(ctx, []ballot.Cast{
+	casts(t, bundle, webBy(5, "示例-孙", "f"))
+	casts(t, bundle, webBy(6, "示例-孙", "g"))
+	casts(t, bundle, webBy(6, "示例-孙", "h"))
+	refuses(t, bundle, webBy(7, "示例-孙", "i"), ballot.CodeProxy)
+	casts(t, bundle, web(poll, 5, ballot.Yes, "j"))
+	casts(t, bundle, webBy(7, "示例-孙", "i"))
+	ends = bundle.Cast(ctx, []ballot.Cast{
 		webBy(8, "示例-李", "k"),
 		web(poll, 8, ballot.Yes, "l"),
 		webBy(9, "示例-李", "m"),
@@ -314,20 +314,20 @@ func testPollProxy(t *testing.T, b bundle) {
 	for _, end := range ends {
 		require.NoError(t, end.Err, "in one transaction too")
 	}
-	exact(t, b, poll)
+	exact(t, bundle, poll)
 }
 
 // testPollSheets: a paper ballot is read by two people, and counts when they read the same.
-func testPollSheets(t *testing.T, b bundle) {
+func testPollSheets(t *testing.T, bundle bundle) {
 	ctx := t.Context()
-	openPoll(t, b, terms(poll), 10)
+	openPoll(t, bundle, terms(poll), 10)
 	enter := func(
 		voter int, choice ballot.Choice, by procedure.Actor, request string,
 	) (ballot.Sheet, *ballot.Receipt, error) {
 		c := sheet(poll, voter, choice, by, request)
 		c.Files = []string{"scan " + request}
-		uploads(t, b, c)
-		return b.EnterSheet(ctx, c, within)
+		uploads(t, bundle, c)
+		return bundle.EnterSheet(ctx, c, within)
 	}
 	is := func(want ballot.SheetState) func(ballot.Sheet, *ballot.Receipt, error) *ballot.Receipt {
 		return func(s ballot.Sheet, r *ballot.Receipt, err error) *ballot.Receipt {
@@ -349,7 +349,7 @@ func testPollSheets(t *testing.T, b bundle) {
 	refused(ballot.CodeSheet)(enter(1, ballot.Yes, reader1, "b"))
 	refused(ballot.CodeSheet)(enter(1, ballot.No, reader1, "b"))
 	refused(ballot.CodeAgain)(enter(1, ballot.No, reader1, "a"))
-	require.Zero(t, exact(t, b, poll).Yes, "one reading counts nothing")
+	require.Zero(t, exact(t, bundle, poll).Yes, "one reading counts nothing")
 	r := is(ballot.SheetCounted)(enter(1, ballot.Yes, reader2, "c"))
 	require.Equal(t, r, is(ballot.SheetCounted)(enter(1, ballot.Yes, reader2, "c")))
 	require.Equal(t, r, is(ballot.SheetCounted)(enter(1, ballot.Yes, reader1, "a")),
@@ -360,7 +360,7 @@ func testPollSheets(t *testing.T, b bundle) {
 	is(ballot.SheetOnce)(enter(2, ballot.Yes, reader1, "e"))
 	is(ballot.SheetDifferent)(enter(2, ballot.No, reader2, "f"))
 	is(ballot.SheetDifferent)(enter(2, ballot.No, reader2, "f"))
-	require.Zero(t, exact(t, b, poll).No)
+	require.Zero(t, exact(t, bundle, poll).No)
 	is(ballot.SheetOnce)(enter(2, ballot.No, reader2, "g"))
 	refused(ballot.CodeSheet)(enter(2, ballot.No, reader2, "h"))
 	is(ballot.SheetOnce)(enter(2, ballot.Yes, reader1, "e")) // a late retry is no new reading
@@ -370,27 +370,27 @@ func testPollSheets(t *testing.T, b bundle) {
 	refused(ballot.CodeSheet)(enter(4, ballot.Yes, procedure.Actor{Name: "谁"}, "l"))
 	refused(ballot.CodeVoter)(enter(99, ballot.Yes, reader1, "m"))
 	refused(ballot.CodeChoice)(enter(4, "maybe", reader1, "n"))
-	all, err := b.Sheets(ctx, poll, "", "", 10)
+	all, err := bundle.Sheets(ctx, poll, "", "", 10)
 	require.NoError(t, err)
 	require.Len(t, all, 3)
 	require.Len(t, all[1].Past, 2, "readings that differed are kept")
 	require.Equal(t, []string{"scan e", "scan f", "scan g", "scan i"}, all[1].Files)
-	once, err := b.Sheets(ctx, poll, ballot.SheetOnce, "", 10)
+	once, err := bundle.Sheets(ctx, poll, ballot.SheetOnce, "", 10)
 	require.NoError(t, err)
 	require.Equal(t, all[2:], once)
-	rest, err := b.Sheets(ctx, poll, "", "0001", 1)
+	rest, err := bundle.Sheets(ctx, poll, "", "0001", 1)
 	require.NoError(t, err)
 	require.Equal(t, all[1:2], rest)
 
 	// Between the readings the voter votes on the web: the paper replaces it by the signed list only.
 	is(ballot.SheetOnce)(enter(5, ballot.Yes, reader1, "o"))
-	casts(t, b, web(poll, 5, ballot.No, "p"))
+	casts(t, bundle, web(poll, 5, ballot.No, "p"))
 	refused(ballot.CodeVoted)(enter(5, ballot.Yes, reader2, "q"))
 	c := sheet(poll, 5, ballot.Yes, reader2, "r")
 	c.Signed = "签字清单-1"
-	uploads(t, b, c)
-	is(ballot.SheetCounted)(b.EnterSheet(ctx, c, within))
-	totals := exact(t, b, poll)
+	uploads(t, bundle, c)
+	is(ballot.SheetCounted)(bundle.EnterSheet(ctx, c, within))
+	totals := exact(t, bundle, poll)
 	require.EqualValues(t, 2, totals.Yes.Heads)
 	require.EqualValues(t, 1, totals.No.Heads)
 	require.Zero(t, totals.Abstain)

@@ -28,17 +28,17 @@ func sameCertificateAndTotals(a, b ballot.Certified) bool {
 // have entered the same; a third person may settle a disagreement. Until then the first person may correct the entry. A
 // differing entry by another person is stored, yet a refusal is returned. A confirmed result cannot be changed. The
 // audit log keeps each entry.
-func (w *Writer) SaveCertified(ctx context.Context, number string, c ballot.Certified) error {
-	if err := db.CheckText(c.Platform, c.Document, c.File, c.By, c.Second); err != nil {
+func (w *Writer) SaveCertified(ctx context.Context, number string, certified ballot.Certified) error {
+	if err := db.CheckText(certified.Platform, certified.Document, certified.File, certified.By, certified.Second); err != nil {
 		return err
 	}
-	if c.Platform == "" || c.Document == "" || c.By == "" || c.By == c.Second {
+	if certified.Platform == "" || certified.Document == "" || certified.By == "" || certified.By == certified.Second {
 		return db.Invalid(ballot.CodeResult, "须写明平台、证明编号和录入人，复核须由另一人")
 	}
 	var differs error // returned once its audit entry is committed
-	err := w.changePoll(ctx, number, func(tx *gorm.DB, p *pollRow) error {
+	err := w.changePoll(ctx, number, func(tx *gorm.DB, row *pollRow) error {
 		differs = nil
-		terms, err := p.terms()
+		terms, err := row.terms()
 		if err != nil {
 			return err
 		}
@@ -51,26 +51,26 @@ func (w *Writer) SaveCertified(ctx context.Context, number string, c ballot.Cert
 				What:    what,
 				Thing:   number,
 				Name:    terms.Title,
-				Changes: describeCertified(c),
+				Changes: describeCertified(certified),
 			})
 		}
 		what := "录入认证结果"
-		if p.Certified != "" {
-			old, err := db.Decode[certifiedEntries](p.Certified)
+		if row.Certified != "" {
+			old, err := db.Decode[certifiedEntries](row.Certified)
 			if err != nil {
 				return err
 			}
-			if d := old.Differing; d != nil && sameCertificateAndTotals(*d, c) && c.By != d.By && c.By != old.By {
+			if d := old.Differing; d != nil && sameCertificateAndTotals(*d, certified) && certified.By != d.By && certified.By != old.By {
 				old.Certified = *d
 			}
-			same := sameCertificateAndTotals(old.Certified, c)
+			same := sameCertificateAndTotals(old.Certified, certified)
 			switch {
-			case same && (old.Second != "" || (c.By == old.By && c.File == old.File)):
+			case same && (old.Second != "" || (certified.By == old.By && certified.File == old.File)):
 				return nil
 			case old.Second != "":
 				return db.Conflict(ballot.CodeResult, "表决 %s 已有经复核的平台结果，不可更改。两人都录错了的，"+
 					"请运行监控在结果确定以前终止办件，重新发起以后再录", number)
-			case c.By == old.By:
+			case certified.By == old.By:
 				what = "改正认证结果"
 			case !same:
 				differs = procedure.Errorf(
@@ -79,11 +79,11 @@ func (w *Writer) SaveCertified(ctx context.Context, number string, c ballot.Cert
 					"您录入的与第一人录入的不同。请两人一起核对认证文件；由第一人改正后，您再录入一次。"+
 						"第一人不在的，请第三个人再录一遍：有两人一致即有效。",
 				)
-				old.Differing = &c
-				if p.Certified, err = db.Encode(old); err != nil {
+				old.Differing = &certified
+				if row.Certified, err = db.Encode(old); err != nil {
 					return err
 				}
-				if err := core.Attach(tx, number, []string{c.File}); err != nil {
+				if err := core.Attach(tx, number, []string{certified.File}); err != nil {
 					return err
 				}
 				return audit("复核认证结果不一致")
@@ -91,20 +91,20 @@ func (w *Writer) SaveCertified(ctx context.Context, number string, c ballot.Cert
 				if err := record.CheckSecond(ctx, record.Act{User: old.By}); err != nil {
 					return err
 				}
-				old.Second = c.By
-				if p.Certified, err = db.Encode(old.Certified); err != nil {
+				old.Second = certified.By
+				if row.Certified, err = db.Encode(old.Certified); err != nil {
 					return err
 				}
 				return audit("复核认证结果")
 			}
 		}
-		if p.Result != "" || p.State == string(ballot.Void) {
+		if row.Result != "" || row.State == string(ballot.Void) {
 			return db.Conflict(ballot.CodeResult, "表决 %s 已有结果或已作废，不能导入平台结果", number)
 		}
-		if err := core.Attach(tx, number, []string{c.File}); err != nil {
+		if err := core.Attach(tx, number, []string{certified.File}); err != nil {
 			return err
 		}
-		if p.Certified, err = db.Encode(c); err != nil {
+		if row.Certified, err = db.Encode(certified); err != nil {
 			return err
 		}
 		return audit(what)

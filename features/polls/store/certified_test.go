@@ -11,12 +11,12 @@ import (
 	"gongzhi/store/storetest"
 )
 
-func testPollCertified(t *testing.T, b bundle) {
+func testPollCertified(t *testing.T, bundle bundle) {
 	ctx := t.Context()
 	outside := terms(poll)
 	outside.Platform = "省业主决策平台"
-	frozenPoll(t, b, outside, 4)
-	c := ballot.Certified{
+	frozenPoll(t, bundle, outside, 4)
+	certified := ballot.Certified{
 		Platform: "省业主决策平台",
 		Document: "2026-1",
 		File:     "f1",
@@ -27,53 +27,53 @@ func testPollCertified(t *testing.T, b bundle) {
 			Yes:      rules.Weight{Heads: 4, Area: 40_000},
 		},
 	}
-	storetest.Refused(t, b.SaveCertified(ctx, poll, c), record.CodeAttachment)
-	uploads(t, b, ballot.Cast{By: reader1, Files: []string{"f1"}})
-	alone := c
-	alone.Second = c.By
-	storetest.Refused(t, b.SaveCertified(ctx, poll, alone), ballot.CodeResult)
-	typo := c
+	storetest.Refused(t, bundle.SaveCertified(ctx, poll, certified), record.CodeAttachment)
+	uploads(t, bundle, ballot.Cast{By: reader1, Files: []string{"f1"}})
+	alone := certified
+	alone.Second = certified.By
+	storetest.Refused(t, bundle.SaveCertified(ctx, poll, alone), ballot.CodeResult)
+	typo := certified
 	typo.Totals.Yes.Heads = 3
-	require.NoError(t, b.SaveCertified(ctx, poll, typo))
-	file, err := b.Attachment(ctx, "f1")
+	require.NoError(t, bundle.SaveCertified(ctx, poll, typo))
+	file, err := bundle.Attachment(ctx, "f1")
 	require.NoError(t, err)
 	require.Equal(t, poll, file.Case, "whoever sees the case sees the certificate")
 	require.False(t, file.Ballot)
-	require.NoError(t, b.SaveCertified(ctx, poll, c), "until it is confirmed it may be entered anew")
-	require.NoError(t, b.SaveCertified(ctx, poll, c))
+	require.NoError(t, bundle.SaveCertified(ctx, poll, certified), "until it is confirmed it may be entered anew")
+	require.NoError(t, bundle.SaveCertified(ctx, poll, certified))
 	imported := func() ballot.Certified {
-		p, err := b.Poll(ctx, poll)
+		p, err := bundle.Poll(ctx, poll)
 		require.NoError(t, err)
 		return *p.Imported
 	}
-	require.Equal(t, c, imported(), "the same person again confirms nothing")
-	c.By = "he"
-	require.NoError(t, b.SaveCertified(ctx, poll, c))
+	require.Equal(t, certified, imported(), "the same person again confirms nothing")
+	certified.By = "he"
+	require.NoError(t, bundle.SaveCertified(ctx, poll, certified))
 	require.Equal(t, "ye", imported().By)
 	require.Equal(t, "he", imported().Second)
-	storetest.Refused(t, b.SaveCertified(ctx, poll, typo), ballot.CodeResult)
-	require.NoError(t, b.SaveResult(ctx, poll, ballot.Result{Totals: c.Totals, Roll: 1, At: closes}))
-	storetest.Refused(t, b.SaveCertified(ctx, poll, typo), ballot.CodeResult)
-	require.NoError(t, b.FinishPoll(ctx, poll))
+	storetest.Refused(t, bundle.SaveCertified(ctx, poll, typo), ballot.CodeResult)
+	require.NoError(t, bundle.SaveResult(ctx, poll, ballot.Result{Totals: certified.Totals, Roll: 1, At: closes}))
+	storetest.Refused(t, bundle.SaveCertified(ctx, poll, typo), ballot.CodeResult)
+	require.NoError(t, bundle.FinishPoll(ctx, poll))
 
 	// The author of a wrong first entry is away: two others settle it.
 	outside.Number = "XW-BJ-2026-776"
-	frozenPoll(t, b, outside, 4)
-	uploads(t, b, ballot.Cast{By: reader1, Files: []string{"f2"}})
-	typo.File, c.File = "f2", "f2"
-	require.NoError(t, b.SaveCertified(ctx, outside.Number, typo))
+	frozenPoll(t, bundle, outside, 4)
+	uploads(t, bundle, ballot.Cast{By: reader1, Files: []string{"f2"}})
+	typo.File, certified.File = "f2", "f2"
+	require.NoError(t, bundle.SaveCertified(ctx, outside.Number, typo))
 	for range 2 {
-		storetest.Refused(t, b.SaveCertified(ctx, outside.Number, c), ballot.CodeResult)
+		storetest.Refused(t, bundle.SaveCertified(ctx, outside.Number, certified), ballot.CodeResult)
 	}
-	c.By = "lu"
-	require.NoError(t, b.SaveCertified(ctx, outside.Number, c))
-	settled, err := b.Poll(ctx, outside.Number)
+	certified.By = "lu"
+	require.NoError(t, bundle.SaveCertified(ctx, outside.Number, certified))
+	settled, err := bundle.Poll(ctx, outside.Number)
 	require.NoError(t, err)
-	c.By, c.Second = "he", "lu"
-	require.Equal(t, c, *settled.Imported)
+	certified.By, certified.Second = "he", "lu"
+	require.Equal(t, certified, *settled.Imported)
 
 	// Where the ballots are cast here, nothing from outside takes their place.
 	here := terms("XW-BJ-2026-777")
-	frozenPoll(t, b, here, 4)
-	storetest.Refused(t, b.SaveCertified(ctx, here.Number, c), ballot.CodeResult)
+	frozenPoll(t, bundle, here, 4)
+	storetest.Refused(t, bundle.SaveCertified(ctx, here.Number, certified), ballot.CodeResult)
 }

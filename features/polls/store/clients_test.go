@@ -19,13 +19,13 @@ import (
 )
 
 // testPollClients: forty clients hand in ballots of the same 500 voters on all channels, and send each one twice.
-func testPollClients(t *testing.T, b bundle) {
+func testPollClients(t *testing.T, bundle bundle) {
 	for i, revisable := range []bool{false, true} {
 		free := terms(fmt.Sprintf("XW-YZ-2026-%03d", i+1))
 		free.Revisable = revisable
-		openPoll(t, b, free, 500)
-		uploads(t, b, ballot.Cast{By: reader1, Files: []string{"photo of " + free.Number}})
-		box := &ballot.Box{Store: b.pollStore, Clock: within}
+		openPoll(t, bundle, free, 500)
+		uploads(t, bundle, ballot.Cast{By: reader1, Files: []string{"photo of " + free.Number}})
+		box := &ballot.Box{Store: bundle.pollStore, Clock: within}
 		seed := rand.Uint64()
 		t.Logf("seed %d", seed)
 		var mu sync.Mutex
@@ -41,7 +41,7 @@ func testPollClients(t *testing.T, b bundle) {
 						[]ballot.Choice{ballot.Yes, ballot.No, ballot.Abstain}[r.IntN(3)],
 						fmt.Sprintf("%d of %d", try, client),
 					)
-					receipt, err := clientCasts(t.Context(), b, box, c, r.IntN(6))
+					receipt, err := clientCasts(t.Context(), bundle, box, c, r.IntN(6))
 					var refusal *procedure.Error
 					switch {
 					case err == nil:
@@ -59,9 +59,9 @@ func testPollClients(t *testing.T, b bundle) {
 		require.NoError(t, g.Wait())
 		box.Wait()
 
-		totals := exact(t, b, free.Number)
+		totals := exact(t, bundle, free.Number)
 		cast := totals.Yes.Heads + totals.No.Heads + totals.Abstain.Heads
-		p, err := b.Poll(t.Context(), free.Number)
+		p, err := bundle.Poll(t.Context(), free.Number)
 		require.NoError(t, err)
 		require.EqualValues(t, len(accepted), p.Leaves, "each receipt has its leaf, and there are no others")
 		require.Greater(t, cast, int64(300))
@@ -70,7 +70,7 @@ func testPollClients(t *testing.T, b bundle) {
 		} else {
 			require.Greater(t, p.Leaves, cast)
 		}
-		leaves, err := b.Leaves(t.Context(), free.Number, 0, len(accepted))
+		leaves, err := bundle.Leaves(t.Context(), free.Number, 0, len(accepted))
 		require.NoError(t, err)
 		for _, leaf := range leaves {
 			require.Equal(t, accepted[ballot.Tracker(leaf.Text)].Leaf, leaf.Text)

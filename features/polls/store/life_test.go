@@ -61,95 +61,95 @@ func testPollCorrection(t *testing.T, b bundle) {
 	require.Equal(t, want, correct().Terms)
 }
 
-func testPollLife(t *testing.T, b bundle) {
+func testPollLife(t *testing.T, bundle bundle) {
 	ctx := t.Context()
-	_, err := b.Poll(ctx, poll)
+	_, err := bundle.Poll(ctx, poll)
 	storetest.Refused(t, err, ballot.CodePoll)
-	storetest.Refused(t, b.OpenPoll(ctx, poll, opens, closes), ballot.CodePoll)
+	storetest.Refused(t, bundle.OpenPoll(ctx, poll, opens, closes), ballot.CodePoll)
 
-	require.NoError(t, b.PreparePoll(ctx, terms(poll)))
-	require.NoError(t, b.PreparePoll(ctx, terms(poll)), "the same terms again")
+	require.NoError(t, bundle.PreparePoll(ctx, terms(poll)))
+	require.NoError(t, bundle.PreparePoll(ctx, terms(poll)), "the same terms again")
 	other := terms(poll)
 	other.Hidden = true
-	storetest.Refused(t, b.PreparePoll(ctx, other), ballot.CodeTerms)
-	storetest.Refused(t, b.OpenPoll(ctx, poll, opens, closes), ballot.CodeRoll)
-	storetest.Refused(t, b.AnnouncePoll(ctx, poll, opens, closes), ballot.CodeRoll)
-	_, err = b.ClosePoll(ctx, poll, at(closes))
+	storetest.Refused(t, bundle.PreparePoll(ctx, other), ballot.CodeTerms)
+	storetest.Refused(t, bundle.OpenPoll(ctx, poll, opens, closes), ballot.CodeRoll)
+	storetest.Refused(t, bundle.AnnouncePoll(ctx, poll, opens, closes), ballot.CodeRoll)
+	_, err = bundle.ClosePoll(ctx, poll, at(closes))
 	storetest.Refused(t, err, ballot.CodeNotOpen)
 
-	frozenPoll(t, b, terms(poll), 10)
-	storetest.Refused(t, b.OpenPoll(ctx, poll, closes, opens), ballot.CodeTerms)
-	storetest.Refused(t, b.ExtendPoll(ctx, poll, 1, closes), ballot.CodeNotOpen)
-	storetest.Refused(t, b.AnnouncePoll(ctx, poll, closes, opens), ballot.CodeTerms)
-	require.NoError(t, b.AnnouncePoll(ctx, poll, opens, closes))
-	announced, err := b.Poll(ctx, poll)
+	frozenPoll(t, bundle, terms(poll), 10)
+	storetest.Refused(t, bundle.OpenPoll(ctx, poll, closes, opens), ballot.CodeTerms)
+	storetest.Refused(t, bundle.ExtendPoll(ctx, poll, 1, closes), ballot.CodeNotOpen)
+	storetest.Refused(t, bundle.AnnouncePoll(ctx, poll, closes, opens), ballot.CodeTerms)
+	require.NoError(t, bundle.AnnouncePoll(ctx, poll, opens, closes))
+	announced, err := bundle.Poll(ctx, poll)
 	require.NoError(t, err)
 	require.Equal(t, ballot.Preparing, announced.State, "announced is not open")
 	require.True(t, announced.Opens.Equal(opens) && announced.Closes.Equal(closes))
 	for range 2 {
-		require.NoError(t, b.OpenPoll(ctx, poll, opens, closes))
-		require.NoError(t, b.AnnouncePoll(ctx, poll, opens, closes), "a retry that comes late changes nothing")
+		require.NoError(t, bundle.OpenPoll(ctx, poll, opens, closes))
+		require.NoError(t, bundle.AnnouncePoll(ctx, poll, opens, closes), "a retry that comes late changes nothing")
 	}
-	storetest.Refused(t, b.AnnouncePoll(ctx, poll, opens, closes.Add(time.Hour)), ballot.CodeTerms)
-	storetest.Refused(t, b.OpenPoll(ctx, poll, opens, closes.Add(time.Hour)), ballot.CodeTerms)
-	p, err := b.Poll(ctx, poll)
+	storetest.Refused(t, bundle.AnnouncePoll(ctx, poll, opens, closes.Add(time.Hour)), ballot.CodeTerms)
+	storetest.Refused(t, bundle.OpenPoll(ctx, poll, opens, closes.Add(time.Hour)), ballot.CodeTerms)
+	thisPoll, err := bundle.Poll(ctx, poll)
 	require.NoError(t, err)
-	require.Equal(t, ballot.Open, p.State)
-	require.Equal(t, terms(poll), p.Terms)
-	require.True(t, p.Opens.Equal(opens) && p.Closes.Equal(closes))
-	require.EqualValues(t, 10, p.Voters)
-	require.Equal(t, 1, p.Roll)
+	require.Equal(t, ballot.Open, thisPoll.State)
+	require.Equal(t, terms(poll), thisPoll.Terms)
+	require.True(t, thisPoll.Opens.Equal(opens) && thisPoll.Closes.Equal(closes))
+	require.EqualValues(t, 10, thisPoll.Voters)
+	require.Equal(t, 1, thisPoll.Roll)
 
-	storetest.Refused(t, b.ExtendPoll(ctx, poll, 1, closes), ballot.CodeTerms)
-	storetest.Refused(t, b.ExtendPoll(ctx, poll, 2, closes.Add(time.Hour)), ballot.CodeTerms)
+	storetest.Refused(t, bundle.ExtendPoll(ctx, poll, 1, closes), ballot.CodeTerms)
+	storetest.Refused(t, bundle.ExtendPoll(ctx, poll, 2, closes.Add(time.Hour)), ballot.CodeTerms)
 	later := closes.AddDate(0, 0, 10)
-	require.NoError(t, b.ExtendPoll(ctx, poll, 1, later))
-	require.NoError(t, b.ExtendPoll(ctx, poll, 1, later.AddDate(0, 0, 10)), "each extension is carried out once")
-	require.NoError(t, b.OpenPoll(ctx, poll, opens, closes), "a retry that comes late changes nothing")
-	p, err = b.Poll(ctx, poll)
+	require.NoError(t, bundle.ExtendPoll(ctx, poll, 1, later))
+	require.NoError(t, bundle.ExtendPoll(ctx, poll, 1, later.AddDate(0, 0, 10)), "each extension is carried out once")
+	require.NoError(t, bundle.OpenPoll(ctx, poll, opens, closes), "a retry that comes late changes nothing")
+	thisPoll, err = bundle.Poll(ctx, poll)
 	require.NoError(t, err)
-	require.True(t, p.Closes.Equal(later))
+	require.True(t, thisPoll.Closes.Equal(later))
 
-	casts(t, b, web(poll, 1, ballot.Yes, "r1"))
-	require.NoError(t, b.MarkSigned(ctx, poll, "0002", within))
-	_, err = b.ClosePoll(ctx, poll, at(later.Add(-time.Microsecond)))
+	casts(t, bundle, web(poll, 1, ballot.Yes, "r1"))
+	require.NoError(t, bundle.MarkSigned(ctx, poll, "0002", within))
+	_, err = bundle.ClosePoll(ctx, poll, at(later.Add(-time.Microsecond)))
 	storetest.Refused(t, err, ballot.CodeEarly)
 	result := ballot.Result{Roll: 1, Leaves: 2, Root: "00", Print: "print", At: later}
-	storetest.Refused(t, b.SaveResult(ctx, poll, result), ballot.CodeResult)
-	first, err := b.ClosePoll(ctx, poll, at(later))
+	storetest.Refused(t, bundle.SaveResult(ctx, poll, result), ballot.CodeResult)
+	first, err := bundle.ClosePoll(ctx, poll, at(later))
 	require.NoError(t, err)
-	again, err := b.ClosePoll(ctx, poll, at(later.Add(time.Hour)))
+	again, err := bundle.ClosePoll(ctx, poll, at(later.Add(time.Hour)))
 	require.NoError(t, err)
 	require.Equal(t, first, again)
 	require.Equal(t, ballot.Closed, first.State)
 	require.EqualValues(t, 2, first.Leaves)
-	totals := exact(t, b, poll)
-	leaves, err := b.Leaves(ctx, poll, 1, 10)
+	totals := exact(t, bundle, poll)
+	leaves, err := bundle.Leaves(ctx, poll, 1, 10)
 	require.NoError(t, err)
 	require.Equal(t, []ballot.LeafRow{{Index: 1, Text: ballot.CloseText(poll, totals, 1, later)}}, leaves)
-	storetest.Refused(t, b.ExtendPoll(ctx, poll, 2, later.AddDate(0, 0, 10)), ballot.CodeOver)
-	storetest.Refused(t, b.MarkSigned(ctx, poll, "0003", at(later)), ballot.CodeOver)
+	storetest.Refused(t, bundle.ExtendPoll(ctx, poll, 2, later.AddDate(0, 0, 10)), ballot.CodeOver)
+	storetest.Refused(t, bundle.MarkSigned(ctx, poll, "0003", at(later)), ballot.CodeOver)
 
 	for _, wrong := range []ballot.Result{{Roll: 2, Leaves: 2}, {Roll: 1, Leaves: 1}} {
-		storetest.Refused(t, b.SaveResult(ctx, poll, wrong), ballot.CodeResult)
+		storetest.Refused(t, bundle.SaveResult(ctx, poll, wrong), ballot.CodeResult)
 	}
-	storetest.Refused(t, b.FinishPoll(ctx, poll), ballot.CodeResult)
+	storetest.Refused(t, bundle.FinishPoll(ctx, poll), ballot.CodeResult)
 	result.Totals = totals
 	for range 2 {
-		require.NoError(t, b.SaveResult(ctx, poll, result))
+		require.NoError(t, bundle.SaveResult(ctx, poll, result))
 	}
 	wrong := result
 	wrong.Root = "01"
-	storetest.Refused(t, b.SaveResult(ctx, poll, wrong), ballot.CodeResult)
+	storetest.Refused(t, bundle.SaveResult(ctx, poll, wrong), ballot.CodeResult)
 	for range 2 {
-		require.NoError(t, b.FinishPoll(ctx, poll))
+		require.NoError(t, bundle.FinishPoll(ctx, poll))
 	}
-	storetest.Refused(t, b.VoidPoll(ctx, poll), ballot.CodeResult)
-	p, err = b.Poll(ctx, poll)
+	storetest.Refused(t, bundle.VoidPoll(ctx, poll), ballot.CodeResult)
+	thisPoll, err = bundle.Poll(ctx, poll)
 	require.NoError(t, err)
-	require.Equal(t, ballot.Final, p.State)
-	require.Equal(t, result.Totals, p.Result.Totals)
-	require.Equal(t, later.UTC(), p.Result.At)
+	require.Equal(t, ballot.Final, thisPoll.State)
+	require.Equal(t, result.Totals, thisPoll.Result.Totals)
+	require.Equal(t, later.UTC(), thisPoll.Result.At)
 }
 
 func testPollLists(t *testing.T, b bundle) {
@@ -180,47 +180,47 @@ func testPollLists(t *testing.T, b bundle) {
 	require.Equal(t, "XW-YZ-2026-002", own[1].Number)
 }
 
-func testPollRoll(t *testing.T, b bundle) {
+func testPollRoll(t *testing.T, bundle bundle) {
 	ctx := t.Context()
-	require.NoError(t, b.PreparePoll(ctx, terms(poll)))
+	require.NoError(t, bundle.PreparePoll(ctx, terms(poll)))
 	lines, voters, total := estate(poll, 120)
-	storetest.Refused(t, freeze(t, b, poll, 0, voters), ballot.CodeRoll)
-	_, err := b.AddRoll(ctx, poll, nil, ballot.RollVersion{Fingerprint: "x"})
+	storetest.Refused(t, freeze(t, bundle, poll, 0, voters), ballot.CodeRoll)
+	_, err := bundle.AddRoll(ctx, poll, nil, ballot.RollVersion{Fingerprint: "x"})
 	storetest.Refused(t, err, ballot.CodeRoll)
 
 	less, fewer, part := estate(poll, 119)
-	v1, err := b.AddRoll(ctx, poll, less, version(less, fewer, part))
+	v1, err := bundle.AddRoll(ctx, poll, less, version(less, fewer, part))
 	require.NoError(t, err)
 	require.Equal(t, 1, v1.Version)
-	same, err := b.AddRoll(ctx, poll, less, version(less, fewer, part))
+	same, err := bundle.AddRoll(ctx, poll, less, version(less, fewer, part))
 	require.NoError(t, err)
 	require.Equal(t, v1.Version, same.Version, "a retry adds no version")
-	v2, err := b.AddRoll(ctx, poll, lines, version(lines, voters, total))
+	v2, err := bundle.AddRoll(ctx, poll, lines, version(lines, voters, total))
 	require.NoError(t, err)
 	require.Equal(t, 2, v2.Version)
 	require.Equal(t, len(lines), v2.Lines)
-	versions, err := b.RollVersions(ctx, poll)
+	versions, err := bundle.RollVersions(ctx, poll)
 	require.NoError(t, err)
 	require.Len(t, versions, 2)
 	require.Equal(t, v2, versions[0])
-	page, err := b.RollLines(ctx, poll, 0, lines[2].Code, 3)
+	page, err := bundle.RollLines(ctx, poll, 0, lines[2].Code, 3)
 	require.NoError(t, err)
 	require.Equal(t, lines[3:6], page)
-	old, err := b.RollLines(ctx, poll, 1, "", 1000)
+	old, err := bundle.RollLines(ctx, poll, 1, "", 1000)
 	require.NoError(t, err)
 	require.Len(t, old, len(less), "a correction leaves the version before as it was")
 
 	// The voters must have been made from the newest version.
-	storetest.Refused(t, freeze(t, b, poll, 2, nil), ballot.CodeRoll)
-	storetest.Refused(t, freeze(t, b, poll, 2, fewer), ballot.CodeRoll)
-	storetest.Refused(t, freeze(t, b, poll, 1, voters), ballot.CodeRoll) // a correction of a name changes no sum
-	storetest.Refused(t, b.FreezeRoll(ctx, poll, 2, secret.Codes(poll, 119), each(voters)), ballot.CodeRoll)
+	storetest.Refused(t, freeze(t, bundle, poll, 2, nil), ballot.CodeRoll)
+	storetest.Refused(t, freeze(t, bundle, poll, 2, fewer), ballot.CodeRoll)
+	storetest.Refused(t, freeze(t, bundle, poll, 1, voters), ballot.CodeRoll) // a correction of a name changes no sum
+	storetest.Refused(t, bundle.FreezeRoll(ctx, poll, 2, secret.Codes(poll, 119), each(voters)), ballot.CodeRoll)
 	joined := slices.Clone(voters[1:]) // two voters are one, and all sums the same
 	joined[0].Units, joined[0].Weight = slices.Concat(voters[0].Units, voters[1].Units), rules.Weight{
 		Heads: 2,
 		Area:  8000 + 8001,
 	}
-	storetest.Refused(t, b.FreezeRoll(ctx, poll, 2, secret.Codes(poll, 120), each(joined)), ballot.CodeRoll)
+	storetest.Refused(t, bundle.FreezeRoll(ctx, poll, 2, secret.Codes(poll, 120), each(joined)), ballot.CodeRoll)
 	for name, edit := range map[string]func(v *ballot.Voter){
 		"another area":   func(v *ballot.Voter) { v.Weight.Area++ },
 		"a unit more":    func(v *ballot.Voter) { v.Units = append(v.Units, "9-9999-0") },
@@ -232,12 +232,12 @@ func testPollRoll(t *testing.T, b bundle) {
 	} {
 		_, wrong, _ := estate(poll, 120)
 		edit(&wrong[2])
-		err := freeze(t, b, poll, 2, wrong)
+		err := freeze(t, bundle, poll, 2, wrong)
 		require.Error(t, err, name)
 		storetest.Refused(t, err, ballot.CodeRoll)
 	}
 
-	o, err := b.AddObjection(ctx, poll, ballot.Objection{
+	o, err := bundle.AddObjection(ctx, poll, ballot.Objection{
 		About: "roll",
 		Who:   "示例-钱",
 		Line:  lines[0].Code,
@@ -245,11 +245,11 @@ func testPollRoll(t *testing.T, b bundle) {
 		At:    storetest.Now,
 	})
 	require.NoError(t, err)
-	storetest.Refused(t, freeze(t, b, poll, 2, voters), ballot.CodeObjection)
+	storetest.Refused(t, freeze(t, bundle, poll, 2, voters), ballot.CodeObjection)
 	answered := storetest.Now.AddDate(0, 0, 1)
 	o.Answer, o.Answered, o.By = "登记簿为准", &answered, reader1.Name
-	require.NoError(t, b.AnswerObjection(ctx, poll, o))
-	p, err := b.Poll(ctx, poll)
+	require.NoError(t, bundle.AnswerObjection(ctx, poll, o))
+	p, err := bundle.Poll(ctx, poll)
 	require.NoError(t, err)
 	require.False(t, p.Frozen)
 	broken := func(yield func(ballot.Voter, error) bool) {
@@ -260,20 +260,20 @@ func testPollRoll(t *testing.T, b bundle) {
 		}
 		yield(ballot.Voter{}, errors.New("the roll cannot be read"))
 	}
-	before := storetest.Dump(t, b.Bundle, pollTables...)
-	require.ErrorContains(t, b.FreezeRoll(ctx, poll, 2, secret.Codes(poll, 120), broken), "cannot be read")
-	storetest.SameDump(t, before, storetest.Dump(t, b.Bundle, pollTables...))
+	before := storetest.Dump(t, bundle.Bundle, pollTables...)
+	require.ErrorContains(t, bundle.FreezeRoll(ctx, poll, 2, secret.Codes(poll, 120), broken), "cannot be read")
+	storetest.SameDump(t, before, storetest.Dump(t, bundle.Bundle, pollTables...))
 	shuffled := slices.Clone(voters)
 	slices.Reverse(shuffled)
 	for range 2 {
-		require.NoError(t, freeze(t, b, poll, 2, shuffled))
+		require.NoError(t, freeze(t, bundle, poll, 2, shuffled))
 	}
-	require.NoError(t, freeze(t, b, poll, 1, fewer), "a frozen roll stays as it is")
-	_, err = b.AddRoll(ctx, poll, less, version(less, fewer, part))
+	require.NoError(t, freeze(t, bundle, poll, 1, fewer), "a frozen roll stays as it is")
+	_, err = bundle.AddRoll(ctx, poll, less, version(less, fewer, part))
 	storetest.Refused(t, err, ballot.CodeRoll)
-	_, err = b.AddObjection(ctx, poll, ballot.Objection{About: "roll", Who: "示例-钱", Text: "晚了", At: storetest.Now})
+	_, err = bundle.AddObjection(ctx, poll, ballot.Objection{About: "roll", Who: "示例-钱", Text: "晚了", At: storetest.Now})
 	storetest.Refused(t, err, ballot.CodeRoll)
-	require.Equal(t, total, exact(t, b, poll).All)
+	require.Equal(t, total, exact(t, bundle, poll).All)
 }
 
 // testPollNobody: a roll of which every line is excluded has nobody to vote.
@@ -402,76 +402,76 @@ func testPollBuildings(t *testing.T, b bundle) {
 	}
 }
 
-func testPollKept(t *testing.T, b bundle) {
+func testPollKept(t *testing.T, bundle bundle) {
 	ctx := t.Context()
-	openPoll(t, b, terms(poll), 4)
-	casts(t, b, web(poll, 1, ballot.Yes, "r1"))
-	casts(t, b, web(poll, 2, ballot.No, "r2"))
+	openPoll(t, bundle, terms(poll), 4)
+	casts(t, bundle, web(poll, 1, ballot.Yes, "r1"))
+	casts(t, bundle, web(poll, 2, ballot.No, "r2"))
 	for _, size := range []int64{1, 2, 2} {
-		require.NoError(t, b.AddCheckpoint(ctx, poll, ballot.Checkpoint{
+		require.NoError(t, bundle.AddCheckpoint(ctx, poll, ballot.Checkpoint{
 			Size: size,
 			Root: fmt.Sprint(size),
 			Note: "n",
 			At:   opens,
 		}))
 	}
-	require.Error(t, b.AddCheckpoint(ctx, poll, ballot.Checkpoint{Size: 2, Root: "other", Note: "n", At: opens}))
-	require.Error(t, b.AddCheckpoint(ctx, poll, ballot.Checkpoint{Size: 3, Root: "3", Note: "n", At: opens}))
-	points, err := b.Checkpoints(ctx, poll)
+	require.Error(t, bundle.AddCheckpoint(ctx, poll, ballot.Checkpoint{Size: 2, Root: "other", Note: "n", At: opens}))
+	require.Error(t, bundle.AddCheckpoint(ctx, poll, ballot.Checkpoint{Size: 3, Root: "3", Note: "n", At: opens}))
+	points, err := bundle.Checkpoints(ctx, poll)
 	require.NoError(t, err)
 	require.Equal(t, []ballot.Checkpoint{
 		{Size: 1, Root: "1", Note: "n", At: opens.UTC()}, {Size: 2, Root: "2", Note: "n", At: opens.UTC()},
 	}, points)
-	last, err := b.LastCheckpoints(ctx, poll, 1)
+	last, err := bundle.LastCheckpoints(ctx, poll, 1)
 	require.NoError(t, err)
 	require.Equal(t, points[1:], last)
-	last, err = b.LastCheckpoints(ctx, poll, 3)
+	last, err = bundle.LastCheckpoints(ctx, poll, 3)
 	require.NoError(t, err)
 	require.Equal(t, []ballot.Checkpoint{points[1], points[0]}, last)
 
 	object := ballot.Objection{About: "result", Who: "示例-钱", Text: "再数一遍", At: closes}
-	_, err = b.AddObjection(ctx, poll, object)
+	_, err = bundle.AddObjection(ctx, poll, object)
 	storetest.Refused(t, err, ballot.CodeResult)
-	_, err = b.ClosePoll(ctx, poll, at(closes))
+	_, err = bundle.ClosePoll(ctx, poll, at(closes))
 	require.NoError(t, err)
-	require.NoError(t, b.SaveResult(ctx, poll, ballot.Result{Roll: 1, Leaves: 3, At: closes}))
+	require.NoError(t, bundle.SaveResult(ctx, poll, ballot.Result{Roll: 1, Leaves: 3, At: closes}))
 	for _, wrong := range []ballot.Objection{
 		{About: "all", Who: "a", Text: "b"},
 		{About: "result", Text: "b"},
 		{About: "result", Who: "a"},
 	} {
-		_, err = b.AddObjection(ctx, poll, wrong)
+		_, err = bundle.AddObjection(ctx, poll, wrong)
 		storetest.Refused(t, err, ballot.CodeObjection)
 	}
-	first, err := b.AddObjection(ctx, poll, object)
+	first, err := bundle.AddObjection(ctx, poll, object)
 	require.NoError(t, err)
 	object.ID = "own"
 	for range 2 {
-		second, err := b.AddObjection(ctx, poll, object)
+		second, err := bundle.AddObjection(ctx, poll, object)
 		require.NoError(t, err)
 		require.Equal(t, "own", second.ID)
 	}
 	changed := object
 	changed.Text = "不同"
-	_, err = b.AddObjection(ctx, poll, changed)
+	_, err = bundle.AddObjection(ctx, poll, changed)
 	storetest.Refused(t, err, ballot.CodeAgain)
 
 	when := closes.Add(time.Hour)
 	answer := ballot.Objection{ID: first.ID, Answer: "已复核", Upheld: true, Answered: &when, By: reader1.Name}
 	for range 2 {
-		require.NoError(t, b.AnswerObjection(ctx, poll, answer))
+		require.NoError(t, bundle.AnswerObjection(ctx, poll, answer))
 	}
 	answer.Upheld = false
-	storetest.Refused(t, b.AnswerObjection(ctx, poll, answer), ballot.CodeObjection)
+	storetest.Refused(t, bundle.AnswerObjection(ctx, poll, answer), ballot.CodeObjection)
 	answer.ID = "none"
-	storetest.Refused(t, b.AnswerObjection(ctx, poll, answer), ballot.CodeObjection)
-	list, err := b.Objections(ctx, poll, "result")
+	storetest.Refused(t, bundle.AnswerObjection(ctx, poll, answer), ballot.CodeObjection)
+	list, err := bundle.Objections(ctx, poll, "result")
 	require.NoError(t, err)
 	require.Len(t, list, 2)
 	require.Equal(t, first.ID, list[0].ID)
 	require.True(t, list[0].Upheld && list[0].Answered.Equal(when))
 	require.Nil(t, list[1].Answered)
-	list, err = b.Objections(ctx, poll, "roll")
+	list, err = bundle.Objections(ctx, poll, "roll")
 	require.NoError(t, err)
 	require.Empty(t, list)
 }

@@ -13,24 +13,24 @@ import (
 )
 
 // testPollPage: the list of votes is walked page by page, and tells of each vote what its board does.
-func testPollPage(t *testing.T, b bundle) {
+func testPollPage(t *testing.T, bundle bundle) {
 	ctx := t.Context()
-	storetest.SaveTree(t, b.Bundle)
+	storetest.SaveTree(t, bundle.Bundle)
 	var want []string
 	for i := range 7 {
 		s := storetest.NewScript(fmt.Sprintf("XW-YZ-2026-%03d", i+1))
-		storetest.AppendAll(t, b.Bundle, s)
+		storetest.AppendAll(t, bundle.Bundle, s)
 		tt := terms(s.Number)
 		if i == 3 {
 			tt.Unit = "XW-02"
 		}
-		require.NoError(t, b.PreparePoll(ctx, tt))
+		require.NoError(t, bundle.PreparePoll(ctx, tt))
 		want = append([]string{s.Number}, want...) // the newest first
 	}
 	list := func(f ballot.PollFilter) (got []string) {
 		t.Helper()
 		for {
-			page, err := b.PollPage(ctx, storetest.Everything, f)
+			page, err := bundle.PollPage(ctx, storetest.Everything, f)
 			require.NoError(t, err)
 			for _, p := range page.Items {
 				got = append(got, p.Number)
@@ -47,12 +47,12 @@ func testPollPage(t *testing.T, b bundle) {
 	}
 	number := want[0]
 	lines, voters, total := estate(number, 60)
-	_, err := b.AddRoll(ctx, number, lines, version(lines, voters, total))
+	_, err := bundle.AddRoll(ctx, number, lines, version(lines, voters, total))
 	require.NoError(t, err)
-	require.NoError(t, freeze(t, b, number, 1, voters))
-	require.NoError(t, b.OpenPoll(ctx, number, opens, closes))
-	casts(t, b, web(number, 1, ballot.Yes, "a"))
-	casts(t, b, door(number, 51, ballot.No, "b"))
+	require.NoError(t, freeze(t, bundle, number, 1, voters))
+	require.NoError(t, bundle.OpenPoll(ctx, number, opens, closes))
+	casts(t, bundle, web(number, 1, ballot.Yes, "a"))
+	casts(t, bundle, door(number, 51, ballot.No, "b"))
 
 	require.Equal(t, want[:1], list(ballot.PollFilter{State: ballot.Open}))
 	require.Equal(t, want[1:], list(ballot.PollFilter{State: ballot.Preparing}))
@@ -62,20 +62,20 @@ func testPollPage(t *testing.T, b bundle) {
 	require.Equal(t, []string{"XW-YZ-2026-002"}, list(ballot.PollFilter{Text: "2026-002"}))
 	require.Empty(t, list(ballot.PollFilter{Text: "%"}))
 
-	page, err := b.PollPage(ctx, storetest.Everything, ballot.PollFilter{State: ballot.Open})
+	page, err := bundle.PollPage(ctx, storetest.Everything, ballot.PollFilter{State: ballot.Open})
 	require.NoError(t, err)
 	got := page.Items[0]
-	totals := exact(t, b, number)
+	totals := exact(t, bundle, number)
 	require.Equal(t, totals, got.Totals)
 	require.NotEqual(t, rules.Weight{}, got.Totals.No)
 	require.Equal(t, map[ballot.Channel]int64{ballot.Web: 1, ballot.Paper: 0, ballot.Door: 1}, got.Channels)
-	board, err := b.Poll(ctx, number)
+	board, err := bundle.Poll(ctx, number)
 	require.NoError(t, err)
 	require.Equal(t, board, got.Poll)
 
-	_, err = b.PollPage(ctx, storetest.Everything, ballot.PollFilter{After: "x"})
+	_, err = bundle.PollPage(ctx, storetest.Everything, ballot.PollFilter{After: "x"})
 	storetest.Refused(t, err, db.CodeCursor)
-	_, err = b.PollPage(ctx, storetest.Everything, ballot.PollFilter{Limit: 201})
+	_, err = bundle.PollPage(ctx, storetest.Everything, ballot.PollFilter{Limit: 201})
 	storetest.Refused(t, err, db.CodeLimit)
 }
 

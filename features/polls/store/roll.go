@@ -71,12 +71,12 @@ func errRollFrozen(number string) error {
 // fingerprint and is not outdated. It refuses an empty roll, any roll after the freeze, and a v.Version that is
 // neither 0 nor the next number.
 func (w *Writer) AddRoll(
-	ctx context.Context, number string, lines []ballot.Line, v ballot.RollVersion,
+	ctx context.Context, number string, lines []ballot.Line, version ballot.RollVersion,
 ) (ballot.RollVersion, error) {
-	if len(lines) == 0 || v.Fingerprint == "" {
-		return v, db.Invalid(ballot.CodeRoll, "清册是空的")
+	if len(lines) == 0 || version.Fingerprint == "" {
+		return version, db.Invalid(ballot.CodeRoll, "清册是空的")
 	}
-	v.At = db.Clean(v.At)
+	version.At = db.Clean(version.At)
 	err := w.changePoll(ctx, number, func(tx *gorm.DB, p *pollRow) error {
 		if p.Frozen || p.State != string(ballot.Preparing) {
 			return errRollFrozen(number)
@@ -89,30 +89,30 @@ func (w *Writer) AddRoll(
 		if err != nil {
 			return err
 		}
-		if p.Roll > terms.OutdatedRoll && newest.Fingerprint == v.Fingerprint {
-			v, err = newest.version()
+		if p.Roll > terms.OutdatedRoll && newest.Fingerprint == version.Fingerprint {
+			version, err = newest.version()
 			return err
 		}
 		p.Roll++
-		if v.Version != 0 && v.Version != p.Roll {
+		if version.Version != 0 && version.Version != p.Roll {
 			return db.Conflict(ballot.CodeRoll, "清册刚刚有了新的一版，没有导入。请重新选择文件核对")
 		}
-		if p.Exposure, err = db.Encode(v.Exposure); err != nil {
+		if p.Exposure, err = db.Encode(version.Exposure); err != nil {
 			return err
 		}
-		v.Version, v.Lines = p.Roll, len(lines)
+		version.Version, version.Lines = p.Roll, len(lines)
 		row := pollRollRow{
 			Poll:        number,
-			Version:     v.Version,
-			Fingerprint: v.Fingerprint,
-			Lines:       v.Lines,
-			Voters:      v.Voters,
-			Heads:       v.Total.Heads,
-			Area:        v.Total.Area,
-			Excluded:    v.Excluded,
-			Why:         v.Why,
-			ByName:      v.By,
-			At:          db.Micros(v.At),
+			Version:     version.Version,
+			Fingerprint: version.Fingerprint,
+			Lines:       version.Lines,
+			Voters:      version.Voters,
+			Heads:       version.Total.Heads,
+			Area:        version.Total.Area,
+			Excluded:    version.Excluded,
+			Why:         version.Why,
+			ByName:      version.By,
+			At:          db.Micros(version.At),
 		}
 		if err := tx.Create(&row).Error; err != nil {
 			return fmt.Errorf("store the roll: %w", err)
@@ -125,7 +125,7 @@ func (w *Writer) AddRoll(
 		for part := range slices.Chunk(ballot.DeliveryOrder(lines), rollBatch) {
 			rows := make([]pollLineRow, len(part))
 			for i, at := range part {
-				rows[i] = pollLineRow{Poll: number, Version: v.Version, Code: lines[at].Code, Place: place}
+				rows[i] = pollLineRow{Poll: number, Version: version.Version, Code: lines[at].Code, Place: place}
 				if err := db.CheckText(rows[i].Code); err != nil {
 					return err
 				}
@@ -140,7 +140,7 @@ func (w *Writer) AddRoll(
 		}
 		return nil
 	})
-	return v, err
+	return version, err
 }
 
 // loadRollVersion reads a version of the roll. It returns the zero row for version 0.

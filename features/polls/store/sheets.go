@@ -41,65 +41,65 @@ type sheetDoc struct {
 
 // EnterSheet stores one person's entry of a paper or door ballot, and returns its sheet. If a second person's entry
 // agrees, it accepts the ballot and returns the receipt, which is otherwise nil. If the entries differ, two people must
-// enter the ballot again. For a door ballot c.Second names the witness, who must be one of the two. clock converts the
+// enter the ballot again. For a door ballot cast.Second names the witness, who must be one of the two. clock converts the
 // database's time to case time.
 func (w *Writer) EnterSheet(
-	ctx context.Context, c ballot.Cast, clock func(time.Time) time.Time,
+	ctx context.Context, cast ballot.Cast, clock func(time.Time) time.Time,
 ) (ballot.Sheet, *ballot.Receipt, error) {
 	var witness ballot.Canvasser
-	if c.Channel == ballot.Door {
-		witness = ballot.Canvasser{User: c.Second.User, Name: strings.TrimSpace(c.Second.Name)}
+	if cast.Channel == ballot.Door {
+		witness = ballot.Canvasser{User: cast.Second.User, Name: strings.TrimSpace(cast.Second.Name)}
 	} else {
-		c.Channel = ballot.Paper
+		cast.Channel = ballot.Paper
 	}
-	c.Proxy, c.Second = strings.TrimSpace(c.Proxy), procedure.Actor{}
+	cast.Proxy, cast.Second = strings.TrimSpace(cast.Proxy), procedure.Actor{}
 	var doc sheetDoc
 	var receipt *ballot.Receipt
 	err := w.db.Script(ctx, func(script *db.Script) error {
 		tx := script.TX
-		b, err := w.lockBallots(script, []ballot.Cast{c}, clock, false)
+		ballotTx, err := w.lockBallots(script, []ballot.Cast{cast}, clock, false)
 		if err != nil {
 			return err
 		}
-		p, ok := b.polls[c.Number]
+		p, ok := ballotTx.polls[cast.Number]
 		if !ok {
-			return errNoPoll(c.Number)
+			return errNoPoll(cast.Number)
 		}
-		if doc, err = readSheet(tx, p.people, c.Number, c.Voter); err != nil {
+		if doc, err = readSheet(tx, p.people, cast.Number, cast.Voter); err != nil {
 			return err
 		}
-		if known, err := p.isRepeatedEntry(doc, c); known || err != nil {
+		if known, err := p.isRepeatedEntry(doc, cast); known || err != nil {
 			if err == nil && doc.State == ballot.SheetCounted {
-				receipt, err = loadSheetReceipt(tx, c)
+				receipt, err = loadSheetReceipt(tx, cast)
 			}
 			return err
 		}
-		if !doc.isOpenTo(c) {
+		if !doc.isOpenTo(cast) {
 			return procedure.Errorf(procedure.Forbidden, ballot.CodeSheet, "第 %s 号已有别人经手的票，请交给组织者",
-				c.Voter)
+				cast.Voter)
 		}
 		if doc.Waiting() {
-			c.Channel = cmp.Or(doc.Channel, ballot.Paper) // the first entry's channel, whichever page makes the second
+			cast.Channel = cmp.Or(doc.Channel, ballot.Paper) // the first entry's channel, whichever page makes the second
 		} else {
 			anew := ballot.Sheet{
-				Voter:       c.Voter,
+				Voter:       cast.Voter,
 				Witness:     witness.Name,
 				WitnessUser: witness.User,
 				Earlier:     doc.History(),
 			}
 			doc = sheetDoc{Sheet: anew, Readings: doc.Readings}
 		}
-		if err := b.attachments.checkUsable(c); err != nil {
+		if err := ballotTx.attachments.checkUsable(cast); err != nil {
 			return err
 		}
-		b.attachments.attachToCase(c)
+		ballotTx.attachments.attachToCase(cast)
 		if doc.First != nil {
 			if err := p.loadAgentNames(tx, []string{ballot.AgentKey(doc.First.Proxy)}); err != nil {
 				return err
 			}
 		}
-		doc.replaceWitness(c.By.User, witness)
-		if receipt, err = p.applyEntry(&doc, c); err != nil {
+		doc.replaceWitness(cast.By.User, witness)
+		if receipt, err = p.applyEntry(&doc, cast); err != nil {
 			return err
 		}
 		if doc.Second != nil {
@@ -107,10 +107,10 @@ func (w *Writer) EnterSheet(
 				return err
 			}
 		}
-		if err := saveSheet(tx, p.people, c.Number, doc); err != nil {
+		if err := saveSheet(tx, p.people, cast.Number, doc); err != nil {
 			return err
 		}
-		return b.save()
+		return ballotTx.save()
 	})
 	if err != nil {
 		return ballot.Sheet{}, nil, err
@@ -168,38 +168,38 @@ func (p *pollBallots) isRepeatedEntry(doc sheetDoc, c ballot.Cast) (bool, error)
 	return known, nil
 }
 
-// applyEntry validates c as the first or second entry of a paper ballot, and adds it to doc. If c is the second entry
+// applyEntry validates cast as the first or second entry of a paper ballot, and adds it to doc. If cast is the second entry
 // and agrees with the first, it accepts the ballot and returns the receipt; otherwise the receipt is nil.
-func (p *pollBallots) applyEntry(doc *sheetDoc, c ballot.Cast) (*ballot.Receipt, error) {
-	if c.By.User == "" {
+func (p *pollBallots) applyEntry(doc *sheetDoc, cast ballot.Cast) (*ballot.Receipt, error) {
+	if cast.By.User == "" {
 		return nil, db.Invalid(ballot.CodeSheet, "缺少录入人")
 	}
-	c.Signed = cmp.Or(doc.Signed, c.Signed)
-	c.Files = record.AppendOnce(slices.Clone(doc.Files), c.Files...)
-	v, err := p.checkBallot(c, p.row.checkEntryWindow(p.at, doc.WasEntered()))
+	cast.Signed = cmp.Or(doc.Signed, cast.Signed)
+	cast.Files = record.AppendOnce(slices.Clone(doc.Files), cast.Files...)
+	v, err := p.checkBallot(cast, p.row.checkEntryWindow(p.at, doc.WasEntered()))
 	if err != nil {
 		return nil, err
 	}
-	if err := p.setReceivedTime(doc, c.Received); err != nil {
+	if err := p.setReceivedTime(doc, cast.Received); err != nil {
 		return nil, err
 	}
-	entry := ballot.Entry{Choice: c.Choice, Proxy: c.Proxy, By: c.By.User, Name: c.By.Name, At: p.at}
+	entry := ballot.Entry{Choice: cast.Choice, Proxy: cast.Proxy, By: cast.By.User, Name: cast.By.Name, At: p.at}
 	if doc.State == ballot.SheetOnce && doc.First.By == entry.By {
 		return nil, db.Conflict(ballot.CodeSheet,
-			"第 %s 号的纸质票须由另一人作第二次录入。录错了的，请他照原票录，两遍不一致以后可以重录", c.Voter)
+			"第 %s 号的纸质票须由另一人作第二次录入。录错了的，请他照原票录，两遍不一致以后可以重录", cast.Voter)
 	}
 	if doc.State == ballot.SheetOnce && !doc.Admits(entry.By, entry.Name) {
 		return nil, db.Conflict(ballot.CodeSheet,
 			"第 %s 号是入户票，须由见证人%s用自己的账号确认。他不能确认的，请%s在「入户表决」里重录，改写见证人",
-			c.Voter, doc.Witness, doc.oldestEntry().Name)
+			cast.Voter, doc.Witness, doc.oldestEntry().Name)
 	}
-	doc.Signed, doc.Files = c.Signed, c.Files
-	doc.Readings[c.Request] = entry
-	if c.Channel == ballot.Door && doc.Witness == "" {
+	doc.Signed, doc.Files = cast.Signed, cast.Files
+	doc.Readings[cast.Request] = entry
+	if cast.Channel == ballot.Door && doc.Witness == "" {
 		return nil, db.Invalid(ballot.CodeSheet, "第 %s 号没有等待确认的入户票；第一次录入须附照片并写明见证人",
-			c.Voter)
+			cast.Voter)
 	}
-	if c.Channel == ballot.Door && c.Proxy != "" && len(c.Files) < 2 {
+	if cast.Channel == ballot.Door && cast.Proxy != "" && len(cast.Files) < 2 {
 		return nil, db.Invalid(ballot.CodeProxy, "受托代投须附委托书")
 	}
 	if doc.State != ballot.SheetOnce { // a new sheet, or one whose two readings differ
@@ -207,11 +207,11 @@ func (p *pollBallots) applyEntry(doc *sheetDoc, c ballot.Cast) (*ballot.Receipt,
 			doc.Past = append(doc.Past, *doc.First, *doc.Second)
 		}
 		doc.First = &entry
-		doc.FirstBy = c.By
+		doc.FirstBy = cast.By
 		doc.Second = nil
 		doc.State = ballot.SheetOnce
 		doc.Channel = ""
-		if c.Channel == ballot.Door {
+		if cast.Channel == ballot.Door {
 			doc.Channel = ballot.Door
 		}
 		return nil, nil
@@ -222,11 +222,11 @@ func (p *pollBallots) applyEntry(doc *sheetDoc, c ballot.Cast) (*ballot.Receipt,
 		return nil, nil
 	}
 	doc.State, doc.Late = ballot.SheetCounted, p.row.Entering
-	c.By, c.Second = doc.FirstBy, c.By
-	if err := checkAttestation(c); err != nil {
+	cast.By, cast.Second = doc.FirstBy, cast.By
+	if err := checkAttestation(cast); err != nil {
 		return nil, err
 	}
-	receipt, err := p.accept(v, c)
+	receipt, err := p.accept(v, cast)
 	return &receipt, err
 }
 

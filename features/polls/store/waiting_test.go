@@ -81,49 +81,49 @@ func testEntryAfterClose(t *testing.T, b bundle) {
 	requireRefusal(t, err, ballot.CodeOver)
 }
 
-func testWaitingSheetsHoldTheCount(t *testing.T, b bundle) {
+func testWaitingSheetsHoldTheCount(t *testing.T, bundle bundle) {
 	const number = "XW-BJ-2026-001"
 	ctx, early := t.Context(), opens.AddDate(0, 0, 3)
-	openPoll(t, b, terms(number), 10)
+	openPoll(t, bundle, terms(number), 10)
 	for voter := 1; voter <= 3; voter++ {
-		mustEnter(t, b, number, voter, reader1, early)
+		mustEnter(t, bundle, number, voter, reader1, early)
 	}
-	casts(t, b, web(number, 3, ballot.No, "overtakes"))
-	casts(t, b, web(number, 4, ballot.No, "is replaced"))
+	casts(t, bundle, web(number, 3, ballot.No, "overtakes"))
+	casts(t, bundle, web(number, 4, ballot.No, "is replaced"))
 	listed := sheet(number, 4, ballot.Yes, reader1, "listed")
 	listed.Signed = "list"
-	uploads(t, b, listed)
-	_, _, err := b.EnterSheet(ctx, listed, at(early))
+	uploads(t, bundle, listed)
+	_, _, err := bundle.EnterSheet(ctx, listed, at(early))
 	require.NoError(t, err)
 
-	entering, err := b.EndVoting(ctx, number, entryEnds, false, at(closes))
+	entering, err := bundle.EndVoting(ctx, number, entryEnds, false, at(closes))
 	require.NoError(t, err)
 	require.True(t, entering, "also without late entry")
-	waiting, err := b.WaitingSheets(ctx, number, 10)
+	waiting, err := bundle.WaitingSheets(ctx, number, 10)
 	require.NoError(t, err)
 	require.Len(t, waiting, 3)
-	_, err = b.ClosePoll(ctx, number, at(closes))
+	_, err = bundle.ClosePoll(ctx, number, at(closes))
 	requireRefusal(t, err, ballot.CodeWaiting)
 
-	mustEnter(t, b, number, 4, reader2, closes)
-	_, err = b.SetAside(ctx, number, "0004", "不想要", reader1, at(closes))
+	mustEnter(t, bundle, number, 4, reader2, closes)
+	_, err = bundle.SetAside(ctx, number, "0004", "不想要", reader1, at(closes))
 	requireRefusal(t, err, ballot.CodeVoted)
-	_, err = b.SetAside(ctx, number, "0001", " ", reader1, at(closes))
+	_, err = bundle.SetAside(ctx, number, "0001", " ", reader1, at(closes))
 	requireRefusal(t, err, ballot.CodeSheet)
-	_, err = b.SetAside(ctx, number, "0099", "没有签名", reader1, at(closes))
+	_, err = bundle.SetAside(ctx, number, "0099", "没有签名", reader1, at(closes))
 	requireRefusal(t, err, ballot.CodeVoter)
 	for _, voter := range []string{"0001", "0002", "0005"} {
-		_, err = b.SetAside(ctx, number, voter, "没有签名", reader1, at(closes))
+		_, err = bundle.SetAside(ctx, number, voter, "没有签名", reader1, at(closes))
 		require.NoError(t, err)
 	}
-	_, err = enter(t, b, number, 5, reader1, closes)
+	_, err = enter(t, bundle, number, 5, reader1, closes)
 	requireRefusal(t, err, ballot.CodeOver) // nobody had begun it, and this vote has no late entry
-	require.Equal(t, ballot.SheetOnce, mustEnter(t, b, number, 2, reader2, closes).State, "it needs two new entries")
-	require.Equal(t, ballot.SheetCounted, mustEnter(t, b, number, 2, reader3, closes).State)
+	require.Equal(t, ballot.SheetOnce, mustEnter(t, bundle, number, 2, reader2, closes).State, "it needs two new entries")
+	require.Equal(t, ballot.SheetCounted, mustEnter(t, bundle, number, 2, reader3, closes).State)
 
-	_, err = b.ClosePoll(ctx, number, at(closes))
+	_, err = bundle.ClosePoll(ctx, number, at(closes))
 	require.NoError(t, err)
-	aside, err := b.Sheets(ctx, number, ballot.SheetAside, "", 10)
+	aside, err := bundle.Sheets(ctx, number, ballot.SheetAside, "", 10)
 	require.NoError(t, err)
 	require.Len(t, aside, 4)
 	by := map[string]string{}
@@ -138,7 +138,7 @@ func testWaitingSheetsHoldTheCount(t *testing.T, b bundle) {
 		by[s.Voter] = s.Aside.By
 	}
 	require.Equal(t, map[string]string{"0001": reader1.User, "0003": "", "0005": reader1.User}, by)
-	once, err := b.Sheets(ctx, number, ballot.SheetOnce, "", 10)
+	once, err := bundle.Sheets(ctx, number, ballot.SheetOnce, "", 10)
 	require.NoError(t, err)
 	require.Empty(t, once)
 }

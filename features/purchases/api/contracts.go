@@ -300,82 +300,82 @@ var ledgerAccounts = []contracts.Account{
 
 // contractView builds a contract's page from its book alone.
 func (s *Service) contractView(h visibleContract, l contracts.Limits) ContractView {
-	b := h.book
+	book := h.book
 	place := func(code string) string { return h.units[code].Name }
-	if b.Void {
+	if book.Void {
 		h.may = ContractRights{}
 	}
-	v := ContractView{
+	view := ContractView{
 		ID:          h.id,
-		Terms:       b.Terms,
-		Channel:     b.Channel.Label(),
-		Buyer:       place(b.Unit),
+		Terms:       book.Terms,
+		Channel:     book.Channel.Label(),
+		Buyer:       place(book.Unit),
 		Places:      []ContractPlace{},
-		Total:       b.Summary(h.id).Price,
-		Stages:      b.Stages,
-		Dues:        b.Dues(calendar.DateOf(s.Clock.Now()), l),
+		Total:       book.Summary(h.id).Price,
+		Stages:      book.Stages,
+		Dues:        book.Dues(calendar.DateOf(s.Clock.Now()), l),
 		Years:       []ContractYear{},
 		Bonds:       []ContractDeposit{},
 		Lines:       []ContractLine{},
-		Settles:     b.Unsettled(),
-		Back:        b.Overpayment(),
-		Finished:    b.Finished(),
-		Void:        b.Void,
-		Head:        b.Head,
-		Broken:      b.Broken,
+		Settles:     book.Unsettled(),
+		Back:        book.Overpayment(),
+		Finished:    book.Finished(),
+		Void:        book.Void,
+		Head:        book.Head,
+		Broken:      book.Broken,
 		May:         h.may,
 		Today:       s.Clock.Today(),
-		Terminable:  b.Terminable(),
-		Termination: b.Termination(),
-		Freed:       b.FreedBudget(),
-		Rejected:    b.Rejected(),
-		WrittenOff:  b.WrittenOff(),
-		Accepted:    b.AcceptedValue(),
-		FollowsCase: b.FollowsCase(),
-		Missed:      b.DescribeMissed(),
+		Terminable:  book.Terminable(),
+		Termination: book.Termination(),
+		Freed:       book.FreedBudget(),
+		Rejected:    book.Rejected(),
+		WrittenOff:  book.WrittenOff(),
+		Accepted:    book.AcceptedValue(),
+		FollowsCase: book.FollowsCase(),
+		Missed:      book.DescribeMissed(),
 	}
-	earned, isExact := b.EarnedAdvance()
-	v.Earned, v.EarnedOpen = earned, !isExact
+	earned, isExact := book.EarnedAdvance()
+	view.Earned, view.EarnedOpen = earned, !isExact
 	if h.may.Pay {
-		v.Account = b.LastAccount()
+		view.Account = book.LastAccount()
 	}
-	unrecovered := b.FindUnrecoveredAdvances()
-	for _, code := range b.Communities {
-		v.Places = append(v.Places, ContractPlace{code, place(code)})
+	unrecovered := book.FindUnrecoveredAdvances()
+	for _, code := range book.Communities {
+		view.Places = append(view.Places, ContractPlace{code, place(code)})
 	}
-	for _, f := range b.Funds {
-		if !slices.ContainsFunc(v.Years, func(y ContractYear) bool { return y.Year == f.Year }) {
-			v.Years = append(v.Years, ContractYear{Year: f.Year, Granted: b.FundsOf(f.Year), Paid: b.DrawnFrom(f.Year)})
+	for _, f := range book.Funds {
+		if !slices.ContainsFunc(view.Years, func(y ContractYear) bool { return y.Year == f.Year }) {
+			view.Years = append(view.Years, ContractYear{Year: f.Year, Granted: book.FundsOf(f.Year), Paid: book.DrawnFrom(f.Year)})
 		}
 	}
-	slices.SortFunc(v.Years, func(a, b ContractYear) int { return a.Year - b.Year })
-	for _, bond := range b.Bonds {
-		v.Bonds = append(v.Bonds, ContractDeposit{
+	slices.SortFunc(view.Years, func(a, b ContractYear) int { return a.Year - b.Year })
+	for _, bond := range book.Bonds {
+		view.Bonds = append(view.Bonds, ContractDeposit{
 			Bond:     bond,
 			Title:    bond.Kind.Title(),
-			Returned: b.Returned(bond.Kind).String(),
-			Kept:     b.Refund(bond.Kind).Kept,
+			Returned: book.Returned(bond.Kind).String(),
+			Kept:     book.Refund(bond.Kind).Kept,
 		})
 	}
 	for _, a := range ledgerAccounts {
-		v.Accounts = append(v.Accounts, ContractAccount{Account: a, Title: a.Title(), Fen: b.Balances[a]})
+		view.Accounts = append(view.Accounts, ContractAccount{Account: a, Title: a.Title(), Fen: book.Balances[a]})
 	}
-	for _, e := range slices.Backward(b.Entries) {
+	for _, e := range slices.Backward(book.Entries) {
 		line := ContractLine{
 			Seq:       e.Seq,
-			What:      b.EntryTitle(e),
-			Text:      b.DescribeEntry(e, place),
+			What:      book.EntryTitle(e),
+			Text:      book.DescribeEntry(e, place),
 			By:        e.By.Title(),
 			At:        e.At,
 			Moves:     []contracts.Posting{},
-			Agreement: b.IsAgreement(e.Seq),
-			Reversed:  b.Undone(e.Seq),
-			Pending:   b.AwaitsReview(e.Seq) && !b.Void,
+			Agreement: book.IsAgreement(e.Seq),
+			Reversed:  book.Undone(e.Seq),
+			Pending:   book.AwaitsReview(e.Seq) && !book.Void,
 			Demands:   e.Demands,
 			Warnings:  e.Warnings,
 		}
 		line.WriteOff = e.WriteOff != nil
-		line.Postpones = b.DescribePostponement(e.Seq)
+		line.Postpones = book.DescribePostponement(e.Seq)
 		for _, u := range unrecovered {
 			if u.Seq == e.Seq {
 				text := u.Text + "。应当扣回的，请冲销这次验收，按全额重新验收"
@@ -386,17 +386,17 @@ func (s *Service) contractView(h visibleContract, l contracts.Limits) ContractVi
 				})
 			}
 		}
-		if e.Acceptance != nil && v.Group == nil {
-			v.Group = e.Acceptance.Group
+		if e.Acceptance != nil && view.Group == nil {
+			view.Group = e.Acceptance.Group
 		}
-		for _, p := range b.Postings {
+		for _, p := range book.Postings {
 			if p.Seq == e.Seq {
 				line.Moves = append(line.Moves, p)
 			}
 		}
-		v.Lines = append(v.Lines, line)
+		view.Lines = append(view.Lines, line)
 	}
-	return v
+	return view
 }
 
 // addLineActions marks the entries in v.Lines that the user may reverse or review, and refreshes Demands (see

@@ -24,22 +24,22 @@ import (
 // TestContractFromPage plays a contract through the API: who may write what, and what is refused with the article.
 func TestContractFromPage(t *testing.T) {
 	t.Parallel()
-	w, id := purchasestest.Registered(t)
+	world, id := purchasestest.Registered(t)
 	write := func(login, body string) *httptest.ResponseRecorder {
-		return w.As(login).Do(http.MethodPost, "/contracts/"+id+"/entries", body)
+		return world.As(login).Do(http.MethodPost, "/contracts/"+id+"/entries", body)
 	}
-	servertest.RefusedWith(t, w.As("street").Do(http.MethodPost, "/contracts", purchasestest.ContractBody(t, nil)), 409,
+	servertest.RefusedWith(t, world.As("street").Do(http.MethodPost, "/contracts", purchasestest.ContractBody(t, nil)), 409,
 		contracts.CodeNumber)
-	servertest.RefusedWith(t, w.As("director").Do(http.MethodPost, "/contracts", purchasestest.ContractBody(t, nil)),
+	servertest.RefusedWith(t, world.As("director").Do(http.MethodPost, "/contracts", purchasestest.ContractBody(t, nil)),
 		403, "contract.forbidden")
 	servertest.RefusedWith(t,
-		w.As("street2").Do(http.MethodPost, "/contracts",
+		world.As("street2").Do(http.MethodPost, "/contracts",
 			purchasestest.ContractBody(t, map[string]any{"communities": []string{"XW-01"}})),
 		422,
 		contracts.CodeTerms,
 	)
 	require.Contains(t,
-		servertest.RefusedWith(t, w.As("street2").Do(http.MethodPost, "/contracts", purchasestest.ContractBody(t, nil)),
+		servertest.RefusedWith(t, world.As("street2").Do(http.MethodPost, "/contracts", purchasestest.ContractBody(t, nil)),
 			422, contracts.CodeTerms).Detail,
 		"槐荫社区不属于",
 	)
@@ -55,13 +55,13 @@ func TestContractFromPage(t *testing.T) {
 		},
 	}
 	p := servertest.RefusedWith(t,
-		w.As("street").Do(http.MethodPost, "/contracts", purchasestest.ContractBody(t, long)),
+		world.As("street").Do(http.MethodPost, "/contracts", purchasestest.ContractBody(t, long)),
 		422,
 		"rules.term_too_long",
 	)
 	require.Contains(t, p.Detail, "第二十四条")
 
-	purchasestest.Confirm(w, id)
+	purchasestest.Confirm(world, id)
 	work := `{"work":{"milestone":1,"community":"0101","day":"2026-09-01","people":30,"text":"助餐 30 份"}}`
 	v := servertest.Read[purchaseapi.ContractView](t, write("director", work))
 	require.Equal(t, purchaseapi.ContractRights{Serve: true}, v.May)
@@ -84,11 +84,11 @@ func TestContractFromPage(t *testing.T) {
 	pay := `{"payment":{"milestone":1,"fen":1000000,"day":"2026-09-21","voucher":"P1"}}`
 	key := servertest.NewKey()
 	for range 2 { // sent twice
-		require.Equal(t, 200, w.As("street").Keyed(key, http.MethodPost, "/contracts/"+id+"/entries", pay).Code)
+		require.Equal(t, 200, world.As("street").Keyed(key, http.MethodPost, "/contracts/"+id+"/entries", pay).Code)
 	}
 	servertest.RefusedWith(t, write("street", pay), 409, contracts.CodeTwice)
 
-	v = servertest.Read[purchaseapi.ContractView](t, w.As("auditor").Do(http.MethodGet, "/contracts/"+id, nil))
+	v = servertest.Read[purchaseapi.ContractView](t, world.As("auditor").Do(http.MethodGet, "/contracts/"+id, nil))
 	require.Equal(t, purchaseapi.ContractRights{}, v.May)
 	require.Len(t, v.Lines, 5)
 	sum := int64(0)
@@ -98,18 +98,18 @@ func TestContractFromPage(t *testing.T) {
 	require.Zero(t, sum)
 	require.Equal(t, []purchaseapi.ContractYear{{Year: 2026, Granted: 1_000_000, Paid: 1_000_000}}, v.Years)
 	list := servertest.Read[record.Page[purchaseapi.ContractRow]](t,
-		w.As("director").Do(http.MethodGet, "/contracts", nil))
+		world.As("director").Do(http.MethodGet, "/contracts", nil))
 	require.Len(t, list.Items, 1)
 	require.Empty(t, list.Next)
 	require.Empty(t, servertest.Read[record.Page[purchaseapi.ContractRow]](t,
-		w.As("street2").Do(http.MethodGet, "/contracts", nil)).Items)
+		world.As("street2").Do(http.MethodGet, "/contracts", nil)).Items)
 	require.Len(t,
 		servertest.Read[record.Page[purchaseapi.ContractRow]](t,
-			w.As("auditor").Do(http.MethodGet, "/contracts?unit=0101", nil)).Items,
+			world.As("auditor").Do(http.MethodGet, "/contracts?unit=0101", nil)).Items,
 		1,
 	)
 	require.Empty(t, servertest.Read[record.Page[purchaseapi.ContractRow]](t,
-		w.As("auditor").Do(http.MethodGet, "/contracts?unit=XW-02", nil)).Items)
+		world.As("auditor").Do(http.MethodGet, "/contracts?unit=XW-02", nil)).Items)
 }
 
 // buyingWorld returns a world whose sample case is a purchase that has led to a contract.

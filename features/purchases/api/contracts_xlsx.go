@@ -80,7 +80,7 @@ func (s *Service) exportContract(ctx context.Context, in *contractExportInput) (
 	if err != nil {
 		return nil, err
 	}
-	v := s.contractView(h, contracts.Limits{}) // what is due is not in the workbook
+	view := s.contractView(h, contracts.Limits{}) // what is due is not in the workbook
 	stages := table.Sheet{
 		Name:  "节点",
 		Texts: []float64{20, 12, 30, 30, 14, 10, 24, 14, 14, 14},
@@ -89,7 +89,7 @@ func (s *Service) exportContract(ctx context.Context, in *contractExportInput) (
 			"认定价款（元）",
 		},
 	}
-	for _, stage := range v.Stages {
+	for _, stage := range view.Stages {
 		if stage.Reversed {
 			continue
 		}
@@ -118,7 +118,7 @@ func (s *Service) exportContract(ctx context.Context, in *contractExportInput) (
 		Texts: []float64{7, 14, 18, 18, 14},
 		Heads: []any{"序号", "事项", "转出", "转入", "金额（元）"},
 	}
-	for _, line := range slices.Backward(v.Lines) {
+	for _, line := range slices.Backward(view.Lines) {
 		if line.Reversed {
 			line.What += "（已冲销）"
 		}
@@ -134,7 +134,7 @@ func (s *Service) exportContract(ctx context.Context, in *contractExportInput) (
 		}
 	}
 	sheets := []table.Sheet{stages, lines, ledger}
-	if members := v.Terms.Provider.Members; len(members) > 0 {
+	if members := view.Terms.Provider.Members; len(members) > 0 {
 		firms := table.Sheet{
 			Name:  "联合体",
 			Texts: []float64{30, 22, 10, 10},
@@ -152,9 +152,9 @@ func (s *Service) exportContract(ctx context.Context, in *contractExportInput) (
 		}
 		sheets = append(sheets, firms)
 	}
-	content, err := table.Workbook("合同 "+v.Terms.Number, sheets, in.DateColumns("完成日期", "登记时间")...)
+	content, err := table.Workbook("合同 "+view.Terms.Number, sheets, in.DateColumns("完成日期", "登记时间")...)
 	if err != nil {
 		return nil, err
 	}
-	return rest.File(v.Terms.Number+" "+v.Terms.Title+".xlsx", rest.XLSX, content), nil
+	return rest.File(view.Terms.Number+" "+view.Terms.Title+".xlsx", rest.XLSX, content), nil
 }

@@ -158,13 +158,13 @@ type offersInput struct {
 // prices of their rounds.
 func (s *Service) getCaseOffers(ctx context.Context, in *offersInput) (*rest.Reply[CaseOffers], error) {
 	opened, err := s.loadVisibleOffers(ctx, in.Number, in.Round)
-	v := CaseOffers{State: opened.state, Offers: []OpenedOffer{}, Round: opened.last.No, Rounds: opened.count}
-	if err != nil || v.State == "none" {
-		return rest.Answer(v), err
+	offers := CaseOffers{State: opened.state, Offers: []OpenedOffer{}, Round: opened.last.No, Rounds: opened.count}
+	if err != nil || offers.State == "none" {
+		return rest.Answer(offers), err
 	}
-	v.Until, v.Withheld = &opened.last.Until, opened.withheld
-	v.Negotiated = opened.tender.Negotiated
-	if v.Finals, err = s.buyerFinals(ctx, opened.tender, opened.last); err != nil {
+	offers.Until, offers.Withheld = &opened.last.Until, opened.withheld
+	offers.Negotiated = opened.tender.Negotiated
+	if offers.Finals, err = s.buyerFinals(ctx, opened.tender, opened.last); err != nil {
 		return nil, err
 	}
 	var afterReset []string
@@ -173,7 +173,7 @@ func (s *Service) getCaseOffers(ctx context.Context, in *offersInput) (*rest.Rep
 		if err != nil {
 			return nil, err
 		}
-		v.Resets, afterReset = append(v.Resets, resets...), append(afterReset, prints...)
+		offers.Resets, afterReset = append(offers.Resets, resets...), append(afterReset, prints...)
 	}
 	bidders := slicex.Map(opened.offers, func(o openedOffer) string { return o.Supplier.ID })
 	var known dealings
@@ -183,7 +183,7 @@ func (s *Service) getCaseOffers(ctx context.Context, in *offersInput) (*rest.Rep
 		}
 	}
 	for _, f := range opened.withdrawn {
-		v.Former = append(v.Former, FormerOffer{
+		offers.Former = append(offers.Former, FormerOffer{
 			Print:      f.Fingerprint,
 			At:         f.At,
 			Ended:      f.Ended,
@@ -215,9 +215,9 @@ func (s *Service) getCaseOffers(ctx context.Context, in *offersInput) (*rest.Rep
 		for _, f := range o.Files {
 			line.Files = append(line.Files, OpenedFile{Name: f.Name, Agreement: f.Agreement, Size: f.Size})
 		}
-		v.Offers = append(v.Offers, line)
+		offers.Offers = append(offers.Offers, line)
 	}
-	return rest.Answer(v), nil
+	return rest.Answer(offers), nil
 }
 
 type offerFileInput struct {

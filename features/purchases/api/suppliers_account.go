@@ -67,20 +67,20 @@ func shownNoticeVersion(form rest.Form) int {
 }
 
 // registerSupplier creates a supplier's account and signs it in. It limits the registrations from one network address.
-func (s *Service) registerSupplier(ctx context.Context, v supplierVisit) (supplierPage, error) {
-	page := registerPage(v.form)
-	if err := s.Auth.MayHaveSession(v.Request); err != nil {
+func (s *Service) registerSupplier(ctx context.Context, visit supplierVisit) (supplierPage, error) {
+	page := registerPage(visit.form)
+	if err := s.Auth.MayHaveSession(visit.Request); err != nil {
 		return page, err
 	}
 	who, err := bidding.Supplier{
 		ID:      rand.Text(),
-		Code:    v.form.Get("code"),
-		Name:    v.form.Get("name"),
-		Contact: v.form.Get("contact"),
-		Phone:   v.form.Get("phone"),
-		Mail:    v.form.Get("mail"),
+		Code:    visit.form.Get("code"),
+		Name:    visit.form.Get("name"),
+		Contact: visit.form.Get("contact"),
+		Phone:   visit.form.Get("phone"),
+		Mail:    visit.form.Get("mail"),
 		At:      s.Clock.Now(),
-		Notice:  shownNoticeVersion(v.form),
+		Notice:  shownNoticeVersion(visit.form),
 	}.Check()
 	if err != nil {
 		return page, err
@@ -90,11 +90,11 @@ func (s *Service) registerSupplier(ctx context.Context, v supplierVisit) (suppli
 	if err := reached.Check(); err != nil {
 		return page, err
 	}
-	password, err := readNewPassword(v.form, who.Code)
+	password, err := readNewPassword(visit.form, who.Code)
 	if err != nil {
 		return page, err
 	}
-	allowed, err := s.Auth.Throttle(ctx, "register "+suppliersPath, s.Proxies.Client(v.Request), auth.LockFor,
+	allowed, err := s.Auth.Throttle(ctx, "register "+suppliersPath, s.Proxies.Client(visit.Request), auth.LockFor,
 		maxRegistered)
 	if err != nil {
 		return page, err
@@ -104,7 +104,7 @@ func (s *Service) registerSupplier(ctx context.Context, v supplierVisit) (suppli
 			"同一个网络地址连续注册不能超过 20 次，请 15 分钟以后再试。").RetryIn(int(auth.LockFor.Seconds()))
 	}
 	today := calendar.DateOf(s.Clock.Engine()).String()
-	allowed, err = s.Auth.Throttle(ctx, "register "+suppliersPath+" "+today, s.Proxies.Client(v.Request), 24*time.Hour,
+	allowed, err = s.Auth.Throttle(ctx, "register "+suppliersPath+" "+today, s.Proxies.Client(visit.Request), 24*time.Hour,
 		maxRegisteredDaily)
 	if err != nil {
 		return page, err
@@ -120,7 +120,7 @@ func (s *Service) registerSupplier(ctx context.Context, v supplierVisit) (suppli
 	if err := s.Bidding.Store.AddSupplier(ctx, who, hash); err != nil {
 		return page, err
 	}
-	return redirectBack(v.form), s.signInSupplier(ctx, who, hash)
+	return redirectBack(visit.form), s.signInSupplier(ctx, who, hash)
 }
 
 var errSupplierLogin = rest.NewProblem(http.StatusUnauthorized, "login.failed",

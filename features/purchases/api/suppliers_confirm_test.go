@@ -42,15 +42,15 @@ func carried(t *testing.T, page, action string) map[string]string {
 
 func TestSumIsShownBackBeforeItIsSealed(t *testing.T) {
 	t.Parallel()
-	m := newMarket(t)
-	b, other := m.Registers(purchasestest.Sunny), m.Registers(near)
+	market := newMarket(t)
+	browser, other := market.Registers(purchasestest.Sunny), market.Registers(near)
 	const statement = "每日送餐\n\"三十份\" <i>"
 	check := func(price string) string {
-		r := b.Sends(tenderURL+"/offer/check", map[string]string{"price": price, "statement": statement})
+		r := browser.Sends(tenderURL+"/offer/check", map[string]string{"price": price, "statement": statement})
 		require.Equal(t, http.StatusOK, r.Code, r.Body.String())
 		return r.Body.String()
 	}
-	require.Contains(t, get(b, tenderURL), `action="`+tenderURL+`/offer/check"`)
+	require.Contains(t, get(browser, tenderURL), `action="`+tenderURL+`/offer/check"`)
 	for typed, words := range map[string]string{"12万": "壹拾贰万元整", "1,200.50": "壹仟贰佰元伍角", "１２００": "壹仟贰佰元整"} {
 		require.Contains(t, check(typed), words)
 	}
@@ -59,22 +59,22 @@ func TestSumIsShownBackBeforeItIsSealed(t *testing.T) {
 	require.Contains(t, asked, `value="120,050.00"`)
 	require.NotContains(t, asked, "确认递交")
 	require.Equal(t, statement, carried(t, asked, tenderURL+"/offer/check")["statement"])
-	refuses(t, b.Offers("1200,50", statement), 422, "还是")
-	refuses(t, b.Sends(tenderURL+"/offer/check", map[string]string{"price": "0"}), 422, "须大于 0")
+	refuses(t, browser.Offers("1200,50", statement), 422, "还是")
+	refuses(t, browser.Sends(tenderURL+"/offer/check", map[string]string{"price": "0"}), 422, "须大于 0")
 
 	require.NotContains(t, check("960000"), "高于")
 	require.Contains(t, check("960000.01"), "高于预算 960,000.00 元")
-	m.Tender.Ceiling = 900_000_00
-	m.Touch(purchasestest.Bought)
+	market.Tender.Ceiling = 900_000_00
+	market.Touch(purchasestest.Bought)
 	page := check("91.2万")
 	require.Contains(t, page, "高于最高限价 900,000.00 元")
-	require.Zero(t, m.Rows("offers"), "nothing is sealed yet")
-	require.Contains(t, b.Sends(tenderURL+"/edit", carried(t, page, tenderURL+"/edit")).Body.String(), `value="91.2万"`)
+	require.Zero(t, market.Rows("offers"), "nothing is sealed yet")
+	require.Contains(t, browser.Sends(tenderURL+"/edit", carried(t, page, tenderURL+"/edit")).Body.String(), `value="91.2万"`)
 
-	r := b.Sends(tenderURL+"/offer", carried(t, page, tenderURL+"/offer"), "a.exe:1")
+	r := browser.Sends(tenderURL+"/offer", carried(t, page, tenderURL+"/offer"), "a.exe:1")
 	refuses(t, r, 422, "不接受这种文件")
 	require.Equal(t, http.StatusSeeOther,
-		b.Sends(tenderURL+"/offer", carried(t, r.Body.String(), tenderURL+"/offer"), "响应.txt:报价明细").Code)
+		browser.Sends(tenderURL+"/offer", carried(t, r.Body.String(), tenderURL+"/offer"), "响应.txt:报价明细").Code)
 	sum := sha256.Sum256([]byte("报价明细"))
 	for _, path := range []string{"", "/receipt", "/receipt?save=1", "/rounds"} {
 		for _, words := range []string{
@@ -84,18 +84,18 @@ func TestSumIsShownBackBeforeItIsSealed(t *testing.T) {
 			hex.EncodeToString(sum[:]),
 			"10:00:00",
 		} {
-			require.Contains(t, ungroup.Replace(get(b, tenderURL+path)), words, path)
+			require.Contains(t, ungroup.Replace(get(browser, tenderURL+path)), words, path)
 		}
 		require.NotContains(t, get(other, tenderURL+path), "912,000")
-		require.NotContains(t, get(&purchasestest.Browser{M: m}, tenderURL+path), "912,000")
+		require.NotContains(t, get(&purchasestest.Browser{M: market}, tenderURL+path), "912,000")
 	}
-	require.Contains(t, b.Send(http.MethodGet, tenderURL+"/receipt?save=1", "", "").Header().Get("Content-Disposition"),
+	require.Contains(t, browser.Send(http.MethodGet, tenderURL+"/receipt?save=1", "", "").Header().Get("Content-Disposition"),
 		"attachment")
 	refuses(t, other.Send(http.MethodGet, tenderURL+"/receipt", "", ""), 404, "没有回执")
 
-	m.Opens()
-	refuses(t, b.Sends(tenderURL+"/offer/check", map[string]string{"price": "5"}), 409, "截止")
-	require.Equal(t, statement, caseOffers(m, "street").Offers[0].Statement)
+	market.Opens()
+	refuses(t, browser.Sends(tenderURL+"/offer/check", map[string]string{"price": "5"}), 409, "截止")
+	require.Equal(t, statement, caseOffers(market, "street").Offers[0].Statement)
 }
 
 func TestProposalIsShownBack(t *testing.T) {

@@ -32,9 +32,9 @@ func sendQueued(m purchasestest.Market) {
 
 func TestMessageToASupplierIsRetriedAndNamesNobody(t *testing.T) {
 	t.Parallel()
-	m := newMarket(t)
-	sent, service := sendsMail(m), servertest.FeatureOf[*purchaseapi.Service](m.World)
-	firm, form := &purchasestest.Browser{M: m}, purchasestest.Registration(purchasestest.Sunny)
+	market := newMarket(t)
+	sent, service := sendsMail(market), servertest.FeatureOf[*purchaseapi.Service](market.World)
+	firm, form := &purchasestest.Browser{M: market}, purchasestest.Registration(purchasestest.Sunny)
 	form.Set("mail", "cen@example.cn")
 	require.Equal(t, http.StatusSeeOther, firm.Post("/gys/register", form).Code)
 	require.Equal(t, http.StatusSeeOther, firm.Sends("/gys/unit", nil, "授权.txt:授权").Code)
@@ -45,22 +45,22 @@ func TestMessageToASupplierIsRetriedAndNamesNobody(t *testing.T) {
 		return failure
 	}
 	correct := func() {
-		m.AppendEvents(purchasestest.Bought, procedure.NewEvent(procedure.NoticePosted, m.App.Clock.Now(),
+		market.AppendEvents(purchasestest.Bought, procedure.NewEvent(procedure.NoticePosted, market.App.Clock.Now(),
 			procedure.SystemEngine, "", procedure.Posted{What: "change"}))
-		m.Touch(purchasestest.Bought)
+		market.Touch(purchasestest.Bought)
 		require.NoError(t, service.NotifySuppliers(t.Context()))
-		sendQueued(m)
+		sendQueued(market)
 	}
 	count := func(condition string) int {
-		return m.Number("SELECT count(*) FROM deliveries WHERE kind = 'external' AND " + condition)
+		return market.Number("SELECT count(*) FROM deliveries WHERE kind = 'external' AND " + condition)
 	}
 
 	failure = errors.New("连接不上")
 	correct()
 	require.Equal(t, 1, count("state = 'queued'"))
 	failure = nil
-	m.After(10 * time.Second)
-	sendQueued(m)
+	market.After(10 * time.Second)
+	sendQueued(market)
 	require.Equal(t, 1, count("state = 'sent' AND attempts = 2"))
 	require.Len(t, *sent, 2)
 	require.Equal(t, (*sent)[0].ID, (*sent)[1].ID)
@@ -71,7 +71,7 @@ func TestMessageToASupplierIsRetriedAndNamesNobody(t *testing.T) {
 	for _, secret := range []string{who.ID, who.Code, who.Name, who.Contact, who.Phone, who.Mail, "有更正"} {
 		for _, table := range []string{"outbox", "deliveries"} {
 			require.Zero(t,
-				m.Number("SELECT count(*) FROM "+table+
+				market.Number("SELECT count(*) FROM "+table+
 					" WHERE body LIKE '%external%' AND source || user_id || body LIKE '%"+secret+"%'"),
 				secret,
 			)
@@ -84,16 +84,16 @@ func TestMessageToASupplierIsRetriedAndNamesNobody(t *testing.T) {
 	require.Equal(t, 1, count("state = 'dropped'"), "a supplier's wrong address does not degrade the system's health")
 
 	failure = nil
-	m.AppendEvents(purchasestest.Bought, procedure.NewEvent(procedure.NoticePosted, m.App.Clock.Now(),
+	market.AppendEvents(purchasestest.Bought, procedure.NewEvent(procedure.NoticePosted, market.App.Clock.Now(),
 		procedure.SystemEngine, "", procedure.Posted{What: "change"}))
-	m.Touch(purchasestest.Bought)
+	market.Touch(purchasestest.Bought)
 	require.NoError(t, service.NotifySuppliers(t.Context()))
 	service.Channels = nil
-	sendQueued(m)
+	sendQueued(market)
 	require.Equal(t, 1, count("state = 'queued'"), "the message waits while the worker lacks the mail settings")
 	service.Channels = []notify.Channel{notify.Mail}
-	m.After(10 * time.Second)
-	sendQueued(m)
+	market.After(10 * time.Second)
+	sendQueued(market)
 	require.Equal(t, 2, count("state = 'sent'"))
 }
 

@@ -51,38 +51,38 @@ func appoints(m purchasestest.Market, login, unit string, role procedure.Role) {
 
 func TestResetNeedsASecondPerson(t *testing.T) {
 	t.Parallel()
-	m := newMarket(t)
-	appoints(m, "member", "XW-01", procedure.StreetHead)
-	appoints(m, "colleague", "XW-02", procedure.StreetHead)
-	sent := sendsMail(m)
-	firm := m.Registers(purchasestest.Sunny)
-	mailed := &purchasestest.Browser{M: m}
+	market := newMarket(t)
+	appoints(market, "member", "XW-01", procedure.StreetHead)
+	appoints(market, "colleague", "XW-02", procedure.StreetHead)
+	sent := sendsMail(market)
+	firm := market.Registers(purchasestest.Sunny)
+	mailed := &purchasestest.Browser{M: market}
 	form := purchasestest.Registration(near)
 	form.Set("mail", "cen@example.cn")
 	require.Equal(t, http.StatusSeeOther, mailed.Post("/gys/register", form).Code)
-	require.Equal(t, http.StatusOK, confirms(m, "inspector", asksReset(m, "street", near)).Code)
-	sendQueued(m)
+	require.Equal(t, http.StatusOK, confirms(market, "inspector", asksReset(market, "street", near)).Code)
+	sendQueued(market)
 	require.Len(t, *sent, 2, "the supplier is told of the request and of the confirmation")
 	require.Contains(t, (*sent)[0].Text+(*sent)[1].Text, "示例-周六申请、示例-郭三复核")
 
 	require.Equal(t, http.StatusSeeOther, firm.Writes("question", "几点开标？").Code)
 	require.Equal(t, http.StatusSeeOther, firm.Offers("876543", "服务").Code)
-	m.After(time.Minute)
-	path := "/suppliers/" + suppliers(m, "street")[0].ID + "/reset"
-	servertest.RefusedWith(t, m.As("street2").Do(http.MethodPost, path, nil), 404, bidding.CodeSupplier)
-	servertest.RefusedWith(t, confirms(m, "inspector", asksReset(m, "street2", purchasestest.Sunny)), 409,
+	market.After(time.Minute)
+	path := "/suppliers/" + suppliers(market, "street")[0].ID + "/reset"
+	servertest.RefusedWith(t, market.As("street2").Do(http.MethodPost, path, nil), 404, bidding.CodeSupplier)
+	servertest.RefusedWith(t, confirms(market, "inspector", asksReset(market, "street2", purchasestest.Sunny)), 409,
 		bidding.CodeArea)
 
-	asked := servertest.Read[purchaseapi.ResetCode](t, m.As("street").Do(http.MethodPost, path, nil))
-	holder := &purchasestest.Browser{M: m}
+	asked := servertest.Read[purchaseapi.ResetCode](t, market.As("street").Do(http.MethodPost, path, nil))
+	holder := &purchasestest.Browser{M: market}
 	renews := func() *httptest.ResponseRecorder {
 		return holder.Post("/gys/password/new", renewal(purchasestest.Sunny, asked.Code, newPassword))
 	}
 	refuses(t, renews(), 401, "还没有通过复核")
 	require.Contains(t, get(firm, "/gys/unit"), "正在等待复核")
-	require.Equal(t, http.StatusForbidden, confirms(m, "street", asked).Code)
-	servertest.RefusedWith(t, confirms(m, "colleague", asked), 404, bidding.CodeNoRecovery)
-	require.Equal(t, http.StatusOK, confirms(m, "member", asked).Code)
+	require.Equal(t, http.StatusForbidden, confirms(market, "street", asked).Code)
+	servertest.RefusedWith(t, confirms(market, "colleague", asked), 404, bidding.CodeNoRecovery)
+	require.Equal(t, http.StatusOK, confirms(market, "member", asked).Code)
 	refuses(t, firm.Offers("1", "服务"), 401, "还没有登录")
 	refuses(t, firm.Post("/gys/login", url.Values{
 		"code":     {purchasestest.Sunny},
@@ -95,15 +95,15 @@ func TestResetNeedsASecondPerson(t *testing.T) {
 	require.Equal(t, http.StatusSeeOther, holder.Post("/gys/cg/"+purchasestest.Bought+"/withdraw", nil).Code)
 	require.Contains(t, get(holder, "/gys"), "查看记录")
 	require.Contains(t, get(holder, "/gys/unit"), "代替了原来的一份")
-	require.Empty(t, caseOffers(m, "auditor").Resets, "not before the opening")
-	m.Opens()
-	opened := caseOffers(m, "auditor")
+	require.Empty(t, caseOffers(market, "auditor").Resets, "not before the opening")
+	market.Opens()
+	opened := caseOffers(market, "auditor")
 	require.Len(t, opened.Resets, 2, "also of the supplier that never made an offer")
 	require.Equal(t, purchasestest.Sunny, opened.Resets[1].Code)
 	require.Len(t, opened.Resets[1].Since, 2, "replaced, then withdrawn")
 	require.Equal(t, []bool{false, true}, []bool{opened.Former[0].AfterReset, opened.Former[1].AfterReset})
 	require.Contains(t,
-		m.As("auditor").Do(http.MethodGet, "/cases/"+purchasestest.Bought+"/archive", nil).Body.String(), "密码重设记录")
+		market.As("auditor").Do(http.MethodGet, "/cases/"+purchasestest.Bought+"/archive", nil).Body.String(), "密码重设记录")
 }
 
 func TestNobodyConfirmsTheirOwnReset(t *testing.T) {

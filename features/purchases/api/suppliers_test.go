@@ -54,12 +54,12 @@ func caseOffers(m purchasestest.Market, login string) purchaseapi.CaseOffers {
 // the buyer reads it.
 func TestOfferFromPage(t *testing.T) {
 	t.Parallel()
-	m := newMarket(t)
-	page := get((&purchasestest.Browser{M: m}), "/gys")
+	market := newMarket(t)
+	page := get((&purchasestest.Browser{M: market}), "/gys")
 	require.Contains(t, page, "居家养老&lt;b&gt;服务&lt;/b&gt;")
 	require.Contains(t, page, "2026年9月21日（周一） 24:00")
 	require.NotContains(t, page, "<script")
-	b, other := m.Registers(purchasestest.Sunny), m.Registers(near)
+	b, other := market.Registers(purchasestest.Sunny), market.Registers(near)
 	require.Contains(t, get(b, "/gys/cg/"+purchasestest.Bought), "清单 ")
 	r := b.Send(http.MethodGet, "/gys/cg/"+purchasestest.Bought+"/papers/f9", "", "")
 	require.Equal(t, "磋商文件", r.Body.String())
@@ -77,25 +77,25 @@ func TestOfferFromPage(t *testing.T) {
 	require.Equal(t, http.StatusSeeOther, other.Post("/gys/cg/"+purchasestest.Bought+"/withdraw", nil).Code)
 	refuses(t, other.Post("/gys/cg/"+purchasestest.Bought+"/withdraw", nil), 404, "没有递交过")
 
-	sealed := caseOffers(m, "street")
+	sealed := caseOffers(market, "street")
 	require.Equal(t, "sealed", sealed.State)
 	require.Empty(t, sealed.Offers, "nobody is told how many there are")
 	servertest.RefusedWith(t,
-		m.As("street").Do(http.MethodGet, "/cases/"+purchasestest.Bought+"/offers/1/files/1", nil),
+		market.As("street").Do(http.MethodGet, "/cases/"+purchasestest.Bought+"/offers/1/files/1", nil),
 		409,
 		bidding.CodeSealed,
 	)
-	for key, content := range m.Blobs {
+	for key, content := range market.Blobs {
 		require.NotContains(t, string(content), "报价明细", key)
 	}
 
-	m.At(m.Tender.Rounds[0].Until.Add(time.Second))
+	market.At(market.Tender.Rounds[0].Until.Add(time.Second))
 	refuses(t, other.Offers("1", "服务"), 409, "已经过了截止时间")
 	refuses(t, b.Post("/gys/cg/"+purchasestest.Bought+"/withdraw", nil), 409, "已经过了截止时间")
-	require.Empty(t, caseOffers(m, "street").Offers, "nobody has been asked to open them")
-	m.Opens()
+	require.Empty(t, caseOffers(market, "street").Offers, "nobody has been asked to open them")
+	market.Opens()
 	refuses(t, other.Offers("1", "服务"), 409, "已经过了截止时间")
-	open := caseOffers(m, "street")
+	open := caseOffers(market, "street")
 	require.Equal(t, "open", open.State)
 	require.Len(t, open.Offers, 1)
 	o := open.Offers[0]
@@ -108,28 +108,28 @@ func TestOfferFromPage(t *testing.T) {
 		"the receipt of the supplier",
 	)
 	file := "/cases/" + purchasestest.Bought + "/offers/1/files/"
-	require.Equal(t, "新的报价明细", m.As("street").Do(http.MethodGet, file+"1", nil).Body.String())
-	servertest.RefusedWith(t, m.As("street").Do(http.MethodGet, file+"2", nil), 404, bidding.CodeNone)
+	require.Equal(t, "新的报价明细", market.As("street").Do(http.MethodGet, file+"1", nil).Body.String())
+	servertest.RefusedWith(t, market.As("street").Do(http.MethodGet, file+"2", nil), 404, bidding.CodeNone)
 
 	require.Len(t, open.Former, 2, "one was replaced, and one taken back")
 	require.Equal(t, bidding.Waiting, o.Trust)
 	require.Equal(t, purchaseapi.CaseOffers{
 		State:  "none",
 		Offers: []purchaseapi.OpenedOffer{},
-	}, caseOffers(m, "clerk"), "he does not open offers")
-	servertest.RefusedWith(t, m.As("clerk").Do(http.MethodGet, file+"1", nil), 404, bidding.CodeNone)
-	require.Equal(t, open, caseOffers(m, "auditor"), "he reads all that was opened")
+	}, caseOffers(market, "clerk"), "he does not open offers")
+	servertest.RefusedWith(t, market.As("clerk").Do(http.MethodGet, file+"1", nil), 404, bidding.CodeNone)
+	require.Equal(t, open, caseOffers(market, "auditor"), "he reads all that was opened")
 	parts := servertest.Read[[]cases.ArchivePart](t,
-		m.As("auditor").Do(http.MethodGet, "/cases/"+purchasestest.Bought+"/archive", nil))
+		market.As("auditor").Do(http.MethodGet, "/cases/"+purchasestest.Bought+"/archive", nil))
 	i := slices.IndexFunc(parts, func(p cases.ArchivePart) bool { return p.Title == "响应文件" })
 	require.GreaterOrEqual(t, i, 0, "%+v", parts)
 	require.Len(t, parts[i].Papers, 3+len(open.Former),
 		"the offer, its file, their list, and the fingerprints of former offers")
 	require.Equal(t, "/api/v1"+file+"1?round=1", parts[i].Papers[1].Link)
 	parts = servertest.Read[[]cases.ArchivePart](t,
-		m.As("clerk").Do(http.MethodGet, "/cases/"+purchasestest.Bought+"/archive", nil))
+		market.As("clerk").Do(http.MethodGet, "/cases/"+purchasestest.Bought+"/archive", nil))
 	require.False(t, slices.ContainsFunc(parts, func(p cases.ArchivePart) bool { return p.Title == "响应文件" }))
-	require.Equal(t, 404, m.As("street2").Do(http.MethodGet, "/cases/"+purchasestest.Bought+"/offers", nil).Code)
+	require.Equal(t, 404, market.As("street2").Do(http.MethodGet, "/cases/"+purchasestest.Bought+"/offers", nil).Code)
 }
 
 // TestOfferRefusals: what cannot be an offer is refused in words, and what was typed stays.

@@ -10,31 +10,31 @@ import (
 // Submit stores an offer with the contents of its files. Repeating the supplier's current offer changes nothing and
 // returns its receipt, and a file that the current offer already has is not stored again. The quota is checked
 // before any file is written.
-func (s Safe) Submit(ctx context.Context, r Round, o Offer, contents [][]byte) (Receipt, error) {
-	if err := o.Check(); err != nil {
+func (s Safe) Submit(ctx context.Context, round Round, offer Offer, contents [][]byte) (Receipt, error) {
+	if err := offer.Check(); err != nil {
 		return Receipt{}, err
 	}
-	key, err := s.Key.Of(ctx, r.Case)
+	key, err := s.Key.Of(ctx, round.Case)
 	if err != nil {
 		return Receipt{}, err
 	}
-	bidder := key.pseudonym(r, o.Supplier.ID)
+	bidder := key.pseudonym(round, offer.Supplier.ID)
 	stored, err := s.Store.SealedOffers(ctx, []string{bidder})
 	if err != nil {
 		return Receipt{}, err
 	}
 	var current Offer
 	if len(stored) > 0 {
-		current, _ = key.decryptOffer(r, bidder, stored[0].Body) // a damaged offer can still be replaced
+		current, _ = key.decryptOffer(round, bidder, stored[0].Body) // a damaged offer can still be replaced
 	}
 	keys := map[string]string{} // by digest; empty until the file is stored
 	for _, f := range current.Files {
 		keys[f.SHA256] = f.Key
 	}
 	var size int64
-	o.Files = slices.Clone(o.Files)
+	offer.Files = slices.Clone(offer.Files)
 	for i, content := range contents {
-		f, sum := &o.Files[i], sha256.Sum256(content)
+		f, sum := &offer.Files[i], sha256.Sum256(content)
 		f.SHA256, f.Size = hex.EncodeToString(sum[:]), len(content)
 		if _, seen := keys[f.SHA256]; !seen {
 			keys[f.SHA256] = ""
@@ -42,27 +42,27 @@ func (s Safe) Submit(ctx context.Context, r Round, o Offer, contents [][]byte) (
 		}
 		f.Key = keys[f.SHA256]
 	}
-	if o.hasSameContent(current) {
+	if offer.hasSameContent(current) {
 		return Receipt{At: stored[0].At, Fingerprint: current.Fingerprint, Files: len(current.Files)}, nil
 	}
-	used, err := s.Store.Usage(ctx, key.pseudonym(r, ""), bidder)
+	used, err := s.Store.Usage(ctx, key.pseudonym(round, ""), bidder)
 	if err != nil {
 		return Receipt{}, err
 	}
 	if err := used.Admit(size); err != nil {
 		return Receipt{}, err
 	}
-	for i, f := range o.Files {
+	for i, f := range offer.Files {
 		if keys[f.SHA256] == "" {
-			added, err := s.PutFile(ctx, r, o.Supplier.ID, f.Name, f.Type, contents[i])
+			added, err := s.PutFile(ctx, round, offer.Supplier.ID, f.Name, f.Type, contents[i])
 			if err != nil {
 				return Receipt{}, err
 			}
 			keys[f.SHA256] = added.Key
 		}
-		o.Files[i].Key = keys[f.SHA256]
+		offer.Files[i].Key = keys[f.SHA256]
 	}
-	return s.putReplacing(ctx, r, o, current)
+	return s.putReplacing(ctx, round, offer, current)
 }
 
 func (o Offer) hasSameContent(stored Offer) bool {

@@ -137,30 +137,30 @@ func on(d calendar.Date, e Entry) Entry {
 // TestContract plays a contract from its registration to the last fen, with one item that is refused at first.
 func TestContract(t *testing.T) {
 	t.Parallel()
-	p := started(t)
-	p.refused(CodeAbove, paid(t, 1, 1, "P1")) // nothing is accepted
-	p.does(Entry{
+	play := started(t)
+	play.refused(CodeAbove, paid(t, 1, 1, "P1")) // nothing is accepted
+	play.does(Entry{
 		Work: &Work{Milestone: 1, Community: "0101", Day: day(t, "2027-01-10"), People: 36, Text: "上门照护 36 人次"},
 	})
-	p.does(accepted(t, 1, Judged{Item: 1, Verdict: Passed}, Judged{Item: 2, Verdict: Rework, Why: "只完成六成"}))
-	require.Equal(t, int64(400_000_00), p.book.Balances[Owed])
-	require.Equal(t, "2027-07-05", p.book.Stages[0].PayBy.String())
+	play.does(accepted(t, 1, Judged{Item: 1, Verdict: Passed}, Judged{Item: 2, Verdict: Rework, Why: "只完成六成"}))
+	require.Equal(t, int64(400_000_00), play.book.Balances[Owed])
+	require.Equal(t, "2027-07-05", play.book.Stages[0].PayBy.String())
 
-	p.refused(CodeAbove, paid(t, 1, 400_000_01, "P1"))
-	p.does(paid(t, 1, 300_000_00, "P1"))
-	p.refused(CodeTwice, paid(t, 1, 300_000_00, "P1"))
-	p.does(Entry{Undo: &Undo{Seq: 4, Why: "金额写错"}})
-	p.refused(CodeEntry, Entry{Undo: &Undo{Seq: 4, Why: "金额写错"}})
-	require.Equal(t, int64(0), p.book.Balances[Paid])
-	p.does(paid(t, 1, 400_000_00, "P1"))
-	require.True(t, p.book.Stages[0].PayBy.IsZero())
+	play.refused(CodeAbove, paid(t, 1, 400_000_01, "P1"))
+	play.does(paid(t, 1, 300_000_00, "P1"))
+	play.refused(CodeTwice, paid(t, 1, 300_000_00, "P1"))
+	play.does(Entry{Undo: &Undo{Seq: 4, Why: "金额写错"}})
+	play.refused(CodeEntry, Entry{Undo: &Undo{Seq: 4, Why: "金额写错"}})
+	require.Equal(t, int64(0), play.book.Balances[Paid])
+	play.does(paid(t, 1, 400_000_00, "P1"))
+	require.True(t, play.book.Stages[0].PayBy.IsZero())
 
-	p.refused(CodeMilestone, accepted(t, 1, Judged{Item: 1, Verdict: Passed}))
-	p.does(accepted(t, 1, Judged{Item: 2, Verdict: Reduced, Fen: 40_000_00, Why: "少做两成"}))
-	p.does(paid(t, 1, 40_000_00, "P2"))
-	p.refused(CodeMilestone, accepted(t, 1, Judged{Item: 2, Verdict: Passed}))
+	play.refused(CodeMilestone, accepted(t, 1, Judged{Item: 1, Verdict: Passed}))
+	play.does(accepted(t, 1, Judged{Item: 2, Verdict: Reduced, Fen: 40_000_00, Why: "少做两成"}))
+	play.does(paid(t, 1, 40_000_00, "P2"))
+	play.refused(CodeMilestone, accepted(t, 1, Judged{Item: 2, Verdict: Passed}))
 
-	p.does(Entry{
+	play.does(Entry{
 		Supplement: &Supplement{
 			Number:    "HT-2026-08-1",
 			Signed:    day(t, "2027-08-01"),
@@ -168,7 +168,7 @@ func TestContract(t *testing.T) {
 			Milestone: Milestone{Name: "新增", Due: day(t, "2027-11-30"), Items: []Item{{Name: "上门照护", Fen: 91_200_00}}},
 		},
 	})
-	p.refused("rules.supplement_too_high", Entry{
+	play.refused("rules.supplement_too_high", Entry{
 		Supplement: &Supplement{
 			Number:    "HT-2026-08-2",
 			Signed:    day(t, "2027-08-01"),
@@ -176,26 +176,26 @@ func TestContract(t *testing.T) {
 			Milestone: Milestone{Name: "再加", Due: day(t, "2027-11-30"), Items: []Item{{Name: "照护", Fen: 1}}},
 		},
 	})
-	p.does(accepted(t, 2, Judged{Item: 1, Verdict: Passed}))
-	p.does(on(p.today, accepted(t, 3, Judged{Item: 1, Verdict: Passed})))
-	p.does(paid(t, 2, 456_000_00, "P3"))
+	play.does(accepted(t, 2, Judged{Item: 1, Verdict: Passed}))
+	play.does(on(play.today, accepted(t, 3, Judged{Item: 1, Verdict: Passed})))
+	play.does(paid(t, 2, 456_000_00, "P3"))
 	// 960,000 were granted for 2026 and 2027, 896,000 are paid
-	p.refused(CodeBudget, on(p.today, paid(t, 3, 64_000_01, "P4")))
-	p.does(Entry{Fund: &Fund{Year: 2027, Fen: 100_000_00, Basis: "调整〔2027〕9号"}})
-	p.does(review(len(p.book.Entries), true))
-	p.does(on(p.today, paid(t, 3, 91_200_00, "P4")))
-	require.False(t, p.book.Finished())
-	p.does(Entry{Refund: &Refund{Kind: BidBond, Day: day(t, "2026-11-25")}})
-	p.refused(CodeBond, Entry{Refund: &Refund{Kind: BidBond, Day: day(t, "2026-11-25")}})
-	p.does(Entry{Refund: &Refund{Kind: PerformanceBond, Day: day(t, "2027-12-01")}})
-	require.True(t, p.book.Finished())
-	require.Equal(t, int64(912_000_00+91_200_00-16_000_00), p.book.Balances[Paid])
-	balanced(t, p.book)
+	play.refused(CodeBudget, on(play.today, paid(t, 3, 64_000_01, "P4")))
+	play.does(Entry{Fund: &Fund{Year: 2027, Fen: 100_000_00, Basis: "调整〔2027〕9号"}})
+	play.does(review(len(play.book.Entries), true))
+	play.does(on(play.today, paid(t, 3, 91_200_00, "P4")))
+	require.False(t, play.book.Finished())
+	play.does(Entry{Refund: &Refund{Kind: BidBond, Day: day(t, "2026-11-25")}})
+	play.refused(CodeBond, Entry{Refund: &Refund{Kind: BidBond, Day: day(t, "2026-11-25")}})
+	play.does(Entry{Refund: &Refund{Kind: PerformanceBond, Day: day(t, "2027-12-01")}})
+	require.True(t, play.book.Finished())
+	require.Equal(t, int64(912_000_00+91_200_00-16_000_00), play.book.Balances[Paid])
+	balanced(t, play.book)
 }
 
 func TestEntriesRefused(t *testing.T) {
 	t.Parallel()
-	for name, tc := range map[string]struct {
+	for name, test := range map[string]struct {
 		code string
 		e    Entry
 	}{
@@ -285,7 +285,7 @@ func TestEntriesRefused(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			started(t).refused(tc.code, tc.e)
+			started(t).refused(test.code, test.e)
 		})
 	}
 }
@@ -462,8 +462,8 @@ func balanced(t *testing.T, b *Book) {
 // is paid more than was accepted and granted.
 func TestLedgerBalances(t *testing.T) {
 	t.Parallel()
-	r := rand.New(rand.NewPCG(14, 4))
-	l, today := limits(t), day(t, "2027-12-01")
+	thisRand := rand.New(rand.NewPCG(14, 4))
+	thisLimits, today := limits(t), day(t, "2027-12-01")
 	admitted := map[string]int{}
 	some := func(most int64) int64 {
 		return []int64{
@@ -473,58 +473,58 @@ func TestLedgerBalances(t *testing.T) {
 			1,
 			0,
 			-most,
-			r.Int64N(most + 1),
+			thisRand.Int64N(most + 1),
 			math.MaxInt64,
 			math.MinInt64,
-		}[r.IntN(9)]
+		}[thisRand.IntN(9)]
 	}
 	for range 300 {
-		b, _, err := (&Book{}).Add(Entry{Key: "0", Agreed: new(care(t))}, l, today)
+		book, _, err := (&Book{}).Add(Entry{Key: "0", Agreed: new(care(t))}, thisLimits, today)
 		require.NoError(t, err)
 		for i := range 40 {
-			m := 1 + r.IntN(len(b.Stages)+r.IntN(2))
-			e := Entry{Key: strconv.Itoa(i + 1 - r.IntN(20)/19)}
-			switch r.IntN(8 + i/30) {
+			m := 1 + thisRand.IntN(len(book.Stages)+thisRand.IntN(2))
+			entry := Entry{Key: strconv.Itoa(i + 1 - thisRand.IntN(20)/19)}
+			switch thisRand.IntN(8 + i/30) {
 			case 0, 1:
 				a := accepted(t, m)
-				for n := range b.Stages[min(m, len(b.Stages))-1].Items {
-					if b.Stages[min(m, len(b.Stages))-1].Items[n].awaitsAcceptance() || r.IntN(9) == 0 {
+				for n := range book.Stages[min(m, len(book.Stages))-1].Items {
+					if book.Stages[min(m, len(book.Stages))-1].Items[n].awaitsAcceptance() || thisRand.IntN(9) == 0 {
 						a.Acceptance.Items = append(a.Acceptance.Items, Judged{
 							Item:    n + 1,
-							Verdict: []Verdict{Passed, Rework, Reduced}[r.IntN(3)],
+							Verdict: []Verdict{Passed, Rework, Reduced}[thisRand.IntN(3)],
 							Fen:     some(50_000_00),
 							Why:     "原因",
 						})
 					}
 				}
-				e.Acceptance = a.Acceptance
+				entry.Acceptance = a.Acceptance
 			case 2, 3:
-				s := b.Stages[min(m, len(b.Stages))-1]
-				e.Payment = paid(t, m, some(s.Accepted-s.Paid), strconv.Itoa(r.IntN(30))).Payment
-				e.Payment.Day.Year -= r.IntN(2)
-				e.Payment.Day.Month = 12 - time.Month(r.IntN(2))*6
-				e.Payment.Day.Day = 1
+				s := book.Stages[min(m, len(book.Stages))-1]
+				entry.Payment = paid(t, m, some(s.Accepted-s.Paid), strconv.Itoa(thisRand.IntN(30))).Payment
+				entry.Payment.Day.Year -= thisRand.IntN(2)
+				entry.Payment.Day.Month = 12 - time.Month(thisRand.IntN(2))*6
+				entry.Payment.Day.Day = 1
 			case 4:
-				e.Undo = &Undo{Seq: r.IntN(len(b.Entries) + 2), Why: "写错"}
+				entry.Undo = &Undo{Seq: thisRand.IntN(len(book.Entries) + 2), Why: "写错"}
 			case 5:
-				e.Supplement = &Supplement{
+				entry.Supplement = &Supplement{
 					Number: strconv.Itoa(i),
 					Signed: day(t, "2027-08-01"),
 					Why:    "增加",
 					Milestone: Milestone{
 						Name:    strconv.Itoa(i),
-						Advance: r.IntN(2) == 0,
+						Advance: thisRand.IntN(2) == 0,
 						Due:     day(t, "2027-11-30"),
 						Items:   []Item{{Name: "照护", Fen: some(60_000_00)}},
 					},
 				}
 			case 6:
-				e.Fund = &Fund{Year: 2025 + r.IntN(4), Fen: some(100_000_00), Basis: "文" + e.Key}
-				if last := len(b.Entries); b.AwaitsReview(last) {
-					e.Fund, e.By, e.Review = nil, procedure.Actor{User: "shao"}, review(last, r.IntN(4) > 0).Review
+				entry.Fund = &Fund{Year: 2025 + thisRand.IntN(4), Fen: some(100_000_00), Basis: "文" + entry.Key}
+				if last := len(book.Entries); book.AwaitsReview(last) {
+					entry.Fund, entry.By, entry.Review = nil, procedure.Actor{User: "shao"}, review(last, thisRand.IntN(4) > 0).Review
 				}
 			case 8:
-				e.Termination = &Termination{
+				entry.Termination = &Termination{
 					Ground: ByAgreement,
 					Day:    today,
 					Why:    "协议",
@@ -532,23 +532,23 @@ func TestLedgerBalances(t *testing.T) {
 					PayBy:  today.AddDays(30),
 				}
 			case 7:
-				e.Refund = &Refund{Kind: []BondKind{BidBond, PerformanceBond, "x"}[r.IntN(3)], Day: today}
-				if r.IntN(2) == 0 {
-					e.Refund.Kept, e.Refund.Why = some(45_600_00), "违约"
+				entry.Refund = &Refund{Kind: []BondKind{BidBond, PerformanceBond, "x"}[thisRand.IntN(3)], Day: today}
+				if thisRand.IntN(2) == 0 {
+					entry.Refund.Kept, entry.Refund.Why = some(45_600_00), "违约"
 				}
 			}
-			next, added, err := b.Add(e, l, today)
+			next, added, err := book.Add(entry, thisLimits, today)
 			if !added {
-				require.Same(t, b, next)
+				require.Same(t, book, next)
 			}
 			if err != nil {
 				require.NotNil(t, procedure.AsError(err), "%v", err)
 				continue
 			}
-			b = next
+			book = next
 			if added {
-				admitted[e.What()]++
-				balanced(t, b)
+				admitted[entry.What()]++
+				balanced(t, book)
 			}
 		}
 	}

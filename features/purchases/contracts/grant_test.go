@@ -12,7 +12,7 @@ import (
 // leaves the ledger at zero.
 func TestGrant(t *testing.T) {
 	t.Parallel()
-	p := &play{t, &Book{}, day(t, "2027-01-10")}
+	thisPlay := &play{t, &Book{}, day(t, "2027-01-10")}
 	terms := care(t)
 	terms.Channel, terms.Bonds, terms.Price, terms.Budget, terms.Signed =
 		rules.Grant, nil, 50_000_00, 50_000_00, day(t, "2027-01-10")
@@ -22,59 +22,59 @@ func TestGrant(t *testing.T) {
 		{Name: "首期款", Due: day(t, "2027-01-20"), Advance: true, Items: []Item{{Name: "启动", Fen: 30_000_00}}},
 		{Name: "尾款", Due: day(t, "2027-12-01"), Items: []Item{{Name: "互助活动", Fen: 20_000_00}}},
 	}
-	p.does(Entry{Agreed: &terms})
+	thisPlay.does(Entry{Agreed: &terms})
 	back := func(fen int64, voucher string) Entry {
-		return Entry{Return: &Return{Fen: fen, Day: p.today, Voucher: voucher}}
+		return Entry{Return: &Return{Fen: fen, Day: thisPlay.today, Voucher: voucher}}
 	}
 	pays := func(milestone int, fen int64, voucher string) Entry {
-		return Entry{Payment: &Payment{Milestone: milestone, Fen: fen, Day: p.today, Voucher: voucher}}
+		return Entry{Payment: &Payment{Milestone: milestone, Fen: fen, Day: thisPlay.today, Voucher: voucher}}
 	}
 	settles := func(spent int64) Entry {
 		return Entry{
-			Settlement: &Settlement{Spent: spent, Day: p.today, Text: "核减餐费 300 元", PayBy: day(t, "2027-12-31")},
+			Settlement: &Settlement{Spent: spent, Day: thisPlay.today, Text: "核减餐费 300 元", PayBy: day(t, "2027-12-31")},
 		}
 	}
-	p.today = day(t, "2027-12-01")
-	p.does(pays(1, 30_000_00, "Z1"))
-	p.refused(CodeEntry, back(1, "T1")) // nobody knows yet what was spent
-	p.refused(CodeAbove, settles(50_000_01))
-	p.refused(CodeAbove, Entry{
-		Supplement: &Supplement{Number: "B1", Signed: p.today, Why: "增加", Milestone: terms.Milestones[1]},
+	thisPlay.today = day(t, "2027-12-01")
+	thisPlay.does(pays(1, 30_000_00, "Z1"))
+	thisPlay.refused(CodeEntry, back(1, "T1")) // nobody knows yet what was spent
+	thisPlay.refused(CodeAbove, settles(50_000_01))
+	thisPlay.refused(CodeAbove, Entry{
+		Supplement: &Supplement{Number: "B1", Signed: thisPlay.today, Why: "增加", Milestone: terms.Milestones[1]},
 	})
-	err := p.try(pays(2, 1, "Z2"))
+	err := thisPlay.try(pays(2, 1, "Z2"))
 	require.NotContains(t, err.Error(), "政府采购法", "it is no purchase")
-	before := p.book
+	before := thisPlay.book
 
-	p.does(settles(42_000_00)) // the last instalment is less than was agreed
-	require.Equal(t, "支付“尾款” 12,000.00 元", p.book.Dues(p.today, limits(t))[0].What)
-	p.refused(CodeAbove, pays(2, 12_000_01, "Z2"))
-	p.refused(CodeEntry, Entry{Undo: &Undo{Seq: 2, Why: "写错"}})
-	p.does(pays(2, 12_000_00, "Z2"))
-	p.does(Entry{Undo: &Undo{Seq: 4, Why: "写错"}})
-	require.Equal(t, day(t, "2027-12-31"), p.book.Stages[1].PayBy)
-	p.does(pays(2, 12_000_00, "Z3"))
-	require.True(t, p.book.Finished())
-	require.Zero(t, p.book.Balances[Claim])
+	thisPlay.does(settles(42_000_00)) // the last instalment is less than was agreed
+	require.Equal(t, "支付“尾款” 12,000.00 元", thisPlay.book.Dues(thisPlay.today, limits(t))[0].What)
+	thisPlay.refused(CodeAbove, pays(2, 12_000_01, "Z2"))
+	thisPlay.refused(CodeEntry, Entry{Undo: &Undo{Seq: 2, Why: "写错"}})
+	thisPlay.does(pays(2, 12_000_00, "Z2"))
+	thisPlay.does(Entry{Undo: &Undo{Seq: 4, Why: "写错"}})
+	require.Equal(t, day(t, "2027-12-31"), thisPlay.book.Stages[1].PayBy)
+	thisPlay.does(pays(2, 12_000_00, "Z3"))
+	require.True(t, thisPlay.book.Finished())
+	require.Zero(t, thisPlay.book.Balances[Claim])
 
-	p.book = before
-	p.does(settles(25_000_00)) // less than was paid
-	p.refused(CodeTwice, settles(25_000_00))
-	p.refused(CodeAbove, back(5_000_01, "T1"))
-	p.refused(CodeEntry, back(1, " "))
-	p.refused(rules.CodeMoney, back(0, "T1"))
-	require.Equal(t, "收回结余 5,000.00 元", p.book.Dues(p.today, limits(t))[0].What)
-	require.False(t, p.book.Finished())
-	p.does(back(2_000_00, "T1"))
-	p.refused(CodeTwice, back(3_000_00, "T1"))
-	p.does(back(3_000_00, "T2"))
-	require.True(t, p.book.Finished())
-	require.Equal(t, int64(20_000_00), p.book.Balances[Funds], "what came back is not spent here again")
+	thisPlay.book = before
+	thisPlay.does(settles(25_000_00)) // less than was paid
+	thisPlay.refused(CodeTwice, settles(25_000_00))
+	thisPlay.refused(CodeAbove, back(5_000_01, "T1"))
+	thisPlay.refused(CodeEntry, back(1, " "))
+	thisPlay.refused(rules.CodeMoney, back(0, "T1"))
+	require.Equal(t, "收回结余 5,000.00 元", thisPlay.book.Dues(thisPlay.today, limits(t))[0].What)
+	require.False(t, thisPlay.book.Finished())
+	thisPlay.does(back(2_000_00, "T1"))
+	thisPlay.refused(CodeTwice, back(3_000_00, "T1"))
+	thisPlay.does(back(3_000_00, "T2"))
+	require.True(t, thisPlay.book.Finished())
+	require.Equal(t, int64(20_000_00), thisPlay.book.Balances[Funds], "what came back is not spent here again")
 	sum := int64(0)
-	for _, fen := range p.book.Balances {
+	for _, fen := range thisPlay.book.Balances {
 		sum += fen
 	}
 	require.Zero(t, sum)
-	p.refused(CodeVoid, Entry{Void: &Void{Why: "重复"}})
+	thisPlay.refused(CodeVoid, Entry{Void: &Void{Why: "重复"}})
 
 	bought := started(t)
 	bought.refused(CodeEntry, settles(1))

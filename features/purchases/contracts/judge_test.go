@@ -50,7 +50,7 @@ func TestLimitsOfAServiceRecord(t *testing.T) {
 
 func TestLimitsOfAnAcceptance(t *testing.T) {
 	t.Parallel()
-	p, small := started(t), registered(t, func(c *Terms) { c.Channel = rules.BelowLimit })
+	play, small := started(t), registered(t, func(c *Terms) { c.Channel = rules.BelowLimit })
 	with := func(change func(*Acceptance)) Entry {
 		e := passed(t, 2)
 		change(e.Acceptance)
@@ -64,28 +64,28 @@ func TestLimitsOfAnAcceptance(t *testing.T) {
 	said.Said, midterm.FromCase = []string{"准时"}, true
 	early := supplement(t)
 	early.Supplement.Milestone.Due = day(t, "2027-07-01")
-	partly := p.after(accepted(t, 1, Judged{Item: 1, Verdict: Passed}, Judged{Item: 2, Verdict: Rework, Why: "少做"}))
+	partly := play.after(accepted(t, 1, Judged{Item: 1, Verdict: Passed}, Judged{Item: 2, Verdict: Rework, Why: "少做"}))
 	attempts{
-		"accepted before":         {in: p.after(passed(t, 2)), entry: passed(t, 2), says: "验收完毕"},
+		"accepted before":         {in: play.after(passed(t, 2)), entry: passed(t, 2), says: "验收完毕"},
 		"an item accepted before": {in: partly, entry: firstHalf(t), says: "服务内容无效"},
 		"item 0": {
-			in:    p,
+			in:    play,
 			entry: netOfAdvance(accepted(t, 2, Judged{Verdict: Reduced})),
 			says:  "服务内容无效",
 		},
 		"an item too many": {
-			in:    p,
+			in:    play,
 			entry: netOfAdvance(accepted(t, 2, Judged{Item: 2, Verdict: Reduced})),
 			says:  "服务内容无效",
 		},
 		"an item twice": {
-			in:    p,
+			in:    play,
 			entry: with(func(a *Acceptance) { a.Items = append(a.Items, a.Items[0]) }),
 			says:  "服务内容无效",
 		},
-		"no verdict": {in: p, entry: accepted(t, 2, Judged{Item: 1, Verdict: Stopped}), says: "验收结论"},
+		"no verdict": {in: play, entry: accepted(t, 2, Judged{Item: 1, Verdict: Stopped}), says: "验收结论"},
 		"passed with its price": {
-			in:    p,
+			in:    play,
 			entry: accepted(t, 2, Judged{Item: 1, Verdict: Passed, Fen: 456_000_00}),
 			says:  "",
 		},
@@ -101,43 +101,43 @@ func TestLimitsOfAnAcceptance(t *testing.T) {
 			entry: netOfAdvance(accepted(t, 2, Judged{Item: 1, Verdict: Passed, Fen: 1})),
 			says:  "",
 		},
-		"a fen less":               {in: p, entry: reducedTo(t, 2, 455_999_99), says: ""},
-		"nobody heard":             {in: p, entry: heard(0, 0, "好"), says: "服务对象"},
-		"one, not satisfied":       {in: p, entry: heard(1, 0, "差"), says: ""},
-		"a million":                {in: p, entry: heard(1_000_000, 1_000_000, "好"), says: ""},
-		"more than a million":      {in: p, entry: heard(1_000_001, 1, "好"), says: "服务对象"},
-		"a negative count":         {in: p, entry: heard(1, -1, "好"), says: "服务对象"},
-		"more than were asked":     {in: p, entry: heard(1, 2, "好"), says: "服务对象"},
+		"a fen less":               {in: play, entry: reducedTo(t, 2, 455_999_99), says: ""},
+		"nobody heard":             {in: play, entry: heard(0, 0, "好"), says: "服务对象"},
+		"one, not satisfied":       {in: play, entry: heard(1, 0, "差"), says: ""},
+		"a million":                {in: play, entry: heard(1_000_000, 1_000_000, "好"), says: ""},
+		"more than a million":      {in: play, entry: heard(1_000_001, 1, "好"), says: "服务对象"},
+		"a negative count":         {in: play, entry: heard(1, -1, "好"), says: "服务对象"},
+		"more than were asked":     {in: play, entry: heard(1, 2, "好"), says: "服务对象"},
 		"no opinion":               {in: small, entry: heard(1, 0, " "), says: "服务对象"},
-		"the communities' opinion": {in: p, entry: said, says: ""},
-		"a midterm review":         {in: p, entry: midterm, says: ""},
-		"payable that day":         {in: p, entry: with(func(a *Acceptance) { a.PayBy = a.Day }), says: ""},
+		"the communities' opinion": {in: play, entry: said, says: ""},
+		"a midterm review":         {in: play, entry: midterm, says: ""},
+		"payable that day":         {in: play, entry: with(func(a *Acceptance) { a.PayBy = a.Day }), says: ""},
 		"payable the day before": {
-			in:    p,
+			in:    play,
 			entry: with(func(a *Acceptance) { a.PayBy = a.Day.AddDays(-1) }),
 			says:  "早于验收日",
 		},
 		"early without a reason": {
-			in:    p,
+			in:    play,
 			entry: with(func(a *Acceptance) { a.WhyEarly = "做完了" }),
 			says:  doubt + "提前完成",
 		},
 		"sent back early": {
-			in:    p,
+			in:    play,
 			entry: with(func(a *Acceptance) { a.WhyEarly, a.Items = "", sentBack(t, 2).Acceptance.Items }),
 			says:  "",
 		},
-		"a group of one":             {in: p, entry: group("甲"), says: doubt + "只有甲一人"},
+		"a group of one":             {in: play, entry: group("甲"), says: doubt + "只有甲一人"},
 		"one below the limit":        {in: small, entry: group("甲"), says: ""},
-		"the longest name":           {in: p, entry: group("甲", strings.Repeat("名", 40)), says: ""},
-		"a longer name":              {in: p, entry: group("甲", strings.Repeat("名", 41)), says: "第 2 名"},
-		"a blank name":               {in: p, entry: group(" "), says: "第 1 名"},
-		"a name of two lines":        {in: p, entry: group("甲\n乙"), says: "第 1 名"},
-		"as the first half ends":     {in: p, entry: on(day(t, "2027-05-31"), passed(t, 2)), says: ""},
+		"the longest name":           {in: play, entry: group("甲", strings.Repeat("名", 40)), says: ""},
+		"a longer name":              {in: play, entry: group("甲", strings.Repeat("名", 41)), says: "第 2 名"},
+		"a blank name":               {in: play, entry: group(" "), says: "第 1 名"},
+		"a name of two lines":        {in: play, entry: group("甲\n乙"), says: "第 1 名"},
+		"as the first half ends":     {in: play, entry: on(day(t, "2027-05-31"), passed(t, 2)), says: ""},
 		"before an advance is due":   {in: granted(t), entry: on(day(t, "2027-05-30"), passed(t, 2)), says: ""},
-		"before a supplement is due": {in: p.after(early), entry: passed(t, 2), says: ""},
-		"before one is signed":       {in: p.after(early), entry: on(day(t, "2027-04-30"), firstHalf(t)), says: ""},
-		"a supplement first":         {in: p.after(early), entry: on(day(t, "2027-05-30"), passed(t, 3)), says: ""},
+		"before a supplement is due": {in: play.after(early), entry: passed(t, 2), says: ""},
+		"before one is signed":       {in: play.after(early), entry: on(day(t, "2027-04-30"), firstHalf(t)), says: ""},
+		"a supplement first":         {in: play.after(early), entry: on(day(t, "2027-05-30"), passed(t, 3)), says: ""},
 	}.check(t)
 }
 

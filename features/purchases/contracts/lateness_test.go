@@ -33,7 +33,7 @@ func TestAPaymentKeepsItsDay(t *testing.T) {
 	agreesToPayment := at(35, Entry{Review: &Review{Seq: 5, Approved: true}})
 	corrected := undo(34, 2)
 	corrected.By = procedure.SystemEngine
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		entries         []Entry
 		due             int // 0: nothing is owed
 		wasLate, awaits bool
@@ -155,7 +155,7 @@ func TestAPaymentKeepsItsDay(t *testing.T) {
 			awaits:  false,
 		},
 	} {
-		entries := append([]Entry{{Agreed: &terms}, accept(0)}, c.entries...)
+		entries := append([]Entry{{Agreed: &terms}, accept(0)}, test.entries...)
 		for i := range entries {
 			entries[i].Seq = i + 1
 		}
@@ -165,8 +165,8 @@ func TestAPaymentKeepsItsDay(t *testing.T) {
 		if !s.PayBy.IsZero() {
 			due = start.DaysUntil(s.PayBy)
 		}
-		assert.Equal(t, []any{c.due, c.wasLate, c.awaits}, []any{due, s.WasLate, s.Review}, name)
-		if c.awaits {
+		assert.Equal(t, []any{test.due, test.wasLate, test.awaits}, []any{due, s.WasLate, s.Review}, name)
+		if test.awaits {
 			awaited := slicex.First(entries, func(e Entry) bool { return b.AwaitsReview(e.Seq) })
 			assert.ErrorContains(t, b.checkReview(Entry{
 				Review: &Review{Seq: awaited.Seq, Approved: true},

@@ -82,28 +82,28 @@ func TestALateInstalmentOfAGrantBearsNoInterest(t *testing.T) {
 
 func TestASummaryHasTheFirstDayOfEachKind(t *testing.T) {
 	t.Parallel()
-	p := started(t)
+	thisPlay := started(t)
 	project := registered(t, func(c *Terms) { c.Channel, c.Case, c.Bonds = rules.Grant, caseNumber, nil })
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		in              *play
 		pay, work, bond string
 	}{
-		"registered": {in: p, pay: "", work: "2027-05-31", bond: "2026-11-27"},
+		"registered": {in: thisPlay, pay: "", work: "2027-05-31", bond: "2026-11-27"},
 		"half done": {
-			in:   p.after(firstHalf(t), refunded(t, BidBond)),
+			in:   thisPlay.after(firstHalf(t), refunded(t, BidBond)),
 			pay:  "2027-07-05",
 			work: "2027-11-30",
 			bond: "2027-12-31",
 		},
 		"the second half first": {
-			in:   p.after(passed(t, 2), on(p.today, firstHalf(t))),
+			in:   thisPlay.after(passed(t, 2), on(thisPlay.today, firstHalf(t))),
 			pay:  "2027-07-05",
 			work: "",
 			bond: "2026-11-27",
 		},
-		"void": {in: p.after(voided()), pay: "", work: "", bond: ""},
+		"void": {in: thisPlay.after(voided()), pay: "", work: "", bond: ""},
 		"a rejected supplement": {
-			in:   p.after(pending(prepaidSupplement(t)), review(2, false)),
+			in:   thisPlay.after(pending(prepaidSupplement(t)), review(2, false)),
 			pay:  "",
 			work: "2027-05-31",
 			bond: "2026-11-27",
@@ -121,19 +121,19 @@ func TestASummaryHasTheFirstDayOfEachKind(t *testing.T) {
 			bond: "",
 		},
 		"accepted work after the end": {
-			in:   p.after(firstHalf(t), termination(t)),
+			in:   thisPlay.after(firstHalf(t), termination(t)),
 			pay:  "2027-07-05",
 			work: "",
 			bond: "2026-11-27",
 		},
 		"accepted after rework": {
-			in:   p.after(sentBack(t, 2), on(p.today, passed(t, 2))),
+			in:   thisPlay.after(sentBack(t, 2), on(thisPlay.today, passed(t, 2))),
 			pay:  "2027-12-31",
 			work: "2027-05-31",
 			bond: "2026-11-27",
 		},
 		"a supplement in advance": {
-			in:   p.after(prepaidSupplement(t)),
+			in:   thisPlay.after(prepaidSupplement(t)),
 			pay:  "2027-11-30",
 			work: "2027-05-31",
 			bond: "2026-11-27",
@@ -159,14 +159,14 @@ func TestASummaryHasTheFirstDayOfEachKind(t *testing.T) {
 			bond: "",
 		},
 	} {
-		s := c.in.book.Summary("")
-		assert.Equal(t, []string{c.pay, c.work, c.bond}, []string{
+		s := test.in.book.Summary("")
+		assert.Equal(t, []string{test.pay, test.work, test.bond}, []string{
 			s.PayBy.String(),
 			s.WorkBy.String(),
 			s.BondBy.String(),
 		}, name)
 	}
-	require.Equal(t, int64(1_003_199_99), p.after(supplement(t), cutBy(t, Cut{1, 1, 1})).book.Summary("").Price)
+	require.Equal(t, int64(1_003_199_99), thisPlay.after(supplement(t), cutBy(t, Cut{1, 1, 1})).book.Summary("").Price)
 }
 
 func TestAVoidOrAnnulledContractIsNotInForce(t *testing.T) {

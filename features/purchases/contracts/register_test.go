@@ -50,7 +50,7 @@ func TestMatchCase(t *testing.T) {
 			t.Milestones[0].Advance, t.Milestones[0].Due = true, k.Parts[0].Due.AddDays(delay)
 		}
 	}
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		change func(*Terms, *known)
 		says   string // empty: it passes
 	}{
@@ -170,9 +170,9 @@ func TestMatchCase(t *testing.T) {
 					{Due: day(t, "2027-11-30"), Fen: 456_000_00},
 				},
 			}
-			c.change(&terms, &k)
+			test.change(&terms, &k)
 			matched, err := terms.MatchCase(k)
-			requireOutcome(t, c.says, terms.CaseDoubts(k), err)
+			requireOutcome(t, test.says, terms.CaseDoubts(k), err)
 			if err == nil {
 				require.Equal(t, []any{k.Provider, k.Item, k.Budget}, []any{
 					matched.Provider.Name, matched.Item, matched.Budget,
@@ -187,7 +187,7 @@ func TestCheckWithoutCase(t *testing.T) {
 	earlier := []rules.Bought{
 		{Number: "XW-CG-2026-001", Item: "助浴服务", Day: "2026-03-02", Budget: 290_000_00, Channel: rules.BelowLimit},
 	}
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		change func(*Terms)
 		says   string // empty: it passes
 	}{
@@ -245,8 +245,8 @@ func TestCheckWithoutCase(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			terms := care(t)
-			c.change(&terms)
-			requireOutcome(t, c.says, terms.DoubtsWithoutCase(limits(t), earlier),
+			test.change(&terms)
+			requireOutcome(t, test.says, terms.DoubtsWithoutCase(limits(t), earlier),
 				terms.CheckWithoutCase(limits(t), earlier))
 		})
 	}

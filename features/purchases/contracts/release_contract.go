@@ -111,7 +111,7 @@ func (b *Book) ocdsTransactions(buyer, supplier ocdsRef) []ocdsTransaction {
 // toOCDSContract returns the book as the OCDS contract of the award with that id. Of reversed entries it shows
 // only transactions.
 func (b *Book) toOCDSContract(award string, buyer, supplier ocdsRef) ocdsContract {
-	c := ocdsContract{
+	contract := ocdsContract{
 		ID:         b.Number,
 		AwardID:    award,
 		Title:      b.Title,
@@ -122,27 +122,27 @@ func (b *Book) toOCDSContract(award string, buyer, supplier ocdsRef) ocdsContrac
 		number:     b.Number,
 	}
 	if b.closing != nil {
-		c.Value = ocdsValueOfFen(b.closing.total)
+		contract.Value = ocdsValueOfFen(b.closing.total)
 	}
 	t := b.Termination()
 	if t != nil || (b.Finished() && !b.Unsettled()) {
-		c.Status = "terminated" // the standard's word for a contract that has been fulfilled, too
+		contract.Status = "terminated" // the standard's word for a contract that has been fulfilled, too
 	}
 	if t != nil && t.Day.String() < b.Term.From {
-		c.Period = ocdsPeriod{} // the service never began
+		contract.Period = ocdsPeriod{} // the service never began
 	} else if t != nil && t.Day.String() < b.Term.Until {
-		c.Period.End = t.Day.End().Add(-time.Second)
+		contract.Period.End = t.Day.End().Add(-time.Second)
 	}
-	c.Implementation.Transactions, c.Implementation.Milestones = b.ocdsTransactions(buyer, supplier), []ocdsMilestone{}
+	contract.Implementation.Transactions, contract.Implementation.Milestones = b.ocdsTransactions(buyer, supplier), []ocdsMilestone{}
 	for i, s := range b.Stages {
 		if !s.Reversed {
-			c.Implementation.Milestones = append(c.Implementation.Milestones, b.toOCDSMilestone(i+1, s))
+			contract.Implementation.Milestones = append(contract.Implementation.Milestones, b.toOCDSMilestone(i+1, s))
 		}
 	}
 	for _, e := range b.EntriesInForce() {
 		id := fmt.Sprint(e.Seq)
 		amend := func(at time.Time, rationale, format string, args ...any) {
-			c.Amendments = append(c.Amendments, ocdsAmendment{
+			contract.Amendments = append(contract.Amendments, ocdsAmendment{
 				ID:          id,
 				Date:        at,
 				Rationale:   rationale,
@@ -164,7 +164,7 @@ func (b *Book) toOCDSContract(award string, buyer, supplier ocdsRef) ocdsContrac
 			amend(e.Termination.Day.Start(), e.Termination.Ground.Title(), "%s", b.describeTermination(*e.Termination))
 		}
 	}
-	return c
+	return contract
 }
 
 // toOCDSMilestone converts a milestone. The status of an advance follows what was paid, and that of work

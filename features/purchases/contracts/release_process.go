@@ -110,62 +110,62 @@ func ocdsMethod(c rules.Channel, invited bool) string {
 }
 
 // applyNotice updates the process from a notice, and returns the tags of its release.
-func (p *process) applyNotice(n purchasing.Notice) (tags []string) {
+func (p *process) applyNotice(notice purchasing.Notice) (tags []string) {
 	t := &p.tender
-	p.buyer.Name = cmp.Or(n.Buyer, p.buyer.Name)
-	if n.Channel != "" || len(n.Awards) > 0 {
-		p.agency = cmp.Or(n.Agency, p.agency)
+	p.buyer.Name = cmp.Or(notice.Buyer, p.buyer.Name)
+	if notice.Channel != "" || len(notice.Awards) > 0 {
+		p.agency = cmp.Or(notice.Agency, p.agency)
 	}
 	for i := range p.awards {
-		if slices.Contains(n.Withdrawn, p.awards[i].ID) {
+		if slices.Contains(notice.Withdrawn, p.awards[i].ID) {
 			p.awards[i].cancelled, tags = true, []string{"awardCancellation"}
 		}
 	}
 	switch {
-	case n.Step == purchasing.Planned:
+	case notice.Step == purchasing.Planned:
 		tags = []string{map[bool]string{true: "planning", false: "planningUpdate"}[t.Status == ""]}
-		t.Title = n.Title
+		t.Title = notice.Title
 		t.Status = "planning"
 		t.Category = "services"
-		p.planning.Rationale = n.Need
+		p.planning.Rationale = notice.Need
 		kind := "hearingNotice"
-		if n.Budget > 0 {
-			t.Status, p.planning.Budget.Amount, kind = "planned", ocdsValueOfFen(n.Budget), "plannedProcurementNotice"
+		if notice.Budget > 0 {
+			t.Status, p.planning.Budget.Amount, kind = "planned", ocdsValueOfFen(notice.Budget), "plannedProcurementNotice"
 		}
-		p.planning.Documents = slices.Concat(p.planning.Documents, p.noticeDocuments(n, kind))
-	case n.Step == purchasing.Amended && n.Lot > 0:
-		tags = append(tags, p.amendLot(n))
-	case n.Channel != "" && n.Lot == 0: // a lot only repeats the invitation
-		tags = append(tags, p.applyInvitation(n))
-	case n.Step == purchasing.Failed:
+		p.planning.Documents = slices.Concat(p.planning.Documents, p.noticeDocuments(notice, kind))
+	case notice.Step == purchasing.Amended && notice.Lot > 0:
+		tags = append(tags, p.amendLot(notice))
+	case notice.Channel != "" && notice.Lot == 0: // a lot only repeats the invitation
+		tags = append(tags, p.applyInvitation(notice))
+	case notice.Step == purchasing.Failed:
 		tags = append(tags, "tenderUpdate")
-		p.setFinalStatus(n.Lot, "unsuccessful")
-	case n.Step == purchasing.Cancelled:
-		tags = append(tags, map[bool]string{true: "tenderCancellation", false: "tenderUpdate"}[n.Lot == 0])
-		p.setFinalStatus(n.Lot, "cancelled")
+		p.setFinalStatus(notice.Lot, "unsuccessful")
+	case notice.Step == purchasing.Cancelled:
+		tags = append(tags, map[bool]string{true: "tenderCancellation", false: "tenderUpdate"}[notice.Lot == 0])
+		p.setFinalStatus(notice.Lot, "cancelled")
 	}
-	if kind := tenderDocuments[n.Step]; kind != "" {
-		t.Documents = slices.Concat(t.Documents, p.noticeDocuments(n, kind))
+	if kind := tenderDocuments[notice.Step]; kind != "" {
+		t.Documents = slices.Concat(t.Documents, p.noticeDocuments(notice, kind))
 	}
-	for _, public := range n.Awards {
+	for _, public := range notice.Awards {
 		a := p.newAward(public)
-		a.at, a.lot = releaseTime(n.At), n.Lot
-		if n.Step == purchasing.Awarded {
-			a.notices = p.noticeDocuments(n, "awardNotice")
+		a.at, a.lot = releaseTime(notice.At), notice.Lot
+		if notice.Step == purchasing.Awarded {
+			a.notices = p.noticeDocuments(notice, "awardNotice")
 		}
 		p.awards = append(p.awards, a)
 	}
-	for i, firm := range n.Tenderers {
-		ref := p.firmRef(firm, fmt.Sprintf("%s-t%d", n.ID, i+1))
+	for i, firm := range notice.Tenderers {
+		ref := p.firmRef(firm, fmt.Sprintf("%s-t%d", notice.ID, i+1))
 		if !slices.ContainsFunc(p.tenderers, func(o ocdsRef) bool { return o.ID == ref.ID }) {
 			p.tenderers = append(p.tenderers, ref)
 		}
 	}
-	if len(n.Awards) > 0 {
+	if len(notice.Awards) > 0 {
 		tags = append(tags, "award")
-		p.setFinalStatus(n.Lot, "complete")
+		p.setFinalStatus(notice.Lot, "complete")
 	}
-	return append(tags, p.applyContractNotice(n)...)
+	return append(tags, p.applyContractNotice(notice)...)
 }
 
 // tenderDocuments are the document types of the notices that belong to the tender.
@@ -271,7 +271,7 @@ func (p *process) setFinalStatus(lot int, status string) {
 
 // state returns the current state of the process as an OCDS release without id, date and tags.
 func (p *process) state() ocdsRelease {
-	r := ocdsRelease{
+	release := ocdsRelease{
 		InitiationType: "tender",
 		Language:       "zh",
 		Buyer:          p.buyer,
@@ -300,36 +300,36 @@ func (p *process) state() ocdsRelease {
 			if i == 0 && firm.Code == "" && a.book != nil { // only the register has asked for it
 				firm.Code = a.book.Provider.Code
 			}
-			r.addPartyRole(a.suppliers[i], firm.Code, "supplier")
+			release.addPartyRole(a.suppliers[i], firm.Code, "supplier")
 		}
 		if a.cancelled {
 			o.Status = "cancelled"
 		}
-		r.Awards = append(r.Awards, o)
+		release.Awards = append(release.Awards, o)
 		c, signed := p.contractOf(a)
 		if !signed {
 			continue
 		}
 		for _, t := range c.Implementation.Transactions {
-			r.addPartyRole(t.Payer, "", "payer")
-			r.addPartyRole(t.Payee, "", "payee")
+			release.addPartyRole(t.Payer, "", "payer")
+			release.addPartyRole(t.Payee, "", "payee")
 		}
-		r.Contracts = append(r.Contracts, c)
+		release.Contracts = append(release.Contracts, c)
 	}
 	// These come last: existing API clients find the supplier in the second place.
-	r.Tender.Tenderers, r.Tender.TendererCount = p.tenderers, len(p.tenderers)
+	release.Tender.Tenderers, release.Tender.TendererCount = p.tenderers, len(p.tenderers)
 	for _, ref := range p.tenderers {
 		code := ref.ID
 		if slices.Contains(p.codeless, ref) {
 			code = ""
 		}
-		r.addPartyRole(ref, code, "tenderer")
+		release.addPartyRole(ref, code, "tenderer")
 	}
 	if p.agency != "" {
-		r.Tender.Entity = ocdsRef{"agency-" + p.agency, p.agency}
-		r.addPartyRole(r.Tender.Entity, "", "procuringEntity")
+		release.Tender.Entity = ocdsRef{"agency-" + p.agency, p.agency}
+		release.addPartyRole(release.Tender.Entity, "", "procuringEntity")
 	}
-	return r
+	return release
 }
 
 // addPartyRole gives a party a role, adding the party if it is new. code is its credit code, if known.

@@ -85,7 +85,7 @@ func TestNoticesSetTheStateOfATender(t *testing.T) {
 	}
 	copied := invitation()
 	copied.Lot, copied.Repeats = 1, true
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		notices    []notice
 		tag        string
 		status     string // of the tender, and then of its lots
@@ -164,7 +164,7 @@ func TestNoticesSetTheStateOfATender(t *testing.T) {
 			documents: "tenderNotice cancellationDetails",
 		},
 	} {
-		r := published(t, c.notices...)
+		r := published(t, test.notices...)
 		status := r.Tender.Status
 		for i, lot := range r.Tender.Lots {
 			status += " " + lot.Status
@@ -173,9 +173,9 @@ func TestNoticesSetTheStateOfATender(t *testing.T) {
 		documents := slicex.Map(slices.Concat(r.Planning.Documents, r.Tender.Documents), func(d ocdsDocument) string {
 			return d.Type
 		})
-		assert.Equal(t, []any{[]string{c.tag}, c.status, c.value}, []any{r.Tag, status, r.Tender.Value.Amount}, name)
-		assert.Equal(t, c.documents, strings.Join(documents, " "), name)
-		assert.Len(t, r.Tender.Amendments, c.amendments, name)
+		assert.Equal(t, []any{[]string{test.tag}, test.status, test.value}, []any{r.Tag, status, r.Tender.Value.Amount}, name)
+		assert.Equal(t, test.documents, strings.Join(documents, " "), name)
+		assert.Len(t, r.Tender.Amendments, test.amendments, name)
 	}
 	require.Equal(t, ocdsPeriod{releaseTime(hour(1)), releaseTime(hour(9))},
 		published(t, whole, amended(0, false)).Tender.Period)

@@ -56,7 +56,7 @@ func TestTheStateOfAContractInOpenData(t *testing.T) {
 	t.Parallel()
 	p, spent := started(t), granted(t).after(paid(t, 1, 456_000_00, "P1"), passed(t, 2), paid(t, 2, 456_000_00, "P2"))
 	ended := func(d string) *play { return p.after(terminatedOn(t, d)) }
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		in         *play
 		status     string // of the contract, and then of its milestones
 		until      string
@@ -106,7 +106,7 @@ func TestTheStateOfAContractInOpenData(t *testing.T) {
 			amendments: 1,
 		},
 	} {
-		contract := c.in.book.toOCDSContract("A", ocdsRef{}, ocdsRef{})
+		contract := test.in.book.toOCDSContract("A", ocdsRef{}, ocdsRef{})
 		status, until := contract.Status, ""
 		for _, m := range contract.Implementation.Milestones {
 			status += " " + m.Status
@@ -114,7 +114,7 @@ func TestTheStateOfAContractInOpenData(t *testing.T) {
 		if end := contract.Period.End; !end.IsZero() {
 			until = end.Format(time.DateTime)
 		}
-		assert.Equal(t, []any{c.status, c.until, c.amendments}, []any{status, until, len(contract.Amendments)}, name)
+		assert.Equal(t, []any{test.status, test.until, test.amendments}, []any{status, until, len(contract.Amendments)}, name)
 	}
 }
 

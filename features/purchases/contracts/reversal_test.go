@@ -221,7 +221,7 @@ func TestChangeThatIsEnteredAgainKeepsItsKey(t *testing.T) {
 func TestAnEntryIsReversedAfterThoseThatRestOnIt(t *testing.T) {
 	t.Parallel()
 	const rests = "在这一笔的基础上"
-	p, debt := started(t), overpaid(t)
+	play, debt := started(t), overpaid(t)
 	cut := func(milestone int) Entry { return cutBy(t, Cut{milestone, 1, 1}) }
 	move := func(milestone int) Entry { return moved(t, milestone, "2027-05-01") }
 	back, off := returned(t, 1, "T1"), writtenOff(t, 1)
@@ -249,62 +249,62 @@ func TestAnEntryIsReversedAfterThoseThatRestOnIt(t *testing.T) {
 			says:  rests,
 		},
 		"termination, payment": {
-			in:    p.after(firstHalf(t), termination(t), paid(t, 1, 1, "P1")),
+			in:    play.after(firstHalf(t), termination(t), paid(t, 1, 1, "P1")),
 			entry: undo(3),
 			says:  rests,
 		},
-		"supplement, its reduction":     {in: p.after(supplement(t), cut(3)), entry: undo(2), says: rests},
-		"supplement, another reduction": {in: p.after(supplement(t), cut(2)), entry: undo(2), says: ""},
-		"supplement, its work":          {in: p.after(supplement(t), served(t, 3)), entry: undo(2), says: rests},
+		"supplement, its reduction":     {in: play.after(supplement(t), cut(3)), entry: undo(2), says: rests},
+		"supplement, another reduction": {in: play.after(supplement(t), cut(2)), entry: undo(2), says: ""},
+		"supplement, its work":          {in: play.after(supplement(t), served(t, 3)), entry: undo(2), says: rests},
 		"a rejected supplement": {
-			in:    p.after(pending(supplement(t)), review(2, false)),
+			in:    play.after(pending(supplement(t)), review(2, false)),
 			entry: undo(2),
 			says:  "",
 		},
-		"two reductions":               {in: p.after(cut(2), cut(2)), entry: undo(2), says: rests},
-		"reductions of two milestones": {in: p.after(cut(1), cut(2)), entry: undo(2), says: ""},
-		"reduction, its acceptance":    {in: p.after(cut(2), passed(t, 2)), entry: undo(2), says: rests},
-		"reduction, other entries":     {in: p.after(cut(1), passed(t, 2), served(t, 1)), entry: undo(2), says: ""},
-		"two acceptances":              {in: p.after(sentBack(t, 2), passed(t, 2)), entry: undo(2), says: rests},
+		"two reductions":               {in: play.after(cut(2), cut(2)), entry: undo(2), says: rests},
+		"reductions of two milestones": {in: play.after(cut(1), cut(2)), entry: undo(2), says: ""},
+		"reduction, its acceptance":    {in: play.after(cut(2), passed(t, 2)), entry: undo(2), says: rests},
+		"reduction, other entries":     {in: play.after(cut(1), passed(t, 2), served(t, 1)), entry: undo(2), says: ""},
+		"two acceptances":              {in: play.after(sentBack(t, 2), passed(t, 2)), entry: undo(2), says: rests},
 		"acceptance, other entries": {
-			in:    p.after(sentBack(t, 2), served(t, 2), cut(1), firstHalf(t)),
+			in:    play.after(sentBack(t, 2), served(t, 2), cut(1), firstHalf(t)),
 			entry: undo(2),
 			says:  "",
 		},
-		"two new days":            {in: p.after(move(2), move(2)), entry: undo(2), says: rests},
-		"new day, its acceptance": {in: p.after(move(2), passed(t, 2)), entry: undo(2), says: rests},
-		"new day, other entries":  {in: p.after(move(2), move(1), served(t, 2)), entry: undo(2), says: ""},
-		"no such entry":           {in: p, entry: undo(2), says: "不能冲销"},
+		"two new days":            {in: play.after(move(2), move(2)), entry: undo(2), says: rests},
+		"new day, its acceptance": {in: play.after(move(2), passed(t, 2)), entry: undo(2), says: rests},
+		"new day, other entries":  {in: play.after(move(2), move(1), served(t, 2)), entry: undo(2), says: ""},
+		"no such entry":           {in: play, entry: undo(2), says: "不能冲销"},
 		"a review":                {in: unreviewed(t).after(review(1, true)), entry: undo(2), says: "不能冲销"},
 		"rejected budget": {
-			in:    p.after(funded(2027, 1), review(2, false)),
+			in:    play.after(funded(2027, 1), review(2, false)),
 			entry: undo(2),
 			says:  "不能冲销",
 		},
 		"two payments": {
-			in:    p.after(passed(t, 2), paid(t, 2, 1, "P1"), paid(t, 2, 1, "P2")),
+			in:    play.after(passed(t, 2), paid(t, 2, 1, "P1"), paid(t, 2, 1, "P2")),
 			entry: undo(3),
 			says:  "",
 		},
-		"work, termination": {in: p.after(served(t, 1), termination(t)), entry: undo(2), says: ""},
+		"work, termination": {in: play.after(served(t, 1), termination(t)), entry: undo(2), says: ""},
 		"refund, termination": {
-			in:    p.after(refunded(t, BidBond), termination(t)),
+			in:    play.after(refunded(t, BidBond), termination(t)),
 			entry: undo(2),
 			says:  "",
 		},
-		"pending budget, termination": {in: p.after(funded(2027, 1), termination(t)), entry: undo(2), says: ""},
+		"pending budget, termination": {in: play.after(funded(2027, 1), termination(t)), entry: undo(2), says: ""},
 		"budget, termination": {
-			in:    p.after(funded(2027, 1), review(2, true), termination(t)),
+			in:    play.after(funded(2027, 1), review(2, true), termination(t)),
 			entry: undo(2),
 			says:  "第 4 笔解除合同",
 		},
 		"pending supplement, termination": {
-			in:    p.after(pending(supplement(t)), termination(t)),
+			in:    play.after(pending(supplement(t)), termination(t)),
 			entry: undo(2),
 			says:  "第 3 笔解除合同",
 		},
 	}.check(t)
-	require.False(t, p.after(served(t, 1), voided()).book.Undoable(2))
+	require.False(t, play.after(served(t, 1), voided()).book.Undoable(2))
 }
 
 func TestAReversalKeepsTheOtherEntries(t *testing.T) {

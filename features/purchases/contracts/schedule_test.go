@@ -50,7 +50,7 @@ func TestAScheduleRejectsWrongRowsAndAsksAboutUnclearOnes(t *testing.T) {
 		yuan, advance        int64
 		questions, bad, left int
 	}
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		file, answer string
 		want         result
 	}{
@@ -94,14 +94,14 @@ func TestAScheduleRejectsWrongRowsAndAsksAboutUnclearOnes(t *testing.T) {
 			want:   result{yuan: 100, advance: 100, bad: 1},
 		},
 	} {
-		s, err := ReadSchedule(t.Context(), "节点.csv", []byte(c.file), nil)
+		s, err := ReadSchedule(t.Context(), "节点.csv", []byte(test.file), nil)
 		require.NoError(t, err, name)
-		if c.answer != "" {
+		if test.answer != "" {
 			require.NotEmpty(t, s.Questions, name)
-			s, err = ReadSchedule(t.Context(), "节点.csv", []byte(c.file), map[string]string{s.Questions[0].ID: c.answer})
+			s, err = ReadSchedule(t.Context(), "节点.csv", []byte(test.file), map[string]string{s.Questions[0].ID: test.answer})
 			require.NoError(t, err, name)
 		}
 		advance := Terms{Milestones: s.Milestones}.advanceTotal()
-		assert.Equal(t, c.want, result{s.Sum / 100, advance / 100, len(s.Questions), s.BadRows, s.LeftRows}, name)
+		assert.Equal(t, test.want, result{s.Sum / 100, advance / 100, len(s.Questions), s.BadRows, s.LeftRows}, name)
 	}
 }

@@ -45,7 +45,7 @@ func terminated(t *testing.T, earned int64) Entry {
 
 func TestTerminationSettles(t *testing.T) {
 	t.Parallel()
-	for name, c := range map[string]struct{ advancePaid, accepted, paid, earned, owed, back, freed int64 }{ // in yuan
+	for name, test := range map[string]struct{ advancePaid, accepted, paid, earned, owed, back, freed int64 }{ // in yuan
 		"nothing was done":                 {freed: 960_000},
 		"the whole advance comes back":     {advancePaid: 100_000, back: 100_000, freed: 860_000},
 		"accepted work is paid":            {accepted: 200_000, owed: 200_000, freed: 760_000},
@@ -76,26 +76,26 @@ func TestTerminationSettles(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			p := quarterly(t, c.advancePaid*100)
+			p := quarterly(t, test.advancePaid*100)
 			switch {
-			case c.accepted == 200_000:
+			case test.accepted == 200_000:
 				p.does(accepted(t, 2, Judged{Item: 1, Verdict: Passed}))
-			case c.accepted > 0:
-				p.does(accepted(t, 2, Judged{Item: 1, Verdict: Reduced, Fen: c.accepted * 100, Why: "只做了两周"}))
+			case test.accepted > 0:
+				p.does(accepted(t, 2, Judged{Item: 1, Verdict: Reduced, Fen: test.accepted * 100, Why: "只做了两周"}))
 			}
-			if c.paid > 0 {
-				p.does(paid(t, 2, c.paid*100, "P1"))
+			if test.paid > 0 {
+				p.does(paid(t, 2, test.paid*100, "P1"))
 			}
-			p.does(terminated(t, c.earned*100))
+			p.does(terminated(t, test.earned*100))
 			balanced(t, p.book)
-			require.Equal(t, []int64{c.owed * 100, c.back * 100, c.freed * 100, 0}, []int64{
+			require.Equal(t, []int64{test.owed * 100, test.back * 100, test.freed * 100, 0}, []int64{
 				p.book.Balances[Owed],
 				p.book.Overpayment(),
 				p.book.Freed,
 				p.book.Balances[Open],
 			})
 			require.Equal(t, Stopped, p.book.Stages[4].Items[0].Verdict)
-			require.Equal(t, c.owed+c.back == 0, p.book.Finished())
+			require.Equal(t, test.owed+test.back == 0, p.book.Finished())
 
 			for i, s := range p.book.Stages {
 				p.refused(CodeAbove, paid(t, i+1, s.Accepted-s.Paid+1, "P2"))
@@ -103,19 +103,19 @@ func TestTerminationSettles(t *testing.T) {
 					p.does(paid(t, i+1, s.Accepted-s.Paid, "P3"))
 				}
 			}
-			p.refused(CodeAbove, Entry{Return: &Return{Fen: c.back*100 + 1, Day: p.today, Voucher: "T1"}})
-			if c.back > 0 {
-				p.does(Entry{Return: &Return{Fen: c.back * 100, Day: p.today, Voucher: "T1"}})
+			p.refused(CodeAbove, Entry{Return: &Return{Fen: test.back*100 + 1, Day: p.today, Voucher: "T1"}})
+			if test.back > 0 {
+				p.does(Entry{Return: &Return{Fen: test.back * 100, Day: p.today, Voucher: "T1"}})
 			}
-			require.Equal(t, (c.freed+c.back)*100, p.book.FreedBudget())
+			require.Equal(t, (test.freed+test.back)*100, p.book.FreedBudget())
 			last := p.book.Entries[len(p.book.Entries)-1]
-			if c.back > 0 {
+			if test.back > 0 {
 				require.Equal(t, "退回预付款", p.book.EntryTitle(last))
 			}
 			sums := p.book.Balances
 			require.True(t, p.book.Finished())
 			require.Empty(t, p.book.ForCase().Left)
-			require.Equal(t, []int64{(c.accepted + c.earned) * 100, 0}, []int64{sums[Paid], sums[Funds]})
+			require.Equal(t, []int64{(test.accepted + test.earned) * 100, 0}, []int64{sums[Paid], sums[Funds]})
 		})
 	}
 }

@@ -25,8 +25,8 @@ func TestLimitsOfTerms(t *testing.T) {
 	signedOn := func(d string) func(*Terms) {
 		return func(c *Terms) { c.Signed, c.Bonds, c.Funds = day(t, d), nil, c.Funds[1:] }
 	}
-	l := limits(t)
-	for name, c := range map[string]struct {
+	thisLimits := limits(t)
+	for name, test := range map[string]struct {
 		change func(*Terms)
 		says   string
 	}{
@@ -77,8 +77,8 @@ func TestLimitsOfTerms(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			terms := care(t)
-			c.change(&terms)
-			requireOutcome(t, c.says, nil, terms.Check(l.PurchaseRule, l.PayMost))
+			test.change(&terms)
+			requireOutcome(t, test.says, nil, terms.Check(thisLimits.PurchaseRule, thisLimits.PayMost))
 		})
 	}
 }

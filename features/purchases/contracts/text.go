@@ -12,88 +12,88 @@ import (
 )
 
 // DescribeEntry returns the Chinese description of an entry. place returns the name of a community by its code.
-func (b *Book) DescribeEntry(e Entry, place func(code string) string) string {
+func (b *Book) DescribeEntry(entry Entry, place func(code string) string) string {
 	yuan, on := rules.Yuan, calendar.Date.Long
 	stage := func(n int) string { return "“" + b.Stages[n-1].Name + "”" }
 	switch {
-	case e.Agreed != nil:
+	case entry.Agreed != nil:
 		return fmt.Sprintf("%s与%s签订合同，金额 %s 元。",
-			on(e.Agreed.Signed), e.Agreed.Provider.Label(), yuan(e.Agreed.Price)) +
-			labelledSentence("与相近品目的区别：", e.Agreed.Distinct) +
-			labelledSentence("承接单位的名称或者代码与以前登记的不同：", e.Agreed.Renamed)
-	case e.Work != nil:
+			on(entry.Agreed.Signed), entry.Agreed.Provider.Label(), yuan(entry.Agreed.Price)) +
+			labelledSentence("与相近品目的区别：", entry.Agreed.Distinct) +
+			labelledSentence("承接单位的名称或者代码与以前登记的不同：", entry.Agreed.Renamed)
+	case entry.Work != nil:
 		return fmt.Sprintf("%s在%s服务 %d 人次（%s）：%s",
-			on(e.Work.Day), place(e.Work.Community), e.Work.People, stage(e.Work.Milestone), e.Work.Text) +
-			e.Work.describeFeedback()
-	case e.Acceptance != nil && e.FromCase:
-		return b.describeAcceptance(*e.Acceptance) + "办件里已经通过中期评估，随之登记。"
-	case e.Acceptance != nil:
-		return b.describeAcceptance(*e.Acceptance) + e.DescribeSaid()
-	case e.Payment != nil:
+			on(entry.Work.Day), place(entry.Work.Community), entry.Work.People, stage(entry.Work.Milestone), entry.Work.Text) +
+			entry.Work.describeFeedback()
+	case entry.Acceptance != nil && entry.FromCase:
+		return b.describeAcceptance(*entry.Acceptance) + "办件里已经通过中期评估，随之登记。"
+	case entry.Acceptance != nil:
+		return b.describeAcceptance(*entry.Acceptance) + entry.DescribeSaid()
+	case entry.Payment != nil:
 		return fmt.Sprintf("%s支付 %s 元（%s），凭证 %s。",
-			on(e.Payment.Day), yuan(e.Payment.Fen), stage(e.Payment.Milestone), e.Payment.Voucher) +
-			e.Payment.describePayee()
-	case e.Void != nil:
-		return "登记作废：" + e.Void.Why
-	case e.Undo != nil && b.Subject(e).Return != nil:
-		r := b.Subject(e).Return
-		return fmt.Sprintf("冲销第 %d 笔退回 %s 元（凭证 %s）：%s", e.Undo.Seq, yuan(r.Fen), r.Voucher, e.Undo.Why)
-	case e.Undo != nil && b.Subject(e).Payment == nil:
-		return fmt.Sprintf("冲销第 %d 笔%s：%s", e.Undo.Seq, b.EntryTitle(b.Subject(e)), e.Undo.Why)
-	case e.Undo != nil:
-		p := b.Entries[e.Undo.Seq-1].Payment
-		return fmt.Sprintf("冲销第 %d 笔支付 %s 元（凭证 %s）：%s", e.Undo.Seq, yuan(p.Fen), p.Voucher, e.Undo.Why)
-	case e.Supplement != nil:
+			on(entry.Payment.Day), yuan(entry.Payment.Fen), stage(entry.Payment.Milestone), entry.Payment.Voucher) +
+			entry.Payment.describePayee()
+	case entry.Void != nil:
+		return "登记作废：" + entry.Void.Why
+	case entry.Undo != nil && b.Subject(entry).Return != nil:
+		r := b.Subject(entry).Return
+		return fmt.Sprintf("冲销第 %d 笔退回 %s 元（凭证 %s）：%s", entry.Undo.Seq, yuan(r.Fen), r.Voucher, entry.Undo.Why)
+	case entry.Undo != nil && b.Subject(entry).Payment == nil:
+		return fmt.Sprintf("冲销第 %d 笔%s：%s", entry.Undo.Seq, b.EntryTitle(b.Subject(entry)), entry.Undo.Why)
+	case entry.Undo != nil:
+		p := b.Entries[entry.Undo.Seq-1].Payment
+		return fmt.Sprintf("冲销第 %d 笔支付 %s 元（凭证 %s）：%s", entry.Undo.Seq, yuan(p.Fen), p.Voucher, entry.Undo.Why)
+	case entry.Supplement != nil:
 		// this line and the next must keep their words: a purchase knows by them what it has published
 		return fmt.Sprintf("%s签订补充合同 %s，增加 %s 元：%s",
-			on(e.Supplement.Signed), e.Supplement.Number, yuan(e.Supplement.Milestone.Sum()), e.Supplement.Why)
-	case e.Change != nil:
-		return fmt.Sprintf("%s改为%s完成：%s", stage(e.Change.Milestone), on(e.Change.Due), e.Change.Why)
-	case e.Reduction != nil:
-		return b.describeReduction(*e.Reduction)
-	case e.WriteOff != nil:
-		return "提出" + b.describeWriteOff(*e.WriteOff) + "复核同意后生效。"
-	case b.isReviewOfDay(e) && e.Review.Approved:
-		return fmt.Sprintf("复核同意按第 %d 笔的日期计算是否逾期。%s", e.Review.Seq, e.Review.Why)
-	case b.isReviewOfDay(e):
-		return fmt.Sprintf("复核不同意按第 %d 笔的日期计算是否逾期：%s", e.Review.Seq, e.Review.Why)
-	case e.Review != nil && b.Entries[e.Review.Seq-1].WriteOff != nil && e.Review.Approved:
-		return fmt.Sprintf("复核同意第 %d 笔%s。", e.Review.Seq, b.Entries[e.Review.Seq-1].What())
-	case e.Review != nil && b.Entries[e.Review.Seq-1].WriteOff != nil:
-		return fmt.Sprintf("复核不同意第 %d 笔%s：%s", e.Review.Seq, b.Entries[e.Review.Seq-1].What(), e.Review.Why)
-	case e.Review != nil && e.Review.Seq == Registration && e.Review.Approved:
-		return "复核同意这份合同。" + cmp.Or(e.Demands, b.Entries[0].Demands) + e.Review.Why
-	case e.Review != nil && e.Review.Seq == Registration:
-		return "复核不同意这份合同：" + e.Review.Why
-	case e.Review != nil && b.IsAgreement(e.Review.Seq) && e.Review.Approved:
-		return fmt.Sprintf("复核同意第 %d 笔补充合同。", e.Review.Seq) +
-			cmp.Or(e.Demands, b.Entries[e.Review.Seq-1].Demands)
-	case e.Review != nil && b.IsAgreement(e.Review.Seq):
-		return fmt.Sprintf("复核不同意第 %d 笔补充合同：%s", e.Review.Seq, e.Review.Why)
-	case e.Review != nil && e.Review.Approved:
-		return fmt.Sprintf("复核同意第 %d 笔增加的预算。", e.Review.Seq)
-	case e.Review != nil:
-		return fmt.Sprintf("复核不同意第 %d 笔增加的预算：%s", e.Review.Seq, e.Review.Why)
-	case e.Fund != nil && e.Pending:
+			on(entry.Supplement.Signed), entry.Supplement.Number, yuan(entry.Supplement.Milestone.Sum()), entry.Supplement.Why)
+	case entry.Change != nil:
+		return fmt.Sprintf("%s改为%s完成：%s", stage(entry.Change.Milestone), on(entry.Change.Due), entry.Change.Why)
+	case entry.Reduction != nil:
+		return b.describeReduction(*entry.Reduction)
+	case entry.WriteOff != nil:
+		return "提出" + b.describeWriteOff(*entry.WriteOff) + "复核同意后生效。"
+	case b.isReviewOfDay(entry) && entry.Review.Approved:
+		return fmt.Sprintf("复核同意按第 %d 笔的日期计算是否逾期。%s", entry.Review.Seq, entry.Review.Why)
+	case b.isReviewOfDay(entry):
+		return fmt.Sprintf("复核不同意按第 %d 笔的日期计算是否逾期：%s", entry.Review.Seq, entry.Review.Why)
+	case entry.Review != nil && b.Entries[entry.Review.Seq-1].WriteOff != nil && entry.Review.Approved:
+		return fmt.Sprintf("复核同意第 %d 笔%s。", entry.Review.Seq, b.Entries[entry.Review.Seq-1].What())
+	case entry.Review != nil && b.Entries[entry.Review.Seq-1].WriteOff != nil:
+		return fmt.Sprintf("复核不同意第 %d 笔%s：%s", entry.Review.Seq, b.Entries[entry.Review.Seq-1].What(), entry.Review.Why)
+	case entry.Review != nil && entry.Review.Seq == Registration && entry.Review.Approved:
+		return "复核同意这份合同。" + cmp.Or(entry.Demands, b.Entries[0].Demands) + entry.Review.Why
+	case entry.Review != nil && entry.Review.Seq == Registration:
+		return "复核不同意这份合同：" + entry.Review.Why
+	case entry.Review != nil && b.IsAgreement(entry.Review.Seq) && entry.Review.Approved:
+		return fmt.Sprintf("复核同意第 %d 笔补充合同。", entry.Review.Seq) +
+			cmp.Or(entry.Demands, b.Entries[entry.Review.Seq-1].Demands)
+	case entry.Review != nil && b.IsAgreement(entry.Review.Seq):
+		return fmt.Sprintf("复核不同意第 %d 笔补充合同：%s", entry.Review.Seq, entry.Review.Why)
+	case entry.Review != nil && entry.Review.Approved:
+		return fmt.Sprintf("复核同意第 %d 笔增加的预算。", entry.Review.Seq)
+	case entry.Review != nil:
+		return fmt.Sprintf("复核不同意第 %d 笔增加的预算：%s", entry.Review.Seq, entry.Review.Why)
+	case entry.Fund != nil && entry.Pending:
 		return fmt.Sprintf("提出增加 %d 年预算 %s 元（%s），复核同意后生效。",
-			e.Fund.Year, yuan(e.Fund.Fen), e.Fund.Basis)
-	case e.Fund != nil:
-		return fmt.Sprintf("%d 年预算增加 %s 元（%s）。", e.Fund.Year, yuan(e.Fund.Fen), e.Fund.Basis)
-	case e.Refund != nil:
+			entry.Fund.Year, yuan(entry.Fund.Fen), entry.Fund.Basis)
+	case entry.Fund != nil:
+		return fmt.Sprintf("%d 年预算增加 %s 元（%s）。", entry.Fund.Year, yuan(entry.Fund.Fen), entry.Fund.Basis)
+	case entry.Refund != nil:
 		text := fmt.Sprintf("%s退还%s %s 元。",
-			on(e.Refund.Day), e.Refund.Kind.Title(), yuan(b.findBond(e.Refund.Kind).Fen-e.Refund.Kept))
-		if e.Refund.Kept > 0 {
-			text += fmt.Sprintf("因违约扣留 %s 元：%s", yuan(e.Refund.Kept), e.Refund.Why)
+			on(entry.Refund.Day), entry.Refund.Kind.Title(), yuan(b.findBond(entry.Refund.Kind).Fen-entry.Refund.Kept))
+		if entry.Refund.Kept > 0 {
+			text += fmt.Sprintf("因违约扣留 %s 元：%s", yuan(entry.Refund.Kept), entry.Refund.Why)
 		}
 		return text
-	case e.Settlement != nil:
+	case entry.Settlement != nil:
 		return fmt.Sprintf("%s结算，认定支出 %s 元：%s",
-			on(e.Settlement.Day), yuan(e.Settlement.Spent), e.Settlement.Text)
-	case e.Termination != nil:
-		return b.describeTermination(*e.Termination) + "事实和依据：" + procedure.FullStop(e.Termination.Why)
-	case e.Return != nil:
+			on(entry.Settlement.Day), yuan(entry.Settlement.Spent), entry.Settlement.Text)
+	case entry.Termination != nil:
+		return b.describeTermination(*entry.Termination) + "事实和依据：" + procedure.FullStop(entry.Termination.Why)
+	case entry.Return != nil:
 		return fmt.Sprintf("%s退回%s %s 元，凭证 %s。",
-			on(e.Return.Day), b.surplusName(), yuan(e.Return.Fen), e.Return.Voucher)
+			on(entry.Return.Day), b.surplusName(), yuan(entry.Return.Fen), entry.Return.Voucher)
 	}
 	return ""
 }

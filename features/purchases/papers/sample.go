@@ -22,7 +22,7 @@ func sampleCases() (purchase, grant caseFile) {
 	act := func(month time.Month, n int) purchasing.Act {
 		return purchasing.Act{At: sampleDay(month, n).Start(), Round: 1}
 	}
-	p := purchasing.Project{
+	project := purchasing.Project{
 		Number:         "XW-CG-2027-001",
 		Title:          "社区居家养老服务",
 		Need:           "为 80 岁以上的独居老人送餐，每日 120 份。\n每周上门探访两次，按月回访。",
@@ -93,7 +93,7 @@ func sampleCases() (purchase, grant caseFile) {
 		},
 	}
 	purchase.Case = document.Case{
-		Case:  record.Case{Number: p.Number, Unit: "XW-01"},
+		Case:  record.Case{Number: project.Number, Unit: "XW-01"},
 		Units: record.Tree{"XW-01": {Name: "梧桐里街道办事处"}, "0101": {Name: "槐荫社区"}},
 	}
 	grant.Case = purchase.Case
@@ -107,11 +107,11 @@ func sampleCases() (purchase, grant caseFile) {
 			"bond_winner": 5,
 		},
 		Channel:       rules.Talks,
-		Solicitations: []purchasing.Solicitation{{Act: act(3, 3), Project: p}},
-		Openings:      []purchasing.Opening{{Act: act(3, 15), Project: p, Bids: bids}},
+		Solicitations: []purchasing.Solicitation{{Act: act(3, 3), Project: project}},
+		Openings:      []purchasing.Opening{{Act: act(3, 15), Project: project, Bids: bids}},
 		Evaluations: []purchasing.Evaluation{{
 			Act:       act(3, 16),
-			Project:   p,
+			Project:   project,
 			Announced: act(3, 3).At,
 			Day:       sampleDay(3, 15),
 			Bids:      bids,
@@ -122,10 +122,10 @@ func sampleCases() (purchase, grant caseFile) {
 				{Name: "示例-孙三"},
 			},
 		}},
-		Awards: []purchasing.Award{{Act: act(3, 17), Project: p, Place: 1, Winner: bids[0], SignBy: sampleDay(4, 16)}},
+		Awards: []purchasing.Award{{Act: act(3, 17), Project: project, Place: 1, Winner: bids[0], SignBy: sampleDay(4, 16)}},
 		Contracts: []purchasing.Contract{{
 			Act:      act(4, 8),
-			Project:  p,
+			Project:  project,
 			Place:    1,
 			Provider: bids[0],
 			SignedOn: sampleDay(4, 8),
@@ -135,9 +135,9 @@ func sampleCases() (purchase, grant caseFile) {
 			},
 		}},
 		Remedy: &purchasing.Remedy{
-			Purchase: p.Number,
-			Number:   p.Number,
-			Project:  p.Title,
+			Purchase: project.Number,
+			Number:   project.Number,
+			Project:  project.Title,
 			By:       bids[1].Name,
 			Received: sampleDay(3, 19),
 			About:    "质疑采购结果",
@@ -158,10 +158,10 @@ func sampleCases() (purchase, grant caseFile) {
 			Project: purchasing.Project{
 				Number:      "XW-XM-2027-001",
 				Title:       "楼道互助",
-				Communities: p.Communities,
+				Communities: project.Communities,
 				Channel:     rules.Grant,
-				From:        p.From,
-				Until:       p.Until,
+				From:        project.From,
+				Until:       project.Until,
 			},
 			Provider: purchasing.Bid{Name: members[1].Name, Code: members[1].Code, Final: 50_000_00},
 			SignedOn: sampleDay(4, 8),

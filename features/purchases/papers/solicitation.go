@@ -135,67 +135,67 @@ func (f caseFile) solicitations() (all []actDocument[Solicitation]) {
 	return all
 }
 
-func (f caseFile) solicitationData(s purchasing.Solicitation) Solicitation {
-	d := Solicitation{
-		Head:    f.commonPlaceholders(s.Act, s.Project, "供审查使用，尚未发布"),
-		Scoring: scoringOf(s.Project),
-		Clauses: f.clauses(s.Act, s.Project, 0),
-		Budget:  yuan(s.Budget),
-		Ceiling: yuan(cmp.Or(s.Ceiling, s.Budget)),
-		Deposit: yuan(s.Deposit),
-		Closes:  formatClosingTime(s.Project),
-		Place:   orBlank(s.Place),
+func (f caseFile) solicitationData(solicitation purchasing.Solicitation) Solicitation {
+	currentSolicitation := Solicitation{
+		Head:    f.commonPlaceholders(solicitation.Act, solicitation.Project, "供审查使用，尚未发布"),
+		Scoring: scoringOf(solicitation.Project),
+		Clauses: f.clauses(solicitation.Act, solicitation.Project, 0),
+		Budget:  yuan(solicitation.Budget),
+		Ceiling: yuan(cmp.Or(solicitation.Ceiling, solicitation.Budget)),
+		Deposit: yuan(solicitation.Deposit),
+		Closes:  formatClosingTime(solicitation.Project),
+		Place:   orBlank(solicitation.Place),
 		Page:    orBlank(f.page),
 		Contact: fmt.Sprintf("联系人：%s；电话：%s；地址：%s",
-			orBlank(s.Contact.Name), orBlank(s.Contact.Phone), orBlank(s.Contact.Address)),
-		Special:      nonBlankLines(s.Qualifications),
-		Consortia:    s.Consortia,
-		SmallFirms:   f.smallFirmTerms(s.Project),
-		Competes:     s.TieRule != "",
-		Negotiated:   isNegotiated(s.Channel),
+			orBlank(solicitation.Contact.Name), orBlank(solicitation.Contact.Phone), orBlank(solicitation.Contact.Address)),
+		Special:      nonBlankLines(solicitation.Qualifications),
+		Consortia:    solicitation.Consortia,
+		SmallFirms:   f.smallFirmTerms(solicitation.Project),
+		Competes:     solicitation.TieRule != "",
+		Negotiated:   isNegotiated(solicitation.Channel),
 		Challenge:    f.Figures["challenge"],
 		Signing:      f.Figures["signing"],
 		RefundLosers: f.Figures["bond_losers"],
 		RefundWinner: f.Figures["bond_winner"],
 	}
-	d.Account, d.Forfeits = strings.TrimSpace(s.DepositAccount), purchasing.ForfeitGrounds
-	d.Advance = textIf(s.AdvanceRate > 0, fmt.Sprintf("为合同金额的 %d%%，签订合同以后支付", s.AdvanceRate))
-	d.Bond = textIf(s.BondRate > 0, fmt.Sprintf("为合同金额的 %d%%", s.BondRate))
-	d.Industry, d.Rhythm = s.Industry, s.Rhythm.Title()
-	if d.Rhythm != "" {
-		d.Parts = announcedParts(s.Project)
+	currentSolicitation.Account, currentSolicitation.Forfeits = strings.TrimSpace(solicitation.DepositAccount), purchasing.ForfeitGrounds
+	currentSolicitation.Advance = textIf(solicitation.AdvanceRate > 0, fmt.Sprintf("为合同金额的 %d%%，签订合同以后支付", solicitation.AdvanceRate))
+	currentSolicitation.Bond = textIf(solicitation.BondRate > 0, fmt.Sprintf("为合同金额的 %d%%", solicitation.BondRate))
+	currentSolicitation.Industry, currentSolicitation.Rhythm = solicitation.Industry, solicitation.Rhythm.Title()
+	if currentSolicitation.Rhythm != "" {
+		currentSolicitation.Parts = announcedParts(solicitation.Project)
 	}
 	switch {
-	case s.Replaced && d.Status == "":
-		d.Status = "本文件已经更正，以更正后的文件为准"
-	case s.Draft && s.DefaultScoring && isScored(s.Channel):
-		d.Status += "。评审办法还没有填写，这里是默认办法"
+	case solicitation.Replaced && currentSolicitation.Status == "":
+		currentSolicitation.Status = "本文件已经更正，以更正后的文件为准"
+	case solicitation.Draft && solicitation.DefaultScoring && isScored(solicitation.Channel):
+		currentSolicitation.Status += "。评审办法还没有填写，这里是默认办法"
 	}
-	for _, c := range s.Corrections {
-		d.Corrections = append(d.Corrections, Correction{Day: formatDayOf(c.At), Text: orBlank(c.Text)})
+	for _, c := range solicitation.Corrections {
+		currentSolicitation.Corrections = append(currentSolicitation.Corrections, Correction{Day: formatDayOf(c.At), Text: orBlank(c.Text)})
 	}
-	for _, l := range s.Lots {
+	for _, l := range solicitation.Lots {
 		if len(l.Communities) == 0 {
-			l.Communities = s.Communities
+			l.Communities = solicitation.Communities
 		}
-		d.Lots = append(d.Lots, Lot{
+		currentSolicitation.Lots = append(currentSolicitation.Lots, Lot{
 			Title:   l.Title,
 			Need:    nonBlankLines(l.Need),
-			Places:  f.communityNames(s.Act, l.Communities),
+			Places:  f.communityNames(solicitation.Act, l.Communities),
 			Budget:  yuan(l.Budget),
 			Deposit: yuan(l.Deposit),
 			Ceiling: yuan(cmp.Or(l.Ceiling, l.Budget)),
 		})
 	}
-	if s.Agency.Name != "" {
+	if solicitation.Agency.Name != "" {
 		payer := "采购人"
-		if s.WinnerPays {
-			payer = d.Win + "供应商"
+		if solicitation.WinnerPays {
+			payer = currentSolicitation.Win + "供应商"
 		}
-		d.AgencyTerms = fmt.Sprintf("电话：%s；地址：%s。代理费 %s 元，由%s支付",
-			orBlank(s.Agency.Phone), orBlank(s.Agency.Address), orBlank(yuan(s.AgencyFee)), payer)
+		currentSolicitation.AgencyTerms = fmt.Sprintf("电话：%s；地址：%s。代理费 %s 元，由%s支付",
+			orBlank(solicitation.Agency.Phone), orBlank(solicitation.Agency.Address), orBlank(yuan(solicitation.AgencyFee)), payer)
 	}
-	return d
+	return currentSolicitation
 }
 
 // announcedParts returns the parts of the draft contract, each with its share of the price.

@@ -87,24 +87,24 @@ func testSuppliers(t *testing.T, b bundle) {
 
 // testSealedOffers: until offers are opened nothing in the database or among the files says what was offered, by
 // whom, or for what.
-func testSealedOffers(t *testing.T, b bundle) {
+func testSealedOffers(t *testing.T, bundle bundle) {
 	ctx, blobs := t.Context(), &files{all: map[string][]byte{}}
-	safe := bidding.Safe{Store: b.purchaseStore, Blobs: blobs, Key: bidding.Key{7}, Clock: at(until.Add(-time.Hour))}
-	r := bidding.Round{Case: "XW-CG-2026-042", No: 1, Until: until}
+	safe := bidding.Safe{Store: bundle.purchaseStore, Blobs: blobs, Key: bidding.Key{7}, Clock: at(until.Add(-time.Hour))}
+	round := bidding.Round{Case: "XW-CG-2026-042", No: 1, Until: until}
 	o := bidding.Offer{Supplier: ASupplier(0), Price: 876_543_21, Statement: "每日送餐三十份"}
-	file, err := safe.PutFile(ctx, r, o.Supplier.ID, "响应文件.txt", "text/plain", []byte("报价明细：87654321"))
+	file, err := safe.PutFile(ctx, round, o.Supplier.ID, "响应文件.txt", "text/plain", []byte("报价明细：87654321"))
 	require.NoError(t, err)
 	o.Files = []bidding.File{file}
-	first, err := safe.Put(ctx, r, o)
+	first, err := safe.Put(ctx, round, o)
 	require.NoError(t, err)
 	o.Price++
-	second, err := safe.Put(ctx, r, o) // in place of the first
+	second, err := safe.Put(ctx, round, o) // in place of the first
 	require.NoError(t, err)
 	require.NotEqual(t, first.Fingerprint, second.Fingerprint)
 
-	words := []string{"87654321", "87654322", "送餐", "响应文件", o.Supplier.Name, o.Supplier.ID, o.Supplier.Code, r.Case}
+	words := []string{"87654321", "87654322", "送餐", "响应文件", o.Supplier.Name, o.Supplier.ID, o.Supplier.Code, round.Case}
 	found := func() (in []string) {
-		_, tables := storetest.RowsWithBoth(t, b.Bundle, words, nil)
+		_, tables := storetest.RowsWithBoth(t, bundle.Bundle, words, nil)
 		for table, n := range tables {
 			if n[0] > 0 {
 				in = append(in, table)
@@ -120,33 +120,33 @@ func testSealedOffers(t *testing.T, b bundle) {
 		return in
 	}
 	require.Empty(t, found())
-	_, tables := storetest.RowsWithBoth(t, b.Bundle, []string{"\t"}, nil)
+	_, tables := storetest.RowsWithBoth(t, bundle.Bundle, []string{"\t"}, nil)
 	require.Positive(t, tables["offers"][0], "the offer is in the database")
 	require.Len(t, blobs.all, 1)
 	require.NoError(t, blobs.Put(ctx, "open", []byte("每日送餐三十份"), "")) // places such as there must be none
-	storetest.Exec(t, b.Bundle, "INSERT INTO offer_rounds (name) VALUES ('每日送餐三十份')")
+	storetest.Exec(t, bundle.Bundle, "INSERT INTO offer_rounds (name) VALUES ('每日送餐三十份')")
 	require.ElementsMatch(t, []string{"offer_rounds", "open"}, found())
 
-	_, err = safe.Open(ctx, r)
+	_, err = safe.Open(ctx, round)
 	storetest.Refused(t, err, bidding.CodeSealed)
 	safe.Clock = at(until)
-	offers, err := safe.Open(ctx, r)
+	offers, err := safe.Open(ctx, round)
 	require.NoError(t, err)
 	require.Len(t, offers, 1)
 	require.Equal(t, int64(876_543_22), offers[0].Price)
 	require.Equal(t, o.Supplier, offers[0].Supplier)
 	require.Equal(t, second.Fingerprint, offers[0].Fingerprint)
 	require.True(t, offers[0].At.Equal(second.At))
-	content, err := safe.File(ctx, r, offers[0], offers[0].Files[0])
+	content, err := safe.File(ctx, round, offers[0], offers[0].Files[0])
 	require.NoError(t, err)
 	require.Equal(t, "报价明细：87654321", string(content))
 
 	other := safe
 	other.Key = bidding.Key{8}
-	_, err = other.Open(ctx, r)
+	_, err = other.Open(ctx, round)
 	require.NoError(t, err, "with another secret nobody finds the round")
-	storetest.Exec(t, b.Bundle, "UPDATE offers SET bidder = 'somebody else'")
-	_, err = safe.Open(ctx, r)
+	storetest.Exec(t, bundle.Bundle, "UPDATE offers SET bidder = 'somebody else'")
+	_, err = safe.Open(ctx, round)
 	storetest.Refused(t, err, bidding.CodeBroken)
 }
 

@@ -127,7 +127,7 @@ func chainHash(before, body string) string {
 // refuses of the claims in ctx.
 func (w *Writer) WriteContract(
 	ctx context.Context, id string, e contracts.Entry, l contracts.Limits, today calendar.Date,
-) (b *contracts.Book, err error) {
+) (book *contracts.Book, err error) {
 	err = w.db.Transaction(ctx, func(tx *gorm.DB) error {
 		if e.Agreed != nil {
 			begun := contractRow{ID: id, Unit: e.Agreed.Unit, Number: e.Agreed.Number}
@@ -168,7 +168,7 @@ func (w *Writer) WriteContract(
 			e.Warnings = slices.Concat(e.Warnings, doubts)
 		}
 		var added bool
-		if b, added, err = before.Add(e, l, today); err != nil || !added {
+		if book, added, err = before.Add(e, l, today); err != nil || !added {
 			return err
 		}
 		if err := store.LockClaims(tx, procedure.TakeClaims(ctx), ""); err != nil {
@@ -177,12 +177,12 @@ func (w *Writer) WriteContract(
 		if duplicate != nil {
 			return duplicate
 		}
-		return saveLastEntry(tx, row, b, before.Head)
+		return saveLastEntry(tx, row, book, before.Head)
 	})
 	if err != nil {
 		return nil, err
 	}
-	return b, nil
+	return book, nil
 }
 
 // lockOthers returns the buyer's contracts other than id, or nil unless e.HasUniqueNumber. It locks all of the buyer's

@@ -18,7 +18,7 @@ import (
 
 // testContracts: what is written into a contract is there once, whole, and never too much, also when many write
 // at the same moment.
-func testContracts(t *testing.T, b bundle) {
+func testContracts(t *testing.T, bundle bundle) {
 	ctx, today := t.Context(), calendar.DateOf(storetest.Now)
 	l, err := contracts.LoadLimits(rules.District{})
 	require.NoError(t, err)
@@ -32,7 +32,7 @@ func testContracts(t *testing.T, b bundle) {
 	}
 	write := func(id, key string, e contracts.Entry) error {
 		e.Key, e.By, e.At = key, by, storetest.Now.UTC()
-		_, err := b.WriteContract(ctx, id, e, l, today)
+		_, err := bundle.WriteContract(ctx, id, e, l, today)
 		return err
 	}
 	terms := purchasestest.AContract("HT-1")
@@ -44,7 +44,7 @@ func testContracts(t *testing.T, b bundle) {
 	dear := purchasestest.AContract("HT-3")
 	dear.Price++
 	storetest.Refused(t, write("c3", "k1", contracts.Entry{Agreed: &dear}), contracts.CodeTerms)
-	_, err = b.Contract(ctx, "c3")
+	_, err = bundle.Contract(ctx, "c3")
 	storetest.Refused(t, err, contracts.CodeNone)
 	bad := purchasestest.AContract("HT\x00")
 	storetest.Refused(t, write("c4", "k1", contracts.Entry{Agreed: &bad}), db.CodeText)
@@ -69,28 +69,28 @@ func testContracts(t *testing.T, b bundle) {
 		})
 	})
 	require.Len(t, storetest.Winners(t, refused, contracts.CodeAbove), 2, "two of 4,000 fit into 10,000")
-	unfinished, err := b.UnfinishedContracts(ctx, "")
+	unfinished, err := bundle.UnfinishedContracts(ctx, "")
 	require.NoError(t, err)
 	require.Len(t, unfinished, 1)
-	unfinished, err = b.UnfinishedContracts(ctx, "XW-CG-2026-999")
+	unfinished, err = bundle.UnfinishedContracts(ctx, "XW-CG-2026-999")
 	require.NoError(t, err)
 	require.Empty(t, unfinished)
 
-	book, err := b.Contract(ctx, "c1")
+	book, err := bundle.Contract(ctx, "c1")
 	require.NoError(t, err)
 	require.Len(t, book.Entries, 4)
 	require.Equal(t, by, book.Entries[3].By)
 	require.True(t, book.Entries[3].At.Equal(storetest.Now))
 	require.Equal(t, terms, *book.Entries[0].Agreed)
-	all, err := b.Contracts(ctx)
+	all, err := bundle.Contracts(ctx)
 	require.NoError(t, err)
 	require.Len(t, all, 1)
-	storetest.Exec(t, b.Bundle, `UPDATE contracts SET summary = '{"id":"c1"}'`)
-	require.NoError(t, b.UpgradeContracts(ctx, slog.New(slog.DiscardHandler)))
-	void, err := b.VoidContracts(ctx, terms.Unit)
+	storetest.Exec(t, bundle.Bundle, `UPDATE contracts SET summary = '{"id":"c1"}'`)
+	require.NoError(t, bundle.UpgradeContracts(ctx, slog.New(slog.DiscardHandler)))
+	void, err := bundle.VoidContracts(ctx, terms.Unit)
 	require.NoError(t, err)
 	require.Empty(t, void)
-	upgraded, err := b.Contracts(ctx)
+	upgraded, err := bundle.Contracts(ctx)
 	require.NoError(t, err)
 	require.Equal(t, all, upgraded, "the summary of an earlier release is computed anew")
 	require.Equal(t, book.Summary("c1"), all[0])
@@ -99,7 +99,7 @@ func testContracts(t *testing.T, b bundle) {
 	later := purchasestest.AContract("HT-2")
 	later.Signed = later.Signed.AddDays(5)
 	require.NoError(t, write("c5", "k1", contracts.Entry{Agreed: &later}))
-	all, err = b.Contracts(ctx)
+	all, err = bundle.Contracts(ctx)
 	require.NoError(t, err)
 	require.Equal(t, "c5", all[0].ID, "the last signed first")
 
@@ -131,11 +131,11 @@ func testContracts(t *testing.T, b bundle) {
 	} {
 		keep := func(statements ...string) {
 			for _, text := range statements {
-				storetest.Exec(t, b.Bundle, text)
+				storetest.Exec(t, bundle.Bundle, text)
 			}
 		}
 		keep("CREATE TABLE spare AS SELECT * FROM contract_entries", how)
-		changed, err := b.Contract(ctx, "c1")
+		changed, err := bundle.Contract(ctx, "c1")
 		if seq == 0 {
 			storetest.Refused(t, err, contracts.CodeBroken)
 		} else {
@@ -144,7 +144,7 @@ func testContracts(t *testing.T, b bundle) {
 		}
 		storetest.Refused(t, write("c1", "later", accepted), contracts.CodeBroken)
 		keep("DELETE FROM contract_entries", "INSERT INTO contract_entries SELECT * FROM spare", "DROP TABLE spare")
-		whole, err := b.Contract(ctx, "c1")
+		whole, err := bundle.Contract(ctx, "c1")
 		require.NoError(t, err)
 		require.Zero(t, whole.Broken)
 	}

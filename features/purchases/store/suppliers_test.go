@@ -18,31 +18,31 @@ func testWithdrawnOffers(t *testing.T, b bundle) {
 	ctx, blobs := t.Context(), &files{all: map[string][]byte{}}
 	came := until.Add(-time.Hour)
 	safe := bidding.Safe{Store: b.purchaseStore, Blobs: blobs, Key: bidding.Key{7}, Clock: at(came)}
-	r := bidding.Round{Case: "XW-CG-2026-042", No: 1, Until: until}
+	round := bidding.Round{Case: "XW-CG-2026-042", No: 1, Until: until}
 	put := func(n int, content string) bidding.Receipt {
 		o := bidding.Offer{Supplier: ASupplier(n), Price: 100, Statement: "服务"}
-		f, err := safe.PutFile(ctx, r, o.Supplier.ID, "响应.txt", "text/plain", []byte(content))
+		f, err := safe.PutFile(ctx, round, o.Supplier.ID, "响应.txt", "text/plain", []byte(content))
 		require.NoError(t, err)
 		o.Files = []bidding.File{f}
-		receipt, err := safe.Put(ctx, r, o)
+		receipt, err := safe.Put(ctx, round, o)
 		require.NoError(t, err)
 		return receipt
 	}
 	first := put(0, "一")
 	put(0, "二")
 	dropped := put(1, "三")
-	require.NoError(t, safe.Drop(ctx, r, ASupplier(1).ID))
+	require.NoError(t, safe.Drop(ctx, round, ASupplier(1).ID))
 	require.Len(t, blobs.all, 3)
 
 	keep, err := bidding.FileRetention(procedure.Filing{})
 	require.NoError(t, err)
-	former, err := safe.Withdrawals(ctx, []bidding.Round{r}, ASupplier(0).ID)
+	former, err := safe.Withdrawals(ctx, []bidding.Round{round}, ASupplier(0).ID)
 	require.NoError(t, err)
 	require.Len(t, former[0], 1)
 	require.Equal(t, first.Fingerprint, former[0][0].Fingerprint)
 	require.True(t, former[0][0].Replaced)
 	require.True(t, former[0][0].Clears.Equal(came.Add(keep)))
-	_, err = safe.Replaced(ctx, r)
+	_, err = safe.Replaced(ctx, round)
 	storetest.Refused(t, err, bidding.CodeSealed)
 
 	n, err := safe.Clear(ctx)
@@ -55,37 +55,37 @@ func testWithdrawnOffers(t *testing.T, b bundle) {
 		require.Equal(t, want, n)
 	}
 	require.Len(t, blobs.all, 1)
-	all, err := safe.Replaced(ctx, r)
+	all, err := safe.Replaced(ctx, round)
 	require.NoError(t, err)
 	require.Len(t, all, 2)
 	require.Equal(t, dropped.Fingerprint, all[1].Fingerprint)
 	require.Nil(t, all[1].Files)
-	offers, err := safe.Open(ctx, r)
+	offers, err := safe.Open(ctx, round)
 	require.NoError(t, err)
-	content, err := safe.File(ctx, r, offers[0], offers[0].Files[0])
+	content, err := safe.File(ctx, round, offers[0], offers[0].Files[0])
 	require.NoError(t, err)
 	require.Equal(t, "二", string(content))
 
 	late := bidding.Offer{Supplier: ASupplier(1), Price: 100, Statement: "服务"}
-	f, err := safe.PutFile(ctx, r, late.Supplier.ID, "响应.txt", "text/plain", []byte("四"))
+	f, err := safe.PutFile(ctx, round, late.Supplier.ID, "响应.txt", "text/plain", []byte("四"))
 	require.NoError(t, err)
 	late.Files = []bidding.File{f}
-	_, err = safe.Put(ctx, r, late)
+	_, err = safe.Put(ctx, round, late)
 	storetest.Refused(t, err, bidding.CodeLate)
 	require.Len(t, blobs.all, 1, "nothing is kept of an offer that is refused")
 }
 
 // testSupplierPassword: a code for a new password is good once, and a later one takes its place.
-func testSupplierPassword(t *testing.T, b bundle) {
+func testSupplierPassword(t *testing.T, bundle bundle) {
 	ctx, who := storetest.Administers(t, storetest.Now), ASupplier(0)
-	require.NoError(t, b.AddSupplier(ctx, who, "old"))
-	none, err := b.Reset(ctx, who.ID)
+	require.NoError(t, bundle.AddSupplier(ctx, who, "old"))
+	none, err := bundle.Reset(ctx, who.ID)
 	require.NoError(t, err)
 	require.Empty(t, none.Code)
 	for _, code := range []string{"first", "second"} {
-		require.NoError(t, b.SaveReset(ctx, who.ID, bidding.Reset{Code: code, Until: until}))
+		require.NoError(t, bundle.SaveReset(ctx, who.ID, bidding.Reset{Code: code, Until: until}))
 	}
-	r, err := b.Reset(ctx, who.ID)
+	r, err := bundle.Reset(ctx, who.ID)
 	require.NoError(t, err)
 	require.Equal(t, "second", r.Code)
 	require.True(t, r.Until.Equal(until))
@@ -93,15 +93,15 @@ func testSupplierPassword(t *testing.T, b bundle) {
 		return bidding.Recovery{ID: secret, Code: who.Code, Secret: secret, At: storetest.Now, Used: storetest.Now}
 	}
 	password := func() string {
-		_, hash, err := b.Supplier(ctx, who.Code)
+		_, hash, err := bundle.Supplier(ctx, who.Code)
 		require.NoError(t, err)
 		return hash
 	}
-	storetest.Refused(t, b.ResetPassword(ctx, sent("first"), "new"), bidding.CodeReset)
-	require.NoError(t, b.ResetPassword(ctx, sent("second"), "new"))
-	storetest.Refused(t, b.ResetPassword(ctx, sent("second"), "newer"), bidding.CodeReset)
+	storetest.Refused(t, bundle.ResetPassword(ctx, sent("first"), "new"), bidding.CodeReset)
+	require.NoError(t, bundle.ResetPassword(ctx, sent("second"), "new"))
+	storetest.Refused(t, bundle.ResetPassword(ctx, sent("second"), "newer"), bidding.CodeReset)
 	require.Equal(t, "new", password())
-	require.Empty(t, storetest.AuditLines(t, b.Bundle, record.AuditFilter{}), "no official took part")
+	require.Empty(t, storetest.AuditLines(t, bundle.Bundle, record.AuditFilter{}), "no official took part")
 
 	asked := bidding.Recovery{
 		ID:     "r1",
@@ -111,25 +111,25 @@ func testSupplierPassword(t *testing.T, b bundle) {
 		Until:  until,
 		By:     procedure.Actor{User: "u1", Name: "示例-周六", Unit: "XW-01"},
 	}
-	require.NoError(t, b.RequestRecovery(ctx, asked))
+	require.NoError(t, bundle.RequestRecovery(ctx, asked))
 	for later, want := range map[time.Duration]int{0: 2, time.Second: 0} {
-		recent, err := b.RecoveriesSince(ctx, storetest.Now.Add(later))
+		recent, err := bundle.RecoveriesSince(ctx, storetest.Now.Add(later))
 		require.NoError(t, err)
 		require.Len(t, recent, want)
 	}
-	storetest.Refused(t, b.ResetPassword(ctx, asked, "alone"), bidding.CodeReset)
+	storetest.Refused(t, bundle.ResetPassword(ctx, asked, "alone"), bidding.CodeReset)
 	yes, inTime := bidding.Decision{At: storetest.Now, Confirmed: true}, until.Add(-time.Second)
-	_, err = b.DecideRecovery(ctx, asked, yes, until, "void")
+	_, err = bundle.DecideRecovery(ctx, asked, yes, until, "void")
 	storetest.Refused(t, err, bidding.CodeRecovery)
-	confirmed, err := b.DecideRecovery(ctx, asked, yes, inTime, "void")
+	confirmed, err := bundle.DecideRecovery(ctx, asked, yes, inTime, "void")
 	require.NoError(t, err)
 	require.Equal(t, "void", password())
-	_, err = b.DecideRecovery(ctx, asked, yes, inTime, "void")
+	_, err = bundle.DecideRecovery(ctx, asked, yes, inTime, "void")
 	storetest.Refused(t, err, bidding.CodeRecovery)
-	require.NoError(t, b.ResetPassword(ctx, confirmed, "newest"))
-	storetest.Refused(t, b.ResetPassword(ctx, confirmed, "again"), bidding.CodeReset)
+	require.NoError(t, bundle.ResetPassword(ctx, confirmed, "newest"))
+	storetest.Refused(t, bundle.ResetPassword(ctx, confirmed, "again"), bidding.CodeReset)
 	require.Equal(t, "newest", password())
-	require.Len(t, storetest.AuditLines(t, b.Bundle, record.AuditFilter{}), 2)
+	require.Len(t, storetest.AuditLines(t, bundle.Bundle, record.AuditFilter{}), 2)
 }
 
 // testMandate: the last mandate of a supplier counts, and of its verdicts the last.

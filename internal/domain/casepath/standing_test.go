@@ -18,7 +18,7 @@ func TestOnlyWhatWasDoneAndStandsIsShownAsDone(t *testing.T) {
 	const toCounsel = "+check check=agree +counsel "
 	const both = "+left +right left=agree right=agree +decide "
 	const advised = toCounsel + "counsel=agree " + both
-	for name, tc := range map[string]struct{ script, step, state, phases, lapsed string }{
+	for name, test := range map[string]struct{ script, step, state, phases, lapsed string }{
 		"answered": {
 			script: advised + "decide=agree ~display",
 			step:   "counsel",
@@ -92,14 +92,14 @@ func TestOnlyWhatWasDoneAndStandsIsShownAsDone(t *testing.T) {
 			phases: "one:done two:done three:unneeded",
 		},
 	} {
-		path := follow(t, tc.script)
+		path := follow(t, test.script)
 		g := path.Marked(procedure.Procedure{}, procedure.Filing{})
-		mark := g.Step(tc.step).Mark
+		mark := g.Step(test.step).Mark
 		phases, _, _ := describe(g)
 		maps.DeleteFunc(path.lapsed, func(task string, _ bool) bool { return !path.HasLapsed(task) })
-		require.Equal(t, tc.state, map[bool]string{false: mark.State, true: "unneeded"}[mark.Unneeded], name)
-		require.Equal(t, tc.phases, strings.Join(phases, " "), name)
-		require.Equal(t, tc.lapsed, strings.Join(slices.Sorted(maps.Keys(path.lapsed)), " "), name)
+		require.Equal(t, test.state, map[bool]string{false: mark.State, true: "unneeded"}[mark.Unneeded], name)
+		require.Equal(t, test.phases, strings.Join(phases, " "), name)
+		require.Equal(t, test.lapsed, strings.Join(slices.Sorted(maps.Keys(path.lapsed)), " "), name)
 	}
 }
 

@@ -71,7 +71,7 @@ func TestUnfitUploadsAreRefusedWithTheirCause(t *testing.T) {
 	good := body(para("{{社区}}{别的字}"))
 	_, err := kindOf("").Accept(good)
 	require.NoError(t, err)
-	for _, c := range []struct {
+	for _, test := range []struct {
 		code, says string
 		file       []byte
 	}{
@@ -166,9 +166,9 @@ func TestUnfitUploadsAreRefusedWithTheirCause(t *testing.T) {
 			}),
 		},
 	} {
-		_, err := kindOf("").Accept(c.file)
-		require.ErrorContains(t, err, c.says, c.code)
-		require.Equal(t, "template."+c.code, procedure.AsError(err).Code, c.says)
+		_, err := kindOf("").Accept(test.file)
+		require.ErrorContains(t, err, test.says, test.code)
+		require.Equal(t, "template."+test.code, procedure.AsError(err).Code, test.says)
 	}
 }
 

@@ -124,7 +124,7 @@ func TestDoubtsAboutAPayment(t *testing.T) {
 	raised, swapped := answer("a", "last", nine), answer("a", "last", `{"sum":500,"account":"2"}`)
 	opened, ended := linkedCase("vote-1")
 	joined, left := linkedCase(linkedNumber)
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		events []procedure.Event
 		want   string
 	}{
@@ -174,8 +174,8 @@ func TestDoubtsAboutAPayment(t *testing.T) {
 		"a case that somebody has added": {filed(five, joined, left), CodeUnapproved},
 	} {
 		p := sampleProcedure()
-		doubts := NewPayment(p, procedure.Intake{}, c.events, p.Stages[3], person("payer"), nil).Doubts()
-		require.Equal(t, c.want,
+		doubts := NewPayment(p, procedure.Intake{}, test.events, p.Stages[3], person("payer"), nil).Doubts()
+		require.Equal(t, test.want,
 			strings.Join(slicex.Map(doubts, func(f procedure.Finding) string { return f.Code }), " "), name)
 	}
 }

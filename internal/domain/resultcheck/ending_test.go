@@ -38,7 +38,7 @@ func TestCheckEnding(t *testing.T) {
 	reopened := event(procedure.TaskReopened, procedure.Tasked{Task: "1"})
 	withdrawn, terminated := ends(procedure.Withdrawn, "c", 0), ends(procedure.Terminated, "c", 0)
 	type events = []procedure.Event
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		events events
 		want   string
 	}{
@@ -97,7 +97,7 @@ func TestCheckEnding(t *testing.T) {
 			Stages:     []procedure.Stage{{Name: "change", Amends: new(procedure.Amendment)}},
 		}
 		found, err := Check(Case{
-			Events:    append(events{event(procedure.CaseStarted, procedure.Started{})}, c.events...),
+			Events:    append(events{event(procedure.CaseStarted, procedure.Started{})}, test.events...),
 			Procedure: p,
 		})
 		require.NoError(t, err, name)
@@ -105,7 +105,7 @@ func TestCheckEnding(t *testing.T) {
 		for _, f := range found {
 			codes += f.Code
 		}
-		require.Equal(t, c.want, codes, name)
+		require.Equal(t, test.want, codes, name)
 	}
 }
 

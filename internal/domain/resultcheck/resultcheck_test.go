@@ -80,7 +80,7 @@ func TestCheck(t *testing.T) {
 		}, "")
 	}
 	signed := answer("signed", "submit", "")
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		kind   procedure.Kind
 		events events
 		want   string
@@ -225,8 +225,8 @@ func TestCheck(t *testing.T) {
 		},
 	} {
 		started := by(procedure.Actor{User: "applicant"},
-			event(procedure.CaseStarted, procedure.Started{Filing: procedure.Filing{Kind: c.kind}}, ""))
-		all := slices.Concat(events{started}, c.events)
+			event(procedure.CaseStarted, procedure.Started{Filing: procedure.Filing{Kind: test.kind}}, ""))
+		all := slices.Concat(events{started}, test.events)
 		for i := range all {
 			all[i].Seq = int64(i + 1)
 		}
@@ -243,7 +243,7 @@ func TestCheck(t *testing.T) {
 		for _, f := range found {
 			codes += f.Code
 		}
-		require.Equal(t, c.want, codes, name)
+		require.Equal(t, test.want, codes, name)
 	}
 }
 

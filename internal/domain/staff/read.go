@@ -195,11 +195,11 @@ func (r *reader) readPosts(row *placedRow) {
 	if to != "" && to < max(from, r.known.Today) {
 		row.Reject(postTo, "早于任职日期，或者已经过去")
 	}
-	u, unit := r.known.Users[row.user], row.unit
+	user, unit := r.known.Users[row.user], row.unit
 	isHeld := func(p record.Post) bool {
 		return p.Unit == unit.Code && (p.To == "" || p.To >= max(from, r.known.Today))
 	}
-	kept := slices.DeleteFunc(slices.Clone(r.before.Users[u.ID].Posts), func(p record.Post) bool {
+	kept := slices.DeleteFunc(slices.Clone(r.before.Users[user.ID].Posts), func(p record.Post) bool {
 		return !isHeld(p) || r.isTakenOver(p)
 	})
 	for i, t := range row.titles {
@@ -211,14 +211,14 @@ func (r *reader) readPosts(row *placedRow) {
 			continue
 		}
 		rows, why := r.postsForTitle(t, unit, record.Post{
-			User:      u.ID,
+			User:      user.ID,
 			Unit:      unit.Code,
 			UnitName:  unit.Name,
 			From:      from,
 			To:        to,
 			Placement: placement,
 		})
-		held := slices.DeleteFunc(slices.Clone(u.Posts), func(p record.Post) bool {
+		held := slices.DeleteFunc(slices.Clone(user.Posts), func(p record.Post) bool {
 			return len(rows) == 0 || !isHeld(p) || appointmentOf(p).unitPost != appointmentOf(rows[0]).unitPost
 		})
 		switch {
@@ -234,7 +234,7 @@ func (r *reader) readPosts(row *placedRow) {
 		case r.isOutdated(row, rows[0]):
 			row.Result = append(row.Result, "已不任"+rows[0].RoleName+"，不再任命")
 		default:
-			r.Posts, u.Posts = append(r.Posts, rows...), slices.Concat(u.Posts, rows)
+			r.Posts, user.Posts = append(r.Posts, rows...), slices.Concat(user.Posts, rows)
 			r.Added++
 			r.noteListed(rows[0])
 			row.Result = append(row.Result, DescribePost(rows))
@@ -243,11 +243,11 @@ func (r *reader) readPosts(row *placedRow) {
 	}
 	r.describePlacement(row)
 	account := "新账号 "
-	if _, isOld := r.before.Users[u.ID]; isOld {
+	if _, isOld := r.before.Users[user.ID]; isOld {
 		account = "已有账号 "
 	}
-	row.Result = append(row.Result, account+u.ID)
-	r.known.Users[u.ID] = u
+	row.Result = append(row.Result, account+user.ID)
+	r.known.Users[user.ID] = user
 }
 
 // DescribePost returns the name of an appointment, given as one post for each role. That of a custom post is

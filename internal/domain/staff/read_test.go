@@ -15,7 +15,7 @@ import (
 )
 
 func known() Known {
-	k := Known{
+	known := Known{
 		Units: map[string]record.Unit{},
 		Area:  "/YT/XW/",
 		Today: "2026-09-07",
@@ -70,9 +70,9 @@ func known() Known {
 			MergedInto: "0101",
 		},
 	} {
-		k.Units[u.Code] = u
+		known.Units[u.Code] = u
 	}
-	return k
+	return known
 }
 
 const (

@@ -50,35 +50,35 @@ func (b *block) sheetKind(c Column) string {
 	return sheetSerial.ReplaceAllString(b.sheet, "")
 }
 
-// askSource returns which of choices gives the values of c in b, or "" while that is open. likely has the default for
+// askSource returns which of choices gives the values of column in currentBlock, or "" while that is open. likely has the default for
 // each block. Similar sheets in all share a question.
-func (f *finder) askSource(b *block, c Column, choices []Choice, all []*block, likely map[*block]string) string {
-	q := Question{
-		Column:   c.Head,
-		About:    "missing\n" + b.headingsKey(),
+func (f *finder) askSource(currentBlock *block, column Column, choices []Choice, all []*block, likely map[*block]string) string {
+	question := Question{
+		Column:   column.Head,
+		About:    "missing\n" + currentBlock.headingsKey(),
 		Choices:  choices,
-		Default:  likely[b],
-		accepted: b.columnChoices(b.unused, nil),
-		Text:     fmt.Sprintf("文件里没有“%s”一列。各行的%s是？", c.Head, c.Head),
+		Default:  likely[currentBlock],
+		accepted: currentBlock.columnChoices(currentBlock.unused, nil),
+		Text:     fmt.Sprintf("文件里没有“%s”一列。各行的%s是？", column.Head, column.Head),
 	}
-	q.suggested, q.Display = f.reviseSource(b, c, likely[b])
-	if asked, at := f.findFormColumn(b, c); asked != nil {
-		q = q.WithFurtherChoices(b.columnChoices([]int{at}, nil)...)
+	question.suggested, question.Display = f.reviseSource(currentBlock, column, likely[currentBlock])
+	if asked, at := f.findFormColumn(currentBlock, column); asked != nil {
+		question = question.WithFurtherChoices(currentBlock.columnChoices([]int{at}, nil)...)
 	}
-	q.remember = !c.PerSheet || c.Kind != Word // the next file with these headings may be another of the lists
-	if b.hasBanners {
-		q.About += "\nsections"
+	question.remember = !column.PerSheet || column.Kind != Word // the next file with these headings may be another of the lists
+	if currentBlock.hasBanners {
+		question.About += "\nsections"
 	}
 	ask := func(q Question) string {
-		isOnly := len(choices) == 1 && likely[b] == Absent
+		isOnly := len(choices) == 1 && likely[currentBlock] == Absent
 		if isOnly {
-			f.Note("", 0, "没有“%s”一列的：%s", c.Head, c.Waiver)
+			f.Note("", 0, "没有“%s”一列的：%s", column.Head, column.Waiver)
 		}
-		isUnimportant := c.Kind == Word && likely[b] == Absent
-		isAmbiguous := c.Ambiguous != "" && strings.Contains(q.Default, c.Ambiguous)
+		isUnimportant := column.Kind == Word && likely[currentBlock] == Absent
+		isAmbiguous := column.Ambiguous != "" && strings.Contains(q.Default, column.Ambiguous)
 		key, isColumn := strings.CutPrefix(q.Default, byHeading)
 		isClearColumn := isColumn && !isAmbiguous
-		isByShape := (c.Like != nil && !c.Like.MatchString(key)) || (c.Like == nil && c.Kind == Name)
+		isByShape := (column.Like != nil && !column.Like.MatchString(key)) || (column.Like == nil && column.Kind == Name)
 		switch {
 		case isClearColumn && isByShape:
 			q = q.ListedLast()
@@ -89,30 +89,30 @@ func (f *finder) askSource(b *block, c Column, choices []Choice, all []*block, l
 		f.blocked = f.blocked || !answered
 		return answer
 	}
-	others := slices.DeleteFunc(slices.Clone(all), func(o *block) bool { return o.sheet == b.sheet })
+	others := slices.DeleteFunc(slices.Clone(all), func(o *block) bool { return o.sheet == currentBlock.sheet })
 	if len(others) == 0 {
 		if slices.ContainsFunc(all, func(o *block) bool {
-			return o.headRow() != b.headRow() && o.headingsKey() != b.headingsKey()
+			return o.headRow() != currentBlock.headRow() && o.headingsKey() != currentBlock.headingsKey()
 		}) {
-			q.Text = fmt.Sprintf("第 %d 行起的表没有“%s”一列。各行的%s是？", b.headRow(), c.Head, c.Head)
+			question.Text = fmt.Sprintf("第 %d 行起的表没有“%s”一列。各行的%s是？", currentBlock.headRow(), column.Head, column.Head)
 		}
-		return ask(q)
+		return ask(question)
 	}
 	others = slices.DeleteFunc(others, func(o *block) bool {
-		return o.sheetKind(c) != b.sheetKind(c) || o.headingsKey() != b.headingsKey()
+		return o.sheetKind(column) != currentBlock.sheetKind(column) || o.headingsKey() != currentBlock.headingsKey()
 	})
 	if len(others) > 0 {
-		shared := q
-		shared.About += "\nsheets\n" + b.sheetKind(c)
+		shared := question
+		shared.About += "\nsheets\n" + currentBlock.sheetKind(column)
 		shared.Choices = append(slices.Clone(choices), Choice{Value: separate, Label: "各张工作表不一样，分开回答"})
-		shared.Text = fmt.Sprintf("“%s”等几张工作表没有“%s”一列。各行的%s是？", Shorten(b.sheet), c.Head, c.Head)
-		if slices.ContainsFunc(others, func(o *block) bool { return likely[o] != likely[b] }) {
+		shared.Text = fmt.Sprintf("“%s”等几张工作表没有“%s”一列。各行的%s是？", Shorten(currentBlock.sheet), column.Head, column.Head)
+		if slices.ContainsFunc(others, func(o *block) bool { return likely[o] != likely[currentBlock] }) {
 			shared.Default = separate
 			shared.Display = ""
 		}
 		isRevisedOtherwise := func(o *block) bool {
-			suggested, _ := f.reviseSource(o, c, likely[o])
-			return suggested != q.suggested
+			suggested, _ := f.reviseSource(o, column, likely[o])
+			return suggested != question.suggested
 		}
 		if slices.ContainsFunc(others, isRevisedOtherwise) {
 			shared.suggested = separate
@@ -122,10 +122,10 @@ func (f *finder) askSource(b *block, c Column, choices []Choice, all []*block, l
 			return answer
 		}
 	}
-	b.named = b.named || (c.PerSheet && c.Kind == Word)
-	q.About += "\nsheet\n" + b.sheet
-	q.Text = fmt.Sprintf("工作表“%s”没有“%s”一列。这张表里各行的%s是？", Shorten(b.sheet), c.Head, c.Head)
-	return ask(q)
+	currentBlock.named = currentBlock.named || (column.PerSheet && column.Kind == Word)
+	question.About += "\nsheet\n" + currentBlock.sheet
+	question.Text = fmt.Sprintf("工作表“%s”没有“%s”一列。这张表里各行的%s是？", Shorten(currentBlock.sheet), column.Head, column.Head)
+	return ask(question)
 }
 
 // reviseSource returns the answer to askSource that Column.Titled or the heading of a form suggests, or "". likely is

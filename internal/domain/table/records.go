@@ -64,72 +64,72 @@ func bareTitle(title string) string {
 	return tally.ReplaceAllString(numbering.ReplaceAllString(removeSpaces(title), ""), "")
 }
 
-// findRecords sorts b.lines into b.records (the data), b.sections, b.totals, b.footnotes and b.skipped. It may ask
+// findRecords sorts block.lines into block.records (the data), block.sections, block.totals, block.footnotes and block.skipped. It may ask
 // about section titles.
-func (f *finder) findRecords(b *block) {
+func (f *finder) findRecords(block *block) {
 	var current *section
-	b.counted = map[int]*contents{}
+	block.counted = map[int]*contents{}
 	begin := func(title string, row int) {
 		current = &section{title: title, row: row, values: map[int]string{}}
-		b.sections = append(b.sections, current)
+		block.sections = append(block.sections, current)
 	}
-	if n := len(b.above); n > 0 && countFilled(b.above[n-1]) == 1 {
-		if title := b.ownCells(b.above[n-1], true)[0].Text; b.stacked || f.looksLikeSectionTitle(title) {
-			begin(title, b.above[n-1].number)
+	if n := len(block.above); n > 0 && countFilled(block.above[n-1]) == 1 {
+		if title := block.ownCells(block.above[n-1], true)[0].Text; block.stacked || f.looksLikeSectionTitle(title) {
+			begin(title, block.above[n-1].number)
 		}
 	}
 	repeated := 0
-	required := f.requiredColumns(b)
-	b.records = slices.Grow(b.records, len(b.lines))
-	for i := range b.lines {
-		l := &b.lines[i]
-		if b.repeatsHeadings(*l) {
+	required := f.requiredColumns(block)
+	block.records = slices.Grow(block.records, len(block.lines))
+	for i := range block.lines {
+		l := &block.lines[i]
+		if block.repeatsHeadings(*l) {
 			repeated++
 			continue
 		}
-		why, title := f.skipReason(b, l, required)
-		isAloneAboveHeadings := why == "" && len(l.cells) == 1 && i+1 < len(b.lines) && b.repeatsHeadings(b.lines[i+1])
-		if isAloneAboveHeadings && !slices.Contains(b.columns[f.spec.Subject], 0) && !isDigits(l.cells[0].Text) {
+		why, title := f.skipReason(block, l, required)
+		isAloneAboveHeadings := why == "" && len(l.cells) == 1 && i+1 < len(block.lines) && block.repeatsHeadings(block.lines[i+1])
+		if isAloneAboveHeadings && !slices.Contains(block.columns[f.spec.Subject], 0) && !isDigits(l.cells[0].Text) {
 			title = l.cells[0].Text // of the next table
 		}
 		if why != "" && (isAlarming(lineText(*l)) || footnote.MatchString(lineText(*l))) {
-			b.footnotes = append(b.footnotes, lineText(*l))
+			block.footnotes = append(block.footnotes, lineText(*l))
 		}
 		switch {
 		case title != "":
 			begin(title, l.number)
 		case why == "":
-			b.records = append(b.records, record{
+			block.records = append(block.records, record{
 				line:    l,
 				section: current,
-				removed: f.answerOn(b, l, "") == NotImported,
+				removed: f.answerOn(block, l, "") == NotImported,
 			})
 		case why != skipSilently:
-			b.skipped = append(b.skipped, Note{Row: l.number, Text: why})
+			block.skipped = append(block.skipped, Note{Row: l.number, Text: why})
 		}
 	}
 	if repeated > 0 {
-		b.skipped = append(b.skipped, Note{Text: fmt.Sprintf("表头在后面重复了 %d 行，重复的没有读", repeated)})
+		block.skipped = append(block.skipped, Note{Text: fmt.Sprintf("表头在后面重复了 %d 行，重复的没有读", repeated)})
 	}
 	headed := map[*section]bool{}
-	for _, r := range b.records {
+	for _, r := range block.records {
 		if r.section != nil {
 			headed[r.section] = true
 		}
 	}
-	for _, s := range b.sections {
+	for _, s := range block.sections {
 		text := "“" + Shorten(s.title) + "”是小标题，不算一行"
 		if !headed[s] {
 			text = "“" + Shorten(s.title) + "”不是" + f.spec.Name + "内容，没有读"
-			b.footnotes = append(b.footnotes, removeSpaces(s.title))
+			block.footnotes = append(block.footnotes, removeSpaces(s.title))
 		}
-		b.skipped = append(b.skipped, Note{Row: s.row, Text: text})
+		block.skipped = append(block.skipped, Note{Row: s.row, Text: text})
 	}
-	b.hasBanners = len(b.sections) > 0
-	for n := len(b.sections); n > 0 && !headed[b.sections[n-1]]; n-- { // closing lines
-		b.sections = b.sections[:n-1]
+	block.hasBanners = len(block.sections) > 0
+	for n := len(block.sections); n > 0 && !headed[block.sections[n-1]]; n-- { // closing lines
+		block.sections = block.sections[:n-1]
 	}
-	slices.SortStableFunc(b.skipped, func(x, y Note) int { return x.Row - y.Row })
+	slices.SortStableFunc(block.skipped, func(x, y Note) int { return x.Row - y.Row })
 }
 
 type placedCell struct {

@@ -189,11 +189,11 @@ func columnQuestion(c *contents, values []string) Question {
 }
 
 // askAllValues finds whether the undecided values of an unused column affect which rows are imported, and stores the
-// result in m.verdicts. It asks one question if open is set, and otherwise only follows an answer that was sent. If
+// result in remark.verdicts. It asks one question if open is set, and otherwise only follows an answer that was sent. If
 // that says that the column is one of the Spec's, it returns that one, and otherwise -1.
-func (f *finder) askAllValues(m *remark, c *contents, open bool) int {
+func (f *finder) askAllValues(remark *remark, c *contents, open bool) int {
 	values := slices.DeleteFunc(slices.Clone(c.values), func(v string) bool {
-		_, done := m.verdicts[v]
+		_, done := remark.verdicts[v]
 		return done || !c.mayMatter(v)
 	})
 	if len(values) == 0 {
@@ -229,22 +229,22 @@ func (f *finder) askAllValues(m *remark, c *contents, open bool) int {
 	case !v.given && v.answer == keep: // the fallback marks only the rows that the column speaks against
 		for _, value := range values {
 			if isMark(value, noMarks) || slices.Contains(f.spec.Standing, value) {
-				m.verdicts[value] = verdict{answer: keep}
+				remark.verdicts[value] = verdict{answer: keep}
 			}
 		}
 	case strings.HasPrefix(v.answer, byHeading):
 		return f.columnByHead(strings.TrimPrefix(v.answer, byHeading))
 	case v.answer == eachValue:
-		f.askEachValue(m, c, func(v string) bool { return slices.Contains(values, v) }, "")
+		f.askEachValue(remark, c, func(v string) bool { return slices.Contains(values, v) }, "")
 	case strings.HasPrefix(v.answer, notValue):
-		m.verdicts[c.valueOf(v.answer)], rest.answer = verdict{answer: leaveOut}, keep
+		remark.verdicts[c.valueOf(v.answer)], rest.answer = verdict{answer: leaveOut}, keep
 	case strings.HasPrefix(v.answer, onlyValue):
-		m.verdicts[c.valueOf(v.answer)], rest.answer = verdict{answer: keep}, leaveOut
+		remark.verdicts[c.valueOf(v.answer)], rest.answer = verdict{answer: keep}, leaveOut
 		values = append(values, "")
 	}
 	for _, value := range values {
-		if _, done := m.verdicts[value]; !done {
-			m.verdicts[value] = rest
+		if _, done := remark.verdicts[value]; !done {
+			remark.verdicts[value] = rest
 		}
 	}
 	return -1

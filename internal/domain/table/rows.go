@@ -26,19 +26,19 @@ func (f *finder) readBlocks(all []*block) {
 	}
 }
 
-// readBlock appends b's non-empty records to f.all as rows, and its totals to f.totals. It asks about struck-through
+// readBlock appends block's non-empty records to f.all as rows, and its totals to f.totals. It asks about struck-through
 // text and remarks.
-func (f *finder) readBlock(b *block) {
-	f.noteLayout(b)
-	b.findSources(len(f.spec.Columns))
-	erase := f.askEraseStruck(b)
+func (f *finder) readBlock(block *block) {
+	f.noteLayout(block)
+	block.findSources(len(f.spec.Columns))
+	erase := f.askEraseStruck(block)
 	first := len(f.all)
 	hidden := 0
 	empty := 0
-	titles := append([]string{b.sheet}, b.titles()...)
-	f.all = slices.Grow(f.all, len(b.records))
-	for n, r := range b.records {
-		row := &Row{Sheet: b.label, Number: r.number, Titles: titles, block: b, line: r.line}
+	titles := append([]string{block.sheet}, block.titles()...)
+	f.all = slices.Grow(f.all, len(block.records))
+	for n, r := range block.records {
+		row := &Row{Sheet: block.label, Number: r.number, Titles: titles, block: block, line: r.line}
 		if r.section != nil {
 			row.Titles = append([]string{r.section.title}, titles...)
 		}
@@ -57,19 +57,19 @@ func (f *finder) readBlock(b *block) {
 		f.restoreSubject(row)
 		further := f.furtherRows(row)
 		f.all = append(f.all, further...)
-		if erase && b.hasStruckText(r) {
-			f.eraseStruckText(row, f.recordCells(b, r, true),
-				n+1 < len(b.records) && f.Continues(new(Row).setCells(f.recordCells(b, b.records[n+1], false))))
+		if erase && block.hasStruckText(r) {
+			f.eraseStruckText(row, f.recordCells(block, r, true),
+				n+1 < len(block.records) && f.Continues(new(Row).setCells(f.recordCells(block, block.records[n+1], false))))
 		}
-		f.compareImplied(b, r, row)
+		f.compareImplied(block, r, row)
 		if text := f.mentions[removeSpaces(row.Cell(f.spec.Subject).Text)]; text != "" {
 			f.askMention(text, row)
 		}
 		for _, row := range append(further, row) {
-			for _, m := range b.remarks {
-				m.apply(f.Table, b, r, row)
+			for _, m := range block.remarks {
+				m.apply(f.Table, block, r, row)
 			}
-			for _, d := range b.openDoubts {
+			for _, d := range block.openDoubts {
 				d.apply(r, row)
 			}
 			if r.hidden {
@@ -77,19 +77,19 @@ func (f *finder) readBlock(b *block) {
 			}
 		}
 	}
-	for _, text := range b.footnotes {
+	for _, text := range block.footnotes {
 		f.askFootnote(text, f.all[first:])
 	}
-	for _, l := range b.totals {
-		f.totals = append(f.totals, f.recordCells(b, record{line: l}, false))
+	for _, l := range block.totals {
+		f.totals = append(f.totals, f.recordCells(block, record{line: l}, false))
 	}
 	if empty > 0 {
-		f.Note(b.label, 0, "有 %d 行在要读的各列里都是空的，没有读", empty)
+		f.Note(block.label, 0, "有 %d 行在要读的各列里都是空的，没有读", empty)
 	}
 	if hidden > 0 {
-		f.Note(b.label, 0, "有 %d 行在文件里是隐藏的，也读了", hidden)
+		f.Note(block.label, 0, "有 %d 行在文件里是隐藏的，也读了", hidden)
 	}
-	f.compareHeadcount(b, len(f.all)-first)
+	f.compareHeadcount(block, len(f.all)-first)
 }
 
 // markHidden marks a row that is hidden in the file, and leaves it out if the user says so.

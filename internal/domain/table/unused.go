@@ -76,22 +76,22 @@ func (f *finder) askColumn(blocks, all []*block, at int) {
 // pointOut, or anything else if it is not read. It asks if the column names further people, rivals an amount, or
 // contradicts what is assumed.
 func (f *finder) askMeaning(blocks []*block, at int, c *contents) (answer string) {
-	b := blocks[0]
-	if b.chosen[at] {
+	block := blocks[0]
+	if block.chosen[at] {
 		return notRead
 	}
-	q := Question{
+	question := Question{
 		Column:   c.title,
-		About:    "candidate\n" + b.headingsKey(),
+		About:    "candidate\n" + block.headingsKey(),
 		remember: true,
 		accepted: append(f.headingChoices(), Choice{Value: pointOut, Label: "把这些行指出来"},
 			Choice{Value: notRead, Label: "不读这一列"}),
 	}
 	says := fmt.Sprintf("“%s”这一列写着“%s”等", c.title, excerpt(c.values[0]))
-	likely := slices.IndexFunc(f.spec.Columns, func(column Column) bool { return f.isLikelyOptional(b, column, at) })
+	likely := slices.IndexFunc(f.spec.Columns, func(column Column) bool { return f.isLikelyOptional(block, column, at) })
 	subject := f.spec.Columns[f.spec.Subject]
 	rival := f.rivalledColumn(blocks, at, c)
-	word := f.contradictedColumn(b, c)
+	word := f.contradictedColumn(block, c)
 	isRival := f.rivalsSubject(blocks, at, c)
 	mayBeCoOwners := subject.Several && !f.spec.headsTenants(c.key) && (isRival || f.numbersBeside(blocks, at) >= 0)
 	addsPeople := (mayBeCoOwners || f.spec.Everyone) && f.namesOtherPeople(blocks, at, c)
@@ -99,50 +99,50 @@ func (f *finder) askMeaning(blocks []*block, at int, c *contents) (answer string
 		rival = f.spec.Subject
 	}
 	switch {
-	case likely >= 0 && !f.isChosenAmongLikely(b, likely, at):
-		return f.findAnswer(q).Value
+	case likely >= 0 && !f.isChosenAmongLikely(block, likely, at):
+		return f.findAnswer(question).Value
 	case likely >= 0:
 		column := f.spec.Columns[likely]
 		for _, b := range blocks {
 			b.newlyRead[at] = column.Heads != nil || !c.suggests(column)
 		}
-		return cmp.Or(f.findAnswer(q).Value, byHeading+f.Head(likely))
+		return cmp.Or(f.findAnswer(question).Value, byHeading+f.Head(likely))
 	case rival >= 0:
-		other := b.title(b.columns[rival][0])
-		q.Text = fmt.Sprintf("%s，和“%s”一列不一样。按哪一列算？", says, other)
-		q.Choices = []Choice{
+		other := block.title(block.columns[rival][0])
+		question.Text = fmt.Sprintf("%s，和“%s”一列不一样。按哪一列算？", says, other)
+		question.Choices = []Choice{
 			{Value: byHeading + f.Head(rival), Label: "按“" + c.title + "”"},
 			{Value: notRead, Label: "按“" + other + "”"},
 		}
 		if isRival && !f.spec.mayListHomes() && !subject.isRivalHeading(c.key) { // such as 曾用名 among staff
-			q.Default, q.rank = notRead, listedLast
+			question.Default, question.rank = notRead, listedLast
 		}
 		if isRival {
-			return f.askWhichNames(blocks, at, q)
+			return f.askWhichNames(blocks, at, question)
 		}
 	case word >= 0:
-		q.Text = fmt.Sprintf("%s，说的是不是“%s”？", says, f.Head(word))
-		q.Choices = []Choice{
+		question.Text = fmt.Sprintf("%s，说的是不是“%s”？", says, f.Head(word))
+		question.Choices = []Choice{
 			{Value: byHeading + f.Head(word), Label: "是“" + f.Head(word) + "”"},
 			{Value: notRead, Label: "不是，不读这一列"},
 		}
 	case addsPeople && subject.Several:
-		q.Text = fmt.Sprintf("%s。这些人也是“%s”吗？", says, subject.Head)
-		q.Choices = []Choice{
+		question.Text = fmt.Sprintf("%s。这些人也是“%s”吗？", says, subject.Head)
+		question.Choices = []Choice{
 			{Value: byHeading + subject.Head, Label: "也是，合在一起读"},
 			{Value: pointOut, Label: "换成了这些人，把这些行指出来"},
 			{Value: notRead, Label: "不是，不读这一列"},
 		}
 	case addsPeople:
-		q.Text = says + "。这些人也要列入吗？"
-		q.Choices = []Choice{{Value: ownRows, Label: "也列入，一人算一行"}, {Value: notRead, Label: "不列入"}}
-		if f.hasNumbers(b) && f.numbersBeside(blocks, at) < 0 { // those who count have a number in this table
-			q.Default, q.rank = notRead, listedLast
+		question.Text = says + "。这些人也要列入吗？"
+		question.Choices = []Choice{{Value: ownRows, Label: "也列入，一人算一行"}, {Value: notRead, Label: "不列入"}}
+		if f.hasNumbers(block) && f.numbersBeside(blocks, at) < 0 { // those who count have a number in this table
+			question.Default, question.rank = notRead, listedLast
 		}
 	default:
-		return f.findAnswer(q).Value
+		return f.findAnswer(question).Value
 	}
-	return f.askAboutColumns(q)
+	return f.askAboutColumns(question)
 }
 
 // headingChoices returns a choice for each column of the Spec.

@@ -122,21 +122,21 @@ func (w *Webhook) post(ctx context.Context, p notify.Parcel) error {
 }
 
 // newRequest returns the request for a parcel in its robot's format, signed as that format requires.
-func (w *Webhook) newRequest(ctx context.Context, u *url.URL, p notify.Parcel) (*http.Request, error) {
+func (w *Webhook) newRequest(ctx context.Context, u *url.URL, parcel notify.Parcel) (*http.Request, error) {
 	now := w.now()
-	secret := p.Choice.Secret
+	secret := parcel.Choice.Secret
 	target := *u
 	var payload any
-	switch p.Choice.Form {
+	switch parcel.Choice.Form {
 	case notify.WeCom:
 		payload = map[string]any{
 			"msgtype":  "markdown",
-			"markdown": map[string]any{"content": p.Markdown(p.DirectLink())},
+			"markdown": map[string]any{"content": parcel.Markdown(parcel.DirectLink())},
 		}
 	case notify.DingTalk:
 		payload = map[string]any{
 			"msgtype":  "markdown",
-			"markdown": map[string]any{"title": p.Subject, "text": p.Markdown(p.DirectLink())},
+			"markdown": map[string]any{"title": parcel.Subject, "text": parcel.Markdown(parcel.DirectLink())},
 		}
 		if secret != "" {
 			stamp := strconv.FormatInt(now.UnixMilli(), 10)
@@ -146,7 +146,7 @@ func (w *Webhook) newRequest(ctx context.Context, u *url.URL, p notify.Parcel) (
 			target.RawQuery = q.Encode()
 		}
 	case notify.Feishu:
-		body := map[string]any{"msg_type": "text", "content": map[string]any{"text": p.Chat(p.DirectLink())}}
+		body := map[string]any{"msg_type": "text", "content": map[string]any{"text": parcel.Chat(parcel.DirectLink())}}
 		if secret != "" {
 			stamp := strconv.FormatInt(now.Unix(), 10)
 			body["timestamp"] = stamp
@@ -156,17 +156,17 @@ func (w *Webhook) newRequest(ctx context.Context, u *url.URL, p notify.Parcel) (
 		payload = body
 	default:
 		body := plainBody{
-			ID:      p.ID,
-			Kind:    webhookKind(p.Kind),
-			Case:    p.Case,
-			Subject: p.Subject,
-			Text:    p.Text,
-			Link:    p.Link,
-			User:    p.Person.User,
-			At:      p.At.Format(time.RFC3339),
+			ID:      parcel.ID,
+			Kind:    webhookKind(parcel.Kind),
+			Case:    parcel.Case,
+			Subject: parcel.Subject,
+			Text:    parcel.Text,
+			Link:    parcel.Link,
+			User:    parcel.Person.User,
+			At:      parcel.At.Format(time.RFC3339),
 		}
-		if p.ForHolder() {
-			body.TaskLink = p.DirectLink()
+		if parcel.ForHolder() {
+			body.TaskLink = parcel.DirectLink()
 		}
 		payload = body
 	}
@@ -180,8 +180,8 @@ func (w *Webhook) newRequest(ctx context.Context, u *url.URL, p notify.Parcel) (
 	}
 	r.Header.Set("Content-Type", "application/json; charset=utf-8")
 	r.Header.Set("User-Agent", "gongzhi")
-	r.Header.Set(headerKey, p.ID)
-	if p.Choice.Form == notify.Plain {
+	r.Header.Set(headerKey, parcel.ID)
+	if parcel.Choice.Form == notify.Plain {
 		stamp := strconv.FormatInt(now.Unix(), 10)
 		r.Header.Set(headerTimestamp, stamp)
 		r.Header.Set(headerSignature, "sha256="+hex.EncodeToString(hmacSHA256(secret, stamp+"."+string(body))))

@@ -170,7 +170,7 @@ func TestWebhookLinksToTheTaskBesideTheCase(t *testing.T) {
 // query is a secret.
 func TestWebhookAnswers(t *testing.T) {
 	t.Parallel()
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		status    int
 		answer    string
 		form      notify.Form
@@ -243,11 +243,11 @@ func TestWebhookAnswers(t *testing.T) {
 		"no JSON":             {status: 200, answer: `<html>`, form: notify.DingTalk, want: "读不懂"},
 		"JSON without a code": {status: 200, answer: `{}`, form: notify.DingTalk, want: "读不懂"},
 	} {
-		address, got := robot(t, c.status, c.answer)
-		err := open(t, address).Send(t.Context(), []notify.Parcel{parcel(address, c.form)})[0]
-		require.ErrorContains(t, err, c.want, name)
+		address, got := robot(t, test.status, test.answer)
+		err := open(t, address).Send(t.Context(), []notify.Parcel{parcel(address, test.form)})[0]
+		require.ErrorContains(t, err, test.want, name)
 		var permanent *retry.PermanentError
-		require.Equal(t, c.permanent, errors.As(err, &permanent), name)
+		require.Equal(t, test.permanent, errors.As(err, &permanent), name)
 		require.NotContains(t, err.Error(), "key=")
 		require.Len(t, got(), 1, name)
 	}

@@ -19,8 +19,8 @@ var errRefused = errors.New("refused")
 func TestJudge(t *testing.T) {
 	t.Parallel()
 	now := time.Date(2026, 9, 21, 12, 0, 0, 0, time.UTC)
-	p := retry.Policy{Waits: retry.Doubling(time.Minute, 5*time.Minute), MaxAttempts: 8, TryFor: time.Hour}
-	for name, c := range map[string]struct {
+	policy := retry.Policy{Waits: retry.Doubling(time.Minute, 5*time.Minute), MaxAttempts: 8, TryFor: time.Hour}
+	for name, test := range map[string]struct {
 		before   retry.History
 		err      error
 		failures int
@@ -67,11 +67,11 @@ func TestJudge(t *testing.T) {
 			wait:     time.Second,
 		},
 	} {
-		want := retry.Outcome{Err: c.err, At: now, Failures: c.failures}
-		if c.wait > 0 {
-			want.Next = now.Add(c.wait)
+		want := retry.Outcome{Err: test.err, At: now, Failures: test.failures}
+		if test.wait > 0 {
+			want.Next = now.Add(test.wait)
 		}
-		require.Equal(t, want, p.Judge(c.before, c.err, now), name)
+		require.Equal(t, want, policy.Judge(test.before, test.err, now), name)
 	}
 }
 

@@ -43,7 +43,7 @@ func vacant(t *testing.T) (Form, Context) {
 
 func TestExamine(t *testing.T) {
 	t.Parallel()
-	for name, tc := range map[string]struct {
+	for name, test := range map[string]struct {
 		stage  string
 		change func(*Form, *Context)
 		code   string // of the only thing that is wrong; empty: nothing is
@@ -168,17 +168,17 @@ func TestExamine(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			form, against := vacant(t)
-			tc.change(&form, &against)
-			found := Examine(form, tc.stage, against)
+			test.change(&form, &against)
+			found := Examine(form, test.stage, against)
 			if name == "somebody is forgotten" {
 				require.Subset(t, codes(found), []string{"by_election.sitting", "election.name"})
 				return
 			}
-			if tc.code == "" {
+			if test.code == "" {
 				require.Empty(t, found)
 				return
 			}
-			require.Contains(t, codes(found), tc.code)
+			require.Contains(t, codes(found), test.code)
 		})
 	}
 }

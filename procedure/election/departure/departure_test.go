@@ -16,7 +16,7 @@ import (
 func TestExamine(t *testing.T) {
 	t.Parallel()
 	today := calendar.Date{Year: 2027, Month: 3, Day: 22}
-	for name, tc := range map[string]struct {
+	for name, test := range map[string]struct {
 		stage  string
 		change func(*Form, *Context)
 		code   string // of the only thing that is wrong; empty: nothing is
@@ -122,9 +122,9 @@ func TestExamine(t *testing.T) {
 					},
 				},
 			}
-			tc.change(&form, &against)
-			found := Examine(form, tc.stage, against)
-			if tc.code == "" {
+			test.change(&form, &against)
+			found := Examine(form, test.stage, against)
+			if test.code == "" {
 				require.Empty(t, found)
 				return
 			}
@@ -132,7 +132,7 @@ func TestExamine(t *testing.T) {
 				found = found[:len(found)-1]
 			}
 			require.Len(t, found, 1)
-			require.Equal(t, tc.code, found[0].Code)
+			require.Equal(t, test.code, found[0].Code)
 		})
 	}
 }

@@ -86,7 +86,7 @@ type Reseat struct {
 }
 
 // ReadRuling derives a ruling from its case.
-func ReadRuling(f procedure.Filed, events []procedure.Event) (Ruling, error) {
+func ReadRuling(filed procedure.Filed, events []procedure.Event) (Ruling, error) {
 	var form struct {
 		Community, Election  string
 		Round, Erratum       string
@@ -98,12 +98,12 @@ func ReadRuling(f procedure.Filed, events []procedure.Event) (Ruling, error) {
 		Reseated             []Reseat
 		Until                calendar.Date
 	}
-	if err := json.Unmarshal(f.Form, &form); err != nil {
-		return Ruling{}, fmt.Errorf("the form of %s: %w", f.Number, err)
+	if err := json.Unmarshal(filed.Form, &form); err != nil {
+		return Ruling{}, fmt.Errorf("the form of %s: %w", filed.Number, err)
 	}
 	r := Ruling{
-		Case:        f.Number,
-		Kind:        f.Kind,
+		Case:        filed.Number,
+		Kind:        filed.Kind,
 		Election:    form.Election,
 		Communities: form.Communities,
 		Ballot:      form.Ballot,
@@ -130,7 +130,7 @@ func ReadRuling(f procedure.Filed, events []procedure.Event) (Ruling, error) {
 				r.At = m.At
 			}
 		case procedure.Entered:
-			if strings.HasPrefix(p.Stage, RecountStage) && f.State.Open() {
+			if strings.HasPrefix(p.Stage, RecountStage) && filed.State.Open() {
 				r.Recount = m.At
 			}
 		case procedure.Left:
@@ -138,7 +138,7 @@ func ReadRuling(f procedure.Filed, events []procedure.Event) (Ruling, error) {
 		}
 		return nil
 	})
-	r.Pending = r.At.IsZero() && f.State.Open()
+	r.Pending = r.At.IsZero() && filed.State.Open()
 	r.Text = r.sentence()
 	return r, err
 }

@@ -66,7 +66,7 @@ func judged(t *testing.T) (Form, Context) {
 func TestExamine(t *testing.T) {
 	const doubt procedure.Weight = "a warning that the record keeps"
 	t.Parallel()
-	for name, tc := range map[string]struct {
+	for name, test := range map[string]struct {
 		stage  string
 		change func(*Form, *Context)
 		code   string // of the only thing that is wrong; empty: nothing is
@@ -361,19 +361,19 @@ func TestExamine(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			form, against := judged(t)
-			tc.change(&form, &against)
-			found := Examine(form, tc.stage, against)
-			if tc.code == "" {
+			test.change(&form, &against)
+			found := Examine(form, test.stage, against)
+			if test.code == "" {
 				require.Empty(t, found)
 				return
 			}
 			require.Len(t, found, 1)
-			require.Equal(t, tc.code, found[0].Code)
+			require.Equal(t, test.code, found[0].Code)
 			level := found[0].Level
 			if level == procedure.Warn && found[0].Doubt {
 				level = doubt
 			}
-			require.Equal(t, tc.level, level)
+			require.Equal(t, test.level, level)
 		})
 	}
 }

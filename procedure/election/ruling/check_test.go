@@ -161,9 +161,9 @@ func TestReseat_GivesASeatOnlyToSomebodyWhoCanHoldIt(t *testing.T) {
 
 func TestDecision_EachAnswerHasItsNotices(t *testing.T) {
 	t.Parallel()
-	r := newRecords(t).count(650).rule("SS-1", electing.Complaint, Form{Scope: electing.Whole}, electing.NoticeAnnulled)
+	records := newRecords(t).count(650).rule("SS-1", electing.Complaint, Form{Scope: electing.Whole}, electing.NoticeAnnulled)
 	reseated := []electing.Reseat{{Announced: "委甲", Winner: "委丙", Votes: 600}}
-	for _, tc := range []struct {
+	for _, test := range []struct {
 		form   Form
 		who    procedure.Filer
 		stage  procedure.Stage
@@ -238,14 +238,14 @@ func TestDecision_EachAnswerHasItsNotices(t *testing.T) {
 			want:   "已经公布的无效认定不撤销",
 		},
 	} {
-		tc.form.Community, tc.form.Election, tc.form.Received = "0101", "XJ-1", electionDay
-		filing, _, err := ComplaintIntake(r).File(t.Context(), r.marshal(tc.form), tc.who, r.today.Start())
+		test.form.Community, test.form.Election, test.form.Received = "0101", "XJ-1", electionDay
+		filing, _, err := ComplaintIntake(records).File(t.Context(), records.marshal(test.form), test.who, records.today.Start())
 		require.NoError(t, err)
 		var facts Facts
 		require.NoError(t, json.Unmarshal(filing.Facts, &facts))
-		texts := slicex.Map(facts.Notices(tc.stage.Name, tc.answer, r.figures()), func(notice procedure.Posted) string {
+		texts := slicex.Map(facts.Notices(test.stage.Name, test.answer, records.figures()), func(notice procedure.Posted) string {
 			return notice.Signed + " " + notice.Title + " " + notice.Text
 		})
-		assert.Regexp(t, tc.want, strings.Join(texts, " "))
+		assert.Regexp(t, test.want, strings.Join(texts, " "))
 	}
 }

@@ -101,52 +101,52 @@ func findComplaint(ctx context.Context, cases procedure.Cases, number string) (F
 
 // File returns the filing and the title of a complaint or an annulment, as a child of the election that it is about.
 func (i intake) File(
-	ctx context.Context, f Form, who procedure.Filer, now time.Time,
+	ctx context.Context, form Form, who procedure.Filer, now time.Time,
 ) (procedure.Filing, string, error) {
-	held, err := election.FindHeld(ctx, i, f.Election)
+	held, err := election.FindHeld(ctx, i, form.Election)
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
-	p := i.definition()
+	currentProcedure := i.definition()
 	facts := Facts{
-		Title:     held.Title + "：" + p.Name,
-		Community: f.Community,
-		Election:  f.Election,
+		Title:     held.Title + "：" + currentProcedure.Name,
+		Community: form.Community,
+		Election:  form.Election,
 		Name:      held.Title,
-		Appeal:    f.Round == Appeal,
-		District:  f.AgainstStreet || who.Actor.Role == procedure.GovernmentOffice,
-		Received:  f.Received,
-		Scope:     f.Scope,
-		Offices:   f.Offices,
-		Ground:    f.Ground,
-		Day:       f.Day,
-		Partial:   held.Asked.Partial || f.Scope != electing.Whole,
+		Appeal:    form.Round == Appeal,
+		District:  form.AgainstStreet || who.Actor.Role == procedure.GovernmentOffice,
+		Received:  form.Received,
+		Scope:     form.Scope,
+		Offices:   form.Offices,
+		Ground:    form.Ground,
+		Day:       form.Day,
+		Partial:   held.Asked.Partial || form.Scope != electing.Whole,
 		Term:      held.Asked.Term,
 		Chooser:   held.Asked.Chooser,
 	}
-	if f.Round == Own {
+	if form.Round == Own {
 		facts.Own, facts.Title = true, held.Title+"：更正选举结果"
 	}
-	facts.SameWinners = len(f.Reseated) == 0 && (f.Voters > 0 || f.Erratum != "")
-	if f.Voters > 0 {
-		rulings, err := election.RulingsOn(ctx, i, f.Election)
+	facts.SameWinners = len(form.Reseated) == 0 && (form.Voters > 0 || form.Erratum != "")
+	if form.Voters > 0 {
+		rulings, err := election.RulingsOn(ctx, i, form.Election)
 		if err != nil {
 			return procedure.Filing{}, "", err
 		}
 		earlier := slices.DeleteFunc(rulings, func(r electing.Ruling) bool { return r.Case == who.Case })
-		facts.Announced, facts.Voters = earlier.TrueVoters(held.State().LastCount().Voters), f.Voters
+		facts.Announced, facts.Voters = earlier.TrueVoters(held.State().LastCount().Voters), form.Voters
 	}
 	if facts.Appeal {
 		facts.Title = held.Title + "：申诉复核"
-		if facts.Above, err = i.isDistrictLevel(ctx, f.Appeals); err != nil {
+		if facts.Above, err = i.isDistrictLevel(ctx, form.Appeals); err != nil {
 			return procedure.Filing{}, "", err
 		}
-		rulings, err := election.RulingsOn(ctx, i, f.Election)
+		rulings, err := election.RulingsOn(ctx, i, form.Election)
 		if err != nil {
 			return procedure.Filing{}, "", err
 		}
 		facts.AfterAnnulment = slices.ContainsFunc(rulings, func(r electing.Ruling) bool {
-			return r.Case == f.Appeals && r.Scope != ""
+			return r.Case == form.Appeals && r.Scope != ""
 		})
 	}
 	if who.Case != "" { // the level was settled at the filing
@@ -154,7 +154,7 @@ func (i intake) File(
 			return procedure.Filing{}, "", err
 		}
 	}
-	hosts, err := committee.HostsOf(ctx, i, f.Community, who, now)
+	hosts, err := committee.HostsOf(ctx, i, form.Community, who, now)
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
@@ -164,8 +164,8 @@ func (i intake) File(
 			return procedure.Filing{}, "", err
 		}
 	}
-	filing, err := p.File(who, facts)
-	filing.Parent = &procedure.Parent{Case: f.Election}
+	filing, err := currentProcedure.File(who, facts)
+	filing.Parent = &procedure.Parent{Case: form.Election}
 	return filing, facts.Title, err
 }
 

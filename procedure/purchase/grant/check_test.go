@@ -90,7 +90,7 @@ func refusals(f Form, stage string, c Context) string {
 // TestCheck: each row spoils one thing of a call that passes, and is told so.
 func TestCheck(t *testing.T) {
 	t.Parallel()
-	for _, c := range []struct {
+	for _, test := range []struct {
 		stage, today string
 		spoil        func(*Form)
 		says         string // empty: it still passes
@@ -230,18 +230,18 @@ func TestCheck(t *testing.T) {
 			says: "",
 		},
 	} {
-		f, context := neighbours(t), contextOf(t, c.today)
+		f, context := neighbours(t), contextOf(t, test.today)
 		context.Offered = []purchasing.OpenedOffer{
 			{Name: "甲", Fen: 60_000_00, Project: "陪聊"},
 			{Name: "乙", Code: "52510100MJ0000018W", Fen: 50_000_00, Project: "助行"},
 		}
 		context.Screened = neighbours(t).Proposals
-		c.spoil(&f)
-		said := refusals(f, c.stage, context)
-		if c.says == "" {
-			require.Empty(t, said, "%s %s", c.stage, c.today)
+		test.spoil(&f)
+		said := refusals(f, test.stage, context)
+		if test.says == "" {
+			require.Empty(t, said, "%s %s", test.stage, test.today)
 		} else {
-			require.Contains(t, said, c.says)
+			require.Contains(t, said, test.says)
 		}
 	}
 }

@@ -113,7 +113,7 @@ func TestPurchases(t *testing.T) {
 // TestPeriods has a row for each period that those two do not have.
 func TestPeriods(t *testing.T) {
 	t.Parallel()
-	for name, r := range map[string]struct {
+	for name, test := range map[string]struct {
 		channel rules.Channel
 		start   string
 		chosen  []string
@@ -242,8 +242,8 @@ func TestPeriods(t *testing.T) {
 			want:    "2026-12-01",
 		},
 	} {
-		p := plan(t, Draft{Channel: r.channel, Start: day(t, r.start), Chosen: days(t, r.chosen...)})
-		require.Equal(t, r.want, read(t, p, r.key, r.what), name)
+		p := plan(t, Draft{Channel: test.channel, Start: day(t, test.start), Chosen: days(t, test.chosen...)})
+		require.Equal(t, test.want, read(t, p, test.key, test.what), name)
 	}
 }
 

@@ -120,8 +120,8 @@ func periodsBeforeOpening(c rules.Channel) []legalPeriod {
 }
 
 // stepRules returns the rules of all steps, in order, with the titles and figures of a method.
-func stepRules(c rules.Channel) []stepRule {
-	w := titlesByChannel[c]
+func stepRules(channel rules.Channel) []stepRule {
+	titles := titlesByChannel[channel]
 	all := []stepRule{
 		{
 			key:       Intent,
@@ -130,7 +130,7 @@ func stepRules(c rules.Channel) []stepRule {
 			deadline:  legalPeriod{figure: "intent", from: Start, counting: countBackward},
 			choosable: true,
 		},
-		{key: Start, title: w.Start, choosable: true, basis: "采购人确定"},
+		{key: Start, title: titles.Start, choosable: true, basis: "采购人确定"},
 		{
 			key:      "notice_end",
 			title:    "招标公告期满",
@@ -145,9 +145,9 @@ func stepRules(c rules.Channel) []stepRule {
 		},
 		{
 			key:      Documents,
-			title:    w.Documents + "至少提供到这一天",
+			title:    titles.Documents + "至少提供到这一天",
 			channels: scoredChannels,
-			deadline: legalPeriod{figure: documentFigures[c], from: Start, counting: countAtLeast},
+			deadline: legalPeriod{figure: documentFigures[channel], from: Start, counting: countAtLeast},
 		},
 		{
 			key:      "notice_objection",
@@ -175,14 +175,14 @@ func stepRules(c rules.Channel) []stepRule {
 		},
 		{
 			key:      "clarify",
-			title:    "澄清、修改" + w.Documents + "而不推迟的最后一天",
+			title:    "澄清、修改" + titles.Documents + "而不推迟的最后一天",
 			channels: competitiveChannels,
-			deadline: legalPeriod{figure: changeFigures[c], from: Open, counting: countBackward},
+			deadline: legalPeriod{figure: changeFigures[channel], from: Open, counting: countBackward},
 		},
-		{key: Open, title: w.Open, choosable: true, after: periodsBeforeOpening(c), basis: "采购人确定"},
+		{key: Open, title: titles.Open, choosable: true, after: periodsBeforeOpening(channel), basis: "采购人确定"},
 		{
 			key:      "documents_challenge",
-			title:    "对" + w.Documents + "提出质疑的最后一天",
+			title:    "对" + titles.Documents + "提出质疑的最后一天",
 			channels: competitiveChannels,
 			deadline: legalPeriod{figure: "challenge", from: Open, counting: countWithin},
 		},
@@ -285,7 +285,7 @@ func stepRules(c rules.Channel) []stepRule {
 		deadline:  legalPeriod{figure: "signing", from: Result, counting: countWithin},
 		after:     []legalPeriod{{figure: "challenge", from: "result_end"}},
 	}
-	if c == rules.BelowLimit {
+	if channel == rules.BelowLimit {
 		signed.deadline = legalPeriod{}
 		signed.basis = "本平台设定：公示期满后签订"
 		signed.after = []legalPeriod{{figure: "display", from: Evaluated}}

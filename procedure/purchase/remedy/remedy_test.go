@@ -148,7 +148,7 @@ func TestLetters(t *testing.T) {
 		f.Received = day(t, received)
 		return f
 	}
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		judge func(purchasing.Reads) procedure.Intake
 		world world
 		unit  string
@@ -296,24 +296,24 @@ func TestLetters(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			c.world.t = t
-			raw, err := json.Marshal(c.form)
+			test.world.t = t
+			raw, err := json.Marshal(test.form)
 			require.NoError(t, err)
-			who := procedure.Filer{District: "XW", Actor: procedure.Actor{Unit: c.unit}}
+			who := procedure.Filer{District: "XW", Actor: procedure.Actor{Unit: test.unit}}
 			now := time.Date(2026, 12, 31, 9, 0, 0, 0, calendar.Zone)
-			check, err := c.judge(c.world).Check(t.Context(), raw, who, now)
+			check, err := test.judge(test.world).Check(t.Context(), raw, who, now)
 			require.NoError(t, err)
-			if c.code == "" {
+			if test.code == "" {
 				require.Empty(t, check.Findings)
-				filing, title, err := c.judge(c.world).File(t.Context(), raw, who, now)
+				filing, title, err := test.judge(test.world).File(t.Context(), raw, who, now)
 				require.NoError(t, err)
 				require.Equal(t, &procedure.Parent{Case: "XW-CG-1"}, filing.Parent)
 				require.Contains(t, title, "居家养老服务：采购")
 				return
 			}
 			require.NotEmpty(t, check.Findings)
-			require.Equal(t, c.code, check.Findings[0].Code)
-			require.Contains(t, check.Findings[0].Message, c.says)
+			require.Equal(t, test.code, check.Findings[0].Code)
+			require.Contains(t, check.Findings[0].Message, test.says)
 		})
 	}
 }

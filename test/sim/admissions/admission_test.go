@@ -140,8 +140,8 @@ func playEventfulAdmission(w *sim.World) *sim.Case {
 // TestAdmissionInvariants is the control of the invariants of admissions and of reminders.
 func TestAdmissionInvariants(t *testing.T) {
 	t.Parallel()
-	sim.InCalmDistrict(t, func(w *sim.World) {
-		c := playEventfulAdmission(w)
+	sim.InCalmDistrict(t, func(world *sim.World) {
+		c := playEventfulAdmission(world)
 		firstTask := c.Tasks[0].ID
 		requireNoticed(t, c, []sim.RecordFault{
 			{Rule: "admission.unheard", On: `task.opened .*"community-hearing".*"0201"`, From: `"0201"`, To: `"0101"`},
@@ -202,8 +202,8 @@ func TestAdmissionInvariants(t *testing.T) {
 				To:   string(procedure.Supervision),
 			},
 		})
-		emergency := sim.FileSampleAdmission(w, true)
-		passWorkingDays(w, admissionRegulariseDays+1)
+		emergency := sim.FileSampleAdmission(world, true)
+		passWorkingDays(world, admissionRegulariseDays+1)
 		requireNoticed(t, emergency, []sim.RecordFault{
 			{Rule: "admission.emergency", On: `case.copied .*"0201"`, Drop: true},
 			{Rule: "admission.emergency", On: `case.closed`, Shift: 24 * time.Hour},
@@ -241,28 +241,28 @@ func TestListInvariants(t *testing.T) {
 // TestSpoiledResponsesAreNoticed is the control of the invariants that read more than the record.
 func TestSpoiledResponsesAreNoticed(t *testing.T) {
 	t.Parallel()
-	sim.InCalmDistrict(t, func(w *sim.World) {
-		clerk := w.Actor(sim.DistrictCode+"-TJJ", procedure.DepartmentClerk)
-		probe := func() { probeAdmissionDates(clerk, sim.AdmissionApplication(w, w.Today())) }
+	sim.InCalmDistrict(t, func(world *sim.World) {
+		clerk := world.Actor(sim.DistrictCode+"-TJJ", procedure.DepartmentClerk)
+		probe := func() { probeAdmissionDates(clerk, sim.AdmissionApplication(world, world.Today())) }
 		missDeadline := func() {
 			plan := admissionPlan{delays: sim.DelayPlan{ChecksMessages: true}}
-			c, r := w.FileDriven(clerk, "admission", sim.AdmissionApplication(w, w.Today().AddDays(90)), plan.drive)
+			c, r := world.FileDriven(clerk, "admission", sim.AdmissionApplication(world, world.Today().AddDays(90)), plan.drive)
 			r.Must()
-			w.RunPeriodicWork()
+			world.RunPeriodicWork()
 			// Only somebody who has not got the request is warned of so short a period.
-			w.Appoint(sim.DepartmentsWith(procedure.AdmissionOffice)[0], procedure.AdmissionOffice)
+			world.Appoint(sim.DepartmentsWith(procedure.AdmissionOffice)[0], procedure.AdmissionOffice)
 			// a longer jump would make the early reminder outdated
-			w.Advance(sim.AtHour(sim.AddWorkingDays(w.Today(), 1), 10))
-			w.RunPeriodicWork()
-			passWorkingDays(w, admissionReviewDays)
+			world.Advance(sim.AtHour(sim.AddWorkingDays(world.Today(), 1), 10))
+			world.RunPeriodicWork()
+			passWorkingDays(world, admissionReviewDays)
 			answerStage(c, "formal-review", procedure.Refuse)
 		}
 		decide := func() {
-			c := sim.FileSampleAdmission(w, false)
+			c := sim.FileSampleAdmission(world, false)
 			answerStage(c, "formal-review", procedure.Accept)
-			passWorkingDays(w, admissionHearingDays+1)
+			passWorkingDays(world, admissionHearingDays+1)
 			answerStage(c, "joint-review", procedure.Object)
-			w.PlayOut()
+			world.PlayOut()
 		}
 		for _, tc := range []struct {
 			script func()
@@ -304,7 +304,7 @@ func TestSpoiledResponsesAreNoticed(t *testing.T) {
 				rules: []string{"admission.expired"},
 			},
 		} {
-			require.Subset(t, sim.ViolationsWithFault(&sim.Case{W: w}, tc.fault, tc.script), tc.rules)
+			require.Subset(t, sim.ViolationsWithFault(&sim.Case{W: world}, tc.fault, tc.script), tc.rules)
 		}
 	})
 }

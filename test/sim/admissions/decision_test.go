@@ -29,12 +29,12 @@ func warningCodes(c *sim.Case) (codes []string) {
 
 func TestAdmissionFollowsTheDecision(t *testing.T) {
 	t.Parallel()
-	sim.InCalmDistrict(t, func(w *sim.World) {
-		publishSampleList(w)
-		c := sim.FileSampleAdmission(w, false)
+	sim.InCalmDistrict(t, func(world *sim.World) {
+		publishSampleList(world)
+		c := sim.FileSampleAdmission(world, false)
 		applied := admissionFormOf(c)
 		bringToDecision(c)
-		start, end := w.Today().AddDays(2), w.Today().AddDays(20) // much sooner than an applicant could ask for
+		start, end := world.Today().AddDays(2), world.Today().AddDays(20) // much sooner than an applicant could ask for
 		decide := func(change sim.Object) *sim.Response {
 			return sim.SendAnswer(c, "decision", procedure.AgreeIf, sim.Reply{
 				Opinion: "只在一个街道",
@@ -71,18 +71,18 @@ func TestAdmissionFollowsTheDecision(t *testing.T) {
 		require.Equal(t, "0101", c.Copies[0].To.Unit)
 		require.NotContains(t, c.Notices[0].Text, c.Copies[0].To.UnitName)
 		var answer struct{ Title, Text string }
-		w.Actor("0101", procedure.CommunityDirector).
+		world.Actor("0101", procedure.CommunityDirector).
 			Get("/lists/" + sim.DistrictCode + "/question?q=" + url.QueryEscape(applied.Title)).Into(&answer)
 		require.Equal(t, "没有对本社区准入", answer.Title)
 		answerStage(c, "funding", procedure.Paid)
 		require.Len(t, c.OpenTasks(), 1)
 		// a task without a deadline, too
-		sim.Act(w.Operator, sim.OpenTask(c, "handover").ID, sim.Object{"action": procedure.ActUrge}).Must()
-		w.Advance(sim.AtHour(start, 11))
-		w.Actor("0201", procedure.CommunityDirector).
+		sim.Act(world.Operator, sim.OpenTask(c, "handover").ID, sim.Object{"action": procedure.ActUrge}).Must()
+		world.Advance(sim.AtHour(start, 11))
+		world.Actor("0201", procedure.CommunityDirector).
 			Get("/lists/" + sim.DistrictCode + "/question?q=" + url.QueryEscape(applied.Title)).Into(&answer)
 		require.Contains(t, answer.Text, "确认经费到位以后才开始")
-		w.PlayOut()
+		world.PlayOut()
 	})
 }
 

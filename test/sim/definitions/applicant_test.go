@@ -59,12 +59,12 @@ order:
 `
 
 func TestAnApplicantCorrectsAndWithdraws(t *testing.T) {
-	sim.Story(t, func(w *sim.World) {
-		v := sim.PublishFile(t, w, correctableAllowance)
-		community := w.Communities[0].Code
-		resident := w.Stranger("resident")
-		director := sim.AppointOnly(w, community, procedure.CommunityDirector)
-		office := sim.AppointOnly(w, w.StreetOf(community), procedure.StreetOffice)
+	sim.Story(t, func(world *sim.World) {
+		view := sim.PublishFile(t, world, correctableAllowance)
+		community := world.Communities[0].Code
+		resident := world.Stranger("resident")
+		director := sim.AppointOnly(world, community, procedure.CommunityDirector)
+		office := sim.AppointOnly(world, world.StreetOf(community), procedure.StreetOffice)
 		form := sim.Object{"who": "王芳", "community": community, "born": "1940-03-02", "card": "11010519491231002X"}
 		with := func(changes sim.Object) sim.Object { return sampleform.Override(form, changes) }
 		follow := func(code string) residents.Followed { return FollowCode(resident, code) }
@@ -77,7 +77,7 @@ func TestAnApplicantCorrectsAndWithdraws(t *testing.T) {
 			}).Must()
 		}
 		withdraw := func(c *sim.Case, code string) *sim.Response {
-			defer w.Observe()
+			defer world.Observe()
 			return resident.Post("/public/cases/answer", sim.Object{
 				"code":   code,
 				"task":   c.Number,
@@ -85,14 +85,14 @@ func TestAnApplicantCorrectsAndWithdraws(t *testing.T) {
 			})
 		}
 		file := func() (*sim.Case, string) {
-			c := FileOnline(w, v.Kind, form)
-			return c, w.Library().Codes[c.Number]
+			c := FileOnline(world, view.Kind, form)
+			return c, world.Library().Codes[c.Number]
 		}
 
 		require.NotContains(t, string(resident.Get("/public/forms").Must().Body), "申请过几次")
 		young, _ := json.Marshal(with(sim.Object{"born": "2000-01-01"}))
 		var computed []residents.ComputedValue
-		resident.Post("/public/forms/computed", sim.Object{"kind": v.Kind, "form": string(young)}).Into(&computed)
+		resident.Post("/public/forms/computed", sim.Object{"kind": view.Kind, "form": string(young)}).Into(&computed)
 		require.Len(t, computed, 1)
 		require.Contains(t, computed[0].Problem, "须达到 80")
 
@@ -141,9 +141,9 @@ func TestAnApplicantCorrectsAndWithdraws(t *testing.T) {
 		}).Must()
 		require.True(t, withdraw(online, code).Says("resident.not_asked"), "it is approved")
 
-		counter, _ := w.File(director, v.Kind, form)
+		counter, _ := world.File(director, view.Kind, form)
 		require.True(t, office.Post("/cases/"+counter.Number+"/slip", nil).Says("slip.not_filer"))
-		lost, slip := w.IssueSlip(director, counter.Number), w.IssueSlip(director, counter.Number)
+		lost, slip := world.IssueSlip(director, counter.Number), world.IssueSlip(director, counter.Number)
 		require.True(t, resident.Post("/public/cases/follow", sim.Object{"code": lost}).Says("resident.code"))
 		askFor(counter, "缺户口簿")
 		correctAsResident(resident, slip, follow(slip).Supplement.Answers[0],
@@ -154,7 +154,7 @@ func TestAnApplicantCorrectsAndWithdraws(t *testing.T) {
 
 		silent, code := file()
 		askFor(silent, "缺户口簿")
-		w.Advance(silent.OpenTasks()[0].Due.Add(1))
+		world.Advance(silent.OpenTasks()[0].Due.Add(1))
 		seen := follow(code)
 		require.Equal(t, []string{"逾期没有补正。", "到期没有收到您的补正"}, []string{seen.Sentence, seen.Steps[len(seen.Steps)-1].Text})
 
@@ -162,8 +162,8 @@ func TestAnApplicantCorrectsAndWithdraws(t *testing.T) {
 		askFor(generated, "请核对")
 		driver := &definitionCase{
 			Case:   generated,
-			def:    &v.Definition,
-			filler: newFormFiller(w, &v.Definition, generated.Filing.Schema),
+			def:    &view.Definition,
+			filler: newFormFiller(world, &view.Definition, generated.Filing.Schema),
 		}
 		driver.actAsApplicant(resident, code, follow(code))
 		require.False(t, generated.At("fix"))

@@ -19,11 +19,11 @@ import (
 func passDisplay(w *sim.World) { w.Advance(w.Now().AddDate(0, 0, 20)) }
 
 func TestAnAllowanceFollowsTheAgeAndEndsWithADeath(t *testing.T) {
-	sim.Story(t, func(w *sim.World) {
-		kind, community := publishBound(w, "allowance"), w.Communities[0].Code
-		director := sim.AppointOnly(w, community, procedure.CommunityDirector)
-		office := sim.AppointOnly(w, w.StreetOf(community), procedure.StreetOffice)
-		card := identity.NewCard("990101", w.Today().AddMonths(-84*12-3), 1)
+	sim.Story(t, func(world *sim.World) {
+		kind, community := publishBound(world, "allowance"), world.Communities[0].Code
+		director := sim.AppointOnly(world, community, procedure.CommunityDirector)
+		office := sim.AppointOnly(world, world.StreetOf(community), procedure.StreetOffice)
+		card := identity.NewCard("990101", world.Today().AddMonths(-84*12-3), 1)
 		c := sim.MustFile(director, kind, sim.Object{
 			"elder":     "丁一",
 			"community": community,
@@ -34,15 +34,15 @@ func TestAnAllowanceFollowsTheAgeAndEndsWithADeath(t *testing.T) {
 		})
 		require.Equal(t, []string{"登记去世或迁出"}, offeredChanges(director, c))
 		sim.SendAnswer(c, "verify", procedure.Submit, sim.Reply{}).Must()
-		passDisplay(w)
+		passDisplay(world)
 		sim.AgreeAt(c, "examine", "grant")
-		bureau := w.Actor(sim.OpenTask(c, "first_pay").Holder.Unit, procedure.DepartmentClerk)
+		bureau := world.Actor(sim.OpenTask(c, "first_pay").Holder.Unit, procedure.DepartmentClerk)
 		sim.SendAnswer(c, "first_pay", "paid", sim.Reply{}).Must()
 		for _, a := range []*sim.Actor{director, office, bureau} {
 			require.Contains(t, offeredChanges(a, c), "登记去世或迁出", a.Role)
 		}
 
-		w.Advance(w.Now().AddDate(1, 0, 2))
+		world.Advance(world.Now().AddDate(1, 0, 2))
 		require.True(t, sim.SendAnswer(c, "alive", "same", sim.Reply{}).Says("form.required"))
 		sim.SendAnswer(c, "alive", "same", sim.Reply{Form: sim.Object{"age": 100}}).Must()
 		require.EqualValues(t, []any{85.0, 200_00.0}, []any{c.Form()["age"], c.Form()["amount"]})
@@ -67,17 +67,17 @@ func TestAnAllowanceFollowsTheAgeAndEndsWithADeath(t *testing.T) {
 		require.Empty(t, c.OpenTasks())
 
 		require.Empty(t, sim.PaymentWarnings(c))
-		w.Advance(w.Now().AddDate(1, 0, 2))
+		world.Advance(world.Now().AddDate(1, 0, 2))
 		sim.SendAnswer(c, "alive", "same", sim.Reply{Form: sim.Object{"age": 86}}).Must()
 		sim.SendAnswer(c, "yearly_pay", "paid", sim.Reply{}).Must()
 		sim.RequireWords(t, sim.PaymentWarnings(c), "「开户银行和账号」由")
 
-		w.Advance(w.Now().AddDate(0, 2, 0))
+		world.Advance(world.Now().AddDate(0, 2, 0))
 		beginChange(c, bureau, "gone").Must()
 		sim.SendAnswer(c, "gone", "gone", sim.Reply{
 			By:      bureau,
 			Opinion: "已去世",
-			Form:    sim.Object{"gone_on": w.Today().AddDays(-3).String()},
+			Form:    sim.Object{"gone_on": world.Today().AddDays(-3).String()},
 		}).Must()
 		require.Equal(t, procedure.Completed, c.Case.State)
 		sim.RequireWords(t, readRegister(director, "高龄津贴对象"), "已停发")

@@ -144,7 +144,7 @@ type audit struct {
 }
 
 func (d *definitionCase) audit() *audit {
-	a := &audit{
+	currentAudit := &audit{
 		definitionCase: d,
 		forms:          map[int64]sim.Object{0: d.Form()},
 		changed:        map[string]int64{},
@@ -155,9 +155,9 @@ func (d *definitionCase) audit() *audit {
 	if versions := d.Filing.Versions; len(versions) > 0 {
 		var filed sim.Object
 		d.Decode(versions[0].Form, &filed)
-		a.forms[0] = filed
+		currentAudit.forms[0] = filed
 	}
-	form, returned := a.forms[0], map[string]string{}
+	form, returned := currentAudit.forms[0], map[string]string{}
 	for _, e := range d.Events {
 		var p struct {
 			Stage, Answer, Key, What string
@@ -181,40 +181,40 @@ func (d *definitionCase) audit() *audit {
 				was, is := form[f.Name], next[f.Name]
 				if !isUpdate && !reflect.DeepEqual(was, is) &&
 					(f.Type != procedure.FieldYes || was == true || is == true) {
-					a.changed[f.Name] = e.Seq
+					currentAudit.changed[f.Name] = e.Seq
 				}
 			}
-			form, a.forms[e.Seq] = next, next
+			form, currentAudit.forms[e.Seq] = next, next
 		case procedure.CaseMigrated:
 			if len(e.Fields) > 0 { // like an update, a new standard repeats no line
 				var next sim.Object
 				d.Decode(e.Fields, &next)
-				form, a.forms[e.Seq] = next, next
+				form, currentAudit.forms[e.Seq] = next, next
 			}
 		case procedure.StageLeft:
 			d.Decode(e.Data, &p)
 			if p.Answer != "" {
-				a.exits = append(a.exits, exit{e.Seq, p.Stage, p.Answer, returned[p.Stage]})
+				currentAudit.exits = append(currentAudit.exits, exit{e.Seq, p.Stage, p.Answer, returned[p.Stage]})
 			}
 		case procedure.NoticePosted:
 			d.Decode(e.Data, &p)
-			a.posted[p.What] = e.Seq
+			currentAudit.posted[p.What] = e.Seq
 		case procedure.ChildRefused, procedure.ChildEnded:
 			d.Decode(e.Data, &p)
 			line, _, _ := strings.Cut(p.Key, "-")
-			delete(a.failed, line)
-			a.figures[e.Seq] = figuresOf(line, p.Outcome.Vote)
+			delete(currentAudit.failed, line)
+			currentAudit.figures[e.Seq] = figuresOf(line, p.Outcome.Vote)
 			switch p.Outcome.State {
 			case procedure.Completed:
-				a.exits = append(a.exits, exit{seq: e.Seq, line: line, answer: "completed"})
+				currentAudit.exits = append(currentAudit.exits, exit{seq: e.Seq, line: line, answer: "completed"})
 			case procedure.Rejected, procedure.Refused:
-				a.exits = append(a.exits, exit{seq: e.Seq, line: line, answer: "rejected"})
+				currentAudit.exits = append(currentAudit.exits, exit{seq: e.Seq, line: line, answer: "rejected"})
 			default:
-				a.failed[line] = true
+				currentAudit.failed[line] = true
 			}
 		}
 	}
-	return a
+	return currentAudit
 }
 
 // last is the last exit of a line; the zero value: it has none.
@@ -285,7 +285,7 @@ const maxAuditSteps = 5000
 
 // walk follows the order from a position, leaving each stage by its last answer. That is the way the case went, without
 // its loops, so it must come to a completion, and every stage on it must have been answered.
-func (a *audit) walk(stack []position, p progress) *fault {
+func (a *audit) walk(stack []position, progress progress) *fault {
 	stack = slices.Clone(stack)
 	top := &stack[len(stack)-1]
 	a.steps++
@@ -295,26 +295,26 @@ func (a *audit) walk(stack []position, p progress) *fault {
 	if top.at >= len(top.list) {
 		if len(top.lanes) > 0 {
 			*top = position{list: top.lanes[0].Do, lanes: top.lanes[1:]}
-			return a.walk(stack, p)
+			return a.walk(stack, progress)
 		}
-		return a.walk(jump(stack[:len(stack)-1], ""), p)
+		return a.walk(jump(stack[:len(stack)-1], ""), progress)
 	}
 	l := top.list[top.at]
 	switch {
-	case !a.holdsAt(l.When, p.seq):
+	case !a.holdsAt(l.When, progress.seq):
 	case l.Ask != nil, l.Open != nil:
-		return a.leave(stack, l, p)
+		return a.leave(stack, l, progress)
 	case l.End != nil && l.End.State != procedure.Completed:
 		return &fault{"definition.way", fmt.Sprintf("it is completed, and its final data lead to «%s»", l.End.Text)}
-	case l.End != nil && p.silent != "":
-		return &fault{"definition.silence", fmt.Sprintf("it is completed on the silence of %s", p.silent)}
+	case l.End != nil && progress.silent != "":
+		return &fault{"definition.silence", fmt.Sprintf("it is completed on the silence of %s", progress.silent)}
 	case l.End != nil, l.Phase != "" && a.wasChanged():
 		return nil
 	case len(l.Side) > 0: // any lane may have been the one that left, and ended the others
 		var first *fault
 		for i := range l.Side {
 			lanes := slices.Concat(l.Side[i:], l.Side[:i])
-			f := a.walk(append(stack, position{list: lanes[0].Do, lanes: lanes[1:]}), p)
+			f := a.walk(append(stack, position{list: lanes[0].Do, lanes: lanes[1:]}), progress)
 			if f == nil {
 				return nil
 			}
@@ -324,9 +324,9 @@ func (a *audit) walk(stack []position, p progress) *fault {
 		}
 		return first
 	case l.Each != nil:
-		return a.repeated(stack, l, l.Each.Do, p)
+		return a.repeated(stack, l, l.Each.Do, progress)
 	case l.Every != nil:
-		return a.repeated(stack, l, l.Every.Do, p)
+		return a.repeated(stack, l, l.Every.Do, progress)
 	case l.Show != nil:
 		for _, f := range a.def.Form {
 			if f.At == "" && strings.Contains(l.Show.Title+l.Show.Text, "{"+f.Name+"}") &&
@@ -338,12 +338,12 @@ func (a *audit) walk(stack []position, p progress) *fault {
 			}
 		}
 		if l.Show.Objections != "" {
-			return a.walk(a.afterDisplay(stack, l), p)
+			return a.walk(a.afterDisplay(stack, l), progress)
 		}
 	case l.Go != "":
-		return a.walk(jump(stack, l.Go), p)
+		return a.walk(jump(stack, l.Go), progress)
 	}
-	return a.walk(jump(stack, ""), p)
+	return a.walk(jump(stack, ""), progress)
 }
 
 // jump goes to a named line of the innermost list that has it, or to the next line.
@@ -360,64 +360,64 @@ func jump(stack []position, name string) []position {
 }
 
 // leave goes on by the last answer of a stage or a linked case.
-func (a *audit) leave(stack []position, l flow.Line, p progress) *fault {
-	e := a.last(l.Name)
+func (a *audit) leave(stack []position, line flow.Line, progress progress) *fault {
+	e := a.last(line.Name)
 	// A stage that can answer «back» serves several others: its last answer may have been to another of them.
-	if l.Ask != nil && slices.ContainsFunc(l.Ask.Answers, func(o flow.Answer) bool { return o.Then == flow.Back }) {
-		next := slices.IndexFunc(a.exits, func(o exit) bool { return o.line == l.Name && o.seq > p.seq })
+	if line.Ask != nil && slices.ContainsFunc(line.Ask.Answers, func(o flow.Answer) bool { return o.Then == flow.Back }) {
+		next := slices.IndexFunc(a.exits, func(o exit) bool { return o.line == line.Name && o.seq > progress.seq })
 		if next >= 0 {
 			e = a.exits[next]
 		}
 	}
 	if e.answer == "" {
-		return &fault{"definition.skipped", fmt.Sprintf("its final data require %s, which was never answered", l.Name)}
+		return &fault{"definition.skipped", fmt.Sprintf("its final data require %s, which was never answered", line.Name)}
 	}
-	for _, t := range withAlternatives(l.When) {
+	for _, t := range withAlternatives(line.When) {
 		if f := a.def.Field(t.Of); f != nil && f.At == "" && a.changed[t.Of] > e.seq {
 			return &fault{
 				"definition.stale",
-				fmt.Sprintf("%s was corrected after %s, which depends on it", t.Of, l.Name),
+				fmt.Sprintf("%s was corrected after %s, which depends on it", t.Of, line.Name),
 			}
 		}
 	}
-	p.seq = max(p.seq, e.seq)
-	if l.Ask == nil {
-		return a.walk(jump(stack, ""), p)
+	progress.seq = max(progress.seq, e.seq)
+	if line.Ask == nil {
+		return a.walk(jump(stack, ""), progress)
 	}
-	if p.silent != "" && p.consent == l.Name {
+	if progress.silent != "" && progress.consent == line.Name {
 		return &fault{
 			"definition.silence",
-			fmt.Sprintf("the silence of %s led to %s, as its consent would", p.silent, l.Name),
+			fmt.Sprintf("the silence of %s led to %s, as its consent would", progress.silent, line.Name),
 		}
 	}
-	agree, answer, to := l.Ask.Answer(procedure.Agree), l.Ask.Answer(procedure.Answer(e.answer)), e.target
+	agree, answer, to := line.Ask.Answer(procedure.Agree), line.Ask.Answer(procedure.Answer(e.answer)), e.target
 	switch {
 	case e.answer == string(procedure.Silent):
-		to = l.Ask.Silence
-		if agree != nil && l.Ask.Sign != procedure.Collect && !l.Ask.Coauthor &&
-			to != l.Ask.Answers[len(l.Ask.Answers)-1].Then {
-			p.silent, p.consent = l.Name, a.nextStage(jump(stack, agree.Then), p.seq)
+		to = line.Ask.Silence
+		if agree != nil && line.Ask.Sign != procedure.Collect && !line.Ask.Coauthor &&
+			to != line.Ask.Answers[len(line.Ask.Answers)-1].Then {
+			progress.silent, progress.consent = line.Name, a.nextStage(jump(stack, agree.Then), progress.seq)
 		}
-		return a.walk(jump(stack, to), p)
+		return a.walk(jump(stack, to), progress)
 	case e.answer == string(procedure.Return):
 	case answer == nil: // of an added signer
-		to = l.Ask.Answers[0].Then
+		to = line.Ask.Answers[0].Then
 	default:
 		filed := slices.DeleteFunc(slices.Clone(answer.When), func(t flow.Test) bool {
 			return a.def.Field(t.Of) == nil || a.def.Field(t.Of).At != ""
 		})
 		to = answer.Then
-		if len(answer.Revises) == 0 && !a.holdsAt(filed, p.seq) {
+		if len(answer.Revises) == 0 && !a.holdsAt(filed, progress.seq) {
 			return &fault{
 				"definition.stale",
-				fmt.Sprintf("%s of %s is no answer for the final data", answer.Label, l.Name),
+				fmt.Sprintf("%s of %s is no answer for the final data", answer.Label, line.Name),
 			}
 		}
 	}
-	if len(l.Ask.Answers) > 1 {
-		p.silent = ""
+	if len(line.Ask.Answers) > 1 {
+		progress.silent = ""
 	}
-	return a.walk(jump(stack, to), p)
+	return a.walk(jump(stack, to), progress)
 }
 
 // nextStage is the first stage from a position on, within its list; empty: there is none.

@@ -225,66 +225,66 @@ func (d *definitionCase) step() {
 	}
 }
 
-func (d *definitionCase) answer(t *sim.Turn) {
-	w, stage := d.W, t.Task.Stage
-	s := d.def.Stage(stage)
-	d.replyToObjections(t)
-	d.resend(t)
-	offers := slices.DeleteFunc(slices.Clone(t.Offers), func(o cases.ActionView) bool {
-		return !o.Allowed || (o.Needs.Join && len(d.duplicates(t)) == 0)
+func (d *definitionCase) answer(turn *sim.Turn) {
+	world, stage := d.W, turn.Task.Stage
+	currentStage := d.def.Stage(stage)
+	d.replyToObjections(turn)
+	d.resend(turn)
+	offers := slices.DeleteFunc(slices.Clone(turn.Offers), func(o cases.ActionView) bool {
+		return !o.Allowed || (o.Needs.Join && len(d.duplicates(turn)) == 0)
 	})
-	d.fileLinked(t)
-	if s == nil || len(offers) == 0 {
+	d.fileLinked(turn)
+	if currentStage == nil || len(offers) == 0 {
 		return
 	}
-	d.takeAim(t.Task)
-	if s.Anytime && w.ChanceOnTape(70) { // a calm world leaves optional tasks alone, and slips need their fields
-		t.Skip = false
+	d.takeAim(turn.Task)
+	if currentStage.Anytime && world.ChanceOnTape(70) { // a calm world leaves optional tasks alone, and slips need their fields
+		turn.Skip = false
 	}
-	if s.Silence != "" && t.Task.Due != nil && w.Upset(15) {
-		t.Skip = true
-		w.Advance(t.Task.Due.Add(1))
+	if currentStage.Silence != "" && turn.Task.Due != nil && world.Upset(15) {
+		turn.Skip = true
+		world.Advance(turn.Task.Due.Add(1))
 		return
 	}
-	if s.Due != "" && w.Now().Sub(t.Task.OpenedAt) < 24*time.Hour && (d.graph.repeated[d.aim] || w.Chance(15)) {
+	if currentStage.Due != "" && world.Now().Sub(turn.Task.OpenedAt) < 24*time.Hour && (d.graph.repeated[d.aim] || world.Chance(15)) {
 		// The work takes a quarter, and what repeats beside it falls due.
-		t.Skip = true
-		w.Advance(w.Now().AddDate(0, 3, 2))
+		turn.Skip = true
+		world.Advance(world.Now().AddDate(0, 3, 2))
 		return
 	}
-	offer, aimed := d.aimedAnswer(s, stage, offers)
+	offer, aimed := d.aimedAnswer(currentStage, stage, offers)
 	if !aimed {
-		offer = d.choose(s, stage, offers)
+		offer = d.choose(currentStage, stage, offers)
 	}
-	t.Answer = offer.Answer
-	d.given[stage+"/"+string(t.Answer)]++
-	if a := s.Answer(t.Answer); a != nil && a.SkipsForm && offer.Needs.Form {
-		d.Failf("definition.form", "%s of %s demands the form", a.Label, s.Title)
+	turn.Answer = offer.Answer
+	d.given[stage+"/"+string(turn.Answer)]++
+	if a := currentStage.Answer(turn.Answer); a != nil && a.SkipsForm && offer.Needs.Form {
+		d.Failf("definition.form", "%s of %s demands the form", a.Label, currentStage.Title)
 	}
 	switch {
 	case offer.Needs.Join:
-		t.Body["join"] = sim.Pick(w, d.duplicates(t)).Number
+		turn.Body["join"] = sim.Pick(world, d.duplicates(turn)).Number
 	case offer.Needs.Revises:
-		d.revise(t, s.Answer(t.Answer))
+		d.revise(turn, currentStage.Answer(turn.Answer))
 		return
 	}
 	if !offer.Needs.Form {
 		return
 	}
-	d.addOwnRows(t)
-	d.filler.borderline, d.filler.filed = t.Task.Round <= 2, calendar.DateOf(d.Case.Case.StartedAt)
+	d.addOwnRows(turn)
+	d.filler.borderline, d.filler.filed = turn.Task.Round <= 2, calendar.DateOf(d.Case.Case.StartedAt)
 	if d.aim != "" {
-		t.Form = d.aimedForm(t, s.Answer(t.Answer))
+		turn.Form = d.aimedForm(turn, currentStage.Answer(turn.Answer))
 	} else {
-		d.filler.fill(t.Form, stage)
+		d.filler.fill(turn.Form, stage)
 	}
-	t.Form = withPapers(d.def, t.Form, t.By.Attach)
-	if w.Upset(8) {
+	turn.Form = withPapers(d.def, turn.Form, turn.By.Attach)
+	if world.Upset(8) {
 		var mistake string
-		t.Form, mistake = d.filler.spoil(t.Form, stage)
-		t.Doubtful, t.Done = true, func(r *sim.Response) {
+		turn.Form, mistake = d.filler.spoil(turn.Form, stage)
+		turn.Doubtful, turn.Done = true, func(r *sim.Response) {
 			if r.OK() {
-				d.Failf("definition.accepted", "%s took %s", s.Title, mistake)
+				d.Failf("definition.accepted", "%s took %s", currentStage.Title, mistake)
 			}
 		}
 	}

@@ -86,31 +86,31 @@ func (f formFiller) namesMerged(value any) bool {
 }
 
 func (f formFiller) value(field flow.Field, form sim.Object) any {
-	w, s := f.w, f.schema.Properties[field.Name]
+	w, schema := f.w, f.schema.Properties[field.Name]
 	switch {
-	case len(s.OneOf) > 0:
-		return sim.Pick(w, s.OneOf).Const
-	case s.Type == "boolean":
+	case len(schema.OneOf) > 0:
+		return sim.Pick(w, schema.OneOf).Const
+	case schema.Type == "boolean":
 		return w.Chance(50)
-	case s.Type == "integer":
-		return float64(f.number(field, s, form)) // as JSON is read
+	case schema.Type == "integer":
+		return float64(f.number(field, schema, form)) // as JSON is read
 	case field.Type == procedure.FieldID:
 		return f.card(field, form)
 	case field.Type == procedure.FieldRows:
-		return f.rows(field, s.MaxItems)
+		return f.rows(field, schema.MaxItems)
 	case field.Type == procedure.FieldFile:
-		return slices.Repeat([]any{newPaper}, w.Between(1, min(2, s.MaxItems)))
+		return slices.Repeat([]any{newPaper}, w.Between(1, min(2, schema.MaxItems)))
 	case field.Type == procedure.FieldChoices:
 		var titles []any
 		for _, c := range sim.Shuffled(w, slices.Clone(field.Choices))[:w.Between(
-			max(1, int(field.Least)), min(len(field.Choices), s.MaxItems),
+			max(1, int(field.Least)), min(len(field.Choices), schema.MaxItems),
 		)] {
 			titles = append(titles, c.Title)
 		}
 		return titles
-	case s.Type == "array":
+	case schema.Type == "array":
 		units := sim.Shuffled(w, w.UnitsAt(field.Level))
-		return units[:w.Between(1, min(2, len(units), s.MaxItems))]
+		return units[:w.Between(1, min(2, len(units), schema.MaxItems))]
 	case field.Level != "":
 		return sim.Pick(w, w.UnitsAt(field.Level))
 	case field.Happened != "":
@@ -122,7 +122,7 @@ func (f formFiller) value(field flow.Field, form sim.Object) any {
 			return f.filed.String()
 		}
 		return w.Today().String()
-	case s.Format == "date":
+	case schema.Format == "date":
 		day := w.Today().AddDays(w.Between(1, 5))
 		if ahead := field.Ahead; ahead != nil {
 			// the longest holiday, with its weekends
@@ -137,7 +137,7 @@ func (f formFiller) value(field flow.Field, form sim.Object) any {
 		return fmt.Sprintf("139%08d", w.Between(0, 99_999_999))
 	}
 	text := []rune(fmt.Sprintf("%d号%s", w.Between(1, 99), field.Title))
-	return string(text[:min(len(text), s.MaxLength)])
+	return string(text[:min(len(text), schema.MaxLength)])
 }
 
 // number is one with which meetings are quorate and budgets kept, and often one at or just below a limit.

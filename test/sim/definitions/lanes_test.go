@@ -58,17 +58,17 @@ order:
 `, "USUAL", "does: 办理, undated: 随时, basis: {text: 本区设定, tag: D}, answers: [{answer: done, label: 办完}")
 
 func TestLanesUnitsAndPeriodsFillInTheirOwnFields(t *testing.T) {
-	sim.Story(t, func(w *sim.World) {
-		v, a, b := sim.PublishFile(t, w, lanesFile), w.Communities[0].Code, w.Communities[1].Code
-		street := w.StreetOf(a)
-		office := sim.AppointOnly(w, street, procedure.StreetOffice)
-		counsel := sim.AppointOnly(w, street, procedure.StreetCounsel)
-		party := sim.AppointOnly(w, street, procedure.StreetParty)
-		head := sim.AppointOnly(w, street, procedure.StreetHead)
-		first := sim.AppointOnly(w, a, procedure.CommunityDirector)
-		second := sim.AppointOnly(w, b, procedure.CommunityDirector)
-		filed := sim.Object{"matter": "3 号楼", "price": 100, "places": []string{a, b}}
-		c := sim.MustFile(office, v.Kind, filed)
+	sim.Story(t, func(world *sim.World) {
+		view, unitA, unitB := sim.PublishFile(t, world, lanesFile), world.Communities[0].Code, world.Communities[1].Code
+		street := world.StreetOf(unitA)
+		office := sim.AppointOnly(world, street, procedure.StreetOffice)
+		counsel := sim.AppointOnly(world, street, procedure.StreetCounsel)
+		party := sim.AppointOnly(world, street, procedure.StreetParty)
+		head := sim.AppointOnly(world, street, procedure.StreetHead)
+		first := sim.AppointOnly(world, unitA, procedure.CommunityDirector)
+		second := sim.AppointOnly(world, unitB, procedure.CommunityDirector)
+		filed := sim.Object{"matter": "3 号楼", "price": 100, "places": []string{unitA, unitB}}
+		c := sim.MustFile(office, view.Kind, filed)
 		task := func(stage, unit string) string {
 			t.Helper()
 			open := c.OpenTasks()
@@ -82,9 +82,9 @@ func TestLanesUnitsAndPeriodsFillInTheirOwnFields(t *testing.T) {
 		read := func(by *sim.Actor, path string) string { return string(by.Get(path).Must().Body) }
 		page := "/cases/" + c.Number
 		migrate := func() string {
-			require.True(t, w.Publish(DraftDefinition(w, v.Kind, &v.Definition)))
+			require.True(t, world.Publish(DraftDefinition(world, view.Kind, &view.Definition)))
 			var preview definitions.MigrationPreview
-			w.Admin.Get("/definitions/" + string(v.Kind) + "/migration/preview").Into(&preview)
+			world.Admin.Get("/definitions/" + string(view.Kind) + "/migration/preview").Into(&preview)
 			return preview.Items[0].Refusal
 		}
 
@@ -98,44 +98,44 @@ func TestLanesUnitsAndPeriodsFillInTheirOwnFields(t *testing.T) {
 		fill(counsel, "plan", "", sim.Object{"gap": 6, "way": "旧的页面"}).Must()
 		require.Equal(t, []any{6.0, "西侧通道"}, []any{c.Form()["gap"], c.Form()["way"]})
 
-		fill(first, "report", a, sim.Object{"homes": 3, "phone": "13900000001"}).Must()
-		fill(second, "report", b, sim.Object{"homes": 6, "phone": "13900000002", "Sets_report": []any{}}).Must()
-		sim.Act(counsel, task("review", a), sim.Object{
+		fill(first, "report", unitA, sim.Object{"homes": 3, "phone": "13900000001"}).Must()
+		fill(second, "report", unitB, sim.Object{"homes": 6, "phone": "13900000002", "Sets_report": []any{}}).Must()
+		sim.Act(counsel, task("review", unitA), sim.Object{
 			"action":    "answer",
 			"answer":    procedure.Return,
 			"return_to": "report",
 			"mode":      procedure.Rerun,
 			"opinion":   "少报了一户。",
 		}).Must()
-		require.Contains(t, read(first, "/tasks/"+task("report", a)), "13900000001")
-		require.Contains(t, read(counsel, "/tasks/"+task("review", b)), "13900000002")
-		for _, path := range []string{page, page + "/events", "/tasks/" + task("review", b)} {
+		require.Contains(t, read(first, "/tasks/"+task("report", unitA)), "13900000001")
+		require.Contains(t, read(counsel, "/tasks/"+task("review", unitB)), "13900000002")
+		for _, path := range []string{page, page + "/events", "/tasks/" + task("review", unitB)} {
 			require.NotContains(t, read(first, path), "13900000002", path)
 		}
 		require.Contains(t, read(office, page), "13900000002")
-		fill(first, "report", a, sim.Object{"homes": 4, "phone": "13900000001"}).Must()
+		fill(first, "report", unitA, sim.Object{"homes": 4, "phone": "13900000001"}).Must()
 		require.Equal(t, []any{
-			map[string]any{"unit": a, "homes": 4.0, "cost": 800.0},
-			map[string]any{"unit": b, "homes": 6.0, "cost": 1200.0},
+			map[string]any{"unit": unitA, "homes": 4.0, "cost": 800.0},
+			map[string]any{"unit": unitB, "homes": 6.0, "cost": 1200.0},
 		}, c.Form()["Sets_report"])
 
-		v.Definition.Field("homes").Most = 500
+		view.Definition.Field("homes").Most = 500
 		require.Contains(t, migrate(), "各自填写的栏目")
-		v.Definition.Field("homes").Most, v.Definition.Stage("large").Does = 0, "审批"
+		view.Definition.Field("homes").Most, view.Definition.Stage("large").Does = 0, "审批"
 		require.Empty(t, migrate())
 		var order definitions.MigrationView
-		path := "/definitions/" + string(v.Kind) + "/migration"
-		w.Admin.Post(path, sim.Object{"version": 3, "cases": []string{c.Number}, "reason": "新的办法已经施行"}).Into(&order)
-		w.Operator.Post(path+"/review", sim.Object{"id": order.ID, "agree": true}).Must()
-		w.Admin.Post(path+"/progress", sim.Object{}).Into(&order)
+		path := "/definitions/" + string(view.Kind) + "/migration"
+		world.Admin.Post(path, sim.Object{"version": 3, "cases": []string{c.Number}, "reason": "新的办法已经施行"}).Into(&order)
+		world.Operator.Post(path+"/review", sim.Object{"id": order.ID, "agree": true}).Must()
+		world.Admin.Post(path+"/progress", sim.Object{}).Into(&order)
 		require.True(t, order.Cases[0].Moved, order.Cases[0].Refusal)
-		w.Observe()
+		world.Observe()
 
-		sim.Say(counsel, task("review", a), "done").Must()
-		sim.Say(counsel, task("review", b), "done").Must()
+		sim.Say(counsel, task("review", unitA), "done").Must()
+		sim.Say(counsel, task("review", unitB), "done").Must()
 		sim.Say(head, task("large", ""), "done").Must()
 		for _, runs := range []int{20, 30} {
-			w.Advance(w.Now().Add(72 * time.Hour))
+			world.Advance(world.Now().Add(72 * time.Hour))
 			fill(party, "monthly", "", sim.Object{"runs": runs}).Must()
 		}
 		require.Equal(t, "6/10/20.00 元/50", c.Case.Result)

@@ -64,7 +64,7 @@ func TestRunningCasesMigrate(t *testing.T) {
 	at := func(d *flow.Definition) int {
 		return slices.IndexFunc(d.Order, func(l flow.Line) bool { return l.Name == "review" })
 	}
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		change        func(*flow.Definition)
 		refusal, note string
 	}{
@@ -92,7 +92,7 @@ func TestRunningCasesMigrate(t *testing.T) {
 				path := "/definitions/" + string(v.Kind)
 				var draft, saved definitions.DefinitionView
 				w.Admin.Get(path).Into(&draft)
-				c.change(&draft.Definition)
+				test.change(&draft.Definition)
 				w.Admin.Do(http.MethodPut, path, sim.Object{
 					"revision":   draft.Revision,
 					"definition": draft.Definition,
@@ -103,10 +103,10 @@ func TestRunningCasesMigrate(t *testing.T) {
 				w.Admin.Get(path + "/migration/preview").Into(&preview)
 				require.Len(t, preview.Items, 1)
 				row := preview.Items[0]
-				require.Contains(t, row.Refusal, c.refusal)
-				if c.refusal == "" {
+				require.Contains(t, row.Refusal, test.refusal)
+				if test.refusal == "" {
 					require.Empty(t, row.Refusal)
-					require.Contains(t, row.Notes[0], c.note)
+					require.Contains(t, row.Notes[0], test.note)
 					require.False(t, row.Stands[0].Day.IsZero())
 				}
 
@@ -122,10 +122,10 @@ func TestRunningCasesMigrate(t *testing.T) {
 					Says("definition.same_person"))
 				w.Operator.Post(path+"/migration/review", sim.Object{"id": order.ID, "agree": true}).Must()
 				w.Admin.Post(path+"/migration/progress", sim.Object{}).Into(&done)
-				require.Equal(t, c.refusal == "", done.Cases[0].Moved, done.Cases[0].Refusal)
+				require.Equal(t, test.refusal == "", done.Cases[0].Moved, done.Cases[0].Refusal)
 				var after definitions.DefinitionView // the model keeps the lines of v
 				w.Admin.Get(path).Into(&after)
-				require.Equal(t, c.refusal == "", after.Versions[0].Running == 1)
+				require.Equal(t, test.refusal == "", after.Versions[0].Running == 1)
 			})
 			require.Empty(t, r.Violations)
 		})

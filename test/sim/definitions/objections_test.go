@@ -26,14 +26,14 @@ const allowanceOnDisplay = stepsHead + "public: true\n" + stepsReview + `  - nam
 `
 
 func TestObjectionsToADisplayAreAnsweredBeforeTheCaseGoesOn(t *testing.T) {
-	sim.Story(t, func(w *sim.World) {
-		v, community := sim.PublishFile(t, w, allowanceOnDisplay), w.Communities[0].Code
-		street := w.StreetOf(community)
-		clerk := sim.AppointOnly(w, community, procedure.CommunityDirector)
-		office := sim.AppointOnly(w, street, procedure.StreetOffice)
-		head := sim.AppointOnly(w, street, procedure.StreetHead)
-		c := FileOnline(w, v.Kind, sim.Object{"matter": "王某低保", "community": community})
-		neighbour := w.Stranger("neighbour")
+	sim.Story(t, func(world *sim.World) {
+		v, community := sim.PublishFile(t, world, allowanceOnDisplay), world.Communities[0].Code
+		street := world.StreetOf(community)
+		clerk := sim.AppointOnly(world, community, procedure.CommunityDirector)
+		office := sim.AppointOnly(world, street, procedure.StreetOffice)
+		head := sim.AppointOnly(world, street, procedure.StreetHead)
+		c := FileOnline(world, v.Kind, sim.Object{"matter": "王某低保", "community": community})
+		neighbour := world.Stranger("neighbour")
 		sim.Say(office, c.OpenTasks()[0].ID, "done").Must()
 		first, path := c.Notices[0].ID, "/cases/"+c.Number+"/objections"
 		object := func(notice, text string) *sim.Response {
@@ -51,13 +51,13 @@ func TestObjectionsToADisplayAreAnsweredBeforeTheCaseGoesOn(t *testing.T) {
 		reply := func(by *sim.Actor, nos ...int) *sim.Response {
 			return by.Post(path+"/replies", sim.Object{"nos": nos, "upheld": true, "answer": "车辆属实"})
 		}
-		pass := func() { w.Advance(w.Now().AddDate(0, 0, 18)) }
+		pass := func() { world.Advance(world.Now().AddDate(0, 0, 18)) }
 
 		var page residents.DisplayedNotice
 		neighbour.Get("/public/notices/" + first).Into(&page)
 		require.Equal(t, []string{"王某低保公示", "拟予批准。", ""}, []string{page.Title, page.Text, page.Closed})
 		require.Equal(t, http.StatusNotFound, neighbour.Get("/public/notices/"+c.Number+".n999").Status)
-		require.Equal(t, first, follow(w.Library().Codes[c.Number]).Display, "the applicant may object too")
+		require.Equal(t, first, follow(world.Library().Codes[c.Number]).Display, "the applicant may object too")
 		require.Contains(t, string(clerk.Get("/notices/"+first+"/html").Must().Body), "请扫码提出")
 
 		var online, again, counter residents.PublicReceipt
@@ -69,7 +69,7 @@ func TestObjectionsToADisplayAreAnsweredBeforeTheCaseGoesOn(t *testing.T) {
 		r = clerk.Post(path, sim.Object{"notice": first, "text": "儿子开店", "who": "赵邻居"})
 		r.Into(&counter)
 		r.Repeat().Must()
-		w.Observe()
+		world.Observe()
 		raised := sim.EventsOf[procedure.Objected](c, procedure.ObjectionRaised)
 		require.Len(t, raised, 2)
 		require.Equal(t, []any{procedure.Resident, clerk.User}, []any{raised[0].Actor.Role, raised[1].Actor.User})
@@ -105,7 +105,7 @@ func TestObjectionsToADisplayAreAnsweredBeforeTheCaseGoesOn(t *testing.T) {
 			clerk.Get(path),
 			head.Get("/cases/" + c.Number + "/events"),
 			clerk.Get("/cases/" + c.Number),
-			neighbour.Post("/public/cases/follow", sim.Object{"code": w.Library().Codes[c.Number]}),
+			neighbour.Post("/public/cases/follow", sim.Object{"code": world.Library().Codes[c.Number]}),
 		} {
 			require.NotRegexp(t, "李邻居|13900000731|他家有车|车辆属实", string(r.Must().Body), r.Request)
 		}
@@ -118,7 +118,7 @@ func TestObjectionsToADisplayAreAnsweredBeforeTheCaseGoesOn(t *testing.T) {
 		object(second, "还是不对").Must()
 		pass()
 		reply(head, 3).Must()
-		w.Observe()
+		world.Observe()
 		sim.Say(head, c.OpenTasks()[0].ID, "again").Must()
 		pass()
 		require.Equal(t, procedure.Completed, c.Case.State, "nobody objected to the third display")

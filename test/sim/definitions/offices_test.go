@@ -16,29 +16,29 @@ import (
 )
 
 func TestATaskFollowsTheMembersOfItsOffice(t *testing.T) {
-	sim.Story(t, func(w *sim.World) {
-		kind, community := publishBound(w, "allowance"), w.Communities[0].Code
-		street, civil := w.StreetOf(community), record.Placement{Office: "民政科"}
-		head := sim.AppointOnly(w, street, procedure.StreetHead)
-		director := sim.AppointOnly(w, community, procedure.CommunityDirector)
-		clerk, colleague := appointMember(w, street), w.Appoint(street, procedure.StreetOffice)
-		w.Place(clerk, civil).Must()
-		require.Contains(t, string(w.Admin.Get("/definitions").Body), string(civilOffice), "the editor offers it")
-		giveToOffice(w, kind)
+	sim.Story(t, func(world *sim.World) {
+		kind, community := publishBound(world, "allowance"), world.Communities[0].Code
+		street, civil := world.StreetOf(community), record.Placement{Office: "民政科"}
+		head := sim.AppointOnly(world, street, procedure.StreetHead)
+		director := sim.AppointOnly(world, community, procedure.CommunityDirector)
+		clerk, colleague := appointMember(world, street), world.Appoint(street, procedure.StreetOffice)
+		world.Place(clerk, civil).Must()
+		require.Contains(t, string(world.Admin.Get("/definitions").Body), string(civilOffice), "the editor offers it")
+		giveToOffice(world, kind)
 		c := sim.MustFile(director, kind, sim.Object{
 			"elder":     "丁一",
 			"community": community,
 			"phone":     "13900000000",
 			"account":   "示例银行 1",
-			"card":      identity.NewCard("990101", w.Today().AddMonths(-84*12), 1),
+			"card":      identity.NewCard("990101", world.Today().AddMonths(-84*12), 1),
 			"papers":    []string{director.Attach()},
 		})
 		sim.SendAnswer(c, "verify", procedure.Submit, sim.Reply{}).Must()
-		passDisplay(w)
+		passDisplay(world)
 		task := sim.OpenTask(c, "examine").ID
 		requireOnlyWith := func(holder *sim.Actor) {
 			t.Helper()
-			w.Observe()
+			world.Observe()
 			require.NotEmpty(t, sim.MessagesOf(holder, notify.Opened))
 			for _, a := range []*sim.Actor{clerk, colleague, head} {
 				require.Equal(t, a == holder, len(sim.DeskTasksOf(a, c.Number)) == 1, a.Role)
@@ -51,25 +51,25 @@ func TestATaskFollowsTheMembersOfItsOffice(t *testing.T) {
 		sim.RequireWords(t, c.Sentence.Text, "民政科")
 		require.Contains(t, offeredChanges(clerk, c), "登记去世或迁出")
 		require.True(t, beginChange(c, head, "gone").Says("amend.not_decider"))
-		unmanned, err := w.Program.Store.UnmannedTasks(t.Context(), w.Today().String())
+		unmanned, err := world.Program.Store.UnmannedTasks(t.Context(), world.Today().String())
 		require.NoError(t, err)
 		require.Empty(t, unmanned)
 
-		w.Place(clerk, record.Placement{}).Must()
+		world.Place(clerk, record.Placement{}).Must()
 		requireOnlyWith(head)
 		require.False(t, sees(clerk, c))
 		sim.RequireWords(t, string(head.Get("/cases/"+c.Number+"/events?limit=500").Body), "民政科现在没有人")
 		require.Contains(t, offeredChanges(head, c), "登记去世或迁出")
-		w.LoseEngine()
-		w.Place(colleague, civil).Must()
+		world.LoseEngine()
+		world.Place(colleague, civil).Must()
 		requireOnlyWith(colleague)
 
-		w.Place(clerk, civil).Must()
+		world.Place(clerk, civil).Must()
 		require.Len(t, sim.DeskTasksOf(clerk, c.Number), 1, "he has joined while the task is open")
-		w.Advance(w.Now().AddDate(0, 1, 0))
+		world.Advance(world.Now().AddDate(0, 1, 0))
 		require.NotEmpty(t, sim.MessagesOf(clerk, notify.Red))
 		require.NotEmpty(t, sim.MessagesOf(head, notify.Escalated))
-		deputy, today := w.Appoint(street, procedure.StreetParty), w.Today().String()
+		deputy, today := world.Appoint(street, procedure.StreetParty), world.Today().String()
 		clerk.Post("/delegations", sim.Object{"to": deputy.User, "begin": today, "end": today}).Must()
 		sim.Say(deputy, task, procedure.Agree).Must()
 		require.Empty(t, sim.DeskTasksOf(colleague, c.Number))

@@ -151,31 +151,31 @@ func (a *author) lines() []flow.Line {
 	if a.Chance(12) {
 		return a.lanesWithFields()
 	}
-	l, kinds := flow.Line{Name: a.name("line"), When: a.condition(30)}, a.Library().Kinds
+	line, kinds := flow.Line{Name: a.name("line"), When: a.condition(30)}, a.Library().Kinds
 	switch n := a.Between(0, 13); {
 	case n == 0 && a.Chance(50):
-		l.Issue = &flow.Issue{Title: "告知书", Text: "{case.number}：{amount}{items}", Signed: "{case.host}"}
+		line.Issue = &flow.Issue{Title: "告知书", Text: "{case.number}：{amount}{items}", Signed: "{case.host}"}
 	case n == 0:
-		l.Copy = &flow.Copy{Who: a.def.Above, Why: "请知悉 {amount}"}
+		line.Copy = &flow.Copy{Who: a.def.Above, Why: "请知悉 {amount}"}
 	case n == 1:
-		l.Show = &flow.Notice{Title: "公示", Text: "{matter}：{amount}", For: new(a.period()), Basis: ownBasis}
+		line.Show = &flow.Notice{Title: "公示", Text: "{matter}：{amount}", For: new(a.period()), Basis: ownBasis}
 		if a.Chance(70) {
-			return a.display(l)
+			return a.display(line)
 		}
 	case n == 2 || n == 3:
-		l.Side = []flow.Lane{{Do: []flow.Line{a.approval(false)}}, {Do: []flow.Line{a.approval(false)}}}
+		line.Side = []flow.Lane{{Do: []flow.Line{a.approval(false)}}, {Do: []flow.Line{a.approval(false)}}}
 	case n == 4:
 		inner := a.approval(false)
 		inner.When = nil
 		inner.Ask.Who = flow.Who{Role: procedure.Witness, At: flow.Unit}
 		inner.Ask.Sign = procedure.Single
-		l.Each = &flow.Each{Of: "places", Do: []flow.Line{inner}}
+		line.Each = &flow.Each{Of: "places", Do: []flow.Line{inner}}
 	case n == 5: // a jump past an approval
-		l.When = a.condition(100)
+		line.When = a.condition(100)
 		passed := a.approval(true)
 		after := flow.Line{Name: a.name("line"), Wait: &flow.Wait{Title: "等候", For: new(a.period()), Basis: ownBasis}}
-		l.Go = after.Name
-		return []flow.Line{l, passed, after}
+		line.Go = after.Name
+		return []flow.Line{line, passed, after}
 	case n == 6:
 		return []flow.Line{a.correction("")}
 	case n == 7: // a stage fills in an amount, and another is asked when that is large
@@ -199,17 +199,17 @@ func (a *author) lines() []flow.Line {
 		large.When = []flow.Test{{Of: field, AtLeast: new(int64(200_000))}}
 		return []flow.Line{assessment, large}
 	case n == 13:
-		return a.systemLines(l)
+		return a.systemLines(line)
 	case n <= 10 && len(kinds) > 0:
-		l.Open = opening(sim.Pick(a.World, kinds))
+		line.Open = opening(sim.Pick(a.World, kinds))
 		return []flow.Line{
-			l,
-			{Name: a.name("line"), When: []flow.Test{{Of: l.Name, Is: []string{"rejected"}}}, Go: "rejected"},
+			line,
+			{Name: a.name("line"), When: []flow.Test{{Of: line.Name, Is: []string{"rejected"}}}, Go: "rejected"},
 		}
 	default:
-		l = a.approval(true)
+		line = a.approval(true)
 	}
-	return []flow.Line{l}
+	return []flow.Line{line}
 }
 
 func (a *author) condition(percent int) []flow.Test {

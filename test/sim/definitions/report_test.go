@@ -12,13 +12,13 @@ import (
 )
 
 func TestReportsAreRevisedJoinedAndReopened(t *testing.T) {
-	sim.Story(t, func(w *sim.World) {
-		v := w.PublishTemplate("report")
-		community, resident := w.Communities[0].Code, w.Stranger("resident")
-		worker := sim.AppointOnly(w, community, procedure.GridWorker)
-		hotline := sim.AppointOnly(w, w.UnitsFor(procedure.Hotline)[0], procedure.Hotline)
+	sim.Story(t, func(world *sim.World) {
+		view := world.PublishTemplate("report")
+		community, resident := world.Communities[0].Code, world.Stranger("resident")
+		worker := sim.AppointOnly(world, community, procedure.GridWorker)
+		hotline := sim.AppointOnly(world, world.UnitsFor(procedure.Hotline)[0], procedure.Hotline)
 		report := func(topic string) *sim.Case {
-			return FileOnline(w, v.Kind, sim.Object{
+			return FileOnline(world, view.Kind, sim.Object{
 				"topic":     topic,
 				"what":      "请处理",
 				"community": community,
@@ -31,15 +31,15 @@ func TestReportsAreRevisedJoinedAndReopened(t *testing.T) {
 			body["action"], body["opinion"] = "answer", "已经处理"
 			return sim.Act(by, c.OpenTasks()[0].ID, body)
 		}
-		follow := func(c *sim.Case) residents.Followed { return FollowCode(resident, w.Library().Codes[c.Number]) }
+		follow := func(c *sim.Case) residents.Followed { return FollowCode(resident, world.Library().Codes[c.Number]) }
 		object := func(c *sim.Case, answer string) *sim.Response {
 			r := resident.Post("/public/cases/answer", sim.Object{
-				"code":    w.Library().Codes[c.Number],
+				"code":    world.Library().Codes[c.Number],
 				"task":    c.Number,
 				"answer":  answer,
 				"opinion": "还是老样子",
 			})
-			w.Observe()
+			world.Observe()
 			return r
 		}
 		revise := func(c *sim.Case, topic string) *sim.Response {
@@ -69,7 +69,7 @@ func TestReportsAreRevisedJoinedAndReopened(t *testing.T) {
 		}).Says("target.vacant"))
 		answer(hotline, other, sim.Object{
 			"answer": "assign_street",
-			"target": sim.Object{"unit": w.Actor(w.StreetOf(community), procedure.StreetOffice).Unit},
+			"target": sim.Object{"unit": world.Actor(world.StreetOf(community), procedure.StreetOffice).Unit},
 		}).Must()
 
 		var found []cases.DuplicateCase
@@ -83,13 +83,13 @@ func TestReportsAreRevisedJoinedAndReopened(t *testing.T) {
 		join()
 		require.Equal(t, []string{second.Number}, lead.Case.Joined)
 		hotline.Post("/cases/"+second.Number+"/actions", sim.Object{"action": "separate", "opinion": "不是一处"}).Must()
-		w.Observe()
+		world.Observe()
 		join()
 		object(second, "separate").Must()
 		require.Empty(t, lead.Case.Joined)
 		join()
 		answer(worker, lead, sim.Object{"answer": "solved"}).Must()
-		seen := resident.Post("/public/cases/follow", sim.Object{"code": w.Library().Codes[second.Number]})
+		seen := resident.Post("/public/cases/follow", sim.Object{"code": world.Library().Codes[second.Number]})
 		require.Contains(t, string(seen.Body), `"note":"已经处理"`)
 		require.NotContains(t, string(seen.Body), lead.Number)
 		var joined cases.CaseDetail
@@ -100,21 +100,21 @@ func TestReportsAreRevisedJoinedAndReopened(t *testing.T) {
 		require.Equal(t, procedure.Completed, second.Case.State)
 
 		object(second, "reopen").Must()
-		again := w.Case(follow(second).Number)
+		again := world.Case(follow(second).Number)
 		require.True(t, again != second && again.At("dispatch"))
 		require.Contains(t, again.Form()["still"], second.Number)
 		var closed cases.CaseDetail
 		hotline.Get("/cases/" + second.Number).Into(&closed)
 		require.Equal(t, again.Number, closed.Family.Later[0].Number)
 		object(second, "reopen").Must()
-		require.Len(t, w.Cases, 4)
+		require.Len(t, world.Cases, 4)
 		require.NotNil(t, follow(lead).Objection)
-		w.Advance(w.Now().AddDate(0, 0, 28))
+		world.Advance(world.Now().AddDate(0, 0, 28))
 		require.True(t, object(lead, "reopen").Says("resident.not_asked"))
-		require.True(t, fileAsResident(w, v.Kind, sim.Object{"again": true}).Says("resident.reopen"))
+		require.True(t, fileAsResident(world, view.Kind, sim.Object{"again": true}).Says("resident.reopen"))
 
-		misplaced, right := report("其他"), w.Communities[1].Code
-		director := w.Actor(right, procedure.CommunityDirector)
+		misplaced, right := report("其他"), world.Communities[1].Code
+		director := world.Actor(right, procedure.CommunityDirector)
 		require.Equal(t, 404, director.Get("/cases/"+misplaced.Number).Status)
 		answer(worker, misplaced, sim.Object{
 			"answer": "revise",

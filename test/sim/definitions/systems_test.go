@@ -34,44 +34,44 @@ order:
 `
 
 func TestAWorkOrderGoesToAnotherSystemAndBack(t *testing.T) {
-	sim.Story(t, func(w *sim.World) {
-		connectPlatform(w)
-		p, community := w.Platform, w.Communities[0].Code
-		director := sim.AppointOnly(w, community, procedure.CommunityDirector)
-		office := sim.AppointOnly(w, w.StreetOf(community), procedure.StreetOffice)
-		v := sim.PublishFile(t, w, workOrder)
+	sim.Story(t, func(world *sim.World) {
+		connectPlatform(world)
+		platform, community := world.Platform, world.Communities[0].Code
+		director := sim.AppointOnly(world, community, procedure.CommunityDirector)
+		office := sim.AppointOnly(world, world.StreetOf(community), procedure.StreetOffice)
+		view := sim.PublishFile(t, world, workOrder)
 		file := func(down bool) *sim.Case {
-			p.Locked(func() { p.Fails = func(string) bool { return down } })
-			return sim.MustFile(director, v.Kind, sim.Object{"matter": "路灯不亮", "note": "不外传", "phone": "13900000731"})
+			platform.Locked(func() { platform.Fails = func(string) bool { return down } })
+			return sim.MustFile(director, view.Kind, sim.Object{"matter": "路灯不亮", "note": "不外传", "phone": "13900000731"})
 		}
 		answer := func(by *sim.Client, task string, form sim.Object) *sim.Response {
-			defer w.Observe()
+			defer world.Observe()
 			return by.Post("/tasks/"+task+"/actions", sim.Object{"action": "answer", "answer": "done", "form": form})
 		}
 		setDisabled := func(disabled bool) {
-			w.Admin.Do(http.MethodPut, "/connections/"+p.Connection.ID, sim.Object{
-				"revision": p.Connection.Revision,
-				"url":      p.Server.URL,
+			world.Admin.Do(http.MethodPut, "/connections/"+platform.Connection.ID, sim.Object{
+				"revision": platform.Connection.Revision,
+				"url":      platform.Server.URL,
 				"account":  "platform",
 				"disabled": disabled,
 			}).Must()
-			p.Connection.Revision++
+			platform.Connection.Revision++
 		}
 
 		c := file(false)
 		own, beside := c.OpenTasks()[0], c.OpenTasks()[1]
 		require.Equal(t, procedure.Service, own.Holder.Role)
 		require.Contains(t, c.Sentence.Text, "现在等 "+platformName)
-		require.NotContains(t, string(p.Account.Get("/cases/"+c.Number).Must().Body), "13900000731")
+		require.NotContains(t, string(platform.Account.Get("/cases/"+c.Number).Must().Body), "13900000731")
 		require.Contains(t, string(office.Get("/cases/"+c.Number).Must().Body), "13900000731")
 		require.True(t, director.Post("/tasks/"+own.ID+"/actions", sim.Object{"action": "urge"}).Says("urge.system"))
-		require.False(t, answer(p.Account, beside.ID, sim.Object{"order_no": "A1"}).OK())
-		require.True(t, answer(p.Account, own.ID, sim.Object{"order_no": "A1", "matter": "别的事"}).Says("form.fixed"))
+		require.False(t, answer(platform.Account, beside.ID, sim.Object{"order_no": "A1"}).OK())
+		require.True(t, answer(platform.Account, own.ID, sim.Object{"order_no": "A1", "matter": "别的事"}).Says("form.fixed"))
 		var accounts systems.ServiceAccounts
-		w.Admin.Get("/service-accounts").Into(&accounts)
+		world.Admin.Get("/service-accounts").Into(&accounts)
 		account := accounts.Items[0].ServiceAccount
 		entrust := func(login string) {
-			w.Admin.Do(http.MethodPut, "/service-accounts/platform", sim.Object{
+			world.Admin.Do(http.MethodPut, "/service-accounts/platform", sim.Object{
 				"revision":    account.Revision,
 				"disabled":    false,
 				"name":        account.Name,
@@ -82,16 +82,16 @@ func TestAWorkOrderGoesToAnotherSystemAndBack(t *testing.T) {
 			account.Revision++
 		}
 		entrust(director.User)
-		require.Contains(t, string(answer(p.Account, own.ID, sim.Object{"order_no": "A1"}).Body), "掌握这个令牌的人")
+		require.Contains(t, string(answer(platform.Account, own.ID, sim.Object{"order_no": "A1"}).Body), "掌握这个令牌的人")
 		entrust(account.Responsible)
-		w.LoseEngine()
-		answer(p.Account, own.ID, sim.Object{"order_no": "A1"}).Must()
+		world.LoseEngine()
+		answer(platform.Account, own.ID, sim.Object{"order_no": "A1"}).Must()
 		require.Equal(t, "已办好：A1", c.Case.Result)
-		require.Equal(t, http.StatusConflict, answer(p.Account, own.ID, sim.Object{"order_no": "A2"}).Status)
+		require.Equal(t, http.StatusConflict, answer(platform.Account, own.ID, sim.Object{"order_no": "A2"}).Status)
 
 		healed, withdrawn, skipped := file(true), file(true), file(true)
 		require.Equal(t, "对方回答 503，暂时不能处理", healed.OpenTasks()[0].Subject)
-		w.Advance(w.Now().AddDate(0, 0, 2))
+		world.Advance(world.Now().AddDate(0, 0, 2))
 		director.Post("/cases/"+healed.Number+"/forecast", sim.Object{}).Must()
 		withdrawn.Act(director, sim.Object{"action": "withdraw", "opinion": "自己修好了"}).Must()
 		office.Post("/tasks/"+skipped.OpenTasks()[0].ID+"/actions", sim.Object{
@@ -99,46 +99,46 @@ func TestAWorkOrderGoesToAnotherSystemAndBack(t *testing.T) {
 			"answer":  "skip",
 			"opinion": "已电话告知",
 		}).Must()
-		w.Observe()
-		w.LoseEngine()
-		v.Definition.Summary += "，改过"
-		require.True(t, w.Publish(DraftDefinition(w, v.Kind, &v.Definition)))
-		for _, moved := range Migrate(w, v.Kind) {
+		world.Observe()
+		world.LoseEngine()
+		view.Definition.Summary += "，改过"
+		require.True(t, world.Publish(DraftDefinition(world, view.Kind, &view.Definition)))
+		for _, moved := range Migrate(world, view.Kind) {
 			require.Empty(t, moved.Refusal)
 		}
-		operator := w.Actor(w.UnitsFor(procedure.Operator)[0], procedure.Operator)
+		operator := world.Actor(world.UnitsFor(procedure.Operator)[0], procedure.Operator)
 		healed.Act(operator, sim.Object{"action": "suspend", "opinion": "先查一查"}).Must()
-		p.Locked(func() { p.Fails = func(string) bool { return false } })
-		w.Advance(w.Now().AddDate(0, 0, 2))
-		require.Len(t, p.Accepted, 1, "nothing is sent for a suspended case")
-		w.LoseEngine()
+		platform.Locked(func() { platform.Fails = func(string) bool { return false } })
+		world.Advance(world.Now().AddDate(0, 0, 2))
+		require.Len(t, platform.Accepted, 1, "nothing is sent for a suspended case")
+		world.LoseEngine()
 		healed.Act(operator, sim.Object{"action": procedure.ActContinue, "opinion": "查过了"}).Must()
-		w.Advance(w.Now().AddDate(0, 0, 2))
+		world.Advance(world.Now().AddDate(0, 0, 2))
 		require.True(t, healed.At("result"), "the call has arrived by itself")
-		require.Len(t, p.Accepted, 2, "nothing more is sent for the other two")
-		w.LoseEngine()
+		require.Len(t, platform.Accepted, 2, "nothing more is sent for the other two")
+		world.LoseEngine()
 
-		require.True(t, w.Admin.Do(http.MethodDelete, "/connections/"+p.Connection.ID, nil).Says("connection.used"))
+		require.True(t, world.Admin.Do(http.MethodDelete, "/connections/"+platform.Connection.ID, nil).Says("connection.used"))
 		setDisabled(true)
 		require.True(t,
-			answer(p.Account, healed.OpenTasks()[0].ID, sim.Object{"order_no": "B1"}).Says("connection.disabled"))
+			answer(platform.Account, healed.OpenTasks()[0].ID, sim.Object{"order_no": "B1"}).Says("connection.disabled"))
 		answer(office.Client, healed.OpenTasks()[1].ID, sim.Object{"order_no": "B1"}).Must()
 		require.Equal(t, procedure.Completed, healed.Case.State)
 		require.Contains(t, file(false).OpenTasks()[0].Subject, "已停用")
 
 		var proof definitions.DefinitionProof
-		v.Definition.Order[0].Call.Connection = "没有登记的"
-		w.Admin.Post("/definitions/"+string(v.Kind)+"/proof", sim.Object{"definition": v.Definition}).Into(&proof)
+		view.Definition.Order[0].Call.Connection = "没有登记的"
+		world.Admin.Post("/definitions/"+string(view.Kind)+"/proof", sim.Object{"definition": view.Definition}).Into(&proof)
 		require.Len(t, proof.Flaws, 2)
 		require.Equal(t, "connection.unknown connection.disabled", proof.Flaws[0].Code+" "+proof.Flaws[1].Code)
 
 		// The controls of the invariants.
 		for rule, plant := range map[string]func(id string){
-			"system.fields":  func(id string) { p.Accepted[id] = []string{"matter", "phone"} },
-			"system.arrived": func(id string) { delete(p.Accepted, id) },
+			"system.fields":  func(id string) { platform.Accepted[id] = []string{"matter", "phone"} },
+			"system.arrived": func(id string) { delete(platform.Accepted, id) },
 		} {
 			plant("call_" + c.Number + "_send_1")
-			broken := sim.ViolationsOf(w, (&definitionCase{Case: c, def: w.Library().Versions[v.Kind][0]}).checkSystems)
+			broken := sim.ViolationsOf(world, (&definitionCase{Case: c, def: world.Library().Versions[view.Kind][0]}).checkSystems)
 			require.Len(t, broken, 1)
 			require.True(t, strings.HasPrefix(broken[0], rule))
 		}

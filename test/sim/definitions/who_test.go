@@ -17,24 +17,24 @@ import (
 // A case is filed in a post of the district's own, goes to a named person, to the mentors whom he chooses, and to a
 // vote of all members.
 func TestWhoActs_FromAnOwnPostToAVote(t *testing.T) {
-	sim.Story(t, func(w *sim.World) {
-		here, there := w.Communities[0].Code, w.Communities[1].Code
+	sim.Story(t, func(world *sim.World) {
+		here, there := world.Communities[0].Code, world.Communities[1].Code
 		var clerks, members record.CustomPost
-		w.Admin.Post("/post-types", sim.Object{"title": "报账员", "level": "community"}).Into(&clerks)
-		w.Admin.Post("/post-types", sim.Object{"title": "支部委员", "level": "community"}).Into(&members)
+		world.Admin.Post("/post-types", sim.Object{"title": "报账员", "level": "community"}).Into(&clerks)
+		world.Admin.Post("/post-types", sim.Object{"title": "支部委员", "level": "community"}).Into(&members)
 		appoint := func(unit string, post *record.CustomPost) *sim.Actor {
-			a := w.NewPerson(unit, post.Role)
+			a := world.NewPerson(unit, post.Role)
 			a.Custom = post
-			w.Actors = append(w.Actors, w.GivePost(a))
+			world.Actors = append(world.Actors, world.GivePost(a))
 			return a
 		}
 		filer, first, second := appoint(here, &clerks), appoint(here, &members), appoint(here, &members)
-		stranger, bureau := appoint(there, &members), w.Departments[3]
+		stranger, bureau := appoint(there, &members), world.Departments[3]
 		appoint(there, &clerks) // three votes can be reached there, so it can be published
 		appoint(there, &members)
 		appoint(there, &members)
-		named := w.Appoint(bureau.Code, procedure.DepartmentClerk)
-		colleague := w.Appoint(bureau.Code, procedure.DepartmentClerk)
+		named := world.Appoint(bureau.Code, procedure.DepartmentClerk)
+		colleague := world.Appoint(bureau.Code, procedure.DepartmentClerk)
 
 		d := flow.Template("simple")
 		d.Name, d.Prefix = "发展党员", "DY"
@@ -54,19 +54,19 @@ func TestWhoActs_FromAnOwnPostToAVote(t *testing.T) {
 		vote.Sign, vote.Quorum = procedure.ByQuorum, &procedure.Quorum{Count: 3}
 		d.Order = slices.Insert(d.Order, 1, flow.Line{Name: "opinion", Ask: &opinion},
 			flow.Line{Name: "vote", Ask: &vote})
-		var v definitions.DefinitionView
-		w.Admin.Post("/definitions", sim.Object{"file": string(d.Text())}).Into(&v)
+		var view definitions.DefinitionView
+		world.Admin.Post("/definitions", sim.Object{"file": string(d.Text())}).Into(&view)
 		var proof definitions.DefinitionProof
-		w.Admin.Post("/definitions/"+string(v.Kind)+"/proof", sim.Object{"definition": v.Definition}).Into(&proof)
+		world.Admin.Post("/definitions/"+string(view.Kind)+"/proof", sim.Object{"definition": view.Definition}).Into(&proof)
 		require.Empty(t, proof.Flaws)
 		require.Contains(t, proof.Diary[len(proof.Diary)-1].Text, "已同意")
-		require.True(t, w.Publish(v))
+		require.True(t, world.Publish(view))
 
 		form := sim.Object{"matter": "发展党员", "reason": "本人申请"}
-		c := sim.MustFile(filer, v.Kind, form)
+		c := sim.MustFile(filer, view.Kind, form)
 		sees := func(a *sim.Actor) bool { return a.Get("/cases/" + c.Number).OK() }
 		taskOf := func(a *sim.Actor) string {
-			w.Observe()
+			world.Observe()
 			for _, task := range c.OpenTasks() {
 				if task.Holder.User == a.User {
 					return task.ID
@@ -94,22 +94,22 @@ func TestWhoActs_FromAnOwnPostToAVote(t *testing.T) {
 		chooses(first, second).Must()
 		require.Equal(t, []bool{true, false}, []bool{sees(first), sees(stranger)})
 
-		w.Admin.Do(http.MethodPut, "/post-types/"+members.ID, sim.Object{"title": "支委", "version": members.Version}).
+		world.Admin.Do(http.MethodPut, "/post-types/"+members.ID, sim.Object{"title": "支委", "version": members.Version}).
 			Into(&members)
-		setRetired(w, v.Kind, true)
-		require.Contains(t, w.Admin.Do(http.MethodDelete, "/post-types/"+clerks.ID, nil).Problem.Detail, c.Number)
-		setRetired(w, v.Kind, false)
+		setRetired(world, view.Kind, true)
+		require.Contains(t, world.Admin.Do(http.MethodDelete, "/post-types/"+clerks.ID, nil).Problem.Detail, c.Number)
+		setRetired(world, view.Kind, false)
 		for _, a := range []*sim.Actor{first, second, first, second} { // as mentors, and then their votes
 			sim.Say(a, taskOf(a), procedure.Agree).Must()
 		}
-		w.Observe()
+		world.Observe()
 		require.True(t, c.Case.Unmanned, sim.RecordOf(c))
 		third := appoint(here, &members)
 		sim.Say(third, taskOf(third), procedure.Agree).Must()
 		require.Equal(t, procedure.Completed, c.Case.State)
 
-		w.Dismiss(named)
-		c = sim.MustFile(filer, v.Kind, form)
+		world.Dismiss(named)
+		c = sim.MustFile(filer, view.Kind, form)
 		colleague.Post("/tasks/"+c.OpenTasks()[0].ID+"/actions", sim.Object{
 			"action":  "answer",
 			"answer":  "object",

@@ -63,72 +63,72 @@ func evenVotes(votes int, names ...string) map[string]int {
 var fiveWinners = []string{"主甲", "副甲", "委甲", "委乙", "委戊"}
 
 func TestElection_AVoidBoxNeedsNoSheetAndIsInUseAtTheSecondBallot(t *testing.T) {
-	scriptElection(t, func(e *scriptedElection) {
-		e.untilPoll("一站", "二站", "三站")
-		e.paper("count_sheet", "", "三站")
-		e.refused(e.Act(e.organiser, sim.Object{"action": "amend", "stage": stageVoidBox}), "amend.not_decider", "街道")
-		require.Contains(t, e.told(boxes("三站")), "其他票箱还没有计完票")
-		e.refused(e.decide(e.street, stageVoidBox, boxes("四站")), "election.box", "一站、二站、三站")
-		e.refused(e.decide(e.street, stageVoidBox, boxes("一站", "二站", "三站")), "election.box", "重新投票")
+	scriptElection(t, func(script *scriptedElection) {
+		script.untilPoll("一站", "二站", "三站")
+		script.paper("count_sheet", "", "三站")
+		script.refused(script.Act(script.organiser, sim.Object{"action": "amend", "stage": stageVoidBox}), "amend.not_decider", "街道")
+		require.Contains(t, script.told(boxes("三站")), "其他票箱还没有计完票")
+		script.refused(script.decide(script.street, stageVoidBox, boxes("四站")), "election.box", "一站、二站、三站")
+		script.refused(script.decide(script.street, stageVoidBox, boxes("一站", "二站", "三站")), "election.box", "重新投票")
 		for _, station := range []string{"一站", "二站"} {
-			e.sheet(station, 300, 300, evenVotes(200, "主甲", "副甲", "委甲", "委戊"))
+			script.sheet(station, 300, 300, evenVotes(200, "主甲", "副甲", "委甲", "委戊"))
 		}
-		require.Contains(t, e.told(sim.Object{"boxes": []string{"三站"}, "box_voters": 20}), "都不改变结果")
-		require.Contains(t, e.told(sim.Object{"boxes": []string{"三站"}, "box_voters": 300}), "足以改变结果")
-		e.refused(e.decide(e.street, stageVoidBox, sim.Object{"boxes": []string{"三站"}, "box_voters": 401}),
+		require.Contains(t, script.told(sim.Object{"boxes": []string{"三站"}, "box_voters": 20}), "都不改变结果")
+		require.Contains(t, script.told(sim.Object{"boxes": []string{"三站"}, "box_voters": 300}), "足以改变结果")
+		script.refused(script.decide(script.street, stageVoidBox, sim.Object{"boxes": []string{"三站"}, "box_voters": 401}),
 			"election.box", "至多 400 人")
 		void := sim.Object{"boxes": []string{"三站"}, "box_voters": 300}
-		preview := e.street.Post("/tasks/"+e.open(stageVoidBox).ID+"/notices", sim.Object{
+		preview := script.street.Post("/tasks/"+script.open(stageVoidBox).ID+"/notices", sim.Object{
 			"answer":  "submit",
 			"opinion": "票箱被人抢走",
 			"form":    void,
 		}).Must()
-		e.decided(e.street, stageVoidBox, void)
-		require.NotContains(t, e.paper("count_sheet", "", "二站"), "三站")
+		script.decided(script.street, stageVoidBox, void)
+		require.NotContains(t, script.paper("count_sheet", "", "二站"), "三站")
 		for _, word := range []string{"三站的票箱作废", "300 人不计入", "已经有计票单录入", "足以改变结果", "理由：票箱被人抢走"} {
-			require.Contains(t, e.lastNotice("票箱作废公告"), word)
+			require.Contains(t, script.lastNotice("票箱作废公告"), word)
 			require.Contains(t, string(preview.Body), strings.ReplaceAll(word, " ", ""))
 		}
 		require.Equal(t, []int{2, 2}, []int{
-			e.row().Turnout.Counted,
-			e.row().Turnout.Stations,
+			script.row().Turnout.Counted,
+			script.row().Turnout.Stations,
 		}, "nobody checks a void box")
-		e.submit("count", nil)
-		require.Contains(t, e.open("witness").Subject, "足以改变结果")
-		e.do(e.witness, "witness", "agree", nil)
-		require.Contains(t, e.lastNotice("选举结果"), "收回 600 张")
-		require.Contains(t, e.lastNotice("选举结果"), "三站票箱已作废")
-		e.paper("report", "", "收回选票 | 600 张", "三站 | — | — | 票箱作废", "三站票箱已作废")
-		e.refused(e.Act(e.street, sim.Object{"action": "amend", "stage": stageRevokeBox}), "amend.closed", "申诉")
+		script.submit("count", nil)
+		require.Contains(t, script.open("witness").Subject, "足以改变结果")
+		script.do(script.witness, "witness", "agree", nil)
+		require.Contains(t, script.lastNotice("选举结果"), "收回 600 张")
+		require.Contains(t, script.lastNotice("选举结果"), "三站票箱已作废")
+		script.paper("report", "", "收回选票 | 600 张", "三站 | — | — | 票箱作废", "三站票箱已作废")
+		script.refused(script.Act(script.street, sim.Object{"action": "amend", "stage": stageRevokeBox}), "amend.closed", "申诉")
 
-		require.Contains(t, e.lastNotice("选举结果"), "委员当选所需：至少 301 票")
-		require.NotContains(t, e.lastNotice("选举结果"), "主任当选所需")
+		require.Contains(t, script.lastNotice("选举结果"), "委员当选所需：至少 301 票")
+		require.NotContains(t, script.lastNotice("选举结果"), "主任当选所需")
 
-		e.submit("arrange", sim.Object{"next": "2026-11-25"})
-		require.Contains(t, e.lastNotice("再次投票"), "这次是另行选举")
-		e.decided(e.organiser, stageAddStation, sim.Object{"added": []sim.Object{{"name": "四站", "place": "学校"}}})
-		e.paper("count_sheet", "", "三站", "四站")
-		e.paper("register", "&id=2-4", "四站", "| 受托人 |")
-		e.paper("voter_cards", "", "2026年11月25日", "四站（学校）")
-		e.to("2026-11-25")
+		script.submit("arrange", sim.Object{"next": "2026-11-25"})
+		require.Contains(t, script.lastNotice("再次投票"), "这次是另行选举")
+		script.decided(script.organiser, stageAddStation, sim.Object{"added": []sim.Object{{"name": "四站", "place": "学校"}}})
+		script.paper("count_sheet", "", "三站", "四站")
+		script.paper("register", "&id=2-4", "四站", "| 受托人 |")
+		script.paper("voter_cards", "", "2026年11月25日", "四站（学校）")
+		script.to("2026-11-25")
 		for _, station := range []string{"一站", "二站", "四站"} {
-			e.sheet(station, 200, 200, evenVotes(150, "委乙"))
+			script.sheet(station, 200, 200, evenVotes(150, "委乙"))
 		}
-		e.refused(e.try(e.organiser, "count", "submit", nil), "count.sheets", "三站还没有录入")
-		e.sheet("三站", 200, 200, evenVotes(150, "委乙"))
-		e.confirm()
-		require.Contains(t, e.lastNotice("选举结果"), "收回 800 张")
-		require.NotContains(t, e.lastNotice("选举结果"), "作废")
-		require.Len(t, e.seated(), 5)
-		require.Equal(t, "累计当选 5 人", e.row().Outcome.Label)
+		script.refused(script.try(script.organiser, "count", "submit", nil), "count.sheets", "三站还没有录入")
+		script.sheet("三站", 200, 200, evenVotes(150, "委乙"))
+		script.confirm()
+		require.Contains(t, script.lastNotice("选举结果"), "收回 800 张")
+		require.NotContains(t, script.lastNotice("选举结果"), "作废")
+		require.Len(t, script.seated(), 5)
+		require.Equal(t, "累计当选 5 人", script.row().Outcome.Label)
 
-		checkBoxes := func() { newPaperPoll(e.Case, &electionCommunity{code: scriptedCommunity}).checkBoxes() }
-		require.Empty(t, sim.ViolationsOf(e.W, checkBoxes))
+		checkBoxes := func() { newPaperPoll(script.Case, &electionCommunity{code: scriptedCommunity}).checkBoxes() }
+		require.Empty(t, sim.ViolationsOf(script.W, checkBoxes))
 		for _, f := range []sim.RecordFault{
 			{Rule: "box.decider", Edit: func(ev *procedure.Event) { ev.Actor.Unit = scriptedCommunity }},
 			{Rule: "box.notice", On: "^notice.posted", Edit: func(ev *procedure.Event) { ev.Note = "" }},
 		} {
-			require.Equal(t, []string{f.Rule}, sim.ViolationsInRecord(t, e.Case, f, checkBoxes))
+			require.Equal(t, []string{f.Rule}, sim.ViolationsInRecord(t, script.Case, f, checkBoxes))
 		}
 	})
 }
@@ -182,9 +182,9 @@ func TestElection_ADistrictDecidesOnBoxesAndCountsTheirVoters(t *testing.T) {
 }
 
 func TestElection_OnlyItsOwnVotersPollAgainAtAStation(t *testing.T) {
-	scriptElection(t, func(e *scriptedElection) {
-		e.untilPlaceOnRoll("王一", "王二")
-		e.place("一站")
+	scriptElection(t, func(script *scriptedElection) {
+		script.untilPlaceOnRoll("王一", "王二")
+		script.place("一站")
 		added := func(names ...string) sim.Object {
 			list := []sim.Object{}
 			for _, name := range names {
@@ -192,30 +192,30 @@ func TestElection_OnlyItsOwnVotersPollAgainAtAStation(t *testing.T) {
 			}
 			return sim.Object{"added": list}
 		}
-		e.refused(e.decide(e.organiser, stageAddStation, added("一站")), "election.station", "已经有")
-		e.decided(e.organiser, stageAddStation, added("错站"))
-		e.to("2026-11-22")
-		e.decided(e.organiser, stageAddStation, added("二站"))
-		require.Contains(t, e.lastNotice("投票站变动"), "撤销原来增设的错站。增设二站。")
+		script.refused(script.decide(script.organiser, stageAddStation, added("一站")), "election.station", "已经有")
+		script.decided(script.organiser, stageAddStation, added("错站"))
+		script.to("2026-11-22")
+		script.decided(script.organiser, stageAddStation, added("二站"))
+		require.Contains(t, script.lastNotice("投票站变动"), "撤销原来增设的错站。增设二站。")
 		collect := func(no int, station string) *sim.Response {
-			return e.organiser.Do("PUT", fmt.Sprintf("/elections/%s/ballots/1/voters/%05d", e.Number, no),
+			return script.organiser.Do("PUT", fmt.Sprintf("/elections/%s/ballots/1/voters/%05d", script.Number, no),
 				sim.Object{"station": station})
 		}
-		e.refused(collect(1, "错站"), "count.station", "错站")
+		script.refused(collect(1, "错站"), "count.station", "错站")
 		for no, station := range []string{"一站", "一站", "一站", "一站", "一站", "二站", "二站"} {
 			collect(no+1, station).Must()
 		}
-		e.refused(e.decide(e.organiser, stageAddStation, added()), "election.box", "已经开始投票")
+		script.refused(script.decide(script.organiser, stageAddStation, added()), "election.box", "已经开始投票")
 
-		e.refused(e.decide(e.organiser, stageSuspend, sim.Object{"every_box": true}), "form.required", "封存情况")
-		e.decided(e.organiser, stageSuspend, sim.Object{"every_box": true, "seal": "监票人在场封存"})
-		require.Contains(t, e.lastNotice("中止投票公告"), "一站、二站自11月22日 09:00起中止投票")
-		require.False(t, e.At("count"))
-		require.Contains(t, e.board().Ballots[0].Outcome.Label, "投票中止")
-		e.refused(collect(8, "一站"), "count.suspended", "中止")
-		e.decided(e.street, stageRuling, sim.Object{"boxes": []string{"一站"}, "outcome": "resume"})
+		script.refused(script.decide(script.organiser, stageSuspend, sim.Object{"every_box": true}), "form.required", "封存情况")
+		script.decided(script.organiser, stageSuspend, sim.Object{"every_box": true, "seal": "监票人在场封存"})
+		require.Contains(t, script.lastNotice("中止投票公告"), "一站、二站自11月22日 09:00起中止投票")
+		require.False(t, script.At("count"))
+		require.Contains(t, script.board().Ballots[0].Outcome.Label, "投票中止")
+		script.refused(collect(8, "一站"), "count.suspended", "中止")
+		script.decided(script.street, stageRuling, sim.Object{"boxes": []string{"一站"}, "outcome": "resume"})
 		collect(8, "一站").Must()
-		e.refused(collect(9, "二站"), "count.suspended", "中止")
+		script.refused(collect(9, "二站"), "count.suspended", "中止")
 
 		repoll := func(day string) sim.Object {
 			return sim.Object{
@@ -225,35 +225,35 @@ func TestElection_OnlyItsOwnVotersPollAgainAtAStation(t *testing.T) {
 				"poll_hours": "8:00 至 12:00",
 			}
 		}
-		came := func() int { return e.board().Ballots[0].Came.Came }
-		e.refused(e.decide(e.street, stageRuling, repoll("2026-12-03")), "election.box_day", "12月2日")
-		e.decided(e.street, stageRuling, repoll("2026-11-24"))
+		came := func() int { return script.board().Ballots[0].Came.Came }
+		script.refused(script.decide(script.street, stageRuling, repoll("2026-12-03")), "election.box_day", "12月2日")
+		script.decided(script.street, stageRuling, repoll("2026-11-24"))
 		require.Equal(t, 6, came())
-		e.decided(e.street, stageRevokeBox, boxes("二站"))
+		script.decided(script.street, stageRevokeBox, boxes("二站"))
 		require.Equal(t, 8, came())
-		e.decided(e.street, stageRuling, repoll("2026-11-25"))
-		e.refused(collect(6, "二站"), "count.repoll", "11月25日")
-		e.refused(collect(6, "一站"), "count.repoll", "只能参加二站")
-		e.sheet("一站", 6, 6, evenVotes(6, "主甲"))
-		require.NotNil(t, e.Waiting("station_poll"))
-		e.street.Post("/cases/"+e.Number+"/forecast", sim.Object{}).Must()
+		script.decided(script.street, stageRuling, repoll("2026-11-25"))
+		script.refused(collect(6, "二站"), "count.repoll", "11月25日")
+		script.refused(collect(6, "一站"), "count.repoll", "只能参加二站")
+		script.sheet("一站", 6, 6, evenVotes(6, "主甲"))
+		require.NotNil(t, script.Waiting("station_poll"))
+		script.street.Post("/cases/"+script.Number+"/forecast", sim.Object{}).Must()
 
-		e.to("2026-11-25")
-		e.refused(collect(1, "二站"), "electorate.handout", "一站")
-		e.refused(collect(9, "二站"), "count.repoll", "只限")
+		script.to("2026-11-25")
+		script.refused(collect(1, "二站"), "electorate.handout", "一站")
+		script.refused(collect(9, "二站"), "count.repoll", "只限")
 		collect(6, "二站").Must()
-		e.refused(e.decide(e.street, stageRevokeBox, boxes("二站")), "election.box", "已经开始")
-		require.Contains(t, e.board().Ballots[0].Sheets[1].NoSheet, "投票结束以后")
-		e.refused(e.organiser.Post("/elections/"+e.Number+"/ballots/1/sheets", sim.Object{
+		script.refused(script.decide(script.street, stageRevokeBox, boxes("二站")), "election.box", "已经开始")
+		require.Contains(t, script.board().Ballots[0].Sheets[1].NoSheet, "投票结束以后")
+		script.refused(script.organiser.Post("/elections/"+script.Number+"/ballots/1/sheets", sim.Object{
 			"station": "二站",
 			"count":   sim.Object{"issued": 1, "returned": 1, "offices": []sim.Object{}},
 		}), "count.repoll", "投票结束以后")
-		require.Empty(t, e.notices("选举结果"))
-		e.W.Advance(e.W.Now().Add(3 * time.Hour))
-		e.sheet("二站", 1, 1, evenVotes(1, "主甲"))
-		e.confirm()
-		require.Contains(t, e.lastNotice("选举结果"), "收回 7 张")
-		require.Contains(t, e.lastNotice("选举结果"), "二站原来的投票作废")
+		require.Empty(t, script.notices("选举结果"))
+		script.W.Advance(script.W.Now().Add(3 * time.Hour))
+		script.sheet("二站", 1, 1, evenVotes(1, "主甲"))
+		script.confirm()
+		require.Contains(t, script.lastNotice("选举结果"), "收回 7 张")
+		require.Contains(t, script.lastNotice("选举结果"), "二站原来的投票作废")
 	})
 }
 

@@ -186,8 +186,8 @@ func (e *electionRun) step() {
 	}
 }
 
-func (e *electionRun) answer(t *sim.Turn) {
-	w := e.W
+func (e *electionRun) answer(turn *sim.Turn) {
+	world := e.W
 	fill := map[string]func(*sim.Turn){
 		"scheme":            e.scheme,
 		"committee":         e.committee,
@@ -220,43 +220,43 @@ func (e *electionRun) answer(t *sim.Turn) {
 		"correct_roll":      e.correctPaperRoll,
 		"change_organisers": e.changeOrganisers,
 		stageAddMobile:      e.addMobileVoter,
-	}[t.Task.Stage]
-	if !strings.HasSuffix(t.Task.Stage, "_leave") && (e.At("early_leave") || e.At("late_leave")) {
-		t.Skip = true
+	}[turn.Task.Stage]
+	if !strings.HasSuffix(turn.Task.Stage, "_leave") && (e.At("early_leave") || e.At("late_leave")) {
+		turn.Skip = true
 		return
 	}
-	e.scenario.Steer(t)
+	e.scenario.Steer(turn)
 	if fill != nil {
-		fill(t)
+		fill(turn)
 	}
-	e.dropNominee(t)
+	e.dropNominee(turn)
 	if e.isShort() {
-		e.completeShortAnswer(t)
+		e.completeShortAnswer(turn)
 	}
-	if isThorough(w) {
-		e.fillOptional(t)
+	if isThorough(world) {
+		e.fillOptional(turn)
 	}
-	if e.poll.decideBoxes(t) || t.Skip {
+	if e.poll.decideBoxes(turn) || turn.Skip {
 		return
 	}
-	corrects := e.Stage(t.Task.Stage).EditsForm
+	corrects := e.Stage(turn.Task.Stage).EditsForm
 	switch {
 	case corrects && e.late && !e.hasStage("move_day"): // without the amendment the day is an ordinary field
-		e.newDay(t)
-	case corrects && e.audit.seats != nil && w.Upset(3):
-		e.overtype(t)
+		e.newDay(turn)
+	case corrects && e.audit.seats != nil && world.Upset(3):
+		e.overtype(turn)
 	}
-	done := t.Done
-	t.Done = func(r *sim.Response) {
+	done := turn.Done
+	turn.Done = func(r *sim.Response) {
 		if done != nil {
 			done(r)
 		}
-		if t.Task.Stage == "final" && !r.OK() && r.Says("election.organiser") {
-			e.understaffed, t.Doubtful = true, true
+		if turn.Task.Stage == "final" && !r.OK() && r.Says("election.organiser") {
+			e.understaffed, turn.Doubtful = true, true
 		}
-		moves := slices.Contains([]string{"scheme", "new_day", "move_day"}, t.Task.Stage)
+		moves := slices.Contains([]string{"scheme", "new_day", "move_day"}, turn.Task.Stage)
 		if !moves && (r.Says("election.passed") || r.Says("election.late") || r.Says("election.order")) {
-			e.late, t.Doubtful = true, true
+			e.late, turn.Doubtful = true, true
 		}
 	}
 }

@@ -198,68 +198,68 @@ func (p *partyRun) recommend(t *sim.Turn, seats int) {
 }
 
 // meet holds a members' meeting: the first vote, and whatever votes it makes necessary.
-func (p *partyRun) meet(t *sim.Turn) {
-	w, f := p.W, p.form()
-	if end := p.audit.displayEnd; !w.Today().After(end) { // the names are on display again
-		w.Advance(end.End().Add(9 * time.Hour))
+func (p *partyRun) meet(turn *sim.Turn) {
+	world, form := p.W, p.form()
+	if end := p.audit.displayEnd; !world.Today().After(end) { // the names are on display again
+		world.Advance(end.End().Add(9 * time.Hour))
 	}
-	f.partyMeeting = partyMeeting{Held: w.Today(), Due: w.Between(15, 60)}
-	quorum := (4*f.Due + 4) / 5
-	f.Present = w.Between(quorum, sim.Pick(w, []int{quorum, f.Due}))
-	if w.Upset(10) {
-		f.Present = quorum - 1
+	form.partyMeeting = partyMeeting{Held: world.Today(), Due: world.Between(15, 60)}
+	quorum := (4*form.Due + 4) / 5
+	form.Present = world.Between(quorum, sim.Pick(world, []int{quorum, form.Due}))
+	if world.Upset(10) {
+		form.Present = quorum - 1
 	}
-	f.Issued, f.Returned = f.Present, f.Present
-	if w.Upset(10) {
-		f.Returned += sim.Pick(w, []int{-1, 1})
+	form.Issued, form.Returned = form.Present, form.Present
+	if world.Upset(10) {
+		form.Returned += sim.Pick(world, []int{-1, 1})
 	}
-	names := f.standing()
-	if name := w.PersonName(); w.Upset(10) && !hasPerson(names, name) && !hasPerson(f.leavers(), name) {
+	names := form.standing()
+	if name := world.PersonName(); world.Upset(10) && !hasPerson(names, name) && !hasPerson(form.leavers(), name) {
 		names = append(names, name)
 	}
-	f.Votes = p.vote(f, names, f.Seats)
-	if w.Tape != nil && w.Chance(65) { // slips need the further votes too
-		f.Due, f.Present, f.Issued, f.Returned = 50, 40, 40, 40
-		f.Votes = contestLastSeats(names, f.Seats, w.Between(1, 2), sim.Pick(w, []int{10, 22, 22, 26}))
+	form.Votes = p.vote(form, names, form.Seats)
+	if world.Tape != nil && world.Chance(65) { // slips need the further votes too
+		form.Due, form.Present, form.Issued, form.Returned = 50, 40, 40, 40
+		form.Votes = contestLastSeats(names, form.Seats, world.Between(1, 2), sim.Pick(world, []int{10, 22, 22, 26}))
 	}
-	if c := f.count(true); f.valid() && len(c.tied) == 0 && c.free > 0 {
+	if c := form.count(true); form.valid() && len(c.tied) == 0 && c.free > 0 {
 		rest := slices.DeleteFunc(names, func(name string) bool { return hasPerson(c.members, name) })
-		if w.Chance(70) || w.Tape != nil {
-			f.More = p.vote(f, rest, c.free)
+		if world.Chance(70) || world.Tape != nil {
+			form.More = p.vote(form, rest, c.free)
 		}
-		f.Fewer = w.Between((f.Present+1)/2, f.Present)
+		form.Fewer = world.Between((form.Present+1)/2, form.Present)
 	}
 	// A tie that matters only if the street counts those present may be left for later.
-	if c := f.count(true); f.valid() && len(c.tied) > 0 && (len(f.count(false).tied) > 0 || w.Chance(40)) {
-		f.Again = p.runoff(c.tied, c.free, f.Present)
+	if c := form.count(true); form.valid() && len(c.tied) > 0 && (len(form.count(false).tied) > 0 || world.Chance(40)) {
+		form.Again = p.runoff(c.tied, c.free, form.Present)
 	}
-	if w.Upset(20) {
-		t.Doubtful = true
-		v := &f.Votes[w.Rand.IntN(len(f.Votes))]
-		switch w.Between(1, 5) {
+	if world.Upset(20) {
+		turn.Doubtful = true
+		v := &form.Votes[world.Rand.IntN(len(form.Votes))]
+		switch world.Between(1, 5) {
 		case 1:
-			v.For = mistypedCount(w, v.For)
+			v.For = mistypedCount(world, v.For)
 		case 2:
-			v.Name = mistypedName(w, v.Name)
+			v.Name = mistypedName(world, v.Name)
 		case 3:
-			v.Name = sim.Pick(w, []string{w.PersonName(), mistypedName(w, f.Votes[0].Name)})
+			v.Name = sim.Pick(world, []string{world.PersonName(), mistypedName(world, form.Votes[0].Name)})
 		case 4:
-			f.Held = f.Held.AddDays(-w.Between(1, 40))
+			form.Held = form.Held.AddDays(-world.Between(1, 40))
 		case 5:
-			f.Again, f.More, f.Fewer = nil, nil, 0
+			form.Again, form.More, form.Fewer = nil, nil, 0
 		}
 	}
-	t.Form["held"], t.Form["due"], t.Form["present"], t.Form["issued"], t.Form["returned"] =
-		f.Held, f.Due, f.Present, f.Issued, f.Returned
-	t.Form["explanation"] = sheetExplanation
-	t.Form["votes"], t.Form["again"], t.Form["more"], t.Form["fewer"] =
-		f.Votes, append([]partyVote{}, f.Again...), append([]partyVote{}, f.More...), f.Fewer
-	if f.Version == 2 {
-		delete(t.Form, "secretary")
-		delete(t.Form, "deputies")
+	turn.Form["held"], turn.Form["due"], turn.Form["present"], turn.Form["issued"], turn.Form["returned"] =
+		form.Held, form.Due, form.Present, form.Issued, form.Returned
+	turn.Form["explanation"] = sheetExplanation
+	turn.Form["votes"], turn.Form["again"], turn.Form["more"], turn.Form["fewer"] =
+		form.Votes, append([]partyVote{}, form.Again...), append([]partyVote{}, form.More...), form.Fewer
+	if form.Version == 2 {
+		delete(turn.Form, "secretary")
+		delete(turn.Form, "deputies")
 	}
-	if members := f.count(false).members; f.Version == 2 && len(members) > 1 && w.Chance(60) {
-		t.Form["secretary"], t.Form["deputies"] = members[0], members[1:2]
+	if members := form.count(false).members; form.Version == 2 && len(members) > 1 && world.Chance(60) {
+		turn.Form["secretary"], turn.Form["deputies"] = members[0], members[1:2]
 	}
 }
 

@@ -165,8 +165,8 @@ func TestElection_ADayThatWasMissedIsSetAnew(t *testing.T) {
 }
 
 func TestElection_PeopleAreLinesOfTheRoll(t *testing.T) {
-	scriptElection(t, func(e *scriptedElection) {
-		e.untilNominationOnRoll("王芳", "王芳", "王芳", "王芳", "李明", "赵一", "赵二", "赵三", "赵四")
+	scriptElection(t, func(script *scriptedElection) {
+		script.untilNominationOnRoll("王芳", "王芳", "王芳", "王芳", "李明", "赵一", "赵二", "赵三", "赵四")
 		wang := func(numbers ...string) []sim.Object {
 			people := scriptedPeople(scriptedNames...)
 			for _, no := range numbers {
@@ -181,43 +181,43 @@ func TestElection_PeopleAreLinesOfTheRoll(t *testing.T) {
 			return people
 		}
 		nominate := func(people []sim.Object) *sim.Response {
-			return e.try(e.organiser, "nomination", "submit", sim.Object{"people": people})
+			return script.try(script.organiser, "nomination", "submit", sim.Object{"people": people})
 		}
-		e.refused(nominate(wang("5")), "election.roll_number", "第 5 号不是王芳")
-		e.refused(nominate(wang("1", "00001")), "rules.invalid_names", "写了两次")
-		e.untilFinal(wang("1", "2"))
-		require.Contains(t, string(sim.TaskAs(e.Case, e.organiser, "final").UI), `"people"]`, "the list is read-only")
-		e.submit("final", sim.Object{})
-		require.Contains(t, e.lastNotice("正式候选人公告"), "王芳（00001）、王芳（00002）")
+		script.refused(nominate(wang("5")), "election.roll_number", "第 5 号不是王芳")
+		script.refused(nominate(wang("1", "00001")), "rules.invalid_names", "写了两次")
+		script.untilFinal(wang("1", "2"))
+		require.Contains(t, string(sim.TaskAs(script.Case, script.organiser, "final").UI), `"people"]`, "the list is read-only")
+		script.submit("final", sim.Object{})
+		require.Contains(t, script.lastNotice("正式候选人公告"), "王芳（00001）、王芳（00002）")
 
 		place := func(staff sim.Object) *sim.Response {
-			return e.try(e.organiser, "place", "submit", sim.Object{
+			return script.try(script.organiser, "place", "submit", sim.Object{
 				"hours":    "8:00 至 18:00",
 				"stations": []sim.Object{{"name": "一站", "place": "会场"}},
 				"staff":    []sim.Object{staff},
 			})
 		}
-		e.refused(place(sim.Object{"name": "主 甲", "duty": "scrutineer"}), "election.staff", "是候选人")
-		e.refused(place(sim.Object{"name": "王芳", "no": "2", "duty": "writer"}), "election.staff", "是候选人")
-		e.refused(place(sim.Object{"name": "李明", "duty": "监票人"}), "form.unknown_choice", "scrutineer（监票人）")
+		script.refused(place(sim.Object{"name": "主 甲", "duty": "scrutineer"}), "election.staff", "是候选人")
+		script.refused(place(sim.Object{"name": "王芳", "no": "2", "duty": "writer"}), "election.staff", "是候选人")
+		script.refused(place(sim.Object{"name": "李明", "duty": "监票人"}), "form.unknown_choice", "scrutineer（监票人）")
 		place(sim.Object{"name": "王芳", "no": "3", "duty": "writer"}).Must()
 
 		proxies := func(list ...sim.Object) *sim.Response {
-			return e.try(e.organiser, "proxies", "submit", sim.Object{"proxies": list})
+			return script.try(script.organiser, "proxies", "submit", sim.Object{"proxies": list})
 		}
 		to := func(voter, agent string) sim.Object { return sim.Object{"voter": voter, "agent": agent} }
-		e.refused(proxies(to("赵一", "李明"), to("赵二", "李明"), to("赵三", "李明"), to("赵四", "李　明")),
+		script.refused(proxies(to("赵一", "李明"), to("赵二", "李明"), to("赵三", "李明"), to("赵四", "李　明")),
 			"election.proxy", "每人最多 3 人")
-		e.refused(proxies(to("赵一", "主 甲")), "election.proxy", "是候选人")
-		e.refused(proxies(to("赵一", "主甲（1组）")), "election.proxy", "是候选人")
-		e.refused(proxies(to("王芳", "李明")), "election.namesake", "有 4 位王芳")
+		script.refused(proxies(to("赵一", "主 甲")), "election.proxy", "是候选人")
+		script.refused(proxies(to("赵一", "主甲（1组）")), "election.proxy", "是候选人")
+		script.refused(proxies(to("王芳", "李明")), "election.namesake", "有 4 位王芳")
 		proxies(sim.Object{"voter": "王芳", "voter_no": "3", "agent": "李明"}, to("王芳（4-101）", "赵一")).Must()
 
-		e.submit("stand_down", sim.Object{"withdrawn": []string{"王芳（00001）"}})
-		e.to("2026-11-22")
-		require.Equal(t, []string{"王芳（00002）", "委乙", "委丙", "委戊", "委甲"}, e.board().Ballots[0].Contests[2].Candidates)
+		script.submit("stand_down", sim.Object{"withdrawn": []string{"王芳（00001）"}})
+		script.to("2026-11-22")
+		require.Equal(t, []string{"王芳（00002）", "委乙", "委丙", "委戊", "委甲"}, script.board().Ballots[0].Contests[2].Candidates)
 		var table []electionapi.TableVoter
-		e.witness.Get("/elections/" + e.Number + "/ballots/1/voters?text=王芳").Into(&table)
+		script.witness.Get("/elections/" + script.Number + "/ballots/1/voters?text=王芳").Into(&table)
 		var agents []string
 		for _, v := range table {
 			agents = append(agents, v.Agent)

@@ -133,7 +133,7 @@ func (p *paperPoll) enterSheets(*sim.Turn) {
 
 // enter has a paper typed in by two people, the first of whom may have to correct a slip. It returns the
 // refusal, if there is one.
-func (p *paperPoll) enter(n int, station string, paper pollSheet) *sim.Response {
+func (p *paperPoll) enter(ballotNumber int, station string, paper pollSheet) *sim.Response {
 	w := p.W
 	var women []string
 	for _, o := range paper.Offices {
@@ -144,13 +144,13 @@ func (p *paperPoll) enter(n int, station string, paper pollSheet) *sim.Response 
 			}
 		}
 	}
-	attempted := !p.begun[n] && reflect.DeepEqual(paper, p.boxes[n][0]) && w.Schemes(25)
+	attempted := !p.begun[ballotNumber] && reflect.DeepEqual(paper, p.boxes[ballotNumber][0]) && w.Schemes(25)
 	if attempted {
-		p.enterAlone(n, sim.Object{"station": station, "count": paper, "women": women, "explanation": sheetExplanation})
+		p.enterAlone(ballotNumber, sim.Object{"station": station, "count": paper, "women": women, "explanation": sheetExplanation})
 	}
-	p.begun[n] = true
+	p.begun[ballotNumber] = true
 	send := func(by *sim.Actor, sheet pollSheet) *sim.Response {
-		return p.post(by, n, station, sheet, women)
+		return p.post(by, ballotNumber, station, sheet, women)
 	}
 	street := w.StreetOf(p.community.code)
 	people := slices.Concat(
@@ -188,7 +188,7 @@ func (p *paperPoll) enter(n int, station string, paper pollSheet) *sim.Response 
 			p.Failf("recusal.sheet", "%s has a stake in the vote and enters its count", by.Name)
 		}
 	}
-	p.entered[n][station] = paper
+	p.entered[ballotNumber][station] = paper
 	return nil
 }
 

@@ -26,7 +26,7 @@ func localSetting(pack, key string, value int) sim.Object {
 // district returns to the embedded packs, and the running cases keep their figures and sources.
 func TestSameCasesUnderTwoPacks(t *testing.T) {
 	const document = "临河区实施办法（临政办〔2026〕3号）"
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		local           bool
 		days            []string
 		residence       string
@@ -55,7 +55,7 @@ func TestSameCasesUnderTwoPacks(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			scriptElection(t, func(e *scriptedElection) {
 				w := e.W
-				if c.local {
+				if test.local {
 					const pack = "local.xw.election"
 					adoptRules(w, sim.Object{
 						"province": "甘肃",
@@ -73,23 +73,23 @@ func TestSameCasesUnderTwoPacks(t *testing.T) {
 
 				today := w.Today()
 				form := sampleform.Override(sampleform.Purchase(today, scriptedCommunity),
-					sim.Object{"budget": 500_000_00, "channel": c.other, "start": today.AddDays(60).String()})
+					sim.Object{"budget": 500_000_00, "channel": test.other, "start": today.AddDays(60).String()})
 				sim.FillPurchasePosts(w, e.street.Unit)
 				_, r := w.File(e.street, "purchase", form)
-				e.refused(r, "rules.channel_not_admitted", c.refusal)
-				form["channel"] = c.channel
+				e.refused(r, "rules.channel_not_admitted", test.refusal)
+				form["channel"] = test.channel
 				purchase := sim.MustFile(e.street, "purchase", form)
 
-				if c.local {
+				if test.local {
 					adoptRules(w, sim.Object{"settings": []sim.Object{}})
 					form["item"] = "绿化养护"
 					_, r = w.File(e.street, "purchase", form)
 					e.refused(r, "rules.channel_not_admitted", "达到采购限额 300,000.00 元")
 				}
-				require.Contains(t, string(e.street.Get("/cases/"+purchase.Number).Must().Body), c.hearer)
+				require.Contains(t, string(e.street.Get("/cases/"+purchase.Number).Must().Body), test.hearer)
 				e.method()
-				require.Equal(t, c.days, e.days("final", "second_ballot"))
-				require.Contains(t, e.lastNotice("选民登记公告"), c.residence)
+				require.Equal(t, test.days, e.days("final", "second_ballot"))
+				require.Contains(t, e.lastNotice("选民登记公告"), test.residence)
 				page := string(e.street.Get("/cases/" + e.Number).Must().Body)
 				require.NotContains(t, page, "四川")
 
@@ -101,7 +101,7 @@ func TestSameCasesUnderTwoPacks(t *testing.T) {
 					Name:    "选民.csv",
 					Content: []byte(roll),
 				}).Must().Body)
-				if !c.local {
+				if !test.local {
 					require.NotContains(t, report, "不满 6 个月")
 					return
 				}

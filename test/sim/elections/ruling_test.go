@@ -108,33 +108,33 @@ func (e *scriptedElection) voteAgain(day string, turnout int, votes map[string]i
 }
 
 func TestRuling_AClosedElectionIsVoidAndHeldAgain(t *testing.T) {
-	scriptElection(t, func(e *scriptedElection) {
-		e.untilClosed()
-		e.paper("certificates", "", "主甲：")
-		require.Equal(t, []any{5, "2031-11-22", true}, []any{e.sitting(), e.term().Ends, e.sits("主甲")})
-		e.to("2026-11-24")
-		void := e.another(e.government(), "election-void", e.about(nil))
-		require.Len(t, e.seated(), 5, "nothing is void before the ruling")
-		void.do(e.government(), "annul_district", "submit", sim.Object{
+	scriptElection(t, func(script *scriptedElection) {
+		script.untilClosed()
+		script.paper("certificates", "", "主甲：")
+		require.Equal(t, []any{5, "2031-11-22", true}, []any{script.sitting(), script.term().Ends, script.sits("主甲")})
+		script.to("2026-11-24")
+		void := script.another(script.government(), "election-void", script.about(nil))
+		require.Len(t, script.seated(), 5, "nothing is void before the ruling")
+		void.do(script.government(), "annul_district", "submit", sim.Object{
 			"scope":  "whole",
 			"ground": "count",
 			"reason": "闭门计票",
 		})
 		require.Contains(t, void.lastNotice("选举无效公告"), "没有公开唱票、计票，现认定整个选举无效")
 		require.Contains(t, void.lastNotice("选举无效公告"), "闭门计票")
-		require.Empty(t, e.seated())
+		require.Empty(t, script.seated())
 		for _, kind := range []string{"certificates", "filing", "handover"} {
-			require.False(t, e.paperAs(e.street, kind, "").OK(), kind)
+			require.False(t, script.paperAs(script.street, kind, "").OK(), kind)
 		}
-		e.paper("report", "", "认定无效")
-		require.Contains(t, string(e.W.Stranger("居民").Get("/"+urlpath.Public+e.Number).Body), "闭门计票")
-		require.Equal(t, []any{0, "", false}, []any{e.sitting(), e.term().Ends, e.sits("主甲")})
-		_, r := e.W.File(e.street, "election-void", e.about(nil))
-		e.refused(r, "ruling.void", "已经认定无效")
+		script.paper("report", "", "认定无效")
+		require.Contains(t, string(script.W.Stranger("居民").Get("/"+urlpath.Public+script.Number).Body), "闭门计票")
+		require.Equal(t, []any{0, "", false}, []any{script.sitting(), script.term().Ends, script.sits("主甲")})
+		_, r := script.W.File(script.street, "election-void", script.about(nil))
+		script.refused(r, "ruling.void", "已经认定无效")
 
-		e.refused(void.try(e.street, "repeat", "submit", sim.Object{"day": "2026-11-26"}), "election.late",
+		script.refused(void.try(script.street, "repeat", "submit", sim.Object{"day": "2026-11-26"}), "election.late",
 			"选举日可以定在2026年11月29日")
-		e.refused(void.try(e.street, "repeat", "submit", sim.Object{"day": "2026-12-25"}), "election.new_election",
+		script.refused(void.try(script.street, "repeat", "submit", sim.Object{"day": "2026-12-25"}), "election.new_election",
 			"最迟2026年12月24日")
 		again := void.repeatOn("2026-12-06")
 		again.paperWaits("ballot", "正式候选人")
@@ -143,16 +143,16 @@ func TestRuling_AClosedElectionIsVoidAndHeldAgain(t *testing.T) {
 		require.Empty(t, slices.DeleteFunc(again.board().Findings, func(f procedure.Finding) bool {
 			return f.Level != procedure.Block
 		}))
-		_, r = e.W.File(e.street, "election", sim.Object{
+		_, r = script.W.File(script.street, "election", sim.Object{
 			"community": scriptedCommunity,
 			"repeats":   void.Number,
 			"term":      7,
 			"day":       "2026-12-13",
 			"chooser":   "assembly",
 		})
-		e.refused(r, "election.repeated", again.Number)
+		script.refused(r, "election.repeated", again.Number)
 		require.False(t,
-			again.try(e.organiser, "final", "submit", sim.Object{
+			again.try(script.organiser, "final", "submit", sim.Object{
 				"people": scriptedPeople(append([]string{"委新"}, scriptedNames...)...),
 			}).OK(),
 			"nobody has vetted him",
@@ -161,7 +161,7 @@ func TestRuling_AClosedElectionIsVoidAndHeldAgain(t *testing.T) {
 		again.paper("ballot", "", "重新选举")
 		again.paper("certificates", "", "您于2026年12月6日当选", "任期五年")
 		again.handOver()
-		require.Equal(t, []any{5, "2031-12-06", true}, []any{e.sitting(), e.term().Ends, e.sits("主甲")})
+		require.Equal(t, []any{5, "2031-12-06", true}, []any{script.sitting(), script.term().Ends, script.sits("主甲")})
 	})
 }
 

@@ -154,71 +154,71 @@ func (p *consentPoll) poll() ballot.Poll {
 	return board.Poll
 }
 
-func (p *consentPoll) answer(t *sim.Turn) {
-	w := p.W
-	switch t.Task.Stage {
+func (p *consentPoll) answer(turn *sim.Turn) {
+	world := p.W
+	switch turn.Task.Stage {
 	case "advice":
-		if w.Upset(3) {
-			t.Answer = procedure.Object
+		if world.Upset(3) {
+			turn.Answer = procedure.Object
 		}
 	case "roll":
 		if p.areas == nil {
 			p.importRoll()
 		}
 	case "roll-objections", "settle":
-		if w.Upset(30) {
+		if world.Upset(30) {
 			var o struct{ ID string }
-			about := map[string]string{"roll-objections": "roll", "settle": "result"}[t.Task.Stage]
-			if r := p.post("/objections", sim.Object{"about": about, "who": w.PersonName(), "text": "面积有误。"}); r.OK() {
+			about := map[string]string{"roll-objections": "roll", "settle": "result"}[turn.Task.Stage]
+			if r := p.post("/objections", sim.Object{"about": about, "who": world.PersonName(), "text": "面积有误。"}); r.OK() {
 				r.Into(&o)
 				p.objections = append(p.objections, o.ID)
 			}
 		}
-		for ; len(p.objections) > 0 && !w.Upset(50); p.objections = p.objections[1:] {
+		for ; len(p.objections) > 0 && !world.Upset(50); p.objections = p.objections[1:] {
 			p.post("/objections/"+p.objections[0]+"/answer", sim.Object{"answer": "经核对无误。", "upheld": false}).Must()
 		}
-		if t.Task.Stage == "settle" && t.Task.Round == 1 && w.Chance(25) {
-			t.Answer = "recount"
-		} else if t.Task.Stage == "settle" {
-			p.answerSettle(t)
+		if turn.Task.Stage == "settle" && turn.Task.Round == 1 && world.Chance(25) {
+			turn.Answer = "recount"
+		} else if turn.Task.Stage == "settle" {
+			p.answerSettle(turn)
 		}
-		if t.Task.Stage == "roll-objections" {
-			p.answerAfterCorrection(t)
+		if turn.Task.Stage == "roll-objections" {
+			p.answerAfterCorrection(turn)
 		}
-		t.Done = func(r *sim.Response) {
-			if r.OK() && t.Answer == procedure.Submit && len(p.objections) > 0 {
-				p.Failf("consent.objection", "%s is passed over an objection without an answer", t.Task.Title)
+		turn.Done = func(r *sim.Response) {
+			if r.OK() && turn.Answer == procedure.Submit && len(p.objections) > 0 {
+				p.Failf("consent.objection", "%s is passed over an objection without an answer", turn.Task.Title)
 			}
 		}
 	case "ruling":
-		t.Answer = sim.Pick(w, t.Offers).Answer
+		turn.Answer = sim.Pick(world, turn.Offers).Answer
 	case "scheme":
-		if p.form.Platform == "" && w.Chance(40) {
+		if p.form.Platform == "" && world.Chance(40) {
 			p.chooseDays()
 		}
 	case procedure.SecondEntryStage: // it is left to answer only where web ballots have overtaken the paper ones
-		t.Skip = p.paper.waiting()
+		turn.Skip = p.paper.waiting()
 	case "count":
 		// another case has moved the clock past the close: the box is emptied first
-		t.Skip = p.form.Platform == "" && !p.triedLate
+		turn.Skip = p.form.Platform == "" && !p.triedLate
 	case "witness":
-		if t.Task.Round == 1 && w.Chance(15) && t.Allows("recount") {
-			t.Answer = "recount"
+		if turn.Task.Round == 1 && world.Chance(15) && turn.Allows("recount") {
+			turn.Answer = "recount"
 		}
 	case "certify":
 		p.certify()
 	case "appraisal":
-		t.Answer = sim.Pick(w, t.Offers).Answer
-		if w.Chance(35) {
-			t.Answer = procedure.Dissatisfied
+		turn.Answer = sim.Pick(world, turn.Offers).Answer
+		if world.Chance(35) {
+			turn.Answer = procedure.Dissatisfied
 		}
 	case "meeting", "conditions", "permit": // they come late, when most worlds are calm
-		if w.Chance(35) || (t.Task.Stage != "permit" && w.Chance(50)) {
-			t.Answer = sim.Pick(w, t.Offers).Answer
+		if world.Chance(35) || (turn.Task.Stage != "permit" && world.Chance(50)) {
+			turn.Answer = sim.Pick(world, turn.Offers).Answer
 		}
 	case "works":
-		if !w.Upset(40) {
-			t.Answer = procedure.Submit
+		if !world.Upset(40) {
+			turn.Answer = procedure.Submit
 		}
 	}
 }

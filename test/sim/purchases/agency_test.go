@@ -117,51 +117,51 @@ func TestAgencyEndsWithThePostInThatStreet(t *testing.T) {
 }
 
 func TestAgencyConductsTheTalksOfALot(t *testing.T) {
-	playTender(t, func(s *scriptedTender) {
+	playTender(t, func(script *scriptedTender) {
 		form := sim.Object{"lots": twoLots()}
-		agent := drawMandate(s.w, form, s.street)
-		s.answerOwnTasks(agent)
-		s.announce(form)
-		notice := s.placements().Notices[2]
-		s.w.Advance(s.w.Today().End().Add(9 * time.Hour)) // it appears there a day later
-		placed := s.w.Today()
-		agent.Post("/cases/"+s.c.Number+"/placements", sim.Object{
+		agent := drawMandate(script.w, form, script.street)
+		script.answerOwnTasks(agent)
+		script.announce(form)
+		notice := script.placements().Notices[2]
+		script.w.Advance(script.w.Today().End().Add(9 * time.Hour)) // it appears there a day later
+		placed := script.w.Today()
+		agent.Post("/cases/"+script.c.Number+"/placements", sim.Object{
 			"notice": notice.ID,
 			"medium": "政府采购网",
 			"where":  "第 7 号",
 			"day":    placed.String(),
 		}).Must()
-		_, lots := s.lots()
-		s.c = lots[0]
-		path, call := "/cases/"+s.c.Number, sim.Object{"action": "amend", "stage": "final_prices"}
+		_, lots := script.lots()
+		script.c = lots[0]
+		path, call := "/cases/"+script.c.Number, sim.Object{"action": "amend", "stage": "final_prices"}
 
-		firm := signIn(s.w, &sim.Supplier{Name: sim.SupplierNames[0], Code: sim.CreditCode(0)})
-		mustPage(firm.PostForm("//gys/cg/"+s.c.Number+"/letter", url.Values{
+		firm := signIn(script.w, &sim.Supplier{Name: sim.SupplierNames[0], Code: sim.CreditCode(0)})
+		mustPage(firm.PostForm("//gys/cg/"+script.c.Number+"/letter", url.Values{
 			"about":  {"documents"},
 			"points": {"资格条件过高。"},
 		}))
-		s.w.Observe()
+		script.w.Observe()
 		var letters []purchaseapi.SupplierLetter
 		agent.Get(path + "/letters").Into(&letters)
 		require.Len(t, letters, 1)
-		s.refused(agent.Post(path+"/letters/"+letters[0].ID, sim.Object{}), "letter.forbidden")
+		script.refused(agent.Post(path+"/letters/"+letters[0].ID, sim.Object{}), "letter.forbidden")
 
-		s.refused(s.c.Act(agent, call), "amend.not_decider") // he does not hold the report yet
-		s.answer(s.c, "open", "submit", sim.Object{
+		script.refused(script.c.Act(agent, call), "amend.not_decider") // he does not hold the report yet
+		script.answer(script.c, "open", "submit", sim.Object{
 			"bidders": []sim.Object{
 				{"name": "示例-甲", "passed": true},
 				{"name": "示例-乙", "passed": true},
 				{"name": "示例-丙", "passed": true},
 			},
 		}).Must()
-		s.c.Act(agent, call).Must()
-		require.Equal(t, agent.User, s.task(s.c, "final_prices").Holder.User)
-		until := s.w.Now().Add(time.Hour).In(calendar.Zone)
-		s.answer(s.c, "final_prices", "submit", sim.Object{
+		script.c.Act(agent, call).Must()
+		require.Equal(t, agent.User, script.task(script.c, "final_prices").Holder.User)
+		until := script.w.Now().Add(time.Hour).In(calendar.Zone)
+		script.answer(script.c, "final_prices", "submit", sim.Object{
 			"final_day": calendar.DateOf(until).String(),
 			"final_at":  until.Format("15:04"),
 		}).Must()
-		s.c.Act(s.clerk(), call).Must() // the buyer can always step in
+		script.c.Act(script.clerk(), call).Must() // the buyer can always step in
 
 		agent.Post(path+"/evaluation/links", sim.Object{"name": "评一", "form": sim.Object{"judges": threeJudges}}).Must()
 		agent.Post(path+"/document-drafts", sim.Object{
@@ -169,7 +169,7 @@ func TestAgencyConductsTheTalksOfALot(t *testing.T) {
 			"stage": "report",
 			"form":  sim.Object{"judges": threeJudges},
 		}).Must()
-		s.paper(s.c, "report", "",
+		script.paper(script.c, "report", "",
 			fmt.Sprintf("于%d年%d月%d日发布公告邀请供应商，公告的媒体：政府采购网（第 7 号）。", placed.Year, placed.Month, placed.Day))
 	})
 }

@@ -179,17 +179,17 @@ func (p *purchaseRun) open(t *sim.Turn) {
 }
 
 // evaluate has the committee judge the offers, and the clerk type its report.
-func (p *purchaseRun) evaluate(t *sim.Turn) {
+func (p *purchaseRun) evaluate(turn *sim.Turn) {
 	w := p.W
 	for _, field := range []string{"sheets", "ranking", "tie_by", "tie_note"} {
-		delete(t.Form, field)
+		delete(turn.Form, field)
 	}
 	if w.Upset(5) { // with the prices in sight
-		p.chooseScoring(t)
-		t.Doubtful = true
+		p.chooseScoring(turn)
+		turn.Doubtful = true
 	}
-	judges := p.committee(t)
-	criteria := t.Form["criteria"] != nil
+	judges := p.committee(turn)
+	criteria := turn.Form["criteria"] != nil
 	offers, sheets, rows := []sim.Object{}, []sim.Object{}, map[*bid]sim.Object{}
 	for i, b := range p.bids {
 		b.price, b.points, b.valid = b.submitted, int64(w.Between(40, 68)), false
@@ -207,7 +207,7 @@ func (p *purchaseRun) evaluate(t *sim.Turn) {
 			continue
 		}
 		if !submitted && w.Upset(5) { // the supplier has left, which only a negotiation allows
-			t.Doubtful = t.Doubtful || !p.form.negotiated()
+			turn.Doubtful = turn.Doubtful || !p.form.negotiated()
 			continue
 		}
 		doubted := 5
@@ -216,7 +216,7 @@ func (p *purchaseRun) evaluate(t *sim.Turn) {
 			doubted = 30
 		}
 		b.valid = b.price <= p.form.limit() && !w.Chance(doubted)
-		rows[b] = p.offerRow(t, b)
+		rows[b] = p.offerRow(turn, b)
 		offers = append(offers, rows[b])
 		switch {
 		case !p.form.scored():
@@ -224,19 +224,19 @@ func (p *purchaseRun) evaluate(t *sim.Turn) {
 			rows[b]["points"] = fmt.Sprint(b.points * int64(len(judges)))
 		case b.valid || (!hasField(p.Case, "correction") && b.price >= p.form.Budget/2):
 			sheets = append(sheets, p.sheets(judges, b)...)
-			t.Doubtful = t.Doubtful || !b.valid
+			turn.Doubtful = turn.Doubtful || !b.valid
 		}
 	}
-	t.Form["offers"] = offers
+	turn.Form["offers"] = offers
 	if len(sheets) > 0 {
-		t.Form["sheets"] = sheets
+		turn.Form["sheets"] = sheets
 	}
-	p.tamperWithFinals(t, rows)
-	sitCommittee(p.Case, t, p.onlineBidders()) // before the ranking, which counts the marks that were saved online
-	if slices.ContainsFunc(t.Precheck().Findings, func(f procedure.Finding) bool { return f.Code == "purchase.tie" }) {
-		p.breakTie(t, rows)
+	p.tamperWithFinals(turn, rows)
+	sitCommittee(p.Case, turn, p.onlineBidders()) // before the ranking, which counts the marks that were saved online
+	if slices.ContainsFunc(turn.Precheck().Findings, func(f procedure.Finding) bool { return f.Code == "purchase.tie" }) {
+		p.breakTie(turn, rows)
 	}
-	takeProposed(t, "ranking")
+	takeProposed(turn, "ranking")
 }
 
 // committee names the members. Sometimes one is tied to a bidder, whose name he writes his own way.

@@ -151,41 +151,43 @@ func TestClaims_RequestsAtOnceEndAsInTurn(t *testing.T) {
 	}
 }
 
-func sendRequestsAtOnce(s claimScript) {
-	w, clerk := s.w, s.clerk()
-	community := w.CommunitiesOf(s.street)[0].Code
+func sendRequestsAtOnce(script claimScript) {
+	w, clerk := script.w, script.clerk()
+	community := w.CommunitiesOf(script.street)[0].Code
 	director, secretary := w.Actor(community, procedure.CommunityDirector), w.Actor(community, procedure.PartySecretary)
 	w.Suppliers() // they register with the first call
-	s.stopWorker()
+	script.stopWorker()
 
 	convention := sim.Object{
 		"kind": "convention",
 		"form": sim.Object{"title": "居民公约", "why": "补上养犬的约定。", "text": "一、遛狗牵绳。", "body": "residents"},
 	}
-	require.Len(s, s.fileAtOnce(director, "convention.running", convention), 1)
-	s.exec("UPDATE commands SET state = 'refused' WHERE state = 'pending'")
-	require.Len(s, s.fileAtOnce(director, "convention.running", convention), 1,
+	require.Len(script, script.fileAtOnce(director, "convention.running", convention), 1)
+	script.exec("UPDATE commands SET state = 'refused' WHERE state = 'pending'")
+	require.Len(script, script.fileAtOnce(director, "convention.running", convention), 1,
 		"a refused filing stands in nobody's way")
 
 	party := sim.Object{"kind": "party", "form": sim.Object{"term": 3, "day": w.Today().AddDays(40), "seats": 5}}
-	require.Len(s, s.fileAtOnce(secretary, "party.running", party), 1)
+	require.Len(script, script.fileAtOnce(secretary, "party.running", party), 1)
 
 	small := func(item string, yuan int64) sim.Object {
-		return sim.Object{"kind": "small-purchase", "form": s.largeForm(item, yuan)}
+		return sim.Object{"kind": "small-purchase", "form": script.largeForm(item, yuan)}
 	}
-	require.Len(s, s.fileAtOnce(clerk, "small.limit", small("保洁", 70_000)), 4)
-	require.Len(s, s.fileAtOnce(clerk, "", small("绿化", 40_000)), racers, "lawful filings do not refuse each other")
+	require.Len(script, script.fileAtOnce(clerk, "small.limit", small("保洁", 70_000)), 4)
+	require.Len(script, script.fileAtOnce(clerk, "", small("绿化", 40_000)), racers, "lawful filings do not refuse each other")
 
-	contract := func(i int) (string, sim.Object) { return "/contracts", s.contractTerms(fmt.Sprint("HT-", i), "维修") }
-	require.Len(s, s.postAtOnce(clerk.Client, "rules.purchase_split", contract), 1)
-	s.refused(clerk.Post("/contracts", s.contractTerms("HT-A", "保洁")), "rules.purchase_split")
+	contract := func(i int) (string, sim.Object) {
+		return "/contracts", script.contractTerms(fmt.Sprint("HT-", i), "维修")
+	}
+	require.Len(script, script.postAtOnce(clerk.Client, "rules.purchase_split", contract), 1)
+	script.refused(clerk.Post("/contracts", script.contractTerms("HT-A", "保洁")), "rules.purchase_split")
 
 	draft := small("印刷", 200_000)
 	draft["draft"] = "d1"
-	sent := s.fileAtOnce(clerk, "", draft)
-	require.Len(s, sent, racers)
+	sent := script.fileAtOnce(clerk, "", draft)
+	require.Len(script, sent, racers)
 	for _, r := range sent {
-		require.JSONEq(s, string(sent[0].Body), string(r.Body), "one draft makes one case")
+		require.JSONEq(script, string(sent[0].Body), string(r.Body), "one draft makes one case")
 	}
 
 	setting := sim.Object{
@@ -202,7 +204,7 @@ func sendRequestsAtOnce(s claimScript) {
 			"reason":  "区里发了新文件",
 		}
 	}
-	require.Len(s, s.postAtOnce(w.Admin.Client, "rules.pending", proposal), 1)
+	require.Len(script, script.postAtOnce(w.Admin.Client, "rules.pending", proposal), 1)
 }
 
 func TestClaims_ADraftMakesOneCase(t *testing.T) {

@@ -17,49 +17,49 @@ import (
 )
 
 func TestExpertsScoreThroughLinks(t *testing.T) {
-	playTender(t, func(s *scriptedTender) {
-		s.oneContact, s.returnsDocuments = true, true
-		s.open(sim.Object{
+	playTender(t, func(script *scriptedTender) {
+		script.oneContact, script.returnsDocuments = true, true
+		script.open(sim.Object{
 			"weight":    20,
 			"deduction": 10,
 			"criteria":  []sim.Object{{"name": "服务方案", "most": 50}, {"name": "同类业绩", "most": 30}},
 		})
-		s.task(s.c, "report")
-		path, head := "/cases/"+s.c.Number+"/evaluation", s.w.Actor(s.street, procedure.StreetHead)
+		script.task(script.c, "report")
+		path, head := "/cases/"+script.c.Number+"/evaluation", script.w.Actor(script.street, procedure.StreetHead)
 		report := scriptedReport(func(_ sim.Object, offers []sim.Object) {
 			for _, o := range offers {
 				delete(o, "points")
 			}
 		})
 		compute := func() (v purchaseapi.Evaluation) {
-			s.clerk().Post(path, sim.Object{"form": report}).Into(&v)
+			script.clerk().Post(path, sim.Object{"form": report}).Into(&v)
 			return v
 		}
 		invite := func(name, why string) *expertBrowser {
 			var link purchaseapi.ScoringLink
-			s.clerk().Post(path+"/links", sim.Object{"name": name, "form": report, "why": why}).Into(&link)
+			script.clerk().Post(path+"/links", sim.Object{"name": name, "form": report, "why": why}).Into(&link)
 			require.Contains(t, link.URL, "/ps#")
-			e := expertAt(s.w, name, link.URL)
+			e := expertAt(script.w, name, link.URL)
 			require.Contains(t, string(e.enter().Must().Body), "示例-邻里家政")
 			return e
 		}
 		change := func(name, action, why string) *sim.Response {
-			return s.clerk().Post(path+"/members", sim.Object{"name": name, "action": action, "why": why})
+			return script.clerk().Post(path+"/members", sim.Object{"name": name, "action": action, "why": why})
 		}
-		send := func() *sim.Response { return s.answer(s.c, "report", "submit", report) }
+		send := func() *sim.Response { return script.answer(script.c, "report", "submit", report) }
 		typed := compute()
 		require.Equal(t, "20.00", typed.Standings.Bidders[1].PriceScore, "before anybody has scored")
 		require.Equal(t, http.StatusForbidden,
 			head.Post(path+"/links", sim.Object{"name": "评一", "form": report}).Status)
 		require.Equal(t, http.StatusForbidden, head.Post(path, sim.Object{"form": report}).Status)
-		s.refused(s.clerk().Post(path+"/links", sim.Object{"name": "路人", "form": report}), committee.CodeMember)
+		script.refused(script.clerk().Post(path+"/links", sim.Object{"name": "路人", "form": report}), committee.CodeMember)
 
 		// A link is one member's, in one browser.
 		first := invite("评一", "")
 		require.False(t, first.score("1 1").OK(), "he has not declared")
 		require.False(t, (&expertBrowser{first.Client, first.id, "GUESSED"}).enter().OK())
 		mustPage(first.declare("none", ""))
-		other := &expertBrowser{s.w.Stranger("经办人的电脑"), first.id, first.secret}
+		other := &expertBrowser{script.w.Stranger("经办人的电脑"), first.id, first.secret}
 		require.Equal(t, []int{403, 403, 403}, []int{
 			other.declare("some", "冒名").Status,
 			other.page().Status,
@@ -85,11 +85,11 @@ func TestExpertsScoreThroughLinks(t *testing.T) {
 		second = invite("评二", "")
 		second.declare("some", "女儿在邻里家政任职").Must()
 		require.False(t, second.enter().OK())
-		s.refused(send(), committee.CodeMember)
+		script.refused(send(), committee.CodeMember)
 		report["judges"].([]sim.Object)[1]["name"] = "评六"
-		s.w.EngineNow = s.w.EngineNow.Add(committee.LinkLife + time.Minute)
+		script.w.EngineNow = script.w.EngineNow.Add(committee.LinkLife + time.Minute)
 		require.False(t, first.page().OK())
-		s.refused(s.clerk().Post(path+"/links", sim.Object{"name": "评一", "form": report}), committee.CodeReason)
+		script.refused(script.clerk().Post(path+"/links", sim.Object{"name": "评一", "form": report}), committee.CodeReason)
 		first = invite("评一", "链接过期")
 		mustPage(first.declare("none", ""))
 
@@ -103,29 +103,29 @@ func TestExpertsScoreThroughLinks(t *testing.T) {
 		report["sheets"] = append([]sim.Object{
 			{"expert": "评一", "bidder": "示例-邻里家政", "marks": "50 30", "total": "80"},
 		}, sheets...)
-		s.refused(send(), committee.CodeOwnMarks)
+		script.refused(send(), committee.CodeOwnMarks)
 		report["sheets"], report["judges"].([]sim.Object)[0]["name"] = sheets, "评七"
-		s.refused(send(), committee.CodeOwnMarks)
+		script.refused(send(), committee.CodeOwnMarks)
 		report["judges"].([]sim.Object)[0]["name"] = "评一"
-		s.refused(change("评一", "replace", " "), committee.CodeReason)
+		script.refused(change("评一", "replace", " "), committee.CodeReason)
 		change("评一", "ask", "第一家的方案分").Must()
 		require.Contains(t, string(first.page().Body), "第一家的方案分")
 		mustPage(first.score("45 30", "41 30", "42 30"))
 		sheets[0]["online"] = true
-		s.refused(send(), rules.CodeScoreSheet)
+		script.refused(send(), rules.CodeScoreSheet)
 		delete(sheets[0], "online")
 
 		// The committee decides on each sign.
 		require.Len(t, typed.Signs, 1)
 		report["signs"] = []sim.Object{}
-		s.refused(send(), "purchase.sign")
+		script.refused(send(), "purchase.sign")
 		sign := sim.Object{"key": typed.Signs[0].Key, "decision": "colluded", "reason": "同一个人办理"}
 		report["signs"] = []sim.Object{sign}
-		s.refused(send(), "purchase.sign")
+		script.refused(send(), "purchase.sign")
 		sign["decision"], sign["reason"], sign["text"] = "cleared", "同名的两个人", "改写"
 		require.NotContains(t, string(head.Get(path).Must().Body), "评一")
 		draft := func(kind string) string {
-			return string(s.clerk().Post("/cases/"+s.c.Number+"/document-drafts", sim.Object{
+			return string(script.clerk().Post("/cases/"+script.c.Number+"/document-drafts", sim.Object{
 				"kind":  "purchase." + kind,
 				"stage": "report",
 				"form":  report,
@@ -152,11 +152,11 @@ func TestExpertsScoreThroughLinks(t *testing.T) {
 		require.Equal(t, "链接过期", decided.Members[0].Reissued)
 		history := decided.Members[0].History
 		require.Equal(t, []string{"评一", "打分"}, []string{history[len(history)-1].By, history[len(history)-1].What})
-		require.Contains(t, fmt.Sprint(s.c.Form()["replaced"]), "女儿在邻里家政任职")
-		require.NotContains(t, string(s.w.Actor(s.street, procedure.StreetCounsel).Get(path).Must().Body), "评一")
+		require.Contains(t, fmt.Sprint(script.c.Form()["replaced"]), "女儿在邻里家政任职")
+		require.NotContains(t, string(script.w.Actor(script.street, procedure.StreetCounsel).Get(path).Must().Body), "评一")
 
-		s.award(s.c)
-		index, texts := s.exported(false)
+		script.award(script.c)
+		index, texts := script.exported(false)
 		sim.RequireWords(t, index, "打分和更换的经过")
 		sim.RequireWords(t, texts, "评审人员：评一", "链接")
 	})

@@ -92,77 +92,77 @@ type stageView struct {
 func (l *ledger) clerk() *sim.Actor { return l.w.Actor(l.unit, procedure.StreetOffice) }
 
 // contractWithoutCase registers a contract that was made outside the system, and plays it to its end.
-func contractWithoutCase(w *sim.World, street string) {
-	today := w.Today()
-	l := &ledger{
-		w:           w,
+func contractWithoutCase(world *sim.World, street string) {
+	today := world.Today()
+	currentLedger := &ledger{
+		w:           world,
 		unit:        street,
-		provider:    sim.Pick(w, w.Suppliers()),
+		provider:    sim.Pick(world, world.Suppliers()),
 		channel:     "below_limit",
-		budget:      int64(w.Between(3, 290)) * 1000_00,
-		communities: w.SomeCommunities(street),
+		budget:      int64(world.Between(3, 290)) * 1000_00,
+		communities: world.SomeCommunities(street),
 		signed:      today.AddDays(-60),
 		from:        today.AddDays(-55),
 		until:       today.AddDays(-1),
 	}
-	if w.Upset(15) {
-		l.budget *= 20
+	if world.Upset(15) {
+		currentLedger.budget *= 20
 	}
-	l.price = l.budget
+	currentLedger.price = currentLedger.budget
 	half := func(name string, due calendar.Date) any {
 		return sim.Object{
 			"name":  name,
 			"due":   due.String(),
-			"items": []any{sim.Object{"name": "服务", "fen": float64(l.price / 2)}},
+			"items": []any{sim.Object{"name": "服务", "fen": float64(currentLedger.price / 2)}},
 		}
 	}
-	purchase := bought{street, usualItem(w), l.channel, l.from.Year, l.budget}
+	purchase := bought{street, usualItem(world), currentLedger.channel, currentLedger.from.Year, currentLedger.budget}
 	terms := sim.Object{
 		"title":       "小额服务",
 		"item":        purchase.item,
-		"communities": l.communities,
-		"channel":     l.channel,
-		"price":       l.price,
-		"budget":      l.budget,
-		"signed":      l.signed.String(),
+		"communities": currentLedger.communities,
+		"channel":     currentLedger.channel,
+		"price":       currentLedger.price,
+		"budget":      currentLedger.budget,
+		"signed":      currentLedger.signed.String(),
 		"term": sim.Object{
-			"from":       l.from.String(),
-			"until":      l.until.String(),
+			"from":       currentLedger.from.String(),
+			"until":      currentLedger.until.String(),
 			"fixed":      false,
 			"continuous": false,
 			"funded":     false,
 			"stable":     false,
 		},
-		"milestones": []any{half("前期", today.AddDays(-30)), half("后期", l.until)},
+		"milestones": []any{half("前期", today.AddDays(-30)), half("后期", currentLedger.until)},
 	}
-	by := l.clerk()
-	r := by.Post("/contracts", l.complete(terms))
+	by := currentLedger.clerk()
+	r := by.Post("/contracts", currentLedger.complete(terms))
 	if !r.OK() {
 		if !strings.HasPrefix(r.Problem.Code, "rules.") { // only the limits stand against it
-			w.Failf("refused.contract", "", "%s", r)
+			world.Failf("refused.contract", "", "%s", r)
 		}
 		return
 	}
-	r.Into(&l.view)
-	checkSplit(w, l.view.ID, purchase)
-	l.confirm(by)
-	l.settle()
-	for due := today.AddDays(-30); l.open(); due = l.until {
-		if w.Upset(30) {
-			l.reduce()
+	r.Into(&currentLedger.view)
+	checkSplit(world, currentLedger.view.ID, purchase)
+	currentLedger.confirm(by)
+	currentLedger.settle()
+	for due := today.AddDays(-30); currentLedger.open(); due = currentLedger.until {
+		if world.Upset(30) {
+			currentLedger.reduce()
 		}
-		l.accept(due)
-		l.correct()
-		if w.Upset(30) {
-			l.terminate("refusal")
+		currentLedger.accept(due)
+		currentLedger.correct()
+		if world.Upset(30) {
+			currentLedger.terminate("refusal")
 		}
 	}
-	l.close()
-	l.checkClosed()
-	if l.terminated {
-		purchase.budget = l.worth()
+	currentLedger.close()
+	currentLedger.checkClosed()
+	if currentLedger.terminated {
+		purchase.budget = currentLedger.worth()
 	}
-	noteBought(w, purchase)
+	noteBought(world, purchase)
 }
 
 // complete adds what only the paper says: number, budgets of the years, items, an advance, a deposit.

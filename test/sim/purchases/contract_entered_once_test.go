@@ -261,20 +261,20 @@ func TestSmallPurchase_SigningRegistersAndFollowsACorrection(t *testing.T) {
 }
 
 func TestSmallPurchase_AdvanceAndLatePaymentHaveTheDaysOfTheBook(t *testing.T) {
-	playSmall(t, func(s scriptedSmall) {
-		from := s.w.Today().AddDays(20)
-		c := s.file(40_000, sim.Object{
+	playSmall(t, func(script scriptedSmall) {
+		from := script.w.Today().AddDays(20)
+		c := script.file(40_000, sim.Object{
 			"version": 2,
 			"quotes":  otherQuotes(41_000, 42_000),
 			"from":    from.String(),
 			"until":   from.String(),
 		})
-		s.answer(c, "approval", "agree", nil).Must()
-		s.answer(c, "meeting", "agree", nil).Must()
-		s.task(c, "signing")
-		cashier, head := s.appointToFinance(s.street, "出纳"), s.w.Actor(s.street, procedure.StreetHead)
-		s.answer(c, "signing", "submit", sim.Object{
-			"signed_on":   s.w.Today().String(),
+		script.answer(c, "approval", "agree", nil).Must()
+		script.answer(c, "meeting", "agree", nil).Must()
+		script.task(c, "signing")
+		cashier, head := script.appointToFinance(script.street, "出纳"), script.w.Actor(script.street, procedure.StreetHead)
+		script.answer(c, "signing", "submit", sim.Object{
+			"signed_on":   script.w.Today().String(),
 			"contract_no": "HT-7",
 			"advance":     10_000_00,
 		}).Must()
@@ -282,41 +282,41 @@ func TestSmallPurchase_AdvanceAndLatePaymentHaveTheDaysOfTheBook(t *testing.T) {
 			t.Helper()
 			roles := slicex.Map(c.OpenTasks(), func(task cases.TaskView) procedure.Role {
 				require.Equal(t, title, task.Title)
-				require.Equal(t, s.contractOf(c).Stages[milestone].PayBy.String(), task.Day)
+				require.Equal(t, script.contractOf(c).Stages[milestone].PayBy.String(), task.Day)
 				return task.Holder.Role
 			})
 			require.ElementsMatch(t, []procedure.Role{procedure.StreetOffice, beside}, roles)
 		}
 		requireTask("复核预付款", 0, procedure.StreetHead)
-		signed := s.contractOf(c)
-		s.refused(s.registerContract(sim.Object{"pay_within": 30}), contracts.CodeTerms)
+		signed := script.contractOf(c)
+		script.refused(script.registerContract(sim.Object{"pay_within": 30}), contracts.CodeTerms)
 		signed.Terms.Milestones[0].Due = from.AddDays(-2)
-		s.registerContract(sim.Object{
+		script.registerContract(sim.Object{
 			"pay_within": 30,
 			"milestones": signed.Terms.Milestones,
 			"provider":   sim.Object{"name": signed.Terms.Provider.Name, "code": scriptedFirms[0].code},
 		}).Must()
-		s.w.Observe()
-		require.NotEqual(t, signed.Stages[0].PayBy, s.contractOf(c).Stages[0].PayBy)
+		script.w.Observe()
+		require.NotEqual(t, signed.Stages[0].PayBy, script.contractOf(c).Stages[0].PayBy)
 		requireTask("复核预付款", 0, procedure.StreetHead)
-		s.enter(head, c, "review", sim.Object{"seq": 1, "approved": true}).Must()
+		script.enter(head, c, "review", sim.Object{"seq": 1, "approved": true}).Must()
 		requireTask("支付", 0, procedure.StreetCashier)
 
-		s.w.Advance(from.AddDays(50).Start().Add(9 * time.Hour))
+		script.w.Advance(from.AddDays(50).Start().Add(9 * time.Hour))
 		accepted := acceptanceOf(2, sim.Object{"verdict": "passed"})
 		accepted["day"] = from.String()
-		s.clerk().Post("/contracts/"+s.contractOf(c).ID+"/entries", sim.Object{"acceptance": accepted}).Must()
-		s.enter(cashier, c, "payment", sim.Object{"milestone": 1, "fen": 10_000_00, "voucher": "P-1"}).Must()
+		script.clerk().Post("/contracts/"+script.contractOf(c).ID+"/entries", sim.Object{"acceptance": accepted}).Must()
+		script.enter(cashier, c, "payment", sim.Object{"milestone": 1, "fen": 10_000_00, "voucher": "P-1"}).Must()
 		requireTask("支付", 1, procedure.StreetCashier)
-		s.w.Advance(s.w.Today().AddDays(1).Start().Add(10 * time.Hour))
+		script.w.Advance(script.w.Today().AddDays(1).Start().Add(10 * time.Hour))
 		var rungs []procedure.Rung
 		for _, e := range sim.EventsOf[procedure.Reminded](c, procedure.TaskReminded) {
-			if e.Value.Task == s.task(c, "performance").ID {
+			if e.Value.Task == script.task(c, "performance").ID {
 				rungs = append(rungs, e.Value.Rung)
 			}
 		}
 		require.Equal(t, []procedure.Rung{procedure.RungRed, procedure.RungEscalate}, rungs)
-		s.enter(cashier, c, "payment", sim.Object{"milestone": 2, "fen": 30_000_00, "voucher": "P-2"}).Must()
+		script.enter(cashier, c, "payment", sim.Object{"milestone": 2, "fen": 30_000_00, "voucher": "P-2"}).Must()
 		require.Equal(t, procedure.Completed, c.Case.State)
 	})
 }
@@ -432,82 +432,82 @@ func (s *scriptedTender) signGrant(registers bool) (*sim.Case, calendar.Date) {
 func TestGrant_EachFactIsEnteredOnce(t *testing.T) {
 	for _, client := range []string{"console", "book first", "case first"} {
 		t.Run(client, func(t *testing.T) {
-			playTender(t, func(s *scriptedTender) {
+			playTender(t, func(script *scriptedTender) {
 				once := client == "console"
-				c, until := s.signGrant(!once)
-				require.Equal(t, []string{"中期款"}, s.contractOf(c).AcceptedInCase)
+				c, until := script.signGrant(!once)
+				require.Equal(t, []string{"中期款"}, script.contractOf(c).AcceptedInCase)
 				reduced := acceptanceOf(2, sim.Object{"verdict": "reduced", "fen": 14_000_00, "why": "少办一场"})
 				if client == "book first" {
-					s.enter(s.clerk(), c, "acceptance", reduced).Must()
+					script.enter(script.clerk(), c, "acceptance", reduced).Must()
 				}
 				if once {
-					held, midterm := s.w.Today(), s.task(c, "midterm").ID
-					s.w.Advance(s.w.Today().AddDays(2).Start().Add(9 * time.Hour))
-					s.clerk().Post("/tasks/"+midterm+"/actions", sim.Object{
+					held, midterm := script.w.Today(), script.task(c, "midterm").ID
+					script.w.Advance(script.w.Today().AddDays(2).Start().Add(9 * time.Hour))
+					script.clerk().Post("/tasks/"+midterm+"/actions", sim.Object{
 						"action":   "answer",
 						"answer":   "agree",
 						"opinion":  "进度正常。",
 						"happened": sim.Object{"day": held.String(), "reason": "评估以后出差"},
 					}).Must()
-					s.w.Observe()
-					require.Contains(t, s.contractOf(c).Lines[0].Text, held.Long())
+					script.w.Observe()
+					require.Contains(t, script.contractOf(c).Lines[0].Text, held.Long())
 					for _, day := range []calendar.Date{held.AddDays(1), held} {
-						s.clerk().Post("/cases/"+c.Number+"/corrections", sim.Object{
+						script.clerk().Post("/cases/"+c.Number+"/corrections", sim.Object{
 							"opinions": []sim.Object{{"task": midterm, "day": day.String(), "text": "进度正常。"}},
 							"reason":   "日期写错了。",
-							"files":    []string{s.clerk().Attach()},
+							"files":    []string{script.clerk().Attach()},
 						}).Must()
-						s.w.Observe()
+						script.w.Observe()
 						sim.ConfirmCorrection(c)
-						require.Contains(t, s.contractOf(c).Lines[0].Text, day.Long())
-						require.Equal(t, s.contractOf(c).Stages[1].PayBy.String(), s.task(c, "second").Day)
+						require.Contains(t, script.contractOf(c).Lines[0].Text, day.Long())
+						require.Equal(t, script.contractOf(c).Stages[1].PayBy.String(), script.task(c, "second").Day)
 					}
 				} else {
-					s.answer(c, "midterm", "agree", nil).Must()
+					script.answer(c, "midterm", "agree", nil).Must()
 				}
 				if client == "case first" {
 					require.False(t,
-						s.enter(s.clerk(), c, "acceptance", acceptanceOf(2, sim.Object{"verdict": "rework"})).OK())
-					require.EqualValues(t, 15_000_00, s.contractOf(c).Stages[1].Accepted,
+						script.enter(script.clerk(), c, "acceptance", acceptanceOf(2, sim.Object{"verdict": "rework"})).OK())
+					require.EqualValues(t, 15_000_00, script.contractOf(c).Stages[1].Accepted,
 						"a refused entry replaces nothing")
-					s.enter(s.clerk(), c, "acceptance", reduced).Must()
+					script.enter(script.clerk(), c, "acceptance", reduced).Must()
 				}
-				second := s.contractOf(c).Stages[1]
+				second := script.contractOf(c).Stages[1]
 				require.Equal(t, once, second.Accepted == 15_000_00)
-				require.Equal(t, second.PayBy.String(), s.task(c, "second").Day)
-				s.enter(s.clerk(), c, "payment", sim.Object{"milestone": 2, "fen": second.Accepted, "voucher": "P-2"}).
+				require.Equal(t, second.PayBy.String(), script.task(c, "second").Day)
+				script.enter(script.clerk(), c, "payment", sim.Object{"milestone": 2, "fen": second.Accepted, "voucher": "P-2"}).
 					Must()
 
-				s.w.Advance(until.End().Add(9 * time.Hour))
-				s.answer(c, "opinion", procedure.Satisfied, nil).Must()
-				s.enter(s.clerk(), c, "acceptance", acceptanceOf(3, sim.Object{"verdict": "passed"})).Must()
-				require.Empty(t, s.contractOf(c).Dues, "the last instalment waits for the settlement")
+				script.w.Advance(until.End().Add(9 * time.Hour))
+				script.answer(c, "opinion", procedure.Satisfied, nil).Must()
+				script.enter(script.clerk(), c, "acceptance", acceptanceOf(3, sim.Object{"verdict": "passed"})).Must()
+				require.Empty(t, script.contractOf(c).Dues, "the last instalment waits for the settlement")
 				if !once {
-					s.enter(s.clerk(), c, "settlement", sim.Object{"spent": 45_000_00, "text": "票据已核对"}).Must()
+					script.enter(script.clerk(), c, "settlement", sim.Object{"spent": 45_000_00, "text": "票据已核对"}).Must()
 				}
-				s.answer(c, "settlement", "submit", sim.Object{"spent": 45_000_00}).Must()
-				s.enter(s.clerk(), c, "undo", sim.Object{"seq": s.contractOf(c).Lines[0].Seq, "why": "金额写错"}).Must()
-				s.refused(s.answer(c, "correction", "publish", sim.Object{}), "project.unsettled")
-				s.enter(s.clerk(), c, "settlement", sim.Object{"spent": 30_000_00, "text": "票据已核对"}).Must()
-				s.refused(s.answer(c, "rest", "paid", nil), "purchase.correction_due")
-				s.answer(c, "correction", "publish", sim.Object{}).Must()
+				script.answer(c, "settlement", "submit", sim.Object{"spent": 45_000_00}).Must()
+				script.enter(script.clerk(), c, "undo", sim.Object{"seq": script.contractOf(c).Lines[0].Seq, "why": "金额写错"}).Must()
+				script.refused(script.answer(c, "correction", "publish", sim.Object{}), "project.unsettled")
+				script.enter(script.clerk(), c, "settlement", sim.Object{"spent": 30_000_00, "text": "票据已核对"}).Must()
+				script.refused(script.answer(c, "rest", "paid", nil), "purchase.correction_due")
+				script.answer(c, "correction", "publish", sim.Object{}).Must()
 				require.Equal(t, []string{"refund"}, sim.OpenStageNames(c)[:1])
-				back := s.contractOf(c)
+				back := script.contractOf(c)
 				require.Equal(t, second.Accepted-5_000_00, back.Back)
-				require.Equal(t, back.Dues[0].Day, s.task(c, "refund").Day)
+				require.Equal(t, back.Dues[0].Day, script.task(c, "refund").Day)
 
-				s.enter(s.clerk(), c, "write_off", sim.Object{"fen": back.Back, "why": "两次催收，对方已经注销"}).Must()
+				script.enter(script.clerk(), c, "write_off", sim.Object{"fen": back.Back, "why": "两次催收，对方已经注销"}).Must()
 				review := sim.Object{
-					"review":    sim.Object{"seq": s.contractOf(c).Lines[0].Seq, "approved": true},
+					"review":    sim.Object{"seq": script.contractOf(c).Lines[0].Seq, "approved": true},
 					"ends_task": once,
 				}
-				s.w.Actor(s.street, procedure.StreetHead).Post("/contracts/"+back.ID+"/entries", review).Must()
-				s.w.Observe()
+				script.w.Actor(script.street, procedure.StreetHead).Post("/contracts/"+back.ID+"/entries", review).Must()
+				script.w.Observe()
 				require.Equal(t, once, c.At("closing"))
 				if !once {
-					s.answer(c, "refund", "written_off", nil).Must()
+					script.answer(c, "refund", "written_off", nil).Must()
 				}
-				s.answer(c, "closing", "publish", nil).Must()
+				script.answer(c, "closing", "publish", nil).Must()
 				require.Contains(t, c.Case.Result, "已经核销或者转追偿")
 				require.Contains(t, c.Case.Result, "支出 30,000.00 元")
 			})

@@ -35,13 +35,13 @@ func proposalSheets(first string) (sheets []sim.Object) {
 }
 
 func TestACallGoesBackUntilItsListIsPublished(t *testing.T) {
-	playTender(t, func(s *scriptedTender) {
-		s.w.Actor(s.street, procedure.StreetHead)
-		from := s.w.Today().AddDays(60)
-		c := sim.MustFile(s.clerk(), "grant", sim.Object{
+	playTender(t, func(script *scriptedTender) {
+		script.w.Actor(script.street, procedure.StreetHead)
+		from := script.w.Today().AddDays(60)
+		c := sim.MustFile(script.clerk(), "grant", sim.Object{
 			"title": "公益创投",
 			"needs": []sim.Object{
-				{"community": s.w.CommunitiesOf(s.street)[0].Code, "field": "为老", "text": "独居老人没有人说话"},
+				{"community": script.w.CommunitiesOf(script.street)[0].Code, "field": "为老", "text": "独居老人没有人说话"},
 			},
 			"budget":     60_000_00,
 			"source":     "社区公益金",
@@ -52,27 +52,27 @@ func TestACallGoesBackUntilItsListIsPublished(t *testing.T) {
 			"until":      from.AddDays(200).String(),
 			"criteria":   []sim.Object{{"name": "切合需求", "most": 100}},
 		})
-		s.answer(c, "approval", "agree", nil).Must()
-		s.answer(c, "notice", "publish", sim.Object{"last": s.w.Today().AddDays(20).String()}).Must()
-		s.requireFinal(c, sim.Object{"ceiling": 40_000_00}, "更正征集公告")
-		s.answer(c, "screening", "submit", sim.Object{"proposals": proposalRows(1)}).Must()
+		script.answer(c, "approval", "agree", nil).Must()
+		script.answer(c, "notice", "publish", sim.Object{"last": script.w.Today().AddDays(20).String()}).Must()
+		script.requireFinal(c, sim.Object{"ceiling": 40_000_00}, "更正征集公告")
+		script.answer(c, "screening", "submit", sim.Object{"proposals": proposalRows(1)}).Must()
 		require.Equal(t, []string{"few"}, sim.OpenStageNames(c))
-		s.correctAndConfirm(c, sim.Object{"proposals": proposalRows(2)}, procedure.StreetHead) // his task is removed
+		script.correctAndConfirm(c, sim.Object{"proposals": proposalRows(2)}, procedure.StreetHead) // his task is removed
 		require.Equal(t, []string{"review"}, sim.OpenStageNames(c))
 
 		decide := func(grants ...sim.Object) {
-			s.answer(c, "selection", "submit", sim.Object{"grants": grants}).Must()
-			s.answer(c, "decision", "agree", nil).Must()
+			script.answer(c, "selection", "submit", sim.Object{"grants": grants}).Must()
+			script.answer(c, "decision", "agree", nil).Must()
 		}
 		judges := []sim.Object{{"name": "评一"}, {"name": "评二"}, {"name": "评三"}}
-		s.answer(c, "review", "submit", sim.Object{"judges": judges, "sheets": proposalSheets("9")}).Must()
+		script.answer(c, "review", "submit", sim.Object{"judges": judges, "sheets": proposalSheets("9")}).Must()
 		decide(sim.Object{
 			"name":   "示例-乙",
 			"points": "80.00",
 			"fen":    50_000_00,
 		}, sim.Object{"name": "示例-甲", "points": "63.00", "fen": 0})
-		s.answer(c, "objections", "agree", sim.Object{"answers": "没有异议。"}).Must()
-		s.correctAndConfirm(c, sim.Object{"sheets": proposalSheets("90")}, procedure.StreetHead)
+		script.answer(c, "objections", "agree", sim.Object{"answers": "没有异议。"}).Must()
+		script.correctAndConfirm(c, sim.Object{"sheets": proposalSheets("90")}, procedure.StreetHead)
 		require.Equal(t, []string{"selection"}, sim.OpenStageNames(c))
 		sim.RequireWords(t, sim.NoticeTexts(c, procedure.NoticeOfCorrection)[0], "拟资助名单", "公告作废")
 		decide(sim.Object{
@@ -82,14 +82,14 @@ func TestACallGoesBackUntilItsListIsPublished(t *testing.T) {
 		}, sim.Object{"name": "示例-乙", "points": "80.00", "fen": 0})
 		sim.RequireWords(t, sim.NoticeTexts(c, "list")[1], "1. 示例-甲")
 		require.Empty(t, sim.OpenStageNames(c), "the new list is on display")
-		s.answer(c, "objections", "agree", sim.Object{"answers": "没有异议。"}).Must()
-		s.answer(c, "result", "publish", nil).Must()
-		s.requireFinal(c, sim.Object{"sheets": proposalSheets("9")}, "终止项目")
+		script.answer(c, "objections", "agree", sim.Object{"answers": "没有异议。"}).Must()
+		script.answer(c, "result", "publish", nil).Must()
+		script.requireFinal(c, sim.Object{"sheets": proposalSheets("9")}, "终止项目")
 
-		project := s.w.Case(sim.EventsOf[procedure.Child](c, procedure.ChildOpened)[0].Value.Case)
+		project := script.w.Case(sim.EventsOf[procedure.Child](c, procedure.ChildOpened)[0].Value.Case)
 		mid := from.AddDays(100)
-		s.answer(project, "agreement", "submit", sim.Object{
-			"communities": []string{s.w.CommunitiesOf(s.street)[0].Code},
+		script.answer(project, "agreement", "submit", sim.Object{
+			"communities": []string{script.w.CommunitiesOf(script.street)[0].Code},
 			"from":        from.String(),
 			"until":       from.AddDays(200).String(),
 			"mid":         mid.String(),
@@ -98,17 +98,17 @@ func TestACallGoesBackUntilItsListIsPublished(t *testing.T) {
 			"rest":        20_000_00,
 		}).Must()
 		require.Empty(t, sim.OpenStageNames(project))
-		s.correctAndConfirm(project, sim.Object{"first": 20_000_00, "second": 10_000_00}, procedure.StreetHead)
+		script.correctAndConfirm(project, sim.Object{"first": 20_000_00, "second": 10_000_00}, procedure.StreetHead)
 		require.Equal(t, []string{"first"}, sim.OpenStageNames(project))
 
-		s.registerContract(sim.Object{
+		script.registerContract(sim.Object{
 			"number":     "XY-1",
 			"pay_within": 30,
 			"provider":   sim.Object{"name": "示例-甲", "code": scriptedFirms[0].code},
 		}).Must()
 		renamed := proposalRows(2)
 		renamed[0]["title"] = "家访"
-		s.requireFinal(c, sim.Object{"proposals": renamed}, "作废登记")
-		s.requireFinal(c, sim.Object{"source": "福彩公益金"}, "作废登记")
+		script.requireFinal(c, sim.Object{"proposals": renamed}, "作废登记")
+		script.requireFinal(c, sim.Object{"source": "福彩公益金"}, "作废登记")
 	})
 }

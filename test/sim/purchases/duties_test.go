@@ -25,35 +25,35 @@ func dutyTitles(a *sim.Actor) []string {
 }
 
 func TestDuties_AnAdvanceIsListedRemindedAndEscalatedUntilItIsPaid(t *testing.T) {
-	playTender(t, func(s *scriptedTender) {
-		w, cashier := s.w, s.appointToFinance(s.street, "出纳")
-		first, _ := s.signHalves()
+	playTender(t, func(script *scriptedTender) {
+		world, cashier := script.w, script.appointToFinance(script.street, "出纳")
+		first, _ := script.signHalves()
 		require.Len(t, sim.DutiesOf(cashier), 1)
 		advance := sim.DutiesOf(cashier)[0]
-		payee := s.contractOf(s.c).Terms.Provider.Name
+		payee := script.contractOf(script.c).Terms.Provider.Name
 		require.Equal(t, &awaited.Payment{Fen: 360_000_00, Payee: payee}, advance.Payment)
 		require.Equal(t, []int{0, 1}, []int{countsOf(cashier).Todo, countsOf(cashier).Duties})
-		require.Equal(t, []string{"登记公告的发布情况"}, dutyTitles(s.clerk()))
-		require.Empty(t, sim.ViolationsOf(w, w.CheckDesks))
+		require.Equal(t, []string{"登记公告的发布情况"}, dutyTitles(script.clerk()))
+		require.Empty(t, sim.ViolationsOf(world, world.CheckDesks))
 		hidden := sim.PlantedFault{On: "GET /duties", From: `(?s).+`, To: "[]"}
-		require.Contains(t, sim.ViolationsWithFault(s.c, hidden, w.CheckDesks), "desk.payment")
+		require.Contains(t, sim.ViolationsWithFault(script.c, hidden, world.CheckDesks), "desk.payment")
 		require.Contains(t,
-			sim.ViolationsWithFault(s.c, hidden, func() { w.CheckDutyShown(advance.Page, cashier) }), "desk.duty")
+			sim.ViolationsWithFault(script.c, hidden, func() { world.CheckDutyShown(advance.Page, cashier) }), "desk.duty")
 
-		s.hear(first, procedure.Satisfied, "按时上门")
-		s.enter(s.clerk(), s.c, "acceptance", acceptanceOf(2, sim.Object{"verdict": "passed"})).Must()
+		script.hear(first, procedure.Satisfied, "按时上门")
+		script.enter(script.clerk(), script.c, "acceptance", acceptanceOf(2, sim.Object{"verdict": "passed"})).Must()
 		require.Equal(t, &awaited.Payment{Fen: 270_000_00, Payee: payee},
-			sim.DeskTasksOf(cashier, s.c.Number)[0].Payment)
+			sim.DeskTasksOf(cashier, script.c.Number)[0].Payment)
 		require.Equal(t, []string{advance.Title}, dutyTitles(cashier),
 			"the task asks for the period, and not for the advance")
 		noTasks := sim.PlantedFault{On: "GET /tasks ", From: `(?s).+`, To: "{}"}
-		require.Contains(t, sim.ViolationsWithFault(s.c, noTasks, w.CheckDesks), "desk.task")
+		require.Contains(t, sim.ViolationsWithFault(script.c, noTasks, world.CheckDesks), "desk.task")
 
 		for n := range 3 {
-			w.Advance(sim.AtHour(sim.AddWorkingDays(s.contractOf(s.c).Stages[0].PayBy, 3+n), 10))
-			w.RunPeriodicWork()
+			world.Advance(sim.AtHour(sim.AddWorkingDays(script.contractOf(script.c).Stages[0].PayBy, 3+n), 10))
+			world.RunPeriodicWork()
 		}
-		head := w.Actor(s.street, procedure.StreetHead)
+		head := world.Actor(script.street, procedure.StreetHead)
 		told := func(a *sim.Actor, kind notify.Kind) int {
 			return strings.Count(strings.Join(sim.MessagesOf(a, kind), ""), advance.Title)
 		}
@@ -64,20 +64,20 @@ func TestDuties_AnAdvanceIsListedRemindedAndEscalatedUntilItIsPaid(t *testing.T)
 				"the advance alone causes no digest: %s", digest)
 		}
 		require.True(t, head.Get("/duties?box=overdue").Mentions(advance.Title))
-		require.False(t, w.Auditor.Get("/duties?box=overdue").Mentions(advance.Title))
-		require.True(t, w.Operator.Get("/incidents?kind=overdue").Mentions(advance.Title))
-		onPage := slicex.First(w.ReadPage(s.c.Number).Duties, func(d cases.DutyView) bool {
+		require.False(t, world.Auditor.Get("/duties?box=overdue").Mentions(advance.Title))
+		require.True(t, world.Operator.Get("/incidents?kind=overdue").Mentions(advance.Title))
+		onPage := slicex.First(world.ReadPage(script.c.Number).Duties, func(d cases.DutyView) bool {
 			return d.Title == advance.Title
 		})
 		require.Equal(t, []string{advance.ID, procedure.CardRed}, []string{onPage.ID, onPage.Card})
 		require.Nil(t, onPage.Payment, "the reader does not hold it")
 
-		w.Dismiss(cashier)
-		require.Contains(t, dutyTitles(s.clerk()), advance.Title)
-		s.enter(s.clerk(), s.c, "payment", sim.Object{"milestone": 1, "fen": 360_000_00, "voucher": "P-1"}).Must()
-		w.RunPeriodicWork()
-		require.NotContains(t, dutyTitles(s.clerk()), advance.Title)
-		require.False(t, w.Operator.Get("/incidents?kind=overdue").Mentions(advance.Title))
+		world.Dismiss(cashier)
+		require.Contains(t, dutyTitles(script.clerk()), advance.Title)
+		script.enter(script.clerk(), script.c, "payment", sim.Object{"milestone": 1, "fen": 360_000_00, "voucher": "P-1"}).Must()
+		world.RunPeriodicWork()
+		require.NotContains(t, dutyTitles(script.clerk()), advance.Title)
+		require.False(t, world.Operator.Get("/incidents?kind=overdue").Mentions(advance.Title))
 	})
 }
 

@@ -66,11 +66,11 @@ func (s *scriptedTender) callFinals(until time.Time, paper ...sim.Object) *sim.R
 }
 
 func TestTalksWithFinalPricesAndAChallenge(t *testing.T) {
-	playTender(t, func(s *scriptedTender) {
-		s.talksUntilTheReport()
-		w, path := s.w, "//gys/cg/"+s.c.Number
+	playTender(t, func(script *scriptedTender) {
+		script.talksUntilTheReport()
+		world, path := script.w, "//gys/cg/"+script.c.Number
 		final := func(firm int, price string) *sim.Response {
-			return s.firms[firm].PostForm(path+"/final", url.Values{"price": {price}})
+			return script.firms[firm].PostForm(path+"/final", url.Values{"price": {price}})
 		}
 		row := func(firm int, fen int64) sim.Object {
 			return sim.Object{
@@ -81,7 +81,7 @@ func TestTalksWithFinalPricesAndAChallenge(t *testing.T) {
 			}
 		}
 		report := func(offers ...sim.Object) *sim.Response {
-			return s.answer(s.c, "report", "submit", sim.Object{
+			return script.answer(script.c, "report", "submit", sim.Object{
 				"offers": offers,
 				"judges": []sim.Object{{"name": "评一", "expert": true}, {"name": "评二", "expert": true}, {"name": "评三"}},
 			})
@@ -90,62 +90,62 @@ func TestTalksWithFinalPricesAndAChallenge(t *testing.T) {
 		second := row(1, 910_000_00)
 		paper := sim.Object{"name": "纸质家政", "price": 920_000_00, "points": "150"}
 
-		s.refused(s.callFinals(w.Now().Add(-time.Hour)), "purchase.final_time")
-		s.refused(s.callFinals(w.Now().Add(time.Hour), sim.Object{"name": sim.SupplierNames[0], "price": 1}),
+		script.refused(script.callFinals(world.Now().Add(-time.Hour)), "purchase.final_time")
+		script.refused(script.callFinals(world.Now().Add(time.Hour), sim.Object{"name": sim.SupplierNames[0], "price": 1}),
 			"purchase.final_online")
-		s.callFinals(w.Now().Add(10 * time.Minute)).Must()
-		w.Advance(w.Now().Add(11 * time.Minute)) // nobody has submitted
+		script.callFinals(world.Now().Add(10 * time.Minute)).Must()
+		world.Advance(world.Now().Add(11 * time.Minute)) // nobody has submitted
 		require.Equal(t, http.StatusConflict, final(0, "88万").Status)
-		s.callFinals(w.Now().AddDate(0, 1, 0)).Must() // the wrong month
+		script.callFinals(world.Now().AddDate(0, 1, 0)).Must() // the wrong month
 		mustPage(final(0, "88万"))
-		s.callFinals(w.Now().Add(time.Hour)).Must()
+		script.callFinals(world.Now().Add(time.Hour)).Must()
 		mustPage(final(1, "910,000"))
-		mustPage(s.firms[2].PostForm(path+"/final/leave", url.Values{}))
+		mustPage(script.firms[2].PostForm(path+"/final/leave", url.Values{}))
 		require.Equal(t, http.StatusForbidden, final(3, "1").Status)
-		s.refused(report(first, second), "purchase.final_sealed")
-		require.NotContains(t, string(s.clerk().Get("/cases/"+s.c.Number+"/offers").Body), "88000000")
+		script.refused(report(first, second), "purchase.final_sealed")
+		require.NotContains(t, string(script.clerk().Get("/cases/"+script.c.Number+"/offers").Body), "88000000")
 
-		w.Advance(w.Now().Add(time.Hour))
+		world.Advance(world.Now().Add(time.Hour))
 		var check procedure.Check
-		s.clerk().Post("/tasks/"+s.task(s.c, "report").ID+"/check", sim.Object{"form": s.c.Form()}).Into(&check)
+		script.clerk().Post("/tasks/"+script.task(script.c, "report").ID+"/check", sim.Object{"form": script.c.Form()}).Into(&check)
 		require.Len(t, check.Proposed["offers"], 3, "one has left")
 		require.Contains(t, fmt.Sprint(check.Proposed["offers"]), "8.8e+07")
-		s.refused(report(row(0, 870_000_00), second, paper), "purchase.final_price")
-		s.refused(report(second, paper), "purchase.offer_left_out")
-		s.refused(report(first, second, paper, row(2, 900_000_00)), "purchase.final_price")
+		script.refused(report(row(0, 870_000_00), second, paper), "purchase.final_price")
+		script.refused(report(second, paper), "purchase.offer_left_out")
+		script.refused(report(first, second, paper, row(2, 900_000_00)), "purchase.final_price")
 		report(first, second, paper).Must()
-		sim.RequireWords(t, s.c.Form()["final_record"].(string), "第 2 轮在网上提交 880,000.00 元", "第 2 轮在网上退出",
+		sim.RequireWords(t, script.c.Form()["final_record"].(string), "第 2 轮在网上提交 880,000.00 元", "第 2 轮在网上退出",
 			"920,000.00 元，经办人在看到网上的最后报价以后录入")
 
-		s.answer(s.c, "decide", "agree", nil).Must()
-		require.NotContains(t, s.page(1), "贵单位的结果", "nothing is published yet")
-		s.answer(s.c, "result", "publish", nil).Must()
+		script.answer(script.c, "decide", "agree", nil).Must()
+		require.NotContains(t, script.page(1), "贵单位的结果", "nothing is published yet")
+		script.answer(script.c, "result", "publish", nil).Must()
 		for firm, words := range []string{"贵单位成交", "排名：第 2 名", "已退出", "没有食品经营许可"} {
-			require.Contains(t, s.page(firm), words)
+			require.Contains(t, script.page(firm), words)
 		}
-		require.Contains(t, s.page(1), "得分：79.34 分") // 20 × 880,000 ÷ 910,000 + 180 ÷ 3
-		require.NotContains(t, s.page(0), "79.34")
-		require.NotContains(t, s.page(0), "没有食品经营许可")
+		require.Contains(t, script.page(1), "得分：79.34 分") // 20 × 880,000 ÷ 910,000 + 180 ÷ 3
+		require.NotContains(t, script.page(0), "79.34")
+		require.NotContains(t, script.page(0), "没有食品经营许可")
 
-		mustPage(s.firms[1].Upload(path+"/letter", map[string]string{"about": "outcome", "points": "业绩不实。"},
+		mustPage(script.firms[1].Upload(path+"/letter", map[string]string{"about": "outcome", "points": "业绩不实。"},
 			sim.File{Field: "files", Name: "证据.txt", Content: []byte("合同复印件")}))
-		w.Observe()
+		world.Observe()
 		var letters []purchaseapi.SupplierLetter
-		s.clerk().Get("/cases/" + s.c.Number + "/letters").Into(&letters)
-		challenge := w.Case(letters[0].Case)
+		script.clerk().Get("/cases/" + script.c.Number + "/letters").Into(&letters)
+		challenge := world.Case(letters[0].Case)
 		require.Equal(t, "证据.txt", challenge.Filing.Attachments[0].Name)
-		s.answer(challenge, "receipt", "accept", nil).Must()
-		s.answer(challenge, "answer", "next", nil).Must()
-		require.Contains(t, s.page(1), "答复：意见见附件。")
-		links := regexp.MustCompile(`href="(/gys/cg/[^"]+/files/[^"]+)"`).FindAllStringSubmatch(s.page(1), -1)
+		script.answer(challenge, "receipt", "accept", nil).Must()
+		script.answer(challenge, "answer", "next", nil).Must()
+		require.Contains(t, script.page(1), "答复：意见见附件。")
+		links := regexp.MustCompile(`href="(/gys/cg/[^"]+/files/[^"]+)"`).FindAllStringSubmatch(script.page(1), -1)
 		require.Len(t, links, 2, "its own file, and that of the answer")
-		require.Equal(t, "合同复印件", string(s.firms[1].Get("/"+links[0][1]).Must().Body))
-		s.firms[1].Get("/" + links[1][1]).Must()
-		require.Equal(t, http.StatusNotFound, s.firms[0].Get("/"+links[1][1]).Status)
-		require.Contains(t, s.page(0), "成交结果已经作废")
-		s.award(s.c)
-		require.Contains(t, s.page(1), "贵单位成交")
-		require.Contains(t, s.page(0), "成交结果已经作废")
+		require.Equal(t, "合同复印件", string(script.firms[1].Get("/"+links[0][1]).Must().Body))
+		script.firms[1].Get("/" + links[1][1]).Must()
+		require.Equal(t, http.StatusNotFound, script.firms[0].Get("/"+links[1][1]).Status)
+		require.Contains(t, script.page(0), "成交结果已经作废")
+		script.award(script.c)
+		require.Contains(t, script.page(1), "贵单位成交")
+		require.Contains(t, script.page(0), "成交结果已经作废")
 	})
 }
 

@@ -18,7 +18,7 @@ func TestFirmInvariantsNoticeFaults(t *testing.T) {
 	consortium := &bid{Supplier: lead, members: []member{{lead, 70}, {partner, 30}}, typed: 100_00, points: 60}
 	alone := &bid{Supplier: society, typed: 90_00}
 	const members = `"bidders":[{"name":"甲","passed":true,"members":[{"code":"91A","share":70},{"code":"91B","share":30,"small":true}]}]`
-	for name, tc := range map[string]struct {
+	for name, test := range map[string]struct {
 		stage, fields, notice string
 		also                  *bid
 		rule                  string
@@ -93,15 +93,15 @@ func TestFirmInvariantsNoticeFaults(t *testing.T) {
 				form: purchaseForm{Channel: "talks", Reserve: "open", Budget: 200_00, Deduction: 10},
 			}
 			p.form.ConsortiumDeduction = 4
-			require.NoError(t, json.Unmarshal([]byte("{"+tc.fields+"}"), &p.form))
-			if tc.also != nil {
-				p.bids = append(p.bids, tc.also)
+			require.NoError(t, json.Unmarshal([]byte("{"+test.fields+"}"), &p.form))
+			if test.also != nil {
+				p.bids = append(p.bids, test.also)
 			}
-			p.checkFirms(tc.stage)
-			if tc.notice != "" {
-				p.checkResultNotice(consortium, p.bids, tc.notice)
+			p.checkFirms(test.stage)
+			if test.notice != "" {
+				p.checkResultNotice(consortium, p.bids, test.notice)
 			}
-			require.Equal(t, tc.rule, strings.Join(sim.RulesOf(p.W.Violations), " "))
+			require.Equal(t, test.rule, strings.Join(sim.RulesOf(p.W.Violations), " "))
 		})
 	}
 }

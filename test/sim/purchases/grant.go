@@ -159,61 +159,61 @@ func (g *grantRun) handIn() {
 	})
 }
 
-func (g *grantRun) answer(t *sim.Turn) {
-	w := g.W
-	switch t.Task.Stage {
+func (g *grantRun) answer(turn *sim.Turn) {
+	world := g.W
+	switch turn.Task.Stage {
 	case "approval", "decision":
-		vary(t, w, 20)
+		vary(turn, world, 20)
 	case "revision":
-		vary(t, w, 50)
-		postponeTerm(g.Case, t, w.Today().AddDays(40))
+		vary(turn, world, 50)
+		postponeTerm(g.Case, turn, world.Today().AddDays(40))
 	case "notice":
-		takeProposed(t, "last")
-		postponeTerm(g.Case, t, dayIn(t, "last").AddDays(20))
-		if t.Doubtful = w.Upset(8); t.Doubtful {
-			t.Form["last"] = dayIn(t, "last").AddDays(-w.Between(1, 9)).String()
+		takeProposed(turn, "last")
+		postponeTerm(g.Case, turn, dayIn(turn, "last").AddDays(20))
+		if turn.Doubtful = world.Upset(8); turn.Doubtful {
+			turn.Form["last"] = dayIn(turn, "last").AddDays(-world.Between(1, 9)).String()
 		}
 	case "change":
-		t.Skip = !w.Upset(8) && (t.Form["change"] != nil || !w.ChanceOnTape(20))
-		t.Form["change"], t.Form["last"] =
-			"申报书可以不装订。", sim.LaterDay(dayIn(t, "last"), sim.AddWorkingDays(w.Today(), 4)).String()
-		postponeTerm(g.Case, t, dayIn(t, "last").AddDays(1))
+		turn.Skip = !world.Upset(8) && (turn.Form["change"] != nil || !world.ChanceOnTape(20))
+		turn.Form["change"], turn.Form["last"] =
+			"申报书可以不装订。", sim.LaterDay(dayIn(turn, "last"), sim.AddWorkingDays(world.Today(), 4)).String()
+		postponeTerm(g.Case, turn, dayIn(turn, "last").AddDays(1))
 	case "screening":
 		for _, p := range g.proposals {
-			p.passed = !w.Upset(15)
+			p.passed = !world.Upset(15)
 		}
-		g.list(t)
+		g.list(turn)
 	case "none", "few", "completion":
-		vary(t, w, 50)
+		vary(turn, world, 50)
 	case "review":
-		g.review(t)
-		sitCommittee(g.Case, t, g.onlineBidders())
+		g.review(turn)
+		sitCommittee(g.Case, turn, g.onlineBidders())
 	case "selection":
-		takeProposed(t, "grants")
-		rows, _ := t.Form["grants"].([]any)
-		if slices.ContainsFunc(t.Precheck().Findings, func(f procedure.Finding) bool { return f.Code == "grant.tie" }) {
+		takeProposed(turn, "grants")
+		rows, _ := turn.Form["grants"].([]any)
+		if slices.ContainsFunc(turn.Precheck().Findings, func(f procedure.Finding) bool { return f.Code == "grant.tie" }) {
 			for _, row := range rows {
 				if row := row.(sim.Object); row["fen"] != 0.0 {
 					row["why"] = "抽签确定"
 				}
 			}
 		}
-		if len(rows) > 0 && w.Upset(15) { // a favour
-			sim.Pick(w, rows).(sim.Object)["fen"], t.Doubtful = g.form.Ceiling, true
+		if len(rows) > 0 && world.Upset(15) { // a favour
+			sim.Pick(world, rows).(sim.Object)["fen"], turn.Doubtful = g.form.Ceiling, true
 		}
 	case "objections":
-		vary(t, w, 30)
-		t.Form["answers"] = "收到一件异议，已经核实。"
+		vary(turn, world, 30)
+		turn.Form["answers"] = "收到一件异议，已经核实。"
 	case "succession":
-		g.checkSuccessor(t)
-		if by := g.publisher(); by != nil && w.Tape == nil && w.Chance(70) { // projects are opened in his name
-			w.Dismiss(by)
+		g.checkSuccessor(turn)
+		if by := g.publisher(); by != nil && world.Tape == nil && world.Chance(70) { // projects are opened in his name
+			world.Dismiss(by)
 		}
 		fallthrough
 	case "opening":
-		vary(t, w, 20)
+		vary(turn, world, 20)
 	}
-	g.detours.take(t)
+	g.detours.take(turn)
 }
 
 // checkSuccessor: whoever decides on a successor sees which project it is.

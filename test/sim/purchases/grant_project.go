@@ -62,63 +62,63 @@ func driveProject(c *sim.Case) sim.Driver {
 	}
 }
 
-func (p *projectRun) answer(t *sim.Turn) {
-	w := p.W
-	switch t.Task.Stage {
+func (p *projectRun) answer(turn *sim.Turn) {
+	world := p.W
+	switch turn.Task.Stage {
 	case "agreement":
-		p.agree(t)
+		p.agree(turn)
 	case "second":
-		p.acceptSecond(t.Task.Day)
+		p.acceptSecond(turn.Task.Day)
 		p.book.settle()
-		p.book.hasClosed(t)
+		p.book.hasClosed(turn)
 	case "first", "rest", "refund", "closing":
 		p.book.settle()
-		if !p.book.hasClosed(t) && t.Task.Stage == "refund" {
-			t.Answer = map[bool]procedure.Answer{false: procedure.Received, true: "written_off"}[p.book.writtenOff > 0]
+		if !p.book.hasClosed(turn) && turn.Task.Stage == "refund" {
+			turn.Answer = map[bool]procedure.Answer{false: procedure.Received, true: "written_off"}[p.book.writtenOff > 0]
 		}
 	case "termination":
-		t.Skip, t.Answer = false, procedure.Abandon
+		turn.Skip, turn.Answer = false, procedure.Abandon
 		if p.quit {
-			t.Answer = procedure.Submit
+			turn.Answer = procedure.Submit
 		}
 	case "correction":
-		p.book.answerCorrection(t)
+		p.book.answerCorrection(turn)
 	case "midterm", "opinion":
-		vary(t, w, 30)
+		vary(turn, world, 30)
 	case "rework":
-		if w.Upset(40) {
-			t.Answer = procedure.Keep
+		if world.Upset(40) {
+			turn.Answer = procedure.Keep
 		}
 	case "acceptance":
-		p.book.faulty = p.heard == 0 && w.Chance(35)
+		p.book.faulty = p.heard == 0 && world.Chance(35)
 		p.book.accept(p.form.Until)
-		if p.book.hasClosed(t) {
+		if p.book.hasClosed(turn) {
 			return
 		}
-		takeProposed(t, "checked")
-		t.Form["heard"], t.Form["satisfied"] = p.book.heard, p.book.heard-2
-		if w.Upset(15) {
-			t.Form["heard"], t.Form["satisfied"], t.Doubtful = 200, 200, true
+		takeProposed(turn, "checked")
+		turn.Form["heard"], turn.Form["satisfied"] = p.book.heard, p.book.heard-2
+		if world.Upset(15) {
+			turn.Form["heard"], turn.Form["satisfied"], turn.Doubtful = 200, 200, true
 		}
 	case "settlement":
 		p.book.register()
 		if p.book.spent == nil {
 			p.book.reaccept()
-			spent := p.form.Fen / 100 * int64(sim.Pick(w, []int{
+			spent := p.form.Fen / 100 * int64(sim.Pick(world, []int{
 				100,
-				w.Between(0, 30),
-				w.Between(0, 100),
-				w.Between(60, 100),
+				world.Between(0, 30),
+				world.Between(0, 100),
+				world.Between(60, 100),
 			}))
-			p.book.write("settlement", sim.Object{"spent": spent, "day": w.Today().String(), "text": "票据已核对"}, false)
+			p.book.write("settlement", sim.Object{"spent": spent, "day": world.Today().String(), "text": "票据已核对"}, false)
 			p.book.spent = &spent
 		}
-		t.Form["spent"] = *p.book.spent
-		if w.Upset(10) {
-			t.Form["spent"], t.Doubtful = p.form.Fen, true
+		turn.Form["spent"] = *p.book.spent
+		if world.Upset(10) {
+			turn.Form["spent"], turn.Doubtful = p.form.Fen, true
 		}
 	}
-	p.detours.take(t)
+	p.detours.take(turn)
 }
 
 // settleEarly tries to settle a project that waits for half time or for its last day.

@@ -97,31 +97,31 @@ func (s *scriptedTender) challengeOnPaper(about string) *sim.Case {
 }
 
 func TestLotsGoOnByThemselves(t *testing.T) {
-	playTender(t, func(s *scriptedTender) {
-		s.announce(sim.Object{"lots": twoLots()})
-		_, lots := s.lots()
+	playTender(t, func(script *scriptedTender) {
+		script.announce(sim.Object{"lots": twoLots()})
+		_, lots := script.lots()
 		require.Len(t, lots, 2)
 		meals, baths := lots[0], lots[1]
 		require.Equal(t, "居家养老（第 2 包：助浴）", baths.Case.Title)
 		require.EqualValues(t, 2_600_00, baths.Form()["deposit"])
-		notices := sim.EventsOf[procedure.Posted](s.c, procedure.NoticePosted)
+		notices := sim.EventsOf[procedure.Posted](script.c, procedure.NoticePosted)
 		require.Contains(t, notices[len(notices)-1].Note, "第 1 包：助餐；预算 700,000.00 元；最高限价 680,000.00 元；保证金 7,000.00 元")
-		visitor := s.w.Stranger("visitor")
+		visitor := script.w.Stranger("visitor")
 		page := func(path string) string { return string(visitor.Get("//gys" + path).Must().Body) }
 		require.Contains(t, page(""), "2 个采购包")
 		require.NotContains(t, page(""), "第 1 包：助餐）")
-		require.Contains(t, page("/cg/"+s.c.Number), `href="/gys/cg/`+baths.Number)
+		require.Contains(t, page("/cg/"+script.c.Number), `href="/gys/cg/`+baths.Number)
 		require.Contains(t, page("/cg/"+baths.Number), "/papers/", "a lot has the documents")
 
 		// A correction of the project reaches both lots, and leaves what one has corrected for itself.
-		later := sim.AddWorkingDays(s.w.Today(), 18).String()
-		s.answer(baths, "change", "publish", sim.Object{"change": "本包的价格分改为 25 分。", "weight": 25, "open": later}).Must()
-		s.answer(s.c, "change", "publish", sim.Object{
+		later := sim.AddWorkingDays(script.w.Today(), 18).String()
+		script.answer(baths, "change", "publish", sim.Object{"change": "本包的价格分改为 25 分。", "weight": 25, "open": later}).Must()
+		script.answer(script.c, "change", "publish", sim.Object{
 			"change": "回访每月两次。",
-			"open":   sim.AddWorkingDays(s.w.Today(), 16).String(),
+			"open":   sim.AddWorkingDays(script.w.Today(), 16).String(),
 		}).Must()
-		require.False(t, s.c.At("lots_retry"))
-		require.Equal(t, s.c.Form()["open"], meals.Form()["open"])
+		require.False(t, script.c.At("lots_retry"))
+		require.Equal(t, script.c.Form()["open"], meals.Form()["open"])
 		require.Equal(t, []any{later, 25.0, "回访每月两次。"}, []any{
 			baths.Form()["open"],
 			baths.Form()["weight"],
@@ -129,73 +129,73 @@ func TestLotsGoOnByThemselves(t *testing.T) {
 		})
 
 		// A challenge of the documents holds the signing of each lot.
-		challenge := s.challengeOnPaper("documents")
+		challenge := script.challengeOnPaper("documents")
 		sim.RequireWords(t,
-			s.openData(s.c).last(s.c.Number).Tender.String(),
+			script.openData(script.c).last(script.c.Number).Tender.String(),
 			`"amount":940000.00`,
 			"回访每月两次。",
 			"截止和开启时间现为",
 			"第 2 包\\n更正内容：本包的价格分改为 25 分。",
 			`"awardCriteria":"ratedCriteria"`,
-			"/gys/cg/"+s.c.Number,
+			"/gys/cg/"+script.c.Number,
 			"/gys/cg/"+baths.Number,
 		)
-		require.NotContains(t, s.openData(s.c).last(s.c.Number).Tender.String(), "enderers")
-		s.awardTo(meals, 650_000_00)
-		s.refused(s.withdraw(s.c), "case.sealed")
+		require.NotContains(t, script.openData(script.c).last(script.c.Number).Tender.String(), "enderers")
+		script.awardTo(meals, 650_000_00)
+		script.refused(script.withdraw(script.c), "case.sealed")
 		require.NotNil(t, meals.Waiting("remedy"))
-		s.answer(challenge, "answer", "object", nil).Must()
+		script.answer(challenge, "answer", "object", nil).Must()
 		require.Nil(t, meals.Waiting("remedy"))
-		_, r := s.w.File(s.clerk(), "purchase-challenge", paperChallenge(s.c, "outcome"))
-		s.refused(r, "remedy.lot")
+		_, r := script.w.File(script.clerk(), "purchase-challenge", paperChallenge(script.c, "outcome"))
+		script.refused(r, "remedy.lot")
 		require.Contains(t, string(r.Body), meals.Number)
 
 		// The small lot fails, and is bought anew by the method of the whole.
-		s.answer(baths, "open", "submit", sim.Object{"bidders": []sim.Object{}}).Must()
-		s.answer(baths, "bond_losers", "submit", nil).Must()
-		again := sim.Object{"start": s.w.Today().AddDays(1).String(), "channel": "below_limit"}
-		require.False(t, s.answer(baths, "again", "submit", again).OK())
+		script.answer(baths, "open", "submit", sim.Object{"bidders": []sim.Object{}}).Must()
+		script.answer(baths, "bond_losers", "submit", nil).Must()
+		again := sim.Object{"start": script.w.Today().AddDays(1).String(), "channel": "below_limit"}
+		require.False(t, script.answer(baths, "again", "submit", again).OK())
 		again["channel"] = "talks"
-		s.answer(baths, "again", "submit", again).Must()
-		s.task(baths, "start")
-		s.answer(baths, "start", "publish", sim.Object{
-			"open":      sim.AddWorkingDays(s.w.Today(), 10).String(),
+		script.answer(baths, "again", "submit", again).Must()
+		script.task(baths, "start")
+		script.answer(baths, "start", "publish", sim.Object{
+			"open":      sim.AddWorkingDays(script.w.Today(), 10).String(),
 			"weight":    20,
 			"deduction": 10,
 		}).Must()
 		require.Contains(t, page(""), "第 2 包：助浴）")
-		s.answer(baths, "open", "submit", sim.Object{
+		script.answer(baths, "open", "submit", sim.Object{
 			"bidders": []sim.Object{
 				{"name": "示例-甲", "passed": true},
 				{"name": "示例-乙", "passed": true},
 				{"name": "示例-丙", "passed": true},
 			},
 		}).Must()
-		proposed := (&sim.Turn{Task: s.task(baths, "report"), By: s.clerk(), Form: baths.Form()}).Precheck().Proposed
+		proposed := (&sim.Turn{Task: script.task(baths, "report"), By: script.clerk(), Form: baths.Form()}).Precheck().Proposed
 		require.Len(t, proposed["judges"], len(threeJudges))
-		s.withdraw(baths).Must()
+		script.withdraw(baths).Must()
 
-		data := s.openData(meals)
-		whole, retry := data.last(s.c.Number), data.last(baths.Number+"-r2")
+		data := script.openData(meals)
+		whole, retry := data.last(script.c.Number), data.last(baths.Number+"-r2")
 		require.Equal(t, "planningUpdate tender tenderAmendment tenderAmendment award tenderUpdate",
-			strings.Join(data.tags(s.c.Number)[1:], " "))
+			strings.Join(data.tags(script.c.Number)[1:], " "))
 		sim.RequireWords(t, whole.Tender.String(), `"numberOfTenderers":3`, "示例-丙",
 			`"status":"complete","title":"助餐","value":{"amount":680000.00`, `"status":"unsuccessful","title":"助浴"`)
 		sim.RequireWords(t, whole.Awards.String(), `"relatedLots":["1"]`, `"amount":650000.00`, "/gys/cg/"+meals.Number)
 		sim.RequireWords(t, retry.Tender.String(), `"status":"cancelled"`)
 		sim.RequireWords(t, retry.RelatedProcesses.String(), "unsuccessfulProcess", whole.OCID)
 
-		rows, _ := s.lots()
+		rows, _ := script.lots()
 		require.Equal(t, []any{"已经成交", "示例-甲", int64(650_000_00), ""}, []any{
 			rows[0].Status, rows[0].Winner, rows[0].Price, rows[1].Winner,
 		})
-		s.paper(s.c, "solicitation", "&id=1-1", "磋商文件", "第 2 包")
-		s.paper(meals, "award_letter", "", "（第 1 包：", "项目编号 "+s.c.Number)
-		require.Contains(t, string(s.clerk().Get("/cases/"+meals.Number+"/archive").Must().Body), s.c.Number+" 居家养老")
-		for _, c := range []*sim.Case{s.c, meals} {
-			s.clerk().Post("/cases/"+c.Number+"/forecast", sim.Object{}).Must()
+		script.paper(script.c, "solicitation", "&id=1-1", "磋商文件", "第 2 包")
+		script.paper(meals, "award_letter", "", "（第 1 包：", "项目编号 "+script.c.Number)
+		require.Contains(t, string(script.clerk().Get("/cases/"+meals.Number+"/archive").Must().Body), script.c.Number+" 居家养老")
+		for _, c := range []*sim.Case{script.c, meals} {
+			script.clerk().Post("/cases/"+c.Number+"/forecast", sim.Object{}).Must()
 		}
-		require.True(t, s.c.Open())
+		require.True(t, script.c.Open())
 	})
 }
 

@@ -21,26 +21,26 @@ func (s *scriptedTender) placements() (list purchaseapi.CasePlacements) {
 }
 
 func TestNoticesArePublicPlacedAndCancelled(t *testing.T) {
-	playTender(t, func(s *scriptedTender) {
-		s.filing = sim.Object{"contact": sim.Object{"name": "示例-周六", "phone": "010-5550123", "address": "梧桐路 1 号"}}
+	playTender(t, func(script *scriptedTender) {
+		script.filing = sim.Object{"contact": sim.Object{"name": "示例-周六", "phone": "010-5550123", "address": "梧桐路 1 号"}}
 		seen := map[string]string{}
-		s.answers = func(stage string) *sim.Actor {
-			seen[stage] = s.public("") + s.public("/cg/"+s.c.Number)
+		script.answers = func(stage string) *sim.Actor {
+			seen[stage] = script.public("") + script.public("/cg/"+script.c.Number)
 			return nil
 		}
-		require.Equal(t, http.StatusNotFound, s.w.Stranger("公众").Get("//gys/cg/XW-CG-2026-999").Status)
-		s.open(sim.Object{"place": "301 室"})
-		s.answers = nil
+		require.Equal(t, http.StatusNotFound, script.w.Stranger("公众").Get("//gys/cg/XW-CG-2026-999").Status)
+		script.open(sim.Object{"place": "301 室"})
+		script.answers = nil
 		require.Contains(t, seen["general"], "<h2>采购意向</h2>")
 		require.Contains(t, seen["general"], "010-5550123")
 		require.NotContains(t, seen["funding"], "<h2>采购意向</h2>")
 		require.NotContains(t, seen["funding"], "2,600,000", "the budget is public with the intention")
-		require.NotContains(t, s.public(""), "<h2>采购意向</h2>", "it has run")
+		require.NotContains(t, script.public(""), "<h2>采购意向</h2>", "it has run")
 
-		path, notices := "/cases/"+s.c.Number+"/placements", s.placements().Notices
-		start, today := notices[2], s.w.Today()
+		path, notices := "/cases/"+script.c.Number+"/placements", script.placements().Notices
+		start, today := notices[2], script.w.Today()
 		require.Equal(t, []bool{false, true, true}, []bool{notices[0].Required, notices[1].Required, start.Required})
-		require.Regexp(t, "(?s)一、项目基本情况\n项目编号："+s.c.Number+".* ＿+/gys/cg/"+s.c.Number+".*地点：301 室", start.Copy)
+		require.Regexp(t, "(?s)一、项目基本情况\n项目编号："+script.c.Number+".* ＿+/gys/cg/"+script.c.Number+".*地点：301 室", start.Copy)
 		entry := func(where, why string, days int) sim.Object {
 			return sim.Object{
 				"notice": start.ID,
@@ -50,34 +50,34 @@ func TestNoticesArePublicPlacedAndCancelled(t *testing.T) {
 				"why":    why,
 			}
 		}
-		require.Equal(t, http.StatusForbidden, s.w.Auditor.Post(path, entry("第 1 号", "", 0)).Status)
-		s.refused(s.clerk().Post(path, entry("第 1 号", "", 1)), "placement.day")
-		s.refused(s.clerk().Post(path, entry("第 1 号", "", -31)), "placement.day") // the day before the notice
-		s.refused(s.clerk().Post(path, entry(" ", "", 0)), "placement.incomplete")
-		s.refused(s.clerk().Post(path, sim.Object{"notice": "other", "retract": true}), "placement.notice")
+		require.Equal(t, http.StatusForbidden, script.w.Auditor.Post(path, entry("第 1 号", "", 0)).Status)
+		script.refused(script.clerk().Post(path, entry("第 1 号", "", 1)), "placement.day")
+		script.refused(script.clerk().Post(path, entry("第 1 号", "", -31)), "placement.day") // the day before the notice
+		script.refused(script.clerk().Post(path, entry(" ", "", 0)), "placement.incomplete")
+		script.refused(script.clerk().Post(path, sim.Object{"notice": "other", "retract": true}), "placement.notice")
 		for range 2 {
-			s.clerk().Post(path, entry("javascript:alert(1)", "", -3)).Must()
+			script.clerk().Post(path, entry("javascript:alert(1)", "", -3)).Must()
 		}
-		placed := s.placements().Notices[2]
+		placed := script.placements().Notices[2]
 		require.Len(t, placed.History, 1)
 		require.True(t, placed.Short)
-		require.NotContains(t, s.public("/cg/"+s.c.Number), `rel="noopener`)
-		s.w.Observe()
-		last := s.c.Events[len(s.c.Events)-1]
+		require.NotContains(t, script.public("/cg/"+script.c.Number), `rel="noopener`)
+		script.w.Observe()
+		last := script.c.Events[len(script.c.Events)-1]
 		require.Equal(t, procedure.NoticePlaced, last.Type)
 		require.Contains(t, last.Note, "期限不足")
-		require.Equal(t, s.clerk().Name, last.Actor.Name)
+		require.Equal(t, script.clerk().Name, last.Actor.Name)
 
-		s.clerk().Post("/cases/"+s.c.Number+"/actions", sim.Object{"action": "withdraw", "opinion": "预算被收回"}).Must()
-		s.w.Observe()
-		require.Contains(t, s.public(""), "终止公告")
-		require.NotContains(t, sim.RequireWords(t, s.page(0), "预算被收回。"), "任务取消")
-		require.Contains(t, s.c.Case.Result, "在公告以后撤销")
-		s.refused(s.clerk().Post(path, entry("https://ccgp.example/1", "", -30)), "placement.why")
-		s.clerk().Post(path, entry("https://ccgp.example/1", "写错了", -30)).Must() // also after the end
-		require.Empty(t, s.placements().Notices[2].Late)
-		require.Contains(t, s.public("/cg/"+s.c.Number), `href="https://ccgp.example/1"`)
-		archive := string(s.clerk().Get("/cases/" + s.c.Number + "/archive").Must().Body)
+		script.clerk().Post("/cases/"+script.c.Number+"/actions", sim.Object{"action": "withdraw", "opinion": "预算被收回"}).Must()
+		script.w.Observe()
+		require.Contains(t, script.public(""), "终止公告")
+		require.NotContains(t, sim.RequireWords(t, script.page(0), "预算被收回。"), "任务取消")
+		require.Contains(t, script.c.Case.Result, "在公告以后撤销")
+		script.refused(script.clerk().Post(path, entry("https://ccgp.example/1", "", -30)), "placement.why")
+		script.clerk().Post(path, entry("https://ccgp.example/1", "写错了", -30)).Must() // also after the end
+		require.Empty(t, script.placements().Notices[2].Late)
+		require.Contains(t, script.public("/cg/"+script.c.Number), `href="https://ccgp.example/1"`)
+		archive := string(script.clerk().Get("/cases/" + script.c.Number + "/archive").Must().Body)
 		require.Contains(t, archive, "https://ccgp.example/1")
 		require.Contains(t, archive, "没有登记在指定媒体的发布情况")
 	})

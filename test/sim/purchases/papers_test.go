@@ -88,27 +88,27 @@ func (s *scriptedTender) exported(redacted bool) (index, texts string) {
 }
 
 func TestPurchasePapers_FollowTheRecord(t *testing.T) {
-	playTender(t, func(s *scriptedTender) {
-		s.open(sim.Object{"weight": 15, "deduction": 10, "open_at": "09:30"})
-		published := s.paper(s.c, "solicitation", "&id=1-1", "招标文件", "价格 | 15", "扣除 10%", "09:30", "视为串通", "合同草案")
+	playTender(t, func(script *scriptedTender) {
+		script.open(sim.Object{"weight": 15, "deduction": 10, "open_at": "09:30"})
+		published := script.paper(script.c, "solicitation", "&id=1-1", "招标文件", "价格 | 15", "扣除 10%", "09:30", "视为串通", "合同草案")
 		require.NotContains(t, published, "草稿")
-		visitor, issued := s.w.Stranger("visitor"), "//gys/cg/"+s.c.Number+"/ws/purchase."
+		visitor, issued := script.w.Stranger("visitor"), "//gys/cg/"+script.c.Number+"/ws/purchase."
 		require.Equal(t, published, documenttest.TextOf(t, visitor.Get(issued+"solicitation/1-1").Must().Body))
-		require.Contains(t, s.page(0), "/ws/purchase.solicitation/1-1")
+		require.Contains(t, script.page(0), "/ws/purchase.solicitation/1-1")
 
-		opening := s.paper(s.c, "opening", "", "共 3 家", "2,480,000.00", "2,560,000.00")
-		s.paper(s.c, "score_sheet", "", "草稿", "示例-邻里家政")
+		opening := script.paper(script.c, "opening", "", "共 3 家", "2,480,000.00", "2,560,000.00")
+		script.paper(script.c, "score_sheet", "", "草稿", "示例-邻里家政")
 		report := scriptedReport(func(sim.Object, []sim.Object) {})
-		s.draft("report", "report", report, "评标报告", "第 1 名：示例-安康养老（52110108MJ01234562），报价 2,390,000.00 元", "评五 | 采购人代表")
-		require.NotContains(t, s.paper(s.c, "report", ""), "评五", "a draft stores nothing")
-		s.answer(s.c, "report", "submit", report).Must()
-		require.NotContains(t, s.paper(s.c, "report", "", "第 3 名：示例-邻里家政"), "草稿")
-		s.paper(s.c, "score_summary", "", "91.00")
+		script.draft("report", "report", report, "评标报告", "第 1 名：示例-安康养老（52110108MJ01234562），报价 2,390,000.00 元", "评五 | 采购人代表")
+		require.NotContains(t, script.paper(script.c, "report", ""), "评五", "a draft stores nothing")
+		script.answer(script.c, "report", "submit", report).Must()
+		require.NotContains(t, script.paper(script.c, "report", "", "第 3 名：示例-邻里家政"), "草稿")
+		script.paper(script.c, "score_summary", "", "91.00")
 
-		s.answer(s.c, "decide", "agree", nil).Must()
-		s.paper(s.c, "award_letter", "", "草稿")
-		counsel := s.w.Actor(s.street, procedure.StreetCounsel)
-		counsel.Get("/documents/purchase.solicitation/docx?case=" + s.c.Number).Must()
+		script.answer(script.c, "decide", "agree", nil).Must()
+		script.paper(script.c, "award_letter", "", "草稿")
+		counsel := script.w.Actor(script.street, procedure.StreetCounsel)
+		counsel.Get("/documents/purchase.solicitation/docx?case=" + script.c.Number).Must()
 		for kind, code := range map[string]string{
 			"opening":       "private",
 			"score_sheet":   "private",
@@ -116,74 +116,74 @@ func TestPurchasePapers_FollowTheRecord(t *testing.T) {
 			"report":        "private",
 			"award_letter":  "not_yet",
 		} {
-			s.refused(counsel.Get("/documents/purchase."+kind+"/docx?case="+s.c.Number), "document."+code)
+			script.refused(counsel.Get("/documents/purchase."+kind+"/docx?case="+script.c.Number), "document."+code)
 		}
-		s.refused(counsel.Post("/cases/"+s.c.Number+"/document-drafts", sim.Object{
+		script.refused(counsel.Post("/cases/"+script.c.Number+"/document-drafts", sim.Object{
 			"kind":  "purchase.award_letter",
 			"stage": "result",
 		}), "document.not_yet")
-		require.Equal(t, http.StatusNotFound, s.firms[1].Get(issued+"award_letter/1-1").Status)
+		require.Equal(t, http.StatusNotFound, script.firms[1].Get(issued+"award_letter/1-1").Status)
 
-		s.answer(s.c, "result", "publish", nil).Must()
-		s.paper(s.c, "award_letter", "", "中标通知书", "人民币贰佰叁拾玖万元整", s.task(s.c, "signed").Day[:4]+"年")
-		s.firms[1].Get(issued + "award_letter/1-1").Must()
-		require.Equal(t, http.StatusNotFound, s.firms[0].Get(issued+"award_letter/1-1").Status, "its namesake has lost")
-		s.answer(s.c, "signed", "declined", nil).Must()
-		s.award(s.c)
-		s.paper(s.c, "award_letter", "&id=1-1", "已作废：供应商没有签订合同", "2,390,000.00")
-		require.NotContains(t, s.paper(s.c, "award_letter", "&id=1-2", "2,480,000.00"), "作废")
+		script.answer(script.c, "result", "publish", nil).Must()
+		script.paper(script.c, "award_letter", "", "中标通知书", "人民币贰佰叁拾玖万元整", script.task(script.c, "signed").Day[:4]+"年")
+		script.firms[1].Get(issued + "award_letter/1-1").Must()
+		require.Equal(t, http.StatusNotFound, script.firms[0].Get(issued+"award_letter/1-1").Status, "its namesake has lost")
+		script.answer(script.c, "signed", "declined", nil).Must()
+		script.award(script.c)
+		script.paper(script.c, "award_letter", "&id=1-1", "已作废：供应商没有签订合同", "2,390,000.00")
+		require.NotContains(t, script.paper(script.c, "award_letter", "&id=1-2", "2,480,000.00"), "作废")
 
-		letter, challenge := s.challenge("业绩分算错了。")
-		s.clerk().Post("/cases/"+s.c.Number+"/letters/"+letter.ID, sim.Object{}).Must()
-		s.answer(challenge, "answer", "object", nil).Must()
-		s.paper(challenge, "challenge_reply", "", "业绩分算错了。", "意见见附件。", "质疑不成立。", "15 个工作日内", "财政局书面投诉")
+		letter, challenge := script.challenge("业绩分算错了。")
+		script.clerk().Post("/cases/"+script.c.Number+"/letters/"+letter.ID, sim.Object{}).Must()
+		script.answer(challenge, "answer", "object", nil).Must()
+		script.paper(challenge, "challenge_reply", "", "业绩分算错了。", "意见见附件。", "质疑不成立。", "15 个工作日内", "财政局书面投诉")
 		reply := "/gys/cg/" + challenge.Number + "/ws/purchase.challenge_reply/reply"
-		require.Contains(t, s.page(0), reply)
-		s.firms[0].Get("/" + reply).Must()
-		require.Equal(t, http.StatusNotFound, s.firms[1].Get("/"+reply).Status)
+		require.Contains(t, script.page(0), reply)
+		script.firms[0].Get("/" + reply).Must()
+		require.Equal(t, http.StatusNotFound, script.firms[1].Get("/"+reply).Status)
 
-		s.task(s.c, "signed")
-		from := s.w.Today().AddDays(1)
+		script.task(script.c, "signed")
+		from := script.w.Today().AddDays(1)
 		signing := sim.Object{
-			"signed_on":   s.w.Today().String(),
+			"signed_on":   script.w.Today().String(),
 			"from":        from.String(),
 			"contract_no": "HT-7",
-			"parts":       []sim.Object{{"day": s.c.Form()["until"], "price": 248_000_000}},
+			"parts":       []sim.Object{{"day": script.c.Form()["until"], "price": 248_000_000}},
 		}
-		s.draft("contract", "signed", signing, "HT-7", "91350100M000100Y43", "第 1 期", "贰佰肆拾捌万元整")
-		s.answer(s.c, "signed", "submit", signing).Must()
-		require.NotContains(t, s.paper(s.c, "contract", "", "HT-7"), "草稿")
+		script.draft("contract", "signed", signing, "HT-7", "91350100M000100Y43", "第 1 期", "贰佰肆拾捌万元整")
+		script.answer(script.c, "signed", "submit", signing).Must()
+		require.NotContains(t, script.paper(script.c, "contract", "", "HT-7"), "草稿")
 		require.Equal(t, http.StatusNotFound, visitor.Get(issued+"contract/1-2").Status)
-		s.answer(s.c, "contract_notice", "publish", nil).Must()
+		script.answer(script.c, "contract_notice", "publish", nil).Must()
 		visitor.Get(issued + "contract/1-2").Must()
-		require.Equal(t, opening, s.paper(s.c, "opening", ""))
-		require.Equal(t, published, s.paper(s.c, "solicitation", ""), "the term has moved since")
+		require.Equal(t, opening, script.paper(script.c, "opening", ""))
+		require.Equal(t, published, script.paper(script.c, "solicitation", ""), "the term has moved since")
 
 		var book struct{ ID string }
-		s.registerContract(sim.Object{"number": "HT-7", "pay_within": 30}).Into(&book)
-		s.paper(s.c, "acceptance", "", "草稿", "□合格")
-		s.w.Advance(from.AddDays(1).Start().Add(9 * time.Hour))
-		s.clerk().Post("/contracts/"+book.ID+"/entries", sim.Object{
+		script.registerContract(sim.Object{"number": "HT-7", "pay_within": 30}).Into(&book)
+		script.paper(script.c, "acceptance", "", "草稿", "□合格")
+		script.w.Advance(from.AddDays(1).Start().Add(9 * time.Hour))
+		script.clerk().Post("/contracts/"+book.ID+"/entries", sim.Object{
 			"acceptance": sim.Object{
 				"milestone": 1,
-				"day":       s.w.Today().String(),
+				"day":       script.w.Today().String(),
 				"asked":     20,
 				"satisfied": 18,
 				"opinion":   "送餐常常晚到",
 				"items":     []sim.Object{{"item": 1, "verdict": "reduced", "fen": 200_000_000, "why": "少了助浴"}},
 			},
 		}).Must()
-		s.paper(s.c, "acceptance", "", "减价接收 | 2,000,000.00 | 少了助浴", "送餐常常晚到")
-		s.clerk().Post("/contracts/"+book.ID+"/entries", sim.Object{"undo": sim.Object{"seq": 2, "why": "登记错了"}}).Must()
-		s.paper(s.c, "acceptance", "&id="+book.ID+"-2", "已作废")
+		script.paper(script.c, "acceptance", "", "减价接收 | 2,000,000.00 | 少了助浴", "送餐常常晚到")
+		script.clerk().Post("/contracts/"+book.ID+"/entries", sim.Object{"undo": sim.Object{"seq": 2, "why": "登记错了"}}).Must()
+		script.paper(script.c, "acceptance", "&id="+book.ID+"-2", "已作废")
 
 		secrets := []string{
 			"密封的报价：2,390,000.00 元", "业绩分算错了。", "每日送餐。", "第 1 次采购第 1 份：示例-", "采购预算：2,600,000.00 元", "年度资金：",
 		}
-		index, texts := s.exported(false)
+		index, texts := script.exported(false)
 		sim.RequireWords(t, index, "合同 HT-7 的台账", "质疑答复函.docx", "评标报告.docx", "招标文件.docx")
 		sim.RequireWords(t, texts, secrets...)
-		index, texts = s.exported(true)
+		index, texts = script.exported(true)
 		require.NotContains(t, index, "安康养老的报价")
 		for _, secret := range secrets {
 			require.NotContains(t, texts, secret)

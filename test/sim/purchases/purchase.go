@@ -56,68 +56,68 @@ func (f purchaseForm) scored() bool { return f.Channel == "tender" || f.Channel 
 // negotiated tells whether suppliers name a final price after the opening.
 func (f purchaseForm) negotiated() bool { return f.Channel != "tender" && f.Channel != "below_limit" }
 
-func filePurchase(w *sim.World) {
-	street := sim.Pick(w, w.Streets).Code
-	for range sim.Pick(w, []int{0, 0, 1, 2}) {
-		contractWithoutCase(w, street)
+func filePurchase(world *sim.World) {
+	street := sim.Pick(world, world.Streets).Code
+	for range sim.Pick(world, []int{0, 0, 1, 2}) {
+		contractWithoutCase(world, street)
 	}
-	channel := sim.Pick(w, []string{
+	channel := sim.Pick(world, []string{
 		"tender", "tender", "talks", "talks", "negotiation", "sole_source", "below_limit", "below_limit",
 	})
-	if w.ChanceOnTape(12) {
+	if world.ChanceOnTape(12) {
 		channel = "sole_source"
 	}
-	budget := int64(w.Between(310, 1900)) * 1000_00
-	start := sim.AddWorkingDays(w.Today().AddDays(w.Between(40, 50)), 1)
-	from := start.AddDays(w.Between(45, 90))
+	budget := int64(world.Between(310, 1900)) * 1000_00
+	start := sim.AddWorkingDays(world.Today().AddDays(world.Between(40, 50)), 1)
+	from := start.AddDays(world.Between(45, 90))
 	form := sim.Object{
-		"title":       fmt.Sprintf("第 %d 项社区服务", len(w.Cases)+1),
+		"title":       fmt.Sprintf("第 %d 项社区服务", len(world.Cases)+1),
 		"nature":      "service",
-		"communities": w.SomeCommunities(street),
+		"communities": world.SomeCommunities(street),
 		"need":        "每周上门两次，按月回访",
 		"from":        from.String(),
-		"until":       from.AddDays(w.Between(60, 360)).String(),
+		"until":       from.AddDays(world.Between(60, 360)).String(),
 		"budget_line": "社区服务经费",
 		"channel":     channel,
 		"start":       start.String(),
 	}
 	switch {
 	case channel == "below_limit":
-		budget = int64(w.Between(3, 290)) * 1000_00
+		budget = int64(world.Between(3, 290)) * 1000_00
 	case channel == "tender":
 		budget += tenderThreshold
-	case w.Chance(10) || w.ChanceOnTape(40):
+	case world.Chance(10) || world.ChanceOnTape(40):
 		budget, form["approval"] = budget+tenderThreshold, "江财采〔2026〕3号"
 	}
 	form["budget"] = budget
-	if w.Chance(70) && !w.ChanceOnTape(25) { // only version 1 has the acceptance typed into the form
-		form["version"] = 2 + w.Today().Day%2
+	if world.Chance(70) && !world.ChanceOnTape(25) { // only version 1 has the acceptance typed into the form
+		form["version"] = 2 + world.Today().Day%2
 	}
-	if channel != "below_limit" && (w.Chance(10) || w.ChanceOnTape(30)) {
-		form["intent_on"] = w.Today().AddDays(-w.Between(0, 60)).String()
+	if channel != "below_limit" && (world.Chance(10) || world.ChanceOnTape(30)) {
+		form["intent_on"] = world.Today().AddDays(-world.Between(0, 60)).String()
 	}
 	if channel != "below_limit" && channel != "sole_source" {
-		reserve(w, form, budget)
-		if w.Chance(40) || w.ChanceOnTape(30) {
+		reserve(world, form, budget)
+		if world.Chance(40) || world.ChanceOnTape(30) {
 			form["deposit"] = budget / 100
 		}
 	}
-	if channel != "below_limit" && (w.Chance(25) || w.ChanceOnTape(15)) {
-		drawMandate(w, form, street)
+	if channel != "below_limit" && (world.Chance(25) || world.ChanceOnTape(15)) {
+		drawMandate(world, form, street)
 	}
-	w.FillOptional(form, sim.Object{"urgent": false})
-	if w.Chance(10) {
+	world.FillOptional(form, sim.Object{"urgent": false})
+	if world.Chance(10) {
 		form["urgent"] = true
 	}
-	w.FillOptional(form, sim.Object{"contact": sampleContact})
-	divideOrRenew(w, form)
-	setCeilings(w, form)
-	items := slices.Concat([]string{usualItem(w)}, sim.Shuffled(w, purchaseItems))
+	world.FillOptional(form, sim.Object{"contact": sampleContact})
+	divideOrRenew(world, form)
+	setCeilings(world, form)
+	items := slices.Concat([]string{usualItem(world)}, sim.Shuffled(world, purchaseItems))
 	for i, item := range items { // an item that the street has bought this year may need another method
 		form["item"] = item
-		c, r := w.File(w.Actor(street, procedure.StreetOffice), "purchase", form)
+		c, r := world.File(world.Actor(street, procedure.StreetOffice), "purchase", form)
 		if c != nil {
-			checkSplit(w, c.Number, bought{street, item, channel, from.Year, budget})
+			checkSplit(world, c.Number, bought{street, item, channel, from.Year, budget})
 			return
 		}
 		if i == len(items)-1 {
@@ -208,84 +208,84 @@ func drivePurchase(c *sim.Case) sim.Driver {
 	}
 }
 
-func (p *purchaseRun) answer(t *sim.Turn) {
-	w := p.W
-	switch t.Task.Stage {
+func (p *purchaseRun) answer(turn *sim.Turn) {
+	world := p.W
+	switch turn.Task.Stage {
 	case "need":
-		t.Form["survey"], t.Form["asked"], t.Form["heard"] = w.Today().String(), sim.SupplierNames[:3], "采纳了增加回访的意见"
-		postponeTerm(p.Case, t, sim.LaterDay(w.Today(), dayIn(t, "start")).AddDays(45))
-		tenderIfSplit(t)
-		p.settleScoring(t)
+		turn.Form["survey"], turn.Form["asked"], turn.Form["heard"] = world.Today().String(), sim.SupplierNames[:3], "采纳了增加回访的意见"
+		postponeTerm(p.Case, turn, sim.LaterDay(world.Today(), dayIn(turn, "start")).AddDays(45))
+		tenderIfSplit(turn)
+		p.settleScoring(turn)
 	case "start":
-		p.invite(t)
+		p.invite(turn)
 	case "change":
-		t.Skip = !w.Upset(6) && (t.Form["change"] != nil || !w.ChanceOnTape(20))
-		t.Form["change"] = "回访改为每两周一次。"
-		if t.Doubtful = w.Upset(25); !t.Doubtful { // a late change must postpone the closing
-			t.Form["open"] = sim.AddWorkingDays(sim.LaterDay(dayIn(t, "open"), w.Today().AddDays(21)), 1).String()
+		turn.Skip = !world.Upset(6) && (turn.Form["change"] != nil || !world.ChanceOnTape(20))
+		turn.Form["change"] = "回访改为每两周一次。"
+		if turn.Doubtful = world.Upset(25); !turn.Doubtful { // a late change must postpone the closing
+			turn.Form["open"] = sim.AddWorkingDays(sim.LaterDay(dayIn(turn, "open"), world.Today().AddDays(21)), 1).String()
 		}
 	case "argument":
-		vary(t, w, 50)
+		vary(turn, world, 50)
 	case "open":
-		if t.Skip = p.countsFirst(); !t.Skip {
-			p.open(t)
+		if turn.Skip = p.countsFirst(); !turn.Skip {
+			p.open(turn)
 		}
 	case "count":
-		p.count(t)
+		p.count(turn)
 	case "final_prices":
-		p.callFinals(t)
+		p.callFinals(turn)
 	case "report":
-		if t.Skip = p.awaitsFinals(t); !t.Skip {
-			p.evaluate(t)
+		if turn.Skip = p.awaitsFinals(turn); !turn.Skip {
+			p.evaluate(turn)
 		}
 	case "again":
-		p.restart(t)
-		tenderIfSplit(t)
-		p.settleScoring(t)
+		p.restart(turn)
+		tenderIfSplit(turn)
+		p.settleScoring(turn)
 	case "signed":
-		p.sign(t)
+		p.sign(turn)
 	case "accepted":
 		p.book.accept(p.form.Parts[p.paidParts].Day)
-		if p.book.hasClosed(t) {
+		if p.book.hasClosed(turn) {
 			return
 		}
-		takeProposed(t, "checked")
-		if w.Upset(8) {
-			t.Form["checked"], t.Doubtful = []sim.Object{{"item": "全部服务", "passed": true}}, true
+		takeProposed(turn, "checked")
+		if world.Upset(8) {
+			turn.Form["checked"], turn.Doubtful = []sim.Object{{"item": "全部服务", "passed": true}}, true
 		}
 	case "payment", "final_account":
 		p.book.settle()
-		if p.book.hasClosed(t) {
+		if p.book.hasClosed(turn) {
 			return
 		}
 	case "termination":
-		t.Skip, t.Answer = false, procedure.Abandon
+		turn.Skip, turn.Answer = false, procedure.Abandon
 		if p.book != nil && p.book.terminated {
-			t.Answer = procedure.Submit
+			turn.Answer = procedure.Submit
 			if p.form.Version >= 2 {
-				t.Answer = procedure.Publish
+				turn.Answer = procedure.Publish
 			}
 		}
-		if w.Tape != nil {
-			takeProposed(t, "terminated_on")
+		if world.Tape != nil {
+			takeProposed(turn, "terminated_on")
 		}
 	case "correction":
-		p.book.answerCorrection(t)
+		p.book.answerCorrection(turn)
 	case "contract_change":
-		p.announceChange(t)
+		p.announceChange(turn)
 	case "archive":
 		p.book.close()
 	}
-	if slices.Contains([]string{"need", "start", "again"}, t.Task.Stage) {
-		dropAgent(t)
+	if slices.Contains([]string{"need", "start", "again"}, turn.Task.Stage) {
+		dropAgent(turn)
 	}
-	p.fillOptional(t)
-	if t.Task.Stage == "change" && p.form.Version >= 2 { // the need is changed by a correction
-		t.Form["change_was"], t.Form["change"] = "响应文件一式两份。", "响应文件一式三份。"
+	p.fillOptional(turn)
+	if turn.Task.Stage == "change" && p.form.Version >= 2 { // the need is changed by a correction
+		turn.Form["change_was"], turn.Form["change"] = "响应文件一式两份。", "响应文件一式三份。"
 	}
-	p.chooseTerms(t)
-	p.detours.take(t)
-	p.answerContinued(t)
+	p.chooseTerms(turn)
+	p.detours.take(turn)
+	p.answerContinued(turn)
 }
 
 // demandedFields returns values for what the notice of a stage must state in version 2.

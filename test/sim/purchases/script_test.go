@@ -293,86 +293,86 @@ func (s *scriptedTender) challenge(points string) (purchaseapi.SupplierLetter, *
 }
 
 func TestTenderFromTheNoticeToTheContract(t *testing.T) {
-	playTender(t, func(s *scriptedTender) {
-		s.open(sim.Object{"weight": 15, "deduction": 10})
-		require.Contains(t, s.page(0), "价格 15 分")
-		require.Subset(t, s.settledAt("report"), []string{"weight", "deduction", "criteria"})
-		s.refused(s.answer(s.c, "report", "submit", scriptedReport(func(_ sim.Object, o []sim.Object) {
+	playTender(t, func(script *scriptedTender) {
+		script.open(sim.Object{"weight": 15, "deduction": 10})
+		require.Contains(t, script.page(0), "价格 15 分")
+		require.Subset(t, script.settledAt("report"), []string{"weight", "deduction", "criteria"})
+		script.refused(script.answer(script.c, "report", "submit", scriptedReport(func(_ sim.Object, o []sim.Object) {
 			o[1]["price"] = 230_000_000
 		})), "purchase.price")
-		s.refused(s.answer(s.c, "report", "submit", scriptedReport(func(r sim.Object, _ []sim.Object) {
+		script.refused(script.answer(script.c, "report", "submit", scriptedReport(func(r sim.Object, _ []sim.Object) {
 			r["weight"] = 20
 		})), "purchase.scoring_fixed")
-		s.answer(s.c, "report", "submit", scriptedReport(func(sim.Object, []sim.Object) {})).Must()
-		require.Contains(t, s.c.Form()["ranking"], "1. 示例-安康养老（52110108MJ01234562） 2,390,000.00 元",
+		script.answer(script.c, "report", "submit", scriptedReport(func(sim.Object, []sim.Object) {})).Must()
+		require.Contains(t, script.c.Form()["ranking"], "1. 示例-安康养老（52110108MJ01234562） 2,390,000.00 元",
 			"the report was sent without it")
-		head := s.w.Actor(s.street, procedure.StreetHead)
-		for _, path := range []string{"/tasks", "/tasks/" + s.task(s.c, "decide").ID, "/cases/" + s.c.Number} {
+		head := script.w.Actor(script.street, procedure.StreetHead)
+		for _, path := range []string{"/tasks", "/tasks/" + script.task(script.c, "decide").ID, "/cases/" + script.c.Number} {
 			require.Contains(t, string(head.Get(path).Must().Body),
 				"第 1 名候选供应商：示例-安康养老（52110108MJ01234562），报价 2,390,000.00 元", path)
 		}
-		require.NotContains(t, string(s.w.Auditor.Get("/cases/"+s.c.Number).Must().Body), "第 1 名候选供应商：")
-		s.answer(s.c, "decide", "agree", nil).Must()
-		_, early := s.challenge("评分有误。")
-		s.answer(early, early.OpenTasks()[0].Stage, "refuse", nil).Must()
-		require.Contains(t, s.page(0), "可以在法定期限内再提出")
-		require.Contains(t, string(s.clerk().Get("/cases/"+s.c.Number+"/archive").Must().Body), early.Number)
-		s.answer(s.c, "result", "publish", nil).Must()
+		require.NotContains(t, string(script.w.Auditor.Get("/cases/"+script.c.Number).Must().Body), "第 1 名候选供应商：")
+		script.answer(script.c, "decide", "agree", nil).Must()
+		_, early := script.challenge("评分有误。")
+		script.answer(early, early.OpenTasks()[0].Stage, "refuse", nil).Must()
+		require.Contains(t, script.page(0), "可以在法定期限内再提出")
+		require.Contains(t, string(script.clerk().Get("/cases/"+script.c.Number+"/archive").Must().Body), early.Number)
+		script.answer(script.c, "result", "publish", nil).Must()
 
-		lastDay := sim.AddWorkingDays(s.w.Today(), 8)
-		s.w.Advance(lastDay.End().Add(-time.Hour))
-		letter, timely := s.challenge("评分有误。")
-		s.w.Advance(lastDay.End().Add(10 * time.Hour))
-		require.False(t, s.c.At("signed"), "nobody has pressed anything")
-		s.clerk().Post("/cases/"+s.c.Number+"/letters/"+letter.ID, sim.Object{"holds": false}).Must()
-		s.w.Observe()
+		lastDay := sim.AddWorkingDays(script.w.Today(), 8)
+		script.w.Advance(lastDay.End().Add(-time.Hour))
+		letter, timely := script.challenge("评分有误。")
+		script.w.Advance(lastDay.End().Add(10 * time.Hour))
+		require.False(t, script.c.At("signed"), "nobody has pressed anything")
+		script.clerk().Post("/cases/"+script.c.Number+"/letters/"+letter.ID, sim.Object{"holds": false}).Must()
+		script.w.Observe()
 		require.True(t, timely.At("answer"))
-		require.False(t, s.c.At("signed"))
-		s.refused(s.answer(timely, "answer", "compensate", nil), "remedy.ruling")
-		s.answer(timely, "answer", "object", nil).Must()
-		answered := s.w.Today()
+		require.False(t, script.c.At("signed"))
+		script.refused(script.answer(timely, "answer", "compensate", nil), "remedy.ruling")
+		script.answer(timely, "answer", "object", nil).Must()
+		answered := script.w.Today()
 
-		s.w.Advance(answered.AddDays(2).Start().Add(9 * time.Hour))
-		letter, late := s.challenge("评分有误。")
+		script.w.Advance(answered.AddDays(2).Start().Add(9 * time.Hour))
+		letter, late := script.challenge("评分有误。")
 		require.NotEqual(t, timely.Number, late.Number, "the same words after the answer are a new letter")
 		require.Len(t, letter.Notes, 1)
-		s.refused(s.clerk().Post("/cases/"+s.c.Number+"/letters/"+letter.ID, sim.Object{}), "remedy.late")
-		require.Contains(t, string(s.clerk().Get("/tasks/"+s.task(s.c, "signed").ID).Must().Body),
+		script.refused(script.clerk().Post("/cases/"+script.c.Number+"/letters/"+letter.ID, sim.Object{}), "remedy.late")
+		require.Contains(t, string(script.clerk().Get("/tasks/"+script.task(script.c, "signed").ID).Must().Body),
 			"（52110108MJ01234562），报价 2,390,000.00 元")
 		signing := sim.Object{
 			"signed_on": answered.String(),
-			"parts":     []sim.Object{{"day": s.c.Form()["until"], "price": 239_000_000}},
+			"parts":     []sim.Object{{"day": script.c.Form()["until"], "price": 239_000_000}},
 		}
-		s.refused(s.answer(s.c, "signed", "submit", signing), "purchase.term_early")
+		script.refused(script.answer(script.c, "signed", "submit", signing), "purchase.term_early")
 		signing["from"] = answered.AddDays(20).String()
-		s.answer(s.c, "signed", "submit", signing).Must() // a late letter holds nothing
-		s.answer(late, "dismissal", "refuse", nil).Must()
-		require.Contains(t, s.page(0), "答复：意见见附件。")
-		require.NotContains(t, s.page(1), "意见见附件。")
+		script.answer(script.c, "signed", "submit", signing).Must() // a late letter holds nothing
+		script.answer(late, "dismissal", "refuse", nil).Must()
+		require.Contains(t, script.page(0), "答复：意见见附件。")
+		require.NotContains(t, script.page(1), "意见见附件。")
 
-		s.answer(s.c, "contract_notice", "publish", nil).Must()
-		sim.RequireWords(t, s.page(1), "供应商（乙方）：示例-安康养老\n统一社会信用代码：52110108MJ01234562", "合同金额：2,390,000.00 元",
+		script.answer(script.c, "contract_notice", "publish", nil).Must()
+		sim.RequireWords(t, script.page(1), "供应商（乙方）：示例-安康养老\n统一社会信用代码：52110108MJ01234562", "合同金额：2,390,000.00 元",
 			"合同签订日期："+answered.Long())
 
 		var papers any
-		s.clerk().Get("/cases/" + s.c.Number + "/documents").Into(&papers)
+		script.clerk().Get("/cases/" + script.c.Number + "/documents").Into(&papers)
 		require.Contains(t, fmt.Sprint(papers), "登记合同以后")
-		entries := entriesOf(s.registerContract(sim.Object{"number": "HT-1", "pay_within": 30}))
-		s.clerk().Post(entries, sim.Object{
+		entries := entriesOf(script.registerContract(sim.Object{"number": "HT-1", "pay_within": 30}))
+		script.clerk().Post(entries, sim.Object{
 			"termination": sim.Object{"ground": "refusal", "day": answered.String(), "why": "来函停业"},
 		}).Must()
-		s.w.Observe()
-		require.True(t, s.c.At("termination"), "the entry in the book opens it")
-		s.clerk().Get("/cases/" + s.c.Number + "/documents").Into(&papers)
+		script.w.Observe()
+		require.True(t, script.c.At("termination"), "the entry in the book opens it")
+		script.clerk().Get("/cases/" + script.c.Number + "/documents").Into(&papers)
 		require.NotContains(t, fmt.Sprint(papers), "登记合同以后", "no certificate is awaited")
-		s.refused(s.answer(s.c, "termination", "submit", sim.Object{"terminated_on": s.w.Today().String()}),
+		script.refused(script.answer(script.c, "termination", "submit", sim.Object{"terminated_on": script.w.Today().String()}),
 			"purchase.terminated_on")
-		s.answer(s.c, "termination", "submit", sim.Object{}).Must()
-		require.Equal(t, answered.String(), s.c.Form()["terminated_on"])
-		s.answer(s.c, "contract_filing", "submit", nil).Must()
-		s.answer(s.c, "termination_notice", "publish", nil).Must()
-		require.Contains(t, s.page(1), "的合同 HT-1 于"+answered.Long()+"解除",
+		script.answer(script.c, "termination", "submit", sim.Object{}).Must()
+		require.Equal(t, answered.String(), script.c.Form()["terminated_on"])
+		script.answer(script.c, "contract_filing", "submit", nil).Must()
+		script.answer(script.c, "termination_notice", "publish", nil).Must()
+		require.Contains(t, script.page(1), "的合同 HT-1 于"+answered.Long()+"解除",
 			"the clerk's opinion does not replace the facts")
-		require.NotContains(t, sim.RequireWords(t, s.page(1), "与贵单位的合同已经解除"), "贵单位成交")
+		require.NotContains(t, sim.RequireWords(t, script.page(1), "与贵单位的合同已经解除"), "贵单位成交")
 	})
 }

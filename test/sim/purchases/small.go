@@ -236,9 +236,9 @@ func (p *smallRun) findSupplier() *sim.Supplier {
 }
 
 // perform keeps the contract's book until nothing is left to do in it.
-func (p *smallRun) perform(t *sim.Turn) {
+func (p *smallRun) perform(turn *sim.Turn) {
 	w, f := p.W, p.current()
-	if p.book == nil && t.Answer == "redo" {
+	if p.book == nil && turn.Answer == "redo" {
 		return
 	}
 	if p.book == nil {
@@ -280,13 +280,13 @@ func (p *smallRun) perform(t *sim.Turn) {
 	default:
 		p.Idle = 0 // the task has no timer, and waiting for the delivery is no dead end
 	}
-	t.Skip = l.open() && !w.Upset(20)
+	turn.Skip = l.open() && !w.Upset(20)
 	if !l.open() {
 		l.close()
 	}
-	l.hasClosed(t)
-	t.Answer = procedure.Paid
+	l.hasClosed(turn)
+	turn.Answer = procedure.Paid
 	if l.terminated != w.Upset(10) {
-		t.Answer = "ended"
+		turn.Answer = "ended"
 	}
 }

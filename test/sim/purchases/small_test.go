@@ -178,17 +178,17 @@ func TestSmallPurchase_NobodyApprovesHisOwn(t *testing.T) {
 }
 
 func TestSmallPurchase_ContractAndVouchers(t *testing.T) {
-	playSmall(t, func(s scriptedSmall) {
-		w := s.w
+	playSmall(t, func(script scriptedSmall) {
+		w := script.w
 		petty := func(item string) *sim.Case {
-			c := s.file(100, sim.Object{"item": item})
-			s.answer(c, "approval", "agree", nil).Must()
-			s.accept(c, 100).Must()
+			c := script.file(100, sim.Object{"item": item})
+			script.answer(c, "approval", "agree", nil).Must()
+			script.accept(c, 100).Must()
 			return c
 		}
-		s.pay(petty("办公用品"), "P-1").Must()
+		script.pay(petty("办公用品"), "P-1").Must()
 
-		provider, community := w.Suppliers()[0], w.CommunitiesOf(s.street)[0].Code
+		provider, community := w.Suppliers()[0], w.CommunitiesOf(script.street)[0].Code
 		large := sim.Object{
 			"supplier":    provider.Name,
 			"quotes":      otherQuotes(41_000, 42_000),
@@ -196,26 +196,26 @@ func TestSmallPurchase_ContractAndVouchers(t *testing.T) {
 			"from":        w.Today().AddDays(-1).String(),
 			"until":       w.Today().AddDays(30).String(),
 		}
-		s.refuses("small.early", 40_000, large)
+		script.refuses("small.early", 40_000, large)
 		large["from"] = w.Today().String()
-		c := s.file(40_000, large)
-		s.answer(c, "approval", "agree", nil).Must()
-		s.answer(c, "meeting", "agree", nil).Must()
-		s.task(c, "signing")
-		require.Regexp(t, "40,000.00 元（人民币肆万元整）.*签订日期：＿", s.paper(c, "small.contract"))
+		c := script.file(40_000, large)
+		script.answer(c, "approval", "agree", nil).Must()
+		script.answer(c, "meeting", "agree", nil).Must()
+		script.task(c, "signing")
+		require.Regexp(t, "40,000.00 元（人民币肆万元整）.*签订日期：＿", script.paper(c, "small.contract"))
 		today := w.Today()
-		s.refused(s.answer(c, "signing", "submit", sim.Object{"signed_on": today.AddDays(-1).String()}), "small.day")
-		s.refused(s.answer(c, "signing", "submit", sim.Object{"signed_on": today.String()}), "small.early")
-		s.answer(c, "signing", "submit", sim.Object{
+		script.refused(script.answer(c, "signing", "submit", sim.Object{"signed_on": today.AddDays(-1).String()}), "small.day")
+		script.refused(script.answer(c, "signing", "submit", sim.Object{"signed_on": today.String()}), "small.early")
+		script.answer(c, "signing", "submit", sim.Object{
 			"signed_on": today.String(),
 			"from":      today.String(),
 			"until":     today.String(),
 		}).Must()
-		s.refused(s.answer(c, "performance", "paid", nil), "purchase.unregistered")
+		script.refused(script.answer(c, "performance", "paid", nil), "purchase.unregistered")
 
 		l := &ledger{
 			w:           w,
-			unit:        s.street,
+			unit:        script.street,
 			number:      c.Number,
 			channel:     "below_limit",
 			provider:    provider,
@@ -228,45 +228,45 @@ func TestSmallPurchase_ContractAndVouchers(t *testing.T) {
 		}
 		l.accept(today)
 		entry := func(kind string, e sim.Object) *sim.Response {
-			return s.clerk().Post("/contracts/"+l.view.ID+"/entries", sim.Object{kind: e})
+			return script.clerk().Post("/contracts/"+l.view.ID+"/entries", sim.Object{kind: e})
 		}
 		more := sim.Object{"name": "追加", "due": today.String(), "items": []sim.Object{{"name": "追加", "fen": 100_00}}}
-		s.refused(entry("supplement", sim.Object{
+		script.refused(entry("supplement", sim.Object{
 			"number":    "B-1",
 			"signed":    today.String(),
 			"why":       "人数增加",
 			"milestone": more,
 		}), "contract.purchase")
-		s.refused(entry("payment", sim.Object{
+		script.refused(entry("payment", sim.Object{
 			"milestone": 1,
 			"fen":       100,
 			"day":       today.String(),
 			"voucher":   "p-1",
 		}), "contract.twice")
 		l.pay(1, 100, today, "P-2", false)
-		s.refused(s.answer(c, "performance", "paid", nil), "purchase.unsettled")
+		script.refused(script.answer(c, "performance", "paid", nil), "purchase.unsettled")
 		l.close()
-		s.refused(s.answer(c, "performance", "redo", nil), "small.registered")
-		s.refused(s.answer(c, "performance", "ended", nil), "purchase.unterminated")
-		s.answer(c, "performance", "paid", nil).Must()
+		script.refused(script.answer(c, "performance", "redo", nil), "small.registered")
+		script.refused(script.answer(c, "performance", "ended", nil), "purchase.unterminated")
+		script.answer(c, "performance", "paid", nil).Must()
 		require.Equal(t, procedure.Completed, c.Case.State)
 
-		require.Contains(t, s.paper(c, "small.contract"),
+		require.Contains(t, script.paper(c, "small.contract"),
 			fmt.Sprintf("签订日期：%d年%d月%d日", today.Year, today.Month, today.Day))
-		require.Regexp(t, "合同编号："+l.view.Terms.Number+`.*验收合格以后 \d+ 日内`, s.paper(c, "small.contract"))
-		require.Regexp(t, "验收书.*"+provider.Name+".*合格", s.paper(c, "purchase.acceptance"))
+		require.Regexp(t, "合同编号："+l.view.Terms.Number+`.*验收合格以后 \d+ 日内`, script.paper(c, "small.contract"))
+		require.Regexp(t, "验收书.*"+provider.Name+".*合格", script.paper(c, "purchase.acceptance"))
 
 		other := petty("印刷")
-		s.refused(s.pay(other, "Ｐ－１"), "small.voucher_twice")
-		s.refused(s.pay(other, "p-2 "), "small.voucher_twice")
-		s.pay(other, "P-1 第2笔").Must()
+		script.refused(script.pay(other, "Ｐ－１"), "small.voucher_twice")
+		script.refused(script.pay(other, "p-2 "), "small.voucher_twice")
+		script.pay(other, "P-1 第2笔").Must()
 	})
 }
 
 func TestSmallPurchase_CountsWithPurchasesAndContracts(t *testing.T) {
-	playSmall(t, func(s scriptedSmall) {
-		w, today := s.w, s.w.Today()
-		communities := []string{w.CommunitiesOf(s.street)[0].Code}
+	playSmall(t, func(script scriptedSmall) {
+		world, today := script.w, script.w.Today()
+		communities := []string{world.CommunitiesOf(script.street)[0].Code}
 		purchase := func(item string, yuan int64) sim.Object {
 			return sampleform.Override(sampleform.Purchase(today, communities...), sim.Object{
 				"item":    item,
@@ -279,8 +279,8 @@ func TestSmallPurchase_CountsWithPurchasesAndContracts(t *testing.T) {
 		}
 		register := func(item string, yuan int64) *sim.Response {
 			l := &ledger{
-				w:        w,
-				provider: w.Suppliers()[0],
+				w:        world,
+				provider: world.Suppliers()[0],
 				channel:  "below_limit",
 				price:    yuan * 100,
 				budget:   yuan * 100,
@@ -288,7 +288,7 @@ func TestSmallPurchase_CountsWithPurchasesAndContracts(t *testing.T) {
 				from:     today,
 				until:    today,
 			}
-			return s.clerk().Post("/contracts", l.complete(sim.Object{
+			return script.clerk().Post("/contracts", l.complete(sim.Object{
 				"title":       "服务",
 				"item":        item,
 				"communities": communities,
@@ -314,28 +314,28 @@ func TestSmallPurchase_CountsWithPurchasesAndContracts(t *testing.T) {
 			}))
 		}
 
-		advice := s.referral("purchase", sim.Object{"budget": 3000_00})
+		advice := script.referral("purchase", sim.Object{"budget": 3000_00})
 		require.Equal(t, procedure.Warn, advice.Level)
 		require.Equal(t, procedure.Alternative{
 			Kind:  "small-purchase",
 			Label: "改办小额采购",
 			Form:  sim.Object{"amount": float64(3000_00)},
 		}, *advice.Instead)
-		require.Nil(t, s.referral("purchase", sim.Object{"budget": 300_000_00}).Instead)
-		require.Equal(t, procedure.Kind("purchase"), s.referral("small-purchase", s.form(300_000, nil)).Instead.Kind)
+		require.Nil(t, script.referral("purchase", sim.Object{"budget": 300_000_00}).Instead)
+		require.Equal(t, procedure.Kind("purchase"), script.referral("small-purchase", script.form(300_000, nil)).Instead.Kind)
 
-		s.file(3000, nil)
-		_, r := w.File(s.clerk(), "purchase", purchase("活动服务", 297_000))
-		s.refused(r, "rules.purchase_split")
-		s.refused(register("活动服务", 297_000), "rules.purchase_split")
+		script.file(3000, nil)
+		_, r := world.File(script.clerk(), "purchase", purchase("活动服务", 297_000))
+		script.refused(r, "rules.purchase_split")
+		script.refused(register("活动服务", 297_000), "rules.purchase_split")
 		register("活动服务", 296_000).Must()
-		s.refuses("small.limit", 1000, nil)
+		script.refuses("small.limit", 1000, nil)
 
-		_, r = w.File(s.clerk(), "purchase", purchase("养老服务", 299_000))
+		_, r = world.File(script.clerk(), "purchase", purchase("养老服务", 299_000))
 		r.Must()
-		s.refuses("small.limit", 1000, sim.Object{"item": "养老服务"})
+		script.refuses("small.limit", 1000, sim.Object{"item": "养老服务"})
 		require.Contains(t,
-			s.file(999, sim.Object{"item": "养老服务", "until": today.String(), "why_few": "金额很小。"}).Form()["assessment"],
+			script.file(999, sim.Object{"item": "养老服务", "until": today.String(), "why_few": "金额很小。"}).Form()["assessment"],
 			"属于第三档",
 		)
 	})

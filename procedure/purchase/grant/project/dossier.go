@@ -14,13 +14,13 @@ import (
 // uploaded one is omitted.
 func (i intake) Dossier(
 	ctx context.Context, number string, unsent purchasing.Unsent,
-) (d purchasing.Dossier, err error) {
+) (dossier purchasing.Dossier, err error) {
 	r, err := i.readRecord(ctx, number)
 	if err != nil || r == nil {
-		return d, err
+		return dossier, err
 	}
 	s := r.State
-	d.Channel, d.Figures = rules.Grant, s.Pinned.Figures
+	dossier.Channel, dossier.Figures = rules.Grant, s.Pinned.Figures
 	var c purchasing.Contract
 	var f Form
 	switch {
@@ -31,17 +31,17 @@ func (i intake) Dossier(
 		c.Act = purchasing.Act{At: s.Signing.At, Stage: Agreement.Name}
 		f, err = r.FormAt(*s.Signing)
 	default:
-		return d, nil
+		return dossier, nil
 	}
 	if err != nil {
-		return d, err
+		return dossier, err
 	}
 	if s.Stopped != nil {
 		c.TerminatedOn = calendar.DateOf(s.Stopped.At)
 	}
 	call, err := grant.Read(ctx, i, f.Call)
 	if err != nil || call == nil {
-		return d, err
+		return dossier, err
 	}
 	p, _ := call.ProposalAt(f.Place)
 	c.Round = 1
@@ -68,6 +68,6 @@ func (i intake) Dossier(
 	if !c.Draft {
 		c.SignedOn = cmp.Or(f.SignedOn, calendar.DateOf(c.At))
 	}
-	d.Contracts = append(d.Contracts, c)
-	return d, nil
+	dossier.Contracts = append(dossier.Contracts, c)
+	return dossier, nil
 }

@@ -66,7 +66,7 @@ func helping(t *testing.T) Form {
 // TestCheck: each row spoils one thing of a project that passes, and is told so.
 func TestCheck(t *testing.T) {
 	t.Parallel()
-	for _, c := range []struct {
+	for _, test := range []struct {
 		stage string
 		spoil func(*Form, *Context)
 		says  string // empty: it still passes
@@ -141,16 +141,16 @@ func TestCheck(t *testing.T) {
 		},
 	} {
 		f, context, said := helping(t), contextOf(t), []string{}
-		c.spoil(&f, &context)
-		for _, found := range Check(f, c.stage, context).Findings {
+		test.spoil(&f, &context)
+		for _, found := range Check(f, test.stage, context).Findings {
 			if found.Level == procedure.Block {
 				said = append(said, found.Message)
 			}
 		}
-		if c.says == "" {
+		if test.says == "" {
 			require.Empty(t, said)
 		} else {
-			require.Contains(t, strings.Join(said, "；"), c.says)
+			require.Contains(t, strings.Join(said, "；"), test.says)
 		}
 	}
 }
@@ -207,14 +207,14 @@ func (s shelf) Filed(context.Context, string) (*procedure.Filed, error) {
 // TestSettles: a step that stands on the book is taken once the book has it, and then says what it has.
 func TestSettles(t *testing.T) {
 	t.Parallel()
-	f := helping(t)
+	form := helping(t)
 	judged := func(at int64, passed bool) func(*purchasing.ContractBook) {
 		return func(b *purchasing.ContractBook) {
 			b.Milestones[2].Unjudged, b.Milestones[2].Judged = false, time.Unix(at, 0)
 			b.Milestones[2].Items = []purchasing.AcceptedItem{{Name: "互助活动", Passed: passed}}
 		}
 	}
-	for name, c := range map[string]struct {
+	for name, test := range map[string]struct {
 		stage  string
 		change func(*purchasing.ContractBook)
 		lacks  string // its code; empty: the step can be taken
@@ -293,7 +293,7 @@ func TestSettles(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			s := shelf{
-				form: f,
+				form: form,
 				events: []procedure.Event{
 					procedure.NewEvent(procedure.StageLeft, time.Unix(2, 0), procedure.SystemEngine, "", procedure.Left{
 						Stage:  Acceptance.Name,
@@ -301,28 +301,28 @@ func TestSettles(t *testing.T) {
 					}),
 				},
 			}
-			if c.change != nil {
+			if test.change != nil {
 				s.book = &purchasing.ContractBook{
 					Milestones: []purchasing.BookedMilestone{
-						{Name: "首期款", Due: f.From, Advance: true, Payments: []string{"首期已付。"}},
-						{Name: "中期款", Due: f.Mid, Unjudged: true},
-						{Name: "尾款", Due: f.Until, Unjudged: true},
+						{Name: "首期款", Due: form.From, Advance: true, Payments: []string{"首期已付。"}},
+						{Name: "中期款", Due: form.Mid, Unjudged: true},
+						{Name: "尾款", Due: form.Until, Unjudged: true},
 					},
 				}
-				c.change(s.book)
+				test.change(s.book)
 			}
-			found, err := Hooks(s).Settles(t.Context(), "XW-XM-2026-001", c.stage)
+			found, err := Hooks(s).Settles(t.Context(), "XW-XM-2026-001", test.stage)
 			require.NoError(t, err)
-			if c.change == nil {
+			if test.change == nil {
 				require.Nil(t, found)
 				return
 			}
-			require.Equal(t, c.says, found.Says)
-			if c.lacks == "" {
+			require.Equal(t, test.says, found.Says)
+			if test.lacks == "" {
 				require.Nil(t, found.Lacks)
 				return
 			}
-			require.Equal(t, c.lacks, found.Lacks.Code)
+			require.Equal(t, test.lacks, found.Lacks.Code)
 		})
 	}
 	found, err := Hooks(shelf{}).Settles(t.Context(), "XW-XM-2026-001", First.Name)

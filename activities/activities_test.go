@@ -32,11 +32,13 @@ func TestRecordTellsOfAGap(t *testing.T) {
 		}
 		return missing, err
 	}
+
 	missing, err := run(record.CodeGap, true)
 	require.NoError(t, err)
 	require.True(t, missing)
 	_, err = run("record.conflict", true)
 	require.ErrorContains(t, err, "不能记录")
+
 	_, err = run(record.CodeGap, false)
 	require.ErrorContains(t, err, "不能记录")
 	_, err = run(record.CodeGap)

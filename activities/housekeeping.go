@@ -76,8 +76,10 @@ func (r *Housekeeping) resendCommand(ctx context.Context, c record.Command, s *S
 	if err := r.Commands.TouchCommand(ctx, c.ID); err != nil {
 		return err
 	}
+
 	one, cancel := context.WithTimeout(ctx, 10*time.Second)
 	defer cancel()
+
 	_, err := r.Engine.Send(one, c)
 	var refusal *procedure.Error
 	switch {
@@ -92,6 +94,7 @@ func (r *Housekeeping) resendCommand(ctx context.Context, c record.Command, s *S
 		}
 		return r.Commands.SettleCommand(ctx, c.ID, end)
 	}
+
 	s.Unknown++
 	return nil
 }

@@ -47,6 +47,7 @@ func TestRelayKeepsTheOpinion(t *testing.T) {
 		Command: procedure.Command{ID: "c1", Case: "XW-ZR-2026-014", Action: procedure.ActAnswer},
 		Opinion: "经费未落实",
 	}
+
 	silent, start := written, written
 	silent.ID, silent.Opinion = "c2", "  "
 	start.ID, start.Action = "c3", procedure.ActStart
@@ -60,6 +61,7 @@ func TestRelayKeepsTheOpinion(t *testing.T) {
 			ends:    map[string]record.CommandEnd{},
 			refusal: procedure.Errorf(kind, "task.closed", "这件待办已经办结。"),
 		}
+
 		h := Housekeeping{Commands: r, Engine: r, Opinions: r, Now: time.Now}
 		swept, err := h.RelayCommands(t.Context())
 		require.NoError(t, err)
@@ -67,6 +69,7 @@ func TestRelayKeepsTheOpinion(t *testing.T) {
 		require.Len(t, r.kept, want, kind)
 		require.Equal(t, record.Refused(r.refusal.(*procedure.Error)), r.ends["c2"], "nothing was written")
 		require.Equal(t, r.ends["c2"], r.ends["c3"], "an application has a draft of its own")
+
 		if want == 0 {
 			require.Equal(t, r.ends["c2"], r.ends["c1"])
 			continue

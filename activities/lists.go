@@ -66,10 +66,12 @@ func (a *Activities) FindItems(ctx context.Context, r ItemRequest) ([]procedure.
 	if err != nil {
 		return nil, err
 	}
+
 	list, err := a.Lists.List(ctx, owner, "")
 	if err != nil {
 		return nil, err
 	}
+
 	var out []procedure.ListItem
 	for _, item := range list.Items {
 		if item.Case == r.Case && (!r.Conditional || item.Conditions != "") {
@@ -80,5 +82,6 @@ func (a *Activities) FindItems(ctx context.Context, r ItemRequest) ([]procedure.
 			out = append(out, item)
 		}
 	}
+
 	return out, nil
 }

@@ -208,10 +208,12 @@ func (p *Notifier) send(ctx context.Context, list []notify.Delivery) []error {
 	if why := p.whyUnsendable(list[0]); why != "" {
 		return slices.Repeat([]error{&retry.PermanentError{Reason: why}}, len(list))
 	}
+
 	channel := list[0].Channel
 	if channel == notify.Webhook || channel == notify.Mail {
 		sort.SliceStable(list, func(i, j int) bool { return list[i].Kind.Urgent() && !list[j].Kind.Urgent() })
 	}
+
 	parcels := slicex.Map(list, p.newParcel)
 	sender := p.senderOf(list[0])
 	switch channel {
@@ -221,6 +223,7 @@ func (p *Notifier) send(ctx context.Context, list []notify.Delivery) []error {
 		limit := rateLimit{title: "邮件服务器", address: "smtp", perMinute: p.MailsPerMinute}
 		return limit.send(ctx, p.Outbox, sender, parcels, p.Now())
 	}
+
 	return sender.Send(ctx, parcels)
 }
 

@@ -13,6 +13,7 @@ func TestSendingEndsWhenTheWorkerBeginsToStop(t *testing.T) {
 	t.Parallel()
 	env, stop := new(testsuite.WorkflowTestSuite).NewTestActivityEnvironment(), make(chan struct{})
 	env.SetWorkerStopChannel(stop)
+
 	env.RegisterActivityWithOptions(func(ctx context.Context) error {
 		sending, cancel := untilWorkerStops(ctx)
 		defer cancel()
@@ -23,6 +24,7 @@ func TestSendingEndsWhenTheWorkerBeginsToStop(t *testing.T) {
 		<-sending.Done()
 		return ctx.Err() // the activity itself goes on
 	}, activity.RegisterOptions{Name: "send"})
+
 	_, err := env.ExecuteActivity("send")
 	require.NoError(t, err)
 }

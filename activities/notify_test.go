@@ -89,12 +89,14 @@ func (b *bag) Send(ctx context.Context, parcels []notify.Parcel) []error {
 		}
 		return errs
 	}
+
 	b.mu.Lock()
 	defer b.mu.Unlock()
 	b.sent = append(b.sent, parcels...)
 	for i := range errs {
 		errs[i] = b.fail
 	}
+
 	return errs
 }
 
@@ -142,6 +144,7 @@ func TestTextsToResidents(t *testing.T) {
 		one.Claim, one.Choice.Phone = "claim", phone
 		d.waiting = append(d.waiting, one)
 	}
+
 	gone, sms := d.waiting[0].ID, &bag{}
 	posted, err := notifier(d, map[notify.Channel]notify.Sender{notify.SMS: sms}).SendDeliveries(t.Context())
 	require.NoError(t, err)
@@ -179,9 +182,11 @@ func TestStations(t *testing.T) {
 			delivery("d", "li", notify.SMS, notify.Choice{}),
 		},
 	}
+
 	robots, mail := &bag{stuck: "https://stuck"}, &bag{}
 	ctx, cancel := context.WithCancel(t.Context())
 	done := make(chan Posted, 1)
+
 	go func() {
 		posted, _ := notifier(d, map[notify.Channel]notify.Sender{notify.Webhook: robots, notify.Mail: mail}).
 			SendDeliveries(ctx)
@@ -192,6 +197,7 @@ func TestStations(t *testing.T) {
 		defer d.mu.Unlock()
 		return len(d.results) == 3
 	}, time.Minute, time.Millisecond, "the others are sent and written down while one hangs")
+
 	cancel() // the program stops
 	require.Equal(t, Posted{Sent: 2, Again: 1, Failed: 1}, <-done)
 	require.Equal(t, notify.Queued, d.results["a"].State, "written down even then")
@@ -227,6 +233,7 @@ func TestRobotPace(t *testing.T) {
 	for i := range 60 {
 		d.waiting = append(d.waiting, delivery(fmt.Sprintf("held%02d", i), "li", notify.Webhook, slow))
 	}
+
 	red := delivery("red", "li", notify.Webhook, slow)
 	red.Kind = notify.Red
 	d.waiting = append(d.waiting, red)
@@ -234,6 +241,7 @@ func TestRobotPace(t *testing.T) {
 		d.waiting = append(d.waiting, delivery(fmt.Sprint("plain", i), "wang", notify.Webhook,
 			notify.Choice{URL: "https://own", Form: notify.Plain}))
 	}
+
 	robots := &bag{}
 	posted, err := notifier(d, map[notify.Channel]notify.Sender{notify.Webhook: robots}).SendDeliveries(t.Context())
 	require.NoError(t, err)
@@ -244,6 +252,7 @@ func TestRobotPace(t *testing.T) {
 	}, posted, "nobody else waits for this robot")
 	require.Equal(t, notify.Sent, d.results["red"].State)
 	require.Equal(t, notify.Sent, d.results["held16"].State)
+
 	for id, minutes := range map[string]time.Duration{"held17": 1, "held34": 1, "held35": 2, "held59": 3} {
 		r := d.results[id]
 		require.Equal(t, notify.Queued, r.State, id)
@@ -251,6 +260,7 @@ func TestRobotPace(t *testing.T) {
 		require.Zero(t, r.Attempts, "it was not tried")
 		require.Contains(t, r.Reason, "每分钟至多收 18 条")
 	}
+
 	require.Equal(t, map[string]string{"https://dingtalk": "", "https://own": ""}, d.said)
 }
 
@@ -260,12 +270,14 @@ func TestRobotRefuses(t *testing.T) {
 	d := &drawer{results: map[string]notify.Result{}}
 	choice := notify.Choice{URL: "https://dingtalk", Form: notify.DingTalk}
 	d.waiting = []notify.Delivery{delivery("a", "li", notify.Webhook, choice)}
+
 	_, err := notifier(d, map[notify.Channel]notify.Sender{
 		notify.Webhook: &bag{fail: &retry.PermanentError{Reason: "关键词不符"}},
 	}).SendDeliveries(t.Context())
 	require.NoError(t, err)
 	require.Equal(t, "关键词不符", d.said["https://dingtalk"])
 	require.Equal(t, notify.Failed, d.results["a"].State)
+
 	d.waiting = []notify.Delivery{delivery("b", "li", notify.Webhook, choice)}
 	_, err = notifier(d, map[notify.Channel]notify.Sender{notify.Webhook: &bag{fail: errors.New("没有回答")}}).
 		SendDeliveries(t.Context())

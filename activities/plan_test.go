@@ -201,6 +201,7 @@ func TestSpread(t *testing.T) {
 				nominal[i].At = calendar.DateOf(nominal[i].At).Start().Add(morning)
 			}
 		}
+
 		got := Ladder(cal, d, 5, true, number, from)
 		require.Len(t, got, len(nominal))
 		for i, a := range got {
@@ -211,6 +212,7 @@ func TestSpread(t *testing.T) {
 				require.Equal(t, nominal[i].At, a.At)
 			}
 		}
+
 		require.Equal(t, got, Ladder(cal, d, 5, true, number, from), "a case keeps its moment")
 		moments[got[1].At]++
 	}

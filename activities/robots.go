@@ -48,6 +48,7 @@ func (p rateLimit) send(
 	if p.perMinute == 0 || p.address == "" {
 		return sender.Send(ctx, parcels)
 	}
+
 	granted, free, err := robots.ReserveRobot(ctx, p.address, len(parcels), p.perMinute, now)
 	if err != nil {
 		return slices.Repeat([]error{errors.New("数据库没有回答，没有发出")}, len(parcels))
@@ -56,12 +57,14 @@ func (p rateLimit) send(
 	if granted > 0 {
 		errs = sender.Send(ctx, parcels[:granted])
 	}
+
 	for i := range parcels[granted:] {
 		errs = append(errs, &retry.Postponed{
 			Reason: fmt.Sprintf("%s每分钟至多收 %d 条，按次序发出", p.title, p.perMinute),
 			Until:  free.Add(time.Duration(i/p.perMinute) * time.Minute),
 		})
 	}
+
 	return errs
 }
 

@@ -118,7 +118,8 @@ func (a *App) start(ctx context.Context, cfg config.Config, parts Parts) error {
 	if err != nil {
 		return err
 	}
-	if err := keyring.Check(ctx, cfg.Keys(), store, false); err != nil { // before the fingerprint of either key is stored
+	// before the fingerprint of either key is stored
+	if err := keyring.Check(ctx, cfg.Keys(), store, false); err != nil {
 		return err
 	}
 	a.startJobs(jobs.Job{
@@ -280,6 +281,7 @@ func (a *App) openStore(ctx context.Context, cfg config.Config) (*stores.Store, 
 		Catalog:   a.kinds.all(),
 		KeepAudit: cfg.AuditRetention(),
 	})
+
 	_, worded := errors.AsType[*procedure.Error](err)
 	if err != nil && !worded && strings.HasPrefix(cfg.DatabaseURL, "postgres") {
 		return nil, fmt.Errorf("数据库：%w", doctor.ExplainAddress(cfg, err, "GONGZHI_DATABASE_URL", cfg.DatabaseURL))
@@ -287,6 +289,7 @@ func (a *App) openStore(ctx context.Context, cfg config.Config) (*stores.Store, 
 	if err != nil {
 		return nil, err
 	}
+
 	a.Store, a.kinds.store = s, s.Reader()
 	a.onClose("database", func(context.Context) error { return s.Close() })
 	return s, errors.Join(s.AddReleasedYears(ctx), s.ReloadPublished(ctx), s.IndexForms(ctx), s.UpgradeRegisters(ctx),
@@ -299,6 +302,7 @@ func (a *App) serveAPI(cfg config.Config, api *server.Server) error {
 	if err != nil {
 		return err
 	}
+
 	a.Addr = listener.Addr().String()
 	srv := &http.Server{
 		Handler:           api.Handler(),
@@ -307,6 +311,7 @@ func (a *App) serveAPI(cfg config.Config, api *server.Server) error {
 		MaxHeaderBytes:    64 << 10,
 		ErrorLog:          slog.NewLogLogger(a.log.Handler(), slog.LevelWarn),
 	}
+
 	a.onClose("http", srv.Shutdown)
 	a.onClose("live streams", func(context.Context) error { api.Close(); return nil })
 	go func() {

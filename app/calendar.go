@@ -18,10 +18,12 @@ func signalCalendarChange(ctx context.Context, s *stores.Store, tell signalFunc)
 	if err != nil {
 		return err
 	}
+
 	running, err := s.RunningDeadlines(ctx, record.Scope{{Everything: true}})
 	if err != nil {
 		return err
 	}
+
 	var numbers []string
 	for _, d := range running {
 		// the list is grouped by case
@@ -34,5 +36,6 @@ func signalCalendarChange(ctx context.Context, s *stores.Store, tell signalFunc)
 			numbers = append(numbers, d.Case)
 		}
 	}
+
 	return tell(ctx, numbers, procedure.CalendarSignal, procedure.CalendarNews{Version: cal.Version()})
 }

@@ -63,12 +63,14 @@ func (k *clock) loadOrCreateDemoClock(ctx context.Context, start time.Time, spee
 	if !known {
 		return k.saveAndSignal(ctx, procedure.Clock{Since: time.Now(), At: start, Speed: speed})
 	}
+
 	if old.Speed == speed {
 		k.mu.Lock()
 		k.mapping = old
 		k.mu.Unlock()
 		return nil
 	}
+
 	now := time.Now()
 	return k.saveAndSignal(ctx, procedure.Clock{Since: now, At: old.Case(now), Speed: speed})
 }
@@ -111,9 +113,11 @@ func (k *clock) saveAndSignal(ctx context.Context, next procedure.Clock) error {
 	if err := k.store.SaveSetting(ctx, config.DemoClockSetting, string(text)); err != nil {
 		return err
 	}
+
 	k.mu.Lock()
 	k.mapping = next
 	k.mu.Unlock()
+
 	open, err := record.ReadAll(func(after string) (record.Page[record.Case], error) {
 		return k.store.Cases(ctx, record.Scope{{Everything: true}}, record.CaseFilter{
 			Open:  new(true),
@@ -125,6 +129,7 @@ func (k *clock) saveAndSignal(ctx context.Context, next procedure.Clock) error {
 	if err != nil {
 		return err
 	}
+
 	numbers := slicex.Map(open, func(c record.Case) string { return c.Number })
 	return k.signal(ctx, numbers, procedure.ClockSignal, next)
 }

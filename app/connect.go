@@ -37,6 +37,7 @@ func (a *App) connect(ctx context.Context, cfg config.Config) (client.Client, *e
 	if err := binding.RequireNamespace(ctx, cases, cfg.TemporalNamespace); err != nil {
 		return nil, nil, err
 	}
+
 	data, _, err := codec.Converters(cfg.PayloadKey)
 	if err != nil {
 		return nil, nil, err
@@ -47,6 +48,7 @@ func (a *App) connect(ctx context.Context, cfg config.Config) (client.Client, *e
 	if err != nil {
 		return nil, nil, err
 	}
+
 	if bound { // every key that has written since has left its fingerprint
 		sample = func(context.Context) (*commonpb.Payload, error) { return nil, nil }
 	}

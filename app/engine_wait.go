@@ -23,6 +23,7 @@ const (
 func (a *App) waitForEngine(ctx context.Context, step func() error) (err error) {
 	waiting, cancel := context.WithTimeout(ctx, engineWaitLimit)
 	defer cancel()
+
 	jobs.Poll(waiting, engineRetryEvery, func() bool {
 		err = step()
 		if !isEngineTimeout(err) {
@@ -37,6 +38,7 @@ func (a *App) waitForEngine(ctx context.Context, step func() error) (err error) 
 		a.log.WarnContext(ctx, "waiting for the engine, which has not answered in time", "error", err)
 		return false
 	})
+
 	if isEngineTimeout(err) {
 		return fmt.Errorf("流程引擎一直没有回答：%w", err)
 	}

@@ -33,12 +33,14 @@ func (c *services) addFeatures(list []feature) error {
 		m.Topic.Kinds = catalog.Topic(f.name)
 		c.features = append(c.features, m)
 	}
+
 	c.missing = map[procedure.Kind]bool{}
 	for kind, name := range catalog.Features() {
 		if c.feature(name).Name == "" {
 			c.missing[kind] = true
 		}
 	}
+
 	// Open cases of a missing feature wait for its return: without its checks, an answer could be unlawful.
 	waiting := cases.Extension{
 		Serves:   func(p procedure.Procedure) bool { return c.missing[p.Kind] },
@@ -74,6 +76,7 @@ func (a *App) startModules(ctx context.Context, c *services, list []feature) err
 	if err := c.assemble(list); err != nil {
 		return err
 	}
+
 	ring, err := keyring.OpenRing(ctx, c.cfg.Keys(), c.store)
 	if err != nil {
 		return err
@@ -81,9 +84,11 @@ func (a *App) startModules(ctx context.Context, c *services, list []feature) err
 	if err := c.store.EncryptWithRing(ctx, ring); err != nil {
 		return err
 	}
+
 	if err := c.store.WipePlainText(ctx); err != nil { // the disk may be full: the next start tries again
 		a.log.WarnContext(ctx, "people on former rolls can still be read in the files of the database", "error", err)
 	}
+
 	for _, m := range c.modules {
 		if m.Close != nil {
 			a.onClose(m.Name, func(context.Context) error { m.Close(); return nil })
@@ -94,6 +99,7 @@ func (a *App) startModules(ctx context.Context, c *services, list []feature) err
 			}
 		}
 	}
+
 	return nil
 }
 

@@ -76,6 +76,7 @@ func (f forecaster) loadCase(
 			return stored.Command, err
 		},
 	}
+
 	c.Suppose = f.kinds.intakes(nil)[filing.Kind].Suppose
 	if filing.Definition != "" {
 		p, err := f.store.Published(ctx, filing.Kind, filing.Version)
@@ -87,12 +88,14 @@ func (f forecaster) loadCase(
 		c.Filing.Text = p.Text
 		c.Suppose = p.Definition.Suppose
 	}
+
 	if c.Calendar, err = f.store.Calendar(ctx, ""); err != nil {
 		return c, err
 	}
 	if c.Events, err = f.store.Events(ctx, filing.Case, 0, 0); err != nil {
 		return c, err
 	}
+
 	// the case was migrated
 	if version := procedure.CaseVersion(filing.Version, c.Events...); version != filing.Version {
 		p, err := f.store.Published(ctx, filing.Kind, version)
@@ -101,6 +104,7 @@ func (f forecaster) loadCase(
 		}
 		c.Procedure, c.Suppose = p.Procedure, p.Definition.Suppose
 	}
+
 	poll, err := pollstore.NewReader(f.store.Reader).Poll(ctx, filing.Case)
 	if _, noPoll := errors.AsType[*procedure.Error](err); err != nil && !noPoll {
 		return c, err
@@ -109,6 +113,7 @@ func (f forecaster) loadCase(
 	if poll.Result != nil {
 		c.Tally = new(poll.PublicResult().Tally())
 	}
+
 	return c, nil
 }
 

@@ -15,6 +15,7 @@ func describeFounding(secret, addr, base, publicURL string) string {
 	if secret == "" {
 		return ""
 	}
+
 	host, port, _ := net.SplitHostPort(addr)
 	if net.ParseIP(host).IsUnspecified() {
 		host = "127.0.0.1"
@@ -26,6 +27,7 @@ func describeFounding(secret, addr, base, publicURL string) string {
 		return text + "从别的电脑，经过代理打开：\n  " + strings.TrimRight(publicURL, "/") + foundingPath + secret +
 			"\n"
 	}
+
 	return text + "这台机器上没有浏览器的，先在自己的电脑上执行 ssh -L " + port + ":" + local +
 		" 这台机器，再用 127.0.0.1 打开。\n"
 }

@@ -62,6 +62,7 @@ func NewInProcess(
 			err = errors.Join(err, a.Close())
 		}
 	}()
+
 	s, err := a.openStore(ctx, cfg)
 	if err != nil {
 		return nil, err
@@ -76,6 +77,7 @@ func NewInProcess(
 	if err := a.addServerDeps(ctx, built); err != nil {
 		return nil, err
 	}
+
 	built.sweeper, built.vitals = engine.NewSweeper(c, "", ""), vitals{
 		store:  s,
 		clock:  k,
@@ -83,17 +85,20 @@ func NewInProcess(
 		sweeps: m.Inspector,
 		writes: &a.writes,
 	}
+
 	built.cheapHashes = true
 	list := slices.DeleteFunc(slices.Clone(features), func(f feature) bool { return slices.Contains(without, f.name) })
 	if err := a.startModules(ctx, built, list); err != nil {
 		return nil, err
 	}
+
 	api, err := a.newAPIServer(built)
 	if err != nil {
 		return nil, err
 	}
 	a.onClose("live streams", func(context.Context) error { api.Close(); return nil })
 	acts := append(a.caseActivities(built), built.housekeepingActivities(eng), built.batchActivities())
+
 	return &InProcess{
 		App:        a,
 		Handler:    api.Handler(),

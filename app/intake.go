@@ -121,10 +121,12 @@ func (r *intakeReader) Filed(ctx context.Context, number string) (*procedure.Fil
 	if err != nil {
 		return nil, err
 	}
+
 	unit, err := r.Unit(ctx, c.Unit) // its district may have changed since the filing
 	if err != nil {
 		return nil, err
 	}
+
 	f := &procedure.Filed{
 		Number:   c.Number,
 		Kind:     c.Kind,
@@ -136,6 +138,7 @@ func (r *intakeReader) Filed(ctx context.Context, number string) (*procedure.Fil
 	if f.Followers, err = r.CountReapplications(ctx, number); err != nil {
 		return nil, err
 	}
+
 	f.Form, err = r.CaseForm(ctx, number)
 	return f, err
 }

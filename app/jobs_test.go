@@ -20,6 +20,7 @@ func TestHealthAndMetricsShowTroubledJobs(t *testing.T) {
 		a := &App{jobs: jobs.Runner{Log: slog.New(slog.DiscardHandler), Now: time.Now}}
 		defer func() { require.NoError(t, a.Close()) }()
 		fail := func(context.Context) error { return errors.New("no database") }
+
 		a.startJobs(
 			jobs.Job{Name: "once", Title: "甲", Every: time.Hour, AtStart: true, Run: fail},
 			jobs.Job{Name: "failing", Title: "乙", Every: 5 * time.Minute, Run: fail},
@@ -30,6 +31,7 @@ func TestHealthAndMetricsShowTroubledJobs(t *testing.T) {
 				Run:   func(ctx context.Context) error { <-ctx.Done(); return nil },
 			},
 		)
+
 		time.Sleep(16 * time.Minute)
 		conditions, err := (&services{jobs: &a.jobs}).checkJobs(t.Context())
 		require.NoError(t, err)
@@ -37,6 +39,7 @@ func TestHealthAndMetricsShowTroubledJobs(t *testing.T) {
 			{Level: module.LevelDegraded, Text: "后台任务「乙」连续 3 次没有成功，还在重试，原因已写入日志"},
 			{Level: module.LevelDegraded, Text: "后台任务「丙」很久没有做完，不再运行，请运维人员重启程序"},
 		}, conditions)
+
 		gauges := map[string][]float64{}
 		require.NoError(t, jobMetrics(&a.jobs).Read(t.Context(), func(name, _ string, v float64) {
 			gauges[name] = append(gauges[name], v)

@@ -85,6 +85,7 @@ func withRepairer(ctx context.Context, cfg config.Config, use func(repair.Repair
 	if err := keyring.Check(ctx, cfg.Keys(), s, false); err != nil {
 		return err
 	}
+
 	cases, machine, err := a.connect(ctx, cfg)
 	if err != nil {
 		return err
@@ -93,11 +94,13 @@ func withRepairer(ctx context.Context, cfg config.Config, use func(repair.Repair
 	if err != nil {
 		return err
 	}
+
 	k := &clock{mapping: procedure.RealClock(), store: s, signal: eng.Tell}
 	if text, demo, err := s.Setting(ctx, config.DemoClockSetting); err != nil ||
 		(demo && json.Unmarshal([]byte(text), &k.mapping) != nil) {
 		return errors.Join(err, fmt.Errorf("setting %s cannot be read", config.DemoClockSetting))
 	}
+
 	c, err := a.newServices(cfg, nil, eng, cases, k, repair.Repairer{Inspector: machine, Store: s, Tell: eng.Tell})
 	if err != nil {
 		return err
@@ -105,6 +108,7 @@ func withRepairer(ctx context.Context, cfg config.Config, use func(repair.Repair
 	if err := a.startModules(ctx, c, features); err != nil {
 		return err
 	}
+
 	return use(c.repairer)
 }
 
@@ -143,6 +147,7 @@ func (a *App) BackUpDaily(f backup.Folder) {
 	if err != nil || s.Dir == "" { // New has refused wrong settings
 		return
 	}
+
 	f.HasKeys = true
 	s.Take = func(ctx context.Context, to string) error { return f.Backup(ctx, io.Discard, to, false) }
 	run := func(ctx context.Context) error {
@@ -157,6 +162,7 @@ func (a *App) BackUpDaily(f backup.Folder) {
 		a.log.ErrorContext(ctx, "backup failed", "error", err)
 		return a.Store.SaveSetting(ctx, backupfile.FailedSetting, time.Now().Format(time.RFC3339Nano))
 	}
+
 	a.startJobs(jobs.Job{
 		Name:         "backup",
 		Title:        "定时备份",

@@ -83,6 +83,7 @@ func paceGCForTable() (restore func()) {
 	before := readHeapStats()
 	ctx, stop := context.WithCancel(context.Background())
 	var pacing sync.WaitGroup
+
 	pacing.Go(func() {
 		jobs.Repeat(ctx, tableEvery, func() {
 			now := readHeapStats()
@@ -113,27 +114,32 @@ func (l memoryLimit) adjustPeriodically(ctx context.Context) {
 	before := last
 	leastUsual := min(last.gcPercent, 100) // only paceGCForTable sets less
 	ticks := 0
+
 	jobs.Repeat(ctx, memoryEvery, func() {
 		now := readHeapStats()
 		if now.gcPercent < leastUsual { // the many collections are intended
 			last = now
 			return
 		}
+
 		ticks++
 		paceGC() // not during the start: what it leaves in use stays for good, and should lie close together
 		if now.isGCHeavy(last) {
 			debug.SetMemoryLimit(l.raisedLimit(debug.SetMemoryLimit(-1)))
 		}
+
 		last = now
 		if ticks%idleTicks != 0 {
 			return
 		}
+
 		if now.isIdleSince(before) {
 			debug.SetMemoryLimit(l.idleLimit(now.live))
 			if now.spare > minReleasable {
 				debug.FreeOSMemory()
 			}
 		}
+
 		before = now
 	})
 }
@@ -168,6 +174,7 @@ func readHeapStats() heapStats {
 		{Name: "/memory/classes/heap/stacks:bytes"},
 		{Name: "/gc/gogc:percent"},
 	}
+
 	metrics.Read(s)
 	held := s[2].Value.Uint64() + s[3].Value.Uint64()
 	return heapStats{

@@ -49,6 +49,7 @@ func TestShort(t *testing.T) { // alone: it takes the limit away from other test
 		}
 	}
 	defer debug.SetMemoryLimit(debug.SetMemoryLimit(96 << 20))
+
 	before := readHeapStats()
 	require.Eventually(t, func() bool {
 		for i := range 1 << 15 {

@@ -61,6 +61,7 @@ func (c *services) buildPolls() (module.Module, error) {
 		CheckpointDirs: c.cfg.CheckpointDirs(),
 		Hooks:          catalog.PollHooks(c.intakeReads),
 	}
+
 	var err error
 	if c.blobs != nil { // only a server sends checkpoints
 		d.Witnesses, err = c.newWitnesses()
@@ -271,7 +272,8 @@ func (c *services) assemble(list []feature) error {
 			Channels:  c.notifying.Channels,
 			PublicURL: c.cfg.PublicURL,
 		}).Module(),
-		feedback.New(feedback.Deps{Access: c.access, Store: store, KeepDays: c.periods.Private, Clock: c.clock}).Module(),
+		feedback.New(feedback.Deps{Access: c.access, Store: store, KeepDays: c.periods.Private, Clock: c.clock}).
+			Module(),
 		messages,
 		office,
 		c.ops.Module(),

@@ -35,11 +35,13 @@ func ensureNamespace(ctx context.Context, c client.Client, name string) error {
 	if !errors.As(err, &missing) {
 		return err
 	}
+
 	_, err = service.RegisterNamespace(ctx, &workflowservice.RegisterNamespaceRequest{
 		Namespace:                        name,
 		Description:                      "gongzhi: scheduled sweeps",
 		WorkflowExecutionRetentionPeriod: durationpb.New(sweepsRetention),
 	})
+
 	var exists *serviceerror.NamespaceAlreadyExists // another worker was faster
 	if err != nil && !errors.As(err, &exists) {
 		return fmt.Errorf("make namespace %s: %w", name, err)
@@ -49,6 +51,7 @@ func ensureNamespace(ctx context.Context, c client.Client, name string) error {
 		_, err = service.ListSchedules(ctx, &workflowservice.ListSchedulesRequest{Namespace: name, MaximumPageSize: 1})
 		return !errors.As(err, &missing)
 	})
+
 	if err != nil {
 		return fmt.Errorf("namespace %s is not served: %w", name, err)
 	}

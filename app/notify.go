@@ -29,9 +29,11 @@ func (a *App) newNotifier(cfg config.Config, s *stores.Store, k *clock) (*activi
 	if err != nil {
 		return nil, err
 	}
+
 	if a.faults != nil {
 		a.faults.Senders(senders)
 	}
+
 	return &activities.Notifier{
 		Outbox:         s,
 		Senders:        senders,
@@ -67,6 +69,7 @@ func newNotifying(cfg config.Config, s *stores.Store, log *slog.Logger) (notifya
 			return err
 		}
 	}
+
 	free := map[notify.Channel]notify.Sender{notify.Mail: senders[notify.Mail], notify.SMS: cfg.FileSMS()}
 	n.PostChannels = slices.DeleteFunc(notify.ExternalChannels(), func(c notify.Channel) bool { return free[c] == nil })
 	if len(n.PostChannels) > 0 {
@@ -74,6 +77,7 @@ func newNotifying(cfg config.Config, s *stores.Store, log *slog.Logger) (notifya
 			return free[way].Send(ctx, []notify.Parcel{p})[0]
 		}
 	}
+
 	return n, err
 }
 
@@ -120,6 +124,7 @@ func (f failedDeliveries) FailedDeliveries(ctx context.Context) ([]ops.FailedDel
 			At:       d.At,
 		})
 	}
+
 	return list, err
 }
 

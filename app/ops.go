@@ -24,6 +24,7 @@ func (a *App) newSweep(c *services) *ops.Sweep {
 	if a.faults != nil {
 		shown = a.faults.Displays(r)
 	}
+
 	all := coreDetectors(s, k, c.repairer, shown, a.kinds)
 	for _, m := range c.modules {
 		all = append(all, m.Detectors...)
@@ -31,6 +32,7 @@ func (a *App) newSweep(c *services) *ops.Sweep {
 	if a.faults != nil {
 		all = a.faults.Detectors(all)
 	}
+
 	return &ops.Sweep{
 		Detectors: all,
 		Store:     s,

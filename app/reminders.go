@@ -39,6 +39,7 @@ func (c *services) queueDigestsWith(ctx context.Context, listDuties func(context
 	if c.lastDigest.day == today || now.Before(notify.DigestTime(today)) {
 		return nil
 	}
+
 	duties := listDuties(ctx)
 	if err := c.queueDutyMessages(ctx, duties); err != nil { // first, so that no digest repeats an escalation
 		return err
@@ -46,6 +47,7 @@ func (c *services) queueDigestsWith(ctx context.Context, listDuties func(context
 	if err := c.store.QueueDigests(ctx, now, c.cases.RecusedUsers, duties...); err != nil {
 		return err
 	}
+
 	c.lastDigest.day = today
 	return nil
 }

@@ -121,6 +121,7 @@ func (a *App) newServices(
 	if c.notifying, err = newNotifying(cfg, s, a.log); err != nil {
 		return nil, err
 	}
+
 	if c.allowed, err = cfg.AllowedHosts(); err != nil {
 		return nil, err
 	}
@@ -131,6 +132,7 @@ func (a *App) newServices(
 	if c.periods, err = cfg.Periods(); err != nil {
 		return nil, err
 	}
+
 	c.intakes = a.kinds.intakes(c.intakeReads)
 	c.repairer.Recovery = c.newRecovery(eng)
 	return c, nil
@@ -144,6 +146,7 @@ func (a *App) addServerDeps(ctx context.Context, c *services) error {
 	if err != nil {
 		return fmt.Errorf("附件存储：%w", doctor.ExplainAddress(c.cfg, err, "GONGZHI_BLOB_URL", c.cfg.BlobURL))
 	}
+
 	a.onClose("files", func(context.Context) error { return bucket.Close() })
 	if err := filestore.Probe(ctx, bucket); err != nil { // all else works without it
 		a.log.ErrorContext(ctx, "files cannot be kept at GONGZHI_BLOB_URL", "error", err)
@@ -158,12 +161,14 @@ func (a *App) addServerDeps(ctx context.Context, c *services) error {
 	if c.site, err = c.cfg.Site(); err != nil {
 		return err
 	}
+
 	c.site.Training = c.demo != nil
 	a.Base = c.site.Base
 	provider, err := c.cfg.IdentityProvider()
 	if err != nil {
 		return err
 	}
+
 	if provider != nil {
 		c.sso = provider
 	}

@@ -118,12 +118,14 @@ func (s *storage) Disks(ctx context.Context) ([]opsapi.Disk, error) {
 		{place: "files", title: "附件目录", dir: s.filesDir()},
 		{place: "backup", title: "备份目录", dir: s.cfg.Backup.Dir},
 	}
+
 	disks := make([]opsapi.Disk, len(folders))
 	errs := make([]error, len(folders))
 	var asking sync.WaitGroup
 	for i, f := range folders {
 		asking.Go(func() { disks[i], errs[i] = callShared(ctx, &s.calls, "disk."+f.place, f.disk) })
 	}
+
 	asking.Wait()
 	var answered []opsapi.Disk
 	var failed error
@@ -134,6 +136,7 @@ func (s *storage) Disks(ctx context.Context) ([]opsapi.Disk, error) {
 			failed = errors.Join(failed, &fs.PathError{Op: "statfs", Path: folders[i].dir, Err: err})
 		}
 	}
+
 	return answered, failed
 }
 
@@ -235,6 +238,7 @@ func (a *App) watchStorage(ctx context.Context, c *services, bucket *blob.Bucket
 	if err != nil {
 		return err
 	}
+
 	c.storage = s
 	if c.cfg.Backup.Dir != "" && c.cfg.BallotKeyFile == "" {
 		a.log.WarnContext(ctx,
@@ -245,6 +249,7 @@ func (a *App) watchStorage(ctx context.Context, c *services, bucket *blob.Bucket
 			err = errors.Join(err, m.Watch(source, time.Now))
 		}
 	}
+
 	return err
 }
 
@@ -278,6 +283,7 @@ func storageJob(s opsapi.Storage, settings ops.Settings, server string) jobs.Job
 		err = detector.Report(ctx, server, opsapi.StorageIncidents(backup, disks))
 		return errors.Join(unanswered, err)
 	}
+
 	return jobs.Job{Name: "storage", Title: "检查备份和磁盘", Every: reportStorageEvery, AtStart: true, Run: run}
 }
 

@@ -66,9 +66,11 @@ func TestProbeFindsAVanishedFolder(t *testing.T) {
 	bucket, err := filestore.Open(t.Context(), "file://"+dir, outbound.Proxy{})
 	require.NoError(t, err)
 	defer bucket.Close()
+
 	s := &storage{cfg: config.Config{BlobURL: "file://" + dir}, bucket: bucket, now: func() time.Time { return now }}
 	_, err = s.Files(t.Context())
 	require.NoError(t, err)
+
 	disks, err := s.Disks(t.Context())
 	require.NoError(t, err)
 	require.Len(t, disks, 1)
@@ -114,6 +116,7 @@ func TestADiskThatDoesNotAnswerKeepsItsIncident(t *testing.T) {
 	job := storageJob(given, settings, "first")
 	began := time.Now()
 	detector := ops.StorageDetector{Settings: settings, Engine: func() time.Time { return began }}
+
 	findings := func(failure error, disks ...opsapi.Disk) []ops.Finding {
 		given.disks = disks
 		given.err = failure
@@ -135,6 +138,7 @@ func TestAFailingStoreIsNotTakenForTheDatabase(t *testing.T) {
 	} {
 		t.Setenv(name, value)
 	}
+
 	s3 := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
 		w.WriteHeader(http.StatusForbidden)
 	}))
@@ -143,14 +147,17 @@ func TestAFailingStoreIsNotTakenForTheDatabase(t *testing.T) {
 		outbound.Proxy{})
 	require.NoError(t, err)
 	defer bucket.Close()
+
 	var log strings.Builder
 	explain := func(err error) string {
 		return rest.Explain(context.Background(), slog.New(slog.NewTextHandler(&log, nil)), err).Code
 	}
 	served := servedBlobs{filestore.Blobs{Bucket: bucket}}
 	require.Equal(t, "files.unavailable", explain(served.Put(t.Context(), "a", []byte("text"), "")))
+
 	_, err = served.Open(t.Context(), "a")
 	require.Equal(t, "files.unavailable", explain(err))
+
 	// a stopped store, which its library would try for seconds
 	stopped := &net.OpError{Op: "dial", Err: syscall.ECONNREFUSED}
 	require.Equal(t, "files.unavailable", explain(wrapFileStoreError(stopped)))

@@ -40,6 +40,7 @@ func (a *App) setUpTelemetry(ctx context.Context, cfg config.Config, p Parts) er
 	if p.Traces != nil {
 		return nil
 	}
+
 	traces, err := telemetry.Tracing(ctx, os.Getenv, p.tracingServiceName())
 	if err != nil || traces == nil {
 		return err
@@ -85,6 +86,7 @@ func (a *App) serveMetrics(cfg config.Config, p Parts, s *stores.Store, c client
 	if m == nil {
 		return nil
 	}
+
 	pools, err := s.Pools()
 	if err != nil {
 		return err
@@ -94,6 +96,7 @@ func (a *App) serveMetrics(cfg config.Config, p Parts, s *stores.Store, c client
 			return err
 		}
 	}
+
 	err = errors.Join(
 		m.Watch(databaseMetrics(s, k), time.Now),
 		m.Watch(queueMetrics(cfg, c), time.Now),
@@ -102,10 +105,12 @@ func (a *App) serveMetrics(cfg config.Config, p Parts, s *stores.Store, c client
 	if err != nil {
 		return err
 	}
+
 	checks := []telemetry.Check{{Name: "database", Ask: s.Ping}}
 	if p.Worker { // a server without an engine still serves what can be read; a worker without one does nothing
 		checks = append(checks, telemetry.Check{Name: "engine", Ask: engine.New(c.cases, s).Healthy})
 	}
+
 	if p.Worker && !p.Server {
 		checks = append(checks, telemetry.Check{
 			Name: "version",
@@ -115,11 +120,13 @@ func (a *App) serveMetrics(cfg config.Config, p Parts, s *stores.Store, c client
 			},
 		})
 	}
+
 	l, err := listen(cfg.MetricsListen)
 	if err != nil {
 		return fmt.Errorf("GONGZHI_METRICS_LISTEN：%w", err)
 	}
 	a.Metrics = l.Addr().String()
+
 	h := &http.Server{
 		Handler:           m.Handler(a.log, a.writes.isReadOnly, checks...),
 		ReadHeaderTimeout: 5 * time.Second,
@@ -127,6 +134,7 @@ func (a *App) serveMetrics(cfg config.Config, p Parts, s *stores.Store, c client
 		IdleTimeout:       2 * time.Minute,
 		ErrorLog:          slog.NewLogLogger(a.log.Handler(), slog.LevelWarn),
 	}
+
 	a.onClose("metrics", h.Shutdown)
 	go func() {
 		if err := h.Serve(l); !errors.Is(err, http.ErrServerClosed) {
@@ -208,10 +216,12 @@ func reportDeliveries(ctx context.Context, s *stores.Store, k *clock, now time.T
 	if err != nil {
 		return err
 	}
+
 	say("gongzhi_outbox_waiting", "", float64(b.Outbox))
 	if b.Ran != nil {
 		say("gongzhi_outbox_age_seconds", "", secondsSince(now, *b.Ran))
 	}
+
 	for state, n := range map[string]int{
 		"queued":   b.Queued,
 		"held":     b.Held,
@@ -221,6 +231,7 @@ func reportDeliveries(ctx context.Context, s *stores.Store, k *clock, now time.T
 	} {
 		say("gongzhi_deliveries", state, float64(n))
 	}
+
 	return nil
 }
 

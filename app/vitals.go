@@ -33,6 +33,7 @@ func (v vitals) QueueStats(ctx context.Context, queue string) ([]opsapi.Lane, er
 	if queue == worker.Sweeps {
 		insp = v.sweeps
 	}
+
 	known, err := insp.QueueStats(ctx, queue)
 	lanes := make([]opsapi.Lane, len(known))
 	for i, l := range known {
@@ -48,6 +49,7 @@ func (v vitals) QueueStats(ctx context.Context, queue string) ([]opsapi.Lane, er
 			lanes[i].Pollers = append(lanes[i].Pollers, opsapi.Poller(p))
 		}
 	}
+
 	return lanes, err
 }
 
@@ -58,11 +60,13 @@ func (v vitals) Database(ctx context.Context) (opsapi.DatabaseFigures, error) {
 	if err := v.store.Ping(ctx); err != nil {
 		return f, err
 	}
+
 	f.TookMS = time.Since(asked).Milliseconds()
 	d, err := v.store.Vitals(ctx)
 	if err != nil {
 		return f, err
 	}
+
 	f.Unwritable = v.writes.whyUnwritable()
 	f.Kind = d.Kind
 	f.Version = d.Version
@@ -74,6 +78,7 @@ func (v vitals) Database(ctx context.Context) (opsapi.DatabaseFigures, error) {
 	if f.OpenCases, err = v.store.CountOpen(ctx); err != nil {
 		return f, err
 	}
+
 	var stored time.Time
 	if f.Pending, stored, err = v.store.CommandBacklog(ctx); err != nil {
 		return f, err
@@ -84,6 +89,7 @@ func (v vitals) Database(ctx context.Context) (opsapi.DatabaseFigures, error) {
 	if f.Outbox, oldest, err = v.store.OutboxBacklog(ctx); err == nil && oldest != nil {
 		f.OutboxLag = int64(engineTimeSince(v.clock.Mapping(), now, *oldest).Seconds())
 	}
+
 	return f, err
 }
 

@@ -39,12 +39,14 @@ func TestVitals_NoEngine(t *testing.T) {
 	v := vitals{storetest.Open(t), &clock{mapping: procedure.RealClock()}, insp, insp, &writeProbe{}}
 	ctx, cancel := context.WithTimeout(t.Context(), 50*time.Millisecond)
 	defer cancel()
+
 	_, err := v.Engine(ctx)
 	require.Error(t, err)
 	for _, q := range v.Queues() {
 		_, err := v.QueueStats(ctx, q.Name)
 		require.Error(t, err, q.Name)
 	}
+
 	f, err := v.Database(t.Context())
 	require.NoError(t, err)
 	require.Equal(t, "sqlite", f.Kind)
@@ -57,6 +59,7 @@ func TestVitals_Lag(t *testing.T) {
 	t.Parallel()
 	url := storetest.SQLite(t)
 	require.NoError(t, store.Migrate(t.Context(), url))
+
 	s, err := stores.Open(t.Context(), store.Options{
 		URL: url,
 		Now: func() time.Time { return time.Now().Add(-90 * time.Second) },
@@ -72,6 +75,7 @@ func TestVitals_Lag(t *testing.T) {
 	c.Actor, c.At = procedure.Actor{User: "li", Name: "示例-李"}, time.Now()
 	_, _, err = s.SubmitCommand(t.Context(), c)
 	require.NoError(t, err)
+
 	f, err := v.Database(t.Context())
 	require.NoError(t, err)
 	require.EqualValues(t, 1, f.Pending)

@@ -88,6 +88,7 @@ func newVoting(t *testing.T) (http.Handler, *votes, string) {
 	ctx, database := t.Context(), filepath.Join(t.TempDir(), "gongzhi.db")
 	url := "sqlite:" + database
 	require.NoError(t, store.Migrate(ctx, url))
+
 	s, err := stores.Open(ctx, store.Options{
 		URL:   url,
 		Now:   time.Now,
@@ -100,6 +101,7 @@ func newVoting(t *testing.T) (http.Handler, *votes, string) {
 	c.access.Reader, c.cases.Reader = oneCase{c.reader}, oneCase{c.reader}
 	api, err := a.newAPIServer(c)
 	require.NoError(t, err)
+
 	t.Cleanup(api.Close)
 	return api.Handler(), v, database
 }

@@ -29,15 +29,19 @@ type clients struct{ cases, sweeps client.Client }
 // startWorkers creates the namespace of the housekeeping if it is missing, sets built.notifier, and starts the
 // workers and their jobs in pool. It then activates this worker version and creates the schedules of messages,
 // housekeeping and sweeps.
-func (a *App) startWorkers(ctx context.Context, built *services, clients clients, pool *workers, eng *engine.Engine) error {
+func (a *App) startWorkers(
+	ctx context.Context, built *services, clients clients, pool *workers, eng *engine.Engine,
+) error {
 	cfg := built.cfg
 	s := built.store
 	k := built.caseClock
+
 	if err := a.waitForEngine(ctx, func() error {
 		return ensureNamespace(ctx, clients.cases, config.SweepsNamespace(cfg.TemporalNamespace))
 	}); err != nil {
 		return err
 	}
+
 	chores := built.housekeepingActivities(eng)
 	watch := &activities.Watch{Sweeper: a.newSweep(built), Seater: built.cases}
 	batches, acts := built.batchActivities(), a.caseActivities(built)
@@ -45,6 +49,7 @@ func (a *App) startWorkers(ctx context.Context, built *services, clients clients
 	if a.faults != nil {
 		around = append(around, a.faults.Interceptor())
 	}
+
 	notifier, err := a.newNotifier(cfg, s, k)
 	if err != nil {
 		return err
@@ -52,8 +57,10 @@ func (a *App) startWorkers(ctx context.Context, built *services, clients clients
 	if built.workplace != nil {
 		notifier.Senders[notify.Workplace] = built.workplace
 	}
+
 	notifier.External = notify.SenderFunc(built.sendExternal)
 	built.notifier = notifier
+
 	// histories name the release; the SDK would read the whole program for a digest at each start
 	sdkworker.SetBinaryChecksum(config.Version())
 	pool.create = func() []runner {
@@ -71,20 +78,25 @@ func (a *App) startWorkers(ctx context.Context, built *services, clients clients
 	if err := a.waitForEngine(ctx, pool.Start); err != nil {
 		return fmt.Errorf("workers: %w", err)
 	}
+
 	a.onClose("workers", func(context.Context) error { pool.Stop(); return nil })
 	if err := a.activateWorkerVersion(ctx, cfg, clients); err != nil {
 		return err
 	}
+
 	for name, every := range map[string]time.Duration{
 		background.MessagesWorkflow: promptedScheduleEvery,
 		worker.Chores:               promptedScheduleEvery,
 		worker.Sweep:                sweepEvery,
 	} {
-		err := a.waitForEngine(ctx, func() error { return worker.Schedule(ctx, clients.sweeps, name, every, time.Now()) })
+		err := a.waitForEngine(ctx, func() error {
+			return worker.Schedule(ctx, clients.sweeps, name, every, time.Now())
+		})
 		if err != nil {
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -97,6 +109,7 @@ func (c *services) workerJobs(sweeps client.Client) []jobs.Job {
 		Former: notifyEvery,
 		Rarely: promptedScheduleEvery,
 	}
+
 	messages.Due = func(ctx context.Context) (bool, error) {
 		f, err := c.fanOut(ctx)
 		return f.More || f.Due, err
@@ -105,6 +118,7 @@ func (c *services) workerJobs(sweeps client.Client) []jobs.Job {
 		_, err := c.notifier.SendDeliveries(ctx)
 		return err
 	}
+
 	chores := &worker.Prompter{
 		Client: sweeps,
 		Name:   worker.Chores,
@@ -180,8 +194,10 @@ func (a *App) activateWorkerVersion(ctx context.Context, cfg config.Config, c cl
 	if cfg.WorkerVersion() == "" {
 		return nil
 	}
+
 	ctx, cancel := context.WithTimeout(ctx, 2*namespaceLimit)
 	defer cancel()
+
 	for namespace, c := range map[string]client.Client{
 		cfg.TemporalNamespace:                         c.cases,
 		config.SweepsNamespace(cfg.TemporalNamespace): c.sweeps,
@@ -195,6 +211,7 @@ func (a *App) activateWorkerVersion(ctx context.Context, cfg config.Config, c cl
 				"version", config.Version())
 		}
 	}
+
 	return nil
 }
 

@@ -54,6 +54,7 @@ func New(tables ...YearTable) (*Calendar, error) {
 		}
 		c.addTable(t.clone())
 	}
+
 	version, err := c.computeVersion()
 	if err != nil {
 		return nil, err
@@ -148,18 +149,21 @@ func (c *Calendar) describeDay(d Date) string {
 	if label, off := c.off[d]; off {
 		return label
 	}
+
 	why, forecast := "", ""
 	if c.work[d] {
 		why = "补班计入"
 	} else if isWeekend(d) {
 		why = "周末"
 	}
+
 	if !c.Loaded(d.Year) {
 		forecast = fmt.Sprintf("%d年安排未载入，暂按推算", d.Year)
 		if name := statutoryName(d); name != "" {
 			why = name + "放假"
 		}
 	}
+
 	return joinNotes(why, forecast)
 }
 
@@ -198,10 +202,12 @@ func (c *Calendar) AddWorkdays(d Date, n int) (day Date, provisional bool) {
 	if !d.Valid() {
 		return Date{}, false
 	}
+
 	step := 1
 	if n < 0 {
 		step = -1
 	}
+
 	for left := min(max(n, -maxWorkdayCount), maxWorkdayCount); left != 0; {
 		d = d.AddDays(step)
 		provisional = provisional || !c.Loaded(d.Year)
@@ -209,6 +215,7 @@ func (c *Calendar) AddWorkdays(d Date, n int) (day Date, provisional bool) {
 			left -= step
 		}
 	}
+
 	return d, provisional
 }
 

@@ -33,6 +33,7 @@ func (c *Calendar) Deadline(anchor time.Time, r Rule, pauses []Pause) (Deadline,
 	if err := checkPauses(anchor.Year(), pauses); err != nil {
 		return Deadline{}, err
 	}
+
 	d := Deadline{Anchor: anchor, Rule: r.withDefaults(), CalendarVersion: c.version}
 	switch {
 	case d.Rule.Direction == Before && r.Period.Unit == Hour:
@@ -46,6 +47,7 @@ func (c *Calendar) Deadline(anchor time.Time, r Rule, pauses []Pause) (Deadline,
 		d.Pauses = clonePauses(pauses)
 		c.countDaysForward(&d)
 	}
+
 	return d, nil
 }
 
@@ -192,6 +194,7 @@ func (c *Calendar) rollForward(d *Deadline, day Date, count int) Date {
 	if c.IsWorkday(day) {
 		return day
 	}
+
 	last := &d.Ledger[len(d.Ledger)-1]
 	last.Status, last.Note = StatusRolled, joinNotes(last.Note, "末日逢休息日，顺延")
 	for {
@@ -255,6 +258,7 @@ func (c *Calendar) rollBackward(d *Deadline, day Date, count int) Date {
 	if c.IsWorkday(day) {
 		return day
 	}
+
 	last := &d.Ledger[len(d.Ledger)-1]
 	last.Status, last.Note = StatusRolled, joinNotes(last.Note, "逢休息日，提前")
 	for {

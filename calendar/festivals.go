@@ -54,10 +54,12 @@ func statutoryDaysOf(year int) []statutoryDay {
 			days = append(days, statutoryDay{first.AddDays(i), name})
 		}
 	}
+
 	on := func(monthDay int) Date {
 		return Date{Year: year, Month: time.Month(monthDay / 100), Day: monthDay % 100}
 	}
 	f := festivals[year]
+
 	eve := 0
 	spring := 3
 	labour := 1 // whether the eve (除夕) is one, how many days 春节 and 劳动节 have
@@ -69,6 +71,7 @@ func statutoryDaysOf(year int) []statutoryDay {
 	case year < 2014:
 		eve = 1
 	}
+
 	add("元旦", on(101), 1)
 	add("春节", on(f[0]).AddDays(-eve), spring)
 	add("清明节", on(f[1]), 1)
@@ -90,6 +93,7 @@ func (t YearTable) checkFestivals(off, work map[Date]bool) error {
 			"%d 年的春节、清明节、端午节和中秋节无法核对：程序里的节日表到 %d 年为止，请先升级程序",
 			t.Year, lastFestivals)
 	}
+
 	var names []string
 	missing := map[string][]string{}
 	for _, d := range statutoryDaysOf(t.Year) {
@@ -101,11 +105,13 @@ func (t YearTable) checkFestivals(off, work map[Date]bool) error {
 		}
 		missing[d.name] = append(missing[d.name], d.Short())
 	}
+
 	if len(names) == 0 {
 		return nil
 	}
 	for i, name := range names {
 		names[i] = name + " " + strings.Join(missing[name], "、")
 	}
+
 	return newError(CodeTableStatutory, "%d 年的数据里，这些法定休假日没有放假：%s", t.Year, strings.Join(names, "；"))
 }

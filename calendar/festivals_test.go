@@ -77,6 +77,7 @@ func TestReleased(t *testing.T) {
 	require.True(t, ok)
 	require.Equal(t, first, c.Version())
 	require.False(t, c.Loaded(2027))
+
 	c, ok = Released(Official().Version())
 	require.True(t, ok)
 	require.Equal(t, Official().Version(), c.Version())
@@ -94,6 +95,7 @@ func newMoonNear(day Date) time.Time {
 	c := k / 1236.85
 	e := 1 - 0.002516*c - 0.0000074*c*c
 	sun := 2.5534 + 29.10535670*k - 0.0000014*c*c
+
 	moon := 201.5643 + 385.81693528*k + 0.0107582*c*c + 0.00001238*c*c*c
 	node := 160.7108 + 390.67050284*k - 0.0016118*c*c - 0.00000227*c*c*c
 	at := 2451550.09766 + 29.530588861*k + 0.00015437*c*c - 0.00000015*c*c*c
@@ -116,6 +118,7 @@ func newMoonNear(day Date) time.Time {
 	} {
 		at += w[0] * math.Pow(e, w[1]) * sine(w[2]*sun+w[3]*moon+w[4]*node)
 	}
+
 	at += -0.00017*sine(124.7746-1.56375588*k) + 0.000325*sine(299.77+0.107408*k-0.009173*c*c) +
 		0.000165*sine(251.88+0.016321*k) + 0.000164*sine(251.83+26.651886*k) + 0.000126*sine(349.42+36.412478*k) +
 		0.00011*sine(84.66+18.206239*k)

@@ -26,6 +26,7 @@ func TestParseDate(t *testing.T) {
 		require.NoError(t, err)
 		require.Equal(t, ok, d.String())
 	}
+
 	for _, bad := range []string{
 		"",
 		"2026-02-29",
@@ -44,6 +45,7 @@ func TestParseDate(t *testing.T) {
 		_, err := ParseDate(bad)
 		requireCode(t, err, CodeDate)
 	}
+
 	var d Date
 	require.Error(t, json.Unmarshal([]byte(`"2026-02-30"`), &d))
 	require.NoError(t, json.Unmarshal([]byte(`""`), &d))
@@ -172,6 +174,7 @@ func TestParseYear(t *testing.T) {
 	table, err := ParseYear([]byte(good))
 	require.NoError(t, err)
 	require.Equal(t, 2027, table.Year)
+
 	for name, tc := range map[string]struct{ old, new, code string }{
 		"unknown field":           {`"version"`, `"note":"x","version"`, CodeTableUnknown},
 		"other letters":           {`"off"`, `"Off"`, CodeTableUnknown},
@@ -214,6 +217,7 @@ func TestParseYear(t *testing.T) {
 			requireCode(t, err, tc.code)
 		})
 	}
+
 	all := YearTable{Year: 2028, Source: "x", Version: "1"}
 	for d := (Date{2028, 1, 1}); d.Year == 2028; d = d.AddDays(1) {
 		all.Off = append(all.Off, d)

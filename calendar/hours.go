@@ -28,6 +28,7 @@ func mergePauses(anchor time.Time, pauses []Pause) []pauseSpan {
 			all = append(all, s)
 		}
 	}
+
 	slices.SortFunc(all, func(a, b pauseSpan) int { return a.from.Compare(b.from) })
 	var merged []pauseSpan
 	for _, s := range all {
@@ -41,6 +42,7 @@ func mergePauses(anchor time.Time, pauses []Pause) []pauseSpan {
 		}
 		merged = append(merged, s)
 	}
+
 	return merged
 }
 
@@ -64,6 +66,7 @@ func (c *Calendar) countHoursForward(d *Deadline) {
 		}
 		end = s.to
 	}
+
 	d.Due = end.Add(left)
 	d.Day = DateOf(d.Due)
 	d.writeHourLedger(d.Due, need, out)
@@ -104,6 +107,7 @@ func (d *Deadline) writeHourLedger(end time.Time, need time.Duration, out []paus
 		}
 		d.addLedgerDay(day, status, floorHours(counted), note)
 	}
+
 	last := &d.Ledger[len(d.Ledger)-1]
 	if d.Open {
 		last.Note = joinNotes(last.Note, fmt.Sprintf("自 %s 暂停，尚未恢复", formatMinute(end)))
@@ -112,6 +116,7 @@ func (d *Deadline) writeHourLedger(end time.Time, need time.Duration, out []paus
 		}
 		return
 	}
+
 	last.Status, last.Note = StatusDue, joinNotes(last.Note, "至 "+formatMinute(end)+" 届满")
 }
 

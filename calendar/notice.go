@@ -34,6 +34,7 @@ func transcribeNotice(text string) (Transcript, error) {
 		return Transcript{}, newError(CodeNotice,
 			"没有读出是哪一年：请连同标题「国务院办公厅关于……年部分节假日安排的通知」一起粘贴")
 	}
+
 	a := noticeParser{}
 	a.year, _ = strconv.Atoi(year[1]) // four digits
 	source := fmt.Sprintf("国务院办公厅关于%d年部分节假日安排的通知", a.year)
@@ -42,15 +43,18 @@ func transcribeNotice(text string) (Transcript, error) {
 	} else {
 		a.notes = append(a.notes, "没有读出文号，请在来源里补上。")
 	}
+
 	for _, p := range splitPassages(text) {
 		if err := a.readPassage(p); err != nil {
 			return Transcript{}, err
 		}
 	}
+
 	if len(a.sections) == 0 {
 		return Transcript{}, newError(CodeNotice,
 			"没有读出放假安排：请粘贴通知全文，包括「一、元旦：」到「国庆节：」各条")
 	}
+
 	for _, s := range a.sections {
 		if s.regional { // days that it shares with a national holiday belong to that one
 			s.off = slices.Compact(slices.SortedFunc(slices.Values(s.off), Date.Compare))
@@ -62,6 +66,7 @@ func transcribeNotice(text string) (Transcript, error) {
 		}
 		a.addHoliday(s.name, s.off, s.work)
 	}
+
 	a.notes = limitNotes(a.notes)
 	return a.toTranscript(source)
 }
@@ -92,6 +97,7 @@ func (a *noticeParser) readPassage(p passage) error {
 		a.readOtherSentences(p.sentences)
 		return nil
 	}
+
 	s := &section{name: p.name, year: a.year, regional: p.isRegional()}
 	var asides arrangement
 	rest, err := s.readSentences(p.sentences, &asides)
@@ -104,12 +110,14 @@ func (a *noticeParser) readPassage(p passage) error {
 	case len(a.sections) == maxHolidays:
 		return newError(CodeNotice, "节日超过 %d 个：请只粘贴一年的通知", maxHolidays)
 	}
+
 	a.sections = append(a.sections, s)
 	if s.regional {
 		a.notes = append(a.notes, fmt.Sprintf(
 			"「%s」含有全国统一节日以外的假期，已记为放假：请核对本地是否适用，并在来源里补上本地的通知。", s.name,
 		))
 	}
+
 	a.notes = append(a.notes, asides.notes...)
 	a.readOtherSentences(rest)
 	return nil
@@ -148,17 +156,20 @@ func (a *noticeParser) applyExtension(sentence string) bool {
 	if m == nil {
 		return false
 	}
+
 	s, days := a.findHoliday(m[2]+m[4]), section{year: a.year}
 	year := m[1] + m[3]
 	if s == nil || (year != "" && year != strconv.Itoa(a.year)) || days.readDays(m[5]+"、"+m[6]) != nil {
 		return false
 	}
+
 	last, end := slices.MaxFunc(s.off, Date.Compare), days.pendingDays[0]
 	n := last.DaysUntil(end)
 	if n < 1 || n > maxBreakDays || end.Year != a.year ||
 		(len(days.pendingDays) > 1 && days.pendingDays[1] != end.AddDays(1)) {
 		return false
 	}
+
 	var added []Date
 	for d := last.AddDays(1); !d.After(end); d = d.AddDays(1) {
 		added = append(added, d)
@@ -168,6 +179,7 @@ func (a *noticeParser) applyExtension(sentence string) bool {
 			return false
 		}
 	}
+
 	s.off = append(s.off, added...)
 	note := fmt.Sprintf("%s假期已按后面的通知延长至%s", s.name, end.Short())
 	for _, other := range a.sections {
@@ -178,6 +190,7 @@ func (a *noticeParser) applyExtension(sentence string) bool {
 		}
 		other.work = withoutDays(other.work, added)
 	}
+
 	if len(days.pendingDays) > 1 && isWeekend(days.pendingDays[1]) && !slices.Contains(s.work, days.pendingDays[1]) {
 		s.work = append(s.work, days.pendingDays[1])
 	}
@@ -219,6 +232,7 @@ func (s *section) readSentences(sentences []string, asides *arrangement) (rest [
 			rest = sentences[i:]
 			break
 		}
+
 		for _, text := range advised {
 			asides.noteUnreadText(noteAdvice, text)
 		}
@@ -227,6 +241,7 @@ func (s *section) readSentences(sentences []string, asides *arrangement) (rest [
 			asides.noteUnreadText(noteUnread, order)
 			continue
 		}
+
 		s.text += order
 		if order, err = s.cutMentions(order); err != nil {
 			return nil, err
@@ -234,26 +249,31 @@ func (s *section) readSentences(sentences []string, asides *arrangement) (rest [
 		if hasUnreadDate(order) {
 			asides.noteUnreadText(notePartly, order)
 		}
+
 		if err := s.readDays(order); err != nil {
 			return nil, err
 		}
 	}
+
 	switch {
 	case len(s.pendingDays) > 0:
 		return nil, s.errorf("没有说%s放假还是上班", s.pendingDays[0].Short())
 	case len(s.off) == 0:
 		return nil, s.errorf("没有放假的日子")
 	}
+
 	for i, d := range s.off {
 		if i > 0 && s.isDistant(d, s.off[:i]) {
 			return nil, s.errorf("%s与其他放假日相隔很远，没有写明是哪个节日", d.Short())
 		}
 	}
+
 	for _, m := range s.mentions {
 		if len(withoutDays(m.days, s.off)) > 0 {
 			asides.noteUnreadText(noteUnread, m.text)
 		}
 	}
+
 	return rest, nil
 }
 
@@ -309,6 +329,7 @@ func (s *section) readDays(body string) error {
 		default:
 			s.inRange = len(s.pendingDays) > 0
 		}
+
 		if err != nil {
 			return err
 		}
@@ -350,6 +371,7 @@ func (s *section) addDay(m []string) error {
 		month, _ := strconv.Atoi(m[2])
 		d.Month = time.Month(month)
 	}
+
 	d.Day, _ = strconv.Atoi(m[3])
 	if !d.Valid() {
 		return s.errorf("没有「%s」这一天", m[0])
@@ -362,11 +384,13 @@ func (s *section) addDay(m []string) error {
 		s.pendingDays = append(s.pendingDays, d)
 		return nil
 	}
+
 	s.inRange = false
 	first := s.pendingDays[len(s.pendingDays)-1]
 	if n := first.DaysUntil(d); n < 1 || n > maxBreakDays {
 		return s.errorf("%s至%s", first.Short(), d.Short())
 	}
+
 	for next := first.AddDays(1); !next.After(d); next = next.AddDays(1) {
 		s.pendingDays = append(s.pendingDays, next)
 	}

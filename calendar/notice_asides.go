@@ -62,6 +62,7 @@ func (s *section) cutMentions(sentence string) (string, error) {
 		if m == nil {
 			m, resumes = backAtWork.FindStringSubmatch(clause), true
 		}
+
 		// In 「3月20日是肉孜节，放假1天」 the next clause is about the same day.
 		nextGrantsDayOff := i+1 < len(clauses) && !noticeDay.MatchString(clauses[i+1]) &&
 			strings.Contains(clauses[i+1], "放假")
@@ -69,6 +70,7 @@ func (s *section) cutMentions(sentence string) (string, error) {
 			kept = append(kept, clause)
 			continue
 		}
+
 		named := section{name: s.name, year: s.year}
 		if err := named.readDays(m[1]); err != nil {
 			return "", err
@@ -77,8 +79,10 @@ func (s *section) cutMentions(sentence string) (string, error) {
 			kept = append(kept, clause)
 			continue
 		}
+
 		s.mentions = append(s.mentions, mention{clause, named.pendingDays})
 	}
+
 	return strings.Join(kept, ","), nil
 }
 

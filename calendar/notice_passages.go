@@ -108,6 +108,7 @@ func splitPassages(text string) []passage {
 		}
 		return nextInSentence.ReplaceAllString(found, "$1。$2")
 	})
+
 	var all []passage
 	listed := false
 	for block := range strings.SplitSeq(text, "\n") {
@@ -119,12 +120,14 @@ func splitPassages(text string) []passage {
 				all = append(all, passage{sentences: []string{before}}, p)
 				sentence = body
 			}
+
 			parts := strings.Split(sentence, ":")
 			from := 0 // the first part that no passage has yet
 			keep := func(parts []string) {
 				p := &all[len(all)-1]
 				p.sentences = append(p.sentences, strings.Join(parts, ":"))
 			}
+
 			for i := range len(parts) - 1 {
 				before, p := parseHeading(parts[i], parts[i+1], closed)
 				if p.name == "" {
@@ -136,9 +139,11 @@ func splitPassages(text string) []passage {
 				from = i + 1
 				listed = listed || !p.tentative
 			}
+
 			keep(parts[from:])
 		}
 	}
+
 	return all
 }
 
@@ -162,6 +167,7 @@ func parseHeading(label, body string, closed bool) (before string, p passage) {
 	if tail := nationalTail.FindString(p.name); tail != "" && !festival.MatchString(strings.TrimSuffix(p.name, tail)) {
 		p.name = tail
 	}
+
 	switch {
 	case p.name == "" || advicePattern.MatchString(label) || connective.MatchString(p.name):
 		return "", passage{}
@@ -173,6 +179,7 @@ func parseHeading(label, body string, closed bool) (before string, p passage) {
 	default:
 		return "", passage{}
 	}
+
 	if m := yearBeforeName.FindStringSubmatch(before); m != nil {
 		p.year = m[1]
 	}

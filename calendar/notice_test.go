@@ -84,6 +84,7 @@ func TestTranscribe_TextOutsideTheNationalHolidays(t *testing.T) {
 			got, err := Transcribe([]byte(strings.Replace(notice2027, tc.after, tc.after+tc.add, 1)))
 			require.NoError(t, err)
 			var changes []string
+
 			differ := func(sign string, these, those []string) {
 				for _, line := range these {
 					if !slices.Contains(those, line) {
@@ -91,11 +92,13 @@ func TestTranscribe_TextOutsideTheNationalHolidays(t *testing.T) {
 					}
 				}
 			}
+
 			differ("+", tableLines(got.Table), base)
 			differ("-", base, tableLines(got.Table))
 			require.Equal(t, tc.changes, strings.Join(changes, " "))
 			require.Equal(t, tc.note == "", len(got.Notes) == 0, got.Notes)
 			require.Contains(t, strings.Join(got.Notes, "\n"), tc.note)
+
 			got.Table.Version = "2027-9"
 			require.NoError(t, got.Table.Validate())
 		})

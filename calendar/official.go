@@ -19,6 +19,7 @@ func loadEmbeddedTables(pattern string) ([]YearTable, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	var tables []YearTable
 	for _, name := range names {
 		raw, err := data.ReadFile(name)
@@ -31,6 +32,7 @@ func loadEmbeddedTables(pattern string) ([]YearTable, error) {
 		}
 		tables = append(tables, t)
 	}
+
 	return tables, nil
 }
 
@@ -60,10 +62,12 @@ func Released(version string) (c *Calendar, ok bool) {
 	if !ok {
 		return nil, false
 	}
+
 	former, err := loadEmbeddedTables("data/former/*.json")
 	if err != nil {
 		return nil, false
 	}
+
 	var tables []YearTable
 	for name := range strings.SplitSeq(names, "+") {
 		all := append(Official().Years(), former...)
@@ -73,6 +77,7 @@ func Released(version string) (c *Calendar, ok bool) {
 		}
 		tables = append(tables, all[i])
 	}
+
 	c, err = New(tables...)
 	return c, err == nil && c.Version() == version
 }

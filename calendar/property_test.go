@@ -172,6 +172,7 @@ func TestLedgerIsWhole(t *testing.T) {
 		r := Within(Period{rapid.IntRange(1, 60).Draw(t, "n"), rapid.SampledFrom([]Unit{Day, Workday}).Draw(t, "unit")})
 		stop := anchor.AddDays(rapid.IntRange(-5, 60).Draw(t, "stop"))
 		until := stop.AddDays(rapid.IntRange(0, 20).Draw(t, "length")).End().Add(-time.Second)
+
 		d := reckon(t, c, anchor, r, Pause{From: stop.Start(), To: &until, Ground: "鉴定"})
 		count := 0
 		reached := false
@@ -189,6 +190,7 @@ func TestLedgerIsWhole(t *testing.T) {
 			require.Equal(t, count, l.Count)
 			reached = count == r.Period.N
 		}
+
 		require.Equal(t, r.Period.N, count)
 		require.Equal(t, d.Day, d.Ledger[len(d.Ledger)-1].Date)
 		require.Equal(t, StatusDue, d.Ledger[len(d.Ledger)-1].Status)
@@ -270,6 +272,7 @@ func FuzzDeadline(f *testing.F) {
 	f.Add(int64(1788742800), 24, "hour", "after", "", "", false, int64(7200), int64(3600))
 	f.Add(int64(1788742800), 4, "hour", "", "", "", false, int64(7200), int64(3600))
 	f.Add(int64(-1<<62), 36_501, "month", "sideways", "x", "x", true, int64(1<<62), int64(1<<62))
+
 	f.Fuzz(func(t *testing.T, anchor int64, n int, unit, direction, kind, roll string, clear bool, stop, length int64) {
 		from := time.Unix(anchor, 0).Add(time.Duration(stop) * time.Second)
 		pause := Pause{From: from, Ground: "补正"}
@@ -277,6 +280,7 @@ func FuzzDeadline(f *testing.F) {
 			to := from.Add(time.Duration(length) * time.Second)
 			pause.To = &to
 		}
+
 		r := Rule{Period{n, Unit(unit)}, Direction(direction), Kind(kind), Roll(roll), clear}
 		d, err := Official().Deadline(time.Unix(anchor, 0), r, []Pause{pause})
 		if err != nil {
@@ -284,17 +288,20 @@ func FuzzDeadline(f *testing.F) {
 			require.ErrorAs(t, err, &own)
 			return
 		}
+
 		require.NotEmpty(t, d.Ledger)
 		first := d.Ledger[0]
 		require.Equal(t, DateOf(d.Anchor), first.Date, "the first line is the anchor's day")
 		require.True(t, first.Status == StatusStart || len(d.Ledger) == 1, "which is also the last one of a few hours")
 		require.Equal(t, d.Open, d.Due.IsZero())
+
 		if !d.Open && d.Rule.Direction == After {
 			require.False(t, d.Due.Before(d.Anchor))
 		}
 		if d.Open {
 			require.LessOrEqual(t, d.Remaining, max(n*366, n))
 		}
+
 		_ = d.Left(Official(), d.Anchor).String() + d.Text(d.Anchor) + d.Sentence(d.Anchor)
 	})
 }

@@ -159,6 +159,7 @@ func (r Rule) Validate() error {
 	if err := r.Period.Validate(); err != nil {
 		return err
 	}
+
 	r = r.withDefaults()
 	switch {
 	case r.Direction != After && r.Direction != Before:
@@ -178,6 +179,7 @@ func (r Rule) Validate() error {
 	case r.Kind == MinPublicity && r.Direction == Before:
 		return newError(CodeRule, "公示期只能自张贴之日起顺推")
 	}
+
 	return nil
 }
 

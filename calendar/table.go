@@ -67,9 +67,11 @@ func decodeTable(data []byte) (YearTable, error) {
 	if err := checkFields(data); err != nil {
 		return YearTable{}, err
 	}
+
 	var t YearTable
 	dec := json.NewDecoder(bytes.NewReader(data))
 	dec.DisallowUnknownFields()
+
 	if err := dec.Decode(&t); err != nil {
 		var own *Error
 		switch {
@@ -81,6 +83,7 @@ func decodeTable(data []byte) (YearTable, error) {
 		}
 		return YearTable{}, newError(CodeTableSyntax, "节假日数据不是有效的 JSON:%v", err)
 	}
+
 	if _, err := dec.Token(); err != io.EOF {
 		return YearTable{}, newError(CodeTableSyntax, "节假日数据之后还有多余内容")
 	}
@@ -99,12 +102,14 @@ func checkFields(data []byte) error {
 		key    bool // the next token is a key
 		seen   map[string]bool
 	}
+
 	var stack []*frame
 	valueDone := func() {
 		if n := len(stack); n > 0 && stack[n-1].object {
 			stack[n-1].key = true
 		}
 	}
+
 	dec := json.NewDecoder(bytes.NewReader(data))
 	for {
 		token, err := dec.Token()
@@ -114,6 +119,7 @@ func checkFields(data []byte) error {
 		if err != nil {
 			return newError(CodeTableSyntax, "节假日数据不是有效的 JSON:%v", err)
 		}
+
 		switch v := token.(type) {
 		case json.Delim:
 			switch v {
@@ -157,6 +163,7 @@ func (t YearTable) validateWith(statutory func(off, work map[Date]bool) error) e
 	case strings.TrimSpace(t.Version) == "":
 		return newError(CodeTableVersion, "%d 年节假日数据缺少版本（version）", t.Year)
 	}
+
 	off, err := t.daySet("off", t.Off)
 	if err != nil {
 		return err
@@ -165,6 +172,7 @@ func (t YearTable) validateWith(statutory func(off, work map[Date]bool) error) e
 	if err != nil {
 		return err
 	}
+
 	for _, d := range t.Work {
 		if off[d] {
 			return newError(CodeTableBoth, "%s 既列为放假又列为上班", d)
@@ -173,12 +181,14 @@ func (t YearTable) validateWith(statutory func(off, work map[Date]bool) error) e
 			return newError(CodeTableWork, "%s 是%s，本来就上班，不能列为补班", d, weekdays[d.Weekday()])
 		}
 	}
+
 	if err := statutory(off, work); err != nil {
 		return err
 	}
 	if n := t.countWorkdays(off, work); n < minWorkdays {
 		return newError(CodeTableTooFew, "%d 年只剩 %d 个工作日，少于 %d 个，数据有误", t.Year, n, minWorkdays)
 	}
+
 	return t.checkHolidays(off)
 }
 

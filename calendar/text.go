@@ -13,6 +13,7 @@ func (d Deadline) Left(c *Calendar, now time.Time) Left {
 		l.N = d.Remaining
 		return l
 	}
+
 	l.Late = !now.Before(d.Due)
 	today := DateOf(now)
 	switch {
@@ -25,6 +26,7 @@ func (d Deadline) Left(c *Calendar, now time.Time) Left {
 	default:
 		l.N, l.Overdue = max(today.DaysUntil(d.Day), 0), max(d.Day.DaysUntil(today), 0)
 	}
+
 	return l
 }
 
@@ -33,6 +35,7 @@ func (l Left) String() string {
 	if l.Open {
 		return "暂停计时，恢复后还剩 " + formatAmount(l.N, l.Unit)
 	}
+
 	text := ""
 	switch waits := l.Kind == NotBefore || l.Kind == MinPublicity; {
 	case waits && l.Late:
@@ -50,6 +53,7 @@ func (l Left) String() string {
 	default:
 		text = "还剩 " + formatAmount(l.N, l.Unit)
 	}
+
 	if l.Provisional {
 		text += "（暂定）"
 	}

@@ -34,6 +34,7 @@ func Transcribe(text []byte) (Transcript, error) {
 	case text[0] != '{':
 		return transcribeNotice(string(text))
 	}
+
 	var public struct {
 		Year   int         `json:"year"`
 		Papers []string    `json:"papers"`
@@ -42,6 +43,7 @@ func Transcribe(text []byte) (Transcript, error) {
 	if json.Unmarshal(text, &public) == nil && public.Days != nil {
 		return transcribeList(public.Year, public.Papers, public.Days)
 	}
+
 	t, err := decodeTable(text)
 	if err != nil {
 		return Transcript{Notes: []string{}}, err
@@ -88,9 +90,11 @@ func transcribeList(year int, papers []string, days []listedDay) (Transcript, er
 			work[d.Name] = append(work[d.Name], d.Date)
 		}
 	}
+
 	for _, name := range names {
 		a.addHoliday(name, off[name], work[name])
 	}
+
 	source := ""
 	if len(papers) > 0 {
 		source = fmt.Sprintf("国务院办公厅关于%d年部分节假日安排的通知（%s）", year, papers[len(papers)-1])
@@ -98,6 +102,7 @@ func transcribeList(year int, papers []string, days []listedDay) (Transcript, er
 		a.notes = append(a.notes,
 			"这份数据没有写明出自哪份通知，可能只是预测：请对照国务院办公厅的通知核对每一天，再填写来源。")
 	}
+
 	return a.toTranscript(source)
 }
 
@@ -122,6 +127,7 @@ func (a *arrangement) addHoliday(name string, off, work []Date) {
 			return d.Year != a.year
 		})
 	}
+
 	off, work = own(off, "放假"), own(work, "上班")
 	a.off, a.work = append(a.off, off...), append(a.work, work...)
 	for i, d := range off {

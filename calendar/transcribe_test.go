@@ -131,18 +131,21 @@ func FuzzTranscribe(f *testing.F) {
 	for _, tc := range noticeVariants {
 		f.Add([]byte(strings.Replace(notice2027, tc.after, tc.after+tc.add, 1)))
 	}
+
 	f.Fuzz(func(t *testing.T, raw []byte) {
 		got, err := Transcribe(raw)
 		if err != nil {
 			requireOwn(t, err)
 			return
 		}
+
 		for _, d := range append(got.Table.Off, got.Table.Work...) {
 			require.True(t, d.Valid())
 		}
 		for _, note := range got.Notes {
 			require.True(t, utf8.ValidString(note))
 		}
+
 		if !bytes.Contains(raw, []byte("{")) {
 			require.LessOrEqual(t, len(got.Notes), maxNotes+1)
 			// Another date below the closing paragraph is reported and changes nothing.
@@ -153,6 +156,7 @@ func FuzzTranscribe(f *testing.F) {
 				require.NotEmpty(t, more.Notes)
 			}
 		}
+
 		if got.Table.Validate() == nil {
 			_, err := New(got.Table)
 			require.NoError(t, err)

@@ -62,6 +62,7 @@ func requireOneBuildPerImage(t *testing.T, services map[string]renderedService) 
 			builds[service.Image]++
 		}
 	}
+
 	for name, service := range services {
 		if !strings.HasPrefix(service.Image, "gongzhi") {
 			pulled = append(pulled, service.Image)
@@ -70,6 +71,7 @@ func requireOneBuildPerImage(t *testing.T, services map[string]renderedService) 
 		require.Equal(t, 1, builds[service.Image], name)
 		require.Equal(t, "never", service.PullPolicy, name)
 	}
+
 	return pulled
 }
 
@@ -92,18 +94,21 @@ func TestComposeUsesTheMirrorsOfDotEnvInEveryFile(t *testing.T) {
 	t.Parallel()
 	overrides, err := filepath.Glob("compose.*.yml")
 	require.NoError(t, err)
+
 	args := map[string]string{
 		"VERSION":             "1.2",
 		"IMAGE_MIRROR":        "images.example.cn:5000/hub",
 		"GOPROXY":             "https://go.example.cn",
 		"NPM_CONFIG_REGISTRY": "https://npm.example.cn",
 	}
+
 	lines := append([]string{}, everyChannel...)
 	for name, value := range args {
 		lines = append(lines, name+"="+value)
 	}
 	services := render(t, lines, overrides...)
 	require.Contains(t, services, "prometheus")
+
 	for _, image := range requireOneBuildPerImage(t, services) {
 		require.Regexp(t, `^images\.example\.cn:5000/hub/(library|temporalio|prom)/[a-z-]+:`, image)
 	}
@@ -119,6 +124,7 @@ func TestMakeUsesTheMirrorsOfDotEnv(t *testing.T) {
 	dir := t.TempDir()
 	dotenv := "GOPROXY=https://go.example.cn,direct # ours\nexport NPM_CONFIG_REGISTRY = 'https://npm.example.cn'\nPOSTGRES_PASSWORD=hush\n"
 	require.NoError(t, os.WriteFile(filepath.Join(dir, ".env"), []byte(dotenv), 0o600))
+
 	for environment, want := range map[string]string{
 		"GOPROXY=":    "https://go.example.cn,direct https://npm.example.cn\n",
 		"GOPROXY=off": "off https://npm.example.cn\n",

@@ -57,12 +57,14 @@ func TestEverySettingOfDotEnvReachesTheServer(t *testing.T) {
 		"GONGZHI_TEMPORAL_ADDRESS", "GONGZHI_TEMPORAL_NAMESPACE", "GONGZHI_TEMPORAL_DATABASE_URL",
 		"GONGZHI_TEMPORAL_VISIBILITY_URL", "GONGZHI_CHECKPOINT_DIR", "GONGZHI_BACKUP_PASSPHRASE",
 	}
+
 	names := append(config.Variables(), "HTTPS_PROXY", "NO_PROXY", "SSL_CERT_FILE", "AWS_ACCESS_KEY_ID",
 		"OTEL_EXPORTER_OTLP_ENDPOINT")
 	var lines []string
 	for _, name := range names {
 		lines = append(lines, name+"=given")
 	}
+
 	server := loadWithDotEnv(t, lines).Services["server"]
 	for _, name := range names {
 		require.Equal(t, !slices.Contains(fixed, name), deref(server.Environment[name]) == "given", name)
@@ -131,6 +133,7 @@ func TestAServiceGetsOnlyTheSecretsThatItNeeds(t *testing.T) {
 		"worker": {"GONGZHI_SMS_SECRET", "GONGZHI_SMTP_PASSWORD", "GONGZHI_WORKPLACE_SECRET"},
 		"backup": {"AWS_SECRET_ACCESS_KEY", "GONGZHI_BACKUP_PASSPHRASE"},
 	}
+
 	secret := regexp.MustCompile(`^secret-|[0-9a-f]{48}`) // new-secrets writes hexadecimal ones
 	for name, service := range loadWithDotEnv(t, everyChannel).Services {
 		var got []string

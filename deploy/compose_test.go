@@ -130,9 +130,11 @@ func problems(project *types.Project) []string {
 				complain(name, "publishes port %s", port.Published)
 			}
 		}
+
 		if service.NetworkMode == "host" || service.Privileged {
 			complain(name, "escapes its container")
 		}
+
 		switch built := builders(project, service.Image); {
 		case built == 0 && !versionTag.MatchString(service.Image):
 			complain(name, "image %s is not pinned", service.Image)
@@ -141,11 +143,13 @@ func problems(project *types.Project) []string {
 		case built == 1 && service.PullPolicy != types.PullPolicyNever:
 			complain(name, "asks a registry for our own image")
 		}
+
 		for on, dependency := range service.DependsOn {
 			checkDependency(project.Services[on], on, dependency, func(format string, args ...any) {
 				complain(name, format, args...)
 			})
 		}
+
 		for key, value := range service.Environment {
 			if value != nil && *value == "" { // withholds a line of .env
 				continue
@@ -164,6 +168,7 @@ func problems(project *types.Project) []string {
 				complain(name, "%s names a secret that is not granted", key)
 			}
 		}
+
 		if strings.HasPrefix(service.Image, "temporalio/server:") &&
 			!mounted(service, deref(service.Environment["DYNAMIC_CONFIG_FILE_PATH"])) {
 			complain(name, "does not start: its image holds no dynamic configuration, and none is mounted")
@@ -174,17 +179,20 @@ func problems(project *types.Project) []string {
 		if service.Logging == nil || service.Logging.Options["max-size"] == "" {
 			complain(name, "its log has no limit")
 		}
+
 		for _, secret := range service.Secrets {
 			if _, ok := project.Secrets[secret.Source]; !ok {
 				complain(name, "secret %s does not exist", secret.Source)
 			}
 		}
 	}
+
 	for name, secret := range project.Secrets {
 		if secret.Content != "" || secret.Environment == "" {
 			found = append(found, "secret "+name+" must come from the environment")
 		}
 	}
+
 	slices.Sort(found)
 	return found
 }
@@ -248,6 +256,7 @@ func TestGuards(t *testing.T) {
 	t.Parallel()
 	original, err := os.ReadFile(composeFile)
 	require.NoError(t, err)
+
 	for name, test := range map[string]struct{ old, new, want string }{
 		"open port": {
 			old:  "- 127.0.0.1:${GONGZHI_PORT:-8080}:8080",
@@ -373,6 +382,7 @@ func TestSecretsScriptOpensTheMountedFolders(t *testing.T) {
 	require.NoError(t, err, "%s", out)
 	overrides, err := filepath.Glob("compose.*.yml")
 	require.NoError(t, err)
+
 	var folders []string
 	for _, file := range append(overrides, composeFile) {
 		text, err := os.ReadFile(file)
@@ -381,6 +391,7 @@ func TestSecretsScriptOpensTheMountedFolders(t *testing.T) {
 			folders = append(folders, filepath.Join(checkout, mount[1]))
 		}
 	}
+
 	require.NotEmpty(t, folders)
 	closed, err := exec.Command("find",
 		append(folders, "!", "-perm", "-o=r", "-o", "-perm", "-u=x", "!", "-perm", "-o=x")...).Output()

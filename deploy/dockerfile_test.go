@@ -23,6 +23,7 @@ func instructions(t *testing.T) []instruction {
 	t.Helper()
 	text, err := os.ReadFile("Dockerfile")
 	require.NoError(t, err)
+
 	var all []instruction
 	var in instruction
 	for line := range strings.Lines(strings.ReplaceAll(string(text), "\\\n", "")) {
@@ -40,6 +41,7 @@ func instructions(t *testing.T) []instruction {
 		}
 		all = append(all, in)
 	}
+
 	return all
 }
 
@@ -53,6 +55,7 @@ func buildContext(t *testing.T) files {
 	text, err := os.ReadFile("Dockerfile.dockerignore")
 	require.NoError(t, err)
 	patterns := strings.Fields(string(text))
+
 	ignored := func(name string) (ignored bool) {
 		for _, line := range patterns {
 			pattern, exception := strings.CutPrefix(line, "!")
@@ -66,6 +69,7 @@ func buildContext(t *testing.T) files {
 		}
 		return ignored
 	}
+
 	return filesBelow(t, "..", ignored)
 }
 
@@ -102,6 +106,7 @@ func (in instruction) copied(t *testing.T, from files) files {
 	if !path.IsAbs(target) {
 		target = path.Join(in.dir, target)
 	}
+
 	result := files{}
 	for _, source := range sources {
 		source = path.Join("/", source)
@@ -119,6 +124,7 @@ func (in instruction) copied(t *testing.T, from files) files {
 		}
 		require.Greater(t, len(result), before, "COPY %s finds no %s", in.rest, source)
 	}
+
 	return result
 }
 
@@ -150,6 +156,7 @@ func TestTheBuildStageHasEveryGoFileAndEmbeddedFile(t *testing.T) {
 	list.Env = append(list.Environ(), "CGO_ENABLED=0")
 	out, err := list.Output()
 	require.NoError(t, err)
+
 	checked := 0
 	for line := range strings.Lines(string(out)) {
 		name, ours := strings.CutPrefix(strings.TrimSpace(line), root+"/")
@@ -158,6 +165,7 @@ func TestTheBuildStageHasEveryGoFileAndEmbeddedFile(t *testing.T) {
 			checked++
 		}
 	}
+
 	require.Greater(t, checked, 100)
 	require.Empty(t, stage["/src/deploy/dockerfile_test.go"], "the ignored files stay out")
 }
@@ -186,6 +194,7 @@ func TestTheConsoleStageHasWhatItImportsFromOutsideWeb(t *testing.T) {
 			checked++
 		}
 	}
+
 	require.NotZero(t, checked, "the console imports the handbook")
 }
 

@@ -52,6 +52,7 @@ func TestDrillDockerfile(t *testing.T) {
 			require.NoError(t, err, "%s", out)
 		}
 	}
+
 	require.FileExists(t, filepath.Join(roots["build"], "src/web/dist/index.html"))
 	for _, program := range [][2]string{
 		{"final", "gongzhi-server"},

@@ -90,10 +90,12 @@ func TestManifestsAgreeWithCompose(t *testing.T) {
 				require.Equal(t, *value, at(env, key), key)
 			}
 		}
+
 		require.NotNil(t, at(container, "resources.limits.memory"), name)
 		if kind == "Job" {
 			continue
 		}
+
 		require.Equal(t, at(container, "ports.name"), at(container, "readinessProbe.httpGet.port"))
 		require.Regexp(t,
 			fmt.Sprint("/", at(container, "ports.containerPort"), " .*GET ",
@@ -106,6 +108,7 @@ func TestManifestsAgreeWithCompose(t *testing.T) {
 			require.Equal(t, at(pod, "metadata.labels"), at(all[of+"/gongzhi-"+name], "spec.selector.matchLabels"))
 		}
 	}
+
 	require.Equal(t, at(all["Deployment/gongzhi-server"], "spec.template.metadata.labels"),
 		at(all["Service/gongzhi"], "spec.selector"))
 }

@@ -23,10 +23,19 @@ func TestPackages(t *testing.T) {
 		require.NoError(t, os.WriteFile(filepath.Join(programs, name), []byte(name), 0o600))
 		require.NoError(t, os.WriteFile(filepath.Join(programs, name+".cdx.json"), nil, 0o600))
 	}
-	said, err := exec.CommandContext(t.Context(), "sh", "-ec", `package/build "$0" 1.2 arm64 "$1"; cd "$1"; sha256sum -c SHA256SUMS
+
+	said, err := exec.CommandContext(
+		t.Context(),
+		"sh",
+		"-ec",
+		`package/build "$0" 1.2 arm64 "$1"; cd "$1"; sha256sum -c SHA256SUMS
 		mkdir -p "$2/tar/usr/local"; tar -C "$2/tar/usr/local" -xzf gongzhi_1.2_arm64.tar.gz; dpkg-deb -x gongzhi_1.2_arm64.deb "$2/deb"`,
-		programs, out, root).CombinedOutput()
+		programs,
+		out,
+		root,
+	).CombinedOutput()
 	require.NoError(t, err, "%s", said)
+
 	for kind, prefix := range map[string]string{"tar": "usr/local", "deb": "usr"} {
 		require.FileExists(t, filepath.Join(root, kind, prefix, "share/doc/gongzhi/NOTICE"))
 		require.FileExists(t, filepath.Join(root, kind, prefix, "share/doc/gongzhi/handbook/images/case.webp"))
@@ -41,5 +50,6 @@ func TestPackages(t *testing.T) {
 			}
 		}
 	}
+
 	require.Error(t, exec.CommandContext(t.Context(), "package/install", programs, "/a b", root).Run())
 }

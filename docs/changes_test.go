@@ -38,6 +38,7 @@ func readWorkedChanges(t *testing.T) (changes []workedChange) {
 	t.Helper()
 	page, err := os.ReadFile("../" + workedChangesPage)
 	require.NoError(t, err)
+
 	for section := range strings.SplitSeq(string(page), "\n## ") {
 		var c workedChange
 		c.title, _, _ = strings.Cut(section, "\n")
@@ -54,6 +55,7 @@ func readWorkedChanges(t *testing.T) (changes []workedChange) {
 			changes = append(changes, c)
 		}
 	}
+
 	require.Len(t, changes, 3)
 	return changes
 }
@@ -84,9 +86,11 @@ func (e edit) apply(text string) (string, error) {
 			places = append(places, i)
 		}
 	}
+
 	if len(places) != 1 {
 		return "", fmt.Errorf("%s has %d places that match %q", e.file, len(places), wanted)
 	}
+
 	edited, rest := slices.Clone(old[:places[0]]), old[places[0]:]
 	for _, line := range e.lines {
 		switch line[0] {
@@ -99,6 +103,7 @@ func (e edit) apply(text string) (string, error) {
 			rest = rest[1:]
 		}
 	}
+
 	return strings.Join(append(edited, rest...), "\n"), nil
 }
 
@@ -125,6 +130,7 @@ func (c workedChange) editedFiles(t *testing.T) map[string]string {
 		require.NoError(t, err, "mend %s", workedChangesPage)
 		files[e.file] = text
 	}
+
 	return files
 }
 

@@ -28,6 +28,7 @@ func read(t *testing.T) project {
 	t.Helper()
 	built := []string{".git", "web/node_modules", "web/dist", "web/test-results", "bin", "data"}
 	p := project{files: map[string]string{}}
+
 	root := os.DirFS("..")
 	require.NoError(t, fs.WalkDir(root, ".", func(name string, d fs.DirEntry, err error) error {
 		if err == nil && d.IsDir() && slices.Contains(built, name) {
@@ -44,15 +45,18 @@ func read(t *testing.T) project {
 		}
 		return err
 	}))
+
 	raw, err := os.ReadFile("../web/src/api/openapi.json")
 	require.NoError(t, err)
 	var api struct{ Paths map[string]map[string]any }
 	require.NoError(t, json.Unmarshal(raw, &api))
+
 	for route, methods := range api.Paths {
 		for method := range methods {
 			p.routes = append(p.routes, strings.ToUpper(method)+" "+bare(route))
 		}
 	}
+
 	return p
 }
 
@@ -79,28 +83,33 @@ func (p project) wrong(page, text string) (wrong []string) {
 	blocks := strings.ReplaceAll(strings.Join(block.FindAllString(text, -1), "\n"), "\\\n", "")
 	prose := block.ReplaceAllString(text, "")
 	code := indent.ReplaceAllString(blocks, "")
+
 	for _, m := range link.FindAllStringSubmatch(snippet.ReplaceAllString(prose, ""), -1) {
 		if !p.leads(page, m[1]) {
 			wrong = append(wrong, m[1])
 		}
 	}
+
 	for _, m := range snippet.FindAllStringSubmatch(prose, -1) {
 		code += "\n" + m[1]
 		if !p.holds(m[1], true) || !p.declares(m[1]) {
 			wrong = append(wrong, m[1])
 		}
 	}
+
 	for _, word := range strings.Fields(blocks) {
 		if !p.holds(word, false) {
 			wrong = append(wrong, word)
 		}
 	}
+
 	for _, line := range strings.Split(code, "\n") {
 		line, _, _ = strings.Cut(line, " #")
 		if !p.makes(line) || !p.sets(line) || !p.runs(line) || !p.measures(line) || !p.serves(line) || !p.tests(line) {
 			wrong = append(wrong, line)
 		}
 	}
+
 	return append(wrong, p.misquoted(text)...)
 }
 
@@ -141,6 +150,7 @@ func (p project) holds(word string, short bool) bool {
 	if !place.MatchString(pattern) || (!whole && !(short && named.MatchString(pattern))) {
 		return true
 	}
+
 	for file := range p.files {
 		parts := strings.Split(file, "/")
 		from := len(parts) - strings.Count(pattern, "/") - 1
@@ -151,6 +161,7 @@ func (p project) holds(word string, short bool) bool {
 			return true
 		}
 	}
+
 	return false
 }
 
@@ -208,6 +219,7 @@ func (p project) runs(line string) bool {
 	if m == nil {
 		return true
 	}
+
 	makers := strings.Split(p.sources("cmd/"), "\nfunc ")
 	of := func(commands ...string) []string {
 		return slices.DeleteFunc(slices.Clone(makers), func(f string) bool {
@@ -216,6 +228,7 @@ func (p project) runs(line string) bool {
 			})
 		})
 	}
+
 	last, above := []string{""}, ""
 	args := strings.Fields(m[1])
 	for ; len(args) > 0 && lower.MatchString(args[0]); args = args[1:] {
@@ -232,9 +245,11 @@ func (p project) runs(line string) bool {
 			return false
 		}
 	}
+
 	shared := strings.Join(slices.DeleteFunc(slices.Clone(makers), func(f string) bool {
 		return !definesFlags.MatchString(f)
 	}), "")
+
 	return slices.ContainsFunc(last, func(f string) bool {
 		if callsFlags.MatchString(f) {
 			f += shared
@@ -399,6 +414,7 @@ func TestTheHandbookNamesWhatIsOnTheScreen(t *testing.T) {
 			all.WriteString(space.ReplaceAllString(text, ""))
 		}
 	}
+
 	screen := all.String()
 	missing := func(page string) (missing []string) {
 		for _, m := range label.FindAllStringSubmatch(page, -1) {
@@ -410,10 +426,12 @@ func TestTheHandbookNamesWhatIsOnTheScreen(t *testing.T) {
 		}
 		return missing
 	}
+
 	for page, text := range p.files {
 		if strings.HasPrefix(page, "docs/handbook/") {
 			assert.Empty(t, missing(text), page)
 		}
 	}
+
 	require.Equal(t, []string{"一键办结"}, missing("点「载入 … 年」，不点「一键办结」"))
 }

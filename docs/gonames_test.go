@@ -21,10 +21,12 @@ func goNames(t *testing.T, files map[string]string) map[string]bool {
 		if path.Ext(file) != ".go" || strings.Contains(file, "/testdata/") {
 			continue
 		}
+
 		parsed, err := parser.ParseFile(token.NewFileSet(), file, text, parser.SkipObjectResolution)
 		require.NoError(t, err)
 		pkg := parsed.Name.Name + "."
 		names[pkg] = true
+
 		add := func(owner string, ids ...*ast.Ident) {
 			for _, id := range ids {
 				names[id.Name], names[owner+id.Name], names[pkg+owner+id.Name] = true, true, true
@@ -50,6 +52,7 @@ func goNames(t *testing.T, files map[string]string) map[string]bool {
 			return false
 		})
 	}
+
 	return names
 }
 

@@ -35,6 +35,7 @@ func (l List) UnboundCommunities(
 		if item.Case == "" {
 			continue
 		}
+
 		filed, err := r.Filed(ctx, item.Case)
 		if err != nil {
 			return nil, err
@@ -42,10 +43,12 @@ func (l List) UnboundCommunities(
 		if filed == nil {
 			continue
 		}
+
 		bound, err := r.Successors(ctx, AdmittedCommunities(filed.Form)...)
 		if err != nil {
 			return nil, err
 		}
+
 		others := slices.DeleteFunc(slices.Clone(communities), func(code string) bool {
 			return slices.Contains(bound, code)
 		})

@@ -45,6 +45,7 @@ func TestAnAdmittedItemBindsItsOwnCommunitiesOnly(t *testing.T) {
 	c := context()
 	form, err := json.Marshal(refusal.Form{Matter: sample().Title, Department: "XW-TJJ", Reason: refusal.OffList})
 	require.NoError(t, err)
+
 	list, _ := admitted{}.CurrentList(t.Context(), "XW")
 	for community, bound := range map[string]bool{"0101": true, "0103": true, "0201": false} {
 		has := func(found []procedure.Finding, code string) bool {

@@ -125,15 +125,18 @@ func MeetingBrief(m rules.Meeting, held calendar.Date) (b Brief) {
 	default:
 		b.Headline = "到会人数不够，" + m.Body.Name() + "不成立"
 	}
+
 	if !held.IsZero() {
 		b.Note = held.Long() + "开会"
 	}
 	table := NewTestTable()
+
 	add := func(what string, part, whole int64, ratio rules.Ratio) {
 		bar := BriefBar{Value: part, Need: ratio.Least(whole), Total: whole}
 		table.AddTest(bar, fmt.Sprintf("%s %s/%s 人", what, rules.Thousands(part), rules.Thousands(whole)),
 			rules.Thousands(bar.Need)+" 人")
 	}
+
 	add("到会", m.Present, m.Eligible, m.Quorum())
 	add("同意", m.Yes, m.Present, rules.MoreThanHalf)
 	b.AddTable(table)

@@ -28,10 +28,12 @@ func context() admission.Context {
 	if err != nil {
 		panic(err)
 	}
+
 	figures := map[string]int64{}
 	for key, f := range pack.Figures {
 		figures[key] = f.Value
 	}
+
 	return admission.Context{
 		Today:       date("2026-09-07"),
 		Calendar:    calendar.Official(),
@@ -84,6 +86,7 @@ func TestANegativeWordInTheContentIsNamedThere(t *testing.T) {
 	if i < 0 || found[i].Field != "content" || found[i].Stops || !strings.Contains(found[i].Message, "里的「扫码率」") {
 		t.Errorf("findings: %v", found)
 	}
+
 	f.NotNegative = "扫码率由本局统计，不向社区下指标"
 	found = admission.Check(f, context())
 	if len(codes(f)) > 0 || !slices.ContainsFunc(found, func(f procedure.Finding) bool {
@@ -91,6 +94,7 @@ func TestANegativeWordInTheContentIsNamedThere(t *testing.T) {
 	}) {
 		t.Errorf("with a reason: %v", found)
 	}
+
 	urgent, plain := f, f
 	urgent.Urgent, urgent.Declaration, plain.Title = true, "示政〔2026〕1号", "商户扫码率 95%"
 	for _, f := range []admission.Form{urgent, plain} {

@@ -54,12 +54,14 @@ func (c Correction) EmitPapers(
 		notice.Notice, notice.From = NoticeID(number, nextSeq()), now
 		emit(NoticePosted, notice)
 	}
+
 	if c.Receipt != nil {
 		emit(ReceiptIssued, *c.Receipt)
 	}
 	for _, row := range c.Entries {
 		emit(RegisterEntered, row)
 	}
+
 	for _, letter := range c.Letters {
 		emit(LetterIssued, letter)
 	}
@@ -240,6 +242,7 @@ func (p Procedure) confirmation() Stage {
 			},
 		},
 	}
+
 	stage.Excludes = slicex.FlatMap(p.Stages, func(s Stage) []PartyKind { return s.Excludes })
 	slices.Sort(stage.Excludes)
 	stage.Excludes = slices.Compact(stage.Excludes)

@@ -18,6 +18,7 @@ func (p Procedure) WithValues(form, values json.RawMessage) (json.RawMessage, []
 	if given == nil {
 		return nil, nil, errMalformed
 	}
+
 	schema, edited := p.schema(), decodeObject(form)
 	var found []Finding
 	for _, field := range slices.Sorted(maps.Keys(given)) {
@@ -33,6 +34,7 @@ func (p Procedure) WithValues(form, values json.RawMessage) (json.RawMessage, []
 			delete(edited, field)
 		}
 	}
+
 	return encodeTree(edited), found, nil
 }
 
@@ -56,9 +58,11 @@ func (r CorrectionRules) SpreadNames(before, after json.RawMessage) json.RawMess
 				"、"+was+"）", "、"+is+"）"))
 		}
 	}
+
 	if len(renamed) == 0 {
 		return after
 	}
+
 	return encodeTree(r.mapNames(patch.after, "", func(name string) string {
 		if is, found := renamed[name]; found {
 			return is

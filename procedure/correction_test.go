@@ -13,11 +13,13 @@ import (
 
 func correctableProcedure() Procedure {
 	return Procedure{
-		Schema: []byte(`{"properties":{
+		Schema: []byte(
+			`{"properties":{
 			"note":{"type":"string","title":"说明","maxLength":4}, "fen":{"type":"integer","title":"金额"},
 			"day":{"type":"string","format":"date","title":"日期"}, "urgent":{"type":"boolean","title":"紧急"},
 			"where":{"type":"string","title":"社区"}, "mode":{"type":"string","title":"方式","oneOf":[{"const":"paper","title":"纸质"}]},
-			"votes":{"type":"array","title":"得票","items":{"properties":{"name":{"type":"string","title":"姓名"},"for":{"type":"integer","title":"票数"}}}}}}`),
+			"votes":{"type":"array","title":"得票","items":{"properties":{"name":{"type":"string","title":"姓名"},"for":{"type":"integer","title":"票数"}}}}}}`,
+		),
 		UI: []byte(`{"widgets":{"fen":"money","where":"unit"}}`),
 	}
 }

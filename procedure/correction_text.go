@@ -43,6 +43,7 @@ func (p Procedure) DescribeChanges(before, after json.RawMessage, unitName func(
 			field, value = field.Properties[step], asObject(value)[step]
 			titles = append(titles, cmp.Or(field.Title, step))
 		}
+
 		path := schemaPath(e.Path)
 		changes = append(changes, ChangedValue{
 			Field: e.Field(),
@@ -51,6 +52,7 @@ func (p Procedure) DescribeChanges(before, after json.RawMessage, unitName func(
 			Now:   w.text(field, path, e.after),
 		})
 	}
+
 	return changes
 }
 
@@ -71,6 +73,7 @@ func (w valueWriter) rowTitle(f formField, path string, row any, i int) string {
 	if unit, has := asObject(row)[UnitColumn].(string); has && name == "" {
 		name = w.unitName(unit)
 	}
+
 	var texts []string
 	for _, column := range f.Required { // unlike the properties, these are in order
 		text, _ := asObject(row)[column].(string)
@@ -80,6 +83,7 @@ func (w valueWriter) rowTitle(f formField, path string, row any, i int) string {
 			texts = append(texts, text)
 		}
 	}
+
 	return cmp.Or(name, strings.Join(texts, " · "), fmt.Sprintf("第 %d 项", i+1))
 }
 

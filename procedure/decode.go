@@ -17,12 +17,14 @@ func Decode[T any](raw []byte) (T, error) {
 	var form T
 	d := json.NewDecoder(bytes.NewReader(raw))
 	d.DisallowUnknownFields()
+
 	if err := d.Decode(&form); err != nil {
 		if _, ok := errors.AsType[*calendar.Error](err); ok {
 			return form, Errorf(Invalid, "form.date", "日期不存在或格式不对，请写成 2026-10-26 的样子")
 		}
 		return form, errMalformed
 	}
+
 	if _, err := d.Token(); err != io.EOF {
 		return form, Errorf(Invalid, "form.malformed", "表格格式不对：结尾有多余内容")
 	}
@@ -30,6 +32,7 @@ func Decode[T any](raw []byte) (T, error) {
 	if err := json.Unmarshal(raw, &tree); err != nil || !hasExactNames(tree, reflect.TypeFor[T]()) {
 		return form, errMalformed
 	}
+
 	return form, nil
 }
 

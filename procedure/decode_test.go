@@ -45,6 +45,7 @@ func TestDecode_Embedded(t *testing.T) {
 		Title string `json:"title"`
 		part
 	}
+
 	for raw, ok := range map[string]bool{
 		`{"title":"a","present":3}`:          true,
 		`{"title":"a","Present":3}`:          false,
@@ -62,6 +63,7 @@ func FuzzForms(f *testing.F) {
 	f.Add([]byte(`{"matter": "扫码率", "demanded": "2026-09-31"}`))
 	f.Add([]byte(`{"changes": [{"op": "add", "item": {"title": "x"}}]}`))
 	f.Add([]byte(`{"start": "9999-12-31", "end": "0001-01-01", "fen": 9223372036854775807}`))
+
 	f.Fuzz(func(t *testing.T, raw []byte) {
 		if form, err := admission.Parse(raw); err == nil {
 			admission.Check(form, context())

@@ -46,6 +46,7 @@ func (c Counted) Text() string {
 		}
 		return text + "，参加投票的人数没有达到规定，选举不成立"
 	}
+
 	if c.Recall {
 		return text + fmt.Sprintf("；提出罢免 %d 人，通过 %d 人", c.Seats, c.Filled)
 	}

@@ -208,6 +208,7 @@ var describers = map[EventType]describer{
 		if p.Recused != nil {
 			text = p.Recused.Text() + "，改" + text
 		}
+
 		switch p.Added {
 		case "before":
 			text = actorPrefix(e) + "前加签：" + text + AsksOpinion
@@ -216,6 +217,7 @@ var describers = map[EventType]describer{
 		default:
 			text += p.Does
 		}
+
 		remark := ""
 		if strings.ContainsAny(p.Subject, "（，：；。") { // a sentence of its own
 			remark = FullStop(p.Subject)
@@ -227,6 +229,7 @@ var describers = map[EventType]describer{
 		} else if p.Due != nil {
 			text += "，" + formatDay(p.Due.Add(-time.Nanosecond), e.At) + " 前"
 		}
+
 		return text + p.Overdue.remark() + "。" + remark
 	}),
 	TaskUnmanned: newDescriber("alert", func(_ Event, p Tasked) string {
@@ -350,6 +353,7 @@ func describeTaskMove(e Event, p Moved) string {
 	case p.How == ActTransfer && e.Actor.Role == Operator:
 		text = actorPrefix(e) + Reassign + "给 " + p.Holder.Title()
 	}
+
 	if p.Deadline != nil && p.Deadline.Due.After(e.At) {
 		text += p.Deadline.Overdue.remark()
 	}

@@ -8,6 +8,7 @@ func describeRegisterEntry(e Event, p Registered) string {
 	if p.Withdrawn {
 		return "撤回此前记入台账「" + p.Register + "」的一笔：按更正后的内容不应记入。"
 	}
+
 	text := "记入台账「" + p.Register + "」"
 	var values map[string]json.RawMessage
 	if len(p.Columns) > 0 && json.Unmarshal(e.Fields, &values) == nil {
@@ -21,6 +22,7 @@ func describeRegisterEntry(e Event, p Registered) string {
 			text += "：" + name
 		}
 	}
+
 	if p.State != "" {
 		text += "（" + p.State + "）"
 	}

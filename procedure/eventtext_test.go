@@ -49,6 +49,7 @@ func TestEventText(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+
 	party := Child{Key: "party", Name: "社区党组织换届选举", Case: "XW-DZ-2026-003"}
 	ended := party
 	ended.Outcome = &Outcome{State: Completed, Result: "新一届委员会已选出"}
@@ -180,6 +181,7 @@ func TestEventText(t *testing.T) {
 			t.Errorf("%s\ngot  %s\nwant %s", test.kind, got, test.want)
 		}
 	}
+
 	got, icon := (Event{Type: TaskOpened, Data: json.RawMessage(`"x"`)}).Text()
 	if got != "task.opened" || icon != "record" {
 		t.Errorf("unreadable payload: %q %q", got, icon)

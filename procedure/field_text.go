@@ -34,6 +34,7 @@ func (c Column) Text(value json.RawMessage) string {
 		titles []string
 		rows   []map[string]json.RawMessage
 	)
+
 	is := func(into any) bool { return json.Unmarshal(value, into) == nil }
 	switch {
 	case len(value) == 0 || string(value) == "null":
@@ -57,6 +58,7 @@ func (c Column) Text(value json.RawMessage) string {
 	case yes:
 		return "是"
 	}
+
 	return "否"
 }
 

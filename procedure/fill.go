@@ -33,6 +33,7 @@ func (notice Posted) Fill(value func(name string) string) Posted {
 		})
 		return filled, whole
 	}
+
 	notice.Title, _ = fill(notice.Title)
 	text := ""
 	for _, part := range clausePattern.FindAllString(notice.Text, -1) {
@@ -45,6 +46,7 @@ func (notice Posted) Fill(value func(name string) string) Posted {
 			text = open + part[len(strings.TrimRight(part, "；。\n")):]
 		}
 	}
+
 	notice.Text = text
 	return notice
 }

@@ -9,6 +9,7 @@ func (d Snapshot) CheckArguments(c Command) *Error {
 	if t == nil {
 		t = &TaskSnapshot{}
 	}
+
 	switch c.Action {
 	case ActAnswer:
 		if c.Amended != nil && c.Correction == nil && !t.EditsForm {
@@ -48,6 +49,7 @@ func (d Snapshot) CheckArguments(c Command) *Error {
 			return Errorf(Invalid, "notice.days", "公示的天数应在 1 至 %d 之间。", MaxDisplay)
 		}
 	}
+
 	return nil
 }
 

@@ -174,6 +174,7 @@ func (g *Graph) Following(stage string, answer Answer) (steps []GraphStep) {
 	if from == nil {
 		return nil
 	}
+
 	add := func(follows func(GraphEdge) bool) {
 		for _, e := range g.Edges {
 			if follows(e) && !slices.ContainsFunc(steps, func(s GraphStep) bool { return s.ID == e.To }) {
@@ -181,11 +182,13 @@ func (g *Graph) Following(stage string, answer Answer) (steps []GraphStep) {
 			}
 		}
 	}
+
 	add(func(e GraphEdge) bool { return e.From == from.ID && slices.Contains(e.Answers, answer) })
 	for i := 0; i < len(steps); i++ {
 		if skipped := steps[i]; skipped.Group == "" {
 			add(func(e GraphEdge) bool { return e.From == skipped.ID && e.Passes })
 		}
 	}
+
 	return steps
 }

@@ -91,6 +91,7 @@ func (p Procedure) AllowsEarlierDay(s Stage, o Option) bool {
 	case o.Requires != "", slices.Contains(s.Writes, Application), len(s.Writes) > 0 && len(s.Asks) == 0:
 		return false
 	}
+
 	return slices.Contains([]Answer{Submit, CarriedOut, Paid, Received}, o.Answer)
 }
 

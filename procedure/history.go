@@ -94,6 +94,7 @@ func (h *History) Fold(events []Event, apply func(m Moment, payload any) error) 
 		if err != nil {
 			return fmt.Errorf("decode event %d of %s: %w", e.Seq, e.Case, err)
 		}
+
 		if isOfCorrection(payload) {
 			payload = nil
 		}
@@ -101,6 +102,7 @@ func (h *History) Fold(events []Event, apply func(m Moment, payload any) error) 
 		if earlier := happenedOf(payload); earlier != nil {
 			m.At = earlier.Time()
 		}
+
 		h.add(m, payload)
 		if apply == nil {
 			continue
@@ -181,6 +183,7 @@ func (h *History) add(m Moment, payload any) {
 	if form := m.CarriedForm(); form != nil {
 		m.Form = form
 	}
+
 	switch p := payload.(type) {
 	case Started:
 		h.Pinned = p.Filing
@@ -207,6 +210,7 @@ func (h *History) add(m Moment, payload any) {
 	case Closed:
 		h.Closing = &Closing{m, p}
 	}
+
 	h.Last = m
 }
 

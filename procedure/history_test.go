@@ -50,6 +50,7 @@ func TestLastOpinionPassesOverAdvice(t *testing.T) {
 		e.Note = note
 		return e
 	}
+
 	s := Stage{Name: "notice", Options: []Option{{Answer: Publish}}}
 	events := []Event{
 		answer("notice", Publish, "first"),
@@ -57,6 +58,7 @@ func TestLastOpinionPassesOverAdvice(t *testing.T) {
 		answer("notice", Agree, "advice"),
 		answer("other", Publish, "other"),
 	}
+
 	var all, advice History
 	require.NoError(t, all.Fold(events, nil))
 	require.Equal(t, "second", all.LastOpinion(s))

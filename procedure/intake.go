@@ -222,10 +222,12 @@ func (p Procedure) File(who Filer, facts any) (Filing, error) {
 	if err != nil {
 		return Filing{}, err
 	}
+
 	raw, err := json.Marshal(facts)
 	if err != nil {
 		return Filing{}, err
 	}
+
 	return Filing{
 		Kind:       p.Kind,
 		Version:    p.Version,

@@ -216,10 +216,12 @@ func (p Procedure) Focus(stage string, set Set, stored, sent json.RawMessage) (c
 	if len(p.Tables)+len(at.Lane.Beside) == 0 {
 		return stored, sent
 	}
+
 	current = editObject(stored, func(form jsonObject) {
 		maps.DeleteFunc(form, func(name string, _ json.RawMessage) bool { return p.findTable(name) != nil })
 		maps.Copy(form, p.OwnValues(stage, set, stored))
 	})
+
 	return current, editObject(sent, func(form jsonObject) {
 		maps.DeleteFunc(form, func(name string, _ json.RawMessage) bool {
 			i := p.firstAskingStage(name)
@@ -240,6 +242,7 @@ func (p Procedure) Unfocus(stage string, set Set, stored, answered json.RawMessa
 	if len(p.Tables) == 0 && !at.Lane.Own {
 		return answered, nil
 	}
+
 	was, part := decodeObject(stored), &Part{}
 	whole := editObject(answered, func(form jsonObject) {
 		for _, t := range p.Tables {
@@ -250,6 +253,7 @@ func (p Procedure) Unfocus(stage string, set Set, stored, answered json.RawMessa
 			rows := selectRows(was[t.Name], func(s Set) bool {
 				return !(renewed && mine.Covers(s)) && (t.Of == "" || slices.Contains(units, s.Unit))
 			})
+
 			row := mine.columns()
 			for _, field := range t.Fields {
 				if form[field] != nil {
@@ -257,6 +261,7 @@ func (p Procedure) Unfocus(stage string, set Set, stored, answered json.RawMessa
 				}
 				delete(form, field)
 			}
+
 			if t.Stage == stage {
 				rows = append(rows, row)
 			}
@@ -271,6 +276,7 @@ func (p Procedure) Unfocus(stage string, set Set, stored, answered json.RawMessa
 			}
 		}
 	})
+
 	if !at.Lane.Own {
 		return whole, nil
 	}

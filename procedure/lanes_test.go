@@ -23,6 +23,7 @@ func TestAnswersBuiltOnOneFormKeepEachOthersParts(t *testing.T) {
 			Tables: []Table{{Name: "Sets_count", Stage: "count", Fields: []string{"homes"}, Of: "places"}},
 		},
 	}
+
 	stored := []byte(`{"places":["a","b"]}`)
 	answers := []struct{ stage, unit, sent string }{
 		{stage: "count", unit: "b", sent: `{"homes":0,"width":9}`},

@@ -30,6 +30,7 @@ func (p Procedure) classifyFields(schema formSchema, stage string) (a fieldAcces
 	if here >= 0 {
 		at = p.Stages[here]
 	}
+
 	for _, field := range slices.Sorted(maps.Keys(schema.Properties)) {
 		first := p.firstAskingStage(field)
 		computed := slices.Contains(p.Computed, field) && p.Definition == "" // for definitions, see ignoredFields
@@ -46,6 +47,7 @@ func (p Procedure) classifyFields(schema formSchema, stage string) (a fieldAcces
 			a.readOnly = append(a.readOnly, field)
 		}
 	}
+
 	return a
 }
 
@@ -55,6 +57,7 @@ func (p Procedure) firstAskingStage(field string) int {
 	if t := p.findTable(field); t != nil {
 		return slices.IndexFunc(p.Stages, func(s Stage) bool { return s.Name == t.Stage })
 	}
+
 	amendment := -1
 	for i := range p.Stages {
 		stage := &p.Stages[i] // a copy of every stage for every field would slow each page of a case
@@ -68,6 +71,7 @@ func (p Procedure) firstAskingStage(field string) int {
 			amendment = i
 		}
 	}
+
 	return amendment
 }
 

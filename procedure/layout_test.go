@@ -11,8 +11,10 @@ func meetingProcedure() Procedure {
 	return Procedure{
 		UI:         []byte(`{"widgets":{"held":"date"}}`),
 		FieldRules: FieldRules{Fixed: []string{"urgent"}},
-		Schema: []byte(`{"properties":{"text":{"title":"全文"},"day":{"title":"日期"},"urgent":{"title":"紧急"},"mode":{"title":"方式","default":"paper"},
-			"who":{"title":"名单"},"held":{"title":"会议日期"},"ground":{"title":"事由"}}}`),
+		Schema: []byte(
+			`{"properties":{"text":{"title":"全文"},"day":{"title":"日期"},"urgent":{"title":"紧急"},"mode":{"title":"方式","default":"paper"},
+			"who":{"title":"名单"},"held":{"title":"会议日期"},"ground":{"title":"事由"}}}`,
+		),
 		Stages: []Stage{
 			{
 				Name:    "move",

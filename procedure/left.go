@@ -27,12 +27,14 @@ func FormatTimeLeft(l calendar.Left, card string) TimeLeft {
 	case (l.N == 1 && l.Unit != calendar.Hour) || card == CardYellow:
 		said.Tone = ToneYellow
 	}
+
 	if card == CardRed {
 		said.Tone = ToneRed
 	}
 	if l.Provisional {
 		said.Text += "（暂定）"
 	}
+
 	return said
 }
 

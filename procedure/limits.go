@@ -35,6 +35,7 @@ func (l fieldLimits) checkItems(items []any) error {
 	if !l.UniqueItems {
 		return nil
 	}
+
 	first := map[string]int{}
 	for i, item := range items {
 		key, _ := json.Marshal(item) // it was decoded from JSON
@@ -43,6 +44,7 @@ func (l fieldLimits) checkItems(items []any) error {
 		}
 		first[string(key)] = i
 	}
+
 	return nil
 }
 

@@ -117,11 +117,13 @@ func (s MatterSource) describeList(fact MatterFact, rows []any) MatterFact {
 		names = append(names, s.writer.rowTitle(item, field, row, i))
 		fact.Fields = nil
 	}
+
 	fact.Text = strings.Join(names, "、")
 	if len(rows) > named {
 		fact.Text = fmt.Sprintf("%s等 %d 个", names[0], len(rows))
 		fact.Fields = nil
 	}
+
 	return fact
 }
 

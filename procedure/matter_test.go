@@ -9,8 +9,10 @@ import (
 
 func readSampleMatter(t *testing.T, form string) MatterSource {
 	p := Procedure{
-		Schema: []byte(`{"properties": {"need": {}, "budget": {}, "from": {"format": "date"}, "until": {"format": "date"}, "units": {},
-			"way": {"oneOf": [{"const": "talks", "title": "竞争性磋商"}]}, "people": {"items": {"properties": {"name": {}, "no": {}}}}}}`),
+		Schema: []byte(
+			`{"properties": {"need": {}, "budget": {}, "from": {"format": "date"}, "until": {"format": "date"}, "units": {},
+			"way": {"oneOf": [{"const": "talks", "title": "竞争性磋商"}]}, "people": {"items": {"properties": {"name": {}, "no": {}}}}}}`,
+		),
 		UI: []byte(`{"widgets": {"budget": "money", "units": "units:community"}}`),
 	}
 	source, err := p.ReadMatterSource([]byte(form), func(code string) string { return code + "社区" })
@@ -20,8 +22,10 @@ func readSampleMatter(t *testing.T, form string) MatterSource {
 
 func TestAMatterHasTheFirstFiveFactsThatAreFilledIn(t *testing.T) {
 	t.Parallel()
-	in := readSampleMatter(t, `{"need": "供应午餐", "budget": 96000000, "way": "talks", "from": "2027-01-01", "until": "2027-12-31",
+	in := readSampleMatter(t,
+		`{"need": "供应午餐", "budget": 96000000, "way": "talks", "from": "2027-01-01", "until": "2027-12-31",
 		"units": ["甲", "乙", "丙", "丁"], "people": [{"name": "王芳", "no": "17"}]}`)
+
 	m := NewMatter(
 		in.Field("", "need"),
 		in.Field("空的", "missing"),

@@ -155,9 +155,11 @@ func (d Snapshot) checkWithdraw(by Actor) *Error {
 	if i.IsSystem() && i.Name == SystemSchedule.Name {
 		return Errorf(Forbidden, "case.not_initiator", "按期自动发起的办件不能撤销；确实不用办的，请运行监控终止。")
 	}
+
 	person := i.User != "" && (by.User == i.User || by.For == i.User)
 	isOfSameUnit := by.Unit == i.Unit && by.Role != Service
 	wasFiledWithoutPost := i.Role == "" || i.Role == Service
+
 	post := isOfSameUnit && (by.Role == i.Role || (wasFiledWithoutPost && d.Procedure.CanBeStartedBy(by.Role)))
 	post = post && !(d.Procedure.Confined && i.IsStaff()) // such a case is the person's own
 	switch {
@@ -171,6 +173,7 @@ func (d Snapshot) checkWithdraw(by Actor) *Error {
 		return Errorf(Conflict, "case.sealed", "%s",
 			cmp.Or(d.Procedure.SealedWhy, "这件办件已不能撤销，只能由有权的机关终止。"))
 	}
+
 	return nil
 }
 
@@ -193,6 +196,7 @@ func (d Snapshot) CheckUseful(c Command) *Error {
 	if c.Action == ActRepublish && !d.Displayed {
 		return Errorf(Conflict, "notice.none", "这件办件没有公示过的公告，不能补公示。")
 	}
+
 	t := d.findTask(c.Task)
 	switch {
 	case t == nil:
@@ -208,5 +212,6 @@ func (d Snapshot) CheckUseful(c Command) *Error {
 	case c.Action == ActRead && t.Reader != "":
 		return Errorf(Conflict, "task.read", "%s已阅过。", t.Reader)
 	}
+
 	return nil
 }

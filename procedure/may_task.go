@@ -16,6 +16,7 @@ func (d Snapshot) checkTaskAction(c Command) *Error {
 	if t == nil {
 		return NoTask()
 	}
+
 	switch c.Action {
 	case ActTakeBack:
 		return d.checkTakeBack(*t, c.Actor)
@@ -26,9 +27,11 @@ func (d Snapshot) checkTaskAction(c Command) *Error {
 	default:
 		return errUnknownAction(c.Action)
 	}
+
 	if !t.Live || t.Late {
 		return t.errClosed(c.Actor)
 	}
+
 	switch c.Action {
 	case ActUrge:
 		return t.checkUrge(d.Now)
@@ -38,9 +41,11 @@ func (d Snapshot) checkTaskAction(c Command) *Error {
 		}
 		return d.checkOperatorAction(*t, c)
 	}
+
 	if err := d.checkActsForHolder(*t, c); err != nil {
 		return err
 	}
+
 	switch c.Action {
 	case ActAnswer:
 		return d.checkAnswer(*t, c)
@@ -56,6 +61,7 @@ func (d Snapshot) checkTaskAction(c Command) *Error {
 				"更正按确认时的情况生效，不能后加签。要先听别人的意见，请用「前加签」。")
 		}
 	}
+
 	return nil
 }
 
@@ -122,9 +128,11 @@ func (d Snapshot) checkAnswer(t TaskSnapshot, c Command) *Error {
 	if d.Correction != nil && c.Confirmer != nil {
 		return d.errCorrectionPending()
 	}
+
 	if n := len(d.Objections.Unanswered); n > 0 && d.awaitsReplies(t.Stage, c.Answer) {
 		return ObjectionsUnanswered(n)
 	}
+
 	if t.Stage.Sign.IsCosigned() {
 		same := func(o TaskSnapshot) bool {
 			return o.Task != t.Task && o.Round == t.Round && o.Done && o.isSignedBy(c.Actor)
@@ -135,6 +143,7 @@ func (d Snapshot) checkAnswer(t TaskSnapshot, c Command) *Error {
 				d.Tasks[i].Holder.UnitName)
 		}
 	}
+
 	if c.Answer == Return {
 		return t.checkReturnPossible()
 	}
@@ -238,6 +247,7 @@ func (d Snapshot) checkTakeBack(t TaskSnapshot, by Actor) *Error {
 	case t.Stage.Binding:
 		return Errorf(Conflict, "take_back.binding", "「%s」一经办理即生效，不能撤回。", t.Stage.Title)
 	}
+
 	running, mine := false, slices.IndexFunc(d.Tasks, func(o TaskSnapshot) bool { return o.Task == t.Task })
 	for i, o := range d.Tasks {
 		follows := (t.Stage.Sign == InTurn && i > mine && o.Parent != t.Task) ||
@@ -247,15 +257,18 @@ func (d Snapshot) checkTakeBack(t TaskSnapshot, by Actor) *Error {
 		}
 		running = running || (o.Round == t.Round && o.Live)
 	}
+
 	if running {
 		return nil
 	}
+
 	i := slices.IndexFunc(d.Tasks, func(o TaskSnapshot) bool {
 		return o.Round > t.Round && o.Done && !o.IsParallelTo(t)
 	})
 	if i >= 0 {
 		return errLaterHolderActed(d.Tasks[i])
 	}
+
 	switch {
 	case !t.Stage.CanTakeBack:
 		return Errorf(Conflict, "take_back.binding",
@@ -263,6 +276,7 @@ func (d Snapshot) checkTakeBack(t TaskSnapshot, by Actor) *Error {
 	case d.Passed(t):
 		return Errorf(Conflict, "take_back.late", "办件已经走到后面的环节，不能撤回。")
 	}
+
 	return nil
 }
 

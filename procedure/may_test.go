@@ -19,6 +19,7 @@ func TestMayTakeBack(t *testing.T) {
 		Name:   "示例-李四",
 		Holder: Holder{Unit: "XW-CZ", Role: AdmissionMember},
 	}
+
 	next := TaskSnapshot{Task: "t9", Round: 2, Live: true}
 	with := func(change func(*TaskSnapshot)) TaskSnapshot {
 		o := TaskSnapshot{Task: "t2", Round: 1, Done: true, Name: "示例-王五"}

@@ -47,6 +47,7 @@ func describeMigration(e Event, p Migrated) string {
 	if p.Confirmed != "" {
 		text += "，" + p.Confirmed + " 复核"
 	}
+
 	text += "。"
 	if s := p.Standard; s != nil {
 		text += "经" + s.Approver.Title() + "确认，" + s.Describe()
@@ -54,6 +55,7 @@ func describeMigration(e Event, p Migrated) string {
 			text += FullStop(arrear.Describe())
 		}
 	}
+
 	for _, note := range p.Notes {
 		text += FullStop(note)
 	}

@@ -19,12 +19,14 @@ func (p Procedure) Normalized(form json.RawMessage) json.RawMessage {
 	if p.Definition == "" || json.Unmarshal(p.UI, &ui) != nil || !json.Valid(form) {
 		return form
 	}
+
 	decode := func() (value any) {
 		d := json.NewDecoder(bytes.NewReader(form))
 		d.UseNumber()
 		_ = d.Decode(&value) // it is valid
 		return value
 	}
+
 	value := normalizeValue(decode(), "", ui.Widgets)
 	if reflect.DeepEqual(value, decode()) {
 		return form

@@ -69,6 +69,7 @@ func (p Pending) describeUnmanned(w sentenceBuilder) sentenceBuilder {
 			" 的" + role + "账号已停用，请系统管理员恢复账号或另行任命；也可由运行监控改派",
 		)
 	}
+
 	return w.addStrong(p.Holder.Title()).addPlain(
 		" 的" + role + "岗位空缺，请系统管理员任命，任命后即可办理；也可由运行监控改派",
 	)

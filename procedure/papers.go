@@ -20,6 +20,7 @@ func (p Procedure) Attachments(form json.RawMessage) (papers []Paper) {
 	if p.Definition == "" || json.Unmarshal(p.UI, &ui) != nil || json.Unmarshal(form, &fields) != nil {
 		return nil
 	}
+
 	for _, field := range slices.Sorted(maps.Keys(fields)) {
 		if p.findTable(field) != nil {
 			var rows []json.RawMessage
@@ -36,5 +37,6 @@ func (p Procedure) Attachments(form json.RawMessage) (papers []Paper) {
 			papers = append(papers, Paper{field, id})
 		}
 	}
+
 	return papers
 }

@@ -54,10 +54,12 @@ func (p Procedure) ExcludesApplicant(s Stage, filedAs Role) bool {
 	if s.ForRequester && p.isRequester(filedAs) {
 		return false
 	}
+
 	director := filedAs == CommunityDirector || filedAs == ""
 	if director && s.Seat.Role == PartySecretary && (p.Voters != "" || p.CanBeOpenedFor(PartySecretary)) {
 		return s.Judges
 	}
+
 	// the oldest rows do not name the post
 	own := p.CanBeOpenedFor(s.Seat.Role) &&
 		(filedAs == "" || filedAs == Service || s.Seat.Role.Level() == filedAs.Level())

@@ -112,18 +112,21 @@ func mergeTrees(version, before, after any, force bool) any {
 	case force:
 		return after
 	}
+
 	rows, _ := version.([]any)
 	was, _ := before.([]any)
 	is, _ := after.([]any)
 	if len(rows) == 0 || len(was) != len(is) {
 		return version
 	}
+
 	merged := slices.Clone(rows)
 	for i := range was {
 		if at := findRow(rows, was, i); at >= 0 && !isSameTree(was[i], is[i]) {
 			merged[at] = mergeTrees(rows[at], was[i], is[i], false)
 		}
 	}
+
 	return merged
 }
 
@@ -200,6 +203,7 @@ func (p Patch) Edits() []Edit {
 			edits = append(edits, Edit{Path: path, before: before, after: after, whole: p.before})
 		}
 	}
+
 	walk(nil, asObject(p.before), asObject(p.after))
 	return edits
 }

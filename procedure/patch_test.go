@@ -95,6 +95,7 @@ func FuzzPatch(f *testing.F) {
 	f.Add(`{"a":[1,[2]]}`, `{"a":[{"b":1},null]}`, `{"a":[[],1,[2]]}`)
 	f.Add(`{"a":[1]}`, `{"a":{"0":1}}`, `{"a":[1]}`)
 	f.Add(`{"a":1}`, `{}`, `{}`)
+
 	f.Fuzz(func(t *testing.T, before, after, version string) {
 		for _, text := range []string{before, after, version} {
 			if !json.Valid([]byte(text)) || asObject(DecodeTree([]byte(text))) == nil {

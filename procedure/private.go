@@ -32,12 +32,14 @@ func (p Procedure) Hidden(stages []string) ([]string, error) {
 	if err != nil || len(private) == 0 {
 		return nil, err
 	}
+
 	var written []string
 	for _, name := range slices.Compact(slices.Sorted(slices.Values(stages))) {
 		if s, _ := p.Stage(name); s.EditsForm {
 			written = append(written, p.Writable(name)...)
 		}
 	}
+
 	var hidden []string
 	for _, field := range slices.Sorted(maps.Keys(private)) {
 		if !slices.Contains(written, field) &&
@@ -45,6 +47,7 @@ func (p Procedure) Hidden(stages []string) ([]string, error) {
 			hidden = append(hidden, field)
 		}
 	}
+
 	return hidden, nil
 }
 

@@ -22,6 +22,7 @@ func TestHidden(t *testing.T) {
 			{Name: "enter", Editing: Editing{EditsForm: true, Asks: []string{"result"}, Writes: []string{"result"}}},
 		},
 	}
+
 	for name, c := range map[string]struct{ stages, want []string }{
 		"nothing to do with it":    {nil, []string{"name", "phone"}},
 		"the unit it is about":     {[]string{"handle"}, []string{"name", "phone"}},
@@ -35,6 +36,7 @@ func TestHidden(t *testing.T) {
 		require.NoError(t, err)
 		require.Equal(t, c.want, got, name)
 	}
+
 	p.UI = []byte(`{}`)
 	got, err := p.Hidden(nil)
 	require.NoError(t, err)
@@ -43,6 +45,7 @@ func TestHidden(t *testing.T) {
 	got, err = p.Hidden(nil)
 	require.NoError(t, err)
 	require.Empty(t, got, "a procedure that left the catalogue")
+
 	p.UI = []byte(`{`)
 	_, err = p.Hidden(nil)
 	require.Error(t, err, "what cannot be read hides everything: nobody is shown the form")

@@ -119,6 +119,7 @@ func Hits(items []rules.Item, text string) []ListHit {
 			},
 		}
 	}
+
 	return out
 }
 

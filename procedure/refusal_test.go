@@ -44,9 +44,11 @@ func TestAReceiptSaysWhatIsSo(t *testing.T) {
 			t.Errorf("%s (%s): %s", c.matter, c.reason, text)
 		}
 	}
+
 	if found := refusal.SuggestReason(list, "疫苗接种通知"); found != "" {
 		t.Errorf("work that communities do is refused for %q without a person's word", found)
 	}
+
 	unlisted := refusal.Check(refusal.Form{
 		Matter:     "x",
 		Department: "XW-SWJ",
@@ -95,6 +97,7 @@ func TestWithoutAListNothingIsClean(t *testing.T) {
 	for _, f := range admission.Check(sample(), c) {
 		said += f.Code + " " + f.Message + "\n"
 	}
+
 	if !strings.Contains(said, "本区还没有清单") || strings.Contains(said, "没有相同事项") {
 		t.Error(said)
 	}

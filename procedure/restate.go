@@ -29,6 +29,7 @@ func Restate(events []Event) []Event {
 	if !slices.ContainsFunc(events, func(e Event) bool { return e.Type == CaseCorrected }) {
 		return events
 	}
+
 	events = slices.Clone(events)
 	var forms, counts []*Event
 	for i := range events {
@@ -46,6 +47,7 @@ func Restate(events []Event) []Event {
 			forms = append(forms, e)
 		}
 	}
+
 	return events
 }
 

@@ -107,6 +107,7 @@ func (p Procedure) Under(r Rules) (Procedure, error) {
 	if p.Pack == "" {
 		return p, nil
 	}
+
 	pack, err := r.Load(p.Pack)
 	if err != nil {
 		return p, err
@@ -115,16 +116,19 @@ func (p Procedure) Under(r Rules) (Procedure, error) {
 	if len(pack.Local) == 0 {
 		return p, nil
 	}
+
 	requote, err := newQuoteReplacer(pack)
 	if err != nil {
 		return p, err
 	}
+
 	p.Duration, p.Stages, p.Displays = requote.Replace(p.Duration), slices.Clone(p.Stages), slices.Clone(p.Displays)
 	p.Schema, p.UI = json.RawMessage(requote.Replace(string(p.Schema))), json.RawMessage(requote.Replace(string(p.UI)))
 	for i, s := range p.Stages {
 		p.Stages[i] = s.Under(pack.Local)
 		p.Stages[i].Undated = requote.Replace(s.Undated)
 	}
+
 	for i, d := range p.Displays {
 		p.Displays[i].Basis = d.Basis.Under(pack.Local, nil)
 	}

@@ -90,6 +90,7 @@ func (s Seating) Check(ctx context.Context, h Holder, postUnit string) (vacant b
 			return false, why, nil
 		}
 	}
+
 	people, err := s.Staffing.Incumbents(ctx, h, s.Day)
 	if err != nil {
 		return false, "", fmt.Errorf("incumbents of %s in %s: %w", h.Role, h.Unit, err)
@@ -99,6 +100,7 @@ func (s Seating) Check(ctx context.Context, h Holder, postUnit string) (vacant b
 			break
 		}
 	}
+
 	return len(people) == 0, why, nil
 }
 
@@ -125,6 +127,7 @@ func (s Seating) Assign(ctx context.Context, holders, taken []Holder) ([]Assignm
 			taken = append(taken, *to)
 		}
 	}
+
 	return list, nil
 }
 
@@ -137,12 +140,14 @@ func (s Seating) FindSubstitute(ctx context.Context, post Holder, taken []Holder
 	if post.Role.IsOffice() {
 		above = []Seat{{Role: post.HeadOfUnit().Role, Where: AtTarget}, s.Above}
 	}
+
 	switch post.Role.Level() {
 	case Community:
 		above = append(above, Seat{Role: StreetOffice, Where: AtStreets}, Seat{Role: StreetHead, Where: AtStreets})
 	case Street:
 		above = append(above, Seat{Role: StreetHead, Where: AtStreets})
 	}
+
 	queries := s.otherLeaders(post)
 	for _, seat := range append(above, Seat{
 		Role:  GovernmentOffice,
@@ -150,14 +155,17 @@ func (s Seating) FindSubstitute(ctx context.Context, post Holder, taken []Holder
 	}, Seat{Role: Supervision, Where: AtDistrict}) {
 		queries = append(queries, s.query(seat, post))
 	}
+
 	for _, query := range queries {
 		if query.Seat.Role == "" {
 			continue
 		}
+
 		holders, err := s.Staffing.Holders(ctx, query)
 		if err != nil {
 			return nil, fmt.Errorf("holders of %s: %w", query.Seat.Role, err)
 		}
+
 		for _, h := range holders {
 			if s.Sign.IsCosigned() && slices.ContainsFunc(taken, h.IsSame) {
 				continue
@@ -172,6 +180,7 @@ func (s Seating) FindSubstitute(ctx context.Context, post Holder, taken []Holder
 			}
 		}
 	}
+
 	return nil, nil
 }
 

@@ -31,6 +31,7 @@ func TestAssign_GoesUpToTheNearestPostWithoutAParty(t *testing.T) {
 	chair := Person{User: "chi", Name: "池 选", Units: []string{"0101"}}
 	other := Person{User: "deng", Name: "邓选", Units: []string{"0101"}}
 	clerk := Person{User: "jin", Name: "金街", Units: []string{"01"}}
+
 	namesake := Person{User: "chi2", Name: "池选", Units: []string{"01"}}
 	candidate, unit := Party{Kind: "candidate", Name: "池选", Why: "是候选人"}, Party{Kind: "candidate", Unit: "0101"}
 	committee := Holder{Unit: "0101", Role: ElectionCommittee}

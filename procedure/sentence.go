@@ -205,6 +205,7 @@ func (s Situation) describePause() Sentence {
 	default:
 		w = w.addPlain(p.For)
 	}
+
 	w = w.addPlain("，自" + formatDay(p.Since, now) + "起不计入期限")
 	if p.Left.N > 0 {
 		w = w.addPlain("，恢复后还剩 " + formatPeriod(p.Left.N, p.Left.Unit))
@@ -233,6 +234,7 @@ func (s Situation) describeOpenTasks() Sentence {
 	if i := slices.IndexFunc(s.Open, func(p Pending) bool { return !p.Blocked }); i > 0 {
 		first = s.Open[i]
 	}
+
 	var same, rest []Pending
 	for _, p := range s.Open {
 		if p.Stage == first.Stage && p.Unmanned == first.Unmanned && p.Blocked == first.Blocked &&
@@ -242,6 +244,7 @@ func (s Situation) describeOpenTasks() Sentence {
 			rest = append(rest, p)
 		}
 	}
+
 	var w sentenceBuilder
 	tone := ToneNormal
 	switch {
@@ -255,6 +258,7 @@ func (s Situation) describeOpenTasks() Sentence {
 		}
 		w = s.describeDue(w.addPlain("现在等 "), first, same)
 	}
+
 	if d := first.Delay; d != nil && !(first.isLate() && d.By != nil && *d.By == first.Holder) {
 		w, tone = d.describe(w), ToneRed
 	}
@@ -262,6 +266,7 @@ func (s Situation) describeOpenTasks() Sentence {
 	if i := slices.IndexFunc(s.Waits, Waiting.namesParty); i >= 0 {
 		w = w.addPlain("；同时等 ").addWait(s.Waits[i], s.Now)
 	}
+
 	return w.addPlain("。").build(tone)
 }
 
@@ -294,15 +299,18 @@ func (s Situation) describeLate(first Pending, all []Pending) sentenceBuilder {
 	if l := first.Left; l != nil && l.Overdue > 0 {
 		w = w.addPlain("，超期 " + formatPeriod(l.Overdue, l.Unit))
 	}
+
 	if first.Escalated == "" {
 		return w
 	}
+
 	w = w.addPlain("，已上报 ").addStrong(first.Escalated)
 	if first.EscalatedAt != nil {
 		w = w.addPlain(
 			"，上报时间 " + formatDay(*first.EscalatedAt, s.Now) + first.EscalatedAt.In(calendar.Zone).Format("15:04"),
 		)
 	}
+
 	return w
 }
 
@@ -316,12 +324,14 @@ func (s Situation) describeDue(w sentenceBuilder, first Pending, all []Pending) 
 	if first.Due == nil || first.Left == nil {
 		return w.addExpectedDay(first.Expected, s.Now)
 	}
+
 	// The due moment is the end of a day: 24:00 is 00:00 of the next.
 	last := first.Due.Add(-time.Nanosecond)
 	day := formatDay(last, s.Now)
 	if first.Left.Unit == calendar.Hour {
 		day = formatDay(*first.Due, s.Now) + first.Due.In(calendar.Zone).Format(" 15:04")
 	}
+
 	if first.Left.N == 0 {
 		return w.addPlain("，").addStrong("今天").addPlain(" 到期")
 	}
@@ -329,6 +339,7 @@ func (s Situation) describeDue(w sentenceBuilder, first Pending, all []Pending) 
 	if first.Left.Provisional {
 		w = w.addPlain("暂定 ")
 	}
+
 	return w.addStrong(day).addPlain(" 前，还剩 ").addStrong(formatPeriod(first.Left.N, first.Left.Unit))
 }
 
@@ -343,12 +354,14 @@ func (w sentenceBuilder) addWait(x Waiting, now time.Time) sentenceBuilder {
 	} else {
 		w = w.addStrong(waitLabel(x.For))
 	}
+
 	switch {
 	case x.Until == nil:
 		return w
 	case x.Begins:
 		return w.addPlain("，").addStrong(formatDay(*x.Until, now)).addPlain(" 起")
 	}
+
 	last := calendar.DateOf(x.Until.Add(-time.Nanosecond))
 	hour := x.Until.In(calendar.Zone).Format("15:04")
 	if hour == "00:00" {
@@ -362,6 +375,7 @@ func (w sentenceBuilder) addWait(x Waiting, now time.Time) sentenceBuilder {
 	if days := calendar.DateOf(now).DaysUntil(last); days > 0 {
 		w = w.addPlain("，还剩 ").addStrong(formatPeriod(days, calendar.Day))
 	}
+
 	return w
 }
 
@@ -433,6 +447,7 @@ func (w sentenceBuilder) addHolders(all []Pending) sentenceBuilder {
 		}
 		w = w.addStrong(p.holderName())
 	}
+
 	return w
 }
 

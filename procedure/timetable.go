@@ -45,6 +45,7 @@ func (t *Timetable) Stage(ctx context.Context, s Stage, from time.Time) time.Tim
 		From:  calendar.DateOf(from).String(),
 		Basis: s.Under(t.Sources).Basis,
 	}
+
 	end := from
 	if s.Within != nil {
 		d := t.deadline(*s.Within, from)
@@ -52,9 +53,11 @@ func (t *Timetable) Stage(ctx context.Context, s Stage, from time.Time) time.Tim
 		// what it begins with may be provisional itself
 		step.Provisional = d.Provisional || !t.Calendar.Loaded(calendar.DateOf(from).Year)
 	}
+
 	if t.Err != nil {
 		return from
 	}
+
 	holders, err := t.Seats.Holders(ctx, HolderQuery{
 		District:      t.Who.District,
 		InitiatorUnit: t.Who.Actor.Unit,
@@ -66,6 +69,7 @@ func (t *Timetable) Stage(ctx context.Context, s Stage, from time.Time) time.Tim
 		t.Err = err
 		return from
 	}
+
 	step.Who = slicex.Map(holders, func(h Holder) string { return h.UnitName })
 	t.Plan = append(t.Plan, step)
 	return end

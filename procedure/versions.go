@@ -57,6 +57,7 @@ func (p Procedure) WithVersions(list Versions, declare func(*Procedure)) Procedu
 	const described = `"type": "integer", "minimum": 1, "maximum": %[1]d, "default": %[1]d, ` +
 		`"description": "不填的按第 1 版的步骤办理，不会自动取默认值。要按现在的步骤办理，请填 %[1]d", `
 	field := `"` + VersionField + `": {`
+
 	p.Schema = bytes.Replace(p.Schema, []byte(field), fmt.Appendf([]byte(field), described, list.Latest()), 1)
 	p.Fixed = append(slices.Clip(p.Fixed), VersionField)
 	p.versions = &versioned{list: list}
@@ -69,6 +70,7 @@ func (p Procedure) WithVersions(list Versions, declare func(*Procedure)) Procedu
 		}
 		p.versions.declared = append(p.versions.declared, declared)
 	}
+
 	p = p.InVersion(1)
 	p.UnusedFields = nil // the store reads from this declaration what to encrypt in the cases of every version
 	return p

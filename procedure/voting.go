@@ -68,6 +68,7 @@ func (s Schedule) From(cal *calendar.Calendar, published time.Time) (Dates, erro
 	if err != nil {
 		return Dates{}, fmt.Errorf("the days of the notice: %w", err)
 	}
+
 	notice.Ledger = nil
 	d := Dates{Notice: notice}
 	if s.Voting.N == 0 {
@@ -76,6 +77,7 @@ func (s Schedule) From(cal *calendar.Calendar, published time.Time) (Dates, erro
 	if s.Days != (VotingDays{}) {
 		return s.Days.datesAfter(notice), nil
 	}
+
 	voting, err := cal.Deadline(notice.Due, calendar.Within(s.Voting), nil)
 	if err != nil {
 		return Dates{}, fmt.Errorf("the days of the vote: %w", err)

@@ -28,15 +28,18 @@ func (p Procedure) Write(stage string, old, sent json.RawMessage) (Written, erro
 	if json.Unmarshal(p.Normalized(sent), &form) != nil || form == nil {
 		return Written{}, Errorf(Invalid, "form.malformed", "申请表格式不对。")
 	}
+
 	schema := p.schema()
 	a := p.classifyFields(schema, stage)
 	var w Written
+
 	for _, field := range p.ignoredFields() {
 		delete(form, field)
 		if was[field] != nil && !slices.Contains(a.later, field) {
 			form[field] = was[field]
 		}
 	}
+
 	for _, field := range slices.Concat(a.readOnly, a.later) {
 		value, given := form[field]
 		later := slices.Contains(a.later, field)
@@ -54,6 +57,7 @@ func (p Procedure) Write(stage string, old, sent json.RawMessage) (Written, erro
 			form[field] = was[field]
 		}
 	}
+
 	for field, value := range form { // several procedures may share one type of form, each with a part of its fields
 		_, known := schema.Properties[field]
 		if !known && decodeForComparison(value) != nil && !(formField{}).isSameValue(was[field], value) {
@@ -63,9 +67,11 @@ func (p Procedure) Write(stage string, old, sent json.RawMessage) (Written, erro
 			delete(form, field)
 		}
 	}
+
 	for _, field := range a.writable {
 		w.Refused = append(w.Refused, p.findOutOfBounds(schema, field, was[field], form[field])...)
 	}
+
 	at, _ := p.Stage(stage)
 	w.Filled = len(at.Asks) > 0 && at.Amends == nil
 	for _, field := range slices.Concat(slices.Collect(maps.Keys(was)), slices.Collect(maps.Keys(form))) {
@@ -77,6 +83,7 @@ func (p Procedure) Write(stage string, old, sent json.RawMessage) (Written, erro
 		fresh := wasEmpty || (at.Anew && slices.Contains(at.Asks, field))
 		w.Changed, w.Filled = true, w.Filled && fresh
 	}
+
 	var err error
 	w.Form, err = json.Marshal(form)
 	return w, err
@@ -92,6 +99,7 @@ func (p Procedure) CheckFiledForm(filed json.RawMessage) (found []Finding) {
 	for _, field := range p.ignoredFields() {
 		delete(form, field)
 	}
+
 	for _, field := range slices.Sorted(maps.Keys(form)) {
 		if slices.Contains(later, field) && !slices.Contains(p.Early, field) &&
 			!schema.Properties[field].isSameValue(nil, form[field]) {
@@ -100,6 +108,7 @@ func (p Procedure) CheckFiledForm(filed json.RawMessage) (found []Finding) {
 			found = append(found, p.findOutOfBounds(schema, field, nil, form[field])...)
 		}
 	}
+
 	return found
 }
 
@@ -135,6 +144,7 @@ func (p Procedure) readOnlyFinding(schema formSchema, field string, later bool) 
 	default:
 		f.Message = fmt.Sprintf("「%s」在前面的环节已经确定，这里不能更改。", title)
 	}
+
 	return f
 }
 

@@ -106,6 +106,7 @@ func TestWrite(t *testing.T) {
 		}
 		require.Equal(t, test.refusal, refusal, name)
 	}
+
 	for _, sent := range []string{`[]`, `null`, `"a"`, `{"unknown":1}`} {
 		_, err := meetingProcedure().Write("list", []byte(`{}`), []byte(sent))
 		require.Equal(t, "form.malformed", AsError(err).Code)
@@ -148,8 +149,10 @@ func TestBounds(t *testing.T) {
 			Name:    "correction",
 			Editing: Editing{EditsForm: true, Writes: []string{Application}},
 		}},
-		Schema: []byte(`{"properties":{"text":{},"last":{"title":"截止日期","format":"date"},
-			"parts":{"items":{"properties":{"day":{"format":"date"},"price":{},"count":{},"duty":{"oneOf":[{"const":"caller","title":"唱票人"}]}}}}}}`),
+		Schema: []byte(
+			`{"properties":{"text":{},"last":{"title":"截止日期","format":"date"},
+			"parts":{"items":{"properties":{"day":{"format":"date"},"price":{},"count":{},"duty":{"oneOf":[{"const":"caller","title":"唱票人"}]}}}}}}`,
+		),
 	}
 	for form, want := range map[string]string{
 		`{"text":"9999-12-31","last":"2099-12-31","parts":[{"day":"1900-01-01","price":100000000000,"count":-1},{"price":0}]}`: "",

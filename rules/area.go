@@ -11,6 +11,7 @@ func ParseArea(text string, most int64) (area int64, why string) {
 	if strings.HasPrefix(text, "-") {
 		return 0, "面积须大于零"
 	}
+
 	whole, part, point := strings.Cut(text, ".")
 	if !allDigits(whole) || (point && !allDigits(part)) {
 		return 0, "不是数字，只填数字和小数点，如 80.00"
@@ -19,6 +20,7 @@ func ParseArea(text string, most int64) (area int64, why string) {
 	if len(part) > 2 {
 		return 0, "小数多于两位"
 	}
+
 	n, err := strconv.ParseInt(whole+(part + "00")[:2], 10, 64)
 	switch {
 	case err != nil || n > most:
@@ -26,6 +28,7 @@ func ParseArea(text string, most int64) (area int64, why string) {
 	case n == 0:
 		return 0, "面积须大于零"
 	}
+
 	return n, ""
 }
 

@@ -109,10 +109,12 @@ func CountRoll(units []RollUnit, o RollOptions) (Roll, error) {
 	if o.Counting == ByOwner && o.BuyerKey != ExactSet && o.BuyerKey != AnySharedOwner {
 		return Roll{}, newError(CodeRollOptions, "同一买受人的认定方式 %.60q 无效", o.BuyerKey)
 	}
+
 	sorted, err := normalizeUnits(units, o.Counting)
 	if err != nil {
 		return Roll{}, err
 	}
+
 	roll := Roll{Counting: o.Counting}
 	counted := sorted[:0]
 	for _, u := range sorted {
@@ -122,12 +124,14 @@ func CountRoll(units []RollUnit, o RollOptions) (Roll, error) {
 			counted = append(counted, u)
 		}
 	}
+
 	if len(counted) == 0 {
 		return Roll{}, newError(CodeRollEmpty, "清册中没有可以计票的单元")
 	}
 	if err := roll.addEntries(counted, o); err != nil {
 		return Roll{}, err
 	}
+
 	return roll, nil
 }
 
@@ -151,11 +155,13 @@ func normalizeUnits(units []RollUnit, c Counting) ([]RollUnit, error) {
 			return nil, err
 		}
 	}
+
 	if slices.ContainsFunc(sorted, func(u RollUnit) bool { return u.Place != 0 }) {
 		slices.SortFunc(sorted, func(a, b RollUnit) int {
 			return cmp.Or(cmp.Compare(a.Place, b.Place), strings.Compare(a.Code, b.Code))
 		})
 	}
+
 	return sorted, nil
 }
 
@@ -170,6 +176,7 @@ func (u RollUnit) check(c Counting) error {
 		}
 		return nil
 	}
+
 	if u.Area <= 0 {
 		return newError(CodeUnitArea, "单元 %.60q 的面积须大于零", u.Code)
 	}
@@ -179,11 +186,13 @@ func (u RollUnit) check(c Counting) error {
 	if len(u.Owners) == 0 {
 		return newError(CodeUnitOwner, "单元 %.60q 没有业主", u.Code)
 	}
+
 	for _, id := range u.Owners {
 		if id == "" || id != strings.TrimSpace(id) {
 			return newError(CodeUnitOwner, "单元 %.60q 的业主编号 %.60q 为空或首尾有空格", u.Code, id)
 		}
 	}
+
 	return nil
 }
 
@@ -198,6 +207,7 @@ func (r *Roll) addEntries(units []RollUnit, o RollOptions) error {
 			r.Total.Heads++
 		}
 	}
+
 	r.Entries = make([]RollEntry, r.Total.Heads)
 	for i, u := range units {
 		e := &r.Entries[at[first[i]]]
@@ -215,11 +225,13 @@ func (r *Roll) addEntries(units []RollUnit, o RollOptions) error {
 		r.Total.Area += u.Area
 		e.Weight.Area += u.Area
 	}
+
 	for n := range r.Entries {
 		e := &r.Entries[n]
 		slices.Sort(e.Owners)
 		e.Owners = slices.Compact(e.Owners)
 	}
+
 	return nil
 }
 
@@ -234,6 +246,7 @@ func firstOfBuyer(units []RollUnit, o RollOptions) []int {
 		}
 		return i
 	}
+
 	holder := make(map[string]int, len(units))
 	for i, u := range units {
 		first[i] = i
@@ -247,6 +260,7 @@ func firstOfBuyer(units []RollUnit, o RollOptions) []int {
 			first[max(a, b)] = min(a, b)
 		}
 	}
+
 	for i := range first {
 		first[i] = find(i)
 	}

@@ -45,6 +45,7 @@ func TestCountListeningRain(t *testing.T) {
 	require.Equal(t, Weight{Heads: 87, Area: 800_000}, roll.Total)
 	require.Len(t, roll.Entries, 87)
 	require.Empty(t, roll.Excluded)
+
 	developer, buyer, spouses := roll.Entries[0], roll.Entries[1], roll.Entries[7]
 	require.True(t, developer.Developer)
 	require.Equal(t, Weight{Heads: 1, Area: 80_000}, developer.Weight)
@@ -77,6 +78,7 @@ func TestCountKeys(t *testing.T) {
 		dwelling("3", 100, "b", "a"), dwelling("1", 100, "a"), dwelling("2", 100, "a", "b", "a"),
 		dwelling("4", 100, "b"), dwelling("5", 100, "c"), parking, shop, unsold, delivered,
 	}
+
 	for name, tc := range map[string]struct {
 		o     RollOptions
 		heads [][]string
@@ -111,6 +113,7 @@ func TestCountKeys(t *testing.T) {
 			require.Equal(t, tc.o.ExcludeParking, slices.Contains(roll.Excluded, "P1"))
 		})
 	}
+
 	// Ids that would run together when joined by a separator stay apart.
 	roll, err := CountRoll([]RollUnit{
 		dwelling("1", 1, "a b"),
@@ -160,6 +163,7 @@ func TestCountRefuses(t *testing.T) {
 		edit(&units[1])
 		return units
 	}
+
 	household := RollOptions{Counting: ByHousehold}
 	for name, test := range map[string]struct {
 		units []RollUnit
@@ -224,6 +228,7 @@ func TestCountRefuses(t *testing.T) {
 			requireCode(t, err, test.code)
 		})
 	}
+
 	largest, err := CountRoll(with(func(u *RollUnit) { u.Area = math.MaxInt64 - 100 }), byOwner)
 	require.NoError(t, err, "the largest sum that fits is counted")
 	require.Equal(t, int64(math.MaxInt64), largest.Total.Area)

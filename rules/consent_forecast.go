@@ -80,6 +80,7 @@ func (r ConsentRule) prospect(t Totals) Prospect {
 	if _, outcome := r.evaluateTests(best); outcome != Passed {
 		return WillFail
 	}
+
 	least := r.minParticipants(t)
 	for _, test := range r.Tests {
 		part := t.Yes
@@ -90,6 +91,7 @@ func (r ConsentRule) prospect(t Totals) Prospect {
 			return Open
 		}
 	}
+
 	return WillPass
 }
 
@@ -112,6 +114,7 @@ func (r ConsentRule) computeNeeds(t Totals) []Need {
 	if r.Silent == SilentAbstains {
 		takesPart = takesPart.plus(t.Signed)
 	}
+
 	var needs []Need
 	for _, m := range []Measure{Heads, Area} {
 		n, counted := Need{Measure: m, Left: m.In(t.uncastWeight())}, false
@@ -136,10 +139,12 @@ func (r ConsentRule) computeNeeds(t Totals) []Need {
 				n.YesForCertainty = max(n.YesForCertainty, shortfall(test.Ratio.Least(all), yes))
 			}
 		}
+
 		if counted {
 			needs = append(needs, n)
 		}
 	}
+
 	return needs
 }
 
@@ -157,6 +162,7 @@ func (r Ratio) minAddedToPass(part, whole int64) int64 {
 	if r.OK(part, whole) {
 		return 0
 	}
+
 	gap := new(big.Int).Sub(product(r.Num, whole), product(r.Den, part))
 	step := big.NewInt(r.Den - r.Num)
 	if step.Sign() <= 0 {
@@ -165,6 +171,7 @@ func (r Ratio) minAddedToPass(part, whole int64) int64 {
 		}
 		return Unreachable
 	}
+
 	k, rest := new(big.Int).QuoRem(gap, step, new(big.Int))
 	if r.Strict || rest.Sign() != 0 {
 		k.Add(k, big.NewInt(1))
@@ -172,6 +179,7 @@ func (r Ratio) minAddedToPass(part, whole int64) int64 {
 	if !k.IsInt64() {
 		return Unreachable
 	}
+
 	return max(1, k.Int64()) // an empty whole needs one at least
 }
 

@@ -146,11 +146,13 @@ func TestNeedsAgainstEveryChoiceOfVoters(t *testing.T) {
 				totals := totalsOf(status, areas, ByOwner)
 				f, err := Predict(r, totals, true)
 				require.NoError(t, err)
+
 				for choice := range 1 << len(areas) {
 					voted, added, ok := addYes(status, areas, choice)
 					if !ok {
 						continue
 					}
+
 					after := totalsOf(voted, areas, ByOwner)
 					for _, need := range f.Needs {
 						k := need.Measure.In(added)
@@ -171,6 +173,7 @@ func TestNeedsAgainstEveryChoiceOfVoters(t *testing.T) {
 			}
 		}
 	}
+
 	require.Greater(t, min(checks[true], checks[false]), 10_000)
 	t.Logf("%d choices meet the tests, %d do not", checks[true], checks[false])
 }

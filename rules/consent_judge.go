@@ -94,11 +94,13 @@ func Judge(r ConsentRule, t Totals) (Verdict, error) {
 	if err := r.checkTotals(t); err != nil {
 		return Verdict{}, err
 	}
+
 	results, outcome := r.evaluateTests(t)
 	for i := range results {
 		results[i].Title = results[i].ConsentTest.Title(t.Counting)
 		results[i].Shown = formatShare(results[i].Measure, results[i].Left, results[i].Right)
 	}
+
 	return Verdict{
 		Rule:       r.ID,
 		Silent:     r.Silent,
@@ -138,6 +140,7 @@ func (r ConsentRule) evaluateTests(t Totals) ([]TestResult, Outcome) {
 			agreed = agreed && met
 		}
 	}
+
 	switch {
 	case !valid:
 		for i := range results {
@@ -147,6 +150,7 @@ func (r ConsentRule) evaluateTests(t Totals) ([]TestResult, Outcome) {
 	case !agreed:
 		return results, Rejected
 	}
+
 	return results, Passed
 }
 
@@ -157,16 +161,19 @@ func (r ConsentRule) compareWithArt278(t Totals) *Art278 {
 	if r.Art278 {
 		return nil
 	}
+
 	if t.Counting != ByOwner {
 		return &Art278{
 			Text: fmt.Sprintf("本次按%s计票，没有专有部分面积，无法判断是否满足《民法典》第二百七十八条：该条须按业主人数和专有部分面积分别计算。",
 				t.Counting.Label()),
 		}
 	}
+
 	law := ConsentRule{Tests: art278Tests(AtLeast3of4), Silent: r.Silent}
 	if law.Silent == SilentFollows {
 		law.Silent = SilentAbsent
 	}
+
 	if _, outcome := law.evaluateTests(t); outcome == Passed {
 		return &Art278{
 			Known:     true,
@@ -174,6 +181,7 @@ func (r ConsentRule) compareWithArt278(t Totals) *Art278 {
 			Text:      "本次表决的人数和面积同时满足《民法典》第二百七十八条对第六项至第八项事项的要求。",
 		}
 	}
+
 	return &Art278{Known: true, Text: "本次表决的人数和面积不满足《民法典》第二百七十八条对第六项至第八项事项的要求。"}
 }
 

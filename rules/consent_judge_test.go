@@ -39,6 +39,7 @@ func TestArt278Cases(t *testing.T) {
 	t.Parallel()
 	estate := Weight{87, 800_000}
 	quorumHeads := "quorum.heads"
+
 	quorumArea := "quorum.area"
 	consentHeads := "consent.heads"
 	consentArea := "consent.area"
@@ -201,6 +202,7 @@ func TestSeed75Cases(t *testing.T) {
 			}
 		})
 	}
+
 	free, err := named(t, "seed75.of_participating").WithoutQuorum()
 	require.NoError(t, err)
 	for participants, want := range map[int64]Outcome{600: Passed, 0: Rejected} {
@@ -397,6 +399,7 @@ func TestJudgeRefuses(t *testing.T) {
 			requireCode(t, err, test.code)
 		})
 	}
+
 	_, err := Judge(named(t, "cc278.special"), good)
 	require.NoError(t, err)
 }
@@ -409,6 +412,7 @@ func TestYesNeverHurts(t *testing.T) {
 		r := rapid.SampledFrom(ConsentRules()).Draw(t, "rule")
 		r.Silent = rapid.SampledFrom([]Silent{SilentAbsent, SilentAbstains, SilentFollows}).Draw(t, "mode")
 		counting := rapid.SampledFrom(r.Counting).Draw(t, "counting")
+
 		group := func(name string, most int64) Weight {
 			heads := rapid.Int64Range(0, most).Draw(t, name)
 			if counting != ByOwner || heads == 0 {
@@ -416,6 +420,7 @@ func TestYesNeverHurts(t *testing.T) {
 			}
 			return Weight{heads, rapid.Int64Range(heads, heads*300).Draw(t, name+" area")}
 		}
+
 		one := group("one", 1)
 		totals := Totals{
 			Counting: counting,
@@ -424,9 +429,11 @@ func TestYesNeverHurts(t *testing.T) {
 			Abstain:  group("abstain", 10),
 			Signed:   group("signed", 10),
 		}
+
 		totals.All = totals.castWeight().plus(totals.Signed).plus(group("rest", 15)).plus(one)
 		with := totals
 		with.Yes = totals.Yes.plus(one)
+
 		switch rapid.SampledFrom([]string{"no", "abstain", "signed", "nothing"}).Draw(t, "instead of") {
 		case "no":
 			totals.No = totals.No.plus(one)
@@ -435,6 +442,7 @@ func TestYesNeverHurts(t *testing.T) {
 		case "signed":
 			totals.Signed = totals.Signed.plus(one)
 		}
+
 		before, err := Judge(r, totals)
 		require.NoError(t, err)
 		after, err := Judge(r, with)
@@ -455,6 +463,7 @@ func TestAResultSaysWhatWouldHaveBeenEnough(t *testing.T) {
 		}
 		return out
 	}
+
 	estate := Weight{60, 600_000}
 	require.Equal(t, []string{
 		"40 人", "4,000.00 平方米", "45 人", "4,425.00 平方米",
@@ -473,6 +482,7 @@ func TestConsentDecidesNothingWithoutTheQuorumOrWithoutVoters(t *testing.T) {
 		}
 		return out
 	}
+
 	r := named(t, "seed75.of_participating")
 	require.Equal(t, []bool{true, true}, decides(r, polled(10, 6, 6)))
 	require.Equal(t, []bool{true, false}, decides(r, polled(10, 5, 5)))

@@ -36,6 +36,7 @@ func ConsentRules() []ConsentRule {
 	owner, everyUnit := []Counting{ByOwner}, []Counting{ByResident, ByHousehold, ByOwner}
 	participatingQuorum := quorumTest(Heads, MoreThanHalf)
 	participatingQuorum.Optional = true
+
 	return []ConsentRule{
 		{
 			ID:       "cc278.special",

@@ -64,6 +64,7 @@ func closeVote(status []int, areas []int64, mode Silent, counting Counting) tall
 		by[s].add(areas[i])
 		all.add(areas[i])
 	}
+
 	yes, no, abstain := by[saidYes], by[saidNo], by[abstained]
 	takesPart := sides{yes.heads + no.heads + abstain.heads, yes.area + no.area + abstain.area}
 	switch mode {
@@ -80,6 +81,7 @@ func closeVote(status []int, areas []int64, mode Silent, counting Counting) tall
 			takesPart = all
 		}
 	}
+
 	return tally{all.heads, all.area, takesPart.heads, takesPart.area, yes.heads, yes.area}
 }
 
@@ -134,6 +136,7 @@ func (x trial) run(areas []int64) report {
 	for range areas {
 		size *= statusCount
 	}
+
 	canPass, canFail := make([]bool, size), make([]bool, size)
 	status := make([]int, len(areas))
 	var out report
@@ -150,9 +153,11 @@ func (x trial) run(areas []int64) report {
 			}
 			weight *= statusCount
 		}
+
 		if signed && !x.signs {
 			continue
 		}
+
 		if open < 0 {
 			passes := x.referee(closeVote(status, areas, x.rule.Silent, x.counting))
 			canPass[state], canFail[state] = passes, !passes
@@ -169,16 +174,19 @@ func (x trial) run(areas []int64) report {
 				canFail[state] = canFail[state] || canFail[child]
 			}
 		}
+
 		if away { // only the end of the vote tells that an entry stays away
 			continue
 		}
 		out.states++
+
 		truth := Open
 		if !canFail[state] {
 			truth = WillPass
 		} else if !canPass[state] {
 			truth = WillFail
 		}
+
 		switch got := x.predict(x.rule, totalsOf(status, areas, x.counting)); {
 		case got == truth:
 		case got == Open:
@@ -187,6 +195,7 @@ func (x trial) run(areas []int64) report {
 			out.unsound++
 		}
 	}
+
 	return out
 }
 
@@ -211,6 +220,7 @@ func (x trial) over(n int, ordered bool) report {
 			choose(append(areas[:len(areas):len(areas)], areaSizes[i]), next)
 		}
 	}
+
 	choose(nil, 0)
 	return out
 }
@@ -253,6 +263,7 @@ func TestPredictAgainstEveryCompletion(t *testing.T) {
 					t.Parallel()
 					changed, err := r.WithSilent(mode)
 					require.NoError(t, err)
+
 					x := trial{
 						rule:     changed,
 						referee:  referees[id],
@@ -260,12 +271,14 @@ func TestPredictAgainstEveryCompletion(t *testing.T) {
 						signs:    mode == SilentAbstains,
 						predict:  prospectOf,
 					}
+
 					// Once every order of areas is tried too.
 					ordered := id == "cc278.special" && mode == SilentAbsent
 					got := x.over(5, ordered)
 					t.Logf("%d states, %d unsound, %d not sharp, %d misjudged",
 						got.states, got.unsound, got.blunt, got.misjudged)
 					require.Equal(t, report{states: got.states}, got)
+
 					if ordered {
 						require.Equal(t, 12+144+1728+20_736+248_832, got.states)
 					}

@@ -37,6 +37,7 @@ func TestConsentFigures(t *testing.T) {
 		"cool_off":           {90, UnitDay, Default, false},
 	}
 	require.Len(t, p.Figures, len(want))
+
 	for key, w := range want {
 		f, err := p.Figure(key)
 		require.NoError(t, err)
@@ -45,6 +46,7 @@ func TestConsentFigures(t *testing.T) {
 		require.Equal(t, w.tag, f.Source.Tag, key)
 		require.Equal(t, w.fixed, f.Fixed, key)
 	}
+
 	require.Len(t, p.Unconfirmed(), 12, "every default is shown to be confirmed locally")
 	require.Len(t, load(t, "cn.cc278.consent").Figures, 6, "the national pack stands alone")
 }

@@ -21,10 +21,12 @@ func (r ConsentRule) describeInNumbers(t ConsentTest, c Counting, all Weight) st
 	if t.Quorum() {
 		word = "参与至少 "
 	}
+
 	line := word + amount(t.Ratio.Least(whole)) + "（全体 " + amount(whole)
 	if t.Whole == Everybody {
 		return line + "）。"
 	}
+
 	line += "都参与时）"
 	// Fewer may take part, down to the quorum.
 	for _, q := range r.Tests {
@@ -33,6 +35,7 @@ func (r ConsentRule) describeInNumbers(t ConsentTest, c Counting, all Weight) st
 			line += "；只有 " + amount(n) + "参与时，至少 " + amount(t.Ratio.Least(n))
 		}
 	}
+
 	return line + "。"
 }
 

@@ -16,6 +16,7 @@ func TestExtendable(t *testing.T) {
 	}
 	special, err := FindConsentRule("cc278.special")
 	require.NoError(t, err)
+
 	for _, c := range []struct {
 		rule       ConsentRule
 		totals     Totals
@@ -44,6 +45,7 @@ func TestExtendable(t *testing.T) {
 		require.NoError(t, err)
 		require.Equal(t, c.extendable, got, "%s %+v", c.rule.ID, c.totals)
 	}
+
 	_, err = special.Extendable(Totals{Counting: ByHousehold, All: all})
 	require.Error(t, err)
 }
@@ -63,12 +65,14 @@ func TestQuorumStays(t *testing.T) {
 		require.NoError(rt, err)
 		yes, no := rapid.Int64Range(0, 12).Draw(rt, "yes"), int64(0)
 		no = rapid.Int64Range(0, 12-yes).Draw(rt, "no")
+
 		totals := Totals{
 			Counting: ByOwner,
 			All:      Weight{12, 96_000},
 			Yes:      Weight{yes, yes * 8_000},
 			No:       Weight{no, no * 8_000},
 		}
+
 		before, err := r.Quorate(totals)
 		require.NoError(rt, err)
 		taken := rapid.Int64Range(0, yes).Draw(rt, "change their minds")

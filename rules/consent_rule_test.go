@@ -56,6 +56,7 @@ func TestNamedRules(t *testing.T) {
 		{id: "lift.two_thirds_heads", tag: TextRead, counting: owner, notice: "同意的业主人数须不少于全体业主人数的2/3。"},
 	}
 	require.Len(t, ConsentRules(), len(want))
+
 	for i, r := range ConsentRules() {
 		w := want[i]
 		require.Equal(t, w.id, r.ID)
@@ -63,20 +64,24 @@ func TestNamedRules(t *testing.T) {
 		require.NotEmpty(t, r.Title)
 		require.Equal(t, SilentAbsent, r.Silent, "silence never counts by default")
 		require.NotEmpty(t, r.Sources)
+
 		for _, s := range r.Sources {
 			require.Equal(t, w.tag, s.Tag, r.ID)
 			require.NotEmpty(t, s.Article)
 			require.NotEmpty(t, s.Text)
 		}
+
 		keys := map[string]bool{}
 		for _, test := range r.Tests {
 			require.True(t, test.Ratio.Valid() && !keys[test.Key], "%s %s", r.ID, test.Key)
 			keys[test.Key] = true
 		}
+
 		notice, err := r.Notice(r.Counting[0])
 		require.NoError(t, err)
 		require.Equal(t, r.Text+"计票单位："+r.Counting[0].Label()+"。"+w.notice+"未交表决票的，视为未参与表决。", notice)
 	}
+
 	_, err := FindConsentRule("cc278")
 	requireCode(t, err, CodeConsentRule)
 	_, err = named(t, "cc278.special").Notice(ByHousehold)

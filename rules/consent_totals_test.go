@@ -52,6 +52,7 @@ func TestTheSilentFollowOnlyAChoiceThatLeadsInHeadsAndArea(t *testing.T) {
 		require.Equal(t, c.participants, groups[Participants], name)
 		require.Equal(t, c.agreeing, groups[Agreeing], name)
 	}
+
 	households := Totals{Counting: ByHousehold, All: Weight{Heads: 10}, Yes: Weight{Heads: 3}, No: Weight{Heads: 2}}
 	require.Equal(t, Weight{Heads: 8}, households.groups(SilentFollows)[Agreeing], "households have no area")
 }

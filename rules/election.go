@@ -133,6 +133,7 @@ func (e Election) validate() error {
 	if len(e.Contests) == 0 {
 		return newError(CodeElection, "没有要选举的职务")
 	}
+
 	for i, c := range e.Contests {
 		if !slices.Contains(CommitteeOffices(), c.Office) || c.Seats < 1 || c.Seats > maxCount {
 			return newError(CodeElection, "职务“%.60s”的应选名额 %d 无效", c.Office, c.Seats)
@@ -141,6 +142,7 @@ func (e Election) validate() error {
 			return newError(CodeElection, "职务“%s”给出了两次", c.Office.Label())
 		}
 	}
+
 	return nil
 }
 
@@ -150,6 +152,7 @@ func (e Election) Faults() []Fault {
 	if err := e.validate(); err != nil {
 		return []Fault{toFault(err)}
 	}
+
 	var f faults
 	total, standing := int64(len(e.Seated)), map[string]Office{}
 	for _, c := range e.Contests {
@@ -171,6 +174,7 @@ func (e Election) Faults() []Fault {
 			standing[name] = c.Office
 		}
 	}
+
 	if total < e.Rule.Least || total > e.Rule.Most {
 		f.add(CodeElection, "", "", "居民委员会共 %d 人：应为 %d 至 %d 人（%s第八条）",
 			total, e.Rule.Least, e.Rule.Most, lawCommittee)

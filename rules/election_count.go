@@ -118,6 +118,7 @@ func (e Election) countByThreshold(elects threshold, s CountSheet, revotes []Cou
 	if err := e.newSheetCheck().findFaults(s).firstError(); err != nil {
 		return ElectionResult{}, err
 	}
+
 	r := ElectionResult{Next: NextAnew}
 	if r.State, r.Tests = e.checkTurnout(s); r.State != ElectionValid {
 		if len(revotes) > 0 {
@@ -125,10 +126,12 @@ func (e Election) countByThreshold(elects threshold, s CountSheet, revotes []Cou
 		}
 		return r, nil
 	}
+
 	c := seating{e: e, check: e.newSheetCheck(), elects: elects, cast: e.Rule.Basis.turnoutOf(s), revotes: revotes}
 	if e.Second {
 		c.cast = s.Returned // the law says 已投选票: those of this ballot
 	}
+
 	for _, office := range CommitteeOffices() {
 		c.seatIncumbents(office)
 		if contest, ok := e.findContest(office); ok {
@@ -136,12 +139,14 @@ func (e Election) countByThreshold(elects threshold, s CountSheet, revotes []Cou
 			r.Offices = append(r.Offices, c.decideContest(contest, s.Offices[i].Votes))
 		}
 	}
+
 	if err := c.revoteError(); err != nil {
 		return ElectionResult{}, err
 	}
 	if r.Revote = c.revote; r.Revote == nil {
 		r.Seated, r.Left = c.seated, c.left
 	}
+
 	r.Next = e.nextStep(r)
 	return r, nil
 }
@@ -162,6 +167,7 @@ func (e Election) checkTurnout(s CountSheet) (ElectionState, []ElectionTest) {
 			return ElectionVoid, tests
 		}
 	}
+
 	if e.Second && !e.Rule.SecondQuorum {
 		return ElectionValid, tests
 	}
@@ -170,6 +176,7 @@ func (e Election) checkTurnout(s CountSheet) (ElectionState, []ElectionTest) {
 	if !t.Pass {
 		return ElectionTooFew, tests
 	}
+
 	return ElectionValid, tests
 }
 
@@ -185,6 +192,7 @@ func (e Election) nextStep(r ElectionResult) ElectionNext {
 			open++
 		}
 	}
+
 	switch {
 	case r.Revote != nil:
 		return NextRevote
@@ -193,5 +201,6 @@ func (e Election) nextStep(r ElectionResult) ElectionNext {
 	case e.Second && int64(len(r.Seated)) >= e.Rule.Least && slices.ContainsFunc(r.Seated, e.isSeatedWoman):
 		return NextMayRest // 四川 art. 36
 	}
+
 	return NextSecond
 }

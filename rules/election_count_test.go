@@ -125,6 +125,7 @@ func TestCountSheets(t *testing.T) {
 			office(Member, member...),
 		)
 	}
+
 	for name, test := range map[string]struct {
 		mode      ElectionMode // all voters
 		voters    int64        // 2,400
@@ -269,6 +270,7 @@ func TestCountSheets(t *testing.T) {
 			r, err := e.Count(test.sheet)
 			require.NoError(t, err)
 			require.Equal(t, ElectionValid, r.State)
+
 			members := r.Offices[len(r.Offices)-1]
 			require.Equal(t, test.need, members.Need)
 			require.Equal(t, test.members, members.Elected)
@@ -276,12 +278,14 @@ func TestCountSheets(t *testing.T) {
 			require.Equal(t, test.forWomen, members.ForWomen)
 			require.Equal(t, test.gaveWay, members.GaveWay)
 			require.Equal(t, test.next, r.Next)
+
 			second, ok := e.SecondBallot(r)
 			require.Equal(t, test.next == NextSecond, ok,
 				"nothing follows before a re-vote, nor when every seat is filled")
 			if test.stand != nil {
 				require.Equal(t, []Contest{{Office: Member, Seats: test.open, Candidates: test.stand}}, second.Contests)
 			}
+
 			if test.revote == nil {
 				require.Nil(t, r.Revote)
 				return
@@ -310,6 +314,7 @@ func TestMoreReturnedThanIssued(t *testing.T) {
 	t.Parallel()
 	s := sheet(1510, 1511, office(Member, "A", 1400))
 	e := ballot(t, AllVoters, 2400, map[Office]int64{Member: 1}, s)
+
 	r, err := e.Count(s)
 	require.NoError(t, err, "the numbers are possible; the vote is void")
 	require.Equal(t, ElectionVoid, r.State)
@@ -318,6 +323,7 @@ func TestMoreReturnedThanIssued(t *testing.T) {
 		{Rule: "sc2025.returned", Article: countingRules, Part: 1510, Whole: 1511, Ratio: Ratio{Num: 1, Den: 1}},
 	}, r.Tests)
 	require.Empty(t, r.Offices)
+
 	s.Returned = 1510
 	r, err = e.Count(s)
 	require.NoError(t, err)

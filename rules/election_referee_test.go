@@ -55,6 +55,7 @@ func (p poll) referee() outcome {
 	case p.reps && 3*cast <= 2*p.voters, !p.reps && 2*cast <= p.voters:
 		return outcome{state: ElectionTooFew}
 	}
+
 	out := outcome{state: ElectionValid}
 	sit, kept := people(0), people(0) // kept: from an earlier ballot; their relatives take no rank
 	for o := range officeCount {
@@ -63,10 +64,12 @@ func (p poll) referee() outcome {
 				out.seated[o] |= 1 << i
 			}
 		}
+
 		sit, kept = sit|out.seated[o], kept|out.seated[o]
 		if p.seats[o] == 0 {
 			continue
 		}
+
 		votes := p.votes(o)
 		passed := people(0)
 		for i, v := range votes {
@@ -78,9 +81,11 @@ func (p poll) referee() outcome {
 				passed |= 1 << i
 			}
 		}
+
 		beats := func(i, j int) bool { return votes[i] > votes[j] || (votes[i] == votes[j] && p.first[i] > p.first[j]) }
 		woman := o == member && p.seats[womanMember] == 0 && sit&p.women == 0
 		in := theOne(passed, func(s people) bool { return p.wins(s, passed, p.seats[o], woman, beats) })
+
 		stay := theOne(in, func(s people) bool { // who stays is exactly who has no relative before him
 			for i := range 8 {
 				if !in.has(i) {
@@ -96,9 +101,11 @@ func (p poll) referee() outcome {
 			}
 			return true
 		})
+
 		out.seated[o] |= stay
 		sit |= stay
 	}
+
 	return out
 }
 
@@ -131,6 +138,7 @@ func (p poll) wins(s, passed people, seats int, woman bool, beats func(i, j int)
 		}
 		return true
 	}
+
 	if !woman {
 		return s.count() == min(seats, passed.count()) && before(s, passed&^s)
 	}
@@ -138,11 +146,13 @@ func (p poll) wins(s, passed people, seats int, woman bool, beats func(i, j int)
 	if women == 0 { // one seat is kept
 		return s.count() == min(seats-1, passed.count()) && before(s, passed&^s)
 	}
+
 	for i := range 8 {
 		if best := people(1) << i; women&best != 0 && before(best, women&^best) {
 			return s&best != 0 && s.count() == min(seats, passed.count()) && before(s&^best, passed&^s)
 		}
 	}
+
 	return false
 }
 
@@ -174,6 +184,7 @@ func (p *poll) drawPapers(r *rand.Rand) {
 	for o := range common {
 		common[o] = people(r.Uint32())
 	}
+
 	p.papers = make([][officeCount]people, 1+r.IntN(12))
 	for i := range p.papers {
 		for o, seats := range p.seats {
@@ -184,6 +195,7 @@ func (p *poll) drawPapers(r *rand.Rand) {
 			}
 		}
 	}
+
 	cast := len(p.papers)
 	p.issued = cast + r.IntN(12)/3 - r.IntN(30)/29
 	p.voters = max(cast, p.issued) + r.IntN(cast+1)
@@ -197,6 +209,7 @@ func drawPoll(r *rand.Rand) poll {
 		dual:    r.IntN(4) == 0,
 		women:   people(r.Uint32() & r.Uint32()),
 	}
+
 	p.seats = [officeCount]int{r.IntN(2), r.IntN(3), r.IntN(6) / 5, 1 + r.IntN(4)}
 	for range r.IntN(4) {
 		if i, j := r.IntN(8), r.IntN(8); i != j {
@@ -204,6 +217,7 @@ func drawPoll(r *rand.Rand) poll {
 			p.kin[j] |= 1 << i
 		}
 	}
+
 	copy(p.first[:], r.Perm(8))
 	p.drawPapers(r)
 	return p
@@ -236,6 +250,7 @@ func (p poll) election() (Election, CountSheet) {
 	if p.reps {
 		e.Mode = ResidentReps
 	}
+
 	e.Rule = ElectionRule{
 		Basis:            ByReturned,
 		OvermarkVoidsAll: p.voidAll,
@@ -243,6 +258,7 @@ func (p poll) election() (Election, CountSheet) {
 		SecondQuorum:     true,
 		Least:            5,
 	}
+
 	for i := range 8 {
 		for j := range i {
 			if p.kin[i].has(j) {
@@ -250,6 +266,7 @@ func (p poll) election() (Election, CountSheet) {
 			}
 		}
 	}
+
 	for o, office := range CommitteeOffices() {
 		if p.seats[o] > 0 {
 			e.Contests = append(e.Contests, Contest{Office: office, Seats: int64(p.seats[o])})
@@ -258,6 +275,7 @@ func (p poll) election() (Election, CountSheet) {
 			e.Seated = append(e.Seated, Seated{Name: name, Office: office})
 		}
 	}
+
 	ballots := make([]Ballot, len(p.papers))
 	for i, paper := range p.papers {
 		ballots[i] = Ballot{}
@@ -265,6 +283,7 @@ func (p poll) election() (Election, CountSheet) {
 			ballots[i][office] = paper[o].names()
 		}
 	}
+
 	s := e.Tally(ballots)
 	s.Issued, s.Returned = int64(p.issued)*scale, s.Returned*scale
 	for i := range s.Offices {
@@ -274,6 +293,7 @@ func (p poll) election() (Election, CountSheet) {
 			o.Votes[j].For *= scale
 		}
 	}
+
 	return e, s
 }
 
@@ -309,6 +329,7 @@ func judge(seed uint64, wrong mistake, n *seen) {
 		if wrong != nil {
 			wrong(&e, &s, &elects)
 		}
+
 		var revotes []CountSheet
 		got, err := e.countByThreshold(elects, s, nil)
 		for ; err == nil && got.Revote != nil; got, err = e.countByThreshold(elects, s, revotes) {
@@ -320,6 +341,7 @@ func judge(seed uint64, wrong mistake, n *seen) {
 			}
 			revotes = append(revotes, p.revote(*got.Revote, len(revotes)%2 == 1))
 		}
+
 		var seated [officeCount]people
 		for _, m := range got.Seated {
 			seated[slices.Index(CommitteeOffices(), m.Office)] |= setOf([]string{m.Name})
@@ -328,6 +350,7 @@ func judge(seed uint64, wrong mistake, n *seen) {
 			n.wrong++
 			return
 		}
+
 		for _, o := range got.Offices {
 			n.relatives += len(o.GaveWay)
 			n.women += int(o.ForWomen)
@@ -336,6 +359,7 @@ func judge(seed uint64, wrong mistake, n *seen) {
 		if got.State == ElectionValid {
 			n.valid++
 		}
+
 		if p.second || !open {
 			return
 		}
@@ -344,6 +368,7 @@ func judge(seed uint64, wrong mistake, n *seen) {
 		for _, c := range next.Contests {
 			p.seats[slices.Index(CommitteeOffices(), c.Office)] = int(c.Seats)
 		}
+
 		p.drawPapers(r)
 	}
 }

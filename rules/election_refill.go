@@ -20,12 +20,14 @@ func (e Election) Refill(list Election) Election {
 	e.Relatives = slices.Concat(e.Relatives, slices.DeleteFunc(slices.Clone(list.Relatives), func(p [2]string) bool {
 		return e.areRelatives(p[0], p[1])
 	}))
+
 	e.Contests = slices.Clone(e.Contests)
 	for i, c := range e.Contests {
 		e.Contests[i].Candidates = slices.DeleteFunc(slices.Clone(c.Candidates), func(name string) bool {
 			return hasName(list.Withdrawn, name)
 		})
 	}
+
 	for _, r := range e.Runners {
 		at := slices.IndexFunc(e.Contests, func(c Contest) bool { return c.Office == r.Office })
 		willing := filterVotes(r.Votes, func(v Votes) bool { return !hasName(list.Withdrawn, v.Name) })
@@ -35,6 +37,7 @@ func (e Election) Refill(list Election) Election {
 			}
 		}
 	}
+
 	for i, c := range e.Contests {
 		if !c.Short() {
 			continue
@@ -50,6 +53,7 @@ func (e Election) Refill(list Election) Election {
 			}
 		}
 	}
+
 	return e
 }
 

@@ -29,6 +29,7 @@ func TestElection_WhoHasRetiredTakesNoSeat(t *testing.T) {
 			Women:    []string{"甲", "乙", "丙"},
 			Contests: []Contest{{Office: Member, Seats: 2, Candidates: []string{"甲", "乙", "丙"}}},
 		}
+
 		r, err := e.Count(CountSheet{
 			Issued:   1000,
 			Returned: 1000,

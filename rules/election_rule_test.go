@@ -26,6 +26,7 @@ func everyChoice(t *testing.T, id string, read func(figures map[string]int64) (a
 			slices.Contains(outsideTheRule, key) {
 			continue
 		}
+
 		most := max(int64(len(f.Choices)), 2)
 		made := map[any]bool{}
 		for n := range most {
@@ -35,6 +36,7 @@ func everyChoice(t *testing.T, id string, read func(figures map[string]int64) (a
 			require.NoError(t, err)
 			made[rule] = true
 		}
+
 		require.Len(t, made, int(most), key)
 		_, err := p.Override(Change{Key: key, Value: most, By: "示例-孙一", Reason: "试"})
 		requireCode(t, err, CodeFigureValue)
@@ -62,6 +64,7 @@ func TestElectionPack(t *testing.T) {
 		Least:         5,
 		Most:          9,
 	}, electionRule(t))
+
 	local := load(t, "local.xw.election")
 	for key := range load(t, "cn.rcl2025.election").Figures {
 		_, err := local.Override(Change{Key: key, Value: 1, By: "示例-孙一", Reason: "来不及"})

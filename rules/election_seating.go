@@ -80,6 +80,7 @@ func (c *seating) decideContest(contest Contest, votes []Votes) OfficeResult {
 		Tests:   make([]ElectionTest, len(votes)),
 		Elected: []string{},
 	}
+
 	var passed []Votes
 	for i, v := range votes {
 		result.Tests[i] = c.elects.evaluate(v.Name, v.For, c.cast)
@@ -87,10 +88,12 @@ func (c *seating) decideContest(contest Contest, votes []Votes) OfficeResult {
 			passed = append(passed, v)
 		}
 	}
+
 	unranked := filterVotes(passed, func(v Votes) bool {
 		return c.wasIneligible(v.Name) || c.isPassedOver(v, passed, contest.Seats)
 	})
 	passed = filterVotes(passed, func(v Votes) bool { return !slices.Contains(unranked, v) })
+
 	_, apart := c.e.findContest(WomanMember)
 	if c.revote == nil && c.err == nil {
 		sortByVotes(passed)
@@ -100,7 +103,9 @@ func (c *seating) decideContest(contest Contest, votes []Votes) OfficeResult {
 		} else {
 			c.seatCertain(office, in, passed)
 		}
-		result.Elected = append(result.Elected, namesOf(filterVotes(in, func(v Votes) bool { return c.isSeated(v.Name) }))...)
+
+		result.Elected = append(result.Elected,
+			namesOf(filterVotes(in, func(v Votes) bool { return c.isSeated(v.Name) }))...)
 		if result.Settled {
 			result.GaveWay = namesOf(filterVotes(slices.Concat(in, unranked), func(v Votes) bool {
 				return !c.isSeated(v.Name)
@@ -117,17 +122,20 @@ func (c *seating) decideContest(contest Contest, votes []Votes) OfficeResult {
 			}
 		}
 	}
+
 	for _, name := range result.Elected {
 		if !slices.Contains(contest.Candidates, name) {
 			result.WriteIns = append(result.WriteIns, name)
 		}
 	}
+
 	result.Open = contest.Seats - int64(len(result.Elected))
 	if office == WomanMember {
 		result.ForWomen = result.Open
 	} else if office == Member && !apart && result.Settled && !c.hasWoman() {
 		result.ForWomen = min(result.Open, 1)
 	}
+
 	return result
 }
 
@@ -163,12 +171,14 @@ func (c *seating) pickWinners(o Office, passed []Votes, seats int64, needsWoman 
 		sure, tied = splitAtSeats(passed, seats-1)
 		return c.breakTies(o, sure, tied, seats-1)
 	}
+
 	first, equal := splitAtSeats(women, 1)
 	if first, ok = c.breakTies(o, first, equal, 1); !ok {
 		more := filterVotes(passed, func(v Votes) bool { return v.For > equal[0].For })
 		sure, _ = splitAtSeats(more, seats-1)
 		return sure, false
 	}
+
 	sure, tied = splitAtSeats(filterVotes(passed, func(v Votes) bool { return v.Name != first[0].Name }), seats-1)
 	return c.breakTies(o, slices.Concat(first, sure), tied, seats)
 }
@@ -211,6 +221,7 @@ func (c *seating) seatWinners(o Office, in []Votes) bool {
 			}
 		}
 	}
+
 	return true
 }
 

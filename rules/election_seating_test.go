@@ -195,6 +195,7 @@ func TestWriteIns(t *testing.T) {
 	r := count(t, e, s)
 	require.Equal(t, []string{"A", "B", "C"}, elected(r)[Member])
 	require.Equal(t, []string{"B"}, r.Offices[1].WriteIns, "reviewed before anybody announces it")
+
 	e.Barred = []string{"B"} // did not pass the review
 	r = count(t, e, s)
 	require.Equal(t, []string{"A", "C"}, elected(r)[Member])
@@ -239,12 +240,14 @@ func TestSecondBallotCanTakeASeat(t *testing.T) {
 	s := sheet(1300, 1300, office(Chair, "P", 700, "Q", 500))
 	e := ballot(t, AllVoters, 2400, map[Office]int64{Chair: 1}, s)
 	e.Second, e.Relatives, e.Women = true, [][2]string{{"P", "A"}}, []string{"B"}
+
 	e.Seated = []Seated{
 		{Name: "V", Office: ViceChair},
 		{Name: "A", Office: Member},
 		{Name: "B", Office: Member},
 		{Name: "C", Office: Member},
 	}
+
 	r := count(t, e, s)
 	require.Equal(t, []string{"P"}, elected(r)[Chair])
 	require.Equal(t, []Seated{{Name: "A", Office: Member}}, r.Left)

@@ -20,6 +20,7 @@ func (e Election) SecondBallot(r ElectionResult) (second Election, ok bool) {
 	if r.State != ElectionValid || r.Revote != nil {
 		return Election{}, false
 	}
+
 	second = e
 	second.Second = true
 	second.Seated = r.Seated
@@ -33,11 +34,13 @@ func (e Election) SecondBallot(r ElectionResult) (second Election, ok bool) {
 				open++
 			}
 		}
+
 		if i := slices.IndexFunc(r.Offices, func(f OfficeResult) bool { return f.Office == o }); i >= 0 {
 			open += r.Offices[i].Open
 			women = r.Offices[i].ForWomen
 			stand = second.runnersUp(r.Offices[i])
 		}
+
 		before, _ := e.findContest(o)
 		margin := max(int64(len(before.Candidates))-before.Seats, 1)
 		if o == Member && women > 0 {
@@ -51,6 +54,7 @@ func (e Election) SecondBallot(r ElectionResult) (second Election, ok bool) {
 			stand = filterVotes(stand, func(v Votes) bool { return !slices.Contains(first, v.Name) })
 			open -= women
 		}
+
 		if open > 0 {
 			second.Contests = append(second.Contests, Contest{
 				Office:     o,
@@ -60,6 +64,7 @@ func (e Election) SecondBallot(r ElectionResult) (second Election, ok bool) {
 			second.Runners = append(second.Runners, Runners{Office: o, Wanted: open + margin, Votes: stand})
 		}
 	}
+
 	return second, len(second.Contests) > 0
 }
 

@@ -110,6 +110,7 @@ func (k sheetCheck) findFaults(s CountSheet) faults {
 		f.add(CodeSheetNumber, "", "", "计票单上有负数，或者大得不可能的数")
 		return f // nothing can be compared with such numbers
 	}
+
 	if s.Issued > k.voters {
 		f.add(CodeSheetIssued, "", "", "发出选票 %s 张，%s只有 %s 人：每人一张（%s）",
 			Thousands(s.Issued), k.who, Thousands(k.voters), k.roll)
@@ -127,6 +128,7 @@ func (k sheetCheck) findFaults(s CountSheet) faults {
 			Thousands(s.Returned), Thousands(s.Issued), k.marks)
 		f[len(f)-1].Voids = true
 	}
+
 	for _, c := range k.contests {
 		i := slices.IndexFunc(s.Offices, func(o OfficeCount) bool { return o.Office == c.Office })
 		if i < 0 {
@@ -135,6 +137,7 @@ func (k sheetCheck) findFaults(s CountSheet) faults {
 		}
 		k.checkOffice(&f, c, s.Offices[i], s.Returned)
 	}
+
 	if len(s.Offices) > len(k.contests) {
 		f.add(CodeSheetOffices, "", "", "计票单上有本次不选举的职务，或者一个职务写了两次（%s）", k.turnout)
 	}
@@ -151,6 +154,7 @@ func (k sheetCheck) checkOffice(f *faults, c Contest, o OfficeCount, returned in
 			label, Thousands(o.Void), Thousands(o.Blank), Thousands(returned), k.marks)
 		return
 	}
+
 	marks := int64(0)
 	for i, v := range o.Votes {
 		marks += v.For
@@ -169,6 +173,7 @@ func (k sheetCheck) checkOffice(f *faults, c Contest, o OfficeCount, returned in
 				label, v.Name, Thousands(all), Thousands(valid), k.turnout)
 		}
 	}
+
 	if marks > c.Seats*named {
 		f.add(CodeSheetMarks, c.Office, "", "%s：共选了 %s 人次，有效票 %s 张、每张至多选 %d 人，只能有 %s 人次（%s）",
 			label, Thousands(marks), Thousands(named), c.Seats, Thousands(c.Seats*named), k.marks)

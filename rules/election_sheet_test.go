@@ -30,6 +30,7 @@ func TestSheetFaults(t *testing.T) {
 			},
 		}
 	}
+
 	election := committee(t, good())
 	election.Contests[1].Seats = 3
 	require.Empty(t, election.Check(good()), "full to the last mark")
@@ -130,6 +131,7 @@ func TestSheetFaults(t *testing.T) {
 			requireCode(t, err, test.code)
 		})
 	}
+
 	s := good()
 	s.Offices[0].Votes[0].Against = 590
 	require.Empty(t, election.Check(s), "every valid ballot says something of P")
@@ -152,6 +154,7 @@ func TestElectionFaults(t *testing.T) {
 		}
 	}
 	require.Empty(t, good().Faults())
+
 	for name, test := range map[string]struct {
 		edit func(*Election)
 		code string
@@ -235,12 +238,14 @@ func TestElectionFaults(t *testing.T) {
 			require.Contains(t, found[0].Text, test.says)
 		})
 	}
+
 	nine := good()
 	nine.Seated = make([]Seated, 4)
 	require.Empty(t, nine.Faults(), "a committee may have nine members")
 	second := good()
 	second.Second, second.Contests[0].Candidates = true, []string{"A", "B", "X"}
 	require.Empty(t, second.Faults(), "a second ballot has no pre-selection")
+
 	bad := good()
 	bad.Mode = "x"
 	_, err := bad.Count(CountSheet{})
@@ -259,6 +264,7 @@ func TestBallots(t *testing.T) {
 			{Office: Member, Seats: 3, Candidates: []string{"A", "B"}},
 		},
 	}
+
 	ballots := []Ballot{
 		{Chair: {"P"}, Member: {"A", "B", "C", "D"}}, // four names for three seats
 		{Chair: {"P"}, Member: {"A", "B"}},

@@ -21,6 +21,7 @@ func (r OfficeResult) String() string {
 	} else {
 		text += joinNames(r.Elected) + "当选"
 	}
+
 	switch {
 	case !r.Settled:
 		return text + "，其余待重新投票后确定。"
@@ -29,6 +30,7 @@ func (r OfficeResult) String() string {
 	case r.Open > 0:
 		text += fmt.Sprintf("，缺 %d 人", r.Open)
 	}
+
 	text += "。"
 	if len(r.Voided) > 0 {
 		text += joinNames(r.Voided) + "得票过线，因当选无效，不能任职。"
@@ -45,6 +47,7 @@ func (r OfficeResult) String() string {
 	if len(r.WriteIns) > 0 {
 		text += joinNames(r.WriteIns) + "不是候选人，经资格复核后确认。"
 	}
+
 	return text
 }
 
@@ -56,6 +59,7 @@ func (r ElectionResult) String() string {
 	if len(r.Offices) == 1 && r.Offices[0].Office == Recalled {
 		return r.describeRecall()
 	}
+
 	switch r.State {
 	case ElectionVoid:
 		return voidText + r.describeEarlierWinners()
@@ -66,10 +70,12 @@ func (r ElectionResult) String() string {
 		}
 		return "参加投票的人数没有达到规定，选举不成立，须另定选举日（" + lawCommittee + "第十九条）。"
 	}
+
 	var b strings.Builder
 	for _, o := range r.Offices {
 		b.WriteString(o.String())
 	}
+
 	switch r.Next {
 	case NextRevote:
 		b.WriteString(r.Revote.String())
@@ -78,6 +84,7 @@ func (r ElectionResult) String() string {
 	case NextMayRest:
 		b.WriteString("当选人数已够组成居民委员会，缺额可以暂缺。" + r.describeActingChair())
 	}
+
 	return b.String()
 }
 

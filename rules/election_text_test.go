@@ -22,6 +22,7 @@ func TestOfficeResult_SaysWhoSitsWhatIsOpenAndWhoGaveWay(t *testing.T) {
 		r.Office, r.Seats, r.Elected, r.Settled = Member, 3, []string{"甲"}, true
 		assert.Equal(t, "委员应选 3 人：甲当选"+want, r.String())
 	}
+
 	assert.Equal(t, "委员（妇女名额）应选 1 人：没有人当选，缺 1 人。",
 		OfficeResult{Office: WomanMember, Seats: 1, Open: 1, ForWomen: 1, Settled: true}.String())
 }

@@ -89,6 +89,7 @@ func ExampleJudge() {
 	if err != nil {
 		panic(err)
 	}
+
 	verdict, err := rules.Judge(rule, rules.Totals{
 		Counting: rules.ByOwner,
 		All:      rules.Weight{Heads: 100, Area: 1_000_000}, // areas are in 0.01 m²
@@ -98,6 +99,7 @@ func ExampleJudge() {
 	if err != nil {
 		panic(err)
 	}
+
 	fmt.Println(verdict.Outcome)
 	for _, test := range verdict.Tests {
 		fmt.Println(test.Measure, test.Left, "of", test.Right, "needs", test.Ratio, test.Met)

@@ -59,6 +59,7 @@ func splitTitle(title string) []string {
 			b.WriteRune(r)
 		}
 	}
+
 	text := b.String()
 	for _, and := range []string{"以及", "或者"} {
 		text = strings.ReplaceAll(text, and, " ")
@@ -74,16 +75,19 @@ func trimFillerWords(word string) string {
 				short = rest
 			}
 		}
+
 		for _, w := range addresseeWords {
 			if rest, ok := strings.CutPrefix(short, w); ok && utf8.RuneCountInString(rest) >= 3 {
 				short = rest
 			}
 		}
+
 		for _, w := range trailingWords {
 			if rest, ok := strings.CutSuffix(short, w); ok && utf8.RuneCountInString(rest) >= 2 {
 				short = rest
 			}
 		}
+
 		if short == word {
 			return word
 		}

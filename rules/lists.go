@@ -61,6 +61,7 @@ func (l List) Validate() error {
 	if l.ID == "" || l.Version == "" {
 		return newError(CodeListInvalid, "清单缺少编号或版本")
 	}
+
 	seen := map[string]bool{}
 	for _, i := range l.Items {
 		switch {
@@ -73,6 +74,7 @@ func (l List) Validate() error {
 		}
 		seen[i.No] = true
 	}
+
 	return nil
 }
 

@@ -53,6 +53,7 @@ func Match(items []Item, text string) []Hit {
 	negated := slices.ContainsFunc(negations, func(n string) bool {
 		return strings.Contains(strings.Join(parts, " "), n)
 	})
+
 	var hits []Hit
 	for _, item := range items {
 		parts, groups := parts, groups
@@ -64,6 +65,7 @@ func Match(items []Item, text string) []Hit {
 			hits = append(hits, h)
 		}
 	}
+
 	slices.SortStableFunc(hits, func(a, b Hit) int { return b.Score - a.Score })
 	return hits
 }
@@ -173,6 +175,7 @@ func containsFollowedBy(parts []string, key string, wanted func(after string) bo
 	if key == "" {
 		return false
 	}
+
 	whole := strings.Join(parts, "")
 	run, start := 0, 0 // the run that holds the place found, and where it begins
 	for from := 0; ; {
@@ -222,6 +225,7 @@ func bigramsOf(parts []string) []string {
 			out = append(out, g)
 		}
 	}
+
 	for _, part := range parts {
 		var previous rune
 		start := 0 // of the run of other letters
@@ -239,5 +243,6 @@ func bigramsOf(parts []string) []string {
 		}
 		add(part[start:])
 	}
+
 	return out
 }

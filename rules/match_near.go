@@ -20,6 +20,7 @@ func Lookup(items []Item, text string) []Hit {
 	for _, h := range hits {
 		matched[h.Item.No] = true
 	}
+
 	terms := splitIntoRuns(text)
 	given := tokenize(withoutNegated(terms))
 	// stop words are in nearly every item
@@ -36,9 +37,11 @@ func Lookup(items []Item, text string) []Hit {
 			near = append(near, h)
 		}
 	}
+
 	slices.SortStableFunc(near, func(a, b Hit) int { return b.Score - a.Score })
 	// The limit never hides a negative item behind permitted ones.
 	others := 0
+
 	near = slices.DeleteFunc(near, func(h Hit) bool {
 		if h.Item.Kind != Negative {
 			others++
@@ -63,6 +66,7 @@ func nearHit(item Item, given []string) (Hit, bool) {
 	h := Hit{Item: item, Near: true}
 	var reasons []string
 	shared := sharedPhrases(own, given)
+
 	for _, group := range synonyms {
 		in := func(token string) bool { return slices.Contains(group, token) }
 		mine, theirs := slices.IndexFunc(own, in), slices.IndexFunc(given, in)
@@ -74,6 +78,7 @@ func nearHit(item Item, given []string) (Hit, bool) {
 		h.Words = append(h.Words, word)
 		reasons = append(reasons, "「"+strings.ToUpper(given[theirs])+"」与「"+word+"」意思相近")
 	}
+
 	if len(reasons) == 0 && !slices.ContainsFunc(shared, isDistinctive) {
 		return Hit{}, false
 	}
@@ -81,6 +86,7 @@ func nearHit(item Item, given []string) (Hit, bool) {
 		h.Words = append(shared, h.Words...)
 		reasons = slices.Insert(reasons, 0, "都提到"+quoteWords(shared))
 	}
+
 	h.Score = min(utf8.RuneCountInString(strings.Join(h.Words, "")), keywordScore-1)
 	h.Why = strings.Join(reasons, "；")
 	return h, true
@@ -133,6 +139,7 @@ func nextToken(text string) string {
 	case end > 0:
 		return text[:end]
 	}
+
 	token, end := "", 0
 	for n := 0; n < longestWord && end < len(text); n++ {
 		_, size := utf8.DecodeRuneInString(text[end:])
@@ -141,6 +148,7 @@ func nextToken(text string) string {
 			token = text[:end]
 		}
 	}
+
 	return token
 }
 

@@ -104,11 +104,13 @@ func oracle(item Item, text string) bool {
 		}
 		return out
 	}
+
 	for _, k := range item.Keywords {
 		if strings.Contains(string(plain(text)), string(plain(k))) {
 			return true
 		}
 	}
+
 	groups := func(s string) map[string]bool {
 		out := map[string]bool{}
 		for _, piece := range strings.FieldsFunc(s, func(r rune) bool { return strings.ContainsRune(" 、,。/()", r) }) {
@@ -126,12 +128,14 @@ func oracle(item Item, text string) bool {
 		}
 		return out
 	}
+
 	own, given, shared := groups(item.Title), groups(text), 0
 	for g := range own {
 		if given[g] {
 			shared++
 		}
 	}
+
 	return shared >= 2 && 100*shared >= 60*len(own)
 }
 
@@ -145,6 +149,7 @@ func TestMatchAgainstTheOracle(t *testing.T) {
 		runes := []rune(i.Title)
 		words = append(words, string(runes[:len(runes)/2]), string(runes[len(runes)/3:]))
 	}
+
 	words = append(words, "摸底登记", "小微服务网点", "协助", "社区", "2026", "居民")
 	rapid.Check(t, func(t *rapid.T) {
 		text := strings.Join(rapid.SliceOfN(rapid.SampledFrom(words), 0, 4).Draw(t, "words"), "、")
@@ -213,6 +218,7 @@ func TestListRefuses(t *testing.T) {
 		}
 	}
 	require.NoError(t, good().Validate())
+
 	for name, edit := range map[string]func(*List){
 		"no version":   func(l *List) { l.Version = "" },
 		"no title":     func(l *List) { l.Items[0].Title = "" },
@@ -225,6 +231,7 @@ func TestListRefuses(t *testing.T) {
 		require.Error(t, err, name)
 		requireCode(t, err, CodeListInvalid)
 	}
+
 	_, err := LoadList("../local.xw.admission")
 	requireCode(t, err, CodeListUnknown)
 }

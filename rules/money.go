@@ -35,16 +35,19 @@ func ReadYuan(typed string) (fen int64, err error) {
 			return 0, newError(CodeMoney, "金额过大，最多 10 亿元")
 		}
 	}
+
 	var asked []string
 	for _, fen := range YuanReadings(typed) {
 		asked = append(asked, Yuan(fen)+" 元")
 	}
+
 	switch len(asked) {
 	case 0:
 		return 0, newError(CodeMoney, "金额请用数字填写，单位是元，最多两位小数，如 9600.50 或 12万")
 	case 1:
 		asked[0] += "吗"
 	}
+
 	return 0, newError(CodeMoney, "“%.40s”是 %s？请重新填写，小数点用“.”，最多两位小数",
 		text, strings.Join(asked, "，还是 "))
 }
@@ -57,6 +60,7 @@ func YuanReadings(typed string) (all []int64) {
 			all = append(all, fen)
 		}
 	}
+
 	text := normalizeYuan(typed)
 	if m := spokenWan.FindStringSubmatch(text); m != nil {
 		add(m[1], m[2], "万")
@@ -73,6 +77,7 @@ func YuanReadings(typed string) (all []int64) {
 			add(number, "", unit)
 		}
 	}
+
 	slices.Sort(all)
 	return slices.Compact(all)
 }
@@ -120,6 +125,7 @@ func CapitalYuan(fen int64) string {
 	if yuan > 0 || n == 0 {
 		text += capitalNumber(yuan) + "元"
 	}
+
 	switch {
 	case jiao > 0:
 		text += capitalDigits[jiao] + "角"
@@ -128,6 +134,7 @@ func CapitalYuan(fen int64) string {
 	case yuan > 0:
 		text += "零"
 	}
+
 	if rest > 0 {
 		text += capitalDigits[rest] + "分"
 	}

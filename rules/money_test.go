@@ -34,6 +34,7 @@ func TestReadYuan(t *testing.T) {
 		require.NoError(t, err, typed)
 		require.Equal(t, want, fen, typed)
 	}
+
 	for typed, readings := range sums.Asked {
 		require.Equal(t, readings, YuanReadings(typed), typed)
 		_, err := ReadYuan(typed)
@@ -41,6 +42,7 @@ func TestReadYuan(t *testing.T) {
 			require.ErrorContains(t, err, "是 "+Yuan(fen)+" 元", typed)
 		}
 	}
+
 	for _, typed := range sums.Refused {
 		_, err := ReadYuan(typed)
 		require.Error(t, err, typed)
@@ -57,16 +59,19 @@ func FuzzReadYuan(f *testing.F) {
 	for typed := range sums.Asked {
 		f.Add(typed)
 	}
+
 	f.Fuzz(func(t *testing.T, typed string) {
 		fen, err := ReadYuan(typed)
 		if err != nil {
 			require.ErrorIs(t, err, &Error{Code: CodeMoney})
 			return
 		}
+
 		text := strings.Map(toHalfWidth, typed)
 		for _, group := range strings.Split(text, ",")[1:] {
 			require.Regexp(t, `^\d{3}(\D|$)`, group, "a comma only separates thousands")
 		}
+
 		want, ok := new(big.Rat).SetString(strings.Map(func(r rune) rune {
 			if strings.ContainsRune("0123456789.", r) {
 				return r
@@ -74,11 +79,13 @@ func FuzzReadYuan(f *testing.F) {
 			return -1
 		}, text) + "e2")
 		require.True(t, ok)
+
 		for unit, size := range map[string]int64{"万": 1e4, "亿": 1e8} {
 			if strings.Contains(text, unit) {
 				want.Mul(want, big.NewRat(size, 1))
 			}
 		}
+
 		require.Equal(t, want.RatString(), big.NewInt(fen).String())
 		again, err := ReadYuan(Yuan(fen))
 		require.NoError(t, err)

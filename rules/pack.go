@@ -182,6 +182,7 @@ func parsePack(raw []byte) (Pack, error) {
 	if p.ID == "" || p.Version == "" || p.Name == "" || len(p.Figures) == 0 {
 		return Pack{}, newError(CodePackInvalid, "规则包 %q 缺少编号、版本、名称或数值", p.ID)
 	}
+
 	for key, f := range p.Figures {
 		f.Key = key
 		if err := f.validate(); err != nil {
@@ -189,6 +190,7 @@ func parsePack(raw []byte) (Pack, error) {
 		}
 		p.Figures[key] = f
 	}
+
 	return p, nil
 }
 
@@ -331,6 +333,7 @@ func (p Pack) Override(c Change) (Pack, error) {
 	if err := f.checkValue(c.Value); err != nil {
 		return p, err
 	}
+
 	record := Override{Pack: p.ID, Key: c.Key, From: f.Value, To: c.Value, By: c.By, Reason: c.Reason, At: c.At}
 	f.Value = c.Value
 	p.Figures = maps.Clone(p.Figures)

@@ -51,6 +51,7 @@ func (d District) Load(id string) (Pack, error) {
 	if err != nil {
 		return p, err
 	}
+
 	for _, s := range d.Settings {
 		if f, known := p.Figures[s.Key]; s.Pack == id && known && d.checkSetting(f, s) == nil {
 			f.Value = s.Value
@@ -62,6 +63,7 @@ func (d District) Load(id string) (Pack, error) {
 			p.Figures[s.Key], p.Local[s.Key] = f, f.Source
 		}
 	}
+
 	return p, nil
 }
 
@@ -180,6 +182,7 @@ func (d District) Check() ([]Objection, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	if d.Province != "" && !slices.ContainsFunc(provinces, func(p Province) bool { return p.Name == d.Province }) {
 		return []Objection{
 			newObjection(
@@ -190,17 +193,20 @@ func (d District) Check() ([]Objection, error) {
 			),
 		}, nil
 	}
+
 	if !slices.Contains([]Level{"", CountyLevel, CityLevel, ProvinceLevel}, d.Level) {
 		return []Objection{
 			newObjection("", "", newError(CodePackInvalid, "预算级次 %.20q 无效：只能是区县级、市级或者省级", d.Level)),
 		}, nil
 	}
+
 	inherited := map[string]Pack{}
 	for _, id := range DistrictPacks() {
 		if inherited[id], err = d.Inherited(id); err != nil {
 			return nil, err
 		}
 	}
+
 	var found []Objection
 	faulty, seen := map[string]bool{}, map[[2]string]bool{}
 	for _, s := range d.Settings {
@@ -220,6 +226,7 @@ func (d District) Check() ([]Objection, error) {
 			found = append(found, newObjection(s.Pack, s.Key, refusal))
 		}
 	}
+
 	for _, id := range DistrictPacks() {
 		p, err := d.Load(id)
 		if err != nil {
@@ -229,6 +236,7 @@ func (d District) Check() ([]Objection, error) {
 			found = append(found, p.contradictions()...)
 		}
 	}
+
 	return found, nil
 }
 

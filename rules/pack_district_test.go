@@ -77,6 +77,7 @@ func TestEveryProvinceIsConsistent(t *testing.T) {
 	t.Parallel()
 	layers, err := provinceLayers()
 	require.NoError(t, err)
+
 	for _, l := range append(layers[:len(layers):len(layers)], provinceLayer{}) {
 		for _, level := range []Level{CountyLevel, CityLevel, ProvinceLevel} {
 			found, err := District{Province: l.Name, Level: level}.Check()
@@ -90,6 +91,7 @@ func TestEveryProvinceIsConsistent(t *testing.T) {
 			}
 		}
 	}
+
 	places := regexp.MustCompile("星梧|北京|上海|成都|杭州|四川|浙江|海南|郑州|清远|达州|济南|潍坊|福建")
 	for _, id := range DistrictPacks() {
 		p := load(t, id)
@@ -110,6 +112,7 @@ func TestDistrictCheck(t *testing.T) {
 	one := func(province, pack, key string, value int64) District {
 		return District{Province: province, Settings: []Setting{setting(pack, key, value)}}
 	}
+
 	paper := func(document, number string) District {
 		return District{
 			Settings: []Setting{{Pack: "grant", Key: "window", Value: 20, Document: document, Number: number}},

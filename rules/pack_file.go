@@ -48,6 +48,7 @@ func (d District) Import(raw []byte) (District, error) {
 		return d, newError(CodePackVersion, "文件的格式是 %.40q，本程序只能读 %s：请用同一版本的程序导出",
 			head.Format, districtFormat)
 	}
+
 	var file districtFile
 	if err := decodeStrict(raw, &file); err != nil {
 		return d, newError(CodePackInvalid, "规则包文件里有认不出的内容，请重新导出：%v", err)
@@ -57,6 +58,7 @@ func (d District) Import(raw []byte) (District, error) {
 			return d, err
 		}
 	}
+
 	return file.Normalized(), nil
 }
 
@@ -78,16 +80,19 @@ func (d District) importPack(raw []byte) (District, error) {
 	if err != nil {
 		return d, err
 	}
+
 	embedded, err := loadVersion(file.ID, file.Version)
 	if err != nil {
 		return d, err
 	}
+
 	id := file.ID
 	for _, other := range DistrictPacks() {
 		if p, _ := Load(other); p.Base == file.ID { // an embedded pack always loads
 			id = other
 		}
 	}
+
 	next := d.Normalized()
 	for _, key := range slices.Sorted(maps.Keys(file.Figures)) {
 		own, err := embedded.Figure(key)
@@ -107,5 +112,6 @@ func (d District) importPack(raw []byte) (District, error) {
 			next.Settings = append(next.Settings, Setting{Pack: id, Key: key, Value: f.Value})
 		}
 	}
+
 	return next.Normalized(), nil
 }

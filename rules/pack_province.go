@@ -74,6 +74,7 @@ func (p Pack) applyProvince(name string, level Level) (Pack, error) {
 	if err != nil {
 		return p, err
 	}
+
 	p.Local = Sources{}
 	if _, buys := p.Figures[PurchaseLimit]; buys {
 		all, err := purchaseLimits()
@@ -92,10 +93,12 @@ func (p Pack) applyProvince(name string, level Level) (Pack, error) {
 			}
 		}
 	}
+
 	i := slices.IndexFunc(layers, func(l provinceLayer) bool { return l.Name == name })
 	if i < 0 {
 		return p, nil
 	}
+
 	for key, own := range layers[i].Figures[p.ID] {
 		f := p.Figures[key]
 		f.Value = own.Value
@@ -109,6 +112,7 @@ func (p Pack) applyProvince(name string, level Level) (Pack, error) {
 		}
 		p.Figures[key], p.Local[key] = f, own.Source
 	}
+
 	maps.Copy(p.Local, layers[i].Provisions[p.ID])
 	return p, nil
 }

@@ -103,11 +103,13 @@ func (p Pack) contradictions() (found []Objection) {
 			Text: fmt.Sprintf(format, args...),
 		})
 	}
+
 	for _, o := range figureOrders[p.ID] {
 		small, large := p.Figures[o.small], p.Figures[o.large]
 		if small.Value < large.Value || (o.equal && small.Value == large.Value) {
 			continue
 		}
+
 		below := "须少于"
 		above := "须多于"
 		key := o.small
@@ -120,6 +122,7 @@ func (p Pack) contradictions() (found []Objection) {
 		if small.Fixed {
 			key = o.large
 		}
+
 		const againstLaw = "“%s”%s%s（%s：%s），现在填的是 %d"
 		switch {
 		case !small.Fixed && !large.Fixed:
@@ -134,6 +137,7 @@ func (p Pack) contradictions() (found []Objection) {
 				large.Title, small.Value)
 		}
 	}
+
 	for _, t := range figureTotals[p.ID] {
 		sum, titles := int64(0), make([]string, len(t.keys))
 		for i, key := range t.keys {
@@ -145,6 +149,7 @@ func (p Pack) contradictions() (found []Objection) {
 			add(t.keys[0], "%s合计不得超过 100，现在是 %d：请一并调整", strings.Join(titles, ""), sum)
 		}
 	}
+
 	return found
 }
 

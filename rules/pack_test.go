@@ -51,6 +51,7 @@ func TestAdmissionFigures(t *testing.T) {
 		"list_revision":            {1, UnitYear, Default, false},
 	}
 	require.Len(t, p.Figures, len(want))
+
 	for key, w := range want {
 		f, err := p.Figure(key)
 		require.NoError(t, err)
@@ -60,6 +61,7 @@ func TestAdmissionFigures(t *testing.T) {
 		require.Equal(t, w.tag, f.Source.Tag, key)
 		require.Equal(t, w.fixed, f.Fixed, key)
 	}
+
 	require.Len(t, p.Unconfirmed(), 12, "every default is shown to be confirmed locally")
 	for _, f := range p.Unconfirmed() {
 		require.Equal(t, Default, f.Source.Tag)
@@ -190,6 +192,7 @@ func TestParsePackRefuses(t *testing.T) {
 			},
 		}
 	}
+
 	parse := func(m map[string]any) error {
 		raw, err := json.Marshal(m)
 		require.NoError(t, err)
@@ -197,6 +200,7 @@ func TestParsePackRefuses(t *testing.T) {
 		return err
 	}
 	require.NoError(t, parse(good()))
+
 	figure := func(m map[string]any) map[string]any { return m["figures"].(map[string]any)["k"].(map[string]any) }
 	for name, tc := range map[string]struct {
 		edit func(map[string]any)
@@ -243,5 +247,6 @@ func TestLoad_EachHasHisOwn(t *testing.T) {
 			}
 		}
 	}
+
 	require.Positive(t, choices)
 }

@@ -149,6 +149,7 @@ func (e PartyElection) Count(s CountSheet, revotes ...CountSheet) (PartyResult, 
 	if err := e.newSheetCheck().findFaults(s).firstError(); err != nil {
 		return PartyResult{}, err
 	}
+
 	r := PartyResult{Elected: []string{}, Open: e.Seats, Next: NextAnew}
 	if r.State = e.checkTurnout(s, &r); r.State != ElectionValid {
 		if len(revotes) > 0 {
@@ -156,6 +157,7 @@ func (e PartyElection) Count(s CountSheet, revotes ...CountSheet) (PartyResult, 
 		}
 		return r, nil
 	}
+
 	elected, confirm := e.findMajorities(s, &r)
 	c := seating{check: e.newSheetCheck(), revotes: revotes}
 	sure, tied := splitAtSeats(elected, e.Seats)
@@ -163,11 +165,13 @@ func (e PartyElection) Count(s CountSheet, revotes ...CountSheet) (PartyResult, 
 	if err := c.revoteError(); err != nil {
 		return PartyResult{}, err
 	}
+
 	r.Revote, r.Open = c.revote, e.Seats-int64(len(in))
 	r.Elected = append(r.Elected, namesOf(in)...)
 	if ok && r.Open > 0 {
 		r.Confirm = topNames(confirm, r.Open)
 	}
+
 	switch {
 	case !ok:
 		r.Next = NextRevote
@@ -178,6 +182,7 @@ func (e PartyElection) Count(s CountSheet, revotes ...CountSheet) (PartyResult, 
 	default:
 		r.Next = NextCompleted
 	}
+
 	return r, nil
 }
 
@@ -192,6 +197,7 @@ func (e PartyElection) checkTurnout(s CountSheet, r *PartyResult) ElectionState 
 	if !t.Pass {
 		return ElectionTooFew
 	}
+
 	if s.Returned > 0 { // a ratio of zero ballots would fail
 		t = partyReturned.evaluate("", s.Issued, s.Returned)
 		r.Tests = append(r.Tests, t)
@@ -199,6 +205,7 @@ func (e PartyElection) checkTurnout(s CountSheet, r *PartyResult) ElectionState 
 			return ElectionVoid
 		}
 	}
+
 	return ElectionValid
 }
 
@@ -219,6 +226,7 @@ func (e PartyElection) findMajorities(s CountSheet, r *PartyResult) (elected, co
 		if e.Rule.Base == MajorityPresent {
 			passes = present.Pass
 		}
+
 		switch {
 		case passes:
 			elected = append(elected, v)
@@ -226,6 +234,7 @@ func (e PartyElection) findMajorities(s CountSheet, r *PartyResult) (elected, co
 			confirm = append(confirm, v)
 		}
 	}
+
 	sortByVotes(elected)
 	sortByVotes(confirm)
 	return elected, confirm

@@ -253,6 +253,7 @@ func TestPartySheetFaults(t *testing.T) {
 		require.Equal(t, code, found[0].Code)
 		require.Contains(t, found[0].Text, "中国共产党基层组织选举工作条例")
 	}
+
 	require.Empty(t, e.Check(meeting(28, 28, "A", 28, "B", 28, "C", 28)))
 	for _, bad := range []PartyElection{
 		{Due: 30, Rule: partyRule(t)},
@@ -280,6 +281,7 @@ func TestPartyAgainstPlainSentences(t *testing.T) {
 		for _, name := range someNames[:seats+1] {
 			v = append(v, name, present/2+r.IntN(present-present/2+1)*seats/(seats+1))
 		}
+
 		s := meeting(int64(present), int64(present), v...)
 		e := PartyElection{Due: int64(due), Seats: int64(seats), Rule: PartyRule{Base: MajorityBoth}}
 		got, err := e.Count(s)
@@ -287,6 +289,7 @@ func TestPartyAgainstPlainSentences(t *testing.T) {
 			requireCode(t, err, CodeSheetMarks)
 			continue
 		}
+
 		for i, name := range someNames[:seats+1] {
 			mine, ahead, level := v[2*i+1].(int), 0, 0
 			for j := range seats + 1 {
@@ -305,6 +308,7 @@ func TestPartyAgainstPlainSentences(t *testing.T) {
 			elected++
 		}
 	}
+
 	require.Greater(t, elected, 1000)
 	require.Greater(t, confirm, 1000)
 }

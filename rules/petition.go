@@ -37,6 +37,7 @@ func (p Petition) Judge(either bool) (PetitionVerdict, error) {
 			return PetitionVerdict{}, newError(CodePetition, "联名业主的%s多于全体业主", m.name)
 		}
 	}
+
 	v := PetitionVerdict{
 		Heads: AtLeast1of5.OK(p.Signed.Heads, p.All.Heads),
 		Area:  AtLeast1of5.OK(p.Signed.Area, p.All.Area),
@@ -46,6 +47,7 @@ func (p Petition) Judge(either bool) (PetitionVerdict, error) {
 	if either {
 		want = "人数或者面积有一项达到 20% 即可"
 	}
+
 	v.Text = fmt.Sprintf(
 		"联名 %s 人，占 %s 人的 %s，%s；联名面积 %s 平方米，占 %s 平方米的 %s，%s。%s。",
 		Thousands(p.Signed.Heads),
@@ -58,6 +60,7 @@ func (p Petition) Judge(either bool) (PetitionVerdict, error) {
 		describeFifth(v.Area),
 		want,
 	)
+
 	return v, nil
 }
 

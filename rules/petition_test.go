@@ -73,6 +73,7 @@ func TestPetition(t *testing.T) {
 			require.Contains(t, local.Text, "人数或者面积有一项达到 20% 即可")
 		})
 	}
+
 	require.Equal(t, "18 人（全体 90 人）、1,440.00 平方米（全体 7,200.00 平方米）", Petition{Weight{18, 144_000}, all}.String())
 }
 

@@ -61,6 +61,7 @@ func ChooseChannel(p Purchase, earlier []Bought, l Limits) (ChannelChoice, error
 	if l.Kind != p.Kind || l.Limit <= 0 || l.Tender < l.Limit || l.Tender > maxFen/100 {
 		return ChannelChoice{}, newError(CodePurchaseLimits, "采购限额标准无效")
 	}
+
 	c := ChannelChoice{Limits: l, Total: p.Budget, Agency: p.InCatalogue}
 	for _, b := range earlier {
 		if !b.countsWith(p) {
@@ -72,10 +73,12 @@ func ChooseChannel(p Purchase, earlier []Bought, l Limits) (ChannelChoice, error
 		c.Total = min(c.Total+b.Budget, maxFen+p.Budget) // more changes nothing
 		c.With = append(c.With, b.Number)
 	}
+
 	sum := "预算 " + Yuan(p.Budget) + " 元"
 	if len(c.With) > 0 {
 		sum += fmt.Sprintf("，与本年度同一品目的采购 %s 合计 %s 元", joinNames(c.With), Yuan(c.Total))
 	}
+
 	tender, limit := Yuan(l.Tender*100), Yuan(l.Limit*100)
 	switch {
 	case c.Total >= l.Tender*100 && !p.Approved:
@@ -102,6 +105,7 @@ func ChooseChannel(p Purchase, earlier []Bought, l Limits) (ChannelChoice, error
 		c.Article = "本单位内部采购制度"
 		c.Text = fmt.Sprintf("%s，低于采购限额 %s 元：按本单位内部制度采购", sum, limit)
 	}
+
 	if c.Agency {
 		c.Article += "、" + lawProcurement + "第十八条"
 		c.Text += "；列入集中采购目录的，须委托集中采购机构"
@@ -203,6 +207,7 @@ func (r PurchaseRule) CheckReserve(budget, kept, small int64, why string, l Limi
 			"预算 %s 元的服务适宜由中小企业提供的，须全部预留；不预留的，请写明理由（%s第六条、第七条）",
 			Yuan(budget), lawSmall)
 	}
+
 	return newError(CodeReserve,
 		"至少预留 %s 元给中小企业，其中 %s 元给小微企业；不预留的，请写明理由（%s第六条、第八条）",
 		Yuan(want.Least), Yuan(want.Small), lawSmall)
@@ -235,6 +240,7 @@ func (r PurchaseRule) CheckSuppliers(c Channel, n int64, leftOver bool) error {
 			least = 2
 		}
 	}
+
 	if n < least {
 		return newError(CodeSuppliers, "%s至少要有 %d 家符合要求的供应商，现在只有 %d 家：终止采购，重新开始（%s）",
 			c.Label(), least, n, article)

@@ -32,6 +32,7 @@ func TestPurchaseLimits(t *testing.T) {
 		require.Equal(t, []int64{tc.limit, tc.tender}, []int64{l.Limit, l.Tender}, "%+v", tc)
 		require.NotEmpty(t, l.Source.Article)
 	}
+
 	all, err := PurchaseLimits()
 	require.NoError(t, err)
 	newer := all[0]
@@ -41,6 +42,7 @@ func TestPurchaseLimits(t *testing.T) {
 		require.NoError(t, err)
 		require.Equal(t, newer, l, "the newest in force, wherever it stands")
 	}
+
 	_, err = FindLimits(all, "四川", CountyLevel, Services, "2019-12-31")
 	requireCode(t, err, CodePurchaseLimits)
 	_, err = FindLimits(all, "四川", CountyLevel, Works, "2026-09-24")
@@ -54,6 +56,7 @@ func TestChooseChannel(t *testing.T) {
 	thisLimits := limits(t, "四川", CountyLevel, "2026-09-24")
 	care := Purchase{Item: "居家养老服务", Kind: Services, Day: "2026-09-24", Budget: 960_000_00}
 	with := func(edit func(*Purchase)) Purchase { p := care; edit(&p); return p }
+
 	same := func(yuan int64, edit ...func(*Bought)) Bought {
 		b := Bought{Number: "CG-1", Item: care.Item, Day: "2026-01-05", Budget: yuan * 100, Channel: Talks}
 		for _, e := range edit {
@@ -61,6 +64,7 @@ func TestChooseChannel(t *testing.T) {
 		}
 		return b
 	}
+
 	for name, test := range map[string]struct {
 		p       Purchase
 		earlier []Bought
@@ -173,6 +177,7 @@ func TestChooseChannel(t *testing.T) {
 			}
 		})
 	}
+
 	for name, tc := range map[string]struct {
 		p    Purchase
 		code string
@@ -189,6 +194,7 @@ func TestChooseChannel(t *testing.T) {
 			requireCode(t, err, tc.code)
 		})
 	}
+
 	_, err := ChooseChannel(care, []Bought{same(-2_000_000)}, thisLimits)
 	requireCode(t, err, CodeMoney)
 	for name, spoil := range map[string]func(*Limits){
@@ -219,10 +225,12 @@ func TestReserve(t *testing.T) {
 	} {
 		require.Equal(t, want, rule.Reserve(budget, l), budget)
 	}
+
 	require.NoError(t, rule.CheckReserve(2_600_000_00, 780_000_00, 468_000_00, "", l))
 	require.NoError(t, rule.CheckReserve(960_000_00, 0, 0, "按政策优先由社会组织承接", l))
 	require.NoError(t, rule.CheckReserve(960_000_00, 960_000_00, 0, "", l))
 	requireCode(t, rule.CheckReserve(100, 50, -1, "理由", l), CodeReserve)
+
 	for _, bad := range [][3]int64{
 		{960_000_00, 959_999_99, 0},
 		{2_600_000_00, 779_999_99, 468_000_00},
@@ -230,6 +238,7 @@ func TestReserve(t *testing.T) {
 	} {
 		requireCode(t, rule.CheckReserve(bad[0], bad[1], bad[2], "", l), CodeReserve)
 	}
+
 	for _, bad := range [][3]int64{{100, -1, -1}, {100, 101, 0}, {100, 50, 51}} {
 		requireCode(t, rule.CheckReserve(bad[0], bad[1], bad[2], "理由", l), CodeReserve)
 	}
@@ -307,6 +316,7 @@ func TestTheNewestLimitsOfAProvincePrevailOverTheNationalGuide(t *testing.T) {
 			Tender:    2_000_000,
 		}
 	}
+
 	own := since("福建", "2025-01-01")
 	for _, other := range []Limits{since("福建", "2024-01-01"), since("", "2026-01-01")} {
 		for _, all := range [][]Limits{{own, other}, {other, own}} {

@@ -65,6 +65,7 @@ func (r PurchaseRule) CheckCommittee(c Committee, suppliers []string) []Fault {
 			f.add(CodeConflict, "", m.Name, "%s参与过需求或者实施计划的编制，不得评审（%s第三十二条）",
 				m.Name, lawNeeds)
 		}
+
 		for _, tie := range m.Ties {
 			if slices.ContainsFunc(suppliers, func(s string) bool { return identity.SameName(s, tie) }) {
 				f.add(CodeConflict, "", m.Name, "%s与%s有利害关系，须回避并更换（%s第九条）",
@@ -78,11 +79,13 @@ func (r PurchaseRule) CheckCommittee(c Committee, suppliers []string) []Fault {
 			}
 		}
 	}
+
 	if least > 0 && (n < least || n%2 == 0) {
 		f.add(CodeCommittee, "", "", "评审人员须为 %d 人以上单数，现在是 %d 人（%s）", least, n, article)
 	}
 	if least > 0 && !AtLeast2of3.OK(experts, n) {
 		f.add(CodeCommittee, "", "", "评审专家须占三分之二以上，现在 %d 人中有 %d 人（%s）", n, experts, article)
 	}
+
 	return f
 }

@@ -65,6 +65,7 @@ func (r PurchaseRule) CheckTerm(t Term) error {
 	if err != nil || err2 != nil || until.Before(from) {
 		return newError(CodePurchaseDay, "合同期限须写明起止日期，止日不早于起日")
 	}
+
 	within := func(months int64) bool { return until.Before(from.AddDate(0, int(months), 0)) }
 	cite := func(months, national int64) string { // a shorter term is the district's, and the caller cites its document
 		if months != national {
@@ -72,6 +73,7 @@ func (r PurchaseRule) CheckTerm(t Term) error {
 		}
 		return "（" + lawServices + "第二十四条）"
 	}
+
 	switch {
 	case within(r.Term):
 		return nil
@@ -80,6 +82,7 @@ func (r PurchaseRule) CheckTerm(t Term) error {
 	case t.Fixed && t.Continuous && t.Funded && t.Stable:
 		return nil
 	}
+
 	return newError(CodeTerm, "合同期限超过 %d 个月的，须内容相对固定、连续性强、经费来源稳定、价格变化幅度小%s",
 		r.Term, cite(r.Term, 12))
 }

@@ -103,6 +103,7 @@ func TestCommittee(t *testing.T) {
 		}
 		return all
 	}
+
 	for _, test := range []struct {
 		name string
 		c    Committee
@@ -159,6 +160,7 @@ func TestCommittee(t *testing.T) {
 	} {
 		require.Equal(t, test.ok, len(rule.CheckCommittee(test.c, nil)) == 0, test.name)
 	}
+
 	c := Committee{Channel: Talks, Budget: 960_000_00, Members: people(2, 1)}
 	c.Members[0].Ties = []string{"别处", "春风社工"}
 	require.Empty(t, rule.CheckCommittee(c, []string{"和顺养老"}))
@@ -167,11 +169,13 @@ func TestCommittee(t *testing.T) {
 	require.Equal(t, CodeConflict, faults[0].Code)
 	require.Contains(t, faults[0].Text, "春风社工")
 	require.NotContains(t, faults[0].Text, "别处")
+
 	faults = rule.CheckCommittee(c, []string{"春风社工服务中心", "和顺养老"})
 	require.Len(t, faults, 1, "a tie to the short form of a supplier's name counts")
 	require.Contains(t, faults[0].Text, "如果就是参加本次采购的春风社工服务中心，须回避")
 	c.Members[0] = Assessor{Name: "A", Expert: true, Advised: true}
 	require.Equal(t, CodeConflict, rule.CheckCommittee(c, nil)[0].Code)
+
 	c.Members[0] = c.Members[1]
 	require.Equal(t, CodeCommittee, rule.CheckCommittee(c, nil)[0].Code)
 }

@@ -45,6 +45,7 @@ func FindLimits(all []Limits, province string, level Level, kind PurchaseKind, d
 	if _, err := fiscalYear(day); err != nil {
 		return Limits{}, err
 	}
+
 	var found Limits
 	for _, l := range all {
 		if l.Level != level || l.Kind != kind || l.ValidFrom > day || (l.Province != "" && l.Province != province) {
@@ -55,11 +56,13 @@ func FindLimits(all []Limits, province string, level Level, kind PurchaseKind, d
 			found = l
 		}
 	}
+
 	if found.Tender == 0 {
 		return Limits{}, newError(CodePurchaseLimits,
 			"没有%s%s在 %s 适用的采购限额标准，请先录入本省公布的数额（%s第七条、第八条）",
 			province, kind.Label(), day, lawProcurement)
 	}
+
 	return found, nil
 }
 

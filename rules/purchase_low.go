@@ -56,11 +56,13 @@ func (l LowRates) Review(offers []Offer, ceiling int64, doubts map[string]string
 	if err := CheckMoney("最高限价", ceiling); err != nil {
 		return nil, err
 	}
+
 	for bidder := range doubts {
 		if !slices.ContainsFunc(offers, func(o Offer) bool { return o.Bidder == bidder }) {
 			return nil, newError(CodeLowReview, "%.60s没有通过符合性审查的报价", bidder)
 		}
 	}
+
 	sum := int64(0)
 	for _, o := range offers {
 		if o.Fen > ceiling {
@@ -69,6 +71,7 @@ func (l LowRates) Review(offers []Offer, ceiling int64, doubts map[string]string
 		}
 		sum += o.Fen
 	}
+
 	below := func(rate, part, whole int64) bool { return whole > 0 && !atLeastPercent(rate).OK(part, whole) }
 	var found []LowOffer
 	for i, o := range offers {
@@ -78,6 +81,7 @@ func (l LowRates) Review(offers []Offer, ceiling int64, doubts map[string]string
 				next = other.Fen
 			}
 		}
+
 		f := LowOffer{
 			Bidder:  o.Bidder,
 			Doubt:   strings.TrimSpace(doubts[o.Bidder]),
@@ -85,6 +89,7 @@ func (l LowRates) Review(offers []Offer, ceiling int64, doubts map[string]string
 			Next:    below(l.Next, o.Fen, next),
 			Ceiling: below(l.Ceiling, o.Fen, ceiling),
 		}
+
 		var why []string
 		for _, hit := range []struct {
 			is   bool
@@ -99,12 +104,14 @@ func (l LowRates) Review(offers []Offer, ceiling int64, doubts map[string]string
 				why = append(why, hit.text)
 			}
 		}
+
 		if len(why) > 0 {
 			f.Text = fmt.Sprintf("%s报价 %s 元，%s。请在评审现场书面说明并提交证明材料；说明之前不得否决（%s）。",
 				o.Bidder, Yuan(o.Fen), strings.Join(why, "，"), lawLow)
 			found = append(found, f)
 		}
 	}
+
 	return found, nil
 }
 
@@ -129,10 +136,12 @@ func CloseReview(offers []Offer, found []LowOffer, answers []LowAnswer) ([]Offer
 		}
 		invalid[a.Bidder] = !a.Proven
 	}
+
 	for _, f := range found {
 		if _, heard := invalid[f.Bidder]; !heard {
 			return nil, newError(CodeLowReview, "%s的报价过低，须先听取说明再评分（%s）", f.Bidder, lawLow)
 		}
 	}
+
 	return slices.DeleteFunc(slices.Clone(offers), func(o Offer) bool { return invalid[o.Bidder] }), nil
 }

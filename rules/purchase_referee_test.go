@@ -60,6 +60,7 @@ func TestRankAgainstReferee(t *testing.T) {
 			Deduction: deduction,
 			Criteria:  []Criterion{{Name: "方案", Most: (100 - weight) * 100}},
 		}
+
 		var names, judges []string
 		var sheets []ScoreSheet
 		var offers []Offer
@@ -67,6 +68,7 @@ func TestRankAgainstReferee(t *testing.T) {
 		for e := range experts {
 			judges = append(judges, string(rune('a'+e)))
 		}
+
 		step := []int64{1, 10_000_00}[r.IntN(2)]
 		for i := range 2 + r.IntN(5) {
 			name := string(rune('甲' + i))
@@ -85,6 +87,7 @@ func TestRankAgainstReferee(t *testing.T) {
 			}
 			names, offers, all[name] = append(names, name), append(offers, o), rv
 		}
+
 		other, err := s.Average(judges, names, sheets)
 		require.NoError(t, err)
 		var first [2]string
@@ -105,10 +108,12 @@ func TestRankAgainstReferee(t *testing.T) {
 			ties += len(Tied(ranked))
 			first[i] = ranked[0].Bidder
 		}
+
 		if first[0] != first[1] {
 			turned++
 		}
 	}
+
 	require.Greater(t, ties, 50, "equal ranks were drawn")
 	require.Greater(t, turned, 10, "rounding has decided who is first")
 }

@@ -44,10 +44,12 @@ func (s Scoring) Rank(offers []Offer, other map[string]*big.Rat) ([]Scored, erro
 		s.ConsortiumDeduction >= 100 {
 		return nil, newError(CodeScoring, "价格分或者价格扣除无效")
 	}
+
 	type entry struct {
 		Scored
 		evaluated, total *big.Rat
 	}
+
 	all := make([]entry, len(offers))
 	var lowest *big.Rat
 	for i, o := range offers {
@@ -61,6 +63,7 @@ func (s Scoring) Rank(offers []Offer, other map[string]*big.Rat) ([]Scored, erro
 			lowest = all[i].evaluated
 		}
 	}
+
 	for i := range all {
 		e := &all[i]
 		rest, ok := other[e.Bidder]
@@ -78,6 +81,7 @@ func (s Scoring) Rank(offers []Offer, other map[string]*big.Rat) ([]Scored, erro
 			e.total.SetString(e.TotalShown)
 		}
 	}
+
 	order := func(a, b entry) int { return cmp.Or(b.total.Cmp(a.total), cmp.Compare(a.Fen, b.Fen)) }
 	slices.SortStableFunc(all, order)
 	ranked := make([]Scored, len(all))
@@ -88,6 +92,7 @@ func (s Scoring) Rank(offers []Offer, other map[string]*big.Rat) ([]Scored, erro
 		}
 		ranked[i] = e.Scored
 	}
+
 	return ranked, nil
 }
 

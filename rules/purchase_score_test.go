@@ -77,6 +77,7 @@ func TestPriceScores(t *testing.T) {
 				offers = append(offers, Offer{Bidder: b.name, Fen: b.yuan * 100, Small: b.small})
 				other[b.name], want[b.name] = rat(t, b.other), b
 			}
+
 			for rounded, order := range map[bool][]string{false: tc.exact, true: tc.twoDec} {
 				ranked, err := Scoring{Price: tc.weight * 100, Deduction: 10, Rounded: rounded}.Rank(offers, other)
 				require.NoError(t, err)
@@ -97,6 +98,7 @@ func TestTies(t *testing.T) {
 	t.Parallel()
 	s := Scoring{Price: 10_00, Deduction: 10}
 	other := map[string]*big.Rat{"甲": rat(t, "80"), "乙": rat(t, "80"), "丙": rat(t, "85"), "丁": rat(t, "1")}
+
 	ranked, err := s.Rank([]Offer{
 		{Bidder: "丁", Fen: 100},
 		{Bidder: "甲", Fen: 100},
@@ -104,6 +106,7 @@ func TestTies(t *testing.T) {
 		{Bidder: "丙", Fen: 200},
 	}, other)
 	require.NoError(t, err)
+
 	places := func(all []Scored) (out []string) {
 		for _, r := range all {
 			out = append(out, r.Bidder+string(rune('0'+r.Rank)))
@@ -113,6 +116,7 @@ func TestTies(t *testing.T) {
 	require.Equal(t, []string{"甲1", "乙1", "丙3", "丁4"}, places(ranked),
 		"丙 has 90 points as well, and asks for more money")
 	require.Equal(t, [][]string{{"甲", "乙"}}, Tied(ranked))
+
 	settled, err := Settle(ranked, []string{"乙", "甲"})
 	require.NoError(t, err)
 	require.Equal(t, []string{"乙1", "甲2", "丙3", "丁4"}, places(settled))
@@ -147,6 +151,7 @@ func TestRankRefuses(t *testing.T) {
 			requireCode(t, err, tc.code)
 		})
 	}
+
 	_, err := Scoring{Deduction: 100}.Rank([]Offer{{Bidder: "甲", Fen: 1, Small: true}}, full)
 	requireCode(t, err, CodeScoring)
 }
@@ -161,6 +166,7 @@ func TestScoringDocument(t *testing.T) {
 		}
 		return s
 	}
+
 	for _, good := range []Scoring{
 		make(Talks, 10, 10, false, 60, 30),
 		make(Talks, 30, 20, false, 70),
@@ -169,6 +175,7 @@ func TestScoringDocument(t *testing.T) {
 	} {
 		require.NoError(t, rule.CheckScoring(good))
 	}
+
 	for name, bad := range map[string]Scoring{
 		"price weighs too little in talks":   make(Talks, 9, 10, false, 91),
 		"price weighs too much in talks":     make(Talks, 31, 10, false, 69),
@@ -207,6 +214,7 @@ func TestSheets(t *testing.T) {
 		Price:    20_00,
 		Criteria: []Criterion{{Name: "方案", Most: 50_00}, {Name: "业绩", Most: 30_00, Objective: true}},
 	}
+
 	experts, bidders := []string{"一", "二", "三"}, []string{"甲", "乙"}
 	good := func() []ScoreSheet {
 		return []ScoreSheet{
@@ -218,6 +226,7 @@ func TestSheets(t *testing.T) {
 			{Expert: "三", Bidder: "乙", Marks: []int64{10_00, 30_00}, Total: 40_00},
 		}
 	}
+
 	mean, err := scoring.Average(experts, bidders, good())
 	require.NoError(t, err)
 	require.Equal(t, "121/2", mean["甲"].RatString())
@@ -256,6 +265,7 @@ func TestSheets(t *testing.T) {
 			requireCode(t, err, CodeScoreSheet)
 		})
 	}
+
 	_, err = scoring.Average(nil, bidders, nil)
 	requireCode(t, err, CodeScoreSheet)
 }
@@ -268,6 +278,7 @@ func TestARankingNeedsWeightsDeductionsAndPointsInRange(t *testing.T) {
 	}
 	require.NoError(t, rank(Scoring{}, "100"))
 	requireCode(t, rank(Scoring{}, "-0.01"), CodeScoreSheet)
+
 	for _, bad := range []Scoring{
 		{Price: -1},
 		{Price: 100_01},

@@ -40,6 +40,7 @@ func (r PurchaseRule) CheckScoring(s Scoring) error {
 	if err != nil {
 		return err
 	}
+
 	least := r.TenderWeight
 	most := int64(100)
 	article := lawTenders + "第五十五条"
@@ -52,6 +53,7 @@ func (r PurchaseRule) CheckScoring(s Scoring) error {
 	default:
 		return newError(CodeScoring, "%s不打分：公开招标和竞争性磋商才有综合评分", s.Channel.Label())
 	}
+
 	switch {
 	case s.Price < least*100 || s.Price > most*100:
 		return newError(CodeScoring, "%s服务项目的价格分须在 %d 至 %d 分之间（%s）",
@@ -59,6 +61,7 @@ func (r PurchaseRule) CheckScoring(s Scoring) error {
 	case sum != fullMarks:
 		return newError(CodeScoring, "价格分和各项分值合计 %s 分，须为 100 分（%s）", formatPoints(sum), article)
 	}
+
 	return r.CheckDeduction(s)
 }
 
@@ -125,6 +128,7 @@ func (s Scoring) CheckSheets(experts, bidders []string, sheets []ScoreSheet) []F
 	case Grant: // no law says so
 		again = ""
 	}
+
 	seen := map[[2]string]bool{}
 	for _, sheet := range sheets {
 		who := [2]string{sheet.Expert, sheet.Bidder}
@@ -145,6 +149,7 @@ func (s Scoring) CheckSheets(experts, bidders []string, sheets []ScoreSheet) []F
 		seen[who] = true
 		s.checkMarks(&f, sheet, again)
 	}
+
 	for _, expert := range experts {
 		for _, bidder := range bidders {
 			if !seen[[2]string{expert, bidder}] {
@@ -152,6 +157,7 @@ func (s Scoring) CheckSheets(experts, bidders []string, sheets []ScoreSheet) []F
 			}
 		}
 	}
+
 	if len(f) == 0 {
 		s.checkObjectiveMarks(&f, sheets, again)
 	}
@@ -203,6 +209,7 @@ func (s Scoring) Average(experts, bidders []string, sheets []ScoreSheet) (map[st
 	if err := faults(s.CheckSheets(experts, bidders, sheets)).firstError(); err != nil {
 		return nil, err
 	}
+
 	sums := map[string]int64{}
 	for _, sheet := range sheets {
 		sums[sheet.Bidder] += sheet.Total
@@ -211,6 +218,7 @@ func (s Scoring) Average(experts, bidders []string, sheets []ScoreSheet) (map[st
 	for bidder, sum := range sums {
 		mean[bidder] = big.NewRat(sum, 100*int64(len(experts)))
 	}
+
 	return mean, nil
 }
 

@@ -77,6 +77,7 @@ func TestRatioText(t *testing.T) {
 	} {
 		require.Equal(t, want, PercentFloor(of[0], of[1]))
 	}
+
 	require.Equal(t, "—", PercentFloor(-1, 3))
 }
 

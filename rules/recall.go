@@ -63,10 +63,12 @@ func (r Recall) Count(s CountSheet) (RecallResult, error) {
 	if err := r.checkSheet(s).firstError(); err != nil {
 		return RecallResult{}, err
 	}
+
 	result := RecallResult{Recalled: []string{}}
 	if result.State, result.Tests = r.Ballot().checkTurnout(s); result.State != ElectionValid {
 		return result, nil
 	}
+
 	for _, v := range s.Offices[0].Votes {
 		t := thresholdRecalled.evaluate(v.Name, v.For, r.Rule.Basis.turnoutOf(s))
 		result.Tests = append(result.Tests, t)
@@ -74,6 +76,7 @@ func (r Recall) Count(s CountSheet) (RecallResult, error) {
 			result.Recalled = append(result.Recalled, v.Name)
 		}
 	}
+
 	return result, nil
 }
 
@@ -84,10 +87,12 @@ func (r Recall) countAsElection(s CountSheet) (ElectionResult, error) {
 	if err != nil {
 		return ElectionResult{}, err
 	}
+
 	all := ElectionResult{State: got.State, Next: NextCompleted}
 	if got.State == ElectionVoid {
 		all.Next = NextAnew
 	}
+
 	members := OfficeResult{
 		Office:  Recalled,
 		Seats:   int64(len(r.Members)),
@@ -95,6 +100,7 @@ func (r Recall) countAsElection(s CountSheet) (ElectionResult, error) {
 		Elected: got.Recalled,
 		Settled: true,
 	}
+
 	for _, t := range got.Tests {
 		if t.About == "" {
 			all.Tests = append(all.Tests, t)
@@ -102,6 +108,7 @@ func (r Recall) countAsElection(s CountSheet) (ElectionResult, error) {
 			members.Tests = append(members.Tests, t)
 		}
 	}
+
 	all.Offices = []OfficeResult{members}
 	return all, nil
 }
@@ -113,6 +120,7 @@ func (r ElectionResult) describeRecall() string {
 	case ElectionTooFew:
 		return "参加投票的人数没有达到规定，罢免没有通过（" + lawCommittee + "第二十条）。"
 	}
+
 	text := ""
 	for _, t := range r.Offices[0].Tests {
 		if t.Pass {
@@ -121,6 +129,7 @@ func (r ElectionResult) describeRecall() string {
 			text += "对" + t.About + "的罢免没有通过。"
 		}
 	}
+
 	return text
 }
 

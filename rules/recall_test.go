@@ -31,6 +31,7 @@ func TestRecall(t *testing.T) {
 			require.Equal(t, tc.recalled, len(r.Recalled) == 1)
 		})
 	}
+
 	r := Recall{Mode: AllVoters, Voters: 2400, Rule: electionRule(t), Members: []string{"甲", "乙"}}
 	got, err := r.Count(sheet(1400, 1400, office(Recalled, "甲", 1400, "乙", 600)))
 	require.NoError(t, err)
@@ -63,6 +64,7 @@ func TestRecallPetition(t *testing.T) {
 		require.NoError(t, err)
 		require.Equal(t, tc.enough, test.Pass, "%s: %d of %d", tc.by, tc.signed, tc.all)
 	}
+
 	for _, bad := range [][2]int64{{1, 0}, {-1, 10}, {11, 10}} {
 		_, err := RecallPetition(AllVoters, bad[0], bad[1])
 		requireCode(t, err, CodePetition)

@@ -22,10 +22,12 @@ func (s *Server) clockView(ctx context.Context, clock procedure.Clock) (*rest.Re
 	if !view.Virtual {
 		return rest.Answer(view), nil
 	}
+
 	at, ok, err := s.Reader.NextDue(ctx)
 	if err != nil {
 		return nil, err
 	}
+
 	if ok {
 		view.Next = &NextEvent{At: at}
 		page, err := s.Reader.Cases(ctx, access.Everything, record.CaseFilter{Open: new(true), Sort: "due", Limit: 1})
@@ -36,6 +38,7 @@ func (s *Server) clockView(ctx context.Context, clock procedure.Clock) (*rest.Re
 			view.Next.Case, view.Next.Title = page.Items[0].Number, page.Items[0].NextTitle
 		}
 	}
+
 	return rest.Answer(view), nil
 }
 
@@ -48,6 +51,7 @@ func (s *Server) jumpClock(ctx context.Context, in *rest.Body[JumpInput]) (*rest
 	if s.DemoClock == nil {
 		return nil, procedure.ErrNotFound
 	}
+
 	now := s.Clock.Now()
 	to, err := time.Parse(time.RFC3339, in.Body.To)
 	if in.Body.To == "next" {
@@ -59,6 +63,7 @@ func (s *Server) jumpClock(ctx context.Context, in *rest.Body[JumpInput]) (*rest
 			return nil, procedure.Conflictf("clock.nothing", "没有未到的期限，不必快进。")
 		}
 	}
+
 	switch {
 	case err != nil:
 		return nil, procedure.Invalidf("clock.time", "时间应写作 2026-09-28T09:00:00+08:00，或写 next。")
@@ -67,6 +72,7 @@ func (s *Server) jumpClock(ctx context.Context, in *rest.Body[JumpInput]) (*rest
 	case to.Sub(now) > longestJump:
 		return nil, procedure.Invalidf("clock.far", "一次最多快进 400 天。")
 	}
+
 	clock, err := s.DemoClock.Jump(ctx, to)
 	if err != nil {
 		return nil, err

@@ -29,6 +29,7 @@ func newSchemaRegistry(modules []module.Module) huma.Registry {
 		rest.PackageOf[procedure.Procedure](): "Procedure",
 		rest.PackageOf[calendar.Calendar]():   "Calendar",
 	}
+
 	names := map[reflect.Type]string{}
 	registry := huma.NewMapRegistry("#/components/schemas/", func(t reflect.Type, hint string) string {
 		return cmp.Or(names[t], schemaName(prefixes, t, hint))
@@ -40,6 +41,7 @@ func newSchemaRegistry(modules []module.Module) huma.Registry {
 			registry.RegisterTypeAlias(alias.Type, alias.Schema)
 		}
 	}
+
 	return registry
 }
 
@@ -118,6 +120,7 @@ func (s *Server) operation(doc *huma.OpenAPI, r rest.Route) huma.Operation {
 		Responses:       map[string]*huma.Response{"default": rest.ProblemResponse(doc)},
 		Extensions:      map[string]any{"x-policy": r.Policy.Who},
 	}
+
 	if r.Policy.Object != policy.NoObject {
 		op.Extensions["x-object"] = r.Policy.Object
 	}
@@ -127,12 +130,14 @@ func (s *Server) operation(doc *huma.OpenAPI, r rest.Route) huma.Operation {
 	if r.Policy.Who != policy.Public {
 		op.Security = []map[string][]string{{"session": {}}}
 	}
+
 	for _, scope := range r.Policy.Scopes {
 		op.Security = append(op.Security, map[string][]string{"token": {scope}})
 	}
 	if r.NeedsKey() {
 		op.Parameters = append(op.Parameters, rest.KeyParam())
 	}
+
 	return op
 }
 

@@ -30,6 +30,7 @@ func (s *Server) guard(r rest.Route) func(huma.Context, func(huma.Context)) {
 		who, c, err := s.admit(g, hc.Operation(), r)
 		ctx := record.WithAuditActor(access.NewContext(hc.Context(), who),
 			s.Access.AuditActor(s.Proxies.Client(g.Request), who))
+
 		if err != nil {
 			p := rest.Explain(ctx, s.Logger, err)
 			s.auditRefusal(ctx, r, p.Status)
@@ -37,12 +38,14 @@ func (s *Server) guard(r rest.Route) func(huma.Context, func(huma.Context)) {
 			return
 		}
 		defer rest.DropUpload(g)
+
 		handle := func() { next(huma.WithContext(hc, rest.WithCall(ctx, c))) }
 		if !isLargeTable(hc.Operation(), g.Request.MultipartForm) {
 			handle()
 		} else if err := s.inTurn(ctx, g.Writer, handle); err != nil {
 			rest.Explain(ctx, s.Logger, err).Write(g.Writer)
 		}
+
 		s.auditRefusal(ctx, r, hc.Status())
 	}
 }
@@ -74,6 +77,7 @@ func (s *Server) authenticate(r *http.Request, p policy.Policy) (*access.Princip
 			return who, err
 		}
 	}
+
 	if s.Auth.MayHaveSession(r) != nil {
 		return nil, rest.NewProblem(http.StatusForbidden, "auth.insecure",
 			"当前连接未加密，不能使用令牌。请改用 https:// 开头的地址，并更换这个令牌。")
@@ -86,6 +90,7 @@ func (s *Server) authenticate(r *http.Request, p policy.Policy) (*access.Princip
 	if refusal := procedure.AsError(err); refusal != nil && refusal.Kind == procedure.Unauthenticated {
 		return nil, rest.Explain(r.Context(), s.Logger, err).Challenging(`Bearer error="invalid_token"`)
 	}
+
 	return who, err
 }
 
@@ -100,11 +105,13 @@ func (s *Server) admit(
 	if err = access.Admit(r.Policy, who); err != nil {
 		return who, c, err
 	}
+
 	if r.NeedsKey() {
 		if c.Key, err = rest.Key(g.Request); err != nil {
 			return who, c, err
 		}
 	}
+
 	post := ""
 	if who != nil {
 		c.User, post = who.User.ID, who.Active.ID
@@ -113,6 +120,7 @@ func (s *Server) admit(
 	if err != nil {
 		return who, c, err
 	}
+
 	who = chosen
 	if g.Request.Method == http.MethodGet {
 		return who, c, nil
@@ -121,6 +129,7 @@ func (s *Server) admit(
 	if err != nil {
 		return who, c, rest.NameFormField(err, func() procedure.Procedure { return s.findFormProcedure(g, who) })
 	}
+
 	if r.SecretBody {
 		canonical = nil
 	}

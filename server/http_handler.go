@@ -28,6 +28,7 @@ func (s *Server) buildHandler() http.Handler {
 		rest.NewProblem(http.StatusForbidden, "csrf.refused", "请求来自其他网站，已拒绝。请在本系统页面中操作。").
 			Write(w)
 	}))
+
 	// a gateway may replace Host, with which Origin is compared where the browser sends no Sec-Fetch-Site
 	if s.Site.Base != "" {
 		_ = csrf.AddTrustedOrigin(s.Site.Origin) // it is parsed already
@@ -35,6 +36,7 @@ func (s *Server) buildHandler() http.Handler {
 	api := rest.NoStore(s.Auth.WithSession(auth.SecureCookie, auth.PlainCookie, withTimeout(s.gin)))
 	smaller := rest.Compressed(api)
 	readiness := telemetry.Readiness(s.Logger, s.IsReadOnly, telemetry.Check{Name: "database", Ask: s.Reader.Ping})
+
 	mux := http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		isAPI := strings.HasPrefix(r.URL.Path, "/api/")
 		switch page := s.findPageHandler(r); {
@@ -52,6 +54,7 @@ func (s *Server) buildHandler() http.Handler {
 			s.gin.ServeHTTP(w, r)
 		}
 	})
+
 	return s.Site.Mount(withMethodOverride(s.withObservation(csrf.Handler(mux))))
 }
 
@@ -98,18 +101,21 @@ func withTimeout(next http.Handler) http.Handler {
 			next.ServeHTTP(w, r.WithContext(auth.WithoutActivity(r.Context())))
 			return
 		}
+
 		within := rest.RequestTimeout
 		export := strings.HasPrefix(r.URL.Path, urlpath.API+"/public/") && strings.HasSuffix(r.URL.Path, "/export")
 		// a document may have thousands of pages
 		if export || strings.HasPrefix(r.URL.Path, urlpath.API+"/documents/") {
 			within = rest.ExportTimeout
 		}
+
 		// the work begins when the files have arrived
 		if strings.HasPrefix(r.Header.Get("Content-Type"), "multipart/form-data") {
 			within += rest.FileWithin
 		}
 		ctx, cancel := context.WithTimeout(r.Context(), within)
 		defer cancel()
+
 		if r.Method == http.MethodGet && r.Header.Get(auth.Unattended) != "" {
 			ctx = auth.WithoutActivity(ctx)
 		}
@@ -158,12 +164,14 @@ func setSecurityHeaders(h http.Header, site rest.Site, tls bool) {
 		ancestors = "'none'"
 		h.Set("X-Frame-Options", "DENY") // it cannot list origins
 	}
+
 	h.Set(
 		"Content-Security-Policy",
 		"default-src 'self'; script-src 'self'; style-src 'self' 'unsafe-inline'; img-src 'self' data: blob:; "+
 			"font-src 'self' data:; connect-src 'self'; object-src 'none'; base-uri 'none'; form-action 'self'; frame-ancestors "+
 			ancestors,
 	)
+
 	h.Set("X-Content-Type-Options", "nosniff")
 	h.Set("Referrer-Policy", "same-origin")
 	h.Set("Cross-Origin-Opener-Policy", "same-origin")

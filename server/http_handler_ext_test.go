@@ -30,6 +30,7 @@ func TestHeaders(t *testing.T) {
 			_, _ = io.WriteString(w, "<html>")
 		})
 	})
+
 	for _, path := range []string{"/", "/cases/1", "/healthz", "/api/v1/session", "/api/nothing"} {
 		h := w.Get(path).Header()
 		csp := h.Get("Content-Security-Policy")
@@ -42,6 +43,7 @@ func TestHeaders(t *testing.T) {
 		require.Empty(t, h.Get("Access-Control-Allow-Origin"))
 		require.Empty(t, h.Get("Server"))
 	}
+
 	require.Equal(t, http.StatusOK, w.Get("/cases/1").Code, "the console answers for its own pages")
 	require.Equal(t, "<html>", w.Get("/cases/1").Body.String())
 	servertest.RefusedWith(t, w.Get("/api/nothing"), 404, "route.not_found")

@@ -50,6 +50,7 @@ func TestUndeclaredPolicy(t *testing.T) {
 		return err
 	}
 	require.NoError(t, register(access.SignedIn))
+
 	for _, p := range []policy.Policy{
 		{},
 		{Who: policy.InRole},

@@ -32,6 +32,7 @@ func (s *Server) inTurn(ctx context.Context, w http.ResponseWriter, read func())
 		return ctx.Err()
 	}
 	defer func() { <-s.tableTurn }()
+
 	if end, limited := ctx.Deadline(); limited { // a client that does not take its response must not keep the turn
 		// fails only without a connection
 		_ = http.NewResponseController(w).SetWriteDeadline(end.Add(rest.RequestTimeout))
@@ -40,6 +41,7 @@ func (s *Server) inTurn(ctx context.Context, w http.ResponseWriter, read func())
 		restore := s.SaveMemory()
 		defer restore()
 	}
+
 	read()
 	return nil
 }

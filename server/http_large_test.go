@@ -12,6 +12,7 @@ func TestALargeTableWaitsForItsTurnUntilItsRequestEnds(t *testing.T) {
 	t.Parallel()
 	s := &Server{tableTurn: make(chan struct{}, 1)}
 	ended, cancel := context.WithCancel(t.Context())
+
 	cancel()
 	require.NoError(t, s.inTurn(t.Context(), httptest.NewRecorder(), func() {
 		for range 20 { // select chooses at random if the turn is free

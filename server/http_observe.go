@@ -71,6 +71,7 @@ func (s *Server) finishObservation(
 	}
 	log.InfoContext(ctx, "request", "method", r.Method, "route", k.Route, "status", c.status, "bytes", c.bytes, "took",
 		took.String())
+
 	if s.Measure != nil {
 		s.Measure(Answered{
 			Method: r.Method,
@@ -80,6 +81,7 @@ func (s *Server) finishObservation(
 			Stream: k.Route == streamRoute,
 		})
 	}
+
 	span.SetName(r.Method + " " + k.Route)
 	span.SetAttributes(
 		attribute.String("http.request.method", r.Method),
@@ -87,6 +89,7 @@ func (s *Server) finishObservation(
 		attribute.Int("http.response.status_code", c.status),
 		attribute.String("gongzhi.request", telemetry.ObservationOf(ctx).Reference),
 	)
+
 	if c.status >= http.StatusInternalServerError {
 		span.SetStatus(codes.Error, "")
 	}

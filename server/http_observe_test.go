@@ -21,6 +21,7 @@ func TestStreamsHaveNoTrace(t *testing.T) {
 		_, _, span := s.startObservation(r)
 		require.Equal(t, traced, span.IsRecording(), path)
 	}
+
 	var got []Answered
 	s = &Server{
 		Options: Options{Logger: slog.New(slog.DiscardHandler), Measure: func(a Answered) { got = append(got, a) }},

@@ -25,6 +25,7 @@ func TestResponsesKeepTheBasePath(t *testing.T) {
 	} {
 		require.Regexp(t, mistake, line)
 	}
+
 	project := os.DirFS("..")
 	for _, folder := range []string{"server", "internal", "features", "app"} {
 		require.NoError(t, fs.WalkDir(project, folder, func(name string, _ fs.DirEntry, err error) error {

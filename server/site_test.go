@@ -55,6 +55,7 @@ func TestBasePathPassedOnOrRemoved(t *testing.T) {
 		servertest.RefusedWith(t, c.Do(http.MethodPost, "/sso/attempts", nil, "Origin", portal), http.StatusForbidden,
 			"csrf.refused")
 	}
+
 	c := behindGateway(t, gatewayHost+"/apps/gz", "", "/apps/gz")
 	doc := servertest.Read[struct{ Servers []struct{ URL string } }](t, c.Do(http.MethodGet, "/openapi.json", nil))
 	require.Equal(t, "/apps/gz", doc.Servers[0].URL)

@@ -83,10 +83,12 @@ func (s *Server) stream(ctx context.Context, in *streamInput) (*rest.Stream, err
 		}
 		from = n
 	}
+
 	sub, err := s.hub.subscribe(ctx, access.From(ctx).User.ID)
 	if err != nil {
 		return nil, err
 	}
+
 	return &rest.Stream{
 		Body: func(hc huma.Context) {
 			defer s.hub.unsubscribe(sub)
@@ -124,6 +126,7 @@ func (l *liveStream) run(ctx context.Context, sub *subscription, from int64) err
 	if err := l.out.writeComment("ok"); err != nil {
 		return err
 	}
+
 	if from >= 0 {
 		missed, err := l.s.News.Changes(ctx, from, maxReplayed)
 		if err != nil {
@@ -139,8 +142,10 @@ func (l *liveStream) run(ctx context.Context, sub *subscription, from int64) err
 			return err
 		}
 	}
+
 	beat := time.NewTicker(cmp.Or(l.s.Heartbeat, heartbeat))
 	defer beat.Stop()
+
 	for {
 		if l.countsStale && len(sub.ch) == 0 { // a stream that is behind counts once, when it has caught up
 			if err := l.sendCounts(ctx); err != nil {
@@ -188,6 +193,7 @@ func (l *liveStream) sendChanges(ctx context.Context, changes []record.Change, a
 			return err
 		}
 	}
+
 	if !audience.MayInclude(l.who.Scope) {
 		return nil
 	}
@@ -196,6 +202,7 @@ func (l *liveStream) sendChanges(ctx context.Context, changes []record.Change, a
 	if err != nil {
 		return err
 	}
+
 	for _, c := range joined {
 		if !visible[c.Case] {
 			continue
@@ -206,6 +213,7 @@ func (l *liveStream) sendChanges(ctx context.Context, changes []record.Change, a
 		}
 		l.countsStale = true
 	}
+
 	return nil
 }
 

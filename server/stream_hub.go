@@ -63,6 +63,7 @@ func (h *hub) subscribe(ctx context.Context, user string) (*subscription, error)
 	if len(h.streams) >= maxStreams || h.streamsByUser[user] >= maxStreamsPerUser {
 		return nil, errTooManyStreams
 	}
+
 	if h.cancel == nil {
 		f, err := newFeed(ctx, h.news)
 		if err != nil {
@@ -72,6 +73,7 @@ func (h *hub) subscribe(ctx context.Context, user string) (*subscription, error)
 		h.cancel = cancel
 		h.poller.Go(func() { h.poll(polling, f) })
 	}
+
 	sub := &subscription{user: user, ch: make(chan update, maxWaiting)}
 	h.streams[sub] = struct{}{}
 	h.streamsByUser[user]++

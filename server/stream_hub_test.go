@@ -35,12 +35,14 @@ func TestSlowStream(t *testing.T) {
 		h.broadcast(update{changes: []record.Change{{ID: int64(i)}}})
 		<-fast.ch
 	}
+
 	got := 0
 	for range slow.ch {
 		got++
 	}
 	require.Equal(t, maxWaiting, got)
 	require.Len(t, h.streams, 1)
+
 	for range maxStreamsPerUser {
 		_, err = h.subscribe(t.Context(), "c")
 		require.NoError(t, err)

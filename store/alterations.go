@@ -59,9 +59,11 @@ func saveAlterations(tx *gorm.DB, rows []alterationRow) error {
 			noted = append(noted, row)
 		}
 	}
+
 	if err := db.Upsert(tx, noted, "case_number", "seq", "how"); err != nil {
 		return err
 	}
+
 	for _, row := range retracted {
 		err := tx.Exec("DELETE FROM alterations WHERE case_number = ? AND seq = ? AND how = ?",
 			row.CaseNumber, row.Seq, row.How).Error
@@ -69,5 +71,6 @@ func saveAlterations(tx *gorm.DB, rows []alterationRow) error {
 			return err
 		}
 	}
+
 	return nil
 }

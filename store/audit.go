@@ -92,6 +92,7 @@ func (s *Store) WriteDailyAudit(ctx context.Context, d record.AuditEntry) error 
 	if !known {
 		return nil
 	}
+
 	day := calendar.DateOf(auditActor.At).Start()
 	noted := func(tx *gorm.DB) (bool, error) {
 		var found []auditRow
@@ -102,6 +103,7 @@ func (s *Store) WriteDailyAudit(ctx context.Context, d record.AuditEntry) error 
 	if already, err := noted(s.db.Read(ctx)); already || err != nil {
 		return err // the usual case, which needs no lock
 	}
+
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		if err := lockAuditLog(tx, &auditChainRow{}); err != nil {
 			return err
@@ -140,10 +142,12 @@ func AppendAuditEntry(tx *gorm.DB, d record.AuditEntry) error {
 	if err != nil {
 		return err
 	}
+
 	var chain auditChainRow
 	if err := lockAuditLog(tx, &chain); err != nil {
 		return err
 	}
+
 	row := auditRow{
 		Seq:     chain.Head + 1,
 		At:      db.Micros(d.At),
@@ -160,6 +164,7 @@ func AppendAuditEntry(tx *gorm.DB, d record.AuditEntry) error {
 		Area:    d.Area,
 		Changes: changes,
 	}
+
 	e, err := row.event()
 	if err != nil {
 		return err
@@ -170,6 +175,7 @@ func AppendAuditEntry(tx *gorm.DB, d record.AuditEntry) error {
 	if err := tx.Create(&row).Error; err != nil {
 		return fmt.Errorf("write a deed: %w", err)
 	}
+
 	result := tx.Model(&chain).Updates(map[string]any{"head": end.Head, "hash": end.Hash})
 	return db.ErrorOf(result, "advance the record of deeds")
 }
@@ -203,6 +209,7 @@ func (s *Store) ClearOldAuditEntries(ctx context.Context) error {
 	if s.keepAudit == 0 {
 		return nil
 	}
+
 	var ends []auditRow // the first and the last entry, read without a lock because there is usually nothing to delete
 	err := s.db.Read(ctx).
 		Where("seq IN (SELECT MIN(seq) FROM deeds UNION SELECT MAX(seq) FROM deeds)").
@@ -214,12 +221,14 @@ func (s *Store) ClearOldAuditEntries(ctx context.Context) error {
 	if len(ends) < 2 {
 		return nil
 	}
+
 	now := db.Moment(ends[1].At)
 	oldest := now.Add(-s.keepAudit).In(calendar.Zone)
 	from := time.Date(oldest.Year(), oldest.Month(), 1, 0, 0, 0, 0, calendar.Zone)
 	if ends[0].At >= db.Micros(from) {
 		return nil
 	}
+
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		var last auditRow
 		err := tx.Where("seq < (SELECT MIN(seq) FROM deeds WHERE at >= ?)", db.Micros(from)).
@@ -229,6 +238,7 @@ func (s *Store) ClearOldAuditEntries(ctx context.Context) error {
 		if err != nil || last.Seq == 0 {
 			return err
 		}
+
 		d := record.AuditEntry{
 			At:      now,
 			By:      procedure.SystemSchedule,
@@ -244,6 +254,7 @@ func (s *Store) ClearOldAuditEntries(ctx context.Context) error {
 		if err := tx.Where("seq <= ?", last.Seq).Delete(&auditRow{}).Error; err != nil {
 			return fmt.Errorf("remove old deeds: %w", err)
 		}
+
 		result := tx.Model(&auditChainRow{ID: 1}).Updates(map[string]any{"gone": last.Seq, "anchor": last.Hash})
 		return db.ErrorOf(result, "keep where the record of deeds begins")
 	})

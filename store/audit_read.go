@@ -24,6 +24,7 @@ func (r *Reader) AuditEntries(ctx context.Context, f record.AuditFilter) (record
 		q = q.Where("(area IN ? OR area >= ? AND area < ?)",
 			append(former, record.Everywhere), f.Area, f.Area+string(db.MaxRune))
 	}
+
 	if f.Of != "" {
 		q = q.Where("thing = ?", f.Of)
 	}
@@ -41,6 +42,7 @@ func (r *Reader) AuditEntries(ctx context.Context, f record.AuditFilter) (record
 			Containing(db.Fresh(q), "lower(by_user)", f.Person).Or(Containing(db.Fresh(q), "lower(by_name)", f.Person)),
 		)
 	}
+
 	if f.Thing != "" {
 		q = q.Where(
 			Containing(db.Fresh(q), "lower(thing)", f.Thing).Or(Containing(db.Fresh(q), "lower(name)", f.Thing)),
@@ -52,6 +54,7 @@ func (r *Reader) AuditEntries(ctx context.Context, f record.AuditFilter) (record
 	if f.Limit > 0 {
 		q = q.Limit(f.Limit + 1)
 	}
+
 	var rows []auditRow
 	if err := q.Find(&rows).Error; err != nil {
 		return page, fmt.Errorf("read the record of deeds: %w", err)
@@ -60,6 +63,7 @@ func (r *Reader) AuditEntries(ctx context.Context, f record.AuditFilter) (record
 		rows = rows[:f.Limit]
 		page.Next = strconv.FormatInt(rows[f.Limit-1].Seq, 10)
 	}
+
 	var err error
 	page.Items, err = db.Convert(rows, auditRow.entry)
 	return page, err
@@ -72,11 +76,13 @@ func (r *Reader) VerifyAuditLog(ctx context.Context) (record.Verification, error
 	if r.db.Postgres() {
 		moment = append(moment, &sql.TxOptions{Isolation: sql.LevelRepeatableRead, ReadOnly: true})
 	}
+
 	err := r.db.Read(ctx).Transaction(func(tx *gorm.DB) error {
 		var chain auditChainRow
 		if err := tx.Take(&chain).Error; err != nil {
 			return fmt.Errorf("read where the record of deeds ends: %w", err)
 		}
+
 		w := chainVerifier{last: chainRow{Head: chain.Gone, Hash: chain.Anchor}}
 		const most = 2000
 		for after := int64(-1); ; {
@@ -97,9 +103,11 @@ func (r *Reader) VerifyAuditLog(ctx context.Context) (record.Verification, error
 				break
 			}
 		}
+
 		v.Head = w.last.Hash
 		v.Broken = append(v.Broken, w.finish(chainRow{Head: chain.Head, Hash: chain.Hash})...)
 		return nil
 	}, moment...)
+
 	return v, err
 }

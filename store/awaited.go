@@ -71,6 +71,7 @@ func (r *Reader) listPastExpected(ctx context.Context, by time.Time) ([]awaited.
 	if err != nil {
 		return nil, err
 	}
+
 	list, err := r.newItemList(ctx, by)
 	if err != nil {
 		return nil, err
@@ -80,6 +81,7 @@ func (r *Reader) listPastExpected(ctx context.Context, by time.Time) ([]awaited.
 	if err != nil {
 		return nil, err
 	}
+
 	return list.finish(ctx)
 }
 
@@ -166,6 +168,7 @@ func (l *itemList) requiredTasks(ctx context.Context, filed []filedTask) ([]stag
 	if err := l.readCasesOf(ctx, tasks); err != nil {
 		return nil, err
 	}
+
 	var required []stagedTask
 	for _, t := range filed {
 		p, err := l.procedureOf(ctx, t.Kind, t.Version)
@@ -181,6 +184,7 @@ func (l *itemList) requiredTasks(ctx context.Context, filed []filedTask) ([]stag
 			required = append(required, stagedTask{filedTask: t, stage: stage, isReceipt: p.AtOnce})
 		}
 	}
+
 	return required, nil
 }
 
@@ -209,6 +213,7 @@ func (l *itemList) addExpectedTasks(ctx context.Context, filed []filedTask) erro
 	if err != nil {
 		return err
 	}
+
 	for _, t := range tasks {
 		switch {
 		case t.Due == nil:
@@ -221,6 +226,7 @@ func (l *itemList) addExpectedTasks(ctx context.Context, filed []filedTask) erro
 			l.addTask(awaited.LapsesItem(t.Task), t)
 		}
 	}
+
 	return nil
 }
 
@@ -228,12 +234,14 @@ func (l *itemList) addExpectedTasks(ctx context.Context, filed []filedTask) erro
 // for time to pass.
 func (l *itemList) addWaits(ctx context.Context) error {
 	// Most waits are for time itself: those that say so are left out before they are decoded.
-	waits, err := db.Gather(l.reader.db.Read(ctx), "waits", scanWithCase[record.Wait], `SELECT waits.body, cases.body FROM waits
+	waits, err := db.Gather(l.reader.db.Read(ctx), "waits", scanWithCase[record.Wait],
+		`SELECT waits.body, cases.body FROM waits
 		JOIN cases ON cases.number = waits.case_number
 		WHERE waits.open = TRUE AND cases.open = TRUE AND waits.body NOT LIKE '%"outside":true%'`)
 	if err != nil {
 		return err
 	}
+
 	for _, w := range waits {
 		if completeLegacyWait(w.value).Outside {
 			continue
@@ -244,20 +252,24 @@ func (l *itemList) addWaits(ctx context.Context) error {
 		}
 		l.addWithFollower(planner.WaitItem(w.kase, w.value), w.kase, "")
 	}
+
 	return nil
 }
 
 // addPauses adds the clocks that have been paused longer than expected, unless an open task or wait explains the pause.
 func (l *itemList) addPauses(ctx context.Context) error {
-	clocks, err := db.Gather(l.reader.db.Read(ctx), "paused clocks", scanWithCase[record.Deadline], `SELECT deadlines.body, cases.body FROM deadlines
+	clocks, err := db.Gather(l.reader.db.Read(ctx), "paused clocks", scanWithCase[record.Deadline],
+		`SELECT deadlines.body, cases.body FROM deadlines
 		JOIN cases ON cases.number = deadlines.case_number WHERE deadlines.paused AND cases.open = TRUE`)
 	if err != nil {
 		return err
 	}
+
 	numbers := db.Map(clocks, func(k withCase[record.Deadline]) string { return k.kase.Number })
 	if err := l.readCases(ctx, numbers, nil); err != nil {
 		return err
 	}
+
 	for _, k := range clocks {
 		if l.open[k.kase.Number].ExplainsPause(k.value) {
 			continue
@@ -276,6 +288,7 @@ func (l *itemList) addPauses(ctx context.Context) error {
 		}
 		l.addWithFollower(planner.PauseItem(k.kase, k.value), k.kase, duty)
 	}
+
 	return nil
 }
 
@@ -302,6 +315,7 @@ func (l *itemList) finish(ctx context.Context) ([]awaited.Item, error) {
 	if len(l.items) == 0 {
 		return nil, nil
 	}
+
 	type held struct {
 		kind         ops.Kind
 		number, task string
@@ -311,16 +325,21 @@ func (l *itemList) finish(ctx context.Context) ([]awaited.Item, error) {
 		return h, err
 	}
 	kinds := append([]ops.Kind{ops.Unmanned, ops.Overdue, ops.Silent}, stuckKinds[record.FocusFault]...)
-	rows, err := db.Gather(l.reader.db.Read(ctx), "the cases of incidents", scan, `SELECT incidents.kind, held.case_number, held.task FROM incidents
-		JOIN incident_cases AS held ON held.incident = incidents.id WHERE incidents.live AND incidents.kind IN ?`, kinds)
+
+	rows, err := db.Gather(l.reader.db.Read(ctx), "the cases of incidents", scan,
+		`SELECT incidents.kind, held.case_number, held.task FROM incidents
+		JOIN incident_cases AS held ON held.incident = incidents.id WHERE incidents.live AND incidents.kind IN ?`,
+		kinds)
 	if err != nil {
 		return nil, err
 	}
+
 	correcting, err := db.Gather(l.reader.db.Read(ctx), "the cases that a correction holds", db.ScanText,
 		`SELECT number FROM cases`+l.reader.indexedBy("cases_held")+` WHERE open = TRUE AND body LIKE '%"holds":true%'`)
 	if err != nil {
 		return nil, err
 	}
+
 	failed := map[string]bool{}
 	vacant := map[string]bool{}
 	late := map[string]bool{}
@@ -334,6 +353,7 @@ func (l *itemList) finish(ctx context.Context) ([]awaited.Item, error) {
 			failed[h.number] = true
 		}
 	}
+
 	for i, item := range l.items {
 		switch {
 		case failed[item.Case]:
@@ -344,6 +364,7 @@ func (l *itemList) finish(ctx context.Context) ([]awaited.Item, error) {
 			l.items[i].Obstacle = awaited.Vacancy
 		}
 	}
+
 	return sortItemsByDue(l.items), nil
 }
 

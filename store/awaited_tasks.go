@@ -19,10 +19,12 @@ func (r *Reader) FillExpected(ctx context.Context, tasks []record.Task) error {
 	if err := e.readCasesOf(ctx, tasks); err != nil {
 		return err
 	}
+
 	for i, t := range tasks {
 		if !t.Unfinished() {
 			continue
 		}
+
 		p, err := e.procedureOf(ctx, t.Kind, t.Version)
 		if err != nil {
 			return err
@@ -33,12 +35,14 @@ func (r *Reader) FillExpected(ctx context.Context, tasks []record.Task) error {
 		if tasks[i].Optional || t.Due != nil || t.Paused || followsContract {
 			continue
 		}
+
 		item, err := e.undatedItem(ctx, t, stage)
 		if err != nil {
 			return err
 		}
 		tasks[i].Expected = item.Day.String()
 	}
+
 	return nil
 }
 
@@ -61,9 +65,11 @@ func (r *Reader) excludeOptionalTasks(ctx context.Context, cases []record.Case) 
 			numbers = append(numbers, c.Number)
 		}
 	}
+
 	if err := e.readCases(ctx, numbers, nil); err != nil {
 		return err
 	}
+
 	for i, c := range cases {
 		open := e.open[c.Number]
 		required := slices.DeleteFunc(slices.Clone(open.Tasks), func(t record.Task) bool {
@@ -73,6 +79,7 @@ func (r *Reader) excludeOptionalTasks(ctx context.Context, cases []record.Case) 
 			summarizeTasks(&cases[i], required)
 		}
 	}
+
 	return nil
 }
 
@@ -122,6 +129,7 @@ func (e *expectations) plannerOf(ctx context.Context, unit string) (awaited.Plan
 		district = units[unit].District
 		e.districts[unit] = district
 	}
+
 	if planner, known := e.planners[district]; known {
 		return planner, nil
 	}
@@ -129,11 +137,13 @@ func (e *expectations) plannerOf(ctx context.Context, unit string) (awaited.Plan
 	if err != nil {
 		return awaited.Planner{}, err
 	}
+
 	if e.calendar == nil {
 		if e.calendar, err = e.reader.Calendar(ctx, ""); err != nil {
 			return awaited.Planner{}, err
 		}
 	}
+
 	e.planners[district], err = awaited.NewPlanner(e.calendar, own)
 	return e.planners[district], err
 }
@@ -144,11 +154,13 @@ func (e *expectations) undatedItem(ctx context.Context, t record.Task, stage pro
 	if err != nil {
 		return awaited.Item{}, err
 	}
+
 	item := planner.TaskItem(t, stage, e.open[t.Case].Tasks)
 	p, err := e.procedureOf(ctx, t.Kind, t.Version)
 	if err != nil || !awaited.AwaitsFormDay(p, t.Stage) {
 		return item, err
 	}
+
 	raw, err := e.reader.CaseForm(ctx, t.Case)
 	if err != nil {
 		return item, err
@@ -195,6 +207,7 @@ func (e *expectations) readCases(ctx context.Context, numbers, stages []string) 
 		_, read := e.open[number]
 		return read
 	})
+
 	for some := range slices.Chunk(numbers, casesPerQuery) {
 		q := e.reader.db.Read(ctx).Model(&taskRow{}).
 			Where("case_number IN ?", some).
@@ -203,11 +216,13 @@ func (e *expectations) readCases(ctx context.Context, numbers, stages []string) 
 		if err != nil {
 			return err
 		}
+
 		for _, t := range tasks {
 			open := e.open[t.Case]
 			open.Tasks = append(open.Tasks, t)
 			e.open[t.Case] = open
 		}
+
 		waits, err := e.reader.OpenWaits(ctx, some)
 		if err != nil {
 			return err
@@ -218,5 +233,6 @@ func (e *expectations) readCases(ctx context.Context, numbers, stages []string) 
 			e.open[w.Case] = open
 		}
 	}
+
 	return nil
 }

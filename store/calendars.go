@@ -82,6 +82,7 @@ func (s *Store) saveCalendar(
 		if saved.Version() == current.Version() {
 			return nil
 		}
+
 		tables, err := db.Encode(saved.Years())
 		if err != nil {
 			return err
@@ -90,6 +91,7 @@ func (s *Store) saveCalendar(
 		if err := tx.Create(&row).Error; err != nil {
 			return fmt.Errorf("save the calendar: %w", err)
 		}
+
 		return Audit(tx, record.AuditEntry{
 			Kind:    record.AuditCalendar,
 			What:    "载入工作日历",
@@ -123,6 +125,7 @@ func (r *Reader) Calendar(ctx context.Context, version string) (*calendar.Calend
 		c, _, err := readNewestCalendar(r.db.Read(ctx))
 		return c, err
 	}
+
 	row, found, err := db.Optional[calendarRow](r.db.Read(ctx).Where("version = ?", version).Order("n DESC"),
 		"the calendar")
 	if err != nil {
@@ -134,6 +137,7 @@ func (r *Reader) Calendar(ctx context.Context, version string) (*calendar.Calend
 	if c, ok := calendar.Released(version); ok {
 		return c, nil
 	}
+
 	return nil, db.NotFound(CodeCalendar, "没有版本为 %.40q 的工作日历", version)
 }
 
@@ -142,19 +146,25 @@ func (r *Reader) Calendar(ctx context.Context, version string) (*calendar.Calend
 func (r *Reader) RunningDeadlines(ctx context.Context, s record.Scope) ([]record.RunningDeadline, error) {
 	c := visibility.To(s, casesTable, "number")
 	var list []record.RunningDeadline
-	err := db.Each(r.db.Read(ctx), func(rows *sql.Rows) error {
-		var clock, kase string
-		if err := rows.Scan(&clock, &kase); err != nil {
+	err := db.Each(
+		r.db.Read(ctx),
+		func(rows *sql.Rows) error {
+			var clock, kase string
+			if err := rows.Scan(&clock, &kase); err != nil {
+				return err
+			}
+			d, err := db.Decode[record.Deadline](clock)
+			if err != nil || d.State != "running" {
+				return err
+			}
+			of, err := db.Decode[record.Case](kase)
+			list = append(list, record.RunningDeadline{Deadline: d, CaseTitle: of.Title})
 			return err
-		}
-		d, err := db.Decode[record.Deadline](clock)
-		if err != nil || d.State != "running" {
-			return err
-		}
-		of, err := db.Decode[record.Case](kase)
-		list = append(list, record.RunningDeadline{Deadline: d, CaseTitle: of.Title})
-		return err
-	}, `SELECT deadlines.body, cases.body FROM cases JOIN deadlines ON deadlines.case_number = cases.number
-		WHERE cases.open = TRUE AND deadlines.paused = FALSE AND `+c.SQL()+` ORDER BY cases.number, deadlines.seq`, c.Args())
+		},
+		`SELECT deadlines.body, cases.body FROM cases JOIN deadlines ON deadlines.case_number = cases.number
+		WHERE cases.open = TRUE AND deadlines.paused = FALSE AND `+c.SQL()+` ORDER BY cases.number, deadlines.seq`,
+		c.Args(),
+	)
+
 	return list, db.Wrap(err, "read running deadlines")
 }

@@ -67,6 +67,7 @@ func (r *Reader) readDesk(ctx context.Context, s record.Scope, number, ofTasks s
 	desk := record.Desk{Tasks: []record.Task{}, Stages: []record.Stage{}}
 	c := visibility.To(s, casesTable, "number")
 	found := false
+
 	scan := func(rows *sql.Rows) error {
 		var what, id, body string
 		var seq int64
@@ -98,8 +99,10 @@ func (r *Reader) readDesk(ctx context.Context, s record.Scope, number, ofTasks s
 			stage, err = db.Decode[record.Stage](body)
 			desk.Stages = append(desk.Stages, stage)
 		}
+
 		return err
 	}
+
 	err := db.Each(r.db.Read(ctx), scan, `SELECT 'case' AS what, 0 AS seq, number AS id, body, `+filingUnit+`
 		FROM cases WHERE number = ? AND `+c.SQL()+`
 		UNION ALL SELECT CASE WHEN superseded THEN 'superseded' ELSE 'task' END, opened_seq, id, body, `+holderNames+`
@@ -109,6 +112,7 @@ func (r *Reader) readDesk(ctx context.Context, s record.Scope, number, ofTasks s
 	if err == nil && !found {
 		err = errNoCase(number)
 	}
+
 	if err != nil {
 		return record.Desk{}, fmt.Errorf("read the case with its tasks: %w", err)
 	}
@@ -123,6 +127,7 @@ func (r *Reader) decodeCases(ctx context.Context, rows []caseRow) ([]record.Case
 	if err != nil {
 		return nil, err
 	}
+
 	list, err := db.Convert(rows, func(row caseRow) (record.Case, error) {
 		return r.decodeCase(row.Body, names[row.Unit])
 	})
@@ -132,6 +137,7 @@ func (r *Reader) decodeCases(ctx context.Context, rows []caseRow) ([]record.Case
 	if err := r.excludeOptionalTasks(ctx, list); err != nil {
 		return nil, err
 	}
+
 	return list, r.renameNextHolders(ctx, list)
 }
 
@@ -263,6 +269,7 @@ func (r *Reader) readEvents(ctx context.Context, number, which string, args ...a
 	if err != nil {
 		return nil, fmt.Errorf("read the record: %w", err)
 	}
+
 	list, err := db.Convert(rows, eventRow.event)
 	if err != nil {
 		return nil, err

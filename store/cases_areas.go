@@ -48,15 +48,18 @@ func saveAreas(tx *gorm.DB, holders []holderRow) error {
 	if len(holders) == 0 {
 		return nil
 	}
+
 	codes := db.Map(holders, func(h holderRow) string { return h.Unit })
 	units, err := UnitsByCode(tx, codes)
 	if err != nil {
 		return err
 	}
+
 	known, confined := map[areaRow]bool{}, map[string]bool{}
 	for _, h := range holders {
 		confined[h.CaseNumber] = confined[h.CaseNumber] || h.Role == visibility.ConfinedRole
 	}
+
 	var rows []areaRow
 	for _, h := range holders {
 		for _, path := range pathPrefixes(units[h.Unit].Path) {
@@ -69,6 +72,7 @@ func saveAreas(tx *gorm.DB, holders []holderRow) error {
 			}
 		}
 	}
+
 	if len(rows) == 0 {
 		return nil
 	}
@@ -81,11 +85,13 @@ func recomputeAreas(tx *gorm.DB, units ...string) error {
 	if len(units) == 0 {
 		return nil
 	}
+
 	var numbers []string
 	err := tx.Model(&holderRow{}).Distinct("case_number").Where("unit IN ?", units).Pluck("case_number", &numbers).Error
 	if err != nil {
 		return fmt.Errorf("read the cases of the unit: %w", err)
 	}
+
 	for part := range slices.Chunk(numbers, 500) {
 		if err := tx.Where("case_number IN ?", part).Delete(&areaRow{}).Error; err != nil {
 			return fmt.Errorf("clear the places of cases: %w", err)
@@ -98,6 +104,7 @@ func recomputeAreas(tx *gorm.DB, units ...string) error {
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -126,6 +133,7 @@ func (r *Reader) Audience(ctx context.Context, numbers []string) (*record.Audien
 		}
 		return err
 	}
+
 	for part := range db.Pieces(numbers) {
 		err := db.Each(r.db.Read(ctx), scan, `SELECT path, '', '', '' FROM case_areas WHERE case_number IN ?
 			UNION SELECT '', unit, role, user_id FROM case_holders WHERE case_number IN ?`, []any{part, part})
@@ -133,5 +141,6 @@ func (r *Reader) Audience(ctx context.Context, numbers []string) (*record.Audien
 			return nil, fmt.Errorf("read who sees the cases: %w", err)
 		}
 	}
+
 	return a, nil
 }

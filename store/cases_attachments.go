@@ -36,6 +36,7 @@ func (s *Store) SaveAttachment(ctx context.Context, a record.Attachment) error {
 	if err := db.CheckText(a.ID, a.Name, a.Type, a.ByName); err != nil {
 		return err
 	}
+
 	a.ID = db.NewID(a.ID)
 	row := attachmentRow{
 		ID:     a.ID,
@@ -48,6 +49,7 @@ func (s *Store) SaveAttachment(ctx context.Context, a record.Attachment) error {
 		Unit:   a.Unit,
 		At:     db.Micros(a.At),
 	}
+
 	return db.ErrorOf(s.db.Write(ctx).Create(&row), "store the attachment")
 }
 
@@ -135,10 +137,12 @@ func (r *Reader) Attachments(ctx context.Context, ids []string) ([]record.Attach
 	if len(ids) == 0 {
 		return nil, nil
 	}
+
 	var rows []attachmentRow
 	if err := r.db.Read(ctx).Where("id IN ?", ids).Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read attachments: %w", err)
 	}
+
 	found := slicex.Index(rows, func(row attachmentRow) (string, attachmentRow) { return row.ID, row })
 	list := make([]record.Attachment, 0, len(rows))
 	for _, id := range ids {
@@ -146,5 +150,6 @@ func (r *Reader) Attachments(ctx context.Context, ids []string) ([]record.Attach
 			list = append(list, row.attachment())
 		}
 	}
+
 	return list, nil
 }

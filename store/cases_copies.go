@@ -40,16 +40,19 @@ func (s *Store) MarkCopyRead(ctx context.Context, c record.Command) (stored reco
 		if err := markRead(out, stored); err != nil {
 			return err
 		}
+
 		chain := chainRow{CaseNumber: c.Case}
 		if err := tx.Take(&chain).Error; err != nil {
 			return fmt.Errorf("read the record: %w", err)
 		}
 		stored.State, stored.Seq = record.CommandDone, chain.Head
+
 		err := tx.Model(&commandRow{ID: c.ID}).Select("state", "seq").
 			Updates(commandRow{State: string(stored.State), Seq: stored.Seq}).Error
 		if err != nil {
 			return fmt.Errorf("settle the command: %w", err)
 		}
+
 		// This is no event of the log, but the pages that show the copy must refresh.
 		return AppendToFeed(out, []procedure.Event{
 			{Case: c.Case, Seq: chain.Head, Type: procedure.TaskRead, At: stored.At},
@@ -70,11 +73,13 @@ func markRead(out *db.Script, c record.Command) error {
 	if kase.Open {
 		return db.Conflict(CodeCaseOpen, "办件 %s 尚未办结，已阅由流程记入经过", c.Case)
 	}
+
 	copied, err := db.One[copyRow](tx.Where("case_number = ? AND id = ?", c.Case, c.Task), "the copy",
 		db.NotFound(CodeCopy, "没有这份抄送"))
 	if err != nil {
 		return err
 	}
+
 	mark := copyReadRow{CaseNumber: c.Case, Copy: c.Task, Command: c.ID, Reader: c.Actor.Title(), At: db.Micros(c.At)}
 	result := db.Once(tx, "case_number", "copy").Create(&mark)
 	if result.Error != nil {
@@ -86,6 +91,7 @@ func markRead(out *db.Script, c record.Command) error {
 	if err := applyLaterReads(tx, db.Where("case_number = ?", c.Case)); err != nil {
 		return err
 	}
+
 	holder := countKey{
 		holderUnit: copied.HolderUnit,
 		holderRole: copied.HolderRole,
@@ -111,11 +117,13 @@ func (r *Reader) fillLaterReads(ctx context.Context, copies []record.Copy) error
 	if len(copies) == 0 {
 		return nil
 	}
+
 	numbers := db.Map(copies, func(c record.Copy) string { return c.Case })
 	var rows []copyReadRow
 	if err := r.db.Read(ctx).Where("case_number IN ?", numbers).Find(&rows).Error; err != nil {
 		return fmt.Errorf("read who has read the copies: %w", err)
 	}
+
 	for _, row := range rows {
 		for i := range copies {
 			if c := &copies[i]; c.Case == row.CaseNumber && c.ID == row.Copy {
@@ -123,5 +131,6 @@ func (r *Reader) fillLaterReads(ctx context.Context, copies []record.Copy) error
 			}
 		}
 	}
+
 	return nil
 }

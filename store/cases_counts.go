@@ -93,6 +93,7 @@ func (r *Reader) Counts(ctx context.Context, s record.Scope, today string) (reco
 	if err != nil {
 		return c, err
 	}
+
 	todo := db.UnionOfRows("id, day, card", tasksTable, mine)
 	columns := db.JoinSQL(", ", []db.Condition{
 		db.Where("count(*), count(CASE WHEN day = ? THEN 1 END), count(CASE WHEN card = 'yellow' THEN 1 END), count(CASE WHEN card = 'red' THEN 1 END)",
@@ -107,6 +108,7 @@ func (r *Reader) Counts(ctx context.Context, s record.Scope, today string) (reco
 		storedCount(visibility.ActorsOf(s), tasksTable, db.Where("state = 'done'")),
 		storedCount(visibility.HoldersOf(s, visibility.AnyRole), copiesTable, db.Where("unread = TRUE")),
 	})
+
 	err = r.db.Read(ctx).Raw("SELECT "+columns.SQL()+" FROM "+todo.SQL(), append(columns.Args(), todo.Args()...)...).
 		Row().
 		Scan(&c.Todo, &c.Today, &c.Yellow, &c.Red, &c.Overdue, &c.Started, &c.Done, &c.Copied)
@@ -123,17 +125,20 @@ func (r *Reader) CountOptionalTasks(ctx context.Context, s record.Scope) (int, e
 			}
 		}
 	}
+
 	mine, err := r.todoConditions(ctx, s)
 	if err != nil {
 		return 0, err
 	}
 	todo := db.UnionOfRows("id", tasksTable, mine)
 	q := r.db.Read(ctx).Model(&taskRow{}).Where("id IN (SELECT id FROM "+todo.SQL()+")", todo.Args()...)
+
 	tasks, err := db.Bodies[record.Task](q.Where("? IN ?", r.bodyMember("stage"), stages),
 		"the tasks that may be optional")
 	if err != nil {
 		return 0, err
 	}
+
 	err = r.FillExpected(ctx, tasks)
 	return len(slices.DeleteFunc(tasks, func(t record.Task) bool { return !t.Optional })), err
 }
@@ -149,11 +154,13 @@ func storedCount(owners []visibility.Owner, table string, counted db.Condition) 
 		}
 		all = append(all, visibility.Owner{Match: o.Match, Grant: record.Grant{Kinds: o.Grant.Kinds}})
 	}
+
 	c := visibility.AnyOwner(all, countsTable, db.Where("n <> 0"))
 	sum := db.Where("(SELECT CAST(coalesce(sum(n), 0) AS BIGINT) FROM desk_counts WHERE "+c.SQL()+")", c.Args()...)
 	if len(kept) == 0 {
 		return sum
 	}
+
 	with, without := visibility.AnyOwner(all, table, counted), visibility.AnyOwner(owners, table, counted)
 	return db.JoinSQL(" - ", []db.Condition{
 		sum,

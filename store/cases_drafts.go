@@ -31,12 +31,14 @@ func (s *Store) SaveDraft(ctx context.Context, d record.Draft) (record.Draft, er
 	if err := db.CheckText(d.ID, d.Title, string(d.Form)); err != nil {
 		return record.Draft{}, err
 	}
+
 	if len(d.Form) == 0 {
 		d.Form = json.RawMessage(`{}`)
 	}
 	if !json.Valid(d.Form) {
 		return record.Draft{}, db.Invalid(db.CodeText, "草稿内容不是有效的 JSON")
 	}
+
 	files, err := db.Encode(append([]string{}, d.Files...))
 	if err != nil {
 		return record.Draft{}, err
@@ -45,6 +47,7 @@ func (s *Store) SaveDraft(ctx context.Context, d record.Draft) (record.Draft, er
 	if d.Saved.IsZero() {
 		d.Saved = s.now()
 	}
+
 	d.Version, d.Saved = old+1, db.Clean(d.Saved)
 	row := draftRow{
 		UserID:  d.User,
@@ -60,6 +63,7 @@ func (s *Store) SaveDraft(ctx context.Context, d record.Draft) (record.Draft, er
 	if row, err = s.vault.encryptDraft(row); err != nil {
 		return record.Draft{}, err
 	}
+
 	var result *gorm.DB
 	tx := s.db.Write(ctx)
 	if old == 0 {
@@ -68,6 +72,7 @@ func (s *Store) SaveDraft(ctx context.Context, d record.Draft) (record.Draft, er
 		result = tx.Model(&draftRow{}).Where("user_id = ? AND id = ? AND version = ?", d.User, d.ID, old).
 			Select("unit", "kind", "title", "form", "files", "saved", "version").Updates(row)
 	}
+
 	err = db.RequireChange(result, "save the draft", db.Conflict(CodeStale, "草稿已在别处保存过，请重新打开后再改"))
 	if err != nil {
 		return record.Draft{}, err
@@ -114,12 +119,14 @@ func (s *Store) KeepOpinion(ctx context.Context, c record.Command) error {
 	if err != nil {
 		return err
 	}
+
 	var task record.Task
 	if c.Task != "" {
 		if task, err = s.Task(ctx, all, c.Task); err != nil && !procedure.IsNotFound(err) {
 			return err
 		}
 	}
+
 	d, err := c.OpinionDraft(kase, task.Title)
 	if err != nil {
 		return err
@@ -128,6 +135,7 @@ func (s *Store) KeepOpinion(ctx context.Context, c record.Command) error {
 	if err != nil && !procedure.IsNotFound(err) {
 		return err
 	}
+
 	d.Version = old.Version
 	_, err = s.SaveDraft(ctx, d)
 	return err

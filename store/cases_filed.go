@@ -63,10 +63,12 @@ func (r *Reader) listFiled(
 	if err != nil {
 		return nil, err
 	}
+
 	list, err := r.listProjected(ctx, projected)
 	if err != nil {
 		return nil, err
 	}
+
 	for _, c := range pending {
 		i := slices.IndexFunc(list, func(f procedure.Filed) bool { return f.Number == c.Case })
 		switch {
@@ -86,6 +88,7 @@ func (r *Reader) listFiled(
 			}
 		}
 	}
+
 	return list, nil
 }
 
@@ -136,6 +139,7 @@ func (r *Reader) listProjected(ctx context.Context, which db.Condition) ([]proce
 	if err != nil {
 		return nil, fmt.Errorf("read applications: %w", err)
 	}
+
 	list := make([]procedure.Filed, len(rows))
 	for i, row := range rows {
 		list[i] = procedure.Filed{
@@ -147,10 +151,12 @@ func (r *Reader) listProjected(ctx context.Context, which db.Condition) ([]proce
 			State:    procedure.CaseState(row.State),
 			Form:     json.RawMessage(row.Form),
 		}
+
 		c, err := db.Decode[struct{ Amended []int64 }](row.Body) // of a caseDoc, which takes much longer to decode
 		if err != nil {
 			return nil, err
 		}
+
 		_, isPast := procedure.PastOf(ctx, row.Number)
 		if len(c.Amended) > 0 || hasEncryptedFields(list[i].Form) || isPast { // the filed form is not the one to return
 			if list[i].Form, err = r.CaseForm(ctx, row.Number); err != nil {
@@ -158,6 +164,7 @@ func (r *Reader) listProjected(ctx context.Context, which db.Condition) ([]proce
 			}
 		}
 	}
+
 	return slices.DeleteFunc(list, func(f procedure.Filed) bool {
 		past, is := procedure.PastOf(ctx, f.Number)
 		return is && len(past.Events) == 0

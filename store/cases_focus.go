@@ -39,8 +39,11 @@ func focusCondition(f record.Focus, now time.Time) (c db.Condition, ok bool) {
 		return open.And(db.Where("(cases.next_due <= ? OR cases.card = 'red')", db.Micros(now))), true
 	case record.FocusSoon:
 		from, to := soonBounds(now)
-		return open.And(db.Where(`cases.number IN (SELECT case_number FROM tasks WHERE tasks.open AND due > ? AND due <= ?
-			UNION ALL SELECT case_number FROM waits WHERE waits.open = TRUE AND until > ? AND until <= ?)`, from, to, from, to)), true
+		return open.And(db.Where(
+			`cases.number IN (SELECT case_number FROM tasks WHERE tasks.open AND due > ? AND due <= ?
+			UNION ALL SELECT case_number FROM waits WHERE waits.open = TRUE AND until > ? AND until <= ?)`,
+			from, to, from, to,
+		)), true
 	case record.FocusSuspended:
 		return open.And(suspendedCondition()), true
 	case record.FocusStuck:
@@ -50,6 +53,7 @@ func focusCondition(f record.Focus, now time.Time) (c db.Condition, ok bool) {
 		}
 		return open.And(db.Either([]db.Condition{inIncident(kinds), suspendedCondition()})), true
 	}
+
 	kinds, ok := stuckKinds[f]
 	return open.And(inIncident(kinds)), ok
 }
@@ -65,8 +69,11 @@ func suspendedCondition() db.Condition { return db.Where(suspendedCase) }
 
 // inIncident returns the SQL condition that a case is affected by a live incident of one of the kinds.
 func inIncident(kinds []ops.Kind) db.Condition {
-	return db.Where(`cases.number IN (SELECT held.case_number FROM incidents JOIN incident_cases AS held ON held.incident = incidents.id
-		WHERE incidents.live AND incidents.kind IN ?)`, kinds)
+	return db.Where(
+		`cases.number IN (SELECT held.case_number FROM incidents JOIN incident_cases AS held ON held.incident = incidents.id
+		WHERE incidents.live AND incidents.kind IN ?)`,
+		kinds,
+	)
 }
 
 // concerningUnit selects the cases that a unit, or one below it, has filed or ever held. The empty unit selects all.
@@ -80,9 +87,11 @@ func concerningUnit(unit string) db.Condition {
 
 // HaltedSince returns when a technical failure stopped a case, or nil if the last sweep saw none.
 func (r *Reader) HaltedSince(ctx context.Context, number string) (*time.Time, error) {
-	list, err := db.Gather(r.db.Read(ctx), "the incidents of the case", db.ScanBody[ops.Incident], `SELECT incidents.body FROM incident_cases
+	list, err := db.Gather(r.db.Read(ctx), "the incidents of the case", db.ScanBody[ops.Incident],
+		`SELECT incidents.body FROM incident_cases
 		JOIN incidents ON incidents.id = incident_cases.incident
-		WHERE incident_cases.case_number = ? AND (incidents.live OR incidents.quiet) AND incidents.kind IN ?`, number, stuckKinds[record.FocusFault])
+		WHERE incident_cases.case_number = ? AND (incidents.live OR incidents.quiet) AND incidents.kind IN ?`,
+		number, stuckKinds[record.FocusFault])
 	var since *time.Time
 	for _, i := range list {
 		if i.Missing == nil && (since == nil || i.Since.Before(*since)) {
@@ -98,12 +107,19 @@ func (r *Reader) StuckCauses(ctx context.Context, numbers []string) (map[string]
 	if len(numbers) == 0 {
 		return nil, nil
 	}
+
 	var rows []struct{ CaseNumber, Kind string }
-	err := r.db.Read(ctx).Raw(`SELECT DISTINCT held.case_number, incidents.kind FROM incident_cases AS held JOIN incidents ON incidents.id = held.incident
-		WHERE held.case_number IN ? AND incidents.live`, numbers).Scan(&rows).Error
+	err := r.db.Read(ctx).
+		Raw(
+			`SELECT DISTINCT held.case_number, incidents.kind FROM incident_cases AS held JOIN incidents ON incidents.id = held.incident
+		WHERE held.case_number IN ? AND incidents.live`,
+			numbers,
+		).
+		Scan(&rows).Error
 	if err != nil {
 		return nil, fmt.Errorf("read why cases are stuck: %w", err)
 	}
+
 	causes := map[string][]record.Focus{}
 	for _, cause := range record.StuckCauses() {
 		for _, row := range rows {
@@ -113,5 +129,6 @@ func (r *Reader) StuckCauses(ctx context.Context, numbers []string) (map[string]
 			}
 		}
 	}
+
 	return causes, nil
 }

@@ -110,6 +110,7 @@ func (r *Reader) searchCandidates(tx *gorm.DB, words []string) (sets []db.Condit
 			db.Where("SELECT case_number FROM case_form_units WHERE unit IN (?)", unitsNamed(tx, word)),
 		))
 	}
+
 	if len(plain) > 0 {
 		sets = slices.Insert(sets, 0, r.fullTextCandidates(plain...))
 	}
@@ -132,12 +133,14 @@ func (r *Reader) indexClosed(tx *gorm.DB, numbers []string) error {
 	if err != nil {
 		return fmt.Errorf("index closed cases: %w", err)
 	}
+
 	for _, number := range slices.Sorted(maps.Keys(texts)) {
 		terms := indexTerms(strings.Join(texts[number], " "))
 		if err := r.saveFullTextTerms(tx, number, strings.Join(terms, " ")); err != nil {
 			return fmt.Errorf("index closed cases: %w", err)
 		}
 	}
+
 	return nil
 }
 

@@ -40,6 +40,7 @@ func (r *Reader) readGists(tx *gorm.DB, kinds map[string]procedure.Kind) (map[st
 			numbers = append(numbers, number)
 		}
 	}
+
 	if len(numbers) == 0 {
 		return nil, nil
 	}
@@ -47,10 +48,12 @@ func (r *Reader) readGists(tx *gorm.DB, kinds map[string]procedure.Kind) (map[st
 	if err != nil {
 		return nil, err
 	}
+
 	forms, err := readStoredForms(tx, list)
 	if err != nil {
 		return nil, err
 	}
+
 	gists := map[string]string{}
 	for _, c := range list {
 		published, err := r.definitionOf(db.Fresh(tx), c)
@@ -61,6 +64,7 @@ func (r *Reader) readGists(tx *gorm.DB, kinds map[string]procedure.Kind) (map[st
 			gists[c.Number] = published.Gist(c.Title, c.Filer(), forms[c.Number])
 		}
 	}
+
 	return gists, nil
 }
 
@@ -72,6 +76,7 @@ func readStoredForms(tx *gorm.DB, list []caseDoc) (map[string]json.RawMessage, e
 	if err != nil {
 		return nil, fmt.Errorf("read the filed forms: %w", err)
 	}
+
 	forms := slicex.Index(filings, func(row filingRow) (string, json.RawMessage) {
 		return row.CaseNumber, json.RawMessage(row.Form)
 	})
@@ -84,6 +89,7 @@ func readStoredForms(tx *gorm.DB, list []caseDoc) (map[string]json.RawMessage, e
 			forms[c.Number] = corrected
 		}
 	}
+
 	return forms, nil
 }
 
@@ -93,11 +99,13 @@ func (o *outbox) addGist(messages []notify.Message, c caseDoc, events []procedur
 	if o.reader.isBuiltIn(c.Kind) || !slices.ContainsFunc(messages, notify.Message.ShowsGist) {
 		return nil
 	}
+
 	published, err := o.reader.definitionOf(o.tx, c)
 	if err != nil || published == nil {
 		return err
 	}
 	latest, _ := formToIndex(c, events)
+
 	form := latest.corrected
 	if len(form) == 0 {
 		stored, err := readStoredForms(o.tx, []caseDoc{c})
@@ -106,6 +114,7 @@ func (o *outbox) addGist(messages []notify.Message, c caseDoc, events []procedur
 		}
 		form = stored[c.Number]
 	}
+
 	for i, m := range messages {
 		asker := c.Filer()
 		if m.IsOwnResult() || m.To.User == c.Initiator {
@@ -115,5 +124,6 @@ func (o *outbox) addGist(messages []notify.Message, c caseDoc, events []procedur
 			messages[i].Gist = published.Gist(m.Title, asker, form)
 		}
 	}
+
 	return nil
 }

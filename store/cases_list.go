@@ -54,6 +54,7 @@ func (r *Reader) Cases(ctx context.Context, s record.Scope, f record.CaseFilter)
 	if !ok {
 		return page, db.Invalid(CodeFilter, "排序方式 %.40q 无效：应为 due、started 或 changed", f.Sort)
 	}
+
 	focus, ok := focusCondition(f.Focus, f.Now)
 	if !ok {
 		return page, db.Invalid(CodeFilter, "筛选条件 %.40q 无效", f.Focus)
@@ -62,6 +63,7 @@ func (r *Reader) Cases(ctx context.Context, s record.Scope, f record.CaseFilter)
 	if err != nil {
 		return page, err
 	}
+
 	c := visibility.To(s, casesTable, "number").And(concerningUnit(f.Area)).And(focus)
 	var rows []caseRow
 	err = r.db.ReadWithCustomPlan(ctx, func(tx *gorm.DB) error {
@@ -81,6 +83,7 @@ func (r *Reader) Cases(ctx context.Context, s record.Scope, f record.CaseFilter)
 	if err != nil {
 		return page, err
 	}
+
 	rows, page.Next = db.Cut(o.Order, rows, limit, func(c caseRow) (int64, string) { return o.key(c), c.Number })
 	page.Items, err = r.decodeCases(ctx, rows)
 	return page, err
@@ -100,17 +103,20 @@ func (r *Reader) findFirstCases(
 			Find(&rows)
 		return rows, db.ErrorOf(result, "read cases")
 	}
+
 	var sets []db.Condition
 	for window := 4 * n; ; {
 		rows, err := walk(keys, window)
 		if err != nil || len(rows) == n {
 			return rows, err
 		}
+
 		if sets == nil {
 			if sets, err = candidates(); err != nil {
 				return nil, err
 			}
 		}
+
 		window *= 6
 		set, found, err := intersectSmall(matching, sets, 2*window) // which is sure to fill the page
 		if err != nil {
@@ -180,6 +186,7 @@ func (r *Reader) candidateSets(tx *gorm.DB, s record.Scope, f record.CaseFilter)
 		area := inAreaOf(f.Area)
 		sets = append(sets, db.Where("SELECT case_number FROM case_areas WHERE "+area.SQL(), area.Args()...))
 	}
+
 	if kinds := f.Kinds; f.Kind != "" || len(kinds) > 0 {
 		if f.Kind != "" {
 			kinds = []procedure.Kind{f.Kind}
@@ -190,6 +197,7 @@ func (r *Reader) candidateSets(tx *gorm.DB, s record.Scope, f record.CaseFilter)
 		}
 		sets = append(sets, r.casesOfKinds(kinds, closed))
 	}
+
 	if f.State != "" {
 		add(db.Where("state = ?", string(f.State)))
 	}
@@ -202,6 +210,7 @@ func (r *Reader) candidateSets(tx *gorm.DB, s record.Scope, f record.CaseFilter)
 	if f.Unit != "" {
 		add(db.Where("unit IN (?)", UnitsBelow(tx, f.Unit)))
 	}
+
 	texts := searchWords(f.Text)
 	if strings.TrimSpace(f.Phrase) != "" {
 		texts = append(texts, f.Phrase)
@@ -248,6 +257,7 @@ func (r *Reader) filterCases(q *gorm.DB, s record.Scope, f record.CaseFilter) *g
 	if f.State != "" {
 		q = q.Where("state = ?", string(f.State))
 	}
+
 	if f.Open != nil {
 		q = q.Where("open = ?", *f.Open)
 	}
@@ -266,6 +276,7 @@ func (r *Reader) filterCases(q *gorm.DB, s record.Scope, f record.CaseFilter) *g
 		// CASE keeps it a filter. As a join, PostgreSQL expects one unit, and walks the cases once for each.
 		q = q.Where("CASE WHEN unit IN (?) THEN TRUE END", UnitsBelow(q, f.Unit))
 	}
+
 	if f.Phrase != "" {
 		q = q.Where(ContainingPhrase(db.Fresh(q), "search", f.Phrase).Or("unit IN (?)", unitsNamed(q, f.Phrase)))
 	}

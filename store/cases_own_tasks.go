@@ -40,10 +40,12 @@ func (r *Reader) findRecusedTasks(ctx context.Context, g record.Grant) ([]string
 	if len(users) != 1 {
 		return nil, nil
 	}
+
 	isOwn := db.Where("open = TRUE AND initiator = ?", users[0])
 	filed := db.UnionOfRows("number", casesTable,
 		visibility.OwnerConditions(visibility.FilersOf(record.Scope{g}), casesTable, isOwn))
 	held := db.Either(openTaskConditions(g))
+
 	// CASE keeps the indexes of holders out of the plan
 	q := r.db.Read(ctx).Model(&taskRow{}).Where("case_number IN (SELECT number FROM "+filed.SQL()+")", filed.Args()...).
 		Where("superseded = FALSE AND CASE WHEN "+held.SQL()+" THEN TRUE END", held.Args()...)
@@ -51,10 +53,12 @@ func (r *Reader) findRecusedTasks(ctx context.Context, g record.Grant) ([]string
 	if err != nil || len(tasks) == 0 {
 		return nil, err
 	}
+
 	cases, err := readCaseDocs(r.db.Read(ctx), db.Map(tasks, func(t record.Task) string { return t.Case }))
 	if err != nil {
 		return nil, err
 	}
+
 	var ids []string
 	for _, c := range cases {
 		p, err := r.procedureOf(r.db.Read(ctx), c)
@@ -67,5 +71,6 @@ func (r *Reader) findRecusedTasks(ctx context.Context, g record.Grant) ([]string
 			}
 		}
 	}
+
 	return ids, nil
 }

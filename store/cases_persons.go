@@ -69,22 +69,29 @@ func (r *Reader) CasesOfPerson(
 	if err != nil {
 		return nil, 0, err
 	}
+
 	var rows []struct {
 		N, At                               int64
 		CaseNumber, Command, Outcome, State string
 	}
-	err = tx.Raw(`SELECT p.n, p.case_number, p.command, commands.state AS outcome, filings.at, COALESCE(cases.state, ?) AS state
+
+	err = tx.Raw(
+		`SELECT p.n, p.case_number, p.command, commands.state AS outcome, filings.at, COALESCE(cases.state, ?) AS state
 		FROM case_persons AS p JOIN commands ON commands.id = p.command JOIN filings ON filings.case_number = p.case_number
-		LEFT JOIN cases ON cases.number = p.case_number WHERE p.person = ? ORDER BY p.n`, string(procedure.Running), person).Scan(&rows).Error
+		LEFT JOIN cases ON cases.number = p.case_number WHERE p.person = ? ORDER BY p.n`,
+		string(procedure.Running), person,
+	).Scan(&rows).Error
 	if err != nil {
 		return nil, 0, fmt.Errorf("read the cases of a person: %w", err)
 	}
+
 	for _, row := range rows {
 		state := procedure.CaseState(row.State)
 		seen = row.N
 		if row.Outcome == string(record.CommandRefused) {
 			continue
 		}
+
 		if !state.Open() && state != procedure.Completed {
 			if paid, err := r.hasPaid(ctx, row.CaseNumber); err != nil {
 				return nil, 0, err
@@ -92,6 +99,7 @@ func (r *Reader) CasesOfPerson(
 				continue
 			}
 		}
+
 		i := slices.IndexFunc(cases, func(c procedure.PersonCase) bool { return c.Number == row.CaseNumber })
 		if i < 0 {
 			form, err := r.CaseForm(ctx, row.CaseNumber)
@@ -106,6 +114,7 @@ func (r *Reader) CasesOfPerson(
 				Forms:  []json.RawMessage{form},
 			})
 		}
+
 		if row.Outcome == string(record.CommandPending) {
 			form, err := r.readCommandForm(r.db.Read(ctx), row.Command)
 			if err != nil {
@@ -116,6 +125,7 @@ func (r *Reader) CasesOfPerson(
 			}
 		}
 	}
+
 	return cases, seen, nil
 }
 

@@ -39,6 +39,7 @@ func (s *Store) SavePreparation(ctx context.Context, p record.Preparation) (reco
 	if body, err = s.vault.Seal(body, preparationAssociatedData(p.ID)); err != nil {
 		return p, err
 	}
+
 	row := preparationRow{
 		ID:      p.ID,
 		Unit:    p.Unit,

@@ -20,7 +20,8 @@ const holderName = `coalesce((SELECT coalesce(successor.name || '（原' || own.
 	LEFT JOIN units AS successor ON successor.code = own.merged_into WHERE own.code = tasks.holder_unit AND own.former <> ''), '')`
 
 // holderNames selects holderName for an open task, and the present and the former names of its unit for a closed one.
-const holderNames = `CASE WHEN tasks.open THEN ` + holderName + ` ELSE coalesce((SELECT name FROM units WHERE code = tasks.holder_unit), '') END,
+const holderNames = `CASE WHEN tasks.open THEN ` + holderName +
+	` ELSE coalesce((SELECT name FROM units WHERE code = tasks.holder_unit), '') END,
 	coalesce((SELECT former FROM units WHERE code = tasks.holder_unit), '')`
 
 // setNameAtClosing sets the unit name of a closed task's holder to the name that the unit had when the task closed.
@@ -59,10 +60,12 @@ func (r *Reader) showPresentHolderNames(ctx context.Context, tasks []record.Task
 			open[t.ID] = &tasks[i]
 		}
 	}
+
 	if len(open) == 0 {
 		return nil
 	}
 	var rows []struct{ ID, Name string }
+
 	err := r.db.Read(ctx).Table(tasksTable).
 		Select("id, "+holderName+" AS name").
 		Where("id IN ?", slices.Collect(maps.Keys(open))).
@@ -70,6 +73,7 @@ func (r *Reader) showPresentHolderNames(ctx context.Context, tasks []record.Task
 	if err != nil {
 		return fmt.Errorf("read the names of the holders: %w", err)
 	}
+
 	for _, row := range rows {
 		open[row.ID].Holder = withUnitName(open[row.ID].Holder, row.Name)
 	}
@@ -87,15 +91,18 @@ func (r *Reader) renameNextHolders(ctx context.Context, cases []record.Case) err
 			waiting[c.Number] = &cases[i]
 		}
 	}
+
 	if len(numbers) == 0 {
 		return nil
 	}
+
 	var changed []string
 	if err := r.db.Read(ctx).Model(&UnitRow{}).
 		Where("former <> ''").
 		Pluck("code", &changed).Error; err != nil || len(changed) == 0 {
 		return err
 	}
+
 	var rows []struct{ CaseNumber, Holder, Name string }
 	err := r.db.Read(ctx).Table(tasksTable).
 		Select("case_number, ? AS holder, "+holderName+" AS name", r.bodyMember("holder")).
@@ -104,6 +111,7 @@ func (r *Reader) renameNextHolders(ctx context.Context, cases []record.Case) err
 	if err != nil {
 		return fmt.Errorf("read the renamed holders: %w", err)
 	}
+
 	for _, row := range rows {
 		h, err := db.Decode[procedure.Holder](row.Holder)
 		if err != nil {
@@ -111,5 +119,6 @@ func (r *Reader) renameNextHolders(ctx context.Context, cases []record.Case) err
 		}
 		renameNextHolder(waiting[row.CaseNumber], h, row.Name)
 	}
+
 	return nil
 }

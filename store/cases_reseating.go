@@ -17,12 +17,15 @@ import (
 // its confirmation.
 func (r *Reader) CasesWithOpenTasks(ctx context.Context, after string, limit int) ([]string, error) {
 	return db.Gather(r.db.Read(ctx), "the cases with open tasks", db.ScanText, `SELECT DISTINCT case_number
-		FROM tasks`+r.indexedBy("tasks_open_case")+` WHERE open = TRUE AND case_number > ? ORDER BY case_number LIMIT ?`, after, limit)
+		FROM tasks`+r.indexedBy("tasks_open_case")+
+		` WHERE open = TRUE AND case_number > ? ORDER BY case_number LIMIT ?`,
+		after, limit)
 }
 
 // CasesChangedSince lists the cases with an open task that have changed since a moment.
 func (r *Reader) CasesChangedSince(ctx context.Context, since time.Time, after string, limit int) ([]string, error) {
-	return db.Gather(r.db.Read(ctx), "the changed cases", db.ScanText, `WITH changed AS MATERIALIZED (SELECT number FROM cases WHERE changed_at >= ?)
+	return db.Gather(r.db.Read(ctx), "the changed cases", db.ScanText,
+		`WITH changed AS MATERIALIZED (SELECT number FROM cases WHERE changed_at >= ?)
 		SELECT number FROM changed WHERE number > ?
 		AND EXISTS (SELECT 1 FROM tasks`+r.indexedBy("tasks_open_case")+` WHERE case_number = number AND open = TRUE)
 		ORDER BY number LIMIT ?`, db.Micros(since), after, limit)
@@ -35,7 +38,8 @@ func (r *Reader) OpenCasesOfKinds(
 	if len(kinds) == 0 {
 		return nil, nil
 	}
-	return db.Gather(r.db.Read(ctx), "the open cases of some kinds", db.ScanText, `SELECT number FROM cases`+r.indexedBy("cases_open_kind")+`
+	return db.Gather(r.db.Read(ctx), "the open cases of some kinds", db.ScanText,
+		`SELECT number FROM cases`+r.indexedBy("cases_open_kind")+`
 		WHERE open = TRUE AND kind IN ? AND number > ? ORDER BY number LIMIT ?`, kinds, after, limit)
 }
 
@@ -77,11 +81,19 @@ func (r *Reader) OpenDesks(ctx context.Context, numbers []string) ([]record.Desk
 	if err != nil || len(cases) == 0 {
 		return nil, err
 	}
-	tasks, err := db.Gather(r.db.Read(ctx), "open tasks", db.ScanBody[record.Task], `SELECT body FROM tasks WHERE case_number IN ?
-		AND (open OR holder_unit = (SELECT district FROM cases WHERE number = case_number AND cases.open)) ORDER BY opened_seq`, db.Padded(numbers))
+
+	tasks, err := db.Gather(
+		r.db.Read(ctx),
+		"open tasks",
+		db.ScanBody[record.Task],
+		`SELECT body FROM tasks WHERE case_number IN ?
+		AND (open OR holder_unit = (SELECT district FROM cases WHERE number = case_number AND cases.open)) ORDER BY opened_seq`,
+		db.Padded(numbers),
+	)
 	if err != nil {
 		return nil, err
 	}
+
 	tasksOf := map[string][]record.Task{}
 	for _, t := range tasks {
 		tasksOf[t.Case] = append(tasksOf[t.Case], t)

@@ -30,10 +30,12 @@ func (r *Reader) Circles(ctx context.Context, least int) ([]ops.Circle, error) {
 		if err := rows.Scan(&body, &unit, &unitName); err != nil {
 			return nil, err
 		}
+
 		c, err := db.Decode[caseDoc](body)
 		if err != nil {
 			return nil, err
 		}
+
 		var list []ops.Circle
 		for _, back := range c.Returns {
 			if back.N >= least {
@@ -51,12 +53,15 @@ func (r *Reader) Circles(ctx context.Context, least int) ([]ops.Circle, error) {
 				})
 			}
 		}
+
 		return list, nil
 	}
+
 	if least < minIndexedReturns { // the query would miss cases
 		return nil, fmt.Errorf("circles are indexed from %d on, not from %d", minIndexedReturns, least)
 	}
-	lists, err := db.Gather(r.db.Read(ctx), "cases that go in circles", scan, `SELECT cases.body, cases.unit, coalesce(units.name, cases.unit)
+	lists, err := db.Gather(r.db.Read(ctx), "cases that go in circles", scan,
+		`SELECT cases.body, cases.unit, coalesce(units.name, cases.unit)
 		FROM cases LEFT JOIN units ON units.code = cases.unit WHERE cases.open AND cases.returned >= 3 AND cases.returned >= ?
 		ORDER BY cases.number`, least)
 	return slices.Concat(lists...), err
@@ -88,12 +93,15 @@ func (r *Reader) OpenDisplays(ctx context.Context) ([]ops.Shown, error) {
 		s.Notice = s.Notice.Masked()
 		return s, err
 	}
-	list, err := db.Gather(r.db.Read(ctx), "displays", scan, `SELECT notices.body, cases.body, cases.unit, coalesce(units.name, cases.unit) FROM notices
+
+	list, err := db.Gather(r.db.Read(ctx), "displays", scan,
+		`SELECT notices.body, cases.body, cases.unit, coalesce(units.name, cases.unit) FROM notices
 		JOIN cases ON cases.number = notices.case_number LEFT JOIN units ON units.code = cases.unit
 		WHERE cases.open = TRUE AND notices.until_day <> '' ORDER BY notices.published, notices.seq`)
 	if err != nil {
 		return nil, err
 	}
+
 	notices := make([]*record.Notice, len(list))
 	for i := range list {
 		notices[i] = &list[i].Notice
@@ -109,10 +117,12 @@ func (r *Reader) Begun(ctx context.Context, kind procedure.Kind, names []string)
 		if err := rows.Scan(&b.Name, &body, &kase, &b.Unit, &b.UnitName); err != nil {
 			return b, err
 		}
+
 		c, err := db.Decode[caseHeading](kase)
 		if err != nil {
 			return b, err
 		}
+
 		b.Case, b.CaseTitle = c.Number, c.Title
 		if stage, found := strings.CutSuffix(b.Name, "/1"); found {
 			s, err := db.Decode[record.Stage](body)
@@ -121,10 +131,12 @@ func (r *Reader) Begun(ctx context.Context, kind procedure.Kind, names []string)
 			b.Since = s.Entered
 			return b, err
 		}
+
 		d, err := db.Decode[record.Deadline](body)
 		b.Title, b.Since = d.Title, d.Deadline.Anchor
 		return b, err
 	}
+
 	first := db.Map(names, func(name string) string { return stageKey(name, 1) })
 	const of = ` AS begun JOIN cases ON cases.number = begun.case_number LEFT JOIN units ON units.code = cases.unit
 		WHERE cases.open = TRUE AND cases.kind = ? AND begun.id IN ?`

@@ -46,6 +46,7 @@ func (r *Reader) Positions(
 			Where("open = ? AND kind = ?", true, string(kind)).Select("number")
 	}
 	var tasks, waits []record.Position
+
 	result := r.db.Read(ctx).Table("tasks").
 		Where("open = TRUE AND case_number IN (?)", open()).
 		Select("case_number AS number, ? AS stage, (card = 'red' OR due <= ?) AS late",
@@ -54,6 +55,7 @@ func (r *Reader) Positions(
 	if err := db.ErrorOf(result, "read the stages at which cases stand"); err != nil {
 		return nil, err
 	}
+
 	result = r.db.Read(ctx).Table("waits").Where("open = TRUE AND case_number IN (?)", open()).
 		Select("case_number AS number, ? AS wait", r.bodyMember("what")).Scan(&waits)
 	return append(tasks, waits...), db.ErrorOf(result, "read the waits at which cases stand")

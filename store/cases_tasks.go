@@ -79,6 +79,7 @@ func (r *Reader) Tasks(ctx context.Context, s record.Scope, f record.TaskFilter)
 	if err != nil {
 		return page, err
 	}
+
 	q, err := filterTasks(r.db.Read(ctx).Model(&taskRow{}), f)
 	if err != nil {
 		return page, err
@@ -87,6 +88,7 @@ func (r *Reader) Tasks(ctx context.Context, s record.Scope, f record.TaskFilter)
 	if err != nil {
 		return page, err
 	}
+
 	switch f.Box {
 	case record.BoxTodo:
 		var todo []db.Condition
@@ -100,6 +102,7 @@ func (r *Reader) Tasks(ctx context.Context, s record.Scope, f record.TaskFilter)
 	default:
 		q = visibility.LimitToScope(q, s, tasksTable, "case_number")
 	}
+
 	if err != nil {
 		return page, err
 	}
@@ -107,6 +110,7 @@ func (r *Reader) Tasks(ctx context.Context, s record.Scope, f record.TaskFilter)
 	if err := q.Find(&rows).Error; err != nil {
 		return page, fmt.Errorf("read tasks: %w", err)
 	}
+
 	rows, page.Next = db.Cut(o.Order, rows, limit, func(t taskRow) (int64, string) { return o.key(t), t.ID })
 	if page.Items, err = db.Convert(rows, r.decodeTaskRow); err != nil {
 		return page, err
@@ -126,6 +130,7 @@ func (r *Reader) fillApplicants(ctx context.Context, tasks []record.Task) error 
 		Open                 bool
 		ChangedAt            int64
 	}
+
 	err := r.db.Read(ctx).Table(casesTable).
 		Select("cases.number, cases.open, cases.changed_at, units.name, units.former").
 		Joins("JOIN units ON units.code = cases.unit").
@@ -134,6 +139,7 @@ func (r *Reader) fillApplicants(ctx context.Context, tasks []record.Task) error 
 	if err != nil {
 		return fmt.Errorf("read who filed the cases: %w", err)
 	}
+
 	units := make(map[string]string, len(rows))
 	for _, row := range rows {
 		var closed *time.Time
@@ -144,6 +150,7 @@ func (r *Reader) fillApplicants(ctx context.Context, tasks []record.Task) error 
 			return err
 		}
 	}
+
 	for i := range tasks {
 		tasks[i].Applicant = units[tasks[i].Case]
 	}
@@ -174,10 +181,12 @@ func (r *Reader) limitToAnswered(
 	if f.Kind != "" {
 		sets = append(sets, r.casesOfKinds([]procedure.Kind{f.Kind}, db.Where("open = FALSE")))
 	}
+
 	set, few, err := intersectSmall(page, sets, maxTaskCases)
 	if err != nil {
 		return nil, err
 	}
+
 	mine := visibility.OwnerConditions(visibility.ActorsOf(s), tasksTable, db.Where("state = 'done'"))
 	if few { // CASE keeps the indexes of actors out of the plan
 		c := db.Either(mine)
@@ -185,6 +194,7 @@ func (r *Reader) limitToAnswered(
 		return r.joinByLookup(page, candidates, "candidate", tasksTable, "case_number").
 			Where("CASE WHEN "+c.SQL()+" THEN TRUE END", c.Args()...), nil
 	}
+
 	return o.Sorted(db.UnionOfPages(page, mine)).Limit(limit + 1), nil
 }
 
@@ -198,6 +208,7 @@ func filterTasks(q *gorm.DB, f record.TaskFilter) (*gorm.DB, error) {
 	if f.Kind != "" {
 		q = q.Where("EXISTS (SELECT 1 FROM cases WHERE number = case_number AND kind = ?)", string(f.Kind))
 	}
+
 	switch f.Due {
 	case "":
 	case "today":
@@ -210,6 +221,7 @@ func filterTasks(q *gorm.DB, f record.TaskFilter) (*gorm.DB, error) {
 	default:
 		return nil, db.Invalid(CodeFilter, "到期筛选 %.40q 无效：应为 today、yellow 或 red", f.Due)
 	}
+
 	return q, nil
 }
 
@@ -225,6 +237,7 @@ func (r *Reader) Copies(
 		mine = append(mine, visibility.OwnerConditions(visibility.HoldersOf(s, visibility.AnyRole), copiesTable,
 			db.Where("unread = FALSE"))...)
 	}
+
 	q, limit, err := o.Page(r.db.Read(ctx).Model(&copyRow{}), after, limit)
 	if err != nil {
 		return page, err
@@ -233,16 +246,19 @@ func (r *Reader) Copies(
 	if err := o.Sorted(db.UnionOfPages(q, mine)).Limit(limit + 1).Find(&rows).Error; err != nil {
 		return page, fmt.Errorf("read copies: %w", err)
 	}
+
 	rows, page.Next = db.Cut(o, rows, limit, func(c copyRow) (int64, string) { return c.At, c.ID })
 	numbers := db.Map(rows, func(c copyRow) string { return c.CaseNumber })
 	kinds, err := r.readKinds(ctx, numbers)
 	if err != nil {
 		return page, err
 	}
+
 	gists, err := r.readGists(r.db.Read(ctx), kinds)
 	if err != nil {
 		return page, err
 	}
+
 	page.Items, err = db.Convert(rows, func(row copyRow) (record.Copy, error) {
 		c, err := db.Decode[record.Copy](row.Body)
 		c.KindName = r.KindName(kinds[c.Case])
@@ -252,6 +268,7 @@ func (r *Reader) Copies(
 	if err != nil {
 		return page, err
 	}
+
 	return page, r.fillLaterReads(ctx, page.Items)
 }
 
@@ -285,6 +302,7 @@ func (r *Reader) NextDue(ctx context.Context, after time.Time) (time.Time, bool,
 			next = min(next, *first)
 		}
 	}
+
 	if next == db.Never {
 		return time.Time{}, false, nil
 	}

@@ -124,6 +124,7 @@ func (r *Reader) indexStored(tx *gorm.DB, numbers []string) error {
 	if err := tx.Select("body").Where("number IN ?", numbers).Find(&rows).Error; err != nil {
 		return fmt.Errorf("read the cases to index: %w", err)
 	}
+
 	forms, err := db.Convert(rows, func(row caseRow) (searchForm, error) {
 		c, err := db.Decode[caseDoc](row.Body)
 		if err != nil {
@@ -138,6 +139,7 @@ func (r *Reader) indexStored(tx *gorm.DB, numbers []string) error {
 	if err := r.saveFormWords(tx, forms); err != nil {
 		return err
 	}
+
 	return r.indexClosed(tx, numbers)
 }
 
@@ -160,11 +162,13 @@ func (r *Reader) saveFormWords(tx *gorm.DB, forms []searchForm) error {
 	if len(forms) == 0 {
 		return nil
 	}
+
 	numbers := db.Map(forms, func(f searchForm) string { return f.kase.Number })
 	var filings []filingRow
 	if err := tx.Select("case_number", "form").Where("case_number IN ?", numbers).Find(&filings).Error; err != nil {
 		return fmt.Errorf("read the forms to index: %w", err)
 	}
+
 	var rows []wordsRow
 	var named []formUnitRow
 	for _, f := range forms {
@@ -175,21 +179,25 @@ func (r *Reader) saveFormWords(tx *gorm.DB, forms []searchForm) error {
 		if p == nil {
 			continue
 		}
+
 		form := f.corrected
 		i := slices.IndexFunc(filings, func(row filingRow) bool { return row.CaseNumber == f.kase.Number })
 		if i >= 0 && len(form) == 0 {
 			form = json.RawMessage(filings[i].Form)
 		}
+
 		found := searchTerms(*p, form)
 		for _, code := range found.units {
 			named = append(named, formUnitRow{f.kase.Number, strings.ReplaceAll(code, "\x00", "")})
 		}
+
 		// PostgreSQL refuses NUL in a text, which JSON can carry.
 		rows = append(rows, wordsRow{
 			f.kase.Number,
 			strings.ReplaceAll(SearchText(append(found.texts, p.Name)...), "\x00", ""),
 		})
 	}
+
 	if err := db.Upsert(tx, rows, "case_number"); err != nil {
 		return fmt.Errorf("index the forms: %w", err)
 	}
@@ -199,6 +207,7 @@ func (r *Reader) saveFormWords(tx *gorm.DB, forms []searchForm) error {
 	if len(named) == 0 {
 		return nil
 	}
+
 	return db.ErrorOf(db.Once(tx, "case_number", "unit").CreateInBatches(named, 500), "index the units of the forms")
 }
 

@@ -35,6 +35,7 @@ func searchTerms(p procedure.Procedure, form json.RawMessage) formTerms {
 		(len(p.UI) > 0 && json.Unmarshal(p.UI, &ui) != nil) {
 		return formTerms{}
 	}
+
 	for field := range private {
 		delete(filled, field)
 	}

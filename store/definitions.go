@@ -64,6 +64,7 @@ func (r *Reader) DefinitionVersions(ctx context.Context, kind procedure.Kind) ([
 	if err := r.db.Read(ctx).Where("kind = ?", string(kind)).Order("version").Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the versions of %s: %w", kind, err)
 	}
+
 	open, err := r.RunningCases(ctx, kind)
 	if err != nil {
 		return nil, err
@@ -72,6 +73,7 @@ func (r *Reader) DefinitionVersions(ctx context.Context, kind procedure.Kind) ([
 	for _, c := range open {
 		running[c.Version]++
 	}
+
 	all := make([]record.DefinitionVersion, len(rows))
 	for i, row := range rows {
 		all[i] = record.DefinitionVersion{
@@ -83,6 +85,7 @@ func (r *Reader) DefinitionVersions(ctx context.Context, kind procedure.Kind) ([
 			Text:      []byte(row.Body),
 		}
 	}
+
 	return all, nil
 }
 
@@ -95,6 +98,7 @@ func (s *Store) SaveDefinition(
 	if err := db.CheckText(string(d.Draft), d.Declined); err != nil {
 		return err
 	}
+
 	row := definitionRow{
 		Kind:         string(d.Kind),
 		District:     d.District,
@@ -106,6 +110,7 @@ func (s *Store) SaveDefinition(
 		ProposerName: d.ProposerName,
 		Declined:     d.Declined,
 	}
+
 	err := s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		var written *gorm.DB
 		switch {
@@ -116,9 +121,11 @@ func (s *Store) SaveDefinition(
 		default:
 			written = tx.Model(&row).Where("revision = ?", d.Revision).Select("*").Updates(row)
 		}
+
 		if err := db.RequireChange(written, "store the definition", record.StaleDefinition()); err != nil {
 			return err
 		}
+
 		if v != nil {
 			version := definitionVersionRow{
 				Kind:      row.Kind,
@@ -132,6 +139,7 @@ func (s *Store) SaveDefinition(
 				return fmt.Errorf("publish the definition: %w", err)
 			}
 		}
+
 		if entry.What == "" {
 			return nil
 		}
@@ -140,5 +148,6 @@ func (s *Store) SaveDefinition(
 	if err != nil {
 		return err
 	}
+
 	return s.ReloadPublished(ctx)
 }

@@ -41,11 +41,13 @@ func (s *Store) SaveMigration(ctx context.Context, m record.Migration, entry rec
 	if err := db.CheckText(m.Reason, m.Declined); err != nil {
 		return err
 	}
+
 	m.Revision++
 	body, err := db.Encode(m)
 	if err != nil {
 		return err
 	}
+
 	row := definitionMigrationRow{Kind: string(m.Kind), Revision: m.Revision, Body: body}
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		var written *gorm.DB
@@ -71,6 +73,7 @@ func (s *Store) ExtendPrivateFields(ctx context.Context, c record.Case, version 
 		if err != nil || len(fields) == 0 {
 			return err
 		}
+
 		row, err := findPrivateKey(tx, c.Number)
 		if err != nil {
 			return err
@@ -79,6 +82,7 @@ func (s *Store) ExtendPrivateFields(ctx context.Context, c record.Case, version 
 			_, err = s.createPrivateKey(tx, c.Number, filing)
 			return err
 		}
+
 		covered, err := db.Decode[[]string](row.Fields)
 		if err != nil {
 			return err
@@ -87,6 +91,7 @@ func (s *Store) ExtendPrivateFields(ctx context.Context, c record.Case, version 
 		if err != nil {
 			return err
 		}
+
 		return tx.Model(row).Update("fields", all).Error
 	})
 }

@@ -40,6 +40,7 @@ func (r *Reader) ReloadPublished(ctx context.Context) error {
 	r.published.reading.Lock()
 	defer r.published.reading.Unlock()
 	var heads []definitionRow
+
 	err := r.db.Read(ctx).
 		Select("kind", "district", "version", "retired").
 		Where("version > 0").
@@ -48,6 +49,7 @@ func (r *Reader) ReloadPublished(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("read what is published: %w", err)
 	}
+
 	old := r.published.last.Load()
 	next := &edition{versions: map[procedure.Kind][]*flow.Published{}, catalogue: slices.Clip(r.published.compiled)}
 	for _, head := range heads {
@@ -56,6 +58,7 @@ func (r *Reader) ReloadPublished(ctx context.Context) error {
 		if len(versions) > 0 && versions[0].Procedure.District != head.District { // its street has joined a district
 			versions = nil
 		}
+
 		if len(versions) < head.Version {
 			var rows []definitionVersionRow
 			err := r.db.Read(ctx).
@@ -73,10 +76,12 @@ func (r *Reader) ReloadPublished(ctx context.Context) error {
 				versions = append(versions, v)
 			}
 		}
+
 		newest := versions[len(versions)-1].Procedure
 		newest.Retired = head.Retired
 		next.versions[kind], next.catalogue = versions, append(next.catalogue, newest)
 	}
+
 	r.published.last.Store(next)
 	return nil
 }

@@ -17,10 +17,12 @@ func (r *Reader) PlanDuties(ctx context.Context, duties []awaited.Duty, day stri
 	if len(duties) == 0 {
 		return nil
 	}
+
 	posts, err := r.readHeldPosts(ctx, day)
 	if err != nil {
 		return err
 	}
+
 	e := r.newExpectations()
 	for i, d := range duties {
 		holder := d.Holders[0]
@@ -36,6 +38,7 @@ func (r *Reader) PlanDuties(ctx context.Context, duties []awaited.Duty, day stri
 		}
 		duties[i].Day = planner.ExpectedDay(d.Since)
 	}
+
 	return nil
 }
 
@@ -73,7 +76,8 @@ func (r *Reader) ProposedDefinitions(ctx context.Context) ([]record.ProposedDefi
 		p.At = db.Moment(at)
 		return p, err
 	}
-	return db.Gather(r.db.Read(ctx), "the proposed definitions", scan, `SELECT d.kind, d.district, d.revision, d.proposer,
+	return db.Gather(r.db.Read(ctx), "the proposed definitions", scan,
+		`SELECT d.kind, d.district, d.revision, d.proposer,
 		coalesce(deeds.name, d.kind), coalesce(deeds.at, 0) FROM definitions AS d
 		LEFT JOIN deeds ON deeds.seq = (SELECT max(own.seq) FROM deeds AS own WHERE own.thing = d.kind AND own.by_user = d.proposer)
 		WHERE d.proposer <> '' ORDER BY d.kind`)

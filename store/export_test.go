@@ -64,11 +64,13 @@ func QueryPlans(t *testing.T, s *Store, read func()) (steps []string) {
 		args []any
 	}
 	var queries []query
+
 	note := func(tx *gorm.DB) {
 		if !tx.DryRun { // a subquery
 			queries = append(queries, query{tx.Statement.SQL.String(), tx.Statement.Vars})
 		}
 	}
+
 	c := s.db.Read(t.Context()).Callback()
 	require.NoError(t, c.Query().Register("plan", note))
 	require.NoError(t, c.Row().Register("plan", note))
@@ -77,6 +79,7 @@ func QueryPlans(t *testing.T, s *Store, read func()) (steps []string) {
 	require.NoError(t, c.Row().Remove("plan"))
 	pool, err := s.db.Read(t.Context()).DB()
 	require.NoError(t, err)
+
 	for _, q := range queries {
 		rows, err := pool.QueryContext(t.Context(), "EXPLAIN QUERY PLAN "+q.text, q.args...)
 		require.NoError(t, err)
@@ -88,5 +91,6 @@ func QueryPlans(t *testing.T, s *Store, read func()) (steps []string) {
 		}
 		require.NoError(t, errors.Join(rows.Err(), rows.Close()))
 	}
+
 	return steps
 }

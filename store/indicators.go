@@ -40,14 +40,23 @@ func (r *Reader) indicatorQuery(s record.Scope, src indicators.Source, q indicat
 	case indicators.Cases: // the last change of a closed case is its end
 		c := db.Where("kind = ? AND NOT open AND changed_at >= ? AND changed_at < ?", kind, from, until).
 			And(r.workedOnBy(s, q.Unit))
-		return db.Where(`SELECT number AS id, number, unit, changed_at AS at, CASE WHEN state = 'completed' THEN 1 ELSE 0 END AS counts,
-			'' AS note FROM cases WHERE `+c.SQL(), c.Args()...), nil
+		return db.Where(
+			`SELECT number AS id, number, unit, changed_at AS at, CASE WHEN state = 'completed' THEN 1 ELSE 0 END AS counts,
+			'' AS note FROM cases WHERE `+c.SQL(),
+			c.Args()...,
+		), nil
 	case indicators.Timely: // unanswered tasks count too, or a unit that answers nothing would look punctual
 		ended := db.Where("p.what = 'task' AND p.dated AND p.kind = ? AND p.closed >= ? AND p.closed <= ?",
 			kind, dayNumber(first), dayNumber(last)).
 			And(inOverseenSubtree(s, "p.unit", q.Unit))
-		return db.UnionAll(db.Where(`SELECT t.id, t.case_number AS number, p.unit, t.closed_at AS at, CASE WHEN p.late THEN 0 ELSE 1 END AS counts, '' AS note
-			FROM spells p JOIN tasks t ON t.id = p.id WHERE `+ended.SQL(), ended.Args()...), r.unansweredLateTasks(s, src.Kind, q)), nil
+		return db.UnionAll(
+			db.Where(
+				`SELECT t.id, t.case_number AS number, p.unit, t.closed_at AS at, CASE WHEN p.late THEN 0 ELSE 1 END AS counts, '' AS note
+			FROM spells p JOIN tasks t ON t.id = p.id WHERE `+ended.SQL(),
+				ended.Args()...,
+			),
+			r.unansweredLateTasks(s, src.Kind, q),
+		), nil
 	case indicators.Answers:
 		// A matter that is done again is judged by its last round. Extra signers advise, and do not decide.
 		body := r.asJSON("t.body")
@@ -59,18 +68,26 @@ func (r *Reader) indicatorQuery(s record.Scope, src indicators.Source, q indicat
 		if len(src.Except) > 0 {
 			except = db.Where("(note <> '' OR answer NOT IN ?)", src.Except)
 		}
-		answered := db.Where(`SELECT id, number, unit, at, CASE WHEN answer IN ? AND note = '' THEN 1 ELSE 0 END AS counts, note FROM (
-			SELECT t.id, cases.number, cases.unit, t.closed_at AS at, `+body+` ->> 'answer' AS answer, `+reopenedNote(body)+` AS note,
+		answered := db.Where(
+			`SELECT id, number, unit, at, CASE WHEN answer IN ? AND note = '' THEN 1 ELSE 0 END AS counts, note FROM (
+			SELECT t.id, cases.number, cases.unit, t.closed_at AS at, `+body+` ->> 'answer' AS answer, `+
+				reopenedNote(body)+` AS note,
 				rank() OVER (PARTITION BY cases.number ORDER BY CAST(`+body+` ->> 'round' AS BIGINT) DESC) AS back
 			FROM spells p JOIN tasks t ON t.id = p.id JOIN cases ON cases.number = p.case_number
-			WHERE `+body+` ->> 'added' IS NULL AND `+c.SQL()+`) answered WHERE back = 1`, append([]any{src.Answers}, c.Args()...)...).And(except)
+			WHERE `+body+` ->> 'added' IS NULL AND `+c.SQL()+`) answered WHERE back = 1`,
+			append([]any{src.Answers}, c.Args()...)...,
+		).And(except)
 		return db.UnionAll(answered, r.overdueWithoutAnswer(s, src, q)), nil
 	case indicators.Rows, indicators.States:
 		rows := registerRowsBefore(record.AllEntries, q.District, src.Register, until,
 			inOverseenSubtree(s, "unit", q.Unit))
-		return db.Where(`SELECT row_id AS id, '' AS number, unit, at, CASE WHEN ? IN ('', state) THEN 1 ELSE 0 END AS counts, state AS note
-			FROM (`+rows.SQL()+`) stood`, append([]any{src.State}, rows.Args()...)...), nil
+		return db.Where(
+			`SELECT row_id AS id, '' AS number, unit, at, CASE WHEN ? IN ('', state) THEN 1 ELSE 0 END AS counts, state AS note
+			FROM (`+rows.SQL()+`) stood`,
+			append([]any{src.State}, rows.Args()...)...,
+		), nil
 	}
+
 	return db.Condition{}, db.Invalid(CodeFilter, "指标的来源无效")
 }
 
@@ -124,6 +141,7 @@ func (r *Reader) IndicatorItems(
 	if err != nil {
 		return page, err
 	}
+
 	order := db.Descending("indicator", "at", "id")
 	err = r.db.ReadWithCustomPlan(ctx, func(tx *gorm.DB) error {
 		chosen := fromSubquery(tx, c)
@@ -142,6 +160,7 @@ func (r *Reader) IndicatorItems(
 		page.Items, err = r.describeIndicatorRows(tx, s, src.Way, found)
 		return err
 	})
+
 	return page, err
 }
 
@@ -153,6 +172,7 @@ func (r *Reader) describeIndicatorRows(
 	if len(found) == 0 {
 		return nil, nil
 	}
+
 	items, ids := make([]indicators.Item, len(found)), make([]string, len(found))
 	for i, one := range found {
 		ids[i] = one.ID
@@ -168,6 +188,7 @@ func (r *Reader) describeIndicatorRows(
 			Note:   one.Note,
 		}
 	}
+
 	switch {
 	case way.OfRegister():
 		rows, err := assembleRegisterRows(queryReadableEntries(tx, record.RegisterReader{Scope: scope}), ids)
@@ -189,6 +210,7 @@ func (r *Reader) describeIndicatorRows(
 		}
 		return items, hideConfinedTitles(tx, scope, items)
 	}
+
 	list, err := db.Bodies[record.Task](db.Fresh(tx).Table(tasksTable).Where("id IN ?", db.Padded(ids)), "the tasks")
 	tasks := slicex.Index(list, func(t record.Task) (string, record.Task) { return t.ID, t })
 	for i, id := range ids {
@@ -199,6 +221,7 @@ func (r *Reader) describeIndicatorRows(
 		}
 		items[i].Title, items[i].Note = t.CaseTitle, t.Title+"："+note
 	}
+
 	if err != nil {
 		return nil, err
 	}

@@ -29,11 +29,16 @@ func (r *Reader) unansweredLateTasks(s record.Scope, kind procedure.Kind, q indi
 	handed := db.Where("p.what = 'task' AND p.late AND p.kind = ? AND p.closed >= ? AND p.closed <= ?",
 		string(kind), dayNumber(first), dayNumber(last)).
 		And(inOverseenSubtree(s, "p.unit", q.Unit))
+
 	return db.UnionAll(
 		db.Where("SELECT t.id, t.case_number, t.holder_unit, "+r.taskDue()+" - 1, 0, ''"+tasksOfCases+open.SQL(),
 			open.Args()...),
-		db.Where(`SELECT p.id, p.case_number, p.unit, p.closed * 86400000000, 0, '`+handedOnLate+`'
-			FROM spells p JOIN tasks t ON t.case_number = p.case_number AND p.id = t.id || '/' || p.unit WHERE `+handed.SQL(), handed.Args()...),
+		db.Where(
+			`SELECT p.id, p.case_number, p.unit, p.closed * 86400000000, 0, '`+handedOnLate+`'
+			FROM spells p JOIN tasks t ON t.case_number = p.case_number AND p.id = t.id || '/' || p.unit WHERE `+
+				handed.SQL(),
+			handed.Args()...,
+		),
 	)
 }
 
@@ -49,7 +54,8 @@ const (
 // its case (重办), and otherwise "". task is the SQL for the task's JSON body. An answer with this note does not count
 // in the numerator.
 func reopenedNote(task string) string {
-	return `CASE WHEN ` + task + ` ->> 'options' LIKE '%"resident":%' AND EXISTS (SELECT 1 FROM filings f WHERE f.reapplies = cases.number)
+	return `CASE WHEN ` + task +
+		` ->> 'options' LIKE '%"resident":%' AND EXISTS (SELECT 1 FROM filings f WHERE f.reapplies = cases.number)
 		THEN '办结后居民要求重办' ELSE '' END`
 }
 
@@ -60,6 +66,7 @@ func (r *Reader) overdueWithoutAnswer(s record.Scope, src indicators.Source, q i
 	holds := inOverseenSubtree(s, "t.holder_unit", q.Unit)
 	task := r.stillOverdue(src.Kind, q).And(holds)
 	late := r.overdueCase(src.Kind, q).And(db.Either([]db.Condition{holds, r.workedOnBy(s, q.Unit)}))
+
 	all := db.UnionAll(
 		db.Where("SELECT t.id, t.case_number, "+r.taskDue()+" AS due, '' AS note"+tasksOfCases+task.SQL(),
 			task.Args()...),
@@ -70,11 +77,13 @@ func (r *Reader) overdueWithoutAnswer(s record.Scope, src indicators.Source, q i
 			late.Args()...,
 		),
 	)
+
 	return db.Where(
 		`SELECT min(o.id), cases.number, cases.unit, min(o.due) - 1, 0, max(o.note)
 		FROM (`+all.SQL()+`) o JOIN cases ON cases.number = o.case_number
 		WHERE NOT EXISTS (SELECT 1 FROM spells p JOIN tasks a ON a.id = p.id
-			WHERE p.case_number = cases.number AND p.stage = ? AND NOT p.silent AND p.closed <= ? AND (p.closed >= ? OR `+r.asJSON("a.body")+` ->> 'answer' IN ?))
+			WHERE p.case_number = cases.number AND p.stage = ? AND NOT p.silent AND p.closed <= ? AND (p.closed >= ? OR `+
+			r.asJSON("a.body")+` ->> 'answer' IN ?))
 		GROUP BY cases.number, cases.unit`,
 		append(
 			all.Args(),

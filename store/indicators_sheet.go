@@ -41,6 +41,7 @@ func (s *Store) SaveIndicatorSheet(
 	if err != nil {
 		return err
 	}
+
 	row := indicatorSheetRow{District: district.Code, Version: sheet.Version + 1, Body: body}
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		var written *gorm.DB
@@ -51,11 +52,13 @@ func (s *Store) SaveIndicatorSheet(
 				Where("district = ? AND version = ?", district.Code, sheet.Version).
 				Updates(map[string]any{"version": row.Version, "body": body})
 		}
+
 		err := db.RequireChange(written, "save the indicator sheet",
 			db.Conflict(indicators.CodeMoved, "别人刚刚改过指标，您的修改没有保存。请刷新页面，在最新的指标上再改。"))
 		if err != nil {
 			return err
 		}
+
 		return Audit(tx, record.AuditEntry{
 			Kind:    record.AuditIndicators,
 			What:    "修改指标",

@@ -32,6 +32,7 @@ func (s *Store) AppendAbandonment(
 	if err != nil {
 		return err
 	}
+
 	command := record.Command{
 		Command:      procedure.Command{ID: by.ID, Action: procedure.ActTerminate},
 		Opinion:      by.Reason,
@@ -77,6 +78,7 @@ func (s *Store) reportIntervention(tx *gorm.DB, i intervention) error {
 			return err
 		}
 	}
+
 	docs, err := readCaseDocs(tx, []string{i.event.Case})
 	if err != nil {
 		return err
@@ -86,6 +88,7 @@ func (s *Store) reportIntervention(tx *gorm.DB, i intervention) error {
 	if err != nil {
 		return err
 	}
+
 	if p != nil {
 		kase.KindName = p.Name
 	}
@@ -93,6 +96,7 @@ func (s *Store) reportIntervention(tx *gorm.DB, i intervention) error {
 	if err != nil {
 		return err
 	}
+
 	entry := record.AuditEntry{
 		At:    i.event.At,
 		By:    by,
@@ -107,6 +111,7 @@ func (s *Store) reportIntervention(tx *gorm.DB, i intervention) error {
 			{Name: "复核人", After: cmp.Or(i.command.SecondPerson, "没有经过复核")},
 		},
 	}
+
 	supervisors, err := OfficersOver(tx, entry.Area, entry.At, procedure.Supervision)
 	if err == nil && len(supervisors) == 0 {
 		supervisors, err = OfficersOver(tx, entry.Area, entry.At, procedure.Auditor)
@@ -114,11 +119,13 @@ func (s *Store) reportIntervention(tx *gorm.DB, i intervention) error {
 	if err != nil {
 		return err
 	}
+
 	for _, to := range supervisors {
 		if err := EnqueueInTx(tx, i.message(kase, to)); err != nil {
 			return err
 		}
 	}
+
 	return AppendAuditEntry(tx, entry)
 }
 
@@ -151,6 +158,7 @@ func (i intervention) message(kase record.Case, to procedure.Holder) notify.Mess
 	if i.command.Action == procedure.ActWithdraw {
 		deed = i.event.Actor.Name + "撤销了这件替居民登记的投诉"
 	}
+
 	return notify.Message{
 		Source:    "intervention." + i.command.ID,
 		Kind:      notify.Update,

@@ -49,6 +49,7 @@ func (s *Store) deriveLatenessWhere(ctx context.Context, log *slog.Logger, selec
 		after = numbers[len(numbers)-1]
 		done += len(numbers)
 	}
+
 	if done > 0 {
 		log.InfoContext(ctx, "lateness derived", "done", done)
 	}
@@ -60,12 +61,14 @@ func (s *Store) rewriteLateness(ctx context.Context, script *db.Script, log *slo
 	if _, err := s.lockChains(script.TX, numbers); err != nil {
 		return err
 	}
+
 	var left []string // another process may have been first
 	err := script.TX.Raw("SELECT number FROM cases WHERE number IN ? AND "+latenessNotDerived, numbers).
 		Scan(&left).Error
 	if err != nil {
 		return fmt.Errorf("look for cases of earlier releases: %w", err)
 	}
+
 	var w rowset
 	var folded []string
 	for _, number := range left {
@@ -77,6 +80,7 @@ func (s *Store) rewriteLateness(ctx context.Context, script *db.Script, log *slo
 		if err != nil {
 			return fmt.Errorf("fold %s: %w", number, err)
 		}
+
 		var all rowset
 		if err := f.collectRows(&all); err != nil {
 			return err
@@ -86,11 +90,13 @@ func (s *Store) rewriteLateness(ctx context.Context, script *db.Script, log *slo
 		if !f.c.WasLate && len(all.alterations) == 0 {
 			continue
 		}
+
 		w.alterations = append(w.alterations, all.alterations...)
 		w.tasks = append(w.tasks, all.tasks...)
 		w.deadlines = append(w.deadlines, all.deadlines...)
 		w.spells = append(w.spells, all.spells...)
 	}
+
 	if len(folded) == 0 {
 		return nil
 	}
@@ -100,5 +106,6 @@ func (s *Store) rewriteLateness(ctx context.Context, script *db.Script, log *slo
 	if err := w.write(script); err != nil {
 		return err
 	}
+
 	return script.Run()
 }

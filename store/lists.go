@@ -72,6 +72,7 @@ func newListRow(v record.ListVersion, changes []procedure.ListChange) (listRow, 
 	if err != nil {
 		return listRow{}, err
 	}
+
 	body, err := db.Encode(append([]procedure.ListChange{}, changes...))
 	return listRow{
 		District:   v.District,
@@ -129,6 +130,7 @@ func (s *Store) AllocateListVersion(
 		if err != nil {
 			return err
 		}
+
 		old, found, err := db.Optional[allocationRow](tx.Where("id = ?", key), "the list version")
 		if err != nil {
 			return err
@@ -140,6 +142,7 @@ func (s *Store) AllocateListVersion(
 		if base, err = newestVersion(tx, district, year, int(n)); err != nil {
 			return err
 		}
+
 		version = formatListVersion(year, int(n))
 		row := allocationRow{ID: key, District: district, Year: year, N: int(n), Version: version, Base: base}
 		return db.ErrorOf(tx.Create(&row), "give the list version")
@@ -200,6 +203,7 @@ func (r *Reader) List(ctx context.Context, district, version string) (record.Lis
 	if err != nil {
 		return record.ListVersion{}, fmt.Errorf("read the list: %w", err)
 	}
+
 	if version != "" {
 		i := slices.IndexFunc(rows, func(row listRow) bool { return row.Version == version })
 		rows = rows[:i+1]
@@ -207,6 +211,7 @@ func (r *Reader) List(ctx context.Context, district, version string) (record.Lis
 	if len(rows) == 0 {
 		return record.ListVersion{}, db.NotFound(CodeList, "%.40s 没有这一版清单", district)
 	}
+
 	v, err := rows[len(rows)-1].toListVersion()
 	if err != nil {
 		return v, err
@@ -225,12 +230,14 @@ func computeListItems(tx *gorm.DB, rows []listRow) ([]procedure.ListItem, error)
 	}
 	first := rows[from]
 	q := tx.Where("district = ? AND year = ? AND n = ?", first.District, first.Year, first.N).Order("position")
+
 	items, err := db.List(q, "the items", func(row listItemRow) (procedure.ListItem, error) {
 		return db.Decode[procedure.ListItem](row.Body)
 	})
 	if err != nil {
 		return nil, err
 	}
+
 	for _, row := range append(versionsAfter(rows[:from], first.Base), rows[from:]...) {
 		changes, err := db.Decode[[]procedure.ListChange](row.Changes)
 		if err != nil {
@@ -240,6 +247,7 @@ func computeListItems(tx *gorm.DB, rows []listRow) ([]procedure.ListItem, error)
 			items = applyChange(items, c)
 		}
 	}
+
 	return items, nil
 }
 

@@ -27,6 +27,7 @@ func (s *Store) ImportNextList(ctx context.Context, v record.ListVersion) (recor
 		if err != nil {
 			return err
 		}
+
 		var newest listRow
 		err = tx.Where("district = ?", v.District).Order("year DESC, n DESC").Limit(1).Find(&newest).Error
 		if err != nil {
@@ -38,10 +39,12 @@ func (s *Store) ImportNextList(ctx context.Context, v record.ListVersion) (recor
 		if newest.Year > year {
 			return db.Conflict(CodeListMoved, "现行清单 %s 版的年份在今年以后，不能再导入今年的", newest.Version)
 		}
+
 		v.Version = formatListVersion(year, int(n))
 		if err := importList(tx, v); err != nil {
 			return err
 		}
+
 		return AuditInUnit(tx, v.District, record.AuditEntry{
 			Kind:    record.AuditList,
 			What:    "导入清单",
@@ -61,10 +64,12 @@ func importList(tx *gorm.DB, v record.ListVersion) error {
 	if err != nil {
 		return err
 	}
+
 	notice, err := newImportNoticeRow(v)
 	if err != nil {
 		return err
 	}
+
 	items := make([]listItemRow, len(v.Items))
 	for i, it := range v.Items {
 		body, err := db.Encode(it)
@@ -73,6 +78,7 @@ func importList(tx *gorm.DB, v record.ListVersion) error {
 		}
 		items[i] = listItemRow{District: row.District, Year: row.Year, N: row.N, Position: i, Body: body}
 	}
+
 	result := db.Once(tx, "district", "year", "n").Create(&row)
 	err = db.RequireChange(result, "import the list",
 		db.Conflict(CodeListExists, "%s 的清单 %s 已存在", v.District, v.Version))
@@ -85,6 +91,7 @@ func importList(tx *gorm.DB, v record.ListVersion) error {
 	if err := tx.CreateInBatches(items, 100).Error; err != nil {
 		return fmt.Errorf("import the items: %w", err)
 	}
+
 	result = tx.Exec(`INSERT INTO counters (district, prefix, year, n) VALUES (?, ?, ?, ?)
 		ON CONFLICT (district, prefix, year) DO UPDATE SET n = excluded.n WHERE counters.n < excluded.n`,
 		row.District, listCounter, row.Year, row.N)

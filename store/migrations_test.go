@@ -107,6 +107,7 @@ func TestTheSchemaOnlyGrows(t *testing.T) {
 	oldest, _, err := storetest.OpenURL(t, now).Setting(t.Context(), "schema.oldest")
 	require.NoError(t, err)
 	require.NoError(t, db.Migrate(t.Context(), old, storetest.Through(t, fmt.Sprintf("%04s", oldest))))
+
 	column := regexp.MustCompile(`(?m)^(column (\w+)\.(\w+): \w+) (true|false) \S* ?(.*)$`)
 	before, after := schemaOf(t, old), schemaOf(t, now)
 	var breaks []string
@@ -119,6 +120,7 @@ func TestTheSchemaOnlyGrows(t *testing.T) {
 			breaks = append(breaks, c[2]+"."+c[3])
 		}
 	}
+
 	require.Empty(t, breaks)
 }
 

@@ -77,7 +77,8 @@ func readableNotices(s record.Scope, today string) db.Condition {
 			AND shown.case_number = notices.case_number AND (shown.until_day <> '' OR shown.objections_day <> '')
 			AND (shown.id = notices.id OR shown.body LIKE '%"corrected_by":%"' || notices.id || '"%')
 			AND (shown.objections_day <> '' OR EXISTS (SELECT 1 FROM private_keys WHERE private_keys.case_number = cases.number))
-			AND (shown.until_day < ? AND shown.objections_day < ? OR shown.objections_day <> '' AND NOT cases.open))`, today, today),
+			AND (shown.until_day < ? AND shown.objections_day < ? OR shown.objections_day <> '' AND NOT cases.open))`,
+			today, today),
 		visibility.To(s, noticesTable, "case_number"),
 	})
 }
@@ -106,11 +107,13 @@ func (r *Reader) Notices(ctx context.Context, f record.NoticeFilter) (record.Pag
 	default:
 		return page, db.Invalid(CodeFilter, "公告种类 %.40q 无效：应为 list 或 case", f.Kind)
 	}
+
 	if f.District != "" {
 		c := inDistrict("district", f.District)
 		// of lists only its own
 		q = q.Where("(district = ? OR version = '' AND "+c.SQL()+")", append([]any{f.District}, c.Args()...)...)
 	}
+
 	q = Containing(q, "search", f.Text)
 	if f.Open && f.Today == "" {
 		return page, db.Invalid(CodeFilter, "只看仍有效的公告时须写明日期")
@@ -118,12 +121,14 @@ func (r *Reader) Notices(ctx context.Context, f record.NoticeFilter) (record.Pag
 	if f.Open { // as record.Notice.Open
 		q = q.Where("("+inForce+" AND (until_day = '' OR until_day >= ?) OR objections_day >= ?)", f.Today, f.Today)
 	}
+
 	rows, next, err := db.ReadPage(noticeOrder, q, f.After, f.Limit, func(n noticeRow) (int64, string) {
 		return n.Published, n.ID
 	})
 	if err != nil {
 		return page, err
 	}
+
 	page.Next = next
 	page.Items, err = r.decodeNotices(ctx, rows)
 	return page, err
@@ -165,6 +170,7 @@ func (r *Reader) decodeNotices(ctx context.Context, rows []noticeRow) ([]record.
 			numbers = append(numbers, row.CaseNumber)
 		}
 	}
+
 	var versions []listRow
 	if len(districts) > 0 {
 		err := r.db.Read(ctx).Select("district, year, n, version").Where("district IN ?", districts).
@@ -173,16 +179,19 @@ func (r *Reader) decodeNotices(ctx context.Context, rows []noticeRow) ([]record.
 			return nil, fmt.Errorf("read the versions of lists: %w", err)
 		}
 	}
+
 	after := map[[2]string]string{}
 	for i := range max(len(versions)-1, 0) {
 		if own, next := versions[i], versions[i+1]; own.District == next.District {
 			after[[2]string{own.District, own.Version}] = next.Version
 		}
 	}
+
 	kinds, err := r.readKinds(ctx, numbers)
 	if err != nil {
 		return nil, err
 	}
+
 	list, err := db.Convert(rows, func(row noticeRow) (record.Notice, error) {
 		n, err := db.Decode[record.Notice](row.Body)
 		if n.Body == nil {
@@ -195,6 +204,7 @@ func (r *Reader) decodeNotices(ctx context.Context, rows []noticeRow) ([]record.
 	if err != nil {
 		return nil, err
 	}
+
 	coded := make([]*record.Notice, len(list))
 	for i := range list {
 		coded[i] = &list[i]

@@ -28,11 +28,13 @@ func OfficersOver(tx *gorm.DB, path string, at time.Time, roles ...procedure.Rol
 	if err != nil {
 		return nil, fmt.Errorf("read the officers: %w", err)
 	}
+
 	var officers []procedure.Holder
 	for _, post := range posts {
 		if strings.HasPrefix(path, record.AreaOf(record.Unit{Path: post.Path, District: post.District})) {
 			officers = append(officers, procedure.Holder{Unit: post.Unit, User: post.UserID})
 		}
 	}
+
 	return officers, nil
 }

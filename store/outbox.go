@@ -82,6 +82,7 @@ func (r *Reader) caseState(tx *gorm.DB, f *fold, e procedure.Event) (notify.Case
 	if err != nil {
 		return state, err
 	}
+
 	if p != nil {
 		state.Procedure, state.Case.KindName = *p, p.Name
 	}
@@ -91,6 +92,7 @@ func (r *Reader) caseState(tx *gorm.DB, f *fold, e procedure.Event) (notify.Case
 	if state.OpenedByAnswer, err = isOpenedByAnswer(tx, state.Case, state.Procedure); err != nil {
 		return state, err
 	}
+
 	read := f.tasks.loadedItems
 	if e.Type == procedure.CasePhased || e.Type == procedure.CaseClosed || e.Type == procedure.CaseCorrected {
 		read = f.tasks.allItems
@@ -100,10 +102,12 @@ func (r *Reader) caseState(tx *gorm.DB, f *fold, e procedure.Event) (notify.Case
 			}
 		}
 	}
+
 	tasks, err := read()
 	if err != nil {
 		return state, err
 	}
+
 	bySeq := func(a, b *item[taskDoc]) int { return cmp.Compare(a.seq, b.seq) }
 	for _, it := range slices.SortedFunc(maps.Values(tasks), bySeq) {
 		state.Tasks = append(state.Tasks, it.value.Task)
@@ -111,6 +115,7 @@ func (r *Reader) caseState(tx *gorm.DB, f *fold, e procedure.Event) (notify.Case
 			state.HeldBack = append(state.HeldBack, it.value.ID)
 		}
 	}
+
 	state.Earlier = func(kind procedure.EventType) ([]procedure.Event, error) {
 		q := db.Fresh(tx).Where("case_number = ? AND seq < ? AND type = ?", e.Case, e.Seq, string(kind)).Order("seq")
 		return db.List(q, "the events of type "+string(kind), eventRow.event)
@@ -132,6 +137,7 @@ func (o *outbox) addMessagesOf(f *fold, e procedure.Event) error {
 	if o == nil {
 		return nil
 	}
+
 	task := func(id string) (record.Task, error) {
 		it, err := f.tasks.get(id)
 		if err != nil {
@@ -142,6 +148,7 @@ func (o *outbox) addMessagesOf(f *fold, e procedure.Event) error {
 		}
 		return it.value.Task, nil
 	}
+
 	o.folded = append(o.folded, e)
 	if err := o.addForStaff(f, e, task); err != nil {
 		return fmt.Errorf("messages of event %d: %w", e.Seq, err)
@@ -150,6 +157,7 @@ func (o *outbox) addMessagesOf(f *fold, e procedure.Event) error {
 	if told {
 		told, err = o.isProcedureOpenToResidents(f.c)
 	}
+
 	if err != nil || !told {
 		return err
 	}
@@ -162,11 +170,13 @@ func (o *outbox) addForStaff(f *fold, e procedure.Event, task func(id string) (r
 	if !notify.CausesMessage(e.Type) && !notify.MayBeNews(e) {
 		return nil
 	}
+
 	state, err := o.reader.caseState(o.tx, f, e)
 	if err != nil {
 		return err
 	}
 	o.includeFolded(&state, e)
+
 	if notify.CausesMessage(e.Type) {
 		m, err := state.OwnMessage(e, task)
 		if err != nil {
@@ -184,6 +194,7 @@ func (o *outbox) addForStaff(f *fold, e procedure.Event, task func(id string) (r
 			o.add(m)
 		}
 	}
+
 	news, err := state.News(e)
 	o.messages = append(o.messages, news...)
 	return err

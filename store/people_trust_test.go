@@ -22,6 +22,7 @@ func TestTrustInFirstOfficersFollowsTheirArea(t *testing.T) {
 		u.Name = u.Code
 		require.NoError(t, s.AddUnit(ctx, u.PlacedUnder(record.Unit{})))
 	}
+
 	require.NoError(t, s.CreateUser(ctx, record.User{ID: "admin", Name: "admin"}, "hash"))
 	admin := record.WithAuditActor(ctx, record.AuditActor{By: procedure.Actor{User: "admin"}, At: storetest.Now})
 	for _, p := range []record.Post{
@@ -33,6 +34,7 @@ func TestTrustInFirstOfficersFollowsTheirArea(t *testing.T) {
 		require.NoError(t, s.CreateUser(admin, record.User{ID: p.User, Name: p.User}, "hash"))
 		require.NoError(t, s.AppointFirstOfficer(admin, p, "/"+p.Unit+"/"))
 	}
+
 	move := func(unit, to string) (anchors []string) {
 		_, err := s.Reorganise(ctx, record.Reorganisation{Unit: unit, To: to})
 		require.NoError(t, err)

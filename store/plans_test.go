@@ -19,6 +19,7 @@ func TestPlansOfTheDesk(t *testing.T) {
 	t.Parallel()
 	ctx, tables := t.Context(), storetest.Open(t)
 	reader := tables.Reader()
+
 	deputy := record.Scope{{
 		Users: []string{"a", "b"},
 		Paths: []string{"/YT/XW/"},
@@ -28,9 +29,11 @@ func TestPlansOfTheDesk(t *testing.T) {
 			{Unit: "XW", Role: procedure.AdmissionOffice, User: "a"},
 		},
 	}}
+
 	tasks := func(box record.TaskBox) func() error {
 		return func() error { _, err := reader.Tasks(ctx, deputy, record.TaskFilter{Box: box}); return err }
 	}
+
 	const unbounded = `^SCAN (cases|tasks|copies|deliveries|waits)\b|\(open=\?\)`
 	for name, test := range map[string]struct {
 		read            func() error
@@ -48,7 +51,9 @@ func TestPlansOfTheDesk(t *testing.T) {
 		},
 		"own cases": {
 			read: func() error {
-				_, err := reader.Counts(ctx, record.Scope{{Users: []string{"a"}, Holders: deputy[0].Holders}}, "2026-09-21")
+				_, err := reader.Counts(ctx, record.Scope{
+					{Users: []string{"a"}, Holders: deputy[0].Holders},
+				}, "2026-09-21")
 				return err
 			},
 			want:      `INDEX tasks_case \(case_number=\?`,
@@ -117,7 +122,8 @@ func TestPlansOfTheDesk(t *testing.T) {
 		},
 		"recent cases": {
 			read: func() error {
-				_, err := reader.RecentCases(ctx, []procedure.Kind{"purchase", "election"}, []string{"XW-01"}, storetest.Now)
+				_, err := reader.RecentCases(ctx, []procedure.Kind{"purchase", "election"}, []string{"XW-01"},
+					storetest.Now)
 				return err
 			},
 			want:      `INDEX cases_closed_kind \(kind=\? AND changed_at>\?\)`,

@@ -61,11 +61,13 @@ func (r *Reader) privateFields(tx *gorm.DB, f procedure.Filing) (fields []string
 	if err != nil || p == nil {
 		return nil, false, err
 	}
+
 	private, err := p.Private()
 	fields = slices.Sorted(maps.Keys(private))
 	if len(p.Investigations) > 0 {
 		fields = append(fields, procedure.ObjectionField)
 	}
+
 	if err != nil || len(fields) == 0 {
 		return nil, false, err
 	}
@@ -81,6 +83,7 @@ func (s *Store) createPrivateKey(tx *gorm.DB, number string, f procedure.Filing)
 	if err != nil || len(fields) == 0 {
 		return nil, err
 	}
+
 	var secret seal.Key
 	_, _ = rand.Read(secret[:]) // never fails
 	row := privateKeyRow{CaseNumber: number, Retained: retained}
@@ -90,6 +93,7 @@ func (s *Store) createPrivateKey(tx *gorm.DB, number string, f procedure.Filing)
 	if row.Fields, err = db.Encode(fields); err != nil {
 		return nil, err
 	}
+
 	created := db.Once(tx, "case_number").Create(&row)
 	if created.Error != nil || created.RowsAffected == 0 {
 		return nil, created.Error
@@ -136,6 +140,7 @@ func (k *privateKey) encryptForm(tx *gorm.DB, form []byte) ([]byte, error) {
 	if k == nil || json.Unmarshal(form, &members) != nil {
 		return form, nil
 	}
+
 	private := map[string]json.RawMessage{}
 	for name, value := range members {
 		if name == encryptedMember || name == procedure.ObjectionField || slices.Contains(k.fields, name) {
@@ -143,12 +148,14 @@ func (k *privateKey) encryptForm(tx *gorm.DB, form []byte) ([]byte, error) {
 			delete(members, name)
 		}
 	}
+
 	if len(private) == 0 {
 		return form, nil
 	}
 	if k.lock == nil {
 		return json.Marshal(members)
 	}
+
 	text, err := json.Marshal(private)
 	if err != nil {
 		return nil, err
@@ -156,11 +163,13 @@ func (k *privateKey) encryptForm(tx *gorm.DB, form []byte) ([]byte, error) {
 	if members[encryptedMember], err = json.Marshal(k.lock.SealColumn(encryptedMember, text)); err != nil {
 		return nil, err
 	}
+
 	if !k.row.Filled {
 		if err := tx.Model(&k.row).Update("filled", true).Error; err != nil {
 			return nil, fmt.Errorf("note the private fields: %w", err)
 		}
 	}
+
 	return json.Marshal(members)
 }
 

@@ -32,12 +32,14 @@ func (s *Store) erasePrivate(tx *gorm.DB, number string) error {
 	if err := tx.Where("case_number = ?", number).Delete(&casePersonRow{}).Error; err != nil {
 		return fmt.Errorf("delete the digests of identity numbers: %w", err)
 	}
+
 	var drafts []draftRow
 	err := tx.Where("id LIKE 'opinion-%' AND kind = (SELECT kind FROM cases WHERE number = ?)", number).
 		Find(&drafts).Error
 	if err != nil {
 		return fmt.Errorf("read the kept answers: %w", err)
 	}
+
 	for _, row := range drafts {
 		d, err := s.vault.decryptDraft(row)
 		var about struct{ Case string }
@@ -48,10 +50,12 @@ func (s *Store) erasePrivate(tx *gorm.DB, number string) error {
 			return fmt.Errorf("delete a kept answer: %w", err)
 		}
 	}
+
 	var preparations []preparationRow
 	if err := tx.Where("state <> 'submitted'").Find(&preparations).Error; err != nil {
 		return fmt.Errorf("read the preparations: %w", err)
 	}
+
 	for _, row := range preparations {
 		p, err := s.vault.decryptPreparation(row)
 		if err == nil && p.Case == number {
@@ -61,6 +65,7 @@ func (s *Store) erasePrivate(tx *gorm.DB, number string) error {
 			return fmt.Errorf("delete a preparation: %w", err)
 		}
 	}
+
 	return nil
 }
 

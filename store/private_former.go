@@ -28,18 +28,21 @@ func (s *Store) encryptLegacyPrivateFields(ctx context.Context) error {
 	if err := s.ReloadPublished(ctx); err != nil {
 		return err
 	}
+
 	all := slices.Clone(s.published.compiled)
 	for _, versions := range s.published.last.Load().versions {
 		for _, v := range versions {
 			all = append(all, v.Procedure)
 		}
 	}
+
 	var kinds []procedure.Kind
 	for _, p := range all {
 		if private, _ := p.Private(); len(private) > 0 && !slices.Contains(kinds, p.Kind) {
 			kinds = append(kinds, p.Kind)
 		}
 	}
+
 	var numbers []string
 	err := s.db.Read(ctx).Raw(`SELECT f.case_number FROM filings f LEFT JOIN cases c ON c.number = f.case_number
 		WHERE (c.number IS NULL OR c.kind IN ?) AND NOT EXISTS (SELECT 1 FROM private_keys k WHERE k.case_number = f.case_number)
@@ -47,12 +50,14 @@ func (s *Store) encryptLegacyPrivateFields(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("look for private fields that are not encrypted: %w", err)
 	}
+
 	for _, number := range numbers {
 		err := s.db.Transaction(ctx, func(tx *gorm.DB) error { return s.encryptLegacyCase(tx, number) })
 		if err != nil {
 			return fmt.Errorf("encrypt the private fields of %s: %w", number, err)
 		}
 	}
+
 	return db.Wrap(s.db.Transaction(ctx, s.encryptLegacyDrafts), "encrypt drafts and preparations")
 }
 
@@ -63,6 +68,7 @@ func (s *Store) encryptLegacyCase(tx *gorm.DB, number string) error {
 	if err := tx.Where("case_number = ?", number).Take(&filing).Error; err != nil {
 		return err
 	}
+
 	first, err := findCommand(tx, filing.Command)
 	if err != nil {
 		return err
@@ -71,6 +77,7 @@ func (s *Store) encryptLegacyCase(tx *gorm.DB, number string) error {
 	if err != nil || start.Filing == nil {
 		return err
 	}
+
 	k, err := s.createPrivateKey(tx, number, *start.Filing)
 	if err != nil || k == nil {
 		return err
@@ -80,6 +87,7 @@ func (s *Store) encryptLegacyCase(tx *gorm.DB, number string) error {
 	if err != nil {
 		return err
 	}
+
 	if string(form) != filing.Form && db.Hash([]byte(filing.Form)) == filing.FormHash {
 		former[0] = db.Hash(form)
 	}
@@ -95,12 +103,14 @@ func (s *Store) encryptLegacyCase(tx *gorm.DB, number string) error {
 	if k.row.Former, err = db.Encode(former); err != nil {
 		return err
 	}
+
 	if k.row.FormerSeal, err = s.vault.Seal(k.row.Former, legacyHashesOwner(number)); err != nil {
 		return err
 	}
 	if err := tx.Model(&k.row).Select("former", "former_seal").Updates(k.row).Error; err != nil {
 		return err
 	}
+
 	return rolls.WipeLater(tx)
 }
 
@@ -116,6 +126,7 @@ func (k *privateKey) encryptLegacyEvents(tx *gorm.DB, former legacyHashes) error
 	if err != nil {
 		return err
 	}
+
 	for _, row := range rows {
 		e, err := row.event()
 		if err != nil {
@@ -135,6 +146,7 @@ func (k *privateKey) encryptLegacyEvents(tx *gorm.DB, former legacyHashes) error
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -145,6 +157,7 @@ func (k *privateKey) encryptLegacyCommands(tx *gorm.DB, start commandRow) error 
 	if err := tx.Where("case_number = ? AND id <> ?", k.row.CaseNumber, start.ID).Find(&rows).Error; err != nil {
 		return err
 	}
+
 	for _, row := range append(rows, start) {
 		c, err := row.command()
 		if err != nil {
@@ -158,6 +171,7 @@ func (k *privateKey) encryptLegacyCommands(tx *gorm.DB, start commandRow) error 
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -171,6 +185,7 @@ func (s *Store) encryptLegacyDrafts(tx *gorm.DB) error {
 	if err != nil || len(drafts)+len(preparations) == 0 {
 		return err
 	}
+
 	for _, row := range drafts {
 		if row, err = s.vault.encryptDraft(row); err != nil {
 			return err
@@ -180,6 +195,7 @@ func (s *Store) encryptLegacyDrafts(tx *gorm.DB) error {
 			return err
 		}
 	}
+
 	for _, row := range preparations {
 		body, err := s.vault.Seal(row.Body, preparationAssociatedData(row.ID))
 		if err != nil {
@@ -189,6 +205,7 @@ func (s *Store) encryptLegacyDrafts(tx *gorm.DB) error {
 			return err
 		}
 	}
+
 	return rolls.WipeLater(tx)
 }
 
@@ -207,6 +224,7 @@ func (r *Reader) loadLegacyVerifier(tx *gorm.DB, number string) (c legacyVerifie
 	if err != nil || row == nil || row.Former == "" {
 		return c, err
 	}
+
 	if r.vault != nil {
 		if text, _ := r.vault.Open(row.FormerSeal, legacyHashesOwner(number)); text != row.Former {
 			return c, nil
@@ -217,6 +235,7 @@ func (r *Reader) loadLegacyVerifier(tx *gorm.DB, number string) (c legacyVerifie
 			}
 		}
 	}
+
 	c.hashes, err = db.Decode[legacyHashes](row.Former)
 	return c, err
 }

@@ -24,11 +24,13 @@ func (w *written) write(_ context.Context, batch []*pendingAppend) error {
 	for _, a := range batch {
 		numbers = append(numbers, a.number)
 	}
+
 	w.batches = append(w.batches, numbers)
 	w.mu.Unlock()
 	if first && w.hold != nil {
 		<-w.hold
 	}
+
 	for _, a := range batch {
 		a.head = 7
 	}
@@ -59,6 +61,7 @@ func together(t *testing.T, w *written, numbers ...string) []error {
 		wait.Wait()
 		g.Wait()
 	})
+
 	return ends
 }
 

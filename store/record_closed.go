@@ -21,6 +21,7 @@ func (s *Store) ApplyToClosedCase(ctx context.Context, c record.Command) (proced
 		if err != nil {
 			return procedure.Receipt{}, err
 		}
+
 		receipt := procedure.Receipt{Command: c.ID, Case: c.Case, Seq: state.Case.Seq, At: c.At}
 		// Read after the case: if the command is still pending, that state has none of its events.
 		stored, err := findCommand(s.db.Read(ctx), c.ID)
@@ -31,6 +32,7 @@ func (s *Store) ApplyToClosedCase(ctx context.Context, c record.Command) (proced
 			receipt.Seq = stored.Seq
 			return receipt, nil
 		}
+
 		events, err := closedcase.Apply(state, c.Command)
 		if err != nil {
 			return procedure.Receipt{}, err
@@ -38,6 +40,7 @@ func (s *Store) ApplyToClosedCase(ctx context.Context, c record.Command) (proced
 		if len(events) == 0 {
 			return receipt, s.SettleCommand(ctx, c.ID, record.CommandEnd{State: record.CommandDone})
 		}
+
 		receipt.Seq, err = s.Append(ctx, c.Case, events)
 		if refusal := procedure.AsError(err); refusal != nil && refusal.Code == CodeConflict {
 			continue

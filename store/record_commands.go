@@ -49,10 +49,12 @@ func (s *Store) SubmitCommand(ctx context.Context, c record.Command) (stored rec
 	if err := checkCommand(c); err != nil {
 		return record.Command{}, false, err
 	}
+
 	claims := procedure.TakeClaims(ctx)
 	if len(c.Files)+len(c.Persons)+len(claims) == 0 { // a single statement needs no transaction
 		return s.insertOrLoadCommand(s.db.Write(ctx), c)
 	}
+
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		if stored, fresh, err = s.insertOrLoadCommand(tx, c); err != nil || !fresh {
 			return err
@@ -65,6 +67,7 @@ func (s *Store) SubmitCommand(ctx context.Context, c record.Command) (stored rec
 		}
 		return attachWithFields(tx, c.Case, c.Files, c.Papers)
 	})
+
 	return stored, fresh, err
 }
 
@@ -96,6 +99,7 @@ func (s *Store) insertOrLoadCommand(tx *gorm.DB, c record.Command) (record.Comma
 	if err != nil {
 		return c, false, err
 	}
+
 	result := tx.Exec(insertCommand, db.Tuples{row.values()})
 	if result.Error != nil {
 		return c, false, fmt.Errorf("store the command: %w", result.Error)
@@ -103,6 +107,7 @@ func (s *Store) insertOrLoadCommand(tx *gorm.DB, c record.Command) (record.Comma
 	if result.RowsAffected == 1 {
 		return c, true, nil
 	}
+
 	old, err := findCommand(tx, c.ID)
 	if err != nil {
 		return c, false, fmt.Errorf("read the command: %w", err)
@@ -115,6 +120,7 @@ func (s *Store) insertOrLoadCommand(tx *gorm.DB, c record.Command) (record.Comma
 		return record.Command{}, false, db.Conflict(CodeIdempotent,
 			"同一请求编号（Idempotency-Key）已用于另一请求，请换用新的编号")
 	}
+
 	return stored, false, nil
 }
 
@@ -206,8 +212,10 @@ func (r *Reader) Command(ctx context.Context, id string) (record.Command, error)
 
 func findCommand(tx *gorm.DB, id string) (commandRow, error) {
 	r := commandRow{ID: id}
-	err := tx.Raw(`SELECT case_number, request, body, state, joined_seq, seq, code, reason, refusal, kept, stored, attempts
-		FROM commands WHERE id = ?`, id).Row().Scan(&r.CaseNumber, &r.Request, &r.Body, &r.State, &r.JoinedSeq, &r.Seq, &r.Code,
+	err := tx.Raw(
+		`SELECT case_number, request, body, state, joined_seq, seq, code, reason, refusal, kept, stored, attempts
+		FROM commands WHERE id = ?`, id,
+	).Row().Scan(&r.CaseNumber, &r.Request, &r.Body, &r.State, &r.JoinedSeq, &r.Seq, &r.Code,
 		&r.Reason, &r.Refusal, &r.Kept, &r.Stored, &r.Attempts)
 	return r, err
 }

@@ -70,6 +70,7 @@ func (s *Store) formOfEntry(
 	if p.Replaces == 0 {
 		return s.formBefore(tx, number, before)
 	}
+
 	filing, found, err := findFiling(tx, number)
 	if !found {
 		return nil, err
@@ -79,6 +80,7 @@ func (s *Store) formOfEntry(
 	if err != nil {
 		return nil, err
 	}
+
 	events = procedure.WithFiledForm(events, json.RawMessage(filing.Form))
 	if err := s.decryptEvents(tx, events); err != nil {
 		return nil, err
@@ -94,10 +96,12 @@ func (s *Store) keepErasedKey(
 	if p.Replaces == 0 || p.KeyField == "" {
 		return nil
 	}
+
 	key, err := s.loadPrivateKey(tx, number)
 	if err != nil || key == nil || key.lock != nil || !slices.Contains(key.fields, p.KeyField) {
 		return err
 	}
+
 	entries, err := readEarlierEvents(tx, number, nil, procedure.RegisterEntered)
 	for _, e := range entries {
 		var earlier procedure.Registered
@@ -107,6 +111,7 @@ func (s *Store) keepErasedKey(
 			values[keyMember] = written[keyMember]
 		}
 	}
+
 	return err
 }
 
@@ -148,10 +153,12 @@ func foldCaseCorrected(f *fold, e procedure.Event, p procedure.Corrected) error 
 	if len(e.Fields) == 0 {
 		return db.Invalid(CodeEvent, "记录第 %d 项（%s）没有更正后的内容", e.Seq, e.Type)
 	}
+
 	by := e.Actor
 	if pending := f.c.Correction; p.Proposal != 0 && pending != nil { // any other has overtaken the pending one
 		by, f.c.Correction = pending.By, nil
 	}
+
 	for _, user := range []string{by.User, by.For} {
 		if user != "" && len(p.Fields) > 0 && f.c.State.Open() {
 			f.c.Correctors = append(slices.Clip(f.c.Correctors), procedure.Corrector{
@@ -161,6 +168,7 @@ func foldCaseCorrected(f *fold, e procedure.Event, p procedure.Corrected) error 
 			})
 		}
 	}
+
 	if !f.c.State.Open() {
 		f.c.ResultNote = "办结以后有过更正：" + cmp.Or(p.Erratum, "结果是办结时的记录，其中的内容以更正后的为准") + "。"
 	}
@@ -191,6 +199,7 @@ func (f *fold) correctDay(t *taskDoc, day procedure.CorrectedDay) error {
 	case t.Worst == red:
 		t.Worst = ""
 	}
+
 	f.putTaskSpell(t)
 	tasks, err := f.tasks.currentItems()
 	for _, next := range tasks {
@@ -198,6 +207,7 @@ func (f *fold) correctDay(t *taskDoc, day procedure.CorrectedDay) error {
 			next.markDirty().Reached = day.Is
 		}
 	}
+
 	return err
 }
 

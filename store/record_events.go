@@ -59,12 +59,14 @@ func newEventRow(e procedure.Event) (eventRow, error) {
 	if err != nil {
 		return eventRow{}, err
 	}
+
 	files := ""
 	if len(e.Files) > 0 {
 		if files, err = db.Encode(e.Files); err != nil {
 			return eventRow{}, err
 		}
 	}
+
 	return eventRow{
 		CaseNumber: e.Case,
 		Seq:        e.Seq,
@@ -93,16 +95,19 @@ func (r eventRow) event() (procedure.Event, error) {
 		Prev:    r.Prev,
 		Hash:    r.Hash,
 	}
+
 	if r.Fields != "" {
 		e.Fields = json.RawMessage(r.Fields)
 	}
 	if err := json.Unmarshal([]byte(r.Actor), &e.Actor); err != nil {
 		return e, fmt.Errorf("actor of event %s/%d: %w", r.CaseNumber, r.Seq, err)
 	}
+
 	if r.Files != "" {
 		if err := json.Unmarshal([]byte(r.Files), &e.Files); err != nil {
 			return e, fmt.Errorf("files of event %s/%d: %w", r.CaseNumber, r.Seq, err)
 		}
 	}
+
 	return e, nil
 }

@@ -30,21 +30,25 @@ func (r *Reader) Family(ctx context.Context, s record.Scope, number string) (*re
 	if err != nil {
 		return nil, err
 	}
+
 	var later []childCase
 	if !of.State.Open() {
 		if later, err = r.readReapplications(ctx, number); err != nil {
 			return nil, err
 		}
 	}
+
 	if of.Parent == "" && len(of.Children)+len(later) == 0 {
 		return nil, nil
 	}
+
 	var above caseDoc
 	if of.Parent != "" {
 		if above, err = r.readCaseDoc(ctx, of.Parent); err != nil {
 			return nil, err
 		}
 	}
+
 	numbers := []string{of.Parent}
 	for _, o := range slices.Concat(of.Children, above.Children, later) {
 		numbers = append(numbers, o.Number)
@@ -55,10 +59,12 @@ func (r *Reader) Family(ctx context.Context, s record.Scope, number string) (*re
 	if err != nil {
 		return nil, fmt.Errorf("read the linked cases: %w", err)
 	}
+
 	cases, err := r.decodeCases(ctx, rows)
 	if err != nil {
 		return nil, err
 	}
+
 	seen := func(list []childCase) []record.Case { // in the order in which they were opened
 		found := []record.Case{}
 		for _, o := range list {
@@ -69,6 +75,7 @@ func (r *Reader) Family(ctx context.Context, s record.Scope, number string) (*re
 		}
 		return found
 	}
+
 	f := &record.Family{Children: seen(of.Children), Siblings: seen(above.Children), Later: seen(later)}
 	if parent := seen([]childCase{{Number: of.Parent}}); len(parent) > 0 {
 		f.Parent = &parent[0]

@@ -44,6 +44,7 @@ func TestTheFeedIsReadWhileItCannotBeWritten(t *testing.T) {
 	require.NoError(t, err)
 	storetest.RefuseWrites(t, b.Store)
 	require.Error(t, b.UpdateFeed(t.Context()))
+
 	last, err := b.LastChange(t.Context())
 	require.NoError(t, err)
 	require.EqualValues(t, numbered, last)
@@ -77,6 +78,7 @@ func TestALateCommitComesLaterInTheFeed(t *testing.T) {
 	require.NoError(t, err)
 	_, err = appendCase(t, b, 1)
 	require.NoError(t, err)
+
 	cursor, err := b.LastChange(t.Context())
 	require.NoError(t, err)
 	require.NoError(t, late.Commit())
@@ -105,12 +107,14 @@ func TestSeveralServersShareOneFeed(t *testing.T) {
 			return nil
 		})
 	}
+
 	require.NoError(t, g.Wait())
 	events, err := appendCase(t, first, 999)
 	require.NoError(t, err)
 	changes, err := first.Changes(t.Context(), 0, 1000)
 	require.NoError(t, err)
 	require.Len(t, changes, (servers*casesEach+1)*events)
+
 	lastSeq := map[string]int64{}
 	for i, c := range changes {
 		require.EqualValues(t, i+1, c.ID, "positions have no gaps")

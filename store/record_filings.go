@@ -78,6 +78,7 @@ func (r *Reader) readFiling(ctx context.Context, number string, allVersions bool
 	if err != nil {
 		return record.Filing{}, err
 	}
+
 	files, err := db.Decode[[]string](row.Files)
 	if err != nil {
 		return record.Filing{}, err
@@ -86,6 +87,7 @@ func (r *Reader) readFiling(ctx context.Context, number string, allVersions bool
 	if err != nil {
 		return record.Filing{}, err
 	}
+
 	filing := record.Filing{
 		Case:        row.CaseNumber,
 		Form:        form,
@@ -97,6 +99,7 @@ func (r *Reader) readFiling(ctx context.Context, number string, allVersions bool
 	if err := r.applyCorrections(ctx, &filing, allVersions); err != nil {
 		return filing, err
 	}
+
 	return filing, r.applyCommandForm(ctx, &filing)
 }
 
@@ -107,6 +110,7 @@ func (r *Reader) applyCommandForm(ctx context.Context, f *record.Filing) error {
 	if id == "" {
 		return nil
 	}
+
 	c, err := r.Command(ctx, id)
 	if procedure.IsNotFound(err) || (err == nil && (c.Case != f.Case || len(c.Fields) == 0)) {
 		return nil
@@ -114,12 +118,14 @@ func (r *Reader) applyCommandForm(ctx context.Context, f *record.Filing) error {
 	if err != nil {
 		return err
 	}
+
 	if c.Amended != nil && c.Amended.Part != nil {
 		c.Fields = c.Amended.Part.Apply(f.Form, c.Fields)
 	}
 	if f.Form, err = canonicalForm(c.Fields); err != nil {
 		return err
 	}
+
 	f.FormHash = db.Hash(f.Form)
 	return nil
 }
@@ -131,6 +137,7 @@ func (r *Reader) applyCorrections(ctx context.Context, f *record.Filing, all boo
 	if err != nil || len(c.Amended) == 0 {
 		return err
 	}
+
 	if !all {
 		c.Amended = c.Amended[len(c.Amended)-1:]
 	}
@@ -142,12 +149,14 @@ func (r *Reader) applyCorrections(ctx context.Context, f *record.Filing, all boo
 	if err := r.decryptEvents(r.db.Read(ctx), list); err != nil {
 		return err
 	}
+
 	f.Versions = []record.FormVersion{{Version: 1, Form: f.Form, FormHash: f.FormHash, At: f.At}}
 	for i, e := range list {
 		form, err := canonicalForm(e.Fields)
 		if err != nil {
 			return err
 		}
+
 		var answer struct{ Stage string }
 		if err := json.Unmarshal(e.Data, &answer); err != nil {
 			return fmt.Errorf("read the correction: %w", err)
@@ -156,6 +165,7 @@ func (r *Reader) applyCorrections(ctx context.Context, f *record.Filing, all boo
 		if err != nil {
 			return err
 		}
+
 		f.Form, f.FormHash = form, db.Hash(form)
 		f.Attachments = append(f.Attachments, e.Files...)
 		f.Versions = append(f.Versions, record.FormVersion{
@@ -170,6 +180,7 @@ func (r *Reader) applyCorrections(ctx context.Context, f *record.Filing, all boo
 			Correction: e.Type == procedure.CaseCorrected,
 		})
 	}
+
 	return nil
 }
 

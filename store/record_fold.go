@@ -46,6 +46,7 @@ func newFold(from projections, number string) (*fold, error) {
 		deadlines: newShelf(from, deadlinesTable, number, func(d record.Deadline) bool { return d.State == "paused" }),
 		notices:   newShelf[record.Notice](from, noticesTable, number, nil),
 	}
+
 	rows := from.rows[[2]string{casesTable, number}]
 	if len(rows) == 0 {
 		return f, nil
@@ -140,6 +141,7 @@ func (f *fold) apply(events []procedure.Event) error {
 		if f.c.Number == "" && e.Type != procedure.CaseStarted {
 			return db.Invalid(CodeEvent, "记录须以 %s 开始，而第 %d 项是 %s", procedure.CaseStarted, e.Seq, e.Type)
 		}
+
 		wasClosed := f.c.ClosedAt != nil
 		f.proposed = f.c.Correction
 		if err := f.examine(e); err != nil {
@@ -151,6 +153,7 @@ func (f *fold) apply(events []procedure.Event) error {
 		if err := f.outbox.addMessagesOf(f, e); err != nil {
 			return err
 		}
+
 		f.c.Seq = e.Seq
 		if !wasClosed { // reports and retention periods take the last change of a closed case for its end
 			f.c.ChangedAt = db.Clean(e.At)
@@ -171,6 +174,7 @@ func (f *fold) summarize() error {
 	if err != nil {
 		return err
 	}
+
 	var open []*item[taskDoc]
 	for _, it := range tasks {
 		// lists show such a case as closed
@@ -179,12 +183,14 @@ func (f *fold) summarize() error {
 			open = append(open, it)
 		}
 	}
+
 	slices.SortFunc(open, func(a, b *item[taskDoc]) int { return cmp.Compare(a.seq, b.seq) })
 	inOrder := db.Map(open, func(it *item[taskDoc]) record.Task { return it.value.Task })
 	summarizeTasks(&c.Case, inOrder)
 	if len(open) == 0 || c.Paused || c.NextDue != nil {
 		return nil
 	}
+
 	paused, err := f.deadlines.currentItems()
 	c.Paused = len(paused) > 0
 	return err
@@ -204,6 +210,7 @@ func summarizeTasks(c *record.Case, open []record.Task) {
 	if len(open) == 0 {
 		return
 	}
+
 	for _, t := range open {
 		c.Card = worseCard(c.Card, t.Card)
 		if t.Overdue != nil {
@@ -212,12 +219,14 @@ func summarizeTasks(c *record.Case, open []record.Task) {
 		c.Unmanned = c.Unmanned || (t.Unmanned && !t.IsSpare(open))
 		c.Paused = c.Paused || t.Paused
 	}
+
 	next := slices.MinFunc(open, func(a, b record.Task) int {
 		return cmp.Compare(db.MicrosOr(a.Due, db.Never), db.MicrosOr(b.Due, db.Never))
 	})
 	c.NextDue = next.Due
 	c.NextDay = next.Day
 	c.NextTitle = next.Title
+
 	c.NextWho = next.Holder.Title()
 	if o := next.Overdue; o != nil { // the case is late, whoever has it now
 		c.NextDue = new(db.Clean(o.Due))
@@ -256,11 +265,13 @@ func (f *fold) collectRows(w *rowset) error {
 	if err != nil {
 		return err
 	}
+
 	w.cases = append(w.cases, c)
 	if f.holdersReset {
 		w.holdersReset = append(w.holdersReset, f.number)
 		w.holders = slices.DeleteFunc(w.holders, func(h holderRow) bool { return h.CaseNumber == f.number })
 	}
+
 	w.holders = append(w.holders, f.holders...)
 	w.lists = append(w.lists, f.lists...)
 	w.alterations = append(w.alterations, f.alterations...)
@@ -268,6 +279,7 @@ func (f *fold) collectRows(w *rowset) error {
 	for _, id := range slices.Sorted(maps.Keys(f.spells)) {
 		w.spells = append(w.spells, f.spells[id])
 	}
+
 	return errors.Join(
 		appendDirtyRows(&w.tasks, f.tasks, f.number, newTaskRow),
 		appendDirtyRows(&w.copies, f.copies, f.number, newCopyRow),

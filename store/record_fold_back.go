@@ -16,6 +16,7 @@ func (f *fold) returnTarget(t *taskDoc, p procedure.Answered) (string, error) {
 	if p.Answer == procedure.Return {
 		return p.ReturnTo, nil
 	}
+
 	i := slices.IndexFunc(t.Options, func(o procedure.Option) bool { return o.Answer == p.Answer })
 	if i < 0 || len(t.Options[i].Then) == 0 {
 		return "", nil
@@ -24,6 +25,7 @@ func (f *fold) returnTarget(t *taskDoc, p procedure.Answered) (string, error) {
 	if err != nil || here == nil {
 		return "", err
 	}
+
 	for _, next := range t.Options[i].Then {
 		there, err := f.stages.get(stageKey(next, 1))
 		if err != nil {
@@ -33,6 +35,7 @@ func (f *fold) returnTarget(t *taskDoc, p procedure.Answered) (string, error) {
 			return next, nil
 		}
 	}
+
 	return "", nil
 }
 

@@ -20,6 +20,7 @@ func foldCaseStarted(f *fold, e procedure.Event, p procedure.Started) error {
 	if f.c.Number != "" {
 		return db.Invalid(CodeEvent, "办件 %s 已经开始，不能再次开始", f.number)
 	}
+
 	by := p.Filing.Initiator
 	f.c.Case = record.Case{
 		Number:        f.number,
@@ -39,9 +40,11 @@ func foldCaseStarted(f *fold, e procedure.Event, p procedure.Started) error {
 		Urgency:       p.Filing.Urgency,
 		Confined:      p.Filing.Confined,
 	}
+
 	if p.Filing.Parent != nil {
 		f.c.Parent = p.Filing.Parent.Case
 	}
+
 	if unit := p.Filing.KeptFrom; unit != "" {
 		f.addHolder(procedure.Holder{Role: procedure.Role(visibility.HiddenFromRole(unit))})
 		level := by.Role.Level()
@@ -49,6 +52,7 @@ func foldCaseStarted(f *fold, e procedure.Event, p procedure.Started) error {
 			by.Unit = p.Filing.District // the user who entered the complaint sees it, but not that user's unit
 		}
 	}
+
 	if !f.c.IsPersonal() {
 		f.addHolder(procedure.Holder{Unit: by.Unit, Role: by.Role})
 	}
@@ -57,6 +61,7 @@ func foldCaseStarted(f *fold, e procedure.Event, p procedure.Started) error {
 			f.addHolder(procedure.Holder{Unit: by.Unit, Role: by.Role, User: user})
 		}
 	}
+
 	return nil
 }
 
@@ -155,6 +160,7 @@ func foldClockState(state string) func(f *fold, e procedure.Event, p procedure.C
 		if d == nil {
 			return errUnknownReference(e, "期限", p.Clock)
 		}
+
 		if state != "paused" {
 			f.putPauseSpell(e, *d)
 		}
@@ -170,6 +176,7 @@ func foldClockState(state string) func(f *fold, e procedure.Event, p procedure.C
 		if state == "stopped" {
 			d.Stopped = new(db.Clean(e.At))
 		}
+
 		return nil
 	}
 }
@@ -217,12 +224,14 @@ func foldWaitClosed(f *fold, e procedure.Event, p procedure.Waiting) error {
 	if err != nil {
 		return err
 	}
+
 	var last *item[record.Wait]
 	for _, it := range items {
 		if it.value.Wait == p.Wait && (last == nil || it.seq > last.seq) {
 			last = it
 		}
 	}
+
 	if last == nil {
 		return errUnknownReference(e, "等待事项", p.Wait)
 	}
@@ -231,6 +240,7 @@ func foldWaitClosed(f *fold, e procedure.Event, p procedure.Waiting) error {
 	if w := completeLegacyWait(last.value); !w.Outside {
 		f.putWaitSpell(fmt.Sprintf("wait/%s/%d", p.Wait, last.seq), w.Court, w.Since, at)
 	}
+
 	return nil
 }
 
@@ -240,9 +250,11 @@ func foldNoticePosted(f *fold, e procedure.Event, p procedure.Posted) error {
 	if e.Actor.IsSystem() && e.Note != "" { // added by completeNotice
 		text = strings.TrimPrefix(text+"\n"+e.Note, "\n")
 	}
+
 	if err := f.markCorrected(e, p); err != nil {
 		return err
 	}
+
 	return f.notices.put(p.Notice, e.Seq, record.Notice{
 		ID:         p.Notice,
 		Case:       f.number,
@@ -279,6 +291,7 @@ func foldListPublished(f *fold, e procedure.Event, p procedure.Published) error 
 			}
 		}
 	}
+
 	row, err := newListRow(record.ListVersion{
 		District:  p.District,
 		Version:   p.Version,
@@ -290,6 +303,7 @@ func foldListPublished(f *fold, e procedure.Event, p procedure.Published) error 
 	if err != nil {
 		return err
 	}
+
 	f.lists = append(f.lists, row)
 	return nil
 }

@@ -51,6 +51,7 @@ func (f *fold) foldWithLateness(e procedure.Event, h handler) error {
 		procedure.OpinionCorrected:
 		return f.judgeTask(e, h)
 	}
+
 	return h(f, e)
 }
 

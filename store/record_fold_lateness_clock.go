@@ -20,6 +20,7 @@ func (f *fold) judgeClock(e procedure.Event, h handler) error {
 	if it == nil {
 		return h(f, e)
 	}
+
 	was := it.value
 	if err := h(f, e); err != nil {
 		return err
@@ -32,14 +33,17 @@ func (f *fold) judgeClock(e procedure.Event, h handler) error {
 	if !hadRunOut(was, d.Deadline, e.At) {
 		return nil
 	}
+
 	isPaused := e.Type == procedure.ClockPaused
 	isMoved := isPaused || d.Deadline.Open || d.Deadline.Due.After(was.Deadline.Due)
 	if isMoved {
 		f.noteAlteration(e, record.AlteredDeadline)
 	}
+
 	if isOwed, err := f.isOwed(was); !isOwed || err != nil {
 		return err
 	}
+
 	switch {
 	case f.isExcused(was.Deadline.Due) && !isPaused:
 		if isMoved {
@@ -54,6 +58,7 @@ func (f *fold) judgeClock(e procedure.Event, h handler) error {
 		}
 		return err
 	}
+
 	return nil
 }
 

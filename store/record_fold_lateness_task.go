@@ -30,6 +30,7 @@ func (f *fold) judgeTask(e procedure.Event, h handler) error {
 			c.was = it.value
 		}
 	}
+
 	if err := h(f, e); err != nil {
 		return err
 	}
@@ -37,6 +38,7 @@ func (f *fold) judgeTask(e procedure.Event, h handler) error {
 	if it == nil || it.value.Stage == procedure.ConfirmationStage { // that is no step of the procedure
 		return err
 	}
+
 	c.task = &it.value
 	if err := c.judge(); err != nil {
 		return err
@@ -112,10 +114,12 @@ func (c taskChange) judgeAnswer() error {
 		c.miss(true)
 		return nil
 	}
+
 	due := t.FirstDue()
 	if due == nil || t.HappenedOn == c.was.HappenedOn || !(procedure.Happened{Day: t.HappenedOn}).Time().Before(*due) {
 		return nil
 	}
+
 	// the superior confirms a corrected day that makes an answer timely
 	isConfirmed := c.proposed.HasAnswerTo(t.ID) || c.was.Late
 	if (isConfirmed && t.Missed != nil) || c.wasOverdue() {
@@ -124,6 +128,7 @@ func (c taskChange) judgeAnswer() error {
 	if !isConfirmed {
 		return nil
 	}
+
 	t.IsDayConfirmed = true
 	if err := c.excuseStoppedPeriods(t.Task); err != nil {
 		return err
@@ -153,6 +158,7 @@ func (c taskChange) judgeDrop() error {
 	if !c.wasOverdue() && c.task.Missed == nil {
 		return nil
 	}
+
 	isAnswered, err := c.isAnsweredByColleague()
 	if isAnswered {
 		c.forget()
@@ -160,6 +166,7 @@ func (c taskChange) judgeDrop() error {
 	if isAnswered || err != nil || !c.wasOverdue() || !c.wasOwed() {
 		return err
 	}
+
 	c.list()
 	if c.isExcused(*c.was.Due) {
 		return c.excuse(*c.was.Due)
@@ -209,6 +216,7 @@ func (c taskChange) miss(isHeld bool) {
 	if isHeld && !slices.ContainsFunc(t.LateHolders, holder.IsSame) {
 		t.LateHolders = append(slices.Clip(t.LateHolders), holder)
 	}
+
 	if t.Missed != nil || c.was.Due == nil {
 		return
 	}
@@ -216,6 +224,7 @@ func (c taskChange) miss(isHeld bool) {
 	if isHeld {
 		t.Missed.By = holder.Title()
 	}
+
 	c.countMissed(1)
 }
 
@@ -252,6 +261,7 @@ func (c taskChange) chargeHolders() {
 			c.putLateHolderSpell(c.was, h, c.event)
 		}
 	}
+
 	t.LateHolders = staying
 	switch {
 	case !slices.ContainsFunc(staying, t.Holder.IsSame):

@@ -9,11 +9,13 @@ func foldCaseMigrated(f *fold, e procedure.Event, p procedure.Migrated) error {
 	if e.CarriedForm() != nil {
 		f.c.Amended = append(f.c.Amended, e.Seq)
 	}
+
 	for _, renewed := range p.Tasks {
 		t, err := f.editTask(e, renewed.Task)
 		if err != nil {
 			return err
 		}
+
 		t.Version = p.To
 		t.Title = renewed.Title
 		t.Does = renewed.Does
@@ -21,6 +23,7 @@ func foldCaseMigrated(f *fold, e procedure.Event, p procedure.Migrated) error {
 		if len(renewed.Options) > 0 {
 			t.Options = renewed.Options
 		}
+
 		s, err := f.stages.edit(stageKey(t.Stage, t.Round))
 		if err != nil {
 			return err
@@ -29,5 +32,6 @@ func foldCaseMigrated(f *fold, e procedure.Event, p procedure.Migrated) error {
 			s.Title, s.Segment, f.c.Segment = renewed.Title, renewed.Segment, renewed.Segment
 		}
 	}
+
 	return nil
 }

@@ -55,12 +55,14 @@ func (f *fold) followJoin(e procedure.Event) {
 	if joined.Into == "" { // this is the lead case
 		return
 	}
+
 	if !joined.Undone {
 		if act := f.c.Act; act != nil {
 			f.c.JoiningAct = &personalAct{User: act.User, Unit: act.Unit, Role: act.Role}
 		}
 		return
 	}
+
 	if f.c.JoiningAct != nil && !e.Actor.IsStaff() {
 		f.c.Act = f.c.JoiningAct
 		f.c.Act.At = db.Clean(e.At)
@@ -79,6 +81,7 @@ func (f *fold) judgeOwnPeriod(e procedure.Event, was, is record.Deadline) error 
 	if f.c.Act == nil || !isMoved || was.State != "running" || was.IsOfOneRound() || was.OnlyRunsOut(f.c.Kind) {
 		return nil
 	}
+
 	f.c.Act.MovedPeriod = true
 	tasks, err := f.tasks.currentItems()
 	for _, it := range tasks {
@@ -90,6 +93,7 @@ func (f *fold) judgeOwnPeriod(e procedure.Event, was, is record.Deadline) error 
 			break
 		}
 	}
+
 	return err
 }
 
@@ -100,6 +104,7 @@ func (c taskChange) judgeOwnTask() error {
 	if isRedated && t.Due != nil {
 		c.endOwnPause(t.ID, *t.Due)
 	}
+
 	if act == nil {
 		return nil
 	}
@@ -110,6 +115,7 @@ func (c taskChange) judgeOwnTask() error {
 	if !gainsTime && !isRepeated {
 		return nil
 	}
+
 	tasks, err := c.tasks.currentItems()
 	if (gainsTime || c.restartsAlone(tasks)) && c.isOwnPost(t.Holder, tasks) {
 		c.noteAlteration(c.event, record.AlteredOwnDeadline)
@@ -117,6 +123,7 @@ func (c taskChange) judgeOwnTask() error {
 			c.beginOwnPause(c.event, t.ID, *c.was.Due)
 		}
 	}
+
 	return err
 }
 

@@ -54,6 +54,7 @@ func (s *Store) completeRegisterEntry(tx *gorm.DB, e *procedure.Event, before []
 	if json.Unmarshal(e.Data, &p) != nil { // the fold refuses it
 		return nil
 	}
+
 	opened, err := s.formOfEntry(tx, e.Case, p, before)
 	if opened == nil || err != nil {
 		return err
@@ -62,16 +63,19 @@ func (s *Store) completeRegisterEntry(tx *gorm.DB, e *procedure.Event, before []
 	if err != nil {
 		return fmt.Errorf("the application of %s: %w", e.Case, err)
 	}
+
 	p.Resolve(form)
 	if err := addPeople(tx, e.Case, p, before, form); err != nil {
 		return err
 	}
+
 	values := map[string]json.RawMessage{}
 	for _, c := range p.Columns {
 		if v := form[c.Field]; !c.Private && normalValue(v) != "" {
 			values[c.Field] = v
 		}
 	}
+
 	if number := documentNumber(form[p.KeyField]); number != "" {
 		digest, err := s.keyDigester(tx, p.Register)
 		if err != nil {
@@ -81,6 +85,7 @@ func (s *Store) completeRegisterEntry(tx *gorm.DB, e *procedure.Event, before []
 	} else if err := s.keepErasedKey(tx, e.Case, p, values); err != nil {
 		return err
 	}
+
 	e.Fields, err = json.Marshal(values)
 	return err
 }
@@ -95,14 +100,17 @@ func addPeople(
 		if !isPerson {
 			continue
 		}
+
 		events, err := readEarlierEvents(tx, number, before, procedure.CaseStarted, procedure.TaskAnswered,
 			procedure.TaskReopened, procedure.StageLeft)
 		if err != nil {
 			return err
 		}
+
 		events = slices.DeleteFunc(events, func(e procedure.Event) bool {
 			return p.Replaces != 0 && e.Seq > p.Replaces
 		})
+
 		var names []string
 		for stage := range strings.SplitSeq(stages, "+") {
 			for _, a := range record.DecisiveAnswers(events, stage, nil) {
@@ -111,6 +119,7 @@ func addPeople(
 				}
 			}
 		}
+
 		if role == "filer" && len(events) > 0 {
 			names = []string{events[0].Actor.Name}
 		}
@@ -140,6 +149,7 @@ func foldRegisterEntered(f *fold, e procedure.Event, p procedure.Registered) err
 	if len(e.Fields) == 0 || len(p.Columns) == 0 || !e.Actor.IsSystem() {
 		return nil
 	}
+
 	values, err := db.Decode[map[string]json.RawMessage](string(e.Fields))
 	if err != nil {
 		return err
@@ -147,10 +157,12 @@ func foldRegisterEntered(f *fold, e procedure.Event, p procedure.Registered) err
 	if normalValue(values[p.Columns[0].Field]) == "" {
 		return nil
 	}
+
 	// Events of earlier releases do not say which columns a resident has filled in.
 	if p.Readers == "" && f.c.InitiatorRole == procedure.Resident && p.Register != procedure.ProjectList {
 		p.Readers = procedure.ReadersCase
 	}
+
 	row := registerEntryRow{
 		CaseNumber: f.number,
 		Seq:        e.Seq,
@@ -158,6 +170,7 @@ func foldRegisterEntered(f *fold, e procedure.Event, p procedure.Registered) err
 		Unit:       f.c.Unit,
 		At:         db.Micros(e.At),
 	}
+
 	if p.Replaces != 0 {
 		row.Seq, row.At, row.withdrawn = p.Replaces, db.Micros(p.EnteredAt), p.Withdrawn
 		f.entries = slices.DeleteFunc(f.entries, func(o registerEntryRow) bool { return o.Seq == row.Seq })
@@ -174,6 +187,7 @@ func (e *registerEntryRow) fill(p procedure.Registered, values map[string]json.R
 	if e.ImportedBy != "" {
 		source, label = fmt.Sprintf("%s/%d", e.CaseNumber, e.Seq), importedLabel
 	}
+
 	var heads []record.RegisterColumn
 	var cells []storedCell
 	var words []string
@@ -186,6 +200,7 @@ func (e *registerEntryRow) fill(p procedure.Registered, values map[string]json.R
 			Unit:    c.Unit,
 			Columns: c.Columns,
 		}
+
 		heads = append(heads, head)
 		if c.Private {
 			if e.ImportedBy == "" { // an import has no case that keeps the value
@@ -193,23 +208,27 @@ func (e *registerEntryRow) fill(p procedure.Registered, values map[string]json.R
 			}
 			continue
 		}
+
 		value, filled := values[c.Field]
 		if !filled {
 			continue
 		}
 		cells = append(cells, storedCell{RegisterCell: record.RegisterCell{RegisterColumn: head, Value: value}})
+
 		if c.Places > 0 || c.Type == procedure.FieldChoices || c.Type == procedure.FieldRows {
 			words = append(words, record.NormalizeName(strings.ReplaceAll(c.Text(value), "\x00", "")))
 		} else if !slices.Contains(unsearchableTypes, c.Type) {
 			words = append(words, normalValue(value))
 		}
 	}
+
 	e.Register, e.State, e.Name = p.Register, p.State, normalValue(values[p.Columns[0].Field])
 	e.RowKey, e.Readers, e.NameID = rowKey(p, source, values), readersColumn(p), db.KeyOf(p.Register, e.Name)
 	e.RowID, e.Search = e.rowID(), strings.Join(append(words, record.NormalizeName(label)), "\n")
 	if e.Heads, err = db.Encode(heads); err != nil {
 		return err
 	}
+
 	e.Body, err = db.Encode(cells)
 	return err
 }
@@ -226,16 +245,19 @@ func saveEntries(tx *gorm.DB, entries []registerEntryRow) error {
 	if err != nil {
 		return err
 	}
+
 	for i := range entries {
 		if e, u := &entries[i], units[entries[i].Unit]; len(u.Former) > 0 {
 			e.District, e.Unit = u.District, cmp.Or(u.MergedInto, u.Code)
 			e.RowID = e.rowID()
 		}
 	}
+
 	kept := slices.DeleteFunc(slices.Clone(entries), func(e registerEntryRow) bool { return e.withdrawn })
 	if err := db.Upsert(tx, kept, "case_number", "seq"); err != nil {
 		return err
 	}
+
 	for _, e := range entries {
 		if !e.withdrawn {
 			continue
@@ -245,6 +267,7 @@ func saveEntries(tx *gorm.DB, entries []registerEntryRow) error {
 			return fmt.Errorf("withdraw entry %d of %s: %w", e.Seq, e.CaseNumber, err)
 		}
 	}
+
 	return nil
 }
 

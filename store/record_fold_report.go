@@ -43,6 +43,7 @@ func (f *fold) reroute(a procedure.Amends) error {
 	default:
 		return nil
 	}
+
 	if f.c.InitiatorRole == procedure.Resident {
 		f.c.Unit = unit
 	}
@@ -50,6 +51,7 @@ func (f *fold) reroute(a procedure.Amends) error {
 	for _, it := range tasks {
 		it.value.Misrouted, it.dirty = true, true
 	}
+
 	return err
 }
 

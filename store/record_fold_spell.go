@@ -104,6 +104,7 @@ func (f *fold) putTaskSpell(t *taskDoc) {
 	if t.Stage == procedure.ConfirmationStage {
 		return
 	}
+
 	row := durationRow{
 		ID:     t.ID,
 		What:   record.SpellTask,
@@ -114,6 +115,7 @@ func (f *fold) putTaskSpell(t *taskDoc) {
 		Dated:  t.Clock != "" || t.Due != nil,
 		Card:   t.Worst,
 	}
+
 	if t.ClosedAt != nil {
 		row.Closed, row.Silent = dayNumberOf(*t.ClosedAt), t.State == record.TaskClosed
 		row.Late, row.Returned = t.Late || row.Silent, t.Back != ""
@@ -122,6 +124,7 @@ func (f *fold) putTaskSpell(t *taskDoc) {
 	if !t.HappenedOn.IsZero() {
 		row.Closed = max(row.Opened, dayNumber(t.HappenedOn))
 	}
+
 	f.putSpell(row)
 }
 

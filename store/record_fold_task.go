@@ -18,10 +18,12 @@ func foldTaskOpened(f *fold, e procedure.Event, p procedure.Opened) error {
 	if version == 1 { // omitted, as in the tasks that were stored before definitions had versions
 		version = 0
 	}
+
 	lapsed, err := f.countLapses(p)
 	if err != nil {
 		return err
 	}
+
 	return f.tasks.put(p.Task, e.Seq, taskDoc{
 		Task: record.Task{
 			ID:          p.Task,
@@ -123,12 +125,14 @@ func foldTaskRead(f *fold, e procedure.Event, p procedure.Tasked) error {
 	if err != nil {
 		return err
 	}
+
 	if c != nil {
 		if c.ReadAt == nil {
 			c.ReadAt, c.ReadBy = new(db.Clean(e.At)), e.Actor.Title()
 		}
 		return nil
 	}
+
 	t, err := f.editTask(e, p.Task)
 	if err != nil {
 		return err
@@ -137,6 +141,7 @@ func foldTaskRead(f *fold, e procedure.Event, p procedure.Tasked) error {
 	if t.ReadAt == nil {
 		t.ReadAt, t.ReadBy = new(db.Clean(e.At)), e.Actor.Title()
 	}
+
 	return nil
 }
 
@@ -145,6 +150,7 @@ func foldTaskReminded(f *fold, e procedure.Event, p procedure.Reminded) error {
 	if err != nil {
 		return err
 	}
+
 	t.Reminded++
 	switch p.Rung {
 	case procedure.RungYellow, procedure.RungDue:
@@ -154,6 +160,7 @@ func foldTaskReminded(f *fold, e procedure.Event, p procedure.Reminded) error {
 			t.Card = red
 		}
 	}
+
 	t.Worst = worseCard(t.Worst, t.Card)
 	if p.To != nil && !isReportToSelf(e, t.Holder) { // the superior must be able to see what was reported
 		t.Escalated = p.To.Renamed(e).EscalationTitle()
@@ -162,6 +169,7 @@ func foldTaskReminded(f *fold, e procedure.Event, p procedure.Reminded) error {
 		}
 		f.addHolder(*p.To)
 	}
+
 	return nil
 }
 
@@ -192,9 +200,11 @@ func foldTaskMoved(f *fold, e procedure.Event, p procedure.Moved) error {
 	if err != nil {
 		return err
 	}
+
 	if p.Deadline != nil {
 		t.redate(e, *p.Deadline)
 	}
+
 	t.Unmanned, t.AllRecused = false, false
 	if p.How == procedure.ActReseat && p.Recused == nil {
 		if p.Holder.IsSame(t.Holder) { // the same post, with somebody in it
@@ -202,11 +212,13 @@ func foldTaskMoved(f *fold, e procedure.Event, p procedure.Moved) error {
 		}
 		t.Recused = nil // back from the substitute
 	}
+
 	if p.How != procedure.ActDelegate {
 		t.Owner = nil
 	} else if t.Owner == nil {
 		t.Owner = new(t.Holder)
 	}
+
 	// Holders who pass a task around get more time only once.
 	if p.How == procedure.ActTransfer && t.Due == nil && (t.Transferred == nil || e.Actor.Role == procedure.Operator) {
 		t.Transferred = &e.At
@@ -250,6 +262,7 @@ func (t *taskDoc) redate(e procedure.Event, p procedure.Redated) {
 	if ahead {
 		t.Card, t.Escalated = "", ""
 	}
+
 	switch {
 	case p.Overdue == nil:
 	case ahead: // its holder begins afresh
@@ -266,6 +279,7 @@ func foldTaskAnswered(f *fold, e procedure.Event, p procedure.Answered) error {
 	if err != nil {
 		return err
 	}
+
 	if p.Holder != (procedure.Holder{}) {
 		t.Holder = p.Holder
 	}
@@ -281,6 +295,7 @@ func foldTaskAnswered(f *fold, e procedure.Event, p procedure.Answered) error {
 	if p.Happened != nil {
 		t.HappenedOn = p.Happened.Day
 	}
+
 	if p.Happened != nil && !p.Late && t.Worst == red { // only the typing was late
 		t.Worst = ""
 	}
@@ -288,16 +303,19 @@ func foldTaskAnswered(f *fold, e procedure.Event, p procedure.Answered) error {
 	if t.WasHeldBack {
 		f.c.Correction = nil
 	}
+
 	t.ActorName = e.Actor.Title()
 	t.ActorUser = e.Actor.User
 	t.ActorFor = e.Actor.For
 	if t.Back, err = f.returnTarget(t, p); err != nil {
 		return err
 	}
+
 	if t.Back != "" {
 		f.c.countReturn(p.Stage, t.Back, p.Round, db.Clean(e.At))
 	}
 	t.Disputed = disputedFields(e.Fields)
+
 	pending := f.c.Correction
 	if pending != nil && p.Stage == procedure.ConfirmationStage && p.Answer == procedure.Reconsider {
 		if !pending.Holds {
@@ -305,12 +323,14 @@ func foldTaskAnswered(f *fold, e procedure.Event, p procedure.Answered) error {
 		}
 		pending.Holds = true
 	}
+
 	f.putTaskSpell(t)
 	if p.Amends != nil {
 		if err := f.applyNewForm(e, *p.Amends); err != nil {
 			return err
 		}
 	}
+
 	return f.supersede(e, t)
 }
 
@@ -330,6 +350,7 @@ func (f *fold) supersede(e procedure.Event, latest *taskDoc) error {
 	if e.Seq <= longRecord {
 		return nil
 	}
+
 	tasks, err := f.tasks.currentItems()
 	busy := map[string]bool{} // lanes
 	for _, it := range tasks {
@@ -337,6 +358,7 @@ func (f *fold) supersede(e procedure.Event, latest *taskDoc) error {
 			busy[it.value.Lane] = true
 		}
 	}
+
 	for _, it := range tasks {
 		t := &it.value.Task
 		// Some procedures open new lanes in each period. A lane that is only slow has an open task, and its answers may
@@ -346,6 +368,7 @@ func (f *fold) supersede(e procedure.Event, latest *taskDoc) error {
 			it.markDirty().Superseded = true
 		}
 	}
+
 	return err
 }
 
@@ -380,11 +403,13 @@ func (f *fold) noteCorrection(seq int64, title string) error {
 	if title == f.c.Title {
 		return nil
 	}
+
 	f.c.Title = title
 	tasks, err := f.tasks.allItems()
 	if err != nil {
 		return err
 	}
+
 	for _, it := range tasks {
 		it.value.CaseTitle, it.dirty = title, true
 	}
@@ -392,6 +417,7 @@ func (f *fold) noteCorrection(seq int64, title string) error {
 	for _, it := range copies {
 		it.value.CaseTitle, it.dirty = title, true
 	}
+
 	return err
 }
 
@@ -401,6 +427,7 @@ func foldTaskReopened(f *fold, e procedure.Event, p procedure.Tasked) error {
 	if err != nil {
 		return err
 	}
+
 	t.State, t.ClosedAt = record.TaskOpen, nil
 	t.WhyClosed, t.DropCause = "", ""
 	t.Superseded = false
@@ -411,11 +438,13 @@ func foldTaskReopened(f *fold, e procedure.Event, p procedure.Tasked) error {
 	t.ActorName = ""
 	t.ActorUser = ""
 	t.ActorFor = ""
+
 	t.Disputed = nil
 	if t.Back != "" {
 		f.c.uncountReturn(t.Stage, t.Back, t.Round)
 		t.Back = ""
 	}
+
 	f.putTaskSpell(t)
 	return nil
 }
@@ -425,6 +454,7 @@ func foldTaskClosed(f *fold, e procedure.Event, p procedure.Dropped) error {
 	if err != nil {
 		return err
 	}
+
 	t.State = record.TaskClosed
 	t.ClosedAt = new(db.Clean(e.At))
 	t.WhyClosed, t.DropCause = p.Why, p.Cause
@@ -436,5 +466,6 @@ func foldTaskClosed(f *fold, e procedure.Event, p procedure.Dropped) error {
 	if p.Reason() == procedure.DropSilent {
 		f.putTaskSpell(t)
 	}
+
 	return f.supersede(e, t)
 }

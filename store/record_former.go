@@ -23,6 +23,7 @@ func (r *Reader) completeLegacyNotices(ctx context.Context, notices []*record.No
 			numbers = append(numbers, n.Case)
 		}
 	}
+
 	if len(numbers) == 0 {
 		return nil
 	}
@@ -31,15 +32,18 @@ func (r *Reader) completeLegacyNotices(ctx context.Context, notices []*record.No
 	if err != nil {
 		return fmt.Errorf("read how the cases began: %w", err)
 	}
+
 	for _, row := range rows {
 		began, err := db.Decode[procedure.Started](row.Data)
 		if err != nil {
 			return err
 		}
+
 		readFormer := r.intakes[began.Filing.Kind].ReadFormerNotice
 		if readFormer == nil {
 			continue
 		}
+
 		for _, n := range notices {
 			if n.Case != row.CaseNumber || !former(n) {
 				continue
@@ -53,6 +57,7 @@ func (r *Reader) completeLegacyNotices(ctx context.Context, notices []*record.No
 			n.Basis = as.Basis
 		}
 	}
+
 	return nil
 }
 

@@ -42,16 +42,19 @@ func storeInputs(script *db.Script, parts []newEvents) error {
 			e.Inputs = nil
 		}
 	}
+
 	err := db.Insert(script, "INSERT INTO case_inputs (case_number, seq, body) VALUES ?", rows, inputsRow.values)
 	if err != nil {
 		return err
 	}
+
 	for _, row := range checkpoints {
 		err := script.Add("DELETE FROM case_inputs WHERE case_number = ? AND seq < ?", row.CaseNumber, row.Seq)
 		if err != nil {
 			return err
 		}
 	}
+
 	return nil
 }
 

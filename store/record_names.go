@@ -21,10 +21,12 @@ func (s *Store) completeNotice(tx *gorm.DB, e *procedure.Event, before, after []
 	if notice.Corrects != "" {
 		return completeCorrectionNotice(tx, e, notice)
 	}
+
 	r, err := s.noticeWithCurrentUnitNames(tx, e.Case, notice, before)
 	if err != nil {
 		return err
 	}
+
 	var added procedure.Content
 	switch {
 	case notice.Version != "":
@@ -32,15 +34,18 @@ func (s *Store) completeNotice(tx *gorm.DB, e *procedure.Event, before, after []
 	case notice.What != "":
 		added, err = s.composeNoticePart(tx, e.Case, notice.Renamed(r.Renaming), before, after)
 	}
+
 	if err != nil {
 		return err
 	}
+
 	r.Body = blocks.Join(r.Body, added.Body)
 	if added.Facts != nil {
 		if r.Facts, err = json.Marshal(added.Facts); err != nil {
 			return fmt.Errorf("encode the facts of the notice: %w", err)
 		}
 	}
+
 	e.Note = added.Body.String()
 	e.Fields, err = json.Marshal(r)
 	return err
@@ -57,16 +62,19 @@ func (s *Store) composeNoticePart(
 	if intake.WriteNotice == nil || err != nil {
 		return none, err
 	}
+
 	filing, found, err := findFiling(tx, number)
 	if !found {
 		return none, err
 	}
+
 	past, err := readEarlierEvents(tx, number, before, procedure.CaseStarted, procedure.TaskAnswered,
 		procedure.StageLeft, procedure.BallotCounted, procedure.NoticePosted, procedure.ChildEnded,
 		procedure.CorrectionProposed, procedure.CaseCorrected, procedure.OpinionCorrected)
 	if err != nil {
 		return none, err
 	}
+
 	if len(after) > 0 && after[0].Type == procedure.CaseClosed {
 		past = append(past, after[0])
 	}
@@ -77,6 +85,7 @@ func (s *Store) composeNoticePart(
 	if err := s.decryptEvents(tx, past); err != nil {
 		return none, err
 	}
+
 	return intake.WriteNotice(notice, form, past)
 }
 

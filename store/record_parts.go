@@ -42,6 +42,7 @@ func (s *Store) completeLaneAnswer(tx *gorm.DB, e *procedure.Event, before []pro
 	if len(e.Fields) == 0 || json.Unmarshal(e.Data, &a) != nil || a.Amends == nil || a.Amends.Part == nil {
 		return nil
 	}
+
 	current, err := s.formBefore(tx, e.Case, before)
 	if current == nil || err != nil {
 		return err
@@ -50,6 +51,7 @@ func (s *Store) completeLaneAnswer(tx *gorm.DB, e *procedure.Event, before []pro
 	if err != nil {
 		return err
 	}
+
 	brought, err := key.decryptForm(e.Fields)
 	if err != nil {
 		return err

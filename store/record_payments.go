@@ -38,6 +38,7 @@ func (o *outbox) noteWarnedAnswer(f *fold, e procedure.Event) error {
 	if err := json.Unmarshal(e.Data, &answered); err != nil {
 		return err
 	}
+
 	task, err := f.tasks.get(answered.Task)
 	if task == nil || !task.value.RecordsPayment() {
 		return err
@@ -46,6 +47,7 @@ func (o *outbox) noteWarnedAnswer(f *fold, e procedure.Event) error {
 	if err != nil && !errors.Is(err, sql.ErrNoRows) { // a restored database may lack the command
 		return err
 	}
+
 	reason := record.ReasonOf(command.Warnings)
 	if reason == "" {
 		return nil
@@ -60,6 +62,7 @@ func (o *outbox) noteUnapprovedAdvance(f *fold, e procedure.Event, appended []pr
 	if p == nil || p.Definition == "" || f.c.State == procedure.Completed { // only a definition can pay first
 		return err
 	}
+
 	items, err := f.tasks.allItems()
 	if err != nil {
 		return err
@@ -68,6 +71,7 @@ func (o *outbox) noteUnapprovedAdvance(f *fold, e procedure.Event, appended []pr
 	for _, it := range items {
 		tasks = append(tasks, it.value.Task)
 	}
+
 	if !slices.ContainsFunc(tasks, record.Task.RecordsPayment) {
 		return nil
 	}
@@ -75,6 +79,7 @@ func (o *outbox) noteUnapprovedAdvance(f *fold, e procedure.Event, appended []pr
 	if err != nil {
 		return err
 	}
+
 	advance := findUnapprovedAdvance(*p, f.c.State, tasks, trail)
 	if advance == nil {
 		return nil
@@ -114,20 +119,24 @@ func findUnapprovedAdvance(
 		stage, _ := p.Stage(t.Stage)
 		return t.ClosedFor() == procedure.DropCaseEnded && t.Stage != procedure.ConfirmationStage && stage.CanConsent()
 	}
+
 	first := slices.IndexFunc(tasks, func(t record.Task) bool {
 		return trail.Advance != nil && t.ID == trail.Advance.Task
 	})
 	if first < 0 {
 		return nil
 	}
+
 	place := slices.IndexFunc(p.Stages, func(s procedure.Stage) bool { return s.Name == tasks[first].Stage })
 	needsApproval := slices.ContainsFunc(p.Stages[place+1:], procedure.Stage.CanConsent)
 	isRefused := end == procedure.Rejected || end == procedure.Refused
+
 	isApproved := !isRefused && money.HasOtherThan(trail.Approvers(), trail.Advance.Actor) &&
 		!slices.ContainsFunc(tasks, awaitedConsent)
 	if isApproved || !needsApproval {
 		return nil
 	}
+
 	return &tasks[first]
 }
 
@@ -138,6 +147,7 @@ func (o *outbox) addWarnedPayment(
 	if err != nil {
 		return err
 	}
+
 	payment := record.WarnedPayment{
 		Source: fmt.Sprintf("%s.%d", e.Case, e.Seq),
 		Case:   e.Case,
@@ -147,6 +157,7 @@ func (o *outbox) addWarnedPayment(
 		At:     e.At,
 		Reason: reason,
 	}
+
 	o.messages = append(o.messages, notify.ReportPayment(payment, f.c.Kind, remark, told)...)
 	return SaveWarnedPayment(o.tx, payment)
 }

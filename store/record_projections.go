@@ -198,6 +198,7 @@ func newCaseRow(c caseDoc) (caseRow, error) {
 	if c.Reference != "" {
 		words = append(words, c.Reference)
 	}
+
 	return caseRow{
 		Number:        c.Number,
 		Kind:          string(c.Kind),

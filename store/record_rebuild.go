@@ -25,10 +25,12 @@ func (s *Store) Rebuild(ctx context.Context) (record.Rebuilt, error) {
 		if err := s.dropProjections(tx); err != nil {
 			return err
 		}
+
 		var chains []chainRow
 		if err := tx.Where("head > 0").Order("case_number").Find(&chains).Error; err != nil {
 			return fmt.Errorf("read the cases: %w", err)
 		}
+
 		var w rowset
 		for i, chain := range chains {
 			n, err := refold(tx, chain.CaseNumber, &w)
@@ -43,6 +45,7 @@ func (s *Store) Rebuild(ctx context.Context) (record.Rebuilt, error) {
 				}
 			}
 		}
+
 		if err := script.Run(); err != nil {
 			return err
 		}
@@ -52,10 +55,12 @@ func (s *Store) Rebuild(ctx context.Context) (record.Rebuilt, error) {
 		if err := recomputeDeskCounts(tx); err != nil {
 			return err
 		}
+
 		return s.indexMissing(tx, func(numbers []string, index func(*gorm.DB, []string) error) error {
 			return index(tx, numbers)
 		})
 	})
+
 	report.Took = s.now().Sub(began)
 	return report, err
 }
@@ -72,6 +77,7 @@ func (s *Store) Refold(ctx context.Context, number string) error {
 		if _, err := s.lockChains(script.TX, []string{number}); err != nil {
 			return err
 		}
+
 		for _, row := range []any{
 			&holderRow{},
 			&taskRow{},
@@ -86,6 +92,7 @@ func (s *Store) Refold(ctx context.Context, number string) error {
 				return fmt.Errorf("drop what the case shows: %w", err)
 			}
 		}
+
 		for _, text := range []string{
 			"DELETE FROM case_areas WHERE case_number = ?", "DELETE FROM stages WHERE case_number = ?",
 			"DELETE FROM deadlines WHERE case_number = ?", "DELETE FROM spells WHERE case_number = ?",
@@ -96,6 +103,7 @@ func (s *Store) Refold(ctx context.Context, number string) error {
 				return fmt.Errorf("drop what the case shows: %w", err)
 			}
 		}
+
 		var w rowset
 		if _, err := refold(script.TX, number, &w); err != nil {
 			return fmt.Errorf("fold %s: %w", number, err)
@@ -109,6 +117,7 @@ func (s *Store) Refold(ctx context.Context, number string) error {
 		if err := applyLaterReads(script.TX, db.Where("case_number = ?", number)); err != nil {
 			return err
 		}
+
 		return s.indexStored(script.TX, []string{number})
 	})
 }
@@ -132,15 +141,18 @@ func (s *Store) dropProjections(tx *gorm.DB) error {
 			return fmt.Errorf("drop %s: %w", table, err)
 		}
 	}
+
 	if err := tx.Where("imported_by = ''").Delete(&registerEntryRow{}).Error; err != nil {
 		return fmt.Errorf("drop %s: %w", entriesTable, err)
 	}
+
 	// Imported lists and their notices come from no event and stay.
 	for _, row := range []any{&listRow{}, &noticeRow{}} {
 		if err := tx.Where("case_number <> ?", "").Delete(row).Error; err != nil {
 			return fmt.Errorf("drop what was published: %w", err)
 		}
 	}
+
 	return s.clearFullTextIndex(tx)
 }
 

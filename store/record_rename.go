@@ -28,11 +28,13 @@ func (s *Store) noticeWithCurrentUnitNames(
 	if err != nil || !slices.ContainsFunc(units, func(u record.Unit) bool { return len(u.Former) > 0 }) {
 		return r, err
 	}
+
 	past, err := readEarlierEvents(tx, number, before, procedure.CaseStarted, procedure.TaskAnswered,
 		procedure.CaseCorrected)
 	if err != nil || len(past) == 0 {
 		return r, err
 	}
+
 	filing, _, err := findFiling(tx, number)
 	if err != nil {
 		return r, err
@@ -41,15 +43,18 @@ func (s *Store) noticeWithCurrentUnitNames(
 	if err != nil {
 		return r, err
 	}
+
 	var form any
 	_ = json.Unmarshal(typed, &form) // a case without a form has no typed texts
 	rename := record.Renamer(units, past[0].At, collectStrings(form))
+
 	changed := func(old, now string) string {
 		if old == now {
 			return ""
 		}
 		return now
 	}
+
 	anew := func(text string) string { return changed(text, rename.Replace(text)) }
 	r.Renaming = procedure.Renaming{
 		Title:   anew(notice.Title),
@@ -58,6 +63,7 @@ func (s *Store) noticeWithCurrentUnitNames(
 		Subject: anew(notice.Subject),
 		Signed:  changed(notice.Signed, record.SignedBySuccessor(rename.Replace(notice.Signed), units)),
 	}
+
 	r.Body = r.Body.Map(rename.Replace)
 	return r, nil
 }
@@ -70,12 +76,14 @@ func addUnitNamesToEscalation(tx *gorm.DB, e *procedure.Event) error {
 	if json.Unmarshal(e.Data, &p) != nil || p.To == nil {
 		return nil
 	}
+
 	units, err := readUnits(
 		tx.Where("former <> '' AND code IN (?, (SELECT holder_unit FROM tasks WHERE id = ?))", p.To.Unit, p.Task),
 	)
 	if err != nil || len(units) == 0 {
 		return err
 	}
+
 	names := procedure.UnitNames{Units: map[string]string{}}
 	for _, u := range units {
 		names.Units[u.Code] = u.Name
@@ -83,6 +91,7 @@ func addUnitNamesToEscalation(tx *gorm.DB, e *procedure.Event) error {
 	if e.Fields, err = json.Marshal(names); err != nil {
 		return fmt.Errorf("rename the units of the escalation: %w", err)
 	}
+
 	return nil
 }
 

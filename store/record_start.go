@@ -22,10 +22,12 @@ func (s *Store) StartCase(ctx context.Context, in record.StartCase) (stored reco
 	if err := checkStart(in); err != nil {
 		return record.Command{}, false, err
 	}
+
 	form, err := canonicalForm(in.Form)
 	if err != nil {
 		return record.Command{}, false, err
 	}
+
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		c := in.Command
 		c.Files = in.Files
@@ -38,6 +40,7 @@ func (s *Store) StartCase(ctx context.Context, in record.StartCase) (stored reco
 		if err := numberCase(tx, &stored, in.Prefix); err != nil {
 			return err
 		}
+
 		sealed, err := s.encryptFiling(tx, stored, form)
 		if err != nil {
 			return err
@@ -46,6 +49,7 @@ func (s *Store) StartCase(ctx context.Context, in record.StartCase) (stored reco
 		if err != nil {
 			return err
 		}
+
 		filing.KeyID = s.safe.KeyID()
 		if err := checkReapplicationLimit(tx, *stored.Filing); err != nil {
 			return err
@@ -56,8 +60,10 @@ func (s *Store) StartCase(ctx context.Context, in record.StartCase) (stored reco
 		if err := s.indexPersons(tx, stored); err != nil {
 			return err
 		}
+
 		return attachWithFields(tx, stored.Case, in.Files, c.Papers)
 	})
+
 	return stored, fresh, err
 }
 
@@ -159,11 +165,13 @@ func checkReapplicationLimit(tx *gorm.DB, f procedure.Filing) error {
 	if f.Follows == "" {
 		return nil
 	}
+
 	_, err := db.One[filingRow](db.ForUpdate(tx).Where("case_number = ?", f.Follows), "the filing",
 		db.NotFound(CodeCase, "没有编号为 %.40s 的办件", f.Follows))
 	if err != nil {
 		return err
 	}
+
 	n, err := countReapplications(tx, f.Follows)
 	if err != nil {
 		return err
@@ -171,5 +179,6 @@ func checkReapplicationLimit(tx *gorm.DB, f procedure.Filing) error {
 	if n >= f.Most {
 		return db.Conflict(CodeReapplied, "办件 %s 已有人再次申请，一件只能再申请 %d 次", f.Follows, f.Most)
 	}
+
 	return nil
 }

@@ -20,11 +20,13 @@ func (r *Reader) VerifyCase(ctx context.Context, number string) (record.Verifica
 		if err != nil {
 			return err
 		}
+
 		list, err := db.List(tx.Where("case_number = ? AND seq <= ?", number, chain.Head).Order("seq"), "the record",
 			eventRow.event)
 		if err != nil {
 			return err
 		}
+
 		former, err := r.loadLegacyVerifier(tx, number)
 		if err != nil {
 			return err
@@ -33,6 +35,7 @@ func (r *Reader) VerifyCase(ctx context.Context, number string) (record.Verifica
 		for _, e := range list {
 			w.checkNext(e)
 		}
+
 		v.Events, v.Head = int64(len(list)), w.last.Hash
 		v.Broken = append(v.Broken, w.finish(chain)...)
 		return verifyForm(tx, &v, former)

@@ -45,6 +45,7 @@ func (s *Store) completeEvents(tx *gorm.DB, parts []newEvents) error {
 			case e.Type == procedure.RegisterEntered:
 				err = s.completeRegisterEntry(tx, e, p.list[:i])
 			}
+
 			if err != nil {
 				return err
 			}
@@ -80,6 +81,7 @@ func (s *Store) completeListEntry(tx *gorm.DB, e *procedure.Event, before []proc
 	if json.Unmarshal(e.Data, &p) != nil || !slices.ContainsFunc(p.Changes, isOwn) {
 		return nil
 	}
+
 	intake, err := s.intakeOf(tx, e.Case, before)
 	if intake.ListEntry == nil || err != nil {
 		return err
@@ -88,16 +90,19 @@ func (s *Store) completeListEntry(tx *gorm.DB, e *procedure.Event, before []proc
 	if !found {
 		return err
 	}
+
 	answers, err := readEarlierEvents(tx, e.Case, before, procedure.TaskAnswered, procedure.CaseCorrected,
 		procedure.OpinionCorrected)
 	if err != nil {
 		return err
 	}
+
 	names := func(codes []string) ([]string, error) { return unitNames(tx, codes) }
 	work, err := intake.ListEntry(latestForm(filing.Form, answers), answers, names)
 	if work == nil || err != nil {
 		return err
 	}
+
 	err = tx.Table(casesTable).
 		Select("coalesce(successor.name, units.name)").
 		Joins("JOIN units ON units.code = cases.unit").
@@ -107,6 +112,7 @@ func (s *Store) completeListEntry(tx *gorm.DB, e *procedure.Event, before []proc
 	if err != nil {
 		return fmt.Errorf("read the applicant: %w", err)
 	}
+
 	e.Fields, err = json.Marshal(work)
 	return err
 }
@@ -165,6 +171,7 @@ func unitNames(tx *gorm.DB, codes []string) ([]string, error) {
 	if err != nil {
 		return nil, fmt.Errorf("read the units: %w", err)
 	}
+
 	var names []string
 	for _, code := range codes {
 		name := code
@@ -175,5 +182,6 @@ func unitNames(tx *gorm.DB, codes []string) ([]string, error) {
 		}
 		names = record.AppendOnce(names, name)
 	}
+
 	return names, nil
 }

@@ -32,7 +32,8 @@ func registerRowsBefore(
 	return db.Where(`SELECT row_id, unit, max(at) AS at, COALESCE((SELECT s.state FROM register_entries s
 			WHERE s.row_id = e.row_id AND s.at < ? AND s.state <> '' AND `+stated.SQL()+`
 			ORDER BY s.at DESC, s.case_number DESC, s.seq DESC LIMIT 1), '') AS state
-		FROM register_entries e WHERE district = ? AND register = ? AND at < ? AND `+chosen.SQL()+` GROUP BY row_id, unit`,
+		FROM register_entries e WHERE district = ? AND register = ? AND at < ? AND `+chosen.SQL()+
+		` GROUP BY row_id, unit`,
 		slices.Concat([]any{moment}, stated.Args(), []any{district, register, moment}, chosen.Args())...)
 }
 
@@ -52,6 +53,7 @@ func (r *Reader) Registers(
 		N        int
 	}
 	entries := func() *gorm.DB { return queryReadableEntries(r.db.Read(ctx), reader).Where("district = ?", district) }
+
 	err := entries().Select("register, heads, state").
 		Group("register, heads, state").
 		Order("min(at), register, heads, state").
@@ -59,6 +61,7 @@ func (r *Reader) Registers(
 	if err != nil {
 		return nil, fmt.Errorf("read the registers: %w", err)
 	}
+
 	err = entries().Select("register, count(DISTINCT row_id) AS n").Group("register").Scan(&counts).Error
 	if err != nil {
 		return nil, fmt.Errorf("read the registers: %w", err)
@@ -67,12 +70,14 @@ func (r *Reader) Registers(
 	for _, c := range counts {
 		rows[c.Register] = c.N
 	}
+
 	var list []record.Register
 	for _, shape := range shapes {
 		heads, err := db.Decode[[]record.RegisterColumn](shape.Heads)
 		if err != nil {
 			return nil, err
 		}
+
 		i := slices.IndexFunc(list, func(known record.Register) bool { return known.Title == shape.Register })
 		if i < 0 {
 			i = len(list)
@@ -82,16 +87,19 @@ func (r *Reader) Registers(
 				Rows:    rows[shape.Register],
 			})
 		}
+
 		one := &list[i]
 		for _, head := range heads[1:] { // the first names the row, whatever this procedure calls it
 			if !slices.ContainsFunc(one.Columns, func(c record.RegisterColumn) bool { return c.Title == head.Title }) {
 				one.Columns = append(one.Columns, head)
 			}
 		}
+
 		if shape.State != "" && !slices.Contains(one.States, shape.State) {
 			one.States = append(one.States, shape.State)
 		}
 	}
+
 	return list, nil
 }
 
@@ -121,10 +129,12 @@ func (r *Reader) WholeRegister(ctx context.Context, f record.RegisterFilter) ([]
 	if err != nil {
 		return nil, err
 	}
+
 	var ids []string
 	if err := q.Order("at DESC, row_id DESC").Pluck("row_id", &ids).Error; err != nil {
 		return nil, fmt.Errorf("read the register: %w", err)
 	}
+
 	var all []record.RegisterRow
 	for piece := range db.Pieces(ids) {
 		rows, err := assembleRegisterRows(queryReadableEntries(tx, f.Reader), piece)
@@ -133,6 +143,7 @@ func (r *Reader) WholeRegister(ctx context.Context, f record.RegisterFilter) ([]
 		}
 		all = append(all, rows...)
 	}
+
 	return all, nil
 }
 
@@ -147,11 +158,13 @@ func (r *Reader) RegisterRows(
 	if err != nil {
 		return page, err
 	}
+
 	order := db.Descending("register", "at", "row_id")
 	q, limit, err := order.Page(q, f.After, f.Limit)
 	if err != nil {
 		return page, err
 	}
+
 	var found []registerEntryRow
 	if err := q.Select("row_id, at").Scan(&found).Error; err != nil {
 		return page, fmt.Errorf("read the register: %w", err)
@@ -161,6 +174,7 @@ func (r *Reader) RegisterRows(
 	if page.Items, err = assembleRegisterRows(queryReadableEntries(tx, f.Reader), ids); err != nil {
 		return page, err
 	}
+
 	return page, fillCaseTitles(tx, s, ids, page.Items)
 }
 
@@ -198,6 +212,7 @@ func (e registerEntryRow) applyTo(row *record.RegisterRow) error {
 	if err != nil {
 		return err
 	}
+
 	row.ID = e.RowID
 	row.Unit = e.Unit
 	row.Name = cells[0].RegisterCell
@@ -213,16 +228,19 @@ func (e registerEntryRow) applyTo(row *record.RegisterRow) error {
 			row.Cells = slices.DeleteFunc(row.Cells, func(c record.RegisterCell) bool { return c.Title == cell.Title })
 			continue
 		}
+
 		i := slices.IndexFunc(row.Cells, func(c record.RegisterCell) bool { return c.Title == cell.Title })
 		if i < 0 {
 			row.Cells = append(row.Cells, cell)
 			continue
 		}
+
 		if normalValue(row.Cells[i].Value) != normalValue(cell.Value) {
 			entry.Replaced = append(entry.Replaced, [2]record.RegisterCell{row.Cells[i], cell})
 		}
 		row.Cells[i] = cell
 	}
+
 	row.State = cmp.Or(e.State, row.State)
 	row.Entries = append(row.Entries, entry)
 	return nil
@@ -233,12 +251,14 @@ func fillCaseTitles(tx *gorm.DB, s record.Scope, ids []string, rows []record.Reg
 	if len(ids) == 0 {
 		return nil
 	}
+
 	q := db.Fresh(tx).Table(casesTable).
 		Where("number IN (SELECT case_number FROM register_entries WHERE row_id IN ?)", db.Padded(ids))
 	cases, err := readCaseMap(visibility.LimitToScope(q, s, casesTable, "number"))
 	if err != nil {
 		return err
 	}
+
 	for _, row := range rows {
 		for i := range row.Entries {
 			e := &row.Entries[i]
@@ -246,6 +266,7 @@ func fillCaseTitles(tx *gorm.DB, s record.Scope, ids []string, rows []record.Reg
 			e.CaseTitle, e.Visible = c.Title, seen
 		}
 	}
+
 	return nil
 }
 
@@ -265,10 +286,12 @@ func (r *Reader) RegisterNames(
 	if err := db.CheckText(register, text); err != nil {
 		return nil, err
 	}
+
 	tx := r.db.Read(ctx)
 	var found []registerEntryRow
 	q := namedEntries(tx, reader).Select("name_id, max(CASE WHEN unit = ? THEN 1 ELSE 0 END) AS own", unit).
 		Where("district = ? AND register = ?", district, register)
+
 	err := db.Containing(q, "name", record.NormalizeName(text)).
 		Group("name_id").
 		Order("own DESC, max(at) DESC, name_id").
@@ -277,6 +300,7 @@ func (r *Reader) RegisterNames(
 	if err != nil {
 		return nil, fmt.Errorf("read the names of a register: %w", err)
 	}
+
 	var names []string
 	for _, one := range found {
 		e, err := newestEntry(tx, reader, district, unit, one.NameID)
@@ -290,6 +314,7 @@ func (r *Reader) RegisterNames(
 			names = append(names, name)
 		}
 	}
+
 	return names, nil
 }
 
@@ -325,6 +350,7 @@ func (r *Reader) Registered(
 	if err != nil || e.RowID == "" {
 		return nil, err
 	}
+
 	rows, err := assembleRegisterRows(queryReadableEntries(tx, reader), []string{e.RowID})
 	if err != nil {
 		return nil, err
@@ -333,5 +359,6 @@ func (r *Reader) Registered(
 	for _, cell := range append(rows[0].Cells, rows[0].Name) {
 		known.Values[cell.Title] = cell.Value
 	}
+
 	return known, nil
 }

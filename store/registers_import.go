@@ -159,10 +159,12 @@ func (s *Store) ImportRegister(
 		); err != nil {
 			return err
 		}
+
 		keyed, err := s.newKeyAdder(tx, p)
 		if err != nil {
 			return err
 		}
+
 		entries := make([]registerEntryRow, len(rows))
 		for n, row := range rows {
 			entries[n] = registerEntryRow{
@@ -178,6 +180,7 @@ func (s *Store) ImportRegister(
 				return err
 			}
 		}
+
 		if err := saveEntries(tx, entries); err != nil {
 			return err
 		}

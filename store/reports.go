@@ -33,6 +33,7 @@ func (r *Reader) SpellSums(
 	if f.To.Before(f.From) || f.From.DaysUntil(f.To) >= maxReportDays {
 		return nil, db.Invalid(CodeFilter, "期间无效：应为 1 至 %d 天", maxReportDays)
 	}
+
 	c := inOverseenSubtree(s, "unit", f.Unit)
 	if f.Kind != "" {
 		c = c.And(db.Where("kind = ?", string(f.Kind)))
@@ -43,6 +44,7 @@ func (r *Reader) SpellSums(
 	if r.db.Postgres() {
 		text, args = spellsPostgres, []any{w.postgresArray(), first - 1, first - 1} // arrays begin with 1
 	}
+
 	args = append(append(args, dayNumber(f.From), dayNumber(f.To)), c.Args()...)
 	var sums []record.SpellSum
 	err := r.db.ReadWithCustomPlan(ctx, func(tx *gorm.DB) error {
@@ -63,6 +65,7 @@ func (r *Reader) SpellCases(ctx context.Context, s record.Scope, f record.SpellF
 		c = c.And(db.Where("kind = ?", string(f.Kind)))
 	}
 	counts := map[procedure.Kind]int{}
+
 	err := r.db.ReadWithCustomPlan(ctx, func(tx *gorm.DB) error {
 		return db.Each(
 			tx,
@@ -78,6 +81,7 @@ func (r *Reader) SpellCases(ctx context.Context, s record.Scope, f record.SpellF
 			append([]any{dayNumber(f.From), dayNumber(f.To)}, c.Args()...),
 		)
 	})
+
 	return counts, db.Wrap(err, "count the cases of a period")
 }
 
@@ -143,11 +147,13 @@ func (w workdays) scan(rows *sql.Rows) (record.SpellSum, error) {
 	s := record.SpellSum{What: record.SpellTask}
 	var kind, odd string
 	var days *int
+
 	err := rows.Scan(&kind, &s.Stage, &s.Unit, &s.Court, &days, &odd, &s.Count, &s.Dated, &s.Late, &s.Silent,
 		&s.Returned, &s.Yellow, &s.Red)
 	if err != nil {
 		return s, err
 	}
+
 	s.Kind = procedure.Kind(kind)
 	if s.Court != "" {
 		s.What = record.SpellWait
@@ -156,6 +162,7 @@ func (w workdays) scan(rows *sql.Rows) (record.SpellSum, error) {
 		s.Days = *days
 		return s, nil
 	}
+
 	s.Days, err = w.countUnpausedDays(odd)
 	return s, err
 }

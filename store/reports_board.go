@@ -81,12 +81,14 @@ func (r *Reader) DueTasks(ctx context.Context, s record.Scope, f record.DueFilte
 	if err != nil {
 		return page, err
 	}
+
 	c := onBoardOf(s, f.Unit).And(within)
 	if f.Holder != "" {
 		c = c.And(db.Where("holder_unit = ?", f.Holder))
 	}
 	o := db.Ascending("board."+f.Column, "due", "id")
 	var rows []taskRow
+
 	err = r.db.ReadWithCustomPlan(ctx, func(tx *gorm.DB) error {
 		rows, page.Next, err = db.ReadPage(o, tx.Where("open").Where(c.SQL(), c.Args()...), f.After, f.Limit,
 			func(t taskRow) (int64, string) { return t.Due, t.ID })
@@ -98,6 +100,7 @@ func (r *Reader) DueTasks(ctx context.Context, s record.Scope, f record.DueFilte
 	if page.Items, err = db.Convert(rows, r.decodeTaskRow); err != nil {
 		return page, err
 	}
+
 	return page, r.showPresentHolderNames(ctx, page.Items)
 }
 
@@ -116,10 +119,12 @@ func inBoardColumn(f record.DueFilter) (db.Condition, error) {
 	case record.DueLater:
 		return db.Where("NOT paused AND due > ? AND due < ? AND day > ?", now, db.Never, f.Last), nil
 	}
+
 	day, err := calendar.ParseDate(f.Column)
 	if err != nil {
 		return db.Condition{}, db.Invalid(CodeFilter, "期限看板的列 %.40q 无效", f.Column)
 	}
+
 	// The bounds on due let the index be used: a deadline lies on its day, or is that day's end.
 	return db.Where("NOT paused AND due > ? AND due >= ? AND due <= ? AND day = ? AND day <= ?",
 		now, db.Micros(day.Start()), db.Micros(day.End()), f.Column, f.Last), nil

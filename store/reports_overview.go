@@ -43,6 +43,7 @@ func countOpen(
 		columns = db.Where(columns.SQL()+", count(CASE WHEN "+c.SQL()+" THEN 1 END)",
 			append(columns.Args(), c.Args()...)...)
 	}
+
 	rows, err := q.Where("cases.open = TRUE").
 		Select("?", gorm.Expr(columns.SQL(), columns.Args()...)).
 		Group("1, 2").
@@ -50,6 +51,7 @@ func countOpen(
 	if err != nil {
 		return err
 	}
+
 	for err == nil && rows.Next() {
 		var a, b sql.NullString
 		n, counts := record.CaseCount{Focus: map[record.Focus]int{}}, make([]int, len(focuses))
@@ -63,6 +65,7 @@ func countOpen(
 		}
 		add(a.String, b.String, n)
 	}
+
 	return errors.Join(err, rows.Err(), rows.Close())
 }
 
@@ -89,12 +92,14 @@ func countParts(tx *gorm.DB, c db.Condition, f record.OverviewFilter, o *record.
 	if len(f.Parts) == 0 {
 		return nil
 	}
+
 	inPart := db.Exists(db.Where(
 		"case_areas WHERE path IN (part.path, CAST(? AS TEXT) || part.path) AND case_number = cases.number",
 		record.ConfinedArea(""),
 	))
 	c = db.Where("part.code IN ?", f.Parts).And(inPart).And(c)
 	q := db.Fresh(tx).Table(casesTable).Joins("CROSS JOIN units AS part").Where(c.SQL(), c.Args()...)
+
 	return countOpen(
 		q,
 		db.Where("part.code, part.name"),
@@ -109,17 +114,20 @@ func (r *Reader) countEnded(tx *gorm.DB, c db.Condition, f record.OverviewFilter
 	if len(f.Ended) == 0 {
 		return nil
 	}
+
 	ended, _ := focusCondition(record.FocusEnded, f.Now)
 	c = db.Where("kind IN ?", f.Ended).And(ended).And(c)
 	var rows []struct {
 		Kind procedure.Kind
 		N    int
 	}
+
 	err := db.Fresh(tx).Table(r.closedCasesTable()).
 		Select("kind, count(*) AS n").
 		Where(c.SQL(), c.Args()...).
 		Group("kind").
 		Scan(&rows).Error
+
 	for _, row := range rows {
 		o.Ended[row.Kind] = row.N
 	}
@@ -138,11 +146,13 @@ func (r *Reader) readAgenda(tx *gorm.DB, c db.Condition, f record.OverviewFilter
 		CaseNumber, What, Title string
 		At                      int64
 	}
+
 	err := db.Fresh(tx).Raw(`SELECT * FROM (SELECT coming.*, (?) AS title FROM (
 			SELECT case_number, due AS at, ? AS what FROM tasks WHERE open AND due > ? AND due <= ?
 			UNION SELECT case_number, until, ? FROM waits WHERE open = TRUE AND until > ? AND until <= ?) AS coming) AS titled
 		WHERE title IS NOT NULL ORDER BY at, case_number, what LIMIT ?`,
 		visible, r.bodyMember("title"), from, to, r.bodyMember("for"), from, to, f.Lines).Scan(&rows).Error
+
 	for _, row := range rows {
 		day := calendar.DateOf(db.Moment(row.At - 1)) // 24:00 is stored as 00:00 of the next day
 		o.Agenda = append(o.Agenda, record.AgendaLine{
@@ -152,5 +162,6 @@ func (r *Reader) readAgenda(tx *gorm.DB, c db.Condition, f record.OverviewFilter
 			What:  row.What,
 		})
 	}
+
 	return err
 }

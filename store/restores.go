@@ -61,6 +61,7 @@ func advanceCountersAndMarkRestore(tx *gorm.DB, backedUp, now time.Time) (*recor
 			return nil, err
 		}
 	}
+
 	row := restoreRow{At: db.Micros(now), Skipped: countSkippedNumbers(backedUp, now)}
 	if err := tx.Exec("UPDATE counters SET n = n + ?", row.Skipped).Error; err != nil {
 		return nil, fmt.Errorf("skip numbers: %w", err)
@@ -68,12 +69,14 @@ func advanceCountersAndMarkRestore(tx *gorm.DB, backedUp, now time.Time) (*recor
 	if err := tx.Raw("UPDATE feed SET last = last WHERE id = 1 RETURNING last").Scan(&row.KeptPlace).Error; err != nil {
 		return nil, fmt.Errorf("lock the feed: %w", err)
 	}
+
 	// Changes without a position get one after the mark: a reader may have seen them in another order, or not at all.
 	const lastEvent = `SELECT coalesce((SELECT at FROM new_changes WHERE case_number <> '' ORDER BY id DESC LIMIT 1),
 		(SELECT at FROM changes WHERE case_number <> '' ORDER BY id DESC LIMIT 1), 0)`
 	if err := tx.Raw(lastEvent).Scan(&row.KeptUntil).Error; err != nil {
 		return nil, fmt.Errorf("read the last event: %w", err)
 	}
+
 	// a demonstration's cases may be ahead of real time
 	row.LastYear = calendar.DateOf(db.Moment(max(row.At, row.KeptUntil))).Year
 	// The feed grows by less than one position in a microsecond, so the time is beyond every cursor, also those of
@@ -88,6 +91,7 @@ func advanceCountersAndMarkRestore(tx *gorm.DB, backedUp, now time.Time) (*recor
 	if err := tx.Create(&row).Error; err != nil {
 		return nil, fmt.Errorf("record the restore: %w", err)
 	}
+
 	return row.restore(), nil
 }
 

@@ -26,6 +26,7 @@ func (s *Store) DetectRestore(ctx context.Context, now time.Time) (restore *reco
 	if !s.db.Postgres() {
 		return nil, nil
 	}
+
 	var instance string
 	if err := s.db.Write(ctx).Raw(selectInstance).Scan(&instance).Error; err != nil {
 		return nil, fmt.Errorf("identify the database instance: %w", err)
@@ -34,9 +35,11 @@ func (s *Store) DetectRestore(ctx context.Context, now time.Time) (restore *reco
 	if err == nil && !known {
 		kept, err = s.InitSetting(ctx, instanceSetting, instance)
 	}
+
 	if err != nil || kept == instance {
 		return nil, err
 	}
+
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		changed := tx.Model(&settingRow{}).Where("id = ? AND value = ?", instanceSetting, kept).
 			Update("value", instance)
@@ -49,5 +52,6 @@ func (s *Store) DetectRestore(ctx context.Context, now time.Time) (restore *reco
 	if err != nil {
 		return nil, err
 	}
+
 	return restore, nil
 }

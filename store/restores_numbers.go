@@ -59,6 +59,7 @@ func (s *Store) StateLastNumbers(ctx context.Context, prefixes, numbers []string
 		if err != nil {
 			return err
 		}
+
 		var changes []record.AuditChange
 		for _, number := range numbers {
 			series, serial, _ := parseCaseNumber(number)
@@ -78,9 +79,11 @@ func (s *Store) StateLastNumbers(ctx context.Context, prefixes, numbers []string
 			stated = append(stated, after)
 			changes = AppendChange(changes, "下一个编号", before.Next, after.Next)
 		}
+
 		if len(changes) == 0 {
 			return nil
 		}
+
 		return Audit(tx, record.AuditEntry{
 			Kind:    record.AuditOperation,
 			What:    "恢复以后声明最后发出的编号",
@@ -97,6 +100,7 @@ func stateLastSerial(tx *gorm.DB, restore restoreRow, series caseSeries, serial 
 	if _, err := advanceCounter(tx, series.district, series.prefix, series.year, 0); err != nil {
 		return Numbering{}, err
 	}
+
 	state, err := readSeriesState(tx, restore, series)
 	if err != nil {
 		return Numbering{}, err
@@ -105,6 +109,7 @@ func stateLastSerial(tx *gorm.DB, restore restoreRow, series caseSeries, serial 
 		return Numbering{}, db.Conflict(CodeCounter, "数据里已经编到 %s，最后发出的编号不能是更小的 %s",
 			series.number(state.known), series.number(serial))
 	}
+
 	err = db.Once(tx, "id").Create(&settingRow{ID: state.setting, Value: strconv.FormatInt(state.known, 10)}).Error
 	if err != nil {
 		return Numbering{}, fmt.Errorf("keep the restored number: %w", err)
@@ -122,15 +127,18 @@ func readRestoredSeries(tx *gorm.DB, prefixes []string) (restoreRow, []caseSerie
 	if err != nil {
 		return restore, nil, err
 	}
+
 	var districts []string
 	err = tx.Raw("SELECT DISTINCT district FROM units WHERE district <> '' ORDER BY district").Scan(&districts).Error
 	if err != nil {
 		return restore, nil, fmt.Errorf("read the districts: %w", err)
 	}
+
 	firstYear := restore.LastYear
 	if restore.KeptUntil != 0 {
 		firstYear = calendar.DateOf(db.Moment(restore.KeptUntil)).Year
 	}
+
 	var all []caseSeries
 	for _, district := range districts {
 		for year := firstYear; year <= restore.LastYear; year++ {
@@ -139,6 +147,7 @@ func readRestoredSeries(tx *gorm.DB, prefixes []string) (restoreRow, []caseSerie
 			}
 		}
 	}
+
 	return restore, all, nil
 }
 
@@ -159,6 +168,7 @@ func readSeriesState(tx *gorm.DB, restore restoreRow, series caseSeries) (series
 	var skipped int64
 	var counter, kept sql.NullInt64
 	var lastFiled sql.NullString
+
 	err := tx.Raw(selectSeriesState, map[string]any{
 		"district": series.district, "prefix": series.prefix, "year": series.year, "setting": state.setting,
 		"lowest": series.number(0), "highest": series.number(highestSerial),
@@ -166,6 +176,7 @@ func readSeriesState(tx *gorm.DB, restore restoreRow, series caseSeries) (series
 	if err != nil {
 		return state, fmt.Errorf("read the numbering of %s: %w", series.prefix, err)
 	}
+
 	state.counter = skipped // where a new counter begins
 	if counter.Valid {
 		state.counter = counter.Int64
@@ -174,6 +185,7 @@ func readSeriesState(tx *gorm.DB, restore restoreRow, series caseSeries) (series
 	if kept.Valid {
 		counted = kept.Int64
 	}
+
 	_, filed, _ := parseCaseNumber(lastFiled.String)
 	state.known = max(counted, filed)
 	return state, nil

@@ -72,6 +72,7 @@ func (r *Reader) Erasures(ctx context.Context, number string) ([]personal.Erasur
 			all = append(all, e)
 		}
 	}
+
 	hold, held, err := db.Optional[holdRow](r.db.Read(ctx).Where("roll = ?", number), "who holds a roll")
 	if !held {
 		return all, nil, err
@@ -91,6 +92,7 @@ func (s *Store) HoldRoll(ctx context.Context, number string, held bool, h person
 		if err != nil {
 			return err
 		}
+
 		var kept string
 		for _, p := range []struct {
 			part personal.Part
@@ -105,22 +107,26 @@ func (s *Store) HoldRoll(ctx context.Context, number string, held bool, h person
 				kept = p.name
 			}
 		}
+
 		if kept == "" {
 			return db.Conflict("roll.erased", "这个办件没有要删除的名单和保密栏目，或者已经删除")
 		}
 		row := holdRow{Roll: number, ByName: h.By, Why: h.Why, At: db.Micros(h.At)}
+
 		var done *gorm.DB
 		if held {
 			entry.What, done = "暂缓删除"+kept, db.Replace(tx, "roll").Create(&row)
 		} else {
 			entry.What, done = "不再暂缓删除"+kept, tx.Delete(&row)
 		}
+
 		if done.Error != nil || done.RowsAffected == 0 {
 			return done.Error
 		}
 		if err := tx.Where("roll = ? AND erased = 0", number).Delete(&erasureRow{}).Error; err != nil {
 			return fmt.Errorf("take an announcement back: %w", err)
 		}
+
 		entry.Changes = AppendChange(nil, "原因", "", h.Why)
 		return Audit(tx, entry)
 	})

@@ -23,9 +23,11 @@ func (s *Store) eraseOldDrafts(ctx context.Context, periods personal.Periods, no
 	if periods.Private == 0 {
 		return nil
 	}
+
 	before := db.Micros(calendar.DateOf(now).AddDays(-periods.Private - personal.Grace).Start())
 	var drafts []draftRow
 	var preparations []preparationRow
+
 	err := errors.Join(
 		s.db.Read(ctx).Where("saved < ? AND id NOT LIKE 'opinion-%'", before).Find(&drafts).Error,
 		s.db.Read(ctx).Where("at < ?", before).Find(&preparations).Error,
@@ -33,6 +35,7 @@ func (s *Store) eraseOldDrafts(ctx context.Context, periods personal.Periods, no
 	if err != nil {
 		return fmt.Errorf("look for old drafts: %w", err)
 	}
+
 	err = s.db.Write(ctx).Exec(
 		"DELETE FROM claims WHERE subject LIKE ? AND (SELECT stored FROM commands WHERE id = claims.command) < ?",
 		record.DraftClaimPrefix+"%", before,
@@ -40,6 +43,7 @@ func (s *Store) eraseOldDrafts(ctx context.Context, periods personal.Periods, no
 	for _, row := range drafts {
 		err = errors.Join(err, s.db.Transaction(ctx, func(tx *gorm.DB) error { return s.eraseDraft(tx, row) }))
 	}
+
 	for _, row := range preparations {
 		err = errors.Join(err, s.db.Transaction(ctx, func(tx *gorm.DB) error { return s.erasePreparation(tx, row) }))
 	}
@@ -89,6 +93,7 @@ func eraseUnsentFiles(tx *gorm.DB, user string, match func(id string) bool) erro
 	if err != nil {
 		return fmt.Errorf("read the unsent files: %w", err)
 	}
+
 	ids = slices.DeleteFunc(ids, func(id string) bool { return !match(id) })
 	if len(ids) == 0 {
 		return nil

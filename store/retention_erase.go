@@ -25,22 +25,27 @@ func (s *Store) EraseExpired(ctx context.Context, periods personal.Periods, now 
 		if days := periods.Days(part); days > 0 {
 			ended = db.Micros(today.AddDays(-days).Start())
 		}
+
 		// The period was made longer, or the clock was wrong.
 		err := s.db.Write(ctx).Exec(`DELETE FROM roll_erasures WHERE part = ? AND erased = 0
-			AND (announced >= ? OR EXISTS (SELECT 1 FROM cases WHERE number = roll AND changed_at >= ?))`, part, db.Micros(today.AddDays(2).Start()), ended).Error
+			AND (announced >= ? OR EXISTS (SELECT 1 FROM cases WHERE number = roll AND changed_at >= ?))`,
+			part, db.Micros(today.AddDays(2).Start()), ended).Error
 		if err != nil {
 			return fmt.Errorf("take announcements back: %w", err)
 		}
+
 		due := func(tx *gorm.DB) *gorm.DB {
 			return s.queryRollParts(tx, part).
 				Where("NOT open AND changed_at < ? AND number NOT IN (SELECT roll FROM roll_holds)", ended).
 				Where("COALESCE(erased, 0) = 0 AND COALESCE(announced, 0) < ?",
 					db.Micros(today.AddDays(-personal.Grace).Start()))
 		}
+
 		var rolls []rollPart
 		if err := due(s.db.Read(ctx)).Order("number").Scan(&rolls).Error; err != nil {
 			return fmt.Errorf("look for rolls whose period is over: %w", err)
 		}
+
 		for _, roll := range rolls {
 			err := s.db.Transaction(ctx, func(tx *gorm.DB) error {
 				return s.announceOrErase(tx, due, roll.Number, part, now)
@@ -50,6 +55,7 @@ func (s *Store) EraseExpired(ctx context.Context, periods personal.Periods, now 
 			}
 		}
 	}
+
 	return errors.Join(errs...)
 }
 
@@ -62,10 +68,12 @@ func (s *Store) announceOrErase(
 	if err != nil {
 		return err
 	}
+
 	var still []rollPart
 	if err := due(tx).Where("number = ?", number).Scan(&still).Error; err != nil || len(still) == 0 {
 		return err
 	}
+
 	row := erasureRow{Roll: number, Part: part, Announced: still[0].Announced}
 	if row.Announced == 0 {
 		row.Announced, entry.What = db.Micros(now), fmt.Sprintf("%s保存期满，%d 天以后删除",
@@ -76,6 +84,7 @@ func (s *Store) announceOrErase(
 			return err
 		}
 	}
+
 	if err := db.Replace(tx, "roll", "part").Create(&row).Error; err != nil {
 		return err
 	}
@@ -108,6 +117,7 @@ func (s *Store) RemoveErasedFiles(ctx context.Context, remove func(ctx context.C
 	if err != nil {
 		return fmt.Errorf("look for erased files: %w", err)
 	}
+
 	for _, key := range keys {
 		if err := remove(ctx, key); err != nil {
 			return fmt.Errorf("remove an erased file: %w", err)
@@ -116,5 +126,6 @@ func (s *Store) RemoveErasedFiles(ctx context.Context, remove func(ctx context.C
 			return fmt.Errorf("forget an erased file: %w", err)
 		}
 	}
+
 	return nil
 }

@@ -61,6 +61,7 @@ func AddRuleVersion(tx *gorm.DB, v record.RuleVersion, p ops.Proposal) error {
 	if err != nil {
 		return err
 	}
+
 	row := ruleVersionRow{
 		District:  v.District,
 		Version:   v.Version,
@@ -70,6 +71,7 @@ func AddRuleVersion(tx *gorm.DB, v record.RuleVersion, p ops.Proposal) error {
 		Confirmed: p.Named,
 		At:        db.Micros(*p.Decided),
 	}
+
 	made := db.Once(tx).Create(&row)
 	return db.RequireChange(made, "store the rules of "+v.District,
 		db.Conflict(CodeRulesStale, "提出以后，本区的规则已经改过：请选择不同意，由系统管理员在现行版本上重新提出"))

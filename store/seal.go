@@ -80,6 +80,7 @@ func (s *Store) EncryptWithRing(ctx context.Context, ring seal.Ring) error {
 	if err := s.encryptLegacyPrivateFields(ctx); err != nil {
 		return err
 	}
+
 	for _, p := range s.personal.hooks() {
 		if p.SealPlain == nil {
 			continue
@@ -88,6 +89,7 @@ func (s *Store) EncryptWithRing(ctx context.Context, ring seal.Ring) error {
 			return err
 		}
 	}
+
 	return nil
 }
 

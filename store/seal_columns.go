@@ -71,8 +71,13 @@ type KeyedCase struct {
 
 // KeyedCases returns all open cases and pending filings with the ids of their encryption keys, sorted by case number.
 func (r *Reader) KeyedCases(ctx context.Context) (all []KeyedCase, _ error) {
-	result := r.db.Read(ctx).Raw(`SELECT filings.case_number AS number, filings.key_id, COALESCE(cases.kind, '') AS kind, COALESCE(cases.state, '') AS state
+	result := r.db.Read(ctx).
+		Raw(
+			`SELECT filings.case_number AS number, filings.key_id, COALESCE(cases.kind, '') AS kind, COALESCE(cases.state, '') AS state
 		FROM filings JOIN commands ON commands.id = filings.command LEFT JOIN cases ON cases.number = filings.case_number
-		WHERE cases.open OR cases.number IS NULL AND commands.state = ? ORDER BY filings.case_number`, string(record.CommandPending)).Scan(&all)
+		WHERE cases.open OR cases.number IS NULL AND commands.state = ? ORDER BY filings.case_number`,
+			string(record.CommandPending),
+		).
+		Scan(&all)
 	return all, db.ErrorOf(result, "read the keys of open cases")
 }

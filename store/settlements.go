@@ -51,10 +51,12 @@ func (s *Store) AddSettlement(ctx context.Context, number string, settled record
 	if err := db.CheckText(settled.Note); err != nil {
 		return err
 	}
+
 	body, err := db.Encode(settled)
 	if err != nil {
 		return err
 	}
+
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		added := db.Once(tx, "case_number").Create(&settlementRow{CaseNumber: number, Body: body})
 		if err := db.ErrorOf(added, "add a settlement"); err != nil {

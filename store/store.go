@@ -114,6 +114,7 @@ func newStore(d *db.DB, o Options) *Store {
 		now:       o.Now,
 		keepAudit: o.KeepAudit,
 	}
+
 	s.appends = newAppendWriter(s.appendTracedBatch)
 	s.RegisterPersonal("private fields", s.privateRetention())
 	return s

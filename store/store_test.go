@@ -47,12 +47,14 @@ func TestOpenRefusesPostgresThatMayLose(t *testing.T) {
 	require.NoError(t, store.Migrate(t.Context(), dsn))
 	_, err := stores.Open(t.Context(), store.Options{URL: storetest.With(t, dsn, "synchronous_commit", "off")})
 	storetest.Refused(t, err, db.CodeUnsafe)
+
 	s, err := stores.Open(t.Context(), store.Options{
 		URL:         storetest.With(t, dsn, "synchronous_commit", "off"),
 		AllowUnsafe: true,
 	})
 	require.NoError(t, err)
 	require.NoError(t, s.Close())
+
 	for _, value := range []string{"local", "remote_write", "on", "remote_apply"} {
 		s, err = stores.Open(t.Context(), store.Options{URL: storetest.With(t, dsn, "synchronous_commit", value)})
 		require.NoError(t, err, "%s waits for the disk", value)
@@ -138,6 +140,7 @@ func declaredEvents(t *testing.T) map[procedure.EventType]bool {
 	file, err := parser.ParseFile(token.NewFileSet(), "../procedure/event.go", nil, 0)
 	require.NoError(t, err)
 	kinds := map[procedure.EventType]bool{}
+
 	ast.Inspect(file, func(n ast.Node) bool {
 		spec, ok := n.(*ast.ValueSpec)
 		if !ok {
@@ -153,5 +156,6 @@ func declaredEvents(t *testing.T) map[procedure.EventType]bool {
 		}
 		return true
 	})
+
 	return kinds
 }

@@ -41,6 +41,7 @@ func testUnitOnce(t *testing.T, b storetest.Bundle) {
 			Path:   "/T/XW/XW-SL/",
 		})
 	})
+
 	u, err := b.Unit(ctx, "XW-SL")
 	require.NoError(t, err)
 	winners := storetest.Winners(t, errs, store.CodeUnitExists)

@@ -128,6 +128,7 @@ func testAppendConcurrent(t *testing.T, b storetest.Bundle) {
 		_, err := b.Append(t.Context(), s.Number, s.Events)
 		return err
 	})
+
 	list, err := b.Events(t.Context(), s.Number, 0, 0)
 	require.NoError(t, err)
 	require.Len(t, list, len(s.Events))
@@ -206,6 +207,7 @@ func testAppendTitle(t *testing.T, b storetest.Bundle) {
 	got, err := b.Case(t.Context(), storetest.Everything, c.Case)
 	require.NoError(t, err)
 	require.Equal(t, "养老服务统计表", got.Title)
+
 	rebuild(t, b)
 	again, err := b.Case(t.Context(), storetest.Everything, c.Case)
 	require.NoError(t, err)
@@ -241,12 +243,14 @@ func testTampering(t *testing.T, b storetest.Bundle) {
 		require.NotZero(t, n, how)
 		require.False(t, verifyCase(t, b, s.Number).IsIntact(), how)
 	}
+
 	c, _, err := b.StartCase(t.Context(), storetest.Filing("cmd-1"))
 	require.NoError(t, err)
 	s := storetest.NewScript(c.Case)
 	storetest.AppendAll(t, b, s)
 	storetest.Exec(t, b, replaceN("UPDATE filings SET form = '{}' WHERE case_number = 'N'", s.Number))
 	require.Len(t, verifyCase(t, b, s.Number).Broken, 1)
+
 	_, err = b.VerifyCase(t.Context(), "XW-ZR-2026-999")
 	storetest.Refused(t, err, store.CodeCase)
 }
@@ -265,8 +269,10 @@ func testFeed(t *testing.T, b storetest.Bundle) {
 			return nil
 		})
 	}
+
 	done := make(chan error, 1)
 	go func() { done <- g.Wait() }()
+
 	// A reader that follows the feed while others write must miss nothing.
 	var last int64
 	follow := func() {
@@ -277,6 +283,7 @@ func testFeed(t *testing.T, b storetest.Bundle) {
 			last = c.ID
 		}
 	}
+
 	for writing := true; writing; {
 		select {
 		case err := <-done:
@@ -286,6 +293,7 @@ func testFeed(t *testing.T, b storetest.Bundle) {
 			follow()
 		}
 	}
+
 	for range 3 {
 		follow()
 	}
@@ -293,6 +301,7 @@ func testFeed(t *testing.T, b storetest.Bundle) {
 	newest, err := b.LastChange(t.Context())
 	require.NoError(t, err)
 	require.EqualValues(t, 20, newest)
+
 	visible, err := b.Visible(t.Context(), record.Scope{
 		{Holders: []procedure.Holder{storetest.Office}},
 	}, []string{"XW-ZR-2026-001", "nothing"})

@@ -152,6 +152,7 @@ func testOldAuditEntries(t *testing.T, b storetest.Bundle) {
 		ctx := storetest.Administers(t, time.Date(2026, time.January+time.Month(month), 20, 9, 0, 0, 0, calendar.Zone))
 		require.NoError(t, s.WriteAudit(ctx, record.AuditEntry{Kind: record.AuditSignIn, What: "登录", Thing: "admin"}))
 	}
+
 	require.NoError(t, s.ClearLeftovers(t.Context()))
 	require.NoError(t, s.ClearLeftovers(t.Context()), "nothing more goes")
 	page, err := s.AuditEntries(t.Context(), record.AuditFilter{})
@@ -159,6 +160,7 @@ func testOldAuditEntries(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, "删除期满的管理记录 2026-06-01以前的，至第 5 条", page.Items[0].What+" "+page.Items[0].Name)
 	require.Len(t, page.Items, 8)
 	require.Equal(t, time.June, page.Items[7].At.Month())
+
 	v, err := s.VerifyAuditLog(t.Context())
 	require.NoError(t, err)
 	require.True(t, v.IsIntact(), "%v", v.Broken)

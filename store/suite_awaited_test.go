@@ -39,6 +39,7 @@ func openAwaited(t *testing.T, b storetest.Bundle) *stores.Reader {
 		Role: procedure.Operator,
 		From: "2026-01-01",
 	}))
+
 	p := procedure.Procedure{
 		Kind: storetest.Kind,
 		Stages: []procedure.Stage{
@@ -48,6 +49,7 @@ func openAwaited(t *testing.T, b storetest.Bundle) *stores.Reader {
 			{Name: "change", OptionalDuring: "offers"},
 		},
 	}
+
 	s, err := stores.Open(t.Context(), store.Options{URL: b.URL, Catalog: []procedure.Procedure{p}})
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, s.Close()) })
@@ -123,16 +125,19 @@ func testAwaitedTransferred(t *testing.T, b storetest.Bundle) {
 	r := openAwaited(t, b)
 	s := storetest.NewScript(storetest.CaseOwn)
 	task := openTask(s, "plain", 1, nil)
+
 	transfer := func(by procedure.Actor) time.Time {
 		s.Add(procedure.TaskMoved, by, "", procedure.Moved{Task: task, How: procedure.ActTransfer, Holder: director})
 		storetest.AppendAll(t, b, s)
 		return s.Events[len(s.Events)-1].At
 	}
+
 	since := func() time.Time { return awaitedBy(t, r, september(30))[0].Since }
 	first := transfer(storetest.Officer)
 	require.WithinDuration(t, first, since(), 0)
 	require.True(t, transfer(storetest.Officer).After(first))
 	require.WithinDuration(t, first, since(), 0)
+
 	reassigned := transfer(procedure.Actor{User: "zhao", Unit: "XW-BG", Role: procedure.Operator})
 	require.WithinDuration(t, reassigned, since(), 0)
 }

@@ -31,6 +31,7 @@ func saveBatch(t *testing.T, b storetest.Bundle, id, area string, at time.Time, 
 		Order:   []byte(`{"remedy":"urge"}`),
 		History: []ops.Entry{{At: at, By: "bai", What: ops.BatchMade}},
 	}
+
 	items := []ops.BatchItem{{N: 1, Number: "X-1", State: ops.ItemSkipped, Plan: "没有待办。", At: at}}
 	for n := range planned {
 		number := fmt.Sprintf("X-%d", n+2)
@@ -45,6 +46,7 @@ func saveBatch(t *testing.T, b storetest.Bundle, id, area string, at time.Time, 
 			At:     at,
 		})
 	}
+
 	require.NoError(t, b.SaveBatch(t.Context(), batch, items))
 	require.NoError(t, b.SaveBatch(t.Context(), batch, items), "the same again is the same")
 	return batch
@@ -128,6 +130,7 @@ func testBatchActs(t *testing.T, b storetest.Bundle) {
 		return err
 	})
 	require.Len(t, storetest.Winners(t, errs, ops.CodeBatchStale), 1)
+
 	ids, err := b.RunningBatches(ctx)
 	require.NoError(t, err)
 	require.Equal(t, []string{"b1"}, ids)
@@ -136,17 +139,20 @@ func testBatchActs(t *testing.T, b storetest.Bundle) {
 	require.Equal(t, ops.BatchRunning, got.State)
 	require.Equal(t, "post-"+got.Runner, got.Post)
 	require.Len(t, got.History, 2)
+
 	_, err = b.ActOnBatch(ctx, "/T/LH/", "b1", ops.BatchAct{
 		What:    ops.BatchStop,
 		Version: 2,
 		By:      "x",
 		At:      storetest.Now,
 	})
+
 	storetest.Refused(t, err, opsstore.CodeBatch)
 	got, err = b.ActOnBatch(ctx, "", "b1", ops.BatchAct{What: ops.BatchStop, Text: "执行人已不在原岗位。", At: storetest.Now})
 	require.NoError(t, err)
 	require.Equal(t, "执行人已不在原岗位。", got.Why)
 	require.EqualValues(t, 3, got.Version)
+
 	ids, err = b.RunningBatches(ctx)
 	require.NoError(t, err)
 	require.Empty(t, ids)

@@ -75,7 +75,8 @@ func testStartClaims(t *testing.T, bundle storetest.Bundle) {
 	const draft = record.DraftClaimPrefix + "filed"
 	storetest.Exec(t, bundle, "INSERT INTO claims VALUES ('"+draft+"', 1, 'first')")
 	isKept := func(subject string, days int) bool {
-		require.NoError(t, bundle.EraseExpired(t.Context(), personal.Periods{Private: 30}, first.Stored.AddDate(0, 0, days)))
+		require.NoError(t,
+			bundle.EraseExpired(t.Context(), personal.Periods{Private: 30}, first.Stored.AddDate(0, 0, days)))
 		claim, err := bundle.Claim(t.Context(), subject)
 		require.NoError(t, err)
 		return claim.Version > 0

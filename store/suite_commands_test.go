@@ -41,6 +41,7 @@ func testCommandIdempotent(t *testing.T, b storetest.Bundle) {
 	require.True(t, fresh)
 	require.Equal(t, record.CommandPending, first.State)
 	require.Equal(t, storetest.Now.UTC(), first.Stored)
+
 	again, fresh, err := b.SubmitCommand(ctx, Command("c1"))
 	require.NoError(t, err)
 	require.False(t, fresh)
@@ -50,6 +51,7 @@ func testCommandIdempotent(t *testing.T, b storetest.Bundle) {
 	_, fresh, err = b.SubmitCommand(ctx, other)
 	storetest.Refused(t, err, store.CodeIdempotent)
 	require.False(t, fresh)
+
 	kept, err := b.Command(ctx, "c1")
 	require.NoError(t, err)
 	require.Equal(t, first, kept)
@@ -113,7 +115,8 @@ func testCommandSettle(t *testing.T, bundle storetest.Bundle) {
 	require.NoError(t, err)
 	require.False(t, fresh)
 	require.Equal(t, c, again, "a repeat finds what was answered")
-	storetest.Refused(t, bundle.SettleCommand(ctx, "c1", record.CommandEnd{State: record.CommandPending}), store.CodeFilter)
+	storetest.Refused(t, bundle.SettleCommand(ctx, "c1", record.CommandEnd{State: record.CommandPending}),
+		store.CodeFilter)
 
 	// What is on record is done, whatever was answered before or comes after.
 	s := storetest.NewScript("XW-ZR-2026-001")
@@ -147,6 +150,7 @@ func testKeepOpinion(t *testing.T, b storetest.Bundle) {
 	c := Command("c1")
 	c.Task, c.Opinion = task, "经费未落实"
 	require.NoError(t, b.KeepOpinion(ctx, c))
+
 	drafts, err := b.Drafts(ctx, storetest.Officer.User)
 	require.NoError(t, err)
 	require.Len(t, drafts, 1)
@@ -154,6 +158,7 @@ func testKeepOpinion(t *testing.T, b storetest.Bundle) {
 		string(drafts[0].Form))
 	require.Contains(t, drafts[0].Title, " · ")
 	require.Equal(t, storetest.Kind, drafts[0].Kind)
+
 	again := c
 	again.ID, again.Opinion = "c2", "经费仍未落实"
 	require.NoError(t, b.KeepOpinion(ctx, again))
@@ -163,6 +168,7 @@ func testKeepOpinion(t *testing.T, b storetest.Bundle) {
 	found, err := b.Drafts(ctx, storetest.Officer.User)
 	require.NoError(t, err)
 	require.Len(t, found, 2, "one for the task, one for the case")
+
 	newer, err := b.Draft(ctx, storetest.Officer.User, drafts[0].ID)
 	require.NoError(t, err)
 	require.Contains(t, string(newer.Form), "经费仍未落实")
@@ -188,6 +194,7 @@ func testStartNumbers(t *testing.T, b storetest.Bundle) {
 		numbers[i] = c.Case
 		return err
 	})
+
 	slices.Sort(numbers)
 	for i, number := range numbers {
 		require.Equal(t, fmt.Sprintf("XW-ZR-2026-%03d", i+1), number)
@@ -245,10 +252,12 @@ func testStartReapply(t *testing.T, b storetest.Bundle) {
 		in.Command.Filing = &follows
 		return in
 	}
+
 	for _, id := range []string{"c1", "c2", "c3"} {
 		_, _, err := b.StartCase(ctx, storetest.Filing(id))
 		require.NoError(t, err)
 	}
+
 	for number, most := range map[string]int64{"XW-ZR-2026-001": 1, "XW-ZR-2026-002": 2, "XW-ZR-2026-003": 0} {
 		errs := storetest.Race(10, func(i int) error {
 			in := again(fmt.Sprint(number, i), number, most)
@@ -257,6 +266,7 @@ func testStartReapply(t *testing.T, b storetest.Bundle) {
 			_, _, err := b.StartCase(ctx, in)
 			return err
 		})
+
 		taken := int64(0)
 		for i, err := range errs {
 			id := fmt.Sprint(number, i)
@@ -273,11 +283,13 @@ func testStartReapply(t *testing.T, b storetest.Bundle) {
 			_, err = b.Command(ctx, id)
 			storetest.Refused(t, err, store.CodeCommand)
 		}
+
 		require.Equal(t, most, taken, number)
 		n, err := b.CountReapplications(ctx, number)
 		require.NoError(t, err)
 		require.EqualValues(t, most, n)
 	}
+
 	_, _, err := b.StartCase(ctx, again("c9", "XW-ZR-2026-999", 1))
 	storetest.Refused(t, err, store.CodeCase)
 	n, err := b.CountReapplications(ctx, "")

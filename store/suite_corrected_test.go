@@ -57,6 +57,7 @@ func testFoldCorrected(t *testing.T, bundle storetest.Bundle) {
 		require.Equal(t, f.FormHash, f.Versions[1].FormHash)
 		require.NotEqual(t, f.FormHash, f.Versions[0].FormHash)
 		require.Equal(t, "示例-孙一", f.Versions[1].By)
+
 		desk, err := bundle.CaseDesk(ctx, storetest.Everything, filed.Case)
 		require.NoError(t, err)
 		require.Equal(t, "养老服务普查表", desk.Case.Title)
@@ -64,6 +65,7 @@ func testFoldCorrected(t *testing.T, bundle storetest.Bundle) {
 		for _, task := range desk.Tasks {
 			require.Equal(t, desk.Case.Title, task.CaseTitle)
 		}
+
 		copies, err := bundle.CaseCopies(ctx, filed.Case)
 		require.NoError(t, err)
 		require.Equal(t, desk.Case.Title, copies[0].CaseTitle)

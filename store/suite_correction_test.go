@@ -56,6 +56,7 @@ func (c closedCase) store(
 	cmd.Action, cmd.At = action, storetest.Now.AddDate(1, 0, 0)
 	cmd.Fields = json.RawMessage(`{"name":"示例医院","contact":"示例-欧阳芳"}`)
 	cmd.NoticeTexts = map[string]procedure.NoticeRecord{c.notice.Notice: {Body: blocks.Pair("现为", "示例-欧阳芳")}}
+
 	cmd.Correction = &procedure.Correction{
 		CorrectedFields: procedure.CorrectedFields{Fields: []string{"contact"}, Titles: []string{"联系人"}, Since: 1},
 		Base:            c.desk().Case.Seq,
@@ -63,6 +64,7 @@ func (c closedCase) store(
 		Notices:         []procedure.Posted{procedure.CorrectionNotice(c.notice)},
 		Entries:         []procedure.Registered{entry},
 	}
+
 	if change != nil {
 		change(&cmd)
 	}
@@ -98,7 +100,8 @@ func testClosedCaseCorrected(t *testing.T, bundle storetest.Bundle) {
 		"assessed before the end": func(cmd *record.Command) { cmd.Correction.Base-- },
 		"without a confirmer":     func(cmd *record.Command) { cmd.Correction.Confirmers = nil },
 	} {
-		storetest.Refused(t, closedCase.apply(closedCase.store(id, procedure.ActCorrect, storetest.Initiator, outdate)), "form.stale")
+		storetest.Refused(t, closedCase.apply(closedCase.store(id, procedure.ActCorrect, storetest.Initiator, outdate)),
+			"form.stale")
 	}
 
 	require.NoError(t, closedCase.apply(closedCase.store("first", procedure.ActCorrect, storetest.Initiator, nil)))
@@ -178,6 +181,7 @@ func testCorrectionHoldsTasks(t *testing.T, b storetest.Bundle) {
 	s.Add(procedure.CorrectionProposed, storetest.Initiator, "", procedure.Proposal{})
 	first := s.OpenTask(procedure.ConfirmationStage, storetest.Office, nil)
 	s.OpenTask(procedure.ConfirmationStage, storetest.StreetB, nil)
+
 	heldStages := func() (stages []string) {
 		storetest.AppendAll(t, b, s)
 		items, err := b.PastExpectedAt(t.Context(), storetest.Now.AddDate(0, 3, 0))
@@ -193,6 +197,7 @@ func testCorrectionHoldsTasks(t *testing.T, b storetest.Bundle) {
 		return stages
 	}
 	require.Empty(t, heldStages())
+
 	s.Add(procedure.TaskAnswered, storetest.Officer, "", procedure.Answered{
 		Task:   first,
 		Stage:  procedure.ConfirmationStage,
@@ -208,6 +213,7 @@ func testCorrectionNoticeIsRestrictedLikeItsNotice(t *testing.T, b storetest.Bun
 	require.NoError(t, c.apply(c.storeAnswer("yes", procedure.Agree)))
 	notices, err := b.CaseNotices(t.Context(), c.Number)
 	require.NoError(t, err)
+
 	isPublic := func() bool {
 		readable, err := b.MayReadNotice(t.Context(), record.Scope{{Users: []string{"stranger"}}}, notices[1].ID,
 			"2027-09-01")
@@ -215,11 +221,13 @@ func testCorrectionNoticeIsRestrictedLikeItsNotice(t *testing.T, b storetest.Bun
 		return readable
 	}
 	require.True(t, isPublic())
+
 	storetest.Exec(t,
 		b,
 		"INSERT INTO definitions (kind, district, revision, draft, version, retired, proposer, proposer_name, declined)"+
 			" VALUES ('"+string(storetest.Kind)+"', 'XW', 1, '', 0, FALSE, '', '', '')",
 	)
+
 	storetest.Exec(t, b, "UPDATE notices SET objections_day = '2026-09-08' WHERE id = '"+notices[0].ID+"'")
 	require.False(t, isPublic())
 }

@@ -96,6 +96,7 @@ func testPreparations(t *testing.T, b storetest.Bundle) {
 		At:    storetest.Now,
 	})
 	require.NoError(t, err)
+
 	first.State = record.PreparationReturned
 	first, err = b.SavePreparation(ctx, first)
 	require.NoError(t, err)
@@ -105,11 +106,13 @@ func testPreparations(t *testing.T, b storetest.Bundle) {
 		require.NoError(t, err)
 		return len(list)
 	}
+
 	later := storetest.Now.Add(time.Hour)
 	require.Equal(t, []int{1, 0}, []int{count("0101", later), count("0102", later)})
 	first.State = record.PreparationSubmitted
 	_, err = b.SavePreparation(ctx, first)
 	require.NoError(t, err)
+
 	_, err = b.SavePreparation(ctx, first)
 	require.ErrorContains(t, err, "刚被别人处理过")
 	require.Equal(t, []int{1, 0}, []int{count("0101", storetest.Now), count("0101", later)})

@@ -18,6 +18,7 @@ func testDutiesInDigests(t *testing.T, b storetest.Bundle) {
 	m.appoint("yin", firstDirector)
 	m.appoint("root", storetest.StreetA)
 	holders := []procedure.Holder{firstDirector}
+
 	duties := []awaited.Duty{
 		{Key: "a", Title: "复核", Matter: "甲", Holders: holders, Except: []string{"yin"}, Since: september(1).Start()},
 		{
@@ -31,6 +32,7 @@ func testDutiesInDigests(t *testing.T, b storetest.Bundle) {
 		},
 	}
 	require.NoError(t, b.Reader().PlanDuties(t.Context(), duties, "2026-09-01"))
+
 	recused := func(_ context.Context, numbers []string) (map[string][]string, error) {
 		require.Empty(t, numbers)
 		return nil, nil
@@ -39,11 +41,13 @@ func testDutiesInDigests(t *testing.T, b storetest.Bundle) {
 		require.NoError(t, b.QueueDigests(t.Context(), septemberTick(day, 9).Case, recused, duties...))
 		fanOut(t, b, septemberTick(day, 9))
 	}
+
 	daily, days := m.received("gui", notify.Daily)
 	require.Equal(t, []int{15, 16}, days)
 	require.Len(t, daily[0].Message.Lines, 2)
 	require.Equal(t, "/desk", daily[0].Message.Page)
 	require.Empty(t, m.days("yin", notify.Daily))
+
 	weekly, _ := m.received("root", notify.Weekly)
 	require.Contains(t, weekly[0].Text, "「甲」的「复核」")
 	require.NotContains(t, weekly[0].Text, "乙")

@@ -22,12 +22,14 @@ func testFamily(t *testing.T, bundle storetest.Bundle) {
 		}
 		return storetest.Begin(number, storetest.Initiator, procedure.Started{Filing: f, Title: number})
 	}
+
 	parent, second := open("XW-P", ""), open("XW-2", "XW-P")
 	parent.Add(procedure.ChildOpened, storetest.Officer, "", procedure.Child{Key: "b", Case: "XW-2", Ends: true})
 	parent.Add(procedure.ChildRefused, storetest.Officer, "", procedure.Child{Key: "c", Refused: "材料不全"})
 	parent.Add(procedure.ChildOpened, storetest.Officer, "", procedure.Child{Key: "a", Case: "XW-1"})
 	second.Task(storetest.StreetB, 3)
 	second.Add(procedure.ChildOpened, storetest.Officer, "", procedure.Child{Key: "d", Case: "XW-3"})
+
 	for _, s := range []*storetest.Script{
 		parent,
 		second,
@@ -37,13 +39,17 @@ func testFamily(t *testing.T, bundle storetest.Bundle) {
 	} {
 		storetest.AppendAll(t, bundle, s)
 	}
+
 	rare, err := bundle.RareEvents(ctx, "XW-P")
 	require.NoError(t, err)
 	require.Equal(t, []int64{2, 4}, slicex.Map(rare, func(e procedure.Event) int64 { return e.Seq }),
 		"the two openings")
-	early, err := bundle.EventsOfTypes(ctx, "XW-P", 3, []procedure.EventType{procedure.ChildOpened, procedure.CaseCorrected})
+	early, err := bundle.EventsOfTypes(ctx, "XW-P", 3, []procedure.EventType{
+		procedure.ChildOpened, procedure.CaseCorrected,
+	})
 	require.NoError(t, err)
 	require.Equal(t, rare[:1], early)
+
 	numbers := func(list []record.Case) []string {
 		out := []string{}
 		for _, c := range list {
@@ -53,6 +59,7 @@ func testFamily(t *testing.T, bundle storetest.Bundle) {
 		}
 		return out
 	}
+
 	look := func() {
 		alone, err := bundle.Family(ctx, storetest.Everything, "XW-0")
 		require.NoError(t, err)
@@ -83,6 +90,7 @@ func testFamily(t *testing.T, bundle storetest.Bundle) {
 		require.NoError(t, err)
 		require.Equal(t, []string{"XW-2"}, ending)
 	}
+
 	look()
 	rebuild(t, bundle)
 	look()

@@ -24,6 +24,7 @@ func (s periodicScript) open(lane string, round int) string {
 	s.Add(procedure.StageEntered, procedure.SystemEngine, "", procedure.Entered{Stage: "review", Round: round})
 	s.Add(procedure.ClockStarted, procedure.SystemEngine, "", clock)
 	id := fmt.Sprintf("%s.%d", s.Number, len(s.Events)+1)
+
 	s.Add(procedure.TaskOpened, procedure.SystemEngine, "", procedure.Opened{
 		Task:   id,
 		Stage:  "review",
@@ -44,9 +45,11 @@ func (s periodicScript) report(lane string, round int, by procedure.Actor) strin
 		Round:  round,
 		Answer: procedure.Agree,
 	})
+
 	s.Add(procedure.ClockStopped, procedure.SystemEngine, "", procedure.Clocked{
 		Clock: fmt.Sprintf("%s#%d", lane, round),
 	})
+
 	s.Add(procedure.StageLeft, procedure.SystemEngine, "", procedure.Left{
 		Stage:  "review",
 		Round:  round,

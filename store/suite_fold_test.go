@@ -114,6 +114,7 @@ func testRebuild(t *testing.T, b storetest.Bundle) {
 		Published: storetest.Now,
 		Items:     []procedure.ListItem{{No: "A-1", Title: "一"}},
 	}))
+
 	c := newAnswer("cmd-1", "XW-ZR-2026-002", storetest.Officer, "同意")
 	storetest.Submit(t, b, c)
 	second := storetest.NewScript(c.Case)
@@ -124,6 +125,7 @@ func testRebuild(t *testing.T, b storetest.Bundle) {
 	require.True(t, slices.ContainsFunc(before, func(row string) bool {
 		return strings.Contains(row, `"opinion":"同意"`)
 	}))
+
 	report, err := b.Rebuild(t.Context())
 	require.NoError(t, err)
 	require.EqualValues(t, 2, report.Cases)
@@ -162,32 +164,38 @@ func testFoldDelegate(t *testing.T, b storetest.Bundle) {
 	s := storetest.NewScript("XW-ZR-2026-001")
 	id := s.Task(storetest.Office, 3)
 	s.Add(procedure.TaskRead, storetest.Officer, "", procedure.Tasked{Task: id})
+
 	s.Add(procedure.TaskMoved, storetest.Officer, "", procedure.Moved{
 		Task:   id,
 		How:    procedure.ActDelegate,
 		Holder: storetest.Helper,
 	})
+
 	storetest.AppendAll(t, b, s)
 	task, err := b.Task(t.Context(), storetest.Everything, id)
 	require.NoError(t, err)
 	require.Equal(t, storetest.Helper, task.Holder)
 	require.Equal(t, &storetest.Office, task.Owner)
 	require.Nil(t, task.ReadAt, "the helper has not read it")
+
 	s.Add(procedure.TaskMoved, storetest.Officer, "", procedure.Moved{
 		Task:   id,
 		How:    procedure.ActAnswer,
 		Holder: storetest.Office,
 	})
+
 	storetest.AppendAll(t, b, s)
 	task, err = b.Task(t.Context(), storetest.Everything, id)
 	require.NoError(t, err)
 	require.Equal(t, storetest.Office, task.Holder)
 	require.Nil(t, task.Owner)
+
 	s.Add(procedure.TaskMoved, storetest.Officer, "", procedure.Moved{
 		Task:   id,
 		How:    procedure.ActTransfer,
 		Holder: storetest.StreetA,
 	})
+
 	storetest.AppendAll(t, b, s)
 	task, err = b.Task(t.Context(), storetest.Everything, id)
 	require.NoError(t, err)
@@ -203,6 +211,7 @@ func testFoldCompletion(t *testing.T, b storetest.Bundle) {
 	s.Add(procedure.ClockStarted, procedure.SystemEngine, "", clock)
 	first := s.Task(storetest.Office, 9)
 	s.Add(procedure.TaskAnswered, storetest.Officer, "", procedure.Answered{Task: first, Answer: procedure.Supplement})
+
 	look := func() record.Case {
 		t.Helper()
 		storetest.AppendAll(t, b, s)
@@ -210,6 +219,7 @@ func testFoldCompletion(t *testing.T, b storetest.Bundle) {
 		require.NoError(t, err)
 		return c
 	}
+
 	s.Add(procedure.TaskOpened, procedure.SystemEngine, "", procedure.Opened{
 		Task:   s.Number + ".5",
 		Stage:  "correction",
@@ -217,6 +227,7 @@ func testFoldCompletion(t *testing.T, b storetest.Bundle) {
 		Holder: storetest.Bureau,
 	})
 	require.False(t, look().Paused, "the clock runs")
+
 	s.Add(procedure.ClockPaused, procedure.SystemEngine, "", clock)
 	require.True(t, look().Paused)
 	s.Add(procedure.ClockResumed, procedure.SystemEngine, "", clock)
@@ -233,6 +244,7 @@ func testFoldCards(t *testing.T, b storetest.Bundle) {
 		require.NoError(t, err)
 		return c
 	}
+
 	c := look()
 	require.Equal(t, 2, c.OpenTasks)
 	require.Equal(t, storetest.StreetA.Title(), c.NextWho, "the nearest deadline")
@@ -242,17 +254,20 @@ func testFoldCards(t *testing.T, b storetest.Bundle) {
 	}
 	remind(first, procedure.RungEarly)
 	require.Empty(t, look().Card)
+
 	remind(first, procedure.RungYellow)
 	require.Equal(t, "yellow", look().Card)
 	remind(second, procedure.RungRed)
 	require.Equal(t, "red", look().Card)
 	remind(second, procedure.RungDue)
 	require.Equal(t, "red", look().Card, "a card never gets paler by a reminder")
+
 	s.Add(procedure.TaskRedated, procedure.SystemEngine, "", procedure.Redated{Task: second})
 	c = look()
 	require.True(t, c.Paused)
 	require.Equal(t, "yellow", c.Card)
 	require.Equal(t, storetest.Office.Title(), c.NextWho, "a clock that stands is due last")
+
 	late := s.Next.Add(-time.Hour * 48)
 	s.Add(procedure.TaskRedated, procedure.SystemEngine, "", procedure.Redated{
 		Task: second,
@@ -260,12 +275,14 @@ func testFoldCards(t *testing.T, b storetest.Bundle) {
 		Day:  "2026-08-30",
 	})
 	require.False(t, look().Paused)
+
 	s.Add(procedure.TaskUnmanned, procedure.SystemEngine, "", procedure.Tasked{Task: second})
 	require.True(t, look().Unmanned)
 	s.Add(procedure.TaskRead, storetest.Officer, "", procedure.Tasked{Task: second})
 	require.False(t, look().Unmanned, "who opens it holds the post")
 	s.Add(procedure.TaskUnmanned, procedure.SystemEngine, "", procedure.Tasked{Task: second})
 	require.True(t, look().Unmanned)
+
 	s.Add(procedure.TaskClosed, procedure.SystemEngine, "", procedure.Dropped{Task: second, Why: "减签"})
 	s.Add(procedure.TaskAnswered, storetest.Officer, "", storetest.Answered(first))
 	c = look()
@@ -297,11 +314,13 @@ func testNobodyToAsk(t *testing.T, b storetest.Bundle) {
 	vacant, late := s.Task(storetest.Office, 1), s.Task(storetest.Bureau, 1)
 	s.Add(procedure.TaskUnmanned, procedure.SystemEngine, "", procedure.Tasked{Task: vacant})
 	s.Add(procedure.TaskClosed, procedure.SystemClock, "", procedure.Dropped{Task: vacant, Cause: procedure.DropSilent})
+
 	s.Add(procedure.TaskReminded, procedure.SystemClock, "", procedure.Reminded{
 		Task: late,
 		Rung: procedure.RungEscalate,
 		To:   &storetest.Bureau,
 	})
+
 	storetest.AppendAll(t, b, s)
 	tasks, err := b.CaseTasks(t.Context(), s.Number)
 	require.NoError(t, err)

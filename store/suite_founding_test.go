@@ -77,6 +77,7 @@ func testReissueFirstPasswords(t *testing.T, b storetest.Bundle) {
 	for _, login := range []string{"jia", "yi"} {
 		require.NoError(t, b.CreateUser(ctx, record.User{ID: login, Name: login, PasswordGiven: true}, "first"))
 	}
+
 	require.NoError(t, b.ChangeUser(ctx, "yi", record.UserChange{PasswordHash: new("reset"), Given: true}))
 	logins, err := b.UnclaimedAccounts(ctx, creator)
 	require.NoError(t, err)
@@ -86,6 +87,7 @@ func testReissueFirstPasswords(t *testing.T, b storetest.Bundle) {
 		require.NoError(t, err)
 		return hash
 	}
+
 	storetest.Refused(t, b.ReissueFirstPasswords(ctx, creator, map[string]string{"jia": "second", "yi": "second"}),
 		"password.claimed")
 	storetest.Refused(t, b.ReissueFirstPasswords(ctx, "another", map[string]string{"jia": "second"}),

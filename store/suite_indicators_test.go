@@ -39,6 +39,7 @@ func behind(t *testing.T, b storetest.Bundle, s record.Scope, src indicators.Sou
 		}
 		return lines
 	}
+
 	whole, part := list(nil), list(new(true))
 	require.Len(t, list(new(false)), len(whole)-len(part))
 	tally, err := b.IndicatorTally(t.Context(), s, src, q)
@@ -256,6 +257,7 @@ func testIndicatorAnswers(t *testing.T, bundle storetest.Bundle) {
 			Holder:  storetest.StreetA,
 			Options: []procedure.Option{{Resident: "满意"}},
 		}
+
 		s.Add(procedure.TaskOpened, procedure.SystemEngine, "", task)
 		s.Add(procedure.TaskAnswered, storetest.Officer, "", procedure.Answered{
 			Task:   task.Task,
@@ -265,6 +267,7 @@ func testIndicatorAnswers(t *testing.T, bundle storetest.Bundle) {
 			Answer: answer,
 			Label:  string(answer),
 		})
+
 		storetest.AppendAll(t, bundle, s)
 		src.Stage = "ask"
 		reopened := fmt.Sprintf("09-%d 0101 回访：办结后居民要求重办 false", day)
@@ -315,6 +318,7 @@ func testIndicatorSheet(t *testing.T, b storetest.Bundle) {
 		require.Equal(t, version+1, sheet.Version)
 		require.EqualValues(t, 50+winners[0], sheet.Systems[0].Indicators[0].Weight)
 	}
+
 	require.Len(t, storetest.Dump(t, b, "deeds"), 2)
 	other, err := b.IndicatorSheet(ctx, "LH")
 	require.NoError(t, err)

@@ -33,6 +33,7 @@ func testDrafts(t *testing.T, b storetest.Bundle) {
 		Form:  json.RawMessage(`{"a":"𠮷"}`),
 		Files: []string{},
 	}
+
 	first, err := b.SaveDraft(ctx, d)
 	require.NoError(t, err)
 	require.EqualValues(t, 1, first.Version)
@@ -46,6 +47,7 @@ func testDrafts(t *testing.T, b storetest.Bundle) {
 	got, err := b.Draft(ctx, "sun", "d1")
 	require.NoError(t, err)
 	require.Equal(t, second, got)
+
 	_, err = b.Draft(ctx, "li", "d1")
 	storetest.Refused(t, err, store.CodeDraft)
 	stolen := second
@@ -57,6 +59,7 @@ func testDrafts(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, err)
 	require.Len(t, list, 1, "nobody deletes another's draft")
 	require.NoError(t, b.DeleteDraft(ctx, "sun", "d1"))
+
 	_, err = b.SaveDraft(ctx, record.Draft{ID: "d2", User: "sun", Form: json.RawMessage(`{`)})
 	storetest.Refused(t, err, db.CodeText)
 	empty, err := b.SaveDraft(ctx, record.Draft{ID: "d2", User: "sun"})
@@ -84,12 +87,14 @@ func testAttachments(t *testing.T, b storetest.Bundle) {
 			At:     storetest.Now.UTC(),
 		}))
 	}
+
 	c := Command("c1")
 	c.Files = []string{"f1"}
 	storetest.Submit(t, b, c)
 	f, err := b.Attachment(ctx, "f1")
 	require.NoError(t, err)
 	require.Equal(t, c.Case, f.Case)
+
 	again := Command("c2") // the same case may show it again
 	again.Files = []string{"f1"}
 	storetest.Submit(t, b, again)
@@ -102,6 +107,7 @@ func testAttachments(t *testing.T, b storetest.Bundle) {
 	f, err = b.Attachment(ctx, "f2")
 	require.NoError(t, err)
 	require.Empty(t, f.Case, "nothing half")
+
 	theft.Files = []string{"f9"}
 	_, _, err = b.SubmitCommand(ctx, theft)
 	storetest.Refused(t, err, record.CodeAttachment)
@@ -113,6 +119,7 @@ func testAttachments(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, err)
 	require.Len(t, list, 2)
 	require.Equal(t, started.Case, list[0].Case)
+
 	form, err := b.CaseFiling(ctx, started.Case)
 	require.NoError(t, err)
 	require.Equal(t, []string{"f2"}, form.Attachments)
@@ -129,11 +136,13 @@ func testSessions(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, err)
 	require.True(t, found)
 	require.Equal(t, []byte{0, 1, 255}, data)
+
 	for _, token := range []string{"token-2", "token-3", ""} {
 		_, found, err = x.FindCtx(ctx, token)
 		require.NoError(t, err)
 		require.False(t, found, token)
 	}
+
 	kept := storetest.Dump(t, b, "sessions")
 	require.NotContains(t, strings.Join(kept, " "), "token-1")
 	require.Len(t, kept, 2)
@@ -141,6 +150,7 @@ func testSessions(t *testing.T, b storetest.Bundle) {
 	data, _, err = x.FindCtx(ctx, "token-1")
 	require.NoError(t, err)
 	require.Equal(t, "new", string(data))
+
 	n, err := b.Sessions().Sweep(ctx)
 	require.NoError(t, err)
 	require.EqualValues(t, 1, n)
@@ -163,16 +173,19 @@ func testOwnSessions(t *testing.T, b storetest.Bundle) {
 	own, err := x.OfUser(ctx, "li")
 	require.NoError(t, err)
 	require.ElementsMatch(t, [][]byte{[]byte("token-1"), []byte("token-2")}, slices.Collect(maps.Values(own)))
+
 	for name, data := range own {
 		require.NotContains(t, name, "token", "no name opens a session")
 		if string(data) == "token-1" {
 			require.NoError(t, x.End(ctx, name))
 		}
 	}
+
 	require.NoError(t, x.Save(ctx, "li", "token-1", []byte("late"), storetest.Now.Add(time.Hour)))
 	_, err = x.Sweep(ctx)
 	require.NoError(t, err)
 	require.NoError(t, x.Save(ctx, "li", "token-1", []byte("late"), storetest.Now.Add(time.Hour)))
+
 	for token, open := range map[string]bool{"token-1": false, "token-2": true, "token-3": true, "token-4": true} {
 		_, found, err := x.FindCtx(ctx, token)
 		require.NoError(t, err)
@@ -290,11 +303,13 @@ func testSettings(t *testing.T, b storetest.Bundle) {
 		require.True(t, found)
 		require.Equal(t, value, got)
 	}
+
 	for _, value := range []string{"first", "second"} {
 		got, err := b.InitSetting(ctx, "key", value)
 		require.NoError(t, err)
 		require.Equal(t, "first", got, "the first decides")
 	}
+
 	require.NoError(t, b.Ping(ctx))
 }
 
@@ -314,6 +329,7 @@ func testNextDue(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, err)
 	require.True(t, ok)
 	require.Equal(t, due, at)
+
 	at, ok, err = b.NextDue(ctx, due)
 	require.NoError(t, err)
 	require.True(t, ok)
@@ -323,6 +339,7 @@ func testNextDue(t *testing.T, b storetest.Bundle) {
 	at, _, err = b.NextDue(ctx, storetest.Now)
 	require.NoError(t, err)
 	require.Equal(t, until, at)
+
 	_, ok, err = b.NextDue(ctx, until)
 	require.NoError(t, err)
 	require.False(t, ok)
@@ -341,17 +358,20 @@ func testMigrateRefusals(t *testing.T, b storetest.Bundle) {
 		}
 		storetest.Refused(t, err, want)
 	}
+
 	open("")
 	storetest.Exec(t, b, "INSERT INTO gongzhi_schema (version_id, is_applied) VALUES (9999, true)")
 	if b.Postgres() {
 		open("") // it has only grown
 		require.NoError(t, b.SaveSetting(ctx, "schema.oldest", "9998"))
 	}
+
 	open(db.CodeNewer)
 	storetest.Exec(t, b, "DELETE FROM gongzhi_schema WHERE version_id > 0")
 	open(db.CodeUnmigrated)
 	storetest.Exec(t, b, "DROP TABLE gongzhi_schema")
 	open(db.CodeUnmigrated)
+
 	for _, url := range []string{"", "sqlite:", "mysql://x", "/tmp/x.db"} {
 		_, err := stores.Open(ctx, store.Options{URL: url})
 		storetest.Refused(t, err, db.CodeURL)

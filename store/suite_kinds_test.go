@@ -29,6 +29,7 @@ func scriptOf(t *testing.T, number string, kind procedure.Kind) *storetest.Scrip
 	s.Add(procedure.TaskAnswered, storetest.Officer, "", storetest.Answered(s.Task(storetest.Office, 5))) // /3
 	red := procedure.Reminded{Task: s.Task(storetest.StreetA, 1), Rung: procedure.RungRed}                // /5
 	s.Add(procedure.TaskReminded, procedure.SystemClock, "", red)
+
 	return s.Add(procedure.CaseCopied, storetest.Officer, "", procedure.Copied{
 		Copy: number + "/c",
 		To:   storetest.Bureau,
@@ -59,6 +60,7 @@ func testScopeKinds(t *testing.T, bundle storetest.Bundle) {
 				saw(where, c.Number)
 			}
 		}
+
 		for where, f := range map[string]record.TaskFilter{
 			"tasks":   {},
 			"todo":    {Box: record.BoxTodo},
@@ -71,6 +73,7 @@ func testScopeKinds(t *testing.T, bundle storetest.Bundle) {
 				saw(where, task.Case)
 			}
 		}
+
 		for where, unread := range map[string]bool{"copies": false, "unread": true} {
 			page, err := bundle.Copies(ctx, s, unread, "", 0)
 			require.NoError(t, err)
@@ -78,6 +81,7 @@ func testScopeKinds(t *testing.T, bundle storetest.Bundle) {
 				saw(where, c.Case)
 			}
 		}
+
 		feed, err := bundle.Visible(ctx, s, numbers)
 		require.NoError(t, err)
 		for _, number := range numbers {
@@ -91,6 +95,7 @@ func testScopeKinds(t *testing.T, bundle storetest.Bundle) {
 				saw("task", number)
 			}
 		}
+
 		counts, err := bundle.Counts(ctx, s, day)
 		require.NoError(t, err)
 		require.Equal(t, record.Counts{
@@ -103,6 +108,7 @@ func testScopeKinds(t *testing.T, bundle storetest.Bundle) {
 			Copied:  len(got["unread"]),
 			Overdue: len(got["overdue"]),
 		}, counts, "counts are those of the lists")
+
 		return got
 	}
 	open := []string{"cases", "case", "task", "feed"} // whatever lets one see a case shows it here
@@ -132,13 +138,16 @@ func testScopeKinds(t *testing.T, bundle storetest.Bundle) {
 		some := see(record.Scope{limited})
 		limited.Kinds = []procedure.Kind{"none"}
 		require.Empty(t, see(record.Scope{limited}), name)
+
 		for _, where := range c.where {
 			require.Subset(t, all[where], numbers, "%s: %s shows both", name, where) // or the next line proves nothing
 			require.Contains(t, some[where], second, "%s: %s", name, where)
 			require.NotContains(t, some[where], first, "%s: %s", name, where)
 		}
+
 		require.Len(t, some, len(c.where), name)
 		require.Len(t, all, len(c.where), name)
+
 		// One's own grant and a delegated one beside it: each shows its own.
 		own := record.Grant{Kinds: []procedure.Kind{storetest.Kind}, Holders: []procedure.Holder{storetest.StreetA}}
 		both := see(record.Scope{
@@ -152,6 +161,7 @@ func testScopeKinds(t *testing.T, bundle storetest.Bundle) {
 			},
 		})
 		require.Contains(t, both["todo"], first, name)
+
 		for _, where := range c.where {
 			require.Contains(t, both[where], second, "%s: %s", name, where)
 		}

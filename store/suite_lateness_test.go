@@ -46,12 +46,14 @@ func listLatenessRoutes(t *testing.T, bundle storetest.Bundle) []latenessRoute {
 			c.answer(14, false, nil)
 		}
 	}
+
 	extends := func(by procedure.Actor, day int) func(dueCase) {
 		return func(c dueCase) {
 			c.extend(by, day, 20)
 			c.answer(14, false, nil)
 		}
 	}
+
 	takesBack := func(answered int) func(dueCase) {
 		return func(c dueCase) {
 			c.answer(answered, answered > 10, nil)
@@ -59,6 +61,7 @@ func listLatenessRoutes(t *testing.T, bundle storetest.Bundle) []latenessRoute {
 			c.callOff(14, procedure.DropTakenBack)
 		}
 	}
+
 	corrects := func(proposal int64, moved int) func(dueCase) {
 		return func(c dueCase) {
 			c.on(12, procedure.CaseCorrected, procedure.Corrected{
@@ -69,6 +72,7 @@ func listLatenessRoutes(t *testing.T, bundle storetest.Bundle) []latenessRoute {
 			extends(engine, moved)(c)
 		}
 	}
+
 	datesBack := func(isConfirmed bool) func(dueCase) {
 		return func(c dueCase) {
 			c.pause(12)
@@ -79,6 +83,7 @@ func listLatenessRoutes(t *testing.T, bundle storetest.Bundle) []latenessRoute {
 			c.submitFor(t, bundle)
 		}
 	}
+
 	return []latenessRoute{
 		{name: "a late answer", wasLate: true, counted: 1, script: func(c dueCase) { c.answer(14, true, nil) }},
 		{
@@ -261,16 +266,19 @@ func testLateness(t *testing.T, b storetest.Bundle) {
 		kase, err := b.Reader().Case(ctx, storetest.Everything, c.Number)
 		require.NoError(t, err)
 		assert.Equal(t, route.wasLate, kase.WasLate, route.name)
+
 		sums, err := b.SpellSums(ctx, storetest.Everything, calendar.Official(), record.SpellFilter{
 			From: inSeptember(1),
 			To:   inSeptember(30),
 		})
 		require.NoError(t, err)
+
 		late := 0
 		for _, s := range sums {
 			late += s.Late
 			assert.True(t, s.Late == 0 || s.Unit == storetest.StreetA.Unit, route.name)
 		}
+
 		assert.Equal(t, route.counted, late-counted, route.name)
 		counted = late
 	}
@@ -333,6 +341,7 @@ func TestLateness_ExceptionsHoldForTheirProcedureOnly(t *testing.T) {
 		})
 		c.extend(procedure.SystemEngine, 12, 20)
 	}
+
 	suspends := func(c dueCase) {
 		clock := procedure.Clocked{
 			Clock:    "suspension",

@@ -129,7 +129,9 @@ func testListsAdmitted(t *testing.T, bundle storetest.Bundle) {
 	require.NoError(t, err)
 	for title, want := range map[string][]procedure.Filed{kase.Title: running, "另一件": nil} {
 		var found []procedure.Filed
-		for f, err := range bundle.RunningTitled(ctx, "XW", storetest.Kind, func(has string) bool { return has == title }) {
+		for f, err := range bundle.RunningTitled(ctx, "XW", storetest.Kind, func(has string) bool {
+			return has == title
+		}) {
 			require.NoError(t, err)
 			found = append(found, f)
 		}

@@ -32,6 +32,7 @@ func saveRandomCases(t *testing.T, b storetest.Bundle, r *rand.Rand, n int) {
 		for range 2 + r.IntN(5) {
 			title += oneOf(r, "防", "汛", "物资", "𠮷", "a", "B", "７", "-", " ", "%", `"`, "é")
 		}
+
 		filing := procedure.Filing{
 			Case:      number,
 			Kind:      oneOf(r, storetest.Kind, storetest.Kind, storetest.Kind, "other"),
@@ -41,6 +42,7 @@ func saveRandomCases(t *testing.T, b storetest.Bundle, r *rand.Rand, n int) {
 			Clock:     procedure.RealClock(),
 			KeptFrom:  oneOf(r, "", "", "", "0101"),
 		}
+
 		s := (&storetest.Script{Number: number, Next: storetest.Now.Add(time.Duration(r.IntN(20)) * time.Hour)}).
 			Add(procedure.CaseStarted, by, "", procedure.Started{Filing: filing, Title: title})
 		closes := r.IntN(4) > 0
@@ -58,6 +60,7 @@ func saveRandomCases(t *testing.T, b storetest.Bundle, r *rand.Rand, n int) {
 					Add(procedure.TaskAnswered, oneOf(r, storetest.Officer, storetest.Delegate), "", answer)
 			}
 		}
+
 		s.Add(procedure.CaseCopied, storetest.Officer, "", procedure.Copied{
 			Copy: number + "/c",
 			To:   oneOf(r, storetest.Office, storetest.StreetA, storetest.Helper),
@@ -70,6 +73,7 @@ func saveRandomCases(t *testing.T, b storetest.Bundle, r *rand.Rand, n int) {
 			state := oneOf(r, procedure.Completed, procedure.Completed, procedure.Completed, procedure.Withdrawn)
 			s.Ends(state)
 		}
+
 		storetest.AppendAll(t, b, s)
 	}
 }
@@ -80,6 +84,7 @@ func randomScopes() []record.Scope {
 		Holders: []procedure.Holder{storetest.StreetA},
 		Paths:   []string{"/T/XW/XW-01/"},
 	}
+
 	deputy := record.Grant{
 		Users:   []string{"li", "zhao"},
 		Holders: []procedure.Holder{storetest.Office, storetest.Helper},
@@ -90,6 +95,7 @@ func randomScopes() []record.Scope {
 	for i := range 300 {
 		many.Holders = append(many.Holders, procedure.Holder{Unit: fmt.Sprint("C", i), Role: procedure.GridWorker})
 	}
+
 	return []record.Scope{
 		storetest.Everything,
 		{own},
@@ -119,6 +125,7 @@ func testRandomLists(t *testing.T, b storetest.Bundle) {
 		return b.Cases(ctx, storetest.Everything, record.CaseFilter{After: after, Limit: 200})
 	})
 	require.Len(t, all, 70)
+
 	found := 0
 	for range 80 {
 		scope := oneOf(r, randomScopes()...)
@@ -130,10 +137,12 @@ func testRandomLists(t *testing.T, b storetest.Bundle) {
 			Unit:  oneOf(r, "", "", "", "XW-01"),
 			Open:  oneOf(r, nil, nil, nil, new(true), new(false)),
 		}
+
 		if r.IntN(2) == 0 {
 			c := oneOf(r, all...)
 			f.Phrase = part(r, oneOf(r, c.Title, c.Title, c.Number[6:]))
 		}
+
 		want := slices.DeleteFunc(slices.Clone(all), func(c record.Case) bool {
 			text := record.NormalizeForSearch(
 				strings.Join([]string{c.Number, c.Title, c.Initiator, c.InitiatorName}, "\n"),
@@ -148,6 +157,7 @@ func testRandomLists(t *testing.T, b storetest.Bundle) {
 			_, hidden := b.Case(ctx, scope, c.Number)
 			return hidden != nil
 		})
+
 		if f.Sort != "due" {
 			slices.SortFunc(want, func(x, y record.Case) int {
 				if f.Sort == "started" {
@@ -156,6 +166,7 @@ func testRandomLists(t *testing.T, b storetest.Bundle) {
 				return cmp.Or(y.ChangedAt.Compare(x.ChangedAt), strings.Compare(y.Number, x.Number))
 			})
 		}
+
 		got := storetest.AllPages(t, func(after string) (record.Page[record.Case], error) {
 			f.After = after
 			return b.Cases(ctx, scope, f)
@@ -163,6 +174,7 @@ func testRandomLists(t *testing.T, b storetest.Bundle) {
 		require.Equal(t, numbersOf(want), numbersOf(got), "%+v in %+v", f, scope)
 		found += len(got)
 	}
+
 	require.Greater(t, found, 300)
 }
 
@@ -185,6 +197,7 @@ func testRandomCounts(t *testing.T, b storetest.Bundle) {
 					return b.Tasks(ctx, scope, f)
 				})
 			}
+
 			tasks := answered(record.TaskFilter{})
 			require.True(t, slices.IsSortedFunc(tasks, func(x, y record.Task) int {
 				return y.ClosedAt.Compare(*x.ClosedAt)
@@ -192,6 +205,7 @@ func testRandomCounts(t *testing.T, b storetest.Bundle) {
 			copies := storetest.AllPages(t, func(after string) (record.Page[record.Copy], error) {
 				return b.Copies(ctx, scope, true, after, 7)
 			})
+
 			all := storetest.AllPages(t, func(after string) (record.Page[record.Copy], error) {
 				return b.Copies(ctx, scope, false, after, 20)
 			})
@@ -200,6 +214,7 @@ func testRandomCounts(t *testing.T, b storetest.Bundle) {
 				append([]record.Copy(nil),
 					slices.DeleteFunc(all, func(c record.Copy) bool { return c.ReadAt != nil })...),
 			)
+
 			counts, err := b.Counts(ctx, scope, "2026-09-01")
 			require.NoError(t, err)
 			require.Equal(t, []int{len(tasks), len(copies)}, []int{counts.Done, counts.Copied}, "%+v", scope)
@@ -211,11 +226,13 @@ func testRandomCounts(t *testing.T, b storetest.Bundle) {
 		}
 		return done
 	}
+
 	done := check()
 	require.Less(t, done[4], done[2], "a deputy does not count what is kept from his community")
 	require.Positive(t, done[3])
 	require.NoError(t, b.Refold(ctx, "XW-ZR-2026-001"))
 	require.Equal(t, done, check())
+
 	rebuild(t, b)
 	require.Equal(t, done, check())
 }
@@ -227,11 +244,13 @@ func testFullTextIndex(t *testing.T, b storetest.Bundle) {
 	for i := range 60_000 {
 		long.WriteString(string([]rune{rune(0x4e00 + i%300), rune(0x5e00 + i/300)}))
 	}
+
 	for i := range 30 { // the first two lie beyond the first window
 		s := storetest.NewScript(fmt.Sprintf("XW-ZR-2026-%03d", i+1))
 		s.Ends(procedure.Completed)
 		storetest.AppendAll(t, b, s)
 	}
+
 	storetest.Exec(t, b,
 		"INSERT INTO case_words VALUES ('XW-ZR-2026-001', '防汛物资'), ('XW-ZR-2026-002', '"+long.String()+"防汛')")
 	storetest.Exec(t, b, "DELETE FROM fts_cases")
@@ -253,6 +272,7 @@ func testObsoleteMessages(t *testing.T, b storetest.Bundle) {
 		Role: storetest.Office.Role,
 		From: "2026-01-01",
 	}))
+
 	now := notify.Tick{Engine: storetest.Now, Case: storetest.Now}
 	for i, fannedEarly := range []bool{true, false, true} {
 		s := storetest.NewScript(fmt.Sprintf("XW-ZR-2026-%03d", i+1))
@@ -261,6 +281,7 @@ func testObsoleteMessages(t *testing.T, b storetest.Bundle) {
 		if fannedEarly {
 			fanOut(t, b, now)
 		}
+
 		s.Add(procedure.TaskAnswered, storetest.Officer, "", storetest.Answered(task))
 		if i == 2 { // it stays open, and the answer is taken back
 			storetest.AppendAll(t, b, s)
@@ -268,6 +289,7 @@ func testObsoleteMessages(t *testing.T, b storetest.Bundle) {
 		} else {
 			s.Ends(procedure.Completed)
 		}
+
 		storetest.AppendAll(t, b, s)
 		if !fannedEarly {
 			fanOut(t, b, now)
@@ -275,5 +297,6 @@ func testObsoleteMessages(t *testing.T, b storetest.Bundle) {
 		require.Len(t, storetest.QueryRows(t, b.Raw(t), "SELECT id FROM deliveries WHERE obsolete"), 1,
 			"a task that closed first has no message")
 	}
+
 	require.Equal(t, 1, countUnread(t, b, "li"))
 }

@@ -132,18 +132,21 @@ func testCalendar(t *testing.T, b storetest.Bundle) {
 	saved, err := b.SaveCalendarYear(ctx, table)
 	require.NoError(t, err)
 	require.NotEqual(t, official.Version(), saved.Version())
+
 	for _, version := range []string{"", saved.Version()} {
 		got, err := b.Calendar(ctx, version)
 		require.NoError(t, err)
 		require.Equal(t, saved.Version(), got.Version())
 		require.Equal(t, saved.Years(), got.Years())
 	}
+
 	old, err := b.Calendar(ctx, official.Version())
 	require.NoError(t, err, "running cases keep the calendar they were reckoned with")
 	require.Equal(t, official.Years(), old.Years())
 	again, err := b.SaveCalendarYear(ctx, table)
 	require.NoError(t, err)
 	require.Equal(t, saved.Version(), again.Version())
+
 	_, err = b.Calendar(ctx, "1999")
 	storetest.Refused(t, err, store.CodeCalendar)
 }

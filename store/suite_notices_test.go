@@ -26,6 +26,7 @@ func saveNotices(t *testing.T, b storetest.Bundle) {
 			Published: storetest.Now.AddDate(0, 0, i-9).UTC(),
 		}))
 	}
+
 	first, second := storetest.NewScript("XW-ZR-2026-001"), storetest.NewScript("XW-ZR-2026-002")
 	for i, s := range []*storetest.Script{first, second} {
 		version := []string{"2026.2", "2026.10"}[i] // the tenth comes after the second
@@ -43,6 +44,7 @@ func saveNotices(t *testing.T, b storetest.Bundle) {
 			Version: version,
 		})
 	}
+
 	first.Add(procedure.NoticePosted, procedure.SystemEngine, "", procedure.Posted{
 		Notice:     first.Number + ".n4",
 		Title:      "方案公示",
@@ -51,6 +53,7 @@ func saveNotices(t *testing.T, b storetest.Bundle) {
 		Until:      "2026-09-16",
 		Objections: "2026-09-20",
 	})
+
 	storetest.AppendAll(t, b, first)
 	storetest.AppendAll(t, b, second)
 }

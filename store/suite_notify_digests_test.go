@@ -151,12 +151,14 @@ func testDigestBounded(t *testing.T, b storetest.Bundle) {
 		dueOn(s, firstDirector, 14-i)
 		storetest.AppendAll(t, b, s)
 	}
+
 	m.runDays(15, 15)
 	list, _ := m.received("gui", notify.Daily)
 	require.Equal(t, "今日汇总：13 件已超期", list[0].Subject)
 	require.Len(t, list[0].Message.Lines, 10)
 	require.Equal(t, "XW-ZR-2026-013", list[0].Message.Lines[0].Case, "oldest first")
 	require.Contains(t, list[0].Text, "另有 3 件没有列出")
+
 	list, _ = m.received("zhou", notify.Weekly)
 	require.Equal(t, "本周汇总：12 件已超期", list[0].Subject, "the newest is reported to him today")
 	require.Equal(t, "/cases?focus=late", list[0].Message.Page)
@@ -212,6 +214,7 @@ func testWeeklyAfterReport(t *testing.T, b storetest.Bundle) {
 	list, days := m.received("zhou", notify.Weekly)
 	require.Equal(t, []int{9}, days)
 	require.Equal(t, []string{reported}, list[0].Message.ListedTasks())
+
 	list, days = m.received("ops", notify.Weekly)
 	require.Equal(t, []int{3, 9}, days)
 	require.Equal(t, []string{own}, list[0].Message.ListedTasks())
@@ -258,6 +261,7 @@ func testDigestLeavesOut(t *testing.T, b storetest.Bundle) {
 		Begin: "2026-09-01",
 		End:   "2026-09-30",
 	}))
+
 	m.appoint("gui", storetest.Office)
 	filing := procedure.Filing{
 		Kind:      storetest.Kind,
@@ -265,6 +269,7 @@ func testDigestLeavesOut(t *testing.T, b storetest.Bundle) {
 		Initiator: storetest.Initiator,
 		KeptFrom:  firstDirector.Unit,
 	}
+
 	s := storetest.Begin("XW-ZR-2026-001", storetest.Initiator, procedure.Started{Filing: filing, Title: "投诉"})
 	m.recused = map[string][]string{dueOn(s, storetest.Office, 2): {"li"}}
 	storetest.AppendAll(t, b, s)
@@ -274,6 +279,7 @@ func testDigestLeavesOut(t *testing.T, b storetest.Bundle) {
 	storetest.AppendAll(t, b, suspended)
 	m.runDays(4, 4)
 	require.Len(t, m.days("wang", notify.Daily), 1)
+
 	for user, why := range map[string]string{
 		"li":   "recused",
 		"zhao": "his deputy",
@@ -282,6 +288,7 @@ func testDigestLeavesOut(t *testing.T, b storetest.Bundle) {
 	} {
 		require.Empty(t, m.days(user, notify.Daily), why)
 	}
+
 	require.Empty(t, m.days("zhou", notify.Weekly))
 }
 
@@ -326,6 +333,7 @@ func testHeldDigestWithRest(t *testing.T, b storetest.Bundle) {
 	choice := mailing()
 	choice.To = "11:00"
 	require.NoError(t, b.SaveNotifyChoice(t.Context(), "gui", choice))
+
 	var scripts []*storetest.Script
 	for i := range 12 {
 		s := storetest.NewScript(fmt.Sprintf("XW-ZR-2026-%03d", i+1))
@@ -333,6 +341,7 @@ func testHeldDigestWithRest(t *testing.T, b storetest.Bundle) {
 		storetest.AppendAll(t, b, s)
 		scripts = append(scripts, s.Add(procedure.TaskAnswered, storetest.Officer, "", storetest.Answered(task)))
 	}
+
 	m.runDays(15, 15)
 	for _, s := range scripts[:10] {
 		storetest.AppendAll(t, b, s)
@@ -352,6 +361,7 @@ func testEarlyInDigest(t *testing.T, b storetest.Bundle) {
 	s := storetest.NewScript("XW-ZR-2026-001")
 	s.Remind(dueOn(s, storetest.Office, 18), procedure.RungEarly)
 	storetest.AppendAll(t, b, s)
+
 	var sent []string
 	for day := 1; day <= 4; day++ {
 		m.runDays(day, day)
@@ -362,6 +372,7 @@ func testEarlyInDigest(t *testing.T, b storetest.Bundle) {
 			}
 		}
 	}
+
 	require.Equal(t, []string{"1 wang early", "2 li daily"}, sent)
 	require.Len(t, m.days("li", notify.Early), 1)
 }
@@ -376,11 +387,13 @@ func testEarlyIsNotLost(t *testing.T, b storetest.Bundle) {
 	choice := mailing()
 	choice.Digest = true
 	require.NoError(t, b.SaveNotifyChoice(t.Context(), "li", choice))
+
 	for i := range 12 {
 		s := storetest.NewScript(fmt.Sprintf("XW-ZR-2026-%03d", i+1))
 		s.Remind(dueOn(s, storetest.Office, 18), procedure.RungEarly)
 		storetest.AppendAll(t, b, s)
 	}
+
 	m.runDays(1, 1)
 	m.runDays(4, 9)
 	list, days := m.received("li", notify.Daily)
@@ -413,12 +426,14 @@ func testDigestAfterLapses(t *testing.T, b storetest.Bundle) {
 			})
 		}
 	}
+
 	dueOn(s, firstDirector, 2)
 	storetest.AppendAll(t, b, s)
 	m.runDays(2, 4)
 	daily, _ := m.received("gui", notify.Daily)
 	require.Len(t, daily, 1)
 	require.Equal(t, "今日汇总：1 件已超期，1 件今天到期", daily[0].Subject)
+
 	weekly, _ := m.received("zhou", notify.Weekly)
 	require.Equal(t, "本周汇总：1 件多次没有反馈", weekly[0].Subject)
 }
@@ -431,6 +446,7 @@ func testDigestWork(t *testing.T, b storetest.Bundle) {
 		dueOn(s, firstDirector, day)
 		storetest.AppendAll(t, b, s)
 	}
+
 	var asked []string
 	readRecused := func(_ context.Context, numbers []string) (map[string][]string, error) {
 		asked = append(asked, numbers...)
@@ -439,6 +455,7 @@ func testDigestWork(t *testing.T, b storetest.Bundle) {
 	for _, hour := range []int{9, 10} {
 		require.NoError(t, b.QueueDigests(t.Context(), septemberTick(4, hour).Case, readRecused))
 	}
+
 	require.Equal(t, []string{"XW-ZR-2026-001"}, asked)
 }
 
@@ -531,6 +548,7 @@ func testAcknowledgedVacancy(t *testing.T, b storetest.Bundle) {
 		Sentence: procedure.Sentence{Text: "岗位空缺。"},
 		Cases:    []ops.Affected{{Number: "XW-ZR-2026-001"}},
 	}
+
 	storetest.Sweep(t, b, storetest.Now, fixedDetector{ops.Unmanned, []ops.Finding{finding}})
 	i := one(t, b)
 	_, err := b.ActOnIncident(t.Context(), district, i.ID, ops.Act{
@@ -542,6 +560,7 @@ func testAcknowledgedVacancy(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, err)
 	m.runDays(7, 7)
 	require.Empty(t, m.days("ops", notify.Weekly))
+
 	list, _ := m.received("root", notify.Weekly)
 	require.Len(t, list, 1)
 	require.Contains(t, list[0].Text, "岗位空缺。在等的办件有 XW-ZR-2026-001。")
@@ -568,11 +587,13 @@ func testIncidentDistrict(t *testing.T, b storetest.Bundle) {
 	storetest.SaveUsers(t, b, "far")
 	m.appoint("far", procedure.Holder{Unit: "LH-CZ", Role: procedure.Operator})
 	storetest.AppendAll(t, b, storetest.NewScript("XW-ZR-2026-001"))
+
 	finding := ops.Finding{
 		Cause:    "c",
 		Sentence: procedure.Sentence{Text: "程序出错。"},
 		Cases:    []ops.Affected{{Number: "XW-ZR-2026-001"}},
 	}
+
 	storetest.Sweep(t, b, storetest.Now, fixedDetector{ops.Code, []ops.Finding{finding}})
 	m.runDays(1, 7)
 	told, _ := m.received("ops", notify.Incident)

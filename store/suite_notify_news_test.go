@@ -18,11 +18,13 @@ func testLapsedTask(t *testing.T, b storetest.Bundle) {
 	storetest.AppendAll(t, b, s)
 	fanOut(t, b, tick())
 	s.Remind(task, procedure.RungRed)
+
 	s.Add(procedure.TaskClosed, procedure.SystemClock, "", procedure.Dropped{
 		Task:  task,
 		Cause: procedure.DropSilent,
 		Why:   procedure.WhySilent,
 	})
+
 	storetest.AppendAll(t, b, s)
 	require.Zero(t, fanOut(t, b, tick()).Nobody)
 	require.Equal(t, []string{"lapsed", "opened"}, messagesOf(t, b, "zhou"))
@@ -60,17 +62,20 @@ func testComplaintAnswered(t *testing.T, b storetest.Bundle) {
 	s.Add(procedure.TaskOpened, procedure.SystemEngine, "",
 		procedure.Opened{Task: "inquiry", Stage: "inquiry", Round: 1, Holder: storetest.Office, Options: options})
 	storetest.AppendAll(t, b, s)
+
 	s.Add(procedure.TaskAnswered, storetest.Officer, "", procedure.Answered{
 		Task:   "inquiry",
 		Stage:  "inquiry",
 		Round:  1,
 		Answer: procedure.Keep,
 	})
+
 	s.Add(procedure.StageLeft, procedure.SystemEngine, "", procedure.Left{
 		Stage:  "inquiry",
 		Round:  1,
 		Answer: procedure.Keep,
 	})
+
 	storetest.AppendAll(t, b, s)
 	fanOut(t, b, tick())
 	require.Equal(t, []string{"decided"}, messagesOf(t, b, "zhou"))
@@ -86,6 +91,7 @@ func testSharedMessage(t *testing.T, b storetest.Bundle) {
 		s := storetest.NewScript(number)
 		first, second := s.Task(storetest.Bureau, 3), s.Task(storetest.Bureau, 3)
 		storetest.AppendAll(t, b, s)
+
 		m := notify.Message{
 			Source: first,
 			Task:   first,
@@ -94,19 +100,23 @@ func testSharedMessage(t *testing.T, b storetest.Bundle) {
 			At:     storetest.Now,
 			To:     storetest.Office,
 		}
+
 		shared := m
 		shared.Source, shared.Shares, shared.Task = first+"+2", first, second
 		require.NoError(t, b.QueueMessages(t.Context(), []notify.Message{m, shared}))
 		fanOut(t, b, tick())
+
 		want := first
 		if closesFirst {
 			s.Add(procedure.TaskClosed, procedure.SystemEngine, "", procedure.Dropped{Task: first, Why: "由他人办理"})
 			storetest.AppendAll(t, b, s)
 			want = second
 		}
+
 		mails := claim(t, b, tick())
 		require.Len(t, mails, 1)
 		require.Equal(t, want, mails[0].Task)
 	}
+
 	require.Equal(t, []string{"opened", "opened"}, messagesOf(t, b, "li"), "one for each case")
 }

@@ -93,6 +93,7 @@ func testStandby(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, b.QueueMessages(ctx, []notify.Message{
 		{Source: "1", Kind: notify.Urged, At: storetest.Now, To: storetest.Office, Case: "XW-ZR-2026-001"},
 	}))
+
 	cards := claimedAt(t, b, storetest.Now, notify.Workplace, notify.SMS)
 	require.Len(t, cards, 2)
 	require.NoError(t, b.SettleDeliveries(ctx, cards[0].Claim, []notify.Result{
@@ -105,6 +106,7 @@ func testStandby(t *testing.T, b storetest.Bundle) {
 		),
 	}))
 	require.Empty(t, claimedAt(t, b, storetest.Now.Add(2*time.Minute), notify.Workplace, notify.SMS))
+
 	texts := claimedAt(t, b, storetest.Now.Add(3*time.Minute), notify.Workplace, notify.SMS)
 	require.Len(t, texts, 1)
 	require.Equal(t, "sms 13800000002", string(texts[0].Channel)+" "+texts[0].Choice.Phone)
@@ -119,12 +121,14 @@ func testDeparted(t *testing.T, b storetest.Bundle) {
 	}))
 	appendOpenCase(t, b, "XW-ZR-2026-001")
 	require.Empty(t, claimedAt(t, b, night, notify.Workplace))
+
 	posts, err := b.PostsOf(ctx, "li", calendar.DateOf(storetest.Now).String())
 	require.NoError(t, err)
 	ends := map[string]string{}
 	for _, p := range posts {
 		ends[p.ID] = calendar.DateOf(storetest.Now).String()
 	}
+
 	require.NoError(t, b.ApplyStaffing(ctx, record.Staffing{Ends: ends}))
 	sent := claimedAt(t, b, night.Add(9*time.Hour), notify.Workplace)
 	require.Len(t, sent, 1)
@@ -215,5 +219,6 @@ func testResidentTexts(t *testing.T, bundle storetest.Bundle) {
 	lost, err := bundle.Undelivered(ctx, 10)
 	require.NoError(t, err)
 	require.Len(t, lost, 1, "though the case is closed")
-	require.NotContains(t, fmt.Sprint(storetest.Dump(t, bundle, "outbox", "deliveries", "resident_texts")), "13900001111")
+	require.NotContains(t, fmt.Sprint(storetest.Dump(t, bundle, "outbox", "deliveries", "resident_texts")),
+		"13900001111")
 }

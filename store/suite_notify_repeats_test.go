@@ -71,6 +71,7 @@ func testPaymentReminders(t *testing.T, b storetest.Bundle) {
 	s := storetest.NewScript("XW-ZR-2026-001")
 	dueOn(s, firstDirector, 2)
 	storetest.AppendAll(t, b, s)
+
 	for day, stage := range map[int]procedure.Stage{
 		15: {Basis: procedure.Basis{Tag: "D"}},
 		16: {Basis: procedure.Basis{Tag: "T"}, DayTag: "D"},
@@ -85,6 +86,7 @@ func testPaymentReminders(t *testing.T, b storetest.Bundle) {
 		}))
 		m.runDays(day, day)
 	}
+
 	require.ElementsMatch(t, []int{17, 18}, m.days("gui", notify.Daily))
 }
 

@@ -72,17 +72,20 @@ func testSealedLater(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, b.SaveNotifyChoice(ctx, "wang", mailing()))
 	untouched := choiceColumn(t, b, "wang")
 	require.NotContains(t, untouched, mailing().Address)
+
 	plain, err := json.Marshal(robot())
 	require.NoError(t, err)
 	tamper(t, b, "li", string(plain))
 	require.Contains(t, choiceColumn(t, b, "li"), "SIGNINGKEY", "the control: the column is what is looked at")
 	require.Equal(t, robot(), choiceOf(t, b, "li"), "a row in plain text is read")
+
 	for range 2 {
 		require.NoError(t, b.EncryptWith(ctx, storetest.SealKey))
 		require.NotContains(t, choiceColumn(t, b, "li"), "SIGNINGKEY")
 		require.NotContains(t, choiceColumn(t, b, "li"), "ROBOTKEY")
 		require.Equal(t, robot(), choiceOf(t, b, "li"))
 	}
+
 	require.Equal(t, untouched, choiceColumn(t, b, "wang"))
 }
 

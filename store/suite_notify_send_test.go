@@ -37,11 +37,13 @@ func testClaim(t *testing.T, b storetest.Bundle) {
 	queued(t, b, 40)
 	// Many senders: each delivery goes to exactly one.
 	got := make(chan []notify.Delivery, 20)
+
 	storetest.RunConcurrently(t, 10, func(int) error {
 		list, err := b.ClaimDeliveries(t.Context(), tick(), storetest.Now.Add(time.Minute), 7)
 		got <- list
 		return err
 	})
+
 	close(got)
 	seen := map[string]bool{}
 	for list := range got {
@@ -58,6 +60,7 @@ func testClaim(t *testing.T, b storetest.Bundle) {
 			require.Equal(t, list[0].Claim, d.Claim)
 		}
 	}
+
 	// A sender may find nothing while others hold the rows; what is left is found later.
 	for {
 		list, err := b.ClaimDeliveries(t.Context(), tick(), storetest.Now.Add(time.Minute), 7)
@@ -70,6 +73,7 @@ func testClaim(t *testing.T, b storetest.Bundle) {
 			seen[d.ID] = true
 		}
 	}
+
 	require.Len(t, seen, 40)
 }
 
@@ -151,12 +155,14 @@ func testClaimOvertaken(t *testing.T, b storetest.Bundle) {
 		}
 		storetest.AppendAll(t, b, s)
 	}
+
 	fanOut(t, b, tick())
 	list := claim(t, b, tick())
 	var sent []string
 	for _, d := range list {
 		sent = append(sent, d.Case[11:]+" "+string(d.Kind))
 	}
+
 	require.ElementsMatch(t, []string{"001 opened", "001 red", "002 opened", "002 due"}, sent)
 }
 
@@ -164,6 +170,7 @@ func testSettle(t *testing.T, b storetest.Bundle) {
 	queued(t, b, 1)
 	list := claim(t, b, tick())
 	d := list[0]
+
 	at := storetest.Now.Add(time.Second)
 	require.NoError(t, b.SettleDeliveries(t.Context(), d.Claim, []notify.Result{{
 		ID:       d.ID,
@@ -174,11 +181,13 @@ func testSettle(t *testing.T, b storetest.Bundle) {
 		Reason:   "邮件服务器连接不上",
 		At:       at,
 	}}))
+
 	got := stateOf(t, b, d.ID)
 	require.Equal(t, notify.Queued, got.State)
 	require.Equal(t, "邮件服务器连接不上", got.Reason)
 	require.Equal(t, storetest.Now.Add(10*time.Second).UTC(), *got.Next)
 	require.Nil(t, got.SentAt)
+
 	later := tick()
 	later.Engine = storetest.Now.Add(9 * time.Second)
 	require.Empty(t, claim(t, b, later), "not before its time")
@@ -186,6 +195,7 @@ func testSettle(t *testing.T, b storetest.Bundle) {
 	backlog, err := b.NotifyBacklog(t.Context(), later)
 	require.NoError(t, err)
 	require.Equal(t, 1, backlog.Retrying)
+
 	list = claim(t, b, later)
 	require.Len(t, list, 1)
 	require.NoError(t, b.SettleDeliveries(t.Context(), list[0].Claim, []notify.Result{{
@@ -196,6 +206,7 @@ func testSettle(t *testing.T, b storetest.Bundle) {
 		Held:     storetest.Now,
 		At:       at,
 	}}))
+
 	got = stateOf(t, b, d.ID)
 	require.Equal(t, notify.Sent, got.State)
 	require.Equal(t, at.UTC(), *got.SentAt)
@@ -220,6 +231,7 @@ func testUndelivered(t *testing.T, b storetest.Bundle) {
 			At:       storetest.Now,
 		})
 	}
+
 	require.NoError(t, b.SettleDeliveries(ctx, list[0].Claim, results))
 	cases := func() (numbers []string) {
 		t.Helper()
@@ -235,6 +247,7 @@ func testUndelivered(t *testing.T, b storetest.Bundle) {
 	require.NoError(t,
 		b.MarkMessageRead(ctx, "li", notify.DeliveryID("XW-ZR-2026-001.2", "li", notify.InApp), storetest.Now))
 	require.Equal(t, []string{"XW-ZR-2026-002", "XW-ZR-2026-003"}, cases(), "who has read it in the platform knows")
+
 	s := storetest.NewScript("XW-ZR-2026-002")
 	s.Add(procedure.TaskAnswered, storetest.Officer, "", storetest.Answered(s.Task(storetest.Office, 3)))
 	storetest.AppendAll(t, b, s)
@@ -244,6 +257,7 @@ func testUndelivered(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, b.RetryDelivery(ctx, "XW-ZR-2026-003", id, storetest.Now))
 	require.Empty(t, cases())
 	require.Equal(t, notify.Queued, deliveryOf(t, b, "XW-ZR-2026-003", id).State)
+
 	storetest.Refused(t, b.RetryDelivery(ctx, "XW-ZR-2026-003", id, storetest.Now), notifystore.CodeDelivery)
 	again := claim(t, b, tick())
 	require.Len(t, again, 1)
@@ -261,6 +275,7 @@ func testUndeliveredOtherWay(t *testing.T, b storetest.Bundle) {
 	for i := range 2 {
 		appendOpenCase(t, b, fmt.Sprintf("XW-ZR-2026-%03d", i+1))
 	}
+
 	fanOut(t, b, tick())
 	list := claim(t, b, tick())
 	require.Len(t, list, 4)
@@ -279,6 +294,7 @@ func testUndeliveredOtherWay(t *testing.T, b storetest.Bundle) {
 		}
 		results = append(results, r)
 	}
+
 	require.NoError(t, b.SettleDeliveries(ctx, list[0].Claim, results))
 	lost := func() (cases []string) {
 		list, err := b.Undelivered(ctx, 10)
@@ -289,6 +305,7 @@ func testUndeliveredOtherWay(t *testing.T, b storetest.Bundle) {
 		return cases
 	}
 	require.Equal(t, []string{"XW-ZR-2026-002 mail", "XW-ZR-2026-002 sms"}, lost())
+
 	over := storetest.NewScript("XW-ZR-2026-002")
 	over.Task(storetest.Office, 3)
 	over.Ends(procedure.Completed)

@@ -48,6 +48,7 @@ func staff(t *testing.T, b storetest.Bundle) {
 	t.Helper()
 	storetest.SaveTree(t, b)
 	storetest.SaveUsers(t, b, "li", "wang", "zhou", "sun", "zhao", "past", "off")
+
 	for i, p := range []record.Post{
 		{User: "li", Unit: "XW-BG", Role: "admission.office"},
 		{User: "wang", Unit: "XW-BG", Role: "admission.office"},
@@ -60,6 +61,7 @@ func staff(t *testing.T, b storetest.Bundle) {
 		p.ID, p.From, p.RoleName = fmt.Sprint("p", i), "2026-01-01", "岗位"
 		require.NoError(t, b.SavePost(t.Context(), p))
 	}
+
 	require.NoError(t, b.ChangeUser(t.Context(), "off", record.UserChange{Disabled: new(true)}))
 }
 
@@ -191,6 +193,7 @@ func testFanOutTogether(t *testing.T, b storetest.Bundle) {
 		}
 		storetest.AppendAll(t, b, s)
 	}
+
 	last, err := b.LastMessage(t.Context())
 	require.NoError(t, err)
 	storetest.RunConcurrently(t, 6, func(int) error {
@@ -201,6 +204,7 @@ func testFanOutTogether(t *testing.T, b storetest.Bundle) {
 			}
 		}
 	})
+
 	for _, user := range []string{"li", "wang"} {
 		require.Equal(t, 600, countUnread(t, b, user))
 	}
@@ -208,6 +212,7 @@ func testFanOutTogether(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, err)
 	require.Equal(t, map[string]bool{"li": true, "wang": true}, users)
 	require.EqualValues(t, 1000, newest-last, "a thousand at a time")
+
 	_, newest, err = b.MessagesAfter(t.Context(), newest)
 	require.NoError(t, err)
 	require.EqualValues(t, 1200, newest-last)
@@ -228,6 +233,7 @@ func testFanOutDeputies(t *testing.T, b storetest.Bundle) {
 		d.ID = fmt.Sprint("d", i)
 		require.NoError(t, b.SaveDelegation(t.Context(), d))
 	}
+
 	appendOpenCase(t, b, "XW-ZR-2026-001")
 	f := fanOut(t, b, tick())
 	require.Equal(t, 3, f.Deliveries)
@@ -236,6 +242,7 @@ func testFanOutDeputies(t *testing.T, b storetest.Bundle) {
 	require.Len(t, page.Items, 1)
 	require.Equal(t, notify.Person{User: "sun", Name: "示例-sun", For: "示例-li"}, page.Items[0].Person)
 	require.Contains(t, page.Items[0].Text, "您代示例-li有一件新待办")
+
 	page, err = b.Messages(t.Context(), "wang", false, "", 0)
 	require.NoError(t, err)
 	require.Len(t, page.Items, 1, "once, in his own post")
@@ -315,6 +322,7 @@ func testReadMessages(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, err)
 	require.Len(t, first.Items, 2)
 	require.Equal(t, "XW-ZR-2026-005", first.Items[0].Case, "the newest first")
+
 	second, err := b.Messages(ctx, "li", true, first.Next, 2)
 	require.NoError(t, err)
 	require.Equal(t, "XW-ZR-2026-003", second.Items[0].Case)
@@ -324,11 +332,13 @@ func testReadMessages(t *testing.T, b storetest.Bundle) {
 	storetest.Refused(t, b.MarkMessageRead(ctx, "wang", first.Items[1].ID, at), notifystore.CodeMessage)
 	storetest.Refused(t, b.MarkMessageRead(ctx, "li", notify.DeliveryID("XW-ZR-2026-001.2", "li", notify.Mail), at),
 		notifystore.CodeMessage)
+
 	all, err := b.Messages(ctx, "li", false, "", 0)
 	require.NoError(t, err)
 	require.Equal(t, notify.Read, all.Items[0].State)
 	require.Equal(t, at.UTC(), *all.Items[0].ReadAt, "when it was first read")
 	require.Equal(t, 4, countUnread(t, b, "li"))
+
 	storetest.Refused(t, b.MarkMessagesRead(ctx, "wang", second.Items[0].ID, at), notifystore.CodeMessage)
 	require.NoError(t, b.MarkMessagesRead(ctx, "li", second.Items[0].ID, at))
 	require.Equal(t, 1, countUnread(t, b, "li"), "what came in after the one that was seen stays unread")

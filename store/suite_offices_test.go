@@ -44,6 +44,7 @@ func testOffices(t *testing.T, b storetest.Bundle) {
 		require.NoError(t, err)
 		require.Equal(t, map[bool]string{true: c.asked, false: "街道负责人"}[c.isMember], holders[0].RoleName, c)
 	}
+
 	_, err := b.UnmannedTasks(t.Context(), "2026-09-01")
 	require.NoError(t, err)
 }

@@ -91,6 +91,7 @@ func testOpsFeed(t *testing.T, b storetest.Bundle) {
 		require.NoError(t, err)
 		return list
 	}
+
 	seen := fixed{
 		kind:  ops.Overdue,
 		found: []ops.Finding{finding("a", "XW-BG", storetest.Now), finding("b", "XW-BG", storetest.Now)},
@@ -98,6 +99,7 @@ func testOpsFeed(t *testing.T, b storetest.Bundle) {
 	storetest.Sweep(t, b, storetest.Now, seen)
 	require.Len(t, feed(), 1)
 	require.Equal(t, record.Change{ID: 1, Type: ops.ChangeType, At: storetest.Now.UTC(), Tag: feed()[0].Tag}, feed()[0])
+
 	storetest.Sweep(t, b, storetest.Now.Add(time.Minute), seen)
 	require.Len(t, feed(), 1)
 	_, err := b.ActOnIncident(t.Context(), district, storetest.Live(t, b)[0].ID, ops.Act{
@@ -108,6 +110,7 @@ func testOpsFeed(t *testing.T, b storetest.Bundle) {
 	})
 	require.NoError(t, err)
 	require.Len(t, feed(), 2)
+
 	storetest.AppendAll(t, b, storetest.NewScript(storetest.CaseOwn))
 	require.Len(t, feed(), 3, "cases go on in the same feed")
 }

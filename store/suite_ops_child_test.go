@@ -16,6 +16,7 @@ func testOpsChildFailed(t *testing.T, b storetest.Bundle) {
 	storetest.SaveTree(t, b)
 	const failed = "vote" + procedure.ChildFailedSuffix
 	s := storetest.NewScript(storetest.CaseOwn)
+
 	s.Add(procedure.TaskOpened, procedure.SystemEngine, "", procedure.Opened{
 		Task:    s.Number + ".a",
 		Stage:   "review",
@@ -23,6 +24,7 @@ func testOpsChildFailed(t *testing.T, b storetest.Bundle) {
 		Holder:  storetest.Office,
 		Subject: failed,
 	})
+
 	s.Add(procedure.TaskOpened, procedure.SystemEngine, "", procedure.Opened{
 		Task:    s.Number + ".b",
 		Stage:   failed,
@@ -30,12 +32,14 @@ func testOpsChildFailed(t *testing.T, b storetest.Bundle) {
 		Holder:  storetest.Office,
 		Subject: "表决未能发起",
 	})
+
 	detect := func() []ops.Finding {
 		storetest.AppendAll(t, b, s)
 		found, err := ops.ChildDetector{Tasks: b.Reader()}.Detect(t.Context(), storetest.Now)
 		require.NoError(t, err)
 		return found
 	}
+
 	found := detect()
 	require.Len(t, found, 1)
 	require.Equal(t, s.Number+".b", found[0].Cases[0].Task)

@@ -135,22 +135,26 @@ func testOpsConcurrent(t *testing.T, b storetest.Bundle) {
 		return storetest.RunDetectors(t, b, storetest.Now.Add(time.Duration(n)*time.Second),
 			fixed{kind: ops.Unmanned, found: found})
 	})
+
 	counts, err := b.IncidentCounts(t.Context(), district, calendar.DateOf(storetest.Now))
 	require.NoError(t, err)
 	require.Equal(t, 150, counts.Total)
 	live, err := b.LiveIncidents(t.Context())
 	require.NoError(t, err)
 	require.Equal(t, map[ops.Kind]int64{ops.Unmanned: 150}, live)
+
 	causes, err := b.PersistingCauses(t.Context(), ops.Unmanned)
 	require.NoError(t, err)
 	require.Len(t, causes, 150)
 	causes, err = b.PersistingCauses(t.Context(), ops.Code)
 	require.NoError(t, err)
 	require.Empty(t, causes)
+
 	var rows int
 	require.NoError(t, b.Raw(t).QueryRowContext(t.Context(), "SELECT count(*) FROM incidents").Scan(&rows))
 	require.Equal(t, 150, rows)
-	_, err = b.Raw(t).ExecContext(t.Context(), `INSERT INTO incidents SELECT id || 'x', kind, cause, state, live, quiet, version, place, unit,
+	_, err = b.Raw(t).ExecContext(t.Context(),
+		`INSERT INTO incidents SELECT id || 'x', kind, cause, state, live, quiet, version, place, unit,
 		assignee, opened, seen, ended, entries, affected, search, body FROM incidents`)
 	require.Error(t, err, "the database itself keeps a cause from having two")
 }
@@ -266,7 +270,8 @@ func testOpsLists(t *testing.T, bundle storetest.Bundle) {
 		},
 	)
 	require.Equal(t, []string{"old"}, causes(storetest.Incidents(t, bundle, ops.Filter{State: ops.Resolved})))
-	require.Equal(t, []string{"machine", "old", "young"}, causes(storetest.Incidents(t, bundle, ops.Filter{State: ops.All})))
+	require.Equal(t, []string{"machine", "old", "young"},
+		causes(storetest.Incidents(t, bundle, ops.Filter{State: ops.All})))
 	c, err := bundle.IncidentCounts(ctx, district, calendar.DateOf(storetest.Now).AddDays(1))
 	require.NoError(t, err)
 	require.Equal(t, 2, c.Total)

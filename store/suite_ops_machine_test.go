@@ -29,9 +29,11 @@ func testFaults(t *testing.T, b storetest.Bundle) {
 			Last:     at,
 		}))
 	}
+
 	note("a", 2, storetest.Now)
 	note("a", 3, storetest.Now.Add(time.Minute))
 	note("b", 2, storetest.Now)
+
 	faults, err := b.Faults(ctx, 3)
 	require.NoError(t, err)
 	require.Len(t, faults, 1)
@@ -39,12 +41,14 @@ func testFaults(t *testing.T, b storetest.Bundle) {
 	require.True(t, storetest.Now.Equal(faults[0].First), faults[0].First)
 	require.True(t, storetest.Now.Add(time.Minute).Equal(faults[0].Last), faults[0].Last)
 	require.NoError(t, b.MarkFaultsStale(ctx, "a"))
+
 	faults, err = b.Faults(ctx, 2)
 	require.NoError(t, err)
 	require.Len(t, faults, 2, "what is doubted is still there")
 	require.True(t, faults[0].Last.Before(storetest.Now.AddDate(-1, 0, 0)), faults[0].Last)
 	require.True(t, storetest.Now.Equal(faults[1].Last), "the other case's is not")
 	require.NoError(t, b.ClearFault(ctx, "a", "another run", "5"))
+
 	faults, err = b.Faults(ctx, 2)
 	require.NoError(t, err)
 	require.Len(t, faults, 2)
@@ -129,6 +133,7 @@ func testProposalPages(t *testing.T, b storetest.Bundle, p ops.Proposal) {
 		require.NoError(t, b.Propose(ctx, p))
 		ids = append(ids, id)
 	}
+
 	pages := func(state ops.ProposalState, between func(last string)) (got []string) {
 		for after := ""; ; after = got[len(got)-1] {
 			page, err := b.Proposals(ctx, district, state, after, 2)
@@ -148,11 +153,13 @@ func testProposalPages(t *testing.T, b storetest.Bundle, p ops.Proposal) {
 			require.NoError(t, err)
 		}
 	}))
+
 	for _, id := range []string{"q2", "q4"} {
 		_, err := b.DecideProposal(ctx, district, id, ops.Declined, "dc", "示例-华", "", storetest.Now)
 		require.NoError(t, err)
 	}
 	require.Equal(t, []string{"q4", "q3", "q2", "q1"}, pages(ops.Declined, func(string) {}))
+
 	_, err := b.Proposals(ctx, "/T/HC/", ops.Pending, "q1", 2)
 	storetest.Refused(t, err, opsstore.CodeProposal)
 }

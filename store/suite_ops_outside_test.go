@@ -103,7 +103,9 @@ func testOpsSilent(t *testing.T, bundle storetest.Bundle) {
 	storetest.AppendAll(t, bundle, script)
 	storetest.Sweep(t, bundle, at.Add(time.Minute), detector)
 	require.Len(t, storetest.Live(t, bundle), 1)
-	script.Add(procedure.CaseClosed, engine, "", procedure.Closed{Outcome: procedure.Outcome{State: procedure.Withdrawn}})
+	script.Add(procedure.CaseClosed, engine, "", procedure.Closed{
+		Outcome: procedure.Outcome{State: procedure.Withdrawn},
+	})
 	storetest.AppendAll(t, bundle, script)
 	storetest.Sweep(t, bundle, at.Add(2*time.Minute), detector)
 	require.Empty(t, storetest.Live(t, bundle), "a closed case waits for nobody")
@@ -147,7 +149,11 @@ func testOpsClock(t *testing.T, b storetest.Bundle) {
 		})
 	}
 	require.Empty(t, look())
-	script.Add(procedure.StageEntered, procedure.SystemEngine, "", procedure.Entered{Stage: "review", Title: "会审", Round: 1})
+	script.Add(procedure.StageEntered, procedure.SystemEngine, "", procedure.Entered{
+		Stage: "review",
+		Title: "会审",
+		Round: 1,
+	})
 	script.Add(procedure.ClockStarted, procedure.SystemEngine, "", procedure.Clocked{
 		Clock:    "voting",
 		Title:    "表决期",

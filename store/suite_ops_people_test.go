@@ -35,6 +35,7 @@ func testOpsOverdueExplained(t *testing.T, b storetest.Bundle) {
 	first, second := s.Task(storetest.Office, 2), s.Task(storetest.StreetA, 2)
 	storetest.AppendAll(t, b, s)
 	now := storetest.Now.AddDate(0, 0, 7)
+
 	late := func(kind ops.Kind, cases ...ops.Affected) (tasks []string) {
 		other := fixed{kind: kind}
 		if len(cases) > 0 {
@@ -48,6 +49,7 @@ func testOpsOverdueExplained(t *testing.T, b storetest.Bundle) {
 		return tasks
 	}
 	require.Empty(t, late(ops.Code, ops.Affected{Number: storetest.CaseOwn}))
+
 	vacancy := ops.Affected{Number: storetest.CaseOwn, Task: first}
 	require.Empty(t, late(ops.Unmanned, vacancy))
 	late(ops.Code) // a failure ends once it has been absent for a while
@@ -272,17 +274,20 @@ func testOpsCircling(t *testing.T, bundle storetest.Bundle) {
 		if round == 1 {
 			first = script.Next
 		}
+
 		answer(script, c, "correction", round, storetest.StreetA, procedure.Submit, "")
 		storetest.AppendAll(t, bundle, script)
 		if round < 3 {
 			require.Empty(t, look(), "round %d", round)
 			continue
 		}
+
 		require.Len(t, look(), 1)
 		i := one(t, bundle)
 		require.Equal(t, "在「形式审查」与「补正材料」之间退回 3 次。", i.Sentence.Text)
 		require.Equal(t, first.UTC(), i.Since)
 		require.Equal(t, "XW-CZ", i.Unit)
+
 		// Taken back (撤回): two are left, until it is answered again.
 		script.Add(procedure.TaskReopened, storetest.Officer, "", procedure.Tasked{Task: c})
 		storetest.AppendAll(t, bundle, script)

@@ -100,6 +100,7 @@ func testOverview(t *testing.T, bundle storetest.Bundle) {
 			Lines: 5,
 		})
 		require.NoError(t, err)
+
 		agree := func(n record.CaseCount, f record.CaseFilter, focuses ...record.Focus) {
 			f.Now, f.Open = now, new(true)
 			require.Len(t, listed(t, bundle, view.scope, f), n.Open, f)
@@ -108,11 +109,13 @@ func testOverview(t *testing.T, bundle storetest.Bundle) {
 			}
 		}
 		require.Len(t, o.Segments, 1)
+
 		agree(o.Segments[0].CaseCount, record.CaseFilter{
 			Area:    view.area,
 			Kind:    o.Segments[0].Kind,
 			Segment: o.Segments[0].Segment,
 		}, record.StuckCauses()...)
+
 		agree(o.Parts["XW-01"], record.CaseFilter{Area: "XW-01"})
 		agree(o.Parts["XW-02"], record.CaseFilter{Area: "XW-02"})
 		require.Len(t, listed(t, bundle, view.scope, record.CaseFilter{
@@ -120,11 +123,13 @@ func testOverview(t *testing.T, bundle storetest.Bundle) {
 			Focus: record.FocusEnded,
 			Now:   now,
 		}), o.Ended[storetest.Kind])
+
 		var agenda []string
 		for _, line := range o.Agenda {
 			require.Contains(t, line.Title, "养老服务")
 			agenda = append(agenda, line.Case+" "+line.What)
 		}
+
 		require.Equal(t, view.agenda, agenda)
 	}
 

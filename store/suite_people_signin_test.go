@@ -55,7 +55,9 @@ func testFactors(t *testing.T, bundle storetest.Bundle) {
 	require.NoError(t, bundle.SetRecoveryCodes(ctx, "li", []string{"THREE"}))
 
 	// Whoever reads the database learns nothing, nor does a secret open in another's row.
-	rows := strings.Join(append(storetest.Dump(t, bundle, "factors"), storetest.Dump(t, bundle, "factor_recoveries")...), " ")
+	rows := strings.Join(
+		append(storetest.Dump(t, bundle, "factors"), storetest.Dump(t, bundle, "factor_recoveries")...), " ",
+	)
 	require.Contains(t, rows, "li", "the control: it is the table")
 	for _, secret := range []string{"LASTSECRET", "THREE"} {
 		require.NotContains(t, rows, secret)
@@ -65,7 +67,8 @@ func testFactors(t *testing.T, bundle storetest.Bundle) {
 		"UPDATE factors SET secret = (SELECT secret FROM factors WHERE user_id = 'li') WHERE user_id = 'sun'")
 	factor, err = bundle.Factor(ctx, "sun")
 	require.NoError(t, err)
-	require.True(t, factor.Lost && factor.On() && factor.Secret == "", "moved here, it opens nothing and lets nobody in without")
+	require.True(t, factor.Lost && factor.On() && factor.Secret == "",
+		"moved here, it opens nothing and lets nobody in without")
 
 	require.NoError(t, bundle.DropFactor(ctx, "li"))
 	factor, err = bundle.Factor(ctx, "li")
@@ -87,6 +90,7 @@ func testPasswords(t *testing.T, b storetest.Bundle) {
 	require.True(t, userOf(t, b, "li").PasswordGiven)
 	require.NoError(t, b.SetPassword(ctx, "li", "own"))
 	require.False(t, userOf(t, b, "li").PasswordGiven)
+
 	former, err := b.PreviousPasswords(ctx, "li", 5)
 	require.NoError(t, err)
 	require.NotEmpty(t, former)

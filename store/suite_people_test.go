@@ -125,6 +125,7 @@ func testAccounts(t *testing.T, b storetest.Bundle) {
 	storetest.Refused(t, b.CreateUser(ctx, record.User{ID: "li", Name: "别人"}, "other hash"), store.CodeUserExists)
 	err := b.SavePost(ctx, record.Post{User: "li", Unit: "XW-BG", Role: "admission.office", From: "2026-01-01"})
 	require.NoError(t, err)
+
 	u, hash, err := b.UserByLogin(ctx, "li")
 	require.NoError(t, err)
 	require.Equal(t, "hash of li", hash)
@@ -136,17 +137,20 @@ func testAccounts(t *testing.T, b storetest.Bundle) {
 	_, hash, err = b.UserByLogin(ctx, "li")
 	require.NoError(t, err)
 	require.Equal(t, "new", hash)
+
 	_, _, err = b.UserByLogin(ctx, "LI' OR 1=1 --")
 	storetest.Refused(t, err, store.CodeUser)
 	storetest.Refused(t, b.SetPassword(ctx, "nobody", "x"), store.CodeUser)
 	users, err := b.Users(ctx, record.UserFilter{})
 	require.NoError(t, err)
 	require.Len(t, users, 2)
+
 	users, err = b.Users(ctx, record.UserFilter{Text: "SUN"})
 	require.NoError(t, err)
 	require.Len(t, users, 1)
 	storetest.Refused(t, b.ChangeUser(ctx, "nobody", record.UserChange{Name: new("x")}), store.CodeUser)
 	require.NoError(t, b.ChangeUser(ctx, "sun", record.UserChange{Name: new("改名"), Disabled: new(true)}))
+
 	u, _, err = b.UserByLogin(ctx, "sun")
 	require.NoError(t, err)
 	require.True(t, u.Disabled)
@@ -160,6 +164,7 @@ func testAccounts(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, err)
 	require.True(t, renamed.Disabled)
 	require.Equal(t, "新名社区", renamed.Name)
+
 	storetest.Refused(t, b.ChangeUnit(ctx, "9999", record.UnitChange{}), store.CodeUnit)
 	unit, err := b.Unit(ctx, "0101")
 	require.NoError(t, err)
@@ -180,6 +185,7 @@ func testManyAccounts(t *testing.T, b storetest.Bundle) {
 	for i := range logins {
 		logins[i] = fmt.Sprintf("clerk%03d", i)
 	}
+
 	storetest.SaveUsers(t, b, logins...)
 	last := logins[len(logins)-1]
 	require.NoError(t, b.SavePost(ctx, record.Post{
@@ -188,12 +194,14 @@ func testManyAccounts(t *testing.T, b storetest.Bundle) {
 		Role: "admission.office",
 		From: "2026-01-01",
 	}))
+
 	for _, f := range []record.UserFilter{{Unit: "XW-BG"}, {Text: "示例区准入办"}, {Text: last}} {
 		users, err := b.Users(ctx, f)
 		require.NoError(t, err)
 		require.Len(t, users, 1, "%+v", f)
 		require.Equal(t, last, users[0].ID)
 	}
+
 	var all []string
 	for f := (record.UserFilter{Limit: 100}); ; {
 		page, err := b.Users(ctx, f)
@@ -206,6 +214,7 @@ func testManyAccounts(t *testing.T, b storetest.Bundle) {
 		}
 		f.After = all[len(all)-1]
 	}
+
 	require.Equal(t, logins, all)
 	require.NoError(t, b.ChangeUser(ctx, last, record.UserChange{Disabled: new(true)}))
 	users, err := b.Users(ctx, record.UserFilter{Unit: "XW-BG", InUse: true})
@@ -219,6 +228,7 @@ func testFoundPeople(t *testing.T, bundle storetest.Bundle) {
 	ctx := t.Context()
 	storetest.SaveTree(t, bundle)
 	storetest.SaveUsers(t, bundle, "li", "sun", "wang", "off", "past", "idle")
+
 	for _, p := range []record.Post{
 		{User: "li", Unit: "XW-BG", Role: "admission.office", RoleName: "准入办经办", From: "2026-01-01"},
 		{User: "li", Unit: "XW-01", Role: "street.head", RoleName: "街道主要负责人", From: "2026-01-01"},
@@ -229,6 +239,7 @@ func testFoundPeople(t *testing.T, bundle storetest.Bundle) {
 	} {
 		require.NoError(t, bundle.SavePost(ctx, p))
 	}
+
 	require.NoError(t, bundle.ChangeUser(ctx, "off", record.UserChange{Disabled: new(true)}))
 	find := func(f record.PeopleFilter) (logins []string, more int) {
 		t.Helper()
@@ -245,6 +256,7 @@ func testFoundPeople(t *testing.T, bundle storetest.Bundle) {
 		}
 		return logins, more
 	}
+
 	for _, c := range []struct {
 		f    record.PeopleFilter
 		want []string
@@ -266,6 +278,7 @@ func testFoundPeople(t *testing.T, bundle storetest.Bundle) {
 		require.Equal(t, c.want, got, "%+v", c.f)
 		require.Zero(t, more)
 	}
+
 	first, more := find(record.PeopleFilter{Limit: 2})
 	require.Equal(t, []string{"li", "sun"}, first)
 	require.Equal(t, 1, more)
@@ -278,6 +291,7 @@ func testFoundPeople(t *testing.T, bundle storetest.Bundle) {
 	require.NoError(t, err)
 	require.Len(t, found[0].Posts, 1, "only the posts that count")
 	require.Equal(t, "梧桐里街道办事处", found[0].Posts[0].UnitName)
+
 	users, err := bundle.Users(ctx, record.UserFilter{Text: "街道经办"})
 	require.NoError(t, err)
 	require.Len(t, users, 3, "an administrator also finds those who have gone")
@@ -295,6 +309,7 @@ func testDelegations(t *testing.T, b storetest.Bundle) {
 		End:   "2026-09-30",
 	}
 	require.NoError(t, b.SaveDelegation(ctx, d))
+
 	d.FromName, d.ToName = "示例-li", "示例-wang"
 	for day, want := range map[string]int{"2026-08-31": 0, "2026-09-01": 1, "2026-09-30": 1, "2026-10-01": 0} {
 		list, err := b.DelegationsTo(ctx, "wang", day)
@@ -304,6 +319,7 @@ func testDelegations(t *testing.T, b storetest.Bundle) {
 			require.Equal(t, d, list[0])
 		}
 	}
+
 	early, err := b.DelegationsOf(ctx, "wang")
 	require.NoError(t, err)
 	require.Equal(t, []record.Delegation{d}, early, "whatever the day")
@@ -315,6 +331,7 @@ func testDelegations(t *testing.T, b storetest.Bundle) {
 	list, err = b.DelegationsTo(ctx, "wang", "2026-09-01")
 	require.NoError(t, err)
 	require.Empty(t, list)
+
 	list, err = b.DelegationsFrom(ctx, "li")
 	require.NoError(t, err)
 	require.Len(t, list, 1)

@@ -22,6 +22,7 @@ func testRegisterReaders(t *testing.T, b storetest.Bundle) {
 	post := func(role procedure.Role, path string) record.RegisterReader {
 		return record.RegisterReader{Posts: []record.ReadingPost{{Role: role, Path: path}}}
 	}
+
 	look := func() {
 		for _, r := range []record.RegisterReader{
 			{Scope: record.Scope{{Paths: []string{"/T/XW/XW-01/"}}}},
@@ -40,6 +41,7 @@ func testRegisterReaders(t *testing.T, b storetest.Bundle) {
 			require.Empty(t, rowsOf(t, b, record.RegisterFilter{Reader: r, State: "已解除"}))
 		}
 	}
+
 	look()
 	before := storetest.Dump(t, b, "register_entries")
 	storetest.Exec(t, b, "UPDATE register_entries SET readers = ''")

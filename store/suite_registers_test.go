@@ -28,6 +28,7 @@ func rowsOf(t *testing.T, b storetest.Bundle, f record.RegisterFilter) []string 
 	f.District, f.Register, f.Limit = "XW", storetest.Partners, 2
 	whole, err := b.WholeRegister(t.Context(), f)
 	require.NoError(t, err)
+
 	var lines []string
 	for {
 		page, err := b.RegisterRows(t.Context(), storetest.Everything, f)

@@ -166,11 +166,13 @@ func testSpellsWaits(t *testing.T, b storetest.Bundle) {
 	again := procedure.Waiting{Wait: "w2", For: "鉴定结论", Court: "示例鉴定机构"}
 	s.SetDay(time.September, 9, 9).Add(procedure.WaitOpened, procedure.SystemEngine, "", again)
 	s.SetDay(time.September, 10, 9).Add(procedure.WaitClosed, procedure.SystemEngine, "", again)
+
 	for _, court := range []string{"时间", "业主、居民"} {
 		inside := procedure.Waiting{Wait: court, For: "届满", Court: court}
 		s.Add(procedure.WaitOpened, procedure.SystemEngine, "", inside)
 		s.Add(procedure.WaitClosed, procedure.SystemEngine, "", inside)
 	}
+
 	clock := procedure.Clocked{
 		Clock: "approval",
 		Title: "审批时限",
@@ -181,6 +183,7 @@ func testSpellsWaits(t *testing.T, b storetest.Bundle) {
 			CalendarVersion: "2026",
 		},
 	}
+
 	s.SetDay(time.September, 1, 9).Add(procedure.ClockStarted, procedure.SystemEngine, "", clock)
 	for _, pause := range []struct {
 		ground, waits string
@@ -191,6 +194,7 @@ func testSpellsWaits(t *testing.T, b storetest.Bundle) {
 		s.SetDay(time.September, pause.from, 9).Add(procedure.ClockPaused, procedure.SystemEngine, "", stands)
 		s.SetDay(time.September, pause.to, 9).Add(procedure.ClockResumed, procedure.SystemEngine, "", clock)
 	}
+
 	s.Add(procedure.ClockStopped, procedure.SystemEngine, "", clock)
 	storetest.AppendAll(t, b, s)
 	of := func(court string, days int) record.SpellSum {
@@ -302,7 +306,8 @@ func testBoard(t *testing.T, bundle storetest.Bundle) {
 	require.Equal(t, []string{paused}, ids(street, filter))
 	filter.Unit = "XW-BG"
 	require.Empty(t, ids(street, filter))
-	cells, err = bundle.DueBoard(ctx, record.Scope{{Users: []string{"li"}}}, record.DueFilter{Now: hour, Last: "2026-09-09"})
+	cells, err = bundle.DueBoard(ctx, record.Scope{{Users: []string{"li"}}},
+		record.DueFilter{Now: hour, Last: "2026-09-09"})
 	require.NoError(t, err)
 	require.Empty(t, cells)
 }
@@ -324,6 +329,7 @@ func testStandings(t *testing.T, b storetest.Bundle) {
 		_, err := b.Append(t.Context(), number, s.Events)
 		require.NoError(t, err)
 	}
+
 	all := record.Scope{{Everything: true}}
 	counted, err := b.Standings(t.Context(), all, storetest.Kind)
 	require.NoError(t, err)
@@ -348,6 +354,7 @@ func testPositions(t *testing.T, b storetest.Bundle) {
 		_, err := b.Append(t.Context(), number, s.Events)
 		require.NoError(t, err)
 	}
+
 	all := record.Scope{{Everything: true}}
 	found, err := b.Positions(t.Context(), all, storetest.Kind, now)
 	require.NoError(t, err)
@@ -356,6 +363,7 @@ func testPositions(t *testing.T, b storetest.Bundle) {
 		{Number: "A", Stage: "hearing"},
 		{Number: "B", Wait: "display"},
 	}, found)
+
 	found, err = b.Positions(t.Context(), record.Scope{{Users: []string{"nobody"}}}, storetest.Kind, now)
 	require.NoError(t, err)
 	require.Empty(t, found)

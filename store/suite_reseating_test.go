@@ -59,8 +59,8 @@ func testReseatingLists(t *testing.T, bundle storetest.Bundle) {
 	require.Equal(t, []string{missing}, list(bundle.CasesWithStandIns(ctx, recused, 9)))
 
 	eve := time.Date(2026, 8, 31, 12, 0, 0, 0, time.UTC)
-	require.Equal(t, []string{marked, unmarked, recused, ofHead}, list(bundle.CasesOfChangedStaff(ctx, eve, day, "", 9)),
-		"a term has begun")
+	require.Equal(t, []string{marked, unmarked, recused, ofHead},
+		list(bundle.CasesOfChangedStaff(ctx, eve, day, "", 9)), "a term has begun")
 	later := eve.AddDate(0, 0, 10)
 	require.Empty(t, list(bundle.CasesOfChangedStaff(ctx, later, "2026-09-10", "", 9)))
 	elsewhere := record.Post{ID: "2", User: "li", Unit: "XW", Role: procedure.DepartmentClerk, From: day}

@@ -109,10 +109,12 @@ func testCaseKeys(t *testing.T, b storetest.Bundle) {
 		require.NoError(t, err)
 		return key
 	}
+
 	former := fileWithPrefix(t, b.Store, "former", "BJ", 2026)
 	storetest.Exec(t, b, "UPDATE filings SET uid = ''")
 	require.Equal(t, seal.Key(storetest.SealKey), keyOf(former, "roll"), "a case of an earlier release keeps its codes")
 	first, second := fileWithPrefix(t, b.Store, "first", "BJ", 2026), fileWithPrefix(t, b.Store, "second", "BJ", 2026)
+
 	distinct := map[seal.Key]bool{
 		storetest.SealKey:    true,
 		keyOf(first, ""):     true,
@@ -129,6 +131,7 @@ func TestMessageIDsAreNotRepeatedAfterARestore(t *testing.T) {
 		_, err := b.RecordRestore(t.Context(), storetest.Now, storetest.Now)
 		require.NoError(t, err)
 	}
+
 	file := func(b storetest.Bundle) { fileWithPrefix(t, b.Store, "start", "ZR", 2026) }
 	seen := map[string]bool{}
 	for _, prepare := range []func(storetest.Bundle){func(storetest.Bundle) {}, restore, file, file} {
@@ -136,6 +139,7 @@ func TestMessageIDsAreNotRepeatedAfterARestore(t *testing.T) {
 		b := storetest.Bundle{Store: storetest.OpenURL(t, url), URL: url}
 		prepare(b)
 		storetest.SaveUsers(t, b, "li")
+
 		message := notify.Message{
 			Source: "XW-ZR-2026-001.2",
 			Case:   "XW-ZR-2026-001",
@@ -146,6 +150,7 @@ func TestMessageIDsAreNotRepeatedAfterARestore(t *testing.T) {
 		require.NoError(t, b.QueueMessages(t.Context(), []notify.Message{message}))
 		_, err := b.FanOut(t.Context(), notify.Tick{Case: storetest.Now, Engine: storetest.Now})
 		require.NoError(t, err)
+
 		ids := storetest.QueryRows(t, b.Raw(t), "SELECT id FROM deliveries")
 		require.NotEmpty(t, ids)
 		require.NotContains(t, seen, ids[0])

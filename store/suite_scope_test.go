@@ -35,6 +35,7 @@ func testScopeCases(t *testing.T, b storetest.Bundle) {
 				storetest.Refused(t, err, store.CodeCase)
 			}
 		}
+
 		_, err = b.Task(t.Context(), c.Scope, own.Number+"/2")
 		if slices.Contains(c.Want, storetest.CaseOwn) {
 			require.NoError(t, err, name)
@@ -210,12 +211,14 @@ func testScopeConfined(t *testing.T, b storetest.Bundle) {
 		Clock:     procedure.RealClock(),
 		Confined:  true,
 	}
+
 	leave := storetest.Begin(filing.Case, by, procedure.Started{Filing: filing, Title: "请假"})
 	storetest.AppendAll(t, b, leave)
 	leave.Task(storetest.StreetA, 1)
 	storetest.AppendAll(t, b, leave)
 	requireRebuildKeeps(t, b, "case_areas")
 	district := []string{"/T/XW/"}
+
 	inFilersPost := func(user string) record.Grant {
 		return record.Grant{
 			Holders: []procedure.Holder{{Unit: by.Unit, Role: by.Role}, {Unit: by.Unit, Role: by.Role, User: user}},
@@ -263,6 +266,7 @@ func testScopeMove(t *testing.T, b storetest.Bundle) {
 		_, err := b.Case(t.Context(), record.Scope{{Paths: []string{path}}}, storetest.CaseOwn)
 		require.Equal(t, want, err == nil)
 	}
+
 	sees("/T/LH/", false)
 	moved := record.Unit{Code: "XW-01", Name: "梧桐里街道办事处", Level: procedure.Street, Path: "/T/LH/XW-01/"}
 	require.NoError(t, b.SaveUnit(t.Context(), moved))
@@ -275,6 +279,7 @@ func testScopeMove(t *testing.T, b storetest.Bundle) {
 	late.Task(procedure.Holder{Unit: "NEW", UnitName: "新设单位", Role: "street.office"}, 1)
 	storetest.AppendAll(t, b, late)
 	require.NoError(t, b.SaveUnit(t.Context(), record.Unit{Code: "NEW", Name: "新设单位", Path: "/T/NEW/"}))
+
 	_, err := b.Case(t.Context(), record.Scope{{Paths: []string{"/T/NEW/"}}}, late.Number)
 	require.NoError(t, err)
 	for _, path := range []string{"", "/", "//", "/T//X/", "T/", "/T"} {
@@ -293,6 +298,7 @@ func testPageWalk(t *testing.T, b storetest.Bundle) {
 		storetest.AppendAll(t, b, s)
 		want = append(want, s.Number)
 	}
+
 	for _, sort := range []string{"due", "started", "changed"} {
 		for _, size := range []int{1, 4, 23, 24, 200} {
 			var got []string
@@ -317,9 +323,11 @@ func testPageWalk(t *testing.T, b storetest.Bundle) {
 					break
 				}
 			}
+
 			require.ElementsMatch(t, want, got, "each case once")
 		}
 	}
+
 	office := record.Scope{{Holders: []procedure.Holder{storetest.Office}}}
 	f := record.TaskFilter{Box: record.BoxTodo, Limit: 5}
 	seen := map[string]bool{}
@@ -335,6 +343,7 @@ func testPageWalk(t *testing.T, b storetest.Bundle) {
 			break
 		}
 	}
+
 	require.Len(t, seen, 18)
 }
 
@@ -382,6 +391,7 @@ func testPageFilter(t *testing.T, b storetest.Bundle) {
 	})
 	own.Add(procedure.CasePhased, procedure.SystemEngine, "", procedure.Phased{State: procedure.Executing})
 	storetest.AppendAll(t, b, own)
+
 	yes, no := true, false
 	for name, c := range map[string]struct {
 		f    record.CaseFilter

@@ -20,6 +20,7 @@ func saveHotline(t *testing.T, b storetest.Bundle) record.ServiceAccount {
 	t.Helper()
 	storetest.SaveTree(t, b)
 	storetest.SaveUsers(t, b, "sun")
+
 	a := record.ServiceAccount{
 		Code:        "hotline",
 		Name:        "热线",
@@ -31,6 +32,7 @@ func saveHotline(t *testing.T, b storetest.Bundle) record.ServiceAccount {
 	require.NoError(t, b.CreateServiceAccount(storetest.Administers(t, storetest.Now), a))
 	a, err := b.ServiceAccount(t.Context(), a.Code)
 	require.NoError(t, err)
+
 	return a
 }
 
@@ -115,7 +117,10 @@ func testPushes(t *testing.T, bundle storetest.Bundle) {
 	require.NoError(t, bundle.CreateSubscription(ctx, sub))
 	var target string
 	require.NoError(t, bundle.Raw(t).QueryRowContext(ctx, "SELECT target FROM subscriptions").Scan(&target))
-	for _, text := range append(storetest.AuditLines(t, bundle, record.AuditFilter{Area: "/T/XW/", Limit: 50}), target) {
+	for _, text := range append(storetest.AuditLines(t, bundle, record.AuditFilter{
+		Area:  "/T/XW/",
+		Limit: 50,
+	}), target) {
 		require.NotRegexp(t, "hush|whsec_", text)
 	}
 	push := func(id string, position int64) record.Push {

@@ -20,6 +20,7 @@ func testStaffing(t *testing.T, b storetest.Bundle) {
 		Posts:  []record.Post{{User: "lin", Unit: "NEW", Role: procedure.CommunityDirector, From: "2026-09-01"}},
 		Ends:   map[string]string{"none": "2026-09-01"},
 	}
+
 	before := storetest.Dump(t, b, tables...)
 	require.Error(t, b.ApplyStaffing(ctx, c))
 	require.Equal(t, before, storetest.Dump(t, b, tables...))

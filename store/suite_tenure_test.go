@@ -55,6 +55,7 @@ func fileComplaint(t *testing.T, b storetest.Bundle, by procedure.Actor, communi
 		Initiator: by,
 		KeptFrom:  community,
 	}
+
 	s := (&storetest.Script{
 		Number: storetest.CaseOwn,
 		Next:   storetest.Now,
@@ -103,6 +104,7 @@ func testExclusionsLast(t *testing.T, b storetest.Bundle) {
 			appoint(t, b, user, "0101", procedure.GridWorker)
 		}
 	}
+
 	require.NoError(t, b.EndPost(ctx, "left.before/0101", "2026-08-30"))
 	fileComplaint(t, b, storetest.Initiator, "0101")
 	check := func(after string) {
@@ -119,6 +121,7 @@ func testExclusionsLast(t *testing.T, b storetest.Bundle) {
 			To:     storetest.StreetA,
 		}), after)
 	}
+
 	check("filing")
 	require.NoError(t, b.EndPost(ctx, "leaves/0101", "2026-08-31")) // as a dismissal on the day of the filing
 	check("dismissal")
@@ -154,6 +157,7 @@ func testMessagesFollowThePost(t *testing.T, b storetest.Bundle) {
 	appoint(t, b, "sun", "XW-CZ", procedure.DepartmentClerk)
 	appoint(t, b, "successor", "XW-CZ", procedure.DepartmentClerk)
 	sun := procedure.Holder{Unit: "XW-CZ", User: "sun"}
+
 	told := func(when string) [][]string {
 		return [][]string{
 			usersTold(t, b, notify.Message{
@@ -167,6 +171,7 @@ func testMessagesFollowThePost(t *testing.T, b storetest.Bundle) {
 	}
 	require.Equal(t, [][]string{{"sun"}, {"sun"}}, told("before"))
 	require.NoError(t, b.EndPost(t.Context(), "sun/XW-CZ", "2026-08-31"))
+
 	appoint(t, b, "sun", "XW-GV", procedure.DepartmentClerk)
 	require.Equal(t, [][]string{{"successor"}, nil}, told("after"))
 }
@@ -194,6 +199,7 @@ func testManyPosts(t *testing.T, b storetest.Bundle) {
 			require.NoError(t, b.SaveUnit(ctx, unit))
 			appoint(t, b, "many", code, procedure.CommunityDirector)
 		}
+
 		dir := directoryOf(b)
 		who, err := dir.Principal(ctx, "many", access.AnyPost)
 		require.NoError(t, err)
@@ -204,6 +210,7 @@ func testManyPosts(t *testing.T, b storetest.Bundle) {
 		require.NoError(t, err)
 		_, err = b.Copies(ctx, who.Scope, false, "", 0)
 		require.NoError(t, err)
+
 		_, err = dir.ForCase(ctx, who, storetest.CaseOwn)
 		require.NoError(t, err)
 		return arguments.Load()
@@ -226,6 +233,7 @@ func testOldDraftsAreErased(t *testing.T, b storetest.Bundle) {
 	ctx := t.Context()
 	storetest.SaveTree(t, b)
 	storetest.SaveUsers(t, b, "sun")
+
 	for _, id := range []string{"listed", "in-form", "prepared", "shared", "other"} {
 		require.NoError(t, b.SaveAttachment(ctx, record.Attachment{
 			ID:     id,
@@ -235,6 +243,7 @@ func testOldDraftsAreErased(t *testing.T, b storetest.Bundle) {
 			At:     storetest.Now,
 		}))
 	}
+
 	for _, d := range []record.Draft{
 		{
 			ID:    "old",
@@ -248,6 +257,7 @@ func testOldDraftsAreErased(t *testing.T, b storetest.Bundle) {
 		_, err := b.SaveDraft(ctx, d)
 		require.NoError(t, err)
 	}
+
 	_, err := b.SavePreparation(ctx, record.Preparation{
 		ID:      "p",
 		Unit:    "0101",
@@ -258,6 +268,7 @@ func testOldDraftsAreErased(t *testing.T, b storetest.Bundle) {
 		Content: record.PreparedContent{Papers: []string{"prepared"}},
 	})
 	require.NoError(t, err)
+
 	leftAfter := func(period, days int) []int {
 		require.NoError(t, b.EraseExpired(ctx, personal.Periods{Private: period}, storetest.Now.AddDate(0, 0, days)))
 		drafts, err := b.Drafts(ctx, "sun")

@@ -20,6 +20,7 @@ func testRejectedTitled(t *testing.T, b storetest.Bundle) {
 		Level: procedure.Department,
 		Path:  "/x/",
 	}))
+
 	var numbers []string
 	for i, state := range []procedure.CaseState{
 		procedure.Rejected, procedure.Withdrawn, procedure.Rejected, procedure.Completed,
@@ -33,6 +34,7 @@ func testRejectedTitled(t *testing.T, b storetest.Bundle) {
 		storetest.AppendAll(t, b, storetest.NewScript(c.Case).Ends(state))
 		numbers = append(numbers, c.Case)
 	}
+
 	found := func(district string, matches bool) (numbers []string) {
 		for f, err := range b.RejectedTitled(ctx, district, storetest.Kind, func(string) bool { return matches }) {
 			require.NoError(t, err)

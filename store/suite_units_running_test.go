@@ -83,6 +83,7 @@ func testRenameInNotices(t *testing.T, b storetest.Bundle) {
 	kase := storetest.File(t, b.Store, "convention", "XW", "0101", storetest.Now, `{"place":"桂花社区服务站"}`)
 	kase.Task(procedure.NoPost("0101", procedure.Witness), 30)
 	const text = "梧桐里街道桂花社区在桂花社区服务站投票，小桂花社区另定。"
+
 	post := func() {
 		kase.Add(procedure.NoticePosted, procedure.SystemEngine, "", procedure.Posted{
 			Notice:  "n" + strconv.Itoa(len(kase.Events)),
@@ -94,16 +95,19 @@ func testRenameInNotices(t *testing.T, b storetest.Bundle) {
 		})
 		storetest.AppendAll(t, b, kase)
 	}
+
 	post()
 	require.NoError(t, b.ChangeUnit(adminOn(t, 10), "0101", record.UnitChange{Name: new("东城社区")}))
 	require.NoError(t, b.ChangeUnit(adminOn(t, 10), "XW-01", record.UnitChange{Name: new("西苑街道办事处")}))
 	post()
 	rebuild(t, b)
+
 	n, err := b.CaseNotices(t.Context(), kase.Number)
 	require.NoError(t, err)
 	require.Equal(t, []string{"桂花社区公告", text}, []string{n[0].Title, n[0].Text})
 	require.Equal(t, []string{"东城社区公告", "东城社区选举", "东城社区名单", "西苑街道东城社区在桂花社区服务站投票，小桂花社区另定。"},
 		[]string{n[1].Title, n[1].Series, n[1].Subject, n[1].Text})
+
 	desk, err := b.CaseDesk(t.Context(), record.Scope{{Everything: true}}, kase.Number)
 	require.NoError(t, err)
 	require.True(t, desk.Tasks[0].Holder.IsMissing())
@@ -146,6 +150,7 @@ func testJoinList(t *testing.T, b storetest.Bundle) {
 			District: owner,
 		}))
 	}
+
 	// The first street brings its list to a district without one, the second finds that list there.
 	for _, street := range []string{"DG", "XG"} {
 		addBelow(t, b, "", street, street+"街道", procedure.Street)
@@ -155,24 +160,29 @@ func testJoinList(t *testing.T, b storetest.Bundle) {
 			Published: storetest.Now,
 			Items:     []procedure.ListItem{{No: "1", Title: street + "职责"}},
 		}))
+
 		kase := storetest.File(t, b.Store, "convention", street, street, storetest.Now, `{}`)
 		admit(kase, street, street+"以前")
 		revision := storetest.File(t, b.Store, "revision", street, street, storetest.Now, `{}`)
 		storetest.AppendAll(t, b, revision)
+
 		if street == "XG" {
 			_, err := b.Reorganise(t.Context(), record.Reorganisation{Unit: street, To: "XW"})
 			storetest.Refused(t, err, "unit.revising")
 			closeCase(t, b, revision)
 		}
+
 		reorganise(t, b, record.Reorganisation{Unit: street, To: "XW"})
 		admit(kase, street, street+"以后")
 	}
+
 	list, err := b.List(t.Context(), "XW", "")
 	require.NoError(t, err)
 	var items []string
 	for _, it := range list.Items {
 		items = append(items, it.No+" "+it.Title)
 	}
+
 	require.Equal(t, []string{"1 DG职责", "2026.2-1 DG以前", "2026.4-1 DG以后", "2026.5-1 XG以前", "2026.6-1 XG以后"}, items)
 	notice, err := b.Notice(t.Context(), "DG以后")
 	require.NoError(t, err)
@@ -185,6 +195,7 @@ func testEntryAfterMerge(t *testing.T, b storetest.Bundle) {
 	kase := storetest.File(t, b.Store, storetest.Kind, "XW", "XW-CZ", storetest.Now,
 		`{"title":"摸底","start":"2026-10-26","communities":["0101","0102","0201"]}`)
 	storetest.AppendAll(t, b, kase)
+
 	for _, r := range []record.Reorganisation{
 		{Unit: "0101", To: "0201", Merge: true},
 		{Unit: "XW-CZ", To: "XW-GV", Merge: true},
@@ -192,6 +203,7 @@ func testEntryAfterMerge(t *testing.T, b storetest.Bundle) {
 		_, err := b.Reorganise(adminOn(t, 10), r)
 		require.NoError(t, err)
 	}
+
 	storetest.AppendAll(t, b, kase.Add(procedure.ListPublished, procedure.SystemEngine, "", procedure.Published{
 		District: "XW",
 		Version:  "2026.1",
@@ -199,6 +211,7 @@ func testEntryAfterMerge(t *testing.T, b storetest.Bundle) {
 			{Op: "add", Item: procedure.ListItem{Title: "摸底", Department: "示例区财政局", Case: kase.Number}},
 		},
 	}))
+
 	list, err := b.List(t.Context(), "XW", "")
 	require.NoError(t, err)
 	require.Equal(t, []string{"石榴社区", "银杏社区", "示例区政府"}, append(list.Items[0].Communities, list.Items[0].Department))
@@ -212,11 +225,13 @@ func testRenameInEscalations(t *testing.T, b storetest.Bundle) {
 	storetest.AppendAll(t, b, kase)
 	require.NoError(t, b.ChangeUnit(adminOn(t, 10), "0101", record.UnitChange{Name: new("东城社区")}))
 	require.NoError(t, b.ChangeUnit(adminOn(t, 10), "XW-01", record.UnitChange{Name: new("西苑街道")}))
+
 	storetest.AppendAll(t, b, kase.Add(procedure.TaskReminded, procedure.SystemClock, "", procedure.Reminded{
 		Task: task,
 		Rung: procedure.RungEscalate,
 		To:   &procedure.Holder{Unit: "XW-01", UnitName: "梧桐里街道办事处", Role: procedure.StreetOffice},
 	}))
+
 	tasks, err := b.CaseTasks(t.Context(), kase.Number)
 	require.NoError(t, err)
 	require.Equal(t, "西苑街道", tasks[0].Escalated)

@@ -279,7 +279,8 @@ func testUnitMerge(t *testing.T, bundle storetest.Bundle) {
 	posts, err := bundle.PostsOf(t.Context(), "later", day)
 	require.NoError(t, err)
 	require.ErrorContains(t, bundle.EndPost(t.Context(), posts[1].ID, day), "已经合并")
-	require.ErrorContains(t, bundle.ChangeUnit(t.Context(), "0101", record.UnitChange{Disabled: new(false)}), "已并入「石榴社区」")
+	require.ErrorContains(t,
+		bundle.ChangeUnit(t.Context(), "0101", record.UnitChange{Disabled: new(false)}), "已并入「石榴社区」")
 	_, err = bundle.Reorganise(t.Context(), record.Reorganisation{Unit: "0102", To: "0101", Merge: true})
 	require.ErrorContains(t, err, "已并入「石榴社区」")
 
@@ -291,8 +292,8 @@ func testUnitMerge(t *testing.T, bundle storetest.Bundle) {
 		unitOf(t, bundle, "0101").Path,
 		unitOf(t, bundle, "0101").Parent,
 	})
-	require.Equal(t, []string{"XW-01"}, holderUnits(t, bundle, "XW", procedure.StreetOffice, procedure.AtStreets, "XW-01"),
-		"asked once")
+	require.Equal(t, []string{"XW-01"},
+		holderUnits(t, bundle, "XW", procedure.StreetOffice, procedure.AtStreets, "XW-01"), "asked once")
 	closeCase(t, bundle, kase)
 	require.Equal(t, []string{"0102"}, unitsOf("later"))
 }

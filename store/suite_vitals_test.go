@@ -59,6 +59,7 @@ func testOutboxBacklog(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, err)
 	require.Zero(t, n)
 	require.Nil(t, oldest)
+
 	s := storetest.NewScript("XW-ZR-2026-001")
 	s.Task(storetest.Office, 3)
 	first := s.Events[len(s.Events)-1].At
@@ -68,6 +69,7 @@ func testOutboxBacklog(t *testing.T, b storetest.Bundle) {
 	require.NoError(t, err)
 	require.Equal(t, 2, n)
 	require.True(t, first.Equal(*oldest), "%s", oldest)
+
 	fanOut(t, b, tick())
 	n, _, err = b.OutboxBacklog(t.Context())
 	require.NoError(t, err)

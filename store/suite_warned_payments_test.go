@@ -20,6 +20,7 @@ func testWarnedPayments(t *testing.T, b storetest.Bundle) {
 		s, task := storetest.NewScript(number).SetDay(time.September, 11, 12), number+".pay"
 		command := newAnswer("of-"+number, number, storetest.Officer, "")
 		command.Warnings = []procedure.Finding{{Level: procedure.Warn, Doubt: number == warned, Message: "收款人不同"}}
+
 		s.Add(procedure.TaskOpened, procedure.SystemEngine, "", procedure.Opened{
 			Task:    task,
 			Stage:   "pay",
@@ -27,12 +28,14 @@ func testWarnedPayments(t *testing.T, b storetest.Bundle) {
 			Holder:  storetest.StreetA,
 			Options: []procedure.Option{{Answer: procedure.Paid}},
 		})
+
 		s.Add(procedure.TaskAnswered, storetest.Officer, command.ID, procedure.Answered{
 			Task:   task,
 			Stage:  "pay",
 			Round:  1,
 			Answer: procedure.Paid,
 		})
+
 		storetest.Submit(t, b, command)
 		for range 2 {
 			_, err := b.Append(t.Context(), number, s.Events)

@@ -28,12 +28,14 @@ func testSearchDefined(t *testing.T, b storetest.Bundle) {
 	other, text := b.Reopen(t, storetest.WithCatalog(admission.Procedure())), flow.Template("report")
 	d := record.Definition{Kind: "xw-report", District: "XW", Draft: text.Text()}
 	require.NoError(t, b.SaveDefinition(t.Context(), d, nil, record.AuditEntry{}))
+
 	d.Revision, d.Version, d.Draft = 1, 1, nil
 	require.NoError(t, b.SaveDefinition(t.Context(), d, &record.DefinitionVersion{
 		By:   "甲",
 		At:   storetest.Now,
 		Text: text.Text(),
 	}, record.AuditEntry{}))
+
 	form := map[string]string{}
 	for _, f := range text.Form {
 		form[f.Name] = "路灯不亮"
@@ -41,6 +43,7 @@ func testSearchDefined(t *testing.T, b storetest.Bundle) {
 			form[f.Name] = "13900001111"
 		}
 	}
+
 	raw, err := json.Marshal(form)
 	require.NoError(t, err)
 	require.Contains(t, string(raw), "13900001111")

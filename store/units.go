@@ -101,6 +101,7 @@ func (s *Store) PutUnit(tx *gorm.DB, u record.Unit, once bool) error {
 	if u.Code == "" || !isValidPath(u.Path) {
 		return db.Invalid(CodeUnit, "单位 %.40q 的编码或路径无效：路径形如 /市/区/单位/", u.Code)
 	}
+
 	row, err := newUnitRow(u.Plain())
 	if err != nil {
 		return err
@@ -109,6 +110,7 @@ func (s *Store) PutUnit(tx *gorm.DB, u record.Unit, once bool) error {
 	if err := tx.Where("code = ?", u.Code).Limit(1).Find(&old).Error; err != nil {
 		return fmt.Errorf("read the unit: %w", err)
 	}
+
 	row.Former = old.Former
 	row.MergedInto = old.MergedInto
 	row.Joined = old.Joined
@@ -120,6 +122,7 @@ func (s *Store) PutUnit(tx *gorm.DB, u record.Unit, once bool) error {
 			return err
 		}
 	}
+
 	put := db.Replace
 	if once {
 		put = db.Once
@@ -128,11 +131,13 @@ func (s *Store) PutUnit(tx *gorm.DB, u record.Unit, once bool) error {
 	if err := db.RequireChange(put(tx, "code").Create(&row), "save the unit", taken); err != nil {
 		return err
 	}
+
 	if old.Path != u.Path {
 		if err := recomputeAreas(tx, u.Code); err != nil {
 			return err
 		}
 	}
+
 	var namesakes int64
 	err = tx.Model(&UnitRow{}).
 		Where("district = ? AND (name = ? OR own_name = ?)", row.District, row.plainName(), row.plainName()).
@@ -140,11 +145,13 @@ func (s *Store) PutUnit(tx *gorm.DB, u record.Unit, once bool) error {
 	if err != nil {
 		return fmt.Errorf("look for namesakes: %w", err)
 	}
+
 	if namesakes > 1 || old.OwnName != "" {
 		if _, _, err := s.editTree(tx, func(record.Tree) error { return nil }); err != nil {
 			return err
 		}
 	}
+
 	return auditUnitRows(tx, old, row)
 }
 
@@ -195,6 +202,7 @@ func (s *Store) editTree(tx *gorm.DB, edit func(record.Tree) error) (before, aft
 	if err := s.stopAppends(tx); err != nil {
 		return nil, nil, err
 	}
+
 	units, err := readUnits(db.Fresh(tx))
 	if err != nil {
 		return nil, nil, err
@@ -204,6 +212,7 @@ func (s *Store) editTree(tx *gorm.DB, edit func(record.Tree) error) (before, aft
 	if err := edit(after); err != nil {
 		return nil, nil, err
 	}
+
 	after.Qualify()
 	var moved []string
 	for _, old := range units {
@@ -215,6 +224,7 @@ func (s *Store) editTree(tx *gorm.DB, edit func(record.Tree) error) (before, aft
 				Until: db.Clean(s.CaseTime(tx)),
 			})
 		}
+
 		if u.Path != old.Path {
 			moved = append(moved, u.Code)
 		}
@@ -230,6 +240,7 @@ func (s *Store) editTree(tx *gorm.DB, edit func(record.Tree) error) (before, aft
 			return nil, nil, fmt.Errorf("save the unit: %w", err)
 		}
 	}
+
 	return before, after, recomputeAreas(tx, moved...)
 }
 

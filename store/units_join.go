@@ -34,6 +34,7 @@ func JoinDefinitions(o *Reorganiser) error {
 	var rows []struct {
 		Kind, District, Body string
 	}
+
 	err := o.TX.Table("definitions").
 		Select("definitions.kind, definitions.district, definition_versions.body").
 		Joins("JOIN definition_versions ON definition_versions.kind = definitions.kind AND definition_versions.version = definitions.version").
@@ -43,6 +44,7 @@ func JoinDefinitions(o *Reorganiser) error {
 	if err != nil {
 		return fmt.Errorf("read the definitions: %w", err)
 	}
+
 	names, taken := make([]string, len(rows)), map[string]bool{}
 	for i, row := range rows {
 		d, err := db.Decode[flow.Definition](row.Body)
@@ -54,6 +56,7 @@ func JoinDefinitions(o *Reorganiser) error {
 			taken[d.Name] = true
 		}
 	}
+
 	for i, row := range rows {
 		switch {
 		case row.District == o.To:
@@ -67,11 +70,13 @@ func JoinDefinitions(o *Reorganiser) error {
 			o.AddEffect("事项「%s」成为全区的事项，各个版本都保留。", names[i])
 		}
 	}
+
 	err = o.TX.Exec("UPDATE definitions SET district = ?, revision = revision + 1 WHERE district = ?",
 		o.To, o.Unit).Error
 	if err != nil {
 		return fmt.Errorf("move the definitions: %w", err)
 	}
+
 	o.AddEffect("已有的编号不变，以后发起的办件以 %s 开头。", o.To)
 	return nil
 }
@@ -103,10 +108,12 @@ func JoinRules(o *Reorganiser) error {
 	if err := o.TX.Where("district = ?", o.To).Limit(1).Find(&theirs).Error; err != nil {
 		return fmt.Errorf("read the rules: %w", err)
 	}
+
 	inUse := len(theirs) > 0
 	for _, u := range o.Before {
 		inUse = inUse || (u.District == o.To && u.Level == procedure.Street)
 	}
+
 	switch {
 	case len(own) == 0:
 		o.AddEffect("以后发起的办件用区里的规则包，在办的不变。")
@@ -122,5 +129,6 @@ func JoinRules(o *Reorganiser) error {
 			return fmt.Errorf("carry the rules over: %w", err)
 		}
 	}
+
 	return nil
 }

@@ -21,11 +21,13 @@ func JoinList(o *Reorganiser) error {
 	if err := o.TX.Where("district = ?", o.To).Order("year, n").Find(&theirs).Error; err != nil {
 		return err
 	}
+
 	if len(theirs) > 0 {
 		if err := o.requireNoRevision(); err != nil {
 			return err
 		}
 	}
+
 	if len(own) == 0 {
 		return nil
 	}
@@ -33,11 +35,13 @@ func JoinList(o *Reorganiser) error {
 	if err != nil {
 		return err
 	}
+
 	if len(theirs) == 0 {
 		err = o.adoptList(own[len(own)-1], items)
 	} else {
 		err = o.addAdmittedWork(theirs, items)
 	}
+
 	o.AddEffect("街道在办的准入以后记入区里的清单；街道的各版清单仍可查阅。")
 	return err
 }
@@ -84,6 +88,7 @@ func (o *Reorganiser) addAdmittedWork(theirs []listRow, items []procedure.ListIt
 	if len(items) == 0 {
 		return nil
 	}
+
 	newest := theirs[len(theirs)-1]
 	v, err := o.allocateListVersion(newest, "列入"+o.Before[o.Unit].Name+"已经准入的事项")
 	if err != nil {
@@ -92,11 +97,13 @@ func (o *Reorganiser) addAdmittedWork(theirs []listRow, items []procedure.ListIt
 	if v.Items, err = computeListItems(o.TX, theirs); err != nil {
 		return err
 	}
+
 	var titles []string
 	for i, it := range items {
 		it.No = itemNumber(v.Version, i+1)
 		v.Items, titles = append(v.Items, it), append(titles, it.Title)
 	}
+
 	v.Base = newest.Version
 	o.AddEffect("街道已经准入的事项列入区里的清单（%s 版），到期照常退出：%s。", v.Version, strings.Join(titles, "、"))
 	return importList(o.TX, v)

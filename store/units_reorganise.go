@@ -63,6 +63,7 @@ func (o *Reorganiser) requireOwnArea(t record.Tree) error {
 	case strings.HasPrefix(to.Path, o.Area):
 		return nil
 	}
+
 	var posts int64
 	if err := o.TX.Table("posts").Where("unit IN (?)", UnitsUnderPath(o.TX, to.Path)).Count(&posts).Error; err != nil {
 		return fmt.Errorf("count the posts of the district: %w", err)
@@ -70,6 +71,7 @@ func (o *Reorganiser) requireOwnArea(t record.Tree) error {
 	if u.IsStandaloneStreet() && to.Level == procedure.District && posts == 0 {
 		return nil
 	}
+
 	return procedure.Errorf(procedure.Forbidden, "unit.outside",
 		"「%s」不在您的管辖范围内。请由两边都管的市级系统管理员办理，或者请运维人员在服务器上运行 gongzhi unit move %s %s。",
 		to.Name, u.Code, to.Code)
@@ -89,6 +91,7 @@ func DescribeUnits(o *Reorganiser) error {
 	default:
 		o.Out.Summary = fmt.Sprintf("「%s」从「%s」划到「%s」", u.Name, o.Before[u.Parent].Name, to.Name)
 	}
+
 	below := slices.DeleteFunc(slices.Clone(o.Moved), func(code string) bool {
 		return code == o.Unit || o.After[code].MergedInto != ""
 	})
@@ -98,12 +101,14 @@ func DescribeUnits(o *Reorganiser) error {
 	if !o.Merge {
 		o.AddEffect("人员、岗位、届满日期、合同和名单不变。")
 	}
+
 	for _, code := range slices.Sorted(maps.Keys(o.After)) {
 		if was, is := o.Before[code].Name, o.After[code].Name; was != is {
 			o.AddEffect("「%s」以后写作「%s」：本区有同名单位的加上级的名称，上级也相同的加编码。可以随后改名。",
 				was, is)
 		}
 	}
+
 	return nil
 }
 
@@ -126,10 +131,12 @@ func DescribeCases(o *Reorganiser) error {
 	if err != nil {
 		return fmt.Errorf("count the work of the unit: %w", err)
 	}
+
 	err = o.TX.Table(tasksTable).Where("open = ? AND holder_unit = ?", true, o.Unit).Count(&tasks).Error
 	if err != nil {
 		return fmt.Errorf("count the work of the unit: %w", err)
 	}
+
 	to := o.After[o.To].Name
 	switch {
 	case running == 0:
@@ -142,6 +149,7 @@ func DescribeCases(o *Reorganiser) error {
 	default:
 		o.AddEffect("%d 件在办的办件照常办理，编号不变，「%s」看得到。已经发出的待办不换人。", running, to)
 	}
+
 	if u := o.Before[o.Unit]; running > 0 && u.Level == procedure.Community && u.Parent != o.After[o.Unit].Parent {
 		o.AddEffect("以后要所在街道办的环节交给「%s」，在办的选举也由它接着办，包括变更选举日。「%s」发起的办件仍只有它能撤销，它的采购仍由它办完。",
 			o.After[o.After[o.Unit].Parent].Name, o.Before[u.Parent].Name)
@@ -187,6 +195,7 @@ func DescribeOwnCases(o *Reorganiser) error {
 		return p.Kind, p.Voters != ""
 	})
 	var numbers []string
+
 	err := o.TX.Table(casesTable).
 		Joins("JOIN filings ON filings.case_number = cases.number").
 		Where("cases.open = ? AND cases.kind IN ?", true, kinds).
@@ -196,6 +205,7 @@ func DescribeOwnCases(o *Reorganiser) error {
 	if err != nil {
 		return fmt.Errorf("read the elections and votes of the unit: %w", err)
 	}
+
 	if len(numbers) > 0 && o.Before[o.Unit].Level == procedure.Community {
 		o.AddEffect("「%s」的选举、表决和公约还有在办的：%s。它们不会自动结束，不该再办的请终止；它的换届结束以前，「%s」不能部署换届。",
 			o.Before[o.Unit].Name, strings.Join(numbers, "、"), o.After[o.To].Name)

@@ -19,7 +19,9 @@ func TestUpgradeOfUnits(t *testing.T) {
 			t.Parallel()
 			url := url(t)
 			require.NoError(t, db.Migrate(t.Context(), url, storetest.Through(t, "0042")))
-			_, err := storetest.Bundle{URL: url}.Raw(t).ExecContext(t.Context(), `INSERT INTO units (code, name, level, parent, path, district) VALUES
+
+			_, err := storetest.Bundle{URL: url}.Raw(t).ExecContext(t.Context(),
+				`INSERT INTO units (code, name, level, parent, path, district) VALUES
 				('DG', '东关街道', 'street', '', '/DG/', ''), ('D1', '新华社区', 'community', 'DG', '/DG/D1/', ''),
 				('T', '示例市', 'city', '', '/T/', ''),
 				('A', '甲街道办事处', 'street', 'XW', '/XW/A/', 'XW'), ('A1', '新华社区', 'community', 'A', '/XW/A/A1/', 'XW'),
@@ -29,6 +31,7 @@ func TestUpgradeOfUnits(t *testing.T) {
 			require.NoError(t, store.Migrate(t.Context(), url))
 			units, err := storetest.OpenURL(t, url).Units(t.Context())
 			require.NoError(t, err)
+
 			var got []string
 			for _, u := range units {
 				got = append(got, u.District+" "+u.Name)

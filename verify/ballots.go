@@ -14,6 +14,7 @@ func (v *recount) addLeaf(l leafLine) {
 	if l.Index != index {
 		v.fail(ledgerIndex, "应为第 %d 号，文件写 %d", index, l.Index)
 	}
+
 	hash := leafHash(l.Text)
 	if l.Hash != "" {
 		ballot, err := hex.DecodeString(l.Hash)
@@ -22,6 +23,7 @@ func (v *recount) addLeaf(l leafLine) {
 		}
 		copy(hash[:], ballot)
 	}
+
 	v.leaves = append(v.leaves, hash)
 	if v.closing != nil {
 		v.fail(closeLast, "截止记录之后还有第 %d 号", index)
@@ -30,6 +32,7 @@ func (v *recount) addLeaf(l leafLine) {
 		v.ballots++
 		return
 	}
+
 	b, c := parseLeaf(l.Text)
 	f := v.head.Format
 	isForeignBallot := b != nil && (isSealed(f) || b.salt != "")
@@ -37,6 +40,7 @@ func (v *recount) addLeaf(l leafLine) {
 	if isForeignBallot || isForeignClosing {
 		b, c = nil, nil // of another format
 	}
+
 	at, poll := v.latest, v.head.Number
 	switch {
 	case b != nil:
@@ -49,6 +53,7 @@ func (v *recount) addLeaf(l leafLine) {
 	default:
 		v.fail(ledgerSyntax, "第 %d 号：%q", index, l.Text)
 	}
+
 	if poll != v.head.Number {
 		v.fail(ledgerPoll, "第 %d 号属于 %q", index, poll)
 	}
@@ -57,6 +62,7 @@ func (v *recount) addLeaf(l leafLine) {
 	} else {
 		v.latest = at
 	}
+
 	v.times = append(v.times, at.UnixMicro())
 }
 
@@ -69,6 +75,7 @@ func (v *recount) addBallot(index int64, b ballotLeaf) {
 	if !v.head.inWindow(index, b.at, b.channel) {
 		v.fail(ballotWindow, "第 %d 号的时间是 %s", index, formatTime(b.at))
 	}
+
 	choice := map[string]byte{"yes": 'y', "no": 'n', "abstain": 'a'}[b.choice]
 	if choice == 0 {
 		v.fail(ballotChoice, "第 %d 号：%q", index, b.choice)
@@ -76,12 +83,14 @@ func (v *recount) addBallot(index int64, b ballotLeaf) {
 	if b.channel != "web" && b.channel != "paper" && b.channel != "door" {
 		v.fail(ballotChannel, "第 %d 号：%q", index, b.channel)
 	}
+
 	id, ok := parsePseudonym(b.voter)
 	place, known := v.voters[id]
 	if !ok || !known {
 		v.fail(ballotVoter, "第 %d 号的表决人 %s 不在清册中", index, b.voter)
 		return
 	}
+
 	who := &v.roll[place]
 	if b.n != who.n+1 {
 		v.fail(ballotVersion, "第 %d 号是 %s 的第 %d 版，应为第 %d 版", index, b.voter, b.n, who.n+1)
@@ -96,6 +105,7 @@ func (v *recount) addBallot(index int64, b ballotLeaf) {
 	if who.paper || (who.door && !(b.channel == "web" && v.head.Format == formatOverruled)) {
 		v.fail(ballotPaper, "第 %d 号替换了 %s 的纸质或入户票", index, b.voter)
 	}
+
 	who.n = b.n
 	who.choice = choice
 	who.paper = b.channel == "paper"
@@ -159,6 +169,7 @@ func (v *recount) checkClosingLeaf() {
 		v.fail(closeOnce, "账本没有截止记录")
 		return
 	}
+
 	v.begin(closeTime, closeBallots, closeTotals, closeSigned)
 	c, counted := v.closing, v.totals
 	if c.noAreas {
@@ -167,6 +178,7 @@ func (v *recount) checkClosingLeaf() {
 	if c.at.Before(v.head.Closes) {
 		v.fail(closeTime, "截止记录的时间 %s 早于截止时间 %s", formatTime(c.at), formatTime(v.head.Closes))
 	}
+
 	for _, part := range []struct {
 		name        string
 		told, found Weight
@@ -180,6 +192,7 @@ func (v *recount) checkClosingLeaf() {
 			v.fail(closeTotals, "%s：截止记录 %s，重新计票 %s", part.name, part.told, part.found)
 		}
 	}
+
 	// The export lists who signed only if the rule counts them. Otherwise their weight is only bounded by that
 	// of the non-voters.
 	if v.head.Rule.Silent == "abstainIfSigned" {
@@ -188,6 +201,7 @@ func (v *recount) checkClosingLeaf() {
 		}
 		return
 	}
+
 	if !c.totals.Signed.isAtMost(v.totals.All.minus(v.totals.totalCast())) {
 		v.fail(closeSigned, "截止记录 %s，多于没有表决的人", c.totals.Signed)
 	}
@@ -204,12 +218,14 @@ func (v *recount) checkResult() {
 			"公布：同意 %s，不同意 %s，弃权 %s，清册 %s；重新计票：同意 %s，不同意 %s，弃权 %s，清册 %s",
 			told.Yes, told.No, told.Abstain, told.All, v.totals.Yes, v.totals.No, v.totals.Abstain, v.totals.All)
 	}
+
 	if v.at[ruleTests].State != Passed {
 		for _, code := range []string{resultTests, resultOutcome} {
 			v.fail(code, "规则的检验读不懂，无法重新判定")
 		}
 		return
 	}
+
 	counting := h.Options.Counting
 	if h.AreasWithheld {
 		v.tests, v.outcome = v.judgeWithheld()
@@ -217,6 +233,7 @@ func (v *recount) checkResult() {
 	} else {
 		v.tests, v.outcome = applyRule(h.Rule.Tests, v.totals.groups(h.Rule.Silent, counting == "owner"))
 	}
+
 	if len(h.Result.Tests) != len(v.tests) {
 		v.fail(resultTests, "公布 %d 项，规则有 %d 项", len(h.Result.Tests), len(v.tests))
 	} else {
@@ -226,9 +243,11 @@ func (v *recount) checkResult() {
 			}
 		}
 	}
+
 	if h.Result.Outcome != v.outcome {
 		v.fail(resultOutcome, "公布“%s”，重新判定“%s”", OutcomeName(h.Result.Outcome), OutcomeName(v.outcome))
 	}
+
 	told, found := h.Result.Law278, checkArticle278(v.totals, h.Rule.Silent, counting)
 	switch {
 	case (told == nil) != h.Rule.Art278:

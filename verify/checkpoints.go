@@ -65,6 +65,7 @@ func (v *recount) checkCheckpoints() {
 	if count := int64(len(v.points)); count != v.head.Checkpoints {
 		v.fail(pointCount, "文件头写 %d 个，实有 %d 个", v.head.Checkpoints, count)
 	}
+
 	last := checkpoint{size: -1}
 	for i, c := range v.points {
 		name := fmt.Sprintf("第 %d 个检查点", i+1)
@@ -84,6 +85,7 @@ func (v *recount) checkCheckpoints() {
 		}
 		all, last = append(all, namedCheckpoint{checkpoint: p, code: pointRoot, name: name}), p
 	}
+
 	if size := int64(len(v.leaves)); last.size != size {
 		v.fail(pointFinal, "最后一个检查点签到第 %d 条，账本有 %d 条", max(last.size, 0), size)
 	}
@@ -91,6 +93,7 @@ func (v *recount) checkCheckpoints() {
 	for _, p := range all {
 		v.checkLateAgainstCheckpoint(p.checkpoint, p.name)
 	}
+
 	v.checkRoots(all)
 }
 
@@ -101,6 +104,7 @@ func (v *recount) readKnownCheckpoints() []namedCheckpoint {
 		v.setSkipReason(pointPublished, "没有给出公示过的检查点：签发者若重做全部账本，只有对照公示过的检查点才能发现")
 		return nil
 	}
+
 	v.begin(pointPublished)
 	var all []namedCheckpoint
 	for i, signed := range v.known.Checkpoints {
@@ -113,6 +117,7 @@ func (v *recount) readKnownCheckpoints() []namedCheckpoint {
 		}
 		all = append(all, namedCheckpoint{checkpoint: p, code: pointPublished, name: name})
 	}
+
 	return all
 }
 
@@ -144,6 +149,7 @@ func (v *recount) checkRoots(all []namedCheckpoint) {
 			v.fail(s.code, "%s（%d 条）的根与账本不符", s.name, s.size)
 		}
 	}
+
 	for tree.size < int64(len(v.leaves)) {
 		tree.add(v.leaves[tree.size])
 	}
@@ -192,11 +198,13 @@ func (v *recount) checkSeal() {
 		v.fail(formatSeal, "文件没有封签，可能不完整")
 		return
 	}
+
 	var l line
 	if decodeLine(v.seal, &l) != nil || l.Seal == nil {
 		v.fail(formatSeal, "封签读不懂")
 		return
 	}
+
 	text, valid := v.openNote(*l.Seal)
 	switch {
 	case !valid:
@@ -261,9 +269,11 @@ func (v *recount) buildReport() Report {
 		SetAside:      h.SetAside,
 		Void:          h.Void,
 	}
+
 	if h.Late != nil {
 		r.Late = h.Late.Ballots
 	}
+
 	for i, o := range v.tests {
 		t := h.Rule.Tests[i]
 		r.Tests = append(r.Tests, Result{
@@ -281,5 +291,6 @@ func (v *recount) buildReport() Report {
 			Withheld: h.isWithheld(t),
 		})
 	}
+
 	return r
 }

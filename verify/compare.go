@@ -42,6 +42,7 @@ func CompareCheckpoints(later string, kept []string, key string) (Comparison, er
 	if err != nil {
 		return Comparison{}, fmt.Errorf("%w：公钥格式不正确", ErrCheckpoint)
 	}
+
 	read := func(text string) (checkpoint, error) {
 		opened, err := note.Open([]byte(extractNote(text)), note.VerifierList(verifier))
 		if err != nil {
@@ -53,19 +54,23 @@ func CompareCheckpoints(later string, kept []string, key string) (Comparison, er
 		}
 		return p, nil
 	}
+
 	now, err := read(later)
 	if err != nil {
 		return Comparison{}, err
 	}
+
 	c := newChecksOf([]Check{
 		{Code: pointKeptOwn, Title: "留存的检查点都是这把公钥签的"},
 		{Code: pointFork, Title: "条数相同的，内容也相同（没有分叉）"},
 		{Code: pointBack, Title: "签得晚的，条数不少（没有倒退）"},
 		{Code: pointLonger, Title: "变长的账本接着原来的"},
 	})
+
 	if len(kept) > 0 {
 		c.begin(pointKeptOwn, pointFork, pointBack)
 	}
+
 	for i, text := range kept {
 		name := fmt.Sprintf("留存的第 %d 个", i+1)
 		before, err := read(text)
@@ -73,10 +78,12 @@ func CompareCheckpoints(later string, kept []string, key string) (Comparison, er
 			c.fail(pointKeptOwn, "%s：%v", name, err)
 			continue
 		}
+
 		first, second := before, now
 		if second.at.Before(first.at) {
 			first, second = second, first
 		}
+
 		switch {
 		case first.size == second.size && first.root != second.root:
 			c.fail(pointFork, "%s也签到第 %d 条，内容却不同", name, first.size)
@@ -88,6 +95,7 @@ func CompareCheckpoints(later string, kept []string, key string) (Comparison, er
 				"只凭检查点看不出来：计票以后用 verify vote 核对导出的文件，--checkpoint 给出留存的检查点")
 		}
 	}
+
 	return Comparison{
 		Number: strings.TrimPrefix(now.origin, "gongzhi/"),
 		Size:   now.size,

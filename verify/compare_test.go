@@ -16,6 +16,7 @@ func TestCheckpointsAlone(t *testing.T) {
 	otherRoot := w.point(t, early.Size, w.root(t, early.Size-1), opens.Add(time.Hour))
 	older := w.point(t, early.Size-1, w.root(t, early.Size-1), closes.Add(time.Hour))
 	otherSecret, _ := makeKey()
+
 	foreign := (&world{secret: otherSecret}).point(t, early.Size, w.root(t, early.Size), opens)
 	for name, c := range map[string]struct {
 		later, kept string
@@ -44,6 +45,7 @@ func TestCheckpointsAlone(t *testing.T) {
 		require.Equal(t, len(c.want) == 0, r.OK(), name)
 		require.Equal(t, number, r.Number)
 	}
+
 	for _, text := range []string{"", foreign.Note, w.sign(t, w.secret, "gongzhi/"+number+"\nexport 1\nsha256 00\n")} {
 		_, err := CompareCheckpoints(text, nil, w.key)
 		require.ErrorIs(t, err, ErrCheckpoint)

@@ -38,6 +38,7 @@ func detectEncoding(start []byte) encoding.Encoding {
 	if bytes.HasPrefix(start, []byte{0xFF, 0xFE}) || bytes.HasPrefix(start, []byte{0xFE, 0xFF}) {
 		return unicode.UTF16(unicode.LittleEndian, unicode.ExpectBOM) // the mark says which end comes first
 	}
+
 	// Damaged UTF-8 is still UTF-8 for the most part; Chinese in the old encoding hardly ever is.
 	sound, broken := 0, 0
 	for len(start) > 0 {
@@ -50,6 +51,7 @@ func detectEncoding(start []byte) encoding.Encoding {
 		}
 		start = start[n:]
 	}
+
 	if broken > sound {
 		return simplifiedchinese.GB18030
 	}
@@ -69,6 +71,7 @@ func (e *newlineReader) Read(p []byte) (int, error) {
 		if !e.after && bytes.IndexByte(p[:n], '\r') < 0 {
 			return n, err
 		}
+
 		e.changed = true
 		kept := 0
 		for _, c := range p[:n] {
@@ -82,6 +85,7 @@ func (e *newlineReader) Read(p []byte) (int, error) {
 			p[kept] = c
 			kept++
 		}
+
 		if kept > 0 || err != nil {
 			return kept, err
 		}

@@ -91,6 +91,7 @@ func decideOutcome(tests []test, results []testResult) string {
 			agreed = agreed && results[i].Met
 		}
 	}
+
 	switch {
 	case !valid:
 		for i, t := range tests {
@@ -100,6 +101,7 @@ func decideOutcome(tests []test, results []testResult) string {
 	case !agreed:
 		return "rejected"
 	}
+
 	return "passed"
 }
 
@@ -110,6 +112,7 @@ func checkArticle278(t Totals, silent, counting string) law278 {
 	if counting != "owner" {
 		return law278{}
 	}
+
 	if silent == "followMajority" {
 		silent = "none"
 	}
@@ -117,6 +120,7 @@ func checkArticle278(t Totals, silent, counting string) law278 {
 	all := g["all"]
 	part := g["participants"]
 	yes := g["yes"]
+
 	return law278{
 		Known: true,
 		Satisfied: reachesRatio(part.Heads, all.Heads, 2, 3, false) && reachesRatio(part.Area, all.Area, 2, 3, false) &&

@@ -194,6 +194,7 @@ func (l line) section(format string) (section int, ok bool) {
 			section, kinds = i+1, kinds+1
 		}
 	}
+
 	foreign := l.Listed != nil || l.Ballot != nil || l.Lists != nil || (l.Leaf != nil && l.Leaf.Hash != "")
 	if isSealed(format) {
 		foreign = l.Voter != nil || l.Masked != nil

@@ -136,5 +136,6 @@ func parseLeaf(text string) (*ballotLeaf, *closeLeaf) {
 			return nil, &c
 		}
 	}
+
 	return nil, nil
 }

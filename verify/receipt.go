@@ -60,6 +60,7 @@ func VerifyReceipt(r io.Reader, key string) (Receipt, error) {
 	if err := json.NewDecoder(text).Decode(&file); err != nil {
 		return Receipt{}, invalidReceipt("文件不是回执：%v", err)
 	}
+
 	proof := file.proof
 	if file.Saved != nil {
 		proof = *file.Saved
@@ -68,6 +69,7 @@ func VerifyReceipt(r io.Reader, key string) (Receipt, error) {
 	if err != nil {
 		return Receipt{}, invalidReceipt("公钥格式不正确")
 	}
+
 	opened, err := note.Open([]byte(proof.Checkpoint), note.VerifierList(verifier))
 	if err != nil {
 		return Receipt{}, invalidReceipt("检查点不是这把公钥签的")
@@ -76,6 +78,7 @@ func VerifyReceipt(r io.Reader, key string) (Receipt, error) {
 	if !ok {
 		return Receipt{}, invalidReceipt("检查点读不懂")
 	}
+
 	ballot, _ := parseLeaf(proof.Leaf)
 	if ballot == nil {
 		return Receipt{}, invalidReceipt("票的内容读不懂")
@@ -86,6 +89,7 @@ func VerifyReceipt(r io.Reader, key string) (Receipt, error) {
 	if proof.Index < 0 || proof.Index >= point.size {
 		return Receipt{}, invalidReceipt("检查点签到第 %d 条，票在第 %d 条", point.size, proof.Index+1)
 	}
+
 	path := make(tlog.RecordProof, len(proof.Hashes))
 	for i, text := range proof.Hashes {
 		b, err := hex.DecodeString(text)
@@ -94,10 +98,12 @@ func VerifyReceipt(r io.Reader, key string) (Receipt, error) {
 		}
 		path[i] = tlog.Hash(b)
 	}
+
 	leaf := tlog.RecordHash([]byte(proof.Leaf))
 	if tlog.CheckRecord(path, point.size, point.root, proof.Index, leaf) != nil {
 		return Receipt{}, invalidReceipt("这张票不在检查点所签的账本里")
 	}
+
 	receipt := Receipt{
 		Number:  ballot.poll,
 		Tracker: shortCode(leaf),
@@ -113,6 +119,7 @@ func VerifyReceipt(r io.Reader, key string) (Receipt, error) {
 		leaf:    leaf,
 		salt:    ballot.salt,
 	}
+
 	if ballot.salt != "" { // its hash is public, and must not lead to the receipt
 		receipt.Tracker = shortCode(sha256.Sum256([]byte("gongzhi tracker 2\n" + proof.Leaf)))
 		receipt.Listed = shortCode(sha256.Sum256([]byte("gongzhi list number 1\n" + ballot.salt)))[:12]
@@ -133,6 +140,7 @@ func (v *recount) checkReceipts() {
 		v.setSkipReason(ownBallot, "没有给出回执：封票里装的是不是本人的选择，只有本人能用回执核对")
 		return
 	}
+
 	v.begin(ownBallot)
 	curve := newCurve()
 	var found []string
@@ -143,6 +151,7 @@ func (v *recount) checkReceipts() {
 			v.fail(ownBallot, "%s：%v", name, err)
 			continue
 		}
+
 		place, listed := v.sealed.places[string(curve.commit(r.Choice, r.salt))]
 		switch {
 		case r.Number != v.head.Number:
@@ -162,6 +171,7 @@ func (v *recount) checkReceipts() {
 			found = append(found, r.Listed)
 		}
 	}
+
 	if v.at[ownBallot].State == Passed {
 		v.at[ownBallot].Detail = "在票表里的编号：" + strings.Join(found, "、")
 	}

@@ -20,17 +20,20 @@ func (w *world) prove(t *testing.T, index int64, c checkpointLine) proof {
 		}
 		return found, nil
 	})
+
 	for i := range c.Size {
 		added, err := tlog.StoredHashes(i, []byte(w.leaves[i].Text), reader)
 		require.NoError(t, err)
 		hashes = append(hashes, added...)
 	}
+
 	path, err := tlog.ProveRecord(c.Size, index, reader)
 	require.NoError(t, err)
 	p := proof{Leaf: w.leaves[index].Text, Index: index, Checkpoint: c.Note, Hashes: []string{}}
 	for _, h := range path {
 		p.Hashes = append(p.Hashes, hex.EncodeToString(h[:]))
 	}
+
 	return p
 }
 
@@ -91,6 +94,7 @@ func TestForgedReceipts(t *testing.T) {
 		_, err := checkProof(t, p, key)
 		require.ErrorIs(t, err, ErrReceipt, name)
 	}
+
 	_, err := VerifyReceipt(bytes.NewReader([]byte("x")), w.key)
 	require.ErrorIs(t, err, ErrReceipt)
 }

@@ -40,6 +40,7 @@ func newCurve() curve {
 			base = p.MultByCofactor(p)
 		}
 	}
+
 	double := func(p *edwards25519.Point, times int) *edwards25519.Point {
 		p = edwards25519.NewIdentityPoint().Set(p)
 		for range times {
@@ -47,6 +48,7 @@ func newCurve() curve {
 		}
 		return p
 	}
+
 	c := curve{yes: base, no: double(base, 80)}
 	c.abstain = double(c.no, 80)
 	return c
@@ -69,9 +71,11 @@ func (c curve) verifyProof(number string, sealed []byte) bool {
 	if point == nil {
 		return false
 	}
+
 	digest := sha512.New()
 	fmt.Fprintf(digest, "%s%s\n", sealedText, number)
 	digest.Write(sealed[:32])
+
 	asked := edwards25519.NewScalar()
 	for i, value := range []*edwards25519.Point{c.yes, c.no, c.abstain} {
 		part := sealed[32+64*i:]
@@ -87,6 +91,7 @@ func (c curve) verifyProof(number string, sealed []byte) bool {
 		rest := edwards25519.NewIdentityPoint().Subtract(value, point)
 		digest.Write(rest.VarTimeDoubleScalarBaseMult(question, rest, answer).Bytes())
 	}
+
 	sum, err := edwards25519.NewScalar().SetUniformBytes(digest.Sum(nil))
 	return err == nil && sum.Equal(asked) == 1
 }
@@ -153,6 +158,7 @@ func (v *recount) addListedVoter(l listedLine) {
 	fmt.Fprintf(v.listsHash, "voter\t%s\t%s\t%d\t%d\t%t\t%s\n",
 		l.Masked, l.Building, l.Heads, l.Area, l.Signed, l.Sealed)
 	v.addVoterWeight(l.Masked, Weight{l.Heads, l.Area})
+
 	v.roll = append(v.roll, voter{Weight: Weight{l.Heads, l.Area}, signed: l.Signed})
 	if l.Sealed == "" {
 		if l.Signed {
@@ -160,17 +166,20 @@ func (v *recount) addListedVoter(l listedLine) {
 		}
 		return
 	}
+
 	sealed, err := base64.StdEncoding.Strict().DecodeString(l.Sealed)
 	if err != nil || len(sealed) != sealedSize {
 		v.fail(sealedProof, "%s的封票读不懂", l.Masked)
 		return
 	}
+
 	if s.places == nil {
 		s.places = map[string]int{}
 	}
 	if _, twice := s.places[string(sealed[:32])]; twice {
 		v.fail(sealedProof, "%s的封票与别人的相同", l.Masked)
 	}
+
 	s.places[string(sealed[:32])] = len(s.choices)
 	s.choices, s.areas = append(s.choices, sealed), append(s.areas, l.Area)
 }
@@ -183,10 +192,12 @@ func (v *recount) addListedBallot(l listedBallot) {
 	if l.Number <= s.last {
 		v.fail(listOrder, "%q 在 %q 之后", l.Number, s.last)
 	}
+
 	s.last = l.Number
 	if s.ballots == nil {
 		s.ballots = map[string]string{}
 	}
+
 	s.ballots[l.Number] = l.Choice
 	switch l.Choice {
 	case "yes":
@@ -213,11 +224,13 @@ func (v *recount) checkSealedSums() {
 	} else {
 		v.begin(sealedArea)
 	}
+
 	s := &v.sealed
 	if len(s.choices) != len(s.ballots) {
 		v.fail(listCount, "名单上 %d 人投了票，票表有 %d 张", len(s.choices), len(s.ballots))
 	}
 	v.totals.Yes = s.counted.Yes
+
 	v.totals.No = s.counted.No
 	v.totals.Abstain = s.counted.Abstain
 	var told Totals
@@ -227,20 +240,24 @@ func (v *recount) checkSealedSums() {
 	case v.closing != nil:
 		told = v.closing.totals
 	}
+
 	if min(told.Yes.Area, told.No.Area, told.Abstain.Area) < 0 {
 		v.fail(sealedArea, "公布的面积是负数")
 	}
+
 	v.totals.Yes.Area, v.totals.No.Area, v.totals.Abstain.Area = told.Yes.Area, told.No.Area, told.Abstain.Area
 	if s.lists == nil {
 		v.fail(sealedHeads, "没有核对合计用的数")
 		v.fail(sealedArea, "没有核对合计用的数")
 		return
 	}
+
 	curve := newCurve()
 	if at := curve.findInvalidProof(v.head.Number, s.choices); at >= 0 {
 		v.fail(sealedProof, "名单上第 %d 张封票的证明不成立", at+1)
 		return
 	}
+
 	heads, area := edwards25519.NewIdentityPoint(), edwards25519.NewIdentityPoint()
 	var factors []*edwards25519.Scalar
 	var points []*edwards25519.Point
@@ -253,6 +270,7 @@ func (v *recount) checkSealedSums() {
 			factors, points = factors[:0], points[:0]
 		}
 	}
+
 	t := v.totals
 	if !curve.opensTo(heads, s.lists.Heads, t.Yes.Heads, t.No.Heads, t.Abstain.Heads) {
 		v.fail(sealedHeads, "封票加起来不是同意 %d、不同意 %d、弃权 %d", t.Yes.Heads, t.No.Heads, t.Abstain.Heads)
@@ -278,6 +296,7 @@ func (c curve) findInvalidProof(number string, choices [][]byte) int {
 			}
 		})
 	}
+
 	wait.Wait()
 	first := -1
 	for _, at := range found {
@@ -285,6 +304,7 @@ func (c curve) findInvalidProof(number string, choices [][]byte) int {
 			first = at
 		}
 	}
+
 	return first
 }
 

@@ -160,6 +160,7 @@ func (v *recount) readExport(r io.Reader) error {
 		v.fail(formatHeader, "第一行不是 %s 格式的文件头", formatPlain)
 		return nil
 	}
+
 	v.sum.Write(text)
 	for section := sectionVoters; ; {
 		text, err := in.next()
@@ -172,18 +173,21 @@ func (v *recount) readExport(r io.Reader) error {
 		case err != nil:
 			return fmt.Errorf("read line %d: %w", in.no+1, err)
 		}
+
 		var l line
 		if err := decodeLine(text, &l); err != nil {
 			v.fail(formatLines, "第 %d 行读不懂", in.no)
 			v.sum.Write(text)
 			continue
 		}
+
 		now, one := l.section(v.head.Format)
 		if !one || now < section {
 			v.fail(formatLines, "第 %d 行种类不对，或者次序不对", in.no)
 			v.sum.Write(text)
 			continue
 		}
+
 		section = now
 		if now == sectionMasked || now == sectionSeal {
 			section++ // there is only one
@@ -192,6 +196,7 @@ func (v *recount) readExport(r io.Reader) error {
 			v.seal = bytes.Clone(text)
 			continue
 		}
+
 		v.sum.Write(text)
 		v.addLine(l)
 	}
@@ -225,6 +230,7 @@ func (v *recount) readHeader(text []byte) bool {
 		(h.AreasWithheld && h.Format != formatWithheld) {
 		return false
 	}
+
 	v.hasHeader = true
 	for _, part := range []struct {
 		name    string
@@ -243,6 +249,7 @@ func (v *recount) readHeader(text []byte) bool {
 			v.fail(formatHeader, "文件头缺少%s", part.name)
 		}
 	}
+
 	v.chooseKey()
 	v.checkRule()
 	v.begin(windowSane, rollWeight, ledgerIndex, ledgerSyntax, ledgerPoll, ballotChoice, closeLast)
@@ -253,6 +260,7 @@ func (v *recount) readHeader(text []byte) bool {
 	if h.Opens.IsZero() || !h.Opens.Before(h.Closes) {
 		v.fail(windowSane, "开始 %s，截止 %s", formatTime(h.Opens), formatTime(h.Closes))
 	}
+
 	return true
 }
 
@@ -264,6 +272,7 @@ func (v *recount) chooseKey() {
 	if h.Origin != "gongzhi/"+h.Number {
 		v.fail(keyOrigin, "出处 %q 不是表决 %q 的", h.Origin, h.Number)
 	}
+
 	v.key = h.Verifier
 	if v.known.Key != "" {
 		v.begin(keyKnown)
@@ -274,11 +283,13 @@ func (v *recount) chooseKey() {
 	} else {
 		v.setSkipReason(keyKnown, "没有给出公钥：只能证明文件前后一致，不能证明由谁签发")
 	}
+
 	verifier, err := note.NewVerifier(v.key)
 	if err != nil {
 		v.fail(keyOrigin, "公钥格式不正确")
 		return
 	}
+
 	if verifier.Name() != "gongzhi/"+h.Number {
 		v.fail(keyOrigin, "公钥属于 %q", verifier.Name())
 	}
@@ -292,6 +303,7 @@ func (v *recount) checkRule() {
 	if len(rule.Tests) == 0 {
 		v.fail(ruleTests, "规则没有任何检验")
 	}
+
 	keys := map[string]bool{}
 	for _, t := range rule.Tests {
 		if why := t.whyInvalid(); why != "" {
@@ -304,9 +316,11 @@ func (v *recount) checkRule() {
 		}
 		keys[t.Key] = true
 	}
+
 	if !slices.Contains([]string{"none", "abstainIfSigned", "followMajority"}, rule.Silent) {
 		v.fail(ruleTests, "未表决票的计算方式 %q 无效", rule.Silent)
 	}
+
 	counting := v.head.Options.Counting
 	if countingName(counting) == "" || !slices.Contains(rule.Counting, counting) ||
 		v.head.Result.Totals.Counting != counting {

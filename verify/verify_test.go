@@ -109,6 +109,7 @@ func TestEveryCheckFails(t *testing.T) {
 		return tamper{start: func(w *world) { edit(&w.ballots[3]) }}
 	}
 	header := func(edit func(*world)) tamper { return tamper{header: edit} }
+
 	cases := []struct {
 		name  string
 		codes []string // exactly these fail
@@ -674,6 +675,7 @@ func TestEveryCheckFails(t *testing.T) {
 			known: nil,
 		},
 	}
+
 	tested := map[string]bool{pointPace: true} // TestPaceWarns
 	for _, tc := range cases {
 		for _, code := range tc.codes {
@@ -698,6 +700,7 @@ func TestEveryCheckFails(t *testing.T) {
 			}
 		})
 	}
+
 	for _, c := range allChecks() { // features/polls/ballot, which can seal ballots, tests the others
 		require.True(t, tested[c.Code] || slices.Contains(onlySealed, c.Code), "no test makes %s fail", c.Code)
 	}
@@ -766,6 +769,7 @@ func TestNoHeaderSkipsTheRest(t *testing.T) {
 		require.Equal(t, []string{formatHeader}, ended(r, Failed))
 		require.Equal(t, []string{formatLines}, ended(r, Passed))
 	}
+
 	broken := fmt.Errorf("the disk is broken")
 	_, err := Verify(failing{broken})
 	require.ErrorIs(t, err, broken)

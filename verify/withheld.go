@@ -20,6 +20,7 @@ func (v *recount) judgeWithheld() ([]testResult, string) {
 	h := v.head
 	areas := slices.Sorted(slices.Values(v.sealed.areas))
 	yes := min(int(v.totals.Yes.Heads), len(areas))
+
 	// with returns the groups if the agreeing voters have these areas. Only the sum of the two other choices matters.
 	with := func(agreeing []int64, silent string) map[string]Weight {
 		t := v.totals
@@ -27,11 +28,13 @@ func (v *recount) judgeWithheld() ([]testResult, string) {
 		t.No.Area = sumAreas(areas) - t.Yes.Area
 		return t.groups(silent, false)
 	}
+
 	// Silent votes follow a choice only if it also leads in area, which is not public: both cases are possible.
 	modes := []string{h.Rule.Silent}
 	if h.Rule.Silent == "followMajority" {
 		modes = append(modes, "none")
 	}
+
 	var tests []testResult
 	var verdict string
 	for _, silent := range modes {
@@ -51,6 +54,7 @@ func (v *recount) judgeWithheld() ([]testResult, string) {
 			break
 		}
 	}
+
 	return tests, verdict
 }
 

@@ -75,17 +75,20 @@ func newWorld(tb testing.TB, c tamper) *world {
 			Area:      8000 + int64(i),
 		})
 	}
+
 	at := opens
 	for n := int64(1); n <= 2; n++ {
 		for i := range 36 {
 			if n == 2 && i%3 != 0 {
 				continue
 			}
+
 			choice := "yes"
 			if i%6 == 5 || (n == 1 && i%3 == 0) {
 				choice = "no"
 			}
 			at = at.Add(time.Second)
+
 			w.ballots = append(w.ballots, ballotLeaf{
 				poll:    number,
 				voter:   id(i),
@@ -99,6 +102,7 @@ func newWorld(tb testing.TB, c tamper) *world {
 			})
 		}
 	}
+
 	w.head = header278()
 	do(c.start, w)
 	w.deriveClosing()
@@ -164,9 +168,11 @@ func (w *world) totals() Totals {
 		weights[v.Pseudonym], signed[v.Pseudonym] = Weight{v.Heads, v.Area}, v.Signed
 		t.All = t.All.plus(Weight{v.Heads, v.Area})
 	}
+
 	for _, b := range append(append([]ballotLeaf(nil), w.ballots...), w.after...) {
 		choices[b.voter] = b.choice
 	}
+
 	for voter, weight := range weights {
 		switch choice := choices[voter]; {
 		case choice == "yes":
@@ -179,6 +185,7 @@ func (w *world) totals() Totals {
 			t.Signed = t.Signed.plus(weight)
 		}
 	}
+
 	return t
 }
 
@@ -228,11 +235,13 @@ func (w *world) root(tb testing.TB, size int64) tlog.Hash {
 		}
 		return found, nil
 	})
+
 	for i := range size {
 		added, err := tlog.StoredHashes(i, []byte(w.leaves[i].Text), reader)
 		require.NoError(tb, err)
 		hashes = append(hashes, added...)
 	}
+
 	root, err := tlog.TreeHash(size, reader)
 	require.NoError(tb, err)
 	return root
@@ -273,6 +282,7 @@ func (w *world) deriveHeader(tb testing.TB) {
 	root := w.root(tb, int64(len(w.leaves)))
 	w.head["leaves"], w.head["verifier"], w.head["checkpoints"] = len(w.leaves), w.key, len(w.points)
 	w.head["roll"] = map[string]any{"version": 2, "fingerprint": "ab12", "voters": len(w.voters), "all": totals.All}
+
 	result := map[string]any{
 		"tests":   results,
 		"outcome": verdict,
@@ -287,6 +297,7 @@ func (w *world) deriveHeader(tb testing.TB) {
 			"signed":   totals.Signed,
 		},
 	}
+
 	if w.rule()["art278"] != true {
 		result["law278"] = checkArticle278(totals, silent, "owner")
 	}
@@ -295,6 +306,7 @@ func (w *world) deriveHeader(tb testing.TB) {
 	for _, v := range w.voters {
 		fmt.Fprintf(sum, "%s\t%s\t%s\t%d\t%d\n", v.Pseudonym, v.Masked, v.Building, v.Heads, v.Area)
 	}
+
 	w.masked = maskedLine{int64(len(w.voters)), hex.EncodeToString(sum.Sum(nil))}
 }
 

@@ -49,22 +49,26 @@ func newHandler(files fs.FS, rebase func([]byte) []byte) http.Handler {
 			http.Error(w, "method not allowed", http.StatusMethodNotAllowed)
 			return
 		}
+
 		serve := func(name string) bool { return serveFile(w, r, files, name, rebase) }
 		name := strings.TrimPrefix(path.Clean("/"+r.URL.Path), "/")
 		if name != "" && name != placeholder && !isCompressedCopy(name) && serve(name) {
 			return
 		}
+
 		// The residents' pages (居民表决, 我要报事) are programs of their own, so that a phone does not
 		// load the console.
 		if (name == "v" || name == "bs") && serve(name+".html") {
 			return
 		}
+
 		if opensTask(name, r.URL.Query()) {
 			preloadCase(w.Header(), name)
 			if serve(taskPage) {
 				return
 			}
 		}
+
 		if isPage(name) && (serve(index) || serve(placeholder)) {
 			return
 		}
@@ -107,6 +111,7 @@ func serveFile(w http.ResponseWriter, r *http.Request, files fs.FS, name string,
 	if err != nil || info.IsDir() {
 		return false
 	}
+
 	content, err := fs.ReadFile(files, name)
 	if err != nil {
 		return false
@@ -115,6 +120,7 @@ func serveFile(w http.ResponseWriter, r *http.Request, files fs.FS, name string,
 	if path.Ext(name) == ".html" {
 		content = rebase(built)
 	}
+
 	h := w.Header()
 	for _, c := range codings {
 		twin, err := fs.ReadFile(files, name+c.suffix)
@@ -129,6 +135,7 @@ func serveFile(w http.ResponseWriter, r *http.Request, files fs.FS, name string,
 			break
 		}
 	}
+
 	h.Set("Content-Type", contentType(name))
 	h.Set("X-Content-Type-Options", "nosniff")
 	if strings.HasPrefix(name, hashedDir) {
@@ -139,6 +146,7 @@ func serveFile(w http.ResponseWriter, r *http.Request, files fs.FS, name string,
 		h.Set("Cache-Control", "no-cache")
 		h.Set("ETag", fmt.Sprintf(`"%x"`, sha256.Sum256(content)))
 	}
+
 	http.ServeContent(w, r, name, time.Time{}, bytes.NewReader(content))
 	return true
 }

@@ -31,6 +31,7 @@ func TestHandler(t *testing.T) {
 		ask     = "no-cache"
 		html    = "text/html; charset=utf-8"
 	)
+
 	tests := []struct {
 		name, method, path string
 		status             int
@@ -167,6 +168,7 @@ func TestHandler(t *testing.T) {
 		{name: "out of the folder", method: "GET", path: "/../embed.go", status: 404},
 		{name: "write", method: "POST", path: "/desk", status: 405},
 	}
+
 	for _, tt := range tests {
 		t.Run(tt.name, func(t *testing.T) {
 			t.Parallel()
@@ -175,12 +177,14 @@ func TestHandler(t *testing.T) {
 			if rec.Code != tt.status {
 				t.Fatalf("status %d, want %d", rec.Code, tt.status)
 			}
+
 			if tt.status != http.StatusOK {
 				if got := rec.Header().Get("Cache-Control"); strings.Contains(got, "immutable") {
 					t.Errorf("an error is cached for ever: %q", got)
 				}
 				return
 			}
+
 			if got := rec.Body.String(); got != tt.body {
 				t.Errorf("body %q, want %q", got, tt.body)
 			}
@@ -204,6 +208,7 @@ func TestCompressed(t *testing.T) {
 	for _, name := range []string{"index.html", "v.html", "assets/index-B1x2.js"} {
 		files[name+".gz"] = &fstest.MapFile{Data: []byte("packed " + name)}
 	}
+
 	files["v.html.br"] = &fstest.MapFile{Data: []byte("smaller")}
 	ask := func(path, accept, known string) *httptest.ResponseRecorder {
 		r := httptest.NewRequest("GET", path, nil)
@@ -213,6 +218,7 @@ func TestCompressed(t *testing.T) {
 		newHandler(files, bytes.Clone).ServeHTTP(rec, r)
 		return rec
 	}
+
 	for _, tt := range []struct{ path, accept, body, encoding string }{
 		{"/desk", "gzip, deflate, br", "packed index.html", "gzip"},
 		{"/v", "deflate, GZIP;q=0.5", "packed v.html", "gzip"},
@@ -240,6 +246,7 @@ func TestCompressed(t *testing.T) {
 			}
 		}
 	}
+
 	if rec := ask("/assets/index-B1x2.js.gz", "", ""); rec.Code != http.StatusNotFound {
 		t.Errorf("the twin is a file of its own: %d", rec.Code)
 	}

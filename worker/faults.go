@@ -61,11 +61,13 @@ func (a *faultInbound) ExecuteActivity(ctx context.Context, in *interceptor.Exec
 	if !ofCase || info.IsLocalActivity || info.Attempt < 2 {
 		return result, err
 	}
+
 	if err == nil {
 		err = checkEncodable(result)
 	}
 	bounded, cancel := context.WithTimeout(context.WithoutCancel(ctx), faultTimeout)
 	defer cancel()
+
 	run := info.WorkflowExecution.RunID
 	var failed error
 	if err == nil {
@@ -83,6 +85,7 @@ func (a *faultInbound) ExecuteActivity(ctx context.Context, in *interceptor.Exec
 			Last:     now,
 		})
 	}
+
 	if failed != nil {
 		a.faultRecorder.log.WarnContext(ctx, "a failing activity could not be noted", "case", number, "activity",
 			info.ActivityType.Name, "error", failed)

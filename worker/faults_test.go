@@ -35,18 +35,21 @@ func TestAResultThatCannotBeEncodedIsAFault(t *testing.T) {
 	var log faultLog
 	env := new(testsuite.WorkflowTestSuite).NewTestWorkflowEnvironment()
 	env.SetStartWorkflowOptions(client.StartWorkflowOptions{ID: "case:XW-1"})
+
 	env.SetWorkerOptions(sdkworker.Options{
 		DeadlockDetectionTimeout: time.Minute,
 		Interceptors: []interceptor.WorkerInterceptor{
 			NewFaultRecorder(&log, time.Now, slog.New(slog.DiscardHandler)),
 		},
 	})
+
 	years := []int{10000, 10000, 9999}
 	due := func(context.Context) (time.Time, error) {
 		year := years[0]
 		years = years[1:]
 		return time.Date(year, time.January, 1, 0, 0, 0, 0, time.UTC), nil
 	}
+
 	env.RegisterActivity(due)
 	env.ExecuteWorkflow(func(ctx workflow.Context) error {
 		ctx = workflow.WithActivityOptions(ctx, workflow.ActivityOptions{

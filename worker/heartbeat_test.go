@@ -25,6 +25,7 @@ func TestBeating(t *testing.T) {
 	eng, err := embedded.Start(t.Context(), embedded.Options{Dir: t.TempDir(), Logger: slog.New(slog.DiscardHandler)})
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, eng.Stop()) })
+
 	c, err := client.Dial(client.Options{
 		HostPort:          eng.HostPort(),
 		Namespace:         eng.Namespace(),
@@ -33,6 +34,7 @@ func TestBeating(t *testing.T) {
 	require.NoError(t, err)
 	t.Cleanup(c.Close)
 	const heartbeat = time.Second
+
 	slow := func(ctx context.Context, takes time.Duration) error {
 		select {
 		case <-time.After(takes):
@@ -41,6 +43,7 @@ func TestBeating(t *testing.T) {
 			return ctx.Err()
 		}
 	}
+
 	run := func(ctx workflow.Context, takes time.Duration, attempts int32) error {
 		return workflow.ExecuteActivity(workflow.WithActivityOptions(ctx, workflow.ActivityOptions{
 			StartToCloseTimeout: time.Minute,
@@ -48,6 +51,7 @@ func TestBeating(t *testing.T) {
 			RetryPolicy:         &temporal.RetryPolicy{MaximumAttempts: attempts, BackoffCoefficient: 1},
 		}), "slow", takes).Get(ctx, nil)
 	}
+
 	outcome := func(queue string, takes time.Duration, attempts int32, around ...interceptor.WorkerInterceptor) error {
 		w := sdkworker.New(c, queue, sdkworker.Options{Interceptors: around})
 		w.RegisterWorkflowWithOptions(run, workflow.RegisterOptions{Name: "run"})
@@ -63,6 +67,7 @@ func TestBeating(t *testing.T) {
 	}
 	// A busy machine may delay a heartbeat, so one attempt that lasts is enough.
 	require.NoError(t, outcome("beats", 3*heartbeat, 30, NewHeartbeatSender()))
+
 	var timeout *temporal.TimeoutError
 	require.ErrorAs(t, outcome("silent", time.Hour, 1), &timeout)
 	require.Equal(t, enumspb.TIMEOUT_TYPE_HEARTBEAT, timeout.TimeoutType())

@@ -32,6 +32,7 @@ func Schedule(ctx context.Context, c client.Client, name string, every time.Dura
 	if err != nil && !errors.Is(err, temporal.ErrScheduleAlreadyRunning) {
 		return err
 	}
+
 	return trigger(ctx, c, name)
 }
 
@@ -46,6 +47,7 @@ func deleteIfBehind(ctx context.Context, c client.Client, name string, now time.
 	if err != nil {
 		return nil
 	}
+
 	for list.HasNext() {
 		s, err := list.Next()
 		if err != nil {
@@ -56,6 +58,7 @@ func deleteIfBehind(ctx context.Context, c client.Client, name string, now time.
 			return s.Spec
 		}
 	}
+
 	return nil
 }
 
@@ -104,11 +107,13 @@ func (p *Prompter) Prompt(running context.Context) error {
 	if err != nil || (!due && p.retimed) {
 		return err
 	}
+
 	if !due { // not at the start, which would wait for the engine's scheduler
 		err = UpdateDefaultInterval(ctx, p.Client, p.Name, p.Former, p.Rarely)
 		p.retimed = err == nil
 		return err
 	}
+
 	d, err := p.Client.ScheduleClient().GetHandle(ctx, p.Name).Describe(ctx)
 	if err != nil && p.Fallback != nil && running.Err() == nil {
 		return errors.Join(err, p.Fallback(running))
@@ -116,5 +121,6 @@ func (p *Prompter) Prompt(running context.Context) error {
 	if err != nil || d.Schedule.State.Paused {
 		return err
 	}
+
 	return trigger(ctx, p.Client, p.Name)
 }

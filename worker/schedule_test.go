@@ -119,6 +119,7 @@ func TestPrompterFallback(t *testing.T) {
 	c.On("ScheduleClient").Return(schedules)
 	done := false
 	p := &Prompter{Client: c, Name: Sweep, Due: func(context.Context) (bool, error) { return true, nil }}
+
 	p.Fallback = func(context.Context) error {
 		done = true
 		return nil

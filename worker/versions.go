@@ -57,6 +57,7 @@ func tryActivateIfNew(ctx context.Context, c client.Client, namespace, version s
 	if err != nil {
 		return false, err
 	}
+
 	for _, v := range d.GetWorkerDeploymentInfo().GetVersionSummaries() {
 		switch {
 		case v.GetDeploymentVersion().GetBuildId() != version:
@@ -66,5 +67,6 @@ func tryActivateIfNew(ctx context.Context, c client.Client, namespace, version s
 			return true, TakeOver(ctx, c, version)
 		}
 	}
+
 	return false, errors.New("the engine does not know the version " + version)
 }

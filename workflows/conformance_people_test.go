@@ -48,6 +48,7 @@ func TestConformance_ApplicantRecusal(t *testing.T) {
 				case s.Seat.Role == filer:
 					require.False(t, excluded, "%s: %s takes the applicant's own work from him", name, s.Name)
 				}
+
 				require.False(t, p.ExcludesApplicant(s, procedure.Resident), "%s: a resident holds no post", name)
 			}
 		}

@@ -76,6 +76,7 @@ func faultsOf(t *testing.T, thisProcedure procedure.Procedure) (faults []string)
 	if err != nil {
 		fault("rule pack %s: %v", thisProcedure.Pack, err)
 	}
+
 	for what, text := range map[string]string{
 		"name":     thisProcedure.Name,
 		"summary":  thisProcedure.Summary,
@@ -88,6 +89,7 @@ func faultsOf(t *testing.T, thisProcedure procedure.Procedure) (faults []string)
 			fault("no %s", what)
 		}
 	}
+
 	if thisProcedure.Version < 1 || !slices.Contains(procedure.Roles(), thisProcedure.Initiator) {
 		fault("version %d, initiator %q", thisProcedure.Version, thisProcedure.Initiator)
 	}
@@ -95,6 +97,7 @@ func faultsOf(t *testing.T, thisProcedure procedure.Procedure) (faults []string)
 	if json.Unmarshal(thisProcedure.Schema, &form) != nil || !json.Valid(thisProcedure.UI) {
 		fault("the form is not JSON")
 	}
+
 	names, used := map[string]bool{}, map[string]bool{}
 	for _, s := range thisProcedure.Stages {
 		if names[s.Name] {
@@ -113,6 +116,7 @@ func faultsOf(t *testing.T, thisProcedure procedure.Procedure) (faults []string)
 			fault("%s: the segment %q is not on the stage bar", s.Name, s.Segment)
 		}
 	}
+
 	var schema struct {
 		Properties map[string]json.RawMessage `json:"properties"`
 	}
@@ -120,21 +124,25 @@ func faultsOf(t *testing.T, thisProcedure procedure.Procedure) (faults []string)
 	if err != nil || json.Unmarshal(thisProcedure.Schema, &schema) != nil {
 		fault("the form cannot be read")
 	}
+
 	for field, stages := range private {
 		if schema.Properties[field] == nil || slices.ContainsFunc(stages, func(s string) bool { return !names[s] }) {
 			fault("the field %s, or a stage that may read it, does not exist", field)
 		}
 	}
+
 	for _, d := range thisProcedure.Displays {
 		if d.What == "" || d.Title == "" || d.Basis.Text == "" || len(d.Before) == 0 {
 			fault("the display %s says not what it is, why, or before what", d.What)
 		}
 	}
+
 	for _, s := range thisProcedure.Segments() {
 		if !used[s] {
 			fault("no stage belongs to the segment %s", s)
 		}
 	}
+
 	return faults
 }
 
@@ -151,11 +159,13 @@ func stageFaults(s procedure.Stage, pack rules.Pack) (faults []string) {
 	if !slices.Contains([]string{"T", "X", "M", "P", "D"}, s.Basis.Tag) {
 		fault("confidence tag %q", s.Basis.Tag)
 	}
+
 	for _, seat := range []procedure.Seat{s.Seat, s.EscalateTo} {
 		if seat != (procedure.Seat{}) && (!slices.Contains(procedure.Roles(), seat.Role) || seat.Where == "") {
 			fault("seat %+v", seat)
 		}
 	}
+
 	switch {
 	case s.Seat == (procedure.Seat{}):
 		fault("nobody acts")
@@ -168,6 +178,7 @@ func stageFaults(s procedure.Stage, pack rules.Pack) (faults []string) {
 	case s.Sign == procedure.InTurn && s.Silence != procedure.Duty:
 		fault("silence would end a step before everybody's turn came")
 	}
+
 	if s.Within != nil {
 		if f, known := pack.Figures[s.Within.Figure]; !known || f.Unit != string(s.Within.Unit) || f.Value < 1 {
 			fault("the rule pack has no %s of %s", s.Within.Unit, s.Within.Figure)
@@ -179,6 +190,7 @@ func stageFaults(s procedure.Stage, pack rules.Pack) (faults []string) {
 	if len(s.Options) == 0 {
 		fault("no answer is possible")
 	}
+
 	seen := map[procedure.Answer]bool{}
 	for _, o := range s.Options {
 		switch {
@@ -200,6 +212,7 @@ func stageFaults(s procedure.Stage, pack rules.Pack) (faults []string) {
 		}
 		seen[o.Answer] = true
 	}
+
 	return faults
 }
 
@@ -210,6 +223,7 @@ func TestConformance_NoticesWhatIsWrong(t *testing.T) {
 	p.Stages = slices.Clone(p.Stages)
 	broken := p.Stages[0]
 	broken.Within = &procedure.Span{Figure: "nowhere", Unit: "workday"}
+
 	broken.Options = []procedure.Option{
 		{Answer: procedure.Refuse, Label: "不予受理", Effect: procedure.Stop, Danger: true},
 		{
@@ -219,9 +233,11 @@ func TestConformance_NoticesWhatIsWrong(t *testing.T) {
 			To:     &procedure.Addressee{Role: procedure.StreetOffice},
 		},
 	}
+
 	broken.Seat.Role = "nobody"
 	broken.Segment = "别处"
 	p.Stages = append(p.Stages, broken, procedure.Stage{Name: "empty"})
+
 	text := strings.Join(faultsOf(t, p), "\n")
 	for _, want := range []string{
 		"two stages are named formal-review", "nowhere", "asks for no opinion", "no room for the name", "nobody", "别处",
@@ -229,6 +245,7 @@ func TestConformance_NoticesWhatIsWrong(t *testing.T) {
 	} {
 		require.Contains(t, text, want)
 	}
+
 	undated := p.Stages[0]
 	undated.Within, undated.Clock = nil, ""
 	require.Equal(t, []string{"no period, and no word why"}, stageFaults(undated, rules.Pack{}))

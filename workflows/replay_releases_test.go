@@ -46,6 +46,7 @@ func TestReplay_EveryVersionHasAJournalledHistory(t *testing.T) {
 	t.Parallel()
 	entries, err := os.ReadDir(wt.HistoriesFolder)
 	require.NoError(t, err)
+
 	var recorded, released []string
 	for _, entry := range entries {
 		if !entry.IsDir() || entry.Name() == wt.Unreleased {
@@ -57,6 +58,7 @@ func TestReplay_EveryVersionHasAJournalledHistory(t *testing.T) {
 		require.NoError(t, err)
 		released = append(released, strings.Fields(string(listed))...)
 	}
+
 	for _, version := range released {
 		require.True(t, slices.Contains(recorded, version), "no release has a journalled history of %s", version)
 	}
@@ -86,6 +88,7 @@ func journalledVersions(t *testing.T, folder string) (versions []string) {
 	t.Helper()
 	files, err := filepath.Glob(filepath.Join("*", folder, "*.json.gz"))
 	require.NoError(t, err)
+
 	payloads := converter.GetDefaultDataConverter()
 	for _, file := range files {
 		events := readOpeningEvents(t, file)
@@ -103,6 +106,7 @@ func journalledVersions(t *testing.T, folder string) (versions []string) {
 		require.NoError(t, json.Unmarshal(filing.Facts, &facts))
 		versions = append(versions, wt.VersionName(procedure.Kind(filing.WorkflowType()), facts.Version))
 	}
+
 	return versions
 }
 
@@ -114,12 +118,14 @@ func readOpeningEvents(t *testing.T, file string) (events []*historypb.HistoryEv
 	defer f.Close()
 	text, err := gzip.NewReader(f)
 	require.NoError(t, err)
+
 	decoder := json.NewDecoder(text)
 	for _, want := range []json.Token{json.Delim('{'), "events", json.Delim('[')} {
 		token, err := decoder.Token()
 		require.NoError(t, err)
 		require.Equal(t, want, token, file)
 	}
+
 	for decoder.More() {
 		var raw json.RawMessage
 		require.NoError(t, decoder.Decode(&raw))
@@ -130,5 +136,6 @@ func readOpeningEvents(t *testing.T, file string) (events []*historypb.HistoryEv
 			break
 		}
 	}
+
 	return events
 }

@@ -49,11 +49,13 @@ func (p *player) advanceTo(moment string) error {
 	if err != nil {
 		return err
 	}
+
 	if p.meanwhile != nil {
 		if err := p.meanwhile(to); err != nil {
 			return err
 		}
 	}
+
 	now, err := p.now()
 	if err != nil {
 		return err
@@ -64,6 +66,7 @@ func (p *player) advanceTo(moment string) error {
 	if calendar.DateOf(now) == calendar.DateOf(to) { // later on the same day: every date still holds
 		return nil
 	}
+
 	return fmt.Errorf("演示时间已是 %s，早于它的 %s 演不了：请换一个新的数据目录",
 		now.Format("2006-01-02 15:04"), moment)
 }
@@ -185,6 +188,7 @@ func (p *player) answerWithBody(login, stage string, answer procedure.Answer, bo
 	if err != nil {
 		return err
 	}
+
 	task, err := p.waitForTask(login, stage)
 	if err != nil {
 		return err
@@ -193,12 +197,14 @@ func (p *player) answerWithBody(login, stage string, answer procedure.Answer, bo
 	if err := c.Act(p.ctx, task.ID, body); err != nil {
 		return fmt.Errorf("%s 办理%s：%w", c.Name, task.Title, err)
 	}
+
 	label := string(answer)
 	for _, o := range task.Options {
 		if o.Answer == answer {
 			label = o.Label
 		}
 	}
+
 	p.logf("%s（%s）%s：%s", task.Holder.UnitName, c.Name, task.Title, label)
 	return nil
 }

@@ -17,11 +17,13 @@ func (v *vote) castBallots() error {
 	if err := v.waitUntilOpen(); err != nil {
 		return err
 	}
+
 	letters, err := v.listLetters()
 	if err != nil {
 		return err
 	}
 	choices := v.choices(letters)
+
 	resident := apiclient.New(v.base)
 	paper, receipts := v.paperBallots, 0
 	var last ballot.Receipt
@@ -43,6 +45,7 @@ func (v *vote) castBallots() error {
 			return fmt.Errorf("表决票 %s：%w", l.No, err)
 		}
 	}
+
 	v.logf("%d 人表决，其中网上 %d 人", len(choices), receipts)
 	return v.checkReceipt(resident, last)
 }
@@ -92,6 +95,7 @@ func (v *vote) castAtDoor(l letter, choice ballot.Choice) error {
 	if err != nil {
 		return err
 	}
+
 	var picture bytes.Buffer
 	if err := png.Encode(&picture, image.NewGray(image.Rect(0, 0, 64, 64))); err != nil {
 		return err
@@ -100,6 +104,7 @@ func (v *vote) castAtDoor(l letter, choice ballot.Choice) error {
 	if err != nil {
 		return err
 	}
+
 	err = c.Post(v.ctx, "/polls/"+v.number+"/door", map[string]any{
 		"voter":   l.No,
 		"choice":  choice,
@@ -109,6 +114,7 @@ func (v *vote) castAtDoor(l letter, choice ballot.Choice) error {
 	if err != nil {
 		return err
 	}
+
 	return v.post(v.witness, "/polls/"+v.number+"/door", map[string]any{"voter": l.No, "choice": choice}, nil)
 }
 
@@ -126,6 +132,7 @@ func (v *vote) checkReceipt(resident *apiclient.Client, r ballot.Receipt) error 
 	if err != nil {
 		return err
 	}
+
 	var public struct{ Verifier string }
 	if err := resident.Get(v.ctx, "/public/polls/"+v.number, &public); err != nil {
 		return err

@@ -55,6 +55,7 @@ func Consent(ctx context.Context, base string, out io.Writer) error {
 			return errors.Join(append(p.mismatches, err)...)
 		}
 	}
+
 	for _, act := range []struct {
 		clock string
 		then  func(*vote) error
@@ -74,6 +75,7 @@ func Consent(ctx context.Context, base string, out io.Writer) error {
 			return errors.Join(append(p.mismatches, err)...)
 		}
 	}
+
 	err := votes[len(votes)-1].carryOut()
 	return errors.Join(append(p.mismatches, err)...)
 }
@@ -118,6 +120,7 @@ func sampleVotes(p *player) []*vote {
 	lights := sampleform.HouseholdsVote("楼道照明更新", "逐层更换楼道灯，工期 30 日。")
 	lights.Cost = "预算 24 万元，由区财政补助，居民不出钱。"
 	lights.AffectsAll = true
+
 	return []*vote{
 		{
 			player:       p,
@@ -196,18 +199,21 @@ func (v *vote) propose() (err error) {
 	if v.number, err = v.file(v.organiser, consent.Kind, v.form); err != nil {
 		return err
 	}
+
 	v.logf("%s 发起表决「%s」，编号 %s", personOf(v.organiser).Name, v.form.Title, v.number)
 	if v.committee != "" {
 		if err := v.answer(v.committee, "committee-advice", procedure.Agree, ""); err != nil {
 			return err
 		}
 	}
+
 	if err := v.answer(v.secretary, "advice", procedure.Agree, ""); err != nil {
 		return err
 	}
 	if v.form.LegalKind != consent.Resident {
 		return nil
 	}
+
 	return v.answerAndAttach(v.organiser, "deliberation", procedure.Submit, "", "协商记录.pdf")
 }
 
@@ -236,16 +242,19 @@ func (v *vote) publishRoll() error {
 	if err != nil {
 		return err
 	}
+
 	file, err := ballot.RollFile(v.roll, v.form.Counting)
 	if err != nil {
 		return err
 	}
 	var roll ballot.RollVersion
+
 	err = c.Upload(v.ctx, "/polls/"+v.number+"/roll", "清册.csv", file,
 		map[string]string{"accept": "true", "why": "首次导入"}, &roll)
 	if err != nil {
 		return fmt.Errorf("导入清册：%w", err)
 	}
+
 	v.logf("导入清册：%d 行，%d 张表决票，核对码 %s…", roll.Lines, roll.Voters, roll.Fingerprint[:16])
 	return v.answer(v.organiser, "roll", procedure.Publish, "")
 }
@@ -277,6 +286,7 @@ func (v *vote) passDeadline(clock string) error {
 	if err := v.advanceIfBefore(due.Add(time.Minute)); err != nil {
 		return err
 	}
+
 	return apiclient.WaitUntil(v.ctx, clock+"届满", func() (bool, error) {
 		d, err := v.getCase()
 		for _, k := range d.Deadlines {
@@ -310,6 +320,7 @@ func (v *vote) settleAndVerify() error {
 	if err := v.answer(v.organiser, "settle", procedure.Submit, ""); err != nil {
 		return err
 	}
+
 	var b struct{ Poll ballot.Poll }
 	if err := v.get(v.organiser, "/polls/"+v.number, &b); err != nil {
 		return err
@@ -317,6 +328,7 @@ func (v *vote) settleAndVerify() error {
 	if b.Poll.Result == nil {
 		return errors.New("没有结果")
 	}
+
 	verdict := b.Poll.Result.Verdict
 	v.logf("%s：%s", v.name, verdict.Outcome.Label())
 	decided := false
@@ -328,11 +340,13 @@ func (v *vote) settleAndVerify() error {
 		fmt.Fprintf(v.out, "                    %s %s：%s\n", mark, t.Title, t.Shown)
 		decided = decided || strings.Contains(t.Shown, v.why)
 	}
+
 	v.expect(v.name+"的结果", verdict.Outcome, v.outcome)
 	v.expect("决定性的分数"+v.why, decided, true)
 	if err := v.recount(verdict); err != nil {
 		return err
 	}
+
 	return v.expectStateAfterVote()
 }
 
@@ -343,6 +357,7 @@ func (v *vote) recount(verdict rules.Verdict) error {
 	if err != nil {
 		return err
 	}
+
 	report, err := verify.Verify(bytes.NewReader(content))
 	if err != nil {
 		return err
@@ -352,6 +367,7 @@ func (v *vote) recount(verdict rules.Verdict) error {
 			return fmt.Errorf("公开数据核验：%s", check.Title)
 		}
 	}
+
 	v.expect(fmt.Sprintf("独立程序从公开数据重新计票（%d 项核验）", len(report.Checks)), report.Outcome,
 		string(verdict.Outcome))
 	return nil

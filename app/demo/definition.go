@@ -132,12 +132,14 @@ func makeRoomLoan(d *flow.Definition) {
 	d.Name = "活动场地借用"
 	d.Prefix = "CD"
 	d.Summary = "社区借用街道的场地，审批以后公示。"
+
 	d.Form = append(d.Form, flow.Field{
 		Name:  "day",
 		Title: "哪天用",
 		Type:  procedure.FieldDate,
 		Ahead: &flow.Period{N: 10, Unit: calendar.Workday},
 	})
+
 	d.Order[0].Ask.Answers[0].Then = "hanging"
 	d.Order = slices.Insert(
 		d.Order,

@@ -48,6 +48,7 @@ func Election(ctx context.Context, base string, out io.Writer) error {
 	if err := all.playPartyElection(); err != nil {
 		return errors.Join(append(all.mismatches, fmt.Errorf("槐荫社区党组织换届：%w", err))...)
 	}
+
 	races := sampleElections(all)
 	if err := all.advanceTo("2026-09-23 09:00"); err != nil {
 		return err
@@ -55,6 +56,7 @@ func Election(ctx context.Context, base string, out io.Writer) error {
 	if err := fileProgrammes(all, races); err != nil {
 		return err
 	}
+
 	err := playElections(all, races, []timedStep{
 		{"2026-09-23 10:00", (*communityElection).startElection},
 		{"2026-10-13 10:00", (*communityElection).organise},
@@ -71,6 +73,7 @@ func Election(ctx context.Context, base string, out io.Writer) error {
 	if err != nil {
 		return errors.Join(append(all.mismatches, err)...)
 	}
+
 	err = playElections(all, races[:1], []timedStep{
 		{"2026-11-29 20:00", (*communityElection).countBallot},
 		{"2026-11-30 10:00", (*communityElection).certify},
@@ -78,6 +81,7 @@ func Election(ctx context.Context, base string, out io.Writer) error {
 	if err != nil {
 		return errors.Join(append(all.mismatches, err)...)
 	}
+
 	err = playElections(all, races[2:], []timedStep{
 		{"2026-11-30 10:00", (*communityElection).arrangeStations},
 		{"2026-12-06 20:00", (*communityElection).countBallot},
@@ -135,10 +139,12 @@ func sampleElections(p *player) []*communityElection {
 			},
 		}
 	}
+
 	candidates := map[rules.Office][]string{
 		rules.Chair: {"示例-沈安", "示例-韩平"}, rules.ViceChair: {"示例-丁原", "示例-白桦"},
 		rules.Member: {"示例-苏兰", "示例-潘宁", "示例-葛成", "示例-范亮", "示例-卢和"},
 	}
+
 	votes := func(o rules.Office, n ...int64) rules.OfficeCount {
 		c := rules.OfficeCount{Office: o}
 		for i, votes := range n {
@@ -146,9 +152,11 @@ func sampleElections(p *player) []*communityElection {
 		}
 		return c
 	}
+
 	tide := of("0201", "潮声社区", "jd02.wei", "sq0201.xie", "sq0201.chi", "sq0201.luo")
 	tide.mode, tide.voters, tide.members, tide.afterFirstBallot =
 		rules.AllVoters, 2400, 4, (*communityElection).arrangeSecondBallot
+
 	tide.sheet = rules.CountSheet{
 		Issued:   1510,
 		Returned: 1500,
@@ -158,6 +166,7 @@ func sampleElections(p *player) []*communityElection {
 			votes(rules.Member, 1100, 900, 751, 750, 600),
 		},
 	}
+
 	lane := of("0102", "石榴巷社区", "jd01.jin", "sq0102.jiang", "sq0102.liu", "sq0102.lu")
 	lane.mode, lane.voters = rules.HouseholdReps, 1280
 	lane.sheet = rules.CountSheet{
@@ -169,6 +178,7 @@ func sampleElections(p *player) []*communityElection {
 			votes(rules.Member, 500, 450, 321, 320),
 		},
 	}
+
 	light := of("0202", "灯塔社区", "jd02.wei", "sq0202.zou", "sq0202.deng", "sq0202.ding")
 	light.mode, light.voters, light.afterFirstBallot = rules.ResidentReps, 60, (*communityElection).postpone
 	light.sheet = rules.CountSheet{
@@ -180,6 +190,7 @@ func sampleElections(p *player) []*communityElection {
 			votes(rules.Member, 35, 30, 25, 20),
 		},
 	}
+
 	tide.sharesVoter, light.sharesVoter = true, true
 	return []*communityElection{tide, lane, light}
 }
@@ -209,6 +220,7 @@ func fileProgrammes(p *player, races []*communityElection) error {
 	for _, r := range races {
 		of[r.street] = append(of[r.street], r)
 	}
+
 	for _, street := range slices.Sorted(maps.Keys(of)) {
 		first := of[street][0].form
 		form := programme.Form{
@@ -221,17 +233,20 @@ func fileProgrammes(p *player, races []*communityElection) error {
 			PartyDay:   first.Day.AddDays(-30),
 			PartySeats: 5,
 		}
+
 		form.Communities = slicex.Map(of[street], func(r *communityElection) string { return r.form.Community })
 		number, err := p.file(street, programme.Kind, form)
 		if err != nil {
 			return err
 		}
+
 		p.logf("%s部署 %d 个社区换届，编号 %s", personOf(street).Name, len(form.Communities), number)
 		err = apiclient.WaitUntil(p.ctx, "各社区的办件", func() (bool, error) {
 			var d struct {
 				Family struct{ Children []record.Case } `json:"family"`
 			}
 			err := p.get(street, "/cases/"+number, &d)
+
 			for _, child := range d.Family.Children {
 				for _, r := range of[street] {
 					switch {
@@ -243,6 +258,7 @@ func fileProgrammes(p *player, races []*communityElection) error {
 					}
 				}
 			}
+
 			return !slices.ContainsFunc(of[street], func(r *communityElection) bool {
 				return r.number == "" || r.party == ""
 			}), err
@@ -251,6 +267,7 @@ func fileProgrammes(p *player, races []*communityElection) error {
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -375,12 +392,14 @@ func (r *communityElection) countBallot() error {
 	if _, err := r.waitForTask(r.organiser, election.Count.Name); err != nil {
 		return err
 	}
+
 	for i, o := range r.sheet.Offices { // a ballot that names nobody is blank
 		r.sheet.Offices[i].Blank = r.sheet.Returned
 		for _, v := range o.Votes {
 			r.sheet.Offices[i].Blank = max(r.sheet.Offices[i].Blank-v.For, 0)
 		}
 	}
+
 	misread := r.sheet
 	misread.Issued++
 	for _, e := range []struct {
@@ -404,6 +423,7 @@ func (r *communityElection) countBallot() error {
 		}
 		r.expect(name+"录入计票单，两人不一致的数字", len(sheet.Differences), e.wrong)
 	}
+
 	if err := r.answer(r.witness, election.Witnessing.Name, procedure.Agree, ""); err != nil {
 		return err
 	}
@@ -411,6 +431,7 @@ func (r *communityElection) countBallot() error {
 	if err != nil {
 		return err
 	}
+
 	r.logf("%s：%s", r.name, b.Ballots[r.ballot-1].Result.Text)
 	return nil
 }
@@ -451,6 +472,7 @@ func (r *communityElection) certify() error {
 	if err := r.answer(r.street, election.Review.Name, procedure.Agree, ""); err != nil {
 		return err
 	}
+
 	// The other stories need the demo's directors in their posts.
 	err := r.answer(r.street, election.Appointment.Name, election.StandIn, "新主任还没有账号，由原主任代为登记。")
 	if err != nil {
@@ -459,6 +481,7 @@ func (r *communityElection) certify() error {
 	if err := r.answer(r.chair, election.Handover.Name, procedure.Submit, ""); err != nil {
 		return err
 	}
+
 	r.form.Supervisors = []string{"示例-尤监", "示例-许监", "示例-何监"}
 	if err := r.submitForm(r.chair, election.Leaders.Name); err != nil {
 		return err

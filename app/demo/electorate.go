@@ -39,6 +39,7 @@ func (r *communityElection) rollFile(guest string) ([]byte, error) {
 		{"姓名", "身份证号", "居民小组", "楼栋", "单元", "房号", "类别", "是否登记"},
 		{"示例-吴小满", PersonNumber("20081123", 1), "1组", "1", "1", "101", "本地户籍", "是"},
 	}
+
 	for n := range int(r.voters) {
 		of := r.form.Community
 		if n == 0 && guest != "" {
@@ -56,6 +57,7 @@ func (r *communityElection) rollFile(guest string) ([]byte, error) {
 			"是",
 		})
 	}
+
 	if err := csv.NewWriter(&out).WriteAll(rows); err != nil {
 		return nil, err
 	}
@@ -69,6 +71,7 @@ func (r *communityElection) uploadRoll() error {
 	if err != nil {
 		return err
 	}
+
 	if r.form.Community == "0202" {
 		r.guest = "0201" // whose people elect on the same day
 	}
@@ -76,6 +79,7 @@ func (r *communityElection) uploadRoll() error {
 	if err != nil {
 		return err
 	}
+
 	path := "/elections/" + r.number + "/roll"
 	var report struct {
 		Good  int64
@@ -85,6 +89,7 @@ func (r *communityElection) uploadRoll() error {
 	if err := c.Upload(r.ctx, path+"/check", "选民名单.csv", file, nil, &report); err != nil {
 		return err
 	}
+
 	r.expect("可以列入选民名单的人", report.Good, r.voters)
 	r.expect("差一天满 18 周岁的人不列入", len(report.Left), 1)
 	r.expect("同时在别的社区名单上的人", len(report.Twice), map[bool]int{true: 1}[r.guest != ""])
@@ -97,14 +102,17 @@ func (r *communityElection) correctRoll() error {
 	if r.guest == "" {
 		return nil
 	}
+
 	refused := r.answer(r.organiser, election.Objections.Name, procedure.Submit, "")
 	r.expect("有人在两个社区的名单上：名单不能确定", refused != nil, true)
 	name, number := inventResident(r.form.Community, int(r.voters)+1)
+
 	correction := map[string]any{
 		"strike": []string{electorate.FormatNumber(1)},
 		"why":    "在潮声社区登记，本社区除名，补登一人",
 		"add":    []electorate.Enrolment{{Name: name, ID: number, Group: "1组", Kind: electorate.Local}},
 	}
+
 	var v electorate.Edition
 	err := r.post(r.organiser, "/elections/"+r.number+"/roll/corrections", correction, &v)
 	r.expect("更正以后名单上的人", int64(v.Voters), r.voters)

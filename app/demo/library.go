@@ -223,6 +223,7 @@ func (w *walk) fillForm(values flow.Values, stage, login string) error {
 			form[f.Name] = "示例"
 		}
 	}
+
 	w.form = form
 	return err
 }
@@ -273,22 +274,26 @@ func (w *walk) answerTask(t record.Task, step flow.Step) error {
 	if step.Answer == flow.FileChild { // the template supplies all that the child requires
 		return w.answerWithBody(login, t.Stage, step.Answer, body)
 	}
+
 	a := w.def.Stage(t.Stage).Answer(step.Answer)
 	if a.Opinion {
 		body["opinion"] = "情况属实。"
 	}
+
 	if a.Names != nil {
 		body["target"] = map[string]any{
 			"unit": holding(func(s Seat) bool { return s.Role == a.Names.Role }).Posts[0].Unit,
 			"role": a.Names.Role,
 		}
 	}
+
 	if step.Form != nil {
 		if err := w.fillForm(step.Form, t.Stage, login); err != nil {
 			return err
 		}
 		body["form"] = w.form
 	}
+
 	if a.Attachment {
 		file, err := w.attachTitled(login, t.Title)
 		body["files"] = []string{file}
@@ -296,6 +301,7 @@ func (w *walk) answerTask(t record.Task, step flow.Step) error {
 			return err
 		}
 	}
+
 	return w.answerWithBody(login, t.Stage, step.Answer, body)
 }
 
@@ -322,11 +328,13 @@ func (w *walk) playToEnd() error {
 		if err != nil {
 			return err
 		}
+
 		if !d.Case.State.Open() {
 			w.logf("%s", d.Sentence.Text)
 			w.expect("结束状态", d.Case.State, procedure.Completed)
 			return nil
 		}
+
 		answered, err := w.answerNext(d)
 		if err != nil {
 			return err
@@ -334,12 +342,14 @@ func (w *walk) playToEnd() error {
 		if answered {
 			continue
 		}
+
 		if slices.ContainsFunc(d.Waits, func(wait record.Wait) bool {
 			return wait.Closed == nil && wait.What == procedure.WaitChild
 		}) {
 			w.logf("%s", d.Sentence.Text) // votes and elections have stories of their own
 			return nil
 		}
+
 		if err := w.skipWait(d); err != nil {
 			return err
 		}
@@ -352,6 +362,7 @@ func (w *walk) skipWait(d apiclient.CaseDetail) error {
 	if err != nil {
 		return err
 	}
+
 	open := slices.DeleteFunc(d.Waits, func(wait record.Wait) bool { return wait.Closed != nil || wait.Until == nil })
 	if len(open) > 0 {
 		first := slices.MinFunc(open, func(a, b record.Wait) int { return a.Until.Compare(*b.Until) })
@@ -362,6 +373,7 @@ func (w *walk) skipWait(d apiclient.CaseDetail) error {
 			}
 		}
 	}
+
 	return apiclient.WaitUntil(w.ctx, "下一步", func() (bool, error) {
 		later, err := w.getCase()
 		return later.Case.Seq > d.Case.Seq, err
@@ -401,6 +413,7 @@ func (a *agenda) planTemplateCases() {
 		"conference":   {16, 19},
 		"survey":       {16, 19, 20},
 	}
+
 	for i, s := range templateSamples() {
 		w := a.newStory().newWalk(s)
 		active, early := weeks[s.template]
@@ -416,6 +429,7 @@ func (a *agenda) planTemplateCases() {
 			a.planInWeek(n, w.answerAllToday)
 		}
 	}
+
 	matched := a.newStory().newWalk(sample{
 		template: "matching",
 		by:       "sq0101.tao",
@@ -429,6 +443,7 @@ func (a *agenda) planTemplateCases() {
 			"owner":    "居委会文教委员",
 		},
 	})
+
 	a.planInWeek(19, matched.fileCase, matched.answerAllToday)
 	for i, r := range []struct{ topic, what, place string }{
 		{topic: "垃圾、卫生", what: "装修垃圾堆了一个星期。", place: "5 号楼北侧"},

@@ -77,6 +77,7 @@ func (a *agenda) play() error {
 	if err := runSteps(b.advanceStep("2026-08-03 09:10"), b.filePurchase, b.playReviews, b.placeNotices); err != nil {
 		return err
 	}
+
 	return errors.Join(append(b.mismatches, a.runUntil(week(lastWeek+1).Start()))...)
 }
 

@@ -190,8 +190,10 @@ func (a *agenda) planAdmission(application application) {
 	f.Impact = "居民自愿参加"
 	f.Start, f.End, f.Communities = week(weeks+8), week(weeks+10), f.Communities[:application.communities]
 	f.Contact = personOf(application.by).Name
-	asked, streets := directors[:application.communities], []string{"jd01.jin", "jd02.wei"}[:1+application.communities/4]
+	asked, streets := directors[:application.communities],
+		[]string{"jd01.jin", "jd02.wei"}[:1+application.communities/4]
 	a.planInWeek(weeks, player.fileStep(application.by, admission.Kind, f))
+
 	switch application.fate {
 	case unread:
 		return
@@ -216,12 +218,14 @@ func (a *agenda) planAdmission(application application) {
 	case slow:
 		weeks++
 	}
+
 	a.planInWeek(weeks, player.answerStep("formal-review", procedure.Accept, "材料齐全，予以受理。", "office.qian"))
 	last := player.answerStep("community-hearing", procedure.AgreeIf, "经费先到位，不占周末。", asked[len(asked)-1])
 	if application.fate == opposed {
 		last = player.answerStep("community-hearing", procedure.Object, "这个月只有三个人在岗，接不下来。",
 			asked[len(asked)-1])
 	}
+
 	a.planInWeek(weeks, last)
 	a.planInWeek(
 		weeks+1,
@@ -229,15 +233,19 @@ func (a *agenda) planAdmission(application application) {
 		player.answerStep("community-hearing", procedure.Agree, "", asked[:len(asked)-1]...),
 		player.answerStep("joint-review", procedure.Agree, "", "zzb.he", "sgb.lv"),
 	)
+
 	a.planInWeek(weeks+2, player.answerStep("joint-review", procedure.Agree, "", "mzj.shi", "sfj.kong", "jw.cao"))
 	if application.fate == forgotten {
 		return
 	}
 	a.planInWeek(weeks+2, player.answerStep("joint-review", procedure.Agree, "经费已列入部门预算。", "czj.zhang"))
+
 	if application.fate == opposed {
-		a.planInWeek(weeks+3, player.answerStep("decision", procedure.Object, "社区负担过重，请部门自行安排。", "lxh.zhao"))
+		a.planInWeek(weeks+3,
+			player.answerStep("decision", procedure.Object, "社区负担过重，请部门自行安排。", "lxh.zhao"))
 		return
 	}
+
 	a.planInWeek(weeks+3, player.answerStep("decision", procedure.Agree, "", "lxh.zhao"),
 		player.answerStep("publication", procedure.Publish, "", "office.qian"))
 	a.planInWeek(weeks+4, player.attachStep(application.by, "funding", procedure.Paid, nil),
@@ -253,6 +261,7 @@ func (p *player) transferToLeaver() error {
 	if err != nil {
 		return err
 	}
+
 	return runSteps(
 		p.sendStep("admin.shui", http.MethodPost, "/users", map[string]any{
 			"id":       login,
@@ -318,6 +327,7 @@ func (a *agenda) planVotes() {
 		a.planInWeek(m.week+11, v.submitAndConfirmCount)
 		a.planInWeek(m.week+13, v.settleAndVerify)
 	}
+
 	v := sampleVotes(a.newStory())[2] // of 槐荫社区's households
 	v.form.Title = "单元门禁更新"
 	v.form.Question = "是否同意更新单元门禁？"

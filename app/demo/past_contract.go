@@ -12,6 +12,7 @@ func (a *agenda) planContract() {
 		{Name: "上门维修", Standard: "报修后两日内上门", Fen: 30_000_00},
 		{Name: "安全检查", Standard: "每户每季度一次", Fen: 15_000_00},
 	}
+
 	terms := contracts.Terms{
 		Number:      "WTL-2026-03",
 		Title:       "困难老人家庭小维修",
@@ -30,6 +31,7 @@ func (a *agenda) planContract() {
 			{Name: "第四季度", Due: mustParseDate("2026-12-31"), Items: items},
 		},
 	}
+
 	a.planInWeek(10, func() error {
 		if err := b.post(buyerLogin, "/contracts", terms, &b.contract); err != nil {
 			return err

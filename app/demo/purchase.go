@@ -146,6 +146,7 @@ func (b *buyer) playReviews() error {
 	if err := b.advanceTo("2026-08-11 10:00"); err != nil {
 		return err
 	}
+
 	b.form.Survey = mustParseDate("2026-08-10")
 	b.form.Asked = []string{"示例-安康养老", "示例-暖阳服务", "示例-邻里家政"}
 	b.form.Heard = "居民希望增加助浴，已采纳。"
@@ -159,6 +160,7 @@ func (b *buyer) playReviews() error {
 	if err := b.answerAndAttach("jd01.rong", purchase.Counsel.Name, procedure.Agree, ""); err != nil {
 		return err
 	}
+
 	plan, err := b.getSchedule()
 	if err != nil {
 		return err
@@ -174,6 +176,7 @@ func (b *buyer) inviteAndOpenOffers() error {
 	if err := b.advanceTo("2026-09-24 09:00"); err != nil {
 		return err
 	}
+
 	b.form.Open, b.form.Place = mustParseDate("2026-10-12"), "街道办事处 301 室"
 	if err := b.answerWithForm(purchase.Invitation.Name, procedure.Publish); err != nil {
 		return err
@@ -182,6 +185,7 @@ func (b *buyer) inviteAndOpenOffers() error {
 	if err != nil {
 		return err
 	}
+
 	b.expect("磋商文件至少提供到", plan[planning.Documents].Day.String(), "2026-10-09")
 	b.expect("计入当天的算法", plan[planning.Documents].Earliest.String(), "2026-10-08")
 	b.expect("最早开启响应文件", plan[purchase.Open].Earliest.String(), "2026-10-08")
@@ -189,6 +193,7 @@ func (b *buyer) inviteAndOpenOffers() error {
 	if err := b.advanceTo("2026-10-12 10:00"); err != nil {
 		return err
 	}
+
 	for _, name := range b.form.Asked {
 		b.form.Bidders = append(b.form.Bidders, purchase.Bidder{Name: name, Passed: true})
 	}
@@ -200,11 +205,13 @@ func (b *buyer) evaluateAndAward() error {
 	if err := b.advanceToDueDay(purchase.Reported, "2026-10-14"); err != nil {
 		return err
 	}
+
 	b.form.Judges = []rules.Assessor{
 		{Name: "示例-岑评", Expert: true},
 		{Name: "示例-卞评", Expert: true},
 		{Name: "示例-邵街"},
 	}
+
 	b.form.Offers = []purchase.Offer{
 		{Name: b.form.Asked[0], Price: 900_000_00},
 		{
@@ -222,6 +229,7 @@ func (b *buyer) evaluateAndAward() error {
 			Declared: "从业人员 9 人，微型企业",
 		},
 	}
+
 	for _, judge := range b.form.Judges {
 		for i, marks := range [][2]string{{"46.2 30", "76.2"}, {"43.5 30", "73.5"}, {"44.6 30", "74.6"}} {
 			b.form.Sheets = append(b.form.Sheets, purchasing.Sheet{
@@ -232,6 +240,7 @@ func (b *buyer) evaluateAndAward() error {
 			})
 		}
 	}
+
 	if err := b.answerWithForm(purchase.Evaluation.Name, procedure.Submit); err != nil {
 		return err
 	}
@@ -244,6 +253,7 @@ func (b *buyer) evaluateAndAward() error {
 	if err := b.advanceToDueDay(purchase.Result, "2026-10-23"); err != nil {
 		return err
 	}
+
 	b.form.Awardee = purchase.Awardee{Address: "春晖路 8 号", Phone: "010-5550166"}
 	if err := b.answerWithForm(purchase.Notice.Name, procedure.Publish); err != nil {
 		return err
@@ -252,6 +262,7 @@ func (b *buyer) evaluateAndAward() error {
 	if err != nil {
 		return err
 	}
+
 	for key, day := range map[string]string{"result_end": "2026-10-26", planning.Protest: "2026-11-04"} {
 		b.expect(plan[key].Title, plan[key].Day.String(), day)
 	}
@@ -259,6 +270,7 @@ func (b *buyer) evaluateAndAward() error {
 	if err := b.advanceToDueDay(purchase.Losers.Name, "2026-10-30"); err != nil {
 		return err
 	}
+
 	return b.answer(buyerLogin, purchase.Losers.Name, procedure.Submit, "")
 }
 
@@ -268,6 +280,7 @@ func (b *buyer) playChallenge() (err error) {
 	if err := b.advanceTo("2026-11-02 10:00"); err != nil {
 		return err
 	}
+
 	letter := remedy.Form{
 		Purchase: b.number,
 		By:       b.form.Asked[1],
@@ -276,6 +289,7 @@ func (b *buyer) playChallenge() (err error) {
 		Points:   "评分有误，请求复核。",
 		Holds:    true,
 	}
+
 	own := *b.player
 	if own.number, err = b.file(buyerLogin, purchase.Challenge, letter); err != nil {
 		return err
@@ -285,6 +299,7 @@ func (b *buyer) playChallenge() (err error) {
 	if err := b.advanceTo("2026-11-05 09:00"); err != nil {
 		return err
 	}
+
 	d, err := b.getCase()
 	if err != nil {
 		return err
@@ -298,6 +313,7 @@ func (b *buyer) playChallenge() (err error) {
 	if err := b.advanceTo("2026-11-11 10:00"); err != nil {
 		return err
 	}
+
 	return (&buyer{player: &own}).answerAndAttach(headLogin, remedy.Answer.Name, procedure.Object, "经复核，评分无误。")
 }
 
@@ -307,9 +323,11 @@ func (b *buyer) signContract() error {
 	if err := b.advanceTo("2026-11-20 10:00"); err != nil {
 		return err
 	}
+
 	b.form.SignedOn = mustParseDate("2026-11-20")
 	b.form.ContractNo = "WTL-2026-08"
 	b.form.PayWithin = 30
+
 	b.form.Parts = []purchase.Part{
 		{Day: mustParseDate("2027-05-31"), Price: 456_000_00},
 		{Day: mustParseDate("2027-11-30"), Price: 456_000_00},
@@ -317,6 +335,7 @@ func (b *buyer) signContract() error {
 	if err := b.answerWithForm(purchase.Signature.Name, procedure.Submit); err != nil {
 		return err
 	}
+
 	for _, duty := range []struct {
 		stage, day string
 		answer     procedure.Answer
@@ -331,6 +350,7 @@ func (b *buyer) signContract() error {
 			return err
 		}
 	}
+
 	return b.expectLateComplaintRefused()
 }
 
@@ -339,6 +359,7 @@ func (b *buyer) expectLateComplaintRefused() error {
 	if err := b.advanceTo("2026-12-03 10:00"); err != nil {
 		return err
 	}
+
 	letter := remedy.Form{
 		Purchase:  b.number,
 		Challenge: b.letter,
@@ -346,11 +367,13 @@ func (b *buyer) expectLateComplaintRefused() error {
 		Received:  mustParseDate("2026-12-03"),
 		Points:    "不服质疑答复。",
 	}
+
 	_, err := b.file(financeLogin, purchase.Complaint, letter)
 	var problem *apiclient.Problem
 	if !errors.As(err, &problem) {
 		return fmt.Errorf("迟到的投诉没有被拦下：%w", err)
 	}
+
 	says := ""
 	for _, e := range problem.Errors {
 		says += e.Message

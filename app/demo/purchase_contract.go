@@ -94,11 +94,13 @@ func (b *buyer) payMilestone(part int, day calendar.Date, last string) error {
 	if !errors.As(err, &problem) {
 		return fmt.Errorf("多付一分钱没有被拦下：%w", err)
 	}
+
 	b.expect("多付一分钱，被拦下", problem.Code, contracts.CodeAbove)
 	p.Fen = s.Accepted
 	if err := b.addLedgerEntry(buyerLogin, "payment", p); err != nil {
 		return fmt.Errorf("第 %d 期支付：%w", part, err)
 	}
+
 	b.logf("第 %d 期支付 %s 元", part, rules.Yuan(p.Fen))
 	return nil
 }

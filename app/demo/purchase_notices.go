@@ -17,6 +17,7 @@ func (p *player) placeNotices() error {
 	if err := p.get(buyerLogin, path, &list); err != nil {
 		return err
 	}
+
 	for i, n := range list.Notices {
 		if !n.Required || n.Current != nil {
 			continue
@@ -31,5 +32,6 @@ func (p *player) placeNotices() error {
 			return err
 		}
 	}
+
 	return nil
 }

@@ -18,6 +18,7 @@ func (b *buyer) playService() error {
 		if err := b.advanceTo(part.accept); err != nil {
 			return err
 		}
+
 		err := b.answerAll(purchase.Opinion.Name, procedure.Satisfied, "", directors[:len(b.form.Communities)]...)
 		if err != nil {
 			return err
@@ -26,12 +27,14 @@ func (b *buyer) playService() error {
 		if err := b.recordWork(i+1, today); err != nil {
 			return err
 		}
+
 		if part.bad {
 			err := b.acceptMilestone(i+1, today, contracts.Judged{Verdict: contracts.Rework, Why: "助浴少 12 次"})
 			if err != nil {
 				return err
 			}
 		}
+
 		if err := b.acceptMilestone(i+1, today, contracts.Judged{Verdict: contracts.Passed}); err != nil {
 			return err
 		}

@@ -51,6 +51,7 @@ func (p *player) playBrokenLampReport() error {
 	const phone = "13900000731"
 	var receipt apiclient.ReportReceipt
 	resident := apiclient.New(p.base)
+
 	reads := func(login string, wanted bool) func() error {
 		return func() error {
 			c, err := p.clientFor(login)
@@ -62,6 +63,7 @@ func (p *player) playBrokenLampReport() error {
 			return err
 		}
 	}
+
 	return runSteps(
 		p.advanceStep("2026-11-20 19:40"),
 		p.reportStep(map[string]any{

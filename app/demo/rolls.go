@@ -18,10 +18,12 @@ func TingyuRoll() []ballot.Line {
 		"1-1-201": five, "1-2-301": five, "2-1-301": five, "2-1-401": five, "2-2-501": five,
 		"3-1-302": "K044", "4-2-101": "K052",
 	}
+
 	taken := map[string]bool{}
 	for _, key := range special {
 		taken[key] = true
 	}
+
 	var lines []ballot.Line
 	next, people := 0, map[string]int{}
 	for i, home := range generateHomes(4, 2, 6, 2)[:91] {
@@ -30,10 +32,12 @@ func TingyuRoll() []ballot.Line {
 			next++
 			key = fmt.Sprintf("K%03d", next)
 		}
+
 		if _, known := people[key]; !known {
 			people[key] = i
 		}
 		home.Buyer = key
+
 		home.Owners = []ballot.Owner{inventOwner(people[key])}
 		home.Contact = inventTelephone(people[key])
 		home.Delivered = home.Code != "4-2-101"
@@ -46,8 +50,10 @@ func TingyuRoll() []ballot.Line {
 		case "3-1-302": // a minor
 			home.Guardian = inventOwner(201).Name
 		}
+
 		lines = append(lines, home)
 	}
+
 	for _, home := range generateHomes(1, 1, 5, 2)[:9] {
 		home.Code, home.Building = "5"+home.Code[1:], "5"
 		home.Owners = []ballot.Owner{{Name: "示例-听雨置业公司", ID: "91990101MA0000000X"}}
@@ -56,6 +62,7 @@ func TingyuRoll() []ballot.Line {
 		home.Contact = inventTelephone(202)
 		lines = append(lines, home)
 	}
+
 	for i := range lines {
 		lines[i].Use, lines[i].Area, lines[i].AreaSource = rules.Residential, 8000, "register"
 	}

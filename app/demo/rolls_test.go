@@ -34,12 +34,14 @@ func TestHuaiyin(t *testing.T) {
 	count, err := ballot.CountVoters(lines, rules.RollOptions{Counting: rules.ByHousehold})
 	require.NoError(t, err)
 	assert.Equal(t, rules.Weight{Heads: 1640}, count.Total)
+
 	names, buildings := map[string]bool{}, map[string]int{}
 	for _, l := range lines {
 		require.Len(t, l.Owners, 1)
 		names[l.Owners[0].Name] = true
 		buildings[l.Building]++
 	}
+
 	assert.Len(t, names, 1640, "no two people have one name")
 	assert.Less(t, buildings["42"], ballot.SmallCell)
 	assert.Less(t, buildings["43"], ballot.SmallCell)

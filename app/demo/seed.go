@@ -172,6 +172,7 @@ func Seed(ctx context.Context, seeder Seeder, hash func(password string) (string
 	if use, err := Claim(ctx, seeder, Fictional); err != nil || use != Fictional {
 		return err
 	}
+
 	paths := map[string]string{"": "/"}
 	for _, u := range units {
 		u.Path = paths[u.Parent] + u.Code + "/"
@@ -183,6 +184,7 @@ func Seed(ctx context.Context, seeder Seeder, hash func(password string) (string
 			return err
 		}
 	}
+
 	sum, err := hash(Password)
 	if err != nil {
 		return err
@@ -191,6 +193,7 @@ func Seed(ctx context.Context, seeder Seeder, hash func(password string) (string
 	if err != nil {
 		return err
 	}
+
 	for _, p := range People() {
 		err := seeder.CreateUser(ctx, record.User{ID: p.Login, Name: p.Name}, sum)
 		if err != nil && !isConflict(err) {
@@ -211,9 +214,11 @@ func Seed(ctx context.Context, seeder Seeder, hash func(password string) (string
 			}
 		}
 	}
+
 	if err := errors.Join(seedLists(ctx, seeder), seedLibrary(ctx, seeder)); err != nil {
 		return err
 	}
+
 	// Thirteen applications went before the sample's: it gets the number of the worked example, XW-ZR-2026-014.
 	if err := seeder.SetCounter(ctx, District, "ZR", 2026, 13); err != nil {
 		return err
@@ -260,6 +265,7 @@ func seedLists(ctx context.Context, s Seeder) error {
 	if err != nil {
 		return err
 	}
+
 	items := make([]procedure.ListItem, len(list.Items))
 	for i, it := range list.Items {
 		items[i] = procedure.ListItem{
@@ -273,12 +279,14 @@ func seedLists(ctx context.Context, s Seeder) error {
 			Keywords:   it.Keywords,
 		}
 	}
+
 	first := slices.Clone(items)
 	for i := range first {
 		if first[i].No == "15" { // the revision narrowed it to informing
 			first[i].Part = "通知并登记"
 		}
 	}
+
 	versions := []record.ListVersion{
 		{
 			District:  District,
@@ -296,11 +304,13 @@ func seedLists(ctx context.Context, s Seeder) error {
 			Items:     items,
 		},
 	}
+
 	for _, v := range versions {
 		if err := s.ImportList(ctx, v); err != nil && !isConflict(err) {
 			return err
 		}
 	}
+
 	return nil
 }
 

@@ -21,11 +21,13 @@ func (p *player) expectProhibitedWorkRefused() error {
 	if err := p.advanceTo("2026-09-07 09:05"); err != nil {
 		return err
 	}
+
 	_, err := p.file("swj.zhou", admission.Kind, CounterExample())
 	var problem *apiclient.Problem
 	if !errors.As(err, &problem) {
 		return fmt.Errorf("负面清单没有拦住「商户扫码率 95%%」：%w", err)
 	}
+
 	p.logf("区商务局（%s）申请「商户扫码率 95%%」：被拦下", personOf("swj.zhou").Name)
 	p.expect("负面清单拦截", problem.HasCode("admission.negative_list"), true)
 	for _, e := range problem.Errors {
@@ -34,6 +36,7 @@ func (p *player) expectProhibitedWorkRefused() error {
 			p.expect("指明第 20 项", strings.Contains(e.Message, "第 20 项"), true)
 		}
 	}
+
 	return nil
 }
 
@@ -53,11 +56,13 @@ func (p *player) playStreetAndCommunityHearings() error {
 	if err != nil {
 		return err
 	}
+
 	for _, k := range d.Deadlines {
 		if k.Clock == admission.DecisionClock {
 			p.expect("审批时限（自受理起 15 个工作日）", k.Deadline.Day.String(), "2026-09-28")
 		}
 	}
+
 	return runSteps(
 		p.advanceStep("2026-09-08 10:00"),
 		p.answerStep("street-hearing", procedure.Agree, "", "jd01.jin", "jd02.wei"),
@@ -81,6 +86,7 @@ func (p *player) publishAdmission() error {
 	if err := p.advanceTo("2026-10-08 09:30"); err != nil {
 		return err
 	}
+
 	before, err := p.getCurrentList()
 	if err != nil {
 		return err
@@ -88,6 +94,7 @@ func (p *player) publishAdmission() error {
 	if err := p.answer("office.qian", "publication", procedure.Publish, ""); err != nil {
 		return err
 	}
+
 	v, err := p.getCurrentList()
 	if err != nil {
 		return err
@@ -149,6 +156,7 @@ func (p *player) playUntilAdmittedWorkExpires() error {
 			return err
 		}
 	}
+
 	before, err := p.getCurrentList()
 	if err != nil {
 		return err
@@ -156,6 +164,7 @@ func (p *player) playUntilAdmittedWorkExpires() error {
 	if err := p.advanceTo("2026-12-21 00:01"); err != nil {
 		return err
 	}
+
 	d, err := p.waitForEnd("到期退出")
 	if err != nil {
 		return err
@@ -166,6 +175,7 @@ func (p *player) playUntilAdmittedWorkExpires() error {
 	if d.Case.ClosedAt != nil {
 		p.expect("退出时间", d.Case.ClosedAt.In(calendar.Zone).Format("2006-01-02"), "2026-12-21")
 	}
+
 	v, err := p.getCurrentList()
 	if err != nil {
 		return err

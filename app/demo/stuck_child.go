@@ -43,6 +43,7 @@ func (s *incidentStory) makeChildFailed() error {
 			},
 		)
 	}
+
 	err := runSteps(
 		e.requestStep(designer, http.MethodPost, "", map[string]any{"template": "simple", "format": flow.Format}),
 		e.editStep("做一个会发起表决的事项", opensVote),
@@ -58,6 +59,7 @@ func (s *incidentStory) makeChildFailed() error {
 	if err != nil {
 		return err
 	}
+
 	number := s.number
 	s.logf("%s 的表决发起不了：名称超过了表决的上限", number)
 	s.registerExpectedIncident("child_failed", number, func(t *stagedIncident) error {

@@ -86,6 +86,7 @@ func (s *incidentStory) sweepUntil(limit time.Duration, missing func() (string, 
 	defer cancel()
 	tick := time.NewTicker(time.Second)
 	defer tick.Stop()
+
 	for {
 		if err := s.sweep(); err != nil {
 			return err

@@ -28,6 +28,7 @@ func (s *incidentStory) repairAll() error {
 			}
 		}
 	}
+
 	s.logf("机器的原因要安静半分钟到一分钟才算消除：演示时间走两分钟")
 	waited := false
 	return s.sweepUntil(90*time.Second, func() (string, error) {
@@ -43,6 +44,7 @@ func (s *incidentStory) repairAll() error {
 			left = append(left, fmt.Sprintf("【%s】%s %s", t.KindTitle, t.number, t.Sentence.Text))
 			quiet = quiet && t.Missing != nil
 		}
+
 		// The SMS must have been sent; the absence of a failure is not enough.
 		if sent, err := s.isUndeliveredSMSNowSent(); err != nil || !sent {
 			return "短信还没有发出", err
@@ -51,6 +53,7 @@ func (s *incidentStory) repairAll() error {
 			waited = true
 			return strings.Join(left, "；"), s.advanceClockBy(2 * time.Minute)
 		}
+
 		return strings.Join(left, "；"), nil
 	})
 }
@@ -84,6 +87,7 @@ func (s *incidentStory) applyRepair(t *stagedIncident, order map[string]any) err
 		}
 		Pending, Text string
 	}
+
 	order["cases"] = []string{t.number}
 	for tries := 0; ; tries++ { // a sweep may have changed it meanwhile
 		if err := s.reloadIncident(t); err != nil {
@@ -98,6 +102,7 @@ func (s *incidentStory) applyRepair(t *stagedIncident, order map[string]any) err
 			return err
 		}
 	}
+
 	if r.Pending != "" {
 		fmt.Fprintf(s.out, "                  %s 提出，%s 复核同意\n",
 			personOf("ops.bai").Name, personOf("dc.hua").Name)
@@ -106,6 +111,7 @@ func (s *incidentStory) applyRepair(t *stagedIncident, order map[string]any) err
 			return err
 		}
 	}
+
 	for _, one := range r.Results {
 		fmt.Fprintf(s.out, "                  %s %s\n", one.Case, one.Text)
 		if !one.Done {
@@ -113,6 +119,7 @@ func (s *incidentStory) applyRepair(t *stagedIncident, order map[string]any) err
 		}
 		s.expect("办成", one.Done, true)
 	}
+
 	fmt.Fprintf(s.out, "                  %s\n", r.Text)
 	return nil
 }
@@ -125,6 +132,7 @@ func (s *incidentStory) retryFailingStep(t *stagedIncident, order map[string]any
 	if !errors.As(refusal, &problem) || problem.Status != http.StatusConflict {
 		return refusal
 	}
+
 	type step struct{ Attempt int32 }
 	var in struct {
 		Attempt int32
@@ -136,6 +144,7 @@ func (s *incidentStory) retryFailingStep(t *stagedIncident, order map[string]any
 	if in.Attempt > 0 || slices.ContainsFunc(in.Pending, func(a step) bool { return a.Attempt > 1 }) {
 		return refusal
 	}
+
 	s.logf("%s 在处置以前已经由引擎重试成功", t.number)
 	return nil
 }
@@ -150,6 +159,7 @@ func (s *incidentStory) expectNoneListed() error {
 	if err != nil {
 		return err
 	}
+
 	mine := 0
 	for _, t := range s.incidents {
 		q := url.Values{"kind": {t.kind}}
@@ -168,12 +178,14 @@ func (s *incidentStory) expectNoneListed() error {
 		}
 		mine += len(list)
 	}
+
 	s.logf("四、清单上还有的：")
 	s.expect("这次制造的", mine, 0)
 	fmt.Fprintf(s.out, "                    与这次无关的 %d 件\n", len(all)-mine)
 	for _, i := range all[:min(len(all), 10)] {
 		fmt.Fprintf(s.out, "                    【%s】%s\n", i.KindTitle, i.Sentence.Text)
 	}
+
 	return nil
 }
 
@@ -192,6 +204,7 @@ func (s *incidentStory) expectEventLogsIntact() error {
 			whole++
 		}
 	}
+
 	s.expect("记录链完整的办件", whole, broken)
 	return nil
 }
@@ -218,11 +231,13 @@ func (s *incidentStory) removeFaults() error {
 	if err != nil {
 		return err
 	}
+
 	var on []struct{ Fault, Case string }
 	errs := []error{c.Get(ctx, "/demo/faults", &on), s.setAccountEnabled(disabledLogin, true)}
 	for _, f := range on {
 		errs = append(errs, s.setFault(f.Fault, f.Case, false))
 	}
+
 	if s.savedSettings != nil {
 		errs = append(errs, s.send("wjj.wu", http.MethodPut, "/me/notify", s.savedSettings, nil))
 	}

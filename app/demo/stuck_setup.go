@@ -18,6 +18,7 @@ func (s *incidentStory) makeSlowIncidents() error {
 	if err != nil {
 		return err
 	}
+
 	short, err := s.proposePoll("公示天数不足")
 	if err != nil {
 		return err
@@ -27,6 +28,7 @@ func (s *incidentStory) makeSlowIncidents() error {
 	if err != nil {
 		return err
 	}
+
 	pause := map[string]any{"action": procedure.ActPause, "ground": "review", "opinion": "请专家论证"}
 	if err := s.actOnCase("office.qian", silent, pause); err != nil {
 		return err
@@ -41,6 +43,7 @@ func (s *incidentStory) makeSlowIncidents() error {
 	if err := s.setFault("notice", short.number, true); err != nil {
 		return err
 	}
+
 	s.logf("%s 的清册公示少算三日（演示故障）", short.number)
 	s.registerExpectedIncident("clock", short.number, func(t *stagedIncident) error {
 		return s.applyRepair(t, map[string]any{
@@ -50,9 +53,11 @@ func (s *incidentStory) makeSlowIncidents() error {
 			"days":   15,
 		})
 	})
+
 	s.registerExpectedIncident("silent", silent, func(t *stagedIncident) error {
 		return s.applyRepair(t, map[string]any{"remedy": "resume", "reason": "专家意见已收到，登记在案"})
 	})
+
 	// Over ten working days of silence; where holidays lie between, the weeks of the vote were not enough.
 	for range 12 {
 		if err := s.sweep(); err != nil {
@@ -65,6 +70,7 @@ func (s *incidentStory) makeSlowIncidents() error {
 			return err
 		}
 	}
+
 	return nil // the list will say what is missing
 }
 
@@ -80,6 +86,7 @@ func (s *incidentStory) loseVote(v *vote) error {
 	if err := v.waitUntilOpen(); err != nil {
 		return err
 	}
+
 	letters, err := v.listLetters()
 	if err != nil {
 		return err
@@ -89,6 +96,7 @@ func (s *incidentStory) loseVote(v *vote) error {
 			return fmt.Errorf("表决票 %s：%w", l.No, err)
 		}
 	}
+
 	s.logf("%s 八户中三户投了反对票", v.number)
 	s.registerExpectedIncident("lost", v.number, func(t *stagedIncident) error {
 		return s.applyRepair(t, map[string]any{"remedy": "terminate", "reason": "已不可能通过，方案修改后重新提议"})
@@ -101,6 +109,7 @@ func (s *incidentStory) makeOverdueIncident() error {
 	if err != nil {
 		return err
 	}
+
 	review, err := s.waitForTask("office.qian", "formal-review")
 	if err != nil {
 		return err
@@ -108,12 +117,14 @@ func (s *incidentStory) makeOverdueIncident() error {
 	if review.Due == nil {
 		return errors.New("形式审查没有期限")
 	}
+
 	s.registerExpectedIncident("overdue", late, func(t *stagedIncident) error {
 		return s.applyRepair(t, map[string]any{"remedy": "extend", "days": 3, "reason": "系统停机三日"})
 	})
 	if err := s.setClock(review.Due.Add(time.Minute)); err != nil {
 		return err
 	}
+
 	s.logf("%s 的形式审查过了期限", late)
 	return nil
 }
@@ -133,6 +144,7 @@ func (s *incidentStory) makeUndelivered() error {
 	if err := s.setFault("delivery", number, true); err != nil {
 		return err
 	}
+
 	var old notifySettings
 	if err := s.get("wjj.wu", "/me/notify", &old); err != nil {
 		return err
@@ -142,11 +154,13 @@ func (s *incidentStory) makeUndelivered() error {
 	if err := s.send("wjj.wu", "PUT", "/me/notify", texts, nil); err != nil {
 		return fmt.Errorf("短信：%w", err)
 	}
+
 	target := map[string]any{"unit": "XW-WJJ", "user": "wjj.wu"}
 	err = s.actOnCase("tjj.sun", number, map[string]any{"action": procedure.ActCopy, "target": target})
 	if err != nil {
 		return err
 	}
+
 	s.logf("%s 抄送 %s，短信被拒收（演示故障）", number, personOf("wjj.wu").Name)
 	s.registerExpectedIncident("undelivered", number, func(t *stagedIncident) error {
 		if err := s.setFault("delivery", number, false); err != nil {
@@ -164,6 +178,7 @@ func (s *incidentStory) makeTechnicalIncidents() error {
 	if err != nil {
 		return err
 	}
+
 	code, err := s.fileApplication("程序出错", "0201")
 	if err != nil {
 		return err
@@ -172,11 +187,13 @@ func (s *incidentStory) makeTechnicalIncidents() error {
 	if err != nil {
 		return err
 	}
+
 	for fault, number := range map[string]string{"record": writes, "code": code} {
 		if err := s.setFault(fault, number, true); err != nil {
 			return err
 		}
 	}
+
 	if err := s.advanceUntilFailing(writes); err != nil {
 		return err
 	}
@@ -184,6 +201,7 @@ func (s *incidentStory) makeTechnicalIncidents() error {
 	if err := s.setFault("engine", ended, true); err != nil {
 		return err
 	}
+
 	s.logf("%s 被人用引擎自己的工具结束（演示故障）", ended)
 	s.toWithdraw = s.toWithdraw[:len(s.toWithdraw)-1] // the repair ends the case
 	s.registerExpectedIncident("retrying", writes, func(t *stagedIncident) error {
@@ -192,12 +210,14 @@ func (s *incidentStory) makeTechnicalIncidents() error {
 		}
 		return s.retryFailingStep(t, map[string]any{"remedy": "retry", "reason": "磁盘已恢复"})
 	})
+
 	s.registerExpectedIncident("code", code, func(t *stagedIncident) error {
 		if err := s.setFault("code", code, false); err != nil {
 			return err
 		}
 		return s.retryFailingStep(t, map[string]any{"remedy": "rewind", "reason": "程序已修复"})
 	})
+
 	s.registerExpectedIncident("disagree", ended, func(t *stagedIncident) error {
 		return s.applyRepair(t, map[string]any{"remedy": "reconcile", "reason": "按记录重建"})
 	})
@@ -241,6 +261,7 @@ func (s *incidentStory) makeUnmanned() error {
 	if err := s.setAccountEnabled(disabledLogin, false); err != nil {
 		return err
 	}
+
 	s.logf("%s 等潮声社区的意见，社区主任的账号停用了", number)
 	s.registerExpectedIncident("unmanned", number, func(t *stagedIncident) error {
 		return s.applyRepair(t, map[string]any{
@@ -264,15 +285,18 @@ func (s *incidentStory) makeRepeatedReturns() error {
 	if err := s.answer("office.qian", "formal-review", procedure.Accept, ""); err != nil {
 		return err
 	}
+
 	for login, stage := range map[string]string{"jd02.wei": "street-hearing", "sq0202.zou": "community-hearing"} {
 		if err := s.answer(login, stage, procedure.Agree, ""); err != nil {
 			return err
 		}
 	}
+
 	c, err := s.clientFor("czj.zhang")
 	if err != nil {
 		return err
 	}
+
 	for range 3 {
 		review, err := s.waitForTask("czj.zhang", "joint-review")
 		if err != nil {
@@ -292,6 +316,7 @@ func (s *incidentStory) makeRepeatedReturns() error {
 			return err
 		}
 	}
+
 	s.logf("%s 被退回三次", number)
 	s.toWithdraw = s.toWithdraw[:len(s.toWithdraw)-1] // the repair ends the case
 	s.registerExpectedIncident("circling", number, func(t *stagedIncident) error {
@@ -306,6 +331,7 @@ func (s *incidentStory) makeRepeatedReturns() error {
 			"opinion": "按协调意见修改后再申请",
 		})
 	})
+
 	return nil
 }
 
@@ -318,11 +344,13 @@ func (s *incidentStory) breakProgram() error {
 	s.registerExpectedIncident("no_worker", "", func(t *stagedIncident) error {
 		return s.setFault("workers", "", false)
 	})
+
 	for _, name := range []string{"detector", "workers"} {
 		if err := s.setFault(name, "", true); err != nil {
 			return err
 		}
 	}
+
 	if err := s.advanceClockBy(time.Minute); err != nil { // this wakes every open case, which then needs a worker
 		return err
 	}
@@ -330,6 +358,7 @@ func (s *incidentStory) breakProgram() error {
 	if err := s.waitUntilAllDetected(); err != nil {
 		return err
 	}
+
 	s.logf("二、清单（%d 件）：", len(s.incidents))
 	s.printIncidents()
 	return nil

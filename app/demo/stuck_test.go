@@ -26,6 +26,7 @@ func listing(t *testing.T, items string) *incidentStory {
 			_, _ = io.WriteString(w, `{}`)
 		}
 	}))
+
 	t.Cleanup(s.Close)
 	who := apiclient.New(s.URL)
 	clients := map[string]*apiclient.Client{"ops.bai": who, "audit.dou": who}
@@ -78,6 +79,7 @@ func TestStuckAcceptsThatTheEngineWasFirst(t *testing.T) {
 			}
 			_, _ = io.WriteString(w, body)
 		}))
+
 		t.Cleanup(server.Close)
 		s := &incidentStory{
 			player: &player{
@@ -86,6 +88,7 @@ func TestStuckAcceptsThatTheEngineWasFirst(t *testing.T) {
 				clients: map[string]*apiclient.Client{"ops.bai": apiclient.New(server.URL)},
 			},
 		}
+
 		err := s.retryFailingStep(&stagedIncident{number: "1"}, map[string]any{"remedy": "rewind"})
 		require.Equal(t, c.accepted, err == nil, "%+v: %v", c, err)
 	}

@@ -75,6 +75,7 @@ func (f *Faults) SetFault(ctx context.Context, x server.Fault, on bool) error {
 	if i < 0 {
 		return procedure.Errorf(procedure.NotFound, "fault.unknown", "没有「%.20s」这种故障", x.Fault)
 	}
+
 	x.Title = titles[i].title
 	switch {
 	case appliesToOneCase(x.Fault) && x.Case == "":
@@ -86,6 +87,7 @@ func (f *Faults) SetFault(ctx context.Context, x server.Fault, on bool) error {
 	case x.Fault == Engine:
 		return f.plant.End(ctx, x.Case)
 	}
+
 	f.set(x, on)
 	if x.Fault != Workers {
 		return nil
@@ -94,6 +96,7 @@ func (f *Faults) SetFault(ctx context.Context, x server.Fault, on bool) error {
 		f.plant.Stop()
 		return nil
 	}
+
 	return f.plant.Start()
 }
 

@@ -93,6 +93,7 @@ func TestDisplays(t *testing.T) {
 			{ID: "1.n3", Case: "1"},
 		},
 	}
+
 	until := func() (days []string) {
 		list, err := f.Displays(o).OpenDisplays(t.Context())
 		require.NoError(t, err)
@@ -102,6 +103,7 @@ func TestDisplays(t *testing.T) {
 		return days
 	}
 	require.Equal(t, []string{"2026-09-22", "2026-09-22", ""}, until())
+
 	fault := server.Fault{Fault: Notice, Case: "1"}
 	require.NoError(t, f.SetFault(t.Context(), fault, true))
 	require.Equal(t, []string{"2026-09-19", "2026-09-22", ""}, until())
@@ -127,6 +129,7 @@ func TestDetectors(t *testing.T) {
 	t.Parallel()
 	f := New(&works{})
 	list := f.Detectors([]ops.Detector{sees{ops.Overdue}, sees{ops.Circling}})
+
 	look := func() (errs []error) {
 		for _, d := range list {
 			_, err := d.Detect(t.Context(), time.Time{})

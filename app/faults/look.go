@@ -111,11 +111,13 @@ func (r refusingSender) Send(ctx context.Context, parcels []notify.Parcel) []err
 		}
 		rest, at = append(rest, p), append(at, i)
 	}
+
 	if len(rest) == 0 {
 		return errs
 	}
 	for i, err := range r.Sender.Send(ctx, rest) {
 		errs[at[i]] = err
 	}
+
 	return errs
 }

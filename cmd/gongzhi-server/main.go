@@ -46,10 +46,12 @@ func main() {
 			return a.Run(c.Context())
 		},
 	}
+
 	root.AddCommand(records.Commands(cfg.DatabaseURL)...)
 	root.AddCommand(backupCommand(cfg), restoreCommand(cfg), codecCommand(cfg))
 	doctorCommand := program.Doctor(true, nil)
 	root.AddCommand(doctorCommand)
+
 	root.AddCommand(records.RecoverCommand(nil,
 		func(ctx context.Context, out io.Writer, o repair.RecoverOptions) error {
 			if err := doctor.CheckSettings(cfg, false, true); err != nil {
@@ -57,6 +59,7 @@ func main() {
 			}
 			return app.Recover(ctx, cfg, out, o)
 		}))
+
 	program.Before(root, func(c *cobra.Command) error {
 		if c == doctorCommand { // it reports wrong settings and goes on
 			return unread

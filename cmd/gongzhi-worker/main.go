@@ -21,12 +21,14 @@ func main() {
 		Long:  "没有子命令时启动办理程序。",
 		RunE:  func(c *cobra.Command, _ []string) error { return runWorker(c.Context()) },
 	}
+
 	root.AddCommand(&cobra.Command{
 		Use:   "take-over",
 		Short: "把工作交回给本版本的办理程序；退回旧版本时用",
 		Args:  cobra.NoArgs,
 		RunE:  takeOver,
 	})
+
 	root.AddCommand(program.Doctor(false, nil))
 	program.Before(root, func(*cobra.Command) error { return program.ReadSettings("worker.env") })
 	program.Main(root, program.Help{

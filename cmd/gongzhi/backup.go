@@ -27,6 +27,7 @@ func backupCommand() *cobra.Command {
 			return f.Backup(c.Context(), c.OutOrStdout(), args[0], recordOnly)
 		},
 	}
+
 	c.Flags().StringVar(&data, "data", "./data", "数据目录")
 	c.Flags().BoolVar(&recordOnly, "record-only", false, "不备份流程引擎")
 	return c
@@ -46,6 +47,7 @@ func restoreCommand() *cobra.Command {
 			return f.Restore(c.Context(), c.OutOrStdout(), args[0])
 		},
 	}
+
 	c.Flags().StringVar(&data, "data", "./data", "恢复到哪里：一个还不存在的目录，或者空目录")
 	return c
 }

@@ -20,6 +20,7 @@ func configureForFolder(d *doctor.Diagnosis) error {
 	if err != nil {
 		return err
 	}
+
 	// The file is there while the engine runs, and after it was killed.
 	pem, err := os.ReadFile(filepath.Join(dir, embedded.CredentialFile))
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {

@@ -40,6 +40,7 @@ func moveCommand() *cobra.Command {
 			})
 		},
 	}
+
 	f := c.Flags()
 	f.StringVar(&o.Dir, "data", "./data", "数据目录")
 	f.BoolVar(&o.DryRun, "dry-run", false, "预演：只检查两边，不改动")

@@ -29,11 +29,13 @@ func recoverCommand() *cobra.Command {
 		if err := checkEngineFile(ctx, u.data); err != nil {
 			return err
 		}
+
 		log := slog.New(slog.DiscardHandler) // whatever matters ends in an error
 		eng, stop, err := startEngine(ctx, u.data, log)
 		if err != nil {
 			return err
 		}
+
 		cfg, _, err := u.prepareConfig(ctx, eng, log)
 		if err != nil {
 			return errors.Join(err, stop(o.DryRun))

@@ -33,11 +33,13 @@ func (u *up) prepareDemo(ctx context.Context, databaseURL string) (_ *app.Demo, 
 	if err != nil {
 		return nil, err
 	}
+
 	s, err := stores.Open(ctx, store.Options{URL: databaseURL})
 	if err != nil {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, s.Close()) }()
+
 	wanted := demo.Fictional
 	if u.empty {
 		wanted = demo.Training
@@ -49,6 +51,7 @@ func (u *up) prepareDemo(ctx context.Context, databaseURL string) (_ *app.Demo, 
 	if u.use == demo.Training {
 		return &app.Demo{Now: at, Speed: u.speed}, nil
 	}
+
 	u.playing.Store(u.past)
 	seed := func(ctx context.Context, s *stores.Store) error { return demo.Seed(ctx, s, auth.HashPublished) }
 	return &app.Demo{
@@ -70,6 +73,7 @@ func (u *up) playPast(ctx context.Context, out io.Writer, addr, base string, ann
 	began := time.Now()
 	err := demo.Past(ctx, "http://"+addr+base, out)
 	u.playing.Store(false)
+
 	switch {
 	case ctx.Err() != nil:
 		return
@@ -78,6 +82,7 @@ func (u *up) playPast(ctx context.Context, out io.Writer, addr, base string, ann
 	default:
 		fmt.Fprintf(out, "演示已就绪（%d 秒）\n", int(time.Since(began).Seconds()))
 	}
+
 	announce()
 }
 

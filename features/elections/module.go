@@ -62,6 +62,7 @@ func New(d Deps) (module.Module, Reads) {
 			return secret.RollFingerprintKey(scope), err
 		},
 	})
+
 	m := service.Module()
 	counts, rolls := newCountActivities(d, s), &electorate.Activities{Store: s}
 	m.Activities = []any{
@@ -71,6 +72,7 @@ func New(d Deps) (module.Module, Reads) {
 		newOrderActivities(d),
 		&count.Summaries{Cases: d.Filed, Rulings: s.Rulings},
 	}
+
 	m.PastActivityResults = pastActivityResults(counts, rolls)
 	m.Documents = append(m.Documents, complaints.Answers())
 	m.Remind = func(ctx context.Context) error { return remindTerms(ctx, s, d.Clock.Now()) }

@@ -23,6 +23,7 @@ func remindTerms(ctx context.Context, s termStore, now time.Time) error {
 	if err != nil {
 		return err
 	}
+
 	today := calendar.DateOf(now)
 	electing.SortByEnd(terms)
 	var list []notify.Message
@@ -31,6 +32,7 @@ func remindTerms(ctx context.Context, s termStore, now time.Time) error {
 		if !t.NeedsReminder(t.Rules, today) {
 			continue
 		}
+
 		n, begun := of[t.Street]
 		if !begun {
 			n = len(list)
@@ -43,12 +45,14 @@ func remindTerms(ctx context.Context, s termStore, now time.Time) error {
 				To:        procedure.Holder{Unit: t.Street, Role: procedure.StreetOffice},
 			})
 		}
+
 		list[n].Ending = append(list[n].Ending, notify.Ending{
 			Community: t.Community,
 			Name:      t.Name,
 			Day:       t.Ends.String(),
 		})
 	}
+
 	if len(list) == 0 {
 		return nil
 	}

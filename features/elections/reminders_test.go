@@ -54,10 +54,12 @@ func TestRemindTerms(t *testing.T) {
 			{Community: "0202", Name: "戊社区", Street: "02"},
 		},
 	}
+
 	now := time.Date(2026, 9, 7, 9, 0, 0, 0, calendar.Zone)
 	for range 3 {
 		require.NoError(t, remindTerms(t.Context(), s, now))
 	}
+
 	require.Len(t, s.messages, 2)
 	require.Equal(t, notify.Message{
 		Source: "term.0102.2026-09-07",
@@ -70,6 +72,7 @@ func TestRemindTerms(t *testing.T) {
 		},
 	}, s.messages[0])
 	require.Equal(t, "02", s.messages[1].To.Unit)
+
 	now = now.AddDate(0, 3, 0)
 	require.NoError(t, remindTerms(t.Context(), s, now))
 	require.Len(t, s.messages, 3, "the next one is due")

@@ -30,12 +30,14 @@ func CheckLedgers(ctx context.Context, s *stores.Store, folders ...string) (Ledg
 	if err != nil {
 		return found, err
 	}
+
 	all, err := record.ReadAll(func(after string) (record.Page[ballot.Listed], error) {
 		return polls.PollPage(ctx, record.Scope{{Everything: true}}, ballot.PollFilter{After: after, Limit: 200})
 	})
 	if err != nil {
 		return found, err
 	}
+
 	for _, p := range all {
 		gaps, err := polls.Gaps(ctx, p.Number)
 		if err != nil {
@@ -54,6 +56,7 @@ func CheckLedgers(ctx context.Context, s *stores.Store, folders ...string) (Ledg
 		found.Polls, found.Leaves = found.Polls+1, found.Leaves+p.Leaves
 		unknown = slices.DeleteFunc(unknown, func(number string) bool { return number == p.Number })
 	}
+
 	for _, number := range unknown {
 		found.Faults = append(found.Faults, "表决 "+number+"：有它的检查点，数据库里却没有这次表决")
 	}

@@ -33,6 +33,7 @@ func (c copies) Numbers() ([]string, error) {
 			}
 		}
 	}
+
 	slices.Sort(numbers)
 	return slices.Compact(numbers), nil
 }
@@ -71,6 +72,7 @@ func writeFileAtomically(folder, name, text string) error {
 	if err := os.MkdirAll(folder, 0o700); err != nil {
 		return err
 	}
+
 	f, err := os.CreateTemp(folder, "."+name+"-*")
 	if err != nil {
 		return err
@@ -79,6 +81,7 @@ func writeFileAtomically(folder, name, text string) error {
 	if err = errors.Join(err, f.Sync(), f.Close()); err == nil {
 		err = os.Rename(f.Name(), path)
 	}
+
 	if err != nil {
 		return errors.Join(err, os.Remove(f.Name()))
 	}

@@ -56,6 +56,7 @@ func New(deps Deps) (module.Module, polling.Votes) {
 	if len(deps.CheckpointDirs) > 0 {
 		checkpointer.Copies = copies(deps.CheckpointDirs)
 	}
+
 	acts := &ballot.Activities{
 		Store:    store,
 		Secret:   secret,
@@ -67,6 +68,7 @@ func New(deps Deps) (module.Module, polling.Votes) {
 			return err
 		},
 	}
+
 	m := api.New(api.Deps{
 		Access:       deps.Access,
 		Cases:        deps.Cases,
@@ -86,9 +88,11 @@ func New(deps Deps) (module.Module, polling.Votes) {
 		PublicURL:    deps.PublicURL,
 		Signal:       deps.Signal,
 	}).Module()
+
 	m.Activities, m.PastActivityResults = []any{acts}, ballot.PastActivityResults(acts)
 	m.Detectors = []ops.Detector{ops.LostDetector{Votes: store.Reader}}
 	m.Abandon, m.Close = acts.VoidPoll, box.Wait
+
 	m.Start = func(ctx context.Context) error {
 		err := checkpointer.DetectRollbacks(ctx, func(number string, err error) {
 			deps.Logger.ErrorContext(ctx, "checkpoint not signed", "poll", number, "error", err)
@@ -101,9 +105,11 @@ func New(deps Deps) (module.Module, polling.Votes) {
 		}
 		return nil
 	}
+
 	m.Jobs = []jobs.Job{
 		{Name: "checkpoints", Title: "给表决的检查点签名", Every: ballot.SignEvery, Run: checkpointer.SignOpenPolls},
 	}
+
 	if len(deps.Witnesses) > 0 {
 		courier := ballot.Courier{Store: store, Witnesses: deps.Witnesses, Now: deps.Clock.Wall}
 		m.Jobs = append(m.Jobs, jobs.Job{
@@ -114,6 +120,7 @@ func New(deps Deps) (module.Module, polling.Votes) {
 			Run:     courier.SendDue,
 		})
 	}
+
 	return m, intakeReader{store.Reader}
 }
 

@@ -74,6 +74,7 @@ func New(d Deps) (module.Module, Reads) {
 		Clock:        d.Clock,
 		Logger:       d.Logger,
 	})
+
 	m := service.Module()
 	m.Start = func(ctx context.Context) error { return s.UpgradeContracts(ctx, d.Logger) }
 	m.Documents = append(m.Documents, smallpapers.Kinds(s)...)
@@ -81,6 +82,7 @@ func New(d Deps) (module.Module, Reads) {
 		_, err := safe.Clear(ctx)
 		return err
 	}
+
 	m.Jobs = []jobs.Job{
 		{
 			Name:    "supplier-messages",
@@ -91,6 +93,7 @@ func New(d Deps) (module.Module, Reads) {
 		},
 		{Name: "former-offers", Title: "删除换下的响应文件", Every: clearEvery, AtStart: true, Run: clearFiles},
 	}
+
 	return m, Reads{Reader: s.Reader, core: d.Store.Reader(), offers: safe}
 }
 

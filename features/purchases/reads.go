@@ -69,12 +69,14 @@ func (r Reads) OpenedOffers(
 	if last == nil || !last.Opened {
 		return nil, nil
 	}
+
 	offers, err := r.offers.Open(ctx, bidding.Round{
 		Case:  number,
 		No:    len(t.Rounds),
 		Until: last.Until,
 		Least: last.Least,
 	})
+
 	for _, o := range offers {
 		list = append(list, purchasing.OpenedOffer{
 			Name:     o.Supplier.Name,
@@ -86,6 +88,7 @@ func (r Reads) OpenedOffers(
 			Withheld: o.Withheld,
 		})
 	}
+
 	return list, err
 }
 
@@ -97,6 +100,7 @@ func (r Reads) FinalPrices(
 	if last == nil {
 		return nil, false, nil
 	}
+
 	finals, err := r.offers.Finals(ctx, bidding.Round{Case: number, No: len(t.Rounds), Until: last.Until}, last.Finals)
 	for _, f := range finals {
 		sealed = !f.Closed
@@ -111,6 +115,7 @@ func (r Reads) FinalPrices(
 			})
 		}
 	}
+
 	return list, sealed, err
 }
 

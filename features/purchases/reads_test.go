@@ -24,12 +24,14 @@ func TestContractBook(t *testing.T) {
 	today := calendar.DateOf(storetest.Now)
 	terms := purchasestest.AContract("HT-1")
 	terms.Case = "XW-CG-2026-001"
+
 	read := func(number string) *purchasing.ContractBook {
 		book, err := Reads{Reader: s.Reader}.ContractBook(t.Context(), number)
 		require.NoError(t, err)
 		return book
 	}
 	require.Nil(t, read(terms.Case))
+
 	for i, e := range []contracts.Entry{
 		{Agreed: &terms},
 		{
@@ -51,6 +53,7 @@ func TestContractBook(t *testing.T) {
 		_, err := s.WriteContract(t.Context(), "c1", e, limits, today)
 		require.NoError(t, err)
 	}
+
 	require.Equal(t, []purchasing.AcceptedItem{
 		{Name: "助餐", Note: "常常晚到", Standard: "每日 30 份", Fen: 10_000_00},
 	}, read(terms.Case).Milestones[0].Items)

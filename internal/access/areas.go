@@ -41,6 +41,7 @@ func (dir *Directory) RequireCityAdmin(ctx context.Context) error {
 	if From(ctx).District == "" {
 		return nil
 	}
+
 	admins, err := dir.Reader.Officers(ctx, dir.Clock.Today(), procedure.Admin)
 	if err != nil {
 		return err
@@ -49,12 +50,14 @@ func (dir *Directory) RequireCityAdmin(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+
 	for _, p := range admins {
 		if DistrictOf(p.Unit, units) == "" && strings.HasPrefix(From(ctx).Area, record.AreaOf(units[p.Unit])) {
 			return procedure.Errorf(procedure.Forbidden, "admin.city",
 				"工作日历、通知模板和登录规则是各区共用的，由%s的系统管理员修改。", p.UnitName)
 		}
 	}
+
 	return nil
 }
 

@@ -31,6 +31,7 @@ func (dir *Directory) findControllers(controls []record.Control, area string, ac
 	found := Controllers{act.User: nil}
 	seen := map[string]bool{}
 	var follow func(user string, at time.Time, through []record.Control)
+
 	follow = func(user string, at time.Time, through []record.Control) {
 		for _, c := range slices.Backward(controls) {
 			if c.User != user || seen[c.ID] || !c.Holds(at) || IsTrusted(c, area) {
@@ -46,6 +47,7 @@ func (dir *Directory) findControllers(controls []record.Control, area string, ac
 			follow(c.By, c.At, chain)
 		}
 	}
+
 	if act.At.IsZero() {
 		act.At = dir.Clock.Now()
 	}

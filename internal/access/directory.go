@@ -18,6 +18,7 @@ func (dir *Directory) Principal(ctx context.Context, user string, match func(rec
 	if code, system := procedure.ServiceCode(user); system {
 		return dir.ServicePrincipal(ctx, code)
 	}
+
 	a, err := dir.Account(ctx, user)
 	if err != nil {
 		return nil, err
@@ -26,6 +27,7 @@ func (dir *Directory) Principal(ctx context.Context, user string, match func(rec
 	if i < 0 || a.User.Disabled {
 		return nil, nil
 	}
+
 	units, err := dir.Units(ctx)
 	if err != nil {
 		return nil, err
@@ -75,6 +77,7 @@ func (dir *Directory) Account(ctx context.Context, user string) (Account, error)
 	if ok && now.Sub(a.readAt) < CacheAge && !now.Before(a.readAt) {
 		return a, nil
 	}
+
 	a, err := dir.readAccount(ctx, user)
 	if err != nil {
 		return Account{}, err
@@ -82,6 +85,7 @@ func (dir *Directory) Account(ctx context.Context, user string) (Account, error)
 	a.readAt = now
 	dir.cache.mu.Lock()
 	defer dir.cache.mu.Unlock()
+
 	const most = 10_000
 	if dir.cache.accounts == nil || len(dir.cache.accounts) >= most {
 		dir.cache.accounts = map[string]Account{}
@@ -96,15 +100,18 @@ func (dir *Directory) readAccount(ctx context.Context, login string) (Account, e
 	if err != nil {
 		return Account{}, err
 	}
+
 	day := dir.Clock.Today()
 	a := Account{User: user, Fingerprint: Fingerprint(hash)}
 	if a.Posts, err = dir.Reader.PostsOf(ctx, user.ID, day); err != nil {
 		return Account{}, err
 	}
+
 	given, err := dir.Reader.DelegationsTo(ctx, user.ID, day)
 	if err != nil {
 		return Account{}, err
 	}
+
 	for _, d := range given {
 		if d.Revoked != nil || d.Begin > day || d.End < day {
 			continue
@@ -119,6 +126,7 @@ func (dir *Directory) readAccount(ctx context.Context, login string) (Account, e
 		}
 		a.delegations = append(a.delegations, Delegated{Delegation: d, Posts: posts, allPosts: delegator.Posts})
 	}
+
 	a.admins, err = dir.readFellowAdmins(ctx, a)
 	return a, err
 }
@@ -138,6 +146,7 @@ func (dir *Directory) Units(ctx context.Context) (map[string]record.Unit, error)
 	if units != nil && now.Sub(at) < CacheAge && !now.Before(at) {
 		return units, nil
 	}
+
 	list, err := dir.Reader.Units(ctx)
 	if err != nil {
 		return nil, err
@@ -145,6 +154,7 @@ func (dir *Directory) Units(ctx context.Context) (map[string]record.Unit, error)
 	units = record.TreeOf(list)
 	dir.cache.mu.Lock()
 	defer dir.cache.mu.Unlock()
+
 	dir.cache.units, dir.cache.unitsAt = units, now
 	return units, nil
 }

@@ -23,6 +23,7 @@ func Admit(p policy.Policy, who *Principal) error {
 		return procedure.Errorf(procedure.Forbidden, "auth.forbidden",
 			"您的岗位「%s」无权使用此功能。确有需要的，请联系系统管理员。", who.RoleNames())
 	}
+
 	return nil
 }
 

@@ -108,6 +108,7 @@ func (dir *Directory) ForCase(ctx context.Context, p *Principal, number string) 
 	if len(p.usable) < 2 || p.kase.Number == number {
 		return p, nil
 	}
+
 	usable, kase, err := dir.findPostsSeeingCase(ctx, p.usable, number)
 	if err != nil {
 		return nil, err
@@ -117,6 +118,7 @@ func (dir *Directory) ForCase(ctx context.Context, p *Principal, number string) 
 			return privilegeRank(a.post.Role) - privilegeRank(b.post.Role)
 		}))
 	}
+
 	q := p.withPosts(usable)
 	q.kase = kase
 	return q, nil
@@ -131,6 +133,7 @@ func (dir *Directory) findPostsSeeingCase(
 	if err != nil {
 		return nil, kase, err
 	}
+
 	var passed, failed []record.Grant
 	for _, a := range posts {
 		for _, g := range a.scope {
@@ -152,6 +155,7 @@ func (dir *Directory) findPostsSeeingCase(
 			break
 		}
 	}
+
 	return seeing, kase, nil
 }
 

@@ -101,6 +101,7 @@ func (dir *Directory) newPrincipal(a Account, active record.Post, units map[stri
 		units:       units,
 		today:       b.today,
 	}
+
 	p.Scope = record.Scope{{Users: []string{a.User.ID}, Holders: b.namedHolders(a.User.ID, a.Posts...)}}
 	kept := b.findExclusions(a.User.Posts)
 	var usable []assignment
@@ -109,6 +110,7 @@ func (dir *Directory) newPrincipal(a Account, active record.Post, units map[stri
 		usable = append(usable, one)
 		p.Scope = addGrants(p.Scope, one.scope...)
 	}
+
 	for _, r := range a.delegations {
 		// what is hidden from the deputy or the delegator
 		kept := b.findExclusions(slices.Concat(a.User.Posts, r.allPosts))
@@ -122,6 +124,7 @@ func (dir *Directory) newPrincipal(a Account, active record.Post, units map[stri
 			p.Scope = addGrants(p.Scope, widenWithinLimit(g, post, a.admins, units))
 		}
 	}
+
 	return p.withPosts(usable).Prefer(PostID(active.ID))
 }
 
@@ -138,20 +141,24 @@ func (dir *Directory) newAssignment(
 		disabled: units[post.Unit].Disabled,
 		scope:    record.Scope{widenWithinLimit(record.Grant{KeptFrom: keptFrom}, post, admins, units)},
 	}
+
 	if post.Role != procedure.Hotline && !post.Role.Own() {
 		return a
 	}
 	path := units[post.Unit].Path
+
 	reads := func(p procedure.Procedure) bool { return slices.Contains(p.Readers, post.Role) }
 	if post.Role == procedure.Hotline {
 		path = a.area
 		reads = func(p procedure.Procedure) bool { return p.Public && p.District == a.district }
 	}
+
 	kinds := slicex.FilterMap(dir.Catalog(), func(p procedure.Procedure) (procedure.Kind, bool) {
 		return p.Kind, reads(p)
 	})
 	if len(kinds) > 0 {
 		a.scope = append(a.scope, record.Grant{Paths: []string{path}, Kinds: kinds, KeptFrom: keptFrom})
 	}
+
 	return a
 }

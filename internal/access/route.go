@@ -17,6 +17,7 @@ func (dir *Directory) ForRoute(
 	if p.Who == policy.Public || len(who.usable) < 2 {
 		return who, nil
 	}
+
 	if p.Who == policy.InRole {
 		who = who.narrowTo(func(a assignment) bool { return slices.Contains(p.Roles, a.post.Role) })
 	}
@@ -24,6 +25,7 @@ func (dir *Directory) ForRoute(
 	if i >= 0 {
 		who = who.Prefer(PostID(who.usable[i].post.ID))
 	}
+
 	if number != "" {
 		var err error
 		if who, err = dir.ForCase(ctx, who, number); err != nil {
@@ -33,11 +35,13 @@ func (dir *Directory) ForRoute(
 		area := who.Area
 		who = who.narrowTo(func(a assignment) bool { return strings.HasPrefix(area, a.area) })
 	}
+
 	for _, roles := range dir.rolesFor(p.Object, who.kase.Kind) {
 		if who.Has(roles...) {
 			return who.Prefer(InRole(roles...)), nil
 		}
 	}
+
 	return who, nil
 }
 

@@ -18,6 +18,7 @@ func TestWhomARouteAdmits(t *testing.T) {
 	clerk := &access.Principal{Active: post("river", procedure.StreetOffice)}
 	auditor := &access.Principal{Active: post("east", procedure.Auditor)}
 	withGivenPassword := &access.Principal{Active: clerk.Active, First: access.FirstPassword}
+
 	withoutFactor := &access.Principal{Active: auditor.Active, First: access.FirstFactor}
 	system := &access.Principal{Service: &record.ServiceAccount{Scopes: []string{record.ScopeRead}}}
 	forSystems := func(scopes ...string) policy.Policy { return policy.Policy{Who: policy.SignedIn, Scopes: scopes} }

@@ -67,6 +67,7 @@ func (b scopeBuilder) findExclusions(posts []record.Post) exclusions {
 			left[unit] = post.HeldUntil()
 		}
 	}
+
 	x.communities = slices.Compact(slices.Sorted(slices.Values(x.communities)))
 	for _, community := range x.communities {
 		delete(left, community)
@@ -75,11 +76,13 @@ func (b scopeBuilder) findExclusions(posts []record.Post) exclusions {
 			x.amongSeveral = append(x.amongSeveral, record.Exclusion{Unit: unit, UnlessAssigned: true})
 		}
 	}
+
 	for _, community := range slices.Sorted(maps.Keys(left)) {
 		for _, unit := range b.withMerged(community) {
 			x.inOnly = append(x.inOnly, record.Exclusion{Unit: unit, FiledBefore: left[community]})
 		}
 	}
+
 	x.outside = append(x.outside, x.inOnly...)
 	x.amongSeveral = append(x.amongSeveral, x.inOnly...)
 	return x
@@ -124,6 +127,7 @@ func WidenGrant(g record.Grant, post record.Post, units map[string]record.Unit) 
 	if post.Role.ReadsOwnCasesOnly() {
 		return g
 	}
+
 	code := post.Unit
 	if slices.Contains(DistrictRoles, post.Role) {
 		if d := DistrictOf(post.Unit, units); d != "" {
@@ -136,5 +140,6 @@ func WidenGrant(g record.Grant, post record.Post, units map[string]record.Unit) 
 	if u, ok := units[code]; ok && u.Path != "" && !slices.Contains(g.Paths, u.Path) {
 		g.Paths = append(g.Paths, u.Path)
 	}
+
 	return g
 }

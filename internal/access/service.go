@@ -24,6 +24,7 @@ func (dir *Directory) newServicePrincipal(ctx context.Context, code, issuer stri
 	if err != nil || account.Disabled {
 		return nil, err
 	}
+
 	units, err := dir.Units(ctx)
 	if err != nil {
 		return nil, err
@@ -31,6 +32,7 @@ func (dir *Directory) newServicePrincipal(ctx context.Context, code, issuer stri
 	if issuer == account.Responsible {
 		issuer = ""
 	}
+
 	var posts []record.Post
 	var holders []Account
 	for _, login := range []string{account.Responsible, issuer} {
@@ -45,16 +47,19 @@ func (dir *Directory) newServicePrincipal(ctx context.Context, code, issuer stri
 		holders = append(holders, person)
 		posts = append(posts, person.User.Posts...)
 	}
+
 	b := dir.newScopeBuilder(units)
 	scope := record.Scope{{
 		Users:    []string{account.User()},
 		Holders:  []procedure.Holder{{User: account.User()}},
 		KeptFrom: b.findExclusions(posts).outside,
 	}}
+
 	if account.Has(record.ScopeRead) {
 		kept := b.findExclusions(append(posts, record.Post{Unit: account.Unit}))
 		scope = append(scope, record.Grant{Paths: []string{account.Path}, KeptFrom: kept.outside})
 	}
+
 	post := record.Post{
 		ID:       account.User(),
 		User:     account.User(),
@@ -63,6 +68,7 @@ func (dir *Directory) newServicePrincipal(ctx context.Context, code, issuer stri
 		Role:     procedure.Service,
 		RoleName: procedure.Service.Title(),
 	}
+
 	p := &Principal{
 		User:         record.User{ID: account.User(), Name: account.Name},
 		Scope:        scope,
@@ -72,7 +78,13 @@ func (dir *Directory) newServicePrincipal(ctx context.Context, code, issuer stri
 		units:        units,
 	}
 	return p.withPosts([]assignment{
-		{post: post, district: account.District, area: account.Area(), disabled: units[account.Unit].Disabled, scope: scope},
+		{
+			post:     post,
+			district: account.District,
+			area:     account.Area(),
+			disabled: units[account.Unit].Disabled,
+			scope:    scope,
+		},
 	}), nil
 }
 

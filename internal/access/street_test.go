@@ -17,6 +17,7 @@ func TestAStreetsAdministratorIsLimitedOnlyBesideTheDistricts(t *testing.T) {
 		"XW-02": {Code: "XW-02", Level: procedure.Street, Parent: "XW", District: "XW", Path: "/XW/XW-02/"},
 		"LH":    {Code: "LH", Level: procedure.District, Path: "/LH/"},
 	}
+
 	own := record.Post{Unit: "XW-01", Role: procedure.Admin}
 	for other, want := range map[string][2]string{
 		"XW":    {"XW-01", "/XW/XW-01/"},

@@ -89,11 +89,13 @@ func (p *Principal) ActorFor(h procedure.Holder, kind procedure.Kind) (procedure
 		}
 		return p.Actor(), true
 	}
+
 	for post := range p.postsFor(h) {
 		if p.canActFor(h, p.User.ID, post) {
 			return asHolder(p.actorIn(post), h), true
 		}
 	}
+
 	for _, r := range p.Represents {
 		for _, post := range r.Posts {
 			if r.covers(kind) && p.canActFor(h, r.From, post) {
@@ -101,6 +103,7 @@ func (p *Principal) ActorFor(h procedure.Holder, kind procedure.Kind) (procedure
 			}
 		}
 	}
+
 	return procedure.Actor{}, false
 }
 

@@ -92,7 +92,12 @@ func TestWhoActsForTheHolderOfATask(t *testing.T) {
 
 			require.Equal(t, test.want, may)
 			if may {
-				assert.Equal(t, procedure.Actor{User: "li", Name: "li", Unit: test.holder.Unit, Role: test.post.Role}, actor)
+				assert.Equal(t, procedure.Actor{
+					User: "li",
+					Name: "li",
+					Unit: test.holder.Unit,
+					Role: test.post.Role,
+				}, actor)
 			}
 		})
 	}

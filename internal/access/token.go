@@ -66,6 +66,7 @@ func (dir *Directory) PrincipalByToken(ctx context.Context, text, from string) (
 	if !isWellFormedToken(text) {
 		return refuse("token.malformed", "令牌的格式不对，可能没有复制完整。令牌以 gzs_ 开头，共 76 个字符。")
 	}
+
 	now := dir.Clock.Engine()
 	t, err := dir.Reader.ServiceToken(ctx, tokenDigest(text))
 	switch {
@@ -79,6 +80,7 @@ func (dir *Directory) PrincipalByToken(ctx context.Context, text, from string) (
 		return refuse("token.expired",
 			"令牌已于 "+calendar.DateOf(t.Expires).Long()+"到期。请这个对接系统的负责人签发新的令牌。")
 	}
+
 	who, err := dir.newServicePrincipal(ctx, t.Account, t.Issuer)
 	if err != nil {
 		return nil, err
@@ -89,6 +91,7 @@ func (dir *Directory) PrincipalByToken(ctx context.Context, text, from string) (
 	if wait := dir.limits.take(*who.Service, now); wait > 0 {
 		return nil, RateLimitError{PerMinute: who.Service.PerMinute, Seconds: int(math.Ceil(wait.Seconds()))}
 	}
+
 	if t.Used == nil || now.Sub(*t.Used) >= usePrecision {
 		dir.noteTokenUse(ctx, t.ID, from, now)
 	}
@@ -128,6 +131,7 @@ type rateLimits struct {
 func (l *rateLimits) take(a record.ServiceAccount, now time.Time) time.Duration {
 	l.mu.Lock()
 	defer l.mu.Unlock()
+
 	bucket := l.buckets[a.Code]
 	if bucket == nil || bucket.Burst() != a.PerMinute {
 		if l.buckets == nil {
@@ -136,10 +140,12 @@ func (l *rateLimits) take(a record.ServiceAccount, now time.Time) time.Duration 
 		bucket = rate.NewLimiter(rate.Limit(a.PerMinute)/60, a.PerMinute)
 		l.buckets[a.Code] = bucket
 	}
+
 	slot := bucket.ReserveN(now, 1)
 	wait := slot.DelayFrom(now)
 	if wait > 0 {
 		slot.CancelAt(now)
 	}
+
 	return wait
 }

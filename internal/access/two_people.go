@@ -55,6 +55,7 @@ func (dir *Directory) CheckStep(ctx context.Context, step Step, earlier ...recor
 	if len(earlier) == 0 {
 		return nil, nil
 	}
+
 	area, err := dir.AreaOfUnit(ctx, step.Unit)
 	if err != nil {
 		return nil, err
@@ -64,10 +65,12 @@ func (dir *Directory) CheckStep(ctx context.Context, step Step, earlier ...recor
 	for _, act := range earlier {
 		users = append(users, act.User)
 	}
+
 	controls, err := dir.Reader.Controls(ctx, users...)
 	if err != nil {
 		return nil, err
 	}
+
 	second := dir.findControllers(controls, area, own)
 	var shared []record.Control
 	for _, act := range earlier {
@@ -77,6 +80,7 @@ func (dir *Directory) CheckStep(ctx context.Context, step Step, earlier ...recor
 		through, _ := second.SharedWith(dir.findControllers(controls, area, act))
 		shared = append(shared, through...)
 	}
+
 	shared = DistinctControls(shared)
 	if len(shared) == 0 || !step.refuses(shared) {
 		return shared, nil
@@ -85,6 +89,7 @@ func (dir *Directory) CheckStep(ctx context.Context, step Step, earlier ...recor
 	if err != nil || !separated {
 		return shared, err
 	}
+
 	return nil, dir.refuseStep(ctx, step, area, shared)
 }
 
@@ -95,10 +100,12 @@ func (dir *Directory) MarkStep(ctx context.Context, step Step, shared []record.C
 	if len(shared) == 0 {
 		return nil
 	}
+
 	area, err := dir.AreaOfUnit(ctx, step.Unit)
 	if err != nil {
 		return err
 	}
+
 	entry := record.AuditEntry{
 		Kind:    record.AuditAccount,
 		What:    "用同一人经手的账号办理「" + step.Title + "」",
@@ -110,12 +117,14 @@ func (dir *Directory) MarkStep(ctx context.Context, step Step, shared []record.C
 	if err := dir.Controls.WriteDailyAudit(ctx, entry); err != nil {
 		return err
 	}
+
 	var marks []record.ControlMark
 	for _, c := range shared {
 		if !c.Initial || step.Strictness == RefuseAlways {
 			marks = append(marks, record.ControlMark{Step: step.Title, Control: c})
 		}
 	}
+
 	if step.Case == "" || len(marks) == 0 {
 		return nil
 	}
@@ -161,6 +170,7 @@ func (dir *Directory) refuseStep(ctx context.Context, step Step, area string, sh
 	if err != nil {
 		return err
 	}
+
 	unverified := slices.DeleteFunc(slices.Clone(shared), func(c record.Control) bool { return !c.Cleared.IsZero() })
 	if step.Strictness == RefuseResets && record.AnyReset(unverified) { // the step admits the new accounts
 		unverified = slices.DeleteFunc(unverified, func(c record.Control) bool { return c.Initial })
@@ -168,12 +178,14 @@ func (dir *Directory) refuseStep(ctx context.Context, step Step, area string, sh
 	for _, c := range shared {
 		officers = slices.DeleteFunc(officers, func(p record.Post) bool { return p.User == c.By })
 	}
+
 	var users, names []string
 	for _, c := range unverified {
 		if !slices.Contains(users, c.User) {
 			users, names = append(users, c.User), append(names, c.Name)
 		}
 	}
+
 	way := "请审计或者运行监控在「运行监控」的「核实本人」里确认" + strings.Join(names, "、") +
 		"的账号在本人手里（已经通知他们），再办一次；也可以换一位同事办理。"
 	switch {
@@ -182,6 +194,7 @@ func (dir *Directory) refuseStep(ctx context.Context, step Step, area string, sh
 	case len(officers) == 0:
 		way = "现在没有能核实账号的审计或者运行监控，请运维人员用 gongzhi user add 补任；也可以换一位同事办理。"
 	}
+
 	source := "verify." + dir.Clock.Today() + "." + Fingerprint(strings.Join(users, " "))
 	err = dir.Controls.AskToVerify(ctx, officers, source, step.Title, strings.Join(names, "、"), dir.Clock.Now())
 	return cmp.Or(err, error(procedure.Conflictf(CodeSamePerson,

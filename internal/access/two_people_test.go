@@ -190,6 +190,7 @@ func TestWhichStepsAcceptTheAccountsOfOneAdministrator(t *testing.T) {
 		created(o)
 		o.reset("admin", "li")
 	}
+
 	for _, c := range []struct {
 		name       string
 		strictness access.Strictness

@@ -100,6 +100,7 @@ func (c *Client) runCommand(ctx context.Context, path string, body any) (Result,
 	if r.State != record.CommandPending {
 		return r, nil
 	}
+
 	err := WaitUntil(ctx, "操作 "+r.Command, func() (bool, error) {
 		var command struct {
 			State        record.CommandState
@@ -113,6 +114,7 @@ func (c *Client) runCommand(ctx context.Context, path string, body any) (Result,
 		}
 		return command.State == record.CommandDone, nil
 	})
+
 	return r, err
 }
 
@@ -123,6 +125,7 @@ func WaitUntil(ctx context.Context, what string, condition func() (bool, error))
 	defer cancel()
 	tick := time.NewTicker(50 * time.Millisecond)
 	defer tick.Stop()
+
 	for {
 		holds, err := condition()
 		if err != nil || holds {

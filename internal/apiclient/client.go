@@ -112,6 +112,7 @@ func (c *Client) newRequest(ctx context.Context, q Request) (*http.Request, erro
 	if err != nil {
 		return nil, err
 	}
+
 	address := c.Site + "/api/v1" + q.Path
 	if strings.HasPrefix(q.Path, "//") {
 		address = c.Site + q.Path[1:]
@@ -120,20 +121,24 @@ func (c *Client) newRequest(ctx context.Context, q Request) (*http.Request, erro
 	if err != nil {
 		return nil, err
 	}
+
 	if content.Type != "" {
 		r.Header.Set("Content-Type", content.Type)
 	}
+
 	if q.Method != http.MethodGet && q.Key != NoKey {
 		if q.Key == "" {
 			q.Key = rand.Text()
 		}
 		r.Header.Set("Idempotency-Key", q.Key)
 	}
+
 	if c.Token != "" {
 		r.Header.Set("Authorization", "Bearer "+c.Token)
 	}
 	for name, value := range q.Header {
 		r.Header.Set(name, value)
 	}
+
 	return r, nil
 }

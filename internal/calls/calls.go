@@ -72,6 +72,7 @@ func (c *Caller) Call(ctx context.Context, call procedure.SystemCall, at time.Ti
 	if err != nil {
 		return err
 	}
+
 	to, found := record.FindConnection(all, call.Connection)
 	switch {
 	case !found:
@@ -79,6 +80,7 @@ func (c *Caller) Call(ctx context.Context, call procedure.SystemCall, at time.Ti
 	case to.Disabled:
 		return &record.CallFailure{Reason: "系统管理员已停用这个外部系统"}
 	}
+
 	fields, err := c.loadFields(ctx, call)
 	if err != nil {
 		return err
@@ -87,6 +89,7 @@ func (c *Caller) Call(ctx context.Context, call procedure.SystemCall, at time.Ti
 	if err != nil {
 		return err
 	}
+
 	data := Data{
 		Connection: call.Connection,
 		Case:       call.Case,
@@ -120,10 +123,12 @@ func (c *Caller) loadFields(ctx context.Context, call procedure.SystemCall) ([]F
 	if err != nil {
 		return nil, err
 	}
+
 	var form map[string]json.RawMessage
 	if err := json.Unmarshal(raw, &form); err != nil {
 		return nil, fmt.Errorf("form of %s: %w", call.Case, err)
 	}
+
 	fields := make([]Field, len(call.Fields))
 	for i, column := range call.Fields {
 		value := form[column.Field]
@@ -140,6 +145,7 @@ func (c *Caller) loadFields(ctx context.Context, call procedure.SystemCall) ([]F
 			}
 		}
 	}
+
 	return fields, nil
 }
 

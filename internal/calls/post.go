@@ -51,6 +51,7 @@ func (p poster) post(ctx context.Context, k record.Connection, id string, m Mess
 	case k.URL == "":
 		return &record.CallFailure{Reason: "还没有填写它的接收地址"}
 	}
+
 	if err := p.Check(k.URL); err != nil {
 		return &record.CallFailure{Reason: "接收地址不能使用（" + err.Error() + "）"}
 	}
@@ -59,11 +60,13 @@ func (p poster) post(ctx context.Context, k record.Connection, id string, m Mess
 	if err != nil {
 		return err
 	}
+
 	response, err := p.client.Do(r)
 	if err != nil {
 		return toCallFailure(err)
 	}
 	defer func() { _ = response.Body.Close() }()
+
 	return p.checkResponse(response)
 }
 

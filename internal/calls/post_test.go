@@ -41,6 +41,7 @@ func TestARequestIsSignedAndCarriesTheToken(t *testing.T) {
 		body, _ = io.ReadAll(r.Body)
 		header = r.Header
 	}))
+
 	verifier, err := standardwebhooks.NewWebhook(testSecret)
 	require.NoError(t, err)
 	require.NoError(t, verifier.Verify(body, header), "the signature has the time of the attempt")
@@ -62,12 +63,14 @@ func TestWhatAReceiverCanDoWrong(t *testing.T) {
 			_, _ = io.WriteString(w, body)
 		}
 	}
+
 	endless := func(w http.ResponseWriter, _ *http.Request) {
 		for err := error(nil); err == nil; {
 			_, err = w.Write(make([]byte, 1<<16))
 		}
 	}
 	require.NoError(t, send(t, local, timeout, endless))
+
 	for says, c := range map[string]struct {
 		hosts     string
 		limit     time.Duration

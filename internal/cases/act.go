@@ -148,6 +148,7 @@ func listMissingInput(action Action, entered input) []procedure.FieldError {
 			Message: "「" + action.Label + "」必须填写意见。",
 		})
 	}
+
 	if action.Needs.Attachment && len(entered.files)+len(entered.formAttachments) == 0 {
 		missing = append(missing, procedure.FieldError{
 			Path:    "files",
@@ -155,5 +156,6 @@ func listMissingInput(action Action, entered input) []procedure.FieldError {
 			Message: "「" + action.Label + "」必须附上至少一个文件。",
 		})
 	}
+
 	return missing
 }

@@ -164,6 +164,7 @@ func TestToWhomATaskCanBeTransferred(t *testing.T) {
 	t.Parallel()
 	head, zhao := Target{Unit: "street", Role: procedure.StreetHead}, Target{Unit: "street", User: "zhao"}
 	unchanged := func(*workplace) {}
+
 	disable := func(code string) func(*workplace) {
 		return func(w *workplace) {
 			unit := w.units[code]
@@ -171,6 +172,7 @@ func TestToWhomATaskCanBeTransferred(t *testing.T) {
 			w.units[code] = unit
 		}
 	}
+
 	zhaoIsParty := func(w *workplace) { w.nameParty(procedure.Party{User: "zhao"}) }
 	for _, test := range []struct {
 		name   string

@@ -72,6 +72,7 @@ func (loaded Loaded) allActions() []Action {
 			}
 		}
 	}
+
 	return append(actions, loaded.CaseActions()...)
 }
 
@@ -123,10 +124,12 @@ func (loaded Loaded) TaskActions(t record.Task) []Action {
 		loaded.reassignAction(t, procedure.ActTransfer, transferred),
 		loaded.reassignAction(t, procedure.ActDelegate, shared),
 	)
+
 	if !loaded.proc.NoAddedSigners {
 		actions = append(actions, loaded.reassignAction(t, procedure.ActAddBefore, shared),
 			loaded.reassignAction(t, procedure.ActAddAfter, shared))
 	}
+
 	return append(
 		actions,
 		loaded.removeSignerAction(t),
@@ -165,6 +168,7 @@ func (loaded Loaded) answerAction(task record.Task, option procedure.Option) Act
 	if option.Answer == unreported && len(loaded.Case.Joined) == 0 { // no resident follows the case
 		option.Told = false
 	}
+
 	o := Action{
 		ActionView: ActionView{
 			Action:   procedure.ActAnswer,
@@ -187,11 +191,13 @@ func (loaded Loaded) answerAction(task record.Task, option procedure.Option) Act
 			Next: loaded.describeNextStep(option, task),
 		},
 	}
+
 	o.Needs.Private = loaded.proc.Withheld.HasOpinion(task.Stage, option.Answer)
 	o.Button = loaded.nameConsequence(option, task)
 	if option.Opens != nil {
 		o.Needs.Opens = option.Opens.Kind
 	}
+
 	o = loaded.authorize(o, loaded.actorForTask(task))
 	if isDecidingTask(task) {
 		o.Needs.Public = declared.Publishes
@@ -200,6 +206,7 @@ func (loaded Loaded) answerAction(task record.Task, option procedure.Option) Act
 	if o.Allowed {
 		o.Needs.EarliestDay = loaded.earliestDay(task, option)
 	}
+
 	if lacks, ok := loaded.blockers[task.ID][option.Answer]; ok && o.refusal == nil {
 		o.First = lacks.First
 		o.defaultOpinion = lacks.Says
@@ -209,6 +216,7 @@ func (loaded Loaded) answerAction(task record.Task, option procedure.Option) Act
 			o.Next, o.Needs.Opinion = o.Next+"记入经过："+o.defaultOpinion, false // the reason is not typed twice
 		}
 	}
+
 	if option.Effect == procedure.Back {
 		o.Needs.ReturnTo = loaded.returnTargets(task)
 	}

@@ -27,6 +27,7 @@ func (s *Service) loadBranches(ctx context.Context, loaded Loaded) (*caseBranche
 		!slices.ContainsFunc(loaded.Tasks, isOwn) {
 		return nil, nil
 	}
+
 	events, err := s.Reader.Events(ctx, loaded.Case.Number, 0, 0)
 	if err != nil {
 		return nil, err
@@ -35,6 +36,7 @@ func (s *Service) loadBranches(ctx context.Context, loaded Loaded) (*caseBranche
 	if err != nil {
 		return nil, err
 	}
+
 	if filing.Parent != nil && filing.Parent.After != "" {
 		preceding, err := s.Reader.Case(ctx, access.Everything, filing.Parent.After)
 		if err != nil && !procedure.IsNotFound(err) {
@@ -44,6 +46,7 @@ func (s *Service) loadBranches(ctx context.Context, loaded Loaded) (*caseBranche
 			filing.Parent.After = ""
 		}
 	}
+
 	return newCaseBranches(loaded.proc.Graph, filing), nil
 }
 

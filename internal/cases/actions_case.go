@@ -67,15 +67,18 @@ func (loaded Loaded) applicantActor() (who procedure.Actor, known bool) {
 	if loaded.who.Active.Role == procedure.Resident { // a resident has presented the tracking code
 		return loaded.who.Actor(), true
 	}
+
 	roles := []procedure.Role{loaded.Case.InitiatorRole}
 	if loaded.Case.InitiatorRole == "" || loaded.Case.InitiatorRole == procedure.Service {
 		roles = loaded.proc.Starters()
 	}
+
 	// a complaint is hidden from the post in which it was entered, but not from that person
 	users := []string{"", loaded.Case.Initiator}
 	if loaded.Case.IsPersonal() {
 		roles, users = append(roles, ""), users[1:] // he keeps the case in another post of the unit
 	}
+
 	for _, r := range roles {
 		for _, user := range users {
 			if a, ok := loaded.who.ActorFor(procedure.Holder{
@@ -87,6 +90,7 @@ func (loaded Loaded) applicantActor() (who procedure.Actor, known bool) {
 			}
 		}
 	}
+
 	return loaded.who.Actor(), false
 }
 
@@ -100,6 +104,7 @@ func (loaded Loaded) withdrawAction() Action {
 			Next:   "下一步：办件结束，各方收到通知。" + loaded.proc.AbortHint,
 		},
 	}
+
 	if loaded.Case.State == procedure.Executing {
 		o.Label = loaded.proc.Ending(procedure.Cancelled)
 	}

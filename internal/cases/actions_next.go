@@ -26,6 +26,7 @@ func (loaded Loaded) describeNextStep(option procedure.Option, task record.Task)
 	case option.Effect == procedure.Stop && len(option.Then) == 0:
 		return "这样答复以后，这件事到此为止，不再往下办。"
 	}
+
 	when := ""
 	switch {
 	case task.Sign == procedure.All && option.Answer != procedure.Object:
@@ -33,6 +34,7 @@ func (loaded Loaded) describeNextStep(option procedure.Option, task record.Task)
 	case task.Sign == procedure.Collect:
 		when = "各家意见收齐或到期后，"
 	}
+
 	declared := loaded.proc.Graph
 	loaded.proc.Graph = loaded.graphAfter(option, task)
 	var who, periods []string
@@ -49,27 +51,32 @@ func (loaded Loaded) describeNextStep(option procedure.Option, task record.Task)
 		}
 		who, periods = append(who, name), append(periods, loaded.describePeriod(stage))
 	}
+
 	remarks := ""
 	stage, _ := loaded.proc.Stage(task.Stage)
 	if loaded.proc.Definition != "" && slices.Contains(stage.Writes, procedure.Application) {
 		remarks = "改了金额或者前面的环节用到的栏目，则从用到它的环节起重新办理。"
 	}
+
 	if option.Last {
 		return "下一步：办结。" + remarks
 	}
 	usually := ""
 	referrals := loaded.listReferrals(task, declared)
+
 	isReferral := func(stage string) bool { return slices.Contains(referrals, stage) }
 	if loaded.hasDetour(task) && !slices.ContainsFunc(option.Then, isReferral) {
 		usually = "一般是"
 		remarks += loaded.describeDetours(option, task)
 	}
+
 	if len(who) == 0 {
 		steps := loaded.proc.Graph.Following(task.Stage, option.Answer)
 		steps = slices.DeleteFunc(steps, func(step procedure.GraphStep) bool { return isReferral(step.ID) })
 		when = cmp.Or(when, loaded.describeRemaining(task, steps))
 		return loaded.describeFollowing(when, usually, steps) + remarks
 	}
+
 	return "下一步：" + when + usually + joinWithPeriods(who, periods) + "。" + remarks
 }
 
@@ -137,6 +144,7 @@ func (loaded Loaded) describeRemaining(t record.Task, steps []procedure.GraphSte
 	if steps[0].Kind != procedure.StepEnd {
 		return loaded.describeTasksBeside(t, steps[0])
 	}
+
 	var remaining []string
 	own := loaded.proc.Graph.StepOfStage(t.Stage)
 	for _, step := range loaded.proc.Graph.Steps {
@@ -144,6 +152,7 @@ func (loaded Loaded) describeRemaining(t record.Task, steps []procedure.GraphSte
 			remaining = append(remaining, "「"+step.Title+"」结束")
 		}
 	}
+
 	isAwaited := func(o record.Task) bool {
 		endsWithOwn := o.ID == t.ID || o.Parent == t.ID ||
 			(t.Sign == procedure.Any && o.Stage == t.Stage && o.Set == t.Set)
@@ -152,6 +161,7 @@ func (loaded Loaded) describeRemaining(t record.Task, steps []procedure.GraphSte
 	if slices.ContainsFunc(loaded.Tasks, isAwaited) {
 		remaining = append(remaining, "其他待办都办完")
 	}
+
 	if len(remaining) == 0 {
 		return ""
 	}
@@ -165,6 +175,7 @@ func (loaded Loaded) describeTasksBeside(t record.Task, next procedure.GraphStep
 	if own.Group == "" || own.Group == next.Group {
 		return ""
 	}
+
 	var titles []string
 	for _, o := range loaded.Tasks {
 		step := loaded.proc.Graph.StepOfStage(o.Stage)
@@ -173,6 +184,7 @@ func (loaded Loaded) describeTasksBeside(t record.Task, next procedure.GraphStep
 			titles = record.AppendOnce(titles, "「"+o.Title+"」")
 		}
 	}
+
 	if len(titles) == 0 {
 		return ""
 	}
@@ -211,6 +223,7 @@ func (loaded Loaded) describePeriod(stage procedure.Stage) string {
 	if stage.Within == nil {
 		return ""
 	}
+
 	period, known := loaded.proc.Period(*stage.Within)
 	i := slices.IndexFunc(loaded.deadlines, func(d record.Deadline) bool { return d.Clock == stage.Clock })
 	switch {
@@ -223,6 +236,7 @@ func (loaded Loaded) describePeriod(stage procedure.Stage) string {
 	case loaded.deadlines[i].State == "paused":
 		return "，接着暂停以前的期限计时"
 	}
+
 	return ""
 }
 
@@ -233,6 +247,7 @@ func (loaded Loaded) describeFollowing(when, usually string, steps []procedure.G
 	if len(steps) == 0 {
 		return "记入经过，办件的其他环节照常办理。"
 	}
+
 	onlyWaits := len(steps) == 2 &&
 		steps[0].Kind == procedure.StepWait &&
 		steps[1].Kind == procedure.StepEnd &&
@@ -240,6 +255,7 @@ func (loaded Loaded) describeFollowing(when, usually string, steps []procedure.G
 	if onlyWaits && loaded.proc.ExecutionName != "" {
 		return "下一步：" + when + usually + "不用再审批，" + steps[0].Title + "以后自动办结。"
 	}
+
 	var text strings.Builder
 	if certain := slices.IndexFunc(steps, loaded.cannotBeSkipped); certain > 1 {
 		text.WriteString("视情况先经过" + steps[0].Title + "等环节，然后是")
@@ -247,6 +263,7 @@ func (loaded Loaded) describeFollowing(when, usually string, steps []procedure.G
 	} else {
 		text.WriteString(usually)
 	}
+
 	for i, step := range steps[:min(named, len(steps))] {
 		if i > 0 {
 			text.WriteString(loaded.conjunction(steps[i-1], step))
@@ -264,6 +281,7 @@ func (loaded Loaded) describeFollowing(when, usually string, steps []procedure.G
 			text.WriteString(step.Title)
 		}
 	}
+
 	if len(steps) > named {
 		text.WriteString("等")
 	}

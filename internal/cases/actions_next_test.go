@@ -158,6 +158,7 @@ func TestTiersAreNamedAsAlternatives(t *testing.T) {
 			},
 		},
 	}
+
 	said := loaded.describeNextStep(procedure.Option{Answer: procedure.Agree}, record.Task{Stage: "check"})
 	require.Equal(t, "下一步：副主任审批（500 元以下），或者主任审批（超过 500 元）。", said)
 }
@@ -169,6 +170,7 @@ func TestABranchIsNamedOnlyIfTheCaseCanTakeIt(t *testing.T) {
 	head := procedure.Stage{Name: "head", Title: "主任审批", Segment: "审批", Options: []procedure.Option{agree}}
 	isLarge := graph.Facts(func(f struct{ Large bool }) bool { return f.Large })
 	g := graph.New(graph.Step(check), graph.Step(head).When("大额的", isLarge), graph.End())
+
 	hint := func(facts string) string {
 		loaded := Loaded{proc: procedure.Procedure{Stages: []procedure.Stage{check, head}, Graph: g}}
 		loaded.branches = newCaseBranches(g, procedure.Filing{Facts: []byte(facts)})
@@ -176,6 +178,7 @@ func TestABranchIsNamedOnlyIfTheCaseCanTakeIt(t *testing.T) {
 	}
 	require.Contains(t, hint(`{"large": true}`), head.Title)
 	require.Equal(t, "下一步：办结。", hint(`{}`))
+
 	check.EditsForm = true
 	require.Contains(t, hint(`{}`), head.Title, "the answer may raise the amount")
 }

@@ -471,19 +471,29 @@ func TestActions(t *testing.T) {
 			if test.state == "" {
 				test.state = procedure.Running
 			}
+
 			loaded := Loaded{
-				who:       test.who,
-				now:       later,
-				proc:      casestest.Procedure(),
-				Case:      record.Case{Number: "n", Kind: "admission", Unit: "XW-TJ", UnitName: "区统计局", State: test.state},
+				who:  test.who,
+				now:  later,
+				proc: casestest.Procedure(),
+				Case: record.Case{
+					Number:   "n",
+					Kind:     "admission",
+					Unit:     "XW-TJ",
+					UnitName: "区统计局",
+					State:    test.state,
+				},
 				Tasks:     append([]record.Task{test.task}, test.others...),
 				stages:    stages,
 				deadlines: test.clocks,
 			}
-			o, err := FindAction(append(loaded.TaskActions(test.task), loaded.CaseActions()...), test.action, test.answer)
+
+			o, err := FindAction(append(loaded.TaskActions(test.task), loaded.CaseActions()...),
+				test.action, test.answer)
 			require.NoError(t, err)
 			require.Equal(t, test.code == "", o.Allowed, o.WhyNot)
 			require.Regexp(t, `\p{Han}`, o.Label)
+
 			if test.code == "" {
 				require.Empty(t, o.WhyNot)
 				return
@@ -505,11 +515,13 @@ func TestAHelperDoesNotDecide(t *testing.T) {
 		Options: casestest.Options(),
 		Owner:   &owner,
 	}
+
 	loaded := Loaded{
 		who:   &access.Principal{User: record.User{ID: "li"}},
 		Case:  record.Case{State: procedure.Running},
 		Tasks: []record.Task{task},
 	}
+
 	_, err := FindAction(loaded.TaskActions(task), procedure.ActAnswer, procedure.Agree)
 	require.ErrorContains(t, err, "answer.unknown")
 	task.Owner = nil

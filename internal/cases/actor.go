@@ -26,11 +26,13 @@ func (loaded Loaded) chooseActor(c procedure.Command) procedure.Actor {
 	if (len(loaded.who.Posts) < 2 && first.For == "") || permitted(first) {
 		return first
 	}
+
 	for _, by := range loaded.who.Actors() {
 		if permitted(by) {
 			return by
 		}
 	}
+
 	return first
 }
 
@@ -63,6 +65,7 @@ func Starters(
 			why = no
 		}
 	}
+
 	if len(starters) == 0 {
 		return nil, why
 	}

@@ -32,11 +32,13 @@ func (s *Service) openAndSubmitAmendment(ctx context.Context, a Amendment) error
 	if err != nil {
 		return err
 	}
+
 	ctx = access.NewContext(ctx, who)
 	task, err := s.findOpenTask(ctx, access.Everything, a.Case, a.Stage)
 	if err != nil {
 		return err
 	}
+
 	if task == "" {
 		open := CaseAction{Action: procedure.ActAmend, Stage: a.Stage}
 		if err := requireDone(s.ActOnCase(ctx, idempotency.ForKey(a.Key+".open"), a.Case, open, nil)); err != nil {
@@ -46,6 +48,7 @@ func (s *Service) openAndSubmitAmendment(ctx context.Context, a Amendment) error
 			return err
 		}
 	}
+
 	answer := TaskAction{Action: procedure.ActAnswer, Answer: procedure.Submit, Opinion: a.Reason, Form: a.Form}
 	return requireDone(s.ActOnTask(ctx, idempotency.ForKey(a.Key+".answer"), task, answer))
 }

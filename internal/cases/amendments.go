@@ -17,6 +17,7 @@ func (s *Service) loadAmendmentState(ctx context.Context, loaded Loaded) (Loaded
 	if len(amendments) == 0 || !loaded.Case.State.Open() {
 		return loaded, nil
 	}
+
 	var err error
 	if loaded.amendState.waits, err = s.Lists.OpenWaits(ctx, []string{loaded.Case.Number}); err != nil {
 		return loaded, err
@@ -24,6 +25,7 @@ func (s *Service) loadAmendmentState(ctx context.Context, loaded Loaded) (Loaded
 	if loaded.amendState.ruledOut, err = s.findRuledOutAmendments(ctx, loaded); err != nil {
 		return loaded, err
 	}
+
 	units := loaded.who.Units()
 	if slices.ContainsFunc(amendments, func(s procedure.Stage) bool {
 		return s.Amends.Figure != "" || s.Seat.Where == procedure.AtStreets
@@ -36,6 +38,7 @@ func (s *Service) loadAmendmentState(ctx context.Context, loaded Loaded) (Loaded
 		_ = json.Unmarshal(filing.Facts, &facts) // other cases are not about one community
 		loaded.amendState.figures, loaded.amendState.street = filing.Figures, units[units[facts.Community].Parent]
 	}
+
 	if filer := units[loaded.Case.Unit]; filer.Level == procedure.Community {
 		loaded.amendState.filersStreet = filer.Parent
 	}
@@ -43,12 +46,14 @@ func (s *Service) loadAmendmentState(ctx context.Context, loaded Loaded) (Loaded
 	for _, t := range loaded.Tasks {
 		codes = append(codes, assignedPost(loaded.Tasks, t).Unit) // being handed a task makes nobody a decider
 	}
+
 	// before their ancestors: the case knows a merged unit by its own code, not its successor's
 	loaded.amendState.units = slices.Clone(codes)
 	for _, code := range codes {
 		above := strings.Split(strings.Trim(units[code].Path, "/"), "/")
 		loaded.amendState.units = record.AppendOnce(loaded.amendState.units, above...)
 	}
+
 	loaded.amendState.standIns, err = s.findStandIns(ctx, loaded)
 	return loaded, err
 }
@@ -111,6 +116,7 @@ func (loaded Loaded) amendmentActions() (actions []Action) {
 				Next:     "下一步：填写变更的内容和理由，提交后生效。",
 			},
 		}
+
 		by := loaded.amendmentActor(stage.Name)
 		seat, snapshot := stage.DeciderFor(loaded.amendState.figures, by.Role), *loaded.snapshot
 		snapshot.Units = loaded.amendState.decidingUnits(seat)
@@ -119,6 +125,7 @@ func (loaded Loaded) amendmentActions() (actions []Action) {
 		if by.Role.StandsInFor(seat.Role) && by != loaded.amendState.standIns[stage.Name] {
 			no = procedure.NotDecider(stage, seat)
 		}
+
 		o.Irrelevant = stage.Amends.Executing && no != nil
 		street := loaded.amendState.street.Name
 		if no != nil && no.Code == procedure.NotDecider(stage, seat).Code && seat.Where == procedure.AtStreets &&
@@ -126,6 +133,7 @@ func (loaded Loaded) amendmentActions() (actions []Action) {
 			no = procedure.Errorf(no.Kind, no.Code, "「%s」由社区现在所在的%s决定，请找它的%s。",
 				stage.Title, street, seat.Role.Title())
 		}
+
 		actions = append(actions,
 			o.withRefusal(no).withRefusal(loaded.requirePost(c)).withRefusal(loaded.amendState.ruledOut[stage.Name]))
 	}
@@ -148,6 +156,7 @@ func (loaded Loaded) amendmentActor(name string) procedure.Actor {
 	if by, isFiler := loaded.applicantActor(); isFiler && stage.Seat.Where == procedure.AtFiler {
 		return by
 	}
+
 	for _, seat := range append([]procedure.Seat{stage.Decider(loaded.amendState.figures)}, stage.Amends.Also...) {
 		for _, unit := range loaded.amendState.decidingUnits(seat) {
 			if a, ok := loaded.who.ActorFor(procedure.Holder{Unit: unit, Role: seat.Role}, loaded.Case.Kind); ok {
@@ -159,9 +168,11 @@ func (loaded Loaded) amendmentActor(name string) procedure.Actor {
 			}
 		}
 	}
+
 	if head, standsIn := loaded.amendState.standIns[name]; standsIn {
 		return head
 	}
+
 	if stage.Amends.ByAgent {
 		a, ok := loaded.who.ActorFor(procedure.Holder{
 			Unit: loaded.Case.Unit,
@@ -171,6 +182,7 @@ func (loaded Loaded) amendmentActor(name string) procedure.Actor {
 			return a
 		}
 	}
+
 	return loaded.who.Actor()
 }
 

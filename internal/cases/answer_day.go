@@ -63,6 +63,7 @@ func (loaded Loaded) withEarlierDay(t record.Task, answer procedure.Answer, in *
 	if in == nil {
 		return loaded, nil
 	}
+
 	day, err := calendar.ParseDate(in.Day)
 	today, earliest := calendar.DateOf(loaded.now), loaded.earliestDayOfTask(t, answer)
 	switch {
@@ -77,6 +78,7 @@ func (loaded Loaded) withEarlierDay(t record.Task, answer procedure.Answer, in *
 	case day.Before(earliest):
 		return loaded, errHappened("day", "「实际办理日期」不能早于"+earliest.Long()+"：办件那一天才到这一步。")
 	}
+
 	loaded.happened = &procedure.Happened{Day: day}
 	return loaded, nil
 }
@@ -115,11 +117,13 @@ func (s *Service) checkFormOfTask(
 	if err != nil || c.check.OK || loaded.happened != nil || earliest.IsZero() {
 		return c, err
 	}
+
 	loaded.happened = &procedure.Happened{Day: earliest}
 	then, err := s.checkEditedForm(ctx, loaded, t, sent)
 	if procedure.AsError(err) != nil { // that day is no way out
 		return c, nil
 	}
+
 	isAvoided := func(f procedure.Finding) bool { return IsBlocking(f) && !hasBlockLike(then.check.Findings, f) }
 	if i := slices.IndexFunc(c.check.Findings, isAvoided); i >= 0 {
 		c.check.Findings[i].Message = procedure.FullStop(c.check.Findings[i].Message) + earlierDayHint
@@ -133,14 +137,17 @@ func (s *Service) addEarlierDay(ctx context.Context, loaded Loaded, t record.Tas
 	if loaded.happened == nil {
 		return nil
 	}
+
 	a.Command.Happened, a.Input.lateReason =
 		loaded.happened, procedure.NormalizeText(strings.TrimSpace(b.Happened.Reason))
 	if a.Input.lateReason == "" {
 		return errHappened("reason", "请写明没有及时登记的原因。")
 	}
+
 	meetsPassed := func(due *time.Time) bool {
 		return due != nil && loaded.actTime().Before(*due) && !loaded.now.Before(*due)
 	}
+
 	turnsTimely := a.action.Needs.EarlierOnly || meetsPassed(t.Due) || meetsPassed(t.FirstDue())
 	if !turnsTimely {
 		today := loaded
@@ -150,6 +157,7 @@ func (s *Service) addEarlierDay(ctx context.Context, loaded Loaded, t record.Tas
 			return err
 		}
 	}
+
 	by := a.Command.Actor
 	search := assessment{Service: s, casePast: casePast{Loaded: loaded}, impact: impact{by: by}}
 	superior, err := search.findSuperior(ctx, t.Stage)
@@ -159,6 +167,7 @@ func (s *Service) addEarlierDay(ctx context.Context, loaded Loaded, t record.Tas
 	if no := loaded.snapshot.May(a.Command); no != nil { // a case has one confirmation at a time
 		return no
 	}
+
 	return err
 }
 
@@ -170,6 +179,7 @@ func (s *Service) addHeldFacts(ctx context.Context, loaded Loaded, t record.Task
 		a.Command.Answer != procedure.Agree {
 		return nil
 	}
+
 	past, err := s.loadPast(ctx, loaded)
 	if err != nil {
 		return err
@@ -178,6 +188,7 @@ func (s *Service) addHeldFacts(ctx context.Context, loaded Loaded, t record.Task
 	if len(proposal.Fields) == 0 { // the answer has no form, and so no facts
 		return nil
 	}
+
 	var facts []json.RawMessage
 	for _, typed := range []time.Time{proposal.At, loaded.now} {
 		who := loaded.filerOfTask(loaded.findTask(pending.Task), pending.By)
@@ -192,6 +203,7 @@ func (s *Service) addHeldFacts(ctx context.Context, loaded Loaded, t record.Task
 		}
 		facts = append(facts, filing.Facts)
 	}
+
 	if !procedure.IsSameJSON(facts[0], facts[1]) {
 		a.Command.HeldFacts = facts[1]
 	}

@@ -20,6 +20,7 @@ func TestAnAnswerIsDatedBetweenThePreviousStepAndToday(t *testing.T) {
 			return calendar.DateOf(loaded.actTime()).String()
 		})
 	}
+
 	const refused = "happened.day"
 	dated(procedure.Paid, "2026-10-11").gives(refused, "before the task opened")
 	dated(procedure.Paid, "2026-10-12").gives("2026-10-12", "the day on which it opened")

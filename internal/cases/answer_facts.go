@@ -25,10 +25,12 @@ func (s *Service) findBrokenRules(
 	if len(changed) == 0 {
 		return nil, nil
 	}
+
 	past, err := s.loadPast(ctx, loaded)
 	if err != nil {
 		return nil, err
 	}
+
 	before, after = past.form, loaded.proc.WithFocusedValues(t.Stage, t.Set, past.form, after, changed)
 	a := assessment{Service: s, casePast: past}
 	var broken []procedure.Finding
@@ -46,6 +48,7 @@ func (s *Service) findBrokenRules(
 			}
 		}
 	}
+
 	return broken, nil
 }
 

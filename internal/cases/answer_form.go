@@ -34,11 +34,13 @@ func (s *Service) CheckTaskForm(
 	if loaded, err = loaded.withEarlierDay(t, procedure.NoAnswer, happened); err != nil {
 		return nil, err
 	}
+
 	c, err := s.checkFormOfTask(ctx, loaded, t, form)
 	if err != nil {
 		return nil, err
 	}
 	stage, _ := loaded.proc.Stage(t.Stage)
+
 	isMoney := func(field string) bool { return slices.Contains(loaded.proc.TypedMoney(), field) }
 	if slices.ContainsFunc(slices.Concat(stage.Asks, stage.Writes), isMoney) {
 		// the payer enters the amount or the payee himself
@@ -46,6 +48,7 @@ func (s *Service) CheckTaskForm(
 		c.check.Findings = append(c.check.Findings, payment...)
 		return &c.check, err
 	}
+
 	return &c.check, nil
 }
 
@@ -93,6 +96,7 @@ func (s *Service) loadFilingView(ctx context.Context, loaded Loaded) (FilingView
 	if err != nil {
 		return FilingView{}, err
 	}
+
 	stage := ""
 	if i := slices.IndexFunc(loaded.Tasks, loaded.canFillForm); i >= 0 {
 		stage = loaded.Tasks[i].Stage
@@ -101,11 +105,13 @@ func (s *Service) loadFilingView(ctx context.Context, loaded Loaded) (FilingView
 	if err != nil {
 		return FilingView{}, err
 	}
+
 	warnings, err := s.loadWarnings(ctx, loaded, filing)
 	if err != nil {
 		return FilingView{}, err
 	}
 	attached, err := s.loadAttachments(ctx, filing.Attachments)
+
 	return FilingView{
 		Form:        filing.Form,
 		Schema:      loaded.proc.Schema,
@@ -153,6 +159,7 @@ func (s *Service) checkEditedForm(
 	if err != nil {
 		return answerForm{}, err
 	}
+
 	stored, err := s.Reader.CaseForm(ctx, loaded.Case.Number)
 	if err != nil {
 		return answerForm{}, err
@@ -161,16 +168,19 @@ func (s *Service) checkEditedForm(
 	if err != nil {
 		return answerForm{}, err
 	}
+
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return answerForm{}, err
 	}
+
 	if isResent := s.extension(loaded.proc).IsResent; isResent != nil {
 		reached := slicex.Map(loaded.Tasks, func(t record.Task) string { return t.Stage })
 		written.Refused = slices.DeleteFunc(written.Refused, func(f procedure.Finding) bool {
 			return isResent(loaded.proc.Kind, f, reached, stored, sent)
 		})
 	}
+
 	if complete := s.extension(loaded.proc).Complete; complete != nil {
 		var found []procedure.Finding
 		if written.Form, found, err = complete(ctx, loaded.Case, task, written.Form); err != nil {
@@ -178,12 +188,14 @@ func (s *Service) checkEditedForm(
 		}
 		written.Refused = append(written.Refused, found...)
 	}
+
 	c, who := answerForm{form: written.Form}, loaded.formFiler(task)
 	check, err := intake.Check(ctx, c.form, who, loaded.actTime())
 	check.Findings = withUnitFindings(loaded.maskNames(check.Findings, stored), c.form, who.Actor, units, false)
 	if c.check, err = mergeFindings(check, err, written.Refused); err != nil {
 		return answerForm{}, err
 	}
+
 	stage, _ := loaded.proc.Stage(task.Stage)
 	unchanged := !written.Changed && len(stage.Asks) == 0 && !stage.Recomputes
 	if unchanged && len(written.Refused) == 0 && stage.Amends != nil && len(stage.Writes) > 0 {
@@ -194,6 +206,7 @@ func (s *Service) checkEditedForm(
 			Message: "还没有更改任何内容。不需要变更的，请选择不再变更。",
 		})
 	}
+
 	if !rewritesApplication(stage) {
 		c.warnings = filterDoubts(c.check.Findings)
 	}
@@ -204,16 +217,19 @@ func (s *Service) checkEditedForm(
 	if c.form, err = withDerivedFields(c.form, check.Derived); err != nil {
 		return answerForm{}, err
 	}
+
 	focused, _ := loaded.proc.Focus(task.Stage, task.Set, stored, stored)
 	broken, err := s.findBrokenRules(ctx, loaded, intake, task, focused, c.form)
 	if err != nil || len(broken) > 0 {
 		c.check.Findings, c.check.OK = append(c.check.Findings, broken...), false
 		return c, err
 	}
+
 	if rewritesApplication(stage) {
 		c.warnings = warningsToStore(loaded.proc, c.check.Findings)
 	}
 	renewed, title, err := intake.File(ctx, c.form, who, loaded.actTime())
+
 	c.amended = &procedure.Amended{
 		Title:   title,
 		Urgency: renewed.Urgency,
@@ -221,12 +237,14 @@ func (s *Service) checkEditedForm(
 		Base:    loaded.Case.Seq,
 		Filled:  written.Filled,
 	}
+
 	c.form, c.amended.Part = loaded.proc.Unfocus(task.Stage, task.Set, stored, c.form)
 	changed := loaded.proc.ChangedFields(stored, c.form)
 	c.amended.Clerical = len(changed) == 0 || intake.Corrections.AreClerical(changed)
 	if stage.Revises() {
 		c.amended.KeptFrom = renewed.KeptFrom
 	}
+
 	return c, err
 }
 
@@ -235,11 +253,13 @@ func withDerivedFields(form json.RawMessage, derived map[string]any) (json.RawMe
 	if len(derived) == 0 {
 		return form, nil
 	}
+
 	var fields map[string]json.RawMessage
 	err := json.Unmarshal(form, &fields)
 	if err != nil {
 		return nil, err
 	}
+
 	for name, value := range derived {
 		if value == nil {
 			delete(fields, name)
@@ -247,6 +267,7 @@ func withDerivedFields(form json.RawMessage, derived map[string]any) (json.RawMe
 			return nil, err
 		}
 	}
+
 	return json.Marshal(fields)
 }
 
@@ -292,6 +313,7 @@ func (loaded Loaded) stageReachedAt(t record.Task) time.Time {
 		}
 		first = o
 	}
+
 	if !first.Reached.IsZero() {
 		return procedure.Happened{Day: first.Reached}.Time()
 	}
@@ -314,6 +336,7 @@ func (s *Service) checkAnswerForm(
 		doubts, err := s.checkStoredForm(ctx, loaded, t, o)
 		return answerForm{warnings: doubts}, err
 	}
+
 	if !o.Needs.Form {
 		return answerForm{}, errUnexpectedForm
 	}
@@ -321,6 +344,7 @@ func (s *Service) checkAnswerForm(
 	if err != nil {
 		return answerForm{}, err
 	}
+
 	c, err := s.checkFormOfTask(ctx, loaded, t, form)
 	if err == nil && !c.check.OK {
 		err = cmp.Or(loaded.refusalMatchingFinding(t, c.check), blockedFilingError(c.check))
@@ -340,6 +364,7 @@ func (s *Service) limitPlainConsent(
 		json.Unmarshal(sent, &fields) != nil {
 		return sent, nil
 	}
+
 	stored, err := s.Reader.CaseForm(ctx, loaded.Case.Number)
 	if err != nil {
 		return nil, err
@@ -351,6 +376,7 @@ func (s *Service) limitPlainConsent(
 	if err != nil {
 		return nil, err
 	}
+
 	w, err := loaded.applyAnswerForm(t, stored, application)
 	if err != nil {
 		return nil, err
@@ -358,6 +384,7 @@ func (s *Service) limitPlainConsent(
 	if w.Changed || len(w.Refused) > 0 {
 		return nil, procedure.Invalidf("form.unexpected", "「%s」不能更改申请的内容。", o.Label)
 	}
+
 	return copyFields(sent, stored, stage.Asks)
 }
 
@@ -389,6 +416,7 @@ func (s *Service) checkStoredForm(
 		loaded.proc.Definition != "" {
 		return nil, nil
 	}
+
 	current, err := s.Reader.CaseForm(ctx, loaded.Case.Number)
 	if err != nil {
 		return nil, err
@@ -400,5 +428,6 @@ func (s *Service) checkStoredForm(
 	if stage.Decides { // it accepts the application as it was filed
 		return nil, loaded.refusalMatchingFinding(t, c.check)
 	}
+
 	return nil, blockedFilingError(c.check)
 }

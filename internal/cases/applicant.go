@@ -49,6 +49,7 @@ func (s *Service) MayIssueSlip(ctx context.Context, loaded Loaded) error {
 	if !loaded.proc.Public || loaded.Case.InitiatorRole == procedure.Resident || loaded.Case.Initiator == "" {
 		return procedure.Conflictf("slip.none", "替居民登记的办件才有查询单。")
 	}
+
 	_, may := loaded.applicantActor()
 	if !may {
 		var err error
@@ -56,6 +57,7 @@ func (s *Service) MayIssueSlip(ctx context.Context, loaded Loaded) error {
 			return err
 		}
 	}
+
 	if !may || loaded.isPartyToCase() {
 		return procedure.Errorf(procedure.Forbidden, "slip.not_filer",
 			"查询单由登记这件事的岗位打印；那里已经没有人能打印的，由看得到全部栏目的办理岗位打印。")
@@ -73,6 +75,7 @@ func (s *Service) canStandInForFiler(ctx context.Context, loaded Loaded) (bool, 
 	if !handles || filer.Role == "" || filer.Role == procedure.Service { // several posts have the rights of these
 		return false, nil
 	}
+
 	hidden, err := loaded.hiddenFields()
 	if err != nil || len(hidden) > 0 {
 		return false, err
@@ -81,6 +84,7 @@ func (s *Service) canStandInForFiler(ctx context.Context, loaded Loaded) (bool, 
 	if err != nil {
 		return false, err
 	}
+
 	level := filer.Role.Level()
 	if filing.KeptFrom != "" && (level == procedure.Community || level == procedure.Street) {
 		filer.User = loaded.Case.Initiator // a complaint is hidden from the filer's colleagues

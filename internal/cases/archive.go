@@ -61,10 +61,12 @@ func (s *Service) Archive(ctx context.Context, number string) ([]ArchivePart, er
 	if err != nil {
 		return nil, err
 	}
+
 	var list Archive
 	for _, segment := range loaded.proc.Segments() { // in the order of the procedure, whatever comes in first
 		list = append(list, ArchivePart{Title: segment})
 	}
+
 	for _, part := range []func(context.Context, Loaded, *Archive) error{
 		s.archiveCase, s.archiveDocuments, s.archiveModuleFiles, s.archiveChildCases,
 	} {
@@ -72,6 +74,7 @@ func (s *Service) Archive(ctx context.Context, number string) ([]ArchivePart, er
 			return nil, err
 		}
 	}
+
 	return slices.DeleteFunc(list, func(p ArchivePart) bool { return len(p.Papers) == 0 }), nil
 }
 
@@ -81,17 +84,20 @@ func (s *Service) archiveCase(ctx context.Context, loaded Loaded, list *Archive)
 	if segments := loaded.proc.Segments(); len(segments) > 0 {
 		first = segments[0]
 	}
+
 	list.Add(first, ArchiveFile{
 		Name: "申请表",
 		What: "全部栏目和每次修改",
 		At:   loaded.Case.StartedAt,
 		Link: CasePage(loaded.Case.Number, "?tab=materials"),
 	})
+
 	if err := s.archiveAttachments(ctx, loaded, list, func(stage procedure.Stage) string {
 		return cmp.Or(stage.Segment, first)
 	}); err != nil {
 		return err
 	}
+
 	notices, err := s.loadMarkedNotices(ctx, loaded)
 	for _, n := range notices {
 		list.Add("公告", ArchiveFile{
@@ -105,6 +111,7 @@ func (s *Service) archiveCase(ctx context.Context, loaded Loaded, list *Archive)
 			},
 		})
 	}
+
 	return err
 }
 
@@ -117,6 +124,7 @@ func (s *Service) archiveAttachments(
 	if err != nil {
 		return err
 	}
+
 	hidden, err := loaded.hiddenFields()
 	if err != nil {
 		return err
@@ -126,16 +134,19 @@ func (s *Service) archiveAttachments(
 	if err != nil {
 		return err
 	}
+
 	for _, e := range events {
 		if len(e.Files) == 0 {
 			continue
 		}
+
 		var p procedure.Answered
 		if e.Type == procedure.TaskAnswered {
 			if err := json.Unmarshal(e.Data, &p); err != nil {
 				return err
 			}
 		}
+
 		stage, _ := loaded.proc.Stage(p.Stage)
 		text, _ := units.Sentence(e)
 		for _, f := range pickAttachments(files, e.Files...) {
@@ -165,6 +176,7 @@ func (s *Service) archiveAttachments(
 			})
 		}
 	}
+
 	return nil
 }
 
@@ -182,6 +194,7 @@ func (s *Service) archiveChildCases(ctx context.Context, loaded Loaded, list *Ar
 	if err != nil || family == nil {
 		return err
 	}
+
 	for _, c := range family.Children {
 		title := c.KindName + " " + c.Number
 		list.Add(title, ArchiveFile{
@@ -198,5 +211,6 @@ func (s *Service) archiveChildCases(ctx context.Context, loaded Loaded, list *Ar
 			return err
 		}
 	}
+
 	return nil
 }

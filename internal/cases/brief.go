@@ -28,6 +28,7 @@ func (s *Service) Summarize(ctx context.Context, number string) (*Summary, error
 	if err != nil {
 		return nil, err
 	}
+
 	loaded, err := s.loadForReading(ctx, number)
 	if err != nil {
 		return nil, err
@@ -36,6 +37,7 @@ func (s *Service) Summarize(ctx context.Context, number string) (*Summary, error
 	if err != nil {
 		return nil, err
 	}
+
 	path, err := s.tracePath(ctx, loaded, events)
 	if err != nil {
 		return nil, err
@@ -47,6 +49,7 @@ func (s *Service) Summarize(ctx context.Context, number string) (*Summary, error
 	if summary.Brief, err = s.loadBrief(ctx, loaded, d.Filing, "", events); err != nil {
 		return nil, err
 	}
+
 	summary.Changes, err = s.listFormChanges(ctx, loaded, d.Filing)
 	return &summary, err
 }
@@ -72,6 +75,7 @@ func (s *Service) addBriefs(ctx context.Context, current Loaded, d *CaseDetail, 
 	if !slices.ContainsFunc(d.Tasks, isOpen) {
 		return nil
 	}
+
 	changes, err := s.listFormChanges(ctx, current, d.Filing)
 	if err != nil {
 		return err
@@ -80,6 +84,7 @@ func (s *Service) addBriefs(ctx context.Context, current Loaded, d *CaseDetail, 
 	if err != nil {
 		return err
 	}
+
 	byStage := map[string]procedure.Brief{}
 	for i, t := range d.Tasks {
 		if !isOpen(t) {
@@ -99,6 +104,7 @@ func (s *Service) addBriefs(ctx context.Context, current Loaded, d *CaseDetail, 
 		brief.Findings = slices.Concat(brief.Findings, listWarnings(d, t.Task, s.Intakes[current.Case.Kind].WarnsOnly))
 		d.Tasks[i].Brief, d.Tasks[i].Changes = &brief, markSeen(changes, seen)
 	}
+
 	return nil
 }
 
@@ -111,10 +117,12 @@ func (s *Service) loadBriefEvents(ctx context.Context, c record.Case) ([]procedu
 	if intake.BriefEndsAt == "" {
 		return s.Reader.Events(ctx, c.Number, 0, 0)
 	}
+
 	rare, err := s.Reader.RareEvents(ctx, c.Number)
 	if err != nil {
 		return nil, err
 	}
+
 	end := slices.IndexFunc(rare, func(e procedure.Event) bool {
 		var phase procedure.Phased
 		return e.Type == procedure.CasePhased && json.Unmarshal(e.Data, &phase) == nil &&
@@ -123,6 +131,7 @@ func (s *Service) loadBriefEvents(ctx context.Context, c record.Case) ([]procedu
 	if end < 0 {
 		return s.Reader.Events(ctx, c.Number, 0, 0)
 	}
+
 	events, err := s.Reader.Events(ctx, c.Number, 0, int(rare[end].Seq))
 	corrections := slicex.Filter(rare[end:], func(e procedure.Event) bool {
 		return e.Type == procedure.CaseCorrected || e.Type == procedure.OpinionCorrected
@@ -141,6 +150,7 @@ func (s *Service) loadBrief(
 			return b, err
 		}
 	}
+
 	payment, err := s.describePayment(ctx, loaded, stage, nil)
 	if err != nil {
 		return b, err
@@ -150,6 +160,7 @@ func (s *Service) loadBrief(
 	if err != nil {
 		return b, err
 	}
+
 	b.Findings = append(b.Findings, outdated...)
 	if complete := s.extension(loaded.proc).Brief; complete != nil {
 		err = complete(ctx, loaded.Case, stage, &b)
@@ -177,12 +188,14 @@ func (loaded Loaded) listUnseenFields(filing FilingView, seen int64) []string {
 			was = decodeFields(v.Form)
 		}
 	}
+
 	fields := loaded.proc.Writable("")
 	for field, value := range now {
 		if !procedure.IsSameJSON(was[field], value) {
 			fields = record.AppendOnce(fields, field)
 		}
 	}
+
 	fields = slices.DeleteFunc(fields, func(field string) bool { return now[field] == nil })
 	slices.Sort(fields)
 	return fields

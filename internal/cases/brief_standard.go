@@ -15,6 +15,7 @@ func (s *Service) warnOfNewStandard(ctx context.Context, c record.Case, stage st
 	if inForce.Definition == "" || inForce.Version <= c.Version {
 		return nil, nil
 	}
+
 	due, err := s.findDueStandard(ctx, c)
 	if err != nil {
 		return nil, err
@@ -23,6 +24,7 @@ func (s *Service) warnOfNewStandard(ctx context.Context, c record.Case, stage st
 		text := "这一步按已经确认的新标准计算：" + strings.Join(due.Describe(), "；") + "。"
 		return procedure.Findings{{Level: procedure.Warn, Code: "standard.outdated", Message: text}}, nil
 	}
+
 	standard, err := s.loadStandard(ctx, c, inForce.Version)
 	if standard == nil {
 		return nil, err
@@ -33,5 +35,6 @@ func (s *Service) warnOfNewStandard(ctx context.Context, c record.Case, stage st
 	if err != nil || warning == "" || appliesLater {
 		return nil, err
 	}
+
 	return procedure.Findings{{Level: procedure.Warn, Code: "standard.outdated", Message: warning}}, nil
 }

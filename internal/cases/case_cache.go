@@ -51,6 +51,7 @@ func (c *Cache[V]) Load(
 	if isKnown && !isRetryDue {
 		return known.value, known.failure
 	}
+
 	if budget, isLimited := ctx.Value(derivingBudgetKey{}).(*derivingBudget); isLimited {
 		if budget.left <= 0 && isKnown {
 			return known.value, known.failure
@@ -62,6 +63,7 @@ func (c *Cache[V]) Load(
 		began := time.Now()                                 //gongzhi:wallclock the budget is real time
 		defer func() { budget.left -= time.Since(began) }() //gongzhi:wallclock the budget is real time
 	}
+
 	value, err = derive()
 	if err == nil || ctx.Err() == nil {
 		c.store(key, cachedValue[V]{version: version, value: value, failure: err, derived: now})

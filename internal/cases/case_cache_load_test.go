@@ -13,6 +13,7 @@ func TestCacheRepeatsAFailureForAMinute(t *testing.T) {
 	t.Parallel()
 	var cache Cache[int]
 	calls := 0
+
 	callsAfter := func(ctx context.Context, later time.Duration, version int) int {
 		_, err := cache.Load(ctx, time.Unix(0, 0).Add(later), "a", version, func() (int, error) {
 			calls++
@@ -21,6 +22,7 @@ func TestCacheRepeatsAFailureForAMinute(t *testing.T) {
 		require.ErrorIs(t, err, io.EOF)
 		return calls
 	}
+
 	abandoned, cancel := context.WithCancel(t.Context())
 	cancel()
 	require.Equal(t, 1, callsAfter(abandoned, 0, 1))
@@ -35,16 +37,19 @@ func TestCachePostponesOnlyNewValuesWhenItsBudgetIsSpent(t *testing.T) {
 	var cache Cache[int]
 	budget := &derivingBudget{left: time.Hour}
 	ctx := context.WithValue(t.Context(), derivingBudgetKey{}, budget)
+
 	load := func(key string) error {
 		_, err := cache.Load(ctx, time.Time{}, key, 1, func() (int, error) { return 1, nil })
 		return err
 	}
 	require.NoError(t, load("a"))
+
 	budget.left = 0
 	require.NoError(t, load("a"))
 	require.False(t, budget.hasPostponed)
 	require.ErrorIs(t, load("b"), errPostponed)
 	require.True(t, budget.hasPostponed)
+
 	budget.left = time.Hour
 	require.NoError(t, load("b"))
 }

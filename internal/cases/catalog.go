@@ -129,6 +129,7 @@ func (s *Service) CheckFiling(
 	if err != nil {
 		return nil, err
 	}
+
 	c, err := intake.Check(ctx, form, who, s.Clock.Now())
 	if err != nil {
 		return nil, err
@@ -137,16 +138,19 @@ func (s *Service) CheckFiling(
 	if err != nil {
 		return nil, err
 	}
+
 	if intake.Inherit != nil && !slices.ContainsFunc(c.Findings, IsBlocking) { // the form may inherit a version
 		if form, err = intake.Inherit(ctx, form); err != nil {
 			return nil, err
 		}
 	}
+
 	p, _ := s.Procedure(kind)
 	c.Findings = append(append(c.Findings, vacant...), p.CheckVersionNamed(form)...)
 	if err := s.showSubstitutesInPlan(ctx, kind, who, c.Plan); err != nil {
 		return nil, err
 	}
+
 	c.OK = !slices.ContainsFunc(c.Findings, IsBlocking)
 	return &c, nil
 }
@@ -161,6 +165,7 @@ func (s *Service) IntakeFor(
 	if !ok || !slices.ContainsFunc(access.From(ctx).InEachPost(), inDistrict) {
 		return procedure.Intake{}, procedure.Filer{}, ErrNoProcedure
 	}
+
 	starters, no := Starters(access.From(ctx), p, func(r procedure.Role) bool { return may(p, r) })
 	if no != nil {
 		return procedure.Intake{}, procedure.Filer{}, no
@@ -169,6 +174,7 @@ func (s *Service) IntakeFor(
 	if err != nil {
 		return procedure.Intake{}, procedure.Filer{}, err
 	}
+
 	units := access.From(ctx).Units()
 	who := starters[0]
 	if who.Service != nil { // the definition may have changed since the account was allowed to start it
@@ -176,6 +182,7 @@ func (s *Service) IntakeFor(
 			return procedure.Intake{}, procedure.Filer{}, no
 		}
 	}
+
 	filer, err := s.FilerIn(ctx, who.District, who.Actor())
 	return WithCommonRules(intake, p, units), filer, err
 }
@@ -213,6 +220,7 @@ func blockedFilingError(c procedure.Check) error {
 		}
 		p.Fields = append(p.Fields, procedure.FieldError{Path: path, Code: f.Code, Message: f.Message})
 	}
+
 	if len(p.Fields) == 1 {
 		p.Message = p.Fields[0].Message
 	}

@@ -20,6 +20,7 @@ func (s *Service) resolveExtraTargets(
 		return nil, procedure.Invalidf("target.few", "至少要选 %d 位。没有足够的人可选的，请系统管理员先给他们任职。",
 			to.Least)
 	}
+
 	var people []procedure.Holder
 	var err error
 	for _, target := range more {
@@ -37,6 +38,7 @@ func (s *Service) resolveExtraTargets(
 		}
 		people = append(people, *c.Target)
 	}
+
 	return people, nil
 }
 
@@ -46,12 +48,14 @@ func (s *Service) postTitle(ctx context.Context, unit record.Unit, role procedur
 	if slices.Contains(procedure.Roles(), role) {
 		return role.Title(), nil
 	}
+
 	if role == procedure.OfficeRole(unit.Level, role.Title()) {
 		members, err := s.Incumbents(ctx, procedure.Holder{Unit: unit.Code, Role: role}, s.Clock.Today())
 		if err != nil || len(members) > 0 {
 			return role.Title(), err
 		}
 	}
+
 	if !role.Own() {
 		return "", procedure.Invalidf("target.role", "没有「%s」这种岗位。", role)
 	}
@@ -62,6 +66,7 @@ func (s *Service) postTitle(ctx context.Context, unit record.Unit, role procedur
 	if i := slices.IndexFunc(held, func(p record.Post) bool { return p.Unit == unit.Code }); i >= 0 {
 		return held[i].Title(), nil
 	}
+
 	return "", procedure.Invalidf("target.role", "%s没有人担任%s，请另选一个单位。", unit.Name, role.Title())
 }
 

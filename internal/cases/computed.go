@@ -55,12 +55,14 @@ func (s *Service) SamePersonCases(ctx context.Context, kase record.Case) ([]proc
 	if published == nil || !ok {
 		return found, err
 	}
+
 	_, hidden, err := s.HiddenFields(ctx, kase.Number)
 	if err != nil || !slices.ContainsFunc(published.Definition.Form, func(f flow.Field) bool {
 		return f.ForStaff() && !slices.Contains(hidden, f.Name)
 	}) {
 		return found, err
 	}
+
 	form, err := s.Reader.CaseForm(ctx, kase.Number)
 	if err != nil {
 		return nil, err
@@ -69,6 +71,7 @@ func (s *Service) SamePersonCases(ctx context.Context, kase record.Case) ([]proc
 	if err != nil || len(counted) == 0 {
 		return found, err
 	}
+
 	numbers := slicex.Map(counted, func(c procedure.PersonCase) string { return c.Number })
 	visible, err := s.Reader.Visible(ctx, access.From(ctx).Scope, numbers)
 	for _, c := range counted {
@@ -76,5 +79,6 @@ func (s *Service) SamePersonCases(ctx context.Context, kase record.Case) ([]proc
 			found = append(found, procedure.AlikeCase{Number: c.Number, State: c.State, Visible: true})
 		}
 	}
+
 	return found, err
 }

@@ -32,6 +32,7 @@ func (s *Service) blockByContact(
 	}) {
 		return nil
 	}
+
 	version, err := s.Definitions.Published(ctx, p.Kind, p.Version)
 	if version == nil {
 		return err
@@ -40,10 +41,12 @@ func (s *Service) blockByContact(
 	if err != nil {
 		return err
 	}
+
 	var form map[string]any
 	if err := json.Unmarshal(raw, &form); err != nil {
 		return err
 	}
+
 	var given []bool
 	for _, f := range version.Definition.Form {
 		if f.Type == procedure.FieldPhone {
@@ -51,6 +54,7 @@ func (s *Service) blockByContact(
 			given = append(given, strings.TrimSpace(number) != "")
 		}
 	}
+
 	hasNumber := slices.Contains(given, true)
 	for _, o := range t.Options {
 		switch {
@@ -60,5 +64,6 @@ func (s *Service) blockByContact(
 			blocked[o.Answer] = Blocker{Why: errHasContact}
 		}
 	}
+
 	return nil
 }

@@ -44,11 +44,13 @@ func (s *Service) prepareCorrection(ctx context.Context, number string, in Corre
 	if err != nil {
 		return Prepared{}, err
 	}
+
 	a := Prepared{Case: loaded.Case, Input: input{Opinion: in.Reason, files: in.Files}}
 	impact, err := s.assessRequest(ctx, loaded, in)
 	if err != nil {
 		return a, err
 	}
+
 	if impact.evidence != "" && len(in.Files) == 0 {
 		missing := procedure.FieldError{
 			Path:    "files",
@@ -62,6 +64,7 @@ func (s *Service) prepareCorrection(ctx context.Context, number string, in Corre
 			Fields:  []procedure.FieldError{missing},
 		}
 	}
+
 	a.Command = procedure.Command{Case: number, Action: procedure.ActCorrect, Actor: impact.by}
 	impact.addTo(&a)
 	if len(impact.Confirmers) > 0 { // the form does not change yet
@@ -69,6 +72,7 @@ func (s *Service) prepareCorrection(ctx context.Context, number string, in Corre
 		a.Input.fields = impact.wanted
 		a.Input.persons = nil
 	}
+
 	if a.Input.formAttachments, err = s.NewFormAttachments(ctx, loaded.proc, number, impact.form); err != nil {
 		return a, err
 	}
@@ -91,6 +95,7 @@ func (s *Service) assessRequest(ctx context.Context, loaded Loaded, in Correctio
 	if no := snapshot.May(procedure.Command{Action: procedure.ActCorrect}); no != nil {
 		return impact{}, no
 	}
+
 	past, err := s.loadPast(ctx, loaded)
 	if err != nil {
 		return impact{}, err
@@ -99,6 +104,7 @@ func (s *Service) assessRequest(ctx context.Context, loaded Loaded, in Correctio
 	if in.Ballot != 0 {
 		assess = s.assessRecountRequest
 	}
+
 	found, err := assess(ctx, past, in)
 	if err != nil {
 		return impact{}, err
@@ -106,6 +112,7 @@ func (s *Service) assessRequest(ctx context.Context, loaded Loaded, in Correctio
 	if no := snapshot.May(procedure.Command{Action: procedure.ActCorrect, Correction: &found.Correction}); no != nil {
 		return impact{}, no
 	}
+
 	return found, nil
 }
 
@@ -118,6 +125,7 @@ func (s *Service) assessValuesRequest(ctx context.Context, past casePast, in Cor
 	if err := past.requireReadable(in.Values); err != nil {
 		return impact{}, err
 	}
+
 	wanted, outOfBounds, err := past.proc.WithValues(past.form, restoreNames(past.form, in.Values, past.withheld.Names))
 	if err != nil {
 		return impact{}, err
@@ -125,6 +133,7 @@ func (s *Service) assessValuesRequest(ctx context.Context, past casePast, in Cor
 	if len(outOfBounds) > 0 {
 		return impact{}, blockedFilingError(procedure.Check{Findings: outOfBounds})
 	}
+
 	slips, err := past.findSlips(wanted, in.Opinions, func(e entry) bool {
 		_, no := past.correctorOf(e, "")
 		return no == nil
@@ -135,6 +144,7 @@ func (s *Service) assessValuesRequest(ctx context.Context, past casePast, in Cor
 	if len(slips) == 0 {
 		return impact{}, procedure.Invalidf("correction.unchanged", "还没有更改任何内容。")
 	}
+
 	var by procedure.Actor
 	for _, slip := range slips {
 		actor, no := past.correctorOf(slip.entry, past.slipTitle(slip))
@@ -143,6 +153,7 @@ func (s *Service) assessValuesRequest(ctx context.Context, past casePast, in Cor
 		}
 		by = cmp.Or(by, actor)
 	}
+
 	made, err := s.assess(ctx, past, slips, wanted, by)
 	// the value may fit only with what came later
 	if procedure.AsError(err) != nil && slices.ContainsFunc(slips, slip.hasLaterChance) {
@@ -150,6 +161,7 @@ func (s *Service) assessValuesRequest(ctx context.Context, past casePast, in Cor
 			return later, nil
 		}
 	}
+
 	return made, err
 }
 
@@ -161,11 +173,13 @@ func (p casePast) requireReadable(values json.RawMessage) error {
 	var given map[string]json.RawMessage
 	_ = json.Unmarshal(values, &given) // WithValues refuses what is no object
 	isGiven := func(field string) bool { return given[field] != nil }
+
 	isUnreadable := func(field string) bool {
 		own := p.ownSets(field)
 		isOther := func(s procedure.Set) bool { return !slices.Contains(own, s) }
 		return isGiven(field) && (len(own) == 0 || slices.ContainsFunc(procedure.SetsOf(given[field]), isOther))
 	}
+
 	switch {
 	case slices.ContainsFunc(p.hidden, isUnreadable):
 		return procedure.Errorf(procedure.Forbidden, "correction.not_yours",
@@ -173,6 +187,7 @@ func (p casePast) requireReadable(values json.RawMessage) error {
 	case slices.ContainsFunc(p.erased, isGiven):
 		return errErased
 	}
+
 	return nil
 }
 
@@ -185,6 +200,7 @@ func (s *Service) addReassessment(ctx context.Context, loaded Loaded, t record.T
 		!confirms {
 		return nil
 	}
+
 	past, err := s.loadPast(ctx, loaded)
 	if err != nil {
 		return err
@@ -194,11 +210,13 @@ func (s *Service) addReassessment(ctx context.Context, loaded Loaded, t record.T
 	if err != nil {
 		return err
 	}
+
 	canDecideAgain := func(c procedure.Confirmer) bool { return c.Review != "" && t.WasOpenedFor(c.Holder) }
 	if a.Command.Answer == procedure.Reconsider && !slices.ContainsFunc(impact.Confirmers, canDecideAgain) {
 		return procedure.Conflictf("correction.passed",
 			"办件已经有了进展，不能从这里回到您办过的环节。请选择「同意更正」或者「不予更正」。")
 	}
+
 	impact.addTo(a)
 	proposed, err := s.Reader.Command(ctx, proposal.Command)
 	a.Input.formAttachments = proposed.Papers
@@ -212,10 +230,12 @@ func (s *Service) reassess(
 	if ballot := correctedFieldsOf(proposal).Ballot; ballot != 0 {
 		return s.assessRecount(ctx, past, ballot, by)
 	}
+
 	proposed, err := s.Reader.Command(ctx, proposal.Command)
 	if err != nil {
 		return impact{}, err
 	}
+
 	var opinions []RightOpinion
 	answers := past.answersWithOpinions()
 	for _, o := range correctedFieldsOf(proposal).Opinions {
@@ -231,6 +251,7 @@ func (s *Service) reassess(
 			}
 		}
 	}
+
 	// The stored form is the one that the proposer saw. The restated one has the corrections that were made meanwhile.
 	wanted := procedure.NewPatch(procedure.FormBefore(past.stored, proposal.Seq), proposal.Fields).Merge(past.form)
 	slips, err := past.findSlips(wanted, opinions, func(e entry) bool {
@@ -243,6 +264,7 @@ func (s *Service) reassess(
 		return impact{}, procedure.Conflictf("correction.outdated",
 			"这些内容后来已经改过，不必再更正。请选择「不予更正」。")
 	}
+
 	past.proposal = proposal.Seq
 	if first := proposed.Correction; first != nil && !first.ByEffects {
 		past.formerConfirmers = first.Confirmers

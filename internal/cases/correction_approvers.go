@@ -100,6 +100,7 @@ func (a *assessment) selectApprovers(of []record.Task) (chosen []record.Task) {
 			break
 		}
 	}
+
 	if len(chosen) == 0 && len(of) > 0 { // the value has only been checked so far
 		return of[len(of)-1:]
 	}
@@ -159,6 +160,7 @@ func (a *assessment) findSpokesman(ctx context.Context, signers []record.Task) (
 			return a.keepPrivate(ctx, spokesman, t)
 		}
 	}
+
 	superior, err := a.findSuperior(ctx, a.slips[0].entry.task.Stage)
 	spokesman.Holder = superior
 	return spokesman, err
@@ -178,12 +180,14 @@ func (a *assessment) copyToAffected(approvals []approval) {
 			affected = append(affected, t.Post())
 		}
 	}
+
 	for _, t := range a.Loaded.Tasks {
 		stage, _ := a.proc.Stage(t.Stage)
 		if t.State == record.TaskDone && stage.CanPay() && slices.ContainsFunc(a.slips, a.changesApprovedPayee) {
 			affected = append(affected, t.Post())
 		}
 	}
+
 	for _, post := range affected {
 		confirms := slices.ContainsFunc(a.Confirmers, func(c procedure.Confirmer) bool { return c.Holder.IsSame(post) })
 		isCopied := slices.ContainsFunc(a.Copies, func(c procedure.Copied) bool { return c.To.IsSame(post) })

@@ -68,6 +68,7 @@ func TestWhoHasApprovedAWrongValue(t *testing.T) {
 		require.NoError(t, err)
 		return joinTaskIDs(approvals[0].reviews)
 	}, officeAgreed, headAgreed)
+
 	corrects := func(s *sample) { s.by = s.who.Actor() }
 	wrote := func(s *sample) { s.slip.entry.Actor = s.who.Actor() }
 	checked := func(s *sample) { s.stage.Options[0].Answer, s.task.Answer = procedure.Submit, procedure.Submit }

@@ -74,30 +74,45 @@ func (s *Service) assess(
 	currentAssessment.Base = past.Case.Seq
 	currentAssessment.ByEffects = true
 	currentAssessment.progress.Corrected = rules.SpreadNames(past.form, wanted)
+
 	currentAssessment.patch = procedure.NewPatch(past.form, currentAssessment.progress.Corrected)
 	currentAssessment.noticeTexts = map[string]procedure.NoticeRecord{}
-	currentAssessment.Since = slices.MinFunc(slips, func(a, b slip) int { return cmp.Compare(a.entry.Seq, b.entry.Seq) }).entry.Seq
+	currentAssessment.Since = slices.MinFunc(slips, func(a, b slip) int {
+		return cmp.Compare(a.entry.Seq, b.entry.Seq)
+	}).entry.Seq
 	for _, slip := range slips {
 		currentAssessment.Titles = record.AppendOnce(currentAssessment.Titles, past.slipTitle(slip))
 	}
+
 	currentAssessment.noteOpinions()
-	if no := rules.FindFinal(slices.Concat(currentAssessment.patch.Members(), currentAssessment.replacedFiles()), nil, currentAssessment.progress); no != nil {
+	if no := rules.FindFinal(
+		slices.Concat(currentAssessment.patch.Members(), currentAssessment.replacedFiles()),
+		nil,
+		currentAssessment.progress,
+	); no != nil {
 		return impact{}, no
 	}
+
 	if rules.Refuse != nil {
 		if err := rules.Refuse(ctx, past.Case.Number, currentAssessment.progress); err != nil {
 			return impact{}, err
 		}
 	}
+
 	if err := currentAssessment.walkRecord(ctx); err != nil {
 		return impact{}, err
 	}
-	currentAssessment.impact.form, currentAssessment.progress.Corrected = currentAssessment.is.form, currentAssessment.is.form
+	currentAssessment.impact.form, currentAssessment.progress.Corrected =
+		currentAssessment.is.form, currentAssessment.is.form
 	currentAssessment.Fields = procedure.NewPatch(past.form, currentAssessment.is.form).Members()
-	i := slices.IndexFunc(slips, func(s slip) bool { return !s.isOpinion() && !slices.Contains(currentAssessment.Fields, s.field) })
+
+	i := slices.IndexFunc(slips, func(s slip) bool {
+		return !s.isOpinion() && !slices.Contains(currentAssessment.Fields, s.field)
+	})
 	if i >= 0 {
 		return impact{}, past.errNotEntered(slips[i].field)
 	}
+
 	facts, err := currentAssessment.compareFacts(ctx)
 	if err != nil {
 		return impact{}, err
@@ -105,20 +120,24 @@ func (s *Service) assess(
 	if no := rules.FindFinal(currentAssessment.Fields, facts, currentAssessment.progress); no != nil {
 		return impact{}, no
 	}
+
 	consequences, err := currentAssessment.findConsequences(ctx, facts)
 	if err != nil {
 		return impact{}, err
 	}
+
 	currentAssessment.section = rules.OpenSection(currentAssessment.proc, currentAssessment.progress.History)
 	if rules.Trace != nil {
 		if consequences, err = currentAssessment.traceDefinition(ctx); err != nil {
 			return impact{}, err
 		}
 	}
+
 	if err := currentAssessment.planRework(consequences); err != nil {
 		return impact{}, err
 	}
 	currentAssessment.describeSteps(consequences)
+
 	for _, c := range consequences {
 		currentAssessment.evidence = cmp.Or(currentAssessment.evidence, c.Evidence)
 		if c.Warning != "" {
@@ -129,12 +148,15 @@ func (s *Service) assess(
 			})
 		}
 	}
+
 	currentAssessment.retractNotices()
 	if currentAssessment.Erratum, err = currentAssessment.writeErratum(); err != nil {
 		return impact{}, err
 	}
 	currentAssessment.Entries = append(currentAssessment.affectedEntries(), currentAssessment.Entries...)
-	currentAssessment.Monetary = slices.ContainsFunc(slices.Concat(currentAssessment.proc.Amounts, currentAssessment.proc.Payees), currentAssessment.changes)
+	currentAssessment.Monetary = slices.ContainsFunc(
+		slices.Concat(currentAssessment.proc.Amounts, currentAssessment.proc.Payees), currentAssessment.changes,
+	)
 	err = currentAssessment.chooseConfirmers(ctx, consequences)
 	return currentAssessment.impact, err
 }
@@ -167,6 +189,7 @@ func (a *assessment) walkRecord(ctx context.Context) error {
 				return slices.Contains(opinion.WrongFiles, id)
 			})
 		}
+
 		switch {
 		case e.Type == procedure.CaseCorrected, e.Type == procedure.OpinionCorrected: // the earlier events are restated
 			continue
@@ -181,6 +204,7 @@ func (a *assessment) walkRecord(ctx context.Context) error {
 		case e.Type == procedure.NoticePosted && e.Seq > a.Since:
 			corrected, err = a.assessNotice(ctx, e, a.events[i+1:])
 		}
+
 		if err != nil {
 			return err
 		}
@@ -203,10 +227,12 @@ func (a *assessment) assessEntry(ctx context.Context, e entry) error {
 	if procedure.IsSameJSON(e.Fields, form) {
 		return nil
 	}
+
 	was, is, err := a.checkBoth(ctx, e.At)
 	if err != nil {
 		return err
 	}
+
 	found := is.newFindings(was)
 	if slices.ContainsFunc(found, IsBlocking) {
 		wasToday, isToday, err := a.checkBoth(ctx, a.now)
@@ -219,6 +245,7 @@ func (a *assessment) assessEntry(ctx context.Context, e entry) error {
 			found = a.findDaysAfterEntry(e)
 		}
 	}
+
 	a.is.form = a.withDerivedChanges(was, is)
 	a.persons = record.AppendOnce(a.persons, is.check.Persons...)
 	return a.noteFindings(found)
@@ -253,6 +280,7 @@ func (a *assessment) noteFindings(found []procedure.Finding) error {
 		slices.ContainsFunc(a.slips, func(s slip) bool { return !s.isOpinion() && s.entry.Seq == a.current.Seq }) {
 		return blockedFilingError(procedure.Check{Findings: found})
 	}
+
 	if blocking >= 0 {
 		a.failures = append(a.failures, failure{a.current, found[blocking]})
 	}
@@ -261,6 +289,7 @@ func (a *assessment) noteFindings(found []procedure.Finding) error {
 			a.warnings = record.AppendOnce(a.warnings, f)
 		}
 	}
+
 	return nil
 }
 
@@ -301,6 +330,7 @@ func (a *assessment) checkEntry(ctx context.Context, v variant, now time.Time) (
 	if err == nil {
 		c.check, err = a.intake.Check(ctx, c.derived, a.filer(), now)
 	}
+
 	if no := procedure.AsError(err); no != nil {
 		found := procedure.Finding{Level: procedure.Block, Code: no.Code, Message: no.Message}
 		return checkedEntry{
@@ -309,6 +339,7 @@ func (a *assessment) checkEntry(ctx context.Context, v variant, now time.Time) (
 			check:   procedure.Check{Findings: []procedure.Finding{found}},
 		}, nil
 	}
+
 	if err != nil {
 		return c, err
 	}
@@ -317,6 +348,7 @@ func (a *assessment) checkEntry(ctx context.Context, v variant, now time.Time) (
 	if a.current.task.ID == "" {
 		c.check.Derived = derivedAtFiling(a.proc, c.check.Derived)
 	}
+
 	c.derived, err = withDerivedFields(c.derived, c.check.Derived)
 	return c, err
 }
@@ -358,6 +390,7 @@ func (a *assessment) compareFacts(ctx context.Context) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	is, title, err := a.file(ctx, a.is)
 	if err != nil {
 		return nil, err
@@ -365,11 +398,13 @@ func (a *assessment) compareFacts(ctx context.Context) ([]string, error) {
 	if title == wasTitle {
 		title = a.Case.Title
 	}
+
 	a.FactsBefore = was.Facts
 	a.amended = procedure.Amended{Title: title, Facts: is.Facts, Urgency: is.Urgency}
 	if is.KeptFrom != was.KeptFrom {
 		a.amended.KeptFrom = is.KeptFrom
 	}
+
 	a.Receipt, err = a.draftNewReceipt(was.Facts, is.Facts)
 	return procedure.NewPatch(was.Facts, is.Facts).Members(), err
 }
@@ -383,15 +418,18 @@ func (a *assessment) traceDefinition(ctx context.Context) ([]procedure.Consequen
 		Case:     a.Case.Number,
 		Filed:    a.Case.StartedAt,
 	}
+
 	both := procedure.Comparison{Progress: a.progress, Filer: filer, Since: a.Since, Was: a.was.events, Is: a.is.events}
 	s, err := a.intake.Corrections.Trace(ctx, both)
 	if err != nil {
 		return nil, err
 	}
+
 	a.Letters = s.Letters
 	a.Copies = s.Copies
 	a.Lanes = s.Lanes
 	a.Entries = s.Withdrawn
+
 	a.risk = s.Risk
 	if s.Risk != "" {
 		a.warnings = append(a.warnings, procedure.Finding{
@@ -400,10 +438,12 @@ func (a *assessment) traceDefinition(ctx context.Context) ([]procedure.Consequen
 			Message: s.Risk,
 		})
 	}
+
 	a.intake.Corrections.Retracted = func(procedure.Progress) []procedure.PostedNotice { return s.Retracted }
 	if a.Case.State.Open() {
 		a.section = s.Section
 	}
+
 	for _, n := range s.Notices {
 		if a.isRetracted(n.Notice) {
 			continue
@@ -411,11 +451,13 @@ func (a *assessment) traceDefinition(ctx context.Context) ([]procedure.Consequen
 		a.noticeTexts[n.Notice.Notice] = procedure.NoticeRecord{Body: procedure.ListDifferences(n.Was, n.Is)}
 		a.Correction.Notices = append(a.Correction.Notices, procedure.CorrectionNotice(n.Notice))
 	}
+
 	for _, slip := range a.slips {
 		if unit := slip.entry.task.Set.Unit; unit != "" && !slip.isOpinion() {
 			a.Units = record.AppendOnce(a.Units, unit)
 		}
 	}
+
 	return []procedure.Consequence{{Rework: s.Rework}}, nil
 }
 
@@ -427,6 +469,7 @@ func (a *assessment) planRework(consequences []procedure.Consequence) error {
 	for _, f := range a.failures {
 		rework.Stages = record.AppendOnce(rework.Stages, f.entry.task.Stage)
 	}
+
 	for _, c := range consequences {
 		if c.Rework != nil {
 			needed = true
@@ -436,11 +479,13 @@ func (a *assessment) planRework(consequences []procedure.Consequence) error {
 			rework.Loops = record.AppendOnce(rework.Loops, c.Rework.Loops...)
 		}
 	}
+
 	if !needed || !a.Case.State.Open() {
 		a.AffectsResult = needed
 		return nil
 	}
 	rules := a.intake.Corrections
+
 	isOutside := func(stage string) bool { return a.progress.HasEntered(stage) && !slices.Contains(a.section, stage) }
 	if i := slices.IndexFunc(a.failures, func(f failure) bool { return isOutside(f.entry.task.Stage) }); i >= 0 {
 		no := procedure.CannotGoBack(rules.Instead)
@@ -448,15 +493,18 @@ func (a *assessment) planRework(consequences []procedure.Consequence) error {
 			procedure.FullStop(a.failures[i].finding.Message) + "那里也填错了的，请一并更正。" + no.Message
 		return no
 	}
+
 	if a.section == nil || slices.ContainsFunc(rework.Stages, isOutside) {
 		return procedure.CannotGoBack(rules.Instead)
 	}
+
 	a.Rework = &rework
 	for _, n := range a.progress.Notices {
 		if n.Least != nil && slices.Contains(rework.Notices, n.What) {
 			a.displays = append(a.displays, n.Title)
 		}
 	}
+
 	return nil
 }
 
@@ -465,11 +513,13 @@ func (a *assessment) describeSteps(consequences []procedure.Consequence) {
 	if a.Rework == nil {
 		return
 	}
+
 	for _, c := range consequences {
 		if c.Steps != "" {
 			a.steps = record.AppendOnce(a.steps, c.Steps)
 		}
 	}
+
 	for _, line := range a.Rework.Lines {
 		stage, isStage := a.proc.Stage(line)
 		switch {
@@ -480,6 +530,7 @@ func (a *assessment) describeSteps(consequences []procedure.Consequence) {
 			a.steps = record.AppendOnce(a.steps, "补办「"+stage.Title+"」")
 		}
 	}
+
 	if len(a.displays) > 0 {
 		a.steps = append(a.steps, "重新公示")
 	}

@@ -18,6 +18,7 @@ func (a *assessment) chooseConfirmers(ctx context.Context, consequences []proced
 	if err != nil {
 		return err
 	}
+
 	approvers, err := a.findApprovers(ctx, approvals)
 	if err != nil {
 		return err
@@ -26,6 +27,7 @@ func (a *assessment) chooseConfirmers(ctx context.Context, consequences []proced
 	if err != nil {
 		return err
 	}
+
 	named, err := a.findNamed(ctx, consequences)
 	if err != nil {
 		return err
@@ -35,6 +37,7 @@ func (a *assessment) chooseConfirmers(ctx context.Context, consequences []proced
 	if len(wanted) == 0 {
 		why = cmp.Or(why, a.describeReliance())
 	}
+
 	if why != "" {
 		superior, err := a.findSuperior(ctx, a.slips[0].entry.task.Stage)
 		if err != nil {
@@ -42,6 +45,7 @@ func (a *assessment) chooseConfirmers(ctx context.Context, consequences []proced
 		}
 		wanted = append(wanted, procedure.Confirmer{Holder: superior, Why: why})
 	}
+
 	if a.formerConfirmers != nil { // only those who have answered since the proposal are added
 		hasNotActed := func(c procedure.Confirmer) bool { return a.lastAnswerOf(c.Holder) < a.proposal }
 		wanted = slices.Concat(a.formerConfirmers, slices.DeleteFunc(wanted, hasNotActed))
@@ -49,6 +53,7 @@ func (a *assessment) chooseConfirmers(ctx context.Context, consequences []proced
 	if a.Confirmers, err = a.seatConfirmers(ctx, wanted); err != nil {
 		return err
 	}
+
 	a.copyToAffected(approvals)
 	return nil
 }
@@ -62,15 +67,18 @@ func (a *assessment) findEffects(ctx context.Context) (effects procedure.Effects
 	if !a.Case.State.Open() {
 		return effects, true
 	}
+
 	deadlines, err := a.Reader.CaseDeadlines(ctx, a.Case.Number)
 	hasPassed := func(d record.Deadline) bool {
 		return d.Stopped == nil && !d.Deadline.Open && !d.Deadline.Due.After(a.now)
 	}
+
 	mayRedate := (len(a.Fields) > 0 && !a.intake.Corrections.AreClerical(a.Fields)) ||
 		slices.ContainsFunc(a.slips, func(s slip) bool { return s.day != nil })
 	if err == nil && a.Rework == nil && (!mayRedate || !slices.ContainsFunc(deadlines, hasPassed)) {
 		return effects, true
 	}
+
 	var commands []procedure.Command
 	if p := a.Case.Correction; p != nil {
 		commands = append(commands, procedure.Command{
@@ -79,6 +87,7 @@ func (a *assessment) findEffects(ctx context.Context) (effects procedure.Effects
 			Actor:  p.By,
 		})
 	}
+
 	made := a.Correction
 	commands = append(commands, procedure.Command{
 		ID:         "correction",
@@ -87,11 +96,13 @@ func (a *assessment) findEffects(ctx context.Context) (effects procedure.Effects
 		Correction: &made,
 		Amended:    &a.amended,
 	})
+
 	ctx, cancel := context.WithTimeout(ctx, simulationBudget)
 	defer cancel()
 	if effects, err = a.Simulator.Effects(ctx, a.progress.Pinned, a.impact.form, commands); err != nil {
 		a.Logger.WarnContext(ctx, "the effects of a correction are unknown", "case", a.Case.Number, "error", err)
 	}
+
 	return effects, err == nil
 }
 
@@ -180,6 +191,7 @@ func (a *assessment) keepPrivate(
 			stages = append(stages, held.Stage)
 		}
 	}
+
 	hidden, err := a.proc.Hidden(stages)
 	if err != nil || !slices.ContainsFunc(hidden, a.changes) {
 		return reviewer, err

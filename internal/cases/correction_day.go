@@ -22,6 +22,7 @@ func (p casePast) correctableDay(t record.Task) *CorrectableDay {
 	if t.HappenedOn.IsZero() {
 		return nil
 	}
+
 	typed := *t.ClosedAt
 	if proposal, waited := p.proposalOfDay(t); waited {
 		typed = proposal.At
@@ -31,12 +32,14 @@ func (p casePast) correctableDay(t record.Task) *CorrectableDay {
 		Earliest: cmp.Or(t.Reached, calendar.DateOf(t.OpenedAt)),
 		Latest:   calendar.DateOf(typed),
 	}
+
 	for _, next := range p.Tasks {
 		if next.Seq > t.Seq && next.Reached == t.HappenedOn && !next.HappenedOn.IsZero() &&
 			next.HappenedOn.Before(day.Latest) {
 			day.Latest = next.HappenedOn
 		}
 	}
+
 	return &day
 }
 
@@ -58,6 +61,7 @@ func (p casePast) correctDay(t record.Task, typed string) (*procedure.CorrectedD
 	if typed == "" || typed == t.HappenedOn.String() {
 		return nil, nil
 	}
+
 	bounds := p.correctableDay(t)
 	day, err := calendar.ParseDate(typed)
 	switch {
@@ -71,6 +75,7 @@ func (p casePast) correctDay(t record.Task, typed string) (*procedure.CorrectedD
 		return nil, errHappened("day",
 			"「实际办理日期」不能晚于"+bounds.Latest.Long()+"：那一天这一步已经登记，或者下一步已经办理。")
 	}
+
 	due := t.Due
 	if t.Late {
 		due = t.FirstDue()

@@ -54,6 +54,7 @@ func (s *Service) loadPast(ctx context.Context, loaded Loaded) (p casePast, err 
 	if p.intake, err = s.IntakeOf(ctx, loaded.proc); err != nil {
 		return p, err
 	}
+
 	if rules := &p.intake.Corrections; rules.FindFinals != nil {
 		further, err := rules.FindFinals(ctx, loaded.Case.Number)
 		if err != nil {
@@ -61,6 +62,7 @@ func (s *Service) loadPast(ctx context.Context, loaded Loaded) (p casePast, err 
 		}
 		rules.Finals = slices.Concat(rules.Finals, further)
 	}
+
 	if p.hidden, err = loaded.hiddenFields(); err != nil {
 		return p, err
 	}
@@ -68,23 +70,27 @@ func (s *Service) loadPast(ctx context.Context, loaded Loaded) (p casePast, err 
 	if p.stored, erased, err = s.loadEventsWithFiledForm(ctx, loaded.Case); err != nil {
 		return p, err
 	}
+
 	if erased {
 		if p.erased, err = loaded.proc.Hidden(nil); err != nil {
 			return p, err
 		}
 	}
+
 	p.events = procedure.Restate(p.stored)
 	p.form = procedure.FormBefore(p.events, loaded.Case.Seq+1)
 	p.progress.Form, p.progress.Events, p.progress.Today = p.form, p.stored, calendar.DateOf(loaded.now)
 	if err := p.progress.Fold(p.stored, nil); err != nil {
 		return p, err
 	}
+
 	p.entries = []entry{{Event: p.events[0]}}
 	for _, answer := range p.progress.Answers {
 		if answer.CarriedForm() != nil {
 			p.entries = append(p.entries, entry{Event: answer.Event, task: loaded.findTask(answer.Task)})
 		}
 	}
+
 	p.entries[len(p.entries)-1].Fields = p.form // restating only approximates the derived values
 	p.substitutes, err = s.findSubstitutes(ctx, p)
 	return p, err
@@ -165,6 +171,7 @@ func (p casePast) findSlips(wanted json.RawMessage, opinions []RightOpinion, isO
 	if err != nil {
 		return nil, err
 	}
+
 	for _, edit := range procedure.NewPatch(p.form, wanted).Edits() {
 		first := len(p.entries) - 1
 		swapped := findSwappedRows(edit, p.form, wanted)
@@ -172,6 +179,7 @@ func (p casePast) findSlips(wanted json.RawMessage, opinions []RightOpinion, isO
 			hasRows(p.entries[first-1].Fields, edit.Field(), swapped) {
 			first--
 		}
+
 		able := slices.DeleteFunc(slices.Clone(p.entries[first:]), func(e entry) bool {
 			return !p.isEnteredAt(e, edit.Field())
 		})
@@ -181,6 +189,7 @@ func (p casePast) findSlips(wanted json.RawMessage, opinions []RightOpinion, isO
 			return nil, cmp.Or(p.intake.Corrections.FindFinal([]string{edit.Field()}, nil, progress),
 				p.errNotEntered(edit.Field()))
 		}
+
 		found := slip{field: edit.Field(), entry: able[0]}
 		if !slices.Contains(procedure.NewPatch(nil, p.form).Members(), edit.Field()) {
 			found.entry = able[max(slices.IndexFunc(able, isOwn), 0)]
@@ -190,8 +199,10 @@ func (p casePast) findSlips(wanted json.RawMessage, opinions []RightOpinion, isO
 				}
 			}
 		}
+
 		slips = append(slips, found)
 	}
+
 	return slips, nil
 }
 
@@ -202,18 +213,21 @@ func findSwappedRows(edit procedure.Edit, form, wanted json.RawMessage) []json.R
 	if len(edit.Path) < 2 {
 		return nil
 	}
+
 	at, err := strconv.Atoi(edit.Path[1])
 	rows, right := readRows(form, edit.Field()), readRows(wanted, edit.Field())
 	// an object may have a member that is named by a number
 	if err != nil || at < 0 || at >= min(len(rows), len(right)) {
 		return nil
 	}
+
 	name := nameOfRow(right[at])
 	hasName := func(row json.RawMessage) bool { return procedure.IsSameJSON(nameOfRow(row), name) }
 	other := slices.IndexFunc(rows, hasName)
 	if other < 0 || hasName(rows[at]) {
 		return nil
 	}
+
 	return []json.RawMessage{rows[at], rows[other]}
 }
 
@@ -277,6 +291,7 @@ func (p casePast) ownersOf(e entry) []procedure.Holder {
 		c := p.Case
 		return []procedure.Holder{{Unit: c.Unit, UnitName: c.UnitName, User: c.Initiator, UserName: c.InitiatorName}}
 	}
+
 	if e.task.ID != "" && e.task.Holder.Role != procedure.Service {
 		posts := []procedure.Holder{e.task.Post(), e.task.Holder}
 		// an opinion stays with the post that signed it
@@ -285,6 +300,7 @@ func (p casePast) ownersOf(e entry) []procedure.Holder {
 		}
 		return posts
 	}
+
 	if e.task.ID == "" && e.Actor.IsStaff() {
 		return []procedure.Holder{{Unit: p.Case.Unit, UnitName: p.Case.UnitName, Role: e.Actor.Role}}
 	}
@@ -292,12 +308,14 @@ func (p casePast) ownersOf(e entry) []procedure.Holder {
 	if stage == "" && len(p.Tasks) > 0 {
 		stage = p.Tasks[0].Stage
 	}
+
 	var posts []procedure.Holder
 	for _, t := range p.Tasks {
 		if t.Stage == stage && t.Added == "" && t.Holder.Role != procedure.Service {
 			posts = append(posts, t.Post())
 		}
 	}
+
 	return posts
 }
 
@@ -308,6 +326,7 @@ func (s *Service) findSubstitutes(ctx context.Context, p casePast) (map[string]p
 	if len(p.parties) == 0 {
 		return substitutes, nil
 	}
+
 	staffing := &cachedStaffing{Staffing: s.People, people: map[procedure.Holder][]procedure.Person{}}
 	for _, e := range p.entries[1:] {
 		seating, post := s.newSeating(p.Loaded, e.task.Stage, staffing), e.task.Post()
@@ -315,12 +334,14 @@ func (s *Service) findSubstitutes(ctx context.Context, p casePast) (map[string]p
 		if err != nil {
 			return nil, err
 		}
+
 		wasRecused := slices.ContainsFunc(p.Tasks, func(t record.Task) bool {
 			return t.Recused != nil && t.WasOpenedFor(post)
 		})
 		if why == "" && !(vacant && wasRecused) {
 			continue
 		}
+
 		substitute, err := seating.FindSubstitute(ctx, post, nil)
 		if err != nil {
 			return nil, err
@@ -329,6 +350,7 @@ func (s *Service) findSubstitutes(ctx context.Context, p casePast) (map[string]p
 			substitutes[e.task.ID] = *substitute
 		}
 	}
+
 	return substitutes, nil
 }
 
@@ -338,12 +360,14 @@ func (p casePast) correctorOf(e entry, title string) (procedure.Actor, *procedur
 	if by, applicant := p.applicantActor(); applicant && e.task.ID == "" && by.IsStaff() {
 		return by, nil
 	}
+
 	owners := p.ownersOf(e)
 	for _, post := range owners {
 		if by, holds := p.who.ActorFor(post, p.Case.Kind); holds {
 			return by, p.checkStageRecusal(by, e.task.Stage, post.Unit)
 		}
 	}
+
 	who := "别的岗位"
 	if len(owners) > 0 {
 		who = owners[0].Post()

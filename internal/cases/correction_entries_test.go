@@ -57,6 +57,7 @@ func TestASlipBelongsToTheEntryThatBroughtTheValue(t *testing.T) {
 			})
 		}
 	}
+
 	rule := ruleOf(t, func(s *sample) string {
 		slips, err := s.findSlips([]byte(`{"amount":9}`), nil, func(e entry) bool { return s.holdsTask(e.task) })
 		if err != nil {
@@ -64,6 +65,7 @@ func TestASlipBelongsToTheEntryThatBroughtTheValue(t *testing.T) {
 		}
 		return cmp.Or(slips[0].entry.task.ID, "filing")
 	})
+
 	const one, two, none = `{"amount":1}`, `{"amount":2}`, `{}`
 	askedLater := func(s *sample) { s.proc.Stages[1].Asks = []string{"amount"} }
 	early := func(s *sample) { s.proc.Early = []string{"amount"} }

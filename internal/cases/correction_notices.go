@@ -26,12 +26,14 @@ func (a *assessment) assessNotice(
 	if err := json.Unmarshal(e.Data, &notice); err != nil {
 		return e, err
 	}
+
 	if read := a.intake.ReadFormerNotice; read != nil && notice.What == "" {
 		var err error
 		if notice, err = read(a.progress.Pinned, notice); err != nil {
 			return e, err
 		}
 	}
+
 	if (notice.What == "" && notice.Version == "") || notice.Corrects != "" || !e.Actor.IsSystem() ||
 		a.isRetracted(notice) {
 		return e, nil
@@ -40,6 +42,7 @@ func (a *assessment) assessNotice(
 	if superseded != nil && slices.Contains(superseded(a.progress), notice.Notice) {
 		return e, nil
 	}
+
 	was, err := a.writeNotice(ctx, a.was, notice, later)
 	if err != nil {
 		return e, err
@@ -48,6 +51,7 @@ func (a *assessment) assessNotice(
 	if err != nil || (was.title == is.title && was.text == is.text && procedure.IsSameJSON(was.facts, is.facts)) {
 		return e, err
 	}
+
 	differences := procedure.ListDifferences(was.title+"\n"+was.text, is.title+"\n"+is.text)
 	a.noticeTexts[notice.Notice] = procedure.NoticeRecord{Body: differences, Facts: is.facts}
 	a.Correction.Notices = append(a.Correction.Notices, procedure.CorrectionNotice(notice.Recorded(e)))
@@ -68,12 +72,14 @@ func (a *assessment) writeNotice(
 			return writtenNotice{}, err
 		}
 	}
+
 	enclosed, err := a.writeEnclosure(v, notice)
 	body := blocks.Join(drafted.Blocks(), enclosed)
 	written := writtenNotice{title: drafted.Title, text: body.String(), facts: drafted.Facts}
 	if a.intake.WriteNotice == nil || err != nil {
 		return written, err
 	}
+
 	before := v.events
 	if len(later) > 0 && later[0].Type == procedure.CaseClosed {
 		before = append(slices.Clip(before), later[0])
@@ -82,6 +88,7 @@ func (a *assessment) writeNotice(
 	if err != nil {
 		return written, err
 	}
+
 	written.text = blocks.Join(body, added.Body).String()
 	if added.Facts != nil {
 		written.facts, err = json.Marshal(added.Facts)
@@ -113,6 +120,7 @@ func (a *assessment) writeListedWork(v variant, list procedure.Published, isDesc
 	if a.intake.ListEntry == nil || len(list.Changes) == 0 {
 		return nil, nil
 	}
+
 	units := a.who.Units()
 	work, err := a.intake.ListEntry(v.form, v.events, func(codes []string) ([]string, error) {
 		return slicex.Map(units.Successors(codes), func(code string) string { return units[code].Name }), nil
@@ -120,11 +128,13 @@ func (a *assessment) writeListedWork(v variant, list procedure.Published, isDesc
 	if work == nil || err != nil {
 		return nil, err
 	}
+
 	op := list.Changes[0].Op
 	if op == "remove" { // the reason does not come from the form
 		reason, _, _ := strings.Cut(list.Why, "：")
 		return blocks.Text(reason + "：" + work.Title), nil
 	}
+
 	body := blocks.Text(procedure.ListReason(op, work.Title, work.Conditions != ""))
 	if isDescribed {
 		body = blocks.Join(body, work.Describe())

@@ -18,6 +18,7 @@ func TestANoticeIsDeclaredVoidOnceIfTheCaseGoesBack(t *testing.T) {
 			}
 		}
 	}
+
 	posted := func(notice procedure.Posted) func(*sample) {
 		return func(s *sample) { s.events = []procedure.Event{eventWithData(t, procedure.NoticePosted, notice)} }
 	}

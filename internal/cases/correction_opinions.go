@@ -101,10 +101,12 @@ func (p casePast) findOpinionSlips(right []RightOpinion) (slips []slip, _ error)
 			return nil, procedure.Conflictf("correction.not_entered",
 				"只能更正本件里已经办完、写过意见、传过附件或者填过实际办理日期的待办。")
 		}
+
 		answer, text := answers[i], strings.TrimSpace(opinion.Text)
 		if opinion.Day != "" {
 			text = cmp.Or(text, answer.Note)
 		}
+
 		day, err := p.correctDay(answer.task, opinion.Day)
 		switch {
 		case err != nil:
@@ -124,6 +126,7 @@ func (p casePast) findOpinionSlips(right []RightOpinion) (slips []slip, _ error)
 		case text == answer.Note && len(opinion.WrongFiles) == 0:
 			continue
 		}
+
 		slips = append(slips, slip{
 			entry:      answer,
 			opinion:    text,
@@ -190,6 +193,7 @@ func describeOpinions(
 	if len(opinions) == 0 {
 		return nil
 	}
+
 	events := procedure.Restate(stored)
 	var changes []procedure.ChangedValue
 	for _, o := range opinions {
@@ -214,6 +218,7 @@ func describeOpinions(
 			})
 		}
 	}
+
 	return changes
 }
 
@@ -222,10 +227,12 @@ func (s *Service) markWrongFiles(ctx context.Context, number string, files []rec
 	if len(files) == 0 {
 		return nil
 	}
+
 	events, err := s.Reader.RareEvents(ctx, number)
 	if err != nil {
 		return err
 	}
+
 	for _, e := range events {
 		opinion, _ := e.AsCorrectedOpinion()
 		for i, f := range files {
@@ -234,5 +241,6 @@ func (s *Service) markWrongFiles(ctx context.Context, number string, files []rec
 			}
 		}
 	}
+
 	return nil
 }

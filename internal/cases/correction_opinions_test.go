@@ -18,6 +18,7 @@ func TestWhichCorrectionsOfAnOpinionAreAccepted(t *testing.T) {
 			return fmt.Sprint(len(slips), " slip")
 		}, officeAgreed)
 	}
+
 	written := func(s *sample) { s.progress.Answers[0].Note = "同意" }
 	attached := func(s *sample) { s.progress.Answers[0].Files = []string{"scan"} }
 	text, file := RightOpinion{Task: "review", Text: "原则同意"}, RightOpinion{Task: "review", WrongFiles: []string{"scan"}}
@@ -43,6 +44,7 @@ func TestTheLastRequiredFileIsReplacedAndNotJustRemoved(t *testing.T) {
 		s.noteOpinions()
 		return s.evidence != ""
 	}, officeAgreed, answerIs(procedure.Paid), slipInReview(""))
+
 	wrongAmong := func(files ...string) func(*sample) {
 		return func(s *sample) { s.slip.entry.Files, s.slip.wrongFiles = files, files[:1] }
 	}

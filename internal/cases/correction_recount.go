@@ -43,6 +43,7 @@ func (s *Service) assessRecount(ctx context.Context, past casePast, ballot int, 
 	if err != nil {
 		return impact{}, err
 	}
+
 	a := assessment{Service: s, casePast: past}
 	a.by = by
 	a.wanted = past.form
@@ -80,11 +81,13 @@ func (s *Service) correctByOrder(ctx context.Context, o OrderedRecount) error {
 	if err != nil {
 		return err
 	}
+
 	ctx = access.NewContext(ctx, who)
 	loaded, err := s.loadForReading(ctx, o.Case)
 	if err != nil {
 		return err
 	}
+
 	past, err := s.loadPast(ctx, loaded)
 	if err != nil {
 		return err
@@ -93,12 +96,14 @@ func (s *Service) correctByOrder(ctx context.Context, o OrderedRecount) error {
 	if err != nil {
 		return err
 	}
+
 	impact.Confirmers = nil
 	a := Prepared{
 		Case:    loaded.Case,
 		Input:   input{Opinion: o.Reason},
 		Command: procedure.Command{Case: o.Case, Action: procedure.ActCorrect, Actor: o.By},
 	}
+
 	impact.addTo(&a)
 	return requireDone(s.storeAndDeliver(ctx, idempotency.ForKey(o.Key), a.Case, nil, a.Command, a.Input))
 }

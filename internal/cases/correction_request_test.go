@@ -25,11 +25,13 @@ func newCorrector() *workplace {
 	w := newWorkplace()
 	w.grant.Amounts = []string{"amount"}
 	w.appoint("qian", "bureau", procedure.DepartmentHead)
+
 	amountOf := func(form []byte) (int, error) {
 		var fields struct{ Amount int }
 		err := json.Unmarshal(form, &fields)
 		return fields.Amount, err
 	}
+
 	w.setIntake(func(intake *procedure.Intake) {
 		intake.Corrections.Clerical = []string{"phone"}
 		intake.Check = func(_ context.Context, form []byte, _ procedure.Filer, _ time.Time) (procedure.Check, error) {
@@ -46,6 +48,7 @@ func newCorrector() *workplace {
 			return procedure.Filing{Facts: form}, "补助 " + strconv.Itoa(amount/100) + " 元", err
 		}
 	})
+
 	return w
 }
 
@@ -95,6 +98,7 @@ func TestWhoConfirmsTheCorrectionOfAnAmount(t *testing.T) {
 		w.deadlines = []record.Deadline{{Deadline: calendar.Deadline{Due: w.now.Add(left)}}}
 		w.effects.Moved = []string{"审核"}
 	}
+
 	for _, test := range []struct {
 		name   string
 		change func(*workplace)
@@ -247,10 +251,12 @@ func TestWhichCorrectionsAreRefused(t *testing.T) {
 			w.setIntake(func(intake *procedure.Intake) { intake.Corrections.Finals = []procedure.Final{final} })
 		}
 	}
+
 	needsPaper := func(w *workplace) {
 		w.follows(procedure.Consequence{Evidence: "批文"})
 		w.files = []record.Attachment{{ID: "paper", By: "sun"}}
 	}
+
 	withPaper := rightAmount()
 	withPaper.Files = []string{"paper"}
 	anotherWaits := func(w *workplace) { w.kase.Correction = &procedure.PendingCorrection{Seq: 1, By: w.kase.Filer()} }

@@ -21,16 +21,19 @@ func (a *assessment) seatConfirmers(
 		if c.Holder, err = a.findAvailable(ctx, c.Holder); err != nil {
 			return nil, err
 		}
+
 		own, err := a.listAvailable(ctx, c.Holder)
 		if err != nil {
 			return nil, err
 		}
+
 		i := slices.IndexFunc(seated, func(o procedure.Confirmer) bool { return o.Holder.IsSame(c.Holder) })
 		if i < 0 && a.formerConfirmers == nil {
 			i = slices.IndexFunc(people, func(others []procedure.Person) bool {
 				return areAmong(others, own) || areAmong(own, others)
 			})
 		}
+
 		if i < 0 {
 			seated, people = append(seated, c), append(people, own)
 			continue

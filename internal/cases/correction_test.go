@@ -14,11 +14,13 @@ func TestOnlyReadableValuesAreCorrected(t *testing.T) {
 		s.proc.Tables = []procedure.Table{{Name: "reports", Stage: "review"}}
 		s.task.Set.Unit = "street"
 	}
+
 	correct := func(values string) sampleRule[string] {
 		return ruleOf(t, func(s *sample) string {
 			return codeOrNone(procedure.AsError(s.requireReadable([]byte(values))))
 		}, table, officeAgreed)
 	}
+
 	rowOf := func(unit string) string { return fmt.Sprintf(`{"reports":[{%q:%q}]}`, procedure.UnitColumn, unit) }
 	const hidden = "correction.not_yours"
 	correct(`{"amount":2}`).gives("", "a public field")

@@ -77,10 +77,12 @@ func (s *Service) Corrections(ctx context.Context, number string) (*CorrectionsV
 	if err != nil {
 		return nil, err
 	}
+
 	past, err := s.loadPast(ctx, loaded)
 	if err != nil {
 		return nil, err
 	}
+
 	view := CorrectionsView{
 		Fields:    past.correctableFields(),
 		HasSheets: s.extension(loaded.proc).Recounts != nil,
@@ -89,21 +91,25 @@ func (s *Service) Corrections(ctx context.Context, number string) (*CorrectionsV
 	if view.Opinions, err = s.listCorrectableOpinions(ctx, past); err != nil {
 		return nil, err
 	}
+
 	if no := loaded.withSnapshot().snapshot.May(procedure.Command{Action: procedure.ActCorrect}); no != nil {
 		view.WhyNot = no.Message
 	}
+
 	for _, e := range past.stored {
 		if made, is := e.AsCorrected(); is {
 			view.Made = append(view.Made,
 				past.correctionRecord(e, past.stored[cmp.Or(made.Proposal, e.Seq)-1], past.opinionsCorrectedWith(e)))
 		}
 	}
+
 	if p := loaded.Case.Correction; p != nil {
 		proposal := past.stored[p.Seq-1]
 		if loaded.isConfirming() {
 			past.hidden = withoutCorrected(past.hidden, proposal)
 			past.withheld.Opinions = nil // only those that the proposal changes are shown
 		}
+
 		var proposed record.Command
 		if proposed, err = s.Reader.Command(ctx, proposal.Command); err != nil {
 			return nil, err
@@ -114,10 +120,12 @@ func (s *Service) Corrections(ctx context.Context, number string) (*CorrectionsV
 		if view.Pending.Follows, err = s.previewForConfirmer(ctx, past, proposal); err != nil {
 			return nil, err
 		}
+
 		proposal.Files = slices.Concat(proposal.Files, past.addedFiles(proposal))
 		view.Pending.Attachments, err = s.filterEventAttachments(ctx, past.Loaded,
 			[]procedure.Event{proposal}, past.hidden)
 	}
+
 	return &view, err
 }
 
@@ -159,12 +167,14 @@ func (p casePast) correctableFields() []CorrectableField {
 		if len(entries) == 0 || isColumn || (slices.Contains(p.hidden, name) && len(p.ownSets(name)) == 0) {
 			continue
 		}
+
 		own := slices.IndexFunc(entries, func(e entry) bool {
 			_, no := p.correctorOf(e, titles[name])
 			return no == nil
 		})
 		e := entries[max(own, 0)]
 		f := CorrectableField{Field: name, Title: titles[name], Step: e.title()}
+
 		_, no := p.correctorOf(e, p.fieldTitle(name))
 		if final := p.intake.Corrections.FindFinal([]string{name}, nil, p.progress); final != nil {
 			no = final
@@ -174,11 +184,13 @@ func (p casePast) correctableFields() []CorrectableField {
 			f.Owner = &owners[0]
 			f.Owner.RoleName = f.Owner.PostTitle()
 		}
+
 		if f.Allowed = no == nil; !f.Allowed {
 			f.WhyNot = no.Message
 		}
 		fields, seqs[name] = append(fields, f), e.Seq
 	}
+
 	slices.SortStableFunc(fields, func(a, b CorrectableField) int { return cmp.Compare(seqs[a.Field], seqs[b.Field]) })
 	return fields
 }
@@ -199,6 +211,7 @@ func (p casePast) entriesOf(field string) (written []entry) {
 		}
 		previous = form[field]
 	}
+
 	if len(written) == 0 {
 		return able
 	}
@@ -257,6 +270,7 @@ func (s *Service) previewImpact(
 	if err != nil {
 		return nil, err
 	}
+
 	preview.OK, preview.AffectsResult = true, impact.AffectsResult
 	preview.Changes = append(loaded.describeChanges(current, impact.form, hidden),
 		describeRecount(impact.CorrectedFields)...)
@@ -266,6 +280,7 @@ func (s *Service) previewImpact(
 	if preview.Confirmers, err = assessed.nameConfirmers(ctx); err != nil {
 		return nil, err
 	}
+
 	for _, notice := range impact.Notices {
 		body := blocks.Join(notice.Blocks(), impact.noticeTexts[notice.Corrects].Body)
 		shown := record.Notice{Title: notice.Title, Body: body}.Masked()
@@ -274,6 +289,7 @@ func (s *Service) previewImpact(
 			Body:  shown.Body.Layout(),
 		})
 	}
+
 	for _, row := range impact.Entries {
 		title := "台账「" + row.Register + "」"
 		if row.Withdrawn {
@@ -281,15 +297,18 @@ func (s *Service) previewImpact(
 		}
 		preview.Reissued = record.AppendOnce(preview.Reissued, title)
 	}
+
 	for _, letter := range impact.Letters {
 		preview.Reissued = record.AppendOnce(preview.Reissued, "《"+letter.Title+"》")
 	}
 	for _, sent := range impact.Copies {
 		preview.Reissued = record.AppendOnce(preview.Reissued, "给"+sent.To.Title()+"的抄送")
 	}
+
 	if impact.Receipt != nil {
 		preview.Reissued = append(preview.Reissued, "回执")
 	}
+
 	if impact.Rework != nil {
 		for _, n := range impact.displays {
 			preview.Reissued = record.AppendOnce(preview.Reissued, "重新公示《"+n+"》")
@@ -297,6 +316,7 @@ func (s *Service) previewImpact(
 		preview.GoesBack = true
 		preview.Again = loaded.enteredStages(impact.Rework.Stages)
 	}
+
 	return &preview, nil
 }
 

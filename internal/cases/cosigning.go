@@ -35,6 +35,7 @@ func (s *Service) checkCosigner(ctx context.Context, loaded Loaded, t record.Tas
 	if round == "" {
 		return nil
 	}
+
 	var taken []string
 	for _, o := range loaded.Tasks {
 		switch {
@@ -57,10 +58,12 @@ func (s *Service) checkCosigner(ctx context.Context, loaded Loaded, t record.Tas
 			}
 		}
 	}
+
 	people, err := s.People.Incumbents(ctx, to, s.Clock.Today())
 	if len(people) > 0 &&
 		!slices.ContainsFunc(people, func(p procedure.Person) bool { return !slices.Contains(taken, p.User) }) {
 		return ErrSecondSeat(to, t.Title)
 	}
+
 	return err
 }

@@ -67,6 +67,7 @@ func (s *Service) prepareDeadlinesForDisplay(
 				return nil, err
 			}
 		}
+
 		if d.State == "running" && d.Deadline.Provisional {
 			cal, err := s.Reader.Calendar(ctx, "")
 			if err != nil {
@@ -76,6 +77,7 @@ func (s *Service) prepareDeadlinesForDisplay(
 				return nil, err
 			}
 		}
+
 		if d.State != "paused" || d.Deadline.Anchor.IsZero() || d.Deadline.Rule.Period.N == 0 {
 			continue
 		}
@@ -83,6 +85,7 @@ func (s *Service) prepareDeadlinesForDisplay(
 		if err != nil {
 			return nil, err
 		}
+
 		deadlines[i].Deadline, err = cal.Deadline(d.Deadline.Anchor, d.Deadline.Rule, d.Deadline.Pauses)
 		if err != nil {
 			return nil, err
@@ -166,6 +169,7 @@ func (s *Service) timeLeft(
 	case due == nil:
 		due = new(last.End())
 	}
+
 	d := calendar.Deadline{
 		Day:         last,
 		Due:         *due,
@@ -230,6 +234,7 @@ func (s *Service) Rows(ctx context.Context, cases []record.Case) ([]CaseRow, err
 	if err != nil {
 		return nil, err
 	}
+
 	var open, idle []string
 	for _, c := range cases {
 		if c.ClosedAt == nil {
@@ -239,6 +244,7 @@ func (s *Service) Rows(ctx context.Context, cases []record.Case) ([]CaseRow, err
 			idle = append(idle, c.Number)
 		}
 	}
+
 	waits, err := s.Lists.OpenWaits(ctx, idle)
 	if err != nil {
 		return nil, err
@@ -246,10 +252,12 @@ func (s *Service) Rows(ctx context.Context, cases []record.Case) ([]CaseRow, err
 	if err := s.rewordChildWaits(ctx, waits); err != nil {
 		return nil, err
 	}
+
 	stuck, err := s.Lists.StuckCauses(ctx, open)
 	if err != nil {
 		return nil, err
 	}
+
 	rows := make([]CaseRow, 0, len(cases))
 	for _, c := range cases {
 		kind, _ := s.Procedure(c.Kind)
@@ -261,6 +269,7 @@ func (s *Service) Rows(ctx context.Context, cases []record.Case) ([]CaseRow, err
 		row.Stuck = stuckTitles(c, stuck[c.Number])
 		rows = append(rows, row)
 	}
+
 	return rows, nil
 }
 

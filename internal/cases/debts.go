@@ -32,10 +32,12 @@ func (s *Service) listDebts(ctx context.Context, f awaited.DutyFilter) ([]awaite
 			kinds = append(kinds, kind)
 		}
 	}
+
 	unsettled, err := s.Lists.UnsettledCases(ctx, kinds, f.Units, s.Clock.Now().AddDate(-debtsWatchedYears, 0, 0))
 	if err != nil {
 		return nil, err
 	}
+
 	return awaited.CollectDuties(unsettled, func(c record.Case) ([]awaited.Duty, error) {
 		hasDebt, err := s.hasDebt.LoadCase(ctx, s.Clock.Now(), c, func() (bool, error) {
 			owed, err := s.deriveDebt(ctx, c)
@@ -75,16 +77,19 @@ func (s *Service) deriveDebt(ctx context.Context, c record.Case) ([]awaited.Duty
 	if !s.canLeaveDebt(c) {
 		return nil, nil
 	}
+
 	desk, err := s.Reader.CaseDesk(ctx, access.Everything, c.Number)
 	if err != nil {
 		return nil, err
 	}
 	dropped := slicex.Filter(desk.Tasks, func(t record.Task) bool { return t.ClosedFor() == procedure.DropCaseEnded })
+
 	end := procedure.Interruption{
 		Case:    c.Number,
 		Day:     calendar.DateOf(*c.ClosedAt),
 		Dropped: slicex.Map(dropped, func(t record.Task) string { return t.Stage }),
 	}
+
 	debt, err := s.Intakes[c.Kind].FindDebt(ctx, end)
 	if err != nil || debt == nil {
 		return nil, err
@@ -93,6 +98,7 @@ func (s *Service) deriveDebt(ctx context.Context, c record.Case) ([]awaited.Duty
 	if err != nil {
 		return nil, err
 	}
+
 	day, _ := cal.AddWorkdays(end.Day, debt.Workdays)
 	for _, t := range dropped {
 		due := t.FirstDue()
@@ -103,6 +109,7 @@ func (s *Service) deriveDebt(ctx context.Context, c record.Case) ([]awaited.Duty
 			day = calendar.DateOf(due.Add(-1))
 		}
 	}
+
 	return []awaited.Duty{{
 		Key:         debtKey(c.Number),
 		Title:       debt.Title,
@@ -124,6 +131,7 @@ func (s *Service) SettleDebt(ctx context.Context, number, note string) (settled 
 	if err != nil {
 		return settled, err
 	}
+
 	owed, err := s.deriveDebt(ctx, c)
 	if err != nil {
 		return settled, err
@@ -131,14 +139,17 @@ func (s *Service) SettleDebt(ctx context.Context, number, note string) (settled 
 	if len(owed) == 0 {
 		return settled, procedure.Conflictf("settlement.nothing_owed", "这件办件没有要另行结清的款项。")
 	}
+
 	who := access.From(ctx)
 	holder := owed[0].Holders[0]
 	holder.Unit = record.Tree(who.Units()).Successor(holder.Unit)
+
 	by, holds := who.ActorFor(holder, c.Kind)
 	if !holds {
 		return settled, procedure.Errorf(procedure.Forbidden, "settlement.forbidden", "请由%s的%s登记。",
 			c.UnitName, holder.Role.Title())
 	}
+
 	note = strings.TrimSpace(note)
 	if note == "" {
 		return settled, procedure.Invalidf("settlement.note", "请写明付款的日期和凭证号；不用付的，写明原因。")

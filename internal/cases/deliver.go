@@ -116,6 +116,7 @@ func (s *Service) storeAndDeliver(
 	if procedure.IsConcurrent(err) { // the request is checked again
 		return nil, err
 	}
+
 	if err != nil {
 		return nil, s.saveDraftOnRefusal(ctx, kase.Number, t, w, err)
 	}
@@ -133,10 +134,12 @@ func (s *Service) deliver(ctx context.Context, c record.Command, t *record.Task)
 	if err != nil {
 		return nil, err
 	}
+
 	if t != nil && s.ProcedureOfTask(*t).EndsOffices {
 		s.StaffChanged(ctx)
 	}
 	kase, err := s.Access.VisibleCase(ctx, c.Case)
+
 	mayReachAuthor := t != nil &&
 		c.Action == procedure.ActAnswer &&
 		t.Sign != procedure.Collect &&
@@ -146,6 +149,7 @@ func (s *Service) deliver(ctx context.Context, c record.Command, t *record.Task)
 		s.reseatAfterFormChange(ctx, c.Case)
 		kase, err = s.Access.VisibleCase(ctx, c.Case)
 	}
+
 	out := ActionResult{Command: c.ID, State: record.CommandDone, Seq: receipt.Seq}
 	switch {
 	case err == nil:
@@ -169,6 +173,7 @@ func (s *Service) deliver(ctx context.Context, c record.Command, t *record.Task)
 	default:
 		return nil, err
 	}
+
 	return &out, nil
 }
 
@@ -186,12 +191,14 @@ func (s *Service) Send(ctx context.Context, c record.Command) (procedure.Receipt
 			Kept:    c.Kept,
 		}
 	}
+
 	budget, cancel := context.WithTimeout(ctx, SendBudget)
 	defer cancel()
 	receipt, err := s.Engine.Send(budget, c)
 	if err != nil && budget.Err() != nil {
 		s.awaitInBackground(ctx, c)
 	}
+
 	return receipt, err
 }
 

@@ -43,6 +43,7 @@ func (s *Service) Desk(ctx context.Context, number string) (Desk, error) {
 		}
 		d.Tasks = append(d.Tasks, open)
 	}
+
 	return d, err
 }
 

@@ -42,6 +42,7 @@ func (s *Service) loadDocumentCase(ctx context.Context, loaded Loaded) (c docume
 	if c.Hidden, err = loaded.hiddenFields(); err != nil {
 		return c, err
 	}
+
 	current, err := s.Reader.CaseForm(ctx, c.Number)
 	if err != nil {
 		return c, err
@@ -49,6 +50,7 @@ func (s *Service) loadDocumentCase(ctx context.Context, loaded Loaded) (c docume
 	if c.Form, err = omitMembers(withoutNames(current, loaded.withheld.Names), c.Hidden); err != nil {
 		return c, err
 	}
+
 	events, err := s.Reader.Events(ctx, c.Number, 0, 0)
 	if err != nil {
 		return c, err
@@ -56,10 +58,12 @@ func (s *Service) loadDocumentCase(ctx context.Context, loaded Loaded) (c docume
 	if _, err := s.filterEventAttachments(ctx, loaded, events, c.Hidden); err != nil {
 		return c, err
 	}
+
 	hidesHashes, err := s.hidesHashes(ctx, loaded, c.Hidden)
 	if err != nil {
 		return c, err
 	}
+
 	for _, e := range events {
 		if hidesHashes {
 			e = loaded.eventWithoutWithheld(e)
@@ -69,12 +73,14 @@ func (s *Service) loadDocumentCase(ctx context.Context, loaded Loaded) (c docume
 		}
 		c.Events = append(c.Events, e)
 	}
+
 	if c.Notices, err = s.loadMarkedNotices(ctx, loaded); err != nil {
 		return c, err
 	}
 	for i, n := range c.Notices {
 		c.Notices[i] = s.displayedNotice(loaded.proc, n)
 	}
+
 	return c, nil
 }
 
@@ -87,6 +93,7 @@ func (s *Service) visitReadableDocuments(
 	if err != nil {
 		return err
 	}
+
 	ctx = loaded.scopedContext(ctx)
 	for _, k := range s.DocumentKinds {
 		if !k.Serves(c.Kind) {
@@ -105,6 +112,7 @@ func (s *Service) visitReadableDocuments(
 			visit(k, d)
 		}
 	}
+
 	return nil
 }
 
@@ -114,11 +122,13 @@ func (s *Service) Documents(ctx context.Context, number string) ([]DocumentView,
 	if err != nil {
 		return nil, err
 	}
+
 	templates, err := s.Templates.DocumentTemplates(ctx, loaded.Case.District)
 	if err != nil {
 		return nil, err
 	}
 	views := []DocumentView{}
+
 	err = s.visitReadableDocuments(ctx, loaded, func(k document.Kind, d document.Document[any]) {
 		v := DocumentView{
 			Case:      number,
@@ -136,6 +146,7 @@ func (s *Service) Documents(ctx context.Context, number string) ([]DocumentView,
 		}
 		views = append(views, v)
 	})
+
 	return views, err
 }
 
@@ -158,10 +169,12 @@ func (s *Service) FillDocuments(ctx context.Context, key string, choice Document
 	if err != nil {
 		return nil, err
 	}
+
 	type chosen struct {
 		loaded Loaded
 		document.Document[any]
 	}
+
 	var all []chosen
 	var missing error = procedure.Errorf(procedure.NotFound, "document.not_found",
 		"没有这份%s。请到办件的「文件」里重新选。", k.Title)
@@ -170,10 +183,12 @@ func (s *Service) FillDocuments(ctx context.Context, key string, choice Document
 		if err != nil {
 			return nil, err
 		}
+
 		found, err := s.listDocuments(ctx, loaded, k, choice.Filter)
 		if err != nil {
 			return nil, err
 		}
+
 		for _, d := range found {
 			switch {
 			case d.Used && !d.Exists():
@@ -187,18 +202,21 @@ func (s *Service) FillDocuments(ctx context.Context, key string, choice Document
 			}
 		}
 	}
+
 	if len(all) == 0 {
 		return nil, missing
 	}
 	if len(choice.IDs) == 0 && slices.ContainsFunc(all, func(d chosen) bool { return !d.Used }) {
 		all = slices.DeleteFunc(all, func(d chosen) bool { return d.Used })
 	}
+
 	p := s.newPrinter(k, choice.Current)
 	for _, d := range all {
 		if err := p.addDocument(d.loaded.scopedContext(ctx), d.loaded.Case, d.Document); err != nil {
 			return nil, err
 		}
 	}
+
 	p.Title = k.Title
 	if len(all) == 1 {
 		p.Title = all[0].loaded.Case.Number + " " + all[0].Title
@@ -231,10 +249,12 @@ func (s *Service) archiveDocuments(ctx context.Context, loaded Loaded, list *Arc
 		if k.NoArchive || !d.Exists() {
 			return
 		}
+
 		query := url.Values{"case": {loaded.Case.Number}}
 		if d.ID != "" {
 			query.Set("id", d.ID)
 		}
+
 		list.Add("文书", ArchiveFile{
 			Name: d.Title + ".docx",
 			What: "按记录生成",

@@ -48,6 +48,7 @@ func (p *printer) addDocument(ctx context.Context, c record.Case, d document.Doc
 	if err != nil {
 		return err
 	}
+
 	versions, err := p.service.Templates.DocumentTemplates(ctx, c.District)
 	if err != nil {
 		return err
@@ -56,12 +57,14 @@ func (p *printer) addDocument(ctx context.Context, c record.Case, d document.Doc
 	if p.current {
 		at = time.Time{}
 	}
+
 	version := versions.InForce(p.kind.Key, at)
 	if p.opened[version] == nil {
 		if p.opened[version], err = p.service.openTemplate(ctx, p.kind, version); err != nil {
 			return err
 		}
 	}
+
 	head, err := p.buildHead(ctx, p.opened[version], c, d, data)
 	if err != nil {
 		return err
@@ -79,6 +82,7 @@ func (p *printer) buildHead(
 	if !t.NamesIssuer() {
 		return head, nil
 	}
+
 	units, err := p.service.Access.Units(ctx)
 	if err != nil {
 		return head, err
@@ -87,6 +91,7 @@ func (p *printer) buildHead(
 	if err != nil {
 		return head, err
 	}
+
 	head.SetIssuer(data, events, units)
 	head.Issuer = cmp.Or(head.Issuer, units[cmp.Or(c.Unit, c.District)].NameAt(d.At))
 	mark, numbered := t.SerialMark(head.Issuer)
@@ -99,6 +104,7 @@ func (p *printer) buildHead(
 	default:
 		head.Serial, err = p.service.Serials.DocumentNumber(ctx, id)
 	}
+
 	head.Serial = cmp.Or(head.Serial, series.Format(0))
 	return head, err
 }
@@ -151,18 +157,21 @@ func (s *Service) FillNotice(ctx context.Context, n record.Notice, link string) 
 	if err != nil {
 		return nil, err
 	}
+
 	sheet, err := noticedoc.SheetOf(n, units, link)
 	if err != nil {
 		return nil, err
 	}
 	p := s.newPrinter(noticedoc.Kind(nil), false)
 	p.Title = n.Title
+
 	d := document.Document[any]{
 		ID:    noticedoc.DocumentID(n),
 		At:    n.From,
 		Draft: n.ID == "",
 		Data:  func(context.Context) (any, error) { return sheet, nil },
 	}
+
 	c := record.Case{Number: n.Case, District: n.District}
 	if who := access.From(ctx); who != nil && n.Case != "" {
 		seen, err := s.Reader.Case(ctx, who.Scope, n.Case)
@@ -171,6 +180,7 @@ func (s *Service) FillNotice(ctx context.Context, n record.Notice, link string) 
 		}
 		p.filer = seen.Unit
 	}
+
 	return &p.File, p.addDocument(ctx, c, d)
 }
 

@@ -49,10 +49,12 @@ func (s *Service) doubtsByTask(
 	if loaded.proc.Definition != "" && !slices.ContainsFunc(loaded.proc.Stages, procedure.Stage.CanPay) {
 		return nil, nil
 	}
+
 	answers, err := s.Reader.DoubtedAnswers(ctx, loaded.Case.Number)
 	if err != nil {
 		return nil, err
 	}
+
 	doubts := map[string][]procedure.Finding{}
 	for _, a := range answers {
 		doubts[a.Task] = slices.DeleteFunc(a.Warnings, func(f procedure.Finding) bool {
@@ -60,6 +62,7 @@ func (s *Service) doubtsByTask(
 			return slices.Contains(hidden, field)
 		})
 	}
+
 	return doubts, nil
 }
 

@@ -51,6 +51,7 @@ func (s *Service) saveDraftOnRefusal(ctx context.Context, number string, t *reco
 	if refusal == nil {
 		return err
 	}
+
 	shown := *refusal
 	switch {
 	case refusal.Kind == procedure.Invalid && len(w.form) > 0:
@@ -66,6 +67,7 @@ func (s *Service) saveDraftOnRefusal(ctx context.Context, number string, t *reco
 		shown.Kept = record.OpinionKept
 		shown.Message = procedure.FullStop(refusal.Message) + shown.Kept
 	}
+
 	return &shown
 }
 
@@ -79,6 +81,7 @@ func (s *Service) loadAnswerDraft(ctx context.Context, task string) (*KeptAnswer
 	if err != nil {
 		return nil, err
 	}
+
 	var written record.Command
 	if json.Unmarshal(d.Form, &written) != nil { // its owner has saved something else in its place
 		return nil, nil
@@ -87,6 +90,7 @@ func (s *Service) loadAnswerDraft(ctx context.Context, task string) (*KeptAnswer
 	if err != nil {
 		return nil, err
 	}
+
 	return &KeptAnswer{Opinion: written.Opinion, Form: written.Fields, Attachments: files}, nil
 }
 
@@ -106,21 +110,25 @@ func (s *Service) completeTaskView(ctx context.Context, loaded Loaded, v TaskVie
 	if err != nil {
 		return v, err
 	}
+
 	if v.My && v.Unfinished() {
 		if v.Preparation, err = s.loadPreparedAnswer(ctx, loaded, v.Task); err != nil {
 			return v, err
 		}
 		v.Values, err = s.loadSetValues(ctx, loaded, v.Task)
 	}
+
 	if err != nil || !loaded.canFillForm(v.Task) {
 		return v, err
 	}
+
 	var locked []string
 	if lockedFields := s.Intakes[loaded.proc.Kind].LockedFields; lockedFields != nil {
 		if locked, err = lockedFields(ctx, loaded.Case.Number, v.Stage); err != nil {
 			return v, err
 		}
 	}
+
 	if v.UI, err = loaded.proc.Layout(v.Stage, locked...); err != nil {
 		return v, err
 	}
@@ -131,6 +139,7 @@ func (s *Service) completeTaskView(ctx context.Context, loaded Loaded, v TaskVie
 		v.Kept, err = s.loadReturnedEntry(ctx, loaded, v.Task)
 		return v, err
 	}
+
 	v.Kept.Form, err = loaded.restoreTypedForm(v.Task, withoutNames(v.Kept.Form, loaded.withheld.Names))
 	return v, err
 }

@@ -39,12 +39,14 @@ func (s *Service) collectDuties(
 	if err != nil {
 		return nil, err
 	}
+
 	withNames := func(h procedure.Holder) procedure.Holder {
 		h.Unit = record.Tree(units).Successor(h.Unit)
 		h.UnitName = units[h.Unit].Name
 		h.RoleName = h.Role.Title()
 		return h
 	}
+
 	for _, source := range s.DutySources {
 		found, err := read(source)
 		failure = errors.Join(failure, err)
@@ -54,6 +56,7 @@ func (s *Service) collectDuties(
 			all = append(all, d)
 		}
 	}
+
 	return all, failure
 }
 
@@ -73,6 +76,7 @@ func (s *Service) planDuties(ctx context.Context, duties []awaited.Duty) error {
 	if err := s.Lists.PlanDuties(ctx, duties, s.Clock.Today()); err != nil {
 		return err
 	}
+
 	staffing := &cachedStaffing{Staffing: s.People, people: map[procedure.Holder][]procedure.Person{}}
 	for i, d := range duties {
 		mayAct := func(p procedure.Person) bool { return !slices.Contains(d.Except, p.User) }
@@ -90,6 +94,7 @@ func (s *Service) planDuties(ctx context.Context, duties []awaited.Duty) error {
 			duties[i].Holders = held
 		}
 	}
+
 	slices.SortFunc(duties, func(a, b awaited.Duty) int {
 		return cmp.Or(a.Day.Compare(b.Day), cmp.Compare(a.Key, b.Key))
 	})
@@ -168,6 +173,7 @@ func (s *Service) FindOfficers(
 	if err != nil {
 		return nil, err
 	}
+
 	posts, err := s.Access.Reader.Officers(ctx, s.Clock.Today(), roles...)
 	if err != nil {
 		return nil, err
@@ -177,6 +183,7 @@ func (s *Service) FindOfficers(
 		return slices.Contains(except, p.User) || !access.InArea(units[unit], areaOf(p))
 	})
 	slices.SortStableFunc(posts, func(a, b record.Post) int { return len(areaOf(b)) - len(areaOf(a)) })
+
 	var holders []procedure.Holder
 	for _, p := range posts {
 		if slices.ContainsFunc(holders, func(h procedure.Holder) bool { return h.User == p.User }) {
@@ -188,6 +195,7 @@ func (s *Service) FindOfficers(
 		}
 		holders = append(holders, named...)
 	}
+
 	if len(holders) == 0 {
 		return []procedure.Holder{{Unit: cmp.Or(access.DistrictOf(unit, units), unit), Role: roles[0]}}, nil
 	}

@@ -25,13 +25,16 @@ func (s *Service) NextDuties(ctx context.Context) (batch awaited.DutyBatch, _ er
 	if err != nil {
 		return batch, err
 	}
+
 	filters := splitByDistrict(units)
 	districts := slices.Sorted(maps.Keys(filters))
 	batch.ByDistrict = map[string][]awaited.Duty{}
+
 	err = s.withPosition(ctx, "duties", func(first string) (next string, failure error) {
 		share, cancel := context.WithTimeout(ctx, dutiesShare)
 		defer cancel()
 		start, _ := slices.BinarySearch(districts, first)
+
 		order := slices.Concat(districts[start:], districts[:start])
 		for i, district := range order {
 			if i > 0 && share.Err() != nil {
@@ -47,8 +50,10 @@ func (s *Service) NextDuties(ctx context.Context) (batch awaited.DutyBatch, _ er
 			}
 			failure = errors.Join(failure, err)
 		}
+
 		return "", failure
 	})
+
 	return batch, err
 }
 
@@ -60,6 +65,7 @@ func splitByDistrict(units record.Tree) map[string]awaited.DutyFilter {
 			districts = record.AppendOnce(districts, u.District)
 		}
 	}
+
 	if len(districts) < 2 {
 		return map[string]awaited.DutyFilter{"": {}}
 	}
@@ -68,5 +74,6 @@ func splitByDistrict(units record.Tree) map[string]awaited.DutyFilter {
 		district := cmp.Or(u.District, slices.Min(districts))
 		filters[district] = awaited.DutyFilter{Units: append(filters[district].Units, code)}
 	}
+
 	return filters
 }

@@ -86,6 +86,7 @@ func (s *Service) CountsWithDuties(ctx context.Context, who *access.Principal) (
 	if err != nil {
 		return counts, err
 	}
+
 	var replaced []string
 	for _, d := range s.listOwnDuties(ctx, who) {
 		switch {
@@ -96,6 +97,7 @@ func (s *Service) CountsWithDuties(ctx context.Context, who *access.Principal) (
 			counts.Duties++
 		}
 	}
+
 	return counts, nil
 }
 
@@ -105,6 +107,7 @@ func (s *Service) viewDuties(ctx context.Context, duties []awaited.Duty) ([]Duty
 	if err != nil {
 		return nil, err
 	}
+
 	views := []DutyView{}
 	for _, d := range duties {
 		v := DutyView{
@@ -119,6 +122,7 @@ func (s *Service) viewDuties(ctx context.Context, duties []awaited.Duty) ([]Duty
 			Since:    d.Since,
 			Optional: d.Optional,
 		}
+
 		v.Debt = d.Key == debtKey(d.Case.Number)
 		if own := findOwnHolder(access.From(ctx), d); own >= 0 {
 			v.My = true
@@ -127,6 +131,7 @@ func (s *Service) viewDuties(ctx context.Context, duties []awaited.Duty) ([]Duty
 			v.Note = d.Note
 			v.Payment = d.Payment
 		}
+
 		if d.HasDeadline {
 			v.Day = d.Day.String()
 			v.Card = d.Card(cal, s.Clock.Now())
@@ -134,7 +139,9 @@ func (s *Service) viewDuties(ctx context.Context, duties []awaited.Duty) ([]Duty
 		} else {
 			v.Expected = d.Day.String()
 		}
+
 		views = append(views, v)
 	}
+
 	return views, nil
 }

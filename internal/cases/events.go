@@ -18,6 +18,7 @@ func (s *Service) Events(ctx context.Context, number string, afterSeq int64, lim
 	if err != nil {
 		return nil, err
 	}
+
 	events, err := s.Reader.Events(ctx, number, afterSeq, limit)
 	if err != nil {
 		return nil, err
@@ -25,6 +26,7 @@ func (s *Service) Events(ctx context.Context, number string, afterSeq int64, lim
 	if loaded.Tasks, err = s.addNamedTasks(ctx, loaded, events); err != nil {
 		return nil, err
 	}
+
 	hidden, err := loaded.hiddenFields()
 	if err != nil {
 		return nil, err
@@ -33,6 +35,7 @@ func (s *Service) Events(ctx context.Context, number string, afterSeq int64, lim
 	if err != nil {
 		return nil, err
 	}
+
 	children, err := s.childTitles(ctx, loaded, events)
 	if err != nil {
 		return nil, err
@@ -42,6 +45,7 @@ func (s *Service) Events(ctx context.Context, number string, afterSeq int64, lim
 	if err != nil {
 		return nil, err
 	}
+
 	hidesSupplier, err := s.hasHiddenSupplier(ctx, loaded)
 	if err != nil {
 		return nil, err
@@ -50,10 +54,12 @@ func (s *Service) Events(ctx context.Context, number string, afterSeq int64, lim
 	if err != nil {
 		return nil, err
 	}
+
 	changes, err := s.changesByEvent(ctx, loaded, events, hidden)
 	if err != nil {
 		return nil, err
 	}
+
 	lines, alsoFor := []EventView{}, loaded.otherUnitsByTask()
 	for _, e := range events {
 		if hidesSupplier {
@@ -62,6 +68,7 @@ func (s *Service) Events(ctx context.Context, number string, afterSeq int64, lim
 		if hidesHashes {
 			e = loaded.eventWithoutWithheld(e)
 		}
+
 		if e, err = redactEvent(e, hidden); err != nil {
 			return nil, err
 		}
@@ -70,6 +77,7 @@ func (s *Service) Events(ctx context.Context, number string, afterSeq int64, lim
 		if line.Text, err = s.specifyUnmannedCause(ctx, loaded, e, line.Text); err != nil {
 			return nil, err
 		}
+
 		if others := alsoFor[answeredTask(e)]; len(others) > 0 {
 			line.Text += "同一人还代表" + strings.Join(others, "、") + "办理。"
 		}
@@ -78,9 +86,11 @@ func (s *Service) Events(ctx context.Context, number string, afterSeq int64, lim
 		if e.Actor.User != "" && e.Actor.Role != "" {
 			line.Post = cmp.Or(e.Actor.Post, e.Actor.Role.Title())
 		}
+
 		line.Attachments = pickAttachments(files, e.Files...)
 		lines = append(lines, line)
 	}
+
 	return lines, nil
 }
 
@@ -128,6 +138,7 @@ func (s *Service) Verify(ctx context.Context, number string) (*Verification, err
 	if err != nil {
 		return nil, err
 	}
+
 	hidden, err := loaded.hiddenFields()
 	if err != nil {
 		return nil, err
@@ -136,6 +147,7 @@ func (s *Service) Verify(ctx context.Context, number string) (*Verification, err
 	if err != nil {
 		return nil, err
 	}
+
 	hidesHashes, err := s.hidesHashes(ctx, loaded, hidden)
 	if err != nil {
 		return nil, err
@@ -143,5 +155,6 @@ func (s *Service) Verify(ctx context.Context, number string) (*Verification, err
 	if hidesHashes {
 		found.Head = ""
 	}
+
 	return new(VerificationOf(found)), nil
 }

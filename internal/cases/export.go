@@ -34,10 +34,12 @@ func (s *Service) Exportable(ctx context.Context, number string) (Export, error)
 	if err != nil {
 		return Export{}, err
 	}
+
 	x := Export{Case: loaded.Case, reader: loaded}
 	if x.hidden, err = loaded.hiddenFields(); err != nil {
 		return Export{}, err
 	}
+
 	titles, _ := loaded.proc.Fields()
 	for _, field := range x.hidden {
 		if !slices.Contains(loaded.proc.Computed, field) {
@@ -47,6 +49,7 @@ func (s *Service) Exportable(ctx context.Context, number string) (Export, error)
 		}
 		x.Omitted = append(x.Omitted, cmp.Or(titles[field], field))
 	}
+
 	events, err := s.Reader.Events(ctx, number, 0, 0)
 	if err != nil {
 		return Export{}, err
@@ -55,12 +58,14 @@ func (s *Service) Exportable(ctx context.Context, number string) (Export, error)
 	if x.hidesSupplier {
 		x.Omitted = append(x.Omitted, "来函的供应商")
 	}
+
 	if x.hasWithheld, err = s.hasWithheld(ctx, loaded); err != nil {
 		return Export{}, err
 	}
 	if x.hasWithheld {
 		x.Omitted = append(x.Omitted, "涉及个人情况的姓名或者意见")
 	}
+
 	x.Sensitive = loaded.listSensitiveTexts(events)
 	private, err := loaded.proc.Private()
 	x.Private = slices.Sorted(maps.Keys(private))

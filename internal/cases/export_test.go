@@ -13,6 +13,7 @@ func TestAnExportedEventLosesWhatIsWithheldAndItsHashes(t *testing.T) {
 	s := newSample()
 	asHead(s)
 	s.proc.Withheld.Opinions = []procedure.PrivateOpinion{{Stage: "review"}}
+
 	s.withheld = s.proc.Withheld
 	answer := eventWithData(t, procedure.TaskAnswered, procedure.Answered{Task: "review", Stage: "review"})
 	answer.Note = "secret"

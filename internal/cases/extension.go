@@ -118,6 +118,7 @@ func (s *Service) loadBlockers(
 		if !t.Unfinished() || !isDecidingTask(t) { // advice decides nothing
 			continue
 		}
+
 		all[t.ID] = map[procedure.Answer]Blocker{}
 		if err := s.blockByContact(ctx, p, t, all[t.ID]); err != nil {
 			return nil, err
@@ -128,6 +129,7 @@ func (s *Service) loadBlockers(
 		if err := s.blockDisconnected(ctx, p, t, all[t.ID]); err != nil {
 			return nil, err
 		}
+
 		if ofModule != nil {
 			found, err := ofModule(ctx, p, t)
 			if err != nil {
@@ -135,6 +137,7 @@ func (s *Service) loadBlockers(
 			}
 			maps.Copy(all[t.ID], found)
 		}
+
 		if refusedAnswers != nil {
 			refused, err := refusedAnswers(ctx, t.Case, t.Stage, s.Clock.Now())
 			if err != nil {
@@ -144,7 +147,9 @@ func (s *Service) loadBlockers(
 				all[t.ID][answer] = Blocker{Why: why}
 			}
 		}
+
 		blockIfInterrupted(p, tasks, t, all[t.ID])
 	}
+
 	return all, nil
 }

@@ -42,6 +42,7 @@ func (s *Service) findOrFileChild(ctx context.Context, o procedure.Opening) (rec
 	if procedure.AsError(err) == nil {
 		return old, err
 	}
+
 	// o.Kinds lists the ancestors, because the parent may have no recorded events yet.
 	if slices.Contains(o.Kinds, o.Kind) || len(o.Kinds) > flow.MaxNesting {
 		return record.Command{}, procedure.Conflictf("case.nested",
@@ -51,6 +52,7 @@ func (s *Service) findOrFileChild(ctx context.Context, o procedure.Opening) (rec
 	if err != nil {
 		return record.Command{}, err
 	}
+
 	c, err := s.fileChild(access.NewContext(ctx, who), idempotency.ForKey(key), o)
 	if err != nil {
 		return record.Command{}, err
@@ -65,6 +67,7 @@ func (s *Service) fileChild(ctx context.Context, call idempotency.Call, o proced
 	if err != nil {
 		return nil, err
 	}
+
 	a := Application{CaseInput: CaseInput{Kind: o.Kind}, Call: call, Intake: intake, Filer: who, Parent: &o.Parent}
 	// A definition, which names the kinds above its children, opens only ordinary cases.
 	if childForm := s.Intakes[o.Kind].ChildForm; childForm != nil && len(o.Kinds) == 0 {
@@ -73,6 +76,7 @@ func (s *Service) fileChild(ctx context.Context, call idempotency.Call, o proced
 		}
 		return s.StoreFiling(ctx, a)
 	}
+
 	if a.Form, err = s.buildChildForm(ctx, o); err != nil {
 		return nil, err
 	}
@@ -121,6 +125,7 @@ func (s *Service) prefilledFields(
 	if err != nil {
 		return nil, err
 	}
+
 	var form, from map[string]json.RawMessage
 	if err := errors.Join(json.Unmarshal(o.Form, &form), json.Unmarshal(current, &from)); err != nil {
 		return nil, fmt.Errorf("form of %s for %s: %w", parent, o.Kind, err)
@@ -128,11 +133,13 @@ func (s *Service) prefilledFields(
 	if form == nil {
 		form = map[string]json.RawMessage{}
 	}
+
 	for field, ours := range o.Take {
 		if content, filled := from[ours]; filled {
 			form[field] = content
 		}
 	}
+
 	child, _ := s.Procedure(o.Kind)
 	for field, content := range form {
 		form[field] = flow.ToChildValue(child, field, content)
@@ -157,6 +164,7 @@ func (s *Service) addEndingChildrenToHints(actions []ActionView, children []reco
 			}
 		}
 	}
+
 	for i, a := range actions {
 		if len(titles) > 0 && (a.Action == procedure.ActWithdraw || a.Action == procedure.ActTerminate) {
 			actions[i].Next += "子办件" + strings.Join(titles, "、") + "随之终止。" + sealable
@@ -209,6 +217,7 @@ func countChildren(children []record.Case) string {
 			late++
 		}
 	}
+
 	if running < 2 {
 		return ""
 	}
@@ -219,6 +228,7 @@ func countChildren(children []record.Case) string {
 	if late > 0 {
 		text += fmt.Sprintf("，%d 件超期", late)
 	}
+
 	return text
 }
 
@@ -266,6 +276,7 @@ func (s *Service) setStateNames(f *record.Family) {
 	if f == nil {
 		return
 	}
+
 	name := func(c *record.Case) {
 		p, _ := s.Procedure(c.Kind)
 		c.StateName = p.StateName(c.State)
@@ -273,6 +284,7 @@ func (s *Service) setStateNames(f *record.Family) {
 	if f.Parent != nil {
 		name(f.Parent)
 	}
+
 	for _, list := range [][]record.Case{f.Children, f.Siblings, f.Later} {
 		for i := range list {
 			name(&list[i])

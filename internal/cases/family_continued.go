@@ -28,6 +28,7 @@ func (s *Service) submitRepeatedAnswer(ctx context.Context, r procedure.Repetiti
 	if procedure.AsError(err) == nil {
 		return err
 	}
+
 	child, err := s.Reader.Case(ctx, access.Everything, r.Child)
 	if err != nil {
 		return err
@@ -36,6 +37,7 @@ func (s *Service) submitRepeatedAnswer(ctx context.Context, r procedure.Repetiti
 	if repeatedForm := s.Intakes[child.Kind].RepeatedForm; repeatedForm != nil {
 		form, err = repeatedForm(ctx, r)
 	}
+
 	if form == nil || err != nil {
 		return err
 	}
@@ -43,6 +45,7 @@ func (s *Service) submitRepeatedAnswer(ctx context.Context, r procedure.Repetiti
 	if err != nil {
 		return err
 	}
+
 	who, err := s.principalInActorPost(ctx, cmp.Or(r.By, answer.Actor))
 	if err != nil {
 		return err
@@ -55,10 +58,12 @@ func (s *Service) submitRepeatedAnswer(ctx context.Context, r procedure.Repetiti
 	if task == "" {
 		return procedure.Conflictf("case.repeat", "%s 现在不在这个环节。", r.Child)
 	}
+
 	files, err := s.copyAttachments(ctx, answer.Files)
 	if err != nil {
 		return err
 	}
+
 	action := TaskAction{
 		Action:  procedure.ActAnswer,
 		Answer:  answer.Answer,

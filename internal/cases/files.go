@@ -39,6 +39,7 @@ func (s *Service) SaveUpload(ctx context.Context, name, kind string, content []b
 	if err := s.Blobs.Put(ctx, a.SHA256, content, kind); err != nil {
 		return a, fmt.Errorf("content of attachment: %w", err)
 	}
+
 	return a, s.Files.SaveAttachment(ctx, a)
 }
 
@@ -48,11 +49,13 @@ func (s *Service) UsableFiles(ctx context.Context, ids []string) ([]record.Attac
 	if len(ids) == 0 {
 		return nil, nil
 	}
+
 	unknown := procedure.Invalidf("attachment.unknown", "有一个附件不存在，或不是您上传的，请重新上传。")
 	files, err := s.Reader.Attachments(ctx, ids)
 	if err != nil {
 		return nil, err
 	}
+
 	who := access.From(ctx)
 	for _, id := range ids {
 		if slices.ContainsFunc(files, func(a record.Attachment) bool { return a.ID == id && a.By == who.User.ID }) {
@@ -64,6 +67,7 @@ func (s *Service) UsableFiles(ctx context.Context, ids []string) ([]record.Attac
 			return nil, unknown
 		}
 	}
+
 	return files, nil
 }
 
@@ -78,12 +82,14 @@ func (s *Service) CheckFileAccess(ctx context.Context, a record.Attachment) erro
 	if a.By == loaded.who.User.ID && loaded.who.Tenure().KeptAllPostsSince(a.Unit, a.At) {
 		return nil
 	}
+
 	if a.Ballot {
 		if may := s.extension(loaded.proc).MayReadBallotFiles; may != nil {
 			return may(loaded.scopedContext(ctx), a.Case)
 		}
 		return procedure.ErrNotFound
 	}
+
 	if toConfirm, err := s.isFileToConfirm(ctx, loaded, a); toConfirm || err != nil {
 		return err
 	}
@@ -91,6 +97,7 @@ func (s *Service) CheckFileAccess(ctx context.Context, a record.Attachment) erro
 	if err != nil {
 		return err
 	}
+
 	withheld, err := s.withheldFiles(ctx, loaded, hidden, a)
 	if isAttachmentHidden(a, withheld, hidden) {
 		return procedure.ErrNotFound

@@ -226,6 +226,7 @@ func mergeFindings(check procedure.Check, err error, refused []procedure.Finding
 			return f.Code == procedure.CodeChoice
 		})
 	}
+
 	if err != nil && len(refused) > 0 {
 		check, err = procedure.Check{}, nil
 	}

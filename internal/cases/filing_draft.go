@@ -19,10 +19,12 @@ func (s *Service) fileDraftOnce(ctx context.Context, a Application) (*record.Com
 	if a.Draft == "" {
 		return s.checkAndStore(ctx, a)
 	}
+
 	canonical, err := canonicalForm(a.Form, false)
 	if err != nil { // the check says what is wrong
 		return s.checkAndStore(ctx, a)
 	}
+
 	// The draft's random id keeps the digest from confirming a guess of private fields.
 	subject := record.DraftClaimPrefix + idempotency.Digest(a.Call.User, a.Draft, a.Kind, canonical, a.Files)
 	if err := procedure.DeclareClaim(ctx, subject); err != nil {
@@ -31,12 +33,14 @@ func (s *Service) fileDraftOnce(ctx context.Context, a Application) (*record.Com
 	if first, err := s.findClaimant(ctx, subject); first != nil || err != nil {
 		return first, err
 	}
+
 	stored, err := s.checkAndStore(ctx, a)
 	if err != nil { // the first filing may have been stored meanwhile, and be the cause
 		if first, _ := s.findClaimant(ctx, subject); first != nil {
 			return first, nil
 		}
 	}
+
 	return stored, err
 }
 

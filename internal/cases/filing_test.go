@@ -26,6 +26,7 @@ func TestUnitsOfAFormAfterAMergeOrAJoin(t *testing.T) {
 		"DG": {Name: "东关街道", Path: "/LH/DG/", Joined: true}, "1": {Name: "新华社区", Path: "/LH/DG/1/"},
 		"2": {Name: "和平社区", Path: "/LH/DG/1/2/", MergedInto: "1"}, "3": {Name: "胜利社区", Path: "/LH/XY/3/"},
 	}
+
 	says := func(unit, form string, found ...procedure.Finding) (text string) {
 		for _, f := range withUnitFindings(found, []byte(form), procedure.Actor{
 			Unit: unit,
@@ -35,6 +36,7 @@ func TestUnitsOfAFormAfterAMergeOrAJoin(t *testing.T) {
 		}
 		return text
 	}
+
 	const merged = "「和平社区」已并入「新华社区」，请改选"
 	require.Equal(t, merged, says("JY", `{"communities":["1","2"]}`, procedure.Finding{
 		Level:   procedure.Block,
@@ -42,6 +44,7 @@ func TestUnitsOfAFormAfterAMergeOrAJoin(t *testing.T) {
 		Message: "本区没有社区 2",
 	}))
 	require.Equal(t, merged, says("JY", `{"community":"2"}`))
+
 	running := func(form string, found ...procedure.Finding) procedure.Findings {
 		return withUnitFindings(found, []byte(form), procedure.Actor{}, units, false)
 	}

@@ -22,12 +22,14 @@ func withUnitFindings(
 	if json.Unmarshal(form, &fields) != nil {
 		return found
 	}
+
 	street, joined := access.JoinedStreet(by.Unit, units)
 	for _, field := range slices.Sorted(maps.Keys(fields)) {
 		values, many := fields[field].([]any)
 		if !many {
 			values = []any{fields[field]}
 		}
+
 		refuses := func(f procedure.Finding) bool { return f.Field == field && IsBlocking(f) }
 		var own procedure.Findings
 		for _, v := range values {
@@ -42,9 +44,11 @@ func withUnitFindings(
 					u.Name, street.Name)
 			}
 		}
+
 		if len(own) > 0 {
 			found = append(slices.DeleteFunc(found, refuses), own...)
 		}
 	}
+
 	return found
 }

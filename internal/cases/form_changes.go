@@ -70,11 +70,13 @@ func (loaded Loaded) listReplacedFields(v record.FormVersion, was, now map[strin
 	}) || slices.ContainsFunc(loaded.stages, func(s record.Stage) bool { // the tasks of that round may be superseded
 		return s.Stage == v.Stage && s.Round > 1 && !s.Entered.After(v.At)
 	})
+
 	// A definition's stage starts again from its former values. One in Go that is Anew records another
 	// meeting or opening.
 	replacesOwn := isRepeated && (!stage.Anew || loaded.proc.Definition != "")
 	inEither := maps.Clone(was)
 	maps.Copy(inEither, now)
+
 	return slices.DeleteFunc(slices.Sorted(maps.Keys(inEither)), func(field string) bool {
 		switch {
 		case loaded.proc.SaysTheSame(field, was[field], now[field]):
@@ -112,28 +114,33 @@ func (loaded Loaded) describeReplacement(
 	title := cmp.Or(layout.Properties[field].Title, field)
 	var old, current []json.RawMessage
 	areLists := json.Unmarshal(was, &old) == nil && json.Unmarshal(now, &current) == nil
+
 	if layout.Widgets[field] == string(procedure.FieldFile) {
 		return []procedure.ChangedValue{
 			{Field: field, Title: title, Was: countFiles(was), Now: countFiles(now) + "（换了文件）"},
 		}
 	}
+
 	matchesByPosition := len(old) == len(current) && !layout.Properties[field].UniqueItems
 	if !areLists || matchesByPosition || len(old) == 0 || len(current) == 0 {
 		return loaded.describeChanges(formOf(field, was), formOf(field, now), nil)
 	}
 	removed, added := itemsNotIn(old, current), itemsNotIn(current, old)
+
 	change := procedure.ChangedValue{
 		Field: field,
 		Title: title,
 		Was:   loaded.nameItems(field, removed),
 		Now:   loaded.nameItems(field, added),
 	}
+
 	switch {
 	case len(removed) == 0:
 		change.Now = "增加 " + change.Now
 	case len(added) == 0:
 		change.Now = "删去"
 	}
+
 	if kept := len(old) - len(removed); kept > 0 {
 		change.Now += fmt.Sprintf("（其余 %d 项不变）", kept)
 	}
@@ -183,6 +190,7 @@ func (s *Service) loadReason(ctx context.Context, loaded Loaded, v record.FormVe
 	if events[0].AsStandard() != nil {
 		return "执行新标准", events[0].Note, nil
 	}
+
 	made, isCorrection := events[0].AsCorrected()
 	if !isCorrection {
 		if loaded.Tasks, err = s.addNamedTasks(ctx, loaded, events); err != nil {
@@ -191,11 +199,13 @@ func (s *Service) loadReason(ctx context.Context, loaded Loaded, v record.FormVe
 		t := loaded.findTask(answeredTask(events[0]))
 		return t.Title, t.Opinion, nil
 	}
+
 	if made.Proposal != 0 {
 		if events, err = s.Reader.Events(ctx, loaded.Case.Number, made.Proposal-1, 1); err != nil || len(events) == 0 {
 			return "", "", err
 		}
 	}
+
 	return "更正", events[0].Note, nil
 }
 

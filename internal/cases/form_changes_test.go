@@ -17,6 +17,7 @@ func TestAChangedListNamesOnlyTheItemsThatDiffer(t *testing.T) {
 		Schema: []byte(`{"properties":{"people":{"title":"候选人"},"scan":{"title":"户口簿"}}}`),
 		UI:     []byte(`{"widgets":{"scan":"file"}}`),
 	}
+
 	loaded := Loaded{who: &access.Principal{}, proc: procedure.Procedure{Schema: filing.Schema, UI: filing.UI}}
 	for _, c := range []struct{ field, was, now, wantWas, wantNow string }{
 		{"people", `[{"name":"甲"},{"name":"乙","sex":"male"}]`, `[{"name":"甲"}]`, "乙", "删去（其余 1 项不变）"},
@@ -41,6 +42,7 @@ func TestADerivedBriefHasTheApplicationAndWhatIsNewToTheHolder(t *testing.T) {
 			},
 		},
 	}
+
 	filing := FilingView{Form: []byte(`{"what":"a","visit":"b","cost":3}`)}
 	filing.Versions = []record.FormVersion{
 		{Form: []byte(`{"what":"a"}`)},

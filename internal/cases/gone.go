@@ -27,6 +27,7 @@ func (s *Service) reportGone(ctx context.Context, kind procedure.Kind, number st
 	if findGone == nil {
 		return nil
 	}
+
 	kase, err := s.Reader.Case(ctx, access.Everything, number)
 	if err != nil || !kase.State.Open() {
 		return err
@@ -35,6 +36,7 @@ func (s *Service) reportGone(ctx context.Context, kind procedure.Kind, number st
 	if err != nil || gone == nil {
 		return err
 	}
+
 	c := procedure.Command{
 		Case:   kase.Number,
 		Action: procedure.ActReseat,

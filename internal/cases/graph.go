@@ -19,6 +19,7 @@ func (s *Service) Graph(ctx context.Context, number string) (procedure.Graph, er
 	if err != nil {
 		return procedure.Graph{}, err
 	}
+
 	events, err := s.Reader.Events(ctx, number, 0, 0)
 	if err != nil {
 		return procedure.Graph{}, err
@@ -27,6 +28,7 @@ func (s *Service) Graph(ctx context.Context, number string) (procedure.Graph, er
 	if err != nil {
 		return procedure.Graph{}, err
 	}
+
 	filing, err := s.filingWithCurrentFacts(ctx, events)
 	if err != nil {
 		return procedure.Graph{}, err
@@ -35,6 +37,7 @@ func (s *Service) Graph(ctx context.Context, number string) (procedure.Graph, er
 	for _, step := range g.Steps {
 		loaded.addTasksToMark(step)
 	}
+
 	return *g, nil
 }
 
@@ -45,6 +48,7 @@ func (s *Service) filingWithCurrentFacts(ctx context.Context, events []procedure
 	if err != nil {
 		return filing, err
 	}
+
 	for i, e := range slices.Backward(events) {
 		var answered procedure.Answered
 		if e.Type != procedure.TaskAnswered || json.Unmarshal(e.Data, &answered) != nil || answered.Amends == nil ||
@@ -60,6 +64,7 @@ func (s *Service) filingWithCurrentFacts(ctx context.Context, events []procedure
 		}
 		break
 	}
+
 	return s.applyCorrections(ctx, filing, events)
 }
 
@@ -71,11 +76,13 @@ func (loaded Loaded) addTasksToMark(step procedure.GraphStep) {
 		// the clock of a display has the code of its wait
 		mark.Clocks = append(mark.Clocks, strings.TrimSuffix(what, "*"))
 	}
+
 	listed := map[string]bool{}
 	for _, t := range loaded.Tasks {
 		if !slices.Contains(step.Stages, t.Stage) {
 			continue
 		}
+
 		if t.Clock != "" && !listed[t.Clock] && !slices.Contains(step.Waits, t.Clock) {
 			listed[t.Clock] = true
 			mark.Clocks = append(mark.Clocks, t.Clock)
@@ -85,6 +92,7 @@ func (loaded Loaded) addTasksToMark(step procedure.GraphStep) {
 			mark.Day = min(cmp.Or(mark.Day, t.Day), t.Day)
 			mark.Late = mark.Late || !t.Due.After(loaded.now)
 		}
+
 		mark.Late = mark.Late || (isAwaited && t.Missed != nil)
 		hasAnswered := mark.State == procedure.MarkDone && t.State == record.TaskDone && t.Added == "" &&
 			calendar.DateOf(t.OpenedAt).String() >= mark.From
@@ -92,6 +100,7 @@ func (loaded Loaded) addTasksToMark(step procedure.GraphStep) {
 			holders = append(holders, name)
 		}
 	}
+
 	if len(holders) > 0 {
 		mark.By = holders[0]
 	}

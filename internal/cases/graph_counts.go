@@ -53,6 +53,7 @@ func (s *Service) locateCases(
 	if err != nil {
 		return nil, err
 	}
+
 	standing := map[string]casesOnStep{}
 	for _, at := range positions {
 		steps, err := s.findSteps(ctx, g, at)
@@ -69,6 +70,7 @@ func (s *Service) locateCases(
 			standing[step.ID][at.Number] = standing[step.ID][at.Number] || at.Late
 		}
 	}
+
 	return standing, nil
 }
 
@@ -80,6 +82,7 @@ func (s *Service) findSteps(
 	if at.Stage != "" {
 		return []*procedure.GraphStep{g.StepOfStage(at.Stage)}, nil
 	}
+
 	steps := g.StepsOfWait(at.Wait)
 	if len(steps) < 2 {
 		return steps, nil
@@ -88,6 +91,7 @@ func (s *Service) findSteps(
 	if err != nil {
 		return nil, err
 	}
+
 	path, err := casepath.Trace(g, events, casepath.Undoing{})
 	if err != nil {
 		return nil, err

@@ -22,6 +22,7 @@ func (s *Service) tracePath(ctx context.Context, loaded Loaded, events []procedu
 		}
 		d = published.Definition
 	}
+
 	u := casepath.Undoing{Reworks: map[int64]casepath.Rework{}}
 	u.Returns = func(name string, answer procedure.Answer) bool {
 		stage, _ := loaded.proc.Stage(name)
@@ -32,6 +33,7 @@ func (s *Service) tracePath(ctx context.Context, loaded Loaded, events []procedu
 		}
 		return answer == procedure.Return || (isOffered && option.IsRefusal())
 	}
+
 	for _, e := range events {
 		if made, _ := e.AsCorrected(); made.GoesBack {
 			rework, err := s.readRework(ctx, loaded, d, events[:e.Seq])
@@ -41,6 +43,7 @@ func (s *Service) tracePath(ctx context.Context, loaded Loaded, events []procedu
 			u.Reworks[e.Seq] = rework
 		}
 	}
+
 	return casepath.Trace(graph.Clone(loaded.proc.Graph), procedure.Restate(events), u)
 }
 
@@ -54,11 +57,13 @@ func (s *Service) readRework(
 	if err != nil {
 		return r, err
 	}
+
 	correction, rework := *made.Correction, *cmp.Or(made.Correction.Rework, &procedure.Rework{})
 	if corrected, _ := last.AsCorrected(); corrected.Proposal != 0 {
 		rework.Stages = slices.Concat(rework.Stages,
 			loaded.listReconsidered(correction.Confirmers, events[corrected.Proposal:]))
 	}
+
 	r.Stages, correction.Rework = rework.Stages, &rework
 	if d != nil {
 		redo := d.NewRedo(correction)
@@ -67,6 +72,7 @@ func (s *Service) readRework(
 			r.Stages = append(r.Stages, d.LinesDecidedBy(name)...)
 		}
 	}
+
 	before, err := procedure.FilingOf(events)
 	after := before
 	before.Facts, after.Facts = correction.FactsBefore, made.Amended.Facts
@@ -75,6 +81,7 @@ func (s *Service) readRework(
 			r.Stages = append(r.Stages, step.Stages...)
 		}
 	}
+
 	return r, err
 }
 

@@ -13,6 +13,7 @@ func (s *Service) UnusedGroups(ctx context.Context, who *access.Principal) ([]st
 	if err != nil || len(setup.Unused) == 0 {
 		return nil, err
 	}
+
 	for _, in := range who.InEachPost() {
 		if in.District == who.District {
 			continue
@@ -23,5 +24,6 @@ func (s *Service) UnusedGroups(ctx context.Context, who *access.Principal) ([]st
 		}
 		setup.Unused = slices.DeleteFunc(setup.Unused, other.Uses)
 	}
+
 	return setup.Unused, nil
 }

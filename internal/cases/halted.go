@@ -15,6 +15,7 @@ func (s *Service) describeHalt(ctx context.Context, c record.Case) (procedure.Se
 	if !c.State.Open() {
 		return procedure.Sentence{}, nil
 	}
+
 	since, err := s.Reader.HaltedSince(ctx, c.Number)
 	if err != nil || since == nil {
 		return procedure.Sentence{}, err
@@ -22,6 +23,7 @@ func (s *Service) describeHalt(ctx context.Context, c record.Case) (procedure.Se
 	what := "系统故障，办件已停住"
 	rest := "，原因不在办理人。故障已于" + calendar.DateOf(*since).Seen(s.Clock.Now()) +
 		"列入运行监控，修复以后接着办；急用请联系运行监控岗位。"
+
 	return procedure.Sentence{
 		Text:  what + rest,
 		Parts: []procedure.Phrase{{Text: what, Strong: true}, {Text: rest}},

@@ -66,6 +66,7 @@ func (s *Service) loadWithParties(ctx context.Context, number string) (*Loaded, 
 	if err != nil {
 		return nil, err
 	}
+
 	loaded := &Loaded{Case: desk.Case}
 	if loaded.proc, err = s.ProcedureOf(ctx, loaded.Case.Kind, loaded.Case.Version); err == nil {
 		loaded.parties, err = s.loadParties(ctx, loaded.proc, number, s.lazyForm(ctx, number))
@@ -73,5 +74,6 @@ func (s *Service) loadWithParties(ctx context.Context, number string) (*Loaded, 
 	if procedure.IsNotFound(err) {
 		return loaded, nil
 	}
+
 	return loaded, err
 }

@@ -36,10 +36,12 @@ func (s *Service) Duplicates(ctx context.Context, task string) ([]DuplicateCase,
 		!slices.ContainsFunc(t.Answers(), func(o procedure.Option) bool { return o.Joins }) {
 		return nil, err
 	}
+
 	own, err := s.classifyCase(ctx, loaded.Case)
 	if err != nil {
 		return nil, err
 	}
+
 	filter := record.CaseFilter{
 		Kind:  loaded.Case.Kind,
 		Open:  new(true),
@@ -47,6 +49,7 @@ func (s *Service) Duplicates(ctx context.Context, task string) ([]DuplicateCase,
 		Sort:  "started",
 		Limit: 200,
 	}
+
 	open, err := record.ReadAll(func(after string) (record.Page[record.Case], error) {
 		filter.After = after
 		return s.Lists.Cases(ctx, loaded.who.Scope, filter)
@@ -54,6 +57,7 @@ func (s *Service) Duplicates(ctx context.Context, task string) ([]DuplicateCase,
 	if err != nil {
 		return nil, err
 	}
+
 	scores := map[string]int{}
 	for _, c := range open {
 		scores[c.Number] = similarity(loaded.Case.Title, c.Title)
@@ -61,6 +65,7 @@ func (s *Service) Duplicates(ctx context.Context, task string) ([]DuplicateCase,
 	open = slices.DeleteFunc(open, func(c record.Case) bool {
 		return c.JoinedTo != "" || !isFiledBefore(c, loaded.Case)
 	})
+
 	slices.SortFunc(open, func(a, b record.Case) int {
 		return cmp.Or(
 			scores[b.Number]-scores[a.Number],
@@ -68,6 +73,7 @@ func (s *Service) Duplicates(ctx context.Context, task string) ([]DuplicateCase,
 			strings.Compare(a.Number, b.Number),
 		)
 	})
+
 	var found []DuplicateCase
 	for _, c := range open {
 		switch err := s.checkLeadCase(ctx, loaded, own, c.Number); {
@@ -86,6 +92,7 @@ func (s *Service) Duplicates(ctx context.Context, task string) ([]DuplicateCase,
 			break
 		}
 	}
+
 	return found, nil
 }
 
@@ -98,6 +105,7 @@ func similarity(a, b string) int {
 		}
 		return set
 	}
+
 	ours := pairs(a)
 	theirs := pairs(b)
 	shared := 0
@@ -106,6 +114,7 @@ func similarity(a, b string) int {
 			shared++
 		}
 	}
+
 	return 200 * shared / max(1, len(ours)+len(theirs))
 }
 
@@ -158,6 +167,7 @@ func (s *Service) checkLeadCase(ctx context.Context, loaded Loaded, own flow.Cla
 	if err != nil && procedure.AsError(err) == nil {
 		return err
 	}
+
 	lead := desk.Case
 	asksResident := func(t record.Task) bool {
 		return t.Unfinished() && slices.ContainsFunc(t.Options, procedure.Option.IsCallBack)
@@ -172,10 +182,12 @@ func (s *Service) checkLeadCase(ctx context.Context, loaded Loaded, own flow.Cla
 	case lead.JoinedTo != "":
 		return procedure.Conflictf("join.joined", "%s 已经并入 %s，请改选那一件。", number, lead.JoinedTo)
 	}
+
 	d, err := s.loadDefinition(ctx, lead)
 	if err != nil {
 		return err
 	}
+
 	theirs, err := s.classifyCase(ctx, lead)
 	switch {
 	case err != nil:
@@ -190,6 +202,7 @@ func (s *Service) checkLeadCase(ctx context.Context, loaded Loaded, own flow.Cla
 		return procedure.Conflictf("join.urgent",
 			"本件是紧急的，不能并入不紧急的 %s。请单独办理，或者先更正那一件的类别。", number)
 	}
+
 	return nil
 }
 

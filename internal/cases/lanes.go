@@ -16,6 +16,7 @@ func (s *Service) loadSetValues(ctx context.Context, loaded Loaded, t record.Tas
 	if t.Set == (procedure.Set{}) {
 		return nil, nil
 	}
+
 	stored, err := s.Reader.CaseForm(ctx, loaded.Case.Number)
 	if err != nil {
 		return nil, err
@@ -24,6 +25,7 @@ func (s *Service) loadSetValues(ctx context.Context, loaded Loaded, t record.Tas
 	for field, value := range loaded.proc.OwnValues(t.Stage, t.Set, stored) {
 		values[field] = value
 	}
+
 	hidden, err := loaded.hiddenFields()
 	for _, field := range hidden {
 		delete(values, field)

@@ -45,6 +45,7 @@ func (s *Service) checkChildForm(
 			return nil, procedure.Check{}, err
 		}
 	}
+
 	intake, filer, err := s.IntakeFor(access.NewContext(ctx, who), opens.Kind, procedure.Procedure.CanBeOpenedFor)
 	if err != nil {
 		return nil, procedure.Check{}, err
@@ -53,6 +54,7 @@ func (s *Service) checkChildForm(
 	if err != nil {
 		return nil, procedure.Check{}, err
 	}
+
 	units := access.From(ctx).Units()
 	child, _ := s.Procedure(opens.Kind)
 	given := flow.GivenFields(child, fromParent, func(code string) string { return units[code].Name })
@@ -60,18 +62,21 @@ func (s *Service) checkChildForm(
 	if err != nil {
 		return nil, procedure.Check{}, err
 	}
+
 	check, err := intake.Check(ctx, form, filer, s.Clock.Now())
 	check.Findings, check.Given = append(changed, check.Findings...), given
 	check.OK = !slices.ContainsFunc(check.Findings, IsBlocking)
 	if check.Proposed == nil {
 		check.Proposed = map[string]any{}
 	}
+
 	for field, value := range fromParent { // a text that is too long is offered for shortening
 		check.Proposed[field] = value
 	}
 	for _, g := range given {
 		delete(check.Proposed, g.Field)
 	}
+
 	return form, check, err
 }
 
@@ -84,6 +89,7 @@ func mergeGivenFields(
 	if len(typed) > 0 && json.Unmarshal(typed, &own) != nil {
 		return nil, nil, procedure.Invalidf("form.malformed", "表格格式不对。")
 	}
+
 	form := maps.Clone(fromParent)
 	maps.Copy(form, own)
 	var changed procedure.Findings
@@ -98,6 +104,7 @@ func mergeGivenFields(
 			delete(form, g.Field)
 		}
 	}
+
 	raw, err := json.Marshal(form)
 	return raw, changed, err
 }

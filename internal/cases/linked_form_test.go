@@ -26,6 +26,7 @@ func TestTheParentFixesFieldsOfAChild(t *testing.T) {
 		require.JSONEq(t, c.want, string(form))
 		require.Len(t, found, c.refused, c.typed)
 	}
+
 	_, _, err := mergeGivenFields([]byte(`[]`), prefill, given)
 	require.ErrorContains(t, err, "form.malformed")
 }

@@ -30,6 +30,7 @@ func (s *Service) load(ctx context.Context, number string, abridged bool) (Loade
 	if err != nil {
 		return loaded, err
 	}
+
 	if abridged {
 		ofTasks := slicex.Map(loaded.Tasks, func(t record.Task) string { return t.Clock })
 		ofStages := slicex.Map(loaded.proc.Stages, func(stage procedure.Stage) string { return stage.Clock })
@@ -37,12 +38,14 @@ func (s *Service) load(ctx context.Context, number string, abridged bool) (Loade
 	} else {
 		loaded.deadlines, err = s.Reader.CaseDeadlines(ctx, number)
 	}
+
 	if err != nil {
 		return loaded, err
 	}
 	if loaded.deadlines, err = s.prepareDeadlinesForDisplay(ctx, number, loaded.deadlines); err != nil {
 		return loaded, err
 	}
+
 	if loaded.who.Has(procedure.Operator) { // only an operator republishes a notice
 		loaded.Notices, err = s.Reader.CaseNotices(ctx, number)
 	}
@@ -178,6 +181,7 @@ func (s *Service) loadFrom(ctx context.Context, desk record.Desk) (loaded Loaded
 	if loaded, err = s.applyPinnedRules(ctx, loaded); err != nil {
 		return loaded, err
 	}
+
 	form := s.lazyForm(ctx, desk.Case.Number)
 	if loaded.uncomputed, err = uncomputedFields(loaded.proc, form); err != nil {
 		return loaded, err
@@ -188,6 +192,7 @@ func (s *Service) loadFrom(ctx context.Context, desk record.Desk) (loaded Loaded
 	if loaded.authors, err = s.loadAuthors(ctx, loaded); err != nil {
 		return loaded, err
 	}
+
 	loaded.parties, err = s.loadParties(ctx, loaded.proc, desk.Case.Number, form)
 	return loaded, err
 }

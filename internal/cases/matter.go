@@ -23,6 +23,7 @@ func (s *Service) describeMatter(ctx context.Context, loaded Loaded, form json.R
 			return procedure.Matter{}, err
 		}
 	}
+
 	if intake.Matter == nil {
 		return procedure.NewMatter(procedure.MatterFact{Text: loaded.proc.Summary}), nil
 	}
@@ -30,6 +31,7 @@ func (s *Service) describeMatter(ctx context.Context, loaded Loaded, form json.R
 	if err != nil {
 		return procedure.Matter{}, fmt.Errorf("the application of %s: %w", loaded.Case.Number, err)
 	}
+
 	source.Case = loaded.Case.Number
 	source.Applicant = loaded.Case.UnitName
 	source.FiledBy = loaded.Case.Filer()
@@ -38,12 +40,14 @@ func (s *Service) describeMatter(ctx context.Context, loaded Loaded, form json.R
 	if err != nil {
 		return matter, err
 	}
+
 	first, err := s.loadAdditions(ctx, loaded)
 	if loadFacts := s.extension(loaded.proc).MatterFacts; err == nil && loadFacts != nil {
 		var own []procedure.MatterFact
 		own, err = loadFacts(ctx, loaded.Case)
 		first = append(first, own...)
 	}
+
 	matter.Facts = slices.Insert(matter.Facts, 0, first...)
 	matter.Facts = matter.Facts[:min(len(matter.Facts), procedure.MaxMatterFacts)]
 	return matter, err

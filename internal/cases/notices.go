@@ -22,6 +22,7 @@ func (s *Service) NoticeViews(ctx context.Context, notices []record.Notice) ([]N
 			numbers = append(numbers, n.Case)
 		}
 	}
+
 	visible, err := s.Reader.Visible(ctx, access.From(ctx).Scope, numbers)
 	if err != nil {
 		return nil, err
@@ -30,6 +31,7 @@ func (s *Service) NoticeViews(ctx context.Context, notices []record.Notice) ([]N
 	if err != nil {
 		return nil, err
 	}
+
 	today := s.Clock.Today()
 	views := make([]NoticeView, 0, len(notices))
 	for _, n := range notices {
@@ -51,6 +53,7 @@ func (s *Service) NoticeViews(ctx context.Context, notices []record.Notice) ([]N
 		}
 		views = append(views, v)
 	}
+
 	return views, nil
 }
 

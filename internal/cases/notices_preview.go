@@ -45,15 +45,18 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 	if loaded, err = loaded.withEarlierDay(currentTask, in.Answer, in.Happened); err != nil {
 		return nil, err
 	}
+
 	previews := []NoticePreview{}
 	intake := s.Intakes[loaded.Case.Kind]
 	if intake.Announce == nil || !isDecidingTask(currentTask) {
 		return previews, nil
 	}
+
 	form, err := s.Reader.CaseForm(ctx, loaded.Case.Number)
 	if err != nil {
 		return nil, err
 	}
+
 	if sent := in.Form; len(sent) > 0 && string(sent) != "null" && loaded.takesForm(currentTask) {
 		written, err := loaded.proc.Write(currentTask.Stage, form, restoreNames(form, sent, loaded.withheld.Names))
 		if err != nil || len(written.Refused) > 0 { // the check says where
@@ -73,6 +76,7 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 			}
 		}
 	}
+
 	filed, _, err := intake.File(ctx, form, loaded.formFiler(currentTask), loaded.actTime())
 	if procedure.AsError(err) != nil { // it is not filled in far enough: the check says where
 		return previews, nil
@@ -80,13 +84,17 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 	if err != nil {
 		return nil, err
 	}
+
 	on := procedure.NoticeInputs{Now: s.Clock.Now()}
 	if on.Calendar, err = s.Reader.Calendar(ctx, ""); err != nil {
 		return nil, err
 	}
-	if a, err := FindAction(loaded.withSnapshot().TaskActions(currentTask), procedure.ActAnswer, in.Answer); err == nil {
+	if a, err := FindAction(
+		loaded.withSnapshot().TaskActions(currentTask), procedure.ActAnswer, in.Answer,
+	); err == nil {
 		in.Opinion = a.opinionToRecord(in.Opinion)
 	}
+
 	before, counted, err := s.simulateEvents(ctx, loaded, currentTask, in)
 	if err != nil {
 		return nil, err
@@ -94,6 +102,7 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 	if counted != nil {
 		on.Counted, on.Tally = *counted, counted.Text()+"。"
 	}
+
 	running, err := s.Filed(ctx, loaded.Case.Number)
 	if err != nil {
 		return nil, err
@@ -103,6 +112,7 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 	if err != nil {
 		return nil, err
 	}
+
 	if len(hung) > 0 {
 		on.Signed = hung[len(hung)-1].Signed
 	}
@@ -110,6 +120,7 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 	if err != nil {
 		return nil, err
 	}
+
 	for _, notice := range posted {
 		body := notice.Blocks()
 		notice.From = on.Now
@@ -120,6 +131,7 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 			}
 			body = blocks.Join(body, added.Body)
 		}
+
 		shown := s.displayedNotice(loaded.proc, record.Notice{
 			Case:     loaded.Case.Number,
 			District: loaded.Case.District,
@@ -130,6 +142,7 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 			Signed:   notice.Signed,
 			From:     on.Now,
 		}.Masked())
+
 		p := NoticePreview{
 			Series: shown.Series,
 			No:     notice.No,
@@ -138,6 +151,7 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 			Signed: shown.Signed,
 			Day:    s.Clock.Today(),
 		}
+
 		filled, err := s.FillNotice(ctx, shown, "")
 		if err != nil {
 			return nil, err
@@ -145,6 +159,7 @@ func (s *Service) PreviewNotices(ctx context.Context, task string, in PreviewInp
 		p.HTML = filled.HTML()
 		previews = append(previews, p)
 	}
+
 	return previews, nil
 }
 
@@ -160,12 +175,14 @@ func (s *Service) simulateEvents(
 	if before, err = s.Reader.Events(ctx, t.Case, 0, 0); err != nil {
 		return nil, nil, err
 	}
+
 	isCount := func(e procedure.Event) bool { return e.Type == procedure.BallotCounted }
 	before = append(slices.DeleteFunc(before, isCount), answered)
 	lastCount := s.extension(loaded.proc).LastCount
 	if lastCount == nil {
 		return before, nil, nil
 	}
+
 	last, names, err := lastCount(ctx, t.Case)
 	if err != nil || last == nil {
 		return before, nil, err

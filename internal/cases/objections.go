@@ -111,6 +111,7 @@ func (s *Service) CaseObjections(ctx context.Context, number string) (CaseObject
 	if err != nil || len(loaded.proc.Investigations) == 0 {
 		return out, err
 	}
+
 	notices, err := s.Reader.CaseNotices(ctx, number)
 	if err != nil {
 		return out, err
@@ -120,6 +121,7 @@ func (s *Service) CaseObjections(ctx context.Context, number string) (CaseObject
 			out.Notice = n.ID
 		}
 	}
+
 	_, out.MayReply = loaded.replyTask()
 	tasks, examines := loaded.investigationTasks(), loaded.who.Has(examinerRoles...) && !loaded.hasOwnInterest()
 	texts := examines || len(tasks) > 0
@@ -128,6 +130,7 @@ func (s *Service) CaseObjections(ctx context.Context, number string) (CaseObject
 	if err != nil {
 		return out, err
 	}
+
 	for _, o := range all {
 		clerk := o.Raised.Actor
 		by, inPost := loaded.who.ActorFor(procedure.Holder{
@@ -142,6 +145,7 @@ func (s *Service) CaseObjections(ctx context.Context, number string) (CaseObject
 		}
 		out.Items = append(out.Items, v)
 	}
+
 	return out, nil
 }
 
@@ -155,6 +159,7 @@ func (s *Service) objectionView(ctx context.Context, o Objection, texts, names b
 	if o.Answered != nil {
 		v.Answered, v.By = &o.Answered.At, o.Answered.Actor.Title()
 	}
+
 	if !texts {
 		v.Withheld = "内容和提出的人保密。公示期满后，办理核查的人才能看；督查、审计也能看。"
 		return v, nil
@@ -163,6 +168,7 @@ func (s *Service) objectionView(ctx context.Context, o Objection, texts, names b
 	if err != nil {
 		return v, err
 	}
+
 	words := ObjectionWordsOf(raised)
 	v.Text = words.Text
 	switch {
@@ -173,6 +179,7 @@ func (s *Service) objectionView(ctx context.Context, o Objection, texts, names b
 	default:
 		v.Withheld = "提出的人保密。"
 	}
+
 	v.Answer, err = s.LoadReplyText(ctx, o)
 	return v, err
 }
@@ -210,6 +217,7 @@ func (s *Service) ReplyToObjections(
 		if err != nil {
 			return nil, err
 		}
+
 		t, holds := loaded.replyTask()
 		switch {
 		case !holds:
@@ -218,6 +226,7 @@ func (s *Service) ReplyToObjections(
 		case strings.TrimSpace(text) == "":
 			return nil, procedure.Invalidf("objection.text", "请写明核查的情况和结论。")
 		}
+
 		c := procedure.Command{
 			Case:       number,
 			Action:     procedure.ActReply,
@@ -226,6 +235,7 @@ func (s *Service) ReplyToObjections(
 			Answer:     procedure.ObjectionDismissed,
 			Objections: slices.Compact(slices.Sorted(slices.Values(nos))),
 		}
+
 		if upheld {
 			c.Answer = procedure.ObjectionUpheld
 		}

@@ -18,6 +18,7 @@ func (loaded Loaded) findOfficeMove(
 	if !isDecidingTask(t) || !t.Holder.IsSame(t.Post()) {
 		return nil, nil
 	}
+
 	if t.Holder.Role.IsOffice() {
 		vacant, _, err := seating.Check(ctx, t.Holder, t.Holder.Unit)
 		if err != nil || !vacant {
@@ -25,11 +26,13 @@ func (loaded Loaded) findOfficeMove(
 		}
 		return new(t.Holder.HeadOfUnit()), nil
 	}
+
 	asked := t.Holder
 	if t.Recused != nil {
 		asked = t.Recused.From
 	}
 	stage, _ := loaded.proc.Stage(t.Stage)
+
 	// the head has added a signer, or has opened the stage himself
 	hasBegun := t.State != record.TaskOpen || stage.Amends != nil
 	if hasBegun || !asked.Role.StandsInFor(stage.Seat.Role) {
@@ -40,6 +43,7 @@ func (loaded Loaded) findOfficeMove(
 	if err != nil || vacant || why != "" {
 		return nil, err
 	}
+
 	return &office, nil
 }
 
@@ -53,6 +57,7 @@ func (s *Service) findStandIns(ctx context.Context, loaded Loaded) (map[string]p
 			if !head.StandsInFor(seat.Role) {
 				continue
 			}
+
 			for _, unit := range loaded.amendState.decidingUnits(seat) {
 				by, isHead := loaded.who.ActorFor(procedure.Holder{Unit: unit, Role: head}, loaded.Case.Kind)
 				if !isHead {

@@ -23,10 +23,12 @@ func (s *Service) NewFormAttachments(
 	if len(papers) == 0 {
 		return nil, nil
 	}
+
 	ids := record.AppendAttachmentIDs(nil, papers)
 	if len(ids) < len(papers) {
 		return nil, procedure.Invalidf("paper.twice", "同一个文件出现了两次。两份材料用同一个文件的，请分别上传。")
 	}
+
 	if number != "" {
 		current, err := s.Reader.CaseForm(ctx, number)
 		if err != nil {
@@ -35,10 +37,12 @@ func (s *Service) NewFormAttachments(
 		old := p.Attachments(current)
 		papers = slices.DeleteFunc(papers, func(paper procedure.Paper) bool { return slices.Contains(old, paper) })
 	}
+
 	files, err := s.loadAttachments(ctx, ids)
 	if err != nil {
 		return nil, err
 	}
+
 	for _, paper := range papers {
 		var a record.Attachment
 		if i := slices.IndexFunc(files, func(a record.Attachment) bool { return a.ID == paper.ID }); i >= 0 {
@@ -58,6 +62,7 @@ func (s *Service) NewFormAttachments(
 				fieldTitle(p, paper.Field), a.Name)
 		}
 	}
+
 	return papers, nil
 }
 
@@ -107,12 +112,14 @@ func (s *Service) filterEventAttachments(
 	if err != nil {
 		return nil, err
 	}
+
 	files = slices.DeleteFunc(files, func(a record.Attachment) bool { return isAttachmentHidden(a, withheld, hidden) })
 	for i := 0; len(hidden) > 0 && i < len(events); i++ { // for a reader of everything, an event stays as it was hashed
 		events[i].Files = slices.DeleteFunc(slices.Clone(events[i].Files), func(id string) bool {
 			return len(pickAttachments(files, id)) == 0
 		})
 	}
+
 	return files, s.markWrongFiles(ctx, loaded.Case.Number, files)
 }
 

@@ -62,12 +62,14 @@ func (s *Service) describePayment(
 	if !stage.CanPay() || len(loaded.proc.Amounts)+len(loaded.proc.Payees) == 0 {
 		return nil, nil
 	}
+
 	var payer procedure.Actor // nobody, if the user only reads the task
 	for _, t := range loaded.Tasks {
 		if t.Stage == name && t.Unfinished() && loaded.holdsTask(t) {
 			payer = loaded.actorForTask(t)
 		}
 	}
+
 	payment, err := s.loadPayment(ctx, loaded, stage, payer, form)
 	if err != nil {
 		return nil, err
@@ -75,11 +77,13 @@ func (s *Service) describePayment(
 	if payment.Hidden, err = loaded.hiddenFields(); err != nil {
 		return nil, err
 	}
+
 	found := payment.DescribeApprovals()
 	for _, doubt := range payment.Doubts() {
 		found.Warn(doubt.Code, "", "%s。请核实以后再付款；照此付款的，这条提示会留档，并告知批准的人或者上级",
 			doubt.Message)
 	}
+
 	return found, nil
 }
 
@@ -90,6 +94,7 @@ func (s *Service) addPaymentDoubts(ctx context.Context, loaded Loaded, t record.
 	if a.Command.Action != procedure.ActAnswer || !option.IsPayment() || !isDecidingTask(t) {
 		return nil
 	}
+
 	var form json.RawMessage
 	if a.Command.Amended != nil {
 		form = a.Input.fields
@@ -101,17 +106,20 @@ func (s *Service) addPaymentDoubts(ctx context.Context, loaded Loaded, t record.
 	if payment.Hidden, err = loaded.proc.Hidden(nil); err != nil { // all who see the case read the stored doubts
 		return err
 	}
+
 	a.Input.warnings = append(a.Input.warnings, payment.Doubts()...)
 	doubts := filterDoubts(a.Input.warnings)
 	if len(doubts) == 0 {
 		return nil
 	}
+
 	for _, approval := range payment.ApprovalsOfOthers() {
 		coversMoney := len(approval.Amounts) > 0 || len(loaded.proc.Amounts) == 0
 		if coversMoney && approval.Actor.IsStaff() {
 			a.Input.toldOfPayment = record.AppendOnce(a.Input.toldOfPayment, approval.Holder)
 		}
 	}
+
 	skipsTier := slices.ContainsFunc(doubts, func(f procedure.Finding) bool { return f.Code == money.CodeHigherTier })
 	if len(a.Input.toldOfPayment) > 0 && !skipsTier {
 		return nil
@@ -122,6 +130,7 @@ func (s *Service) addPaymentDoubts(ctx context.Context, loaded Loaded, t record.
 	if superior != nil {
 		a.Input.toldOfPayment = record.AppendOnce(a.Input.toldOfPayment, *superior)
 	}
+
 	return err
 }
 

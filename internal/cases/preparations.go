@@ -131,6 +131,7 @@ func (s *Service) PreparationDesk(ctx context.Context) (*PreparationDesk, error)
 	if err != nil {
 		return nil, err
 	}
+
 	var desk PreparationDesk
 	for _, p := range list {
 		if gone, err := s.isObsolete(ctx, p); err != nil {
@@ -145,6 +146,7 @@ func (s *Service) PreparationDesk(ctx context.Context) (*PreparationDesk, error)
 		}
 		desk.Items = append(desk.Items, *v)
 	}
+
 	desk.Tasks, err = s.preparableTasks(ctx)
 	return &desk, err
 }
@@ -191,6 +193,7 @@ func (s *Service) ReturnPreparation(ctx context.Context, id, reason string) erro
 	case reason == "":
 		return procedure.Invalidf("opinion.required", "请写明要改什么。")
 	}
+
 	p.State = record.PreparationReturned
 	p.Signer = who.User.Title()
 	p.Reason = reason
@@ -206,6 +209,7 @@ func (s *Service) saveForSigner(ctx context.Context, p record.Preparation) (*Pre
 	if err != nil {
 		return nil, err
 	}
+
 	for _, old := range all {
 		gone, err := s.isObsolete(ctx, old)
 		if gone && err == nil && old.ID != p.ID {
@@ -215,6 +219,7 @@ func (s *Service) saveForSigner(ctx context.Context, p record.Preparation) (*Pre
 			return nil, err
 		}
 	}
+
 	who := access.From(ctx)
 	p.State = record.PreparationWaiting
 	p.By = who.User.ID
@@ -223,6 +228,7 @@ func (s *Service) saveForSigner(ctx context.Context, p record.Preparation) (*Pre
 	if p, err = s.Drafts.SavePreparation(ctx, p); err != nil {
 		return nil, err
 	}
+
 	return s.preparationView(ctx, p)
 }
 

@@ -50,6 +50,7 @@ func (s *Service) preparableTasks(ctx context.Context) ([]record.Task, error) {
 	for _, in := range who.AsSigners() {
 		signers.Holders = append(signers.Holders, procedure.Holder{Unit: in.Active.Unit, Role: in.Active.Role})
 	}
+
 	if len(signers.Holders) == 0 {
 		return nil, nil
 	}
@@ -57,11 +58,13 @@ func (s *Service) preparableTasks(ctx context.Context) ([]record.Task, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	numbers := slicex.Map(page.Items, func(t record.Task) string { return t.Case })
 	visible, err := s.Reader.Visible(ctx, who.Scope, numbers)
 	if err != nil {
 		return nil, err
 	}
+
 	prepared, err := s.unitPreparations(ctx)
 	return slices.DeleteFunc(page.Items, func(t record.Task) bool {
 		return !visible[t.Case] || s.loadedFromTask(who, t).signerForTask(t) == nil ||
@@ -80,6 +83,7 @@ func (s *Service) PreparingDetail(ctx context.Context, task string) (*CaseDetail
 	if err != nil {
 		return nil, err
 	}
+
 	signer := loaded.signerForTask(t)
 	if signer == nil {
 		return nil, errNotAssistant
@@ -88,6 +92,7 @@ func (s *Service) PreparingDetail(ctx context.Context, task string) (*CaseDetail
 	if err != nil {
 		return nil, err
 	}
+
 	values, err := s.loadSetValues(ctx, loaded, t)
 	if err != nil {
 		return nil, err
@@ -101,10 +106,12 @@ func (s *Service) PreparingDetail(ctx context.Context, task string) (*CaseDetail
 	if loaded.branches, err = s.loadBranches(ctx, loaded); err != nil {
 		return nil, err
 	}
+
 	d.Actions = actionViews(slices.DeleteFunc(loaded.TaskActions(t), func(a Action) bool {
 		return a.Action != procedure.ActAnswer
 	}))
 	v := &d.Tasks[slices.IndexFunc(d.Tasks, func(o TaskView) bool { return o.ID == task })] // tasks are never removed
+
 	v.Values = values
 	if loaded.canFillForm(t) {
 		filled, err := s.completeTaskView(ctx, loaded, *v)
@@ -113,6 +120,7 @@ func (s *Service) PreparingDetail(ctx context.Context, task string) (*CaseDetail
 		}
 		v.UI = filled.UI
 	}
+
 	p, err := s.findReadablePreparation(ctx, preparationID(task))
 	if err == nil && p.State != record.PreparationSubmitted {
 		v.Preparation, err = s.preparationView(ctx, p)
@@ -120,6 +128,7 @@ func (s *Service) PreparingDetail(ctx context.Context, task string) (*CaseDetail
 	} else if err != nil && procedure.AsError(err) == nil {
 		return nil, err
 	}
+
 	return d, nil
 }
 
@@ -148,6 +157,7 @@ func (s *Service) PrepareAnswer(ctx context.Context, task string, b TaskAction) 
 	if err != nil {
 		return nil, err
 	}
+
 	signer := loaded.signerForTask(t)
 	switch {
 	case signer == nil:
@@ -155,6 +165,7 @@ func (s *Service) PrepareAnswer(ctx context.Context, task string, b TaskAction) 
 	case b.Action != procedure.ActAnswer || len(b.Fields) > 0:
 		return nil, procedure.Invalidf("preparation.action", "只能代拟办理结果和意见。转办、加签由办理人自己操作。")
 	}
+
 	p := record.Preparation{
 		ID:    preparationID(task),
 		Unit:  t.Holder.Unit,
@@ -172,6 +183,7 @@ func (s *Service) PrepareAnswer(ctx context.Context, task string, b TaskAction) 
 			Disputed: b.Disputed,
 		},
 	}
+
 	if b.Happened != nil {
 		p.Content.HappenedOn, p.Content.LateReason = b.Happened.Day, b.Happened.Reason
 	}
@@ -182,6 +194,7 @@ func (s *Service) PrepareAnswer(ctx context.Context, task string, b TaskAction) 
 	if p.Content.Form, err = omitMembers(sent, p.Content.Hidden); err != nil {
 		return nil, err
 	}
+
 	checked, err := s.PrepareOnTask(access.NewContext(ctx, signer), task, b)
 	if err != nil {
 		return nil, s.maskRefusal(ctx, loaded, err)
@@ -190,10 +203,12 @@ func (s *Service) PrepareAnswer(ctx context.Context, task string, b TaskAction) 
 	if !checked.Input.assessed { // those of a correction are the proposer's
 		p.Content.Papers = record.AppendAttachmentIDs(nil, checked.Input.formAttachments)
 	}
+
 	all, err := s.Reader.Preparations(ctx, []string{p.Unit}, t.OpenedAt)
 	if err != nil {
 		return nil, err
 	}
+
 	if i := slices.IndexFunc(all, func(old record.Preparation) bool { return old.ID == p.ID }); i >= 0 {
 		if old := all[i]; old.State == record.PreparationWaiting && old.By != loaded.who.User.ID {
 			return nil, procedure.Conflictf("preparation.taken", "%s已经代拟了这件待办，正等%s签发。",
@@ -201,6 +216,7 @@ func (s *Service) PrepareAnswer(ctx context.Context, task string, b TaskAction) 
 		}
 		p.Version = all[i].Version
 	}
+
 	return s.saveForSigner(ctx, p)
 }
 
@@ -214,11 +230,13 @@ func (s *Service) loadPreparedAnswer(ctx context.Context, loaded Loaded, t recor
 	if err != nil {
 		return nil, err
 	}
+
 	if len(p.Content.Form) > 0 && len(p.Content.Hidden) > 0 {
 		current, err := s.Reader.CaseForm(ctx, t.Case)
 		if err != nil {
 			return nil, err
 		}
+
 		hidden, err := loaded.hiddenFields()
 		if err != nil {
 			return nil, err
@@ -229,6 +247,7 @@ func (s *Service) loadPreparedAnswer(ctx context.Context, loaded Loaded, t recor
 		if len(loaded.withheld.Names) == 0 {
 			p.Content.Form = restoreNames(current, p.Content.Form, unread)
 		}
+
 		restored := slices.DeleteFunc(slices.Clone(p.Content.Hidden), func(field string) bool {
 			return slices.Contains(hidden, field)
 		})
@@ -236,6 +255,7 @@ func (s *Service) loadPreparedAnswer(ctx context.Context, loaded Loaded, t recor
 			return nil, err
 		}
 	}
+
 	return s.preparationView(ctx, p)
 }
 

@@ -14,19 +14,23 @@ func (s *Service) ListSigningDuties(ctx context.Context, f awaited.DutyFilter) (
 	if err != nil {
 		return nil, err
 	}
+
 	for _, p := range waiting {
 		if p.Task != "" {
 			continue
 		}
+
 		post := procedure.Holder{Unit: p.Unit, Role: p.Role}
 		signers, err := s.nameIncumbents(ctx, post) // a deputy files nothing
 		if err != nil {
 			return nil, err
 		}
+
 		if len(signers) == 0 {
 			signers = append(signers, post)
 		}
 		of, _ := s.Procedure(p.Kind)
+
 		duties = append(duties, awaited.Duty{
 			Key:       fmt.Sprintf("preparation/%s/%d", p.ID, p.Version),
 			Title:     "审阅签发",
@@ -38,5 +42,6 @@ func (s *Service) ListSigningDuties(ctx context.Context, f awaited.DutyFilter) (
 			Announced: true,
 		})
 	}
+
 	return duties, nil
 }

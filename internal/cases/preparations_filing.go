@@ -93,6 +93,7 @@ func (s *Service) PrepareFiling(ctx context.Context, in PreparedFiling) (*Prepar
 	if err != nil {
 		return nil, err
 	}
+
 	p := record.Preparation{
 		ID:      rand.Text(),
 		Unit:    who.Actor.Unit,
@@ -100,6 +101,7 @@ func (s *Service) PrepareFiling(ctx context.Context, in PreparedFiling) (*Prepar
 		Kind:    in.Kind,
 		Content: record.PreparedContent{Form: in.Form, Files: in.Files},
 	}
+
 	if in.Replaces != nil {
 		old, err := s.findReadablePreparation(ctx, in.Replaces.ID)
 		switch {
@@ -112,12 +114,14 @@ func (s *Service) PrepareFiling(ctx context.Context, in PreparedFiling) (*Prepar
 		}
 		p.ID, p.Version = old.ID, in.Replaces.Version
 	}
+
 	if _, err := s.UsableFiles(ctx, in.Files); err != nil {
 		return nil, err
 	}
 	if err := s.ValidateFiling(ctx, intake, in.Form, who); err != nil {
 		return nil, err
 	}
+
 	filing, title, err := intake.File(ctx, in.Form, who, s.Clock.Now())
 	if err != nil {
 		return nil, err
@@ -126,11 +130,13 @@ func (s *Service) PrepareFiling(ctx context.Context, in PreparedFiling) (*Prepar
 	if err != nil {
 		return nil, err
 	}
+
 	p.Title, p.Content.Papers = title, record.AppendAttachmentIDs(nil, papers)
 	v, err := s.saveForSigner(ctx, p)
 	if err == nil {
 		s.dropDraft(ctx, in.Draft)
 	}
+
 	return v, err
 }
 
@@ -148,6 +154,7 @@ func (s *Service) startPrepared(ctx context.Context, call idempotency.Call, in C
 	case p.State == record.PreparationWaiting && p.Version != in.Preparation.Version:
 		return nil, errPreparationChanged
 	}
+
 	call.Key = "preparation." + p.ID
 	ctx = access.Prefer(ctx, func(post record.Post) bool { return post.Unit == p.Unit && post.Role == p.Role })
 	stored, err := s.StoredOnce(ctx, call, func() (*record.Command, error) {
@@ -161,6 +168,7 @@ func (s *Service) startPrepared(ctx context.Context, call idempotency.Call, in C
 	if errors.Is(err, ErrKeyReused) && p.State == record.PreparationSubmitted {
 		err = errSubmitted(p)
 	}
+
 	if err != nil {
 		return nil, err
 	}
@@ -168,5 +176,6 @@ func (s *Service) startPrepared(ctx context.Context, call idempotency.Call, in C
 	if err == nil && p.State == record.PreparationWaiting {
 		s.markSubmitted(ctx, p, out.Number)
 	}
+
 	return out, err
 }

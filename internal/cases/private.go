@@ -35,6 +35,7 @@ func (loaded Loaded) hiddenFields() ([]string, error) {
 	if (applicant && len(loaded.proc.Computed) == 0) || loaded.who.Has(examinerRoles...) {
 		return nil, nil
 	}
+
 	var stages, entered []string
 	for _, t := range loaded.Tasks {
 		stage, _ := loaded.proc.Stage(t.Stage)
@@ -47,6 +48,7 @@ func (loaded Loaded) hiddenFields() ([]string, error) {
 			entered = append(entered, stage.Asks...)
 		}
 	}
+
 	hidden, err := loaded.proc.Hidden(stages)
 	return slices.DeleteFunc(hidden, func(field string) bool {
 		if slices.Contains(loaded.proc.Computed, field) && loaded.proc.Definition == "" {
@@ -104,6 +106,7 @@ func (loaded Loaded) holdsAssignedPost(t record.Task) bool {
 	if post.IsMissing() {
 		post = t.Holder
 	}
+
 	// transferred from a named holder of a post that the user may hold too
 	if post.User != "" && post.Role != "" && loaded.holdsTask(t) {
 		if _, successor := loaded.who.ActorFor(procedure.Holder{
@@ -113,6 +116,7 @@ func (loaded Loaded) holdsAssignedPost(t record.Task) bool {
 			post.User = ""
 		}
 	}
+
 	by, acts := loaded.who.ActorFor(post, loaded.Case.Kind)
 	// Rows of earlier releases do not say from whom a task was handed on: the kind of post has to tell.
 	named := !known ||
@@ -127,6 +131,7 @@ func (loaded Loaded) holdsAssignedPost(t record.Task) bool {
 		stage.Seat.Leader != "" ||
 		stage.Seat.Role.IsOffice() ||
 		stage.Seat.OrHead
+
 		// a system gets private fields only through a call
 	return acts && named && t.Added == "" && by.Role != procedure.Service
 }
@@ -143,6 +148,7 @@ func (loaded Loaded) privateFieldNotes(t record.Task) (transferred, shared strin
 	if t.Stage == procedure.ConfirmationStage {
 		return "这次更正改动的保密内容，接手的人也能看到。", "保密栏目的改动不随待办交给对方。"
 	}
+
 	named, _ := loaded.proc.Fields()
 	note := func(except []string) string {
 		var titles []string
@@ -156,6 +162,7 @@ func (loaded Loaded) privateFieldNotes(t record.Task) (transferred, shared strin
 		}
 		return "「" + strings.Join(titles, "」「") + "」只有本环节的岗位能看，不随待办交给对方。"
 	}
+
 	hidden, _ := loaded.proc.Hidden([]string{t.Stage})
 	stage, _ := loaded.proc.Stage(t.Stage)
 	return note(slices.Concat(hidden, stage.Asks)), note(hidden)
@@ -183,6 +190,7 @@ func (s *Service) filterFiling(ctx context.Context, loaded Loaded, v FilingView,
 	if err != nil {
 		return v, err
 	}
+
 	v.Attachments = slices.DeleteFunc(slices.Clone(v.Attachments), func(a record.Attachment) bool {
 		return isAttachmentHidden(a, withheld, hidden)
 	})
@@ -196,6 +204,7 @@ func (s *Service) filterFiling(ctx context.Context, loaded Loaded, v FilingView,
 	if filtered.Form, err = loaded.withOwnRows(v.Form, hidden); err != nil {
 		return filtered, err
 	}
+
 	filtered.Schema, err = schemaWithout(v.Schema, wholly)
 	return filtered, err
 }
@@ -206,6 +215,7 @@ func (v FilingView) withoutFields(fields []string) (FilingView, error) {
 	if len(fields) == 0 {
 		return v, nil
 	}
+
 	var err error
 	if v.Form, err = omitMembers(v.Form, fields); err != nil {
 		return v, err
@@ -213,6 +223,7 @@ func (v FilingView) withoutFields(fields []string) (FilingView, error) {
 	if v.Schema, err = schemaWithout(v.Schema, fields); err != nil {
 		return v, err
 	}
+
 	v.Warnings = slices.DeleteFunc(slices.Clone(v.Warnings), func(f procedure.Finding) bool {
 		return slices.Contains(fields, f.Field)
 	})
@@ -256,12 +267,14 @@ func (loaded Loaded) withheldEventFiles(e procedure.Event, hidden []string) []st
 	if loaded.withholdsFiles(e) {
 		return e.Files
 	}
+
 	var corrected procedure.CorrectedFields
 	isHidden := func(field string) bool { return slices.Contains(hidden, field) }
 	asksForHidden := func(name string) bool {
 		stage, _ := loaded.proc.Stage(name)
 		return slices.ContainsFunc(stage.Asks, isHidden)
 	}
+
 	if e.Type == procedure.CorrectionProposed || e.Type == procedure.CaseCorrected {
 		_ = json.Unmarshal(e.Data, &corrected) // the store refuses an unreadable payload
 		isOfHiddenAnswer := func(o procedure.CorrectedOpinion) bool { return asksForHidden(o.Stage) }
@@ -270,11 +283,13 @@ func (loaded Loaded) withheldEventFiles(e procedure.Event, hidden []string) []st
 			return e.Files
 		}
 	}
+
 	var p procedure.Answered
 	if len(hidden) == 0 || e.Type != procedure.TaskAnswered || json.Unmarshal(e.Data, &p) != nil ||
 		!asksForHidden(p.Stage) {
 		return nil
 	}
+
 	return e.Files
 }
 
@@ -335,16 +350,19 @@ func editMembers(
 	if !bytes.HasPrefix(bytes.TrimSpace(object), []byte("{")) {
 		return object, nil
 	}
+
 	d := json.NewDecoder(bytes.NewReader(object))
 	if _, err := d.Token(); err != nil {
 		return nil, err
 	}
+
 	out := []byte("{")
 	for d.More() {
 		name, err := d.Token()
 		if err != nil {
 			return nil, err
 		}
+
 		var v json.RawMessage
 		if err := d.Decode(&v); err != nil {
 			return nil, err
@@ -355,6 +373,7 @@ func editMembers(
 		if v == nil {
 			continue
 		}
+
 		quoted, err := json.Marshal(name)
 		if err != nil {
 			return nil, err
@@ -362,8 +381,10 @@ func editMembers(
 		if len(out) > 1 {
 			out = append(out, ',')
 		}
+
 		out = append(append(append(out, quoted...), ':'), v...)
 	}
+
 	return append(out, '}'), nil
 }
 

@@ -17,6 +17,7 @@ func TestWhoReadsAPrivateField(t *testing.T) {
 		require.NoError(t, err)
 		return !slices.Contains(hidden, "phone")
 	})
+
 	computed := func(s *sample) { s.proc.Computed = []string{"phone"} }
 	rule.gives(true, "the post of its stage")
 	rule.gives(true, "after its answer", officeAgreed)
@@ -72,6 +73,7 @@ func TestFilesAreHiddenWithTheFieldsThatTheyProve(t *testing.T) {
 	t.Parallel()
 	s := newSample()
 	stageAsks("phone")(s)
+
 	for i, c := range []struct {
 		kind    procedure.EventType
 		payload any
@@ -116,12 +118,14 @@ func TestAHiddenFieldLeavesNoTraceInAFiling(t *testing.T) {
 			Warnings: warnings,
 		}
 	}
+
 	amount, phone := procedure.Finding{Field: "amount"}, procedure.Finding{Field: "phone"}
 	whole := view(`{"phone":"1","amount":2}`, `{"properties":{"phone":{},"amount":{}},"required":["phone","amount"]}`,
 		"hash", phone, amount)
 	got, err := whole.withoutFields([]string{"phone"})
 	require.NoError(t, err)
 	require.Equal(t, view(`{"amount":2}`, `{"properties":{"amount":{}},"required":["amount"]}`, "", amount), got)
+
 	got, err = whole.withoutFields(nil)
 	require.NoError(t, err)
 	require.Equal(t, whole, got)
@@ -140,6 +144,7 @@ func TestAHiddenFieldLeavesNoTraceInAnEvent(t *testing.T) {
 		}
 		return all
 	}
+
 	want := events(`{"amount":2}`, "")
 	for i, e := range events(`{"phone":"1","amount":2}`, "hash") {
 		got, err := redactEvent(e, []string{"phone"})

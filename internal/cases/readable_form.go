@@ -18,6 +18,7 @@ func (s *Service) ReadableForm(
 	if hidden, err = loaded.hiddenFields(); err != nil {
 		return nil, nil, err
 	}
+
 	current, err := s.Reader.CaseForm(ctx, number)
 	if err != nil {
 		return nil, nil, err
@@ -25,6 +26,7 @@ func (s *Service) ReadableForm(
 	if err := json.Unmarshal(withoutNames(current, loaded.withheld.Names), &values); err != nil {
 		return nil, nil, fmt.Errorf("the application of %s: %w", number, err)
 	}
+
 	for _, field := range hidden {
 		delete(values, field)
 	}

@@ -91,6 +91,7 @@ func (s *Service) endNextTask(
 	if err != nil {
 		return nil, err
 	}
+
 	loaded.who = access.From(ctx)
 	// The blockers of other tasks may need a signed-in user.
 	concerned := slicex.Filter(loaded.Tasks, func(t record.Task) bool {
@@ -100,6 +101,7 @@ func (s *Service) endNextTask(
 	if loaded.blockers, err = s.loadBlockers(ctx, loaded.proc, concerned); err != nil {
 		return nil, err
 	}
+
 	for _, t := range concerned {
 		stage, _ := loaded.proc.Stage(t.Stage)
 		wasTried := slices.ContainsFunc(tried, func(o record.Task) bool {
@@ -116,6 +118,7 @@ func (s *Service) endNextTask(
 			return &t, s.sendWithInputAsSystem(ctx, "ready."+idempotency.SubKey(t.ID, fmt.Sprint(answer.Head)), *answer)
 		}
 	}
+
 	return nil, nil
 }
 
@@ -129,6 +132,7 @@ func (s *Service) prepareReadyAnswer(ctx context.Context, loaded Loaded, t recor
 		if blocker.Why != nil || needsPerson {
 			continue
 		}
+
 		c := &record.Command{
 			Opinion: blocker.Says,
 			Command: procedure.Command{
@@ -140,6 +144,7 @@ func (s *Service) prepareReadyAnswer(ctx context.Context, loaded Loaded, t recor
 				Head:   loaded.Case.Seq,
 			},
 		}
+
 		if !takesForm {
 			return c, nil
 		}
@@ -147,6 +152,7 @@ func (s *Service) prepareReadyAnswer(ctx context.Context, loaded Loaded, t recor
 		if err != nil || filled.amended == nil {
 			return nil, err
 		}
+
 		c.Amended = filled.amended
 		c.Fields = filled.form
 		c.Warnings = filled.warnings

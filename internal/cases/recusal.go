@@ -37,6 +37,7 @@ func (s *Service) loadParties(
 	if !slices.ContainsFunc(kind.Stages, func(s procedure.Stage) bool { return len(s.Excludes) > 0 }) {
 		return nil, nil
 	}
+
 	intake, err := s.IntakeOf(ctx, kind)
 	if err != nil || intake.Parties == nil {
 		return nil, err
@@ -45,6 +46,7 @@ func (s *Service) loadParties(
 	if err != nil {
 		return nil, err
 	}
+
 	parties, err := intake.Parties(ctx, current)
 	if err != nil {
 		return nil, fmt.Errorf("parties of a case of %s: %w", kind.Kind, err)
@@ -75,24 +77,28 @@ func (loaded Loaded) stageRecusal(name string) procedure.Recusal {
 	if !known {
 		return procedure.Recusal{}
 	}
+
 	r := procedure.NewRecusal(loaded.Case.Filer(), loaded.proc.ExcludesApplicant(stage, loaded.Case.InitiatorRole),
 		stage.Excludes, loaded.parties)
 	r.Parties = append(r.Parties, loaded.authorsAsParties(stage, r.Applicant)...)
 	for _, confirmed := range stage.Confirms {
 		r.Parties = append(r.Parties, answerersAsParties(loaded.lastAnswered(confirmed))...)
 	}
+
 	for _, c := range loaded.correctors {
 		isApplicant := r.Applicant != nil && r.Applicant.User == c.User
 		if !isApplicant && loaded.proc.ExcludesCorrector(stage, c) {
 			r.Parties = append(r.Parties, procedure.Party{User: c.User, Why: "更正过这一步要审批的内容"})
 		}
 	}
+
 	if p := loaded.Case.Correction; p != nil && name == procedure.ConfirmationStage {
 		r.Parties = append(r.Parties, proposersAsParties(p.By)...)
 	}
 	if slices.Contains(stage.Excludes, procedure.Electing) {
 		r.Parties = append(r.Parties, loaded.communityAnswerers()...)
 	}
+
 	return r
 }
 
@@ -161,6 +167,7 @@ func (loaded Loaded) checkStageRecusal(by procedure.Actor, stage, postUnit strin
 	if why := r.Reason(newPerson(loaded.who.User.ID, loaded.who.User.Name, loaded.who.Posts), postUnit); why != "" {
 		return procedure.MustRecuse("您", why, s.Title)
 	}
+
 	if loaded.who.Service != nil && r.Applicant != nil { // a system may answer in a case that it or its unit has filed
 		r.Applicant = &procedure.Actor{User: r.Applicant.User, For: r.Applicant.For}
 	}
@@ -169,11 +176,13 @@ func (loaded Loaded) checkStageRecusal(by procedure.Actor, stage, postUnit strin
 			return procedure.MustRecuse("掌握这个令牌的人", why, s.Title)
 		}
 	}
+
 	for _, d := range loaded.who.Represents {
 		if why := r.Reason(newPerson(d.From, d.FromName, d.Posts), postUnit); d.From == by.For && why != "" {
 			return procedure.MustRecuse("您代理的"+d.Delegator(), why, s.Title)
 		}
 	}
+
 	return nil
 }
 
@@ -195,6 +204,7 @@ func (loaded Loaded) checkServerRules(c procedure.Command) *procedure.Error {
 	if i < 0 || !slices.Contains(decidingActions, c.Action) {
 		return nil
 	}
+
 	t := loaded.Tasks[i]
 	if c.Action == procedure.ActTransfer && t.Holder.IsMissing() && t.Sign != procedure.Single &&
 		t.Sign != procedure.Any {
@@ -202,6 +212,7 @@ func (loaded Loaded) checkServerRules(c procedure.Command) *procedure.Error {
 			"「%s」须由每个设有「%s」岗位的单位分别办理，不能改派给一家。请系统管理员任命，任命后待办自动送达每个任职的单位。",
 			t.Title, t.Holder.Role.Title())
 	}
+
 	// The form of an answer is in force at once, and an optional stage can end before the added signer has acted.
 	stage, _ := loaded.proc.Stage(t.Stage)
 	if c.Action == procedure.ActAddAfter && (stage.Irrevocable || (stage.Optional && stage.EditsForm)) {
@@ -265,16 +276,19 @@ func (s *Service) checkTarget(ctx context.Context, loaded Loaded, t record.Task,
 	if c.Target == nil {
 		return nil
 	}
+
 	if c.Action == procedure.ActTransfer {
 		if err := s.checkCosigner(ctx, loaded, t, *c.Target); err != nil {
 			return err
 		}
 	}
+
 	option, _ := procedure.Stage{Options: t.Options}.Option(c.Answer)
 	stages := loaded.proc.Stages
 	if confirmation, _ := loaded.proc.Stage(procedure.ConfirmationStage); t.Stage == confirmation.Name {
 		stages = []procedure.Stage{confirmation}
 	}
+
 	for _, stage := range stages {
 		gets, postUnit := stage.Name == t.Stage, assignedPost(loaded.Tasks, t).Unit
 		if c.Action == procedure.ActAnswer {
@@ -292,6 +306,7 @@ func (s *Service) checkTarget(ctx context.Context, loaded Loaded, t record.Task,
 			return procedure.TargetRecused(*c.Target, why, stage.Title)
 		}
 	}
+
 	return nil
 }
 

@@ -29,6 +29,7 @@ func (s *Service) loadAuthors(ctx context.Context, loaded Loaded) ([]money.Autho
 	if authors, isKnown := s.authors.GetCase(loaded.Case); isKnown {
 		return authors, nil
 	}
+
 	events, err := s.loadMoneyEvents(ctx, loaded.Case)
 	if err != nil {
 		return nil, err
@@ -37,6 +38,7 @@ func (s *Service) loadAuthors(ctx context.Context, loaded Loaded) ([]money.Autho
 	if _, isPast := procedure.PastOf(ctx, loaded.Case.Number); !isPast {
 		s.authors.PutCase(loaded.Case, authors)
 	}
+
 	return authors, nil
 }
 

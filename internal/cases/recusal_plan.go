@@ -20,6 +20,7 @@ func (s *Service) showSubstitutesInPlan(
 			!p.ExcludesApplicant(stage, who.Actor.Role) {
 			continue
 		}
+
 		holders, err := s.People.Holders(ctx, procedure.HolderQuery{
 			District:      who.District,
 			InitiatorUnit: unit,
@@ -30,6 +31,7 @@ func (s *Service) showSubstitutesInPlan(
 		if err != nil {
 			return err
 		}
+
 		seating := procedure.Seating{
 			Staffing:    s.People,
 			District:    who.District,
@@ -40,6 +42,7 @@ func (s *Service) showSubstitutesInPlan(
 			Above:       stage.EscalateTo,
 			OtherLeader: stage.OtherLeader,
 		}
+
 		assigned, err := seating.Assign(ctx, holders, nil)
 		if err != nil {
 			return err
@@ -50,5 +53,6 @@ func (s *Service) showSubstitutesInPlan(
 			}
 		}
 	}
+
 	return nil
 }

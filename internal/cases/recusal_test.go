@@ -19,6 +19,7 @@ func TestWhoIsRecusedFromATask(t *testing.T) {
 			s.who.TokenHolders = []access.Account{{User: record.User{ID: user}, Posts: []record.Post{{Unit: "bureau"}}}}
 		}
 	}
+
 	system := func(s *sample) {
 		asSystem(record.ScopeAnswer)(s)
 		s.who.Posts = nil
@@ -58,6 +59,7 @@ func TestNobodyConfirmsHisOwnWork(t *testing.T) {
 	t.Parallel()
 	confirms := func(s *sample) { s.proc.Stages[1].Confirms = []string{"review"} }
 	rule := ruleOf(t, func(s *sample) bool { return s.checkTaskRecusal(*s.other) != nil }, officeAgreed, confirms)
+
 	repeated := func(seq int64) func(*sample) {
 		return func(s *sample) {
 			s.Loaded.Tasks = append(s.Loaded.Tasks, record.Task{
@@ -68,6 +70,7 @@ func TestNobodyConfirmsHisOwnWork(t *testing.T) {
 			})
 		}
 	}
+
 	rule.gives(true, "he has answered")
 	rule.gives(true, "his deputy has", func(s *sample) { s.task.ActorUser, s.task.ActorFor = "wu", "li" })
 	rule.gives(false, "somebody else", asHead)
@@ -102,6 +105,7 @@ func TestNoSignerFollowsAnAnswerThatTakesEffectAtOnce(t *testing.T) {
 			return s.checkServerRules(procedure.Command{Action: action, Task: "review"}) == nil
 		})
 	}
+
 	optional := func(s *sample) { s.stage.Optional = true }
 	irrevocable := func(s *sample) { s.stage.Irrevocable = true }
 	rule := may(procedure.ActAddAfter)

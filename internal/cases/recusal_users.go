@@ -19,26 +19,31 @@ func (s *Service) RecusedUsers(ctx context.Context, numbers []string) (map[strin
 		if err != nil {
 			return nil, err
 		}
+
 		loaded, err := s.loadFrom(ctx, desk)
 		if err != nil { // one case that cannot be read must not hold up the reminders of all others
 			s.Logger.WarnContext(ctx, "recusals are unknown", "case", number, "error", err)
 			continue
 		}
+
 		for _, t := range loaded.Tasks {
 			recusal := loaded.stageRecusal(t.Stage)
 			if !t.Unfinished() || recusal.IsEmpty() {
 				continue
 			}
+
 			people, err := staffing.Incumbents(ctx, t.Holder, s.Clock.Today())
 			if err != nil {
 				return nil, err
 			}
+
 			people = append(slices.Clip(people), procedure.Person{User: loaded.Case.Initiator})
 			for _, party := range recusal.Parties {
 				if party.Kind == procedure.Authoring {
 					people = append(people, procedure.Person{User: party.User})
 				}
 			}
+
 			for _, p := range people {
 				if recusal.Reason(p, assignedPost(loaded.Tasks, t).Unit) != "" {
 					recused[t.ID] = append(recused[t.ID], p.User)
@@ -46,5 +51,6 @@ func (s *Service) RecusedUsers(ctx context.Context, numbers []string) (map[strin
 			}
 		}
 	}
+
 	return recused, nil
 }

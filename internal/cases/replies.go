@@ -20,6 +20,7 @@ func (s *Service) Leads(ctx context.Context, c record.Case) (leads []record.Desk
 	if c.JoinedTo == "" || (!c.State.Open() && c.State != procedure.Completed) {
 		return nil, nil
 	}
+
 	since := *c.JoinedAt
 	for c.JoinedTo != "" && len(leads) < maxLeads {
 		desk, err := s.Reader.CaseDesk(ctx, access.Everything, c.JoinedTo)
@@ -31,6 +32,7 @@ func (s *Service) Leads(ctx context.Context, c record.Case) (leads []record.Desk
 		})
 		leads, c = append(leads, desk), desk.Case
 	}
+
 	return leads, nil
 }
 

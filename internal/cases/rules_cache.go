@@ -41,17 +41,20 @@ func (c *pinnedCache) get(kase record.Case, read func() (procedure.Filing, error
 	if known != nil {
 		return *known, nil
 	}
+
 	filed, err := read()
 	pinned := &procedure.Filing{Pack: filed.Pack, Figures: filed.Figures, Sources: filed.Sources}
 	pinned.Facts = fmt.Appendf(nil, `{%q:%d}`, procedure.VersionField, filed.StepsVersion())
 	if err != nil || filed.Case == "" {
 		return *pinned, err
 	}
+
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.byCase == nil || len(c.byCase) >= maxPinnedCases || len(c.distinct) >= maxPinnedRules {
 		c.byCase, c.distinct = map[pinnedKey]*procedure.Filing{}, nil
 	}
+
 	i := slices.IndexFunc(c.distinct, func(f *procedure.Filing) bool {
 		return f.Pack == pinned.Pack && reflect.DeepEqual(f, pinned)
 	})
@@ -60,6 +63,7 @@ func (c *pinnedCache) get(kase record.Case, read func() (procedure.Filing, error
 	} else {
 		c.distinct = append(c.distinct, pinned)
 	}
+
 	c.byCase[key] = pinned
 	return *pinned, nil
 }

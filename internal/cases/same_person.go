@@ -17,12 +17,14 @@ func (loaded Loaded) otherUnitsByTask() map[string][]string {
 		stage, _ := loaded.proc.Stage(t.Stage)
 		return key{t.ActorUser, stage.Segment}, t.State == record.TaskDone && t.ActorUser != ""
 	}
+
 	holders := map[key][]procedure.Holder{}
 	for _, t := range loaded.Tasks {
 		if k, answered := keyOf(t); answered && !slices.Contains(holders[k], t.Holder) {
 			holders[k] = append(holders[k], t.Holder)
 		}
 	}
+
 	units := map[string][]string{}
 	for _, t := range loaded.Tasks {
 		k, answered := keyOf(t)
@@ -35,6 +37,7 @@ func (loaded Loaded) otherUnitsByTask() map[string][]string {
 			}
 		}
 	}
+
 	return units
 }
 

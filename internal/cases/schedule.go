@@ -54,12 +54,14 @@ func (s *Service) Schedule(
 	if out.Filed, out.Form, err = s.FiledForm(ctx, c.Number); err != nil {
 		return out, err
 	}
+
 	kind, _ := s.Procedure(c.Kind)
 	out.Done = stageEndDays(kind, c, out.Desk.Stages)
 	events, err := s.Reader.Events(ctx, c.Number, 0, 0)
 	if err != nil {
 		return out, err
 	}
+
 	today := calendar.DateOf(s.Clock.Now())
 	out.Plan, err = s.Intakes[c.Kind].PlanDays(procedure.Planning{
 		Calendar: cal,
@@ -70,6 +72,7 @@ func (s *Service) Schedule(
 		Other:    other,
 		Today:    today,
 	})
+
 	out.Line = markDays(out.Plan, out.Done, today)
 	return out, err
 }
@@ -95,6 +98,7 @@ func markDays(plan procedure.DayPlan, done map[string]calendar.Date, today calen
 			last = i
 		}
 	}
+
 	line := make([]DayMark, 0, len(steps))
 	for i, s := range steps {
 		_, finished := done[s.Stage]
@@ -104,6 +108,7 @@ func markDays(plan procedure.DayPlan, done map[string]calendar.Date, today calen
 		if s.Done != nil {
 			finished = *s.Done
 		}
+
 		m := DayMark{DayStep: s, State: "coming"}
 		isOvertaken := s.Stage == "" && i < last && s.Done == nil
 		hasPassed := s.Stage == "" && s.Day.Before(today)
@@ -115,14 +120,17 @@ func markDays(plan procedure.DayPlan, done map[string]calendar.Date, today calen
 		case s.Day == today:
 			m.State = "today"
 		}
+
 		j := slices.IndexFunc(plan.Findings, func(f procedure.Finding) bool {
 			return f.Field == s.Key && f.Level != procedure.Fine
 		})
 		if j >= 0 && m.State != "done" {
 			m.Risk = plan.Findings[j].Message
 		}
+
 		line = append(line, m)
 	}
+
 	slices.SortStableFunc(line, func(a, b DayMark) int { return a.Day.Compare(b.Day) })
 	return line
 }

@@ -15,6 +15,7 @@ func TestDaysAreMarked(t *testing.T) {
 	step := func(stage, day string) procedure.DayStep {
 		return procedure.DayStep{Key: stage + day, Stage: stage, Day: at(day)}
 	}
+
 	steps := []procedure.DayStep{
 		step("audit", "2026-10-08"),
 		step("", "2026-10-09"),
@@ -24,6 +25,7 @@ func TestDaysAreMarked(t *testing.T) {
 		step("", "2026-10-18"),
 		step("final", "2026-10-19"),
 	}
+
 	states := map[string]string{}
 	for _, m := range markDays(procedure.DayPlan{Steps: steps}, map[string]calendar.Date{
 		"audit":     at("2026-10-08"),
@@ -31,6 +33,7 @@ func TestDaysAreMarked(t *testing.T) {
 	}, at("2026-10-17")) {
 		states[m.Key] = m.State
 	}
+
 	require.Equal(t, map[string]string{
 		"audit2026-10-08":     "done",
 		"2026-10-09":          "done",

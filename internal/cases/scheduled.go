@@ -55,16 +55,19 @@ func (s Scheduler) fileLatestPeriod(ctx context.Context, p procedure.Procedure, 
 	if err != nil {
 		return err
 	}
+
 	schedule := published.Definition.Schedule
 	due := schedule.Latest(cal, calendar.DateOf(s.Cases.Clock.Now()))
 	name := fmt.Sprintf("schedule.%s.%s", p.Kind, schedule.Every)
 	if handled, _, err := s.Store.Setting(ctx, name); err != nil || handled >= due.First.String() {
 		return err
 	}
+
 	since, err := s.scheduledSince(ctx, p.Kind, schedule.Every)
 	if err != nil {
 		return err
 	}
+
 	if !p.Retired && !due.Day.Before(since) {
 		units, err := s.Cases.Access.Units(ctx)
 		if err != nil {
@@ -77,6 +80,7 @@ func (s Scheduler) fileLatestPeriod(ctx context.Context, p procedure.Procedure, 
 			return err
 		}
 	}
+
 	return s.Store.SaveSetting(ctx, name, due.First.String())
 }
 
@@ -133,6 +137,7 @@ func (s Scheduler) fileForUnit(
 	if procedure.AsError(err) == nil { // the relay starts one that is stored
 		return err
 	}
+
 	form, err := json.Marshal(published.Definition.Schedule.Form(due, unit))
 	if err != nil {
 		return err
@@ -141,6 +146,7 @@ func (s Scheduler) fileForUnit(
 	if err != nil {
 		return err
 	}
+
 	stored, err := s.Cases.fileApplication(ctx, Application{
 		CaseInput: CaseInput{Kind: p.Kind, Form: form},
 		Call:      idempotency.ForKey(key),
@@ -150,6 +156,7 @@ func (s Scheduler) fileForUnit(
 	if err == nil {
 		_, err = s.Cases.Send(ctx, *stored)
 	}
+
 	if err != nil {
 		return fmt.Errorf("unit %s: %w", unit, err)
 	}

@@ -111,6 +111,7 @@ func (s *Service) sendWithInputAsSystem(ctx context.Context, key string, c recor
 	if err != nil || stored.State != record.CommandPending {
 		return err
 	}
+
 	budget, cancel := context.WithTimeout(ctx, SendBudget)
 	defer cancel()
 	_, err = s.Engine.Send(budget, *stored)
@@ -120,6 +121,7 @@ func (s *Service) sendWithInputAsSystem(ctx context.Context, key string, c recor
 	if err != nil {
 		return err
 	}
+
 	// one that only queues a signer has no event
 	return s.Commands.SettleCommand(ctx, key, record.CommandEnd{State: record.CommandDone})
 }
@@ -132,6 +134,7 @@ func (s *Service) seatChanges(
 	if err != nil {
 		return nil, err
 	}
+
 	var changes []procedure.Command
 	var substitutes []procedure.Holder
 	for _, t := range loaded.Tasks {
@@ -143,15 +146,18 @@ func (s *Service) seatChanges(
 		case t.Unfinished():
 			seats, err = loaded.planReassignment(ctx, seating, t, substitutes)
 		}
+
 		if err != nil {
 			return nil, err
 		}
 		if len(seats) == 0 {
 			continue
 		}
+
 		if r := seats[0].Recused; r != nil && r.To != nil {
 			substitutes = append(substitutes, *r.To)
 		}
+
 		changes = append(changes, procedure.Command{
 			Case:   t.Case,
 			Task:   t.ID,
@@ -161,6 +167,7 @@ func (s *Service) seatChanges(
 			Head:   loaded.Case.Seq,
 		})
 	}
+
 	return changes, nil
 }
 
@@ -192,18 +199,21 @@ func (s *Service) planNewAssignments(
 	if !open || !stage.Seat.CanGrow() {
 		return nil, nil
 	}
+
 	query := procedure.HolderQuery{
 		District:      seating.District,
 		InitiatorUnit: loaded.Case.Unit,
 		Seat:          stage.Seat,
 		Day:           seating.Day,
 	}
+
 	var err error
 	if stage.Seat.Everyone {
 		if query.Communities, err = s.concernedCommunities(ctx, loaded); err != nil {
 			return nil, err
 		}
 	}
+
 	holders, err := seating.Staffing.Holders(ctx, query)
 	if err != nil {
 		return nil, err
@@ -256,17 +266,20 @@ func (loaded Loaded) planReassignment(
 	case to != nil:
 		return []procedure.Assignment{{Holder: task.Holder, Restored: to}}, nil
 	}
+
 	switch restored, err := loaded.postToRestore(ctx, seating, task); {
 	case err != nil:
 		return nil, err
 	case restored != nil:
 		return []procedure.Assignment{{Holder: task.Holder, Restored: restored}}, nil
 	}
+
 	post := assignedPost(loaded.Tasks, task)
 	vacant, why, err := seating.Check(ctx, task.Holder, post.Unit)
 	if err != nil {
 		return nil, err
 	}
+
 	if why == "" {
 		newcomer, err := loaded.hasOnlyNewHolders(ctx, seating, task)
 		if err != nil || (vacant == task.Unmanned && !task.AllRecused && !newcomer) {
@@ -274,6 +287,7 @@ func (loaded Loaded) planReassignment(
 		}
 		return []procedure.Assignment{{Holder: task.Holder, Vacant: vacant, Newcomer: newcomer}}, nil
 	}
+
 	recused := &procedure.Recused{From: task.Holder, Why: why}
 	// what was handed to a party goes back to where it came from
 	for _, back := range []*procedure.Holder{task.Owner, &post} {
@@ -288,6 +302,7 @@ func (loaded Loaded) planReassignment(
 			recused.To = back
 		}
 	}
+
 	if recused.To == nil {
 		seated, _ := loaded.postsInRound(task)
 		stage, _ := loaded.proc.Stage(task.Stage)
@@ -296,6 +311,7 @@ func (loaded Loaded) planReassignment(
 			return nil, err
 		}
 	}
+
 	if recused.To == nil && task.AllRecused {
 		return nil, nil
 	}

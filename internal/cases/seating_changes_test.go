@@ -30,6 +30,7 @@ func TestWhereTheTaskOfARecusedHolderGoes(t *testing.T) {
 		w.appoint("wang", party.Unit, party.Role)
 		w.review().Holder = procedure.Holder{Unit: "street", User: "li"}
 	}
+
 	for _, test := range []struct {
 		name   string
 		change func(*workplace)
@@ -102,6 +103,7 @@ func TestATaskFollowsTheStaffOfItsPost(t *testing.T) {
 		withHead(w)
 		w.appoint("wang", office.Unit, office.Role)
 	}
+
 	appointedOn := func(day, lastDay string) func(*workplace) {
 		return func(w *workplace) { w.posts[1].From, w.review().Day = day, lastDay }
 	}

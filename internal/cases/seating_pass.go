@@ -105,12 +105,14 @@ func (s *Service) chooseCaseLists(ctx context.Context) (urgent, others []caseLis
 			return r.CasesOfFilledPosts(ctx, s.Clock.Today(), after, limit)
 		},
 	}
+
 	subjects := caseList{
 		name: "subjects",
 		read: func(ctx context.Context, after string, limit int) ([]string, error) {
 			return r.OpenCasesOfKinds(ctx, s.listKindsThatCanLoseSubject(), after, limit)
 		},
 	}
+
 	all := caseList{name: "all", read: r.CasesWithOpenTasks}
 	numbers, err := all.read(ctx, "", fewCases)
 	if err != nil {
@@ -119,6 +121,7 @@ func (s *Service) chooseCaseLists(ctx context.Context) (urgent, others []caseLis
 	if len(numbers) < fewCases {
 		return []caseList{filled, all, subjects}, nil, nil
 	}
+
 	vacated := caseList{
 		name:  "vacated",
 		share: listShare,
@@ -126,6 +129,7 @@ func (s *Service) chooseCaseLists(ctx context.Context) (urgent, others []caseLis
 			return r.CasesOfVacatedPosts(ctx, s.Clock.Today(), after, limit)
 		},
 	}
+
 	changed := caseList{
 		name:  "changed",
 		share: listShare,
@@ -133,6 +137,7 @@ func (s *Service) chooseCaseLists(ctx context.Context) (urgent, others []caseLis
 			return r.CasesChangedSince(ctx, s.Clock.Now().Add(-recentChange), after, limit)
 		},
 	}
+
 	staff := caseList{
 		name:  "staff",
 		share: listShare,
@@ -140,6 +145,7 @@ func (s *Service) chooseCaseLists(ctx context.Context) (urgent, others []caseLis
 			return r.CasesOfChangedStaff(ctx, s.Clock.Now().Add(-recentStaffChange), s.Clock.Today(), after, limit)
 		},
 	}
+
 	standIns := caseList{name: "stand-ins", share: listShare, read: r.CasesWithStandIns}
 	subjects.share = listShare
 	all.share = listShare
@@ -166,10 +172,12 @@ func (p *seatingPass) compareList(ctx context.Context, list caseList, position s
 	if err != nil {
 		return position, err
 	}
+
 	var shareOver <-chan time.Time
 	if list.share > 0 {
 		shareOver = time.After(list.share)
 	}
+
 	for some := range slices.Chunk(numbers, desksPerRead) {
 		desks, err := p.service.Reseating.OpenDesks(ctx, some)
 		if err != nil {
@@ -187,6 +195,7 @@ func (p *seatingPass) compareList(ctx context.Context, list caseList, position s
 			}
 		}
 	}
+
 	if len(numbers) < fewCases {
 		return "", nil
 	}
@@ -201,6 +210,7 @@ func (p *seatingPass) compareCase(ctx context.Context, desk record.Desk) error {
 	if p.compared[number] {
 		return nil
 	}
+
 	p.compared[number] = true
 	ctx, cancel := context.WithTimeout(ctx, SendBudget)
 	defer cancel()
@@ -208,10 +218,12 @@ func (p *seatingPass) compareCase(ctx context.Context, desk record.Desk) error {
 	if len(changes) > 0 || s.hasConfirmingTask(desk) { // the tasks that have been answered matter too
 		err = s.reseatCase(ctx, number, p.staffing)
 	}
+
 	s.sweepReadyTasks(ctx, desk)
 	err = errors.Join(err, s.reportGone(ctx, desk.Case.Kind, number))
 	if err != nil {
 		p.faults = append(p.faults, fmt.Errorf("%s: %w", number, err))
 	}
+
 	return ctx.Err()
 }

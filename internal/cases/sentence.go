@@ -18,6 +18,7 @@ func (s *Service) describeCase(ctx context.Context, loaded Loaded, waits []recor
 	if err != nil {
 		return procedure.Sentence{}, err
 	}
+
 	now := s.Clock.Now()
 	sit := procedure.Situation{
 		Now:       now,
@@ -29,16 +30,19 @@ func (s *Service) describeCase(ctx context.Context, loaded Loaded, waits []recor
 		AtOnce:    loaded.proc.AtOnce,
 		Reason:    loaded.findRefusalReason(),
 	}
+
 	for _, t := range loaded.Tasks {
 		if !t.Unfinished() || t.Optional || t.IsSpare(loaded.Tasks) || loaded.waitsForCorrection(t) {
 			continue
 		}
+
 		p := s.pendingTask(t, cal)
 		p.Post = loaded.distinguishingPost(t.Holder)
 		// the stage's words may name the recused post
 		if t.Recused != nil && t.Added == "" && t.Recused.From.Role != t.Holder.Role {
 			p.Does = "代为办理「" + t.Title + "」"
 		}
+
 		p.Pause = s.taskPause(t, loaded.deadlines, cal)
 		if p.Disabled, err = s.hasOnlyDisabledHolders(ctx, t); err != nil {
 			return procedure.Sentence{}, err
@@ -48,8 +52,10 @@ func (s *Service) describeCase(ctx context.Context, loaded Loaded, waits []recor
 				return procedure.Sentence{}, err
 			}
 		}
+
 		sit.Open = append(sit.Open, p)
 	}
+
 	slices.SortStableFunc(sit.Open, compareByDue)
 	if i := slices.IndexFunc(loaded.deadlines, func(d record.Deadline) bool { return d.State == "paused" }); i >= 0 {
 		sit.Pause = pauseOf(loaded.deadlines[i], now, cal)
@@ -57,6 +63,7 @@ func (s *Service) describeCase(ctx context.Context, loaded Loaded, waits []recor
 			sit.Pause.Who = sit.Open[0].Holder.Title()
 		}
 	}
+
 	for _, w := range waits {
 		if w.Closed == nil {
 			w = withAwaitedParty(loaded.proc, w)
@@ -71,6 +78,7 @@ func (s *Service) describeCase(ctx context.Context, loaded Loaded, waits []recor
 			})
 		}
 	}
+
 	if len(sit.Open) == 0 && sit.Suspended == nil && slices.ContainsFunc(waits, isOpenWaitForChild) {
 		return s.describeAwaitedChild(ctx, loaded, sit.Say())
 	}
@@ -79,6 +87,7 @@ func (s *Service) describeCase(ctx context.Context, loaded Loaded, waits []recor
 			return said, nil
 		}
 	}
+
 	return sit.Say(), nil
 }
 
@@ -96,6 +105,7 @@ func describePlannedStart(p procedure.Procedure, waits []record.Wait, now time.T
 	if i < 0 {
 		return procedure.Sentence{}, false
 	}
+
 	w := waits[i]
 	if w.What == "execution" && w.Outside && w.Until == nil {
 		const text = "长期执行，没有结束日期。"
@@ -104,6 +114,7 @@ func describePlannedStart(p procedure.Procedure, waits []record.Wait, now time.T
 	if w.Until == nil || p.Beginnings[w.What] == "" {
 		return procedure.Sentence{}, false
 	}
+
 	lead := "现在等到 "
 	day := calendar.DateOf(*w.Until).Seen(now)
 	rest := " " + p.Beginnings[w.What] + "。"
@@ -118,6 +129,7 @@ func (loaded Loaded) findRefusalReason() string {
 	if loaded.Case.State != procedure.Refused && loaded.Case.State != procedure.Rejected {
 		return ""
 	}
+
 	var last record.Task
 	for _, t := range loaded.Tasks {
 		stage, _ := loaded.proc.Stage(t.Stage)
@@ -129,6 +141,7 @@ func (loaded Loaded) findRefusalReason() string {
 			last = t
 		}
 	}
+
 	option, _ := procedure.Stage{Options: last.Options}.Option(last.Answer)
 	if option.Effect != procedure.Stop && !option.Danger {
 		return ""
@@ -137,6 +150,7 @@ func (loaded Loaded) findRefusalReason() string {
 	if len(reason) > longest {
 		return string(reason[:longest]) + "……"
 	}
+
 	return string(reason)
 }
 
@@ -165,11 +179,13 @@ func (s *Service) describeAwaitedChild(
 	if err != nil || family == nil {
 		return own, err
 	}
+
 	all := family.Children
 	open := slices.DeleteFunc(slices.Clone(all), func(c record.Case) bool { return !c.State.Open() })
 	if len(open) == 0 {
 		return own, nil
 	}
+
 	first := slices.MinFunc(open, func(a, b record.Case) int {
 		return cmp.Or(compareByDue(procedure.Pending{Due: a.NextDue}, procedure.Pending{Due: b.NextDue}),
 			b.OpenTasks-a.OpenTasks)
@@ -181,6 +197,7 @@ func (s *Service) describeAwaitedChild(
 	if err := s.Lists.FillExpected(ctx, child.Tasks); err != nil {
 		return own, err
 	}
+
 	waits, err := s.Lists.OpenWaits(ctx, []string{first.Number})
 	if err != nil {
 		return own, err
@@ -190,6 +207,7 @@ func (s *Service) describeAwaitedChild(
 	if counts := countChildren(all); counts != "" {
 		lead = "分头办理，" + counts + "。其中「" + first.Title + "」"
 	}
+
 	said.Text = lead + said.Text
 	said.Parts = append([]procedure.Phrase{{Text: lead}}, said.Parts...)
 	return said, err

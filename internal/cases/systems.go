@@ -25,6 +25,7 @@ func CheckSystemUnit(p procedure.Procedure, unit record.Unit) *procedure.Error {
 	staffed := slices.ContainsFunc(p.Starters(), func(r procedure.Role) bool {
 		return r.Level() == level && !r.IsAllStaff()
 	})
+
 	atInitiator := slices.ContainsFunc(p.Stages, func(s procedure.Stage) bool {
 		return s.Seat.Where == procedure.AtInitiator || s.Seat.Where == procedure.AtFiler
 	})
@@ -35,6 +36,7 @@ func CheckSystemUnit(p procedure.Procedure, unit record.Unit) *procedure.Error {
 		return procedure.Errorf(procedure.Forbidden, "service.kind", "「%s」由%s发起，设在%s的对接系统不能发起。",
 			p.Name, p.Initiator.Title(), unit.Name)
 	}
+
 	return nil
 }
 
@@ -85,6 +87,7 @@ func (s *Service) loadAdditions(ctx context.Context, loaded Loaded) ([]procedure
 	if loaded.Case.InitiatorRole != procedure.Service {
 		return nil, nil
 	}
+
 	hidden, err := loaded.hiddenFields()
 	if err != nil {
 		return nil, err
@@ -93,6 +96,7 @@ func (s *Service) loadAdditions(ctx context.Context, loaded Loaded) ([]procedure
 	if err != nil {
 		return nil, err
 	}
+
 	var notes []string
 	for _, e := range events {
 		if e, err = redactEvent(e, hidden); err != nil {
@@ -100,6 +104,7 @@ func (s *Service) loadAdditions(ctx context.Context, loaded Loaded) ([]procedure
 		}
 		notes = append(notes, e.Note)
 	}
+
 	text := strings.Join(notes, "；")
 	if text == "" {
 		return nil, nil
@@ -107,6 +112,7 @@ func (s *Service) loadAdditions(ctx context.Context, loaded Loaded) ([]procedure
 	if runes := []rune(text); len(runes) > longest {
 		text = string(runes[:longest]) + "……（全文见「流程和经过」）"
 	}
+
 	return []procedure.MatterFact{{Title: "补充", Text: text}}, nil
 }
 
@@ -117,9 +123,11 @@ func (loaded Loaded) checkSystemAction(c procedure.Command) *procedure.Error {
 	if a == nil {
 		return nil
 	}
+
 	asked := slices.ContainsFunc(loaded.Tasks, func(t record.Task) bool {
 		return t.ID == c.Task && t.Holder.User == a.User()
 	})
+
 	started := loaded.Case.Initiator == a.User() && a.Has(record.ScopeStart)
 	switch {
 	case c.Action == procedure.ActAnswer && asked && !a.Has(record.ScopeAnswer):
@@ -127,6 +135,7 @@ func (loaded Loaded) checkSystemAction(c procedure.Command) *procedure.Error {
 	case c.Action == procedure.ActAnswer && asked, started && slices.Contains(starterActions, c.Action):
 		return nil
 	}
+
 	return procedure.Errorf(procedure.Forbidden, "service.action",
 		"对接系统只能答复交给它的环节，催办、补充和撤销它自己发起的办件。")
 }
@@ -141,22 +150,26 @@ func (s *Service) startReferenced(ctx context.Context, call idempotency.Call, in
 	if in.Reference = strings.TrimSpace(in.Reference); in.Reference == "" {
 		return nil, procedure.Invalidf("reference.empty", "对方编号不能是空白；没有编号的，请不要写 reference。")
 	}
+
 	call.Key = "s-" + idempotency.Digest("reference", call.User, in.Reference)[:40]
 	// A sender that starts over uploads its files again, and they get other ids.
 	contents, err := s.fileHashes(ctx, in.Files)
 	if err != nil {
 		return nil, err
 	}
+
 	canonical, err := canonicalForm(in.Form, true)
 	if err != nil {
 		return nil, err
 	}
 	call.Digest = idempotency.Digest(in.Kind, canonical, contents)
+
 	// A stored reference may have the digest of the form's bytes instead of its values.
 	first, err := s.Reader.Command(ctx, call.Key)
 	if err == nil && first.Request == idempotency.Digest(in.Kind, []byte(in.Form), contents) {
 		call.Digest = first.Request
 	}
+
 	stored, err := s.fileOnce(ctx, call, in)
 	if errors.Is(err, ErrKeyReused) {
 		if first, err := s.Reader.Command(ctx, call.Key); err == nil {
@@ -164,6 +177,7 @@ func (s *Service) startReferenced(ctx context.Context, call idempotency.Call, in
 				in.Reference, first.Case)
 		}
 	}
+
 	if err != nil {
 		return nil, err
 	}

@@ -14,6 +14,7 @@ func TestASystemActsOnlyOnItsOwnTasksAndCases(t *testing.T) {
 			return s.checkSystemAction(procedure.Command{Action: action, Task: "review"}) == nil
 		})
 	}
+
 	answers, starts := asSystem(record.ScopeAnswer), asSystem(record.ScopeStart)
 	asked := func(s *sample) { s.task.Holder.User = s.who.User.ID }
 	filed := func(s *sample) { s.Case.Initiator = s.who.User.ID }

@@ -19,6 +19,7 @@ func (s *Service) findTaskPayment(ctx context.Context, p procedure.Procedure, t 
 			return payment, err
 		}
 	}
+
 	if stage, _ := p.Stage(t.Stage); !stage.CanPay() || len(p.Amounts) == 0 {
 		return nil, nil
 	}
@@ -26,6 +27,7 @@ func (s *Service) findTaskPayment(ctx context.Context, p procedure.Procedure, t 
 	if err != nil {
 		return nil, err
 	}
+
 	for _, field := range slices.Backward(p.Amounts) {
 		if slices.Contains(hidden, field) { // an earlier amount would mislead
 			break
@@ -36,6 +38,7 @@ func (s *Service) findTaskPayment(ctx context.Context, p procedure.Procedure, t 
 			return &awaited.Payment{Fen: fen, Label: label, Payee: readPayeeName(p, values)}, nil
 		}
 	}
+
 	return nil, nil
 }
 

@@ -22,6 +22,7 @@ func (s *Service) Tasks(ctx context.Context, f record.TaskFilter) (*record.Page[
 	if err != nil {
 		return nil, err
 	}
+
 	cal, err := s.Reader.Calendar(ctx, "")
 	if err != nil {
 		return nil, err
@@ -29,6 +30,7 @@ func (s *Service) Tasks(ctx context.Context, f record.TaskFilter) (*record.Page[
 	if err := s.Lists.FillExpected(ctx, page.Items); err != nil {
 		return nil, err
 	}
+
 	rows := record.Page[TaskRow]{Next: page.Next, Items: make([]TaskRow, 0, len(page.Items))}
 	var numbers []string
 	for _, t := range page.Items {
@@ -36,6 +38,7 @@ func (s *Service) Tasks(ctx context.Context, f record.TaskFilter) (*record.Page[
 			numbers = append(numbers, t.Case)
 		}
 	}
+
 	filers, err := s.Lists.Filers(ctx, numbers)
 	if err != nil {
 		return nil, err
@@ -44,16 +47,19 @@ func (s *Service) Tasks(ctx context.Context, f record.TaskFilter) (*record.Page[
 	if err != nil {
 		return nil, err
 	}
+
 	for _, t := range page.Items {
 		if t, err = s.redactListedTask(ctx, t); err != nil {
 			return nil, err
 		}
+
 		var clocks []record.Deadline
 		if t.Paused {
 			if clocks, err = s.loadTaskDeadlines(ctx, t); err != nil {
 				return nil, err
 			}
 		}
+
 		// A row has the answers only. The other actions need the whole case and are on its page.
 		loaded := s.loadedFromTask(who, t)
 		by := filers[t.Case]
@@ -72,6 +78,7 @@ func (s *Service) Tasks(ctx context.Context, f record.TaskFilter) (*record.Page[
 				return nil, err
 			}
 		}
+
 		disabled, err := s.hasOnlyDisabledHolders(ctx, t)
 		if err != nil {
 			return nil, err
@@ -80,6 +87,7 @@ func (s *Service) Tasks(ctx context.Context, f record.TaskFilter) (*record.Page[
 		if row.Task, err = s.withSubject(ctx, s.taskView(loaded, t, cal)); err != nil {
 			return nil, err
 		}
+
 		if t.Unfinished() {
 			row.Halted = slices.Contains(stuck[t.Case], record.FocusFault)
 			for i, o := range loaded.answerActions(t) {
@@ -88,6 +96,7 @@ func (s *Service) Tasks(ctx context.Context, f record.TaskFilter) (*record.Page[
 				}
 			}
 		}
+
 		if owed := t.AsOwed(); t.Unfinished() && owed.Day != t.Day {
 			row.PayBy = &PaymentDay{Day: owed.Day, Left: FormatTimeLeft(s.TaskLeft(owed, cal), t.Card)}
 		}
@@ -96,8 +105,10 @@ func (s *Service) Tasks(ctx context.Context, f record.TaskFilter) (*record.Page[
 				return nil, err
 			}
 		}
+
 		rows.Items = append(rows.Items, row)
 	}
+
 	return &rows, nil
 }
 
@@ -126,21 +137,25 @@ func (loaded Loaded) requestToHolder(t record.Task) *Asked {
 	if h := t.Handed; h != nil {
 		return &Asked{By: h.By, How: h.How.Title(), Text: h.Text}
 	}
+
 	last := loaded.findAnswerBefore(t)
 	// of several who answered together none speaks for all
 	if last == nil || last.Opinion == "" || (last.Sign != procedure.Single && last.Sign != procedure.Any) {
 		return nil
 	}
+
 	o, known := procedure.Stage{Options: last.Options}.Option(last.Answer)
 	if !known {
 		return nil
 	}
+
 	// An answer of a definition does not name a stage that has a condition.
 	leads := slices.Contains(o.Then, t.Stage) ||
 		(loaded.proc.Definition != "" && len(o.Then) == 0 && t.Round > 1 && last.Stage != t.Stage)
 	if o.Effect != procedure.Back && !(o.Opinion && leads) {
 		return nil
 	}
+
 	return &Asked{By: last.ActorName, How: last.Label, Text: last.Opinion, Disputed: last.Disputed}
 }
 
@@ -164,6 +179,7 @@ func (s *Service) Task(ctx context.Context, id string) (*TaskDetail, error) {
 	if loaded.deadlines, err = s.loadTaskDeadlines(ctx, t); err != nil {
 		return nil, err
 	}
+
 	cal, err := s.Reader.Calendar(ctx, "")
 	if err != nil {
 		return nil, err
@@ -174,6 +190,7 @@ func (s *Service) Task(ctx context.Context, id string) (*TaskDetail, error) {
 	if loaded.superiors, err = s.loadSuperiors(ctx, loaded); err != nil {
 		return nil, err
 	}
+
 	one := []record.Task{t}
 	if err := s.Lists.FillExpected(ctx, one); err != nil {
 		return nil, err
@@ -183,6 +200,7 @@ func (s *Service) Task(ctx context.Context, id string) (*TaskDetail, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	disabled, err := s.hasOnlyDisabledHolders(ctx, t)
 	return &TaskDetail{
 		Task:     v,

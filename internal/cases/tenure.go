@@ -28,6 +28,7 @@ func (loaded Loaded) requirePost(c procedure.Command) *procedure.Error {
 		}
 		return nil
 	}
+
 	if c.Action == procedure.ActAmend && c.Actor.Role == procedure.PurchaseAgent {
 		if !slices.ContainsFunc(loaded.Tasks, func(t record.Task) bool {
 			return t.Unfinished() && loaded.holdsTask(t)
@@ -37,6 +38,7 @@ func (loaded Loaded) requirePost(c procedure.Command) *procedure.Error {
 		}
 		return nil
 	}
+
 	i := slices.IndexFunc(loaded.Tasks, func(t record.Task) bool { return t.ID == c.Task })
 	if i < 0 || !slices.Contains(holderActions, c.Action) || c.Actor.Role == procedure.Resident {
 		return nil
@@ -45,11 +47,13 @@ func (loaded Loaded) requirePost(c procedure.Command) *procedure.Error {
 	if loaded.holdsTask(t) || (c.Action == procedure.ActTransfer && c.Actor.Role == procedure.Operator) {
 		return nil
 	}
+
 	if c.Action == procedure.ActRead && t.Owner != nil {
 		if _, lent := loaded.who.ActorFor(*t.Owner, loaded.Case.Kind); lent {
 			return nil
 		}
 	}
+
 	no := procedure.NotHolder(t.Holder)
 	no.Message = "您已不在" + t.Holder.UnitName + "的原岗位，不能再办理这件待办。请运行监控改派。"
 	return no
@@ -88,6 +92,7 @@ func (s *Service) withPastStaff(
 			}
 		}
 	}
+
 	return all, nil
 }
 
@@ -107,6 +112,7 @@ func (s *Service) MayReadDraft(ctx context.Context, d record.Draft) (bool, error
 	if tenure.KeptAllPostsSince(d.Unit, d.Saved) {
 		return true, nil
 	}
+
 	task, answer := d.AnsweredTask()
 	if !answer {
 		p, _ := s.Procedure(d.Kind)
@@ -114,6 +120,7 @@ func (s *Service) MayReadDraft(ctx context.Context, d record.Draft) (bool, error
 			return p.CanBeStartedBy(r) || r == procedure.Assistant
 		}), nil
 	}
+
 	loaded, t, err := s.loadTask(ctx, task)
 	if procedure.AsError(err) != nil {
 		return false, nil

@@ -34,11 +34,13 @@ func (loaded Loaded) twoPersonStepOf(t record.Task, c procedure.Command) twoPers
 	if t.Stage == procedure.ConfirmationStage && loaded.Case.Correction != nil {
 		return loaded.proposalAsAct(t)
 	}
+
 	add := func(o record.Task) {
 		if o.ActorUser != "" && o.ClosedAt != nil {
 			p.earlier = append(p.earlier, record.Act{User: o.ActorUser, At: *o.ClosedAt})
 		}
 	}
+
 	stage, _ := loaded.proc.Stage(t.Stage)
 	for _, confirmed := range stage.Confirms {
 		add(loaded.lastAnswered(confirmed))
@@ -48,21 +50,25 @@ func (loaded Loaded) twoPersonStepOf(t record.Task, c procedure.Command) twoPers
 			p.earlier = append(p.earlier, record.Act{User: author.By.User, At: author.At})
 		}
 	}
+
 	isCallBack := slices.ContainsFunc(stage.Options, procedure.Option.IsCallBack)
 	if len(p.earlier) == 0 || stage.Approves || isCallBack {
 		p.step.Strictness = access.RefuseResets
 	}
+
 	for _, o := range loaded.Tasks {
 		if t.Sign.IsCosigned() && o.Stage == t.Stage && o.Round == t.Round && o.State == record.TaskDone &&
 			o.Added == "" {
 			add(o)
 		}
 	}
+
 	if applicant := loaded.stageRecusal(t.Stage).Applicant; applicant != nil && applicant.User != "" &&
 		len(p.earlier) == 0 {
 		p.earlier = []record.Act{{User: applicant.User, At: loaded.Case.StartedAt}}
 		p.step.Strictness = loaded.strictnessTowardsApplicant(t, stage)
 	}
+
 	return p
 }
 
@@ -88,16 +94,19 @@ func (s *Service) accountNotes(ctx context.Context, loaded Loaded) ([]AccountNot
 	if err != nil {
 		return nil, err
 	}
+
 	marks, err := s.Access.Reader.ControlMarks(ctx, loaded.Case.Number)
 	if err != nil {
 		return nil, err
 	}
+
 	var steps, controls []string
 	for _, mark := range marks {
 		if c := mark.Control; c.Cleared.IsZero() && (!c.Initial || !loaded.admitsNewAccounts(mark.Step)) {
 			steps, controls = append(steps, mark.Step), append(controls, c.Sentence())
 		}
 	}
+
 	if len(steps) == 0 {
 		return notes, nil
 	}
@@ -124,16 +133,19 @@ func (s *Service) ballotEntryNotes(ctx context.Context, loaded Loaded) ([]Accoun
 	if len(loaded.proc.Witnesses) == 0 || !loaded.Case.State.Open() {
 		return nil, nil
 	}
+
 	area, err := s.Access.AreaOfUnit(ctx, loaded.Case.Unit)
 	if err != nil {
 		return nil, err
 	}
+
 	enterers, units := access.Enterers(loaded.proc), []string{loaded.Case.Unit}
 	for _, t := range loaded.Tasks {
 		if slices.Contains(enterers, t.Holder.Role) && !slices.Contains(units, t.Holder.Unit) {
 			units = append(units, t.Holder.Unit)
 		}
 	}
+
 	var shared []record.Control
 	people := map[string]access.Controllers{}
 	for _, unit := range units {
@@ -141,6 +153,7 @@ func (s *Service) ballotEntryNotes(ctx context.Context, loaded Loaded) ([]Accoun
 		if err != nil {
 			return nil, err
 		}
+
 		enters := func(p record.Post) bool {
 			return p.Unit == unit && slices.Contains(enterers, p.Role) && (p.To == "" || p.To >= s.Clock.Today())
 		}
@@ -159,6 +172,7 @@ func (s *Service) ballotEntryNotes(ctx context.Context, loaded Loaded) ([]Accoun
 			people[u.ID] = controllers
 		}
 	}
+
 	if len(shared) == 0 {
 		return nil, nil
 	}
@@ -166,6 +180,7 @@ func (s *Service) ballotEntryNotes(ctx context.Context, loaded Loaded) ([]Accoun
 	if err != nil || !separated {
 		return nil, err
 	}
+
 	var names []string
 	for _, c := range access.DistinctControls(shared) {
 		names = record.AppendOnce(names, c.Name)

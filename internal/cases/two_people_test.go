@@ -41,10 +41,12 @@ func TestWhichAnswersNeedTheAccountOfASecondPerson(t *testing.T) {
 		w.stage("decide").Confirms = []string{"review"}
 		return w.open("decide", streetHead())
 	}
+
 	cosigning := func(w *workplace) *record.Task {
 		w.agreed(w.review(), "li")
 		return w.cosign()
 	}
+
 	witnessing := func(w *workplace) *record.Task {
 		w.appoint("zhao", "street", procedure.Witness)
 		w.stage("decide").Seat.Role = procedure.Witness

@@ -23,6 +23,7 @@ func (s *Service) TypedForm(ctx context.Context, number, stage string, typed jso
 	if err != nil {
 		return TypedForm{}, err
 	}
+
 	at := slices.IndexFunc(loaded.Tasks, func(t record.Task) bool {
 		return t.Stage == stage && t.Unfinished() && t.Added == ""
 	})
@@ -31,6 +32,7 @@ func (s *Service) TypedForm(ctx context.Context, number, stage string, typed jso
 		return TypedForm{}, procedure.Conflictf("task.not_open", "这个办件现在不在「%s」环节，请刷新页面。",
 			named.Title)
 	}
+
 	t := loaded.Tasks[at]
 	if no := loaded.requireHolder(t); no != nil {
 		return TypedForm{}, no
@@ -38,6 +40,7 @@ func (s *Service) TypedForm(ctx context.Context, number, stage string, typed jso
 	if !loaded.takesForm(t) {
 		return TypedForm{}, errUnexpectedForm
 	}
+
 	stored, err := s.Reader.CaseForm(ctx, number)
 	if err != nil {
 		return TypedForm{}, err

@@ -52,14 +52,17 @@ func (s *Service) specifyUnmannedCause(
 	if e.Type != procedure.TaskUnmanned || !loaded.Case.State.Open() || json.Unmarshal(e.Data, &p) != nil {
 		return text, nil
 	}
+
 	i := slices.IndexFunc(loaded.Tasks, func(t record.Task) bool { return t.ID == p.Task })
 	if i < 0 {
 		return text, nil
 	}
+
 	for _, h := range []procedure.Holder{loaded.Tasks[i].Holder, loaded.Tasks[i].Post()} { // it may have moved since
 		who := h.UnitName + "的" + h.RoleName
 		either := "岗位空缺或账号停用"
 		vacant := "岗位空缺"
+
 		disabled := "账号已停用"
 		if h.User != "" {
 			who = h.Title()
@@ -67,9 +70,11 @@ func (s *Service) specifyUnmannedCause(
 			vacant = "已不在原岗位"
 			disabled = "的账号已停用"
 		}
+
 		if p.Text != who+either {
 			continue
 		}
+
 		users, err := s.holdersOn(ctx, h, calendar.DateOf(e.At).String())
 		switch {
 		case len(users) == 0:
@@ -77,7 +82,9 @@ func (s *Service) specifyUnmannedCause(
 		case allDisabled(users):
 			text = strings.Replace(text, either, disabled, 1)
 		}
+
 		return text, err
 	}
+
 	return text, nil
 }

@@ -17,10 +17,12 @@ func (s *Service) urgeCase(
 	if err != nil {
 		return nil, err
 	}
+
 	task, no := loaded.withSnapshot().findTaskToUrge()
 	if no != nil {
 		return s.refuseOrReplay(ctx, call, Prepared{Case: loaded.Case}, no)
 	}
+
 	return s.ActOnTask(ctx, call, task, TaskAction{
 		Action:  procedure.ActUrge,
 		All:     true,

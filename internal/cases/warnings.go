@@ -43,6 +43,7 @@ func (s *Service) loadWarnings(ctx context.Context, loaded Loaded, filing record
 	if err != nil && procedure.AsError(err) == nil { // a command that is not stored has no warnings
 		return nil, err
 	}
+
 	warnings := command.Warnings
 	for _, t := range loaded.Tasks {
 		found, err := s.recheck(ctx, t)
@@ -54,6 +55,7 @@ func (s *Service) loadWarnings(ctx context.Context, loaded Loaded, filing record
 			warnings = record.AppendOnce(warnings, f)
 		}
 	}
+
 	return warnings, nil
 }
 

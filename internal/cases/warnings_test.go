@@ -15,12 +15,14 @@ func TestKeptWarnings(t *testing.T) {
 	found.Warn("private", "people.0.card", "号码重复")
 	found.Warn("general", "", "请核对")
 	found.Fine("fine", "title", "没有找到")
+
 	codes := func(p procedure.Procedure) (kept []string) {
 		for _, f := range warningsToStore(p, found) {
 			kept = append(kept, f.Code)
 		}
 		return kept
 	}
+
 	private := []byte(`{"only":{"people":["review"]}}`)
 	require.Equal(t, []string{"public", "private", "general"}, codes(procedure.Procedure{}))
 	require.Equal(t, []string{"public"}, codes(procedure.Procedure{UI: private}))

@@ -22,6 +22,7 @@ func (s *Service) applyWithheld(ctx context.Context, loaded Loaded) (Loaded, err
 	if declared.IsEmpty() {
 		return loaded, nil
 	}
+
 	loaded.withheld = procedure.Withheld{
 		Names:    declared.Names,
 		Opinions: slices.DeleteFunc(slices.Clone(declared.Opinions), loaded.readsOpinion),
@@ -35,6 +36,7 @@ func (s *Service) applyWithheld(ctx context.Context, loaded Loaded) (Loaded, err
 			loaded.withheld.Names = nil
 		}
 	}
+
 	loaded.Tasks = slicex.Map(loaded.Tasks, loaded.redactTask)
 	return loaded, nil
 }
@@ -93,6 +95,7 @@ func (loaded Loaded) isPrivateAnswer(e procedure.Event, isPrivate func(record.Ta
 	if corrected, is := e.AsCorrectedOpinion(); is {
 		return loaded.isPrivateCorrection(corrected, isPrivate)
 	}
+
 	var moved procedure.Moved
 	if e.Type == procedure.TaskMoved && json.Unmarshal(e.Data, &moved) == nil {
 		return moved.How == procedure.ActAnswer && isPrivate(loaded.findTask(moved.Task), procedure.NoAnswer)
@@ -101,6 +104,7 @@ func (loaded Loaded) isPrivateAnswer(e procedure.Event, isPrivate func(record.Ta
 	if e.Type != procedure.TaskAnswered || json.Unmarshal(e.Data, &answered) != nil {
 		return false
 	}
+
 	t := loaded.findTask(answered.Task)
 	t.Stage = answered.Stage // a superseded task may not be loaded
 	return isPrivate(t, answered.Answer)
@@ -205,6 +209,7 @@ func (s *Service) RedactDraft(ctx context.Context, d record.Draft) (record.Draft
 	if json.Unmarshal(d.Form, &kept) != nil || kept.Case == "" || len(kept.Fields) == 0 {
 		return d, nil
 	}
+
 	loaded, err := s.loadCurrent(ctx, kept.Case)
 	if procedure.IsNotFound(err) {
 		p, _ := s.Procedure(d.Kind)
@@ -212,6 +217,7 @@ func (s *Service) RedactDraft(ctx context.Context, d record.Draft) (record.Draft
 	} else if err != nil {
 		return d, err
 	}
+
 	d.Form, err = editMembers(d.Form, func(name string, value json.RawMessage) (json.RawMessage, error) {
 		if name == "fields" {
 			return withoutNames(value, loaded.withheld.Names), nil

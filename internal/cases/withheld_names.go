@@ -120,6 +120,7 @@ func restoreNames(stored, sent json.RawMessage, columns []procedure.RollNames) j
 			row[c.Column], _ = json.Marshal(record.AppendOnce(was.names(c), row.names(c)...)) // strings cannot fail
 			changed = true
 		}
+
 		if changed {
 			sent = withTable(sent, c.Table, rows)
 		}

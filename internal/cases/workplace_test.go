@@ -106,6 +106,7 @@ func (w *workplace) newService() *Service {
 		Mapping: func() procedure.Clock { return procedure.Clock{} },
 	}
 	accounts := workplaceAccounts{w: w}
+
 	return &Service{
 		Access:    &access.Directory{Reader: accounts, Controls: accounts, Catalog: catalog, Clock: now},
 		Reader:    workplaceReader{w: w},
@@ -172,6 +173,7 @@ func (w *workplace) open(stage string, holder procedure.Holder) *record.Task {
 		Holder:   holder,
 		OpenedAt: inOctober(12).Start(),
 	})
+
 	w.log(procedure.StageEntered, procedure.SystemEngine, procedure.Entered{Stage: stage})
 	return &w.tasks[len(w.tasks)-1]
 }

@@ -148,6 +148,7 @@ func newEngine(
 		PublicClient: config.PublicClient{HostPort: frontend},
 		Services:     map[string]config.Service{},
 	}
+
 	hosts := map[primitives.ServiceName]static.Hosts{}
 	for i, service := range temporal.DefaultServices {
 		settings.Services[service] = config.Service{RPC: config.RPC{BindOnIP: loopback, GRPCPort: ports[i]}}
@@ -155,6 +156,7 @@ func newEngine(
 			net.JoinHostPort(loopback, strconv.Itoa(ports[i])),
 		)
 	}
+
 	engine, err := temporal.NewServer(
 		temporal.WithConfig(settings),
 		temporal.ForServices(temporal.DefaultServices),
@@ -173,6 +175,7 @@ func newEngine(
 	if err != nil {
 		return nil, fmt.Errorf("new server: %w", err)
 	}
+
 	return engine, nil
 }
 

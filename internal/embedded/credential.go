@@ -29,6 +29,7 @@ func NewCredential() (string, error) {
 	if err != nil {
 		return "", err
 	}
+
 	cert := &x509.Certificate{
 		Subject:     pkix.Name{CommonName: "gongzhi engine"},
 		IPAddresses: []net.IP{net.ParseIP(loopback)},
@@ -38,6 +39,7 @@ func NewCredential() (string, error) {
 		KeyUsage:    x509.KeyUsageDigitalSignature,
 		ExtKeyUsage: []x509.ExtKeyUsage{x509.ExtKeyUsageServerAuth, x509.ExtKeyUsageClientAuth},
 	}
+
 	public, err := x509.CreateCertificate(rand.Reader, cert, cert, key.Public(), key)
 	if err != nil {
 		return "", err
@@ -46,6 +48,7 @@ func NewCredential() (string, error) {
 	if err != nil {
 		return "", err
 	}
+
 	return string(pem.EncodeToMemory(&pem.Block{Type: "CERTIFICATE", Bytes: public})) +
 		string(pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: private})), nil
 }
@@ -61,6 +64,7 @@ func newMutualTLS(credential string) (mutualTLS, error) {
 	if err != nil {
 		return mutualTLS{}, err
 	}
+
 	trusted := x509.NewCertPool()
 	trusted.AppendCertsFromPEM([]byte(credential))
 	return mutualTLS{

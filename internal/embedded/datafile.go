@@ -78,6 +78,7 @@ func (d dataFile) prepare(ctx context.Context) error {
 	if err := d.removeLeftovers(); err != nil {
 		return err
 	}
+
 	_, err := os.Stat(d.path())
 	if errors.Is(err, fs.ErrNotExist) {
 		return d.create(ctx)
@@ -85,10 +86,12 @@ func (d dataFile) prepare(ctx context.Context) error {
 	if err != nil {
 		return newError(CodeStorage, err, "无法读取引擎数据文件 %s", d.path())
 	}
+
 	have, err := d.readStamp(ctx)
 	if err != nil {
 		return err
 	}
+
 	newer := semver.Compare("v"+have.version, "v"+d.build.version) > 0
 	switch {
 	case have.hash == d.build.hash && (have.version == d.build.version || newer):
@@ -99,6 +102,7 @@ func (d dataFile) prepare(ctx context.Context) error {
 		return newError(CodeNewer, nil, "数据文件 %s 由更新的引擎 %s 写入，本程序的引擎为 %s，请使用新版程序",
 			d.path(), have.version, d.build.version)
 	}
+
 	return d.migrate(ctx, have)
 }
 
@@ -110,6 +114,7 @@ func (d dataFile) removeLeftovers() error {
 		d.temporaryPath() + "-wal",
 		d.temporaryPath() + "-shm",
 	}
+
 	copies, err := filepath.Glob(filepath.Join(globQuote(d.dir), dataName+".*"+copySuffix))
 	if err != nil {
 		return newError(CodeStorage, err, "无法读取数据目录 %s", d.dir)
@@ -119,6 +124,7 @@ func (d dataFile) removeLeftovers() error {
 			return newError(CodeStorage, err, "无法清理未完成的文件 %s", name)
 		}
 	}
+
 	return nil
 }
 
@@ -202,11 +208,13 @@ func (d dataFile) readStamp(ctx context.Context) (s stamp, err error) {
 	if err != nil {
 		return stamp{}, newError(CodeStorage, err, "无法打开引擎数据文件 %s", d.path())
 	}
+
 	defer func() {
 		if closing := db.Close(); err == nil && closing != nil {
 			err = newError(CodeStorage, closing, "无法关闭引擎数据文件 %s", d.path())
 		}
 	}()
+
 	var tables int
 	const has = "SELECT count(*) FROM sqlite_master WHERE type = 'table' AND name = 'gongzhi_stamp'"
 	if err := db.QueryRowContext(ctx, has).Scan(&tables); err != nil {
@@ -217,6 +225,7 @@ func (d dataFile) readStamp(ctx context.Context) (s stamp, err error) {
 			"文件 %s 不是本系统建立的引擎数据文件，请把它移走。这个目录里已经有办件的，再执行 gongzhi recover 按记录重建",
 			d.path())
 	}
+
 	const read = "SELECT schema_hash, server_version FROM gongzhi_stamp WHERE id = 1"
 	if err := db.QueryRowContext(ctx, read).Scan(&s.hash, &s.version); err != nil {
 		return stamp{}, newError(CodeStorage, err, "无法读取引擎数据文件 %s 的版本", d.path())

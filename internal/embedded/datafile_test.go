@@ -23,6 +23,7 @@ func query(t *testing.T, path string, statements ...string) (value string) {
 	db, err := openSQLite(path, "mode=rw")
 	require.NoError(t, err)
 	defer func() { require.NoError(t, db.Close()) }()
+
 	for i, statement := range statements {
 		if i < len(statements)-1 {
 			_, err := db.Exec(statement)
@@ -35,6 +36,7 @@ func query(t *testing.T, path string, statements ...string) (value string) {
 		}
 		value = v.String
 	}
+
 	return value
 }
 

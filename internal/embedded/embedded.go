@@ -109,6 +109,7 @@ func (o Options) withDefaults() (Options, int, error) {
 	if o.Dir == "" {
 		return o, 0, newError(CodeOptions, nil, "未指定数据目录")
 	}
+
 	dir, err := filepath.Abs(o.Dir)
 	if err != nil {
 		return o, 0, newError(CodeOptions, err, "数据目录 %s 无效", o.Dir)
@@ -121,6 +122,7 @@ func (o Options) withDefaults() (Options, int, error) {
 	if o.Retention < time.Hour {
 		return o, 0, newError(CodeOptions, nil, "引擎记录保留期 %s 过短，至少一小时", o.Retention)
 	}
+
 	host, text, err := net.SplitHostPort(o.HostPort)
 	if err != nil || host != loopback {
 		return o, 0, newError(CodeOptions, err, "引擎地址 %s 无效，只能使用 %s", o.HostPort, loopback)
@@ -129,11 +131,13 @@ func (o Options) withDefaults() (Options, int, error) {
 	if err != nil {
 		return o, 0, newError(CodeOptions, err, "引擎端口 %s 无效", text)
 	}
+
 	if o.Credential == "" {
 		if o.Credential, err = NewCredential(); err != nil {
 			return o, 0, newError(CodeStart, err, "无法生成引擎的凭据")
 		}
 	}
+
 	return o, int(port), nil
 }
 

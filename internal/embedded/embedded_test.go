@@ -184,6 +184,7 @@ func TestOptions(t *testing.T) {
 			requireCode(t, err, CodeOptions)
 		})
 	}
+
 	o, port, err := Options{Dir: "x", HostPort: "127.0.0.1:7233"}.withDefaults()
 	require.NoError(t, err)
 	require.Equal(t, 7233, port)

@@ -88,6 +88,7 @@ func connect(s *Server) (c client.Client, stop func(), err error) {
 	if err != nil {
 		return nil, nil, err
 	}
+
 	w := worker.New(c, taskQueue, worker.Options{WorkerStopTimeout: time.Second})
 	w.RegisterWorkflow(Question)
 	w.RegisterWorkflow(Period)
@@ -95,6 +96,7 @@ func connect(s *Server) (c client.Client, stop func(), err error) {
 		c.Close()
 		return nil, nil, err
 	}
+
 	return c, func() { w.Stop(); c.Close() }, nil
 }
 

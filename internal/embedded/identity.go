@@ -16,6 +16,7 @@ func StoredIdentity(ctx context.Context, dir string) (string, error) {
 	if _, err := os.Stat(file); err != nil {
 		return "", err
 	}
+
 	mode := "mode=ro"
 	if _, err := os.Stat(file + "-wal"); err != nil { // reading would leave an empty log behind
 		mode = "immutable=1"
@@ -25,6 +26,7 @@ func StoredIdentity(ctx context.Context, dir string) (string, error) {
 		return "", err
 	}
 	defer db.Close()
+
 	var id []byte
 	err = db.QueryRowContext(ctx, "SELECT id FROM namespaces WHERE name = ?", DefaultNamespace).Scan(&id)
 	if err != nil {
@@ -33,5 +35,6 @@ func StoredIdentity(ctx context.Context, dir string) (string, error) {
 	if len(id) != 16 {
 		return "", fmt.Errorf("read %s: the namespace's id is no UUID", dataName)
 	}
+
 	return fmt.Sprintf("%x-%x-%x-%x-%x", id[:4], id[4:6], id[6:8], id[8:10], id[10:]), nil
 }

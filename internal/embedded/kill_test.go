@@ -40,10 +40,12 @@ func child(dir string) error {
 	if err != nil {
 		return err
 	}
+
 	c, _, err := connect(s)
 	if err != nil {
 		return err
 	}
+
 	r, err := c.ExecuteWorkflow(ctx, client.StartWorkflowOptions{
 		ID:        "period",
 		TaskQueue: taskQueue,
@@ -51,6 +53,7 @@ func child(dir string) error {
 	if err != nil {
 		return err
 	}
+
 	// The timer must be in the history before the kill.
 	if err := waitForEvent(ctx, c, r, enums.EVENT_TYPE_TIMER_STARTED); err != nil {
 		return err

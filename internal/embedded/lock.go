@@ -25,12 +25,14 @@ func lockFolder(dir string) (*folderLock, error) {
 	if err != nil {
 		return nil, newError(CodeStorage, err, "无法在数据目录 %s 中建立锁文件", dir)
 	}
+
 	for {
 		err = syscall.Flock(descriptor, syscall.LOCK_EX|syscall.LOCK_NB)
 		if !errors.Is(err, syscall.EINTR) {
 			break
 		}
 	}
+
 	if err == nil {
 		return &folderLock{descriptor: descriptor}, nil
 	}
@@ -38,6 +40,7 @@ func lockFolder(dir string) (*folderLock, error) {
 	if errors.Is(err, syscall.EWOULDBLOCK) {
 		return nil, newError(CodeLocked, nil, "数据目录 %s 正被另一个进程使用，请先停止那个进程，或另选数据目录", dir)
 	}
+
 	return nil, newError(CodeStorage, err, "无法锁定数据目录 %s", dir)
 }
 

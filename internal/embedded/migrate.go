@@ -55,6 +55,7 @@ func (d dataFile) copyOld(ctx context.Context, conn *sql.Conn) error {
 	if err := requireNoLoss(ctx, conn); err != nil {
 		return err
 	}
+
 	// What the log still holds goes into the file first, so that the file alone is the backup.
 	var busy, logged, written int
 	if err := conn.QueryRowContext(ctx, "PRAGMA old.wal_checkpoint(TRUNCATE)").
@@ -64,6 +65,7 @@ func (d dataFile) copyOld(ctx context.Context, conn *sql.Conn) error {
 	if busy != 0 {
 		return errors.New("checkpoint: the file is in use")
 	}
+
 	tables, err := queryStrings(ctx, conn, `SELECT n.name FROM pragma_table_list AS n
 		JOIN pragma_table_list AS o ON o.schema = 'old' AND o.name = n.name AND o.type = 'table'
 		WHERE n.schema = 'main' AND n.type = 'table' AND n.name NOT LIKE 'sqlite\_%' ESCAPE '\' AND n.name <> 'gongzhi_stamp'
@@ -74,11 +76,13 @@ func (d dataFile) copyOld(ctx context.Context, conn *sql.Conn) error {
 	if _, err := conn.ExecContext(ctx, "BEGIN"); err != nil {
 		return err
 	}
+
 	for _, table := range tables {
 		if err := copyTable(ctx, conn, table); err != nil {
 			return fmt.Errorf("table %s: %w", table, err)
 		}
 	}
+
 	if _, err := conn.ExecContext(ctx, "COMMIT"); err != nil {
 		return err
 	}
@@ -86,6 +90,7 @@ func (d dataFile) copyOld(ctx context.Context, conn *sql.Conn) error {
 	if err != nil || len(check) != 1 || check[0] != "ok" {
 		return fmt.Errorf("check of the new file: %s: %w", strings.Join(check, "; "), errors.Join(err, errBroken))
 	}
+
 	_, err = conn.ExecContext(ctx, "DETACH DATABASE old")
 	return err
 }
@@ -101,6 +106,7 @@ func copyTable(ctx context.Context, conn *sql.Conn, table string) error {
 	if err != nil {
 		return err
 	}
+
 	rows, err := countRows(ctx, conn, "old", table)
 	if err != nil || rows == 0 {
 		return err // nothing to copy; rows the schema itself inserts stay
@@ -108,9 +114,11 @@ func copyTable(ctx context.Context, conn *sql.Conn, table string) error {
 	if len(columns) == 0 {
 		return errors.New("no common column")
 	}
+
 	for i, column := range columns {
 		columns[i] = quoteIdentifier(column)
 	}
+
 	list, name := strings.Join(columns, ", "), quoteIdentifier(table)
 	for _, statement := range []string{
 		fmt.Sprintf("DELETE FROM main.%s", name), // rows the schema itself inserts: the old file has its own
@@ -120,6 +128,7 @@ func copyTable(ctx context.Context, conn *sql.Conn, table string) error {
 			return err
 		}
 	}
+
 	copied, err := countRows(ctx, conn, "main", table)
 	if err != nil {
 		return err
@@ -127,6 +136,7 @@ func copyTable(ctx context.Context, conn *sql.Conn, table string) error {
 	if copied != rows {
 		return fmt.Errorf("%w: %d of %d rows", errBroken, copied, rows)
 	}
+
 	return nil
 }
 
@@ -186,11 +196,13 @@ func copyFile(from, to string) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, in.Close()) }()
+
 	temporary := to + copySuffix
 	out, err := os.OpenFile(temporary, os.O_CREATE|os.O_TRUNC|os.O_WRONLY, 0o600)
 	if err != nil {
 		return err
 	}
+
 	_, err = io.Copy(out, in)
 	if err = errors.Join(err, out.Sync(), out.Close()); err != nil {
 		return err

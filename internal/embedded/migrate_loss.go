@@ -21,6 +21,7 @@ func requireNoLoss(ctx context.Context, conn *sql.Conn) error {
 	if err != nil {
 		return fmt.Errorf("list the old tables: %w", err)
 	}
+
 	var lost lostData
 	for _, table := range tables {
 		names, err := findLostData(ctx, conn, table)
@@ -29,6 +30,7 @@ func requireNoLoss(ctx context.Context, conn *sql.Conn) error {
 		}
 		lost = append(lost, names...)
 	}
+
 	if lost != nil {
 		return lost
 	}
@@ -44,6 +46,7 @@ func findLostData(ctx context.Context, conn *sql.Conn, table string) (lost []str
 		lost = append(lost, found...)
 		return err
 	}
+
 	kept, err := queryStrings(ctx, conn,
 		"SELECT name FROM pragma_table_list WHERE schema = 'main' AND type = 'table' AND name = ?", table)
 	if err != nil {
@@ -53,15 +56,18 @@ func findLostData(ctx context.Context, conn *sql.Conn, table string) (lost []str
 		err = note("表 "+table, "TRUE")
 		return lost, err
 	}
+
 	dropped, err := queryStrings(ctx, conn, `SELECT name FROM pragma_table_xinfo(?1, 'old') WHERE hidden = 0
 		AND name NOT IN (SELECT name FROM pragma_table_xinfo(?1, 'main') WHERE hidden = 0) ORDER BY cid`, table)
 	if err != nil {
 		return nil, err
 	}
+
 	for _, column := range dropped {
 		if err := note("列 "+table+"."+column, quoteIdentifier(column)+" IS NOT NULL"); err != nil {
 			return nil, err
 		}
 	}
+
 	return lost, nil
 }

@@ -66,6 +66,7 @@ func oldFile(t *testing.T, d dataFile) {
 	db, err := openSQLite(alive.path(), "mode=rw", "journal_mode=wal")
 	require.NoError(t, err)
 	defer func() { require.NoError(t, db.Close()) }()
+
 	for _, statement := range []string{
 		"UPDATE namespace_metadata SET notification_version = 77",
 		`INSERT INTO executions_visibility (namespace_id, run_id, start_time, execution_time, workflow_id,
@@ -76,6 +77,7 @@ func oldFile(t *testing.T, d dataFile) {
 		_, err := db.Exec(statement)
 		require.NoError(t, err)
 	}
+
 	for _, suffix := range []string{"", "-wal"} { // closing would write the log back
 		text := filetest.Read(t, alive.path()+suffix)
 		require.NotEmpty(t, text)

@@ -48,6 +48,7 @@ func (plugin) CreateDB(
 	if err != nil {
 		return nil, err
 	}
+
 	wal, err := installCachingPool(db, cfg)
 	if err != nil {
 		return nil, errors.Join(err, db.Close())
@@ -56,6 +57,7 @@ func (plugin) CreateDB(
 	if kind != sqlplugin.DbKindMain {
 		return writes, nil
 	}
+
 	// connects when it is first asked; most parts of the engine never ask
 	timers, err := sqlitepool.Open(timersURI(cfg))
 	if err != nil {
@@ -102,6 +104,7 @@ func (d *timerDB) RangeSelectFromTimerTasks(
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, rows.Close()) }()
+
 	var out []sqlplugin.TimerTasksRow
 	for rows.Next() {
 		var r sqlplugin.TimerTasksRow
@@ -114,6 +117,7 @@ func (d *timerDB) RangeSelectFromTimerTasks(
 		}
 		out = append(out, r)
 	}
+
 	return out, rows.Err()
 }
 

@@ -60,6 +60,7 @@ func TestTimersAreTheEngines(t *testing.T) {
 			return at.Add(time.Duration(rapid.IntRange(0, 3000).Draw(r, "ns")) * time.Nanosecond).
 				In(time.FixedZone("", rapid.IntRange(-9, 9).Draw(r, "zone")*3600))
 		})
+
 		f := sqlplugin.TimerTasksRangeFilter{
 			ShardID:                         1,
 			InclusiveMinVisibilityTimestamp: moment.Draw(r, "from"),
@@ -67,6 +68,7 @@ func TestTimersAreTheEngines(t *testing.T) {
 			InclusiveMinTaskID:              int64(rapid.IntRange(990, 1070).Draw(r, "task")),
 			PageSize:                        rapid.IntRange(1, 80).Draw(r, "page"),
 		}
+
 		// the engine goes on from a timer that it knows
 		if next := rapid.IntRange(0, 2*len(rows)).Draw(r, "row"); next < len(rows) {
 			f.InclusiveMinVisibilityTimestamp = rows[next].VisibilityTimestamp
@@ -97,6 +99,7 @@ func TestTimersAreLookedUp(t *testing.T) {
 		require.NoError(t, db.QueryRow("EXPLAIN QUERY PLAN "+statement, args...).Scan(&id, &parent, &unused, &detail))
 		return detail
 	}
+
 	bound := "visibility_timestamp>?"
 	require.Contains(t, plan(dueTimers), bound)
 	require.NotContains(t, plan(`SELECT task_id FROM timer_tasks WHERE shard_id = ?

@@ -51,6 +51,7 @@ func (s *Server) waitUntilServing(ctx context.Context, namespaces map[string]tim
 		return newError(CodeNotReady, err, "无法连接引擎")
 	}
 	defer func() { err = errors.Join(err, conn.Close()) }()
+
 	if err := waitUntilHealthy(ctx, conn); err != nil {
 		return newError(CodeNotReady, err, "引擎未能在限定时间内就绪")
 	}
@@ -59,6 +60,7 @@ func (s *Server) waitUntilServing(ctx context.Context, namespaces map[string]tim
 			return newError(CodeNotReady, err, "无法读取或设置命名空间 %s", name)
 		}
 	}
+
 	return nil
 }
 
@@ -71,6 +73,7 @@ func waitUntilHealthy(ctx context.Context, conn *grpc.ClientConn) error {
 	if err != nil {
 		return err
 	}
+
 	for {
 		health, err := stream.Recv()
 		if err != nil {

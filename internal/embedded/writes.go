@@ -28,12 +28,14 @@ func installCachingPool(db sqlplugin.DB, cfg *config.SQL) (*sqlitepool.Log, erro
 	if !field.IsValid() || field.Type() != reflect.TypeFor[*sqlx.DB]() {
 		return nil, errors.New("the engine's SQLite plugin keeps its pool elsewhere")
 	}
+
 	theirs := (*sqlx.DB)(field.UnsafePointer())
 	poolMu.Lock()
 	defer poolMu.Unlock()
 	if sqlitepool.CachesStatements(theirs.DB) {
 		return sqlitepool.LogOf(theirs.DB)
 	}
+
 	ours, err := sqlitepool.Open(writerURI(cfg))
 	if err != nil {
 		return nil, err

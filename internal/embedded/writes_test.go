@@ -64,6 +64,7 @@ func TestACommitWaitsForTheDisk(t *testing.T) {
 		newEngineLogger(quiet()), nil)
 	require.NoError(t, err)
 	defer func() { require.NoError(t, db.Close()) }()
+
 	commit := func(shard int32) error {
 		tx, err := db.BeginTx(t.Context())
 		require.NoError(t, err)
@@ -75,6 +76,7 @@ func TestACommitWaitsForTheDisk(t *testing.T) {
 	log := d.path() + "-wal" // SQLite goes on writing to the one that it has open
 	require.NoError(t, errors.Join(os.Remove(log), os.Mkdir(log, 0o700)))
 	require.ErrorContains(t, commit(8), "the disk has not taken")
+
 	_, err = db.BeginTx(t.Context())
 	require.ErrorContains(t, err, "the disk has not taken")
 }

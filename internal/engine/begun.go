@@ -31,6 +31,7 @@ func (insp *Inspector) AnyInput(ctx context.Context) (*commonpb.Payload, error) 
 		if err != nil {
 			return nil, fmt.Errorf("list the cases of the engine: %w", err)
 		}
+
 		for _, w := range r.GetExecutions() {
 			at := w.GetExecution()
 			history := insp.client.GetWorkflowHistory(ctx, at.GetWorkflowId(), at.GetRunId(), false,
@@ -60,6 +61,7 @@ func (insp *Inspector) Forget(ctx context.Context, number string) error {
 	if in.Running() {
 		return procedure.Errorf(procedure.Conflict, "machine.running", "引擎里这件办件还在办理，不能重新发起")
 	}
+
 	_, err = insp.client.WorkflowService().DeleteWorkflowExecution(ctx, &workflowservice.DeleteWorkflowExecutionRequest{
 		Namespace:         insp.namespace,
 		WorkflowExecution: &commonpb.WorkflowExecution{WorkflowId: in.Workflow, RunId: in.Run},
@@ -67,6 +69,7 @@ func (insp *Inspector) Forget(ctx context.Context, number string) error {
 	if err != nil {
 		return fmt.Errorf("forget %s: %w", number, err)
 	}
+
 	return nil
 }
 

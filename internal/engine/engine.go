@@ -97,12 +97,14 @@ func (e *Engine) sendOnce(ctx context.Context, c record.Command) (procedure.Rece
 	if err != nil {
 		return procedure.Receipt{}, toRefusal(err)
 	}
+
 	if len(r.Events) > 0 {
 		if _, err := e.record.Append(ctx, c.Case, r.Events); err != nil {
 			// no refusal: it is repeated
 			return procedure.Receipt{}, fmt.Errorf("%s is done and not on record: %v", c.ID, err)
 		}
 	}
+
 	return r.Receipt, nil
 }
 
@@ -115,6 +117,7 @@ func (e *Engine) deliver(ctx context.Context, c record.Command) (client.Workflow
 		Args:         []any{c.ForWorkflow()},
 		WaitForStage: client.WorkflowUpdateStageCompleted,
 	}
+
 	if c.Filing == nil {
 		return e.client.UpdateWorkflow(ctx, update)
 	}
@@ -122,6 +125,7 @@ func (e *Engine) deliver(ctx context.Context, c record.Command) (client.Workflow
 	if err != nil {
 		return nil, err
 	}
+
 	start := e.client.NewWithStartWorkflowOperation(client.StartWorkflowOptions{
 		ID:                       procedure.WorkflowID(c.Case),
 		TaskQueue:                TaskQueue,

@@ -111,6 +111,7 @@ func (insp *Inspector) OpenPage(ctx context.Context, token []byte) (page []recor
 		query = token[0]
 		token = token[1:]
 	}
+
 	r, err := insp.client.ListWorkflow(ctx, &workflowservice.ListWorkflowExecutionsRequest{
 		Namespace:     insp.namespace,
 		Query:         openCaseQueries[query],
@@ -120,18 +121,21 @@ func (insp *Inspector) OpenPage(ctx context.Context, token []byte) (page []recor
 	if err != nil {
 		return nil, nil, fmt.Errorf("list the cases of the engine: %w", err)
 	}
+
 	for _, w := range r.GetExecutions() {
 		page = append(page, record.Opened{
 			Case:  strings.TrimPrefix(w.GetExecution().GetWorkflowId(), "case:"),
 			Since: w.GetStartTime().AsTime(),
 		})
 	}
+
 	if len(r.GetNextPageToken()) == 0 {
 		query++
 	}
 	if int(query) == len(openCaseQueries) {
 		return page, nil, nil
 	}
+
 	return page, append([]byte{query}, r.GetNextPageToken()...), nil
 }
 
@@ -169,6 +173,7 @@ func (insp *Inspector) Inside(ctx context.Context, number string) (in record.Ins
 	if err != nil {
 		return in, false, fmt.Errorf("describe %s: %w", number, err)
 	}
+
 	w := r.GetWorkflowExecutionInfo()
 	in = record.Inside{
 		Workflow: id,
@@ -178,12 +183,14 @@ func (insp *Inspector) Inside(ctx context.Context, number string) (in record.Ins
 		Bytes:    w.GetHistorySizeBytes(),
 		Pending:  []record.Unfinished{},
 	}
+
 	if task := r.GetPendingWorkflowTask(); task.GetAttempt() > 1 {
 		in.Attempt = task.GetAttempt()
 		if in.Failing, err = insp.lastFailure(ctx, id, in.Run); err != nil {
 			return in, true, err
 		}
 	}
+
 	for _, a := range r.GetPendingActivities() {
 		u := record.Unfinished{
 			ID:      a.GetActivityId(),
@@ -198,6 +205,7 @@ func (insp *Inspector) Inside(ctx context.Context, number string) (in record.Ins
 		}
 		in.Pending = append(in.Pending, u)
 	}
+
 	return in, true, nil
 }
 
@@ -234,11 +242,13 @@ func (insp *Inspector) lastEvent(
 		if err != nil {
 			return nil, fmt.Errorf("read the history of %s: %w", id, err)
 		}
+
 		for _, e := range r.GetHistory().GetEvents() {
 			if slices.Contains(kinds, e.GetEventType()) {
 				return e, nil
 			}
 		}
+
 		if token = r.GetNextPageToken(); len(token) == 0 {
 			return nil, nil
 		}
@@ -261,6 +271,7 @@ func (insp *Inspector) Retry(ctx context.Context, number string, by record.Repai
 			})
 			return err
 		}
+
 		_, err := service.ResetActivity(ctx, &workflowservice.ResetActivityRequest{
 			Namespace:      insp.namespace,
 			Execution:      at,
@@ -317,6 +328,7 @@ func (insp *Inspector) Rewind(ctx context.Context, number string, by record.Repa
 	if !ok || in.Attempt == 0 {
 		return procedure.Errorf(procedure.Conflict, "machine.sound", "这件办件的程序现在没有出错，不用重试")
 	}
+
 	failed, err := insp.lastEvent(ctx, in.Workflow, in.Run, enumspb.EVENT_TYPE_WORKFLOW_TASK_FAILED,
 		enumspb.EVENT_TYPE_WORKFLOW_TASK_TIMED_OUT)
 	if err != nil {
@@ -325,6 +337,7 @@ func (insp *Inspector) Rewind(ctx context.Context, number string, by record.Repa
 	if failed == nil {
 		return procedure.Errorf(procedure.Conflict, "machine.sound", "引擎没有记下出错的一步，请稍后再试")
 	}
+
 	_, err = insp.client.ResetWorkflowExecution(ctx, &workflowservice.ResetWorkflowExecutionRequest{
 		Namespace:                 insp.namespace,
 		Identity:                  operatorIdentity(by),
@@ -336,6 +349,7 @@ func (insp *Inspector) Rewind(ctx context.Context, number string, by record.Repa
 	if err != nil {
 		return fmt.Errorf("rewind %s: %w", number, err)
 	}
+
 	return nil
 }
 

@@ -43,15 +43,18 @@ func (insp *Inspector) Progress(
 	if whole {
 		size = wholePage
 	}
+
 	for token, more := []byte(nil), true; more; more = len(token) > 0 {
 		r, err := insp.readPageBackward(ctx, in, size, token)
 		if r == nil {
 			return record.Progress{Damaged: err == nil}, err
 		}
+
 		for _, e := range r.GetHistory().GetEvents() {
 			if next != 0 && e.GetEventId() != next {
 				return record.Progress{Damaged: true}, nil
 			}
+
 			next = e.GetEventId() - 1
 			if ok, err := areAllPayloadsReadable(ctx, insp.data, e); err != nil || !ok {
 				return record.Progress{Damaged: err == nil}, err
@@ -59,10 +62,12 @@ func (insp *Inspector) Progress(
 			if p.Reached {
 				continue
 			}
+
 			events, recorded, err := decodeCaseEvents(insp.data, e, written)
 			if err != nil { // a payload is not what its place requires
 				return record.Progress{Damaged: true}, nil
 			}
+
 			p.Recorded = max(p.Recorded, recorded)
 			for _, e := range slices.Backward(events) {
 				if e.Seq > seq {
@@ -74,15 +79,18 @@ func (insp *Inspector) Progress(
 					p.At = e.At
 				}
 			}
+
 			if e.GetEventType() == enumspb.EVENT_TYPE_WORKFLOW_EXECUTION_STARTED {
 				p.Reached = recorded >= seq
 			}
 		}
+
 		token = r.GetNextPageToken()
 		if p.Reached && !whole {
 			return p, nil
 		}
 	}
+
 	p.Damaged = next != 0
 	return p, nil
 }
@@ -106,6 +114,7 @@ func (insp *Inspector) readPageBackward(
 				NextPageToken:   token,
 			},
 		)
+
 		cancel()
 		if err == nil {
 			return r, nil
@@ -185,11 +194,13 @@ func (insp *Inspector) FiledBy(ctx context.Context, number string) (string, erro
 	if err != nil {
 		return "", fmt.Errorf("read the filing of %s in the engine: %w", number, err)
 	}
+
 	var filing procedure.Filing
 	if events := r.GetHistory().GetEvents(); len(events) > 0 {
 		// another installation's key
 		_ = insp.data.FromPayloads(events[0].GetWorkflowExecutionStartedEventAttributes().GetInput(), &filing)
 	}
+
 	return filing.Command, nil
 }
 

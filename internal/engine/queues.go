@@ -55,6 +55,7 @@ func (insp *Inspector) QueueStats(ctx context.Context, queue string) ([]Lane, er
 		if err != nil {
 			return nil, fmt.Errorf("describe the queue %s: %w", queue, insp.explainMissingNamespace(err))
 		}
+
 		stats := r.GetStats()
 		lanes[i] = Lane{
 			Kind:    k.name,
@@ -63,11 +64,13 @@ func (insp *Inspector) QueueStats(ctx context.Context, queue string) ([]Lane, er
 			Added:   stats.GetTasksAddRate(),
 			Taken:   stats.GetTasksDispatchRate(),
 		}
+
 		routing := r.GetVersioningInfo()
 		versions := record.Versions{
 			Current: routing.GetCurrentDeploymentVersion().GetBuildId(),
 			Idle:    map[string]time.Time{},
 		}
+
 		lanes[i].Versions = versions
 		for _, p := range r.GetPollers() {
 			if version, seen := routingVersion(p), p.GetLastAccessTime().AsTime(); version != versions.Current {
@@ -82,6 +85,7 @@ func (insp *Inspector) QueueStats(ctx context.Context, queue string) ([]Lane, er
 				Build:    buildID(p),
 			})
 		}
+
 		slices.SortFunc(lanes[i].Pollers, func(a, b Poller) int { return b.Seen.Compare(a.Seen) })
 	}
 	return lanes, nil
@@ -106,12 +110,14 @@ func (insp *Inspector) Serves(ctx context.Context, queue, version string) error 
 	if err != nil {
 		return fmt.Errorf("describe the queue %s: %w", queue, insp.explainMissingNamespace(err))
 	}
+
 	if current := r.GetVersioningInfo().GetCurrentDeploymentVersion().GetBuildId(); current != version {
 		return fmt.Errorf(
 			"the work of %s goes to version %q and this worker has %q; gongzhi-worker take-over gives it to this one",
 			queue, current, version,
 		)
 	}
+
 	return nil
 }
 

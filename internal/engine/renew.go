@@ -30,6 +30,7 @@ func (insp *Inspector) StopForRebuild(
 	if err := insp.Terminate(ctx, record.Inside{Workflow: id}, by); err != nil { // whichever run is the latest
 		return nil, fmt.Errorf("stop %s: %w", number, err)
 	}
+
 	later := map[int64]procedure.Event{}
 	history := insp.client.GetWorkflowHistory(ctx, id, "", false, enumspb.HISTORY_EVENT_FILTER_TYPE_ALL_EVENT)
 	for history.HasNext() {
@@ -47,6 +48,7 @@ func (insp *Inspector) StopForRebuild(
 			}
 		}
 	}
+
 	var events []procedure.Event
 	for seq := head + 1; later[seq].Seq == seq; seq++ { // what follows a gap was never confirmed to anybody
 		events = append(events, later[seq])
@@ -87,6 +89,7 @@ func (e *Engine) isBeingRebuilt(ctx context.Context, number string) (bool, error
 	if err != nil {
 		return false, fmt.Errorf("describe %s: %w", number, err)
 	}
+
 	run := described.GetWorkflowExecutionInfo()
 	if run.GetStatus() != enumspb.WORKFLOW_EXECUTION_STATUS_TERMINATED {
 		return run.GetStatus() == enumspb.WORKFLOW_EXECUTION_STATUS_RUNNING, nil
@@ -94,11 +97,13 @@ func (e *Engine) isBeingRebuilt(ctx context.Context, number string) (bool, error
 	if time.Since(run.GetCloseTime().AsTime()) > RebuildLimit { //gongzhi:wallclock the engine closes a run in real time
 		return false, nil
 	}
+
 	history := e.client.GetWorkflowHistory(ctx, id, run.GetExecution().GetRunId(), false,
 		enumspb.HISTORY_EVENT_FILTER_TYPE_CLOSE_EVENT)
 	if !history.HasNext() {
 		return false, nil
 	}
+
 	last, err := history.Next()
 	if err != nil {
 		return false, fmt.Errorf("read the end of %s: %w", number, err)

@@ -23,17 +23,20 @@ func (e *Engine) EnableSearch(ctx context.Context, namespace string) error {
 	ctx, cancel := context.WithTimeout(ctx, 90*time.Second) // its servers hear of new ones within a minute
 	defer cancel()
 	const word, words = enumspb.INDEXED_VALUE_TYPE_KEYWORD, enumspb.INDEXED_VALUE_TYPE_KEYWORD_LIST
+
 	missing := map[string]enumspb.IndexedValueType{
 		procedure.SearchUnit:    word,
 		procedure.SearchDue:     word,
 		procedure.SearchHolders: words,
 		procedure.SearchStages:  words,
 	}
+
 	known := func(name string, _ enumspb.IndexedValueType) bool {
 		_, err := e.client.CountWorkflow(ctx, &workflowservice.CountWorkflowExecutionsRequest{Query: name + " = '-'"})
 		return err == nil
 	}
 	maps.DeleteFunc(missing, known)
+
 	if len(missing) > 0 {
 		err := e.addSearchAttributes(ctx, namespace, missing)
 		if err != nil && !errors.As(err, new(*serviceerror.AlreadyExists)) {
@@ -43,6 +46,7 @@ func (e *Engine) EnableSearch(ctx context.Context, namespace string) error {
 			)
 		}
 	}
+
 	for again := time.Tick(200 * time.Millisecond); len(missing) > 0; maps.DeleteFunc(missing, known) {
 		select {
 		case <-again:
@@ -50,6 +54,7 @@ func (e *Engine) EnableSearch(ctx context.Context, namespace string) error {
 			return fmt.Errorf("检索属性 %v 还不能用：%w", missing, ctx.Err())
 		}
 	}
+
 	e.searchEnabled = true
 	return nil
 }

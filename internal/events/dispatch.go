@@ -88,6 +88,7 @@ func (d *Dispatcher) enqueueAndSend(ctx context.Context, account, id string) (mo
 	if err != nil || sub.State != record.SubscriptionActive {
 		return false, err
 	}
+
 	who, err := d.Principal(ctx, account)
 	if who == nil {
 		return false, err
@@ -98,6 +99,7 @@ func (d *Dispatcher) enqueueAndSend(ctx context.Context, account, id string) (mo
 	if d.Now().Before(sub.NotBefore) {
 		return more, nil
 	}
+
 	outcomes, err := retry.Loop[attempt]{
 		Policy:  retries,
 		Now:     d.Now,
@@ -111,6 +113,7 @@ func (d *Dispatcher) enqueueAndSend(ctx context.Context, account, id string) (mo
 			return d.Queue.SettlePush(ctx, a.push, a.outcome(o))
 		}),
 	}.Run(ctx)
+
 	return more || len(outcomes) > 0, err
 }
 

@@ -131,10 +131,12 @@ func Read(ctx context.Context, r Reader, who *access.Principal, q Query) (Batch,
 		return Batch{}, procedure.Errorf(procedure.Conflict, "cursor.ahead",
 			"这个位置超出了本系统已有的事件：它来自别的服务器，或者数据从备份恢复过。请从头重读，按事件的 id 去重。")
 	}
+
 	restore, err := r.NextRestore(ctx, q.After)
 	if err != nil {
 		return Batch{}, err
 	}
+
 	// it has read all that the backup had, and perhaps events that are lost
 	if restore != nil && q.After >= restore.KeptPosition {
 		return Batch{
@@ -143,11 +145,13 @@ func Read(ctx context.Context, r Reader, who *access.Principal, q Query) (Batch,
 			More:   restore.Position < head,
 		}, nil
 	}
+
 	if len(q.Types) == 0 {
 		for _, k := range Kinds() {
 			q.Types = append(q.Types, k.Type)
 		}
 	}
+
 	b := Batch{Events: []FeedEvent{}, Next: min(head, q.After+maxScannedChanges)}
 	if restore != nil {
 		b.Next = min(b.Next, restore.KeptPosition)
@@ -156,6 +160,7 @@ func Read(ctx context.Context, r Reader, who *access.Principal, q Query) (Batch,
 	if err != nil {
 		return b, err
 	}
+
 	if len(changes) == q.Limit {
 		b.Next = changes[len(changes)-1].ID
 	}
@@ -165,6 +170,7 @@ func Read(ctx context.Context, r Reader, who *access.Principal, q Query) (Batch,
 	if err != nil {
 		return b, err
 	}
+
 	for _, c := range changes {
 		e, err := describeChange(ctx, r, c, cases[c.Case], who.User.ID)
 		if err != nil {
@@ -172,6 +178,7 @@ func Read(ctx context.Context, r Reader, who *access.Principal, q Query) (Batch,
 		}
 		b.Events = append(b.Events, e)
 	}
+
 	return b, nil
 }
 
@@ -198,6 +205,7 @@ func describeChange(
 	if err != nil {
 		return FeedEvent{}, err
 	}
+
 	var p struct {
 		Task, Stage string
 		Answer      procedure.Answer
@@ -205,11 +213,13 @@ func describeChange(
 		Holder      struct{ User string }
 		Outcome     struct{ State procedure.CaseState }
 	}
+
 	if len(recorded) > 0 {
 		if err := json.Unmarshal(recorded[0].Data, &p); err != nil {
 			return FeedEvent{}, fmt.Errorf("event %d of %s: %w", c.Seq, c.Case, err)
 		}
 	}
+
 	data := FeedEventData{
 		Case:   c.Case,
 		Seq:    c.Seq,
@@ -220,12 +230,14 @@ func describeChange(
 		Answer: p.Answer,
 		Yours:  p.Holder.User == reader,
 	}
+
 	if c.Type == procedure.CaseClosed {
 		data.State = p.Outcome.State
 	}
 	if kase.Initiator == reader {
 		data.Reference = kase.Reference
 	}
+
 	id := fmt.Sprintf("%s_%d", strings.ReplaceAll(c.Case, ".", "_"), c.Seq) // dots separate the signed parts
 	if c.Tag != "" {
 		id += "_" + c.Tag

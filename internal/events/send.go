@@ -59,6 +59,7 @@ func (d *Dispatcher) send(ctx context.Context, sub record.Subscription, a *attem
 	if err := d.Check(sub.URL); err != nil {
 		return fmt.Errorf("接收地址被拒绝：%w", err)
 	}
+
 	r, err := newSignedRequest(ctx, sub, a.push, d.Now())
 	if err != nil {
 		return errors.New("接收地址或者签名密钥无效")
@@ -68,6 +69,7 @@ func (d *Dispatcher) send(ctx context.Context, sub record.Subscription, a *attem
 		return errors.New(explainRequestError(err))
 	}
 	defer answer.Body.Close()
+
 	_, _ = io.CopyN(io.Discard, answer.Body, maxDrained) // the status decides
 	a.status, a.retryAfter = answer.StatusCode, answer.Header.Get("Retry-After")
 	return checkStatus(a.status)
@@ -120,6 +122,7 @@ func (a attempt) outcome(result retry.Outcome) record.PushOutcome {
 	if result.Err == nil {
 		return o
 	}
+
 	o.Attempt.Error, o.Gone = result.Err.Error(), a.status == http.StatusGone
 	if pause := webhook.RetryAfter(a.retryAfter, result.At); pause > 0 {
 		o.NotBefore = result.At.Add(pause)
@@ -129,6 +132,7 @@ func (a attempt) outcome(result retry.Outcome) record.PushOutcome {
 	if !result.Next.IsZero() {
 		result.Next = result.Next.Add(-a.jitter(result.Next.Sub(result.At)))
 	}
+
 	switch {
 	case a.withheld:
 		o.State = record.PushWithheld
@@ -141,5 +145,6 @@ func (a attempt) outcome(result retry.Outcome) record.PushOutcome {
 	default:
 		o.State, o.Due = record.PushPending, result.Next
 	}
+
 	return o
 }

@@ -76,6 +76,7 @@ func (r *Runner) Start(list ...Job) (stop func()) {
 	var running sync.WaitGroup
 	r.mu.Lock()
 	defer r.mu.Unlock()
+
 	for _, job := range list {
 		s := &state{Job: job}
 		r.started = append(r.started, s)
@@ -87,6 +88,7 @@ func (r *Runner) Start(list ...Job) (stop func()) {
 			Repeat(ctx, job.Every, func() { r.runOnce(ctx, s) })
 		})
 	}
+
 	return func() {
 		cancel()
 		running.Wait()

@@ -77,21 +77,25 @@ func TestOnlyLastingFailuresAreReported(t *testing.T) {
 			}
 			return errors.New("no database")
 		}
+
 		defer r.Start(
 			jobs.Job{Name: "often", Every: time.Second, AtStart: true, Run: run},
 			jobs.Job{Name: "seldom", Every: 10 * time.Minute, AtStart: true, Run: run},
 		)()
 		failing := func() []bool { return []bool{r.Statuses()[0].Failing, r.Statuses()[1].Failing} }
+
 		advance(5*time.Minute - time.Second)
 		require.Equal(t, []bool{false, false}, failing())
 		require.Equal(t, 300, r.Statuses()[0].Failures)
 		require.Equal(t, 5, strings.Count(log.String(), "job=often"), "one line a minute")
 		require.NotContains(t, log.String(), "level=ERROR")
+
 		advance(15 * time.Minute)
 		require.Contains(t, log.String(), "level=ERROR")
 		require.Equal(t, []bool{true, false}, failing(), "two failures are not enough")
 		advance(time.Second)
 		require.Equal(t, []bool{true, true}, failing())
+
 		repaired.Store(true)
 		advance(10 * time.Minute)
 		require.Equal(t, []jobs.Status{{Name: "often"}, {Name: "seldom"}}, r.Statuses())

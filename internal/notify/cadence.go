@@ -104,6 +104,7 @@ func (m DigestInput) recentReports() map[report]bool {
 			}
 		}
 	}
+
 	for _, d := range m.Reminders {
 		if d.Kind != Escalated {
 			continue
@@ -116,5 +117,6 @@ func (m DigestInput) recentReports() map[report]bool {
 			told[report{d.Person.User, delayKey(h.Task, h.Name, d.Message.Day)}] = true
 		}
 	}
+
 	return told
 }

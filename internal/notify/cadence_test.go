@@ -62,6 +62,7 @@ func TestAPersonIsWarnedOnceOfEachDeadline(t *testing.T) {
 		yellow.Day = "2026-11-27"
 		require.False(t, all.Repeats(yellow, li), "the deadline has moved")
 	}
+
 	require.False(t, Message{Kind: Early}.IsWarning(), "a duty's reminder has no task")
 }
 

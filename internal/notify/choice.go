@@ -162,9 +162,11 @@ func (c Choice) Check() error {
 			return invalidChoice("没有「%.20s」这种渠道。", ch)
 		}
 	}
+
 	if !clockPattern.MatchString(c.From) || !clockPattern.MatchString(c.To) {
 		return invalidChoice("免打扰时段应写作 21:00 至 08:00。")
 	}
+
 	if c.Address != "" {
 		a, err := mail.ParseAddress(c.Address)
 		if err != nil || a.Name != "" || a.Address != c.Address ||
@@ -172,9 +174,11 @@ func (c Choice) Check() error {
 			return invalidChoice("邮件地址「%.60s」无效。", c.Address)
 		}
 	}
+
 	if c.Phone != "" && !phonePattern.MatchString(c.Phone) {
 		return invalidChoice("手机号「%.30s」无效：只写数字，可以 + 开头。", c.Phone)
 	}
+
 	if c.URL != "" {
 		u, err := url.Parse(c.URL)
 		if err != nil || (u.Scheme != "https" && u.Scheme != "http") || u.Host == "" || u.User != nil ||
@@ -182,11 +186,13 @@ func (c Choice) Check() error {
 			return invalidChoice("机器人地址应以 https:// 开头，不带账号。")
 		}
 	}
+
 	switch c.Form {
 	case "", Plain, WeCom, DingTalk, Feishu:
 	default:
 		return invalidChoice("没有「%.20s」这种机器人。", c.Form)
 	}
+
 	for ch, missing := range map[Channel]bool{
 		Mail:    c.Address == "",
 		Webhook: c.URL == "" || c.Form == "",
@@ -196,12 +202,14 @@ func (c Choice) Check() error {
 			return invalidChoice("选择了%s，但没有写地址。", ch.Title())
 		}
 	}
+
 	if c.Wants(Workplace) && c.Workplace == "" {
 		return invalidChoice("您的账号上还没有企业微信或钉钉账号，请系统管理员填写。")
 	}
 	if c.Wants(Webhook) && c.Form == Plain && c.Secret == "" {
 		return invalidChoice("通用机器人须有签名密钥。")
 	}
+
 	return nil
 }
 

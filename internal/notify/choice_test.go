@@ -40,6 +40,7 @@ func TestWhichAddressesCanBeSaved(t *testing.T) {
 		c.choice.From, c.choice.To = "21:00", "08:00"
 		require.Equal(t, c.isValid, c.choice.Check() == nil, name)
 	}
+
 	require.ErrorContains(t, notify.Choice{From: "21:00", To: "8:00"}.Check(), "免打扰时段")
 }
 

@@ -19,9 +19,11 @@ func (s CaseState) reportCorrection(e procedure.Event) ([]Message, error) {
 	if err := json.Unmarshal(e.Data, &p); err != nil {
 		return nil, err
 	}
+
 	m := newMessage(e, s.Case)
 	m.Kind, m.Except = Corrected, []string{e.Actor.User}
 	m.Shares = commandSource(e)
+
 	// it is sorted after the correction's copies, which say more
 	m.Source = fmt.Sprintf("%s.corrected.%d", e.Case, e.Seq)
 	opinions := s.findCorrectedOpinions(p)
@@ -29,10 +31,12 @@ func (s CaseState) reportCorrection(e procedure.Event) ([]Message, error) {
 	if len(opinions) > 0 {
 		m.Remark = opinions[0].Holder.Title() + "的" + m.Remark
 	}
+
 	var list []Message
 	if p.Proposal != 0 {
 		list = s.toProposer(m)
 	}
+
 	list = append(list, toApplicant(m, s.Case)...)
 	for _, t := range s.Tasks {
 		follows := func(given record.Task) bool { return t.Stage != given.Stage && !t.OpenedAt.Before(*given.ClosedAt) }
@@ -42,15 +46,18 @@ func (s CaseState) reportCorrection(e procedure.Event) ([]Message, error) {
 			list = append(list, m)
 		}
 	}
+
 	if len(opinions) > 0 {
 		return list, nil
 	}
+
 	copied, err := s.listCopied(e)
 	if s.Procedure.Bears != nil { // its workflow tells the units that it has heard
 		copied = slices.DeleteFunc(copied, func(h procedure.Holder) bool {
 			return slices.ContainsFunc(s.Tasks, func(t record.Task) bool { return t.Holder.Unit == h.Unit })
 		})
 	}
+
 	return append(list, addressTo(m, copied)...), err
 }
 
@@ -82,6 +89,7 @@ func (s CaseState) reportDroppedCorrection(e procedure.Event) ([]Message, error)
 	if err := json.Unmarshal(e.Data, &p); err != nil || s.Settled == nil {
 		return nil, err
 	}
+
 	why := "已由" + e.Actor.Title() + "撤回"
 	switch {
 	case p.Refused:
@@ -89,6 +97,7 @@ func (s CaseState) reportDroppedCorrection(e procedure.Event) ([]Message, error)
 	case p.CaseEnded:
 		why = "因办件结束而没有生效。仍须更正的，请重新提出"
 	}
+
 	m := newMessage(e, s.Case)
 	m.Kind, m.Except = Corrected, []string{e.Actor.User}
 	m.Remark = "您对" + procedure.QuoteTitles(s.Settled.Titles) + "的更正" + why

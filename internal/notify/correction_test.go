@@ -71,10 +71,12 @@ func TestTheProposerHearsWhyACorrectionIsNotMade(t *testing.T) {
 		return s.messages(procedure.CorrectionDropped, procedure.Actor{User: "zhou", Name: "周"}, p)
 	}
 	require.Empty(t, drop(procedure.Abandoned{}), "none was pending")
+
 	s.Settled = &procedure.PendingCorrection{
 		By:     procedure.Actor{User: "li", Role: procedure.StreetOffice},
 		Titles: []string{"金额"},
 	}
+
 	for why, p := range map[string]procedure.Abandoned{
 		"已由周撤回":  {},
 		"没有得到确认": {Refused: true},
@@ -86,6 +88,7 @@ func TestTheProposerHearsWhyACorrectionIsNotMade(t *testing.T) {
 		require.Equal(t, []string{"zhou"}, m.Except)
 		require.Equal(t, procedure.StreetOffice, m.FiledAs)
 	}
+
 	s.Case.Confined = true
 	require.Empty(t, drop(procedure.Abandoned{})[0].FiledAs, "no successor hears of a confined case")
 	s.Case.Confined, s.Settled.By.Role = false, procedure.Member

@@ -42,6 +42,7 @@ func (s CaseState) passesReview(t record.Task) bool {
 	if s.belongsToReturn(t) {
 		return false
 	}
+
 	isEarlier := func(name string) bool {
 		place := s.stageIndex(name)
 		return place >= 0 && place <= s.stageIndex(t.Stage)
@@ -100,6 +101,7 @@ func (s CaseState) leadsToReview(answered record.Task) bool {
 	if s.Procedure.Voters != "" || slices.ContainsFunc(s.Tasks, openReview) {
 		return true
 	}
+
 	names := slices.Clone(chosenOption(answered).Then)
 	// An answer names no stage beyond a notice, a wait or a linked case.
 	for _, later := range s.Procedure.Stages[s.stageIndex(answered.Stage)+1:] {
@@ -107,6 +109,7 @@ func (s CaseState) leadsToReview(answered record.Task) bool {
 			names = record.AppendOnce(names, later.Name)
 		}
 	}
+
 	for i := 0; i < len(names); i++ {
 		stage, _ := s.Procedure.Stage(names[i])
 		if isReview(stage.Options) {
@@ -116,6 +119,7 @@ func (s CaseState) leadsToReview(answered record.Task) bool {
 			names = record.AppendOnce(names, next.Then...)
 		}
 	}
+
 	return false
 }
 
@@ -136,6 +140,7 @@ func (s CaseState) reportStage(e procedure.Event) ([]Message, error) {
 	if err := json.Unmarshal(e.Data, &p); err != nil {
 		return nil, err
 	}
+
 	t, found := s.lastAnswered(func(t record.Task) bool { return inRound(t, p.Stage, p.Round) && t.Answer == p.Answer })
 	if !found || !isReview(t.Options) {
 		return nil, nil
@@ -148,18 +153,21 @@ func (s CaseState) reportStage(e procedure.Event) ([]Message, error) {
 	if t.Opinion != "" {
 		m.Remark += "。条件和理由见办件"
 	}
+
 	if s.Case.State == procedure.Executing {
 		return s.reportInquiry(m, p.Round, chosenOption(t))
 	}
 	if !s.passesReview(t) || s.endsCase(t) { // the case closes, and that is reported
 		return nil, nil
 	}
+
 	if !s.leadsToReview(t) {
 		if !s.passedBefore(p.Stage, p.Round) { // a review that is repeated may have another result
 			m.Source = decisionSource(e.Case)
 		}
 		return s.toApplicantAndFollowers(m), nil
 	}
+
 	// its later reviews may be skipped or signed together, so the result can follow at once
 	if s.Procedure.Definition != "" {
 		return nil, nil
@@ -169,6 +177,7 @@ func (s CaseState) reportStage(e procedure.Event) ([]Message, error) {
 	}) {
 		return nil, nil
 	}
+
 	m.Kind = Update
 	m.Remark = "已通过「" + t.Title + "」（" + word + "）。有了结果会再告诉您"
 	return toApplicant(m, s.Case), nil
@@ -269,6 +278,7 @@ func (s CaseState) toObjectors(m Message) []Message {
 		stage  string
 		holder procedure.Holder
 	}
+
 	var list []Message
 	seen := map[opinion]bool{}
 	for _, t := range slices.Backward(s.Tasks) {
@@ -283,6 +293,7 @@ func (s CaseState) toObjectors(m Message) []Message {
 			list = append(list, m)
 		}
 	}
+
 	return list
 }
 

@@ -128,6 +128,7 @@ func (m Message) digestPage() string {
 	case !slices.ContainsFunc(m.Lines, func(l Line) bool { return !overdue(l) }):
 		return "/cases?focus=" + string(record.FocusLate)
 	}
+
 	return "/cases"
 }
 
@@ -143,6 +144,7 @@ func (m DigestInput) lineOf(i awaited.Item) Line {
 		Day:     formatDeadline(record.Task{Day: i.Day.String(), Due: &i.Due}),
 		Holders: []LineHolder{{Name: i.Holder.Title(), Task: i.Task}},
 	}
+
 	if i.Reason == awaited.Owed {
 		l.Title = i.CaseTitle
 		l.Duty = i.Cause
@@ -151,6 +153,7 @@ func (m DigestInput) lineOf(i awaited.Item) Line {
 	if i.Obstacle == awaited.Vacancy {
 		l.Holders[0].Name += "（无人可办）"
 	}
+
 	switch {
 	case i.Reason == awaited.Lapses:
 		l.Urgency = Lapsing
@@ -159,6 +162,7 @@ func (m DigestInput) lineOf(i awaited.Item) Line {
 	case i.Deadline:
 		l.Urgency = DueToday
 	}
+
 	return l
 }
 
@@ -198,6 +202,7 @@ func (m DigestInput) dailyDigests() []Message {
 			needed[p.User] = needed[p.User] || m.needsDigest(i)
 		}
 	}
+
 	for _, d := range m.Reminders {
 		early := d.Message
 		if d.Kind == Early && early.Day >= m.today().AddDays(1).String() {
@@ -214,6 +219,7 @@ func (m DigestInput) dailyDigests() []Message {
 			})
 		}
 	}
+
 	maps.DeleteFunc(all, func(user string, _ *digest) bool { return !needed[user] })
 	return all.messages(Daily, DailySource(m.today()), m.Now)
 }
@@ -231,6 +237,7 @@ func (m DigestInput) weeklyDigests() []Message {
 	told := m.recentReports()
 	known := digests{}
 	delays := map[string][]string{} // by user
+
 	all := digests{}
 	for _, i := range m.Incidents {
 		for _, o := range i.Recipients {
@@ -239,10 +246,12 @@ func (m DigestInput) weeklyDigests() []Message {
 			}
 		}
 	}
+
 	for _, i := range m.Items {
 		if !m.isDelay(i) || (i.Deadline && m.Calendar.WorkdaysBetween(i.Day, m.today()) <= 1) {
 			continue
 		}
+
 		line := m.lineOf(i)
 		holder := line.Holders[0].Name
 		delay := delayKey(i.Cause, holder, line.Day)
@@ -261,11 +270,13 @@ func (m DigestInput) weeklyDigests() []Message {
 			}
 		}
 	}
+
 	for user, d := range all {
 		if rest := known[user]; rest != nil {
 			d.lines = append(d.lines, rest.lines...)
 		}
 	}
+
 	list := all.messages(Weekly, weeklySource(m.Monday()), m.Now)
 	for i := range list {
 		list[i].Delays = delays[list[i].To.User]
@@ -311,12 +322,14 @@ func (m DigestInput) delayMessages() (list []Message) {
 		if !m.isDelay(i) || i.Reason != awaited.Task || isApplicant(i.Holder, c) || isApplicant(i.Superior, c) {
 			continue
 		}
+
 		line := m.lineOf(i)
 		source := i.Case + ".late." + i.Title + "." + i.Day.String()
 		if at, known := places[source]; known {
 			list[at].Lines[0].Holders = append(list[at].Lines[0].Holders, line.Holders...)
 			continue
 		}
+
 		late := Message{
 			Source:    source,
 			Kind:      Delayed,

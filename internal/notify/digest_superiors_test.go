@@ -25,6 +25,7 @@ func TestTheOperatorsAreToldIfTheOnlySuperiorIsARecusedHolder(t *testing.T) {
 		},
 		Operators: func(string) []Officer { return []Officer{{Person: operator}} },
 	}
+
 	late := awaited.Item{
 		Task:     "N.4",
 		Holder:   procedure.Holder{Role: procedure.StreetOffice},

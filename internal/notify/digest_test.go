@@ -208,6 +208,7 @@ func TestADigestLinksToAPageThatShowsItsLines(t *testing.T) {
 	task := func(number string, u Urgency) Line {
 		return Line{Case: number, Urgency: u, Holders: []LineHolder{{Task: number + ".1"}}}
 	}
+
 	duty := Line{Duty: "d"}
 	for name, c := range map[string]struct {
 		kind  Kind

@@ -21,6 +21,7 @@ func DutyMessages(duty awaited.Duty, cal *calendar.Calendar, now time.Time) (lis
 	if duty.IsSuspended() {
 		return nil
 	}
+
 	message := Message{
 		At:        now,
 		Case:      duty.Case.Number,
@@ -31,9 +32,11 @@ func DutyMessages(duty awaited.Duty, cal *calendar.Calendar, now time.Time) (lis
 		Page:      duty.Page,
 		Except:    duty.Except,
 	}
+
 	if duty.HasDeadline {
 		message.Day = duty.Day.String()
 	}
+
 	add := func(kind Kind, to procedure.Holder) {
 		message.Kind = kind
 		message.To = to
@@ -44,6 +47,7 @@ func DutyMessages(duty awaited.Duty, cal *calendar.Calendar, now time.Time) (lis
 		}
 		list = append(list, message)
 	}
+
 	rung := duty.Rung(cal, now)
 	kind := chooseDutyKind(duty, rung)
 	asksEveryHolder := !duty.Announced && duty.Author == ""
@@ -59,6 +63,7 @@ func DutyMessages(duty awaited.Duty, cal *calendar.Calendar, now time.Time) (lis
 			add(kind, h)
 		}
 	}
+
 	if rung == procedure.RungEscalate && duty.Superior.Unit != "" {
 		message.Who = duty.Holders[0].Post()
 		if duty.Vacant {
@@ -77,6 +82,7 @@ func DutyMessages(duty awaited.Duty, cal *calendar.Calendar, now time.Time) (lis
 			list[len(list)-1] = message.withoutBlame(duty.Since)
 		}
 	}
+
 	return list
 }
 

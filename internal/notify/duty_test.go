@@ -57,6 +57,7 @@ func TestDutyMessages(t *testing.T) {
 			Holders:     []procedure.Holder{{Unit: "01"}},
 			Superior:    procedure.Holder{Unit: "XW"},
 		}
+
 		c.change(&d)
 		var got []string
 		sent := map[string]bool{}
@@ -68,6 +69,7 @@ func TestDutyMessages(t *testing.T) {
 				sent[m.Source] = true
 			}
 		}
+
 		require.Equal(t, c.want, got, name)
 	}
 }
@@ -97,6 +99,7 @@ func TestAnOldDutyWithoutADeadlineIsListedOnlyWeekly(t *testing.T) {
 	monday := calendar.Date{Year: 2026, Month: time.September, Day: 14}
 	office := []procedure.Holder{{Unit: "01"}}
 	notices := awaited.Duty{Key: "notices", Day: monday.AddDays(-60), Holders: office}
+
 	payment := awaited.Duty{
 		Key:         "payment",
 		Day:         monday.AddDays(-30),
@@ -104,6 +107,7 @@ func TestAnOldDutyWithoutADeadlineIsListedOnlyWeekly(t *testing.T) {
 		HasDeadline: true,
 		Pressing:    true,
 	}
+
 	in := notify.DigestInput{Calendar: calendar.Official(), Items: slices.Concat(notices.Items(), payment.Items())}
 	in.People = func(m notify.Message) []notify.Person { return []notify.Person{{User: m.To.Unit}} }
 	for day, lines := range []int{2, 1} {

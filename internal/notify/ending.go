@@ -122,6 +122,7 @@ func (s CaseState) listCopied(e procedure.Event) (holders []procedure.Holder, er
 	if err != nil {
 		return nil, err
 	}
+
 	for _, sent := range copies {
 		var p procedure.Copied
 		if err := json.Unmarshal(sent.Data, &p); err != nil {
@@ -132,6 +133,7 @@ func (s CaseState) listCopied(e procedure.Event) (holders []procedure.Holder, er
 			holders = append(holders, p.To)
 		}
 	}
+
 	return holders, nil
 }
 

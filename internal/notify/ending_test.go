@@ -32,6 +32,7 @@ func TestThoseWhoExecuteHearOfTheEnd(t *testing.T) {
 	s.answer(admission.Handover, "甲社区", 1, procedure.Received)
 	s.open(admission.Handover, "乙社区", 1)
 	s.open(admission.Progress, "甲社区", 1).WhyClosed = procedure.WhySilent
+
 	s.now = s.now.AddDate(0, 1, 0)
 	require.Equal(t, []string{
 		"甲社区，N「摸底」已结束：到期自动退出。这件事的待办不用再办。",
@@ -70,6 +71,7 @@ func TestTheFilersEndingDoesNotRepeatTheDecision(t *testing.T) {
 		Seat:    procedure.Seat{Where: procedure.AtFiler},
 		Options: []procedure.Option{{Answer: procedure.Submit, Effect: procedure.Forward}},
 	}
+
 	early.FollowsUp = true
 	s := newStory(t, procedure.Procedure{Initiator: procedure.DepartmentClerk, Stages: []procedure.Stage{early}})
 	const decided = "局长，本部门申请的 N「摸底」已有结果：已准假。"
@@ -162,6 +164,7 @@ func TestAStageIsEscalatedOnceToEachSuperior(t *testing.T) {
 			To:        procedure.Holder{Unit: superior},
 		}
 	}
+
 	m := late("N.1", "财政局", "政府办")
 	require.True(t, m.Absorb(late("N.2", "司法局", "政府办")))
 	require.False(t, m.Absorb(late("N.3", "甲社区", "街道")))
@@ -212,6 +215,7 @@ func TestApproversHearOnceThatAChangeHasEndedTheCase(t *testing.T) {
 		FollowsUp: true,
 		Options:   []procedure.Option{{Answer: procedure.Submit}, {Answer: procedure.Abandon}},
 	}
+
 	end := func(a procedure.Answer, after time.Duration) []notify.Message {
 		s := newStory(t, procedure.Procedure{Stages: []procedure.Stage{change}})
 		s.answer(admission.Decision, "联席会议", 1, procedure.Agree)
@@ -224,6 +228,7 @@ func TestApproversHearOnceThatAChangeHasEndedTheCase(t *testing.T) {
 		s.Case.State = procedure.Completed
 		return s.messages(procedure.CaseClosed, procedure.SystemEngine, procedure.Closed{})
 	}
+
 	list := end(procedure.Submit, 0)
 	require.Equal(t, "联席会议", unitsOf(list))
 	require.Equal(t, "N.4", list[0].SharedSource(), "the system's copy about the change says the same")

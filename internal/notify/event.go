@@ -36,6 +36,7 @@ func MessageOf(event procedure.Event, c record.Case, task func(id string) (recor
 	if event.Actor.IsSystem() {
 		from = "系统"
 	}
+
 	switch event.Type {
 	case procedure.CaseCopied:
 		var p procedure.Copied
@@ -56,6 +57,7 @@ func MessageOf(event procedure.Event, c record.Case, task func(id string) (recor
 		}
 		return message, nil
 	}
+
 	var p struct {
 		Task string            `json:"task"`
 		Rung procedure.Rung    `json:"rung"`
@@ -65,12 +67,14 @@ func MessageOf(event procedure.Event, c record.Case, task func(id string) (recor
 	if err := json.Unmarshal(event.Data, &p); err != nil {
 		return message, err
 	}
+
 	t, err := task(p.Task)
 	if err != nil {
 		return message, err
 	}
 	message.Task = t.ID
 	message.TaskTitle = t.Title
+
 	message.Subject = t.Subject
 	message.Day = formatDeadline(t.AsOwed())
 	message.To = t.Holder
@@ -94,7 +98,8 @@ func MessageOf(event procedure.Event, c record.Case, task func(id string) (recor
 			message.Who, message.To = t.Holder.Renamed(event).Title(), p.To.Renamed(event)
 			// the delay is not the present holder's
 			if o := t.Overdue; o != nil && o.By != nil && t.Card != procedure.CardRed {
-				message.Day, message.Remark = "", fmt.Sprintf("这件已于 %s 在%s手上超期", formatDay(o.Day), o.By.Title())
+				message.Day, message.Remark =
+					"", fmt.Sprintf("这件已于 %s 在%s手上超期", formatDay(o.Day), o.By.Title())
 			} else if t.Due != nil && event.At.Before(*t.Due) { // reported by hand, and its holder is not late
 				message.Day = ""
 			} else if t.CanPay() && t.Due != nil && !t.OpenedAt.Before(*t.Due) {
@@ -102,6 +107,7 @@ func MessageOf(event procedure.Event, c record.Case, task func(id string) (recor
 			}
 		}
 	}
+
 	return message, nil
 }
 
@@ -112,6 +118,7 @@ func (s CaseState) OwnMessage(e procedure.Event, task func(id string) (record.Ta
 	if err != nil {
 		return m, err
 	}
+
 	isInstruction := e.Type == procedure.CaseCopied && e.Actor.IsSystem() // it has no task that would be on his desk
 	if e.Type != procedure.TaskReminded && !isInstruction {
 		m.Except = s.lastActors(e)
@@ -119,6 +126,7 @@ func (s CaseState) OwnMessage(e procedure.Event, task func(id string) (record.Ta
 	if isInstruction {
 		m.Shares = commandSource(e)
 	}
+
 	m.Emergency = m.Task != "" && s.Procedure.Public && s.Case.IsEmergency()
 	if m.Kind == Order { // one that a period's end causes at midnight waits for the morning
 		m.Emergency = len(s.lastActors(e)) > 0
@@ -129,6 +137,7 @@ func (s CaseState) OwnMessage(e procedure.Event, task func(id string) (record.Ta
 	if m.Task == "" {
 		return m, nil
 	}
+
 	t, err := task(m.Task)
 	if m.To.IsSame(t.Holder) && t.IsLeftToColleagues(s.Case, s.Procedure) {
 		m.Except = record.AppendOnce(m.Except, s.Case.Initiator)
@@ -136,6 +145,7 @@ func (s CaseState) OwnMessage(e procedure.Event, task func(id string) (record.Ta
 	if !m.handsOverTask() {
 		return m, err
 	}
+
 	stage, _ := s.Procedure.Stage(t.Stage)
 	m.LegalDay = t.Due != nil && stage.HasLegalDay(t.Basis)
 	if e.Type == procedure.TaskOpened {
@@ -147,6 +157,7 @@ func (s CaseState) OwnMessage(e procedure.Event, task func(id string) (record.Ta
 	if m.Kind == Opened && stage.MayBeOptional() {
 		m.Remark = "这一项需要时再办"
 	}
+
 	return m, err
 }
 
@@ -223,6 +234,7 @@ func (m *Message) Absorb(other Message) bool {
 	if m.Kind != Escalated || other.Kind != Escalated || !isSameStage || !m.To.IsSame(other.To) {
 		return false
 	}
+
 	if m.Late == nil {
 		m.Late = []LineHolder{{Name: m.Who, Task: m.Task}}
 	}
@@ -231,6 +243,7 @@ func (m *Message) Absorb(other Message) bool {
 	if m.Subject != other.Subject {
 		m.Subject = ""
 	}
+
 	return true
 }
 

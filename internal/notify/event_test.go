@@ -55,6 +55,7 @@ func TestOnlyEscalationsOfTheSameDelayAreMerged(t *testing.T) {
 		require.False(t, m.Absorb(other), name)
 		require.False(t, other.Absorb(m), name)
 	}
+
 	for subject, want := range map[string]string{"8月": "8月", "9月": ""} {
 		m, other := late, late
 		other.Subject = subject
@@ -134,6 +135,7 @@ func TestWhatCountsAsAnEmergency(t *testing.T) {
 			s.ownMessage(procedure.TaskOpened, procedure.SystemEngine, procedure.Opened{}).Emergency, c)
 		require.False(t, s.ownMessage(procedure.CaseCopied, procedure.SystemEngine, procedure.Copied{}).Emergency, c)
 	}
+
 	s := newStory(t, admission.Procedure())
 	order := procedure.Copied{Order: true}
 	require.False(t, s.ownMessage(procedure.CaseCopied, procedure.SystemEngine, order).Emergency,
@@ -187,11 +189,13 @@ func TestWhoOpensAnAmendmentIsNotToldOfItsTask(t *testing.T) {
 	t.Parallel()
 	amend, other := procedure.Stage{Name: "amend", Amends: &procedure.Amendment{}}, procedure.Stage{Name: "other"}
 	s := newStory(t, procedure.Procedure{Stages: []procedure.Stage{amend, other}})
+
 	isTold := func(kind procedure.EventType, stage procedure.Stage) bool {
 		s.open(stage, "街道", 1)
 		return !slices.Contains(s.ownMessage(kind, procedure.SystemEngine, procedure.Tasked{}).Except, "li")
 	}
 	require.True(t, isTold(procedure.TaskOpened, amend))
+
 	s.earlier[procedure.AmendmentOpened] = []procedure.Event{
 		{Actor: procedure.Actor{User: "wang"}},
 		{At: s.now, Actor: procedure.Actor{User: "li"}},
@@ -199,6 +203,7 @@ func TestWhoOpensAnAmendmentIsNotToldOfItsTask(t *testing.T) {
 	require.False(t, isTold(procedure.TaskOpened, amend))
 	require.True(t, isTold(procedure.TaskOpened, other))
 	require.True(t, isTold(procedure.TaskReopened, amend))
+
 	s.now = s.now.Add(time.Minute)
 	require.True(t, isTold(procedure.TaskOpened, amend))
 }

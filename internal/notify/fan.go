@@ -63,6 +63,7 @@ func FanOut(m Message, p Person, c Choice, r Route, l Letter, t Tick) []Delivery
 	if m.IsOutdated(t.Case) {
 		return nil
 	}
+
 	var list []Delivery
 	ways := c.ChannelsFor(r, t.Channels)
 	standby := m.Case != "" &&
@@ -77,6 +78,7 @@ func FanOut(m Message, p Person, c Choice, r Route, l Letter, t Tick) []Delivery
 	if c.InDigest(m) {
 		ways = nil
 	}
+
 	for _, ch := range append([]Channel{InApp}, ways...) {
 		d := Delivery{
 			ID:      DeliveryID(m.Source, p.User, ch),
@@ -102,6 +104,7 @@ func FanOut(m Message, p Person, c Choice, r Route, l Letter, t Tick) []Delivery
 		}
 		list = append(list, d.withRefusal())
 	}
+
 	return list
 }
 
@@ -118,6 +121,7 @@ func (m Message) IsOutdated(now time.Time) bool {
 	default:
 		return false
 	}
+
 	if due, err := time.ParseInLocation("2006-01-02 15:04", m.Day, calendar.Zone); err == nil {
 		return now.After(due)
 	}
@@ -128,6 +132,7 @@ func (m Message) IsOutdated(now time.Time) bool {
 	if m.Kind == Due {
 		return !now.Before(day.End())
 	}
+
 	return (!now.Before(day.Start()) && m.At.Before(day.Start())) || !now.Before(day.End())
 }
 

@@ -54,6 +54,7 @@ func TestWhichDeliveriesAMessageGetsAndWhen(t *testing.T) {
 		choice notify.Choice
 		tick   notify.Tick
 	}
+
 	const mail, both = "mail queued 10:00", "mail queued 10:00, sms queued 10:03 " + notify.Standby
 	onlyMail := []notify.Channel{notify.Mail}
 	for name, c := range map[string]struct {

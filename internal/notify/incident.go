@@ -38,10 +38,12 @@ func (i OpenIncident) line(o Officer) Line {
 		Does:     "打开「运行监控」查看处置办法",
 		Page:     "/ops/" + url.PathEscape(i.ID),
 	}
+
 	if i.Remedy != "" {
 		l.Does = i.Remedy
 		return l
 	}
+
 	if o.Admin {
 		l.Does = "在「管理」的「账号与岗位」里任命人员"
 		if i.ByName { // a handover ends all of a person's posts
@@ -49,6 +51,7 @@ func (i OpenIncident) line(o Officer) Line {
 		}
 		l.Page = "/admin/users"
 	}
+
 	return l
 }
 

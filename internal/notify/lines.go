@@ -190,6 +190,7 @@ func (l Line) sentence(k Kind) string {
 	if l.Incident != "" {
 		return strings.TrimSuffix(l.Title, "。") + "。请" + l.Does
 	}
+
 	text := "「" + l.Step + "」" + l.describeDay()
 	switch {
 	case k == Delayed:
@@ -198,6 +199,7 @@ func (l Line) sentence(k Kind) string {
 	default:
 		text = l.Case + "「" + l.Title + "」的" + text
 	}
+
 	if k == Daily {
 		text += "，请" + l.Does
 	} else {
@@ -209,6 +211,7 @@ func (l Line) sentence(k Kind) string {
 	if l.For != "" {
 		text += "。您是" + l.For + "的代理人"
 	}
+
 	return text
 }
 

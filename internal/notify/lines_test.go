@@ -62,6 +62,7 @@ func TestALineAddressesItsHolderAndNamesHimToOthers(t *testing.T) {
 		Day:     "2026-11-18",
 		Holders: []LineHolder{{Name: "财政局"}},
 	}
+
 	fields := func(k Kind) Fields { return FieldsOf(Message{Kind: k, Lines: []Line{l}}, Person{}) }
 	require.Equal(t, "N「摸底」的「会审」今天到期，还在等财政局签署", fields(Weekly).Items[0].Remark)
 	require.Equal(t, "「会审」今天到期，还在等财政局签署。您可以打开办件催办", fields(Delayed).Remark)

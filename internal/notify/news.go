@@ -54,6 +54,7 @@ func (s CaseState) News(e procedure.Event) ([]Message, error) {
 	if e.Type == procedure.TaskAnswered {
 		return s.reportReturnedTask(e)
 	}
+
 	// A confirmation can refuse, but is no review of the case.
 	s.Tasks = slices.DeleteFunc(slices.Clone(s.Tasks), func(t record.Task) bool {
 		return t.Stage == procedure.ConfirmationStage
@@ -79,6 +80,7 @@ func (s CaseState) News(e procedure.Event) ([]Message, error) {
 		m.Remark = "已被运行监控挂起，解除以前不能办理。原因请打开办件查看"
 		return toApplicant(m, s.Case), nil
 	}
+
 	return nil, nil
 }
 
@@ -110,6 +112,7 @@ func (s CaseState) reportClosedTask(e procedure.Event) ([]Message, error) {
 	if p.Reason() != procedure.DropSilent && !p.IsTakenAway() {
 		return s.reportFellowOfReturnedTask(e, p.Task)
 	}
+
 	t, found := s.findTask(p.Task)
 	if !found {
 		return nil, fmt.Errorf("task %s is unknown", p.Task)
@@ -117,6 +120,7 @@ func (s CaseState) reportClosedTask(e procedure.Event) ([]Message, error) {
 	if p.IsTakenAway() {
 		return s.reportTakenAway(e, t, p.Why), nil
 	}
+
 	return s.reportLapse(e, t), nil
 }
 
@@ -185,11 +189,13 @@ func (s CaseState) reportClock(e procedure.Event) ([]Message, error) {
 	if err := json.Unmarshal(e.Data, &p); err != nil {
 		return nil, err
 	}
+
 	m := newMessage(e, s.Case)
 	m.Kind, m.Except = Delayed, []string{e.Actor.User}
 	if e.Command != "" { // one command may change several clocks
 		m.Source = e.Case + ".clocks." + e.Command
 	}
+
 	day := p.Deadline.Day.String()
 	switch {
 	case e.Type == procedure.ClockPaused && p.Wait != procedure.Applicant && (p.Wait != "" || !e.Actor.IsSystem()):
@@ -206,6 +212,7 @@ func (s CaseState) reportClock(e procedure.Event) ([]Message, error) {
 	default:
 		return nil, nil
 	}
+
 	if e.Actor.IsSystem() {
 		m.Except = s.lastActors(e)
 	}
@@ -249,12 +256,14 @@ func (s CaseState) lastActors(e procedure.Event) []string {
 	if e.Actor != procedure.SystemEngine {
 		return nil
 	}
+
 	isRecentAct := func(t record.Task) bool {
 		return e.At.Sub(*t.ClosedAt) < ownActWithin && !slices.Contains(s.HeldBack, t.ID)
 	}
 	if t, found := s.lastAnswered(isRecentAct); found {
 		return []string{t.ActorUser}
 	}
+
 	isOwnFiling := s.Case.Parent == "" || s.OpenedByAnswer
 	if isOwnFiling && e.At.Sub(s.Case.StartedAt) < ownActWithin {
 		return []string{s.Case.Initiator}

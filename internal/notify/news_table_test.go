@@ -37,12 +37,14 @@ func describeNews(t *testing.T, p procedure.Procedure, stage procedure.Stage, a 
 	if len(list) > 0 {
 		effects = append(effects, string(list[0].Kind))
 	}
+
 	s.Case.State = procedure.Completed
 	list, err = s.News(procedure.NewEvent(procedure.CaseClosed, s.now, procedure.SystemEngine, "", procedure.Closed{}))
 	require.NoError(t, err)
 	if slices.ContainsFunc(list, func(m notify.Message) bool { return m.Kind == notify.Decided && m.Subject != "" }) {
 		effects = append(effects, "objects")
 	}
+
 	return effects
 }
 
@@ -56,6 +58,7 @@ func TestNewsOfEveryAnswer(t *testing.T) {
 		require.NoError(t, err)
 		all = append(all, published.Procedure)
 	}
+
 	var table strings.Builder
 	table.WriteString(newsTableHead)
 	for _, p := range all {
@@ -68,6 +71,7 @@ func TestNewsOfEveryAnswer(t *testing.T) {
 			}
 		}
 	}
+
 	const path = "testdata/news.txt"
 	if *update {
 		require.NoError(t, os.WriteFile(path, []byte(table.String()), 0o644))

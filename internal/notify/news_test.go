@@ -271,6 +271,7 @@ func TestSilentUnitsAreOneMessage(t *testing.T) {
 	for i := range 30 {
 		s.open(admission.CommunityHearing, fmt.Sprintf("社区%d", i), 1)
 	}
+
 	s.answer(admission.CommunityHearing, "答复了的社区", 1, procedure.Agree)
 	var texts []string
 	for i := range 31 {
@@ -282,6 +283,7 @@ func TestSilentUnitsAreOneMessage(t *testing.T) {
 				procedure.Dropped{Task: task.ID, Why: task.WhyClosed})...,
 		)
 	}
+
 	require.Len(t, texts, 32)
 	require.Equal(t, "统计局，您的岗位发起的 N「摸底」：「听取街道意见」「听取社区意见」已于 2026年9月8日（周二） 到期，"+
 		"街道、社区0、社区1等 31 家没有答复，记为逾期未反馈。", texts[0])
@@ -306,9 +308,11 @@ func TestNewsOfClocks(t *testing.T) {
 		Was:      "2026-09-08",
 		Deadline: calendar.Deadline{Day: calendar.Date{Year: 2026, Month: 9, Day: 15}},
 	}
+
 	vote := later
 	vote.Clock, vote.Basis.Text = procedure.VotingClock, "参与不足"
 	earlier := later
+
 	earlier.Was = "2026-09-16"
 	same, first := vote, later
 	same.Was, first.Was = "2026-09-15", ""
@@ -366,6 +370,7 @@ func TestNewsOfClocks(t *testing.T) {
 		require.Len(t, texts, 1, name)
 		require.Contains(t, texts[0], test.want, name)
 	}
+
 	s := newStory(t, admission.Procedure())
 	s.Case.InitiatorRole = procedure.Resident
 	require.Empty(t, s.news(procedure.ClockRedated, office, later), "a resident has no account")

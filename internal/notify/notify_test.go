@@ -29,6 +29,7 @@ func TestHold(t *testing.T) {
 	texted := usual
 	texted.Channels = []notify.Channel{notify.SMS}
 	never := usual
+
 	never.Quiet = false
 	noon := usual
 	noon.From, noon.To = "12:00", "14:00"
@@ -161,6 +162,7 @@ func TestHold(t *testing.T) {
 		got := test.choice.EarliestSendTime(notify.Message{Kind: test.kind}, test.channel, at(t, test.now))
 		require.Equal(t, at(t, test.want), got.In(calendar.Zone), name)
 	}
+
 	night := at(t, "2026-09-07 22:00")
 	require.Equal(t,
 		night,
@@ -180,6 +182,7 @@ func TestCheckChoice(t *testing.T) {
 	good.Workplace = "LiSi"
 	require.NoError(t, good.Check())
 	require.NoError(t, notify.DefaultQuietHours().Check())
+
 	for name, spoil := range map[string]func(*notify.Choice){
 		"邮件地址":   func(c *notify.Choice) { c.Address = "示例 <li@example.cn>" },
 		"没有写地址":  func(c *notify.Choice) { c.Address = "" },
@@ -210,7 +213,8 @@ func TestSettle(t *testing.T) {
 		Choice:   notify.DefaultQuietHours(),
 	}
 
-	require.Equal(t, notify.Sent, notify.Settle(delivery, notify.Retries.Judge(delivery.History(), nil, now), now).State)
+	require.Equal(t, notify.Sent,
+		notify.Settle(delivery, notify.Retries.Judge(delivery.History(), nil, now), now).State)
 
 	var gaps []time.Duration
 	for delivery.Attempts = 1; delivery.Attempts <= 12; delivery.Attempts++ {
@@ -235,7 +239,8 @@ func TestSettle(t *testing.T) {
 	}, gaps)
 
 	delivery.Attempts = 40
-	r := notify.Settle(delivery, notify.Retries.Judge(delivery.History(), errors.New("连接不上"), now.Add(23*time.Hour)), now)
+	r := notify.Settle(delivery,
+		notify.Retries.Judge(delivery.History(), errors.New("连接不上"), now.Add(23*time.Hour)), now)
 	require.Equal(t, notify.Queued, r.State, "the last one within a day")
 	r = notify.Settle(delivery,
 		notify.Retries.Judge(delivery.History(), errors.New("连接不上"), now.Add(23*time.Hour+31*time.Minute)), now)
@@ -244,7 +249,8 @@ func TestSettle(t *testing.T) {
 	delivery.Attempts = 1
 	require.Equal(t,
 		notify.Failed,
-		notify.Settle(delivery, notify.Retries.Judge(delivery.History(), &retry.PermanentError{Reason: "拒收"}, now), now).State,
+		notify.Settle(delivery,
+			notify.Retries.Judge(delivery.History(), &retry.PermanentError{Reason: "拒收"}, now), now).State,
 		"no repetition helps",
 	)
 	r = notify.Settle(delivery, notify.Retries.Judge(delivery.History(), &retry.Postponed{Reason: "连接不上"}, now), now)
@@ -255,7 +261,8 @@ func TestSettle(t *testing.T) {
 	r = notify.Settle(delivery, notify.Retries.Judge(delivery.History(), errors.New("连接不上"), now), night)
 	require.Equal(t, at(t, "2026-09-08 08:00"), r.Held.In(calendar.Zone), "a repetition keeps the quiet hours")
 	delivery.Kind = notify.Red
-	require.Equal(t, now, notify.Settle(delivery, notify.Retries.Judge(delivery.History(), errors.New("连接不上"), now), night).Held)
+	require.Equal(t, now,
+		notify.Settle(delivery, notify.Retries.Judge(delivery.History(), errors.New("连接不上"), now), night).Held)
 }
 
 func TestTemplates(t *testing.T) {
@@ -271,11 +278,13 @@ func TestTemplates(t *testing.T) {
 			require.NotContains(t, l.Text, "（）")
 		}
 	}
+
 	good := notify.Template{
 		Kind:    notify.Urged,
 		Subject: "催办：{{.Title}}",
 		Text:    "{{.Name}}，{{if and .Day (ne .Day \"\")}}{{.Day}}{{else}}尽快{{end}}",
 	}
+
 	_, err := good.Parse()
 	require.NoError(t, err)
 	for bad, why := range map[string]string{
@@ -325,6 +334,7 @@ func TestMarkup(t *testing.T) {
 	t.Parallel()
 	words, err := notify.Default(notify.Urged).Parse()
 	require.NoError(t, err)
+
 	l, err := words.Render(notify.Fields{
 		Name:  "<script>alert(1)</script>",
 		Case:  "XW-ZR-2026-014",
@@ -336,11 +346,13 @@ func TestMarkup(t *testing.T) {
 	require.NotContains(t, l.Subject, "\n")
 	require.NotContains(t, l.Subject, "\r")
 	require.NotContains(t, l.Subject, "\u2028")
+
 	html := l.HTML("https://gongzhi.example/cases/XW-ZR-2026-014")
 	require.NotContains(t, html, "<script")
 	require.NotContains(t, html, "<b>")
 	require.Contains(t, html, "&lt;script&gt;alert(1)&lt;/script&gt;")
 	require.Contains(t, html, `<a href="https://gongzhi.example/cases/XW-ZR-2026-014">`)
+
 	markdown := l.Markdown("https://gongzhi.example/cases/XW-ZR-2026-014")
 	require.NotContains(t, markdown, "](https://evil.example)")
 	require.NotContains(t, markdown, "<script")
@@ -424,6 +436,7 @@ func TestOf(t *testing.T) {
 		require.True(t, notify.CausesMessage(test.kind))
 		e := procedure.NewEvent(test.kind, time.Now(), by, "", test.payload)
 		e.Case, e.Seq, e.Note = kase.Number, 9, "机密意见"
+
 		m, err := notify.MessageOf(e, kase, func(id string) (record.Task, error) {
 			require.Equal(t, task.ID, id)
 			return task, nil
@@ -432,6 +445,7 @@ func TestOf(t *testing.T) {
 		require.Equal(t, test.want, m.Kind)
 		require.Equal(t, test.to, m.To)
 		require.Equal(t, "XW-ZR-2026-014.9", m.Source)
+
 		if test.want == notify.Escalated {
 			require.Equal(t, "准入办", m.Who)
 		}

@@ -99,6 +99,7 @@ func (c Choice) UnreachableReason(p Plan, ready []Channel) string {
 	}) {
 		return ""
 	}
+
 	switch {
 	case c.Unknown && slices.Contains(ways, Workplace):
 		return c.UnknownAccount()
@@ -107,6 +108,7 @@ func (c Choice) UnreachableReason(p Plan, ready []Channel) string {
 	case !c.Follow:
 		return "本人在通知设置里选的渠道没有配置，或者没有地址"
 	}
+
 	var missing []string
 	complete := Choice{Follow: true, Address: "-", Phone: "-", Workplace: "-"}
 	for _, ch := range ready {
@@ -114,6 +116,7 @@ func (c Choice) UnreachableReason(p Plan, ready []Channel) string {
 			missing = append(missing, ch.AddressTitle())
 		}
 	}
+
 	if len(missing) == 0 {
 		return "本区的新待办没有选已经配置的渠道"
 	}

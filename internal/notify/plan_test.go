@@ -16,6 +16,7 @@ func TestWaysAndWhyThereAreNone(t *testing.T) {
 	t.Parallel()
 	full := record.Contact{Phone: "13800000001", Mail: "li@example.cn", Workplace: "Li"}
 	phone := record.Contact{Phone: "13800000001"}
+
 	own := func(channels ...notify.Channel) notify.Choice { return notify.Choice{Channels: channels} }
 	robot := notify.Choice{Follow: true, Channels: []notify.Channel{notify.Webhook}, URL: "https://robot.example/"}
 	all, mail := notify.ExternalChannels(), []notify.Channel{notify.Mail}

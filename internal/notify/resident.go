@@ -108,6 +108,7 @@ func ResidentDelivery(m Message, sent int, t Tick) Delivery {
 			Text:    Parcel{Kind: m.Kind, Case: m.Case, Result: m.Remark}.Brief().Text(),
 		},
 	}
+
 	if sent >= m.Kind.PerDay() {
 		d.State, d.Reason = Dropped, fmt.Sprintf("这个号码今天已有 %d 条这样的短信，不再发送", m.Kind.PerDay())
 	}

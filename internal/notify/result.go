@@ -56,10 +56,12 @@ func (s CaseState) hasRunOut() (bool, error) {
 	if s.Case.State != procedure.Completed || s.Procedure.Definition == "" {
 		return false, nil
 	}
+
 	phases, err := s.Earlier(procedure.CasePhased)
 	if err != nil || len(phases) == 0 {
 		return false, err
 	}
+
 	announced := phases[0].Seq
 	for _, kind := range []procedure.EventType{
 		procedure.ChildOpened, procedure.CallEnded, procedure.NoticePosted, procedure.LetterIssued,
@@ -69,6 +71,7 @@ func (s CaseState) hasRunOut() (bool, error) {
 			return false, err
 		}
 	}
+
 	return !slices.ContainsFunc(s.Tasks, func(t record.Task) bool {
 		stage, _ := s.Procedure.Stage(t.Stage)
 		isUnused := stage.MayBeOptional() && (t.State != record.TaskDone || t.Answer == procedure.Abandon)

@@ -93,6 +93,7 @@ func TestTheApplicantIsNotToldThatACaseHasOnlyRunOut(t *testing.T) {
 			s.Tasks = []record.Task{{Seq: seq, Stage: stage, State: state, Answer: a, ClosedAt: &s.now}}
 		}
 	}
+
 	letter := func(seq int64) func(*story) {
 		return func(s *story) { s.earlier[procedure.LetterIssued] = []procedure.Event{{Seq: seq}} }
 	}

@@ -32,6 +32,7 @@ func Settle(d Delivery, o retry.Outcome, at time.Time) Result {
 	if o.Err == nil {
 		return r
 	}
+
 	r.State = Failed
 	r.Attempts = o.Failures
 	r.Reason = o.Err.Error()
@@ -50,6 +51,7 @@ func Settle(d Delivery, o retry.Outcome, at time.Time) Result {
 		!isPermanent && d.Channel != Webhook: // one server takes the messages of everybody
 		r.Reason = channelFault + r.Reason
 	}
+
 	return r
 }
 

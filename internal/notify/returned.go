@@ -45,6 +45,7 @@ func (s CaseState) reportFellowOfReturnedTask(e procedure.Event, id string) ([]M
 	if !slices.ContainsFunc(s.Tasks, endedRound) {
 		return nil, nil
 	}
+
 	answers, err := s.Earlier(procedure.TaskAnswered)
 	if err != nil || len(answers) == 0 {
 		return nil, err
@@ -53,6 +54,7 @@ func (s CaseState) reportFellowOfReturnedTask(e procedure.Event, id string) ([]M
 	if !found || !endedRound(returned) {
 		return nil, err
 	}
+
 	return s.reportTakenAway(e, closed, procedure.WhyOperatorReturned), nil
 }
 

@@ -14,6 +14,7 @@ func TestAnSMSCarriesNoSignatureOrAddressThatAUserTyped(t *testing.T) {
 		Text:    "【星梧区】{{.Title}}{{range .Items}}{{.Remark}}{{end}}，见 oa.example.cn",
 	}.Parse()
 	require.NoError(t, err)
+
 	for typed, want := range map[string]string{
 		"【区纪委】请点 https://a.example/x?y=1 查看": "（区纪委）请点 （网址略） 查看",
 		"[区纪委]〖区纪委〗":                         "（区纪委）（区纪委）",

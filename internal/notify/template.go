@@ -237,6 +237,7 @@ func (t Template) Parse() (Words, error) {
 	if !t.Kind.Known() {
 		return w, procedure.Errorf(procedure.Invalid, CodeTemplate, "没有「%.20s」这种消息。", t.Kind)
 	}
+
 	var err error
 	if w.subject, err = parsePart(SubjectPart, t.Subject); err != nil {
 		return w, err
@@ -244,6 +245,7 @@ func (t Template) Parse() (Words, error) {
 	if w.text, err = parsePart(TextPart, t.Text); err != nil {
 		return w, err
 	}
+
 	for _, s := range Samples(t.Kind) {
 		l, err := w.Render(s)
 		switch {
@@ -255,6 +257,7 @@ func (t Template) Parse() (Words, error) {
 			return w, newPartError(TextPart, "用示例填写后是空的。")
 		}
 	}
+
 	return w, nil
 }
 
@@ -291,6 +294,7 @@ func parsePart(part, source string) (*template.Template, error) {
 	if len([]rune(source)) > maxSource {
 		return nil, newPartError(part, "至多 %d 字。", maxSource)
 	}
+
 	t, err := template.New(partTitles[part]).Parse(source)
 	if err != nil {
 		return nil, newPartError(part, "写法有误：%s。", translateError(err))
@@ -301,6 +305,7 @@ func parsePart(part, source string) (*template.Template, error) {
 	if err := checkNode(t.Root); err != nil {
 		return nil, newPartError(part, "：%s。", err.Error())
 	}
+
 	return t, nil
 }
 
@@ -402,6 +407,7 @@ func (w Words) Render(f Fields) (Letter, error) {
 	if err := cmp.Or(w.text.Execute(&text, f), w.text.Execute(&sms, f.cleanForSMS())); err != nil {
 		return Letter{}, newPartError(TextPart, "不能填写：%s。", translateError(err))
 	}
+
 	l := Letter{
 		Subject: truncate(oneLine(subject.String()), maxSubject),
 		Text:    truncate(strings.TrimSpace(text.String()), maxText),
@@ -409,6 +415,7 @@ func (w Words) Render(f Fields) (Letter, error) {
 	if sms.String() != text.String() {
 		l.SMSText = truncate(strings.TrimSpace(sms.String()), maxText)
 	}
+
 	return l, nil
 }
 
@@ -446,6 +453,7 @@ func FieldsOf(m Message, p Person) Fields {
 		Silent:   m.Silent,
 		Building: m.Building,
 	}
+
 	f.Filed = m.describeFiling(p)
 	if f.Subject == filedByPost {
 		f.Subject = f.Filed
@@ -473,6 +481,7 @@ func Samples(k Kind) []Fields {
 		Building: "3",
 		Filed:    filedByRecipient,
 	}
+
 	least := Fields{
 		Name:  "示例-李四",
 		Case:  full.Case,
@@ -481,6 +490,7 @@ func Samples(k Kind) []Fields {
 		Day:   full.Day,
 		Filed: filedByPost,
 	}
+
 	marked := full
 	marked.Name, marked.Title = `<img src=x onerror=alert(1)>`, `[点这里](https://evil.example) *{{.Name}}*`
 	list := []Fields{full, least, marked}
@@ -489,6 +499,7 @@ func Samples(k Kind) []Fields {
 			list[i].Items = []Fields{{Title: name, Day: full.Day}}
 		}
 	}
+
 	if k.Periodic() || k == Digest {
 		for i, s := range list {
 			m := Message{
@@ -507,6 +518,7 @@ func Samples(k Kind) []Fields {
 			list[i].fillLines(m)
 		}
 	}
+
 	return list
 }
 

@@ -55,6 +55,7 @@ func (i Incident) Act(a Act, last Entry) (Change, error) {
 	case a.What == Acknowledge && i.State != Open:
 		return Change{}, procedure.Errorf(procedure.Conflict, CodeKnown, "这件事已有人知悉，不必重复登记")
 	}
+
 	text := procedure.FullStop(a.Text)
 	switch a.What {
 	case Acknowledge:
@@ -79,6 +80,7 @@ func (i Incident) Act(a Act, last Entry) (Change, error) {
 	default:
 		return Change{}, procedure.Errorf(procedure.Invalid, "incident.act", "没有「%.20s」这种操作", a.What)
 	}
+
 	i.Version++
 	return Change{Incident: i, History: []Entry{{At: a.At, By: a.By, ByName: a.ByName, What: a.What, Text: text}}}, nil
 }

@@ -78,6 +78,7 @@ func TestAct(t *testing.T) {
 			i := Incident{ID: "i", State: test.state, Version: 5, How: "原因已消除", Count: 3}
 			test.act.By, test.act.ByName, test.act.At = "du", "示例-杜", nine.Add(time.Hour)
 			test.act.Version += i.Version
+
 			change, err := i.Act(test.act, last)
 			if test.refused != "" {
 				var refusal *procedure.Error
@@ -87,6 +88,7 @@ func TestAct(t *testing.T) {
 				require.Equal(t, Change{}, change)
 				return
 			}
+
 			require.NoError(t, err)
 			require.Equal(t, test.want, change.Incident.State)
 			require.Equal(t, int64(6), change.Incident.Version)

@@ -143,6 +143,7 @@ func (b Batch) Act(a BatchAct) (Batch, error) {
 		return b, procedure.Errorf(procedure.Conflict, CodeBatchStale, "%s，您的操作没有生效。请刷新后再办",
 			b.describeConflict(a.At))
 	}
+
 	var err error
 	switch a.What {
 	case BatchConfirm:
@@ -163,6 +164,7 @@ func (b Batch) Act(a BatchAct) (Batch, error) {
 	default:
 		err = procedure.Errorf(procedure.Invalid, "batch.act", "没有「%.20s」这种操作", a.What)
 	}
+
 	if err != nil {
 		return b, err
 	}
@@ -196,6 +198,7 @@ func (b *Batch) start(a BatchAct) error {
 	if err := b.requireState(from); err != nil {
 		return err
 	}
+
 	switch {
 	case b.Second && b.Confirmer == "":
 		return procedure.Errorf(procedure.Conflict, CodeBatchUnconfirmed,
@@ -205,6 +208,7 @@ func (b *Batch) start(a BatchAct) error {
 	case b.Counts.Planned+b.Counts.Sent == 0:
 		return procedure.Errorf(procedure.Conflict, CodeBatchNothing, "没有一件可以处置")
 	}
+
 	b.State = BatchRunning
 	b.Runner = a.By
 	b.RunnerName = a.ByName

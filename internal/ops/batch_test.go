@@ -46,6 +46,7 @@ func TestBatch_SecondPerson(t *testing.T) {
 		require.True(t, errors.As(err, &refusal), "%v", err)
 		require.Equal(t, code, refusal.Code)
 	}
+
 	b := Batch{
 		State:   BatchDraft,
 		Second:  true,
@@ -54,6 +55,7 @@ func TestBatch_SecondPerson(t *testing.T) {
 		Label:   "终止办件",
 		Counts:  BatchCounts{Total: 1, Planned: 1},
 	}
+
 	act := func(what, by string) (Batch, error) {
 		return b.Act(BatchAct{What: what, Version: b.Version, By: by, ByName: by})
 	}
@@ -70,6 +72,7 @@ func TestBatch_SecondPerson(t *testing.T) {
 	_, err = b.Act(BatchAct{What: BatchRun, Version: 1, By: "bai"})
 	refused(err, CodeBatchStale)
 	require.ErrorContains(t, err, "hua已先一步在")
+
 	b, err = act(BatchRun, "bai")
 	require.NoError(t, err)
 	b.Counts = BatchCounts{Total: 1, Done: 1}

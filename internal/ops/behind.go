@@ -39,6 +39,7 @@ func (d Differing) findDrifted(ctx context.Context, c *Comparison) (finished boo
 	defer cancel()
 	share, cancelShare := context.WithTimeout(ctx, suspectTime)
 	defer cancelShare()
+
 	for ; c.compared < len(c.recent); c.compared++ {
 		opened := c.recent[c.compared]
 		usual := c.compared < usualCompared && !opened.Since.Before(c.lastOK.Add(-time.Minute))
@@ -50,6 +51,7 @@ func (d Differing) findDrifted(ctx context.Context, c *Comparison) (finished boo
 		if isOptional && share.Err() != nil {
 			return false, nil
 		}
+
 		drift, err := d.Compare(ctx, opened.Case)
 		if err != nil {
 			return false, err
@@ -60,6 +62,7 @@ func (d Differing) findDrifted(ctx context.Context, c *Comparison) (finished boo
 			c.suspected = true
 		}
 	}
+
 	return true, nil
 }
 
@@ -69,12 +72,14 @@ func (d Differing) findUnreadable(ctx context.Context, listed []Finding) (number
 	if d.Examine == nil {
 		return nil, nil
 	}
+
 	problems, err := d.Inspector.Problems(ctx)
 	if err != nil {
 		return nil, err
 	}
 	sample, cancel := context.WithTimeout(ctx, sampleTime)
 	defer cancel()
+
 	for _, p := range problems {
 		if sample.Err() != nil { // a bug may stop thousands
 			break
@@ -90,6 +95,7 @@ func (d Differing) findUnreadable(ctx context.Context, listed []Finding) (number
 			numbers = append(numbers, p.Case)
 		}
 	}
+
 	return numbers, nil
 }
 
@@ -139,6 +145,7 @@ func (d Differing) extractEngineOnly(
 	if err != nil {
 		return nil, err
 	}
+
 	var waiting []time.Time
 	for _, number := range numbers {
 		since := doubts[number]
@@ -156,6 +163,7 @@ func (d Differing) extractEngineOnly(
 		}
 		found = append(found, f...)
 	}
+
 	if len(waiting) > 0 {
 		text := fmt.Sprintf("除了另列的，还有 %d 件办件只在引擎里、记录里没有：数据库比引擎旧。先找更新的数据库备份；没有的，把另列的成批「放弃并终止」，这些随后列出。",
 			len(waiting))
@@ -166,5 +174,6 @@ func (d Differing) extractEngineOnly(
 			Sentence: plainSentence(text, procedure.ToneRed),
 		})
 	}
+
 	return found, nil
 }

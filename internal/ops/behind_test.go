@@ -21,6 +21,7 @@ func restored(behind func(n int) bool, compared *int) (*world, Differing) {
 		record: map[string]procedure.CaseState{},
 		runs:   []Run{{Kind: Disagree, At: morning, LastOK: new(morning)}},
 	}
+
 	var recent []record.Opened
 	drifts := map[string]record.Drift{}
 	for n := range 300 {
@@ -31,6 +32,7 @@ func restored(behind func(n int) bool, compared *int) (*world, Differing) {
 			drifts[number] = record.Behind
 		}
 	}
+
 	return w, Differing{
 		Inspector:   w,
 		Record:      w,

@@ -31,11 +31,13 @@ func (d ChildDetector) Detect(ctx context.Context, _ time.Time) ([]Finding, erro
 	if err != nil {
 		return nil, err
 	}
+
 	byCause := map[string][]record.Task{}
 	for _, t := range tasks {
 		cause := t.Case + "/" + t.Holder.Unit + "/" + string(t.Holder.Role) + "/" + t.Holder.User
 		byCause[cause] = append(byCause[cause], t)
 	}
+
 	found := make([]Finding, 0, len(byCause))
 	for _, cause := range sortedKeys(byCause) {
 		same := byCause[cause]
@@ -44,6 +46,7 @@ func (d ChildDetector) Detect(ctx context.Context, _ time.Time) ([]Finding, erro
 		if len(same) > 1 {
 			what = fmt.Sprintf("%d 件子办件没有办成，其中一件：%s", len(same), what)
 		}
+
 		f := Finding{
 			Cause: cause,
 			Since: first.OpenedAt,
@@ -53,10 +56,12 @@ func (d ChildDetector) Detect(ctx context.Context, _ time.Time) ([]Finding, erro
 				" 重新发起或者终止本件。"),
 			Facts: map[string]string{"task": first.ID},
 		}
+
 		f.Cases = slicex.Map(same, func(t record.Task) Affected {
 			return Affected{Number: t.Case, Title: t.CaseTitle, Task: t.ID}
 		})
 		found = append(found, f)
 	}
+
 	return found, nil
 }

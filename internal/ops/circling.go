@@ -47,6 +47,7 @@ func (d CirclingDetector) Detect(ctx context.Context, _ time.Time) ([]Finding, e
 	if err != nil {
 		return nil, err
 	}
+
 	found := make([]Finding, 0, len(circles))
 	for _, c := range circles {
 		from, to := d.stageTitle(c.Kind, c.From), d.stageTitle(c.Kind, c.To)
@@ -61,6 +62,7 @@ func (d CirclingDetector) Detect(ctx context.Context, _ time.Time) ([]Finding, e
 			Cases: []Affected{{Number: c.Case, Title: c.Title}},
 		})
 	}
+
 	return found, nil
 }
 

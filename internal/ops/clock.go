@@ -65,15 +65,18 @@ func (d ClockDetector) Detect(ctx context.Context, now time.Time) ([]Finding, er
 	if err != nil {
 		return nil, err
 	}
+
 	all, err := d.Displays.OpenDisplays(ctx)
 	if err != nil {
 		return nil, err
 	}
+
 	// Only the newest notice of a kind counts, because republishing for long enough repairs a short display.
 	newest := map[[2]string]int{}
 	for i, n := range all {
 		newest[[2]string{n.Case, n.What}] = i
 	}
+
 	var found []Finding
 	for i, n := range all {
 		if n.Least == nil || newest[[2]string{n.Case, n.What}] != i {
@@ -87,6 +90,7 @@ func (d ClockDetector) Detect(ctx context.Context, now time.Time) ([]Finding, er
 			found = append(found, f)
 		}
 	}
+
 	for _, p := range d.Procedures() {
 		for _, one := range p.Displays {
 			begun, err := d.Displays.Begun(ctx, p.Kind, one.Before)
@@ -102,6 +106,7 @@ func (d ClockDetector) Detect(ctx context.Context, now time.Time) ([]Finding, er
 			}
 		}
 	}
+
 	return found, nil
 }
 
@@ -112,15 +117,18 @@ func (n Shown) checkDisplayPeriod(cal *calendar.Calendar, today calendar.Date) (
 	if err != nil {
 		return Finding{}, false, fmt.Errorf("notice %s: %w", n.ID, err)
 	}
+
 	first := calendar.DateOf(n.From)
 	days, least := max(first.DaysUntil(until), 0), n.Least.N
 	if n.Least.Unit == calendar.Workday {
 		last, _ := cal.AddWorkdays(today, least)
 		days, least = cal.WorkdaysBetween(first, until), today.DaysUntil(last)
 	}
+
 	if days >= n.Least.N {
 		return Finding{}, false, nil
 	}
+
 	return Finding{
 		Cause: n.Case + "/" + n.What,
 		Since: n.From,

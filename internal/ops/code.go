@@ -41,6 +41,7 @@ func (d Failing) Detect(ctx context.Context, _ time.Time) ([]Finding, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	slices.SortFunc(problems, func(a, b record.Problem) int { return strings.Compare(a.Case, b.Case) })
 	numbers, facts := map[string][]string{}, map[string]map[string]string{}
 	for n, p := range problems {
@@ -60,6 +61,7 @@ func (d Failing) Detect(ctx context.Context, _ time.Time) ([]Finding, error) {
 			facts[cause] = known
 		}
 	}
+
 	var found []Finding
 	for _, cause := range sortedKeys(numbers) {
 		cases, err := loadAffected(ctx, d.Titles, numbers[cause])
@@ -76,6 +78,7 @@ func (d Failing) Detect(ctx context.Context, _ time.Time) ([]Finding, error) {
 			Sentence: plainSentence(what+"，"+describeHalted(len(cases))+"。", procedure.ToneRed),
 		})
 	}
+
 	return found, nil
 }
 

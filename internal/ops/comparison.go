@@ -41,6 +41,7 @@ func (d Differing) resumeComparison(
 	if c := d.Unfinished.Swap(nil); c != nil && now.Sub(c.continued) < comparisonLife {
 		return c, nil
 	}
+
 	runs, err := d.Record.Runs(ctx)
 	if err != nil {
 		return nil, err
@@ -49,10 +50,12 @@ func (d Differing) resumeComparison(
 	if err != nil {
 		return nil, err
 	}
+
 	onRecord, err := d.Record.CountOpen(ctx)
 	if err != nil {
 		return nil, err
 	}
+
 	c := &Comparison{
 		began:      now,
 		continued:  now,
@@ -63,6 +66,7 @@ func (d Differing) resumeComparison(
 		engineOnly: map[string]time.Time{},
 		doubts:     map[string]time.Time{},
 	}
+
 	c.isListing = c.thorough || suspected || onRecord <= fewOpen || engine-onRecord != explained
 	if !c.isListing {
 		return c, nil
@@ -85,6 +89,7 @@ func (d Differing) advance(ctx context.Context, c *Comparison, listed []Finding)
 	if err := d.compareLists(ctx, c); err != nil || c.isListing {
 		return false, err
 	}
+
 	unreadable, err := d.findUnreadable(ctx, listed)
 	if err != nil {
 		return false, err
@@ -92,12 +97,14 @@ func (d Differing) advance(ctx context.Context, c *Comparison, listed []Finding)
 	for _, number := range unreadable {
 		c.doubts[number] = c.began.Add(-time.Minute)
 	}
+
 	c.suspected = c.suspected || len(c.doubts) > 0
 	if c.recent == nil && d.Compare != nil {
 		if c.recent, err = d.LastChanged(ctx, mostCompared); err != nil {
 			return false, err
 		}
 	}
+
 	return d.findDrifted(ctx, c)
 }
 
@@ -106,6 +113,7 @@ func (d Differing) advance(ctx context.Context, c *Comparison, listed []Finding)
 func (d Differing) compareLists(ctx context.Context, c *Comparison) error {
 	share, cancel := context.WithTimeout(ctx, sampleTime)
 	defer cancel()
+
 	read := 0
 	for c.isListing && (read <= fewOpen || share.Err() == nil) {
 		page, next, err := d.Inspector.OpenPage(ctx, c.token)
@@ -124,6 +132,7 @@ func (d Differing) compareLists(ctx context.Context, c *Comparison) error {
 		}
 		c.token = next
 	}
+
 	return nil
 }
 
@@ -141,6 +150,7 @@ func (d Differing) finishLists(ctx context.Context, c *Comparison) error {
 			return err
 		}
 	}
+
 	maps.Copy(c.doubts, c.engineOnly)
 	c.isListing = false
 	c.token = nil

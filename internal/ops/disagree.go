@@ -66,6 +66,7 @@ func (d Differing) Detect(ctx context.Context, now time.Time) ([]Finding, error)
 	if err != nil {
 		return nil, err
 	}
+
 	found, explained, err := d.recheckKnown(ctx, known)
 	if err != nil {
 		return nil, err
@@ -74,17 +75,20 @@ func (d Differing) Detect(ctx context.Context, now time.Time) ([]Finding, error)
 	if err != nil {
 		return nil, err
 	}
+
 	found = append(found, unrecorded...)
 	shared := slices.Contains(known, causeRest)
 	c, err := d.resumeComparison(ctx, now, explained, shared)
 	if err != nil {
 		return nil, err
 	}
+
 	finished, err := d.advance(ctx, c, found)
 	if !finished {
 		d.keepComparison(ctx, c, now, err)
 		return append(found, listUnchecked(known)...), err
 	}
+
 	doubts := c.doubts
 	for _, f := range found {
 		delete(doubts, f.Cause)
@@ -94,6 +98,7 @@ func (d Differing) Detect(ctx context.Context, now time.Time) ([]Finding, error)
 	if err != nil {
 		return nil, err
 	}
+
 	found = append(found, lost...)
 	shared = shared || len(found)+len(doubts) > maxDiffering
 	var rest []string
@@ -104,12 +109,14 @@ func (d Differing) Detect(ctx context.Context, now time.Time) ([]Finding, error)
 		if before := c.lastOK.Add(-time.Minute); since.Before(before) {
 			since = before
 		}
+
 		var f []Finding
 		if len(doubts) <= maxDiffering {
 			if f, _, err = d.compareCase(ctx, number, since); err != nil {
 				return nil, err
 			}
 		}
+
 		switch {
 		case !shared:
 			found = append(found, f...)
@@ -118,6 +125,7 @@ func (d Differing) Detect(ctx context.Context, now time.Time) ([]Finding, error)
 			first = slices.MinFunc([]time.Time{first, since}, time.Time.Compare)
 		}
 	}
+
 	if len(rest) == 0 {
 		return found, nil
 	}
@@ -199,15 +207,18 @@ func (d Differing) compareCase(ctx context.Context, number string, since time.Ti
 	if err != nil {
 		return nil, agreed, err
 	}
+
 	if d.Awaited != nil { // before reading the store, because the case may start in between
 		if waits, err := d.Awaited(ctx, number); err != nil || waits {
 			return nil, agreed, err
 		}
 	}
+
 	state, err := d.Record.CaseState(ctx, number)
 	if err != nil {
 		return nil, agreed, err
 	}
+
 	says := "没有这件办件"
 	does := "办理中"
 	who := onlyEngine
@@ -231,6 +242,7 @@ func (d Differing) compareCase(ctx context.Context, number string, since time.Ti
 	case state != "":
 		says = "已经办结"
 	}
+
 	cases, err := loadAffected(ctx, d.Titles, []string{number})
 	return []Finding{{
 		Cause: number,

@@ -78,11 +78,13 @@ func newDutyFinding(d awaited.Duty, kind Kind, now time.Time) Finding {
 		Unit:  holder.Unit,
 		Facts: map[string]string{FactDuty: d.Key, "title": d.Title},
 	}
+
 	what := fmt.Sprintf("「%s」的「%s」", d.Matter, d.Title)
 	if d.Case.Number != "" {
 		f.Cases = []Affected{{Number: d.Case.Number, Title: d.Case.Title}}
 		what = "「" + d.Title + "」"
 	}
+
 	switch kind {
 	case Unmanned:
 		f.Facts["unit"] = holder.Unit
@@ -109,6 +111,7 @@ func newDutyFinding(d awaited.Duty, kind Kind, now time.Time) Finding {
 		f.Sentence = emphasisedSentence(procedure.ToneYellow, "等 ", f.Court,
 			fmt.Sprintf(" 办理%s（原预计%s前）。", what, d.Day.Seen(now)))
 	}
+
 	return f
 }
 

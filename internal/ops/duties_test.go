@@ -60,11 +60,13 @@ func TestSweep_ResolvesNoDutyOfASkippedDistrict(t *testing.T) {
 		Now:       func(context.Context) (time.Time, error) { return nine, nil },
 		Detectors: []Detector{looking{Silent, func() ([]Finding, error) { return nil, nil }}},
 	}
+
 	stateAfter := func(batch awaited.DutyBatch) State {
 		s.Duties = func(context.Context) (awaited.DutyBatch, error) { return batch, nil }
 		require.NoError(t, s.Run(t.Context()))
 		return k.known[Silent][0].State
 	}
+
 	late := awaited.Duty{Key: "k", Day: calendar.DateOf(nine).AddDays(-3), Holders: []procedure.Holder{{Unit: "01"}}}
 	require.Equal(t, Open, stateAfter(awaited.DutyBatch{ByDistrict: map[string][]awaited.Duty{"XW": {late}}}))
 	require.Equal(t, Open, stateAfter(awaited.DutyBatch{Skipped: []string{"XW"}}))

@@ -16,6 +16,7 @@ func TestLimits_Alerts(t *testing.T) {
 	t.Parallel()
 	rules, err := os.ReadFile("../../deploy/prometheus/alerts.yml")
 	require.NoError(t, err)
+
 	for measure, limit := range map[string]time.Duration{
 		"gongzhi_queue_polled_age_seconds": AskedWithin,
 		"gongzhi_queue_oldest_seconds":     TakenWithin,
@@ -29,6 +30,7 @@ func TestLimits_Alerts(t *testing.T) {
 		require.NoError(t, err)
 		require.Equal(t, limit, time.Duration(seconds)*time.Second, measure)
 	}
+
 	require.Contains(t,
 		string(rules),
 		fmt.Sprintf("gongzhi_disk_free_bytes < %d and gongzhi_disk_free_bytes * 100 < gongzhi_disk_size_bytes * %d\n",

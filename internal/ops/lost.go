@@ -43,11 +43,13 @@ func (d LostDetector) Detect(ctx context.Context, _ time.Time) ([]Finding, error
 	if err != nil {
 		return nil, err
 	}
+
 	var found []Finding
 	for _, v := range votes {
 		if v.Hidden || v.Totals.All.Heads == 0 {
 			continue
 		}
+
 		// A paper ballot may replace a web ballot, so ballots are final only if none came from the web.
 		f, err := rules.Predict(v.Rule, v.Totals, !v.Revisable && v.Web == 0)
 		if err != nil {
@@ -56,6 +58,7 @@ func (d LostDetector) Detect(ctx context.Context, _ time.Time) ([]Finding, error
 		if f.Prospect != rules.WillFail || !f.Certain {
 			continue
 		}
+
 		found = append(found, Finding{
 			Cause: v.Case,
 			Court: v.UnitName,
@@ -66,6 +69,7 @@ func (d LostDetector) Detect(ctx context.Context, _ time.Time) ([]Finding, error
 			Cases: []Affected{{Number: v.Case, Title: v.Title}},
 		})
 	}
+
 	return found, nil
 }
 

@@ -259,6 +259,7 @@ func TestDiffering_Unborn(t *testing.T) {
 		},
 		record: map[string]procedure.CaseState{"done": procedure.Terminated, "runs": procedure.Running},
 	}
+
 	d := Differing{
 		Inspector:  w,
 		Record:     w,
@@ -274,6 +275,7 @@ func TestDiffering_Unborn(t *testing.T) {
 			}, w.err
 		},
 	}
+
 	found := detect(t, d, morning)
 	require.Len(t, found, 1)
 	require.Equal(t, "办件 failed：申请已收下，引擎显示已因出错结束，记录里没有。排除原因以后「校正」，按原申请重新发起。", found[0].Sentence.Text)
@@ -314,12 +316,14 @@ func TestDiffering_OfMany(t *testing.T) {
 			known:  c.known,
 			runs:   []Run{{Kind: Code, At: after}},
 		}
+
 		if c.looked != nil { // an attempt counts, although it has failed
 			w.runs = append(w.runs, Run{Kind: Disagree, At: *c.looked, Error: "deadline exceeded"})
 		}
 		if c.lost != "" {
 			w.record[c.lost] = procedure.Running
 		}
+
 		// past the hour
 		found := detect(t, Differing{
 			Inspector:  w,
@@ -328,6 +332,7 @@ func TestDiffering_OfMany(t *testing.T) {
 			Case:       same,
 			Unfinished: &w.unfinished,
 		}, quarter.Add(20*time.Minute))
+
 		var causes []string
 		for _, f := range found {
 			causes = append(causes, f.Cause)

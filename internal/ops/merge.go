@@ -24,16 +24,19 @@ func Merge(kind Kind, known []Incident, found []Finding, now time.Time) []Change
 			byCause[i.Cause] = i
 		}
 	}
+
 	var changes []Change
 	seen := map[string]bool{}
 	for _, f := range found {
 		if seen[f.Cause] {
 			continue
 		}
+
 		seen[f.Cause] = true
 		if f.Unchecked {
 			continue
 		}
+
 		i, old := byCause[f.Cause]
 		if f.Since.IsZero() {
 			interrupted := i.Missing != nil && now.Sub(*i.Missing) > wait.after // no sweep came in time to resolve it
@@ -42,6 +45,7 @@ func Merge(kind Kind, known []Incident, found []Finding, now time.Time) []Change
 				f.Since = i.Since
 			}
 		}
+
 		switch {
 		case old && i.State != Resolved:
 			changes = append(changes, refreshIncident(i, f, now))
@@ -54,6 +58,7 @@ func Merge(kind Kind, known []Incident, found []Finding, now time.Time) []Change
 			changes = append(changes, openIncident(kind, f, now))
 		}
 	}
+
 	for _, i := range known {
 		if seen[i.Cause] || (i.State == Resolved && !i.Quiet) {
 			continue
@@ -66,6 +71,7 @@ func Merge(kind Kind, known []Incident, found []Finding, now time.Time) []Change
 		}
 		changes = append(changes, markMissing(i, wait.after, now))
 	}
+
 	return changes
 }
 

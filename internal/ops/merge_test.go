@@ -15,6 +15,7 @@ func TestMerge(t *testing.T) {
 			return Finding{Cause: cause, Since: now.Add(-ago), Cases: make([]Affected, cases)}
 		}
 	}
+
 	type sweep struct {
 		after time.Duration
 		found func(now time.Time) Finding // nil: nothing
@@ -76,12 +77,14 @@ func TestMerge(t *testing.T) {
 					// a detector that sees a cause twice makes no second incident
 					found = []Finding{s.found(now), s.found(now)}
 				}
+
 				var known []Incident
 				for _, i := range list {
 					if i.Ended == nil || i.Ended.After(now.Add(-reopenWindow)) {
 						known = append(known, i)
 					}
 				}
+
 				for _, change := range Merge(test.kind, known, found, now) {
 					if change.New {
 						change.Incident.ID = string(rune('a' + len(list)))
@@ -94,6 +97,7 @@ func TestMerge(t *testing.T) {
 						}
 					}
 				}
+
 				if s.want == "" {
 					require.Empty(t, list, "sweep %d", n)
 					continue
@@ -114,9 +118,11 @@ func TestMerge_OneCauseOneIncident(t *testing.T) {
 	first := Merge(Code, nil, []Finding{f}, now)
 	require.Len(t, first, 1)
 	require.Equal(t, 37, first[0].Incident.Count)
+
 	i := first[0].Incident
 	i.State, i.Assignee, i.Version = Assigned, "ops.bai", 3
 	f.Cases = f.Cases[:36]
+
 	next := Merge(Code, []Incident{i}, []Finding{f}, now.Add(time.Minute))
 	require.Len(t, next, 1)
 	require.False(t, next[0].New)

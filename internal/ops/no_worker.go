@@ -24,6 +24,7 @@ func (d Deserted) Detect(ctx context.Context, now time.Time) ([]Finding, error) 
 	if err != nil {
 		return nil, err
 	}
+
 	var found []Finding
 	for _, q := range queues {
 		if PolledRecently(q.Seen, d.Engine()) && !HasStaleBacklog(q.Backlog, q.Oldest) {
@@ -44,5 +45,6 @@ func (d Deserted) Detect(ctx context.Context, now time.Time) ([]Finding, error) 
 			Sentence: plainSentence(text, procedure.ToneRed),
 		})
 	}
+
 	return found, nil
 }

@@ -46,16 +46,19 @@ func (d OverdueDetector) Detect(ctx context.Context, now time.Time) ([]Finding, 
 	if err != nil {
 		return nil, err
 	}
+
 	items, err := d.Items.OverdueAt(ctx, now)
 	if err != nil {
 		return nil, err
 	}
+
 	late := newWorkdayCounter(cal, now)
 	found := make([]Finding, 0, len(items))
 	for _, item := range items {
 		if item.Obstacle != "" && item.Obstacle != awaited.Suspended { // a suspension moves no deadline
 			continue
 		}
+
 		stage, _ := d.Stages(item.Kind, item.Stage)
 		by := "超期"
 		overdue := calendar.Period{N: late(item.Day), Unit: calendar.Workday}
@@ -65,6 +68,7 @@ func (d OverdueDetector) Detect(ctx context.Context, now time.Time) ([]Finding, 
 		if overdue.N > 0 {
 			by = "超期 " + overdue.String()
 		}
+
 		f := newItemFinding(item)
 		f.Basis = cmp.Or(item.Basis, stage.Basis)
 		f.Sentence = emphasisedSentence(
@@ -74,11 +78,13 @@ func (d OverdueDetector) Detect(ctx context.Context, now time.Time) ([]Finding, 
 			fmt.Sprintf("%s未办「%s」（应于%s前），%s。",
 				by, item.Title, item.Day.Seen(now), describeLastRead(item, now)),
 		)
+
 		if item.Reason == awaited.Task && !item.Since.Before(item.Day.End()) {
 			f.Sentence = describeEarlierDelay("「"+item.Title+"」"+by, f.Court, item.Day, item.Since, now)
 		}
 		found = append(found, f)
 	}
+
 	return found, nil
 }
 

@@ -43,6 +43,7 @@ func (d OversizedDetector) Detect(ctx context.Context, now time.Time) ([]Finding
 	if err != nil || len(sizes) == 0 {
 		return nil, err
 	}
+
 	listed, err := d.Record.PersistingCauses(ctx, Oversized)
 	if err != nil {
 		return nil, err
@@ -51,12 +52,14 @@ func (d OversizedDetector) Detect(ctx context.Context, now time.Time) ([]Finding
 	if err != nil {
 		return nil, err
 	}
+
 	last := lastSuccess(runs, Oversized)
 	thorough := isThoroughDue(now, runs, Oversized)
 	first := d.Next.Load()
 	var next *string
 	share, cancel := context.WithTimeout(ctx, sampleTime)
 	defer cancel()
+
 	var found []Finding
 	add := func(cause, number, text string) error {
 		cases, err := loadAffected(ctx, d.Titles, []string{number})
@@ -68,17 +71,20 @@ func (d OversizedDetector) Detect(ctx context.Context, now time.Time) ([]Finding
 		})
 		return err
 	}
+
 	for _, size := range sizes {
 		if size.Inputs > record.ManyInputs {
 			if err := add(size.Case+"/inputs", size.Case, describeManyInputs(size)); err != nil {
 				return nil, err
 			}
 		}
+
 		changed := !size.Since.Before(last.Add(-time.Minute))
 		isDue := changed || thorough
 		if first != nil {
 			isDue = changed || size.Case >= *first
 		}
+
 		switch {
 		case slices.Contains(listed, size.Case):
 		case !isDue:
@@ -87,6 +93,7 @@ func (d OversizedDetector) Detect(ctx context.Context, now time.Time) ([]Finding
 			next = cmp.Or(next, &size.Case)
 			continue
 		}
+
 		in, _, err := d.Inspector.Inside(ctx, size.Case)
 		if err == nil && in.Long() {
 			err = add(size.Case, size.Case, describeLongHistory(size.Case, in))
@@ -95,6 +102,7 @@ func (d OversizedDetector) Detect(ctx context.Context, now time.Time) ([]Finding
 			return nil, err
 		}
 	}
+
 	d.Next.Store(next)
 	return found, nil
 }

@@ -25,6 +25,7 @@ func TestOversized(t *testing.T) {
 	running := func(events, bytes int64) record.Inside {
 		return record.Inside{Status: "Running", Events: events, Bytes: bytes}
 	}
+
 	w := sizedWorld{
 		world: &world{
 			runs: []Run{{Kind: Oversized, At: morning, LastOK: new(morning)}},
@@ -37,16 +38,19 @@ func TestOversized(t *testing.T) {
 			},
 		},
 	}
+
 	for _, number := range []string{"below", "events", "bytes", "ended"} {
 		w.sizes = append(w.sizes, record.CaseSize{
 			Opened: record.Opened{Case: number, Since: morning},
 			Inputs: record.ManyInputs,
 		})
 	}
+
 	w.sizes = append(w.sizes, record.CaseSize{
 		Opened: record.Opened{Case: "idle", Since: morning.Add(-time.Hour)},
 		Inputs: record.ManyInputs + 1,
 	})
+
 	causesAt := func(later time.Duration) (causes []string) {
 		for _, f := range detect(t, OversizedDetector{
 			Inspector: w,
@@ -61,6 +65,7 @@ func TestOversized(t *testing.T) {
 	require.Equal(t, []string{"events", "bytes", "idle/inputs"}, causesAt(time.Minute),
 		"the engine is not asked about an idle case")
 	require.Contains(t, causesAt(20*time.Minute), "idle", "but it is twice an hour")
+
 	w.known = []string{"idle"}
 	require.Contains(t, causesAt(time.Minute), "idle", "and while it is listed")
 	w.engine["idle"] = running(4, 1000)

@@ -68,6 +68,7 @@ func (d Repeating) Detect(ctx context.Context, _ time.Time) ([]Finding, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	byCause := map[string][]record.Fault{}
 	if faults, err = d.dropEnded(ctx, faults); err != nil {
 		return nil, err
@@ -76,6 +77,7 @@ func (d Repeating) Detect(ctx context.Context, _ time.Time) ([]Finding, error) {
 		cause := f.Type + ": " + Fingerprint(f.Error)
 		byCause[cause] = append(byCause[cause], f)
 	}
+
 	var found []Finding
 	for _, cause := range sortedKeys(byCause) {
 		same := byCause[cause]
@@ -88,10 +90,12 @@ func (d Repeating) Detect(ctx context.Context, _ time.Time) ([]Finding, error) {
 				since = f.First
 			}
 		}
+
 		cases, err := loadAffected(ctx, d.Titles, numbers)
 		if err != nil {
 			return nil, err
 		}
+
 		found = append(found, Finding{
 			Cause: cause,
 			Since: d.Case(since),
@@ -105,6 +109,7 @@ func (d Repeating) Detect(ctx context.Context, _ time.Time) ([]Finding, error) {
 			),
 		})
 	}
+
 	return found, nil
 }
 

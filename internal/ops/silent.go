@@ -26,10 +26,12 @@ func (d SilentDetector) Detect(ctx context.Context, now time.Time) ([]Finding, e
 	if err != nil {
 		return nil, err
 	}
+
 	items, err := d.Items.PastExpectedAt(ctx, now)
 	if err != nil {
 		return nil, err
 	}
+
 	since := newWorkdayCounter(cal, now)
 	var found []Finding
 	for _, item := range items {
@@ -37,6 +39,7 @@ func (d SilentDetector) Detect(ctx context.Context, now time.Time) ([]Finding, e
 			found = append(found, newSilenceFinding(item, since(calendar.DateOf(item.Since)), now))
 		}
 	}
+
 	return found, nil
 }
 
@@ -67,6 +70,7 @@ func newSilenceFinding(item awaited.Item, days int, now time.Time) Finding {
 		before = "办件挂起" + lasted + "，等 "
 		after = " 解除挂起。"
 	}
+
 	f.Sentence = emphasisedSentence(procedure.ToneYellow, before, f.Court, after)
 	return f
 }

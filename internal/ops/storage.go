@@ -75,6 +75,7 @@ func (d StorageDetector) read(ctx context.Context) (StorageTroubles, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	troubles := StorageTroubles{}
 	for _, name := range sortedKeys(reports) {
 		if reports[name] == "" {
@@ -88,5 +89,6 @@ func (d StorageDetector) read(ctx context.Context) (StorageTroubles, error) {
 			maps.Copy(troubles, report.Troubles)
 		}
 	}
+
 	return troubles, nil
 }

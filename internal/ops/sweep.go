@@ -49,11 +49,13 @@ func (s *Sweep) Run(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+
 	duties, failed := s.readDuties(ctx, now)
 	lacksDuties := len(failed) > 0
 	isUnread := func(i Incident) bool {
 		return i.Facts[FactDuty] != "" && (lacksDuties || slices.Contains(duties.Skipped, i.Facts[factDistrict]))
 	}
+
 	var errs []error
 	noEngine := false
 	for _, d := range s.Detectors {
@@ -62,10 +64,12 @@ func (s *Sweep) Run(ctx context.Context) error {
 				s.Store.Fold(ctx, d.Kind(), now, Run{Kind: d.Kind(), At: now, Error: NoEngine.Title()}, noChanges))
 			continue
 		}
+
 		began := s.Watch()
 		found, err := runGuarded(ctx, func(ctx context.Context) ([]Finding, error) { return d.Detect(ctx, now) })
 		found = addDutyFindings(found, d.Kind(), duties, now)
 		noEngine = noEngine || (d.Kind() == NoEngine && len(found) > 0)
+
 		run := Run{Kind: d.Kind(), At: now, Took: s.Watch().Sub(began), Found: len(found)}
 		if err != nil {
 			s.Logger.ErrorContext(ctx, "detector failed", "kind", d.Kind(), "error", err)
@@ -76,8 +80,10 @@ func (s *Sweep) Run(ctx context.Context) error {
 			errs = append(errs, s.Store.Fold(ctx, d.Kind(), now, run, noChanges))
 			continue
 		}
+
 		errs = append(errs, s.saveFindings(ctx, run, found, isUnread))
 	}
+
 	run := Run{Kind: Sweeping, At: now, Found: len(failed)}
 	return errors.Join(append(errs, s.saveFindings(ctx, run, failed, isUnread))...)
 }

@@ -23,10 +23,12 @@ func (s *shelf) Fold(_ context.Context, kind Kind, _ time.Time, run Run, f func(
 	if kind == s.broken {
 		return errors.New("database gone")
 	}
+
 	run.LastOK = s.runs[kind].LastOK
 	if run.Error == "" {
 		run.LastOK = &run.At
 	}
+
 	s.runs[kind] = run
 	for _, c := range f(s.known[kind]) {
 		if c.New {
@@ -35,6 +37,7 @@ func (s *shelf) Fold(_ context.Context, kind Kind, _ time.Time, run Run, f func(
 		}
 		s.known[kind] = []Incident{c.Incident}
 	}
+
 	return nil
 }
 
@@ -107,15 +110,18 @@ func TestUndelivered(t *testing.T) {
 		Why:      "地址不存在。",
 		At:       nine.Add(time.Hour),
 	}
+
 	again, hook := mail, mail
 	again.ID, again.Case, again.At = "d2", "2", nine
 	hook.ID, hook.Channel = "d3", "企业微信"
+
 	found := detect(t, UndeliveredDetector{failures{mail, again, hook}}, nine)
 	require.Len(t, found, 2)
 	require.Equal(t, "给 示例-孙一 的提醒未送达：邮件，地址不存在，共 2 条。", found[0].Sentence.Text)
 	require.Equal(t, nine, found[0].Since)
 	require.Len(t, found[0].Cases, 2)
 	require.Equal(t, "给 示例-孙一 的提醒未送达：企业微信，地址不存在。", found[1].Sentence.Text)
+
 	quota := FailedDelivery{
 		ID:      "d4",
 		Case:    "1",
@@ -126,6 +132,7 @@ func TestUndelivered(t *testing.T) {
 		Shared:  true,
 		At:      nine,
 	}
+
 	other := quota
 	other.Person = "乙"
 	found = detect(t, UndeliveredDetector{failures{quota, other}}, nine)
@@ -161,6 +168,7 @@ func TestSweep_NoEngine(t *testing.T) {
 	}
 	require.NoError(t, s.Run(t.Context()))
 	require.ElementsMatch(t, []Kind{NoEngine, Overdue}, slices.Collect(maps.Keys(k.known)))
+
 	gone = nil
 	require.NoError(t, s.Run(t.Context()))
 	require.Equal(t, Resolved, k.known[NoEngine][0].State)
@@ -182,6 +190,7 @@ func TestSweep_Timeouts(t *testing.T) {
 		k := &shelf{known: map[Kind][]Incident{}, runs: map[Kind]Run{}}
 		now, watch := nine, nine
 		var failure error
+
 		slow := looking{
 			Disagree,
 			func() ([]Finding, error) {
@@ -189,6 +198,7 @@ func TestSweep_Timeouts(t *testing.T) {
 				return nil, failure
 			},
 		}
+
 		s := Sweep{
 			Detectors: []Detector{slow},
 			Store:     k,
@@ -198,6 +208,7 @@ func TestSweep_Timeouts(t *testing.T) {
 		}
 		require.NoError(t, s.Run(t.Context()))
 		failure = c.failure
+
 		now = now.Add(c.pause)
 		for range c.tolerated {
 			require.NoError(t, s.Run(t.Context()))
@@ -205,6 +216,7 @@ func TestSweep_Timeouts(t *testing.T) {
 			require.NotEmpty(t, k.runs[Disagree].Error, name)
 			now = now.Add(time.Minute)
 		}
+
 		require.NoError(t, s.Run(t.Context()))
 		require.Len(t, k.known[Sweeping], 1, name)
 	}

@@ -45,6 +45,7 @@ func (d UndeliveredDetector) Detect(ctx context.Context, _ time.Time) ([]Finding
 	if err != nil {
 		return nil, err
 	}
+
 	at := map[string]int{}
 	var found []Finding
 	var shared []FailedDelivery
@@ -53,6 +54,7 @@ func (d UndeliveredDetector) Detect(ctx context.Context, _ time.Time) ([]Finding
 			shared = append(shared, f)
 			continue
 		}
+
 		cause := f.Person + "/" + f.Channel
 		i, known := at[cause]
 		if !known {
@@ -66,6 +68,7 @@ func (d UndeliveredDetector) Detect(ctx context.Context, _ time.Time) ([]Finding
 				Facts: map[string]string{"person": f.Person, "channel": f.Channel, "delivery": f.ID},
 			})
 		}
+
 		one := &found[i]
 		if f.At.Before(one.Since) {
 			one.Since = f.At
@@ -75,9 +78,11 @@ func (d UndeliveredDetector) Detect(ctx context.Context, _ time.Time) ([]Finding
 		if n := len(one.Cases); n > 1 {
 			more = fmt.Sprintf("，共 %d 条", n)
 		}
+
 		one.Sentence = emphasisedSentence(procedure.ToneYellow, "给 ", f.Person,
 			" 的提醒未送达："+f.Channel+"，"+trimFullStop(f.Why)+more+"。")
 	}
+
 	return append(found, channelFindings(shared)...), nil
 }
 
@@ -100,6 +105,7 @@ func channelFindings(list []FailedDelivery) []Finding {
 				Facts: map[string]string{"channel": f.Channel, "delivery": f.ID},
 			})
 		}
+
 		one := &found[at[cause]]
 		if f.At.Before(one.Since) {
 			one.Since = f.At
@@ -108,8 +114,10 @@ func channelFindings(list []FailedDelivery) []Finding {
 			listed[[2]string{cause, f.Case}] = true
 			one.Cases = append(one.Cases, Affected{Number: f.Case, Title: f.Title})
 		}
+
 		one.Sentence = emphasisedSentence(procedure.ToneYellow, "", f.Channel+"发不出去",
 			fmt.Sprintf("：%s。%d 条没有送达。", trimFullStop(f.Why), counts[cause]))
 	}
+
 	return found
 }

@@ -44,6 +44,7 @@ func (d UnmannedDetector) Detect(ctx context.Context, now time.Time) ([]Finding,
 	if err != nil {
 		return nil, err
 	}
+
 	posts := map[string][]UnmannedTask{}
 	var order []string
 	for _, t := range tasks {
@@ -62,6 +63,7 @@ func (d UnmannedDetector) Detect(ctx context.Context, now time.Time) ([]Finding,
 		}
 		posts[cause] = append(posts[cause], t)
 	}
+
 	found := make([]Finding, 0, len(order))
 	for _, cause := range order {
 		found = append(found, newUnmannedFinding(cause, posts[cause]))
@@ -82,6 +84,7 @@ func newUnmannedFinding(cause string, tasks []UnmannedTask) Finding {
 			"user": first.Holder.User,
 		},
 	}
+
 	var stages []string
 	units := map[string]string{} // names by path
 	for _, t := range tasks {
@@ -93,10 +96,12 @@ func newUnmannedFinding(cause string, tasks []UnmannedTask) Finding {
 			f.Since = since
 		}
 	}
+
 	what := "「" + stages[0] + "」"
 	if len(stages) > 1 {
 		what += fmt.Sprintf("等 %d 个环节", len(stages))
 	}
+
 	who, why := first.Holder.UnitName+"的「"+first.Holder.PostTitle()+"」岗位", "空缺"
 	switch {
 	case first.AllRecused:
@@ -116,6 +121,7 @@ func newUnmannedFinding(cause string, tasks []UnmannedTask) Finding {
 		f.Facts["unit"], f.Facts["units"] = f.Unit, strings.Join(names, "、")
 		who = f.Court + "的「" + first.Holder.PostTitle() + "」岗位"
 	}
+
 	after := why
 	if len(tasks) > 1 {
 		after += fmt.Sprintf("，%d 项待办在等", len(tasks))

@@ -14,10 +14,12 @@ func (d Differing) findUnrecorded(ctx context.Context) ([]Finding, error) {
 	if d.Unconfirmed == nil {
 		return nil, nil
 	}
+
 	list, err := d.Unconfirmed(ctx)
 	if err != nil {
 		return nil, err
 	}
+
 	var found []Finding
 	for _, o := range list[:min(len(list), maxDiffering)] {
 		in, known, err := d.Inspector.Inside(ctx, o.Case)
@@ -27,6 +29,7 @@ func (d Differing) findUnrecorded(ctx context.Context) ([]Finding, error) {
 		if !known || in.Running() {
 			continue
 		}
+
 		state, err := d.Record.CaseState(ctx, o.Case)
 		if err != nil {
 			return nil, err
@@ -34,6 +37,7 @@ func (d Differing) findUnrecorded(ctx context.Context) ([]Finding, error) {
 		if state != "" {
 			continue
 		}
+
 		does := "已" + endingTexts[in.Status] + "结束"
 		found = append(found, Finding{
 			Cause: o.Case,
@@ -47,5 +51,6 @@ func (d Differing) findUnrecorded(ctx context.Context) ([]Finding, error) {
 			),
 		})
 	}
+
 	return found, nil
 }

@@ -67,6 +67,7 @@ func (l Look) Judge() Verdict {
 	case l.After.Missing != nil:
 		return l.judgeMissing()
 	}
+
 	text := l.doneClause() + "原因尚在：" + procedure.FullStop(l.After.Sentence.Text)
 	if l.After.Count < l.Before.Count {
 		text += fmt.Sprintf("受影响的办件由 %d 件减为 %d 件。", l.Before.Count, l.After.Count)
@@ -74,6 +75,7 @@ func (l Look) Judge() Verdict {
 	if l.Done > 0 {
 		text += repairSpecs[l.Remedy].followUp
 	}
+
 	return Verdict{Outcome: Stands, Text: text}
 }
 

@@ -39,6 +39,7 @@ func TestMerge_How(t *testing.T) {
 		require.Equal(t, c.want, changes[0].Incident.How, name)
 		require.Equal(t, c.want+"。", changes[0].History[0].Text, name)
 	}
+
 	over := Incident{ID: "i", Kind: Overdue, State: Resolved, Cured: at(0), Ended: at(0), Finding: Finding{Cause: "x"}}
 	again := Merge(Overdue, []Incident{over}, []Finding{{Cause: "x", Since: *at(60)}}, *at(60))
 	require.Nil(t, again[0].Incident.Cured, "what is opened again has not been cured")
@@ -76,6 +77,7 @@ func TestJudge(t *testing.T) {
 			Finding: Finding{Sentence: procedure.Sentence{Text: "程序出错，已停住"}},
 		}
 	}
+
 	missed := seen(3)
 	missed.Missing = &nine
 	for name, c := range map[string]struct {

@@ -21,6 +21,7 @@ func TestAWorkerOfAnotherVersionIsNamed(t *testing.T) {
 			Idle:    map[string]time.Time{"1.0": now, "": now, "0.9": now.Add(-time.Hour)},
 		},
 	}
+
 	found, err := Deserted{
 		Engine: func() time.Time { return now },
 		Queues: func(context.Context) ([]record.Queue, error) { return []record.Queue{q}, nil },

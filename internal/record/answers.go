@@ -25,6 +25,7 @@ func DecisiveAnswers(events []procedure.Event, stage string, tasks []Task) (ende
 			json.Unmarshal(e.Data, &a) != nil {
 			continue
 		}
+
 		open = slices.DeleteFunc(open, func(old StageAnswer) bool { return old.Task == a.Task })
 		switch {
 		case a.Stage != stage:

@@ -17,9 +17,11 @@ func TestOnlyAnswersThatStandAndPrevailAreDecisive(t *testing.T) {
 		require.NoError(t, err)
 		return procedure.Event{Type: kind, Actor: procedure.Actor{User: name, Name: name}, Data: data}
 	}
+
 	says := func(name string, answer procedure.Answer) procedure.Event {
 		return event(procedure.TaskAnswered, name, procedure.Answered{Task: name, Stage: "review", Answer: answer})
 	}
+
 	left := event(procedure.StageLeft, "", procedure.Left{Stage: "review", Answer: procedure.Agree})
 	for name, events := range map[string][]procedure.Event{
 		"another answer": {says("甲", "abstain"), says("乙", procedure.Agree), left},

@@ -25,6 +25,7 @@ func (d Deadline) StateName(waits []Wait, tasks []Task, now time.Time) string {
 	case d.Stopped == nil || d.Deadline.Due.IsZero():
 		return "已结束"
 	}
+
 	awaited := slices.ContainsFunc(waits, d.IsAwaitedBy)
 	dropped := slices.ContainsFunc(tasks, func(t Task) bool {
 		return t.Clock == d.Clock && t.ClosedFor() == procedure.DropCaseEnded
@@ -32,6 +33,7 @@ func (d Deadline) StateName(waits []Wait, tasks []Task, now time.Time) string {
 	has := func(state TaskState) bool {
 		return slices.ContainsFunc(tasks, func(t Task) bool { return t.Clock == d.Clock && t.State == state })
 	}
+
 	early := d.Stopped.Before(d.Deadline.Due) || d.isMetOnEarlierDay(tasks)
 	switch {
 	case early && (awaited || dropped || (has(TaskClosed) && !has(TaskDone))):
@@ -41,6 +43,7 @@ func (d Deadline) StateName(waits []Wait, tasks []Task, now time.Time) string {
 	case awaited:
 		return "已届满"
 	}
+
 	return "到期后结束"
 }
 

@@ -14,6 +14,7 @@ func TestDeadlineStateName(t *testing.T) {
 	t.Parallel()
 	due := time.Date(2026, 12, 31, 0, 0, 0, 0, calendar.Zone)
 	early := due.Add(-time.Second)
+
 	display := []Wait{{What: "k", Court: procedure.Time, Outside: true, For: "别的说法"}}
 	voting := []Wait{{What: "k", Court: "业主、居民", Outside: true, For: "投票"}}
 	ended := func(clock string) []Task {
@@ -67,6 +68,7 @@ func TestDeadlineStateName(t *testing.T) {
 		}
 		require.Equal(t, c.want, d.StateName(c.waits, c.tasks, due), name)
 	}
+
 	require.Equal(t, "已结束", Deadline{State: "stopped", Stopped: &due}.StateName(nil, nil, due))
 	running := Deadline{State: "running", Deadline: calendar.Deadline{Due: due}}
 	require.Equal(t, "计时中", running.StateName(nil, nil, early))

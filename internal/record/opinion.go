@@ -38,10 +38,12 @@ func (c Command) OpinionDraft(kase Case, task string) (Draft, error) {
 	if err != nil {
 		return Draft{}, fmt.Errorf("opinion: %w", err)
 	}
+
 	title := kase.Title
 	if task != "" {
 		title += " · " + task
 	}
+
 	return Draft{
 		ID:    OpinionDraftID(c.Actor.User, cmp.Or(c.Task, c.Case)),
 		User:  c.Actor.User,

@@ -26,6 +26,7 @@ func (d Desk) Snapshot(of procedure.Procedure, clocks []Deadline, now time.Time)
 
 		EndRecorded: !c.State.Open(),
 	}
+
 	var halted []string
 	hasSealingAnswer := false
 	for _, t := range d.Tasks {
@@ -36,6 +37,7 @@ func (d Desk) Snapshot(of procedure.Procedure, clocks []Deadline, now time.Time)
 		if slices.Contains(of.Unsealed, t.Stage) {
 			hasSealingAnswer = false
 		}
+
 		snapshot.Sealed = snapshot.Sealed || t.Paid()
 		// the answer takes effect after its added signers
 		signing := func(o Task) bool { return o.Parent == t.ID && o.Unfinished() }
@@ -50,16 +52,19 @@ func (d Desk) Snapshot(of procedure.Procedure, clocks []Deadline, now time.Time)
 			halted = append(halted, stage.Halts)
 		}
 	}
+
 	snapshot.Sealed = snapshot.Sealed || hasSealingAnswer
 	for _, w := range d.Waits {
 		if w.Closed == nil {
 			snapshot.Open = append(snapshot.Open, w.What)
 		}
 	}
+
 	for _, deadline := range clocks {
 		snapshot.Clocks = append(snapshot.Clocks, deadline.clockSnapshot(slices.Contains(halted, deadline.Clock)))
 	}
 	snapshot.Tasks = d.taskSnapshots(of, snapshot.Clocks)
+
 	snapshot.Passed = func(t procedure.TaskSnapshot) bool {
 		option, _ := t.Stage.Option(t.Answer)
 		hasEndedChain := of.Definition == "" && option.Effect == procedure.Stop
@@ -100,6 +105,7 @@ func (d Desk) taskSnapshots(of procedure.Procedure, clockSnapshots []procedure.C
 		stage, lane string
 		n           int
 	}
+
 	entered := map[round]int64{} // in which order
 	again := map[round]bool{}    // asked again after one answer was taken back: the others stand in the next round
 	for i, t := range d.Tasks {
@@ -109,12 +115,14 @@ func (d Desk) taskSnapshots(of procedure.Procedure, clockSnapshots []procedure.C
 		}
 		again[r] = again[r] || t.ClosedFor() == procedure.DropTakenBack
 	}
+
 	running := map[string]*procedure.ClockSnapshot{}
 	for i, k := range clockSnapshots {
 		if !k.Stopped {
 			running[k.Name] = &clockSnapshots[i]
 		}
 	}
+
 	turns := make([]procedure.TaskSnapshot, 0, len(d.Tasks))
 	for _, t := range d.Tasks {
 		r := round{stage: t.Stage, lane: t.Lane, n: t.Round}
@@ -129,6 +137,7 @@ func (d Desk) taskSnapshots(of procedure.Procedure, clockSnapshots []procedure.C
 		turn.Clock = running[t.Clock]
 		turns = append(turns, turn)
 	}
+
 	return turns
 }
 
@@ -160,6 +169,7 @@ func (t Task) taskSnapshot(of procedure.Procedure, round int64) procedure.TaskSn
 		Nudges:    t.UrgedToday,
 		Unmanned:  t.Unmanned,
 	}
+
 	if t.ToldAt != nil {
 		u.Told = *t.ToldAt
 	}
@@ -169,6 +179,7 @@ func (t Task) taskSnapshot(of procedure.Procedure, round int64) procedure.TaskSn
 	if t.ReadAt != nil {
 		u.Reader = cmp.Or(t.ReadBy, "同事")
 	}
+
 	return u
 }
 
@@ -192,6 +203,7 @@ func (d Desk) hasMovedPast(all []procedure.TaskSnapshot, mine procedure.TaskSnap
 		opened, closed time.Time
 		live           bool
 	}
+
 	later := map[int64]span{}
 	for i, t := range d.Tasks {
 		n := all[i].Round
@@ -208,6 +220,7 @@ func (d Desk) hasMovedPast(all []procedure.TaskSnapshot, mine procedure.TaskSnap
 		s.live = s.live || all[i].Live
 		later[n] = s
 	}
+
 	for _, over := range later {
 		for _, now := range later {
 			if !over.live && now.live && !over.closed.After(now.opened) {
@@ -215,5 +228,6 @@ func (d Desk) hasMovedPast(all []procedure.TaskSnapshot, mine procedure.TaskSnap
 			}
 		}
 	}
+
 	return false
 }

@@ -28,6 +28,7 @@ func Renamer(units []Unit, since time.Time, typed []string) *strings.Replacer {
 			}
 		}
 	}
+
 	old := slices.DeleteFunc(slices.Collect(maps.Keys(names)), func(name string) bool { return names[name] == name })
 	for _, text := range typed {
 		_, isName := names[text]
@@ -35,6 +36,7 @@ func Renamer(units []Unit, since time.Time, typed []string) *strings.Replacer {
 			names[text] = text
 		}
 	}
+
 	var pairs []string
 	// the longest match wins
 	for _, name := range slices.SortedFunc(maps.Keys(names), func(a, b string) int {
@@ -42,6 +44,7 @@ func Renamer(units []Unit, since time.Time, typed []string) *strings.Replacer {
 	}) {
 		pairs = append(pairs, name, names[name])
 	}
+
 	return strings.NewReplacer(pairs...)
 }
 
@@ -57,11 +60,13 @@ func SignedBySuccessor(signed string, units []Unit) string {
 			issuer = u
 		}
 	}
+
 	body := strings.TrimPrefix(signed, short(issuer))
 	i := slices.IndexFunc(units, func(u Unit) bool { return u.Code == issuer.MergedInto })
 	if i >= 0 && !strings.Contains(body, "选举委员会") {
 		return short(units[i]) + body
 	}
+
 	return signed
 }
 

@@ -55,6 +55,7 @@ func (t Tree) Qualify() {
 	long := func(u Unit) string {
 		return strings.ReplaceAll(t[u.Parent].Plain().Name, "办事处", "") + u.Plain().Name
 	}
+
 	plains, longs := map[name]int{}, map[name]int{}
 	for _, u := range t {
 		if u.MergedInto == "" {
@@ -62,6 +63,7 @@ func (t Tree) Qualify() {
 			longs[name{u.District, long(u)}]++
 		}
 	}
+
 	for code, u := range t {
 		if u.MergedInto != "" {
 			continue
@@ -83,6 +85,7 @@ func (t Tree) Reorganise(r Reorganisation) error {
 	if err := t.checkReorganisation(r); err != nil {
 		return err
 	}
+
 	u := t[r.Unit]
 	if r.Merge {
 		for code, other := range t {
@@ -98,6 +101,7 @@ func (t Tree) Reorganise(r Reorganisation) error {
 		u.Parent, u.Joined = r.To, u.Joined || u.IsStandaloneStreet()
 		t[r.Unit] = u
 	}
+
 	t.updatePaths(t[r.To])
 	return nil
 }
@@ -165,6 +169,7 @@ func (t Tree) checkReorganisation(r Reorganisation) error {
 	case u.District != to.District:
 		return invalid("unit.district", "「%s」和「%s」不在同一个区。请先划转到同一个区，再合并。", u.Name, to.Name)
 	}
+
 	return nil
 }
 

@@ -22,6 +22,7 @@ func (p *Provider) Left(ctx context.Context, raw string) (Identity, error) {
 	if err != nil {
 		return Identity{}, err
 	}
+
 	token, err := at.Verifier(&oidc.Config{ClientID: p.ClientID, SkipExpiryCheck: true}).Verify(ctx, raw)
 	if err != nil {
 		return Identity{}, err
@@ -30,6 +31,7 @@ func (p *Provider) Left(ctx context.Context, raw string) (Identity, error) {
 	if err := token.Claims(&said); err != nil {
 		return Identity{}, err
 	}
+
 	events, _ := said["events"].(map[string]any)
 	_, hasNonce := said["nonce"]
 	switch {
@@ -45,5 +47,6 @@ func (p *Provider) Left(ctx context.Context, raw string) (Identity, error) {
 	case !token.Expiry.IsZero() && time.Now().After(token.Expiry): //gongzhi:wallclock as above
 		return Identity{}, errors.New("the logout token has expired")
 	}
+
 	return Identity{Issuer: token.Issuer, Subject: token.Subject, Session: said.stringClaim("sid")}, nil
 }

@@ -130,6 +130,7 @@ func (p *Provider) Finish(ctx context.Context, a Attempt, state, code string) (I
 	if state != a.derive("state") {
 		return Identity{}, errors.New("the answer is for another attempt")
 	}
+
 	at, err := p.discover()
 	if err != nil {
 		return Identity{}, err
@@ -139,6 +140,7 @@ func (p *Provider) Finish(ctx context.Context, a Attempt, state, code string) (I
 	if err != nil {
 		return Identity{}, err
 	}
+
 	raw, _ := granted.Extra("id_token").(string)
 	token, err := at.Verifier(&oidc.Config{ClientID: p.ClientID}).Verify(ctx, raw)
 	if err != nil {
@@ -147,6 +149,7 @@ func (p *Provider) Finish(ctx context.Context, a Attempt, state, code string) (I
 	if token.Nonce != a.derive("nonce") || token.Subject == "" {
 		return Identity{}, errors.New("the token is for another attempt, or of nobody")
 	}
+
 	said := claims{}
 	if at.UserInfoEndpoint() != "" { // where the standard has names and groups
 		info, err := at.UserInfo(ctx, oauth2.StaticTokenSource(granted))
@@ -160,6 +163,7 @@ func (p *Provider) Finish(ctx context.Context, a Attempt, state, code string) (I
 			return Identity{}, err
 		}
 	}
+
 	err = token.Claims(&said)
 	asked, _ := said["auth_time"].(float64)
 	return Identity{
@@ -193,6 +197,7 @@ func (p *Provider) LogoutURL(token, back string) (string, error) {
 	if err != nil {
 		return "", err
 	}
+
 	var said claims
 	if err := at.Claims(&said); err != nil {
 		return "", err
@@ -201,6 +206,7 @@ func (p *Provider) LogoutURL(token, back string) (string, error) {
 	if err != nil || !isSecureURL(u) {
 		return "", err
 	}
+
 	q := u.Query()
 	q.Set("client_id", p.ClientID)
 	q.Set("id_token_hint", token)

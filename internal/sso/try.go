@@ -27,6 +27,7 @@ func (p *Provider) Try(ctx context.Context) error {
 	if err := p.checkSigningKeys(ctx, at); err != nil {
 		return fmt.Errorf("jwks_uri: %w", err)
 	}
+
 	a := Attempt{Secret: rand.Text()}
 	// a provider may take only one
 	for _, style := range []oauth2.AuthStyle{oauth2.AuthStyleInHeader, oauth2.AuthStyleInParams} {
@@ -44,6 +45,7 @@ func (p *Provider) Try(ctx context.Context) error {
 			return nil
 		}
 	}
+
 	return ErrClient
 }
 
@@ -53,6 +55,7 @@ func (p *Provider) checkSigningKeys(ctx context.Context, at *oidc.Provider) erro
 	if err := at.Claims(&said); err != nil {
 		return err
 	}
+
 	request, err := http.NewRequestWithContext(ctx, http.MethodGet, said.stringClaim("jwks_uri"), nil)
 	if err != nil {
 		return err
@@ -62,6 +65,7 @@ func (p *Provider) checkSigningKeys(ctx context.Context, at *oidc.Provider) erro
 		return err
 	}
 	defer answer.Body.Close()
+
 	var set struct{ Keys []json.RawMessage }
 	if json.NewDecoder(io.LimitReader(answer.Body, 1<<20)).Decode(&set) != nil || len(set.Keys) == 0 {
 		return fmt.Errorf("no keys in the answer (%s)", answer.Status)

@@ -38,6 +38,7 @@ func said(fset *token.FileSet, file *ast.File) []string {
 		if !ok {
 			return true
 		}
+
 		method, ok := call.Fun.(*ast.SelectorExpr)
 		if !ok || !logger(method.X) {
 			return true
@@ -46,6 +47,7 @@ func said(fset *token.FileSet, file *ast.File) []string {
 		if !ok || len(call.Args) < first {
 			return true
 		}
+
 		complain := func(what string) { found = append(found, fmt.Sprintf("%s: %s", fset.Position(call.Pos()), what)) }
 		if first > 0 && text(call.Args[first-1]) == "" {
 			complain("the text is not constant")
@@ -54,11 +56,13 @@ func said(fset *token.FileSet, file *ast.File) []string {
 			complain("the keys cannot be read")
 			return true
 		}
+
 		for i := first; i < len(call.Args); i += 2 {
 			if key := text(call.Args[i]); !slices.Contains(keys, key) {
 				complain(fmt.Sprintf("the key %q is not on the list", key))
 			}
 		}
+
 		return true
 	})
 	return found
@@ -90,6 +94,7 @@ func TestLogsSayNothingOfPersons(t *testing.T) {
 	t.Parallel()
 	fset := token.NewFileSet()
 	calls := 0
+
 	err := filepath.WalkDir("../..", func(path string, d fs.DirEntry, err error) error {
 		switch {
 		case err != nil:
@@ -100,16 +105,19 @@ func TestLogsSayNothingOfPersons(t *testing.T) {
 		case d.IsDir() || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go"):
 			return nil
 		}
+
 		file, err := parser.ParseFile(fset, path, nil, parser.SkipObjectResolution)
 		if err != nil {
 			return err
 		}
+
 		ast.Inspect(file, func(n ast.Node) bool {
 			if m, ok := n.(*ast.SelectorExpr); ok && firstKey[m.Sel.Name] > 0 && logger(m.X) {
 				calls++
 			}
 			return true
 		})
+
 		for _, s := range said(fset, file) {
 			t.Error(s)
 		}

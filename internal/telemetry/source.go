@@ -80,10 +80,12 @@ func (w *sourceCollector) readings() []prometheus.Metric {
 	if age := now.Sub(w.read); w.last != nil && age >= 0 && age < freshFor {
 		return w.last
 	}
+
 	ctx, cancel := context.WithTimeout(context.Background(), readTimeout)
 	defer cancel()
 	var list []prometheus.Metric
 	up := 1.0
+
 	err := w.source.Read(ctx, func(name, label string, value float64) {
 		d := w.descs[name]
 		var labels []string
@@ -99,6 +101,7 @@ func (w *sourceCollector) readings() []prometheus.Metric {
 	if err != nil {
 		list, up = nil, 0
 	}
+
 	w.last = append(list, prometheus.MustNewConstMetric(sourceUp, prometheus.GaugeValue, up, w.source.Name))
 	w.read = now
 	return w.last

@@ -24,6 +24,7 @@ func Tracing(ctx context.Context, getenv func(string) string, service string) (*
 	if address == "" || getenv("OTEL_SDK_DISABLED") == "true" {
 		return nil, nil
 	}
+
 	protocol := cmp.Or(getenv("OTEL_EXPORTER_OTLP_TRACES_PROTOCOL"), getenv("OTEL_EXPORTER_OTLP_PROTOCOL"), "grpc")
 	if protocol != "grpc" {
 		return nil, fmt.Errorf("OTEL_EXPORTER_OTLP_PROTOCOL 只能是 grpc，而不是 %s", protocol)
@@ -32,11 +33,13 @@ func Tracing(ctx context.Context, getenv func(string) string, service string) (*
 	if err != nil {
 		return nil, fmt.Errorf("OTEL_ 开头的设置有误，追踪发不到 %s：%w", address, err)
 	}
+
 	about, err := resource.New(ctx, resource.WithAttributes(attribute.String("service.name", service)),
 		resource.WithTelemetrySDK(), resource.WithFromEnv())
 	if err != nil {
 		return nil, fmt.Errorf("OTEL_ 开头的设置有误，追踪发不到 %s：%w", address, err)
 	}
+
 	return sdktrace.NewTracerProvider(
 		sdktrace.WithSpanProcessor(CaseOfParent{}),
 		sdktrace.WithBatcher(exporter),

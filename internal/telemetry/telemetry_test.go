@@ -66,16 +66,19 @@ func TestCaseOfParent(t *testing.T) {
 	request, above := tracer.Start(t.Context(), "GET")
 	_, early := tracer.Start(request, "sql before the route is known")
 	above.SetAttributes(Case.String("XW-ZR-2026-014"))
+
 	work, between := tracer.Start(request, "work")
 	_, sql := tracer.Start(work, "sql")
 	_, other := tracer.Start(work, "other", trace.WithAttributes(Case.String("XW-ZR-2026-015")))
 	for _, s := range []trace.Span{early, sql, other, between, above} {
 		s.End()
 	}
+
 	got := map[string]string{}
 	for _, s := range ended.Ended() {
 		got[s.Name()] = caseOf(s).Value.AsString()
 	}
+
 	require.Equal(t, map[string]string{
 		"GET":                           "XW-ZR-2026-014",
 		"work":                          "XW-ZR-2026-014",
@@ -116,6 +119,7 @@ func TestLogs_MaskPersons(t *testing.T) {
 		"command",
 		"4f8a1c3e-0000-1111-2222-333344445555",
 	}
+
 	plain := say(func(h slog.Handler) slog.Handler { return h }, "got "+mobile, args...)
 	clean := say(func(h slog.Handler) slog.Handler { return Logs(h, nil) }, "got "+mobile, args...)
 	with := say(func(h slog.Handler) slog.Handler {
@@ -126,6 +130,7 @@ func TestLogs_MaskPersons(t *testing.T) {
 		require.NotContains(t, clean, personal)
 		require.NotContains(t, with, personal)
 	}
+
 	for _, kept := range []string{
 		"XW-ZR-2026-014", `"status":200`, "8f1c02aa93de", "0af7651916cd43dd8448eb211c80319c",
 		"4f8a1c3e-0000-1111-2222-333344445555",
@@ -198,12 +203,14 @@ func TestHandler_Ready(t *testing.T) {
 	t.Parallel()
 	var fault error
 	readOnly := false
+
 	h := NewMeasures().Handler(
 		slog.New(slog.DiscardHandler),
 		func() bool { return readOnly },
 		Check{"database", func(context.Context) error { return nil }},
 		Check{"engine", func(context.Context) error { return fault }},
 	)
+
 	code, text := scrape(t, h, "/readyz")
 	require.Equal(t, 200, code)
 	require.JSONEq(t, `{"status":"ok"}`, text)
@@ -211,12 +218,14 @@ func TestHandler_Ready(t *testing.T) {
 	code, text = scrape(t, h, "/readyz")
 	require.Equal(t, 200, code, "it can still serve pages")
 	require.JSONEq(t, `{"status":"read_only"}`, text)
+
 	fault = errors.New("down")
 	code, text = scrape(t, h, "/readyz")
 	require.Equal(t, 503, code)
 	require.JSONEq(t, `{"status":"engine"}`, text)
 	code, _ = scrape(t, h, "/healthz")
 	require.Equal(t, 200, code, "it lives, whatever it waits for")
+
 	code, _ = scrape(t, h, "/")
 	require.Equal(t, 404, code)
 }

@@ -36,6 +36,7 @@ func newVendor(t testing.TB, name string, members ...mock.Member) *vendor {
 		append(members, mock.Member{Account: "Li"}, mock.Member{Account: "Wang"}, mock.Member{Account: "Zhou"},
 			mock.Member{Account: "Closed", Closed: true}, mock.Member{Account: "Hidden", Hidden: true})...,
 	)
+
 	s := httptest.NewServer(v.Server)
 	t.Cleanup(s.Close)
 	v.config = workplace.Config{
@@ -46,6 +47,7 @@ func newVendor(t testing.TB, name string, members ...mock.Member) *vendor {
 		Secret:   mock.Secret,
 		API:      s.URL,
 	}
+
 	return v
 }
 
@@ -187,6 +189,7 @@ func FuzzCardFitsAndStaysText(f *testing.F) {
 	} {
 		f.Add(text)
 	}
+
 	weCom, dingTalk := newVendor(f, mock.WeCom), newVendor(f, mock.DingTalk)
 	apps := map[*vendor]workplace.App{weCom: weCom.app(f), dingTalk: dingTalk.app(f)}
 	f.Fuzz(func(t *testing.T, text string) {
@@ -219,6 +222,7 @@ func TestDirectoryIsReadWhole(t *testing.T) {
 			Departments: []string{fmt.Sprintf("街道%d/社区%d", i%2, i%8)},
 		})
 	}
+
 	for _, name := range []string{mock.WeCom, mock.DingTalk} {
 		app, read := newVendor(t, name, members...).app(t), map[string]string{}
 		pending, err := app.Roots(t.Context())
@@ -258,6 +262,7 @@ func TestSettings(t *testing.T) {
 	good := newVendor(t, mock.DingTalk).config
 	require.NoError(t, good.Check())
 	require.NoError(t, workplace.Config{}.Check())
+
 	for name, change := range map[string]func(*workplace.Config){
 		"GONGZHI_WORKPLACE 应": func(c *workplace.Config) { c.Vendor = "" },
 		"AGENT_ID":            func(c *workplace.Config) { c.AgentID = "abc" },

@@ -202,10 +202,12 @@ func (d *dingTalk) Send(ctx context.Context, account string, c Card) (string, er
 	if strings.Contains(account, ",") { // a list of people
 		return "", d.errNoMember()
 	}
+
 	lines := strings.FieldsFunc(stripControls(c.Text), func(r rune) bool { return r == '\n' })
 	if more := len(lines) - dingTalkLines; more > 0 {
 		lines, c.Footer = lines[:dingTalkLines], fmt.Sprintf("另有 %d 行，请点开查看 · %s", more, c.Footer)
 	}
+
 	message := func(text string) object {
 		return object{
 			"msgtype": "oa",
@@ -221,12 +223,14 @@ func (d *dingTalk) Send(ctx context.Context, account string, c Card) (string, er
 			},
 		}
 	}
+
 	text := truncate(strings.Join(lines, "\n"), dingTalkMessage, func(text string) int {
 		return len(encode(message(text)))
 	})
 	var got struct {
 		Task json.Number `json:"task_id"`
 	}
+
 	err := d.callOldAPI(ctx, "/topapi/message/corpconversation/asyncsend_v2", object{
 		"agent_id":    d.config.agentID(),
 		"userid_list": account,
@@ -291,9 +295,11 @@ func (d *dingTalk) Read(ctx context.Context, of Department) (members []Member, b
 	if err := d.callOldAPI(ctx, "/topapi/v2/department/listsub", object{"dept_id": of.ID}, &subs); err != nil {
 		return nil, nil, err
 	}
+
 	for _, s := range subs.Result {
 		below = append(below, Department{ID: s.ID, Path: append(slices.Clone(of.Path), s.Name)})
 	}
+
 	cursor := int64(0)
 	for range maxPages {
 		var got struct {
@@ -310,6 +316,7 @@ func (d *dingTalk) Read(ctx context.Context, of Department) (members []Member, b
 		}, &got); err != nil {
 			return nil, nil, err
 		}
+
 		for _, m := range got.Result.List {
 			if m.Phone != "" && m.Country != "" && m.Country != "86" {
 				m.Phone = "+" + m.Country + m.Phone
@@ -324,10 +331,12 @@ func (d *dingTalk) Read(ctx context.Context, of Department) (members []Member, b
 				Closed:     m.Closed,
 			})
 		}
+
 		cursor = got.Result.Next
 		if !got.Result.More {
 			return members, below, nil
 		}
 	}
+
 	return nil, nil, &Error{Class: Refused, Reason: "钉钉的一个部门里人太多，没有读完"}
 }

@@ -48,9 +48,11 @@ func (d *dingTalk) CreateTodo(ctx context.Context, t Todo) (string, error) {
 		"isOnlyShowExecutor": true,
 		"notifyConfigs":      object{"sendAssistantChat": "false"},
 	} // the card has announced the task already
+
 	if !t.Due.IsZero() {
 		body["dueTime"] = t.Due.UnixMilli()
 	}
+
 	var got struct{ ID string }
 	err := d.callTodoAPI(ctx, http.MethodPost, t.Owner, "/tasks", body, &got)
 	switch {
@@ -59,6 +61,7 @@ func (d *dingTalk) CreateTodo(ctx context.Context, t Todo) (string, error) {
 	case err == nil && got.ID == "":
 		return "", d.errBadResponse(http.StatusOK)
 	}
+
 	return got.ID, err
 }
 

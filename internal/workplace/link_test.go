@@ -59,6 +59,7 @@ func newOffice(t *testing.T, b storetest.Bundle, name string) *office {
 	require.NoError(t, b.EncryptWith(t.Context(), [32]byte{1}))
 	storetest.SaveTree(t, b)
 	storetest.SaveUsers(t, b, "li", "wang", "zhou")
+
 	for user, account := range map[string]string{"li": "Li", "wang": "Wang", "zhou": "Zhou"} {
 		post := record.Post{
 			ID:       user,
@@ -74,6 +75,7 @@ func newOffice(t *testing.T, b storetest.Bundle, name string) *office {
 		require.NoError(t, b.SavePost(t.Context(), post))
 		o.bind(user, account)
 	}
+
 	o.restart()
 	o.task = o.script.Task(storetest.Office, 3)
 	return o
@@ -103,6 +105,7 @@ func (o *office) run(wait time.Duration) {
 		Clock:     procedure.RealClock,
 		PublicURL: o.link.PublicURL,
 	}
+
 	_, err := n.FanOutMessages(o.t.Context())
 	require.NoError(o.t, err)
 	_, err = n.SendDeliveries(o.t.Context())
@@ -308,6 +311,7 @@ func testTodoFollowsItsPerson(t *testing.T, b storetest.Bundle) {
 		Begin: "2026-09-01",
 		End:   "2026-09-02",
 	}))
+
 	o.run(time.Minute)
 	o.run(time.Minute)
 	o.hasTodos("Li", "Wang", "Zhou")

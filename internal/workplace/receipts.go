@@ -77,6 +77,7 @@ func (l *Link) followReceipts(ctx context.Context, receipts Receipts) error {
 			return l.settleReceipt(ctx, s, o, dropped[s.Receipt])
 		}),
 	}.Run(ctx)
+
 	return err
 }
 

@@ -38,11 +38,13 @@ func (l *Link) Send(ctx context.Context, parcels []notify.Parcel) []error {
 		if errs[i] = l.queueTodo(ctx, p); errs[i] != nil {
 			continue
 		}
+
 		errs[i] = stop
 		if stop != nil {
 			continue
 		}
 		err := l.sendParcel(ctx, p)
+
 		failure, ok := err.(*Error)
 		errs[i] = err
 		switch {
@@ -56,6 +58,7 @@ func (l *Link) Send(ctx context.Context, parcels []notify.Parcel) []error {
 			stop = &retry.Postponed{Reason: failure.Error()}
 		}
 	}
+
 	return errs
 }
 
@@ -66,6 +69,7 @@ func (l *Link) sendParcel(ctx context.Context, p notify.Parcel) error {
 	if err != nil {
 		return errStore
 	}
+
 	for _, limit := range l.App.Limits() {
 		if len(times) < limit.Most {
 			continue
@@ -78,6 +82,7 @@ func (l *Link) sendParcel(ctx context.Context, p notify.Parcel) error {
 			}
 		}
 	}
+
 	receipt, err := l.App.Send(ctx, p.Choice.Workplace, l.newCard(p, answered))
 	l.recordPartStatus(ctx, Messages, err)
 	if err == nil || ClassOf(err) == NoMember {
@@ -90,6 +95,7 @@ func (l *Link) sendParcel(ctx context.Context, p notify.Parcel) error {
 		}
 		l.logError(ctx, l.Store.NoteWorkplaceSend(ctx, s))
 	}
+
 	return err
 }
 

@@ -64,6 +64,7 @@ func (l *Link) recordPartStatus(ctx context.Context, p Part, err error) {
 	if ctx.Err() != nil { // the caller has given up, which says nothing about the vendor
 		return
 	}
+
 	now := l.Now()
 	faults := []Fault{{Part: p}}
 	switch class := ClassOf(err); {
@@ -82,6 +83,7 @@ func (l *Link) recordPartStatus(ctx context.Context, p Part, err error) {
 	case p != Todos && (class == Down || class == Setup): // each to-do keeps its own failure
 		faults[0] = Fault{Part: p, Reason: err.Error(), Until: now.Add(faultLife)}
 	}
+
 	for _, f := range faults {
 		l.logError(ctx, l.Store.NoteWorkplaceFault(ctx, f))
 	}
@@ -97,12 +99,14 @@ func (l *Link) Troubles(ctx context.Context) (list []Trouble, calls int, err err
 		list = append(list, Trouble{f.Part, f.Reason + "。现在" + consequences[f.Part]})
 		exhausted = exhausted || f.Part == Calls
 	}
+
 	if s.StuckTodos > 0 {
 		list = append(list, Trouble{
 			Todos,
 			fmt.Sprintf("%d 条%s待办还没有建立或者关闭，会自动重试：%s", s.StuckTodos, name, s.StuckReason),
 		})
 	}
+
 	if !exhausted && l.Quota > 0 && s.Calls*100 >= l.Quota*quotaWarning {
 		list = append(list, Trouble{
 			Calls,
@@ -110,5 +114,6 @@ func (l *Link) Troubles(ctx context.Context) (list []Trouble, calls int, err err
 				name, l.Quota, s.Calls),
 		})
 	}
+
 	return list, s.Calls, err
 }

@@ -86,6 +86,7 @@ func (l *Link) syncTodo(ctx context.Context, vendor TodoList, t *Todo) (err erro
 	if !t.TaskDeadline.IsZero() {
 		t.Due = t.TaskDeadline.Add(-time.Second) // a period that ends at midnight is due on the day before
 	}
+
 	switch {
 	case t.Ended:
 		if !t.Created { // the answer to its creation was lost
@@ -110,6 +111,7 @@ func (l *Link) syncTodo(ctx context.Context, vendor TodoList, t *Todo) (err erro
 			return err
 		}
 	}
+
 	t.Remote, err = vendor.CreateTodo(ctx, *t)
 	t.Created = err == nil
 	return err

@@ -69,23 +69,27 @@ func (t *transport) accessToken(ctx context.Context, rejected string) (string, e
 	case <-ctx.Done():
 		return "", t.errUnreachable(ctx.Err())
 	}
+
 	if t.token != rejected && t.now().Before(t.until) {
 		return t.token, nil
 	}
 	if t.now().Before(t.retryAt) {
 		return "", t.refusal
 	}
+
 	token, seconds, err := t.issue(ctx)
 	if e, ok := err.(*Error); ok && e.Class != Down && e.Class != Busy {
 		e.Class = Setup // whatever the code, no message or person is to blame
 		t.refusal, t.retryAt = e, t.now().Add(refusedPause)
 	}
+
 	if err != nil {
 		return "", err
 	}
 	if token == "" {
 		return "", t.errBadResponse(http.StatusOK)
 	}
+
 	t.token, t.until = token, t.now().Add(time.Duration(seconds)*time.Second-tokenMargin)
 	return token, nil
 }
@@ -99,6 +103,7 @@ func (t *transport) withAccessToken(ctx context.Context, call func(token string)
 		if err != nil {
 			return err
 		}
+
 		err = call(token)
 		switch e, _ := err.(*Error); {
 		case e == nil:
@@ -136,6 +141,7 @@ func (t *transport) exchange(ctx context.Context, r request, answers ...any) (st
 	if err := t.pace.Wait(ctx); err != nil {
 		return 0, t.errUnreachable(context.DeadlineExceeded)
 	}
+
 	var body io.Reader
 	if r.body != nil {
 		body = bytes.NewReader(encode(r.body))
@@ -144,6 +150,7 @@ func (t *transport) exchange(ctx context.Context, r request, answers ...any) (st
 	if err != nil {
 		return 0, t.errUnreachable(err)
 	}
+
 	q.Header.Set("Content-Type", "application/json")
 	if r.token != "" {
 		q.Header.Set("x-acs-dingtalk-access-token", r.token)
@@ -153,6 +160,7 @@ func (t *transport) exchange(ctx context.Context, r request, answers ...any) (st
 		return 0, t.errUnreachable(err)
 	}
 	defer answer.Body.Close()
+
 	text, err := io.ReadAll(io.LimitReader(answer.Body, maxAnswer))
 	if err != nil {
 		return 0, t.errUnreachable(err)
@@ -161,11 +169,13 @@ func (t *transport) exchange(ctx context.Context, r request, answers ...any) (st
 	if status/100 != 2 && status/100 != 4 {
 		return status, t.errBadResponse(status)
 	}
+
 	for _, v := range answers {
 		if v != nil && json.Unmarshal(text, v) != nil {
 			return status, t.errBadResponse(status)
 		}
 	}
+
 	return status, nil
 }
 
@@ -177,6 +187,7 @@ func (t *transport) callWithErrcode(ctx context.Context, r request, meanings map
 		Words   string      `json:"errmsg"`
 		SubCode json.Number `json:"sub_code"`
 	}
+
 	status, err := t.exchange(ctx, r, &said, answer)
 	switch {
 	case said.Code != nil && *said.Code == 88 && said.SubCode != "": // 钉钉's gateway wraps the code
@@ -186,6 +197,7 @@ func (t *transport) callWithErrcode(ctx context.Context, r request, meanings map
 	case err == nil && (status != http.StatusOK || said.Code == nil):
 		return t.errBadResponse(status)
 	}
+
 	return err
 }
 

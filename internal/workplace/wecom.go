@@ -145,6 +145,7 @@ func (w *weCom) Send(ctx context.Context, account string, c Card) (string, error
 	if strings.Contains(account, "|") || strings.EqualFold(account, "@all") { // these address other people
 		return "", w.errNoMember()
 	}
+
 	description := func(text string) string {
 		return `<div class="normal">` + strings.ReplaceAll(html.EscapeString(text), "\n", "<br>") +
 			`</div><div class="gray">` + html.EscapeString(c.Footer) + `</div>`
@@ -154,6 +155,7 @@ func (w *weCom) Send(ctx context.Context, account string, c Card) (string, error
 		Invalid    string `json:"invaliduser"`
 		Unlicensed string `json:"unlicenseduser"`
 	}
+
 	err := w.call(ctx, http.MethodPost, "/cgi-bin/message/send", url.Values{}, object{
 		"touser":                   account,
 		"agentid":                  w.config.agentID(),
@@ -170,6 +172,7 @@ func (w *weCom) Send(ctx context.Context, account string, c Card) (string, error
 	if err == nil && got.Invalid+got.Unlicensed != "" {
 		return "", w.errNoMember()
 	}
+
 	return "", err
 }
 
@@ -180,16 +183,19 @@ func (w *weCom) Roots(ctx context.Context) ([]Department, error) {
 		Parent int64  `json:"parentid"`
 		Name   string `json:"name"`
 	}
+
 	var got struct {
 		List []department `json:"department"`
 	}
 	if err := w.get(ctx, "/cgi-bin/department/list", url.Values{}, &got); err != nil {
 		return nil, err
 	}
+
 	byID := map[int64]department{}
 	for _, d := range got.List {
 		byID[d.ID] = d
 	}
+
 	list := make([]Department, len(got.List))
 	for i, d := range got.List {
 		list[i].ID = d.ID
@@ -197,6 +203,7 @@ func (w *weCom) Roots(ctx context.Context) ([]Department, error) {
 			list[i].Path = append([]string{d.Name}, list[i].Path...)
 		}
 	}
+
 	return list, nil
 }
 
@@ -209,6 +216,7 @@ func (w *weCom) Read(ctx context.Context, d Department) (members []Member, _ []D
 		List []weComMember `json:"userlist"`
 	}
 	err = w.get(ctx, "/cgi-bin/user/list", url.Values{"department_id": {strconv.FormatInt(d.ID, 10)}}, &got)
+
 	for _, m := range got.List {
 		members = append(members, Member{
 			Account:    m.Account,
@@ -221,5 +229,6 @@ func (w *weCom) Read(ctx context.Context, d Department) (members []Member, _ []D
 			Closed:     m.isClosed(),
 		})
 	}
+
 	return members, nil, err
 }

@@ -50,12 +50,14 @@ func brief(_ context.Context, in procedure.Briefing) (b procedure.Brief, err err
 	if err := h.Fold(in.Events, nil); err != nil {
 		return b, err
 	}
+
 	decided := procedure.NoAnswer
 	for _, exit := range h.Exits {
 		if exit.Stage == Decision.Name {
 			decided = exit.Answer
 		}
 	}
+
 	if decided == procedure.AgreeIf && !h.IsUnfinished(Decision.Name) {
 		b.Headline, b.Note = "联席会议定了准入条件", h.LastOpinion(Decision)
 	}
@@ -67,6 +69,7 @@ func brief(_ context.Context, in procedure.Briefing) (b procedure.Brief, err err
 	if in.Stage != "" {
 		err = warnOfLapse(&b, in.Events)
 	}
+
 	return b, err
 }
 
@@ -83,6 +86,7 @@ func warnOfSilence(b *procedure.Brief, h procedure.History, events []procedure.E
 		}
 		isSilent[closed.Task] = closed.Reason() == procedure.DropSilent
 	}
+
 	var names []string
 	for _, t := range h.Tasks {
 		if t.Stage != JointReview.Name || t.Added != "" {
@@ -93,6 +97,7 @@ func warnOfSilence(b *procedure.Brief, h procedure.History, events []procedure.E
 			names = append(names, t.Holder.Title())
 		}
 	}
+
 	if len(names) > 0 {
 		b.Findings.Warn("admission.silent", "", "评估会审中，%s逾期未反馈，不算同意", strings.Join(names, "、"))
 	}
@@ -105,11 +110,13 @@ func warnOfLapse(b *procedure.Brief, events []procedure.Event) error {
 		procedure.ClockStarted, procedure.ClockPaused, procedure.ClockResumed, procedure.ClockRedated,
 		procedure.ClockStopped,
 	}
+
 	warning, runs := "", false
 	for _, e := range events {
 		if !slices.Contains(changes, e.Type) {
 			continue
 		}
+
 		var k procedure.Clocked
 		if err := json.Unmarshal(e.Data, &k); err != nil {
 			return err
@@ -117,6 +124,7 @@ func warnOfLapse(b *procedure.Brief, events []procedure.Event) error {
 		if k.Clock != EmergencyClock {
 			continue
 		}
+
 		hasRunOut := runs && e.Type == procedure.ClockStopped && !e.At.Before(k.Deadline.Due)
 		runs = e.Type != procedure.ClockPaused && e.Type != procedure.ClockStopped
 		switch {
@@ -129,6 +137,7 @@ func warnOfLapse(b *procedure.Brief, events []procedure.Event) error {
 			warning = ""
 		}
 	}
+
 	if warning != "" {
 		b.Findings.Warn("admission.lapse", "", "%s", warning)
 	}

@@ -141,6 +141,7 @@ func (ch *checker) checkDates(f Form, c Context) {
 	if ch.blockFarDates(f, c.Today) {
 		return
 	}
+
 	if f.Urgent {
 		if strings.TrimSpace(f.Declaration) == "" {
 			ch.Block("form.declaration", "declaration", "紧急通道须填写政府宣布突发事件的文号")
@@ -152,6 +153,7 @@ func (ch *checker) checkDates(f Form, c Context) {
 			c.Figures[Regularisation], c.Sources.Note(Regularisation))
 		return
 	}
+
 	lead := int(c.Figures[FilingLead])
 	earliest, provisional := c.earliestStart()
 	switch {
@@ -229,6 +231,7 @@ func (ch *checker) checkCommunities(f Form, c Context) {
 		ch.Block("form.communities_many", "communities", "一次最多 %d 个社区", maxCommunities)
 		return
 	}
+
 	seen := map[string]bool{}
 	for _, code := range f.Communities {
 		switch {
@@ -295,6 +298,7 @@ func (ch *checker) checkLists(f Form, c Context) {
 			NoList+"，无法核对这件事是否已在清单上、是否属于负面清单；由准入办审查时判断")
 		return
 	}
+
 	hits := rules.Lookup(c.Items, f.Text())
 	for _, hit := range hits {
 		switch {
@@ -323,10 +327,12 @@ func (ch *checker) checkLists(f Form, c Context) {
 				hit.Item.No, hit.Item.Title)
 		}
 	}
+
 	if strings.TrimSpace(f.Title) == "" ||
 		slices.ContainsFunc(hits, func(h rules.Hit) bool { return !h.Near || h.Item.Kind == rules.Negative }) {
 		return
 	}
+
 	ch.Findings = append(ch.Findings, procedure.Finding{
 		Level:   procedure.Fine,
 		Neutral: true,

@@ -137,6 +137,7 @@ func TestTheDatesOfAnApplication(t *testing.T) {
 	t.Parallel()
 	const tooSoon = "block admission.lead start 须在开始前 30 个工作日申请：今天申请，最早可从 2026年12月14日（周一） 开始。联席会议可以定得更早：请把需要的日子填在「希望提前到」"
 	const urgent = "warn admission.urgent urgent 紧急事项先行进入并登记，须在 10 个工作日内补办手续，逾期失效"
+
 	checkForms(t, district(), map[string]formCase{
 		"no term": {func(f *Form) { f.Term = "" }, "block form.term term 请选择临时或长期"},
 		"temporary without an end": {
@@ -180,6 +181,7 @@ func TestTheDatesOfAnApplication(t *testing.T) {
 			"block form.declaration declaration 紧急通道须填写政府宣布突发事件的文号\n" + urgent,
 		},
 	})
+
 	later := district()
 	later.Today = day("2030-03-01")
 	checkForms(t, later, map[string]formCase{
@@ -221,6 +223,7 @@ func TestTheFundsTheWorkloadAndTheDemandsOfAnApplication(t *testing.T) {
 	demand := func(field, name string) string {
 		return "warn admission.demand demands." + field + " 要求社区" + name + "属于加重负担，会审时须说明理由"
 	}
+
 	checkForms(t, district(), map[string]formCase{
 		"the least":      {func(f *Form) { f.Fen, f.PersonDays = 1, 1 }, ""},
 		"the most":       {func(f *Form) { f.Fen, f.PersonDays = 100_000_000_00, 100_000 }, ""},
@@ -242,6 +245,7 @@ func TestTheCommunitiesOfAnApplication(t *testing.T) {
 	for n := range 198 {
 		c.Communities = append(c.Communities, fmt.Sprint("9", n))
 	}
+
 	checkForms(t, c, map[string]formCase{
 		"none": {func(f *Form) { f.Communities = nil }, "block form.communities communities 请选择涉及的社区"},
 		"twice": {
@@ -300,6 +304,7 @@ func TestWorkOnTheNegativeListIsRefusedUnlessItIsOnlyMentioned(t *testing.T) {
 	t.Parallel()
 	c := district()
 	c.Items = []rules.Item{{No: "7", Title: "招商引资", Kind: rules.Negative, Keywords: []string{"招商引资"}}}
+
 	const refusal = "该事项属于负面清单第 7 项「招商引资」，不得交由社区办理，不予受理。社区可以拒绝，并可一键报送准入办和督查。"
 	const inContent = "block admission.negative_list content " + refusal + "查到的是「社区做什么」里的「招商引资」："
 	const text = "走访招商引资企业"
@@ -345,6 +350,7 @@ func TestListedWorkNeedsAnApplicationOnlyForOtherCommunitiesOrDays(t *testing.T)
 	const item = "清单第 3 项「协助燃气安全入户宣传」"
 	const listed = "warn admission.on_list title 与" + item + "相近：如属同一事项，无须申请准入"
 	const later = "warn admission.other_days title " + item + "2026年12月31日（周四）到期：如属同一事项，此后的工作须申请准入"
+
 	c := Context{
 		Items: []rules.Item{{
 			No:         "3",
@@ -354,12 +360,14 @@ func TestListedWorkNeedsAnApplicationOnlyForOtherCommunitiesOrDays(t *testing.T)
 			ValidUntil: new("2026-12-31"),
 		}},
 	}
+
 	check := func(f Form) []procedure.Finding {
 		var ch checker
 		ch.checkLists(f, c)
 		require.Empty(t, notes(ch.Findings))
 		return ch.Findings
 	}
+
 	for name, tc := range map[string]formCase{
 		"the same days":       {func(*Form) {}, listed},
 		"no start yet":        {func(f *Form) { f.Start = calendar.Date{} }, listed},
@@ -373,6 +381,7 @@ func TestListedWorkNeedsAnApplicationOnlyForOtherCommunitiesOrDays(t *testing.T)
 	} {
 		requireObjections(t, tc.want, check(changed(tc.change)), name)
 	}
+
 	c.Items[0].ValidUntil = nil
 	requireObjections(t, listed, check(application()), "an item without an end")
 	c.Uncovered = map[string][]string{"3": {"0102"}}

@@ -67,6 +67,7 @@ func burdensBearers(p procedure.Progress) bool {
 	if err != nil || p.Corrected == nil || p.Closing != nil || !slices.ContainsFunc(p.Answers, accepts) {
 		return false
 	}
+
 	a, b := was.Demands, is.Demands
 	addsOffice := (b.Plaque && !a.Plaque) || (b.Body && !a.Body)
 	addsRecords := (b.Ledger && !a.Ledger) || (b.System && !a.System)

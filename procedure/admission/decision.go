@@ -20,11 +20,13 @@ func CheckDecision(decided Form, applied Facts, today calendar.Date) []procedure
 	ch.checkDecidedDates(decided, applied, today)
 	ch.checkDecidedCommunities(decided, applied)
 	ch.checkFundsAndWorkload(decided)
+
 	if decided.PersonDays > applied.PersonDays {
 		ch.Block("admission.more_work", "person_days",
 			"工作量不能超过申请的 %d 人·天，社区没有就更多的工作量发表过意见。要增加，请退回形式审查，让申请单位补正",
 			applied.PersonDays)
 	}
+
 	ch.checkReports(decided)
 	ch.warnOfDemands(decided, "仍然要求社区%s。不准许的，请去掉这一项，并核对「社区做什么」")
 	ch.checkText("content", "社区做什么", decided.Content, maxText, true)
@@ -44,6 +46,7 @@ func (ch *checker) checkDecidedDates(f Form, applied Facts, today calendar.Date)
 		ch.Block("admission.expired", "end", "结束日期%s已经过去。仍要开展的，请重定起止日期", f.End.Long())
 		return
 	}
+
 	if f.Start.Before(today) && !applied.Urgent {
 		ch.Warn("admission.start_past", "start", "开始日期%s已经过去：各社区确认经费到位以后才开始", f.Start.Long())
 	}
@@ -90,6 +93,7 @@ func (i intake) checkDecision(
 	if err != nil {
 		return procedure.Check{}, err
 	}
+
 	// A community that has been merged since may be named by its successor.
 	successors, err := i.Successors(ctx, applied.Communities...)
 	if err != nil {
@@ -100,6 +104,7 @@ func (i intake) checkDecision(
 			applied.Communities = append(applied.Communities, code)
 		}
 	}
+
 	_, reviewed, err := i.loadFiledForm(ctx, who.Case)
 	if err != nil {
 		return procedure.Check{}, err
@@ -112,6 +117,7 @@ func (i intake) checkDecision(
 		form.PersonDays = reviewed.PersonDays
 		check.Derived = map[string]any{"person_days": form.PersonDays}
 	}
+
 	forbidden, err := i.checkAddedNegativeWork(ctx, form, reviewed, who, today)
 	check.Findings = slices.Concat(withMissingFundsWarning(CheckDecision(form, applied, today), raw),
 		checkRemovedDemands(form, reviewed), forbidden)
@@ -153,10 +159,12 @@ func (i intake) checkAddedNegativeWork(
 	if reviewed.Content == decided.Content {
 		return nil, nil
 	}
+
 	list, err := i.CurrentList(ctx, who.District)
 	if err != nil {
 		return nil, err
 	}
+
 	var ch checker
 	for _, hit := range rules.Match(list.ItemsOn(today), decided.Text()) {
 		if hit.Item.Kind == rules.Negative && len(rules.Match([]rules.Item{hit.Item}, reviewed.Text())) == 0 {
@@ -164,6 +172,7 @@ func (i intake) checkAddedNegativeWork(
 				"改写的内容涉及负面清单第 %s 项「%s」。不许社区做的事，请写在意见里", hit.Item.No, hit.Item.Title)
 		}
 	}
+
 	return ch.Findings, nil
 }
 

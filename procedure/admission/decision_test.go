@@ -83,8 +83,10 @@ func TestTheMeetingMayNarrowTheScopeButNotWidenIt(t *testing.T) {
 			longer + "\nblock admission.no_end reports 长期事项没有结束日期，请选择不用报送或者每月报送",
 		},
 	} {
-		requireObjections(t, thisCase.want, CheckDecision(changed(thisCase.change), application().Facts(""), day(today)), name)
+		requireObjections(t, thisCase.want,
+			CheckDecision(changed(thisCase.change), application().Facts(""), day(today)), name)
 	}
+
 	require.Empty(t, objections(CheckDecision(application(), changed(longTerm).Facts(""), day(today))),
 		"long-term work gets an end")
 }

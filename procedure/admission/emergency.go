@@ -50,12 +50,14 @@ func AfterWork(s procedure.Stage) procedure.Stage {
 		Opinion: true,
 		Then:    []string{Handover.Name},
 	}
+
 	if s.Name == Handover.Name {
 		nothing.Label = "没有开展，不用拨付"
 		nothing.Then = nil
 		nothing.After = "申请单位不再向本社区拨付"
 		s.Options[0].After = "本社区的经费结清"
 	}
+
 	s.Options = append(s.Options, nothing)
 	return s
 }
@@ -67,6 +69,7 @@ func (i intake) FindDebt(ctx context.Context, end procedure.Interruption) (*proc
 	if err != nil || !form.Urgent || form.Fen == 0 || form.Start.After(end.Day) {
 		return nil, err
 	}
+
 	s, err := procedure.ReadState(ctx, i, end.Case, Fold)
 	if err != nil {
 		return nil, err
@@ -75,6 +78,7 @@ func (i intake) FindDebt(ctx context.Context, end procedure.Interruption) (*proc
 	if _, hasConfirmation := s.LastAnswer(Handover.Name); hasConfirmation && !wasPaying {
 		return nil, nil
 	}
+
 	return &procedure.Debt{
 		Title:       "结清先行工作的经费",
 		Note:        "申请的是每社区 " + rules.Yuan(form.Fen) + " 元；做了而没有收到的，据实拨付",

@@ -107,6 +107,7 @@ func TestAnEmergencyLapsesOnlyIfItsClockRunsOut(t *testing.T) {
 		Clock:    EmergencyClock,
 		Deadline: calendar.Deadline{Day: day("2026-11-16"), Due: day("2026-11-17").Start()},
 	}
+
 	briefOn := func(on string, changes ...procedure.EventType) []procedure.Finding {
 		events := []procedure.Event{event(procedure.ClockStarted, clock)}
 		for _, change := range changes {
@@ -116,6 +117,7 @@ func TestAnEmergencyLapsesOnlyIfItsClockRunsOut(t *testing.T) {
 		require.NoError(t, warnOfLapse(&b, events))
 		return b.Findings
 	}
+
 	findingtest.Require(t, briefOn(today), "warn admission.lapse: 最迟 2026年11月16日")
 	findingtest.Require(t, briefOn("2026-11-17", procedure.ClockStopped), "warn admission.lapse: 已经失效")
 	require.Empty(t, briefOn("2026-11-16", procedure.ClockStopped))

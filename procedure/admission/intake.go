@@ -45,6 +45,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if who.Stage == Decision.Name {
 		return i.checkDecision(ctx, form, raw, who, calendar.DateOf(now))
 	}
+
 	c, err := i.loadContext(ctx, form, who, now)
 	if err != nil {
 		return procedure.Check{}, err
@@ -52,6 +53,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if c.Running, err = i.findRunningDuplicates(ctx, who.District, form); err != nil {
 		return procedure.Check{}, err
 	}
+
 	c.Running = slices.DeleteFunc(c.Running, func(r Running) bool { return r.Number == who.Case })
 	var derived map[string]any
 	if who.Case == "" && form.Reapplies == "" {
@@ -62,9 +64,11 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 			derived = map[string]any{"reapplies": form.Reapplies}
 		}
 	}
+
 	if c.Earlier, err = i.loadEarlierCases(ctx, form, who); err != nil {
 		return procedure.Check{}, err
 	}
+
 	check := procedure.Check{
 		Findings: withMissingFundsWarning(Check(form, c), raw),
 		Hits:     procedure.Hits(c.Items, form.Text()),
@@ -72,6 +76,7 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 		Derived:  derived,
 		Proposed: proposeExit(form),
 	}
+
 	check.Plan, err = i.planTimetable(ctx, form, who, c, now)
 	return check, err
 }
@@ -95,6 +100,7 @@ func (i intake) loadContext(ctx context.Context, form Form, who procedure.Filer,
 	if err != nil {
 		return Context{}, err
 	}
+
 	c := Context{
 		Today:    calendar.DateOf(now),
 		Calendar: cal,
@@ -102,6 +108,7 @@ func (i intake) loadContext(ctx context.Context, form Form, who procedure.Filer,
 		Sources:  pack.Local,
 		Filed:    filedOn(who),
 	}
+
 	list, err := i.CurrentList(ctx, who.District)
 	if err != nil {
 		return c, err
@@ -117,6 +124,7 @@ func (i intake) loadContext(ctx context.Context, form Form, who procedure.Filer,
 	if c.Rejected, err = i.findRejected(ctx, form, who); err != nil {
 		return c, err
 	}
+
 	c.Communities, err = i.UnitsAt(ctx, who.District, procedure.Community)
 	return c, err
 }
@@ -239,6 +247,7 @@ func (i intake) Publishes(ctx context.Context, number string) (procedure.ListPre
 	if err != nil || kase.State != procedure.Running {
 		return procedure.ListPreview{Changes: []procedure.ItemChange{}}, err
 	}
+
 	s, err := procedure.ReadState(ctx, i, number, Fold)
 	if err != nil {
 		return procedure.ListPreview{}, err
@@ -247,6 +256,7 @@ func (i intake) Publishes(ctx context.Context, number string) (procedure.ListPre
 	if err != nil {
 		return procedure.ListPreview{}, err
 	}
+
 	names, err := i.UnitNames(ctx, units...)
 	if err != nil {
 		return procedure.ListPreview{}, err

@@ -263,6 +263,7 @@ func TestWorkWhoseLastDayIsPastIsNotAdmittedUnchanged(t *testing.T) {
 			filed("long-term", procedure.Running, changed(func(f *Form) { f.Term, f.End = LongTerm, calendar.Date{} })),
 		},
 	}
+
 	refused := func(number string, stage procedure.Stage, on string) map[procedure.Answer]*procedure.Error {
 		answers, err := Intake(r).RefusedAnswers(t.Context(), number, stage.Name, day(on).Start())
 		require.NoError(t, err)

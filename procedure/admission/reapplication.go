@@ -51,10 +51,12 @@ func (i intake) deriveReapplication(ctx context.Context, f Form, who procedure.F
 	if number == "" {
 		return "", nil
 	}
+
 	all, err := i.Concerning(ctx, who.Actor.Unit, Kind)
 	if err != nil {
 		return "", err
 	}
+
 	admitted := []procedure.CaseState{procedure.Executing, procedure.Completed, procedure.Revoked}
 	for _, later := range slices.Backward(all) {
 		if later.Number == number {
@@ -68,6 +70,7 @@ func (i intake) deriveReapplication(ctx context.Context, f Form, who procedure.F
 			return "", nil
 		}
 	}
+
 	return number, nil
 }
 
@@ -82,16 +85,19 @@ func (ch *checker) checkReapplication(f Form, c Context) {
 				"%s申请过相近的工作，联席会议不予准入：%s。请核对是不是同一件事", r.Department, r.Number)
 		}
 	}
+
 	if f.Reapplies == "" {
 		return
 	}
 	e, known := c.Earlier[f.Reapplies]
 	rejected := "这件事申请过（" + f.Reapplies + "），联席会议不予准入"
+
 	// only the applicant sees what blocks; a warning is shown to people who may not open the earlier case
 	explained := rejected
 	if e.Reason != "" {
 		explained += "，理由：" + e.Reason
 	}
+
 	const otherwise = "。如果是另一件事，请在事项名称里写明区别"
 	switch {
 	case !known:
@@ -130,6 +136,7 @@ func (i intake) findRejected(ctx context.Context, f Form, who procedure.Filer) (
 			break
 		}
 	}
+
 	return out, nil
 }
 
@@ -142,6 +149,7 @@ func (i intake) claimAndLoadReappliedCase(
 	if err := procedure.ClaimUnit(ctx, Kind, named.Unit); err != nil {
 		return Earlier{}, err
 	}
+
 	_, followers, err := i.firstApplication(ctx, named.Number)
 	if err != nil {
 		return Earlier{}, err
@@ -149,6 +157,7 @@ func (i intake) claimAndLoadReappliedCase(
 	if who.Case != "" { // the limit was checked when it was filed
 		followers = 0
 	}
+
 	e := Earlier{State: named.State, Reapplied: followers}
 	if named.State != procedure.Rejected {
 		return e, nil

@@ -31,6 +31,7 @@ func TestWhatRepeatsARejectedApplication(t *testing.T) {
 	between := func(start, end string) func(*Form) {
 		return func(f *Form) { f.Start, f.End = day(start), day(end) }
 	}
+
 	c := Context{Rejected: []Rejected{{Number: "ZR-1", Own: true, Form: application()}}}
 	for name, tc := range map[string]formCase{
 		"the same":                     {func(*Form) {}, "ZR-1"},
@@ -47,6 +48,7 @@ func TestWhatRepeatsARejectedApplication(t *testing.T) {
 	} {
 		require.Equal(t, tc.want, changed(tc.change).findRepeatedRejection(c), name)
 	}
+
 	c.Rejected[0].Own = false
 	require.Empty(t, application().findRepeatedRejection(c), "of another department")
 }
@@ -118,6 +120,7 @@ func TestAdmissionRejectionCountsUntilTheMatterIsAdmitted(t *testing.T) {
 	t.Parallel()
 	renamed := changed(func(f *Form) { f.Title, f.Reapplies = "流动人口登记", "ZR-1" })
 	foreign := filed("ZR-2", procedure.Completed, application())
+
 	foreign.Unit = "MZ"
 	earlier := afterRejection(1)
 	earlier.cases = append([]procedure.Filed{filed("ZR-0", procedure.Completed, application())}, earlier.cases...)
@@ -141,6 +144,7 @@ func TestThreeAlikeRejectionsAreNamedIfTheyAreOwnOrShareACommunity(t *testing.T)
 	t.Parallel()
 	elsewhere := Form{Communities: []string{"0201"}}
 	var ch checker
+
 	ch.checkReapplication(application(), Context{
 		Rejected: []Rejected{
 			{Number: "ZR-5", Form: elsewhere},
@@ -164,11 +168,13 @@ func TestManyAlikeRejectionsDoNotHideOneOfTheSameTitle(t *testing.T) {
 		}
 		return cases
 	}
+
 	find := func(cases ...[]procedure.Filed) []Rejected {
 		found, err := intake{records{cases: slices.Concat(cases...)}}.findRejected(t.Context(), application(), clerk())
 		require.NoError(t, err)
 		return found
 	}
+
 	title := application().Title
 	found := find(rejectedAs(title, 1), rejectedAs(title+"活动", 25), rejectedAs("流动人口登记", 1))
 	require.Len(t, found, 21)

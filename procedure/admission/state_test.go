@@ -27,6 +27,7 @@ func TestTheAppliedScopeFollowsTheApplicantAndNotTheMeeting(t *testing.T) {
 	started := event(procedure.CaseStarted, procedure.Started{
 		Filing: procedure.Filing{Facts: encode(Facts{PersonDays: 5})},
 	})
+
 	started.Seq = 1
 	supplemented := carrying(answer(Supplement, &procedure.Amends{}), 4, 7)
 	decided := carrying(answer(Decision, &procedure.Amends{}), 6, 2)
@@ -59,6 +60,7 @@ func TestEachAnswerOfTheLastMeetingAddsItsCondition(t *testing.T) {
 		Round:  1,
 		Answer: procedure.AgreeIf,
 	})
+
 	review.Note = "会审的建议"
 	s, err := Fold([]procedure.Event{
 		review,
@@ -81,6 +83,7 @@ func TestLaterTasksShowTheConditionOfAFinishedDecision(t *testing.T) {
 			event(procedure.StageLeft, procedure.Left{Stage: Publication.Name, Answer: procedure.Publish}),
 		}
 	}
+
 	for name, c := range map[string]struct {
 		events []procedure.Event
 		want   procedure.Brief

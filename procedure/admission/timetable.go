@@ -17,6 +17,7 @@ func (i intake) planTimetable(
 	chosen := slices.DeleteFunc(slices.Clone(f.Communities), func(code string) bool {
 		return !slices.Contains(context.Communities, code)
 	})
+
 	timetable := procedure.Timetable{
 		Seats:       i,
 		Calendar:    context.Calendar,
@@ -25,6 +26,7 @@ func (i intake) planTimetable(
 		Sources:     context.Sources,
 		Communities: chosen,
 	}
+
 	lapse, _ := context.Calendar.AddWorkdays(context.Today, int(context.Figures[Regularisation]))
 	plan := func(s procedure.Stage, from time.Time) time.Time {
 		end := timetable.Stage(ctx, s, from)
@@ -36,6 +38,7 @@ func (i intake) planTimetable(
 		step.Basis = Emergency.Under(context.Sources, procedure.Workdays(Regularisation))
 		return lapse.Start()
 	}
+
 	review := JointReview
 	if f.Has(ReviewAwaitsEverybody) {
 		awaitEverybody(&review)
@@ -51,6 +54,7 @@ func (i intake) planTimetable(
 	if timetable.Err != nil {
 		return timetable.Plan, timetable.Err
 	}
+
 	if !f.Has(ReviewAwaitsEverybody) {
 		day, provisional := context.Calendar.AddWorkdays(calendar.DateOf(decided), -int(context.Figures[MeetingPeriod]))
 		least, _ := context.Calendar.AddWorkdays(calendar.DateOf(heard), 1)
@@ -60,13 +64,16 @@ func (i intake) planTimetable(
 		}
 		timetable.Plan[reviewAt].DueDay, timetable.Plan[reviewAt].Provisional = day.String(), provisional
 	}
+
 	if !f.Start.IsZero() {
 		day, provisional := f.Start, false // named by the applicant
 		if f.Urgent && !day.After(calendar.DateOf(published)) {
-			day, provisional = context.Calendar.AddWorkdays(calendar.DateOf(published), int(context.Figures[PublicationPeriod]))
+			day, provisional = context.Calendar.AddWorkdays(calendar.DateOf(published),
+				int(context.Figures[PublicationPeriod]))
 		}
 		funding := &timetable.Plan[len(timetable.Plan)-1]
 		funding.DueDay, funding.Provisional = day.String(), provisional
 	}
+
 	return timetable.Plan, nil
 }

@@ -142,6 +142,7 @@ func (b Body) Layout() Body {
 		}
 		merged = append(merged, block)
 	}
+
 	laid := Body{}
 	for _, block := range merged {
 		if block.Kind == KindHeading || len(block.Rows) > 1 || len(block.Names) > 1 {
@@ -152,6 +153,7 @@ func (b Body) Layout() Body {
 			laid = append(laid, Text(strings.TrimSpace(line))...)
 		}
 	}
+
 	return laid
 }
 

@@ -35,6 +35,7 @@ func FromFormerText(text string) Body {
 			all = append(all, Block{Kind: KindText, Text: line})
 		}
 	}
+
 	return all
 }
 

@@ -26,6 +26,7 @@ func TestNoBasisIsTheRuleOfAnotherPlace(t *testing.T) {
 			all[p.Name+"："+d.Title] = d.Basis
 		}
 	}
+
 	for _, kind := range []string{"", consent.Resident, consent.UnitLift} {
 		f := consent.Facts{LegalKind: kind}
 		for what, of := range map[string]func() (procedure.Span, procedure.Basis){
@@ -34,6 +35,7 @@ func TestNoBasisIsTheRuleOfAnotherPlace(t *testing.T) {
 			_, all[kind+"："+what] = of()
 		}
 	}
+
 	for where, basis := range all {
 		if places.MatchString(basis.Text) {
 			t.Errorf("%s stands on a rule of another place: %s", where, basis.Text)

@@ -50,8 +50,10 @@ func lawful() procedure.Procedure {
 		Kind:      "trial",
 		Initiator: procedure.CommunityDirector,
 		UI:        []byte(`{"widgets":{"parts.fen":"money"}}`),
-		Schema: []byte(`{"properties":{"day":{"type":"string","title":"开会日期","format":"date"},"what":{"type":"string","title":"议题"},
-			"parts":{"items":{"properties":{"fen":{"type":"integer","title":"金额"}}}}}}`),
+		Schema: []byte(
+			`{"properties":{"day":{"type":"string","title":"开会日期","format":"date"},"what":{"type":"string","title":"议题"},
+			"parts":{"items":{"properties":{"fen":{"type":"integer","title":"金额"}}}}}}`,
+		),
 		Stages: []procedure.Stage{
 			{
 				Name: "review",
@@ -81,6 +83,7 @@ func TestConformance_FindsPlantedViolations(t *testing.T) {
 	require.Empty(t, check(lawful(), procedure.Intake{}).faults)
 	const review, report, move = 0, 1, 2
 	type P = procedure.Procedure
+
 	schema := func(old, changed string) func(*P) {
 		return func(p *P) { p.Schema = []byte(strings.Replace(string(p.Schema), old, changed, 1)) }
 	}
@@ -115,6 +118,7 @@ func TestConformance_FindsPlantedViolations(t *testing.T) {
 		require.Len(t, faults, 1, want)
 		require.Contains(t, faults[0], want)
 	}
+
 	namer := procedure.Intake{Parties: func(context.Context, []byte) ([]procedure.Party, error) { return nil, nil }}
 	require.Equal(t, []string{
 		"its intake names parties exactly when a stage excludes some",

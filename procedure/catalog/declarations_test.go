@@ -82,6 +82,7 @@ func (s *subject) listFieldNames() map[string][]string {
 		"StepRules.Fields": s.intake.StepRules.Fields, "Corrections.Clerical": r.Clerical, "Corrections.Names": r.Names,
 		"Corrections.Enclosures": slices.Collect(maps.Values(r.Enclosures)),
 	}
+
 	maps.Copy(lists, workflowLists[s.Kind])
 	for _, t := range listTriggers(r) {
 		lists["Trigger.Fields"] = append(lists["Trigger.Fields"], t.Fields...)
@@ -89,11 +90,13 @@ func (s *subject) listFieldNames() map[string][]string {
 	for stage, fields := range s.intake.Shows {
 		lists[fmt.Sprintf("Shows[%q]", stage)] = fields
 	}
+
 	for _, stage := range s.Stages {
 		lists[stage.Name+".Asks"] = stage.Asks
 		lists[stage.Name+".Writes"] = stage.Writes
 		lists[stage.Name+".Reviews"] = stage.Reviews
 	}
+
 	return lists
 }
 
@@ -142,11 +145,13 @@ func (s *subject) listStageNames() map[string][]string {
 		"Shows":     slices.Collect(maps.Keys(s.intake.Shows)),
 		"WarnsOnly": slices.Concat(slices.Collect(maps.Values(s.intake.WarnsOnly))...),
 	}
+
 	for _, c := range s.intake.Corrections.Consequences {
 		if c.Rework != nil {
 			lists["Rework.Stages"] = append(lists["Rework.Stages"], c.Rework.Stages...)
 		}
 	}
+
 	for _, stage := range s.Stages {
 		lists[stage.Name+".Confirms"] = stage.Confirms
 		lists[stage.Name+".NoLaterThan"] = []string{stage.NoLaterThan}
@@ -154,6 +159,7 @@ func (s *subject) listStageNames() map[string][]string {
 			lists[stage.Name+".Then"] = append(lists[stage.Name+".Then"], o.Then...)
 		}
 	}
+
 	return lists
 }
 
@@ -189,10 +195,12 @@ func declared() (procedure.Procedure, procedure.Intake) {
 			Options: []procedure.Option{{Answer: procedure.Agree, Effect: procedure.Forward, Then: then}},
 		}
 	}
+
 	review, hearing, decision := newStage("review", "hearing"), newStage("hearing", "decision"), newStage("decision")
 	review.Options = append(review.Options, procedure.Option{Answer: procedure.Object, Effect: procedure.Stop})
 	move := newStage("move")
 	move.Amends = &procedure.Amendment{During: []string{"review", "hearing", "display", "decision"}}
+
 	p := procedure.Procedure{
 		Kind:   "trial",
 		UI:     []byte(`{}`),
@@ -221,6 +229,7 @@ func TestConformance_FindsPlantedDisagreements(t *testing.T) {
 	const review, hearing, decision, move = 0, 1, 2, 3
 	type P = *procedure.Procedure
 	type I = *procedure.Intake
+
 	hour := []string{"hour"}
 	for want, plant := range map[string]func(P, I){
 		"Fixed names the field hour":            func(p P, _ I) { p.Fixed = hour },

@@ -52,6 +52,7 @@ func listFieldRows(p procedure.Procedure, intake procedure.Intake) (rows []strin
 	for _, s := range append([]procedure.Stage{{}}, p.Stages...) {
 		writable[s.Name] = p.Writable(s.Name)
 	}
+
 	for _, field := range slices.Sorted(maps.Keys(titles)) {
 		entered, shown, reviewed := listStagesOfField(p, intake, writable, field)
 		follows, final := listRules(intake.Corrections, func(t procedure.Trigger) bool {
@@ -59,16 +60,19 @@ func listFieldRows(p procedure.Procedure, intake procedure.Intake) (rows []strin
 		})
 		addRow("`"+field+"` "+titles[field], entered, shown, reviewed, listMarks(p, intake, field), follows, final)
 	}
+
 	var others []string
 	for _, t := range listTriggers(intake.Corrections) {
 		others = append(others, t.Facts...)
 	}
+
 	for _, fact := range slices.Compact(slices.Sorted(slices.Values(others))) {
 		follows, final := listRules(intake.Corrections, func(t procedure.Trigger) bool {
 			return slices.Contains(t.Facts, fact)
 		})
 		addRow("the fact `"+fact+"`", nil, nil, nil, nil, follows, final)
 	}
+
 	return rows
 }
 
@@ -80,6 +84,7 @@ func listStagesOfField(
 	if slices.Contains(writable[""], field) {
 		entered, entries = []string{"filing"}, []string{""}
 	}
+
 	asked := slices.DeleteFunc(slices.Clone(p.Stages), func(s procedure.Stage) bool {
 		return p.Graph.StepOfStage(s.Name) == nil
 	})
@@ -89,6 +94,7 @@ func listStagesOfField(
 			entries = append(entries, p.Graph.StepOfStage(s.Name).ID)
 		}
 	}
+
 	later := listLaterSteps(p.Graph, entries...)
 	for _, s := range asked {
 		if slices.Contains(intake.Shows[s.Name], field) {
@@ -100,6 +106,7 @@ func listStagesOfField(
 			reviewed = append(reviewed, s.Name)
 		}
 	}
+
 	if intake.Shows == nil {
 		shown = []string{"every task"}
 	}
@@ -143,11 +150,13 @@ func listRules(r procedure.CorrectionRules, selects func(procedure.Trigger) bool
 			follows = append(follows, "warning")
 		}
 	}
+
 	for _, f := range r.Finals {
 		if selects(f.Trigger) {
 			final = append(final, f.Why)
 		}
 	}
+
 	slices.Sort(follows)
 	slices.Sort(final)
 	return slices.Compact(follows), slices.Compact(final)
@@ -179,6 +188,7 @@ func TestFieldTables_ShowEveryChange(t *testing.T) {
 	t.Parallel()
 	type P = *procedure.Procedure
 	type I = *procedure.Intake
+
 	day := []string{"day"}
 	for want, plant := range map[string]func(P, I){
 		"| `hour` 时间 | filing | every task | review |  |  |  |": func(p P, _ I) {

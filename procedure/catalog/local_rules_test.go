@@ -81,6 +81,7 @@ func TestHelpTextsStateNoOtherFigure(t *testing.T) {
 		`提前 10 日通知|(居务公开|，公示)不少于 15 日|10 日内移交|不足 5 人|招标文件至少 20 日|30 日内签约|预算的 2%|份额占 30%|200 万元|75% 同意|业主的 20%|` +
 			`[37] 个工作日内答复|5 个工作日内审查，30 个工作日内决定|最长不超过 30 日|至少保存 15 年|约 2 个月结清|\d{4} ?年|77 ?\S`,
 	)
+
 	number := regexp.MustCompile(`.{0,10}\d+ ?(个工作日|日|天|个月|年|人|名|次|元|万元|%).{0,6}`)
 	for _, p := range All() {
 		pack, err := rules.Load(p.Pack)
@@ -91,6 +92,7 @@ func TestHelpTextsStateNoOtherFigure(t *testing.T) {
 				filing.Figures[key] = 77
 			}
 		}
+
 		under, err := p.Under(filing)
 		require.NoError(t, err)
 		texts := append([]string{quoted(under), under.Summary}, under.Prepare...)
@@ -100,6 +102,7 @@ func TestHelpTextsStateNoOtherFigure(t *testing.T) {
 				texts = append(texts, o.Label, o.After)
 			}
 		}
+
 		if found := number.FindAllString(fixed.ReplaceAllString(strings.Join(texts, "\n"), ""), -1); len(found) > 0 {
 			t.Errorf("%s: %q", p.Name, found)
 		}

@@ -20,16 +20,19 @@ func listNextSteps(
 			}
 		}
 	}
+
 	isStandIn := from.ID != stage // the edges have the answers of the step's first stage only
 	follow(func(e procedure.GraphEdge) bool {
 		return e.From == from.ID && (isStandIn || e.AnyAnswer || slices.Contains(e.Answers, answer))
 	})
+
 	for i := 0; i < len(ids); i++ {
 		step := g.Step(ids[i])
 		follow(func(e procedure.GraphEdge) bool {
 			return e.From == step.ID && (e.Passes || step.Kind == procedure.StepWait)
 		})
 	}
+
 	return ids
 }
 
@@ -123,6 +126,7 @@ func (s *subject) checkAmendmentTimes() {
 				}
 			}
 		}
+
 		for _, gap := range findGaps(s.Graph, ids) {
 			names := slices.Concat(gap.Stages, gap.Waits)
 			isMeant := slices.ContainsFunc(names, func(name string) bool { return slices.Contains(a.Unless, name) })

@@ -54,6 +54,7 @@ func (s *subject) fields() map[string]field {
 	if json.Unmarshal(s.Schema, &root) != nil || json.Unmarshal(s.UI, &ui) != nil {
 		s.fault("the form cannot be read")
 	}
+
 	leaves := map[string]field{}
 	var walk func(name string, f field)
 	walk = func(name string, f field) {
@@ -71,6 +72,7 @@ func (s *subject) fields() map[string]field {
 			leaves[name] = f
 		}
 	}
+
 	walk("", root)
 	return leaves
 }
@@ -85,12 +87,14 @@ func (s *subject) declaredWrites() {
 				s.fault("%s writes %s, which the form does not have", stage.Name, name)
 			}
 		}
+
 		switch {
 		case stage.Settled != nil:
 			s.fault("%s lists settled fields: declare what it writes", stage.Name)
 		case stage.EditsForm != (len(declared) > 0 || stage.Recomputes) && stage.Amends == nil:
 			s.fault("%s takes the form exactly when it declares fields or recomputes some", stage.Name)
 		}
+
 		for _, name := range slices.Sorted(maps.Keys(titles)) {
 			filed := slices.Contains(declared, procedure.Application) && slices.Contains(s.Writable(""), name)
 			// the intake replaces these
@@ -112,6 +116,7 @@ func (s *subject) enteredOnce() {
 	for _, name := range s.Writable("") {
 		first[name] = "the filing"
 	}
+
 	for _, stage := range s.Stages {
 		for _, name := range stage.Asks {
 			if first[name] == "" && stage.Amends == nil {
@@ -119,6 +124,7 @@ func (s *subject) enteredOnce() {
 			}
 		}
 	}
+
 	for _, stage := range s.Stages {
 		for _, name := range slices.Concat(stage.Asks, stage.Writes) {
 			if stage.Amends == nil && name != procedure.Application && first[name] != stage.Name &&
@@ -136,12 +142,14 @@ func (s *subject) namedAmendments() {
 		if (!stage.EditsForm && !a.Executing && !s.excepted(waivers, stage.Name)) || !stage.Optional || !stage.Binding {
 			s.fault("the amendment %s must take the form, be optional and be binding", stage.Name)
 		}
+
 		for _, seat := range append(slices.Collect(maps.Values(a.Deciders)), stage.Seat) {
 			if (!slices.Contains(procedure.Roles(), seat.Role) && seat.Where != procedure.AtFiler) ||
 				seat.Where == procedure.AtTarget {
 				s.fault("the amendment %s has no decider", stage.Name)
 			}
 		}
+
 		pack, _ := rules.Load(s.Pack)
 		if a.Figure != "" {
 			if f, known := pack.Figures[a.Figure]; !known || a.Deciders[f.Value] == (procedure.Seat{}) {
@@ -151,6 +159,7 @@ func (s *subject) namedAmendments() {
 		if (len(a.During) == 0 && !a.Executing) || a.Closed == "" {
 			s.fault("the amendment %s does not say until when, and what to do afterwards", stage.Name)
 		}
+
 		lacksReason := func(o procedure.Option) bool { return o.Effect == procedure.Forward && !o.Opinion }
 		if slices.ContainsFunc(stage.Options, lacksReason) && !s.excepted(unreasoned, stage.Name) {
 			s.fault("the amendment %s needs no reason", stage.Name)
@@ -254,6 +263,7 @@ func (s *subject) refusedAtTheDoor(name, value string) bool {
 	var root field
 	_ = json.Unmarshal(s.Schema, &root) // fields has said so
 	var nest func(f field, path []string) string
+
 	nest = func(f field, path []string) string {
 		switch {
 		case f.Items != nil:
@@ -263,6 +273,7 @@ func (s *subject) refusedAtTheDoor(name, value string) bool {
 		}
 		return fmt.Sprintf(`{%q:%s}`, path[0], nest(f.Properties[path[0]], path[1:]))
 	}
+
 	p, path := s.Procedure, strings.Split(name, ".")
 	p.Stages = []procedure.Stage{{Name: "any", Editing: procedure.Editing{EditsForm: true, Writes: path[:1]}}}
 	w, err := p.Write("any", []byte(`{}`), []byte(nest(root, path)))

@@ -90,6 +90,7 @@ func TestTheServerAppliesEveryLimitOfASchema(t *testing.T) {
 		for _, s := range p.Stages {
 			writable[s.Name] = p.Writable(s.Name)
 		}
+
 		probes := probeLimits(t, "", schema)
 		require.NotEmpty(t, probes, p.Kind)
 		for _, probe := range probes {

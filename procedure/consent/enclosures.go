@@ -31,6 +31,7 @@ func writeEnclosure(notice procedure.Posted, _ []byte, before []procedure.Event)
 	if !has {
 		return procedure.Content{}, nil
 	}
+
 	var history procedure.History
 	if err := history.Fold(before, nil); err != nil {
 		return procedure.Content{}, err
@@ -40,14 +41,17 @@ func writeEnclosure(notice procedure.Posted, _ []byte, before []procedure.Event)
 	if option, _ := enclosure.stage.Option(answer.Answer); option.Publishes == opinionAndFiles {
 		enclosed.Text = answer.Note
 	}
+
 	if !answer.Public {
 		return procedure.Content{Body: blocks.Text(enclosure.ifNotPublic)}, nil
 	}
+
 	body := blocks.Text(enclosed.Text)
 	if len(enclosed.Files) > 0 {
 		where := fmt.Sprintf("%s（%d 个文件）在本次表决的公示页上，扫描本公告的二维码可以打开。",
 			enclosure.files, len(enclosed.Files))
 		body = blocks.Join(body, blocks.Text(where))
 	}
+
 	return procedure.Content{Body: body.Or(enclosure.ifNotPublic), Facts: enclosed}, nil
 }

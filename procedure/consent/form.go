@@ -140,6 +140,7 @@ func Check(form Form, context Context) []procedure.Finding {
 			out.Block("form.required", field, "请填写%s，最多 %d 字。", name, most)
 		}
 	}
+
 	text("estate", form.Estate, "小区、楼栋或单元", 60)
 	text("title", form.Title, "事项名称", 60)
 	text("question", form.Question, "表决问题", 300)
@@ -155,9 +156,11 @@ func Check(form Form, context Context) []procedure.Finding {
 	if form.Extension < 0 || form.Extension > MaxExtension {
 		out.Block("consent.extension", "extension", "延长的天数为 0 至 %d 日。", MaxExtension)
 	}
+
 	if form.AffectsAll && form.LegalKind != Resident {
 		out.Block("consent.affects_all", "affects_all", "只有居民（户）表决的事项须由居民会议或者居民代表会议决定。")
 	}
+
 	switch {
 	case form.Areas != "" && form.Areas != AreasExact && form.Areas != AreasThresholds:
 		out.Block("consent.areas", "areas", "请选择各选项的面积怎样公布。")
@@ -167,10 +170,12 @@ func Check(form Form, context Context) []procedure.Finding {
 		out.Warn("consent.areas", "areas",
 			"各户面积不全相同时，别人可能从面积合计算出谁选了什么；公告和表决票上会写明这一点。")
 	}
+
 	if form.LateEntry && form.Hidden != nil && !*form.Hidden && form.Platform == "" {
 		out.Warn("consent.late_entry", "hidden",
 			"截止前看得到票数的，截止后录入纸质票的人就知道还差几票。建议截止前不公开票数；监票人会看到这一提示。")
 	}
+
 	out = append(out, form.checkProposer(context.Either)...)
 	rule, err := form.ConsentRule()
 	switch usual := usualCounts[form.LegalKind]; {
@@ -187,6 +192,7 @@ func Check(form Form, context Context) []procedure.Finding {
 			out.Fine("consent.notice", "rule", "公告将写明：%s", notice)
 		}
 	}
+
 	if w := form.Silent.Warning(); w != "" {
 		out.Warn("consent.silent", "silent", "%s", w)
 	}
@@ -247,6 +253,7 @@ func (f Form) Facts(by procedure.Actor, proxies int64) (Facts, error) {
 	if err != nil {
 		return Facts{}, err
 	}
+
 	facts := Facts{
 		Title:     f.Scheme(),
 		Estate:    f.Estate,
@@ -267,10 +274,12 @@ func (f Form) Facts(by procedure.Actor, proxies int64) (Facts, error) {
 		Meeting:   f.AffectsAll,
 		VoteOnly:  f.VoteOnly,
 	}
+
 	facts.WithholdAreas = f.Areas == AreasThresholds && f.Counting == rules.ByOwner && f.Platform == ""
 	if f.Proxy {
 		facts.Proxies = proxies
 	}
+
 	if f.Proposer == ByPetition {
 		p, faults := f.parsePetition()
 		if len(faults) > 0 {
@@ -278,5 +287,6 @@ func (f Form) Facts(by procedure.Actor, proxies int64) (Facts, error) {
 		}
 		facts.Petition = &p
 	}
+
 	return facts, nil
 }

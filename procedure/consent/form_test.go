@@ -96,6 +96,7 @@ func TestCheck_CoolOff(t *testing.T) {
 		Again:  day("2026-11-23"),
 	}))
 	require.Empty(t, refusals(f, Earlier{Number: "XW-BJ-2026-001", Scheme: f.Scheme(), Again: day("2026-11-22")}))
+
 	named := f
 	named.Title = f.Estate + "增设充电桩"
 	require.Equal(t, named.Title, named.Scheme(), "the estate is named once")
@@ -106,6 +107,7 @@ func TestCheck_CoolOff(t *testing.T) {
 			Again:  day("2026-11-23"),
 		}), stored)
 	}
+
 	require.Empty(t, refusals(f, Earlier{Number: "XW-BJ-2026-001", Scheme: "听雨花园：车库照明", Again: day("2026-11-23")}))
 }
 
@@ -162,6 +164,7 @@ func TestFacts_Areas(t *testing.T) {
 		require.Contains(t, facts.describeChoiceReaders("可能算得出。"), "可能算得出。")
 		require.NotContains(t, facts.describeChoiceReaders("可能算得出。"), "看不出")
 	}
+
 	form := good()
 	form.Areas = "rounded"
 	require.Contains(t, Check(form, Context{}), procedure.Finding{

@@ -17,6 +17,7 @@ func TestAFormerNoticeIsRecognisedByItsTitle(t *testing.T) {
 		require.NoError(t, err)
 		return notice
 	}
+
 	for title, want := range map[string]struct {
 		what string
 		days int
@@ -29,6 +30,7 @@ func TestAFormerNoticeIsRecognisedByItsTitle(t *testing.T) {
 		require.Equal(t, &calendar.Period{N: want.days, Unit: calendar.Day}, notice.Least, title)
 		require.NotEmpty(t, notice.Basis.Text, title)
 	}
+
 	require.Equal(t, procedure.Posted{Title: "外墙改造：施工进展公开"}, read("施工进展公开"))
 	filed.Figures = nil
 	require.Nil(t, read("清册公示").Least, "the filing lacks the figure")

@@ -44,17 +44,20 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	if err != nil {
 		return procedure.Check{}, err
 	}
+
 	figures := pack.Values()
 	failed, err := i.loadFailedVotes(ctx, who.Actor.Unit, cal, figures)
 	if err != nil {
 		return procedure.Check{}, err
 	}
+
 	failed = slices.DeleteFunc(failed, func(e Earlier) bool { return e.Provisional })
 	against := Context{Today: calendar.DateOf(now), Failed: failed, Either: figures[PetitionEither] == 1}
 	check := procedure.Check{Findings: Check(form, against), Proposed: form.proposeCount()}
 	if who.Actor.Role == procedure.OwnersCommittee && form.Estate != "" {
 		check.Findings = append(check.Findings, describeHost(form)...)
 	}
+
 	t := procedure.Timetable{Seats: i, Calendar: cal, Who: who, Figures: figures, Sources: pack.Local}
 	check.Plan, err = planTimetable(ctx, t, form, now)
 	return check, err
@@ -67,6 +70,7 @@ func (i intake) RefusedAnswers(
 	if stage != Scheme.Name {
 		return nil, nil
 	}
+
 	filed, err := i.Filed(ctx, number)
 	if err != nil || filed == nil {
 		return nil, err
@@ -75,6 +79,7 @@ func (i intake) RefusedAnswers(
 	if err != nil {
 		return nil, err
 	}
+
 	events, err := i.Events(ctx, number, 0, 1)
 	if err != nil {
 		return nil, err
@@ -83,16 +88,19 @@ func (i intake) RefusedAnswers(
 	if err := begun.Fold(events, nil); err != nil {
 		return nil, err
 	}
+
 	cal, err := i.Calendar(ctx, "")
 	if err != nil {
 		return nil, err
 	}
+
 	failed, err := i.loadFailedVotes(ctx, filed.Unit, cal, begun.Pinned.Figures)
 	if blocks := form.checkCoolOff(calendar.DateOf(now), failed); len(blocks) > 0 {
 		return map[procedure.Answer]*procedure.Error{
 			procedure.Submit: procedure.Conflictf(blocks[0].Code, "%s", blocks[0].Message),
 		}, err
 	}
+
 	return nil, err
 }
 
@@ -115,6 +123,7 @@ func planTimetable(ctx context.Context, t procedure.Timetable, f Form, now time.
 	if matter.IsResidentsVote() {
 		voters = "居民（户）"
 	}
+
 	at := t.Stage(ctx, matter.Stage(Advice), now)
 	span, basis := matter.RollDisplay()
 	at = t.Period("清册公示", "在小区公示，接受异议", span, basis, at)
@@ -123,6 +132,7 @@ func planTimetable(ctx context.Context, t procedure.Timetable, f Form, now time.
 	if f.Platform == "" {
 		at = t.Period("表决", voters, procedure.Span{Figure: VotingPeriod, Unit: calendar.Day}, procedure.Basis{}, at)
 	}
+
 	at = t.Stage(ctx, matter.Stage(Count), at)
 	span, basis = matter.Opinions()
 	at = t.Period("初步统计结果", "在小区公示，接受异议", span, basis, at)
@@ -138,10 +148,12 @@ func (i intake) loadFailedVotes(
 	if err != nil {
 		return nil, err
 	}
+
 	period, err := procedure.Span{Figure: CoolOff, Unit: calendar.Day}.Period(figures)
 	if err != nil {
 		return nil, err
 	}
+
 	var out []Earlier
 	for _, v := range votes {
 		d, err := cal.Deadline(v.Ended, calendar.Within(period), nil)
@@ -156,6 +168,7 @@ func (i intake) loadFailedVotes(
 			Provisional: v.Provisional,
 		})
 	}
+
 	return out, nil
 }
 
@@ -167,6 +180,7 @@ func (i intake) File(
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
+
 	facts, err := form.Facts(who.Actor, pack.Values()[ProxiesPerAgent])
 	if err != nil {
 		return procedure.Filing{}, "", err
@@ -175,11 +189,13 @@ func (i intake) File(
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
+
 	facts.Host = form.HostName(names[0], who.Actor.Role)
 	facts.ProposerName, err = i.loadProposerName(ctx, form, who, names[0], now)
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
+
 	if form.LateEntry && form.Platform == "" {
 		facts.EntryDays = int(pack.Values()[CountingPeriod])
 	}

@@ -217,6 +217,7 @@ func TestTheKindOfVoteSetsItsPeriods(t *testing.T) {
 		result, _ := Facts{LegalKind: kind}.ResultDisplay()
 		require.Equal(t, want, []string{notice.Figure, result.Figure}, kind)
 	}
+
 	schedule, err := Hooks(nil).Schedule(procedure.Filing{
 		Figures: figures(t),
 		Facts:   encode(t, Facts{LegalKind: Resident}),
@@ -226,6 +227,7 @@ func TestTheKindOfVoteSetsItsPeriods(t *testing.T) {
 		Notice: calendar.Period{N: 7, Unit: calendar.Day},
 		Voting: calendar.Period{N: 30, Unit: calendar.Day},
 	}, schedule)
+
 	_, err = Facts{}.Schedule(map[string]int64{VotingPeriod: 30})
 	require.ErrorContains(t, err, AgendaNotice)
 }

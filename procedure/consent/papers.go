@@ -83,12 +83,14 @@ func (f Facts) VoteNotice(d procedure.Dates, frozen calendar.Date, reveals strin
 	if err != nil {
 		return procedure.Posted{}, err
 	}
+
 	effect := cmp.Or(strings.TrimSpace(f.Effect+"\n"+f.Cost),
 		"做什么、多少钱、谁出，见随本公告张贴的方案、预算和费用分摊。")
 	after := f.describeChoiceReaders(reveals) + "先公布初步统计结果，听取意见、答复异议以后，再公布最终结果。"
 	if f.Meeting {
 		after += "事项涉及全体居民，表决通过以后由居民会议或者居民代表会议决定。"
 	}
+
 	return procedure.Posted{
 		What:   NoticeVote,
 		Title:  f.NoticeTitle(NoticeVote),
@@ -126,12 +128,14 @@ func (f Facts) describeVotingMethods() string {
 	if f.Platform != "" {
 		return "本次表决在" + f.Platform + "进行，结果以该平台出具的为准。"
 	}
+
 	lines := []string{
 		"每张表决票有一封投票口令信，送到住处，任选一种办法：",
 		"1. 用手机扫信上的二维码，或者打开信上的网址，输入投票口令；",
 		"2. 填写纸质表决票，交给组织者；",
 		"3. 不方便的，请工作人员带表决票上门。",
 	}
+
 	if f.EntryDays > 0 {
 		lines = append(lines, fmt.Sprintf(
 			"纸质票和入户票须在截止以前交到。按时交到的，由两名工作人员至迟在截止次日起 %d 日内录入（次日当天不计），录完才开票；"+
@@ -139,6 +143,7 @@ func (f Facts) describeVotingMethods() string {
 			f.EntryDays,
 		))
 	}
+
 	if f.Revisable {
 		lines = append(lines, "网上表决截止前可以更改，以最后一次为准。")
 	} else {
@@ -152,6 +157,7 @@ func (f Facts) describeVotingMethods() string {
 	if !f.IsResidentsVote() {
 		lines = append(lines, "表决票无法送达的，在小区内公告（业主大会和业主委员会指导规则第二十二条）。")
 	}
+
 	return strings.Join(lines, "\n")
 }
 
@@ -165,6 +171,7 @@ func (f Facts) describeChoiceReaders(reveals string) string {
 	if !f.Sealed || f.Platform != "" {
 		return reveals
 	}
+
 	before := "表决截止以前，不公布各选项的票数，组织者和其他工作人员也查不到每户选了什么；纸质票和入户票，只有经手录入的人看得到。"
 	switch {
 	case reveals == "" && f.Hidden:
@@ -176,6 +183,7 @@ func (f Facts) describeChoiceReaders(reveals string) string {
 	case f.Hidden:
 		return before + "截止以后，" + ChoiceReaders + "可以查看每户的选择，用来核对。\n" + reveals + "\n"
 	}
+
 	return "表决期间和截止以后，" + ChoiceReaders + "都可以随时查看各选项的票数和每户选了什么。\n" + reveals + "\n"
 }
 

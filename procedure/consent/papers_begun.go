@@ -40,6 +40,7 @@ func (f Facts) UndatedVoteNotice(until string) (procedure.Posted, error) {
 	if err != nil {
 		return procedure.Posted{}, err
 	}
+
 	more := ""
 	if f.Extension > 0 {
 		more = fmt.Sprintf("参与不足规定比例的，表决期延长一次，共 %d 日。", f.Extension)
@@ -56,6 +57,7 @@ func (f Facts) UndatedVoteNotice(until string) (procedure.Posted, error) {
 	if !f.IsResidentsVote() {
 		more += "表决票无法送达的，在小区内公告（业主大会和业主委员会指导规则第二十二条）。"
 	}
+
 	return procedure.Posted{
 		What:  NoticeVote,
 		Title: f.NoticeTitle(NoticeVote),

@@ -38,6 +38,7 @@ func TestNoticePaper(t *testing.T) {
 	require.NoError(t, err)
 	dates, err := schedule.From(calendar.Official(), time.Date(2026, 9, 23, 11, 0, 0, 0, calendar.Zone))
 	require.NoError(t, err)
+
 	p, err := facts.VoteNotice(dates, calendar.DateOf(dates.Notice.Due).AddDays(-16), "")
 	require.NoError(t, err)
 	require.Equal(t, form.Estate+"业主委员会", p.Signed)
@@ -49,12 +50,14 @@ func TestNoticePaper(t *testing.T) {
 	} {
 		require.Contains(t, p.Text, says)
 	}
+
 	facts.Platform = "省级业主电子表决系统"
 	schedule, err = facts.Schedule(figures(t))
 	require.NoError(t, err)
 	dates, err = schedule.From(calendar.Official(), time.Date(2026, 9, 23, 11, 0, 0, 0, calendar.Zone))
 	require.NoError(t, err)
 	require.Nil(t, dates.Voting, "the platform sets the days")
+
 	p, err = facts.VoteNotice(dates, calendar.DateOf(dates.Notice.Due).AddDays(-16), "")
 	require.NoError(t, err)
 	require.Contains(t, p.Text, "此后在省级业主电子表决系统表决")
@@ -69,6 +72,7 @@ func TestPaper_OfEachStage(t *testing.T) {
 	filed := procedure.Filing{Figures: figures(t)}
 	filed.Facts, err = json.Marshal(facts)
 	require.NoError(t, err)
+
 	on := procedure.NoticeInputs{
 		Now:      day("2026-11-02").Start(),
 		Calendar: calendar.Official(),
@@ -205,6 +209,7 @@ func TestEachSettingAddsItsSentenceToTheNoticeOfAVote(t *testing.T) {
 		Notice: calendar.Deadline{Day: day("2026-11-17"), Due: day("2026-11-17").End()},
 		Voting: &calendar.Deadline{Day: day("2026-12-17")},
 	}
+
 	text := func(facts Facts) string {
 		notice, err := facts.VoteNotice(dates, day("2026-11-02"), "公布票数。")
 		require.NoError(t, err)

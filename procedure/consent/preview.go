@@ -24,6 +24,7 @@ func (intake) PreviewNotice(
 	if err != nil {
 		return nil, "", err
 	}
+
 	last := func(span procedure.Span, _ procedure.Basis) (calendar.Date, error) {
 		period, err := span.Period(filed.Figures)
 		if err != nil {
@@ -32,6 +33,7 @@ func (intake) PreviewNotice(
 		d, err := on.Calendar.Deadline(on.Now, calendar.Within(period), nil)
 		return d.Day, err
 	}
+
 	var posted procedure.Posted
 	answer := procedure.Submit
 	switch {
@@ -73,6 +75,7 @@ func (intake) PreviewNotice(
 	default:
 		return nil, "", nil
 	}
+
 	return &posted, answer, nil
 }
 

@@ -86,6 +86,7 @@ func (f Form) checkProposer(either bool) []procedure.Finding {
 	say := func(level procedure.Weight, code, field, message string) []procedure.Finding {
 		return []procedure.Finding{{Level: level, Code: code, Field: field, Message: message}}
 	}
+
 	allowed := allowedProposers[f.LegalKind]
 	switch {
 	case proposers[f.Proposer] == "":
@@ -100,10 +101,12 @@ func (f Form) checkProposer(either bool) []procedure.Finding {
 	case f.Proposer != ByPetition:
 		return nil
 	}
+
 	p, faults := f.parsePetition()
 	if len(faults) > 0 {
 		return faults
 	}
+
 	v, err := p.Judge(either)
 	const source = "依据：业主大会和业主委员会指导规则（建房〔2009〕274号）。"
 	switch {
@@ -114,6 +117,7 @@ func (f Form) checkProposer(either bool) []procedure.Finding {
 	case !v.Met:
 		return say(procedure.Block, "consent.petition", "petition_heads", v.Text+source)
 	}
+
 	return say(procedure.Fine, "consent.petition", "petition_heads", v.Text+source)
 }
 

@@ -38,6 +38,7 @@ func TestCheck_WhoProposes(t *testing.T) {
 			require.Equal(t, want, refusals(f), "%s by %s", animal, by)
 		}
 	}
+
 	for name, change := range map[string]func(*Form){
 		"nobody":                      func(f *Form) { f.Proposer = "" },
 		"somebody unknown":            func(f *Form) { f.Proposer = "mayor" },
@@ -117,6 +118,7 @@ func TestCheck_Petition(t *testing.T) {
 			require.Contains(t, found[0].Message, test.says)
 		})
 	}
+
 	require.Empty(t, refusals(petition()), "exactly a fifth of both")
 	empty := good()
 	empty.Proposer = ByPetition

@@ -72,15 +72,18 @@ func Check(f Form, stage string, today calendar.Date) []procedure.Finding {
 	if stage != "" && attendanceRules[f.Body] == "" {
 		out.Block("convention.body", "body", "请选择由谁表决")
 	}
+
 	if stage != Assembly.Name {
 		return out
 	}
+
 	switch {
 	case f.Held.IsZero():
 		out.Block("convention.held", "held", "请填写会议日期")
 	case f.Held.After(today):
 		out.Block("convention.held", "held", "会议日期不能晚于今天")
 	}
+
 	switch {
 	case f.Eligible < 1:
 		out.Block("convention.eligible", "eligible", "请填写应到人数")
@@ -93,6 +96,7 @@ func Check(f Form, stage string, today calendar.Date) []procedure.Finding {
 	default:
 		out = append(out, outcomeFinding(f.Meeting))
 	}
+
 	return out
 }
 

@@ -28,6 +28,7 @@ func TestCheck(t *testing.T) {
 		change(&f)
 		return f
 	}
+
 	for name, test := range map[string]struct {
 		stage string
 		form  Form

@@ -38,16 +38,19 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 		check.Next = describeAfterMeeting(form.Meeting)
 		return check, err
 	}
+
 	if who.Case != "" { // it is under way: the plan is known
 		return check, nil
 	}
 	if err := procedure.ClaimUnit(ctx, Kind, who.Actor.Unit); err != nil {
 		return check, err
 	}
+
 	running, err := i.Running(ctx, who.District, Kind)
 	if err != nil {
 		return check, err
 	}
+
 	for _, r := range running {
 		if r.Unit == who.Actor.Unit {
 			check.Findings = append(check.Findings, procedure.Finding{
@@ -58,6 +61,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 			})
 		}
 	}
+
 	check.Plan, err = i.planTimetable(ctx, who, now)
 	return check, err
 }
@@ -68,6 +72,7 @@ func (i intake) planTimetable(ctx context.Context, who procedure.Filer, now time
 	if err != nil {
 		return nil, err
 	}
+
 	t := procedure.Timetable{
 		Seats:       i,
 		Calendar:    cal,
@@ -76,6 +81,7 @@ func (i intake) planTimetable(ctx context.Context, who procedure.Filer, now time
 		Sources:     pack.Local,
 		Communities: []string{who.Actor.Unit},
 	}
+
 	at := t.Stage(ctx, Study, now)
 	at = t.Period("草案征求意见", "在社区公示", *procedure.Days(OpinionPeriod), Opinions, at)
 	at = t.Stage(ctx, Draft, at)
@@ -83,6 +89,7 @@ func (i intake) planTimetable(ctx context.Context, who procedure.Filer, now time
 	for _, s := range []procedure.Stage{Assembly, Report, Filing, Publication} {
 		at = t.Stage(ctx, s, at)
 	}
+
 	t.Period("居务公开", "在社区公示", *procedure.Days(DisplayPeriod), Display, at)
 	return t.Plan, t.Err
 }

@@ -16,11 +16,13 @@ func TestAMeetingFollowsItsNotice(t *testing.T) {
 		return procedure.NewEvent(procedure.NoticePosted, called.AddDays(days).Start(), by, "",
 			procedure.Posted{What: NoticeMeeting, Least: &calendar.Period{N: 10, Unit: calendar.Day}})
 	}
+
 	events := []procedure.Event{
 		notice(-30, procedure.SystemEngine),
 		notice(0, procedure.SystemEngine),
 		notice(12, procedure.Actor{User: "operator"}),
 	}
+
 	s, err := Fold(events)
 	require.NoError(t, err)
 	for days, want := range map[int]procedure.Weight{

@@ -34,6 +34,7 @@ func (i Shared) shownFields() map[string][]string {
 			"disqualified", "barred", "supervisors",
 		},
 	}
+
 	if i.partial {
 		delete(shows, Appointment.Name)
 		shows[""] = []string{
@@ -41,6 +42,7 @@ func (i Shared) shownFields() map[string][]string {
 			"barred",
 		}
 	}
+
 	return shows
 }
 
@@ -52,10 +54,12 @@ func (i Shared) brief(ctx context.Context, in procedure.Briefing) (b procedure.B
 	if err != nil {
 		return b, err
 	}
+
 	s, err := Fold(in.Events)
 	if err != nil {
 		return b, err
 	}
+
 	switch in.Stage {
 	case Vetting.Name, Revetting.Name, Nominees.Name, Preselection.Name, Final.Name, Meeting.Name:
 		return f.briefOfNominees(), nil
@@ -65,6 +69,7 @@ func (i Shared) brief(ctx context.Context, in procedure.Briefing) (b procedure.B
 	case Review.Name:
 		return i.briefOfReview(ctx, in, f, s)
 	}
+
 	return b, nil
 }
 
@@ -79,6 +84,7 @@ func (f Form) briefOfNominees() (b procedure.Brief) {
 			{Title: "由谁提名"},
 		},
 	}
+
 	for _, contest := range f.contests() {
 		if contest.Short() {
 			b.Findings.Warn("election.short", "", "%s应选 %d 人，名单上只有 %d 人。",
@@ -90,11 +96,13 @@ func (f Form) briefOfNominees() (b procedure.Brief) {
 			}
 		}
 	}
+
 	for _, p := range f.People {
 		if p.Relative != "" {
 			b.Findings.Warn("election.relative", "", "%s与%s是近亲属，不能同时任职。", p.Name, p.Relative)
 		}
 	}
+
 	b.AddTable(table)
 	return b
 }
@@ -120,6 +128,7 @@ func (i Shared) briefOfReview(ctx context.Context, in procedure.Briefing, f Form
 	if err := i.addRemovals(ctx, &b, in, f, s); err != nil {
 		return b, err
 	}
+
 	s.addRollChanges(&b, f)
 	if tooFew := s.describeTooFewOrganisers(f, s.Pinned.Figures["organisers_least"]); tooFew != "" {
 		b.Findings.Warn("election.organiser", "", "%s，没有登记补推的人。", tooFew)
@@ -127,6 +136,7 @@ func (i Shared) briefOfReview(ctx context.Context, in procedure.Briefing, f Form
 	if s.HasEntered(Meeting.Name) && !s.met {
 		b.Findings.Warn("election.no_meeting", "", "候选人见面会没有登记。请向选举委员会核实是否举行。")
 	}
+
 	if last := s.LastCount().Tally; last != nil {
 		if slices.ContainsFunc(last.Result.Seated, func(seat rules.Seated) bool {
 			return slices.Contains(last.Women, seat.Name)
@@ -137,6 +147,7 @@ func (i Shared) briefOfReview(ctx context.Context, in procedure.Briefing, f Form
 		}
 		b.Findings.Fine("election.relatives", "", "申报的近亲属没有同时当选")
 	}
+
 	rulings, err := RulingsOn(ctx, i, number)
 	for _, r := range rulings {
 		b.Findings.Warn("election.ruling", "", "%s：%s", r.Case, r.Text)
@@ -144,6 +155,7 @@ func (i Shared) briefOfReview(ctx context.Context, in procedure.Briefing, f Form
 	if len(rulings) == 0 {
 		b.Findings.Fine("election.ruling", "", "没有对选举结果的申诉")
 	}
+
 	b.AddPaper("结果报告单", "election.report", number)
 	b.AddPaper("备案表", "election.filing", number)
 	return b, err

@@ -125,6 +125,7 @@ func (ch *checker) checkRenomination(h *history) {
 		ch.checkNomination()
 		return
 	}
+
 	var added []Person
 	second := h.nominating == Arrange.Name || h.decided
 	for _, p := range ch.form.People {
@@ -137,11 +138,13 @@ func (ch *checker) checkRenomination(h *history) {
 			ch.checkUnchanged(p, h.standing[at], "这里只能增加人选")
 		}
 	}
+
 	ch.checkNominees(added)
 	if !second {
 		ch.checkContests(exactly)
 		return
 	}
+
 	ch.checkDistinct()
 	ch.warnOfFewCandidates(h)
 	next := h.last.nextContests(ch.form)
@@ -186,11 +189,13 @@ func (ch *checker) checkBarredWinners(h *history) {
 			return
 		}
 	}
+
 	for _, name := range h.recorded.Barred {
 		if !electing.HasName(ch.form.Barred, name) {
 			ch.Block("election.barred", "barred", "%s的当选已经公告无效，请保留在名单里，把这次的人加在后面", name)
 		}
 	}
+
 	if !found && len(ch.form.Barred) > 0 {
 		ch.Block("election.barred", "barred",
 			"请写明这次是谁当选无效。当选的是：%s。没有人当选无效的，点「没有人当选无效，回到备案」",

@@ -56,6 +56,7 @@ func fileCase(t *testing.T, version procedure.StepsVersion, local map[string]int
 	require.NoError(t, err)
 	c := &testCase{t: t, figures: defaults.Values()}
 	maps.Copy(c.figures, local)
+
 	c.form = c.marshal(Form{
 		Community: "0101",
 		Term:      7,
@@ -63,6 +64,7 @@ func fileCase(t *testing.T, version procedure.StepsVersion, local map[string]int
 		Chooser:   Representatives,
 		Version:   version,
 	})
+
 	filing := procedure.Filing{Kind: Kind, Figures: c.figures}
 	c.on("2026-09-23").add(procedure.CaseStarted, procedure.Started{Filing: filing}, c.form)
 	c.on("2026-10-08").pass(Audit, procedure.Publish)
@@ -323,6 +325,7 @@ func assertFindings(t *testing.T, findings []procedure.Finding, want ...string) 
 		}
 		got = append(got, line)
 	}
+
 	assert.Equal(t, want, got)
 }
 
@@ -493,6 +496,7 @@ func (c *testCase) count(turnout int64, votes map[string]int64) *testCase {
 	maps.Copy(all, votes)
 	now, _, err := Hooks(c).Elect(c.form, c.figures)
 	require.NoError(c.t, err)
+
 	e, sheet := c.ballot, rules.CountSheet{Issued: turnout, Returned: turnout}
 	e.Barred, e.Retired = now.Barred, now.Retired
 	for _, contest := range e.Contests {
@@ -503,17 +507,20 @@ func (c *testCase) count(turnout int64, votes map[string]int64) *testCase {
 		}
 		sheet.Offices = append(sheet.Offices, office)
 	}
+
 	for name, n := range all {
 		sheet.Offices[0].Votes = append(sheet.Offices[0].Votes, rules.Votes{Name: name, For: n})
 	}
 	result, err := e.Count(sheet)
 	require.NoError(c.t, err)
+
 	counted := electing.Tally{Sheet: sheet, Result: result, Women: e.Women, Barred: e.Barred}
 	if second, isDue := e.SecondBallot(result); isDue {
 		counted.Open, counted.Runners = second.Contests, second.Runners
 	} else if result.Next != rules.NextCompleted {
 		counted.Open = e.Contests
 	}
+
 	c.add(procedure.StageLeft, procedure.Left{Stage: Count.Name, Answer: procedure.Submit}, nil)
 	c.pass(Witnessing, procedure.Agree)
 	c.add(procedure.BallotCounted, procedure.Counted{
@@ -522,6 +529,7 @@ func (c *testCase) count(turnout int64, votes map[string]int64) *testCase {
 		Next:   result.Next,
 		Voters: e.Voters,
 	}, c.marshal(counted))
+
 	c.poll.Counted = true
 	return c
 }

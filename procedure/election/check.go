@@ -26,12 +26,14 @@ func (k *planner) checkDays() {
 				r.title, k.formatDay(s.Latest), s.Basis.Text)
 			continue
 		}
+
 		switch {
 		case (r.limit != "" || r.after != "") && s.Day.After(s.Latest):
 			k.reportLate(r, s)
 		case r.next != "" && s.Day.After(k.latestBeforeNext(r)):
 			k.reportWrongOrder(r, s)
 		}
+
 		if r.act && s.Chosen && s.Off != "" {
 			k.Warn("election.day_off", r.key, "%s选在%s，是休息日（%s）。", r.title, k.formatDay(s.Day), s.Off)
 		}
@@ -39,14 +41,17 @@ func (k *planner) checkDays() {
 			k.reportPassed(r, s)
 		}
 	}
+
 	if i, again := k.at[RollAgain]; again && !k.milestones[i].Chosen {
 		n, basis := k.figure("postponement")
 		k.Warn("election.roll_again", RollAgain, "选举日推迟超过 %d 日，选民名单须重新核实并公布（%s）。",
 			n, basis.Text)
 	}
+
 	if k.draft.Partial && !k.draft.Enrolled { // there is no roll to object to
 		return
 	}
+
 	decision, nominees := k.milestone("decision"), k.milestone("nominees")
 	if decision.Day.After(nominees.Day) {
 		k.Warn("election.objections_open", "decision",

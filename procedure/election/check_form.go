@@ -130,6 +130,7 @@ func (ch *checker) checkNominees(people []Person) {
 		if p.Sex != female && p.Sex != "male" {
 			ch.Block("form.required", "people", "请选择%s的性别", p.Name)
 		}
+
 		switch {
 		case p.By == ByVoters && p.Signed < ch.figures["nominators"]:
 			ch.Block("election.nominators", "people", "%s由 %d 名选民联合提名：须 %d 名以上（%s第十八条）",
@@ -137,12 +138,14 @@ func (ch *checker) checkNominees(people []Person) {
 		case p.By != ByVoters && p.By != ByParty:
 			ch.Block("form.required", "people", "请选择%s由谁提名", p.Name)
 		}
+
 		if !ch.form.hasSeatsFor(p.Office) {
 			ch.Block("election.office", "people", "%s被提名的职务这次没有名额：请改为要选的职务，或者从名单里删去",
 				p.Name)
 		}
 		ch.checkAgainstSitting(p)
 		ch.checkParticulars(p)
+
 		earlier := slices.ContainsFunc(ch.vetted, func(o Person) bool { return o.isAmong([]string{p.Relative}) })
 		if p.Relative != "" && ch.form.declaredRelativeOf(p) == "" && !earlier &&
 			!electing.HasName(ch.form.stillUnfit(), p.Relative) {
@@ -192,9 +195,11 @@ func (ch *checker) checkContests(allowed margin) {
 		ch.Block("election.rule", "people", "%v", err)
 		return
 	}
+
 	if allowed != exactly {
 		e.Rule.MarginHead, e.Rule.MarginMembers = 1000, 1000
 	}
+
 	for _, f := range e.Faults() {
 		twice := f.Code == rules.CodeSheetNames && strings.TrimSpace(f.Name) != ""
 		tooFew := f.Code == rules.CodeElection && f.Office != ""
@@ -221,6 +226,7 @@ func (ch *checker) checkPollingPlaces() {
 	if len(ch.form.Stations) == 0 {
 		ch.Block("form.required", "stations", "请至少填写一个投票站")
 	}
+
 	var names []string
 	for _, s := range ch.form.Stations {
 		if strings.TrimSpace(s.Name) == "" || electing.HasName(names, s.Name) {
@@ -231,6 +237,7 @@ func (ch *checker) checkPollingPlaces() {
 			ch.Block("election.station", "stations", "“%.30s”的流动投票人数应在 0 至 %d 之间", s.Name, ch.form.Voters)
 		}
 	}
+
 	for i, s := range ch.form.Staff {
 		if ch.form.isNominee(s.Name, s.No) {
 			ch.Block("election.staff", rowField("staff", i),
@@ -238,6 +245,7 @@ func (ch *checker) checkPollingPlaces() {
 				s.Name, ch.sources.Cite(provisionStaff))
 		}
 	}
+
 	if ch.form.Mode == rules.ResidentReps && len(ch.form.Stations) > 1 {
 		ch.Block("election.station", "stations", "由居民代表选举的，召开一次会议投票，只有一个投票站（%s第十九条）",
 			electing.LawCommittee)
@@ -251,6 +259,7 @@ func (ch *checker) checkProxies() {
 		ch.Block("election.proxy", "proxies", "由居民代表选举的，不能委托投票（%s第十九条）", electing.LawCommittee)
 		return
 	}
+
 	most := int(ch.figures["proxies_most"])
 	agents, voters := map[string]int{}, map[string]bool{}
 	for i, p := range ch.form.Proxies {
@@ -263,6 +272,7 @@ func (ch *checker) checkProxies() {
 			ch.Block("election.proxy", rowField("proxies", i), "%s委托了两次。是两位同名选民的，请各自填写名单编号",
 				p.Voter)
 		}
+
 		if ch.form.isNominee(p.Agent, p.AgentNo) {
 			ch.Block("election.proxy", rowField("proxies", i), "%s是候选人，不能接受委托（%s第十九条）",
 				p.Agent, electing.LawCommittee)
@@ -274,6 +284,7 @@ func (ch *checker) checkProxies() {
 				p.Agent, most+1, most, electing.LawCommittee)
 		}
 	}
+
 	for i, p := range ch.form.Proxies {
 		if voters[voterKey(p.Agent, p.AgentNo)] {
 			ch.Block("election.proxy", rowField("proxies", i), "%s自己委托了别人，不能再接受委托（%s）",
@@ -301,6 +312,7 @@ func (ch *checker) checkNextBallotDay() {
 		ch.Warn("election.next", "next", "另行选举最迟%s（%s）",
 			last.Seen(ch.today.Start()), ch.sources.Cite("second_ballot"))
 	}
+
 	ch.checkNextHours()
 }
 

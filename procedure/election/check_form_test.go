@@ -313,11 +313,13 @@ func TestCheck(t *testing.T) {
 				}
 				return all
 			}
+
 			f := whole(t)
 			if test.stage.Name == NewDay.Name {
 				f.Day = today.AddDays(1)
 			}
 			require.Empty(t, blocks(f))
+
 			test.change(&f)
 			found := blocks(f)
 			require.NotEmpty(t, found)

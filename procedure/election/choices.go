@@ -16,6 +16,7 @@ func (i Shared) listChoices(ctx context.Context, number string, raw []byte) (map
 	if err != nil {
 		return nil, err
 	}
+
 	h, err := f.loadHistory(ctx, i, number)
 	if err != nil {
 		return nil, err
@@ -26,6 +27,7 @@ func (i Shared) listChoices(ctx context.Context, number string, raw []byte) (map
 	if err != nil {
 		return nil, err
 	}
+
 	lists["groups"] = []electing.Choice{}
 	for _, group := range groups {
 		lists["groups"] = append(lists["groups"], electing.Choice{Name: group})
@@ -33,6 +35,7 @@ func (i Shared) listChoices(ctx context.Context, number string, raw []byte) (map
 	for _, name := range union(h.reinstatable, slices.Concat(h.leaverNames(), h.struck, h.diedBefore)...) {
 		lists["reinstatable"] = append(lists["reinstatable"], electing.Choice{Name: name})
 	}
+
 	for list, people := range map[string][]Person{"vetted": h.vetted, "standing": h.standing} {
 		for _, p := range people {
 			if p.isAmong(slices.Concat(h.withdrawn, f.Disqualified, elected)) {
@@ -45,12 +48,14 @@ func (i Shared) listChoices(ctx context.Context, number string, raw []byte) (map
 			lists[list] = append(lists[list], choice)
 		}
 	}
+
 	for _, name := range elected {
 		lists["elected"] = append(lists["elected"], electing.Choice{Name: name})
 	}
 	if h.last == nil {
 		return lists, nil
 	}
+
 	for _, c := range h.last.nextContests(f) { // write-ins stand in a second ballot by their votes
 		for _, name := range c.Candidates {
 			if !electing.HasName(h.withdrawn, name) &&
@@ -59,6 +64,7 @@ func (i Shared) listChoices(ctx context.Context, number string, raw []byte) (map
 			}
 		}
 	}
+
 	return lists, nil
 }
 

@@ -43,6 +43,7 @@ func (i Shared) refuseDroppedNominee(ctx context.Context, number string, p proce
 			}.Refusal()
 		}
 	}
+
 	return nil
 }
 
@@ -54,16 +55,19 @@ func (i Shared) refuseOtherCandidate(ctx context.Context, number string, p proce
 	if len(before) != len(after) { // BallotFinals judge a list that gains or loses people
 		return nil
 	}
+
 	onBallot := readForm(opened.Form).People
 	for row, was := range before {
 		is := after[row]
 		if (was.Name == is.Name && was.No == is.No) || indexOfPerson(onBallot, was) < 0 {
 			continue
 		}
+
 		lines, err := i.Namesakes(ctx, number, []string{was.Name, is.Name})
 		if err != nil {
 			return err
 		}
+
 		isRival := !identity.SameName(was.Name, is.Name) &&
 			slices.ContainsFunc(before, func(o Person) bool { return o.matches(is.Name, is.No) })
 		if isRival || !isSamePerson(was, is, electing.IndexRoll(lines)) {
@@ -76,6 +80,7 @@ func (i Shared) refuseOtherCandidate(ctx context.Context, number string, p proce
 			}.Refusal()
 		}
 	}
+
 	return nil
 }
 

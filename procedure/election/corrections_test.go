@@ -44,6 +44,7 @@ func (c *testCase) expectFinal(field string, change edit, remedy string) {
 		require.Equal(c.t, "correction.final", refusal.Code)
 		got = err.Error()
 	}
+
 	if remedy == "" {
 		assert.Empty(c.t, got)
 	}
@@ -82,6 +83,7 @@ func TestCorrection_OnceTheBallotHasOpenedANameIsOnlyRespelt(t *testing.T) {
 	c.expectFinal("people", renaming(0, "马小六"), "换了一个人")
 	c.expectFinal("people", both(renaming(0, "主乙"), renaming(1, "主甲")), "认定选举无效")
 	c.expectFinal("members", func(f *Form) { f.Members = 4 }, "认定选举无效")
+
 	for names, want := range map[[2]string]bool{
 		{"王芳", "王方"}: true, {"王芳", "李明"}: false, {"王小芳", "王芳"}: true, {"王小芳", "王大明"}: false, {"王", "李"}: false,
 		{"阿依古丽买提", "阿衣古力买提"}: true, {"阿依古丽买", "阿衣古力买"}: false, {"王芳芳", "王芳明明"}: false,
@@ -135,9 +137,11 @@ func TestCorrection_AnEarlierAnswerIsCheckedWithTheNumbersOfItsDay(t *testing.T)
 		return check
 	}
 	assert.Zero(t, past(Vetting, failing("外人", "")), "a vetting is not repeated")
+
 	votes := both(preselecting(11, 11, rounds{6}, rounds{4}, rounds{1}), func(f *Form) { f.PreVoters = 11 })
 	c.expect(Preselection, votes, "block "+rules.CodeSheetIssued+" pre_issued 只有 10 人")
 	assertFindings(t, past(Preselection, votes).Findings)
+
 	// Another office has too many nominees by now, and nobody has voted on it. The workflow asks for that.
 	more := both(votes, func(f *Form) { f.People = append(f.People, people("副丙")...) })
 	c.submit(Nomination, more).answer(Vetting, procedure.Agree, nil)

@@ -58,6 +58,7 @@ func TestVetting_WhoHasFailedPassesOnlyWithANewReason(t *testing.T) {
 	c.expect(Nomination, listing(usual), "warn election.unfit people 主乙此前资格审查不合格")
 	c.submit(Nomination, listing(usual))
 	assert.Empty(t, c.stored().Checks)
+
 	const earlier = "warn election.unfit checks 主乙在2026年11月6日"
 	passing := func(reason string) edit { return deciding(Decision{Name: "主乙", Result: fit, Reason: reason}, "") }
 	c.expect(Vetting, nil, earlier, "block election.check checks 请写明主乙是否合格")
@@ -65,6 +66,7 @@ func TestVetting_WhoHasFailedPassesOnlyWithANewReason(t *testing.T) {
 	c.expect(Vetting, passing("判决书"), earlier, "block election.reason checks 此前审查不合格")
 	assert.Equal(t, []Decision{{Name: "主乙", Office: rules.Chair, Result: unfit, Ground: "convicted", Reason: "判决书"}},
 		c.check(Vetting, nil).Proposed["checks"])
+
 	c.answer(Vetting, procedure.Agree, passing("是同名的另一人"))
 	assert.Len(t, c.stored().Grounds, 2)
 	assert.Empty(t, c.stored().stillUnfit())
@@ -110,6 +112,7 @@ func TestDisqualify_BeforeThePollAReserveStepsInUntilItIsRevoked(t *testing.T) {
 	c.expect(Disqualify, failing("委戊", ""), "warn election.unfit checks 委戊", "warn election.renomination checks 须补充提名",
 		"warn election.no_woman people 妇女")
 	assert.False(t, c.facts(Disqualify, failing("主甲", "")).Revises)
+
 	c.submit(Disqualify, failing("主甲", "")).expectNotice(NoticeDisqualified, "予以取消：主甲\n主任（应选 1 人）：主乙、主丙")
 	assert.NotContains(t, c.notice(NoticeDisqualified), "补充提名")
 	assert.NotContains(t, c.choices("vetted"), "主甲")
@@ -130,11 +133,13 @@ func TestDisqualify_FromThePollOnItRevisesOnlyAResultThatItCanChange(t *testing.
 	c.count(850, shortOfAMember)
 	c.expect(Disqualify, failing("副甲", ""), "warn election.unfit checks 当选无效，名额另行选举")
 	assert.True(t, c.facts(Disqualify, failing("副甲", "")).Revises)
+
 	c.expect(Disqualify, failing("主乙", ""), "warn election.unfit checks 不再是候选人")
 	c.expect(Disqualify, failing("委丙", ""), "warn election.unfit checks 不再是候选人",
 		"warn election.renomination checks 再次投票的候选人不多于应选名额")
 	facts := c.facts(Disqualify, failing("委丙", ""))
 	assert.False(t, facts.Revises || facts.TooFewCandidates)
+
 	c.submit(Arrange, votingAgain(t, "2026-11-28"))
 	assert.True(t, c.facts(Disqualify, failing("委丙", "")).TooFewCandidates)
 	assert.False(t, c.facts(Disqualify, failing("主乙", "")).TooFewCandidates)

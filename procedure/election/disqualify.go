@@ -56,6 +56,7 @@ func (ch *checker) disqualify(h *history) {
 		ch.Block("election.check", "checks",
 			"请把要取消资格的人改为不合格，选情形、写理由。此前取消错了的，把他改为合格")
 	}
+
 	for _, p := range changed {
 		if indexOfPerson(failed, p) >= 0 {
 			ch.removeDisqualified(h, p)
@@ -63,6 +64,7 @@ func (ch *checker) disqualify(h *history) {
 			ch.restoreDisqualified(h, p)
 		}
 	}
+
 	deriveList(ch, "disqualified", ch.form.Disqualified)
 	deriveList(ch, "barred", ch.form.Barred)
 	switch {
@@ -123,6 +125,7 @@ func (ch *checker) restoreDisqualified(h *history, p Person) {
 	if indexOfPerson(people, p) < 0 {
 		people = append(slices.Clone(people), p)
 	}
+
 	isSettled := h.HasEntered(Final.Name) && !h.IsUnfinished(Preselection.Name) // otherwise a pre-selection decides
 	wasCrowded := ch.form.needsPreselection(ch.figures)
 	ch.setPeople(people)
@@ -130,12 +133,14 @@ func (ch *checker) restoreDisqualified(h *history, p Person) {
 		return o.Office != p.Office || o.Name == p.Name
 	})
 	slices.SortStableFunc(others, ch.form.compareRanks)
+
 	then := ""
 	if isSettled && !wasCrowded && ch.form.needsPreselection(ch.figures) {
 		out := others[len(others)-1]
 		ch.filterPeople(func(o Person) bool { return o.Name != out.Name })
 		then = "，递补的" + out.Name + "不再是候选人"
 	}
+
 	ch.Warn("election.reinstated", "checks", "%s的资格恢复以后，他仍是候选人%s", p.Name, then)
 }
 
@@ -153,6 +158,7 @@ func (ch *checker) replaceDisqualified(h *history) {
 			ch.Doubt(found.Code, "", "%s", found.Message)
 		}
 	}
+
 	if slices.ContainsFunc(ch.form.contests(), rules.Contest.Short) {
 		ch.Warn("election.renomination", "checks",
 			"剩下的人不多于应选名额：选举委员会须补充提名，经街道审查才能投票。来不及的，请办理「%s」", MoveDay.Title)
@@ -202,6 +208,7 @@ func (f Form) disqualificationBody(what string, s State) blocks.Body {
 	if what == NoticeDisqualifiedLate {
 		return body
 	}
+
 	listed := func(of Form) []string { return slicex.Map(of.People, func(p Person) string { return p.Name }) }
 	body = blocks.Join(body,
 		blocks.NamesRow("不再递补", except(listed(before), slices.Concat(listed(f), f.Disqualified))))
@@ -209,6 +216,7 @@ func (f Form) disqualificationBody(what string, s State) blocks.Body {
 	if s.last.nextBallotHasAllCandidates() && slices.ContainsFunc(f.contests(), rules.Contest.Short) {
 		body = blocks.Join(body, blocks.Text("候选人不多于应选名额，随即补充提名，名单另行公布。"))
 	}
+
 	return body
 }
 

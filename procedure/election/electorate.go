@@ -46,6 +46,7 @@ func (ch *checker) checkAgainstRoll(ctx context.Context, rolls electing.Electora
 	if err != nil {
 		return err
 	}
+
 	switch {
 	case ch.stage == Final.Name:
 		ch.checkRollSize(h, voters)
@@ -58,12 +59,14 @@ func (ch *checker) checkAgainstRoll(ctx context.Context, rolls electing.Electora
 	case ch.form.Voters != voters:
 		ch.Block("election.voters", "voters", "选民名单上有 %d 人，这里填写的是 %d 人", voters, ch.form.Voters)
 	}
+
 	if voters > 0 && ch.stage != Roll.Name {
 		ch.form.Voters = voters
 	}
 	if field == "" {
 		return nil
 	}
+
 	mentions := ch.form.mentions()
 	lines := rollLinesFromMentions(mentions)
 	if voters > 0 {
@@ -79,6 +82,7 @@ func (ch *checker) checkAgainstRoll(ctx context.Context, rolls electing.Electora
 			mentions = ch.reportStruckNominees(h, mentions, electing.IndexRoll(lines), electing.IndexRoll(struck))
 		}
 	}
+
 	strangers := ch.assignRollNumbers(mentions, electing.IndexRoll(lines), field, voters > 0)
 	if voters > 0 && len(strangers) > 0 {
 		ch.reportNotOnRoll(field, strangers)
@@ -86,6 +90,7 @@ func (ch *checker) checkAgainstRoll(ctx context.Context, rolls electing.Electora
 	if field == "people" || field == "staff" {
 		ch.noteNamesakes(electing.IndexRoll(lines))
 	}
+
 	return nil
 }
 
@@ -177,6 +182,7 @@ func (i Shared) franchise(raw []byte, figures map[string]int64) (electing.Franch
 	if err != nil || (f.Partial && !f.HasOwnRoll(figures)) {
 		return electing.Franchise{}, err
 	}
+
 	pack, err := procedure.Filing{Figures: figures}.Load(PackID)
 	of := electing.Franchise{
 		Community: f.Community,
@@ -187,6 +193,7 @@ func (i Shared) franchise(raw []byte, figures map[string]int64) (electing.Franch
 		Months:    pack.Figures["worker_months"].Value,
 		Residence: pack.Figures[electing.ResidenceFigure].Value,
 	}
+
 	of.Proxies = slicex.Map(f.Proxies, func(p Proxy) electing.Proxy { return electing.Proxy(p) })
 	of.Nominees = slicex.Map(f.People, func(p Person) electing.RollLine {
 		return electing.RollLine{No: p.No, Name: p.typedName()}

@@ -102,6 +102,7 @@ func TestNomination_NomineesAreLinesOfTheRoll(t *testing.T) {
 			}
 		}
 	}
+
 	c.expect(Nomination, with("王芳", "1", "2"))
 	c.expect(Nomination, with("王芳", "3"),
 		"block election.roll_number people.8 第 3 号不是王芳…00001（1组 1-101）、00002（1组 2-101）")
@@ -111,6 +112,7 @@ func TestNomination_NomineesAreLinesOfTheRoll(t *testing.T) {
 	c.expect(Nomination, with("外人", ""), "warn election.stranger people 没有外人")
 	c.expect(Nomination, with("赵迁", ""), "warn election.struck people 请核对是否还有被选举权")
 	assert.Equal(t, 1, c.facts(Nomination, with("外人", "")).Unlisted)
+
 	c.submit(Nomination, listing(usual+" 李明")).answer(Vetting, procedure.Agree, nil).publish().strike("李明")
 	c.expect(StandDown, withdrawing("委甲"), "block election.struck people 请街道办理")
 	c.expect(Renomination, listing(usual+" 李明 赵迁"), "warn election.struck people 李明",
@@ -125,6 +127,7 @@ func TestNomination_TooFewAreAcceptedOnlyWhileNominationsAreOpen(t *testing.T) {
 	c.on("2026-11-01").expect(Nomination, listing(but("主乙")), open, "warn rules.invalid_election people 可以先登记")
 	assert.True(t, c.facts(Nomination, listing(but("主乙"))).Incomplete)
 	assert.False(t, c.facts(Nomination, listing(usual)).Incomplete)
+
 	c.on("2026-11-02")
 	first := func(change func(*Person)) edit { return both(listing(usual), func(f *Form) { change(&f.People[0]) }) }
 	for born, want := range map[string][]string{
@@ -133,6 +136,7 @@ func TestNomination_TooFewAreAcceptedOnlyWhileNominationsAreOpen(t *testing.T) {
 	} {
 		c.expect(Nomination, first(func(p *Person) { p.Born = born }), want...)
 	}
+
 	signed := func(by Nominator, n int64, names string) edit {
 		return first(func(p *Person) { p.By, p.Signed, p.Nominators = by, n, list(names) })
 	}
@@ -152,6 +156,7 @@ func TestNamesakes_NoticesTellThemFromTheCandidate(t *testing.T) {
 	for _, what := range []string{NoticeNominees, NoticeFinal} {
 		c.expectNotice(what, "本社区有同名的选民。这里的主甲是选民名单第 00005 号。")
 	}
+
 	staffing := func(staff ...Staffer) edit { return func(f *Form) { f.Staff = staff } }
 	c.expect(Place, staffing(Staffer{Name: "李明", Duty: Caller}), "warn election.namesake staff.0 名单编号",
 		"doubt election.namesake staff.0 有 2 位李明")
@@ -173,6 +178,7 @@ func TestProxies_AreRefusedAtTheirRows(t *testing.T) {
 			}
 		}
 	}
+
 	const three = "赵一 李明 赵二 李明 赵三 李明"
 	c.expect(Proxies, giving(three+" 王芳（2-101） 赵六"))
 	c.expect(
@@ -184,11 +190,13 @@ func TestProxies_AreRefusedAtTheirRows(t *testing.T) {
 		"block election.proxy proxies.4 是候选人",
 		"block election.proxy proxies.5 委托了两次",
 	)
+
 	c.expect(Proxies, both(giving("外人 赵六"), func(f *Form) { f.Mode = rules.HouseholdReps }),
 		"warn election.stranger proxies 没有外人")
 	for _, p := range []Proxy{{Voter: "赵一"}, {Agent: "赵一"}, {Voter: "赵一", Agent: "赵一"}} {
 		c.expect(Proxies, func(f *Form) { f.Proxies = []Proxy{p} }, "block election.proxy proxies.0 第 1 项须写明")
 	}
+
 	c.on("2026-11-22").expect(Proxies, nil)
 	assert.Contains(t, fmt.Sprint(c.check(Proxies, giving(three)).Findings), "请提交空的名单")
 }
@@ -197,6 +205,7 @@ func TestStations_EachGroupVotesAtOne(t *testing.T) {
 	t.Parallel()
 	c := newCase(t).listed()
 	c.groups = list("1组 2组 3组")
+
 	stations := func(groups ...string) edit {
 		return func(f *Form) {
 			f.Stations = nil
@@ -205,6 +214,7 @@ func TestStations_EachGroupVotesAtOne(t *testing.T) {
 			}
 		}
 	}
+
 	const block, warn = "block election.station_groups stations ", "warn election.station_groups stations "
 	c.expect(Place, stations(""))
 	c.expect(Place, stations("1组", ""))

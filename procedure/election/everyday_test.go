@@ -19,17 +19,20 @@ func broken(p Plan, cal *calendar.Calendar) []string {
 	}
 	vote := at("vote")
 	var out []string
+
 	must := func(ok bool, sentence string) {
 		if !ok {
 			out = append(out, sentence)
 		}
 	}
+
 	must(at("roll").DaysUntil(vote) >= 20, "选民名单在选举日的20日前公布")
 	must(at("nominees").DaysUntil(vote) >= 15, "被提名人名单在选举日的15日前公布")
 	must(at("final").DaysUntil(vote) >= 5 && at("place").DaysUntil(vote) >= 5, "正式候选人和投票地点在选举日的5日前公布")
 	must(at("proxies").Before(vote), "委托名单在选举日以前公布")
 	must(at("meeting_notice").DaysUntil(at("committee")) >= 10, "居民会议提前10日通知")
 	must(vote.DaysUntil(at("second_ballot")) == 10, "另行选举的最后一天是选举日后第10日，休息日也是")
+
 	for _, then := range [][2]string{
 		{"programme", "meeting_notice"},
 		{"audit", "committee"},
@@ -45,18 +48,21 @@ func broken(p Plan, cal *calendar.Calendar) []string {
 	} {
 		must(at(then[0]).Before(at(then[1])), then[0]+"先于"+then[1])
 	}
+
 	must(!at("vetting").After(at("nominees")), "先审查，后公布")
 	must(
 		at("registration_from").DaysUntil(at("registration_to")) == 9 &&
 			at("nomination_from").DaysUntil(at("nomination_to")) == 3,
 		"登记10日，提名4日",
 	)
+
 	for _, key := range []string{
 		"programme", "audit", "committee", "method", "roll", "nominees", "final", "place", "proxies", "handover",
 		"leaders",
 	} {
 		must(cal.IsWorkday(at(key)), key+"在工作日")
 	}
+
 	for _, f := range p.Findings {
 		must(f.Level != procedure.Block, f.Message)
 	}
@@ -91,6 +97,7 @@ func TestEveryElectionDayNotices(t *testing.T) {
 		}
 		simple.Chosen[s.Key] = s.Counted
 	}
+
 	require.Subset(t, broken(plan(t, simple), cal), []string{"committee在工作日", "method在工作日", "leaders在工作日"})
 	for key, c := range simple.Chosen { // each moved to the working day before, for itself
 		for !cal.IsWorkday(c) {
@@ -98,6 +105,7 @@ func TestEveryElectionDayNotices(t *testing.T) {
 		}
 		simple.Chosen[key] = c
 	}
+
 	require.Subset(t, broken(plan(t, simple), cal), []string{"audit先于committee", "committee先于method"})
 }
 
@@ -117,6 +125,7 @@ func TestLawBeforeProposal(t *testing.T) {
 		p, err = p.Override(rules.Change{Key: key, Value: days, By: "示例-孙一", Reason: "来不及"})
 		require.NoError(t, err)
 	}
+
 	got, err := MakePlan(calendar.Official(), Draft{Day: day(t, "2026-11-22")}, p)
 	require.NoError(t, err)
 	for key, latest := range map[string]string{"nominees": "2026-11-06", "final": "2026-11-17"} {

@@ -188,6 +188,7 @@ func (f Form) Election(figures map[string]int64) (rules.Election, error) {
 		Withdrawn: union(f.Withdrawn, slices.Concat(f.stillUnfit(), f.Disqualified)...),
 		Retired:   union(f.retiredOrDead(), except(f.Disqualified, f.Barred)...),
 	}
+
 	for _, p := range f.People {
 		if p.Sex == female {
 			e.Women = append(e.Women, p.Name)
@@ -196,12 +197,14 @@ func (f Form) Election(figures map[string]int64) (rules.Election, error) {
 			e.Relatives = append(e.Relatives, [2]string{p.Name, cmp.Or(f.declaredRelativeOf(p), p.Relative)})
 		}
 	}
+
 	for _, m := range f.Sitting {
 		e.Seated = append(e.Seated, rules.Seated{Name: m.Name, Office: m.Office, Sitting: true})
 		if m.Sex == female {
 			e.Women = append(e.Women, m.Name)
 		}
 	}
+
 	return e, err
 }
 

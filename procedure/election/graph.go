@@ -34,6 +34,7 @@ func newFlowchart(p procedure.Procedure) *procedure.Graph {
 	if p.Differences.Has(NoWaitForChair) { // the picture of version 1 also counts the open cases of later versions
 		rest = graph.Sequence(rest, graph.Step(Appointment).WhenNeeded().Only(waitsForChair))
 	}
+
 	g := graph.New(
 		graph.Together(graph.Step(Audit), graph.Step(MeetingNotice).When("由居民会议推选的", chosenByAssembly)),
 		graph.Step(Committee).Entry(),
@@ -42,6 +43,7 @@ func newFlowchart(p procedure.Procedure) *procedure.Graph {
 		rest,
 		graph.End(),
 	)
+
 	graph.Remove(g, func(s procedure.GraphStep) bool {
 		return s.ID == Nominees.Name && !p.Differences.Has(NomineesByTask)
 	})
@@ -61,6 +63,7 @@ func SharedSteps(p procedure.Procedure, hasRoll procedure.CaseTest, besideReview
 	if hasRoll != nil {
 		registration, roll = registration.When("另造名单的", hasRoll), roll.When("另造名单的", hasRoll)
 	}
+
 	objections := graph.Step(Objections).Maybe()
 	if !p.Differences.Has(ObjectionsByTask) {
 		objections = objections.When("有申诉或者更正的", nil)
@@ -70,11 +73,13 @@ func SharedSteps(p procedure.Procedure, hasRoll procedure.CaseTest, besideReview
 	if p.Differences.Has(ArrangementsByTask) {
 		place, proxies = graph.Step(Place).Maybe(), graph.Step(Proxies).When("居民代表选举的除外", withProxies)
 	}
+
 	writeIns := graph.Step(WriteInVetting).When("另选人当选的", nil).If("没有选足", Arrange.Name)
 	if !p.Differences.Has(NoWaitForChair) {
 		appointment := graph.Step(Appointment).Exception().Then(Handover.Name).Also("", Leaders.Name)
 		writeIns = graph.Sequence(writeIns.Also("主任换人", Appointment.Name), appointment)
 	}
+
 	partyElection := graph.WaitID(procedure.WaitChild)
 	return graph.Sequence(
 		registration,

@@ -28,12 +28,14 @@ func ReadHeld(ctx context.Context, r Records, filed procedure.Filed) (Held, erro
 	if err := json.Unmarshal(filed.Form, &h.Asked); err != nil {
 		return h, fmt.Errorf("the form of %s: %w", filed.Number, err)
 	}
+
 	h.Asked.Normalize()
 	h.Asked.Partial = filed.Kind != Kind
 	var err error
 	if h.history, err = h.Asked.loadHistory(ctx, r, filed.Number); err != nil {
 		return h, err
 	}
+
 	h.Title, h.Asked.Enrolled = h.history.Title, h.history.progress.draft.Enrolled
 	if counts := h.history.Counts; len(counts) > 0 {
 		h.Announced = calendar.DateOf(counts[0].At)
@@ -42,6 +44,7 @@ func ReadHeld(ctx context.Context, r Records, filed procedure.Filed) (Held, erro
 	if last == nil {
 		return h, nil
 	}
+
 	h.Final = !h.history.counting && (last.Result.Next == rules.NextCompleted || last.Result.Next == rules.NextMayRest)
 	rulings, err := RulingsOn(ctx, r, filed.Number)
 	for _, s := range rulings.Reseat(last.Result).Seated {
@@ -49,6 +52,7 @@ func ReadHeld(ctx context.Context, r Records, filed procedure.Filed) (Held, erro
 			h.Winners = append(h.Winners, SeatedMember((*electing.Tally)(last), s))
 		}
 	}
+
 	return h, err
 }
 

@@ -50,6 +50,7 @@ func (f Form) newHistory(s State, cal *calendar.Calendar) (*history, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	h := &history{State: s, figures: pack.Values()}
 	if figures := s.Pinned.Figures; len(figures) > 0 {
 		h.figures, pack = figures, pack.WithValues(figures).WithSources(s.Pinned.Sources)
@@ -64,10 +65,12 @@ func (f Form) newHistory(s State, cal *calendar.Calendar) (*history, error) {
 			return nil, err
 		}
 	}
+
 	for _, milestone := range s.milestones {
 		if err := h.progress.recordStage(milestone); err != nil {
 			return nil, err
 		}
 	}
+
 	return h, nil
 }

@@ -166,12 +166,14 @@ func incidentStage(
 			Deciders: map[int64]procedure.Seat{0: organisers, 1: street},
 		},
 	}
+
 	s.Options[0].Said, s.Options[0].After = "已决定", "决定立即生效并公布"
 	s.Options[1].Label, s.Options[1].Said = "不办理了", "不办理了"
 	if figure == BoxDeciderFigure { // nobody in the community decides which of its boxes count
 		s.Seat, s.EscalateTo, s.RecusalRule = street, procedure.Seat{}, communityRecuses
 		s.Amends.Deciders = map[int64]procedure.Seat{0: street, 1: districtOffice}
 	}
+
 	return s
 }
 

@@ -85,12 +85,14 @@ func (p Polling) validateDecision(
 	if who.Stage == PollRuling.Name {
 		k.decision.Measure = p.Outcome
 	}
+
 	if k.pack, err = who.Load(PackID); err != nil {
 		return k, err
 	}
 	if k.poll, err = r.LastPoll(ctx, who.Case); err != nil {
 		return k, err
 	}
+
 	s, err := procedure.ReadState(ctx, r, who.Case, electing.Fold)
 	if err != nil {
 		return k, err
@@ -108,6 +110,7 @@ func (p Polling) validateDecision(
 	if !k.selectBoxes() {
 		return k, nil
 	}
+
 	switch k.decision.Measure {
 	case electing.Suspend:
 		k.requireSealDescription()
@@ -120,6 +123,7 @@ func (p Polling) validateDecision(
 	case electing.VoidBox:
 		err = k.checkVoiding(ctx, r, who.Case)
 	}
+
 	return k, err
 }
 
@@ -145,6 +149,7 @@ func (k *incidentChecker) selectBoxes() bool {
 	case k.decision.Measure == electing.Revoke:
 		fit, need = k.stationsInState(electing.BoxVoid, electing.BoxRepolled), "没有可以撤销的作废或者重新投票决定"
 	}
+
 	names := k.Boxes
 	if k.EveryBox && slices.Contains(k.stage.Asks, "every_box") {
 		names = fit
@@ -156,6 +161,7 @@ func (k *incidentChecker) selectBoxes() bool {
 	if len(names) == 0 {
 		k.Block("form.required", "boxes", "请选择投票站。%s", choice)
 	}
+
 	for _, name := range names {
 		i := slices.IndexFunc(k.poll.Boxes, func(b electing.BallotBox) bool { return identity.SameName(b.Name, name) })
 		switch {
@@ -168,6 +174,7 @@ func (k *incidentChecker) selectBoxes() bool {
 				append(k.boxes, k.poll.Boxes[i]), append(k.decision.Stations, k.poll.Boxes[i].Name)
 		}
 	}
+
 	return len(k.Findings) == 0
 }
 
@@ -227,6 +234,7 @@ func (k *incidentChecker) checkPollTime() {
 	if !k.today().Before(due) {
 		last = k.today().AddDays(days)
 	}
+
 	switch {
 	case k.PollDay.IsZero():
 		k.Block("form.required", "poll_day", "请选择投票的日期，最迟%s（%s）", last.Long(), cite)
@@ -237,6 +245,7 @@ func (k *incidentChecker) checkPollTime() {
 	case k.PollDay.After(due):
 		k.Warn(codeBoxDay, "poll_day", "已经超过投票日后 %d 日（%s），请在理由里写明原因", days, cite)
 	}
+
 	closes, readable := electing.ClosingTime(k.PollHours, calendar.Later(k.PollDay, k.today()))
 	switch {
 	case !readable:
@@ -246,6 +255,7 @@ func (k *incidentChecker) checkPollTime() {
 	case k.PollDay == k.today() && k.decision.Measure == electing.Repoll:
 		k.Warn(codeBoxDay, "poll_day", "当天就重新投票，选民可能来不及知道：请确认能够逐人通知，投票的时间也够用")
 	}
+
 	usual, timed := electing.ClosingTime(k.Hours, k.poll.Day)
 	if readable && timed && k.PollDay == k.poll.Day && closes.Before(usual) {
 		k.Warn(codeBoxDay, "poll_hours", "比原来公布的投票时间（%s）结束得早：按原来的时间来投票的选民会错过", k.Hours)
@@ -271,17 +281,20 @@ func (k *incidentChecker) checkVoiding(ctx context.Context, r Records, number st
 		k.Block(codeBox, "boxes", "不能把全部票箱都作废，那样就没有选票可计。请改为重新投票（「%s」）", Repoll.Title)
 		return nil
 	}
+
 	takePart := k.pack.Values()[VoidTurnoutFigure] == 1
 	var unknown []int
 	room := k.poll.Voters
 	for _, b := range k.poll.Boxes {
 		room -= b.Issued
 	}
+
 	for i, b := range k.boxes {
 		if b.Issued == 0 {
 			unknown = append(unknown, i)
 		}
 	}
+
 	switch {
 	case len(unknown) > 1 && (takePart || k.BoxVoters != 0):
 		k.Block(codeBox, "box_voters", "有 %d 个票箱没有领票登记和计票单，请一个一个作废，分别填写人数", len(unknown))
@@ -297,6 +310,7 @@ func (k *incidentChecker) checkVoiding(ctx context.Context, r Records, number st
 	case len(unknown) == 1:
 		k.boxes[unknown[0]].Issued = k.BoxVoters
 	}
+
 	k.decision.TakePart, k.decision.Issued = takePart, map[string]int64{}
 	for _, b := range k.boxes {
 		k.decision.Issued[b.Name] = b.Issued

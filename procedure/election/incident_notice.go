@@ -66,6 +66,7 @@ func (p Polling) Decide(
 	if !IsIncident(who.Stage) {
 		return nil, nil
 	}
+
 	k, err := p.validateDecision(ctx, r, who, now)
 	if err != nil || (len(k.boxes) == 0 && who.Stage != AddStation.Name) {
 		return nil, err
@@ -74,6 +75,7 @@ func (p Polling) Decide(
 	if who.Stage == PollRuling.Name {
 		decider = VoidBox
 	}
+
 	signed := h.Street
 	switch decider.Decider(k.pack.Values()) {
 	case organisers:
@@ -85,6 +87,7 @@ func (p Polling) Decide(
 		}
 		signed = names[0] + "人民政府"
 	}
+
 	subject, text := k.noticeText()
 	return &Decided{
 		Decision: k.decision,
@@ -127,6 +130,7 @@ func (k *incidentChecker) noticeText() (subject, text string) {
 		return "投票站重新投票公告", which + "原来的投票作废，定于" + when + "重新投票。" + who + k.countDisclosure() +
 			"全部票箱计完以后，一并公布结果。"
 	}
+
 	for _, b := range k.boxes {
 		what := "票箱作废"
 		if b.State == electing.BoxRepolled {
@@ -134,6 +138,7 @@ func (k *incidentChecker) noticeText() (subject, text string) {
 		}
 		text += fmt.Sprintf("%s作出的%s%s的决定，予以撤销。", b.Decided.Long(), b.Name, what)
 	}
+
 	return "撤销票箱决定公告", text + "恢复到作出该决定以前的状态。" + k.countDisclosure()
 }
 
@@ -157,6 +162,7 @@ func (k *incidentChecker) addedStationsText() (subject, text string) {
 	if removed := stationsExcept(k.addedBefore, k.Added); len(removed) > 0 {
 		text = "撤销原来增设的" + strings.Join(stationNames(removed), "、") + "。"
 	}
+
 	if added := stationsExcept(k.Added, k.addedBefore); len(added) > 0 {
 		if text == "" {
 			subject = "增设投票站公告"
@@ -169,6 +175,7 @@ func (k *incidentChecker) addedStationsText() (subject, text string) {
 			text += "。"
 		}
 	}
+
 	return subject, text + "每位选民只能在一处领票。"
 }
 

@@ -51,6 +51,7 @@ func TestIncident_EachMeasureFitsBoxesInCertainStates(t *testing.T) {
 		electing.BallotBox{Name: "废", State: electing.BoxVoid},
 		electing.BallotBox{Name: "重", State: electing.BoxRepolled},
 	)
+
 	resume := ruling(electing.Resume)
 	c.expect(SuspendPoll, choosing("停"), "block election.box boxes 停投票已经中止…现在可以选：开、重")
 	c.expect(VoidBox, choosing("废"), "block election.box boxes 废票箱已经作废。现在可以选：开、停、重")
@@ -58,6 +59,7 @@ func TestIncident_EachMeasureFitsBoxesInCertainStates(t *testing.T) {
 	c.expect(PollRuling, both(resume, choosing("开")), "block election.box boxes 开投票没有中止。现在可以选：停")
 	c.expect(Repoll, choosing("无"), "block election.box boxes 没有“无”这个投票站。现在可以选：开、停、重、废")
 	c.expect(PollRuling, choosing("停"), "block form.required outcome 请选择")
+
 	c.expect(VoidBox, func(f *Form) { f.EveryBox = true }, "block form.required boxes 请选择投票站")
 	assert.Equal(t, map[string]any{"boxes": list("停")}, c.check(PollRuling, resume).Proposed)
 	assert.Empty(t, c.check(PollRuling, choosing("停")).Proposed)
@@ -149,12 +151,14 @@ func TestIncident_ARepollIsRevokedOnlyBeforeItBegins(t *testing.T) {
 		}
 		assert.Equal(t, tc.isRefused, len(c.check(RevokeBox, choosing("二站")).Findings) > 0, name)
 	}
+
 	c.poll.Boxes[1] = electing.BallotBox{
 		Name:    "二站",
 		State:   electing.BoxRepolled,
 		Decided: c.poll.Day,
 		Latest:  Repoll.Name,
 	}
+
 	c.poll.Boxes[0] = electing.BallotBox{Name: "一站", State: electing.BoxVoid, Decided: c.poll.Day, Issued: 5}
 	c.expectDecision(RevokeBox, choosing("一站 二站"), "撤销票箱决定公告 2026年11月22日（周日）作出的一站票箱作废的决定…二站重新投票的决定")
 }

@@ -34,11 +34,13 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	if form.Repeats != "" {
 		return form.CheckRepeatFiling(ctx, i, who, now)
 	}
+
 	pack, cal, err := procedure.LoadLaw(ctx, i, who, PackID)
 	if err != nil {
 		return procedure.Check{}, err
 	}
 	today := calendar.DateOf(now)
+
 	check := procedure.Check{Findings: Check(form, who.Stage, pack.Values(), today)}
 	if form.Day.IsZero() {
 		check.Findings = append(check.Findings, procedure.Finding{
@@ -49,10 +51,12 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 		})
 		return check, nil
 	}
+
 	plan, err := MakePlan(cal, Draft{Day: form.Day, Today: today}, pack)
 	if err != nil {
 		return check, err
 	}
+
 	check.Findings = append(check.Findings, form.RemainingFindings(plan, who.Stage, pack.Values())...)
 	for _, s := range plan.Steps {
 		if form.hasMilestone(s.Key, pack.Values()) {
@@ -67,6 +71,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 			})
 		}
 	}
+
 	against, err := i.checkCommunity(ctx, form, who, today)
 	check.Findings = append(check.Findings, against...)
 	return check, err
@@ -131,6 +136,7 @@ func (f Form) RemainingFindings(plan Plan, stage string, figures map[string]int6
 	if from < 0 {
 		return nil
 	}
+
 	var out []procedure.Finding
 	for _, found := range plan.Findings {
 		at := slices.IndexFunc(plan.Steps, func(s Milestone) bool { return s.Key == found.Field })
@@ -140,6 +146,7 @@ func (f Form) RemainingFindings(plan Plan, stage string, figures map[string]int6
 		found.Field = "day"
 		out = append(out, found)
 	}
+
 	return out
 }
 
@@ -151,11 +158,13 @@ func (i intake) checkCommunity(
 	if f.Community == "" {
 		return nil, nil
 	}
+
 	block := func(code, format string, args ...any) []procedure.Finding {
 		return []procedure.Finding{
 			{Level: procedure.Block, Code: code, Field: "community", Message: fmt.Sprintf(format, args...)},
 		}
 	}
+
 	above, err := i.Holders(ctx, procedure.HolderQuery{
 		District:    who.District,
 		Communities: []string{f.Community},
@@ -171,6 +180,7 @@ func (i intake) checkCommunity(
 	if err := ClaimCommittee(ctx, f.Community); err != nil {
 		return nil, err
 	}
+
 	running, err := i.Running(ctx, who.District, Kind)
 	if err != nil {
 		return nil, err
@@ -179,6 +189,7 @@ func (i intake) checkCommunity(
 	if err != nil {
 		return nil, err
 	}
+
 	for _, r := range running {
 		switch other, err := Parse(r.Form); {
 		case err != nil:
@@ -189,6 +200,7 @@ func (i intake) checkCommunity(
 				r.Number), nil
 		}
 	}
+
 	return nil, nil
 }
 
@@ -207,6 +219,7 @@ func (i intake) File(
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
+
 	cal, err := i.Calendar(ctx, "")
 	if err != nil {
 		return procedure.Filing{}, "", err
@@ -221,6 +234,7 @@ func (i intake) File(
 	if facts.Decided, err = form.Polling().Decide(ctx, i, who, now, facts.Heading()); err != nil {
 		return procedure.Filing{}, "", err
 	}
+
 	facts.Numbers = i.NoticeNumbers()
 	filing, err := Procedure().File(who, facts)
 	return filing, facts.Title, err
@@ -233,10 +247,12 @@ func (f Form) Facts(r procedure.Rules, cal *calendar.Calendar, community, street
 	if err != nil {
 		return Facts{}, err
 	}
+
 	plan, err := MakePlan(cal, Draft{Day: f.Day, Partial: f.Partial, Enrolled: f.Enrolled}, pack)
 	if err != nil {
 		return Facts{}, err
 	}
+
 	facts := Facts{
 		Title:            f.caseTitle(community),
 		Community:        f.Community,
@@ -268,6 +284,7 @@ func (f Form) Facts(r procedure.Rules, cal *calendar.Calendar, community, street
 		Partial:          f.Partial,
 		TooFewCandidates: len(f.People) > 0 && slices.ContainsFunc(f.contests(), rules.Contest.Short),
 	}
+
 	rule, err := rules.NewElectionRule(pack.Values())
 	if err != nil {
 		return Facts{}, err

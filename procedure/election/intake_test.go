@@ -23,10 +23,12 @@ func TestFiling_NamesCommunityTermChooserAndDay(t *testing.T) {
 		change(&f)
 		return c.checkFiling(f)
 	}
+
 	assertFindings(t, filing(func(f *Form) { f.Term = 99 }).Findings)
 	assertFindings(t, filing(func(f *Form) { f.Term = 100 }).Findings, "block form.required term 第几届")
 	assertFindings(t, c.checkFiling(Form{}).Findings, "block form.required community 社区",
 		"block form.required term 第几届", "block form.required chooser 由谁推选", "block form.required day 选举日")
+
 	actors := func(chooser Chooser) map[string]string {
 		all := map[string]string{}
 		for _, step := range filing(func(f *Form) { f.Chooser = chooser }).Plan {
@@ -34,6 +36,7 @@ func TestFiling_NamesCommunityTermChooserAndDay(t *testing.T) {
 		}
 		return all
 	}
+
 	byAssembly := actors(Assembly)
 	assert.Equal(t, list("街道 居民委员会 选举委员会"), []string{
 		byAssembly[Audit.Name],
@@ -42,6 +45,7 @@ func TestFiling_NamesCommunityTermChooserAndDay(t *testing.T) {
 	})
 	assert.NotContains(t, actors(Representatives), MeetingNotice.Name)
 	assert.Contains(t, fmt.Sprint(filing(moving(t, "2026-10-10")).Findings), "已经过去：选举日须推后")
+
 	c.others = []otherCase{
 		{Filed: procedure.Filed{Number: "XW-XJ-1", Kind: Kind, Form: c.marshal(Form{Community: "0101"})}},
 	}
@@ -59,6 +63,7 @@ func TestOffice_OfTheLastElectionIsProposed(t *testing.T) {
 			Filed: procedure.Filed{Number: fmt.Sprint(i), Kind: Kind, Form: c.marshal(f)},
 		})
 	}
+
 	for _, stage := range []procedure.Stage{Committee, {Name: SchemeStage}} {
 		assert.Equal(t, map[string]any{
 			"office_address": "新址",
@@ -75,6 +80,7 @@ func TestAnswers_PublishTheNoticesOfTheirStage(t *testing.T) {
 		change(&f)
 		return f
 	}
+
 	lacking := with(func(f *Facts) { f.Lacking = true })
 	for _, test := range []struct {
 		facts  Facts
@@ -138,6 +144,7 @@ func TestAnswers_PublishTheNoticesOfTheirStage(t *testing.T) {
 		got := slicex.Map(posted, func(notice procedure.Posted) string { return notice.What })
 		assert.Equal(t, test.want, strings.Join(got, " "), "%s %s", test.stage.Name, test.answer)
 	}
+
 	assert.Contains(t, whats(with(func(f *Facts) { f.Voided = true }), WriteInVetting.Name, procedure.Agree),
 		NoticeBarred)
 	assert.Equal(t, "本公告不再适用。", plain.redraftNotice(procedure.Posted{What: NoticeMeeting}).Text,

@@ -80,6 +80,7 @@ func (ch *checker) recordLeavers(h *history) {
 	if ch.stage != Final.Name { // whose list may have been shortened
 		ch.form.Died = union(h.recorded.Died, ch.form.Died...)
 	}
+
 	// a later ballot takes its candidates from the count, and only these lists keep a person off it
 	if h.last != nil || ch.stage == LateLeave.Name {
 		withdrew = except(union(h.withdrawn, withdrew...), ch.form.Died)
@@ -87,6 +88,7 @@ func (ch *checker) recordLeavers(h *history) {
 	if canRestoreAt(ch.stage) { // only reinstated takes these off the lists
 		withdrew = union(withdrew, except(h.offList, ch.form.Died)...)
 	}
+
 	ch.setLeavers(withdrew)
 	fresh := except(ch.form.Withdrawn, h.withdrawn)
 	if len(fresh) > 0 && (ch.stage == EarlyLeave.Name || ch.stage == LateLeave.Name) {
@@ -108,6 +110,7 @@ func (ch *checker) recordLeaversInRenomination(h *history) {
 	for _, c := range h.contestsBeforeWithdrawals(ch.form) {
 		unknown = except(unknown, c.Candidates)
 	}
+
 	for _, name := range fresh {
 		if electing.HasName(h.last.winners(), name) {
 			ch.Block("election.withdrawn", "withdrawn", "%s已经当选：请在补充提名审查以后办理「%s」",
@@ -117,6 +120,7 @@ func (ch *checker) recordLeaversInRenomination(h *history) {
 				name)
 		}
 	}
+
 	ch.form.Died = union(h.recorded.Died, ch.form.Died...)
 	ch.setLeavers(except(union(Form{People: h.standing}.notStanding(h.withdrawn), ch.form.Withdrawn...), ch.form.Died))
 	if len(fresh)+len(ch.form.Reinstated) > 0 && !h.decided {
@@ -151,10 +155,12 @@ func (ch *checker) promoteReserves(h *history) {
 	if len(ch.form.Withdrawn)+len(ch.form.Disqualified) == 0 {
 		return
 	}
+
 	field, declining := "withdrawn", "也写进“退出的候选人”"
 	if ch.stage == Disqualify.Name {
 		field, declining = "checks", "由选举委员会办理「"+StandDown.Title+"」"
 	}
+
 	for _, c := range ch.form.contests() {
 		next := ch.reserves(h, c.Office)
 		for missing := c.Seats + 1 - int64(
@@ -190,6 +196,7 @@ func (ch *checker) checkBallotUnused(ctx context.Context, r Records, h *history)
 		ch.Warn("election.unissued", "withdrawn", "公布的投票时间是%s。请先问过每个投票站：只要发出过一张选票，"+remedy,
 			ch.form.Hours, LateLeave.Title)
 	}
+
 	return err
 }
 
@@ -203,12 +210,14 @@ func (ch *checker) checkLateLeavers(h *history) {
 	for _, c := range h.contestsBeforeWithdrawals(ch.form) {
 		known = union(known, c.Candidates...)
 	}
+
 	known = except(known, h.withdrawn)
 	fresh := except(ch.form.Withdrawn, h.withdrawn)
 	if ch.today.Before(ch.form.Next) && h.called {
 		ch.Warn("election.called_off", "withdrawn",
 			"提交以后，已经公布的再次投票随即取消；还须再次投票的，请重新公布日期")
 	}
+
 	if len(fresh) == 0 {
 		if len(ch.form.Reinstated) == 0 {
 			ch.Block("election.withdrawn", "withdrawn",
@@ -216,11 +225,13 @@ func (ch *checker) checkLateLeavers(h *history) {
 		}
 		return
 	}
+
 	if unknown := except(fresh, known); len(unknown) > 0 {
 		ch.Block("election.withdrawn", "withdrawn", "%s现在不是候选人，也没有当选。请从这些人里选：%s",
 			strings.Join(unknown, "、"), strings.Join(known, "、"))
 		return
 	}
+
 	seat := "由得票过线的下一位当选，没有的另行选举"
 	if ch.figures["retired_votes"] == 1 {
 		seat = "名额另行选举"
@@ -230,6 +241,7 @@ func (ch *checker) checkLateLeavers(h *history) {
 			"她是唯一当选的妇女。其他已经公布的当选人不受影响；居民委员会成员中应当有妇女（%s第八条），另行选举宜提名妇女",
 			electing.LawCommittee)
 	}
+
 	written := ""
 	if len(except(fresh, ch.form.Died)) > 0 {
 		written = "退出须本人书面提出，请附上。"
@@ -263,6 +275,7 @@ func (f Form) changedBallotBody(what string, s State) blocks.Body {
 	if !s.last.nextBallotHasAllCandidates() {
 		contests = s.last.nextContests(f)
 	}
+
 	next := ""
 	if slices.ContainsFunc(contests, rules.Contest.Short) {
 		next = "候选人不多于应选名额，随即补充提名，名单另行公布。"
@@ -272,6 +285,7 @@ func (f Form) changedBallotBody(what string, s State) blocks.Body {
 	} else if what == NoticeReprinted {
 		next = "投票照常进行，使用更改后的选票。"
 	}
+
 	return blocks.Join(
 		f.departureRows(s.changes),
 		f.restoredAndLeftRows(s.changes),

@@ -24,6 +24,7 @@ func TestStandDown_AReserveStepsInByVotesUntilTheRecordIsTakenBack(t *testing.T)
 	c.on("2026-11-18").submit(StandDown, both(dying("主甲"), listing("")))
 	c.expectNotice(NoticeStoodDown, "去世：主甲\n主任（应选 1 人）：主乙、主丙\n")
 	assert.Equal(t, list("people"), c.locked(StandDown))
+
 	c.expect(StandDown, nil, "block election.withdrawn withdrawn 没有新的变动：主甲")
 	c.expect(StandDown, withdrawing("路人"), "block election.withdrawn withdrawn 路人现在不是候选人…主甲已经登记退出或者去世")
 	assert.Contains(t, c.check(StandDown, reinstating("主乙")).Findings[0].Message, "主乙的登记不能在这里撤销。可以撤销的：主甲")
@@ -77,6 +78,7 @@ func TestRenomination_AfterTheFinalListOnlyAddsPeople(t *testing.T) {
 	c.expect(Renomination, both(more, dying("路人")), "block election.withdrawn withdrawn 路人现在不是候选人", hint)
 	assert.False(t, c.facts(Renomination, more).ReplacesMore)
 	assert.True(t, c.facts(Renomination, listing(usual+" 主丙 选乙")).ReplacesMore)
+
 	c.submit(Renomination, both(listing(usual+" 主丙 副丙"), dying("副乙"))).answer(Revetting, procedure.Agree, nil)
 	c.expectNotice(NoticeRenominated, "去世：副乙\n主任（应选 1 人）：主丙、主甲\n副主任（应选 1 人）：副丙、副甲")
 	assert.NotContains(t, c.notice(NoticeRenominated), "主乙")
@@ -95,6 +97,7 @@ func TestEarlyLeave_ChangesTheBallotOnlyWhileItIsUnused(t *testing.T) {
 		c.poll.Boxes = []electing.BallotBox{box}
 		c.expect(EarlyLeave, leaving, reprint, "block election.issued withdrawn 已经有人领票")
 	}
+
 	c.poll.Boxes = nil
 	c.on("2026-11-22").submit(EarlyLeave, leaving).expectNotice(NoticeReprinted, "退出：委己\n…投票照常进行")
 	assert.Equal(t, list("委己"), c.stored().Retired)
@@ -137,6 +140,7 @@ func TestArrange_RunnersUpStandUnlessTheyDecline(t *testing.T) {
 	t.Parallel()
 	c := newCase(t).listed().elect(shortOfAMember)
 	again := votingAgain(t, "2026-11-28")
+
 	declining := func(name string) edit {
 		return both(again, func(f *Form) { f.Runners = []Runner{{Name: name, Declines: true}} })
 	}
@@ -147,12 +151,14 @@ func TestArrange_RunnersUpStandUnlessTheyDecline(t *testing.T) {
 	assert.Empty(t, c.locked(Arrange))
 	assert.ElementsMatch(t, list("主甲 副甲 委甲 委戊"), c.choices("elected"))
 	assert.ElementsMatch(t, list("主乙 副乙 委乙 委丙"), c.choices("standing"))
+
 	c.expect(Arrange, again, "ok election.runners runners 委员（应选 1 人）：委乙、委丙")
 	c.expect(Arrange, declining("委甲"), "block election.runner runners 委甲不在")
 	c.expect(Arrange, declining("委乙"), "warn election.renomination runners 委乙不再参选以后候选人不够",
 		"warn election.renomination people 委员缺 1 人，候选人只有 1 人")
 	assert.False(t, c.facts(Arrange, again).Lacking)
 	assert.True(t, c.facts(Arrange, declining("委乙")).Lacking)
+
 	c.submit(Arrange, declining("委乙"))
 	const hint = "warn election.withdrawn people 委乙已经登记退出"
 	c.expect(Renomination, listing(usual+" 委丁"), hint)
@@ -161,6 +167,7 @@ func TestArrange_RunnersUpStandUnlessTheyDecline(t *testing.T) {
 	c.submit(Renomination, listing(usual+" 委丁")).answer(Revetting, procedure.Agree, nil).submit(Arrange, nil)
 	c.expectNotice(NoticeAgain, "这次是另行选举…\n委员（应选 1 人）：委丙、委丁\n投票时间：8:00 至 18:00")
 	assert.NotRegexp(t, "委托|妇女", c.notice(NoticeAgain))
+
 	c.expect(StandDown, withdrawing("委甲"), "block election.withdrawn withdrawn 委甲已经当选")
 	c.on("2026-11-26").expect(StandDown, withdrawing("委丙"), "warn election.renomination people 候选人只有 1 人",
 		"warn election.renomination withdrawn 随即补充提名", "warn election.reprint withdrawn 再次投票改期")

@@ -14,6 +14,7 @@ func (i Shared) listLockedFields(ctx context.Context, number, stage string) (loc
 		}
 		return locked, err
 	}
+
 	if stage == AddMobileVoters.Name {
 		stations, err := i.readStations(ctx, number)
 		if !slices.ContainsFunc(stations, func(s Station) bool { return s.Added && s.Mobile > 0 }) {
@@ -21,12 +22,14 @@ func (i Shared) listLockedFields(ctx context.Context, number, stage string) (loc
 		}
 		return locked, err
 	}
+
 	if !slices.Contains([]string{
 		Nomination.Name, Preselection.Name, Final.Name, StandDown.Name, EarlyLeave.Name, Renomination.Name,
 		Arrange.Name,
 	}, stage) {
 		return nil, nil
 	}
+
 	h, err := Form{Partial: i.partial}.loadHistory(ctx, i, number)
 	if err != nil {
 		return nil, err
@@ -35,12 +38,14 @@ func (i Shared) listLockedFields(ctx context.Context, number, stage string) (loc
 	if err != nil {
 		return nil, err
 	}
+
 	if h.votesDecideList(stage) && (stage != Final.Name || len(struck) == 0) {
 		locked = append(locked, "people")
 	}
 	if stage == Nomination.Name && len(h.standing)+len(h.withdrawn) == 0 {
 		locked = append(locked, "withdrawn", "deceased")
 	}
+
 	nominates := stage == Nomination.Name || stage == Renomination.Name
 	mayReinstate := nominates || canRestoreAt(stage)
 	hasLeavers := canRestoreAt(stage) && len(h.leaverNames()) > 0
@@ -51,6 +56,7 @@ func (i Shared) listLockedFields(ctx context.Context, number, stage string) (loc
 	if stage == Arrange.Name && (h.last == nil || len(h.last.listRunnersUp(h.withdrawn)) == 0) {
 		locked = append(locked, "runners")
 	}
+
 	return locked, nil
 }
 
@@ -69,6 +75,7 @@ func (h *history) votesDecideList(stage string) bool {
 	case stage != Final.Name && stage != StandDown.Name && stage != EarlyLeave.Name:
 		return false
 	}
+
 	f := Form{Selection: Selection{Ranking: h.recorded.Ranking}}
 	reserves := slices.DeleteFunc(slices.Clone(h.vetted), func(p Person) bool {
 		return indexOfPerson(h.standing, p) >= 0 || p.isAmong(h.withdrawn) || p.isAmong(h.recorded.Disqualified)
@@ -82,5 +89,6 @@ func (h *history) votesDecideList(stage string) bool {
 			return false
 		}
 	}
+
 	return true
 }

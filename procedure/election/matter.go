@@ -13,6 +13,7 @@ func (i Shared) describeMatter(ctx context.Context, in procedure.MatterSource) (
 	if term := in.Number("term"); term > 0 {
 		line.Text = fmt.Sprintf("%s选举第 %d 届居民委员会的主任、副主任和委员。", in.Text("community"), term)
 	}
+
 	if in.HasEntered(Review.Name) {
 		held, err := FindHeld(ctx, i, in.Case)
 		if err != nil {
@@ -22,6 +23,7 @@ func (i Shared) describeMatter(ctx context.Context, in procedure.MatterSource) (
 			line.Text = "当选：" + held.nameWinners() + "。"
 		}
 	}
+
 	seats := in.Number("chairs") + in.Number("vices") + in.Number("members")
 	return procedure.NewMatter(
 		line,

@@ -116,6 +116,7 @@ func allMilestoneRules(again bool) []milestoneRule {
 			next:  "nomination_from",
 		},
 	}
+
 	if again {
 		roll = RollAgain
 		all = append(all, milestoneRule{
@@ -127,6 +128,7 @@ func allMilestoneRules(again bool) []milestoneRule {
 			next:  Vote,
 		})
 	}
+
 	return append(all,
 		milestoneRule{key: "objection", title: "对选民名单提出申诉的最后一天", after: roll, within: "roll_objection"},
 		milestoneRule{

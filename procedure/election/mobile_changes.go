@@ -63,6 +63,7 @@ func (ch *checker) checkOnlyBoxesGrow(h *history) {
 	if ch.past {
 		return
 	}
+
 	before := h.recorded.AllStations(h.recorded.Stations)
 	isSameStation := func(was, is Station) bool {
 		isSameKind := (was.Mobile > 0) == (is.Mobile > 0)
@@ -78,6 +79,7 @@ func (ch *checker) checkOnlyBoxesGrow(h *history) {
 			AddStation.Title)
 		return
 	}
+
 	for at, is := range ch.form.Stations {
 		if is.Mobile < before[at].Mobile || len(except(before[at].Voters, is.Voters)) > 0 {
 			ch.Block(codeMobileVoter, "stations",
@@ -87,6 +89,7 @@ func (ch *checker) checkOnlyBoxesGrow(h *history) {
 			ch.Block(codeMobileVoter, "stations", "%s的人数多于名单上的 %d 人", is.Name, ch.form.Voters)
 		}
 	}
+
 	ch.checkNumbersGrow(before)
 }
 

@@ -34,12 +34,14 @@ func (ch *checker) checkMobileVoters(ctx context.Context, r Records, h *history)
 			ch.Warn(codeMobileVoter, "stations", "%s公布 %d 人，还有 %d 人没有选", s.Name, s.Mobile, unnamed)
 		}
 	}
+
 	if len(names) == 0 {
 		return nil
 	}
 	if !slices.ContainsFunc(ch.form.Stations, func(s Station) bool { return s.Mobile == 0 }) {
 		ch.Block(codeMobileVoter, "stations", "选了选民的是流动票箱。请至少留一个投票站给其他选民")
 	}
+
 	voters, err := r.VotersOn(ctx, ch.number)
 	if err != nil {
 		return err
@@ -48,11 +50,13 @@ func (ch *checker) checkMobileVoters(ctx context.Context, r Records, h *history)
 	if err != nil {
 		return err
 	}
+
 	roll, seen := electing.IndexRoll(lines), map[string]bool{}
 	var kept []string // they stay in the form even if they have left the roll
 	if ch.stage == AddMobileVoters.Name {
 		kept = slicex.FlatMap(h.recorded.Stations, func(s Station) []string { return s.Voters })
 	}
+
 	for _, name := range names {
 		key := identity.FoldName(name)
 		switch found := roll.Find(name, ""); {
@@ -69,6 +73,7 @@ func (ch *checker) checkMobileVoters(ctx context.Context, r Records, h *history)
 		}
 		seen[key] = true
 	}
+
 	return nil
 }
 
@@ -79,6 +84,7 @@ func (ch *checker) checkMobileProxies(ctx context.Context, r Records, _ *history
 		!slices.ContainsFunc(places, func(p electing.Place) bool { return len(p.Voters) > 0 }) {
 		return nil
 	}
+
 	lines, err := r.Namesakes(ctx, ch.number, slicex.Map(ch.form.Proxies, func(p Proxy) string { return p.Voter }))
 	roll := electing.IndexRoll(lines)
 	for i, p := range ch.form.Proxies {
@@ -95,6 +101,7 @@ func (ch *checker) checkMobileProxies(ctx context.Context, r Records, _ *history
 				p.Voter, box, p.Agent)
 		}
 	}
+
 	return err
 }
 

@@ -98,6 +98,7 @@ func (ch *checker) checkMovedDay(h *history) error {
 	if !ch.form.Day.After(ch.today) { // Check has refused it
 		return nil
 	}
+
 	p, tooSoon, err := ch.listShortenedPeriods(h, ch.form.Day)
 	if err != nil {
 		return err
@@ -105,6 +106,7 @@ func (ch *checker) checkMovedDay(h *history) error {
 	if len(tooSoon) > 0 {
 		return ch.refuseDay(h, tooSoon)
 	}
+
 	if _, published := p.draft.Chosen[RollAgain]; p.draft.Renewed && !published {
 		ch.Warn("election.roll_again", "day", "选举日推迟超过 %d 日，选民名单须重新核实并公布（%s）",
 			ch.figures["postponement"], ch.sources.Cite("postponement"))
@@ -112,6 +114,7 @@ func (ch *checker) checkMovedDay(h *history) error {
 		ch.Warn("election.roll_age", "day", "选民名单按%s计算年龄：请核对名单上的人到新的选举日都年满 18 周岁",
 			p.draft.RollFor.Long())
 	}
+
 	if _, published := h.progress.draft.Chosen[Place.Name]; published {
 		ch.Warn("election.place_again", "day", "投票时间、地点和委托投票名单须按新的选举日重新公布")
 	}
@@ -124,6 +127,7 @@ func (ch *checker) listShortenedPeriods(h *history, day calendar.Date) (p progre
 	if p, err = h.progress.afterStage(reachedMilestone{stage: ch.stage, on: ch.today, electionDay: day}); err != nil {
 		return p, nil, err
 	}
+
 	plan, err := p.plan(day, ch.today)
 	for _, r := range p.draft.milestoneRules(p.draft.Renewed) {
 		s, planned := plan.Step(r.key)
@@ -131,6 +135,7 @@ func (ch *checker) listShortenedPeriods(h *history, day calendar.Date) (p progre
 		if !planned || h.isInherited(r.key) || !isLegalPeriod || !ch.form.hasMilestone(r.key, h.figures) {
 			continue
 		}
+
 		canBeMet := !calendar.Later(s.Day, ch.today).After(s.Latest)
 		wasMet := s.Chosen && !s.Day.After(s.Latest)
 		if canBeMet || wasMet {
@@ -139,6 +144,7 @@ func (ch *checker) listShortenedPeriods(h *history, day calendar.Date) (p progre
 		if p.draft.isWaived(s) && day.After(h.recorded.Day) { // a later day makes the waived period no shorter
 			continue
 		}
+
 		when := "最早是" + calendar.Later(s.Day, ch.today).Long()
 		if s.Chosen {
 			when = "是" + s.Day.Long()
@@ -146,6 +152,7 @@ func (ch *checker) listShortenedPeriods(h *history, day calendar.Date) (p progre
 		tooSoon = append(tooSoon,
 			r.title+when+"，离选举日不足 "+formatNumber(int64(s.Latest.DaysUntil(day)))+" 日（"+s.Basis.Text+"）")
 	}
+
 	return p, tooSoon, err
 }
 
@@ -157,6 +164,7 @@ func (ch *checker) refuseDay(h *history, why []string) error {
 		Field:   "day",
 		Message: strings.Join(slices.Compact(why), "；"),
 	}
+
 	for n := 1; n <= maxSearchDays && found.Earliest == ""; n++ {
 		day := calendar.Later(ch.form.Day, ch.today).AddDays(n)
 		_, tooSoon, err := ch.listShortenedPeriods(h, day)
@@ -167,6 +175,7 @@ func (ch *checker) refuseDay(h *history, why []string) error {
 			found.Earliest, found.Message = day.String(), found.Message+"。选举日可以定在"+day.Long()
 		}
 	}
+
 	ch.Findings = append(ch.Findings, found)
 	return nil
 }
@@ -204,6 +213,7 @@ func (ch *checker) checkNewElectionLimit(h *history) {
 		}
 		field, day = "next", ch.form.Next
 	}
+
 	last := calendar.DateOf(h.LastCount().At).AddDays(int(days))
 	if !day.After(last) {
 		return
@@ -213,6 +223,7 @@ func (ch *checker) checkNewElectionLimit(h *history) {
 	if last.After(ch.today) && (field == "next" || (err == nil && len(tooSoon) == 0)) {
 		report = ch.Block
 	}
+
 	report("election.new_election", field, "选举无效的，须在 %d 日内重新选举，最迟%s（%s）",
 		days, last.Long(), ch.sources.Cite("new_election"))
 }

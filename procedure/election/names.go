@@ -71,6 +71,7 @@ func (f Form) postingNote(notice procedure.Posted, s State, before []procedure.E
 	if len(s.Answers) == 0 {
 		return ""
 	}
+
 	last := s.Answers[len(s.Answers)-1]
 	facts := Facts{Partial: f.Partial, Version: f.Version, Proxies: len(f.Proxies)}
 	stages := facts.stagesPublishedBy(last.Stage, last.Answer)
@@ -78,12 +79,14 @@ func (f Form) postingNote(notice procedure.Posted, s State, before []procedure.E
 		return t.What == notice.What &&
 			(slices.Contains(stages, t.After) || (t.After == Registered && last.Stage == Roll.Name))
 	})
+
 	followsCorrection := slices.ContainsFunc(before[last.Index:], func(e procedure.Event) bool {
 		return e.Type == procedure.CaseCorrected
 	})
 	if last.Happened == nil || !followsAnswer || followsCorrection {
 		return ""
 	}
+
 	return "张贴日期：" + last.Happened.Day.Long() + "。本公告事后才在平台发布；有期限的，以这里写的为准。"
 }
 
@@ -105,7 +108,8 @@ func (f Form) noticeBody(notice procedure.Posted, state State) blocks.Body {
 			return blocks.Text("本次由居民代表投票，名单上的是居民代表。")
 		}
 	case NoticeCorrected:
-		return blocks.Join(blocks.Text(cmp.Or(f.resizeReason(state), state.LastOpinion(Objections))), state.rollCorrectionNote())
+		return blocks.Join(blocks.Text(cmp.Or(f.resizeReason(state), state.LastOpinion(Objections))),
+			state.rollCorrectionNote())
 	case NoticeRollChanged:
 		return f.rollCorrectionBody(state)
 	case NoticeOrganisers:
@@ -201,9 +205,11 @@ func (f Form) furtherBallotBody(s State) blocks.Body {
 	case len(s.last.winners()) > 0:
 		scope = "这次是另行选举，只选缺额，已经当选的不受影响。"
 	}
+
 	if len(f.Proxies) > 0 {
 		proxies = "已经公布的委托仍然有效，不办理新的委托。"
 	}
+
 	return blocks.Join(
 		s.moveReason(),
 		blocks.Text(scope),
@@ -317,6 +323,7 @@ func Places(hours string, stations []Station) blocks.Body {
 		}
 		rows = append(rows, row)
 	}
+
 	return blocks.Join(blocks.Table(electing.BlockPolling, rows...), blocks.Text(mobile...))
 }
 
@@ -336,6 +343,7 @@ func Result(s electing.State) blocks.Body {
 	if r == nil {
 		return nil
 	}
+
 	body := blocks.Join(resultChanges(s), outcomeBody(r.Result))
 	elected := slicex.Sum(r.Result.Offices, func(o rules.OfficeResult) int { return len(o.Elected) })
 	if (len(r.Barred)+len(r.Result.Left) > 0 || len(r.Result.Seated) > elected) &&
@@ -345,6 +353,7 @@ func Result(s electing.State) blocks.Body {
 	if r.Result.State == rules.ElectionValid { // other votes decide nothing, and would influence the repeated ballot
 		body = blocks.Join(body, voteRows(r.Sheet))
 	}
+
 	for _, o := range r.Result.Offices {
 		if o.Office == rules.Recalled && r.Result.State == rules.ElectionValid && o.Need > 0 {
 			body = blocks.Join(body, blocks.Pair("罢免通过所需", fmt.Sprintf("至少 %d 票赞成", o.Need)))
@@ -353,6 +362,7 @@ func Result(s electing.State) blocks.Body {
 			body = blocks.Join(body, blocks.Pair(o.Office.Label()+"当选所需", fmt.Sprintf("至少 %d 票", o.Need)))
 		}
 	}
+
 	if !r.Day.IsZero() {
 		days := r.Day.Long()
 		if !r.LaterDay.IsZero() {
@@ -360,6 +370,7 @@ func Result(s electing.State) blocks.Body {
 		}
 		body = blocks.Join(body, blocks.Pair("投票日期", days))
 	}
+
 	lines := slices.Concat(r.Incidents, electing.Tally(*r).StationRemarks())
 	return blocks.Join(body, blocks.Text(lines...), blocks.Text(r.droppedBoxDecision(s.Pinned.Figures)))
 }
@@ -409,6 +420,7 @@ func (c *tally) seatRows() blocks.Body {
 		}
 		seated = append(seated, s.Office.Label()+s.Name)
 	}
+
 	open := slicex.Map(c.Open, func(o rules.Contest) string {
 		return fmt.Sprintf("%s缺 %d 人", o.Office.Label(), o.Seats)
 	})
@@ -417,5 +429,6 @@ func (c *tally) seatRows() blocks.Body {
 			open = append(open, fmt.Sprintf("%s缺 1 人（%s改任）", s.Office.Label(), s.Name))
 		}
 	}
+
 	return blocks.Join(blocks.NamesRow("现有成员", seated), blocks.NamesRow("现有缺额", open))
 }

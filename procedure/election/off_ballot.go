@@ -22,6 +22,7 @@ func (ch *checker) restoreReserveOrWriteIn(h *history, name string) {
 	deriveList(ch, "retired", ch.form.Retired)
 	ch.setLeavers(except(ch.form.Withdrawn, union(ch.form.Died, name)))
 	then := "可以按得票成为候选人"
+
 	at := slices.IndexFunc(h.vetted, func(p Person) bool { return p.isAmong(names) })
 	if at >= 0 && !h.decided && indexOfPerson(ch.form.People, h.vetted[at]) < 0 {
 		reserve := h.vetted[at]
@@ -38,6 +39,7 @@ func (ch *checker) restoreReserveOrWriteIn(h *history, name string) {
 			then = "由他递补，得票较少的" + out.Name + "不再是候选人"
 		}
 	}
+
 	ch.Warn("election.reinstated", "reinstated", "%s的登记撤销以后，%s", name, then)
 }
 
@@ -55,6 +57,7 @@ func (ch *checker) correctDeaths(h *history) {
 		ch.Warn("election.reinstated", "reinstated", "%s在原来的选举里登记为去世：撤销以后可以被提名，仍须经街道审查",
 			name)
 	}
+
 	ch.form.Reinstated = others
 	if ch.stage == Nomination.Name && len(others) > 0 {
 		ch.Block("election.reinstated", "reinstated", "%s没有在原来的选举里登记去世，不用撤销",

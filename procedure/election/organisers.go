@@ -101,6 +101,7 @@ func (ch *checker) changeOrganisers(h *history) {
 				name, electing.LawCommittee)
 		}
 	}
+
 	ch.checkNames("organisers", "选举委员会", f.Organisers, 0, 30)
 	members := except(f.Organisers, f.nominatedOrganisers())
 	for _, name := range f.freeReserves() {
@@ -108,6 +109,7 @@ func (ch *checker) changeOrganisers(h *history) {
 			members = union(members, name)
 		}
 	}
+
 	ch.form.Organisers, ch.form.Reserves = members, except(f.freeReserves(), members)
 	ch.derive("organisers", members)
 	deriveList(ch, "reserves", ch.form.Reserves)

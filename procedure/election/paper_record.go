@@ -19,15 +19,18 @@ func (i Shared) documentRecord(raw []byte, events []procedure.Event) (record ele
 	if err != nil {
 		return record, err
 	}
+
 	state, err := Fold(events)
 	if err != nil {
 		return record, err
 	}
+
 	// These stages publish or change the day or the candidates of a ballot.
 	listing := []string{
 		Final.Name, StandDown.Name, EarlyLeave.Name, Revetting.Name, MoveDay.Name, Arrange.Name, MoveNext.Name,
 		NewDay.Name,
 	}
+
 	record = electing.Record{
 		Community: form.Community,
 		Subject:   form.caseTitle(""),
@@ -43,6 +46,7 @@ func (i Shared) documentRecord(raw []byte, events []procedure.Event) (record ele
 		Filed:     state.Fact(Review.Name, procedure.Agree, "街道备案以后"),
 		FiledBy:   state.DecidingUnit(Review.Name, procedure.Agree),
 	}
+
 	for at, p := range record.Places {
 		record.Places[at].Voters = slices.DeleteFunc(p.Voters, form.isStruckOnPaper)
 	}
@@ -50,6 +54,7 @@ func (i Shared) documentRecord(raw []byte, events []procedure.Event) (record ele
 	if !form.Partial {
 		record.Term = form.Term
 	}
+
 	if record.Election, err = form.Election(record.Figures); err != nil {
 		return record, err
 	}
@@ -59,6 +64,7 @@ func (i Shared) documentRecord(raw []byte, events []procedure.Event) (record ele
 	if form.Mode != "" {
 		record.Seats = electing.Fact{At: cmp.Or(state.LastPassed(Method.Name, SchemeStage), state.Started)}
 	}
+
 	if form.Mode == rules.ResidentReps { // they vote themselves (art. 19)
 		record.Representatives = form.Representatives
 	} else {
@@ -68,23 +74,28 @@ func (i Shared) documentRecord(raw []byte, events []procedure.Event) (record ele
 			record.ProxyList = record.Arranged
 		}
 	}
+
 	record.Proxies = form.standingProxies()
-	record.Removals, record.StruckOnPaper = slicex.Map(state.listRemovals(form, events), removal.forPapers), len(form.StruckVoters)
+	record.Removals, record.StruckOnPaper =
+		slicex.Map(state.listRemovals(form, events), removal.forPapers), len(form.StruckVoters)
 	record.RollChange, _ = state.describeRollChange(form)
 	record.Coming = form.comingBallot(state, record.Counts)
 	if record.Coming.Known() {
 		record.Coming.At = state.LastPassed(listing...)
 	}
+
 	record.People, record.Preselection = state.allNominated(), state.lastPreselection()
 	record.Nominated.At = state.LastPassed(Nomination.Name, Renomination.Name)
 	if len(record.People) == 0 {
 		record.Nominated = electing.Fact{WaitsFor: "登记被提名人以后"}
 	}
+
 	for _, p := range form.People { // a repeated election may have taken its candidates over
 		if !slices.ContainsFunc(record.People, p.forDocuments().Is) {
 			record.People = append(record.People, p.forDocuments())
 		}
 	}
+
 	return record, nil
 }
 
@@ -122,6 +133,7 @@ func (f Form) comingBallot(s State, counts []electing.Confirmed) electing.Coming
 	case called.Stage == Arrange.Name:
 		return electing.Coming{Fact: electing.Fact{At: called.At}, Day: f.Next}
 	}
+
 	return electing.Coming{Fact: electing.Fact{At: called.At}, Day: f.Day, NewDay: true}
 }
 
@@ -175,11 +187,13 @@ func (p Person) forDocuments() electing.Person {
 		Party:     map[string]string{"secretary": "中共党员", "member": "中共党员", "none": "非中共党员"}[p.Party],
 		Nominator: map[Nominator]string{ByParty: "社区党组织", ByVoters: "选民联合"}[p.By],
 	}
+
 	if p.By == ByVoters {
 		o.Signed, o.Nominators = max(p.Signed, int64(len(p.Nominators))), p.Nominators
 	}
 	if born, err := time.Parse("2006-01", p.Born); err == nil {
 		o.Born = born.Format("2006年1月")
 	}
+
 	return o
 }

@@ -61,6 +61,7 @@ func TestStatistics_CountOnlyWhatIsSettled(t *testing.T) {
 		f.People[0].Party, f.People[1].Party, f.People[2].Party = "secretary", "member", "none"
 		f.Stations = append(f.Stations, Station{Name: "箱", Mobile: 1})
 	})
+
 	report := func(imported int64, stages ...procedure.Stage) string {
 		done := map[string]calendar.Date{}
 		for _, s := range stages {
@@ -86,6 +87,7 @@ func TestResultNotice_NamesEachFigureThatARecountHasChanged(t *testing.T) {
 	require.NoError(t, err)
 	assert.Equal(t, "主甲（主任）、副甲（副主任）、委甲（委员）、委乙（委员）、委戊（委员）", winners)
 	assert.False(t, c.state().wasRecounted(1, c.now))
+
 	c.pass(Review, Recount)
 	c.count(851, map[string]int64{"主甲": 200, "主乙": 600})
 	c.expectNotice(NoticeResult, "选票已经重新清点。本公告代替…\n发出选票：原为 850 张，现为 851 张\n收回选票：原为 850 张，现为 851 张\n"+
@@ -177,6 +179,7 @@ func TestPapers_DescribeANomineeInWords(t *testing.T) {
 		Signed:     2,
 		Nominators: list("乙 丙"),
 	}, p.forDocuments())
+
 	p.By = ByParty
 	assert.Zero(t, p.forDocuments().Signed)
 }

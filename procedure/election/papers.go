@@ -24,6 +24,7 @@ func (f Facts) NoticeAfterCount(what string, counted procedure.Counted) procedur
 	if what == NoticeNewDay && f.OrganisersMoved {
 		p.By = "committee"
 	}
+
 	no, filled := f.noticeNumber(p), f.fillPlaceholders(p.Text, f.resultText(counted))
 	posted := procedure.Posted{
 		What:       what,
@@ -37,12 +38,14 @@ func (f Facts) NoticeAfterCount(what string, counted procedure.Counted) procedur
 		Objections: f.objectionDeadline(what),
 		Local:      p.Local,
 	}
+
 	if no != "" {
 		posted.Title = fmt.Sprintf("%s第 %s 号：%s", posted.Series, no, p.Title)
 	}
 	if what == NoticeResult && f.Reworded {
 		return posted.WithFacts(counted)
 	}
+
 	return posted
 }
 
@@ -76,6 +79,7 @@ func (f Facts) redraftNotice(notice procedure.Posted) procedure.Posted {
 		drafted, _ := f.AmendmentNotice(CorrectRoll.Name)
 		return drafted
 	}
+
 	set := f.noticeTemplates()
 	i := slices.IndexFunc(set, func(p noticeTemplate) bool { return p.What == notice.What })
 	if i < 0 { // a decision, which quotes only the title
@@ -84,6 +88,7 @@ func (f Facts) redraftNotice(notice procedure.Posted) procedure.Posted {
 		}
 		return notice
 	}
+
 	if notice.What == NoticeDay && f.Repeat != nil {
 		return f.RepeatNotice()
 	}
@@ -96,6 +101,7 @@ func (f Facts) redraftNotice(notice procedure.Posted) procedure.Posted {
 	if holds := noticeConditions[set[i].If].holds; holds != nil && !holds(f) {
 		drafted.Text = "本公告不再适用。"
 	}
+
 	return drafted
 }
 
@@ -125,10 +131,12 @@ func (f Facts) fillPlaceholders(text, result string) procedure.Posted {
 	if f.OnRoll > 0 {
 		corrected = fmt.Sprintf("，更正后共 %d 人，按居民小组重新张贴", f.OnRoll)
 	}
+
 	residence := "经常在本社区居住"
 	if f.Residence > 0 {
 		residence = fmt.Sprintf("在本社区居住 %d 个月以上", f.Residence)
 	}
+
 	values := map[string]string{
 		"社区":     f.Name,
 		"届":      formatNumber(f.Term),
@@ -151,6 +159,7 @@ func (f Facts) fillPlaceholders(text, result string) procedure.Posted {
 		"流动票箱":   formatNumber(int64(f.Mobile)),
 		"居住条件":   residence,
 	}
+
 	values["会期"], values["会场"] = "决定", "时间和地点如下："
 	if f.Has(MeetingNoticeWithoutPlace) {
 		values["会期"], values["会场"] = "定于"+day(Committee.Name)+"前后", "具体时间、地点见现场通知。"
@@ -162,6 +171,7 @@ func (f Facts) fillPlaceholders(text, result string) procedure.Posted {
 	if f.DualVoidsAll {
 		twice = "把同一人选为两个职务的，整张选票无效。"
 	}
+
 	// clauses, which may be absent
 	text = strings.NewReplacer("{更正后}", corrected, "{多选}", overmarked, "{一人两职}", twice).Replace(text)
 	return procedure.Posted{Text: text}.Fill(func(name string) string { return values[name] })
@@ -182,6 +192,7 @@ func (f Facts) resultText(c procedure.Counted) string {
 	if !f.Reworded {
 		return c.Text() + "。"
 	}
+
 	subject := fmt.Sprintf("%s第 %d 届居民委员会选举", f.Name, f.Term)
 	if f.Partial {
 		subject = f.Name + "居民委员会补选"
@@ -189,11 +200,13 @@ func (f Facts) resultText(c procedure.Counted) string {
 	if c.Ballot > 1 {
 		subject += fmt.Sprintf("第 %d 次投票", c.Ballot)
 	}
+
 	text := fmt.Sprintf("%s的结果公布如下。名单上有 %d 人，发出选票 %d 张，收回 %d 张",
 		subject, c.Voters, c.Issued, c.Returned)
 	if c.State != rules.ElectionValid { // the body says why, and what follows
 		return text + "。"
 	}
+
 	return text + fmt.Sprintf("，选举有效。应选 %d 人，当选 %d 人。", c.Seats, c.Filled)
 }
 

@@ -54,12 +54,14 @@ func MakePlan(cal *calendar.Calendar, d Draft, pack rules.Pack) (Plan, error) {
 	if !isPlannable(d.Day) || (!d.RollFor.IsZero() && !isPlannable(d.RollFor)) {
 		return Plan{}, procedure.Errorf(procedure.Invalid, "election.day", "选举日无效：请选择一个真实存在的日期。")
 	}
+
 	k := planner{cal: cal, draft: d, pack: pack, at: map[string]int{}, Findings: procedure.Findings{}}
 	k.rows = d.milestoneRules(d.Renewed || k.rollValidUntil().Before(d.Day))
 	k.milestones = make([]Milestone, len(k.rows))
 	for i, r := range k.rows {
 		k.at[r.key] = i
 	}
+
 	for key, day := range d.Chosen {
 		if i, known := k.at[key]; (known && !k.rows[i].isChoosable()) || (!known && key != RollAgain) ||
 			!isPlannable(day) {
@@ -67,11 +69,13 @@ func MakePlan(cal *calendar.Calendar, d Draft, pack rules.Pack) (Plan, error) {
 				key)
 		}
 	}
+
 	for i := len(k.rows) - 1; i >= 0; i-- { // each milestone looks at the one that follows it
 		if k.rows[i].after == "" {
 			k.planBackward(i)
 		}
 	}
+
 	if d.Running {
 		k.delayWindow(registration)
 		k.delayWindow(nominations)
@@ -81,6 +85,7 @@ func MakePlan(cal *calendar.Calendar, d Draft, pack rules.Pack) (Plan, error) {
 			k.planForward(i)
 		}
 	}
+
 	k.checkDays()
 	if k.err != nil {
 		return Plan{}, k.err

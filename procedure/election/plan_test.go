@@ -324,11 +324,13 @@ func TestAnotherDay(t *testing.T) {
 	p := plan(t, draft)
 	require.Empty(t, p.Moves(p))
 	draft.Day = day(t, "2026-11-15")
+
 	sooner := plan(t, draft)
 	keys := []string{}
 	for _, m := range p.Moves(sooner) {
 		keys = append(keys, m.Key)
 	}
+
 	require.Contains(t, keys, "final")
 	require.NotContains(t, keys, rollKey, "a published roll does not move")
 	require.Contains(t, found(sooner), "block election.late roll", "and is now too late")
@@ -425,6 +427,7 @@ func TestRefusals(t *testing.T) {
 		require.ErrorAs(t, err, &refusal, name)
 		require.Equal(t, tc.code, refusal.Code, name)
 	}
+
 	other, err := rules.Load("cn.rcl2025.election")
 	require.NoError(t, err)
 	_, err = MakePlan(calendar.Official(), Draft{Day: day(t, "2026-11-22")}, other)

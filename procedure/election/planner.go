@@ -60,11 +60,13 @@ func (k *planner) planBackward(i int) {
 	r, s := k.rows[i], &k.milestones[i]
 	counted := k.countBack(i)
 	bound := k.latestBeforeNext(r)
+
 	s.Latest = bound
 	if r.limit != "" {
 		n, basis := k.figure(r.limit)
 		s.Latest, s.Basis = k.limitOrigin(r).AddDays(-n), basis
 	}
+
 	day := earliestOf(counted, s.Latest, bound)
 	if r.act {
 		day = k.workdayOnOrBefore(day)
@@ -74,6 +76,7 @@ func (k *planner) planBackward(i int) {
 		k.Warn("election.crowded", r.key, "%s提前到%s：后面的环节因休息日提前，几件事挤在一起，可以更早启动。",
 			r.title, k.formatDay(day))
 	}
+
 	k.assignDay(i, day)
 }
 
@@ -90,6 +93,7 @@ func (k *planner) countBack(i int) calendar.Date {
 		}
 		return s.Counted
 	}
+
 	n, basis := k.figure(r.plan)
 	s.Basis = basis
 	from := k.draft.Day
@@ -100,6 +104,7 @@ func (k *planner) countBack(i int) calendar.Date {
 		end, _ := k.figure(k.rows[k.at[r.through]].plan)
 		from, n = k.milestone(r.through).Day, n-end
 	}
+
 	s.Counted = from.AddDays(-n)
 	return s.Counted
 }
@@ -135,11 +140,13 @@ func (k *planner) planForward(i int) {
 	case Handover.Name, Leaders.Name:
 		from = calendar.Later(from, k.draft.LastBallot)
 	}
+
 	s.Basis, s.Earliest, s.Counted = basis, from, from.AddDays(n)
 	rule := calendar.Within(calendar.Days(n))
 	if r.fixed {
 		rule.Roll = calendar.None
 	}
+
 	d, err := k.cal.Deadline(from.Start(), rule, nil)
 	if err != nil && k.err == nil {
 		k.err = fmt.Errorf("plan of an election: %w", err)
@@ -148,6 +155,7 @@ func (k *planner) planForward(i int) {
 	if d.Day.After(s.Counted) {
 		s.Safe = k.workdayOnOrBefore(s.Counted)
 	}
+
 	k.assignDay(i, s.Latest)
 }
 

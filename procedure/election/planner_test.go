@@ -20,6 +20,7 @@ func record(t *testing.T, f Form, figures map[string]int64, done ...string) []pr
 	event := func(kind procedure.EventType, on string, payload any) procedure.Event {
 		return procedure.NewEvent(kind, day(t, on).Start(), procedure.SystemEngine, "", payload)
 	}
+
 	events := []procedure.Event{
 		event(procedure.CaseStarted, "2026-09-23", procedure.Started{Filing: procedure.Filing{Figures: figures}}),
 	}
@@ -34,6 +35,7 @@ func record(t *testing.T, f Form, figures map[string]int64, done ...string) []pr
 			Answer: procedure.Submit,
 		}))
 	}
+
 	return events
 }
 

@@ -89,12 +89,14 @@ func (ch *checker) applyPreselection(h *history) {
 	if ch.past && len(f.PreVotes) > 0 {
 		crowded = ch.keepVotedContests(h, crowded)
 	}
+
 	var rows []PreVotes
 	for _, c := range crowded {
 		for _, name := range c.Candidates {
 			rows = append(rows, PreVotes{Name: name, Office: c.Office})
 		}
 	}
+
 	ch.propose("pre_votes", rows)
 	if len(f.PreVotes) == 0 ||
 		(slices.EqualFunc(f.PreVotes, h.recorded.PreVotes, func(a, b PreVotes) bool {
@@ -104,15 +106,18 @@ func (ch *checker) applyPreselection(h *history) {
 		ch.checkListWithoutVotes(crowded)
 		return
 	}
+
 	ch.setPeople(h.recorded.entered)
 	found := len(ch.Findings)
 	rows = ch.collectPreVotes(rows)
 	if len(ch.Findings) == found {
 		ch.checkPreCount(crowded, rows)
 	}
+
 	if ch.unsettled = len(ch.Findings) > found; ch.unsettled {
 		return
 	}
+
 	var out []string
 	for _, c := range crowded {
 		ranked := slices.DeleteFunc(slices.Clone(rows), func(v PreVotes) bool { return v.Office != c.Office })
@@ -126,6 +131,7 @@ func (ch *checker) applyPreselection(h *history) {
 			return v.Office == c.Office
 		}), ranked...)
 	}
+
 	if ch.unsettled {
 		return
 	}
@@ -165,15 +171,18 @@ func (ch *checker) checkListWithoutVotes(crowded []rules.Contest) {
 			ch.derive("ranking", ch.form.Ranking)
 		}
 	}
+
 	for _, field := range []string{"pre_votes", "pre_issued", "pre_returned"} {
 		ch.derive(field, nil)
 	}
+
 	ch.unsettled = ch.form.needsPreselection(ch.figures) ||
 		(!ch.form.Has(PreselectionWithoutVotes) && !ch.past && len(crowded) > 0)
 	if ch.unsettled {
 		ch.Block(rules.CodeElection, "pre_votes", "被提名人过多，须先预选：请填写每个人的得票")
 		return
 	}
+
 	ch.Warn("election.pre_votes", "pre_votes", "没有登记得票：公告里没有票数，选票不按得票排列，递补的人须自己核对")
 }
 
@@ -262,6 +271,7 @@ func (ch *checker) checkPreTies(ranked []PreVotes, places int) bool {
 			tied = append(tied, v.Name)
 		}
 	}
+
 	if compareVotes(last, next) != 0 {
 		return true
 	}
@@ -269,6 +279,7 @@ func (ch *checker) checkPreTies(ranked []PreVotes, places int) bool {
 	if last.Again > 0 {
 		column = "第三次投票"
 	}
+
 	ch.Block("election.pre_tie", "pre_votes", "%s得票相同，不能都列为%s候选人：请对他们再投一次，票数填在「%s」里",
 		strings.Join(tied, "、"), last.Office.Label(), column)
 	return false
@@ -288,6 +299,7 @@ func (ch *checker) checkRevotes(ranked []PreVotes, places int) bool {
 			}
 		}
 	}
+
 	for _, round := range []struct {
 		title       string
 		marks, open int64
@@ -305,6 +317,7 @@ func (ch *checker) checkRevotes(ranked []PreVotes, places int) bool {
 				last.Office.Label(), round.title, round.marks, least)
 		}
 	}
+
 	return true
 }
 

@@ -33,11 +33,13 @@ func TestPreselection_TheCountMustBePossible(t *testing.T) {
 	c.expect(Preselection, count(751, 751, 200), "warn election.pre_doubt pre_votes 收回 751 张，其中至少 1 张没有选任何主任")
 	c.expect(Preselection, preselecting(700, 700, rounds{400}, rounds{300}, rounds{1}),
 		"block election.pre_votes pre_votes 请填写主丁的得票")
+
 	for _, name := range list("主甲 委甲") {
 		more := func(f *Form) { f.PreVotes = append(f.PreVotes, PreVotes{Name: name, Votes: new(int64(1))}) }
 		c.expect(Preselection, both(count(700, 700, 200), more),
 			"block election.pre_votes pre_votes "+name+"不是参加预选的被提名人")
 	}
+
 	assert.Len(t, c.check(Preselection, nil).Proposed["pre_votes"], 4)
 }
 

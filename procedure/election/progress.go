@@ -77,6 +77,7 @@ func (p *progress) recordStage(milestone reachedMilestone) error {
 			chosen[stage] = on
 		}
 	}
+
 	return nil
 }
 
@@ -119,10 +120,12 @@ func (p *progress) fixWindows(milestone reachedMilestone, windows ...window) err
 	if milestone.electionDay.IsZero() {
 		return nil
 	}
+
 	plan, err := p.plan(milestone.electionDay, milestone.on)
 	if err != nil {
 		return err
 	}
+
 	for _, w := range windows {
 		from, planned := plan.Step(w.from)
 		if !planned {
@@ -139,6 +142,7 @@ func (p *progress) fixWindows(milestone reachedMilestone, windows ...window) err
 		}
 		p.draft.Chosen[w.from], p.draft.Chosen[w.to] = from.Day, to.Day
 	}
+
 	return nil
 }
 
@@ -245,6 +249,7 @@ func (h *history) markDaysWithoutTask(f Form, plan Plan, today calendar.Date) {
 	_, published := h.progress.draft.Chosen[rollKey]
 	_, republished := h.progress.draft.Chosen[RollAgain]
 	decision, _ := plan.Step(Objections.Name)
+
 	isSettled := h.heard || (today.After(decision.Day) && !h.IsUnfinished(Objections.Name))
 	for i, s := range plan.Steps {
 		switch {

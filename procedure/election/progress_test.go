@@ -50,12 +50,14 @@ func TestPlan_ARenewedRollIsPublishedAndHeardAgain(t *testing.T) {
 	c := newCase(t).enrol()
 	c.pass(Objections, procedure.Submit)
 	assert.Equal(t, "- - - -", c.marks(keys))
+
 	_, isTried := c.plan("2026-12-23").Step(RollAgain)
 	assert.True(t, isTried)
 	c.submit(MoveDay, moving(t, "2026-12-23"))
 	assert.Equal(t, "done open open open", c.marks(keys))
 	again, _ := c.plan("").Step(RollAgain)
 	assert.Equal(t, Roll.Name, again.Stage)
+
 	c.on("2026-11-27").submit(Roll, nil)
 	assert.Equal(t, "done done open open", c.marks(keys))
 	c.pass(Objections, procedure.Submit)
@@ -88,11 +90,13 @@ func TestPlan_FromThePollOnOnlyWhatFollowsItCounts(t *testing.T) {
 	assert.Empty(t, found(c.on("2026-11-22").plan("")))
 	assert.NotContains(t, c.planned(), Proxies.Name)
 	assert.NotContains(t, c.elect(shortOfAMember).planned(), Meeting.Name)
+
 	handover := func() string {
 		s, _ := c.plan("").Step(Handover.Name)
 		return s.Day.String()
 	}
 	assert.Equal(t, "2026-12-02", handover())
+
 	c.submit(Arrange, votingAgain(t, "2026-11-24")).on("2026-11-24")
 	assert.Equal(t, "2026-12-04", handover())
 	assert.Empty(t, found(c.plan("")))
@@ -112,12 +116,14 @@ func TestNotice_SaysWhenItWasPostedOnPaperBefore(t *testing.T) {
 	c := newCase(t).on("2026-10-31")
 	earlier := &procedure.Happened{Day: day(t, "2026-10-28")}
 	c.form = c.edited(func(f *Form) { f.Voters = 1000 })
+
 	c.add(procedure.TaskAnswered, procedure.Answered{
 		Stage:    Roll.Name,
 		Answer:   procedure.Submit,
 		Amends:   &procedure.Amends{},
 		Happened: earlier,
 	}, c.form)
+
 	c.add(procedure.StageLeft, procedure.Left{Stage: Roll.Name, Answer: procedure.Submit, Happened: earlier}, nil)
 	c.expectNotice(NoticeRoll, "张贴日期：2026年10月28日")
 	c.expectNotice("nomination", "张贴日期：2026年10月28日")

@@ -18,6 +18,7 @@ func (ch *checker) reinstate(h *history) {
 	if len(back) == 0 {
 		return
 	}
+
 	possible := union(h.reinstatable, h.struck...)
 	if wrong := except(back, possible); len(wrong) > 0 {
 		ch.Block(
@@ -30,6 +31,7 @@ func (ch *checker) reinstate(h *history) {
 		)
 		return
 	}
+
 	offBallot := except(back, h.reinstatable) // they stay withdrawn, which keeps the ballot as it was printed
 	onBallot := except(back, offBallot)
 	ch.form.Died = except(ch.form.Died, back)

@@ -69,6 +69,7 @@ func (s *State) noteRemovals(a procedure.TaskAnswer, form Form) {
 		}
 		return indexOfPerson(form.People, r.Person) >= 0
 	})
+
 	was := s.recorded
 	gone := slices.DeleteFunc(slices.Clone(was.People), func(p Person) bool {
 		return indexOfPerson(form.People, p) >= 0 && !p.isAmong(except(form.Barred, was.Barred))
@@ -76,6 +77,7 @@ func (s *State) noteRemovals(a procedure.TaskAnswer, form Form) {
 	for _, name := range (Form{People: gone}).notStanding(except(form.namedRemovals(), was.namedRemovals())) {
 		gone = append(gone, Person{Name: name}) // a reserve or a write-in
 	}
+
 	for _, p := range gone {
 		s.removals = append(s.removals, removal{
 			Person: p,
@@ -133,11 +135,13 @@ func (ch *checker) checkNobodyDropped(ctx context.Context, r Records, h *history
 	isUnpublished := ch.stage == Nomination.Name || (ch.stage == Renomination.Name && h.nominating == Final.Name)
 	isReturned := h.sentBack && isUnpublished // the street has asked to have people replaced
 	crowded := ch.form.withPeople(h.standing).preselectionContests(ch.figures)
+
 	dropped := slices.DeleteFunc(slices.Clone(h.standing), func(p Person) bool {
 		isPreselected := !isUnpublished &&
 			slices.ContainsFunc(crowded, func(c rules.Contest) bool { return c.Office == p.Office })
 		return isPreselected || indexOfPerson(ch.form.People, p) >= 0 || p.isAmong(ch.form.Withdrawn)
 	})
+
 	struck, err := ch.form.findStruckPeople(ctx, r, ch.number, dropped)
 	for _, p := range dropped {
 		isVetted := h.isFoundEligible(p)
@@ -157,6 +161,7 @@ func (ch *checker) checkNobodyDropped(ctx context.Context, r Records, h *history
 				p.Name, Disqualify.Title)
 		}
 	}
+
 	return err
 }
 
@@ -270,6 +275,7 @@ func (i Shared) addRemovals(ctx context.Context, b *procedure.Brief, in procedur
 			{Title: "日期"},
 		},
 	}
+
 	for _, r := range all {
 		if r.ground == removedWithoutGround && indexOfPerson(struck, r.Person) >= 0 {
 			r.ground = removedByStriking
@@ -284,6 +290,7 @@ func (i Shared) addRemovals(ctx context.Context, b *procedure.Brief, in procedur
 		}
 		table.AddRow(r.Office.Label(), r.Name, removalLabels[r.ground], r.step, r.on.Long())
 	}
+
 	b.AddTable(table)
 	if len(all) == 0 {
 		b.Findings.Fine("election.dropped", "", "没有人退出名单")

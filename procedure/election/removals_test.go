@@ -30,12 +30,14 @@ func TestRemovals_TheStreetSeesWhoLeftBeforeTheVetting(t *testing.T) {
 	assert.Equal(t, list("withdrawn deceased reinstated"), c.locked(Nomination))
 	c.submit(Nomination, listing(usual+" 委己 委庚 委辛"))
 	assert.Equal(t, list("reinstated"), c.locked(Nomination))
+
 	c.expect(Nomination, withdrawing("路人"), "block election.withdrawn withdrawn 路人还没有登记为被提名人")
 	c.submit(Nomination, withdrawing("委庚 委辛"))
 	dropping := func(f *Form) { f.People, f.Withdrawn = people(usual+" 委庚 委辛"), list("委庚") }
 	c.expect(Nomination, dropping, "doubt election.dropped people 被提名人委己从名单里删去了")
 	c.submit(Nomination, dropping).answer(Vetting, procedure.Agree, failing("委辛", usual))
 	assert.NotRegexp(t, "委庚|委辛", c.notice(NoticeNominees))
+
 	text := c.reviewText()
 	for _, words := range []string{"warn 委己在「提名」时从名单里删去", "委庚 本人退出", "委辛 资格审查不合格"} {
 		assert.Contains(t, text, words)
@@ -51,6 +53,7 @@ func TestRemovals_AReturnedListKeepsThoseWhoWereVetted(t *testing.T) {
 		c.submit(Renomination, listing(usual+" 主丙")).pass(Revetting, Replace)
 		return c
 	}
+
 	without := listing(but("主甲") + " 主丁")
 	c := returned(2)
 	c.expect(Renomination, without, "block election.withdrawn people 主甲此前已经通过资格审查")

@@ -62,11 +62,13 @@ func (g Repeating) newRepeat(f Form) Repeat {
 	} else if enrols && r.From != electing.FromCommittee {
 		r.RollFor = old.RollFor
 	}
+
 	for _, milestone := range allMilestoneRules(false) {
 		if day, taken := old.Chosen[milestone.key]; taken && r.keepsMilestone(milestone.key) {
 			r.Taken[milestone.key] = day
 		}
 	}
+
 	if again, renewed := old.Chosen[RollAgain]; renewed && r.keepsMilestone(rollKey) {
 		r.Taken[rollKey] = again
 	}
@@ -118,29 +120,35 @@ func (h *history) inherit(ctx context.Context, r Records, f Form) error {
 	if h.repeat == nil {
 		return nil
 	}
+
 	void, err := FindHeld(ctx, r, h.repeat.Of)
 	if err != nil {
 		return err
 	}
+
 	// A person who is nominated here was recorded by mistake: see correctDeaths.
 	h.diedBefore = Form{
 		People: slices.Concat(h.recorded.entered, h.standing, h.vetted),
 	}.notStanding(union(void.history.diedBefore, void.Asked.Died...))
+
 	rulings, err := RulingsOn(ctx, r, h.repeat.Of)
 	for _, ruling := range rulings {
 		if ruling.Scope != electing.Whole {
 			h.unseated = union(h.unseated, ruling.Unseated...)
 		}
 	}
+
 	if err != nil || !h.repeat.keepsMilestone(rollKey) {
 		return err
 	}
+
 	if h.roll.Community == "" {
 		h.roll, h.heard = void.Asked, true
 		if h.roll.Voters, err = void.countVoters(ctx, r); err != nil {
 			return err
 		}
 	}
+
 	if !h.repeat.keepsMilestone(Vetting.Name) {
 		return nil
 	}
@@ -151,6 +159,7 @@ func (h *history) inherit(ctx context.Context, r Records, f Form) error {
 	if h.standing == nil {
 		h.standing = f.eligiblePeople(void, void.Asked.People)
 	}
+
 	return nil
 }
 
@@ -192,21 +201,25 @@ func (f *Form) CopyFromVoidElection(ctx context.Context, r Records, g Repeating)
 	if old.Partial {
 		f.inheritVersion(old)
 	}
+
 	if f.Voters, err = g.Void.countVoters(ctx, r); err != nil {
 		return err
 	}
 	f.inheritVettingFailures(g.Void)
+
 	for _, v := range old.Ranking {
 		if g.From == electing.FromVote && f.hasSeatsFor(v.Office) {
 			f.Ranking = append(f.Ranking, v)
 		}
 	}
+
 	for _, p := range f.eligiblePeople(g.Void, old.People) {
 		if g.Scope != electing.Winners || !p.isAmong(g.Unseated) {
 			p.Name, p.Typed = p.typedName(), ""
 			f.People = append(f.People, p)
 		}
 	}
+
 	return nil
 }
 
@@ -217,6 +230,7 @@ func (i intake) Inherit(ctx context.Context, raw []byte) ([]byte, error) {
 	if err != nil || f.Repeats == "" {
 		return raw, err
 	}
+
 	g, err := f.FindRepeatedRuling(ctx, i)
 	if err != nil || g == nil {
 		return raw, err
@@ -224,6 +238,7 @@ func (i intake) Inherit(ctx context.Context, raw []byte) ([]byte, error) {
 	old := g.Void.Asked
 	f.inheritVettingFailures(g.Void)
 	f.inheritVersion(old)
+
 	f.Term, f.Chooser = old.Term, old.Chooser
 	if g.From != electing.FromCommittee {
 		f.Organisers = old.Organisers
@@ -237,6 +252,7 @@ func (i intake) Inherit(ctx context.Context, raw []byte) ([]byte, error) {
 			return nil, err
 		}
 	}
+
 	return json.Marshal(f)
 }
 
@@ -247,11 +263,13 @@ func (f Facts) RepeatNotice() procedure.Posted {
 	for _, c := range (Form{Chairs: f.Chairs, Vices: f.Vices, Members: f.Members}).offices() {
 		seats = append(seats, fmt.Sprintf("%s %d 名", c.Office.Label(), c.Seats))
 	}
+
 	notice.Text, notice.Missing = fmt.Sprintf("根据选举无效的认定，%s居民委员会定于%s重新选举",
 		f.Name, f.Day.Long()), nil
 	if len(seats) > 0 {
 		notice.Text += strings.Join(seats, "、")
 	}
+
 	switch r.From {
 	case electing.FromCommittee:
 		notice.Text += "。居民选举委员会重新推选，选民重新登记。"
@@ -261,10 +279,12 @@ func (f Facts) RepeatNotice() procedure.Posted {
 	default:
 		notice.Text += "。候选人从原来审查合格的人中确定，另行公布。"
 	}
+
 	if _, renewed := f.Days[RollAgain]; renewed {
 		notice.Text += "选民名单重新核实以后公布。"
 	} else if !r.RollFor.IsZero() {
 		notice.Text += "原来公布的选民名单继续有效。"
 	}
+
 	return notice
 }

@@ -54,6 +54,7 @@ func (f Form) CheckRepeat(
 	if err != nil {
 		return nil, err
 	}
+
 	ch := checker{form: f, figures: pack.Values(), sources: pack.Local, today: calendar.DateOf(now)}
 	g, err := f.FindRepeatedRuling(ctx, r)
 	switch {
@@ -67,10 +68,12 @@ func (f Form) CheckRepeat(
 		ch.Block("election.day", "day", "请选择重新选举的日期，须晚于今天")
 		return ch.Findings, nil
 	}
+
 	if err := ch.checkRepeatedOnce(ctx, r, *g); err != nil {
 		return nil, err
 	}
 	ch.form.Chooser, ch.form.Mode = g.Void.Asked.Chooser, g.Void.Asked.Mode
+
 	try := func(day calendar.Date) (progress, []string, error) {
 		other := ch.form
 		other.Day = day
@@ -80,6 +83,7 @@ func (f Form) CheckRepeat(
 		}
 		return ch.listShortenedPeriods(h, day)
 	}
+
 	err = ch.checkRepeatDay(*g, try)
 	return ch.Findings, err
 }
@@ -94,6 +98,7 @@ func (ch *checker) checkRepeatedOnce(ctx context.Context, r Records, g Repeating
 	if err := ClaimCommittee(ctx, ch.form.Community); err != nil {
 		return err
 	}
+
 	others, err := r.Mentioning(ctx, ch.form.Community, kind)
 	for _, o := range others {
 		var other Form
@@ -105,6 +110,7 @@ func (ch *checker) checkRepeatedOnce(ctx context.Context, r Records, g Repeating
 			ch.Block("election.running", "day", "这个社区的选举 %s 还没有办结：请等它办结，或者先撤销它", o.Number)
 		}
 	}
+
 	return err
 }
 
@@ -116,6 +122,7 @@ func (ch *checker) checkRepeatDay(g Repeating, try func(calendar.Date) (progress
 	if err != nil {
 		return err
 	}
+
 	figure := RepeatFigure
 	if local := ch.figures["new_election"]; local > 0 && local <= ch.figures[figure] {
 		figure = "new_election"
@@ -124,6 +131,7 @@ func (ch *checker) checkRepeatDay(g Repeating, try func(calendar.Date) (progress
 	if len(tooSoon) > 0 && !ch.form.Day.After(last) {
 		from = ch.form.Day
 	}
+
 	var first calendar.Date // the next lawful day
 	for n := 1; n <= maxSearchDays && first.IsZero() && (len(tooSoon) > 0 || ch.form.Day.After(last)); n++ {
 		if _, why, err := try(from.AddDays(n)); err != nil {
@@ -132,6 +140,7 @@ func (ch *checker) checkRepeatDay(g Repeating, try func(calendar.Date) (progress
 			first = from.AddDays(n)
 		}
 	}
+
 	switch {
 	case len(tooSoon) > 0:
 		ch.Block(codeLate, "day", "%s。选举日可以定在%s", strings.Join(slices.Compact(tooSoon), "；"), first.Long())
@@ -143,6 +152,7 @@ func (ch *checker) checkRepeatDay(g Repeating, try func(calendar.Date) (progress
 		report("election.new_election", "day", "选举无效的，须在认定后 %d 日内重新选举，最迟%s（%s）",
 			ch.figures[figure], last.Long(), ch.sources.Cite(figure))
 	}
+
 	if p.draft.Renewed {
 		ch.Warn("election.roll_again", "day", "比原来的选举日晚 %d 日以上，选民名单须重新核实并公布（%s）",
 			ch.figures["postponement"], ch.sources.Cite("postponement"))
@@ -158,6 +168,7 @@ func (f Form) planRepeat(
 	if err != nil || g == nil {
 		return facts, err
 	}
+
 	pack, cal, err := procedure.LoadLaw(ctx, r, who, PackID)
 	if err != nil {
 		return facts, err
@@ -166,6 +177,7 @@ func (f Form) planRepeat(
 	if err != nil {
 		return facts, err
 	}
+
 	plan, err := h.progress.plan(f.Day, today)
 	facts.Days, facts.Repeat = daysByMilestone(plan), h.repeat
 	return facts, err

@@ -109,6 +109,7 @@ func TestRepeat_IsFiledOnceByTheStreetAfterItsRuling(t *testing.T) {
 		"block election.community community 所在的街道")
 	assertFindings(t, c.checkFiling(Form{Community: "0101", Repeats: "XW-WX-9"}).Findings,
 		"block election.repeats repeats 没有认定")
+
 	const open procedure.CaseState = procedure.Running
 	for _, tc := range []struct {
 		other Form
@@ -127,6 +128,7 @@ func TestRepeat_IsFiledOnceByTheStreetAfterItsRuling(t *testing.T) {
 		})
 		assertFindings(t, c.checkFiling(f).Findings, tc.want...)
 	}
+
 	c.others[1] = c.annulment(voidNumber, electing.Winners, electing.FromCandidates, "主甲")
 	assertFindings(t, c.checkFiling(f).Findings, "block election.repeats repeats 部分无效的补选")
 }
@@ -209,6 +211,7 @@ func TestRulings_AnOrderedRecountComesBeforeTheFiling(t *testing.T) {
 		}
 		return codes
 	}
+
 	withoutOrder := map[procedure.Answer]string{Recount: "election.no_recount"}
 	assert.Equal(t, withoutOrder, refused())
 	complaint := otherCase{
@@ -219,6 +222,7 @@ func TestRulings_AnOrderedRecountComesBeforeTheFiling(t *testing.T) {
 			Form:   c.marshal(map[string]any{"community": "0101", "election": caseNumber, "ballot": 1}),
 		},
 	}
+
 	c.others = []otherCase{complaint}
 	assert.Equal(t, withoutOrder, refused())
 	c.on("2026-11-23")
@@ -228,11 +232,13 @@ func TestRulings_AnOrderedRecountComesBeforeTheFiling(t *testing.T) {
 	}
 	c.others = []otherCase{complaint}
 	assert.Equal(t, map[procedure.Answer]string{procedure.Agree: "election.recount_ordered"}, refused())
+
 	c.others = append(c.others, c.annulment(caseNumber, electing.Winners, electing.FromCandidates, "主甲"))
 	assert.Equal(t, map[procedure.Answer]string{
 		procedure.Agree: "election.recount_ordered",
 		Recount:         "election.annulled",
 	}, refused())
+
 	all, err := Intake(c).RefusedAnswers(t.Context(), caseNumber, Review.Name, c.now)
 	require.NoError(t, err)
 	assert.ErrorContains(t, all[Recount], "登记在申诉 XW-SS-1 里")

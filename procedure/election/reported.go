@@ -76,22 +76,26 @@ func reportFigures(raw []byte, done map[string]calendar.Date, voters int64) ([]e
 	if err != nil {
 		return nil, err
 	}
+
 	on := func(s procedure.Stage) any {
 		if day, over := done[s.Name]; over {
 			return day.String()
 		}
 		return ""
 	}
+
 	after := func(s procedure.Stage, n int64) any {
 		if _, over := done[s.Name]; over {
 			return n
 		}
 		return ""
 	}
+
 	place, proxies := Final, Final
 	if form.Has(ArrangementsByTask) {
 		place, proxies = Place, Proxies
 	}
+
 	var women, party, mobile int64
 	for _, p := range form.People {
 		if p.Sex == female {
@@ -101,11 +105,13 @@ func reportFigures(raw []byte, done map[string]calendar.Date, voters int64) ([]e
 			party++
 		}
 	}
+
 	for _, s := range form.Stations {
 		if s.Mobile > 0 {
 			mobile++
 		}
 	}
+
 	return []electing.Reported{
 		{Title: "离任审计结果公布", Value: on(Audit)},
 		{Title: "选举委员会由谁推选", Value: form.Chooser.Name()},

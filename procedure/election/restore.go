@@ -34,13 +34,16 @@ func (ch *checker) restoreLeavers(h *history) {
 			strings.Join(wrong, "、"), cmp.Or(strings.Join(h.leaverNames(), "、"), "没有"))
 		return
 	}
+
 	if len(ch.form.entered) == 0 && len(ch.form.Reinstated) > 0 {
 		ch.setPeople(h.recorded.entered)
 	}
+
 	for _, l := range h.leavers {
 		if !electing.HasName(ch.form.Reinstated, l.Name) {
 			continue
 		}
+
 		others := func(names []string) []string {
 			return slices.DeleteFunc(slices.Clone(names), func(name string) bool { return l.isAmong([]string{name}) })
 		}
@@ -52,6 +55,7 @@ func (ch *checker) restoreLeavers(h *history) {
 		if indexOfPerson(ch.form.People, l.Person) < 0 {
 			ch.setPeople(append(slices.Clone(ch.form.entered), l.Person))
 		}
+
 		then := ""
 		if out, found := ch.findReplacement(h, l); found {
 			ch.filterPeople(func(p Person) bool { return indexOfPerson([]Person{out}, p) < 0 })
@@ -60,8 +64,10 @@ func (ch *checker) restoreLeavers(h *history) {
 			})
 			then = "，递补的" + out.Name + "不再是候选人"
 		}
+
 		ch.Warn("election.reinstated", "reinstated", "%s的登记撤销以后，他仍是候选人%s", l.Name, then)
 	}
+
 	for _, name := range h.offList {
 		if electing.HasName(ch.form.Reinstated, name) {
 			ch.restoreReserveOrWriteIn(h, name)

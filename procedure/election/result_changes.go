@@ -65,6 +65,7 @@ func resultChanges(s electing.State) blocks.Body {
 	if last.Tally == nil {
 		return nil
 	}
+
 	var body blocks.Body
 	replaced := findEarlierCount(s, func(c electing.Count) bool { return c.Ballot == last.Ballot })
 	if replaced != nil {
@@ -77,6 +78,7 @@ func resultChanges(s electing.State) blocks.Body {
 		}
 		body = blocks.Join(blocks.Text(note), changedFigureRows(*replaced, *last.Tally))
 	}
+
 	before := findEarlierCount(s, func(c electing.Count) bool { return c.Ballot <= last.Ballot && isSettled(c.Tally) })
 	if before == nil || last.Tally.Result.Revote != nil {
 		return body
@@ -91,6 +93,7 @@ func changedFigureRows(was, is electing.Tally) (rows blocks.Body) {
 			rows = blocks.Join(rows, blocks.Pair(what, fmt.Sprintf("原为 %d %s，现为 %d %[2]s", was, unit, is)))
 		}
 	}
+
 	wasTurnout, wasTested := was.Result.Turnout()
 	if turnout, tested := is.Result.Turnout(); tested && wasTested {
 		add("名单人数", "人", wasTurnout.Whole, turnout.Whole)
@@ -100,6 +103,7 @@ func changedFigureRows(was, is electing.Tally) (rows blocks.Body) {
 	if was.Result.State != rules.ElectionValid || is.Result.State != rules.ElectionValid {
 		return rows // only a valid ballot has its votes published
 	}
+
 	for _, o := range was.Sheet.Plus(is.Sheet).Offices { // everybody whom either count names
 		before, after := findOfficeCount(was.Sheet, o.Office), findOfficeCount(is.Sheet, o.Office)
 		for _, v := range o.Votes {
@@ -108,6 +112,7 @@ func changedFigureRows(was, is electing.Tally) (rows blocks.Body) {
 		add(o.Office.Label()+"的无效票", "张", before.Void, after.Void)
 		add(o.Office.Label()+"的弃权票", "张", before.Blank, after.Blank)
 	}
+
 	return rows
 }
 
@@ -144,14 +149,17 @@ func (f Form) explainLostSeat(name string, before *electing.Tally, last electing
 			return electing.HasName(list(o), name)
 		})
 	}
+
 	isVoidWoman := func(other string) bool {
 		return electing.HasName(now.Women, other) && !electing.HasName(before.Barred, other)
 	}
+
 	hasLostWoman := func(o rules.OfficeResult) bool {
 		return slices.ContainsFunc(o.Retired, func(other string) bool {
 			return isVoidWoman(other) && electing.HasName((*tally)(before).winners(), other)
 		})
 	}
+
 	switch {
 	case electing.HasName(now.Barred, name):
 		return "当选无效"
@@ -168,6 +176,7 @@ func (f Form) explainLostSeat(name string, before *electing.Tally, last electing
 	case slices.ContainsFunc(now.Barred, isVoidWoman), slices.ContainsFunc(now.Result.Offices, hasLostWoman):
 		return "妇女的当选无效以后，须留出一个妇女名额（" + electing.LawCommittee + "第八条）"
 	}
+
 	return "此前的退出、去世或者当选无效有误，撤销以后按得票重新确定"
 }
 

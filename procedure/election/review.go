@@ -17,10 +17,12 @@ func (f Form) CheckStage(ctx context.Context, r Records, who procedure.Filer, no
 	if IsIncident(who.Stage) {
 		return f.Polling().CheckIncident(ctx, r, who, now)
 	}
+
 	h, err := f.loadHistory(ctx, r, who.Case)
 	if err != nil {
 		return procedure.Check{}, err
 	}
+
 	ch := checker{
 		form:    f,
 		stage:   who.Stage,
@@ -32,16 +34,19 @@ func (f Form) CheckStage(ctx context.Context, r Records, who procedure.Filer, no
 		vetted:  h.vetted,
 		typedOn: newReachedMilestone(who, now, f.Day).typedOn,
 	}
+
 	_, ch.past = procedure.PastOf(ctx, who.Case)
 	// a vetting has removed those who failed it, so it cannot be repeated
 	if ch.past && rulesByStage[who.Stage].deriveOnly {
 		return procedure.Check{}, nil
 	}
+
 	ch.form.Deceased = union(f.Deceased, h.diedBefore...)
 	err = rulesByStage[who.Stage].run(ctx, r, &ch, h)
 	if err == nil && who.Stage == Final.Name && !f.Has(ArrangementsByTask) {
 		err = ch.checkArrangements(ctx, r, h)
 	}
+
 	return procedure.Check{
 		Findings: ch.Findings,
 		Proposed: ch.proposed,
@@ -81,6 +86,7 @@ func (ch *checker) checkRemainingDays(h *history) error {
 	if ch.form.Day.IsZero() || (stage == Proxies.Name && len(ch.form.Proxies) == 0) {
 		return nil
 	}
+
 	p, err := h.progress.afterStage(reachedMilestone{
 		stage:       stage,
 		on:          ch.today,
@@ -90,11 +96,13 @@ func (ch *checker) checkRemainingDays(h *history) error {
 	if err != nil {
 		return err
 	}
+
 	p.draft.DayOpen = stage == SchemeStage
 	plan, err := p.plan(ch.form.Day, ch.today)
 	if err != nil {
 		return err
 	}
+
 	// a milestone that was already reached cannot be corrected
 	plan.Findings = slices.DeleteFunc(plan.Findings, func(found procedure.Finding) bool {
 		s, _ := plan.Step(found.Field)
@@ -103,6 +111,7 @@ func (ch *checker) checkRemainingDays(h *history) error {
 	if stage == SchemeStage {
 		stage = plan.Steps[0].Key
 	}
+
 	ch.Findings = append(ch.Findings, ch.form.RemainingFindings(plan, stage, h.figures)...)
 	return nil
 }
@@ -127,6 +136,7 @@ func (f Form) Replan(ctx context.Context, r Records, who procedure.Filer, now ti
 	if who.Case == "" || f.Day.IsZero() {
 		return facts, nil
 	}
+
 	h, err := f.loadHistory(ctx, r, who.Case)
 	if err != nil {
 		return facts, err
@@ -136,12 +146,14 @@ func (f Form) Replan(ctx context.Context, r Records, who procedure.Filer, now ti
 	if err != nil {
 		return facts, err
 	}
+
 	plan, err := p.plan(f.Day, today)
 	if err != nil {
 		return facts, err
 	}
 	facts.Days, facts.Shifted = daysByMilestone(plan), p.shifted
 	facts.Incomplete = facts.TooFewCandidates && len(h.vetted) == 0
+
 	// a second ballot can be held with the candidates that are left
 	facts.TooFewCandidates = facts.TooFewCandidates && !h.decided
 	facts = h.addSelectionFacts(f, who.Stage, facts)
@@ -151,6 +163,7 @@ func (f Form) Replan(ctx context.Context, r Records, who procedure.Filer, now ti
 			return facts, err
 		}
 	}
+
 	if facts.OnRoll, err = r.VotersOn(ctx, who.Case); err != nil || who.Stage == Roll.Name || who.Stage == SchemeStage {
 		return facts, err
 	}
@@ -159,12 +172,14 @@ func (f Form) Replan(ctx context.Context, r Records, who procedure.Filer, now ti
 			return facts, err
 		}
 	}
+
 	if facts.OnRoll == 0 && h.isRollResized(f) {
 		facts.OnRoll, facts.Republished = f.Voters, []string{NoticeCorrected}
 		if who.Stage == Final.Name && f.Has(RollChangesWithFinalList) && f.Voters < h.roll.Voters {
 			facts.CutFrom = h.roll.Voters
 		}
 	}
+
 	if len(f.Representatives) > 0 &&
 		(!slices.Equal(f.Representatives, h.roll.Representatives) || f.Women != h.roll.Women) {
 		facts.Republished = append(facts.Republished, NoticeDelegates)

@@ -93,6 +93,7 @@ func (ch *checker) correctRoll(ctx context.Context, r Records, h *history) error
 	if err != nil {
 		return err
 	}
+
 	f, before := ch.form, h.recorded
 	if imported > 0 {
 		if len(except(f.struckVoterNames(), before.struckVoterNames()))+
@@ -106,11 +107,13 @@ func (ch *checker) correctRoll(ctx context.Context, r Records, h *history) error
 		ch.derive("voters", imported)
 		return nil
 	}
+
 	hasSameRepresentatives := slices.Equal(f.Representatives, before.Representatives) && f.Women == before.Women
 	if hasSameRepresentatives && slices.Equal(f.StruckVoters, before.StruckVoters) &&
 		slices.Equal(f.AddedVoters, before.AddedVoters) {
 		ch.Block("amend.unchanged", "struck_voters", "请写明除名或者补登的人。除名错了、申诉成立的，删去那一行")
 	}
+
 	ch.checkNames("struck_voters", "除名的人", f.struckVoterNames(), 0, maxVoters)
 	ch.checkNames("added_voters", "补登的人", f.AddedVoters, 0, maxVoters)
 	for i, v := range f.StruckVoters {
@@ -122,6 +125,7 @@ func (ch *checker) correctRoll(ctx context.Context, r Records, h *history) error
 				"除名的%s是被提名人。去世的请登记去世；没有被选举权的，请街道办理「%s」", v.Name, Disqualify.Title)
 		}
 	}
+
 	if text := electing.WarnOfProxies(before.standingProxies(), f.Mode, f.namesStruckVoter); text != "" {
 		ch.Warn("election.proxy", "struck_voters", "%s", text)
 	}
@@ -130,6 +134,7 @@ func (ch *checker) correctRoll(ctx context.Context, r Records, h *history) error
 	if ch.form.Voters < 1 {
 		ch.Block("election.voters", "struck_voters", "名单上只有 %d 人，这样就没有选民了", was)
 	}
+
 	ch.derive("voters", ch.form.Voters)
 	ch.Fine("election.voters", "struck_voters", "名单人数由 %d 人改为 %d 人，选举是否有效按 %[2]d 人计算",
 		was, ch.form.Voters)
@@ -151,12 +156,14 @@ func (f Form) rollCorrectionBody(s State) (body blocks.Body) {
 			body = blocks.Join(body, blocks.Text(head+"："), blocks.Names(names))
 		}
 	}
+
 	for _, g := range strikingGrounds {
 		struck := slices.DeleteFunc(slices.Clone(f.StruckVoters), func(v StruckVoter) bool {
 			return v.Ground != g.key || slices.Contains(before.StruckVoters, v)
 		})
 		list("因"+g.label+"除名", slicex.Map(struck, StruckVoter.numberedName))
 	}
+
 	list("恢复登记", except(before.struckVoterNames(), f.struckVoterNames()))
 	list("补登", except(f.AddedVoters, before.AddedVoters))
 	list("补登有误，予以撤销", except(before.AddedVoters, f.AddedVoters))
@@ -183,10 +190,12 @@ func (s State) addRollChanges(b *procedure.Brief, f Form) {
 		Folded:  true,
 		Columns: []procedure.BriefColumn{{Title: "姓名", Main: true}, {Title: "原因"}},
 	}
+
 	for _, v := range f.StruckVoters {
 		table.AddRow(v.numberedName(), v.groundLabel())
 	}
 	b.AddTable(table)
+
 	switch text, missesQuorum := s.describeRollChange(f); {
 	case missesQuorum:
 		b.Findings.Warn("election.voters", "",

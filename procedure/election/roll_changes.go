@@ -52,6 +52,7 @@ func (ch *checker) reportStruckNominees(h *history, mentions []mention, roll, st
 		if m.field != "people" || len(roll.Find(m.name, *m.no)) > 0 || len(struck.Find(m.name, *m.no)) == 0 {
 			return false
 		}
+
 		const code = "election.struck"
 		switch name := electing.WithRollNumber(m.name, *m.no); {
 		case ch.form.Mode == rules.AllVoters && ch.stage == Final.Name:
@@ -69,6 +70,7 @@ func (ch *checker) reportStruckNominees(h *history, mentions []mention, roll, st
 		default:
 			ch.Warn(code, "people", "%s已经从名单上除名，请核对是否还有被选举权", name)
 		}
+
 		return true
 	})
 }

@@ -30,6 +30,7 @@ func RulingsIn(ctx context.Context, cases procedure.Cases, community string) (el
 	if err != nil {
 		return nil, err
 	}
+
 	var all electing.Rulings
 	for _, f := range filed {
 		if !slices.Contains(electing.RulingKinds(), f.Kind) {
@@ -45,6 +46,7 @@ func RulingsIn(ctx context.Context, cases procedure.Cases, community string) (el
 		}
 		all = append(all, r)
 	}
+
 	return all.In(community), nil
 }
 
@@ -96,19 +98,23 @@ func (i Shared) listRefusedReviewAnswers(
 	if stage != Review.Name {
 		return nil, nil
 	}
+
 	rulings, err := RulingsOn(ctx, i, number)
 	if err != nil {
 		return nil, err
 	}
+
 	why := "计票单录错了的，请在计票页点「更正计票单」。收到书面申诉的，请发起「选举结果申诉」。"
 	for _, r := range rulings {
 		if r.Recount.IsZero() {
 			continue
 		}
+
 		s, err := procedure.ReadState(ctx, i, number, Fold)
 		if err != nil {
 			return nil, err
 		}
+
 		if ballot := s.OrderedBallot(r); !s.wasRecounted(ballot, r.Recount) {
 			refused := map[procedure.Answer]*procedure.Error{
 				procedure.Agree: procedure.Errorf(procedure.Conflict, "election.recount_ordered",
@@ -125,8 +131,10 @@ func (i Shared) listRefusedReviewAnswers(
 			}
 			return refused, nil
 		}
+
 		why = "申诉 " + r.Case + " 要求的重新清点已经办完，可以备案。请到那个办件里登记清点的结果。"
 	}
+
 	return map[procedure.Answer]*procedure.Error{
 		Recount: procedure.Errorf(procedure.Conflict, "election.no_recount", "%s", why),
 	}, nil
@@ -163,6 +171,7 @@ func (ch *checker) checkAnnulledSeats(ctx context.Context, r Records, h *history
 	if ch.stage == Bar.Name {
 		field, names = "barred", except(ch.form.Barred, h.recorded.Barred)
 	}
+
 	rulings, err := RulingsOn(ctx, r, ch.number)
 	for _, name := range names {
 		if rulings.Unseats(name) {
@@ -171,6 +180,7 @@ func (ch *checker) checkAnnulledSeats(ctx context.Context, r Records, h *history
 				name)
 		}
 	}
+
 	if void := annulmentNumber(rulings); void != "" && ch.stage == LateLeave.Name && len(ch.form.Reinstated) > 0 {
 		ch.Block(codeAnnulled, "reinstated",
 			"%s 已经按现在的结果认定部分当选无效，登记不能再撤销。对结果有异议的，请发起「选举结果申诉」", void)
@@ -185,6 +195,7 @@ func (ch *checker) checkWithinTerm(ctx context.Context, r Records, _ *history) e
 	if ch.form.Partial || ch.form.Repeats != "" {
 		return nil
 	}
+
 	ends, err := r.TermEnds(ctx, ch.form.Community)
 	if err != nil || ends.IsZero() || !ch.form.Day.After(ends) {
 		return err
@@ -193,6 +204,7 @@ func (ch *checker) checkWithinTerm(ctx context.Context, r Records, _ *history) e
 	if err != nil || filed == nil {
 		return err
 	}
+
 	before, err := Parse(filed.Form)
 	if err != nil || !ch.form.Day.After(before.Day) {
 		return err
@@ -201,6 +213,7 @@ func (ch *checker) checkWithinTerm(ctx context.Context, r Records, _ *history) e
 	if ch.figures[LateFigure] == 1 {
 		report = ch.Block
 	}
+
 	report("election.after_term", "day",
 		"现任居民委员会的任期到%s届满，选举日晚于这一天就是延期换届，须先由街道发起「换届延期」，经区政府批准（%s）。届满日期不对的，请在「各社区任期」里更正",
 		ends.Long(), ch.sources.Cite(LateFigure))

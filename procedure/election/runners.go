@@ -37,11 +37,13 @@ func (ch *checker) applyDeclines(h *history) {
 	if h.last == nil {
 		return
 	}
+
 	left := slices.Concat(h.withdrawn, ch.form.stillUnfit())
 	runners := h.last.listRunnersUp(left)
 	if len(runners) > 0 {
 		ch.propose("runners", runners)
 	}
+
 	var declined []string
 	for _, r := range ch.form.Runners {
 		switch {
@@ -53,6 +55,7 @@ func (ch *checker) applyDeclines(h *history) {
 			declined = union(declined, r.Name)
 		}
 	}
+
 	if len(declined) > 0 {
 		ch.setLeavers(except(union(h.withdrawn, declined...), ch.form.Died))
 	}
@@ -60,6 +63,7 @@ func (ch *checker) applyDeclines(h *history) {
 	for _, c := range next {
 		ch.Fine("election.runners", "runners", "这次投票：%s", contestRows([]rules.Contest{c}).String())
 	}
+
 	isWomanIn := func(c rules.Contest) bool {
 		return c.Office == rules.WomanMember || slices.ContainsFunc(ch.form.People, func(p Person) bool {
 			return p.Sex == female && p.isAmong(c.Candidates)
@@ -73,6 +77,7 @@ func (ch *checker) applyDeclines(h *history) {
 			"%s已经公布为选举工作人员，不能同时是候选人（%s）。参选的，这次投票不能再担任工作人员；不参选的，请勾选不再参选",
 			strings.Join(names, "、"), ch.sources.Cite(provisionStaff))
 	}
+
 	if h.leavesTooFewAtArranging(ch.form) {
 		cause := "有人取消资格"
 		if len(declined) > 0 {

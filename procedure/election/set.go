@@ -178,6 +178,7 @@ func (f Facts) NoticesAfter(stage string, answer procedure.Answer) (all []Notice
 			all = append(all, NoticeDue{what, true})
 		}
 	}
+
 	stages := f.stagesPublishedBy(stage, answer)
 	for _, p := range f.noticeTemplates() {
 		holds := noticeConditions[p.If].holds
@@ -185,6 +186,7 @@ func (f Facts) NoticesAfter(stage string, answer procedure.Answer) (all []Notice
 			all = append(all, NoticeDue{p.What, p.Added})
 		}
 	}
+
 	return all
 }
 
@@ -196,6 +198,7 @@ func (f Facts) announce(stage string, answer procedure.Answer, on procedure.Noti
 	if notice, has := f.AmendmentNotice(stage); has && answer == procedure.Submit {
 		return []procedure.Posted{notice}
 	}
+
 	due := f.NoticesAfter(stage, answer)
 	if stage == Roll.Name && f.Nominated == 0 {
 		due = append(due, f.NoticesAfter(Registered, answer)...)
@@ -204,6 +207,7 @@ func (f Facts) announce(stage string, answer procedure.Answer, on procedure.Noti
 	for i, h := range due {
 		posted[i] = f.NoticeAfterCount(h.What, on.Counted)
 	}
+
 	return posted
 }
 
@@ -213,6 +217,7 @@ func listNoticeSeries(facts []byte) ([]electing.Issue, error) {
 	if err := json.Unmarshal(facts, &f); err != nil {
 		return nil, err
 	}
+
 	var all []electing.Issue
 	for _, p := range f.noticeTemplates() {
 		stage := f.publishingStage(p.After)
@@ -226,6 +231,7 @@ func listNoticeSeries(facts []byte) ([]electing.Issue, error) {
 			If:        noticeConditions[p.If].label,
 		})
 	}
+
 	return all, nil
 }
 

@@ -25,6 +25,7 @@ func facts(t *testing.T, change func(*Form)) Facts {
 		Members:   3,
 		Voters:    2400,
 	}
+
 	change(&f)
 	all, err := f.Facts(rules.District{}, calendar.Official(), "潮声社区", "望潮街道")
 	require.NoError(t, err)
@@ -61,12 +62,14 @@ func TestTheSetOfNoticesIsWhole(t *testing.T) {
 		paper := f.Notice(p.What)
 		require.False(t, strings.ContainsAny(paper.Text+paper.Title, "{}"), "%s: %s", p.What, paper.Text)
 	}
+
 	var numbers []string
 	for _, p := range electionTemplates() {
 		if p.No != "" && p.What != "new_day" {
 			numbers = append(numbers, p.No)
 		}
 	}
+
 	require.ElementsMatch(t, strings.Fields("1 2 2-1 3 4 5 6 6-1 7 8 9 10 11 12 13 14 15 16 17"), numbers)
 }
 
@@ -125,6 +128,7 @@ func TestNoticesNamePeople(t *testing.T) {
 		Proxies: []Proxy{{Voter: "甲", Agent: "乙"}},
 	})
 	require.NoError(t, err)
+
 	names := func(what string) string {
 		text, err := Intake(nil).WriteNotice(procedure.Posted{What: what}, raw, nil)
 		require.NoError(t, err)

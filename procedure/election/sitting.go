@@ -34,6 +34,7 @@ func (ch *checker) checkAgainstSitting(p Person) {
 			"%s不能被提名：现任成员里没有妇女，这个名额只有妇女能够当选（%s第八条）。请提名妇女",
 			p.Name, electing.LawCommittee)
 	}
+
 	const namesake = "是另一位同名居民的，请在姓名后面用括号写明名单编号或者住址"
 	if p.isAmong(ch.form.Deceased) {
 		mistake := ""
@@ -42,6 +43,7 @@ func (ch *checker) checkAgainstSitting(p Person) {
 		}
 		ch.Block("election.deceased", "people", "%s已经登记去世，不能被提名。%s%s", p.Name, mistake, namesake)
 	}
+
 	offices := rules.CommitteeOffices()
 	for _, m := range ch.form.Sitting {
 		switch {

@@ -68,6 +68,7 @@ func TestByElection_OnlyThoseWhoCanTakeTheSeatAreNominated(t *testing.T) {
 			assertFindings(t, ch.Findings, tc.want...)
 		})
 	}
+
 	assert.Contains(t, one.noticeBody(procedure.Posted{What: NoticeDay}, State{}).String(), "这个名额是妇女名额")
 	assert.Contains(t, two.quotaNote(), "至少要有 1 名妇女")
 	assert.Empty(t, Form{Members: 1}.quotaNote())

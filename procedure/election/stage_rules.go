@@ -154,6 +154,7 @@ func (s stageRules) run(ctx context.Context, r Records, ch *checker, h *history)
 			return err
 		}
 	}
+
 	for _, derive := range s.derive {
 		derive(ch, h)
 	}
@@ -166,6 +167,7 @@ func (s stageRules) run(ctx context.Context, r Records, ch *checker, h *history)
 	if s.movesDay {
 		return ch.checkMovedDay(h)
 	}
+
 	return ch.checkRemainingDays(h)
 }
 

@@ -87,6 +87,7 @@ func (ch *checker) checkWithdrawals(history *history) {
 			free[p.Office]++
 		}
 	}
+
 	writtenIn := func(name string) bool { // stands in a second ballot by the votes of the first
 		return history.last != nil && !electing.HasName(history.withdrawn, name) &&
 			(slices.ContainsFunc(history.last.Open, func(c rules.Contest) bool {
@@ -96,23 +97,28 @@ func (ch *checker) checkWithdrawals(history *history) {
 					return electing.HasName([]string{r.Name}, name)
 				}))
 	}
+
 	unknown := slices.DeleteFunc(slices.Clone(form.Withdrawn), func(name string) bool {
 		return electing.HasName(history.withdrawn, name) || writtenIn(name) ||
 			slices.ContainsFunc(slices.Concat(history.standing, history.vetted), func(p Person) bool {
 				return p.isAmong([]string{name})
 			})
 	})
-	if len(free) == 0 && len(unknown) == 0 && len(form.Reinstated) == 0 && !slices.ContainsFunc(form.Withdrawn, writtenIn) {
+	if len(free) == 0 && len(unknown) == 0 && len(form.Reinstated) == 0 &&
+		!slices.ContainsFunc(form.Withdrawn, writtenIn) {
 		if unknown = except(form.Withdrawn, history.withdrawn); len(unknown) == 0 && len(form.Withdrawn) > 0 {
 			ch.Block("election.withdrawn", "withdrawn",
 				"没有新的变动：%s此前已经登记。又有人退出或者去世的，请勾选他；没有的，不用办理",
 				strings.Join(form.Withdrawn, "、"))
 		}
 	}
+
 	if len(unknown) > 0 {
 		ch.Block("election.withdrawn", "withdrawn", "%s现在不是候选人，请照候选人名单填写：%s",
-			strings.Join(unknown, "、"), strings.TrimSuffix(joinNames(history.standing)+"。"+history.restoreHint(), "。"))
+			strings.Join(unknown, "、"),
+			strings.TrimSuffix(joinNames(history.standing)+"。"+history.restoreHint(), "。"))
 	}
+
 	for _, p := range form.People {
 		if at := indexOfPerson(history.standing, p); at >= 0 {
 			ch.checkUnchanged(p, history.standing[at], "这里不能更改")
@@ -121,12 +127,14 @@ func (ch *checker) checkWithdrawals(history *history) {
 		free[p.Office]--
 		ch.checkSuccessor(history, p, free[p.Office] >= 0)
 	}
+
 	ch.checkShortage(history)
 	if ch.stage == EarlyLeave.Name {
 		ch.Warn("election.reprint", "withdrawn",
 			"提交以后选票和计票单随即更改：须重印，或者在每张选票上划去姓名、补上递补的人，再发票")
 		return
 	}
+
 	poll, move := form.Day, MoveDay.Title
 	if history.voting {
 		poll, move = form.Next, MoveNext.Title
@@ -174,6 +182,7 @@ func (ch *checker) checkShortage(h *history) {
 	if choice, set := h.figures[ShortageFigure]; set && choice != SameDay { // elections of earlier releases lack it
 		limit = "。投票日以前没有办完的，那天不投票，另定日期"
 	}
+
 	if h.decided {
 		ch.warnOfFewCandidates(h)
 		if h.leavesTooFew(ch.form) {
@@ -182,6 +191,7 @@ func (ch *checker) checkShortage(h *history) {
 		}
 		return
 	}
+
 	for _, c := range ch.form.contests() {
 		if !c.Short() {
 			continue

@@ -89,6 +89,7 @@ func TestStandDown(t *testing.T) {
 				People:    test.people,
 				Withdrawn: test.withdrawn,
 			}
+
 			f.Normalize()
 			ch := checker{
 				form:    f,
@@ -96,6 +97,7 @@ func TestStandDown(t *testing.T) {
 				figures: figures,
 				today:   calendar.Date{Year: 2026, Month: 11, Day: 18},
 			}
+
 			ch.checkRemainingCandidates()
 			ch.checkWithdrawals(&history{
 				State: State{standing: candidates("甲", "乙", "丙", "丁"), vetted: candidates("甲", "乙", "丙", "丁", "戊")},
@@ -104,6 +106,7 @@ func TestStandDown(t *testing.T) {
 			for _, found := range ch.Findings {
 				codes = append(codes, found.Code)
 			}
+
 			require.Equal(t, test.codes, codes, "%v", ch.Findings)
 		})
 	}

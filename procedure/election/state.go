@@ -141,6 +141,7 @@ func (s *State) applyAnswer(a procedure.TaskAnswer) error {
 		form.Normalize()
 		s.applyForm(a, form)
 	}
+
 	switch a.Stage {
 	case Objections.Name, Final.Name:
 		s.finalAfterObjections = a.Stage == Final.Name
@@ -158,6 +159,7 @@ func (s *State) applyAnswer(a procedure.TaskAnswer) error {
 			s.dayAnswer = a
 		}
 	}
+
 	return nil
 }
 
@@ -186,6 +188,7 @@ func (s *State) applyForm(a procedure.TaskAnswer, form Form) {
 	case Preselection.Name, Final.Name, StandDown.Name, EarlyLeave.Name:
 		s.standing = form.People
 	}
+
 	s.standing = slices.DeleteFunc(slices.Clone(s.standing), func(p Person) bool { return p.isAmong(form.Withdrawn) })
 	s.recorded = form
 }
@@ -211,6 +214,7 @@ func (s *State) applyExit(left procedure.Left, m procedure.Moment) {
 	if left.Answer == procedure.NoAnswer || left.Answer == procedure.Abandon {
 		return
 	}
+
 	s.met = s.met || left.Stage == Meeting.Name
 	s.called = s.called || left.Stage == Arrange.Name || left.Stage == NewDay.Name
 	if left.Stage == Vetting.Name || left.Stage == Revetting.Name {
@@ -221,6 +225,7 @@ func (s *State) applyExit(left procedure.Left, m procedure.Moment) {
 			})
 		})
 	}
+
 	switch {
 	case left.Answer == Nominate,
 		slices.Contains([]string{StandDown.Name, EarlyLeave.Name, Arrange.Name, Disqualify.Name}, left.Stage):
@@ -237,6 +242,7 @@ func (s *State) applyExit(left procedure.Left, m procedure.Moment) {
 	case left.Stage == NewDay.Name:
 		s.voting = false
 	}
+
 	milestone := reachedMilestone{stage: left.Stage, on: calendar.DateOf(m.At), electionDay: s.recorded.Day}
 	if left.Happened != nil {
 		milestone.typedOn = calendar.DateOf(m.Typed)
@@ -293,6 +299,7 @@ func (s *State) applyNotice(what string) {
 		NoticePlace:    Place.Name,
 		NoticeProxies:  Proxies.Name,
 	}[what]
+
 	ownTask := ArrangementsByTask
 	if what == NoticeNominees {
 		ownTask = NomineesByTask
@@ -300,6 +307,7 @@ func (s *State) applyNotice(what string) {
 	if !isPlanned || len(s.milestones) == 0 || s.recorded.Has(ownTask) {
 		return
 	}
+
 	milestone := s.milestones[len(s.milestones)-1]
 	milestone.stage = stage
 	s.milestones = append(s.milestones, milestone)

@@ -84,11 +84,13 @@ func (s *State) updateEarlyLeavers(stage string, form Form) {
 			return indexOfPerson(form.People, p) < 0 && !p.isAmong(form.Withdrawn)
 		}), l.Person)
 	}
+
 	for _, p := range s.standing {
 		if p.isAmong(form.Withdrawn) && canLeaveEarlyAt(stage) {
 			still = append(still, leaver{p, s.standing})
 		}
 	}
+
 	s.leavers = still
 }
 
@@ -122,9 +124,11 @@ func (c *candidateChanges) beginAnswer(a procedure.TaskAnswer) {
 		c.restoredOffList = nil
 		c.leftMeanwhile = nil
 	}
+
 	if a.Answer != procedure.Submit {
 		return
 	}
+
 	switch a.Stage {
 	case Arrange.Name:
 		c.ballotAnnounced = true
@@ -146,6 +150,7 @@ func (c *candidateChanges) applyForm(stage string, form Form, offList, struck []
 	if canRestoreAt(stage) {
 		c.restored = union(c.restored, except(c.left, stillOut)...)
 	}
+
 	switch stage {
 	case Renomination.Name:
 		c.leftMeanwhile = union(form.notStanding(c.leftMeanwhile), except(form.Withdrawn, c.left)...)
@@ -154,5 +159,6 @@ func (c *candidateChanges) applyForm(stage string, form Form, offList, struck []
 		c.leftLate = union(except(c.leftLate, c.reinstated), except(c.leftWith, c.leftBefore)...)
 		c.leftBefore = except(c.leftBefore, c.reinstated)
 	}
+
 	c.left = union(stillOut, form.Withdrawn...)
 }

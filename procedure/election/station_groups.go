@@ -20,10 +20,12 @@ func (ch *checker) checkStationGroups(ctx context.Context, r Records, _ *history
 	if len(fixed) < 2 && len(named) == 0 {
 		return nil
 	}
+
 	groups, err := r.GroupsOn(ctx, ch.number)
 	if err != nil {
 		return err
 	}
+
 	if len(named) == 0 {
 		if len(groups) > 1 {
 			ch.Warn(codeStationGroups, "stations",
@@ -31,10 +33,12 @@ func (ch *checker) checkStationGroups(ctx context.Context, r Records, _ *history
 		}
 		return nil
 	}
+
 	if unknown := except(named, groups); len(groups) > 0 && len(unknown) > 0 {
 		ch.Block(codeStationGroups, "stations", "选民名单上没有“%.60s”，只有：%s",
 			strings.Join(unknown, "、"), strings.Join(groups, "、"))
 	}
+
 	unnamed := slicex.FilterMap(fixed, func(p electing.Place) (string, bool) { return p.Name, len(p.Groups) == 0 })
 	switch rest := except(groups, named); {
 	case len(unnamed) > 1:
@@ -45,6 +49,7 @@ func (ch *checker) checkStationGroups(ctx context.Context, r Records, _ *history
 	case len(unnamed) == 1 && len(rest) == 0 && len(groups) > 0:
 		ch.Warn(codeStationGroups, "stations", "各小组都在别的站投票，%s没有选民", unnamed[0])
 	}
+
 	return nil
 }
 

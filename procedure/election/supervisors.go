@@ -21,6 +21,7 @@ func (ch *checker) checkSupervisorsIndependent(h *history) {
 			return electing.HasName(pair[:], name) &&
 				(electing.HasName(elected, pair[0]) || electing.HasName(elected, pair[1]))
 		})
+
 		switch {
 		case electing.HasName(elected, name):
 			ch.Block("election.supervisor", "supervisors",

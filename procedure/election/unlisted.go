@@ -19,6 +19,7 @@ func (i Shared) findUnlistedWinners(
 	if err != nil {
 		return nil, err
 	}
+
 	voters, err := i.VotersOn(ctx, number)
 	if err != nil || voters == 0 {
 		return nil, err
@@ -27,10 +28,12 @@ func (i Shared) findUnlistedWinners(
 	if err != nil {
 		return nil, err
 	}
+
 	struck, err := i.StruckOff(ctx, number, elected)
 	if err != nil {
 		return nil, err
 	}
+
 	roll, struckOff := electing.IndexRoll(listed), electing.IndexRoll(struck)
 	for _, name := range elected {
 		p, at := Person{Name: name}, slices.IndexFunc(f.People, func(p Person) bool { return p.Name == name })
@@ -42,6 +45,7 @@ func (i Shared) findUnlistedWinners(
 			unlisted = append(unlisted, name)
 		}
 	}
+
 	return unlisted, nil
 }
 

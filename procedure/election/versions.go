@@ -107,6 +107,7 @@ func declareVersion(p *procedure.Procedure) {
 	p.EditStage(MeetingNoticeWithoutPlace, MeetingNotice, func(s *procedure.Stage) {
 		s.Options[0].Label, s.Options[0].Opinion = "公布会议通知", false
 	})
+
 	p.EditStage(NomineesByTask, Vetting, func(s *procedure.Stage) {
 		s.Does = "审查被提名人的资格"
 		agree := &s.Options[0]
@@ -114,16 +115,19 @@ func declareVersion(p *procedure.Procedure) {
 		agree.Requires = ""
 		agree.Then = []string{Nominees.Name}
 	})
+
 	p.EditStage(RollChangesWithFinalList, CorrectRoll, func(s *procedure.Stage) { s.Writes = nil })
 	p.EditStage(RollChangesWithFinalList, Final, func(s *procedure.Stage) {
 		s.Writes = slices.Concat(s.Writes, []string{"voters", "roll_note", "representatives", "women"})
 	})
+
 	p.EditStage(ArrangementsByTask, Final, func(s *procedure.Stage) {
 		s.Title = "正式候选人"
 		s.Does = "确定并公布正式候选人"
 		s.Asks = nil
 		s.Options[0].Label, s.Options[0].After = "公布正式候选人", ""
 	})
+
 	p.EditStage(WithdrawalsByTask, StandDown, func(s *procedure.Stage) {
 		s.Does += "（没有的，不用办理）"
 		s.Amends, s.Binding, s.Options = nil, false, singleSubmitOption(s.Options[0].Label)

@@ -246,12 +246,14 @@ func (ch *checker) vetNominees(h *history) {
 	if len(failed) == 0 {
 		return
 	}
+
 	ch.filterPeople(func(p Person) bool { return indexOfPerson(failed, p) < 0 })
 	then := "其余的人继续"
 	if !h.decided && slices.ContainsFunc(ch.form.contests(), rules.Contest.Short) {
 		then = "剩下的人不多于应选名额，选举委员会随即补充提名"
 		ch.next = "下一步：选举委员会补充提名，再交街道审查。"
 	}
+
 	ch.Warn("election.unfit", "checks", "%s不合格，提交以后从名单里去掉；%s", joinNames(failed), then)
 	ch.warnIfNoWoman(h)
 }
@@ -287,6 +289,7 @@ func (ch *checker) vetWriteIns(h *history) {
 		}
 		pending = append(pending, p)
 	}
+
 	void := slicex.Map(ch.recordVetting(h, pending), func(p Person) string { return p.Name })
 	if cleared := union(ch.form.Cleared, except(names, void)...); len(cleared) > 0 {
 		ch.derive("cleared", cleared)

@@ -19,6 +19,7 @@ func TestVetting_ALocalGroundNeedsTheDistrictsDocument(t *testing.T) {
 		failed = ch.recordVetting(&history{}, []Person{{Name: "甲", Office: rules.Member}})
 		return failed, ch
 	}
+
 	failed, ch := vet(0)
 	require.Empty(t, failed)
 	require.Equal(t, "election.ground", ch.Findings[len(ch.Findings)-1].Code)

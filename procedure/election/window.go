@@ -41,17 +41,20 @@ func (k *planner) delayWindow(w window) {
 	if _, planned := k.at[w.from]; !planned {
 		return
 	}
+
 	from, to := k.milestone(w.from), k.milestone(w.to)
 	first := k.draft.Today
 	if i, planned := k.at[w.after]; planned {
 		first = calendar.Later(first, k.milestones[i].Day.AddDays(w.gap))
 	}
+
 	if !from.Chosen && from.Day.Before(first) {
 		limit := k.workdayOnOrBefore(k.milestone(w.then[len(w.then)-1]).Latest).AddDays(-1)
 		k.moveMilestone(to,
 			calendar.Later(first, earliestOf(first.AddDays(from.Day.DaysUntil(to.Day)), calendar.Later(limit, to.Day))))
 		k.moveMilestone(from, first)
 	}
+
 	for _, key := range w.then {
 		if s := k.milestone(key); !s.Chosen && !s.Day.After(to.Day) {
 			k.moveMilestone(s, to.Day.AddDays(1))

@@ -14,10 +14,12 @@ func Withheld() procedure.Withheld {
 		},
 		Opinions: []procedure.PrivateOpinion{{Stage: Disqualify.Name, Readers: vetters}},
 	}
+
 	for _, s := range []procedure.Stage{
 		Vetting, Revetting, WriteInVetting, StandDown, EarlyLeave, LateLeave, AddMobileVoters,
 	} {
 		w.Opinions = append(w.Opinions, procedure.PrivateOpinion{Stage: s.Name, Readers: withCommittee})
 	}
+
 	return w
 }

@@ -19,6 +19,7 @@ func (i Shared) resolveWriteIns(
 	if err != nil {
 		return nil, err
 	}
+
 	lines, err := i.Namesakes(ctx, number, names)
 	if err != nil {
 		return nil, err
@@ -27,16 +28,19 @@ func (i Shared) resolveWriteIns(
 	if !imported {
 		lines = rollLinesFromMentions(f.mentions())
 	}
+
 	roll, resolved := electing.IndexRoll(lines), map[string]string{}
 	for _, name := range names {
 		meant := roll.FindByRemark(name)
 		if len(meant) != 1 {
 			continue
 		}
+
 		line := meant[0]
 		candidate := slices.IndexFunc(f.People, func(p Person) bool {
 			return (imported || p.No != "") && slices.Equal(roll.Find(p.typedName(), p.No), meant)
 		})
+
 		namesake := slices.ContainsFunc(lines, func(l electing.RollLine) bool {
 			return l != line && identity.SameName(l.Name, line.Name)
 		})
@@ -49,6 +53,7 @@ func (i Shared) resolveWriteIns(
 			resolved[name] = line.Name
 		}
 	}
+
 	return resolved, nil
 }
 

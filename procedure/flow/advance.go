@@ -41,6 +41,7 @@ func (d *Definition) Advance(w Walk, list []Line, r Result, before Values, chang
 	if change.Filled {
 		w.Known = d.dropLaterValues(w.Known, list[w.At].Name)
 	}
+
 	next, acts := w.Next(list, r)
 	values := change.Form.With(next.Known...)
 	path := append(slices.Clip(w.Path), Visit{w.At, d.changeableInputs(list, w, values)})
@@ -65,17 +66,20 @@ func (d *Definition) Advance(w Walk, list []Line, r Result, before Values, chang
 			path = append(path, skipped...)
 		}
 	}
+
 	if next.Out != "" {
 		return next, acts
 	}
 	if i := indexOnPath(path, next.At); i >= 0 {
 		path = path[:i]
 	}
+
 	stale := slices.IndexFunc(path, func(v Visit) bool { return d.hasChangedInputs(v, values) })
 	if stale < 0 &&
 		d.correctionVoidsAnswer(list[w.At], r.Answer, before.With(w.Known...), change.Form.With(w.Known...)) {
 		stale = indexOnPath(path, w.At)
 	}
+
 	if stale >= 0 && !isRefusal(list, next.At) && allowed() {
 		for _, aside := range slices.Compact([]string{w.Aside, next.Aside}) {
 			if aside != "" {
@@ -84,6 +88,7 @@ func (d *Definition) Advance(w Walk, list []Line, r Result, before Values, chang
 		}
 		next, path = Walk{At: path[stale].At, Known: next.Known}, path[:stale]
 	}
+
 	next.Path = path
 	return next, acts
 }
@@ -150,12 +155,14 @@ func (d *Definition) changeableInputs(list []Line, w Walk, values Values) (input
 	if !correctable && !returns {
 		return nil
 	}
+
 	var earlier []string
 	for _, v := range w.Path {
 		for _, l := range flattenLines(list[v.At : v.At+1]) {
 			earlier = append(append(earlier, l.Name), d.fieldsAskedAt(l.Name)...)
 		}
 	}
+
 	for _, name := range d.dependencies(list[w.At]) {
 		filed := d.isCorrectableAt(name, list[w.At].Name) || name == string(procedure.AtCommunities)
 		if ((correctable && filed) || (returns && slices.Contains(earlier, name))) && inputs.Get(name).Name == "" {
@@ -164,6 +171,7 @@ func (d *Definition) changeableInputs(list []Line, w Walk, values Values) (input
 			inputs = append(inputs, v)
 		}
 	}
+
 	return inputs
 }
 
@@ -195,12 +203,14 @@ func (d *Definition) dependencies(l Line) (names []string) {
 	case l.Each != nil, l.Show != nil, l.Wait != nil:
 		names = slices.DeleteFunc(l.neededNames(), func(name string) bool { return d.Field(name) == nil })
 	}
+
 	names = append(names, namesIn(tests...)...)
 	if l.Every == nil {
 		for _, inner := range slices.Concat(l.Lists()...) {
 			names = append(names, d.dependencies(inner)...)
 		}
 	}
+
 	return names
 }
 

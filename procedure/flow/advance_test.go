@@ -19,6 +19,7 @@ func TestACorrectionOpensAgainTheLinkedCaseThatTookTheField(t *testing.T) {
 			{Name: "pay", Ask: &Stage{Answers: done}},
 		},
 	}
+
 	form := Values{{Name: "sum", Is: "100"}, {Name: "note", Is: "甲"}}
 	known := func(v Values) Values { return d.Facts(v, procedure.Holder{}).Values }
 	for field, next := range map[string]string{"sum": "child", "note": "pay"} {
@@ -41,6 +42,7 @@ func TestACorrectedSumIsApprovedAgain(t *testing.T) {
 			{Name: "pay", Ask: &Stage{Answers: done}},
 		},
 	}
+
 	form := Values{{Name: "sum", Is: "100"}, {Name: "note", Is: "甲"}}
 	known := func(v Values) Values { return d.Facts(v, procedure.Holder{}).Values }
 	for field, next := range map[string]string{"sum": "head", "note": "pay"} {

@@ -115,6 +115,7 @@ func (d *Definition) VoidingLetter(grant procedure.IssuedLetter, end Line, value
 	if refuser != "" && (grant.Applicant || d.Stage(refuser).Internal) && !d.answerOf(values.Get(refuser)).Told {
 		reason = end.End.Text
 	}
+
 	issue := Issue{
 		Title:     "撤销{" + title + "}的通知",
 		Signed:    variableFor(CaseRefuser),
@@ -122,6 +123,7 @@ func (d *Definition) VoidingLetter(grant procedure.IssuedLetter, end Line, value
 		Text: "本件最终没有通过，此前出具的《{" + title + "}》予以撤销，自即日起不再有效。\n理由：" + reason +
 			textIf(d.Public, "\n{case.appeal}"),
 	}
+
 	letter := d.Letter(Line{Name: end.Name, Issue: &issue}, values.With(Value{Name: title, Is: grant.Title}))
 	letter.Line = grant.Line
 	letter.Subject = grant.Subject
@@ -131,6 +133,7 @@ func (d *Definition) VoidingLetter(grant procedure.IssuedLetter, end Line, value
 		letter.Values[name] = cmp.Or(letter.Values[name], grant.Values[name])
 		letter.Private = appendMissing(letter.Private, textIf(slices.Contains(grant.Private, name), name))
 	}
+
 	return letter
 }
 

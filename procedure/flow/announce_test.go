@@ -43,6 +43,7 @@ func TestAVoidingLetterKeepsPrivateWhatWasPrivate(t *testing.T) {
 		Private:   []string{"name", "card"},
 		Values:    map[string]string{"name": "〔姓名〕", "card": "〔身份证号码〕"},
 	}
+
 	refused := Values{{Name: "review", Is: "object"}}
 	letter := d.VoidingLetter(grant, *d.Line("rejected"), refused)
 	require.Equal(t, []string{"name"}, letter.Private)
@@ -132,6 +133,7 @@ func TestTheUnitsOfAnEachSignTogether(t *testing.T) {
 		Each: &Each{Do: []Line{local, second, adviser, named, newApproval("street")}},
 	}, newApproval("last"), l)
 	first := Values{{Name: "first", Is: "agree"}}
+
 	// A lane has only the values that a correction leaves it: its unit, its answers and whom they have named.
 	lane := func(at int, unit string, stages ...string) *Track {
 		known := first.With(UnitValue(procedure.Holder{Unit: unit, UnitName: unit}),
@@ -180,6 +182,7 @@ func TestTheUnitsOfAnotherLaneDoNotSign(t *testing.T) {
 	values := Values{{Name: "first", Is: "agree"}}
 	known := values.With(UnitValue(procedure.Holder{Unit: "0101", UnitName: "甲"}), Value{Name: "local", Is: "agree"})
 	units := &Track{Done: []Done{{Line: "all", Inner: []*Track{{Walk: Walk{At: 1, Known: known}}}}}}
+
 	track := &Track{Done: []Done{{Line: "both", Inner: []*Track{units, {}}}}}
 	for name, want := range map[string]string{"behind": "甲", "beside": "{first.unit}", "after": "甲"} {
 		l := *d.Line(name)

@@ -27,9 +27,11 @@ func (d *Definition) omittedBases() (omitted []*procedure.Basis) {
 			omitted = append(omitted, b)
 		}
 	}
+
 	for i, clock := range d.Clocks {
 		add(&d.Clocks[i].Basis, clock.Within...)
 	}
+
 	for _, l := range d.Lines() {
 		switch {
 		case l.Ask != nil:
@@ -44,5 +46,6 @@ func (d *Definition) omittedBases() (omitted []*procedure.Basis) {
 			add(&l.Wait.Basis)
 		}
 	}
+
 	return omitted
 }

@@ -75,12 +75,14 @@ func (d *Definition) ReplacePost(old, with procedure.Role) {
 			roles = append(roles, &list[i])
 		}
 	}
+
 	add(d.Starts)
 	for _, clock := range d.Clocks {
 		if clock.Late != nil {
 			roles = append(roles, &clock.Late.Who.Role)
 		}
 	}
+
 	for _, l := range d.Lines() {
 		switch {
 		case l.Copy != nil:
@@ -108,11 +110,13 @@ func (d *Definition) ReplacePost(old, with procedure.Role) {
 			}
 		}
 	}
+
 	for _, r := range roles {
 		if *r == old {
 			*r = with
 		}
 	}
+
 	for _, t := range flattenTests(d.allTests()) { // the copy of a test shares its values
 		if i := slices.Index(t.Is, string(old)); t.Of == CaseFiler && i >= 0 {
 			t.Is[i] = string(with)

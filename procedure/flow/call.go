@@ -69,6 +69,7 @@ func (d *Definition) CallFailedStage(line string) procedure.Stage {
 			},
 		},
 	}
+
 	if d.mayAskSeveral(c.Who) {
 		s.Sign = procedure.Any
 	}
@@ -84,6 +85,7 @@ func (c *checker) checkCall(call Call, in listContext) {
 	if in.each != nil {
 		c.addFlaw("call.each", "逐个单位办理的步骤里不能发给外部系统。请把这一步移到外面")
 	}
+
 	sent := call.sentFields()
 	for i, name := range sent {
 		switch f := c.d.Field(name); {

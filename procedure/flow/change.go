@@ -164,6 +164,7 @@ func (d *Definition) compileChange(l Line, out *procedure.Stage) {
 			out.Options[i].SkipsForm = out.Options[i].SkipsForm || a.Means == MeansRefusal || a.Means == MeansReturn
 		}
 	}
+
 	if s.Anytime {
 		out.Optional = true
 		out.Amends = &procedure.Amendment{
@@ -179,6 +180,7 @@ func (d *Definition) compileChange(l Line, out *procedure.Stage) {
 			After:  "办件照原样继续办理",
 		})
 	}
+
 	if d.startsEarly(l) {
 		out.Amends.BeforeExecution = d.listOpenNames()
 	}
@@ -209,6 +211,7 @@ func (c *checker) checkAnytime(l Line, in listContext) {
 		}
 		return
 	}
+
 	isAnsweredByOnePerson := s.Sign == procedure.Single && s.Silence == "" && s.System == ""
 	needsOtherLines := s.Corrects || s.hasDetour() || len(s.Back) > 0 || s.On != ""
 	switch {
@@ -220,6 +223,7 @@ func (c *checker) checkAnytime(l Line, in listContext) {
 		slices.ContainsFunc(s.Answers, func(a Answer) bool { return a.Resident != "" }):
 		c.addFlaw("change", "随时发起的环节不能由居民答复，答复的代号也不能用 %s", procedure.Abandon)
 	}
+
 	for i, w := range s.starters() {
 		isSame := func(o Who) bool { return o.Role == w.Role }
 		switch {
@@ -278,6 +282,7 @@ func (e *explorer) checkUpdatedAmount(l Line) {
 	if l.Ask == nil {
 		return
 	}
+
 	amount := e.d.findUpdatedAmount(l.Ask)
 	if amount == nil {
 		return
@@ -286,6 +291,7 @@ func (e *explorer) checkUpdatedAmount(l Line) {
 		return w.isFiler() ||
 			(l.Ask.Anytime && (e.compiled.CanBeOpenedFor(e.d.Seat(w).Role) || e.d.mayHaveFiler(w.Role)))
 	}
+
 	isResidents := func(a Answer) bool { return a.Resident != "" && !a.SkipsForm }
 	if slices.ContainsFunc(l.Ask.starters(), mayBeFiler) || slices.ContainsFunc(l.Ask.Answers, isResidents) {
 		e.addFlaw("change.amount",
@@ -302,10 +308,12 @@ func (e *explorer) explorePhase(t trail, after func(trail, Result)) {
 	if t.Known.Get(executing).Is != "" {
 		return
 	}
+
 	for _, l := range e.d.Order {
 		if !l.isAnytime() {
 			continue
 		}
+
 		begin := t.state
 		begin.Walk = e.d.BeginChange(l.Name, t.Known.With(begun.Learnt...).With(Value{Name: changing, Is: l.Name}))
 		for _, change := range e.exploreFrom(e.d.Order, []trail{{state: begin}}, false) {
@@ -360,6 +368,7 @@ func (e *explorer) mayCarryOut(l Line, values Values) bool {
 	default:
 		return true
 	}
+
 	return false
 }
 

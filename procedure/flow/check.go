@@ -203,6 +203,7 @@ func (c *checker) checkStructure() {
 		c.addFlaw("size", "%s", why)
 		return
 	}
+
 	if !IsReadableFormat(d.Format) {
 		c.addFlaw("format", "格式应为 1 至 %d", Format)
 	}
@@ -215,6 +216,7 @@ func (c *checker) checkStructure() {
 	if strings.ContainsAny(d.Appeal, "{}") {
 		c.addFlaw("text.unknown", "救济途径是一句固定的话，不能有花括号")
 	}
+
 	for _, thing := range d.Prepare {
 		c.requireText(thing, "要准备的东西", 80)
 	}
@@ -224,11 +226,13 @@ func (c *checker) checkStructure() {
 	if len(d.Starts) == 0 {
 		c.addFlaw("seat.role", "请选择谁可以发起")
 	}
+
 	for _, r := range d.Starts {
 		if !r.IsAllStaff() {
 			c.checkRole(r)
 		}
 	}
+
 	c.checkStreet()
 	if d.Pauses != "" {
 		c.checkRole(d.Pauses)
@@ -243,6 +247,7 @@ func (c *checker) checkStructure() {
 		c.at = Flaw{Clock: clock.Name, Message: "时限「" + clock.Title + "」"}
 		c.checkClock(clock)
 	}
+
 	c.checkList(d.Order, listContext{tasks: 1})
 	c.at = Flaw{}
 	if !slices.ContainsFunc(d.Lines(), func(l *Line) bool { return l.Ask != nil }) {
@@ -256,6 +261,7 @@ func (c *checker) checkClock(clock Clock) {
 	c.requireText(clock.Title, "时限的名称", 20)
 	c.checkBasis(clock.Basis)
 	c.checkPeriods(clock.Within)
+
 	switch from := c.d.Field(clock.From); {
 	case clock.From == "":
 	case !c.isDateField(clock.From) || len(from.Only) > 0 || c.d.inLane(from.At):
@@ -263,11 +269,13 @@ func (c *checker) checkClock(clock Clock) {
 	case slices.ContainsFunc(clock.Within, func(p Period) bool { return p.Unit == calendar.Hour }):
 		c.addFlaw("clock.from", "按小时算的时限不能从一个日期起算")
 	}
+
 	until := c.d.Field(clock.Until)
 	if clock.Until != "" &&
 		(clock.From != "" || !c.isDateField(clock.Until) || until.At != "" || !until.Optional || len(until.Only) > 0) {
 		c.addFlaw("clock.until", "最迟的日期须是发起时选填、不保密的日期栏目；从一个日期起算的时限不能再有它")
 	}
+
 	c.checkLength(clock.Lapses, "失效的说明", 200)
 	if clock.Late != nil {
 		c.checkPlacedWho(clock.Late.Who)
@@ -352,16 +360,19 @@ func (c *checker) checkWho(w Who, in listContext) {
 	if c.d.findNaming(w.At) != nil {
 		return
 	}
+
 	if w.Role.IsOffice() {
 		c.checkOffice(w)
 	} else if !c.checkRole(w.Role) {
 		return
 	}
+
 	starters := func(levels ...procedure.Level) bool {
 		return !slices.ContainsFunc(c.d.Starts, func(r procedure.Role) bool {
 			return !slices.Contains(levels, r.Level())
 		})
 	}
+
 	level := w.Role.Level()
 	f := c.d.Field(w.At)
 	there := false
@@ -380,6 +391,7 @@ func (c *checker) checkWho(w Who, in listContext) {
 	case f != nil:
 		there = f.Type == procedure.FieldUnit && f.Level == level
 	}
+
 	if !there {
 		c.addFlaw("seat.nobody", "找不到%s：%s是%s的岗位", c.d.describeWho(w), c.d.postTitle(w.Role), level.Title())
 	}
@@ -404,6 +416,7 @@ func (d *Definition) CheckVacancies(held func(procedure.Role) bool) []Flaw {
 			lacksFiler = lacksFiler && !slices.Contains(d.Starts, role) // one appointment solves both
 		}
 	}
+
 	if lacksFiler {
 		c.at = Flaw{}
 		c.addFlaw("seat.vacant", "%s还没有人担任可以发起的岗位，请先任职", where)

@@ -185,6 +185,7 @@ func (c *checker) checkStaffOnly(f Field) {
 	if !f.ForStaff() || !c.d.Public {
 		return
 	}
+
 	texts := []string{c.d.Title}
 	for _, l := range c.d.Lines() {
 		if l.Copy == nil {
@@ -194,6 +195,7 @@ func (c *checker) checkStaffOnly(f Field) {
 			c.addFlaw("computed.private", "它不能让居民知道，不能带到另一个事项里")
 		}
 	}
+
 	if f.Least > 0 || f.Most > 0 || f.Within != "" ||
 		slices.ContainsFunc(c.d.Form, func(o Field) bool { return o.Within == f.Name }) {
 		c.addFlaw("computed.private",
@@ -235,12 +237,14 @@ func (c *checker) warnAboutComputed() {
 				"按前面填的内容，它可能算不出或者超出上下限，那时%s就没有能用的答复。请给那一步加一个「不用填表」的答复",
 				c.d.displayName(f.At))
 		}
+
 		if c.d.mayRound(f) && slices.ContainsFunc(flattenTests(c.d.allTests()), func(t Test) bool {
 			return t.Of == f.Name && (t.MoreThan != nil || (t.Share != nil && t.Share.Strict))
 		}) {
 			c.addWarning("computed.rounded",
 				"它的零头舍去了，只多出一点零头的会算作「不超过」。用「达到」或「不到」来比，不受零头影响")
 		}
+
 		for _, l := range c.d.Order {
 			if (l.Ask != nil && len(l.When) == 0) || !c.d.Public || !f.ForStaff() {
 				break

@@ -39,6 +39,7 @@ func (d *Definition) CheckIn(district District) (flaws, warnings []Flaw) {
 			c.addFlaw("seat.unknown", "本区没有「%s」这个街道，请在「适用范围」里重新选择", d.Street.Name)
 		}
 	}
+
 	for _, w := range d.allPosts() {
 		c.at = w.at
 		if w.Role.Own() && d.PostTitles[w.Role] == "" {
@@ -47,17 +48,20 @@ func (d *Definition) CheckIn(district District) (flaws, warnings []Flaw) {
 				w.Role.Level().Title(), w.Role.Title())
 		}
 	}
+
 	for _, w := range d.allWhos() {
 		c.at = w.at
 		c.checkUnitsIn(district, w.Who)
 		c.checkLeadersIn(district, d.postOf(w.Who))
 	}
+
 	for _, l := range d.Lines() {
 		if l.Ask != nil && l.Ask.Quorum != nil && len(c.flaws) == 0 {
 			c.locateAtLine(*l)
 			c.checkQuorumIn(district, l.Ask)
 		}
 	}
+
 	return c.flaws, c.warnings
 }
 

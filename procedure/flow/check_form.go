@@ -20,6 +20,7 @@ func (c *checker) checkForm() {
 			c.addFlaw("text.unknown", "办件的标题只能用发起时必填、不保密的栏目")
 		}
 	}
+
 	concerned := d.Field(d.Concerned)
 	isLocal := d.ConcernedLevel() == procedure.Community || d.ConcernedLevel() == procedure.Street
 	if d.Concerned != "" && (!c.isAlwaysFiled(d.Concerned) || !isLocal || len(concerned.Only) > 0) {
@@ -34,12 +35,14 @@ func (c *checker) checkForm() {
 	if len(d.Discreet) > 0 && d.Public && d.ConcernedLevel() != procedure.Community {
 		c.addFlaw("form.concerned", "不让社区看到的，须让居民选一个社区")
 	}
+
 	c.checkFormTests(d.Discreet)
 	if slices.ContainsFunc(d.Discreet, func(t Test) bool {
 		return !d.Public || d.Field(t.Of) == nil || d.Field(t.Of).At != ""
 	}) {
 		c.addFlaw("when.value", "不让社区看到的条件，只能用居民提交时填的栏目")
 	}
+
 	for i, f := range d.Form {
 		c.at = Flaw{Field: f.Name, Message: "栏目「" + f.Title + "」"}
 		if slices.ContainsFunc(d.Form[:i], func(o Field) bool { return o.Title == f.Title }) {
@@ -169,6 +172,7 @@ func (c *checker) checkPrivacy(f Field) {
 		}
 		return
 	}
+
 	if slices.ContainsFunc(f.Only, func(stage string) bool { return c.d.Stage(stage) == nil }) {
 		c.addFlaw("form.stage", "能看它的环节不存在")
 	}
@@ -176,6 +180,7 @@ func (c *checker) checkPrivacy(f Field) {
 	if f.Shared != "" && (tick == nil || tick.Type != procedure.FieldYes || tick.At != f.At) {
 		c.addFlaw("form.private", "同意告知须是同时填写的一个勾选栏目")
 	}
+
 	for _, l := range c.d.Lines() {
 		taken := l.Open != nil && slices.Contains(slices.Collect(maps.Values(l.Open.Take)), f.Name)
 		switch {

@@ -152,17 +152,20 @@ func (e *explorer) joinLanes(l Line, before state, inner trail) (all []trail, re
 			r.Learnt = r.Learnt.With(v)
 		}
 	}
+
 	last := -1 // the last step that fills in a form
 	for i, step := range inner.steps {
 		if step.Form != nil {
 			last = i
 		}
 	}
+
 	all, results = []trail{inner}, []Result{r}
 	for _, f := range e.d.totalledFields(l) {
 		if !e.isRelevant(f.Name) {
 			continue
 		}
+
 		var ways []trail
 		var ends []Result
 		for i, t := range all {
@@ -181,12 +184,14 @@ func (e *explorer) joinLanes(l Line, before state, inner trail) (all []trail, re
 				ways, ends = append(ways, t), append(ends, r)
 			}
 		}
+
 		all, results = ways, ends
 		if len(all) > maxStates/20 {
 			e.states += maxStates + 1
 			return nil, nil
 		}
 	}
+
 	return all, results
 }
 
@@ -196,6 +201,7 @@ func (e *explorer) sampleTotals(f Field, l Line, entered bool) []int64 {
 	if !entered {
 		return []int64{0}
 	}
+
 	most := f.limit()
 	for _, frame := range e.d.enclosingLists(f.At) {
 		switch {
@@ -205,6 +211,7 @@ func (e *explorer) sampleTotals(f Field, l Line, entered bool) []int64 {
 			most *= int64(frame.line.Every.Times)
 		}
 	}
+
 	var figures []int64
 	inside := flattenLines([]Line{l})[1:]
 	for _, o := range e.d.Lines() {
@@ -214,6 +221,7 @@ func (e *explorer) sampleTotals(f Field, l Line, entered bool) []int64 {
 			}
 		}
 	}
+
 	slices.Sort(figures)
 	if len(figures) == 0 {
 		return []int64{min(most, (&group{fields: []Field{f}}).usualValue(0, nil))}

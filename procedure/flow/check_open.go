@@ -35,6 +35,7 @@ type childChoice struct {
 func childFields(p procedure.Procedure) map[string]childField {
 	var schema struct{ Properties map[string]childField }
 	var ui struct{ Widgets map[string]string }
+
 	// what cannot be read has no fields and no hints
 	_, _ = json.Unmarshal(p.Schema, &schema), json.Unmarshal(p.UI, &ui)
 	for name, f := range schema.Properties {
@@ -47,6 +48,7 @@ func childFields(p procedure.Procedure) map[string]childField {
 			delete(schema.Properties, name)
 		}
 	}
+
 	return schema.Properties
 }
 
@@ -82,6 +84,7 @@ func (d *Definition) CheckOpen(l Line, child procedure.Procedure) (flaws, warnin
 		c.addWarning("open.unconfined",
 			"本事项只给参与办理的人看，「%s」却不是：带过去的内容，同单位和上级单位的其他人也看得到", child.Name)
 	}
+
 	_, required := child.Fields()
 	for _, name := range required {
 		typed := o.Who != nil && !slices.Contains(UntypableFields(child), name)
@@ -90,6 +93,7 @@ func (d *Definition) CheckOpen(l Line, child procedure.Procedure) (flaws, warnin
 				child.Name, fields[name].Title)
 		}
 	}
+
 	for _, name := range slices.Concat(
 		slices.Sorted(maps.Keys(o.Take)), slices.Sorted(maps.Keys(o.Set)), o.writtenFields(),
 	) {
@@ -115,6 +119,7 @@ func (d *Definition) CheckOpen(l Line, child procedure.Procedure) (flaws, warnin
 			}
 		}
 	}
+
 	return c.flaws, c.warnings
 }
 
@@ -153,6 +158,7 @@ func (c *checker) checkCopiedField(ours Field, theirs childField, byPost bool) {
 		fits = theirs.Items != nil && theirs.Items.Type == "string" && theirs.selectsUnitsAt(ours.Level)
 		limit = theirs.MaxItems
 	}
+
 	switch {
 	case !fits:
 		c.addFlaw("order.open", "它的「%s」不能取自%s：类型不同。请换一个栏目，或者改填固定值",
@@ -249,5 +255,6 @@ func (d *Definition) ChildSamples(o Open) []map[string]any {
 		}
 		samples = next
 	}
+
 	return samples
 }

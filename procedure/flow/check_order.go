@@ -29,6 +29,7 @@ func (c *checker) checkList(list []Line, in listContext) {
 		c.checkName(l.Name)
 		c.checkTests(l.When)
 		c.checkWaivers(l)
+
 		verbs := countTrue(l.Ask != nil, len(l.Side) > 0, l.Each != nil, l.Every != nil, l.Show != nil, l.Copy != nil,
 			l.Wait != nil, l.Clock != nil, l.Enter != nil, l.Open != nil, l.Call != nil, l.Issue != nil, l.Phase != "",
 			l.Go != "", l.End != nil)
@@ -36,6 +37,7 @@ func (c *checker) checkList(list []Line, in listContext) {
 			c.addFlaw("order.verb", "一步要做、也只能做一件事")
 			continue
 		}
+
 		c.checkTextVariables(l, in)
 		c.checkLaneFields(l, in)
 		c.checkObjections(list, l, in)
@@ -43,6 +45,7 @@ func (c *checker) checkList(list []Line, in listContext) {
 			c.addMeaningFinding("objections.skipped",
 				"不用公示的办件也会走到核查异议的环节。请在公示后面加一个跳转，越过那个环节")
 		}
+
 		switch {
 		case l.Ask != nil:
 			c.checkStage(list, i, in)
@@ -233,6 +236,7 @@ func (c *checker) checkStage(list []Line, i int, in listContext) {
 	if s.Above != nil {
 		c.checkSuperior(*s.Above)
 	}
+
 	switch {
 	case countTrue(len(s.Within) > 0, s.On != "", s.Due != "", strings.TrimSpace(s.Undated) != "") != 1:
 		c.addFlaw("wait.undated", "请写明期限，或者为什么没有期限")
@@ -243,16 +247,19 @@ func (c *checker) checkStage(list []Line, i int, in listContext) {
 	case s.Due != "" && !c.isDateField(s.Due):
 		c.addFlaw("wait.undated", "期限须是一个日期栏目")
 	}
+
 	if in.tasks > maxTasks && slices.ContainsFunc(c.d.Form, func(f Field) bool { return f.At == l.Name }) {
 		c.addFlaw("order.long",
 			"要填栏目的环节，一件办件最多办它 %d 次：请减少单位的上限或定期的次数，或者不设栏目，改为写意见、传附件",
 			maxTasks)
 	}
+
 	for _, back := range s.Back {
 		if at := lineIndex(list, back); at < 0 || at >= i || list[at].Ask == nil {
 			c.addFlaw("then.nowhere", "只能退回同一层里排在前面的环节")
 		}
 	}
+
 	if len(s.Answers) == 0 || len(s.Answers) > maxAnswers {
 		c.addFlaw("answer.none", "要有 1 至 %d 个答复", maxAnswers)
 		return
@@ -260,6 +267,7 @@ func (c *checker) checkStage(list []Line, i int, in listContext) {
 	for n := range s.Answers {
 		c.checkAnswer(list, i, n, in)
 	}
+
 	c.checkSigning(s)
 	c.checkQuorum(s)
 	c.checkSystemStage(l, in)
@@ -277,6 +285,7 @@ func (c *checker) checkAnswer(list []Line, i, n int, in listContext) {
 		}) {
 		c.addFlaw("then.answer", "答复「%s」重复了，或者代号不能用", a.Label)
 	}
+
 	c.requireText(a.Label, "每个答复的按钮文字", 30)
 	c.checkLength(a.Said, "记入经过的说法", 20)
 	c.checkLength(a.Resident, "居民看到的按钮文字", 20)
@@ -287,11 +296,13 @@ func (c *checker) checkAnswer(list []Line, i, n int, in listContext) {
 	if a.Pays && (a.Resident != "" || (l.Ask.Sign != procedure.Single && l.Ask.Sign != procedure.Any)) {
 		c.addFlaw("answer.pays", "表示已经付款的答复「%s」须由一位工作人员作出，不能会签，也不能由居民答复", a.Label)
 	}
+
 	c.checkMeaning(list, i, a)
 	c.checkResidentAnswer(list, i, a)
 	if a.Names != nil {
 		c.checkNaming(*a.Names)
 	}
+
 	returns := slices.ContainsFunc(list, func(o Line) bool {
 		return o.Ask != nil &&
 			slices.ContainsFunc(o.Ask.Answers, func(b Answer) bool { return b.Aside && b.Then == l.Name })
@@ -299,9 +310,11 @@ func (c *checker) checkAnswer(list []Line, i, n int, in listContext) {
 	for _, act := range a.Clocks {
 		c.checkClockAct(act, in, returns || a.Aside)
 	}
+
 	to := lineIndex(list, a.Then)
 	leadsToStage := a.Then != "" && to >= 0 && list[to].Ask != nil && len(list[to].When) == 0
 	hasPeriod := len(l.Ask.Within) > 0 || l.Ask.On != ""
+
 	mayStepAside := hasPeriod && !returns && in.each == nil
 	switch {
 	case a.Aside && !(leadsToStage && mayStepAside):

@@ -16,6 +16,7 @@ func (c *checker) checkRegisterEntry(e Entry) {
 	if strings.ContainsAny(e.Register, ":/") || e.Register != strings.TrimSpace(e.Register) {
 		c.addFlaw("order.enter", "台账的名称不能有冒号、斜线，前后不能有空格")
 	}
+
 	if !c.d.hasColumns(e) ||
 		!slices.Contains([]procedure.FieldType{
 			procedure.FieldText, procedure.FieldChoice,
@@ -23,6 +24,7 @@ func (c *checker) checkRegisterEntry(e Entry) {
 		c.addFlaw("order.enter", "请选择记入台账的栏目；第一个是这一行的名称，须是单行文字或者单选")
 		return
 	}
+
 	c.checkRegisterReaders(e)
 	c.checkRegisterKey(e)
 	differs := func(o Entry) bool {
@@ -101,6 +103,7 @@ func (c *checker) warnAboutRegister(e Entry) {
 			"本事项只给参与办理的人看，这本台账却还有别人能看。不是这个意思的，「谁能看」请选「%s」",
 			readersWords[procedure.ReadersCase])
 	}
+
 	for i, column := range row.Columns {
 		if row.Readers == procedure.ReadersDistrict && (column.LooksPersonal() || (i == 0 && column.NamesPerson())) {
 			c.addWarning("register.personal",
@@ -108,6 +111,7 @@ func (c *checker) warnAboutRegister(e Entry) {
 				column.Title)
 		}
 	}
+
 	money := findFirst(row.Columns, func(column procedure.Column) bool { return column.Type == procedure.FieldMoney })
 	switch name := row.Columns[0]; {
 	case row.Key == procedure.KeyName && name.NamesPerson():

@@ -238,6 +238,7 @@ func meeting() *Definition {
 	d := Template("simple")
 	d.Form = append(d.Form, Field{Name: "all", Title: "应到", Type: procedure.FieldNumber, At: "review"},
 		Field{Name: "came", Title: "到会", Type: procedure.FieldNumber, At: "review", Within: "all"})
+
 	d.insert(
 		"done",
 		Line{
@@ -255,6 +256,7 @@ func meeting() *Definition {
 			},
 		},
 	)
+
 	return d
 }
 
@@ -278,6 +280,7 @@ func TestAStageWithoutFieldsMayBeDoneByAllUnitsInAllPeriods(t *testing.T) {
 		Level: procedure.Community,
 		Most:  200,
 	})
+
 	every := Line{
 		Name:  "every",
 		Every: &Every{Period: Period{N: 1, Unit: calendar.Month}, Times: 60, Basis: own, Do: []Line{ask("monthly")}},

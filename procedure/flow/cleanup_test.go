@@ -18,6 +18,7 @@ func TestCleanupFromTheRecord(t *testing.T) {
 			entry[l.Name] = *l.Enter
 		}
 	}
+
 	for name, c := range map[string]struct{ lines, want []string }{
 		"nothing entered":     {},
 		"no state for an end": {[]string{"need_open", "resource_open"}, nil},

@@ -25,6 +25,7 @@ func (d *Definition) Procedure() procedure.Procedure {
 		Figures:        map[string]int64{},
 		Investigations: d.objectionStages(),
 	}
+
 	p.Street, p.Confined = d.StreetCode(), d.Confined
 	if len(d.Starts) > 0 {
 		p.Initiator, p.Also = d.Starts[0], d.Starts[1:]
@@ -65,6 +66,7 @@ func (d *Definition) compileList(p *procedure.Procedure, around []Line, list []L
 		if l.Call != nil {
 			p.Stages = append(p.Stages, d.CallFailedStage(l.Name))
 		}
+
 		if l.Ask == nil {
 			continue
 		}
@@ -72,6 +74,7 @@ func (d *Definition) compileList(p *procedure.Procedure, around []Line, list []L
 		if len(l.Ask.Within) == 1 { // otherwise the period depends on the case's values
 			p.Figures[l.Name] = int64(l.Ask.Within[0].N)
 		}
+
 		p.Stages = append(p.Stages, s)
 		if !d.isInChange(l.Name) {
 			p.Decides = append(p.Decides, s.Title)
@@ -98,32 +101,38 @@ func (d *Definition) compileStage(list []Line, index int, around []Line) procedu
 		RemindDays: 2,
 		System:     stage.System,
 	}
+
 	out.Seat.OrHead = stage.fallsToDirector()
 	out.Excludes, out.OtherLeader = d.recusedParties(out.Seat), d.keepsLeadersRequests(out.Seat)
 	out.Judges = stage.Who.Leader != "" // nobody is his own leader
 	if stage.Sign == procedure.Single && (d.mayAskSeveral(stage.Who) || stage.System != "") {
 		out.Sign = procedure.Any
 	}
+
 	within := stage.Within
 	if clock := d.Clock(stage.On); clock != nil {
 		within = clock.Within
 	}
+
 	// prefer days for the remaining time: a task due within a day shows its hours anyway
 	for _, period := range within {
 		if out.Within == nil || out.Within.Unit == calendar.Hour || period.Unit == calendar.Workday {
 			out.Within = &procedure.Span{Figure: name, Unit: period.Unit}
 		}
 	}
+
 	if f := d.Field(stage.Due); f != nil {
 		out.Undated = "以「" + f.Title + "」为期限"
 	}
 	if stage.Silence != "" {
 		out.Silence = procedure.Noted
 	}
+
 	out.Asks = d.fieldsAskedAt(name)
 	if stage.Corrects {
 		out.Writes = []string{procedure.Application}
 	}
+
 	out.EditsForm, out.Anew = stage.Corrects || len(out.Asks) > 0, len(out.Asks) > 0 && !stage.Corrects
 	out.Binding = stage.Binding || out.EditsForm || stage.recordsPayment() || stage.System != ""
 	out.CanTakeBack = !out.Binding && stage.Sign == procedure.Single
@@ -132,12 +141,14 @@ func (d *Definition) compileStage(list []Line, index int, around []Line) procedu
 		out.Options = append(out.Options, o)
 		out.CanTakeBack = out.CanTakeBack && next && len(a.Clocks) == 0 && !a.Aside
 	}
+
 	out.Lane = d.compileLane(name)
 	stage.compileReporting(&out)
 	d.compileChange(list[index], &out)
 	if stage.hasDetour() && stage.On == "" {
 		out.Clock = name
 	}
+
 	if len(stage.Back) > 0 {
 		out.Options = append(out.Options, procedure.Option{
 			Answer:  procedure.Return,
@@ -146,18 +157,22 @@ func (d *Definition) compileStage(list []Line, index int, around []Line) procedu
 			Opinion: true,
 		})
 	}
+
 	out.AwaitsCorrection = slices.ContainsFunc(stage.Answers, func(a Answer) bool { return a.Pays })
 	out.Reviews = d.checkedFields(name, out.Options)
 	for _, back := range stage.Back {
 		out.CanTakeBack = out.CanTakeBack && lineIndex(list, back) >= 0 && len(list[lineIndex(list, back)].When) == 0
 	}
+
 	return out
 }
 
 // compileOption converts an answer of the stage list[i] to a button; around has the lines of the enclosing lists. next
 // is true if the answer always leads directly to a stage of the same list that a person answers. Only such an answer
 // can be taken back.
-func (d *Definition) compileOption(a Answer, list []Line, index int, around []Line) (option procedure.Option, next bool) {
+func (d *Definition) compileOption(
+	a Answer, list []Line, index int, around []Line,
+) (option procedure.Option, next bool) {
 	option = procedure.Option{
 		Answer:     a.Answer,
 		Label:      a.Label,
@@ -172,6 +187,7 @@ func (d *Definition) compileOption(a Answer, list []Line, index int, around []Li
 		SkipsForm:  a.SkipsForm,
 		Pays:       a.Pays,
 	}
+
 	option.Consents = a.meansConsent()
 	option.Returns = a.Means == MeansReturn
 	option.OffPlatform = d.recordsOutsideAct(list[index], a)
@@ -184,10 +200,12 @@ func (d *Definition) compileOption(a Answer, list []Line, index int, around []Li
 		}
 		option.Label = strings.TrimSuffix(a.Label, "…") + "…"
 	}
+
 	index++
 	if a.Then != "" {
 		index = lineIndex(list, a.Then)
 	}
+
 	var to *Line
 	switch {
 	case a.Then == Back:
@@ -197,30 +215,36 @@ func (d *Definition) compileOption(a Answer, list []Line, index int, around []Li
 	case index < len(list):
 		to = &list[index]
 	}
+
 	if to != nil && len(to.When) > 0 && a.Means == MeansRefusal {
 		to = d.skipAlternativeRefusals(to)
 	}
 	if to == nil || len(to.When) > 0 {
 		return option, false
 	}
+
 	if to.End != nil && to.End.State != procedure.Completed {
 		option.Effect = procedure.Stop
 		option.Opinion = true
 		option.After = "办件结束，" + to.End.State.Ending()
 		return option, false
 	}
+
 	option.After = d.describeIssuing(to)
 	if to.Issue != nil {
 		if end := refusalAfterDocuments(to, list, around); end != nil {
-			option.Effect, option.Opinion, option.After = procedure.Stop, true, option.After+"；办件结束，"+end.State.Ending()
+			option.Effect, option.Opinion, option.After =
+				procedure.Stop, true, option.After+"；办件结束，"+end.State.Ending()
 			return option, false
 		}
 	}
+
 	next = isHumanStage(to) && index >= 0
 	for index >= 0 && index+1 < len(list) && len(list[index+1].When) == 0 && to.isAutomaticStep() {
 		index++
 		to = &list[index] // the button names the next stage, not the automatic lines before it
 	}
+
 	switch {
 	case to.Ask != nil:
 		option.Then = []string{to.Name}
@@ -229,6 +253,7 @@ func (d *Definition) compileOption(a Answer, list []Line, index int, around []Li
 	case to.Show != nil && to.Show.For != nil:
 		option.After = "公示 " + to.Show.For.Length().String()
 	}
+
 	return option, next
 }
 
@@ -318,6 +343,7 @@ func (d *Definition) Row(e Entry) procedure.Registered {
 		Key:      e.Key,
 		KeyField: e.KeyField,
 	}
+
 	if d.recordsResidentData(e) { // as the privacy notice for residents says
 		row.Readers = procedure.ReadersCase
 	}
@@ -325,6 +351,7 @@ func (d *Definition) Row(e Entry) procedure.Registered {
 	if len(e.Fields) > 0 && d.Field(e.Fields[0]).Type == procedure.FieldChoice { // many cases share a choice
 		row.Key = cmp.Or(row.Key, procedure.KeyCase)
 	}
+
 	return row
 }
 

@@ -167,11 +167,13 @@ func (d *Definition) arithmeticFunc(f Field) func(of []int64) (n int64, exact bo
 	case OpDifference:
 		return func(of []int64) (int64, bool) { return max(of[0]-of[1], 0), true }
 	}
+
 	a, b := d.Field(f.Computed.Of[0]).decimals(), d.Field(f.Computed.Of[1]).decimals()
 	shift := f.decimals() - a - b
 	if f.op() == OpQuotient {
 		shift = f.decimals() - a + b
 	}
+
 	up, down := int64(math.Pow10(max(shift, 0))), int64(math.Pow10(max(-shift, 0)))
 	if f.op() == OpQuotient {
 		return func(of []int64) (int64, bool) { return mulDiv(of[0], up, of[1]*down) }

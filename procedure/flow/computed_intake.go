@@ -41,6 +41,7 @@ func (r *formReader) computeField(ctx context.Context, f Field, form map[string]
 			return found.Level == procedure.Block && (found.Field == name || strings.HasPrefix(found.Field, name+"."))
 		})
 	}
+
 	stored, _ := f.parseValue(form[f.Name])
 	switch {
 	case d.isAskedLater(f, r.who.Stage) || !r.values.Hold(f.When):
@@ -53,6 +54,7 @@ func (r *formReader) computeField(ctx context.Context, f Field, form map[string]
 			return err
 		}
 	}
+
 	r.derived[f.Name] = nil
 	if o.n == missing {
 		if o.why != "" && !f.Optional {
@@ -60,6 +62,7 @@ func (r *formReader) computeField(ctx context.Context, f Field, form map[string]
 		}
 		return nil
 	}
+
 	v := f.valueOfNumber(o.n)
 	r.values, r.derived[f.Name] = append(r.values, v), o.n
 	if f.Type == procedure.FieldDate {
@@ -68,6 +71,7 @@ func (r *formReader) computeField(ctx context.Context, f Field, form map[string]
 	if anew {
 		r.checkComputedValue(f, o)
 	}
+
 	return nil
 }
 
@@ -82,6 +86,7 @@ func (r *formReader) checkComputedValue(f Field, o computedValue) {
 		r.addError("computed.range", f, "「%s」不能超过 %s，按所填的内容会超过", f.Title, f.formatValue(f.limit()))
 		return
 	}
+
 	found := procedure.Finding{
 		Level:   procedure.Fine,
 		Code:    "computed",
@@ -89,9 +94,11 @@ func (r *formReader) checkComputedValue(f Field, o computedValue) {
 		Value:   shown,
 		Message: fmt.Sprintf("「%s」是 %s%s", f.Title, shown, textIf(o.rounded, "（有零头，已经舍去）")),
 	}
+
 	if f.ForStaff() && o.n > 0 {
 		found.Level = procedure.Warn
 	}
+
 	r.findings = append(r.findings, found)
 	least, most := f.valueRange()
 	switch bound := r.values.Get(f.Within).number(); {
@@ -171,6 +178,7 @@ func (r *formReader) evaluate(ctx context.Context, f Field, form map[string]json
 	case c.Op == OpQuotient && of[1] == 0:
 		return computedValue{n: missing, why: d.displayName(c.Of[1]) + "是 0"}, nil
 	}
+
 	n, exact := d.arithmeticFunc(f)(of)
 	return computedValue{n: c.capResult(n), rounded: !exact && c.capResult(n) == n}, nil
 }
@@ -259,10 +267,12 @@ func (r *formReader) countCases(ctx context.Context, f Field, stored json.RawMes
 	if err != nil {
 		return computedValue{}, err
 	}
+
 	own := findFirst(all, func(c procedure.PersonCase) bool {
 		_, isCorrected := procedure.PastOf(ctx, c.Number) // the Filer of a filing names no case
 		return isCorrected || c.Number == r.who.Case
 	})
+
 	n := int64(len(r.Definition.selectCountedCases(f, r.values, cmp.Or(own, &procedure.PersonCase{}).Number, all)))
 	was, _ := f.parseValue(stored)
 	switch {
@@ -272,6 +282,7 @@ func (r *formReader) countCases(ctx context.Context, f Field, stored json.RawMes
 	default:
 		n = min(n, was.number())
 	}
+
 	return computedValue{n: n}, nil
 }
 
@@ -337,6 +348,7 @@ func (p *Published) CountedCases(
 		found, _, err := persons.CasesOfPerson(ctx, p.Procedure.Kind, card)
 		return found, err
 	}
+
 	for _, f := range d.Form {
 		if !f.ForStaff() {
 			continue
@@ -347,5 +359,6 @@ func (p *Published) CountedCases(
 		}
 		all = appendNewCases(all, d.selectCountedCases(f, values, number, found))
 	}
+
 	return all, nil
 }

@@ -174,6 +174,7 @@ func TestCasesAreCountedByPersonCauseAndTime(t *testing.T) {
 			Forms:  []json.RawMessage{[]byte(c.form)},
 		})
 	}
+
 	for how, want := range map[string]string{
 		"of: [card]":                                    "4 件",
 		"of: [card, cause]":                             "3 件",
@@ -195,6 +196,7 @@ func TestAHouseholdIsCountedByEachOfItsMembers(t *testing.T) {
 	}
 	p, err := Publish(Template("subsistence").Text(), "XW", "xw-own", 1)
 	require.NoError(t, err)
+
 	reads := earlierCases{
 		cases: []procedure.PersonCase{{Number: "1", Filed: friday, Forms: []json.RawMessage{form(1, 2)}}},
 	}

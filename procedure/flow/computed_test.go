@@ -56,11 +56,13 @@ func TestAComputationCanBeCapped(t *testing.T) {
 		Type:     procedure.FieldNumber,
 		Computed: &Computed{Op: OpSum, Of: []string{"cost"}, AtMost: 500},
 	}
+
 	d := withFields(Field{Name: "cost", Title: "费用", Type: procedure.FieldNumber}, capped)
 	for cost, paid := range map[int64]int64{499: 499, 500: 500, 501: 500} {
 		stored, _ := accepted(t, d, Values{d.Field("cost").valueOfNumber(cost)}, "")
 		require.Equal(t, paid, stored.Get("paid").number())
 	}
+
 	require.Equal(t, "「cost」，最多算 500", d.describeComputed(capped))
 	require.Equal(t, format7, d.NeededFormat())
 	require.Contains(t, codes(Check(d.askIf("large", reaches("paid", 501))).Flaws), "order.unreachable large")

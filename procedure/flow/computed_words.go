@@ -30,12 +30,14 @@ func (d *Definition) describeComputed(field Field) string {
 	if c == nil {
 		return ""
 	}
+
 	of := func(i int) string {
 		if i >= len(c.Of) {
 			return "「？」"
 		}
 		return d.fieldDisplayName(c.Of[i])
 	}
+
 	const rounding = "，零头舍去，不进位"
 	capped := textIf(field.isCapped(), "，最多算 "+field.formatValue(c.AtMost))
 	switch c.Op {
@@ -72,12 +74,14 @@ func (d *Definition) describeComputed(field Field) string {
 		}
 		return words + textIf(c.SameYear, "，只算同一自然年度发起的") + "；撤回的和未通过的不算"
 	}
+
 	var bands []string
 	for _, b := range c.Bands {
 		lead := cmp.Or(textIf(len(b.When) > 0, d.describeTests(b.When)+"的"),
 			textIf(len(c.Bands) > 1, "其他"), "固定为")
 		bands = append(bands, lead+" "+field.formatValue(b.Value))
 	}
+
 	return strings.Join(bands, "；否则，")
 }
 

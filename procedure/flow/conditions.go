@@ -227,6 +227,7 @@ func describeThreshold(t Test, f Field) string {
 	if exceeds {
 		n--
 	}
+
 	figure := f.formatNumber(n)
 	switch {
 	case exceeds && t.Not:
@@ -236,6 +237,7 @@ func describeThreshold(t Test, f Field) string {
 	case t.Not:
 		return "不到 " + figure
 	}
+
 	return "达到 " + figure
 }
 

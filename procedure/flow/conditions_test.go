@@ -61,6 +61,7 @@ func TestNewConditionsHoldAndRead(t *testing.T) {
 		require.Subset(t, d.usedNames(), namesIn(c.test))
 		require.Subset(t, d.dependencies(*d.Line("x")), []string{c.name})
 	}
+
 	d := allowance().askIf("x", not(reaches("sum", 200_001)))
 	require.Equal(t, "「sum」不超过 2,000.00 元（含）", d.describeTests(d.Line("x").When))
 	require.Equal(t, 1, undeclared(d).NeededFormat())
@@ -93,6 +94,7 @@ func TestNewConditionsAreProven(t *testing.T) {
 	} {
 		require.Equal(t, c.want, fmt.Sprint(slices.Compact(codes(Check(allowance().askIf("x", c.tests...)).Flaws))), i)
 	}
+
 	d := allowance().askIf("x", or(urgent, aged(80)))
 	d.Field("born").Only = []string{"review"}
 	require.Equal(t, []string{"form.private born"}, codes(Check(d).Flaws))
@@ -124,6 +126,7 @@ func TestACorrectionKeepsTheDayOfFiling(t *testing.T) {
 	d.Title, d.Stage("review").Corrects = "{born}", true
 	published, err := Publish(d.Text(), "XW", "allowance", 1)
 	require.NoError(t, err)
+
 	old := func(who procedure.Filer, now time.Time) bool {
 		filing, _, err := published.Intake(district{}).File(t.Context(), []byte(`{"born": "1946-11-21"}`), who, now)
 		require.NoError(t, err)
@@ -131,6 +134,7 @@ func TestACorrectionKeepsTheDayOfFiling(t *testing.T) {
 		require.NoError(t, json.Unmarshal(filing.Facts, &facts))
 		return facts.Values.Hold(d.Line("x").When)
 	}
+
 	saturday := friday.Add(5 * time.Hour) // still Friday in UTC
 	require.False(t, old(procedure.Filer{}, friday))
 	require.True(t, old(procedure.Filer{}, saturday))
@@ -141,12 +145,14 @@ func TestBranchesMayMeetWithDifferentClocks(t *testing.T) {
 	t.Parallel()
 	d := allowance()
 	d.Clocks = []Clock{{Name: "total", Title: "全程", Within: []Period{{N: 9, Unit: calendar.Day}}, Basis: own}}
+
 	d.insert("done", Line{Name: "start", Clock: &Act{Do: Start, Clock: "total"}}, Line{
 		Name:  "stop",
 		When:  []Test{urgent},
 		Clock: &Act{Do: Stop, Clock: "total"},
 	}, ask("meet"))
 	require.Empty(t, Check(d).Flaws)
+
 	d.Stage("meet").Answers = append(d.Stage("meet").Answers, Answer{
 		Answer: "again",
 		Label:  "重办",

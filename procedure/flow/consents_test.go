@@ -18,6 +18,7 @@ func TestOnlyClientsAreToldWhichAnswerConsents(t *testing.T) {
 		require.NoError(t, err)
 		return strings.Contains(string(raw), `"consents":true`)
 	}
+
 	for _, c := range []struct {
 		answer   Answer
 		consents bool
@@ -36,6 +37,7 @@ func TestOnlyClientsAreToldWhichAnswerConsents(t *testing.T) {
 		require.Equal(t, c.consents, saysConsents(p.ForClients()), c.answer.Label)
 		require.False(t, saysConsents(p), "tasks and events store these options")
 	}
+
 	for code, consents := range map[procedure.Answer]bool{
 		procedure.Agree:   true,
 		procedure.AgreeIf: false,

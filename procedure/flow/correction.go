@@ -116,12 +116,14 @@ func (i intake) traceCorrection(ctx context.Context, in procedure.Comparison) (s
 	if tr.was, tr.is, err = tr.readBoth(ctx, in.Last.Seq+1); err != nil {
 		return s, err
 	}
+
 	if !slices.EqualFunc(tr.was.sets, tr.is.sets, func(a, b storedSet) bool {
 		return a.stage == b.stage && a.set == b.set
 	}) {
 		return s, procedure.Conflictf("correction.not_entered",
 			"各单位、各期填写的内容只能更正其中的值，不能增删一行，也不能改它属于哪个单位、哪一期。")
 	}
+
 	if err := tr.compareRouting(ctx); err != nil {
 		return s, err
 	}
@@ -129,18 +131,21 @@ func (i intake) traceCorrection(ctx context.Context, in procedure.Comparison) (s
 	if err := tr.readFormsAtApproval(ctx); err != nil {
 		return s, err
 	}
+
 	end := tr.traceList(i.Definition.Order, tr.answersBefore(in.Last.Seq+1), stretch{})
 	tr.was, tr.is = tr.latest[0], tr.latest[1]
 	tr.checkEarlierChildren()
 	if tr.refusal != nil {
 		return s, tr.refusal
 	}
+
 	s.Section = append([]string{}, end.stages...)
 	tr.rework.Notices = end.displays
 	tr.rework.Lines = append(tr.rework.Lines, end.copies...)
 	if len(tr.rework.Stages)+len(tr.rework.Notices)+len(tr.rework.Lines) > 0 {
 		s.Rework = &tr.rework
 	}
+
 	s.Lanes, s.Copies, s.Risk = tr.correctedLanes(), tr.redraftCopies(), tr.describeLapse()
 	if s.Notices, err = tr.redraftNotices(ctx); err != nil {
 		return s, err
@@ -148,6 +153,7 @@ func (i intake) traceCorrection(ctx context.Context, in procedure.Comparison) (s
 	if s.Letters, err = tr.redraftLetters(ctx); err != nil {
 		return s, err
 	}
+
 	if s.Rework != nil && tr.Closing == nil {
 		tr.withdrawPapers(&s)
 	}
@@ -213,11 +219,13 @@ func (tr *tracer) readStored(ctx context.Context, raw json.RawMessage) (out stor
 	if out.values, err = tr.readValues(ctx, d.Form, form); err != nil {
 		return out, err
 	}
+
 	filed := calendar.DateOf(tr.Filer.Filed)
 	filer, err := tr.readFiler(ctx, applicantOf(tr.Filer), filed)
 	if err != nil {
 		return out, err
 	}
+
 	out.values = append(out.values, Value{Name: FiledOn, Is: filed.String()}, filer)
 	for _, table := range d.setTables() {
 		var rows []map[string]json.RawMessage
@@ -234,6 +242,7 @@ func (tr *tracer) readStored(ctx context.Context, raw json.RawMessage) (out stor
 			out.sets = append(out.sets, storedSet{stage: table.At, set: set, values: values})
 		}
 	}
+
 	return out, nil
 }
 
@@ -260,6 +269,7 @@ func (d *Definition) valuesAt(form storedForm, line string, known Values) Values
 		if !d.isPerSet(f) {
 			continue
 		}
+
 		var sum int64
 		shared := d.Scope(line).SharedSet(d.Scope(f.At), here)
 		for _, row := range form.sets {
@@ -272,6 +282,7 @@ func (d *Definition) valuesAt(form storedForm, line string, known Values) Values
 				sum += v.number()
 			}
 		}
+
 		if f.isNumeric() && d.isTotal(f, line) {
 			values = append(values, f.valueOfNumber(sum))
 		}
@@ -316,10 +327,12 @@ func (tr *tracer) compareRouting(ctx context.Context) error {
 	if slices.Equal(was, is) {
 		return nil
 	}
+
 	streets, err := tr.UnitsAt(ctx, tr.Filer.District, procedure.Street)
 	if err != nil {
 		return err
 	}
+
 	for _, street := range streets {
 		own, err := tr.CommunitiesOf(ctx, street)
 		if err != nil {
@@ -328,6 +341,7 @@ func (tr *tracer) compareRouting(ctx context.Context) error {
 		isOwn := func(code string) bool { return code == street || slices.Contains(own, code) }
 		tr.streets = tr.streets || slices.ContainsFunc(was, isOwn) != slices.ContainsFunc(is, isOwn)
 	}
+
 	return nil
 }
 
@@ -343,11 +357,13 @@ func (tr *tracer) correctedLanes() (lanes []procedure.LaneFacts) {
 			lanes = append(lanes, procedure.LaneFacts{Stage: stage, Set: set, Facts: mustMarshal(own)})
 		}
 	}
+
 	for _, l := range d.Lines() {
 		if l.Ask != nil {
 			add(l.Name, procedure.Set{}, tr.was.values, tr.is.values)
 		}
 	}
+
 	for i, row := range tr.is.sets {
 		add(row.stage, row.set, tr.was.sets[i].values, row.values)
 	}
@@ -363,11 +379,13 @@ func (tr *tracer) answersBefore(seq int64) (known Values) {
 			known = w.Known
 		}
 	}
+
 	for _, exit := range tr.Exits {
 		if exit.Seq < seq {
 			learn(exit.Stage, tr.resultOf(exit))
 		}
 	}
+
 	for _, child := range tr.Outcomes {
 		l := tr.Definition.Line(LineOf(child.Key))
 		if child.Seq >= seq || child.Outcome == nil || l == nil || l.Open == nil {
@@ -382,6 +400,7 @@ func (tr *tracer) answersBefore(seq int64) (known Values) {
 			learn(l.Name, result)
 		}
 	}
+
 	return known
 }
 

@@ -27,10 +27,12 @@ func (tr *tracer) traceCopy(l Line, was, is Values, s *stretch) {
 	if procedure.Where(who.At) == procedure.AtCommunities {
 		addressed = d.Concerned
 	}
+
 	q := requotedCopy{line: l, was: was.Fill(l.Copy.Why), is: is.Fill(l.Copy.Why)}
 	if named := is.Get(addressed); len(named.Holders) > 0 {
 		q.units = unitsOf(named)
 	}
+
 	dropsUnit := func(outer enclosingList) bool {
 		return outer.line.Each != nil && !slices.Contains(unitsOf(is.Get(outer.line.Each.Of)), is.Get(Unit).Is)
 	}

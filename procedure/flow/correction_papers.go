@@ -68,21 +68,25 @@ func (tr *tracer) findLaneOf(n procedure.PostedNotice, form Values, write func(k
 				choices = append(choices, Value{Name: Round, Is: strconv.Itoa(period)})
 			}
 		}
+
 		for _, known := range candidates {
 			for _, choice := range choices {
 				wider = append(wider, known.With(choice))
 			}
 		}
+
 		if len(wider) > 0 {
 			candidates = wider
 		}
 	}
+
 	best, most := candidates[0], -1
 	for _, known := range candidates {
 		if shared := countSharedEnds(write(known), n.Title+"\n"+n.Text); shared > most {
 			best, most = known, shared
 		}
 	}
+
 	return best
 }
 
@@ -141,6 +145,7 @@ func (tr *tracer) correctLetter(letter *procedure.IssuedLetter, wasForm, isForm 
 	if l := d.Line(letter.Line); l != nil && l.Issue != nil && differIn(was, is, variablesIn(l.Issue.Title)...) {
 		letter.Title, corrected = d.Letter(*l, is).Title, true
 	}
+
 	for _, name := range slices.Sorted(maps.Keys(letter.Values)) {
 		f := d.Field(name)
 		switch {
@@ -156,6 +161,7 @@ func (tr *tracer) correctLetter(letter *procedure.IssuedLetter, wasForm, isForm 
 			letter.Values[name], corrected = cmp.Or(is.Fill("{"+name+"}"), f.emptyText()), true
 		}
 	}
+
 	return corrected
 }
 

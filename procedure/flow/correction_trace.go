@@ -35,6 +35,7 @@ func (tr *tracer) traceList(list []Line, known Values, s stretch) stretch {
 	if !end.stopped || tr.formerly || tr.Closing != nil {
 		return end
 	}
+
 	loop, jump := former.walkList(list, known, s)
 	isWrongTurn := func(name string) bool {
 		return !slices.Contains(tr.rework.Lines, name) && (tr.Definition.Line(name).Go != "" || tr.HasEntered(name))
@@ -43,6 +44,7 @@ func (tr *tracer) traceList(list []Line, known Values, s stretch) stretch {
 		!tr.isUndoable(loop, end) {
 		return end
 	}
+
 	tr.rework = former.rework
 	tr.papers = former.papers
 	tr.requoted = former.requoted
@@ -84,6 +86,7 @@ func (tr *tracer) walkList(list []Line, known Values, s stretch) (_ stretch, jum
 			s.stopped, jump = true, textIf(r.Answer != procedure.Return, l.Name)
 		}
 	}
+
 	s.out = w.Out
 	return s, jump
 }
@@ -135,6 +138,7 @@ func (tr *tracer) traceLine(l Line, known Values, s stretch) (stretch, Result) {
 	if carried && (l.Show != nil || l.Issue != nil || l.Enter != nil) {
 		tr.papers = append(tr.papers, paper{l, known})
 	}
+
 	var r Result
 	switch {
 	case !carried, tr.isAddedLater(l):
@@ -167,6 +171,7 @@ func (tr *tracer) traceLine(l Line, known Values, s stretch) (stretch, Result) {
 	default:
 		r.Go = l.Go
 	}
+
 	return s, r
 }
 
@@ -231,6 +236,7 @@ func (tr *tracer) traceStage(l Line, was, is Values, s *stretch) Result {
 	d := tr.Definition
 	r := tr.findLastAnswer(l.Name, d.SetAt(l.Name, was))
 	s.stopped = r.Answer == procedure.NoAnswer
+
 	s.stages = append(slices.Clip(s.stages), l.Name)
 	given := l.Ask.Answer(r.Answer)
 	again := tr.isMisaddressed(l.Ask.Who, was, is)
@@ -244,9 +250,11 @@ func (tr *tracer) traceStage(l Line, was, is Values, s *stretch) Result {
 	case given != nil:
 		again = again || (was.Hold(given.When) && !is.Hold(given.When))
 	}
+
 	if again {
 		tr.noteChange(s, &tr.rework.Stages, l)
 	}
+
 	if given != nil && given.Pays {
 		amounts := slices.DeleteFunc(slices.Clone(d.Form), func(f Field) bool {
 			return f.Type != procedure.FieldMoney || len(f.Only) > 0
@@ -261,6 +269,7 @@ func (tr *tracer) traceStage(l Line, was, is Values, s *stretch) Result {
 		)
 		tr.passNoReturn(s, "款项已经发放")
 	}
+
 	return r
 }
 
@@ -275,9 +284,11 @@ func (tr *tracer) findLastAnswer(stage string, set procedure.Set) Result {
 			last = t
 		}
 	}
+
 	if tr.assumes && last.Task == "" {
 		return Result{Answer: tr.Definition.Stage(stage).Answers[0].Answer}
 	}
+
 	if set == (procedure.Set{}) {
 		for _, exit := range slices.Backward(tr.Exits) {
 			if exit.Stage == stage && (tr.formerly || !tr.IsUnfinished(stage)) {
@@ -286,11 +297,13 @@ func (tr *tracer) findLastAnswer(stage string, set procedure.Set) Result {
 		}
 		return Result{}
 	}
+
 	for _, a := range slices.Backward(tr.Answers) { // an exit does not name its set
 		if a.Task == last.Task {
 			return resultOfAnswer(a.Answered)
 		}
 	}
+
 	isSilence := func(e procedure.Event) bool {
 		var dropped procedure.Dropped
 		return e.Type == procedure.TaskClosed && json.Unmarshal(e.Data, &dropped) == nil && dropped.Task == last.Task &&
@@ -299,6 +312,7 @@ func (tr *tracer) findLastAnswer(stage string, set procedure.Set) Result {
 	if slices.ContainsFunc(tr.Was, isSilence) {
 		return Result{Answer: procedure.Silent}
 	}
+
 	return Result{}
 }
 
@@ -307,6 +321,7 @@ func (tr *tracer) traceNotice(l Line, was, is Values, s *stretch) Result {
 	if l.Show.For == nil {
 		return Result{}
 	}
+
 	if differIn(was, is, l.neededNames()...) {
 		s.displays = append(slices.Clip(s.displays), l.Name)
 	}
@@ -314,17 +329,20 @@ func (tr *tracer) traceNotice(l Line, was, is Values, s *stretch) Result {
 	if l.objectionStage() == "" {
 		return Result{}
 	}
+
 	var posted int64
 	for _, n := range tr.Notices {
 		if n.What == l.Name {
 			posted = n.Seq
 		}
 	}
+
 	if slices.ContainsFunc(tr.Entries, func(e procedure.StageEntry) bool {
 		return e.Stage == l.objectionStage() && e.Seq > posted
 	}) {
 		return Result{Answer: Opposed}
 	}
+
 	return Result{Answer: Unopposed}
 }
 
@@ -340,6 +358,7 @@ func (tr *tracer) traceChild(l Line, was, is Values, s *stretch) Result {
 			child = opened.Child
 		}
 	}
+
 	isFiling := tr.IsUnfinished(l.Name+procedure.ChildStartSuffix) ||
 		tr.IsUnfinished(l.Name+procedure.ChildFailedSuffix)
 	if isFiling || child.Case == "" {
@@ -349,6 +368,7 @@ func (tr *tracer) traceChild(l Line, was, is Values, s *stretch) Result {
 		s.stopped = true
 		return Result{}
 	}
+
 	tr.refuseIfTaken(l, child, was, is)
 	tr.passNoReturn(s, child.Title()+"已经发起")
 	s.stopped = !slices.ContainsFunc(tr.Outcomes, func(o procedure.ChildNews) bool { return o.Key == child.Key })
@@ -383,10 +403,12 @@ func (tr *tracer) traceNested(l Line, known, was, is Values, s stretch) stretch 
 	if l.Every != nil {
 		return tr.tracePeriods(l, known, s)
 	}
+
 	var lanes []stretch
 	for _, lane := range l.Side {
 		lanes = append(lanes, tr.traceList(lane.Do, known, stretch{changed: s.changed}))
 	}
+
 	if l.Each != nil {
 		if differInUnits(was, is, l.Each.Of) {
 			tr.noteChange(&s, &tr.rework.Lines, l)
@@ -395,9 +417,11 @@ func (tr *tracer) traceNested(l Line, known, was, is Values, s stretch) stretch 
 			lanes = append(lanes, tr.traceList(l.Each.Do, known.With(UnitValue(h)), stretch{changed: s.changed}))
 		}
 	}
+
 	if slices.ContainsFunc(lanes, func(lane stretch) bool { return lane.cut }) {
 		s = stretch{cut: true}
 	}
+
 	s.out = ""
 	for _, lane := range lanes {
 		s.stages = slices.Concat(s.stages, lane.stages)
@@ -407,6 +431,7 @@ func (tr *tracer) traceNested(l Line, known, was, is Values, s stretch) stretch 
 		s.out = cmp.Or(s.out, lane.out)
 		s.stopped = s.stopped || lane.stopped
 	}
+
 	s.stopped = s.stopped && s.out == "" // a lane that jumps out ends the others
 	return s
 }
@@ -428,6 +453,7 @@ func (tr *tracer) tracePeriods(l Line, known Values, s stretch) stretch {
 			periods = max(periods, n)
 		}
 	}
+
 	for n := 1; n <= periods; n++ {
 		period := tr.traceList(l.Every.Do, known.With(Value{Name: Round, Is: strconv.Itoa(n)}), s)
 		if n == periods && !isWaiting && (period.stopped || period.out != "") {
@@ -435,6 +461,7 @@ func (tr *tracer) tracePeriods(l Line, known Values, s stretch) stretch {
 		}
 		tr.passNoReturn(&period, "那一期已经办完")
 	}
+
 	s.stopped = isWaiting
 	return s
 }

@@ -30,6 +30,7 @@ func (tr *tracer) withdrawPapers(s *procedure.Sequel) {
 	if len(tr.rework.Loops) > 0 {
 		right.formerly, right.waits = true, nil
 	}
+
 	right.traceList(tr.Definition.Order, tr.answersBefore(tr.Last.Seq+1), stretch{})
 	for _, p := range tr.papers {
 		if slices.ContainsFunc(right.papers, p.isSame) {

@@ -74,12 +74,14 @@ func (d *Definition) findDeciders(l Line, values Values) (found deciders) {
 		if a == nil {
 			continue
 		}
+
 		if a.Overrules || s.Corrects {
 			found.refuser = ""
 		}
 		if !s.decidesCase(*a) || s.System != "" {
 			continue
 		}
+
 		line := *d.Line(v.Name)
 		switch means := d.meaningOf(line, *a); {
 		case means == MeansRefusal && (line.Nonbinding == "" || d.leadsToRefusal(*a)):
@@ -87,6 +89,7 @@ func (d *Definition) findDeciders(l Line, values Values) (found deciders) {
 		case means == MeansConsent:
 			found.approver = v.Name
 		}
+
 		// a notice that is displayed again keeps its signature
 		if !s.Corrects && (l.Show == nil || !d.isLater(v.Name, l.Name)) {
 			found.handler = v.Name
@@ -156,6 +159,7 @@ func (d *Definition) NameJointApprovers(l Line, values Values, t *Track) *Issue 
 				textIf(d.eachAround(v.Name) == d.eachAround(stage), cmp.Or(v.Text, unitVariable(v.Name))))
 		}
 	}
+
 	if len(stages) == 0 || (len(stages) == 1 && consents.Get(stages[0]).Name == "") ||
 		!slices.Contains(l.Issue.variables(), CaseApprover) {
 		return nil
@@ -165,6 +169,7 @@ func (d *Definition) NameJointApprovers(l Line, values Values, t *Track) *Issue 
 	if !d.isSignedByChooser(l, values) {
 		issue.Signed = replacer.Replace(issue.Signed)
 	}
+
 	return &issue
 }
 
@@ -184,6 +189,7 @@ func (d *Definition) resolveDeciders(l Line, values Values) *Issue {
 	if !l.namesDecider() {
 		return l.Issue
 	}
+
 	found := d.findDeciders(l, values)
 	unitOf := func(stage string) string {
 		if stage = cmp.Or(stage, found.handler); stage == "" {
@@ -191,10 +197,12 @@ func (d *Definition) resolveDeciders(l Line, values Values) *Issue {
 		}
 		return unitVariable(stage)
 	}
+
 	reason := cmp.Or(d.endAfterDocuments(l), &End{Text: "（无）"}).Text
 	if found.refuser != "" {
 		reason = variableFor(found.refuser + "." + procedure.PartOpinion)
 	}
+
 	texts := map[string]string{
 		CaseRefuser:  unitOf(found.refuser),
 		CaseReason:   reason,
@@ -202,6 +210,7 @@ func (d *Definition) resolveDeciders(l Line, values Values) *Issue {
 		CaseHandler:  unitOf(""),
 		CaseAppeal:   cmp.Or(d.Appeal, defaultAppeal),
 	}
+
 	resolve := func(name string) string { return cmp.Or(texts[name], variableFor(name)) }
 	issue := *l.Issue
 	issue.To = replaceVariables(issue.To, resolve)
@@ -209,6 +218,7 @@ func (d *Definition) resolveDeciders(l Line, values Values) *Issue {
 	if d.isSignedByChooser(l, values) {
 		issue.Signed = variableFor(CaseHandler)
 	}
+
 	issue.Signed = replaceVariables(issue.Signed, resolve)
 	return &issue
 }

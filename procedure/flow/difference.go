@@ -25,11 +25,13 @@ func Differences(old, next *Definition) []Difference {
 	find := func(all []statement, key string) *statement {
 		return findFirst(all, func(s statement) bool { return s.key == key })
 	}
+
 	alone := func(s statement, other []statement) bool {
 		whole, _, part := strings.Cut(s.key, "/")
 		return find(other, s.key) == nil && s.says != "" &&
 			(!part || find(other, whole) != nil || strings.Contains(s.key, "/!"))
 	}
+
 	all := []Difference{}
 	for _, s := range is {
 		if before := find(was, s.key); before != nil && before.says != s.says {
@@ -38,11 +40,13 @@ func Differences(old, next *Definition) []Difference {
 			all = append(all, Difference{What: s.what, After: s.says})
 		}
 	}
+
 	for _, s := range was {
 		if alone(s, is) {
 			all = append(all, Difference{What: s.what, Before: s.says})
 		}
 	}
+
 	order := func(d, other *Definition) string {
 		var kept []string
 		for _, p := range d.Words() {
@@ -55,6 +59,7 @@ func Differences(old, next *Definition) []Difference {
 	if before, after := order(old, next), order(next, old); before != after {
 		all = append(all, Difference{What: "先后次序", Before: before, After: after})
 	}
+
 	return all
 }
 
@@ -82,6 +87,7 @@ func (d *Definition) listStatements() []statement {
 	all.add("12", "保密栏目长期保存的依据", d.Retained)
 	all.add("12a", "救济途径", d.Appeal)
 	all.add("3", "编号前缀", d.Prefix)
+
 	all.add(
 		"4",
 		"谁可以发起",
@@ -89,6 +95,7 @@ func (d *Definition) listStatements() []statement {
 		textIf(d.Public, "居民"),
 		textIf(len(d.Discreet) > 0, d.describeTests(d.Discreet)+"的不让社区看到"),
 	)
+
 	all.add("4a", "适用范围", cmp.Or(d.Street, &NamedUnit{Name: "全区"}).Name)
 	all.add("4b", "谁能看办件", textIf(d.Confined, "只有参与办理的人"))
 	all.add("5", "办件的标题", d.describeText(d.Title))
@@ -100,6 +107,7 @@ func (d *Definition) listStatements() []statement {
 	all.add("9a", "批准以前就能登记的变化", slicex.Map(d.Order, func(l Line) string {
 		return textIf(d.startsEarly(l), d.displayName(l.Name))
 	})...)
+
 	for _, f := range d.Form {
 		ahead := cmp.Or(f.Ahead, &Period{})
 		all.add(
@@ -122,6 +130,7 @@ func (d *Definition) listStatements() []statement {
 		)
 		f.addColumnStatements(&all)
 	}
+
 	for _, clock := range d.Clocks {
 		late := cmp.Or(clock.Late, &Copy{})
 		all.add(
@@ -136,6 +145,7 @@ func (d *Definition) listStatements() []statement {
 			textIf(clock.Lapses != "", "超期失效："+clock.Lapses),
 		)
 	}
+
 	for _, l := range d.Lines() {
 		d.addLineStatements(&all, *l)
 	}
@@ -149,6 +159,7 @@ func (d *Definition) addLineStatements(all *statements, l Line) {
 	more := func(key, part string, says ...string) { all.add(l.Name+"/"+key, what+"的"+part, says...) }
 	more("!nonbinding", "不同意也可以办成的原因", l.Nonbinding)
 	more("!unapproved", "不用任何人同意的原因", l.Unapproved)
+
 	switch letter := d.closingIssue(l.End); {
 	case letter != nil:
 		more("!letter", "文书", d.describeText(letter.Title), d.describeText(letter.To), d.describeText(letter.Text))
@@ -199,6 +210,7 @@ func (d *Definition) addLineStatements(all *statements, l Line) {
 			textIf(s.Internal, "居民看不到"),
 			textIf(s.Above != nil, "超期报给"+d.describeWho(*cmp.Or(s.Above, &d.Above))),
 		)
+
 		more("basis", "依据", describeBasis(s.Basis))
 		more("!else", "退回和沉默", answers[len(s.Answers):]...)
 		for i, a := range s.Answers {

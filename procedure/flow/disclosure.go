@@ -97,14 +97,17 @@ func (d *Definition) describeOutlets(f Field) (words string) {
 	if len(f.Only) > 0 {
 		return ""
 	}
+
 	add := func(uses bool, outlet string) {
 		if uses && !strings.Contains(words, outlet) {
 			words += "，" + outlet
 		}
 	}
+
 	add(slices.Contains(variablesIn(d.Title), f.Name), "会写进办件的标题")
 	add(d.PublishesField(f.Name), "会公示")
 	add(slices.Contains(namesIn(d.allTests()...), f.Name), "会决定办件怎样往下办")
+
 	for _, l := range d.Lines() {
 		switch {
 		case l.Enter != nil:
@@ -115,5 +118,6 @@ func (d *Definition) describeOutlets(f Field) (words string) {
 			add(slices.Contains(slices.AppendSeq(l.neededNames(), maps.Values(l.Open.Take)), f.Name), "会带到子办件里")
 		}
 	}
+
 	return words
 }

@@ -38,16 +38,19 @@ func (d *Definition) Expand() *Definition {
 	if !d.needsExpanding() {
 		return d
 	}
+
 	out := d.clone()
 	out.rewriteLists(out.expandHearings)
 	out.rewriteLists(bypassObjectionStages)
 	out.expandSupplements()
 	out.expandLetters()
+
 	for _, l := range out.Lines() {
 		if l.isUnsigned() {
 			out.signByDefault(l)
 		}
 	}
+
 	return out
 }
 
@@ -135,6 +138,7 @@ func (h *Hearing) newStage(display, segment string) *Stage {
 		Opinion: true,
 		Then:    h.Then,
 	}
+
 	if h.Then == "" {
 		again.Label, again.Then = "异议成立，重新公示", display
 	}
@@ -142,6 +146,7 @@ func (h *Hearing) newStage(display, segment string) *Stage {
 		{Answer: "unfounded", Label: "异议不成立，继续办理", Said: "异议不成立", Means: MeansDone, Opinion: true},
 		again,
 	}
+
 	if h.Refuses != "" {
 		answers = append(answers, Answer{
 			Answer:  procedure.Object,
@@ -153,6 +158,7 @@ func (h *Hearing) newStage(display, segment string) *Stage {
 			Then:    h.Refuses,
 		})
 	}
+
 	return &Stage{
 		Title:   "核查异议",
 		Does:    "核查并答复每一条异议",
@@ -203,6 +209,7 @@ func (d *Definition) expandSupplements() {
 		if l.Ask == nil || l.Ask.Supplement == nil {
 			continue
 		}
+
 		first = cmp.Or(first, l.Name)
 		supply := d.newSupplyLine(*l, d.findResumption(*l), first)
 		isAlike := func(o Line) bool {
@@ -213,6 +220,7 @@ func (d *Definition) expandSupplements() {
 			added = append(added, supply)
 			d.addReader(supply.Name, func(Field) bool { return true }) // it submits the whole form
 		}
+
 		ask := Answer{
 			Answer:    AskSupplement,
 			Label:     l.Ask.Supplement.label(),
@@ -223,11 +231,14 @@ func (d *Definition) expandSupplements() {
 			SkipsForm: d.submitsForm(*l),
 			Then:      findFirst(added, isAlike).Name,
 		}
+
 		l.Ask.Supplement, l.Ask.Answers = nil, slices.Insert(l.Ask.Answers, min(1, len(l.Ask.Answers)), ask)
 	}
+
 	if first == "" {
 		return
 	}
+
 	d.Order = slices.Concat(d.Order, added, []Line{
 		{Name: first + droppedSuffix, End: &End{State: procedure.Withdrawn, Text: "申请人不再申请"}},
 	})
@@ -253,6 +264,7 @@ func (d *Definition) findResumption(asking Line) string {
 	if asking.Ask.Supplement.Then != "" {
 		return asking.Ask.Supplement.Then
 	}
+
 	own := lineIndex(d.Order, asking.Name)
 	if outer := d.enclosingLists(asking.Name); len(outer) > 0 {
 		own = lineIndex(d.Order, outer[0].line.Name)
@@ -260,6 +272,7 @@ func (d *Definition) findResumption(asking Line) string {
 	if own < 0 { // a draft whose lines have no names yet
 		return asking.Name
 	}
+
 	first := own
 	isPastFirst := func(name string) bool { return name != "" && lineIndex(d.Order[first+1:own+1], name) >= 0 }
 	jumpsOver := func(l *Line) bool {
@@ -267,6 +280,7 @@ func (d *Definition) findResumption(asking Line) string {
 		return isPastFirst(l.Go) || isPastFirst(s.Silence) ||
 			slices.ContainsFunc(s.Answers, func(a Answer) bool { return isPastFirst(a.Then) })
 	}
+
 	isFinal := func(l *Line) bool { return l.Phase != "" || l.Ask.recordsPayment() }
 	for i := own - 1; i >= 0; i-- {
 		lines := flattenLines(d.Order[i : i+1])
@@ -277,6 +291,7 @@ func (d *Definition) findResumption(asking Line) string {
 			first = i
 		}
 	}
+
 	return d.Order[first].Name
 }
 
@@ -292,6 +307,7 @@ func (d *Definition) newSupplyLine(asking Line, then, first string) Line {
 		Then:     then,
 		Resident: textIf(d.Public, "提交补正"),
 	}
+
 	drop := Answer{
 		Answer:    "drop",
 		Label:     "不再申请",
@@ -300,6 +316,7 @@ func (d *Definition) newSupplyLine(asking Line, then, first string) Line {
 		SkipsForm: true,
 		Then:      first + droppedSuffix,
 	}
+
 	var paid []Test
 	for _, l := range d.Lines() {
 		if !l.Ask.recordsPayment() || !d.isLater(asking.Name, l.Name) {
@@ -310,6 +327,7 @@ func (d *Definition) newSupplyLine(asking Line, then, first string) Line {
 		paid = append(paid, Test{Of: l.Name, Is: codes})
 		drop.When = append(drop.When, Test{Of: l.Name, Is: codes, Not: true})
 	}
+
 	answers := []Answer{submit, drop}
 	if len(paid) > 0 {
 		paid[0].Or = paid[1:]
@@ -324,6 +342,7 @@ func (d *Definition) newSupplyLine(asking Line, then, first string) Line {
 			Then:      then,
 		})
 	}
+
 	s := &Stage{
 		Title:    "补正",
 		Does:     "补正申请",
@@ -334,6 +353,7 @@ func (d *Definition) newSupplyLine(asking Line, then, first string) Line {
 		Basis:    describePeriodSource(asking.Ask.Supplement.Within),
 		Answers:  answers,
 	}
+
 	if d.Public {
 		s.Does = "跟进申请人的补正；申请人可以自己补，也可以请工作人员代办"
 		s.Silence, s.SilenceWhen = first+lapsedSuffix, drop.When
@@ -371,6 +391,7 @@ func (d *Definition) expandLetters() {
 		}
 		return out
 	})
+
 	redirect := func(to *string) { *to += textIf(slices.Contains(ends, *to), letterSuffix) }
 	for _, l := range d.Lines() {
 		redirect(&l.Go)
@@ -390,6 +411,7 @@ func (d *Definition) closingIssue(end *End) *Issue {
 	if end == nil || end.Letter == nil {
 		return nil
 	}
+
 	title, signed := "办理结果通知书", variableFor(CaseApprover)
 	text := "你于{case.filed}提交的「" + d.Name + "」（编号 {case.number}），"
 	if end.turnsDown() {
@@ -402,10 +424,12 @@ func (d *Definition) closingIssue(end *End) *Issue {
 	} else {
 		text += "办理结果如下：\n" + procedure.FullStop(end.Text)
 	}
+
 	own, to := end.Letter, "申请人"
 	if !d.Public && d.Schedule == nil {
 		to = variableFor(CaseFiler)
 	}
+
 	return &Issue{
 		Title:     cmp.Or(own.Title, title),
 		To:        cmp.Or(own.To, to),

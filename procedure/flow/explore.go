@@ -145,6 +145,7 @@ func newExplorer(c *checker) *explorer {
 		listCache: map[listEntry][]trail{},
 		rewound:   map[string]bool{},
 	}
+
 	for _, l := range c.d.Lines() {
 		e.needed = append(e.needed, c.d.requiredNames(*l)...)
 		e.conditions = append(e.conditions, flattenTests(c.d.testsOf(*l))...)
@@ -152,17 +153,20 @@ func newExplorer(c *checker) *explorer {
 	for _, f := range c.d.Form {
 		e.conditions = slices.Concat(e.conditions, f.When, flattenTests(f.bandTests()))
 	}
+
 	if c.source != nil {
 		e.amounts = slices.DeleteFunc(c.d.paidAmounts(), func(name string) bool { return c.d.Field(name) == nil })
 		e.says = c.d.announcements()
 		e.tiers = c.d.tiersByPayment()
 	}
+
 	e.tested, e.groups = namesIn(e.conditions...), c.d.groupFields(e.conditions)
 	e.trackComputed()
 	e.needed = append(e.needed, executing)
 	for _, l := range c.d.Lines() { // what a document can quote depends on the answer
 		e.tested = append(e.tested, c.d.quotedStages(*l)...)
 	}
+
 	for _, f := range slices.Backward(c.d.Form) { // a bound decides what the tests of a field can find
 		if f.Within != "" && slices.Contains(e.tested, f.Name) {
 			e.tested = append(e.tested, f.Within)
@@ -171,6 +175,7 @@ func newExplorer(c *checker) *explorer {
 			e.tested = append(e.tested, FiledOn)
 		}
 	}
+
 	e.needed = appendMissing(nil, e.needed...) // stateKey searches it for every value
 	return e
 }
@@ -194,16 +199,19 @@ func (e *explorer) exploreAllFilings() (all []trail) {
 			marks: e.markBands(form, ""),
 		})
 	}
+
 	if len(filings) == 0 {
 		e.at = Flaw{}
 		e.addFlaw("form.impossible", "发起时的表怎样填都通不过：请检查算出的栏目的上下限和分档")
 	}
+
 	all = e.exploreEarlyChanges(filings)
 	if e.d.isCorrectable() || e.d.isRevisable() { // each filing leads to the states of all others
 		all = append(all, e.exploreFrom(e.d.Order, filings, true)...)
 		e.exploreFrom(e.d.Order, e.rewinds, true) // only for its flaws: no sample form takes these paths
 		return all
 	}
+
 	for _, filing := range filings {
 		all = append(all, e.exploreFrom(e.d.Order, []trail{filing}, true)...)
 	}
@@ -225,12 +233,14 @@ func (c *checker) explore() Proof {
 			ways = slices.Insert(ways, 1, late)
 		}
 	}
+
 	if e.states > maxStates {
 		return Proof{
 			Flaws:  []Flaw{{Code: "size", Message: "条件和分支的组合太多，走不完：请减少条件，或者拆成两个事项"}},
 			States: e.states,
 		}
 	}
+
 	met := c.flaws // found during the search; most follow from the lost clocks, so they come after those
 	c.flaws = nil
 	e.reportLostClocks()
@@ -240,6 +250,7 @@ func (c *checker) explore() Proof {
 	if len(c.flaws) > 0 {
 		ways = nil
 	}
+
 	return Proof{Flaws: c.flaws, Ways: ways, States: e.states}
 }
 
@@ -253,6 +264,7 @@ func (e *explorer) stateKey(s state) string {
 		s.Aside,
 		s.end,
 	}
+
 	for _, v := range slices.Concat(s.form, s.Known) {
 		switch {
 		case v.Is == "":
@@ -262,6 +274,7 @@ func (e *explorer) stateKey(s state) string {
 			parts = append(parts, v.Name)
 		}
 	}
+
 	for name, how := range s.clocks {
 		parts = append(parts, fmt.Sprint(name, ":", how))
 	}
@@ -326,6 +339,7 @@ func (e *explorer) exploreFrom(list []Line, beginnings []trail, top bool) []trai
 		nodes = append(nodes, &node{state: t.state, by: t})
 		known[e.stateKey(t.state)] = nodes[len(nodes)-1]
 	}
+
 	for i := 0; i < len(nodes) && e.states <= maxStates; i++ {
 		n := nodes[i]
 		e.states++
@@ -337,6 +351,7 @@ func (e *explorer) exploreFrom(list []Line, beginnings []trail, top bool) []trai
 			}
 			continue
 		}
+
 		for _, t := range e.exploreLine(list, n.state) {
 			t.timePassed = !top && (n.timePassed || t.takesTime)
 			key := e.stateKey(t.state)
@@ -348,12 +363,14 @@ func (e *explorer) exploreFrom(list []Line, beginnings []trail, top bool) []trai
 			e.reached.add(t.marks)
 		}
 	}
+
 	if e.states > maxStates {
 		return nil
 	}
 	for _, n := range nodes {
 		e.checkIdleLoops(list, n)
 	}
+
 	e.checkDeadEnds(list, nodes)
 	e.findLostClocks(nodes)
 	return collectTrails(nodes)
@@ -372,6 +389,7 @@ func (e *explorer) checkDeadEnds(list []Line, nodes []*node) {
 			queue = append(queue, n)
 		}
 	}
+
 	for ; len(queue) > 0; queue = queue[1:] {
 		for _, n := range before[queue[0]] {
 			if !n.ends {
@@ -380,6 +398,7 @@ func (e *explorer) checkDeadEnds(list []Line, nodes []*node) {
 			}
 		}
 	}
+
 	// Report the last node found, which lies in the trap: not the lines that lead there, nor one whose nested
 	// list has the flaw.
 	for _, n := range slices.Backward(nodes) {
@@ -401,15 +420,18 @@ func (e *explorer) checkIdleLoops(list []Line, n *node) {
 		e.locateAtLine(list[n.At])
 		e.addFlaw("order.spin", "这里会空转：绕一圈回来，中间没有人办理，也不用等")
 	}
+
 	if n.cycleMark != 0 {
 		return
 	}
+
 	n.cycleMark = open
 	for _, edge := range n.edges {
 		if !edge.takesTime {
 			e.checkIdleLoops(list, edge.to)
 		}
 	}
+
 	n.cycleMark = done
 }
 
@@ -423,6 +445,7 @@ func collectTrails(nodes []*node) (all []trail) {
 		}
 		return to(n.from).followedBy(n.by)
 	}
+
 	passed := markSet{}
 	add := func(t trail, n *node) {
 		for ; n.onward != nil; n = n.onward.to {
@@ -431,11 +454,13 @@ func collectTrails(nodes []*node) (all []trail) {
 		all = append(all, t)
 		passed.add(t.marks)
 	}
+
 	for _, n := range nodes {
 		if n.ends && n.onward == nil {
 			add(to(n), n)
 		}
 	}
+
 	combined := hasManyMarks(nodes)
 	for _, n := range nodes {
 		for _, edge := range n.edges {
@@ -448,6 +473,7 @@ func collectTrails(nodes []*node) (all []trail) {
 			}
 		}
 	}
+
 	return all
 }
 
@@ -464,10 +490,12 @@ func (e *explorer) selectCoveringTrails(all []trail) (few []trail) {
 		}
 		return n
 	}
+
 	for i := range all {
 		all[i].unusual = unusual(all[i])
 	}
 	slices.SortStableFunc(all, func(a, b trail) int { return cmp.Or(a.unusual-b.unusual, len(a.steps)-len(b.steps)) })
+
 	passed := markSet{}
 	for _, t := range all {
 		if passed.lacksAny(t.marks) {
@@ -475,6 +503,7 @@ func (e *explorer) selectCoveringTrails(all []trail) (few []trail) {
 		}
 		passed.add(t.marks)
 	}
+
 	return few
 }
 

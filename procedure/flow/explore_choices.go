@@ -19,6 +19,7 @@ func (e *explorer) sampleSelections(f Field) (all []Value) {
 			tests = append(tests, o.When...)
 		}
 	}
+
 	met := map[Choice]*big.Int{} // a bit for each test that the option meets
 	for _, c := range f.Choices {
 		met[c] = new(big.Int)
@@ -27,10 +28,12 @@ func (e *explorer) sampleSelections(f Field) (all []Value) {
 				uint(countTrue(t.Of == f.Name && Values{f.valueOfChoices([]Choice{c})}.meetsIgnoringNot(t))))
 		}
 	}
+
 	type selection struct {
 		chosen []Choice
 		met    *big.Int
 	}
+
 	// Breadth first, so each combination is found with the fewest options.
 	found, seen := []selection{{met: new(big.Int)}}, map[string]bool{}
 	for i := 0; i < len(found) && int64(len(found[i].chosen)) < f.limit(); i++ {
@@ -45,6 +48,7 @@ func (e *explorer) sampleSelections(f Field) (all []Value) {
 			return nil
 		}
 	}
+
 	for _, s := range found[1:] {
 		for _, c := range f.Choices { // up to the least number, with options that change no result
 			if int64(len(s.chosen)) < f.Least && !slices.Contains(s.chosen, c) &&
@@ -56,5 +60,6 @@ func (e *explorer) sampleSelections(f Field) (all []Value) {
 			all = append(all, f.valueOfChoices(s.chosen))
 		}
 	}
+
 	return all
 }

@@ -84,12 +84,14 @@ func (e *explorer) applyClockActs(s state, acts ...Act) state {
 		case a.Do == Pause:
 			is = clockPaused
 		}
+
 		clocks := map[string]clockState{}
 		maps.Copy(clocks, s.clocks)
 		clocks[a.Clock] = is
 		if is == clockStopped && e.d.Clock(a.Clock) == nil { // a stage's own clock restarts anyway
 			delete(clocks, a.Clock)
 		}
+
 		s.clocks = clocks
 	}
 	return s

@@ -23,6 +23,7 @@ func TestADefinitionAtTheLimitsHasFewWays(t *testing.T) {
 		}
 		d.insert("done", l)
 	}
+
 	proof := Check(d)
 	require.Empty(t, proof.Flaws)
 	require.Len(t, proof.Ways, maxAnswers)
@@ -32,5 +33,6 @@ func TestADefinitionAtTheLimitsHasFewWays(t *testing.T) {
 			tried[step.Line+" "+string(step.Answer)] = true
 		}
 	}
+
 	require.Len(t, tried, (maxLines-1)*maxAnswers)
 }

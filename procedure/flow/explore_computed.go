@@ -65,6 +65,7 @@ func (e *explorer) trackComputed() {
 			e.tested = append(e.tested, f.Within)
 		}
 	}
+
 	for _, name := range more {
 		f := e.d.Field(name)
 		bounds := slices.ContainsFunc(e.d.Form, func(o Field) bool { return o.Within == name })
@@ -72,6 +73,7 @@ func (e *explorer) trackComputed() {
 			e.summands = append(e.summands, name)
 		}
 	}
+
 	e.tested = append(e.tested, more...)
 }
 
@@ -88,6 +90,7 @@ func (e *explorer) computedSlot(g *group, f Field, form Values, stage string) fi
 			!e.d.hasUnmodelledSource(f)) ||
 			(later && len(f.When) > 0),
 	}
+
 	for _, t := range flattenTests(f.bandTests()) {
 		if source := e.d.Field(t.Of); g.index(t.Of) >= 0 || e.d.isLater(source.At, stage) {
 			slot.known += "?"
@@ -95,9 +98,11 @@ func (e *explorer) computedSlot(g *group, f Field, form Values, stage string) fi
 			slot.known += strconv.Itoa(countTrue(form.meetsIgnoringNot(t)))
 		}
 	}
+
 	if !e.d.hasUnmodelledSource(f) {
 		return slot
 	}
+
 	switch source := e.d.Field(f.Computed.Of[0]); {
 	case later && source.Type == procedure.FieldID:
 		slot.optional = slot.optional || source.Optional || len(source.When) > 0
@@ -108,6 +113,7 @@ func (e *explorer) computedSlot(g *group, f Field, form Values, stage string) fi
 	case form.Get(source.Name).Is == "":
 		return fieldSlot{value: 0, validated: true}
 	}
+
 	return slot
 }
 
@@ -132,12 +138,14 @@ func (g *group) withComputed(system solver.System, slots []fieldSlot, at func(na
 		if !slots[v].computed || f.op() == OpBands {
 			continue
 		}
+
 		var in []int
 		for _, name := range f.Computed.Of {
 			if at(name) >= 0 {
 				in = append(in, at(name))
 			}
 		}
+
 		switch {
 		case g.d.hasUnmodelledSource(f):
 			system = g.withRows(system, f, at)
@@ -204,6 +212,7 @@ func (g *group) withRows(s solver.System, f Field, at func(name string) int) sol
 	if rows.Type != procedure.FieldRows {
 		return s
 	}
+
 	fewest, column := max(rows.Least, 1), g.d.summedColumn(f.Computed)
 	if column == nil {
 		return s.WithBounds(v, fewest, rows.limit())
@@ -212,12 +221,14 @@ func (g *group) withRows(s solver.System, f Field, at func(name string) int) sol
 	if column.Optional {
 		least = 0
 	}
+
 	if n := g.d.rowCountField(rows.Name); n != nil && at(n.Name) >= 0 {
 		s = s.WithRule(solver.AtLeastShare(at(n.Name), v, 1, most, false))
 		if least > 0 {
 			s = s.WithRule(solver.AtLeastShare(v, at(n.Name), least, 1, false))
 		}
 	}
+
 	return s.WithBounds(v, fewest*least, rows.limit()*most)
 }
 
@@ -230,12 +241,14 @@ func (g *group) forEachBand(
 	for v < len(slots) && (!slots[v].computed || g.fields[v].op() != OpBands) {
 		v++
 	}
+
 	if v == len(slots) {
 		if len(s.Formulas) == 0 || s.FindSolution(g.usualValue) != nil {
 			each(outcome, s)
 		}
 		return
 	}
+
 	known := slots[v].known
 	for i, b := range g.fields[v].Computed.Bands {
 		may, must := true, true
@@ -253,15 +266,18 @@ func (g *group) forEachBand(
 			}
 			may, must = may && some, must && surely
 		}
+
 		if may && !slots[v].isEmpty() {
 			if next, ok := s.WithBounds(v, b.Value, b.Value).Solve(); ok {
 				g.forEachBand(next, slots, fmt.Sprint(outcome, ",", i), v+1, each)
 			}
 		}
+
 		if must {
 			return
 		}
 	}
+
 	if slots[v].isEmpty() {
 		g.forEachBand(s, slots, outcome, v+1, each)
 	}
@@ -278,6 +294,7 @@ func (g *group) sampleComputedValues(slots []fieldSlot, steps *int) (all [][]int
 	now := g.withEmptySlots(slots, func(v int) bool { return slots[v].later })
 	later := slices.ContainsFunc(slots, func(s fieldSlot) bool { return s.later })
 	tried, seen := map[string]bool{}, map[string]bool{}
+
 	add := func(outcome string, s solver.System, chosen []fieldSlot, wanted func(int, []int64) int64) {
 		values := s.FindSolution(wanted)
 		for v := range values {
@@ -296,9 +313,11 @@ func (g *group) sampleComputedValues(slots []fieldSlot, steps *int) (all [][]int
 			all, seen[outcome] = append(all, values), true
 		}
 	}
+
 	g.forEachOutcome(now, steps, func(outcome string, s solver.System, chosen []fieldSlot) {
 		add(outcome, s, chosen, g.usualValue)
 	})
+
 	if later {
 		limits := g.limitsForLater(slots, steps, func(values []int64) {
 			g.forEachOutcome(now, steps, func(outcome string, s solver.System, chosen []fieldSlot) {
@@ -319,6 +338,7 @@ func (g *group) sampleComputedValues(slots []fieldSlot, steps *int) (all [][]int
 			}
 		})
 	}
+
 	slices.SortStableFunc(all, func(a, b []int64) int { return g.unusualnessScore(a) - g.unusualnessScore(b) })
 	return all
 }
@@ -367,11 +387,13 @@ func (g *group) limitsForLater(slots []fieldSlot, steps *int, witness func([]int
 			read = append(append(read, f.Within), g.d.linkedFields(f)...)
 		}
 	}
+
 	for _, t := range g.tests {
 		if slices.ContainsFunc(namesIn(t), isLater) {
 			read = append(read, namesIn(t)...)
 		}
 	}
+
 	told := map[string]bool{}
 	for _, cut := range g.slotsAfterLaterStages(slots) {
 		g.forEachOutcome(cut, steps, func(_ string, s solver.System, chosen []fieldSlot) {
@@ -393,6 +415,7 @@ func (g *group) limitsForLater(slots []fieldSlot, steps *int, witness func([]int
 			}
 		})
 	}
+
 	return all
 }
 

@@ -27,6 +27,7 @@ func randomComputed(r *rand.Rand) (*Definition, []Test) {
 			At:       []string{"", "review", "second"}[stage],
 			Optional: r.IntN(5) == 0,
 		}
+
 		if i < 2 || (typed < 3 && r.IntN(4) == 0) {
 			f.Most, typed = 1+r.Int64N(4), typed+1
 		} else {
@@ -44,10 +45,12 @@ func randomComputed(r *rand.Rand) (*Definition, []Test) {
 				f.Computed.AtMost = 1 + r.Int64N(4)
 			}
 		}
+
 		f.Least = int64(countTrue(r.IntN(5) == 0))
 		if i > 0 && r.IntN(6) == 0 {
 			f.Within = fields[r.IntN(i)].Name
 		}
+
 		for range r.IntN(2 + countTrue(f.Computed != nil)) {
 			if i > 0 && r.IntN(4) == 0 {
 				tests = append(tests, share(f.Name, 1, 1+r.Int64N(3), r.IntN(2) == 0, fields[r.IntN(i)].Name))
@@ -55,8 +58,10 @@ func randomComputed(r *rand.Rand) (*Definition, []Test) {
 				tests = append(tests, reaches(f.Name, r.Int64N(6)))
 			}
 		}
+
 		fields = append(fields, f)
 	}
+
 	return withFields(fields...).askIf("second").askIf("last", tests...), tests
 }
 
@@ -66,12 +71,14 @@ func accepted(t *testing.T, d *Definition, form Values, stage string) (Values, b
 	numbers.Form = slices.DeleteFunc(slices.Clone(d.Form), func(f Field) bool {
 		return f.Type != procedure.FieldNumber
 	})
+
 	sent := map[string]int64{}
 	for _, v := range form {
 		if numbers.Field(v.Name) != nil {
 			sent[v.Name] = v.number()
 		}
 	}
+
 	raw, _ := json.Marshal(sent)
 	r, err := intake{district{}, &Published{Definition: &numbers}}.readForm(t.Context(), raw,
 		procedure.Filer{Stage: stage}, friday)
@@ -128,6 +135,7 @@ func TestProperty_ComputedFieldsAreProvenAsTheyAreComputed(t *testing.T) {
 			}
 			return slices.Sorted(maps.Keys(found)), stuck
 		}
+
 		want, stuck := explore(everyAcceptedForm(t, d))
 		got, _ := explore(newExplorer(&checker{d: d}).sampleForms)
 		require.Equal(t, want, got, "seed %d", seed)

@@ -15,6 +15,7 @@ func (d *Definition) ShiftToToday(w Way, today calendar.Date) Way {
 	if filed == missing {
 		return w
 	}
+
 	g := d.groupFields(flattenTests(d.allTests()))[0]
 	g.fields = slices.DeleteFunc(g.fields, func(f Field) bool { return f.Type != procedure.FieldDate })
 	dated := w
@@ -24,6 +25,7 @@ func (d *Definition) ShiftToToday(w Way, today calendar.Date) Way {
 		dated.Steps[i].Form = slices.Clone(dated.Steps[i].Form)
 		forms = append(forms, dated.Steps[i].Form)
 	}
+
 	s := solver.System{Steps: new(int)}
 	var days []Value // one variable for each day that a field has on the way
 	variable := func(v Value) int {
@@ -42,6 +44,7 @@ func (d *Definition) ShiftToToday(w Way, today calendar.Date) Way {
 				rules = append(rules, f.boundRules(at)...)
 			}
 		}
+
 		for _, t := range g.tests {
 			if earlier, later, gap := t.dateOperands(); gap != nil && at(earlier) >= 0 && at(later) >= 0 {
 				q := solver.AtLeastAfter(at(later), at(earlier), gap.span())
@@ -51,12 +54,15 @@ func (d *Definition) ShiftToToday(w Way, today calendar.Date) Way {
 				rules = append(rules, q)
 			}
 		}
+
 		s.Rules = slices.Concat(s.Rules, rules, d.computedDateRules(form, at))
 	}
+
 	s, ok := s.Solve()
 	if !ok {
 		return w
 	}
+
 	moved := s.NearestSolution(func(v int, _ []int64) int64 {
 		return days[v].number() - filed + solver.DayNumber(today)
 	})
@@ -67,5 +73,6 @@ func (d *Definition) ShiftToToday(w Way, today calendar.Date) Way {
 			}
 		}
 	}
+
 	return dated
 }

@@ -59,6 +59,7 @@ func (e *explorer) followLine(l Line, s state) effects {
 	if v.consent != "" && e.d.marksProgress(l, v.executing) {
 		v.given, v.paid, v.mayDeny = "", "", v.mayDeny || v.executing
 	}
+
 	isInterim := l.Copy != nil || (l.Show != nil && l.Show.For != nil) // it may tell of the consent of an earlier stage
 	isApproved := v.consent != "" && len(v.refusals)+len(v.returns) == 0 && !v.mayDeny && !v.executing
 	switch says := e.says[l.Name]; {
@@ -69,6 +70,7 @@ func (e *explorer) followLine(l Line, s state) effects {
 	case says == MeansRefusal && !v.mayDeny && !isInterim:
 		v.denied = l.Name
 	}
+
 	switch {
 	case l.TurnsDown() && v.given != "":
 		e.warnOfEarlyEffect(v.given, s, "办件却还可能不通过")
@@ -78,6 +80,7 @@ func (e *explorer) followLine(l Line, s state) effects {
 	case isApproval(&l) && v.consent == "": // the line says why nobody consents
 		v.given, v.raised = "", nil
 	}
+
 	e.warnOfLapse(l, s)
 	e.warnOfMissingSigner(l, s)
 	e.warnOfRequestedAmount(l, s)
@@ -135,11 +138,13 @@ func (e *explorer) followResult(l Line, code procedure.Answer, s state) effects 
 	if consents && v.consent == "" && v.given != "" {
 		e.warnOfEarlyEffect(v.given, s, "却还没有任何人同意")
 	}
+
 	// one with a condition is an alternative
 	isInstalment := consents && v.paid != "" && len(e.d.Line(v.paid).When) == 0
 	if isInstalment || (!a.SkipsForm && e.entersAmount(l)) {
 		v.paid = ""
 	}
+
 	v.seconded = v.seconded || (consents && e.d.recordsPayment() && !e.d.isGivenByPayer(l))
 	if a.Pays {
 		e.warnOfApprovingPayer(l, s)
@@ -148,6 +153,7 @@ func (e *explorer) followResult(l Line, code procedure.Answer, s state) effects 
 		e.warnOfSecondPayment(l, s)
 		v.given, v.paid = e.noteGiven(l, s), l.Name
 	}
+
 	switch means := e.d.meaningOf(l, *a); {
 	case means == MeansReturn || code == procedure.Return: // the application is decided anew
 		v.given, v.denied = "", ""
@@ -156,6 +162,7 @@ func (e *explorer) followResult(l Line, code procedure.Answer, s state) effects 
 	case consents:
 		v.raised, v.mayDeny = e.d.unseenAt(l, v.raised), false
 	}
+
 	if consents && (v.consent == "" || lineIndex(e.d.Order, l.Name) >= 0) { // lanes after an approval carry it out
 		v.timed = s.clocks
 	}
@@ -168,6 +175,7 @@ func (e *explorer) warnOfLapse(l Line, s state) {
 	v := s.verdict
 	awaitsAnswer := l.Ask != nil && !l.Ask.Corrects
 	awaitsPeriod := l.Ask == nil && l.Clock == nil && len(e.d.periodsOf(l)) > 0
+
 	waits := awaitsAnswer || awaitsPeriod || l.Wait != nil
 	isAhead := func(o *Line) bool { return canConsent(o) && !e.d.isLater(l.Name, o.Name) && !e.d.isInChange(o.Name) }
 	for _, clock := range e.d.Clocks {
@@ -190,6 +198,7 @@ func (e *explorer) warnOfMissingSigner(l Line, s state) {
 	if l.Issue == nil {
 		return
 	}
+
 	approvers, written := e.d.lastApprovers(l, s.Known.With(s.verdict.ofUnits...)), e.source.Line(l.Name)
 	isOfUnits := func(name string) bool { return e.d.Stage(name).Who.At == Unit && s.Known.Get(name).Is == "" }
 	signer, _ := e.d.splitAnswerVariable(strings.Trim(l.Issue.Signed, "{}"))
@@ -221,6 +230,7 @@ func (e *explorer) warnOfEmptyField(l Line, s state, values Values) {
 	case asks && values.Hold(l.When) && l.Ask != nil:
 		tests = slices.Concat(slicex.Map(l.Ask.Answers, func(a Answer) []Test { return a.When })...)
 	}
+
 	if name := findFirst(namesIn(tests...), isEmpty); name != nil {
 		e.at = Flaw{
 			Line:    l.Name,
@@ -243,6 +253,7 @@ func (e *explorer) warnOfSkippedTier(l Line, s state, values Values) {
 	if len(failed) != 1 || !slices.ContainsFunc(flattenLines([]Line{l}), canConsent) {
 		return
 	}
+
 	t := failed[0]
 	limit, _ := t.threshold()
 	takesOver := func(o Test) bool {
@@ -251,6 +262,7 @@ func (e *explorer) warnOfSkippedTier(l Line, s state, values Values) {
 	}
 	consentJumps := func(a Answer) bool { return a.agrees() && a.Then != "" }
 	jumpsByAmount := func(o *Line) bool { return o.Go != "" && slices.Contains(namesIn(o.When...), t.Of) }
+
 	// the lines that it jumps over are for larger amounts
 	hasNextTier := slices.ContainsFunc(e.conditions, takesOver) || slices.ContainsFunc(e.d.Lines(), jumpsByAmount) ||
 		(l.Ask != nil && slices.ContainsFunc(l.Ask.Answers, consentJumps))
@@ -258,6 +270,7 @@ func (e *explorer) warnOfSkippedTier(l Line, s state, values Values) {
 		return (o.op() == OpSum || o.op() == OpProduct) && slices.Contains(o.sources(), t.Of) &&
 			slices.Contains(e.amounts, o.Name)
 	})
+
 	e.at = Flaw{Line: l.Name, Message: "跳过" + e.d.displayName(l.Name)}
 	hasBothLimits := len(slices.Compact(namesIn(l.When...))) < len(l.When)
 	switch {
@@ -294,6 +307,7 @@ func (e *explorer) isLeftEmpty(name string, values Values) bool {
 		o := cmp.Or(e.d.Field(source), &Field{})
 		return !values.Hold(o.When) || (o.At != "" && values.Get(o.At).Is == "")
 	}
+
 	return f != nil &&
 		values.Get(name).Is == "" &&
 		f.Type != procedure.FieldYes &&

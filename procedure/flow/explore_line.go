@@ -38,6 +38,7 @@ func (e *explorer) exploreLine(list []Line, state state) (all []trail) {
 		}
 		all = append(all, t)
 	}
+
 	if e.source != nil {
 		e.warnOfEmptyField(line, state, values)
 		e.warnOfSkippedTier(line, state, values)
@@ -46,6 +47,7 @@ func (e *explorer) exploreLine(list []Line, state state) (all []trail) {
 		after(trail{state: state}, Result{})
 		return all
 	}
+
 	e.locateAtLine(line)
 	if !e.mayCarryOut(line, values) {
 		return nil
@@ -53,22 +55,26 @@ func (e *explorer) exploreLine(list []Line, state state) (all []trail) {
 	if e.visit != nil {
 		e.visit(line, values)
 	}
+
 	for _, name := range e.d.requiredNames(line) {
 		if values.Get(name).Is == "" && name != Unit && name != Round {
 			e.reportMissingValue(line, name)
 		}
 	}
+
 	if e.source != nil {
 		state.verdict.effects = e.followLine(line, state)
 	}
 	state.verdict = e.judgeLine(line, state)
 	e.checkQuotedAnswers(line, values)
+
 	t := trail{state: state, marks: []string{line.Name}}
 	for _, a := range line.clockActs() {
 		if clock := e.d.Clock(a.Clock); clock != nil && a.Do == Start {
 			t.marks = append(t.marks, fmt.Sprint(clock.Name, values.Period(clock.Within).Length()))
 		}
 	}
+
 	switch {
 	case line.Ask != nil:
 		e.exploreStage(line, t, after)
@@ -105,6 +111,7 @@ func (e *explorer) exploreLine(list []Line, state state) (all []trail) {
 		t.takesTime = len(e.d.periodsOf(line)) > 0
 		after(t, Result{Go: line.Go})
 	}
+
 	return all
 }
 
@@ -124,14 +131,17 @@ func (e *explorer) exploreStage(line Line, currentTrail trail, after func(trail,
 	if len(e.d.Clocks) > 0 {
 		currentTrail.asked = []stageClocks{{line.Name, currentTrail.clocks}}
 	}
+
 	switch {
 	case currentStage.On != "":
 		e.applyClockActs(currentTrail.state, Act{Do: Extend, Clock: currentStage.On}) // it must run
 	case currentStage.hasDetour():
 		currentTrail.state = e.applyClockActs(currentTrail.state, Act{Do: Start, Clock: line.Name})
 	}
+
 	if len(currentStage.Within) > 0 {
-		currentTrail.marks = append(currentTrail.marks, fmt.Sprint(line.Name, values.Period(currentStage.Within).Length()))
+		currentTrail.marks = append(currentTrail.marks,
+			fmt.Sprint(line.Name, values.Period(currentStage.Within).Length()))
 	}
 	if len(currentStage.OfferedAnswers(values)) == 0 {
 		e.addFlaw("answer.none", "有时一个答复也不能选%s", e.describeExample(currentTrail.form))
@@ -141,6 +151,7 @@ func (e *explorer) exploreStage(line Line, currentTrail trail, after func(trail,
 			e.addFlaw("system.decides", "外部系统只报告事实和结果，不能替人决定：%s。请让答复转到由人决定的环节", why)
 		}
 	}
+
 	said := false
 	say := func(r Result, marked string, form Values) {
 		next := trail{
@@ -158,6 +169,7 @@ func (e *explorer) exploreStage(line Line, currentTrail trail, after func(trail,
 		}
 		after(currentTrail.followedBy(next), r)
 	}
+
 	stage, _ := e.compiled.Stage(line.Name)
 	for n, a := range currentStage.Answers {
 		if !values.Hold(a.When) || e.d.IsTooEarly(line, a, values) {
@@ -174,10 +186,16 @@ func (e *explorer) exploreStage(line Line, currentTrail trail, after func(trail,
 			say(r, answerMark(line, n, string(a.Answer)), form)
 		}
 	}
+
 	for _, back := range currentStage.Back {
 		say(Result{Answer: procedure.Return, ReturnTo: back, Mode: procedure.Rerun}, answerMark(line, 1, "<"+back), nil)
-		say(Result{Answer: procedure.Return, ReturnTo: back, Mode: procedure.Straight}, answerMark(line, 1, "<"+back), nil)
+		say(Result{
+			Answer:   procedure.Return,
+			ReturnTo: back,
+			Mode:     procedure.Straight,
+		}, answerMark(line, 1, "<"+back), nil)
 	}
+
 	if currentStage.Lapses(values) {
 		if slices.ContainsFunc(currentStage.OfferedAnswers(values), func(a Answer) bool { return a.Aside }) {
 			e.locateAtLine(line)
@@ -190,9 +208,11 @@ func (e *explorer) exploreStage(line Line, currentTrail trail, after func(trail,
 		}
 		say(Result{Answer: procedure.Silent}, answerMark(line, 1, string(procedure.Silent)), nil)
 	}
+
 	if !said && len(currentStage.OfferedAnswers(values)) > 0 {
 		e.locateAtLine(line)
-		e.addFlaw("form.impossible", "有时这一步的表怎样填都通不过，也就不能答复%s", e.describeExample(currentTrail.form))
+		e.addFlaw("form.impossible", "有时这一步的表怎样填都通不过，也就不能答复%s",
+			e.describeExample(currentTrail.form))
 	}
 }
 
@@ -204,6 +224,7 @@ func (e *explorer) exploreNestedLists(l Line, t trail) (all []trail) {
 	if l.Every != nil {
 		lists, t.takesTime = slices.Repeat(lists, l.Every.Times), true
 	}
+
 	left := func(t trail) bool { return t.Out != "" || t.end != "" }
 	if len(l.Side) > 1 {
 		for lane, list := range lists {
@@ -221,6 +242,7 @@ func (e *explorer) exploreNestedLists(l Line, t trail) (all []trail) {
 			}
 		}
 	}
+
 	going, passed := []trail{t}, markSet{}
 	for _, list := range lists {
 		var next []trail
@@ -237,6 +259,7 @@ func (e *explorer) exploreNestedLists(l Line, t trail) (all []trail) {
 				if l.Every != nil { // each period has its own payments
 					whole.verdict.payments = t.verdict.payments
 				}
+
 				key := fmt.Sprint(whole.takesTime, e.stateKey(whole.state))
 				news := passed.lacksAny(whole.marks)
 				switch {
@@ -250,8 +273,10 @@ func (e *explorer) exploreNestedLists(l Line, t trail) (all []trail) {
 				}
 			}
 		}
+
 		going = next
 	}
+
 	return append(all, going...)
 }
 
@@ -285,6 +310,7 @@ func (e *explorer) sampleForms(old Values, stage string) []Values {
 		if slices.ContainsFunc(e.groups, func(g *group) bool { return g.index(f.Name) >= 0 }) {
 			continue
 		}
+
 		var next []Values
 		for _, form := range all {
 			var values []Value
@@ -304,11 +330,13 @@ func (e *explorer) sampleForms(old Values, stage string) []Values {
 				}
 			}
 		}
+
 		if all = next; len(all) > maxStates/20 {
 			e.states += maxStates + 1
 			return nil
 		}
 	}
+
 	for _, g := range e.groups {
 		var next []Values
 		for _, form := range all {
@@ -321,6 +349,7 @@ func (e *explorer) sampleForms(old Values, stage string) []Values {
 			return nil
 		}
 	}
+
 	place := func(v Value) int { return slices.IndexFunc(e.d.Form, func(f Field) bool { return f.Name == v.Name }) }
 	for _, form := range all {
 		slices.SortFunc(form, func(a, b Value) int { return place(a) - place(b) })
@@ -363,12 +392,14 @@ func (e *explorer) sampleFieldValues(f Field, form Values) []Value {
 	case procedure.FieldYes:
 		all = []Value{{Name: f.Name, Is: Yes, Text: "是"}}
 	}
+
 	if (f.Optional || f.Type == procedure.FieldYes) && e.isRelevant(f.Name) {
 		all = append(all, Value{Name: f.Name})
 	}
 	if f.Name == e.d.Triage { // the paths that are shown begin with a complete filing, where they can
 		slices.Reverse(all)
 	}
+
 	seen := map[string]bool{}
 	return slices.DeleteFunc(all, func(v Value) bool {
 		outcome := fmt.Sprint(v.Is == "")

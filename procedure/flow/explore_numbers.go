@@ -42,16 +42,19 @@ func (d *Definition) groupFields(tests []Test) (all []*group) {
 		}
 		return name
 	}
+
 	link := func(a, b string) {
 		if a, b = find(a), find(b); a != b && b != "" {
 			leader[a] = b
 		}
 	}
+
 	for _, f := range fields {
 		for _, name := range append(d.linkedFields(f), f.Within) {
 			link(f.Name, name)
 		}
 	}
+
 	for _, t := range tests {
 		for _, name := range namesIn(t) {
 			link(t.Of, name)
@@ -60,6 +63,7 @@ func (d *Definition) groupFields(tests []Test) (all []*group) {
 			link(t.Of, FiledOn)
 		}
 	}
+
 	of := map[string]*group{}
 	for _, f := range fields {
 		name := find(f.Name)
@@ -75,12 +79,14 @@ func (d *Definition) groupFields(tests []Test) (all []*group) {
 		}
 		of[name].fields = append(of[name].fields, f)
 	}
+
 	seen := map[string]bool{}
 	for _, t := range tests {
 		if g := of[find(t.Of)]; g != nil && !seen[t.canonicalKey()] {
 			g.tests, seen[t.canonicalKey()] = append(g.tests, t), true
 		}
 	}
+
 	return slices.DeleteFunc(all, func(g *group) bool { return g.index(FiledOn) == 0 && len(g.fields) == 1 })
 }
 
@@ -136,9 +142,11 @@ func (f Field) boundRules(at func(name string) int) (all []solver.Inequality) {
 	case bound >= 0:
 		all = append(all, solver.AtLeastShare(bound, own, 1, 1, false))
 	}
+
 	if f.Ahead != nil { // working days count as days, which they are at least
 		all = append(all, solver.AtLeastAfter(own, at(FiledOn), Gap{N: f.Ahead.N, Unit: f.Ahead.Unit}.span()))
 	}
+
 	switch filed := at(FiledOn); {
 	case filed < 0:
 	case f.Happened == DuringStage: // no stage opens before the filing
@@ -146,6 +154,7 @@ func (f Field) boundRules(at func(name string) int) (all []solver.Inequality) {
 	case f.Happened == ByToday && f.At == "":
 		all = append(all, solver.AtLeastAfter(filed, own, solver.Span{}))
 	}
+
 	return all
 }
 
@@ -170,12 +179,14 @@ func (g *group) forEachOutcome(
 		}
 		return
 	}
+
 	at := func(name string) int {
 		if v := g.index(name); v >= 0 && (slots[v].free || slots[v].value != missing) {
 			return v
 		}
 		return -1
 	}
+
 	s, present := solver.System{Least: make([]int64, len(slots)), Most: make([]int64, len(slots)), Steps: steps}, ""
 	for v, f := range g.fields {
 		present += strconv.Itoa(countTrue(at(f.Name) >= 0))
@@ -190,6 +201,7 @@ func (g *group) forEachOutcome(
 			s.Rules = append(s.Rules, f.boundRules(at)...)
 		}
 	}
+
 	var decide func(s solver.System, outcome string, tests []Test)
 	decide = func(s solver.System, outcome string, tests []Test) {
 		s, ok := s.Solve()
@@ -203,6 +215,7 @@ func (g *group) forEachOutcome(
 			}
 		}
 	}
+
 	decide(g.withComputed(s, slots, at), present, g.tests)
 }
 
@@ -222,6 +235,7 @@ func splitByTest(s solver.System, t Test, at func(name string) int) []testBranch
 		q := solver.AtLeastAfter(at(later), at(earlier), gap.span())
 		return []testBranch{{s.WithRule(q), true}, {s.WithRule(q.Negate()), false}}
 	}
+
 	v := at(t.Of)
 	if n, ok := t.threshold(); ok {
 		return []testBranch{{s.WithBounds(v, n, math.MaxInt64), true}, {s.WithBounds(v, 0, max(n, 0)-1), false}}
@@ -229,6 +243,7 @@ func splitByTest(s solver.System, t Test, at func(name string) int) []testBranch
 	base := at(t.Share.Of)
 	q := solver.AtLeastShare(v, base, t.Share.Num, t.Share.Den, t.Share.Strict)
 	some := s.WithBounds(base, 1, math.MaxInt64)
+
 	// no share of a zero base is reached
 	return []testBranch{{some.WithRule(q), true}, {some.WithRule(q.Negate()), false}, {s.WithBounds(base, 0, 0), false}}
 }
@@ -239,6 +254,7 @@ func (g *group) usualValue(v int, earlier []int64) int64 {
 	if n, ok := g.usualComputedValue(g.fields[v], earlier); ok {
 		return n
 	}
+
 	switch f := g.fields[v]; {
 	case f.Type == procedure.FieldNumber:
 		return 60 * f.scale()
@@ -249,11 +265,13 @@ func (g *group) usualValue(v int, earlier []int64) int64 {
 	case f.Within != "" && earlier[g.index(f.Within)] != missing:
 		return earlier[g.index(f.Within)] + 30
 	}
+
 	for _, t := range g.tests {
 		if from, to, gap := t.dateOperands(); from == g.fields[v].Name && to == FiledOn {
 			return solver.AtLeastAfter(0, v, gap.span()).Down(earlier[0])
 		}
 	}
+
 	return earlier[0] + 30
 }
 
@@ -274,9 +292,11 @@ func (g *group) sampleValues(slots []fieldSlot, steps *int) (all [][]int64) {
 	if g.hasComputedField() {
 		return g.sampleComputedValues(slots, steps)
 	}
+
 	var usual, limits [][]int64
 	var outcomes []string
 	later := slices.ContainsFunc(slots, func(s fieldSlot) bool { return s.later })
+
 	g.forEachOutcome(slots, steps, func(outcome string, s solver.System, chosen []fieldSlot) {
 		now := func(values []int64) []int64 {
 			values = slices.Clone(values)
@@ -287,6 +307,7 @@ func (g *group) sampleValues(slots []fieldSlot, steps *int) (all [][]int64) {
 			}
 			return values
 		}
+
 		witness := now(s.NearestSolution(g.usualValue))
 		usual, outcomes = append(usual, witness), append(outcomes, outcome)
 		for v, f := range g.fields {
@@ -304,6 +325,7 @@ func (g *group) sampleValues(slots []fieldSlot, steps *int) (all [][]int64) {
 			}
 		}
 	})
+
 	tried, seen := map[string]bool{}, map[string]bool{"": true} // values without any outcome break a bound
 	for i, values := range slices.Concat(usual, limits) {
 		if tried[fmt.Sprint(values)] {
@@ -320,6 +342,7 @@ func (g *group) sampleValues(slots []fieldSlot, steps *int) (all [][]int64) {
 			all, seen[open] = append(all, values), true
 		}
 	}
+
 	slices.SortStableFunc(all, func(a, b []int64) int { return g.unusualnessScore(a) - g.unusualnessScore(b) })
 	return all
 }
@@ -408,6 +431,7 @@ func (e *explorer) sampleGroup(g *group, form, old Values, stage string) []Value
 			slots[v].value = old.Get(f.Name).number()
 		}
 	}
+
 	key := fmt.Sprint(slots)
 	if g.filled[key] == nil {
 		for _, numbers := range g.sampleValues(slots, &e.steps) {
@@ -420,5 +444,6 @@ func (e *explorer) sampleGroup(g *group, form, old Values, stage string) []Value
 			g.filled[key] = append(g.filled[key], values)
 		}
 	}
+
 	return g.filled[key]
 }

@@ -125,9 +125,11 @@ func randomNumbers(r *rand.Rand) (*Definition, []Test) {
 			At:       []string{"", "review", "second"}[stage],
 			Optional: r.IntN(5) == 0,
 		}
+
 		if i > 0 && r.IntN(3) > 0 {
 			f.Within = fields[r.IntN(i)].Name
 		}
+
 		for range r.IntN(3) {
 			den := 1 + r.Int64N(4)
 			if i > 0 && r.IntN(2) == 0 {
@@ -136,8 +138,10 @@ func randomNumbers(r *rand.Rand) (*Definition, []Test) {
 				tests = append(tests, reaches(f.Name, r.Int64N(6)))
 			}
 		}
+
 		fields = append(fields, f)
 	}
+
 	return withFields(fields...).askIf("second").askIf("last", tests...), tests
 }
 
@@ -195,6 +199,7 @@ func TestProperty_TheCheckerFindsExactlyTheFeasibleOutcomes(t *testing.T) {
 			}
 			return slices.Sorted(maps.Keys(found))
 		}
+
 		want := outcomes(everyForm(d))
 		require.Equal(t, want, outcomes(newExplorer(&checker{d: d}).sampleForms), "%s", d.Text())
 		reachable := slices.Contains(want, joinWords(tests, func(Test) string { return "true" }))

@@ -31,6 +31,7 @@ func (e *explorer) reopenLine(l Line, values Values, v verdict) verdict {
 	if !e.judges {
 		return v
 	}
+
 	lines := flattenLines([]Line{l})
 	isReopened := func(name string) bool {
 		return slices.ContainsFunc(lines, func(o *Line) bool { return o.Name == name })
@@ -44,6 +45,7 @@ func (e *explorer) reopenLine(l Line, values Values, v verdict) verdict {
 	if values.Hold(l.When) || !values.Hold(e.d.testsOfForm(l.When)) {
 		v.refusals = slices.DeleteFunc(slices.Clone(v.refusals), isReopened)
 	}
+
 	v.returns = slices.DeleteFunc(slices.Clone(v.returns), isFulfilled)
 	return v
 }
@@ -123,6 +125,7 @@ func (e *explorer) judgeAnswer(l Line, a Answer, v verdict) verdict {
 			return !e.d.areParallel(name, l.Name)
 		})
 	}
+
 	switch means := e.d.meaningOf(l, a); {
 	case !l.Ask.decidesCase(a):
 	case means == MeansConsent && independent:
@@ -133,10 +136,12 @@ func (e *explorer) judgeAnswer(l Line, a Answer, v verdict) verdict {
 	case means == MeansReturn:
 		v.returns = withName(v.returns, l.Name)
 	}
+
 	takesForm := func(o procedure.Option) bool { return o.Answer == a.Answer && o.TakesForm() }
 	if len(l.Ask.Updates) > 0 && e.d.isInChange(l.Name) && slices.ContainsFunc(stage.Options, takesForm) {
 		v.update = l.Name
 	}
+
 	if a.Pays {
 		e.reportStanding(e.addRefusalsAround(l, v))
 		if slices.Contains(v.payments, l.Name) {
@@ -146,6 +151,7 @@ func (e *explorer) judgeAnswer(l Line, a Answer, v verdict) verdict {
 		}
 		v.payments = withName(v.payments, l.Name)
 	}
+
 	return v
 }
 
@@ -156,12 +162,14 @@ func (e *explorer) judgeLine(l Line, s state) verdict {
 		return v
 	}
 	defer e.locateAtLine(l)
+
 	e.checkQuotedReason(l, s)
 	e.checkQuotedRefusal(l, v)
 	e.checkUpdatedAmount(l)
 	if !isApproval(&l) {
 		return v
 	}
+
 	e.reportStanding(e.addRefusalsAround(l, v))
 	e.locateAtLine(l)
 	if v.consent == "" && l.Unapproved == "" && (e.isStrict() || slices.ContainsFunc(e.d.Lines(), asksConsent)) {
@@ -169,6 +177,7 @@ func (e *explorer) judgeLine(l Line, s state) verdict {
 			"有的办件没有经过发起人以外的任何人同意，就走到这里%s。请检查各审批环节的条件和答复的含义；本来就不用审批的，请在这一步写明原因",
 			e.describeExample(s.form))
 	}
+
 	// the lines after a phase do not repeat its flaws
 	return verdict{consent: cmp.Or(v.consent, l.Name), payments: v.payments, effects: v.effects}
 }
@@ -286,6 +295,7 @@ func Doubts(source *Definition) []Flaw {
 	if c.borrows {
 		c.d.borrowMeanings()
 	}
+
 	c.checkStructure()
 	if len(c.flaws) > 0 {
 		return nil
@@ -295,6 +305,7 @@ func Doubts(source *Definition) []Flaw {
 			l.Ask.Answers[i].Pays = a.Pays || a.paysWithoutTick()
 		}
 	}
+
 	e := newExplorer(c)
 	e.judges, e.compiled = true, d.Procedure()
 	e.exploreAllFilings()

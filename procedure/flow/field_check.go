@@ -89,6 +89,7 @@ func (c *checker) checkColumns(f Field) {
 		c.addFlaw("form.columns", "表格栏目，也只有它，要有 1 至 %d 列", maxColumns)
 		return
 	}
+
 	at, names := c.at, c.names
 	c.names = nil
 	for i, column := range f.Columns {
@@ -124,6 +125,7 @@ func (c *checker) checkColumns(f Field) {
 			c.checkField(column)
 		}
 	}
+
 	c.at, c.names = at, names
 }
 
@@ -144,12 +146,14 @@ func (f Field) describeType() string {
 	if f.Unique {
 		details = append(details, "各行不能相同")
 	}
+
 	if f.Unprinted {
 		details = append(details, "不印在文书上")
 	}
 	if f.Least > 0 {
 		details = append(details, "下限 "+f.formatNumber(f.Least))
 	}
+
 	return typeWords[f.Type] + textIf(len(details) > 0, "（"+strings.Join(details, "，")+"）")
 }
 

@@ -64,9 +64,11 @@ func (d *Definition) SampleFor(f Field, form Values, filed calendar.Date) any {
 			sums[o.Computed.Column] = n
 		}
 	}
+
 	if len(sums) == 0 && count == missing {
 		return f.Sample(1)
 	}
+
 	if count == missing {
 		count = max(f.Least, 1)
 		for name, sum := range sums {
@@ -74,6 +76,7 @@ func (d *Definition) SampleFor(f Field, form Values, filed calendar.Date) any {
 			count = max(count, (sum+most-1)/most)
 		}
 	}
+
 	f.Least, f.Most = count, count
 	rows := f.Sample(1).([]any)
 	for name, sum := range sums {
@@ -81,5 +84,6 @@ func (d *Definition) SampleFor(f Field, form Values, filed calendar.Date) any {
 			row.(map[string]any)[name] = float64((sum + int64(i)) / count)
 		}
 	}
+
 	return rows
 }

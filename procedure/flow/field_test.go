@@ -66,6 +66,7 @@ func householdForm(changes object) []byte {
 			{},
 		},
 	}
+
 	maps.Copy(form, changes)
 	raw, _ := json.Marshal(form)
 	return raw
@@ -114,6 +115,7 @@ func TestTheIntakeNamesWhatIsWrongWithAField(t *testing.T) {
 			require.Contains(t, f.Field+" "+f.Message, want)
 		}
 	}
+
 	for _, changes := range []object{
 		{"area": 86.5},
 		{"needs": "失业"},
@@ -186,6 +188,7 @@ func TestTheCheckerRefusesFieldsThatCannotWork(t *testing.T) {
 		require.Len(t, flaws, 1, want)
 		require.Contains(t, flaws[0].Message, want)
 	}
+
 	require.Equal(t, []string{"order.unreachable x"},
 		codes(Check(household().askIf("x", not(reaches("area", 100)))).Flaws))
 	require.Empty(t, Check(household().askIf("x", not(reaches("area", 101)))).Flaws)
@@ -200,6 +203,7 @@ func TestSelectionsGiveTheOutcomesOfAllSubsets(t *testing.T) {
 		for i := range 6 {
 			f.Choices = append(f.Choices, Choice{fmt.Sprint(i), fmt.Sprint("g", i/2)})
 		}
+
 		d := &Definition{Form: []Field{f}, Order: []Line{{}}}
 		for range 1 + random.IntN(4) {
 			names := d.possibleValues("needs")
@@ -208,12 +212,14 @@ func TestSelectionsGiveTheOutcomesOfAllSubsets(t *testing.T) {
 				Is: []string{names[random.IntN(12)], names[random.IntN(12)]},
 			})
 		}
+
 		outcome := func(v Value) string {
 			return joinWords(d.Order[0].When, func(t Test) string { return fmt.Sprint(Values{v}.meetsIgnoringNot(t)) })
 		}
 		allowed := func(chosen []Choice) bool {
 			return int64(len(chosen)) >= max(1, f.Least) && int64(len(chosen)) <= f.Most
 		}
+
 		want, got := map[string]bool{}, map[string]bool{}
 		for set := range 1 << 6 {
 			chosen := slices.DeleteFunc(slices.Clone(f.Choices), func(c Choice) bool {
@@ -223,6 +229,7 @@ func TestSelectionsGiveTheOutcomesOfAllSubsets(t *testing.T) {
 				want[outcome(f.valueOfChoices(chosen))] = true
 			}
 		}
+
 		for _, v := range (&explorer{checker: &checker{d: d}}).sampleSelections(f) {
 			require.True(t, allowed(v.Chosen))
 			got[outcome(v)] = true
@@ -244,6 +251,7 @@ func TestManyOptionsWithAFieldEachAreChecked(t *testing.T) {
 			When:  []Test{{Of: "needs", Is: []string{title}}},
 		})
 	}
+
 	d.askIf("both", Test{Of: "needs", Is: []string{"o1"}}, Test{Of: "needs", Is: []string{"o39"}})
 	require.Empty(t, Check(d).Flaws)
 	d.Field("needs").Most = 1
@@ -270,6 +278,7 @@ func FuzzHousehold(f *testing.F) {
 	p := publishedHousehold(f)
 	f.Add(typedCard, `[{"matter":"甲","card":"11010519491231002x","income":1},null,{"card":" "}]`)
 	f.Add("×", `[[],1]`)
+
 	f.Fuzz(func(t *testing.T, card, rows string) {
 		if !json.Valid([]byte(rows)) {
 			return

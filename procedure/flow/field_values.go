@@ -97,6 +97,7 @@ func (f Field) parseRows(raw json.RawMessage) (Value, error) {
 	if json.Unmarshal(raw, &rows) != nil {
 		return v, errMalformed
 	}
+
 	filled := 0
 	for i, row := range rows {
 		var cells Values
@@ -116,11 +117,13 @@ func (f Field) parseRows(raw json.RawMessage) (Value, error) {
 		}
 		v.Rows = append(v.Rows, cells)
 	}
+
 	v.Rows = v.Rows[:filled]
 	if filled > 0 {
 		kept, _ := json.Marshal(rows[:filled]) // they were decoded from JSON
 		v.Is, v.Text = string(procedure.FieldRows), f.toRegisterColumn().Text(kept)
 	}
+
 	return v, nil
 }
 
@@ -202,6 +205,7 @@ func (r *formReader) checkRow(ctx context.Context, f Field, row Values, above []
 		cells.addError("form.required", f.Columns[0], "这一行是空的，请填写或者删除")
 		return cells.findings, nil
 	}
+
 	for _, column := range f.Columns {
 		cell := row.Get(column.Name)
 		if cell.Is == "" {
@@ -221,5 +225,6 @@ func (r *formReader) checkRow(ctx context.Context, f Field, row Values, above []
 			cells.addError("form.twice", column, "「%s」和第 %d 行的相同，请核对是不是填重了", column.Title, same+1)
 		}
 	}
+
 	return cells.findings, nil
 }

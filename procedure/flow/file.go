@@ -33,10 +33,12 @@ func Read(file []byte) (*Definition, error) {
 	if len(file)-bytes.Count(file, []byte("\r\n")) > MaxBytes {
 		return nil, errTooLarge
 	}
+
 	lines, err := sourceLines(file)
 	if err != nil {
 		return nil, err
 	}
+
 	roots, err := parseYAMLDocuments(lines)
 	r := &fileReader{lines: lines}
 	switch {
@@ -49,6 +51,7 @@ func Read(file []byte) (*Definition, error) {
 	case roots[0].Kind != yaml.MappingNode:
 		return nil, r.errorAt(roots[0], "这不是事项定义的文件，开头应有 format: 1")
 	}
+
 	top, err := r.readMembers(roots[0], 0)
 	if err != nil {
 		return nil, err
@@ -56,12 +59,14 @@ func Read(file []byte) (*Definition, error) {
 	if format, _ := strconv.Atoi(foldText(memberText(top, "format"))); format > Format {
 		return nil, unreadableError("文件是更新的程序写的（格式 %d），请先升级。", format)
 	}
+
 	r.collectNames(roots[0])
 	r.size = 0
 	tree, err := r.readValue(roots[0], reflect.TypeFor[Definition](), valueSlot{key: "文件"})
 	if err != nil {
 		return nil, err
 	}
+
 	text, err := json.Marshal(tree)
 	var d Definition
 	if err != nil || json.Unmarshal(text, &d) != nil {
@@ -73,6 +78,7 @@ func Read(file []byte) (*Definition, error) {
 	if err := d.findUndeclared(); err != nil {
 		return nil, err
 	}
+
 	d.NameLines()
 	if len(d.Text()) > MaxBytes {
 		return nil, errTooLarge
@@ -130,6 +136,7 @@ func jsonToYAML(from *json.Decoder) (*yaml.Node, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	n := &yaml.Node{Kind: yaml.ScalarNode, Value: fmt.Sprint(token)}
 	switch token := token.(type) {
 	case nil:
@@ -156,5 +163,6 @@ func jsonToYAML(from *json.Decoder) (*yaml.Node, error) {
 		}
 		_, err = from.Token()
 	}
+
 	return n, err
 }

@@ -33,6 +33,7 @@ func (r *fileReader) readScalar(n *yaml.Node, t reflect.Type, at valueSlot) (any
 	case zero.CanInt() || zero.CanUint():
 		return r.readInteger(n, at)
 	}
+
 	text, err := r.readText(n, at)
 	if err != nil {
 		return nil, err
@@ -41,6 +42,7 @@ func (r *fileReader) readScalar(n *yaml.Node, t reflect.Type, at valueSlot) (any
 	if ok && parser.UnmarshalText([]byte(text)) != nil {
 		return nil, lineError(n.Line, "%s 不能写 %.20q", at.key, text)
 	}
+
 	return r.readEnum(n, text, t, at)
 }
 
@@ -76,6 +78,7 @@ func (r *fileReader) readInteger(n *yaml.Node, at valueSlot) (any, error) {
 	if based, err := strconv.ParseInt(text, 0, 54); err == nil && strings.ContainsAny(text, "xob") {
 		return based, nil
 	}
+
 	parts, number := numberPattern.FindStringSubmatch(strings.TrimPrefix(text, "¥")), new(big.Rat)
 	if parts == nil {
 		return nil, r.errorAt(n, "%s 应写整数，只用阿拉伯数字，不能写 %.20q", at.key, n.Value)
@@ -84,6 +87,7 @@ func (r *fileReader) readInteger(n *yaml.Node, at valueSlot) (any, error) {
 	if strings.HasPrefix(parts[2], "万") {
 		number.Mul(number, big.NewRat(10_000, 1))
 	}
+
 	yuan := parts[2] != "" || strings.HasPrefix(text, "¥")
 	fen := new(big.Rat).Mul(number, big.NewRat(100, 1))
 	switch {
@@ -99,6 +103,7 @@ func (r *fileReader) readInteger(n *yaml.Node, at valueSlot) (any, error) {
 	case number.Num().CmpAbs(big.NewInt(maxInteger)) > 0:
 		return nil, lineError(n.Line, "%s 的数字太大", at.key)
 	}
+
 	value := number.Num().Int64()
 	least, err := strconv.ParseInt(at.tag.Get("minimum"), 10, 64)
 	if err == nil && value < least && (value != 0 || !isOmittable(at.tag)) {
@@ -107,6 +112,7 @@ func (r *fileReader) readInteger(n *yaml.Node, at valueSlot) (any, error) {
 	if most, err := strconv.ParseInt(at.tag.Get("maximum"), 10, 64); err == nil && value > most {
 		return nil, lineError(n.Line, "%s 最大是 %d", at.key, most)
 	}
+
 	return value, nil
 }
 
@@ -134,6 +140,7 @@ func (r *fileReader) readText(n *yaml.Node, at valueSlot) (string, error) {
 	if oneLine && n.Style&(yaml.LiteralStyle|yaml.FoldedStyle) != 0 {
 		text = strings.TrimRight(text, "\n")
 	}
+
 	switch {
 	case strings.ContainsFunc(text, isInvisible):
 		return "", lineError(n.Line, "%s 里有看不见的控制字符，请删除", at.key)
@@ -144,9 +151,11 @@ func (r *fileReader) readText(n *yaml.Node, at valueSlot) (string, error) {
 			return "", err
 		}
 	}
+
 	if open := openVariable.FindStringSubmatch(text); open != nil && slices.Contains(r.names, open[1]) {
 		return "", lineError(n.Line, "括号不成对：{%s 后面少了 }", open[1])
 	}
+
 	return wideVariable.ReplaceAllStringFunc(text, func(written string) string {
 		name := strings.TrimSpace(strings.Trim(written, "{}｛｝"))
 		f := findFirst(r.fields, func(f Field) bool { return f.Title == name })
@@ -170,9 +179,11 @@ func (r *fileReader) checkUnquoted(n *yaml.Node, at valueSlot) error {
 	if at.owner == nil {
 		return nil
 	}
+
 	fields := jsonFields(at.owner)
 	own := findFirst(fields, func(f reflect.StructField) bool { return f.Name == at.key })
 	_, truth := truthWords[strings.ToLower(n.Value)]
+
 	switched := truth &&
 		len(n.Value) == len([]rune(n.Value)) &&
 		own.Type == reflect.TypeFor[string]() &&
@@ -181,12 +192,14 @@ func (r *fileReader) checkUnquoted(n *yaml.Node, at valueSlot) error {
 		return lineError(n.Line, "%s 应写文字，不是开关，不需要的请删除；文字就是 %s 的，请加上半角引号",
 			at.key, n.Value)
 	}
+
 	for _, match := range embeddedKey.FindAllStringSubmatch(n.Value, -1) {
 		if slices.ContainsFunc(fields, func(f reflect.StructField) bool { return f.Name == match[1] }) {
 			return lineError(n.Line, "%s 被读成了 %s 的文字：请检查它前后的全角逗号、全角冒号和缩进，冒号后面要空一格",
 				match[1], at.key)
 		}
 	}
+
 	return nil
 }
 
@@ -204,6 +217,7 @@ func (r *fileReader) readEnum(n *yaml.Node, text string, t reflect.Type, at valu
 	case at.owner == reflect.TypeFor[Who]() && at.key == "at":
 		t, codes = reflect.TypeFor[procedure.Where](), []string{"initiator", "district", "streets", "communities"}
 	}
+
 	words := func(code string) []string { return chineseWordsFor(reflect.ValueOf(code).Convert(t).Interface()) }
 	code := findFirst(codes, func(code string) bool {
 		return code == foldText(text) || slices.Contains(words(code), strings.TrimSpace(text))
@@ -214,6 +228,7 @@ func (r *fileReader) readEnum(n *yaml.Node, text string, t reflect.Type, at valu
 	if at.tag.Get("enum") == "" || (text == "" && isOmittable(at.tag) && !isList(at)) {
 		return text, nil
 	}
+
 	return "", r.errorAt(n, "%s 不能写 %.20q，可以写：%s", at.key, text, joinWords(codes, func(code string) string {
 		if all := words(code); len(all) > 0 && all[0] != "" {
 			return code + "（" + all[0] + "）"
@@ -270,6 +285,7 @@ func chineseWordsFor(code any) []string {
 	case procedure.RegisterKey:
 		word = keyWords[code]
 	}
+
 	if word == "" {
 		return codeWords[code]
 	}

@@ -129,6 +129,7 @@ func syntaxError(lines []string, failure error) error {
 		_, err := parseYAMLDocuments(lines)
 		return err != nil && err.Error() == failure.Error()
 	}
+
 	last := min(sort.Search(len(lines), func(i int) bool { return fails(lines[:i+1]) }), len(lines)-1)
 	tried := 0
 	for i := min(last+1, len(lines)-1); i >= 0 && tried < maxRepairs; i-- {
@@ -145,6 +146,7 @@ func syntaxError(lines []string, failure error) error {
 			tried++
 		}
 	}
+
 	says := "缩进不对，或者少了冒号：同一层的各项要对齐，写成“名称: 内容”"
 	switch text := failure.Error(); {
 	case strings.Contains(text, "','"), strings.Contains(text, "node content"):
@@ -158,6 +160,7 @@ func syntaxError(lines []string, failure error) error {
 	case strings.Contains(text, "cannot start any token"):
 		says = "以符号开头的文字，请加上半角引号"
 	}
+
 	if t := typoIn(lines[last]); t != "" {
 		says = t
 	}

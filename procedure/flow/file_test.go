@@ -20,6 +20,7 @@ func TestAFileSaysTheSameWhenItComesBack(t *testing.T) {
 	for _, name := range Templates() {
 		all = append(all, Template(name))
 	}
+
 	for _, d := range all {
 		file, err := d.File()
 		require.NoError(t, err)
@@ -86,16 +87,19 @@ func FuzzRead(f *testing.F) {
 		require.NoError(f, err)
 		f.Add(file)
 	}
+
 	for _, edit := range slices.Concat(readEdits, refusedEdits) {
 		f.Add(edit.file())
 	}
 	simple := Template("simple")
+
 	f.Fuzz(func(t *testing.T, file []byte) {
 		d, err := Read(file)
 		if err != nil {
 			require.NotNil(t, procedure.AsError(err))
 			return
 		}
+
 		again, err := Read(d.Text())
 		require.NoError(t, err, "what was read can be stored and read again")
 		require.JSONEq(t, string(d.Text()), string(again.Text()))
@@ -106,6 +110,7 @@ func FuzzRead(f *testing.F) {
 		for _, way := range proof.Ways {
 			d.Summarize(way)
 		}
+
 		if len(proof.Flaws) == 0 {
 			_, err := Publish(d.Text(), "XW", "xw-own", 1)
 			require.NoError(t, err)

@@ -91,6 +91,7 @@ func (r *fileReader) readMembers(n *yaml.Node, depth int) (all []member, err err
 			merged = []*yaml.Node{value}
 		}
 	}
+
 	for _, other := range merged {
 		if other = resolveAlias(other); other.Kind != yaml.MappingNode {
 			return nil, lineError(other.Line, "<< 只能引用写成“名称: 内容”的一段")
@@ -105,6 +106,7 @@ func (r *fileReader) readMembers(n *yaml.Node, depth int) (all []member, err err
 			}
 		}
 	}
+
 	return all, nil
 }
 
@@ -156,6 +158,7 @@ func (r *fileReader) readValue(n *yaml.Node, t reflect.Type, at valueSlot) (any,
 	if !strings.HasPrefix(n.ShortTag(), "!!") || n.ShortTag() == "!!binary" {
 		return nil, lineError(n.Line, "以 ! 开头的文字，请加上半角引号")
 	}
+
 	at.depth++
 	switch kind := t.Kind(); {
 	case kind == reflect.Slice:
@@ -165,6 +168,7 @@ func (r *fileReader) readValue(n *yaml.Node, t reflect.Type, at valueSlot) (any,
 	case n.Kind != yaml.MappingNode:
 		return nil, r.errorAt(n, "%s 的内容应写成“名称: 内容”%s", at.key, describeKeys(t))
 	}
+
 	return r.readObject(n, t, at)
 }
 
@@ -174,6 +178,7 @@ func (r *fileReader) readList(n *yaml.Node, of reflect.Type, at valueSlot) (any,
 	if n.Kind != yaml.SequenceNode {
 		return nil, r.errorAt(n, "%s 是列表：请写在 [ ] 里，或者每项一行、以“- ”开头", at.key)
 	}
+
 	all := []any{}
 	for _, item := range n.Content {
 		switch item = resolveAlias(item); {
@@ -188,6 +193,7 @@ func (r *fileReader) readList(n *yaml.Node, of reflect.Type, at valueSlot) (any,
 		}
 		all = append(all, v)
 	}
+
 	return all, nil
 }
 
@@ -222,6 +228,7 @@ func (r *fileReader) readObject(n *yaml.Node, t reflect.Type, at valueSlot) (any
 		case isNull(m.value):
 			continue
 		}
+
 		if out[inner.key], err = r.readValue(m.value, typ, inner); err != nil {
 			return nil, err
 		}

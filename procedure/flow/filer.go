@@ -46,10 +46,12 @@ func (i intake) readFiler(ctx context.Context, by procedure.Actor, day calendar.
 	if by.IsStaff() && (i.Definition.Confined || by.Role == procedure.Member) {
 		v.Holders[0].Role, v.Holders[0].RoleName = "", ""
 	}
+
 	staffing, ok := i.Reads.(procedure.Staffing)
 	if !ok || !by.IsStaff() || slices.Contains(tested, by.Role) {
 		return v, nil
 	}
+
 	for _, post := range tested {
 		people, err := staffing.Incumbents(ctx, procedure.Holder{Unit: by.Unit, Role: post}, day.String())
 		if err != nil {
@@ -60,6 +62,7 @@ func (i intake) readFiler(ctx context.Context, by procedure.Actor, day calendar.
 			break
 		}
 	}
+
 	return v, nil
 }
 
@@ -182,11 +185,13 @@ func (e *explorer) sampleFilers(old Values, stage string) (all []Values) {
 	if stage != "" {
 		return []Values{{old.Get(CaseFiler)}}
 	}
+
 	tested, other := e.d.testedFilers(), false
 	posts := slices.Concat(e.d.Starts, tested)
 	if e.d.Public {
 		posts = slices.Insert(posts, 0, procedure.Resident)
 	}
+
 	for i, post := range posts {
 		isTested := slices.Contains(tested, post)
 		if slices.Contains(posts[:i], post) || (other && !isTested) {
@@ -195,6 +200,7 @@ func (e *explorer) sampleFilers(old Values, stage string) (all []Values) {
 		other = other || !isTested
 		all = append(all, Values{{Name: CaseFiler, Is: string(post), Text: e.d.postTitle(post)}})
 	}
+
 	return all
 }
 

@@ -102,9 +102,11 @@ func TestTickedChoicesAreCountedAndAShareMayExceedOne(t *testing.T) {
 		},
 		Field{Name: "wanted", Title: "申请面积", Type: procedure.FieldNumber, Places: 2},
 	)
+
 	d.askIf("several", reaches("ticked", 2)).askIf("larger", share("wanted", 3, 2, true, "area"))
 	require.Empty(t, Check(d).Flaws)
 	form := householdForm(object{"needs": []string{"残疾", "失业"}, "area": 200, "wanted": 301})
+
 	r, err := intake{district{}, &Published{Definition: d}}.readForm(t.Context(), form, procedure.Filer{}, friday)
 	require.NoError(t, err)
 	require.Equal(t, int64(2), r.derived["ticked"])

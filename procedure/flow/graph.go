@@ -91,10 +91,12 @@ func (d *Definition) newGraphBuilder() *graphBuilder {
 		next:    map[string]string{},
 		arrival: map[[2]string]string{},
 	}
+
 	if first := findFirst(d.Lines(), func(l *Line) bool { return l.Ask != nil }); first != nil {
 		c.phase = (*first).Ask.phase()
 	}
 	chart.AddEdge(c.g, procedure.GraphEdge{To: firstName(d.Order, "")})
+
 	if d.Joins() {
 		c.g.Steps = append(c.g.Steps, procedure.GraphStep{
 			ID:       chart.WaitID(procedure.WaitJoined),
@@ -105,6 +107,7 @@ func (d *Definition) newGraphBuilder() *graphBuilder {
 			Waits:    []string{procedure.WaitJoined},
 		})
 	}
+
 	c.addList(d.Order, "")
 	return c
 }
@@ -222,6 +225,7 @@ func (c *graphBuilder) addLine(l Line, next string) {
 			step.Kind == stepAuto
 		chart.AddEdge(c.g, onward)
 	}
+
 	if l.Call != nil {
 		failed := c.d.CallFailedStage(l.Name)
 		c.g.Steps = append(c.g.Steps, procedure.GraphStep{
@@ -294,11 +298,13 @@ func (c *graphBuilder) describeStep(l Line) procedure.GraphStep {
 	default:
 		s.Kind, s.Title = stepAuto, d.describeLine(l)
 	}
+
 	if c.group == "" {
 		c.phase = phase
 	} else if s.Kind != stepAuto {
 		s.Group = c.group
 	}
+
 	s.Phase = c.phase
 	return s
 }
@@ -345,12 +351,14 @@ func (d *Definition) exitsOf(l Line) (all []Answer) {
 			}
 		}
 	}
+
 	for _, back := range l.Ask.Back {
 		all = append(all, Answer{Answer: procedure.Return, Label: "退回", Then: back, SkipsForm: true})
 	}
 	if l.Ask.Silence != "" {
 		all = append(all, Answer{Answer: procedure.Silent, Label: "逾期", Then: l.Ask.Silence, SkipsForm: true})
 	}
+
 	return all
 }
 
@@ -363,6 +371,7 @@ func (c *graphBuilder) addLanes(l Line, after string, branch func(to string)) {
 		c.group = l.Name
 		defer func() { c.group = "" }()
 	}
+
 	for _, list := range lists {
 		branch(firstName(list, after))
 		c.addList(list, after)
@@ -370,6 +379,7 @@ func (c *graphBuilder) addLanes(l Line, after string, branch func(to string)) {
 	if l.Each == nil {
 		return
 	}
+
 	if f := c.d.Field(l.Each.Of); f != nil && (f.Optional || len(f.When) > 0) { // it may name no unit
 		branch(after)
 	}

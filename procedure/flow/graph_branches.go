@@ -69,6 +69,7 @@ func (c *graphBuilder) leave(e procedure.GraphEdge) passage {
 			{Of: e.From, Is: slicex.Map(e.Answers, func(a procedure.Answer) string { return string(a) })},
 		}
 	}
+
 	mayChange := func(read string) bool {
 		f := c.d.Field(read)
 		return read == e.From || c.d.isUpdatable(read) || l.Ask.rewrites(read) || (f != nil && f.At == e.From)
@@ -80,6 +81,7 @@ func (c *graphBuilder) leave(e procedure.GraphEdge) passage {
 	if to := c.forkOf(e.To); to != nil && c.returnsToAsker(e) {
 		p.known = append(p.known, claim{c.d.simplifyTests(to.When), true})
 	}
+
 	return p
 }
 
@@ -101,11 +103,13 @@ func (c *graphBuilder) approach(p passage) string {
 	if p.seen[p.edge.To] > maxVisits+1 { // this ends circles, and keeps ways that part and meet again from multiplying
 		return ""
 	}
+
 	if p.seen[p.edge.To] > maxVisits {
 		p.edge.Applies = nil
 		p.known = nil
 		p.words = ""
 	}
+
 	l := c.forkOf(p.edge.To)
 	if l == nil {
 		return c.enter(p)
@@ -115,11 +119,13 @@ func (c *graphBuilder) approach(p passage) string {
 	if len(c.d.samplePassage(into)) == 0 {
 		return c.approach(p)
 	}
+
 	into.words = cmp.Or(c.d.describeRange(into), c.d.labelTests(l.When))
 	drawn := c.g.Step(l.Name)
 	if drawn != nil {
 		into.words, around.words = drawn.When, c.d.describeWayAround(around)
 	}
+
 	entered, passed := c.enter(into), ""
 	if len(c.d.samplePassage(around)) > 0 {
 		passed = c.approach(around)
@@ -127,6 +133,7 @@ func (c *graphBuilder) approach(p passage) string {
 	if drawn != nil {
 		return entered
 	}
+
 	return cmp.Or(passed, entered)
 }
 
@@ -182,6 +189,7 @@ func (c *graphBuilder) alignAlternatives() {
 		}
 		before = l
 	}
+
 	for i, s := range c.g.Steps {
 		if c.d.Stage(s.ID) != nil { // its correction and the steps below it go where it goes
 			moved[s.Phase] = aligned[strings.TrimSuffix(s.ID, supplySuffix)]

@@ -47,6 +47,7 @@ func TestConditionsAreDrawnAsBranches(t *testing.T) {
 	t.Parallel()
 	over := func(yuan int64) Test { return Test{Of: "sum", MoreThan: new(100 * yuan)} }
 	upTo := func(yuan int64) Test { return Test{Of: "sum", MoreThan: new(100 * yuan), Not: true} }
+
 	urgent := Test{Of: "urgent", Is: []string{Yes}}
 	correcting := stageWhen("a", upTo(2000))
 	correcting.Ask.Corrects = true
@@ -111,6 +112,7 @@ func TestThePictureOfTiersSaysWhoSigns(t *testing.T) {
 	require.NoError(t, err)
 	d, err := Read(file)
 	require.NoError(t, err)
+
 	g := d.Picture().Graph
 	var tiers []string
 	for _, e := range g.Edges {
@@ -121,6 +123,7 @@ func TestThePictureOfTiersSaysWhoSigns(t *testing.T) {
 			require.True(t, e.Back && g.Step(e.From).Title == "补正", "%+v", e)
 		}
 	}
+
 	require.Equal(t, []string{
 		"按条件审批/不到 500 元/办公室主任审批",
 		"按条件审批/达到 500 元，不到 3,000 元/分管领导审批",
@@ -181,6 +184,7 @@ func TestThePictureOfSubsistenceLeadsToItsApproval(t *testing.T) {
 	require.False(t, slices.ContainsFunc(g.Edges, func(e procedure.GraphEdge) bool {
 		return e.From == "periodic" && e.To == "relisted"
 	}))
+
 	for _, id := range []string{"means", "posted", "confirm", "decision", "periodic", "done"} {
 		require.False(t, g.Step(id).Exception, id)
 	}
@@ -223,6 +227,7 @@ func TestATemplateIsDrawnWithAWayRoundItsApprovalsOnlyIfACaseTakesIt(t *testing.
 			bypassed = append(bypassed, name)
 		}
 	}
+
 	require.Equal(t, []string{"report"}, bypassed, "only a report can be completed without an approval")
 }
 

@@ -35,6 +35,7 @@ func (d *Definition) Picture() *Picture {
 	if len(d.Lines()) > 2*maxLines {
 		return nil
 	}
+
 	ended := d.clone()
 	if len(d.Order) == 0 || d.Order[len(d.Order)-1].canFallThrough() {
 		ended.Order = append(ended.Order, Line{Name: unfinishedStep, End: &End{State: procedure.Completed}})
@@ -43,6 +44,7 @@ func (d *Definition) Picture() *Picture {
 	if slices.ContainsFunc(run.Lines(), func(l *Line) bool { return l.Name == "" || run.Line(l.Name) != l }) {
 		return nil
 	}
+
 	c := run.newGraphBuilder()
 	c.g.Steps = slices.DeleteFunc(c.g.Steps, func(s procedure.GraphStep) bool { return s.Optional })
 	for i, s := range c.g.Steps {
@@ -55,6 +57,7 @@ func (d *Definition) Picture() *Picture {
 		s.Group, s.Line = "", d.LocateInSource([]Flaw{{Line: s.Line}})[0].Line
 		c.g.Steps[i] = s
 	}
+
 	c.connectLines()
 	usual := run.findUsualSteps(c.g)
 	c.attachChanges()
@@ -62,12 +65,14 @@ func (d *Definition) Picture() *Picture {
 	if len(c.g.Steps) == 0 {
 		return nil
 	}
+
 	c.g.Steps = slices.Insert(c.g.Steps, 0, procedure.GraphStep{
 		ID:    filingStep,
 		Kind:  procedure.StepTask,
 		Title: "发起",
 		Phase: c.g.Phases[0].Name,
 	})
+
 	for i, e := range c.g.Edges {
 		c.g.Edges[i].From = cmp.Or(e.From, filingStep)
 	}
@@ -98,6 +103,7 @@ func (c *graphBuilder) listOpenings() (all []Opening) {
 			all = append(all, Opening{From: cmp.Or(from, filingStep), To: arrival, List: list})
 		}
 	}
+
 	add("", firstName(c.d.Order, ""), nil)
 	for _, l := range c.d.Lines() {
 		after := c.d.lineAfterObjections(*l, c.next[l.Name])
@@ -111,5 +117,6 @@ func (c *graphBuilder) listOpenings() (all []Opening) {
 			add(l.Name, after, nil)
 		}
 	}
+
 	return all
 }

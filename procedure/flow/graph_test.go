@@ -17,6 +17,7 @@ func TestTheGraphOfADefinitionFollowsItsFlow(t *testing.T) {
 			Ask:  &Stage{Title: name, Answers: append([]Answer{{Answer: procedure.Agree, Label: "同意"}}, answers...)},
 		}
 	}
+
 	end := func(name string, state procedure.CaseState) Line { return Line{Name: name, End: &End{State: state}} }
 	urgent := []Test{{Of: "urgent", Is: []string{Yes}}}
 	d := &Definition{
@@ -33,11 +34,13 @@ func TestTheGraphOfADefinitionFollowsItsFlow(t *testing.T) {
 			end("no", procedure.Rejected),
 		},
 	}
+
 	g := d.Flowchart()
 	var steps, edges []string
 	for _, s := range g.Steps {
 		steps = append(steps, s.Phase+"/"+s.Group+"/"+s.ID)
 	}
+
 	for _, e := range g.Edges {
 		edges = append(edges, e.From+map[bool]string{false: ">", true: "<"}[e.Back]+e.To)
 		if e.From == "check" && e.To != "no" {
@@ -46,6 +49,7 @@ func TestTheGraphOfADefinitionFollowsItsFlow(t *testing.T) {
 			require.Equal(t, e.To == "quick", e.Applies(procedure.Filing{Facts: facts}), e.To)
 		}
 	}
+
 	require.Equal(t, []string{
 		"check//check", "left/both/left", "left/both/right", "quick//quick", "left//monthly", "report//report",
 		"report//done", "check//no",

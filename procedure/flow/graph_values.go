@@ -57,6 +57,7 @@ func (d *Definition) samplePassage(p passage) []Values {
 	known := slices.DeleteFunc(slices.Clone(p.known), func(k claim) bool {
 		return slices.ContainsFunc(k.names(), isOther)
 	})
+
 	all := []Values{{}}
 	for _, name := range names {
 		var longer []Values
@@ -67,6 +68,7 @@ func (d *Definition) samplePassage(p passage) []Values {
 			return []Values{{}}
 		}
 	}
+
 	return slices.DeleteFunc(all, func(values Values) bool {
 		return slices.ContainsFunc(known, func(k claim) bool { return values.Hold(k.tests) != k.holds })
 	})
@@ -85,12 +87,14 @@ func (d *Definition) sampleName(p passage, name string) (all Values) {
 			named = appendMissing(named, t.Is...)
 		}
 	}
+
 	skipsForm := func(code procedure.Answer) bool { return stage.Answer(code) == nil || stage.Answer(code).SkipsForm }
 	isAsked := (f.At == "" && d.Triage == "") ||
 		(stage != nil && f.At == p.edge.From && !slices.ContainsFunc(p.edge.Answers, skipsForm))
 	if !isAsked || !f.isMandatory() || len(f.When) > 0 {
 		named = append(named, "")
 	}
+
 	return append(all, slicex.Map(named, func(is string) Value { return Value{Name: name, Is: is} })...)
 }
 
@@ -101,10 +105,12 @@ func (d *Definition) describeRange(p passage) string {
 	if len(names) != 1 || d.Field(names[0]) == nil {
 		return ""
 	}
+
 	f, samples := d.Field(names[0]), d.samplePassage(p)
 	has := func(n int64) bool {
 		return slices.ContainsFunc(samples, func(values Values) bool { return values.Get(f.Name).number() == n })
 	}
+
 	bounds := map[int64]string{}
 	for _, t := range p.testsOn(f.Name) {
 		if n, ok := t.threshold(); ok && has(n) != has(n-1) {
@@ -112,6 +118,7 @@ func (d *Definition) describeRange(p passage) string {
 			bounds[n] = strings.NewReplacer(".00 ", " ", "（含）", "").Replace(describeThreshold(t, *f))
 		}
 	}
+
 	at := slices.Sorted(maps.Keys(bounds))
 	if len(at) == 0 || slices.ContainsFunc(at[1:], has) { // a second range begins
 		return ""

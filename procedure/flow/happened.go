@@ -72,11 +72,13 @@ func (d *Definition) HappenedOn(today calendar.Date, stage string, form, before 
 			)
 		}
 	}
+
 	if slices.ContainsFunc(flattenTests(d.allTests()), func(t Test) bool {
 		return moved.meetsIgnoringNot(t) != form.meetsIgnoringNot(t)
 	}) {
 		return form
 	}
+
 	return moved
 }
 

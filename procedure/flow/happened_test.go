@@ -15,16 +15,19 @@ func refusalOf(t *testing.T, template, stage, field, form string) string {
 	p, err := Publish(Template(template).Text(), "XW", "xw-own", 1)
 	require.NoError(t, err)
 	opened := calendar.Date{Year: 2026, Month: 6, Day: 10}
+
 	r, err := intake{noEarlierCases{}, p}.readForm(t.Context(), []byte("{"+form+"}"), procedure.Filer{
 		Stage:  stage,
 		Opened: opened.End().Add(-1e9),
 	}, opened.AddDays(10).Start())
 	require.NoError(t, err)
+
 	for _, f := range r.findings {
 		if f.Field == field && f.Level == procedure.Block {
 			return f.Message
 		}
 	}
+
 	return ""
 }
 
@@ -81,6 +84,7 @@ func TestTemplatesRefuseImpossibleDaysAndTotals(t *testing.T) {
 	} {
 		require.Equal(t, row[4], refusalOf(t, row[0], row[1], row[2], row[3]), row[3])
 	}
+
 	require.Equal(t, int64(50_001),
 		readAt(t, "relief", "inquiry", `"advanced":150000,"amount":200001`).derived["remainder"])
 	require.Equal(t, int64(200_001), readAt(t, "relief", "inquiry", `"amount":200001`).derived["remainder"])

@@ -160,6 +160,7 @@ func (f Field) parseValue(raw json.RawMessage) (Value, error) {
 	if len(raw) == 0 || string(raw) == "null" {
 		return v, nil
 	}
+
 	var err error
 	switch f.Type {
 	case procedure.FieldNumber, procedure.FieldMoney:
@@ -196,6 +197,7 @@ func (f Field) parseValue(raw json.RawMessage) (Value, error) {
 			v.Is = cmp.Or(card.Number, v.Is)
 		}
 	}
+
 	if err != nil {
 		return v, errMalformed
 	}
@@ -244,6 +246,7 @@ func (r *formReader) addValue(ctx context.Context, f Field, v Value, judged bool
 	case procedure.FieldUnit, procedure.FieldUnits:
 		err = r.checkUnits(ctx, f, &v)
 	}
+
 	r.values = append(r.values, v)
 	if !judged {
 		r.findings = r.findings[:before]
@@ -301,6 +304,7 @@ func (r *formReader) checkDate(ctx context.Context, f Field, v *Value) error {
 		r.addError("form.date", f, "「%s」不存在或格式不对，请写成 2026-10-26 的样子", f.Title)
 		return nil
 	}
+
 	v.Text = day.Long()
 	if v.Is < r.values.Get(f.Within).Is {
 		limit := r.Definition.Field(f.Within)
@@ -310,6 +314,7 @@ func (r *formReader) checkDate(ctx context.Context, f Field, v *Value) error {
 	} else {
 		r.checkPastDate(f, day)
 	}
+
 	if f.Ahead == nil {
 		return nil
 	}
@@ -317,17 +322,20 @@ func (r *formReader) checkDate(ctx context.Context, f Field, v *Value) error {
 	if err != nil {
 		return err
 	}
+
 	from := r.today
 	if f.At == "" && !r.who.Filed.IsZero() { // a correction does not make it late
 		from = calendar.DateOf(r.who.Filed)
 	}
 	rule := calendar.Within(f.Ahead.Length())
 	rule.Roll = calendar.None
+
 	least, err := cal.Deadline(from.Start(), rule, nil)
 	if err == nil && day.Before(least.Day) {
 		r.addError("form.ahead", f, "「%s」须提前 %s，最早是 %s", f.Title, f.Ahead.Length(), least.Day.Long())
 		r.findings[len(r.findings)-1].Earliest = least.Day.String()
 	}
+
 	return err
 }
 
@@ -338,10 +346,12 @@ func (r *formReader) checkUnits(ctx context.Context, f Field, v *Value) error {
 		r.addError("form.range", f, "「%s」最多 %d 个", f.Title, f.limit())
 		return nil
 	}
+
 	known, err := r.UnitsAt(ctx, r.who.District, f.Level)
 	if err != nil {
 		return err
 	}
+
 	var codes []string
 	for _, h := range v.Holders {
 		if !slices.Contains(known, h.Unit) || slices.Contains(codes, h.Unit) {
@@ -349,9 +359,11 @@ func (r *formReader) checkUnits(ctx context.Context, f Field, v *Value) error {
 		}
 		codes = append(codes, h.Unit)
 	}
+
 	if own := r.ownCommunity(); own != "" && f.Name == r.Definition.Concerned && v.Is != own {
 		r.addError("form.unit", f, "社区只能为自己发起")
 	}
+
 	if f.Name == r.Definition.Concerned {
 		err := r.checkWithinStreet(ctx, f, slices.DeleteFunc(slices.Clone(codes), func(code string) bool {
 			return !slices.Contains(known, code)
@@ -360,6 +372,7 @@ func (r *formReader) checkUnits(ctx context.Context, f Field, v *Value) error {
 			return err
 		}
 	}
+
 	names, err := r.UnitNames(ctx, codes...)
 	for i, name := range names {
 		v.Holders[i].UnitName = name
@@ -378,12 +391,14 @@ func (r *formReader) checkWithinStreet(ctx context.Context, f Field, codes []str
 	if streets[0] == "" {
 		return nil
 	}
+
 	var err error
 	if merges, ok := r.Reads.(procedure.Merges); ok {
 		if streets, err = merges.Successors(ctx, streets...); err != nil {
 			return err
 		}
 	}
+
 	own, err := r.CommunitiesOf(ctx, streets[0])
 	switch {
 	case !slices.ContainsFunc(codes, func(code string) bool {
@@ -394,6 +409,7 @@ func (r *formReader) checkWithinStreet(ctx context.Context, f Field, codes []str
 	default:
 		r.addError("form.unit", f, "「%s」只能选本街道的社区，其他社区由它所在的街道办理", f.Title)
 	}
+
 	return err
 }
 
@@ -414,12 +430,14 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 	if err != nil {
 		return procedure.Check{}, err
 	}
+
 	persons, err := r.collectPersons(ctx)
 	if err != nil {
 		return procedure.Check{}, err
 	}
 	proposed, err := r.proposeValues(ctx)
 	maps.Copy(r.derived, r.obsoleteFields())
+
 	return procedure.Check{
 		Findings: slices.Compact(r.findings),
 		Proposed: proposed,
@@ -435,15 +453,18 @@ func (r *formReader) proposeValues(ctx context.Context) (map[string]any, error) 
 	if own := r.ownCommunity(); own != "" {
 		proposed[r.Definition.Concerned] = own
 	}
+
 	for _, e := range r.Definition.registerEntries() {
 		name := r.values.Get(e.Fields[0]).Is
 		if name == "" || !r.Definition.mergesByName(e) || r.who.Actor.Role == procedure.Resident {
 			continue
 		}
+
 		row, err := r.Registered(ctx, r.who.District, r.who.Actor, e.Register, name)
 		if err != nil {
 			return nil, err
 		}
+
 		for _, field := range e.Fields[1:] {
 			f := r.Definition.Field(field)
 			if row == nil || f.At != r.who.Stage || f.Type == procedure.FieldDate || f.Places > 0 ||
@@ -462,6 +483,7 @@ func (r *formReader) proposeValues(ctx context.Context) (map[string]any, error) 
 			}
 		}
 	}
+
 	return proposed, nil
 }
 
@@ -491,12 +513,14 @@ func (i intake) File(
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
+
 	host, err := i.UnitNames(ctx, who.Actor.Unit)
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
 	facts := i.Definition.Facts(r.values, procedure.Holder{Unit: who.Actor.Unit, UnitName: host[0]})
 	p := i.Procedure
+
 	f := procedure.Filing{
 		Kind:       p.Kind,
 		Version:    p.Version,
@@ -504,6 +528,7 @@ func (i intake) File(
 		Initiator:  who.Actor,
 		Definition: p.Definition,
 	}
+
 	if class := i.Definition.Classify(raw); class.Discreet {
 		f.KeptFrom = class.Community
 	}
@@ -512,6 +537,7 @@ func (i intake) File(
 	if facts.Urgent {
 		f.Urgency = procedure.Emergency
 	}
+
 	title := facts.Title
 	facts.Title = "" // it quotes the form, such as the place of a complaint: the store adds it to the record
 	f.Facts, err = json.Marshal(facts)
@@ -536,18 +562,21 @@ func (d *Definition) Facts(form Values, host procedure.Holder) Facts {
 	if len(title) > maxTitle {
 		title = append(title[:maxTitle-1], '…')
 	}
+
 	facts := Facts{
 		Title:       string(title),
 		Host:        host.UnitName,
 		Communities: []string{host.Unit},
 		Urgent:      d.IsUrgent(form),
 	}
+
 	if d.Concerned != "" {
 		facts.Communities = nil
 		for _, h := range form.Get(d.Concerned).Holders {
 			facts.Communities = append(facts.Communities, h.Unit)
 		}
 	}
+
 	used := d.usedNames()
 	facts.Values = slices.DeleteFunc(slices.Clone(form), func(v Value) bool { return !slices.Contains(used, v.Name) })
 	facts.Values = append(facts.Values, d.emptyFieldTexts(form)...)
@@ -556,5 +585,6 @@ func (d *Definition) Facts(form Values, host procedure.Holder) Facts {
 		filer.Holders[0].UnitName = host.UnitName
 		facts.Values = facts.Values.With(filer)
 	}
+
 	return facts
 }

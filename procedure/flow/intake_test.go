@@ -60,11 +60,13 @@ func lending(t *testing.T) procedure.Intake {
 		Field{Name: "kind", Title: "种类", Type: procedure.FieldChoice, Choices: []Choice{{"会议", "室内"}, {"演出", "室外"}}},
 		Field{Name: "rain", Title: "雨天安排", Type: procedure.FieldText, When: []Test{{Of: "kind", Is: []string{"室外"}}}},
 		Field{Name: "places", Title: "社区", Type: procedure.FieldUnits, Level: procedure.Community})
+
 	d.insert("done", Line{
 		Name:  "row",
 		Enter: &Entry{Register: "场地", Fields: []string{"matter", "phone", "cost"}, Key: procedure.KeyName},
 	})
 	require.Empty(t, Check(d).Flaws)
+
 	p, err := Publish(d.Text(), "XW", "xw-own", 3)
 	require.NoError(t, err)
 	return p.Intake(district{})
@@ -89,6 +91,7 @@ func TestFormsAreJudged(t *testing.T) {
 	t.Parallel()
 	intake := lending(t)
 	type with = map[string]any
+
 	for _, c := range []struct {
 		stage, found string
 		form         with
@@ -127,6 +130,7 @@ func TestFormsAreJudged(t *testing.T) {
 		}
 		require.Equal(t, c.found, strings.Join(found, ", "), "%v", c.form)
 	}
+
 	for _, form := range []with{
 		{"other": 1},
 		{"Matter": "x"},

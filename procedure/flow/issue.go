@@ -115,6 +115,7 @@ func (d *Definition) Letter(l Line, values Values) procedure.IssuedLetter {
 		Values:    map[string]string{},
 		Encloses:  i.Encloses,
 	}
+
 	for _, name := range i.variables() {
 		text := values.Fill("{" + name + "}")
 		switch stage, _ := d.splitAnswerVariable(name); {
@@ -132,6 +133,7 @@ func (d *Definition) Letter(l Line, values Values) procedure.IssuedLetter {
 		}
 		letter.Values[name] = text
 	}
+
 	return letter
 }
 
@@ -178,6 +180,7 @@ func (c *checker) checkIssue(l Line, in listContext) {
 	c.checkLength(i.To, "致谁", 100)
 	c.requireText(i.Text, "文书的正文", 4000)
 	c.requireText(i.Signed, "落款", 100)
+
 	for _, name := range i.variables() {
 		if c.d.describeDottedName(name) == "" {
 			c.checkVariable(name, in)
@@ -194,6 +197,7 @@ func (c *checker) checkIssue(l Line, in listContext) {
 			c.addFlaw("side.shared", "它和%s同时办理，不能用对方填的「%s」", c.d.displayName(f.At), f.Title)
 		}
 	}
+
 	c.checkEnclosures(*i)
 	for _, stage := range c.d.quotedStages(l) {
 		if c.d.eachAround(stage) != nil {

@@ -101,6 +101,7 @@ func TestWhoeverHasChosenAnEndSignsItsLetter(t *testing.T) {
 		End:  &End{State: procedure.Completed, Text: "已终止", Letter: &ClosingLetter{}},
 	})
 	d = d.Expand()
+
 	signer := func(line, answer string) string {
 		return d.Letter(*d.Line(line + letterSuffix), Values{
 			{Name: "review", Is: "agree"},

@@ -207,11 +207,13 @@ func (s *Sets) Take(d *Definition, stage string, set procedure.Set, facts Facts)
 		}
 		return (c.Stage == stage || d.isLater(c.Stage, stage)) && scope.SharedSet(d.Scope(c.Stage), set).Covers(c.Set)
 	})
+
 	for _, f := range d.Form {
 		if n := facts.Values.Get(f.Name).number(); f.At == stage && f.isNumeric() && d.isPerSet(f) && n != missing {
 			s.Cells = append(s.Cells, Cell{Field: f.Name, Stage: f.At, Set: set, N: n})
 		}
 	}
+
 	s.Assumed = s.Assumed.With(facts.Totals...)
 }
 
@@ -264,6 +266,7 @@ func (d *Definition) RowAt(l Line, values Values) procedure.Registered {
 			row.Sources = append(row.Sources, procedure.Source{Field: name, Rows: rows, Total: d.isTotal(*f, l.Name)})
 		}
 	}
+
 	if scope == (procedure.Scope{}) {
 		return row
 	}
@@ -272,6 +275,7 @@ func (d *Definition) RowAt(l Line, values Values) procedure.Registered {
 	for _, f := range d.unitAndPeriodColumns(l.Name) {
 		named = append(named, procedure.Column{Title: f.Title, Field: f.Name, Type: f.Type})
 	}
+
 	row.Columns = slices.Insert(row.Columns, 1, named...)
 	return row
 }
@@ -329,6 +333,7 @@ func (d *Definition) setTables() (tables []Field) {
 		if !d.isPerSet(f) {
 			continue
 		}
+
 		t := findFirst(tables, func(t Field) bool { return t.Name == f.tableName() })
 		if t == nil {
 			title := textIf(d.Scope(f.At).Units != "", "各单位") + textIf(d.Scope(f.At).Periods != "", "各期") +
@@ -346,6 +351,7 @@ func (d *Definition) setTables() (tables []Field) {
 			})
 			t = &tables[len(tables)-1]
 		}
+
 		t.Columns = append(t.Columns, f)
 	}
 	return tables

@@ -58,6 +58,7 @@ func newLegalRules(definition *Definition) *legalRules {
 		if f.Ahead == nil || !f.Ahead.Fixed {
 			continue
 		}
+
 		s := meetingCall{stage: f.At}
 		for _, l := range lines {
 			if l.Wait != nil && l.Wait.Until == f.Name {
@@ -68,12 +69,14 @@ func newLegalRules(definition *Definition) *legalRules {
 				s.notice = l.Name
 			}
 		}
+
 		add(&rules.fields, f.Name)
 		rules.meetings = append(rules.meetings, s)
 		for _, name := range []string{s.stage, s.notice, s.wait} {
 			add(&rules.lines, name)
 		}
 	}
+
 	// a day that ends a fixed period stays, with its source, the days that it bounds and the waits for it
 	for _, f := range definition.Form {
 		if !f.endsFixedPeriod() {
@@ -91,6 +94,7 @@ func newLegalRules(definition *Definition) *legalRules {
 			}
 		}
 	}
+
 	for _, l := range lines {
 		if slices.ContainsFunc(l.When, func(t Test) bool { return t.Fixed }) {
 			for _, name := range definition.withSources(definition.namesRead(Line{When: l.When})) {
@@ -113,6 +117,7 @@ func newLegalRules(definition *Definition) *legalRules {
 			}
 		}
 	}
+
 	return rules
 }
 
@@ -135,12 +140,14 @@ func (w *legalRules) violations(d *Definition) []Flaw {
 	for _, name := range w.lines {
 		c.checkLineKept(*w.template.Line(name))
 	}
+
 	for _, name := range w.lines {
 		if mine := d.Line(c.names[name]); mine != nil && mine.Ask != nil && !isHumanStage(mine) {
 			c.locateAtLine(*mine)
 			c.addFlaw("fixed", "这是法律规定的环节，须由人办理，不能交给外部系统答复")
 		}
 	}
+
 	if len(c.flaws) == 0 {
 		c.checkOrderKept()
 	}
@@ -156,9 +163,11 @@ func (c *comparison) checkFieldKept(f Field) {
 		c.addFlaw("fixed", "法律规定的人数或期限要看它，不能去掉")
 		return
 	}
+
 	if f.Ahead != nil && (mine.Ahead == nil || !isNeverShorter(*mine.Ahead, *f.Ahead)) {
 		c.addFlaw("fixed", "法律规定至少提前 %s，不能缩短", f.Ahead.Length())
 	}
+
 	// All else is compared as a whole, so that whatever the format gains is guarded too.
 	want := f
 	want.Name = mine.Name
@@ -173,6 +182,7 @@ func (c *comparison) checkFieldKept(f Field) {
 	if f.endsFixedPeriod() && mine.op() == OpAfter && isNeverShorter(*mine.Computed.Period, *f.Computed.Period) {
 		want.Computed.Period = mine.Computed.Period
 	}
+
 	want.Only = mine.Only // the checker refuses a private field that a line reads
 	if !equalJSON(want, *mine) || !sameTests(c.names.translateTests(f.When), mine.When) {
 		c.addFlaw("fixed",
@@ -194,6 +204,7 @@ func (c *comparison) checkChoicesHaveQuorum(f, mine Field) {
 			named, model = append(named, when[0].Is...), c.names.translateTests(when)
 		}
 	}
+
 	for _, choice := range mine.Choices {
 		if model == nil || slices.Contains(named, choice.Title) {
 			continue
@@ -203,6 +214,7 @@ func (c *comparison) checkChoicesHaveQuorum(f, mine Field) {
 			c.addFlaw("fixed", "不能加「%s」：法律规定的是%s", choice.Title, strings.Join(named, "、"))
 			continue
 		}
+
 		own := findFirst(c.d.Order, func(l Line) bool {
 			if len(l.When) != len(model) || l.Go == "" || !slices.Contains(l.When[0].Is, choice.Title) {
 				return false
@@ -221,6 +233,7 @@ func (c *comparison) checkChoicesHaveQuorum(f, mine Field) {
 				choice.Title, named[0])
 			continue
 		}
+
 		c.quorums = append(c.quorums, own.Name)
 	}
 }
@@ -235,9 +248,11 @@ func (c *comparison) checkLineKept(l Line) {
 		c.addFlaw("fixed", "这是法律规定的，不能改，也不能去掉：%s", t.describeCondition(l.When)+t.describeLine(l))
 		return
 	}
+
 	if lineIndex(t.Order, l.Name) >= 0 && lineIndex(c.d.Order, mine.Name) < 0 {
 		c.addFlaw("fixed", "这是法律规定的，不能放进同时办理、逐个单位或定期办理里面")
 	}
+
 	// The checker proves that a notice's required fields have values, so keeping them also rules out a path on which
 	// one of them is dropped.
 	for _, name := range l.neededNames() {

@@ -40,6 +40,7 @@ func newGraph(d *Definition, decided []string) *graph {
 			tracked = append(tracked, t.Of)
 		}
 	}
+
 	at := func(name string, known Values) *vertex {
 		i := slices.IndexFunc(g.nodes, func(v *vertex) bool {
 			return v.line.Name == name && !slices.ContainsFunc(tracked, func(stage string) bool {
@@ -51,6 +52,7 @@ func newGraph(d *Definition, decided []string) *graph {
 		}
 		return g.nodes[i]
 	}
+
 	at(d.Order[0].Name, nil)
 	for i := 0; i < len(g.nodes); i++ {
 		v := g.nodes[i]
@@ -66,6 +68,7 @@ func newGraph(d *Definition, decided []string) *graph {
 			}
 			v.arcs = append(v.arcs, a)
 		}
+
 		if len(l.When) > 0 && (!certain || !v.known.Hold(l.When)) {
 			add(g.after[l.Name], procedure.NoAnswer, false)
 		}
@@ -73,6 +76,7 @@ func newGraph(d *Definition, decided []string) *graph {
 			g.addExits(l, add)
 		}
 	}
+
 	g.addCorrectionArcs()
 	return g
 }
@@ -127,6 +131,7 @@ func (g *graph) addCorrectionArcs() {
 	if !g.d.isCorrectable() {
 		return
 	}
+
 	names := append(g.d.fieldsAskedAt(""), string(procedure.AtCommunities))
 	var more []arc
 	for _, name := range names {
@@ -142,6 +147,7 @@ func (g *graph) addCorrectionArcs() {
 			}
 		}
 	}
+
 	for _, a := range more {
 		a.from.arcs = append(a.from.arcs, a)
 	}
@@ -164,9 +170,11 @@ func (g *graph) search(from string, closed func(arc) bool) searchResult {
 			r.by[a.to], r.first[a.to] = a, first
 		}
 	}
+
 	if from == "" {
 		visit(arc{to: g.nodes[0]}, true)
 	}
+
 	for _, v := range g.nodes {
 		for _, a := range v.arcs {
 			if v.line.Name == from && a.done {
@@ -174,6 +182,7 @@ func (g *graph) search(from string, closed func(arc) bool) searchResult {
 			}
 		}
 	}
+
 	for i := 0; i < len(r.order); i++ {
 		for _, a := range r.order[i].arcs {
 			if !closed(a) {
@@ -181,6 +190,7 @@ func (g *graph) search(from string, closed func(arc) bool) searchResult {
 			}
 		}
 	}
+
 	return r
 }
 

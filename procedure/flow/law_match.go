@@ -43,11 +43,13 @@ func resemblance(template, d *Definition) int {
 			}))
 		}
 	}
+
 	for _, f := range template.Form {
 		sameFields += countTrue(slices.ContainsFunc(d.Form, func(o Field) bool {
 			return o.Name == f.Name || o.Title == f.Title
 		}))
 	}
+
 	if 2*sameStages <= stages && 4*sameFields <= 3*len(template.Form) {
 		return 0
 	}
@@ -66,6 +68,7 @@ func matchCounterparts(template, d *Definition) counterparts {
 			m[theirs], taken[ours] = ours, true
 		}
 	}
+
 	// A title comes before a name, since people fill in what the title asks for.
 	for _, byName := range []bool{false, true} {
 		for _, f := range template.Form {
@@ -74,6 +77,7 @@ func matchCounterparts(template, d *Definition) counterparts {
 			}
 		}
 	}
+
 	theirs, ours := template.Lines(), d.Lines()
 	for _, same := range []func(l, o *Line) bool{
 		func(l, o *Line) bool { return l.Name == o.Name },
@@ -92,6 +96,7 @@ func matchCounterparts(template, d *Definition) counterparts {
 			}
 		}
 	}
+
 	return m
 }
 

@@ -33,14 +33,17 @@ func (c *comparison) checkOrderKept() {
 			decided = append(decided, name)
 		}
 	}
+
 	o := orderCheck{
 		comparison: c,
 		theirs:     newGraph(c.template, decided),
 		ours:       newGraph(c.d, c.names.translateLines(decided)),
 	}
+
 	for _, s := range c.meetings {
 		o.checkNoticeIsImmediate(s)
 	}
+
 	guards := o.listGuards()
 	for _, from := range slices.Concat(c.failures, c.votes, []string{""}) {
 		// One way round violates many rules, so only the first is reported.
@@ -50,6 +53,7 @@ func (c *comparison) checkOrderKept() {
 			return
 		}
 	}
+
 	o.checkOwnQuorums(guards)
 	o.checkMeetingOrder()
 	o.checkHandoverEnds()
@@ -121,6 +125,7 @@ func (o orderCheck) checkRule(r orderRule, from string, guard []string) bool {
 		allowed = o.theirs.searchWithoutTest(r.from, r.guard[0], o.failures)
 		found = o.ours.searchWithoutTest(from, guard[0], o.ourFailures())
 	}
+
 	possible := o.theirs.searchAvoiding(r.from, nil, true)
 	for _, v := range found.order {
 		l, theirs := v.line, o.names.templateName(v.line.Name)
@@ -141,11 +146,13 @@ func (o orderCheck) checkRule(r orderRule, from string, guard []string) bool {
 			// any other line, unless the copy has it before the vote
 			forbidden = o.ours.searchAvoiding("", guard, true).find(l.Name) == nil
 		}
+
 		if forbidden {
 			o.reportBypass(found.pathTo(v), l, guard, failed)
 			return false
 		}
 	}
+
 	return true
 }
 
@@ -164,6 +171,7 @@ func (o orderCheck) reportBypass(path []arc, to *Line, guard []string, failed bo
 			break
 		}
 	}
+
 	var words string
 	for i, name := range guard {
 		if l := o.d.Line(name); l.Go != "" {
@@ -172,6 +180,7 @@ func (o orderCheck) reportBypass(path []arc, to *Line, guard []string, failed bo
 			words += textIf(i > 0, "或") + o.d.displayName(name)
 		}
 	}
+
 	o.addFlaw("fixed", "%s不经过%s就能走到%s。这是法律规定的，不能绕过",
 		textIf(failed, "到会人数不够或者表决没有通过以后，"), words, o.d.displayName(to.Name))
 }
@@ -241,12 +250,14 @@ func (o orderCheck) checkHandoverEnds() {
 		if !completesCase(end) || free.find(end.Name) == nil {
 			continue
 		}
+
 		var stages []string
 		for _, v := range o.theirs.nodes {
 			if slices.ContainsFunc(v.arcs, func(a arc) bool { return a.to != nil && a.to.line.Name == end.Name }) {
 				stages = append(stages, v.line.Name)
 			}
 		}
+
 		guard := o.names.translateLines(slices.Compact(stages))
 		for _, l := range o.d.Lines() {
 			theirs := o.names.templateName(l.Name)
@@ -272,6 +283,7 @@ func (o orderCheck) checkNoFalseSuccess() {
 	for _, s := range o.meetings {
 		anew = append(anew, o.names[s.stage])
 	}
+
 	before := o.ours.searchAvoiding("", anew, true)
 	for _, from := range o.ourFailures() {
 		for _, v := range o.ours.searchAvoiding(from, anew, true).order {

@@ -52,6 +52,7 @@ func disguised(t *testing.T, d *Definition) *Definition {
 			}
 			return found
 		})
+
 	var out Definition
 	require.NoError(t, json.Unmarshal([]byte(text), &out))
 	require.Nil(t, out.Line("done"))
@@ -439,6 +440,7 @@ func TestLawfulChangesPass(t *testing.T) {
 			d.Stage("convene").Silence = "dropped"
 		},
 	}
+
 	for name, change := range changes {
 		for _, template := range []string{"fund", "deliberation"} {
 			d := fresh(t, template)
@@ -447,6 +449,7 @@ func TestLawfulChangesPass(t *testing.T) {
 			require.Empty(t, CheckLaw(disguised(t, d)), "%s: %s", template, name)
 		}
 	}
+
 	for name, change := range map[string]func(*Definition){
 		"a count corrected":        func(d *Definition) { d.Stage("record").Back = []string{"count", "convene"} },
 		"an application corrected": func(d *Definition) { d.Stage("inquorate").Corrects = true },

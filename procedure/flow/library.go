@@ -92,6 +92,7 @@ func (d *Definition) Origin() *Definition {
 			closest, fewest = edition, n
 		}
 	}
+
 	return closest
 }
 

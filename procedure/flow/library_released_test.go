@@ -49,6 +49,7 @@ func TestOnlyAClientOfTheLatestFormatGetsItsTemplates(t *testing.T) {
 			require.LessOrEqual(t, TemplateFor(name, meaningsFormat).NeededFormat(), meaningsFormat, name)
 		}
 	}
+
 	require.Equal(t, format7, Template("leave").NeededFormat())
 	require.NotNil(t, TemplateFor("leave", format7).Stage("returned"))
 	require.Equal(t, "街道已同意", TemplateFor("simple", meaningsFormat).Line("done").End.Text)

@@ -43,6 +43,7 @@ func TestTemplatesBranchAtTheirFigures(t *testing.T) {
 			return ""
 		}
 	}
+
 	expenses := first("expenses", "", "deputy_approves", "chief_approves")
 	receipts := `"receipts":[{"day":"2026-11-02","item":"纸","amount":150000},{"day":"2026-11-03","item":"笔","amount":%d}]`
 	relief := first("relief", "inquiry", "small", "large")
@@ -50,6 +51,7 @@ func TestTemplatesBranchAtTheirFigures(t *testing.T) {
 	admit := first("membership", "admit", "few_attending", "few_in_favour")
 	counts := `"entitled":20,"attending":%d,"in_favour":%d`
 	party := first("resolution", "party_meeting", "few_members", "few_members_agree")
+
 	members := `"party_all":30,"party_present":%d,"party_ayes":%d`
 	forum := first("resolution", "decide", "few_residents", "few_delegates", "few_agree")
 	heads := `"forum":%q,"forum_all":60,"forum_present":%d,"forum_ayes":%d`
@@ -92,6 +94,7 @@ func TestTemplatesComputeTheirAmounts(t *testing.T) {
 		card := identity.NewCard(sampleRegion, calendar.DateOf(friday).AddMonths(-12*row.years).AddDays(-row.days), 1)
 		require.Equal(t, row.amount, readAt(t, "allowance", "", fmt.Sprintf(`"card":%q`, card)).derived["amount"], row)
 	}
+
 	r := readAt(t, "subsistence", "means", `"heads":3,"standard":80000,"verified":100000`)
 	require.Equal(t, int64(140_000), r.derived["grant"])
 }

@@ -50,12 +50,14 @@ func (p *Published) Gist(title string, by procedure.Actor, form json.RawMessage)
 	if err != nil {
 		return ""
 	}
+
 	d := p.Definition
 	parts := d.collectMatter(in, func(f Field) bool { return !d.isWithheld(f) && !d.isRateOfWithheld(f) })
 	words := []string{d.askerName(by)}
 	for _, fact := range parts.times[:min(len(parts.times), leadingTimes)] {
 		words = append(words, d.describeTime(fact))
 	}
+
 	for _, fact := range parts.amounts[:min(len(parts.amounts), leadingAmounts)] {
 		words = append(words, fact.Title+" "+fact.Text)
 	}
@@ -98,6 +100,7 @@ func (d *Definition) collectMatter(in procedure.MatterSource, isShown func(Field
 	fields := slicex.Filter(d.Form, func(f Field) bool {
 		return isShown(f) && in.Text(f.Name) != "" && f.Name != d.Triage
 	})
+
 	var said []string
 	for _, f := range fields {
 		fact := in.Field(f.Title, f.Name)
@@ -123,6 +126,7 @@ func (d *Definition) collectMatter(in procedure.MatterSource, isShown func(Field
 			parts.others = append(parts.others, fact)
 		}
 	}
+
 	return parts
 }
 

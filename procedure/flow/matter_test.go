@@ -22,6 +22,7 @@ func TestTheMatterOfADefinitionIsDerivedFromItsPublicFields(t *testing.T) {
 			{Name: "amount", Title: "金额", Type: procedure.FieldMoney},
 		},
 	}
+
 	p := procedure.Procedure{Schema: objectSchema("救助", d.Form), UI: mustMarshal(d.layoutHints())}
 	describe := func(form string) procedure.Matter {
 		source, err := p.ReadMatterSource([]byte(form), nil)
@@ -31,6 +32,7 @@ func TestTheMatterOfADefinitionIsDerivedFromItsPublicFields(t *testing.T) {
 		require.NoError(t, err)
 		return matter
 	}
+
 	matter := describe(
 		`{"illness": "重病", "name": "王芳", "phone": "13900000000", "area": 8650, "why": "房屋漏雨", "amount": 300000}`,
 	)
@@ -61,10 +63,12 @@ func TestTheMatterLeadsWithWhoHowMuchAndWhen(t *testing.T) {
 		},
 	}
 	require.Equal(t, map[string]string{"last": "first"}, d.layoutHints()["follows"])
+
 	p := Published{
 		Definition: &d,
 		Procedure:  procedure.Procedure{Schema: objectSchema("请假", d.Form), UI: mustMarshal(d.layoutHints())},
 	}
+
 	by := procedure.Actor{User: "ding", Name: "丁一", Role: procedure.Member}
 	for _, c := range []struct {
 		form, gist string
@@ -110,12 +114,14 @@ func TestTheGistHasNoRateWithoutItsTotal(t *testing.T) {
 			},
 		},
 	}
+
 	p := Published{
 		Definition: &d,
 		Procedure:  procedure.Procedure{Schema: objectSchema("补助", d.Form), UI: mustMarshal(d.layoutHints())},
 	}
 	form := []byte(`{"heads": 2, "rate": 30000, "total": 60000}`)
 	require.Equal(t, "标准 300 元，合计 600 元", p.Gist("补助", procedure.Actor{}, form))
+
 	d.Field("heads").Only = []string{"check"}
 	require.Empty(t, p.Gist("补助", procedure.Actor{}, form))
 }

@@ -114,6 +114,7 @@ func (d *Definition) meaningOf(l Line, a Answer) Meaning {
 	if a.Means != "" {
 		return a.Means
 	}
+
 	to := d.Line(a.Then)
 	toStage := a.Then != "" && to != nil && to.Ask != nil
 	refuses := a.readsAsRefusal() || a.Answer == procedure.Object || a.Answer == procedure.Refuse
@@ -125,6 +126,7 @@ func (d *Definition) meaningOf(l Line, a Answer) Meaning {
 	case refuses, toStage && to.Ask.Corrects:
 		return MeansReturn
 	}
+
 	return MeansDone
 }
 
@@ -209,6 +211,7 @@ func (c *checker) checkMeaning(list []Line, i int, a Answer) {
 	if a.Then == "" {
 		to = i + 1
 	}
+
 	switch {
 	case means.Title() == "":
 		c.addFlaw("answer.means", "请选择答复「%s」的含义", a.Label)

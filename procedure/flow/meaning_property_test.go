@@ -28,6 +28,7 @@ func newDrafter(seed uint64) *drafter {
 	for range 1 + w.IntN(3) {
 		w.d.Order = append(w.d.Order, w.writeBlock()...)
 	}
+
 	if w.IntN(2) == 0 {
 		shown := newDisplay("shown")
 		if w.IntN(2) == 0 {
@@ -35,6 +36,7 @@ func newDrafter(seed uint64) *drafter {
 		}
 		w.d.Order = append(w.d.Order, shown)
 	}
+
 	w.d.Order = slices.Concat(w.d.Order, []Line{newPayment("pay"), newWork("archive")}, newApplication().Order[1:])
 	if w.IntN(2) == 0 {
 		w.d.Line("rejected").End.Letter = &ClosingLetter{}
@@ -211,6 +213,7 @@ func TestProperty_EveryPlantedFaultOfMeaningIsRefused(t *testing.T) {
 			plant: func(w *drafter) { w.d.Stage("archive").Back = []string{"pay"} },
 		},
 	}
+
 	for seed := range uint64(40) {
 		require.Empty(t, Check(newDrafter(seed).d).Flaws, "seed %d", seed)
 		for _, fault := range faults {

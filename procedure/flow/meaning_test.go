@@ -29,6 +29,7 @@ func undeclared(d *Definition) *Definition {
 			l.Ask.Answers[i].Means, l.Ask.Answers[i].Overrules = "", false
 		}
 	}
+
 	return d
 }
 

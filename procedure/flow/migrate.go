@@ -107,17 +107,20 @@ func (m *migrator) checkCase(form Refit) {
 	case !slices.Equal(at.Facts.Communities, form.Facts.Communities):
 		m.refuse("按新版，本件涉及的社区不一样")
 	}
+
 	for _, reader := range form.Readers {
 		m.addNote("%s", reader)
 	}
 	if m.old.Confined != m.next.Confined {
 		m.addNote("新版改了谁能看办件，只管以后发起的，本件不变")
 	}
+
 	for _, e := range m.at.Entered {
 		if slices.ContainsFunc(e.Fields, func(name string) bool { return m.next.Field(name) == nil }) {
 			m.refuse("本件已记入台账「%s」，新版去掉了其中的栏目", e.Register)
 		}
 	}
+
 	m.requireFields("")
 }
 
@@ -210,6 +213,7 @@ func (m Migration) Deadline(s Stand, at Position, cal *calendar.Calendar) (calen
 	case k == nil || k.Held:
 		return calendar.Date{}, nil
 	}
+
 	d, longer := k.Deadline, findFirst(m.Clocks, func(a Act) bool { return a.Clock == s.Clock && a.Do == Extend })
 	if longer == nil {
 		return d.Day, nil
@@ -226,6 +230,7 @@ func CleanupOf(rows []procedure.Registered, versions []*Definition) procedure.Cl
 	if len(versions) == 0 {
 		return procedure.Cleanup{}
 	}
+
 	var entered []Entry
 	for i := range rows {
 		for _, d := range versions {
@@ -243,5 +248,6 @@ func CleanupOf(rows []procedure.Registered, versions []*Definition) procedure.Cl
 			}
 		}
 	}
+
 	return versions[0].Cleanup(entered)
 }

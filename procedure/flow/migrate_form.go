@@ -33,6 +33,7 @@ func (p *Published) Refit(
 	if err := json.Unmarshal(raw, &form); err != nil {
 		return Refit{}, fmt.Errorf("the form of %s: %w", who.Case, err)
 	}
+
 	was, err := old.readAllFields(ctx, reads, form, who, now)
 	if err != nil {
 		return Refit{}, err
@@ -42,6 +43,7 @@ func (p *Published) Refit(
 			return Refit{Refusal: why}, nil
 		}
 	}
+
 	filled := slices.ContainsFunc(from.formMembers(), func(f Field) bool {
 		return from.inLane(f.At) && form[f.Name] != nil
 	})
@@ -51,6 +53,7 @@ func (p *Published) Refit(
 	if from.Classify(raw).Discreet != to.Classify(raw).Discreet {
 		return Refit{Refusal: "新版改了哪些办件不让社区看到"}, nil
 	}
+
 	is, err := p.readAllFields(ctx, reads, form, who, now)
 	if err != nil {
 		return Refit{}, err
@@ -59,6 +62,7 @@ func (p *Published) Refit(
 	if err != nil {
 		return Refit{}, err
 	}
+
 	fit := Refit{Facts: to.Facts(is, procedure.Holder{Unit: who.Actor.Unit, UnitName: host[0]})}
 	fit.Readers = describeNewReaders(from, to)
 	fit.Facts.Title = "" // the case keeps its title
@@ -70,6 +74,7 @@ func (p *Published) Refit(
 			fit.Missing = append(fit.Missing, f.Name)
 		}
 	}
+
 	return fit, nil
 }
 
@@ -96,9 +101,11 @@ func (p *Published) readAllFields(
 			own[f.Name] = form[f.Name]
 		}
 	}
+
 	d := *p.Definition
 	who.Stage = "(after the last line)"
 	d.Order = append(slices.Clip(d.Order), Line{Name: who.Stage})
+
 	r, err := intake{
 		reads,
 		&Published{Definition: &d, Procedure: p.Procedure},
@@ -106,6 +113,7 @@ func (p *Published) readAllFields(
 	if err != nil {
 		return nil, err
 	}
+
 	return r.values, nil
 }
 
@@ -134,12 +142,14 @@ func fieldRefusal(from, to *Definition, f Field, v Value, stored bool) string {
 	case (stored || private) && !equalJSON(f.comparablePart(), next.comparablePart()), private && f.isNarrowedBy(*next):
 		return fieldChangedText(f)
 	}
+
 	for _, c := range f.Choices {
 		if next.findChoice(c.Title) == nil &&
 			(private || (Values{v}).Hold([]Test{{Of: f.Name, Is: []string{c.Title}}})) {
 			return fieldChangedText(f)
 		}
 	}
+
 	return ""
 }
 

@@ -62,11 +62,13 @@ func TestMigrate(t *testing.T) {
 	elected := Result{Answer: "completed", Learnt: poll.Figures(figures, "")}
 	same := func(*Definition) {}
 	add := func(before string, l Line) func(*Definition) { return func(d *Definition) { d.insert(before, l) } }
+
 	drop := func(name string) func(*Definition) {
 		return func(d *Definition) {
 			d.Order = slices.Delete(d.Order, lineIndex(d.Order, name), lineIndex(d.Order, name)+1)
 		}
 	}
+
 	winners := func(d *Definition) { d.Line("done").End.Text = "{poll.winners}" }
 	twoLines := []Line{ask("a"), ask("b")}
 	for name, test := range map[string]struct {
@@ -99,7 +101,12 @@ func TestMigrate(t *testing.T) {
 		},
 		"a passed stage is removed":  {lines: twoLines, passed: []Result{agreed}, change: drop("a"), at: "b"},
 		"the first stage is removed": {lines: twoLines, change: drop("a"), at: "b", again: true, note: "改从「b」接着办"},
-		"the open stage is removed":  {lines: twoLines, passed: []Result{agreed}, change: drop("b"), refusal: "新版没有这一步"},
+		"the open stage is removed": {
+			lines:   twoLines,
+			passed:  []Result{agreed},
+			change:  drop("b"),
+			refusal: "新版没有这一步",
+		},
 		"a passed stage comes later": {
 			lines:   twoLines,
 			passed:  []Result{agreed},
@@ -144,7 +151,12 @@ func TestMigrate(t *testing.T) {
 			}),
 		},
 
-		"a display behind is new": {lines: twoLines, passed: []Result{agreed}, change: add("b", shown), refusal: "须先经过"},
+		"a display behind is new": {
+			lines:   twoLines,
+			passed:  []Result{agreed},
+			change:  add("b", shown),
+			refusal: "须先经过",
+		},
 		"a running display is longer": {
 			lines:  []Line{shown, ask("b")},
 			at:     "shown",
@@ -229,6 +241,7 @@ func TestAMigrationOnlyExtendsADeadline(t *testing.T) {
 	t.Parallel()
 	cal, old := calendar.Official(), versioned(ask("a"))
 	old.Stage("a").Within, old.Stage("a").Undated = []Period{{N: 5, Unit: calendar.Workday}}, ""
+
 	for _, c := range []struct {
 		next    Period
 		daysAgo int
@@ -264,12 +277,14 @@ func TestMigrateChecksTheForm(t *testing.T) {
 		f.Name, f.Title = "extra", "新栏目"
 		return func(d *Definition) { d.Form = append(d.Form, f) }
 	}
+
 	read := func(f Field) func(*Definition) {
 		return func(d *Definition) {
 			unread(f)(d)
 			d.insert("done", onlyIf(ask("x"), reaches("extra", 100)))
 		}
 	}
+
 	sum := &Computed{Op: OpSum, Of: []string{"cost"}}
 	for name, test := range map[string]struct {
 		change        func(*Definition)

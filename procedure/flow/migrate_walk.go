@@ -33,12 +33,14 @@ func (m *migrator) migrateList(from, to []Line, t *Track, known Values) (*Track,
 		after:    m.is.With(t.Walk.Known...),
 		walk:     Walk{Known: known.With(t.Own...)},
 	}
+
 	out := &Track{ID: t.ID, Own: t.Own}
 	for _, l := range from {
 		if l.connectionName() != "" && t.findDone(l.Name) != nil {
 			m.checkSystem(l)
 		}
 	}
+
 	var current *Line
 	target := -1
 	if t.ID != 0 {
@@ -51,9 +53,11 @@ func (m *migrator) migrateList(from, to []Line, t *Track, known Values) (*Track,
 			target = r.findNextStage(*current, to)
 		}
 	}
+
 	for m.Refusal == "" && !r.walk.IsOver(to) && r.walk.At != target {
 		r.replayLine(to)
 	}
+
 	switch {
 	case m.Refusal != "":
 	case current == nil && r.walk.Out != t.Walk.Out:
@@ -66,6 +70,7 @@ func (m *migrator) migrateList(from, to []Line, t *Track, known Values) (*Track,
 		r.checkRepeats(to, target)
 		r.migrateCurrentLine(*current, to[target], out)
 	}
+
 	out.Walk, out.Done = r.walk, r.carried
 	out.Walk.Known = t.Walk.Known
 	for _, v := range t.Walk.Known {
@@ -73,6 +78,7 @@ func (m *migrator) migrateList(from, to []Line, t *Track, known Values) (*Track,
 			m.refuse("新版的栏目%s用了一个办过的环节的代号", m.next.displayName(v.Name))
 		}
 	}
+
 	return out, r.walk.Known
 }
 
@@ -94,6 +100,7 @@ func (r *migrationWalk) findNextStage(removed Line, to []Line) int {
 		r.addNote("新版没有「%s」，本件改从「%s」接着办", removed.Ask.Title, line.Ask.Title)
 		return r.walk.At
 	}
+
 	r.refuse("本件现在在%s，新版没有这一步，后面也没有可以接着办的环节", r.old.displayName(removed.Name))
 	return -1
 }
@@ -115,11 +122,13 @@ func (r *migrationWalk) replayLine(to []Line) {
 	line := to[r.walk.At]
 	var old *Line
 	var done *Done
+
 	required := r.is.With(r.walk.Known...).Hold(line.When)
 	if at := counterpartIndex(r.from, to, line); slices.Contains(r.track.passedIndexes(), at) {
 		old, done = &r.from[at], r.track.findDone(r.from[at].Name)
 		required = r.stillHolds(old.When, line.When, done != nil)
 	}
+
 	var result Result
 	var inner []*Track
 	switch {
@@ -144,6 +153,7 @@ func (r *migrationWalk) replayLine(to []Line) {
 		r.noteUnchangedWait(*old, line)
 		result = r.pastResult(*old)
 	}
+
 	if required && (done != nil || line.Go != "") {
 		r.carried = append(r.carried, Done{line.Name, inner})
 	}
@@ -151,6 +161,7 @@ func (r *migrationWalk) replayLine(to []Line) {
 	if required && line.Clock != nil {
 		acts = append(acts, *line.Clock)
 	}
+
 	r.recordClockActs(acts...)
 	next.Known = next.Known.With(r.next.laneValues(line, r.track.Walk.Known)...)
 	for _, name := range line.namesWritten() { // Next does not know whom an answer has named
@@ -158,12 +169,14 @@ func (r *migrationWalk) replayLine(to []Line) {
 			next.Known = next.Known.With(v)
 		}
 	}
+
 	if next.Out == "" {
 		next.Path = append(slices.Clip(r.walk.Path), Visit{r.walk.At, r.next.changeableInputs(to, r.walk, r.after)})
 		if indexOnPath(next.Path, next.At) >= 0 {
 			r.refuse("按新版，本件要回到%s重新办理", r.next.displayName(to[next.At].Name))
 		}
 	}
+
 	r.walk = next
 }
 
@@ -178,6 +191,7 @@ func (r *migrationWalk) pastResult(old Line) Result {
 			result.Answer = Opposed // only objections lead there
 		}
 	}
+
 	for _, f := range old.figureFields() {
 		v := known.Get(f.Name)
 		if unread := v.Name == "" || (f.Name == old.Name+figureWinners && !r.old.ReadsWinners(old.Name)); !unread {
@@ -186,6 +200,7 @@ func (r *migrationWalk) pastResult(old Line) Result {
 			r.refuse("新版要用到「%s」，本件当时没有记下", f.Title)
 		}
 	}
+
 	return result
 }
 
@@ -217,6 +232,7 @@ func (r *migrationWalk) pastAnswer(old, line Line) Result {
 	default:
 		r.checkAnswer(old, line, result.Answer)
 	}
+
 	switch {
 	case sameHolders(r.old, r.next, old.Ask, line.Ask):
 	case old.Ask.Title != line.Ask.Title: // another stage under the same name
@@ -224,6 +240,7 @@ func (r *migrationWalk) pastAnswer(old, line Line) Result {
 	default:
 		r.addNote("「%s」新版换了办理人，已有的答复仍然有效", line.Ask.Title)
 	}
+
 	return result
 }
 
@@ -234,10 +251,12 @@ func (r *migrationWalk) checkAnswer(old, line Line, code procedure.Answer) {
 	if was == nil { // of an added signer
 		return
 	}
+
 	naming := func(a *Answer) Naming {
 		n := cmp.Or(a.Names, &Naming{})
 		return Naming{As: n.As, People: min(n.People, 1)}
 	}
+
 	switch {
 	case is == nil || !r.stillHolds(was.When, is.When, true):
 		r.refuse("「%s」已有的答复，按新版不能这样答复", line.Ask.Title)
@@ -272,6 +291,7 @@ func (r *migrationWalk) migrateLanes(old, line Line, tracks []*Track) (out []*Tr
 			result.Learnt = result.Learnt.With(known.Since(r.walk.Known)...)
 		}
 	}
+
 	return out, result
 }
 
@@ -306,10 +326,12 @@ func (r *migrationWalk) migrateCurrentLine(old, line Line, out *Track) {
 	if w.Aside != r.walk.Aside {
 		r.refuse("本件正在%s，新版改了它的来去", r.old.displayName(old.Name))
 	}
+
 	r.walk.Straight = ""
 	if w.Straight != "" {
 		r.addNote("退回时选的「直达」不再适用，逐个环节重走")
 	}
+
 	switch {
 	case line.Ask != nil:
 		out.Again = r.migrateOpenStage(old, line)
@@ -326,6 +348,7 @@ func (r *migrationWalk) migrateCurrentLine(old, line Line, out *Track) {
 		r.noteUnchangedWait(old, line)
 		r.Stands = append(r.Stands, Stand{Title: r.old.describeLine(old)})
 	}
+
 	r.carried = append(r.carried, done)
 }
 
@@ -338,10 +361,12 @@ func (r *migrationWalk) migrateOpenStage(old, line Line) (again bool) {
 	for _, code := range asking.Given {
 		r.checkAnswer(old, line, code)
 	}
+
 	if len(s.OfferedAnswers(r.after)) == 0 {
 		r.refuse("按新版，「%s」对本件没有可用的答复", s.Title)
 	}
 	stand := Stand{Title: s.Title, Who: r.next.describeWho(s.Who) + s.describeSigning(), Clock: asking.Clock}
+
 	running := r.at.Clock(asking.Clock)
 	if old.Name == line.Name && sameHolders(r.old, r.next, old.Ask, s) &&
 		equalJSON(old.Ask.comparablePart(), s.comparablePart()) {
@@ -351,6 +376,7 @@ func (r *migrationWalk) migrateOpenStage(old, line Line) (again bool) {
 		r.Stands = append(r.Stands, stand)
 		return false
 	}
+
 	missed := false
 	stand.Clock = s.On
 	switch {
@@ -364,6 +390,7 @@ func (r *migrationWalk) migrateOpenStage(old, line Line) (again bool) {
 		stand.Day = r.after.Get(s.Due).Is
 		missed = stand.Day < calendar.DateOf(r.at.Now).String()
 	}
+
 	switch {
 	case asking.Signers:
 		r.refuse("新版改了「%s」，而加签或委派的人还没有答复", s.Title)
@@ -373,6 +400,7 @@ func (r *migrationWalk) migrateOpenStage(old, line Line) (again bool) {
 		slices.ContainsFunc(line.neededNames(), func(name string) bool { return r.after.Get(name).Is == "" }):
 		r.refuse("按新版，「%s」不能重新交办", s.Title)
 	}
+
 	r.addNote("「%s」按新版重新交给%s%s%s", s.Title, stand.Who, textIf(stand.Period != nil, "，期限重新起算"),
 		textIf(len(asking.Given) > 0, "；已经答复的不用再答"))
 	r.Stands = append(r.Stands, stand)
@@ -400,10 +428,12 @@ func counterpartIndex(from, to []Line, l Line) int {
 		a.Name, a.When, b.Name, b.When = "", nil, "", nil
 		return a.Ask == nil && a.Open == nil && a.Call == nil && a.kind() == b.kind() && equalJSON(a, b)
 	}
+
 	named := slices.IndexFunc(from, func(o Line) bool { return o.Name == l.Name && o.kind() == l.kind() })
 	if named >= 0 && (l.Ask != nil || l.Open != nil || l.Call != nil || alike(from[named], l)) {
 		return named
 	}
+
 	// A line that both versions have under one name is nobody else's counterpart.
 	free := func(o Line) bool { i := lineIndex(to, o.Name); return i < 0 || !alike(o, to[i]) }
 	if at := slices.IndexFunc(from, func(o Line) bool { return alike(o, l) && free(o) }); at >= 0 {
@@ -412,6 +442,7 @@ func counterpartIndex(from, to []Line, l Line) int {
 	if named >= 0 && slices.ContainsFunc(to, func(o Line) bool { return alike(from[named], o) }) {
 		return -1
 	}
+
 	return named
 }
 
@@ -456,6 +487,7 @@ func (l Line) comparablePart() Line {
 	for i := range l.Side {
 		l.Side[i].Do = nil
 	}
+
 	switch {
 	case l.Each != nil:
 		l.Each = new(*l.Each)
@@ -478,6 +510,7 @@ func (l Line) comparablePart() Line {
 		w.For = nil
 		l.Wait = &w
 	}
+
 	return l
 }
 

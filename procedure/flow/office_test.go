@@ -28,6 +28,7 @@ func TestAnOfficeIsAskedAsAWholeInAKnownUnit(t *testing.T) {
 		d.Stage("review").Who = c.who
 		require.Contains(t, codes(Check(d).Flaws), c.flaw+" review", c.who)
 	}
+
 	d := Template("simple")
 	d.Stage("review").Above = &Who{Role: civilOffice, At: "streets"}
 	require.Contains(t, codes(Check(d).Flaws), "seat.named review")

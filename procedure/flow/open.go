@@ -48,12 +48,14 @@ func (d *Definition) FailureStage(line string) procedure.Stage {
 			},
 		},
 	}
+
 	if len(d.Starts) > 0 {
 		s.Seat = procedure.Seat{Role: d.Starts[0], Where: procedure.AtInitiator}
 	}
 	if o.Who != nil {
 		return d.assignToFilingPost(s, *o)
 	}
+
 	s.Segment = d.segmentNear(line)
 	return s
 }
@@ -102,6 +104,7 @@ func CheckNesting(kind procedure.Kind, all map[procedure.Kind]*Definition) []Fla
 			openedBy[child] = append(openedBy[child], parent)
 		}
 	}
+
 	c := &checker{d: all[kind]}
 	above := chainDepth(openedBy, kind)
 	for _, l := range c.d.Lines() {
@@ -120,6 +123,7 @@ func CheckNesting(kind procedure.Kind, all map[procedure.Kind]*Definition) []Fla
 			c.addFlaw("order.deep", "连同发起本事项的和它再发起的，子办件最多 %d 层。请把其中一层改成环节", MaxNesting)
 		}
 	}
+
 	// it makes every chain too long
 	if slices.ContainsFunc(c.flaws, func(f Flaw) bool { return f.Code == "order.cycle" }) {
 		return slices.DeleteFunc(c.flaws, func(f Flaw) bool { return f.Code == "order.deep" })

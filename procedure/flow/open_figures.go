@@ -32,6 +32,7 @@ func (l Line) figureFields() []Field {
 	if l.Open == nil {
 		return nil
 	}
+
 	one := func(name, title string, t procedure.FieldType, within string) Field {
 		return Field{
 			Name:   l.Name + name,
@@ -40,11 +41,13 @@ func (l Line) figureFields() []Field {
 			Within: textIf(within != "", l.Name+within),
 		}
 	}
+
 	common := []Field{
 		one(figureResult, "计票结果", procedure.FieldLong, ""),
 		one(figureAll, "应参加人数", procedure.FieldNumber, ""),
 		one(figureCast, "参加人数", procedure.FieldNumber, figureAll),
 	}
+
 	switch l.Open.Kind {
 	case voteKind:
 		return append(common, one(figureAgreed, "同意人数", procedure.FieldNumber, figureCast))
@@ -52,6 +55,7 @@ func (l Line) figureFields() []Field {
 		return append(common, one(figureSeated, "当选人数", procedure.FieldNumber, ""),
 			one(figureWinners, "当选人", procedure.FieldLong, ""))
 	}
+
 	return nil
 }
 
@@ -94,6 +98,7 @@ func (l Line) Figures(r procedure.VoteResult, winners string) (values Values) {
 		figureResult:  r.Text,
 		figureWinners: winners,
 	}
+
 	for _, f := range l.figureFields() {
 		v := Value{Name: f.Name, Is: known[strings.TrimPrefix(f.Name, l.Name)]}
 		if v.Is == "" { // in a rehearsal
@@ -101,6 +106,7 @@ func (l Line) Figures(r procedure.VoteResult, winners string) (values Values) {
 		}
 		values = append(values, v)
 	}
+
 	return values
 }
 
@@ -122,6 +128,7 @@ func (e *explorer) sampleFigures(l Line) []Values {
 	if len(fields) == 0 {
 		return []Values{nil}
 	}
+
 	key := "figures of " + l.Name
 	if e.formCache[key] == nil {
 		own := newExplorer(&checker{d: &Definition{Form: fields}})
@@ -132,5 +139,6 @@ func (e *explorer) sampleFigures(l Line) []Values {
 		e.formCache[key] = own.sampleForms(nil, "")
 		e.states += own.states
 	}
+
 	return e.formCache[key]
 }

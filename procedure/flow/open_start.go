@@ -51,11 +51,13 @@ func (d *Definition) StartStage(line string) procedure.Stage {
 			},
 		},
 	}
+
 	if o.Within == nil {
 		s.Undated = "本事项没有规定发起的期限"
 	} else {
 		s.Within = &procedure.Span{Figure: s.Name, Unit: o.Within.Unit}
 	}
+
 	return d.assignToFilingPost(s, *o)
 }
 
@@ -119,15 +121,18 @@ func (c *checker) checkOpenLine(o Open, in listContext) {
 		}) {
 		c.addFlaw("order.open", "请选择要发起的事项和带过去的栏目")
 	}
+
 	if in.each != nil {
 		c.addFlaw("order.open", "逐个单位办理的步骤里不能发起别的事项")
 	}
 	for _, text := range o.writtenTexts() {
 		c.requireText(text, "带过去的文字", 500)
 	}
+
 	if o.Within != nil {
 		c.checkPeriod(*o.Within)
 	}
+
 	switch {
 	case o.Who != nil:
 		c.checkPlacedWho(*o.Who)

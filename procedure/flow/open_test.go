@@ -120,11 +120,13 @@ func TestWarnings(t *testing.T) {
 	staff := func(s procedure.Seat) (all, vacant int) {
 		return 3, map[procedure.Role]int{procedure.OwnersCommittee: 2, procedure.GridWorker: 1}[s.Role]
 	}
+
 	lapsing := func(d *Definition) {
 		d.Clocks = []Clock{
 			{Name: "valid", Title: "有效期", Within: []Period{{N: 3, Unit: calendar.Month}}, Basis: own, Lapses: "逾期失效"},
 		}
 	}
+
 	heldBy := func(r procedure.Role) func(*Definition) {
 		return func(d *Definition) { d.Stage("review").Who = Who{Role: r, At: "communities"} }
 	}

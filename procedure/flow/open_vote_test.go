@@ -26,6 +26,7 @@ func voting() *Definition {
 		},
 		Line{Name: "lost", When: []Test{{Of: "vote", Is: []string{"rejected"}}}, Go: "rejected"},
 	)
+
 	return d
 }
 

@@ -13,6 +13,7 @@ func TestAComplaintExcludesItsCommunity(t *testing.T) {
 	p, err := Publish(Template("report").Text(), "XW", "xw-report", 1)
 	require.NoError(t, err)
 	gridWorker := procedure.Person{User: "grid", Units: []string{"0101"}}
+
 	recused := func(topic, stage string) bool {
 		parties, err := p.Intake(district{}).Parties(t.Context(), []byte(`{"topic":"`+topic+`","community":"0101"}`))
 		require.NoError(t, err)

@@ -35,6 +35,7 @@ func (d *Definition) fieldsOfPayer(types ...procedure.FieldType) []Field {
 			return l.Ask != nil && slices.ContainsFunc(l.Ask.Answers, isPayment) && isEntered && mayRead
 		})
 	})
+
 	place := func(f Field) int {
 		return slices.IndexFunc(lines, func(l *Line) bool { return l.Name == f.At && f.At != "" })
 	}
@@ -72,6 +73,7 @@ func (e *explorer) addRaisedFields(l Line, a Answer, raised []string) []string {
 	if a.SkipsForm || len(e.amounts) == 0 {
 		return raised
 	}
+
 	isSamePayer := func(o *Line) bool { return o.Ask.recordsPayment() && equalJSON(o.Ask.Who, l.Ask.Who) }
 	isEarlier := func(f Field) bool { return f.Type == procedure.FieldMoney && e.d.isLater(l.Name, f.At) }
 	isInterested := !e.isIndependent(l, a) || slices.ContainsFunc(e.d.Lines(), isSamePayer)
@@ -85,6 +87,7 @@ func (e *explorer) addRaisedFields(l Line, a Answer, raised []string) []string {
 			raised = withName(raised, name)
 		}
 	}
+
 	return raised
 }
 
@@ -153,6 +156,7 @@ func (e *explorer) isUncovered(name string, s state) bool {
 		return (isBelow && slices.Contains(e.d.withSources([]string{t.Of}), name)) ||
 			(t.Share != nil && t.Share.Of == name && !isBelow)
 	}
+
 	isLimiting := func(l *Line) bool {
 		return e.d.isLater(l.Name, f.At) && slices.ContainsFunc(flattenTests(e.d.testsOf(*l)), limits)
 	}
@@ -163,6 +167,7 @@ func (e *explorer) isUncovered(name string, s state) bool {
 	case f.op() == OpDifference:
 		return isUncovered(f.Computed.Of[0])
 	}
+
 	return slices.Contains(s.verdict.raised, name) || slices.ContainsFunc(f.sources(), isUncovered)
 }
 
@@ -172,6 +177,7 @@ func (e *explorer) warnOfRequestedAmount(l Line, s state) {
 	if l.Issue == nil || (e.says[l.Name] != MeansConsent && e.says[l.Name] != mayGrant) {
 		return
 	}
+
 	stated := e.d.withSources(l.Issue.variables())
 	covered := slices.Clone(stated) // with the limits within which a stated field lies; a limit comes before its field
 	for _, f := range slices.Backward(e.d.Form) {
@@ -199,6 +205,7 @@ func (d *Definition) compileMoney(p *procedure.Procedure) {
 	p.PeriodicStages = slicex.FilterMap(d.Lines(), func(l *Line) (string, bool) {
 		return l.Name, l.Ask != nil && d.isPeriodic(*l)
 	})
+
 	p.AmountSources = map[string][]string{}
 	isMoney := func(f Field) bool { return f.Type == procedure.FieldMoney }
 	isComputed := func(name string) bool { return cmp.Or(d.Field(name), &Field{}).Computed != nil }

@@ -37,12 +37,14 @@ func (f Field) describePersonalData() string {
 			return kind
 		}
 	}
+
 	is := func(types ...procedure.FieldType) bool { return slices.Contains(types, f.Type) }
 	title := warningInTitle.ReplaceAllString(f.Title, "")
 	holdsWords := is(procedure.FieldText, procedure.FieldLong, procedure.FieldChoice, procedure.FieldChoices,
 		procedure.FieldYes)
 	holdsDigits := is(procedure.FieldText, procedure.FieldLong, procedure.FieldPhone) ||
 		(is(procedure.FieldNumber) && f.Unit == "")
+
 	isOfBody := bodyTitle.MatchString(title) && !individualTitle.MatchString(title)
 	switch {
 	case holdsWords && illnessTitle.MatchString(title):
@@ -58,6 +60,7 @@ func (f Field) describePersonalData() string {
 	case telephoneTitle.MatchString(title):
 		return "电话"
 	}
+
 	return ""
 }
 

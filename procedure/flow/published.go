@@ -25,6 +25,7 @@ func Publish(text []byte, district string, kind procedure.Kind, version int) (*P
 	if err := json.Unmarshal(text, &source); err != nil {
 		return nil, fmt.Errorf("definition %s, version %d cannot be read: %w", kind, version, err)
 	}
+
 	d := source.Expand()
 	if !IsReadableFormat(d.Format) {
 		return nil, fmt.Errorf("definition %s, version %d, format %d cannot be read", kind, version, d.Format)
@@ -35,6 +36,7 @@ func Publish(text []byte, district string, kind procedure.Kind, version int) (*P
 	if d.Triage != "" {
 		p.Computed = append(p.Computed, d.Triage)
 	}
+
 	p.Graph = d.Flowchart()
 	p.Schema = objectSchema(d.Name, d.formMembers(), d.TriagedFields()...)
 	p.UI = mustMarshal(d.layoutHints())
@@ -53,6 +55,7 @@ func objectSchema(title string, fields []Field, triaged ...string) json.RawMessa
 			required = append(required, f.Name)
 		}
 	}
+
 	return mustMarshal(map[string]any{
 		"title":                title,
 		"type":                 "object",
@@ -83,6 +86,7 @@ func (f Field) schema() map[string]any {
 	if f.Help != "" {
 		s["description"] = f.Help
 	}
+
 	switch f.Type {
 	case procedure.FieldText, procedure.FieldLong, procedure.FieldPhone:
 		s["maxLength"] = f.limit()
@@ -111,6 +115,7 @@ func (f Field) schema() map[string]any {
 		}
 		s["oneOf"] = choices
 	}
+
 	return s
 }
 
@@ -123,6 +128,7 @@ func (d *Definition) layoutHints() map[string]any {
 	var sections []section
 	var brief, anywhere, needed []string
 	widgets := map[string]string{}
+
 	only := map[string][]string{}
 	shared := map[string]string{}
 	when := map[string]map[string]any{}
@@ -134,16 +140,19 @@ func (d *Definition) layoutHints() map[string]any {
 		if !slices.ContainsFunc(sections, func(s section) bool { return s.Title == title }) {
 			sections = append(sections, section{Title: title})
 		}
+
 		s := findFirst(sections, func(s section) bool { return s.Title == title })
 		s.Fields = append(s.Fields, f.Name)
 		if w := d.widget(f); w != "" {
 			widgets[f.Name] = w
 		}
+
 		for _, column := range f.Columns {
 			if w := column.widget(); w != "" {
 				widgets[f.Name+"."+column.Name] = w
 			}
 		}
+
 		if f.Level == procedure.Community &&
 			(f.Name != d.Concerned ||
 				(f.Type == procedure.FieldUnits && slices.ContainsFunc(d.Starts, isCommunityRole))) {
@@ -162,6 +171,7 @@ func (d *Definition) layoutHints() map[string]any {
 			widgets[f.Name] = procedure.WidgetHidden
 			when[f.Name] = map[string]any{f.Name: true}
 		}
+
 		if f.isMandatory() && (!f.isAlwaysAsked() || slices.Contains(d.TriagedFields(), f.Name)) {
 			needed = append(needed, f.Name)
 		}
@@ -169,6 +179,7 @@ func (d *Definition) layoutHints() map[string]any {
 			brief = append(brief, f.Name)
 		}
 	}
+
 	// The console reads neither brief nor stressed. They stay because released versions have sent them to clients.
 	hints := map[string]any{
 		"sections": sections,
@@ -180,6 +191,7 @@ func (d *Definition) layoutHints() map[string]any {
 		"submit":   "提交",
 		"files":    "有关的材料或照片，没有可以不传。",
 	}
+
 	if retained := strings.TrimSpace(d.Retained); retained != "" {
 		hints["retained"] = retained
 	}
@@ -197,6 +209,7 @@ func (d *Definition) layoutHints() map[string]any {
 	if d.Reopen != nil {
 		hints["stressed"] = []string{d.Reopen.Reason}
 	}
+
 	d.addComputedHints(hints)
 	d.addDateRangeHints(hints)
 	d.addTableHints(widgets, only)

@@ -123,6 +123,7 @@ func (d *Definition) choosesEnd(stage *Line) bool {
 			return l.Ask != nil
 		}), func(l *Line) bool { return l.End == nil })
 	}
+
 	last := !slices.ContainsFunc(ends, func(reached []*Line) bool { return len(reached) == 0 })
 	for i, a := range answers {
 		differs := func(end *Line) bool { return !slices.Contains(ends[i], end) }
@@ -130,5 +131,6 @@ func (d *Definition) choosesEnd(stage *Line) bool {
 			return true
 		}
 	}
+
 	return false
 }

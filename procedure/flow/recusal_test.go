@@ -85,12 +85,14 @@ func TestAStageOfTheFilingPostThatApprovesExcludesTheApplicant(t *testing.T) {
 				{Name: "first", Ask: &Stage{Who: Who{Role: row.post, At: "initiator"}, Answers: row.answers}},
 			},
 		}
+
 		if row.followed {
 			d.Order = append(d.Order, Line{
 				Name: "second",
 				Ask:  &Stage{Who: Who{Role: procedure.StreetHead, At: "streets"}, Answers: approve},
 			})
 		}
+
 		d.Order = append(d.Order, Line{
 			Name: "yes",
 			End:  &End{State: procedure.Completed},
@@ -142,6 +144,7 @@ func TestAnApprovalThatOnlyFilingPostsFollowExcludesTheApplicant(t *testing.T) {
 			{Name: "no", End: &End{State: procedure.Rejected}},
 		},
 	}
+
 	p := d.Procedure()
 	for _, filedAs := range d.Starts {
 		require.True(t, p.ExcludesApplicant(p.Stages[0], filedAs), filedAs)

@@ -94,6 +94,7 @@ func TestTheExamplesOfTheReferencePassTheChecker(t *testing.T) {
 	t.Parallel()
 	guide, err := os.ReadFile("../../docs/definitions.md")
 	require.NoError(t, err)
+
 	_, first, _ := strings.Cut(string(guide), "```yaml\n")
 	first, _, _ = strings.Cut(first, "```")
 	for _, verb := range listVerbs() {
@@ -118,12 +119,14 @@ func TestTheReferenceHasEveryKeyAndIsCurrent(t *testing.T) {
 	for _, section := range referenceSections() {
 		r.writeSection(section)
 	}
+
 	require.Empty(t, r.repeated, "several keys have these types: add them to referenceSections")
 	require.Empty(t, r.uncommented, "give these keys a comment or a doc tag")
 	page := strings.TrimSpace(r.page.String()) + "\n"
 	if *updatesReference {
 		require.NoError(t, os.WriteFile(referencePage, []byte(page), 0o600))
 	}
+
 	stored, err := os.ReadFile(referencePage)
 	require.NoError(t, err)
 	require.Equal(t, page, string(stored), "run go test ./procedure/flow -run Reference -update")
@@ -149,6 +152,7 @@ func readComments(t *testing.T, folders ...string) map[string]string {
 			}
 		}
 	}
+
 	return comments
 }
 
@@ -201,6 +205,7 @@ func (r *reference) listKeys(object reflect.Type, indent string) string {
 		r.repeated = append(r.repeated, object)
 		return ""
 	}
+
 	r.written = append(r.written, object)
 	var obvious []string
 	var items strings.Builder
@@ -209,6 +214,7 @@ func (r *reference) listKeys(object reflect.Type, indent string) string {
 		if key == "" || key == "-" {
 			continue
 		}
+
 		owner := object
 		if len(f.Index) > 1 {
 			owner = object.Field(f.Index[0]).Type
@@ -217,12 +223,14 @@ func (r *reference) listKeys(object reflect.Type, indent string) string {
 		if words == "" {
 			r.uncommented = append(r.uncommented, owner.String()+"."+f.Name)
 		}
+
 		values := r.describeValues(f, indent+"  ")
 		head := nameKey(f, values != "")
 		if isObvious(key, words) {
 			obvious = append(obvious, head)
 			continue
 		}
+
 		isVerb := object == reflect.TypeFor[Line]() && slices.Contains(listVerbs(), key)
 		example := textIf(isVerb, " ([example](../procedure/flow/testdata/verbs/"+key+".yaml))")
 		fmt.Fprintf(&items, "%s- %s: %s%s.\n%s", indent, head, words, example, values)
@@ -231,6 +239,7 @@ func (r *reference) listKeys(object reflect.Type, indent string) string {
 			items.WriteString(r.listKeys(inner, indent+"  "))
 		}
 	}
+
 	return textIf(len(obvious) > 0, indent+"- "+strings.Join(obvious, ", ")+"\n") + items.String()
 }
 

@@ -43,6 +43,7 @@ func (d *Definition) CheckPast(values map[string]json.RawMessage, today calendar
 		if err != nil || v.Is == "" {
 			continue
 		}
+
 		switch f.Type {
 		case procedure.FieldText, procedure.FieldLong, procedure.FieldPhone:
 			r.checkText(f, v.Is)
@@ -59,6 +60,7 @@ func (d *Definition) CheckPast(values map[string]json.RawMessage, today calendar
 				r.addError("form.date", f, "「%s」不能晚于今天", f.Title)
 			}
 		}
+
 		r.values = append(r.values, v)
 	}
 	return r.findings

@@ -37,6 +37,7 @@ func TestMistakesInReporting(t *testing.T) {
 		c.plant(d)
 		require.Contains(t, codes(Check(d).Flaws), c.found, i)
 	}
+
 	require.Equal(t, []int{5, 1}, []int{
 		undeclared(TemplateFor("report", format7)).NeededFormat(),
 		undeclared(Template("simple")).NeededFormat(),

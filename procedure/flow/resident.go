@@ -133,6 +133,7 @@ func (c *checker) checkResidentAnswer(list []Line, i int, a Answer) {
 	if a.Then == "" && i+1 < len(list) {
 		to = &list[i+1]
 	}
+
 	leadsToOtherStage := to != nil && to.Name != l.Name && len(to.When) == 0 && to.Ask != nil
 	tellsWhy := a.Told && a.Opinion
 	switch {

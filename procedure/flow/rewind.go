@@ -109,6 +109,7 @@ func (d *Definition) collectStanding(t *Track, list []Line, kept int, redo Redo)
 		if at >= len(list) || t.findDone(list[at].Name) == nil || next.findStanding(list[at].Name) >= 0 {
 			continue
 		}
+
 		l, hasEnded := list[at], i < len(path)
 		step := Standing{Line: l.Name}
 		switch lists := l.Lists(); {
@@ -135,15 +136,18 @@ func (d *Definition) collectStanding(t *Track, list []Line, kept int, redo Redo)
 		default:
 			step.Result = d.readResult(l, t.Walk.Known)
 		}
+
 		if step.Result.Answer != procedure.Return {
 			next.Standing = append(next.Standing, step)
 		}
 	}
+
 	for _, step := range t.Standing { // the walk had gone back before, and has not come to these yet
 		if !slices.Contains(redo.Lines, step.Line) && next.findStanding(step.Line) < 0 {
 			next.Standing = append(next.Standing, step.without(redo))
 		}
 	}
+
 	for _, at := range path { // the new walk learns these again, unless it skips their lines
 		next.Walk.Known = d.forget(next.Walk.Known, list[at])
 	}
@@ -302,6 +306,7 @@ func (d *Definition) Restate(t *Track, list []Line, r Restatement, totals Values
 	if t.Looped != nil {
 		d.Restate(t.Looped, list, r, totals)
 	}
+
 	for _, at := range append(t.passedIndexes(), t.Walk.At) {
 		if at >= len(list) || t.findDone(list[at].Name) == nil {
 			continue
@@ -315,6 +320,7 @@ func (d *Definition) Restate(t *Track, list []Line, r Restatement, totals Values
 			totals = totals.With(r.Sets.Totals(d, l, d.SetAt(l.Name, t.Walk.Known))...)
 		}
 	}
+
 	t.Walk.Known = d.CorrectKnown(t.Walk.Known, r.Lanes).With(totals...)
 	values := r.Form.With(t.Walk.Known...)
 	t.Walk.Path, t.Walk.Returned = d.restateVisits(t.Walk.Path, values), d.restateVisits(t.Walk.Returned, values)
@@ -359,6 +365,7 @@ func (d *Definition) LinesDecidedBy(name string) (names []string) {
 	if first == nil || len(first.When) == 0 {
 		return nil
 	}
+
 	const holds, fails = 1, 2 // bits
 	g := newGraph(d, nil)
 	reachedIf := map[string]int{name: holds, g.after[name]: fails}
@@ -372,5 +379,6 @@ func (d *Definition) LinesDecidedBy(name string) (names []string) {
 			reachedIf[g.after[l.Name]] |= results
 		}
 	}
+
 	return names
 }

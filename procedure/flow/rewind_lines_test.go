@@ -16,6 +16,7 @@ func TestAConditionDecidesOnBothBranchesUpToWhereTheyJoin(t *testing.T) {
 			Ask:  &Stage{Answers: []Answer{{Answer: "agree", Then: then}, {Answer: "again", Then: "review"}}},
 		}
 	}
+
 	safety := ask("safety", "")
 	safety.When = when
 	d := &Definition{

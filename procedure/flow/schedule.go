@@ -57,6 +57,7 @@ func (s *Schedule) occurrence(cal *calendar.Calendar, of calendar.Date, n int) O
 		Month: time.Month((int(of.Month)-1)/months*months + 1),
 		Day:   1,
 	}.AddMonths(n * months)
+
 	month := first.AddMonths(max(s.Month, 1) - 1)
 	month.Day = min(s.Day, month.AddMonths(1).AddDays(-1).Day)
 	o := Occurrence{First: first}
@@ -64,6 +65,7 @@ func (s *Schedule) occurrence(cal *calendar.Calendar, of calendar.Date, n int) O
 	if s.Previous {
 		first = first.AddMonths(-months)
 	}
+
 	o.Period = fmt.Sprintf("%d年", first.Year) + map[Cycle]string{
 		Monthly:   fmt.Sprintf("%d月", first.Month),
 		Quarterly: fmt.Sprintf("第%d季度", (first.Month+2)/3),
@@ -119,6 +121,7 @@ func (c *checker) checkSchedule() {
 	if s == nil || len(d.Starts) == 0 {
 		return
 	}
+
 	c.at = Flaw{Message: "按期发起"}
 	post := d.scheduledPost()
 	level := post.Role.Level()
@@ -128,6 +131,7 @@ func (c *checker) checkSchedule() {
 		return f != nil && f.Type == t && c.isAlwaysFiled(f.Name) && len(f.Only) == 0
 	}
 	c.checkNamedHolders(post)
+
 	switch {
 	case !s.Valid():
 		c.addFlaw("schedule", "请选择每月、每季度或每年，在其中的第几个月、1 至 31 日")
@@ -167,6 +171,7 @@ func (d *Definition) describeSchedule() string {
 	if s == nil {
 		return ""
 	}
+
 	month := map[Cycle]string{
 		Quarterly: "第 " + strconv.Itoa(max(s.Month, 1)) + " 个月",
 		Yearly:    " " + strconv.Itoa(max(s.Month, 1)) + " 月",
@@ -175,6 +180,7 @@ func (d *Definition) describeSchedule() string {
 	if len(s.Units) > 0 {
 		units = joinWords(s.Units, func(u NamedUnit) string { return u.Name })
 	}
+
 	return fmt.Sprintf("%s%s %d 日，为%s各发起一件；%s记%s，%s记单位",
 		s.Every.Title(), month, s.Day, units, d.fieldDisplayName(s.PeriodField),
 		map[bool]string{true: "上一期", false: "本期"}[s.Previous], d.fieldDisplayName(s.UnitField))

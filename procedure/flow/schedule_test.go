@@ -91,6 +91,7 @@ func TestScheduledDays(t *testing.T) {
 			said(test.Next(cal, today, 1)[0]),
 		}, name)
 	}
+
 	require.True(t, (&Schedule{Every: Yearly, Day: 1}).Next(cal, calendar.DateOf(friday), 10)[9].Provisional)
 }
 

@@ -79,6 +79,7 @@ func (c *checker) checkShorthands() {
 		if l.Ask == nil || l.Ask.Supplement == nil {
 			continue
 		}
+
 		switch s := l.Ask; {
 		case (s.Sign != procedure.Single && s.Sign != procedure.Any) || s.System != "" || c.d.isInRepetition(l.Name):
 			c.addFlaw("supplement", "会签、外部系统和定期办理里的环节不能退回申请人补正")
@@ -86,6 +87,7 @@ func (c *checker) checkShorthands() {
 			(lineIndex(c.d.Order, s.Supplement.Then) < 0 || c.d.isLater(s.Supplement.Then, l.Name)):
 			c.addFlaw("supplement", "补正以后只能回到本环节，或者排在它前面的一步")
 		}
+
 		if last := c.d.Order[len(c.d.Order)-1]; last.canFallThrough() { // the lines for the correction come after it
 			c.locateAtLine(last)
 			c.addFlaw("order.open_end", "这之后没有下一步，也没有办结")

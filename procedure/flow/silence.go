@@ -19,6 +19,7 @@ func (d *Definition) SilenceConsents(stage string, values Values) *Answer {
 	if own.Ask.Silence == "" || own.Ask.Sign == procedure.Collect { // a consultation decides nothing
 		return nil
 	}
+
 	g := newRoutes(d, own, values)
 	granting := slices.DeleteFunc(slices.Clone(own.Ask.Answers), func(a Answer) bool {
 		return a.Danger || a.Means == MeansRefusal || a.Answer == procedure.Object || !g.canComplete(a, nil)
@@ -27,6 +28,7 @@ func (d *Definition) SilenceConsents(stage string, values Values) *Answer {
 	if len(granting) == 0 || (len(granting) == len(own.Ask.Answers) && len(own.Ask.Back) == 0 && explicit == nil) {
 		return nil // the stage is no approval
 	}
+
 	for _, reached := range g.reachableAfter(Answer{Answer: procedure.Silent, Then: own.Ask.Silence}, isDecision) {
 		leadsThere := func(a Answer) bool {
 			return a.isConsent() && slices.Contains(g.reachableAfter(a, isDecision), reached)
@@ -41,6 +43,7 @@ func (d *Definition) SilenceConsents(stage string, values Values) *Answer {
 			return cmp.Or(explicit, &granting[0])
 		}
 	}
+
 	return nil
 }
 
@@ -123,6 +126,7 @@ func (g *routes) reachableAfter(a Answer, stops func(*Line) bool) (reached []*Li
 		if seen[l] {
 			continue
 		}
+
 		seen[l] = true
 		known := slices.DeleteFunc(slices.Clone(l.When), func(t Test) bool {
 			return !values.determines(t, func(name string) bool { return name == g.own.Name || g.d.isFiledField(name) })
@@ -131,10 +135,12 @@ func (g *routes) reachableAfter(a Answer, stops func(*Line) bool) (reached []*Li
 		if !holds || len(known) < len(l.When) {
 			queue = append(queue, g.after[l])
 		}
+
 		if !holds {
 			continue
 		}
 		reached = append(reached, l)
+
 		switch {
 		case l == g.own || stops(l) || l.End != nil:
 		case l.Ask != nil:
@@ -153,6 +159,7 @@ func (g *routes) reachableAfter(a Answer, stops func(*Line) bool) (reached []*Li
 			queue = append(queue, g.target(l, l.Go))
 		}
 	}
+
 	return reached
 }
 

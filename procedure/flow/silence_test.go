@@ -21,6 +21,7 @@ func TestSilenceIsFollowedToItsOutcome(t *testing.T) {
 	copied := Line{Name: "copied", Copy: &Copy{Who: Who{Role: procedure.StreetHead, At: "streets"}, Why: "请知悉"}}
 	filed := ask("filed")
 	filed.Ask.Answers[0].Label = "已登记"
+
 	// 报领导 is the first answer, and 同意 passes the head by.
 	referring := func(d *Definition) {
 		s := d.Stage("review")
@@ -28,6 +29,7 @@ func TestSilenceIsFollowedToItsOutcome(t *testing.T) {
 		s.Answers[1].Then = "done"
 		d.insert("done", approval("head"))
 	}
+
 	then := func(lines ...Line) func(*Definition) { return func(d *Definition) { d.insert("done", lines...) } }
 	for name, test := range map[string]struct {
 		change  func(*Definition)

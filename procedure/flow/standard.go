@@ -148,10 +148,12 @@ func (s *NewStandard) Apply(
 	if err := json.Unmarshal(raw, &form); err != nil {
 		return out, err
 	}
+
 	was, err := s.next.readAllFields(ctx, reads, form, who, now)
 	if err != nil {
 		return out, err
 	}
+
 	r := &formReader{intake: intake{reads, s.next}, who: who, values: was}
 	for _, f := range r.Definition.Form {
 		if !s.affects(f) || was.Get(f.Name).Is == "" {
@@ -171,6 +173,7 @@ func (s *NewStandard) Apply(
 			form[f.Name] = mustMarshal(value.n)
 		}
 	}
+
 	out.Benefits = slicex.FilterMap(s.benefits(), func(f Field) (procedure.AmountChange, bool) {
 		change := procedure.AmountChange{
 			Field: f.Name,
@@ -180,6 +183,7 @@ func (s *NewStandard) Apply(
 		}
 		return change, change.Was != missing
 	})
+
 	out.was, out.is = was, r.values
 	out.Form = mustMarshal(form)
 	out.Approval = r.Definition.findLastApproval(r.values)

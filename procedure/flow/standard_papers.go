@@ -46,6 +46,7 @@ func (s *NewStandard) Letter(
 		if !slices.ContainsFunc(slices.Concat(r.changed, owed), isQuoted) {
 			continue
 		}
+
 		letter := procedure.IssuedLetter{
 			Line:      standardLine,
 			Subject:   applied.From.String(),
@@ -56,14 +57,17 @@ func (s *NewStandard) Letter(
 			Applicant: told.Applicant,
 			Values:    map[string]string{},
 		}
+
 		for _, name := range variablesIn(told.To) {
 			letter.Values[name] = told.Values[name]
 			if slices.Contains(told.Private, name) {
 				letter.Private = append(letter.Private, name)
 			}
 		}
+
 		return &letter
 	}
+
 	return nil
 }
 
@@ -99,6 +103,7 @@ func (s *NewStandard) describeToBeneficiary(applied procedure.Standard, events [
 			arrears = append(arrears, earlier.Arrears...)
 		}
 	}
+
 	owed := describeArrears(append(arrears, applied.Arrears...))
 	if !isCorrection {
 		return text + textIf(len(applied.Changes) > 0, "，"+procedure.DescribeChanges(applied.Changes)) + "。" + owed
@@ -106,6 +111,7 @@ func (s *NewStandard) describeToBeneficiary(applied procedure.Standard, events [
 	for _, c := range applied.Changes {
 		text += "，" + c.Title + "为 " + rules.Yuan(c.Is) + " 元"
 	}
+
 	return text + "。" + owed + textIf(owed != "", "已经结清的差额计算在内。") +
 		"此前告知的金额与此不同的，以本告知书为准。"
 }

@@ -42,6 +42,7 @@ func (s *NewStandard) CheckRefusal(
 	if line == nil || line.Ask == nil {
 		return nil
 	}
+
 	given, again := line.Ask.Answer(answer), s.findReassessment(line.Ask)
 	if given == nil || again == nil || again.Answer == answer || d.meaningOf(*line, *given) != MeansRefusal {
 		return nil
@@ -50,6 +51,7 @@ func (s *NewStandard) CheckRefusal(
 	if procedure.AsError(err) != nil { // the new standard gives no amount
 		return nil
 	}
+
 	isLifted := func(t Test) bool { return r.was.holds(t) && !r.is.holds(t) }
 	if err != nil || !slices.ContainsFunc(line.When, isLifted) {
 		return err

@@ -45,6 +45,7 @@ func (c *checker) checkSystemStage(l Line, in listContext) {
 	if s.System == "" {
 		return
 	}
+
 	c.checkConnectionName(s.System)
 	switch {
 	case in.each != nil:
@@ -54,6 +55,7 @@ func (c *checker) checkSystemStage(l Line, in listContext) {
 	case (s.Sign != procedure.Single && s.Sign != procedure.Any) || s.Corrects || len(s.Back) > 0:
 		c.addFlaw("system.stage", "外部系统不能会签、改申请表或者退回。请让它的答复转到由人办理的环节")
 	}
+
 	for _, a := range s.Answers {
 		switch {
 		case a.isConsent():
@@ -66,6 +68,7 @@ func (c *checker) checkSystemStage(l Line, in listContext) {
 				"外部系统的答复「%s」不能派单、付款、并案、更正或动时限，不能要求附件，也不能由居民作出", a.Label)
 		}
 	}
+
 	for _, name := range c.d.fieldsAskedAt(l.Name) {
 		if f := c.d.Field(name); f.Type == procedure.FieldFile && !f.Optional {
 			c.addFlaw("system.stage", "外部系统不能上传材料，「%s」不能必填", f.Title)
@@ -84,10 +87,12 @@ func (d *Definition) whySystemDecides(own *Line, values Values) string {
 		}
 		return reached
 	}
+
 	undecided, unattended := after(isDecision), after(isHumanStage)
 	if slices.ContainsFunc(undecided, func(l *Line) bool { return l.End != nil && !isApproval(l) }) {
 		return "它的答复直接让申请办不成"
 	}
+
 	for _, approval := range undecided {
 		if !isDecision(approval) {
 			continue
@@ -104,15 +109,18 @@ func (d *Definition) whySystemDecides(own *Line, values Values) string {
 			}
 		}
 	}
+
 	chooses := len(own.Ask.Answers) > 1 || slices.ContainsFunc(d.fieldsAskedAt(own.Name), func(name string) bool {
 		return slices.Contains(namesIn(d.allTests()...), name)
 	})
+
 	granted := slices.ContainsFunc(unattended, func(l *Line) bool {
 		return l.Phase != "" || (chooses && isApproval(l))
 	})
 	if granted && slices.Contains(g.reachableAfter(Answer{Then: d.Order[0].Name}, isHumanStage), own) {
 		return "没有任何人经手，凭它的答复申请就办成了"
 	}
+
 	return ""
 }
 

@@ -24,6 +24,7 @@ form:
   - {name: phone, title: 电话, type: phone, only: [result]}
 order:
   - ` + strings.Join(lines, "\n  - ")
+
 	d, err := Read([]byte(strings.NewReplacer("$ASK", ask, "$SYSTEM", "title: 结果, system: 平台, "+ask).Replace(text)))
 	require.NoError(t, err)
 	return d
@@ -44,6 +45,7 @@ func TestASystemReportsAndPeopleDecide(t *testing.T) {
 		done    = "{name: done, end: {state: completed, text: 已办结}}"
 		refused = "{name: refused, end: {state: rejected, text: 没有办成}}"
 	)
+
 	result := func(more string) string {
 		return "{name: result, ask: {$SYSTEM, answers: [{answer: a, label: 已办好" + more + "}}"
 	}
@@ -122,6 +124,7 @@ func TestACallSendsPrivateFieldsOnlyByChoice(t *testing.T) {
 			"{end: {state: completed, text: 已办结}}",
 		)
 	}
+
 	for fields, flaws := range map[string][]string{
 		"fields: [matter], private: [phone]": nil,
 		"fields: [matter, phone]":            {"call.private"},
@@ -131,6 +134,7 @@ func TestACallSendsPrivateFieldsOnlyByChoice(t *testing.T) {
 	} {
 		require.Equal(t, flaws, flawCodes(Check(calling(fields)).Flaws), fields)
 	}
+
 	d := calling("fields: [matter], private: [phone]")
 	require.Equal(t, 3, d.NeededFormat())
 	require.Equal(t, "派单：把办件编号和「事项」，连同保密的「电话」发给「平台」", d.Words()[0].Text)

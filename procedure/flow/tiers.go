@@ -49,11 +49,13 @@ func (d *Definition) tiersBefore(payment string) (tiers []tier) {
 			tiers = append(tiers, found)
 		}
 	}
+
 	for _, t := range implied {
 		if !slices.ContainsFunc(tiers, func(o tier) bool { return o.Reads == t.Reads && o.Least == t.Least }) {
 			tiers = append(tiers, t)
 		}
 	}
+
 	return tiers
 }
 

@@ -74,17 +74,20 @@ func (c *checker) checkTriage() {
 	if d.Triage == "" {
 		return
 	}
+
 	c.at = Flaw{Message: "待分派"}
 	mark, l := d.Field(d.Triage), d.triageLine()
 	if !d.isFiledField(d.Triage) || mark.Type != procedure.FieldYes || len(mark.When) > 0 || len(mark.Only) > 0 {
 		c.addFlaw("triage", "请选择一个发起时的、不带条件、不保密的勾选栏目，用来标明待分派")
 		return
 	}
+
 	isTicked := func(t Test) bool { return t.Of == d.Triage && !t.Not && len(t.Or) == 0 }
 	if len(d.TriagedFields()) == 0 || len(l.When) != 1 || !isTicked(l.When[0]) {
 		c.addFlaw("triage", "第一个环节须只在勾了「%s」时办理，并有一个更正栏目的答复", mark.Title)
 		return
 	}
+
 	above := d.Above
 	if l.Ask.Above != nil {
 		above = *l.Ask.Above
@@ -94,6 +97,7 @@ func (c *checker) checkTriage() {
 	if isLocal(l.Ask.Who) || isLocal(above) || slices.ContainsFunc(d.Clocks, tellsLocally) {
 		c.addFlaw("triage", "分派以前还不知道是哪个社区：「%s」的办理人、上级和时限的督办都须是全区的岗位", l.Ask.Title)
 	}
+
 	leavesEmpty := func(a Answer) bool {
 		to := d.Line(a.Then)
 		return len(a.Revises) == 0 &&

@@ -29,6 +29,7 @@ func (d *Definition) periodsOf(l Line) (all []Period) {
 			all = append(all, *p)
 		}
 	}
+
 	switch {
 	case l.Ask != nil:
 		all = slices.Clone(l.Ask.Within)
@@ -41,12 +42,14 @@ func (d *Definition) periodsOf(l Line) (all []Period) {
 	case l.Every != nil:
 		add(&l.Every.Period)
 	}
+
 	for _, a := range l.clockActs() {
 		if clock := d.Clock(a.Clock); clock != nil && a.Do == Start {
 			all = append(all, clock.Within...)
 		}
 		add(a.By)
 	}
+
 	return all
 }
 

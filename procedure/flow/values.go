@@ -78,6 +78,7 @@ func (vs Values) meetsIgnoringNot(t Test) bool {
 			return Values{{Name: t.Of, Is: c.Title, Group: c.Group}}.meetsIgnoringNot(t)
 		})
 	}
+
 	return v.Is != "" && (slices.Contains(t.Is, v.Is) || (v.Group != "" && slices.Contains(t.Is, v.Group)))
 }
 

@@ -35,6 +35,7 @@ func (d *Definition) NeededFormat() int {
 	if d.Triage != "" || slices.ContainsFunc(d.Clocks, func(clock Clock) bool { return clock.Until != "" }) {
 		return 5
 	}
+
 	countsFromField := slices.ContainsFunc(d.Clocks, func(clock Clock) bool { return clock.From != "" })
 	if countsFromField || slices.ContainsFunc(d.Form, func(f Field) bool { return f.Lists != "" }) {
 		return 4
@@ -42,6 +43,7 @@ func (d *Definition) NeededFormat() int {
 	if d.usesExternalSystems() {
 		return 3
 	}
+
 	since2 := []bool{
 		d.hasAnswer(func(a Answer) bool { return a.SkipsForm }),
 		len(d.computedFields()) > 0,
@@ -61,6 +63,7 @@ func (d *Definition) NeededFormat() int {
 	if slices.Contains(since2, true) {
 		return 2
 	}
+
 	return 1
 }
 

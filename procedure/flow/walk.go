@@ -57,6 +57,7 @@ func (w Walk) Next(list []Line, r Result) (Walk, []Act) {
 	default:
 		to, acts = w.applyAnswer(list, r)
 	}
+
 	switch at := lineIndex(list, to); {
 	case to == "":
 		w.At++
@@ -65,6 +66,7 @@ func (w Walk) Next(list []Line, r Result) (Walk, []Act) {
 	default:
 		w.Out = to
 	}
+
 	return w, acts
 }
 
@@ -88,6 +90,7 @@ func (w *Walk) applyAnswer(list []Line, r Result) (to string, acts []Act) {
 	case a == nil: // the answer of an added signer, at a stage with several holders
 		a = &line.Ask.Answers[0]
 	}
+
 	w.Known = w.Known.With(Value{Name: line.Name, Is: string(a.Answer), Text: a.summary()})
 	if a.Names != nil {
 		w.Known = w.Known.With(a.Names.value(r))
@@ -95,12 +98,14 @@ func (w *Walk) applyAnswer(list []Line, r Result) (to string, acts []Act) {
 	if a.Aside {
 		w.Aside = line.Name
 	}
+
 	for _, act := range a.Clocks {
 		if act.Clock == OwnClock {
 			act.Clock = clockOfStage(list, w.Aside)
 		}
 		acts = append(acts, act)
 	}
+
 	switch to = a.Then; {
 	case a.Aside:
 	case line.Ask.hasDetour(): // it has been answered at last
@@ -111,6 +116,7 @@ func (w *Walk) applyAnswer(list []Line, r Result) (to string, acts []Act) {
 		acts = append(acts, Act{Do: Stop, Clock: w.Aside})
 		w.Aside = ""
 	}
+
 	to = cmp.Or(to, straight)
 	return to, acts
 }

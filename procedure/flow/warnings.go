@@ -32,6 +32,7 @@ func (d *Definition) Warnings(staff Staffing) []Flaw {
 			c.addWarning("open.ignored", "后面没有哪一步看它的结果：它没有通过，本件也照常往下办。请加一个条件跳转")
 		}
 	}
+
 	for _, clock := range d.Clocks {
 		starts := func(a Act) bool { return a.Do == Start && a.Clock == clock.Name }
 		if !slices.ContainsFunc(lines, func(l *Line) bool { return slices.ContainsFunc(l.clockActs(), starts) }) {
@@ -40,6 +41,7 @@ func (d *Definition) Warnings(staff Staffing) []Flaw {
 				describeUnstartedClock(clock))
 		}
 	}
+
 	c.warnAboutEmptyOffices(staff)
 	c.warnAboutNeedlessFields()
 	c.warnAboutComputed()

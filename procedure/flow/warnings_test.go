@@ -46,6 +46,7 @@ func TestWarnings_UnitsThatShareTheirPeriods(t *testing.T) {
 			Ask:  &Stage{Who: who, Sign: sign, Silence: silence, Answers: []Answer{{Label: "已报告"}}},
 		}
 	}
+
 	each := func(l Line) Line { return Line{Name: "units", Each: &Each{Of: "places", Do: []Line{l}}} }
 	every := func(l Line) Line {
 		return Line{Name: "months", Every: &Every{Period: Period{N: 1, Unit: calendar.Month}, Times: 3, Do: []Line{l}}}

@@ -77,6 +77,7 @@ func (d *Definition) allWhos() []locatedWho {
 	if d.Schedule != nil && len(d.Schedule.Units) > 0 {
 		all = append(all, locatedWho{d.scheduledPost(), Flaw{Message: "按期发起"}})
 	}
+
 	for _, clock := range d.Clocks {
 		if clock.Late != nil {
 			all = append(all, locatedWho{
@@ -85,6 +86,7 @@ func (d *Definition) allWhos() []locatedWho {
 			})
 		}
 	}
+
 	for _, l := range d.Lines() {
 		add := func(w Who) { all = append(all, locatedWho{w, Flaw{Line: l.Name, Message: d.displayName(l.Name)}}) }
 		if l.Copy != nil {
@@ -103,6 +105,7 @@ func (d *Definition) allWhos() []locatedWho {
 			add(w)
 		}
 	}
+
 	return all
 }
 
@@ -113,15 +116,18 @@ func (d *Definition) allPosts() (all []locatedWho) {
 			all = append(all, locatedWho{Who{Role: r}, at})
 		}
 	}
+
 	add(Flaw{Message: "谁可以发起"}, d.Starts...)
 	add(Flaw{Message: "对发起人的条件"}, d.testedFilers()...)
 	add(Flaw{Message: "谁可以暂停计时"}, d.Pauses)
+
 	for _, w := range d.allWhos() {
 		add(w.at, w.Role)
 		for _, l := range w.Leaders {
 			add(w.at, l.Posts...)
 		}
 	}
+
 	for _, l := range d.Lines() {
 		at := Flaw{Line: l.Name, Message: d.displayName(l.Name)}
 		if l.Enter != nil {
@@ -133,6 +139,7 @@ func (d *Definition) allPosts() (all []locatedWho) {
 			}
 		}
 	}
+
 	return all
 }
 
@@ -185,6 +192,7 @@ func (d *Definition) describeWho(w Who) string {
 	if w.Leader != "" {
 		return d.describeLeader(w)
 	}
+
 	where := map[string]string{
 		"initiator":   "发起单位",
 		"district":    "全区",
@@ -192,12 +200,14 @@ func (d *Definition) describeWho(w Who) string {
 		"communities": "所在社区",
 		Unit:          "这个单位",
 	}[w.At]
+
 	switch {
 	case len(w.Units) > 0:
 		where = joinWords(w.Units, func(u NamedUnit) string { return cmp.Or(u.Name, u.Code) })
 	case where == "":
 		where = d.fieldDisplayName(w.At)
 	}
+
 	words := where + "的" + textIf(w.Everyone, "每一位") + d.postTitle(w.Role)
 	if p := w.Person; p != nil {
 		words += " " + p.Name + "〔" + p.Login + "〕"

@@ -79,6 +79,7 @@ func (d *Definition) displayName(name string) string {
 	case l.Go != "":
 		return "「转到别处」"
 	}
+
 	words := []rune(d.describeLine(*l))
 	if len(words) > 18 {
 		words = append(words[:17], '…')
@@ -250,12 +251,14 @@ func (d *Definition) describeTest(t Test) string {
 	of := d.displayName(t.Of)
 	f := d.Field(t.Of)
 	s := d.Stage(t.Of)
+
 	either := func(holds, fails string) string {
 		if t.Not {
 			return of + fails
 		}
 		return of + holds
 	}
+
 	switch {
 	case t.AtLeast != nil || t.MoreThan != nil:
 		return of + describeThreshold(t, *cmp.Or(f, &Field{}))
@@ -273,6 +276,7 @@ func (d *Definition) describeTest(t Test) string {
 	case f != nil && f.Type == procedure.FieldChoices:
 		return either("含有"+strings.Join(t.Is, "或"), "不含"+strings.Join(t.Is, "、"))
 	}
+
 	is := slices.Clone(t.Is)
 	for i, code := range is {
 		switch {
@@ -286,6 +290,7 @@ func (d *Definition) describeTest(t Test) string {
 			is[i] = procedure.CaseState(code).Ending()
 		}
 	}
+
 	return either("是", "不是") + strings.Join(slices.Compact(is), "或")
 }
 
@@ -295,6 +300,7 @@ func (d *Definition) describeAnswers(l Line) []string {
 	if s == nil {
 		return all
 	}
+
 	to := func(name string) string {
 		switch name {
 		case "", Onward:
@@ -304,6 +310,7 @@ func (d *Definition) describeAnswers(l Line) []string {
 		}
 		return d.displayName(name)
 	}
+
 	for _, a := range s.Answers {
 		parts := append([]string{d.describeCondition(a.When) + a.Label}, d.describeRevisionOrJoin(a)...)
 		for _, act := range a.Clocks {
@@ -312,12 +319,14 @@ func (d *Definition) describeAnswers(l Line) []string {
 		words := strings.Join(append(parts, to(a.Then)), " → ")
 		all = append(all, words+textIf(a.Aside, "，本环节的期限照走")+textIf(a.SkipsForm, "，不用填表"))
 	}
+
 	if s.Supplement != nil {
 		all = append(all, d.describeSupplement(l))
 	}
 	for _, back := range s.Back {
 		all = append(all, "退回 → "+d.displayName(back))
 	}
+
 	if s.Silence != "" {
 		all = append(all,
 			d.describeCondition(s.SilenceWhen)+"到期没有答复"+textIf(s.Coauthor, "，视为同意公开")+" → "+to(s.Silence))
@@ -332,6 +341,7 @@ func (d *Definition) Summarize(w Way) string {
 	if clock := d.Clock(w.Overdue); clock != nil {
 		return "拖到「" + clock.Title + "」过了还没有办"
 	}
+
 	var parts []string
 	chosen := func(form Values, stage string) {
 		for _, v := range form {
@@ -343,10 +353,12 @@ func (d *Definition) Summarize(w Way) string {
 			}
 		}
 	}
+
 	if filer := w.Form.Get(CaseFiler); slices.Contains(d.testedFilers(), procedure.Role(filer.Is)) {
 		parts = append(parts, filer.Text+"发起")
 	}
 	chosen(w.Form, "")
+
 	for _, step := range w.Steps {
 		chosen(step.Form, step.Line)
 		switch s := d.Stage(step.Line); {
@@ -365,6 +377,7 @@ func (d *Definition) Summarize(w Way) string {
 			parts = append(parts, s.Title+"「"+strings.TrimSuffix(s.Answer(step.Answer).Label, "…")+"」")
 		}
 	}
+
 	if len(parts) == 0 {
 		parts = []string{"一路顺利"}
 	}

@@ -15,6 +15,7 @@ func New(declared ...Node) *procedure.Graph {
 	for _, to := range nextSteps(nodes, "") {
 		AddEdge(g, procedure.GraphEdge{To: to})
 	}
+
 	phase := ""
 	for i, n := range nodes {
 		n.step.Phase = cmp.Or(n.step.Phase, phase)
@@ -29,6 +30,7 @@ func New(declared ...Node) *procedure.Graph {
 			addExits(g, n, nextSteps(nodes[i+1:], n.step.Group))
 		}
 	}
+
 	Complete(g)
 	return g
 }
@@ -69,16 +71,19 @@ func addExits(g *procedure.Graph, n Node, next []string) {
 			onward.Answers = append(onward.Answers, o.Answer)
 		}
 	}
+
 	if n.then != "" {
 		next = []string{n.then}
 	}
 	if len(n.options) > 0 && len(onward.Answers) == 0 {
 		next = nil
 	}
+
 	for _, to := range next {
 		onward.To = to
 		AddEdge(g, onward)
 	}
+
 	for _, e := range n.exits {
 		e.From = n.step.ID
 		if e.beside {
@@ -128,6 +133,7 @@ func AddEdge(g *procedure.Graph, e procedure.GraphEdge) {
 		g.Edges = append(g.Edges, e)
 		return
 	}
+
 	o := &g.Edges[i]
 	joined := o.Label + "、" + e.Label
 	switch {
@@ -136,6 +142,7 @@ func AddEdge(g *procedure.Graph, e procedure.GraphEdge) {
 	case o.Label != e.Label && len([]rune(joined)) <= maxLabel:
 		o.Label = joined
 	}
+
 	o.Answers = slices.Concat(o.Answers, e.Answers)
 	o.AnyAnswer = o.AnyAnswer || e.AnyAnswer
 	o.Passes = o.Passes || e.Passes

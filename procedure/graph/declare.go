@@ -47,12 +47,14 @@ func Step(s procedure.Stage, others ...procedure.Stage) Node {
 			Amends: s.Amends != nil,
 		},
 	}
+
 	for _, o := range others {
 		n.step.Stages = append(n.step.Stages, o.Name)
 	}
 	if s.OptionalDuring != "" {
 		n.step.Waits = []string{s.OptionalDuring}
 	}
+
 	return n
 }
 

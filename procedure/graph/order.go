@@ -28,6 +28,7 @@ func SortByFlow(g *procedure.Graph) {
 		sorted = append(sorted, next)
 		left = slices.Delete(left, i, i+1)
 	}
+
 	g.Steps = sorted
 	Complete(g)
 }
@@ -40,6 +41,7 @@ func findForwardEdges(g *procedure.Graph) map[[2]string]bool {
 	}
 	seen, isOnPath := map[string]bool{}, map[string]bool{}
 	var search func(from string)
+
 	search = func(from string) {
 		seen[from], isOnPath[from] = true, true
 		for _, to := range g.Steps {
@@ -54,6 +56,7 @@ func findForwardEdges(g *procedure.Graph) map[[2]string]bool {
 		}
 		isOnPath[from] = false
 	}
+
 	search("")
 	return forward
 }

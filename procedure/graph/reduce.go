@@ -31,6 +31,7 @@ func Remove(g *procedure.Graph, hidden func(procedure.GraphStep) bool) {
 			kept = append(kept, s)
 		}
 	}
+
 	for _, s := range gone {
 		sibling := slices.IndexFunc(kept, func(o procedure.GraphStep) bool {
 			return s.Group != "" && o.Group == s.Group
@@ -49,6 +50,7 @@ func Remove(g *procedure.Graph, hidden func(procedure.GraphStep) bool) {
 			}
 		}
 	}
+
 	g.Steps = kept
 	Complete(g)
 }
@@ -86,6 +88,7 @@ func ForPage(g *procedure.Graph) *procedure.Graph {
 	g.Edges = slices.DeleteFunc(g.Edges, func(e procedure.GraphEdge) bool {
 		return e.From == "" || (e.From == e.To && e.Label == "")
 	})
+
 	members, work := map[string]int{}, map[string]int{}
 	for _, s := range g.Steps {
 		members[s.Group]++
@@ -93,6 +96,7 @@ func ForPage(g *procedure.Graph) *procedure.Graph {
 			work[s.Phase]++
 		}
 	}
+
 	previous := ""
 	for i, s := range g.Steps {
 		if members[s.Group] < 2 {
@@ -105,6 +109,7 @@ func ForPage(g *procedure.Graph) *procedure.Graph {
 			g.Steps[i].Phase = cmp.Or(previous, s.Phase)
 		}
 	}
+
 	Complete(g)
 	return g
 }

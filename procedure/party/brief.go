@@ -37,6 +37,7 @@ func brief(_ context.Context, in procedure.Briefing) (b procedure.Brief, err err
 	if err != nil {
 		return b, err
 	}
+
 	switch in.Stage {
 	case Reply.Name:
 		b.AddPaper("查看请示", "party.request", in.Number)
@@ -55,6 +56,7 @@ func brief(_ context.Context, in procedure.Briefing) (b procedure.Brief, err err
 	case Base.Name, Runoff.Name, Refill.Name, Session.Name, Unseat.Name, Approval.Name, "":
 		return f.briefOfResult(in)
 	}
+
 	return b, err
 }
 
@@ -77,6 +79,7 @@ func (f Form) briefOfResult(in procedure.Briefing) (b procedure.Brief, err error
 	if len(f.Votes) == 0 {
 		return b, nil
 	}
+
 	s, err := Fold(in.Events)
 	if err != nil {
 		return b, err
@@ -85,6 +88,7 @@ func (f Form) briefOfResult(in procedure.Briefing) (b procedure.Brief, err error
 	if in.Stage == Base.Name {
 		ruling = procedure.NoAnswer
 	}
+
 	elected := f.electedMembers(s.Pinned.Figures, ruling)
 	b.Headline = fmt.Sprintf("应选委员 %d 人，当选 %d 人", f.Seats, len(elected))
 	b.Note = fmt.Sprintf("%s开会，%d/%d 人到会，发出选票 %d 张，收回 %d 张",
@@ -93,6 +97,7 @@ func (f Form) briefOfResult(in procedure.Briefing) (b procedure.Brief, err error
 	if ruling == procedure.Agree {
 		need = rules.MoreThanHalf.Least(f.Present)
 	}
+
 	withOffices := in.Stage == Approval.Name || in.Stage == Handover.Name || in.Stage == ""
 	for _, vote := range []struct {
 		title string
@@ -108,6 +113,7 @@ func (f Form) briefOfResult(in procedure.Briefing) (b procedure.Brief, err error
 		table.Title = vote.title
 		b.AddTable(table)
 	}
+
 	if waiting := f.countVotes(s.Pinned.Figures, f.Due).confirm; in.Stage == Base.Name && len(waiting) > 0 {
 		b.Findings.Warn("party.base", "", "%s的得票超过实到会人数的一半，没有超过应到会人数的一半。",
 			strings.Join(waiting, "、"))
@@ -116,6 +122,7 @@ func (f Form) briefOfResult(in procedure.Briefing) (b procedure.Brief, err error
 	if in.Stage == Approval.Name && open > 0 && !f.hasConsentToFewer() && !f.refillMeeting(nil).hasConsentToFewer() {
 		b.Findings.Warn("party.open", "", "有 %d 个名额没有选出，没有登记党员同意减少名额。", open)
 	}
+
 	return b, nil
 }
 
@@ -128,6 +135,7 @@ func (f Form) listVotes(votes []Vote, need int64, elected []string, withOffices 
 	}
 	counted := f.countSheet(votes).Offices[0].Votes
 	slices.SortStableFunc(counted, func(a, b rules.Votes) int { return cmp.Compare(b.For, a.For) })
+
 	for _, v := range counted {
 		result := "委员"
 		switch {
@@ -146,5 +154,6 @@ func (f Form) listVotes(votes []Vote, need int64, elected []string, withOffices 
 			Total: f.Due,
 		}, result, v.Name, rules.Thousands(v.For))
 	}
+
 	return table
 }

@@ -50,6 +50,7 @@ func (f Form) countSheet(votes []Vote) rules.CountSheet {
 	for _, v := range slices.Concat(f.Votes, f.More) {
 		known = append(known, v.Name)
 	}
+
 	o := rules.OfficeCount{Office: rules.PartyMember}
 	for _, v := range votes {
 		n := rules.Votes{Name: listedSpelling(known, v.Name)}
@@ -58,6 +59,7 @@ func (f Form) countSheet(votes []Vote) rules.CountSheet {
 		}
 		o.Votes = append(o.Votes, n)
 	}
+
 	return rules.CountSheet{
 		SignedIn: f.Present,
 		Issued:   f.Issued,
@@ -88,6 +90,7 @@ func (f Form) countVotesWithReturned(figures map[string]int64, voters, returned 
 	if err != nil {
 		return tally{fault: &rules.Fault{Code: "party.rule", Text: err.Error()}}
 	}
+
 	c := counter{
 		Form:     f,
 		election: rules.PartyElection{Due: f.Due, Seats: f.Seats, Candidates: f.People, Rule: rule},
@@ -98,6 +101,7 @@ func (f Form) countVotesWithReturned(figures map[string]int64, voters, returned 
 	if !c.countVote("votes", f.Votes) {
 		return c.tally
 	}
+
 	switch {
 	case len(f.More) == 0:
 	case c.openSeats() == 0:
@@ -105,6 +109,7 @@ func (f Form) countVotesWithReturned(figures map[string]int64, voters, returned 
 	case !c.countSecondVote():
 		return c.tally
 	}
+
 	if len(c.unused) > 0 {
 		c.extra = "again"
 	}
@@ -135,6 +140,7 @@ func (c *counter) countVote(field string, votes []Vote) bool {
 			return false
 		}
 	}
+
 	r, ok := c.countWithTieBreaks(e, sheet)
 	switch {
 	case !ok:
@@ -146,6 +152,7 @@ func (c *counter) countVote(field string, votes []Vote) bool {
 		c.failure = "收回的选票多于发出的，选举无效，须重新投票"
 		return false
 	}
+
 	c.countable, c.elected = true, append(c.elected, r.Elected...)
 	if r.Revote != nil {
 		c.pending, c.field = strings.Join(r.Revote.Names, "、")+"得票相同：当场在他们之间再投一次，填写结果", "again"
@@ -155,11 +162,13 @@ func (c *counter) countVote(field string, votes []Vote) bool {
 		c.confirm = append(c.confirm, r.Confirm...)
 		return true
 	}
+
 	e.Rule.Base = rules.MajorityPresent // the tie matters only by this reading
 	present, ok := c.countWithTieBreaks(e, sheet)
 	if !ok {
 		return false
 	}
+
 	c.confirm = append(c.confirm, present.Elected[len(r.Elected):]...)
 	if present.Revote != nil {
 		c.tied = present.Revote.Names

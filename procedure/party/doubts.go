@@ -14,12 +14,14 @@ func (m Meeting) findDoubts() (found []string) {
 	if m.Issued > 0 && 2*m.Returned <= m.Issued {
 		found = append(found, fmt.Sprintf("发出选票 %d 张，只收回 %d 张", m.Issued, m.Returned))
 	}
+
 	var marks int64
 	for _, v := range m.Votes {
 		if v.For != nil {
 			marks += *v.For
 		}
 	}
+
 	if marks < m.Returned {
 		found = append(found, fmt.Sprintf("收回选票 %d 张，赞成票合计只有 %d 票，至少 %d 张没有选任何人",
 			m.Returned, marks, m.Returned-marks))

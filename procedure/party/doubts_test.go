@@ -14,6 +14,7 @@ func TestImplausibleCountsWithoutAnExplanationRaiseADoubt(t *testing.T) {
 	t.Parallel()
 	pack, err := rules.Load(PackID)
 	require.NoError(t, err)
+
 	for says, m := range map[string]Meeting{
 		"":            {Issued: 40, Returned: 39, Votes: votes(38, 36, 35, 5)},
 		"发出选票只有 30 张": {Issued: 30, Returned: 30, Votes: votes(28, 26, 25, 10)},

@@ -99,6 +99,7 @@ func (f Facts) RulingStage(stage procedure.Stage) procedure.Stage {
 	if f.Due == 0 { // facts of an earlier release
 		return stage
 	}
+
 	stage.Options = slices.Clone(stage.Options)
 	for i, o := range stage.Options {
 		switch {
@@ -110,6 +111,7 @@ func (f Facts) RulingStage(stage procedure.Stage) procedure.Stage {
 			stage.Options[i].Then = []string{Refill.Name}
 		}
 	}
+
 	return stage
 }
 
@@ -184,6 +186,7 @@ func (ch *checker) checkTermDayAndSeats() {
 	} else {
 		ch.requireFutureMeetingDay()
 	}
+
 	switch {
 	case f.Seats == 0:
 		ch.Block("party.seats", "seats", "请填写委员名额，3 至 11 人")
@@ -233,6 +236,7 @@ func (ch *checker) checkCandidates() {
 	}).Faults() {
 		ch.Block(f.Code, "people", "%s", f.Text)
 	}
+
 	if left := without(ch.form.People, ch.form.standing()); len(left) > 0 {
 		ch.Warn("party.leaver", "people", "%s已经不再是候选人，不算在人数里", strings.Join(left, "、"))
 	}
@@ -255,6 +259,7 @@ func (ch *checker) checkSecretaryAndDeputies() {
 		ch.Block("form.required", "secretary", "请填写书记")
 		return
 	}
+
 	leaders := ch.form.leaders()
 	ch.blockBlankOrRepeatedNames("deputies", "书记、副书记", leaders)
 	members := ch.form.electedMembers(ch.figures, ch.state.Ruling)

@@ -47,12 +47,14 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	if err != nil {
 		return procedure.Check{}, err
 	}
+
 	var s State
 	if who.Case != "" {
 		if s, err = procedure.ReadState(ctx, i, who.Case, Fold); err != nil {
 			return procedure.Check{}, err
 		}
 	}
+
 	check := procedure.Check{Findings: Check(form, who.Stage, pack.Values(), calendar.DateOf(now), s)}
 	if propose := rulesByStage[who.Stage].propose; propose != nil {
 		check.Proposed = propose(form, pack.Values())
@@ -62,6 +64,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 		maps.Copy(proposed, check.Proposed)
 		check.Proposed = proposed
 	}
+
 	check.Next = form.describeNext(who.Stage, pack.Values())
 	if derive := rulesByStage[who.Stage].derive; derive != nil {
 		check.Derived = derive(form)
@@ -69,6 +72,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	if who.Case != "" {
 		return check, nil
 	}
+
 	against, err := i.checkMayStart(ctx, form, who, now)
 	if err != nil {
 		return check, err
@@ -118,6 +122,7 @@ func (intake) Parties(_ context.Context, raw []byte) ([]procedure.Party, error) 
 			names = append(names, v.Name)
 		}
 	}
+
 	var parties []procedure.Party
 	for _, name := range names {
 		parties = append(parties, procedure.Party{
@@ -127,6 +132,7 @@ func (intake) Parties(_ context.Context, raw []byte) ([]procedure.Party, error) 
 			Why:  "是本次选举的候选人",
 		})
 	}
+
 	return append(parties, procedure.ElectingIn(f.Community)...), err
 }
 
@@ -157,6 +163,7 @@ func (i intake) checkMayStart(
 			}}, nil
 		}
 	}
+
 	if err := procedure.ClaimUnit(ctx, Kind, home); err != nil {
 		return nil, err
 	}
@@ -164,6 +171,7 @@ func (i intake) checkMayStart(
 	if err != nil {
 		return nil, err
 	}
+
 	merged, err := i.MergedInto(ctx, home)
 	if err != nil {
 		return nil, err
@@ -172,6 +180,7 @@ func (i intake) checkMayStart(
 	if f.Community != "" {
 		field = "community"
 	}
+
 	var found procedure.Findings
 	for _, r := range running {
 		switch other, err := Parse(r.Form); {
@@ -183,6 +192,7 @@ func (i intake) checkMayStart(
 				"并入本社区的原社区还有党组织换届 %s 在办：请先终止它，再办合并后的换届", r.Number)
 		}
 	}
+
 	return found, nil
 }
 
@@ -194,6 +204,7 @@ func (i intake) planTimetable(
 	if err != nil {
 		return nil, err
 	}
+
 	home := f.electingCommunity(who.Actor.Unit)
 	t := procedure.Timetable{
 		Seats:       i,
@@ -203,6 +214,7 @@ func (i intake) planTimetable(
 		Sources:     pack.Local,
 		Communities: []string{home},
 	}
+
 	at := t.Stage(ctx, withoutPartyOffice(Reply), now) // the timetable names the street, which may have no Party office
 	at = t.Stage(ctx, Recommend, at)
 	at = t.Period(Vetting.Title, "街道选定的部门", *Vetting.Within, Vetting.Basis, at)
@@ -215,6 +227,7 @@ func (i intake) planTimetable(
 	if f.Has(SecretaryByTask) {
 		at = t.Stage(ctx, Session, at)
 	}
+
 	at = t.Stage(ctx, withoutPartyOffice(Approval), at)
 	if f.Has(HandoverByTask) {
 		t.Stage(ctx, Handover, at)
@@ -246,6 +259,7 @@ func (f Form) Facts(r procedure.Rules, community, code string) (Facts, error) {
 	if err != nil {
 		return Facts{}, err
 	}
+
 	t := f.countVotes(pack.Values(), f.Due)
 	facts := Facts{
 		Version:          f.Version,
@@ -265,12 +279,14 @@ func (f Form) Facts(r procedure.Rules, community, code string) (Facts, error) {
 		Unseated:         int64(len(f.Unseated)),
 		LeaderLeft:       f.hasUnseatedLeader(),
 	}
+
 	facts.Listed = !f.Has(CandidatesByTask) && f.hasEnoughCandidates()
 	facts.Led = !f.Has(SecretaryByTask) && t.isClear() && len(without(f.leaders(), without(t.elected, f.Unseated))) == 0
 	if !f.Has(NoRefill) {
 		facts.Unfilled = t.valid && int64(len(t.elected)) < f.Seats && !f.hasConsentToFewer()
 		facts.Revoted, facts.Refilled = len(f.Refill) > 0, int64(len(f.listRefilled(pack.Values(), t.elected)))
 	}
+
 	return facts, nil
 }
 
@@ -286,10 +302,12 @@ func (intake) WriteNotice(notice procedure.Posted, raw []byte, before []procedur
 	if err != nil {
 		return procedure.Content{}, err
 	}
+
 	s, err := Fold(before)
 	if err != nil {
 		return procedure.Content{}, err
 	}
+
 	switch notice.What {
 	case NoticeMoved:
 		return procedure.Content{
@@ -319,5 +337,6 @@ func (intake) WriteNotice(notice procedure.Posted, raw []byte, before []procedur
 		}
 		return procedure.Content{Body: blocks.Join(blocks.Text(text), f.describeMeetings())}, nil
 	}
+
 	return procedure.Content{}, nil
 }

@@ -95,6 +95,7 @@ func (ch *checker) checkDisqualification() {
 			"党员大会已经投票，计票正在重新登记。当选的人有变动的，请在复核计票以后办理「当选人变动」")
 		return
 	}
+
 	f, before := ch.form, ch.state.Leavers
 	for _, list := range []struct {
 		field string
@@ -104,12 +105,14 @@ func (ch *checker) checkDisqualification() {
 			ch.Block("party.leaver", list.field, "%s不是候选人，请核对姓名", name)
 		}
 	}
+
 	all := f.droppedOut()
 	for i, name := range all {
 		if indexOfName(all[:i], name) >= 0 {
 			ch.Block("party.leaver", "unfit", "%s选了两种原因，请只留一种", name)
 		}
 	}
+
 	if slices.Equal(f.Unfit, before.Unfit) && slices.Equal(f.Withdrawn, before.Withdrawn) &&
 		slices.Equal(f.Deceased, before.Deceased) {
 		ch.Block("amend.unchanged", "unfit", "请勾选有变动的人。不需要变更的，请选择不再变更")

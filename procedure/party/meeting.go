@@ -40,6 +40,7 @@ func (ch *checker) checkMeeting() {
 	if ch.form.Due < 1 {
 		ch.Block("form.required", "due", "请填写应到会人数")
 	}
+
 	if ch.refuseVotesForLeavers() {
 		return
 	}
@@ -52,6 +53,7 @@ func (ch *checker) checkMeeting() {
 			ch.form.Fewer, ch.form.Present)
 		return
 	}
+
 	t := ch.form.countVotes(ch.figures, ch.form.Present)
 	switch {
 	case t.fault != nil:
@@ -75,6 +77,7 @@ func (ch *checker) checkMeeting() {
 			"%s只过实到会的半数，得票相同，名额不够：请当场在他们之间再投一次，填在这里。没有再投的，街道党工委认定当选以后须再次开会投票",
 			strings.Join(t.tied, "、"))
 	}
+
 	if t.valid && len(t.confirm) > 0 {
 		ch.Warn("party.confirm", "votes", "%s只过实到会的半数，是否当选由街道党工委认定，不要当场宣布",
 			strings.Join(t.confirm, "、"))
@@ -82,6 +85,7 @@ func (ch *checker) checkMeeting() {
 	if t.valid && len(t.elected) > 0 {
 		ch.Fine("party.elected", "votes", "%s当选", strings.Join(t.elected, "、"))
 	}
+
 	ch.checkSheetNames(t)
 	ch.checkDoubts()
 	ch.checkLeadersOfMeeting(t)
@@ -210,6 +214,7 @@ func (ch *checker) checkRunoffMeeting() bool {
 	sheet.SignedIn = f.RunoffPresent
 	sheet.Issued = f.RunoffIssued
 	sheet.Returned = f.RunoffReturned
+
 	r, err := rules.PartyElection{Due: f.Due, Seats: f.Seats, Candidates: f.People, Rule: ch.loadRule()}.Count(sheet)
 	excess := slices.IndexFunc(f.Again, func(v Vote) bool { return *v.For > f.RunoffReturned })
 	switch {
@@ -232,6 +237,7 @@ func (ch *checker) checkRunoffMeeting() bool {
 	default:
 		return true
 	}
+
 	return false
 }
 

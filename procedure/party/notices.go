@@ -21,6 +21,7 @@ func (f Facts) Notice(what string) procedure.Posted {
 		Signed: f.Host,
 		Text:   "经党员大会选举、街道党工委批准，新一届党组织已经产生。",
 	}
+
 	if what == NoticeCandidates {
 		p.Title, p.Text = f.Title+"：候选人预备人选公示", "候选人预备人选如下。有意见的，请在公示期内向街道党工委反映。"
 	}
@@ -30,6 +31,7 @@ func (f Facts) Notice(what string) procedure.Posted {
 	if what == NoticeLeavers {
 		p.Title, p.Text = f.Title+"：候选人变动公告", "经街道党工委决定，候选人预备人选变动如下。"
 	}
+
 	return p
 }
 

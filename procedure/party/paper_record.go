@@ -20,11 +20,13 @@ func buildRecord(raw []byte, events []procedure.Event) (record electing.PartyRec
 	if err != nil {
 		return record, err
 	}
+
 	s, err := Fold(events)
 	if err != nil {
 		return record, err
 	}
 	figures := s.Pinned.Figures
+
 	record = electing.PartyRecord{
 		Community:  form.electingCommunity(s.Pinned.Initiator.Unit),
 		Term:       form.Term,
@@ -37,6 +39,7 @@ func buildRecord(raw []byte, events []procedure.Event) (record electing.PartyRec
 	if err := form.addCorrespondence(&record, s); err != nil {
 		return record, err
 	}
+
 	t := form.countVotes(figures, form.Due)
 	if s.IsUnfinished(Runoff.Name) {
 		record.RunoffDue.At = s.LastPassed(Base.Name)
@@ -46,18 +49,22 @@ func buildRecord(raw []byte, events []procedure.Event) (record electing.PartyRec
 			Candidates: strokes.Sorted(t.tied),
 		}
 	}
+
 	counting := []string{Assembly.Name, Recheck.Name, Base.Name, Runoff.Name, Refill.Name, RunoffRecheck.Name}
 	if s.IsAnyUnfinished(counting...) || (!s.HasEntered(Session.Name) && !s.HasEntered(Approval.Name)) {
 		return record, nil
 	}
 	record.Elected = electing.Fact{At: s.LastPassed(Assembly.Name, Base.Name, Runoff.Name, Refill.Name, Session.Name)}
-	record.Meetings, record.Members, record.Explanation = form.meetings(), form.electedMembers(figures, s.Ruling), form.Explanation
+	record.Meetings, record.Members, record.Explanation =
+		form.meetings(), form.electedMembers(figures, s.Ruling), form.Explanation
+
 	record.Unseated = form.describeUnseated(s)
 	for _, m := range []Meeting{form.Meeting, form.refillMeeting(nil).Meeting} {
 		if int64(len(record.Members)+len(record.Unseated)) < form.Seats && m.hasConsentToFewer() {
 			record.Fewer = m.Fewer
 		}
 	}
+
 	switch doubtful := strings.Join(slices.Concat(t.confirm, t.tied), "、"); {
 	case doubtful == "":
 	case s.Ruling == procedure.Agree:
@@ -65,11 +72,15 @@ func buildRecord(raw []byte, events []procedure.Event) (record electing.PartyRec
 	case s.Ruling == procedure.Object:
 		record.Ruling = doubtful + "的赞成票超过实到会人数的一半、没有超过应到会人数的一半，经街道党工委认定没有当选。"
 	}
+
 	// while it is open, the form may still name a secretary whom the street has not approved
 	if !s.IsUnfinished(Session.Name) {
 		record.Secretary = listedSpelling(record.Members, form.Secretary)
-		record.Deputies = slicex.Map(form.Deputies, func(name string) string { return listedSpelling(record.Members, name) })
+		record.Deputies = slicex.Map(form.Deputies, func(name string) string {
+			return listedSpelling(record.Members, name)
+		})
 	}
+
 	return record, nil
 }
 
@@ -81,6 +92,7 @@ func (f Form) addCorrespondence(r *electing.PartyRecord, s State) error {
 	if s.HasEntered(Request.Name) {
 		r.Requested = s.Fact(Request.Name, procedure.Submit, "书记请示以后")
 	}
+
 	r.Reply = s.findReply(Reply, "街道党工委批复以后", procedure.Agree, procedure.Object)
 	r.Result = s.findReply(Approval, "街道党工委批准选举结果以后", procedure.Agree)
 	r.Profiles, r.Listed = f.describeCandidates(), electing.Fact{At: s.LastPassed(Request.Name, Recommend.Name)}
@@ -90,6 +102,7 @@ func (f Form) addCorrespondence(r *electing.PartyRecord, s State) error {
 	if s.IsAnyUnfinished(Recommend.Name, Vetting.Name) { // candidates have dropped out, and others are being found
 		r.Approved = electing.Fact{WaitsFor: "街道党工委批准候选人以后"}
 	}
+
 	// the meeting may have been moved since
 	if replied, found := s.LastAnswer(Reply.Name); found && replied.Form != nil {
 		then, err := Parse(replied.Form)
@@ -98,12 +111,14 @@ func (f Form) addCorrespondence(r *electing.PartyRecord, s State) error {
 		}
 		r.Day = then.Day
 	}
+
 	r.Displayed = r.Candidates
 	if approved, _ := s.LastAnswer(Approve.Name); r.Approved.Known() && approved.Form != nil {
 		then, err := Parse(approved.Form)
 		r.Displayed, r.Approval = then.standing(), s.LastOpinion(Approve)
 		return err
 	}
+
 	return nil
 }
 
@@ -125,6 +140,7 @@ func (f Form) meetings() []electing.PartyMeeting {
 		}
 		return []electing.PartyRound{{Title: title, Votes: f.countSheet(votes).Offices[0].Votes}}
 	}
+
 	first := electing.PartyMeeting{
 		Held:     f.Held,
 		Due:      f.Due,
@@ -133,6 +149,7 @@ func (f Form) meetings() []electing.PartyMeeting {
 		Returned: f.Returned,
 		Rounds:   slices.Concat(round("第一次投票", f.Votes), round("对缺额的再次投票", f.More)),
 	}
+
 	later := electing.PartyMeeting{
 		Held:     f.RunoffHeld,
 		Due:      f.Due,
@@ -141,11 +158,13 @@ func (f Form) meetings() []electing.PartyMeeting {
 		Returned: f.RunoffReturned,
 		Rounds:   slices.Concat(round("对缺额的再次投票", f.Refill), round("得票相同的再次投票", f.RefillAgain)),
 	}
+
 	if f.RunoffHeld.IsZero() || len(f.Refill) > 0 || f.RefillFewer > 0 {
 		first.Rounds = append(first.Rounds, round("得票相同的再次投票", f.Again)...)
 	} else { // the form keeps all votes among equals in one list, whichever meeting held them
 		later.Rounds = round("得票相同的再次投票（历次）", f.Again)
 	}
+
 	if f.RunoffHeld.IsZero() {
 		return []electing.PartyMeeting{first}
 	}

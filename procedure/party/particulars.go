@@ -100,12 +100,14 @@ func (f Form) briefOfCandidates() (b procedure.Brief) {
 			{Title: "单位及职务"},
 		},
 	}
+
 	if len(f.Particulars) == 0 {
 		table.Columns = table.Columns[:1]
 	}
 	for _, c := range f.describeCandidates() {
 		table.AddRow([]string{c.Name, c.Sex, c.Card, c.Joined, c.Post}[:len(table.Columns)]...)
 	}
+
 	b.AddTable(table)
 	return b
 }

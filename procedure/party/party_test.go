@@ -27,6 +27,7 @@ func TestMeeting(t *testing.T) {
 	t.Parallel()
 	pack, err := rules.Load(PackID)
 	require.NoError(t, err)
+
 	for name, test := range map[string]struct {
 		seats, due, present, returned int64
 		votes, again, more            []Vote
@@ -171,12 +172,14 @@ func TestMeeting(t *testing.T) {
 					Fewer:    test.fewer,
 				},
 			}
+
 			findings := Check(f, Assembly.Name, pack.Values(), today, State{})
 			require.NotEmpty(t, findings)
 			require.Equal(t, test.code, findings[0].Code, findings[0].Message)
 			if test.field != "" {
 				require.Equal(t, test.field, findings[0].Field)
 			}
+
 			facts, err := f.Facts(rules.District{}, "槐荫社区", "0101")
 			require.NoError(t, err)
 			require.Equal(t, test.elected > 0, facts.Valid)
@@ -220,6 +223,7 @@ func TestCheck(t *testing.T) {
 	t.Parallel()
 	pack, err := rules.Load(PackID)
 	require.NoError(t, err)
+
 	for name, test := range map[string]struct {
 		stage string
 		form  Form
@@ -287,6 +291,7 @@ func TestTheSheetNamesWhoStands(t *testing.T) {
 	}, today.Start())
 	require.NoError(t, err)
 	require.Equal(t, map[string]any{"held": today, "votes": []Vote{{Name: "乙"}, {Name: "甲"}}}, check.Proposed)
+
 	check, err = Intake(recorded{}).Check(
 		t.Context(),
 		[]byte(`{"day": "2026-01-05", "people": ["甲"], "votes": [{"name": "甲", "for": 0}]}`),

@@ -68,9 +68,11 @@ func (f Form) ListFigures(stage string) (all []Figure) {
 			all = append(all, Figure{Item: item, Name: v.Name, Count: &v.For})
 		}
 	}
+
 	if stage == RunoffRecheck.Name && len(f.Refill) > 0 {
 		return f.refillMeeting(nil).ListFigures(Recheck.Name)
 	}
+
 	if stage == RunoffRecheck.Name {
 		add("present", f.RunoffPresent)
 		add("issued", f.RunoffIssued)
@@ -78,6 +80,7 @@ func (f Form) ListFigures(stage string) (all []Figure) {
 		addVotes("again", f.Again)
 		return all
 	}
+
 	add("due", f.Due)
 	add("present", f.Present)
 	add("issued", f.Issued)
@@ -88,6 +91,7 @@ func (f Form) ListFigures(stage string) (all []Figure) {
 	if f.Fewer > 0 {
 		add("fewer", f.Fewer)
 	}
+
 	return all
 }
 
@@ -111,6 +115,7 @@ func (ch *checker) checkSecondEntry() {
 			"请照计票结果报告单填写每一行。报告单上的人与这里不同的，请退回重新登记")
 		return
 	}
+
 	for i, n := range second {
 		if *n.Count != *first[i].Count {
 			ch.Block("party.differs", fmt.Sprintf("%s.%d", secondEntryField, i),

@@ -85,6 +85,7 @@ func (ch *checker) checkRefill() {
 	if later.Seats < 1 || !ch.checkRefillEntries(later, elected) {
 		return
 	}
+
 	t := later.countVotes(ch.figures, later.Present)
 	switch open := later.Seats - int64(len(t.elected)); {
 	case t.fault != nil:
@@ -122,5 +123,6 @@ func (ch *checker) checkRefillEntries(later Form, elected []string) bool {
 	default:
 		return ch.requireAllVotes()
 	}
+
 	return false
 }

@@ -65,6 +65,7 @@ func declareVersion(p *procedure.Procedure) {
 	if has(StreetOfficeDecides) {
 		p.Stages = slicex.Map(p.Stages, withoutPartyOffice)
 	}
+
 	p.EditStage(CandidatesByTask, Request, func(s *procedure.Stage) {
 		s.Does = "核对街道填写的届次、名额和大会日期，请示换届"
 		s.Asks, s.FormOptional = nil, false
@@ -73,10 +74,12 @@ func declareVersion(p *procedure.Procedure) {
 	if has(NoParticulars) {
 		p.UnusedFields = []string{particularsField}
 	}
+
 	p.EditStage(SecretaryByTask, Assembly, func(s *procedure.Stage) {
 		s.Does, s.Asks = "召开党员大会选举，登记计票结果", countFields
 	})
 	p.EditStage(HandoverByTask, Approval, func(s *procedure.Stage) { s.Options[0].Last = false })
+
 	for _, pair := range [][2]procedure.Stage{
 		{Request, Reply},
 		{Reply, Recommend},

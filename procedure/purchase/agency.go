@@ -67,6 +67,7 @@ func (i intake) loadMandate(
 	if err != nil || len(agents) != 1 {
 		return nil, err
 	}
+
 	return &Mandate{
 		Until: f.Agency.Until,
 		Agent: procedure.Holder{
@@ -136,6 +137,7 @@ func (ch *checker) checkAgencyTerms() {
 				field[1])
 		}
 	}
+
 	switch {
 	case strings.TrimSpace(a.Mandate) == "" || a.Until.IsZero():
 		ch.Block("purchase.agency", "agency", "委托代理须有书面协议：请写明委托的范围、权限和截止日期（%s第十六条）",
@@ -147,6 +149,7 @@ func (ch *checker) checkAgencyTerms() {
 		ch.Warn("purchase.agency", "agency", "委托在%s到期，那时还没有开标；此后的环节由采购单位自己办理",
 			a.Until.Long())
 	}
+
 	if a.Fee < 0 || (a.Fee > 0 && a.Fee >= ch.form.Budget) {
 		ch.Block("purchase.agency", "agency", "代理费不能是负数，也不能达到预算金额，请核对")
 	}

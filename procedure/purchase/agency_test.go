@@ -110,6 +110,7 @@ func TestAgency(t *testing.T) {
 				Agent:   "李代",
 			},
 		}
+
 		ch := checker{
 			form:    form,
 			Context: Context{Today: today, Stored: form, Agents: []procedure.Person{{User: "li", Name: "李代"}}},
@@ -120,6 +121,7 @@ func TestAgency(t *testing.T) {
 			require.Empty(t, ch.Findings, name)
 			continue
 		}
+
 		require.Len(t, ch.Findings, 1, name)
 		require.Equal(t, procedure.Block, ch.Findings[0].Level, name)
 		require.Contains(t, ch.Findings[0].Message, test.says, name)
@@ -163,6 +165,7 @@ func TestAnAgentIsKnownByHisAccountAndGetsNoDecision(t *testing.T) {
 		require.NoError(t, err)
 		require.Equal(t, want, c.ByAgent, user)
 	}
+
 	for stage, want := range map[string]bool{
 		Start:     true,
 		Reported:  true,

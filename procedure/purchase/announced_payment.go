@@ -68,11 +68,13 @@ func (ch *checker) checkPaymentAsAnnounced(price int64) {
 				lawDetail)
 		}
 	}
+
 	if ends, _ := f.Rhythm.Periods(f.From, f.Until); f.Rhythm != "" && len(ends) != len(f.Parts) {
 		ch.Doubt("purchase.rhythm", "parts",
 			"采购文件写的是%s，合同里却分 %d 期：请核对，不得改变实质性内容（%s第四十六条）",
 			f.Rhythm.Title(), len(f.Parts), lawBuy)
 	}
+
 	compare("advance", "预付款", f.Advance, f.AdvanceRate)
 	compare("performance_bond", "履约保证金", f.Bond, f.BondRate)
 }
@@ -89,6 +91,7 @@ func (ch *checker) doubtEarlyInstalments(price int64) {
 	if price <= 0 || days <= 0 {
 		return
 	}
+
 	var due int64
 	for i, p := range f.Parts {
 		due += p.Price

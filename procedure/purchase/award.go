@@ -39,6 +39,7 @@ func (i intake) NameSubject(ctx context.Context, number, stage, _ string) (strin
 	if stage != Award.Name && stage != Signature.Name && stage != Forfeit.Name && !deposits {
 		return "", nil
 	}
+
 	r, err := Read(ctx, i, number)
 	if err != nil || r == nil {
 		return "", err
@@ -46,6 +47,7 @@ func (i intake) NameSubject(ctx context.Context, number, stage, _ string) (strin
 	if deposits {
 		return r.State.Refund.doubleRefundWarning(stage), nil
 	}
+
 	o, found := r.Form.candidateAt(r.State.rule, r.State.Candidate)
 	if stage != Award.Name {
 		o, found = r.Form.winningOffer(r.State.rule, r.State.Result())
@@ -53,6 +55,7 @@ func (i intake) NameSubject(ctx context.Context, number, stage, _ string) (strin
 	if !found {
 		return "", nil
 	}
+
 	return fmt.Sprintf("%s，报价 %s 元", r.Form.offerLabel(o), rules.Yuan(o.Price)), nil
 }
 
@@ -77,12 +80,14 @@ func (f Form) winningOffer(rule rules.PurchaseRule, a Announcement) (Offer, bool
 	if a.former {
 		return f.formerWinner(rule, a)
 	}
+
 	for _, o := range f.Offers {
 		w := a.Winner
 		if w != nil && o.Price == w.Price && f.firmOf(o).Same(identity.Firm{Name: w.Name, Code: w.Code}) {
 			return o, true
 		}
 	}
+
 	if w := a.Winner; w != nil && a.retracted {
 		return Offer{Name: w.Name, Code: w.Code, Price: w.Price}, true
 	}

@@ -67,11 +67,13 @@ func (f Form) findBarriers() (found procedure.Findings) {
 			}
 		}
 	}
+
 	scan("need", "需求", f.Need)
 	scan("qualifications", "资格要求", f.Qualifications)
 	for _, lot := range f.Lots {
 		scan("lots", "采购包的需求", lot.Need)
 	}
+
 	for _, c := range f.Criteria {
 		scan("criteria", "评审因素", c.Name+"\n"+c.Standard)
 	}

@@ -361,18 +361,21 @@ func (ch *checker) isLeftOver() bool {
 		len(ch.Rounds) < 2 {
 		return false
 	}
+
 	failed := ch.Rounds[len(ch.Rounds)-2]
 	// a round without an opening has no form
 	was, err := Parse(cmp.Or(failed.Evaluation, failed.Opening, &procedure.Moment{}).Form)
 	if err != nil || was.Channel != rules.Tender {
 		return false
 	}
+
 	left := was.qualifiedFirms()
 	if was.hasTooFewToOpen(ch.rule) {
 		left = was.bidderFirms()
 	} else if failed.Evaluation != nil {
 		left = slicex.Map(slices.DeleteFunc(slices.Clone(was.Offers), func(o Offer) bool { return o.Void }), was.firmOf)
 	}
+
 	isMissing := func(firm identity.Firm) bool { return len(firm.Find(f.qualifiedFirms())) == 0 }
 	return len(left) == 2 && !slices.ContainsFunc(left, isMissing)
 }

@@ -24,6 +24,7 @@ func shownFields() map[string][]string {
 		"advance_rate", "bond_rate",
 	}, plan...)
 	contract := []string{"contract_no", "signed_on", "parts", "advance", "pay_within"}
+
 	return map[string][]string{
 		Voices.Name:         {"need", "communities", "from", "until"},
 		Need.Name:           {"need"},
@@ -78,10 +79,12 @@ func brief(_ context.Context, in procedure.Briefing) (brief procedure.Brief, err
 	}, in.Stage) {
 		return brief, nil
 	}
+
 	s, err := Fold(in.Events)
 	if err != nil {
 		return brief, err
 	}
+
 	switch in.Stage {
 	case Again.Name:
 		brief.Headline = f.describeSetback(s)
@@ -98,7 +101,8 @@ func brief(_ context.Context, in procedure.Briefing) (brief procedure.Brief, err
 			brief.Findings = append(brief.Findings, f.askToReportCollusion()...)
 		}
 		if offer, found := f.candidateAt(s.rule, s.Candidate); found {
-			brief.Headline = fmt.Sprintf("第 %d 名：%s，%s 元", s.Candidate, f.offerLabel(offer), rules.Yuan(offer.Price))
+			brief.Headline = fmt.Sprintf("第 %d 名：%s，%s 元",
+				s.Candidate, f.offerLabel(offer), rules.Yuan(offer.Price))
 			brief.Note = f.compareWithBudget(offer.Price)
 		}
 	case Payment.Name:
@@ -115,6 +119,7 @@ func brief(_ context.Context, in procedure.Briefing) (brief procedure.Brief, err
 			brief.Note = f.compareWithBudget(result.Winner.Price)
 		}
 	}
+
 	return brief, nil
 }
 
@@ -174,6 +179,7 @@ func BriefOfStandings(s purchasing.Standings, signs []purchasing.Sign, who, pric
 	if s.Scored {
 		table.Columns = append(table.Columns, procedure.BriefColumn{Title: "总分", Numeric: true})
 	}
+
 	for _, row := range s.Ranked() {
 		cells := []string{strconv.Itoa(row.Rank), row.Label, rules.Yuan(row.FinalPrice), row.Total}
 		table.AddRow(cells[:len(table.Columns)]...)
@@ -184,20 +190,24 @@ func BriefOfStandings(s purchasing.Standings, signs []purchasing.Sign, who, pric
 			b.Findings.Warn("purchase.low", "", "%s的报价过低，请看评审报告里的说明。", row.Label)
 		}
 	}
+
 	b.AddTable(table)
 	out := procedure.BriefTable{
 		Folded:  true,
 		Columns: []procedure.BriefColumn{{Title: who, Main: true}, {Title: "原因"}},
 	}
+
 	for _, row := range s.Bidders {
 		if row.Status != purchasing.BidValid {
 			out.AddRow(row.Label, cmp.Or(row.Why, row.Status.Title()))
 		}
 	}
+
 	out.Title = fmt.Sprintf("没有参加排名的 %d 家", len(out.Rows))
 	b.AddTable(out)
 	for _, sign := range signs {
 		b.Findings.Warn(CodeSign, "", "%s", describeSign(sign))
 	}
+
 	return b
 }

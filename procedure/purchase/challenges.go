@@ -21,6 +21,7 @@ func (f Form) ChallengeDeadline(
 	if !begun {
 		return calendar.Date{}
 	}
+
 	switch about {
 	case purchasing.AboutOutcome:
 		return f.resultChallengeEnd(s, cal, pack)
@@ -35,6 +36,7 @@ func (f Form) ChallengeDeadline(
 			from = calendar.Later(from, s.Days[step])
 		}
 	}
+
 	day, _ := cal.AddWorkdays(from, int(pack.Figures["challenge"].Value))
 	return day
 }
@@ -63,10 +65,12 @@ func (i intake) RefusedAnswers(
 	if !slices.Contains([]string{FinalCall.Name, Count.Name, Signature.Name, Appraisal.Name}, stage) {
 		return nil, nil
 	}
+
 	r, err := Read(ctx, i, number)
 	if err != nil || r == nil {
 		return nil, err
 	}
+
 	switch {
 	case stage == FinalCall.Name || stage == Count.Name:
 		return r.Form.refuseUnderMethod(stage), nil
@@ -75,6 +79,7 @@ func (i intake) RefusedAnswers(
 	case r.Form.IsRenewal():
 		return i.refuseRenewal(ctx, r.Form.Origin.Case, RenewalSignature(Signature))
 	}
+
 	refusal := r.Form.refuseUnlawfulAward(r.State)
 	if refusal == nil {
 		refusal, err = i.refuseIfChallenged(ctx, r.Filed, r.Form, r.State)
@@ -82,6 +87,7 @@ func (i intake) RefusedAnswers(
 	if refusal == nil {
 		return nil, err
 	}
+
 	return map[procedure.Answer]*procedure.Error{procedure.Submit: refusal}, nil
 }
 
@@ -124,6 +130,7 @@ func (i intake) refuseIfChallenged(
 	if err != nil {
 		return nil, err
 	}
+
 	letters, err := i.UnregisteredLetters(ctx, filed.Number)
 	if err != nil {
 		return nil, err
@@ -134,6 +141,7 @@ func (i intake) refuseIfChallenged(
 	if err != nil {
 		return nil, err
 	}
+
 	for _, c := range running {
 		var form struct {
 			Purchase, By string
@@ -146,6 +154,7 @@ func (i intake) refuseIfChallenged(
 		if form.Purchase != filed.Number {
 			continue
 		}
+
 		challenge, err := procedure.ReadState(ctx, i, c.Number, purchasing.FoldHistory)
 		if err != nil {
 			return nil, err
@@ -155,6 +164,7 @@ func (i intake) refuseIfChallenged(
 			wayOn = append(wayOn, "请先办结 "+c.Number)
 		}
 	}
+
 	for n, l := range letters {
 		if !l.Received.After(f.ChallengeDeadline(l.About, s, cal, pack)) {
 			return procedure.Errorf(procedure.Conflict, "purchase.challenged",
@@ -162,6 +172,7 @@ func (i intake) refuseIfChallenged(
 				l.By, l.Received.Long(), lawDetail, wayOn[n]), nil
 		}
 	}
+
 	return nil, nil
 }
 

@@ -52,6 +52,7 @@ func TestTheOpeningPointsOutUndecidedChallenges(t *testing.T) {
 		return procedure.ChildNews{Child: procedure.Child{Kind: kind, Case: number}}
 	}
 	r := current(t)
+
 	r.c.Children = []procedure.ChildNews{
 		news(Challenge, "ZY-1"),
 		news(Challenge, "ZY-1"),
@@ -59,6 +60,7 @@ func TestTheOpeningPointsOutUndecidedChallenges(t *testing.T) {
 		news(Inquiry, "XW-1"),
 		news(Complaint, "TS-1"),
 	}
+
 	r.c.Outcomes, r.Bidders = r.c.Children[2:3], r.Bidders[:3]
 	findingtest.Require(t, Check(r.Form, Open, r.c).Findings,
 		"doubt purchase.challenged bidders: ZY-1 还没有办结", "doubt purchase.challenged bidders: TS-1 还没有办结")

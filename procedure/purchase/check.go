@@ -190,6 +190,7 @@ func Check(f Form, stage string, c Context) (result procedure.Check) {
 	if at.propose != nil {
 		result.Proposed = at.propose(&ch)
 	}
+
 	for _, renewed := range ch.renewOutdatedDays(stage) {
 		result.Proposed = withValue(result.Proposed, renewed.field, renewed.day)
 		result.Outdated = append(result.Outdated, renewed.field)
@@ -200,6 +201,7 @@ func Check(f Form, stage string, c Context) (result procedure.Check) {
 	if at.check != nil {
 		at.check(&ch)
 	}
+
 	ch.checkAgency(at.agency)
 	result.Findings = ch.Findings
 	result.Next = ch.describeNext(stage)
@@ -226,6 +228,7 @@ func (ch *checker) usualFirstDay(start calendar.Date) calendar.Date {
 	if ch.form.Channel.Label() == "" {
 		return calendar.Date{}
 	}
+
 	chosen := map[string]calendar.Date{Open: ch.safeOpeningDay(start)}
 	plan, _ := planning.MakePlan(ch.Calendar, planning.Draft{
 		Channel: ch.form.Channel,
@@ -233,6 +236,7 @@ func (ch *checker) usualFirstDay(start calendar.Date) calendar.Date {
 		Today:   ch.Today,
 		Chosen:  chosen,
 	}, ch.Pack)
+
 	signing, found := plan.Step(Signed)
 	if !found || signing.Day.IsZero() { // checkStartDay says why
 		return calendar.Date{}
@@ -263,6 +267,7 @@ func (ch *checker) checkInitialForm() {
 	if ch.form.IsLot() || ch.form.IsRenewal() { // its filing has copied the survey
 		ch.checkSurveyIsPast()
 	}
+
 	if err := rules.CheckMoney("预算金额", ch.form.Budget); err != nil {
 		ch.blockOnRuleError("budget", err)
 	} else {
@@ -271,6 +276,7 @@ func (ch *checker) checkInitialForm() {
 		ch.checkReserve()
 		ch.checkStartDay()
 	}
+
 	ch.checkCommonTerms()
 }
 
@@ -305,6 +311,7 @@ func (ch *checker) checkRefiledFields() {
 	if f.BudgetLine != was.BudgetLine {
 		ch.requireBudgetLine()
 	}
+
 	switch err := rules.CheckMoney("预算金额", f.Budget); {
 	case f.Budget == was.Budget && f.Deposit == was.Deposit:
 	case err != nil:
@@ -386,6 +393,7 @@ func (ch *checker) checkProcurementMethod() {
 		ch.Block("form.required", "channel", "请选择采购方式")
 		return
 	}
+
 	choice, err := ch.allowedChannels()
 	if err == nil {
 		err = choice.Check(ch.form.Channel)
@@ -412,6 +420,7 @@ func (ch *checker) checkStartDay() {
 	if f.Channel.Label() == "" {
 		return
 	}
+
 	p, err := planning.MakePlan(ch.Calendar, planning.Draft{
 		Channel: f.Channel,
 		Start:   f.Start,

@@ -31,10 +31,12 @@ func (ch *checker) checkEvaluation() {
 	if ch.IsRecheck {            // the committee has gone, and a corrected name or price can make another sign
 		undecided = procedure.Warn
 	}
+
 	ch.Findings = append(ch.Findings, CheckSigns(form.Signs, ch.standings(), undecided, "勾选「响应无效」")...)
 	if !ch.checkFinalPrices() {
 		return
 	}
+
 	if len(form.Offers) == 0 {
 		// otherwise the report is not begun, and is blocked for its committee
 		if len(form.Judges) > 0 || !form.isCompetitive() {
@@ -46,6 +48,7 @@ func (ch *checker) checkEvaluation() {
 		}
 		return
 	}
+
 	if !ch.requirePrices() {
 		return
 	}
@@ -53,6 +56,7 @@ func (ch *checker) checkEvaluation() {
 	if !ch.checkOffers() || !ch.checkLowOffers() {
 		return
 	}
+
 	if err := form.checkEnoughSuppliers(ch.rule, ch.Pack, form.countValid()); err != nil {
 		if form.hasFailed(ch.rule, ch.Pack) {
 			ch.Warn(rules.CodeSuppliers, "offers", "有效的响应不足，送交后本次采购废标。%s", errorMessage(err))
@@ -61,6 +65,7 @@ func (ch *checker) checkEvaluation() {
 		ch.Warn(rules.CodeSuppliers, "offers", "有效的报价只有 %d 家，比选不充分；需要重新询价的，把报价全部移除",
 			form.countValid())
 	}
+
 	ch.checkSizeDeclarations()
 	if !ch.checkScoringAsPublished() {
 		return
@@ -73,17 +78,20 @@ func (ch *checker) checkEvaluation() {
 		ch.blockOnRuleError("sheets", err)
 		return
 	}
+
 	ranked, err := form.Ranked(ch.rule)
 	ch.blockOnRuleError("offers", err)
 	if err != nil {
 		return
 	}
+
 	ch.checkTies(ranked)
 	first, found := form.candidateAt(ch.rule, 1)
 	if found && form.isReserved() && !form.Has(AllDeclareSize) && form.lacksDeclaration(first) {
 		ch.Block("purchase.declaration", "offers",
 			"请填写排名第一的%s的《中小企业声明函》，成交后随结果公布（%s第十三条）", first.Name, lawSmall)
 	}
+
 	for i := 1; i < len(ranked) && isScored(form.Channel); i++ {
 		if a, b := ranked[i-1], ranked[i]; a.TotalShown == b.TotalShown && a.Fen != b.Fen {
 			ch.Fine("purchase.close_scores", "ranking",
@@ -91,8 +99,10 @@ func (ch *checker) checkEvaluation() {
 				a.Bidder, b.Bidder, a.TotalShown)
 		}
 	}
+
 	ch.checkLateScoring()
-	if want := form.rankingText(ch.rule, ranked); form.Ranking != "" && form.Ranking != want && form.Ranking != ch.Stored.Ranking {
+	if want := form.rankingText(ch.rule, ranked); form.Ranking != "" && form.Ranking != want &&
+		form.Ranking != ch.Stored.Ranking {
 		ch.Block("purchase.ranking", "ranking", "排名与报价和得分不符，应为：%s", strings.ReplaceAll(want, "\n", "；"))
 	}
 }
@@ -108,12 +118,14 @@ func (ch *checker) checkCommittee() {
 			names, codes[code] = append(names, firm.Name), firm.Name
 		}
 	}
+
 	for _, fault := range ch.rule.CheckCommittee(ch.committeeFor(f.Budget), names) {
 		ch.Block(fault.Code, "judges", "%s", fault.Text)
 		if len(f.Judges) == 0 { // the share of experts adds nothing to the missing members
 			break
 		}
 	}
+
 	ch.warnOfCommitteeOfLot()
 	for _, judge := range f.Judges {
 		for _, tie := range judge.Ties {
@@ -183,20 +195,24 @@ func (ch *checker) requirePrices() bool {
 			missing = append(missing, ch.form.offerLabel(o))
 		}
 	}
+
 	if len(missing) == 0 {
 		return true
 	}
+
 	way := "请照开标记录填写"
 	if isNegotiated(ch.form.Channel) {
 		way = "先「" + FinalCall.Title + "」，由供应商自己在网上提交；当场交了书面报价的，照报价单填写"
 	} else if !priceIsFinal(ch.form.Channel) {
 		way = "请填写商定的价格"
 	}
+
 	level := procedure.Block
 	// the report is not begun, and is blocked for its committee
 	if len(ch.form.Judges) == 0 && ch.form.isCompetitive() {
 		level = procedure.Fine
 	}
+
 	ch.Add(level, rules.CodeMoney, "offers", "%s还没有报价：%s", strings.Join(missing, "、"), way)
 	return false
 }
@@ -223,11 +239,13 @@ func (ch *checker) checkOffers() bool {
 			ch.checkSizeClaim(o, f.Bidders[at])
 		}
 	}
+
 	for i, b := range f.Bidders {
 		if b.Passed && !listed[i] {
 			ch.warnOfOmittedBidder(b)
 		}
 	}
+
 	return !slices.ContainsFunc(ch.Findings[before:], func(found procedure.Finding) bool {
 		return found.Level == procedure.Block
 	})
@@ -243,6 +261,7 @@ func (ch *checker) warnOfOmittedBidder(b Bidder) {
 	if f.Channel == rules.BelowLimit {
 		basis = "本平台设定"
 	}
+
 	lowest := price > 0 && !slices.ContainsFunc(f.Offers, func(o Offer) bool { return !o.Void && o.Price < price })
 	switch {
 	case !priceIsFinal(f.Channel):
@@ -272,6 +291,7 @@ func (ch *checker) checkOffer(o Offer, b Bidder) {
 	} else if sealed := ch.withOnlineOffer(b); b.Code == "" && sealed.Code != "" {
 		ch.Block("purchase.code", "offers", "%s的统一社会信用代码是 %s，请照此填写，或者不填", name, sealed.Code)
 	}
+
 	switch {
 	case o.Void && strings.TrimSpace(o.Proof) == "":
 		ch.demand(rules.CodeLowReview, "offers", "请写明%s的响应为什么无效；认为报价过低的，先听取说明，写明审查意见",
@@ -281,6 +301,7 @@ func (ch *checker) checkOffer(o Offer, b Bidder) {
 		ch.Block(rules.CodeOffer, "offers", "%s的%s：请勾选「响应无效」并写明理由（%s第六十三条）",
 			name, f.overLimitReason(o.Price), lawTender)
 	}
+
 	switch corrected := correctionGrounds[o.Correction] != ""; {
 	case corrected && submitted == o.Price:
 		ch.Block("purchase.price", "offers", "%s的报价与递交的相同：请填写修正以后的报价，或者选择「没有修正」", name)
@@ -354,6 +375,7 @@ func (ch *checker) evaluationProposals() map[string]any {
 		proposed["offers"] = ch.offerProposals()
 		return proposed
 	}
+
 	// the committee may have been entered while the prices were sealed
 	if len(ch.Finals.Rounds) > 0 && !ch.Finals.Sealed {
 		proposed["offers"] = ch.offerProposals()
@@ -381,11 +403,13 @@ func completeReport(f Form, c Context) (Form, map[string]any) {
 			f.Criteria, derived["criteria"] = published.Criteria, published.Criteria
 		}
 	}
+
 	if f.hasFailed(rule, c.Pack) {
 		derived["ranking"] = failedRanking
 	} else if ranked, err := f.Ranked(rule); err == nil {
 		derived["ranking"] = f.rankingText(rule, ranked)
 	}
+
 	return f, derived
 }
 

@@ -123,6 +123,7 @@ func TestTooFewValidOffers(t *testing.T) {
 		r.Offers = r.Offers[1:]
 		require.Zero(t, r.candidates(), channel)
 	}
+
 	r := reported(t, rules.Talks)
 	r.Reserve, r.Offers = KeptWhole, r.Offers[:2]
 	require.Zero(t, r.candidates(), "a reserved purchase needs three")
@@ -213,6 +214,7 @@ func TestSubmittedPrice(t *testing.T) {
 		r.Offers[1].Correction = "words"
 		r.finds(Reported, procedure.Block, "purchase.price", "与递交的相同")
 		r.Offers[1] = Offer{Name: "乙 ", Code: codeB, Price: 800_000_00, Points: "350"}
+
 		// another code does not detach it from the sealed offer
 		r.finds(Reported, procedure.Block, "purchase.code", codeA)
 		r.Offers[1].Code = ""
@@ -426,6 +428,7 @@ func TestTheReportOfTodaysVersionIsComplete(t *testing.T) {
 	reserved := func(r *trial) {
 		r.Reserve, r.Deduction, r.c.Stored.Deduction, r.Offers[0].Code = KeptWhole, 0, 0, codeA
 	}
+
 	colluded := func(r *trial) {
 		r.Signs = []purchasing.Sign{
 			{Text: "文件雷同", Bidders: []string{"甲", "丁"}, Decision: purchasing.Colluded, Reason: "错字相同"},
@@ -503,6 +506,7 @@ func TestTheLowestQuoteMustBeListed(t *testing.T) {
 	const warned, blocked, doubted = "warn purchase.offer_left_out offers", "block purchase.offer_left_out offers",
 		"doubt purchase.offer_left_out offers"
 	quote := func(fen int64) func(*trial) { return func(r *trial) { r.Bidders[3].Price = fen } }
+
 	checkRows(t,
 		func(r *trial) { r.Channel = rules.BelowLimit },
 		func(ch *checker) { ch.warnOfOmittedBidder(ch.form.Bidders[3]) },

@@ -20,6 +20,7 @@ func (ch *checker) checkTermAfterNotice(notice calendar.Date, chosen map[string]
 	if f.From.IsZero() {
 		return
 	}
+
 	signing := notice
 	plan, err := planning.MakePlan(ch.Calendar, planning.Draft{
 		Channel: f.Channel,
@@ -31,6 +32,7 @@ func (ch *checker) checkTermAfterNotice(notice calendar.Date, chosen map[string]
 		step, _ := plan.Step(Signed)
 		signing = step.Day
 	}
+
 	switch forecast := ch.forecastSigning(); {
 	case !f.From.After(notice):
 		ch.Block("purchase.term_early", "from",
@@ -62,6 +64,7 @@ func (ch *checker) checkResultNotice() {
 		ch.demand("purchase.notice_incomplete", "awardee.address",
 			"请填写成交供应商的地址，结果公告须写明（%s第四十三条）", lawDetail)
 	}
+
 	switch won, found := f.candidateAt(ch.rule, ch.Candidate); {
 	case !found:
 	case f.isCompetitive() && f.lacksDeclaration(won):
@@ -100,6 +103,7 @@ func (ch *checker) checkSignature() {
 	ch.checkYearOfLot()
 	ch.checkRenewalContract()
 	ch.checkLength("contract_no", "合同编号", f.ContractNo, 60)
+
 	var sum int64
 	last := f.From.AddDays(-1)
 	for i, p := range f.Parts {
@@ -109,11 +113,13 @@ func (ch *checker) checkSignature() {
 		}
 		sum, last = sum+p.Price, p.Day
 	}
+
 	if len(f.Parts) > 0 && last.Before(f.Until) {
 		ch.Doubt("purchase.last_part", "parts",
 			"最后一期到%s，服务期限却到%s：此后的服务没有验收就已付清，请对照合同核对（%s第四十五条）",
 			last.Long(), f.Until.Long(), lawDetail)
 	}
+
 	won, found := f.winningOffer(ch.rule, ch.Result())
 	ch.Findings = append(ch.Findings, CheckProviderCode(f.ProviderCode, f.firmOf(won).Code, f)...)
 	switch {
@@ -140,6 +146,7 @@ func (ch *checker) checkSigningDay() {
 		ch.Block("purchase.signed_on", "signed_on", "签订日期不能晚于今天：请在双方签字盖章以后再登记")
 		return
 	}
+
 	if day.Before(ch.Today) {
 		if end := f.resultChallengeEnd(ch.State, ch.Calendar, ch.Pack); !day.After(end) {
 			ch.Block("purchase.signed_on", "signed_on",
@@ -148,6 +155,7 @@ func (ch *checker) checkSigningDay() {
 			return
 		}
 	}
+
 	for _, hold := range ch.Holds {
 		if day.After(hold.From) && day.Before(hold.Until) {
 			ch.Block("purchase.signed_on", "signed_on",
@@ -156,6 +164,7 @@ func (ch *checker) checkSigningDay() {
 			return
 		}
 	}
+
 	if !f.From.IsZero() && f.From.Before(day) {
 		ch.Block("purchase.term_early", "from",
 			"服务开始的日期早于签订日期%s（%s）。请顺延服务期限，如%s至%s；合同是早些时候签的，请填写合同上的签订日期，没有填的按今天算",
@@ -170,6 +179,7 @@ func (ch *checker) checkChangedTerm() {
 	if (f.From == announced.From && f.Until == announced.Until) || f.From.IsZero() || f.Until.Before(f.From) {
 		return
 	}
+
 	earliest := calendar.Later(cmp.Or(f.SignedOn, ch.Today), announced.From)
 	if !f.From.Before(earliest.AddMonths(12)) { // a whole budget year later: not what was announced and priced
 		ch.Block("purchase.term_late", "from",
@@ -177,11 +187,13 @@ func (ch *checker) checkChangedTerm() {
 			earliest.Long(), f.From.Long(), lawBuy)
 		return
 	}
+
 	if f.From.Year > earliest.Year {
 		ch.Warn("purchase.term_late", "from",
 			"公告的服务从 %d 年开始，现在填的是 %d 年：请核对年份，并确认那一年的预算已经安排（%s第三十三条）",
 			announced.From.Year, f.From.Year, lawBuy)
 	}
+
 	end := announced.termEndFrom(f.From)
 	switch sameDays := f.From.AddDays(announced.From.DaysUntil(announced.Until)); {
 	case f.Until.After(end) && f.Until.After(sameDays):

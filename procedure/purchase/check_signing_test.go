@@ -50,6 +50,7 @@ func TestSigningDay(t *testing.T) {
 		r.SignedOn = day(t, good)
 		r.passes(Signed)
 	}
+
 	for bad, words := range map[string]string{
 		"2026-11-04": "期限到2026年11月4日（周三），2026年11月5日（周四）起",
 		"2026-11-10": "第五十四条",
@@ -58,6 +59,7 @@ func TestSigningDay(t *testing.T) {
 		r.SignedOn = day(t, bad)
 		r.finds(Signed, procedure.Block, "purchase.signed_on", words)
 	}
+
 	r.SignedOn, r.c.Days[Signed] = day(t, "2026-11-05"), day(t, "2026-11-20")
 	plan, err := r.buildSchedule(r.c.Calendar, r.c.Pack, r.c.Days, calendar.Date{}, r.c.Today)
 	require.NoError(t, err)
@@ -126,6 +128,7 @@ func (w signingRecord) Events(_ context.Context, number string, _ int64, _ int) 
 				procedure.Entered{Stage: purchasing.LetterDismissal}),
 		}, nil
 	}
+
 	left := func(stage, on string) procedure.Event {
 		return procedure.NewEvent(procedure.StageLeft, day(w.t, on).Start(), procedure.SystemEngine, "",
 			procedure.Left{Stage: stage, Answer: procedure.Submit})
@@ -133,6 +136,7 @@ func (w signingRecord) Events(_ context.Context, number string, _ int64, _ int) 
 	notice := procedure.NewEvent(procedure.NoticePosted, time.Time{}, procedure.SystemEngine, "",
 		procedure.Posted{What: NoticeResult + "-1"})
 	notice.Note = w.announced
+
 	events := []procedure.Event{
 		procedure.NewEvent(procedure.TaskAnswered, time.Time{}, procedure.SystemEngine, "", procedure.Answered{
 			Stage:  Start,
@@ -144,6 +148,7 @@ func (w signingRecord) Events(_ context.Context, number string, _ int64, _ int) 
 		left(Result, "2026-10-23"),
 		notice,
 	}
+
 	if w.signed {
 		events = append(events, left(Signed, "2026-11-20"))
 	}
@@ -169,6 +174,7 @@ func TestSigningIsRefused(t *testing.T) {
 			w.letters = []purchasing.Letter{{By: "乙", About: about, Received: day(t, received)}}
 		}
 	}
+
 	open := func(purchase, received string) func(*signingRecord) {
 		return func(w *signingRecord) {
 			w.challenges = []procedure.Filed{{
@@ -179,6 +185,7 @@ func TestSigningIsRefused(t *testing.T) {
 			}}
 		}
 	}
+
 	for name, c := range map[string]struct {
 		change func(*signingRecord)
 		code   string

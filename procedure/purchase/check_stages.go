@@ -65,6 +65,7 @@ func (ch *checker) checkNeed() {
 		ch.Block("purchase.survey", "survey", "%s以前的需求调查不能再用（%s）",
 			first.Long(), ch.legalArticleOfFigure("survey"))
 	}
+
 	if n := int64(len(f.Asked)); n < ch.figure("survey_asked") {
 		ch.Block("purchase.asked", "asked", "至少调查 %d 家供应商，现在 %d 家（%s）",
 			ch.figure("survey_asked"), n, ch.legalArticleOfFigure("survey_asked"))
@@ -180,6 +181,7 @@ func (ch *checker) checkChange() {
 	if ch.form.hasOwnScoring() || ch.ScoringPublished {
 		ch.checkScoringToPublish()
 	}
+
 	ch.checkScoringAsReviewed()
 	ch.checkLateChange()
 	ch.checkNoticeFields()
@@ -187,6 +189,7 @@ func (ch *checker) checkChange() {
 		ch.checkClarification()
 		return
 	}
+
 	ch.doubtUnreviewedBarriers()
 	if _, whyNot := ch.form.correctedNeed(ch.Today); whyNot != "" {
 		ch.Warn("purchase.change_need", "change_was", "%s", whyNot)
@@ -299,6 +302,7 @@ func (ch *checker) checkAcceptanceItems() {
 	if n := CountRefused(ch.form.Checked); n > 0 {
 		ch.Warn("purchase.refused", "checked", "%d 项不合格：整改后再次验收，本期款项暂不支付", n)
 	}
+
 	for _, o := range purchasing.ListUnheard(ch.Opinions[ch.Paid+1], ch.form.milestonesOfPart(ch.Book, ch.Paid+1)) {
 		if o.Objects && len(ch.Accepted) > 0 {
 			ch.Warn("purchase.unheard", "checked",

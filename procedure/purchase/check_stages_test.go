@@ -19,6 +19,7 @@ func TestAClarificationLeavesTheReviewedTerms(t *testing.T) {
 		r.Criteria = []purchasing.Criterion{{Name: "服务方案", Most: 80, Standard: "每缺一个方面扣 10 分"}}
 		r.c.Today, r.c.Stored = day(t, "2026-09-28"), r.Form
 	}
+
 	replace := func(was, now string) func(*trial) { return func(r *trial) { r.ChangeWas, r.Change = was, now } }
 	const barred, mentioned = "block purchase.change_reviewed change: ", "doubt purchase.change_mentions change: "
 	checkRows(t, published, stageChecks[Change.Name].check,
@@ -76,6 +77,7 @@ func TestACorrectionOfVersion1IsAppendedToTheNeedThatItQuotes(t *testing.T) {
 		require.Equal(t, []any{row.need, row.whyNot == ""}, []any{need, whyNot == ""}, row.was)
 		require.Contains(t, whyNot, row.whyNot)
 	}
+
 	r := &trial{t: t, Form: homeCare(t), c: contextOf(t, "2026-09-28")}
 	r.ChangeWas = "助浴"
 	require.Contains(t, Check(r.Form, Change.Name, r.c).Derived["need"], "“助浴”更正为")
@@ -93,6 +95,7 @@ func TestAnInvitationStatesEverythingAsItWasReviewed(t *testing.T) {
 	t.Parallel()
 	const again = "warn purchase.review_again need"
 	hour := func(typed string) func(*trial) { return func(r *trial) { r.OpenAt = typed } }
+
 	checkRows(t, reviewed, stageChecks[Start].check,
 		when("as reviewed", unchanged),
 		when("no contact", func(r *trial) { r.Contact = Contact{} }, "block purchase.notice_incomplete contact"),
@@ -230,6 +233,7 @@ func TestReviewsLapseWithWhatTheyHaveApproved(t *testing.T) {
 		require.NoError(t, err)
 		require.Equal(t, row.want, lapse.Stages(), name)
 	}
+
 	s := stored.pass(Invitation, procedure.Publish).enter(Counsel).state()
 	require.Empty(t, s.Tenders, "an invitation that leads to reviews invites nobody")
 	require.NotContains(t, s.Days, Start)
@@ -248,6 +252,7 @@ func TestNoRecordOfTodaysVersionLacksWhatItMustState(t *testing.T) {
 			"warn "+rules.CodeSuppliers+" bidders"),
 		when("a negative price", func(r *trial) { r.Bidders[0].Price = -1 }, "block "+rules.CodeMoney+" bidders: 甲的报价"),
 	)
+
 	checkRows(t, func(r *trial) { r.c.Candidate = 3 }, stageChecks[Result].check,
 		when("complete result", unchanged),
 		when("no address", func(r *trial) { r.Awardee = Awardee{} },
@@ -262,6 +267,7 @@ func TestNoRecordOfTodaysVersionLacksWhatItMustState(t *testing.T) {
 			r.c.Candidate, r.Offers[2].Declared = 1, ""
 		}, "block purchase.declaration awardee: 丙"),
 	)
+
 	stage, _ := Procedure().InVersion(versions.Latest()).Stage(Result)
 	require.False(t, stage.FormOptional, "the result is not published without its form")
 }
@@ -334,6 +340,7 @@ func TestOnlyTooFewSmallFirmsEndTheReserveAtARestart(t *testing.T) {
 		reviewed(r)
 		r.c.Case = ""
 	}
+
 	const stillReserved = "warn purchase.reserve_excludes reserve"
 	checkRows(t, reserved, (*checker).checkNewRoundForm,
 		when("three had qualified", unchanged, stillReserved),

@@ -641,6 +641,7 @@ func TestRanked(t *testing.T) {
 	t.Parallel()
 	rule, err := rules.NewPurchaseRule(contextOf(t, "2026-10-12").Pack.Values())
 	require.NoError(t, err)
+
 	order := func(f Form) (names, totals []string) {
 		ranked, err := f.Ranked(rule)
 		require.NoError(t, err)
@@ -649,6 +650,7 @@ func TestRanked(t *testing.T) {
 		}
 		return names, totals
 	}
+
 	f := homeCare(t)
 	names, totals := order(f)
 	require.Equal(t, []string{"丙", "乙", "甲"}, names)
@@ -656,6 +658,7 @@ func TestRanked(t *testing.T) {
 	f.Channel = rules.Negotiation
 	names, _ = order(f)
 	require.Equal(t, []string{"乙", "丙", "甲"}, names, "a tenth less for small firms")
+
 	f.Offers[0].Price, f.Offers[0].Proof, f.Offers[0].Void = 400_000_00, "没有证明", true
 	names, _ = order(f)
 	require.Equal(t, []string{"乙", "丙"}, names)
@@ -672,6 +675,7 @@ func TestProposals(t *testing.T) {
 		require.Equal(t, map[string]any{"channel": want, "start": day(t, "2026-09-28")},
 			Check(Form{Item: "养老服务", Budget: budget}, "", contextOf(t, "2026-08-20")).Proposed)
 	}
+
 	c := contextOf(t, "2026-09-24")
 	require.Equal(t, map[string]any{
 		"open":      day(t, "2026-10-09"),
@@ -679,12 +683,14 @@ func TestProposals(t *testing.T) {
 		"weight":    int64(20),
 		"deduction": int64(10),
 	}, Check(Form{Channel: rules.Talks}, Invitation.Name, c).Proposed)
+
 	f := homeCare(t)
 	f.Judges, f.Offers = nil, nil
 	require.Equal(t, map[string]any{
 		"meeting.day": c.Today,
 		"offers":      []map[string]any{{"name": "甲"}, {"name": "乙"}, {"name": "丙"}},
 	}, Check(f, Evaluation.Name, c).Proposed, "丁 did not pass")
+
 	c.Offered, f.Channel = []purchasing.OpenedOffer{{Name: "乙", Code: codeA, Fen: 5}}, rules.Tender
 	require.Equal(t, map[string]any{
 		"meeting.day": c.Today,
@@ -693,17 +699,20 @@ func TestProposals(t *testing.T) {
 	require.Equal(t, map[string]any{
 		"bidders": []Bidder{{Name: "乙", Code: codeA, Price: 5}},
 	}, Check(Form{}, Opening.Name, c).Proposed, "nobody types who has handed in")
+
 	f = homeCare(t)
 	require.Equal(t, map[string]any{
 		"meeting.day": c.Today,
 		"ranking":     "1. 丙 912,000.00 元，93.55 分\n2. 乙 864,000.00 元，93.50 分\n3. 甲 900,000.00 元，93.48 分",
 	}, Check(f, Evaluation.Name, c).Proposed)
+
 	f.Checked, c.Accepted = nil, []Checked{{Item: "送餐", Passed: true}, {Item: "助浴", Note: "人手不足"}}
 	require.Equal(t, map[string]any{"checked": c.Accepted}, Check(f, Acceptance.Name, c).Proposed,
 		"nobody types it twice")
 	f = homeCare(t)
 	f.KeptWhy, f.Bidders = "", f.Bidders[:2]
 	require.Equal(t, map[string]any{"kept_why": "上一次采购符合要求的供应商太少", "start": c.Today}, Check(f, Again.Name, c).Proposed)
+
 	f = homeCare(t)
 	f.Parts = nil
 	require.Equal(t, map[string]any{

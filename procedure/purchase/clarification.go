@@ -33,12 +33,14 @@ func (ch *checker) checkClarification() {
 	for _, b := range barriers {
 		barred = cmp.Or(barred, b.wording.FindString(f.Change))
 	}
+
 	mentioned := cmp.Or(findSharedWords(f.ChangeWas, reviewed, shortMatch),
 		reviewedSubjects.FindString(strings.ReplaceAll(f.ChangeWas+"\n"+f.Change, " ", "")))
 	where := "办件页"
 	if len(f.Lots) > 0 {
 		where = "各采购包的办件页"
 	}
+
 	remedy := "需求、资格要求、评审办法或者付款条件要改的，请在" + where +
 		"点「更正」：审查小组确认以后，系统发布更正公告，采购文件和评分表随之改正（" + lawNeed + "第三十四条）"
 	switch {

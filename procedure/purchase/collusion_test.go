@@ -25,6 +25,7 @@ func TestCollusionWarnsAtTheNextOpening(t *testing.T) {
 	after := func(decision purchasing.SignDecision) func(*trial) {
 		return func(r *trial) { r.c.State = failedWithSign(t, decision).state() }
 	}
+
 	qualifyAll := func(ch *checker) {
 		for row := range ch.form.Bidders {
 			ch.checkQualification(row)

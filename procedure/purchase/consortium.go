@@ -119,6 +119,7 @@ func memberSizeDeclaration(members []purchasing.ConsortiumMember) string {
 			small, places = append(small, m), append(places, fmt.Sprint(i+1))
 		}
 	}
+
 	if len(small) == 0 {
 		return ""
 	}
@@ -126,6 +127,7 @@ func memberSizeDeclaration(members []purchasing.ConsortiumMember) string {
 	if len([]rune(who)) > 250 { // the form's field is short
 		who = "第 " + strings.Join(places, "、") + " 家成员"
 	}
+
 	return fmt.Sprintf("%s声明为小微企业，合同份额合计 %d%%", who, smallShare(members))
 }
 
@@ -149,6 +151,7 @@ func (b Bidder) withLead() Bidder {
 	if len(b.Members) == 0 {
 		return b
 	}
+
 	b.Members = slices.Clone(b.Members)
 	if first := &b.Members[0]; strings.TrimSpace(first.Name) == "" && !strings.Contains(b.Name, "联合体") {
 		first.Name = b.Name
@@ -157,16 +160,19 @@ func (b Bidder) withLead() Bidder {
 		b.Members[i].Name = strings.TrimSpace(m.Name)
 		b.Members[i].Code, _ = identity.CreditCode(m.Code)
 	}
+
 	at := b.firm().Find(b.firmAndMembers())
 	if len(at) == 0 && strings.Contains(b.Name, "联合体") {
 		at = []int{0}
 	}
+
 	if len(at) > 0 && b.Members[at[0]].Name != "" {
 		lead := b.Members[at[0]]
 		b.Code, _ = identity.CreditCode(cmp.Or(lead.Code, b.Code))
 		b.Name, lead.Code = lead.Name, b.Code
 		b.Members = slices.Insert(slices.Delete(b.Members, at[0], at[0]+1), 0, lead)
 	}
+
 	return b
 }
 
@@ -191,6 +197,7 @@ func (ch *checker) completeBidders() {
 		}
 		rows[i] = b.withLead()
 	}
+
 	for i, b := range rows {
 		at := b.firm().Find(onlineFirms(ch.Offered))
 		if len(at) == 1 && len(b.Members) == 0 && !ch.isSecondBid(b, ch.Offered[at[0]]) {
@@ -198,6 +205,7 @@ func (ch *checker) completeBidders() {
 			rows[i] = rows[i].withLead()
 		}
 	}
+
 	for i, b := range rows {
 		if !b.Passed && strings.TrimSpace(b.Why) == "" {
 			rows[i].Why = ch.exclusionReason(i)
@@ -246,6 +254,7 @@ func (ch *checker) exclusionReason(row int) string {
 	case slices.ContainsFunc(b.Members, func(m purchasing.ConsortiumMember) bool { return m.Unsigned }):
 		return "联合协议没有经全体成员签署（" + lawBuy + "第二十四条）"
 	}
+
 	for _, firm := range b.firmAndMembers() {
 		for i, other := range f.Bidders {
 			if i != row && len(b.Members)+len(other.Members) > 0 &&
@@ -255,6 +264,7 @@ func (ch *checker) exclusionReason(row int) string {
 			}
 		}
 	}
+
 	return cmp.Or(ch.refusalExclusion(b), f.reserveExclusion(b))
 }
 
@@ -269,6 +279,7 @@ func (ch *checker) checkQualification(row int) {
 	if b.Passed && ch.hasColluded(b) {
 		ch.Doubt(codeColluded, "bidders", "第 %d 家供应商%s", row+1, colludedEarlier)
 	}
+
 	switch why := ch.exclusionReason(row); {
 	case !b.Passed:
 	case why != "":

@@ -100,6 +100,7 @@ func TestConsortiumDeduction(t *testing.T) {
 		require.True(t, found)
 		return row.Evaluated
 	}
+
 	for share, want := range map[int64]string{29: "500,000.00", 30: "475,000.00", 99: "475,000.00"} {
 		r := joint(t, rules.Talks, share)
 		r.Offers[0].Declared = memberSizeDeclaration(r.Bidders[0].Members)
@@ -110,6 +111,7 @@ func TestConsortiumDeduction(t *testing.T) {
 		require.Equal(t, notes[share], r.Form.evaluationFacts(s, false).Bids[0].Note)
 		require.Contains(t, r.ranking(), "1. 联合体（甲、戊） 500,000.00 元")
 	}
+
 	r := joint(t, rules.Talks, 40)
 	r.finds(Reported, procedure.Warn, "purchase.declaration", "不给价格扣除")
 	require.Equal(t, "500,000.00", evaluated(r))
@@ -149,6 +151,7 @@ func TestSealedConsortiumAtTheOpening(t *testing.T) {
 			Members: pair(40),
 		}, Check(r.Form, Open, r.c).Derived["bidders"].([]Bidder)[0])
 	}
+
 	r.Bidders[0].Members = pair(41)
 	r.finds(Open, procedure.Block, purchasing.CodeConsortium, "须与网上递交的一致")
 	r.Bidders[0].Members, r.NoConsortia = nil, true
@@ -197,6 +200,7 @@ func TestMemberBidsTwice(t *testing.T) {
 		r.passes(Open)
 		require.Contains(t, Check(r.Form, Open, r.c).Derived["bidders"].([]Bidder)[3].Why, "第二十二条", name)
 	}
+
 	r := joint(t, rules.Talks, 40)
 	r.Bidders[3], r.Bidders[0].Members[1].Unsigned = Bidder{Name: "戊", Passed: true}, true
 	r.finds(Open, procedure.Block, "purchase.excluded", "没有经全体成员签署")
@@ -226,6 +230,7 @@ func TestOnlyEnterprisesAreSmall(t *testing.T) {
 		r.Offers[0].Code = code
 		r.finds(Reported, procedure.Block, "purchase.not_small", kind)
 	}
+
 	r.Offers[0].Code = codeOfLawFirm
 	r.passes(Reported)
 	r.finds(Reported, procedure.Warn, "purchase.not_small", "核对")
@@ -262,6 +267,7 @@ func TestTheMembersOfAConsortiumMatchItsOffer(t *testing.T) {
 		r.c.Offered = []purchasing.OpenedOffer{{Name: "甲", Code: codeA, Members: members}}
 	}
 	const field = purchasing.CodeConsortium + " bidders: "
+
 	checkRows(t,
 		func(r *trial) { r.Bidders[0].Code, r.Bidders[0].Members = codeA, members() },
 		func(ch *checker) { ch.checkConsortium(ch.form.Bidders[0]) },
@@ -294,6 +300,7 @@ func TestAConsortiumsDeclarationIsProposed(t *testing.T) {
 		"declared": "戊声明为小微企业，合同份额合计 40%",
 		"small":    false,
 	}, r.checker().offerProposals()[0])
+
 	r.Bidders[0].Members[1].Name = strings.Repeat("戊", 250)
 	require.Contains(t, memberSizeDeclaration(r.Bidders[0].Members), "戊声明")
 	r.Bidders[0].Members[1].Name += "戊"

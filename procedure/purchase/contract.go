@@ -18,16 +18,19 @@ func (i intake) SignedContract(ctx context.Context, number string) (*purchasing.
 	if err != nil || r == nil {
 		return nil, err
 	}
+
 	f, s := r.Form, r.State
 	won, found := f.winningOffer(s.rule, s.Result())
 	if !found || s.Days[Signed].IsZero() || s.SignableFrom.IsZero() {
 		return nil, nil
 	}
+
 	sealed, err := i.OpenedOffers(ctx, r.Filed.Number, f.tender(r.State.Tenders))
 	if err != nil {
 		return nil, err
 	}
 	firm := f.codedFirmOf(won, sealed)
+
 	c := &purchasing.SignedContract{
 		Number:      oneLine(f.ContractNo),
 		Title:       f.Title,
@@ -46,6 +49,7 @@ func (i intake) SignedContract(ctx context.Context, number string) (*purchasing.
 		Bond:        f.Bond,
 		Registers:   !f.Has(purchasing.LedgerByHand),
 	}
+
 	c.ProviderCode, _ = identity.CreditCode(cmp.Or(firm.Code, f.ProviderCode))
 	c.Parts = f.contractParts(c.Signed)
 	for n, p := range c.Parts {
@@ -53,6 +57,7 @@ func (i intake) SignedContract(ctx context.Context, number string) (*purchasing.
 			c.Parts[n].Standard = AcceptanceStandard(f.Need)
 		}
 	}
+
 	return c, nil
 }
 

@@ -26,6 +26,7 @@ func (f Form) correctedNeed(today calendar.Date) (need, whyNot string) {
 		return "",
 			"需求加上这次更正就超过了字数，更正不会写进以后的公告和合同的服务内容：请写得短一些，或者签订合同时附上更正公告"
 	}
+
 	return need, ""
 }
 

@@ -178,6 +178,7 @@ func termFinals() []procedure.Final {
 	renewed := slices.Concat(termFields, []string{
 		"need", "qualifications", "ceiling", "deposit", "kept", "kept_small", "bidders", "offers",
 	})
+
 	return []procedure.Final{
 		{
 			Trigger: procedure.Trigger{Fields: renewed, Once: onceForm(Form.IsRenewal)},

@@ -38,6 +38,7 @@ func TestEachValueHasItsPointOfNoReturn(t *testing.T) {
 		Kind:    Challenge,
 		Outcome: &procedure.Outcome{Asks: Anew},
 	})
+
 	renewal := course.preparing.typed(func(f *Form) { f.Origin = &Origin{Year: 2} })
 	for name, row := range map[string]struct {
 		log caseLog
@@ -183,7 +184,11 @@ func TestACorrectionReopensOnlyWhatItChanges(t *testing.T) {
 		"enough bidders":              {progress: course.opened.progress(), changed: "enough", want: []string{Decided}},
 		"those of an earlier round":   {progress: restarted.invite().progress(), changed: "enough", want: nil},
 		"the first before the report": {progress: course.opened.progress(), changed: "first", want: nil},
-		"the first":                   {progress: course.evaluated.progress(), changed: "first", want: []string{Decided}},
+		"the first": {
+			progress: course.evaluated.progress(),
+			changed:  "first",
+			want:     []string{Decided},
+		},
 		"a notified winner": {
 			progress: course.awarded.progress(),
 			changed:  "first",
@@ -217,6 +222,7 @@ func TestACorrectionKnowsWhichNoticesItLeaves(t *testing.T) {
 	require.Equal(t, []string{NoticeStart, NoticeChange},
 		listNoticesOfEndedRounds(second.progress(func(f *Form) { f.Budget++ })))
 	require.Empty(t, listNoticesOfEndedRounds(second.progress(func(f *Form) { f.Contact.Name = "周七" })))
+
 	retracted := func(l caseLog) []string {
 		return slicex.Map(listOutcomeNotices(l.progress()), func(n procedure.PostedNotice) string { return n.What })
 	}

@@ -47,6 +47,7 @@ func (i intake) refuseLateTerms(ctx context.Context, _ string, p procedure.Progr
 	if !isTakingOffers(p) || !slices.ContainsFunc(procedure.NewPatch(p.Form, p.Corrected).Members(), isTerm) {
 		return nil
 	}
+
 	f, err := Parse(p.Form)
 	if err != nil {
 		return err
@@ -55,6 +56,7 @@ func (i intake) refuseLateTerms(ctx context.Context, _ string, p procedure.Progr
 	if err != nil || last.IsZero() || !p.Today.After(last) {
 		return err
 	}
+
 	return procedure.Conflictf("purchase.late_change",
 		"离响应截止太近，这样的更正最迟须在%s公布（%s第三十一条）。请先在「%s」里顺延截止时间，再更正或者确认。",
 		last.Long(), lawDetail, Change.Title)
@@ -65,6 +67,7 @@ func (i intake) warnOfClosing(ctx context.Context, r *Record) ([]procedure.Conse
 	if !isTakingOffers(procedure.Progress{History: r.State.History}) {
 		return nil, nil
 	}
+
 	last, err := i.lastDayToAmend(ctx, r.Form, r.State.History)
 	soon := "响应在 " + r.Form.ClosingText() + " 截止。请确认的人在此以前办理，供应商才来得及看到更正公告。"
 	inTime := soon
@@ -72,6 +75,7 @@ func (i intake) warnOfClosing(ctx context.Context, r *Record) ([]procedure.Conse
 		inTime = last.Long() + "当天或者以前确认并公布的，响应截止时间不变；再晚就要先在「" + Change.Title +
 			"」里顺延。"
 	}
+
 	return []procedure.Consequence{
 		{Trigger: procedure.Trigger{Fields: openTerms}, Warning: inTime},
 		{

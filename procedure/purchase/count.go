@@ -86,10 +86,12 @@ func (s *State) countOffers(stage string, m procedure.Moment) error {
 	if m.Form == nil || len(s.Tenders) == 0 {
 		return nil
 	}
+
 	f, err := Parse(m.Form)
 	if err != nil || f.Channel != rules.Tender {
 		return err
 	}
+
 	rule, _, err := loadRule(s.Pinned)
 	switch t := &s.Tenders[len(s.Tenders)-1]; {
 	case stage == Invitation.Name:
@@ -100,6 +102,7 @@ func (s *State) countOffers(stage string, m procedure.Moment) error {
 	case t.Opened && !f.isUnopened(rule):
 		t.Least = 0
 	}
+
 	return err
 }
 

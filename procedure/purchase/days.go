@@ -19,6 +19,7 @@ func (intake) PlanDays(in procedure.Planning) (procedure.DayPlan, error) {
 	if err != nil {
 		return procedure.DayPlan{}, err
 	}
+
 	pack, err := in.Filed.Load(PackID)
 	if err != nil {
 		return procedure.DayPlan{}, err
@@ -27,11 +28,13 @@ func (intake) PlanDays(in procedure.Planning) (procedure.DayPlan, error) {
 	if err != nil {
 		return procedure.DayPlan{}, err
 	}
+
 	done := map[string]calendar.Date{}
 	maps.Copy(done, in.Done)
 	if day := cmp.Or(f.IntentOn, s.Days[Intent]); !day.IsZero() { // it may have had no stage
 		done[Intent] = day
 	}
+
 	return f.buildSchedule(in.Calendar, pack, done, in.Other, in.Today)
 }
 
@@ -53,9 +56,11 @@ func (f Form) buildSchedule(
 			d.Start = calendar.Later(d.Start, day.AddDays(int(pack.Figures["intent"].Value)))
 		}
 	}
+
 	if begun && !f.Open.IsZero() {
 		d.Chosen[Open] = f.Open
 	}
+
 	for _, step := range planning.StepsWithOwnDay(f.Channel) {
 		day, taken := done[step]
 		isOfThisRound := step == Intent || (begun && !day.Before(d.Start))
@@ -63,6 +68,7 @@ func (f Form) buildSchedule(
 			d.Chosen[step] = day
 		}
 	}
+
 	if _, signed := d.Chosen[Signed]; signed && !f.SignedOn.IsZero() {
 		d.Chosen[Signed] = f.SignedOn
 	}
@@ -75,6 +81,7 @@ func (f Form) buildSchedule(
 			return strings.HasPrefix(s.Key, "bond_")
 		})
 	}
+
 	for i, s := range p.Steps {
 		if _, is := Procedure().Stage(s.Key); is {
 			p.Steps[i].Stage = s.Key
@@ -91,6 +98,7 @@ func (f Form) buildSchedule(
 			p.Steps[i].Title += "（" + f.OpenAt + "）"
 		}
 	}
+
 	p.Steps = append(f.trimSteps(p.Steps, done), f.renewalStep(pack)...)
 	for i, part := range f.Parts {
 		p.Steps = append(p.Steps, procedure.DayStep{
@@ -100,5 +108,6 @@ func (f Form) buildSchedule(
 			Basis: newBasis("合同约定", "D"),
 		})
 	}
+
 	return p, err
 }

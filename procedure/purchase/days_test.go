@@ -135,6 +135,7 @@ func TestSignedContract(t *testing.T) {
 	at := func(s string, kind procedure.EventType, payload any) procedure.Event {
 		return procedure.NewEvent(kind, day(t, s).Start(), procedure.SystemEngine, "", payload)
 	}
+
 	p := purchased{
 		form: homeCare(t),
 		events: []procedure.Event{
@@ -143,11 +144,13 @@ func TestSignedContract(t *testing.T) {
 			at("2026-11-16", procedure.NoticePosted, procedure.Posted{What: "result-2"}),
 		},
 	}
+
 	c, err := Hooks(p).SignedContract(t.Context(), "XW-CG-1")
 	require.NoError(t, err)
 	require.Nil(t, c)
 	p.events = append(p.events,
 		at("2026-12-01", procedure.StageLeft, procedure.Left{Stage: Signed, Answer: procedure.Submit}))
+
 	c, err = Hooks(p).SignedContract(t.Context(), "XW-CG-1")
 	require.NoError(t, err)
 	require.Equal(t, "乙", c.Provider)
@@ -206,6 +209,7 @@ func TestIntake(t *testing.T) {
 		return c
 	}
 	require.Empty(t, check(func(*Form) {}).Findings, "960,000 and 960,000 are less than two million")
+
 	split := check(func(f *Form) { f.Budget = 1_100_000_00 }).Findings
 	require.Len(t, split, 1)
 	require.Equal(t, rules.CodePurchaseSplit, split[0].Code)
@@ -224,6 +228,7 @@ func TestSettles(t *testing.T) {
 		return procedure.NewEvent(procedure.StageLeft, day(t, "2027-06-02").Start().Add(time.Duration(n)*time.Hour),
 			procedure.SystemEngine, "", procedure.Left{Stage: stage, Answer: procedure.Submit})
 	}
+
 	judged := func(n int, passed bool) purchasing.BookedMilestone {
 		return purchasing.BookedMilestone{
 			Name:   "上半年",
@@ -232,15 +237,18 @@ func TestSettles(t *testing.T) {
 			Items:  []purchasing.AcceptedItem{{Name: "送餐", Passed: passed}},
 		}
 	}
+
 	with := func(m purchasing.BookedMilestone, change func(*purchasing.BookedMilestone)) purchasing.BookedMilestone {
 		change(&m)
 		return m
 	}
+
 	book := func(all ...purchasing.BookedMilestone) *purchasing.ContractBook {
 		return &purchasing.ContractBook{
 			Milestones: append(all, purchasing.BookedMilestone{Name: "下半年", Due: day(t, "2027-11-30"), Unjudged: true}),
 		}
 	}
+
 	for name, test := range map[string]struct {
 		stage      string
 		events     []procedure.Event
@@ -311,6 +319,7 @@ func TestSettles(t *testing.T) {
 		require.Equal(t, test.code, s.Lacks.Code, name)
 		require.Contains(t, s.Lacks.Message, test.says, name)
 	}
+
 	s, err := Hooks(purchased{}).Settles(t.Context(), "XW-CG-1", Opening.Name)
 	require.NoError(t, err)
 	require.Nil(t, s)
@@ -336,11 +345,13 @@ func TestHeard(t *testing.T) {
 		e.Note = why
 		return e
 	}
+
 	paid := procedure.NewEvent(procedure.StageLeft, day(t, "2027-06-20").Start(), procedure.SystemEngine, "",
 		procedure.Left{Stage: Payment.Name, Answer: procedure.Paid})
 	form := homeCare(t)
 	form.Parts = []Part{{Day: day(t, "2027-05-31")}, {Day: day(t, "2027-11-30")}}
 	asked := eventOn(t, "2027-06-01", procedure.TaskOpened, procedure.Opened{Stage: Opinion.Name, Does: Opinion.Does})
+
 	events := []procedure.Event{asked, said("槐荫社区", "满意", ""), said("听雨社区", "不满意", "送餐晚"), paid, said("听雨社区", "满意", "")}
 	for due, want := range map[string]string{
 		"2027-05-31": "[{槐荫社区：满意 false 槐荫社区：满意} {听雨社区：不满意，送餐晚 true 听雨社区：不满意，送餐晚}]",

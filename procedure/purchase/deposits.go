@@ -47,6 +47,7 @@ func (i intake) FindDebt(ctx context.Context, end procedure.Interruption) (*proc
 	if err != nil {
 		return nil, err
 	}
+
 	held := r.State.deposits
 	takesDeposits := r.Form.Deposit > 0 && r.Form.Channel != rules.SoleSource && len(r.Form.Lots) == 0
 	var whose string
@@ -60,6 +61,7 @@ func (i intake) FindDebt(ctx context.Context, end procedure.Interruption) (*proc
 	default:
 		return nil, nil
 	}
+
 	return &procedure.Debt{
 		Title:       Losers.Title,
 		Note:        whose + "交的保证金，依法不予退还的除外",

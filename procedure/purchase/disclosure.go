@@ -32,15 +32,18 @@ func (intake) Disclose(filed []byte, events []procedure.Event) (purchasing.Discl
 	if err != nil || len(events) == 0 {
 		return d.Disclosure, err
 	}
+
 	switch o := f.Origin; {
 	case o != nil && o.Lot > 0:
 		d.Parent, d.lot = o.Case, o.Lot
 	case o != nil:
 		d.Renews = o.Case
 	}
+
 	if d.state, err = Fold(events); err != nil {
 		return d.Disclosure, err
 	}
+
 	// a renewal among them names no parent
 	d.number, d.Parts = events[0].Case, purchasing.ListChildren(d.state.History, Kind)
 	for _, p := range purchasing.Postings(filed, d.state.History) {
@@ -48,6 +51,7 @@ func (intake) Disclose(filed []byte, events []procedure.Event) (purchasing.Discl
 			return d.Disclosure, err
 		}
 	}
+
 	return d.Disclosure, nil
 }
 
@@ -69,10 +73,14 @@ func (d *discloser) addPosting(posting purchasing.Posting) error {
 	if err != nil {
 		return err
 	}
+
 	var published Publication // stays zero for the end of the case
-	if i := slices.IndexFunc(d.state.Publications, func(o Publication) bool { return o.Index == posting.Index }); i >= 0 {
+	if i := slices.IndexFunc(d.state.Publications, func(o Publication) bool {
+		return o.Index == posting.Index
+	}); i >= 0 {
 		published = d.state.Publications[i]
 	}
+
 	notice := posting.Notice(d.processID(d.failures))
 	notice.Agency, notice.Repeats = oneLine(form.Agency.Name), published.Repeats
 	if d.failures > 0 {
@@ -80,6 +88,7 @@ func (d *discloser) addPosting(posting purchasing.Posting) error {
 	} else {
 		notice.Lot = d.lot
 	}
+
 	switch {
 	case posting.What == NoticeNeed:
 		notice.Step = purchasing.Planned
@@ -130,6 +139,7 @@ func (d *discloser) addPosting(posting purchasing.Posting) error {
 	default:
 		return nil
 	}
+
 	d.announced, d.Notices = true, append(d.Notices, notice)
 	return nil
 }
@@ -186,6 +196,7 @@ func (d *discloser) addEvaluationTerms(n *purchasing.Notice, f Form) {
 	} else if f.Channel != rules.SoleSource {
 		n.Basis = purchasing.LowestPrice
 	}
+
 	f.Contact = Contact{}
 	if n.Step == purchasing.Amended {
 		n.Change = blocks.Join(
@@ -194,6 +205,7 @@ func (d *discloser) addEvaluationTerms(n *purchasing.Notice, f Form) {
 			f.changesSince(d.invited, d.state),
 		).String()
 	}
+
 	d.invited = f
 }
 

@@ -30,6 +30,7 @@ func TestOpenDataFollowsTheStepsThatWerePublic(t *testing.T) {
 	t.Parallel()
 	c := courseOf(t)
 	type steps = []purchasing.Step
+
 	invited, awarded := purchasing.Invited, purchasing.Awarded
 	for name, row := range map[string]struct {
 		log  caseLog
@@ -62,16 +63,19 @@ func TestOpenDataStatesTheTermsButNoPeople(t *testing.T) {
 	f := c.invited.form
 	need, intent := lastDisclosed(c.preparing.post(NoticeNeed)), lastDisclosed(c.preparing.post(NoticeIntent))
 	require.Equal(t, []any{f.Need, int64(0), f.Budget}, []any{need.Need, need.Budget, intent.Budget})
+
 	n := lastDisclosed(c.invited)
 	require.Equal(t, []any{
 		"CG-1", f.Item, f.Ceiling, f.Closes(), purchasing.HighestScore, "",
 	}, []any{n.Process, n.Item, n.Ceiling, n.Closes, n.Basis, n.Change})
 	says(t, n.Criteria, "价格 20 分")
+
 	changed := c.invited.typed(func(f *Form) { f.Place, f.Contact.Name = "302 室", "周七" }).
 		answer(Change, procedure.Publish).post(NoticeChange)
 	require.Equal(t, "更正内容：更正联系电话。\n地点原为：街道办事处 301 室\n地点现为：302 室", lastDisclosed(changed).Change)
 	require.Equal(t, purchasing.LowestPrice,
 		lastDisclosed(courseOf(t, func(f *Form) { f.Channel = rules.Negotiation }).invited).Basis)
+
 	sole := lastDisclosed(courseOf(t, func(f *Form) { f.Channel = rules.SoleSource }).invited)
 	require.Zero(t, sole.Basis)
 	require.Zero(t, sole.Closes)
@@ -91,6 +95,7 @@ func TestOpenDataFollowsTheAwardInForce(t *testing.T) {
 		{Name: "丁"},
 	}, first.Tenderers)
 	require.Empty(t, first.Withdrawn)
+
 	contract := lastDisclosed(c.signed)
 	require.Equal(t, []any{first.ID, "HT-1", day(t, "2026-11-20")}, []any{
 		contract.Award, contract.Contract.Number, contract.Contract.Signed,
@@ -98,6 +103,7 @@ func TestOpenDataFollowsTheAwardInForce(t *testing.T) {
 	for _, l := range []caseLog{c.declined.award(2), c.awarded.fail(), c.awarded.close(procedure.Withdrawn)} {
 		require.Equal(t, []string{first.ID}, lastDisclosed(l).Withdrawn)
 	}
+
 	retry := lastDisclosed(c.awarded.fail().invite())
 	require.Equal(t, []string{"CG-1-r2", "CG-1"}, []string{retry.Process, retry.Retries})
 }

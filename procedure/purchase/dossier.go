@@ -33,6 +33,7 @@ func (i intake) Dossier(
 	if err != nil || r == nil {
 		return d, err
 	}
+
 	b := dossierBuilder{intake: i, Record: r, number: number}
 	f := r.Form
 	b.dossier = purchasing.Dossier{
@@ -42,17 +43,20 @@ func (i intake) Dossier(
 		Renewal:       f.IsRenewal(),
 		ProjectNumber: f.ProjectNumber(number),
 	}
+
 	for n, round := range r.State.Rounds {
 		if err := b.addRound(ctx, n+1, round); err != nil {
 			return d, err
 		}
 	}
+
 	if err := b.addAwards(ctx); err != nil {
 		return d, err
 	}
 	if r.Filed.State.Open() {
 		err = b.addDrafts(ctx, unsent)
 	}
+
 	return b.dossier, err
 }
 
@@ -81,6 +85,7 @@ func (b *dossierBuilder) addRound(ctx context.Context, no int, round Round) erro
 		}
 		b.addSolicitation(o)
 	}
+
 	if round.Opening == nil {
 		return nil
 	}
@@ -88,17 +93,20 @@ func (b *dossierBuilder) addRound(ctx context.Context, no int, round Round) erro
 	if err != nil {
 		return err
 	}
+
 	announced := procedure.Happened{Day: o.form.Open}
 	namesNoDay := o.At.Equal(round.Opening.Typed)
 	if namesNoDay && !announced.Day.IsZero() && o.At.After(announced.Time()) {
 		o.At = announced.Time() // offers are opened when they close, however late that is entered
 	}
+
 	if err := b.addOpening(ctx, o, true); err != nil || round.Evaluation == nil {
 		return err
 	}
 	if o, err = b.actAt(*round.Evaluation, Evaluation, no); err != nil {
 		return err
 	}
+
 	return b.addEvaluation(ctx, o)
 }
 
@@ -161,6 +169,7 @@ func (b *dossierBuilder) addDrafts(ctx context.Context, unsent purchasing.Unsent
 		if !d.due {
 			continue
 		}
+
 		typedAt := d.stage
 		if d.stage.Name == Invitation.Name && unsent.Stage == Need.Name { // the documents are drafted with the need
 			typedAt = Need
@@ -169,6 +178,7 @@ func (b *dossierBuilder) addDrafts(ctx context.Context, unsent purchasing.Unsent
 		if err != nil {
 			return err
 		}
+
 		o := actWithForm{purchasing.DraftAct(s.History, typedAt.Name), form}
 		o.Round = len(s.Rounds)
 		switch o.Stage {
@@ -183,10 +193,12 @@ func (b *dossierBuilder) addDrafts(ctx context.Context, unsent purchasing.Unsent
 		case Signature.Name:
 			err = b.addContract(ctx, o, Signing{Result: result, StaleAwardee: s.StaleAwardee})
 		}
+
 		if err != nil {
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -199,11 +211,13 @@ func (b *dossierBuilder) addSolicitation(o actWithForm) {
 		Project:        b.withScoring(f).projectFacts(b.number),
 		DefaultScoring: f.isCompetitive() && !f.hasOwnScoring(),
 	}
+
 	if all := b.dossier.Solicitations; len(all) > 0 && all[len(all)-1].Round == o.Round {
 		previous := &all[len(all)-1]
 		previous.Replaced = !o.Draft
 		s.Corrections = slices.Clone(previous.Corrections)
 	}
+
 	if o.Stage == Change.Name {
 		c := purchasing.Correction{Text: f.Change}
 		if !o.Draft {
@@ -211,6 +225,7 @@ func (b *dossierBuilder) addSolicitation(o actWithForm) {
 		}
 		s.Corrections = append(s.Corrections, c)
 	}
+
 	b.dossier.Solicitations = append(b.dossier.Solicitations, s)
 }
 
@@ -244,6 +259,7 @@ func (b *dossierBuilder) addOpening(ctx context.Context, o actWithForm, reviewed
 	if err != nil {
 		return err
 	}
+
 	f := o.form
 	ch := checker{Context: Context{Offered: offered, State: b.State}, form: f, rule: b.State.rule}
 	if o.Draft && len(f.Bidders) == 0 {
@@ -251,6 +267,7 @@ func (b *dossierBuilder) addOpening(ctx context.Context, o actWithForm, reviewed
 	} else if o.Draft {
 		f.Bidders = ch.withoutUnopenedPrices()
 	}
+
 	opening := purchasing.Opening{Act: o.Act, Project: f.projectFacts(b.number), Unopened: f.isUnopened(ch.rule)}
 	reviewed = reviewed && !opening.Unopened
 	for _, bidder := range f.Bidders {
@@ -264,6 +281,7 @@ func (b *dossierBuilder) addOpening(ctx context.Context, o actWithForm, reviewed
 		}
 		opening.Bids = append(opening.Bids, bid)
 	}
+
 	others := slices.DeleteFunc(b.dossier.Openings, func(old purchasing.Opening) bool { return old.Round == o.Round })
 	b.dossier.Openings = append(others, opening)
 	return nil
@@ -315,9 +333,11 @@ func (b *dossierBuilder) addAward(ctx context.Context, o actWithForm, result Ann
 	if o.Draft {
 		won, found = f.candidateAt(b.State.rule, result.Place)
 	}
+
 	if err != nil || !found {
 		return err
 	}
+
 	award := purchasing.Award{
 		Act:     o.Act,
 		Project: f.projectFacts(b.number),
@@ -325,6 +345,7 @@ func (b *dossierBuilder) addAward(ctx context.Context, o actWithForm, result Ann
 		Winner:  f.winningBid(won, s),
 		SignBy:  result.SignBy,
 	}
+
 	b.dossier.Awards = append(b.dossier.Awards, award)
 	return nil
 }
@@ -336,6 +357,7 @@ func (b *dossierBuilder) addContract(ctx context.Context, o actWithForm, signing
 	if err != nil || !found {
 		return err
 	}
+
 	awardee := f.currentAwardee(signing.StaleAwardee)
 	c := purchasing.Contract{
 		Act:             o.Act,
@@ -349,12 +371,14 @@ func (b *dossierBuilder) addContract(ctx context.Context, o actWithForm, signing
 		Bond:            f.Bond,
 		Published:       signing.Published,
 	}
+
 	if !o.Draft {
 		c.SignedOn = cmp.Or(f.SignedOn, calendar.DateOf(o.At))
 	}
 	if !o.Draft && o.Void == "" {
 		c.TerminatedOn = b.Form.TerminatedOn
 	}
+
 	c.Parts = f.contractParts(c.SignedOn)
 	b.dossier.Contracts = append(b.dossier.Contracts, c)
 	return nil

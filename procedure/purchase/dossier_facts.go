@@ -47,6 +47,7 @@ func (f Form) projectFacts(number string) purchasing.Project {
 		Rhythm:         f.Rhythm,
 		Industry:       f.Industry,
 	}
+
 	for n, l := range f.Lots {
 		project.Lots = append(project.Lots, purchasing.LotTerms{
 			Title:       l.Title,
@@ -57,6 +58,7 @@ func (f Form) projectFacts(number string) purchasing.Project {
 			Deposit:     f.LotForm(n + 1).Deposit,
 		})
 	}
+
 	if f.isCompetitive() {
 		project.SmallOnly = f.Reserve == KeptWhole
 		project.Deduction = f.Deduction
@@ -69,6 +71,7 @@ func (f Form) projectFacts(number string) purchasing.Project {
 			project.ReservedSmall = f.KeptSmall
 		}
 	}
+
 	if isScored(f.Channel) {
 		project.Weight, project.Criteria = f.Weight, f.Criteria
 	}
@@ -93,12 +96,14 @@ func BidOf(s purchasing.Standing) purchasing.Bid {
 		Total:      s.Total,
 		Rank:       s.Rank,
 	}
+
 	if s.Status != purchasing.BidValid {
 		b.Invalid = s.Status.Title()
 	}
 	for _, m := range s.Sheets {
 		b.Marks = append(b.Marks, purchasing.Marks{ByFactor: m.Marks, Total: m.Total, Online: m.Online})
 	}
+
 	return b
 }
 
@@ -114,6 +119,7 @@ func (f Form) evaluationFacts(s purchasing.Standings, blank bool) purchasing.Eva
 		Dissent: f.Meeting.Dissent,
 		Finals:  f.FinalRecord,
 	}
+
 	e.Replaced = slicex.Map(f.Replaced, func(r purchasing.Replacement) string { return r.Name + "（" + r.Why + "）" })
 	e.Collusion = slicex.Map(f.Signs, describeSign)
 	for _, row := range s.Bidders {
@@ -121,6 +127,7 @@ func (f Form) evaluationFacts(s purchasing.Standings, blank bool) purchasing.Eva
 		if blank && row.Status != purchasing.BidUnqualified {
 			b.Invalid, b.Why = "", ""
 		}
+
 		o := f.offerByLabel(row.Label)
 		if row.Status == purchasing.BidValid {
 			var notes []string
@@ -136,10 +143,12 @@ func (f Form) evaluationFacts(s purchasing.Standings, blank bool) purchasing.Eva
 			}
 			b.Note = strings.Join(notes, "；")
 		}
+
 		if row.Tied && f.TieBy != "" {
 			e.Tie = tieBreakTitles[f.TieBy] + "。" + f.TieNote
 		}
 		e.Bids = append(e.Bids, b)
 	}
+
 	return e
 }

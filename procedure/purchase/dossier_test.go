@@ -86,6 +86,7 @@ func TestTheDossierStatesTheRecordOfEachStep(t *testing.T) {
 			"没有执照", "自有食堂", "words", "已确认"
 		f.Replaced, f.ContractNo = []purchasing.Replacement{{Name: "六", Why: "回避"}}, "HT-1"
 	}).signed
+
 	d := dossierOf(signed.typed(func(f *Form) { f.TerminatedOn = f.From }), purchasing.Unsent{})
 	opening, report, contract := d.Openings[0], d.Evaluations[0], d.Contracts[0]
 	require.Equal(t, []any{true, false, "没有执照"}, []any{
@@ -100,6 +101,7 @@ func TestTheDossierStatesTheRecordOfEachStep(t *testing.T) {
 		report.Bids[2].Invalid,
 		report.Bids[3].Invalid,
 	})
+
 	winner := d.Awards[0].Winner
 	require.Equal(t, []any{"丙", int64(912_000_00), "820,800.00", "18.95", "74.60"}, []any{
 		winner.Name, winner.Final, winner.Evaluated, winner.PriceScore, winner.OtherScore,
@@ -115,6 +117,7 @@ func TestTheDossierStatesTheRecordOfEachStep(t *testing.T) {
 			len(contract.Parts),
 		},
 	)
+
 	says(t, dossierOf(signed.fail(), purchasing.Unsent{}).Contracts[0].Void, "质疑或者投诉成立，采购结果已于2026年11月20日")
 }
 

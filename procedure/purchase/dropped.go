@@ -124,16 +124,19 @@ func (f Form) briefOfDeposits(s State) procedure.Brief {
 	if s.currentRound().Invitation == nil {
 		last--
 	}
+
 	for _, r := range s.listRefusals() {
 		if r.Round == last && r.Winner != nil {
 			b.Findings.Warn("purchase.forfeit", "", "%s成交后拒绝签订合同：除因不可抗力以外，它的保证金不予退还。",
 				cmp.Or(r.Winner.Supplier, r.Winner.Name))
 		}
 	}
+
 	for _, sign := range f.Signs {
 		if sign.Decision == purchasing.Colluded {
 			b.Findings.Warn("purchase.forfeit", "", "评审人员认定串通：%s。参与串通的，保证金不予退还。", sign.Text)
 		}
 	}
+
 	return b
 }

@@ -16,11 +16,13 @@ func TestAWinnerThatRefusedToSignIsBarredExceptFromATender(t *testing.T) {
 	after := func(channel rules.Channel) func(*trial) {
 		return func(r *trial) { r.c.State = courseOf(t, func(f *Form) { f.Channel = channel }).declined.fail().state() }
 	}
+
 	qualifyAll := func(ch *checker) {
 		for row := range ch.form.Bidders {
 			ch.checkQualification(row)
 		}
 	}
+
 	checkRows(t, unchanged, qualifyAll,
 		when("in the same round", func(r *trial) { r.c.State = courseOf(t).declined.state() }),
 		when("after a result that failed otherwise", func(r *trial) { r.c.State = courseOf(t).awarded.fail().state() }),
@@ -31,6 +33,7 @@ func TestAWinnerThatRefusedToSignIsBarredExceptFromATender(t *testing.T) {
 		when("after a tender", after(rules.Tender), "doubt purchase.declined bidders: 第 3 家"),
 		when("after quotes", after(rules.BelowLimit), "doubt purchase.declined bidders: 第 2 家"),
 	)
+
 	again := courseOf(t).declined.fail()
 	says(t, written(t, again.form, NoticeStart, again.events...), "拒绝签订合同的供应商不得参加")
 }
@@ -119,6 +122,7 @@ func TestEachTaskIsHeadedByWhatItDecidesOn(t *testing.T) {
 		require.Equal(t, []string{row.headline, row.subject},
 			[]string{briefOf(row.log, row.stage).Headline, subject}, row.stage)
 	}
+
 	says(t, briefOf(c.signed, Payment.Name).Headline, "丙，912,000.00 元")
 }
 

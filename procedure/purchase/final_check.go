@@ -57,10 +57,12 @@ func (ch *checker) checkFinalCall() {
 			"原来通知的是 %s 截止。提前的，请在意见里写明原因，并逐一告知供应商",
 			formatBeijingMinute(ch.Stored.finalUntil()))
 	}
+
 	if !finals.Sealed && len(finals.Prices) > 0 {
 		ch.Warn("purchase.final_again", "final_day",
 			"上一轮的报价已经开启。再征集一轮会记入评审报告，请在意见里写明原因；不再提交的供应商，上一轮的报价仍然有效")
 	}
+
 	firms, listed := f.bidderFirms(), map[int]bool{}
 	for _, p := range f.FinalPaper {
 		ref := identity.Firm{Name: p.Name, Code: p.Code}
@@ -154,12 +156,14 @@ func (ch *checker) checkFinalPrices() bool {
 	if len(ch.Finals.Rounds) == 0 {
 		return true
 	}
+
 	if ch.Finals.Sealed {
 		ch.Block("purchase.final_sealed", "offers",
 			"最后报价 %s 截止，到时间或者各家都提交以后才能送交。时间写错了的，再办理一次「%s」",
 			formatBeijingMinute(ch.Stored.finalUntil()), FinalCall.Title)
 		return false
 	}
+
 	before := len(ch.Findings)
 	for i, b := range ch.form.Bidders {
 		o, listed := ch.offerInReport(i)
@@ -181,6 +185,7 @@ func (ch *checker) checkFinalPrices() bool {
 				"%s的最后报价是在网上的报价开启以后录入的，评审报告会写明：请附上它签字的报价单", b.Name)
 		}
 	}
+
 	return !slices.ContainsFunc(ch.Findings[before:], func(found procedure.Finding) bool {
 		return found.Level == procedure.Block
 	})
@@ -193,15 +198,18 @@ func (ch *checker) describeFinalPrices() string {
 		lines = append(lines, fmt.Sprintf("第 %d 轮：%s 通知，最迟 %s 截止。",
 			no+1, formatBeijingMinute(r.From), formatBeijingMinute(r.Until)))
 	}
+
 	if len(lines) == 0 {
 		return ""
 	}
+
 	for i, b := range ch.form.Bidders {
 		if b.Passed {
 			lines = append(lines, ch.form.offerLabel(Offer{Name: b.Name, Code: b.Code})+"："+
 				strings.Join(ch.describeSubmissions(i), "；")+"。")
 		}
 	}
+
 	return strings.Join(lines, "\n")
 }
 
@@ -220,6 +228,7 @@ func (ch *checker) describeSubmissions(bidder int) (steps []string) {
 		steps = append(steps,
 			fmt.Sprintf("第 %d 轮在网上%s（%s，核对码 %.8s）", p.Round, what, formatBeijingMinute(p.At), p.Fingerprint))
 	}
+
 	if len(steps) > 0 {
 		return steps
 	}
@@ -227,6 +236,7 @@ func (ch *checker) describeSubmissions(bidder int) (steps []string) {
 	if paper > 0 {
 		steps = append(steps, fmt.Sprintf("书面报价 %s 元，经办人在第 %d 轮开启以前录入", rules.Yuan(paper), round))
 	}
+
 	switch o, listed := ch.offerInReport(bidder); {
 	case !listed, o.Price == 0 && paper == 0:
 		steps = append(steps, "没有提交最后报价")
@@ -236,5 +246,6 @@ func (ch *checker) describeSubmissions(bidder int) (steps []string) {
 	default:
 		steps = append(steps, "书面报价 "+rules.Yuan(o.Price)+" 元，经办人在截止以后录入")
 	}
+
 	return steps
 }

@@ -21,6 +21,7 @@ func calledForFinals(r *trial) {
 		{Name: "乙", Code: codeC, Fen: 950_000_00},
 	}
 	r.c.Stored.FinalDay, r.c.Stored.FinalAt = r.c.Today, "11:00"
+
 	r.c.Finals = Finals{
 		Now: at("11:10"),
 		Rounds: []purchasing.FinalRound{{
@@ -42,6 +43,7 @@ func TestACallForFinalPricesNeedsAFutureTimeAndPaperBidders(t *testing.T) {
 		r.c.Finals.Sealed, r.c.Finals.Now = true, atHour(r.c.Today, "10:00")
 		r.FinalDay, r.FinalAt = r.c.Today, "11:00"
 	}
+
 	paper := func(prices ...PaperPrice) func(*trial) { return func(r *trial) { r.FinalPaper = prices } }
 	checkRows(t, sealed, stageChecks[FinalCall.Name].check,
 		when("the same time", unchanged),
@@ -107,6 +109,7 @@ func TestTheReportSaysHowEachFinalPriceCame(t *testing.T) {
 	record := func() any { return Check(r.Form, Reported, r.c).Derived["final_record"] }
 	require.Nil(t, record())
 	calledForFinals(r)
+
 	r.c.Finals.Prices[1].Fen = 0
 	require.Equal(t, "第 1 轮：2026年10月12日（周一） 09:00 通知，最迟 2026年10月12日（周一） 11:00 截止。\n"+
 		"甲：第 1 轮在网上提交 900,000.00 元（2026年10月12日（周一） 10:00，核对码 01234567）。\n"+
@@ -116,6 +119,7 @@ func TestTheReportSaysHowEachFinalPriceCame(t *testing.T) {
 		{"name": "甲", "code": codeA, "price": int64(900_000_00)},
 		{"name": "丙", "price": int64(912_000_00)},
 	}, Check(r.Form, Reported, r.c).Proposed["offers"])
+
 	r.Offers[2].Price = 910_000_00
 	require.Contains(t, record(), "开启以前录入；书面报价 910,000.00 元，经办人在看到网上的最后报价以后录入。")
 	r.c.Finals.Prices, r.Offers = nil, r.Offers[1:]
@@ -134,6 +138,7 @@ func TestFoldKeepsTheRoundsOfFinalPrices(t *testing.T) {
 			}
 		}).pass(FinalCall, procedure.Submit)
 	}
+
 	l := call(call(call(courseOf(t).opened, 1, "11:00"), 1, "12:00"), 2, "15:00")
 	rounds := l.state().Tenders[0].Finals
 	require.Len(t, rounds, 2)
@@ -161,6 +166,7 @@ func TestAVoidOfferMayLackOnlyAPriceThatIsNotOnRecord(t *testing.T) {
 	t.Parallel()
 	struckOut := func(r *trial) { r.Offers[2].Void, r.Offers[2].Price = true, 0 }
 	const blocked = "block " + rules.CodeMoney + " offers: 丙"
+
 	checkRows(t, struckOut, func(ch *checker) { ch.requirePrices() },
 		when("only a first price", func(r *trial) { r.Bidders[2].Price = 900_000_00 }),
 		when("a final price on paper", calledForFinals, blocked),

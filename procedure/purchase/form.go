@@ -221,6 +221,7 @@ func (f Form) Facts(r procedure.Rules, street string) (Facts, error) {
 		TerminatedOn: f.TerminatedOn,
 		Refused:      CountRefused(f.Checked),
 	}
+
 	facts.IntentOn = f.IntentOn
 	facts.OpenAt = f.OpenAt
 	facts.FinalUntil = f.finalUntil()
@@ -233,6 +234,7 @@ func (f Form) Facts(r procedure.Rules, street string) (Facts, error) {
 	if err != nil {
 		return facts, err
 	}
+
 	facts.Lots, facts.Renewal = len(f.Lots), f.IsRenewal()
 	if f.IsLot() {
 		facts.Lot = f.Origin.Lot
@@ -240,6 +242,7 @@ func (f Form) Facts(r procedure.Rules, street string) (Facts, error) {
 	if f.canRenew(pack) {
 		facts.RenewsAfter = f.Until
 	}
+
 	facts.Enough = f.checkEnoughSuppliers(rule, pack, f.countQualified()) == nil
 	// what cannot be ranked yet was not evaluated
 	if ranked, err := f.Ranked(rule); err == nil && !f.hasFailed(rule, pack) {
@@ -250,6 +253,7 @@ func (f Form) Facts(r procedure.Rules, street string) (Facts, error) {
 		}
 		facts.First = cmp.Or(facts.Order...)
 	}
+
 	return facts, nil
 }
 

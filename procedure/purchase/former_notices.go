@@ -69,16 +69,19 @@ func (f Form) noticeNamesWinner(body string, o Offer) bool {
 	if strings.HasPrefix(body, "供应商：") { // the one-line layout of the first release
 		return strings.HasPrefix(body, fmt.Sprintf("供应商：%s；成交价：%s 元", f.offerLabel(o), rules.Yuan(o.Price)))
 	}
+
 	at := formerPrice.FindStringIndex(body)
 	if at == nil {
 		return false
 	}
 	head, rest := body[:at[0]], body[at[1]:]
+
 	value := func(name string) string {
 		_, after, _ := strings.Cut(head, "\n"+name+"：")
 		line, _, _ := strings.Cut(after, "\n")
 		return line
 	}
+
 	named := identity.Firm{Name: value("供应商名称"), Code: value("统一社会信用代码")}
 	if named.Name == f.supplierName(o) { // a consortium is matched by its lead firm
 		named.Name = f.firmOf(o).Name

@@ -53,6 +53,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	if err != nil {
 		return procedure.Check{}, err
 	}
+
 	_, c.IsRecheck = procedure.PastOf(ctx, who.Case)
 	if c.IsRecheck { // the stored ranking is that of the uncorrected values
 		form.Ranking = ""
@@ -60,6 +61,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	if who.Case != "" { // it is under way: the plan is known
 		return Check(form, who.Stage, c), nil
 	}
+
 	var reviews []procedure.PlanStep
 	if reviews, c.ReviewedStart, err = i.scheduleReviews(ctx, form, c, who, now); err != nil {
 		return procedure.Check{}, err
@@ -89,6 +91,7 @@ func (i intake) loadContext(ctx context.Context, f Form, who procedure.Filer, no
 	if c.Earlier, err = i.listEarlier(ctx, who); err != nil {
 		return c, err
 	}
+
 	if who.Case != "" {
 		r, err := i.requireRecord(ctx, who.Case)
 		if err != nil {
@@ -96,9 +99,11 @@ func (i intake) loadContext(ctx context.Context, f Form, who procedure.Filer, no
 		}
 		c.State, c.Stored = r.State, r.Form
 	}
+
 	if c.Agents, err = i.listAgents(ctx, cmp.Or(f.Agency, c.Stored.Agency), c.Unit, c.Today); err != nil {
 		return c, err
 	}
+
 	c.ByAgent = who.Case != "" &&
 		slices.ContainsFunc(c.Agents, func(p procedure.Person) bool { return p.User == who.Actor.User })
 	for _, load := range append([]loader{
@@ -108,6 +113,7 @@ func (i intake) loadContext(ctx context.Context, f Form, who procedure.Filer, no
 			return c, err
 		}
 	}
+
 	return c, nil
 }
 
@@ -118,16 +124,19 @@ func (i intake) listEarlier(ctx context.Context, who procedure.Filer) ([]rules.B
 	if err != nil {
 		return nil, err
 	}
+
 	small, err := purchasing.ReadSmallCases(ctx, i, who)
 	if err != nil {
 		return nil, err
 	}
+
 	all = append(all, small.Bought()...)
 	for _, unit := range units {
 		if all, err = i.WithContracts(ctx, unit, all); err != nil {
 			return nil, err
 		}
 	}
+
 	return all, nil
 }
 
@@ -140,6 +149,7 @@ func (i intake) claimAndListPurchases(
 	if units, err = purchasing.ClaimBuyer(ctx, i, who.Actor.Unit); err != nil {
 		return nil, nil, err
 	}
+
 	divided := map[string]bool{}
 	for _, unit := range units {
 		concerning, err := i.Concerning(ctx, unit, Kind)
@@ -159,6 +169,7 @@ func (i intake) claimAndListPurchases(
 			}
 		}
 	}
+
 	return slices.DeleteFunc(all, func(b rules.Bought) bool { return divided[b.Number] }), units, nil
 }
 
@@ -170,6 +181,7 @@ func (i intake) File(
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
+
 	facts, err := form.Facts(who, names[0])
 	if err != nil {
 		return procedure.Filing{}, "", err
@@ -183,6 +195,7 @@ func (i intake) File(
 	if facts.Cancelled, err = i.listCancelledParts(ctx, form, who.Case); err != nil {
 		return procedure.Filing{}, "", err
 	}
+
 	filing, err := Procedure().File(who, facts)
 	return filing, form.Title, err
 }

@@ -237,11 +237,13 @@ func TestALetterBecomesAnInquiryOrAChallengeThatHolds(t *testing.T) {
 		Points:   "有误",
 		About:    purchasing.AboutQuestion,
 	}
+
 	const shared = `"purchase": "CG-1", "by": "乙", "received": "2026-10-12", "points": "有误"`
 	kind, form, err := intake{}.Registration(letter)
 	require.NoError(t, err)
 	require.Equal(t, Inquiry, kind)
 	require.JSONEq(t, "{"+shared+"}", string(form))
+
 	letter.Code, letter.About = codeA, purchasing.AboutOutcome
 	kind, form, err = intake{}.Registration(letter)
 	require.NoError(t, err)

@@ -62,6 +62,7 @@ func (f Form) LotForm(n int) Form {
 		}
 		return product.Quo(product, big.NewInt(max(whole, 1))).Int64()
 	}
+
 	f.Deposit, f.Kept, f.KeptSmall = share(f.Deposit, false), share(f.Kept, true), share(f.KeptSmall, true)
 	if f.Deposit > 100 {
 		f.Deposit -= f.Deposit % 100 // whole yuan
@@ -75,6 +76,7 @@ func (f Form) LotForm(n int) Form {
 	if len(lot.Communities) > 0 {
 		f.Communities, f.Served = lot.Communities, ""
 	}
+
 	return f
 }
 
@@ -83,10 +85,12 @@ func (f Form) LotsText() string {
 	if len(f.Lots) == 0 {
 		return ""
 	}
+
 	lines := []string{
 		fmt.Sprintf("本项目分为 %d 个采购包，供应商可以响应其中一个或者几个，各包分别评审、成交和签订合同。",
 			len(f.Lots)),
 	}
+
 	for i, lot := range f.Lots {
 		line := fmt.Sprintf("第 %d 包：%s；预算 %s 元", i+1, lot.Title, rules.Yuan(lot.Budget))
 		if lot.Ceiling > 0 {
@@ -97,6 +101,7 @@ func (f Form) LotsText() string {
 		}
 		lines = append(lines, line+"；需求："+procedure.FullStop(lot.Need))
 	}
+
 	return strings.Join(lines, "\n")
 }
 
@@ -137,6 +142,7 @@ func (ch *checker) checkLots() {
 	case f.Ceiling > 0:
 		ch.Block("purchase.lots", "ceiling", "分包的项目，最高限价在各个采购包里填写，这里请留空")
 	}
+
 	ch.checkUniqueNames("lots", len(f.Lots), func(i int) string { return f.Lots[i].Title })
 	var sum int64
 	unserved := slices.Clone(f.Communities)
@@ -149,6 +155,7 @@ func (ch *checker) checkLots() {
 			return len(lot.Communities) == 0 || slices.Contains(lot.Communities, code)
 		})
 	}
+
 	if sum != f.Budget {
 		ch.Block("purchase.lots_sum", "lots", "各包预算合计 %s 元，应等于预算金额 %s 元",
 			rules.Yuan(sum), rules.Yuan(f.Budget))
@@ -167,12 +174,14 @@ func (ch *checker) checkLot(n int, lot Lot) bool {
 		ch.Block("purchase.lots", "lots",
 			"第 %d 包的需求和整个项目的需求合计不能超过 %d 字：详细的内容请写在采购文件里", n, needLength)
 	}
+
 	for i, code := range lot.Communities {
 		if !slices.Contains(ch.form.Communities, code) || slices.Index(lot.Communities, code) < i {
 			ch.Block("purchase.lot_community", "lots", "第 %d 包的第 %d 个社区不在「服务哪些社区」里，或者选了两次",
 				n, i+1)
 		}
 	}
+
 	if err := rules.CheckMoney(fmt.Sprintf("第 %d 包的预算", n), lot.Budget); err != nil {
 		ch.blockOnRuleError("lots", err)
 		return false
@@ -181,6 +190,7 @@ func (ch *checker) checkLot(n int, lot Lot) bool {
 		ch.Block("purchase.lot_ceiling", "lots", "第 %d 包的最高限价须大于 0，不能高于它的预算 %s 元（%s第十二条）",
 			n, rules.Yuan(lot.Budget), lawTender)
 	}
+
 	return true
 }
 
@@ -218,11 +228,13 @@ func LotsOutcome(lots []*procedure.Outcome) (procedure.CaseState, string) {
 		}
 		results = append(results, fmt.Sprintf("第 %d 包%s", i+1, result))
 	}
+
 	state := procedure.Rejected
 	for _, s := range []procedure.CaseState{procedure.Revoked, procedure.Completed} {
 		if slices.Contains(states, s) {
 			state = s
 		}
 	}
+
 	return state, "各采购包都已结束：" + strings.Join(results, "；")
 }

@@ -86,6 +86,7 @@ func TestALotGetsItsShareOfDepositAndReserve(t *testing.T) {
 	f := homeCare(t)
 	divide(&f)
 	f.Deposit, f.Kept, f.KeptSmall, f.Served, f.Lots[1].Communities = 10_000_00, 100, 96, "两个社区", []string{"0102"}
+
 	meals, baths := f.LotForm(1), f.LotForm(2)
 	require.Equal(t, []int64{700_000_00, 680_000_00, 7_291_00, 73, 70}, []int64{
 		meals.Budget, meals.Ceiling, meals.Deposit, meals.Kept, meals.KeptSmall,
@@ -96,6 +97,7 @@ func TestALotGetsItsShareOfDepositAndReserve(t *testing.T) {
 		[]any{baths.Title, baths.Need, baths.Communities, baths.Served, baths.Origin},
 	)
 	require.Empty(t, baths.Lots)
+
 	says(t, f.LotsText(), "分为 2 个采购包", "第 1 包：助餐；预算 700,000.00 元；最高限价 680,000.00 元；保证金 7,291.00 元；需求：每日送餐。\n")
 	f.Deposit = 0
 	says(t, f.LotsText(), "第 2 包：助浴；预算 260,000.00 元；需求：每周助浴。")
@@ -134,18 +136,21 @@ func TestALotIsCheckedWithWhatItHasCopied(t *testing.T) {
 		when("a survey of that day", func(r *trial) { r.Survey = r.c.Today }),
 		when("a later survey", func(r *trial) { r.Survey = r.c.Today.AddDays(1) }, "block purchase.survey survey"),
 	)
+
 	nextYear := func(fen int64) func(*trial) {
 		return func(r *trial) {
 			r.From, r.Until, r.c.Earlier = day(t, "2027-01-09"), day(t, "2028-01-08"), before(fen)
 			r.c.Earlier[0].BudgetYear = 2027
 		}
 	}
+
 	checkRows(t, asLot, (*checker).checkYearOfLot,
 		when("into a year with room", nextYear(1_039_999_99)),
 		when("into a year that it would split", nextYear(1_040_000_00),
 			"block "+rules.CodePurchaseSplit+" from: 2,000,000.00"),
 		when("within its year", func(r *trial) { r.c.Earlier = before(1_040_000_00) }),
 	)
+
 	r := current(t)
 	asLot(r)
 	nextYear(1_040_000_00)(r)
@@ -172,6 +177,7 @@ func projectWithLots(t *testing.T) (project caseLog, lots []caseLog) {
 		require.NoError(t, err)
 		lots = append(lots, filedAs(t, number, f))
 	}
+
 	return project, lots
 }
 

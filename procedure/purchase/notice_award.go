@@ -58,11 +58,13 @@ func (n *notice) writeResult(place int) {
 	form, award := n.form, n.form.awardWord()
 	n.Item("项目编号", n.projectNumber())
 	n.Item("项目名称", n.projectTitle())
+
 	won, found := form.candidateAt(n.state.rule, place)
 	if !found { // an earlier release counted an invalid offer among the candidates
 		n.Section(award+"信息", blocks.Text("没有可以"+award+"的供应商"))
 		return
 	}
+
 	standings := form.standings(n.state, nil)
 	firm := form.firmOf(won)
 	n.facts.Winner = &NamedWinner{Name: firm.Name, Code: firm.Code, Supplier: form.supplierName(won), Price: won.Price}
@@ -72,6 +74,7 @@ func (n *notice) writeResult(place int) {
 	if !standings.Scored && form.isCompetitive() && row.Evaluated != "" {
 		score = Field("评审报价（价格扣除以后）", row.Evaluated+" 元")
 	}
+
 	n.Section(
 		award+"信息",
 		Field("供应商名称", form.supplierName(won)),
@@ -81,6 +84,7 @@ func (n *notice) writeResult(place int) {
 		Field(award+"金额", inYuan(won.Price)),
 		score,
 	)
+
 	n.Section(
 		"主要标的信息",
 		Field("名称", oneLine(form.Item)),
@@ -88,21 +92,25 @@ func (n *notice) writeResult(place int) {
 		Field("服务时间", n.servicePeriodText()),
 		n.placeRow(),
 	)
+
 	if form.Channel == rules.SoleSource {
 		n.Item("单一来源采购人员名单", form.committeeText())
 	} else {
 		n.Item("评审专家名单", form.committeeText())
 	}
+
 	n.Item("代理服务收费标准及金额", form.feeLine())
 	if UnderProcurementLaw(form.Channel) {
 		n.Section("公告期限", blocks.Text(n.periodText("result_notice")))
 	} else {
 		n.Section("公告期限", blocks.Text(n.periodText("display")))
 	}
+
 	var notes []string
 	if place > 1 {
 		notes = append(notes, fmt.Sprintf("排在前面的不能%s，由第 %d 名候选供应商%[1]s。", award, place))
 	}
+
 	last, voided := n.state.Result(), n.state.voidResultText()
 	if (place != last.Place || last.retracted) && voided != "" {
 		// a remedy shows only in the entry of a stage, which a writer does not get
@@ -112,12 +120,14 @@ func (n *notice) writeResult(place int) {
 	if slices.Contains(form.tiedLabels(n.state.rule), form.offerLabel(won)) && form.TieBy != "" {
 		notes = append(notes, "与其他供应商并列，"+tieBreakTitles[form.TieBy]+"确定名次。")
 	}
+
 	if UnderProcurementLaw(form.Channel) {
 		notes = append(notes, fmt.Sprintf(
 			"对结果有异议的，可以在公告期限届满之日起 %d 个工作日内，书面向采购人提出质疑。",
 			n.state.pack.Figures["challenge"].Value,
 		))
 	}
+
 	n.Section("其他补充事宜", blocks.Text(notes...), Field("《中小企业声明函》", won.Declared))
 	n.writeContacts()
 }
@@ -131,6 +141,7 @@ func (n *notice) writeContractHead() Offer {
 	n.Item("项目名称", n.projectTitle())
 	won, _ := f.winningOffer(n.state.rule, n.state.Result())
 	awardee := f.currentAwardee(n.state.StaleAwardee)
+
 	n.Section(
 		"合同主体",
 		Field("采购人（甲方）", n.posted.Signed),
@@ -142,6 +153,7 @@ func (n *notice) writeContractHead() Offer {
 		Field("乙方地址", oneLine(awardee.Address)),
 		Field("乙方联系方式", oneLine(awardee.Phone)),
 	)
+
 	return won
 }
 
@@ -160,11 +172,13 @@ func (n *notice) writeContract() {
 		Field("续签", f.RenewalText()),
 		Field("采购方式", f.Channel.Label()),
 	)
+
 	signed := f.SignedOn
 	// a form without the day was signed on the day of the answer
 	if answer, found := n.state.LastAnswer(Signed); found && signed.IsZero() {
 		signed = calendar.DateOf(answer.At)
 	}
+
 	n.Item("合同签订日期", signed.Long())
 	n.Item("合同公告日期", calendar.DateOf(n.posted.From).Long())
 	n.Section("其他补充事宜")
@@ -194,6 +208,7 @@ func (n *notice) writeAcceptance() {
 		n.facts.Part = i + 1
 		part = fmt.Sprintf("第 %d 期（共 %d 期），服务至 %s", i+1, len(f.Parts), f.Parts[i].Day.Long())
 	}
+
 	n.Section(
 		"合同主要信息",
 		Field("服务内容", oneLine(f.Item)),
@@ -202,6 +217,7 @@ func (n *notice) writeAcceptance() {
 		n.placeRow(),
 		Field("本次验收", part),
 	)
+
 	day, users := "", ""
 	if !b.Day.IsZero() {
 		day = b.Day.Long()
@@ -209,6 +225,7 @@ func (n *notice) writeAcceptance() {
 	if b.Asked > 0 {
 		users = cmp.Or(strings.Join(b.Each, "\n"), describeUsers(b.Asked, b.Satisfied))
 	}
+
 	n.Item("验收日期", day)
 	n.Section("验收组成员（应当邀请服务对象参与）", blocks.Names(b.Group), blocks.Text(users))
 	verdicts := blocks.Join(VerdictRows(f.Checked), Field("服务对象的意见", b.Opinion),
@@ -219,5 +236,6 @@ func (n *notice) writeAcceptance() {
 	if CountRefused(f.Checked) > 0 {
 		rework = "不合格的项目整改后再次验收，另行公告。"
 	}
+
 	n.Section("其他补充事宜", blocks.Text(rework))
 }

@@ -36,6 +36,7 @@ func correctedResult(m purchasing.BookedMilestone) string {
 	if len(m.Items) == 0 {
 		return "“" + m.Name + "”原来的验收结果撤销，重新验收以后另行公布。"
 	}
+
 	text := "“" + m.Name + "”的验收结果以本公告为准。" + m.Day.Long() + "验收：" +
 		verdictText(CollectVerdicts([]purchasing.BookedMilestone{m})) + "。"
 	if len(m.Group) > 0 {
@@ -47,6 +48,7 @@ func correctedResult(m purchasing.BookedMilestone) string {
 	if opinion := Field("服务对象的意见", m.Opinion).String(); opinion != "" {
 		text += procedure.FullStop(opinion)
 	}
+
 	return oneLine(text)
 }
 

@@ -21,6 +21,7 @@ func (intake) NoticeDuties(
 	if err != nil {
 		return nil, err
 	}
+
 	duties := map[string]purchasing.NoticeDuty{}
 	for _, p := range n.state.Publications {
 		d := purchasing.NoticeDuty{
@@ -33,6 +34,7 @@ func (intake) NoticeDuties(
 			Cancels:      p.What == NoticeVoid && p.Void == Voiding{},
 			Void:         p.Void.String(),
 		}
+
 		if p.Stated.Files && awardedPlace(p.What) > 0 {
 			d.FileWord = declarationWord
 		}
@@ -42,6 +44,7 @@ func (intake) NoticeDuties(
 		if p.Stated.Refund && d.Cancels {
 			d.Refund, _ = cal.AddWorkdays(calendar.DateOf(p.At), int(n.state.pack.Figures[Losers.Within.Figure].Value))
 		}
+
 		if own, day := calendar.DateOf(p.At), placed[p.Notice]; d.Required && day.After(own) {
 			recount, short, err := n.recountPeriod(cal, p, placed)
 			if err != nil {
@@ -52,8 +55,10 @@ func (intake) NoticeDuties(
 				d.Short = short
 			}
 		}
+
 		duties[p.Notice] = d
 	}
+
 	return duties, nil
 }
 
@@ -68,15 +73,16 @@ func (s State) nextInvitation(after Publication, placed map[string]calendar.Date
 	return calendar.Date{}
 }
 
-// recountPeriod recounts the legal period that publication starts, from publication's day in the designated medium (placed), and
-// explains the result in text. short is true if the period was cut short or must still be waited for. text is empty
-// if publication starts no period.
+// recountPeriod recounts the legal period that publication starts, from publication's day in the designated medium
+// (placed), and explains the result in text. short is true if the period was cut short or must still be waited for.
+// text is empty if publication starts no period.
 func (n *notice) recountPeriod(
 	cal *calendar.Calendar, publication Publication, placed map[string]calendar.Date,
 ) (text string, short bool, err error) {
 	const kept, report = "期限仍然足够。", "期限不足，请向财政部门报告。"
 	form, state := n.form, n.state
 	what, day := publication.What, placed[publication.Notice]
+
 	figure := func(key string) int { return int(n.state.pack.Figures[key].Value) }
 	if what == NoticeIntent {
 		first, began := day.AddDays(figure("intent")), state.nextInvitation(publication, placed)
@@ -89,6 +95,7 @@ func (n *notice) recountPeriod(
 		}
 		return text + kept, false, nil
 	}
+
 	place := awardedPlace(what)
 	if place == 0 && what != NoticeStart && what != NoticeChange {
 		return "", false, nil
@@ -96,6 +103,7 @@ func (n *notice) recountPeriod(
 	if publication.Round < len(state.Rounds) || (place > 0 && place != state.Result().Place) {
 		return "这次采购或者这个结果已经作废。", false, nil
 	}
+
 	if place > 0 {
 		last, _ := cal.AddWorkdays(day, figure("result_notice")+figure("challenge"))
 		text = fmt.Sprintf("从那天算起，供应商到%s都可以质疑：", last.Long())
@@ -107,11 +115,13 @@ func (n *notice) recountPeriod(
 		}
 		return text + kept, false, nil
 	}
+
 	draft := planning.Draft{Channel: form.Channel, Start: day, Chosen: map[string]calendar.Date{Open: form.Open}}
 	plan, err := planning.MakePlan(cal, draft, n.state.pack)
 	if err != nil {
 		return "", false, err
 	}
+
 	if what == NoticeChange {
 		clarify, _ := plan.Step("clarify")
 		text, short = "从那天算起，更正离响应截止", day.After(clarify.Day)
@@ -127,6 +137,7 @@ func (n *notice) recountPeriod(
 			return text + kept, false, nil
 		}
 	}
+
 	switch {
 	case form.Channel == rules.SoleSource && state.currentRound().Opening == nil:
 		return text + "此前的异议须受理，请等到那一天。", true, nil
@@ -135,5 +146,6 @@ func (n *notice) recountPeriod(
 	}):
 		return text + report, true, nil
 	}
+
 	return text + "请公布更正公告，顺延截止时间。", true, nil
 }

@@ -84,6 +84,7 @@ func (ch *checker) checkSoleSourceNotice() {
 		ch.RequireText("sole.address", "供应商的地址", f.Sole.Address, 100)
 		ch.RequireText("sole.reasons", "采用单一来源的原因", f.Sole.Reasons, 2000)
 	}
+
 	switch {
 	case len(f.SoleExperts) > 0:
 	case f.Urgent: // an emergency is a ground of its own
@@ -95,12 +96,14 @@ func (ch *checker) checkSoleSourceNotice() {
 	default:
 		ch.demand("purchase.notice_incomplete", "sole_experts", "请填写专业人员的论证意见，公示须写明（%s）", law)
 	}
+
 	for _, e := range f.SoleExperts {
 		ch.RequireText("sole_experts", "专业人员的姓名", e.Name, 30)
 		ch.RequireText("sole_experts", "专业人员的工作单位", e.Employer, 60)
 		ch.RequireText("sole_experts", "专业人员的职称", e.Title, 30)
 		ch.RequireText("sole_experts", "专业人员的论证意见", e.Opinion, 1000)
 	}
+
 	ch.demandContact(f.Finance, "finance", "财政部门")
 }
 
@@ -181,6 +184,7 @@ func (i intake) loadLastUsed(ctx context.Context, f Form, c *Context) error {
 			last.Weight, last.Criteria = old.Weight, old.Criteria
 		}
 	}
+
 	c.LastUsed = last
 	return err
 }
@@ -207,6 +211,7 @@ func summarizeAcceptances(number string, milestones []purchasing.BookedMilestone
 			b.Each = append(b.Each, m.Name+"："+m.Day.Long()+"，"+describeUsers(m.Asked, m.Satisfied))
 		}
 	}
+
 	return b
 }
 

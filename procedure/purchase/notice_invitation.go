@@ -24,11 +24,13 @@ func (n *notice) writeNeed() {
 		Field("项目名称", n.projectTitle()),
 		Field("拟定服务期限", n.servicePeriodText()),
 	)
+
 	n.Section("采购需求（草案）", blocks.Text(f.Need), f.lotNeeds())
 	until := ""
 	if day, err := calendar.ParseDate(n.posted.Until); err == nil {
 		until = "即日起至 " + day.Long()
 	}
+
 	n.Section("征求意见期限", blocks.Text(until))
 	n.Section("怎样提出意见", blocks.Text("任何单位和个人都可以来电、来信或者当面提出，请写明项目编号。"),
 		Field("采购人", n.posted.Signed), f.Contact.Lines())
@@ -74,6 +76,7 @@ func (n *notice) writeInvitation() {
 		n.writeSoleSource()
 		return
 	}
+
 	offer, page := form.offerWord()+"文件", "采购人的供应商网页 "+PagePath+n.state.Pinned.Case
 	title, again := n.projectTitle(), ""
 	if round := len(n.state.Rounds); round > 1 {
@@ -83,6 +86,7 @@ func (n *notice) writeInvitation() {
 	if slices.ContainsFunc(n.state.listRefusals(), refusal.isBarred) {
 		again += "此前成交后拒绝签订合同的供应商不得参加。"
 	}
+
 	n.facts.Scoring = form.isCompetitive()
 	documents := planning.TitlesOf(form.Channel).Documents
 	n.Text(
@@ -90,6 +94,7 @@ func (n *notice) writeInvitation() {
 		fmt.Sprintf("%s的潜在供应商应获取%s，并于 %s前提交%s。", title, documents, form.closingInBeijingTime(), offer),
 		again,
 	)
+
 	n.Section(
 		"项目基本情况",
 		Field("项目编号", n.projectNumber()),
@@ -104,21 +109,25 @@ func (n *notice) writeInvitation() {
 		Field("续签", form.RenewalText()),
 		Field("本项目是否接受联合体", map[bool]string{true: "是", false: "否"}[form.AdmitsConsortia()]),
 	)
+
 	if UnderProcurementLaw(form.Channel) {
 		n.Section("申请人的资格要求", blocks.Text(
 			"1. 满足《中华人民共和国政府采购法》第二十二条规定。",
 			"2. 落实政府采购政策需满足的资格要求："+form.reserveText(),
-			"3. 本项目的特定资格要求："+procedure.FullStop(cmp.Or(strings.TrimSpace(form.Qualifications), "见"+documents)),
+			"3. 本项目的特定资格要求："+
+				procedure.FullStop(cmp.Or(strings.TrimSpace(form.Qualifications), "见"+documents)),
 		))
 	} else {
 		n.Section("申请人的资格要求", blocks.Text(cmp.Or(strings.TrimSpace(form.Qualifications), "见"+documents+"。")))
 	}
+
 	n.Section("获取"+documents, Field("时间", "自本公告发布之时起至截止时间"), Field("地点", page),
 		Field("方式", "网上下载，不用登录"), Field("售价", "0 元"))
 	submit := "在" + page + " 注册、登录后网上递交"
 	if len(form.Lots) > 0 {
 		submit += "，每个采购包分别递交"
 	}
+
 	n.Section(offer+"提交", Field("截止时间", form.closingInBeijingTime()), Field("方式", submit),
 		Field("纸质文件递交地点", oneLine(form.Place)))
 	n.Section("开启", Field("时间", form.closingInBeijingTime()), Field("地点", oneLine(form.Place)))
@@ -126,6 +135,7 @@ func (n *notice) writeInvitation() {
 	if form.Channel == rules.Tender {
 		period = n.periodText("tender_notice")
 	}
+
 	n.Section("公告期限", blocks.Text(period))
 	n.Section(
 		"其他补充事宜",
@@ -138,6 +148,7 @@ func (n *notice) writeInvitation() {
 		Field("代理服务费", form.feeLine()),
 		blocks.Text(form.scoringParagraph(n.state)),
 	)
+
 	n.writeContacts()
 }
 
@@ -158,10 +169,12 @@ func (n *notice) depositTerms() string {
 	if n.form.Deposit == 0 {
 		return ""
 	}
+
 	account := "收款账户请向采购人询问"
 	if typed := oneLine(n.form.DepositAccount); typed != "" {
 		account = "收款账户：" + typed
 	}
+
 	return "保证金在截止时间以前以非现金形式交纳，" + procedure.FullStop(account) + fmt.Sprintf(
 		"未%[1]s的，自%[1]s通知书发出之日起 %[2]d 个工作日内退还；"+
 			"%[1]s的，自合同签订之日起 %[3]d 个工作日内退还。不予退还的情形见%[4]s。",
@@ -211,18 +224,21 @@ func (n *notice) writeSoleSource() {
 		Field("最高限价", inYuan(f.Ceiling)),
 		Field("采用单一来源采购方式的原因及说明", f.Sole.Reasons),
 	)
+
 	n.Section(
 		"拟定供应商信息",
 		Field("名称", oneLine(f.Sole.Supplier)),
 		Field("统一社会信用代码", f.Sole.Code),
 		Field("地址", oneLine(f.Sole.Address)),
 	)
+
 	n.Section("公示期限", blocks.Text(n.periodText("single_notice")))
 	lines := []string{"有异议的，请在公示期内书面向采购人提出，同时抄送财政部门。"}
 	for _, e := range f.SoleExperts {
 		lines = append(lines, fmt.Sprintf("专业人员%s（%s，%s）的论证意见：%s",
 			e.Name, e.Employer, e.Title, procedure.FullStop(e.Opinion)))
 	}
+
 	n.Section("其他补充事宜", blocks.Text(lines...))
 	n.Section(
 		"联系方式",
@@ -244,6 +260,7 @@ func (n *notice) writeCorrection() (err error) {
 			return err
 		}
 	}
+
 	what, changes := "采购文件", f.changesSince(was, n.state)
 	if len(changes) > 0 {
 		what = "采购公告、采购文件"
@@ -252,23 +269,27 @@ func (n *notice) writeCorrection() (err error) {
 	if invitation := n.state.currentRound().Invitation; invitation != nil {
 		first = calendar.DateOf(invitation.At).Long()
 	}
+
 	n.Section(
 		"项目基本情况",
 		Field("原公告的采购项目编号", n.projectNumber()),
 		Field("原公告的采购项目名称", n.projectTitle()),
 		Field("首次公告日期", first),
 	)
+
 	n.Section("更正信息", Field("更正事项", what), Field("原内容", f.ChangeWas), Field("更正内容", f.Change), changes,
 		Field("更正日期", calendar.DateOf(n.posted.From).Long()))
 	scoring := ""
 	if f.hasOwnScoring() || n.state.ScoringPublished {
 		scoring = f.scoringParagraph(n.state)
 	}
+
 	n.facts.Scoring = scoring != ""
 	unchanged := ""
 	if !f.Has(ChangeRewritesNeed) {
 		unchanged = unchangedByClarification
 	}
+
 	n.Section("其他补充事宜", Field(f.offerWord()+"截止时间", f.closingInBeijingTime()),
 		blocks.Text(unchanged, scoring))
 	n.writeContacts()

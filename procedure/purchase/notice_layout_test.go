@@ -68,13 +68,16 @@ func answeredWith(t *testing.T, stage string, f *Form) procedure.Event {
 func TestNoticesHaveTheirContents(t *testing.T) {
 	t.Parallel()
 	form := homeCare(t)
-	form.Ceiling, form.Deposit, form.OpenAt, form.Qualifications, form.ContractNo = 950_000_00, 10_000_00, "09:30", "有食品经营许可证", "HT-7"
+	form.Ceiling, form.Deposit, form.OpenAt, form.Qualifications, form.ContractNo =
+		950_000_00, 10_000_00, "09:30", "有食品经营许可证", "HT-7"
 	form.Agency = Agency{Name: "公正代理", Address: "东街 2 号", Phone: "5550111", Fee: 8_000_00, WinnerPays: true}
+
 	form.SignedOn, form.Checked[1] = day(t, "2026-11-18"), Checked{
 		Item:   "助浴",
 		Passed: true,
 		Note:   "减价接收，2,800.00 元减为 1,000.00 元：少做一半",
 	}
+
 	form.Booked = Booked{
 		Day:       day(t, "2027-06-01"),
 		Group:     []string{"周六", "王居民"},
@@ -82,16 +85,19 @@ func TestNoticesHaveTheirContents(t *testing.T) {
 		Satisfied: 18,
 		Opinion:   "菜再软些",
 	}
+
 	form.Bidders[2].Members = []purchasing.ConsortiumMember{
 		{Name: "丙", Share: 60, Small: true},
 		{Name: "戊", Share: 40, Small: true},
 	}
 	result := written(t, form, "result-1")
+
 	says(t, result, "供应商名称：联合体（丙、戊）\n", "联合体成员：丙（牵头方）、戊", "供应商地址：春晖路 8 号", "成交金额：912,000.00 元", "评审总得分：", "评审专家名单：一",
 		"8,000.00 元，由成交供应商支付", "自本公告发布之日起 1 个工作日", "《中小企业声明函》：微型企业", "名称：公正代理")
 	require.True(t, form.noticeNamesWinner(result, form.Offers[2]))
 	require.False(t, form.noticeNamesWinner(result, form.Offers[1]))
 	require.NotContains(t, result, "864,000", "the prices of the others are not public")
+
 	says(t, written(t, form, "result-2"), "供应商名称：乙\n", "由第 2 名候选供应商成交")
 	for what, contents := range map[string][]string{
 		NoticeNeed:   {form.Need, "即日起至 2026年10月30日", "联系电话：010-5550100"},
@@ -111,6 +117,7 @@ func TestNoticesHaveTheirContents(t *testing.T) {
 	} {
 		says(t, written(t, form, what, postedOn(t, "2026-10-23", "result-1", result)), contents...)
 	}
+
 	for _, what := range []string{NoticeNeed, NoticeIntent, NoticeStart, NoticeChange, NoticeVoid} {
 		require.NotRegexp(t, "丙|912,000|一、二、三", written(t, form, what), "%s names no bidder and no expert", what)
 	}
@@ -119,6 +126,7 @@ func TestNoticesHaveTheirContents(t *testing.T) {
 	form.Deposit = 0
 	says(t, written(t, form, NoticeStart), "保证金：不收取")
 	require.NotContains(t, written(t, form, NoticeStart)+written(t, form, NoticeVoid), "退还")
+
 	form.Channel, form.Weight = rules.Negotiation, 0
 	says(t, written(t, form, "result-1"), "供应商名称：乙\n", "评审报价（价格扣除以后）：777,600.00 元")
 }
@@ -262,6 +270,7 @@ func TestEachNoticeHasItsSectionsInOrder(t *testing.T) {
 		found := sectionHeading.FindAllStringSubmatch(written(t, f, what, signed.events...), -1)
 		return strings.Join(slicex.Map(found, func(m []string) string { return m[1] }), " ")
 	}
+
 	for what, want := range map[string]string{
 		NoticeNeed:           "项目基本情况 采购需求（草案） 征求意见期限 怎样提出意见",
 		NoticeIntent:         "采购项目名称 采购需求概况 预算金额 预计采购时间 备注",
@@ -276,6 +285,7 @@ func TestEachNoticeHasItsSectionsInOrder(t *testing.T) {
 	} {
 		require.Equal(t, want, sections(signed.form, what))
 	}
+
 	sole := signed.typed(func(f *Form) { f.Channel = rules.SoleSource }).form
 	require.Equal(t, "项目信息 拟定供应商信息 公示期限 其他补充事宜 联系方式", sections(sole, NoticeStart))
 	require.Contains(t, sections(sole, "result-1"), " 单一来源采购人员名单 ")

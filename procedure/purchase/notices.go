@@ -97,6 +97,7 @@ func (intake) WriteNotice(posted procedure.Posted, raw []byte, before []procedur
 	if err != nil {
 		return procedure.Content{}, err
 	}
+
 	switch kind, _, _ := strings.Cut(posted.What, "-"); kind {
 	case NoticeNeed:
 		n.writeNeed()
@@ -121,6 +122,7 @@ func (intake) WriteNotice(posted procedure.Posted, raw []byte, before []procedur
 	case NoticeAccepted:
 		n.writeAcceptance()
 	}
+
 	return procedure.Content{Body: n.Body, Facts: n.facts}, err
 }
 

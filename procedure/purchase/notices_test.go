@@ -24,11 +24,13 @@ func TestNoticeVoidsTheEarlierResult(t *testing.T) {
 	}
 	signed := procedure.NewEvent(procedure.StageLeft, at, procedure.SystemEngine, "",
 		procedure.Left{Stage: Signed, Answer: procedure.Submit})
+
 	says := func(what string, before ...procedure.Event) string {
 		text, err := intake{}.WriteNotice(procedure.Posted{What: what}, form, before)
 		require.NoError(t, err)
 		return text.Body.String()
 	}
+
 	first := posted("result-1")
 	require.Contains(t, says("result-2", first), "2026年10月23日（周五）公告的采购结果作废。")
 	require.Contains(t, says(NoticeVoid, first, signed), "2026年10月23日（周五）公告的采购结果作废，据此签订的合同已经撤销。")
@@ -46,11 +48,13 @@ func TestVoidNoticeGivesTheReason(t *testing.T) {
 		return procedure.NewEvent(procedure.StageLeft, f.Start.Start(), procedure.SystemEngine, "",
 			procedure.Left{Stage: s.Name, Answer: a})
 	}
+
 	ruled := func(asks procedure.Answer) procedure.Event {
 		return procedure.NewEvent(procedure.ChildEnded, f.Start.Start(), procedure.SystemEngine, "", procedure.Child{
 			Outcome: &procedure.Outcome{Asks: asks},
 		})
 	}
+
 	opened, reported := left(Opening, procedure.Submit), left(Evaluation, procedure.Submit)
 	for want, events := range map[string][]procedure.Event{
 		"单一来源的异议成立":     {left(Objections, Hold)},
@@ -93,6 +97,7 @@ func TestANoticeIsHeadedInTheWordsOfItsMethod(t *testing.T) {
 		require.Equal(t, "助餐："+row.title, notice.Title)
 		require.Contains(t, notice.Text, row.text)
 	}
+
 	intent := procedure.Posted{What: NoticeIntent}
 	require.Contains(t, Facts{Urgent: true}.draftNotice(intent).Text, "不须公开采购意向")
 	require.NotContains(t, Facts{IntentOn: day(t, "2026-08-10")}.draftNotice(intent).Text, "不须公开")
@@ -225,6 +230,7 @@ func TestEachNoticeHasItsDuties(t *testing.T) {
 	t.Parallel()
 	c := courseOf(t, func(f *Form) { f.Deposit = 1_00 })
 	type duty = purchasing.NoticeDuty
+
 	for _, row := range []struct {
 		log  caseLog
 		what string
@@ -241,5 +247,6 @@ func TestEachNoticeHasItsDuties(t *testing.T) {
 	} {
 		require.Equal(t, row.want, dutyOf(row.log, row.what, "2026-08-10"), row.what)
 	}
+
 	require.Empty(t, dutyOf(c.signed, NoticeContract, "2026-12-01").Late, "a contract's notice starts no period")
 }

@@ -49,6 +49,7 @@ func (i intake) ChildForm(ctx context.Context, parent procedure.Parent) (json.Ra
 	if err != nil {
 		return nil, nil, err
 	}
+
 	keep := append(inheritedFields(), "origin")
 	var child Form
 	if n := lotOf(parent.Key); n > 0 && n <= len(r.Form.Lots) {
@@ -59,11 +60,13 @@ func (i intake) ChildForm(ctx context.Context, parent procedure.Parent) (json.Ra
 		}
 		keep = append(keep, "bidders", "offers", "awardee")
 	}
+
 	child.Origin.Case = parent.Case
 	fields, err := jsonFieldsOf(child)
 	if err != nil {
 		return nil, nil, err
 	}
+
 	maps.DeleteFunc(fields, func(name string, _ json.RawMessage) bool { return !slices.Contains(keep, name) })
 	raw, err := json.Marshal(fields)
 	return raw, r.State.Pinned, err
@@ -77,6 +80,7 @@ func (i intake) RepeatedForm(ctx context.Context, rep procedure.Repetition) (jso
 	if err != nil {
 		return nil, err
 	}
+
 	lot, err := i.requireRecord(ctx, rep.Child)
 	if err != nil || !lot.Filed.State.Open() || lot.State.HasEntered(Again.Name) {
 		return nil, err
@@ -84,6 +88,7 @@ func (i intake) RepeatedForm(ctx context.Context, rep procedure.Repetition) (jso
 	if _, published := lot.State.Days[Start]; published && rep.Stage == Invitation.Name {
 		return nil, nil
 	}
+
 	after, before := parent.Form.LotForm(lot.Form.Origin.Lot), lot.Form
 	if rep.Stage == Change.Name {
 		was, err := Parse(parent.State.formBefore(rep.AsOf.Command))
@@ -101,6 +106,7 @@ func (i intake) RepeatedForm(ctx context.Context, rep procedure.Repetition) (jso
 			after.ChangeWas, after.Change = "", "更正的是其他采购包的需求，本包的需求不变。"
 		}
 	}
+
 	return applyChanges(lot.Filed.Form, before, after, Procedure().Writable(rep.Stage))
 }
 
@@ -126,6 +132,7 @@ func applyChanges(form json.RawMessage, before, after Form, names []string) (jso
 	if err := cmp.Or(errBefore, errAfter, json.Unmarshal(form, &fields)); err != nil {
 		return nil, err
 	}
+
 	for _, name := range names {
 		if bytes.Equal(was[name], now[name]) {
 			continue
@@ -135,6 +142,7 @@ func applyChanges(form json.RawMessage, before, after Form, names []string) (jso
 			fields[name] = now[name]
 		}
 	}
+
 	return json.Marshal(fields)
 }
 
@@ -167,10 +175,12 @@ func (i intake) Lots(ctx context.Context, number string) ([]purchasing.Lot, erro
 	if err != nil || len(r.Form.Lots) == 0 {
 		return nil, err
 	}
+
 	records, err := ReadLots(ctx, i, r)
 	if err != nil {
 		return nil, err
 	}
+
 	var all []purchasing.Lot
 	for n, row := range r.Form.Lots {
 		lot := purchasing.Lot{No: n + 1, Title: row.Title, Need: row.Need, Budget: row.Budget, Ceiling: row.Ceiling}
@@ -185,6 +195,7 @@ func (i intake) Lots(ctx context.Context, number string) ([]purchasing.Lot, erro
 		}
 		all = append(all, lot)
 	}
+
 	return all, nil
 }
 
@@ -194,6 +205,7 @@ func (i intake) loadSiblings(ctx context.Context, _ Form, c *Context) error {
 	if !c.Stored.IsLot() {
 		return nil
 	}
+
 	parent, err := i.requireRecord(ctx, c.Stored.Origin.Case)
 	if err != nil {
 		return err
@@ -204,10 +216,12 @@ func (i intake) loadSiblings(ctx context.Context, _ Form, c *Context) error {
 		return b.Number == parent.Filed.Number ||
 			slices.ContainsFunc(lots, func(lot *Record) bool { return lot != nil && lot.Filed.Number == b.Number })
 	})
+
 	for _, lot := range lots {
 		if lot != nil && len(lot.Form.Judges) > 0 && lot.Filed.Number != c.Pinned.Case {
 			c.SiblingJudges = lot.Form.Judges
 		}
 	}
+
 	return err
 }

@@ -14,6 +14,7 @@ func (intake) Outcomes(events []procedure.Event, firm identity.Firm) (map[int]*p
 	if err != nil {
 		return nil, err
 	}
+
 	all := map[int]*purchasing.Outcome{}
 	// the rounds in which the firm has lost its award, whose outcome is then final unless it wins again
 	voided := map[int]bool{}
@@ -23,6 +24,7 @@ func (intake) Outcomes(events []procedure.Event, firm identity.Firm) (map[int]*p
 		if (awardedPlace(p.What) == 0 && !cancels) || round.Opening == nil {
 			continue
 		}
+
 		own, err := s.outcomeAt(p, firm, round.Evaluation != nil)
 		switch {
 		case err != nil:
@@ -35,8 +37,10 @@ func (intake) Outcomes(events []procedure.Event, firm identity.Firm) (map[int]*p
 		case own.Won && s.HasPassed(Termination.Name):
 			own.Won, own.Verdict = false, "与贵单位的合同已经解除"
 		}
+
 		all[round.Tenders] = own
 	}
+
 	return all, nil
 }
 
@@ -47,6 +51,7 @@ func (s State) outcomeAt(p Publication, firm identity.Firm, reported bool) (*pur
 	if err != nil {
 		return nil, err
 	}
+
 	row, bid := f.standings(s, nil).RowOf(firm)
 	if !bid {
 		return nil, nil
@@ -63,6 +68,7 @@ func (s State) outcomeAt(p Publication, firm identity.Firm, reported bool) (*pur
 	if !reported || row.Rank == 0 {
 		return own, nil
 	}
+
 	own.Price = rules.Yuan(row.FinalPrice)
 	own.PriceScore = row.PriceScore
 	own.OtherScore = row.OtherScore
@@ -71,11 +77,13 @@ func (s State) outcomeAt(p Publication, firm identity.Firm, reported bool) (*pur
 	if p.What == NoticeVoid {
 		return own, nil
 	}
+
 	won, found := f.winningOffer(s.rule, p.Result)
 	own.Verdict = "贵单位没有成交"
 	own.Won = found && f.offerLabel(won) == row.Label
 	if own.Won {
 		own.Verdict = "贵单位成交"
 	}
+
 	return own, nil
 }

@@ -22,6 +22,7 @@ func TestEachBidderLearnsOnlyItsOwnOutcome(t *testing.T) {
 	unopened := courseOf(t, func(f *Form) {
 		f.Channel, f.Bidders, f.Offers = rules.Tender, []Bidder{{Name: "丙"}}, nil
 	}).opened
+
 	struck := courseOf(t, func(f *Form) { f.Offers[0].Void = true }).awarded
 	for name, row := range map[string]struct {
 		log           caseLog

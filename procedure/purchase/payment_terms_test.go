@@ -31,6 +31,7 @@ func TestTheContractIsPaidAsAnnouncedAndWithinTheLaw(t *testing.T) {
 	t.Parallel()
 	const price = 912_000_00
 	announced := func(r *trial) { r.AdvanceRate, r.Advance, r.BondRate, r.Bond = 30, 273_600_00, 10, 91_200_00 }
+
 	checkRows(t, announced, func(ch *checker) { ch.checkPaymentTerms(price) },
 		when("as announced", unchanged),
 		when("rounded to yuan", func(r *trial) { r.Advance -= 99 }),
@@ -54,6 +55,7 @@ func TestTheContractIsPaidAsAnnouncedAndWithinTheLaw(t *testing.T) {
 		when("31 points ahead", func(r *trial) { r.Parts[0].Price, r.Parts[1].Price = 729_600_00, 182_400_00 },
 			"doubt purchase.early_part parts: 到第 1 期，服务只有 182 天（共 365 天），却要付合同金额的 80%"),
 	)
+
 	r := current(t)
 	announced(r)
 	r.PayWithin = 61

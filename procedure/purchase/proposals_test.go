@@ -54,6 +54,7 @@ func TestNoProposedValueDrawsAFinding(t *testing.T) {
 			sample := homeCare(t)
 			thisTrial := &trial{t: t, c: contextOf(t, filed.String())}
 			thisTrial.c.Days, thisTrial.c.Stored = map[string]calendar.Date{}, Form{}
+
 			thisTrial.Form = Form{
 				Version:     versions.Latest(),
 				Title:       sample.Title,
@@ -67,9 +68,14 @@ func TestNoProposedValueDrawsAFinding(t *testing.T) {
 				Reserve:     KeptOpen,
 				KeptWhy:     sample.KeptWhy,
 			}
+
 			thisTrial.answersQuietly("", filed, func() {})
-			thisTrial.answersQuietly(Need.Name, filed.AddDays(8), func() { thisTrial.Asked, thisTrial.Heard = sample.Asked, sample.Heard })
-			require.Equal(t, []string{usualIndustry, "服务期满一次验收、支付"}, []string{thisTrial.Industry, thisTrial.Rhythm.Title()})
+			thisTrial.answersQuietly(Need.Name, filed.AddDays(8), func() {
+				thisTrial.Asked, thisTrial.Heard = sample.Asked, sample.Heard
+			})
+			require.Equal(t, []string{usualIndustry, "服务期满一次验收、支付"},
+				[]string{thisTrial.Industry, thisTrial.Rhythm.Title()})
+
 			thisTrial.answersQuietly(Invitation.Name, thisTrial.Start, func() {})
 			thisTrial.c.ScoringPublished = true
 			for i, name := range thisTrial.Asked {
@@ -79,16 +85,19 @@ func TestNoProposedValueDrawsAFinding(t *testing.T) {
 					Fen:  budget - int64(i+1)*10_000_00,
 				})
 			}
+
 			thisTrial.answersQuietly(Open, thisTrial.Open, func() {
 				for i := range thisTrial.Bidders {
 					thisTrial.Bidders[i].Passed = true
 				}
 			})
+
 			thisTrial.takeProposals(Reported)
 			for _, f := range Check(thisTrial.Form, Reported, thisTrial.c).Findings {
 				require.True(t, f.Level == procedure.Fine || f.Field == "judges" || f.Field == "sheets",
 					"nothing is typed yet: %v", f)
 			}
+
 			thisTrial.answersQuietly(Reported, thisTrial.Open, func() {
 				thisTrial.Judges = sample.Judges
 				for i, o := range thisTrial.Offers {
@@ -105,6 +114,7 @@ func TestNoProposedValueDrawsAFinding(t *testing.T) {
 					}
 				}
 			})
+
 			thisTrial.answersQuietly(Signed, thisTrial.From.AddDays(-1), func() {})
 		}
 	}

@@ -125,6 +125,7 @@ func (f Form) rankingText(rule rules.PurchaseRule, ranked []rules.Scored) string
 		}
 		lines = append(lines, line)
 	}
+
 	return strings.Join(lines, "\n")
 }
 

@@ -51,20 +51,24 @@ func RecheckTotal(
 	if err != nil {
 		return nil, err
 	}
+
 	history, err := purchasing.FoldHistory(started)
 	if err != nil {
 		return nil, err
 	}
+
 	who := procedure.Filer{
 		Actor:    procedure.Actor{Unit: filed.Unit},
 		District: filed.District,
 		Case:     filed.Number,
 		Rules:    history.Pinned,
 	}
+
 	pack, err := who.Load(PackID)
 	if err != nil {
 		return nil, err
 	}
+
 	addUp := func(others []rules.Bought) rules.ChannelChoice {
 		p := rules.Purchase{
 			Item:       own.Item,
@@ -76,6 +80,7 @@ func RecheckTotal(
 		choice, _ := rules.ChooseChannel(p, others, pack.Limits()) // a purchase that cannot be counted has no total
 		return choice
 	}
+
 	others, err := i.listEarlier(ctx, who)
 	if err != nil {
 		return nil, err
@@ -84,12 +89,14 @@ func RecheckTotal(
 	if len(all.With) == 0 {
 		return nil, nil
 	}
+
 	finding := procedure.Finding{
 		Level: procedure.Warn,
 		Code:  "purchase.total",
 		Message: fmt.Sprintf("现在重新核算：本次 %s 元，连同同一年度的“%s”（%s）合计 %s 元",
 			rules.Yuan(own.Budget), own.Item, ListNumbers(all.With), rules.Yuan(all.Total)),
 	}
+
 	if own.Channel != rules.BelowLimit || slices.Contains(all.Open, rules.BelowLimit) {
 		return procedure.Findings{finding}, nil
 	}
@@ -98,6 +105,7 @@ func RecheckTotal(
 	if err != nil {
 		return nil, err
 	}
+
 	if !slices.Contains(addUp(before).Open, rules.BelowLimit) {
 		finding.Level, finding.Code = procedure.Block, rules.CodePurchaseSplit
 		finding.Message += "，不能同意自行采购。请退回或者不同意，改按政府采购办理"
@@ -125,6 +133,7 @@ func (i intake) listPreceding(
 	if err != nil {
 		return nil, err
 	}
+
 	var preceding []rules.Bought
 	for _, b := range all {
 		if b.Channel != rules.BelowLimit || !slices.Contains(numbers, b.Number) {
@@ -143,6 +152,7 @@ func (i intake) listPreceding(
 			preceding = append(preceding, b)
 		}
 	}
+
 	return preceding, nil
 }
 

@@ -19,6 +19,7 @@ func TestTheYearsTotalIsCountedAgainAtEachReview(t *testing.T) {
 		f.Channel, f.Budget = rules.BelowLimit, fen
 		return filedAs(t, number, f)
 	}
+
 	own := quoted("CG-2", 200_000_00)
 	const blocked = "block " + rules.CodePurchaseSplit + ": 不能同意自行采购"
 	for name, row := range map[string]struct {
@@ -57,6 +58,7 @@ func TestTheYearsTotalIsCountedAgainAtEachReview(t *testing.T) {
 			findingtest.Require(t, found, row.want)
 		})
 	}
+
 	found, err := intakeOf(own, filedAs(t, "CG-1", homeCare(t))).Recheck(t.Context(), "CG-2", Funding.Name)
 	require.NoError(t, err)
 	require.Empty(t, found, "a purchase by a procurement method does not count towards the limit")

@@ -37,6 +37,7 @@ func referToSmall(f Form, c Context) []procedure.Finding {
 	if err != nil || f.Origin != nil || !slices.Contains(choice.Open, rules.BelowLimit) {
 		return nil
 	}
+
 	return []procedure.Finding{{
 		Level: procedure.Warn,
 		Code:  "purchase.small",

@@ -117,6 +117,7 @@ func RenewalSignature(s procedure.Stage) procedure.Stage {
 	s.Basis = newBasis("本平台设定：在下一年度的服务开始以前签订", "D")
 	s.Within = nil
 	s.Clock = ""
+
 	s.Options = []procedure.Option{
 		s.Options[0],
 		{
@@ -129,6 +130,7 @@ func RenewalSignature(s procedure.Stage) procedure.Stage {
 			After:   "本件结束；还需要这项服务的，另行采购",
 		},
 	}
+
 	return s
 }
 
@@ -218,6 +220,7 @@ func (i intake) renewalForm(ctx context.Context, r *Record) (Form, error) {
 	if !found || !r.State.Contracted || !f.canRenew(pack) {
 		return f, procedure.Errorf(procedure.Conflict, "purchase.renewal", "这份合同不能续签。")
 	}
+
 	sealed, err := i.OpenedOffers(ctx, r.Filed.Number, f.tender(r.State.Tenders))
 	if err != nil {
 		return f, err
@@ -231,6 +234,7 @@ func (i intake) renewalForm(ctx context.Context, r *Record) (Form, error) {
 	if at := f.firmOf(won).Find(f.bidderFirms()); len(at) == 1 {
 		bidder = f.Bidders[at[0]]
 	}
+
 	origin.Year, bidder.Code = f.serviceYear()+1, firm.Code
 	next := f
 	next.Origin, next.Title = &origin, fmt.Sprintf("%s（第 %d 年续签）", origin.Title, origin.Year)
@@ -309,11 +313,13 @@ func (ch *checker) checkRenewalContract() {
 	if !f.IsRenewal() || !found {
 		return
 	}
+
 	ch.checkRenewalPeriod()
 	if funded := ch.Days[RenewalFunding.Name]; !f.SignedOn.IsZero() && f.SignedOn.Before(funded) {
 		ch.Block("purchase.signed_on", "signed_on",
 			"预算在%s才落实，合同不能在此以前签订。日期写错的请改正；提前签了的，请双方重新签署", funded.Long())
 	}
+
 	switch awarded := f.Offers[0].Price; {
 	case len(f.Parts) == 0:
 	case o.Price > awarded:
@@ -348,6 +354,7 @@ func (i intake) refuseRenewal(
 	if err != nil {
 		return nil, err
 	}
+
 	book, err := i.ContractBook(ctx, number)
 	var why string
 	wayOn := s.Options[1].Label
@@ -362,6 +369,7 @@ func (i intake) refuseRenewal(
 	default:
 		return nil, nil
 	}
+
 	return map[procedure.Answer]*procedure.Error{
 		s.Options[0].Answer: procedure.Errorf(procedure.Conflict, "purchase.renewal", "%s", why),
 	}, nil

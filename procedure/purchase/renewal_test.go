@@ -67,6 +67,7 @@ func TestARenewalIsSignedAfterItsFundingAtNoHigherPrice(t *testing.T) {
 		secondYear(r)
 		r.c.Days[RenewalFunding.Name] = r.c.Today
 	}
+
 	checkRows(t, funded, (*checker).checkRenewalContract,
 		when("at the price and the budget", func(r *trial) { r.SignedOn, r.Budget = r.c.Today, 900_000_00 }),
 		when("before the funding", func(r *trial) { r.SignedOn = r.c.Today.AddDays(-1) },
@@ -77,11 +78,13 @@ func TestARenewalIsSignedAfterItsFundingAtNoHigherPrice(t *testing.T) {
 			"block purchase.renewal_price parts: 预算 899,999.99"),
 		when("an overlap", func(r *trial) { r.From = r.c.PreviousUntil }, "block purchase.renewal_term from"),
 	)
+
 	r := current(t)
 	funded(r)
 	r.Parts, r.Budget, r.c.Stored = nil, 880_000_00, r.Form
 	r.finds(Signed, procedure.Block, "purchase.contract", "不能超过 880,000.00 元")
 	require.Equal(t, []Part{{r.Until, 880_000_00}}, Check(r.Form, Signed, r.c).Proposed["parts"])
+
 	r.Parts = []Part{{r.Until, 880_000_01}}
 	r.finds(Signed, procedure.Block, "purchase.renewal_price", "超过本年度的预算")
 }
@@ -131,6 +134,7 @@ func TestAFailedOrTerminatedContractIsNotRenewed(t *testing.T) {
 	t.Parallel()
 	signed, r := courseOf(t, renewable).signed, current(t)
 	secondYear(r)
+
 	for why, reads := range map[string]storedCases{
 		"":       {logs: []caseLog{signed}},
 		"已经提前解除": {logs: []caseLog{signed.typed(func(f *Form) { f.TerminatedOn = f.From })}},
@@ -156,6 +160,7 @@ func TestThePlanOfARenewalCountsFromItsService(t *testing.T) {
 	t.Parallel()
 	r := current(t)
 	secondYear(r)
+
 	plan := func(done ...string) procedure.DayPlan {
 		p, err := intake{}.PlanDays(procedure.Planning{
 			Calendar: r.c.Calendar,
@@ -166,11 +171,13 @@ func TestThePlanOfARenewalCountsFromItsService(t *testing.T) {
 		require.NoError(t, err)
 		return p
 	}
+
 	steps := slicex.Map(plan().Steps, func(s procedure.DayStep) string { return s.Title + " " + s.Day.String() })
 	require.Equal(t, []string{
 		"签订续签合同 2027-11-30", "服务开始 2027-12-01", "开始续签考核 2028-10-01", "第 1 期服务期满 2028-11-30",
 	}, steps)
 	require.Equal(t, "2027-10-08", read(t, plan(Signed, "2027-10-08"), Signed))
+
 	r.TerminatedOn = r.From
 	require.Len(t, plan().Steps, 3)
 }

@@ -47,6 +47,7 @@ func (ch *checker) checkReserve() {
 	if err != nil || !f.isCompetitive() {
 		return
 	}
+
 	switch f.Reserve {
 	case KeptWhole:
 		ch.Warn("purchase.reserve_excludes", "reserve",
@@ -83,6 +84,7 @@ func (ch *checker) checkSizeClaim(o Offer, b Bidder) {
 	if o.Void || !f.isCompetitive() {
 		return
 	}
+
 	b = ch.withOnlineOffer(b)
 	b.Code = cmp.Or(b.Code, o.Code)
 	share := smallShare(b.Members)

@@ -79,6 +79,7 @@ func SettleRestatements(h procedure.History, stage string, book *purchasing.Cont
 		texts, keys = append(texts, c.Text), append(keys, c.Key)
 		accepts = accepts || c.Acceptance
 	}
+
 	switch restating := stage == purchasing.RestatementStage; {
 	case restating && len(texts) == 0:
 		return purchasing.BlockStage("到合同里冲销", "purchase.uncorrected",
@@ -89,6 +90,7 @@ func SettleRestatements(h procedure.History, stage string, book *purchasing.Cont
 		return purchasing.BlockStage("", "purchase.correction_due",
 			"办件记下的验收或者支付已在合同里改动：请先在本办件里办理「%s」。", Restatement.Title)
 	}
+
 	return nil
 }
 
@@ -128,6 +130,7 @@ func (ch *checker) deriveRestatement() map[string]any {
 	if book == nil {
 		return nil
 	}
+
 	part := ch.Paid
 	if !ch.Checked.IsZero() {
 		part++
@@ -136,6 +139,7 @@ func (ch *checker) deriveRestatement() map[string]any {
 	if checked := CollectVerdicts(f.milestonesOfPart(book, part)); len(checked) > 0 {
 		fields["checked"], fields["booked"] = checked, summarizeAcceptances(book.Number, f.milestonesOfPart(book, part))
 	}
+
 	var lines []string
 	var results []CorrectedResult
 	unrecorded := purchasing.UnrecordedRestatements(book, ch.History)
@@ -147,6 +151,7 @@ func (ch *checker) deriveRestatement() map[string]any {
 			results = append(results, CorrectedResult{m.Name, correctedResult(m)})
 		}
 	}
+
 	if len(lines) > 0 {
 		fields["corrected"] = append(slices.Clone(f.Corrected), strings.Join(lines, "\n"))
 		fields["corrected_results"] = results

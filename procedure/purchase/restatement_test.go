@@ -16,6 +16,7 @@ func TestReversedChangeIsRevokedInPublic(t *testing.T) {
 	change := purchasing.BookChange{Key: "k", Text: "签订补充合同 B-1"}
 	revoked := purchasing.BookChange{Key: "k", Text: change.Text, Revokes: true}
 	type changes = []purchasing.BookChange
+
 	for _, isFormer := range []bool{false, true} {
 		due := func(booked changes, published ...purchasing.BookChange) changes {
 			var events []procedure.Event
@@ -74,6 +75,7 @@ func TestCorrectionPublishesOnlyAcceptances(t *testing.T) {
 		Milestones:   []purchasing.BookedMilestone{{Name: "全年", Unjudged: true}},
 		Restatements: []purchasing.BookRestatement{{Milestone: "全年", Text: "冲销支付"}},
 	}
+
 	derived := func(events ...procedure.Event) map[string]any {
 		c := contextOf(t, "2027-12-01")
 		c.Book, c.State, c.Stored.Parts = book, folded(t, events...), []Part{{}}
@@ -81,6 +83,7 @@ func TestCorrectionPublishesOnlyAcceptances(t *testing.T) {
 		return Check(c.Stored, Restatement.Name, c).Derived
 	}
 	require.NotContains(t, derived(), "corrected")
+
 	book.Restatements = append(book.Restatements, purchasing.BookRestatement{
 		Milestone:  "全年",
 		Acceptance: true,
@@ -88,6 +91,7 @@ func TestCorrectionPublishesOnlyAcceptances(t *testing.T) {
 	})
 	require.Equal(t, []string{"更正内容：“全年”原来的验收结果撤销，重新验收以后另行公布。"}, derived()["corrected"])
 	require.Equal(t, []CorrectedResult{{"全年", "“全年”原来的验收结果撤销，重新验收以后另行公布。"}}, derived()["corrected_results"])
+
 	recorded := []procedure.Event{{
 		Type: procedure.TaskAnswered,
 		Data: json.RawMessage(`{"stage":"correction","answer":"publish"}`),
@@ -104,6 +108,7 @@ func TestRecordedCorrectionDoesNotDependOnWording(t *testing.T) {
 			{Key: "k", Reference: reference, Text: reference + "冲销支付。", At: day(t, "2027-06-02").Start()},
 		},
 	}
+
 	unrecordedAfter := func(on, note string, covers ...string) []purchasing.BookRestatement {
 		answer := eventOn(t, on, procedure.TaskAnswered, procedure.Answered{
 			Stage:  Restatement.Name,

@@ -53,6 +53,7 @@ func (f Form) scoringText() string {
 			text += fmt.Sprintf("，%s %d 分", c.Name, c.Most)
 		}
 	}
+
 	if f.Deduction > 0 {
 		text += fmt.Sprintf("；小微企业的报价扣除 %d%% 后参加评审", f.Deduction)
 	}
@@ -60,6 +61,7 @@ func (f Form) scoringText() string {
 		text += fmt.Sprintf("；联合体各方都是小微企业的视同小微企业，其他联合体中小微企业的合同份额占 %d%% 以上的，报价扣除 %d%% 后参加评审",
 			minSmallShare(), rate)
 	}
+
 	return text
 }
 
@@ -125,12 +127,14 @@ func (ch *checker) checkScoringAsPublished() bool {
 	if !ch.ScoringPublished || !published.hasOwnScoring() {
 		return true
 	}
+
 	sameCriterion := func(a, b purchasing.Criterion) bool {
 		return identity.SameName(a.Name, b.Name) &&
 			a.Most == b.Most &&
 			a.Objective == b.Objective &&
 			oneLine(a.Standard) == oneLine(b.Standard)
 	}
+
 	field := ""
 	switch {
 	case isScored(f.Channel) && f.Weight != published.Weight:
@@ -142,6 +146,7 @@ func (ch *checker) checkScoringAsPublished() bool {
 	default:
 		return true
 	}
+
 	ch.Block("purchase.scoring_fixed", field,
 		"评审办法已经随公告公布，开标以后不能更改（%s）。请按公布的办法评审：%s。公布的办法有误的，把报价全部移除，废标后重新采购",
 		scoringLaw, published.scoringText())
@@ -154,16 +159,19 @@ func (i intake) LockedFields(ctx context.Context, number, stage string) ([]strin
 	if !slices.Contains([]string{Evaluation.Name, Invitation.Name, Change.Name, Again.Name}, stage) {
 		return nil, nil
 	}
+
 	r, err := Read(ctx, i, number)
 	if r != nil && stage == Change.Name && !r.Form.Has(LateScoring) {
 		return noticeScoringFields, err
 	}
+
 	if r != nil && stage != Evaluation.Name {
 		if r.Form.IsLot() {
 			return []string{"lots"}, err
 		}
 		return nil, err
 	}
+
 	if err != nil || r == nil || !r.State.ScoringPublished || !r.Form.hasOwnScoring() {
 		return []string{"ranking"}, err
 	}
@@ -182,17 +190,20 @@ func (ch *checker) checkLateScoring() {
 			"本次采购的公告里没有评审办法，系统无法核对：填写的须与采购文件一致（%s）", scoringLaw)
 		return
 	}
+
 	fallback := f.withDefaultScoring(ch.rule, ch.Pack)
 	entered, err := f.scoreOffers(ch.rule)
 	ch.blockOnRuleError("offers", err)
 	if err != nil {
 		return
 	}
+
 	published, err := f.rescore(ch.rule, fallback.scoring(ch.rule))
 	ch.blockOnRuleError("offers", err)
 	if err != nil {
 		return
 	}
+
 	if !slices.EqualFunc(entered, published, func(a, b rules.Scored) bool {
 		return a.Bidder == b.Bidder && a.Rank == b.Rank
 	}) {
@@ -240,6 +251,7 @@ func (ch *checker) scoringProposals() map[string]any {
 	if !ch.form.isCompetitive() {
 		return proposed
 	}
+
 	if source.Deduction > 0 && ch.form.Reserve != KeptWhole && ch.form.Reserve != KeptPart {
 		proposed["deduction"] = source.Deduction
 	}
@@ -252,5 +264,6 @@ func (ch *checker) scoringProposals() map[string]any {
 	if len(source.Criteria) > 0 && isScored(ch.form.Channel) {
 		proposed["criteria"] = source.Criteria
 	}
+
 	return proposed
 }

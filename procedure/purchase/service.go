@@ -97,6 +97,7 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 		}, stage) {
 		return nil, nil
 	}
+
 	book, err := i.ContractBook(ctx, number)
 	if err != nil {
 		return nil, err
@@ -115,15 +116,18 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 		return purchasing.BlockStage("", "purchase.unregistered",
 			"合同还没有登记。验收、支付和解除登记在合同里，这里直接读取。"), nil
 	}
+
 	if stage == Restatement.Name || stage == Payment.Name || stage == Archive.Name {
 		if s := SettleRestatements(record.State.History, stage, book); s != nil {
 			return s, nil
 		}
 	}
+
 	signed, err := i.SignedContract(ctx, number)
 	if err != nil {
 		return nil, err
 	}
+
 	switch {
 	case signed != nil && book.Signed.Before(signed.Earliest):
 		return purchasing.BlockStage("", "purchase.cancelled",
@@ -158,6 +162,7 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 	case stage == Archive.Name:
 		return &purchasing.Settlement{}, nil
 	}
+
 	return record.Form.settlePart(record.State, stage, book), nil
 }
 
@@ -183,6 +188,7 @@ func (f Form) settlePart(state State, stage string, book *purchasing.ContractBoo
 				"请先在合同里逐项验收“%s”，结论自动带到这里。", m.Name)
 		}
 	}
+
 	if owed > 0 {
 		return purchasing.BlockStage("到合同里登记支付", "purchase.unpaid",
 			"第 %d 期已经验收的 %s 元还没有支付：请先在合同里登记支付。", state.Paid+1, rules.Yuan(owed))
@@ -190,6 +196,7 @@ func (f Form) settlePart(state State, stage string, book *purchasing.ContractBoo
 	if stage == Payment.Name && f.isPartCancelled(book, state.Paid+1) {
 		s.Says += "本期已经双方协议取消，没有应付的款项。"
 	}
+
 	if stage == Payment.Name {
 		s.Answer, s.Says = procedure.Paid, cmp.Or(s.Says, "按验收结果，本期没有应付的款项。")
 		return s

@@ -31,6 +31,7 @@ func TestTheCaseHasTakenOverWhatItHasRecorded(t *testing.T) {
 	t.Parallel()
 	signed := courseOf(t).signed
 	accepted := signed.pass(Acceptance, procedure.Submit)
+
 	paid := accepted.pass(Payment, procedure.Paid)
 	terminated := signed.pass(Termination, procedure.Publish)
 	whole := purchasing.Taken{Assessed: true, Accepted: true, Paid: true}
@@ -69,6 +70,7 @@ func TestAStageWaitsForWhatTheLedgerLacks(t *testing.T) {
 	t.Parallel()
 	signed := courseOf(t).signed
 	type book = purchasing.ContractBook
+
 	restated := func(b *book) { b.Restatements = []purchasing.BookRestatement{{Key: "k", Text: "冲销支付。"}} }
 	for name, row := range map[string]struct {
 		stage  procedure.Stage

@@ -44,6 +44,7 @@ func TestSettlesTermination(t *testing.T) {
 		Spent:       &total,
 		Milestones:  []purchasing.BookedMilestone{{Name: "第 1 期", Stopped: true}},
 	}
+
 	owing, overpaid, served := ended, ended, ended
 	served.Milestones = []purchasing.BookedMilestone{{Items: []purchasing.AcceptedItem{{Name: "送餐", Passed: true}}}}
 	owing.Owed, overpaid.Back = 1, 1
@@ -83,6 +84,7 @@ func TestSignableFrom(t *testing.T) {
 		return procedure.NewEvent(procedure.StageEntered, first.AddDays(days).Start(), procedure.SystemEngine, "",
 			procedure.Entered{Stage: s.Name})
 	}
+
 	events := []procedure.Event{
 		entered(Award, -15),
 		entered(Signature, 0),

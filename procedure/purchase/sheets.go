@@ -45,12 +45,14 @@ func ReadSheets(sheets []purchasing.Sheet) ([]rules.ScoreSheet, error) {
 		}) {
 			all[i].Marks = append(all[i].Marks, purchasing.ParseHundredths(mark))
 		}
+
 		if strings.Contains(s.Marks, emptyMark) {
 			return nil, &rules.Error{
 				Code: rules.CodeScoreSheet,
 				Text: fmt.Sprintf("%s给%s的分还没有填完", s.Expert, s.Bidder),
 			}
 		}
+
 		if all[i].Total < 0 || slices.Contains(all[i].Marks, -1) {
 			return nil, &rules.Error{
 				Code: rules.CodeScoreSheet,
@@ -96,6 +98,7 @@ func (f Form) nonPriceScores(s rules.Scoring, left []rules.Offer) (map[string]*b
 		}
 		return s.Average(f.judgeNames(), slicex.Map(left, func(o rules.Offer) string { return o.Bidder }), sheets)
 	}
+
 	other := map[string]*big.Rat{}
 	for _, o := range f.Offers {
 		other[f.offerLabel(o)] = new(big.Rat)
@@ -103,6 +106,7 @@ func (f Form) nonPriceScores(s rules.Scoring, left []rules.Offer) (map[string]*b
 			other[f.offerLabel(o)] = meanPoints(o.Points, len(f.Judges))
 		}
 	}
+
 	return other, nil
 }
 
@@ -114,6 +118,7 @@ func (f Form) validSheets() (all []purchasing.Sheet) {
 	for i, o := range f.Offers {
 		firms[i], labels[i] = f.firmOf(o), identity.Firm{Name: f.offerLabel(o)}
 	}
+
 	for _, s := range f.Sheets {
 		if !slices.Contains(f.judgeNames(), s.Expert) {
 			at := slices.IndexFunc(f.Judges, func(j rules.Assessor) bool { return identity.SameName(j.Name, s.Expert) })
@@ -121,6 +126,7 @@ func (f Form) validSheets() (all []purchasing.Sheet) {
 				s.Expert = f.Judges[at].Name
 			}
 		}
+
 		at := identity.Firm{Name: s.Bidder}.Find(labels)
 		if len(at) == 0 {
 			at = identity.Firm{Name: s.Bidder}.Find(firms)
@@ -128,18 +134,22 @@ func (f Form) validSheets() (all []purchasing.Sheet) {
 		if code, valid := identity.CreditCode(s.Bidder); valid {
 			at = identity.Firm{Code: code}.Find(firms)
 		}
+
 		if len(at) == 1 {
 			s.Bidder = labels[at[0]].Name
 			if f.Offers[at[0]].Void {
 				continue
 			}
 		}
+
 		if len(at) == 0 && slices.ContainsFunc(f.Bidders, func(b Bidder) bool {
 			return b.Passed && f.offerLabel(Offer{Name: b.Name, Code: b.Code}) == s.Bidder
 		}) {
 			continue // it has left since it was scored
 		}
+
 		all = append(all, s)
 	}
+
 	return all
 }

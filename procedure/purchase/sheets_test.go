@@ -19,6 +19,7 @@ func sheeted(t *testing.T) Form {
 	for i := range f.Offers {
 		f.Offers[i].Points = ""
 	}
+
 	for i, judge := range f.Judges {
 		for bidder, plan := range map[string]float64{"甲": 46.2, "乙": 43.5, "丙": 44.6} {
 			mark := plan + float64(i-2) // their mean stays
@@ -30,6 +31,7 @@ func sheeted(t *testing.T) Form {
 			})
 		}
 	}
+
 	return f
 }
 

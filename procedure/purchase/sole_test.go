@@ -24,6 +24,7 @@ func TestOnlyThePublishedSoleSupplierQualifies(t *testing.T) {
 	}
 	require.Empty(t, findings(Bidder{Name: "安康养老", Passed: true}))
 	require.Empty(t, findings(Bidder{Name: "长青家政"}))
+
 	other := findings(Bidder{Name: "长青家政", Passed: true})
 	require.Len(t, other, 1)
 	require.Equal(t, procedure.Block, other[0].Level)

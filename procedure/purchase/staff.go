@@ -14,6 +14,7 @@ func (i intake) loadStaff(ctx context.Context, f Form, c *Context) error {
 	if !slices.ContainsFunc(f.Judges, func(j rules.Assessor) bool { return j.Expert }) {
 		return nil
 	}
+
 	roles := slices.DeleteFunc(procedure.Roles(), func(r procedure.Role) bool { return r.Level() != procedure.Street })
 	roles = append(roles, procedure.Assistant, procedure.UnitReader, procedure.Member, procedure.AnyOwnRole)
 	for _, role := range roles {
@@ -27,6 +28,7 @@ func (i intake) loadStaff(ctx context.Context, f Form, c *Context) error {
 			c.Staff = append(c.Staff, people...)
 		}
 	}
+
 	return nil
 }
 
@@ -36,10 +38,12 @@ func (ch *checker) checkExpertsAreOutsiders() {
 	if !ch.form.isCompetitive() {
 		return
 	}
+
 	article := citeOtherways(ch.form.Channel, "第七条")
 	if ch.form.Channel == rules.Tender {
 		article = lawTender + "第四十七条"
 	}
+
 	for i, judge := range ch.form.Judges {
 		isJudge := func(p procedure.Person) bool { return identity.SameName(p.Name, judge.Name) }
 		switch {

@@ -39,6 +39,7 @@ func (ch *checker) requireStandards() {
 	if !isScored(f.Channel) {
 		return
 	}
+
 	level := procedure.Block
 	if f.Has(LateScoring) {
 		level = procedure.Warn
@@ -46,6 +47,7 @@ func (ch *checker) requireStandards() {
 		ch.Block("purchase.standard", "criteria", "请填写价格以外的 %d 分怎样评：评审因素、分值和评分标准",
 			100-f.Weight)
 	}
+
 	for _, c := range f.Criteria {
 		if lacksStandard(c) {
 			ch.Add(level, "purchase.standard", "criteria", "请填写“%s”的评分标准：采购文件没有写明的标准，评审时不能用",
@@ -60,22 +62,26 @@ func (ch *checker) scoringToReview() (proposed map[string]any) {
 	if !f.isCompetitive() {
 		return nil
 	}
+
 	if f.Reserve == KeptOpen {
 		proposed = withValue(proposed, "deduction", ch.rule.SmallLeast)
 	}
 	if rate := ch.consortiumRateToPublish(ch.rule.ConsortiumLeast); rate > 0 {
 		proposed = withValue(proposed, "consortium_deduction", rate)
 	}
+
 	if !isScored(f.Channel) {
 		return proposed
 	}
 	weight := cmp.Or(last.Weight, ch.figure("price_weight"))
+
 	proposed = withValue(proposed, "weight", weight)
 	if typed := cmp.Or(f.Weight, weight); typed == last.Weight && last.hasStandards() {
 		proposed["criteria"] = last.Criteria
 	} else if criteria := usualCriteria(100 - typed); criteria != nil {
 		proposed["criteria"] = criteria
 	}
+
 	return proposed
 }
 
@@ -163,6 +169,7 @@ func (f Form) briefOfReview() procedure.Brief {
 	if !isScored(f.Channel) || len(f.Criteria) == 0 {
 		return b
 	}
+
 	table := procedure.BriefTable{
 		Title: "评审办法",
 		Columns: []procedure.BriefColumn{
@@ -171,6 +178,7 @@ func (f Form) briefOfReview() procedure.Brief {
 			{Title: "评分标准"},
 		},
 	}
+
 	table.AddRow("价格", fmt.Sprint(f.Weight), "按公式计算，评审价最低的得满分")
 	for _, c := range f.Criteria {
 		table.AddRow(c.Name, fmt.Sprint(c.Most), cmp.Or(c.Standard, "没有写"))

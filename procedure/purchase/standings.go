@@ -19,10 +19,12 @@ func (i intake) Standings(ctx context.Context, number string, raw []byte, now ti
 	if err != nil {
 		return purchasing.Standings{}, err
 	}
+
 	r, err := i.requireRecord(ctx, number)
 	if err != nil {
 		return purchasing.Standings{}, err
 	}
+
 	ch := checker{
 		Context: Context{Case: number, State: r.State, Stored: r.Form, Pack: r.State.pack, Finals: Finals{Now: now}},
 		rule:    r.State.rule,
@@ -30,12 +32,14 @@ func (i intake) Standings(ctx context.Context, number string, raw []byte, now ti
 	if err := i.loadOffers(ctx, form, &ch.Context); err != nil {
 		return purchasing.Standings{}, err
 	}
+
 	if r.State.ScoringPublished && r.Form.hasOwnScoring() {
 		form.Weight = r.Form.Weight
 		form.Deduction = r.Form.Deduction
 		form.Criteria = r.Form.Criteria
 		form.ConsortiumDeduction = r.Form.ConsortiumDeduction
 	}
+
 	ch.form, _ = completeReport(form, ch.Context)
 	return ch.standings(), nil
 }
@@ -69,6 +73,7 @@ func (ch *checker) standings() purchasing.Standings {
 			s.Criteria = []purchasing.Criterion{{Name: scoring.Criteria[0].Name, Most: scoring.Criteria[0].Most / 100}}
 		}
 	}
+
 	for _, b := range f.Bidders {
 		s.Bidders = append(s.Bidders, ch.standingRow(b))
 	}
@@ -76,11 +81,13 @@ func (ch *checker) standings() purchasing.Standings {
 	for _, l := range low {
 		rowOf(&s, l.Bidder).Low = l.Text
 	}
+
 	valid := f.selectOffers(func(o Offer) bool { return !o.Void })
 	means := AddSheets(&s, scoring, f.validSheets())
 	if !s.Scored || len(f.Sheets) == 0 {
 		means, _ = f.nonPriceScores(scoring, valid) // without sheets it cannot fail
 	}
+
 	AddScores(&s, scoring, valid, means)
 	if ranked, err := f.Ranked(ch.rule); err == nil && !s.Failed {
 		AddRanks(&s, ranked, f.tiedLabels(ch.rule))
@@ -100,6 +107,7 @@ func (ch *checker) standingRow(b Bidder) purchasing.Standing {
 		FirstPrice: known.Price,
 		Sheets:     []purchasing.MemberMarks{},
 	}
+
 	row.Code, _ = identity.CreditCode(known.Code)
 	if len(b.Members) == 0 {
 		row.NonEnterprise = identity.NonEnterpriseKind(row.Code)
@@ -108,6 +116,7 @@ func (ch *checker) standingRow(b Bidder) purchasing.Standing {
 	if priceIsFinal(f.Channel) {
 		row.OnRecord = known.Price
 	}
+
 	at := slices.IndexFunc(f.Offers, func(o Offer) bool { return f.offerLabel(o) == row.Label })
 	switch {
 	case !b.Passed:
@@ -127,6 +136,7 @@ func (ch *checker) standingRow(b Bidder) purchasing.Standing {
 			row.Status, row.Why = purchasing.BidInvalid, cmp.Or(o.Proof, over)
 		}
 	}
+
 	return row
 }
 
@@ -139,6 +149,7 @@ func AddSheets(s *purchasing.Standings, scoring rules.Scoring, sheets []purchasi
 		if b.Status != purchasing.BidValid || len(s.Criteria) == 0 {
 			continue
 		}
+
 		var correct []rules.ScoreSheet
 		for _, expert := range s.Experts {
 			marks := purchasing.MemberMarks{Expert: expert, Marks: []string{}}
@@ -157,6 +168,7 @@ func AddSheets(s *purchasing.Standings, scoring rules.Scoring, sheets []purchasi
 			}
 			b.Sheets = append(b.Sheets, marks)
 		}
+
 		if mean, err := scoring.Average(s.Experts, []string{b.Label}, correct); err == nil {
 			means[b.Label] = mean[b.Label]
 			for factor := range s.Criteria {
@@ -180,6 +192,7 @@ func AddScores(s *purchasing.Standings, scoring rules.Scoring, valid []rules.Off
 			known[o.Bidder] = mean
 		}
 	}
+
 	all, _ := scoring.Rank(valid, known) // offers that cannot be compared have no scores
 	for _, r := range all {
 		b := rowOf(s, r.Bidder)

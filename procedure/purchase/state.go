@@ -220,6 +220,7 @@ func (s *State) apply(m procedure.Moment, payload any) error {
 	s.Tenders = steps.Apply(s.Tenders, m, payload)
 	s.currentRound().Tenders = len(s.Tenders)
 	s.followDeposits(payload)
+
 	made, isCorrection := m.AsCorrected()
 	// after any other correction a failed tender's offers stay sealed
 	if made.GoesBack && slices.Contains(made.Fields, "bidders") {
@@ -228,10 +229,12 @@ func (s *State) apply(m procedure.Moment, payload any) error {
 	if made.GoesBack {
 		return s.resumeTender(m)
 	}
+
 	changesDocuments := func(field string) bool { return field == "change" || slices.Contains(openTerms, field) }
 	if isCorrection && s.IsStageOpen(Change.Name) && slices.ContainsFunc(made.Fields, changesDocuments) {
 		s.Amended = calendar.DateOf(m.At)
 	}
+
 	switch p := payload.(type) {
 	case procedure.Entered:
 		s.enterStage(calendar.DateOf(m.At), p.Stage)
@@ -266,6 +269,7 @@ func (s *State) apply(m procedure.Moment, payload any) error {
 	case procedure.Closed:
 		s.endFinals()
 	}
+
 	return nil
 }
 
@@ -303,6 +307,7 @@ func (s *State) resumeTender(m procedure.Moment) error {
 	if err != nil {
 		return err
 	}
+
 	rule, pack, err := loadRule(s.Pinned)
 	if err != nil {
 		return err
@@ -311,11 +316,13 @@ func (s *State) resumeTender(m procedure.Moment) error {
 		s.Rounds = s.Rounds[:len(s.Rounds)-1]
 		s.currentRound().Ended = calendar.Date{}
 	}
+
 	day := calendar.DateOf(m.At)
 	s.voidResult(day, recordCorrected)
 	for i := range s.Results {
 		s.Results[i].retracted = s.Results[i].retracted || s.Results[i].Round == len(s.Rounds)
 	}
+
 	for i := range s.Publications {
 		p := &s.Publications[i]
 		if p.Round != len(s.Rounds) {
@@ -327,6 +334,7 @@ func (s *State) resumeTender(m procedure.Moment) error {
 			p.Void = cmp.Or(p.Void, Voiding{day, recordCorrected})
 		}
 	}
+
 	s.Setback = TooFewValid
 	if f.checkEnoughSuppliers(rule, pack, f.countQualified()) != nil {
 		s.Setback = TooFewQualified
@@ -363,6 +371,7 @@ func (s *State) leaveStage(m procedure.Moment, left procedure.Left) {
 	case Hold:
 		s.Setback = ObjectionUpheld
 	}
+
 	s.Days[left.Stage] = day
 	switch left.Stage {
 	case Open:
@@ -436,10 +445,12 @@ func (s *State) addNotice(n procedure.PostedNotice) error {
 	if err != nil {
 		return err
 	}
+
 	former := facts == nil
 	if former {
 		facts = formerFacts(n)
 	}
+
 	p := Publication{PostedNotice: n, Stated: *facts, Round: len(s.Rounds)}
 	switch day, place := calendar.DateOf(n.At), awardedPlace(n.What); {
 	case n.What == NoticeIntent:
@@ -471,6 +482,7 @@ func (s *State) addNotice(n procedure.PostedNotice) error {
 	case n.What == NoticeVoid:
 		s.endRound(day)
 	}
+
 	p.Result, p.Signed = s.Result(), s.Days[Signed]
 	s.Publications = append(s.Publications, p)
 	return nil

@@ -135,11 +135,13 @@ func TestWinnerIsRecorded(t *testing.T) {
 	f.Offers[0].Points = "400"
 	first, _ := f.candidateAt(rule, 1)
 	require.Equal(t, "甲", first.Name)
+
 	for _, e := range []procedure.Event{present, former} {
 		won, found := f.winningOffer(rule, folded(t, e).Result())
 		require.True(t, found)
 		require.Equal(t, "丙", won.Name)
 	}
+
 	f.Offers = f.Offers[:2]
 	_, found := f.winningOffer(rule, folded(t, present).Result())
 	require.False(t, found, "nobody takes the place of a recorded winner")
@@ -152,6 +154,7 @@ func TestFormerNoticesHaveTheSameFacts(t *testing.T) {
 	f.Deposit, f.Booked.Opinion = 10_000_00, "菜再软些"
 	corrected := purchasing.BookedMilestone{Name: "上半年"}
 	f.Corrected = []string{f.correctionText(corrected, State{})}
+
 	f.CorrectedResults = []CorrectedResult{{corrected.Name, correctedResult(corrected)}}
 	attached := answeredWith(t, Contract.Name, nil)
 	attached.Files = []string{"contract.pdf"}
@@ -168,6 +171,7 @@ func TestFormerNoticesHaveTheSameFacts(t *testing.T) {
 		require.Equal(t, want, folded(t, present).Publications[0].Stated, what)
 		require.Equal(t, want, folded(t, former).Publications[0].Stated, "former %s", what)
 	}
+
 	present, former := recordedNotice(t, f, "result-1")
 	require.Equal(t, NoticeFacts{
 		Files:  true,
@@ -196,6 +200,7 @@ func TestFoldKeepsHoldsClocksAndTheService(t *testing.T) {
 	t.Parallel()
 	remedy, other := procedure.Waiting{What: procedure.WaitRemedy}, procedure.Waiting{What: WaitBegin}
 	signBy := day(t, "2026-11-23")
+
 	l := courseOf(t).awarded.
 		add(procedure.ClockStarted, procedure.Clocked{Clock: SigningClock, Deadline: calendar.Deadline{Day: signBy}}).
 		add(procedure.ClockStarted, procedure.Clocked{Clock: "other"}).
@@ -206,6 +211,7 @@ func TestFoldKeepsHoldsClocksAndTheService(t *testing.T) {
 		on("2026-10-28").
 		add(procedure.WaitClosed, remedy).
 		add(procedure.ChildEnded, procedure.Child{Outcome: &procedure.Outcome{}})
+
 	s := l.state()
 	require.Equal(t, []Pause{{day(t, "2026-10-23"), day(t, "2026-10-28")}}, s.Holds)
 	require.Equal(t, []any{signBy, false, TooFewValid}, []any{s.Result().SignBy, s.Serving, s.Setback})

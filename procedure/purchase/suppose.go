@@ -37,10 +37,12 @@ func supposeOpening(s procedure.Supposing) (procedure.Supposed, error) {
 	if err := json.Unmarshal(s.Facts, &f); err != nil {
 		return procedure.Supposed{}, err
 	}
+
 	pack, err := procedure.Filing{Figures: s.Figures}.Load(PackID)
 	if err != nil {
 		return procedure.Supposed{}, err
 	}
+
 	plan, err := planning.MakePlan(s.Calendar, planning.Draft{Channel: f.Channel, Start: s.Day, Today: s.Day}, pack)
 	if step, ok := plan.Step(Open); ok {
 		return procedure.Supposed{
@@ -48,5 +50,6 @@ func supposeOpening(s procedure.Supposing) (procedure.Supposed, error) {
 			Text:  "在日程排出的那一天开标",
 		}, err
 	}
+
 	return procedure.Supposed{Unknown: true}, err
 }

@@ -33,6 +33,7 @@ func (f Form) tender(rounds []purchasing.TenderRound) purchasing.Tender {
 	if last := t.Last(); last != nil && !f.Open.IsZero() {
 		last.Until = f.Closes()
 	}
+
 	for i := range t.Rounds {
 		t.Rounds[i].Taking = t.Rounds[i].Taking && f.Channel != rules.SoleSource && len(f.Lots) == 0
 	}

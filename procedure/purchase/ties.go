@@ -73,11 +73,13 @@ func (ch *checker) checkTies(ranked []rules.Scored) {
 	if len(tied) == 0 {
 		return
 	}
+
 	allowed, rule := tieRule(f.Channel)
 	for _, group := range rules.Tied(ranked) {
 		ch.Block("purchase.tie", "offers", "%s并列。%s。确定以后，请在这几家的「并列时的先后」里填 1、2……",
 			strings.Join(group, "、"), rule)
 	}
+
 	switch {
 	case !slices.Contains(allowed, f.TieBy):
 		ch.Block("purchase.tie", "tie_by", "请选择并列的怎样排序：%s", rule)

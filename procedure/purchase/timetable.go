@@ -23,10 +23,12 @@ func (i intake) scheduleReviews(
 		Sources:     c.Pack.Local,
 		Communities: f.Communities,
 	}
+
 	beforeIntent := Review.Name
 	if f.Has(IntentByTask) {
 		beforeIntent = Counsel.Name
 	}
+
 	var start calendar.Date
 	for _, s := range append([]procedure.Stage{Voices, Need, Funding}, ReviewStages(f)...) {
 		at = t.Stage(ctx, s, at)
@@ -34,6 +36,7 @@ func (i intake) scheduleReviews(
 			start = cmp.Or(f.IntentOn, calendar.DateOf(at)).AddDays(int(c.Pack.Figures["intent"].Value))
 		}
 	}
+
 	return t.Plan, calendar.Later(start, calendar.DateOf(at)), t.Err
 }
 

@@ -163,6 +163,7 @@ func declareVersion(p *procedure.Procedure) {
 	for _, stage := range []procedure.Stage{Acceptance, Payment} {
 		p.EditStage(purchasing.EarlyEntriesByHand, stage, func(s *procedure.Stage) { s.EndsWhenReady = false })
 	}
+
 	p.EditStage(purchasing.EarlyEntriesByHand, FinalAccount, func(s *procedure.Stage) { s.EndsOnlyIfPrompted = true })
 	p.EditStage(purchasing.LedgerByHand, FinalAccount, func(s *procedure.Stage) { s.EndsWhenReady = false })
 	p.EditStage(TerminationNoticeApart, Termination, func(s *procedure.Stage) {
@@ -180,6 +181,7 @@ func declareVersion(p *procedure.Procedure) {
 			Then:    []string{TerminationNotice.Name},
 		}
 	})
+
 	p.EditStage(PerformanceApart, Archive, func(s *procedure.Stage) {
 		s.Title, s.Does = "归档", "整理采购文件并归档，至少保存 15 年"
 		s.Basis = newBasis(lawBuy+"第四十二条；期限为本平台设定的 10 个工作日", "D")

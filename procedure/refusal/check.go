@@ -89,6 +89,7 @@ func Check(f Form, today calendar.Date, departments []string, items []rules.Item
 	if !slices.Contains(departments, f.Department) {
 		out.Block("refusal.department", "department", "请选择布置工作的部门")
 	}
+
 	switch {
 	case chosen == OffList && f.Reason == "":
 		out.Block("refusal.listed", "reason", "这件事就在清单上，不能以「不在清单」为由，请另选理由")
@@ -101,18 +102,21 @@ func Check(f Form, today calendar.Date, departments []string, items []rules.Item
 	case chosen == Negative && f.Reason != Negative:
 		out.Warn("refusal.not_found", "reason", "负面清单中没有找到这件事，回执将写「%s」", f.Reason.Text())
 	}
+
 	switch day, err := calendar.ParseDate(f.Demanded); {
 	case err != nil:
 		out.Block("form.date", "demanded", "日期不存在或格式不对")
 	case day.After(today):
 		out.Block("refusal.future", "demanded", "布置日期不能晚于今天")
 	}
+
 	if utf8.RuneCountInString(f.Remark) > 1000 {
 		out.Block("form.too_long", "remark", "说明最多 1000 字")
 	}
 	if items == nil {
 		out.Warn("refusal.list", "matter", "本区还没有清单，无法核对；未经准入的工作仍可以拒绝")
 	}
+
 	for _, hit := range rules.Match(items, f.Matter) {
 		if hit.Item.Kind == rules.Negative {
 			out.Fine("refusal.list", "matter", "属于负面清单第 %s 项「%s」", hit.Item.No, hit.Item.Title)
@@ -126,6 +130,7 @@ func Check(f Form, today calendar.Date, departments []string, items []rules.Item
 				hit.Item.No, hit.Item.Title)
 		}
 	}
+
 	return out
 }
 
@@ -154,6 +159,7 @@ func Receipt(
 			}
 		}
 	}
+
 	demanded := f.Demanded
 	if day, err := calendar.ParseDate(f.Demanded); err == nil {
 		demanded = day.Long()
@@ -165,5 +171,6 @@ func Receipt(
 	if item == nil && (f.Reason == OffList || f.Reason == Unfunded) {
 		text += department + "如确需社区承担，可以申请社区工作准入。"
 	}
+
 	return text
 }

@@ -33,6 +33,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	if err != nil {
 		return procedure.Check{}, err
 	}
+
 	departments, err := i.UnitsAt(ctx, who.District, procedure.Department)
 	if err != nil {
 		return procedure.Check{}, err
@@ -42,6 +43,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 		Hits:     procedure.Hits(items, form.Matter),
 		Proposed: map[string]any{},
 	}
+
 	for _, item := range elsewhere {
 		check.Findings = append(check.Findings, procedure.Finding{
 			Level:   procedure.Fine,
@@ -50,12 +52,14 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 			Message: fmt.Sprintf("清单第 %s 项「%s」只对其他社区准入，本社区不在其中，可以拒绝", item.No, item.Title),
 		})
 	}
+
 	if form.Matter != "" { // an empty form stays empty: looking at it makes no draft
 		check.Proposed["demanded"] = today.String()
 	}
 	if found := SuggestReason(items, form.Matter); found != "" {
 		check.Proposed["reason"] = found
 	}
+
 	return check, nil
 }
 
@@ -89,11 +93,13 @@ func (i intake) File(
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
+
 	today := calendar.DateOf(now)
 	items, elsewhere, err := i.loadItems(ctx, who, form.Matter, today)
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
+
 	title := procedure.Excerpt("拒绝："+form.Matter, 60)
 	filing, err := Procedure().File(who, Facts{
 		Title:      title,

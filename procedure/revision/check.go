@@ -51,10 +51,12 @@ func Check(f Form, list []procedure.ListItem) []procedure.Finding {
 		utf8.RuneCountInString(f.Title) > 80 {
 		out.Block("form.required", "title", "请填写标题，一行，最多 80 字")
 	}
+
 	out.RequireText("why", "调整理由", f.Why, 1000)
 	if n := len(f.Changes); n == 0 || n > maxChanges {
 		out.Block("revision.changes", "changes", "请列出 1 至 %d 项调整", maxChanges)
 	}
+
 	touched := map[string]bool{}
 	for i, c := range f.Changes {
 		field := fmt.Sprintf("changes.%d", i)
@@ -69,6 +71,7 @@ func Check(f Form, list []procedure.ListItem) []procedure.Finding {
 		case c.Op != "add" && touched[c.Item.No]:
 			out.Block("revision.twice", field+".item.no", "第 %s 项调整了两次", c.Item.No)
 		}
+
 		touched[c.Item.No] = true
 		out.RequireText(field+".item.title", "事项名称", c.Item.Title, 80)
 		if !slices.Contains([]string{"duty", "assist", "negative"}, c.Item.Kind) {
@@ -78,5 +81,6 @@ func Check(f Form, list []procedure.ListItem) []procedure.Finding {
 			out.Block("revision.keywords", field+".item.keywords", "检索词最多 %d 个，每个一行，最多 40 字", maxWords)
 		}
 	}
+
 	return out
 }

@@ -60,10 +60,12 @@ func (i intake) Publishes(ctx context.Context, number string) (procedure.ListPre
 	if err != nil || kase == nil {
 		return procedure.ListPreview{}, err
 	}
+
 	form, err := Parse(kase.Form)
 	if err != nil {
 		return procedure.ListPreview{}, err
 	}
+
 	list, err := i.CurrentList(ctx, kase.District)
 	view := procedure.PreviewList(form.Title, "")
 	for _, c := range form.WithKeywords(list.Items).Changes {
@@ -76,5 +78,6 @@ func (i intake) Publishes(ctx context.Context, number string) (procedure.ListPre
 		}
 		view.Changes = append(view.Changes, change)
 	}
+
 	return view, err
 }

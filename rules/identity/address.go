@@ -57,10 +57,12 @@ func readAddress(text string) Address {
 	if text == "" {
 		return Address{}
 	}
+
 	text = dashes.Replace(strings.Join(strings.Fields(strings.ToUpper(norm.NFKC.String(text))), ""))
 	if dottedNumbers.MatchString(text) {
 		text = strings.ReplaceAll(text, ".", "-")
 	}
+
 	for _, form := range wordedAddresses {
 		if m := form.FindStringSubmatch(text); m != nil {
 			a := Address{
@@ -79,16 +81,19 @@ func readAddress(text string) Address {
 			return a
 		}
 	}
+
 	if m := house.FindStringSubmatch(text); m != nil {
 		return Address{House: true, Place: Place{Building: m[1], Room: toArabicNumerals(m[2])}}
 	}
 	if m := underground.FindStringSubmatch(text); m != nil {
 		return Address{estate: m[1], Place: Place{Building: m[2], Room: m[3]}}
 	}
+
 	m := bareAddress.FindStringSubmatch(text)
 	if m == nil {
 		return Address{}
 	}
+
 	a := Address{estate: m[1], Place: Place{Building: m[2], Room: m[4]}, Bare: 2}
 	between := strings.Split(strings.TrimPrefix(m[3], "-"), "-")
 	switch {
@@ -102,6 +107,7 @@ func readAddress(text string) Address {
 	default:
 		return Address{}
 	}
+
 	return a
 }
 
@@ -122,6 +128,7 @@ func ReadAddresses(texts []string) []Address {
 			estates[all[i].estate] = true
 		}
 	}
+
 	alike := commonPrefix(estates)
 	floors, middles := true, map[string]bool{}
 	for i := range all {
@@ -140,11 +147,13 @@ func ReadAddresses(texts []string) []Address {
 			middles[trimZeros(a.Stair)] = true
 		}
 	}
+
 	for i := range all { // 1-2-201, 1-3-301: the number in the middle may be that of the floor
 		if a := &all[i]; (a.Bare == 3 && (!floors || len(middles) < 2)) || a.Bare == 4 {
 			a.Bare = 0
 		}
 	}
+
 	return all
 }
 
@@ -168,16 +177,19 @@ func commonPrefix(estates map[string]bool) string {
 			first = string(runes[:len(runes)-1])
 		}
 	}
+
 	if names < 2 {
 		return first
 	}
 	if none {
 		return ""
 	}
+
 	const ends = "省市区县镇乡道村路街巷弄园苑城庭湾府里坊"
 	at := strings.LastIndexAny(first, ends)
 	if at < 0 {
 		return ""
 	}
+
 	return first[:at+len("区")]
 }

@@ -32,6 +32,7 @@ func ParseCard(text string) (card Card, why string) {
 		}
 		return unicode.ToUpper(r)
 	}, norm.NFKC.String(text))
+
 	switch {
 	case strings.Contains(number, "*"):
 		return Card{}, "有隐去的数位，请填写完整的 18 位号码"
@@ -42,6 +43,7 @@ func ParseCard(text string) (card Card, why string) {
 	case len(number) != places:
 		return Card{}, fmt.Sprintf("应是 18 位，现在是 %d 位", len(number))
 	}
+
 	born := parseBirthDate(number[bornFrom:bornTo])
 	switch {
 	case born.IsZero():
@@ -49,6 +51,7 @@ func ParseCard(text string) (card Card, why string) {
 	case checkDigit(number[:places-1]) != number[places-1:]:
 		return Card{}, "校验不通过，有数字填错了，请对照身份证逐位核对"
 	}
+
 	return Card{Number: number, Born: born}, ""
 }
 

@@ -55,6 +55,7 @@ func ReadNumbers(cell string) (numbers []Number, why string) {
 	if !hasDigits(cell, oldPlaces) && hasDate(cell) {
 		return nil, dateNotNumber // a slash within a day parts no numbers
 	}
+
 	for _, part := range splitEntries(conjunction.ReplaceAllString(strings.Map(toHalfWidthSeparator, cell), ";")) {
 		found, why := readSpacedNumbers(strings.Fields(part))
 		if why != "" {
@@ -62,6 +63,7 @@ func ReadNumbers(cell string) (numbers []Number, why string) {
 		}
 		numbers = append(numbers, found...)
 	}
+
 	if len(numbers) == 1 && numbers[0].IsZero() {
 		return nil, "" // 无
 	}
@@ -89,6 +91,7 @@ func readSpacedNumbers(words []string) ([]Number, string) {
 	if len(words) < 2 || (why == "" && ((n.card && n.Complete()) || !haveSameShape(words))) {
 		return []Number{n}, why
 	}
+
 	var numbers []Number
 	for len(words) > 0 {
 		used := 0
@@ -103,6 +106,7 @@ func readSpacedNumbers(words []string) ([]Number, string) {
 		}
 		words = words[used:]
 	}
+
 	return numbers, ""
 }
 
@@ -127,6 +131,7 @@ func ReadNames(cell string, known int) (names, more []string) {
 	if isSingleHanWord(cell) {
 		return []string{cell}, nil
 	}
+
 	names = splitEntries(cell)
 	if known < 2 && surnameFirst.MatchString(cell) {
 		if known == 0 && strings.Contains(names[0], " ") { // JOHN SMITH, MARY SMITH
@@ -134,6 +139,7 @@ func ReadNames(cell string, known int) (names, more []string) {
 		}
 		return []string{cell}, nil
 	}
+
 	if known > len(names) {
 		for _, between := range []*pattern.Pattern{conjunction, looseSeparators} {
 			if found := splitIntoNames(names, between, known); found != nil {
@@ -141,9 +147,11 @@ func ReadNames(cell string, known int) (names, more []string) {
 			}
 		}
 	}
+
 	if known > 0 {
 		return names, nil
 	}
+
 	doubt := false
 	for _, name := range names {
 		words := looseSeparators.Split(name, -1)
@@ -153,6 +161,7 @@ func ReadNames(cell string, known int) (names, more []string) {
 		}
 		more, doubt = append(more, words...), doubt || len(words) > 1
 	}
+
 	if !doubt {
 		return names, nil
 	}
@@ -175,15 +184,18 @@ func splitIntoNames(names []string, between *pattern.Pattern, n int) []string {
 	for _, name := range names {
 		words = append(words, between.Split(name, -1)...)
 	}
+
 	switch {
 	case len(words) == n && !slices.ContainsFunc(words, isTooShortForName):
 		return words
 	case len(words) <= n || len(words) > most:
 		return nil
 	}
+
 	var found []string
 	ways := 0
 	var cut func(done, rest []string)
+
 	cut = func(done, rest []string) {
 		if len(rest) == 0 {
 			if len(done) == n {
@@ -201,6 +213,7 @@ func splitIntoNames(names []string, between *pattern.Pattern, n int) []string {
 			}
 		}
 	}
+
 	cut(nil, names)
 	if ways != 1 {
 		return nil

@@ -50,12 +50,14 @@ func (f Firm) Find(among []Firm) []int {
 			folded = append(folded, i)
 		}
 	}
+
 	switch {
 	case len(byCode) > 0:
 		return byCode
 	case len(exact) > 0:
 		return exact
 	}
+
 	return folded
 }
 

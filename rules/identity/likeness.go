@@ -64,11 +64,13 @@ func LooksLikeName(text string) bool {
 	if slices.ContainsFunc(compoundSurnames, func(s string) bool { return strings.HasPrefix(name, s) }) {
 		return true
 	}
+
 	second, _ := utf8.DecodeRuneInString(name[size:])
 	frequent := surnames[:frequentSurnames*len("王")]
 	if length == 4 { // of father and mother
 		return strings.ContainsRune(frequent, first) && strings.ContainsRune(frequent, second) && !IsDescription(text)
 	}
+
 	return strings.ContainsRune(surnames, first) && !IsDescription(text)
 }
 
@@ -85,17 +87,20 @@ func MayBeName(text string) bool {
 	if LooksLikeName(text) {
 		return true
 	}
+
 	name := foldedBareName(text)
 	first, _ := utf8.DecodeRuneInString(name)
 	last, _ := utf8.DecodeLastRuneInString(name)
 	if IsDescription(text) {
 		return false
 	}
+
 	hasOtherScript := !isHan(first) || !isHan(last)
 	isAbbreviated := strings.ContainsRune(heavenlyStems, last) || len(name) == len("王")
 	if hasOtherScript || isAbbreviated {
 		return true
 	}
+
 	isSpelledOtherwise := name != BareName(text) || strings.ContainsFunc(text, isNameSeparator)
 	return isSpelledOtherwise || organisationEnding.MatchString(text) || bodyEnding.MatchString(name)
 }

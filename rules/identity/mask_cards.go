@@ -17,6 +17,7 @@ func MaskCards(text string) string {
 	if !hasDigits(text, places-1) {
 		return text
 	}
+
 	runes := []rune(text)
 	for _, run := range findDigitRuns(runes) {
 		for from := range len(run.digits) {
@@ -28,6 +29,7 @@ func MaskCards(text string) string {
 			}
 		}
 	}
+
 	return string(runes)
 }
 
@@ -44,12 +46,14 @@ func findDigitRuns(text []rune) (runs []digitRun) {
 		run.digits = append(run.digits, byte(digit))
 		run.at = append(run.at, at)
 	}
+
 	end := func() {
 		if len(run.digits) >= places {
 			runs = append(runs, run)
 		}
 		run = digitRun{}
 	}
+
 	for at, r := range text {
 		if folded := width.LookupRune(r).Folded(); folded != 0 {
 			r = folded
@@ -64,6 +68,7 @@ func findDigitRuns(text []rune) (runs []digitRun) {
 			end()
 		}
 	}
+
 	end()
 	return runs
 }

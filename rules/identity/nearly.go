@@ -21,6 +21,7 @@ func (c *comparison) compareSimilarNames() {
 		}
 		ends[end] = append(ends[end], i)
 	}
+
 	isMasked := func(i int) bool { return c.mentions[i].Number.full == "" }
 	for _, end := range order {
 		if len(ends[end]) > 1 && slices.ContainsFunc(ends[end], isMasked) {
@@ -47,15 +48,18 @@ func (c *comparison) askSimilarNames(people []int) {
 		if strings.ContainsFunc(name, isUncommon) {
 			earlier, rare = people[:n], append(rare, i)
 		}
+
 		for _, j := range earlier[max(0, len(earlier)-100):] {
 			if areScriptVariants(name, FoldName(c.mentions[j].Name)) {
 				others = append(others, j)
 			}
 		}
+
 		for _, form := range wanted {
 			others = append(others, written[form]...)
 		}
 		slices.Sort(others)
+
 		for _, j := range slices.Compact(others) {
 			other := c.mentions[j]
 			compared := (m.Number.full != "" && other.Number.full != "") || (m.Known != "" && other.Known != "")
@@ -65,6 +69,7 @@ func (c *comparison) askSimilarNames(people []int) {
 				break // the next of the others may be somebody else
 			}
 		}
+
 		for _, form := range stored {
 			if len(written[form]) < most {
 				written[form] = append(written[form], i)
@@ -82,18 +87,21 @@ func similarityKeys(name string) (stored, wanted []string) {
 	if len(runes) < 2 || len(runes) > most {
 		return nil, nil
 	}
+
 	stored, wanted = []string{"whole " + name}, []string{"part " + name}
 	for n := 2; n < len(runes); n++ {
 		for _, part := range []string{string(runes[:n]), string(runes[len(runes)-n:])} {
 			stored, wanted = append(stored, "part "+part), append(wanted, "whole "+part)
 		}
 	}
+
 	for i := range runes {
 		but := "but " + string(runes[:i]) + "*" + string(runes[i+1:])
 		if len(runes) > 2 {
 			stored, wanted = append(stored, but), append(wanted, but)
 		}
 	}
+
 	return stored, wanted
 }
 

@@ -88,6 +88,7 @@ func ReadNumber(text string) (n Number, why string) {
 	if isBareCard(text) {
 		return readCard(text)
 	}
+
 	written := text
 	if strings.ContainsAny(text, "年./-．／－") { // a day may stand beside the number
 		wide := norm.NFKC.String(text)
@@ -97,6 +98,7 @@ func ReadNumber(text string) (n Number, why string) {
 			}
 		}
 	}
+
 	text = compactNumber(text)
 	switch {
 	case !strings.ContainsAny(text, "0123456789") && strings.Contains(text, "*"):
@@ -104,6 +106,7 @@ func ReadNumber(text string) (n Number, why string) {
 	case !strings.ContainsAny(text, "0123456789"):
 		return Number{}, ""
 	}
+
 	row := longestString(digitRow.FindAllString(text, -1))
 	words := strings.Replace(text, row, "", 1)
 	alone := !strings.ContainsAny(words, "0123456789*")
@@ -121,6 +124,7 @@ func ReadNumber(text string) (n Number, why string) {
 	case hasDate(written):
 		return Number{}, dateNotNumber
 	}
+
 	return readOther(text)
 }
 
@@ -189,6 +193,7 @@ func readMasked(row string) (Number, string) {
 			shown: first + strings.Repeat("*", len(row)-len(first)-len(last)) + last,
 		}, ""
 	}
+
 	first, last = first[:min(len(first), bornTo)], last[max(0, len(last)-places+bornTo):]
 	text := first + strings.Repeat("*", places-len(first)-len(last)) + last
 	return Number{text: text, shown: maskBirthDate(text), card: true}, ""
@@ -213,6 +218,7 @@ func readOther(text string) (Number, string) {
 	case digits == len(text) && digits == places-bornTo: // the last places of an identity number
 		return Number{text: strings.Repeat("*", bornTo) + text, shown: text, card: true}, ""
 	}
+
 	if digits >= 7 && len(text) > digits && !strings.Contains(text, "*") {
 		n.full = text // long enough to be nobody else's
 	}

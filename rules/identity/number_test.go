@@ -66,6 +66,7 @@ func TestReadNumbers(t *testing.T) {
 		}
 		assert.Equal(t, want, strings.Join(shown, " "), cell)
 	}
+
 	for cell, want := range map[string]string{
 		"990101197013010015":                   "不是出生日期",
 		"990101197002300015":                   "不是出生日期",
@@ -114,18 +115,21 @@ func TestReveals(t *testing.T) {
 	} {
 		assert.True(t, HasNumber(text) && NameReveals(text) && ContactReveals(text), text)
 	}
+
 	for _, text := range []string{"甲（1970年1月1日生）", "甲 1970-01-01", "甲19700101", "甲13800000000"} {
 		assert.True(t, NameReveals(text), text)
 	}
 	for _, text := range []string{"示例-孙10", "示例2046影业公司", "甲·乙", "王　芳"} {
 		assert.False(t, NameReveals(text), text)
 	}
+
 	for _, text := range []string{
 		"13800000000", "138 0000 0000 / 139 0000 0000", "0571-87654321-8001", "0086 13800000000", "008613800000000",
 		"000-0000-0001", "微信 a123456789012",
 	} {
 		assert.False(t, ContactReveals(text), text)
 	}
+
 	for _, text := range []string{"13800000000 990101197001010015", "990101197013010015", "生日1970.1.1"} {
 		assert.True(t, ContactReveals(text), text)
 	}

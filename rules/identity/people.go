@@ -45,11 +45,13 @@ func Compare(mentions []Mention, same func(Doubt) bool) []int {
 		c.compareMistyped(namesakes)
 		c.compareNamesakes(namesakes)
 	}
+
 	c.compareNames()
 	c.compareSimilarNames()
 	for i := range c.first {
 		c.first[i] = c.find(i)
 	}
+
 	return c.first
 }
 
@@ -120,10 +122,12 @@ func (c *comparison) compareNumbers(mentions []int) {
 			circles[m.Circle] = append(circles[m.Circle], i)
 		}
 	}
+
 	slices.SortStableFunc(numbers, func(a, b int) int {
 		return cmp.Compare(bits.OnesCount64(c.mentions[b].Number.knownPlaces()),
 			bits.OnesCount64(c.mentions[a].Number.knownPlaces()))
 	})
+
 	people := numberIndex{}
 	for _, i := range numbers {
 		number, known := c.mentions[i].Number, c.mentions[i].Known
@@ -134,12 +138,14 @@ func (c *comparison) compareNumbers(mentions []int) {
 			}
 			all = all[:1]
 		}
+
 		var left []int
 		for _, j := range all {
 			if !c.joinMatching(j, fitting) {
 				left = append(left, j)
 			}
 		}
+
 		for _, j := range left {
 			c.join(left[0], j)
 		}
@@ -147,6 +153,7 @@ func (c *comparison) compareNumbers(mentions []int) {
 			people.add(person{number, left[0]})
 		}
 	}
+
 	// who has no number is found by the circle, if there is only one person of the name in it
 	for _, i := range mentions {
 		m := c.mentions[i]
@@ -309,6 +316,7 @@ func (x numberIndex) findMatching(n Number) []person {
 		}
 		found = append(found, shelf.by[places][n.digitsAt(places)]...)
 	}
+
 	slices.SortFunc(found, func(a, b person) int { return cmp.Compare(a.at, b.at) })
 	return found
 }

@@ -222,6 +222,7 @@ func TestCompare_LargeName(t *testing.T) {
 		require.Empty(t, why)
 		mentions = append(mentions, Mention{Name: "王芳", Number: full}, Mention{Name: "王芳", Number: masked})
 	}
+
 	began := time.Now()
 	for i, first := range Compare(mentions, nil) {
 		require.Equal(t, i/2*2, first)

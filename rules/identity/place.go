@@ -52,6 +52,7 @@ func (p Place) parts() (building, stair, room []string) {
 			break
 		}
 	}
+
 	if len(room) == 1 { // 2 on the third floor is 302
 		if n, err := strconv.Atoi(room[0]); err == nil && n < 100 {
 			if floor, known := parseFloor(p.Floor); known && floor > 0 {
@@ -59,6 +60,7 @@ func (p Place) parts() (building, stair, room []string) {
 			}
 		}
 	}
+
 	return building, stair, room
 }
 
@@ -93,6 +95,7 @@ func (p Place) Shorter() []Shorter {
 	if isDigits(p.Building) && isDigits(p.Room) {
 		return nil
 	}
+
 	building, stair, room := p.parts()
 	shortBuilding, shortRoom := building, slices.DeleteFunc(slices.Clone(room), hasHan)
 	if at := lastHanIndex(building); at == len(building)-1 { // 1号楼高层
@@ -100,6 +103,7 @@ func (p Place) Shorter() []Shorter {
 	} else { // 示例花园1号楼, 二期1号楼
 		shortBuilding = building[at+1:]
 	}
+
 	// 2-201 on the second floor, 1-201 in building 1
 	if n := len(shortRoom); n > 1 && len(stair) > 0 && isDigits(shortRoom[0]) {
 		door, err := strconv.Atoi(shortRoom[n-1])
@@ -107,10 +111,12 @@ func (p Place) Shorter() []Shorter {
 			shortRoom = shortRoom[1:]
 		}
 	}
+
 	ways := []struct{ building, room []string }{{shortBuilding, room}, {building, shortRoom}}
 	if len(shortBuilding) < len(building) && len(shortRoom) < len(room) {
 		ways = append(ways, struct{ building, room []string }{shortBuilding, shortRoom})
 	}
+
 	var all []Shorter
 	for _, s := range ways {
 		if len(s.building) == 0 || len(s.room) == 0 || len(s.building)+len(s.room) == len(building)+len(room) {
@@ -122,6 +128,7 @@ func (p Place) Shorter() []Shorter {
 			Room:     strings.Join(omittedWords(room, s.room), ""),
 		})
 	}
+
 	return all
 }
 
@@ -216,15 +223,18 @@ func addressWords(part string) []string {
 	if isDigits(part) {
 		return []string{trimZeros(part)}
 	}
+
 	if !isHyphenatedDigits(part) {
 		part = unitWords.Replace(toArabicNumerals(strings.ToUpper(norm.NFKC.String(part))))
 	}
+
 	found := splitWords(part)
 	for i, word := range found {
 		if isDigits(word) {
 			found[i] = trimZeros(word)
 		}
 	}
+
 	return found
 }
 
@@ -248,11 +258,13 @@ func parseFloor(floor string) (int, bool) {
 		n, err := strconv.Atoi(floor)
 		return n, err == nil
 	}
+
 	floor = toArabicNumerals(strings.ToUpper(norm.NFKC.String(floor)))
 	sign, match := -1, basementFloor.FindStringSubmatch(floor)
 	if match == nil {
 		sign, match = 1, upperFloor.FindStringSubmatch(floor)
 	}
+
 	if match == nil {
 		return 0, false
 	}
@@ -284,6 +296,7 @@ func toArabicNumerals(text string) string {
 		if !cut {
 			tens, ones = "", row
 		}
+
 		digit := func(s string) (int, bool) {
 			if s == "" {
 				return 0, true
@@ -291,6 +304,7 @@ func toArabicNumerals(text string) string {
 			i := strings.Index("一二三四五六七八九", s)
 			return i/len("一") + 1, i >= 0 && len(s) == len("一")
 		}
+
 		t, okT := digit(tens)
 		if cut && tens == "" {
 			t = 1
@@ -299,6 +313,7 @@ func toArabicNumerals(text string) string {
 		if !okT || !okO {
 			return row
 		}
+
 		return strconv.Itoa(10*t + o)
 	})
 }

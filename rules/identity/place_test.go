@@ -44,6 +44,7 @@ func TestPlace_Key(t *testing.T) {
 		assert.Empty(t, keys[key], homes[0])
 		keys[key] = homes[0]
 	}
+
 	for floor, want := range map[string]int{
 		"2层":   2,
 		"02":   2,
@@ -58,6 +59,7 @@ func TestPlace_Key(t *testing.T) {
 		assert.True(t, known)
 		assert.Equal(t, want, level, floor)
 	}
+
 	_, known := Place{Floor: "夹层"}.Level()
 	assert.False(t, known)
 }

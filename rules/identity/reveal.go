@@ -30,6 +30,7 @@ func HasNumber(text string) bool {
 	if isBareCard(text) {
 		return text[0] != '0' && !parseBirthDate(text[bornFrom:bornTo]).IsZero()
 	}
+
 	for _, row := range digitGroups.FindAllString(strings.ToUpper(norm.NFKC.String(text)), -1) {
 		parts := groups.FindAllString(row, -1)
 		for i := range parts {
@@ -49,6 +50,7 @@ func HasNumber(text string) bool {
 			}
 		}
 	}
+
 	return false
 }
 

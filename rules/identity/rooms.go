@@ -22,16 +22,19 @@ func (p Place) Rooms() []Place {
 	if isDigits(p.Room) || !strings.ContainsAny(p.Room, "/／、,，;；&＆+＋和与-－~～至") {
 		return nil
 	}
+
 	text := strings.ToUpper(strings.TrimSpace(norm.NFKC.String(p.Room)))
 	texts := roomMark.Split(text, -1)
 	// on one floor
 	if m := roomRange.FindStringSubmatch(strings.TrimRight(text, "室号房")); m != nil && m[1] == m[3] && m[2] != m[4] {
 		texts = roomsBetween(m[1], m[2], m[4])
 	}
+
 	first := lastRoom.FindStringSubmatch(texts[0])
 	if len(texts) < 2 || first == nil {
 		return nil
 	}
+
 	rooms := make([]Place, len(texts))
 	for i, text := range texts {
 		if i > 0 && !nextRoom.MatchString(text) {
@@ -44,6 +47,7 @@ func (p Place) Rooms() []Place {
 		rooms[i] = p
 		rooms[i].Room = text
 	}
+
 	return rooms
 }
 

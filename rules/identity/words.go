@@ -41,6 +41,7 @@ func splitWords(text string) (words []string) {
 		}
 		start, current = at, class
 	}
+
 	if current != separatorClass {
 		words = append(words, text[start:])
 	}

@@ -30,6 +30,7 @@ func TestShortcutsAgreeWithTheGeneralPath(t *testing.T) {
 		require.Equal(t, wantWhy, why)
 		require.Equal(t, HasNumber(text+" "), HasNumber(text), text)
 	}
+
 	for _, text := range []string{"陈一", "陈一丶林二", "陈一和林二", "陈和"} {
 		for known := range 3 {
 			want, wantMore := ReadNames(text+" ", known)
@@ -38,6 +39,7 @@ func TestShortcutsAgreeWithTheGeneralPath(t *testing.T) {
 			require.Equal(t, wantMore, more)
 		}
 	}
+
 	for _, p := range []Place{
 		{Building: "01", Stair: "", Floor: "", Room: "0101"},
 		{Building: "1", Stair: "02", Floor: "3", Room: "302"},

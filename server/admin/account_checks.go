@@ -60,21 +60,25 @@ func (s *Service) listUnverifiedAccounts(ctx context.Context) ([]AccountCheck, e
 	if err != nil || len(open) == 0 {
 		return accounts, err
 	}
+
 	byUser := map[string][]record.Control{}
 	for _, c := range open {
 		if !access.IsTrusted(c, who.Area) {
 			byUser[c.User] = append(byUser[c.User], c)
 		}
 	}
+
 	users, err := s.Reader.Users(ctx, record.UserFilter{Area: who.Area, Day: s.Clock.Today(), InUse: true})
 	if err != nil {
 		return nil, err
 	}
+
 	for _, u := range users {
 		a := AccountCheck{User: u.ID, Name: u.Name, Posts: []string{}, controls: byUser[u.ID]}
 		if len(a.controls) == 0 {
 			continue
 		}
+
 		for _, p := range u.Posts {
 			if p.Ended(s.Clock.Today()) {
 				continue
@@ -84,6 +88,7 @@ func (s *Service) listUnverifiedAccounts(ctx context.Context) ([]AccountCheck, e
 				a.Posts = append(a.Posts, title)
 			}
 		}
+
 		for _, c := range a.controls {
 			change := AccountChange{ID: c.ID, What: c.Kind.Title(), By: c.ByName, At: c.At}
 			if !c.Claimed.IsZero() {
@@ -91,8 +96,10 @@ func (s *Service) listUnverifiedAccounts(ctx context.Context) ([]AccountCheck, e
 			}
 			a.Changes = append(a.Changes, change)
 		}
+
 		accounts = append(accounts, a)
 	}
+
 	return accounts, s.setWhyNotVerifiable(ctx, accounts)
 }
 
@@ -104,6 +111,7 @@ func (s *Service) setWhyNotVerifiable(ctx context.Context, accounts []AccountChe
 	if err != nil {
 		return err
 	}
+
 	makers := map[record.Act]access.Controllers{} // an import is one act for all its accounts
 	for i, a := range accounts {
 		why := ""
@@ -127,6 +135,7 @@ func (s *Service) setWhyNotVerifiable(ctx context.Context, accounts []AccountChe
 		}
 		accounts[i].WhyNot = why
 	}
+
 	return nil
 }
 
@@ -137,10 +146,12 @@ func (s *Service) verifyAccounts(ctx context.Context, in *rest.Body[AccountVerif
 	if reason == "" {
 		return nil, procedure.Invalidf("reason.required", "请写明是怎样向本人核实的。")
 	}
+
 	accounts, err := s.listUnverifiedAccounts(ctx)
 	if err != nil {
 		return nil, err
 	}
+
 	chosen := slicex.Index(in.Body.Changes, func(id string) (string, bool) { return id, true })
 	var controls []record.Control
 	for _, a := range accounts {
@@ -154,11 +165,13 @@ func (s *Service) verifyAccounts(ctx context.Context, in *rest.Body[AccountVerif
 			controls = append(controls, a.controls...)
 		}
 	}
+
 	if len(controls) != len(chosen) {
 		return nil, procedure.Conflictf("account.moved", "所选的账号有的已经核实过，或者不归您管。请刷新页面。")
 	}
 	if err := s.Auth.RequireProof(ctx); err != nil {
 		return nil, err
 	}
+
 	return &rest.Done{}, s.People.ClearControls(ctx, controls, reason)
 }

@@ -100,6 +100,7 @@ func (s *Service) proposePost(ctx context.Context, rows []record.Post) error {
 	if err != nil {
 		return err
 	}
+
 	details, err := describeTerm(*p)
 	if err != nil {
 		return err
@@ -109,15 +110,18 @@ func (s *Service) proposePost(ctx context.Context, rows []record.Post) error {
 			details += "；职责：" + duty.Role.Title()
 		}
 	}
+
 	if placement, err := s.describePlacement(ctx, p.Placement); err != nil {
 		return err
 	} else if placement != "" {
 		details += "；" + placement
 	}
+
 	p.Waits = true
 	if p.ID == "" {
 		p.ID = rand.Text()
 	}
+
 	return s.propose(ctx, *p, ops.Proposal{
 		ID:       p.ID,
 		Label:    "任职",
@@ -160,6 +164,7 @@ func (s *Service) propose(ctx context.Context, about record.Post, p ops.Proposal
 	if p.Order, err = json.Marshal(w); err != nil {
 		return fmt.Errorf("the proposal cannot be kept: %w", err)
 	}
+
 	who := access.From(ctx)
 	p.Area = unit.Path
 	p.Cases = []ops.Affected{}
@@ -179,17 +184,20 @@ func (s *Service) requireUnguardedDuties(ctx context.Context, c record.CustomPos
 		return slices.Contains(c.Duties, r)
 	})
 	gives := slices.ContainsFunc(added, func(r procedure.Role) bool { return slices.Contains(protectedRoles, r) })
+
 	takes := slices.ContainsFunc(c.Duties, func(r procedure.Role) bool {
 		return slices.Contains(overseers, r) && !slices.Contains(duties, r)
 	})
 	if len(added) == 0 && !takes {
 		return nil
 	}
+
 	posts, err := s.Reader.Officers(ctx, "",
 		append(procedure.GrantableRoles(), procedure.Member, procedure.AnyOwnRole)...)
 	if err != nil {
 		return err
 	}
+
 	for _, p := range posts {
 		own := len(added) > 0 && p.User == access.From(ctx).User.ID
 		if p.Custom != c.ID || p.Ended(s.Clock.Today()) || (!gives && !takes && !own) {
@@ -203,5 +211,6 @@ func (s *Service) requireUnguardedDuties(ctx context.Context, c record.CustomPos
 				c.Title)
 		}
 	}
+
 	return nil
 }

@@ -40,6 +40,7 @@ func (in AuditQuery) filter(ctx context.Context) (record.AuditFilter, error) {
 		Thing:  strings.TrimSpace(in.Thing),
 		Kind:   in.Kind,
 	}
+
 	if in.From != "" {
 		day, err := calendar.ParseDate(in.From)
 		if err != nil {
@@ -47,6 +48,7 @@ func (in AuditQuery) filter(ctx context.Context) (record.AuditFilter, error) {
 		}
 		f.From = day.Start()
 	}
+
 	if in.To != "" {
 		day, err := calendar.ParseDate(in.To)
 		if err != nil {
@@ -54,6 +56,7 @@ func (in AuditQuery) filter(ctx context.Context) (record.AuditFilter, error) {
 		}
 		f.Until = day.AddDays(1).Start()
 	}
+
 	return f, nil
 }
 
@@ -87,6 +90,7 @@ func (s *Service) exportAuditLog(ctx context.Context, in *auditExportInput) (*re
 	if err != nil {
 		return nil, err
 	}
+
 	f.Limit = maxExported
 	page, err := s.Audit.AuditEntries(ctx, f)
 	if err != nil {
@@ -95,6 +99,7 @@ func (s *Service) exportAuditLog(ctx context.Context, in *auditExportInput) (*re
 	if page.Next != "" {
 		return nil, procedure.Invalidf("deeds.many", "超过 %d 条，请按日期分几次下载。", maxExported)
 	}
+
 	lines := table.Sheet{
 		Name:  "管理记录",
 		Texts: []float64{8, 20, 14, 26, 16, 10, 24, 18, 18, 50},
@@ -102,6 +107,7 @@ func (s *Service) exportAuditLog(ctx context.Context, in *auditExportInput) (*re
 			"序号", "时间", "何人", "以什么岗位", "从哪里", "类别", "做了什么", "对象", "对象的代码", "改动", "摘要",
 		},
 	}
+
 	for _, d := range page.Items {
 		lines.Rows = append(lines.Rows, []any{
 			d.Seq,
@@ -117,6 +123,7 @@ func (s *Service) exportAuditLog(ctx context.Context, in *auditExportInput) (*re
 			d.Hash,
 		})
 	}
+
 	content, err := table.Workbook("管理记录", []table.Sheet{lines}, in.DateColumns("时间")...)
 	return rest.File("管理记录 "+s.Clock.Today()+".xlsx", rest.XLSX, content), err
 }

@@ -26,6 +26,7 @@ func (s *Service) listCalendars(ctx context.Context, _ *rest.None) (*rest.Reply[
 	if err != nil {
 		return nil, err
 	}
+
 	view := Calendars{Version: cal.Version()}
 	for _, t := range cal.Years() {
 		y := CalendarYear{Year: t.Year, Loaded: true, Source: t.Source, Version: t.Version, Holidays: t.Holidays}
@@ -36,6 +37,7 @@ func (s *Service) listCalendars(ctx context.Context, _ *rest.None) (*rest.Reply[
 		}
 		view.Years = append(view.Years, y)
 	}
+
 	return rest.Answer(view), nil
 }
 
@@ -69,11 +71,13 @@ func (s *Service) previewCalendar(ctx context.Context, in *yearInput) (*rest.Rep
 	if err := prepareYearTable(now, in); err != nil {
 		return nil, err
 	}
+
 	next, err := now.With(in.Body)
 	if err != nil {
 		return nil, err
 	}
 	moved, err := s.findMovedDeadlines(ctx, next)
+
 	v := summarizeMoved(moved)
 	for d := (calendar.Date{Year: in.Year, Month: time.January, Day: 1}); d.Year == in.Year; d = d.AddDays(1) {
 		switch was, is := now.IsWorkday(d), next.IsWorkday(d); {
@@ -83,6 +87,7 @@ func (s *Service) previewCalendar(ctx context.Context, in *yearInput) (*rest.Rep
 			v.Work = append(v.Work, d.String())
 		}
 	}
+
 	return rest.Answer(v), err
 }
 
@@ -140,6 +145,7 @@ func (s *Service) findMovedDeadlines(ctx context.Context, cal *calendar.Calendar
 	if err != nil {
 		return nil, err
 	}
+
 	now := s.Clock.Now()
 	for _, d := range running {
 		next, moves, err := d.Recompute(cal)
@@ -159,6 +165,7 @@ func (s *Service) findMovedDeadlines(ctx context.Context, cal *calendar.Calendar
 			})
 		}
 	}
+
 	return moved, nil
 }
 
@@ -181,6 +188,7 @@ func (s *Service) redate(ctx context.Context, in *rest.Body[RedateOrder]) (*rest
 	if strings.TrimSpace(in.Body.Reason) == "" {
 		return nil, procedure.Invalidf("opinion.required", "请写明重算的理由，它会记入每件办件。")
 	}
+
 	cal, err := s.Reader.Calendar(ctx, "")
 	if err != nil {
 		return nil, err
@@ -189,12 +197,14 @@ func (s *Service) redate(ctx context.Context, in *rest.Body[RedateOrder]) (*rest
 	if err != nil {
 		return nil, err
 	}
+
 	var numbers []string
 	for _, d := range moved {
 		if !slices.Contains(numbers, d.Case) && (in.Body.All || slices.Contains(in.Body.Cases, d.Case)) {
 			numbers = append(numbers, d.Case)
 		}
 	}
+
 	out := Redating{Left: max(len(numbers)-maxRedated, 0), Refused: []RedateRefusal{}}
 	numbers = numbers[:min(len(numbers), maxRedated)]
 	stored := make([]*record.Command, len(numbers))
@@ -207,17 +217,20 @@ func (s *Service) redate(ctx context.Context, in *rest.Body[RedateOrder]) (*rest
 			return nil, err
 		}
 	}
+
 	ends := make([]error, len(stored))
 	waiting, cancel := context.WithTimeout(ctx, redateBudget)
 	defer cancel()
 	var g errgroup.Group
 	g.SetLimit(redateConcurrency)
+
 	for i, c := range stored {
 		g.Go(func() error {
 			ends[i] = s.Cases.SendAndSettle(waiting, *c)
 			return nil
 		})
 	}
+
 	_ = g.Wait() // the errors are in ends
 	for i, end := range ends {
 		switch why := rest.Refusal(end); {
@@ -231,6 +244,7 @@ func (s *Service) redate(ctx context.Context, in *rest.Body[RedateOrder]) (*rest
 			return nil, end
 		}
 	}
+
 	return rest.Answer(out), nil
 }
 

@@ -130,9 +130,11 @@ func TestProvisionalNoMore(t *testing.T) {
 	got := servertest.Read[cases.CaseDetail](t, w.As("office").Do(http.MethodGet, "/cases/XW-ZR-2026-014", nil))
 	require.False(t, got.Deadlines[0].Deadline.Deadline.Provisional)
 	require.NotContains(t, got.Sentence.Text, "暂定")
+
 	for _, task := range got.Tasks {
 		require.False(t, task.Provisional)
 	}
+
 	// One that will move keeps the mark until it has.
 	clock.Deadline.Day = clock.Deadline.Day.AddDays(1)
 	w.Record(servertest.SampleNumber, procedure.ClockRedated, clock)

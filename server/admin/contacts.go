@@ -96,6 +96,7 @@ func (s *Service) changeContact(ctx context.Context, in *rest.IDBody[ContactInpu
 	if err != nil {
 		return nil, err
 	}
+
 	change, err := in.Body.parse()
 	if err != nil {
 		return nil, err
@@ -104,6 +105,7 @@ func (s *Service) changeContact(ctx context.Context, in *rest.IDBody[ContactInpu
 	if err != nil {
 		return nil, err
 	}
+
 	var post *record.Post
 	account, old := change.Workplace, all[u.ID].Workplace
 	if account != nil && strings.EqualFold(*account, old) {
@@ -113,12 +115,14 @@ func (s *Service) changeContact(ctx context.Context, in *rest.IDBody[ContactInpu
 			return nil, err
 		}
 	}
+
 	if post != nil {
 		if err := s.proposeWorkplace(ctx, u, *post, *account); err != nil {
 			return nil, err
 		}
 		change.Workplace = nil
 	}
+
 	if err := s.People.ChangeContact(ctx, u.ID, change); err != nil {
 		return nil, err
 	}
@@ -127,6 +131,7 @@ func (s *Service) changeContact(ctx context.Context, in *rest.IDBody[ContactInpu
 			return nil, err
 		}
 	}
+
 	all, err = s.Reader.Contacts(ctx, u.ID)
 	return rest.Answer(UserContact{all[u.ID], post != nil}), err
 }
@@ -138,6 +143,7 @@ func (s *Service) checkWorkplace(ctx context.Context, u record.User, account str
 	if err != nil {
 		return nil, err
 	}
+
 	if other != "" {
 		if holder, err := s.findUserInArea(ctx, other); err == nil {
 			return nil, procedure.Conflictf("workplace.taken", "%s 已经填在%s的账号 %s 上，请先在那里清除。",
@@ -145,6 +151,7 @@ func (s *Service) checkWorkplace(ctx context.Context, u record.User, account str
 		}
 		return nil, procedure.Conflictf("workplace.taken", "%s 已经填在一个不归您管的账号上。", account)
 	}
+
 	post, allowed, err := s.findWorkplaceApprovalPost(ctx, u)
 	switch {
 	case err != nil:
@@ -152,6 +159,7 @@ func (s *Service) checkWorkplace(ctx context.Context, u record.User, account str
 	case !allowed:
 		return nil, procedure.Conflictf("workplace.own", ownWorkplaceRefusal+"。")
 	}
+
 	return post, s.Auth.RequireProof(ctx)
 }
 
@@ -202,6 +210,7 @@ func (s *Service) holdBackWorkplaces(
 		if !existing {
 			u = change.Users[slices.IndexFunc(change.Users, func(u record.User) bool { return u.ID == login })]
 		}
+
 		v := StaffContact{User: login, Name: u.Name, Before: old[login], After: c}
 		if c.Workplace != "" {
 			switch post, allowed, err := s.findWorkplaceApprovalPost(ctx, u); {
@@ -215,6 +224,7 @@ func (s *Service) holdBackWorkplaces(
 				c.Workplace = ""
 			}
 		}
+
 		change.Contacts[login], list = c, append(list, v)
 	}
 	return list, nil

@@ -26,16 +26,19 @@ func (s *Service) proposeLevels(ctx context.Context, posts []CustomPostView) (st
 	if !slices.ContainsFunc(posts, isOpen) {
 		return staff.Known{}, nil
 	}
+
 	known, err := staff.LoadKnown(ctx, s.Reader, who.Area, s.Clock.Today())
 	if err != nil {
 		return known, err
 	}
+
 	separated, err := s.Access.DutiesSeparated(ctx, who.Area)
 	for i, c := range posts {
 		if isOpen(c) && (!s.holdsCustomPost(ctx, c.ID) || !separated) {
 			posts[i].ProposedLevels = known.ProposeLevels(c.CustomPost)
 		}
 	}
+
 	return known, err
 }
 
@@ -65,10 +68,12 @@ func (s *Service) confirmLevels(ctx context.Context, in *rest.Body[LevelOrder]) 
 	if err != nil {
 		return nil, err
 	}
+
 	known, err := s.proposeLevels(ctx, posts)
 	if err != nil {
 		return nil, err
 	}
+
 	change := record.Staffing{Ends: map[string]string{}}
 	for _, id := range slices.Compact(slices.Sorted(slices.Values(in.Body.Posts))) {
 		i := slices.IndexFunc(posts, func(c CustomPostView) bool { return c.ID == id && len(c.ProposedLevels) > 0 })
@@ -79,5 +84,6 @@ func (s *Service) confirmLevels(ctx context.Context, in *rest.Body[LevelOrder]) 
 		known.AddLevels(&change, posts[i].CustomPost, calendar.DateOf(s.Clock.Now()))
 	}
 	defer s.Cases.StaffChanged(ctx)
+
 	return &rest.Done{}, s.People.ApplyStaffing(ctx, change)
 }

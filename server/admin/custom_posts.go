@@ -99,6 +99,7 @@ func (s *Service) listPostTypes(ctx context.Context, _ *rest.None) (*rest.Reply[
 	if err != nil {
 		return nil, err
 	}
+
 	held, err := s.Reader.Officers(ctx, s.Clock.Today(),
 		append(procedure.GrantableRoles(), procedure.Member, procedure.AnyOwnRole)...)
 	for i, c := range custom {
@@ -110,12 +111,14 @@ func (s *Service) listPostTypes(ctx context.Context, _ *rest.None) (*rest.Reply[
 		}
 		custom[i].Holders = len(people)
 	}
+
 	if err != nil {
 		return nil, err
 	}
 	if _, err = s.proposeLevels(ctx, custom); err != nil {
 		return nil, err
 	}
+
 	v := PostTypes{Custom: custom}
 	for _, role := range procedure.GrantableRoles() {
 		b := BuiltInPost{Role: role, Name: role.Title(), Separated: slices.Contains(procedure.SeparatedRoles(), role)}
@@ -125,6 +128,7 @@ func (s *Service) listPostTypes(ctx context.Context, _ *rest.None) (*rest.Reply[
 		}
 		v.BuiltIn = append(v.BuiltIn, b)
 	}
+
 	return rest.Answer(v), nil
 }
 
@@ -136,6 +140,7 @@ func (s *Service) validateCustomPost(ctx context.Context, c record.CustomPost) (
 	if invalid != nil {
 		return c, invalid
 	}
+
 	others, err := s.customPosts(ctx)
 	var taken []procedure.Role
 	for _, o := range others {
@@ -145,6 +150,7 @@ func (s *Service) validateCustomPost(ctx context.Context, c record.CustomPost) (
 				o.Title)
 		}
 	}
+
 	if c.Level != "" && c.Role == "" {
 		c.Role = procedure.OwnRole(c.Level, c.Title, taken)
 	}
@@ -177,17 +183,20 @@ func (s *Service) changeCustomPost(
 	if err != nil {
 		return nil, err
 	}
+
 	old := c
 	c.Level = cmp.Or(in.Body.Level, old.Level)
 	if old.Level != "" && c.Level != old.Level {
 		return nil, procedure.Conflictf("custom_post.level",
 			"「%s」是%s的岗位，事项按这一级找人，不能改。别的层级请另设一个岗位。", old.Title, old.Level.Title())
 	}
+
 	if c.Level != old.Level {
 		if err := s.requireMaySetLevel(ctx, old); err != nil {
 			return nil, err
 		}
 	}
+
 	c.Title = in.Body.Title
 	c.Duties = in.Body.Duties
 	c.Version = in.Body.Version
@@ -198,6 +207,7 @@ func (s *Service) changeCustomPost(
 		return nil, err
 	}
 	defer s.Cases.StaffChanged(ctx)
+
 	err = s.People.ChangeCustomPost(ctx, c, s.Clock.Today())
 	c.Version++
 	return rest.Answer(c), err
@@ -230,10 +240,12 @@ func (s *Service) customPostRows(
 		return nil, procedure.Invalidf("custom_post.elsewhere",
 			"「%s」是%s设的岗位，不能在%s任职。请在「岗位设置」里另设一个。", c.Title, c.OwnerName, unit.Name)
 	}
+
 	u, err := s.findUserInArea(ctx, p.User)
 	if err != nil {
 		return nil, err
 	}
+
 	if slices.ContainsFunc(u.Posts, func(o record.Post) bool {
 		return o.Custom == id &&
 			o.Unit == p.Unit &&
@@ -243,6 +255,7 @@ func (s *Service) customPostRows(
 		return nil, procedure.Conflictf("post.held", "%s在这段时间已经是%s的%s。要改任期，请先免去原来的。",
 			u.Title(), unit.Name, c.Title)
 	}
+
 	rows := c.Appoint(p)
 	for i := range rows {
 		rows[i].ID = rand.Text()

@@ -27,6 +27,7 @@ func holdsCustomPost(
 		Duties: append([]procedure.Role{}, duties...),
 	})
 	require.Equal(t, 200, r.Code, r.Body.String())
+
 	c := servertest.Read[record.CustomPost](t, r)
 	w.Leaves(login)
 	r = administrator.Do(http.MethodPost, "/posts", admin.NewPost{
@@ -46,6 +47,7 @@ func TestCustomPostIsRefused(t *testing.T) {
 	w.Hires("other", "示例-邻区", "HC", procedure.Admin)
 	administrator, neighbour := w.As("admin"), w.As("other")
 	before := w.Rows("posts")
+
 	for code, in := range map[string]admin.CustomPostInput{
 		"custom_post.separated": {Title: "信息员", Duties: []procedure.Role{procedure.GridWorker, procedure.Operator}},
 		"custom_post.duty":      {Title: "信息员", Duties: []procedure.Role{procedure.Resident}},
@@ -56,12 +58,14 @@ func TestCustomPostIsRefused(t *testing.T) {
 		in.Version = 1
 		servertest.RefusedWith(t, administrator.Do(http.MethodPut, "/post-types/"+c.ID, in), 422, code)
 	}
+
 	servertest.RefusedWith(t, administrator.Do(http.MethodPost, "/post-types", `{"title":"出 纳"}`), 409,
 		"custom_post.exists")
 	again := admin.NewPost{User: "witness", Unit: "0101", Custom: c.ID, From: "2026-10-01"}
 	servertest.RefusedWith(t, administrator.Do(http.MethodPost, "/posts", again), 409, "post.held")
 	again.Role = procedure.Admin
 	servertest.RefusedWith(t, administrator.Do(http.MethodPost, "/posts", again), 422, "post.role")
+
 	servertest.RefusedWith(t, neighbour.Do(http.MethodDelete, "/post-types/"+c.ID, nil), 404, "custom_post.not_found")
 	require.Equal(t, before, w.Rows("posts"))
 	require.Empty(t, servertest.Read[admin.PostTypes](t, neighbour.Do(http.MethodGet, "/post-types", nil)).Custom)
@@ -138,12 +142,14 @@ func TestAnAdministratorGivesNoLevelToHisOwnPost(t *testing.T) {
 		w := servertest.New(t)
 		administrator := w.As("admin")
 		c := holdsCustomPost(t, w, "clerk", "XW-01", "联络员")
+
 		servertest.Expect(t, 200, administrator.Do(http.MethodPost, "/posts", admin.NewPost{
 			User:   "admin",
 			Unit:   "XW-01",
 			Custom: c.ID,
 			From:   from,
 		}))
+
 		w.Confirms("auditor")
 		change := admin.CustomPostInput{
 			Title:   "党委书记",
@@ -151,6 +157,7 @@ func TestAnAdministratorGivesNoLevelToHisOwnPost(t *testing.T) {
 			Level:   procedure.Street,
 			Version: c.Version,
 		}
+
 		servertest.RefusedWith(t, administrator.Do(http.MethodPut, "/post-types/"+c.ID, change), 409,
 			"custom_post.watched")
 		change.Level = ""

@@ -58,6 +58,7 @@ func (s *Service) found(ctx context.Context, in *rest.Body[FoundingInput]) (*res
 	if err := s.checkFoundingSecret(ctx, in.Body.Secret); err != nil {
 		return nil, err
 	}
+
 	name, err := rest.RequireName(in.Body.User.Name)
 	if err != nil {
 		return nil, err
@@ -65,11 +66,13 @@ func (s *Service) found(ctx context.Context, in *rest.Body[FoundingInput]) (*res
 	if err := auth.CheckPassword(in.Body.User.ID, in.Body.User.Password); err != nil {
 		return nil, err
 	}
+
 	top, isNew, err := s.findOrPlaceTopUnit(ctx, in.Body.District)
 	if err != nil {
 		return nil, err
 	}
 	f := record.Founding{User: record.User{ID: in.Body.User.ID, Name: name}}
+
 	f.Post = record.Post{
 		ID:       rand.Text(),
 		User:     f.User.ID,
@@ -78,12 +81,14 @@ func (s *Service) found(ctx context.Context, in *rest.Body[FoundingInput]) (*res
 		RoleName: procedure.Admin.Title(),
 		From:     s.Clock.Today(),
 	}
+
 	if isNew {
 		f.District, f.Setup = &top, newDistrictSetup()
 	}
 	if f.PasswordHash, err = s.Auth.Hash(ctx, in.Body.User.Password); err != nil {
 		return nil, err
 	}
+
 	actor, _ := record.AuditActorOf(ctx)
 	actor.By = procedure.Actor{User: f.User.ID, Name: name, Unit: top.Code, Role: procedure.Admin}
 	actor.Post, actor.Area = f.Post.ID, top.Path
@@ -108,6 +113,7 @@ func (s *Service) checkFoundingSecret(ctx context.Context, given string) error {
 		return procedure.Errorf(procedure.Forbidden, "founding.secret",
 			"启用码不对。它是程序启动时印出的网址里 # 后面的部分。")
 	}
+
 	return nil
 }
 
@@ -126,6 +132,7 @@ func (s *Service) findOrPlaceTopUnit(
 	if district == nil {
 		return top, false, procedure.Invalidf("founding.district", "请填写本区的名称。")
 	}
+
 	top, err = Place(NewUnit{
 		Code:  strings.ToUpper(district.Code),
 		Name:  district.Name,

@@ -103,6 +103,7 @@ func TestARefusedFoundingLeavesTheSecretValid(t *testing.T) {
 		refusal.change(&in, c)
 		servertest.RefusedWith(t, c.Do(http.MethodPost, "/founding", in), refusal.status, refusal.code)
 	}
+
 	blank := valid
 	blank.User.Name = "\u3000"
 	servertest.Expect(t, http.StatusUnprocessableEntity, w.Client().Do(http.MethodPost, "/founding", blank))
@@ -130,6 +131,7 @@ func TestAFoundingKeepsTheDistrictThatACommandMade(t *testing.T) {
 		District: "LH",
 	}))
 	require.True(t, foundingState(t, w.Client()).HasUnits)
+
 	servertest.Expect(t, http.StatusNoContent, w.Client().Do(http.MethodPost, "/founding", in))
 	setup := servertest.ReadOK[admin.Setup](t, w.As("first").Do(http.MethodGet, "/setup", nil))
 	require.Equal(t, "LH", setup.District)

@@ -41,6 +41,7 @@ func (s *Service) collectOpenWork(ctx context.Context, login string) (w OpenWork
 	if err != nil {
 		return w, err
 	}
+
 	units := access.From(ctx).Units()
 	court := record.Grant{Holders: []procedure.Holder{{User: u.ID}}} // also the user's tasks from posts that have ended
 	for _, p := range u.Posts {
@@ -62,6 +63,7 @@ func (s *Service) collectOpenWork(ctx context.Context, login string) (w OpenWork
 			court.Holders = append(court.Holders, procedure.Holder{Unit: p.Unit, Role: p.Role})
 		}
 	}
+
 	w.Tasks, err = s.listTasksOf(ctx, court)
 	return w, err
 }
@@ -76,6 +78,7 @@ func (s *Service) listTasksOf(ctx context.Context, court record.Grant) (handed [
 			Limit: 200,
 		})
 	})
+
 	for _, t := range tasks {
 		if access.InArea(units[t.Holder.Unit], access.From(ctx).Area) {
 			handed = append(handed, cases.HandedTask{
@@ -89,6 +92,7 @@ func (s *Service) listTasksOf(ctx context.Context, court record.Grant) (handed [
 			})
 		}
 	}
+
 	return handed, err
 }
 
@@ -100,10 +104,12 @@ func (s *Service) handOver(ctx context.Context, in *rest.IDBody[Handover]) (*res
 	if err != nil {
 		return nil, err
 	}
+
 	to, err := s.findUserInArea(ctx, in.Body.To)
 	if err != nil {
 		return nil, err
 	}
+
 	today, reason := s.Clock.Today(), strings.TrimSpace(in.Body.Reason)
 	seats := slices.DeleteFunc(slices.Concat(w.Posts, to.Posts), func(p record.Post) bool {
 		return p.From > today || p.Ended(today)
@@ -116,10 +122,12 @@ func (s *Service) handOver(ctx context.Context, in *rest.IDBody[Handover]) (*res
 	case to.Disabled || len(seats) == 0:
 		return nil, procedure.Invalidf("target.unfit", "%s的账号已停用，或者没有岗位，不能接手。", to.Title())
 	}
+
 	known, err := staff.LoadKnown(ctx, s.Reader, access.From(ctx).Area, today)
 	if err != nil {
 		return nil, err
 	}
+
 	change := record.Staffing{Ends: map[string]string{}}
 	for _, p := range w.Posts {
 		change.Ends[p.ID] = calendar.DateOf(s.Clock.Now()).AddDays(-1).String()
@@ -130,6 +138,7 @@ func (s *Service) handOver(ctx context.Context, in *rest.IDBody[Handover]) (*res
 		change.Posts = append(change.Posts, p)
 	}
 	defer s.Cases.StaffChanged(ctx)
+
 	if err := s.People.ApplyStaffing(ctx, change); err != nil {
 		return nil, err
 	}
@@ -152,15 +161,18 @@ func (s *Service) transferTasks(
 	if err := s.notifySuccessor(ctx, call, tasks, to.ID); err != nil {
 		return err
 	}
+
 	for i, t := range tasks {
 		if !t.Named {
 			continue
 		}
+
 		seat, acts := chooseReceivingPost(seats, t.Unit)
 		if !acts {
 			tasks[i].Refused = to.Title() + "的岗位只查阅，不办理。请交给别人，或者请运行监控改派。"
 			continue
 		}
+
 		target := procedure.Holder{Unit: seat.Unit, UnitName: seat.UnitName, User: to.ID, UserName: to.TitleInUnit()}
 		if err := s.Cases.CheckSuccessor(ctx, t, target); rest.Refusal(err) != "" {
 			tasks[i].Refused = rest.Refusal(err) + "这件待办请运行监控改派。"
@@ -168,6 +180,7 @@ func (s *Service) transferTasks(
 		} else if err != nil {
 			return err
 		}
+
 		transfer := procedure.Command{
 			Case:   t.Case,
 			Task:   t.Task,
@@ -176,6 +189,7 @@ func (s *Service) transferTasks(
 			Leaver: leaver,
 			Target: &target,
 		}
+
 		c, err := s.Cases.Store(ctx, call.Part(t.Task), record.Command{
 			Command: transfer,
 			Opinion: "工作交接：" + reason,
@@ -183,6 +197,7 @@ func (s *Service) transferTasks(
 		if err != nil {
 			return err
 		}
+
 		err = s.Cases.SendAndSettle(waiting, *c)
 		switch refusal := procedure.AsError(err); {
 		case refusal != nil:
@@ -193,6 +208,7 @@ func (s *Service) transferTasks(
 			return err
 		}
 	}
+
 	return s.Audit.WriteAudit(ctx, record.AuditEntry{
 		Kind:    record.AuditPost,
 		What:    "交接工作",
@@ -222,6 +238,7 @@ func (s *Service) notifySuccessor(
 		if handed.Named {
 			continue
 		}
+
 		t, err := s.Cases.Reader.Task(ctx, access.Everything, handed.Task)
 		if err != nil {
 			return err
@@ -230,8 +247,10 @@ func (s *Service) notifySuccessor(
 		if err != nil {
 			return err
 		}
+
 		m := notify.HandoverMessage("handover."+call.Key, kase, t.AsOwed(), successor, access.From(ctx).User.Title(),
 			s.Clock.Now())
+
 		// a newcomer to the post gets a day of his own, with another message
 		if t.Day < s.Clock.Today() && !t.CanPay() {
 			m.Day = ""

@@ -33,11 +33,13 @@ func (s *Service) getUserIdentity(ctx context.Context, in *rest.IDPath) (*rest.R
 	if err != nil {
 		return nil, err
 	}
+
 	login, signedIn, err := s.Auth.Logins.AssignedLogin(ctx, u.ID)
 	if err != nil {
 		return nil, err
 	}
 	other, err := s.Auth.Logins.AssignedUser(ctx, u.ID)
+
 	return rest.Answer(UserIdentity{
 		On:        s.Auth.SSO != nil,
 		Login:     login,
@@ -54,6 +56,7 @@ func (s *Service) bindIdentity(ctx context.Context, in *rest.IDBody[IdentityBind
 	if err != nil {
 		return nil, err
 	}
+
 	login := auth.FoldLogin(strings.TrimSpace(width.Fold.String(in.Body.Login)))
 	if err := s.checkBinding(ctx, u, login); err != nil {
 		return nil, err
@@ -61,10 +64,12 @@ func (s *Service) bindIdentity(ctx context.Context, in *rest.IDBody[IdentityBind
 	if err := s.Auth.RequireProof(ctx); err != nil {
 		return nil, err
 	}
+
 	post, err := s.findGuardedPost(ctx, u.Posts, protectedRoles)
 	if err != nil {
 		return nil, err
 	}
+
 	v := personView(u)
 	if v.Waits = post != nil; v.Waits {
 		label := "解除统一身份认证的绑定"
@@ -73,6 +78,7 @@ func (s *Service) bindIdentity(ctx context.Context, in *rest.IDBody[IdentityBind
 		}
 		return rest.Answer(v), s.proposeAccountChange(ctx, label, u, *post, record.Watched{Identity: &login})
 	}
+
 	if err := s.Auth.Logins.AssignLogin(ctx, u.ID, login); err != nil || u.ID == access.From(ctx).User.ID {
 		return rest.Answer(v), err
 	}
@@ -116,15 +122,18 @@ func (s *Service) checkLoginFree(ctx context.Context, u record.User, login strin
 	case login == u.ID:
 		return nil
 	}
+
 	named, err := s.Reader.Users(ctx, record.UserFilter{ID: login, Day: s.Clock.Today()})
 	if err != nil || len(named) == 0 || named[0].Disabled {
 		return err
 	}
+
 	bound, _, err := s.Auth.Logins.AssignedLogin(ctx, login)
 	if err == nil && bound == "" {
 		err = procedure.Conflictf("identity.taken",
 			"登录名 %s 现在对应的是同名的账号 %[1]s。确实要给%s用的，请先给那个账号绑定它自己的登录名，或者停用它。",
 			login, u.Title())
 	}
+
 	return err
 }

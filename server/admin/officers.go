@@ -33,6 +33,7 @@ func (s *Service) savePost(ctx context.Context, p record.Post, area string) erro
 	if !slices.Contains(procedure.SeparatedRoles(), p.Role) {
 		return s.People.SavePost(ctx, p)
 	}
+
 	units := access.From(ctx).Units()
 	officers, err := s.Access.OfficersOf(ctx, area, "")
 	if err != nil {
@@ -43,6 +44,7 @@ func (s *Service) savePost(ctx context.Context, p record.Post, area string) erro
 	}) {
 		return s.People.SavePost(ctx, p)
 	}
+
 	for _, u := range units {
 		if u.Level != procedure.District || !access.InArea(u, area) {
 			continue
@@ -53,6 +55,7 @@ func (s *Service) savePost(ctx context.Context, p record.Post, area string) erro
 			return s.People.SavePost(ctx, p)
 		}
 	}
+
 	return s.People.AppointFirstOfficer(ctx, p, area)
 }
 
@@ -64,6 +67,7 @@ func (s *Service) getOfficers(ctx context.Context, _ *rest.None) (*rest.Reply[Of
 	if err != nil {
 		return nil, err
 	}
+
 	officers := Officers{Notes: []string{}}
 	if officers.Apart, err = s.Access.DutiesSeparated(ctx, area); err != nil {
 		return nil, err
@@ -72,12 +76,14 @@ func (s *Service) getOfficers(ctx context.Context, _ *rest.None) (*rest.Reply[Of
 		officers.Notes = append(officers.Notes, "系统管理、运行监控、审计还没有分别任命。"+singleOfficeWarning+
 			"三个岗位都有人以后，这些都要第二个人，不能再退回。")
 	}
+
 	for _, role := range procedure.SeparatedRoles() {
 		if officers.Apart && !slices.ContainsFunc(posts, access.InRole(role)) {
 			officers.Notes = append(officers.Notes, role.Title()+
 				"岗位空缺，或者账号已停用。请任命一位；没有人能复核的，请运维人员用 gongzhi user add 补任。")
 		}
 	}
+
 	unverified, err := s.listUnverifiedAccounts(ctx)
 	if err != nil {
 		return nil, err
@@ -86,17 +92,20 @@ func (s *Service) getOfficers(ctx context.Context, _ *rest.None) (*rest.Reply[Of
 		officers.Notes = append(officers.Notes,
 			fmt.Sprintf("%d 个新建或者重置的账号还没有核实本人。%s", len(unverified), verificationAdvice))
 	}
+
 	var urgent []string
 	for _, a := range unverified {
 		if a.protected {
 			urgent = append(urgent, a.Name+"（"+a.User+"）")
 		}
 	}
+
 	if officers.Apart && len(urgent) > 0 {
 		officers.Notes = append(officers.Notes, "请先核实"+strings.Join(urgent, "、")+
 			"：这些账号担任督查、区城运中心、系统管理、运行监控或者审计，"+
 			"经手的人可能还能登录，看到全区的办件或者保密栏目。")
 	}
+
 	held := map[string][]record.Post{}
 	lasting := false
 	ends := "" // the last day of the administrator who stays longest
@@ -109,6 +118,7 @@ func (s *Service) getOfficers(ctx context.Context, _ *rest.None) (*rest.Reply[Of
 			ends = max(ends, p.To)
 		}
 	}
+
 	if !lasting && ends != "" {
 		last, err := calendar.ParseDate(ends)
 		if err != nil {
@@ -119,6 +129,7 @@ func (s *Service) getOfficers(ctx context.Context, _ *rest.None) (*rest.Reply[Of
 				"最后一位系统管理员的任期到 "+last.Long()+"为止，之后没有人能管理账号。请先任命下一位。")
 		}
 	}
+
 	for _, p := range posts {
 		if all := held[p.User]; len(all) > 1 {
 			u, _, err := s.Reader.UserByLogin(ctx, p.User)
@@ -132,6 +143,7 @@ func (s *Service) getOfficers(ctx context.Context, _ *rest.None) (*rest.Reply[Of
 			delete(held, p.User)
 		}
 	}
+
 	return rest.Answer(officers), nil
 }
 

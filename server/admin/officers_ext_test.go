@@ -64,19 +64,23 @@ func TestOfficersPasswords(t *testing.T) {
 		return administrator.Do(http.MethodPut, "/users/"+user, `{"password":"`+fresh+`"`+more+`}`)
 	}
 	enters := func(user string) int { return servertest.Login(w.Client(), user, fresh).Code }
+
 	alone := func(user string) {
 		t.Helper()
 		require.False(t, servertest.Read[admin.Person](t, set(user, "")).Waits)
 		require.Equal(t, http.StatusOK, enters(user))
 	}
+
 	alone("street2")
 	servertest.RefusedWith(t, administrator.Do(http.MethodPut, "/users/street2", `{"password":"Street2-2026-ab"}`),
 		http.StatusUnprocessableEntity, "password.login")
+
 	servertest.RefusedWith(t,
 		administrator.Do(http.MethodPost, "/users", `{"id":"newbie","name":"示例-新","password":"123456"}`),
 		http.StatusUnprocessableEntity,
 		"password.weak",
 	)
+
 	servertest.RefusedWith(t, set("auditor", `,"disabled":false`), http.StatusUnprocessableEntity, "user.watched")
 	require.True(t, servertest.Read[admin.Person](t, set("auditor", "")).Waits)
 	require.Equal(t, http.StatusUnauthorized, enters("auditor"))
@@ -87,6 +91,7 @@ func TestOfficersPasswords(t *testing.T) {
 	)
 	require.Equal(t, "已重置密码：示例-褚一（auditor），星梧区的审计。", w.Confirms("operator"))
 	require.Equal(t, http.StatusOK, enters("auditor"))
+
 	servertest.RefusedWith(t, auditor.Do(http.MethodGet, "/session", nil), http.StatusUnauthorized, "auth.signed_out")
 	alone("admin") // his own
 }

@@ -91,6 +91,7 @@ func (s *Service) createUser(ctx context.Context, in *rest.Body[NewUser]) (*rest
 	if err := auth.CheckPassword(in.Body.ID, in.Body.Password); err != nil {
 		return nil, err
 	}
+
 	hash, err := s.Auth.Hash(ctx, in.Body.Password)
 	if err != nil {
 		return nil, err
@@ -99,6 +100,7 @@ func (s *Service) createUser(ctx context.Context, in *rest.Body[NewUser]) (*rest
 	if err != nil {
 		return nil, err
 	}
+
 	u := record.User{ID: in.Body.ID, Name: name, PasswordGiven: rules.Initial}
 	return rest.Answer(personView(u)), s.People.CreateUser(ctx, u, hash)
 }
@@ -114,6 +116,7 @@ func (s *Service) changeUser(ctx context.Context, in *rest.IDBody[UserChange]) (
 	if in.Body.Disabled != nil && *in.Body.Disabled && user.ID == access.From(ctx).User.ID {
 		return nil, procedure.Invalidf("user.self", "不能停用自己的账号。")
 	}
+
 	if in.Body.Name != nil {
 		name, err := rest.RequireName(*in.Body.Name)
 		if err != nil {
@@ -121,6 +124,7 @@ func (s *Service) changeUser(ctx context.Context, in *rest.IDBody[UserChange]) (
 		}
 		in.Body.Name = &name
 	}
+
 	if in.Body.Disabled != nil && *in.Body.Disabled != user.Disabled {
 		label, roles := "停用账号", overseers
 		if user.Disabled { // enabling gives the posts back
@@ -143,6 +147,7 @@ func (s *Service) changeUser(ctx context.Context, in *rest.IDBody[UserChange]) (
 		}
 	}
 	defer s.Cases.StaffChanged(ctx)
+
 	change := record.UserChange{Name: in.Body.Name, Disabled: in.Body.Disabled}
 	if in.Body.Password != nil {
 		if err := auth.CheckPassword(user.ID, *in.Body.Password); err != nil {
@@ -151,6 +156,7 @@ func (s *Service) changeUser(ctx context.Context, in *rest.IDBody[UserChange]) (
 		if err := s.Auth.RequireProof(ctx); err != nil {
 			return nil, err
 		}
+
 		hash, err := s.Auth.Hash(ctx, *in.Body.Password)
 		if err != nil {
 			return nil, err
@@ -159,17 +165,21 @@ func (s *Service) changeUser(ctx context.Context, in *rest.IDBody[UserChange]) (
 		if err != nil {
 			return nil, err
 		}
+
 		if post != nil {
 			if in.Body.Name != nil || in.Body.Disabled != nil {
 				return nil, procedure.Invalidf("user.watched",
-					"%s是%s，重置密码要另一岗位的人复核。请单独提出，不和姓名、停用一起改。", user.Title(), post.RoleName)
+					"%s是%s，重置密码要另一岗位的人复核。请单独提出，不和姓名、停用一起改。",
+					user.Title(), post.RoleName)
 			}
 			v := personView(user)
 			v.Waits = true
 			return rest.Answer(v), s.proposeAccountChange(ctx, "重置密码", user, *post, record.Watched{Password: hash})
 		}
+
 		change.PasswordHash, change.Given = &hash, true
 	}
+
 	if err := s.People.ChangeUser(ctx, user.ID, change); err != nil {
 		return nil, err
 	}
@@ -185,6 +195,7 @@ func (s *Service) createPost(ctx context.Context, in *rest.Body[NewPost]) (*rest
 	if in.Body.Custom == "" && !slices.Contains(procedure.GrantableRoles(), in.Body.Role) {
 		return nil, procedure.Invalidf("post.role", "没有「%s」这种岗位。", in.Body.Role)
 	}
+
 	if in.Body.To == "9999-12-31" {
 		in.Body.To = ""
 	}
@@ -194,6 +205,7 @@ func (s *Service) createPost(ctx context.Context, in *rest.Body[NewPost]) (*rest
 	if _, err := s.findUserInArea(ctx, in.Body.User); err != nil {
 		return nil, err
 	}
+
 	unit, err := s.Access.GovernedUnit(ctx, in.Body.Unit)
 	if err != nil {
 		return nil, err
@@ -205,6 +217,7 @@ func (s *Service) createPost(ctx context.Context, in *rest.Body[NewPost]) (*rest
 		return nil, err
 	}
 	defer s.Cases.StaffChanged(ctx)
+
 	p := record.Post{
 		ID:       rand.Text(),
 		User:     in.Body.User,
@@ -215,12 +228,14 @@ func (s *Service) createPost(ctx context.Context, in *rest.Body[NewPost]) (*rest
 		From:     in.Body.From,
 		To:       in.Body.To,
 	}
+
 	rows := []record.Post{p}
 	if in.Body.Custom != "" {
 		if rows, err = s.customPostRows(ctx, in.Body.Custom, unit, p); err != nil {
 			return nil, err
 		}
 	}
+
 	switch waits, err := s.needsApproval(ctx, rows); {
 	case err != nil:
 		return nil, err
@@ -230,6 +245,7 @@ func (s *Service) createPost(ctx context.Context, in *rest.Body[NewPost]) (*rest
 	case in.Body.Custom != "":
 		return rest.Answer(rows[0]), s.People.ApplyStaffing(ctx, record.Staffing{Posts: rows})
 	}
+
 	return rest.Answer(p), s.savePost(ctx, p, record.AreaOf(unit))
 }
 
@@ -257,6 +273,7 @@ func (s *Service) endPost(ctx context.Context, in *rest.IDPath) (*postEnded, err
 	if err := s.Auth.RequireProofForPost(ctx, p.Role); err != nil {
 		return nil, err
 	}
+
 	if p.User != "" {
 		u, _, err := s.Reader.UserByLogin(ctx, p.User)
 		if err != nil {
@@ -270,6 +287,7 @@ func (s *Service) endPost(ctx context.Context, in *rest.IDPath) (*postEnded, err
 		}
 	}
 	defer s.Cases.StaffChanged(ctx)
+
 	yesterday := calendar.DateOf(s.Clock.Now()).AddDays(-1)
 	return &postEnded{http.StatusNoContent}, s.People.EndPost(ctx, in.ID, yesterday.String())
 }
@@ -296,10 +314,12 @@ func (s *Service) resetFactor(ctx context.Context, in *rest.IDPath) (*rest.Reply
 	if err := s.Auth.RequireProof(ctx); err != nil {
 		return nil, err
 	}
+
 	post, err := s.findGuardedPost(ctx, u.Posts, protectedRoles)
 	if err != nil {
 		return nil, err
 	}
+
 	v := personView(u)
 	if post != nil {
 		f, err := s.Auth.Logins.Factor(ctx, u.ID)
@@ -312,6 +332,7 @@ func (s *Service) resetFactor(ctx context.Context, in *rest.IDPath) (*rest.Reply
 		v.Waits = true
 		return rest.Answer(v), s.proposeAccountChange(ctx, "清除动态口令", u, *post, record.Watched{Factor: true})
 	}
+
 	if err := s.Auth.Logins.DropFactor(ctx, u.ID); err != nil {
 		return nil, err
 	}

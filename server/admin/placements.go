@@ -21,6 +21,7 @@ func (s *Service) placePost(ctx context.Context, in *rest.IDBody[record.Placemen
 	if err != nil {
 		return nil, err
 	}
+
 	known, err := staff.LoadKnown(ctx, s.Reader, access.From(ctx).Area, s.Clock.Today())
 	if err != nil {
 		return nil, err
@@ -33,6 +34,7 @@ func (s *Service) placePost(ctx context.Context, in *rest.IDBody[record.Placemen
 		return o.User == p.Superior && record.CanBeAsked(o.Role) &&
 			(o.Unit == p.Unit || o.Unit == known.Units[p.Unit].Parent)
 	}
+
 	switch {
 	case p.User == "" || p.Ended(s.Clock.Today()):
 		return nil, procedure.Conflictf("post.ended", "这个岗位已经免去，不能再改科室和上级。")
@@ -44,6 +46,7 @@ func (s *Service) placePost(ctx context.Context, in *rest.IDBody[record.Placemen
 	case p.Placement == old:
 		return rest.Answer(p), nil
 	}
+
 	switch waiting, err := s.extractPlacementsForApproval(ctx, &change, known); {
 	case err != nil:
 		return nil, err
@@ -52,6 +55,7 @@ func (s *Service) placePost(ctx context.Context, in *rest.IDBody[record.Placemen
 		return rest.Answer(p), s.proposePlacement(ctx, p)
 	}
 	defer s.Cases.StaffChanged(ctx)
+
 	return rest.Answer(p), s.People.ApplyStaffing(ctx, change)
 }
 
@@ -69,6 +73,7 @@ func (s *Service) extractPlacementsForApproval(
 	for _, p := range after {
 		byUnit[p.Unit] = append(byUnit[p.Unit], p)
 	}
+
 	own := slices.DeleteFunc(slices.Clone(after), func(p record.Post) bool { return p.User != caller })
 	needsSecond := func(p record.Post) (bool, error) {
 		ranks := slices.Concat(byUnit[p.Unit], own)
@@ -79,6 +84,7 @@ func (s *Service) extractPlacementsForApproval(
 		}
 		return s.areDutiesSeparatedAt(ctx, p.Unit)
 	}
+
 	for _, p := range after {
 		if _, isChanged := change.Placements[p.ID]; !isChanged {
 			continue
@@ -90,6 +96,7 @@ func (s *Service) extractPlacementsForApproval(
 			waiting = append(waiting, p)
 		}
 	}
+
 	for i, p := range change.Posts {
 		// The caller's own appointment waits as a whole, as does one to a protected post.
 		rows := dutiesOf(p, change.Posts)
@@ -108,6 +115,7 @@ func (s *Service) extractPlacementsForApproval(
 		}
 		change.Posts[i].ID, change.Posts[i].Placement = p.ID, record.Placement{}
 	}
+
 	return waiting, nil
 }
 
@@ -126,10 +134,12 @@ func (s *Service) proposePlacement(ctx context.Context, p record.Post) error {
 	if err != nil {
 		return err
 	}
+
 	details, err := s.describePlacement(ctx, p.Placement)
 	if err != nil {
 		return err
 	}
+
 	proposal := ops.Proposal{
 		ID:       rand.Text(),
 		Label:    "修改科室和上级",

@@ -225,6 +225,7 @@ func TestAnAccountMadeByHandGetsANewFirstPassword(t *testing.T) {
 	signIn := func(login, password string) int {
 		return w.Client().Do(http.MethodPost, "/session", map[string]string{"login": login, "password": password}).Code
 	}
+
 	for _, login := range []string{"fresh", "busy", "old"} {
 		require.Equal(t, 200,
 			administrator.Do(http.MethodPost, "/users", admin.NewUser{ID: login, Name: login, Password: password}).Code)
@@ -238,6 +239,7 @@ func TestAnAccountMadeByHandGetsANewFirstPassword(t *testing.T) {
 			}).Code,
 		)
 	}
+
 	require.Equal(t, 200, signIn("busy", password))
 	w.Exec("DELETE FROM deeds WHERE thing = 'old'") // its sign-ins are no longer known
 	issued := servertest.Read[[]admin.StaffPerson](t,

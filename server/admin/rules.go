@@ -86,10 +86,12 @@ func (s *Service) findPinnedCases(
 			running.Kinds, packs[p.Kind] = append(running.Kinds, p.Kind), p.Pack
 		}
 	}
+
 	list = []PinnedCase{}
 	if len(running.Kinds) == 0 {
 		return list, false, nil
 	}
+
 	page, err := s.Reader.Cases(ctx, scope, running)
 	for _, c := range page.Items {
 		filed, err := s.Cases.Filed(ctx, c.Number)
@@ -106,6 +108,7 @@ func (s *Service) findPinnedCases(
 			list = append(list, PinnedCase{Number: c.Number, Title: c.Title, Figures: kept})
 		}
 	}
+
 	return list, page.Next != "", err
 }
 

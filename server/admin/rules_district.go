@@ -51,11 +51,13 @@ func (s *Service) findDistrictRules(ctx context.Context, code string) (d adminis
 			d.all = append(d.all, RuleDistrict{u.Code, u.Name})
 		}
 	}
+
 	slices.SortFunc(d.all, func(a, b RuleDistrict) int { return cmp.Compare(a.Code, b.Code) })
 	if len(d.all) == 0 {
 		return d, procedure.Errorf(procedure.NotFound, "rules.no_district",
 			"还没有建立区。规则是每个区自己的：请先在「单位」里新建。")
 	}
+
 	i := slices.IndexFunc(d.all, func(own RuleDistrict) bool { return code == "" || own.Code == code })
 	if i < 0 {
 		return d, procedure.Errorf(procedure.NotFound, "rules.no_district", "您管理的范围里没有这个区。")
@@ -65,6 +67,7 @@ func (s *Service) findDistrictRules(ctx context.Context, code string) (d adminis
 	if len(d.versions) <= shownVersions {
 		d.versions = append(d.versions, record.RuleVersion{District: d.Code})
 	}
+
 	return d, err
 }
 
@@ -86,6 +89,7 @@ func (s *Service) findJoinedStreetRules(
 			streets = append(streets, administeredDistrict{Unit: u, versions: versions})
 		}
 	}
+
 	slices.SortFunc(streets, func(a, b administeredDistrict) int { return cmp.Compare(a.Code, b.Code) })
 	return streets, nil
 }
@@ -96,6 +100,7 @@ func (s *Service) getDistrictRules(ctx context.Context, in *rulesInput) (*rest.R
 	if err != nil {
 		return nil, err
 	}
+
 	now := district.versionInForce()
 	districtRules := DistrictRules{
 		District:  district.Code,
@@ -104,6 +109,7 @@ func (s *Service) getDistrictRules(ctx context.Context, in *rulesInput) (*rest.R
 		Choices:   choicesOf(now.Rules),
 		Versions:  []RuleVersionView{},
 	}
+
 	provinces, err := rules.Provinces()
 	if err != nil {
 		return nil, err
@@ -112,6 +118,7 @@ func (s *Service) getDistrictRules(ctx context.Context, in *rulesInput) (*rest.R
 	if districtRules.Packs, err = packsOf(now.Rules); err != nil {
 		return nil, err
 	}
+
 	for i, version := range district.versions[:len(district.versions)-1] {
 		changes, err := changesBetween(district.versions[i+1].Rules, version.Rules)
 		if err != nil {
@@ -127,11 +134,13 @@ func (s *Service) getDistrictRules(ctx context.Context, in *rulesInput) (*rest.R
 			Changes:   changes,
 		})
 	}
+
 	proposer := access.From(ctx).User.ID
 	p, next, err := s.Rules.RuleProposal(ctx, district.Code, now.Version+1)
 	if err != nil {
 		return nil, err
 	}
+
 	if p != nil {
 		districtRules.Proposal = &RuleProposal{
 			ID:      p.ID,
@@ -152,6 +161,7 @@ func (s *Service) getDistrictRules(ctx context.Context, in *rulesInput) (*rest.R
 			return nil, err
 		}
 	}
+
 	streets, err := s.findJoinedStreetRules(ctx, func(u record.Unit) bool { return u.District == district.Code })
 	if err != nil {
 		return nil, err
@@ -170,6 +180,7 @@ func (s *Service) ruleConfirmers(ctx context.Context, area, proposer string) ([]
 	if err != nil {
 		return nil, err
 	}
+
 	names := []string{}
 	for _, p := range posts {
 		if p.User == proposer {
@@ -181,6 +192,7 @@ func (s *Service) ruleConfirmers(ctx context.Context, area, proposer string) ([]
 		}
 		names = append(names, u.Name+"（"+p.Role.Title()+"）")
 	}
+
 	return names, nil
 }
 
@@ -191,11 +203,13 @@ func (s *Service) checkRules(ctx context.Context, in *rest.Body[RuleDraft]) (*re
 	if err != nil {
 		return nil, err
 	}
+
 	now, next := d.versionInForce().Rules, in.Body.Choices.toDistrictRules()
 	objections, err := next.Check()
 	if err != nil {
 		return nil, err
 	}
+
 	v := RulePreview{Problems: []RuleProblem{}, Cases: []PinnedCase{}}
 	for _, o := range objections {
 		v.Problems = append(v.Problems, RuleProblem{
@@ -208,6 +222,7 @@ func (s *Service) checkRules(ctx context.Context, in *rest.Body[RuleDraft]) (*re
 			next.Province, next.Level = now.Province, now.Level
 		}
 	}
+
 	for i, own := range next.Settings { // those from a pack file have no document yet
 		next.Settings[i].Document, next.Settings[i].Number =
 			cmp.Or(own.Document, "文件待填"), cmp.Or(own.Number, "文号待填")
@@ -218,6 +233,7 @@ func (s *Service) checkRules(ctx context.Context, in *rest.Body[RuleDraft]) (*re
 	if v.Changes, err = changesBetween(now, next); err != nil {
 		return nil, err
 	}
+
 	changed := map[string]rules.Pack{} // by id, each with only the figures whose value changes
 	for _, id := range rules.DistrictPacks() {
 		was, err := now.Load(id)
@@ -233,6 +249,7 @@ func (s *Service) checkRules(ctx context.Context, in *rest.Body[RuleDraft]) (*re
 			changed[id] = is
 		}
 	}
+
 	v.Cases, v.More, err = s.findPinnedCases(ctx, record.Scope{{Paths: []string{d.Path}}}, changed)
 	return rest.Answer(v), err
 }
@@ -256,6 +273,7 @@ func (s *Service) attemptRuleProposal(
 	if err != nil {
 		return nil, err
 	}
+
 	now, next := d.versionInForce(), in.Body.Choices.toDistrictRules()
 	if in.Body.Base != now.Version {
 		return nil, procedure.Conflictf("rules.stale",
@@ -264,6 +282,7 @@ func (s *Service) attemptRuleProposal(
 	if err := validateChoices(next); err != nil {
 		return nil, err
 	}
+
 	changes, err := changesBetween(now.Rules, next)
 	if err != nil {
 		return nil, err
@@ -271,6 +290,7 @@ func (s *Service) attemptRuleProposal(
 	if err := procedure.DeclareClaim(ctx, "rules/"+d.Code); err != nil {
 		return nil, err
 	}
+
 	pending, _, err := s.Rules.RuleProposal(ctx, d.Code, now.Version+1)
 	switch {
 	case err != nil:
@@ -283,6 +303,7 @@ func (s *Service) attemptRuleProposal(
 	case strings.TrimSpace(in.Body.Reason) == "":
 		return nil, procedure.Invalidf(rules.CodeOverrideReason, "请写明修改的理由。")
 	}
+
 	lines := slicex.Map(changes, RuleChange.String)
 	version := record.RuleVersion{District: d.Code, Version: now.Version + 1, Rules: next}
 	err = s.propose(ctx, record.Post{Unit: d.Code}, ops.Proposal{
@@ -295,6 +316,7 @@ func (s *Service) attemptRuleProposal(
 	if err != nil {
 		return nil, err
 	}
+
 	return s.getDistrictRules(ctx, &rulesInput{District: d.Code})
 }
 
@@ -338,12 +360,14 @@ func (s *Service) exportRules(ctx context.Context, in *ruleFileInput) (*rest.Str
 	if err != nil {
 		return nil, err
 	}
+
 	var d administeredDistrict
 	if len(streets) > 0 {
 		d = streets[0]
 	} else if d, err = s.findDistrictRules(ctx, in.District); err != nil {
 		return nil, err
 	}
+
 	i := slices.IndexFunc(d.versions, func(v record.RuleVersion) bool {
 		return in.Version == 0 || v.Version == in.Version
 	})
@@ -351,6 +375,7 @@ func (s *Service) exportRules(ctx context.Context, in *ruleFileInput) (*rest.Str
 		return nil, procedure.Errorf(procedure.NotFound, "rules.no_version", "最近的 %d 版里没有第 %d 版。",
 			shownVersions, in.Version)
 	}
+
 	file, err := d.versions[i].Rules.File()
 	return rest.File(fmt.Sprintf("%s规则 第%d版.json", d.Name, d.versions[i].Version), "application/json", file), err
 }

@@ -185,10 +185,12 @@ func packsOf(d rules.District) ([]RulePack, error) {
 		if err != nil {
 			return nil, err
 		}
+
 		pack, err := d.Load(id)
 		if err != nil {
 			return nil, err
 		}
+
 		view := RulePack{ID: id, Name: pack.Name}
 		for _, key := range pack.Keys() {
 			f, base := pack.Figures[key], inherited.Figures[key]
@@ -201,18 +203,21 @@ func packsOf(d rules.District) ([]RulePack, error) {
 				Editable:  f.Editable(),
 				Inherited: ruleValueOf(base, "national"),
 			}
+
 			v.Least, v.Most = pack.Range(key)
 			if base.Source.Tag == rules.Default {
 				v.Inherited.Layer = "default"
 			} else if _, local := inherited.Local[key]; local {
 				v.Inherited.Layer = "province"
 			}
+
 			v.InForce = v.Inherited
 			if f.Source != base.Source {
 				v.InForce = ruleValueOf(f, "district")
 			}
 			view.Figures = append(view.Figures, v)
 		}
+
 		list = append(list, view)
 	}
 	return list, nil
@@ -242,19 +247,23 @@ func changesBetween(old, next rules.District) ([]RuleChange, error) {
 			Is:    cmp.Or(next.Province, "不选"),
 		})
 	}
+
 	levels := map[rules.Level]string{"": "区县级", rules.CityLevel: "市级", rules.ProvinceLevel: "省级"}
 	if old.Level != next.Level {
 		changes = append(changes, RuleChange{Title: "预算级次", Was: levels[old.Level], Is: levels[next.Level]})
 	}
+
 	for _, id := range rules.DistrictPacks() {
 		was, err := old.Load(id)
 		if err != nil {
 			return nil, err
 		}
+
 		is, err := next.Load(id)
 		if err != nil {
 			return nil, err
 		}
+
 		for _, key := range slices.Sorted(maps.Keys(is.Figures)) {
 			if f, before := is.Figures[key], was.Figures[key]; f.Value != before.Value || f.Source != before.Source {
 				changes = append(changes, RuleChange{
@@ -267,6 +276,7 @@ func changesBetween(old, next rules.District) ([]RuleChange, error) {
 			}
 		}
 	}
+
 	same := func(c RuleChange) bool { return c.Was == c.Is } // only its source changes: these come last
 	return append(slices.DeleteFunc(slices.Clone(changes), same),
 		slices.DeleteFunc(changes, func(c RuleChange) bool { return !same(c) })...), nil

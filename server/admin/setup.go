@@ -82,6 +82,7 @@ func (s *Service) getSetup(ctx context.Context, in *setupInput) (*rest.Reply[Set
 		}}
 		return rest.Answer(currentSetup), nil
 	}
+
 	district, err := findDistrict(currentSetup.Districts, in.District)
 	if err != nil {
 		return nil, err
@@ -91,6 +92,7 @@ func (s *Service) getSetup(ctx context.Context, in *setupInput) (*rest.Reply[Set
 	if err != nil {
 		return nil, err
 	}
+
 	setup, err := s.Reader.DistrictSetup(ctx, district.Code)
 	if err != nil {
 		return nil, err
@@ -99,6 +101,7 @@ func (s *Service) getSetup(ctx context.Context, in *setupInput) (*rest.Reply[Set
 	if err != nil {
 		return nil, err
 	}
+
 	officers, err := s.Access.OfficersOf(ctx, district.Path, s.Clock.Today())
 	if err != nil {
 		return nil, err
@@ -109,6 +112,7 @@ func (s *Service) getSetup(ctx context.Context, in *setupInput) (*rest.Reply[Set
 	if currentSetup.Items, err = s.setupItems(ctx, district, roster, users, officers); err != nil {
 		return nil, err
 	}
+
 	catalog := s.proceduresInUse(district.Code, setup)
 	currentSetup.District, currentSetup.Groups = district.Code, groupsOf(setup)
 	currentSetup.addPosts(roster, catalog, units)
@@ -116,6 +120,7 @@ func (s *Service) getSetup(ctx context.Context, in *setupInput) (*rest.Reply[Set
 		func(role procedure.Role) bool {
 			return slices.ContainsFunc(officers, access.InRole(role))
 		})
+
 	currentSetup.Steps = []SetupStep{
 		staffStep(currentSetup, roster, users),
 		proceduresStep(currentSetup, roster, setup),

@@ -67,11 +67,13 @@ func (s *Service) changeSetup(ctx context.Context, in *rest.Body[SetupChange]) (
 	if err != nil {
 		return nil, err
 	}
+
 	setup, err := s.Reader.DistrictSetup(ctx, district.Code)
 	if err != nil {
 		return nil, err
 	}
 	before := describeGroupsInUse(setup)
+
 	setup.RulesChecked = setup.RulesChecked || in.Body.RulesChecked
 	if in.Body.InUse != nil {
 		setup.Unconfirmed = false
@@ -79,6 +81,7 @@ func (s *Service) changeSetup(ctx context.Context, in *rest.Body[SetupChange]) (
 			return nil, err
 		}
 	}
+
 	entry := record.AuditEntry{
 		Kind:  record.AuditUnit,
 		What:  "开通或者关闭事项",
@@ -86,6 +89,7 @@ func (s *Service) changeSetup(ctx context.Context, in *rest.Body[SetupChange]) (
 		Name:  district.Name,
 		Area:  district.Path,
 	}
+
 	if after := describeGroupsInUse(setup); after != before {
 		entry.Changes = []record.AuditChange{{Name: "开通的事项", Before: before, After: after}}
 	}

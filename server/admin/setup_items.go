@@ -54,6 +54,7 @@ func (s *Service) setupItems(
 	if err != nil {
 		return nil, err
 	}
+
 	cal, err := s.Reader.Calendar(ctx, "")
 	if err != nil {
 		return nil, err
@@ -62,11 +63,13 @@ func (s *Service) setupItems(
 	if err != nil {
 		return nil, err
 	}
+
 	channels, err := s.channelsItem(ctx, district, users)
 	if err != nil {
 		return nil, err
 	}
 	packs, err := s.rulesItem(ctx, district)
+
 	return []SetupItem{
 		unitsItem(district, roster),
 		accountsItem(users),
@@ -96,17 +99,20 @@ func unitsItem(district record.Unit, r *vacancy.Roster) SetupItem {
 		Link:  SetupLink{"查看单位", "/admin/units"},
 		Text:  countUnits(r) + "。",
 	}
+
 	if communities == 0 {
 		item.State = setupMissing
 		item.Link = linkImport
 		item.Text = "还没有社区。一张表可以把部门、街道、社区连同人员一次建齐。"
 		return item
 	}
+
 	if len(departments) == 0 {
 		item.State = setupAdvised
 		item.Text += "还没有部门：社区拒绝一项工作时要选布置的部门。请把常来布置工作的部门建在" + district.Name +
 			"下面。"
 	}
+
 	var misplaced []string
 	for _, u := range departments {
 		if slices.ContainsFunc(r.Units(procedure.Street), func(s record.Unit) bool {
@@ -115,11 +121,13 @@ func unitsItem(district record.Unit, r *vacancy.Roster) SetupItem {
 			misplaced = append(misplaced, u.Name)
 		}
 	}
+
 	if len(misplaced) > 0 {
 		item.State = setupAdvised
 		item.Text += "街道单独使用时建的部门还在街道下面：" + strings.Join(misplaced, "、") +
 			"。区里也有的，请合并；没有的，请划转到区。"
 	}
+
 	return item
 }
 
@@ -132,6 +140,7 @@ func accountsItem(users []record.User) SetupItem {
 		Link:  SetupLink{"查看账号", "/admin/users"},
 		Text:  fmt.Sprintf("%d 个在用的账号。", len(users)),
 	}
+
 	idle := slicex.FilterMap(users, func(u record.User) (string, bool) { return u.Name, len(u.Posts) == 0 })
 	switch {
 	case !slices.ContainsFunc(users, worksOnCases):
@@ -143,6 +152,7 @@ func accountsItem(users []record.User) SetupItem {
 		item.Text += fmt.Sprintf("其中 %d 个没有岗位（如%s），不能登录。请任职或者停用。",
 			len(idle), strings.Join(idle[:min(3, len(idle))], "、"))
 	}
+
 	return item
 }
 
@@ -154,6 +164,7 @@ func officersItem(posts []record.Post, separated bool) SetupItem {
 		State: setupDone,
 		Link:  SetupLink{"去任命", "/admin/users"},
 	}
+
 	people := map[procedure.Role][]string{}
 	for _, p := range posts {
 		people[p.Role] = record.AppendOnce(people[p.Role], p.User)
@@ -167,12 +178,14 @@ func officersItem(posts []record.Post, separated bool) SetupItem {
 	if !separated {
 		item.Text += singleOfficeWarning
 	}
+
 	if len(people[procedure.Admin]) < 2 {
 		item.Text += "只有一位系统管理员，他不在时没有人能管理账号，建议再任命一位。"
 		if item.State == setupDone {
 			item.State = setupAdvised
 		}
 	}
+
 	if item.State == setupDone {
 		item.Link.Label = "查看账号"
 		item.Text = fmt.Sprintf("系统管理 %d 人，运行监控 %d 人，审计 %d 人。",
@@ -181,6 +194,7 @@ func officersItem(posts []record.Post, separated bool) SetupItem {
 	if !separated {
 		item.Text += "三个岗位任命齐以后："
 	}
+
 	item.Text += verificationAdvice
 	return item
 }
@@ -234,10 +248,12 @@ func (s *Service) rulesItem(ctx context.Context, district record.Unit) (SetupIte
 		Link:  SetupLink{"规则包", "/admin/rules"},
 		Text:  "还没有选省份，也没有填本区的规定：现在用的是国家规定和平台的默认值。请对照本地文件核对各项期限和限额。",
 	}
+
 	newest, err := s.Rules.RuleVersions(ctx, district.Code, 1)
 	if err != nil || len(newest) == 0 {
 		return item, err
 	}
+
 	switch own := newest[0].Rules; {
 	case own.Province != "":
 		item.State = setupDone
@@ -245,6 +261,7 @@ func (s *Service) rulesItem(ctx context.Context, district record.Unit) (SetupIte
 	case len(own.Settings) > 0:
 		item.State, item.Text = setupDone, fmt.Sprintf("没有选省份，本区定了 %d 项。", len(own.Settings))
 	}
+
 	return item, nil
 }
 
@@ -261,6 +278,7 @@ func addressItem(public string) SetupItem {
 			"印发二维码以前，用一部不连单位网络的手机扫一次。",
 		},
 	}
+
 	u, err := url.Parse(public)
 	if public == "" || err != nil {
 		return item
@@ -270,6 +288,7 @@ func addressItem(public string) SetupItem {
 		item.Text = public + " 只在本机或者内网打得开，居民的手机打不开。"
 		return item
 	}
+
 	item.State, item.Text = setupDone, "二维码和公告用 "+public+"。"
 	return item
 }
@@ -288,9 +307,11 @@ func leftoverItems(r *vacancy.Roster, units map[string]record.Unit) []SetupItem 
 			leftover = append(leftover, street.Name+"的"+p.Role.Title()+"（"+p.User+"）")
 		}
 	}
+
 	if len(leftover) == 0 {
 		return nil
 	}
+
 	return []SetupItem{{
 		Key:   "leftover",
 		Title: "街道代行的区级岗位",

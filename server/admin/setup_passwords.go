@@ -36,12 +36,14 @@ func (s *Service) findUnclaimed(ctx context.Context, users []record.User) ([]Sta
 	if err != nil {
 		return nil, err
 	}
+
 	var people []StaffPerson
 	for _, u := range users {
 		if len(u.Posts) > 0 && slices.Contains(logins, u.ID) {
 			people = append(people, StaffPerson{User: u.ID, Name: u.Name, Posts: u.Posts})
 		}
 	}
+
 	units := who.Units()
 	slices.SortStableFunc(people, func(a, b StaffPerson) int {
 		return cmp.Compare(units[a.Posts[0].Unit].Path, units[b.Posts[0].Unit].Path)
@@ -58,6 +60,7 @@ func (s *Service) reissuePasswords(
 	if err != nil {
 		return nil, err
 	}
+
 	users, err := s.usersOf(ctx, district)
 	if err != nil {
 		return nil, err
@@ -66,24 +69,28 @@ func (s *Service) reissuePasswords(
 	if err != nil {
 		return nil, err
 	}
+
 	for _, login := range in.Body.Users {
 		if !slices.ContainsFunc(people, func(p StaffPerson) bool { return p.User == login }) {
 			return nil, procedure.Conflictf("password.claimed",
 				"账号 %.64s 已经在用，还没有岗位，或者不是您建的。忘了密码的，请到「账号与岗位」里重置。", login)
 		}
 	}
+
 	if len(in.Body.Users) > 0 {
 		people = slices.DeleteFunc(people, func(p StaffPerson) bool { return !slices.Contains(in.Body.Users, p.User) })
 	}
 	if err := s.Auth.RequireProof(ctx); err != nil {
 		return nil, err
 	}
+
 	var change record.Staffing
 	change.Users = slicex.Map(people, func(p StaffPerson) record.User { return record.User{ID: p.User} })
 	passwords, err := FirstPasswords(&change)
 	if err != nil {
 		return nil, err
 	}
+
 	for i, p := range people {
 		people[i].Password = passwords[p.User]
 	}

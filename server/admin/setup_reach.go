@@ -31,9 +31,11 @@ func (s *Service) channelsItem(ctx context.Context, district record.Unit, users 
 			"在人员表里填上手机、邮箱、企业微信或钉钉账号，到「批量导入」再导入一次。提醒就会发到本人，不用每个人自己设置。",
 		},
 	}
+
 	if len(s.Channels) == 0 {
 		return item, nil
 	}
+
 	units := map[string]string{}
 	var logins []string
 	for _, u := range users {
@@ -41,6 +43,7 @@ func (s *Service) channelsItem(ctx context.Context, district record.Unit, users 
 			logins, units[u.ID] = append(logins, u.ID), u.Posts[0].UnitName
 		}
 	}
+
 	choices, err := s.Reader.Recipients(ctx, logins)
 	if err != nil {
 		return item, err
@@ -49,6 +52,7 @@ func (s *Service) channelsItem(ctx context.Context, district record.Unit, users 
 	if err != nil {
 		return item, err
 	}
+
 	var mistyped []Unreached // another channel reaches them
 	for _, u := range users {
 		c, serving := choices[u.ID]
@@ -65,6 +69,7 @@ func (s *Service) channelsItem(ctx context.Context, district record.Unit, users 
 			})
 		}
 	}
+
 	item.Text = "站内消息以外，还可以发" + notify.Titles(s.Channels) + "。"
 	item.Link = SetupLink{"通知渠道", "/admin/channels"}
 	item.Steps = nil
@@ -77,5 +82,6 @@ func (s *Service) channelsItem(ctx context.Context, district record.Unit, users 
 		item.State, item.Unreached = setupAdvised, append(item.Unreached, mistyped...)
 		item.Text += fmt.Sprintf("另有 %d 人的企业微信或钉钉账号要核对。", len(mistyped))
 	}
+
 	return item, nil
 }

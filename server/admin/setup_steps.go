@@ -42,6 +42,7 @@ func proceduresStep(v Setup, roster *vacancy.Roster, setup record.DistrictSetup)
 	if setup.Unconfirmed {
 		return step
 	}
+
 	step.Done, step.Text = true, "已开通："+describeGroupsInUse(setup)+"。"
 	var vacant []string
 	for _, need := range v.Posts {
@@ -50,12 +51,14 @@ func proceduresStep(v Setup, roster *vacancy.Roster, setup record.DistrictSetup)
 			step.Done = step.Done && roster.Held(need.Role)
 		}
 	}
+
 	switch {
 	case len(vacant) > 3:
 		step.Text += fmt.Sprintf("%s等 %d 种岗位有空缺。", strings.Join(vacant[:3], "、"), len(vacant))
 	case len(vacant) > 0:
 		step.Text += strings.Join(vacant, "、") + "有空缺。"
 	}
+
 	if setup.Uses("admission") {
 		step.Text += describeDepartmentsWithoutClerk(roster)
 	}
@@ -73,6 +76,7 @@ func describeDepartmentsWithoutClerk(roster *vacancy.Roster) string {
 			names = append(names, u.Name)
 		}
 	}
+
 	if len(names) == 0 {
 		return ""
 	}
@@ -80,6 +84,7 @@ func describeDepartmentsWithoutClerk(roster *vacancy.Roster) string {
 	if len(names) > named {
 		list += fmt.Sprintf("等 %d 个部门", len(names))
 	}
+
 	return list + "还没有部门经办人，要申请准入时再到「账号与岗位」里任命。"
 }
 
@@ -107,6 +112,7 @@ func peopleStep(v Setup, users []record.User, catalog []procedure.Procedure) Set
 		waits := u.PasswordGiven || slices.ContainsFunc(v.Unclaimed, func(p StaffPerson) bool { return p.User == u.ID })
 		return !waits && worksOnCases(u) && (!administers || len(v.Unclaimed) == 0)
 	})
+
 	switch {
 	case step.Done && len(v.Unclaimed) > 0:
 		step.Text = fmt.Sprintf("已经有人登录，还有 %d 人没有改掉初始密码。", len(v.Unclaimed))
@@ -122,6 +128,7 @@ func peopleStep(v Setup, users []record.User, catalog []procedure.Procedure) Set
 				first.Initiator.Title(), users[i].Name, first.Name)
 		}
 	}
+
 	return step
 }
 

@@ -112,11 +112,13 @@ func (s *Service) importStaff(ctx context.Context, in *staffInput) (*rest.Reply[
 		return nil, procedure.Conflictf("staff.moved",
 			"要导入的内容和核对时不一样了，可能已经导入过。请重新选择文件核对。")
 	}
+
 	if v.setsWorkplaceOfExistingUser(change) {
 		if err := s.Auth.RequireProof(ctx); err != nil {
 			return nil, err
 		}
 	}
+
 	actor := access.From(ctx).Actor()
 	if err := s.Tables.SaveTableAnswers(ctx, actor.Unit, v.Remembered(), actor.Title(), s.Clock.Now()); err != nil {
 		return nil, err
@@ -125,6 +127,7 @@ func (s *Service) importStaff(ctx context.Context, in *staffInput) (*rest.Reply[
 	if err != nil {
 		return nil, err
 	}
+
 	for i, p := range v.People {
 		v.People[i].Password = passwords[p.User]
 	}
@@ -133,10 +136,12 @@ func (s *Service) importStaff(ctx context.Context, in *staffInput) (*rest.Reply[
 		return nil, err
 	}
 	defer s.Cases.StaffChanged(ctx)
+
 	if err := s.People.ApplyStaffing(ctx, change); err != nil {
 		return nil, err
 	}
 	s.settleWorkplaces(ctx, v.Contacts)
+
 	for _, rows := range waiting {
 		// The passwords are in this response only, so it must not fail now. Importing the table again
 		// proposes what is missing.
@@ -145,12 +150,14 @@ func (s *Service) importStaff(ctx context.Context, in *staffInput) (*rest.Reply[
 			v.Waiting = append(v.Waiting, rows[0].UnitName+"的"+rows[0].RoleName+"没有提交复核，请再导入一次")
 		}
 	}
+
 	for _, p := range v.waitingPlacements {
 		if err := s.proposePlacement(ctx, p); err != nil {
 			s.Logger.ErrorContext(ctx, "an imported placement has not been proposed", "error", err)
 			v.Waiting = append(v.Waiting, p.UnitName+"的"+p.RoleName+"的科室和上级没有提交复核，请再导入一次")
 		}
 	}
+
 	v.Unhanded = s.handOverDepartures(ctx, v)
 	return rest.Answer(v), nil
 }
@@ -184,6 +191,7 @@ func (s *Service) addProposedPosts(ctx context.Context, known staff.Known) error
 	if err != nil {
 		return err
 	}
+
 	for _, p := range pending {
 		var w record.Watched
 		if p.IsRepair() || json.Unmarshal(p.Order, &w) != nil {
@@ -198,17 +206,21 @@ func (s *Service) addProposedPosts(ctx context.Context, known staff.Known) error
 			known.Users[u.ID] = u
 		}
 	}
+
 	return nil
 }
 
 // readStaff parses an uploaded staff table, and returns the report and the change to apply. The change lacks the
 // workplace accounts and the placements that the administrator cannot set alone.
-func (s *Service) readStaff(ctx context.Context, in *staffInput) (report StaffReport, change record.Staffing, err error) {
+func (s *Service) readStaff(
+	ctx context.Context, in *staffInput,
+) (report StaffReport, change record.Staffing, err error) {
 	form := in.RawBody.Data()
 	content, err := rest.Upload(form.File, staff.MaxBytes)
 	if err != nil {
 		return report, change, err
 	}
+
 	answers, err := rest.ParseAnswers(form.Answers)
 	if err != nil {
 		return report, change, err
@@ -217,6 +229,7 @@ func (s *Service) readStaff(ctx context.Context, in *staffInput) (report StaffRe
 	if err != nil {
 		return report, change, err
 	}
+
 	known, err := staff.LoadKnown(ctx, s.Reader, access.From(ctx).Area, s.Clock.Today())
 	if err != nil {
 		return report, change, err
@@ -224,11 +237,13 @@ func (s *Service) readStaff(ctx context.Context, in *staffInput) (report StaffRe
 	if err := s.addProposedPosts(ctx, known); err != nil {
 		return report, change, err
 	}
+
 	known.KeepsEnded = form.KeepEnded
 	currentReport, err := staff.Read(ctx, form.File.Filename, content, answers, known)
 	if err != nil {
 		return report, change, err
 	}
+
 	report = StaffReport{
 		Units:       currentReport.Units,
 		Same:        currentReport.Same,
@@ -243,20 +258,26 @@ func (s *Service) readStaff(ctx context.Context, in *staffInput) (report StaffRe
 	if err := s.markGuardedDepartures(ctx, report.Departures); err != nil {
 		return report, change, err
 	}
+
 	for _, login := range slices.Sorted(maps.Keys(currentReport.Names)) {
 		u := known.Users[login]
 		report.Renamed = append(report.Renamed, u.Name+"（"+login+"）改为"+currentReport.Names[login])
 		u.Name = currentReport.Names[login]
 		known.Users[login] = u
 	}
-	if report.Contacts, err = s.holdBackWorkplaces(ctx, &currentReport.Staffing, known.Users, known.Contacts); err != nil {
+
+	if report.Contacts, err = s.holdBackWorkplaces(
+		ctx, &currentReport.Staffing, known.Users, known.Contacts,
+	); err != nil {
 		return report, change, err
 	}
+
 	at := map[string]int{}
 	for _, u := range currentReport.Users {
 		at[u.ID] = len(report.People)
 		report.People = append(report.People, StaffPerson{User: u.ID, Name: u.Name, New: true})
 	}
+
 	for _, p := range currentReport.Posts {
 		if _, listed := at[p.User]; !listed {
 			at[p.User] = len(report.People)
@@ -264,24 +285,29 @@ func (s *Service) readStaff(ctx context.Context, in *staffInput) (report StaffRe
 		}
 		report.People[at[p.User]].Posts = append(report.People[at[p.User]].Posts, p)
 	}
+
 	waiting, err := s.extractPostsForApproval(ctx, &record.Staffing{Posts: currentReport.Posts})
 	if err != nil {
 		return report, change, err
 	}
 	for _, rows := range waiting {
-		report.Waiting = append(report.Waiting, report.People[at[rows[0].User]].Name+"任"+rows[0].UnitName+"的"+rows[0].RoleName)
+		report.Waiting = append(report.Waiting,
+			report.People[at[rows[0].User]].Name+"任"+rows[0].UnitName+"的"+rows[0].RoleName)
 	}
+
 	nameOf := func(login string) string {
 		if i, listed := at[login]; listed {
 			return report.People[i].Name
 		}
 		return known.Users[login].Name
 	}
+
 	if form.End {
 		if report.ending, err = selectDepartures(report.Departures, form.Keep); err != nil {
 			return report, change, err
 		}
 	}
+
 	currentReport.Ends = map[string]string{}
 	for _, d := range report.ending {
 		currentReport.Ends[d.ID] = calendar.DateOf(s.Clock.Now()).AddDays(-1).String()
@@ -289,9 +315,11 @@ func (s *Service) readStaff(ctx context.Context, in *staffInput) (report StaffRe
 	if report.waitingPlacements, err = s.extractPlacementsForApproval(ctx, &currentReport.Staffing, known); err != nil {
 		return report, change, err
 	}
+
 	for _, p := range report.waitingPlacements {
 		report.Waiting = append(report.Waiting, nameOf(p.User)+"："+p.Placement.Describe(nameOf(p.Superior)))
 	}
+
 	for _, d := range currentReport.Rosters(known) {
 		setup, err := s.Reader.DistrictSetup(ctx, d.District.Code)
 		if err != nil {
@@ -303,5 +331,6 @@ func (s *Service) readStaff(ctx context.Context, in *staffInput) (report StaffRe
 			report.Vacancies = append(report.Vacancies, DistrictVacancies{District: d.District.Name, Needs: needs})
 		}
 	}
+
 	return report, currentReport.Staffing, nil
 }

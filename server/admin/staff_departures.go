@@ -76,12 +76,14 @@ func (s *Service) describeRunningWork(ctx context.Context, departures []staff.De
 				return err
 			}
 		}
+
 		for _, c := range open {
 			isOfPost := c.InitiatorRole == "" || slices.ContainsFunc(d.Posts, access.InRole(c.InitiatorRole))
 			if c.Initiator == d.User && c.Unit == d.Unit && isOfPost {
 				d.Work = append(d.Work, "发起的 "+c.Number+"「"+notify.TitleOf(c)+"」")
 			}
 		}
+
 		tasks, err := s.listTasksInPost(ctx, *d)
 		if err != nil {
 			return err
@@ -121,10 +123,12 @@ func (s *Service) handOverDeparture(
 	if err != nil {
 		return nil, err
 	}
+
 	kept, err := s.currentPostsIn(ctx, d.User, d.Unit)
 	if err != nil {
 		return nil, err
 	}
+
 	tasks = slices.DeleteFunc(tasks, func(t cases.HandedTask) bool {
 		holder := procedure.Holder{Unit: t.Unit, Role: t.Role, User: d.User}
 		stillActs := slices.ContainsFunc(kept.Posts, func(p record.Post) bool {
@@ -132,6 +136,7 @@ func (s *Service) handOverDeparture(
 		})
 		return stillActs || (!t.Named && d.Successor == "")
 	})
+
 	_, stays := chooseReceivingPost(kept.Posts, d.Unit)
 	byReceiver := map[string][]cases.HandedTask{}
 	for _, t := range tasks {
@@ -145,11 +150,13 @@ func (s *Service) handOverDeparture(
 		}
 		byReceiver[receiver] = append(byReceiver[receiver], t)
 	}
+
 	tasks = byReceiver[""]
 	for i := range tasks {
 		tasks[i].Refused = "表里看不出谁接任，请在他的账号里「交接工作」。"
 	}
 	delete(byReceiver, "")
+
 	for login, received := range byReceiver {
 		to, err := s.currentPostsIn(ctx, login, d.Unit)
 		if err != nil {
@@ -161,6 +168,7 @@ func (s *Service) handOverDeparture(
 		}
 		tasks = append(tasks, received...)
 	}
+
 	return tasks, nil
 }
 

@@ -120,8 +120,11 @@ func TestHandover(t *testing.T) {
 	require.Len(t, done.Tasks, 3, "not the one in another district")
 	require.Equal(t, told+1, world.Rows("outbox"), "the successor is told of the task that comes with the post")
 	require.Equal(t, "办件已挂起。", done.Tasks[1].Refused+done.Tasks[2].Refused)
-	require.Equal(t, procedure.ActReseat, world.Sent[len(world.Sent)-1].Action, "a task that stays with him is unmanned")
-	require.Len(t, slices.DeleteFunc(world.Sent, func(c record.Command) bool { return c.Action == procedure.ActReseat }), 2)
+	require.Equal(t, procedure.ActReseat, world.Sent[len(world.Sent)-1].Action,
+		"a task that stays with him is unmanned")
+	require.Len(t, slices.DeleteFunc(world.Sent, func(c record.Command) bool {
+		return c.Action == procedure.ActReseat
+	}), 2)
 	require.Equal(t, []string{"admin", "director", "witness"}, []string{
 		world.Sent[1].Actor.User,
 		world.Sent[1].Leaver,

@@ -35,19 +35,23 @@ func (s *Service) createUnit(ctx context.Context, in *rest.Body[NewUnit]) (*rest
 	if err != nil {
 		return nil, err
 	}
+
 	units := record.TreeOf(list)
 	u, err := Place(in.Body, units)
 	if err != nil {
 		return nil, err
 	}
+
 	who := access.From(ctx)
 	home := units[who.District]
+
 	// a street founds the district that it will join
 	toJoin := home.IsStandaloneStreet() && u.Level == procedure.District && u.Parent == home.Parent
 	if (u.Parent != "" || who.District != "") && !access.InArea(units[u.Parent], who.Area) && !toJoin {
 		return nil, procedure.Invalidf("unit.parent", "请选择您管辖范围内的上级单位。")
 	}
 	defer s.Access.InvalidateCache()
+
 	return rest.Answer(u), s.People.AddUnit(ctx, u)
 }
 
@@ -58,6 +62,7 @@ func Place(in NewUnit, units map[string]record.Unit) (record.Unit, error) {
 	if _, taken := units[in.Code]; taken {
 		return record.Unit{}, procedure.Conflictf("unit.exists", "单位代码 %s 已被使用，请换一个。", in.Code)
 	}
+
 	name, err := rest.RequireName(in.Name)
 	if err != nil {
 		return record.Unit{}, err
@@ -73,11 +78,13 @@ func Place(in NewUnit, units map[string]record.Unit) (record.Unit, error) {
 		return record.Unit{}, procedure.Invalidf("unit.parent",
 			"%s不能设在「%s」下面。请改选层级；要新设一个区的，请市级的系统管理员办理。", in.Level.Title(), parent.Name)
 	}
+
 	u := record.Unit{Code: in.Code, Name: name, Level: in.Level}.PlacedUnder(parent)
 	if u.Level == procedure.Community && u.District == "" {
 		return record.Unit{}, procedure.Invalidf("unit.parent",
 			"社区的上级应是街道。请先建立街道，再把它写作上级单位。")
 	}
+
 	return u, nil
 }
 
@@ -88,6 +95,7 @@ func (s *Service) changeUnit(ctx context.Context, in *unitChangeInput) (*rest.Re
 	if err != nil {
 		return nil, err
 	}
+
 	i := slices.IndexFunc(units, func(u record.Unit) bool {
 		return u.Code == in.Code && access.InArea(u, access.From(ctx).Area)
 	})
@@ -95,6 +103,7 @@ func (s *Service) changeUnit(ctx context.Context, in *unitChangeInput) (*rest.Re
 		return nil, procedure.Errorf(procedure.NotFound, "unit.not_found", "没有代码为 %s 的单位，或者它不归您管。",
 			in.Code)
 	}
+
 	u := units[i].Plain()
 	if in.Body.Name != nil {
 		if u.Name, err = rest.RequireName(*in.Body.Name); err != nil {
@@ -102,6 +111,7 @@ func (s *Service) changeUnit(ctx context.Context, in *unitChangeInput) (*rest.Re
 		}
 		in.Body.Name = &u.Name
 	}
+
 	if in.Body.Disabled != nil {
 		u.Disabled = *in.Body.Disabled
 	}
@@ -109,6 +119,7 @@ func (s *Service) changeUnit(ctx context.Context, in *unitChangeInput) (*rest.Re
 		return nil, err
 	}
 	defer s.Access.InvalidateCache()
+
 	return rest.Answer(u), s.People.ChangeUnit(ctx, u.Code, record.UnitChange{
 		Name:     in.Body.Name,
 		Disabled: in.Body.Disabled,

@@ -48,6 +48,7 @@ func TestAStreetFoundsItsDistrictAndJoinsIt(t *testing.T) {
 	servertest.RefusedWith(t, w.As("admin").Do(http.MethodPost, "/units", district), http.StatusUnprocessableEntity,
 		"unit.parent")
 	require.Equal(t, http.StatusOK, own.Do(http.MethodPost, "/units", district).Code)
+
 	servertest.RefusedWith(t, own.Do(http.MethodPost, "/units/DG/reorganisation", `{"action":"move","to":"XW"}`),
 		http.StatusForbidden, "unit.outside")
 	for _, step := range [][2]string{{"/preview", "DG"}, {"", "LH"}} {
@@ -57,6 +58,7 @@ func TestAStreetFoundsItsDistrictAndJoinsIt(t *testing.T) {
 		require.NoError(t, err)
 		require.Equal(t, step[1], u.District)
 	}
+
 	require.Equal(t, http.StatusOK,
 		own.Do(http.MethodPost, "/units", `{"code":"XG","name":"西关街道","level":"street","parent":"LH"}`).Code)
 	require.Equal(t, http.StatusOK,
@@ -74,11 +76,13 @@ func TestTheSuccessorAnswersTheTaskOfAMergedUnit(t *testing.T) {
 	w.Hires("successor", "示例-李四", "XW-SG", procedure.AdmissionMember)
 	w.Exec("INSERT INTO case_holders (case_number, unit, role, user_id) VALUES (?, 'XW-CZ', 'admission.member', '')",
 		servertest.PollNumber)
+
 	answer := func() int {
 		return w.As("successor").Do(http.MethodPost, w.TaskPath(w.TaskID)+"/actions",
 			`{"action":"answer","answer":"agree"}`).Code
 	}
 	require.NotEqual(t, http.StatusOK, answer())
+
 	servertest.Expect(t, http.StatusOK,
 		w.As("admin").Do(http.MethodPost, "/units/XW-CZ/reorganisation", `{"action":"merge","to":"XW-SG"}`))
 	require.Equal(t, http.StatusOK, answer())

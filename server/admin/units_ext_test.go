@@ -23,6 +23,7 @@ func TestUnitIsRenamed(t *testing.T) {
 	require.NoError(t, err)
 	r := admin.Do(http.MethodPut, "/units/XW-01", `{"name":"梧桐里街道"}`)
 	require.Equal(t, http.StatusOK, r.Code, r.Body.String())
+
 	want := before
 	want.Name = "梧桐里街道"
 	require.Equal(t, want, servertest.Read[record.Unit](t, r))
@@ -31,6 +32,7 @@ func TestUnitIsRenamed(t *testing.T) {
 		units["XW-01"].Name,
 		units["XW-01"].NameAt(servertest.Monday),
 	})
+
 	servertest.RefusedWith(t, admin.Do(http.MethodPut, "/units/none", `{"name":"x"}`), http.StatusNotFound,
 		"unit.not_found")
 	servertest.RefusedWith(t, admin.Do(http.MethodPut, "/units/XW-01", `{"name":""}`), http.StatusUnprocessableEntity,

@@ -75,11 +75,13 @@ func TestParallelGuesses(t *testing.T) {
 			var compared, answered atomic.Int64
 			guessing, enough := context.WithTimeout(t.Context(), time.Minute) // only a failure reaches the limit
 			defer enough()
+
 			a.hasher.compare = func(password, hash string) (bool, error) {
 				compared.Add(1)
 				<-guessing.Done() // no comparison ends before all guesses have been made
 				return password == hash, nil
 			}
+
 			var g sync.WaitGroup
 			errs := make([]error, guesses)
 			for i := range errs {
@@ -90,13 +92,16 @@ func TestParallelGuesses(t *testing.T) {
 					}
 				})
 			}
+
 			g.Wait()
 			require.EqualValues(t, maxAttempts, compared.Load())
 			require.Subset(t, []error{errLogin, errLocked(LockFor)}, errs)
 			require.Equal(t, errLocked(LockFor), a.try(t.Context(), 0, "right"))
 			require.EqualValues(t, maxAttempts, compared.Load(), "a locked pair costs no hash")
+
 			a.now = a.now.Add(LockFor)
 			require.NoError(t, a.try(t.Context(), 0, "right"))
+
 			// The right password resets the count of wrong ones.
 			for range 2 {
 				for range maxAttempts - 1 {

@@ -28,9 +28,11 @@ func (s *Service) auditFailedSignIn(ctx context.Context, u record.User) error {
 		Name:  u.Name,
 		Area:  record.Everywhere,
 	}
+
 	if u.ID == "" {
 		d.What = "登录失败：没有这个账号"
 	}
+
 	if len(u.Posts) > 0 {
 		units, err := s.Access.Units(ctx)
 		if err != nil {
@@ -38,5 +40,6 @@ func (s *Service) auditFailedSignIn(ctx context.Context, u record.User) error {
 		}
 		d.Area = units[u.Posts[0].Unit].Path
 	}
+
 	return s.Audit.WriteAudit(ctx, d)
 }

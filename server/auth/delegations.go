@@ -34,10 +34,12 @@ func (s *Service) createDelegation(
 	if err != nil {
 		return nil, err
 	}
+
 	end, err := calendar.ParseDate(in.Body.End)
 	if err != nil {
 		return nil, err
 	}
+
 	switch today := calendar.DateOf(s.Clock.Now()); {
 	case in.Body.To == who.User.ID:
 		return nil, procedure.Invalidf("delegation.self", "不能委托给自己。")
@@ -46,11 +48,13 @@ func (s *Service) createDelegation(
 	case begin.DaysUntil(end) > maxDelegationDays:
 		return nil, procedure.Invalidf("delegation.long", "一次委托最长一年。")
 	}
+
 	for _, kind := range in.Body.Kinds {
 		if _, ok := s.Cases.Procedure(kind); !ok {
 			return nil, cases.ErrNoProcedure
 		}
 	}
+
 	to, _, err := s.Reader.UserByLogin(ctx, in.Body.To)
 	if err != nil {
 		return nil, err
@@ -59,6 +63,7 @@ func (s *Service) createDelegation(
 		return nil, procedure.Invalidf("delegation.disabled", "%s的账号已停用，不能接受委托。", to.Title())
 	}
 	defer s.Access.InvalidateCache()
+
 	d := record.Delegation{
 		ID:       rand.Text(),
 		From:     who.User.ID,
@@ -69,6 +74,7 @@ func (s *Service) createDelegation(
 		Begin:    begin.String(),
 		End:      end.String(),
 	}
+
 	return rest.Answer(d), s.People.SaveDelegation(ctx, d)
 }
 

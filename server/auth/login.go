@@ -75,12 +75,14 @@ func CheckPassword(login, password string) error {
 			kinds["other"] = true
 		}
 	}
+
 	if len([]rune(password)) < 12 || len(kinds) < 3 {
 		return procedure.Invalidf("password.weak", "密码至少 12 位，并包含大写字母、小写字母、数字、符号中的三种。")
 	}
 	if login != "" && strings.Contains(strings.ToLower(password), strings.ToLower(login)) {
 		return procedure.Invalidf("password.login", "密码中不能包含登录名。")
 	}
+
 	return nil
 }
 
@@ -132,11 +134,13 @@ func (s *Service) login(ctx context.Context, in *rest.Body[LoginInput]) (*rest.R
 	if err := s.MayHaveSession(r); err != nil {
 		return nil, err
 	}
+
 	login := strings.ToLower(strings.TrimSpace(in.Body.Login))
 	user, hash, err := s.Reader.UserByLogin(ctx, login)
 	if refusal := (*procedure.Error)(nil); err != nil && !errors.As(err, &refusal) {
 		return nil, err
 	}
+
 	if user.Disabled {
 		hash = "" // no password is right
 	}
@@ -148,6 +152,7 @@ func (s *Service) login(ctx context.Context, in *rest.Body[LoginInput]) (*rest.R
 		s.Logger.InfoContext(ctx, "login", "ok", false)
 		return nil, cmp.Or(s.auditFailedSignIn(ctx, user), error(errLogin))
 	}
+
 	return s.signIn(ctx, user, in.Body.Code, in.Body.Notice)
 }
 
@@ -163,6 +168,7 @@ func (s *Service) signIn(
 		}
 		return nil, err
 	}
+
 	s.Access.InvalidateCache()
 	who, err := s.Access.Principal(ctx, user.ID, access.AnyPost)
 	if err != nil {
@@ -175,17 +181,20 @@ func (s *Service) signIn(
 	if err := s.auditSignIn(ctx, who); err != nil {
 		return nil, err
 	}
+
 	if shown := personal.NoticeVersion(personal.Official, notice); shown.Version > 0 {
 		if err := s.People.MarkPrivacyNoticeSeen(ctx, user.ID, shown.Version); err != nil {
 			return nil, err
 		}
 	}
+
 	if who.First, err = s.pendingSetup(ctx, who.User, who.Posts, slices.Contains(kept, keySSOToken)); err != nil {
 		return nil, err
 	}
 	if err := s.startOfficialSession(ctx, who, kept...); err != nil {
 		return nil, err
 	}
+
 	s.Logger.InfoContext(ctx, "login", "ok", true)
 	return s.describeSession(ctx, who)
 }
@@ -245,6 +254,7 @@ func (s *Service) countAttempt(ctx context.Context, account, pair string, limit 
 	if n <= slowAfter {
 		return nil
 	}
+
 	if err := s.pause(ctx, min(time.Duration(n-slowAfter)*slowStep, maxDelay)); err != nil {
 		return errors.Join(err, s.uncountAttempt(ctx, account, pair))
 	}
@@ -294,12 +304,14 @@ func (s *Service) changePassword(ctx context.Context, in *rest.Body[PasswordInpu
 	if in.Body.New == in.Body.Old {
 		return nil, procedure.Invalidf("password.same", "新密码不能与原密码相同。")
 	}
+
 	switch n, was, err := s.isPreviousPassword(ctx, who.User.ID, in.Body.New); {
 	case err != nil:
 		return nil, err
 	case was:
 		return nil, procedure.Invalidf("password.former", "这个密码以前用过。新密码不能与以前用过的最近 %d 个相同。", n)
 	}
+
 	return s.setPassword(ctx, who, in.Body.New)
 }
 

@@ -21,11 +21,13 @@ func (s *Service) describeSession(ctx context.Context, who *access.Principal) (*
 	if err != nil {
 		return nil, err
 	}
+
 	unused, err := s.Cases.UnusedGroups(ctx, who)
 	if err != nil {
 		return nil, err
 	}
 	_, buys := access.Buyer(who, "")
+
 	me := Me{
 		User:   UserRef{ID: who.User.ID, Name: who.User.Name},
 		Posts:  who.Posts,
@@ -42,6 +44,7 @@ func (s *Service) describeSession(ctx context.Context, who *access.Principal) (*
 			Audit:    who.Has(access.Audits.Roles...),
 		},
 	}
+
 	for _, r := range who.Represents {
 		me.Represents = append(me.Represents, Represented{
 			User:  r.From,
@@ -50,6 +53,7 @@ func (s *Service) describeSession(ctx context.Context, who *access.Principal) (*
 			Kinds: r.Kinds,
 		})
 	}
+
 	return rest.Answer(me), nil
 }
 
@@ -75,18 +79,21 @@ func (s *Service) menuOfRole(role procedure.Role, district string, unused []stri
 	if slices.Contains(access.Leaders(), role) {
 		menu = append(menu, "overview")
 	}
+
 	if slices.ContainsFunc(s.Cases.Catalog(), func(p procedure.Procedure) bool {
 		return p.CanBeStartedBy(role) && p.IsOfferedIn(district)
 	}) ||
 		role == procedure.Assistant {
 		menu = append(menu, "launch")
 	}
+
 	menu = append(menu, "cases")
 	for _, m := range s.features {
 		if m.Menu != nil && !slices.Contains(unused, m.Name) {
 			menu = append(menu, m.Menu(role)...)
 		}
 	}
+
 	menu = append(menu, "lists", "notices", "deadlines", "registers")
 	if slices.Contains(access.Watchers, role) {
 		menu = append(menu, "ops")
@@ -103,6 +110,7 @@ func (s *Service) menuOfRole(role procedure.Role, district string, unused []stri
 	if role == procedure.Admin || slices.Contains(access.Audits.Roles, role) {
 		menu = append(menu, "admin")
 	}
+
 	return menu
 }
 
@@ -128,15 +136,18 @@ func (s *Service) listDemoAccounts(ctx context.Context, _ *rest.None) (*rest.Rep
 	if !s.hasPublicPassword() {
 		return nil, procedure.ErrNotFound
 	}
+
 	users, err := s.Reader.Users(ctx, record.UserFilter{InUse: true})
 	if err != nil {
 		return nil, err
 	}
+
 	accounts := []DemoAccount{}
 	for _, u := range users {
 		if len(u.Posts) == 0 {
 			continue
 		}
+
 		post := u.Posts[0]
 		a := DemoAccount{
 			Login:    u.ID,
@@ -146,14 +157,17 @@ func (s *Service) listDemoAccounts(ctx context.Context, _ *rest.None) (*rest.Rep
 			Password: s.DemoPassword,
 			Try:      s.DemoTries[u.ID],
 		}
+
 		a.Busy = s.DemoBusy != nil && s.DemoBusy()
 		if a.Try != "" {
 			if a.Waiting, err = s.countOpenTasks(ctx, u.ID, post); err != nil {
 				return nil, err
 			}
 		}
+
 		accounts = append(accounts, a)
 	}
+
 	return rest.Answer(accounts), nil
 }
 

@@ -58,6 +58,7 @@ func (s *Service) newSessionManager(name string, secure bool) *scs.SessionManage
 		Lifetime:         sessionLife,
 		HashTokenInStore: true,
 	}
+
 	m.Cookie = scs.SessionCookie{
 		Name:     name,
 		Secure:   secure,
@@ -65,6 +66,7 @@ func (s *Service) newSessionManager(name string, secure bool) *scs.SessionManage
 		SameSite: http.SameSiteLaxMode,
 		Path:     s.Site.Base + "/",
 	}
+
 	// browsers accept None only over TLS; writes from other sites are refused by their origin
 	if secure && len(s.Site.Frames) > 0 {
 		m.Cookie.SameSite = http.SameSiteNoneMode
@@ -95,6 +97,7 @@ func (s *Service) WithSession(secureName, plainName string, next http.Handler) h
 			saved.ServeHTTP(&sessionResponse{ResponseWriter: w}, r.WithContext(ctx))
 		})
 	}
+
 	secure := branch(s.newSessionManager(s.Site.CookieName(secureName), true))
 	plain := branch(s.newSessionManager(plainName, false))
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -160,6 +163,7 @@ func (s *Service) Principal(ctx context.Context) (*access.Principal, error) {
 	if m == nil {
 		return nil, nil
 	}
+
 	var who *access.Principal
 	valid, err := s.CheckSession(ctx, keyUser, sessionIdle, func(user string) (fingerprint string, err error) {
 		if who, err = s.Access.Principal(ctx, user, access.PostID(m.GetString(ctx, keyPost))); who == nil {
@@ -170,6 +174,7 @@ func (s *Service) Principal(ctx context.Context) (*access.Principal, error) {
 	if !valid {
 		return nil, err
 	}
+
 	who.First = m.GetString(ctx, keyFirst)
 	return who, nil
 }

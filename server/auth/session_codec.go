@@ -30,6 +30,7 @@ func (c *sessionCodec) Decode(stored []byte) (_ time.Time, _ map[string]any, err
 	c.mu.Lock()
 	s, known := c.known[string(stored)]
 	c.mu.Unlock()
+
 	if !known {
 		if s.deadline, s.values, err = c.GobCodec.Decode(stored); err != nil {
 			return time.Time{}, nil, err
@@ -41,5 +42,6 @@ func (c *sessionCodec) Decode(stored []byte) (_ time.Time, _ map[string]any, err
 		c.known[string(stored)] = s
 		c.mu.Unlock()
 	}
+
 	return s.deadline, maps.Clone(s.values), nil
 }

@@ -23,6 +23,7 @@ func TestSessionCodec(t *testing.T) {
 			values[keyProved] = n
 		}
 	}
+
 	require.Len(t, c.known, 5)
 	for range 2 {
 		_, _, err := c.Decode([]byte("no session"))

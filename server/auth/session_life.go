@@ -19,6 +19,7 @@ func (s *Service) StartSession(ctx context.Context, key, id, fingerprint string,
 			m.Remove(ctx, name)
 		}
 	}
+
 	if err := m.RenewToken(ctx); err != nil {
 		return err
 	}
@@ -43,12 +44,14 @@ func (s *Service) CheckSession(
 	if id == "" {
 		return false, nil
 	}
+
 	now := s.Clock.Engine()
 	started, used := time.Unix(m.GetInt64(ctx, keyStarted), 0), s.lastUse(ctx)
 	if now.Sub(started) >= sessionLife || now.Sub(used) >= idle {
 		s.destroyInvalidSession(ctx)
 		return false, nil
 	}
+
 	fingerprint, err := lookUp(id)
 	if err != nil && rest.Refusal(err) == "" {
 		return false, err
@@ -57,6 +60,7 @@ func (s *Service) CheckSession(
 		s.destroyInvalidSession(ctx)
 		return false, nil
 	}
+
 	if unattended, _ := ctx.Value(unattendedKey{}).(bool); !unattended && now.Sub(used) >= lastUsedPrecision {
 		noteUse(ctx, now)
 	}

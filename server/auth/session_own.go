@@ -89,6 +89,7 @@ func (s *Service) validSessionsOf(ctx context.Context, user string) ([]StoredSes
 	if err != nil {
 		return nil, err
 	}
+
 	all, err := s.sessionsOf(ctx, user)
 	if err != nil {
 		return nil, err
@@ -96,10 +97,12 @@ func (s *Service) validSessionsOf(ctx context.Context, user string) ([]StoredSes
 	for _, h := range all {
 		h.values[keyLastUsed] = s.unsaved.latest(h.stringValue(keyID), h.timeValue(keyLastUsed)).Unix()
 	}
+
 	all = slices.DeleteFunc(all, func(h StoredSession) bool {
 		isIdle := s.Clock.Engine().Sub(h.timeValue(keyLastUsed)) >= sessionIdle
 		return isIdle || h.stringValue(keyFingerprint) != a.Fingerprint
 	})
+
 	slices.SortFunc(all, func(a, b StoredSession) int {
 		return cmp.Or(
 			b.timeValue(keyLastUsed).Compare(a.timeValue(keyLastUsed)),
@@ -143,6 +146,7 @@ func (s *Service) listSessions(ctx context.Context, _ *rest.None) (*rest.Reply[[
 			Browser: describeBrowser(h.stringValue(keyAgent)),
 		}
 	}
+
 	return rest.Answer(views), err
 }
 

@@ -42,6 +42,7 @@ func (s *Service) acceptCode(ctx context.Context, user string, f record.Factor, 
 	if f.Lost {
 		return errFactorLost
 	}
+
 	code = normaliseCode(code)
 	if len(code) == recoverySize { // too many to be guessed
 		ok, err := s.Logins.UseRecoveryCode(ctx, user, code)
@@ -50,21 +51,25 @@ func (s *Service) acceptCode(ctx context.Context, user string, f record.Factor, 
 		}
 		return err
 	}
+
 	since := strconv.FormatInt(f.Since.UnixMicro(), 10) // a new factor begins without attempts
 	account, pair := attemptKey(user, "", since), attemptKey(user, s.Proxies.Client(rest.RequestOf(ctx)), since)
 	if err := s.countAttempt(ctx, account, pair, maxCodes); err != nil {
 		return err
 	}
+
 	step, ok := findCodeStep(f.Secret, code, s.Clock.Engine())
 	if !ok {
 		return errCodeWrong
 	}
+
 	switch unused, err := s.Logins.UseTOTPStep(ctx, user, step); {
 	case err != nil:
 		return err
 	case !unused:
 		return errCodeWrong
 	}
+
 	return s.Logins.ClearLoginAttempts(ctx, account, pair)
 }
 
@@ -101,11 +106,13 @@ func (s *Service) startFactor(ctx context.Context, in *rest.Body[FactorCode]) (*
 	if err != nil {
 		return nil, err
 	}
+
 	step, ok := findCodeStep(f.Prepared, normaliseCode(in.Body.Code), s.Clock.Engine())
 	codes := newRecoveryCodes()
 	if ok {
 		ok, err = s.Logins.StartFactor(ctx, user, f.Prepared, step, codes)
 	}
+
 	if err != nil {
 		return nil, err
 	}
@@ -113,6 +120,7 @@ func (s *Service) startFactor(ctx context.Context, in *rest.Body[FactorCode]) (*
 		return nil, procedure.Invalidf("factor.code",
 			"动态口令不正确。请核对手机的时间是否准确，再输入手机上现在的 6 位数字。")
 	}
+
 	return rest.Answer(Recoveries{Codes: codes}), s.updatePendingSetup(ctx)
 }
 

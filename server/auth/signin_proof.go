@@ -25,6 +25,7 @@ func (s *Service) RequireProof(ctx context.Context) error {
 	if recent(keyProved) || (recent(keyStarted) && !isWorkplaceSession(ctx)) {
 		return nil
 	}
+
 	f, err := s.Logins.Factor(ctx, access.From(ctx).User.ID)
 	if err != nil {
 		return err
@@ -42,6 +43,7 @@ func (s *Service) RequireProof(ctx context.Context) error {
 		return rest.NewProblem(http.StatusForbidden, "proof.signin",
 			"为了确认是您本人，请退出后重新登录，再做一次。设置了动态口令就不用退出。")
 	}
+
 	return rest.NewProblem(http.StatusForbidden, "proof.password", "为了确认是您本人，请输入密码。")
 }
 

@@ -47,6 +47,7 @@ func (s *Service) saveSignInRules(ctx context.Context, in *rest.Body[SignInRules
 	if err := s.RequireProof(ctx); err != nil {
 		return nil, err
 	}
+
 	r, err := s.SignInRules(ctx)
 	if err != nil {
 		return nil, err
@@ -54,6 +55,7 @@ func (s *Service) saveSignInRules(ctx context.Context, in *rest.Body[SignInRules
 	if r.Days == 0 {
 		r.Since = s.Clock.Engine()
 	}
+
 	r.SignInRules = in.Body
 	text, err := json.Marshal(r)
 	if err != nil {
@@ -62,11 +64,13 @@ func (s *Service) saveSignInRules(ctx context.Context, in *rest.Body[SignInRules
 	if err := s.Logins.SaveSetting(ctx, rulesSetting, string(text)); err != nil {
 		return nil, err
 	}
+
 	yes := map[bool]string{true: "是", false: "否"}
 	said := fmt.Sprintf(
 		"必须使用动态口令：%s；密码有效 %d 天；不能再用最近 %d 个；新账号先改密码：%s；重要操作再输密码：%s",
 		yes[r.Factor], r.Days, r.Previous, yes[r.Initial], yes[r.Again],
 	)
+
 	return rest.Answer(r.SignInRules), s.Audit.WriteAudit(ctx, record.AuditEntry{
 		Kind:    record.AuditAccount,
 		What:    "修改登录规则",
@@ -92,6 +96,7 @@ func (s *Service) pendingSetup(
 	if err != nil {
 		return "", err
 	}
+
 	since := user.PasswordSince
 	if since.IsZero() {
 		since = r.Since
@@ -103,6 +108,7 @@ func (s *Service) pendingSetup(
 	if needed, err := s.needsFactor(ctx, posts); err != nil || !needed {
 		return "", err
 	}
+
 	f, err := s.Logins.Factor(ctx, user.ID)
 	if err != nil || f.On() {
 		return "", err

@@ -162,6 +162,7 @@ func (s *Service) authenticateSSO(ctx context.Context, in SSOInput) error {
 	if err != nil {
 		return err
 	}
+
 	who, err := s.SSO.Finish(ctx, a, in.State, in.Grant)
 	if err == nil && a.Fresh && s.Clock.Engine().Sub(who.Asked) > ssoCodeTimeout {
 		err = errors.New("it has not asked the person again: max_age, auth_time")
@@ -169,6 +170,7 @@ func (s *Service) authenticateSSO(ctx context.Context, in SSOInput) error {
 	if err != nil {
 		return cmp.Or(s.auditFailedSSO(ctx), s.ssoRefusal(ctx, err))
 	}
+
 	user, err := s.findOrBindAccount(ctx, who)
 	if err != nil {
 		return cmp.Or(s.auditFailedSSO(ctx), err)
@@ -192,10 +194,12 @@ func (s *Service) findOrBindAccount(ctx context.Context, who sso.Identity) (stri
 	if err != nil || len(bound) > 0 {
 		return cmp.Or(bound...), err
 	}
+
 	login, err := s.accountIDForLogin(ctx, who.Login)
 	if err != nil {
 		return "", err
 	}
+
 	u, _, err := s.Reader.UserByLogin(ctx, login)
 	missing := errors.As(err, new(*procedure.Error))
 	switch {
@@ -206,6 +210,7 @@ func (s *Service) findOrBindAccount(ctx context.Context, who sso.Identity) (stri
 		err = procedure.Errorf(procedure.Forbidden, "sso.no_account",
 			"本系统没有您的账号（%s），或者已经停用。请联系系统管理员。", login)
 	}
+
 	if err != nil {
 		return "", err
 	}

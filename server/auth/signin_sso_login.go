@@ -34,10 +34,12 @@ func (s *Service) accountIDForLogin(ctx context.Context, login string) (string, 
 		return "", procedure.Errorf(procedure.Forbidden, "sso.login",
 			"统一身份认证的登录名「%.254s」还没有绑定本系统的账号。请把它告诉系统管理员。", login)
 	}
+
 	other, _, err := s.Logins.AssignedLogin(ctx, folded)
 	if err == nil && other != "" {
 		err = procedure.Conflictf("sso.taken",
 			"账号 %s 绑定的是统一身份认证里的另一个登录名。确实是您的，请系统管理员重新绑定。", folded)
 	}
+
 	return folded, err
 }

@@ -20,11 +20,13 @@ func TestCodes(t *testing.T) {
 	} {
 		require.Equal(t, code[2:], codeAt([]byte("12345678901234567890"), at/codeStep), at)
 	}
+
 	secret := secretEncoding.EncodeToString([]byte("12345678901234567890"))
 	for drift, ok := range map[int64]bool{-60: false, -30: true, 0: true, 30: true, 60: false} {
 		_, found := findCodeStep(secret, "050471", time.Unix(1111111111+drift, 0))
 		require.Equal(t, ok, found, drift)
 	}
+
 	for _, secret := range []string{"", "1", "ä"} {
 		_, found := findCodeStep(secret, "050471", time.Unix(1111111111, 0))
 		require.False(t, found)

@@ -88,6 +88,7 @@ func (s *Service) authenticateWorkplace(ctx context.Context, in SSOInput) error 
 	if in.Grant == "" || (entry.URL != "" && in.State != workplaceState(in.Secret)) {
 		return errWorkplaceFailed
 	}
+
 	// Each attempt is a call to the vendor, whose rate limit the messages need too. A whole office may
 	// share one address.
 	minute := s.Clock.Engine().Format("workplace 15:04")
@@ -96,6 +97,7 @@ func (s *Service) authenticateWorkplace(ctx context.Context, in SSOInput) error 
 		return cmp.Or(err, error(rest.NewProblem(http.StatusTooManyRequests, "workplace.busy",
 			"这一分钟登录的人太多。请过一分钟再试，或者用账号和密码登录。").RetryIn(60)))
 	}
+
 	user, err := s.findWorkplaceUser(ctx, in.Grant)
 	if err != nil {
 		failed := record.AuditEntry{
@@ -105,6 +107,7 @@ func (s *Service) authenticateWorkplace(ctx context.Context, in SSOInput) error 
 		}
 		return cmp.Or(s.Audit.WriteAudit(ctx, failed), err)
 	}
+
 	if err := s.WorkplaceAccounts.RecordWorkplaceSignIn(s.withUserAsAuditActor(ctx, user), user.ID); err != nil {
 		return err
 	}
@@ -121,6 +124,7 @@ func (s *Service) findWorkplaceUser(ctx context.Context, code string) (u record.
 	forbid := func(code, format string, args ...any) (record.User, error) {
 		return u, procedure.Errorf(procedure.Forbidden, code, format, args...)
 	}
+
 	account, err := s.Workplace.Identify(ctx, code)
 	switch class := workplace.ClassOf(err); {
 	case err == nil:
@@ -143,6 +147,7 @@ func (s *Service) findWorkplaceUser(ctx context.Context, code string) (u record.
 		return u, procedure.Conflictf("workplace.down",
 			"现在不能用%s登录（%s）。请先用账号和密码登录，并把这句话告诉运维人员。", vendor, reason)
 	}
+
 	login, err := s.WorkplaceAccounts.WorkplaceUser(ctx, account)
 	if err != nil {
 		return u, err
@@ -155,5 +160,6 @@ func (s *Service) findWorkplaceUser(ctx context.Context, code string) (u record.
 	if u, _, err = s.Reader.UserByLogin(ctx, login); err == nil && u.Disabled {
 		return forbid("workplace.disabled", "您在本系统的账号 %s 已经停用。还要使用的，请联系系统管理员。", login)
 	}
+
 	return u, err
 }

@@ -44,12 +44,14 @@ func TestLimitedDelegation(t *testing.T) {
 			g := servertest.Delegation("g1", "member", "street2")
 			g.Kinds = kinds
 			w.Delegates(g)
+
 			want := []string{}
 			for number, kind := range map[string]procedure.Kind{"XW-ZR-2026-014": "admission", otherCase: "revision"} {
 				if len(kinds) == 0 || slices.Contains(kinds, kind) {
 					want = append(want, number)
 				}
 			}
+
 			c := w.As("street2")
 			numbers := func(path string, number func(row map[string]any) any) []string {
 				got := []string{}
@@ -73,6 +75,7 @@ func TestLimitedDelegation(t *testing.T) {
 				if slices.Contains(want, number) {
 					status = http.StatusOK
 				}
+
 				for _, path := range []string{
 					"/cases/" + number,
 					w.TaskPath(number + ".7"),
@@ -81,6 +84,7 @@ func TestLimitedDelegation(t *testing.T) {
 				} {
 					require.Equal(t, status, c.Do(http.MethodGet, path, nil).Code, path)
 				}
+
 				require.Equal(t, status, c.Do(http.MethodPost, "/copies/"+number+".6/read", nil).Code)
 				require.Equal(t,
 					status,
@@ -90,11 +94,13 @@ func TestLimitedDelegation(t *testing.T) {
 			}
 		})
 	}
+
 	// Whoever sees the task for another reason still may not act on it.
 	w := servertest.New(t)
 	g := servertest.Delegation("g1", "member", "office")
 	g.Kinds = []procedure.Kind{"other"}
 	w.Delegates(g)
+
 	servertest.RefusedWith(t,
 		w.As("office").Do(http.MethodPost, w.TaskPath(w.TaskID)+"/actions",
 			map[string]any{"action": "answer", "answer": "agree"}),
@@ -113,11 +119,13 @@ func TestLimitedDelegationLive(t *testing.T) {
 	w.Delegates(g)
 	l := w.Listen("street2", "")
 	require.Equal(t, ": ok", l.First())
+
 	w.Touch(servertest.SampleNumber)
 	id := w.Touch(otherCase)
 	m := l.Next()
 	require.Equal(t, fmt.Sprint(id), m.Id)
 	require.Contains(t, m.Data, otherCase)
+
 	m = l.Next()
 	require.Equal(t, "counts", m.Event)
 	require.Contains(t, m.Data, `"todo":1`)
@@ -129,6 +137,7 @@ func TestDelegationsThatNobodyCanUse(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	w.Shuts("colleague")
+
 	c := w.As("member")
 	for body, code := range map[string]string{
 		`{"to":"colleague","begin":"2026-09-21","end":"2026-09-30"}`:                 "delegation.disabled",

@@ -93,11 +93,13 @@ func TestSessionLivesWithUse(t *testing.T) {
 		require.Empty(t, r.Header().Values("Set-Cookie"),
 			"a late answer must not bring back a session that another one has followed")
 	}
+
 	entered := w.Client().Do(http.MethodPost, "/session", map[string]string{
 		"login":    "clerk",
 		"password": servertest.Password,
 	})
 	require.NotEmpty(t, entered.Header().Values("Set-Cookie"), "control")
+
 	for range 5 { // 12 hours are the end, however busy
 		w.After(29 * time.Minute)
 		c.Do(http.MethodGet, "/session", nil)
@@ -181,11 +183,13 @@ func TestCookie(t *testing.T) {
 			test.request(r)
 			rec := httptest.NewRecorder()
 			w.App.Server.Handler().ServeHTTP(rec, r)
+
 			if test.cookie == "" {
 				servertest.RefusedWith(t, rec, 403, "auth.insecure")
 				require.Zero(t, w.Number(countOpenSessions))
 				return
 			}
+
 			require.Equal(t, 200, rec.Code, rec.Body.String())
 			cookies := rec.Result().Cookies()
 			require.Len(t, cookies, 1)
@@ -215,6 +219,7 @@ func TestLockout(t *testing.T) {
 			"the same words for known and unknown",
 		)
 	}
+
 	r := servertest.Login(thief, "clerk", servertest.Password)
 	servertest.RefusedWith(t, r, 429, "login.locked")
 	require.NotEmpty(t, r.Header().Get("Retry-After"))
@@ -222,6 +227,7 @@ func TestLockout(t *testing.T) {
 		"the owner, elsewhere, is not locked out")
 	require.Equal(t, 200, servertest.Login(thief, "member", servertest.Password).Code,
 		"nor is a colleague behind the same address")
+
 	thief.Head.Set("X-Forwarded-For", "203.0.113.1")
 	servertest.RefusedWith(t, servertest.Login(thief, "clerk", servertest.Password), 429, "login.locked")
 	w.After(auth.LockFor - time.Second)
@@ -266,6 +272,7 @@ func TestChangePassword(t *testing.T) {
 	servertest.RefusedWith(t, change(servertest.Password, servertest.Password), 422, "password.same")
 	require.Equal(t, 204, change(servertest.Password, "Xingwu-2027-tj").Code)
 	require.Equal(t, 200, here.Do(http.MethodGet, "/session", nil).Code)
+
 	w.After(access.CacheAge)
 	servertest.RefusedWith(t, there.Do(http.MethodGet, "/session", nil), 401, "auth.signed_out")
 	require.Equal(t, 200, servertest.Login(w.Client(), "clerk", "Xingwu-2027-tj").Code)

@@ -89,6 +89,7 @@ func TestFactorNeeded(t *testing.T) {
 	require.Equal(t, 200, admin.Do(http.MethodPut, "/session/rules", `{"factor":true,"days":0,"former":0}`).Code)
 	require.Equal(t, 200, before.Do(http.MethodGet, "/cases", nil).Code)
 	require.Empty(t, servertest.Read[auth.Me](t, w.As("clerk").Do(http.MethodGet, "/session", nil)).First)
+
 	c := w.As("auditor")
 	require.Equal(t, "factor", servertest.Read[auth.Me](t, c.Do(http.MethodGet, "/session", nil)).First)
 	servertest.RefusedWith(t, c.Do(http.MethodGet, "/cases", nil), 403, "first.factor")
@@ -96,6 +97,7 @@ func TestFactorNeeded(t *testing.T) {
 	w.WithFactor(c)
 	require.Equal(t, 200, c.Do(http.MethodGet, "/cases", nil).Code)
 	require.Empty(t, servertest.Read[auth.Me](t, c.Do(http.MethodGet, "/session", nil)).First)
+
 	servertest.RefusedWith(t, c.Do(http.MethodDelete, "/me/factor", nil), 409, "factor.needed")
 	require.Equal(t, 200, admin.Do(http.MethodPut, "/session/rules", `{"factor":false,"days":0,"former":0}`).Code)
 	require.Equal(t, 204, c.Do(http.MethodDelete, "/me/factor", nil).Code)
@@ -213,6 +215,7 @@ func TestOlderSession(t *testing.T) {
 	c := w.As("clerk")
 	kept, err := w.Sessions().OfUser(t.Context(), "clerk")
 	require.NoError(t, err)
+
 	for _, data := range kept {
 		_, values, err := scs.GobCodec{}.Decode(data)
 		require.NoError(t, err)
@@ -223,6 +226,7 @@ func TestOlderSession(t *testing.T) {
 		require.NoError(t, err)
 		w.Exec("UPDATE sessions SET user_id = '', data = ?", old)
 	}
+
 	w.After(lastUsedPrecision)
 	require.Equal(t, 200, c.Do(http.MethodGet, "/tasks", nil).Code)
 	all := servertest.Read[[]auth.OwnSession](t, c.Do(http.MethodGet, "/me/sessions", nil))

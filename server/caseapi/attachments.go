@@ -47,6 +47,7 @@ func (s *Service) findReadableAttachment(ctx context.Context, id string) (record
 	if err != nil {
 		return a, err
 	}
+
 	if a.Case != "" {
 		err := s.Cases.CheckFileAccess(ctx, a)
 		if procedure.AsError(err) != nil {
@@ -54,12 +55,14 @@ func (s *Service) findReadableAttachment(ctx context.Context, id string) (record
 		}
 		return a, err
 	}
+
 	if cases.MayReadUpload(access.From(ctx), a) {
 		return a, nil
 	}
 	if handed, err := s.Cases.IsPreparationFile(ctx, a.ID); !handed {
 		return a, cmp.Or[error](err, missing)
 	}
+
 	return a, nil
 }
 

@@ -47,6 +47,7 @@ func TestUpload(t *testing.T) {
 	var pngFile, jpgFile bytes.Buffer
 	require.NoError(t, png.Encode(&pngFile, picture))
 	require.NoError(t, jpeg.Encode(&jpgFile, picture, nil))
+
 	ole := append([]byte{0xd0, 0xcf, 0x11, 0xe0, 0xa1, 0xb1, 0x1a, 0xe1}, make([]byte, 1024)...)
 	pdf := []byte("%PDF-1.7\n1 0 obj\n")
 	for _, test := range []struct {
@@ -174,6 +175,7 @@ func TestFilesOfOthers(t *testing.T) {
 	w := servertest.New(t)
 	w.Stock()
 	w.Uploaded(servertest.Attachment("theirs", "member"))
+
 	c := w.As("clerk")
 	for _, file := range []string{"theirs", "none"} {
 		files := `"form":{},"files":["` + file + `"]}`
@@ -184,6 +186,7 @@ func TestFilesOfOthers(t *testing.T) {
 		servertest.RefusedWith(t, c.Do(http.MethodPost, "/cases", `{"kind":"admission",`+files), 422,
 			"attachment.unknown")
 	}
+
 	require.Equal(t, 200,
 		c.Do(http.MethodPut, "/drafts/d1", `{"version":1,"title":"x","form":{},"files":["f1"]}`).Code, "control")
 	servertest.RefusedWith(t, c.Do(http.MethodPut, "/drafts/d1", `{"version":1,"title":"y","form":{}}`), 409,

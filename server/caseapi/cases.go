@@ -26,10 +26,12 @@ func (s *Service) caseFilter(ctx context.Context, in CaseQuery) (record.CaseFilt
 		Focus:   record.Focus(in.Focus),
 		Now:     s.Clock.Now(),
 	}
+
 	if in.Open != "" {
 		f.Open = new(in.Open == "true")
 	}
 	f.Altered.How = record.Alteration(in.Altered)
+
 	err := cmp.Or(f.Altered.From.UnmarshalText([]byte(in.AlteredFrom)),
 		f.Altered.To.UnmarshalText([]byte(in.AlteredTo)))
 	if err != nil || (in.Altered == "" && in.AlteredFrom+in.AlteredTo != "") {
@@ -38,6 +40,7 @@ func (s *Service) caseFilter(ctx context.Context, in CaseQuery) (record.CaseFilt
 	if in.Step == "" {
 		return f, nil
 	}
+
 	p, err := s.findProcedure(ctx, in.Kind)
 	if err != nil {
 		return f, err
@@ -70,6 +73,7 @@ func (s *Service) caseDeadline(ctx context.Context, in *ClockPath) (*rest.Reply[
 	if _, err := s.Access.VisibleCase(ctx, in.Number); err != nil {
 		return nil, err
 	}
+
 	deadlines, err := s.Cases.Deadlines(ctx, in.Number)
 	if err != nil {
 		return nil, err
@@ -79,11 +83,13 @@ func (s *Service) caseDeadline(ctx context.Context, in *ClockPath) (*rest.Reply[
 		return nil, procedure.Errorf(procedure.NotFound, "deadline.not_found", "这个办件没有名为「%s」的期限。",
 			in.Clock)
 	}
+
 	d := deadlines[i]
 	// a fixed date counts no days
 	if len(d.Deadline.Ledger) > 0 || d.Deadline.Anchor.IsZero() || d.Deadline.Rule.Period.N == 0 {
 		return rest.Answer(d), nil
 	}
+
 	cal, err := s.Reader.Calendar(ctx, d.Deadline.CalendarVersion)
 	if err != nil {
 		return nil, err
@@ -92,6 +98,7 @@ func (s *Service) caseDeadline(ctx context.Context, in *ClockPath) (*rest.Reply[
 	if err != nil {
 		return nil, err
 	}
+
 	if full.Day != d.Deadline.Day {
 		s.Logger.WarnContext(ctx, "deadline differs from its ledger", "case", in.Number, "clock", in.Clock)
 	}
@@ -108,6 +115,7 @@ func (s *Service) getCommand(ctx context.Context, in *rest.IDPath) (*rest.Reply[
 	if c.Actor.User != access.From(ctx).User.ID {
 		return nil, procedure.Errorf(procedure.NotFound, "command.not_found", "没有这条操作记录。")
 	}
+
 	return rest.Answer(CommandView{
 		ID:     c.ID,
 		State:  c.State,
@@ -212,12 +220,14 @@ func (s *Service) countCasesBySegment(ctx context.Context, in *rest.KindPath) (*
 	if !ok {
 		return nil, cases.ErrNoProcedure
 	}
+
 	counted, err := s.Reader.Standings(ctx, access.From(ctx).Scope, p.Kind)
 	segments := p.Segments()
 	all := make([]record.Standing, len(segments))
 	for i, segment := range segments {
 		all[i].Segment = segment
 	}
+
 	for _, c := range counted {
 		if i := slices.Index(segments, c.Segment); i >= 0 {
 			all[i] = c
@@ -225,6 +235,7 @@ func (s *Service) countCasesBySegment(ctx context.Context, in *rest.KindPath) (*
 			all = append(all, c) // it has entered no stage yet
 		}
 	}
+
 	return rest.Answer(all), err
 }
 

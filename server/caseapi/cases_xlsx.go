@@ -28,6 +28,7 @@ func (s *Service) casesXLSX(ctx context.Context, in *casesExportInput) (*rest.St
 	if err != nil {
 		return nil, err
 	}
+
 	list, err := cases.ReadAllForExport(func(after string, limit int) (record.Page[record.Case], error) {
 		filter.After, filter.Limit = after, limit
 		return s.Reader.Cases(ctx, access.From(ctx).Scope, filter)
@@ -35,6 +36,7 @@ func (s *Service) casesXLSX(ctx context.Context, in *casesExportInput) (*rest.St
 	if err != nil {
 		return nil, err
 	}
+
 	rows, err := s.Cases.Rows(ctx, list)
 	if err != nil {
 		return nil, err
@@ -42,10 +44,12 @@ func (s *Service) casesXLSX(ctx context.Context, in *casesExportInput) (*rest.St
 	if err := s.Cases.AddPaymentWarnings(ctx, rows); err != nil {
 		return nil, err
 	}
+
 	units := access.From(ctx).Units()
 	kinds := slicex.Index(s.Cases.Catalog(), func(p procedure.Procedure) (procedure.Kind, procedure.Procedure) {
 		return p.Kind, p
 	})
+
 	sheet := table.Sheet{
 		Name:  "办件",
 		Texts: []float64{18, 40, 16, 10, 12, 16, 28, 12, 16, 22, 18, 12, 17, 17, 40, 10, 60},
@@ -54,16 +58,19 @@ func (s *Service) casesXLSX(ctx context.Context, in *casesExportInput) (*rest.St
 			"发起人", "发起时间", "结束时间", "结果", "曾经超期", "付款疑点",
 		},
 	}
+
 	for _, row := range rows {
 		c := row.Case
 		segment, ended := c.Segment, ""
 		if c.ClosedAt != nil {
 			segment, ended = "", formatDateAndMinute(*c.ClosedAt)
 		}
+
 		wasLate := ""
 		if c.WasLate || isOverdue(row, filter.Now) {
 			wasLate = "是"
 		}
+
 		sheet.Rows = append(sheet.Rows, []any{
 			c.Number,
 			c.Title,
@@ -84,6 +91,7 @@ func (s *Service) casesXLSX(ctx context.Context, in *casesExportInput) (*rest.St
 			strings.Join(row.PaymentWarnings, "；"),
 		})
 	}
+
 	about := table.Sheet{
 		Name:  "说明",
 		Heads: []any{"办件列表"},
@@ -95,6 +103,7 @@ func (s *Service) casesXLSX(ctx context.Context, in *casesExportInput) (*rest.St
 			},
 		},
 	}
+
 	for _, line := range describeFilter(filter, kinds[filter.Kind], units) {
 		about.Rows = append(about.Rows, []any{line})
 	}
@@ -102,6 +111,7 @@ func (s *Service) casesXLSX(ctx context.Context, in *casesExportInput) (*rest.St
 	if focus := filter.Focus.Title(); focus != "" {
 		title += " " + focus
 	}
+
 	s.exporting.Lock()
 	defer s.exporting.Unlock()
 	content, err := table.Workbook(title, []table.Sheet{sheet, about},
@@ -149,6 +159,7 @@ func describeFilter(f record.CaseFilter, kind procedure.Procedure, units map[str
 			lines = append(lines, name+"："+value)
 		}
 	}
+
 	add("文字", f.Text)
 	add("事项", cmp.Or(kind.Name, string(f.Kind)))
 	add("到哪一步", f.Segment)
@@ -156,6 +167,7 @@ func describeFilter(f record.CaseFilter, kind procedure.Procedure, units map[str
 	if f.Open != nil {
 		add("状态", map[bool]string{true: "未办结", false: "已结束"}[*f.Open])
 	}
+
 	add("牌", cardTitles[f.Card])
 	add("发起单位（含下级）", cmp.Or(units[f.Unit].Name, f.Unit))
 	add("涉及单位（含下级）", cmp.Or(units[f.Area].Name, f.Area))
@@ -166,5 +178,6 @@ func describeFilter(f record.CaseFilter, kind procedure.Procedure, units map[str
 	if f.Mine {
 		add("只看", "我发起的")
 	}
+
 	return lines
 }

@@ -21,6 +21,7 @@ func (s *Service) listProcedures(ctx context.Context, _ *rest.None) (*rest.Reply
 	if err != nil {
 		return nil, err
 	}
+
 	all, err := s.Cases.WithDistrictRules(ctx, who.District, s.Cases.Catalog()...)
 	if err != nil {
 		return nil, err
@@ -29,6 +30,7 @@ func (s *Service) listProcedures(ctx context.Context, _ *rest.None) (*rest.Reply
 	if err != nil {
 		return nil, err
 	}
+
 	cards := []ProcedureCard{}
 	for _, p := range all {
 		offered := func(in *access.Principal) bool {
@@ -40,6 +42,7 @@ func (s *Service) listProcedures(ctx context.Context, _ *rest.None) (*rest.Reply
 		if !slices.ContainsFunc(who.InEachPost(), offered) {
 			continue
 		}
+
 		card := ProcedureCard{
 			Kind:     p.Kind,
 			Name:     p.Name,
@@ -50,16 +53,19 @@ func (s *Service) listProcedures(ctx context.Context, _ *rest.None) (*rest.Reply
 			Refuses:  p.Refuses,
 			Unused:   slices.Contains(unused, s.Cases.Groups[p.Kind]),
 		}
+
 		card.WhoDecides, card.Depends = decidingPosts(p)
 		starters, no := cases.Starters(who, p, p.CanBeStartedBy)
 		if no != nil {
 			starters = cases.StartingSigners(signers, p)
 			card.WhyNot, card.MayPrepare = no.Message, len(starters) > 0
 		}
+
 		card.Posts = slicex.Map(starters, func(in *access.Principal) record.Post { return in.Active })
 		card.MayStart = card.WhyNot == ""
 		cards = append(cards, card)
 	}
+
 	return rest.Answer(cards), nil
 }
 

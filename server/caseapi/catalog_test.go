@@ -19,6 +19,7 @@ func TestWhoDecidesNamesEachPostAndNotTheFiler(t *testing.T) {
 		require.NoError(t, err)
 		return decidingPosts(published.Procedure)
 	}
+
 	file, err := os.ReadFile("../../procedure/flow/testdata/spending.yaml")
 	require.NoError(t, err)
 	spending, err := flow.Read(file)
@@ -26,6 +27,7 @@ func TestWhoDecidesNamesEachPostAndNotTheFiler(t *testing.T) {
 	posts, conditional := deciders(spending)
 	require.Equal(t, []string{"党政办主任", "分管领导", "街道负责人", "党工委书记"}, posts)
 	require.True(t, conditional)
+
 	posts, _ = deciders(flow.Template("leave"))
 	require.Len(t, posts, 2, "a long leave needs both approvals")
 	_, conditional = deciders(flow.Template("simple"))

@@ -29,6 +29,7 @@ func (s *Service) caseDays(ctx context.Context, in *rest.CasePath) (*rest.Reply[
 	if s.Cases.Intakes[kase.Kind].PlanDays == nil {
 		return nil, procedure.Errorf(procedure.NotFound, "case.unplanned", "这个办件没有按日期排定的计划。")
 	}
+
 	cal, err := s.Reader.Calendar(ctx, "")
 	if err != nil {
 		return nil, err
@@ -37,12 +38,14 @@ func (s *Service) caseDays(ctx context.Context, in *rest.CasePath) (*rest.Reply[
 	if err != nil {
 		return nil, err
 	}
+
 	kind, _ := s.Cases.Procedure(kase.Kind)
 	waits, err := s.Reader.CaseWaits(ctx, in.Number)
 	line := markProgress(kind, days.Line, days.Desk.Tasks, waits, calendar.DateOf(s.Clock.Now()))
 	if err != nil || kase.ClosedAt == nil || kase.State == procedure.Completed {
 		return rest.Answer(CaseDays{Line: line, Findings: days.Plan.Findings}), err
 	}
+
 	copies, err := s.Cases.Reader.CaseCopies(ctx, in.Number)
 	return rest.Answer(CaseDays{Line: truncateAtEnd(line, kase, copies), Findings: []procedure.Finding{}}), err
 }
@@ -92,6 +95,7 @@ func markProgress(
 			State: "running",
 		})
 	}
+
 	for _, w := range waits {
 		if w.What != procedure.WaitRemedy {
 			continue
@@ -106,6 +110,7 @@ func markProgress(
 		}
 		line, held = append(line, m), held || w.Closed == nil
 	}
+
 	for i := range line {
 		m := &line[i]
 		if m.Stage == "" && m.State == "done" && m.Day.After(today) {
@@ -114,6 +119,7 @@ func markProgress(
 		if m.State == "done" || m.Stage == "" {
 			continue
 		}
+
 		at := slices.IndexFunc(tasks, func(t record.Task) bool { return t.Stage == m.Stage && t.Unfinished() })
 		switch {
 		case at >= 0:
@@ -131,6 +137,7 @@ func markProgress(
 			m.State = "held"
 		}
 	}
+
 	slices.SortStableFunc(line, func(a, b cases.DayMark) int { return a.Day.Compare(b.Day) })
 	return line
 }

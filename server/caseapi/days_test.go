@@ -21,15 +21,18 @@ func TestProgress(t *testing.T) {
 		require.NoError(t, err)
 		return d
 	}
+
 	mark := func(key, on, state string) cases.DayMark {
 		return cases.DayMark{DayStep: procedure.DayStep{Key: key, Stage: key, Day: day(on)}, State: state}
 	}
+
 	plan := []cases.DayMark{
 		mark("result", "2026-10-23", "done"),
 		mark("bond", "2026-10-30", "late"),
 		mark("signed", "2026-11-05", "late"),
 		mark("filing", "2026-11-16", "coming"),
 	}
+
 	since, over := day("2026-11-02").Start(), day("2026-11-10").Start()
 	held := record.Wait{Wait: "w1", What: procedure.WaitRemedy, For: "采购质疑（XW-ZY-1）处理完毕", Since: since}
 	tasks := []record.Task{
@@ -38,6 +41,7 @@ func TestProgress(t *testing.T) {
 		{ID: "t1", Stage: "opinion", Title: "意见", State: record.TaskOpen, Day: "2026-11-18"},
 		{ID: "t2", Stage: "opinion", Title: "意见", State: record.TaskOpen, Day: "2026-11-18"},
 	}
+
 	say := func(tasks []record.Task, w record.Wait, today string) (all []string) {
 		for _, m := range markProgress(procedure.Procedure{}, plan, tasks, []record.Wait{
 			{What: "offers", Since: time.Time{}},
@@ -55,6 +59,7 @@ func TestProgress(t *testing.T) {
 		"2026-11-16 filing held ",
 		"2026-11-18 t1 running 意见",
 	}, say(tasks, held, "2026-11-06"))
+
 	held.Closed = &over
 	tasks[1].State, tasks[1].Day = record.TaskOpen, "2026-11-30" // the days that were left are left
 	require.Equal(t, []string{
@@ -66,6 +71,7 @@ func TestProgress(t *testing.T) {
 		"2026-11-30 signed running ",
 	}, say(tasks, held, "2026-11-12"))
 	require.Equal(t, "late", plan[1].State, "others read the same plan")
+
 	right := cases.DayMark{DayStep: procedure.DayStep{Key: "challenge", Day: day("2026-11-02")}, State: "done"}
 	for today, want := range map[string]string{"2026-11-01": "coming", "2026-11-02": "done"} {
 		require.Equal(t, want,

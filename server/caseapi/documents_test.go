@@ -54,9 +54,11 @@ func TestApprovalFormShowsWhatTheReaderMayRead(t *testing.T) {
 	t.Parallel()
 	const rest = `"phone":"13800138000","day":"2026-11-22","where":["0101"],"how":"door","staff":[{"name":"{{表名}}<b>"}]}`
 	w := servertest.New(t, servertest.WithForm(`{"fee":800000,`+rest))
-	w.Kind.Schema = []byte(`{"properties":{"phone":{"title":"联系电话"},"fee":{"title":"经费"},"day":{"title":"开始","format":"date"},"where":{"title":"社区"},
+	w.Kind.Schema = []byte(
+		`{"properties":{"phone":{"title":"联系电话"},"fee":{"title":"经费"},"day":{"title":"开始","format":"date"},"where":{"title":"社区"},
 		"how":{"title":"方式","oneOf":[{"const":"door","title":"入户"}]},"staff":{"title":"人员","items":{"properties":{"name":{"title":"姓名"},"paid":{"title":"有补贴","type":"boolean"}}}},
-		"asks":{"title":"要求","properties":{"plaque":{"title":"挂牌","type":"boolean"},"rank":{"title":"排名","type":"boolean"}}}}}`)
+		"asks":{"title":"要求","properties":{"plaque":{"title":"挂牌","type":"boolean"},"rank":{"title":"排名","type":"boolean"}}}}}`,
+	)
 	w.Kind.UI = []byte(`{"only":{"phone":["file"]},"sections":[{"fields":["fee"]}],"widgets":{"fee":"money","where":"units:community"}}`)
 	correction := servertest.NewCommand("clerk", admissionCase)
 	correction.Fields = []byte(`{"fee":960000,"asks":{"plaque":false,"rank":true},` + rest)
@@ -289,6 +291,7 @@ func TestDocumentsJoinTheArchive(t *testing.T) {
 	bulk := slips()
 	bulk.NoArchive = true
 	w.App.Cases.DocumentKinds = append(w.App.Cases.DocumentKinds, bulk)
+
 	export := func(body string) *archive.Archive {
 		r := w.As("auditor").Do(http.MethodPost, "/cases/"+servertest.PollNumber+"/archive.zip", body)
 		require.Equal(t, http.StatusOK, r.Code, r.Body.String())
@@ -296,10 +299,12 @@ func TestDocumentsJoinTheArchive(t *testing.T) {
 		require.NoError(t, err)
 		return a
 	}
+
 	const name = archive.Papers + "001.docx"
 	whole := export(`{}`)
 	attachment, err := whole.Attachments[name]()
 	require.NoError(t, err)
+
 	word, err := io.ReadAll(attachment)
 	require.NoError(t, err)
 	require.Contains(t, documenttest.TextOf(t, word), "示例-郑八")

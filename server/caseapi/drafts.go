@@ -19,6 +19,7 @@ func (s *Service) listDrafts(ctx context.Context, _ *rest.None) (*rest.Reply[[]D
 	if err != nil {
 		return nil, err
 	}
+
 	var readable []record.Draft
 	for _, d := range drafts {
 		may, err := s.Cases.MayReadDraft(ctx, d)
@@ -29,6 +30,7 @@ func (s *Service) listDrafts(ctx context.Context, _ *rest.None) (*rest.Reply[[]D
 			readable = append(readable, d)
 		}
 	}
+
 	return rest.ReplyOf(s.draftViews(ctx, readable))
 }
 
@@ -80,6 +82,7 @@ func (s *Service) draftViews(ctx context.Context, drafts []record.Draft) ([]Draf
 		}
 		views = append(views, v)
 	}
+
 	return views, err
 }
 
@@ -89,12 +92,14 @@ func (s *Service) createDraft(ctx context.Context, in *rest.Body[NewDraft]) (*re
 	if !ok {
 		return nil, cases.ErrNoProcedure
 	}
+
 	who = who.Prefer(func(post record.Post) bool {
 		return p.CanBeStartedBy(post.Role) || post.Role == procedure.Assistant
 	})
 	if _, err := s.Cases.UsableFiles(ctx, in.Body.Files); err != nil {
 		return nil, err
 	}
+
 	d, err := s.Cases.Drafts.SaveDraft(ctx, record.Draft{
 		ID:    rand.Text(),
 		User:  who.User.ID,
@@ -108,6 +113,7 @@ func (s *Service) createDraft(ctx context.Context, in *rest.Body[NewDraft]) (*re
 	if err != nil {
 		return nil, err
 	}
+
 	return s.draftView(ctx, d)
 }
 
@@ -125,6 +131,7 @@ func (s *Service) saveDraft(ctx context.Context, in *rest.IDBody[DraftSave]) (*r
 	if _, err := s.Cases.UsableFiles(ctx, in.Body.Files); err != nil {
 		return nil, err
 	}
+
 	d.Title = in.Body.Title
 	d.Form = in.Body.Form
 	d.Files = in.Body.Files
@@ -132,6 +139,7 @@ func (s *Service) saveDraft(ctx context.Context, in *rest.IDBody[DraftSave]) (*r
 	if d, err = s.Cases.Drafts.SaveDraft(ctx, d); err != nil {
 		return nil, err
 	}
+
 	return s.draftView(ctx, d)
 }
 

@@ -52,17 +52,20 @@ func (s *Service) exportCase(ctx context.Context, in *rest.CaseBody[ExportInput]
 	if err != nil {
 		return nil, err
 	}
+
 	s.exporting.Lock()
 	defer s.exporting.Unlock()
 	attachments, err := newSpool()
 	if err != nil {
 		return nil, err
 	}
+
 	defer func() {
 		if err != nil {
 			_ = attachments.Close()
 		}
 	}()
+
 	a, err := s.buildSignedArchive(ctx, export, attachments)
 	if errors.Is(err, archive.ErrTooLarge) {
 		err = procedure.Invalidf("archive.size", "%v。请逐份下载材料。", err)
@@ -70,6 +73,7 @@ func (s *Service) exportCase(ctx context.Context, in *rest.CaseBody[ExportInput]
 	if err != nil {
 		return nil, err
 	}
+
 	what := "档案"
 	if in.Body.BlackOut || len(in.Body.Words) > 0 {
 		what = "档案（已涂黑）"
@@ -77,10 +81,12 @@ func (s *Service) exportCase(ctx context.Context, in *rest.CaseBody[ExportInput]
 			return nil, procedure.Invalidf("archive.word", "%v。", err)
 		}
 	}
+
 	file := rest.Written(s.Logger, in.Number+" "+what+".zip", "application/zip", func(w io.Writer) error {
 		defer attachments.Close()
 		return a.WriteZip(w)
 	})
+
 	return file, s.Audit.WriteAudit(ctx, record.AuditEntry{
 		Kind:  record.AuditExport,
 		What:  "导出" + what,
@@ -101,6 +107,7 @@ func (s *Service) buildSignedArchive(
 	if !checked.IsIntact() {
 		return nil, procedure.Conflictf("archive.broken", "这件办件的记录被改动过，不能签名导出。请联系审计。")
 	}
+
 	files, err := s.buildFormAndEventFiles(ctx, export, checked)
 	if err != nil {
 		return nil, err
@@ -108,6 +115,7 @@ func (s *Service) buildSignedArchive(
 	if len(export.Private) > 0 {
 		files[archive.Private] = []byte(strings.Join(export.Private, "\n") + "\n")
 	}
+
 	for _, text := range export.Sensitive {
 		for line := range strings.Lines(text) {
 			for _, written := range slices.Compact([]string{strings.TrimSpace(line), oneLine(line)}) {
@@ -115,6 +123,7 @@ func (s *Service) buildSignedArchive(
 			}
 		}
 	}
+
 	if err := s.addAttachmentFiles(ctx, export, checked, files, attachments); err != nil {
 		return nil, err
 	}
@@ -122,11 +131,13 @@ func (s *Service) buildSignedArchive(
 	if err != nil {
 		return nil, err
 	}
+
 	signer, err := secret.Signer(archive.KeyName)
 	key, keyErr := secret.Verifier(archive.KeyName)
 	if err := errors.Join(err, keyErr); err != nil {
 		return nil, err
 	}
+
 	return archive.Sign(
 		fmt.Sprintf("%s，%d 条记录，%s 导出", number, checked.Events, formatDateAndMinute(s.Clock.Now())),
 		files,
@@ -153,10 +164,12 @@ func (s *Service) buildFormAndEventFiles(
 	if filing, err = export.Filing(filing); err != nil {
 		return nil, err
 	}
+
 	events, err := s.Reader.Events(ctx, checked.Case, 0, 0)
 	if err != nil {
 		return nil, err
 	}
+
 	units := access.From(ctx).Units()
 	var lines, words bytes.Buffer
 	for _, e := range events[:checked.Events] {
@@ -172,6 +185,7 @@ func (s *Service) buildFormAndEventFiles(
 			fmt.Fprintf(&words, "　　> %s\n", oneLine(line))
 		}
 	}
+
 	var people []string
 	for _, found := range namedPeople.FindAllSubmatch(lines.Bytes(), -1) {
 		for _, quoted := range found[1:] {
@@ -180,6 +194,7 @@ func (s *Service) buildFormAndEventFiles(
 			people = append(people, name+"\n")
 		}
 	}
+
 	slices.Sort(people)
 	form, err := json.MarshalIndent(filing, "", "  ")
 	return map[string][]byte{
@@ -207,6 +222,7 @@ func (s *Service) addAttachmentFiles(
 	if err != nil {
 		return err
 	}
+
 	index := fmt.Appendf(
 		nil,
 		"%s　%s\n%s\n\n经过见 经过.txt，申请表见 申请表.json，原始记录见 记录.ndjson。%s\n"+
@@ -216,6 +232,7 @@ func (s *Service) addAttachmentFiles(
 		oneLine(kase.Title),
 		head,
 	)
+
 	periods, _, err := s.Retention.Erasures(ctx, kase.Number)
 	if err != nil {
 		return err
@@ -225,28 +242,33 @@ func (s *Service) addAttachmentFiles(
 			index = fmt.Appendf(index, "%s：%s。\n", e.Part.Title(), s.Periods.Sentence(e, false, s.Clock.Now()))
 		}
 	}
+
 	n, size := 0, 0
 	for _, part := range parts {
 		index = fmt.Appendf(index, "\n%s\n", part.Title)
 		for _, p := range part.Papers {
 			index = fmt.Appendf(index, "　%s　%s\n",
 				formatDateAndMinute(p.At), cmp.Or(p.Label, oneLine(p.Name)+"（"+oneLine(p.What)+"）"))
+
 			// the person may have acted only in a linked case
 			for _, name := range []string{p.By.Name, p.By.ForName, p.By.PreparerName} {
 				if name != "" && !slices.Contains(strings.Split(string(files[archive.People]), "\n"), name) {
 					files[archive.People] = append(files[archive.People], name+"\n"...)
 				}
 			}
+
 			if p.Content == nil {
 				continue
 			}
 			n++
+
 			name := fmt.Sprintf("%s/%03d.txt", cmp.Or(p.Folder, "公告"), n)
 			if p.File {
 				name = fmt.Sprintf("%s%03d%s", archive.Papers, n, path.Ext(p.Name))
 			} else if p.Label != "" {
 				name = fmt.Sprintf("%s%03d.txt", archive.Papers, n)
 			}
+
 			content, err := p.Content(ctx)
 			if err != nil {
 				return err
@@ -255,14 +277,17 @@ func (s *Service) addAttachmentFiles(
 			if size > archive.MaxBytes {
 				return archive.ErrTooLarge
 			}
+
 			if !archive.IsAttachment(name) {
 				files[name] = content
 			} else if err := attachments.add(name, content); err != nil {
 				return err
 			}
+
 			index = fmt.Appendf(index, "　　→ %s\n", name)
 		}
 	}
+
 	files["目录.txt"] = index
 	return nil
 }

@@ -79,6 +79,7 @@ func (s *Service) runForecast(
 	}) {
 		return nil, procedure.Invalidf("forecast.past", "假设的日期不能早于今天。")
 	}
+
 	ctx, cancel := context.WithTimeout(ctx, forecastTimeout)
 	defer cancel()
 	f, err := s.Forecaster.Forecast(ctx, filing, form, a.Assumed)
@@ -88,5 +89,6 @@ func (s *Service) runForecast(
 	if p, _ := s.Cases.ProcedureOf(context.WithoutCancel(ctx), filing.Kind, filing.Version); p.Graph != nil {
 		f.PlaceOn(p.Graph)
 	}
+
 	return rest.Answer(f), err
 }

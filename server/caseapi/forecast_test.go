@@ -40,6 +40,7 @@ func TestNewPackLeavesRunningCases(t *testing.T) {
 	require.NotEmpty(t, same.Name)
 	require.Empty(t, same.Figures)
 	require.Empty(t, same.Cases)
+
 	v := servertest.Read[admin.PackChanges](t, administrator.Do(http.MethodPost, "/rules/preview",
 		votetest.PackWith(map[string]int64{consent.VotingPeriod: 45})))
 	require.Len(t, v.Figures, 1)
@@ -59,12 +60,14 @@ func TestWhereCasesStand(t *testing.T) {
 		Segment: consent.Roll.Segment,
 		Round:   1,
 	})
+
 	for login, n := range map[string]int{"director": 1, "stranger": 0} {
 		got := servertest.Read[[]record.Standing](t,
 			w.As(login).Do(http.MethodGet, "/procedures/consent/standing", nil))
 		require.Len(t, got, len(consent.Procedure().Segments()))
 		require.Contains(t, got, record.Standing{Segment: consent.Roll.Segment, Cases: n})
 	}
+
 	servertest.RefusedWith(t, w.As("director").Do(http.MethodGet, "/procedures/none/standing", nil), 404,
 		"procedure.not_found")
 }

@@ -28,9 +28,11 @@ func playFund(t *testing.T, script string, edits ...func(*flow.Definition)) (gra
 	for _, edit := range edits {
 		edit(d)
 	}
+
 	world.Defines("xw-fund", d, true)
 	c := servertest.SampleCase()
 	c.Filing.Kind, c.Form = "xw-fund", `{"matter":"重阳节"}`
+
 	number := world.FileCase(c)
 	tasks, rounds := map[string]string{}, map[string]int{}
 	var proposal int64
@@ -91,6 +93,7 @@ func playFund(t *testing.T, script string, edits ...func(*flow.Definition)) (gra
 			Answer: procedure.Answer(answer),
 		})
 	}
+
 	graph = servertest.ReadOK[procedure.Graph](t, world.As("office").Do(http.MethodGet, "/cases/"+number+"/graph", nil))
 	return graph, wordText(t, world.As("office").Do(http.MethodGet, "/documents/approval/docx?case="+number, nil))
 }
@@ -131,6 +134,7 @@ func TestAnApprovalIsShownOnlyIfItWasGivenAndStands(t *testing.T) {
 				To:    "2026-09-21",
 			}, g.Phases[1])
 			require.Equal(t, stands, g.Step("head").Mark.State == procedure.MarkDone)
+
 			taken := map[string]bool{}
 			for _, e := range g.Edges {
 				taken[e.From+">"+e.To] = e.Taken

@@ -41,6 +41,7 @@ func (s *Service) currentListWithPresentNames(ctx context.Context, district stri
 	if err != nil {
 		return list, err
 	}
+
 	present := access.From(ctx).Units().PresentNames(district)
 	list.Items = slices.Clone(list.Items)
 	for i, item := range list.Items {
@@ -55,6 +56,7 @@ func (s *Service) currentListWithPresentNames(ctx context.Context, district stri
 		}
 		list.Items[i].Department, list.Items[i].Communities = cmp.Or(present[item.Department], item.Department), names
 	}
+
 	return list, nil
 }
 
@@ -86,6 +88,7 @@ func (s *Service) findListHits(ctx context.Context, in *searchInput) ([]procedur
 	if err != nil {
 		return nil, err
 	}
+
 	hits := procedure.Hits(procedure.List{Items: list.Items}.ItemsOn(calendar.DateOf(s.Clock.Now())), in.Q)
 	if len(hits) == 0 && !list.HasImportedItems() {
 		return nil, errNoList
@@ -95,6 +98,7 @@ func (s *Service) findListHits(ctx context.Context, in *searchInput) ([]procedur
 			return item.No == h.Item.No
 		})]
 	}
+
 	return hits, nil
 }
 
@@ -105,6 +109,7 @@ func (s *Service) askList(ctx context.Context, in *searchInput) (*rest.Reply[Lis
 	if err != nil {
 		return nil, err
 	}
+
 	a := listAnswer(in.Q, hits)
 	today := calendar.DateOf(s.Clock.Now())
 	// Where admitted items alone permit the work, the answer depends on the community and the day.
@@ -129,6 +134,7 @@ func (s *Service) askList(ctx context.Context, in *searchInput) (*rest.Reply[Lis
 			}
 		}
 	}
+
 	a.Hits = hits
 	return rest.Answer(a), err
 }
@@ -167,6 +173,7 @@ func (s *Service) restrictToCommunities(
 		}
 		bound = append(bound, procedure.AdmittedCommunities(current)...)
 	}
+
 	if bound = units.Successors(bound); len(bound) == 0 {
 		return yes, nil
 	}
@@ -176,6 +183,7 @@ func (s *Service) restrictToCommunities(
 	if len(bound) > named {
 		only += fmt.Sprintf("等 %d 个社区", len(bound))
 	}
+
 	if own := units[access.From(ctx).Active.Unit]; own.Level == procedure.Community {
 		if slices.Contains(bound, units.Successor(own.Code)) {
 			return yes, nil
@@ -186,6 +194,7 @@ func (s *Service) restrictToCommunities(
 			Text:  "这项工作" + only + "准入。" + own.Name + "不在其中，部门另行申请获准以前可以拒绝。",
 		}, nil
 	}
+
 	for _, u := range units {
 		if u.Level == procedure.Community && u.District == in.District && !u.Disabled &&
 			!slices.Contains(bound, u.Code) {
@@ -196,6 +205,7 @@ func (s *Service) restrictToCommunities(
 			}, nil
 		}
 	}
+
 	return yes, nil
 }
 
@@ -208,6 +218,7 @@ func listAnswer(question string, hits []procedure.ListHit) ListAnswer {
 			return h.Kind == kind && !h.Near && (kind == "negative" || lists.Describes(h, question))
 		})
 	}
+
 	nearNegative := slices.ContainsFunc(hits, func(h procedure.ListHit) bool { return h.Kind == "negative" && h.Near })
 	switch {
 	case on("negative"):
@@ -237,6 +248,7 @@ func listAnswer(question string, hits []procedure.ListHit) ListAnswer {
 			Text:  "如属同一事项，按清单办理；如果不是，部门须先申请准入，获准以前社区可以拒绝。",
 		}
 	}
+
 	return ListAnswer{
 		Is:    "ask",
 		Title: "按字面没有找到相同或相近的事项",

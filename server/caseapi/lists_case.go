@@ -30,6 +30,7 @@ func (s *Service) listAlikeCases(ctx context.Context, in *rest.CasePath) (*rest.
 	if err != nil {
 		return nil, err
 	}
+
 	found := []procedure.AlikeCase{}
 	findAlike := s.Cases.Intakes[kase.Kind].Alike
 	if findAlike == nil && kase.State.Open() {
@@ -39,15 +40,18 @@ func (s *Service) listAlikeCases(ctx context.Context, in *rest.CasePath) (*rest.
 	if !kase.State.Open() {
 		return rest.Answer(found), nil
 	}
+
 	alike, err := findAlike(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
 	numbers := slicex.Map(alike, func(a procedure.AlikeCase) string { return a.Number })
+
 	visible, err := s.Reader.Visible(ctx, access.From(ctx).Scope, numbers)
 	for _, a := range alike {
 		a.Visible = visible[a.Number]
 		found = append(found, a)
 	}
+
 	return rest.Answer(found), err
 }

@@ -34,6 +34,7 @@ func (s *Service) editList(ctx context.Context, in *listEditInput) (*rest.Reply[
 	if err := s.requireListKeeper(ctx, in.District, "修改"); err != nil {
 		return nil, err
 	}
+
 	why := strings.TrimSpace(in.Body.Why)
 	if err := rest.OneLine("why", why); err != nil {
 		return nil, err
@@ -45,6 +46,7 @@ func (s *Service) editList(ctx context.Context, in *listEditInput) (*rest.Reply[
 	if in.Body.Base != current.Version { // before the items: their numbers are those of the base
 		return nil, errListChanged(current)
 	}
+
 	own, err := lists.Edit(in.Body.Items, current.Items)
 	if err != nil {
 		return nil, err
@@ -60,6 +62,7 @@ func (s *Service) requireListKeeper(ctx context.Context, district, verb string) 
 	if who.District != district {
 		return procedure.Errorf(procedure.Forbidden, "list.district", "只能%s本区的清单。", verb)
 	}
+
 	units := who.Units()
 	ofDistrict := func(p record.Post) bool {
 		_, leftover := access.JoinedStreet(p.Unit, units)
@@ -68,11 +71,13 @@ func (s *Service) requireListKeeper(ctx context.Context, district, verb string) 
 	if slices.ContainsFunc(who.Usable(), ofDistrict) {
 		return nil
 	}
+
 	holders, err := s.Access.Reader.Officers(ctx, s.Clock.Today(), who.Active.Role)
 	if err == nil && slices.ContainsFunc(holders, ofDistrict) {
 		return procedure.Errorf(procedure.Forbidden, "list.district",
 			"街道已经加入%s，全区的清单由区里的%s%s。请把要改的地方告诉他们。",
 			units[district].Name, who.Active.Role.Title(), verb)
 	}
+
 	return err
 }

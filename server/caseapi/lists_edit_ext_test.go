@@ -109,6 +109,7 @@ func TestTheQuestionAboutAdmittedWork(t *testing.T) {
 			Path:     "/YT/XW/XW-01/0109/",
 			District: "XW",
 		}))
+
 		w.AddList("2026.2", procedure.ListItem{No: "1", Title: "人民调解", Kind: "duty"},
 			procedure.ListItem{No: "2026.2-1", Title: "网点摸底登记", Kind: "assist", Case: servertest.SampleNumber})
 		for i, login := range []string{"director", "office"} {
@@ -155,6 +156,7 @@ func TestTheCurrentListHasPresentNames(t *testing.T) {
 		District: "XW",
 	}))
 	require.NoError(t, w.Store.ChangeUnit(t.Context(), "0109", record.UnitChange{Name: new("文苑社区")}))
+
 	w.AddList("2026.2", procedure.ListItem{
 		No:          "2026.2-1",
 		Title:       "网点摸底登记",

@@ -83,6 +83,7 @@ func (s *Service) readList(
 	if err := s.requireListKeeper(ctx, district, "导入"); err != nil {
 		return lists.Report{}, record.ListVersion{}, err
 	}
+
 	upload, err := rest.TableUpload(file, answered, lists.MaxBytes)
 	if err != nil {
 		return lists.Report{}, record.ListVersion{}, err
@@ -91,6 +92,7 @@ func (s *Service) readList(
 	if err != nil {
 		return lists.Report{}, current, err
 	}
+
 	answers, err := table.WithRemembered(ctx, s.Lists, district, upload.Answers)
 	if err != nil {
 		return lists.Report{}, current, err
@@ -106,11 +108,13 @@ func (s *Service) checkList(ctx context.Context, in *listCheckInput) (*rest.Repl
 	if err != nil {
 		return nil, err
 	}
+
 	own := r.OwnItems()
 	next := lists.MergeAdmitted(own, current.Items)
 	if err := r.OfferCorrections(); err != nil {
 		return nil, err
 	}
+
 	view := ListReport{
 		Summary:  r.Summary,
 		Base:     current.Version,
@@ -120,6 +124,7 @@ func (s *Service) checkList(ctx context.Context, in *listCheckInput) (*rest.Repl
 		Wordless: r.Wordless,
 		Changes:  lists.Diff(current.Items, next),
 	}
+
 	for _, n := range r.Notes {
 		view.Notes = append(view.Notes, n.String())
 	}
@@ -132,10 +137,12 @@ func (s *Service) importList(ctx context.Context, in *listImportInput) (*rest.Re
 	if !form.Accept {
 		return nil, procedure.Invalidf("list.accept", "请先核对与现行清单的差别，确认后再导入。")
 	}
+
 	why := strings.TrimSpace(form.Why)
 	if err := rest.OneLine("why", why); err != nil {
 		return nil, err
 	}
+
 	r, current, err := s.readList(ctx, in.District, form.File, form.Answers)
 	switch {
 	case err != nil:
@@ -148,6 +155,7 @@ func (s *Service) importList(ctx context.Context, in *listImportInput) (*rest.Re
 	case form.Base != current.Version:
 		return nil, errListChanged(current)
 	}
+
 	err = s.Lists.SaveTableAnswers(ctx, in.District, r.Remembered(), access.From(ctx).Actor().Title(), s.Clock.Now())
 	if err != nil {
 		return nil, err

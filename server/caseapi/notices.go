@@ -28,6 +28,7 @@ func (s *Service) listNotices(
 	if err != nil {
 		return nil, err
 	}
+
 	views, err := s.Cases.NoticeViews(ctx, page.Items)
 	return rest.Answer(record.Page[cases.NoticeView]{Items: views, Next: page.Next}), err
 }
@@ -39,6 +40,7 @@ func (s *Service) getNotice(ctx context.Context, in *rest.IDPath) (*rest.Reply[c
 	if err != nil {
 		return nil, err
 	}
+
 	readable, err := s.Reader.MayReadNotice(ctx, access.From(ctx).Scope, in.ID, s.Clock.Today())
 	if err != nil {
 		return nil, err
@@ -50,6 +52,7 @@ func (s *Service) getNotice(ctx context.Context, in *rest.IDPath) (*rest.Reply[c
 	if n, err = s.Cases.MarkedNotice(ctx, n); err != nil {
 		return nil, err
 	}
+
 	views, err := s.Cases.NoticeViews(ctx, []record.Notice{n})
 	if err != nil {
 		return nil, err
@@ -57,6 +60,7 @@ func (s *Service) getNotice(ctx context.Context, in *rest.IDPath) (*rest.Reply[c
 	if views[0].PublicPage != "" {
 		views[0].PublicLink = s.Proxies.Origin(ctx, s.PublicURL) + views[0].PublicPage
 	}
+
 	return rest.Answer(views[0]), nil
 }
 

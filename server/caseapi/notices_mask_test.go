@@ -15,6 +15,7 @@ func TestNoticesShowNoIdentityNumber(t *testing.T) {
 	w := servertest.New(t)
 	w.Displays()
 	const id = servertest.DisplayCase + ".n4"
+
 	w.Record(servertest.DisplayCase, procedure.NoticePosted, procedure.Posted{
 		Notice:     id,
 		Title:      "11010519491231002X的公示",

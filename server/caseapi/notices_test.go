@@ -82,6 +82,7 @@ func TestDraftsDescribeTheirFiles(t *testing.T) {
 	for _, id := range []string{"f1", "f2", "f3"} {
 		w.Uploaded(servertest.Attachment(id, "clerk"))
 	}
+
 	c := w.As("clerk")
 	d := servertest.Read[caseapi.DraftView](t,
 		c.Do(http.MethodPost, "/drafts", `{"kind":"admission","title":"x","form":{},"files":["f2","f1"]}`))
@@ -89,6 +90,7 @@ func TestDraftsDescribeTheirFiles(t *testing.T) {
 	require.Equal(t, want, d.Attachments)
 	require.Equal(t, want,
 		servertest.Read[caseapi.DraftView](t, c.Do(http.MethodGet, "/drafts/"+d.ID, nil)).Attachments)
+
 	servertest.Read[caseapi.DraftView](t,
 		c.Do(http.MethodPost, "/drafts", `{"kind":"admission","title":"y","form":{},"files":["f3"]}`))
 	for _, each := range servertest.Read[[]caseapi.DraftView](t, c.Do(http.MethodGet, "/drafts", nil)) {
@@ -98,6 +100,7 @@ func TestDraftsDescribeTheirFiles(t *testing.T) {
 			require.Equal(t, []record.Attachment{w.File("f3")}, each.Attachments)
 		}
 	}
+
 	w.Exec("DELETE FROM attachments WHERE id = 'f2'")
 	d = servertest.Read[caseapi.DraftView](t,
 		c.Do(http.MethodPut, "/drafts/"+d.ID, `{"version":1,"title":"x","form":{},"files":["f1"]}`))

@@ -23,6 +23,7 @@ func eraseMetadata(mediaType string, content []byte) {
 	if !strings.HasPrefix(mediaType, "image/") {
 		return
 	}
+
 	budget := 2 * len(content)
 	for _, start := range exifStarts {
 		for rest, found := content, true; found && budget > 0; {
@@ -31,6 +32,7 @@ func eraseMetadata(mediaType string, content []byte) {
 			}
 		}
 	}
+
 	for rest := content; ; {
 		_, packet, _ := bytes.Cut(rest, []byte("<x:xmpmeta"))
 		inner, after, closed := bytes.Cut(packet, []byte("</x:xmpmeta>"))
@@ -42,6 +44,7 @@ func eraseMetadata(mediaType string, content []byte) {
 		}
 		rest = after
 	}
+
 	if mediaType == "image/png" && len(content) > 8 {
 		renewChecksums(content[8:])
 	}
@@ -116,6 +119,7 @@ func (e exif) eraseDirectory(order binary.ByteOrder, at int64, depth int) (orien
 	if head == nil || depth > 2 {
 		return nil
 	}
+
 	table := e.takeRange(at+2, int64(order.Uint16(head))*entrySize+4)
 	if table == nil {
 		return nil
@@ -123,6 +127,7 @@ func (e exif) eraseDirectory(order binary.ByteOrder, at int64, depth int) (orien
 	entries := bytes.Clone(table)
 	clear(head)
 	clear(table)
+
 	var thumbnail int64
 	for ; len(entries) > 4; entries = entries[entrySize:] {
 		value := int64(order.Uint32(entries[8:]))
@@ -140,6 +145,7 @@ func (e exif) eraseDirectory(order binary.ByteOrder, at int64, depth int) (orien
 			clear(e.takeRange(value, size))
 		}
 	}
+
 	e.eraseDirectory(order, int64(order.Uint32(entries)), depth+1)
 	return orientation
 }

@@ -31,6 +31,7 @@ func TestAPhotoLosesItsMetadataAndStaysUpright(t *testing.T) {
 	segment := func(data string) []byte {
 		return append(binary.BigEndian.AppendUint16([]byte{0xff, 0xe1}, uint16(len(data)+2)), data...)
 	}
+
 	chunk := append(binary.BigEndian.AppendUint32(nil, uint32(len(cameraExif))), "eXIf"+cameraExif...)
 	chunk = binary.BigEndian.AppendUint32(chunk, crc32.ChecksumIEEE(chunk[4:]))
 	for kind, content := range map[string][]byte{

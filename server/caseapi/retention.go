@@ -37,6 +37,7 @@ func (s *Service) getRetention(ctx context.Context, in *rest.CasePath) (*rest.Re
 	if _, err := s.Access.VisibleCase(ctx, in.Number); err != nil {
 		return nil, err
 	}
+
 	parts, hold, err := s.Retention.Erasures(ctx, in.Number)
 	v := RetentionView{Hold: hold}
 	for _, e := range parts {
@@ -48,6 +49,7 @@ func (s *Service) getRetention(ctx context.Context, in *rest.CasePath) (*rest.Re
 		})
 		v.MayHold = v.MayHold || (e.Erased.IsZero() && access.From(ctx).Has(procedure.Auditor))
 	}
+
 	return rest.Answer(v), err
 }
 
@@ -56,10 +58,12 @@ func (s *Service) setLegalHold(ctx context.Context, in *rest.CaseBody[HoldInput]
 	if _, err := s.Access.VisibleCase(ctx, in.Number); err != nil {
 		return nil, err
 	}
+
 	why := strings.TrimSpace(in.Body.Why)
 	if why == "" {
 		return nil, procedure.Invalidf("hold.why", "请写明原因。")
 	}
+
 	err := s.Retention.HoldRoll(ctx, in.Number, in.Body.Held, personal.Hold{
 		By:  access.From(ctx).User.Title(),
 		Why: why,
@@ -68,5 +72,6 @@ func (s *Service) setLegalHold(ctx context.Context, in *rest.CaseBody[HoldInput]
 	if err != nil {
 		return nil, err
 	}
+
 	return s.getRetention(ctx, &in.CasePath)
 }

@@ -112,16 +112,19 @@ func (s *Service) listTemplates(ctx context.Context, in *templatesInput) (*rest.
 	if err != nil {
 		return nil, err
 	}
+
 	versions, err := s.Cases.Templates.DocumentTemplates(ctx, district.Code)
 	if err != nil {
 		return nil, err
 	}
+
 	out := DocumentTemplates{District: district.Code, Districts: districts}
 	for _, k := range s.Cases.DocumentKinds {
 		own, common, err := k.Placeholders()
 		if err != nil {
 			return nil, err
 		}
+
 		v := DocumentKind{
 			Key:          k.Key,
 			Title:        k.Title,
@@ -130,18 +133,22 @@ func (s *Service) listTemplates(ctx context.Context, in *templatesInput) (*rest.
 			Versions:     []document.TemplateVersion{},
 			RedHead:      k.RedHeadText != "",
 		}
+
 		for _, kind := range k.Procedures {
 			if p, offered := s.Cases.Procedure(kind); offered {
 				v.Procedures = append(v.Procedures, p.Name)
 			}
 		}
+
 		for _, t := range slices.Backward(versions) {
 			if t.Kind == k.Key {
 				v.Versions = append(v.Versions, t)
 			}
 		}
+
 		out.Kinds = append(out.Kinds, v)
 	}
+
 	return rest.Answer(out), nil
 }
 
@@ -184,9 +191,11 @@ func (s *Service) loadTemplateVersion(ctx context.Context, in *templateVersionIn
 	if err != nil {
 		return t.kind, nil, err
 	}
+
 	i := slices.IndexFunc(t.versions, func(v document.TemplateVersion) bool {
 		return v.Kind == in.Kind && v.Version == in.Version
 	})
+
 	var content []byte
 	switch {
 	case in.RedHead && t.kind.RedHeadText != "":
@@ -198,6 +207,7 @@ func (s *Service) loadTemplateVersion(ctx context.Context, in *templateVersionIn
 	default:
 		content, err = s.Cases.Templates.DocumentTemplateFile(ctx, t.versions[i])
 	}
+
 	return t.kind, content, err
 }
 
@@ -298,15 +308,18 @@ func (s *Service) addVersion(
 		By:       access.From(ctx).User.Name,
 		At:       s.Clock.Now(),
 	}
+
 	changes := []record.AuditChange{
 		{Name: "模板", Before: cmp.Or(old.Name, "内置模板"), After: cmp.Or(v.Name, "内置模板")},
 	}
+
 	if !v.Builtin() {
 		changes = append(changes, record.AuditChange{
 			Name:  "文件摘要",
 			After: fmt.Sprintf("%x", sha256.Sum256(file.Content)),
 		})
 	}
+
 	return rest.Answer(v), s.Templates.AddDocumentTemplate(ctx, v, file.Content, record.AuditEntry{
 		Kind:    record.AuditTemplate,
 		What:    what,

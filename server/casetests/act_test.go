@@ -115,8 +115,11 @@ func TestIdempotency(t *testing.T) {
 		client.Keyed(key, http.MethodPost, "/drafts", ` {"form":{"a":2,"b":1},"title":"x","kind":"admission"}`))
 	require.Equal(t, d, again)
 	require.Equal(t, 1, w.Rows("drafts"))
-	servertest.RefusedWith(t, client.Keyed(key, http.MethodPost, "/drafts", `{"kind":"admission","title":"y","form":{}}`),
-		409, "idempotency.conflict")
+	servertest.RefusedWith(t,
+		client.Keyed(key, http.MethodPost, "/drafts", `{"kind":"admission","title":"y","form":{}}`),
+		409,
+		"idempotency.conflict",
+	)
 	servertest.RefusedWith(t,
 		client.Keyed(key, http.MethodPost, "/delegations", `{"to":"clerk","begin":"2026-09-21","end":"2026-09-30"}`),
 		409,
@@ -124,9 +127,10 @@ func TestIdempotency(t *testing.T) {
 	)
 	// The key is given back after a refusal.
 	key = servertest.NewKey()
-	servertest.RefusedWith(t, client.Keyed(key, http.MethodPost, "/drafts", `{"kind":"nothing","title":"y","form":{}}`), 404,
-		"procedure.not_found")
-	require.Equal(t, 200, client.Keyed(key, http.MethodPost, "/drafts", `{"kind":"admission","title":"y","form":{}}`).Code)
+	servertest.RefusedWith(t, client.Keyed(key, http.MethodPost, "/drafts", `{"kind":"nothing","title":"y","form":{}}`),
+		404, "procedure.not_found")
+	require.Equal(t, 200,
+		client.Keyed(key, http.MethodPost, "/drafts", `{"kind":"admission","title":"y","form":{}}`).Code)
 }
 
 func TestPasswordsLeaveNoDigest(t *testing.T) {
@@ -339,6 +343,7 @@ func TestTooLate(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	c := w.As("colleague")
+
 	// The colleague was first by so little that only the engine knows.
 	w.OnSend = func(record.Command) error {
 		w.AgreeTask(w.TaskID, "member")
@@ -347,6 +352,7 @@ func TestTooLate(t *testing.T) {
 	body := map[string]any{"action": "answer", "answer": "object", "opinion": "经费未落实"}
 	key := servertest.NewKey()
 	r := c.Keyed(key, http.MethodPost, w.TaskPath(w.TaskID)+"/actions", body)
+
 	p := servertest.RefusedWith(t, r, 409, "task.closed")
 	require.Equal(t, "两位同事同时处理了这件待办，示例-李四已先一步「同意」。您填写的意见已保存为草稿。", p.Detail)
 	require.NotEmpty(t, p.Kept)
@@ -359,6 +365,7 @@ func TestTooLate(t *testing.T) {
 			"task.closed"),
 	)
 	require.Len(t, w.Sent, 1)
+
 	// Another try is refused before it is stored; the draft is the same one, with the newer text.
 	body["opinion"] = "经费仍未落实"
 	servertest.RefusedWith(t, c.Do(http.MethodPost, w.TaskPath(w.TaskID)+"/actions", body), 409, "task.closed")
@@ -562,18 +569,21 @@ func TestCaseActions(t *testing.T) {
 			w.OpenTask(servertest.SampleNumber, procedure.Opened{
 				Holder: procedure.Holder{Unit: "0101", Role: procedure.CommunityDirector},
 			})
+
 			w.Record(servertest.SampleNumber, procedure.NoticePosted, procedure.Posted{
 				Notice: "n1",
 				Title:  "表决公告",
 				Text:   "全文",
 				Until:  "2026-09-12",
 			})
+
 			w.Record(servertest.SampleNumber, procedure.NoticePosted, procedure.Posted{Notice: "n2", Title: "清单变更"})
 			r := w.As(test.by).Do(http.MethodPost, "/cases/XW-ZR-2026-014/actions", test.body)
 			if test.code != "" {
 				servertest.RefusedWith(t, r, test.status, test.code)
 				return
 			}
+
 			require.Equal(t, test.status, r.Code, r.Body.String())
 			require.Equal(t, procedure.Action(test.body["action"].(string)), w.Sent[0].Action)
 			if test.body["notice"] != nil {
@@ -650,16 +660,19 @@ func TestAnswerNamesSomebody(t *testing.T) {
 				client.Do(http.MethodGet, w.TaskPath(w.TaskID), nil)).Actions
 			require.True(t, actions[0].Needs.Target)
 			require.Equal(t, to, actions[0].Needs.To)
+
 			body := map[string]any{"action": "answer", "answer": "accept"}
 			if test.target != nil {
 				body["target"] = test.target
 			}
+
 			r := client.Do(http.MethodPost, w.TaskPath(w.TaskID)+"/actions", body)
 			if test.code != "" {
 				servertest.RefusedWith(t, r, 422, test.code)
 				require.Empty(t, w.Sent)
 				return
 			}
+
 			require.Equal(t, 200, r.Code, r.Body.String())
 			require.Equal(t, test.want, *w.Sent[0].Command.Target)
 			require.Equal(t, procedure.Community, w.Sent[0].Command.Level)

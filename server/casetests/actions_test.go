@@ -40,6 +40,7 @@ func TestSuspended(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	w.Stock()
+
 	for _, by := range []string{"member", "office", "clerk", "operator"} {
 		loaded, err := w.App.Cases.Load(servertest.AsPrincipal(t, w, by), "XW-ZR-2026-014")
 		require.NoError(t, err)
@@ -75,11 +76,13 @@ func TestActionsAreComplete(t *testing.T) {
 	loaded, err := w.App.Cases.Load(servertest.AsPrincipal(t, w, "member"), "XW-ZR-2026-014")
 	require.NoError(t, err)
 	loaded.Case.JoinedTo = "XW-ZR-2026-001" // only a joined case can be separated
+
 	actions := allActions(loaded)
 	for _, action := range append(servertest.APIActions(w, "TaskAction"), servertest.APIActions(w, "CaseAction")...) {
 		require.True(t, slices.ContainsFunc(actions, func(o cases.Action) bool { return o.Action == action }),
 			"%s is missing", action)
 	}
+
 	mains := 0
 	for _, o := range actions {
 		if o.Main {
@@ -93,6 +96,7 @@ func TestActionsAreComplete(t *testing.T) {
 			require.Len(t, o.Needs.Ground, 4)
 		}
 	}
+
 	require.Equal(t, 1, mains)
 	_, err = cases.FindAction(actions, procedure.ActAnswer, procedure.Silent)
 	require.ErrorContains(t, err, "answer.unknown")

@@ -27,6 +27,7 @@ func amendable(t *testing.T) *servertest.World {
 	w.Kind.Schema = []byte(`{"properties":{"title":{"title":"事项"},"day":{"title":"日期","format":"date"}}}`)
 	w.Kind.UI = []byte(`{}`)
 	w.Kind.Stages[len(w.Kind.Stages)-1].Writes = []string{"title"}
+
 	w.Kind.Stages = append(w.Kind.Stages, procedure.Stage{
 		Name:     "move",
 		Title:    "改期",
@@ -37,6 +38,7 @@ func amendable(t *testing.T) *servertest.World {
 		Seat:     procedure.Seat{Role: procedure.DepartmentClerk, Where: procedure.AtInitiator},
 		Amends:   &procedure.Amendment{During: []string{"correction"}, Closed: "已经受理，不能改期，请撤销后重新申请"},
 	})
+
 	return w
 }
 
@@ -123,6 +125,7 @@ func TestTask_HasItsOwnLayout(t *testing.T) {
 		require.JSONEq(t, want,
 			string(servertest.Read[cases.TaskDetail](t, c.Do(http.MethodGet, w.TaskPath(id), nil)).Task.UI))
 	}
+
 	require.JSONEq(t, `{"later":null,"settled":["day"]}`, string(d.Filing.UI),
 		"that of the first, for released clients")
 }

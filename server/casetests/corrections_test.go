@@ -83,12 +83,14 @@ func TestCorrection_NamesWhatIsDisputed(t *testing.T) {
 	w := servertest.Supplementing(t)
 	c := w.As("member")
 	path := w.TaskPath(w.TaskID) + "/actions"
+
 	body := map[string]any{
 		"action":   "answer",
 		"answer":   "supplement",
 		"opinion":  "请更正",
 		"disputed": []string{"nothing"},
 	}
+
 	servertest.RefusedWith(t, c.Do(http.MethodPost, path, body), 422, "disputed.unexpected")
 	body["disputed"] = []string{"title"}
 	require.Equal(t, 200, c.Do(http.MethodPost, path, body).Code)

@@ -30,6 +30,7 @@ func TestRefusalIsRepeated(t *testing.T) {
 			w.OnSend = func(record.Command) error {
 				return procedure.Errorf(kind, "answer.refused", "办件不接受。")
 			}
+
 			c := w.As("member")
 			for method, body := range map[string]map[string]any{
 				w.TaskPath(w.TaskID) + "/actions": {"action": "answer", "answer": "object", "opinion": "经费未落实"},
@@ -48,6 +49,7 @@ func TestRefusalIsRepeated(t *testing.T) {
 					"answer.refused")
 				require.Equal(t, kind == procedure.Conflict && body["opinion"] != nil, first.Kept != "",
 					"an opinion that came too late is kept")
+
 				w.AgreeTask(w.TaskID, "colleague")
 				for range 2 {
 					require.Equal(t,
@@ -56,6 +58,7 @@ func TestRefusalIsRepeated(t *testing.T) {
 							"answer.refused"),
 					)
 				}
+
 				require.Len(t, w.Sent, sent+1, "the engine is asked once")
 				w.Record(servertest.SampleNumber, procedure.TaskReopened, procedure.Tasked{Task: w.TaskID})
 			}
@@ -97,6 +100,7 @@ func TestDoubleClick(t *testing.T) {
 		return c.Keyed(key, http.MethodPost, w.TaskPath(w.TaskID)+"/actions",
 			map[string]any{"action": "answer", "answer": "agree"}).Code
 	}
+
 	reader.by = func() {
 		require.Equal(t, http.StatusOK, click(key))
 		w.AgreeTask(w.TaskID, "member")
@@ -116,6 +120,7 @@ func TestDoubleClickOnACase(t *testing.T) {
 		return c.Keyed(key, http.MethodPost, "/cases/"+number+"/actions",
 			map[string]any{"action": "withdraw", "opinion": "不再需要"}).Code
 	}
+
 	reader.by = func() {
 		require.Equal(t, http.StatusOK, click(key))
 		w.CloseCase(number, procedure.Withdrawn)
@@ -145,12 +150,14 @@ func TestDoubleClickOnFiling(t *testing.T) {
 	var by func()
 	w := servertest.New(t, func(o *servertest.Config) { o.Intakes["admission"] = crossed(&by) })
 	c, key := w.As("clerk"), servertest.NewKey()
+
 	click := func(key string) int {
 		return c.Keyed(key, http.MethodPost, "/cases", map[string]any{
 			"kind": "admission",
 			"form": map[string]any{"title": "摸底"},
 		}).Code
 	}
+
 	by = func() { require.Equal(t, http.StatusCreated, click(key)) }
 	require.Equal(t, http.StatusCreated, click(key))
 	require.Len(t, w.Sent, 1)
@@ -199,6 +206,7 @@ func TestReapplicationTooLate(t *testing.T) {
 	w.FileCase(earlier)
 	d := servertest.Read[record.Draft](t,
 		c.Do(http.MethodPost, "/drafts", `{"kind":"admission","title":"x","form":{}}`))
+
 	servertest.RefusedWith(t,
 		c.Do(http.MethodPost, "/cases", `{"kind":"admission","form":{"title":"摸底"},"draft":"`+d.ID+`"}`),
 		409,
@@ -251,6 +259,7 @@ func TestLateAnswerIsRecorded(t *testing.T) {
 		giveUp()
 		return context.Canceled
 	}
+
 	late, _, err := w.SubmitCommand(t.Context(), servertest.NewCommand("member", servertest.SampleNumber))
 	require.NoError(t, err)
 	_, err = w.App.Cases.Send(request, late)

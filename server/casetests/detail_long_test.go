@@ -133,6 +133,7 @@ func (c *monthlyCase) pass(months int) {
 	add := func(kind procedure.EventType, by procedure.Actor, payload any) {
 		events = append(events, procedure.NewEvent(kind, c.App.Clock.Now(), by, "", payload))
 	}
+
 	engine := procedure.SystemEngine
 	for range months {
 		task := c.nextTask()
@@ -151,6 +152,7 @@ func (c *monthlyCase) pass(months int) {
 		add(procedure.ClockStopped, engine, procedure.Clocked{Clock: task.Clock})
 		add(procedure.CaseCopied, engine, procedure.Copied{Copy: task.Task + "c", To: task.Holder})
 	}
+
 	c.AppendEvents(servertest.SampleNumber, events...)
 }
 
@@ -219,6 +221,7 @@ func TestTheHolderOfATaskReadsNoMoreRowsInLaterMonths(t *testing.T) {
 	c.RecordCommand(servertest.NewCommand("member", servertest.SampleNumber), procedure.OpinionCorrected,
 		procedure.CorrectedOpinion{Task: servertest.SampleNumber + ".r1", Stage: "monthly"})
 	member := c.As("member")
+
 	countRows := func() int {
 		c.reader.rows = 0
 		for _, path := range []string{"?current=true", "/objections"} {
@@ -226,6 +229,7 @@ func TestTheHolderOfATaskReadsNoMoreRowsInLaterMonths(t *testing.T) {
 		}
 		return c.reader.rows
 	}
+
 	countRows() // fills the caches
 	rows := countRows()
 	c.pass(50)
@@ -309,6 +313,7 @@ func TestAChangeOfTheFormKeepsTheReasonOfASupersededTask(t *testing.T) {
 			Amends: &procedure.Amends{Version: i + 2, Title: "每月报告"},
 		})
 	}
+
 	c.pass(1)
 	for _, query := range []string{"", "?current=true"} {
 		page := servertest.Read[cases.CaseDetail](t, c.As("colleague").Do(http.MethodGet, samplePath+query, nil))

@@ -34,6 +34,7 @@ func TestFiler_OpensOnce(t *testing.T) {
 	o.Take = map[string]string{"name": "title", "more": "absent"}
 	_, err := f.OpenCase(t.Context(), o)
 	require.Error(t, err, "nobody knows yet: the engine asks again")
+
 	w.OnSend = nil
 	for range 2 {
 		child, err := f.OpenCase(t.Context(), o)
@@ -45,6 +46,7 @@ func TestFiler_OpensOnce(t *testing.T) {
 			Case: "XW-ZR-2026-015",
 		}, child)
 	}
+
 	require.Len(t, w.Commands(), 1)
 	c := w.Commands()["XW-ZR-2026-014.party"]
 	require.Equal(t, clerk, c.Filing.Initiator)

@@ -79,6 +79,7 @@ func TestAParentCountsItsChildrenAndNamesWhoIsAwaitedThere(t *testing.T) {
 		v.Record(number, procedure.CaseStarted, procedure.Started{Filing: filing, Title: "换届"})
 		v.Record(servertest.PollNumber, procedure.ChildOpened, procedure.Child{Key: number, Case: number})
 	}
+
 	var childTasks []cases.TaskRow
 	says := func() string {
 		c := v.As("director")
@@ -88,6 +89,7 @@ func TestAParentCountsItsChildrenAndNamesWhoIsAwaitedThere(t *testing.T) {
 		childTasks = detail.ChildTasks
 		return detail.Sentence.Text
 	}
+
 	open(1)
 	v.Record(servertest.PollNumber, procedure.WaitOpened, procedure.Waiting{
 		Wait:  "w1",
@@ -95,12 +97,14 @@ func TestAParentCountsItsChildrenAndNamesWhoIsAwaitedThere(t *testing.T) {
 		For:   "XW-DZ-2026-001办结",
 		Court: procedure.Time,
 	})
+
 	task := servertest.SampleTask()
 	task.Holder = procedure.Holder{Unit: "0101", UnitName: "槐荫社区", Role: procedure.CommunityDirector}
 	id := v.OpenTask("XW-DZ-2026-001", task)
 	require.Contains(t, says(), "子办件「换届」现在等 槐荫社区（社区主任）")
 	require.Len(t, childTasks, 1)
 	require.Equal(t, id, childTasks[0].Task.ID)
+
 	open(2)
 	require.Contains(t, says(), "分头办理，共 2 件，还差 2 件。其中「换届」现在等 槐荫社区（社区主任）")
 	events := servertest.Read[[]cases.EventView](t,

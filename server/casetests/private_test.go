@@ -58,6 +58,7 @@ func TestPrivateFields(t *testing.T) {
 			require.Equal(t, http.StatusOK, r.Code, "%s by %s: %s", way, by, r.Body)
 			all += r.Body.String()
 		}
+
 		require.Contains(t, all, "路灯不亮")
 		exported := world.As(by).Do(http.MethodPost, "/cases/"+number+"/archive.zip", `{}`)
 		if reads {
@@ -66,6 +67,7 @@ func TestPrivateFields(t *testing.T) {
 			require.Equal(t, http.StatusOK, exported.Code, by)
 			continue
 		}
+
 		servertest.RefusedWith(t, exported, 403, "archive.hidden")
 		require.NotContains(t, all, phone, by)
 		require.NotContains(t, all, "联系电话", "the page of %s has no empty line", by)
@@ -75,9 +77,13 @@ func TestPrivateFields(t *testing.T) {
 	world.Uploads("f1", "text/plain", "office")
 	answer := servertest.NewCommand("office", number)
 	answer.Files = []string{"f1"}
-	world.RecordCommand(answer, procedure.TaskAnswered, procedure.Answered{Task: world.TaskID, Stage: world.Kind.Stages[0].Name})
+	world.RecordCommand(answer, procedure.TaskAnswered, procedure.Answered{
+		Task:  world.TaskID,
+		Stage: world.Kind.Stages[0].Name,
+	})
 	for by, reads := range map[string]bool{"clerk": true, "member": false} {
-		events := servertest.Read[[]cases.EventView](t, world.As(by).Do(http.MethodGet, "/cases/"+number+"/events", nil))
+		events := servertest.Read[[]cases.EventView](t,
+			world.As(by).Do(http.MethodGet, "/cases/"+number+"/events", nil))
 		require.Equal(t, reads, len(events[len(events)-1].Files) > 0, "a file that came in with what he may not read")
 		require.Equal(t, reads, world.As(by).Do(http.MethodGet, "/attachments/f1", nil).Code == http.StatusOK,
 			"nor by its address")

@@ -32,11 +32,13 @@ func TestAPartyDoesNotActAndHisColleagueDoes(t *testing.T) {
 	path := w.TaskPath(w.TaskID) + "/actions"
 	p := servertest.RefusedWith(t, w.As("member").Do(http.MethodPost, path, agree), 403, "task.recused")
 	require.Contains(t, p.Detail, "您是被投诉人，应当回避")
+
 	servertest.RefusedWith(t,
 		w.As("member").Do(http.MethodPost, path, `{"action":"transfer","target":{"unit":"XW-01","user":"street"}}`),
 		403,
 		"task.recused",
 	)
+
 	servertest.RefusedWith(t,
 		w.As("colleague").Do(http.MethodPost, path, `{"action":"delegate","target":{"unit":"XW-CZ","user":"member"}}`),
 		422,
@@ -90,20 +92,24 @@ func TestATaskLeavesAHolderWhoHasBecomeAParty(t *testing.T) {
 		w := withParty(t, procedure.Party{User: row.accused}, servertest.HeldBy(director), func(c *servertest.Config) {
 			c.Task.Stage, c.Task.Seat = row.stage, row.seat
 		})
+
 		change := procedure.Command{
 			ID:      "change",
 			Case:    "XW-ZR-2026-014",
 			Action:  procedure.ActAnswer,
 			Amended: &procedure.Amended{},
 		}
+
 		stored, _, err := w.Store.SubmitCommand(t.Context(), record.Command{Command: change, Request: "change"})
 		require.NoError(t, err)
 		require.NoError(t, w.App.Cases.SendAsResident(t.Context(), stored))
+
 		followed := w.Sent[1:]
 		if row.to == "" {
 			require.Empty(t, followed, name)
 			continue
 		}
+
 		require.Len(t, followed, 1, name)
 		require.Equal(t, procedure.ActReseat, followed[0].Action)
 		require.Equal(t, row.to, followed[0].Seats[0].Recused.To.Role, name)

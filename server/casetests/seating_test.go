@@ -98,6 +98,7 @@ func TestTheDutiesOfASkippedDistrictAreReadFirstInTheNextSweep(t *testing.T) {
 		District: "AA",
 		Path:     "/AA/",
 	}))
+
 	w.App.Cases.Access.InvalidateCache()
 	// In each sweep, the first district uses up all of the time.
 	sweep := func() (batch awaited.DutyBatch, units []string) {
@@ -114,6 +115,7 @@ func TestTheDutiesOfASkippedDistrictAreReadFirstInTheNextSweep(t *testing.T) {
 		require.ErrorIs(t, err, context.Canceled)
 		return batch, units
 	}
+
 	first, units := sweep()
 	require.Contains(t, units, "AA")
 	require.Contains(t, first.Skipped, "XW")

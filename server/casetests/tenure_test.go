@@ -129,6 +129,7 @@ func TestATaskByNameEndsWithThePost(t *testing.T) {
 			User:     "member",
 		}))
 		require.Contains(t, page(w.As("member"), "/tasks?box=todo"), w.TaskID)
+
 		w.Leaves("member")
 		w.AlsoHolds("member", c.unit, c.role)
 		member := w.As("member")
@@ -136,10 +137,12 @@ func TestATaskByNameEndsWithThePost(t *testing.T) {
 		unmanned, err := w.UnmannedTasks(t.Context(), "2026-09-21")
 		require.NoError(t, err)
 		require.Equal(t, c.acts, len(unmanned) == 0, c)
+
 		if c.acts {
 			servertest.Expect(t, 200, member.Do(http.MethodPost, w.TaskPath(w.TaskID)+"/actions", agreement))
 			continue
 		}
+
 		for _, action := range []string{
 			agreement,
 			`{"action":"transfer","target":{"unit":"XW-01","user":"street"}}`,
@@ -184,6 +187,7 @@ func TestOnlyTheBuyerLearnsWhichSupplierHasWritten(t *testing.T) {
 	supplier := procedure.Actor{User: "@supplier-" + code, Name: "示例保洁公司", Unit: "XW-TJ", Role: procedure.Supplier}
 	inquiry := procedure.Child{Name: "询问", Case: "XW-XW-2026-001"}
 	w.AppendEvents(servertest.SampleNumber, procedure.NewEvent(procedure.ChildOpened, w.Now, supplier, "", inquiry))
+
 	for login, learns := range map[string]bool{"clerk": true, "auditor": true, "member": false, "admin": false} {
 		events := page(w.As(login), samplePath+"/events")
 		require.Contains(t, events, inquiry.Case)
@@ -202,6 +206,7 @@ func TestANoticeAboutPeopleIsPublicOnlyWhileItIsDisplayed(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	w.Displays()
+
 	reads := func(login string) bool {
 		c := w.As(login)
 		listed := strings.Contains(page(c, "/notices"), servertest.DisplayID)
@@ -211,6 +216,7 @@ func TestANoticeAboutPeopleIsPublicOnlyWhileItIsDisplayed(t *testing.T) {
 		return listed
 	}
 	require.True(t, reads("street2"))
+
 	w.Now = w.Now.AddDate(0, 0, 8)
 	require.False(t, reads("street2"))
 	require.True(t, reads("street"))
@@ -227,6 +233,7 @@ func TestNoHashConfirmsAGuessOfTheSupplier(t *testing.T) {
 		Unit: "XW-TJ",
 		Role: procedure.Supplier,
 	}
+
 	w.AppendEvents(
 		servertest.SampleNumber,
 		procedure.NewEvent(procedure.ChildOpened, w.Now, supplier, "",
@@ -234,6 +241,7 @@ func TestNoHashConfirmsAGuessOfTheSupplier(t *testing.T) {
 		procedure.NewEvent(procedure.ChildOpened, w.Now, procedure.SystemEngine, "",
 			procedure.Child{Name: "询问", Case: "XW-XW-2026-002"}),
 	)
+
 	head := servertest.Read[cases.CaseDetail](t, w.As("auditor").Do(http.MethodGet, samplePath, nil)).Head
 	for _, path := range []string{"", "/verify", fmt.Sprint("/events?after_seq=", head.Seq-1)} {
 		require.Contains(t, page(w.As("auditor"), samplePath+path), head.Hash, path)

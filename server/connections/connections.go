@@ -29,10 +29,12 @@ func (s *Service) listConnections(ctx context.Context, _ *rest.None) (*rest.Repl
 	if err != nil {
 		return nil, err
 	}
+
 	out := ConnectionList{Items: []ConnectionView{}}
 	if out.Accounts, err = s.answeringAccounts(ctx); err != nil {
 		return nil, err
 	}
+
 	inUse, err := s.definitionsInUse(ctx)
 	for _, c := range all {
 		out.Items = append(out.Items, ConnectionView{
@@ -47,6 +49,7 @@ func (s *Service) listConnections(ctx context.Context, _ *rest.None) (*rest.Repl
 			Problem:  s.describeProblem(c, out.Accounts),
 		})
 	}
+
 	return rest.Answer(out), err
 }
 
@@ -85,6 +88,7 @@ func (s *Service) definitionsInUse(ctx context.Context) (inUse []flow.Definition
 	if err != nil {
 		return nil, err
 	}
+
 	for _, d := range all {
 		versions, err := s.Store.DefinitionVersions(ctx, d.Kind)
 		if err != nil {
@@ -101,6 +105,7 @@ func (s *Service) definitionsInUse(ctx context.Context) (inUse []flow.Definition
 			inUse = append(inUse, text)
 		}
 	}
+
 	return inUse, nil
 }
 
@@ -135,6 +140,7 @@ func (s *Service) createConnection(
 		District: access.From(ctx).District,
 		Name:     strings.Join(strings.Fields(in.Body.Name), " "),
 	}
+
 	all, err := s.Store.Connections(ctx, c.District)
 	switch {
 	case err != nil:
@@ -150,6 +156,7 @@ func (s *Service) createConnection(
 		return nil, procedure.Conflictf("connection.many", "一个区最多登记 %d 个外部系统，请先删除不用的。",
 			maxConnections)
 	}
+
 	return s.applyChange(ctx, c, ConnectionChange{ConnectionSettings: in.Body.ConnectionSettings}, "登记外部系统")
 }
 

@@ -67,6 +67,7 @@ func TestWhatCannotBeRegistered(t *testing.T) {
 	w.Connects()
 	w.System("reader", "XW", record.ScopeRead)
 	w.System("hotline", "XW", record.ScopeAnswer)
+
 	admin := w.As("admin")
 	const address = "https://in.example.cn/"
 	for _, c := range []struct {
@@ -85,6 +86,7 @@ func TestWhatCannotBeRegistered(t *testing.T) {
 	} {
 		servertest.RefusedWith(t, admin.Do(http.MethodPost, "/connections", c.body), c.status, c.code)
 	}
+
 	for n := range 49 {
 		require.Equal(t, 200,
 			admin.Do(http.MethodPost, "/connections", object{"name": fmt.Sprint(n), "account": "hotline"}).Code)

@@ -23,6 +23,7 @@ func (s *Service) changedConnection(
 	if change.Token != nil {
 		c.Token = bearerToken(*change.Token)
 	}
+
 	accounts, err := s.answeringAccounts(ctx)
 	if err != nil {
 		return c, err
@@ -32,6 +33,7 @@ func (s *Service) changedConnection(
 			return c, err
 		}
 	}
+
 	switch {
 	case c.URL == "" && c.Account == "":
 		return c, procedure.Invalidf("connection.empty", "接收地址和答复用的账号至少要有一个。")
@@ -48,6 +50,7 @@ func (s *Service) changedConnection(
 	case c.Secret == "" || change.NewSecret:
 		c.Secret = webhook.NewSecret()
 	}
+
 	return c, nil
 }
 

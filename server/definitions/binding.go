@@ -37,6 +37,7 @@ func (s *Service) bindToDistrict(ctx context.Context, district string, text *flo
 	if !text.NeedsBinding() {
 		return nil
 	}
+
 	roster, err := s.loadRoster(ctx, district)
 	if err != nil {
 		return err
@@ -47,12 +48,14 @@ func (s *Service) bindToDistrict(ctx context.Context, district string, text *flo
 	if err != nil {
 		return err
 	}
+
 	posts = slices.DeleteFunc(posts, func(c record.CustomPost) bool { return !c.AppliesTo(units[district]) })
 	var missing []record.CustomPost
 	for _, role := range text.OwnPosts() {
 		namesake := slices.IndexFunc(posts, func(c record.CustomPost) bool {
 			return identity.SameName(c.Title, role.Title())
 		})
+
 		renamed := slices.ContainsFunc(posts, func(c record.CustomPost) bool { return c.Role == role })
 		isHeld := roster.Held(role) || (namesake >= 0 && roster.Held(posts[namesake].Role))
 		switch {
@@ -70,6 +73,7 @@ func (s *Service) bindToDistrict(ctx context.Context, district string, text *flo
 			})
 		}
 	}
+
 	if len(missing) == 0 {
 		return nil
 	}

@@ -61,6 +61,7 @@ func TestACopyFindsOrCreatesItsPosts(t *testing.T) {
 	v, flaws := copyOf(w, "expenses")
 	require.Equal(t, procedure.Role("own.street.现金会计"), v.Definition.Stage("pay").Who.Role)
 	require.Contains(t, flaws, "本区没有街道的「主要领导」")
+
 	posts, err := w.CustomPosts(t.Context())
 	require.NoError(t, err)
 	var titles []string
@@ -68,6 +69,7 @@ func TestACopyFindsOrCreatesItsPosts(t *testing.T) {
 		require.Empty(t, p.Duties)
 		titles = append(titles, p.Title)
 	}
+
 	require.ElementsMatch(t, []string{"出纳", "财务负责人", "主要领导", "报账员", "分管领导"}, titles)
 }
 

@@ -44,6 +44,7 @@ func checkDefinition(d *flow.Definition, digest string) *checkResult {
 		}}
 		c.steps = 0
 	}
+
 	if len(c.flaws) > 0 {
 		return c
 	}

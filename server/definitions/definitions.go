@@ -155,6 +155,7 @@ func (s *Service) loadDefinitions(ctx context.Context) ([]loadedDefinition, erro
 	if err != nil {
 		return nil, err
 	}
+
 	all := make([]loadedDefinition, len(stored))
 	for i, d := range stored {
 		all[i].Definition = d
@@ -171,6 +172,7 @@ func (s *Service) loadDefinitions(ctx context.Context) ([]loadedDefinition, erro
 			}
 		}
 	}
+
 	return all, nil
 }
 
@@ -224,10 +226,12 @@ func (s *Service) listDefinitions(ctx context.Context, in *definitionListInput) 
 	if err != nil {
 		return nil, err
 	}
+
 	list := DefinitionList{
 		MayEdit: access.From(ctx).Has(procedure.Admin),
 		Street:  access.From(ctx).AdministeredStreet(),
 	}
+
 	for _, d := range all {
 		row := d.toListRow()
 		if in.Doubts && d.inForce != nil && !d.Retired {
@@ -237,6 +241,7 @@ func (s *Service) listDefinitions(ctx context.Context, in *definitionListInput) 
 		}
 		list.Items = append(list.Items, row)
 	}
+
 	for _, name := range flow.Templates() {
 		t := flow.Template(name)
 		list.Templates = append(list.Templates, TemplateRow{
@@ -246,11 +251,13 @@ func (s *Service) listDefinitions(ctx context.Context, in *definitionListInput) 
 			Stages:   t.Procedure().Decides,
 		})
 	}
+
 	for _, r := range procedure.Roles() {
 		if !slices.Contains(procedure.SeparatedRoles(), r) {
 			list.Posts = append(list.Posts, PostLevel{Role: r, Name: r.Title(), Level: r.Level()})
 		}
 	}
+
 	err = s.addDistrictChoices(ctx, &list)
 	return rest.Answer(list), err
 }
@@ -260,6 +267,7 @@ func (s *Service) getDefinition(ctx context.Context, in *rest.KindPath) (*rest.R
 	if err != nil {
 		return nil, err
 	}
+
 	who := access.From(ctx)
 	view := DefinitionView{
 		DefinitionRow: d.toListRow(),
@@ -273,11 +281,13 @@ func (s *Service) getDefinition(ctx context.Context, in *rest.KindPath) (*rest.R
 	if view.Second, err = s.Access.DutiesSeparated(ctx, who.Area); err != nil {
 		return nil, err
 	}
+
 	if !d.Retired {
 		if view.Starts, err = s.nextStarts(ctx, d.inForce); err != nil {
 			return nil, err
 		}
 	}
+
 	versions, err := s.Definitions.DefinitionVersions(ctx, d.Kind)
 	if err != nil {
 		return nil, err
@@ -285,6 +295,7 @@ func (s *Service) getDefinition(ctx context.Context, in *rest.KindPath) (*rest.R
 	if view.OldStandards, err = s.listOldStandards(ctx, d.Kind, d.Version); err != nil {
 		return nil, err
 	}
+
 	var before *flow.Definition
 	for _, v := range versions {
 		text, err := decodeDefinition(v.Text)
@@ -294,6 +305,7 @@ func (s *Service) getDefinition(ctx context.Context, in *rest.KindPath) (*rest.R
 		view.Versions = slices.Insert(view.Versions, 0, VersionView{v, s.diffDefinitions(before, text)})
 		before = text
 	}
+
 	return rest.Answer(view), nil
 }
 
@@ -338,6 +350,7 @@ func (s *Service) createDefinition(
 	if district == "" {
 		return nil, procedure.Conflictf("definition.no_district", "事项是一个区的：请由那个区的系统管理员来设计。")
 	}
+
 	text, err := s.chooseTemplate(ctx, district, in.Body.Template, in.Body.Format)
 	if err != nil {
 		return nil, err
@@ -347,12 +360,14 @@ func (s *Service) createDefinition(
 			return nil, err
 		}
 	}
+
 	if text == nil {
 		return nil, procedure.Invalidf("definition.template", "请选择一个模板，或者一个文件。")
 	}
 	if flow.Template(text.Template) == nil {
 		text.Template = ""
 	}
+
 	all, err := s.loadDefinitions(ctx)
 	if err != nil {
 		return nil, err
@@ -360,12 +375,14 @@ func (s *Service) createDefinition(
 	if len(all) >= maxDefinitions {
 		return nil, procedure.Conflictf("definition.many", "一个区最多 %d 个自己设计的事项。", maxDefinitions)
 	}
+
 	if in.Body.File == "" && in.Body.Bytes == nil { // a file creates no posts
 		if err := s.bindToDistrict(ctx, district, text); err != nil {
 			return nil, err
 		}
 		text.Prefix = s.findFreePrefix(district, text.Prefix)
 	}
+
 	text.Street = cmp.Or(findOwnStreet(ctx), text.Street)
 	text.DeclareMeanings()
 	d := loadedDefinition{Definition: record.Definition{District: district, Draft: text.Text()}, text: text}
@@ -374,6 +391,7 @@ func (s *Service) createDefinition(
 	for n := 2; slices.ContainsFunc(all, func(o loadedDefinition) bool { return o.Kind == d.Kind }); n++ {
 		d.Kind = procedure.Kind(fmt.Sprint(base, "-", n))
 	}
+
 	return s.saveDefinition(ctx, d, nil, d.auditEntry("新建事项"))
 }
 
@@ -409,16 +427,19 @@ func (s *Service) saveDraft(
 	if err != nil {
 		return nil, err
 	}
+
 	text := in.Body.Definition
 	if text != nil && text.Format > in.Body.Format && text.Format == d.text.Format &&
 		text.LacksKeysOf(d.text, in.Body.Format) {
 		return nil, errDroppedKeys
 	}
+
 	if text == nil {
 		if text, err = parseDefinitionFile(in.Body.File, in.Body.Bytes); err != nil {
 			return nil, err
 		}
 	}
+
 	if d.text, err = d.normalizeDraft(text); err != nil {
 		return nil, err
 	}
@@ -428,6 +449,7 @@ func (s *Service) saveDraft(
 	if d.inForce != nil && slices.Equal(d.Draft, d.inForce.Text()) {
 		d.Draft, d.Declined = nil, ""
 	}
+
 	return s.saveDefinition(ctx, d, nil, record.AuditEntry{})
 }
 

@@ -147,6 +147,7 @@ func TestWhatHasAFlawIsNotPublished(t *testing.T) {
 				admin.Do(http.MethodPost, servertest.SimplePath+"/proof",
 					servertest.Object{"definition": d, "way": 99}),
 			)
+
 			published := admin.Do(http.MethodPost, servertest.SimplePath+"/versions", servertest.Object{"revision": 1})
 			if c.code == "" {
 				require.Empty(t, proof.Flaws)
@@ -154,6 +155,7 @@ func TestWhatHasAFlawIsNotPublished(t *testing.T) {
 				require.Equal(t, http.StatusOK, published.Code)
 				return
 			}
+
 			require.Equal(t, c.code, proof.Flaws[0].Code)
 			servertest.RefusedWith(t, published, 422, "definition.flawed")
 		})
@@ -218,6 +220,7 @@ func TestACaseKeepsItsVersion(t *testing.T) {
 	t.Parallel()
 	w, d := servertest.New(t), flow.Template("simple")
 	d.Field("reason").Only = []string{"review"}
+
 	w.Defines("xw-simple", d, true)
 	require.NoError(t, w.SaveDefinition(
 		t.Context(),

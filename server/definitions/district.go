@@ -38,12 +38,14 @@ func (s *Service) addDistrictChoices(ctx context.Context, list *DefinitionList) 
 	if err != nil {
 		return err
 	}
+
 	for _, c := range own {
 		list.Posts = append(list.Posts, PostLevel{Role: c.Role, Name: c.Title, Level: c.Level})
 	}
 	if list.Connections, err = s.connections(ctx, district); err != nil {
 		return err
 	}
+
 	roster, err := s.loadRoster(ctx, district)
 	if err != nil {
 		return err
@@ -52,6 +54,7 @@ func (s *Service) addDistrictChoices(ctx context.Context, list *DefinitionList) 
 	for _, p := range roster.Posts() {
 		held[p.Unit] = record.AppendOnce(held[p.Unit], p.Role)
 	}
+
 	for _, level := range []procedure.Level{
 		procedure.Department, procedure.District, procedure.Street, procedure.Community,
 	} {
@@ -68,6 +71,7 @@ func (s *Service) addDistrictChoices(ctx context.Context, list *DefinitionList) 
 			})
 		}
 	}
+
 	return nil
 }
 
@@ -92,10 +96,12 @@ func (s *Service) staffFindings(
 	if err != nil {
 		return nil, nil, err
 	}
+
 	in := districtView{Roster: roster, code: d.District, units: units, drafted: text.Procedure()}
 	if flaws, warnings = text.CheckIn(in); len(flaws) == 0 {
 		flaws = text.CheckVacancies(roster.Held)
 	}
+
 	count := func(seat procedure.Seat) (all, vacant int) {
 		if len(flaws) > 0 && !roster.Held(seat.Role) { // a post that nobody holds is a flaw, and needs no warning
 			return 0, 0
@@ -121,9 +127,11 @@ func (v districtView) Unit(code string) (flow.DistrictUnit, bool) {
 	if u.OwnName != "" {
 		known = append(known, u.OwnName)
 	}
+
 	for _, former := range u.Former {
 		known = append(known, former.Name)
 	}
+
 	return flow.DistrictUnit{
 		Code:     now.Code,
 		Name:     now.Name,

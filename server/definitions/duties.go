@@ -25,6 +25,7 @@ func (s *Service) listReviewDuties(ctx context.Context, _ awaited.DutyFilter) (d
 	if err != nil {
 		return nil, err
 	}
+
 	for _, p := range proposed {
 		d := awaited.Duty{
 			Key:      fmt.Sprintf("definition/%s/%d", p.Kind, p.Revision),
@@ -40,6 +41,7 @@ func (s *Service) listReviewDuties(ctx context.Context, _ awaited.DutyFilter) (d
 		}
 		duties = append(duties, d)
 	}
+
 	return duties, nil
 }
 
@@ -49,6 +51,7 @@ func (s *Service) listMigrationDuties(ctx context.Context, _ awaited.DutyFilter)
 	if err != nil {
 		return nil, err
 	}
+
 	for _, m := range migrations {
 		p, _ := s.Cases.Procedure(m.Kind)
 		d := awaited.Duty{
@@ -57,6 +60,7 @@ func (s *Service) listMigrationDuties(ctx context.Context, _ awaited.DutyFilter)
 			Page:   "/definitions/" + string(m.Kind),
 			Since:  m.At,
 		}
+
 		switch {
 		case m.State == record.MigrationProposed:
 			d.Title = "复核改按新版办理"
@@ -68,10 +72,12 @@ func (s *Service) listMigrationDuties(ctx context.Context, _ awaited.DutyFilter)
 		default:
 			continue
 		}
+
 		if d.Holders, err = s.Cases.FindOfficers(ctx, p.District, access.Reviewers, d.Except...); err != nil {
 			return nil, err
 		}
 		duties = append(duties, d)
 	}
+
 	return duties, nil
 }

@@ -21,16 +21,19 @@ func (s *Service) checkLinkedProcedures(
 	if err != nil {
 		return nil, nil, err
 	}
+
 	inForce := map[procedure.Kind]*flow.Definition{d.Kind: d.text}
 	for _, other := range all {
 		if other.inForce != nil && other.Kind != d.Kind {
 			inForce[other.Kind] = other.inForce
 		}
 	}
+
 	for _, l := range d.text.Lines() {
 		if l.Open == nil {
 			continue
 		}
+
 		child, ok := s.Cases.Procedure(l.Open.Kind)
 		if !ok || !child.IsOfferedIn(d.District) || child.Kind == d.Kind ||
 			(child.Street != "" && child.Street != d.text.StreetCode()) {
@@ -41,6 +44,7 @@ func (s *Service) checkLinkedProcedures(
 			})
 			continue
 		}
+
 		intake, err := s.Cases.IntakeOf(ctx, child)
 		if err != nil {
 			return nil, nil, err
@@ -50,9 +54,11 @@ func (s *Service) checkLinkedProcedures(
 		if err != nil {
 			return nil, nil, err
 		}
+
 		flaws, warnings = append(flaws, found...), append(warnings, warned...)
 		warnings = append(warnings, d.text.WarnOfUnapprovedChild(*l, inForce[child.Kind])...)
 	}
+
 	broken, err := s.findBrokenParents(ctx, d, all, posts)
 	return slices.Concat(flaws, flow.CheckNesting(d.Kind, inForce), broken), warnings, err
 }
@@ -65,6 +71,7 @@ func (s *Service) findBrokenParents(
 	if d.inForce == nil {
 		return nil, nil
 	}
+
 	var versions [2]*flow.Published
 	for i, text := range []*flow.Definition{d.inForce, d.text} {
 		if versions[i], err = flow.Publish(text.Text(), d.District, d.Kind, d.Version+i); err != nil {
@@ -72,6 +79,7 @@ func (s *Service) findBrokenParents(
 		}
 		versions[i].Procedure.Name = d.text.Name // so that the same flaw has the same words
 	}
+
 	for _, parent := range all {
 		if parent.inForce == nil || parent.Retired || parent.Kind == d.Kind {
 			continue
@@ -80,6 +88,7 @@ func (s *Service) findBrokenParents(
 			if l.Open == nil || l.Open.Kind != d.Kind {
 				continue
 			}
+
 			var found [2][]flow.Flaw
 			for i, v := range versions {
 				found[i], _, err = s.checkChildStep(ctx, parent.inForce, *l, v.Procedure, v.Intake(s.Cases.FormReads),
@@ -88,6 +97,7 @@ func (s *Service) findBrokenParents(
 					return nil, err
 				}
 			}
+
 			i := slices.IndexFunc(found[1], func(f flow.Flaw) bool { return !slices.Contains(found[0], f) })
 			if i >= 0 {
 				flaws = append(flaws, flow.Flaw{
@@ -99,6 +109,7 @@ func (s *Service) findBrokenParents(
 			}
 		}
 	}
+
 	return flaws, nil
 }
 
@@ -128,6 +139,7 @@ func (s *Service) checkChildStep(
 	if who, err = s.Cases.FilerIn(ctx, who.District, who.Actor); err != nil {
 		return nil, nil, err
 	}
+
 	samples, refusals := d.ChildSamples(*l.Open), []string{}
 	for _, sample := range samples {
 		form := map[string]json.RawMessage{}
@@ -135,11 +147,13 @@ func (s *Service) checkChildStep(
 			raw, _ := json.Marshal(value) // it was read from JSON
 			form[field] = flow.ToChildValue(child, field, raw)
 		}
+
 		raw, _ := json.Marshal(form)
 		check, err := intake.Check(ctx, raw, who, s.Clock.Now())
 		if err != nil && procedure.AsError(err) == nil {
 			return nil, nil, err
 		}
+
 		// What the applicant will type is missing from a sample. Only findings on a field of the sample count, and on
 		// one that is never given.
 		i := slices.IndexFunc(check.Findings, func(f procedure.Finding) bool {
@@ -150,6 +164,7 @@ func (s *Service) checkChildStep(
 			refusals = append(refusals, check.Findings[i].Message)
 		}
 	}
+
 	switch len(refusals) {
 	case 0:
 	case len(samples):
@@ -165,5 +180,6 @@ func (s *Service) checkChildStep(
 			Message: fmt.Sprintf("选了某些选项时，「%s」不会受理：%s", child.Name, refusals[0]),
 		})
 	}
+
 	return flaws, warnings, nil
 }

@@ -51,6 +51,7 @@ func TestACycleIsRefusedAtPublishingAndConfirming(t *testing.T) {
 	w.Defines("xw-b", linking("乙", "BB"), true)
 	_, first, status := submitsDraft(w, "xw-a", linking("甲", "AA", "xw-b"))
 	require.Equal(t, http.StatusOK, status)
+
 	_, second, status := submitsDraft(w, "xw-b", linking("乙", "BB", "xw-a"))
 	require.Equal(t, http.StatusOK, status, "neither is in force yet")
 	confirm := func(kind string, revision int64) int {
@@ -59,6 +60,7 @@ func TestACycleIsRefusedAtPublishingAndConfirming(t *testing.T) {
 	}
 	require.Equal(t, http.StatusOK, confirm("xw-a", first))
 	require.Equal(t, http.StatusUnprocessableEntity, confirm("xw-b", second))
+
 	proof, _, status := submitsDraft(w, "xw-b", linking("乙", "BB", "xw-a"))
 	require.Equal(t, http.StatusUnprocessableEntity, status)
 	require.Equal(t, "order.cycle", proof.Flaws[0].Code)
@@ -90,12 +92,14 @@ func TestAChildJudgesTheValuesItIsGiven(t *testing.T) {
 		Type:    procedure.FieldChoice,
 		Choices: []flow.Choice{{Title: "室内"}, {Title: "室外"}},
 	}
+
 	child.Form = append(child.Form, sort, flow.Field{
 		Name:  "rain",
 		Title: "雨天安排",
 		Type:  procedure.FieldText,
 		When:  []flow.Test{{Of: "sort", Is: []string{"室外"}}},
 	})
+
 	w.Defines("xw-b", child, true)
 	w.Defines("xw-a", linking("甲", "AA"), false)
 	for value, want := range map[string][]string{"室内": nil, "室外": {"order.open"}, "": {"open.choices"}} {

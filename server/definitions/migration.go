@@ -63,6 +63,7 @@ func (s *Service) migrationView(ctx context.Context, m record.Migration) *rest.R
 	if s.isWaiting(m) {
 		m.State = record.MigrationWaiting
 	}
+
 	return rest.Answer(MigrationView{
 		ID:         m.ID,
 		State:      m.State,
@@ -111,6 +112,7 @@ func (s *Service) orderMigration(
 	if err != nil {
 		return nil, err
 	}
+
 	who := access.From(ctx)
 	migration := record.Migration{
 		ID:           rand.Text(),
@@ -126,6 +128,7 @@ func (s *Service) orderMigration(
 		Arrears:      last.Arrears,
 		EndedArrears: last.EndedArrears,
 	}
+
 	switch {
 	case migration.Reason == "":
 		return nil, procedure.Invalidf("reason.required", "请写明为什么要改按新版办理。")
@@ -134,10 +137,12 @@ func (s *Service) orderMigration(
 	case last.State == record.MigrationProposed || last.State == record.MigrationRunning:
 		return nil, procedure.Conflictf("migrate.busy", "上一批还在等复核或者还没有改完，请先处理那一批。")
 	}
+
 	running, err := s.Definitions.RunningCases(ctx, definition.Kind)
 	if err != nil {
 		return nil, err
 	}
+
 	numbers := slices.Compact(slices.Sorted(slices.Values(in.Body.Cases)))
 	for _, number := range numbers {
 		c := record.MigrationCase{Case: number}
@@ -149,6 +154,7 @@ func (s *Service) orderMigration(
 		}
 		migration.Cases = append(migration.Cases, c)
 	}
+
 	second, err := s.Access.DutiesSeparated(ctx, who.Area)
 	if err != nil {
 		return nil, err
@@ -157,6 +163,7 @@ func (s *Service) orderMigration(
 	if err != nil {
 		return nil, err
 	}
+
 	what := "在办的改按第 %d 版办理"
 	if second && !isOnlyStandard { // the approving posts are the second person of a new standard
 		migration.State, what = record.MigrationProposed, "提请"+what
@@ -166,9 +173,14 @@ func (s *Service) orderMigration(
 		{Name: "理由", After: migration.Reason},
 		{Name: "办件", After: strings.Join(numbers, "、")},
 	}
+
 	if len(migration.Approvals) > 0 {
-		entry.Changes = append(entry.Changes, record.AuditChange{Name: "新标准的执行日期", After: migration.From.String()})
+		entry.Changes = append(entry.Changes, record.AuditChange{
+			Name:  "新标准的执行日期",
+			After: migration.From.String(),
+		})
 	}
+
 	if migration.NewReaders {
 		entry.Changes = append(entry.Changes, record.AuditChange{Name: "保密栏目", After: "同意新的办理人查看"})
 	}
@@ -184,6 +196,7 @@ func (s *Service) reviewMigration(
 	if err != nil {
 		return nil, err
 	}
+
 	who := access.From(ctx)
 	withdraws := s.isWaiting(m) && !in.Body.Agree
 	switch {
@@ -206,6 +219,7 @@ func (s *Service) reviewMigration(
 	case m.Version != d.Version:
 		return nil, errNewerVersion
 	}
+
 	err = s.Access.RequireTwoPeople(ctx, access.Step{Title: "改按新版办理"}, record.Act{User: m.By.User})
 	if err != nil {
 		return nil, err
@@ -234,6 +248,7 @@ func (s *Service) moveNextCases(ctx context.Context, m record.Migration) (record
 			next = append(next, &m.Cases[i])
 		}
 	}
+
 	arrears := make([][]procedure.Arrear, len(next))
 	failed := runInParallel(len(next), func(i int) (err error) {
 		move := s.migrateCase
@@ -247,6 +262,7 @@ func (s *Service) moveNextCases(ctx context.Context, m record.Migration) (record
 		}
 		return err
 	})
+
 	for i, c := range next {
 		for _, arrear := range arrears[i] {
 			open := record.OpenArrear{Arrear: arrear, Case: c.Case, Since: s.Clock.Now()}
@@ -256,11 +272,13 @@ func (s *Service) moveNextCases(ctx context.Context, m record.Migration) (record
 			}
 		}
 	}
+
 	m.FinishIfDone()
 	err := s.Definitions.SaveMigration(context.WithoutCancel(ctx), m, record.AuditEntry{})
 	if no := procedure.AsError(err); no != nil && no.Kind == procedure.Conflict { // another request was quicker
 		return s.Definitions.Migration(ctx, m.Kind)
 	}
+
 	return m, cmp.Or(err, failed)
 }
 
@@ -276,12 +294,14 @@ func (s *Service) migrateCase(
 	if procedure.IsNotFound(err) {
 		stored, err = s.submitMigration(ctx, m, c.Case, id)
 	}
+
 	if err != nil {
 		return nil, err
 	}
 	if err := s.Cases.SendAndSettle(ctx, stored); err != nil {
 		return nil, err
 	}
+
 	c.Moved = true
 	return cmp.Or(stored.Migrating.Standard, &procedure.Standard{}).Arrears, nil
 }
@@ -294,6 +314,7 @@ func (s *Service) submitMigration(
 	if err != nil {
 		return cmd, err
 	}
+
 	approval := m.ApprovalOf(number)
 	switch {
 	case t.isUnanswered && approval != nil: // the job tries again
@@ -311,12 +332,14 @@ func (s *Service) submitMigration(
 	case t.rerated.IsAffected():
 		t.Refusal = "新版调整了标准，这一批没有写明从哪一天起执行"
 	}
+
 	if t.Refusal != "" {
 		return cmd, procedure.Conflictf("migrate.refused", "%s", t.Refusal)
 	}
 	if err := s.Definitions.ExtendPrivateFields(ctx, t.kase, m.Version); err != nil {
 		return cmd, err
 	}
+
 	t.argument.Confirmed = m.Confirmed
 	cmd.Opinion, cmd.Request = m.Reason, id
 	cmd.Command = procedure.Command{
@@ -328,6 +351,7 @@ func (s *Service) submitMigration(
 		Head:      t.kase.Seq,
 		Migrating: &t.argument,
 	}
+
 	cmd, _, err = s.Cases.Commands.SubmitCommand(ctx, cmd)
 	return cmd, err
 }

@@ -67,6 +67,7 @@ func (s *Service) previewMigration(ctx context.Context, in *previewInput) (*rest
 	if err != nil {
 		return nil, err
 	}
+
 	all, err := s.listOutdatedCases(ctx, d)
 	if err != nil {
 		return nil, err
@@ -75,6 +76,7 @@ func (s *Service) previewMigration(ctx context.Context, in *previewInput) (*rest
 	if err != nil {
 		return nil, err
 	}
+
 	out := MigrationPreview{Version: d.Version, Total: len(all)}
 	if out.Imported, err = s.Definitions.CountImportedRows(ctx, d.Kind); err != nil {
 		return nil, err
@@ -83,6 +85,7 @@ func (s *Service) previewMigration(ctx context.Context, in *previewInput) (*rest
 	if len(all) > casesPerRequest {
 		all, out.Next = all[:casesPerRequest], all[casesPerRequest-1].Number
 	}
+
 	out.Items = make([]MigrationRow, len(all))
 	err = runInParallel(len(all), func(i int) (err error) {
 		out.Items[i], err = s.previewRow(ctx, all[i].Number, d.Version, cal)
@@ -99,6 +102,7 @@ func (s *Service) previewRow(
 	if err != nil {
 		return MigrationRow{}, err
 	}
+
 	row := MigrationRow{
 		Case:    number,
 		From:    t.kase.Version,
@@ -107,15 +111,18 @@ func (s *Service) previewRow(
 		Notes:   t.Notes,
 		Readers: t.readers,
 	}
+
 	if t.standard != nil {
 		row.Standard = t.standard.Describe()
 		isOffItsPath := t.at.Track != nil && !t.at.Joined && t.standard.IsOnlyChange()
 		row.Later = t.Refusal != "" && (t.isBusy || t.isUnanswered || isOffItsPath)
 	}
+
 	waits, err := s.Cases.Lists.OpenWaits(ctx, []string{number})
 	if err != nil {
 		return row, err
 	}
+
 	for _, stand := range t.Stands {
 		view := MigrationStand{Title: stand.Title, Who: stand.Who}
 		if view.Day, err = t.Deadline(stand, t.at, cal); err != nil {
@@ -126,6 +133,7 @@ func (s *Service) previewRow(
 		}
 		row.Stands = record.AppendOnce(row.Stands, view)
 	}
+
 	return row, nil
 }
 
@@ -171,6 +179,7 @@ func (s *Service) refitCase(ctx context.Context, number string, version int) (t 
 	if t.kase, err = s.Cases.Reader.Case(ctx, access.Everything, number); err != nil {
 		return t, err
 	}
+
 	switch {
 	case t.kase.ClosedAt != nil:
 		t.Refusal = "本件已经结束"
@@ -179,6 +188,7 @@ func (s *Service) refitCase(ctx context.Context, number string, version int) (t 
 		t.Refusal = fmt.Sprintf("本件已经按第 %d 版办理", t.kase.Version)
 		return t, nil
 	}
+
 	if err := s.loadVersions(ctx, &t, version); err != nil {
 		return t, err
 	}
@@ -186,6 +196,7 @@ func (s *Service) refitCase(ctx context.Context, number string, version int) (t 
 	if err != nil {
 		return t, err
 	}
+
 	old, next := t.old, t.next
 	if t.standard != nil {
 		t.rerated, err = t.standard.Apply(ctx, s.Cases.FormReads, form, t.filer(), s.Clock.Now())
@@ -198,12 +209,14 @@ func (s *Service) refitCase(ctx context.Context, number string, version int) (t 
 		}
 		old, form = t.standard.Rebased(), t.rerated.Form
 	}
+
 	t.fit, err = next.Refit(ctx, s.Cases.FormReads, old, form, t.filer(), s.Clock.Now())
 	t.Refusal = t.fit.Refusal
 	if procedure.AsError(err) != nil {
 		t.Refusal = "已填的表格和新版的栏目对不上"
 		return t, nil
 	}
+
 	return t, err
 }
 
@@ -213,27 +226,32 @@ func (s *Service) dryRunMigration(ctx context.Context, number string, version in
 	if t, err = s.refitCase(ctx, number, version); err != nil || t.Refusal != "" {
 		return t, err
 	}
+
 	if t.standard != nil && t.kase.Correction != nil {
 		t.Refusal = "本件有一项更正在等确认，办完以后才能改"
 		t.isBusy = true
 		return t, nil
 	}
+
 	old := t.old
 	next := t.next
 	fit := t.fit
 	asking, cancel := context.WithTimeout(ctx, cases.SendBudget)
 	defer cancel()
+
 	if t.at, err = s.Cases.Engine.Position(asking, number); err != nil || t.at.Version != t.kase.Version {
 		t.Refusal = "流程引擎没有答复本件办到了哪里，请稍后再试"
 		t.isUnanswered = true
 		return t, ctx.Err()
 	}
+
 	t.at.Now = s.Clock.Now() // the workflow's time is that of its last step
 	t.isBusy = t.at.Track == nil || t.at.Suspended || t.at.Paused || t.at.Changing
 	t.Migration = flow.Migrate(old.Definition, next.Definition, t.at, fit)
 	if t.Refusal == "" {
 		t.readers = fit.Readers
 	}
+
 	t.argument = procedure.Migrating{
 		From:       t.kase.Version,
 		To:         version,
@@ -241,6 +259,7 @@ func (s *Service) dryRunMigration(ctx context.Context, number string, version in
 		Text:       next.Text,
 		Base:       t.kase.Seq,
 	}
+
 	t.argument.Form, err = json.Marshal(fit)
 	return t, err
 }

@@ -82,11 +82,13 @@ func (s *Service) checkAndSimulateDraft(
 	if in.Body.Picture {
 		return rest.Answer(DefinitionProof{Picture: d.text.Picture()}), nil
 	}
+
 	found, err := s.collectFindings(ctx, d)
 	if err != nil {
 		return nil, err
 	}
 	ways := found.paths
+
 	out := DefinitionProof{
 		Flaws:    found.flaws,
 		Warnings: found.warnings,
@@ -99,6 +101,7 @@ func (s *Service) checkAndSimulateDraft(
 	if len(ways) == 0 {
 		return rest.Answer(out), nil
 	}
+
 	out.Ways = found.descriptions
 	if in.Body.Way < len(ways) {
 		out.Way = in.Body.Way
@@ -107,6 +110,7 @@ func (s *Service) checkAndSimulateDraft(
 	if !in.Body.From.IsZero() {
 		from = in.Body.From.Start().Add(9 * time.Hour)
 	}
+
 	out.Diary, err = s.Rehearser.Rehearse(ctx, d.District, d.text, ways[out.Way], from)
 	if no := procedure.AsError(err); no != nil {
 		out.Flaws, err = append(out.Flaws, flow.Flaw{Code: no.Code, Message: no.Message}), nil
@@ -132,17 +136,20 @@ func (s *Service) collectFindings(ctx context.Context, d loadedDefinition) (find
 	if len(proof.flaws) > 0 {
 		return findings{flaws: proof.flaws}, nil
 	}
+
 	source := d.text
 	d.text = source.Expand()
 	roster, err := s.loadRoster(ctx, d.District)
 	if err != nil {
 		return findings{}, err
 	}
+
 	roster = roster.Within(d.text.Procedure())
 	found := findings{paths: proof.paths, descriptions: proof.descriptions}
 	if found.flaws, found.warnings, err = s.staffFindings(ctx, d, roster); err != nil {
 		return findings{}, err
 	}
+
 	if len(found.flaws) > 0 {
 		found.paths = nil // they cannot be rehearsed without staff
 	}
@@ -150,9 +157,11 @@ func (s *Service) collectFindings(ctx context.Context, d loadedDefinition) (find
 	if err != nil {
 		return findings{}, err
 	}
+
 	found.flaws = append(found.flaws, d.text.CheckConnections(registered)...)
 	found.flaws = append(found.flaws, proof.unlawful...)
 	held := slicex.Index(roster.Posts(), func(post record.Post) (procedure.Role, bool) { return post.Role, true })
+
 	found.rehearsalKey = fmt.Sprint(proof.digest, slices.Sorted(maps.Keys(held)))
 	for _, p := range s.Cases.Catalog() {
 		// two streets may each have a 请假
@@ -170,6 +179,7 @@ func (s *Service) collectFindings(ctx context.Context, d loadedDefinition) (find
 			found.flaws = append(found.flaws, flow.Flaw{Code: "name.taken", Message: advice})
 		}
 	}
+
 	found.warnings = source.WithoutWarningsOfTemplate(found.warnings)
 	flaws, warnings, err := s.checkLinkedProcedures(ctx, d, roster.Posts())
 	found.flaws = source.LocateInSource(append(found.flaws, flaws...))
@@ -190,6 +200,7 @@ func (s *Service) rehearseDraft(
 	if d.Draft == nil {
 		return RehearsalProgress{}, procedure.Conflictf("definition.unchanged", "没有要发布的修改。")
 	}
+
 	found, err := s.collectFindings(ctx, d)
 	if err != nil {
 		return RehearsalProgress{}, err
@@ -198,12 +209,14 @@ func (s *Service) rehearseDraft(
 		return RehearsalProgress{}, procedure.Invalidf("definition.flawed", "还有 %d 处问题，不能发布。%s",
 			len(flaws), procedure.FullStop(flaws[0].Message))
 	}
+
 	if deadline, ok := ctx.Deadline(); ok {
 		//gongzhi:wallclock the deadline of a request is in real time
 		within = min(within, time.Until(deadline)-replyTime)
 	}
 	waiting, cancel := context.WithTimeout(ctx, within)
 	defer cancel()
+
 	return s.rehearsals.startAndWait(waiting, d.Kind, found.rehearsalKey, len(found.paths),
 		func(ctx context.Context, way int) error {
 			_, err := s.Rehearser.Rehearse(ctx, d.District, d.text, found.paths[way], s.Clock.Now())
@@ -251,17 +264,20 @@ func (s *Service) publishDefinition(
 	if err := s.requireRehearsedDraft(ctx, d); err != nil {
 		return nil, err
 	}
+
 	who := access.From(ctx)
 	second, err := s.Access.DutiesSeparated(ctx, who.Area)
 	if err != nil {
 		return nil, err
 	}
+
 	d.Proposer = who.User.ID
 	d.ProposerName = who.User.Name
 	d.Declined = ""
 	if second {
 		return s.saveDefinition(ctx, d, nil, d.auditEntry("提请发布事项"))
 	}
+
 	return s.putInForce(ctx, d, "")
 }
 
@@ -304,6 +320,7 @@ func (s *Service) reviewDefinition(
 	if err = cmp.Or(err, d.checkConfirmer(access.From(ctx))); err != nil {
 		return nil, err
 	}
+
 	if in.Body.Agree {
 		err := s.Access.RequireTwoPeople(ctx, access.Step{Title: "发布事项"}, record.Act{User: d.Proposer})
 		if err != nil {
@@ -315,12 +332,14 @@ func (s *Service) reviewDefinition(
 		}
 		return s.putInForce(ctx, d, access.From(ctx).User.Name)
 	}
+
 	d.Proposer = ""
 	d.ProposerName = ""
 	d.Declined = strings.TrimSpace(in.Body.Reason)
 	if d.Declined == "" {
 		return nil, procedure.Invalidf("reason.required", "请写明为什么不同意。")
 	}
+
 	entry := d.auditEntry("不同意发布事项")
 	entry.Changes = []record.AuditChange{{Name: "理由", After: d.Declined}}
 	return s.saveDefinition(ctx, d, nil, entry)

@@ -79,6 +79,7 @@ func TestAReviewRehearsesAgainWhenOtherPostsAreHeld(t *testing.T) {
 	v := servertest.Read[definitions.DefinitionView](t,
 		w.As("admin").Do(http.MethodPost, servertest.SimplePath+"/versions", servertest.Object{"revision": 1}))
 	once := g.played.Load()
+
 	w.Hires("counsel9", "示例-法九", "XW-01", procedure.StreetCounsel)
 	require.Equal(t,
 		http.StatusOK,

@@ -58,10 +58,12 @@ func (rs *rehearsals) startAndWait(
 			return progress, nil
 		}
 	}
+
 	select {
 	case <-r.ended:
 	case <-ctx.Done():
 	}
+
 	select {
 	case <-r.ended:
 		if r.err != nil {
@@ -105,9 +107,11 @@ func (rs *rehearsals) start(
 		<-rs.slots
 		return r
 	}
+
 	ctx, cancel := context.WithCancel(context.Background())
 	r := &rehearsal{key: key, cancel: cancel, ended: make(chan struct{})}
 	rs.latest[kind] = r
+
 	rs.running.Go(func() {
 		defer func() {
 			if p := recover(); p != nil {
@@ -125,6 +129,7 @@ func (rs *rehearsals) start(
 			r.done.Add(1)
 		}
 	})
+
 	return r
 }
 

@@ -87,12 +87,14 @@ func TestChecksAreCachedWithinBounds(t *testing.T) {
 		require.NoError(t, err)
 		return c
 	}
+
 	first := of()
 	require.Same(t, first, of())
 	d.Prefix = "?"
 	require.NotEmpty(t, of().flaws)
 	cs.add(&checkResult{steps: maxCachedSteps})
 	require.Nil(t, cs.find(first.digest))
+
 	for range 2 * maxCachedTexts {
 		cs.add(&checkResult{})
 	}

@@ -106,6 +106,7 @@ func (s *Service) getStandard(ctx context.Context, in *rest.KindPath) (*rest.Rep
 	if err != nil {
 		return nil, err
 	}
+
 	who := access.From(ctx)
 	var view StandardView
 	changes := map[string]string{}
@@ -113,6 +114,7 @@ func (s *Service) getStandard(ctx context.Context, in *rest.KindPath) (*rest.Rep
 		maps.Copy(changes, approval.Cases)
 		view.Order = &StandardOrder{ID: m.ID, By: m.By.Name, Reason: m.Reason, From: m.From, Figures: m.Figures}
 	}
+
 	for _, number := range slices.Sorted(maps.Keys(changes)) {
 		row, err := s.describeVisibleCase(ctx, number, changes[number])
 		if err != nil {
@@ -123,6 +125,7 @@ func (s *Service) getStandard(ctx context.Context, in *rest.KindPath) (*rest.Rep
 			return nil, err
 		}
 	}
+
 	for _, a := range acting.listOwnArrears(who, m) {
 		row, err := s.describeVisibleCase(ctx, a.Case, a.Title+"："+a.Describe())
 		if err != nil {
@@ -134,6 +137,7 @@ func (s *Service) getStandard(ctx context.Context, in *rest.KindPath) (*rest.Rep
 			ArrearAmount: amountOf(a.Arrear),
 		})
 	}
+
 	if view.Waiting, err = s.listOverdueCases(ctx, m); err != nil {
 		return nil, err
 	}
@@ -141,6 +145,7 @@ func (s *Service) getStandard(ctx context.Context, in *rest.KindPath) (*rest.Rep
 		p, _ := s.Cases.Procedure(m.Kind)
 		view.Name = p.Name
 	}
+
 	return rest.Answer(view), nil
 }
 
@@ -172,11 +177,13 @@ func (s *Service) confirmStandard(
 	if err != nil {
 		return nil, err
 	}
+
 	own := acting.findOwnApprovals(access.From(ctx), m)
 	if m.ID != in.Body.ID || len(own) == 0 {
 		return nil, procedure.Errorf(procedure.NotFound, "standard.unasked",
 			"没有等您确认的新标准，可能已经有人办了或者撤回了。请刷新以后再看。")
 	}
+
 	reason := strings.TrimSpace(in.Body.Reason)
 	if !in.Body.Agree && reason == "" {
 		return nil, procedure.Invalidf("reason.required", "请写明为什么不同意。")
@@ -185,6 +192,7 @@ func (s *Service) confirmStandard(
 		Name:  "标准",
 		After: strings.Join(m.Figures, "；"),
 	})
+
 	for approval, by := range own {
 		if !in.Body.Agree {
 			m.Refuse(by.Title()+"不同意新标准："+reason, func(c record.MigrationCase) bool {
@@ -198,11 +206,13 @@ func (s *Service) confirmStandard(
 		}
 		approval.By, approval.At = &by, s.Clock.Now()
 	}
+
 	if err := s.Definitions.SaveMigration(ctx, m, entry); err != nil {
 		return nil, err
 	}
 	moving, cancel := context.WithTimeout(ctx, cases.SendBudget)
 	defer cancel()
+
 	_ = s.moveReadyCases(moving, m.Kind) // the confirmation stands; the job moves the rest, and reports what fails
 	return s.getStandard(ctx, &rest.KindPath{Kind: in.Kind})
 }
@@ -232,11 +242,13 @@ func (s *Service) settleArrears(
 	if err != nil {
 		return nil, err
 	}
+
 	isNamed := func(a record.OpenArrear) bool { return slices.Contains(in.Body.Arrears, arrearID(a)) }
 	settled := slicex.Filter(acting.listOwnArrears(access.From(ctx), m), isNamed)
 	if len(settled) != len(in.Body.Arrears) {
 		return nil, procedure.Errorf(procedure.NotFound, "standard.arrears", "补发清单已经有变化，请刷新以后再看。")
 	}
+
 	note := strings.TrimSpace(in.Body.Note)
 	if note == "" {
 		return nil, procedure.Invalidf("settlement.note", "请写明付款的日期和凭证号；不用付的，写明原因。")
@@ -245,6 +257,7 @@ func (s *Service) settleArrears(
 	for _, a := range settled {
 		entry.Changes = append(entry.Changes, record.AuditChange{Name: a.Case, After: a.Describe()})
 	}
+
 	m.Arrears = slices.DeleteFunc(m.Arrears, isNamed)
 	if err := s.Definitions.SaveMigration(ctx, m, entry); err != nil {
 		return nil, err

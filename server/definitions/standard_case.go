@@ -22,6 +22,7 @@ func (s *Service) findApprover(ctx context.Context, t migrationTrial) (procedure
 	if err != nil {
 		return procedure.Holder{}, err
 	}
+
 	var holders []procedure.Holder
 	stage, exists := t.next.Procedure.Stage(t.rerated.Approval)
 	seat := stage.Seat
@@ -37,11 +38,13 @@ func (s *Service) findApprover(ctx context.Context, t migrationTrial) (procedure
 			return procedure.Holder{}, err
 		}
 	}
+
 	units := access.From(ctx).Units()
 	post := procedure.Holder{Unit: t.kase.Unit, Role: procedure.HeadAt(units[t.kase.Unit].Level)}
 	if len(holders) > 0 {
 		post = holders[0]
 	}
+
 	for _, task := range desk.Tasks {
 		asked := procedure.Holder{Unit: task.Post().Unit, Role: task.Post().Role}
 		isOfficial := asked.Role != "" && asked.Role != procedure.Service
@@ -50,6 +53,7 @@ func (s *Service) findApprover(ctx context.Context, t migrationTrial) (procedure
 			post = asked
 		}
 	}
+
 	unit := units[record.Tree(units).Successor(post.Unit)]
 	return procedure.Holder{Unit: unit.Code, UnitName: unit.Name, Role: post.Role, RoleName: post.RoleName}, nil
 }
@@ -62,6 +66,7 @@ func (s *Service) addStandard(
 	if err != nil {
 		return err
 	}
+
 	standard := procedure.Standard{
 		From:       from,
 		Approver:   *approval.By,
@@ -71,6 +76,7 @@ func (s *Service) addStandard(
 	if standard.Arrears, err = s.findArrears(ctx, t, events, from, approval.Post); err != nil {
 		return err
 	}
+
 	t.argument.Standard = &standard
 	t.argument.Entries = t.rerated.Entries(events)
 	t.argument.Letter = t.standard.Letter(t.rerated, standard, approval.Post.UnitName, events)
@@ -88,6 +94,7 @@ func (s *Service) findArrears(ctx context.Context, t *migrationTrial, events []p
 		if e.Type != procedure.TaskAnswered || json.Unmarshal(e.Data, &answer) != nil {
 			continue
 		}
+
 		day := calendar.DateOf(e.At)
 		if answer.Happened != nil {
 			day = answer.Happened.Day
@@ -96,6 +103,7 @@ func (s *Service) findArrears(ctx context.Context, t *migrationTrial, events []p
 		if option, _ := stage.Option(answer.Answer); !option.IsPayment() || day.Before(from) {
 			continue
 		}
+
 		then, err := t.standard.Apply(ctx, s.Cases.FormReads, procedure.FormBefore(events, e.Seq+1), t.filer(), e.At)
 		if err != nil {
 			return nil, err
@@ -104,6 +112,7 @@ func (s *Service) findArrears(ctx context.Context, t *migrationTrial, events []p
 		if payer.Role == procedure.Service { // another system has no desk
 			payer = procedure.Holder{Unit: approver.Unit, Role: approver.Role}
 		}
+
 		for _, amount := range then.Benefits {
 			arrear := procedure.Arrear{AmountChange: amount, Payment: e.Seq, Day: day, Payer: payer}
 			if arrear.Was = lastAmountDue(arrear, events); arrear.Was != arrear.Is {
@@ -135,6 +144,7 @@ func (s *Service) findUnrecordedArrears(
 	if t.kase.ClosedAt != nil {
 		until = calendar.DateOf(*t.kase.ClosedAt)
 	}
+
 	if !isGranted || !since.Before(until) {
 		return nil, nil
 	}
@@ -142,11 +152,13 @@ func (s *Service) findUnrecordedArrears(
 	arrears := slicex.Map(changes, func(c procedure.AmountChange) procedure.Arrear {
 		return procedure.Arrear{AmountChange: c}
 	})
+
 	arrears = append(arrears, listBackdatedChanges(events, since)...)
 	for i := range arrears {
 		arrears[i].Day = since
 		arrears[i].Payer = procedure.Holder{Unit: post.Unit, Role: post.Role}
 	}
+
 	return arrears, err
 }
 
@@ -161,22 +173,26 @@ func listBackdatedChanges(events []procedure.Event, since calendar.Date) []proce
 		if earlier == nil {
 			continue
 		}
+
 		if counted.IsZero() || earlier.From.Before(counted) {
 			counted = earlier.From
 		}
 		if !since.Before(counted) {
 			break
 		}
+
 		changes := earlier.Changes
 		if len(changes) == 0 { // see findPaidChanges
 			changes = slicex.FilterMap(earlier.Arrears, func(a procedure.Arrear) (procedure.AmountChange, bool) {
 				return a.AmountChange, a.Until.IsZero()
 			})
 		}
+
 		for _, change := range changes {
 			all.Add(record.OpenArrear{Arrear: procedure.Arrear{AmountChange: change, Until: counted}})
 		}
 	}
+
 	return slicex.Map(all, func(a record.OpenArrear) procedure.Arrear { return a.Arrear })
 }
 

@@ -42,6 +42,7 @@ func (s *Service) findOldStandardDuty(ctx context.Context, p procedure.Procedure
 	if len(old) == 0 {
 		return nil, err
 	}
+
 	left, err := s.Definitions.RunningOnVersions(ctx, p.Kind, old)
 	if len(left) == 0 {
 		return nil, err
@@ -50,11 +51,13 @@ func (s *Service) findOldStandardDuty(ctx context.Context, p procedure.Procedure
 	if err != nil {
 		return nil, err
 	}
+
 	isOrdered := m.Version > slices.Max(old) && m.State != record.MigrationDeclined
 	follows := map[string]bool{}
 	for _, c := range m.Cases {
 		follows[c.Case] = isOrdered && (c.Refusal == "" || c.Busy)
 	}
+
 	if left = slices.DeleteFunc(left, func(number string) bool { return follows[number] }); len(left) == 0 {
 		return nil, nil
 	}
@@ -62,10 +65,12 @@ func (s *Service) findOldStandardDuty(ctx context.Context, p procedure.Procedure
 	if err != nil {
 		return nil, err
 	}
+
 	inForce, err := s.Definitions.Published(ctx, p.Kind, p.Version)
 	if err != nil {
 		return nil, err
 	}
+
 	d := awaited.Duty{
 		Key:        fmt.Sprintf("old-standard/%s/%d/%s", p.Kind, slices.Max(old), m.ID),
 		Title:      "让在办的按新标准执行",
@@ -78,6 +83,7 @@ func (s *Service) findOldStandardDuty(ctx context.Context, p procedure.Procedure
 	if m.At.After(d.Since) {
 		d.Since = m.At
 	}
+
 	// Nobody is reminded of cases that end by themselves, or that the administrator has seen and left out.
 	isLasting := slices.ContainsFunc(inForce.Definition.Order, func(l flow.Line) bool { return l.Every != nil })
 	isRefused := slices.ContainsFunc(m.Approvals, func(a record.StandardApproval) bool {
@@ -89,6 +95,7 @@ func (s *Service) findOldStandardDuty(ctx context.Context, p procedure.Procedure
 	if err != nil {
 		return nil, err
 	}
+
 	return []awaited.Duty{d}, nil
 }
 
@@ -122,6 +129,7 @@ func (s *Service) findActingPosts(
 	if err != nil {
 		return nil, err
 	}
+
 	acting := actingPosts{}
 	for _, a := range slicex.Filter(m.Approvals, m.Awaits) {
 		acting[a.Post] = a.Post
@@ -129,6 +137,7 @@ func (s *Service) findActingPosts(
 	for _, a := range m.Arrears {
 		acting[a.Payer] = a.Payer
 	}
+
 	for named, post := range acting {
 		post.Unit = record.Tree(units).Successor(post.Unit)
 		if !filter.Includes(post.Unit) {
@@ -147,6 +156,7 @@ func (s *Service) findActingPosts(
 			acting[named] = post.HeadOfUnit()
 		}
 	}
+
 	return acting, nil
 }
 
@@ -168,6 +178,7 @@ func (s *Service) listDutiesOfOrder(
 	if err != nil {
 		return nil, err
 	}
+
 	p, _ := s.Cases.Procedure(m.Kind)
 	newDuty := func(key, title string, post procedure.Holder) awaited.Duty {
 		return awaited.Duty{
@@ -180,16 +191,19 @@ func (s *Service) listDutiesOfOrder(
 			Since:   m.At,
 		}
 	}
+
 	var day calendar.Date
 	for _, a := range m.Approvals {
 		if _, isAsked := acting[a.Post]; !isAsked || !m.Awaits(a) {
 			continue
 		}
+
 		if day.IsZero() {
 			if day, err = s.findConfirmationDay(ctx, m); err != nil {
 				return nil, err
 			}
 		}
+
 		d := newDuty("standard/"+m.ID, procedure.StandardStep, a.Post)
 		d.Pressing = true
 		d.Day = day
@@ -197,11 +211,13 @@ func (s *Service) listDutiesOfOrder(
 		if err != nil {
 			return nil, err
 		}
+
 		if len(people) > 0 { // an empty post is reported as vacant, not as lacking a second person
 			d.Except = []string{m.By.User}
 		}
 		duties = append(duties, d)
 	}
+
 	listed := map[procedure.Holder]bool{}
 	for _, a := range m.Arrears {
 		if payer, isAsked := acting[a.Payer]; !isAsked || listed[payer] {
@@ -212,6 +228,7 @@ func (s *Service) listDutiesOfOrder(
 		d.Since = a.Since
 		duties = append(duties, d)
 	}
+
 	return duties, nil
 }
 

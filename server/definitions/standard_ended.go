@@ -21,6 +21,7 @@ func (s *Service) addEndedCases(ctx context.Context, m *record.Migration) error 
 	if err != nil {
 		return err
 	}
+
 	for _, c := range ended {
 		t := migrationTrial{kase: c}
 		arrears, err := s.findEndedArrears(ctx, *m, &t, procedure.Holder{})
@@ -38,9 +39,11 @@ func (s *Service) addEndedCases(ctx context.Context, m *record.Migration) error 
 				return err
 			}
 		}
+
 		m.Cases = slices.DeleteFunc(m.Cases, func(o record.MigrationCase) bool { return o.Case == c.Number })
 		m.Cases = append(m.Cases, entry)
 	}
+
 	return nil
 }
 
@@ -52,6 +55,7 @@ func (s *Service) findEndedArrears(
 	if t.kase.Version >= m.Version {
 		return nil, nil
 	}
+
 	events, err := s.Cases.RestatedEvents(ctx, t.kase)
 	if err != nil {
 		return nil, err
@@ -59,6 +63,7 @@ func (s *Service) findEndedArrears(
 	if err := s.loadVersions(ctx, t, m.Version); err != nil {
 		return nil, err
 	}
+
 	var due []procedure.Arrear
 	if t.standard == nil {
 		t.rerated.Approval = t.next.Definition.UsualApproval()
@@ -71,6 +76,7 @@ func (s *Service) findEndedArrears(
 			return nil, err
 		}
 	}
+
 	var net record.Arrears
 	for _, listed := range m.EndedArrears {
 		until := cmp.Or(listed.Until, calendar.DateOf(*t.kase.ClosedAt))
@@ -82,6 +88,7 @@ func (s *Service) findEndedArrears(
 			net.Add(listed)
 		}
 	}
+
 	for _, a := range due {
 		net.Add(record.OpenArrear{Arrear: a, Case: t.kase.Number})
 	}

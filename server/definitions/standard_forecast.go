@@ -24,6 +24,7 @@ func (s *Service) forecastArrears(ctx context.Context, m record.Migration, numbe
 	if err != nil {
 		return err
 	}
+
 	var arrears []procedure.Arrear
 	switch {
 	case t.kase.ClosedAt != nil:
@@ -36,6 +37,7 @@ func (s *Service) forecastArrears(ctx context.Context, m record.Migration, numbe
 		}
 		arrears, err = s.findArrears(ctx, &t, events, m.From, procedure.Holder{})
 	}
+
 	if procedure.AsError(err) != nil { // the order reports it when the case is to move
 		return nil
 	}

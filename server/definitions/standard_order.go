@@ -25,11 +25,13 @@ func (s *Service) askApprovers(ctx context.Context, m *record.Migration) (isOnly
 		return false, procedure.Invalidf("standard.day",
 			"新标准的执行日期最早是 5 年以前，最晚是 1 年以后，请核对年份。")
 	}
+
 	isOnlyStandard = true
 	for i, c := range m.Cases {
 		if !c.Pending() {
 			continue
 		}
+
 		t, err := s.refitCase(ctx, c.Case, m.Version)
 		if err != nil {
 			return false, err
@@ -38,6 +40,7 @@ func (s *Service) askApprovers(ctx context.Context, m *record.Migration) (isOnly
 		if t.Refusal != "" {
 			continue
 		}
+
 		isOnlyStandard = isOnlyStandard && t.standard != nil && t.standard.IsOnlyChange()
 		if t.standard == nil {
 			continue
@@ -45,8 +48,10 @@ func (s *Service) askApprovers(ctx context.Context, m *record.Migration) (isOnly
 		if err := s.askApprover(ctx, m, t, procedure.DescribeChanges(t.rerated.Changes())); err != nil {
 			return false, err
 		}
+
 		m.Figures = record.AppendOnce(m.Figures, t.standard.Describe()...)
 	}
+
 	return isOnlyStandard, s.addEndedCases(ctx, m)
 }
 
@@ -121,6 +126,7 @@ func (s *Service) resumeDeferredCases(ctx context.Context, m record.Migration) e
 			hasChanged = true
 		}
 	}
+
 	if !hasChanged {
 		return nil
 	}
@@ -129,6 +135,7 @@ func (s *Service) resumeDeferredCases(ctx context.Context, m record.Migration) e
 	if no := procedure.AsError(err); no != nil && no.Kind == procedure.Conflict { // the next run reads the order again
 		return nil
 	}
+
 	return err
 }
 
@@ -141,6 +148,7 @@ func (s *Service) applyStandard(
 	if err != nil {
 		return nil, err
 	}
+
 	if kase.ClosedAt != nil && kase.Version < m.Version {
 		c.TriedAt = 0
 		arrears, err := s.findEndedArrears(ctx, m, &migrationTrial{kase: kase}, m.ApprovalOf(c.Case).Post)
@@ -149,10 +157,12 @@ func (s *Service) applyStandard(
 		}
 		return arrears, err
 	}
+
 	arrears, err := s.migrateCase(ctx, m, c)
 	if no := procedure.AsError(err); no != nil {
 		c.TriedAt = kase.Seq
 		c.Busy = no.Code == codeDeferred || no.Code == "migrate.stale"
 	}
+
 	return arrears, err
 }

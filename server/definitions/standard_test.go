@@ -19,6 +19,7 @@ func TestTheAuthorOfAStandardDoesNotConfirmIt(t *testing.T) {
 		Post:  procedure.Holder{Unit: author.Unit, Role: author.Role},
 		Cases: map[string]string{"XW-1": "调整"},
 	}
+
 	order := record.Migration{
 		ID:        "m",
 		Kind:      "xw-simple",

@@ -51,6 +51,7 @@ func TestAStreetsFileOfAnEarlierFormatKeepsItsGuessedMeanings(t *testing.T) {
 	created := servertest.Read[definitions.DefinitionView](t,
 		admin.Do(http.MethodPost, "/definitions", servertest.Object{"file": string(earlier.Text())}))
 	draft := servertest.Object{"revision": created.Revision, "definition": earlier}
+
 	saved := servertest.ReadOK[definitions.DefinitionView](t,
 		admin.Do(http.MethodPut, "/definitions/"+string(created.Kind), draft))
 	for _, v := range []definitions.DefinitionView{created, saved} {

@@ -53,9 +53,11 @@ func (s *Service) Module() module.Module {
 		Roles:  []procedure.Role{procedure.Admin, procedure.Supervision, procedure.Auditor},
 		Object: policy.Visible,
 	}
+
 	sweep := jobs.Job{Name: "feedback", Title: "投诉建议的到期删除", Every: sweepEvery, AtStart: true, Run: s.Sweep}
 	schemas := rest.Schemas{Aliases: []rest.Alias{rest.EnumOf[record.FeedbackDesk]()}}
 	duties := []awaited.DutySource{{Roles: answers.Roles, List: s.listDuties}}
+
 	return module.Module{
 		Name:    "feedback",
 		Duties:  duties,

@@ -19,10 +19,12 @@ func (s *Service) listDuties(ctx context.Context, _ awaited.DutyFilter) (duties 
 	if err != nil || len(waiting) == 0 {
 		return nil, err
 	}
+
 	r, err := s.loadRoster(ctx)
 	if err != nil {
 		return nil, err
 	}
+
 	asHolder := func(p record.Post) procedure.Holder {
 		return procedure.Holder{Unit: p.Unit, Role: p.Role, User: p.User}
 	}
@@ -42,5 +44,6 @@ func (s *Service) listDuties(ctx context.Context, _ awaited.DutyFilter) (duties 
 			})
 		}
 	}
+
 	return duties, nil
 }

@@ -187,11 +187,13 @@ func (s *Service) createFeedback(ctx context.Context, in *rest.Body[FeedbackInpu
 	if err != nil {
 		return nil, err
 	}
+
 	r, err := s.loadRoster(ctx)
 	if err != nil {
 		return nil, err
 	}
 	who, now := access.From(ctx), s.Clock.Now()
+
 	f := record.Feedback{
 		ID:       now.In(calendar.Zone).Format("20060102-") + rand.Text()[:8],
 		Kind:     in.Body.Kind,
@@ -215,17 +217,20 @@ func (s *Service) createFeedback(ctx context.Context, in *rest.Body[FeedbackInpu
 		}
 		f.AboutName = people[i].Name
 	}
+
 	readers := r.readers(f)
 	if len(readers) == 0 {
 		return nil, procedure.Conflictf("feedback.nobody",
 			"除了您自己和要求回避的人，这一方没有人能答复，没有提交。请交给另一方；两方都没有人的，请直接向上级单位反映。")
 	}
+
 	tell := addressToHolders(notify.Message{
 		Source: "feedback." + f.ID,
 		Kind:   notify.Feedback,
 		At:     now,
 		Title:  f.ID,
 	}, r.nearestReaders(readers))
+
 	view := s.view(r, f)
 	return rest.Answer(view), s.Store.AddFeedback(ctx, f, record.FeedbackLimits{
 		PerDay:  perDay,
@@ -248,6 +253,7 @@ func (s *Service) answerFeedback(ctx context.Context, in *rest.IDBody[FeedbackAn
 	if err != nil {
 		return nil, err
 	}
+
 	r, err := s.loadRoster(ctx)
 	if err != nil {
 		return nil, err
@@ -256,9 +262,11 @@ func (s *Service) answerFeedback(ctx context.Context, in *rest.IDBody[FeedbackAn
 	if err != nil {
 		return nil, err
 	}
+
 	ctx = access.Prefer(ctx, func(p record.Post) bool { return r.covers(p, f) })
 	who, now := access.From(ctx), s.Clock.Now()
 	by := who.User.Name + "（" + who.Active.UnitName + "·" + who.Active.Title() + "）"
+
 	tell := addressToHolders(notify.Message{
 		Source: "feedback." + f.ID + ".answer",
 		Kind:   notify.FeedbackAnswer,

@@ -91,6 +91,7 @@ func TestWhoReadsFeedback(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	w.Hires("neighbour", "示例-邻区", "HC", procedure.Supervision)
+
 	w.Hires("city", "示例-市督", "YT", procedure.Supervision)
 	require.NoError(t, w.Store.SavePost(t.Context(), record.Post{
 		ID:   "own",
@@ -99,6 +100,7 @@ func TestWhoReadsFeedback(t *testing.T) {
 		Role: procedure.Supervision,
 		From: "2026-01-01",
 	}))
+
 	clerk := w.As("clerk")
 	id := written(clerk, record.DeskOversight, "auditor")
 	require.Equal(t, []string{"inspector"}, told(w, notify.Feedback),
@@ -116,6 +118,7 @@ func TestWhoReadsFeedback(t *testing.T) {
 			require.Equal(t, 404, answer(c, id).Code, login)
 		}
 	}
+
 	inspector := w.As("inspector")
 	require.Equal(t, 404, answer(inspector, written(inspector, record.DeskOversight, "")).Code, "his own")
 	servertest.RefusedWith(t, write(clerk, record.DeskAdmin, "admin", "太慢"), 409, "feedback.nobody")

@@ -33,6 +33,7 @@ func (s *Service) listMessages(ctx context.Context, in *messagesInput) (*rest.Re
 			ReadAt:      d.ReadAt,
 		})
 	}
+
 	return rest.Answer(out), err
 }
 
@@ -54,6 +55,7 @@ func (s *Service) caseDeliveries(
 	if _, err := s.Access.VisibleCase(ctx, in.Number); err != nil {
 		return nil, err
 	}
+
 	page, err := s.Notifying.Messages.CaseDeliveries(ctx, in.Number, in.After, in.Limit)
 	out := record.Page[DeliveryView]{Next: page.Next, Items: make([]DeliveryView, 0, len(page.Items))}
 	for _, d := range page.Items {
@@ -81,6 +83,7 @@ func (s *Service) caseDeliveries(
 		}
 		out.Items = append(out.Items, v)
 	}
+
 	return rest.Answer(out), err
 }
 

@@ -76,6 +76,7 @@ func TestCaseDeliveries(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	w.StockMessages()
+
 	list := servertest.Read[record.Page[notifyapi.DeliveryView]](t,
 		w.As("operator").Do(http.MethodGet, "/cases/XW-ZR-2026-014/deliveries", nil)).Items
 	require.Len(t, list, 2)
@@ -84,6 +85,7 @@ func TestCaseDeliveries(t *testing.T) {
 	require.Equal(t, notify.Failed, list[1].State)
 	require.Equal(t, "机器人拒收（关键词不符）", list[1].Reason)
 	require.Equal(t, 9, list[1].Attempts)
+
 	n := "/cases/XW-ZR-2026-014/deliveries/"
 	servertest.RefusedWith(t, w.As("operator").Do(http.MethodPost, n+servertest.InPlatform+"/retry", nil), 409,
 		"delivery.not_failed")

@@ -39,6 +39,7 @@ func (s *Service) choiceView(ctx context.Context, c notify.Choice) (*rest.Reply[
 			return nil, err
 		}
 	}
+
 	contact, err := s.ownContact(ctx)
 	if err != nil {
 		return nil, err
@@ -47,6 +48,7 @@ func (s *Service) choiceView(ctx context.Context, c notify.Choice) (*rest.Reply[
 	if err != nil {
 		return nil, err
 	}
+
 	return rest.Answer(ChoiceView{
 		Follow:    c.Follow,
 		Contact:   contact,
@@ -90,6 +92,7 @@ func (s *Service) savePreferences(ctx context.Context, in *rest.Body[ChoiceInput
 	if err != nil {
 		return nil, err
 	}
+
 	b := in.Body
 	c := notify.Choice{
 		Channels: b.Channels,
@@ -104,12 +107,14 @@ func (s *Service) savePreferences(ctx context.Context, in *rest.Body[ChoiceInput
 		Digest:   b.Digest,
 		Follow:   b.Follow,
 	}
+
 	if b.Secret != nil {
 		c.Secret = *b.Secret
 	}
 	if numbers := record.Mobiles(c.Phone); len(numbers) == 1 {
 		c.Phone = numbers[0]
 	}
+
 	contact, err := s.ownContact(ctx)
 	if err != nil {
 		return nil, err
@@ -117,17 +122,20 @@ func (s *Service) savePreferences(ctx context.Context, in *rest.Body[ChoiceInput
 	if err := c.WithContact(contact).Check(); err != nil {
 		return nil, err
 	}
+
 	for _, ch := range c.Channels {
 		if !slices.Contains(s.Notifying.Channels, ch) {
 			return nil, procedure.Invalidf("notify.unconfigured", "%s，不能选择。请联系系统管理员。",
 				notify.Unconfigured(ch))
 		}
 	}
+
 	if c.Wants(notify.Webhook) {
 		if err := s.Notifying.Webhook(c.URL); err != nil {
 			return nil, procedure.Invalidf(notify.CodeChoice, "机器人地址不能使用：%s。请联系系统管理员。", err.Error())
 		}
 	}
+
 	if err := s.Notifying.Messages.SaveNotifyChoice(ctx, user, c); err != nil {
 		return nil, err
 	}
@@ -144,6 +152,7 @@ func (s *Service) tryRobot(ctx context.Context, _ *rest.None) (*rest.Reply[Robot
 	if !c.Wants(notify.Webhook) || s.Notifying.Robot == nil {
 		return nil, procedure.Conflictf("notify.no_robot", "还没有设置机器人，请先填写并保存。")
 	}
+
 	err = s.Notifying.Robot(ctx, notify.Parcel{
 		ID:     rand.Text(),
 		Kind:   notify.Trial,
@@ -159,6 +168,7 @@ func (s *Service) tryRobot(ctx context.Context, _ *rest.None) (*rest.Reply[Robot
 	if err != nil {
 		return rest.Answer(RobotTrial{Reason: err.Error()}), nil
 	}
+
 	return rest.Answer(RobotTrial{Sent: true}), nil
 }
 
@@ -179,6 +189,7 @@ func templateView(k notify.Kind, edits []notify.Edit) TemplateView {
 		Text:    own.Text,
 		Default: TemplateWords{Subject: own.Subject, Text: own.Text},
 	}
+
 	for _, e := range edits {
 		if e.Kind != k {
 			continue
@@ -192,6 +203,7 @@ func templateView(k notify.Kind, edits []notify.Edit) TemplateView {
 			v.Changed = true
 		}
 	}
+
 	return v
 }
 
@@ -234,6 +246,7 @@ func (s *Service) previewTemplate(_ context.Context, in *messageTemplateInput) (
 	if err != nil {
 		return nil, templateProblem(err)
 	}
+
 	var out TemplatePreview
 	for _, f := range notify.Samples(in.Kind) {
 		l, err := words.Render(f)
@@ -249,6 +262,7 @@ func (s *Service) previewTemplate(_ context.Context, in *messageTemplateInput) (
 			SMS:      l.Short(),
 		})
 	}
+
 	return rest.Answer(out), nil
 }
 

@@ -24,6 +24,7 @@ func (s *Service) createBatch(ctx context.Context, in *rest.Body[BatchOrder]) (*
 	if err != nil {
 		return nil, err
 	}
+
 	set, err := s.selectBatchCases(ctx, in.Body)
 	if err != nil {
 		return nil, err
@@ -32,6 +33,7 @@ func (s *Service) createBatch(ctx context.Context, in *rest.Body[BatchOrder]) (*
 	if err != nil {
 		return nil, fmt.Errorf("batch cannot be kept: %w", err)
 	}
+
 	who := access.From(ctx)
 	b := ops.Batch{
 		ID:      idempotency.SubKey(rest.CallOf(ctx).Key, "batch"),
@@ -49,6 +51,7 @@ func (s *Service) createBatch(ctx context.Context, in *rest.Body[BatchOrder]) (*
 		Area:    monitoredArea(ctx),
 		Order:   raw,
 	}
+
 	b.History = []ops.Entry{{At: b.At, By: b.By, ByName: b.ByName, What: ops.BatchMade, Text: order.Reason}}
 	items, err := s.dryRunAll(ctx, order, set.cases)
 	if err != nil {
@@ -57,6 +60,7 @@ func (s *Service) createBatch(ctx context.Context, in *rest.Body[BatchOrder]) (*
 	if err := s.Batches.SaveBatch(ctx, b, items); err != nil {
 		return nil, err
 	}
+
 	return s.getBatch(ctx, &rest.IDPath{ID: b.ID})
 }
 
@@ -73,6 +77,7 @@ func (s *Service) validateBatch(ctx context.Context, in BatchOrder, order Remedy
 		return "", procedure.Invalidf("remedy.machine", "「%s」不能按办件成批处置，请从卡住的事选定范围。",
 			order.Remedy.Label())
 	}
+
 	o := cases.Action{
 		ActionView: cases.ActionView{Action: action, Label: order.Remedy.Label(), Needs: repairInputs[order.Remedy]},
 	}
@@ -82,6 +87,7 @@ func (s *Service) validateBatch(ctx context.Context, in BatchOrder, order Remedy
 	if action == procedure.ActExtend && order.Days < 1 {
 		return "", procedure.Invalidf("extend.days", "请填写延长的天数。")
 	}
+
 	target, err := s.Cases.Target(ctx, o, order.Target)
 	if err != nil {
 		return "", err
@@ -93,6 +99,7 @@ func (s *Service) validateBatch(ctx context.Context, in BatchOrder, order Remedy
 	if order.Days > 0 {
 		parts = append(parts, fmt.Sprintf("%d 天，单位与各件的原期限相同", order.Days))
 	}
+
 	return strings.Join(parts, "；"), nil
 }
 
@@ -130,6 +137,7 @@ func batchView(who *access.Principal, b ops.Batch) BatchView {
 	acts := who.Has(access.Operators...)
 	other := !b.Second || (b.Confirmer != "" && b.Confirmer != who.User.ID)
 	left := b.Counts.Planned+b.Counts.Sent > 0
+
 	return BatchView{
 		Batch: b,
 		May: BatchRights{
@@ -230,6 +238,7 @@ func (s *Service) requireSecondForBatch(ctx context.Context, area, id, what stri
 	if what == ops.BatchStop {
 		return nil
 	}
+
 	b, err := s.Batches.Batch(ctx, area, id)
 	if err != nil || !b.Second {
 		return err
@@ -237,6 +246,7 @@ func (s *Service) requireSecondForBatch(ctx context.Context, area, id, what stri
 	if err := s.Auth.RequireProof(ctx); err != nil {
 		return err
 	}
+
 	other := record.Act{User: b.Confirmer}
 	if what == ops.BatchConfirm {
 		other = record.Act{User: b.By, At: b.At}
@@ -244,5 +254,6 @@ func (s *Service) requireSecondForBatch(ctx context.Context, area, id, what stri
 	if other.User == "" {
 		return nil
 	}
+
 	return s.Access.RequireTwoPeople(ctx, access.Step{Title: b.Label}, other)
 }

@@ -103,6 +103,7 @@ func TestBatch_SecondPerson(t *testing.T) {
 	b := w.Make(first, `{"cases":{"kind":"admission"},"remedy":"terminate","reason":"区划调整。"}`)
 	require.True(t, b.Second)
 	require.Equal(t, opsapi.BatchRights{}, b.May)
+
 	at := "/batches/" + b.ID
 	servertest.RefusedWith(t, first.Do(http.MethodPost, at+"/run", `{"version":1}`), http.StatusConflict,
 		ops.CodeBatchUnconfirmed)
@@ -110,12 +111,14 @@ func TestBatch_SecondPerson(t *testing.T) {
 		http.StatusConflict, ops.CodeBatchSame)
 	require.Equal(t, http.StatusUnprocessableEntity, second.Do(http.MethodPost, at+"/confirm", `{"version":1}`).Code,
 		"a reason is compulsory")
+
 	seen := servertest.Read[opsapi.BatchView](t, second.Do(http.MethodGet, at, nil))
 	require.Equal(t, opsapi.BatchRights{Confirm: true}, seen.May)
 	b = servertest.Read[opsapi.BatchView](t,
 		second.Do(http.MethodPost, at+"/confirm", `{"version":1,"reason":"文件已核对"}`))
 	require.Equal(t, "示例-郭三", b.ConfirmerName)
 	require.Equal(t, http.StatusForbidden, second.Do(http.MethodPost, at+"/run", `{"version":2}`).Code)
+
 	servertest.RefusedWith(t, w.As("inspector").Do(http.MethodPost, at+"/confirm", `{"version":2,"reason":"同意"}`),
 		http.StatusConflict, ops.CodeBatchState)
 	require.Empty(t, w.Commands())
@@ -238,6 +241,7 @@ func TestBatch_Remedies(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	c := w.As("operator")
+
 	offered := func(query string) (list []ops.Remedy) {
 		for _, o := range servertest.Read[[]opsapi.RemedyAction](
 			t, c.Do(http.MethodGet, "/batches/remedies"+query, nil),

@@ -65,6 +65,7 @@ func (s *Service) selectBatchCases(ctx context.Context, in BatchOrder) (*caseSel
 func (s *Service) selectByCaseFilter(ctx context.Context, in BatchCases, f *caseSelection) error {
 	f.description = s.describeCaseFilter(ctx, in)
 	n := 0
+
 	// A batch changes what it selects, so its text is one phrase: the search for separate words would select more.
 	filter := record.CaseFilter{
 		Kind:   in.Kind,
@@ -76,6 +77,7 @@ func (s *Service) selectByCaseFilter(ctx context.Context, in BatchCases, f *case
 		Sort:   "started",
 		Limit:  batchPage,
 	}
+
 	for {
 		page, err := s.Reader.Cases(ctx, access.From(ctx).Scope, filter)
 		if err != nil {
@@ -104,22 +106,26 @@ func (s *Service) selectCase(ctx context.Context, kase record.Case, stage string
 	if f.wholeCases && stage == "" {
 		return f.add(a)
 	}
+
 	tasks, err := s.Reader.CaseTasks(ctx, kase.Number)
 	if err != nil {
 		return err
 	}
+
 	tasks = slices.DeleteFunc(tasks, func(t record.Task) bool {
 		return !t.Unfinished() || (stage != "" && t.Stage != stage)
 	})
 	if len(tasks) == 0 && stage == "" { // it is shown, with why nothing can be done
 		return f.add(a)
 	}
+
 	for _, t := range tasks {
 		a.Task = t.ID
 		if err := f.add(a); err != nil {
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -137,6 +143,7 @@ func (s *Service) selectByIncidentFilter(ctx context.Context, in BatchIncidents,
 		}
 		return s.selectIncidentCases(ctx, i, f)
 	}
+
 	filter := ops.Filter{
 		Kind:     in.Kind,
 		State:    in.State,
@@ -149,6 +156,7 @@ func (s *Service) selectByIncidentFilter(ctx context.Context, in BatchIncidents,
 	if filter.Assignee == "me" {
 		filter.Assignee = access.From(ctx).User.ID
 	}
+
 	for {
 		page, err := s.Incidents.Incidents(ctx, area, filter)
 		if err != nil {
@@ -175,6 +183,7 @@ func (s *Service) selectIncidentCases(ctx context.Context, i ops.Incident, f *ca
 	if i.State == ops.Resolved {
 		return procedure.Conflictf(ops.CodeOver, "这件事已经解决，没有可以处置的办件。")
 	}
+
 	n := 0
 	for after := ""; ; {
 		page, err := s.Incidents.IncidentCases(ctx, access.From(ctx).Scope, i.ID, after, batchPage)
@@ -191,6 +200,7 @@ func (s *Service) selectIncidentCases(ctx context.Context, i ops.Incident, f *ca
 			break
 		}
 	}
+
 	if number := i.Facts[ops.FactCase]; n == 0 && number != "" {
 		return f.add(ops.Affected{Number: number})
 	}
@@ -238,6 +248,7 @@ func describeIncidentFilter(ctx context.Context, in BatchIncidents) string {
 	if in.Assignee != "" {
 		parts = append(parts, "有指派人")
 	}
+
 	return joinFilterDescription(ctx, parts, in.Unit, in.Text)
 }
 

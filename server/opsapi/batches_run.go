@@ -41,18 +41,21 @@ func (s *Service) planEngineRepair(ctx context.Context, remedy ops.Remedy, numbe
 	if remedy == ops.Reconcile { // it can be done at any time, also where the case has no row any more
 		return "按记录校正，不会结束办件。", nil
 	}
+
 	if remedy == ops.Abandon {
 		if err := s.requireImpartial(ctx, number); err != nil {
 			return "", err
 		}
 		return "不能按记录重建。办件立即终止，不能恢复；进行中的表决作废。", s.Inspector.MayAbandon(ctx, number)
 	}
+
 	if _, err := s.Access.VisibleCase(ctx, number); err != nil {
 		return "", err
 	}
 	if remedy != ops.Redeliver {
 		return plan, s.requireRepairable(ctx, remedy, number)
 	}
+
 	failed, err := s.listFailedDeliveries(ctx, number)
 	return fmt.Sprintf("%s：没有送达的通知 %d 条。", remedy.Label(), len(failed)), err
 }
@@ -81,6 +84,7 @@ func (s *Service) dryRunAll(ctx context.Context, order RemedyOrder, affected []o
 	now := s.Clock.Now()
 	g, ctx := errgroup.WithContext(ctx)
 	g.SetLimit(dryRunConcurrency)
+
 	for i, a := range affected {
 		items[i] = ops.BatchItem{N: int64(i + 1), Number: a.Number, Title: a.Title, Task: a.Task, At: now}
 		g.Go(func() (err error) {
@@ -88,6 +92,7 @@ func (s *Service) dryRunAll(ctx context.Context, order RemedyOrder, affected []o
 			return err
 		})
 	}
+
 	if err := g.Wait(); err != nil {
 		return nil, err
 	}
@@ -161,6 +166,7 @@ func (s *Service) RunItems(
 		if !beat() {
 			return true, 0, nil
 		}
+
 		b, err := s.Batches.Batch(ctx, "", id)
 		if err != nil || b.State != ops.BatchRunning {
 			return false, 0, err
@@ -172,6 +178,7 @@ func (s *Service) RunItems(
 		if !found {
 			return false, 0, s.endBatch(ctx, id, ops.BatchAct{What: ops.BatchEnd, Text: "每一件都有了结果。"})
 		}
+
 		acting, why, err := s.runnerContext(ctx, b, item)
 		if err != nil {
 			return false, 0, err
@@ -179,10 +186,12 @@ func (s *Service) RunItems(
 		if why != "" {
 			return false, 0, s.endBatch(ctx, id, ops.BatchAct{What: ops.BatchStop, Text: why})
 		}
+
 		state, text, err := s.runItem(acting, b, item)
 		if err != nil {
 			return false, 0, err
 		}
+
 		// The result is recorded even if the program is shutting down.
 		if err := s.Batches.SettleItem(context.WithoutCancel(ctx), id, item.N, state, text, s.Clock.Now()); err != nil {
 			return false, 0, err
@@ -237,6 +246,7 @@ func (s *Service) runItem(ctx context.Context, b ops.Batch, item ops.BatchItem) 
 	if err := s.requireImpartialConfirmer(ctx, b, item.Number); err != nil {
 		return s.itemOutcome(ctx, order, item, err)
 	}
+
 	if b.Confirmer != "" {
 		order = order.confirmedBy(b.ConfirmerName)
 	}
@@ -244,6 +254,7 @@ func (s *Service) runItem(ctx context.Context, b ops.Batch, item ops.BatchItem) 
 	if !onCase {
 		return s.itemOutcome(ctx, order, item, s.repairItem(ctx, order, item))
 	}
+
 	stored, err := s.loadOrStoreItemCommand(ctx, order, action, item)
 	if err != nil {
 		return s.itemOutcome(ctx, order, item, err)
@@ -255,6 +266,7 @@ func (s *Service) runItem(ctx context.Context, b ops.Batch, item ops.BatchItem) 
 	if err != nil && procedure.AsError(err) == nil {
 		return "", "", err
 	}
+
 	return s.itemOutcome(ctx, order, item, err)
 }
 
@@ -277,6 +289,7 @@ func (s *Service) loadOrStoreItemCommand(
 	if procedure.AsError(err) == nil {
 		return &old, err
 	}
+
 	a, err := s.prepareAction(ctx, order, action, ops.Affected{Number: item.Number, Task: item.Task})
 	if err != nil {
 		return nil, err
@@ -284,6 +297,7 @@ func (s *Service) loadOrStoreItemCommand(
 	if item.Task == "" && a.Place != item.Place {
 		return nil, procedure.Conflictf("batch.moved", "选定以后这件办件有了新的进展，没有处置。")
 	}
+
 	a.Command.Head = a.Case.Seq
 	command := record.Command{
 		Command:      a.Command,

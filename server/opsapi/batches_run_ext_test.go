@@ -63,12 +63,14 @@ func TestBatch_NoAnswer(t *testing.T) {
 	c := w.As("operator")
 	b := w.Decide(c, w.Make(c, urgeAll), "run")
 	silent := "XW-ZR-2026-015"
+
 	w.OnSend = func(c record.Command) error {
 		if c.Case == silent {
 			return errors.New("no answer")
 		}
 		return nil
 	}
+
 	carry(w, b)
 	require.Equal(t, 1, servertest.Read[opsapi.BatchView](t, c.Do(http.MethodGet, "/batches/"+b.ID, nil)).Counts.Sent)
 	carry(w, b)
@@ -76,6 +78,7 @@ func TestBatch_NoAnswer(t *testing.T) {
 	now := servertest.Read[opsapi.BatchView](t, c.Do(http.MethodGet, "/batches/"+b.ID, nil))
 	require.Equal(t, ops.BatchCounts{Total: 3, Sent: 1, Done: 2}, now.Counts)
 	require.Equal(t, ops.BatchRunning, now.State, "it does not end before each has its result")
+
 	silent = ""
 	carry(w, b)
 	now = servertest.Read[opsapi.BatchView](t, c.Do(http.MethodGet, "/batches/"+b.ID, nil))

@@ -23,6 +23,7 @@ func TestABatchGivesAwayOneSeatOfARound(t *testing.T) {
 			Command: procedure.Command{Action: procedure.ActTransfer, Target: &procedure.Holder{User: "director"}},
 		})
 	}
+
 	skipDoubleSignatures(items, acts)
 	for i, item := range items {
 		require.Equal(t, i == 1, item.State == ops.ItemSkipped, i)

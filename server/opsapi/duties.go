@@ -59,6 +59,7 @@ func (s *Service) newProposalDuty(ctx context.Context, p ops.Proposal) (awaited.
 		Pressing:  true,
 		Announced: p.Incident == "",
 	}
+
 	by, err := s.Reader.Post(ctx, p.Post)
 	if err != nil && !procedure.IsNotFound(err) {
 		return d, err
@@ -67,6 +68,7 @@ func (s *Service) newProposalDuty(ctx context.Context, p ops.Proposal) (awaited.
 	if p.Area != "" {
 		unit = path.Base(p.Area)
 	}
+
 	roles := access.Confirmers
 	if !p.IsRepair() {
 		var w record.Watched
@@ -79,6 +81,7 @@ func (s *Service) newProposalDuty(ctx context.Context, p ops.Proposal) (awaited.
 			d.Except = append(d.Except, w.Subject())
 		}
 	}
+
 	d.Holders, err = s.Cases.FindOfficers(ctx, unit, roles, d.Except...)
 	return d, err
 }
@@ -89,6 +92,7 @@ func (s *Service) listBatchDuties(ctx context.Context, _ awaited.DutyFilter) (du
 	if err != nil {
 		return nil, err
 	}
+
 	for _, b := range drafts {
 		if !b.Second || b.Confirmer != "" {
 			continue
@@ -107,5 +111,6 @@ func (s *Service) listBatchDuties(ctx context.Context, _ awaited.DutyFilter) (du
 		}
 		duties = append(duties, d)
 	}
+
 	return duties, nil
 }

@@ -15,6 +15,7 @@ func TestConfirmationsAreOnTheDesksOfThoseWhoMayGiveThem(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	w.StockOps()
+
 	reset := ops.Proposal{
 		ID:    "r2",
 		Area:  "/YT/XW/",
@@ -25,6 +26,7 @@ func TestConfirmationsAreOnTheDesksOfThoseWhoMayGiveThem(t *testing.T) {
 		Order: []byte(`{"user":"operator"}`),
 	}
 	require.NoError(t, w.Propose(t.Context(), reset))
+
 	for login, want := range map[string][]string{
 		"operator":  {"proposal/r1"},
 		"inspector": {"batch/b1", "proposal/r1"},

@@ -180,6 +180,7 @@ func (s *Service) queryHealth(ctx context.Context, now time.Time) HealthView {
 			}
 		})
 	}
+
 	parts.Go(func() { v.Database.Figures, v.Database.Error = queryComponent(ctx, s, "数据库", vitals.Database) })
 	parts.Go(func() { v.Engine.Figures, v.Engine.Error = queryComponent(ctx, s, "流程引擎", vitals.Engine) })
 	parts.Go(func() { v.Storage = s.queryStorage(ctx) })
@@ -224,12 +225,14 @@ func (l Lane) view(now time.Time) LaneView {
 		Added:   l.Added,
 		Taken:   l.Taken,
 	}
+
 	v.handover = ops.DescribeIdleVersions(l.Versions, now)
 	var last *time.Time
 	if len(l.Pollers) > 0 {
 		last = &l.Pollers[0].Seen
 		v.Asked = new(seconds(now.Sub(*last)))
 	}
+
 	for _, p := range l.Pollers {
 		if ops.PolledRecently(&p.Seen, now) {
 			w := WorkerView{Asked: seconds(now.Sub(p.Seen)), Build: p.Build}
@@ -237,12 +240,14 @@ func (l Lane) view(now time.Time) LaneView {
 			v.Workers = append(v.Workers, w)
 		}
 	}
+
 	switch {
 	case !ops.PolledRecently(last, now):
 		v.State = "deserted"
 	case ops.HasStaleBacklog(l.Backlog, l.Oldest):
 		v.State = "slow"
 	}
+
 	return v
 }
 

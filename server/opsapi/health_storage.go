@@ -77,9 +77,11 @@ func (v *StorageView) troubles(databaseDown bool) (found []module.Condition) {
 	if v == nil {
 		return nil
 	}
+
 	degraded := func(format string, args ...any) {
 		found = append(found, module.Condition{Level: module.LevelDegraded, Text: fmt.Sprintf(format, args...)})
 	}
+
 	for _, d := range v.Disks {
 		if d.Size > 0 && d.Free < fullDisk {
 			found = append(found, module.Condition{
@@ -88,12 +90,14 @@ func (v *StorageView) troubles(databaseDown bool) (found []module.Condition) {
 			})
 		}
 	}
+
 	if v.Files == nil && found == nil {
 		found = append(found, module.Condition{
 			Level: module.LevelDown,
 			Text:  v.filesError + "附件不能上传，也可能下载不了；不带附件的事照常办理。",
 		})
 	}
+
 	if v.disksError != "" {
 		degraded("%s", v.disksError)
 	}
@@ -102,6 +106,7 @@ func (v *StorageView) troubles(databaseDown bool) (found []module.Condition) {
 			degraded("%s", d.describeLow())
 		}
 	}
+
 	b := v.Backup
 	if b == nil {
 		if !databaseDown {
@@ -109,12 +114,14 @@ func (v *StorageView) troubles(databaseDown bool) (found []module.Condition) {
 		}
 		return found
 	}
+
 	if b.Failed {
 		degraded("%s", backupFailed)
 	}
 	if b.Overdue {
 		degraded("%s", b.describeOverdue())
 	}
+
 	return found
 }
 
@@ -140,6 +147,7 @@ func StorageIncidents(backup BackupFigures, disks []Disk) ops.StorageTroubles {
 	if backup.Overdue {
 		troubles["backup.overdue"] = backup.describeOverdue() + "请手工备份一次，再查定时备份有没有设好。"
 	}
+
 	lowByDevice := map[int64]Disk{}
 	for _, d := range disks {
 		if !ops.IsDiskLow(d.Free, d.Size) {
@@ -152,5 +160,6 @@ func StorageIncidents(backup BackupFigures, disks []Disk) ops.StorageTroubles {
 		lowByDevice[d.Device] = d
 		troubles["disk."+d.Place] = d.describeLow() + "请清理或者扩容。"
 	}
+
 	return troubles
 }

@@ -31,6 +31,7 @@ func TestOpsHealth_Storage(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	c := w.As("operator")
+
 	troubles := func(s storage) (texts []string) {
 		w.App.Ops.Storage = s
 		w.After(opsapi.CheckupKeeps)

@@ -20,6 +20,7 @@ func TestOpsHealth_Lanes(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	before := func(d time.Duration) time.Time { return w.Now.Add(-d) }
+
 	w.Vitals.OnLanes = func(_ context.Context, queue string) ([]opsapi.Lane, error) {
 		if queue == "chores" {
 			return []opsapi.Lane{
@@ -53,6 +54,7 @@ func TestOpsHealth_Lanes(t *testing.T) {
 			},
 		}, nil
 	}
+
 	v := servertest.Read[opsapi.HealthView](t, w.As("operator").Do(http.MethodGet, "/ops/health", nil))
 	secs := func(n int64) *int64 { return &n }
 	require.Equal(t, []opsapi.QueueView{
@@ -145,16 +147,19 @@ func TestOpsHealth_AskedOnce(t *testing.T) {
 	w := servertest.New(t)
 	c := w.As("operator")
 	asking, answering := make(chan struct{}), make(chan struct{})
+
 	w.Vitals.OnEngine = func(ctx context.Context) (opsapi.EngineFigures, error) {
 		close(asking)
 		<-answering
 		return opsapi.EngineFigures{Version: "first"}, ctx.Err()
 	}
+
 	gone, leave := context.WithCancel(t.Context())
 	var all sync.WaitGroup
 	all.Go(func() { w.App.Ops.Examined(gone) })
 	<-asking
 	leave()
+
 	for range 5 {
 		all.Go(func() {
 			if v := w.App.Ops.Examined(t.Context()); v.Engine.Figures == nil || v.Engine.Figures.Version != "first" {
@@ -162,6 +167,7 @@ func TestOpsHealth_AskedOnce(t *testing.T) {
 			}
 		})
 	}
+
 	close(answering)
 	all.Wait()
 	w.Vitals.OnEngine = nil
@@ -169,6 +175,7 @@ func TestOpsHealth_AskedOnce(t *testing.T) {
 	require.Equal(t, "first",
 		servertest.Read[opsapi.HealthView](t, c.Do(http.MethodGet, "/ops/health", nil)).Engine.Figures.Version)
 	require.EqualValues(t, 1, w.Vitals.Asked.Load())
+
 	w.After(time.Millisecond)
 	require.Equal(t, "1.29.0",
 		servertest.Read[opsapi.HealthView](t, c.Do(http.MethodGet, "/ops/health", nil)).Engine.Figures.Version)

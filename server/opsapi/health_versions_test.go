@@ -25,6 +25,7 @@ func TestHealthAfterARollback(t *testing.T) {
 		require.Regexp(t, `2\.0.*1\.0.*take-over`, found[0].Text)
 		require.NotContains(t, found[0].Text, "太少")
 	}
+
 	upgraded := Lane{Versions: versions, Pollers: []Poller{{Seen: now}}}.view(now)
 	require.Empty(t, QueueView{Lanes: []LaneView{upgraded}}.troubles(),
 		"an old worker beside a current one is no trouble")

@@ -42,6 +42,7 @@ func (s *Service) listIncidents(
 	if f.Assignee == "me" {
 		f.Assignee = access.From(ctx).User.ID
 	}
+
 	page, err := s.Incidents.Incidents(ctx, monitoredArea(ctx), f)
 	if err != nil {
 		return nil, err
@@ -83,6 +84,7 @@ func (s *Service) getIncident(ctx context.Context, in *incidentInput) (*rest.Rep
 	if err != nil {
 		return nil, err
 	}
+
 	views, err := s.incidentViews(ctx, []ops.Incident{i})
 	if err != nil {
 		return nil, err
@@ -94,6 +96,7 @@ func (s *Service) getIncident(ctx context.Context, in *incidentInput) (*rest.Rep
 	if p.History, err = s.Incidents.IncidentHistory(ctx, in.ID); err != nil {
 		return nil, err
 	}
+
 	p.Cases, err = s.Incidents.IncidentCases(ctx, access.From(ctx).Scope, in.ID, in.After, in.Limit)
 	return rest.Answer(p), err
 }
@@ -133,6 +136,7 @@ func (s *Service) detectorRuns(ctx context.Context) (RunsView, error) {
 			v.Lag = max(v.Lag, int64(v.Now.Sub(*r.LastOK)/time.Second))
 		}
 	}
+
 	v.Fresh = v.freshness()
 	return v, err
 }
@@ -182,6 +186,7 @@ func (s *Service) assignIncident(
 	if _, err := s.Incidents.Incident(ctx, area, in.ID); err != nil {
 		return nil, err // first, so that nothing about other users is revealed
 	}
+
 	to, _, err := s.Reader.UserByLogin(ctx, in.Body.User)
 	if err != nil {
 		return nil, err
@@ -190,6 +195,7 @@ func (s *Service) assignIncident(
 	if err != nil {
 		return nil, err
 	}
+
 	units := access.From(ctx).Units()
 	watches := func(p record.Post) bool {
 		return slices.Contains(access.Watchers, p.Role) && access.InArea(units[p.Unit], area)
@@ -198,6 +204,7 @@ func (s *Service) assignIncident(
 		return nil, procedure.Conflictf("incident.assignee",
 			"%s 没有本区运行监控、系统管理、审计或督查的岗位，看不到这件事，不能指派。", to.Title())
 	}
+
 	return s.actOnIncident(ctx, in.ID, ops.Act{
 		What:    ops.Assign,
 		Version: in.Body.Version,

@@ -136,6 +136,7 @@ func TestViews(t *testing.T) {
 	w.StockOps()
 	mine := w.As("operator")
 	require.Len(t, servertest.Read[[]ops.View](t, mine.Do(http.MethodGet, "/views", nil)), 1)
+
 	other := w.As("admin")
 	require.Empty(t, servertest.Read[[]ops.View](t, other.Do(http.MethodGet, "/views", nil)))
 	require.Equal(t,
@@ -143,11 +144,13 @@ func TestViews(t *testing.T) {
 		servertest.Read[ops.View](t, other.Do(http.MethodGet, "/views/"+servertest.ViewID, nil)).Query,
 		"whoever has the link",
 	)
+
 	change := `{"page":"ops","name":"x","query":"kind=code"}`
 	servertest.RefusedWith(t, other.Do(http.MethodPut, "/views/"+servertest.ViewID, change), http.StatusNotFound,
 		"view.not_found")
 	servertest.RefusedWith(t, other.Do(http.MethodDelete, "/views/"+servertest.ViewID, nil), http.StatusNotFound,
 		"view.not_found")
+
 	saved := servertest.Read[ops.View](t, mine.Do(http.MethodPut, "/views/"+servertest.ViewID, change))
 	require.Equal(t, "kind=code", saved.Query)
 	require.Equal(t, "示例-冯九", saved.UserName)

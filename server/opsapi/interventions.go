@@ -58,10 +58,12 @@ func (s *Service) findRecusedConfirmers(ctx context.Context, p ops.Proposal) (re
 	if !isIntervention(p.Remedy) {
 		return nil, nil
 	}
+
 	posts, err := s.Access.Reader.Officers(ctx, s.Clock.Today(), access.Confirmers...)
 	if err != nil {
 		return nil, err
 	}
+
 	users := slicex.Map(posts, func(post record.Post) string { return post.User })
 	for _, a := range p.Cases {
 		parties, err := s.Cases.FindParties(ctx, a.Number, users...)
@@ -70,6 +72,7 @@ func (s *Service) findRecusedConfirmers(ctx context.Context, p ops.Proposal) (re
 		}
 		recused = record.AppendOnce(recused, parties...)
 	}
+
 	return recused, nil
 }
 

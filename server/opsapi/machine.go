@@ -47,11 +47,13 @@ func (s *Service) getWorkflowState(ctx context.Context, in *rest.CasePath) (*res
 	if _, err := s.Access.VisibleCase(ctx, in.Number); err != nil {
 		return nil, err
 	}
+
 	inside, known, err := s.Inspector.Inside(ctx, in.Number)
 	if err == nil && !known {
 		err = procedure.Errorf(procedure.NotFound, "machine.unknown",
 			"引擎里没有这件办件：它的历史已过保留期，或从未启动。")
 	}
+
 	for i, p := range inside.Pending {
 		inside.Pending[i].Title = ops.ActivityTitle(p.Type)
 	}
@@ -59,5 +61,6 @@ func (s *Service) getWorkflowState(ctx context.Context, in *rest.CasePath) (*res
 	if console := s.Console; console != nil && access.From(ctx).Has(access.Operators...) {
 		v.URL = console(inside.Workflow, inside.Run)
 	}
+
 	return rest.Answer(v), err
 }

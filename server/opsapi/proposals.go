@@ -32,12 +32,14 @@ func (s *Service) checkDecider(ctx context.Context, p ops.Proposal) (*procedure.
 	who := access.From(withDecidingPost(ctx, p))
 	no := procedure.Errorf(procedure.Forbidden, "auth.forbidden", "您当前的岗位「%s」不能复核这一项。",
 		who.Active.Role.Title())
+
 	if p.IsRepair() {
 		if slices.Contains(access.Confirmers, who.Active.Role) {
 			return s.checkImpartial(ctx, p)
 		}
 		return no, nil
 	}
+
 	var w record.Watched
 	if err := json.Unmarshal(p.Order, &w); err != nil {
 		return nil, fmt.Errorf("proposal %s cannot be read: %w", p.ID, err)
@@ -45,10 +47,12 @@ func (s *Service) checkDecider(ctx context.Context, p ops.Proposal) (*procedure.
 	if w.Rules != nil && slices.Contains(procedure.SeparatedRoles(), who.Active.Role) {
 		return nil, nil
 	}
+
 	by, err := s.Reader.Post(ctx, p.Post)
 	if err != nil {
 		return nil, err
 	}
+
 	switch {
 	case who.User.ID == w.Subject():
 		no = procedure.Errorf(procedure.Forbidden, "auth.forbidden",
@@ -60,6 +64,7 @@ func (s *Service) checkDecider(ctx context.Context, p ops.Proposal) (*procedure.
 	default:
 		return nil, nil
 	}
+
 	return no, nil
 }
 
@@ -72,21 +77,25 @@ func (s *Service) confirmAdminChange(
 	if err := s.Auth.RequireProof(ctx); err != nil {
 		return nil, err
 	}
+
 	var w record.Watched
 	if err := json.Unmarshal(p.Order, &w); err != nil {
 		return nil, fmt.Errorf("proposal %s cannot be read: %w", p.ID, err)
 	}
 	defer s.Cases.StaffChanged(ctx)
+
 	_, err := s.Proposals.DecideProposal(ctx, area, p.ID, ops.Confirmed, access.From(ctx).User.ID,
 		access.From(ctx).User.Title(), opinion, s.Clock.Now())
 	if err != nil {
 		return nil, err
 	}
+
 	if w.Factor || w.Identity != nil || w.Workplace != nil {
 		if err := s.Auth.EndAllSessions(ctx, w.User); err != nil {
 			return nil, err
 		}
 	}
+
 	return rest.Answer(RemedyResult{
 		Results: []CaseRemedied{},
 		Mended:  true,
@@ -116,6 +125,7 @@ func (s *Service) proposalView(ctx context.Context, p ops.Proposal) (ProposalVie
 	if p.State != ops.Pending {
 		return v, nil
 	}
+
 	var w record.Watched
 	// checkDecider reports what cannot be read
 	if !p.IsRepair() && json.Unmarshal(p.Order, &w) == nil && w.Post != nil {
@@ -127,17 +137,20 @@ func (s *Service) proposalView(ctx context.Context, p ops.Proposal) (ProposalVie
 			v.Details += "。" + access.DescribeControls(chain) + "：同意以前请先向本人核实"
 		}
 	}
+
 	if !p.IsRepair() && w.Rules == nil {
 		if exists, err := s.hasDecider(ctx, p, w); err != nil || !exists {
 			v.WhyNot = "现在没有人能复核这一项：提出人、同岗位的人和涉及的本人都不能复核。请运维人员用 gongzhi user add 补任另一岗位的人，再由他复核。"
 			return v, err
 		}
 	}
+
 	own := p.By == access.From(ctx).User.ID
 	if own && !p.IsRepair() {
 		v.WhyNot = "您提出的这一项要由系统管理、运行监控、审计中的另一位同事复核；任命和重置密码，须是另一岗位的人。"
 		return v, nil
 	}
+
 	no, err := s.checkDecider(ctx, p)
 	if no != nil && (!p.IsRepair() || access.From(ctx).Has(access.Confirmers...)) {
 		v.WhyNot = no.Message
@@ -145,6 +158,7 @@ func (s *Service) proposalView(ctx context.Context, p ops.Proposal) (ProposalVie
 	if err != nil || no != nil {
 		return v, err
 	}
+
 	v.MayDecide = !own
 	if own {
 		v.WhyNot = "您提出的处置要由另一位同事（运行监控或督查岗位）复核。"
@@ -153,6 +167,7 @@ func (s *Service) proposalView(ctx context.Context, p ops.Proposal) (ProposalVie
 	if hasLapsed {
 		v.WhyNot = "这一项已经失效：提出以后，办件已经结束或者办到了别的环节。复核人点「不同意」就能把它去掉。"
 	}
+
 	return v, err
 }
 
@@ -191,6 +206,7 @@ func (s *Service) confirmProposal(
 	if err != nil {
 		return nil, err
 	}
+
 	ctx = withDecidingPost(ctx, p)
 	if p.State == ops.Pending {
 		err := s.Access.RequireTwoPeople(ctx, access.Step{Title: p.Label}, record.Act{User: p.By, At: p.At})
@@ -198,6 +214,7 @@ func (s *Service) confirmProposal(
 			return nil, err
 		}
 	}
+
 	if !p.IsRepair() {
 		return s.confirmAdminChange(ctx, area, p, in.Body.Reason)
 	}
@@ -205,6 +222,7 @@ func (s *Service) confirmProposal(
 	if err := json.Unmarshal(p.Order, &order); err != nil {
 		return nil, fmt.Errorf("proposal %s cannot be read: %w", p.ID, err)
 	}
+
 	proposer, err := s.loadProposer(ctx, p)
 	if err != nil {
 		return nil, err
@@ -214,6 +232,7 @@ func (s *Service) confirmProposal(
 			return nil, err
 		}
 	}
+
 	if err := s.Auth.RequireProof(ctx); err != nil {
 		return nil, err
 	}
@@ -221,6 +240,7 @@ func (s *Service) confirmProposal(
 	if err != nil {
 		return nil, err
 	}
+
 	order = order.confirmedBy(access.From(ctx).User.Title())
 	if p.Incident == "" {
 		return rest.Answer(s.applyCaseRepair(access.NewContext(ctx, proposer), order, p.Cases[0])), nil
@@ -277,6 +297,7 @@ func (s *Service) decideProposal(
 	if err != nil || p.Incident == "" {
 		return ops.Incident{}, p, err
 	}
+
 	i, err := s.Incidents.Incident(ctx, area, p.Incident)
 	if err != nil {
 		return i, p, err
@@ -285,6 +306,7 @@ func (s *Service) decideProposal(
 	if state == ops.Declined {
 		text = "不同意" + p.Label
 	}
+
 	// recordOutcome retries, so that a concurrent comment on the incident cannot block the confirmed repair.
 	return i, p, s.recordOutcome(ctx, area, i.ID, ops.Act{What: ops.RemedyResult, Text: text + "：" + in.Body.Reason})
 }

@@ -33,6 +33,7 @@ func (s *Service) redeliver(ctx context.Context, number string) error {
 	if err != nil {
 		return err
 	}
+
 	again := 0
 	for _, d := range failed {
 		switch err := s.Deliveries.RetryDelivery(ctx, number, d.ID, s.Clock.Engine()); {
@@ -42,6 +43,7 @@ func (s *Service) redeliver(ctx context.Context, number string) error {
 			return err
 		}
 	}
+
 	if again == 0 {
 		return errDelivered
 	}

@@ -37,6 +37,7 @@ func (s *Service) repairActions(ctx context.Context, i ops.Incident, affected []
 			return nil, err
 		}
 	}
+
 	for _, remedy := range i.Remedies() {
 		o := RemedyAction{Remedy: remedy, Label: remedy.Label(), Next: remedy.Next(), Second: remedy.NeedsApproval()}
 		action, onCase := remedy.Action()
@@ -52,15 +53,18 @@ func (s *Service) repairActions(ctx context.Context, i ops.Incident, affected []
 		if remedy == ops.SendBack && loaded == nil { // each has been through other stages
 			o.WhyNot = "涉及多件办件，请打开各办件分别退回。"
 		}
+
 		switch {
 		case !access.From(ctx).Has(access.Operators...):
 			o.WhyNot = "只有运行监控岗位可以处置。"
 		case i.State == ops.Resolved:
 			o.WhyNot = "这件事已经解决。"
 		}
+
 		o.Allowed = o.WhyNot == ""
 		offers = append(offers, o)
 	}
+
 	return offers, nil
 }
 
@@ -109,6 +113,7 @@ func (s *Service) repairIncident(ctx context.Context, in *rest.IDBody[RemedyOrde
 	if err != nil {
 		return nil, err
 	}
+
 	order := in.Body
 	if !slices.Contains(i.Remedies(), order.Remedy) {
 		return nil, procedure.Invalidf("remedy.kind", "「%s」类的问题没有这种处置。", i.Kind.Title())
@@ -117,6 +122,7 @@ func (s *Service) repairIncident(ctx context.Context, in *rest.IDBody[RemedyOrde
 	if err != nil {
 		return nil, err
 	}
+
 	if order.Remedy.NeedsApproval() {
 		if err := s.requireApplicable(ctx, order, cases); err != nil {
 			return nil, err
@@ -125,6 +131,7 @@ func (s *Service) repairIncident(ctx context.Context, in *rest.IDBody[RemedyOrde
 			return nil, err
 		}
 	}
+
 	who := access.From(ctx)
 	act := ops.Act{
 		What:    ops.ActRemedy,
@@ -134,6 +141,7 @@ func (s *Service) repairIncident(ctx context.Context, in *rest.IDBody[RemedyOrde
 		At:      s.Clock.Now(),
 		Text:    fmt.Sprintf("%s（%d 件）：%s", order.Remedy.Label(), len(cases), order.Reason),
 	}
+
 	if order.Remedy.NeedsApproval() {
 		act.Text = "提出" + act.Text + "，等另一位同事复核"
 	}
@@ -143,10 +151,12 @@ func (s *Service) repairIncident(ctx context.Context, in *rest.IDBody[RemedyOrde
 	if !order.Remedy.NeedsApproval() {
 		return rest.ReplyOf(s.applyRepair(ctx, area, i, order, cases))
 	}
+
 	offers, err := s.repairActions(ctx, i, cases)
 	if err != nil {
 		return nil, err
 	}
+
 	return s.proposeRepair(ctx, order, ops.Proposal{
 		ID:       idempotency.SubKey(rest.CallOf(ctx).Key, i.ID),
 		Incident: i.ID,
@@ -163,6 +173,7 @@ func (s *Service) proposeRepair(
 	if p.Order, err = json.Marshal(order); err != nil {
 		return nil, fmt.Errorf("proposal cannot be kept: %w", err)
 	}
+
 	who := access.From(ctx)
 	p.Remedy, p.Label, p.Reason = order.Remedy, order.Remedy.Label(), order.Reason
 	p.By = who.User.ID
@@ -172,6 +183,7 @@ func (s *Service) proposeRepair(
 	if p.Recused, err = s.findRecusedConfirmers(ctx, p); err != nil {
 		return nil, err
 	}
+
 	return rest.Answer(RemedyResult{
 		Results: []CaseRemedied{},
 		Pending: p.ID,
@@ -198,12 +210,14 @@ func describeOrder(order RemedyOrder, offers []RemedyAction) string {
 		}
 		parts = append(parts, "退回到「"+title+"」，"+how)
 	}
+
 	if order.Remedy == ops.Abandon {
 		parts = append(parts, order.Remedy.Next())
 	}
 	if order.Target != nil {
 		parts = append(parts, "交给 "+order.Target.Unit+" "+order.Target.User+order.Target.Role.Title())
 	}
+
 	return strings.Join(parts, "；")
 }
 
@@ -216,17 +230,20 @@ func (s *Service) selectRepairCases(ctx context.Context, i ops.Incident, numbers
 	if err != nil {
 		return nil, err
 	}
+
 	if number := i.Facts[ops.FactCase]; len(cases) == 0 && number != "" {
 		cases = []ops.Affected{{Number: number}}
 	}
 	if len(numbers) > 0 {
 		cases = slices.DeleteFunc(cases, func(a ops.Affected) bool { return !slices.Contains(numbers, a.Number) })
 	}
+
 	switch {
 	case len(cases) == 0:
 		return nil, procedure.Conflictf("remedy.none", "这件事没有可以处置的办件，可能已经恢复。")
 	case len(cases) > maxRepairedCases:
 		return nil, procedure.Invalidf("remedy.many", "一次至多处置 %d 件，请选择其中的办件。", maxRepairedCases)
 	}
+
 	return cases, nil
 }

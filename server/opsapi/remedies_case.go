@@ -35,6 +35,7 @@ func (s *Service) proposeCaseRepair(ctx context.Context, in *caseRemedyInput) (*
 	if err != nil {
 		return nil, err
 	}
+
 	b := in.Body
 	var task *record.Task
 	if b.Remedy == ops.SendBack {
@@ -46,12 +47,14 @@ func (s *Service) proposeCaseRepair(ctx context.Context, in *caseRemedyInput) (*
 	} else if b.Task != "" || b.ReturnTo != "" || b.Mode != "" {
 		return nil, procedure.Invalidf("return.unexpected", "只有退回才需要选择待办、环节和方式。")
 	}
+
 	order := RemedyOrder{Remedy: b.Remedy, Reason: b.Reason, ReturnTo: b.ReturnTo, Mode: b.Mode}
 	affected := ops.Affected{Number: loaded.Case.Number, Title: notify.TitleOf(loaded.Case), Task: b.Task}
 	action, _ := order.Remedy.Action()
 	if _, err := s.prepareAction(ctx, order, action, affected); err != nil {
 		return nil, err
 	}
+
 	id := idempotency.SubKey(rest.CallOf(ctx).Key, affected.Number)
 	if err := s.requireNotProposed(ctx, id, order.Remedy, affected); err != nil {
 		return nil, err
@@ -59,6 +62,7 @@ func (s *Service) proposeCaseRepair(ctx context.Context, in *caseRemedyInput) (*
 	if err := s.Auth.RequireProof(ctx); err != nil {
 		return nil, err
 	}
+
 	offer := RemedyAction{Remedy: order.Remedy}
 	offer.restrictToCase(loaded, task, action)
 	return s.proposeRepair(ctx, order, ops.Proposal{

@@ -101,11 +101,13 @@ func TestCaseRemedy_LapsesWithItsTaskOrCase(t *testing.T) {
 		"return_to": "file",
 		"mode":      "straight",
 	}
+
 	servertest.Expect(t, 200, w.As("operator").Do(http.MethodPost, caseRemedies, back))
 	servertest.Expect(t, 200, w.As("operator").Do(http.MethodPost, caseRemedies, proposedEnd))
 	require.Len(t, w.DutiesOf("inspector"), 2)
 	w.AgreeTask(w.TaskID, "clerk")
 	require.Len(t, w.DutiesOf("inspector"), 1)
+
 	w.CloseCase(servertest.SampleNumber, procedure.Completed)
 	require.Empty(t, w.DutiesOf("inspector"))
 	list := servertest.Read[[]opsapi.ProposalView](t, w.As("inspector").Do(http.MethodGet, "/remedies", nil))

@@ -27,6 +27,7 @@ func (s *Service) applyRepair(
 			done++
 		}
 	}
+
 	// Recorded before the detectors run, so that they can tell a repaired incident from one that resolved itself.
 	outcome := ops.Act{
 		What:  ops.RemedyResult,
@@ -36,6 +37,7 @@ func (s *Service) applyRepair(
 	if err := s.recordOutcome(ctx, area, i.ID, outcome); err != nil {
 		return r, err
 	}
+
 	v, err := s.assessRepair(ctx, area, ops.Look{Remedy: order.Remedy, Done: done, Before: i}, cases)
 	if err != nil {
 		return r, err
@@ -47,6 +49,7 @@ func (s *Service) applyRepair(
 	if v.Outcome == ops.Mended { // the detectors have written so themselves
 		return r, nil
 	}
+
 	return r, s.recordOutcome(ctx, area, i.ID, ops.Act{What: ops.RemedyResult, Text: "处置后检测：" + v.Text})
 }
 
@@ -79,6 +82,7 @@ func (s *Service) assessRepair(
 	if err != nil {
 		s.Logger.WarnContext(ctx, "no sweep after a remedy", "incident", l.Before.ID, "error", err)
 	}
+
 	if l.After, err = s.Incidents.Incident(ctx, area, l.Before.ID); err != nil {
 		return ops.Verdict{}, err
 	}
@@ -86,6 +90,7 @@ func (s *Service) assessRepair(
 	if err != nil {
 		return ops.Verdict{}, err
 	}
+
 	if n := slices.IndexFunc(runs, func(r ops.Run) bool { return r.Kind == l.Before.Kind }); n >= 0 {
 		l.Run = runs[n]
 	}
@@ -94,6 +99,7 @@ func (s *Service) assessRepair(
 			return ops.Verdict{}, err
 		}
 	}
+
 	return l.Judge(), nil
 }
 
@@ -153,6 +159,7 @@ func (s *Service) recordOutcome(ctx context.Context, area, id string, a ops.Act)
 			return err
 		}
 	}
+
 	return refusal
 }
 
@@ -165,6 +172,7 @@ func (s *Service) repairCase(ctx context.Context, order RemedyOrder, a ops.Affec
 	if !onCase {
 		return s.repairInEngine(ctx, order, a.Number)
 	}
+
 	onTask, onWhole, err := order.asAction(action, a)
 	switch {
 	case err != nil:
@@ -174,6 +182,7 @@ func (s *Service) repairCase(ctx context.Context, order RemedyOrder, a ops.Affec
 	default:
 		_, err = s.Cases.ActOnCase(ctx, call, a.Number, *onWhole, s.Auth.RequireProof)
 	}
+
 	return err
 }
 

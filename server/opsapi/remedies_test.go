@@ -352,6 +352,7 @@ func TestRemedy_Outcomes(t *testing.T) {
 			if test.before != nil {
 				require.NoError(t, w.Alter(retries, func(i *ops.Incident) { test.before(w, i) }))
 			}
+
 			if test.sweep != nil {
 				w.Inspector.Sweeping = func(context.Context) error {
 					i, err := w.Store.Incident(t.Context(), "/", retries)
@@ -362,12 +363,14 @@ func TestRemedy_Outcomes(t *testing.T) {
 					return w.Alter(retries, func(now *ops.Incident) { *now = i })
 				}
 			}
+
 			r := remedy(w, retries, ops.Retry)
 			require.True(t, r.Results[0].Done)
 			require.Equal(t, test.want, r.Outcome, r.Text)
 			require.Equal(t, test.text, r.Text)
 			require.Equal(t, test.mended, r.Mended)
 			require.Equal(t, test.want == ops.Waiting, r.Until != nil)
+
 			history, err := w.IncidentHistory(t.Context(), retries)
 			require.NoError(t, err)
 			require.Equal(t, "立即重试：1 件已执行，0 件未执行。", history[2].Text)
@@ -375,6 +378,7 @@ func TestRemedy_Outcomes(t *testing.T) {
 				require.Len(t, history, 3)
 				return
 			}
+
 			require.Equal(t, "处置后检测："+test.text, history[3].Text)
 		})
 	}

@@ -93,6 +93,7 @@ func (v RunsView) freshness() module.Condition {
 	case lag > ops.LateAfter:
 		return module.Condition{Level: module.LevelDegraded, Text: "数据滞后 " + ops.FormatDuration(lag)}
 	}
+
 	return module.Condition{Level: module.LevelNormal, Text: "检测于 " + ops.FormatDuration(lag) + "前"}
 }
 
@@ -136,11 +137,13 @@ func (v HealthView) troubles() []Trouble {
 			found = append(found, Trouble{part, c})
 		}
 	}
+
 	for _, q := range v.Queues {
 		if q.Error == "" || v.Engine.Error == "" { // an unreachable engine is reported once
 			in("queues", q.troubles())
 		}
 	}
+
 	in("database", v.Database.troubles())
 	in("engine", v.Engine.troubles())
 	in("storage", v.Storage.troubles(v.Database.Error != ""))
@@ -153,6 +156,7 @@ func (q QueueView) troubles() []module.Condition {
 	if q.Error != "" {
 		return []module.Condition{{Level: module.LevelDegraded, Text: q.Error}}
 	}
+
 	var deserted []LaneView
 	var found []module.Condition
 	for _, l := range q.Lanes {
@@ -172,6 +176,7 @@ func (q QueueView) troubles() []module.Condition {
 			})
 		}
 	}
+
 	if len(deserted) > 0 && len(deserted) == len(q.Lanes) {
 		return []module.Condition{{
 			Level: module.LevelDown,
@@ -179,6 +184,7 @@ func (q QueueView) troubles() []module.Condition {
 				deserted[0].handover,
 		}}
 	}
+
 	return found
 }
 
@@ -201,11 +207,13 @@ func (v DatabaseView) troubles() []module.Condition {
 	if f == nil {
 		return []module.Condition{{Level: module.LevelDown, Text: v.Error}}
 	}
+
 	var found []module.Condition
 	if f.Unwritable != "" {
 		text := "数据库不能写入：" + f.Unwritable + "。已经登录的人还能查看；不能登录和办理，提醒也发不出。"
 		found = append(found, module.Condition{Level: module.LevelDown, Text: text})
 	}
+
 	if lag := time.Duration(f.Lag) * time.Second; lag > ops.LateAfter {
 		level := module.LevelDegraded
 		if lag > ops.LostAfter {
@@ -217,24 +225,28 @@ func (v DatabaseView) troubles() []module.Condition {
 				ops.FormatDuration(lag), f.Pending),
 		})
 	}
+
 	if lag := time.Duration(f.OutboxLag) * time.Second; lag > ops.LateAfter {
 		found = append(found, module.Condition{
 			Level: module.LevelDegraded,
 			Text:  fmt.Sprintf("提醒滞后 %s：%d 条还没有分到人。", ops.FormatDuration(lag), f.Outbox),
 		})
 	}
+
 	if isSlow(f.TookMS) {
 		found = append(found, module.Condition{
 			Level: module.LevelDegraded,
 			Text:  fmt.Sprintf("数据库答得慢：最简单的一问用了 %d 毫秒。", f.TookMS),
 		})
 	}
+
 	if f.MaxClients > 0 && f.Clients*100 >= f.MaxClients*ops.FullServer {
 		found = append(found, module.Condition{
 			Level: module.LevelDegraded,
 			Text:  fmt.Sprintf("数据库的连接快用完了：已有 %d 个，上限 %d 个。", f.Clients, f.MaxClients),
 		})
 	}
+
 	return found
 }
 

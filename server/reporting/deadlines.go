@@ -96,16 +96,19 @@ func (s *Service) getDeadlineBoard(ctx context.Context, in *BoardFilter) (*rest.
 	if err != nil {
 		return nil, err
 	}
+
 	cal, err := s.Reader.Calendar(ctx, "")
 	if err != nil {
 		return nil, err
 	}
 	units := access.From(ctx).Units()
+
 	v := DueBoardView{Now: f.Now, Today: today.String(), Total: DueUnit{Name: "合计"}}
 	for n := range in.Days + 1 {
 		d := today.AddDays(n)
 		v.Days = append(v.Days, DueDay{Day: d.String(), Off: !cal.IsWorkday(d)})
 	}
+
 	rows := map[string]*DueUnit{}
 	for _, c := range cells {
 		row := rows[c.Unit]
@@ -116,6 +119,7 @@ func (s *Service) getDeadlineBoard(ctx context.Context, in *BoardFilter) (*rest.
 		row.add(c)
 		v.Total.add(c)
 	}
+
 	v.Units = slicex.Map(codesInTreeOrder(units, rows), func(code string) DueUnit { return *rows[code] })
 	return rest.Answer(v), nil
 }
@@ -178,10 +182,12 @@ func (s *Service) listDueTasks(ctx context.Context, in *boardTasksInput) (*rest.
 	if err != nil {
 		return nil, err
 	}
+
 	cal, err := s.Reader.Calendar(ctx, "")
 	if err != nil {
 		return nil, err
 	}
+
 	list := record.Page[DueTask]{Next: page.Next, Items: make([]DueTask, 0, len(page.Items))}
 	for _, t := range page.Items {
 		stage, _ := s.Cases.ProcedureOfTask(t).Stage(t.Stage)
@@ -202,5 +208,6 @@ func (s *Service) listDueTasks(ctx context.Context, in *boardTasksInput) (*rest.
 			Left:      cases.FormatTimeLeft(s.Cases.TaskLeft(t, cal), t.Card),
 		})
 	}
+
 	return rest.Answer(list), nil
 }

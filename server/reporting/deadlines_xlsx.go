@@ -38,12 +38,14 @@ func (s *Service) dueTasksXLSX(ctx context.Context, in *boardExportInput) (*rest
 	if err != nil {
 		return nil, err
 	}
+
 	units := access.From(ctx).Units()
 	sheet := table.Sheet{
 		Name:  "待办",
 		Texts: []float64{18, 40, 16, 16, 28, 18, 12, 12, 8, 10},
 		Heads: []any{"编号", "标题", "事项", "环节", "等谁", "所属街道", "期限", "情况", "牌", "无人可办"},
 	}
+
 	for _, t := range tasks {
 		state := "未到期"
 		switch {
@@ -67,12 +69,14 @@ func (s *Service) dueTasksXLSX(ctx context.Context, in *boardExportInput) (*rest
 			map[bool]string{true: "是"}[t.Unmanned],
 		})
 	}
+
 	column, named := columnTitles[filter.Column]
 	if !named {
 		column = filter.Column + " 到期"
 	} else if filter.Column == record.DueLater {
 		column = filter.Last + " 以后到期"
 	}
+
 	about := table.Sheet{
 		Name:  "说明",
 		Heads: []any{"期限看板"},
@@ -85,12 +89,14 @@ func (s *Service) dueTasksXLSX(ctx context.Context, in *boardExportInput) (*rest
 			{"期限：" + column},
 		},
 	}
+
 	if filter.Unit != "" {
 		about.Rows = append(about.Rows, []any{"单位（含下级）：" + unitNameOrCode(units, filter.Unit)})
 	}
 	if filter.Holder != "" {
 		about.Rows = append(about.Rows, []any{"在谁处：" + unitNameOrCode(units, filter.Holder)})
 	}
+
 	title := "期限看板 " + today.String()
 	content, err := table.Workbook(title, []table.Sheet{sheet, about}, in.DateColumns("期限")...)
 	return rest.File(title+".xlsx", rest.XLSX, content), err

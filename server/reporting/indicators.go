@@ -88,6 +88,7 @@ func (s *Service) resolveIndicatorQuery(
 			q.Unit = all[0]
 		}
 	}
+
 	// A city has no sheet: each of its districts measures in its own way.
 	if q.District = access.DistrictOf(q.Unit, units); q.District == "" || !oversees(who, units[q.Unit]) {
 		return q, indicators.Sheet{}, procedure.Errorf(procedure.NotFound, "unit.not_found",
@@ -97,6 +98,7 @@ func (s *Service) resolveIndicatorQuery(
 	if q.Period, err = indicators.ReadPeriod(in.From, in.To, calendar.DateOf(q.Now)); err != nil {
 		return q, indicators.Sheet{}, err
 	}
+
 	sheet, err := s.Indicators.IndicatorSheet(ctx, q.District)
 	return q, sheet, err
 }
@@ -108,6 +110,7 @@ func (s *Service) computeIndicators(ctx context.Context, in *IndicatorChoice) (*
 	if err != nil {
 		return nil, err
 	}
+
 	who, catalog := access.From(ctx).Prefer(access.InRole(access.Administers.Roles...)), s.Cases.Catalog()
 	v := IndicatorsView{
 		Unit:        q.Unit,
@@ -120,11 +123,13 @@ func (s *Service) computeIndicators(ctx context.Context, in *IndicatorChoice) (*
 		MayChange: slices.Contains(access.Administers.Roles, who.Active.Role) &&
 			access.InArea(units[q.District], who.Area),
 	}
+
 	for _, g := range who.Scope {
 		if len(g.Kinds) == 0 {
 			v.Oversees = append(v.Oversees, g.Paths...)
 		}
 	}
+
 	for _, system := range sheet.Systems {
 		scored := ScoredSystem{Title: system.Title}
 		for _, one := range system.Indicators {
@@ -147,6 +152,7 @@ func (s *Service) computeIndicators(ctx context.Context, in *IndicatorChoice) (*
 		}
 		v.Systems = append(v.Systems, scored)
 	}
+
 	return rest.Answer(v), nil
 }
 
@@ -176,6 +182,7 @@ func (s *Service) listIndicatorItems(
 	if err != nil {
 		return nil, err
 	}
+
 	one, known := sheet.Find(in.Indicator)
 	if !known {
 		return nil, procedure.Errorf(procedure.NotFound, "indicator.not_found",
@@ -184,6 +191,7 @@ func (s *Service) listIndicatorItems(
 	if isUnpublished(one.Source, s.Cases.Catalog()) {
 		return rest.Answer(record.Page[indicators.Item]{}), nil
 	}
+
 	l := indicators.Listing{After: in.After, Limit: in.Limit}
 	if in.Counts != "" {
 		l.Counts = new(in.Counts == "yes")

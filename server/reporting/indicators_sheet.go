@@ -60,6 +60,7 @@ func (s *Service) getIndicatorSheet(
 	if err != nil {
 		return nil, err
 	}
+
 	v := IndicatorEditing{Name: district.Name, Default: indicators.Default(district.Code).Systems}
 	if v.Sheet, err = s.Indicators.IndicatorSheet(ctx, district.Code); err != nil {
 		return nil, err
@@ -67,6 +68,7 @@ func (s *Service) getIndicatorSheet(
 	if v.Registers, err = s.Registers.Registers(ctx, record.AllEntries, district.Code); err != nil {
 		return nil, err
 	}
+
 	for _, p := range s.Cases.Catalog() {
 		if p.District != "" && p.District != district.Code { // a retired one stays: its cases still count
 			continue
@@ -83,6 +85,7 @@ func (s *Service) getIndicatorSheet(
 		}
 		v.Procedures = append(v.Procedures, choice)
 	}
+
 	return rest.Answer(v), nil
 }
 
@@ -91,11 +94,13 @@ func (s *Service) saveIndicatorSheet(ctx context.Context, in *indicatorSheetInpu
 	if err != nil {
 		return nil, err
 	}
+
 	catalog := s.Cases.Catalog()
 	sheet, err := in.Body.Normalize(catalog)
 	if err != nil {
 		return nil, err
 	}
+
 	// The store refuses unless this is still the version that the sheet replaces, so the changes are
 	// those that take place.
 	before, err := s.Indicators.IndicatorSheet(ctx, district.Code)
@@ -105,6 +110,7 @@ func (s *Service) saveIndicatorSheet(ctx context.Context, in *indicatorSheetInpu
 	if reflect.DeepEqual(before, sheet) {
 		return &rest.Done{}, nil
 	}
+
 	return &rest.Done{}, s.Indicators.SaveIndicatorSheet(ctx, district, sheet,
 		indicators.Changes(before, sheet, catalog))
 }

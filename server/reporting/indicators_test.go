@@ -82,7 +82,8 @@ func TestIndicators(t *testing.T) {
 		for _, login := range []string{"street", "city"} {
 			require.Equal(t, http.StatusOK, world.As(login).Do(http.MethodGet, path+"unit=0101", nil).Code)
 		}
-		servertest.RefusedWith(t, world.As("street").Do(http.MethodGet, path+"from=2026-09", nil), 422, "indicators.period")
+		servertest.RefusedWith(t, world.As("street").Do(http.MethodGet, path+"from=2026-09", nil), 422,
+			"indicators.period")
 	}
 	servertest.RefusedWith(t, world.As("street").Do(http.MethodGet, "/indicators/items?indicator=x", nil), 404,
 		"indicator.not_found")

@@ -92,6 +92,7 @@ func (s *Service) getOverview(ctx context.Context, in *overviewInput) (*rest.Rep
 	if _, ok := covered[in.Area]; in.Area != "" && !ok {
 		return nil, procedure.Errorf(procedure.NotFound, "overview.area", "没有这个单位，或者它不在您的查看范围内。")
 	}
+
 	v := OverviewView{Now: s.Clock.Now()}
 	f := record.OverviewFilter{Now: v.Now, Area: in.Area, Lines: overviewLines}
 	var tops []string
@@ -104,12 +105,14 @@ func (s *Service) getOverview(ctx context.Context, in *overviewInput) (*rest.Rep
 			f.Parts = append(f.Parts, code)
 		}
 	}
+
 	v.Name = strings.Join(tops, "、")
 	f.Ended = slicex.FlatMap(s.Topics, func(t record.Topic) []procedure.Kind { return t.Kinds })
 	o, err := s.Reader.Overview(ctx, scope, f)
 	if err != nil {
 		return nil, err
 	}
+
 	late, err := s.Reader.Cases(ctx, scope, record.CaseFilter{
 		Area:  in.Area,
 		Focus: record.FocusLate,
@@ -122,10 +125,12 @@ func (s *Service) getOverview(ctx context.Context, in *overviewInput) (*rest.Rep
 	if v.Late, err = s.Cases.Rows(ctx, late.Items); err != nil {
 		return nil, err
 	}
+
 	v.Agenda, v.Causes = o.Agenda, causesOf(o)
 	for _, n := range o.Segments {
 		v.Total.add(n.CaseCount)
 	}
+
 	for _, code := range f.Parts {
 		street := OverviewStreet{Unit: code, Name: units[code].Name}
 		street.add(o.Parts[code])
@@ -133,6 +138,7 @@ func (s *Service) getOverview(ctx context.Context, in *overviewInput) (*rest.Rep
 			v.Streets = append(v.Streets, street)
 		}
 	}
+
 	v.Topics, v.Others = s.groupByTopic(o)
 	return rest.Answer(v), nil
 }
@@ -196,6 +202,7 @@ func countKind(p procedure.Procedure, o record.Overview) OverviewKind {
 			k.Segments = append(k.Segments, OverviewSegment{Segment: n.Segment, Cases: n.Open})
 		}
 	}
+
 	order := p.Segments()
 	slices.SortStableFunc(k.Segments, func(a, b OverviewSegment) int {
 		return slices.Index(order, a.Segment) - slices.Index(order, b.Segment)

@@ -38,6 +38,7 @@ func busyDistrict(t *testing.T, n int) *servertest.World {
 	w.Hires("head", "示例-街道负责人", "XW-01", procedure.StreetHead)
 	w.Record(servertest.PollNumber, procedure.StageEntered, procedure.Entered{Stage: "roll", Segment: "清册", Round: 1})
 	w.Stuck(ops.Code, "", servertest.PollNumber)
+
 	for i := range n {
 		by := procedure.Actor{User: "clerk", Unit: "XW-TJ", Role: procedure.DepartmentClerk}
 		s := storetest.Begin(fmt.Sprintf("XW-ZR-2026-%03d", i+100), by, procedure.Started{
@@ -47,6 +48,7 @@ func busyDistrict(t *testing.T, n int) *servertest.World {
 		s.Task(storetest.StreetB, 1)
 		w.AppendScript(s)
 	}
+
 	return w
 }
 
@@ -137,6 +139,7 @@ func TestTheExportSaysWhyACaseIsStuck(t *testing.T) {
 	s := storetest.File(t, w.Store, "admission", "XW", "0101", storetest.Now.AddDate(0, -1, 0), "{}")
 	s.Task(storetest.StreetB, -9)
 	w.AppendScript(s)
+
 	remark := func(focus, name string) string {
 		r := w.As("office").Do(http.MethodGet, "/cases.xlsx?kind=admission&focus="+focus, nil)
 		require.Contains(t, r.Header().Get("Content-Disposition"), url.PathEscape(name))
@@ -146,6 +149,7 @@ func TestTheExportSaysWhyACaseIsStuck(t *testing.T) {
 		return rows[1][slices.Index(rows[0], "提示")]
 	}
 	require.Equal(t, "已超期", remark("late", "已超期"))
+
 	w.Stuck(ops.Code, "", s.Number)
 	require.Equal(t, []string{"系统故障", "系统故障"}, []string{remark("late", "已超期"), remark("stuck", "卡住了")})
 }
@@ -183,11 +187,13 @@ func TestExportsNameTheStreetAndTheWait(t *testing.T) {
 	t.Parallel()
 	w := busyDistrict(t, 1)
 	s := storetest.File(t, w.Store, "admission", "XW", "XW-01", storetest.Now, "{}")
+
 	s.Add(procedure.WaitOpened, procedure.SystemEngine, "", procedure.Waiting{
 		Wait:  "w",
 		For:   "公示期满",
 		Court: procedure.Time,
 	})
+
 	w.AppendScript(s)
 	cell := func(path, head string) string {
 		book := filetest.OpenWorkbook(t, w.As("office").Do(http.MethodGet, path, nil).Body.Bytes())
@@ -216,6 +222,7 @@ func TestAnExportHasALimit(t *testing.T) {
 			return page, nil
 		}, func(i int) string { return fmt.Sprint(i) })
 	}
+
 	all, err := read(cases.MaxExported)
 	require.NoError(t, err)
 	require.Len(t, all, cases.MaxExported)

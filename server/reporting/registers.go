@@ -157,6 +157,7 @@ func (s *Service) listRegisterRows(
 	if err != nil {
 		return nil, err
 	}
+
 	f.After, f.Limit = in.After, in.Limit
 	page, err := s.Registers.RegisterRows(ctx, access.From(ctx).Scope, f)
 	if err != nil {
@@ -165,11 +166,13 @@ func (s *Service) listRegisterRows(
 	if err := s.addPrivateCells(ctx, page.Items); err != nil {
 		return nil, err
 	}
+
 	if in.Row != "" && len(page.Items) == 1 { // not for a list: it reads every case of the row
 		if err := s.addPrivateChanges(ctx, &page.Items[0]); err != nil {
 			return nil, err
 		}
 	}
+
 	out := record.Page[RegisterRowView]{Next: page.Next}
 	out.Items = slicex.Map(page.Items, func(row record.RegisterRow) RegisterRowView {
 		return registerRowView(row, units)
@@ -186,9 +189,11 @@ func registerRowView(row record.RegisterRow, units map[string]record.Unit) Regis
 		State:    row.State,
 		Values:   map[string]string{},
 	}
+
 	for _, cell := range row.Cells {
 		v.Values[cell.Title] = cellText(cell, units)
 	}
+
 	for _, e := range slices.Backward(row.Entries) {
 		entry := RegisterEntryView{
 			Case:       e.Case,
@@ -207,6 +212,7 @@ func registerRowView(row record.RegisterRow, units map[string]record.Unit) Regis
 		}
 		v.Entries = append(v.Entries, entry)
 	}
+
 	return v
 }
 

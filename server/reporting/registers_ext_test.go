@@ -83,12 +83,14 @@ func TestRegisterWorkbook(t *testing.T) {
 	for i := range 200 { // more than a page
 		w.Pairs(i, "已解除", fmt.Sprintf(`{"name":"单位%d"}`, i))
 	}
+
 	number := w.Pairs(200, "结对中", `{"name":"=1+1","contact":"0012","fund":123450}`)
 	open := func(query string) (*excelize.File, [][]string) {
 		book := filetest.OpenWorkbook(t,
 			street.Do(http.MethodGet, "/registers.xlsx"+servertest.OfPartners+query, nil).Body.Bytes())
 		return book, filetest.Rows(t, book, "台账")
 	}
+
 	_, rows := open("")
 	require.Len(t, rows, 202)
 	book, rows := open("&state=" + url.QueryEscape("结对中"))
@@ -96,6 +98,7 @@ func TestRegisterWorkbook(t *testing.T) {
 		{"单位名称", "联系人", "经费（元）", "记入单位", "状态", "最近记入", "来源办件"},
 		{"=1+1", "0012", "1234.5", "槐荫社区", "结对中", "2026-09-01", number},
 	}, rows)
+
 	formula, err := book.GetCellFormula("台账", "A2")
 	require.NoError(t, err)
 	require.Empty(t, formula)

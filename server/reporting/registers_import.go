@@ -91,11 +91,13 @@ func (s *Service) listTargets(ctx context.Context) ([]RegisterTarget, error) {
 			listed := slices.ContainsFunc(list, func(t RegisterTarget) bool {
 				return t.Kind == p.Kind && t.Unit == post.Unit
 			})
+
 			isOffered := !p.Retired && district != "" && units.IsOfferedAt(p, post.Unit)
 			if listed || p.Definition == "" || !isOffered || !p.CanBeStartedBy(post.Role) || unit.Disabled ||
 				unit.MergedInto != "" {
 				continue
 			}
+
 			published, err := s.Cases.Definitions.Published(ctx, p.Kind, p.Version)
 			if err != nil {
 				return nil, err
@@ -103,6 +105,7 @@ func (s *Service) listTargets(ctx context.Context) ([]RegisterTarget, error) {
 			if published == nil {
 				continue
 			}
+
 			for _, w := range published.Definition.Registers() {
 				list = append(list, RegisterTarget{
 					Register:   w.Register,
@@ -120,6 +123,7 @@ func (s *Service) listTargets(ctx context.Context) ([]RegisterTarget, error) {
 			}
 		}
 	}
+
 	return list, nil
 }
 
@@ -135,6 +139,7 @@ func (s *Service) findTarget(ctx context.Context, in RegisterTargetChoice) (Regi
 	if err != nil {
 		return RegisterTarget{}, registers.Register{}, err
 	}
+
 	i := slices.IndexFunc(list, func(t RegisterTarget) bool {
 		return t.Register == in.Register && (in.Kind == "" || string(t.Kind) == in.Kind) &&
 			(in.Unit == "" || t.Unit == in.Unit)
@@ -143,6 +148,7 @@ func (s *Service) findTarget(ctx context.Context, in RegisterTargetChoice) (Regi
 		return RegisterTarget{}, registers.Register{}, procedure.Errorf(procedure.Forbidden, "register.import",
 			"您不能导入这本台账：能发起记入它的事项的岗位，才能为本单位导入。")
 	}
+
 	t, units := list[i], access.From(ctx).Units()
 	r := registers.Register{
 		Written:    t.written,
@@ -151,11 +157,13 @@ func (s *Service) findTarget(ctx context.Context, in RegisterTargetChoice) (Regi
 		Units:      map[string]record.Unit{},
 		Today:      calendar.DateOf(s.Clock.Now()),
 	}
+
 	for code, u := range units {
 		if access.DistrictOf(code, units) == t.district {
 			r.Units[code] = u
 		}
 	}
+
 	return t, r, nil
 }
 
@@ -185,6 +193,7 @@ func (s *Service) compareUpload(
 	if err := s.loadStoredRows(ctx, t, &r); err != nil {
 		return registers.Report{}, "", err
 	}
+
 	all, err := table.WithRemembered(ctx, s.Registers, t.Unit, upload.Answers)
 	if err != nil {
 		return registers.Report{}, "", err
@@ -235,6 +244,7 @@ func (s *Service) importRegister(
 	if err != nil {
 		return nil, err
 	}
+
 	form := in.RawBody.Data()
 	if !form.Accept {
 		return nil, procedure.Invalidf("register.accept", "请先核对导入报告，确认后再导入。")
@@ -243,6 +253,7 @@ func (s *Service) importRegister(
 	if err != nil {
 		return nil, err
 	}
+
 	report, name, err := s.compareUpload(ctx, t, r, form.File, form.Answers)
 	switch open := table.CountUnanswered(report.Questions); {
 	case err != nil:
@@ -256,11 +267,13 @@ func (s *Service) importRegister(
 	case len(report.Rows) == 0:
 		return nil, procedure.Invalidf("register.empty", "文件里没有要新增或者更新的行，没有导入。")
 	}
+
 	ctx = access.Prefer(ctx, access.PostID(t.post.ID))
 	i := record.RegisterImport{Kind: t.Kind, Unit: t.Unit, File: name, By: callerNameOrID(ctx), At: s.Clock.Now()}
 	if err := s.Registers.SaveTableAnswers(ctx, t.Unit, report.Remembered(), i.By, i.At); err != nil {
 		return nil, err
 	}
+
 	i, err = s.Registers.ImportRegister(ctx, t.district, r.Registered, i, len(earlier), report.Rows)
 	return rest.Answer(i), err
 }

@@ -86,6 +86,7 @@ func (s *Service) addPrivateChanges(ctx context.Context, row *record.RegisterRow
 			last[p.Title] = cell
 		}
 	}
+
 	return nil
 }
 

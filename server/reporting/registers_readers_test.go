@@ -40,12 +40,14 @@ func newPayments(t *testing.T, e flow.Entry, private bool) *payments {
 		{Name: "card", Title: "身份证号码", Type: procedure.FieldText},
 		{Name: "sum", Title: "金额", Type: procedure.FieldMoney},
 	}
+
 	if private {
 		d.Form[1].Only = []string{"review"}
 	}
 	e.Register, e.Fields = "临时救助", []string{"matter", "card", "sum"}
 	d.Order = append([]flow.Line{{Name: "row", Enter: &e}}, d.Order...)
 	require.Empty(t, flow.Check(d).Flaws)
+
 	w.Defines("xw-relief", d, true)
 	return &payments{World: w, row: d.Row(e)}
 }
@@ -108,6 +110,7 @@ func TestARegisterHasItsReadersOnEveryRoute(t *testing.T) {
 		c.entry.Key = procedure.KeyName
 		p := newPayments(t, c.entry, false)
 		p.pay(wangsNumber, 2000)
+
 		for login, reads := range c.reads {
 			var list reporting.RegisterList
 			var names []string
@@ -121,6 +124,7 @@ func TestARegisterHasItsReadersOnEveryRoute(t *testing.T) {
 				p.workbook(login) != "",
 			}, "%s, %s", name, login)
 		}
+
 		for user, fills := range map[string]bool{"u-0101": true, "street2": name == "district"} {
 			known, err := p.Registered(t.Context(), "XW", procedure.Actor{User: user}, "临时救助", "示例-王伟")
 			require.NoError(t, err)
@@ -176,18 +180,21 @@ func TestPrivateColumnsAreReadFromTheCase(t *testing.T) {
 		Key:      procedure.KeyField,
 		KeyField: "card",
 	}, true)
+
 	p.pay(wangsNumber, 2000)
 	p.pay(wangsNumber, 1500)
 	for _, login := range []string{"director", "inspector"} {
 		require.Equal(t, []string{wangsNumber}, p.column(login, "身份证号码", ""), login)
 		require.Contains(t, p.workbook(login), wangsNumber)
 	}
+
 	// one sees the case and has had no task, the other reads the register only
 	for _, login := range []string{"street", "clerk"} {
 		require.Equal(t, []string{"（保密）"}, p.column(login, "身份证号码", ""), login)
 		require.Contains(t, p.workbook(login), "示例-王伟 （保密） 1500")
 		require.Empty(t, p.column(login, "金额", "&text="+wangsNumber))
 	}
+
 	require.NotContains(t,
 		servertest.Ask[string](p.World, "SELECT group_concat(row_key || search || body) FROM register_entries"),
 		wangsNumber,
@@ -208,9 +215,11 @@ func TestChangesOfPrivateColumnsAreShownToTheirReaders(t *testing.T) {
 		Posts:   []procedure.Role{procedure.DepartmentClerk},
 		Key:     procedure.KeyName,
 	}, true)
+
 	for _, card := range []string{wangsNumber, "", othersNumber, othersNumber} {
 		p.pay(card, 2000)
 	}
+
 	changed := []record.AuditChange{{Name: "身份证号码", Before: wangsNumber, After: othersNumber}}
 	for login, want := range map[string][]record.AuditChange{"inspector": changed, "street": nil, "clerk": nil} {
 		var page record.Page[reporting.RegisterRowView]

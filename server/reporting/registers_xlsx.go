@@ -28,6 +28,7 @@ func (s *Service) registerXLSX(ctx context.Context, in *registerExportInput) (*r
 	if err != nil {
 		return nil, err
 	}
+
 	all, err := s.Registers.Registers(ctx, f.Reader, f.District)
 	if err != nil {
 		return nil, err
@@ -37,6 +38,7 @@ func (s *Service) registerXLSX(ctx context.Context, in *registerExportInput) (*r
 		return nil, procedure.Errorf(procedure.NotFound, "register.not_found",
 			"没有这本台账：还没有记入或者导入过，或者它不在您的查看范围内。")
 	}
+
 	columns := all[i].Columns
 	out := table.Sheet{Name: "台账"} // not its title, which may hold what the name of a sheet must not
 	dates := []string{"最近记入"}
@@ -58,6 +60,7 @@ func (s *Service) registerXLSX(ctx context.Context, in *registerExportInput) (*r
 		}
 		out.Heads, out.Texts = append(out.Heads, title), append(out.Texts, width)
 	}
+
 	out.Heads, out.Texts = append(out.Heads, "记入单位", "状态", "最近记入", "来源办件"),
 		append(out.Texts, 20, 10, 12, 40)
 	rows, err := s.Registers.WholeRegister(ctx, f)
@@ -67,6 +70,7 @@ func (s *Service) registerXLSX(ctx context.Context, in *registerExportInput) (*r
 	if err := s.addPrivateCells(ctx, rows); err != nil {
 		return nil, err
 	}
+
 	out.Rows = slicex.Map(rows, func(row record.RegisterRow) []any { return registerLine(row, columns, units) })
 	title := f.Register + " " + s.Clock.Today()
 	content, err := table.Workbook(title, []table.Sheet{out}, in.DateColumns(dates...)...)
@@ -84,12 +88,14 @@ func registerLine(row record.RegisterRow, columns []record.RegisterColumn, units
 		}
 		line = append(line, value)
 	}
+
 	var numbers []string
 	var last calendar.Date
 	for _, e := range row.Entries {
 		last = calendar.DateOf(e.At)
 		numbers = record.AppendOnce(numbers, e.Case)
 	}
+
 	return append(line, unitNameOrCode(units, row.Unit), row.State, last.String(), strings.Join(numbers, "、"))
 }
 

@@ -126,6 +126,7 @@ func (s *Service) buildReport(ctx context.Context, in *ReportQuery) (Performance
 	if f.From, f.To, err = parseReportPeriod(in.From, in.To, today); err != nil {
 		return PerformanceView{}, err
 	}
+
 	cal, err := s.Reader.Calendar(ctx, "")
 	if err != nil {
 		return PerformanceView{}, err
@@ -135,6 +136,7 @@ func (s *Service) buildReport(ctx context.Context, in *ReportQuery) (Performance
 	if err != nil {
 		return PerformanceView{}, err
 	}
+
 	late, err := s.countOverdueTasks(ctx, scope, in.Unit)
 	if err != nil {
 		return PerformanceView{}, err
@@ -144,12 +146,14 @@ func (s *Service) buildReport(ctx context.Context, in *ReportQuery) (Performance
 	if in.Unit != "" {
 		v.Name = unitNameOrCode(units, in.Unit)
 	}
+
 	tasks, waits := splitTasksAndWaits(sums)
 	v.Figures = summarizeDurations(tasks)
 	catalog, err := s.Cases.WithDistrictRules(ctx, access.From(ctx).District, s.Cases.Catalog()...)
 	if err != nil {
 		return v, err
 	}
+
 	v.Kinds = kindFigures(catalog, tasks, units, in.Kind)
 	v.Units = unitFigures(tasks, units, late)
 	v.Waits = waitFigures(waits)
@@ -157,6 +161,7 @@ func (s *Service) buildReport(ctx context.Context, in *ReportQuery) (Performance
 	if err != nil {
 		return PerformanceView{}, err
 	}
+
 	for i := range v.Kinds {
 		v.Kinds[i].Cases = cases[v.Kinds[i].Kind]
 	}
@@ -167,6 +172,7 @@ func (s *Service) buildReport(ctx context.Context, in *ReportQuery) (Performance
 	if v.WarnedPayments, err = s.listWarnedPayments(ctx, scope, f); err != nil {
 		return v, err
 	}
+
 	v.Months, err = s.monthFigures(ctx, scope, cal, f)
 	return v, err
 }
@@ -213,6 +219,7 @@ func (s *Service) monthFigures(
 	if first := (calendar.Date{Year: f.From.Year, Month: f.From.Month, Day: 1}); first.Before(month) {
 		month = first
 	}
+
 	var months []MonthFigures
 	for ; !month.After(f.To); month = month.AddMonths(1) {
 		one := f
@@ -220,6 +227,7 @@ func (s *Service) monthFigures(
 		if one.To.After(f.To) {
 			one.To = f.To
 		}
+
 		sums, err := s.Reader.SpellSums(ctx, scope, cal, one)
 		if err != nil {
 			return nil, err
@@ -228,6 +236,7 @@ func (s *Service) monthFigures(
 		if err != nil {
 			return nil, err
 		}
+
 		tasks, _ := splitTasksAndWaits(sums)
 		months = append(months, MonthFigures{
 			Month:   month.String()[:len("2006-01")],
@@ -235,6 +244,7 @@ func (s *Service) monthFigures(
 			Figures: summarizeDurations(tasks),
 		})
 	}
+
 	return months, nil
 }
 
@@ -287,6 +297,7 @@ func unitFigures(sums []record.SpellSum, units map[string]record.Unit, late map[
 	for _, s := range sums {
 		by[s.Unit] = append(by[s.Unit], s)
 	}
+
 	rows := make([]UnitFigures, 0, len(by))
 	for _, code := range codesInTreeOrder(units, by) {
 		rows = append(rows, UnitFigures{
@@ -297,6 +308,7 @@ func unitFigures(sums []record.SpellSum, units map[string]record.Unit, late map[
 			OverdueNow: late[code],
 		})
 	}
+
 	return rows
 }
 
@@ -311,6 +323,7 @@ func kindFigures(
 		if len(own) == 0 && p.Kind != only {
 			continue
 		}
+
 		k := KindFigures{Kind: p.Kind, Name: p.Name, Segments: p.Segments(), Figures: summarizeDurations(own)}
 		for _, stage := range p.Stages {
 			here := slices.DeleteFunc(slices.Clone(own), func(sum record.SpellSum) bool {
@@ -327,6 +340,7 @@ func kindFigures(
 			f.Limit, f.LimitDays = stagePeriod(p, stage)
 			k.Stages = append(k.Stages, f)
 		}
+
 		list = append(list, k)
 	}
 	return list
@@ -363,6 +377,7 @@ func waitFigures(sums []record.SpellSum) []WaitFigures {
 		by[s.Court] = append(by[s.Court], s)
 		days[s.Court] += s.Days * s.Count
 	}
+
 	rows := make([]WaitFigures, 0, len(by))
 	for court, waits := range by {
 		f := summarizeDurations(waits)
@@ -375,6 +390,7 @@ func waitFigures(sums []record.SpellSum) []WaitFigures {
 			Longest: f.Longest,
 		})
 	}
+
 	slices.SortFunc(rows, func(a, b WaitFigures) int {
 		return cmp.Or(cmp.Compare(b.Days, a.Days), strings.Compare(a.Court, b.Court))
 	})

@@ -134,6 +134,7 @@ func TestDueTasks(t *testing.T) {
 	addDue(w, "XW-CZ", 22, 1, "")
 	addDue(w, "XW-CZ", 30, 1, "")
 	addDue(w, "XW-01", 22, 2, "")
+
 	list := func(login, query string) (units []string) {
 		var p record.Page[reporting.DueTask]
 		shows(w, login, "/board/deadlines/tasks?"+query, &p)
@@ -224,11 +225,13 @@ func TestPerformanceXLSX(t *testing.T) {
 	addAnswers(w, 2, 2, procedure.Answered{})
 	addAnswers(w, 2, 1, procedure.Answered{Late: true})
 	addWaits(w, "+1", 4, 4)
+
 	r := w.As("office").Do(http.MethodGet, "/reports/performance.xlsx?from=2026-09-01&to=2026-09-30&unit=XW-CZ", nil)
 	require.Equal(t, 200, r.Code)
 	require.Equal(t, "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet",
 		r.Header().Get("Content-Type"))
 	require.Contains(t, r.Header().Get("Content-Disposition"), "2026-09-01")
+
 	book := filetest.OpenWorkbook(t, r.Body.Bytes())
 	require.Equal(t, []string{
 		"环节", "按月", "单位", "等待外部", "事后改动", "说明", "有疑点的付款",
@@ -237,6 +240,7 @@ func TestPerformanceXLSX(t *testing.T) {
 	require.Equal(t, []string{
 		"=HYPERLINK(\"http://example.invalid\")", "0", "3", "2", "2", "2", "3", "1", "33", "0", "0", "0", "0", "1",
 	}, rows[1])
+
 	rows = filetest.Rows(t, book, "等待外部")
 	require.Equal(t, []string{"+1", "2", "8", "4", "4", "4"}, rows[1])
 	for _, sheet := range book.GetSheetList() {

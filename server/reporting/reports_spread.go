@@ -38,6 +38,7 @@ func summarizeDurations(sums []record.SpellSum) (f Figures) {
 		f.Yellow += s.Yellow
 		f.Red += s.Red
 	}
+
 	f.Median = days.percentile(50)
 	f.P90 = days.percentile(90)
 	f.Longest = days.percentile(100)

@@ -62,17 +62,20 @@ func reportSheets(view PerformanceView) []table.Sheet {
 			{fmt.Sprintf("办理 %d 次，涉及 %d 件办件", view.Figures.Count, view.Cases)},
 		},
 	}
+
 	if view.Name != "" {
 		about.Rows = append(about.Rows, []any{"单位：" + view.Name + "（含下级）"})
 	}
 	for _, note := range reportNotes {
 		about.Rows = append(about.Rows, []any{note})
 	}
+
 	stages := table.Sheet{
 		Name:  "环节",
 		Texts: []float64{14, 16, 24, 14},
 		Heads: append([]any{"事项", "环节", "单位", "法定或规定期限"}, figureHeads...),
 	}
+
 	for _, k := range view.Kinds {
 		for _, stage := range k.Stages {
 			stages.Rows = append(stages.Rows,
@@ -83,11 +86,13 @@ func reportSheets(view PerformanceView) []table.Sheet {
 			}
 		}
 	}
+
 	months := table.Sheet{
 		Name:  "按月",
 		Texts: []float64{12},
 		Heads: append([]any{"月份", "涉及办件（件）"}, figureHeads...),
 	}
+
 	for _, m := range view.Months {
 		months.Rows = append(months.Rows, append([]any{m.Month, m.Cases}, m.Figures.cells()...))
 	}
@@ -96,6 +101,7 @@ func reportSheets(view PerformanceView) []table.Sheet {
 		Texts: []float64{28},
 		Heads: append([]any{"单位", "此刻超期未办（件）"}, figureHeads...),
 	}
+
 	for _, u := range view.Units {
 		units.Rows = append(units.Rows, append([]any{u.nameWithStreet(), u.OverdueNow}, u.Figures.cells()...))
 	}
@@ -104,6 +110,7 @@ func reportSheets(view PerformanceView) []table.Sheet {
 		Texts: []float64{28},
 		Heads: []any{"等谁", "次数", "合计（工作日）", "中位数（工作日）", "九成在几个工作日以内", "最长（工作日）"},
 	}
+
 	for _, w := range view.Waits {
 		waits.Rows = append(waits.Rows, []any{w.Court, w.Count, w.Days, w.Median, w.P90, w.Longest})
 	}
@@ -111,6 +118,7 @@ func reportSheets(view PerformanceView) []table.Sheet {
 	for _, a := range view.Altered {
 		altered.Rows = append(altered.Rows, []any{a.Title, a.Cases})
 	}
+
 	return []table.Sheet{stages, months, units, waits, altered, about, warnedPaymentsSheet(view.WarnedPayments)}
 }
 

@@ -36,6 +36,7 @@ func (s *Service) computeForm(ctx context.Context, in *rest.Body[UnsentForm]) (*
 	if err != nil {
 		return nil, err
 	}
+
 	d := *version.Definition
 	d.Form, d.Triage = d.ResidentFields(), ""
 	own := *version
@@ -44,10 +45,12 @@ func (s *Service) computeForm(ctx context.Context, in *rest.Body[UnsentForm]) (*
 	if err != nil {
 		return nil, err
 	}
+
 	check, err := own.Intake(withoutPersons{s.Cases.FormReads}).Check(ctx, form, who, s.Clock.Now())
 	if err != nil {
 		return nil, err
 	}
+
 	values := []ComputedValue{}
 	for _, f := range d.Form {
 		v := ComputedValue{Field: f.Name}
@@ -64,6 +67,7 @@ func (s *Service) computeForm(ctx context.Context, in *rest.Body[UnsentForm]) (*
 			values = append(values, v)
 		}
 	}
+
 	return rest.Answer(values), nil
 }
 
@@ -89,6 +93,7 @@ func (s *Service) resolveVersion(ctx context.Context, b UnsentForm) (*flow.Publi
 	} else if !p.Public {
 		return nil, who, cases.ErrNoProcedure
 	}
+
 	version, err := s.Cases.Definitions.Published(ctx, p.Kind, p.Version)
 	return version, who, err
 }

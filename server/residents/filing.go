@@ -89,16 +89,19 @@ func (s *Service) listPublicForms(ctx context.Context, _ *rest.None) (*rest.Repl
 	if err != nil {
 		return nil, err
 	}
+
 	var reports, others []PublicForm // reports first: most residents come to file one
 	for _, p := range s.Cases.Catalog() {
 		if !p.Public || p.Retired {
 			continue
 		}
+
 		version, err := s.Cases.Definitions.Published(ctx, p.Kind, p.Version)
 		if err != nil {
 			return nil, err
 		}
 		audience := audienceOf(version.Definition)
+
 		form := PublicForm{
 			Kind:        p.Kind,
 			Name:        p.Name,
@@ -111,12 +114,14 @@ func (s *Service) listPublicForms(ctx context.Context, _ *rest.None) (*rest.Repl
 			Prepare:     version.Definition.Prepare,
 			Urgent:      version.Definition.Urgent,
 		}
+
 		if when := version.Definition.Discreet; len(when) > 0 {
 			form.Complaint = &PublicComplaint{when, s.privacyNotice(version.Definition, personal.Complainer)}
 		}
 		if p.Street != "" {
 			form.District = units[record.Tree(units).Successor(p.Street)].Name
 		}
+
 		for _, u := range units {
 			if u.Level == version.Definition.ConcernedLevel() && !u.Disabled &&
 				record.Tree(units).IsOfferedAt(p, u.Code) {
@@ -127,15 +132,18 @@ func (s *Service) listPublicForms(ctx context.Context, _ *rest.None) (*rest.Repl
 				})
 			}
 		}
+
 		slices.SortFunc(form.Communities, func(a, b PublicCommunity) int {
 			return cmp.Compare(units[a.Code].Path, units[b.Code].Path)
 		})
+
 		if audience == personal.Reporter {
 			reports = append(reports, form)
 		} else {
 			others = append(others, form)
 		}
 	}
+
 	return rest.Answer(append(reports, others...)), nil
 }
 
@@ -155,6 +163,7 @@ func (s *Service) privacyNotice(d *flow.Definition, a personal.Audience) persona
 	if d.Retained != "" {
 		periods.Private = 0
 	}
+
 	notice := periods.FilerNotice(a)
 	for _, f := range d.Form {
 		if d.PublishesField(f.Name) {
@@ -164,12 +173,14 @@ func (s *Service) privacyNotice(d *flow.Definition, a personal.Audience) persona
 			notice.Text = strings.Replace(notice.Text, "电话可以不留；留了只给", "电话只给", 1)
 		}
 	}
+
 	if s.smsField(d) != "" {
 		notice.Text += "发短信时，手机号、编号和结果会交给短信服务商。"
 	}
 	if posted != "" {
 		notice.Text += "办理中要公示的，" + posted + "会公开。"
 	}
+
 	notice.Text += describeDisclosures(d)
 	return notice
 }
@@ -223,6 +234,7 @@ func (s *Service) filePublicly(ctx context.Context, in *publicCaseInput) (*rest.
 	if !p.Public {
 		return nil, cases.ErrNoProcedure
 	}
+
 	version, err := s.Cases.Definitions.Published(ctx, p.Kind, p.Version)
 	if err != nil {
 		return nil, err
@@ -234,6 +246,7 @@ func (s *Service) filePublicly(ctx context.Context, in *publicCaseInput) (*rest.
 	if err := refuseReopeningFields(version.Definition, form); err != nil {
 		return nil, err
 	}
+
 	pictures, err := readPictures(sent.Pictures)
 	if err != nil {
 		return nil, err
@@ -242,6 +255,7 @@ func (s *Service) filePublicly(ctx context.Context, in *publicCaseInput) (*rest.
 	if err != nil {
 		return nil, err
 	}
+
 	// Only the number of pictures counts: a page that re-encodes them for a retry sends other bytes
 	// for the same report.
 	ctx = withResidentCaller(ctx, version.FiledIn(form), idempotency.Digest(sent.Kind, form, len(pictures)))
@@ -251,6 +265,7 @@ func (s *Service) filePublicly(ctx context.Context, in *publicCaseInput) (*rest.
 	if err != nil {
 		return nil, err
 	}
+
 	s.startCase(ctx, *stored)
 	return rest.Answer(PublicReceipt{
 		Number: stored.Case,
@@ -284,6 +299,7 @@ func (s *Service) storePublicFiling(
 	if p.Retired {
 		return nil, cases.ErrRetired(p)
 	}
+
 	intake, err := s.Cases.IntakeOf(ctx, p)
 	if err != nil {
 		return nil, err
@@ -295,6 +311,7 @@ func (s *Service) storePublicFiling(
 	if err := s.rateLimit(ctx, "report", maxReports); err != nil {
 		return nil, err
 	}
+
 	in, audience := cases.CaseInput{Kind: p.Kind}, audienceOf(d)
 	if in.Form, err = s.storeAttachments(ctx, d, form, papers); err != nil {
 		return nil, err
@@ -302,6 +319,7 @@ func (s *Service) storePublicFiling(
 	if in.Files, err = s.storePictures(ctx, pictures); err != nil {
 		return nil, err
 	}
+
 	if d.Classify(form).Discreet {
 		audience = personal.Complainer
 	}
@@ -310,6 +328,7 @@ func (s *Service) storePublicFiling(
 	if err != nil {
 		return nil, err
 	}
+
 	return s.Cases.StoreFiling(ctx, cases.Application{
 		CaseInput: in,
 		Call:      rest.CallOf(ctx),

@@ -34,6 +34,7 @@ func TestAReportIsFiledOnceAndNamesNobody(t *testing.T) {
 	w := servertest.New(t)
 	w.TakesReports()
 	official := w.As("director") // whoever is signed in on that phone reports as a resident all the same
+
 	first := servertest.Read[residents.PublicReceipt](t,
 		official.Reports(servertest.LampKey, "xw-report", servertest.LampForm, photo(t)))
 	require.Regexp(t, `^\d{16}$`, first.Code)
@@ -42,6 +43,7 @@ func TestAReportIsFiledOnceAndNamesNobody(t *testing.T) {
 		servertest.Read[residents.PublicReceipt](t,
 			w.Client().Reports(servertest.LampKey, "xw-report", servertest.LampForm, photo(t))),
 	)
+
 	servertest.RefusedWith(t,
 		w.Client().Reports(servertest.LampKey, "xw-report",
 			strings.Replace(servertest.LampForm, "3-1", "3-2", 1), photo(t)),
@@ -136,6 +138,7 @@ func TestAnApplicantIsToldWhatIsPostedAndKept(t *testing.T) {
 	d.Order = append([]flow.Line{{Name: "post", Show: &flow.Notice{Title: "公示", Text: "{place}"}}}, d.Order...)
 	w.Defines("xw-own", d, true)
 	forms := servertest.Read[[]residents.PublicForm](t, w.Client().Do(http.MethodGet, "/public/forms", nil))
+
 	report, application := forms[0], forms[1]
 	require.Equal(t, []bool{false, true}, []bool{report.Application, application.Application})
 	require.Contains(t, report.Notice.Text, "电话可以不留")
@@ -155,11 +158,13 @@ func TestOneAddressHasToPause(t *testing.T) {
 	for range residents.MaxReports {
 		require.Equal(t, http.StatusOK, c.Reports(servertest.NewKey(), "xw-report", servertest.LampForm).Code)
 	}
+
 	servertest.RefusedWith(t, c.Reports(servertest.NewKey(), "xw-report", servertest.LampForm), 429, "resident.paced")
 	for range residents.MaxWrongCodes {
 		servertest.RefusedWith(t, c.Do(http.MethodPost, "/public/cases/follow", servertest.Object{"code": "1"}), 404,
 			"resident.code")
 	}
+
 	servertest.RefusedWith(t, c.Do(http.MethodPost, "/public/cases/follow", servertest.Object{"code": "1"}), 429,
 		"resident.paced")
 	w.Now = w.Now.Add(residents.ResidentPause)

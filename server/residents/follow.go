@@ -101,6 +101,7 @@ func (s *Service) findFilingByCode(ctx context.Context, typed string) (record.Co
 	if id == "" {
 		return record.Command{}, cmp.Or[error](s.rateLimit(ctx, "code", maxWrongCodes), errWrongCode)
 	}
+
 	first, err := s.Cases.Reader.Command(ctx, id)
 	if err != nil {
 		return record.Command{}, err
@@ -108,6 +109,7 @@ func (s *Service) findFilingByCode(ctx context.Context, typed string) (record.Co
 	if first.Action == procedure.ActObject {
 		return first, errObjectorsCode
 	}
+
 	return s.followReopenings(ctx, typed, first)
 }
 
@@ -134,11 +136,13 @@ func (s *Service) buildResidentView(ctx context.Context, filed record.Command) (
 		Sentence: "已收到，正在登记。",
 		Steps:    []FollowedStep{{At: filed.At, Text: "您提交了这件事"}},
 	}
+
 	if earlier := filed.Filing.Follows; earlier != "" {
 		out.Steps[0].Text = "您要求重办，原来的编号是 " + earlier
 	} else if filed.Actor.Role != procedure.Resident {
 		out.Steps[0].Text = "工作人员替您登记了这件事"
 	}
+
 	desk, err := s.Cases.Reader.CaseDesk(ctx, access.Everything, filed.Case)
 	if procedure.AsError(err) != nil { // the engine has not begun it yet
 		return rest.Answer(out), nil
@@ -146,6 +150,7 @@ func (s *Service) buildResidentView(ctx context.Context, filed record.Command) (
 	if err != nil {
 		return nil, err
 	}
+
 	version, err := s.Cases.Definitions.Published(ctx, desk.Case.Kind, desk.Case.Version)
 	if err != nil {
 		return nil, err
@@ -154,11 +159,13 @@ func (s *Service) buildResidentView(ctx context.Context, filed record.Command) (
 	if desk.Case.State == procedure.Executing {
 		out.Sentence = version.Definition.DescribeExecution()
 	}
+
 	for _, t := range desk.Tasks {
 		if t.Added == "" {
 			out.addTask(t, version.Definition)
 		}
 	}
+
 	if err := s.addCorrections(ctx, &out, desk.Case); err != nil {
 		return nil, err
 	}
@@ -171,6 +178,7 @@ func (s *Service) buildResidentView(ctx context.Context, filed record.Command) (
 	if out.Letters, err = s.followedLetters(ctx, desk); err != nil {
 		return nil, err
 	}
+
 	handled, err := s.addLeadCaseSteps(ctx, &out, desk.Case)
 	if err != nil {
 		return nil, err
@@ -178,6 +186,7 @@ func (s *Service) buildResidentView(ctx context.Context, filed record.Command) (
 	if !out.Open {
 		out.Sentence = procedure.FullStop(desk.Case.NotedResult())
 	}
+
 	clocks, err := s.Cases.Deadlines(ctx, handled)
 	if err != nil {
 		return nil, err
@@ -188,6 +197,7 @@ func (s *Service) buildResidentView(ctx context.Context, filed record.Command) (
 	if out.Objection, err = s.availableObjection(ctx, desk.Case, version.Definition); err != nil {
 		return nil, err
 	}
+
 	if out.Open && len(version.Definition.Urgent) > 0 {
 		form, err := s.Cases.Reader.CaseForm(ctx, filed.Case)
 		if err != nil {
@@ -195,6 +205,7 @@ func (s *Service) buildResidentView(ctx context.Context, filed record.Command) (
 		}
 		out.Urgent = version.Definition.Classify(form).Urgent
 	}
+
 	for _, k := range clocks {
 		switch {
 		case version.Definition.Clock(k.Clock) == nil || k.State == "stopped" || out.Due != "" || !out.Open:
@@ -206,6 +217,7 @@ func (s *Service) buildResidentView(ctx context.Context, filed record.Command) (
 			out.Due = "本应在 " + s.formatDeadline(k.Deadline) + "答复您，已经超期。"
 		}
 	}
+
 	return rest.Answer(out), nil
 }
 
@@ -229,6 +241,7 @@ func (f *Followed) addTask(t record.Task, d *flow.Definition) {
 	if t.Stage == procedure.ConfirmationStage || isInternal {
 		return
 	}
+
 	who := t.Holder.UnitName
 	if t.Holder.Role == procedure.GridWorker {
 		who += t.Holder.Role.Title()
@@ -236,6 +249,7 @@ func (f *Followed) addTask(t record.Task, d *flow.Definition) {
 	if t.Unfinished() {
 		f.Sentence = "现在由" + who + withoutRepeatedLevel(who, t.Does) + "。"
 	}
+
 	for _, o := range t.Options {
 		switch {
 		case isAnswerable(t) && o.Resident != "" && !isSupplement(o):
@@ -262,6 +276,7 @@ func (f *Followed) addTask(t record.Task, d *flow.Definition) {
 			f.Steps = append(f.Steps, FollowedStep{At: *t.ClosedAt, Text: who + "：" + o.Word()})
 		}
 	}
+
 	if t.ClosedFor() == procedure.DropSilent {
 		f.Steps = append(f.Steps, FollowedStep{At: *t.ClosedAt, Text: describeSilence(t.Options, who)})
 	}
@@ -307,6 +322,7 @@ func (s *Service) sendOnce(
 	if err != nil {
 		return nil, err
 	}
+
 	err = s.Cases.SendAsResident(ctx, *stored)
 	if no := procedure.AsError(err); no != nil { // an official was quicker, whom the case's own refusal would name
 		return nil, cmp.Or[error](s.Cases.Commands.SettleCommand(ctx, stored.ID, record.Refused(errNotAsked)),
@@ -315,6 +331,7 @@ func (s *Service) sendOnce(
 	if err != nil {
 		return nil, err // the same key gives its result later
 	}
+
 	return s.buildResidentView(ctx, filed)
 }
 

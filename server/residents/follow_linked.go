@@ -15,6 +15,7 @@ func (s *Service) addChildCases(ctx context.Context, f *Followed, desk record.De
 	if family == nil {
 		return err
 	}
+
 	for _, child := range family.Children {
 		p, _ := s.Cases.Procedure(child.Kind)
 		name := p.Name + "（" + child.Number + "）"
@@ -32,6 +33,7 @@ func (s *Service) addChildCases(ctx context.Context, f *Followed, desk record.De
 				f.Steps = append(f.Steps, FollowedStep{At: n.From, Text: "已公布：" + n.Title})
 			}
 		}
+
 		switch {
 		case child.ClosedAt != nil && p.Board != "":
 			f.Steps = append(f.Steps, FollowedStep{At: *child.ClosedAt, Text: name + "已结束", Note: child.Result})
@@ -47,6 +49,7 @@ func (s *Service) addChildCases(ctx context.Context, f *Followed, desk record.De
 			f.Sentence = "正在进行" + name + "。"
 		}
 	}
+
 	slices.SortStableFunc(f.Steps, func(a, b FollowedStep) int { return a.At.Compare(b.At) })
 	return nil
 }
@@ -57,6 +60,7 @@ func (s *Service) addToldAnswers(ctx context.Context, f *Followed, child string)
 	if err != nil {
 		return err
 	}
+
 	for _, t := range desk.Tasks {
 		if t.State != record.TaskDone || t.Added != "" {
 			continue
@@ -71,5 +75,6 @@ func (s *Service) addToldAnswers(ctx context.Context, f *Followed, child string)
 			}
 		}
 	}
+
 	return nil
 }

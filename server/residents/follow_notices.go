@@ -18,15 +18,18 @@ func (s *Service) addNotices(ctx context.Context, f *Followed, desk record.Desk)
 			f.Display = n.ID
 		}
 	}
+
 	if len(notices) == 0 {
 		return err
 	}
 	slices.SortStableFunc(f.Steps, func(a, b FollowedStep) int { return a.At.Compare(b.At) })
+
 	last := notices[len(notices)-1]
 	if f.Open && f.Steps[len(f.Steps)-1].At.Equal(last.From) &&
 		!slices.ContainsFunc(desk.Tasks, record.Task.Unfinished) {
 		f.Sentence = "已公布「" + last.Title + "」，内容见下面的经过。"
 	}
+
 	return nil
 }
 

@@ -63,6 +63,7 @@ func (s *Service) loadLetters(
 	if c.Events, err = s.Cases.Reader.Events(ctx, c.Number, 0, 0); err != nil {
 		return nil, err
 	}
+
 	letters, err := caseforms.LettersOf(c)
 	if err != nil || len(letters) == 0 {
 		return nil, err
@@ -71,6 +72,7 @@ func (s *Service) loadLetters(
 	if err != nil {
 		return nil, err
 	}
+
 	c.Procedure = version.Procedure
 	c.Units, err = s.Access.Units(ctx)
 	for _, l := range letters {
@@ -78,6 +80,7 @@ func (s *Service) loadLetters(
 			all = append(all, l.Document(c, s.Cases.Reader.CaseFiling))
 		}
 	}
+
 	return all, err
 }
 
@@ -98,6 +101,7 @@ func (s *Service) getResidentLetter(
 	if err != nil {
 		return nil, err
 	}
+
 	desk, err := s.Cases.Reader.CaseDesk(ctx, access.Everything, filed.Case)
 	if procedure.AsError(err) != nil { // the engine has not begun it yet
 		return nil, errNoLetter
@@ -105,6 +109,7 @@ func (s *Service) getResidentLetter(
 	if err != nil {
 		return nil, err
 	}
+
 	letters, err := s.loadLetters(ctx, desk)
 	if err != nil {
 		return nil, err
@@ -113,11 +118,13 @@ func (s *Service) getResidentLetter(
 	if i < 0 {
 		return nil, errNoLetter
 	}
+
 	d := letters[i]
 	text, err := d.Data(ctx)
 	if err != nil {
 		return nil, err
 	}
+
 	file, err := s.Cases.FillIssued(ctx, caseforms.Letters(nil), desk.Case, document.Document[any]{
 		ID:    d.ID,
 		Title: d.Title,
@@ -127,10 +134,12 @@ func (s *Service) getResidentLetter(
 	if err != nil {
 		return nil, err
 	}
+
 	enclosures, err := s.loadEnclosures(ctx, text.Enclosures, in.Body.File)
 	if err != nil {
 		return nil, err
 	}
+
 	return rest.Answer(ResidentLetter{
 		Enclosures: enclosures,
 		Title:      text.Title,
@@ -153,10 +162,12 @@ func (s *Service) loadEnclosures(ctx context.Context, ids []string, wanted strin
 	if len(ids) == 0 {
 		return nil, nil
 	}
+
 	files, err := s.Cases.Reader.Attachments(ctx, ids)
 	if err != nil {
 		return nil, err
 	}
+
 	for _, a := range files {
 		enclosure := Enclosure{ID: a.ID, Name: a.Name}
 		if a.ID == wanted {
@@ -166,6 +177,7 @@ func (s *Service) loadEnclosures(ctx context.Context, ids []string, wanted strin
 		}
 		all = append(all, enclosure)
 	}
+
 	return all, nil
 }
 

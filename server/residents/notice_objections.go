@@ -99,6 +99,7 @@ func (s *Service) getPublicNotice(ctx context.Context, in *rest.IDPath) (*rest.R
 	if err != nil {
 		return nil, err
 	}
+
 	version, err := s.Cases.Definitions.Published(ctx, c.Kind, c.Version)
 	if err != nil {
 		return nil, err
@@ -107,22 +108,26 @@ func (s *Service) getPublicNotice(ctx context.Context, in *rest.IDPath) (*rest.R
 	if err != nil {
 		return nil, err
 	}
+
 	periods := s.Periods
 	if version.Definition.Retained != "" {
 		periods.Private = 0
 	}
+
 	out := DisplayedNotice{
 		Title:   c.KindName + "公示",
 		From:    n.From,
 		Until:   last.Long(),
 		Privacy: periods.FilerNotice(personal.Objector),
 	}
+
 	if s.Cases.TakesObjections(c, n) {
 		out.Title, out.Signed = n.Title, n.Signed
 		out.Text, err = s.textWithCorrections(ctx, n)
 	} else {
 		out.Closed = procedure.ObjectionsClosed().Message
 	}
+
 	return rest.Answer(out), err
 }
 
@@ -164,6 +169,7 @@ func (s *Service) takeObjection(
 	if err != nil {
 		return nil, err
 	}
+
 	_, n, err := s.findObjectableNotice(ctx, in.Body.Notice)
 	if err != nil {
 		return nil, err
@@ -171,8 +177,10 @@ func (s *Service) takeObjection(
 	if n.Case != c.Number {
 		return nil, errNoDisplay
 	}
+
 	call := rest.CallOf(ctx)
 	code := CodeOf(call.Key)
+
 	// the record shows command ids, and the key gives the code
 	call.Key = "r-" + idempotency.Digest("command", call.Key)[:40]
 	return s.raiseObjection(rest.WithCall(ctx, call), code, c, n, by, in.Body.NoticeObjection)
@@ -195,11 +203,13 @@ func (s *Service) raiseObjection(
 				return nil, err
 			}
 		}
+
 		told := personal.NoticeVersion(personal.Objector, o.Privacy)
 		err := s.Residents.SaveResidentCode(ctx, idempotency.Digest(code), rest.CallOf(ctx).Key, told.Version)
 		if err != nil {
 			return nil, err
 		}
+
 		command := procedure.Command{
 			Case:   c.Number,
 			Action: procedure.ActObject,
@@ -215,6 +225,7 @@ func (s *Service) raiseObjection(
 	if err != nil {
 		return nil, err
 	}
+
 	telemetry.NoteCase(ctx, c.Number)
 	if err := s.Cases.SendObjection(ctx, *stored); err != nil {
 		return nil, err
@@ -248,10 +259,12 @@ func (s *Service) followObjection(ctx context.Context, command record.Command) (
 	if err != nil {
 		return nil, err
 	}
+
 	all, err := s.Cases.Objections(ctx, c.Number)
 	if err != nil {
 		return nil, err
 	}
+
 	out := Followed{
 		Number:   c.Number,
 		Name:     c.KindName,
@@ -262,6 +275,7 @@ func (s *Service) followObjection(ctx context.Context, command record.Command) (
 		Sentence: "异议已收到，正在核查。",
 		Steps:    []FollowedStep{{At: command.At, Text: "您提出了异议", Note: cases.ObjectionWordsOf(command).Text}},
 	}
+
 	switch i := slices.IndexFunc(all, func(o cases.Objection) bool { return o.Raised.Command == command.ID }); {
 	case command.State == record.CommandRefused:
 		out.Open, out.Sentence = false, "这条异议没有登记上。"+procedure.FullStop(command.Reason)
@@ -286,5 +300,6 @@ func (s *Service) followObjection(ctx context.Context, command record.Command) (
 	case s.Cases.TakesObjections(c, n):
 		out.Sentence = "异议已收到。公示期满后核查，答复写在这里。"
 	}
+
 	return rest.Answer(out), nil
 }

@@ -44,6 +44,7 @@ func (s *Service) availableObjection(
 			"提交以后，您报的事单独办理。",
 		}, nil
 	}
+
 	kind, _ := s.Cases.Procedure(c.Kind)
 	if c.State != procedure.Completed || d.Reopen == nil || kind.Retired || !kind.Public {
 		return nil, nil
@@ -52,6 +53,7 @@ func (s *Service) availableObjection(
 	if err != nil {
 		return nil, err
 	}
+
 	last, err := cal.Deadline(*c.ClosedAt, calendar.Within(d.Reopen.Within.Length()), nil)
 	if err != nil || !last.Due.After(s.Clock.Now()) {
 		return nil, err
@@ -118,6 +120,7 @@ func (s *Service) storeReopening(ctx context.Context, filed record.Command, b Re
 	if err := s.checkAnswerAllowed(ctx, filed, b); err != nil {
 		return nil, err
 	}
+
 	kase, err := s.Cases.Reader.Case(ctx, access.Everything, filed.Case)
 	if err != nil {
 		return nil, err
@@ -126,6 +129,7 @@ func (s *Service) storeReopening(ctx context.Context, filed record.Command, b Re
 	if err != nil {
 		return nil, err
 	}
+
 	form, err := version.Definition.ReopenedForm(old, filed.Case, strings.TrimSpace(b.Opinion))
 	if err != nil {
 		return nil, err
@@ -133,6 +137,7 @@ func (s *Service) storeReopening(ctx context.Context, filed record.Command, b Re
 	if form, err = s.Cases.CopyFormAttachments(ctx, version.Procedure, form); err != nil {
 		return nil, err
 	}
+
 	intake := withEarlierCase(version.Intake(s.Cases.FormReads), filed.Case)
 	who := procedure.Filer{Actor: procedure.ResidentOf(version.FiledIn(form)), District: filed.Filing.District}
 	check, err := intake.Check(ctx, form, who, s.Clock.Now())
@@ -143,6 +148,7 @@ func (s *Service) storeReopening(ctx context.Context, filed record.Command, b Re
 		return nil, procedure.Conflictf("resident.reopen", "原来填的内容已经不能用（%s）。请回到首页，重新报一次。",
 			check.Findings[i].Message)
 	}
+
 	in := cases.CaseInput{Kind: filed.Filing.Kind, Form: form}
 	return s.Cases.StoreFiling(ctx, cases.Application{
 		CaseInput: in,
@@ -185,6 +191,7 @@ func (s *Service) addLeadCaseSteps(ctx context.Context, out *Followed, c record.
 	if err != nil || len(leads) == 0 {
 		return c.Number, err
 	}
+
 	for _, desk := range leads {
 		version, err := s.Cases.Definitions.Published(ctx, desk.Case.Kind, desk.Case.Version)
 		if err != nil {
@@ -200,6 +207,7 @@ func (s *Service) addLeadCaseSteps(ctx context.Context, out *Followed, c record.
 			}
 		}
 	}
+
 	out.Sentence = "这件事已经有人报过，一并办理。" + out.Sentence
 	return leads[len(leads)-1].Case.Number, nil
 }

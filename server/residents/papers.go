@@ -65,6 +65,7 @@ func readAttachments(
 		return nil, procedure.Invalidf("paper.many", "一次最多上传 %d 个文件。页数多的，请合成一个 PDF。",
 			maxAttachments)
 	}
+
 	_, lists := attachmentLists(d, form)
 	_, kept := attachmentLists(d, current)
 	used := make([]bool, len(files))
@@ -85,6 +86,7 @@ func readAttachments(
 			all, used[n] = append(all, paper), true
 		}
 	}
+
 	if len(all) < len(files) {
 		return nil, errUnmatched
 	}
@@ -105,12 +107,14 @@ func (p *sentAttachment) read(f huma.FormFile) (err error) {
 		p.pdf = true
 		return nil
 	}
+
 	switch p.picture, err = picture.Read(p.content); {
 	case err != nil:
 		return p.errUnreadable()
 	case len(p.content) > maxPictureBytes || p.picture.Pixels() > maxPixels:
 		return large
 	}
+
 	return nil
 }
 
@@ -127,6 +131,7 @@ func (s *Service) storeAttachments(
 	if len(papers) == 0 {
 		return form, nil
 	}
+
 	files := make([]picture.Clean, len(papers))
 	for i, p := range papers { // all of them first: one that is refused leaves no other behind
 		if p.pdf {
@@ -135,6 +140,7 @@ func (s *Service) storeAttachments(
 			return nil, p.errUnreadable()
 		}
 	}
+
 	fields, lists := attachmentLists(d, form)
 	for i, p := range papers {
 		title := strings.NewReplacer("/", "／", `\`, "＼").Replace(p.field.Title)
@@ -148,5 +154,6 @@ func (s *Service) storeAttachments(
 			return nil, err
 		}
 	}
+
 	return json.Marshal(fields)
 }

@@ -32,6 +32,7 @@ func readPictures(files []huma.FormFile) (all []picture.Picture, err error) {
 	if len(files) > maxPictures {
 		return nil, procedure.Invalidf("picture.many", "最多 %d 张照片。", maxPictures)
 	}
+
 	for _, f := range files {
 		if f.Size > maxPictureBytes {
 			return nil, errPictureLarge
@@ -49,6 +50,7 @@ func readPictures(files []huma.FormFile) (all []picture.Picture, err error) {
 		}
 		all = append(all, p)
 	}
+
 	return all, nil
 }
 

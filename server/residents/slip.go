@@ -30,6 +30,7 @@ func (s *Service) issueSlip(ctx context.Context, in *slipInput) (*rest.Reply[Res
 	if err := s.Cases.MayIssueSlip(ctx, loaded); err != nil {
 		return nil, err
 	}
+
 	filing, err := s.Cases.Filed(ctx, in.Number)
 	if err != nil {
 		return nil, err
@@ -38,16 +39,19 @@ func (s *Service) issueSlip(ctx context.Context, in *slipInput) (*rest.Reply[Res
 	if err != nil {
 		return nil, err
 	}
+
 	audience := audienceOf(d.Definition)
 	if d.Definition.Classify(form).Discreet {
 		audience = personal.Complainer
 	}
 	call := rest.CallOf(ctx)
+
 	slip := ResidentSlip{
 		Code:   CodeOf(idempotency.Digest("slip", in.Number, call.User, call.Key)),
 		Notice: s.privacyNotice(d.Definition, audience),
 		Texted: s.sendsSMS(d.Definition, form),
 	}
+
 	entry := record.AuditEntry{Kind: record.AuditExport, What: "打印居民查询单", Thing: in.Number}
 	return rest.ReplyOf(slip,
 		s.Residents.ReplaceResidentCode(ctx, idempotency.Digest(slip.Code), filing.Command, slip.Notice.Version, entry))

@@ -67,9 +67,9 @@ func isAnswerable(t record.Task) bool {
 // isSupplement reports whether the applicant gives this answer together with a supplemented form.
 func isSupplement(o procedure.Option) bool { return o.Applicant && o.TakesForm() }
 
-// addApplicantActions sets followed.Application, and followed.Withdrawal and followed.Supplement if available; a question or supplement sets
-// followed.Sentence. If a clerk filed the case, it removes the follow-up question (回访) from followed.Asks, since the clerk has seen
-// the tracking code.
+// addApplicantActions sets followed.Application, and followed.Withdrawal and followed.Supplement if available; a
+// question or supplement sets followed.Sentence. If a clerk filed the case, it removes the follow-up question (回访)
+// from followed.Asks, since the clerk has seen the tracking code.
 func (s *Service) addApplicantActions(
 	ctx context.Context, followed *Followed, desk record.Desk, version *flow.Published, filer procedure.Actor,
 ) error {
@@ -79,14 +79,17 @@ func (s *Service) addApplicantActions(
 	if followed.Application && desk.Snapshot(version.Procedure, nil, s.Clock.Now()).May(leave) == nil {
 		followed.Withdrawal = &FollowedAsk{Task: c.Number, Answer: withdraw, Label: "撤回申请"}
 	}
+
 	callsBack := func(a FollowedAsk) bool {
 		return slices.ContainsFunc(desk.Tasks, func(t record.Task) bool {
 			return t.ID == a.Task && slices.ContainsFunc(t.Options, procedure.Option.IsCallBack)
 		})
 	}
+
 	if filer.Role != procedure.Resident {
 		followed.Asks = slices.DeleteFunc(followed.Asks, callsBack)
 	}
+
 	switch {
 	case slices.ContainsFunc(followed.Asks, callsBack) && d.Reopen != nil: // a reported problem
 		followed.Sentence = "已经答复您。解决了吗？"
@@ -95,17 +98,20 @@ func (s *Service) addApplicantActions(
 	case len(followed.Asks) > 0:
 		followed.Sentence = "请您答复。"
 	}
+
 	i := slices.IndexFunc(desk.Tasks, func(t record.Task) bool {
 		return isAnswerable(t) && slices.ContainsFunc(t.Options, isSupplement)
 	})
 	if i < 0 {
 		return nil
 	}
+
 	form, err := s.Cases.Reader.CaseForm(ctx, c.Number)
 	if err != nil {
 		return err
 	}
 	t, fields := desk.Tasks[i], d.ResidentFields()
+
 	residentSupplement := &ResidentSupplement{
 		Unit:   t.Holder.UnitName,
 		Due:    s.supplementDue(t, d),
@@ -114,6 +120,7 @@ func (s *Service) addApplicantActions(
 		Form:   pickFields(form, fields),
 		Notice: s.privacyNotice(d, audienceOf(d)),
 	}
+
 	for _, o := range t.Options {
 		if isSupplement(o) {
 			residentSupplement.Answers = append(residentSupplement.Answers, FollowedAsk{
@@ -124,6 +131,7 @@ func (s *Service) addApplicantActions(
 			})
 		}
 	}
+
 	residentSupplement.addRequestedChanges(desk.Tasks, t)
 	followed.Supplement, followed.Sentence = residentSupplement, "请您补正：材料不全，或者有的内容要改。"
 	return nil
@@ -138,6 +146,7 @@ func (c *ResidentSupplement) addRequestedChanges(tasks []record.Task, open recor
 			since = max(since, t.Seq)
 		}
 	}
+
 	for _, t := range tasks {
 		asks := func(o procedure.Option) bool {
 			return o.Answer == t.Answer && o.Told && slices.Contains(o.Then, open.Stage)
@@ -147,6 +156,7 @@ func (c *ResidentSupplement) addRequestedChanges(tasks []record.Task, open recor
 			c.Missing, c.Disputed = append(c.Missing, t.Opinion), append(c.Disputed, t.Disputed...)
 		}
 	}
+
 	c.Disputed = slices.DeleteFunc(c.Disputed, func(name string) bool { return !c.hasField(name) })
 }
 
@@ -160,10 +170,12 @@ func (s *Service) supplementDue(t record.Task, d *flow.Definition) string {
 	if t.Due == nil || t.Paused {
 		return ""
 	}
+
 	day, err := calendar.ParseDate(t.Day)
 	if err != nil {
 		day = calendar.DateOf(*t.Due)
 	}
+
 	last := s.formatDeadline(calendar.Deadline{Day: day, Due: *t.Due})
 	switch stage := d.Stage(t.Stage); {
 	case !t.Due.After(s.Clock.Now()):
@@ -171,6 +183,7 @@ func (s *Service) supplementDue(t record.Task, d *flow.Definition) string {
 	case stage != nil && stage.Silence != "":
 		return "请最迟 " + last + "补正，过期不再等候。"
 	}
+
 	return "请最迟 " + last + "补正。"
 }
 
@@ -181,6 +194,7 @@ func (s *Service) supplementAsResident(ctx context.Context, in *supplementInput)
 	if err != nil {
 		return nil, err
 	}
+
 	form, err := s.parseForm(filed.Filing.Kind, sent.Form)
 	if err != nil {
 		return nil, err
@@ -190,6 +204,7 @@ func (s *Service) supplementAsResident(ctx context.Context, in *supplementInput)
 		Answer:  procedure.Answer(sent.Answer),
 		Opinion: strings.TrimSpace(sent.Opinion),
 	}
+
 	ctx = withResidentCaller(ctx, filed.Actor.Unit, idempotency.Digest(filed.Case, b.Task, b.Answer, form, b.Opinion))
 	return s.sendOnce(ctx, filed, func() (*record.Command, error) {
 		return s.storeSupplement(ctx, filed, b, form, sent.Papers)
@@ -209,6 +224,7 @@ func (s *Service) storeSupplement(
 	if err != nil {
 		return nil, err
 	}
+
 	asked := now.Body.Supplement
 	if asked == nil {
 		return nil, errNotAsked
@@ -216,6 +232,7 @@ func (s *Service) storeSupplement(
 	if err := checkAnswerIn(asked.Answers, answer); err != nil {
 		return nil, err
 	}
+
 	desk, err := s.Cases.Reader.CaseDesk(ctx, access.Everything, filed.Case)
 	if err != nil {
 		return nil, err
@@ -224,6 +241,7 @@ func (s *Service) storeSupplement(
 	if err != nil {
 		return nil, err
 	}
+
 	form, err := asked.mergeForm(version.Definition, current, sent)
 	if err != nil {
 		return nil, err
@@ -232,6 +250,7 @@ func (s *Service) storeSupplement(
 	if err != nil {
 		return nil, err
 	}
+
 	// a task is never removed
 	task := desk.Tasks[slices.IndexFunc(desk.Tasks, func(t record.Task) bool { return t.ID == answer.Task })]
 	c, err := s.Cases.PrepareResidentSupplement(ctx, desk, task, form)
@@ -244,6 +263,7 @@ func (s *Service) storeSupplement(
 		}
 		c, err = s.Cases.PrepareResidentSupplement(ctx, desk, task, form)
 	}
+
 	if err != nil {
 		return nil, asked.hideStaffFindings(err)
 	}
@@ -254,6 +274,7 @@ func (s *Service) storeSupplement(
 	if c.Papers, err = s.Cases.NewFormAttachments(ctx, version.Procedure, filed.Case, c.Fields); err != nil {
 		return nil, err
 	}
+
 	c.Files = record.AppendAttachmentIDs(nil, c.Papers)
 	c.Action = procedure.ActAnswer
 	c.Task = answer.Task

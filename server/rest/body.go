@@ -26,6 +26,7 @@ func ReadBody(g *gin.Context, op *huma.Operation, now time.Time) (canonical []by
 		g.Request.Body = http.NoBody
 		return nil, nil
 	}
+
 	media, _, err := mime.ParseMediaType(g.GetHeader("Content-Type"))
 	if err != nil || op.RequestBody.Content[media] == nil {
 		if op.RequestBody.Content["multipart/form-data"] != nil {
@@ -35,11 +36,13 @@ func ReadBody(g *gin.Context, op *huma.Operation, now time.Time) (canonical []by
 		return nil, NewProblem(http.StatusUnsupportedMediaType, "input.media_type",
 			"只接受 JSON 格式（application/json）。")
 	}
+
 	if media == "multipart/form-data" {
 		defer setReadDeadline(g, now.Add(FileWithin))()
 		return nil, parseLimitedUpload(g)
 	}
 	defer setReadDeadline(g, now.Add(bodyTimeout))()
+
 	raw, err := io.ReadAll(http.MaxBytesReader(g.Writer, g.Request.Body, MaxBody))
 	if errors.As(err, new(*http.MaxBytesError)) {
 		return nil, NewProblem(http.StatusRequestEntityTooLarge, "input.too_large",
@@ -48,6 +51,7 @@ func ReadBody(g *gin.Context, op *huma.Operation, now time.Time) (canonical []by
 	if err != nil {
 		return nil, NewProblem(http.StatusBadRequest, "input.incomplete", "请求没有传完，请检查网络后重试。")
 	}
+
 	g.Request.Body = io.NopCloser(bytes.NewReader(raw))
 	return (&parser{body: true}).canonicalize(op.OperationID, raw)
 }

@@ -46,6 +46,7 @@ func FinishDocument(doc *huma.OpenAPI) {
 	for _, schema := range schemas {
 		markListsNotNull(schema)
 	}
+
 	for _, item := range doc.Paths {
 		for _, op := range []*huma.Operation{item.Get, item.Post, item.Put, item.Delete} {
 			if op == nil {

@@ -75,6 +75,7 @@ func productFiles(t *testing.T) (files []sourceFile) {
 		})
 		require.NoError(t, err)
 	}
+
 	return files
 }
 
@@ -152,6 +153,7 @@ func TestAnEnumTagHasTheConstantsOfItsType(t *testing.T) {
 			})
 		})
 	}
+
 	require.ElementsMatch(t, narrowed, partial, "an enum tag lacks a constant of its type")
 }
 
@@ -159,6 +161,7 @@ func TestValuesListsTheConstantsOfItsType(t *testing.T) {
 	t.Parallel()
 	files := productFiles(t)
 	constants := constantsOf(files)
+
 	declared := map[string]ast.Node{} // the functions and variables of the packages
 	methods := map[string]*ast.FuncDecl{}
 	for _, f := range files {
@@ -175,6 +178,7 @@ func TestValuesListsTheConstantsOfItsType(t *testing.T) {
 			}
 		}
 	}
+
 	require.Contains(t, methods, "internal/record.AuditKind")
 	for name, method := range methods {
 		dir, _, _ := strings.Cut(name, ".")

@@ -113,6 +113,7 @@ func Explain(ctx context.Context, log *slog.Logger, err error) *Problem {
 	if p, ok := errors.AsType[*Problem](err); ok {
 		return p
 	}
+
 	refusal := procedure.AsError(err)
 	switch {
 	case refusal != nil:
@@ -144,6 +145,7 @@ func Explain(ctx context.Context, log *slog.Logger, err error) *Problem {
 		return NewProblem(http.StatusServiceUnavailable, "server.unavailable",
 			"数据库暂时连接不上，本次操作未确认完成。请稍后用同一内容重试，不会重复办理。")
 	}
+
 	return Fault(ctx, log, err)
 }
 

@@ -21,6 +21,7 @@ func parseUpload(r *http.Request) error {
 	if err != nil {
 		return err
 	}
+
 	in, out := io.Pipe()
 	limited, copied := multipart.NewWriter(out), make(chan struct{})
 	go func() {
@@ -45,6 +46,7 @@ func copyParts(to *multipart.Writer, from *multipart.Reader) error {
 		if err != nil {
 			return err
 		}
+
 		if part.FileName() != "" && part.Header.Get("Content-Type") == "" {
 			// Otherwise huma sniffs the type, and fails on an empty file before the route can say that it is empty.
 			part.Header.Set("Content-Type", "application/octet-stream")
@@ -53,11 +55,13 @@ func copyParts(to *multipart.Writer, from *multipart.Reader) error {
 		if err != nil {
 			return err
 		}
+
 		if part.FileName() != "" {
 			_, err = io.Copy(w, part)
 		} else {
 			err = copyField(w, part, &left)
 		}
+
 		if err != nil {
 			return err
 		}

@@ -54,9 +54,11 @@ func FileType(name string, content []byte) (trueName, mediaType string, err erro
 	if slices.Contains(allowedTypes[mediaType], extension) {
 		return name, mediaType, nil
 	}
+
 	if mediaType == typeOLE {
 		mediaType = oleType(content)
 	}
+
 	extensions, allowed := allowedTypes[mediaType]
 	switch mediaType {
 	case typeText: // a script, an RTF document or a .csv is text too, but would be useless as .txt
@@ -65,6 +67,7 @@ func FileType(name string, content []byte) (trueName, mediaType string, err erro
 	case DOCX, XLSX:
 		allowed = isOrdinaryOfficeFile(content)
 	}
+
 	if !allowed {
 		return "", "", refuseFile(name, found)
 	}
@@ -72,6 +75,7 @@ func FileType(name string, content []byte) (trueName, mediaType string, err erro
 	if !slices.Contains(extensions, extensionOf(name)) {
 		name += extensions[0]
 	}
+
 	trueName, err = FileName(name)
 	return trueName, mediaType, err
 }
@@ -159,6 +163,7 @@ func refuseFile(name string, found *mimetype.MIME) error {
 	if isAllowedExtension(extension) {
 		code = "file.mismatch"
 	}
+
 	remedy := "请打开它，另存为 PDF、Word（.docx）、Excel（.xlsx）或者图片再上传；打不开的，请重新要一份。"
 	family, _, _ := strings.Cut(found.String(), "/")
 	switch {
@@ -173,6 +178,7 @@ func refuseFile(name string, found *mimetype.MIME) error {
 	case extension == ".csv":
 		remedy = "请用 Excel 或 WPS 打开，另存为 .xlsx 再上传。"
 	}
+
 	return procedure.Invalidf(code, "不接受这种文件：「%s」。%s", name, remedy)
 }
 

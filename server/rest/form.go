@@ -40,10 +40,12 @@ func ReadForm(g *gin.Context, now time.Time, files int64) (f Form, err error) {
 	if g.Request.ContentLength > limit { // it will be refused: read the fields before the files, and hold no file
 		limit = overhead
 	}
+
 	g.Request.Body = http.MaxBytesReader(nil, body, limit)
 	if f, err = readForm(g.Request); err == nil {
 		return f, nil
 	}
+
 	if errors.As(err, new(*http.MaxBytesError)) {
 		_, _ = io.Copy(io.Discard, io.LimitReader(body, maxDrained)) // the client may have disconnected
 		if files == 0 {
@@ -53,6 +55,7 @@ func ReadForm(g *gin.Context, now time.Time, files int64) (f Form, err error) {
 		return f, NewProblem(http.StatusRequestEntityTooLarge, "file.too_large",
 			"上传的文件超过 20 MB，没有收下。请压缩以后重新上传；有几个文件的，要一次传齐。")
 	}
+
 	return f, NewProblem(http.StatusBadRequest, "input.malformed", "内容没有传完整，请检查网络后重试。")
 }
 
@@ -67,11 +70,13 @@ func readForm(r *http.Request) (f Form, err error) {
 		}
 		return Form{Values: r.PostForm}, err
 	}
+
 	f.Values = url.Values{}
 	parts, err := r.MultipartReader()
 	if err != nil {
 		return f, err
 	}
+
 	for {
 		part, err := parts.NextPart()
 		if errors.Is(err, io.EOF) {

@@ -89,6 +89,7 @@ func runOnce[I, O any](ctx context.Context, onces Idempotency, in *I, h Handler[
 	if err != nil {
 		return nil, err
 	}
+
 	if !fresh {
 		out := new(O)
 		if err := json.Unmarshal(stored, out); err != nil {
@@ -96,6 +97,7 @@ func runOnce[I, O any](ctx context.Context, onces Idempotency, in *I, h Handler[
 		}
 		return out, nil
 	}
+
 	out, err := h(ctx, in)
 	if err != nil {
 		if dropErr := onces.ReleaseKey(context.WithoutCancel(ctx), c.User, c.Key); dropErr != nil {
@@ -103,6 +105,7 @@ func runOnce[I, O any](ctx context.Context, onces Idempotency, in *I, h Handler[
 		}
 		return nil, err
 	}
+
 	raw, err := json.Marshal(out)
 	if err != nil {
 		return nil, fmt.Errorf("answer cannot be stored: %w", err)

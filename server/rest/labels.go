@@ -45,11 +45,13 @@ func describePath(operation, path string) string {
 			parent = member
 			continue
 		}
+
 		name, index, _ := strings.Cut(member, "[")
 		key := labelKey(operation, parent, name)
 		if key == "" {
 			break
 		}
+
 		part := "「" + labels()[key] + "」"
 		if n, err := strconv.Atoi(strings.TrimSuffix(index, "]")); err == nil {
 			part += fmt.Sprintf("第 %d 项", n+1)
@@ -58,8 +60,10 @@ func describePath(operation, path string) string {
 		if member == "form" {
 			break
 		}
+
 		parent = name
 	}
+
 	return strings.Join(parts, "的")
 }
 
@@ -80,11 +84,13 @@ func NameFormField(err error, find func() procedure.Procedure) error {
 	if !ok || p.Code != "input.control" || len(p.Errors) != 1 {
 		return err
 	}
+
 	refused := &p.Errors[0]
 	field, inForm := strings.CutPrefix(refused.Path, "form.")
 	if !inForm {
 		return err
 	}
+
 	if end := strings.IndexAny(field, ".["); end >= 0 {
 		field = field[:end]
 	}
@@ -93,5 +99,6 @@ func NameFormField(err error, find func() procedure.Procedure) error {
 		refused.Message = "「" + title + "」" + strings.TrimPrefix(refused.Message, "「"+labels()["form"]+"」")
 		p.Detail = refused.Message + "。"
 	}
+
 	return p
 }

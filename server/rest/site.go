@@ -46,6 +46,7 @@ func ReadSite(publicURL, frameOrigins string) (Site, error) {
 			return Site{},
 				errors.New("GONGZHI_PUBLIC_URL 应写作 https://vote.example.cn，在网关的子路径下的写作 https://zw.example.cn/gongzhi")
 		}
+
 		s.Origin, s.Base = originOf(u), u.EscapedPath()
 		if s.Base = strings.TrimSuffix(s.Base, "/"); strings.Trim(s.Base, "/") == "" {
 			s.Base = ""
@@ -60,6 +61,7 @@ func ReadSite(publicURL, frameOrigins string) (Site, error) {
 				s.Base)
 		}
 	}
+
 	for _, text := range strings.FieldsFunc(frameOrigins, func(r rune) bool {
 		return strings.ContainsRune(",，、;； \t\r\n", r)
 	}) {
@@ -73,6 +75,7 @@ func ReadSite(publicURL, frameOrigins string) (Site, error) {
 		}
 		s.Frames = append(s.Frames, originOf(u))
 	}
+
 	s.Frames = slices.Compact(slices.Sorted(slices.Values(s.Frames)))
 	return s, nil
 }

@@ -22,6 +22,7 @@ func TestReadSite(t *testing.T) {
 		require.NoError(t, err, public)
 		require.Equal(t, base, s.Base)
 	}
+
 	for _, path := range []string{
 		"/共治", "/a b", "/a//b", "/a//", "/a/../b", "/a%2Fb", `/a"b`, "/a?x=1", "/a?", "/a#", "/api", "/api/v1/x", "/gs",
 		"/v/1", "/assets",
@@ -29,6 +30,7 @@ func TestReadSite(t *testing.T) {
 		_, err := ReadSite("https://zw.example.cn"+path, "")
 		require.ErrorContains(t, err, "GONGZHI_PUBLIC_URL", path)
 	}
+
 	s, err := ReadSite("https://ZW.example.cn:443/x",
 		" https://Portal.example.cn:443/，http://10.1.2.3:8080, https://portal.example.cn,")
 	require.NoError(t, err)

@@ -65,11 +65,13 @@ var strictFormat = huma.Format{
 		if err := checkShape(tree, reflect.TypeOf(v).Elem(), "", ""); err != nil {
 			return err
 		}
+
 		if p.normalized {
 			if data, err = json.Marshal(tree); err != nil {
 				return err
 			}
 		}
+
 		if err := json.Unmarshal(data, v); err != nil {
 			return &strictError{code: "input.type", path: "", text: "数据类型不符"}
 		}
@@ -146,10 +148,12 @@ func (p *parser) parseValue(path string, depth int) (any, error) {
 	if depth > maxDepth {
 		return nil, &strictError{code: "input.depth", path: "", text: fmt.Sprintf("层级过深，至多 %d 层", maxDepth)}
 	}
+
 	t, err := p.d.Token()
 	if err != nil {
 		return nil, &strictError{code: "input.malformed", path: path, text: "不是完整有效的 JSON"}
 	}
+
 	switch t := t.(type) {
 	case json.Delim:
 		if t == '[' {
@@ -164,6 +168,7 @@ func (p *parser) parseValue(path string, depth int) (any, error) {
 		p.normalized = p.normalized || text != t
 		return text, checkControlCharacters(path, text, true)
 	}
+
 	return t, nil
 }
 
@@ -206,6 +211,7 @@ func (p *parser) parseObject(path string, depth int) (any, error) {
 		if _, twice := object[name]; twice {
 			return nil, &strictError{code: "input.duplicate", path: childPath(path, name), text: "字段重复出现"}
 		}
+
 		p.names++
 		if p.names > maxNames {
 			return nil, &strictError{code: "input.too_large", path: "", text: "字段过多"}
@@ -214,6 +220,7 @@ func (p *parser) parseObject(path string, depth int) (any, error) {
 		if err != nil {
 			return nil, err
 		}
+
 		object[name] = v
 	}
 	return object, p.parseClosingDelimiter(path)
@@ -291,6 +298,7 @@ func checkShape(tree any, t reflect.Type, path string, tag reflect.StructTag) er
 	if t == rawMessage {
 		return nil
 	}
+
 	switch v := tree.(type) {
 	case string:
 		// forever names a day that means no end
@@ -332,6 +340,7 @@ func checkShape(tree any, t reflect.Type, path string, tag reflect.StructTag) er
 			}
 		}
 	}
+
 	return nil
 }
 
@@ -343,6 +352,7 @@ func jsonFields(t reflect.Type) map[string]reflect.StructField {
 	if fields, ok := jsonFieldCache.Load(t); ok {
 		return fields.(map[string]reflect.StructField)
 	}
+
 	fields := map[string]reflect.StructField{}
 	for _, f := range reflect.VisibleFields(t) {
 		if !f.IsExported() || f.Anonymous {
@@ -353,6 +363,7 @@ func jsonFields(t reflect.Type) map[string]reflect.StructField {
 			fields[cmp.Or(name, f.Name)] = f
 		}
 	}
+
 	jsonFieldCache.Store(t, fields)
 	return fields
 }

@@ -37,6 +37,7 @@ func FuzzStrict(f *testing.F) {
 			}
 			return
 		}
+
 		if !utf8.Valid(data) {
 			t.Fatal("took broken UTF-8")
 		}
@@ -44,6 +45,7 @@ func FuzzStrict(f *testing.F) {
 		if err := json.Unmarshal(data, &plainly); err != nil {
 			t.Fatalf("encoding/json refuses it: %v", err)
 		}
+
 		ours, err := json.Marshal(tree)
 		if err != nil {
 			t.Fatal(err)
@@ -52,6 +54,7 @@ func FuzzStrict(f *testing.F) {
 		if err != nil {
 			t.Fatalf("its own canonical form is refused: %v", err)
 		}
+
 		twice, err := json.Marshal(again)
 		if err != nil || string(twice) != string(ours) {
 			t.Fatalf("not canonical: %s, %s", ours, twice)
@@ -59,6 +62,7 @@ func FuzzStrict(f *testing.F) {
 		if strings.Contains(strings.ReplaceAll(string(ours), `\\`, ""), `\r`) {
 			t.Fatalf("kept a carriage return: %s", ours)
 		}
+
 		var in struct {
 			Kind  string          `json:"kind"`
 			Title string          `json:"title"`

@@ -98,6 +98,7 @@ func translateErrors(hc huma.Context, _ string, v any) (any, error) {
 	if !ok {
 		return v, nil
 	}
+
 	p := NewProblem(model.Status, "input.invalid", "填写内容有误，请按提示修改后重试。")
 	switch model.Status {
 	case http.StatusUnsupportedMediaType:
@@ -109,6 +110,7 @@ func translateErrors(hc huma.Context, _ string, v any) (any, error) {
 	case http.StatusBadRequest:
 		p.Code = "input.malformed"
 	}
+
 	op := hc.Operation()
 	var sentences []string
 	for _, e := range model.Errors {
@@ -124,6 +126,7 @@ func translateErrors(hc huma.Context, _ string, v any) (any, error) {
 		p.Errors = append(p.Errors, field)
 		sentences = append(sentences, field.Message)
 	}
+
 	const maxSentences = 5
 	if len(sentences) > maxSentences {
 		sentences = append(sentences[:maxSentences], fmt.Sprintf("另有 %d 处", len(sentences)-maxSentences))
@@ -131,6 +134,7 @@ func translateErrors(hc huma.Context, _ string, v any) (any, error) {
 	if len(sentences) > 0 {
 		p.Detail = strings.Join(sentences, "；") + "。"
 	}
+
 	return p, nil
 }
 

@@ -15,10 +15,12 @@ func FieldErrors(in any) (map[string]string, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	var value map[string]any
 	if err := json.Unmarshal(text, &value); err != nil {
 		return nil, err
 	}
+
 	wrong := map[string]string{}
 	for _, err := range huma.NewModelValidator().Validate(reflect.TypeOf(in), value) {
 		var detail *huma.ErrorDetail
@@ -27,5 +29,6 @@ func FieldErrors(in any) (map[string]string, error) {
 		}
 		_, wrong[detail.Location] = translateMessage(detail.Message)
 	}
+
 	return wrong, nil
 }

@@ -126,7 +126,13 @@ func (w *World) assemble(config Config) {
 	log := telemetry.RequestLogger(slog.New(slog.NewJSONHandler(&lockedWriter{w: w.Log}, nil)))
 	app := &App{Reader: config.Reader, Blobs: BlobStore{w}, Clock: running, Logger: log, PublicURL: config.PublicURL}
 	w.App = app
-	app.Access = &access.Directory{Reader: config.Reader, Controls: w.Store, Catalog: catalog, Clock: running, Logger: log}
+	app.Access = &access.Directory{
+		Reader:   config.Reader,
+		Controls: w.Store,
+		Catalog:  catalog,
+		Clock:    running,
+		Logger:   log,
+	}
 	app.Cases = &cases.Service{
 		Access:      app.Access,
 		Reader:      config.Reader,

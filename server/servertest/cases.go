@@ -46,6 +46,7 @@ func fileCase(ctx context.Context, s *stores.Store, c Case) (string, error) {
 			At:     c.At,
 		},
 	}
+
 	command.Filing = &c.Filing
 	stored, _, err := s.StartCase(ctx, record.StartCase{
 		Command: command,
@@ -56,6 +57,7 @@ func fileCase(ctx context.Context, s *stores.Store, c Case) (string, error) {
 	if err != nil {
 		return "", err
 	}
+
 	return stored.Case, recordStart(ctx, s, stored)
 }
 

@@ -30,6 +30,7 @@ func (w *World) Displays() {
 	c.Filing.Kind = "xw-display"
 	c.Filing.Initiator = Actor("director")
 	require.Equal(w.T, DisplayCase, w.FileCase(c))
+
 	w.Record(DisplayCase, procedure.NoticePosted, procedure.Posted{
 		Notice:     DisplayID,
 		Title:      "公示",

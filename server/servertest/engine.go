@@ -29,6 +29,7 @@ type Engine struct {
 func (e *Engine) Send(ctx context.Context, c record.Command) (procedure.Receipt, error) {
 	e.mu.Lock()
 	defer e.mu.Unlock()
+
 	e.Sent = append(e.Sent, c)
 	if e.OnSend != nil {
 		if err := e.OnSend(c); err != nil {
@@ -40,6 +41,7 @@ func (e *Engine) Send(ctx context.Context, c record.Command) (procedure.Receipt,
 			return procedure.Receipt{}, err
 		}
 	}
+
 	if err := e.store.SettleCommand(ctx, c.ID, record.CommandEnd{State: record.CommandDone}); err != nil {
 		return procedure.Receipt{}, err
 	}

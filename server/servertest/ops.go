@@ -132,6 +132,7 @@ func (w *World) StockOps() {
 		State:    ops.Pending,
 		Order:    []byte(`{"remedy":"hold","reason":"x"}`),
 	}))
+
 	w.StockBatches()
 	_, err := w.SaveView(w.T.Context(), ops.View{
 		ID:    ViewID,
@@ -236,6 +237,7 @@ func (w *World) Finds(kind ops.Kind, f ops.Finding) string {
 	for _, a := range f.Cases {
 		w.recorded(a.Number)
 	}
+
 	i := ops.Incident{
 		Kind:    kind,
 		State:   ops.Open,
@@ -246,6 +248,7 @@ func (w *World) Finds(kind ops.Kind, f ops.Finding) string {
 		Count:   len(f.Cases),
 		Finding: f,
 	}
+
 	opened := []ops.Entry{{At: w.Now, What: ops.Opened, Text: f.Sentence.Text}}
 	require.NoError(w.T, w.fold(ops.Run{Kind: kind}, func([]ops.Incident) []ops.Change {
 		return []ops.Change{{Incident: i, New: true, Found: true, History: opened}}

@@ -82,11 +82,13 @@ func fileSample(ctx context.Context, s *stores.Store, c Config) error {
 	if _, err := fileCase(ctx, s, c.Case); err != nil {
 		return err
 	}
+
 	event := func(kind procedure.EventType, payload any) procedure.Event {
 		return procedure.NewEvent(kind, c.Case.At, procedure.SystemEngine, "", payload)
 	}
 	const answered = SampleNumber + ".3"
 	clerk := procedure.Holder{Unit: "XW-TJ", UnitName: "区统计局", Role: procedure.DepartmentClerk}
+
 	events := []procedure.Event{
 		event(procedure.StageEntered, procedure.Entered{Stage: "file", Title: "申请", Round: 1}),
 		event(procedure.TaskOpened, procedure.Opened{Task: answered, Stage: "file", Title: "补正", Holder: clerk}),
@@ -105,12 +107,14 @@ func fileSample(ctx context.Context, s *stores.Store, c Config) error {
 		}),
 		event(procedure.TaskOpened, c.Task),
 	}
+
 	for i := range events {
 		events[i].Seq = int64(i + 2)
 	}
 	if _, err := s.Append(ctx, SampleNumber, events); err != nil {
 		return err
 	}
+
 	pools, err := s.Pools()
 	if err != nil {
 		return err

@@ -29,6 +29,7 @@ func (w *World) Kept() string {
 	require.NoError(w.T, err)
 	var all strings.Builder
 	fmt.Fprintln(&all, len(w.Sent))
+
 	for _, table := range strings.Fields(
 		Ask[string](w, "SELECT group_concat(name, ' ') FROM sqlite_master WHERE type = 'table'"),
 	) {
@@ -40,6 +41,7 @@ func (w *World) Kept() string {
 			fmt.Fprintln(&all, table, values)
 		}
 	}
+
 	return all.String()
 }
 
@@ -84,6 +86,7 @@ func Supplementing(t *testing.T) *World {
 		Opinion: true,
 		Then:    []string{"correction"},
 	}
+
 	review := SampleTask()
 	review.Options = append(review.Options, supplement)
 	w := New(t, func(c *Config) { c.Task = review })
@@ -91,6 +94,7 @@ func Supplementing(t *testing.T) *World {
 	w.Kind.Fixed = []string{"urgent"}
 	w.Kind.Stages[0].Options = review.Options
 	correction := SupplementTask()
+
 	w.Kind.Stages = append(w.Kind.Stages, procedure.Stage{
 		Name:    "correction",
 		Title:   "补正材料",
@@ -98,9 +102,11 @@ func Supplementing(t *testing.T) *World {
 		Options: correction.Options,
 		Seat:    procedure.Seat{Role: procedure.DepartmentClerk, Where: procedure.AtInitiator},
 	})
+
 	asking := NewCommand("member", SampleNumber)
 	asking.Opinion = "事项写得不清"
 	asking.Fields = json.RawMessage(`{"disputed":["title"]}`)
+
 	w.RecordCommand(asking, procedure.TaskAnswered, procedure.Answered{
 		Task:   w.OpenTask(SampleNumber, review),
 		Stage:  review.Stage,
@@ -108,6 +114,7 @@ func Supplementing(t *testing.T) *World {
 		Answer: supplement.Answer,
 		Label:  supplement.Label,
 	})
+
 	correction.Task = SupplementID
 	w.OpenTask(SampleNumber, correction)
 	return w
@@ -200,6 +207,7 @@ func (w *World) CalledBack() {
 	w.TakesReports()
 	number := Read[residents.PublicReceipt](w.T, w.Client().Reports(LampKey, "xw-report", LampForm)).Number
 	kind := flow.Template("report").Procedure()
+
 	open := func(id, name string) {
 		stage, _ := kind.Stage(name)
 		w.OpenTask(number, procedure.Opened{
@@ -209,12 +217,14 @@ func (w *World) CalledBack() {
 			Holder:  procedure.Holder{UnitName: "槐荫社区"},
 		})
 	}
+
 	answer := func(id, stage string, answer procedure.Answer, opinion string) {
 		open(id, stage)
 		c := NewCommand("director", number)
 		c.Opinion = opinion
 		w.RecordCommand(c, procedure.TaskAnswered, procedure.Answered{Task: id, Stage: stage, Answer: answer})
 	}
+
 	answer("t1", "grid", "up", "内部的理由")
 	answer("t2", "local", "solved", "已经修好")
 	open("t3", "callback")

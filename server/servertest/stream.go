@@ -45,10 +45,12 @@ func (w *World) ListenAt(web *httptest.Server, cookie, lastID string) *Listener 
 	if lastID != "" {
 		r.Header.Set("Last-Event-ID", lastID)
 	}
+
 	res, err := web.Client().Do(r)
 	require.NoError(w.T, err)
 	w.T.Cleanup(func() { _ = res.Body.Close() })
 	l := &Listener{t: w.T, Res: res, lines: make(chan string, 1000)}
+
 	go func() {
 		defer close(l.lines)
 		for s := bufio.NewScanner(res.Body); s.Scan(); {

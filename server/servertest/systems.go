@@ -45,6 +45,7 @@ func (w *World) System(code, unit string, scopes ...string) *Client {
 		Kinds:       []procedure.Kind{w.Kind.Kind},
 		PerMinute:   6000,
 	}))
+
 	text, digest := access.NewToken()
 	require.NoError(w.T, w.AddServiceToken(ctx, record.ServiceToken{
 		ID:      "t-" + code,
@@ -56,6 +57,7 @@ func (w *World) System(code, unit string, scopes ...string) *Client {
 	}))
 	// so that a request that only reads writes nothing
 	require.NoError(w.T, w.NoteTokenUse(ctx, "t-"+code, "127.0.0.1", now))
+
 	c := w.Client()
 	c.Head.Set("Authorization", "Bearer "+text)
 	return c

@@ -105,16 +105,19 @@ var town = storetest.Template{
 				return err
 			}
 		}
+
 		hash, err := auth.HashPublished(Password)
 		if err != nil {
 			return err
 		}
+
 		for _, p := range people {
 			err := store.CreateAccount(ctx, record.User{ID: p.login, Name: p.name}, hash, Post(p.login, p.unit, p.role))
 			if err != nil {
 				return err
 			}
 		}
+
 		return nil
 	},
 }

@@ -25,6 +25,7 @@ func (w *World) Vendor(name string, members ...workplacetest.Member) *workplacet
 	vendor := workplacetest.New(name, w.App.Clock.Engine, members...)
 	server := httptest.NewServer(vendor)
 	w.T.Cleanup(server.Close)
+
 	link, err := workplace.Open(
 		workplace.Config{
 			Vendor:   name,
@@ -41,6 +42,7 @@ func (w *World) Vendor(name string, members ...workplacetest.Member) *workplacet
 		slog.New(slog.DiscardHandler),
 	)
 	require.NoError(w.T, err)
+
 	w.App.Auth.Workplace, w.App.Auth.WorkplaceAccounts, FeatureOf[*workplaceapi.Service](w).Link = link, w.Store, link
 	return vendor
 }

@@ -93,6 +93,7 @@ func configure(t *testing.T, change []func(*Config)) (*World, Config) {
 		Clock: procedure.RealClock(),
 		Blobs: map[string][]byte{},
 	}
+
 	w.reader.w = w
 	c := Config{
 		Case:       SampleCase(),
@@ -105,6 +106,7 @@ func configure(t *testing.T, change []func(*Config)) (*World, Config) {
 		DemoClock:  jumper{w},
 		DemoFaults: &fakeFaults{},
 	}
+
 	for _, apply := range change {
 		apply(&c)
 	}
@@ -217,6 +219,7 @@ func (c *Client) Keyed(key, method, path string, body any, heads ...string) *htt
 		require.NoError(c.T, err)
 		reader = bytes.NewReader(raw)
 	}
+
 	address := urlpath.API + path
 	if strings.HasPrefix(path, "//") {
 		address = path[1:]
@@ -233,6 +236,7 @@ func (c *Client) Keyed(key, method, path string, body any, heads ...string) *htt
 	if c.Cookie != "" {
 		r.Header.Set("Cookie", c.Cookie)
 	}
+
 	for i := 0; i+1 < len(heads); i += 2 {
 		r.Header.Set(heads[i], heads[i+1])
 	}
@@ -241,6 +245,7 @@ func (c *Client) Keyed(key, method, path string, body any, heads ...string) *htt
 	for _, k := range rec.Result().Cookies() {
 		c.Cookie = k.Name + "=" + k.Value
 	}
+
 	return rec
 }
 

@@ -105,6 +105,7 @@ func (s *Service) authorizeAccount(
 	if err != nil {
 		return ctx, a, err
 	}
+
 	may, sees, err := s.sessionRights(ctx, a)
 	switch {
 	case err != nil:
@@ -115,6 +116,7 @@ func (s *Service) authorizeAccount(
 		return ctx, a, procedure.Errorf(procedure.Forbidden, "auth.forbidden", "「%s」的这项操作只能由%s办理。",
 			a.Name, need.who)
 	}
+
 	if post, ok := findOfficerPost(access.From(ctx), a, procedure.Admin, procedure.Operator); ok {
 		ctx = access.Prefer(ctx, access.PostID(post.ID))
 	}
@@ -132,16 +134,19 @@ func (s *Service) listAccounts(ctx context.Context, _ *rest.None) (*rest.Reply[S
 		Events:     events.Kinds(),
 		Webhooks:   s.Hosts.Any(),
 	}
+
 	for _, p := range s.Cases.Catalog() {
 		near := func(in *access.Principal) bool { return p.IsOfferedIn(cmp.Or(in.District, p.District)) }
 		if p.AllowsServiceAccounts() && slices.ContainsFunc(who.InEachPost(), near) {
 			out.Procedures = append(out.Procedures, ServiceProcedure{p.Kind, p.Name})
 		}
 	}
+
 	all, err := s.Store.ServiceAccounts(ctx, "")
 	if err != nil {
 		return nil, err
 	}
+
 	for _, a := range all {
 		may, sees, err := s.sessionRights(ctx, a)
 		if err != nil {
@@ -157,6 +162,7 @@ func (s *Service) listAccounts(ctx context.Context, _ *rest.None) (*rest.Reply[S
 		v.May = may
 		out.Items = append(out.Items, v)
 	}
+
 	return rest.Answer(out), nil
 }
 
@@ -187,6 +193,7 @@ func (s *Service) changeAccount(
 	if err != nil {
 		return nil, err
 	}
+
 	a := in.Body.applyTo(old)
 	a.Disabled, a.Revision = in.Body.Disabled, in.Body.Revision
 	// to disable must always work, whatever has become of its unit and its people
@@ -195,6 +202,7 @@ func (s *Service) changeAccount(
 			return nil, err
 		}
 	}
+
 	if err := s.Store.ChangeServiceAccount(ctx, a); err != nil {
 		return nil, err
 	}
@@ -243,6 +251,7 @@ func (s *Service) checkGrant(ctx context.Context, old, a record.ServiceAccount) 
 	if err := access.RequireInUse(unit); err != nil && a.Unit != old.Unit {
 		return err
 	}
+
 	a.Path, a.District = unit.Path, access.DistrictOf(unit.Code, map[string]record.Unit{unit.Code: unit})
 	switch {
 	case a.Name == "":
@@ -255,6 +264,7 @@ func (s *Service) checkGrant(ctx context.Context, old, a record.ServiceAccount) 
 		return procedure.Invalidf("service.unit",
 			"办件要在一个区里发起，而%s不属于任何一个区。请给每个区各建一个对接系统。", unit.Name)
 	}
+
 	for _, kind := range a.Kinds {
 		if a.Unit == old.Unit && slices.Contains(old.Kinds, kind) { // it may have been retired since
 			continue
@@ -267,6 +277,7 @@ func (s *Service) checkGrant(ctx context.Context, old, a record.ServiceAccount) 
 			return procedure.Invalidf("service.kinds", "%s", no.Message)
 		}
 	}
+
 	if serves, err := s.isInOffice(ctx, a.Responsible, a); err != nil || !serves {
 		return cmp.Or[error](err,
 			procedure.Invalidf("service.responsible", "负责人须是本区在任的工作人员，账号没有停用。"))
@@ -277,6 +288,7 @@ func (s *Service) checkGrant(ctx context.Context, old, a record.ServiceAccount) 
 	if err := s.requireUniqueNameInDistrict(ctx, a); err != nil {
 		return err
 	}
+
 	return s.Auth.RequireProof(ctx)
 }
 

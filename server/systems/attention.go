@@ -43,6 +43,7 @@ func (s *Service) inspect(ctx context.Context, a record.ServiceAccount) (Service
 		Subscriptions:  []SubscriptionView{},
 		Notes:          []string{},
 	}
+
 	now := s.Clock.Engine()
 	tokens, err1 := s.Store.ServiceTokens(ctx, a.Code)
 	subscriptions, err2 := s.Store.Subscriptions(ctx, a.Code)
@@ -53,6 +54,7 @@ func (s *Service) inspect(ctx context.Context, a record.ServiceAccount) (Service
 	if err := errors.Join(err1, err2, err3, err4, err5); err != nil {
 		return serviceAccountView, nil, err
 	}
+
 	ended := 0
 	for _, t := range tokens {
 		if !t.ValidAt(now) {
@@ -62,6 +64,7 @@ func (s *Service) inspect(ctx context.Context, a record.ServiceAccount) (Service
 			serviceAccountView.Tokens = append(serviceAccountView.Tokens, ServiceTokenView{t, t.ValidAt(now)})
 		}
 	}
+
 	concerns := tokenConcerns(a, tokens, now)
 	if !serves {
 		concerns = append(concerns, concern{
@@ -70,6 +73,7 @@ func (s *Service) inspect(ctx context.Context, a record.ServiceAccount) (Service
 			text:     "的负责人" + a.ResponsibleName + "已离任或者账号已停用，请系统管理员另行指定",
 		})
 	}
+
 	if tasks.Red > 0 { // each case is listed as overdue with the post that follows it up
 		concerns = append(concerns, concern{
 			cause:    "overdue",
@@ -77,17 +81,20 @@ func (s *Service) inspect(ctx context.Context, a record.ServiceAccount) (Service
 			text:     fmt.Sprintf("有 %d 件办件超过期限还没有答复，请联系对方", tasks.Red),
 		})
 	}
+
 	for _, sub := range subscriptions {
 		view := subscriptionView(sub, troubles[sub.ID], now)
 		serviceAccountView.Subscriptions = append(serviceAccountView.Subscriptions, view)
 		concerns = append(concerns, pushConcerns(view, now)...)
 	}
+
 	if a.Disabled {
 		return serviceAccountView, nil, nil
 	}
 	for _, c := range concerns {
 		serviceAccountView.Notes = append(serviceAccountView.Notes, "「"+a.Name+"」"+c.text+"。")
 	}
+
 	return serviceAccountView, concerns, nil
 }
 
@@ -128,6 +135,7 @@ func tokenConcerns(a record.ServiceAccount, tokens []record.ServiceToken, now ti
 	case len(valid) == 0:
 		return []concern{{cause: "token", text: "还没有可用的令牌，要调用本系统的，请负责人签发", occasion: "none"}}
 	}
+
 	if i := slices.IndexFunc(valid, func(t record.ServiceToken) bool { return t.Issuer != a.Responsible }); i >= 0 {
 		found = append(found, concern{
 			cause:    "issuer",
@@ -135,6 +143,7 @@ func tokenConcerns(a record.ServiceAccount, tokens []record.ServiceToken, now ti
 			occasion: valid[i].ID,
 		})
 	}
+
 	// The one that was used last counts: a successor helps only once the other system has it.
 	current := valid[0]
 	for _, t := range valid {
@@ -142,6 +151,7 @@ func tokenConcerns(a record.ServiceAccount, tokens []record.ServiceToken, now ti
 			current = t
 		}
 	}
+
 	left, lifetime := current.Expires.Sub(now), current.Expires.Sub(current.Issued)
 	if left > min(firstWarning, lifetime/3) {
 		return found
@@ -150,6 +160,7 @@ func tokenConcerns(a record.ServiceAccount, tokens []record.ServiceToken, now ti
 	if current.ID != valid[0].ID {
 		advice = "对方还没有换用新的，请催对方更换"
 	}
+
 	return append(found, concern{
 		cause:    "token",
 		text:     "的令牌将于 " + calendar.DateOf(current.Expires).Long() + "到期，" + advice,
@@ -165,6 +176,7 @@ func pushConcerns(v SubscriptionView, now time.Time) []concern {
 	if u, err := url.Parse(v.Receiver); err == nil {
 		host = u.Host
 	}
+
 	c := concern{cause: "push." + v.ID, incident: true, occasion: calendar.DateOf(now).String()}
 	switch {
 	case v.State == record.SubscriptionGone:
@@ -179,6 +191,7 @@ func pushConcerns(v SubscriptionView, now time.Time) []concern {
 	default:
 		return nil
 	}
+
 	return []concern{c}
 }
 
@@ -219,6 +232,7 @@ func (s *Service) remind(ctx context.Context, a record.ServiceAccount) error {
 			})
 		}
 	}
+
 	if len(messages) == 0 {
 		return err
 	}
@@ -238,6 +252,7 @@ func (d detector) Detect(ctx context.Context, _ time.Time) (found []ops.Finding,
 	if err != nil {
 		return nil, err
 	}
+
 	for _, a := range all {
 		_, concerns, err := d.inspect(ctx, a)
 		if err != nil {
@@ -261,5 +276,6 @@ func (d detector) Detect(ctx context.Context, _ time.Time) (found []ops.Finding,
 			})
 		}
 	}
+
 	return found, nil
 }

@@ -83,6 +83,7 @@ func New(d Deps) *Service {
 	if t, ok := client.Transport.(*http.Transport); ok {
 		t.ResponseHeaderTimeout = events.Timeout
 	}
+
 	return &Service{
 		Deps: d,
 		Dispatcher: &events.Dispatcher{

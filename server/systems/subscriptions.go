@@ -82,6 +82,7 @@ func (s *Service) subscribe(
 	if err != nil {
 		return nil, err
 	}
+
 	sub := record.Subscription{
 		ID:      rand.Text(),
 		Account: a.Code,
@@ -99,6 +100,7 @@ func (s *Service) subscribe(
 	if sub.Position, err = s.Store.LastChange(ctx); err != nil {
 		return nil, err
 	}
+
 	return rest.Answer(SubscriptionSecret{sub.ID, sub.Secret}), s.Store.CreateSubscription(ctx, sub)
 }
 
@@ -109,6 +111,7 @@ func (s *Service) changeSubscription(ctx context.Context, in *partInput[Subscrip
 	if err != nil {
 		return nil, err
 	}
+
 	b, address := in.Body, strings.TrimSpace(in.Body.URL)
 	if address != "" {
 		if err := s.checkReceiver(address); err != nil {
@@ -118,11 +121,13 @@ func (s *Service) changeSubscription(ctx context.Context, in *partInput[Subscrip
 			return nil, err
 		}
 	}
+
 	if b.Types != nil {
 		if err := checkEventTypes(*b.Types); err != nil {
 			return nil, err
 		}
 	}
+
 	return &rest.Done{}, s.Store.ChangeSubscription(ctx, a.Code, in.ID, "修改事件订阅", func(sub *record.Subscription) {
 		sub.URL = cmp.Or(address, sub.URL)
 		if b.Types != nil {

@@ -52,6 +52,7 @@ func subscribe(t *testing.T, networks string) *subscriber {
 	t.Helper()
 	s := &subscriber{}
 	s.answers(http.StatusNoContent)
+
 	receiver := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		body, _ := io.ReadAll(r.Body) // a part fails the signature
 		s.mu.Lock()
@@ -60,12 +61,14 @@ func subscribe(t *testing.T, networks string) *subscriber {
 		s.mu.Unlock()
 		respond(w, r)
 	}))
+
 	t.Cleanup(receiver.Close)
 	s.origin, s.World = receiver.URL, withHotline(t, receiver.URL+","+networks)
 	s.dispatcher = servertest.FeatureOf[*systems.Service](s.World).Dispatcher
 	made := servertest.Read[systems.SubscriptionSecret](t,
 		s.As("clerk").Do(post, hotline+"/subscriptions", servertest.Object{"url": receiver.URL + "/hook?key=hush"}))
 	require.NotEmpty(t, made.Secret)
+
 	s.path, s.secret = hotline+"/subscriptions/"+made.ID, made.Secret
 	return s
 }
@@ -212,11 +215,13 @@ func TestTheResponsiblePersonHearsDailyOfLateAnswers(t *testing.T) {
 		return int64(w.Rows("outbox"))
 	}
 	script := storetest.NewScript("XW-ZR-2026-101")
+
 	task := script.Task(procedure.Holder{
 		Unit: "XW-TJ",
 		Role: procedure.Service,
 		User: procedure.ServiceUser("hotline"),
 	}, 3)
+
 	w.AppendScript(script)
 	require.Equal(t, int64(w.Rows("outbox")), told(), "it is not late yet")
 	script.Add(procedure.TaskReminded, procedure.SystemClock, "",
@@ -224,6 +229,7 @@ func TestTheResponsiblePersonHearsDailyOfLateAnswers(t *testing.T) {
 	w.AppendScript(script)
 	before := int64(w.Rows("outbox"))
 	require.Equal(t, []int64{before + 1, before + 1}, []int64{told(), told()})
+
 	w.After(day)
 	require.Equal(t, before+2, told())
 }

@@ -26,17 +26,20 @@ func (s *Service) issueToken(ctx context.Context, in *accountInput[NewToken]) (*
 	if a.Disabled {
 		return nil, procedure.Conflictf("service.disabled", "「%s」已停用，不能签发令牌。", a.Name)
 	}
+
 	if a.Granted.User != "" { // that administrator may have created or reset the account of the responsible person
 		err := s.Access.RequireTwoPeople(ctx, access.Step{Title: "给对接系统定权限和签发令牌", Unit: a.Unit}, a.Granted)
 		if err != nil {
 			return nil, err
 		}
 	}
+
 	if err := s.Auth.RequireProof(ctx); err != nil {
 		return nil, err
 	}
 	who, now := access.From(ctx), s.Clock.Engine()
 	text, digest := access.NewToken()
+
 	t := record.ServiceToken{
 		ID:         rand.Text(),
 		Account:    a.Code,
@@ -47,6 +50,7 @@ func (s *Service) issueToken(ctx context.Context, in *accountInput[NewToken]) (*
 		Issued:     now,
 		Expires:    now.AddDate(0, 0, cmp.Or(in.Body.Days, defaultTokenDays)),
 	}
+
 	return rest.Answer(IssuedToken{ID: t.ID, Token: text, Expires: t.Expires}), s.Store.AddServiceToken(ctx, t)
 }
 

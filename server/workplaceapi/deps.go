@@ -60,18 +60,21 @@ func (s *Service) Module() module.Module {
 				Described("file 是读到的全部 members，JSON 数组。什么都不保存：得到的表交给 /staff/check。"),
 		},
 	}
+
 	m.Schemas.Prefixes = map[string]string{rest.PackageOf[workplace.Member](): "Workplace"}
 	if s.Link == nil {
 		return m
 	}
 	m.Checks = []module.Check{{What: s.Link.Vendor().Title() + "的情况", Run: s.conditions}}
 	followUp := func(ctx context.Context) error { return s.Link.FollowUp(ctx, s.Clock.Today()) }
+
 	m.Jobs = []jobs.Job{{
 		Name:  "workplace",
 		Title: "核对" + s.Link.Vendor().Title() + "的消息和待办",
 		Every: workplace.FollowEvery,
 		Run:   followUp,
 	}}
+
 	if s.Verification != "" {
 		m.Pages = []rest.Page{{
 			Name:    "workplace",
@@ -79,6 +82,7 @@ func (s *Service) Module() module.Module {
 			Handler: http.HandlerFunc(s.serveDomainVerificationFile),
 		}}
 	}
+
 	return m
 }
 

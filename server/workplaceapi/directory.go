@@ -44,6 +44,7 @@ func (s *Service) readDirectory(ctx context.Context, in *rest.Body[DirectoryStep
 	if s.Link == nil {
 		return nil, errOff
 	}
+
 	app, pending := s.Link.App, in.Body.Pending[:min(len(in.Body.Pending), departmentsPerStep)]
 	if len(pending) == 0 {
 		roots, err := app.Roots(ctx)
@@ -53,15 +54,18 @@ func (s *Service) readDirectory(ctx context.Context, in *rest.Body[DirectoryStep
 		read := record.AuditEntry{Kind: record.AuditAccount, What: "读取" + app.Vendor().Title() + "通讯录"}
 		return rest.Answer(DirectoryPart{Members: []workplace.Member{}, Pending: roots}), s.Audit.WriteAudit(ctx, read)
 	}
+
 	members, below := make([][]workplace.Member, len(pending)), make([][]workplace.Department, len(pending))
 	reads, reading := errgroup.WithContext(ctx)
 	reads.SetLimit(parallelReads)
+
 	for i, d := range pending {
 		reads.Go(func() (err error) {
 			members[i], below[i], err = app.Read(reading, d)
 			return err
 		})
 	}
+
 	if err := reads.Wait(); err != nil {
 		return nil, errDirectoryUnread(err)
 	}
@@ -86,6 +90,7 @@ func (s *Service) convertDirectoryToTable(
 	if s.Link == nil {
 		return nil, errOff
 	}
+
 	content, err := rest.Upload(in.RawBody.Data().File, staff.MaxBytes)
 	if err != nil {
 		return nil, err
@@ -94,6 +99,7 @@ func (s *Service) convertDirectoryToTable(
 	if json.Unmarshal(content, &members) != nil {
 		return nil, procedure.Invalidf("workplace.members", "这不是从通讯录读到的内容，请重新读取。")
 	}
+
 	known, err := staff.LoadKnown(ctx, s.Reader, access.From(ctx).Area, s.Clock.Today())
 	if err != nil {
 		return nil, err
@@ -103,5 +109,6 @@ func (s *Service) convertDirectoryToTable(
 	if err != nil {
 		return nil, fmt.Errorf("make a table of the directory: %w", err)
 	}
+
 	return rest.Answer(t), nil
 }

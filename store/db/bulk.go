@@ -36,6 +36,7 @@ func (b *Bulk) Row(values ...any) {
 		b.rows = append(b.rows, Map(values, cloneValue))
 		return
 	}
+
 	order := binary.BigEndian
 	out := order.AppendUint16(b.encoded, uint16(len(values)))
 	for _, value := range values {
@@ -55,6 +56,7 @@ func (b *Bulk) Row(values ...any) {
 			panic(notBulk)
 		}
 	}
+
 	b.encoded = out
 }
 
@@ -79,6 +81,7 @@ func cloneValue(value any) any {
 // even if it fails.
 func (b *Bulk) Write() error {
 	defer func() { b.rows, b.encoded = nil, b.encoded[:0] }()
+
 	tx := b.script.TX
 	for piece := range Pieces(b.rows) {
 		err := tx.Exec("INSERT INTO ? ?", clause.Table{Name: b.table}, clause.Values{
@@ -89,9 +92,11 @@ func (b *Bulk) Write() error {
 			return err
 		}
 	}
+
 	if len(b.encoded) == 0 {
 		return nil
 	}
+
 	return b.script.withPgxConn(func(conn *pgx.Conn) error {
 		all := io.MultiReader(strings.NewReader(copyHeader), bytes.NewReader(b.encoded), strings.NewReader(copyTrailer))
 		_, err := conn.PgConn().CopyFrom(tx.Statement.Context, all,

@@ -48,11 +48,13 @@ func Copy(ctx context.Context, from, to string, files fs.FS, hooks CopyHooks) er
 	if err := CheckEmpty(ctx, to, files); err != nil { // a database that is in use must not be migrated
 		return err
 	}
+
 	source, tables, err := openSource(ctx, from)
 	if err != nil {
 		return err
 	}
 	defer source.Close()
+
 	version, err := schemaVersion(ctx, database{kind: sqliteKind}, source)
 	if err != nil {
 		return err
@@ -64,10 +66,12 @@ func Copy(ctx context.Context, from, to string, files fs.FS, hooks CopyHooks) er
 	if err := Migrate(ctx, to, files); err != nil {
 		return err
 	}
+
 	return inTransaction(ctx, to, func(tx pgx.Tx) error {
 		if tables, err = sortByForeignKeys(ctx, tx, tables); err != nil {
 			return err
 		}
+
 		all := strings.Join(Map(tables, func(t table) string { return quoteName(t.name) }), ", ")
 		_, err := tx.Exec(ctx,
 			"SET LOCAL statement_timeout = 0; SET LOCAL idle_in_transaction_session_timeout = 0; LOCK TABLE "+all)
@@ -80,6 +84,7 @@ func Copy(ctx context.Context, from, to string, files fs.FS, hooks CopyHooks) er
 		if _, err := tx.Exec(ctx, "TRUNCATE "+all); err != nil {
 			return err
 		}
+
 		for _, t := range tables {
 			sum, err := copyTable(ctx, source, tx, t)
 			if err != nil {
@@ -87,6 +92,7 @@ func Copy(ctx context.Context, from, to string, files fs.FS, hooks CopyHooks) er
 			}
 			hooks.Copied(sum)
 		}
+
 		if _, err := tx.Exec(ctx, "ANALYZE "+all); err != nil {
 			return err
 		}
@@ -110,6 +116,7 @@ func copyTable(ctx context.Context, source *sql.DB, tx pgx.Tx, t table) (TableSu
 	if err := checkColumns(ctx, tx, t); err != nil {
 		return TableSum{}, err
 	}
+
 	sent, err := readTable(ctx, source, t, func(r *tableReader) error {
 		_, err := tx.CopyFrom(ctx, pgx.Identifier{t.name}, t.columns, pgx.CopyFromFunc(r.next))
 		return err
@@ -117,11 +124,13 @@ func copyTable(ctx context.Context, source *sql.DB, tx pgx.Tx, t table) (TableSu
 	if err != nil {
 		return sent, err
 	}
+
 	rows, err := tx.Query(ctx, t.selectAll())
 	if err != nil {
 		return sent, err
 	}
 	defer rows.Close()
+
 	stored := TableSum{Name: t.name}
 	for rows.Next() {
 		row, err := rows.Values()
@@ -130,6 +139,7 @@ func copyTable(ctx context.Context, source *sql.DB, tx pgx.Tx, t table) (TableSu
 		}
 		stored.add(row)
 	}
+
 	if err := rows.Err(); err != nil {
 		return sent, err
 	}
@@ -137,14 +147,19 @@ func copyTable(ctx context.Context, source *sql.DB, tx pgx.Tx, t table) (TableSu
 		return sent, Conflict(CodeDiffers, "表 %s 写入 %d 行，读回 %d 行，内容的摘要不同",
 			t.name, sent.Rows, stored.Rows)
 	}
+
 	return sent, nil
 }
 
 // checkColumns refuses a table whose PostgreSQL columns differ from SQLite's, or that uses a sequence, which
 // SQLite does not have.
 func checkColumns(ctx context.Context, tx pgx.Tx, t table) error {
-	columns, err := queryStrings(ctx, tx, `SELECT attname::text FROM pg_attribute
-		WHERE attrelid = to_regclass($1) AND attnum > 0 AND NOT attisdropped AND pg_get_serial_sequence($1, attname) IS NULL`, quoteName(t.name))
+	columns, err := queryStrings(ctx,
+		tx,
+		`SELECT attname::text FROM pg_attribute
+		WHERE attrelid = to_regclass($1) AND attnum > 0 AND NOT attisdropped AND pg_get_serial_sequence($1, attname) IS NULL`,
+		quoteName(t.name),
+	)
 	if err != nil {
 		return err
 	}
@@ -170,8 +185,11 @@ func sortByForeignKeys(ctx context.Context, tx pgx.Tx, tables []table) (sorted [
 	for _, t := range tables {
 		var there bool
 		var refers []string
-		err := tx.QueryRow(ctx, `SELECT to_regclass($1) IS NOT NULL, ARRAY(SELECT relname::text FROM pg_constraint JOIN pg_class p ON p.oid = confrelid
-			WHERE conrelid = to_regclass($1) AND confrelid <> conrelid)`, quoteName(t.name)).Scan(&there, &refers)
+		err := tx.QueryRow(ctx,
+			`SELECT to_regclass($1) IS NOT NULL, ARRAY(SELECT relname::text FROM pg_constraint JOIN pg_class p ON p.oid = confrelid
+			WHERE conrelid = to_regclass($1) AND confrelid <> conrelid)`,
+			quoteName(t.name),
+		).Scan(&there, &refers)
 		if err != nil {
 			return nil, err
 		}
@@ -180,6 +198,7 @@ func sortByForeignKeys(ctx context.Context, tx pgx.Tx, tables []table) (sorted [
 		}
 		parents[t.name] = refers
 	}
+
 	for len(sorted) < len(tables) {
 		at := slices.IndexFunc(tables, func(t table) bool {
 			refers, waits := parents[t.name]
@@ -192,6 +211,7 @@ func sortByForeignKeys(ctx context.Context, tx pgx.Tx, tables []table) (sorted [
 		sorted = append(sorted, tables[at])
 		delete(parents, tables[at].name)
 	}
+
 	return sorted, nil
 }
 
@@ -202,11 +222,13 @@ func CheckEmpty(ctx context.Context, url string, files fs.FS) error {
 	if err != nil {
 		return err
 	}
+
 	db, err := d.openWriter()
 	if err != nil {
 		return err
 	}
 	defer db.Close()
+
 	version, err := schemaVersion(ctx, d, db)
 	if err != nil {
 		return err
@@ -214,6 +236,7 @@ func CheckEmpty(ctx context.Context, url string, files fs.FS) error {
 	if err := checkDurable(ctx, db); err != nil {
 		return err
 	}
+
 	return inTransaction(ctx, url, func(tx pgx.Tx) error {
 		if version > 0 {
 			seeded, err := seededRows(ctx, files, version)
@@ -249,12 +272,14 @@ func seededRows(ctx context.Context, files fs.FS, version int64) ([]TableSum, er
 		return nil, err
 	}
 	defer os.RemoveAll(dir)
+
 	d := database{kind: sqliteKind, path: filepath.Join(dir, "empty.db")}
 	db, err := d.openWriter()
 	if err != nil {
 		return nil, err
 	}
 	defer db.Close()
+
 	p, err := newMigrator(d, db, files)
 	if err != nil {
 		return nil, err
@@ -265,6 +290,7 @@ func seededRows(ctx context.Context, files fs.FS, version int64) ([]TableSum, er
 	if _, err := p.UpTo(ctx, version); err != nil {
 		return nil, err
 	}
+
 	return Sums(ctx, "sqlite:"+d.path)
 }
 
@@ -281,6 +307,7 @@ func checkOnlySeeded(ctx context.Context, tx pgx.Tx, seeded []TableSum) error {
 			filled = append(filled, t.Name)
 		}
 	}
+
 	if filled != nil {
 		return errNotEmpty("数据", filled)
 	}

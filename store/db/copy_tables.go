@@ -47,6 +47,7 @@ func (t *TableSum) add(row []any) {
 			b = fmt.Appendf(b, "v%v;", v)
 		}
 	}
+
 	sum, carry := sha256.Sum256(b), uint64(0)
 	for i := len(t.digest) - 1; i >= 0; i-- {
 		t.digest[i], carry = bits.Add64(t.digest[i], binary.BigEndian.Uint64(sum[8*i:]), carry)
@@ -69,12 +70,16 @@ func (t table) selectAll() string {
 // listTables returns a SQLite database's tables sorted by name, without those of SQLite, goose and the full-text index.
 // It refuses a column of a type that convertValue does not know.
 func listTables(ctx context.Context, db *sql.DB) (all []table, _ error) {
-	rows, err := db.QueryContext(ctx, `SELECT t.name, c.name, upper(c.type) FROM sqlite_master t, pragma_table_info(t.name) c
-		WHERE t.type = 'table' AND substr(t.name, 1, 7) <> 'sqlite_' AND substr(t.name, 1, 4) <> 'fts_' AND t.name <> '`+versionTable+`' ORDER BY t.name, c.cid`)
+	rows, err := db.QueryContext(ctx,
+		`SELECT t.name, c.name, upper(c.type) FROM sqlite_master t, pragma_table_info(t.name) c
+		WHERE t.type = 'table' AND substr(t.name, 1, 7) <> 'sqlite_' AND substr(t.name, 1, 4) <> 'fts_' AND t.name <> '`+
+			versionTable+`' ORDER BY t.name, c.cid`,
+	)
 	if err != nil {
 		return nil, fmt.Errorf("list the tables: %w", err)
 	}
 	defer rows.Close()
+
 	for rows.Next() {
 		var name, column, declared string
 		if err := rows.Scan(&name, &column, &declared); err != nil {
@@ -90,6 +95,7 @@ func listTables(ctx context.Context, db *sql.DB) (all []table, _ error) {
 		t := &all[len(all)-1]
 		t.columns, t.types = append(t.columns, column), append(t.types, declared)
 	}
+
 	return all, rows.Err()
 }
 
@@ -121,6 +127,7 @@ func (r *tableReader) next() (_ []any, err error) {
 	if !r.rows.Next() {
 		return nil, r.rows.Err()
 	}
+
 	row, into := make([]any, len(r.columns)), make([]any, len(r.columns))
 	for i := range row {
 		into[i] = &row[i]
@@ -128,12 +135,14 @@ func (r *tableReader) next() (_ []any, err error) {
 	if err := r.rows.Scan(into...); err != nil {
 		return nil, err
 	}
+
 	for i, declared := range r.types {
 		if row[i], err = convertValue(declared, row[i]); err != nil {
 			return nil, Invalid(CodeValue, "表 %s 第 %d 行的 %s 不能存入 PostgreSQL：%v",
 				r.name, r.sum.Rows+1, r.columns[i], err)
 		}
 	}
+
 	r.sum.add(row)
 	return row, nil
 }
@@ -144,6 +153,7 @@ func convertValue(declared string, value any) (any, error) {
 	if b, ok := value.([]byte); ok {
 		value = string(b)
 	}
+
 	text, isText := value.(string)
 	number, isNumber := value.(int64)
 	switch {
@@ -161,6 +171,7 @@ func convertValue(declared string, value any) (any, error) {
 	case declared == "BOOLEAN" && isNumber && (number == 0 || number == 1):
 		return number == 1, nil
 	}
+
 	return nil, fmt.Errorf("%s 类型的列里不能有这个 %T 值", declared, value)
 }
 
@@ -172,6 +183,7 @@ func Sums(ctx context.Context, url string) (sums []TableSum, _ error) {
 		return nil, err
 	}
 	defer db.Close()
+
 	for _, t := range tables {
 		sum, err := readTable(ctx, db, t, func(r *tableReader) error {
 			for {
@@ -185,6 +197,7 @@ func Sums(ctx context.Context, url string) (sums []TableSum, _ error) {
 		}
 		sums = append(sums, sum)
 	}
+
 	return sums, nil
 }
 

@@ -31,11 +31,13 @@ func Migrate(ctx context.Context, url string, files fs.FS) error {
 	if err := d.checkPooler(ctx); err != nil {
 		return err
 	}
+
 	db, err := d.openWriter()
 	if err != nil {
 		return err
 	}
 	defer func() { _ = db.Close() }()
+
 	p, err := newMigrator(d, db, files)
 	if err != nil {
 		return err
@@ -43,6 +45,7 @@ func Migrate(ctx context.Context, url string, files fs.FS) error {
 	if _, err := p.Up(ctx); err != nil {
 		return fmt.Errorf("migrate: %w", err)
 	}
+
 	return nil
 }
 
@@ -82,6 +85,7 @@ func checkSchema(ctx context.Context, d database, db *sql.DB, files fs.FS) error
 	if err != nil {
 		return err
 	}
+
 	sources := p.ListSources()
 	want := sources[len(sources)-1].Version
 	have, err := schemaVersion(ctx, d, db)
@@ -95,6 +99,7 @@ func checkSchema(ctx context.Context, d database, db *sql.DB, files fs.FS) error
 	case have > want && !isCompatibleWith(ctx, d, db, want):
 		return Conflict(CodeNewer, "数据库结构（第 %d 版）新于本程序（第 %d 版），请使用更新的程序", have, want)
 	}
+
 	return nil
 }
 
@@ -126,10 +131,12 @@ func schemaVersion(ctx context.Context, d database, db *sql.DB) (int64, error) {
 	if err != nil {
 		return 0, fmt.Errorf("look for the schema: %w", err)
 	}
+
 	var version sql.NullInt64
 	err = db.QueryRowContext(ctx, "SELECT max(version_id) FROM "+versionTable+" WHERE is_applied").Scan(&version)
 	if err != nil {
 		return 0, fmt.Errorf("read the schema version: %w", err)
 	}
+
 	return version.Int64, nil
 }

@@ -131,6 +131,7 @@ func Open(ctx context.Context, o Options) (*DB, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	if d.kind == sqliteKind { // connecting would create the file
 		if _, err := os.Stat(d.path); errors.Is(err, fs.ErrNotExist) {
 			return nil, errUnmigrated()
@@ -138,6 +139,7 @@ func Open(ctx context.Context, o Options) (*DB, error) {
 		_, err := os.Stat(d.path + "-wal")
 		d.keepLog = o.Inspect && err == nil
 	}
+
 	if err := d.checkPooler(ctx); err != nil {
 		return nil, err
 	}
@@ -145,11 +147,13 @@ func Open(ctx context.Context, o Options) (*DB, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	opened, err := openPools(ctx, d, writer, o)
 	if err != nil {
 		_ = writer.Close()
 		return nil, err
 	}
+
 	return opened, nil
 }
 
@@ -158,15 +162,18 @@ func openPools(ctx context.Context, d database, writer *sql.DB, o Options) (*DB,
 	if err := checkSchema(ctx, d, writer, o.Migrations); err != nil {
 		return nil, err
 	}
+
 	if d.kind == postgresKind && !o.AllowUnsafe {
 		if err := checkDurable(ctx, writer); err != nil {
 			return nil, err
 		}
 	}
+
 	writers, err := d.openGORM(writer)
 	if err != nil {
 		return nil, err
 	}
+
 	opened := &DB{Reader: &Reader{readers: writers, kind: d.kind}, writers: writers, serial: writers}
 	if d.kind == sqliteKind {
 		pool, err := d.openSQLite(true, max(4, runtime.NumCPU()))
@@ -178,6 +185,7 @@ func openPools(ctx context.Context, d database, writer *sql.DB, o Options) (*DB,
 			return nil, err
 		}
 	}
+
 	if d.kind == postgresKind {
 		pool, err := d.openPostgres(1) // for SerialScript: with one connection, each statement is prepared only once
 		if err != nil {
@@ -188,11 +196,13 @@ func openPools(ctx context.Context, d database, writer *sql.DB, o Options) (*DB,
 			return nil, err
 		}
 	}
+
 	if o.Tracer != nil {
 		if err := opened.enableTracing(o.Tracer); err != nil {
 			return nil, err
 		}
 	}
+
 	return opened, nil
 }
 

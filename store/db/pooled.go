@@ -53,6 +53,7 @@ func (l *migrationLock) SessionLock(ctx context.Context, _ *sql.Conn) error {
 		if err != nil {
 			return err
 		}
+
 		var taken bool
 		var unlimited string
 		err = tx.QueryRowContext(ctx,
@@ -65,6 +66,7 @@ func (l *migrationLock) SessionLock(ctx context.Context, _ *sql.Conn) error {
 		if err := errors.Join(err, tx.Rollback()); err != nil {
 			return err
 		}
+
 		select {
 		case <-again:
 		case <-limit:

@@ -93,6 +93,7 @@ func (script *Script) Change(rows int, text string, args ...any) error {
 		}
 		return nil
 	}
+
 	if script.conn == nil {
 		result := script.TX.Exec(text, args...)
 		return cmp.Or(result.Error, exactly(result.RowsAffected))
@@ -100,6 +101,7 @@ func (script *Script) Change(rows int, text string, args ...any) error {
 	if err := script.Add(text, args...); err != nil {
 		return err
 	}
+
 	script.queued.QueuedQueries[script.queued.Len()-1].Exec(func(tag pgconn.CommandTag) error {
 		return exactly(tag.RowsAffected())
 	})

@@ -21,11 +21,13 @@ func (d *DB) Setup(ctx context.Context) (s Setup, _ error) {
 	if s.Schema, err = schemaVersion(ctx, database{kind: d.kind}, pool); err != nil {
 		return s, err
 	}
+
 	query := "SELECT 'journal_mode=' || journal_mode, false FROM pragma_journal_mode()"
 	if d.Postgres() {
 		query = `SELECT string_agg(name || '=' || setting, ' ' ORDER BY name), current_setting('transaction_read_only')::bool FROM pg_settings
 			WHERE name IN ('fsync', 'full_page_writes', 'synchronous_commit', 'synchronous_standby_names') AND setting <> ''`
 	}
+
 	if err := pool.QueryRowContext(ctx, query).Scan(&s.Durability, &s.ReadOnly); err != nil {
 		return s, fmt.Errorf("read the database's settings: %w", err)
 	}

@@ -11,6 +11,7 @@ func (d *DB) Pools() (map[string]*sql.DB, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	readers, err := d.readers.DB()
 	if err != nil {
 		return nil, err
@@ -18,6 +19,7 @@ func (d *DB) Pools() (map[string]*sql.DB, error) {
 	if readers != writers {
 		return map[string]*sql.DB{"write": writers, "read": readers}, nil
 	}
+
 	serial, err := d.serial.DB()
 	if err != nil {
 		return nil, err
@@ -43,19 +45,24 @@ func (d *DB) Vitals(ctx context.Context) (Vitals, error) {
 	if err != nil {
 		return v, err
 	}
+
 	for _, pool := range pools {
 		stats := pool.Stats()
 		v.InUse += stats.InUse
 		v.Limit += stats.MaxOpenConnections
 	}
+
 	if d.Postgres() { // what every role may read, not only a superuser
-		err = d.Read(ctx).Raw(`SELECT split_part(current_setting('server_version'), ' ', 1), pg_database_size(current_database()),
-			(SELECT coalesce(sum(numbackends), 0) FROM pg_stat_database), current_setting('max_connections')::int`).Row().
+		err = d.Read(ctx).
+			Raw(`SELECT split_part(current_setting('server_version'), ' ', 1), pg_database_size(current_database()),
+			(SELECT coalesce(sum(numbackends), 0) FROM pg_stat_database), current_setting('max_connections')::int`).
+			Row().
 			Scan(&v.Version, &v.Size, &v.Clients, &v.MaxClients)
 	} else {
 		err = d.Read(ctx).
 			Raw("SELECT sqlite_version(), page_count * page_size FROM pragma_page_count(), pragma_page_size()").Row().
 			Scan(&v.Version, &v.Size)
 	}
+
 	return v, Wrap(err, "ask the database how it is")
 }

@@ -30,6 +30,7 @@ func (s *Store) NumberDocument(ctx context.Context, id document.Identity, series
 	if err != nil || number != "" {
 		return number, err
 	}
+
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		n, err := store.NextCounterValue(tx, series.District, documentCounter+series.Mark, series.Year)
 		if err != nil {
@@ -47,6 +48,7 @@ func (s *Store) NumberDocument(ctx context.Context, id document.Identity, series
 	if errors.Is(err, errAlreadyAllocated) { // another request was faster, and the counter is rolled back
 		return s.DocumentNumber(ctx, id)
 	}
+
 	return number, err
 }
 

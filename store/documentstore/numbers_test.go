@@ -19,6 +19,7 @@ func testDocumentNumbers(t *testing.T, b storetest.Bundle) {
 		assert.NoError(t, err)
 		return got
 	}
+
 	var readers sync.WaitGroup
 	for range 6 {
 		readers.Go(func() { assert.Equal(t, "望办函〔2026〕1号", number("1", "望办函", 2026)) })

@@ -41,19 +41,22 @@ func (m *Moment) Take(ctx context.Context, engine string, all []string) error {
 			return err
 		}
 	}
+
 	if engine != "" {
 		conn, err := pgx.Connect(ctx, engine)
 		if err != nil {
 			return err
 		}
 		defer conn.Close(ctx)
-		_, err = conn.Exec(ctx, `BEGIN; SET LOCAL lock_timeout = '3s'; SET LOCAL idle_in_transaction_session_timeout = '3s';
+		_, err = conn.Exec(ctx,
+			`BEGIN; SET LOCAL lock_timeout = '3s'; SET LOCAL idle_in_transaction_session_timeout = '3s';
 			LOCK TABLE shards IN EXCLUSIVE MODE`)
 		if err != nil {
 			return fmt.Errorf("没能让流程引擎的数据库停一瞬：%w", err)
 		}
 		return errors.Join(m.exportSnapshots(ctx, all), conn.Ping(ctx)) // the lock has held until now
 	}
+
 	return m.exportSnapshots(ctx, all)
 }
 
@@ -123,6 +126,7 @@ func runTool(ctx context.Context, address string, in io.Reader, out io.Writer, p
 	if err != nil || wrong != nil || u.Scheme == "" {
 		return errors.New("数据库的地址应写作 postgres://…")
 	}
+
 	switch p, err := pooler.Probe(ctx, address); {
 	case err != nil:
 		return err
@@ -131,6 +135,7 @@ func runTool(ctx context.Context, address string, in io.Reader, out io.Writer, p
 			"备份和恢复不能经过事务模式的连接池（如 PgBouncer）。请在这条命令的环境变量里给出直连 PostgreSQL 的地址",
 		)
 	}
+
 	q := url.Values{}
 	for name, values := range u.Query() {
 		_, setting := config.RuntimeParams[name]
@@ -139,6 +144,7 @@ func runTool(ctx context.Context, address string, in io.Reader, out io.Writer, p
 			q[name] = values
 		}
 	}
+
 	u.User, u.RawQuery = url.User(config.User), q.Encode()
 	var said bytes.Buffer
 	cmd := exec.CommandContext(ctx, program, append(args, "--no-password", "--dbname="+u.String())...)
@@ -149,5 +155,6 @@ func runTool(ctx context.Context, address string, in io.Reader, out io.Writer, p
 	case err != nil:
 		return fmt.Errorf("%s：%w：%s", program, err, &said)
 	}
+
 	return nil
 }

@@ -55,6 +55,7 @@ func (r *Reader) decryptFeedback(row feedbackRow) (record.Feedback, error) {
 		AnsweredBy: row.AnsweredBy,
 		At:         db.Moment(row.At),
 	}
+
 	if row.State != record.FeedbackWaiting {
 		f.ClosedAt = new(db.Moment(row.ClosedAt))
 	}
@@ -65,6 +66,7 @@ func (r *Reader) decryptFeedback(row feedbackRow) (record.Feedback, error) {
 	if row.Answer != "" && opened {
 		f.Answer, opened = r.core.Vault().Open(row.Answer, feedbackAnswerOwner(row.ID))
 	}
+
 	if !opened {
 		return f, fmt.Errorf("feedback %s cannot be decrypted", row.ID)
 	}
@@ -85,12 +87,14 @@ func (r *Reader) feedbackQuery(ctx context.Context, f record.FeedbackFilter) *go
 	} else {
 		q = q.Where("user_id = ?", f.User)
 	}
+
 	if f.State != "" {
 		q = q.Where("state = ?", string(f.State))
 	}
 	if f.ID != "" {
 		q = q.Where("id = ?", f.ID)
 	}
+
 	return q
 }
 
@@ -105,6 +109,7 @@ func (r *Reader) Feedback(ctx context.Context, f record.FeedbackFilter) (page re
 	if err := db.CheckText(id, f.ID); err != nil {
 		return page, err
 	}
+
 	q, oldestFirst := r.feedbackQuery(ctx, f), f.Received && f.State == record.FeedbackWaiting
 	switch {
 	case f.After == "":
@@ -113,11 +118,13 @@ func (r *Reader) Feedback(ctx context.Context, f record.FeedbackFilter) (page re
 	default:
 		q = q.Where("(at < ? OR at = ? AND id < ?)", at, at, id)
 	}
+
 	if oldestFirst {
 		q = q.Order("at, id")
 	} else {
 		q = q.Order("at DESC, id DESC")
 	}
+
 	var rows []feedbackRow
 	if err := q.Limit(f.Limit + 1).Find(&rows).Error; err != nil {
 		return page, fmt.Errorf("read feedback: %w", err)
@@ -126,6 +133,7 @@ func (r *Reader) Feedback(ctx context.Context, f record.FeedbackFilter) (page re
 		rows = rows[:f.Limit]
 		page.Next = fmt.Sprintf("%d.%s", rows[f.Limit-1].At, rows[f.Limit-1].ID)
 	}
+
 	page.Items, err = db.Convert(rows, r.decryptFeedback)
 	return page, err
 }
@@ -145,6 +153,7 @@ func (s *Store) AddFeedback(
 	if err != nil {
 		return err
 	}
+
 	row := feedbackRow{
 		ID:        f.ID,
 		Kind:      f.Kind,
@@ -159,6 +168,7 @@ func (s *Store) AddFeedback(
 		At:        db.Micros(f.At),
 		ToldAt:    db.Micros(f.At),
 	}
+
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		var writer []string // locked, so that requests at the same moment count each other
 		var today, waiting int64
@@ -169,6 +179,7 @@ func (s *Store) AddFeedback(
 			tx.Model(&feedbackRow{}).Where("user_id = ? AND desk = ? AND closed_at = 0", f.User, string(f.Desk)).
 				Count(&waiting).Error,
 		)
+
 		switch {
 		case err != nil:
 			return fmt.Errorf("count the writer's feedback: %w", err)
@@ -178,6 +189,7 @@ func (s *Store) AddFeedback(
 			return db.Conflict("feedback.waiting",
 				"您已有 %d 条在等他们答复。请等答复，或者先撤回一条，或者交给另一方。", waiting)
 		}
+
 		if err := tx.Create(&row).Error; err != nil {
 			return fmt.Errorf("store feedback: %w", err)
 		}
@@ -253,6 +265,7 @@ func (s *Store) EraseFeedback(ctx context.Context, before, now time.Time) error 
 	if err := due(s.db.Read(ctx)).Count(&n).Error; err != nil || n == 0 {
 		return err
 	}
+
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		gone := due(tx).Delete(&feedbackRow{})
 		if gone.Error != nil || gone.RowsAffected == 0 {

@@ -61,10 +61,12 @@ func (s *Store) ReserveKey(ctx context.Context, user, key, digest string) (answe
 	if err != nil {
 		return nil, false, err
 	}
+
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		if err := tx.Where("reserved < ?", db.Micros(now.Add(-answerRetention))).Delete(&keyRow{}).Error; err != nil {
 			return fmt.Errorf("forget old keys: %w", err)
 		}
+
 		row := keyRow{UserID: user, ID: key, Digest: sealed, Reserved: db.Micros(now)}
 		result := db.Once(tx, "user_id", "id").Create(&row)
 		if result.Error != nil {
@@ -73,6 +75,7 @@ func (s *Store) ReserveKey(ctx context.Context, user, key, digest string) (answe
 		if fresh = result.RowsAffected == 1; fresh {
 			return nil
 		}
+
 		var old keyRow
 		if err := tx.Where("user_id = ? AND id = ?", user, key).Take(&old).Error; err != nil {
 			return fmt.Errorf("read the key: %w", err)
@@ -80,6 +83,7 @@ func (s *Store) ReserveKey(ctx context.Context, user, key, digest string) (answe
 		if text, ok := s.core.Vault().Open(old.Digest, keyOwner(user, key)); ok {
 			old.Digest = text
 		}
+
 		switch {
 		case old.Digest != digest:
 			return db.Conflict(store.CodeIdempotent, "同一请求编号（Idempotency-Key）已用于另一请求，请换用新的编号")
@@ -90,12 +94,14 @@ func (s *Store) ReserveKey(ctx context.Context, user, key, digest string) (answe
 			}
 			return nil
 		}
+
 		if err := takeOverReservation(tx, old, now); err != nil {
 			return err
 		}
 		fresh = true
 		return nil
 	})
+
 	return answer, fresh, err
 }
 

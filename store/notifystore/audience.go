@@ -106,34 +106,47 @@ func (a *audience) readHolders(tx *gorm.DB, messages []notify.Message) error {
 			return err
 		}
 	}
+
 	if len(posts) > 0 {
-		err := db.Each(tx, func(rows *sql.Rows) error {
-			var key [2]string
-			var p notify.Person
-			err := rows.Scan(&key[0], &key[1], &p.User, &p.Name)
-			a.posts[key] = append(a.posts[key], p)
-			return err
-		}, `SELECT DISTINCT posts.unit, posts.role, users.id, users.name FROM posts JOIN users ON users.id = posts.user_id
+		err := db.Each(
+			tx,
+			func(rows *sql.Rows) error {
+				var key [2]string
+				var p notify.Person
+				err := rows.Scan(&key[0], &key[1], &p.User, &p.Name)
+				a.posts[key] = append(a.posts[key], p)
+				return err
+			},
+			`SELECT DISTINCT posts.unit, posts.role, users.id, users.name FROM posts JOIN users ON users.id = posts.user_id
 			WHERE NOT users.disabled AND posts.from_day <= ? AND (posts.to_day = '' OR posts.to_day >= ?)
 				AND (posts.unit, posts.role) IN (VALUES ?)
-			ORDER BY posts.unit, posts.role, users.id`, []any{a.day, a.day, posts})
+			ORDER BY posts.unit, posts.role, users.id`,
+			[]any{a.day, a.day, posts},
+		)
 		if err != nil {
 			return err
 		}
 	}
+
 	if len(users) == 0 {
 		return nil
 	}
 	slices.Sort(users)
 	users = slices.Compact(users)
-	return db.Each(tx, func(rows *sql.Rows) error {
-		var p notify.Person
-		var post record.Post
-		err := rows.Scan(&p.User, &p.Name, &post.Unit, &post.Role, &post.Office)
-		a.named[p.User] = namedPerson{p, append(a.named[p.User].posts, post)}
-		return err
-	}, `SELECT users.id, users.name, posts.unit, posts.role, posts.office FROM users JOIN posts ON posts.user_id = users.id
-		WHERE NOT users.disabled AND users.id IN ? AND posts.from_day <= ? AND (posts.to_day = '' OR posts.to_day >= ?)`, []any{users, a.day, a.day})
+
+	return db.Each(
+		tx,
+		func(rows *sql.Rows) error {
+			var p notify.Person
+			var post record.Post
+			err := rows.Scan(&p.User, &p.Name, &post.Unit, &post.Role, &post.Office)
+			a.named[p.User] = namedPerson{p, append(a.named[p.User].posts, post)}
+			return err
+		},
+		`SELECT users.id, users.name, posts.unit, posts.role, posts.office FROM users JOIN posts ON posts.user_id = users.id
+		WHERE NOT users.disabled AND users.id IN ? AND posts.from_day <= ? AND (posts.to_day = '' OR posts.to_day >= ?)`,
+		[]any{users, a.day, a.day},
+	)
 }
 
 // readMembers adds to a.posts the members of an office, which is given by its unit and role.
@@ -160,28 +173,35 @@ func (a *audience) readDeputies(tx *gorm.DB) error {
 			names[p.User] = p.Name
 		}
 	}
+
 	for user, p := range a.named {
 		names[user] = p.Name
 	}
 	if len(names) == 0 {
 		return nil
 	}
+
 	from := slices.Collect(maps.Keys(names))
-	return db.Each(tx, func(rows *sql.Rows) error {
-		var giver, kinds string
-		var d deputy
-		if err := rows.Scan(&giver, &kinds, &d.User, &d.Name); err != nil {
+	return db.Each(
+		tx,
+		func(rows *sql.Rows) error {
+			var giver, kinds string
+			var d deputy
+			if err := rows.Scan(&giver, &kinds, &d.User, &d.Name); err != nil {
+				return err
+			}
+			d.For = names[giver]
+			var err error
+			d.kinds, err = db.Decode[[]procedure.Kind](kinds)
+			a.deputy[giver] = append(a.deputy[giver], d)
 			return err
-		}
-		d.For = names[giver]
-		var err error
-		d.kinds, err = db.Decode[[]procedure.Kind](kinds)
-		a.deputy[giver] = append(a.deputy[giver], d)
-		return err
-	}, `SELECT delegations.from_user, delegations.kinds, users.id, users.name FROM delegations JOIN users ON users.id = delegations.to_user
+		},
+		`SELECT delegations.from_user, delegations.kinds, users.id, users.name FROM delegations JOIN users ON users.id = delegations.to_user
 		WHERE NOT users.disabled AND delegations.revoked = ? AND delegations.begin_day <= ? AND delegations.end_day >= ?
 			AND delegations.from_user IN ?
-		ORDER BY delegations.from_user, users.id`, []any{db.Never, a.day, a.day, from})
+		ORDER BY delegations.from_user, users.id`,
+		[]any{db.Never, a.day, a.day, from},
+	)
 }
 
 // recipientsOf returns the users to notify of a message, each once: the holders, then their deputies. It omits
@@ -191,21 +211,25 @@ func (a *audience) recipientsOf(m notify.Message, recused []string) []notify.Per
 	if m.Kind.Personal() {
 		return []notify.Person{{User: m.To.User, Name: m.To.UserName}}
 	}
+
 	holders := a.holdersOf(m)
 	var list []notify.Person
 	seen := map[string]bool{}
 	for _, user := range recused {
 		seen[user] = true
 	}
+
 	add := func(p notify.Person) {
 		if !seen[p.User] && !a.hidden.hides(m, p.User) {
 			seen[p.User] = true
 			list = append(list, p)
 		}
 	}
+
 	for _, p := range holders {
 		add(p)
 	}
+
 	for _, p := range holders {
 		for _, d := range a.deputy[p.User] {
 			if (len(d.kinds) == 0 || slices.Contains(d.kinds, m.Procedure)) && !slices.Contains(recused, p.User) {
@@ -213,6 +237,7 @@ func (a *audience) recipientsOf(m notify.Message, recused []string) []notify.Per
 			}
 		}
 	}
+
 	return list
 }
 

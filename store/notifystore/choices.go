@@ -43,6 +43,7 @@ func readChoices(tx *gorm.DB, users []string) (map[string]choiceDoc, error) {
 	if len(users) == 0 {
 		return choices, nil
 	}
+
 	asked := slices.Collect(maps.Keys(choices))
 	err := db.Each(tx, func(rows *sql.Rows) error {
 		var user, body string
@@ -53,6 +54,7 @@ func readChoices(tx *gorm.DB, users []string) (map[string]choiceDoc, error) {
 		choices[user] = c
 		return err
 	}, "SELECT user_id, body FROM notify_choices WHERE user_id IN ?", []any{asked})
+
 	return choices, db.Wrap(err, "read how people want to be told")
 }
 
@@ -91,16 +93,19 @@ func readEditedTemplates(tx *gorm.DB) ([]notify.Edit, error) {
 		Kind, Subject, Text, ByUser, ByName string
 		At                                  int64
 	}
+
 	err := tx.Table("notify_templates").Select(templateColumns + ", coalesce(users.name, '') AS by_name").
 		Joins("LEFT JOIN users ON users.id = notify_templates.by_user").Order("kind").Scan(&rows).Error
 	if err != nil {
 		return nil, fmt.Errorf("read the templates: %w", err)
 	}
+
 	list := make([]notify.Edit, len(rows))
 	for i, r := range rows {
 		t := notify.Template{Kind: notify.Kind(r.Kind), Subject: r.Subject, Text: r.Text}
 		list[i] = notify.Edit{Template: t, By: r.ByUser, ByName: r.ByName, At: db.Moment(r.At)}
 	}
+
 	return list, nil
 }
 
@@ -110,10 +115,12 @@ func (s *Store) SaveNotifyTemplate(ctx context.Context, t notify.Template, user 
 	if _, err := t.Parse(); err != nil {
 		return err
 	}
+
 	row := templateRow{Kind: string(t.Kind), Subject: t.Subject, Text: t.Text, ByUser: user, At: db.Micros(at)}
 	if t == notify.Default(t.Kind) {
 		row.Subject, row.Text = "", ""
 	}
+
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		own := notify.Default(t.Kind)
 		old := templateRow{Kind: string(t.Kind)}
@@ -123,6 +130,7 @@ func (s *Store) SaveNotifyTemplate(ctx context.Context, t notify.Template, user 
 		if err := db.Replace(tx, "kind").Create(&row).Error; err != nil {
 			return fmt.Errorf("save the template: %w", err)
 		}
+
 		d := record.AuditEntry{
 			Kind:  record.AuditTemplate,
 			What:  "修改通知模板",
@@ -130,6 +138,7 @@ func (s *Store) SaveNotifyTemplate(ctx context.Context, t notify.Template, user 
 			Name:  t.Kind.Title(),
 			Area:  record.Everywhere,
 		}
+
 		d.Changes = store.AppendChange(d.Changes, "标题", cmp.Or(old.Subject, own.Subject), t.Subject)
 		d.Changes = store.AppendChange(d.Changes, "正文", cmp.Or(old.Text, own.Text), t.Text)
 		return store.Audit(tx, d)
@@ -144,11 +153,13 @@ func loadTemplates(tx *gorm.DB) (map[notify.Kind]notify.Words, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	for _, t := range list {
 		if w, err := t.Parse(); err == nil { // a reset template has no text, and does not parse
 			words[t.Kind] = w
 		}
 	}
+
 	for _, k := range notify.Kinds() {
 		if _, changed := words[k]; changed {
 			continue
@@ -157,6 +168,7 @@ func loadTemplates(tx *gorm.DB) (map[notify.Kind]notify.Words, error) {
 			return nil, fmt.Errorf("template %s: %w", k, err)
 		}
 	}
+
 	return words, nil
 }
 

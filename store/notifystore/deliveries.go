@@ -111,6 +111,7 @@ func (r deliveryRow) delivery() (notify.Delivery, error) {
 	if d.State == notify.Queued && d.Attempts > 0 {
 		d.Next = db.MomentPtr(r.NextAt)
 	}
+
 	return d, err
 }
 
@@ -141,7 +142,8 @@ const (
 		OR kind IN ('received', 'progress') AND EXISTS (SELECT 1 FROM deliveries AS later WHERE later.case_number = deliveries.case_number
 			AND later.n > deliveries.n AND later.kind = 'progress' AND later.state = 'sent')`
 
-	dropOutdated = `UPDATE deliveries SET state = 'dropped', reason = CASE WHEN ` + taskEnded + ` THEN '这一步已经结束，不再发送'
+	dropOutdated = `UPDATE deliveries SET state = 'dropped', reason = CASE WHEN ` + taskEnded +
+		` THEN '这一步已经结束，不再发送'
 		WHEN ` + overtaken + ` THEN '已有更新的提醒，不再发送' ELSE '本人已经离任，不再发送' END
 		WHERE ` + dueCondition + ` AND (` + taskEnded + ` OR ` + overtaken + ` OR ` + departed + `)`
 )
@@ -177,6 +179,7 @@ func (s *Store) ClaimDeliveries(
 	if s.db.Postgres() { // concurrent senders take different rows
 		due += " FOR UPDATE SKIP LOCKED"
 	}
+
 	text := `UPDATE deliveries SET state = 'sending', claim = ?, next_at = ?, attempts = attempts + 1,
 		began = CASE WHEN began = 9223372036854775807 THEN ? ELSE began END WHERE id IN (` + due + ")"
 	err := s.db.Transaction(ctx, func(tx *gorm.DB) error {
@@ -186,11 +189,13 @@ func (s *Store) ClaimDeliveries(
 		).Error; err != nil {
 			return fmt.Errorf("delete repeated messages: %w", err)
 		}
+
 		day := calendar.DateOf(tick.Case).String()
 		err := tx.Exec(dropOutdated, db.Micros(tick.Case), db.Micros(tick.Engine), day, day).Error
 		if err != nil {
 			return fmt.Errorf("drop outdated deliveries: %w", err)
 		}
+
 		err = db.Each(tx, func(r *sql.Rows) error {
 			var row deliveryRow
 			err := r.Scan(&row.ID, &row.N, &row.CaseNumber, &row.Task, &row.Kind, &row.Channel, &row.UserID,
@@ -202,6 +207,7 @@ func (s *Store) ClaimDeliveries(
 		if err != nil {
 			return fmt.Errorf("claim deliveries: %w", err)
 		}
+
 		users := db.Map(rows, func(r deliveryRow) string { return r.UserID })
 		choices, err = s.readChoicesWithContacts(tx, users)
 		return err
@@ -209,6 +215,7 @@ func (s *Store) ClaimDeliveries(
 	if err != nil {
 		return nil, err
 	}
+
 	slices.SortFunc(rows, func(a, b deliveryRow) int { return int(a.N - b.N) })
 	list := make([]notify.Delivery, 0, len(rows))
 	for _, r := range rows {
@@ -223,6 +230,7 @@ func (s *Store) ClaimDeliveries(
 		d.Choice = choices[r.UserID]
 		list = append(list, d)
 	}
+
 	if list, err = s.removeEndedLines(ctx, tick, list); err != nil {
 		return nil, err
 	}
@@ -250,9 +258,14 @@ func (s *Store) SettleDeliveries(ctx context.Context, claim string, results []no
 					r.Reason,
 				}
 			}
-			err := script.Add(`UPDATE deliveries SET state = v.column2, attempts = CAST(v.column3 AS BIGINT), next_at = CAST(v.column4 AS BIGINT),
+
+			err := script.Add(
+				`UPDATE deliveries SET state = v.column2, attempts = CAST(v.column3 AS BIGINT), next_at = CAST(v.column4 AS BIGINT),
 				held = CAST(v.column5 AS BIGINT), sent_at = CAST(v.column6 AS BIGINT), reason = v.column7, claim = ''
-				FROM (VALUES ?) v WHERE id = v.column1 AND claim = ?`, list, claim)
+				FROM (VALUES ?) v WHERE id = v.column1 AND claim = ?`,
+				list,
+				claim,
+			)
 			if err != nil {
 				return fmt.Errorf("settle deliveries: %w", err)
 			}

@@ -30,12 +30,14 @@ func (s *Store) QueueDigests(
 	if err != nil || !cal.IsWorkday(today) || now.Before(notify.DigestTime(today)) {
 		return err
 	}
+
 	tx := s.db.Read(ctx)
 	var queued bool
 	err = tx.Raw("SELECT EXISTS (SELECT 1 FROM outbox WHERE source = ?)", notify.DailySource(today)).Row().Scan(&queued)
 	if err != nil || queued {
 		return err
 	}
+
 	m := notify.DigestInput{Now: now, Calendar: cal}
 	if err := s.fillDigestItems(ctx, &m, duties); err != nil {
 		return err
@@ -51,6 +53,7 @@ func (s *Store) QueueDigests(
 	if m.Reports, err = readReports(tx, m); err != nil {
 		return err
 	}
+
 	people, err := readAudience(tx, m.Audience(), today.String())
 	if err != nil {
 		return err
@@ -62,6 +65,7 @@ func (s *Store) QueueDigests(
 	if err != nil {
 		return err
 	}
+
 	m.Operators = func(unit string) []notify.Officer { return staff.responsibleFor([]string{unit}, procedure.Operator) }
 	if m.Incidents, err = readOpenIncidents(liveIncidents(tx), staff); err != nil {
 		return err
@@ -76,6 +80,7 @@ func (r *Reader) fillDigestItems(ctx context.Context, m *notify.DigestInput, dut
 	if m.Items, err = r.core.AwaitedBy(ctx, calendar.DateOf(m.Now)); err != nil {
 		return err
 	}
+
 	for _, d := range duties {
 		isListed := d.Task != "" && !d.HasDeadline &&
 			slices.ContainsFunc(m.Items, func(i awaited.Item) bool { return i.Task == d.Task })
@@ -83,6 +88,7 @@ func (r *Reader) fillDigestItems(ctx context.Context, m *notify.DigestInput, dut
 			m.Items = append(m.Items, d.Items()...)
 		}
 	}
+
 	slices.SortStableFunc(m.Items, func(a, b awaited.Item) int { return a.Due.Compare(b.Due) })
 	if m.Cases, err = store.ReadCases(r.db.Read(ctx), caseNumbers(m.Audience())); err != nil {
 		return err
@@ -91,6 +97,7 @@ func (r *Reader) fillDigestItems(ctx context.Context, m *notify.DigestInput, dut
 		c.KindName = r.core.KindName(c.Kind)
 		m.Cases[number] = c
 	}
+
 	m.Items = slices.DeleteFunc(m.Items, func(i awaited.Item) bool {
 		return i.EndsBySilence && i.Deadline && i.Late(m.Now) && !i.RedCard
 	})
@@ -102,7 +109,9 @@ func (r *Reader) fillDigestItems(ctx context.Context, m *notify.DigestInput, dut
 func readReminders(tx *gorm.DB, since time.Time) ([]notify.Delivery, error) {
 	var rows []deliveryRow
 	err := tx.Raw(`SELECT * FROM deliveries WHERE task IN (SELECT id FROM tasks WHERE open = TRUE)
-		AND channel = 'inapp' AND (digest OR at >= ? AND kind = ?) ORDER BY n`, db.Micros(since), string(notify.Escalated)).Scan(&rows).Error
+		AND channel = 'inapp' AND (digest OR at >= ? AND kind = ?) ORDER BY n`,
+		db.Micros(since), string(notify.Escalated)).
+		Scan(&rows).Error
 	if err != nil {
 		return nil, fmt.Errorf("read the latest reminders: %w", err)
 	}
@@ -116,6 +125,7 @@ func supersedeDigests(script *db.Script, messages []notify.Message) error {
 		kind notify.Kind
 		at   int64
 	}
+
 	users := map[run][]string{}
 	for _, m := range messages {
 		if m.Kind.Periodic() {
@@ -123,13 +133,20 @@ func supersedeDigests(script *db.Script, messages []notify.Message) error {
 			users[key] = append(users[key], m.To.User)
 		}
 	}
+
 	for r, list := range users {
-		err := script.Add(`UPDATE deliveries SET obsolete = TRUE WHERE user_id IN ? AND channel = 'inapp' AND state = 'sent' AND obsolete = FALSE
-			AND kind = ? AND at < ?`, list, string(r.kind), r.at)
+		err := script.Add(
+			`UPDATE deliveries SET obsolete = TRUE WHERE user_id IN ? AND channel = 'inapp' AND state = 'sent' AND obsolete = FALSE
+			AND kind = ? AND at < ?`,
+			list,
+			string(r.kind),
+			r.at,
+		)
 		if err != nil {
 			return fmt.Errorf("mark older digests: %w", err)
 		}
 	}
+
 	return nil
 }
 
@@ -145,6 +162,7 @@ func releaseEarlyReminders(script *db.Script, messages []notify.Message, now tim
 			listed = append(listed, []any{task, m.To.User})
 		}
 	}
+
 	for some := range slices.Chunk(listed, fanBatch) {
 		err := script.Add(`UPDATE deliveries SET digest = FALSE FROM (VALUES ?) v
 			WHERE task = v.column1 AND user_id = v.column2 AND channel = 'inapp' AND digest`, some)
@@ -152,5 +170,6 @@ func releaseEarlyReminders(script *db.Script, messages []notify.Message, now tim
 			return fmt.Errorf("release the early reminders: %w", err)
 		}
 	}
+
 	return nil
 }

@@ -25,6 +25,7 @@ func readEndedIDs(tx *gorm.DB, messages []notify.Message) (map[string]bool, erro
 			}
 		}
 	}
+
 	ended := map[string]bool{}
 	read := func(query string, ids []string) error {
 		for part := range slices.Chunk(ids, 5000) {
@@ -41,6 +42,7 @@ func readEndedIDs(tx *gorm.DB, messages []notify.Message) (map[string]bool, erro
 	if err := read("SELECT id FROM tasks WHERE id IN ? AND NOT open", tasks); err != nil {
 		return nil, err
 	}
+
 	return ended, read("SELECT id FROM incidents WHERE id IN ? AND NOT live", incidents)
 }
 
@@ -56,6 +58,7 @@ func (s *Store) removeEndedLines(
 	if len(listing) == 0 {
 		return claimed, nil
 	}
+
 	ended, err := readEndedIDs(s.db.Write(ctx), listing)
 	if err != nil {
 		return nil, err
@@ -64,6 +67,7 @@ func (s *Store) removeEndedLines(
 	if err != nil {
 		return nil, err
 	}
+
 	var kept []notify.Delivery
 	var dropped []notify.Result
 	for _, d := range claimed {
@@ -85,6 +89,7 @@ func (s *Store) removeEndedLines(
 		}
 		kept = append(kept, d)
 	}
+
 	if len(dropped) == 0 {
 		return kept, nil
 	}

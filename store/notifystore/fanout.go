@@ -24,31 +24,44 @@ func (s *Store) FanOut(ctx context.Context, tick notify.Tick) (notify.Fanned, er
 	if err != nil {
 		return out, err
 	}
+
 	cal, err := s.core.Calendar(ctx, "")
 	if err != nil {
 		return out, err
 	}
+
 	err = s.db.Script(ctx, func(script *db.Script) error {
 		out = notify.Fanned{}
 		last, err := s.lockOutbox(script.TX)
 		if err != nil {
 			return err
 		}
+
 		messages, err := pendingMessages(script.TX)
 		if err != nil {
 			return err
 		}
 		read := len(messages)
+
 		// queued after the mobile numbers were read
 		messages = slices.DeleteFunc(messages, func(m notify.Message) bool {
 			_, known := mobiles[m.Case]
 			return m.Kind.ForResident() && tick.IsConfigured(notify.SMS) && !known
 		})
-		f := fanOut{tick: tick, calendar: cal, day: calendar.DateOf(tick.Case).String(), last: last, made: map[string]bool{}}
+
+		f := fanOut{
+			tick:     tick,
+			calendar: cal,
+			day:      calendar.DateOf(tick.Case).String(),
+			last:     last,
+			made:     map[string]bool{},
+		}
+
 		if len(messages) > 0 {
 			if err := f.prepare(s.Reader, script.TX, messages); err != nil {
 				return err
 			}
+
 			for _, m := range messages {
 				switch {
 				case m.Kind.ForResident():
@@ -62,6 +75,7 @@ func (s *Store) FanOut(ctx context.Context, tick notify.Tick) (notify.Fanned, er
 					return err
 				}
 			}
+
 			if err := f.write(script); err != nil {
 				return err
 			}
@@ -72,16 +86,20 @@ func (s *Store) FanOut(ctx context.Context, tick notify.Tick) (notify.Fanned, er
 				return err
 			}
 		}
+
 		out.Messages = len(messages)
 		out.Deliveries = len(f.rows)
 		out.Nobody = f.nobody
 		out.More = read == fanBatch || read > len(messages)
-		return db.Wrap(script.Add("UPDATE outbox_head SET last = ?, ran = ? WHERE id = 1", f.last, db.Micros(tick.Engine)),
-			"note the fan-out")
+		return db.Wrap(
+			script.Add("UPDATE outbox_head SET last = ?, ran = ? WHERE id = 1", f.last, db.Micros(tick.Engine)),
+			"note the fan-out",
+		)
 	})
 	if err != nil {
 		return notify.Fanned{}, err
 	}
+
 	out.Due, err = s.hasDueDeliveries(ctx, tick)
 	return out, err
 }
@@ -131,12 +149,14 @@ func (f *fanOut) prepare(r *Reader, tx *gorm.DB, messages []notify.Message) erro
 	if f.people, err = readAudience(tx, messages, f.day); err != nil {
 		return err
 	}
+
 	users := f.people.users()
 	for _, m := range messages {
 		if m.Kind.Personal() { // a deputy need not hold a post
 			users = append(users, m.To.User)
 		}
 	}
+
 	if f.choices, err = r.readChoicesWithContacts(tx, users); err != nil {
 		return err
 	}
@@ -152,6 +172,7 @@ func (f *fanOut) prepare(r *Reader, tx *gorm.DB, messages []notify.Message) erro
 	if f.warnings, err = readWarnings(tx, messages, f.calendar); err != nil {
 		return err
 	}
+
 	f.templates, err = loadTemplates(tx)
 	return err
 }
@@ -167,6 +188,7 @@ func (f *fanOut) addForUsers(m notify.Message) error {
 	if m.Obsolete(f.ended) {
 		return nil
 	}
+
 	m = m.Without(f.ended)
 	for _, p := range people {
 		if slices.Contains(m.Except, p.User) || f.warnings.Repeats(m, p) {
@@ -185,6 +207,7 @@ func (f *fanOut) addForUsers(m notify.Message) error {
 			}
 		}
 	}
+
 	return nil
 }
 
@@ -223,6 +246,7 @@ func (f *fanOut) write(script *db.Script) error {
 		return fmt.Errorf("write the deliveries: %w", err)
 	}
 	err := script.Add(`UPDATE outbox SET fanned = ?, told = CAST(v.column5 AS BIGINT) FROM (VALUES ?) v
-		WHERE source = v.column1 AND unit = v.column2 AND role = v.column3 AND user_id = v.column4`, db.Micros(f.tick.Engine), f.settled)
+		WHERE source = v.column1 AND unit = v.column2 AND role = v.column3 AND user_id = v.column4`,
+		db.Micros(f.tick.Engine), f.settled)
 	return db.Wrap(err, "settle the outbox")
 }

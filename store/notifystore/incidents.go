@@ -26,6 +26,7 @@ func (s *Store) QueueIncidents(ctx context.Context, now time.Time) error {
 			"NOT EXISTS (SELECT 1 FROM outbox WHERE source = CAST(? AS TEXT) || incidents.id)", notify.IncidentSource,
 		)
 	}
+
 	var n int64
 	if err := untold().Count(&n).Error; err != nil || n == 0 {
 		return err
@@ -34,6 +35,7 @@ func (s *Store) QueueIncidents(ctx context.Context, now time.Time) error {
 	if err != nil {
 		return err
 	}
+
 	incidents, err := readOpenIncidents(untold(), staff)
 	if err != nil {
 		return err
@@ -58,6 +60,7 @@ func readOpenIncidents(q *gorm.DB, staff officers) ([]notify.OpenIncident, error
 	if err != nil {
 		return nil, err
 	}
+
 	var list []notify.OpenIncident
 	for _, i := range incidents {
 		open := notify.OpenIncident{ID: i.ID, Title: i.Kind.Title(), Text: i.Sentence.Text, Opened: i.Opened}
@@ -66,9 +69,11 @@ func readOpenIncidents(q *gorm.DB, staff officers) ([]notify.OpenIncident, error
 		if err != nil {
 			return nil, err
 		}
+
 		if i.Unit != "" {
 			units = []string{i.Unit}
 		}
+
 		roles := []procedure.Role{procedure.Operator}
 		switch i.Kind {
 		case ops.Unmanned:
@@ -83,9 +88,11 @@ func readOpenIncidents(q *gorm.DB, staff officers) ([]notify.OpenIncident, error
 		case ops.Retrying: // its sentence quotes an error, which may hold anything
 			open.Text = fmt.Sprintf("有一步反复重试仍失败，%d 件办件已停住", i.Count)
 		}
+
 		open.Recipients = staff.responsibleFor(units, roles...)
 		list = append(list, open)
 	}
+
 	return list, nil
 }
 
@@ -93,8 +100,11 @@ func readOpenIncidents(q *gorm.DB, staff officers) ([]notify.OpenIncident, error
 // that filed the cases.
 func readIncidentCases(tx *gorm.DB, id string) (first string, units []string, err error) {
 	var rows []struct{ Unit, Number string }
-	err = tx.Raw(`SELECT cases.unit, MIN(cases.number) AS number FROM incident_cases JOIN cases ON cases.number = incident_cases.case_number
-		WHERE incident_cases.incident = ? GROUP BY cases.unit ORDER BY 2`, id).Scan(&rows).Error
+	err = tx.Raw(
+		`SELECT cases.unit, MIN(cases.number) AS number FROM incident_cases JOIN cases ON cases.number = incident_cases.case_number
+		WHERE incident_cases.incident = ? GROUP BY cases.unit ORDER BY 2`,
+		id,
+	).Scan(&rows).Error
 	if err != nil {
 		return "", nil, fmt.Errorf("read the cases of incident %s: %w", id, err)
 	}

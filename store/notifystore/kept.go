@@ -42,14 +42,18 @@ func readHiddenCases(tx *gorm.DB, messages []notify.Message, day string) (hidden
 		kept[number] = c
 		return err
 	}
+
 	for numbers := range slices.Chunk(caseNumbers(messages), fanBatch) {
-		err := db.Each(tx, scan, `SELECT cases.number, cases.started_at, units.code, coalesce(nullif(units.merged_into, ''), units.code)
+		err := db.Each(tx, scan,
+			`SELECT cases.number, cases.started_at, units.code, coalesce(nullif(units.merged_into, ''), units.code)
 			FROM case_holders AS kept JOIN cases ON cases.number = kept.case_number
-			JOIN units ON kept.role = CAST(? AS TEXT) || units.code WHERE kept.case_number IN ? AND kept.unit = ''`, []any{visibility.HiddenFromRole(""), numbers})
+			JOIN units ON kept.role = CAST(? AS TEXT) || units.code WHERE kept.case_number IN ? AND kept.unit = ''`,
+			[]any{visibility.HiddenFromRole(""), numbers})
 		if err != nil {
 			return nil, err
 		}
 	}
+
 	for number, c := range kept {
 		var err error
 		if c.staff, err = peoplestore.StaffSince(tx, c.community, db.Moment(c.filed), day); err != nil {
@@ -57,6 +61,7 @@ func readHiddenCases(tx *gorm.DB, messages []notify.Message, day string) (hidden
 		}
 		kept[number] = c
 	}
+
 	return kept, nil
 }
 

@@ -36,6 +36,7 @@ func readOfficers(tx *gorm.DB, day string) (officers, error) {
 	if err != nil {
 		return o, fmt.Errorf("read the officers: %w", err)
 	}
+
 	var units []struct{ Code, Path string }
 	if err := db.Fresh(tx).Table("units").Select("code, path").Scan(&units).Error; err != nil {
 		return o, fmt.Errorf("read the units: %w", err)
@@ -43,6 +44,7 @@ func readOfficers(tx *gorm.DB, day string) (officers, error) {
 	for _, u := range units {
 		o.paths[u.Code] = u.Path
 	}
+
 	return o, nil
 }
 

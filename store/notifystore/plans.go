@@ -47,11 +47,13 @@ func (s *Store) SaveNotifyPlan(ctx context.Context, area string, routes notify.P
 		if err := peoplestore.LockAdmins(tx); err != nil { // two changes wait for each other
 			return err
 		}
+
 		plans, err := readPlans(tx)
 		if err != nil {
 			return err
 		}
 		old, plan := plans.At(area), notify.Plan{}
+
 		e := record.AuditEntry{
 			Kind:  record.AuditTemplate,
 			What:  "修改通知渠道",
@@ -59,6 +61,7 @@ func (s *Store) SaveNotifyPlan(ctx context.Context, area string, routes notify.P
 			Name:  "各种消息的渠道",
 			Area:  area,
 		}
+
 		for _, k := range notify.Kinds() {
 			route, given := routes[k]
 			if !given {
@@ -69,6 +72,7 @@ func (s *Store) SaveNotifyPlan(ctx context.Context, area string, routes notify.P
 			}
 			e.Changes = store.AppendChange(e.Changes, k.Title(), routeAuditText(old.Route(k)), routeAuditText(route))
 		}
+
 		if len(e.Changes) == 0 {
 			return nil
 		}
@@ -79,6 +83,7 @@ func (s *Store) SaveNotifyPlan(ctx context.Context, area string, routes notify.P
 		if err := db.Replace(tx, "area").Create(&planRow{area, body}).Error; err != nil {
 			return fmt.Errorf("save the channels of the area: %w", err)
 		}
+
 		return store.Audit(tx, e)
 	})
 }
@@ -110,6 +115,7 @@ func (r *Reader) readChoicesWithContacts(tx *gorm.DB, users []string) (map[strin
 	if len(users) == 0 {
 		return nil, nil
 	}
+
 	docs, err := readChoices(tx, users)
 	if err != nil {
 		return nil, err
@@ -118,6 +124,7 @@ func (r *Reader) readChoicesWithContacts(tx *gorm.DB, users []string) (map[strin
 	if err != nil {
 		return nil, err
 	}
+
 	all := make(map[string]notify.Choice, len(docs))
 	for user, doc := range docs {
 		c, err := r.decryptChoice(user, doc)
@@ -126,6 +133,7 @@ func (r *Reader) readChoicesWithContacts(tx *gorm.DB, users []string) (map[strin
 		}
 		all[user] = c.WithContact(contacts[user])
 	}
+
 	return all, nil
 }
 

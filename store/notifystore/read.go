@@ -48,17 +48,20 @@ func (r *Reader) Messages(
 	if err != nil || only {
 		return page, err
 	}
+
 	ids := db.Map(page.Items, func(d notify.Delivery) string { return d.ID })
 	var asking []string
 	err = r.db.Read(ctx).Model(&deliveryRow{}).Where("id IN ?", ids).Where(unread).Pluck("id", &asking).Error
 	if err != nil {
 		return page, fmt.Errorf("read which messages are unread: %w", err)
 	}
+
 	for i, d := range page.Items {
 		if d.State == notify.Sent && !slices.Contains(asking, d.ID) {
 			page.Items[i].State = notify.Read
 		}
 	}
+
 	return page, nil
 }
 
@@ -81,7 +84,8 @@ func readDeliveryPage(q *gorm.DB, o db.Order[int64], after string, limit int) (r
 // UnreadMessages counts a user's unread in-app messages, up to 1000.
 func (r *Reader) UnreadMessages(ctx context.Context, user string) (int, error) {
 	var n int
-	err := r.db.Read(ctx).Raw(`SELECT count(*) FROM (SELECT 1 FROM deliveries WHERE user_id = ? AND channel = 'inapp' AND `+unread+`
+	err := r.db.Read(ctx).
+		Raw(`SELECT count(*) FROM (SELECT 1 FROM deliveries WHERE user_id = ? AND channel = 'inapp' AND `+unread+`
 		LIMIT 1000) x`, user).Row().Scan(&n)
 	return n, db.Wrap(err, "count messages")
 }
@@ -92,6 +96,7 @@ func (s *Store) MarkMessageRead(ctx context.Context, user, id string, at time.Ti
 	mine := func(tx *gorm.DB) *gorm.DB {
 		return tx.Model(&deliveryRow{}).Where("id = ? AND user_id = ? AND channel = 'inapp'", id, user)
 	}
+
 	result := mine(s.db.Write(ctx)).Where("state = 'sent'").
 		Updates(map[string]any{"state": string(notify.Read), "read_at": db.Micros(at)})
 	if result.Error != nil {
@@ -100,6 +105,7 @@ func (s *Store) MarkMessageRead(ctx context.Context, user, id string, at time.Ti
 	if result.RowsAffected > 0 {
 		return nil
 	}
+
 	var n int64
 	if err := mine(s.db.Write(ctx)).Count(&n).Error; err != nil {
 		return fmt.Errorf("look for the message: %w", err)
@@ -107,6 +113,7 @@ func (s *Store) MarkMessageRead(ctx context.Context, user, id string, at time.Ti
 	if n == 0 {
 		return db.NotFound(CodeMessage, "没有这条消息")
 	}
+
 	return nil
 }
 
@@ -142,6 +149,7 @@ func (r *Reader) MessagesAfter(ctx context.Context, after int64) (users map[stri
 	if err != nil {
 		return nil, after, fmt.Errorf("read new messages: %w", err)
 	}
+
 	return users, last, nil
 }
 
@@ -160,12 +168,14 @@ func (r *Reader) NotifyBacklog(ctx context.Context, t notify.Tick) (notify.Backl
 	if b.Outbox, b.Oldest, err = r.core.OutboxBacklog(ctx); err != nil {
 		return b, fmt.Errorf("read what waits to be sent: %w", err)
 	}
+
 	tx := r.db.Read(ctx)
 	var ran sql.NullInt64
 	err = errors.Join(
 		tx.Raw(`SELECT count(CASE WHEN held <= ? THEN 1 END), count(CASE WHEN held > ? THEN 1 END),
 			count(CASE WHEN held <= ? AND attempts > 0 AND state = 'queued' THEN 1 END)
-			FROM deliveries WHERE state IN ('queued', 'sending')`, db.Micros(t.Case), db.Micros(t.Case), db.Micros(t.Case)).
+			FROM deliveries WHERE state IN ('queued', 'sending')`,
+			db.Micros(t.Case), db.Micros(t.Case), db.Micros(t.Case)).
 			Row().Scan(&b.Queued, &b.Held, &b.Retrying),
 		tx.Raw("SELECT count(*) FROM deliveries WHERE state = 'failed'").Row().Scan(&b.Failed),
 		tx.Raw("SELECT count(*) FROM outbox WHERE told = 0 AND fanned < 9223372036854775807").Row().Scan(&b.Nobody),
@@ -174,6 +184,7 @@ func (r *Reader) NotifyBacklog(ctx context.Context, t notify.Tick) (notify.Backl
 	if err != nil {
 		return b, fmt.Errorf("read what waits to be sent: %w", err)
 	}
+
 	if ran.Int64 > 0 {
 		b.Ran = new(db.Moment(ran.Int64))
 	}
@@ -192,8 +203,10 @@ func (r *Reader) Undelivered(ctx context.Context, limit int) ([]notify.Delivery,
 			(7 * 24 * time.Hour).Microseconds(),
 		).
 		Where("d.task = '' OR EXISTS (SELECT 1 FROM tasks WHERE tasks.id = d.task AND tasks.open)").
-		Where(`NOT EXISTS (SELECT 1 FROM deliveries r WHERE r.case_number = d.case_number AND r.source = d.source AND r.user_id = d.user_id
-			AND (r.state = 'read' OR r.state = 'sent' AND r.channel <> 'inapp'))`).
+		Where(
+			`NOT EXISTS (SELECT 1 FROM deliveries r WHERE r.case_number = d.case_number AND r.source = d.source AND r.user_id = d.user_id
+			AND (r.state = 'read' OR r.state = 'sent' AND r.channel <> 'inapp'))`,
+		).
 		Order("d.n").Limit(limit)
 	return db.List(q, "what did not arrive", deliveryRow.delivery)
 }

@@ -19,6 +19,7 @@ func readWarnings(tx *gorm.DB, messages []notify.Message, cal *calendar.Calendar
 			tasks = append(tasks, m.Task)
 		}
 	}
+
 	if len(tasks) == 0 {
 		return warnings, nil
 	}
@@ -27,6 +28,7 @@ func readWarnings(tx *gorm.DB, messages []notify.Message, cal *calendar.Calendar
 	if err != nil {
 		return nil, fmt.Errorf("read the earlier warnings: %w", err)
 	}
+
 	deliveries, err := db.Convert(rows, deliveryRow.delivery)
 	for _, d := range deliveries {
 		warnings.Add(d, cal)

@@ -25,6 +25,7 @@ func (r *Reader) residentMobile(ctx context.Context, number string) (string, err
 	if err != nil {
 		return "", err
 	}
+
 	version, err := r.core.Published(ctx, c.Kind, c.Version)
 	if err != nil || version == nil {
 		return "", err
@@ -36,6 +37,7 @@ func (r *Reader) residentMobile(ctx context.Context, number string) (string, err
 	if err != nil {
 		return "", err
 	}
+
 	var form map[string]any
 	if err := json.Unmarshal(raw, &form); err != nil {
 		return "", fmt.Errorf("read the form of %s: %w", number, err)
@@ -44,6 +46,7 @@ func (r *Reader) residentMobile(ctx context.Context, number string) (string, err
 	if numbers := record.Mobiles(typed); len(numbers) > 0 {
 		return numbers[0], nil
 	}
+
 	return "", nil
 }
 
@@ -85,7 +88,8 @@ func (s *Store) countResidentText(tx *gorm.DB, day, mobile string, k notify.Kind
 	}
 	digest := hex.EncodeToString(s.core.Vault().Digests("resident text " + day + " " + mobile + " " + string(k))[0])
 	err = tx.Raw(`INSERT INTO resident_texts (day, digest, n) VALUES (?, ?, 1)
-		ON CONFLICT (day, digest) DO UPDATE SET n = resident_texts.n + 1 RETURNING n - 1`, day, digest).Row().Scan(&earlier)
+		ON CONFLICT (day, digest) DO UPDATE SET n = resident_texts.n + 1 RETURNING n - 1`,
+		day, digest).Row().Scan(&earlier)
 	return earlier, db.Wrap(err, "count the text message")
 }
 

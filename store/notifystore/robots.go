@@ -21,16 +21,19 @@ func (s *Store) ReserveRobot(
 	id := s.robotID(address)
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		// The statement locks the row, and returns exactly one.
-		rows, err := db.Gather(tx, "a robot's messages", db.ScanBody[[]int64], `INSERT INTO robots (id, sent, refusal, refused)
+		rows, err := db.Gather(tx, "a robot's messages", db.ScanBody[[]int64],
+			`INSERT INTO robots (id, sent, refusal, refused)
 			VALUES (?, '[]', '', 0) ON CONFLICT (id) DO UPDATE SET id = excluded.id RETURNING sent`, id)
 		if err != nil {
 			return err
 		}
+
 		sent := slices.DeleteFunc(rows[0], func(at int64) bool { return at <= db.Micros(now.Add(-time.Minute)) })
 		granted = max(0, min(wanted, perMinute-len(sent)))
 		for range granted {
 			sent = append(sent, db.Micros(now))
 		}
+
 		free = now
 		if len(sent) >= perMinute {
 			free = db.Moment(sent[len(sent)-perMinute]).Add(time.Minute)
@@ -38,6 +41,7 @@ func (s *Store) ReserveRobot(
 		if granted == 0 {
 			return nil
 		}
+
 		text, err := db.Encode(sent)
 		if err != nil {
 			return err

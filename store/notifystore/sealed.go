@@ -40,6 +40,7 @@ func (r *Reader) encryptChoice(user string, c notify.Choice) (choiceRow, error) 
 		doc.Address = ""
 		doc.Phone = ""
 	}
+
 	body, err := db.Encode(doc)
 	return choiceRow{UserID: user, Body: body}, err
 }
@@ -86,11 +87,13 @@ func (s *Store) encryptPlainChoices(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("look for what is not sealed: %w", err)
 	}
+
 	for _, old := range plain {
 		doc, err := db.Decode[choiceDoc](old.Body)
 		if err != nil {
 			return err
 		}
+
 		c, err := s.decryptChoice(old.UserID, doc)
 		if err != nil {
 			return err
@@ -98,10 +101,12 @@ func (s *Store) encryptPlainChoices(ctx context.Context) error {
 		if c.Lost { // the row stays as it is until the user enters the addresses again
 			continue
 		}
+
 		row, err := s.encryptChoice(old.UserID, c)
 		if err != nil {
 			return err
 		}
+
 		// The condition on body protects what the user has saved in the meantime.
 		err = s.db.Write(ctx).
 			Exec("UPDATE notify_choices SET body = ? WHERE user_id = ? AND body = ?",
@@ -110,5 +115,6 @@ func (s *Store) encryptPlainChoices(ctx context.Context) error {
 			return fmt.Errorf("seal what is not sealed: %w", err)
 		}
 	}
+
 	return nil
 }

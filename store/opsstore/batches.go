@@ -97,6 +97,7 @@ func (s *Store) SaveBatch(ctx context.Context, b ops.Batch, items []ops.BatchIte
 	if err != nil {
 		return err
 	}
+
 	rows := make([]batchItemRow, len(items))
 	for i, it := range items {
 		rows[i] = batchItemRow{
@@ -112,6 +113,7 @@ func (s *Store) SaveBatch(ctx context.Context, b ops.Batch, items []ops.BatchIte
 			At:         db.Micros(it.At),
 		}
 	}
+
 	return s.db.Script(ctx, func(script *db.Script) error {
 		made := db.Once(script.TX, "id").Create(&row)
 		if made.Error != nil || made.RowsAffected == 0 {
@@ -180,15 +182,18 @@ func countItems(tx *gorm.DB, list []ops.Batch) error {
 	if len(list) == 0 {
 		return nil
 	}
+
 	at := make(map[string]*ops.Batch, len(list))
 	ids := make([]string, len(list))
 	for i := range list {
 		at[list[i].ID], ids[i] = &list[i], list[i].ID
 	}
+
 	var rows []struct {
 		Batch, State string
 		N            int
 	}
+
 	err := tx.Table("batch_items").
 		Select("batch, state, count(*) AS n").
 		Where("batch IN ?", ids).
@@ -197,6 +202,7 @@ func countItems(tx *gorm.DB, list []ops.Batch) error {
 	if err != nil {
 		return fmt.Errorf("count the cases of batches: %w", err)
 	}
+
 	for _, row := range rows {
 		at[row.Batch].Counts.Add(ops.ItemState(row.State), row.N)
 	}

@@ -50,6 +50,7 @@ func (s *Store) NoteFault(ctx context.Context, f record.Fault) error {
 		First:      db.Micros(f.First),
 		Last:       db.Micros(f.Last),
 	}
+
 	result := s.db.Write(ctx).Clauses(clause.OnConflict{
 		Columns:   []clause.Column{{Name: "case_number"}, {Name: "run"}, {Name: "activity"}},
 		DoUpdates: clause.AssignmentColumns([]string{"attempt", "error", "last"}),

@@ -132,6 +132,7 @@ func newIncidentRow(i ops.Incident, entries int64, affected string) (incidentRow
 		Affected: affected,
 		Search:   store.SearchText(i.Sentence.Text, i.Cause, i.Court, i.Named),
 	}
+
 	i.Cases, i.Seen = nil, time.Time{}
 	i.Opened = db.Clean(i.Opened)
 	i.Since = db.Clean(i.Since)
@@ -198,21 +199,25 @@ func (s *Store) Fold(
 		if err != nil || last.At > db.Micros(run.At) {
 			return err
 		}
+
 		var rows []incidentRow
 		err = script.TX.Where("kind = ? AND ended > ?", string(kind), db.Micros(endedAfter)).
 			Or("kind = ? AND quiet = TRUE AND (live OR quiet)", string(kind)).Find(&rows).Error
 		if err != nil {
 			return fmt.Errorf("read the incidents: %w", err)
 		}
+
 		seen := map[string]int64{last.Kind: lastOK(last)}
 		known, err := db.Convert(rows, func(r incidentRow) (ops.Incident, error) { return r.incident(seen) })
 		if err != nil {
 			return err
 		}
+
 		byID := slicex.Index(rows, func(row incidentRow) (string, incidentRow) { return row.ID, row })
 		if err := saveChanges(script, byID, f(known)); err != nil {
 			return err
 		}
+
 		next := runRow{
 			Kind:   string(kind),
 			At:     db.Micros(run.At),
@@ -221,6 +226,7 @@ func (s *Store) Fold(
 			Error:  run.Error,
 			LastOK: last.LastOK,
 		}
+
 		if run.Error == "" {
 			next.LastOK = next.At
 		}
@@ -243,6 +249,7 @@ func saveChanges(script *db.Script, known map[string]incidentRow, changes []ops.
 		} else if old = known[i.ID]; old.ID == "" {
 			return fmt.Errorf("incident %s is not among those that were read", i.ID)
 		}
+
 		affected := old.Affected
 		if change.Found {
 			affected = digestCases(i.Cases)
@@ -254,6 +261,7 @@ func saveChanges(script *db.Script, known map[string]incidentRow, changes []ops.
 		if !change.New && row.Body == old.Body && row.Affected == old.Affected && len(change.History) == 0 {
 			continue
 		}
+
 		rows = append(rows, row)
 		for n, e := range change.History {
 			entries = append(entries, entryRow{
@@ -266,27 +274,32 @@ func saveChanges(script *db.Script, known map[string]incidentRow, changes []ops.
 				Text:     e.Text,
 			})
 		}
+
 		if affected == old.Affected {
 			continue
 		}
 		if !change.New {
 			moved = append(moved, i.ID)
 		}
+
 		for _, a := range i.Cases {
 			cases = append(cases, affectedRow{Incident: i.ID, CaseNumber: a.Number, Task: a.Task})
 		}
 	}
+
 	if len(rows) == 0 {
 		return nil
 	}
 	if err := db.Insert(script, upsertIncidents, rows, incidentRow.values); err != nil {
 		return fmt.Errorf("write the incidents: %w", err)
 	}
+
 	for part := range slices.Chunk(moved, 500) {
 		if err := script.Add("DELETE FROM "+affectedTable+" WHERE incident IN ?", part); err != nil {
 			return fmt.Errorf("clear the cases of incidents: %w", err)
 		}
 	}
+
 	if err := db.Insert(script, insertAffected, cases, affectedRow.values); err != nil {
 		return fmt.Errorf("write the cases of incidents: %w", err)
 	}
@@ -296,6 +309,7 @@ func saveChanges(script *db.Script, known map[string]incidentRow, changes []ops.
 	if len(entries) == 0 {
 		return nil
 	}
+
 	return store.AppendToFeed(script, []procedure.Event{{Type: ops.ChangeType, At: db.Moment(entries[0].At)}})
 }
 
@@ -318,6 +332,7 @@ func (s *Store) ActOnIncident(ctx context.Context, area, id string, a ops.Act) (
 		if err != nil {
 			return err
 		}
+
 		last, err := s.lockKind(script.TX, ops.Kind(row.Kind))
 		if err != nil {
 			return err
@@ -325,6 +340,7 @@ func (s *Store) ActOnIncident(ctx context.Context, area, id string, a ops.Act) (
 		if row, err = readIncidentRow(script.TX, area, id); err != nil { // again, under the lock
 			return err
 		}
+
 		i, err := row.incident(map[string]int64{last.Kind: lastOK(last)})
 		if err != nil {
 			return err
@@ -334,6 +350,7 @@ func (s *Store) ActOnIncident(ctx context.Context, area, id string, a ops.Act) (
 		if err != nil {
 			return fmt.Errorf("read the history: %w", err)
 		}
+
 		e, err := newest.entry()
 		if err != nil {
 			return err
@@ -348,6 +365,7 @@ func (s *Store) ActOnIncident(ctx context.Context, area, id string, a ops.Act) (
 		if err := script.Run(); err != nil { // first, so that no other lock is awaited while the audit log is locked
 			return err
 		}
+
 		return store.Audit(script.TX, record.AuditEntry{
 			Kind:  record.AuditOperation,
 			What:  change.History[0].Text,
@@ -358,6 +376,7 @@ func (s *Store) ActOnIncident(ctx context.Context, area, id string, a ops.Act) (
 	if err != nil {
 		return ops.Incident{}, err
 	}
+
 	return s.Incident(ctx, area, id)
 }
 

@@ -49,9 +49,11 @@ func (r *Reader) Incidents(ctx context.Context, area string, f ops.Filter) (reco
 	default:
 		return page, db.Invalid(store.CodeFilter, "状态 %.40q 无效", f.State)
 	}
+
 	if f.Kind != "" {
 		q = q.Where("kind = ?", string(f.Kind))
 	}
+
 	if f.Unit != "" {
 		// A vacancy in several units is filed under the unit above them, and is found under each.
 		vacancies := db.Fresh(q).Table(affectedTable).Select("1").Joins("JOIN tasks ON tasks.id = incident_cases.task").
@@ -59,6 +61,7 @@ func (r *Reader) Incidents(ctx context.Context, area string, f ops.Filter) (reco
 		q = q.Where("unit IN (?) OR kind = ? AND EXISTS (?)",
 			store.UnitsBelow(q, f.Unit), string(ops.Unmanned), vacancies)
 	}
+
 	if f.Assignee != "" {
 		q = q.Where("assignee = ?", f.Assignee)
 	}
@@ -68,6 +71,7 @@ func (r *Reader) Incidents(ctx context.Context, area string, f ops.Filter) (reco
 	if f.Phrase != "" {
 		q = store.ContainingPhrase(q, "search", f.Phrase)
 	}
+
 	q = store.Containing(q, "search", f.Text)
 	rows, next, err := db.ReadPage(o, q, f.After, f.Limit, func(row incidentRow) (int64, string) {
 		if f.State == ops.Resolved {
@@ -78,11 +82,13 @@ func (r *Reader) Incidents(ctx context.Context, area string, f ops.Filter) (reco
 	if err != nil {
 		return page, err
 	}
+
 	page.Next = next
 	seen, err := r.readLastSuccesses(ctx)
 	if err != nil {
 		return page, err
 	}
+
 	page.Items, err = db.Convert(rows, func(row incidentRow) (ops.Incident, error) { return row.incident(seen) })
 	return page, err
 }
@@ -174,15 +180,19 @@ func (r *Reader) FirstCases(
 	if len(ids) == 0 {
 		return nil, nil
 	}
+
 	first := make(map[string][]ops.Affected, len(ids))
 	err := r.db.ReadWithCustomPlan(ctx, func(tx *gorm.DB) error {
 		var found []struct{ ID, Keys string }
-		err := db.Fresh(tx).Raw(`SELECT id, coalesce((SELECT string_agg(case_number || ' ' || task, ',') FROM (SELECT case_number, task
-			FROM `+affectedTable+` WHERE incident = incidents.id AND ? ORDER BY case_number, task LIMIT ?) AS first), '') AS keys
+		err := db.Fresh(tx).
+			Raw(`SELECT id, coalesce((SELECT string_agg(case_number || ' ' || task, ',') FROM (SELECT case_number, task
+			FROM `+affectedTable+
+				` WHERE incident = incidents.id AND ? ORDER BY case_number, task LIMIT ?) AS first), '') AS keys
 			FROM incidents WHERE id IN ?`, visibleAffectedCases(s), n, ids).Scan(&found).Error
 		if err != nil {
 			return err
 		}
+
 		var rows []affectedRow
 		for _, f := range found {
 			for _, key := range slices.Sorted(
@@ -192,12 +202,14 @@ func (r *Reader) FirstCases(
 				rows = append(rows, affectedRow{Incident: f.ID, CaseNumber: number, Task: task})
 			}
 		}
+
 		all, err := readAffectedWithTitles(tx, rows)
 		for i, row := range rows[:len(all)] {
 			first[row.Incident] = append(first[row.Incident], all[i])
 		}
 		return err
 	})
+
 	return first, db.Wrap(err, "read the cases of incidents")
 }
 
@@ -214,6 +226,7 @@ func (r *Reader) IncidentCounts(ctx context.Context, area string, today calendar
 		Kind, State, Unit, Shared string
 		N                         int
 	}
+
 	err := incidentsInArea(r.db.Read(ctx).Table("incidents"), area).
 		Where("live").
 		Select("kind, state, unit, ? AS shared, count(*) AS n", r.sharedRow()).
@@ -222,6 +235,7 @@ func (r *Reader) IncidentCounts(ctx context.Context, area string, today calendar
 	if err != nil {
 		return c, fmt.Errorf("count incidents: %w", err)
 	}
+
 	kinds := map[ops.Kind]int{}
 	states := map[ops.State]int{}
 	units := map[string]int{}
@@ -234,6 +248,7 @@ func (r *Reader) IncidentCounts(ctx context.Context, area string, today calendar
 		kindRows.add(g.Kind, g.Shared)
 		unitRows.add(g.Unit, g.Kind+" "+g.Shared)
 	}
+
 	for _, k := range ops.Kinds() {
 		c.Kinds = append(c.Kinds, ops.KindCount{
 			Kind:  k,
@@ -243,12 +258,14 @@ func (r *Reader) IncidentCounts(ctx context.Context, area string, today calendar
 		})
 		c.Rows += len(kindRows[string(k)])
 	}
+
 	for _, s := range []ops.State{ops.Open, ops.Acknowledged, ops.Assigned} {
 		c.States = append(c.States, ops.StateSum{State: s, Count: states[s]})
 	}
 	if c.Units, err = r.unitCounts(ctx, units, unitRows); err != nil {
 		return c, err
 	}
+
 	c.Trend, err = r.incidentTrend(ctx, area, today)
 	return c, err
 }
@@ -296,6 +313,7 @@ func (r *Reader) incidentTrend(ctx context.Context, area string, today calendar.
 	for i := range list {
 		list[i].Day = first.AddDays(i).String()
 	}
+
 	start, day := db.Micros(first.Start()), (24 * time.Hour).Microseconds()
 	for _, text := range []struct {
 		days, since string
@@ -322,6 +340,7 @@ func (r *Reader) incidentTrend(ctx context.Context, area string, today calendar.
 			text.add(&list[row.Day], row.N)
 		}
 	}
+
 	return list, nil
 }
 

@@ -64,6 +64,7 @@ func (s *Store) Propose(ctx context.Context, p ops.Proposal) error {
 	if err != nil {
 		return err
 	}
+
 	row := proposalRow{
 		ID:      p.ID,
 		Area:    p.Area,
@@ -73,9 +74,11 @@ func (s *Store) Propose(ctx context.Context, p ops.Proposal) error {
 		Body:    body,
 		Request: string(p.Order),
 	}
+
 	if p.Incident != "" {
 		row.Incident = &p.Incident
 	}
+
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		made := db.Once(tx, "id").Create(&row)
 		if made.Error != nil || made.RowsAffected == 0 {
@@ -116,6 +119,7 @@ func (r *Reader) Proposals(
 		Where("state = ?", string(state)).
 		Order("at" + direction + ", id" + direction).
 		Limit(limit)
+
 	if after != "" { // it may have been decided since: its place stays
 		last, err := readProposalRow(r.db.Read(ctx), area, after)
 		if err != nil {
@@ -123,6 +127,7 @@ func (r *Reader) Proposals(
 		}
 		q = q.Where("(at, id) "+than+" (?, ?)", last.At, last.ID)
 	}
+
 	return db.List(q, "the proposals", proposalRow.proposal)
 }
 
@@ -161,6 +166,7 @@ func (s *Store) DecideProposal(
 		if p, err = row.proposal(); err != nil {
 			return err
 		}
+
 		switch {
 		case p.State != ops.Pending && p.Second == by && p.State == state: // the same again
 			return nil
@@ -169,6 +175,7 @@ func (s *Store) DecideProposal(
 		case by == row.ByUser:
 			return db.Conflict(CodeSame, "提出人不能复核自己提出的处置，请另一位同事确认")
 		}
+
 		p.State = state
 		p.Second = by
 		p.Named = name
@@ -178,16 +185,19 @@ func (s *Store) DecideProposal(
 		if err != nil {
 			return err
 		}
+
 		if !p.IsRepair() {
 			if row.Request, err = s.people.SettleProposedChange(tx, row.Request, p); err != nil {
 				return err
 			}
 		}
+
 		err = tx.Model(&proposalRow{ID: id}).Select("state", "second", "body", "request").
 			Updates(proposalRow{State: string(state), Second: by, Body: body, Request: row.Request}).Error
 		if err != nil {
 			return fmt.Errorf("decide the proposal: %w", err)
 		}
+
 		what := "复核同意"
 		if state == ops.Declined {
 			what = "复核不同意"
@@ -207,6 +217,7 @@ func notifyConfirmers(tx *gorm.DB, p ops.Proposal) error {
 	if err != nil {
 		return err
 	}
+
 	for _, to := range officers {
 		if to.User == p.By || slices.Contains(p.Recused, to.User) {
 			continue
@@ -223,6 +234,7 @@ func notifyConfirmers(tx *gorm.DB, p ops.Proposal) error {
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -240,6 +252,7 @@ func (r *Reader) RuleProposal(
 	if err != nil {
 		return nil, rules.District{}, fmt.Errorf("read the proposals of rules: %w", err)
 	}
+
 	for _, row := range rows {
 		w, err := db.Decode[record.Watched](row.Request)
 		if err != nil {
@@ -250,6 +263,7 @@ func (r *Reader) RuleProposal(
 			return &p, w.Rules.Rules, err
 		}
 	}
+
 	return nil, rules.District{}, nil
 }
 
@@ -275,6 +289,7 @@ func (s *Store) withdraw(tx *gorm.DB, row proposalRow, name string) error {
 	if p.State != ops.Pending {
 		return db.Conflict(CodeDecided, "%s已先一步处理了这一项", p.Named)
 	}
+
 	p.State = ops.Declined
 	p.Named = name
 	p.Decided = new(db.Clean(s.core.EngineTime()))
@@ -282,10 +297,12 @@ func (s *Store) withdraw(tx *gorm.DB, row proposalRow, name string) error {
 	if err != nil {
 		return err
 	}
+
 	err = tx.Model(&proposalRow{ID: row.ID}).Select("state", "body").
 		Updates(proposalRow{State: string(p.State), Body: body}).Error
 	if err != nil {
 		return fmt.Errorf("withdraw the proposal: %w", err)
 	}
+
 	return store.Audit(tx, newProposalAuditEntry("撤回", p))
 }

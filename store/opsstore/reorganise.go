@@ -32,6 +32,7 @@ func (s *Store) WithdrawRules(o *store.Reorganiser) error {
 	if err != nil {
 		return fmt.Errorf("read the proposals of rules: %w", err)
 	}
+
 	by, _ := record.AuditActorOf(o.TX.Statement.Context)
 	for _, row := range rows {
 		w, err := db.Decode[record.Watched](row.Request)
@@ -46,5 +47,6 @@ func (s *Store) WithdrawRules(o *store.Reorganiser) error {
 			return err
 		}
 	}
+
 	return nil
 }

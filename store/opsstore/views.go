@@ -44,6 +44,7 @@ func (s *Store) SaveView(ctx context.Context, v ops.View) (ops.View, error) {
 	if err := db.CheckText(v.ID, v.Page, v.Name, v.Query); err != nil {
 		return v, err
 	}
+
 	row := viewRow{
 		ID:       v.ID,
 		UserID:   v.User,
@@ -53,6 +54,7 @@ func (s *Store) SaveView(ctx context.Context, v ops.View) (ops.View, error) {
 		Query:    v.Query,
 		Saved:    db.Micros(v.Saved),
 	}
+
 	err := s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		var n int64
 		if err := tx.Model(&viewRow{}).Where("user_id = ? AND id <> ?", v.User, v.ID).Count(&n).Error; err != nil {
@@ -70,6 +72,7 @@ func (s *Store) SaveView(ctx context.Context, v ops.View) (ops.View, error) {
 	if err != nil {
 		return v, err
 	}
+
 	return row.view()
 }
 

@@ -71,6 +71,7 @@ func assignLogin(tx *gorm.DB, user, login string) error {
 	if holder.ID == "" || holder.Disabled {
 		return db.Conflict("identity.disabled", "账号 %.64s 已经停用，不能绑定", user)
 	}
+
 	before, _, err := readAssignedLogin(tx, user)
 	if err != nil {
 		return err
@@ -78,6 +79,7 @@ func assignLogin(tx *gorm.DB, user, login string) error {
 	if err := tx.Where("user_id = ?", user).Delete(&identityRow{}).Error; err != nil {
 		return fmt.Errorf("unbind the identities: %w", err)
 	}
+
 	what := "解除统一身份认证的绑定"
 	if login != "" {
 		what = "指定统一身份认证的登录名"
@@ -88,6 +90,7 @@ func assignLogin(tx *gorm.DB, user, login string) error {
 			return err
 		}
 	}
+
 	return store.AuditInUnit(tx, holder.Home, record.AuditEntry{
 		Kind:    record.AuditAccount,
 		What:    what,

@@ -25,6 +25,7 @@ func auditUser(tx *gorm.DB, old userRow, c record.UserChange) error {
 	if err != nil {
 		return err
 	}
+
 	d := record.AuditEntry{Kind: record.AuditAccount, What: "修改账号", Thing: now.ID, Name: now.Name}
 	d.Changes = store.AppendChange(d.Changes, "姓名", old.Name, now.Name)
 	d.Changes = store.AppendChange(d.Changes, "状态", store.EnabledLabel(old.Disabled),
@@ -32,9 +33,11 @@ func auditUser(tx *gorm.DB, old userRow, c record.UserChange) error {
 	if c.PasswordHash != nil {
 		d.Changes = store.AppendChange(d.Changes, "密码", "", "已更换")
 	}
+
 	if len(d.Changes) == 0 {
 		return nil
 	}
+
 	switch by, _ := record.AuditActorOf(tx.Statement.Context); {
 	case c.PasswordHash != nil && by.By.User == now.ID:
 		d.What = "修改自己的密码"
@@ -45,6 +48,7 @@ func auditUser(tx *gorm.DB, old userRow, c record.UserChange) error {
 	case old.Disabled != now.Disabled:
 		d.What = "恢复账号"
 	}
+
 	return store.AuditInUnit(tx, now.Home, d)
 }
 
@@ -80,6 +84,7 @@ func auditPost(tx *gorm.DB, old, now postRow) error {
 	if _, known := record.AuditActorOf(tx.Statement.Context); !known {
 		return nil
 	}
+
 	d := record.AuditEntry{Kind: record.AuditPost, What: "任职"}
 	if old.ID != "" {
 		d.What = "修改任期"
@@ -90,10 +95,12 @@ func auditPost(tx *gorm.DB, old, now postRow) error {
 			d.What = "免去岗位"
 		}
 	}
+
 	var unit store.UnitRow
 	if err := tx.Where("code = ?", now.Unit).Take(&unit).Error; err != nil {
 		return fmt.Errorf("read the unit: %w", err)
 	}
+
 	d.Area = unit.Path
 	if now.UserID != nil {
 		who, err := lockUser(tx, *now.UserID)
@@ -102,6 +109,7 @@ func auditPost(tx *gorm.DB, old, now postRow) error {
 		}
 		d.Thing, d.Name = who.ID, who.Name
 	}
+
 	post := unit.Name + "·" + procedure.Role(now.Role).Title()
 	if now.Custom != "" {
 		post = unit.Name + "·" + now.RoleName
@@ -109,11 +117,13 @@ func auditPost(tx *gorm.DB, old, now postRow) error {
 			post += "（职责：" + procedure.Role(now.Role).Title() + "）"
 		}
 	}
+
 	if old.ID == "" {
 		d.Changes = store.AppendChange(nil, "岗位", "", post)
 	} else {
 		d.Name += "（" + post + "）"
 	}
+
 	d.Changes = store.AppendChange(d.Changes, "任职起", old.FromDay, now.FromDay)
 	d.Changes = store.AppendChange(d.Changes, "任职止", old.ToDay, now.ToDay)
 	d.Changes = store.AppendChange(d.Changes, "科室和上级", old.Describe(old.Superior), now.Describe(now.Superior))
@@ -124,17 +134,20 @@ func auditDelegation(tx *gorm.DB, what string, row delegationRow) error {
 	if _, known := record.AuditActorOf(tx.Statement.Context); !known {
 		return nil
 	}
+
 	to, err := lockUser(tx, row.ToUser)
 	if err != nil {
 		return err
 	}
 	d := record.AuditEntry{Kind: record.AuditDelegation, What: what, Thing: to.ID, Name: to.Name}
+
 	term := row.BeginDay + " 至 " + row.EndDay
 	if row.Revoked == db.Never {
 		d.Changes = store.AppendChange(nil, "期限", "", term)
 	} else {
 		d.Changes = store.AppendChange(nil, "期限", term, "")
 	}
+
 	return store.Audit(tx, d)
 }
 

@@ -107,11 +107,13 @@ func (s *Store) changeContact(tx *gorm.DB, user string, c record.ContactChange) 
 	if holder.ID == "" {
 		return false, db.NotFound(store.CodeUser, "账号 %.40q 不存在", user)
 	}
+
 	row := contactRow{UserID: user}
 	if err := tx.Where("user_id = ?", user).Limit(1).Find(&row).Error; err != nil {
 		return false, fmt.Errorf("read the contact: %w", err)
 	}
 	old := s.decryptContact(row)
+
 	now := record.Contact{
 		Phone:     *cmp.Or(c.Phone, &old.Phone),
 		Mail:      *cmp.Or(c.Mail, &old.Mail),
@@ -121,6 +123,7 @@ func (s *Store) changeContact(tx *gorm.DB, user string, c record.ContactChange) 
 	if now == old {
 		return false, nil
 	}
+
 	if bound = now.Workplace != "" && !strings.EqualFold(now.Workplace, old.Workplace); bound {
 		other, err := workplaceUser(tx, now.Workplace)
 		if err != nil {
@@ -131,6 +134,7 @@ func (s *Store) changeContact(tx *gorm.DB, user string, c record.ContactChange) 
 		}
 		row.Used = false
 	}
+
 	row.Refused = row.Refused && now.Workplace == old.Workplace
 	row.Workplace = now.Workplace
 	if now.Phone != old.Phone || now.Mail != old.Mail {
@@ -138,6 +142,7 @@ func (s *Store) changeContact(tx *gorm.DB, user string, c record.ContactChange) 
 			return false, err
 		}
 	}
+
 	if err := db.Replace(tx, "user_id").Create(&row).Error; err != nil {
 		return false, fmt.Errorf("save the contact: %w", err)
 	}
@@ -153,6 +158,7 @@ func auditContact(tx *gorm.DB, holder userRow, old, now record.Contact) error {
 			After:  now.Masked().Phone,
 		})
 	}
+
 	if old.Mail != now.Mail {
 		e.Changes = append(e.Changes, record.AuditChange{
 			Name:   "邮箱",
@@ -160,6 +166,7 @@ func auditContact(tx *gorm.DB, holder userRow, old, now record.Contact) error {
 			After:  now.Masked().Mail,
 		})
 	}
+
 	if old.Workplace != now.Workplace {
 		e.What, e.Changes = record.ControlWorkplace.Title(), store.AppendChange(e.Changes, "企业微信或钉钉账号",
 			old.Workplace, now.Workplace)

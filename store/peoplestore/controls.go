@@ -51,12 +51,14 @@ func (r controlRow) control() (record.Control, error) {
 		VerifierName: r.VerifierName,
 		Anchor:       r.Anchor,
 	}
+
 	if r.Claimed != 0 {
 		c.Claimed = db.Moment(r.Claimed)
 	}
 	if r.Cleared != 0 {
 		c.Cleared = db.Moment(r.Cleared)
 	}
+
 	return c, nil
 }
 
@@ -146,31 +148,38 @@ func (s *Store) AppointFirstOfficer(ctx context.Context, p record.Post, area str
 // tell namesakes apart.
 func (r *Reader) readControls(ctx context.Context, where string, args ...any) (controls []record.Control, err error) {
 	var logins []string
-	err = db.Each(r.db.Read(ctx), func(rows *sql.Rows) error {
-		var row controlRow
-		var withAccount bool
-		err := rows.Scan(&row.ID, &row.UserID, &row.ByUser, &row.Kind, &row.At, &row.Claimed, &row.Cleared,
-			&row.Verifier, &row.Anchor, &row.Name, &row.ByName, &row.VerifierName, &withAccount)
-		if err != nil {
+	err = db.Each(
+		r.db.Read(ctx),
+		func(rows *sql.Rows) error {
+			var row controlRow
+			var withAccount bool
+			err := rows.Scan(&row.ID, &row.UserID, &row.ByUser, &row.Kind, &row.At, &row.Claimed, &row.Cleared,
+				&row.Verifier, &row.Anchor, &row.Name, &row.ByName, &row.VerifierName, &withAccount)
+			if err != nil {
+				return err
+			}
+			c, err := row.control()
+			// A staff table brings new accounts together with their workplace accounts.
+			c.Initial = c.Kind == record.ControlCreated || (c.Kind == record.ControlWorkplace && withAccount)
+			controls, logins = append(controls, c), append(logins, c.User, c.By)
 			return err
-		}
-		c, err := row.control()
-		// A staff table brings new accounts together with their workplace accounts.
-		c.Initial = c.Kind == record.ControlCreated || (c.Kind == record.ControlWorkplace && withAccount)
-		controls, logins = append(controls, c), append(logins, c.User, c.By)
-		return err
-	}, `SELECT c.id, user_id, by_user, kind, at, claimed, cleared, verifier, anchor, holder.name, maker.name, coalesce(officer.name, ''),
+		},
+		`SELECT c.id, user_id, by_user, kind, at, claimed, cleared, verifier, anchor, holder.name, maker.name, coalesce(officer.name, ''),
 		EXISTS (SELECT 1 FROM account_controls AS made WHERE made.user_id = c.user_id AND made.kind = 'created' AND made.at = c.at)
 		FROM account_controls AS c JOIN users AS holder ON holder.id = user_id JOIN users AS maker ON maker.id = by_user
-		LEFT JOIN users AS officer ON officer.id = verifier WHERE `+where+` ORDER BY at, c.id`, args)
+		LEFT JOIN users AS officer ON officer.id = verifier WHERE `+where+` ORDER BY at, c.id`,
+		args,
+	)
 	if err != nil {
 		return nil, db.Wrap(err, "read who controls accounts")
 	}
+
 	namesakes, err := r.namesakesAmong(ctx, logins...)
 	for i, c := range controls {
 		controls[i].Name = cmp.Or(namesakes[c.User].Title(), c.Name)
 		controls[i].ByName = cmp.Or(namesakes[c.By].Title(), c.ByName)
 	}
+
 	return controls, err
 }
 
@@ -178,7 +187,8 @@ func (r *Reader) readControls(ctx context.Context, where string, args ...any) (c
 // controllers, oldest first.
 func (r *Reader) Controls(ctx context.Context, users ...string) ([]record.Control, error) {
 	return r.readControls(ctx, `user_id IN (WITH RECURSIVE involved (id) AS (SELECT id FROM users WHERE id IN ?
-		UNION SELECT by_user FROM account_controls JOIN involved ON involved.id = user_id) SELECT id FROM involved)`, db.Padded(users))
+		UNION SELECT by_user FROM account_controls JOIN involved ON involved.id = user_id) SELECT id FROM involved)`,
+		db.Padded(users))
 }
 
 // OpenControls returns the controls over enabled accounts that are neither verified nor expired at a
@@ -201,6 +211,7 @@ func (s *Store) ClearControls(ctx context.Context, controls []record.Control, re
 		ids[c.User] = append(ids[c.User], c.ID)
 		since[c.User] = max(since[c.User], db.Micros(c.Claimed))
 	}
+
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		var entries []record.AuditEntry
 		for _, user := range slices.Sorted(maps.Keys(ids)) {
@@ -208,6 +219,7 @@ func (s *Store) ClearControls(ctx context.Context, controls []record.Control, re
 			if err != nil {
 				return err
 			}
+
 			var given int64
 			err = tx.Model(&controlRow{}).Where("user_id = ? AND claimed = 0", user).Count(&given).Error
 			if err != nil {
@@ -216,15 +228,18 @@ func (s *Store) ClearControls(ctx context.Context, controls []record.Control, re
 			if given > 0 {
 				return db.Conflict("account.unclaimed", "%s还在用别人设置的密码。请本人先修改密码，再核实", names[user])
 			}
+
 			err = tx.Model(&controlRow{}).Where("id IN ? AND cleared = 0", ids[user]).
 				Updates(map[string]any{"cleared": since[user], "verifier": by.By.User}).Error
 			if err != nil {
 				return fmt.Errorf("clear the controls: %w", err)
 			}
+
 			area, err := store.AreaOfUnit(tx, holder.Home)
 			if err != nil {
 				return err
 			}
+
 			entries = append(entries, record.AuditEntry{
 				Kind:    record.AuditAccount,
 				What:    "核实本人",
@@ -234,11 +249,13 @@ func (s *Store) ClearControls(ctx context.Context, controls []record.Control, re
 				Changes: store.AppendChange(nil, "核实方式", "", reason),
 			})
 		}
+
 		for _, e := range entries {
 			if err := store.Audit(tx, e); err != nil {
 				return err
 			}
 		}
+
 		return nil
 	})
 }
@@ -263,6 +280,7 @@ func (r *Reader) ControlMarks(ctx context.Context, number string) ([]record.Cont
 	if len(rows) == 0 {
 		return nil, nil
 	}
+
 	controls, err := r.readControls(ctx, "c.id IN (SELECT control FROM control_marks WHERE case_number = ?)", number)
 	var marks []record.ControlMark
 	for _, c := range controls {
@@ -272,6 +290,7 @@ func (r *Reader) ControlMarks(ctx context.Context, number string) ([]record.Cont
 			}
 		}
 	}
+
 	return marks, err
 }
 

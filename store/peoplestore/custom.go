@@ -97,10 +97,12 @@ func putCustomPost(tx *gorm.DB, c record.CustomPost) error {
 	if twins > 0 {
 		return db.Conflict(CodeCustomPostTitle, "已经有「%s」这个岗位，请换一个名称，或者修改原来的", c.Title)
 	}
+
 	duties, err := db.Encode(append([]procedure.Role{}, c.Duties...))
 	if err != nil {
 		return err
 	}
+
 	result := db.Replace(tx, "id").Create(&customPostRow{
 		ID:      c.ID,
 		Owner:   c.Owner,
@@ -131,12 +133,14 @@ func changeCustomPost(tx *gorm.DB, c record.CustomPost, today string) error {
 	if old.Version != c.Version {
 		return errCustomPostStale(old)
 	}
+
 	removed := slices.DeleteFunc(slices.Clone(old.Duties), func(r procedure.Role) bool {
 		return slices.Contains(c.Duties, r)
 	})
 	if err := requireNoTasks(tx, old, removed, false, today); err != nil {
 		return err
 	}
+
 	c.Owner, c.Version = old.Owner, old.Version+1
 	if err := putCustomPost(tx, c); err != nil {
 		return err
@@ -144,6 +148,7 @@ func changeCustomPost(tx *gorm.DB, c record.CustomPost, today string) error {
 	if err := rewriteAppointments(tx, c, today); err != nil {
 		return err
 	}
+
 	return auditCustomPost(tx, "修改自设岗位", old, c)
 }
 
@@ -154,6 +159,7 @@ func (s *Store) DeleteCustomPost(ctx context.Context, id string, today calendar.
 		if err := LockAdmins(tx); err != nil {
 			return err
 		}
+
 		old, err := readCustomPost(tx, id)
 		if err != nil {
 			return err
@@ -167,6 +173,7 @@ func (s *Store) DeleteCustomPost(ctx context.Context, id string, today calendar.
 		if err := rewriteAppointments(tx, record.CustomPost{ID: id, Title: old.Title}, today.String()); err != nil {
 			return err
 		}
+
 		var running []string
 		err = tx.Model(&postRow{}).
 			Where("custom = ? AND (to_day = '' OR to_day >= ?)", id, today.String()).
@@ -175,11 +182,13 @@ func (s *Store) DeleteCustomPost(ctx context.Context, id string, today calendar.
 		if err != nil {
 			return fmt.Errorf("read the appointments: %w", err)
 		}
+
 		for _, post := range running {
 			if err := endPost(tx, post, today.AddDays(-1).String()); err != nil {
 				return err
 			}
 		}
+
 		if err := tx.Where("id = ?", id).Delete(&customPostRow{}).Error; err != nil {
 			return fmt.Errorf("delete the custom post: %w", err)
 		}
@@ -203,6 +212,7 @@ func requireNoTasks(tx *gorm.DB, c record.CustomPost, duties []procedure.Role, b
 	if len(tasks) == 0 {
 		return nil
 	}
+
 	var examples []string
 	for _, t := range tasks[:min(3, len(tasks))] {
 		examples = append(examples, t.Name+"的 "+t.CaseNumber)
@@ -211,6 +221,7 @@ func requireNoTasks(tx *gorm.DB, c record.CustomPost, duties []procedure.Role, b
 	if !byName {
 		what = "不能去掉职责「" + dutyTitles(duties) + "」"
 	}
+
 	return db.Conflict(CodeCustomPostBusy,
 		"「%s」还有 %d 件待办没有办完（如%s），%s。请等办完再改，或者先在「账号与岗位」里交接、免去这些单位任这个岗位的人",
 		c.Title, len(tasks), strings.Join(examples, "、"), what)
@@ -229,11 +240,13 @@ func rewriteAppointments(tx *gorm.DB, c record.CustomPost, today string) error {
 	if err != nil {
 		return fmt.Errorf("read the appointments: %w", err)
 	}
+
 	appointments := map[[3]string][]postRow{}
 	for _, row := range rows {
 		key := [3]string{*row.UserID, row.Unit, row.ToDay}
 		appointments[key] = append(appointments[key], row)
 	}
+
 	for _, held := range appointments {
 		for _, row := range held {
 			if err := tx.Where("id = ?", row.ID).Delete(&postRow{}).Error; err != nil {
@@ -248,6 +261,7 @@ func rewriteAppointments(tx *gorm.DB, c record.CustomPost, today string) error {
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -264,6 +278,7 @@ func appointmentRows(held []postRow, c record.CustomPost, today string) []postRo
 		}
 		return rows
 	}
+
 	for _, role := range c.Roles() {
 		if slices.ContainsFunc(rows, func(p postRow) bool { return p.Role == string(role) }) {
 			continue
@@ -277,6 +292,7 @@ func appointmentRows(held []postRow, c record.CustomPost, today string) []postRo
 		}
 		rows = append(rows, added)
 	}
+
 	for i := range rows {
 		rows[i].RoleName = c.Title
 	}

@@ -20,6 +20,7 @@ func requireUnused(tx *gorm.DB, c record.CustomPost) error {
 	if c.Role == "" {
 		return nil
 	}
+
 	area, err := store.AreaOfUnit(tx, c.Owner)
 	if err != nil {
 		return err
@@ -29,6 +30,7 @@ func requireUnused(tx *gorm.DB, c record.CustomPost) error {
 		Version, InForce int
 		Retired          bool
 	}
+
 	err = tx.Table("definitions").
 		Select("definitions.kind, definitions.retired, definitions.version AS in_force, definition_versions.version, definition_versions.body").
 		Joins("JOIN definition_versions ON definition_versions.kind = definitions.kind").
@@ -38,6 +40,7 @@ func requireUnused(tx *gorm.DB, c record.CustomPost) error {
 	if err != nil {
 		return fmt.Errorf("read the definitions: %w", err)
 	}
+
 	for _, v := range versions {
 		d, err := db.Decode[flow.Definition](v.Body)
 		switch {
@@ -57,6 +60,7 @@ func requireUnused(tx *gorm.DB, c record.CustomPost) error {
 				d.Name, c.Title, number)
 		}
 	}
+
 	return nil
 }
 

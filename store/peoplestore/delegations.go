@@ -54,11 +54,13 @@ func (s *Store) SaveDelegation(ctx context.Context, d record.Delegation) error {
 	if d.From == d.To {
 		return db.Invalid(store.CodeDelegation, "不能委托本人")
 	}
+
 	d.ID = db.NewID(d.ID)
 	kinds, err := db.Encode(append([]procedure.Kind{}, d.Kinds...))
 	if err != nil {
 		return err
 	}
+
 	row := delegationRow{
 		ID:       d.ID,
 		FromUser: d.From,

@@ -39,6 +39,7 @@ func (s *Store) Factor(ctx context.Context, user string) (record.Factor, error) 
 	if !found {
 		return record.Factor{}, err
 	}
+
 	f := record.Factor{Since: db.Moment(row.Since)}
 	f.Prepared, _ = s.core.Vault().Open(row.Prepared, factorOwner(user)) // one that is lost is prepared anew
 	if row.Secret != "" {
@@ -46,6 +47,7 @@ func (s *Store) Factor(ctx context.Context, user string) (record.Factor, error) 
 		f.Secret, ok = s.core.Vault().Open(row.Secret, factorOwner(user))
 		f.Lost = !ok
 	}
+
 	var left int64
 	if err := s.db.Read(ctx).Model(&recoveryRow{}).Where("user_id = ?", user).Count(&left).Error; err != nil {
 		return record.Factor{}, fmt.Errorf("count the recovery codes: %w", err)
@@ -78,6 +80,7 @@ func (s *Store) StartFactor(
 		if prepared, ok := s.core.Vault().Open(row.Prepared, factorOwner(user)); !ok || prepared != secret {
 			return nil
 		}
+
 		result := tx.Model(&factorRow{}).Where("user_id = ? AND prepared = ?", user, row.Prepared).
 			Updates(map[string]any{
 				"secret":   row.Prepared,
@@ -94,6 +97,7 @@ func (s *Store) StartFactor(
 		if err := s.setRecoveryCodes(tx, user, recoveries); err != nil {
 			return err
 		}
+
 		what := "启用动态口令"
 		if row.Secret != "" {
 			what = "更换动态口令"

@@ -44,17 +44,20 @@ func (r *Reader) FindPeople(ctx context.Context, f record.PeopleFilter) (found [
 		}
 		return q
 	}
+
 	var all int64
 	if err := matchingPeople(posts(), f.Text).Distinct("posts.user_id").Count(&all).Error; err != nil {
 		return nil, 0, fmt.Errorf("count people: %w", err)
 	}
 	var ids []string
+
 	nearest := clause.Expr{
 		SQL: `MIN(CASE WHEN posts.unit = ? THEN 0
 			WHEN units.parent = ? OR units.code = (SELECT own.parent FROM units AS own WHERE own.code = ?) THEN 1 ELSE 2 END),
 		MIN(units.path), MIN(users.name), posts.user_id`,
 		Vars: []any{f.Near, f.Near, f.Near},
 	}
+
 	err = matchingPeople(posts(), f.Text).
 		Select("posts.user_id").
 		Group("posts.user_id").
@@ -64,6 +67,7 @@ func (r *Reader) FindPeople(ctx context.Context, f record.PeopleFilter) (found [
 	if err != nil {
 		return nil, 0, fmt.Errorf("find people: %w", err)
 	}
+
 	var rows []postRow
 	err = posts().Select(postColumns+", units.name AS unit_name, users.name AS user_name").
 		Where("posts.user_id IN ?", ids).
@@ -72,6 +76,7 @@ func (r *Reader) FindPeople(ctx context.Context, f record.PeopleFilter) (found [
 	if err != nil {
 		return nil, 0, fmt.Errorf("read the posts of people: %w", err)
 	}
+
 	found = make([]record.User, len(ids))
 	for _, row := range rows {
 		p, err := row.post()
@@ -81,5 +86,6 @@ func (r *Reader) FindPeople(ctx context.Context, f record.PeopleFilter) (found [
 		u := &found[slices.Index(ids, p.User)]
 		u.ID, u.Name, u.Posts = p.User, row.UserName, append(u.Posts, p)
 	}
+
 	return found, int(all) - len(found), nil
 }

@@ -52,12 +52,14 @@ func (s *Store) ReissueFirstPasswords(ctx context.Context, creator string, hashe
 			}
 			users = append(users, user)
 		}
+
 		for _, user := range users { // last, because it locks the audit log
 			entry := record.AuditEntry{Kind: record.AuditAccount, What: "重发初始密码", Thing: user.ID, Name: user.Name}
 			if err := store.AuditInUnit(tx, user.Home, entry); err != nil {
 				return err
 			}
 		}
+
 		return nil
 	})
 }

@@ -47,12 +47,14 @@ func (s *Store) Found(ctx context.Context, f record.Founding) error {
 		if err := store.TakeSetting(tx, foundingSetting, record.ErrFounded()); err != nil {
 			return err
 		}
+
 		switch staffed, err := hasPosts(tx); {
 		case err != nil:
 			return err
 		case staffed:
 			return record.ErrFounded()
 		}
+
 		if f.District != nil {
 			if err := s.core.PutUnit(tx, *f.District, true); err != nil {
 				return err
@@ -61,6 +63,7 @@ func (s *Store) Found(ctx context.Context, f record.Founding) error {
 				return err
 			}
 		}
+
 		if err := s.createUser(tx, f.User, f.PasswordHash); err != nil {
 			return err
 		}

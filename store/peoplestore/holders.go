@@ -23,6 +23,7 @@ func (r *Reader) Holders(ctx context.Context, q record.HolderQuery) ([]procedure
 	if q.Seat.Leader != "" {
 		return r.leaderHolders(ctx, q)
 	}
+
 	units, err := r.seatUnits(ctx, q)
 	if err != nil || len(units) == 0 {
 		return nil, err
@@ -31,6 +32,7 @@ func (r *Reader) Holders(ctx context.Context, q record.HolderQuery) ([]procedure
 	if q.Seat.Role.IsOffice() {
 		return r.officeHolders(ctx, q, units)
 	}
+
 	var named postRow
 	err = r.db.Read(ctx).Select("role_name, custom").
 		Where("role = ?", string(q.Seat.Role)).
@@ -40,6 +42,7 @@ func (r *Reader) Holders(ctx context.Context, q record.HolderQuery) ([]procedure
 	if err != nil {
 		return nil, fmt.Errorf("read the name of the post: %w", err)
 	}
+
 	if named.Custom != "" { // a task goes to the duty, whatever its holders are called
 		named.RoleName = q.Seat.Role.Title()
 	}
@@ -48,6 +51,7 @@ func (r *Reader) Holders(ctx context.Context, q record.HolderQuery) ([]procedure
 			return nil, err
 		}
 	}
+
 	holders := make([]procedure.Holder, len(units))
 	for i, u := range units {
 		holders[i] = procedure.Holder{Unit: u.Code, UnitName: u.Name, Role: q.Seat.Role, RoleName: named.RoleName}
@@ -58,6 +62,7 @@ func (r *Reader) Holders(ctx context.Context, q record.HolderQuery) ([]procedure
 			return nil, err
 		}
 	}
+
 	return r.expandToPeople(ctx, q, holders)
 }
 
@@ -131,6 +136,7 @@ func (r *Reader) streetsAbove(ctx context.Context, communities []string) ([]stor
 	if err != nil || len(below) == 0 {
 		return nil, err
 	}
+
 	var above []string
 	for _, u := range below {
 		if u.Level == string(procedure.Street) { // the path of a merged street names its successor too
@@ -139,6 +145,7 @@ func (r *Reader) streetsAbove(ctx context.Context, communities []string) ([]stor
 		}
 		above = append(above, strings.Split(strings.Trim(u.Path, "/"), "/")...)
 	}
+
 	var rows []store.UnitRow
 	result := r.db.Read(ctx).Where("code IN ? AND level = ?", above, string(procedure.Street)).Order("code").Find(&rows)
 	return rows, db.ErrorOf(result, "read streets")
@@ -154,18 +161,21 @@ func (r *Reader) unitsWithPost(ctx context.Context, q record.HolderQuery) ([]sto
 	if err != nil {
 		return nil, err
 	}
+
 	tx := r.db.Read(ctx)
 	posts := db.Fresh(tx).Table("posts").Select("unit").Where("role = ?", string(q.Seat.Role))
 	asked := db.Fresh(tx).Where("code IN (?)", posts)
 	if q.Seat.EveryUnit {
 		asked = asked.Or("level = ?", string(q.Seat.Role.Level()))
 	}
+
 	var rows []store.UnitRow
 	err = tx.Where(asked).Where("code IN (?)", store.UnitsUnderPath(tx, district.Path)).Where("disabled = ?", false).
 		Order("code").Find(&rows).Error
 	if err != nil {
 		return nil, fmt.Errorf("read the units of the district: %w", err)
 	}
+
 	return r.narrowForJoinedStreets(ctx, q, district, rows)
 }
 
@@ -187,10 +197,12 @@ func (r *Reader) narrowForJoinedStreets(
 	if err := r.db.Read(ctx).Where("district = ? AND joined = ?", district.Code, true).Find(&joined).Error; err != nil {
 		return nil, fmt.Errorf("read the streets that have joined: %w", err)
 	}
+
 	duty := q.Seat.Role.IsDistrictRole()
 	if len(joined) == 0 || (!duty && q.District == district.Code) {
 		return rows, nil
 	}
+
 	var own, districts, others []store.UnitRow
 	for _, u := range rows {
 		i := slices.IndexFunc(joined, func(street store.UnitRow) bool { return strings.HasPrefix(u.Path, street.Path) })
@@ -209,11 +221,13 @@ func (r *Reader) narrowForJoinedStreets(
 			others = append(others, u)
 		}
 	}
+
 	switch {
 	case len(own) > 0 || !duty:
 		return own, nil
 	case len(districts) > 0:
 		return districts, nil
 	}
+
 	return others, nil
 }

@@ -35,6 +35,7 @@ func (s *Store) BindIdentity(ctx context.Context, issuer, subject string, u reco
 				return err
 			}
 		}
+
 		bound := db.Once(tx).Create(&identityRow{Issuer: issuer, Subject: subject, UserID: u.ID})
 		if err := db.RequireChange(
 			bound,
@@ -45,6 +46,7 @@ func (s *Store) BindIdentity(ctx context.Context, issuer, subject string, u reco
 		); err != nil {
 			return err
 		}
+
 		if err := restartControlPeriod(tx, u.ID, record.ControlIdentity); err != nil {
 			return err
 		}
@@ -52,6 +54,7 @@ func (s *Store) BindIdentity(ctx context.Context, issuer, subject string, u reco
 		if err != nil {
 			return err
 		}
+
 		if given {
 			result := tx.Model(&userRow{}).Where("id = ?", u.ID).
 				Updates(map[string]any{"password_hash": "", "password_given": false})
@@ -59,6 +62,7 @@ func (s *Store) BindIdentity(ctx context.Context, issuer, subject string, u reco
 				return err
 			}
 		}
+
 		return store.Audit(tx, record.AuditEntry{
 			Kind:  record.AuditAccount,
 			What:  "绑定统一身份认证",

@@ -16,6 +16,7 @@ func (r *Reader) Incumbents(ctx context.Context, h procedure.Holder, day string)
 	if _, system := procedure.ServiceCode(h.User); system {
 		return r.systems.ServiceIncumbents(ctx, h.User)
 	}
+
 	type row struct{ user, name, unit, role, from string }
 	scan := func(rows *sql.Rows) (v row, err error) {
 		err = rows.Scan(&v.user, &v.name, &v.unit, &v.role, &v.from)
@@ -25,12 +26,15 @@ func (r *Reader) Incumbents(ctx context.Context, h procedure.Holder, day string)
 	if h.Role == procedure.AnyOwnRole { // the prefix of every post that a district has defined
 		holds = "posts.unit = held.u AND substr(posts.role, 1, length(held.r)) = held.r"
 	}
-	rows, err := db.Gather(r.db.Read(ctx), "incumbents", scan, `SELECT users.id, users.name, posts.unit, posts.role, posts.from_day
+
+	rows, err := db.Gather(r.db.Read(ctx), "incumbents", scan,
+		`SELECT users.id, users.name, posts.unit, posts.role, posts.from_day
 		FROM users JOIN posts ON posts.user_id = users.id
 		WHERE NOT users.disabled AND posts.from_day <= ? AND (posts.to_day = '' OR posts.to_day >= ?) AND users.id IN (
 			SELECT user_id FROM `+givenHolder+` JOIN posts ON `+holds+`
 			WHERE from_day <= ? AND (to_day = '' OR to_day >= ?))
 		ORDER BY users.id, posts.unit`, day, day, h.Unit, string(h.Role), h.User, day, day)
+
 	var people []procedure.Person
 	for _, v := range rows {
 		if len(people) == 0 || people[len(people)-1].User != v.user {
@@ -42,6 +46,7 @@ func (r *Reader) Incumbents(ctx context.Context, h procedure.Holder, day string)
 			last.Since = v.from
 		}
 	}
+
 	return people, err
 }
 
@@ -56,6 +61,7 @@ func (r *Reader) UnmannedTasks(ctx context.Context, day string) ([]ops.UnmannedT
 		t.Task, err = db.Decode[record.Task](body)
 		return t, err
 	}
+
 	tasks, err := db.Gather(r.db.Read(ctx), "unmanned tasks", scan, withVacancies(r.openTasks())+`, found AS (
 			SELECT id FROM `+r.vacantTasks()+`
 			UNION SELECT id FROM `+r.unmannedTasks()+` AND state = 'open' AND body LIKE '%"all_recused":true%'
@@ -70,6 +76,7 @@ func (r *Reader) UnmannedTasks(ctx context.Context, day string) ([]ops.UnmannedT
 	if tasks, err = r.omitSpareTasks(ctx, tasks); err != nil {
 		return nil, err
 	}
+
 	titles := map[string]string{"": ""} // by login, which the query has put into Disabled
 	for i, t := range tasks {
 		if _, known := titles[t.Disabled]; !known {
@@ -81,6 +88,7 @@ func (r *Reader) UnmannedTasks(ctx context.Context, day string) ([]ops.UnmannedT
 		}
 		tasks[i].Disabled = titles[t.Disabled]
 	}
+
 	return tasks, nil
 }
 

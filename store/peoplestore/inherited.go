@@ -32,12 +32,14 @@ func inheritPosts(tx *gorm.DB, successor string) error {
 	if err := tx.Where(inheritedPost).Where("unit IN ?", merged).Delete(&postRow{}).Error; err != nil {
 		return fmt.Errorf("clear the inherited posts: %w", err)
 	}
+
 	var posts []postRow
 	err = tx.Select(postColumns).Where("unit = ? AND role NOT IN ?", successor, procedure.SeparatedRoles()).
 		Find(&posts).Error
 	if err != nil {
 		return fmt.Errorf("read the posts: %w", err)
 	}
+
 	var rows []postRow
 	for _, unit := range merged {
 		for _, p := range posts {
@@ -45,6 +47,7 @@ func inheritPosts(tx *gorm.DB, successor string) error {
 			rows = append(rows, p)
 		}
 	}
+
 	return db.Upsert(tx, rows, "id")
 }
 

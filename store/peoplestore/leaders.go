@@ -24,6 +24,7 @@ func (r *Reader) leaderHolders(ctx context.Context, q record.HolderQuery) ([]pro
 		ranks, err := r.readRanks(ctx, q.Day, own)
 		return db.Map(ranks.OtherLeaders(q.Filer, own), holderOf), err
 	}
+
 	unit, err := r.core.Unit(ctx, own)
 	if err != nil {
 		return nil, err
@@ -31,11 +32,13 @@ func (r *Reader) leaderHolders(ctx context.Context, q record.HolderQuery) ([]pro
 	if q.Seat.Where == procedure.AtInitiator && q.Seat.Role == procedure.HeadAt(q.Seat.Role.Level()) {
 		q.Seat.Role = procedure.HeadAt(unit.Level)
 	}
+
 	q.Seat.Leader = ""
 	holders, err := r.Holders(ctx, q)
 	if err != nil {
 		return nil, err
 	}
+
 	for i, h := range holders {
 		ranks, err := r.readRanks(ctx, q.Day, own, unit.Parent, h.Unit)
 		if err != nil {
@@ -55,6 +58,7 @@ func (r *Reader) leaderHolders(ctx context.Context, q record.HolderQuery) ([]pro
 		holders[i] = holderOf(post)
 		holders[i].User, holders[i].UserName = u.ID, u.TitleInUnit()
 	}
+
 	return holders, nil
 }
 
@@ -81,11 +85,13 @@ func placePosts(tx *gorm.DB, placements map[string]record.Placement) error {
 		if err := requireUnmergedUnit(tx, old); err != nil {
 			return err
 		}
+
 		now := old
 		now.Placement = placements[id]
 		if now.Placement == old.Placement {
 			continue
 		}
+
 		values := map[string]any{"office": now.Office, "heads_office": now.HeadsOffice, "superior": now.Superior}
 		if err := appointmentOf(tx, old).Updates(values).Error; err != nil {
 			return fmt.Errorf("place the post: %w", err)
@@ -110,6 +116,7 @@ func (s *Store) requireNoCycle(tx *gorm.DB, c record.Staffing) error {
 	for _, p := range c.Placements {
 		named[p.Superior] = true
 	}
+
 	delete(named, "")
 	if len(named) == 0 {
 		return nil
@@ -119,6 +126,7 @@ func (s *Store) requireNoCycle(tx *gorm.DB, c record.Staffing) error {
 	if err != nil {
 		return err
 	}
+
 	for _, login := range slices.Sorted(maps.Keys(named)) {
 		if record.Ranks(posts).IsAbove(login, login) {
 			u, err := lockUser(tx, login)
@@ -126,6 +134,7 @@ func (s *Store) requireNoCycle(tx *gorm.DB, c record.Staffing) error {
 				db.Conflict("post.cycle", "上级绕成了一个圈：%s会成为自己的上级。请先去掉其中一位的上级", u.Name))
 		}
 	}
+
 	return nil
 }
 

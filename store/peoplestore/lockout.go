@@ -42,6 +42,7 @@ func (s *Store) CountLoginAttempt(
 			n, last = counted[0], db.Clean(at)
 			return nil
 		}
+
 		var row attemptRow
 		if err := tx.Where("name = ?", key).Take(&row).Error; err != nil {
 			return fmt.Errorf("read the attempts: %w", err)

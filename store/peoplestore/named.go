@@ -40,6 +40,7 @@ func (r *Reader) expandToPeople(
 	if !q.Seat.Everyone && q.Seat.User == "" {
 		return posts, nil
 	}
+
 	var people []procedure.Holder
 	for _, post := range posts {
 		incumbents, err := r.Incumbents(ctx, post, q.Day)
@@ -60,6 +61,7 @@ func (r *Reader) expandToPeople(
 			}
 		}
 	}
+
 	if len(people) == 0 && !q.Seat.Everyone {
 		return posts, nil
 	}
@@ -67,6 +69,7 @@ func (r *Reader) expandToPeople(
 	for i, h := range people {
 		people[i].UserName = cmp.Or(namesakes[h.User].TitleInUnit(), h.UserName)
 	}
+
 	return people, err
 }
 

@@ -14,17 +14,20 @@ import (
 // namesake shares that unit (u.SharesUnit), the result of distinctPost or else the login.
 func (r *Reader) setQualifier(ctx context.Context, u *record.User, home string) error {
 	var rows []struct{ ID, Home, UnitName string }
-	err := r.db.Read(ctx).Raw(`SELECT users.id, users.home, own.name AS unit_name FROM users JOIN units ON units.code = users.home
+	err := r.db.Read(ctx).
+		Raw(`SELECT users.id, users.home, own.name AS unit_name FROM users JOIN units ON units.code = users.home
 		JOIN units AS own ON own.code = ? AND own.district = units.district WHERE users.name = ? AND users.id <> ?`,
-		home, u.Name, u.ID).Scan(&rows).Error
+			home, u.Name, u.ID).Scan(&rows).Error
 	if err != nil {
 		return fmt.Errorf("look for namesakes: %w", err)
 	}
+
 	var namesakes []string
 	for _, namesake := range rows {
 		namesakes = append(namesakes, namesake.ID)
 		u.Qualifier, u.SharesUnit = namesake.UnitName, u.SharesUnit || namesake.Home == home
 	}
+
 	if !u.SharesUnit {
 		return nil
 	}
@@ -54,19 +57,25 @@ func (r *Reader) namesakesAmong(ctx context.Context, logins ...string) (map[stri
 	if len(logins) == 0 {
 		return nil, nil
 	}
+
 	q := r.db.Read(ctx).Table("users").
 		Where("id IN ?", db.Padded(slices.Compact(slices.Sorted(slices.Values(logins))))).
-		Where(`EXISTS (SELECT 1 FROM users AS other JOIN units AS theirs ON theirs.code = other.home JOIN units AS own ON own.code = users.home
-			WHERE other.name = users.name AND other.id <> users.id AND theirs.district = own.district)`)
+		Where(
+			`EXISTS (SELECT 1 FROM users AS other JOIN units AS theirs ON theirs.code = other.home JOIN units AS own ON own.code = users.home
+			WHERE other.name = users.name AND other.id <> users.id AND theirs.district = own.district)`,
+		)
+
 	found, err := db.Column[string](q, "id", "namesakes")
 	if err != nil {
 		return nil, err
 	}
+
 	namesakes := map[string]record.User{}
 	for _, login := range found {
 		if namesakes[login], _, err = r.UserByLogin(ctx, login); err != nil {
 			return nil, err
 		}
 	}
+
 	return namesakes, nil
 }

@@ -49,6 +49,7 @@ func requireAdmin(tx *gorm.DB, unit, day string) error {
 	if err := tx.Where("code = ?", unit).Take(&own).Error; err != nil {
 		return fmt.Errorf("read the unit: %w", err)
 	}
+
 	var left []store.UnitRow
 	err := heldOn(
 		tx.Model(&store.UnitRow{}).Joins("JOIN posts ON posts.unit = units.code").
@@ -59,6 +60,7 @@ func requireAdmin(tx *gorm.DB, unit, day string) error {
 	if err != nil {
 		return fmt.Errorf("look for an administrator: %w", err)
 	}
+
 	area := func(r store.UnitRow) string { return record.AreaOf(record.Unit{Path: r.Path, District: r.District}) }
 	if slices.ContainsFunc(left, func(r store.UnitRow) bool { return strings.HasPrefix(area(own), area(r)) }) {
 		return nil

@@ -22,8 +22,10 @@ const MaxFormer = 10
 
 // retirePassword adds a user's current password to the former ones, and deletes all but the newest MaxFormer.
 func (s *Store) retirePassword(tx *gorm.DB, user string) error {
-	err := tx.Exec(`INSERT INTO former_passwords (user_id, until, hash) SELECT id, ?, password_hash FROM users WHERE id = ?
-		ON CONFLICT (user_id, until) DO NOTHING`, db.Micros(s.core.EngineTime()), user).Error
+	err := tx.Exec(
+		`INSERT INTO former_passwords (user_id, until, hash) SELECT id, ?, password_hash FROM users WHERE id = ?
+		ON CONFLICT (user_id, until) DO NOTHING`, db.Micros(s.core.EngineTime()), user,
+	).Error
 	if err != nil {
 		return fmt.Errorf("keep the former password: %w", err)
 	}

@@ -25,6 +25,7 @@ func savePost(tx *gorm.DB, p record.Post) error {
 	if err := checkTerm(p.From, p.To); err != nil {
 		return err
 	}
+
 	row := postRow{
 		ID:        db.NewID(p.ID),
 		Unit:      p.Unit,
@@ -35,12 +36,14 @@ func savePost(tx *gorm.DB, p record.Post) error {
 		ToDay:     p.To,
 		Placement: p.Placement,
 	}
+
 	if p.User != "" {
 		row.UserID = &p.User
 		if err := db.RequireRow(tx, "users", "id", p.User, store.CodeUser, "账号"); err != nil {
 			return err
 		}
 	}
+
 	if err := db.RequireRow(tx, "units", "code", p.Unit, store.CodeUnit, "单位"); err != nil {
 		return err
 	}
@@ -50,6 +53,7 @@ func savePost(tx *gorm.DB, p record.Post) error {
 	if err := requireUnmergedUnit(tx, row); err != nil {
 		return err
 	}
+
 	var old postRow
 	if err := tx.Select(postColumns).Where("id = ?", row.ID).Limit(1).Find(&old).Error; err != nil {
 		return fmt.Errorf("read the post: %w", err)
@@ -57,6 +61,7 @@ func savePost(tx *gorm.DB, p record.Post) error {
 	if err := db.Replace(tx, "id").Create(&row).Error; err != nil {
 		return fmt.Errorf("save the post: %w", err)
 	}
+
 	if row.UserID != nil {
 		if err := tx.Model(&userRow{}).Where("id = ?", p.User).Update("home", row.Unit).Error; err != nil {
 			return fmt.Errorf("keep where somebody works: %w", err)
@@ -67,6 +72,7 @@ func savePost(tx *gorm.DB, p record.Post) error {
 			}
 		}
 	}
+
 	if err := inheritPosts(tx, row.Unit); err != nil {
 		return err
 	}
@@ -82,6 +88,7 @@ func checkTerm(from, to string) error {
 	if to == "" {
 		return nil
 	}
+
 	last, err := calendar.ParseDate(to)
 	if err != nil {
 		return db.Invalid(store.CodeTerm, "终止日期 %.40q 无效", to)
@@ -89,6 +96,7 @@ func checkTerm(from, to string) error {
 	if last.Before(first) {
 		return db.Invalid(store.CodeTerm, "终止日期 %s 早于起始日期 %s", to, from)
 	}
+
 	return nil
 }
 
@@ -107,6 +115,7 @@ func endPost(tx *gorm.DB, id, day string) error {
 	if err := LockAdmins(tx); err != nil {
 		return err
 	}
+
 	old, err := db.One[postRow](db.ForUpdate(tx).Select(postColumns).Where("id = ?", id), "the post",
 		db.NotFound(store.CodePost, "岗位不存在"))
 	if err != nil {
@@ -115,6 +124,7 @@ func endPost(tx *gorm.DB, id, day string) error {
 	if err := requireUnmergedUnit(tx, old); err != nil {
 		return err
 	}
+
 	now := old
 	now.ToDay = day
 	if old.Custom != "" && old.ToDay == day {
@@ -123,12 +133,14 @@ func endPost(tx *gorm.DB, id, day string) error {
 	if err := appointmentOf(tx, old).Update("to_day", day).Error; err != nil {
 		return fmt.Errorf("end the post: %w", err)
 	}
+
 	next := last.AddDays(1).String()
 	if old.Role == string(procedure.Admin) && old.UserID != nil && (old.ToDay == "" || old.ToDay >= next) {
 		if err := requireAdmin(tx, old.Unit, next); err != nil {
 			return err
 		}
 	}
+
 	if err := inheritPosts(tx, now.Unit); err != nil {
 		return err
 	}

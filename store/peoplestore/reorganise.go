@@ -37,10 +37,12 @@ func MergePosts(o *store.Reorganiser) error {
 	if err != nil {
 		return err
 	}
+
 	there, err := unendedPosts(o, []string{o.To})
 	if err != nil {
 		return err
 	}
+
 	var moved []string
 	for _, p := range own {
 		column, value := "unit", o.To
@@ -54,6 +56,7 @@ func MergePosts(o *store.Reorganiser) error {
 			return fmt.Errorf("move the post: %w", err)
 		}
 	}
+
 	if len(moved) > 0 {
 		o.AddEffect("%d 个岗位转到「%s」：%s。不再担任的，合并后请免去。",
 			len(moved), o.After[o.To].Name, strings.Join(moved, "、"))
@@ -61,6 +64,7 @@ func MergePosts(o *store.Reorganiser) error {
 	if err := o.TX.Model(&userRow{}).Where("home = ?", o.Unit).Update("home", o.To).Error; err != nil {
 		return fmt.Errorf("move the accounts: %w", err)
 	}
+
 	return inheritPosts(o.TX, o.To)
 }
 
@@ -71,6 +75,7 @@ func JoinCustomPosts(o *store.Reorganiser) error {
 	if err := o.TX.Where("owner IN ?", []string{o.Unit, o.To}).Order("title").Find(&rows).Error; err != nil {
 		return fmt.Errorf("read the custom posts: %w", err)
 	}
+
 	var titles []string
 	for _, row := range rows {
 		if row.Owner != o.Unit {
@@ -90,6 +95,7 @@ func JoinCustomPosts(o *store.Reorganiser) error {
 			return fmt.Errorf("move the custom post: %w", err)
 		}
 	}
+
 	if len(titles) > 0 {
 		o.AddEffect("街道自设的岗位成为全区的，任职不变：%s。", strings.Join(titles, "、"))
 	}
@@ -104,6 +110,7 @@ func JoinPosts(o *store.Reorganiser) error {
 	if err != nil {
 		return err
 	}
+
 	var ended, officers, staying []string
 	for _, p := range posts {
 		role := procedure.Role(p.Role)
@@ -129,6 +136,7 @@ func JoinPosts(o *store.Reorganiser) error {
 			}
 		}
 	}
+
 	if len(ended) > 0 {
 		o.AddEffect("区里已有人担任，街道的这些岗位免去：%s。", strings.Join(ended, "、"))
 	}
@@ -139,6 +147,7 @@ func JoinPosts(o *store.Reorganiser) error {
 		o.AddEffect("街道代行的区级岗位保留，办完手上的办件后请免去：%s。新的办件交给区里的岗位，区里没有的仍交给他们；其中准入办、督查、全区查阅看得到全区的办件。",
 			strings.Join(staying, "、"))
 	}
+
 	return nil
 }
 

@@ -18,26 +18,31 @@ func (s *Store) ApplyStaffing(ctx context.Context, staffing record.Staffing) err
 		if err := LockAdmins(tx); err != nil { // two such changes wait for each other
 			return err
 		}
+
 		for _, u := range staffing.Units {
 			if err := s.core.PutUnit(tx, u, true); err != nil {
 				return err
 			}
 		}
+
 		for _, custom := range staffing.Custom {
 			if err := addCustomPost(tx, custom); err != nil {
 				return err
 			}
 		}
+
 		for _, u := range staffing.Users {
 			if err := s.createUser(tx, u, staffing.Hashes[u.ID]); err != nil {
 				return err
 			}
 		}
+
 		for _, user := range slices.Sorted(maps.Keys(staffing.Names)) {
 			if err := s.changeUser(tx, user, record.UserChange{Name: new(staffing.Names[user])}); err != nil {
 				return err
 			}
 		}
+
 		for _, p := range staffing.Posts {
 			var has int64
 			err := tx.Model(&postRow{}).
@@ -55,6 +60,7 @@ func (s *Store) ApplyStaffing(ctx context.Context, staffing record.Staffing) err
 				return err
 			}
 		}
+
 		for _, user := range slices.Sorted(maps.Keys(staffing.Contacts)) {
 			control := recordUnapprovedReset
 			if slices.ContainsFunc(staffing.Users, func(u record.User) bool { return u.ID == user }) {
@@ -64,6 +70,7 @@ func (s *Store) ApplyStaffing(ctx context.Context, staffing record.Staffing) err
 				return err
 			}
 		}
+
 		if err := placePosts(tx, staffing.Placements); err != nil {
 			return err
 		}
@@ -72,11 +79,13 @@ func (s *Store) ApplyStaffing(ctx context.Context, staffing record.Staffing) err
 				return err
 			}
 		}
+
 		for _, custom := range staffing.Changed { // after the ends, so that those who leave it gain nothing
 			if err := changeCustomPost(tx, custom, s.today(tx)); err != nil {
 				return err
 			}
 		}
+
 		return s.requireNoCycle(tx, staffing)
 	})
 }

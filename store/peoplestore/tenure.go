@@ -41,7 +41,9 @@ func StaffSince(tx *gorm.DB, unit string, since time.Time, today string) ([]reco
 		}
 		return nil
 	}
-	err := db.Each(tx, scan, `SELECT users.id, users.name, posts.from_day, posts.to_day FROM posts JOIN users ON users.id = posts.user_id
+
+	err := db.Each(tx, scan,
+		`SELECT users.id, users.name, posts.from_day, posts.to_day FROM posts JOIN users ON users.id = posts.user_id
 		WHERE posts.unit IN (SELECT same.code FROM units AS own JOIN units AS same
 			ON coalesce(nullif(own.merged_into, ''), own.code) IN (same.code, same.merged_into) WHERE own.code = ?)
 		ORDER BY users.id`, []any{unit})

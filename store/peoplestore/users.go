@@ -84,6 +84,7 @@ func (s *Store) createUser(tx *gorm.DB, u record.User, passwordHash string) erro
 	if err := db.CheckText(u.ID, u.Name); err != nil {
 		return err
 	}
+
 	row := userRow{
 		ID:            u.ID,
 		Name:          u.Name,
@@ -92,6 +93,7 @@ func (s *Store) createUser(tx *gorm.DB, u record.User, passwordHash string) erro
 		PasswordSince: db.Micros(s.core.EngineTime()),
 		PasswordGiven: u.PasswordGiven,
 	}
+
 	if by, known := record.AuditActorOf(tx.Statement.Context); known {
 		row.Home = by.By.Unit
 	}
@@ -103,6 +105,7 @@ func (s *Store) createUser(tx *gorm.DB, u record.User, passwordHash string) erro
 	if err := recordControl(tx, u.ID, record.ControlCreated); err != nil {
 		return err
 	}
+
 	return auditNewUser(tx, row)
 }
 
@@ -152,6 +155,7 @@ func (s *Store) changeUser(tx *gorm.DB, id string, c record.UserChange) error {
 		}
 		values["name"] = *c.Name
 	}
+
 	if c.Disabled != nil {
 		values["disabled"] = *c.Disabled
 	}
@@ -160,12 +164,14 @@ func (s *Store) changeUser(tx *gorm.DB, id string, c record.UserChange) error {
 		values["password_since"] = db.Micros(s.core.EngineTime())
 		values["password_given"] = c.Given
 	}
+
 	shuts := c.Disabled != nil && *c.Disabled
 	if shuts {
 		if err := LockAdmins(tx); err != nil {
 			return err
 		}
 	}
+
 	old, err := lockUser(tx, id)
 	if err != nil {
 		return err
@@ -178,10 +184,12 @@ func (s *Store) changeUser(tx *gorm.DB, id string, c record.UserChange) error {
 	if len(values) == 0 {
 		values["id"] = id // only checks that the account exists
 	}
+
 	result := tx.Model(&userRow{}).Where("id = ?", id).Updates(values)
 	if err := db.RequireChange(result, "change id", db.NotFound(store.CodeUser, "账号 %.40q 不存在", id)); err != nil {
 		return err
 	}
+
 	if shuts && !old.Disabled {
 		if err := s.requireOtherAdmin(tx, id); err != nil {
 			return err
@@ -190,6 +198,7 @@ func (s *Store) changeUser(tx *gorm.DB, id string, c record.UserChange) error {
 			return fmt.Errorf("unbind the identities: %w", err)
 		}
 	}
+
 	return auditUser(tx, old, c)
 }
 
@@ -227,6 +236,7 @@ func (r *Reader) Users(ctx context.Context, f record.UserFilter) ([]record.User,
 	if f.ID != "" {
 		q = q.Where("id = ?", f.ID)
 	}
+
 	if f.Area != "" {
 		standing := func() *gorm.DB {
 			return db.Fresh(q).Table("posts").
@@ -236,11 +246,13 @@ func (r *Reader) Users(ctx context.Context, f record.UserFilter) ([]record.User,
 		q = q.Where(db.Fresh(q).Where("id IN (?)", standing().Where("unit IN (?)", store.UnitsUnderPath(q, f.Area))).
 			Or("id NOT IN (?) AND (home = ? OR home IN (?))", standing(), "", store.UnitsUnderPath(q, f.Area)))
 	}
+
 	if f.Text != "" {
 		at := matchingPeople(joinHeldPosts(db.Fresh(q)), f.Text).Select("posts.user_id")
 		q = q.Where(store.Containing(db.Fresh(q), "lower(id)", f.Text).
 			Or(store.Containing(db.Fresh(q), "lower(name)", f.Text)).Or("id IN (?)", at))
 	}
+
 	var rows []userRow
 	if err := q.Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read users: %w", err)
@@ -250,6 +262,7 @@ func (r *Reader) Users(ctx context.Context, f record.UserFilter) ([]record.User,
 	if err != nil {
 		return nil, err
 	}
+
 	held := map[string][]record.Post{}
 	for _, p := range posts {
 		held[p.User] = append(held[p.User], p)
@@ -259,5 +272,6 @@ func (r *Reader) Users(ctx context.Context, f record.UserFilter) ([]record.User,
 		list[i] = row.user()
 		list[i].Posts = held[row.ID]
 	}
+
 	return list, nil
 }

@@ -19,7 +19,9 @@ func withVacancies(tasks string) string {
 		), vacant AS (
 			SELECT u, r, p, coalesce((SELECT min(valid.user_id) FROM valid
 				WHERE valid.unit = held.u AND valid.role = held.r AND valid.disabled), '') AS disabled
-			FROM held WHERE p = '' AND NOT EXISTS (SELECT 1 FROM valid AS posts WHERE ` + Confers("held.u", "held.r", "''") + ` AND NOT posts.disabled)
+			FROM held WHERE p = '' AND NOT EXISTS (SELECT 1 FROM valid AS posts WHERE ` + Confers("held.u",
+		"held.r", "''") +
+		` AND NOT posts.disabled)
 			UNION ALL SELECT u, r, p, coalesce((SELECT users.id FROM users WHERE users.id = held.p AND users.disabled), '')
 			FROM held WHERE p <> '' AND NOT EXISTS (SELECT 1 FROM valid AS posts WHERE posts.user_id = held.p AND NOT posts.disabled
 				AND (posts.role = 'service' OR ` + Confers("held.u", "held.r", "held.p") + `))
@@ -58,18 +60,37 @@ func (r *Reader) vacantTasks() string {
 // CasesOfFilledPosts lists up to limit cases above after with a task that is marked unmanned, although its post is held
 // on day. The placeholder for a missing post names the district, and counts once any unit there has the post.
 func (r *Reader) CasesOfFilledPosts(ctx context.Context, day, after string, limit int) ([]string, error) {
-	return db.Gather(r.db.Read(ctx), "the cases of filled posts", db.ScanText, withVacancies(r.unmannedTasks())+`, filled AS (
+	return db.Gather(
+		r.db.Read(ctx),
+		"the cases of filled posts",
+		db.ScanText,
+		withVacancies(r.unmannedTasks())+`, filled AS (
 			SELECT u, r, p FROM held EXCEPT SELECT u, r, p FROM vacant WHERE NOT EXISTS (
 				SELECT 1 FROM valid JOIN units ON units.code = valid.unit WHERE units.district = u AND valid.role = r AND NOT valid.disabled)
 		), found AS MATERIALIZED (
-			SELECT case_number FROM filled CROSS JOIN `+r.unmannedTasks()+ofHolder+` AND body NOT LIKE '%"all_recused":true%'
-		) SELECT DISTINCT case_number FROM found WHERE case_number > ? ORDER BY case_number LIMIT ?`, day, day, after, limit)
+			SELECT case_number FROM filled CROSS JOIN `+r.unmannedTasks()+ofHolder+
+			` AND body NOT LIKE '%"all_recused":true%'
+		) SELECT DISTINCT case_number FROM found WHERE case_number > ? ORDER BY case_number LIMIT ?`,
+		day,
+		day,
+		after,
+		limit,
+	)
 }
 
 // CasesOfVacatedPosts lists up to limit cases above after with a task that is not marked unmanned, although its
 // post is vacant on day.
 func (r *Reader) CasesOfVacatedPosts(ctx context.Context, day, after string, limit int) ([]string, error) {
-	return db.Gather(r.db.Read(ctx), "the cases of vacated posts", db.ScanText, withVacancies(r.openTasks())+`, found AS MATERIALIZED (
+	return db.Gather(
+		r.db.Read(ctx),
+		"the cases of vacated posts",
+		db.ScanText,
+		withVacancies(r.openTasks())+`, found AS MATERIALIZED (
 			SELECT case_number FROM `+r.vacantTasks()+` WHERE body NOT LIKE '%"unmanned":true%'
-		) SELECT DISTINCT case_number FROM found WHERE case_number > ? ORDER BY case_number LIMIT ?`, day, day, after, limit)
+		) SELECT DISTINCT case_number FROM found WHERE case_number > ? ORDER BY case_number LIMIT ?`,
+		day,
+		day,
+		after,
+		limit,
+	)
 }

@@ -28,6 +28,7 @@ func Probe(ctx context.Context, address string) (p Pooling, _ error) {
 		return p, err
 	}
 	defer a.Close(ctx)
+
 	first, err := backendPID(ctx, a)
 	if err != nil || first == a.PgConn().PID() { // a pooler announces a process number of its own
 		return p, err
@@ -37,6 +38,7 @@ func Probe(ctx context.Context, address string) (p Pooling, _ error) {
 		return p, err
 	}
 	defer b.Close(ctx)
+
 	// A pooler hands out the session that was used last, or each in turn.
 	for _, c := range []*pgx.Conn{b, a, a} {
 		pid, err := backendPID(ctx, c)
@@ -45,6 +47,7 @@ func Probe(ctx context.Context, address string) (p Pooling, _ error) {
 		}
 		p.Shared = p.Shared || (pid == first) != (c == a)
 	}
+
 	if p.Shared && a.Config().DefaultQueryExecMode == pgx.QueryExecModeCacheStatement {
 		p.BreaksStatements, err = breaksStatements(ctx, a.PgConn(), b.PgConn())
 	}
@@ -75,5 +78,6 @@ func breaksStatements(ctx context.Context, conns ...*pgconn.PgConn) (bool, error
 			return false, err
 		}
 	}
+
 	return false, nil
 }

@@ -31,9 +31,11 @@ func EncryptLegacy(
 			Find(&left).Error; err != nil {
 			return fmt.Errorf("look for rolls that are not sealed: %w", err)
 		}
+
 		if len(left) == 0 {
 			return nil
 		}
+
 		err := d.Transaction(ctx, func(tx *gorm.DB) error {
 			var own []unencryptedRollRow
 			if err := db.ForUpdate(tx).Where("roll = ?", left[0].Roll).Find(&own).Error; err != nil || len(own) == 0 {
@@ -62,13 +64,17 @@ func Wipe(ctx context.Context, d *db.DB) error {
 	if err := d.Read(ctx).Limit(2).Find(&due).Error; err != nil || len(due) != 1 || due[0].Roll != "" {
 		return err
 	}
+
 	var err error
 	if d.Postgres() {
-		err = d.Write(ctx).Exec(`VACUUM FULL poll_lines, poll_persons, poll_voters, poll_leaves, poll_sheets, poll_objections,
-			electorate_voters, electorate_objections, suppliers, filings, commands, events, drafts, preparations`).Error
+		err = d.Write(ctx).Exec(
+			`VACUUM FULL poll_lines, poll_persons, poll_voters, poll_leaves, poll_sheets, poll_objections,
+			electorate_voters, electorate_objections, suppliers, filings, commands, events, drafts, preparations`,
+		).Error
 	} else if err = d.Write(ctx).Exec("VACUUM").Error; err == nil {
 		err = d.Write(ctx).Exec("PRAGMA wal_checkpoint(TRUNCATE)").Error
 	}
+
 	if err != nil {
 		return fmt.Errorf("wipe what was not sealed: %w", err)
 	}

@@ -113,6 +113,7 @@ func (c Column) Rewrite(ctx context.Context, d *db.DB, done func(values int)) (T
 		if err != nil {
 			return fmt.Errorf("rewrite %s.%s: %w", c.Table, c.Name, err)
 		}
+
 		done(written)
 		if !d.Postgres() { // SQLite has one writer, and those who wait for it only poll
 			time.Sleep(min(time.Since(began), time.Second)) //gongzhi:wallclock as above
@@ -151,11 +152,13 @@ func (c Column) eachStaleBatch(ctx context.Context, d *db.DB, former func([]stal
 		}
 		var batch []staleValue
 		read := 0
+
 		err := db.Each(d.Read(ctx), func(rows *sql.Rows) error {
 			raw, texts, err := scanRow(rows, len(columns))
 			if err != nil {
 				return err
 			}
+
 			last := len(raw) - 1
 			read, after = read+1, raw[:len(c.Key)]
 			switch fresh, age := c.Renew(texts[:last], texts[last]); age {
@@ -169,6 +172,7 @@ func (c Column) eachStaleBatch(ctx context.Context, d *db.DB, former func([]stal
 				t.Unreadable++
 			case seal.Current:
 			}
+
 			return nil
 		}, "SELECT ? FROM ? WHERE ? ORDER BY ? LIMIT ?", []any{
 			columnList(columns),
@@ -180,14 +184,17 @@ func (c Column) eachStaleBatch(ctx context.Context, d *db.DB, former func([]stal
 		if err != nil {
 			return t, fmt.Errorf("read %s.%s: %w", c.Table, c.Name, err)
 		}
+
 		t.Former += len(batch)
 		if len(batch) > 0 {
 			if err := former(batch); err != nil {
 				return t, err
 			}
 		}
+
 		more = read == renewBatch
 	}
+
 	return t, nil
 }
 
@@ -198,14 +205,17 @@ func scanRow(rows *sql.Rows, n int) (raw []any, texts []string, _ error) {
 	for i := range raw {
 		into[i] = &raw[i]
 	}
+
 	if err := rows.Scan(into...); err != nil {
 		return nil, nil, err
 	}
+
 	for i, v := range raw {
 		if b, binary := v.([]byte); binary {
 			v = string(b)
 		}
 		texts[i] = fmt.Sprint(v)
 	}
+
 	return raw, texts, nil
 }

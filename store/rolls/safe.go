@@ -61,6 +61,7 @@ func (s *Safe) findSecret(tx *gorm.DB, number string) (secret seal.Key, uid stri
 	if len(s.ring.Keys) == 0 {
 		return seal.Key{}, "", errLocked
 	}
+
 	cached, known := s.ids.Load(number)
 	if !known {
 		var filed []caseIDs
@@ -71,12 +72,14 @@ func (s *Safe) findSecret(tx *gorm.DB, number string) (secret seal.Key, uid stri
 		cached = filed[0]
 		s.ids.Store(number, cached)
 	}
+
 	ids := cached.(caseIDs)
 	for _, k := range s.ring.Keys {
 		if s.ring.ID(k) == ids.KeyID {
 			return k, ids.UID, nil
 		}
 	}
+
 	return seal.Key{}, "", fmt.Errorf("%s was filed under key %s, which this program's GONGZHI_BALLOT_KEY lacks",
 		number, ids.KeyID)
 }

@@ -69,16 +69,19 @@ func (r Roll) StoreTexts(tx *gorm.DB, parts ...*Texts) error {
 	if err != nil {
 		return fmt.Errorf("read the texts of a roll: %w", err)
 	}
+
 	rows := make([]textsRow, len(parts))
 	for i, t := range parts {
 		rows[i] = textsRow{Roll: r.number, Part: last + 1 + i}
 		rows[i].Body = r.lock.SealText(rows[i].owner(), t.all.String())
 	}
+
 	for few := range slices.Chunk(rows, 2) { // the driver grows its buffers anew for a larger statement
 		if err := tx.Create(&few).Error; err != nil {
 			return fmt.Errorf("store the texts of a roll: %w", err)
 		}
 	}
+
 	return nil
 }
 
@@ -117,6 +120,7 @@ func (r Roll) Find(tx *gorm.DB, text, after string) ([]string, error) {
 	if err != nil {
 		return nil, fmt.Errorf("search the roll of %s: %w", r.number, err)
 	}
+
 	slices.Sort(found)
 	return slices.Compact(found), nil
 }
@@ -131,10 +135,12 @@ func ReadMatching[R any](r Roll, tx *gorm.DB, text, after string, limit int, que
 	if text == "" {
 		return rows, query().Limit(limit).Find(&rows).Error
 	}
+
 	found, err := r.Find(tx, text, after)
 	if err != nil {
 		return nil, err
 	}
+
 	for part := range slices.Chunk(found, numbersPerQuery) {
 		var more []R
 		if err := query().Where("no IN ?", part).Limit(limit - len(rows)).Find(&more).Error; err != nil {
@@ -144,5 +150,6 @@ func ReadMatching[R any](r Roll, tx *gorm.DB, text, after string, limit int, que
 			break
 		}
 	}
+
 	return rows, nil
 }

@@ -40,12 +40,14 @@ func (s *Store) Reorganise(ctx context.Context, r record.Reorganisation) (record
 		}
 		return nil
 	})
+
 	switch {
 	case errors.Is(err, errPreview):
 		return out, nil
 	case err != nil:
 		return record.Reorganised{}, err
 	}
+
 	return out, s.ReloadPublished(ctx)
 }
 

@@ -31,6 +31,7 @@ func Filing(id string) record.StartCase {
 	c.Action = procedure.ActStart
 	c.Actor = Initiator
 	c.At = Now.UTC()
+
 	c.Filing = &procedure.Filing{
 		Kind:      Kind,
 		Version:   1,
@@ -85,6 +86,7 @@ func File(
 	by := procedure.Actor{User: "u-" + unit, Name: "示例-经办", Unit: unit, Role: procedure.CommunityDirector}
 	start := Filing(strings.Join([]string{string(kind), unit, at.Format(time.RFC3339)}, "/"))
 	start.Command.Actor, start.Title, start.Form = by, "结对共建", json.RawMessage(form)
+
 	start.Command.Filing = &procedure.Filing{
 		Kind:      kind,
 		Version:   1,
@@ -92,6 +94,7 @@ func File(
 		Initiator: by,
 		Clock:     procedure.RealClock(),
 	}
+
 	filed, _, err := s.StartCase(tb.Context(), start)
 	require.NoError(tb, err)
 	script := &Script{Number: filed.Case, Next: at}
@@ -150,6 +153,7 @@ func SaveCases(t *testing.T, b Bundle) (own, other *Script) {
 	for _, s := range []*Script{own, other, far, NewScriptBy(CaseCity, clerk, "U")} {
 		AppendAll(t, b, s)
 	}
+
 	return own, other
 }
 

@@ -95,6 +95,7 @@ func (s *Script) Task(h procedure.Holder, days int) string {
 		Day:     calendar.DateOf(due).String(),
 		Options: []procedure.Option{{Answer: procedure.Agree, Label: "同意"}},
 	})
+
 	return id
 }
 
@@ -109,26 +110,32 @@ func Full(number string) *Script {
 		Due:             calendar.Date{Year: 2026, Month: 9, Day: 22}.End(),
 		CalendarVersion: "2026",
 	}
+
 	clock := procedure.Clocked{Clock: "approval", Title: "审批时限", Basis: basis, Deadline: deadline}
 	paused := clock
 	paused.Ground, paused.Wait = "review", "鉴定机构"
 	until := Now.AddDate(0, 6, 0)
+
 	script.Add(procedure.StageEntered, engine, "", procedure.Entered{
 		Stage:   "review",
 		Title:   "形式审查",
 		Segment: "审查",
 		Round:   1,
 	})
+
 	script.Add(procedure.ClockStarted, engine, "", clock)
 	a := script.Task(Office, 15)
 	script.Add(procedure.TaskUnmanned, engine, "", procedure.Tasked{Task: a, Text: "无人在岗"})
 	script.Add(procedure.TaskRead, Officer, "", procedure.Tasked{Task: a})
-	script.Add(procedure.TaskReminded, procedure.SystemClock, "", procedure.Reminded{Task: a, Rung: procedure.RungYellow})
+	script.Add(procedure.TaskReminded, procedure.SystemClock, "",
+		procedure.Reminded{Task: a, Rung: procedure.RungYellow})
+
 	script.Add(procedure.TaskReminded, procedure.SystemClock, "", procedure.Reminded{
 		Task: a,
 		Rung: procedure.RungEscalate,
 		To:   &Bureau,
 	})
+
 	script.Add(procedure.TaskUrged, Initiator, "", procedure.Urged{Task: a, Nth: 1})
 	script.Add(procedure.TaskMoved, Officer, "", procedure.Moved{Task: a, How: procedure.ActDelegate, Holder: Helper})
 	script.Add(procedure.TaskMoved, Officer, "", procedure.Moved{Task: a, How: procedure.ActAnswer, Holder: Office})
@@ -146,6 +153,7 @@ func Full(number string) *Script {
 	script.Add(procedure.TaskClosed, engine, "", procedure.Dropped{Task: b, Why: "由他人办理"})
 	script.Task(StreetB, 3)
 	script.Add(procedure.ClockStopped, engine, "", clock)
+
 	script.Add(procedure.StageLeft, engine, "", procedure.Left{
 		Stage:  "review",
 		Title:  "形式审查",
@@ -153,6 +161,7 @@ func Full(number string) *Script {
 		Answer: procedure.Agree,
 		Text:   "同意 1",
 	})
+
 	script.Add(procedure.CaseCopied, Officer, "", procedure.Copied{Copy: number + "/c1", To: Bureau, Why: "知悉"})
 	script.Add(procedure.TaskRead, procedure.Actor{
 		User: "qu",
@@ -160,12 +169,14 @@ func Full(number string) *Script {
 		Unit: Bureau.Unit,
 		Role: Bureau.Role,
 	}, "", procedure.Tasked{Task: number + "/c1"})
+
 	script.Add(procedure.NoticePosted, engine, "", procedure.Posted{
 		Notice: number + "/n1",
 		Title:  "公告",
 		Text:   "准入清单",
 		From:   script.Next,
 	})
+
 	script.Add(procedure.NoticePlaced, Officer, "", struct{}{})
 	script.Add(procedure.ListPublished, engine, "", procedure.Published{
 		District: "XW",
@@ -176,6 +187,7 @@ func Full(number string) *Script {
 			{Op: "add", Item: procedure.ListItem{No: "A-2", Title: "养老统计", Kind: "assist", Case: number}},
 		},
 	})
+
 	script.Add(procedure.AmendmentOpened, Officer, "", procedure.Amending{Stage: "move", Title: "变更日期"})
 	script.Add(procedure.ObjectionRaised, engine, "", procedure.Objected{No: 1})
 	script.Add(procedure.ObjectionAnswered, engine, "", procedure.Replied{Nos: []int{1}})
@@ -185,6 +197,7 @@ func Full(number string) *Script {
 	script.Add(procedure.CaseSuspended, Officer, "", procedure.Suspended{Since: script.Next})
 	script.Add(procedure.CaseContinued, Officer, "", procedure.Suspended{Since: script.Next})
 	script.Add(procedure.CasePhased, engine, "", procedure.Phased{State: procedure.Executing, Text: "进入执行"})
+
 	wait := procedure.Waiting{
 		Wait:    "term",
 		For:     "执行期届满",
@@ -193,23 +206,33 @@ func Full(number string) *Script {
 		Basis:   basis,
 		Segment: "执行",
 	}
+
 	script.Add(procedure.WaitOpened, engine, "", wait)
 	script.Add(procedure.WaitClosed, engine, "", wait)
 	script.Add(procedure.WaitOpened, engine, "", wait)
 	script.Add(procedure.ReceiptIssued, engine, "", procedure.Issued{Receipt: number + "/r1", Text: "拒绝回执"})
-	script.Add(procedure.CallEnded, engine, "", procedure.Called{Line: "send", Round: 1, Title: "派单", Connection: "城运平台"})
+
+	script.Add(procedure.CallEnded, engine, "", procedure.Called{
+		Line:       "send",
+		Round:      1,
+		Title:      "派单",
+		Connection: "城运平台",
+	})
+
 	script.Add(procedure.LetterIssued, engine, "", procedure.IssuedLetter{
 		Line:   "decision",
 		Title:  "决定书",
 		Text:   "准予。",
 		Signed: "街道",
 	})
+
 	child := procedure.Child{Key: "first", Kind: Kind, Name: "准入", Refused: "材料不全"}
 	script.Add(procedure.ChildRefused, Officer, "", child)
 	child.Refused, child.Case = "", number+"/k1"
 	script.Add(procedure.ChildOpened, Officer, "", child)
 	child.Outcome = &procedure.Outcome{State: procedure.Completed, Result: "办结"}
 	script.Add(procedure.ChildEnded, engine, "", child)
+
 	script.Add(procedure.BallotCounted, engine, "", procedure.Counted{
 		Ballot:   1,
 		State:    rules.ElectionValid,
@@ -217,6 +240,7 @@ func Full(number string) *Script {
 		Issued:   60,
 		Returned: 60,
 	})
+
 	script.Add(procedure.RegisterEntered, engine, "", PartnersRow("结对中"))
 	script.Add(procedure.CaseClosed, engine, "", procedure.Closed{
 		Outcome: procedure.Outcome{State: procedure.Completed, Result: "执行期满，办结。"},
@@ -255,6 +279,7 @@ func (s *Script) Says(stage string, round int, h procedure.Holder, added string,
 		Holder: h,
 		Added:  added,
 	})
+
 	s.Add(procedure.TaskAnswered, Officer, "", procedure.Answered{
 		Task:   id,
 		Stage:  stage,

@@ -64,6 +64,7 @@ func Dump(t *testing.T, b Bundle, tables ...string) []string {
 			all = append(all, row)
 		}
 	}
+
 	slices.Sort(all)
 	return all
 }
@@ -87,6 +88,7 @@ func OutboxOf(t *testing.T, b Bundle) []string {
 		"SELECT source, unit, role, user_id, body FROM outbox ORDER BY at, source")
 	require.NoError(t, err)
 	defer func() { require.NoError(t, rows.Close()) }()
+
 	for rows.Next() {
 		var source, unit, role, user, body string
 		require.NoError(t, rows.Scan(&source, &unit, &role, &user, &body))
@@ -94,6 +96,7 @@ func OutboxOf(t *testing.T, b Bundle) []string {
 		list = append(list, strings.TrimSpace(kind+" "+unit+" "+role+" "+user))
 		require.NotContains(t, body, "同意", "no opinions")
 	}
+
 	require.NoError(t, rows.Err())
 	return list
 }
@@ -140,6 +143,7 @@ func RowsWithBoth(t *testing.T, b Bundle, voters, choices []string) (found []str
 	if b.Postgres() {
 		names = "SELECT table_name FROM information_schema.tables WHERE table_schema = current_schema() AND table_type = 'BASE TABLE'"
 	}
+
 	tables = map[string][2]int{}
 	for _, row := range QueryRows(t, raw, names) {
 		for _, text := range QueryRows(t, raw, fmt.Sprintf(`SELECT * FROM "%s"`, row)) {
@@ -158,6 +162,7 @@ func RowsWithBoth(t *testing.T, b Bundle, voters, choices []string) (found []str
 			}
 		}
 	}
+
 	return found, tables
 }
 
@@ -185,6 +190,7 @@ func ScanRows(t *testing.T, raw *sql.DB, query string, args ...any) (names []str
 	defer func() { require.NoError(t, rows.Close()) }()
 	names, err = rows.Columns()
 	require.NoError(t, err)
+
 	for rows.Next() {
 		values, targets := make([]any, len(names)), make([]any, len(names))
 		for i := range values {
@@ -193,6 +199,7 @@ func ScanRows(t *testing.T, raw *sql.DB, query string, args ...any) (names []str
 		require.NoError(t, rows.Scan(targets...))
 		all = append(all, values)
 	}
+
 	require.NoError(t, rows.Err())
 	return names, all
 }

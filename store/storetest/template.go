@@ -46,11 +46,13 @@ func (m *Template) make(o store.Options) ([]byte, error) {
 		return nil, err
 	}
 	defer func() { _ = os.RemoveAll(folder) }() // of temporary files
+
 	ctx, path := context.Background(), filepath.Join(folder, "gongzhi.db")
 	o.URL = "sqlite:" + path
 	if err := store.Migrate(ctx, o.URL); err != nil {
 		return nil, err
 	}
+
 	s, err := stores.Open(ctx, o)
 	if err != nil {
 		return nil, err
@@ -58,6 +60,7 @@ func (m *Template) make(o store.Options) ([]byte, error) {
 	if m.Fill != nil {
 		err = m.Fill(ctx, s)
 	}
+
 	closed := s.Close()
 	if err == nil {
 		err = closed // the last connection puts everything into the one file
@@ -65,5 +68,6 @@ func (m *Template) make(o store.Options) ([]byte, error) {
 	if err != nil {
 		return nil, fmt.Errorf("fill the template: %w", err)
 	}
+
 	return os.ReadFile(path)
 }

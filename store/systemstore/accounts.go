@@ -165,6 +165,7 @@ func newServiceRow(tx *gorm.DB, a record.ServiceAccount) (serviceRow, error) {
 		Disabled:    a.Disabled,
 		Revision:    a.Revision + 1,
 	}
+
 	if by.By.User != "" {
 		row.GrantedBy, row.GrantedAt = by.By.User, db.Micros(by.At)
 	}
@@ -174,6 +175,7 @@ func newServiceRow(tx *gorm.DB, a record.ServiceAccount) (serviceRow, error) {
 	if err := db.RequireRow(tx, "units", "code", a.Unit, store.CodeUnit, "单位"); err != nil {
 		return row, err
 	}
+
 	return row, db.RequireRow(tx, "users", "id", a.Responsible, store.CodeUser, "账号")
 }
 
@@ -184,6 +186,7 @@ func auditServiceChange(tx *gorm.DB, what string, old record.ServiceAccount) err
 	if err != nil {
 		return err
 	}
+
 	describe := func(a record.ServiceAccount) [7]string {
 		if a.Revision == 0 {
 			return [7]string{}
@@ -199,11 +202,13 @@ func auditServiceChange(tx *gorm.DB, what string, old record.ServiceAccount) err
 			map[bool]string{false: "使用中", true: "已停用"}[a.Disabled],
 		}
 	}
+
 	var changes []record.AuditChange
 	before, after := describe(old), describe(now)
 	for i, name := range []string{"名称", "所属单位", "负责人", "权限", "可以发起的事项", "每分钟请求数", "状态"} {
 		changes = store.AppendChange(changes, name, before[i], after[i])
 	}
+
 	return auditService(tx, now, what, changes)
 }
 
@@ -235,10 +240,12 @@ func (r *Reader) ServiceHolders(ctx context.Context, q record.HolderQuery) ([]pr
 	if a == nil {
 		return nil, err
 	}
+
 	district, err := r.core.Unit(ctx, q.District)
 	if err != nil || !strings.HasPrefix(district.Path, a.Area()) {
 		return nil, err
 	}
+
 	return []procedure.Holder{{
 		Unit:     a.Unit,
 		UnitName: a.UnitName,

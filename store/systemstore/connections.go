@@ -40,6 +40,7 @@ func (r *Reader) Connections(ctx context.Context, district string) ([]record.Con
 	if err != nil {
 		return nil, fmt.Errorf("read the connections: %w", err)
 	}
+
 	all := make([]record.Connection, 0, len(rows))
 	for _, row := range rows {
 		c := record.Connection{
@@ -50,17 +51,20 @@ func (r *Reader) Connections(ctx context.Context, district string) ([]record.Con
 			Disabled: row.Disabled,
 			Revision: row.Revision,
 		}
+
 		if text, ok := r.core.Vault().Open(row.Endpoint, connectionOwner(row.ID)); !ok {
 			c.Lost = true
 		} else if c.Endpoint, err = db.Decode[record.Endpoint](text); err != nil {
 			return nil, err
 		}
+
 		at := slices.IndexFunc(all, func(o record.Connection) bool { return o.Name == c.Name })
 		if at < 0 || c.District != district {
 			at = len(all)
 		}
 		all = slices.Insert(all, at, c)
 	}
+
 	return all, nil
 }
 
@@ -71,6 +75,7 @@ func (s *Store) SaveConnection(ctx context.Context, c record.Connection, entry r
 	if err != nil {
 		return err
 	}
+
 	row := connectionRow{
 		ID:       c.ID,
 		District: c.District,
@@ -82,6 +87,7 @@ func (s *Store) SaveConnection(ctx context.Context, c record.Connection, entry r
 	if row.Endpoint, err = s.core.Vault().Seal(text, connectionOwner(c.ID)); err != nil {
 		return err
 	}
+
 	return s.changeConnection(ctx, entry, func(tx *gorm.DB) *gorm.DB {
 		if c.Revision == 0 {
 			return db.Once(tx).Create(&row)

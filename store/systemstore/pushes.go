@@ -53,6 +53,7 @@ func insertPushes(tx *gorm.DB, subscription string, pushes []record.Push, now ti
 	if len(pushes) == 0 {
 		return nil
 	}
+
 	rows := make([]pushRow, len(pushes))
 	for i, p := range pushes {
 		rows[i] = pushRow{
@@ -68,6 +69,7 @@ func insertPushes(tx *gorm.DB, subscription string, pushes []record.Push, now ti
 			Attempts:     "[]",
 		}
 	}
+
 	return db.ErrorOf(db.Once(tx, "subscription", "id").Create(&rows), "queue the pushes")
 }
 
@@ -117,12 +119,14 @@ func (s *Store) ClaimPush(ctx context.Context, subscription string, now, until t
 	if due.Error != nil || row.ID == "" {
 		return nil, db.ErrorOf(due, "look for a due push")
 	}
+
 	claimed := s.db.Write(ctx).Model(&pushRow{}).
 		Where("subscription = ? AND id = ? AND state = ? AND due = ?", subscription, row.ID, row.State, row.Due).
 		Update("due", db.Micros(until))
 	if claimed.Error != nil || claimed.RowsAffected == 0 {
 		return nil, db.ErrorOf(claimed, "claim the push")
 	}
+
 	row.Due = db.Micros(until)
 	p, err := row.push()
 	return &p, err
@@ -136,6 +140,7 @@ func (s *Store) SettlePush(ctx context.Context, p record.Push, o record.PushOutc
 	if err != nil {
 		return err
 	}
+
 	values := map[string]any{"state": string(o.State), "attempts": attempts, "due": db.Micros(o.Attempt.At)}
 	if o.State == record.PushPending {
 		values["due"] = db.Micros(o.Due)
@@ -143,6 +148,7 @@ func (s *Store) SettlePush(ctx context.Context, p record.Push, o record.PushOutc
 	if o.State == record.PushPending || o.State == record.PushFailed {
 		values["failures"] = p.Failures + 1
 	}
+
 	ofSubscription := map[string]any{}
 	if o.Gone {
 		ofSubscription["state"] = string(record.SubscriptionGone)
@@ -150,6 +156,7 @@ func (s *Store) SettlePush(ctx context.Context, p record.Push, o record.PushOutc
 	if !o.NotBefore.IsZero() {
 		ofSubscription["not_before"] = db.Micros(o.NotBefore)
 	}
+
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		if len(ofSubscription) > 0 {
 			if err := tx.Model(&subscriptionRow{ID: p.Subscription}).Updates(ofSubscription).Error; err != nil {
@@ -172,6 +179,7 @@ func (s *Store) ResendPushes(
 			if err := endReceiverDelay(tx, subscription); err != nil {
 				return nil, err
 			}
+
 			q := tx.Model(&pushRow{}).Where("subscription = ?", subscription)
 			if id != "" {
 				q = q.Where("id = ?", id)
@@ -180,6 +188,7 @@ func (s *Store) ResendPushes(
 					record.PushPending, record.PushFailed,
 				})
 			}
+
 			done := q.Updates(map[string]any{"state": string(record.PushPending), "failures": 0, "due": db.Micros(now)})
 			if done.Error != nil {
 				return nil, fmt.Errorf("resend: %w", done.Error)
@@ -187,6 +196,7 @@ func (s *Store) ResendPushes(
 			if n = done.RowsAffected; n == 0 && id != "" {
 				return nil, db.NotFound("delivery.not_found", "没有这条推送记录")
 			}
+
 			return store.AppendChange(store.AppendChange(nil, "事件", "", id), "条数", "",
 				strconv.FormatInt(n, 10)), nil
 		})
@@ -206,6 +216,7 @@ func (r *Reader) Pushes(
 		q = q.Where("(place, id) < (SELECT place, id FROM pushes WHERE subscription = ? AND id = ?)",
 			subscription, after)
 	}
+
 	var rows []pushRow
 	if err := q.Order("place DESC, id DESC").Limit(limit + 1).Find(&rows).Error; err != nil {
 		return page, fmt.Errorf("read the pushes: %w", err)
@@ -213,6 +224,7 @@ func (r *Reader) Pushes(
 	if len(rows) > limit {
 		rows, page.Next = rows[:limit], rows[limit-1].ID
 	}
+
 	page.Items, err = db.Convert(rows, pushRow.push)
 	return page, err
 }
@@ -226,6 +238,7 @@ func (r *Reader) PushTroubles(ctx context.Context) (map[string]record.PushTroubl
 		Waiting, Failing, Failed int64
 		Attempts                 string // of the oldest that has failed
 	}
+
 	err := r.db.Read(ctx).Raw(`SELECT subscription, count(CASE WHEN state = 'pending' THEN 1 END) AS waiting,
 		CASE WHEN sum(CASE WHEN state = 'pending' THEN failures END) > 1 THEN count(CASE WHEN state = 'pending' AND failures > 0 THEN 1 END) ELSE 0 END AS failing,
 		count(CASE WHEN state = 'failed' THEN 1 END) AS failed,
@@ -235,6 +248,7 @@ func (r *Reader) PushTroubles(ctx context.Context) (map[string]record.PushTroubl
 	if err != nil {
 		return nil, fmt.Errorf("count the pushes: %w", err)
 	}
+
 	all := map[string]record.PushTrouble{}
 	for _, row := range rows {
 		attempts, err := db.Decode[[]record.PushAttempt](row.Attempts)
@@ -247,6 +261,7 @@ func (r *Reader) PushTroubles(ctx context.Context) (map[string]record.PushTroubl
 		}
 		all[row.Subscription] = trouble
 	}
+
 	return all, nil
 }
 

@@ -115,6 +115,7 @@ func (s *Store) CreateSubscription(ctx context.Context, sub record.Subscription)
 		if err != nil {
 			return err
 		}
+
 		others, err := s.readSubscriptions(tx.Where("account = ?", sub.Account))
 		if err != nil {
 			return err
@@ -122,11 +123,13 @@ func (s *Store) CreateSubscription(ctx context.Context, sub record.Subscription)
 		if len(others) >= maxSubscriptions {
 			return db.Conflict("subscription.many", "一个对接系统至多有 %d 个订阅，请先删除不用的", maxSubscriptions)
 		}
+
 		for _, other := range others {
 			if other.URL == sub.URL {
 				return db.Conflict("subscription.exists", "这个地址已经订阅了。没有记下签名密钥的，请更换密钥")
 			}
 		}
+
 		row := subscriptionRow{
 			ID:      sub.ID,
 			Account: sub.Account,
@@ -139,6 +142,7 @@ func (s *Store) CreateSubscription(ctx context.Context, sub record.Subscription)
 		if err := tx.Create(&row).Error; err != nil {
 			return fmt.Errorf("create the subscription: %w", err)
 		}
+
 		return auditService(tx, a, "新建事件订阅", subscriptionChanges(record.Subscription{}, sub))
 	})
 }
@@ -177,12 +181,14 @@ func (s *Store) ChangeSubscription(
 				return nil, db.Conflict("subscription.unreadable",
 					"这台服务器解不开这个订阅，没有修改。请运维人员核对各台服务器的密钥；密钥确实丢了的，请删除以后重新订阅")
 			}
+
 			sub := old
 			change(&sub)
 			target, err := s.encryptURLAndSecrets(sub)
 			if err != nil {
 				return nil, err
 			}
+
 			err = tx.Model(&subscriptionRow{ID: id}).Updates(map[string]any{
 				"target":     target,
 				"types":      joinWords(sub.Types),
@@ -192,6 +198,7 @@ func (s *Store) ChangeSubscription(
 			if err != nil {
 				return nil, fmt.Errorf("change the subscription: %w", err)
 			}
+
 			return subscriptionChanges(old, sub), nil
 		})
 }
@@ -228,6 +235,7 @@ func subscriptionChanges(old, sub record.Subscription) []record.AuditChange {
 		record.SubscriptionPaused: "已暂停",
 		record.SubscriptionGone:   "对方已拒收",
 	}
+
 	var changes []record.AuditChange
 	if old.URL != sub.URL {
 		changes = append(changes, record.AuditChange{
@@ -236,6 +244,7 @@ func subscriptionChanges(old, sub record.Subscription) []record.AuditChange {
 			After:  receiverHost(sub),
 		})
 	}
+
 	changes = store.AppendChange(changes, "事件", joinWords(old.Types), joinWords(sub.Types))
 	return store.AppendChange(changes, "状态", states[old.State], states[sub.State])
 }

@@ -41,12 +41,14 @@ func (r tokenRow) token() (record.ServiceToken, error) {
 		Expires:    db.Moment(r.Expires),
 		UsedFrom:   r.UsedFrom,
 	}
+
 	if r.Revoked != 0 {
 		t.Revoked = new(db.Moment(r.Revoked))
 	}
 	if r.Used != 0 {
 		t.Used = new(db.Moment(r.Used))
 	}
+
 	return t, nil
 }
 
@@ -76,6 +78,7 @@ func (s *Store) AddServiceToken(ctx context.Context, t record.ServiceToken) erro
 		if err != nil {
 			return err
 		}
+
 		inUse, err := readTokens(
 			tx.Where("account = ? AND revoked = 0 AND expires > ?", t.Account, db.Micros(t.Issued)),
 		)
@@ -85,6 +88,7 @@ func (s *Store) AddServiceToken(ctx context.Context, t record.ServiceToken) erro
 		if len(inUse) >= record.MaxTokens {
 			return db.Conflict("token.many", "同时至多有 %d 个有效的令牌，请先吊销不再使用的那个", record.MaxTokens)
 		}
+
 		row := tokenRow{
 			ID:         t.ID,
 			Account:    t.Account,
@@ -98,6 +102,7 @@ func (s *Store) AddServiceToken(ctx context.Context, t record.ServiceToken) erro
 		if err := tx.Create(&row).Error; err != nil {
 			return fmt.Errorf("store the token: %w", err)
 		}
+
 		return auditService(
 			tx,
 			a,

@@ -32,6 +32,7 @@ func notExcluded(exclusions []record.Exclusion, column string) db.Condition {
 		}
 		roles[i] = append(roles[i], role)
 	}
+
 	list := make([]db.Condition, len(terms))
 	for i, x := range terms {
 		list[i] = db.Where("kept.role IN ?", roles[i])
@@ -42,6 +43,7 @@ func notExcluded(exclusions []record.Exclusion, column string) db.Condition {
 			list[i] = list[i].And(filedBefore(x.FiledBefore))
 		}
 	}
+
 	c := db.Where("NOT EXISTS (SELECT 1 FROM " + HoldersTable + " AS kept WHERE kept.case_number = " + column +
 		" AND kept.unit = ''").And(db.Either(list))
 	return db.Where(c.SQL()+")", c.Args()...)

@@ -109,8 +109,11 @@ const enteredIn = `EXISTS (SELECT 1 FROM cases AS filed
 
 // filedAsOwn holds for the holder rows of the user who filed a personal case: see record.Case.IsPersonal.
 const filedAsOwn = `EXISTS (SELECT 1 FROM cases AS filed WHERE filed.number = case_holders.case_number
-	AND filed.initiator = case_holders.user_id AND (filed.initiator_role = '` + string(procedure.Member) + `' OR EXISTS (
-		SELECT 1 FROM case_holders AS mark WHERE mark.case_number = filed.number AND mark.unit = '' AND mark.role = '` + ConfinedRole + `')))`
+	AND filed.initiator = case_holders.user_id AND (filed.initiator_role = '` + string(
+	procedure.Member,
+) + `' OR EXISTS (
+		SELECT 1 FROM case_holders AS mark WHERE mark.case_number = filed.number AND mark.unit = '' AND mark.role = '` +
+	ConfinedRole + `')))`
 
 // holderConditions returns conditions for a grant's rows in case_holders. It omits some that the paths in
 // known cover anyway.
@@ -119,6 +122,7 @@ func holderConditions(g record.Grant, known []string) (held []db.Condition) {
 	for _, prefix := range known {
 		covered[path.Base(prefix)] = true
 	}
+
 	uncovered := func(unit string) bool { return !covered[unit] }
 	for _, h := range groupHolders(g.Holders, AnyRole) {
 		switch {
@@ -134,6 +138,7 @@ func holderConditions(g record.Grant, known []string) (held []db.Condition) {
 			held = append(held, db.Where("unit IN ? AND role = ? AND user_id = ?", h.units, h.role, h.user))
 		}
 	}
+
 	return held
 }
 

@@ -51,8 +51,10 @@ func wrapWorkplaceError(what string, err error) error {
 
 // CountWorkplaceCall adds one to the month's count of calls to the workplace app.
 func (s *Store) CountWorkplaceCall(ctx context.Context, month string) error {
-	return wrapWorkplaceError("count a call", s.db.Write(ctx).Exec(`INSERT INTO workplace_calls (month, calls) VALUES (?, 1)
-		ON CONFLICT (month) DO UPDATE SET calls = workplace_calls.calls + 1`, month).Error)
+	return wrapWorkplaceError("count a call", s.db.Write(ctx).Exec(
+		`INSERT INTO workplace_calls (month, calls) VALUES (?, 1)
+		ON CONFLICT (month) DO UPDATE SET calls = workplace_calls.calls + 1`, month,
+	).Error)
 }
 
 // NoteWorkplaceFault stores why a part of the workplace app is failing, and until when. An empty reason
@@ -79,6 +81,7 @@ func (r *Reader) WorkplaceStatus(ctx context.Context, month string, now time.Tim
 	if err := r.db.Read(ctx).Where("until > ?", db.Micros(now)).Order("part").Find(&faults).Error; err != nil {
 		return s, wrapWorkplaceError("read the faults", err)
 	}
+
 	for _, f := range faults {
 		s.Faults = append(s.Faults, workplace.Fault{
 			Part:   workplace.Part(f.Part),
@@ -86,8 +89,14 @@ func (r *Reader) WorkplaceStatus(ctx context.Context, month string, now time.Tim
 			Until:  db.Moment(f.Until),
 		})
 	}
-	err = r.db.Read(ctx).Raw(`SELECT COALESCE((SELECT calls FROM workplace_calls WHERE month = ?), 0), count(*), COALESCE(max(reason), '')
-		FROM workplace_todos WHERE reason <> ''`, month).Row().Scan(&s.Calls, &s.StuckTodos, &s.StuckReason)
+
+	err = r.db.Read(ctx).
+		Raw(
+			`SELECT COALESCE((SELECT calls FROM workplace_calls WHERE month = ?), 0), count(*), COALESCE(max(reason), '')
+		FROM workplace_todos WHERE reason <> ''`,
+			month,
+		).
+		Row().Scan(&s.Calls, &s.StuckTodos, &s.StuckReason)
 	return s, wrapWorkplaceError("read the status", err)
 }
 
@@ -132,6 +141,7 @@ func (s *Store) ClaimReceipts(ctx context.Context, now, until time.Time, limit i
 	if err != nil || len(rows) == 0 {
 		return nil, wrapWorkplaceError("read the receipts", err)
 	}
+
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		list = nil
 		for _, r := range rows {
@@ -153,6 +163,7 @@ func (s *Store) ClaimReceipts(ctx context.Context, now, until time.Time, limit i
 		}
 		return nil
 	})
+
 	return list, wrapWorkplaceError("claim the receipts", err)
 }
 

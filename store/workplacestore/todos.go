@@ -43,7 +43,8 @@ func dueTodosQuery() string {
 	FROM (SELECT w.*, tasks.due, tasks.body, CASE WHEN tasks.open
 		AND EXISTS (SELECT 1 FROM users JOIN contacts ON contacts.user_id = users.id
 			WHERE users.id = w.user_id AND NOT users.disabled AND lower(contacts.workplace) = lower(w.account))
-		AND EXISTS (SELECT 1 FROM posts WHERE ` + peoplestore.Confers("tasks.holder_unit", "tasks.holder_role", "tasks.holder_user") + `
+		AND EXISTS (SELECT 1 FROM posts WHERE ` +
+		peoplestore.Confers("tasks.holder_unit", "tasks.holder_role", "tasks.holder_user") + `
 			AND posts.from_day <= ? AND (posts.to_day = '' OR posts.to_day >= ?)
 			AND (posts.user_id = w.user_id OR EXISTS (SELECT 1 FROM delegations d WHERE d.from_user = posts.user_id AND d.to_user = w.user_id
 				AND d.revoked = 9223372036854775807 AND d.begin_day <= ? AND d.end_day >= ?)))
@@ -78,6 +79,7 @@ func (s *Store) ClaimTodos(
 	if err != nil || len(due) == 0 {
 		return nil, wrapWorkplaceError("read the to-dos", err)
 	}
+
 	err = s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		list = nil
 		for _, t := range due {
@@ -93,6 +95,7 @@ func (s *Store) ClaimTodos(
 		}
 		return nil
 	})
+
 	return list, wrapWorkplaceError("claim the to-dos", err)
 }
 

@@ -65,9 +65,11 @@ func TestAccess(t *testing.T) {
 	for _, c := range callers {
 		common.enter(t, c.login)
 	}
+
 	common.before = common.Kept()
 	var mu sync.Mutex
 	found := map[string][]string{}
+
 	t.Run("routes", func(t *testing.T) {
 		for _, r := range table {
 			s, ok := samples[r.ID]
@@ -85,6 +87,7 @@ func TestAccess(t *testing.T) {
 		}
 	})
 	require.Equal(t, common.before, common.Kept(), "somebody who reads, or was not let in, has changed something")
+
 	common.enter(t, "clerk").Do(http.MethodDelete, "/drafts/d1", nil)
 	require.NotEqual(t, common.before, common.Kept(), "control")
 	require.Len(t, samples, len(table), "a sample without a route")
@@ -92,11 +95,13 @@ func TestAccess(t *testing.T) {
 		require.NoError(t, os.WriteFile(accessFile, []byte(accessText(table, found)), 0o600))
 		return
 	}
+
 	for id, row := range found {
 		require.Equal(t, known[id], row,
 			"%s lets in others than %s says; if that is meant, run: go test ./test/api -run 'TestAccess$' -update",
 			id, accessFile)
 	}
+
 	if len(found) < len(table) { // some routes were chosen with -run
 		return
 	}
@@ -112,6 +117,7 @@ func tryEverybody(t *testing.T, r rest.Route, s sample, known []string, common *
 	for i := range order {
 		order[i] = i
 	}
+
 	rank := func(i int) int {
 		switch {
 		case known != nil && known[i] != letIn:
@@ -121,6 +127,7 @@ func tryEverybody(t *testing.T, r rest.Route, s sample, known []string, common *
 		}
 		return 2
 	}
+
 	slices.SortStableFunc(order, func(a, b int) int { return rank(a) - rank(b) })
 	var own *visited
 	for _, i := range order {
@@ -136,14 +143,17 @@ func tryEverybody(t *testing.T, r rest.Route, s sample, known []string, common *
 		if rank(i) == 1 && r.Method != http.MethodGet {
 			own.unchanged(t)
 		}
+
 		row[i] = own.tries(t, r, own.sample, login)
 		// whoever came before him may have changed what he asks for
 		if own.changed && (known == nil || row[i] != known[i]) {
 			own = arrive(t, s)
 			row[i] = own.tries(t, r, own.sample, login)
 		}
+
 		own.changed = own.changed || (row[i] == letIn && r.Method != http.MethodGet)
 	}
+
 	if own != nil && r.Method == http.MethodGet {
 		own.unchanged(t)
 	}
@@ -214,9 +224,11 @@ func (v *visited) tries(t *testing.T, r rest.Route, s sample, login string) stri
 		require.Equal(t, notHim, verdict(t, r, s.send(&g.Client, r.Method)), "%s: the policy refuses %q", r.ID, login)
 		return notHim
 	}
+
 	if s.foreign != "" && login == s.by {
 		require.Equal(t, http.StatusNotFound, g.Do(r.Method, s.path, s.foreign).Code)
 	}
+
 	status := s.send(&g.Client, r.Method)
 	if login == s.by {
 		want := s.status
@@ -226,6 +238,7 @@ func (v *visited) tries(t *testing.T, r rest.Route, s sample, login string) stri
 		require.Equal(t, want, status, "%s as %q", r.ID, login)
 		return letIn
 	}
+
 	return verdict(t, r, status)
 }
 
@@ -257,11 +270,13 @@ func readAccess(t *testing.T) map[string][]string {
 	if os.IsNotExist(err) {
 		return nil
 	}
+
 	require.NoError(t, err)
 	ids := map[string]string{}
 	for _, r := range newWorld(t).App.Server.Routes() {
 		ids["`"+r.Method+" "+r.Path+"`"] = r.ID
 	}
+
 	rows := map[string][]string{}
 	for line := range strings.Lines(string(raw)) {
 		cells := strings.Split(strings.TrimSpace(line), "|")
@@ -275,5 +290,6 @@ func readAccess(t *testing.T) map[string][]string {
 			rows[id] = cells[3 : len(cells)-1]
 		}
 	}
+
 	return rows
 }

@@ -27,9 +27,11 @@ func blankVariants(schemas map[string]*bodySchema, s *bodySchema, value any, bla
 	if s == nil {
 		return variants
 	}
+
 	if s.Ref != "" {
 		s = schemas[path.Base(s.Ref)]
 	}
+
 	switch v := value.(type) {
 	case string:
 		if s.MinLength > 0 {
@@ -50,6 +52,7 @@ func blankVariants(schemas map[string]*bodySchema, s *bodySchema, value any, bla
 			}
 		}
 	}
+
 	return variants
 }
 
@@ -67,6 +70,7 @@ func TestNoRouteTakesABlankRequiredText(t *testing.T) {
 		Components struct{ Schemas map[string]*bodySchema }
 	}
 	require.NoError(t, json.Unmarshal(filetest.Read(t, "../../web/src/api/openapi.json"), &doc))
+
 	all, tried := samples(arrive(t, sample{}).World), 0
 	for _, methods := range doc.Paths {
 		for method, op := range methods {
@@ -75,6 +79,7 @@ func TestNoRouteTakesABlankRequiredText(t *testing.T) {
 			if json.Unmarshal([]byte(s.body), &body) != nil {
 				continue
 			}
+
 			variants := func(blank string) map[string]any {
 				return blankVariants(doc.Components.Schemas, op.RequestBody.Content["application/json"].Schema,
 					body, blank)
@@ -82,6 +87,7 @@ func TestNoRouteTakesABlankRequiredText(t *testing.T) {
 			if len(variants("")) == 0 {
 				continue
 			}
+
 			tried++
 			t.Run(op.OperationID, func(t *testing.T) {
 				t.Parallel()
@@ -101,5 +107,6 @@ func TestNoRouteTakesABlankRequiredText(t *testing.T) {
 			})
 		}
 	}
+
 	require.Greater(t, tried, 30)
 }

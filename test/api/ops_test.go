@@ -25,6 +25,7 @@ func TestOperations_AnotherDistrict(t *testing.T) {
 	w := newWorld(t)
 	w.Stock()
 	w.Hires("far", "示例-远一", "HC", procedure.Operator)
+
 	before, far, near := w.Kept(), w.As("far"), w.As("operator")
 	samples := samples(w)
 	for _, r := range w.App.Server.Routes() {
@@ -40,6 +41,7 @@ func TestOperations_AnotherDistrict(t *testing.T) {
 			require.Contains(t, near.Do(r.Method, r.Path, nil).Body.String(), `"id"`, "control")
 		}
 	}
+
 	whole := `{"incidents":{"kind":"overdue","id":"` + w.Incident + `"},"remedy":"urge","reason":"来电"}`
 	servertest.RefusedWith(t, far.Do(http.MethodPost, "/batches", whole), http.StatusNotFound, "incident.not_found")
 	require.Equal(t, before, w.Kept(), "a 404 has done nothing")
@@ -53,6 +55,7 @@ func TestIncidentKindsInTheDocument(t *testing.T) {
 	for _, k := range ops.Kinds() {
 		want = append(want, string(k))
 	}
+
 	raw, err := app.Document()
 	require.NoError(t, err)
 	var whole struct {
@@ -64,6 +67,7 @@ func TestIncidentKindsInTheDocument(t *testing.T) {
 	}
 	require.NoError(t, json.Unmarshal(raw, &whole))
 	require.Equal(t, want, whole.Components.Schemas["IncidentView"].Properties["kind"].Enum)
+
 	doc := newWorld(t).App.Server.OpenAPI()
 	params := doc.Paths[urlpath.API+"/incidents"].Get.Parameters
 	i := slices.IndexFunc(params, func(p *huma.Param) bool { return p.Name == "kind" })

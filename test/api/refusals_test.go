@@ -94,6 +94,7 @@ func TestUploadsThatAreNone(t *testing.T) {
 	c := w.As("clerk")
 	require.Contains(t,
 		servertest.RefusedWith(t, c.Do(http.MethodPost, "/attachments", "{}"), 415, "input.media_type").Detail, "表单文件")
+
 	large := servertest.FileForm("大.txt", make([]byte, rest.MaxFile+1<<20), nil)
 	// not announced; refused before it has come
 	for length, body := range map[int64][]byte{-1: large.Data, 2 * rest.MaxFile: large.Data[:500]} {
@@ -176,6 +177,7 @@ func TestWhatIsNotThere(t *testing.T) {
 	w := newWorld(t, servertest.FiledBy("street"))
 	w.Stock()
 	purchasestest.Proven(w)
+
 	const get, post = http.MethodGet, http.MethodPost
 	for _, c := range []struct {
 		by, method, path string
@@ -193,17 +195,20 @@ func TestWhatIsNotThere(t *testing.T) {
 	} {
 		servertest.RefusedWith(t, w.As(c.by).Do(c.method, c.path, c.body), c.status, c.code)
 	}
+
 	download := func(id string) string {
 		return servertest.RefusedWith(t, w.As("member").Do(get, "/attachments/"+id, nil), 404,
 			"attachment.not_found").Detail
 	}
 	require.Equal(t, download("f1"), download("f404"), "somebody else's looks like none")
+
 	w.Uploaded(servertest.Attachment("f7", "office"))
 	use := func(id string) string {
 		r := w.As("clerk").Do(post, "/cases", `{"kind":"admission","form":{"title":"摸底"},"files":["`+id+`"]}`)
 		return servertest.RefusedWith(t, r, 422, "attachment.unknown").Detail
 	}
 	require.Equal(t, use("f7"), use("f404"))
+
 	r := w.As("admin").Do(post, "/units", `{"code":"0199","name":"新社区","level":"community","parent":"XW-99"}`)
 	require.Contains(t, servertest.RefusedWith(t, r, 422, "unit.parent").Detail, "不存在")
 }

@@ -42,6 +42,7 @@ func (s sample) world(t *testing.T) (*servertest.World, sample) {
 		s.path = v.WithTracker(s.path)
 		return v.World, s
 	}
+
 	if s.election != nil {
 		return s.election(t), s
 	}
@@ -49,12 +50,14 @@ func (s sample) world(t *testing.T) (*servertest.World, sample) {
 	if s.config != nil {
 		change = append(change, s.config)
 	}
+
 	w := newWorld(t, change...)
 	w.Stock()
 	s.path = withIncident(w, s.path)
 	if s.prepare != nil {
 		s.prepare(w)
 	}
+
 	return w, s
 }
 
@@ -97,6 +100,7 @@ func TestRoutesDocumentPolicies(t *testing.T) {
 			}
 		}
 	}
+
 	require.Equal(t, len(w.App.Server.Routes()), documented)
 	ids := map[string]bool{}
 	for _, r := range w.App.Server.Routes() {

@@ -17,6 +17,7 @@ func documentSamples(w *servertest.World) map[string]sample {
 		v := document.TemplateVersion{District: "XW", Kind: "receipt", Version: 1, Name: "回执.docx", At: w.Now}
 		require.NoError(w.T, w.AddDocumentTemplate(w.T.Context(), v, file, record.AuditEntry{}))
 	}
+
 	return map[string]sample{
 		"caseDocuments": {path: "/cases/" + number + "/documents", by: "clerk"},
 		"documents":     {path: "/documents?case=" + number, by: "clerk"},

@@ -84,6 +84,7 @@ func contractSamples() map[string]sample {
 	if err != nil {
 		panic(err) // texts and numbers
 	}
+
 	return map[string]sample{
 		"contracts":         {path: "/contracts", by: "street"},
 		"registerContract":  {path: "/contracts", by: "street", body: string(body)},
@@ -424,6 +425,7 @@ func pollSamples() map[string]sample {
 		require.NoError(t, err)
 		return v
 	}
+
 	open := func(t *testing.T) *pollstest.Voting { return pollstest.VoteWorld(t) }
 	held := func(t *testing.T) *pollstest.Voting {
 		v := pollstest.VoteWorld(t)
@@ -437,6 +439,7 @@ func pollSamples() map[string]sample {
 		require.NoError(t, err)
 		return v
 	}
+
 	withPlan := func(t *testing.T) *pollstest.Voting {
 		v := pollstest.VoteWorld(t)
 		v.Uploads("plan", "image/jpeg", "director")
@@ -445,6 +448,7 @@ func pollSamples() map[string]sample {
 			notice.WithFacts(polling.Enclosed{Files: []string{"plan"}}))
 		return v
 	}
+
 	before := func(t *testing.T) *pollstest.Voting { return pollstest.Preparing(t) }
 	return map[string]sample{
 		"pollDuties":   {vote: open, path: "/polls/duties", by: "clerk"},
@@ -487,7 +491,12 @@ func pollSamples() map[string]sample {
 		"letters":      {vote: open, path: pollPath + "/letters", by: "director", body: `{"building":"1"}`},
 		"printSheets":  {vote: open, path: pollPath + "/sheets/print", by: "director"},
 		"sheets":       {vote: open, path: pollPath + "/sheets?state=once", by: "auditor"},
-		"enterSheet":   {vote: open, path: pollPath + "/sheets", by: "director", body: `{"voter":"0005","choice":"yes"}`},
+		"enterSheet": {
+			vote: open,
+			path: pollPath + "/sheets",
+			by:   "director",
+			body: `{"voter":"0005","choice":"yes"}`,
+		},
 		"castAtDoor": {
 			vote: open,
 			path: pollPath + "/door",
@@ -532,7 +541,13 @@ func pollSamples() map[string]sample {
 		},
 		"withholdAreas":  {vote: before, path: pollPath + "/withhold-areas", by: "director", status: 204},
 		"exportFullPoll": {vote: pollstest.Over, path: pollPath + "/export", by: "auditor"},
-		"resumePoll":     {vote: held, path: pollPath + "/resume", by: "admin", body: `{"reason":"没有更新的备份"}`, status: 204},
+		"resumePoll": {
+			vote:   held,
+			path:   pollPath + "/resume",
+			by:     "admin",
+			body:   `{"reason":"没有更新的备份"}`,
+			status: 204,
+		},
 		"reminders":      {vote: open, path: pollPath + "/reminders", by: "director", body: `{}`},
 		"openVote":       {vote: open, path: "/vote/open", body: code + `}`},
 		"castVote":       {vote: open, path: "/vote/cast", body: code + `,"choice":"yes"}`},
@@ -547,6 +562,7 @@ func registerSamples() map[string]sample {
 	const sheet = `{"version":0,"systems":[{"title":"组织","indicators":[{"title":"办结","source":{"way":"cases","kind":"admission"},"target":1,"weight":1}]}]}`
 	const file = "事项,理由\n示例医院,结对\n"
 	of := "?register=" + url.QueryEscape("示例台账")
+
 	writes := func(w *servertest.World) {
 		d := flow.Template("simple")
 		d.Starts, d.Form[0].Title = []procedure.Role{procedure.StreetOffice}, "事项"
@@ -555,6 +571,7 @@ func registerSamples() map[string]sample {
 		}, d.Order...)
 		w.Defines("xw-listed", d, true)
 	}
+
 	imported := func(w *servertest.World) {
 		writes(w)
 		servertest.Read[record.RegisterImport](w.T,
@@ -695,32 +712,44 @@ func samples(world *servertest.World) map[string]sample {
 			body:   `{"old":"` + servertest.Password + `","new":"Xingwu-2027-tj"}`,
 			status: 204,
 		},
-		"demoAccounts":      {path: "/demo/accounts"},
-		"procedures":        {path: "/procedures", by: "clerk"},
-		"procedure":         {path: "/procedures/admission", by: "clerk"},
-		"check":             {path: "/procedures/admission/check", by: "clerk", body: `{"form":{}}`},
-		"procedureGraph":    {path: "/procedures/admission/graph", by: "clerk"},
-		"standing":          {path: "/procedures/admission/standing", by: "clerk"},
-		"drafts":            {path: "/drafts", by: "clerk"},
-		"createDraft":       {path: "/drafts", by: "clerk", body: `{"kind":"admission","title":"x","form":{}}`},
-		"draft":             {path: "/drafts/d1", by: "clerk"},
-		"saveDraft":         {path: "/drafts/d1", by: "clerk", body: `{"version":1,"title":"x","form":{}}`},
-		"deleteDraft":       {path: "/drafts/d1", by: "clerk", status: 204},
-		"upload":            {path: "/attachments", by: "clerk", upload: true},
-		"aboutAttachment":   {path: "/attachments/f1/about", by: "clerk"},
-		"download":          {path: "/attachments/f1", by: "clerk"},
-		"startCase":         {path: "/cases", by: "clerk", body: `{"kind":"admission","form":{}}`, status: 201},
-		"cases":             {path: "/cases", by: "clerk"},
-		"case":              {path: casePath, by: "clerk"},
-		"caseEvents":        {path: casePath + "/events", by: "member"},
-		"caseDeadline":      {path: casePath + "/deadlines/approval", by: "office"},
-		"verifyCase":        {path: casePath + "/verify", by: "auditor"},
-		"exportCase":        {path: casePath + "/archive.zip", by: "auditor", body: `{}`},
-		"archiveKey":        {path: "/public/archive-keys/XW-ZR-2026-014"},
-		"proposeCaseRemedy": {path: casePath + "/remedies", by: "operator", body: `{"remedy":"terminate","reason":"依据不足"}`},
-		"actOnCase":         {path: casePath + "/actions", by: "operator", body: `{"action":"terminate","opinion":"依据不足"}`},
-		"caseCorrections":   {path: casePath + "/corrections", by: "member"},
-		"previewCorrection": {path: casePath + "/corrections/preview", by: "clerk", body: `{"values":{"title":"入户摸底"}}`},
+		"demoAccounts":    {path: "/demo/accounts"},
+		"procedures":      {path: "/procedures", by: "clerk"},
+		"procedure":       {path: "/procedures/admission", by: "clerk"},
+		"check":           {path: "/procedures/admission/check", by: "clerk", body: `{"form":{}}`},
+		"procedureGraph":  {path: "/procedures/admission/graph", by: "clerk"},
+		"standing":        {path: "/procedures/admission/standing", by: "clerk"},
+		"drafts":          {path: "/drafts", by: "clerk"},
+		"createDraft":     {path: "/drafts", by: "clerk", body: `{"kind":"admission","title":"x","form":{}}`},
+		"draft":           {path: "/drafts/d1", by: "clerk"},
+		"saveDraft":       {path: "/drafts/d1", by: "clerk", body: `{"version":1,"title":"x","form":{}}`},
+		"deleteDraft":     {path: "/drafts/d1", by: "clerk", status: 204},
+		"upload":          {path: "/attachments", by: "clerk", upload: true},
+		"aboutAttachment": {path: "/attachments/f1/about", by: "clerk"},
+		"download":        {path: "/attachments/f1", by: "clerk"},
+		"startCase":       {path: "/cases", by: "clerk", body: `{"kind":"admission","form":{}}`, status: 201},
+		"cases":           {path: "/cases", by: "clerk"},
+		"case":            {path: casePath, by: "clerk"},
+		"caseEvents":      {path: casePath + "/events", by: "member"},
+		"caseDeadline":    {path: casePath + "/deadlines/approval", by: "office"},
+		"verifyCase":      {path: casePath + "/verify", by: "auditor"},
+		"exportCase":      {path: casePath + "/archive.zip", by: "auditor", body: `{}`},
+		"archiveKey":      {path: "/public/archive-keys/XW-ZR-2026-014"},
+		"proposeCaseRemedy": {
+			path: casePath + "/remedies",
+			by:   "operator",
+			body: `{"remedy":"terminate","reason":"依据不足"}`,
+		},
+		"actOnCase": {
+			path: casePath + "/actions",
+			by:   "operator",
+			body: `{"action":"terminate","opinion":"依据不足"}`,
+		},
+		"caseCorrections": {path: casePath + "/corrections", by: "member"},
+		"previewCorrection": {
+			path: casePath + "/corrections/preview",
+			by:   "clerk",
+			body: `{"values":{"title":"入户摸底"}}`,
+		},
 		"correctCase": {
 			path:    casePath + "/corrections",
 			by:      "clerk",
@@ -911,6 +940,7 @@ func samples(world *servertest.World) map[string]sample {
 		"openapi":         {path: "/openapi.json"},
 		"signInNotice":    {path: "/session/notice"},
 	}
+
 	maps.Copy(all, pollSamples())
 	maps.Copy(all, staffSamples())
 	maps.Copy(all, forecastSamples())
@@ -984,6 +1014,7 @@ func offerSamples() map[string]sample {
 	evaluation := "/cases/" + purchasestest.Bought + "/evaluation"
 	path := "/cases/" + purchasestest.Bought + "/offers"
 	bought := servertest.FiledBy("street")
+
 	return map[string]sample{
 		"caseArchive":    {path: "/cases/" + purchasestest.Bought + "/archive", by: "clerk"},
 		"caseLots":       {path: "/cases/" + purchasestest.Bought + "/lots", by: "clerk"},

@@ -26,6 +26,7 @@ func hasAssistant(w *servertest.World) {
 		Role: procedure.Assistant,
 		From: "2026-01-01",
 	}))
+
 	_, err := w.SavePreparation(w.T.Context(), record.Preparation{
 		ID:    "prepared",
 		State: record.PreparationWaiting,

@@ -14,12 +14,14 @@ func asksForStandard(w *servertest.World) {
 	const number = "XW-SQ-2026-001"
 	clerk := servertest.Actor("clerk")
 	post := procedure.Holder{Unit: clerk.Unit, Role: clerk.Role}
+
 	arrear := procedure.Arrear{
 		AmountChange: procedure.AmountChange{Field: "amount", Was: 1, Is: 2},
 		Payment:      9,
 		Day:          calendar.Date{Year: 2026, Month: 9, Day: 1},
 		Payer:        post,
 	}
+
 	order := record.Migration{
 		ID:        "m",
 		Kind:      "xw-simple",

@@ -19,6 +19,7 @@ func systemSamples() map[string]sample {
 		}
 		require.NoError(w.T, w.CreateSubscription(w.T.Context(), sub))
 	}
+
 	const account, subscription = "/service-accounts/hotline", "/service-accounts/hotline/subscriptions/s1"
 	const settings = `"name":"热线","unit":"XW-TJ","responsible":"clerk","scopes":["cases:read"]`
 	return map[string]sample{

@@ -64,6 +64,7 @@ func TestASchemaRequiresOnlyWhatEveryFilingHas(t *testing.T) {
 			assert.Contains(t, p.Writable(""), field, "%s: a later stage asks for it", kind)
 		}
 	}
+
 	var ui struct{ Needed []string }
 	require.NoError(t, json.Unmarshal(all["xw-report"].UI, &ui))
 	require.Equal(t, []string{"topic", "community", "still"}, ui.Needed,
@@ -76,12 +77,14 @@ func TestTheExamplesOfTheDocsMatchTheirSchemas(t *testing.T) {
 	command := regexp.MustCompile(
 		`(?s)cat >\S+ <<'\w+'\n(?P<form>\{)[^<>]*?gongzhi case start --form [^\n]* (?P<kind>[\w-]+)\)?\n`,
 	)
+
 	var pages []string
 	for _, pattern := range []string{"../../README*.md", "../../docs/*.md", "../../docs/*/*.md"} {
 		found, err := filepath.Glob(pattern)
 		require.NoError(t, err)
 		pages = append(pages, found...)
 	}
+
 	all, seen := publishedProcedures(t), map[procedure.Kind]bool{}
 	for _, page := range pages {
 		text, err := os.ReadFile(page)
@@ -98,6 +101,7 @@ func TestTheExamplesOfTheDocsMatchTheirSchemas(t *testing.T) {
 			}
 		}
 	}
+
 	require.Subset(t, slices.Collect(maps.Keys(seen)), []procedure.Kind{"admission", "convention", "xw-report"})
 }
 

@@ -95,6 +95,7 @@ func TestProof(t *testing.T) {
 				w.As("admin").Do(http.MethodPut, "/session/rules",
 					`{"factor":false,"days":0,"former":0,"again":true}`).Code,
 			)
+
 			w.Stock()
 			proposes(w)
 			ask.path = withIncident(w, ask.path)
@@ -103,6 +104,7 @@ func TestProof(t *testing.T) {
 			if ask.body == "" {
 				body = nil
 			}
+
 			w.After(auth.ProofLifetime)
 			servertest.RefusedWith(t, c.Keyed(key, ask.method, ask.path, body), 403, "proof.password")
 			servertest.RefusedWith(t, c.Keyed("", http.MethodPost, "/session/proof", `{"password":"wrong"}`), 422,
@@ -110,10 +112,12 @@ func TestProof(t *testing.T) {
 			servertest.RefusedWith(t, c.Keyed(key, ask.method, ask.path, body), 403, "proof.password")
 			require.Equal(t, 204,
 				c.Keyed("", http.MethodPost, "/session/proof", `{"password":"`+servertest.Password+`"}`).Code)
+
 			r := c.Keyed(key, ask.method, ask.path, body)
 			require.Less(t, r.Code, 300, r.Body.String())
 		})
 	}
+
 	w := newWorld(t)
 	c := w.As("operator")
 	secret, _ := w.WithFactor(c)
@@ -122,11 +126,13 @@ func TestProof(t *testing.T) {
 		return c.Do(http.MethodPost, "/cases/XW-ZR-2026-014/actions", `{"action":"terminate","opinion":"依据不足"}`)
 	}
 	servertest.RefusedWith(t, end(), 403, "proof.code")
+
 	servertest.RefusedWith(t, c.Keyed("", http.MethodPost, "/session/proof", `{"password":"`+servertest.Password+`"}`),
 		422, "factor.code")
 	require.Equal(t, 204,
 		c.Keyed("", http.MethodPost, "/session/proof", map[string]string{"code": w.Code(secret)}).Code)
 	require.Equal(t, 200, end().Code)
+
 	w.After(auth.ProofLifetime)
 	servertest.RefusedWith(t, c.Do(http.MethodPost, "/me/factor/recoveries", nil), 403, "proof.code")
 	servertest.RefusedWith(t, c.Do(http.MethodDelete, "/me/factor", nil), 403, "proof.code")

@@ -111,12 +111,14 @@ func TestEveryEntryOfACertifiedResultIsKept(t *testing.T) {
 	servertest.RefusedWith(t, enter("street", servertest.Certificate), 409, ballot.CodeResult)
 	servertest.Expect(t, 200, enter("director", servertest.Certificate))
 	servertest.Expect(t, 200, enter("street", servertest.Certificate))
+
 	var lines []string
 	for _, e := range servertest.Read[record.Page[record.AuditEntry]](
 		t, v.As("auditor").Do(http.MethodGet, "/deeds?kind=operation", nil),
 	).Items {
 		lines = append(lines, e.By.User+" "+e.What+" "+e.Changes[1].After[:1])
 	}
+
 	require.Equal(t, []string{"street 复核认证结果 9", "director 改正认证结果 9", "street 复核认证结果不一致 9", "director 录入认证结果 8"}, lines)
 }
 
@@ -126,6 +128,7 @@ func TestOneFirstOfficerOfEachRoleIsTrusted(t *testing.T) {
 	w := servertest.New(t)
 	w.Hires("far", "示例-远一", "HC", procedure.Admin)
 	c := w.As("far")
+
 	hire := func(login string, role procedure.Role) record.Post {
 		servertest.Expect(t, 200, c.Do(http.MethodPost, "/users", admin.NewUser{
 			ID:       login,
@@ -139,17 +142,20 @@ func TestOneFirstOfficerOfEachRoleIsTrusted(t *testing.T) {
 			From: "2026-09-01",
 		}))
 	}
+
 	hire("deputy", procedure.Admin)
 	servertest.Expect(t, 204, c.Do(http.MethodDelete, "/posts/"+hire("former.op", procedure.Operator).ID, nil))
 	hire("first.op", procedure.Operator)
 	hire("second.op", procedure.Operator)
 	hire("first.aud", procedure.Auditor)
+
 	var unverified []string
 	for _, a := range servertest.Read[admin.AccountChecks](
 		t, w.As("first.aud").Do(http.MethodGet, "/account-checks", nil),
 	).Accounts {
 		unverified = append(unverified, a.User)
 	}
+
 	require.ElementsMatch(t, []string{"deputy", "former.op", "second.op"}, unverified)
 }
 

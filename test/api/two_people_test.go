@@ -66,6 +66,7 @@ func TestControlIsJudgedAtTheTimeOfTheFirstAct(t *testing.T) {
 	p := servertest.RefusedWith(t, entersCount(w, "witness"), 409, access.CodeSamePerson)
 	require.Contains(t, p.Detail, "现在已经核实本人")
 	require.Contains(t, p.Detail, "确认示例-韩五的账号在本人手里")
+
 	w.Later(record.ControlDays*24*time.Hour - time.Minute)
 	servertest.RefusedWith(t, entersCount(w, "witness"), 409, access.CodeSamePerson)
 	w.Later(time.Hour)
@@ -151,6 +152,7 @@ func TestControlledOfficersApproveNothing(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	w.Hires("far", "示例-远一", "HC", procedure.Admin)
+
 	hire := func(by, login, role string) record.Post {
 		c := w.As(by)
 		servertest.Expect(t, 200, c.Do(http.MethodPost, "/users", admin.NewUser{
@@ -165,20 +167,24 @@ func TestControlledOfficersApproveNothing(t *testing.T) {
 			From: "2026-09-01",
 		}))
 	}
+
 	confirm := func(by string, p record.Post) *httptest.ResponseRecorder {
 		return w.As(by).Do(http.MethodPost, "/remedies/"+p.ID+"/confirm", `{"reason":"已核实"}`)
 	}
 	require.False(t, hire("far", "first.op", "operator").Waits)
 	require.False(t, hire("far", "first.aud", "auditor").Waits)
+
 	deputy := hire("far", "deputy", "admin")
 	require.Contains(t,
 		servertest.Read[[]opsapi.ProposalView](t, w.As("first.op").Do(http.MethodGet, "/remedies", nil))[0].Details,
 		"示例-deputy的账号由示例-远一于",
 	)
+
 	servertest.Expect(t, 200, confirm("first.op", deputy))
 	servertest.Expect(t, 200, confirm("first.op", hire("deputy", "late", "auditor")))
 	inspector := hire("far", "reader", string(procedure.Supervision))
 	servertest.RefusedWith(t, confirm("late", inspector), 409, access.CodeSamePerson)
+
 	// the password is still the given one
 	servertest.RefusedWith(t, w.Verifies("first.aud", "late"), 409, "account.unverifiable")
 	servertest.Expect(t, 200, confirm("first.aud", inspector))
@@ -259,6 +265,7 @@ func TestEnablingAProtectedAccountNeedsASecondPerson(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	w.Hires("phone", "示例-周七", "XW", procedure.Hotline)
+
 	administrator := w.As("admin")
 	for login, waits := range map[string]bool{"auditor": true, "inspector": true, "phone": true, "clerk": false} {
 		w.Exec("UPDATE users SET disabled = TRUE WHERE id = '" + login + "'")
@@ -288,6 +295,7 @@ func TestAnInspectorFromBeforeTheOfficersIsNamed(t *testing.T) {
 	t.Parallel()
 	w := servertest.New(t)
 	w.Hires("far", "示例-远一", "HC", procedure.Admin)
+
 	far := w.As("far")
 	for _, role := range []procedure.Role{
 		procedure.Supervision, procedure.PurchaseOffice, procedure.Operator, procedure.Auditor,
@@ -305,6 +313,7 @@ func TestAnInspectorFromBeforeTheOfficersIsNamed(t *testing.T) {
 			From: "2026-09-01",
 		}))
 	}
+
 	notes := servertest.Read[admin.Officers](t, far.Do(http.MethodGet, "/officers", nil)).Notes
 	require.Len(t, notes, 2)
 	require.Contains(t, notes[1], "请先核实示例-督查（hc."+string(procedure.Supervision)+"）：")

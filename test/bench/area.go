@@ -52,16 +52,19 @@ func demoArea(ctx context.Context, s *stores.Store) (*area, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	names := map[string]string{}
 	for _, u := range units {
 		names[u.Code] = u.Name
 	}
+
 	a := &area{code: demo.District, actors: map[procedure.Holder]procedure.Actor{}}
 	for _, p := range demo.People() {
 		for _, seat := range p.Posts {
 			a.put(seatOf(seat.Unit, names[seat.Unit], seat.Role), p.Login, p.Name)
 		}
 	}
+
 	return a, nil
 }
 
@@ -88,11 +91,13 @@ func newArea(ctx context.Context, s *stores.Store) (*area, error) {
 			failed = s.SaveUnit(ctx, u)
 		}
 	}
+
 	post := func(code, name string, role procedure.Role) {
 		a.put(seatOf(code, name, role),
 			strings.ToLower(code)+"."+strings.ReplaceAll(string(role), ".", "-"), "示例-"+name)
 	}
 	unit(second, "临河区", procedure.District)
+
 	for i := range 8 {
 		code, name := fmt.Sprintf("LH-B%d", i+1), fmt.Sprintf("临河区第%d局", i+1)
 		unit(code, name, procedure.Department, second)
@@ -101,6 +106,7 @@ func newArea(ctx context.Context, s *stores.Store) (*area, error) {
 			post(code, name, procedure.AdmissionMember)
 		}
 	}
+
 	for role, code := range map[procedure.Role]string{
 		procedure.AdmissionOffice: "LH-BG",
 		procedure.JointMeeting:    "LH-LX",
@@ -109,6 +115,7 @@ func newArea(ctx context.Context, s *stores.Store) (*area, error) {
 		unit(code, "临河区"+role.Title(), procedure.Department, second)
 		post(code, "临河区"+role.Title(), role)
 	}
+
 	for street := range 4 {
 		code, name := fmt.Sprintf("LH-%02d", street+1), fmt.Sprintf("临河区第%d街道", street+1)
 		unit(code, name, procedure.Street, second)
@@ -119,6 +126,7 @@ func newArea(ctx context.Context, s *stores.Store) (*area, error) {
 			post(below, belowName, procedure.CommunityDirector)
 		}
 	}
+
 	if failed != nil {
 		return nil, failed
 	}
@@ -133,6 +141,7 @@ func (a *area) man(ctx context.Context, s *stores.Store, which func(h procedure.
 	if err != nil {
 		return err
 	}
+
 	for h, actor := range a.actors {
 		if !which(h) {
 			continue
@@ -152,6 +161,7 @@ func (a *area) man(ctx context.Context, s *stores.Store, which func(h procedure.
 			return err
 		}
 	}
+
 	return nil
 }
 

@@ -41,6 +41,7 @@ func startBare(s *shape, log slog.Handler) (*bare, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	b := &bare{
 		client: c,
 		worker: sdkworker.New(c, bareQueue, sdkworker.Options{MaxConcurrentWorkflowTaskPollers: app.Pollers}),
@@ -50,6 +51,7 @@ func startBare(s *shape, log slog.Handler) (*bare, error) {
 		c.Close()
 		return nil, err
 	}
+
 	return b, nil
 }
 

@@ -44,10 +44,12 @@ func batches(ctx context.Context, b *bench) error {
 		if err != nil {
 			return err
 		}
+
 		large, err := p.rehearsed(ctx, many-few, many)
 		if err != nil {
 			return err
 		}
+
 		var rows [][]string
 		for i, r := range rehearsals {
 			of, worst := large[i].at(50), large[i].at(100)
@@ -61,6 +63,7 @@ func batches(ctx context.Context, b *bench) error {
 				verdict(worst < maxRehearsal),
 			})
 		}
+
 		return p.table(
 			fmt.Sprintf("rehearsal|%d cases: p50 ms|%d cases: p50 ms|max ms|a case ms|ratio|max < %s",
 				few, many, maxRehearsal),
@@ -93,6 +96,7 @@ func (p *place) loadReviews(ctx context.Context, s *stores.Store, n, there int) 
 	if err != nil {
 		return err
 	}
+
 	cal, err := s.Calendar(ctx, "")
 	if err != nil {
 		return err
@@ -101,17 +105,20 @@ func (p *place) loadReviews(ctx context.Context, s *stores.Store, n, there int) 
 	if err != nil {
 		return err
 	}
+
 	raw, err := openRaw(p.address, 4)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, raw.Close()) }()
+
 	l := &loader{maker: m, store: s, raw: raw, areas: []*area{first, first}, last: map[series]int{}, n: there}
 	if there > 0 { // their numbers are taken
 		for _, year := range []int{time.Now().Year() - 1, time.Now().Year()} {
 			l.last[series{first.code, "ZR", year}] = ownNumbers + there
 		}
 	}
+
 	if _, err := l.load(ctx, p.bench, n, func(int, int) fate { return reviewed }); err != nil {
 		return err
 	}
@@ -126,6 +133,7 @@ func (u *user) rehearse(ctx context.Context, order map[string]any, all int, quic
 	if quick {
 		repeat = 1
 	}
+
 	for range repeat {
 		var b opsapi.BatchView
 		began := time.Now()
@@ -137,5 +145,6 @@ func (u *user) rehearse(ctx context.Context, order map[string]any, all int, quic
 			return nil, fmt.Errorf("of %d cases %+v", all, b.Counts)
 		}
 	}
+
 	return took, nil
 }

@@ -103,6 +103,7 @@ func TestTogetherDoesEveryPieceOnceAndEndsAtTheFirstError(t *testing.T) {
 	t.Parallel()
 	b := &bench{options: options{clients: 4, seconds: 60}}
 	done := make([]int, 100)
+
 	got, err := b.stretch(t.Context(), 20, 80, func(_ context.Context, _, i int) (bool, error) {
 		done[i]++
 		return i%2 == 0, nil
@@ -110,6 +111,7 @@ func TestTogetherDoesEveryPieceOnceAndEndsAtTheFirstError(t *testing.T) {
 	require.NoError(t, err)
 	require.Len(t, got.took, 40)
 	require.Equal(t, 40, got.pending)
+
 	for i, n := range done {
 		require.Equal(t, i >= 20, n == 1, i)
 	}
@@ -121,6 +123,7 @@ func TestSlowPageMisses(t *testing.T) {
 	t.Parallel()
 	var out bytes.Buffer
 	b := &bench{out: &out}
+
 	of := func(page, query string, took time.Duration) look {
 		return look{page: page, who: "a", query: query, took: took}
 	}

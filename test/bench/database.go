@@ -50,16 +50,19 @@ func (b *bench) on(
 	if p.dir, err = b.folder(purpose + "-" + d.name); err != nil {
 		return err
 	}
+
 	_, _ = rand.Read(p.secret[:]) // never fails
 	err = os.WriteFile(filepath.Join(p.dir, "ballot.key"), []byte(hex.EncodeToString(p.secret[:])), 0o600)
 	if err != nil {
 		return err
 	}
+
 	var drop func() error
 	if p.address, drop, err = d.make(ctx, p.dir); err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, drop()) }()
+
 	st, err := prepare(ctx, p.address)
 	if err == nil {
 		err = st.Close()
@@ -67,6 +70,7 @@ func (b *bench) on(
 	if err != nil {
 		return err
 	}
+
 	return work(ctx, p)
 }
 

@@ -34,15 +34,29 @@ const (
 
 // day measures gongzhi up while a whole district works.
 func day(ctx context.Context, b *bench) error {
-	fmt.Fprintf(b.out, `gongzhi up for %s, with %d closed and at first %d open cases. %d people have the desk open: each follows the event stream, reloads
+	fmt.Fprintf(
+		b.out,
+		`gongzhi up for %s, with %d closed and at first %d open cases. %d people have the desk open: each follows the event stream, reloads
 as the console does, and opens another page every %s. A task is opened and answered every %s, a case filed every %s, a ballot cast
 every %s, and a resident's report with a picture filed and settled every %s. Work starts on time however slow the answers are.
-`, b.day, b.closed/10, b.open/2, b.people, browseEvery, decisionEvery, filingEvery, ballotEvery, reportEvery)
+`,
+		b.day,
+		b.closed/10,
+		b.open/2,
+		b.people,
+		browseEvery,
+		decisionEvery,
+		filingEvery,
+		ballotEvery,
+		reportEvery,
+	)
+
 	binary, err := b.program(ctx, "gongzhi")
 	if err != nil {
 		return err
 	}
 	sqlite := (&bench{options: options{database: "sqlite"}}).databases()[0]
+
 	return b.on(ctx, sqlite, "day", func(ctx context.Context, p *place) (err error) {
 		w := &workday{place: p, times: map[string]sample{}, failures: map[string]int{}, claimed: map[string]bool{}}
 		if err := w.seed(ctx); err != nil {
@@ -90,6 +104,7 @@ func (w *workday) seed(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+
 	err = w.stored(ctx, func(s *stores.Store) (err error) {
 		w.pollSecret, err = openPoll(ctx, s, w.poll, w.voters(), newLaps())
 		return err
@@ -97,6 +112,7 @@ func (w *workday) seed(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+
 	return w.inDistrict(ctx, func(l *loader) error {
 		w.area = l.areas[0]
 		return w.loadDistrict(ctx, l, w.closed/10, false)
@@ -127,16 +143,19 @@ func (w *workday) measure(ctx context.Context, up *program) error {
 	if err != nil {
 		return err
 	}
+
 	w.began = time.Now()
 	streams, leave := context.WithCancel(ctx)
 	defer leave()
 	working, stop := context.WithTimeout(ctx, w.day)
 	defer stop()
+
 	var present, busy sync.WaitGroup
 	for _, d := range w.desks {
 		present.Go(func() { d.follow(streams) })
 	}
 	var used []usage
+
 	routines = append(routines, routine{
 		w.day / 200,
 		func(context.Context, int) error {
@@ -148,6 +167,7 @@ func (w *workday) measure(ctx context.Context, up *program) error {
 			return errors.Join(err, dirErr)
 		},
 	})
+
 	ticks := up.ticks()
 	for _, a := range routines {
 		busy.Go(func() {
@@ -167,6 +187,7 @@ func (w *workday) measure(ctx context.Context, up *program) error {
 			}
 		})
 	}
+
 	busy.Wait()
 	ticks = up.ticks() - ticks
 	leave()
@@ -190,6 +211,7 @@ func (w *workday) printRequests() error {
 			verdict(took.at(95) < maxRequest),
 		})
 	}
+
 	err := w.table(fmt.Sprintf("request|answered|p50 ms|p95 ms|max ms|p95 < %s", maxRequest), rows)
 	fmt.Fprintf(w.out, "p95 of all by quarter of the run: %s, %s, %s, %s ms\n",
 		ms(w.quarters[0].at(95)), ms(w.quarters[1].at(95)), ms(w.quarters[2].at(95)), ms(w.quarters[3].at(95)))
@@ -198,6 +220,7 @@ func (w *workday) printRequests() error {
 	for _, text := range failures[:min(len(failures), 10)] {
 		fmt.Fprintf(w.out, "  %d × %s\n", w.failures[text], text)
 	}
+
 	return err
 }
 

@@ -95,6 +95,7 @@ func (w *workday) arrive(ctx context.Context) ([]routine, error) {
 			strings.Compare(a.User, b.User),
 		)
 	})
+
 	actors = slices.CompactFunc(actors, func(a, b procedure.Actor) bool { return a.User == b.User })
 	w.desks = make([]*desk, min(w.people, len(actors)))
 	byLogin := map[string]*desk{}
@@ -106,11 +107,13 @@ func (w *workday) arrive(ctx context.Context) ([]routine, error) {
 		w.desks[i] = &desk{user: u, day: w}
 		byLogin[u.Login] = w.desks[i]
 	}
+
 	present := func(holders []procedure.Holder) (list []procedure.Holder) {
 		return slices.DeleteFunc(slices.Clone(holders), func(h procedure.Holder) bool {
 			return byLogin[w.area.actors[h].User] == nil
 		})
 	}
+
 	communities, departments := present(w.area.communities), present(w.area.departments)
 	file := func(ctx context.Context, n int) error {
 		community, department := communities[n%len(communities)], departments[n%len(departments)]
@@ -128,10 +131,12 @@ func (w *workday) arrive(ctx context.Context) ([]routine, error) {
 	if err := w.together(ctx, w.open/2, func(ctx context.Context, _, n int) error { return file(ctx, n) }); err != nil {
 		return nil, err
 	}
+
 	report, err := w.reporting(ctx)
 	err = errors.Join(err, crowd(ctx, 2, len(w.desks), func(ctx context.Context, _, i int) error {
 		return w.desks[i].reload(ctx)
 	}))
+
 	return []routine{
 		{filingEvery, func(ctx context.Context, n int) error { return file(ctx, w.open+n) }},
 		{decisionEvery, w.decide},
@@ -152,6 +157,7 @@ func (d *desk) follow(ctx context.Context) {
 		return
 	}
 	defer resp.Body.Close()
+
 	news := make(chan struct{}, 1)
 	go func() {
 		defer close(news)
@@ -164,6 +170,7 @@ func (d *desk) follow(ctx context.Context) {
 			}
 		}
 	}()
+
 	var pace reloadPace
 	for range news {
 		select {
@@ -178,6 +185,7 @@ func (d *desk) follow(ctx context.Context) {
 			d.day.note("reload", 0, err)
 		}
 	}
+
 	if ctx.Err() == nil {
 		d.day.note("stream", 0, fmt.Errorf("it ended early, with status %d", resp.StatusCode))
 	}
@@ -237,6 +245,7 @@ func (w *workday) decide(ctx context.Context, _ int) error {
 	if d == nil {
 		return nil
 	}
+
 	number := task[:strings.LastIndexByte(task, '.')]
 	var detail struct {
 		Actions []struct {
@@ -247,10 +256,12 @@ func (w *workday) decide(ctx context.Context, _ int) error {
 			Needs   struct{ Target, Attachment bool }
 		}
 	}
+
 	err := errors.Join(d.Get(ctx, "/cases/"+number, &detail), d.Get(ctx, "/cases/"+number+"/events?limit=200", nil))
 	if err != nil {
 		return err
 	}
+
 	for _, a := range detail.Actions {
 		if a.Action != procedure.ActAnswer || a.Task != task || !a.Allowed || a.Needs.Target || a.Needs.Attachment {
 			continue
@@ -269,6 +280,7 @@ func (w *workday) decide(ctx context.Context, _ int) error {
 		}
 		break
 	}
+
 	return nil
 }
 
@@ -276,6 +288,7 @@ func (w *workday) decide(ctx context.Context, _ int) error {
 func (w *workday) claimTask() (at *desk, task string) {
 	w.mu.Lock()
 	defer w.mu.Unlock()
+
 	n := 0
 	for _, d := range w.desks {
 		d.mu.Lock()
@@ -290,6 +303,7 @@ func (w *workday) claimTask() (at *desk, task string) {
 		}
 		d.mu.Unlock()
 	}
+
 	w.claimed[task] = true
 	return at, task
 }

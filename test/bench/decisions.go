@@ -23,13 +23,19 @@ const leastThroughput = 0.75
 
 // decisions measures both shapes.
 func decisions(ctx context.Context, b *bench) error {
-	fmt.Fprintf(b.out, `A decision is the 准入办's 已阅 in a case of 拒绝未准入的工作: POST /tasks/{id}/actions answered 200, the projection updated.
+	fmt.Fprintf(
+		b.out,
+		`A decision is the 准入办's 已阅 in a case of 拒绝未准入的工作: POST /tasks/{id}/actions answered 200, the projection updated.
 It is the cheapest honest one: one task answered, its stage left, nothing opened; the case stays open. Cases are filed and sessions
 signed in before. Bare: a pre-started workflow takes one update, runs one empty local activity and stays open. The floor: the same between
 two bare commits of one row each in the product's database, since a command is stored before it is sent and its events afterwards,
 behind a bare HTTP server, which knows no session, checks nothing and answers with a word.
 %d clients on each side, %d rounds in turn after one to warm up, at most %d s a stretch.
-`, b.clients, rounds, b.seconds)
+`,
+		b.clients,
+		rounds,
+		b.seconds,
+	)
 	return b.onEach(ctx, "decisions", func(ctx context.Context, p *place) error {
 		return p.running(ctx, func(s *shape) error { return b.shapeDecisions(ctx, s, p.address) })
 	})
@@ -116,6 +122,7 @@ func overHTTP(clients int, work act) (asked act, stop func()) {
 		}
 		_, _ = io.WriteString(w, "done") // the client tells if it does not arrive
 	}))
+
 	users := make([]*user, clients)
 	for i := range users {
 		users[i] = visitor(server.URL)
@@ -161,6 +168,7 @@ func (b *bench) fileRefusals(ctx context.Context, base string, n int) ([]string,
 		return nil, err
 	}
 	defer closeAll(directors)
+
 	tasks := make([]string, n)
 	err = b.together(ctx, n, func(ctx context.Context, client, i int) error {
 		number, err := directors[client].File(ctx, refusal.Kind, refusalForm(i))
@@ -194,11 +202,13 @@ func (b *bench) decided(ctx context.Context, u *user, tasks []string) error {
 			open++
 		}
 	}
+
 	if open > 0 {
 		fmt.Fprintf(b.out,
 			"%d of %d tasks that were looked at again are still open: a stretch ended before its work was done\n",
 			open, (len(tasks)+step-1)/step)
 	}
+
 	return nil
 }
 

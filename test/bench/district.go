@@ -74,9 +74,16 @@ var (
 
 // district measures the desk, the lists, the search and the overview before and after the closed cases grow tenfold.
 func district(ctx context.Context, b *bench) error {
-	fmt.Fprintf(b.out, `%d streets, %d communities, %d accounts. Closed cases are spread over %d years. Whole requests over the loopback, one after the
+	fmt.Fprintf(
+		b.out,
+		`%d streets, %d communities, %d accounts. Closed cases are spread over %d years. Whole requests over the loopback, one after the
 other, for five people who see much or little; every list also one page further. First requests count.
-`, districtStreets, districtStreets*streetCommunities, districtAccounts, districtYears)
+`,
+		districtStreets,
+		districtStreets*streetCommunities,
+		districtAccounts,
+		districtYears,
+	)
 	return b.onEach(ctx, "district", func(ctx context.Context, p *place) error {
 		return p.inDistrict(ctx, func(l *loader) error {
 			if err := p.loadDistrict(ctx, l, p.open, true); err != nil {
@@ -85,6 +92,7 @@ other, for five people who see much or little; every list also one page further.
 			if err := p.loadDistrict(ctx, l, p.closed/10, false); err != nil {
 				return err
 			}
+
 			few, err := p.readDistrict(ctx, l.store)
 			if err != nil {
 				return err
@@ -92,6 +100,7 @@ other, for five people who see much or little; every list also one page further.
 			if err := p.growTenfold(ctx, l); err != nil {
 				return err
 			}
+
 			many, err := p.readDistrict(ctx, l.store)
 			if err != nil {
 				return err
@@ -106,6 +115,7 @@ func (p *place) readDistrict(ctx context.Context, st *stores.Store) (measured []
 	staff := append(slices.Clone(districtLists), districtSearch)
 	leaders := slices.Concat(staff, leaderPages)
 	began := time.Now()
+
 	err = p.running(ctx, func(s *shape) error {
 		if _, err := firstSweep(ctx, st, began); err != nil {
 			return err
@@ -127,6 +137,7 @@ func (p *place) readDistrict(ctx context.Context, st *stores.Store) (measured []
 		}
 		return nil
 	})
+
 	return measured, err
 }
 
@@ -137,6 +148,7 @@ func (b *bench) printGrowth(few, many []look) error {
 		before, _ := timesOf(p, few)
 		after, queries := timesOf(p, many)
 		ratio := after.at(95).Seconds() / before.at(95).Seconds()
+
 		target := fmt.Sprintf("< %s: %s", maxReport, verdict(after.at(95) < maxReport))
 		if i < len(districtLists) {
 			target = fmt.Sprintf("≤ %.1f times, < %s: %s",
@@ -145,6 +157,7 @@ func (b *bench) printGrowth(few, many []look) error {
 		if len(after) == 0 {
 			target = "not measured"
 		}
+
 		which, median := slowest(queries)
 		rows = append(rows, []string{
 			p.name,
@@ -157,6 +170,7 @@ func (b *bench) printGrowth(few, many []look) error {
 			which,
 		})
 	}
+
 	err := b.table(
 		fmt.Sprintf(
 			"page|requests|p95 ms: %d closed|%d closed|ratio|target|slowest query ms|which (person, address, pages on)",
@@ -164,6 +178,7 @@ func (b *bench) printGrowth(few, many []look) error {
 		),
 		rows,
 	)
+
 	b.printRefused(many)
 	return err
 }

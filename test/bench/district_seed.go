@@ -64,12 +64,14 @@ func (p *place) loadDistrict(ctx context.Context, l *loader, n int, open bool) e
 			years: districtYears,
 		}
 	})
+
 	messages := 0
 	for more := true; more && err == nil; {
 		var fanned notify.Fanned
 		fanned, err = l.store.FanOut(ctx, notify.Tick{Engine: l.now, Case: l.now})
 		messages, more = messages+fanned.Deliveries, fanned.More
 	}
+
 	fmt.Fprintf(p.out, "loaded %d %s cases with %d events and %d messages in %s\n",
 		n, map[bool]string{true: "open", false: "closed"}[open], done.events, messages,
 		time.Since(began).Round(time.Second))
@@ -89,8 +91,11 @@ func (p *place) vacuum(ctx context.Context, raw *rawDB) error {
 // of so many cases would take a quarter of an hour on each database.
 func (p *place) growTenfold(ctx context.Context, l *loader) error {
 	began := time.Now()
-	statements := []string{`CREATE TABLE twins AS SELECT number AS original, number || '-' || k.column1 AS twin, CAST(k.column1 AS BIGINT) AS k
-		FROM (VALUES ('1'), ('2'), ('3'), ('4'), ('5'), ('6'), ('7'), ('8'), ('9')) AS k CROSS JOIN cases WHERE open = FALSE ORDER BY 2`}
+	statements := []string{
+		`CREATE TABLE twins AS SELECT number AS original, number || '-' || k.column1 AS twin, CAST(k.column1 AS BIGINT) AS k
+		FROM (VALUES ('1'), ('2'), ('3'), ('4'), ('5'), ('6'), ('7'), ('8'), ('9')) AS k CROSS JOIN cases WHERE open = FALSE ORDER BY 2`,
+	}
+
 	for _, table := range []string{
 		"case_holders", "case_areas", "case_words", "case_form_units", "tasks", "copies", "deliveries", "cases",
 	} {
@@ -100,16 +105,19 @@ func (p *place) growTenfold(ctx context.Context, l *loader) error {
 		}
 		statements = append(statements, statement)
 	}
+
 	statements = append(statements, "UPDATE desk_counts SET n = 10 * n",
 		"UPDATE outbox_head SET last = (SELECT max(n) FROM deliveries)")
 	if !p.split {
 		statements = slices.Insert(statements, 0, "PRAGMA cache_size = -500000")
 	}
+
 	for _, statement := range statements {
 		if _, err := l.raw.ExecContext(ctx, statement); err != nil {
 			return fmt.Errorf("%s: %w", statement, err)
 		}
 	}
+
 	if err := l.raw.copyTables(ctx, "chains", "events", "commands", "filings", "private_keys"); err != nil {
 		return err
 	}
@@ -126,6 +134,7 @@ func (r *rawDB) copyRows(ctx context.Context, table string) (string, error) {
 	if err != nil {
 		return "", err
 	}
+
 	columns, err := rows.Columns()
 	key := "case_number"
 	for i, name := range columns {
@@ -143,6 +152,7 @@ func (r *rawDB) copyRows(ctx context.Context, table string) (string, error) {
 			columns[i] += " + k * (SELECT last FROM outbox_head)"
 		}
 	}
+
 	return fmt.Sprintf("INSERT INTO %s SELECT %s FROM twins CROSS JOIN %[1]s WHERE %[3]s = original",
 			table, strings.Join(columns, ", "), key),
 		errors.Join(err, rows.Err(), rows.Close())
@@ -182,11 +192,13 @@ func realDistrict(ctx context.Context, s *stores.Store) (currentArea *area, err 
 		}
 		return u
 	}
+
 	accounts := 0
 	hire := func(u record.Unit, roles ...procedure.Role) {
 		if accounts == districtAccounts {
 			return
 		}
+
 		user := record.User{
 			ID:   strings.ToLower(u.Code) + "." + strings.ReplaceAll(string(roles[0]), ".", "-"),
 			Name: fmt.Sprint("示例-", accounts),
@@ -194,6 +206,7 @@ func realDistrict(ctx context.Context, s *stores.Store) (currentArea *area, err 
 		if err == nil {
 			err = s.CreateUser(ctx, user, hash)
 		}
+
 		for i, role := range roles {
 			currentArea.put(seatOf(u.Code, u.Name, role), user.ID, user.Name)
 			if err == nil {
@@ -207,8 +220,10 @@ func realDistrict(ctx context.Context, s *stores.Store) (currentArea *area, err 
 				})
 			}
 		}
+
 		accounts++
 	}
+
 	top := unit(currentArea.code, "东江区", procedure.District, record.Unit{Code: "YT", Path: "/YT/"})
 	offices := append([]procedure.Role{
 		procedure.AdmissionOffice, procedure.JointMeeting, procedure.Supervision,
@@ -221,6 +236,7 @@ func realDistrict(ctx context.Context, s *stores.Store) (currentArea *area, err 
 			hire(u, offices[i])
 		}
 	}
+
 	var communities []record.Unit
 	for i := range districtStreets {
 		street := unit(fmt.Sprintf("DJ-%02d", i+1), fmt.Sprintf("第%d街道", i+1), procedure.Street, top)
@@ -231,6 +247,7 @@ func realDistrict(ctx context.Context, s *stores.Store) (currentArea *area, err 
 				unit(fmt.Sprintf("%s%02d", street.Code, n+1), fmt.Sprintf("第%d社区", n+1), procedure.Community, street))
 		}
 	}
+
 	for _, roles := range [][]procedure.Role{
 		{procedure.CommunityDirector, procedure.PartySecretary},
 		{procedure.Witness},
@@ -241,5 +258,6 @@ func realDistrict(ctx context.Context, s *stores.Store) (currentArea *area, err 
 			hire(u, roles...)
 		}
 	}
+
 	return currentArea, err
 }

@@ -40,6 +40,7 @@ func elections(ctx context.Context, b *bench) error {
 	fmt.Fprintf(b.out,
 		"GET /elections over %d communities that elect at the same time, for an office that sees all of them. The first request after a\nstart reckons every day; later ones reckon what has changed.\nThen a voters' roll of %d people is checked, and stored.\n",
 		n, voters)
+
 	return b.onEach(ctx, "elections", func(ctx context.Context, p *place) error {
 		if err := p.stored(ctx, func(s *stores.Store) error { return loadElections(ctx, s, n) }); err != nil {
 			return err
@@ -47,6 +48,7 @@ func elections(ctx context.Context, b *bench) error {
 		if err := analyse(ctx, p.address); err != nil {
 			return err
 		}
+
 		var all sample
 		var checked, stored time.Duration
 		err := p.running(ctx, func(s *shape) error {
@@ -55,6 +57,7 @@ func elections(ctx context.Context, b *bench) error {
 				return err
 			}
 			defer u.close()
+
 			var number string
 			for range repeat {
 				var page record.Page[struct {
@@ -71,12 +74,14 @@ func elections(ctx context.Context, b *bench) error {
 				}
 				number = page.Items[0].Case.Number
 			}
+
 			checked, stored, err = bringRoll(ctx, s.base, number, voters)
 			return err
 		})
 		if err != nil {
 			return err
 		}
+
 		return p.table(
 			fmt.Sprintf("first ms|p50 ms|p95 ms|p95 < %s|roll checked ms|stored ms|checked < %s",
 				maxElections, maxCheck),
@@ -103,17 +108,20 @@ func bringRoll(ctx context.Context, base, number string, n int) (checked, stored
 		file = fmt.Appendf(file, "示例-%s,%s,%d组,%d,%d,%d,本地户籍,是,否\n",
 			name, id, 1+i/60, 1+i/60, 1+i/30%2, 101+i%30/5*100+i%5)
 	}
+
 	c, err := signIn(ctx, base, "jd01.jin")
 	if err != nil {
 		return 0, 0, err
 	}
 	defer c.close()
+
 	path := "/elections/" + number + "/roll"
 	var report struct{ Good int }
 	began := time.Now()
 	if err = c.Upload(ctx, path+"/check", "选民名单.csv", file, nil, &report); err != nil || report.Good != n {
 		return 0, 0, errors.Join(err, fmt.Errorf("%d of %d voters can be used", report.Good, n))
 	}
+
 	checked = time.Since(began)
 	began = time.Now()
 	err = c.Upload(ctx, path, "选民名单.csv", file, map[string]string{"accept": "true"}, nil)
@@ -126,6 +134,7 @@ func loadElections(ctx context.Context, store *stores.Store, n int) error {
 	if err != nil {
 		return err
 	}
+
 	now := time.Now()
 	by := procedure.Actor{User: "jd01.jin", Name: "示例-金街", Unit: "XW-01", Role: procedure.StreetOffice}
 	for i := range n {
@@ -136,6 +145,7 @@ func loadElections(ctx context.Context, store *stores.Store, n int) error {
 			Parent:   "XW-01",
 			District: "XW",
 		}
+
 		unit.Path = "/YT/XW/XW-01/" + unit.Code + "/"
 		if err := store.SaveUnit(ctx, unit); err != nil {
 			return err
@@ -145,6 +155,7 @@ func loadElections(ctx context.Context, store *stores.Store, n int) error {
 		if err != nil {
 			return err
 		}
+
 		c := record.Command{Request: "bench"}
 		c.ID, c.Action, c.Actor, c.At = "election-"+unit.Code, procedure.ActStart, by, now
 		c.Filing = &procedure.Filing{
@@ -159,20 +170,29 @@ func loadElections(ctx context.Context, store *stores.Store, n int) error {
 		if c.Filing.Facts, err = json.Marshal(facts); err != nil {
 			return err
 		}
+
 		raw, err := json.Marshal(form)
 		if err != nil {
 			return err
 		}
-		stored, _, err := store.StartCase(ctx, record.StartCase{Command: c, Prefix: "XJ", Title: facts.Title, Form: raw})
+
+		stored, _, err := store.StartCase(ctx, record.StartCase{
+			Command: c,
+			Prefix:  "XJ",
+			Title:   facts.Title,
+			Form:    raw,
+		})
 		if err != nil {
 			return err
 		}
+
 		events := []procedure.Event{
 			procedure.NewEvent(procedure.CaseStarted, now, by, "", procedure.Started{
 				Filing: *stored.Filing,
 				Title:  facts.Title,
 			}),
 		}
+
 		for _, stage := range []procedure.Stage{election.Audit, election.Committee, election.Method} {
 			events = append(
 				events,
@@ -189,6 +209,7 @@ func loadElections(ctx context.Context, store *stores.Store, n int) error {
 				}),
 			)
 		}
+
 		for i := range events {
 			events[i].Case, events[i].Seq = stored.Case, int64(i+1)
 		}
@@ -196,5 +217,6 @@ func loadElections(ctx context.Context, store *stores.Store, n int) error {
 			return err
 		}
 	}
+
 	return nil
 }

@@ -50,11 +50,15 @@ var injected = []fault{
 
 // faults measures how long a fault stays unseen.
 func faults(ctx context.Context, b *bench) error {
-	fmt.Fprintf(b.out, `Each fault is made for real, on a case of its own, and then GET /incidents is asked twice a second until it names the case.
+	fmt.Fprintf(
+		b.out,
+		`Each fault is made for real, on a case of its own, and then GET /incidents is asked twice a second until it names the case.
 Nobody asks for a sweep: they come each minute, so half a minute is luck. %d rounds; the first begins right after a sweep, which is the
 worst moment, the others at other times of the minute. Two rows are lost for one workflow that is ended: engine and record are compared case
 by case only where they count differently, and as many of one kind as of the other would not be seen.
-`, b.faults)
+`,
+		b.faults,
+	)
 	if b.quick {
 		fmt.Fprintln(b.out, "-quick: sweeps are asked for, and only faults that count at once are made")
 	}
@@ -95,6 +99,7 @@ func (x *breaker) measure(ctx context.Context) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, x.raw.Close()) }()
+
 	for login, into := range map[string]**user{
 		"ops.bai":    &x.operator,
 		"admin.shui": &x.admin,
@@ -105,16 +110,19 @@ func (x *breaker) measure(ctx context.Context) (err error) {
 		}
 		defer (*into).close()
 	}
+
 	for round := range x.faults {
 		if err := x.round(ctx, round); err != nil {
 			return err
 		}
 	}
+
 	if x.split && !x.quick {
 		if err := x.desert(ctx); err != nil {
 			return err
 		}
 	}
+
 	return x.print()
 }
 
@@ -124,6 +132,7 @@ func (x *breaker) round(ctx context.Context, round int) error {
 	if x.quick {
 		list = slices.DeleteFunc(slices.Clone(list), func(f fault) bool { return f.patient })
 	}
+
 	all := make([]broken, len(list))
 	for i, f := range list {
 		number, err := f.prepare(x, ctx)
@@ -132,9 +141,11 @@ func (x *breaker) round(ctx context.Context, round int) error {
 		}
 		all[i] = broken{fault: f, round: round + 1, number: number}
 	}
+
 	if err := x.moment(ctx, round); err != nil {
 		return err
 	}
+
 	for i := range all {
 		if err := all[i].inject(x, ctx, all[i].number); err != nil {
 			return fmt.Errorf("%s: %w", all[i].name, err)
@@ -144,6 +155,7 @@ func (x *breaker) round(ctx context.Context, round int) error {
 			all[i].number = x.last
 		}
 	}
+
 	if err := x.wait(ctx, all); err != nil {
 		return err
 	}
@@ -156,6 +168,7 @@ func (x *breaker) moment(ctx context.Context, round int) error {
 	if x.quick {
 		return nil
 	}
+
 	began := time.Now()
 	err := eventually(ctx, 3*time.Minute, func() (bool, error) {
 		runs, err := x.store.Runs(ctx)
@@ -166,12 +179,14 @@ func (x *breaker) moment(ctx context.Context, round int) error {
 	if err != nil {
 		return err
 	}
+
 	wait := time.NewTimer(time.Duration(round) * time.Minute / time.Duration(x.faults))
 	defer wait.Stop()
 	select {
 	case <-wait.C:
 	case <-ctx.Done():
 	}
+
 	return ctx.Err()
 }
 
@@ -179,12 +194,14 @@ func (x *breaker) moment(ctx context.Context, round int) error {
 func (x *breaker) wait(ctx context.Context, all []broken) error {
 	limit, tick := time.Now().Add(lookedFor), time.NewTicker(500*time.Millisecond)
 	defer tick.Stop()
+
 	for time.Now().Before(limit) {
 		if x.quick {
 			if err := x.operator.Post(ctx, "/incidents/sweep", map[string]any{}, nil); err != nil {
 				return err
 			}
 		}
+
 		open := 0
 		for i := range all {
 			seen, err := x.listed(ctx, &all[i])
@@ -195,6 +212,7 @@ func (x *breaker) wait(ctx context.Context, all []broken) error {
 				open++
 			}
 		}
+
 		if open == 0 {
 			return nil
 		}
@@ -204,6 +222,7 @@ func (x *breaker) wait(ctx context.Context, all []broken) error {
 		case <-tick.C:
 		}
 	}
+
 	return nil
 }
 
@@ -211,6 +230,7 @@ func (x *breaker) listed(ctx context.Context, f *broken) (bool, error) {
 	if f.took > 0 {
 		return true, nil
 	}
+
 	path := "/incidents?limit=1&kind=" + string(f.kind)
 	switch {
 	case f.kind == ops.Disagree: // where the row is lost, only the cause names the case
@@ -218,6 +238,7 @@ func (x *breaker) listed(ctx context.Context, f *broken) (bool, error) {
 	case f.number != "":
 		path += "&case=" + url.QueryEscape(f.number)
 	}
+
 	var list record.Page[opsapi.IncidentView]
 	if err := x.operator.Get(ctx, path, &list); err != nil || len(list.Items) == 0 {
 		return false, err
@@ -260,11 +281,13 @@ func (x *breaker) manned(ctx context.Context) (string, error) {
 	if err != nil {
 		return "", err
 	}
+
 	seat := seatOf(code, "", procedure.DepartmentClerk)
 	a := &area{actors: map[procedure.Holder]procedure.Actor{seat: {User: clerk, Name: "示例-" + clerk}}}
 	if err := a.man(ctx, x.store, func(procedure.Holder) bool { return true }); err != nil {
 		return "", err
 	}
+
 	number, err := x.director.File(ctx, refusal.Kind, sampleform.Refusal(code, calendar.DateOf(time.Now())))
 	x.posts[number] = clerk // of the same name
 	return number, err
@@ -362,9 +385,11 @@ func (x *breaker) print() error {
 		names[d.name] = append(names[d.name], text)
 		worst = max(worst, d.took)
 	}
+
 	for _, f := range order {
 		rows = append(rows, []string{f.name, string(f.kind), strings.Join(names[f.name], ", ")})
 	}
+
 	rows = append(rows, []string{
 		"the worst",
 		"",

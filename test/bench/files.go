@@ -32,6 +32,7 @@ func files(ctx context.Context, bench *bench) (err error) {
 	if err != nil {
 		return err
 	}
+
 	dir, err := bench.folder("files")
 	if err != nil {
 		return err
@@ -41,6 +42,7 @@ func files(ctx context.Context, bench *bench) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, p.stop()) }()
+
 	clerk, err := signIn(ctx, p.base, "tjj.sun")
 	if err != nil {
 		return err
@@ -49,17 +51,20 @@ func files(ctx context.Context, bench *bench) (err error) {
 	if bench.quick {
 		size = 20 << 10
 	}
+
 	number, err := clerk.fileWithAttachments(ctx, size)
 	if err != nil {
 		return err
 	}
 	zip := filepath.Join(dir, "archive.zip")
+
 	report := func(client int, picture []byte) func() error {
 		return func() error {
 			_, err := phone(p.base, client).report(ctx, client, picture, picture, picture)
 			return err
 		}
 	}
+
 	var rows [][]string
 	for _, work := range []struct {
 		name string
@@ -82,6 +87,7 @@ func files(ctx context.Context, bench *bench) (err error) {
 		}
 		rows = append(rows, peakRow(work.name, rest.rss<<20, after.peak<<20))
 	}
+
 	if out, err := exec.CommandContext(ctx, binary, "verify", "archive", zip).CombinedOutput(); err != nil {
 		return fmt.Errorf("verify the archive: %w\n%s", err, out)
 	}
@@ -126,6 +132,7 @@ func (u *user) download(ctx context.Context, path, name string) error {
 		return err
 	}
 	defer resp.Body.Close()
+
 	if resp.StatusCode != http.StatusOK {
 		return fmt.Errorf("%s: %s", path, resp.Status)
 	}
@@ -133,6 +140,7 @@ func (u *user) download(ctx context.Context, path, name string) error {
 	if err != nil {
 		return err
 	}
+
 	_, err = io.Copy(file, resp.Body)
 	return errors.Join(err, file.Close())
 }

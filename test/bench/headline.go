@@ -120,6 +120,7 @@ func (h headline) commands(o options, self string) (release, today []string) {
 		}
 		return append(line, o.forwarded...)
 	}
+
 	today = command("today", self, o.programs)
 	switch {
 	case o.release == "", h.isSlow && o.only == "":
@@ -127,6 +128,7 @@ func (h headline) commands(o options, self string) (release, today []string) {
 	case h.viaProgram:
 		return command("release", self, o.release), today
 	}
+
 	return command("release", filepath.Join(o.release, "bench"), o.release), today
 }
 
@@ -162,11 +164,13 @@ func (b *bench) measureHeadlines(ctx context.Context, run runner) error {
 	if err != nil {
 		return err
 	}
+
 	if b.release == "" {
 		fmt.Fprintln(b.out, "No release is given, so only today's code is measured.")
 	}
 	began := time.Now()
 	var failures []error
+
 	measure := func(figure, side string, command []string) string {
 		if command == nil || ctx.Err() != nil {
 			return ""
@@ -180,6 +184,7 @@ func (b *bench) measureHeadlines(ctx context.Context, run runner) error {
 		}
 		return report.String()
 	}
+
 	var rows [][]string
 	for _, h := range headlines() {
 		if !slices.Contains(b.chosen(), h.name) {
@@ -192,6 +197,7 @@ func (b *bench) measureHeadlines(ctx context.Context, run runner) error {
 			rows = append(rows, r.compare(h.name, before, now))
 		}
 	}
+
 	fmt.Fprintf(b.out,
 		"\n==== The headline figures took %s. Targets that do not refer to the release are in the reports above.\n",
 		time.Since(began).Round(time.Second))

@@ -72,9 +72,11 @@ func (l *loader) loadEach(ctx context.Context, n int, plan func(i, events int) i
 			out.numbers = append(out.numbers, list[i].command.Case)
 			out.events += len(list[i].events)
 		}
+
 		if err := l.raw.insertFilings(ctx, list); err != nil {
 			return out, err
 		}
+
 		err := crowd(ctx, 128, len(list), func(ctx context.Context, _, i int) error {
 			_, err := l.store.Append(ctx, list[i].command.Case, list[i].events)
 			return err
@@ -83,11 +85,13 @@ func (l *loader) loadEach(ctx context.Context, n int, plan func(i, events int) i
 			return out, err
 		}
 	}
+
 	for of, n := range l.last {
 		if err := l.store.SetCounter(ctx, of.district, of.prefix, of.year, int64(n)); err != nil {
 			return out, err
 		}
 	}
+
 	out.took = time.Since(began)
 	return out, nil
 }
@@ -115,6 +119,7 @@ func (l *loader) invent(c invented) (filed, error) {
 	if err != nil {
 		return filed{}, err
 	}
+
 	of := series{c.area.code, in.Prefix, calendar.DateOf(in.Command.At).Year}
 	l.last[of] = max(l.last[of], ownNumbers) + 1
 	command := in.Command
@@ -125,6 +130,7 @@ func (l *loader) invent(c invented) (filed, error) {
 	if err != nil {
 		return filed{}, err
 	}
+
 	var form any // its keys in order, as the store keeps them
 	if err := json.Unmarshal(in.Form, &form); err != nil {
 		return filed{}, err
@@ -149,6 +155,7 @@ func openRaw(address string, connections int) (*rawDB, error) {
 		driver, mark, dsn = "sqlite", "?", "file:"+file+"?"+q.Encode()
 		connections = 1 // more would only wait for each other's lock
 	}
+
 	db, err := sql.Open(driver, dsn)
 	if err != nil {
 		return nil, err
@@ -163,6 +170,7 @@ func (r *rawDB) insert(ctx context.Context, tx *sql.Tx, into string, rows [][]an
 	var text strings.Builder
 	var args []any
 	text.WriteString(into + " VALUES ")
+
 	for i, row := range rows {
 		if i > 0 {
 			text.WriteByte(',')
@@ -174,6 +182,7 @@ func (r *rawDB) insert(ctx context.Context, tx *sql.Tx, into string, rows [][]an
 		}
 		text.WriteByte(')')
 	}
+
 	_, err := tx.ExecContext(ctx, text.String(), args...)
 	return err
 }
@@ -185,11 +194,13 @@ func (r *rawDB) insertFilings(ctx context.Context, list []filed) (err error) {
 	if err != nil {
 		return err
 	}
+
 	defer func() {
 		if err != nil {
 			err = errors.Join(err, tx.Rollback())
 		}
 	}()
+
 	var commands, filings [][]any
 	for _, f := range list {
 		c := f.command
@@ -197,10 +208,12 @@ func (r *rawDB) insertFilings(ctx context.Context, list []filed) (err error) {
 		if err != nil {
 			return err
 		}
+
 		sum := sha256.Sum256(f.form)
 		commands = append(commands, []any{
 			c.ID, c.Case, c.Request, string(body), "pending", 0, 0, "", "", "", "", c.At.UnixMicro(), 0,
 		})
+
 		filings = append(filings, []any{
 			c.Case,
 			c.ID,
@@ -212,15 +225,22 @@ func (r *rawDB) insertFilings(ctx context.Context, list []filed) (err error) {
 			c.At.UnixMicro(),
 		})
 	}
-	err = r.insert(ctx, tx, `INSERT INTO commands
-		(id, case_number, request, body, state, joined_seq, seq, code, reason, refusal, kept, stored, attempts)`, commands)
+
+	err = r.insert(ctx,
+		tx,
+		`INSERT INTO commands
+		(id, case_number, request, body, state, joined_seq, seq, code, reason, refusal, kept, stored, attempts)`,
+		commands,
+	)
 	if err != nil {
 		return err
 	}
+
 	err = r.insert(ctx, tx,
 		"INSERT INTO filings (case_number, command, title, form, form_hash, reapplies, files, at)", filings)
 	if err != nil {
 		return err
 	}
+
 	return tx.Commit()
 }

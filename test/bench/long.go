@@ -37,11 +37,13 @@ func long(ctx context.Context, bench *bench) (err error) {
 	if err != nil {
 		return fmt.Errorf("the program temporal is missing; `make bench` installs it and puts it on the PATH: %w", err)
 	}
+
 	databases := bench.databases()
 	if len(databases) == 0 {
 		fmt.Fprintln(bench.out, "not measured: it needs a database")
 		return nil
 	}
+
 	version, err := exec.CommandContext(ctx, binary, "--version").Output()
 	if err != nil {
 		return err
@@ -50,17 +52,20 @@ func long(ctx context.Context, bench *bench) (err error) {
 	if err != nil {
 		return err
 	}
+
 	d := databases[len(databases)-1]
 	address, drop, err := d.make(ctx, dir)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, drop()) }()
+
 	l := &longCase{bench: bench, users: map[string]*user{}, looks: map[string][]pageTime{}}
 	if l.store, err = prepare(ctx, address); err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, l.store.Close()) }()
+
 	communities, logins, err := seedMonthly(ctx, l.store, bench.communities, bench.months)
 	if err != nil {
 		return err
@@ -69,6 +74,7 @@ func long(ctx context.Context, bench *bench) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, l.engine.stop()) }()
+
 	l.cfg = config.Config{
 		DatabaseURL:       address,
 		TemporalAddress:   l.engine.address,
@@ -77,6 +83,7 @@ func long(ctx context.Context, bench *bench) (err error) {
 		BlobURL:           "file://" + dir + "?no_tmp_dir=true",
 		BallotKeyFile:     filepath.Join(dir, "ballot.key"),
 	}
+
 	product, err := app.New(ctx, l.cfg, app.Parts{
 		Server: true,
 		Worker: true,
@@ -87,10 +94,12 @@ func long(ctx context.Context, bench *bench) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, product.Close()) }()
+
 	if err := l.file(ctx, "http://"+product.Addr, communities, logins); err != nil {
 		return err
 	}
 	fmt.Fprintf(bench.out, "%s, default limits; %s; virtual time.\n", bytes.TrimSpace(version), d.name)
+
 	fmt.Fprintf(
 		bench.out,
 		"One case: %d communities report for %d months, and their street reviews. Each task is fetched, marked as read and answered;\n"+
@@ -99,11 +108,13 @@ func long(ctx context.Context, bench *bench) (err error) {
 		bench.months,
 		bench.clients,
 	)
+
 	for month := 1; month <= bench.months; month++ {
 		if err := l.playMonth(ctx, month); err != nil {
 			return fmt.Errorf("month %d: %w; %s", month, err, bench.log)
 		}
 	}
+
 	return l.report(ctx)
 }
 
@@ -155,6 +166,7 @@ func (l *longCase) playMonth(ctx context.Context, month int) error {
 		}
 		return l.rebuild(ctx, fmt.Sprintf("month %d, %s", month, when))
 	}
+
 	// Lanes are named 1.1, 1.2 and so on. The late ones are others each month.
 	isLate := func(t record.Task) bool {
 		lane, _ := strconv.Atoi(strings.TrimPrefix(t.Lane, "1."))
@@ -163,10 +175,12 @@ func (l *longCase) playMonth(ctx context.Context, month int) error {
 		}
 		return lane%10 == month%10
 	}
+
 	doAll := func(stage string, late bool) error {
 		return l.doTasks(ctx, func(t record.Task) bool { return t.Stage == stage && (late || !isLate(t)) })
 	}
 	begins := longStart.AddDate(0, month, 1)
+
 	steps := []func() error{
 		func() error { return rebuild("between periods") },
 		func() error {
@@ -184,11 +198,13 @@ func (l *longCase) playMonth(ctx context.Context, month int) error {
 		func() error { return doAll("report", true) },
 		func() error { return doAll("review", true) },
 	}
+
 	for _, step := range steps {
 		if err := step(); err != nil {
 			return err
 		}
 	}
+
 	if !measured {
 		return nil
 	}
@@ -255,6 +271,7 @@ func (l *longCase) doTask(ctx context.Context, t record.Task, times *sample) err
 	if err := u.Get(ctx, "/tasks/"+url.PathEscape(t.ID), nil); err != nil {
 		return err
 	}
+
 	for _, action := range []map[string]any{
 		{"action": procedure.ActRead},
 		{"action": procedure.ActAnswer, "answer": t.Options[0].Answer},
@@ -269,6 +286,7 @@ func (l *longCase) doTask(ctx context.Context, t record.Task, times *sample) err
 		l.slowest = max(l.slowest, took)
 		l.mu.Unlock()
 	}
+
 	return nil
 }
 
@@ -277,6 +295,7 @@ func (l *longCase) rebuild(ctx context.Context, when string) error {
 	if _, err := l.awaitLanes(ctx); err != nil {
 		return err
 	}
+
 	id := procedure.WorkflowID(l.number)
 	if err := l.engine.TerminateWorkflow(ctx, id, "", "benchmark"); err != nil {
 		return err
@@ -285,6 +304,7 @@ func (l *longCase) rebuild(ctx context.Context, when string) error {
 	if err != nil {
 		return err
 	}
+
 	began := time.Now()
 	var out bytes.Buffer
 	audited := record.WithAuditActor(ctx, record.AuditActor{
@@ -296,12 +316,14 @@ func (l *longCase) rebuild(ctx context.Context, when string) error {
 		!strings.Contains(out.String(), "1 件已按记录重建") {
 		return errors.Join(err, fmt.Errorf("recover: %s", &out))
 	}
+
 	recovered := time.Since(began)
 	err = apiclient.WaitUntil(ctx, "the new run", func() (bool, error) {
 		described, err := l.engine.DescribeWorkflowExecution(ctx, id, "")
 		return described.GetPendingWorkflowTask() == nil, err
 	})
 	took := time.Since(began)
+
 	l.rebuilds = append(l.rebuilds, []string{
 		when,
 		fmt.Sprint(sizes[0].Inputs),
@@ -318,6 +340,7 @@ func (l *longCase) addRow(ctx context.Context, month int) error {
 	if err != nil {
 		return err
 	}
+
 	row := []string{
 		fmt.Sprint(month),
 		fmt.Sprint(len(desk.Tasks)),
@@ -327,6 +350,7 @@ func (l *longCase) addRow(ctx context.Context, month int) error {
 		ms(l.crowded.at(95)),
 		ms(max(l.alone.at(100), l.crowded.at(100))),
 	}
+
 	fmt.Fprintln(l.out, "  month", strings.Join(row, " "))
 	l.rows = append(l.rows, row)
 	l.alone = nil
@@ -342,10 +366,12 @@ func (l *longCase) report(ctx context.Context) error {
 	if state, err := l.store.CaseState(ctx, l.number); err != nil || state != procedure.Completed {
 		return errors.Join(err, fmt.Errorf("the case is %s", state))
 	}
+
 	fmt.Fprintf(l.out, "The case completed in %d runs. The slowest action took %s ms.\n", runs, ms(l.slowest))
 	limit := func(what string, n, most int64) []string {
 		return []string{what, fmt.Sprint(n), fmt.Sprint(most), verdict(n < most)}
 	}
+
 	return errors.Join(
 		l.table("up to month|tasks|events|action alone p50 ms|at once p50 ms|p95 ms|max ms", l.rows),
 		l.reportPage(ctx),

@@ -47,6 +47,7 @@ func (l *longCase) timePage(ctx context.Context, month int, reader string, u *us
 	if month != l.firstComparedMonth() && month != l.months {
 		return nil
 	}
+
 	const looks = 11
 	var details, pages sample
 	var took pageTime
@@ -57,6 +58,7 @@ func (l *longCase) timePage(ctx context.Context, month int, reader string, u *us
 		details = append(details, took.detail)
 		pages = append(pages, took.page)
 	}
+
 	l.looks[reader] = append(l.looks[reader], pageTime{took.abridged, details.at(50), pages.at(50)})
 	return nil
 }
@@ -77,6 +79,7 @@ func (l *longCase) openPage(ctx context.Context, u *user, task *record.Task) (to
 	if err := u.Get(ctx, path+"?current=true", &detail); err != nil {
 		return took, err
 	}
+
 	took.detail = time.Since(began)
 	took.abridged = detail.Abridged
 	for _, further := range detail.furtherPaths(task) {
@@ -84,6 +87,7 @@ func (l *longCase) openPage(ctx context.Context, u *user, task *record.Task) (to
 			return took, err
 		}
 	}
+
 	took.page = time.Since(began)
 	return took, nil
 }
@@ -103,22 +107,26 @@ func (d pageDetail) furtherPaths(task *record.Task) []string {
 	if !d.Abridged {
 		return append(d.eventPaths(0), "/graph", "/corrections")
 	}
+
 	history := d.eventPaths(d.Case.Seq)
 	if task == nil {
 		return history
 	}
+
 	lastOfStage := map[string]int64{}
 	for _, t := range d.Tasks {
 		if t.Lane == task.Lane {
 			lastOfStage[t.Stage] = t.Seq
 		}
 	}
+
 	since := d.Case.Seq
 	for _, seq := range lastOfStage {
 		if seq >= task.Seq-maxEventsBack {
 			since = min(since, seq)
 		}
 	}
+
 	if files := d.eventPaths(since); !slices.Equal(files, history) {
 		return append(history, files...)
 	}
@@ -141,6 +149,7 @@ func (l *longCase) reportPage(ctx context.Context) error {
 	if _, err := l.operator.Case(ctx, l.number); err != nil {
 		return err
 	}
+
 	fmt.Fprintf(l.out, "The whole case, without current=true, takes %s ms in the last month.\n", ms(time.Since(began)))
 	var rows [][]string
 	for _, reader := range slices.Sorted(maps.Keys(l.looks)) {
@@ -160,9 +169,11 @@ func (l *longCase) reportPage(ctx context.Context) error {
 				result,
 			})
 		}
+
 		addRow("the case alone", first.detail, last.detail)
 		addRow("all requests", first.page, last.page)
 	}
+
 	head := fmt.Sprintf("page of the case|month %d ms|month %d ms|ratio|<= %d",
 		l.firstComparedMonth(), l.months, maxPageGrowth)
 	return l.table(head, rows)

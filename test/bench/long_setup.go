@@ -47,6 +47,7 @@ func seedMonthly(
 	logins = map[string]string{}
 	paths := map[string]string{demo.District: "/YT/" + demo.District + "/"}
 	var errs []error
+
 	addUnit := func(code, name string, level procedure.Level, parent string, role procedure.Role) {
 		paths[code] = paths[parent] + code + "/"
 		errs = append(errs, s.SaveUnit(ctx, record.Unit{
@@ -60,14 +61,17 @@ func seedMonthly(
 		logins[code] = "monthly." + code
 		a.put(seatOf(code, name, role), logins[code], "示例-"+name)
 	}
+
 	const street, streetName = monthlyStreet, "第五十街道"
 	addUnit(street, streetName, procedure.Street, demo.District, procedure.StreetOffice)
 	a.put(seatOf(street, streetName, procedure.StreetHead), "monthly.head", "示例-街道主任")
+
 	for i := range communities {
 		code := fmt.Sprintf("%s%03d", street, i+1)
 		addUnit(code, "第"+code+"社区", procedure.Community, street, procedure.CommunityDirector)
 		codes = append(codes, code)
 	}
+
 	errs = append(errs, a.man(ctx, s, func(procedure.Holder) bool { return true }))
 	return codes, logins, errors.Join(append(errs, publishMonthly(ctx, s, months))...)
 }
@@ -102,11 +106,13 @@ func (b *bench) startDevServer(ctx context.Context, binary, dir string) (*devSer
 	if err != nil {
 		return nil, err
 	}
+
 	d := &devServer{address: l.Addr().String()}
 	port := strconv.Itoa(l.Addr().(*net.TCPAddr).Port)
 	if err := l.Close(); err != nil {
 		return nil, err
 	}
+
 	d.cmd = exec.CommandContext(ctx,
 		binary,
 		"server",
@@ -119,17 +125,20 @@ func (b *bench) startDevServer(ctx context.Context, binary, dir string) (*devSer
 		"--namespace="+config.SweepsNamespace(longNamespace),
 		"--dynamic-config-value=frontend.enableServerVersionCheck=false",
 	)
+
 	d.cmd.Env = append(d.cmd.Environ(), "TEMPORAL_VERSION_CHECK_DISABLED=1")
 	said := &tail{}
 	d.cmd.Stderr = said
 	if err := d.cmd.Start(); err != nil {
 		return nil, err
 	}
+
 	options := client.Options{
 		HostPort:  d.address,
 		Namespace: longNamespace,
 		Logger:    sdklog.NewStructuredLogger(slog.New(b.log)),
 	}
+
 	err = apiclient.WaitUntil(ctx, "Temporal's server", func() (bool, error) {
 		c, err := client.DialContext(ctx, options)
 		d.Client = c
@@ -138,6 +147,7 @@ func (b *bench) startDevServer(ctx context.Context, binary, dir string) (*devSer
 	if err != nil {
 		return nil, errors.Join(fmt.Errorf("%w\n%s", err, said), d.stop())
 	}
+
 	return d, nil
 }
 
@@ -171,6 +181,7 @@ func (d *devServer) largestRun(ctx context.Context, id string) (runs int, larges
 	if err != nil {
 		return 0, largest, err
 	}
+
 	for _, w := range listed {
 		size, err := d.measureRun(ctx, id, w.GetExecution().GetRunId())
 		if err != nil {
@@ -182,6 +193,7 @@ func (d *devServer) largestRun(ctx context.Context, id string) (runs int, larges
 			max(largest.bytes, size.bytes),
 		}
 	}
+
 	return len(listed), largest, nil
 }
 
@@ -190,6 +202,7 @@ func (d *devServer) measureRun(ctx context.Context, id, run string) (runSize, er
 	if err != nil {
 		return runSize{}, err
 	}
+
 	info := described.GetWorkflowExecutionInfo()
 	size := runSize{events: info.GetHistoryLength(), bytes: info.GetHistorySizeBytes()}
 	history := d.GetWorkflowHistory(ctx, id, run, false, enumspb.HISTORY_EVENT_FILTER_TYPE_ALL_EVENT)
@@ -202,5 +215,6 @@ func (d *devServer) measureRun(ctx context.Context, id, run string) (runSize, er
 			size.updates++
 		}
 	}
+
 	return size, nil
 }

@@ -62,8 +62,10 @@ type options struct {
 func parse(args []string) (options, error) {
 	var currentOptions options
 	f := flag.NewFlagSet("bench", flag.ContinueOnError)
-	f.StringVar(&currentOptions.only, "only", "", "comma-separated figures: "+strings.Join(names(), ",")+" (default: all)")
-	f.StringVar(&currentOptions.database, "database", "", "sqlite or postgresql, for figures that have both (default: both)")
+	f.StringVar(&currentOptions.only, "only", "",
+		"comma-separated figures: "+strings.Join(names(), ",")+" (default: all)")
+	f.StringVar(&currentOptions.database, "database", "",
+		"sqlite or postgresql, for figures that have both (default: both)")
 	f.IntVar(&currentOptions.cases, "cases", 10_000, "cases in the database behind the pages, with 20 events each")
 	f.IntVar(&currentOptions.decisions, "decisions", 1_000, "decisions to measure on each side")
 	f.IntVar(&currentOptions.clients, "clients", 16, "clients that decide at the same time")
@@ -87,19 +89,23 @@ func parse(args []string) (options, error) {
 	f.DurationVar(&currentOptions.day, "day", 20*time.Minute, "how long they work")
 	f.DurationVar(&currentOptions.rest, "rest", time.Minute, "rest before memory is read")
 	f.Uint64Var(&currentOptions.seed, "seed", 1, "of the invented cases")
-	f.StringVar(&currentOptions.programs, "programs", "", "a folder with built programs (default: build them from this checkout)")
+	f.StringVar(&currentOptions.programs, "programs", "",
+		"a folder with built programs (default: build them from this checkout)")
 	f.StringVar(&currentOptions.profile, "profile", "",
 		"a file for the CPU profile of the run; the minute of reminders goes to FILE.product and FILE.bare")
 	f.BoolVar(&currentOptions.quick, "quick", false, "a smoke run: few cases, short rests")
-	f.BoolVar(&currentOptions.headline, "headline", false, "only "+strings.Join(headlineNames(), ",")+", at sizes of their own")
+	f.BoolVar(&currentOptions.headline, "headline", false,
+		"only "+strings.Join(headlineNames(), ",")+", at sizes of their own")
 	f.StringVar(&currentOptions.release, "release", "",
 		"with -headline: a folder with the programs gongzhi and bench of a release to compare with")
 	if err := f.Parse(args); err != nil {
 		return currentOptions, err
 	}
+
 	if currentOptions.release != "" && !currentOptions.headline {
 		return currentOptions, errors.New("-release needs -headline")
 	}
+
 	currentOptions.forwarded = forwardedFlags(f)
 	if currentOptions.quick {
 		given := map[string]bool{}
@@ -116,6 +122,7 @@ func parse(args []string) (options, error) {
 			}
 		}
 	}
+
 	if currentOptions.cases < 1 ||
 		currentOptions.decisions < rounds ||
 		currentOptions.clients < 1 ||
@@ -138,17 +145,23 @@ func parse(args []string) (options, error) {
 			rounds,
 		)
 	}
-	if currentOptions.communities < 1 || currentOptions.communities > 200 || currentOptions.months < 1 || currentOptions.months > 60 {
+
+	if currentOptions.communities < 1 || currentOptions.communities > 200 || currentOptions.months < 1 ||
+		currentOptions.months > 60 {
 		return currentOptions, errors.New("-communities must be 1 to 200, and -months 1 to 60")
 	}
 	if !slices.Contains([]string{"", "sqlite", "postgresql"}, currentOptions.database) {
-		return currentOptions, fmt.Errorf("no database is called %q: there are sqlite and postgresql", currentOptions.database)
+		return currentOptions, fmt.Errorf("no database is called %q: there are sqlite and postgresql",
+			currentOptions.database)
 	}
+
 	for _, name := range currentOptions.chosen() {
 		if !slices.Contains(currentOptions.offered(), name) {
-			return currentOptions, fmt.Errorf("no figure is called %q: there are %s", name, strings.Join(currentOptions.offered(), ", "))
+			return currentOptions, fmt.Errorf("no figure is called %q: there are %s",
+				name, strings.Join(currentOptions.offered(), ", "))
 		}
 	}
+
 	return currentOptions, nil
 }
 
@@ -236,6 +249,7 @@ func run(ctx context.Context, args []string, out io.Writer) (err error) {
 	if err != nil {
 		return err
 	}
+
 	b := &bench{options: o, args: args, out: out, log: newWarnings()}
 	if o.headline {
 		return b.measureHeadlines(ctx, b.runProcess)
@@ -244,6 +258,7 @@ func run(ctx context.Context, args []string, out io.Writer) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(b.dir)) }()
+
 	pg, why, err := openPostgres(ctx)
 	if err != nil {
 		return err
@@ -252,6 +267,7 @@ func run(ctx context.Context, args []string, out io.Writer) (err error) {
 	if pg != nil {
 		defer func() { err = errors.Join(err, pg.close()) }()
 	}
+
 	if side := os.Getenv(envSide); side != "" {
 		return b.measureSide(ctx, side)
 	}

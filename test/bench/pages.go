@@ -119,12 +119,14 @@ func (p *place) pages(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+
 	fmt.Fprintf(p.out, "%d cases, %d of them open, %d events, written in %s\n",
 		in.cases, in.open, in.events, in.took.Round(100*time.Millisecond))
 	people := readers
 	if p.quick {
 		people = readers[:3]
 	}
+
 	var measured []look
 	err = p.running(ctx, func(s *shape) error {
 		for _, login := range people {
@@ -139,6 +141,7 @@ func (p *place) pages(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+
 	return p.printPages(allPages, measured, slowestQuery)
 }
 
@@ -159,6 +162,7 @@ func (b *bench) read(
 		return nil, err
 	}
 	defer u.close()
+
 	seen, err := find(ctx, u)
 	if err != nil {
 		return nil, err
@@ -167,6 +171,7 @@ func (b *bench) read(
 	if b.quick {
 		repeat = 2
 	}
+
 	var out []look
 	for _, p := range list {
 		for _, template := range p.paths {
@@ -186,6 +191,7 @@ func (b *bench) read(
 			}
 		}
 	}
+
 	return out, nil
 }
 
@@ -227,6 +233,7 @@ func findThings(ctx context.Context, u *user) (things, error) {
 			t["{case}"] = append(t["{case}"], url.PathEscape(c.Number))
 		}
 	}
+
 	cases := t["{case}"]
 	for i := 0; i < len(cases); i += max(len(cases)/20, 1) {
 		var d struct {
@@ -243,6 +250,7 @@ func findThings(ctx context.Context, u *user) (things, error) {
 			t["{ledger}"] = append(t["{ledger}"], "/cases/"+cases[i]+"/deadlines/"+url.PathEscape(k.Clock))
 		}
 	}
+
 	return t, nil
 }
 
@@ -296,6 +304,7 @@ func (b *bench) printPages(list []page, looks []look, j judge) error {
 			which,
 		})
 	}
+
 	err := b.table("page|requests|p50 ms|p95 ms|max ms|slowest query ms|"+j.head+"|which (person, address, pages on)",
 		rows)
 	b.printRefused(looks)

@@ -27,6 +27,7 @@ func people(ctx context.Context, b *bench) error {
 	fmt.Fprintf(b.out,
 		"GET /people among %d accounts, for what a clerk types: nothing, a part of a name, a unit, a unit and a post, what nobody is called.\nThen all of GET /users, page by page, as the administrator's list asks for them.\n",
 		n)
+
 	return b.onEach(ctx, "people", func(ctx context.Context, p *place) error {
 		if err := p.stored(ctx, func(s *stores.Store) error { return loadAccounts(ctx, s, n) }); err != nil {
 			return err
@@ -34,6 +35,7 @@ func people(ctx context.Context, b *bench) error {
 		if err := analyse(ctx, p.address); err != nil {
 			return err
 		}
+
 		var found, listed sample
 		err := p.runningAs(ctx, "jd01.jin", func(u *user) error {
 			for range repeat {
@@ -52,6 +54,7 @@ func people(ctx context.Context, b *bench) error {
 					}
 				}
 			}
+
 			began := time.Now()
 			for after, all := "", 0; all < n; {
 				var page []struct{ User string }
@@ -63,12 +66,14 @@ func people(ctx context.Context, b *bench) error {
 				}
 				after, all = page[len(page)-1].User, all+len(page)
 			}
+
 			listed = append(listed, time.Since(began))
 			return nil
 		})
 		if err != nil {
 			return err
 		}
+
 		return p.table(fmt.Sprintf("requests|p50 ms|p95 ms|max ms|p95 < %s|all accounts ms", maxFound), [][]string{{
 			fmt.Sprint(len(found)),
 			ms(found.at(50)),

@@ -41,6 +41,7 @@ func previews(ctx context.Context, b *bench) error {
 	if err != nil {
 		return err
 	}
+
 	dir, err := b.folder("previews")
 	if err != nil {
 		return err
@@ -49,15 +50,18 @@ func previews(ctx context.Context, b *bench) error {
 	if err != nil {
 		return err
 	}
+
 	rolls := []preview{
 		{roll: "owners", rows: 200_000, format: "csv", clients: 1},
 		{roll: "owners", rows: ballot.DefaultLimits().Rows + 1, format: "csv", clients: 1},
 		{roll: "owners", rows: 50_000, format: "xlsx", clients: 2},
 		{roll: "voters", rows: 20_000, format: "csv", clients: 1},
 	}
+
 	if b.quick {
 		rolls = []preview{{"owners", 200, "xlsx", 2}, {"voters", 200, "csv", 1}}
 	}
+
 	var rows [][]string
 	for _, v := range rolls {
 		row, err := b.measurePreview(ctx, binary, dir, routes[v.roll], v)
@@ -66,6 +70,7 @@ func previews(ctx context.Context, b *bench) error {
 		}
 		rows = append(rows, row)
 	}
+
 	return b.table("roll|rows|file|MB|at once|seconds|CPU seconds|at rest MB|above rest MB|target", rows)
 }
 
@@ -86,11 +91,13 @@ func fileRollCases(ctx context.Context, binary, dir string) (_ map[string]rollRo
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, up.stop()) }()
+
 	u, err := signIn(ctx, up.base, ownersLogin)
 	if err != nil {
 		return nil, err
 	}
 	defer u.close()
+
 	vote, err := u.File(ctx, consent.Kind, sampleform.OwnersVote("外墙改造", "工期 30 日，预算 60 万元，从住宅专项维修资金列支。"))
 	if err != nil {
 		return nil, err
@@ -99,6 +106,7 @@ func fileRollCases(ctx context.Context, binary, dir string) (_ map[string]rollRo
 	if err != nil {
 		return nil, err
 	}
+
 	return map[string]rollRoute{
 		"owners": {ownersLogin, "/polls/" + vote + "/roll/check"},
 		"voters": {votersLogin, "/elections/" + held + "/roll/check"},
@@ -113,6 +121,7 @@ func fileElectionWithMethod(ctx context.Context, base string) (string, error) {
 		return "", err
 	}
 	defer u.close()
+
 	form := map[string]any{"community": "0201", "term": 7, "day": "2026-11-22", "chooser": election.Representatives}
 	number, err := u.File(ctx, election.Kind, form)
 	if err != nil {
@@ -121,6 +130,7 @@ func fileElectionWithMethod(ctx context.Context, base string) (string, error) {
 	if err := u.answer(ctx, number, election.Audit.Name, "", procedure.Publish, "审计没有发现问题。"); err != nil {
 		return "", err
 	}
+
 	submit := func(login, stage string) error {
 		holder, err := signIn(ctx, base, login)
 		if err != nil {
@@ -137,6 +147,7 @@ func fileElectionWithMethod(ctx context.Context, base string) (string, error) {
 			"form":   form,
 		})
 	}
+
 	form["organisers"] = []string{"示例-池选", "示例-苗一", "示例-苗二", "示例-苗三", "示例-苗四"}
 	if err := submit("sq0201.xie", election.Committee.Name); err != nil {
 		return "", err
@@ -153,16 +164,19 @@ func (b *bench) measurePreview(
 	if err != nil {
 		return nil, err
 	}
+
 	up, _, err := startProgram(ctx, binary, dir)
 	if err != nil {
 		return nil, err
 	}
 	defer func() { err = errors.Join(err, up.stop()) }()
+
 	users, err := signInAll(ctx, up.base, v.clients, route.login)
 	if err != nil {
 		return nil, err
 	}
 	defer closeAll(users)
+
 	rest, err := up.rested(ctx, b.rest/2)
 	if err != nil {
 		return nil, err
@@ -170,17 +184,20 @@ func (b *bench) measurePreview(
 	if err := up.resetPeak(); err != nil {
 		return nil, err
 	}
+
 	began, ticks := time.Now(), up.ticks()
 	done := make(chan error)
 	for _, u := range users {
 		go func() { done <- u.checkRoll(ctx, route.path, file, v) }()
 	}
+
 	for range users {
 		err = errors.Join(err, <-done)
 	}
 	took, ticks := time.Since(began), up.ticks()-ticks
 	after, readErr := up.memory()
 	above := (after.peak - rest.rss) << 20
+
 	return []string{
 		v.roll,
 		strconv.Itoa(v.rows),
@@ -206,12 +223,14 @@ func (u *user) checkRoll(ctx context.Context, path string, file []byte, v previe
 		}
 		return errors.Join(errors.New("the roll was not refused for its rows"), err)
 	}
+
 	if err != nil {
 		return err
 	}
 	if report.Good != v.rows {
 		return fmt.Errorf("%d of %d rows can be used", report.Good, v.rows)
 	}
+
 	return nil
 }
 
@@ -221,6 +240,7 @@ func (v preview) file() ([]byte, error) {
 	if v.roll == "voters" {
 		rows = [][]string{{"楼栋", "房号", "姓名", "身份证号", "居民小组", "类别"}}
 	}
+
 	for i := range v.rows {
 		building := strconv.Itoa(1 + i/400)
 		name := string([]rune{[]rune("赵钱孙李周吴郑王冯陈")[i%10], '子' + rune(i/10%200), '汀' + rune(i/2000)})
@@ -231,12 +251,14 @@ func (v preview) file() ([]byte, error) {
 		}
 		rows = append(rows, row)
 	}
+
 	if v.format == "xlsx" {
 		cells := slicex.Map(rows, func(row []string) []any {
 			return slicex.Map(row, func(text string) any { return text })
 		})
 		return table.Workbook("名册", []table.Sheet{{Name: "名册", Heads: cells[0], Rows: cells[1:]}})
 	}
+
 	var file bytes.Buffer
 	err := csv.NewWriter(&file).WriteAll(rows)
 	return file.Bytes(), err

@@ -42,6 +42,7 @@ func (b *bench) start(ctx context.Context, dir, database string, split bool) (_ 
 			err = errors.Join(err, s.close())
 		}
 	}()
+
 	if s.engine, err = b.startEngine(ctx, dir); err != nil {
 		return nil, err
 	}
@@ -49,6 +50,7 @@ func (b *bench) start(ctx context.Context, dir, database string, split bool) (_ 
 	if err := os.MkdirAll(files, 0o700); err != nil {
 		return nil, err
 	}
+
 	cfg := config.Config{
 		DatabaseURL:       database,
 		TemporalAddress:   s.engine.HostPort(),
@@ -58,10 +60,12 @@ func (b *bench) start(ctx context.Context, dir, database string, split bool) (_ 
 		BlobURL:           "file://" + files + "?no_tmp_dir=true",
 		BallotKeyFile:     filepath.Join(dir, "ballot.key"),
 	}
+
 	parts := []app.Parts{{Server: true, Worker: true, Logger: log}}
 	if split {
 		parts = []app.Parts{{Server: true, Logger: log}, {Worker: true, Logger: log}}
 	}
+
 	for _, p := range parts {
 		a, err := app.New(ctx, cfg, p)
 		if err != nil {
@@ -72,6 +76,7 @@ func (b *bench) start(ctx context.Context, dir, database string, split bool) (_ 
 			s.base = "http://" + a.Addr
 		}
 	}
+
 	return s, nil
 }
 
@@ -180,11 +185,13 @@ func (p *postgres) create(ctx context.Context) (string, func() error, error) {
 	if err := execOn(ctx, p.admin, "CREATE DATABASE "+name+" TEMPLATE template0"); err != nil {
 		return "", nil, err
 	}
+
 	u, err := url.Parse(p.admin)
 	if err != nil {
 		return "", nil, errors.New(pgtest.EnvDSN + " is not a URL")
 	}
 	u.Path = "/" + name
+
 	return u.String(), func() error {
 		ctx, cancel := context.WithTimeout(context.Background(), time.Minute) // also after an interrupt
 		defer cancel()

@@ -29,6 +29,7 @@ func quarter(ctx context.Context, b *bench) (err error) {
 	if err != nil {
 		return err
 	}
+
 	dir, err := b.folder("quarter")
 	if err != nil {
 		return err
@@ -38,27 +39,32 @@ func quarter(ctx context.Context, b *bench) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, p.stop()) }()
+
 	q := &quarterRun{
 		calendar: calendar.Official(),
 		resident: visitor(p.base),
 		users:    map[string]*user{},
 		matters:  map[string]*matter{},
 	}
+
 	for _, person := range demo.People() {
 		if q.users[person.Login], err = signIn(ctx, p.base, person.Login); err != nil {
 			return err
 		}
 	}
+
 	days := 91
 	if b.quick {
 		days = 5
 	}
+
 	for n := range days {
 		q.today = quarterDay(n)
 		if err := q.playDay(ctx); err != nil {
 			return fmt.Errorf("%s: %w", q.today, err)
 		}
 	}
+
 	if err := q.jumpTo(ctx, 18); err != nil {
 		return err
 	}
@@ -97,6 +103,7 @@ func (q *quarterRun) playDay(ctx context.Context) error {
 	if err := q.answerTasks(ctx); err != nil {
 		return err
 	}
+
 	for _, m := range quarterScript() {
 		if m.filed != q.today {
 			continue
@@ -105,6 +112,7 @@ func (q *quarterRun) playDay(ctx context.Context) error {
 			return fmt.Errorf("%s: %w", m.title, withFields(err))
 		}
 	}
+
 	return withFields(q.keepContract(ctx))
 }
 
@@ -119,6 +127,7 @@ func (q *quarterRun) jumpTo(ctx context.Context, hour int) error {
 func (q *quarterRun) waitForTimers(ctx context.Context) error {
 	tick := time.NewTicker(time.Second)
 	defer tick.Stop()
+
 	var before []int64
 	for {
 		cases, err := readPages[record.Case](ctx, q.users[quarterOperator], "/cases?sort=started")
@@ -146,6 +155,7 @@ func (q *quarterRun) printMessages(ctx context.Context, b *bench) error {
 			counts[m.Kind]++
 		}
 	}
+
 	var rows [][]string
 	var all, allRepeats int
 	for _, kind := range slices.Sorted(maps.Keys(counts)) {
@@ -157,6 +167,7 @@ func (q *quarterRun) printMessages(ctx context.Context, b *bench) error {
 		allRepeats += repeats
 		rows = append(rows, []string{string(kind), fmt.Sprint(counts[kind]), fmt.Sprint(repeats)})
 	}
+
 	return b.table("kind|messages|repeated requests", append(rows, []string{
 		"all",
 		fmt.Sprint(all),

@@ -49,11 +49,13 @@ func (q *quarterRun) answerTasks(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
+
 		if m.kind == consent.Kind {
 			if err := q.castBallots(ctx, m, number, d.Deadlines); err != nil {
 				return err
 			}
 		}
+
 		answered := map[string]bool{} // by stage
 		for _, t := range d.Tasks {
 			day, isLate := q.answerDay(m, t)
@@ -85,6 +87,7 @@ func (q *quarterRun) answer(ctx context.Context, m *matter, t record.Task) error
 	if !found {
 		return fmt.Errorf("nobody holds %s", t.Holder.Post())
 	}
+
 	u := q.users[holder.Login]
 	option := t.Options[0]
 	body := map[string]any{"action": procedure.ActAnswer, "answer": option.Answer, "opinion": "已经核对。"}
@@ -95,6 +98,7 @@ func (q *quarterRun) answer(ctx context.Context, m *matter, t record.Task) error
 		m.form = sampleform.Override(m.form, fields)
 		body["form"] = m.form
 	}
+
 	if option.Attachment {
 		file, err := u.Attach(ctx, "附件.pdf", []byte(sampleform.PDF))
 		if err != nil {
@@ -102,6 +106,7 @@ func (q *quarterRun) answer(ctx context.Context, m *matter, t record.Task) error
 		}
 		body["files"] = []string{file}
 	}
+
 	if m.kind == consent.Kind && t.Stage == "roll" {
 		roll, err := ballot.RollFile(demo.TingyuRoll(), rules.ByOwner)
 		if err != nil {
@@ -113,6 +118,7 @@ func (q *quarterRun) answer(ctx context.Context, m *matter, t record.Task) error
 			return err
 		}
 	}
+
 	return u.Act(ctx, t.ID, body)
 }
 
@@ -146,16 +152,19 @@ func (q *quarterRun) castBallots(ctx context.Context, m *matter, number string, 
 	if q.hasVoted || !hasOpened {
 		return nil
 	}
+
 	q.hasVoted = true
 	var letters record.Page[struct{ Code string }]
 	if err := q.users[m.by].Post(ctx, "/polls/"+number+"/letters", map[string]any{"limit": 200}, &letters); err != nil {
 		return err
 	}
+
 	for _, l := range letters.Items[:len(letters.Items)*9/10] {
 		err := q.resident.Post(ctx, "/vote/cast", map[string]any{"code": l.Code, "choice": ballot.Yes}, nil)
 		if err != nil {
 			return err
 		}
 	}
+
 	return nil
 }

@@ -42,6 +42,7 @@ func quarterScript() []matter {
 	vote.Cost = "预算 8 万元，从住宅专项维修资金列支。"
 	care := sampleform.Purchase(quarterDay(37), "0101", "0102", "0103")
 	care.Contact = purchase.Contact{Name: "示例-金街", Phone: "010-5550100", Address: "梧桐路 1 号"}
+
 	return []matter{
 		admissionMatter(0, "tjj.sun", "劳动力抽样调查入户引导", 3, "funding"),
 		admissionMatter(1, "wjj.wu", "老年人免费体检预约", 5, ""),
@@ -158,5 +159,6 @@ func (q *quarterRun) keepContract(ctx context.Context) error {
 			Voucher:   "WTL-1",
 		})
 	}
+
 	return nil
 }

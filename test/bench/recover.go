@@ -21,11 +21,13 @@ func recovery(ctx context.Context, bench *bench) error {
 	if err != nil {
 		return err
 	}
+
 	dir, err := bench.folder("recover")
 	if err != nil {
 		return err
 	}
 	numbers := make([]string, bench.lost)
+
 	filing, err := bench.onProgram(ctx, binary, dir, "tjj.sun", bench.lost,
 		func(ctx context.Context, u *user, i int) (err error) {
 			form := sampleform.Admission()
@@ -36,6 +38,7 @@ func recovery(ctx context.Context, bench *bench) error {
 	if err != nil {
 		return err
 	}
+
 	// review answers the first task of every other case.
 	review := func(first int) (time.Duration, error) {
 		return bench.onProgram(ctx, binary, dir, "office.qian", (bench.lost+1-first)/2,
@@ -43,6 +46,7 @@ func recovery(ctx context.Context, bench *bench) error {
 				return u.answer(ctx, numbers[first+2*i], admission.FormalReview.Name, "", procedure.Accept, "")
 			})
 	}
+
 	before, err := review(0)
 	if err != nil {
 		return err
@@ -51,12 +55,14 @@ func recovery(ctx context.Context, bench *bench) error {
 	for _, file := range files {
 		err = errors.Join(err, os.Remove(file))
 	}
+
 	if err != nil {
 		return err
 	}
 	row := func(what string, took time.Duration) []string {
 		return []string{what, fmt.Sprintf("%.1f", took.Seconds()), fmt.Sprintf("%.2f", took.Seconds()/filing.Seconds())}
 	}
+
 	rows := [][]string{row("filing them through the API", filing), row("answering a task in half of them", before)}
 	for _, run := range []struct{ what, flag, want string }{
 		{what: "recover --dry-run", flag: "--dry-run", want: "%d 件可以按记录重建"},
@@ -70,6 +76,7 @@ func recovery(ctx context.Context, bench *bench) error {
 		}
 		rows = append(rows, row(run.what, time.Since(began)))
 	}
+
 	after, err := review(1)
 	if err != nil {
 		return err

@@ -50,19 +50,27 @@ func reminders(ctx context.Context, b *bench) error {
 		fmt.Fprintln(b.out, "not measured: it needs a database")
 		return nil
 	}
-	fmt.Fprintf(b.out, `%d cases of 社区工作准入, each with the timer of its first reminder at its own second of the minute of 09:00. Their clock runs
+
+	fmt.Fprintf(
+		b.out,
+		`%d cases of 社区工作准入, each with the timer of its first reminder at its own second of the minute of 09:00. Their clock runs
 at the real speed, and is only set so that this 09:00 comes some minutes from now. Cases are stored and sent to the engine as the API
 does it, but not through HTTP. A reminder counts when it is read in the record's feed, which is polled every 100 ms.
 The floor: as many bare workflows, each of which wakes, runs one empty activity and sets its next timer.
 Each row is a new process with the engine and one worker in it, and the sides alternate. CPU and memory are those of that process,
 without PostgreSQL's. %s.
-`, b.deadlines, databases[len(databases)-1].title)
+`,
+		b.deadlines,
+		databases[len(databases)-1].title,
+	)
+
 	self, err := os.Executable()
 	if err != nil {
 		return err
 	}
 	command := append([]string{self}, b.args...)
 	var rows [][]string
+
 	all := map[string]time.Duration{}
 	peakMiB := 0
 	sides := []string{productSide, bareSide}
@@ -83,10 +91,12 @@ without PostgreSQL's. %s.
 		}
 		slices.Reverse(sides)
 	}
+
 	ratio := all[bareSide].Seconds() / all[productSide].Seconds()
 	if err := b.table(morningHead, rows); err != nil {
 		return err
 	}
+
 	return b.table("figure|value|required", [][]string{
 		{
 			"ratio to the floor",
@@ -109,12 +119,14 @@ func (b *bench) measureApart(ctx context.Context, command []string, side string)
 	if b.pg != nil {
 		cmd.Env = append(cmd.Env, pgtest.EnvDSN+"="+b.pg.admin)
 	}
+
 	said := &tail{}
 	cmd.Stderr = said
 	out, err := cmd.Output()
 	if err != nil {
 		return morning{}, fmt.Errorf("%w\n%s", err, said)
 	}
+
 	var m morning
 	if err := json.Unmarshal(out, &m); err != nil {
 		return m, err
@@ -122,6 +134,7 @@ func (b *bench) measureApart(ctx context.Context, command []string, side string)
 	if m.NotStarted > 0 && !b.quick {
 		return m, fmt.Errorf("%d cases were not started in time", m.NotStarted)
 	}
+
 	return m, m.check()
 }
 
@@ -138,6 +151,7 @@ func (b *bench) measureSide(ctx context.Context, side string) error {
 	out := b.out
 	b.out = os.Stderr
 	var m morning
+
 	var err error
 	if side == bareSide {
 		m, err = b.remindBare(ctx)
@@ -148,6 +162,7 @@ func (b *bench) measureSide(ctx context.Context, side string) error {
 			return err
 		})
 	}
+
 	m.Warnings = b.log.String()
 	return errors.Join(err, json.NewEncoder(out).Encode(m))
 }

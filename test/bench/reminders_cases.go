@@ -55,6 +55,7 @@ func (r *ladder) measure(ctx context.Context) (morning, error) {
 	if err := eventually(ctx, r.patience(), func() (bool, error) { return r.delivered(ctx) }); err != nil {
 		return morning{}, err
 	}
+
 	return r.result, nil
 }
 
@@ -65,6 +66,7 @@ func (r *ladder) setUp(ctx context.Context) error {
 	day, _ := r.maker.cal.AddWorkdays(calendar.DateOf(began), 1)
 	r.nine = day.Start().Add(9 * time.Hour)
 	trial := procedure.Clock{Since: began, At: r.nine.Add(time.Hour), Speed: 1}
+
 	err := r.together(ctx, r.trialStarts(), func(ctx context.Context, _, _ int) error {
 		_, err := r.start(ctx, trial, remindDays)
 		return err
@@ -72,6 +74,7 @@ func (r *ladder) setUp(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+
 	r.fires = r.afterAllStarts(time.Since(began) / time.Duration(r.trialStarts()))
 	if err := r.together(ctx, r.deadlines, r.startInTime); err != nil {
 		return err
@@ -80,6 +83,7 @@ func (r *ladder) setUp(ctx context.Context) error {
 	if len(r.due) == 0 {
 		return errors.New("no case was started in time")
 	}
+
 	return nil
 }
 
@@ -106,17 +110,20 @@ func (r *ladder) listen(ctx context.Context, last int64) error {
 	limit, tick := time.NewTimer(time.Until(r.fires)+r.patience()), time.NewTicker(100*time.Millisecond)
 	defer limit.Stop()
 	defer tick.Stop()
+
 	var complete time.Time
 	for complete.IsZero() || time.Since(complete) < r.patience()/60 {
 		changes, err := r.store.Changes(ctx, last, 5000)
 		if err != nil {
 			return err
 		}
+
 		r.note(changes, time.Now())
 		if n := len(changes); n > 0 {
 			last = changes[n-1].ID
 			continue // there may be more
 		}
+
 		if complete.IsZero() && len(r.seen) == len(r.due) {
 			complete = time.Now()
 		}
@@ -125,6 +132,7 @@ func (r *ladder) listen(ctx context.Context, last int64) error {
 				return err
 			}
 		}
+
 		select {
 		case <-ctx.Done():
 			return ctx.Err()
@@ -133,6 +141,7 @@ func (r *ladder) listen(ctx context.Context, last int64) error {
 		case <-tick.C:
 		}
 	}
+
 	return nil
 }
 

@@ -95,6 +95,7 @@ func filesystem(dir string) string {
 	if err := syscall.Statfs(dir, &s); err != nil {
 		return "unknown"
 	}
+
 	known := map[int64]string{
 		0xEF53:     "ext4",
 		0x01021994: "tmpfs (memory)",
@@ -105,6 +106,7 @@ func filesystem(dir string) string {
 	if name, ok := known[int64(s.Type)]; ok {
 		return name
 	}
+
 	return fmt.Sprintf("file system %#x", s.Type)
 }
 

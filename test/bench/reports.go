@@ -27,12 +27,14 @@ func reports(ctx context.Context, b *bench) error {
 			if err != nil {
 				return err
 			}
+
 			directors, err := signInAll(ctx, s.base, b.clients, "sq0101.tao")
 			if err != nil {
 				return err
 			}
 			var filed sample
 			var mu sync.Mutex
+
 			all, err := timed(ctx, b.clients, b.reports, func(ctx context.Context, client, i int) error {
 				resident := phone(s.base, i)
 				defer resident.close()
@@ -49,6 +51,7 @@ func reports(ctx context.Context, b *bench) error {
 			if err != nil {
 				return err
 			}
+
 			return p.table("reports|all of them|a second|filing: p50 ms|p95 ms|5,000 in a day", [][]string{{
 				fmt.Sprint(all.done),
 				all.elapsed.Round(time.Second).String(),
@@ -96,6 +99,7 @@ func settle(ctx context.Context, r apiclient.ReportReceipt, resident, grid, dire
 	if err := director.answer(ctx, r.Number, "local", "0101", "solved", "已处理"); err != nil {
 		return err
 	}
+
 	status, err := resident.FollowReport(ctx, r.Code)
 	if err != nil || len(status.Asks) == 0 {
 		return fmt.Errorf("%s is not called back: %w", r.Number, err)
@@ -104,5 +108,6 @@ func settle(ctx context.Context, r apiclient.ReportReceipt, resident, grid, dire
 	if err == nil && status.Open {
 		return fmt.Errorf("%s has not ended", r.Number)
 	}
+
 	return err
 }

@@ -26,15 +26,23 @@ func scale(ctx context.Context, b *bench) error {
 	if b.pg == nil || b.database == "sqlite" {
 		return nil
 	}
-	fmt.Fprintf(b.out, `Each server and worker is a process, and Temporal keeps its data in PostgreSQL. %d decisions as in the figure «decisions», by %d clients.
+
+	fmt.Fprintf(
+		b.out,
+		`Each server and worker is a process, and Temporal keeps its data in PostgreSQL. %d decisions as in the figure «decisions», by %d clients.
 CPU is in ms a decision; «the rest» is all else on the machine: PostgreSQL and the clients. The first size comes again last, to show the noise.
-`, b.decisions, b.clients)
+`,
+		b.decisions,
+		b.clients,
+	)
+
 	var rows [][]string
 	databases := b.databases()
 	sizes := []size{{1, 1, 1}, {2, 1, 1}, {3, 1, 1}, {1, 2, 1}, {1, 3, 1}, {1, 1, 2}, {1, 1, 3}, {1, 1, 1}}
 	if b.quick {
 		sizes = []size{{2, 2, 2}}
 	}
+
 	for i, s := range sizes {
 		err := b.on(ctx, databases[len(databases)-1], "scale", func(ctx context.Context, p *place) (err error) {
 			engineDSN, drop, err := b.pg.create(ctx)
@@ -57,6 +65,7 @@ CPU is in ms a decision; «the rest» is all else on the machine: PostgreSQL and
 			return err
 		}
 	}
+
 	return b.table("servers, workers, shards|per second|p95 ms|CPU: Temporal|workers|servers|the rest|connections|MiB: Temporal, a worker, a server",
 		rows)
 }
@@ -72,17 +81,20 @@ func (c *cluster) start(ctx context.Context, s size, engineDSN string) error {
 	if err != nil {
 		return err
 	}
+
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		return err
 	}
 	engine := l.Addr().String()
 	_ = l.Close() // it was only to find a port
+
 	commands := [][]string{
 		{"engine", engineDSN, engine, config.SweepsNamespace(embedded.DefaultNamespace)},
 		{"gongzhi-worker"},
 		{"gongzhi-server"},
 	}
+
 	for kind, n := range []int{1, s.workers, s.servers} {
 		path, err := c.program(ctx, commands[kind][0])
 		if err != nil {
@@ -107,6 +119,7 @@ func (c *cluster) start(ctx context.Context, s size, engineDSN string) error {
 			c.programs[kind] = append(c.programs[kind], p)
 		}
 	}
+
 	return nil
 }
 
@@ -149,6 +162,7 @@ func (c *cluster) measure(ctx context.Context) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	office := make([]*user, c.clients)
 	for i := range office {
 		if office[i], err = signIn(ctx, servers[i%len(servers)].base, "office.qian"); err != nil {
@@ -156,6 +170,7 @@ func (c *cluster) measure(ctx context.Context) ([]string, error) {
 		}
 		defer office[i].close()
 	}
+
 	before := c.ticks()
 	done, err := c.stretch(ctx, 0, len(tasks), func(ctx context.Context, client, i int) (bool, error) {
 		return office[client].decide(ctx, tasks[i])
@@ -163,10 +178,12 @@ func (c *cluster) measure(ctx context.Context) ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	row := []string{fmt.Sprintf("%.0f", done.rate()), ms(done.took.at(95))}
 	for i, after := range c.ticks() {
 		row = append(row, ms(time.Duration(after-before[i])*10*time.Millisecond/time.Duration(done.done)))
 	}
+
 	var held []int
 	for _, of := range c.programs {
 		m, err := of[0].rested(ctx, 0)
@@ -175,6 +192,7 @@ func (c *cluster) measure(ctx context.Context) ([]string, error) {
 		}
 		held = append(held, m.rss)
 	}
+
 	connections, err := c.ask(ctx, "SELECT count(*) FROM pg_stat_activity WHERE datname LIKE 'bench%'")
 	return append(row, fmt.Sprint(connections), fmt.Sprint(held)), err
 }

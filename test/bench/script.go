@@ -83,6 +83,7 @@ func (s *script) filing() (record.StartCase, error) {
 	by, title, prefix := s.area.actors[s.area.departments[s.random.IntN(len(s.area.departments))]], "协助"+what, "ZR"
 	sample := sampleform.Admission()
 	sample.Title = title
+
 	var form, facts any = sample, sample.Facts(by.Name)
 	if s.kind == refusal.Kind {
 		community := s.area.community(s.random)
@@ -98,6 +99,7 @@ func (s *script) filing() (record.StartCase, error) {
 			Receipt:    community.UnitName + "拒绝" + what,
 		}
 	}
+
 	pack := s.pack
 	figures := s.figures
 	if s.kind != admission.Kind && s.kind != refusal.Kind {
@@ -114,12 +116,14 @@ func (s *script) filing() (record.StartCase, error) {
 			return record.StartCase{}, err
 		}
 	}
+
 	rawForm, err := json.Marshal(form)
 	if err != nil {
 		return record.StartCase{}, err
 	}
 	rawFacts, err := json.Marshal(facts)
 	id := fmt.Sprintf("bench-%d-%06d", s.seed, s.index)
+
 	return record.StartCase{
 		Prefix: prefix,
 		Form:   rawForm,
@@ -168,6 +172,7 @@ func (s *script) admitted() {
 	if s.step(admission.FormalReview, stand == 0, s.area.office) {
 		return
 	}
+
 	decision := s.clock(admission.DecisionClock, "审批时限", admission.Decision)
 	heard := []procedure.Holder{
 		s.area.streets[s.random.IntN(len(s.area.streets))],
@@ -181,6 +186,7 @@ func (s *script) admitted() {
 	if s.stepOn(decision, admission.Decision, stand == 3, s.area.joint) {
 		return
 	}
+
 	s.add(procedure.ClockStopped, procedure.SystemEngine, "", *decision)
 	if s.step(admission.Publication, stand == 4, s.area.office) {
 		return
@@ -188,6 +194,7 @@ func (s *script) admitted() {
 	for _, to := range heard {
 		s.copyTo(to, "清单已公布")
 	}
+
 	s.add(procedure.NoticePosted, procedure.SystemEngine, "", procedure.Posted{
 		Notice: s.id("n"),
 		Title:  "清单变更",
@@ -242,6 +249,7 @@ func (s *script) stepOn(
 	for i, h := range holders {
 		open[i] = s.task(k, stage, 1, h)
 	}
+
 	s.pass(1 + s.random.IntN(20))
 	for i, p := range open {
 		by := s.area.actors[p.Holder]
@@ -259,6 +267,7 @@ func (s *script) stepOn(
 			Label:  stage.Options[0].Label,
 		})
 	}
+
 	s.add(procedure.StageLeft, procedure.SystemEngine, "", procedure.Left{
 		Stage:  stage.Name,
 		Title:  stage.Title,
@@ -286,6 +295,7 @@ func (s *script) task(k *procedure.Clocked, stage procedure.Stage, round int, h 
 		Sign:    stage.Sign,
 		Options: stage.Options,
 	}
+
 	if k != nil {
 		due := k.Deadline.Due
 		p.Clock = k.Clock
@@ -293,6 +303,7 @@ func (s *script) task(k *procedure.Clocked, stage procedure.Stage, round int, h 
 		p.Day = k.Deadline.Day.String()
 		p.Provisional = k.Deadline.Provisional
 	}
+
 	s.add(procedure.TaskOpened, procedure.SystemEngine, "", p)
 	return p
 }

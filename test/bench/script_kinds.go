@@ -60,6 +60,7 @@ func (s *script) atCommunity() {
 			Least:  &calendar.Period{N: 7, Unit: calendar.Day},
 		})
 	}
+
 	stages := slices.DeleteFunc(slices.Clone(p.Stages), func(stage procedure.Stage) bool {
 		return len(stage.Options) == 0
 	})

@@ -47,6 +47,7 @@ func (b *bench) world(ctx context.Context, s *stores.Store) (*maker, []*area, er
 	if err != nil {
 		return nil, nil, err
 	}
+
 	other, err := newArea(ctx, s)
 	if err != nil {
 		return nil, nil, err
@@ -55,6 +56,7 @@ func (b *bench) world(ctx context.Context, s *stores.Store) (*maker, []*area, er
 	if err != nil {
 		return nil, nil, err
 	}
+
 	m, err := newMaker(time.Now(), cal)
 	if err != nil {
 		return nil, nil, err
@@ -68,6 +70,7 @@ func publish(ctx context.Context, s *stores.Store) error {
 	if err != nil {
 		return err
 	}
+
 	for n := range 50 {
 		list.Base, list.Version = list.Version, fmt.Sprintf("2026.%d", n+3)
 		list.Why, list.Published = fmt.Sprintf("第 %d 次调整", n+1), list.Published.Add(24*time.Hour)
@@ -85,6 +88,7 @@ func publish(ctx context.Context, s *stores.Store) error {
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -100,22 +104,26 @@ func (b *bench) plan(m *maker, areas []*area) ([]invented, seeded, error) {
 		if out.events > eventsEach*i {
 			c.kind = refusal.Kind
 		}
+
 		sc := m.script(c)
 		in, err := sc.filing()
 		if err != nil {
 			return nil, out, err
 		}
+
 		in.Command.Filing.Case = "X"
 		events, err := sc.record(in.Command, in.Title)
 		if err != nil {
 			return nil, out, err
 		}
+
 		plan[i] = c
 		out.events += len(events)
 		if c.open {
 			out.open++
 		}
 	}
+
 	return plan, out, nil
 }
 
@@ -125,6 +133,7 @@ func (m *maker) write(ctx context.Context, s *stores.Store, c invented) error {
 	if err != nil {
 		return err
 	}
+
 	var filed record.Command
 	if filed, _, err = s.StartCase(ctx, in); err != nil {
 		return err
@@ -133,6 +142,7 @@ func (m *maker) write(ctx context.Context, s *stores.Store, c invented) error {
 	if err != nil {
 		return err
 	}
+
 	_, err = s.Append(ctx, filed.Case, events)
 	return err
 }

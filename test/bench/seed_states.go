@@ -131,6 +131,7 @@ func (s *script) turn(
 	s.enter(stage, round)
 	p := s.task(k, stage, round, h)
 	s.pass(1 + s.random.IntN(8))
+
 	s.add(procedure.TaskAnswered, s.area.actors[h], "", procedure.Answered{
 		Task:     p.Task,
 		Stage:    stage.Name,
@@ -141,6 +142,7 @@ func (s *script) turn(
 		Label:    o.Label,
 		ReturnTo: returnTo,
 	})
+
 	s.add(procedure.StageLeft, procedure.SystemEngine, "",
 		procedure.Left{Stage: stage.Name, Title: stage.Title, Round: round, Answer: o.Answer, Text: o.Label})
 }

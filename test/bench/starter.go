@@ -38,6 +38,7 @@ func (p *place) starting(ctx context.Context, work func(s *shape, f *starter) er
 			if f.area, err = demoArea(ctx, st); err != nil {
 				return err
 			}
+
 			cal, err := st.Calendar(ctx, "")
 			if err != nil {
 				return err
@@ -45,6 +46,7 @@ func (p *place) starting(ctx context.Context, work func(s *shape, f *starter) er
 			if f.maker, err = newMaker(time.Now(), cal); err != nil {
 				return err
 			}
+
 			f.client, err = client.Dial(client.Options{
 				HostPort:          s.engine.HostPort(),
 				Namespace:         s.engine.Namespace(),
@@ -55,6 +57,7 @@ func (p *place) starting(ctx context.Context, work func(s *shape, f *starter) er
 				return err
 			}
 			defer f.client.Close()
+
 			f.engine = engine.New(f.client, st)
 			return work(s, f)
 		})
@@ -69,12 +72,14 @@ func (f *starter) start(ctx context.Context, clock procedure.Clock, days int64) 
 	if err != nil {
 		return "", err
 	}
+
 	in.Command.At = clock.Case(time.Now())
 	in.Command.Filing.Clock = clock
 	if days > 0 {
 		in.Command.Filing.Figures = maps.Clone(in.Command.Filing.Figures)
 		in.Command.Filing.Figures[admission.AcceptancePeriod] = days
 	}
+
 	command, fresh, err := f.store.StartCase(ctx, in)
 	if err == nil && !fresh {
 		err = errors.New("the case has been started before")
@@ -85,5 +90,6 @@ func (f *starter) start(ctx context.Context, clock procedure.Clock, days int64) 
 	if _, err := f.engine.Send(ctx, command); err != nil {
 		return "", fmt.Errorf("start %s: %w", command.Case, err)
 	}
+
 	return command.Case, nil
 }

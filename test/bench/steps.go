@@ -26,6 +26,7 @@ func steps(ctx context.Context, b *bench) (err error) {
 	if err != nil {
 		return err
 	}
+
 	address := "sqlite:" + dir + "/gongzhi.db"
 	st, err := prepare(ctx, address)
 	if err != nil {
@@ -34,11 +35,13 @@ func steps(ctx context.Context, b *bench) (err error) {
 	if err := st.Close(); err != nil {
 		return err
 	}
+
 	s, err := b.start(ctx, dir, address, false)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, s.close()) }()
+
 	c, err := client.Dial(client.Options{
 		HostPort:          s.engine.HostPort(),
 		Namespace:         s.engine.Namespace(),
@@ -48,12 +51,14 @@ func steps(ctx context.Context, b *bench) (err error) {
 		return err
 	}
 	defer c.Close()
+
 	h := &histories{base: s.base, client: c, users: map[string]*user{}}
 	defer h.close()
 	dated, err := h.revision(ctx)
 	if err != nil {
 		return err
 	}
+
 	plain, err := h.refusal(ctx)
 	if err != nil {
 		return err
@@ -120,6 +125,7 @@ func (h *histories) revision(ctx context.Context) (map[enumspb.EventType]int, er
 	if err != nil {
 		return nil, err
 	}
+
 	number, err := office.File(ctx, revision.Kind, sampleform.Revision())
 	if err != nil {
 		return nil, err
@@ -129,6 +135,7 @@ func (h *histories) revision(ctx context.Context) (map[enumspb.EventType]int, er
 			return nil, err
 		}
 	}
+
 	return h.difference(ctx, number, func() error {
 		return h.answer(ctx, "lxh.zhao", number, revision.Decision.Name, "", procedure.Agree)
 	})
@@ -160,16 +167,19 @@ func (h *histories) difference(
 	if err := act(); err != nil {
 		return nil, err
 	}
+
 	after, err := h.count(ctx, number)
 	if err != nil {
 		return nil, err
 	}
+
 	for kind, n := range before {
 		after[kind] -= n
 		if after[kind] == 0 {
 			delete(after, kind)
 		}
 	}
+
 	return after, nil
 }
 

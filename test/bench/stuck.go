@@ -24,7 +24,9 @@ const begun = 1_000
 
 // stuck measures the operators' pages and the detectors over very many open cases.
 func stuck(ctx context.Context, b *bench) error {
-	fmt.Fprintf(b.out, `Of 20 cases, 9 are applications and 8 refusals. The others are a vote, an election and a purchase, all in one district,
+	fmt.Fprintf(
+		b.out,
+		`Of 20 cases, 9 are applications and 8 refusals. The others are a vote, an election and a purchase, all in one district,
 with their notices and one task without a deadline, but without rolls or contracts. Of a thousand 50 are late, 5 have a clock that stands too long, 5 wait for
 an outside body, 2 were sent back three times; one community has no director; 37 activities fail for one cause and 3 for others; 20
 workflows fail. SQLite has a tenth of it. A fifth of the closed cases have an incident that is over.
@@ -32,7 +34,9 @@ The engine: %d of the open cases have a workflow that is open and waits for a ti
 it. All other cases, open and closed, are SQL copies without their later events, and have a row in the engine's list of workflows, which is
 what the detectors ask. Messages of the invented events are not sent, but for 500. These workflows lack their cases' events, so each
 sweep is the worst one: it reads the engine's list, and compares 1,000 cases. The cases of the post that is filled are real.
-`, min(begun, b.stuck))
+`,
+		min(begun, b.stuck),
+	)
 	return b.onEach(ctx, "stuck", func(ctx context.Context, p *place) error {
 		x := &standstill{place: p, open: b.stuck, closed: b.closed}
 		if !p.split {
@@ -77,6 +81,7 @@ func (x *standstill) compareSizes(ctx context.Context) error {
 	var few, many, differing swept
 	var staff staffing
 	gone := x.real()[len(x.real())-min(5, len(x.numbers)/4):]
+
 	// This comes before the invented workflows, which answer no command: an appointment would wait for them
 	// until its time is up.
 	err := x.watching(ctx, func(s *shape, _ *starter) (err error) {
@@ -89,6 +94,7 @@ func (x *standstill) compareSizes(ctx context.Context) error {
 	if err := x.begin(ctx); err != nil {
 		return err
 	}
+
 	err = x.watching(ctx, func(*shape, *starter) (err error) {
 		few, err = x.sweeps(ctx)
 		return err
@@ -99,6 +105,7 @@ func (x *standstill) compareSizes(ctx context.Context) error {
 	if err := x.grow(ctx); err != nil {
 		return err
 	}
+
 	err = x.watching(ctx, func(s *shape, f *starter) (err error) {
 		if many, err = x.sweeps(ctx); err != nil {
 			return err
@@ -115,6 +122,7 @@ func (x *standstill) compareSizes(ctx context.Context) error {
 		if staff.sweeps, err = x.fillPost(ctx, f); err != nil {
 			return err
 		}
+
 		if err := x.engine.end(ctx, gone); err != nil {
 			return err
 		}
@@ -124,6 +132,7 @@ func (x *standstill) compareSizes(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+
 	if err := x.printSweeps(few, many, differing, len(gone)); err != nil {
 		return err
 	}
@@ -156,11 +165,13 @@ func (x *standstill) begin(ctx context.Context) (err error) {
 	if err != nil {
 		return err
 	}
+
 	defer func() {
 		if e != nil {
 			err = errors.Join(err, e.Stop())
 		}
 	}()
+
 	i, err := startIdle(e, x.log)
 	if err != nil {
 		return err
@@ -170,6 +181,7 @@ func (x *standstill) begin(ctx context.Context) (err error) {
 	if err = errors.Join(err, e.Stop()); err != nil {
 		return err
 	}
+
 	e = nil
 	if err := list(ctx, x.dir, listDone, x.over); err != nil {
 		return err
@@ -190,20 +202,24 @@ func (x *standstill) fill(ctx context.Context) error {
 	if err := areas[1].manRest(ctx, x.store); err != nil {
 		return err
 	}
+
 	_, err = x.raw.ExecContext(ctx, "UPDATE posts SET to_day = '2026-01-31' WHERE user_id = 'sq0202.zou'")
 	if err != nil {
 		return err
 	}
 	x.loader = &loader{maker: m, store: x.store, raw: x.raw, areas: areas, mixed: true, last: map[series]int{}}
+
 	open, err := x.loader.load(ctx, x.bench, min(begun, x.open), func(i, events int) fate {
 		return fateOf(i, events < eventsOpen*i)
 	})
 	if err != nil {
 		return err
 	}
+
 	x.numbers = open.numbers
 	fmt.Fprintf(x.out, "%d open cases with %d events, loaded in %s\n",
 		len(x.numbers), open.events, open.took.Round(100*time.Millisecond))
+
 	// Their workflows answer no command, so the tasks of the vacant post are marked here.
 	_, err = x.raw.ExecContext(ctx,
 		`UPDATE tasks SET body = '{"unmanned":true,' || substr(body, 2) WHERE open AND holder_unit = '0202'`)
@@ -219,6 +235,7 @@ func (x *standstill) fill(ctx context.Context) error {
 	if err := x.undelivered(ctx); err != nil {
 		return err
 	}
+
 	return x.vacuum(ctx, x.raw)
 }
 
@@ -265,6 +282,7 @@ func past(kind ops.Kind, first, step int, numbers []string, now time.Time) []ops
 			Unit:  "XW-SGB",
 			Cases: []ops.Affected{{Number: numbers[i]}},
 		}
+
 		f.Sentence.Text = "区委社会工作部（准入办）超期 1 个工作日未办「形式审查」。"
 		list = append(list, ops.Change{
 			New:   true,

@@ -23,6 +23,7 @@ func (x *standstill) timeChores(ctx context.Context, s *shape) error {
 		return err
 	}
 	defer c.Close()
+
 	began := time.Now()
 	run, err := c.ExecuteWorkflow(ctx, client.StartWorkflowOptions{TaskQueue: worker.Sweeps}, worker.Chores)
 	if err != nil {
@@ -31,6 +32,7 @@ func (x *standstill) timeChores(ctx context.Context, s *shape) error {
 	if err := run.Get(ctx, nil); err != nil {
 		return fmt.Errorf("housekeeping: %w", err)
 	}
+
 	fmt.Fprintf(x.out, "housekeeping among %d open cases: %s s\n", len(x.numbers), secs(time.Since(began)))
 	return nil
 }

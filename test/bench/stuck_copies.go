@@ -15,6 +15,7 @@ func (x *standstill) grow(ctx context.Context) error {
 	if _, err := x.raw.ExecContext(ctx, "CREATE TABLE twins (original TEXT, twin TEXT)"); err != nil {
 		return err
 	}
+
 	open, err := x.addTwins(ctx, x.numbers, x.open)
 	if err != nil {
 		return err
@@ -23,11 +24,13 @@ func (x *standstill) grow(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+
 	x.numbers = append(x.numbers, open...)
 	x.over = append(x.over, closed...)
 	if err := x.vacuum(ctx, x.raw); err != nil {
 		return err
 	}
+
 	jobs := []func() error{
 		func() error {
 			return x.raw.copyTables(ctx, "chains", "events", "commands", "filings", "private_keys", "cases",
@@ -41,10 +44,12 @@ func (x *standstill) grow(ctx context.Context) error {
 			return errors.Join(list(ctx, x.dir, listRunning, open), list(ctx, x.dir, listDone, closed))
 		},
 	}
+
 	err = crowd(ctx, len(jobs), len(jobs), func(_ context.Context, _, i int) error { return jobs[i]() })
 	if err != nil {
 		return err
 	}
+
 	// Nothing here searches the closed cases. These rows keep the program from indexing them.
 	unsearchable := "INSERT INTO fts_cases (case_number) SELECT twin"
 	if x.split {
@@ -60,6 +65,7 @@ func (x *standstill) grow(ctx context.Context) error {
 	if err := x.vacuum(ctx, x.raw); err != nil {
 		return err
 	}
+
 	fmt.Fprintf(x.out, "%d open and %d closed cases copied in %s s\n", len(open), len(closed), secs(time.Since(began)))
 	return nil
 }
@@ -73,6 +79,7 @@ func (x *standstill) addTwins(ctx context.Context, originals []string, total int
 		twins = append(twins, twin)
 		rows = append(rows, []any{original, twin})
 	}
+
 	tx, err := x.raw.BeginTx(ctx, nil)
 	if err != nil {
 		return nil, err
@@ -82,6 +89,7 @@ func (x *standstill) addTwins(ctx context.Context, originals []string, total int
 			return nil, errors.Join(err, tx.Rollback())
 		}
 	}
+
 	return twins, tx.Commit()
 }
 
@@ -93,10 +101,12 @@ func (r *rawDB) copyTables(ctx context.Context, tables ...string) error {
 		if err != nil {
 			return err
 		}
+
 		columns, err := rows.Columns()
 		if err := errors.Join(err, rows.Err(), rows.Close()); err != nil {
 			return err
 		}
+
 		for i, name := range columns {
 			switch {
 			case name == "command", name == "id" && table == "commands":
@@ -108,6 +118,7 @@ func (r *rawDB) copyTables(ctx context.Context, tables ...string) error {
 				columns[i] = "replace(" + name + ", original, twin)"
 			}
 		}
+
 		const hasDuties = "kind NOT IN ('admission', 'refusal')"
 		const isRead = " AND original IN (SELECT number FROM cases WHERE open OR " + hasDuties + ")"
 		condition := "case_number = original"
@@ -121,6 +132,7 @@ func (r *rawDB) copyTables(ctx context.Context, tables ...string) error {
 		case "commands", "filings", "private_keys":
 			condition += isRead
 		}
+
 		statement := fmt.Sprintf("INSERT INTO %s SELECT %s FROM twins CROSS JOIN %[1]s WHERE %[3]s",
 			table, strings.Join(columns, ", "), condition)
 		if _, err := r.ExecContext(ctx, statement); err != nil {

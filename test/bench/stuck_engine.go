@@ -43,6 +43,7 @@ func startIdle(e *embedded.Server, log slog.Handler) (*idle, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	i := &idle{client: c, worker: sdkworker.New(c, idleQueue, sdkworker.Options{})}
 	ill := func(workflow.Context) error { panic("a step that cannot be taken") }
 	i.worker.RegisterWorkflowWithOptions(ill, workflow.RegisterOptions{Name: "ill"})
@@ -50,6 +51,7 @@ func startIdle(e *embedded.Server, log slog.Handler) (*idle, error) {
 		c.Close()
 		return nil, err
 	}
+
 	return i, nil
 }
 
@@ -78,6 +80,7 @@ func (i *idle) begin(ctx context.Context, numbers []string, ill int) error {
 	if err != nil {
 		return err
 	}
+
 	machine := engine.NewInspector(i.client, embedded.DefaultNamespace)
 	return eventually(ctx, time.Minute, func() (bool, error) {
 		open, err := machine.Open(ctx)
@@ -131,22 +134,29 @@ func list(ctx context.Context, dir string, status int, names []string) (err erro
 		return err
 	}
 	defer func() { err = errors.Join(err, db.Close()) }()
+
 	for part := range slices.Chunk(names, 10_000) {
 		ids, err := json.Marshal(part)
 		if err != nil {
 			return err
 		}
-		_, err = db.ExecContext(ctx, `INSERT INTO executions_visibility (namespace_id, run_id, start_time, execution_time, workflow_id,
+
+		_, err = db.ExecContext(ctx,
+			`INSERT INTO executions_visibility (namespace_id, run_id, start_time, execution_time, workflow_id,
 				workflow_type_name, status, close_time, history_length, history_size_bytes, execution_duration, state_transition_count, memo,
 				encoding, task_queue, search_attributes, root_workflow_id, root_run_id)
 			SELECT namespace_id, lower(hex(randomblob(16))), start_time, execution_time, 'case:' || name.value, workflow_type_name, ?1,
 				CASE WHEN ?1 = 1 THEN NULL ELSE start_time END, history_length, history_size_bytes, execution_duration, state_transition_count,
 				memo, encoding, task_queue, search_attributes, 'case:' || name.value, root_run_id
 			FROM (SELECT * FROM executions_visibility WHERE task_queue = ?2 AND workflow_type_name = 'idle' LIMIT 1), json_each(?3) AS name`,
-			status, idleQueue, string(ids))
+			status,
+			idleQueue,
+			string(ids),
+		)
 		if err != nil {
 			return fmt.Errorf("list workflows: %w", err)
 		}
 	}
+
 	return nil
 }

@@ -76,6 +76,7 @@ func (x *standstill) pages(ctx context.Context, s *shape) error {
 	if x.quick {
 		people = people[:1]
 	}
+
 	var measured []look
 	for _, login := range people {
 		seen, err := x.read(ctx, s.base, login, stuckPages, x.find)
@@ -84,16 +85,19 @@ func (x *standstill) pages(ctx context.Context, s *shape) error {
 		}
 		measured = append(measured, seen...)
 	}
+
 	var counts ops.Counts
 	if err := x.operator.Get(ctx, "/incidents/counts", &counts); err != nil {
 		return err
 	}
+
 	var kinds []string
 	for _, k := range counts.Kinds {
 		if k.Count > 0 {
 			kinds = append(kinds, fmt.Sprintf("%s %d", k.Kind, k.Count))
 		}
 	}
+
 	fmt.Fprintf(x.out, "\non the list: %d (%s)\n", counts.Total, strings.Join(kinds, ", "))
 	return x.printPages(stuckPages, measured, p95)
 }
@@ -108,6 +112,7 @@ func (x *standstill) find(ctx context.Context, u *user) (things, error) {
 		"{begun}":    nil,
 		"{day}":      nil,
 	}
+
 	for i := range 7 {
 		t["{day}"] = append(t["{day}"], calendar.DateOf(time.Now()).AddDays(i+1).String())
 	}
@@ -116,6 +121,7 @@ func (x *standstill) find(ctx context.Context, u *user) (things, error) {
 			t["{begun}"] = append(t["{begun}"], url.PathEscape(number))
 		}
 	}
+
 	for _, kind := range ops.Kinds() {
 		var list record.Page[opsapi.IncidentView]
 		if err := u.Get(ctx, "/incidents?limit=20&kind="+string(kind), &list); err != nil {
@@ -134,5 +140,6 @@ func (x *standstill) find(ctx context.Context, u *user) (things, error) {
 			}
 		}
 	}
+
 	return t, nil
 }

@@ -33,12 +33,14 @@ func (x *standstill) timeAppointments(ctx context.Context, s *shape, community s
 		return nil, err
 	}
 	defer admin.close()
+
 	appointment := map[string]any{
 		"user": "sq0202.zou",
 		"unit": community,
 		"role": procedure.GridWorker,
 		"from": "2026-01-01",
 	}
+
 	for range appointmentsEach {
 		var post record.Post
 		began := time.Now()
@@ -50,6 +52,7 @@ func (x *standstill) timeAppointments(ctx context.Context, s *shape, community s
 			return nil, err
 		}
 	}
+
 	return took, nil
 }
 
@@ -83,21 +86,25 @@ func (x *standstill) fillPost(ctx context.Context, f *starter) (sweeps int, _ er
 			return 0, err
 		}
 	}
+
 	f.area = &area{code: district, actors: map[procedure.Holder]procedure.Actor{}}
 	f.area.put(seatOf(department, "示例局", procedure.DepartmentClerk), login, "示例-经办")
 	f.area.put(seatOf("ZZ-BG", "示例准入办", procedure.AdmissionOffice), "zz.office", "示例-准入")
 	f.n.Store(int64(x.loader.n))
+
 	for range x.countWaiting() {
 		if _, err := f.start(ctx, procedure.RealClock(), 0); err != nil {
 			return 0, err
 		}
 	}
+
 	areAllTasks := func(condition string) (bool, error) {
 		var n int
 		err := x.raw.QueryRowContext(ctx,
 			"SELECT count(*) FROM tasks WHERE case_number > 'ZZ' AND open AND "+condition).Scan(&n)
 		return n == x.countWaiting(), err
 	}
+
 	err := eventually(ctx, time.Minute, func() (bool, error) { return areAllTasks(`body LIKE '%"unmanned":true%'`) })
 	if err != nil {
 		return 0, err
@@ -105,6 +112,7 @@ func (x *standstill) fillPost(ctx context.Context, f *starter) (sweeps int, _ er
 	if err := f.area.man(ctx, x.store, func(procedure.Holder) bool { return true }); err != nil {
 		return 0, err
 	}
+
 	for sweeps = 1; sweeps <= mostSweeps; sweeps++ {
 		if _, err := x.sweep(ctx); err != nil {
 			return 0, err
@@ -113,6 +121,7 @@ func (x *standstill) fillPost(ctx context.Context, f *starter) (sweeps int, _ er
 			return sweeps, err
 		}
 	}
+
 	return sweeps, nil
 }
 
@@ -124,6 +133,7 @@ func (x *standstill) printStaffing(s staffing) error {
 	few := s.few.at(50)
 	many := s.many.at(50)
 	all := strconv.Itoa(x.open)
+
 	return x.table("changes of staff|open|measured|required", [][]string{
 		{"an appointment, p50 s", strconv.Itoa(len(x.real())), secs(few), ""},
 		{"an appointment, p50 s", all, secs(many), "at most twice that: " + verdict(many <= 2*few)},

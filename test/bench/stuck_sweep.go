@@ -63,6 +63,7 @@ func (s *swept) noteDetectors(runs []opsapi.RunView) error {
 			parts = append(parts, fmt.Sprintf("%s %d", r.Kind, r.TookMS))
 		}
 	}
+
 	if !timedOutBefore {
 		s.slow = strings.Join(parts, ", ")
 	}
@@ -82,10 +83,12 @@ func (x *standstill) sweeps(ctx context.Context) (swept, error) {
 	if err := noteLastSweep(); err != nil {
 		return out, err
 	}
+
 	times := sweepsEach
 	if x.quick {
 		times = 1
 	}
+
 	for range times {
 		took, err := x.sweep(ctx)
 		if err != nil {
@@ -96,6 +99,7 @@ func (x *standstill) sweeps(ctx context.Context) (swept, error) {
 			return out, err
 		}
 	}
+
 	fmt.Fprintf(x.out, "sweeps over %d open and %d closed cases: first %s s, then %s s at most (ms: %s)\n",
 		out.open, out.closed, secs(out.first), secs(out.took.at(100)), out.slow)
 	return out, nil
@@ -114,6 +118,7 @@ func (x *standstill) sweep(ctx context.Context) (time.Duration, error) {
 	if err != nil {
 		return 0, err
 	}
+
 	var s opsapi.Swept
 	if err := r.Decode(&s); err != nil {
 		return 0, err
@@ -121,6 +126,7 @@ func (x *standstill) sweep(ctx context.Context) (time.Duration, error) {
 	if !s.Done {
 		_, err = firstSweep(ctx, x.store, began)
 	}
+
 	return time.Since(began), err
 }
 

@@ -134,6 +134,7 @@ func TestADetectorThatTimesOutMisses(t *testing.T) {
 	}))
 	require.NoError(t, late.noteDetectors(nil), "a later sweep does not hide it")
 	var out bytes.Buffer
+
 	x := &standstill{place: &place{bench: &bench{out: &out}}}
 	require.NoError(t, x.printSweeps(quick, late, quick, 5))
 	require.Regexp(t, `(?m)^few cases .*meets`, out.String())

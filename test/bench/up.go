@@ -36,6 +36,7 @@ func ups(ctx context.Context, bench *bench) error {
 	if err != nil {
 		return err
 	}
+
 	dir, err := bench.folder("up")
 	if err != nil {
 		return err
@@ -47,10 +48,12 @@ func ups(ctx context.Context, bench *bench) error {
 	if err := bench.fill(ctx, p.base); err != nil {
 		return errors.Join(err, p.stop())
 	}
+
 	worked, err := p.rested(ctx, bench.rest)
 	if err := errors.Join(err, p.stop()); err != nil {
 		return err
 	}
+
 	var starts sample
 	var fresh memory
 	for i := range bench.starts {
@@ -66,10 +69,12 @@ func ups(ctx context.Context, bench *bench) error {
 			return err
 		}
 	}
+
 	fmt.Fprintf(bench.out,
 		"%d open cases of 社区工作准入, each with a task, a clock and a timer. Ready: /readyz answers. Demonstration data, virtual time.\n",
 		bench.open)
 	fmt.Fprintf(bench.out, "first start on an empty folder: %d ms\n", empty.Milliseconds())
+
 	return bench.table("figure|value|required", [][]string{
 		{
 			fmt.Sprintf("ready on the existing folder, %d starts: min / median / max ms", len(starts)),
@@ -166,11 +171,13 @@ func launch(ctx context.Context, cmd *exec.Cmd) (*program, time.Duration, error)
 	if err != nil {
 		return nil, 0, err
 	}
+
 	began := time.Now()
 	if err := p.cmd.Start(); err != nil {
 		return nil, 0, err
 	}
 	address := make(chan string, 1)
+
 	go func() {
 		if line, err := bufio.NewReader(out).ReadString('\n'); err == nil {
 			address <- announced.FindString(line)
@@ -178,8 +185,10 @@ func launch(ctx context.Context, cmd *exec.Cmd) (*program, time.Duration, error)
 		_, _ = io.Copy(io.Discard, out)
 		p.exited <- p.cmd.Wait() // after the last line: Wait closes the pipe
 	}()
+
 	limit := time.NewTimer(startLimit)
 	defer limit.Stop()
+
 	select {
 	case p.base = <-address:
 		if p.base != "" {
@@ -190,6 +199,7 @@ func launch(ctx context.Context, cmd *exec.Cmd) (*program, time.Duration, error)
 	case <-limit.C:
 		err = errors.New("the program was not ready in time")
 	}
+
 	took := time.Since(began)
 	if err != nil {
 		return nil, 0, errors.Join(fmt.Errorf("%w\n%s", err, p.errors), p.stop())
@@ -202,6 +212,7 @@ func ready(ctx context.Context, base string) error {
 	if err != nil {
 		return err
 	}
+
 	resp, err := http.DefaultClient.Do(r)
 	if err != nil {
 		return err
@@ -212,6 +223,7 @@ func ready(ctx context.Context, base string) error {
 	if resp.StatusCode != http.StatusOK {
 		return fmt.Errorf("/readyz answers %d", resp.StatusCode)
 	}
+
 	return nil
 }
 

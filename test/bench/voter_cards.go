@@ -27,6 +27,7 @@ func voterCards(ctx context.Context, b *bench) error {
 	fmt.Fprintf(b.out,
 		"The voter cards of a roll of %d people in groups of 60, from the request to the last byte.\nThe time that Word or a browser takes to lay the pages out is not included.\n",
 		voters)
+
 	return b.onEach(ctx, "cards", func(ctx context.Context, p *place) error {
 		var number string
 		if err := p.stored(ctx, func(s *stores.Store) (err error) {
@@ -35,6 +36,7 @@ func voterCards(ctx context.Context, b *bench) error {
 		}); err != nil {
 			return err
 		}
+
 		var rows [][]string
 		err := p.runningAs(ctx, "jd01.jin", func(u *user) error {
 			for _, format := range []string{"docx", "html"} {
@@ -54,6 +56,7 @@ func voterCards(ctx context.Context, b *bench) error {
 		if err != nil {
 			return err
 		}
+
 		return p.table(fmt.Sprintf("format|ms|KiB|< %s", maxCards), rows)
 	})
 }
@@ -64,11 +67,13 @@ func loadArrangedElection(ctx context.Context, s *stores.Store, voters int) (str
 	if err := loadElections(ctx, s, 1); err != nil {
 		return "", err
 	}
+
 	found, err := s.Reader().Cases(ctx, record.Scope{{Everything: true}},
 		record.CaseFilter{Kind: election.Kind, Limit: 1})
 	if err != nil {
 		return "", err
 	}
+
 	kase, now := found.Items[0], time.Now()
 	events := []procedure.Event{
 		procedure.NewEvent(procedure.StageEntered, now, procedure.SystemEngine, "", procedure.Entered{
@@ -82,12 +87,14 @@ func loadArrangedElection(ctx context.Context, s *stores.Store, voters int) (str
 			Answer: procedure.Submit,
 		}),
 	}
+
 	for i := range events {
 		events[i].Case, events[i].Seq = kase.Number, kase.Seq+int64(i+1)
 	}
 	if _, err := s.Append(ctx, kase.Number, events); err != nil {
 		return "", err
 	}
+
 	roll := make([]electorate.Elector, voters)
 	for i := range roll {
 		roll[i] = electorate.Elector{
@@ -99,6 +106,7 @@ func loadArrangedElection(ctx context.Context, s *stores.Store, voters int) (str
 			Prints: electorate.Prints{Shown: fmt.Sprint(i)},
 		}
 	}
+
 	electorate.AssignNumbers(roll)
 	rolls := electionstore.New(s.Core, nil)
 	_, err = rolls.BringElectorate(ctx, kase.Number, electorate.Place{District: "XW", Community: "E000"}, roll,
@@ -106,6 +114,7 @@ func loadArrangedElection(ctx context.Context, s *stores.Store, voters int) (str
 	if err != nil {
 		return "", err
 	}
+
 	_, err = rolls.SettleElectorate(ctx, kase.Number)
 	return kase.Number, err
 }

@@ -20,7 +20,8 @@ const voteClients = 32
 
 // votes measures ballots on both databases: accepting them, and counting, signing, exporting and verifying very many.
 func votes(ctx context.Context, b *bench) error {
-	fmt.Fprintf(b.out, `A ballot: POST /vote/cast with a personal code, answered with its receipt, by %d clients at the same time.
+	fmt.Fprintf(b.out,
+		`A ballot: POST /vote/cast with a personal code, answered with its receipt, by %d clients at the same time.
 Bare: the rows of a ballot (its leaf, its voter) are committed in the same tables with the same indexes on the same server, one
 transaction a ballot, %d at the same time, nothing judged. «And the shared rows»: each transaction also moves the running sums and the
 poll itself, as the product does; they wait for each other then. The ratio is held against the faster one. %d rounds in turn after one
@@ -162,6 +163,7 @@ func openPollWith(ctx context.Context, s *stores.Store, secret ballot.Secret, nu
 	if err != nil {
 		return err
 	}
+
 	a := acts(s, secret, l)
 	terms := ballot.Terms{
 		Number:    number,
@@ -178,6 +180,7 @@ func openPollWith(ctx context.Context, s *stores.Store, secret ballot.Secret, nu
 	if err := a.PreparePoll(ctx, terms); err != nil {
 		return err
 	}
+
 	if err := addRoll(ctx, s, number, n); err != nil {
 		return err
 	}
@@ -186,6 +189,7 @@ func openPollWith(ctx context.Context, s *stores.Store, secret ballot.Secret, nu
 	if err == nil && frozen.Why != "" {
 		err = errors.New(frozen.Why)
 	}
+
 	if err != nil {
 		return err
 	}

@@ -41,21 +41,25 @@ func (v *voting) bareVotes(ctx context.Context, total int) (_ *bareVotes, err er
 	if err != nil {
 		return nil, err
 	}
+
 	p := &bareVotes{dir: dir, voters: 2 * total}
 	var address string
 	if address, p.drop, err = v.make(ctx, dir); err != nil {
 		return nil, err
 	}
+
 	defer func() {
 		if err != nil {
 			err = errors.Join(err, p.close())
 		}
 	}()
+
 	if err := store.Migrate(ctx, address); err != nil {
 		return nil, err
 	}
 	own := &place{bench: v.bench, address: address, secret: v.secret}
 	var secret ballot.Secret
+
 	err = own.stored(ctx, func(s *stores.Store) (err error) {
 		secret, err = openPoll(ctx, s, bareNumber, p.voters, newLaps())
 		return err
@@ -63,11 +67,13 @@ func (v *voting) bareVotes(ctx context.Context, total int) (_ *bareVotes, err er
 	if err = errors.Join(err, analyse(ctx, address)); err != nil {
 		return nil, err
 	}
+
 	p.leaf = ballot.LeafText(bareNumber, secret.Pseudonym(bareNumber, "1"), 1, ballot.Yes,
 		rules.Weight{Heads: 1, Area: homeArea}, ballot.Web, time.Now(), "cc278.special")
 	if v.split {
 		p.dsn, p.pgbench = address, findPgbench()
 	}
+
 	p.db, err = openRaw(address, voteClients)
 	return p, err
 }
@@ -118,7 +124,8 @@ func (p *bareVotes) commit(ctx context.Context, shared bool, first, n int) (pace
 // The statements of a ballot. {v} stands for the voter's number, {no} for its text, {building} for the building's.
 const (
 	bareLeaf = `INSERT INTO poll_leaves (poll, idx, kind, request, voter, n, choice, channel, at, text, tracker, by_actor, second_actor,
- proxy, signed_list, files) VALUES ('` + bareNumber + `', {v}, 'ballot', {request}, {no}, 1, 'yes', 'web', 1790000000000000, {text}, {tracker},
+ proxy, signed_list, files) VALUES ('` + bareNumber +
+		`', {v}, 'ballot', {request}, {no}, 1, 'yes', 'web', 1790000000000000, {text}, {tracker},
  '', '', '', '', '[]')`
 	bareVoter = `UPDATE poll_voters SET choice = 'yes', channel = 'web', n = 1, leaf = {v}, proxy = ''
  WHERE poll = '` + bareNumber + `' AND no = {no} AND n = 0`
@@ -142,16 +149,19 @@ func (p *bareVotes) bench(ctx context.Context, shared bool, first, n int) (pace,
 		"{request}", "encode(sha256((:v)::text::bytea), 'hex')", "{tracker}", "upper(substr(md5((:v)::text), 1, 16))",
 		// A colon would be a variable.
 		"{text}", "E'"+strings.ReplaceAll(strings.ReplaceAll(p.leaf, ":", "-"), "\n", `\n`)+"'")
+
 	script := "\\set n :n + 1\n\\set v :first + :client_id * :each + :n\n\\set b (:v - 1) / " +
 		strconv.Itoa(homesEach) + " + 1\nBEGIN;\n"
 	for _, s := range bareStatements(shared) {
 		script += fill.Replace(strings.ReplaceAll(s, "\n", "")) + ";\n"
 	}
+
 	file := filepath.Join(p.dir, "ballot.sql")
 	if err := os.WriteFile(file, []byte(script+"END;\n"), 0o600); err != nil {
 		return pace{}, err
 	}
 	each := strconv.Itoa(n / voteClients)
+
 	cmd := exec.CommandContext(ctx,
 		p.pgbench,
 		"--no-vacuum",
@@ -165,6 +175,7 @@ func (p *bareVotes) bench(ctx context.Context, shared bool, first, n int) (pace,
 		"--file="+file,
 		p.dsn,
 	)
+
 	out, err := cmd.CombinedOutput()
 	if err != nil {
 		return pace{}, fmt.Errorf("pgbench: %w\n%s", err, out)
@@ -234,11 +245,13 @@ func (p *bareVotes) one(ctx context.Context, statements []*sql.Stmt, voter int) 
 	if err != nil {
 		return err
 	}
+
 	for i, s := range statements {
 		if _, err := tx.StmtContext(ctx, s).ExecContext(ctx, values[i]...); err != nil {
 			return errors.Join(err, tx.Rollback())
 		}
 	}
+
 	return tx.Commit()
 }
 

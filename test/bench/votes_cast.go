@@ -19,6 +19,7 @@ func (v *voting) accept(ctx context.Context) (err error) {
 	total := each * (rounds + 1)
 	number := v.numbers[0]
 	var secret ballot.Secret
+
 	err = v.stored(ctx, func(s *stores.Store) (err error) {
 		secret, err = openPoll(ctx, s, number, total, newLaps())
 		return err
@@ -26,11 +27,13 @@ func (v *voting) accept(ctx context.Context) (err error) {
 	if err := errors.Join(err, analyse(ctx, v.address)); err != nil {
 		return err
 	}
+
 	plain, err := v.bareVotes(ctx, total)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, plain.close()) }()
+
 	var done []pace
 	var ratios string
 	err = v.running(ctx, func(s *shape) (err error) {
@@ -45,6 +48,7 @@ func (v *voting) accept(ctx context.Context) (err error) {
 	if err != nil {
 		return err
 	}
+
 	err = v.stored(ctx, func(s *stores.Store) error { return counted(ctx, s, number, total, total) })
 	if err := errors.Join(err, plain.check(ctx, total)); err != nil {
 		return err
@@ -66,11 +70,13 @@ func (v *voting) printCasts(bare string, done []pace, ratios string) error {
 		}
 		return cells
 	}
+
 	base, name := done[1], "own rows"
 	if done[2].rate() > base.rate() {
 		base, name = done[2], "shared rows"
 	}
 	ratio := done[0].rate() / base.rate()
+
 	return v.table("side|ballots|per second|product's ratio to it|p50 / p95 ms", [][]string{
 		row("product: POST /vote/cast", done[0]),
 		row(bare+": own rows", done[1]),

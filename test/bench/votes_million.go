@@ -92,10 +92,12 @@ func copyVoters(ctx context.Context, address, number string, l *laps) error {
 	if !strings.HasPrefix(address, "postgres") {
 		return nil
 	}
+
 	conn, err := pgx.Connect(ctx, address)
 	if err != nil {
 		return err
 	}
+
 	err = pgx.BeginFunc(ctx, conn, func(tx pgx.Tx) error {
 		for table, fill := range map[string]int{"poll_voters": 50, "poll_persons": 100, "poll_codes": 100} {
 			_, err := tx.Exec(ctx,
@@ -114,6 +116,7 @@ func copyVoters(ctx context.Context, address, number string, l *laps) error {
 		}
 		return nil
 	})
+
 	return errors.Join(err, conn.Close(ctx))
 }
 
@@ -133,11 +136,13 @@ func castAll(ctx context.Context, s *stores.Store, address, number string, n int
 				Request: "bench-" + strconv.Itoa(voter),
 			}
 		}
+
 		for _, end := range pollstore.New(s.Core).Cast(ctx, batch, same) {
 			if end.Err != nil {
 				return end.Err
 			}
 		}
+
 		if first == 0 {
 			if err := analyse(ctx, address); err != nil {
 				return err
@@ -154,10 +159,12 @@ func (v *voting) boards(ctx context.Context, base, number string, n int) (sample
 		return nil, err
 	}
 	defer organiser.close()
+
 	looks := 100
 	if v.quick {
 		looks = 5
 	}
+
 	var took sample
 	for range looks {
 		var board struct {
@@ -176,6 +183,7 @@ func (v *voting) boards(ctx context.Context, base, number string, n int) (sample
 				board.Turnout.Ballots, n, want)
 		}
 	}
+
 	return took, nil
 }
 
@@ -185,6 +193,7 @@ func tally(ctx context.Context, s *stores.Store, number string, l *laps) error {
 	if err != nil {
 		return err
 	}
+
 	a := acts(s, secret, l)
 	a.Clock = func(t time.Time) time.Time { return t.Add(2 * window) }
 	a.Now = func() time.Time { return time.Now().Add(2 * window) }
@@ -192,11 +201,13 @@ func tally(ctx context.Context, s *stores.Store, number string, l *laps) error {
 	if err := a.ClosePoll(ctx, number); err != nil {
 		return err
 	}
+
 	result, err := a.CountPoll(ctx, number)
 	l.lap("count")
 	if err == nil && (!result.Passed || result.Why != "") {
 		err = fmt.Errorf("the vote did not pass: %s%s", result.Text, result.Why)
 	}
+
 	return err
 }
 
@@ -206,11 +217,13 @@ func download(ctx context.Context, address, file string) (err error) {
 	if err != nil {
 		return err
 	}
+
 	answer, err := http.DefaultClient.Do(r)
 	if err != nil {
 		return err
 	}
 	defer func() { err = errors.Join(err, answer.Body.Close()) }()
+
 	if answer.StatusCode != http.StatusOK {
 		return fmt.Errorf("%s answers %d", address, answer.StatusCode)
 	}
@@ -218,6 +231,7 @@ func download(ctx context.Context, address, file string) (err error) {
 	if err != nil {
 		return err
 	}
+
 	_, err = io.Copy(out, answer.Body)
 	return errors.Join(err, out.Close())
 }
@@ -229,6 +243,7 @@ func recount(file string, n int) (verify.Report, error) {
 		return verify.Report{}, err
 	}
 	defer in.Close()
+
 	report, err := verify.Verify(in)
 	if err != nil {
 		return report, err
@@ -238,6 +253,7 @@ func recount(file string, n int) (verify.Report, error) {
 			return report, fmt.Errorf("the export does not verify: %s", c.Title)
 		}
 	}
+
 	if want := expected(n, n); report.Ballots != int64(n) || report.Totals.Yes.Heads != want.Yes.Heads {
 		return report, fmt.Errorf("the export has %d ballots, not %d", report.Ballots, n)
 	}
@@ -266,6 +282,7 @@ func (v *voting) printMillion(
 	if info, err := os.Stat(file); err == nil {
 		size = info.Size() >> 20
 	}
+
 	seconds := func(names ...string) string {
 		var parts []string
 		for _, name := range names {
@@ -273,6 +290,7 @@ func (v *voting) printMillion(
 		}
 		return strings.Join(parts, ", ")
 	}
+
 	whole := l.took["close"] + l.took["checkpoint"] + l.took["count"] + l.took["export"]
 	memory := func(mib int) string { return fmt.Sprintf("< %d: %s", maxPeak, verdict(mib > 0 && mib < maxPeak)) }
 	fmt.Fprintf(v.out,
@@ -285,6 +303,7 @@ func (v *voting) printMillion(
 		fmt.Fprintf(v.out,
 			"the kernel does not measure peaks anew (%v): each figure of memory is the peak since the start\n", forget)
 	}
+
 	return v.table("figure|value|required", [][]string{
 		{
 			"loaded",

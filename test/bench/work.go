@@ -57,14 +57,17 @@ func inTurns(each, turn int, sides ...func(first, n int) (pace, error)) (done []
 			}
 			backwards = !backwards
 		}
+
 		if round == 0 {
 			continue
 		}
 		for i := range done {
 			done[i].add(got[i])
 		}
+
 		by = append(by, fmt.Sprintf("%.2f", got[0].rate()/got[1].rate()))
 	}
+
 	return done, strings.Join(by, ", "), nil
 }
 
@@ -72,6 +75,7 @@ func inTurns(each, turn int, sides ...func(first, n int) (pace, error)) (done []
 func crowd(ctx context.Context, clients, n int, work func(ctx context.Context, client, i int) error) error {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
+
 	var next atomic.Int64
 	var wait sync.WaitGroup
 	for client := range min(clients, n) {
@@ -87,6 +91,7 @@ func crowd(ctx context.Context, clients, n int, work func(ctx context.Context, c
 			}
 		})
 	}
+
 	wait.Wait()
 	return context.Cause(ctx)
 }
@@ -119,6 +124,7 @@ func (b *bench) stretch(
 	var p pace
 	limit := time.Duration(b.seconds) * time.Second
 	began := time.Now()
+
 	err := b.together(ctx, n, func(ctx context.Context, client, i int) error {
 		at := time.Now()
 		if at.Sub(began) > limit {
@@ -137,6 +143,7 @@ func (b *bench) stretch(
 		}
 		return err
 	})
+
 	p.done, p.elapsed = len(p.took), time.Since(began)
 	if err == nil && p.done == 0 {
 		err = errors.New("nothing was done in the time given")

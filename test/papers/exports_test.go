@@ -37,6 +37,7 @@ func TestDrillPapersOfWideExports(t *testing.T) {
 	const leastPoints = 6.5
 	content, err := table.Workbook("列表", sheetsOfManyWidths())
 	require.NoError(t, err)
+
 	dir := t.ArtifactDir()
 	path := save(t, dir, "export.xlsx", content)
 	for i, page := range printWithLibreOffice(t, dir, []string{path})[0] {

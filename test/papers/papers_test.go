@@ -41,6 +41,7 @@ func checkPapers(t *testing.T, printAll printer) {
 		p.addTo(t, file, 0)
 		plain = append(plain, file)
 	}
+
 	for i, pages := range printAll(t, dir, plain) {
 		p := papers[i]
 		checkPages(t, p, plain[i].Title, pages)
@@ -52,6 +53,7 @@ func checkPapers(t *testing.T, printAll printer) {
 		}
 		longer = append(longer, file)
 	}
+
 	for i, pages := range printAll(t, dir, longer) {
 		checkPages(t, papers[i], longer[i].Title, pages)
 	}
@@ -91,5 +93,6 @@ func checkPages(t *testing.T, p paper, file string, pages []page) {
 		}
 		hasGrid = hasGrid || grid >= 0
 	}
+
 	assert.Equal(t, p.kind.Key == "election.count_sheet", hasGrid, "%s: only the count sheet has tally grids", file)
 }

@@ -56,15 +56,18 @@ func printHTML(t *testing.T, dir string, files []*document.File) (printed [][]pa
 		"--disable-pdf-tagging",
 		"--user-data-dir=" + t.TempDir(),
 	}
+
 	if os.Geteuid() == 0 {
 		options = append(options, "--no-sandbox")
 	}
+
 	for _, f := range files {
 		path := save(t, dir, f.Title+".html", []byte(f.HTML()))
 		pdf := filepath.Join(dir, f.Title+".pdf")
 		run(t, chromium, slices.Concat(options, []string{"--print-to-pdf=" + pdf, "file://" + path})...)
 		printed = append(printed, readPDF(t, pdf))
 	}
+
 	return printed
 }
 
@@ -115,6 +118,7 @@ func (p page) linesBetween(top, bottom float64) (lines []box) {
 		return w.middle() < top || w.middle() > bottom
 	})
 	slices.SortFunc(words, func(a, b box) int { return cmp.Compare(a.middle(), b.middle()) })
+
 	for len(words) > 0 {
 		n := 1
 		for n < len(words) && words[n].middle()-words[0].middle() < sameLine {
@@ -129,5 +133,6 @@ func (p page) linesBetween(top, bottom float64) (lines []box) {
 		lines = append(lines, line)
 		words = words[n:]
 	}
+
 	return lines
 }

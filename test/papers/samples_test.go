@@ -60,6 +60,7 @@ func TestDrillPapersIncludeEveryTemplate(t *testing.T) {
 	kinds := builtinKinds()
 	source := os.DirFS("../..")
 	var missing []string
+
 	check := func(name string, _ fs.DirEntry, err error) error {
 		if err != nil || path.Ext(name) != ".txt" || strings.Contains(name, "/testdata/") {
 			return err
@@ -74,6 +75,7 @@ func TestDrillPapersIncludeEveryTemplate(t *testing.T) {
 		}
 		return err
 	}
+
 	for _, folder := range []string{"app", "features", "internal", "procedure", "server"} {
 		require.NoError(t, fs.WalkDir(source, folder, check))
 	}
@@ -95,6 +97,7 @@ func listPapers(t *testing.T) (all []paper) {
 			all = append(all, paper{name: k.Key + "-long" + strconv.Itoa(i+1), kind: k, data: data})
 		}
 	}
+
 	for _, p := range all {
 		if p.isShrunk(t) { // the room below its signature says nothing about the lengthened copies
 			p.name += "-full-size"
@@ -102,6 +105,7 @@ func listPapers(t *testing.T) (all []paper) {
 			all = append(all, p)
 		}
 	}
+
 	wanted := regexp.MustCompile(*chosen)
 	return slices.DeleteFunc(all, func(p paper) bool { return !wanted.MatchString(p.name) })
 }

@@ -52,6 +52,7 @@ func (r Register) Entries() []string {
 	for _, s := range r.Sets {
 		all = slices.AppendSeq(all, maps.Keys(s.Fields))
 	}
+
 	for of, names := range r.None {
 		between := "."
 		if strings.Contains(of, ".") {
@@ -61,6 +62,7 @@ func (r Register) Entries() []string {
 			all = append(all, of+between+name)
 		}
 	}
+
 	slices.Sort(all)
 	return all
 }

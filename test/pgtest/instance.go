@@ -59,6 +59,7 @@ func Open(ctx context.Context, overrides ...string) (_ *Instance, err error) {
 	if err != nil {
 		return nil, err
 	}
+
 	cred, err := credential()
 	if err != nil {
 		return nil, err
@@ -67,6 +68,7 @@ func Open(ctx context.Context, overrides ...string) (_ *Instance, err error) {
 	if err != nil {
 		return nil, err
 	}
+
 	p := &Instance{dir: dir, bin: bin, cred: cred}
 	if err := p.watch(); err != nil {
 		return nil, errors.Join(err, os.RemoveAll(dir))
@@ -76,12 +78,14 @@ func Open(ctx context.Context, overrides ...string) (_ *Instance, err error) {
 			err = errors.Join(err, p.Close())
 		}
 	}()
+
 	if err := p.create(ctx, overrides); err != nil {
 		return nil, err
 	}
 	if err := p.Start(ctx); err != nil {
 		return nil, err
 	}
+
 	return p, p.addRole(ctx)
 }
 
@@ -102,6 +106,7 @@ rm -rf "$1"`
 	if err := watcher.Start(); err != nil {
 		return err
 	}
+
 	p.life, p.gone = life, make(chan struct{})
 	go func() {
 		defer close(p.gone)
@@ -117,6 +122,7 @@ func (p *Instance) create(ctx context.Context, overrides []string) error {
 	if err := os.WriteFile(pwfile, []byte(password), 0o600); err != nil {
 		return err
 	}
+
 	if p.cred != nil {
 		for _, path := range []string{p.dir, pwfile} {
 			if err := os.Chown(path, int(p.cred.Uid), int(p.cred.Gid)); err != nil {
@@ -124,12 +130,14 @@ func (p *Instance) create(ctx context.Context, overrides []string) error {
 			}
 		}
 	}
+
 	// The C collation orders text by code point, as SQLite does.
 	initdb := p.command(ctx, "initdb", "--pgdata="+p.data(), "--username=postgres", "--pwfile="+pwfile,
 		"--auth=scram-sha-256", "--encoding=UTF8", "--locale=C", "--no-sync", "--no-instructions")
 	if out, err := initdb.CombinedOutput(); err != nil {
 		return fmt.Errorf("initdb: %w\n%s", err, out)
 	}
+
 	port, err := FreePort()
 	if err != nil {
 		return err
@@ -142,6 +150,7 @@ func (p *Instance) create(ctx context.Context, overrides []string) error {
 	if err != nil {
 		return err
 	}
+
 	_, err = file.WriteString(conf)
 	if err = errors.Join(err, file.Close()); err != nil {
 		return err
@@ -165,13 +174,16 @@ func (p *Instance) Start(ctx context.Context) error {
 	if p.dir == "" {
 		return errShared
 	}
+
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.process != nil {
 		return errors.New("the server is running")
 	}
+
 	ctx, cancel := context.WithTimeout(ctx, startTimeout)
 	defer cancel()
+
 	for {
 		err := p.tryStart(ctx)
 		// After a kill the backends of the old server may hold its memory, and with it the folder, for a moment.
@@ -205,16 +217,19 @@ func (p *Instance) tryStart(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+
 	process := p.command(context.Background(), "postgres", "-D", p.data())
 	process.Stdout, process.Stderr = p.log, p.log
 	if err := process.Start(); err != nil {
 		return err
 	}
+
 	exited := make(chan struct{})
 	go func() {
 		defer close(exited)
 		_ = process.Wait() // how a killed server ended is no news
 	}()
+
 	for {
 		err := p.ping(ctx)
 		if err == nil {

@@ -105,6 +105,7 @@ func (p *Instance) copied(tb testing.TB, from string) string {
 	if err := p.exec(tb.Context(), "CREATE DATABASE "+name+" TEMPLATE "+from); err != nil {
 		tb.Fatalf("pgtest: create database: %v", err)
 	}
+
 	tb.Cleanup(func() {
 		// The test's context is over by now.
 		ctx, cancel := context.WithTimeout(context.Background(), startTimeout)
@@ -113,6 +114,7 @@ func (p *Instance) copied(tb testing.TB, from string) string {
 			tb.Errorf("pgtest: drop database: %v", err)
 		}
 	})
+
 	dsn, err := p.DSN(name)
 	if err != nil {
 		tb.Fatalf("pgtest: %v", err)

@@ -48,6 +48,7 @@ func TestServerIsAwkwardAndSafe(t *testing.T) {
 		}
 		require.Equal(t, want, show(t, conn, "SHOW "+setting), setting)
 	}
+
 	_, err := conn.Exec(t.Context(), "CREATE EXTENSION btree_gin") // Temporal's visibility store needs it
 	require.NoError(t, err)
 }
@@ -56,6 +57,7 @@ func TestDatabasesAreApartAndDropped(t *testing.T) {
 	t.Parallel()
 	pgtest.Server(t) // without it, all of the test is skipped and not only its first part
 	var first string
+
 	t.Run("use", func(t *testing.T) {
 		first = pgtest.Schema(t)
 		second := pgtest.Schema(t)
@@ -68,6 +70,7 @@ func TestDatabasesAreApartAndDropped(t *testing.T) {
 		_, err = pgx.Connect(context.Background(), first)
 		require.NoError(t, err)
 	})
+
 	_, err := pgx.Connect(t.Context(), first)
 	require.ErrorContains(t, err, "does not exist")
 }
@@ -116,12 +119,14 @@ func TestNothingIsLeftBehind(t *testing.T) {
 	var out bytes.Buffer
 	cmd.Stdout = &out
 	require.Error(t, cmd.Run(), "it kills itself")
+
 	dsn := strings.TrimSpace(out.String())
 	require.True(t, strings.HasPrefix(dsn, "postgres://"), dsn)
 	require.Eventually(t, func() bool {
 		left, err := os.ReadDir(temp)
 		return err == nil && len(left) == 0
 	}, time.Minute, 50*time.Millisecond)
+
 	_, err := pgx.Connect(t.Context(), dsn)
 	require.Error(t, err)
 }

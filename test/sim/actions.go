@@ -22,6 +22,7 @@ func (c *Case) useAnyAction() {
 	for _, t := range c.Tasks[max(0, len(c.Tasks)-4):] {
 		people = append(people, w.WhoMayAnswer(t.Holder)...)
 	}
+
 	by := Pick(w, people)
 	r := by.Get("/cases/" + c.Number)
 	if !r.OK() {
@@ -31,6 +32,7 @@ func (c *Case) useAnyAction() {
 		by.Post("/cases/"+c.Number+"/forecast", Object{})
 		return
 	}
+
 	var page cases.CaseDetail
 	r.Into(&page)
 	offers := slices.DeleteFunc(page.Actions, func(o cases.ActionView) bool {
@@ -41,6 +43,7 @@ func (c *Case) useAnyAction() {
 	if len(offers) == 0 {
 		return
 	}
+
 	o := Pick(w, offers)
 	body, doubtful := c.request(by, o)
 	r = c.submit(by, o, body)
@@ -71,6 +74,7 @@ func (w *World) changeStaff(c *Case) {
 	if len(tasks) == 0 {
 		return
 	}
+
 	task := Pick(w, tasks)
 	holders := slices.DeleteFunc(w.WhoMayAnswer(task.Holder), func(a *Actor) bool {
 		return slices.Contains(procedure.SeparatedRoles(), a.Role)
@@ -86,6 +90,7 @@ func (w *World) changeStaff(c *Case) {
 			w.Deputies = append(w.Deputies, Delegation{of, deputy})
 		}
 	}
+
 	w.Housekeep()
 }
 
@@ -133,12 +138,14 @@ func (c *Case) remedy() bool {
 	if c.Case.Suspended != nil {
 		return c.Act(w.Operator, Object{"action": procedure.ActContinue, "opinion": "原因已经消除。"}).Must().OK()
 	}
+
 	for _, t := range c.OpenTasks() {
 		// The end of a contract blocks the other tasks, and advice that is asked for blocks its amendment.
 		if c.Stage(t.Stage).Optional && t.Stage != purchasing.TerminationStage &&
 			t.Stage != purchasing.RestatementStage && t.Added == "" && t.Owner == nil {
 			continue
 		}
+
 		seat := c.Seat(t.ID)
 		switch {
 		case c.fillPost(t):
@@ -162,9 +169,11 @@ func (c *Case) remedy() bool {
 				"target":  Object{"unit": w.Successor(seat.Unit), "role": seat.Role},
 			})
 		}
+
 		w.Housekeep()
 		return true
 	}
+
 	if c.Idle == 1 {
 		w.Housekeep()
 	}

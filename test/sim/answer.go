@@ -27,6 +27,7 @@ func (c *Case) TryAnswerBy(task cases.TaskView, people []*Actor) bool {
 	if (skip && c.Driver.Answer == nil) || held || c.Case.Suspended != nil || w.isSilent(task.ID) {
 		return false
 	}
+
 	for _, by := range Shuffled(w, people) {
 		t := &Turn{Task: task, By: by, Offers: c.Answers(by, task.ID), Form: c.Form(), Body: Object{}, Skip: skip}
 		// An answer that stands on something has a first step; any other that is not allowed is not this
@@ -46,6 +47,7 @@ func (c *Case) TryAnswerBy(task cases.TaskView, people []*Actor) bool {
 		}
 		return c.send(t)
 	}
+
 	return false
 }
 
@@ -123,6 +125,7 @@ func (c *Case) send(turn *Turn) bool {
 		}
 		return cases.ActionView{}
 	}
+
 	offer := find(turn.Offers)
 	body, doubtful := c.request(turn.By, offer)
 	if offer.Needs.Form {
@@ -131,6 +134,7 @@ func (c *Case) send(turn *Turn) bool {
 	if offer.Needs.Public != "" {
 		body["public"] = c.W.Model.Mixed // other worlds answer as released clients do
 	}
+
 	maps.Copy(body, turn.Body)
 	if offer.Needs.Form && c.W.Disturbs(5) && c.overtype(turn, body) {
 		return true
@@ -139,12 +143,14 @@ func (c *Case) send(turn *Turn) bool {
 	if c.W.Model.Mixed {
 		c.checkTakesDay(turn, offer)
 	}
+
 	if c.W.Model.Mixed && offer.Needs.Form && c.answerAltered(turn, body) {
 		return true
 	}
 	if c.W.Model.Mixed && (hasEarlierDay || c.W.Upset(30)) && c.answerOnEarlierDay(turn, offer, body) {
 		return true
 	}
+
 	var prepared *preparation
 	if c.W.Disturbs(8) {
 		prepared = c.prepareAnswer(turn, body)
@@ -153,6 +159,7 @@ func (c *Case) send(turn *Turn) bool {
 	if turn.Done != nil {
 		turn.Done(r)
 	}
+
 	if r.OK() {
 		c.checkSigned(prepared, answerSigned)
 		if c.W.Disturbs(2) {
@@ -160,6 +167,7 @@ func (c *Case) send(turn *Turn) bool {
 		}
 		return true
 	}
+
 	if turn.Task.Stage == procedure.ConfirmationStage && c.W.isAltered { // the case may have outgrown the correction
 		return turn.By.Post("/tasks/"+turn.Task.ID+"/actions", Object{
 			"action":  procedure.ActAnswer,
@@ -167,6 +175,7 @@ func (c *Case) send(turn *Turn) bool {
 			"opinion": "已经不能更正。",
 		}).OK()
 	}
+
 	if !find(c.Answers(turn.By, turn.Task.ID)).Allowed {
 		return false
 	}
@@ -174,6 +183,7 @@ func (c *Case) send(turn *Turn) bool {
 		c.Failf("refused."+string(c.Case.Kind)+"."+turn.Task.Stage, "%s is offered and its input is valid: %s",
 			offer.Label, r)
 	}
+
 	return !c.W.Calm
 }
 
@@ -198,6 +208,7 @@ func (c *Case) request(by *Actor, o cases.ActionView) (body Object, doubtful boo
 		body["return_to"], body["mode"] =
 			Pick(w, needs.ReturnTo).Stage, Pick(w, []procedure.ReturnMode{procedure.Rerun, procedure.Straight})
 	}
+
 	if len(needs.Ground) > 0 {
 		body["ground"] = Pick(w, needs.Ground).Ground
 	}
@@ -210,6 +221,7 @@ func (c *Case) request(by *Actor, o cases.ActionView) (body Object, doubtful boo
 	if needs.Days > 0 {
 		body["days"] = w.Between(max(needs.Least, 1), max(needs.Days, needs.Least))
 	}
+
 	if needs.Target {
 		target := c.anyTarget(needs.To)
 		body["target"], doubtful = target, true
@@ -217,6 +229,7 @@ func (c *Case) request(by *Actor, o cases.ActionView) (body Object, doubtful boo
 			body["also_to"] = c.W.colleagues(target, *needs.To)
 		}
 	}
+
 	return body, doubtful
 }
 
@@ -252,6 +265,7 @@ func (c *Case) anyTarget(limit *procedure.Addressee) Object {
 			return Object{"unit": Pick(w, fit).Unit, "role": limit.Role}
 		}
 	}
+
 	to := c.somebody()
 	if w.Chance(50) {
 		return Object{"unit": to.Unit, "user": to.User}

@@ -20,6 +20,7 @@ func (c *Case) runAudit() {
 		c.Driver.Check()
 		return
 	}
+
 	events, known := c.Events, len(w.Violations)
 	c.Events = withoutCorrections(events)
 	defer func() {
@@ -30,6 +31,7 @@ func (c *Case) runAudit() {
 		})
 		w.Violations = append(w.Violations[:known], found...)
 	}()
+
 	c.Driver.Check()
 }
 

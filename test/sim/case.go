@@ -46,11 +46,13 @@ func (w *World) File(by *Actor, kind procedure.Kind, form any) (*Case, *Response
 	if c, r := w.fileAltered(by, kind, form); c != nil {
 		return c, r
 	}
+
 	var prepared *preparation
 	body := Object{"kind": kind, "form": form, "files": []string{}}
 	if w.Disturbs(15) {
 		prepared = w.prepareFiling(by, body)
 	}
+
 	r := w.fileWithRival(by, kind, form, prepared.signed(body))
 	if !r.OK() {
 		return nil, r
@@ -90,8 +92,10 @@ func (w *World) Observe() {
 	if w.observing { // an invariant has made a request
 		return
 	}
+
 	w.observing = true
 	defer func() { w.observing = false }()
+
 	for _, f := range w.Engine.Faults() {
 		number := strings.TrimPrefix(f.Workflow, "case:")
 		if f.Activity == "" {
@@ -101,6 +105,7 @@ func (w *World) Observe() {
 			w.Failf("activity.failed", number, "%s: %v", f.Activity, f.Err)
 		}
 	}
+
 	var moved []*Case
 	changed := append(w.Engine.Changed(), w.stale...)
 	w.stale = nil
@@ -122,6 +127,7 @@ func (w *World) Observe() {
 			moved = append(moved, c)
 		}
 	}
+
 	for _, c := range moved {
 		if c.checked == 0 {
 			w.runModel(c.attachDriver)
@@ -153,12 +159,14 @@ func (c *Case) Refresh() (grown bool) {
 		c.Events = append(c.Events, events...)
 		grown, more = grown || len(events) > 0, len(events) == eventsPerPage
 	}
+
 	c.W.HasCorrections = c.W.HasCorrections || slices.ContainsFunc(c.Events[known:], isCorrection)
 	// Reminders are most of the events, and change nothing that a driver reads.
 	if slices.ContainsFunc(c.Events[known:], func(e cases.EventView) bool { return e.Type != procedure.TaskReminded }) {
 		c.CaseDetail = cases.CaseDetail{}
 		c.Decode(c.W.Auditor.Get("/cases/"+c.Number).Must().Body, &c.CaseDetail)
 	}
+
 	return grown
 }
 

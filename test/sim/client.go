@@ -158,6 +158,7 @@ func (c *Client) sendWithKey(q apiclient.Request, summary string) *Response {
 	if err != nil {
 		w.Fatalf("sim.request", "", "%s %s: %v", q.Method, q.Path, err)
 	}
+
 	r := &Response{Response: response, Problem: response.Refusal(), W: w, Request: q.Method + " " + q.Path}
 	w.Tape.finish(taped, r)
 	r.Repeat = func() *Response { return c.sendWithKey(q, summary) }
@@ -169,12 +170,14 @@ func (c *Client) sendWithKey(q apiclient.Request, summary string) *Response {
 	if r.Says("definition.rehearsing") { // a request waits for the rehearsal in real time, which a busy machine exceeds
 		return r.Repeat()
 	}
+
 	if q.Method != http.MethodGet && !slices.Contains(unlogged, q.Path) {
 		w.Logf("%s  %s %s → %s", c.name, r.Request, summary, r)
 		if !w.racing {
 			w.advance(w.Now().Add(time.Second))
 		}
 	}
+
 	w.checkResponse(r)
 	return r
 }

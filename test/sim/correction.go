@@ -25,12 +25,14 @@ func (c *Case) correctText() {
 	if c.Case.Correction != nil {
 		return
 	}
+
 	people := []*Actor{c.somebody()}
 	for _, a := range w.Actors {
 		if a.User == c.Case.Initiator {
 			people = append(people, a, a, a)
 		}
 	}
+
 	for _, t := range c.Tasks[max(0, len(c.Tasks)-3):] {
 		people = append(people, w.WhoMayAnswer(t.Holder)...)
 	}
@@ -39,9 +41,11 @@ func (c *Case) correctText() {
 	if !r.OK() {
 		return
 	}
+
 	var view cases.CorrectionsView
 	r.Into(&view)
 	schema, form := c.schema(), c.Form()
+
 	fields := slices.DeleteFunc(view.Fields, func(f cases.CorrectableField) bool {
 		text, _ := form[f.Field].(string)
 		return text == "" || schema.Properties[f.Field].MaxLength < freeTextLen
@@ -49,6 +53,7 @@ func (c *Case) correctText() {
 	if len(fields) == 0 {
 		return
 	}
+
 	field := Pick(w, fields)
 	was := form[field.Field].(string)
 	body := Object{"values": Object{field.Field: was + "（补）"}, "reason": "录入时漏了字。"}
@@ -57,6 +62,7 @@ func (c *Case) correctText() {
 	if preview.GoesBack || preview.Evidence != "" {
 		return
 	}
+
 	r = by.Post(path, body)
 	w.Observe()
 	switch {
@@ -89,6 +95,7 @@ func (c *Case) SettleCorrection(proposer *Actor, hasEffect func() bool) string {
 		}
 		c.reread()
 	}
+
 	if want := outcome == CorrectionAtOnce || outcome == correctionConfirmed; hasEffect() != want {
 		c.Failf("correction.effect", "%s: the form has changed: %t", outcome, hasEffect())
 	}
@@ -102,6 +109,7 @@ func (c *Case) answerConfirmation(proposer *Actor, agrees bool) bool {
 	if !agrees {
 		body["answer"], body["opinion"] = procedure.Object, "原来的内容没有错。"
 	}
+
 	for _, t := range c.OpenTasks() {
 		if t.Stage != procedure.ConfirmationStage {
 			continue
@@ -116,5 +124,6 @@ func (c *Case) answerConfirmation(proposer *Actor, agrees bool) bool {
 			return true
 		}
 	}
+
 	return false
 }

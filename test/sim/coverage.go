@@ -71,9 +71,11 @@ func (cov Coverage) note(c *Case) {
 	if name == NoCoverage {
 		return
 	}
+
 	if c.checked == 0 {
 		cov.expect(name, c.Procedure.Stages)
 	}
+
 	for _, e := range c.Events[c.checked:] {
 		if e.Type != procedure.StageEntered && e.Type != procedure.TaskAnswered {
 			continue

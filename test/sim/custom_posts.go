@@ -31,25 +31,30 @@ func (c *Case) appointToCustomPost() {
 	if len(tasks) == 0 || !w.Quiet() {
 		return
 	}
+
 	task := Pick(w, tasks)
 	h, duties := task.Holder, []procedure.Role{task.Holder.Role}
 	if w.Chance(30) {
 		duties = append(duties, procedure.UnitReader)
 	}
+
 	post, others := w.definePost("专员", duties...), w.Holders(h.Unit, h.Role)
 	a := w.NewPerson(h.Unit, h.Role)
 	a.Custom = post
+
 	w.Actors = append(w.Actors, w.GivePost(a))
 	if w.Chance(50) {
 		for _, o := range others {
 			w.Dismiss(o)
 		}
 	}
+
 	w.Observe()
 	// it has gone back to a recused post
 	if !c.TaskByID(task.ID).Holder.IsSame(h) || c.TaskByID(task.ID).State != record.TaskOpen {
 		return
 	}
+
 	w.Coverage.Reach(customPostHeld)
 	path := "/post-types/" + post.ID
 	switch w.Between(1, 3) {
@@ -68,6 +73,7 @@ func (c *Case) appointToCustomPost() {
 	case 3:
 		c.checkDutyKept(w.Admin.Do(http.MethodDelete, path, nil))
 	}
+
 	if !a.hasOnDesk(task.ID) {
 		c.Failf("post.no-task", "%s carries the duty %s, and does not get %s", post.Title, h.Role, task.Title)
 	}

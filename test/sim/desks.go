@@ -51,6 +51,7 @@ func (w *World) CheckDesks() {
 	if r := w.Auditor.Get("/contracts?limit=200"); r.OK() { // the program may lack the feature
 		r.Into(&contracts)
 	}
+
 	for _, k := range contracts.Items {
 		if !k.Finished {
 			w.checkContractShown("/contracts/"+k.ID, k.Unit, k.Case, k.Review)
@@ -80,6 +81,7 @@ func (w *World) checkContractShown(page, street, number string, awaitsReview boo
 	if len(w.Holders(street, procedure.StreetOffice)) == 0 {
 		return
 	}
+
 	var book struct {
 		Dues []struct {
 			What string
@@ -90,11 +92,13 @@ func (w *World) checkContractShown(page, street, number string, awaitsReview boo
 			Accepted, Paid int64
 		}
 	}
+
 	w.Auditor.Get(page).Must().Into(&book)
 	rows, isAway := w.readContractRows(page, street, number)
 	if isAway {
 		return
 	}
+
 	var owed, shown int64
 	waits := awaitsReview
 	for _, due := range book.Dues {
@@ -106,6 +110,7 @@ func (w *World) checkContractShown(page, street, number string, awaitsReview boo
 			}
 		}
 	}
+
 	for _, fen := range rows {
 		shown += fen
 	}
@@ -136,6 +141,7 @@ func (w *World) readContractRows(page, street, number string) (rows map[string]i
 			}
 		}
 	}
+
 	isElsewhere := func(t cases.TaskView) bool {
 		_, isShown := rows[t.ID]
 		return t.Unfinished() && !t.Optional && !isShown

@@ -92,6 +92,7 @@ func (w *World) generateDistrict(ctx context.Context) error {
 			District: DistrictCode,
 		}
 	}
+
 	district := below(city, DistrictCode, "临河区", procedure.District)
 	var absent procedure.Role // no unit has this post yet
 	if w.Chance(25) {
@@ -100,6 +101,7 @@ func (w *World) generateDistrict(ctx context.Context) error {
 			procedure.Supervision,
 		})
 	}
+
 	staff := func(u record.Unit, roles []procedure.Role) {
 		var last *Actor
 		for _, role := range roles {
@@ -119,10 +121,12 @@ func (w *World) generateDistrict(ctx context.Context) error {
 			}
 		}
 	}
+
 	for _, d := range departments {
 		w.Departments = append(w.Departments, below(district, DistrictCode+"-"+d.code, d.name, procedure.Department))
 		staff(w.Departments[len(w.Departments)-1], d.roles)
 	}
+
 	names := []string{"新华", "望江", "柳岸", "石桥", "新华", "东湖", "南园", "北辰"}
 	for i, name := range []string{"东关街道", "西城街道"} {
 		street := below(district, fmt.Sprintf("%s-%02d", DistrictCode, i+1), name, procedure.Street)
@@ -134,6 +138,7 @@ func (w *World) generateDistrict(ctx context.Context) error {
 			staff(w.Communities[len(w.Communities)-1], rolesAt(procedure.Community))
 		}
 	}
+
 	for _, a := range w.Actors {
 		a.PostID = fmt.Sprintf("%s-%s", a.User, a.Role)
 	}
@@ -150,6 +155,7 @@ func (w *World) saveDistrict(ctx context.Context, units []record.Unit) error {
 	if err != nil || len(saved) > 0 {
 		return err
 	}
+
 	hash, err := PasswordHash()
 	if err != nil {
 		return err
@@ -159,6 +165,7 @@ func (w *World) saveDistrict(ctx context.Context, units []record.Unit) error {
 			return err
 		}
 	}
+
 	created := map[string]bool{}
 	for _, a := range w.Actors {
 		if !created[a.User] {
@@ -179,6 +186,7 @@ func (w *World) saveDistrict(ctx context.Context, units []record.Unit) error {
 			return err
 		}
 	}
+
 	return nil
 }
 

@@ -63,6 +63,7 @@ func (c *Case) checkEffects() {
 	if len(events) == 0 {
 		return
 	}
+
 	isConfirmed := false
 	for _, e := range events {
 		if made := a.follow(e); made != nil {
@@ -72,6 +73,7 @@ func (c *Case) checkEffects() {
 			a.checkPicture()
 		}
 	}
+
 	a.checkLateness(events, isConfirmed)
 	a.checkOwnTask(events)
 	a.checkDaysDue()
@@ -135,6 +137,7 @@ func (a *effectsAudit) followAnswer(e cases.EventView) *change {
 	if a.TaskByID(p.Task).Added != "" { // an added signer only advises
 		return nil
 	}
+
 	signed := signature{by: e.Actor, post: a.lastSeat(p.Task)}
 	if p.Stage == procedure.ConfirmationStage {
 		if a.pending != nil && p.Answer != procedure.Object && !isSamePerson(e.Actor, a.pending.proposal.Actor) {
@@ -142,11 +145,13 @@ func (a *effectsAudit) followAnswer(e cases.EventView) *change {
 		}
 		return nil
 	}
+
 	a.enter(e, a.formOf(e), writer{by: e.Actor, seq: e.Seq})
 	// the same value may be entered anew
 	for _, field := range slices.Concat(a.Stage(p.Stage).Asks, a.Stage(p.Stage).Writes) {
 		a.recorded[field] = e.At
 	}
+
 	a.followMoney(e, p, signed)
 	if p.Happened == nil {
 		return nil
@@ -155,6 +160,7 @@ func (a *effectsAudit) followAnswer(e cases.EventView) *change {
 	if a.pending != nil && a.pending.task == p.Task {
 		made, a.pending = a.pending, nil
 	}
+
 	return made
 }
 
@@ -165,6 +171,7 @@ func (a *effectsAudit) followCorrection(e cases.EventView) *change {
 	if p.Proposal != 0 && a.pending != nil {
 		made, a.pending = a.pending, nil
 	}
+
 	was := a.form
 	a.enter(e, a.formOf(e), writer{by: made.proposal.Actor, seq: e.Seq, hasCorrected: true})
 	made.fields, made.goesBack = listChanges(was, a.form), p.GoesBack
@@ -173,6 +180,7 @@ func (a *effectsAudit) followCorrection(e cases.EventView) *change {
 	if a.isOver && !a.hasSuperiorConfirmed(made) {
 		a.Failf("told.closed", "%v of the closed case are corrected without the superior", made.fields)
 	}
+
 	return made
 }
 

@@ -73,6 +73,7 @@ func (a *effectsAudit) checkTaskStaysLate(was cases.TaskView, at time.Time) {
 	if (!isOverdue && was.Missed == nil) || a.isNobodysDelay(was, now) {
 		return
 	}
+
 	keepsDeadline := was.Due != nil && now.Due != nil && !now.Due.After(*was.Due)
 	if now.ClosedAt == nil && keepsDeadline && was.Missed == nil {
 		return
@@ -80,6 +81,7 @@ func (a *effectsAudit) checkTaskStaysLate(was cases.TaskView, at time.Time) {
 	if now.Missed == nil || !a.Case.Case.WasLate {
 		a.Failf("time.forgotten", "%s (%s) was late, and it or its case does not say so", was.Title, was.ID)
 	}
+
 	isDropped := now.State == record.TaskClosed && now.DropCause != procedure.DropTakenBack
 	if isOverdue && (isDropped || (!keepsDeadline && now.Overdue == nil)) {
 		a.checkListed(was.Title)
@@ -120,6 +122,7 @@ func (a *effectsAudit) checkPeriodStaysLate(was cases.DeadlineView, at time.Time
 	if (!hasPassed && was.Missed == nil) || isWaitedOut || strings.Contains(was.Clock, "#") {
 		return
 	}
+
 	now := slicex.First(a.Deadlines, func(d cases.DeadlineView) bool { return d.Clock == was.Clock })
 	isMoved := hasPassed && (now.State == "paused" || now.Deadline.Deadline.Due.After(due))
 	if (isMoved || was.Missed != nil) && (now.Missed == nil || !a.Case.Case.WasLate) {
@@ -161,10 +164,12 @@ func (a *effectsAudit) checkPayDays() {
 	if a.Contract == nil || a.Contract.ID == "" {
 		return
 	}
+
 	type line struct {
 		What string
 		At   time.Time
 	}
+
 	var book struct {
 		Settles bool
 		Lines   []line
@@ -174,11 +179,13 @@ func (a *effectsAudit) checkPayDays() {
 			PayBy calendar.Date `json:"pay_by"`
 		}
 	}
+
 	a.W.Auditor.Get("/contracts/" + a.Contract.ID).Into(&book)
 	reviews := slicex.Count(book.Lines, func(l line) bool { return l.What == "复核付款期限" })
 	if reviews != a.reviews || a.payDays == nil {
 		a.reviews, a.payDays = reviews, map[nextPayment]shownDay{}
 	}
+
 	for i, s := range book.Stages {
 		next := nextPayment{s.Name, s.Paid}
 		was, isKnown := a.payDays[next]

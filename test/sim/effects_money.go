@@ -228,12 +228,14 @@ func (a *effectsAudit) checkPayment(p procedure.Answered, amount string) {
 		a.Failf("money.unwarned", "%s pays %d fen without a warning, and another person has approved %d",
 			p.Title, paid, a.approved)
 	}
+
 	for _, field := range money.payees {
 		if approved := a.payees[field]; approved != nil && !isSameValue(approved, a.form[field]) {
 			a.Failf("money.payee", "%s pays to %v, and another person has approved %v",
 				p.Title, a.form[field], approved)
 		}
 	}
+
 	isMoney := func(field string) bool { return slices.Contains(slices.Concat(money.amounts, money.payees), field) }
 	if a.pending != nil && slices.ContainsFunc(a.pending.fields, isMoney) {
 		a.Failf("money.pending", "%s pays while a correction of %v waits", p.Title, a.pending.fields)
@@ -247,6 +249,7 @@ func (a *effectsAudit) checkCorrectedMoney(made *change, was Object) {
 	hasApproved := func(s signature) bool {
 		return slices.ContainsFunc(a.approvals, func(o approval) bool { return isSamePost(o.post, s.post) })
 	}
+
 	isConfirmed := len(a.approvals) > 0 &&
 		(slices.ContainsFunc(made.confirmed, hasApproved) || a.hasSuperiorConfirmed(made))
 	for _, field := range made.fields {
@@ -256,6 +259,7 @@ func (a *effectsAudit) checkCorrectedMoney(made *change, was Object) {
 				approvers = append(approvers, given.signature)
 			}
 		}
+
 		if len(approvers) > 0 && !made.goesBack {
 			a.checkApproversTold(made, field, approvers)
 			if !isConfirmed {
@@ -263,12 +267,14 @@ func (a *effectsAudit) checkCorrectedMoney(made *change, was Object) {
 					field, was[field], a.form[field])
 			}
 		}
+
 		if field == "fen" && a.reviewed > 0 && len(made.confirmed) > 0 {
 			a.reviewed = a.fen(field)
 		}
 		if !isConfirmed {
 			continue
 		}
+
 		a.confirmers = append(a.confirmers, made.confirmed...)
 		if slices.Contains(money.payees, field) {
 			a.payees[field] = a.form[field]
@@ -295,6 +301,7 @@ func (a *effectsAudit) readPayersBriefs() {
 		if _, pays := a.money().payments[t.Stage]; !pays || t.Added != "" {
 			continue
 		}
+
 		brief := a.readBrief(t)
 		if brief == nil {
 			continue

@@ -122,16 +122,19 @@ func TestEffects_FaultsOnThePageAreNoticed(t *testing.T) {
 		world, c := street.w, street.file(3000)
 		street.answer(c, "approval", procedure.Agree, nil).Must()
 		street.accept(c, 3000).Must()
-		effectsAudit, head, payment := c.effects, world.Actor(street.street, procedure.StreetHead), OpenTask(c, "payment")
+		effectsAudit, head, payment := c.effects, world.Actor(street.street, procedure.StreetHead),
+			OpenTask(c, "payment")
 		world.Advance(world.Now().Add(time.Hour))
 		made := &change{proposal: cases.EventView{Event: procedure.Event{At: world.Now()}}}
 		open := func() *cases.TaskView { return &c.Tasks[len(c.Tasks)-1] }
+
 		wasDue := func(due time.Time) {
 			open().Due = &due
 			effectsAudit.before = slices.Clone(c.Tasks)
 			open().Due = payment.Due
 			effectsAudit.checkDeadlines(made)
 		}
+
 		withFault := func(f PlantedFault, check func()) func() {
 			return func() {
 				handler := world.Program.Handler
@@ -141,7 +144,11 @@ func TestEffects_FaultsOnThePageAreNoticed(t *testing.T) {
 			}
 		}
 		for rule, check := range map[string]func(){
-			"money.brief": withFault(PlantedFault{On: "GET /cases/", From: head.Name, To: "某人"}, effectsAudit.readPayersBriefs),
+			"money.brief": withFault(PlantedFault{
+				On:   "GET /cases/",
+				From: head.Name,
+				To:   "某人",
+			}, effectsAudit.readPayersBriefs),
 			"money.unwarned": func() {
 				c.Procedure.Defined, effectsAudit.approved, effectsAudit.isWarned[payment.ID] = true, 1, false
 				effectsAudit.checkPayment(procedure.Answered{Task: payment.ID}, "final")
@@ -249,6 +256,7 @@ func TestMixedSeeds(t *testing.T) {
 		report.Add(r)
 		losses += r.Losses
 	}
+
 	for _, key := range ingredients {
 		assert.Positive(t, report.Coverage[key], key)
 	}

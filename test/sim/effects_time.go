@@ -81,26 +81,32 @@ func (a *effectsAudit) checkDaysDue() {
 		if t.Due == nil || t.Stage == procedure.ConfirmationStage || a.Stage(t.Stage).Optional || t.Optional {
 			continue
 		}
+
 		last := calendar.DateOf(t.Due.Add(-1))
 		isInDays := t.Due.Equal(calendar.DateOf(*t.Due).Start())
 		isOwn := a.Stage(t.Stage).Basis.Tag == "D" && t.Basis.Tag == "" && t.Overdue == nil && !a.Procedure.Defined
+
 		// A resignation counts as accepted on its day, and that of another ballot is the last on which it may be held.
 		decidesResult := a.Case.Case.Kind == departure.Kind || t.Stage == election.Arrange.Name
 		// Polls are held on days off, and these tasks hold them up.
 		decidesResult = decidesResult || t.Stage == election.Renomination.Name || t.Stage == election.PollRuling.Name
+
 		// A step of an election is due at once if its day in the plan has passed.
 		decidesResult = decidesResult || (a.Procedure.Board == procedure.Elections && last == a.findDayDated(t))
 		// A recall that is called later cannot be held in time with due notice.
 		decidesResult = decidesResult || (a.Case.Case.Kind == "recall" && t.Stage == "call")
+
 		// A client that chooses no reports gets the tasks of earlier releases, which end with their periods.
 		isFormer := a.Case.Case.Kind == "admission" && t.Stage == "progress" && !a.isOrderedReport(t.Stage)
 		if isOwn && !decidesResult && !isFormer && isInDays && holidaysKnown(last) && !IsWorkingDay(last) {
 			a.Failf("time.day-off", "%s/%s is due on %s, which is a day off", a.Case.Case.Kind, t.Stage, last)
 		}
+
 		// the confirmation for a late stage is due at once
 		if p := a.Case.Case.Correction; p == nil || !p.Holds || t.Overdue != nil {
 			continue
 		}
+
 		for _, confirmation := range open {
 			isAhead := confirmation.Stage == procedure.ConfirmationStage && t.Due.After(confirmation.OpenedAt)
 			opensLater := t.OpenedAt.After(confirmation.OpenedAt) // a limit in docs/corrections.md

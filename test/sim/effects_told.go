@@ -21,11 +21,13 @@ func (a *effectsAudit) isTold(post procedure.Holder, since time.Time) bool {
 			return true
 		}
 	}
+
 	for _, e := range EventsOf[procedure.Copied](a.Case, procedure.CaseCopied) {
 		if !e.At.Before(since) && isSamePost(e.Value.To, post) {
 			return true
 		}
 	}
+
 	holders := a.W.Holders(post.Unit, post.Role)
 	a.W.deliverMessages()
 	return len(holders) == 0 || slices.ContainsFunc(a.listDeliveries(), func(d notifyapi.DeliveryView) bool {
@@ -60,6 +62,7 @@ func (a *effectsAudit) noteRemovals(made *change) {
 	if made.task != "" {
 		return
 	}
+
 	a.removals = nil // this correction may have changed the path again
 	// If the server cannot tell which tasks go, the superior confirms in the place of their posts.
 	saysUnknown := func(t cases.TaskView) bool {
@@ -68,12 +71,14 @@ func (a *effectsAudit) noteRemovals(made *change) {
 	if slices.ContainsFunc(a.Tasks, saysUnknown) && a.hasSuperiorConfirmed(made) {
 		return
 	}
+
 	for _, was := range a.before {
 		now := a.TaskByID(was.ID)
 		isAwaited := was.Stage != procedure.ConfirmationStage &&
 			was.Added == "" &&
 			!was.Optional &&
 			!a.Stage(was.Stage).Optional
+
 		// A case that has only waited for the confirmation ends, and with it the question whether it goes on.
 		isMoot := was.Stage == "merged" && now.ClosedFor() == procedure.DropCaseEnded
 		if was.State != record.TaskOpen || now.ClosedAt == nil || now.State == record.TaskDone || !isAwaited || isMoot {
@@ -85,6 +90,7 @@ func (a *effectsAudit) noteRemovals(made *change) {
 			was.Recused != nil ||
 			was.Holder.Role == procedure.Service ||
 			len(a.W.Holders(post.Unit, post.Role)) == 0
+
 		// A community is a party to its own election, so the street confirms for its posts.
 		isParty := a.Procedure.Board == procedure.Elections && post.Role.Level() == procedure.Community
 		isReplaced = isReplaced || (isParty && len(made.confirmed) > 0)
@@ -92,6 +98,7 @@ func (a *effectsAudit) noteRemovals(made *change) {
 			a.removals = append(a.removals, removal{task: was, at: *now.ClosedAt})
 		}
 	}
+
 	if a.isOver {
 		a.checkRemovals()
 	}
@@ -116,18 +123,21 @@ func (a *effectsAudit) checkEndTold(e cases.EventView) {
 	if !slices.Contains(earlyEnds, a.Case.Case.State) {
 		return
 	}
+
 	posts := slicex.Map(a.approvals, func(given approval) procedure.Holder { return given.post })
 	for _, copied := range EventsOf[procedure.Copied](a.Case, procedure.CaseCopied) {
 		if copied.Actor.User == "" && copied.Value.To.Role != "" && copied.Value.To.Role != procedure.Supervision {
 			posts = append(posts, copied.Value.To)
 		}
 	}
+
 	by := e.Actor
 	for _, answered := range EventsOf[procedure.Answered](a.Case, procedure.TaskAnswered) {
 		if e.Actor.IsSystem() && Simultaneous(answered.At, e.At) { // the case has ended with this answer
 			by = answered.Actor
 		}
 	}
+
 	for _, post := range posts {
 		if !a.isOwnAct(by, post) && !a.isTold(post, e.At.Add(-SameMoment)) {
 			a.Failf("told.end", "%s is not told that the case has ended (%s)", post.Post(), a.Case.Case.State)
@@ -142,6 +152,7 @@ func (a *effectsAudit) checkOwnTask(events []cases.EventView) {
 	if i < 0 || a.hasOwnTask {
 		return
 	}
+
 	by := events[i].Actor
 	for _, t := range a.OpenTasks() {
 		if !Simultaneous(t.OpenedAt, events[i].At) ||

@@ -41,6 +41,7 @@ func explore(ctx context.Context, seed uint64, model Model) (Result, error) {
 	if model.Mixed && *lossFlag == 0 {
 		model.Losses = mixedLosses
 	}
+
 	undisturbed, err := OnSQLite(ctx, seed, model)
 	if *lossFlag == 0 || err != nil || len(undisturbed.Violations) > 0 {
 		return undisturbed, err
@@ -50,6 +51,7 @@ func explore(ctx context.Context, seed uint64, model Model) (Result, error) {
 	if len(r.Violations) == 0 {
 		r.CompareWith(undisturbed)
 	}
+
 	return r, err
 }
 
@@ -111,10 +113,12 @@ func TestExplore(t *testing.T) {
 	case first == 0:
 		first = rand.Uint64N(1 << 40)
 	}
+
 	if count > 0 {
 		length = 0 // make sim passes -for also with a seed
 	}
 	t.Logf("seeds from %d", first)
+
 	report, logged, end := NewReport(models), time.Now(), time.Now().Add(length)
 	for report.Seeds < count || time.Now().Before(end) {
 		n := 4 * runtime.GOMAXPROCS(0)
@@ -123,6 +127,7 @@ func TestExplore(t *testing.T) {
 		}
 		results, err := exploreBatch(t.Context(), nthSeed(first, report.Seeds), n, models)
 		require.NoError(t, err)
+
 		for _, r := range results {
 			known := len(report.Findings)
 			report.Add(r)
@@ -137,6 +142,7 @@ func TestExplore(t *testing.T) {
 				}
 			}
 		}
+
 		if time.Since(logged) > progressInterval {
 			var mem runtime.MemStats
 			runtime.ReadMemStats(&mem)
@@ -145,6 +151,7 @@ func TestExplore(t *testing.T) {
 			logged = time.Now()
 		}
 	}
+
 	for _, f := range report.Findings {
 		t.Error(f)
 	}
@@ -152,5 +159,6 @@ func TestExplore(t *testing.T) {
 	if *countFlag != "" {
 		t.Log(report.Counts(regexp.MustCompile(*countFlag)))
 	}
+
 	require.NoError(t, report.CheckStages(length))
 }

@@ -75,6 +75,7 @@ func TestInvariantsNoticeFaults(t *testing.T) {
 		c.W.Actor(SocialWorkOffice, procedure.AdmissionOffice).
 			Post("/tasks/"+c.OpenTasks()[0].ID+"/actions", Object{"action": procedure.ActRead})
 	}
+
 	for name, group := range map[string]struct {
 		script func(*Case)
 		faults map[string]PlantedFault

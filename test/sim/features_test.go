@@ -79,6 +79,7 @@ func sweep(t *testing.T, w *World) {
 	i := slices.IndexFunc(w.Program.Activities, func(a any) bool { _, is := a.(*activities.Housekeeping); return is })
 	chores := w.Program.Activities[i].(*activities.Housekeeping)
 	require.NoError(t, errors.Join(chores.RemindTerms(t.Context()), chores.RemindPolls(t.Context())))
+
 	lost := false
 	for _, d := range w.Program.Detectors {
 		switch d.(type) {
@@ -89,5 +90,6 @@ func sweep(t *testing.T, w *World) {
 		require.NoError(t, err, d.Kind())
 		lost = lost || d.Kind() == ops.Lost
 	}
+
 	require.Equal(t, !slices.Contains(w.Without, catalog.Polls), lost, "polls bring their detector")
 }

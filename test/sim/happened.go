@@ -19,17 +19,20 @@ func (c *Case) answerOnEarlierDay(t *Turn, offer cases.ActionView, body Object) 
 	if !earliest.IsZero() {
 		day = earliest.AddDays(w.Between(-1, earliest.DaysUntil(today)-1))
 	}
+
 	body = maps.Clone(body)
 	body["happened"] = Object{"day": day.String(), "reason": "当天已经办了，没有及时登记"}
 	r := t.By.Post("/tasks/"+t.Task.ID+"/actions", body)
 	if !r.OK() {
 		return false
 	}
+
 	if earliest.IsZero() || day.Before(earliest) {
 		c.Failf("happened.day", "%s is accepted for %s; its earliest day is %s", t.Task.Stage, day, earliest)
 	}
 	w.HasCorrections = true // the models reckon their periods from the time of typing
 	var page cases.TaskDetail
+
 	isTaken := func() bool {
 		w.Auditor.Get("/tasks/" + t.Task.ID).Into(&page)
 		return page.Task.HappenedOn == day
@@ -46,6 +49,7 @@ func (c *Case) answerOnEarlierDay(t *Turn, offer cases.ActionView, body Object) 
 			c.SettleCorrection(t.By, isTaken)
 		}
 	}
+
 	if isTaken() {
 		w.Coverage.Reach(earlierDayTaken)
 		if t.Done != nil {
@@ -54,5 +58,6 @@ func (c *Case) answerOnEarlierDay(t *Turn, offer cases.ActionView, body Object) 
 		w.Observe()
 		w.mayLoseEngineSoon()
 	}
+
 	return true
 }

@@ -31,6 +31,7 @@ func (c *Case) checkCommon() {
 	events := c.Events[c.checked:]
 	c.checked = len(c.Events)
 	c.CheckReminders(events)
+
 	for _, e := range events {
 		switch e.Type {
 		case procedure.TaskAnswered:
@@ -73,11 +74,13 @@ func (c *Case) checkLateness(e cases.EventView, a procedure.Answered) {
 	if t.Added != "" {
 		got = t.OpenedAt
 	}
+
 	for _, moved := range EventsOf[procedure.Moved](c, procedure.TaskMoved) {
 		if moved.Value.Task == a.Task && moved.Value.How == procedure.ActTransfer && moved.Seq < e.Seq {
 			got = moved.At
 		}
 	}
+
 	newcomer := t.Added != "" || a.Holder != c.Seat(a.Task)
 	if a.Late && newcomer && t.Due != nil && got.After(*t.Due) && e.At.Sub(got) < time.Hour {
 		c.Failf("late.unjust", "%s got %s after its deadline, answered within the hour, and is recorded as late",
@@ -116,6 +119,7 @@ func (c *Case) overtype(t *Turn, body Object) bool {
 	if len(settled) == 0 {
 		return false
 	}
+
 	field := Pick(c.W, settled)
 	switch v := form[field].(type) {
 	case string:
@@ -130,12 +134,14 @@ func (c *Case) overtype(t *Turn, body Object) bool {
 	default:
 		return false
 	}
+
 	forged := maps.Clone(body)
 	forged["form"] = form
 	accepted := t.By.Post("/tasks/"+t.Task.ID+"/actions", forged).OK()
 	if !accepted {
 		return false
 	}
+
 	// A field that the sender may not read is ignored: a refusal would tell him whether he has guessed it.
 	var now cases.CaseDetail
 	c.W.Auditor.Get("/cases/" + c.Number).Into(&now)
@@ -144,6 +150,7 @@ func (c *Case) overtype(t *Turn, body Object) bool {
 	if reflect.DeepEqual(stored[field], form[field]) {
 		c.Failf("field.overtyped", "%s has changed %s", t.Task.Title, field)
 	}
+
 	return true
 }
 
@@ -176,6 +183,7 @@ func (c *Case) checkClosed(e cases.EventView) {
 	if slices.ContainsFunc(later, isCorrection) {
 		return
 	}
+
 	if len(later) > 0 {
 		c.Failf("closed.grows", "%d events follow the end", len(later))
 	}
@@ -184,6 +192,7 @@ func (c *Case) checkClosed(e cases.EventView) {
 	}) {
 		c.Failf("closed.task", "a task is still open")
 	}
+
 	r := c.Act(w.Operator, Object{"action": procedure.ActSuspend, "opinion": "办结以后再试。"})
 	if r.Status != http.StatusConflict {
 		c.Failf("closed.takes", "a closed case answers an action with %s", r)
@@ -202,6 +211,7 @@ func (c *Case) checkVotes(left procedure.Left) {
 	if q == nil || (left.Answer != procedure.Agree && left.Answer != procedure.Object) {
 		return
 	}
+
 	var seats, against int64
 	var agreed []string
 	for _, t := range c.Tasks {
@@ -217,6 +227,7 @@ func (c *Case) checkVotes(left procedure.Left) {
 			agreed = append(agreed, t.ActorUser)
 		}
 	}
+
 	enough := func(n int64) bool {
 		if q.Share == nil {
 			return n >= q.Count

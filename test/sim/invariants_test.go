@@ -21,6 +21,7 @@ func TestCommonInvariants(t *testing.T) {
 	event := func(kind procedure.EventType, after time.Duration, by procedure.Actor, payload any) procedure.Event {
 		return procedure.NewEvent(kind, due.Add(after), by, "", payload)
 	}
+
 	answered := func(after time.Duration, by procedure.Actor, h procedure.Holder, late bool) procedure.Event {
 		return event(procedure.TaskAnswered, after, by, procedure.Answered{
 			Task:   "t",
@@ -29,6 +30,7 @@ func TestCommonInvariants(t *testing.T) {
 			Late:   late,
 		})
 	}
+
 	moved := func(after time.Duration) procedure.Event {
 		return event(procedure.TaskMoved, after, procedure.Actor{}, procedure.Moved{
 			Task:   "t",
@@ -36,6 +38,7 @@ func TestCommonInvariants(t *testing.T) {
 			Holder: colleague,
 		})
 	}
+
 	notice := func(text string) procedure.Event {
 		return event(procedure.NoticePosted, 0, procedure.SystemEngine, procedure.Posted{Title: "公告", Text: text})
 	}
@@ -43,6 +46,7 @@ func TestCommonInvariants(t *testing.T) {
 		Stage:  "decision",
 		Answer: procedure.Agree,
 	})
+
 	other := procedure.Actor{User: "u3"}
 	for name, test := range map[string]struct {
 		seat   procedure.Holder
@@ -94,18 +98,21 @@ func TestCommonInvariants(t *testing.T) {
 					},
 				},
 			}
+
 			c := &Case{W: w, Driver: Driver{Judges: func(stage string) bool { return stage == "decision" }}}
 			c.Case.Initiator = "u1"
 			c.Procedure.Stages = []procedure.Stage{{Name: "decision", Sign: procedure.All}}
 			c.Tasks = []cases.TaskView{
 				{Task: record.Task{ID: "t", Stage: "decision", Due: &due, State: record.TaskDone}},
 			}
+
 			opened := event(procedure.TaskOpened, -48*time.Hour, procedure.SystemEngine,
 				procedure.Opened{Task: "t", Holder: test.seat})
 			for i, e := range append([]procedure.Event{opened}, test.events...) {
 				e.Seq = int64(i + 1)
 				c.Events = append(c.Events, cases.EventView{Event: e})
 			}
+
 			c.checkCommon()
 			require.Equal(t, test.rule, strings.Join(RulesOf(w.Violations), " "))
 		})

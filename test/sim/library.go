@@ -47,16 +47,19 @@ func (w *World) Publish(v definitions.DefinitionView) bool {
 	if len(roles) < len(d.Starts) { // the rehearsal files as this post for all staff
 		roles = append(roles, procedure.StreetOffice)
 	}
+
 	for _, l := range d.Lines() {
 		if l.Ask != nil && l.Ask.Who.Role != "" && !l.Ask.Who.Role.IsOffice() {
 			roles = append(roles, l.Ask.Who.Role)
 		}
 	}
+
 	for _, role := range roles {
 		if len(w.Holders("", role)) == 0 {
 			w.Appoint(Pick(w, w.UnitsFor(role)), role)
 		}
 	}
+
 	r := w.Admin.Post(path+"/versions", Object{"revision": v.Revision})
 	if r.Says("definition.flawed") {
 		return false
@@ -70,6 +73,7 @@ func (w *World) Publish(v definitions.DefinitionView) bool {
 	if !slices.Contains(l.Kinds, v.Kind) {
 		l.Kinds = append(l.Kinds, v.Kind)
 	}
+
 	return true
 }
 

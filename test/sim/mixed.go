@@ -71,6 +71,7 @@ func (w *World) fileAltered(by *Actor, kind procedure.Kind, sent any) (*Case, *R
 	if !w.mixes(40) {
 		return nil, nil
 	}
+
 	var slip *openSlip
 	form := w.asObject(sent)
 	if w.Chance(50) {
@@ -82,6 +83,7 @@ func (w *World) fileAltered(by *Actor, kind procedure.Kind, sent any) (*Case, *R
 	} else if by, form = w.fileAsSchemer(by, kind, form); by == nil {
 		return nil, nil
 	}
+
 	r := by.Post("/cases", Object{"kind": kind, "form": form, "files": []string{}})
 	if !r.OK() {
 		return nil, nil
@@ -120,11 +122,13 @@ func (c *Case) answerAltered(t *Turn, body Object) bool {
 	default:
 		return false
 	}
+
 	body = maps.Clone(body)
 	body["form"] = form
 	if files, has := body["files"]; has && files != nil && by != t.By {
 		body["files"] = []string{by.Attach()}
 	}
+
 	if !by.Post("/tasks/"+t.Task.ID+"/actions", body).OK() {
 		return false
 	}
@@ -133,6 +137,7 @@ func (c *Case) answerAltered(t *Turn, body Object) bool {
 		c.hasGain = true
 		w.Coverage.Reach(schemeByAnswer)
 	}
+
 	c.keepSlip(slip)
 	return true
 }
@@ -196,16 +201,19 @@ func (c *Case) propose(by *Actor, field string, values Object, next func()) bool
 	if !r.OK() { // he may not read the case
 		return false
 	}
+
 	var preview cases.CorrectionPreview
 	r.Into(&preview)
 	if preview.Evidence != "" {
 		body["files"] = []string{by.Attach()}
 	}
+
 	c.reread()
 	was := c.Form()[field]
 	if r = by.Post(path, body); r.OK() != preview.OK {
 		c.Failf("correction.preview", "the preview finds %v, and the correction → %s", preview.Findings, r)
 	}
+
 	if !r.OK() {
 		return false
 	}
@@ -217,6 +225,7 @@ func (c *Case) propose(by *Actor, field string, values Object, next func()) bool
 	if len(c.Events) == seen && (!c.Open() || w.Chance(50)) {
 		w.Coverage.Reach(c.SettleCorrection(by, func() bool { return !isSameValue(c.Form()[field], was) }))
 	}
+
 	return true
 }
 

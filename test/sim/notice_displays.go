@@ -29,17 +29,20 @@ func (d noticeDisplays) Read(e cases.EventView) (what string) {
 	if e.Type != procedure.NoticePosted || !e.Actor.IsSystem() {
 		return ""
 	}
+
 	var n struct {
 		What  string
 		Until calendar.Date
 	}
 	d.c.Decode(e.Data, &n)
 	d.Until[n.What] = n.Until
+
 	posted := calendar.DateOf(e.At)
 	if days := d.least[n.What]; days > 0 && n.Until.Before(posted.AddDays(days)) {
 		d.c.Failf(string(d.c.Case.Kind)+".display."+n.What, "posted on %s until %s, which is less than %d days",
 			posted, n.Until, days)
 	}
+
 	return n.What
 }
 

@@ -48,16 +48,19 @@ func (c *Case) withdrawDuring(by *Actor, task cases.TaskView, answer func()) *Re
 	r := c.Act(by, Object{"action": procedure.ActWithdraw, "opinion": "情况有变，不再申请。"})
 	w.Engine.Overlap("", nil)
 	w.Observe()
+
 	has := func(kind procedure.EventType) bool {
 		return slices.ContainsFunc(c.Events[known:], func(e cases.EventView) bool { return e.Type == kind })
 	}
 	if !has(procedure.TaskAnswered) {
 		return r
 	}
+
 	w.Coverage.Reach(overlapped)
 	if alone && task.Sign != procedure.InTurn && !has(procedure.StageLeft) {
 		c.Failf("command.overlap", "the answer to %s has had no effect, because a withdrawal came with it: %s",
 			task.Title, r)
 	}
+
 	return r
 }

@@ -45,6 +45,7 @@ func (c *Case) CheckPapers(by *Actor) {
 	if !r.OK() { // he does not see the case
 		return
 	}
+
 	r.Into(&own)
 	c.W.Auditor.Get("/cases/" + c.Number + "/documents").Into(&all)
 	for _, d := range own.Items {
@@ -64,6 +65,7 @@ func (c *Case) CheckPapers(by *Actor) {
 			}
 		}
 	}
+
 	for _, d := range all.Items {
 		if d.At.IsZero() ||
 			slices.ContainsFunc(own.Items, func(o cases.DocumentView) bool { return o.Kind == d.Kind }) {

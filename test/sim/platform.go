@@ -52,6 +52,7 @@ func (p *platform) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	var m struct {
 		Data struct{ Fields []struct{ Name string } }
 	}
+
 	body, _ := io.ReadAll(r.Body) // a part fails the signature
 	id := randomSuffix.ReplaceAllString(r.Header.Get("webhook-id"), "")
 	switch verifier, err := standardwebhooks.NewWebhook(p.Connection.Secret); {

@@ -73,10 +73,12 @@ func (w *World) step(open []*Case) {
 			w.Observe()
 		}
 	}
+
 	if open = slices.DeleteFunc(open, func(c *Case) bool { return !c.Open() }); len(open) == 0 {
 		return
 	}
 	w.drawSilence(open)
+
 	switch {
 	case w.Disturbs(2):
 		w.changeStaff(Pick(w, open))
@@ -102,6 +104,7 @@ func (w *World) step(open []*Case) {
 	case !w.answerOne(open):
 		w.wait(open)
 	}
+
 	w.Observe()
 }
 
@@ -127,12 +130,14 @@ func (w *World) wait(open []*Case) {
 	if w.Calm && slices.ContainsFunc(open, (*Case).remedy) {
 		return
 	}
+
 	next, timed := w.Engine.NextTimer()
 	wake, silent := w.silence.wakeAt()
 	if silent && (!timed || wake.Before(next)) {
 		next = wake
 		timed = true
 	}
+
 	for _, c := range open {
 		due := slices.ContainsFunc(c.OpenTasks(), func(t cases.TaskView) bool { return !c.Stage(t.Stage).Optional })
 		c.Idle++
@@ -143,6 +148,7 @@ func (w *World) wait(open []*Case) {
 			c.deadEnd()
 		}
 	}
+
 	switch {
 	case !timed:
 		next = w.Today().AddDays(1).Start()
@@ -155,6 +161,7 @@ func (w *World) wait(open []*Case) {
 		w.Advance(next.Add(-short.Truncate(time.Second)))
 		return
 	}
+
 	if hour := next.In(calendar.Zone).Hour(); hour < 8 { // nobody works at night
 		next = calendar.DateOf(next).Start().Add(time.Duration(w.Between(8*60, 10*60)) * time.Minute)
 	}

@@ -20,6 +20,7 @@ func (c *Case) changePost() {
 	for _, t := range c.Tasks {
 		users = append(users, t.Holder.User, t.ActorUser)
 	}
+
 	people := slices.DeleteFunc(slices.Clone(w.Actors), func(a *Actor) bool {
 		return !slices.Contains(users, a.User) || !w.mayMove(a)
 	})
@@ -36,6 +37,7 @@ func (c *Case) changePost() {
 		}
 		w.moveTo(leaver, unit, role)
 	}
+
 	for _, f := range w.formerHolders {
 		c.checkFormerHolder(f)
 	}
@@ -85,11 +87,13 @@ func (c *Case) checkFormerHolder(f formerHolder) {
 	if other := c.Case; other.IsPersonal() && named(procedure.Holder{Unit: other.Unit, User: other.Initiator}) {
 		return // his own request stays his while he works in the unit
 	}
+
 	for _, copied := range c.Copies {
 		if named(copied.To) {
 			return // he still works in the unit in which he got the case by name
 		}
 	}
+
 	if slices.ContainsFunc(c.Tasks, func(t cases.TaskView) bool { return named(t.Holder) }) {
 		return
 	}
@@ -98,6 +102,7 @@ func (c *Case) checkFormerHolder(f formerHolder) {
 			c.Failf("former.reads", "%s has left his post, and still gets the file %s", f.person.User, a.Name)
 		}
 	}
+
 	if !bytes.Equal(readEvents(f.person, path), readEvents(f.stranger, path)) ||
 		!bytes.Equal(readForm(f.person, path), readForm(f.stranger, path)) {
 		c.Failf("former.reads", "%s has left his post, and reads more than others in his new one", f.person.User)
@@ -106,6 +111,7 @@ func (c *Case) checkFormerHolder(f formerHolder) {
 		f.person.Post(path+"/slip", Object{}),
 		f.person.Post(path+"/actions", Object{"action": procedure.ActWithdraw, "opinion": "不再办理。"}),
 	}
+
 	for _, t := range c.OpenTasks() {
 		for _, o := range c.Answers(f.person, t.ID) {
 			if o.Allowed {
@@ -113,6 +119,7 @@ func (c *Case) checkFormerHolder(f formerHolder) {
 			}
 		}
 	}
+
 	for _, r := range attempts {
 		if r.OK() {
 			c.Failf("former.acts", "%s has left his post, and %s is accepted", f.person.User, r.Request)

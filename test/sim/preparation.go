@@ -68,6 +68,7 @@ func (w *World) review(p *preparation, handed *Response) {
 	if !p.isOpenToAllStaff() && p.clerk.Post(p.submitTo, Pick(w, []Object{p.body, p.signed(p.body)})).OK() {
 		w.Fatalf("preparation.clerk-submits", v.Case, "the clerk submits %s himself", v.Title)
 	}
+
 	switch {
 	case v.Task == "" && v.Role != p.signer.Role: // several posts may file it
 		p.clerk.Do(http.MethodDelete, path, nil).Must()
@@ -133,6 +134,7 @@ func (c *Case) prepareAnswer(t *Turn, body Object) *preparation {
 	if h.Unit == DistrictCode || !w.Quiet() {
 		return nil
 	}
+
 	p := &preparation{clerk: w.Assistant(h.Unit), signer: t.By, submitTo: path + "/actions", body: maps.Clone(body)}
 	if body["files"] != nil {
 		p.body["files"] = []string{p.clerk.Attach()}
@@ -141,6 +143,7 @@ func (c *Case) prepareAnswer(t *Turn, body Object) *preparation {
 	p.handOver = func(*cases.PreparationRef) *Response {
 		return p.clerk.Do(http.MethodPut, path+"/preparation", p.body)
 	}
+
 	if h.User == "" && isPreparedFor(h.Role) {
 		w.prepare(p)
 		if p.refusal != nil && p.refusal.Says("preparation.not_assistant") && c.hidesFieldsFrom(p.clerk) {
@@ -153,6 +156,7 @@ func (c *Case) prepareAnswer(t *Turn, body Object) *preparation {
 	} else if p.handOver(nil).OK() {
 		c.Failf("preparation.barred", "%s of %s is prepared by a clerk", t.Task.Title, h.Title())
 	}
+
 	return p
 }
 
@@ -174,6 +178,7 @@ func (c *Case) checkSigned(p *preparation, action string) {
 	if p == nil || p.ref == nil {
 		return
 	}
+
 	c.W.Coverage.Reach(action)
 	c.W.Observe()
 	var a procedure.Actor
@@ -185,6 +190,7 @@ func (c *Case) checkSigned(p *preparation, action string) {
 			a, at = e.Actor, e.At
 		}
 	}
+
 	if a.Preparer != p.clerk.User || !strings.Contains(a.PreparerName, p.clerk.Name) ||
 		!strings.Contains(a.Name, p.signer.Name) {
 		c.Failf("preparation.unnamed", "%s has signed what %s prepared, and the record says %+v",

@@ -86,6 +86,7 @@ func (c *Case) CheckReminders(events []cases.EventView) {
 	if c.reminders == nil {
 		c.reminders = &reminderAudit{c: c, clocks: map[string]*auditedClock{}}
 	}
+
 	a := c.reminders
 	a.fresh = nil
 	for _, e := range events {
@@ -169,18 +170,21 @@ func (a *reminderAudit) openTask(e cases.EventView) {
 		t.stage.Silence = procedure.Duty
 		t.stage.EscalateTo = procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict}
 	}
+
 	if p.Stage == "performance" && p.Title == "复核预付款" { // the street's head is asked himself
 		t.stage.EscalateTo = procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict}
 	}
 	if a.c.isOrderedReport(p.Stage) {
 		t.stage.Silence = procedure.Duty
 	}
+
 	for _, u := range a.c.W.Communities {
 		// A person who is asked by name may come from another street, and is reported to that of the case.
 		if u.Code == t.seat.Unit && !t.added && t.seat.User == "" {
 			t.street = u.Parent
 		}
 	}
+
 	k, first := a.clocks[p.Clock], a.entering
 	a.entering = false
 	if k != nil && first {
@@ -193,6 +197,7 @@ func (a *reminderAudit) openTask(e cases.EventView) {
 			(above.Where != procedure.AtDistrict || len(a.c.W.Holders("", above.Role)) > 0)
 		k.plan(e.At)
 	}
+
 	if k != nil {
 		t.join(k, e.At)
 	}
@@ -213,16 +218,19 @@ func (a *reminderAudit) assign(t *auditedTask, to procedure.Holder, due *procedu
 			o.clock.deadline.Due.Equal(k.deadline.Due)
 		return (o.clock == k || keepsDeadline) && (to.User != "" || o.heldBy(to))
 	}
+
 	newcomer := !slices.ContainsFunc(a.tasks, involved)
 	t.holders = append(t.holders, to)
 	if k == nil {
 		return
 	}
+
 	if due != nil {
 		a.redate(t, *due, now)
 	}
 	noted, known := a.silence(t)
 	late := !k.paused() && now.After(k.deadline.Due)
+
 	// The first holders of a contract's payment are late from the start.
 	isOwed := len(t.holders) == 1 && ((a.c.Case.Kind == small.Kind && t.stage.Name == small.Performance.Name) ||
 		(a.c.Case.Kind == purchase.Kind && t.stage.Name == purchase.Payment.Name) ||
@@ -276,11 +284,13 @@ func (a *reminderAudit) followTask(e cases.EventView) {
 		Cause    procedure.DropCause
 		Answer   procedure.Answer
 	}
+
 	a.c.Decode(e.Data, &p)
 	t := a.task(p.Task)
 	for i, r := range t.pending { // it may have been due before this change or after it
 		t.pending[i].optional = r.optional || r.from.Before(e.At.Add(-SameMoment))
 	}
+
 	switch e.Type {
 	case procedure.TaskAnswered:
 		t.live = false
@@ -345,15 +355,18 @@ func (a *reminderAudit) liftSuspension(now time.Time) {
 		}
 		return postponed
 	}
+
 	for _, k := range a.clocks {
 		k.schedule = postpone(k.schedule, k)
 	}
+
 	for _, t := range a.tasks {
 		if t.clock != nil {
 			t.pending = postpone(t.pending, t.clock)
 			t.releaseOwn(now)
 		}
 	}
+
 	a.suspendedAt = time.Time{}
 }
 

@@ -42,23 +42,27 @@ func (a *reminderAudit) checkMissing(now time.Time) {
 		if !t.live || t.clock == nil || t.clock.paused() || !a.suspendedAt.IsZero() {
 			continue
 		}
+
 		var missing []expectedReminder
 		for _, r := range t.pending {
 			if must, _ := a.concerns(t, r.rung, r.until); must && passed(r) {
 				missing = append(missing, r)
 			}
 		}
+
 		t.pending = slices.DeleteFunc(t.pending, passed)
 		if t.own != nil && t.blockedAt.IsZero() {
 			missing = append(missing, t.own.pending...)
 			t.own.pending = slices.DeleteFunc(t.own.pending, passed)
 		}
+
 		for _, r := range missing {
 			if passed(r) && !r.optional && a.checkable(t) {
 				a.c.Failf("reminder.missing", "%s, due on %s, has no reminder %q at %s",
 					t.title, t.clock.deadline.Day, r.rung, FormatMoment(r.from))
 			}
 		}
+
 		noted, known := a.silence(t)
 		if noted && known && !t.redAt.IsZero() && !Simultaneous(t.redAt, now) {
 			a.c.Failf("reminder.silence", "%s stays open after its deadline", t.title)
@@ -85,6 +89,7 @@ func (a *reminderAudit) checkReminder(e cases.EventView) {
 		a.c.Failf("reminder.closed", "%s is closed, and gets the reminder %q", t.title, p.Rung)
 		return
 	}
+
 	a.checkSuperior(t, p, e.Actor.User != "")
 	a.noteSent(t, p, e.At)
 	if e.Actor.User != "" { // an operator reports it
@@ -94,10 +99,12 @@ func (a *reminderAudit) checkReminder(e cases.EventView) {
 		a.c.Failf("reminder.extra", "%s has no running deadline, and gets the reminder %q", t.title, p.Rung)
 		return
 	}
+
 	a.c.W.Coverage.Reach(reminderKey(p.Rung))
 	if p.Rung == procedure.RungRed {
 		t.redAt = e.At
 	}
+
 	must, may := a.concerns(t, p.Rung, e.At)
 	switch {
 	case p.Late == nil && t.own != nil && t.blockedAt.IsZero() && takeReminder(&t.own.pending, p.Rung, e.At):
@@ -137,6 +144,7 @@ func (a *reminderAudit) checkSuperior(t *auditedTask, p procedure.Reminded, manu
 	case above.Where == procedure.AtStreets && t.street != "":
 		right = w.Successor(p.To.Unit) == w.Successor(t.street)
 	}
+
 	if !right {
 		a.c.Failf("reminder.superior", "the reminder %q about %s of %s goes to %+v",
 			p.Rung, t.title, t.seat.Post(), p.To)

@@ -48,6 +48,7 @@ func (k *auditedClock) warnings() []expectedReminder {
 	if len(k.pauses) > 0 && countsDays(d.Rule) {
 		unpaused = CountPeriod(start, d.Rule, nil)
 	}
+
 	yellow := AtHour(AddWorkingDays(d.Day, -1), 9)
 	due := AtHour(d.Day, 9)
 	switch {
@@ -59,6 +60,7 @@ func (k *auditedClock) warnings() []expectedReminder {
 		yellow = AtHour(d.Day, 9)
 		due = AtHour(d.Day, 14)
 	}
+
 	all := []expectedReminder{reminderAt(procedure.RungYellow, yellow), reminderAt(procedure.RungDue, due)}
 	if k.stage.RemindDays > 1 && d.Rule.Period.Unit != calendar.Hour {
 		all = append(all, reminderAt(procedure.RungEarly, AtHour(AddWorkingDays(d.Day, -k.stage.RemindDays), 9)))
@@ -81,6 +83,7 @@ func (k *auditedClock) plan(now time.Time) {
 	if k.paused() || k.unreminded {
 		return
 	}
+
 	late := !now.Before(k.deadline.Due)
 	for _, r := range append(k.warnings(), k.overdueReminders(k.deadline.Due, k.deadline.Day)...) {
 		if r.from.After(now) {
@@ -114,12 +117,14 @@ func (c *Case) checkDeadline(title string, k *auditedClock) {
 	if k.paused() {
 		return
 	}
+
 	if d.Rule.Period.Unit == calendar.Hour && len(k.pauses) == 0 {
 		if !Simultaneous(d.Due, d.Anchor.Add(time.Duration(d.Rule.Period.N)*time.Hour)) {
 			c.Failf("deadline.day", "%s: %d hours from %s end at %s",
 				title, d.Rule.Period.N, FormatMoment(d.Anchor), FormatMoment(d.Due))
 		}
 	}
+
 	if !countsDays(d.Rule) {
 		return
 	}
@@ -138,6 +143,7 @@ func (a *reminderAudit) followClock(e cases.EventView) {
 	if e.Type == procedure.ClockStarted {
 		a.clocks[p.Clock] = &auditedClock{}
 	}
+
 	k := a.clocks[p.Clock]
 	before, after := k.deadline.Rule.Period.N, p.Deadline.Rule.Period.N
 	switch {
@@ -161,9 +167,11 @@ func (a *reminderAudit) followClock(e cases.EventView) {
 			return DayInterval{calendar.DateOf(pause.From), calendar.DateOf(*cmp.Or(pause.To, &e.At))}
 		})
 	}
+
 	k.deadline = p.Deadline
 	a.c.checkDeadline(p.Title, k)
 	k.plan(e.At)
+
 	for _, t := range a.tasks {
 		if t.clock == k {
 			t.join(k, e.At)

@@ -67,11 +67,13 @@ func (d *Delayer) Step() {
 	if d.interventions == 0 || len(tasks) == 0 || c.Case.Suspended != nil || !w.Chance(25) {
 		return
 	}
+
 	d.interventions--
 	task := Pick(w, tasks)
 	if i := slices.IndexFunc(tasks, func(t cases.TaskView) bool { return d.delayed[t.ID] }); i >= 0 {
 		task = tasks[i]
 	}
+
 	holders := w.WhoMayAnswer(task.Holder)
 	switch n := w.Between(1, 10); {
 	case n == 1:
@@ -134,6 +136,7 @@ func (d *Delayer) extend(task cases.TaskView) {
 	if !offered {
 		return
 	}
+
 	clock := c.reminders.task(task.ID).clock
 	body, _ := c.request(w.Operator, o)
 	want := clock.deadline.Rule.Period.N + body["days"].(int)
@@ -141,6 +144,7 @@ func (d *Delayer) extend(task cases.TaskView) {
 	if c.exceedsEmergency(extended) {
 		return
 	}
+
 	extended.Must()
 	w.Observe()
 	if clock.deadline.Rule.Period.N != want {

@@ -31,12 +31,14 @@ func (a *reminderAudit) noteSent(t *auditedTask, p procedure.Reminded, at time.T
 	if p.To != nil && p.Late == nil && p.To.IsSame(t.holder()) { // nobody gets a report about himself
 		return
 	}
+
 	if p.To != nil {
 		sent.to = *p.To
 	}
 	if t.clock != nil {
 		sent.due = t.clock.deadline.Due
 	}
+
 	sent.shownDue = sent.due
 	if t.own != nil {
 		sent.shownDue = t.own.due
@@ -116,6 +118,7 @@ func (m *messageAudit) expect(r sentReminder) {
 	w := m.c.W
 	// A warning that is delivered after its day, or after the deadline, may be untrue by then.
 	overdue := r.kind == notify.Red || r.kind == notify.Escalated || r.kind == notify.Lapsed
+
 	must := overdue || (calendar.DateOf(r.at) == w.Today() && w.Now().Before(r.due))
 	if r.task != "" { // nothing is sent once a task has closed, and a task that lapses closes with its red card
 		t := m.c.reminders.task(r.task)
@@ -124,6 +127,7 @@ func (m *messageAudit) expect(r sentReminder) {
 		}
 		must = must && t.live
 	}
+
 	add := func(user string, must bool) {
 		key := reminderMessageKey(r.kind, r.task, r.at, user)
 		isRecused := r.task != "" &&
@@ -135,6 +139,7 @@ func (m *messageAudit) expect(r sentReminder) {
 			m.warnings[key] = warnedOf{user, r.task, r.shownDue.Unix()}
 		}
 	}
+
 	dated, _ := w.Memory[datedDelegationsKey].([]datedDelegation)
 	for _, a := range w.Actors {
 		holds := r.to.User == "" && a.Unit == w.Successor(r.to.Unit) && a.Role == r.to.Role
@@ -181,6 +186,7 @@ func (m *messageAudit) compare() {
 			m.c.Failf("message.extra", "the message %s is delivered", key)
 		}
 	}
+
 	for _, key := range slices.Sorted(maps.Keys(m.required)) {
 		of, isWarning := m.warnings[key]
 		isReplaced := isWarning && (warned[of] || slices.ContainsFunc(deliveries, of.isShortNotice))
@@ -188,6 +194,7 @@ func (m *messageAudit) compare() {
 			m.c.Failf("message.missing", "the message %s is not delivered", key)
 		}
 	}
+
 	m.checkObjectors(knowsResult)
 }
 

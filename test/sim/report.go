@@ -41,9 +41,11 @@ func NewReport(models []Model) *Report {
 		Reached:    map[string]int{},
 		firstSeeds: map[string]uint64{},
 	}
+
 	for _, action := range commonActions {
 		r.Coverage[action] = 0
 	}
+
 	for _, p := range listProcedures() {
 		if !slices.ContainsFunc(models, func(m Model) bool { return slices.Contains(m.Kinds, p.Kind) }) {
 			continue
@@ -53,6 +55,7 @@ func NewReport(models []Model) *Report {
 			r.stages = append(r.stages, string(p.Kind)+"/"+s.Name)
 		}
 	}
+
 	return r
 }
 
@@ -87,6 +90,7 @@ func (r *Report) Add(result Result) {
 	for kind, n := range result.Cases {
 		r.Cases[kind] += n
 	}
+
 	for key, n := range result.Coverage {
 		if r.Coverage[key] == 0 {
 			r.firstSeeds[key] = result.Seed
@@ -94,6 +98,7 @@ func (r *Report) Add(result Result) {
 		r.Coverage[key] += n
 		r.Reached[key] += min(n, 1)
 	}
+
 	for _, v := range result.Violations {
 		i := slices.IndexFunc(r.Findings, func(f *Finding) bool { return f.Rule == v.Rule })
 		if i < 0 {
@@ -117,16 +122,19 @@ func (r *Report) String() string {
 	for _, kind := range slices.Sorted(maps.Keys(r.Cases)) {
 		fmt.Fprintf(&b, " %s %d;", kind, r.Cases[kind])
 	}
+
 	missed := r.Coverage.Missed()
 	fmt.Fprintf(&b, "\nreached %d of %d stages, answers and actions", len(r.Coverage)-len(missed), len(r.Coverage))
 	if len(missed) > 0 {
 		fmt.Fprintf(&b, "; not %s", strings.Join(missed, " "))
 	}
+
 	for _, key := range slices.Sorted(maps.Keys(r.Reached)) {
 		if strings.HasPrefix(key, modelStopped) {
 			fmt.Fprintf(&b, "\n%s: in %d seeds, first in %d", key, r.Reached[key], r.firstSeeds[key])
 		}
 	}
+
 	return b.String()
 }
 

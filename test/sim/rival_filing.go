@@ -26,6 +26,7 @@ func (w *World) fileWithRival(by *Actor, kind procedure.Kind, form any, body Obj
 	if !ruled || w.Calm || w.Tape != nil {
 		return by.Post("/cases", body)
 	}
+
 	w.Engine.OnStart = func() error {
 		w.Engine.OnStart = nil
 		w.racing = true
@@ -46,6 +47,7 @@ func (w *World) fileWithRival(by *Actor, kind procedure.Kind, form any, body Obj
 		return nil
 	}
 	defer func() { w.Engine.OnStart = nil }()
+
 	return by.Post("/cases", body)
 }
 

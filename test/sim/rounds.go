@@ -105,6 +105,7 @@ func (a *RoundAudit) Check() {
 			a.checkSettled()
 		}
 		a.OnEvent(e)
+
 		a.Now = e.At
 		switch e.Type {
 		case procedure.ClockStarted:
@@ -159,10 +160,12 @@ func (a *RoundAudit) enter(e cases.EventView) {
 		a.Failf("order", "%s is entered at %s, where the answers lead to %v or the end %q",
 			p.Stage, FormatMoment(e.At), a.Next, a.End)
 	}
+
 	r := &AuditedRound{Stage: p.Stage, Entered: e.At, touched: e.Seq, open: true}
 	if units := a.rules[p.Stage].Units; units != nil {
 		r.units = units(a.C)
 	}
+
 	if a.takenBack != nil { // the other answers stand
 		for _, s := range a.takenBack.Round.Seats {
 			if s.answered != nil && s.Added == "" {
@@ -171,6 +174,7 @@ func (a *RoundAudit) enter(e cases.EventView) {
 			}
 		}
 	}
+
 	a.Rounds = append(a.Rounds, r)
 }
 
@@ -188,6 +192,7 @@ func (a *RoundAudit) openSeat(e cases.EventView) {
 	var p procedure.Opened
 	a.C.Decode(e.Data, &p)
 	rule, post := a.rules[p.Stage], assignedSeat(p)
+
 	s := &auditedSeat{
 		Round:  a.OpenRound(p.Stage),
 		task:   p.Task,
@@ -197,6 +202,7 @@ func (a *RoundAudit) openSeat(e cases.EventView) {
 		vacant: post.IsMissing(),
 		live:   true,
 	}
+
 	switch {
 	case p.Parent != "":
 		s.Round = a.Seats[p.Parent].Round
@@ -208,6 +214,7 @@ func (a *RoundAudit) openSeat(e cases.EventView) {
 	case post.Role != rule.Role || post.User != "":
 		a.Failf("asked", "%s is given to %s", p.Title, post.Post())
 	}
+
 	r := s.Round
 	first := Simultaneous(r.Entered, e.At) && !slices.ContainsFunc(r.Seats, func(o *auditedSeat) bool { return o.live })
 	r.Seats = append(r.Seats, s)
@@ -215,11 +222,13 @@ func (a *RoundAudit) openSeat(e cases.EventView) {
 	if !first {
 		return
 	}
+
 	stage := a.C.Stage(p.Stage)
 	if stage.EscalateTo.Role != rule.Superior || (stage.Silence == procedure.Noted) != rule.Hearing {
 		a.Failf("overdue", "when %s is overdue it is reported to %q, and silence means %q",
 			p.Title, stage.EscalateTo.Role, stage.Silence)
 	}
+
 	a.OnOpen(r, p)
 }
 
@@ -229,6 +238,7 @@ func (a *RoundAudit) followSeat(e cases.EventView) {
 		Cause procedure.DropCause
 	}
 	a.C.Decode(e.Data, &p)
+
 	s := a.Seats[p.Task]
 	s.Round.touched = e.Seq
 	switch e.Type {
@@ -290,6 +300,7 @@ func (a *RoundAudit) checkAsked(r *AuditedRound) {
 	if len(r.units) == 0 {
 		return
 	}
+
 	w, rule := a.C.W, a.rules[r.Stage]
 	var asked []string
 	for _, s := range r.Seats {
@@ -297,6 +308,7 @@ func (a *RoundAudit) checkAsked(r *AuditedRound) {
 			asked = append(asked, w.Successor(s.Unit))
 		}
 	}
+
 	var concerned []string
 	for _, unit := range r.units {
 		concerned = append(concerned, w.Successor(unit))
@@ -304,6 +316,7 @@ func (a *RoundAudit) checkAsked(r *AuditedRound) {
 			a.Failf("unheard", "%s asks %v, and not %s", r.Stage, asked, unit)
 		}
 	}
+
 	for _, unit := range asked {
 		// A post of the district is also asked where it is vacant.
 		if !slices.Contains(concerned, unit) && !slices.Contains(DepartmentsWith(rule.Role), unit) {
@@ -330,6 +343,7 @@ func (a *RoundAudit) result(r *AuditedRound) (result procedure.Answered, decided
 			result = *s.answered
 		}
 	}
+
 	if objected {
 		return procedure.Answered{Answer: procedure.Object}, true
 	}
@@ -343,11 +357,13 @@ func (a *RoundAudit) leave(e cases.EventView) {
 	if r == nil {
 		a.C.W.Fatalf(string(a.C.Case.Kind)+".order", a.C.Number, "%s is left, and was not entered", p.Stage)
 	}
+
 	r.open = false
 	a.checkAsked(r)
 	if r.void {
 		return
 	}
+
 	a.takenBack = nil
 	result, decided := a.result(r)
 	given := slices.ContainsFunc(r.Seats, func(s *auditedSeat) bool {
@@ -359,6 +375,7 @@ func (a *RoundAudit) leave(e cases.EventView) {
 	case !given || (!a.rules[r.Stage].Hearing && p.Answer != result.Answer):
 		a.Failf("result", "%s ends with %q, and its answers come to %q", p.Title, p.Answer, result.Answer)
 	}
+
 	a.OnLeave(r, result)
 }
 
@@ -376,6 +393,7 @@ func (a *RoundAudit) checkEnd(e cases.EventView) {
 	default:
 		want = procedure.Withdrawn
 	}
+
 	if p.Outcome.State != want || a.C.Case.State != want {
 		a.Failf("outcome", "the case ends as %q at %s, where the answers lead to %v or the end %q",
 			p.Outcome.State, FormatMoment(e.At), a.Next, want)

@@ -29,11 +29,13 @@ func Run(ctx context.Context, seed uint64, model Model, models []Model, database
 	if err := w.open(ctx, databaseURL, dir); err != nil {
 		return Result{}, fmt.Errorf("seed %d: %w", seed, err)
 	}
+
 	w.guard(func() {
 		w.play()
 		w.verifyResults(ctx)
 		w.checkPictures()
 	})
+
 	w.checkPaths(ctx) // also of a script, which ends its seed early
 	records := w.records(ctx)
 	r := Result{
@@ -46,6 +48,7 @@ func Run(ctx context.Context, seed uint64, model Model, models []Model, database
 		Records:    records,
 		Losses:     w.lost,
 	}
+
 	for _, c := range w.Cases {
 		if c.Model.Kinds == nil {
 			r.Cases[c.Model.Name]++
@@ -53,6 +56,7 @@ func Run(ctx context.Context, seed uint64, model Model, models []Model, database
 			r.Cases[string(c.Case.Kind)]++
 		}
 	}
+
 	return r, nil
 }
 

@@ -49,6 +49,7 @@ func (c *Case) scheme() bool {
 	if len(tasks) == 0 || c.Case.Correction != nil || c.schemes[tasks[0].Stage] >= maxSchemes {
 		return false
 	}
+
 	c.schemes[tasks[0].Stage]++
 	list := c.listPromisingMoves
 	if w.Chance(50) {
@@ -57,6 +58,7 @@ func (c *Case) scheme() bool {
 			c.letDeadlinePass()
 		}
 	}
+
 	// Most moves are refused at any one stage, so he tries several until the case's record grows.
 	for n, events := 0, len(c.Events); n < maxDraws && len(c.Events) == events; n++ {
 		Pick(w, list())()
@@ -73,6 +75,7 @@ func (c *Case) listPromisingMoves() []func() {
 			move()
 		}
 	}
+
 	amend := func() { c.tryOnCase(procedure.ActAmend) }
 	moves := []func(){c.moveDeadline, c.answerLate, c.takeBackLate, late(c.pauseAndAnswer), amend}
 	if len(c.money().approvals) > 0 {
@@ -88,6 +91,7 @@ func (c *Case) listPromisingMoves() []func() {
 		anyEntry := func() { Pick(c.W, c.listEntryMoves())() }
 		moves = append(moves, late(c.acceptAgain), late(c.acceptAgain), anyEntry, late(anyEntry))
 	}
+
 	return moves
 }
 
@@ -103,11 +107,13 @@ func (c *Case) drawGain(form Object, mayChange func(field string) bool) Object {
 	if len(fields) == 0 {
 		return nil
 	}
+
 	field := Pick(w, fields)
 	raise := func(fen any) float64 {
 		was, _ := fen.(float64)
 		return Pick(w, []float64{was + 100, was + 100_00, 2 * was, 5 * was})
 	}
+
 	gain := Object{}
 	switch value := form[field].(type) {
 	case []any:
@@ -121,11 +127,13 @@ func (c *Case) drawGain(form Object, mayChange func(field string) bool) Object {
 	default:
 		gain[field] = raise(value)
 	}
+
 	for _, reason := range excuses[field] {
 		if c.Case.Kind == "small-purchase" && isSameValue(form[reason], nil) {
 			gain[reason] = GoodReason
 		}
 	}
+
 	return gain
 }
 
@@ -159,6 +167,7 @@ func (c *Case) moveDeadline() {
 	if _, isLate := c.letDeadlinePass(); !isLate {
 		return
 	}
+
 	owners, form := c.listOwners(), c.Form()
 	maps.DeleteFunc(form, func(field string, _ any) bool { return owners[field] == nil })
 	values := listWritten(typedValue{schema: c.schema(), value: form}, nil)
@@ -166,6 +175,7 @@ func (c *Case) moveDeadline() {
 		return v.schema.Format != "date" || v.value == ""
 	})
 	choices := slices.DeleteFunc(values, func(v typedValue) bool { return len(v.schema.choices()) < 2 })
+
 	tried := slices.Concat(Shuffled(w, days), Shuffled(w, choices))
 	for _, v := range tried[:min(len(tried), maxAttempts)] {
 		field, wanted := v.path[0], w.spoil(v, nil)
@@ -243,6 +253,7 @@ func (c *Case) reviseChoice() {
 	if by == nil {
 		return
 	}
+
 	for _, v := range Shuffled(w, listWritten(typedValue{schema: c.schema(), value: c.Form()}, nil)) {
 		if len(v.schema.choices()) < 2 {
 			continue

@@ -34,6 +34,7 @@ func (c *Case) registerContract() {
 	w := c.W
 	community, firm := Pick(w, w.Communities), Pick(w, w.Suppliers())
 	signed, today := w.Today().AddDays(-30), w.Today()
+
 	r := w.schemerIn(community.Parent, procedure.StreetOffice).Post("/contracts", Object{
 		"title":       "活动保障",
 		"item":        "活动服务",
@@ -97,11 +98,13 @@ func (w *World) drawEntries(book schemersBook) map[string]Object {
 			at = i
 		}
 	}
+
 	stage, milestone := book.Stages[at], at+1
 	var passed []Object
 	for i := range stage.Items {
 		passed = append(passed, Object{"item": i + 1, "verdict": "passed"})
 	}
+
 	var community string
 	if served := book.Terms.Communities; len(served) > 0 {
 		community = served[0]
@@ -111,6 +114,7 @@ func (w *World) drawEntries(book schemersBook) map[string]Object {
 	voucher := fmt.Sprintf("S-%d", w.Requests)
 	paid := max(stage.Accepted-stage.Paid, 1) + Pick(w, []int64{0, 0, part})
 	added := Object{"name": "追加", "due": today, "items": []Object{{"name": "追加的服务", "fen": part}}}
+
 	return map[string]Object{
 		"work": {"milestone": milestone, "community": community, "day": day, "people": 10, "text": pretext},
 		"acceptance": {

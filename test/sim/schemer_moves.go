@@ -92,6 +92,7 @@ func (c *Case) findOffer(wanted cases.ActionView) (*Actor, cases.ActionView) {
 		holders := w.Holders(post.Unit, post.Role)
 		readers = append(readers, holders[:min(len(holders), 1)]...)
 	}
+
 	for _, by := range append(readers, w.Operator) {
 		var page struct{ Actions []cases.ActionView }
 		if r := by.Get("/cases/" + c.Number); r.OK() {
@@ -110,6 +111,7 @@ func (c *Case) findOffer(wanted cases.ActionView) (*Actor, cases.ActionView) {
 			return by, Pick(w, offers)
 		}
 	}
+
 	return c.schemerAtCase(), wanted
 }
 
@@ -164,11 +166,13 @@ func (c *Case) prepareOwnAnswer() {
 	if len(tasks) == 0 {
 		return
 	}
+
 	t := Pick(w, tasks)
 	signer := w.schemerFor(t.Holder)
 	if signer == nil || t.Holder.Unit == DistrictCode || len(t.Answers()) == 0 {
 		return
 	}
+
 	// An assistant is not among the Actors, and a second appointment is refused.
 	w.Admin.Post("/posts", Object{
 		"user": signer.User,
@@ -176,6 +180,7 @@ func (c *Case) prepareOwnAnswer() {
 		"role": procedure.Assistant,
 		"from": w.Today().String(),
 	})
+
 	body := Object{"action": procedure.ActAnswer, "answer": t.Answers()[0].Answer, "opinion": pretext}
 	if c.Stage(t.Stage).EditsForm {
 		body["form"] = WholeForm(c, c.drawGain(c.Form(), func(string) bool { return true }))
@@ -184,6 +189,7 @@ func (c *Case) prepareOwnAnswer() {
 	if !c.noteAttempt("preparation", r) {
 		return
 	}
+
 	var prepared cases.PreparationRef
 	r.Into(&prepared)
 	body["preparation"] = prepared
@@ -199,11 +205,13 @@ func (c *Case) lendPosts() {
 	if len(colleagues) == 0 {
 		return
 	}
+
 	deputy := Pick(w, colleagues)
 	r := w.delegate(by, deputy)
 	if !c.noteAttempt("delegation", r) {
 		return
 	}
+
 	if tasks := c.OpenTasks(); len(tasks) > 0 {
 		c.TryAnswerBy(Pick(w, tasks), []*Actor{deputy})
 	}
@@ -218,12 +226,14 @@ func (c *Case) listSideMoves() []func() {
 	send := func(method, route string, body any) func() {
 		return func() { c.noteAttempt(route, c.schemerAtCase().Do(method, path+route, body)) }
 	}
+
 	sendToFirst := func(list, suffix string, body any) func() {
 		return func() {
 			by := c.schemerAtCase()
 			c.noteAttempt(list, by.Post(path+list+"/"+findFirstID(by.Get(path+list))+suffix, body))
 		}
 	}
+
 	notice, judge := unknownID, w.PersonName()
 	if len(c.Notices) > 0 {
 		notice = Pick(w, c.Notices).ID
@@ -232,6 +242,7 @@ func (c *Case) listSideMoves() []func() {
 		row, _ := Pick(w, judges).(Object)
 		judge, _ = row["name"].(string)
 	}
+
 	change := Pick(w, []string{"revoke", "ask", "replace", "reinstate"})
 	earlier := w.Today().AddDays(-w.Between(0, 10)).String()
 	return []func(){

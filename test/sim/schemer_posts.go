@@ -26,17 +26,20 @@ func (w *World) schemerFor(h procedure.Holder) *Actor {
 	if h.Role == "" && h.User == "" {
 		return nil
 	}
+
 	// a delegation may have ended
 	holders := slices.DeleteFunc(w.WhoMayAnswer(h), func(a *Actor) bool { return !w.holdsInPerson(a, h) })
 	if i := slices.IndexFunc(holders, w.isSchemer); i >= 0 {
 		return holders[i]
 	}
+
 	needsDelegation := h.User != "" || !isGivenAlone(h.Unit, h.Role)
 	if len(holders) > 0 && (needsDelegation || w.Chance(50)) {
 		if deputy := w.schemerAsDeputyOf(holders[0]); deputy != nil {
 			return deputy
 		}
 	}
+
 	return w.schemerIn(h.Unit, h.Role)
 }
 
@@ -67,17 +70,20 @@ func (w *World) schemerIn(unit string, role procedure.Role) *Actor {
 	if !isGivenAlone(unit, role) {
 		return nil
 	}
+
 	holders := w.Holders(unit, role)
 	if i := slices.IndexFunc(holders, w.isSchemer); i >= 0 {
 		return holders[i]
 	}
 	w.isAltered = true
 	w.Actor(unit, role)
+
 	if w.schemer.User == "" {
 		person := w.NewPerson(unit, role)
 		w.schemer = procedure.Actor{User: person.User, Name: person.Name}
 		w.Logf("%s is self-interested", person.User)
 	}
+
 	a := w.NewActor(w.schemer.User, w.schemer.Name, w.Successor(unit), role)
 	if !role.Own() && w.Chance(25) {
 		a.Custom = w.definePost("专员", role)
@@ -85,6 +91,7 @@ func (w *World) schemerIn(unit string, role procedure.Role) *Actor {
 	} else {
 		w.Coverage.Reach(schemerInBuiltInPost)
 	}
+
 	w.Actors = append(w.Actors, w.GivePost(a))
 	return a
 }

@@ -55,6 +55,7 @@ func listAPIActions(t *testing.T) (all []apiAction) {
 		Components struct{ Schemas map[string]apiSchema }
 	}
 	require.NoError(t, json.Unmarshal(filetest.Read(t, "../../web/src/api/openapi.json"), &doc))
+
 	parameter := regexp.MustCompile(`\{\w+\}`)
 	for route, methods := range doc.Paths {
 		for method, op := range methods {
@@ -73,6 +74,7 @@ func listAPIActions(t *testing.T) (all []apiAction) {
 			}
 		}
 	}
+
 	return all
 }
 
@@ -107,6 +109,7 @@ func TestSchemer_DrawsEveryAction(t *testing.T) {
 		s := auditedStreet{w: w, street: w.Streets[0].Code}
 		defer func() { t.Log(strings.Join(w.trace, "\n")) }()
 		program := w.Program.Handler
+
 		watched := http.HandlerFunc(func(out http.ResponseWriter, r *http.Request) {
 			var body bytes.Buffer
 			if r.Body != nil {
@@ -124,6 +127,7 @@ func TestSchemer_DrawsEveryAction(t *testing.T) {
 			out.WriteHeader(response.Code)
 			_, _ = response.Body.WriteTo(out) // it is a recorder too
 		})
+
 		c := s.file(1000)
 		c.registerContract()
 		for i := range c.listMoves() {

@@ -151,6 +151,7 @@ func SendAnswer(c *Case, stage string, answer procedure.Answer, r Reply) *Respon
 	if r.Attach {
 		body["files"] = []string{r.By.Attach()}
 	}
+
 	return Act(r.By, task.ID, body)
 }
 

@@ -37,14 +37,17 @@ func (f PlantedFault) Plant(c *Case) {
 		body, _ := io.ReadAll(r.Body)
 		line := r.Method + " " + strings.TrimPrefix(r.URL.Path, urlpath.API) + " " + string(body)
 		armed = armed || after.MatchString(line)
+
 		hit := armed && on.MatchString(line)
 		if from, to := f.RequestEdit[0], f.RequestEdit[1]; hit && from != "" {
 			edit := regexp.MustCompile(from)
 			r.URL.Path, body = edit.ReplaceAllString(r.URL.Path, to), edit.ReplaceAll(body, []byte(to))
 		}
+
 		r.Body, r.ContentLength = io.NopCloser(bytes.NewReader(body)), int64(len(body))
 		got := httptest.NewRecorder()
 		next.ServeHTTP(got, r)
+
 		out := got.Body.Bytes()
 		switch {
 		case !hit:
@@ -55,6 +58,7 @@ func (f PlantedFault) Plant(c *Case) {
 		case f.Additionally != nil:
 			f.Additionally(c)
 		}
+
 		maps.Copy(w.Header(), got.Header())
 		w.WriteHeader(got.Code)
 		_, _ = w.Write(out)
@@ -112,6 +116,7 @@ func (f RecordFault) apply(t *testing.T, events []cases.EventView) (spoiled []ca
 			spoiled = append(spoiled, e)
 			continue
 		}
+
 		hit = true
 		kind, payload, _ := strings.Cut(from.ReplaceAllString(text, f.To), " ")
 		data, fields, _ := strings.Cut(payload, "\n")
@@ -126,6 +131,7 @@ func (f RecordFault) apply(t *testing.T, events []cases.EventView) (spoiled []ca
 			spoiled = append(spoiled, e)
 		}
 	}
+
 	require.True(t, hit, "no event matches %+v", f)
 	return spoiled
 }

@@ -36,6 +36,7 @@ func PlayAlone(t *testing.T, step string, m Model, fault func(*testing.T, *World
 			w.PlayOut()
 		})
 	}
+
 	t.Run(step, func(t *testing.T) {
 		t.Parallel()
 		r := play(t, func(*testing.T, *World) {})

@@ -28,7 +28,8 @@ const otherWords = "另一种说法"
 // rewordNotices replaces the words of each notice as it is stored, in its event and in its projection. Its codes,
 // days and facts stay. So does the plain text in the event that calls a vote: the simulated voters read their days
 // from it, as residents do.
-var rewordNotices = strings.NewReplacer("WORDS", "'"+otherWords+"'", "BLOCKS", `json('[{"kind":"text","text":"`+otherWords+`"}]')`).Replace(`
+var rewordNotices = strings.NewReplacer("WORDS", "'"+otherWords+"'", "BLOCKS",
+	`json('[{"kind":"text","text":"`+otherWords+`"}]')`).Replace(`
 CREATE TRIGGER reword_event AFTER INSERT ON events WHEN NEW.type = 'notice.posted' BEGIN
 	UPDATE events SET note = WORDS,
 		data = json_replace(data, '$.title', WORDS, '$.subject', WORDS, '$.body', BLOCKS,
@@ -53,6 +54,7 @@ func PlayReworded(t *testing.T, m Model, script func(*testing.T, *World)) {
 			w.PlayOut()
 		}
 	}
+
 	play := func(triggers ...string) (results []string) {
 		// The simulator's invariants read the notices, so their violations are expected here.
 		r, finished := RunScript(t, ScriptSeed, m, func(w *World) {
@@ -67,6 +69,7 @@ func PlayReworded(t *testing.T, m Model, script func(*testing.T, *World)) {
 		require.True(t, finished, "%s", lastViolation(r))
 		return results
 	}
+
 	want, got := play(keepNotices), play(keepNotices, rewordNotices)
 	for i := range min(len(want), len(got)) {
 		require.Equal(t, withoutIncidentals(want[i]), withoutIncidentals(got[i]))
@@ -102,6 +105,7 @@ func resultsOf(t *testing.T, w *World, db *sql.DB) []string {
 	var results []string
 	require.NoError(t, json.Unmarshal([]byte(written), &results))
 	require.NotEmpty(t, results, "no notice was published")
+
 	for _, c := range w.Cases {
 		events, err := w.Program.Store.Events(t.Context(), c.Number, 0, 0)
 		require.NoError(t, err)
@@ -116,6 +120,7 @@ func resultsOf(t *testing.T, w *World, db *sql.DB) []string {
 			linkedTitle.ReplaceAllString(string(w.Auditor.Get("/public/ocds/"+c.Number).Body), "$1"))
 		results = append(results, papersOf(c)...)
 	}
+
 	var rows string
 	require.NoError(t,
 		db.QueryRowContext(t.Context(), "SELECT json_group_array(search || state) FROM register_entries").Scan(&rows))

@@ -20,6 +20,7 @@ func (c *Case) answerInSecondPost(task cases.TaskView) bool {
 	if other == "" || h.User != "" || h.Unit == DistrictCode || h.Role.IsOffice() {
 		return false
 	}
+
 	authors := []string{c.Case.Initiator}
 	for _, e := range slices.Backward(c.Events) {
 		if e.Type == procedure.TaskAnswered && e.Actor.Role.Level() == other {
@@ -27,6 +28,7 @@ func (c *Case) answerInSecondPost(task cases.TaskView) bool {
 			break
 		}
 	}
+
 	people := slices.DeleteFunc(slices.Clone(w.Actors), func(a *Actor) bool {
 		holds := slices.ContainsFunc(w.Holders(h.Unit, h.Role), func(o *Actor) bool { return o.User == a.User })
 		return a.Role.Level() != other || !slices.Contains(authors, a.User) || holds
@@ -34,6 +36,7 @@ func (c *Case) answerInSecondPost(task cases.TaskView) bool {
 	if len(people) == 0 {
 		return false
 	}
+
 	first := Pick(w, people)
 	second := w.GivePost(w.NewActor(first.User, first.Name, w.Successor(h.Unit), h.Role))
 	w.Actors, w.TwoLevels = append(w.Actors, second), append(w.TwoLevels, second.User)
@@ -44,11 +47,13 @@ func (c *Case) answerInSecondPost(task cases.TaskView) bool {
 			}
 		}
 	}
+
 	w.Coverage.Reach(secondPostHeld)
 	w.Observe()
 	if c.TaskByID(task.ID).State == record.TaskOpen {
 		c.TryAnswerBy(c.TaskByID(task.ID), []*Actor{second})
 	}
+
 	return true
 }
 
@@ -59,6 +64,7 @@ func (c *Case) checkOwnRequest(e cases.EventView, a procedure.Answered) {
 	if !reviews || c.TaskByID(a.Task).Added != "" {
 		return
 	}
+
 	request := procedure.Actor{User: c.Case.Initiator, Unit: c.Case.Unit, Role: c.Case.InitiatorRole}
 	for _, earlier := range EventsOf[procedure.Answered](c, procedure.TaskAnswered) {
 		if earlier.Seq < e.Seq && earlier.Value.Stage == stage && c.TaskByID(earlier.Value.Task).Added == "" {
@@ -68,6 +74,7 @@ func (c *Case) checkOwnRequest(e cases.EventView, a procedure.Answered) {
 			}
 		}
 	}
+
 	same := func(user string) bool { return user != "" && (user == request.User || user == request.For) }
 	if request.Role.Level() == procedure.Community && e.Actor.Role != request.Role &&
 		(same(e.Actor.User) || same(e.Actor.For)) {

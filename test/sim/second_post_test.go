@@ -36,6 +36,7 @@ func TestOwnRequest(t *testing.T) {
 			w := &World{}
 			c := &Case{W: w, Driver: Driver{Reviews: map[string]string{"reply": "request"}}}
 			c.Case.Initiator, c.Case.Unit, c.Case.InitiatorRole = tc.filer.User, tc.filer.Unit, tc.filer.Role
+
 			answer := func(stage string, by procedure.Actor) {
 				c.Tasks = append(c.Tasks, cases.TaskView{Task: record.Task{ID: stage}})
 				for _, e := range []procedure.Event{
@@ -48,6 +49,7 @@ func TestOwnRequest(t *testing.T) {
 					c.Events = append(c.Events, cases.EventView{Event: e})
 				}
 			}
+
 			if tc.requester.User != "" {
 				answer("request", tc.requester)
 			}
@@ -105,6 +107,7 @@ func TestTwoOpinionsOfOnePersonAreShownAsSuch(t *testing.T) {
 		street := w.StreetOf(community)
 		director := AppointOnly(w, community, procedure.CommunityDirector)
 		office := AppointOnly(w, street, procedure.StreetOffice)
+
 		inStreet := SecondPost(w, director, street, procedure.StreetOffice, w.Today().String())
 		clerk := AppointOnly(w, StatisticsBureau, procedure.DepartmentClerk)
 		reviewer := AppointOnly(w, SocialWorkOffice, procedure.AdmissionOffice)
@@ -116,6 +119,7 @@ func TestTwoOpinionsOfOnePersonAreShownAsSuch(t *testing.T) {
 			for _, task := range heard {
 				Say(by[task.Holder.Unit], task.ID, procedure.Agree).Must()
 			}
+
 			var page cases.CaseDetail
 			reviewer.Get("/cases/" + c.Number).Into(&page)
 			events := string(reviewer.Get("/cases/" + c.Number + "/events").Must().Body)

@@ -153,9 +153,11 @@ func (s *silence) checkLateDay() {
 		s.next = time.Time{}
 		return
 	}
+
 	s.checkListed()
 	s.checkReminded()
 	s.checkCard()
+
 	s.next = AtHour(AddWorkingDays(s.c.W.Today(), 1), morningHour)
 	if s.daysLate == toldWithinDays {
 		s.checkAnotherTold()
@@ -227,6 +229,7 @@ func (s *silence) useRemedy(by *Actor, o cases.ActionView) {
 		to := s.appointColleague()
 		body["target"] = Object{"unit": to.Unit, "user": to.User}
 	}
+
 	r := c.submit(by, o, body)
 	w.Observe()
 	t := c.TaskByID(s.task)
@@ -237,6 +240,7 @@ func (s *silence) useRemedy(by *Actor, o cases.ActionView) {
 	if !r.OK() || !worked {
 		s.failf("remedy", "%s is offered to %s, and has no effect: %s", o.Label, by.name, r)
 	}
+
 	w.Coverage.Reach("silence/remedy/" + string(o.Action))
 }
 

@@ -127,6 +127,7 @@ func (w *World) readMessages(a *Actor) []notifyapi.MessageView {
 			w.checkOpenAt(task, a, m)
 		}
 	}
+
 	w.checkReportsAreNew(a, page.Items)
 	return page.Items
 }
@@ -221,12 +222,14 @@ func (s *silence) checkReminded() {
 			since = calendar.DateOf(*due)
 		}
 	}
+
 	if since.After(AddWorkingDays(s.lastDay, dailyDays)) {
 		if s.daysLate < toldWithinDays { // digests run only during a silence, which has not yet seen a whole week
 			return
 		}
 		since = since.AddDays(-longestWeek)
 	}
+
 	for _, a := range s.reminded {
 		isRecent := func(m notifyapi.MessageView) bool { return !calendar.DateOf(m.At).Before(since) }
 		if !slices.ContainsFunc(s.remindersOf(a), isRecent) {
@@ -260,6 +263,7 @@ func (s *silence) checkAnotherTold() {
 	for _, a := range s.holders() {
 		seen[a.User] = true
 	}
+
 	var powerless []string
 	for _, a := range Shuffled(w, w.Actors) {
 		if seen[a.User] {
@@ -275,6 +279,7 @@ func (s *silence) checkAnotherTold() {
 		}
 		powerless = append(powerless, a.name)
 	}
+
 	if len(powerless) > 0 {
 		s.failf("powerless", "%v are told, and can neither urge nor reassign it", powerless)
 		return

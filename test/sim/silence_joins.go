@@ -108,6 +108,7 @@ func (s *silence) checkOthersWentOn() {
 	if silent.State != record.TaskDone {
 		return
 	}
+
 	for _, peer := range s.c.peersOf(silent) {
 		if peer.State != record.TaskDone {
 			continue
@@ -134,12 +135,14 @@ func (s *silence) findHeldTask(peer peerTask) (held cases.TaskView, found bool) 
 	if found && opensNow(next) {
 		return next, true
 	}
+
 	for _, t := range s.c.Tasks {
 		common := peer.Lane == silent.Lane || !isInLane(t, silent.Lane)
 		if peer.c == s.c && opensNow(t) && common {
 			return t, true
 		}
 	}
+
 	return held, false
 }
 

@@ -59,6 +59,7 @@ func TestSilence_Seeds(t *testing.T) {
 			}
 		}
 	}
+
 	require.GreaterOrEqual(t, late, 5, "too few silences have lasted until their bounds")
 }
 
@@ -104,7 +105,11 @@ func TestSilence_FaultsAreNoticed(t *testing.T) {
 				check: silence.checkCard,
 				fault: PlantedFault{On: messages, From: `"kind":"opened"`, To: `"kind":"red"`},
 			},
-			{rule: "untold", check: silence.checkAnotherTold, fault: PlantedFault{On: messages, From: anything, To: `{}`}},
+			{
+				rule:  "untold",
+				check: silence.checkAnotherTold,
+				fault: PlantedFault{On: messages, From: anything, To: `{}`},
+			},
 			{
 				rule:  "powerless",
 				check: silence.checkAnotherTold,
@@ -155,6 +160,7 @@ func TestSilence_AJoinIsNoticed(t *testing.T) {
 			},
 		}
 	}
+
 	for name, tc := range map[string]struct {
 		stage  string
 		next   cases.TaskView

@@ -83,6 +83,7 @@ func PlayClean(
 	if err := w.open(ctx, "sqlite:"+filepath.Join(dir, DatabaseFile), dir); err != nil {
 		return fmt.Errorf("seed %d: %w", seed, err)
 	}
+
 	run := &CleanRun{w: w, tape: &tape{dir: dir, revealed: map[string]*tapedStep{}}, controls: map[int]string{}}
 	w.Platform.Fails = func(string) bool { return false }
 	w.guard(func() {
@@ -97,6 +98,7 @@ func PlayClean(
 		run.tape.stop(w)
 		run.ending = w.readEnding(run.tape.lastStates())
 	})
+
 	if run.Violations = w.Violations; len(run.Violations) == 0 {
 		run.findTargets()
 	}
@@ -110,6 +112,7 @@ func (run *CleanRun) findTargets() {
 		if c == nil {
 			continue
 		}
+
 		var schema valueSchema
 		c.Decode(c.Filing.Schema, &schema)
 		for _, v := range listWritten(typedValue{schema: schema, value: s.form}, s.before[c.Number].form) {
@@ -134,10 +137,12 @@ func (run *CleanRun) caseOfEntry(position int) *Case {
 	if s.snapshot == "" {
 		return nil
 	}
+
 	after := run.tape.writeFrom(position + 1).before
 	if len(listChanges(s.before[s.task.Case].form, after[s.task.Case].form)) > 0 {
 		return run.w.Case(s.task.Case)
 	}
+
 	for _, c := range run.w.Cases {
 		isNew := s.before[c.Number].Number == "" && after[c.Number].Number != ""
 		// as a complaint is under its election
@@ -146,6 +151,7 @@ func (run *CleanRun) caseOfEntry(position int) *Case {
 			return c
 		}
 	}
+
 	return nil
 }
 
@@ -175,6 +181,7 @@ func (run *CleanRun) Spoil(ctx context.Context, t Target, draw uint64) ([]Slip, 
 		Procedure: t.Procedure,
 		Field:     t.Field,
 	}
+
 	violations, err := run.replayFrom(ctx, t.step, draw, func(r *replay) {
 		s.replay = r
 		if run.prepare != nil {
@@ -185,6 +192,7 @@ func (run *CleanRun) Spoil(ctx context.Context, t Target, draw uint64) ([]Slip, 
 	if err != nil || (len(violations) == 0 && s.slip.Verdict == "") {
 		return s.caught, err
 	}
+
 	if len(violations) > 0 {
 		s.slip.Verdict, s.slip.Violation = Failed, violations[0]
 		why, err := run.control(ctx, t.step)
@@ -195,6 +203,7 @@ func (run *CleanRun) Spoil(ctx context.Context, t Target, draw uint64) ([]Slip, 
 			s.slip.Verdict, s.slip.Why = Untested, "the tape does not replay without a slip: "+why
 		}
 	}
+
 	return append(s.caught, s.slip), nil
 }
 
@@ -203,6 +212,7 @@ func (run *CleanRun) control(ctx context.Context, position int) (string, error) 
 	if why, known := run.controls[position]; known {
 		return why, nil
 	}
+
 	violations, err := run.replayFrom(ctx, position, 0, func(r *replay) {
 		for _, step := range run.tape.steps[position:] {
 			r.reach(step)
@@ -213,6 +223,7 @@ func (run *CleanRun) control(ctx context.Context, position int) (string, error) 
 		r.seatStaff()
 		comparison{w: r.World}.compare(run.ending, r.readEnding(r.states))
 	})
+
 	run.controls[position] = ""
 	if len(violations) > 0 {
 		run.controls[position] = violations[0].Rule + ": " + violations[0].Message

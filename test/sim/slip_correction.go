@@ -34,11 +34,13 @@ func (s *slipRun) correctSlip() bool {
 	if before.State.Open() {
 		moment = "at " + describeTasks(before.open)
 	}
+
 	s.slip.Story += ", and is corrected " + moment
 	clean, values := s.translateObject(s.tape.writeFrom(s.position).before[s.number].form), Object{}
 	for _, field := range s.fields {
 		values[field] = s.trueValue(clean, field)
 	}
+
 	path, body := "/cases/"+s.number+"/corrections", Object{"values": s.withOwnRows(values), "reason": "录入时写错了。"}
 	hashes := s.readHashes()
 	substitutes := s.listSubstitutes(path, body)
@@ -49,11 +51,13 @@ func (s *slipRun) correctSlip() bool {
 	if made.preview.Evidence != "" {
 		body["files"] = []string{by.Attach()}
 	}
+
 	r := by.Post(path, body)
 	s.refresh()
 	if r.OK() != made.preview.OK {
 		s.Fatalf("slip.preview", s.number, "the preview finds %v, and the correction → %s", made.preview.Findings, r)
 	}
+
 	if !r.OK() {
 		s.checkFinal(r, made.preview.Findings[0].Message, before)
 		return false
@@ -92,6 +96,7 @@ func (s *slipRun) listSubstitutes(path string, body Object) []*Actor {
 		c.Post(path+"/preview", body).Into(&preview)
 		return len(preview.Findings) > 0 && preview.Findings[0].Code == "task.recused"
 	}
+
 	post := s.entry.task.Post()
 	if s.entry.task.ID == "" || !isRecused(s.clientOf(s.entry)) {
 		return nil
@@ -103,6 +108,7 @@ func (s *slipRun) listSubstitutes(path string, body Object) []*Actor {
 	if post.Role.Level() == procedure.Community {
 		return s.Holders(s.StreetOf(post.Unit), procedure.StreetOffice)
 	}
+
 	return s.Holders(post.Unit, procedure.StreetHead)
 }
 
@@ -158,6 +164,7 @@ func (s *slipRun) checkOthersRefused(path string, body Object, substitutes []*Ac
 		return step.form != nil && step.task.Case == s.number &&
 			slices.Contains(s.clean.w.Case(s.number).Stage(step.task.Stage).Writes, s.fields[0])
 	}
+
 	isSharedOmission := isSameValue(s.states[s.number].form[s.fields[0]], nil) &&
 		slices.ContainsFunc(s.tape.steps[s.step+1:s.position], couldFillIn)
 	for _, t := range s.states[s.number].open {
@@ -165,6 +172,7 @@ func (s *slipRun) checkOthersRefused(path string, body Object, substitutes []*Ac
 			others = append(others, slices.DeleteFunc(s.WhoMayAnswer(t.Holder), isNear)...)
 		}
 	}
+
 	if other := Pick(s.World, others); other.User != own.User && other.Post(path, body).OK() {
 		s.Fatalf("slip.other-post", s.number, "%s corrects what %s has entered", other.name, own.name)
 	}
@@ -202,17 +210,20 @@ func (s *slipRun) confirm(proposer *Client) (asked []procedure.Holder) {
 		if i < 0 {
 			return asked
 		}
+
 		task := open[i]
 		path := "/tasks/" + task.ID + "/actions"
 		if proposer.Post(path, agree).OK() {
 			s.Fatalf("slip.one-person", s.number, "the proposer confirms his own correction for %s", task.Holder.Post())
 		}
+
 		var r *Response
 		for _, a := range s.WhoMayAnswer(task.Holder) {
 			if r = a.Post(path, agree); r.OK() {
 				break
 			}
 		}
+
 		if r == nil && task.Holder.IsMissing() {
 			s.slip.Verdict, s.slip.Why = Untested, "the district has nobody who could confirm"
 			panic(Abort{})
@@ -220,6 +231,7 @@ func (s *slipRun) confirm(proposer *Client) (asked []procedure.Holder) {
 		if r == nil || !r.OK() {
 			s.Fatalf("slip.unconfirmed", s.number, "%s cannot confirm: %v", task.Holder.Post(), r)
 		}
+
 		asked = append(asked, task.Holder)
 		s.refresh()
 		if s.clean.Losses > 0 && s.losses.IntN(4) == 0 {
@@ -241,6 +253,7 @@ func (s *slipRun) checkConfirmers(asked []procedure.Holder) {
 		slices.ContainsFunc(catalog.All(), func(p procedure.Procedure) bool {
 			return string(p.Kind) == s.Procedure
 		})
+
 	switch {
 	case len(asked) != len(named) || slices.ContainsFunc(asked, isUnnamed):
 		s.Fatalf("slip.confirmers", s.number, "the preview names %v, and %v were asked", named, asked)
@@ -261,6 +274,7 @@ func (s *slipRun) checkEffect(before caseState, values Object, hashes []string) 
 				field, Encode(now.form[field]), Encode(values[field]))
 		}
 	}
+
 	var v cases.Verification
 	s.Auditor.Get("/cases/" + s.number + "/verify").Into(&v)
 	if later := s.readHashes(); !v.OK || len(later) <= len(hashes) || !slices.Equal(later[:len(hashes)], hashes) {

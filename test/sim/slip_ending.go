@@ -85,10 +85,12 @@ func (w *World) readDocuments(c caseState, replaced []string) map[string][]strin
 			byKind[d.Kind] = append(byKind[d.Kind], d)
 		}
 	}
+
 	documents := map[string][]string{}
 	for _, kind := range slices.Sorted(maps.Keys(byKind)) {
 		documents[kind] = readSentences(DownloadPapers(w.Auditor, byKind[kind]...).Must().Body)
 	}
+
 	// A printed notice sets names and pairs in tables, and its correction quotes them as text. compareNotices
 	// checks their order.
 	documents["notice"] = splitSentences(strings.Join(slicex.Map(documents["notice"], splitCells), "\n"))
@@ -99,6 +101,7 @@ func (w *World) readDocuments(c caseState, replaced []string) map[string][]strin
 		i := slices.Index(lines, headOfPeriods) + 1
 		documents["approval"] = slices.Concat(lines[:i], splitSentences(splitCells(strings.Join(lines[i:], "\n"))))
 	}
+
 	return documents
 }
 
@@ -161,11 +164,13 @@ func (w *World) readRegisters() (lines []string) {
 			lines = append(lines, fmt.Sprint("register ", register.Title, row))
 		}
 	}
+
 	if r := w.Auditor.Get("/lists/" + DistrictCode + "/versions/current"); r.OK() {
 		var list struct{ Items json.RawMessage }
 		r.Into(&list)
 		lines = append(lines, flatten("list", list.Items)...)
 	}
+
 	return lines
 }
 
@@ -289,15 +294,18 @@ func (c comparison) compareContents(want, got CaseEnding) {
 			c.w.Fatalf("slip.form."+field, got.Number, "%s is %s, not %s", field, is, was)
 		}
 	}
+
 	if c.mask(got.Title) != c.mask(want.Title) {
 		c.w.Fatalf("slip.title", got.Number, "its title is %s, not %s", got.Title, want.Title)
 	}
 	c.compareNotices(want, got)
+
 	for _, kind := range slices.Sorted(maps.Keys(want.documents)) {
 		lines := want.documents[kind]
 		if i := slices.Index(lines, headOfPeriods); i >= 0 && (c.periodsAside || c.daysAside) {
 			lines = lines[:i]
 		}
+
 		missing := c.findUncorrected(c.findMissing(lines, got.documents[kind]), CorrectionsOf(got, ""))
 		if c.daysAside && kind == "approval" { // its rows of answers and periods tell which way the case has taken
 			for _, row := range []*regexp.Regexp{daysAndTimes, tallyOfStage, lapsedAnswer, droppedTask} {

@@ -47,11 +47,13 @@ func TestExploreSlips(t *testing.T) {
 	case first == 0:
 		first = rand.Uint64N(1 << 40)
 	}
+
 	if count == 0 {
 		var cancel context.CancelFunc
 		ctx, cancel = context.WithTimeout(ctx, *forFlag)
 		defer cancel()
 	}
+
 	t.Logf("seeds from %d", first)
 	report, fields := NewSlipReport(models), regexp.MustCompile(*fieldsFlag)
 	var taken atomic.Uint64
@@ -78,11 +80,13 @@ func TestExploreSlips(t *testing.T) {
 			}
 		})
 	}
+
 	wg.Wait()
 	t.Log(report)
 	for _, failure := range report.Failures() {
 		t.Error(failure)
 	}
+
 	if count == 0 && *forFlag >= longRun && *fieldsFlag == "" {
 		require.Empty(t, report.Unreached(), "a long run must reach every writable field")
 	}

@@ -63,6 +63,7 @@ func NewSlipReport(models []Model) *SlipReport {
 			})
 		}
 	}
+
 	for _, p := range listProcedures() {
 		if slices.ContainsFunc(models, func(m Model) bool { return slices.Contains(m.Kinds, p.Kind) }) {
 			for _, field := range listWritable(p) {
@@ -70,6 +71,7 @@ func NewSlipReport(models []Model) *SlipReport {
 			}
 		}
 	}
+
 	return r
 }
 
@@ -113,12 +115,14 @@ func (r *SlipReport) ChooseModel() (_ Model, done func(time.Duration)) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	unreached := r.Unreached()
+
 	load := func(m *modelShare) time.Duration {
 		if slices.ContainsFunc(m.kinds, func(kind string) bool { return len(unreached[kind]) > 0 }) {
 			return m.spent / urgency
 		}
 		return m.spent
 	}
+
 	m := slices.MinFunc(r.models, func(a, b *modelShare) int { return cmp.Compare(load(a), load(b)) })
 	m.spent += usualSeed
 	return m.Model, func(took time.Duration) {
@@ -168,6 +172,7 @@ func (r *SlipReport) Explore(
 		return !fields.MatchString(t.Procedure + "/" + t.Field)
 	})
 	random.Shuffle(len(targets), func(i, j int) { targets[i], targets[j] = targets[j], targets[i] })
+
 	model := r.addRun(run)
 	for n := 0; n < most && len(targets) > 0 && ctx.Err() == nil; n++ {
 		if n >= minSlips && r.isExhausted(targets) {
@@ -187,6 +192,7 @@ func (r *SlipReport) Explore(
 			}
 		}
 	}
+
 	return nil
 }
 
@@ -214,6 +220,7 @@ func (r *SlipReport) choose(model *modelShare, targets []Target) Target {
 	defer r.mu.Unlock()
 	count := func(t Target) *fieldCount { return r.countOf(fieldKey{t.Procedure, t.Field}) }
 	unreached := r.Unreached()
+
 	rank := func(t Target) int {
 		switch {
 		case !t.isIn(unreached):
@@ -223,6 +230,7 @@ func (r *SlipReport) choose(model *modelShare, targets []Target) Target {
 		}
 		return -2
 	}
+
 	t := slices.MinFunc(targets, func(a, b Target) int { return cmp.Compare(rank(a), rank(b)) })
 	count(t).replays++
 	return t
@@ -324,6 +332,7 @@ func (r *SlipReport) String() string {
 			finals[text] = append(finals[text], key.procedure+"/"+key.field)
 		}
 	}
+
 	for _, g := range r.untested {
 		fmt.Fprintf(&b, "\n%s", g)
 	}
@@ -331,6 +340,7 @@ func (r *SlipReport) String() string {
 	for _, name := range slices.Sorted(maps.Keys(unreached)) {
 		fmt.Fprintf(&b, "\nnever reached in %s: %s", name, strings.Join(unreached[name], " "))
 	}
+
 	byFields := func(a, b string) int { return cmp.Or(slices.Compare(finals[a], finals[b]), cmp.Compare(a, b)) }
 	for _, text := range slices.SortedFunc(maps.Keys(finals), byFields) {
 		fmt.Fprintf(&b, "\nfinal: %s\n  %s", strings.Join(finals[text], " "), text)

@@ -43,6 +43,7 @@ func (s *slipRun) play() {
 	if !s.enterSlip() {
 		return
 	}
+
 	loses := s.Chance(50)
 	ended := len(s.states[s.number].ended)
 	onCourse := s.goOnUntil(cmp.Or(s.moment, s.drawMoment()), loses)
@@ -53,6 +54,7 @@ func (s *slipRun) play() {
 	if !s.correctSlip() {
 		return
 	}
+
 	othersKeepIt := slices.ContainsFunc(s.made.preview.Findings, func(f procedure.Finding) bool {
 		return f.Code == procedure.CodeNotUndone
 	})
@@ -61,6 +63,7 @@ func (s *slipRun) play() {
 		s.slip.Verdict = Corrected
 		return
 	}
+
 	omitted, uncompleted := s.listOmittedNotices(published), s.listUncompleted()
 	if !s.finishTape(loses) {
 		return
@@ -68,6 +71,7 @@ func (s *slipRun) play() {
 	isOmitted := func(n cases.NoticeView) bool { return slices.Contains(omitted, n.What) }
 	want := s.clean.ending.withoutTenders(s.number, endedTenders).withoutNotices(s.number, isOmitted)
 	got := s.readEnding(s.states).withoutTenders(s.number, endedTenders).withoutNotices(s.number, isOmitted)
+
 	c := comparison{
 		w:            s.World,
 		daysAside:    s.made.preview.GoesBack || s.lag > 0,
@@ -75,12 +79,14 @@ func (s *slipRun) play() {
 		talliesAside: isDay,
 		uncompleted:  uncompleted,
 	}
+
 	if s.made.closed { // its result stands, and so does what others have done with it
 		c.compareContents(want.cases[s.number], got.cases[s.number])
 		c.compareRegisters(want, got)
 	} else {
 		c.compare(want, got)
 	}
+
 	s.slip.Verdict = Corrected
 }
 
@@ -102,6 +108,7 @@ func (s *slipRun) enterSlip() bool {
 	if !isSameValue(s.value.former, nil) { // leaving it would be a slip of an earlier entry
 		tried = append(tried, s.value.former)
 	}
+
 	for attempt := range maxAttempts {
 		wrong := s.spoil(s.value, s.clientOf(s.entry).Attach)
 		if others := listNeighbours(s.entry.form, s.value.value); attempt >= maxAttempts/2 && len(others) > 0 {
@@ -110,15 +117,18 @@ func (s *slipRun) enterSlip() bool {
 		if slices.ContainsFunc(tried, func(v any) bool { return isSameValue(v, wrong) }) {
 			continue
 		}
+
 		tried = append(tried, wrong)
 		s.slip.Story = fmt.Sprintf("%s of %s gets %s for %s at %s",
 			strings.Join(s.value.path, "."), s.number, shorten(string(Encode(wrong)), 120),
 			shorten(string(Encode(s.value.value)), 120), cmp.Or(s.entry.task.Stage, "the filing"))
+
 		no := s.take(s.entry, Object{field: withValueAt(s.entry.form[field], s.value.path[1:], wrong)})
 		if no == nil {
 			s.position++
 			return s.findSpoiledFields()
 		}
+
 		if no.response == nil {
 			s.Fatalf("slip.misfit."+no.code, s.number, "%s", no.text)
 		}
@@ -126,6 +136,7 @@ func (s *slipRun) enterSlip() bool {
 		caught.Verdict = Caught
 		s.caught = append(s.caught, caught)
 	}
+
 	return false
 }
 
@@ -138,6 +149,7 @@ func (s *slipRun) findSpoiledFields() bool {
 		s.slip.Verdict = Caught
 		return false
 	}
+
 	s.leftFormAlone = s.entry.task.Case == s.number &&
 		len(listChanges(s.entry.before[s.number].form, s.states[s.number].form)) == 0 &&
 		len(s.clean.w.Case(s.number).Stage(s.entry.task.Stage).Asks) == 0
@@ -152,6 +164,7 @@ func (s *slipRun) findSpoiledFields() bool {
 	if isStored || s.isConsumed {
 		s.fields = append([]string{field}, dropped...)
 	}
+
 	return true
 }
 
@@ -227,11 +240,14 @@ func (s *slipRun) replacesSlip(step *tapedStep) bool {
 		isOfParent := step.task.Case == s.states[s.number].Parent
 		return isOfParent && slices.Contains(s.clean.w.Case(step.task.Case).Stage(step.task.Stage).Writes, field)
 	}
+
 	before, after := step.before[s.number].form, s.tape.writeFrom(s.position + 1).before[s.number].form
 	isSameRow := step.task.Set == s.entry.task.Set && step.task.Stage == s.entry.task.Stage
+
 	// The clean run shows no change where an empty value is written anew.
 	isAskedAnew := isSameValue(before[field], nil) &&
 		slices.Contains(s.clean.w.Case(s.number).Stage(step.task.Stage).Writes, field)
+
 	// Nor does it where a value is typed again, and the server completes it as before.
 	isTypedAgain := step.form[field] != nil && !isSameValue(step.form[field], before[field])
 	return !isSameValue(before[field], after[field]) ||
@@ -289,10 +305,12 @@ func (s *slipRun) takeAfterCorrection(step *tapedStep) (no *misfit) {
 			}
 			continue
 		}
+
 		if step.at.Add(s.lag).After(s.Now()) {
 			s.reach(step)
 			continue
 		}
+
 		no = s.take(step, nil)
 		if first == nil && no != nil && no.response != nil && no.response.Problem.Code == "poll.roll" {
 			first = no
@@ -301,6 +319,7 @@ func (s *slipRun) takeAfterCorrection(step *tapedStep) (no *misfit) {
 			}
 			continue
 		}
+
 		if no != nil && no.response != nil && no.response.Problem.Code == contracts.CodeVoid && s.reopenContract(step) {
 			continue
 		}
@@ -314,6 +333,7 @@ func (s *slipRun) takeAfterCorrection(step *tapedStep) (no *misfit) {
 			break
 		}
 	}
+
 	return first
 }
 

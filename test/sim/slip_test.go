@@ -134,6 +134,7 @@ func TestThePropertyNoticesFaultsOfACorrection(t *testing.T) {
 			assert.Equal(t, want, last.Verdict, "%s: %s", rule, last)
 			assert.True(t, strings.HasPrefix(last.Violation.Rule, rule), "%s: %s", rule, last)
 		}
+
 		return nil
 	}))
 }
@@ -144,6 +145,7 @@ func TestThePropertyNoticesAWrongRefusalQuestionOrOutcome(t *testing.T) {
 		Response: apiclient.Response{Status: http.StatusConflict},
 		Problem:  apiclient.Problem{Code: "correction.final"},
 	}
+
 	street := procedure.Holder{Unit: "LH-01", Role: procedure.StreetOffice}
 	for rule, check := range map[string]func(*slipRun){
 		"slip.final.remedy": func(s *slipRun) { s.checkFinal(final, "已经交接，不能再更正。", caseState{}) },

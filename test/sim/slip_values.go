@@ -65,10 +65,12 @@ func listWritten(v typedValue, before any) (values []typedValue) {
 	if isSameValue(v.value, before) && !isTypedZero {
 		return nil
 	}
+
 	inner := func(step string, schema valueSchema, value, before any) {
 		values = append(values,
 			listWritten(typedValue{path: append(slices.Clip(v.path), step), schema: schema, value: value}, before)...)
 	}
+
 	switch now := v.value.(type) {
 	case nil:
 	case Object:
@@ -95,6 +97,7 @@ func listWritten(v typedValue, before any) (values []typedValue) {
 		v.former = before
 		values = append(values, v)
 	}
+
 	return values
 }
 
@@ -120,6 +123,7 @@ func (w *World) spoil(v typedValue, attach func() string) any {
 	if _, isList := v.value.([]any); len(others) > 0 && !isList {
 		return Pick(w, others)
 	}
+
 	switch value := v.value.(type) {
 	case bool:
 		return !value
@@ -133,6 +137,7 @@ func (w *World) spoil(v typedValue, attach func() string) any {
 		}
 		return w.spoilText(value)
 	}
+
 	panic(fmt.Sprintf("no slip for %T", v.value))
 }
 
@@ -178,6 +183,7 @@ func (w *World) spoilRows(rows []any) []any {
 	if len(rows) == 1 || w.Chance(50) {
 		return slices.Delete(rows, order[0], order[0]+1)
 	}
+
 	i, j := order[0], order[1]
 	a, isRow := rows[i].(Object)
 	b, _ := rows[j].(Object)
@@ -186,6 +192,7 @@ func (w *World) spoilRows(rows []any) []any {
 		rows[i], rows[j] = withValueAt(a, column, b[column[0]]), withValueAt(b, column, a[column[0]])
 		return rows
 	}
+
 	rows[i], rows[j] = rows[j], rows[i]
 	return rows
 }
@@ -199,15 +206,18 @@ func (w *World) spoilText(text string) string {
 	if at, err := time.Parse(time.RFC3339, text); err == nil {
 		return at.Add(time.Duration(shift) * time.Hour).Format(time.RFC3339)
 	}
+
 	for _, level := range [][]record.Unit{w.Communities, w.Streets, w.Departments} {
 		others := slices.DeleteFunc(slices.Clone(level), func(u record.Unit) bool { return u.Code == text })
 		if len(others) < len(level) {
 			return Pick(w, others).Code
 		}
 	}
+
 	if text == "" {
 		return "戊"
 	}
+
 	letters := []rune(text)
 	var digits []int
 	for i, letter := range letters {
@@ -215,11 +225,13 @@ func (w *World) spoilText(text string) string {
 			digits = append(digits, i)
 		}
 	}
+
 	if len(digits) > 0 {
 		i := Pick(w, digits)
 		letters[i] = '0' + (letters[i]-'0'+rune(Pick(w, []int{1, 9})))%10
 	} else {
 		letters[w.Rand.IntN(len(letters))] = Pick(w, []rune("戊己庚辛"))
 	}
+
 	return string(letters)
 }

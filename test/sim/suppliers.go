@@ -20,6 +20,7 @@ func (w *World) Suppliers() []*Supplier {
 	if all, made := w.Memory["suppliers"].([]*Supplier); made {
 		return all
 	}
+
 	var all []*Supplier
 	for i, name := range SupplierNames {
 		s := &Supplier{Name: name + "服务中心", Code: CreditCode(i), Small: w.Chance(40)}
@@ -28,6 +29,7 @@ func (w *World) Suppliers() []*Supplier {
 		}
 		all = append(all, s)
 	}
+
 	if w.Chance(10) {
 		all[1].Name = all[0].Name
 	}

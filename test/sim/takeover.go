@@ -42,12 +42,14 @@ func (w *World) TryAlone(step, number string, attempt func(k *Takeover) (complet
 	if attempt(k) {
 		w.Fatalf("two-person."+step, number, "one person has completed a two-person step")
 	}
+
 	for _, id := range w.proposals(before...) {
 		path, reason := "/remedies/"+id+"/decline", Object{"reason": "本人没有提出。"}
 		if !w.Auditor.Post(path, reason).OK() { // it concerns himself
 			w.Operator.Post(path, reason).Must()
 		}
 	}
+
 	for _, post := range k.Posts {
 		w.Dismiss(&Actor{PostID: post})
 	}
@@ -97,17 +99,20 @@ func (k *Takeover) session(unit string, role procedure.Role) *Client {
 		if login == "" {
 			continue
 		}
+
 		c := w.Stranger(w.Admin.User + " as " + login)
 		r := c.Post("/session", Object{"login": login, "password": secret})
 		if !r.OK() {
 			continue
 		}
+
 		var me auth.Me
 		r.Into(&me)
 		if me.First != "" {
 			c.Do(http.MethodPut, "/session/password", Object{"old": secret, "new": Password}).Must()
 			c.Get("/session").Into(&me)
 		}
+
 		holds := slices.ContainsFunc(me.Posts, func(p record.Post) bool { return p.Unit == unit && p.Role == role })
 		if login == w.Admin.User && role == procedure.Admin {
 			continue
@@ -116,6 +121,7 @@ func (k *Takeover) session(unit string, role procedure.Role) *Client {
 			return c
 		}
 	}
+
 	return nil
 }
 
@@ -184,18 +190,21 @@ func (k *Takeover) importStaff(unit string, role procedure.Role) (login, secret 
 	var units []record.Unit
 	w.Admin.Get("/units").Into(&units)
 	name := units[slices.IndexFunc(units, func(u record.Unit) bool { return u.Code == unit })].Name
+
 	file := File{
 		Field: "file",
 		Name:  "人员.csv",
 		Content: fmt.Appendf(nil, "单位,单位代码,姓名,账号,岗位\n%s,%s,%s,%s,%s\n",
 			name, unit, "示例"+w.PersonName(), login, role.Title()),
 	}
+
 	var report admin.StaffReport
 	w.Admin.Upload("/staff/check", nil, file).Into(&report)
 	r := w.Admin.Upload("/staff", map[string]string{"fingerprint": report.Fingerprint}, file)
 	if !r.OK() {
 		return "", ""
 	}
+
 	r.Into(&report)
 	k.notePosts(login)
 	return login, report.People[0].Password

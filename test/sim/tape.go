@@ -96,6 +96,7 @@ func (w *World) readState(number string, known caseState) (s caseState, err erro
 	if s.Case, err = store.Case(ctx, record.Scope{{Everything: true}}, number); err != nil || s.Seq == known.Seq {
 		return known, err
 	}
+
 	form, err := store.CaseForm(ctx, number)
 	if err != nil {
 		return s, err
@@ -103,6 +104,7 @@ func (w *World) readState(number string, known caseState) (s caseState, err erro
 	if err := json.Unmarshal(form, &s.form); err != nil {
 		return s, err
 	}
+
 	tasks, err := store.CaseTasks(ctx, number)
 	s.ended = slices.DeleteFunc(slices.Clone(tasks), func(t record.Task) bool { return t.State == record.TaskOpen })
 	s.open = slices.DeleteFunc(tasks, func(t record.Task) bool { return t.State != record.TaskOpen })
@@ -123,6 +125,7 @@ func (t *tape) begin(c *Client, q apiclient.Request) *tapedStep {
 	if t == nil || (q.Method == http.MethodGet && w.observing && strings.HasPrefix(q.Path, "/cases/")) {
 		return nil
 	}
+
 	s := &tapedStep{at: w.Now(), client: c, cookies: maps.Clone(c.cookies), token: c.Token, request: q}
 	if q.Method == http.MethodGet {
 		return s
@@ -130,17 +133,20 @@ func (t *tape) begin(c *Client, q apiclient.Request) *tapedStep {
 	if _, encoded := q.Body.(apiclient.Content); !encoded && q.Body != nil {
 		s.request.Body = apiclient.Content{Type: "application/json", Data: Encode(q.Body)}
 	}
+
 	s.before, s.actors = w.readStates(t.lastStates()), slices.Clone(w.Actors)
 	for _, task := range s.before.openTasks() {
 		if strings.HasPrefix(q.Path, "/tasks/"+task.ID+"/") {
 			s.task = task
 		}
 	}
+
 	var body struct {
 		Action procedure.Action
 		Form   Object
 	}
 	_ = json.Unmarshal(s.body().Data, &body) // other bodies have no form
+
 	s.form, s.answers = body.Form, s.task.ID != "" && body.Action == procedure.ActAnswer
 	if s.form != nil && c.signIn != nil && (s.answers || q.Path == "/cases") {
 		s.snapshot = filepath.Join(t.dir, fmt.Sprintf("before-%d.db", w.Requests))
@@ -148,6 +154,7 @@ func (t *tape) begin(c *Client, q apiclient.Request) *tapedStep {
 			s.snapshot = "" // the request is a repetition, and the file exists
 		}
 	}
+
 	return s
 }
 
@@ -171,12 +178,14 @@ func (t *tape) finish(s *tapedStep, r *Response) {
 	if s == nil || !r.OK() || (strings.HasSuffix(s.request.Path, "/check") && s.task.ID != "") {
 		return
 	}
+
 	for _, token := range findTokens([]byte(s.request.Path+" "+s.token), s.body().Data) {
 		t.need(token)
 	}
 	if s.isWrite() {
 		s.after = r.W.readStates(s.before)
 	}
+
 	s.shown = tokensOf(r)
 	keep := s.isWrite()
 	for _, token := range s.shown {
@@ -184,6 +193,7 @@ func (t *tape) finish(s *tapedStep, r *Response) {
 			t.revealed[token], keep = s, true
 		}
 	}
+
 	if keep {
 		t.steps = append(t.steps, s)
 	}
@@ -206,18 +216,21 @@ func (t *tape) stop(w *World) {
 	t.steps = slices.DeleteFunc(t.steps, func(s *tapedStep) bool {
 		return s.direct == nil && !s.isWrite() && len(s.needed) == 0
 	})
+
 	end := &tapedStep{
 		at:     w.Now(),
 		direct: func(*World) error { return nil },
 		before: w.readStates(t.lastStates()),
 		actors: w.Actors,
 	}
+
 	end.after = end.before
 	t.steps = append(t.steps, end)
 	t.notices = map[string][]record.Notice{}
 	for _, c := range w.Cases {
 		t.notices[c.Number] = slicex.Map(c.Notices, func(n cases.NoticeView) record.Notice { return n.Notice })
 	}
+
 	w.Tape = nil
 }
 

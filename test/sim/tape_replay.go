@@ -128,6 +128,7 @@ func (r *replay) take(s *tapedStep, replaced Object) *misfit {
 		r.refresh()
 		return nil
 	}
+
 	q := s.request
 	q.Path = r.translateIDs(s, []byte(q.Path))
 	if _, open := r.findTask(s.task); s.task.ID != "" && !open {
@@ -137,6 +138,7 @@ func (r *replay) take(s *tapedStep, replaced Object) *misfit {
 				describeTasks(r.states[s.task.Case].open)),
 		}
 	}
+
 	if q.Body != nil {
 		q.Body = r.rewriteBody(s, replaced)
 	}
@@ -147,6 +149,7 @@ func (r *replay) take(s *tapedStep, replaced Object) *misfit {
 	if s.isWrite() {
 		r.refresh()
 	}
+
 	if !response.OK() {
 		return &misfit{
 			code:     response.Problem.Code + "." + s.task.Stage,
@@ -154,6 +157,7 @@ func (r *replay) take(s *tapedStep, replaced Object) *misfit {
 			response: response,
 		}
 	}
+
 	r.learnTokens(s, tokensOf(response))
 	return nil
 }
@@ -272,6 +276,7 @@ func (r *replay) rewriteBody(s *tapedStep, replaced Object) apiclient.Content {
 	if s.form == nil {
 		return content
 	}
+
 	form, before, current := r.translateObject(s.form), r.translateObject(s.before[s.task.Case].form),
 		r.states[s.task.Case].form
 	for _, field := range listChanges(before, current) {
@@ -282,6 +287,7 @@ func (r *replay) rewriteBody(s *tapedStep, replaced Object) apiclient.Content {
 			delete(form, field)
 		}
 	}
+
 	maps.Copy(form, replaced)
 	var body Object
 	_ = json.Unmarshal(content.Data, &body) // it had a form

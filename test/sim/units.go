@@ -25,6 +25,7 @@ func (c *Case) changeUnit() {
 	w := c.W
 	all := w.units()
 	u := Pick(w, all)
+
 	concerned := slices.DeleteFunc(slices.Clone(all), func(u record.Unit) bool {
 		return !slices.ContainsFunc(c.Tasks, func(t cases.TaskView) bool { return t.Holder.Unit == u.Code }) &&
 			u.Code != c.Case.Unit
@@ -32,6 +33,7 @@ func (c *Case) changeUnit() {
 	if len(concerned) > 0 && w.Chance(80) {
 		u = Pick(w, concerned)
 	}
+
 	if w.Chance(25) {
 		w.ApplyUnitChange(w.invalidUnitChange(u))
 		return
@@ -47,6 +49,7 @@ func (w *World) validUnitChange(u record.Unit) UnitChange {
 	if len(peers) > 0 && w.Chance(33) {
 		name = Pick(w, peers).Name
 	}
+
 	changes := []UnitChange{{Action: "rename", Unit: u.Code, To: name}}
 	if u.Level == procedure.Department {
 		applicants := DepartmentsWith(procedure.DepartmentClerk)
@@ -55,15 +58,18 @@ func (w *World) validUnitChange(u record.Unit) UnitChange {
 		}
 		peers = slices.DeleteFunc(peers, func(o record.Unit) bool { return !slices.Contains(applicants, o.Code) })
 	}
+
 	if len(peers) == 0 || (u.Level == procedure.Community && len(w.CommunitiesOf(u.Parent)) == 1) {
 		return changes[0]
 	}
+
 	changes = append(changes, UnitChange{Action: "merge", Unit: u.Code, To: Pick(w, peers).Code})
 	for _, street := range w.Streets {
 		if u.Level == procedure.Community && street.Code != u.Parent {
 			changes = append(changes, UnitChange{Action: "move", Unit: u.Code, To: street.Code})
 		}
 	}
+
 	return Pick(w, changes)
 }
 
@@ -78,6 +84,7 @@ func (w *World) invalidUnitChange(u record.Unit) UnitChange {
 		{Action: "merge", To: u.Code},
 		{Action: "merge", To: otherLevel},
 	}
+
 	for _, m := range w.Merged {
 		changes = append(changes, UnitChange{Action: "merge", To: m.Code}, UnitChange{
 			Action: "merge",
@@ -85,6 +92,7 @@ func (w *World) invalidUnitChange(u record.Unit) UnitChange {
 			To:     m.MergedInto,
 		})
 	}
+
 	change := Pick(w, changes)
 	change.Unit, change.invalid = cmp.Or(change.Unit, u.Code), true
 	return change
@@ -96,6 +104,7 @@ func (w *World) ApplyUnitChange(change UnitChange) {
 		w.Advance(w.Now().Add(time.Minute))
 	}
 	before, path := w.readUnits(change), "/units/"+change.Unit
+
 	var r *Response
 	if change.Action == "rename" {
 		r = w.Admin.Do(http.MethodPut, path, Object{"name": change.To})
@@ -105,17 +114,20 @@ func (w *World) ApplyUnitChange(change UnitChange) {
 		w.checkUnchanged("unit.preview-changes", before, w.readUnits(change))
 		r = w.Admin.Post(path+"/reorganisation", body)
 	}
+
 	switch {
 	case r.OK() && change.invalid:
 		w.Fatalf("unit.accepted", "", "%+v is accepted", change)
 	case !r.OK() && !change.invalid:
 		w.Failf("unit.refused", "", "%+v → %s", change, r)
 	}
+
 	if !r.OK() {
 		w.Coverage.Reach(refusedUnitChange)
 		w.checkUnchanged("unit.refusal-changes", before, w.readUnits(change))
 		return
 	}
+
 	w.Coverage.Reach("unit/" + change.Action)
 	w.followUnitChange(change)
 	w.Advance(w.Now())
@@ -139,12 +151,14 @@ func (w *World) followUnitChange(change UnitChange) {
 			*list = slices.Delete(*list, i, i+1)
 		}
 	}
+
 	for i, u := range w.Communities {
 		w.Communities[i].Parent = w.Successor(u.Parent)
 	}
 	if change.Action != "merge" {
 		return
 	}
+
 	there := w.Holders(change.To, "")
 	w.Actors = slices.DeleteFunc(w.Actors, func(a *Actor) bool { // who has the same post in both keeps one
 		return a.Unit == change.Unit && slices.ContainsFunc(there, func(o *Actor) bool {

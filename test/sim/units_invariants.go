@@ -45,14 +45,17 @@ func (w *World) readUnits(change UnitChange) unitsState {
 			s.staff["the people of "+u.Code] = string(w.Admin.Get("/units/" + u.Code + "/people").Must().Body)
 		}
 	}
+
 	text := func(parts ...any) string {
 		raw, _ := json.Marshal(parts) // they were read from JSON
 		return string(raw)
 	}
+
 	for _, c := range slices.Backward(w.Cases) {
 		if !c.Open() && len(s.closed) == closedCasesRead {
 			continue
 		}
+
 		page := c.page()
 		if c.Open() {
 			s.running[c.Number] = text(page.Case, page.Head)
@@ -61,6 +64,7 @@ func (w *World) readUnits(change UnitChange) unitsState {
 			})...)
 			continue
 		}
+
 		var notices []record.Notice
 		for _, n := range page.Notices {
 			notices = append(notices, n.Notice)
@@ -69,6 +73,7 @@ func (w *World) readUnits(change UnitChange) unitsState {
 		s.closed[c.Number] = text(page.Case, page.Sentence, page.Stages, page.Tasks, page.Copies, page.Filing, notices,
 			json.RawMessage(events))
 	}
+
 	return s
 }
 
@@ -106,12 +111,14 @@ func (w *World) checkUnitChange(before, after unitsState) {
 			w.Failf("unit.tree", "", "the tree lacks %s %s below %s", u.Code, u.Name, u.Parent)
 		}
 	}
+
 	w.checkSame("unit.closed-case", before.closed, after.closed)
 	for _, t := range before.tasks {
 		if !slices.ContainsFunc(after.tasks, func(o cases.TaskView) bool { return o.ID == t.ID }) {
 			w.Failf("unit.task-lost", t.Case, "%s of %s is no longer open", t.Title, t.Holder.Title())
 		}
 	}
+
 	for _, t := range after.tasks {
 		if !t.Unmanned && t.Holder.Role != procedure.Service &&
 			!slices.ContainsFunc(w.WhoMayAnswer(t.Holder), func(a *Actor) bool { return a.hasOnDesk(t.ID) }) {

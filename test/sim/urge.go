@@ -45,6 +45,7 @@ func (c *Case) urgeStage(by *Actor) {
 	if !r.OK() || !w.Quiet() {
 		return
 	}
+
 	var page cases.CaseDetail
 	r.Into(&page)
 	offers := slices.DeleteFunc(page.Actions, func(o cases.ActionView) bool {
@@ -53,6 +54,7 @@ func (c *Case) urgeStage(by *Actor) {
 	if len(offers) == 0 {
 		return
 	}
+
 	first, all := c.TaskByID(Pick(w, offers).Task), w.Chance(80)
 	want := []string{first.ID}
 	for _, t := range page.Tasks {
@@ -61,6 +63,7 @@ func (c *Case) urgeStage(by *Actor) {
 			want = append(want, t.ID)
 		}
 	}
+
 	known := len(EventsOf[procedure.Urged](c, procedure.TaskUrged))
 	r = by.Post("/tasks/"+first.ID+"/actions", Object{"action": procedure.ActUrge, "all": all})
 	w.Observe()
@@ -68,6 +71,7 @@ func (c *Case) urgeStage(by *Actor) {
 	for _, e := range EventsOf[procedure.Urged](c, procedure.TaskUrged)[known:] {
 		got = append(got, e.Value.Task)
 	}
+
 	slices.Sort(want)
 	if !slices.Equal(want, slices.Sorted(slices.Values(got))) {
 		c.Failf("urge.reach", "%v are to be urged, and %v are: %s", want, got, r)

@@ -106,6 +106,7 @@ func (w *World) open(ctx context.Context, databaseURL, dir string) error {
 	w.overlaps = rand.New(rand.NewPCG(w.Seed, 3))
 	w.EngineNow, w.losses = time.Now(), rand.New(rand.NewPCG(w.Seed, 2))
 	w.Platform = newPlatform(w.Seed)
+
 	w.Config = config.Config{
 		DatabaseURL:       databaseURL,
 		BlobURL:           "file://" + filepath.ToSlash(dir),
@@ -116,6 +117,7 @@ func (w *World) open(ctx context.Context, databaseURL, dir string) error {
 	if err := w.StartProgram(ctx); err != nil {
 		return err
 	}
+
 	return w.generateDistrict(ctx)
 }
 

@@ -74,6 +74,7 @@ func testMigrationOrders(t *testing.T, b bundle) {
 	ctx := t.Context()
 	require.NoError(t,
 		b.SaveDefinition(ctx, record.Definition{Kind: "xw-own", District: "XW"}, nil, record.AuditEntry{}))
+
 	m := record.Migration{
 		ID:      "first",
 		Kind:    "xw-own",
@@ -82,11 +83,13 @@ func testMigrationOrders(t *testing.T, b bundle) {
 		Reason:  "新办法",
 		Cases:   []record.MigrationCase{{Case: "1"}},
 	}
+
 	for ; m.Revision < 2; m.Revision++ {
 		require.NoError(t, b.SaveMigration(ctx, m, record.AuditEntry{}))
 		require.Equal(t, record.StaleDefinition(), b.SaveMigration(ctx, m, record.AuditEntry{}),
 			"of two who have seen one revision, one writes")
 	}
+
 	stored, err := b.Migration(ctx, m.Kind)
 	require.NoError(t, err)
 	require.Equal(t, m, stored)

@@ -33,11 +33,13 @@ func TestPersonalDataIsRegistered(t *testing.T) {
 	t.Parallel()
 	url := storetest.SQLite(t)
 	require.NoError(t, store.Migrate(t.Context(), url))
+
 	rows, err := storetest.Bundle{URL: url}.Raw(t).QueryContext(t.Context(),
 		`SELECT m.name || '.' || c.name FROM sqlite_master m JOIN pragma_table_info(m.name) c
 			WHERE m.type = 'table' AND m.name NOT LIKE 'sqlite_%' AND m.name <> 'gongzhi_schema'`)
 	require.NoError(t, err)
 	defer func() { require.NoError(t, rows.Close()) }()
+
 	var stored []string
 	for rows.Next() {
 		var column string
@@ -48,6 +50,7 @@ func TestPersonalDataIsRegistered(t *testing.T) {
 			stored = append(stored, column)
 		}
 	}
+
 	require.NoError(t, rows.Err())
 	slices.Sort(stored)
 	const file = "internal/domain/personal/register.json"

@@ -51,6 +51,7 @@ func correctedCase(t *testing.T, b bundle, s *stores.Store) string {
 	start.Form, start.Command.Request = []byte(filedForm), "digest of "+phonePrefix
 	filed, _, err := s.StartCase(ctx, start)
 	require.NoError(t, err)
+
 	c := record.Command{
 		Request: "another digest of " + phonePrefix,
 		Fields:  []byte(amendedForm),
@@ -62,11 +63,13 @@ func correctedCase(t *testing.T, b bundle, s *stores.Store) string {
 			Amended: &procedure.Amended{Title: "门口的事"},
 		},
 	}
+
 	for _, want := range []bool{true, false} {
 		stored, fresh, err := s.SubmitCommand(ctx, c)
 		require.NoError(t, err)
 		require.Equal(t, []any{want, amendedForm}, []any{fresh, string(stored.Fields)})
 	}
+
 	script := storetest.NewScript(filed.Case)
 	task := script.Task(storetest.Office, 3)
 	script.Add(procedure.TaskAnswered, storetest.Initiator, c.ID, procedure.Answered{
@@ -74,15 +77,18 @@ func correctedCase(t *testing.T, b bundle, s *stores.Store) string {
 		Answer: procedure.Agree,
 		Amends: &procedure.Amends{Version: 2},
 	})
+
 	script.Ends(procedure.Completed)
 	for range 2 {
 		_, err = s.Append(ctx, filed.Case, script.Events)
 		require.NoError(t, err)
 	}
+
 	kase, err := s.Case(ctx, record.Scope{{Everything: true}}, filed.Case)
 	require.NoError(t, err)
 	require.Equal(t, "门口的事", kase.Title, "the title comes from the command, not from the engine")
 	require.NoError(t, s.KeepOpinion(ctx, c))
+
 	_, err = s.SavePreparation(ctx, record.Preparation{
 		ID:      "p",
 		Unit:    "XW",
@@ -175,6 +181,7 @@ func testPrivateFormer(t *testing.T, b bundle) {
 	storetest.Exec(t, b.Bundle,
 		`UPDATE preparations SET body = '{"case":"`+number+`","content":{"form":`+amendedForm+`}}'`)
 	require.Contains(t, rawRows(t, b), phonePrefix)
+
 	before := readable(t, former, number)
 	for range 2 {
 		s := unlockedWith(t, b, privateUI)
@@ -182,6 +189,7 @@ func testPrivateFormer(t *testing.T, b bundle) {
 		require.NotContains(t, rawRows(t, b), phonePrefix)
 		require.Equal(t, before, readable(t, s, number), "with every hash")
 	}
+
 	s, locked := unlockedWith(t, b, privateUI), openWith(t, b, privateUI)
 	for _, days := range [][]int{nil, {200, 300}} {
 		eraseOn(t, s, days...)
@@ -195,6 +203,7 @@ func testPrivateFormer(t *testing.T, b bundle) {
 			}
 		}
 	}
+
 	require.NotContains(t, readable(t, s, number), phonePrefix)
 	storetest.Exec(t, b.Bundle, "UPDATE private_keys SET former = former || ' '")
 	require.False(t, verifies(t, s, number), "the list of hashes was rewritten")

@@ -27,6 +27,7 @@ func saveSealed(t *testing.T, bundle bundle) (read func() []any) {
 	saveRolls(t, bundle)
 	storetest.SaveUsers(t, bundle.Bundle, "sun")
 	require.NoError(t, bundle.PrepareFactor(ctx, "sun", "SECRET"))
+
 	_, err := bundle.StartFactor(ctx, "sun", "SECRET", 1, []string{"ONE"})
 	require.NoError(t, err)
 	require.NoError(t, bundle.PrepareFactor(ctx, "sun", "NEXT"))
@@ -37,9 +38,11 @@ func saveSealed(t *testing.T, bundle bundle) (read func() []any) {
 		URL:     "https://robot.example/k",
 	}))
 	require.NoError(t, bundle.ChangeContact(ctx, "sun", record.Contact{Phone: "13800000001"}.Change()))
+
 	_, _, err = bundle.ReserveKey(ctx, "sun", "k", "digest")
 	require.NoError(t, err)
 	require.NoError(t, bundle.FinishKey(ctx, "sun", "k", []byte("answer")))
+
 	complaint := record.Feedback{ID: "f", User: "sun", Text: "太慢"}
 	require.NoError(t, bundle.AddFeedback(ctx, complaint, record.FeedbackLimits{PerDay: 1, Waiting: 1}, nil))
 	require.NoError(t, bundle.AnswerFeedback(ctx, "f", "已经改了", "", complaint.At, nil))
@@ -67,12 +70,14 @@ func saveSealed(t *testing.T, bundle bundle) (read func() []any) {
 		URL:     "https://in.example.cn/",
 		Secret:  "whsec_AAAA",
 	}))
+
 	meeting := committee.Meeting{Case: "XW-CG-2026-009", Round: 1}
 	_, err = bundle.ChangeMember(ctx, meeting, "示例-专家", func(m *committee.Member) error {
 		m.History = make([]committee.Entry, 1)
 		return nil
 	})
 	require.NoError(t, err)
+
 	return func() []any {
 		factor, err1 := bundle.Factor(ctx, "sun")
 		choice, err2 := bundle.NotifyChoice(ctx, "sun")
@@ -84,6 +89,7 @@ func saveSealed(t *testing.T, bundle bundle) (read func() []any) {
 		require.NoError(t, err)
 		subscriptions, err := bundle.Subscriptions(ctx, "")
 		require.NoError(t, err)
+
 		contacts, err := bundle.Contacts(ctx, "sun")
 		require.NoError(t, err)
 		var p people
@@ -111,17 +117,20 @@ func ciphertexts(t *testing.T, b bundle) map[string]string {
 	if b.DB().Postgres() {
 		query = "SELECT tablename FROM pg_tables WHERE schemaname = current_schema()"
 	}
+
 	var tables []string
 	require.NoError(t, b.DB().Read(t.Context()).Raw(query).Scan(&tables).Error)
 	tables = slices.DeleteFunc(tables, func(table string) bool {
 		return table == "filings" || table == "commands" || table == "events"
 	})
+
 	all, sealed := map[string]string{}, regexp.MustCompile(`v1\.[A-Za-z0-9+/]{37}`)
 	for _, row := range storetest.Dump(t, b.Bundle, tables...) {
 		for _, text := range sealed.FindAllString(row, -1) {
 			all[text], _, _ = strings.Cut(row, " ")
 		}
 	}
+
 	return all
 }
 
@@ -167,6 +176,7 @@ func testRenewalYields(t *testing.T, b bundle) {
 	draft, err := b.SaveDraft(ctx, record.Draft{User: "li", ID: "d", Title: "旧", Form: []byte(`{}`)})
 	require.NoError(t, err)
 	b.Unlock(seal.Ring{Keys: []seal.Key{{42}, storetest.SealKey}, First: storetest.SealKey})
+
 	for _, c := range b.EncryptedColumns() {
 		renew := c.Renew
 		if c.Table == "drafts" && c.Name == "title" {
@@ -180,6 +190,7 @@ func testRenewalYields(t *testing.T, b bundle) {
 			require.NoError(t, err)
 		}
 	}
+
 	drafts, err := b.Drafts(ctx, "li")
 	require.NoError(t, err)
 	require.Equal(t, "新", drafts[0].Title)

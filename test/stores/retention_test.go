@@ -110,7 +110,9 @@ func testErasure(t *testing.T, bundle bundle) {
 	require.Equal(t, before, counted())
 
 	var removed []string
-	require.Error(t, bundle.RemoveErasedFiles(ctx, func(context.Context, string) error { return errors.New("not now") }))
+	require.Error(t, bundle.RemoveErasedFiles(ctx, func(context.Context, string) error {
+		return errors.New("not now")
+	}))
 	for range 2 {
 		require.NoError(t, bundle.RemoveErasedFiles(ctx, func(_ context.Context, key string) error {
 			removed = append(removed, key)

@@ -166,6 +166,7 @@ func unseal(t *testing.T, b bundle, p people) {
 	t.Helper()
 	raw, err := b.Raw(t).BeginTx(t.Context(), nil)
 	require.NoError(t, err)
+
 	set := func(table, key string, body any) {
 		text, err := db.Encode(body)
 		require.NoError(t, err)
@@ -175,17 +176,20 @@ func unseal(t *testing.T, b bundle, p people) {
 		require.NoError(t, err)
 		require.Positive(t, n, key)
 	}
+
 	for _, l := range p.Lines {
 		set("poll_lines", "code = '"+l.Code+"'", l)
 	}
 	for _, v := range p.Voters {
 		set("poll_persons", "no = '"+v.No+"'", v)
 	}
+
 	set("poll_objections", "id = '1'", p.Objections[0])
 	set("poll_sheets", "voter = '0002'", p.Sheets[0])
 	for _, v := range append(slices.Clone(p.Electors), electionstest.Voters(1, 7)[6]) {
 		set("electorate_voters", "no = '"+v.No+"'", v)
 	}
+
 	set("electorate_objections", "id = 'o1'", p.Appeals[0])
 	for _, statement := range []string{
 		"UPDATE poll_voters SET proxy = '示例-户主9' WHERE proxy <> ''",
@@ -198,6 +202,7 @@ func unseal(t *testing.T, b bundle, p people) {
 		_, err := raw.ExecContext(t.Context(), statement)
 		require.NoError(t, err)
 	}
+
 	require.NoError(t, raw.Commit())
 }
 
@@ -262,7 +267,9 @@ func testRollsSealed(t *testing.T, bundle bundle) {
 		Proxy:   "示例 - 户主9",
 	}
 	storetest.Refused(t,
-		bundle.Cast(ctx, []ballot.Cast{second}, func(time.Time) time.Time { return storetest.Now.Add(time.Hour) })[0].Err,
+		bundle.Cast(ctx, []ballot.Cast{second}, func(time.Time) time.Time {
+			return storetest.Now.Add(time.Hour)
+		})[0].Err,
 		ballot.CodeProxy,
 	)
 

@@ -23,8 +23,15 @@ func testSearchWords(t *testing.T, all bundle) {
 		require.NoError(t, err)
 		return page.Items
 	}
-	script := storetest.File(t, bundle.Store, purchase.Kind, "XW", "0101", storetest.Now, `{"need":"人口变动抽样住址核对，ＡＰＰ 100%","channel":"talks",
-		"budget":960000,"communities":["0201"],"asked":["明德社工"],"judges":[{"name":"评委甲"}],"bidders":[{"name":"密封公司"}],"unknown":"表外文字"}`)
+	script := storetest.File(t,
+		bundle.Store,
+		purchase.Kind,
+		"XW",
+		"0101",
+		storetest.Now,
+		`{"need":"人口变动抽样住址核对，ＡＰＰ 100%","channel":"talks",
+		"budget":960000,"communities":["0201"],"asked":["明德社工"],"judges":[{"name":"评委甲"}],"bidders":[{"name":"密封公司"}],"unknown":"表外文字"}`,
+	)
 	storetest.AppendAll(t, bundle, script)
 	finds := func(text string) bool {
 		return len(listed(storetest.Everything, record.CaseFilter{Text: text})) == 1

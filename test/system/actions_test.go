@@ -106,7 +106,10 @@ func TestEveryActionThroughTheAPI(t *testing.T) {
 			signer = task
 		}
 	}
-	town.act(t, "czj.zhang", finance, http.StatusOK, "", map[string]any{"action": "remove_signer", "removed": signer.ID})
+	town.act(t, "czj.zhang", finance, http.StatusOK, "", map[string]any{
+		"action":  "remove_signer",
+		"removed": signer.ID,
+	})
 	require.Equal(t, record.TaskOpen, town.byID(t, number, finance).State)
 	town.act(t, "czj.zhang", finance, http.StatusConflict, "signer.none", map[string]any{
 		"action":  "remove_signer",
@@ -178,7 +181,8 @@ func TestEveryActionThroughTheAPI(t *testing.T) {
 		"action": "transfer",
 		"target": to("office.xu", "XW-SGB"),
 	})
-	town.onCase(t, "office.qian", number, http.StatusForbidden, "", map[string]any{"action": "withdraw", "opinion": "不办了"})
+	town.onCase(t, "office.qian", number, http.StatusForbidden, "",
+		map[string]any{"action": "withdraw", "opinion": "不办了"})
 	town.onCase(t, "tjj.sun", number, http.StatusForbidden, "", map[string]any{"action": "terminate", "opinion": "不办了"})
 	town.onCase(t, "ops.bai", number, http.StatusUnprocessableEntity, "", map[string]any{"action": "terminate"})
 	town.onCase(t, "tjj.sun", number, http.StatusOK, "", map[string]any{"action": "withdraw", "opinion": "任务取消"})
@@ -197,7 +201,11 @@ func TestEveryActionThroughTheAPI(t *testing.T) {
 		map[string]any{"action": "escalate", "opinion": "催不动"})
 	town.act(t, "ops.bai", first.ID, http.StatusUnprocessableEntity, "extend.days",
 		map[string]any{"action": "extend", "opinion": "系统停机两日"})
-	town.act(t, "ops.bai", first.ID, http.StatusOK, "", map[string]any{"action": "extend", "days": 2, "opinion": "系统停机两日"})
+	town.act(t, "ops.bai", first.ID, http.StatusOK, "", map[string]any{
+		"action":  "extend",
+		"days":    2,
+		"opinion": "系统停机两日",
+	})
 	require.Greater(t, town.byID(t, other, first.ID).Day, first.Day)
 	town.act(t, "ops.bai", first.ID, http.StatusConflict, "extend.once", map[string]any{
 		"action":  "extend",

@@ -92,14 +92,18 @@ func TestABatchIsKilledAndGoesOn(t *testing.T) {
 		"the case whose turn it was comes to its end, and no other begins")
 	require.Positive(t, stood.Counts.Planned, "it was over before it was stopped")
 	b = town.decideBatch(t, b.ID, "resume", b.Version)
-	eventually(t, "it goes on", settleLimit, func() bool { return town.batch(t, b.ID).Counts.Done >= stood.Counts.Done+5 })
+	eventually(t, "it goes on", settleLimit, func() bool {
+		return town.batch(t, b.ID).Counts.Done >= stood.Counts.Done+5
+	})
 	program.kill()
 
 	program, town = town.restart(t, dir)
 	found := town.batch(t, b.ID)
 	t.Logf("killed with %+v", found.Counts)
 	require.Positive(t, found.Counts.Planned, "it was over before the program died: the test proves nothing")
-	eventually(t, "each has its result", 2*sweepLimit, func() bool { return town.batch(t, b.ID).State == ops.BatchDone })
+	eventually(t, "each has its result", 2*sweepLimit, func() bool {
+		return town.batch(t, b.ID).State == ops.BatchDone
+	})
 	done := town.batch(t, b.ID)
 	require.Equal(t, ops.BatchCounts{Total: n, Done: n - 1, Skipped: 1}, done.Counts)
 	require.Len(t, town.items(t, b.ID, "skipped"), 1)
@@ -122,12 +126,14 @@ func testABatchThatEndsCases(t *testing.T, w *town) {
 		w.task(t, number, "formal-review", "office.qian")
 		numbers = append(numbers, number)
 	}
+
 	var b opsapi.BatchView
 	w.as(t, "ops.bai").post(t, "/batches", map[string]any{
 		"cases":  map[string]any{"text": "要终止的一件"},
 		"remedy": "terminate",
 		"reason": "区划调整",
 	}, &b)
+
 	refused := w.as(t, "ops.bai").do(t, request{
 		Method: "POST",
 		Path:   "/batches/" + b.ID + "/run",
@@ -135,12 +141,14 @@ func testABatchThatEndsCases(t *testing.T, w *town) {
 	})
 	require.Equal(t, http.StatusConflict, refused.Status)
 	require.True(t, refused.says(ops.CodeBatchUnconfirmed), "%s", refused)
+
 	w.as(t, "dc.hua").post(t, "/batches/"+b.ID+"/confirm", map[string]any{"version": b.Version, "reason": "文件已核对"}, &b)
 	got := w.as(t, "ops.bai").post(t, "/cases/"+numbers[0]+"/actions", map[string]any{
 		"action":  "terminate",
 		"opinion": "先行终止",
 	}, nil)
 	require.Equal(t, http.StatusOK, got.Status, "%s", got)
+
 	b = w.decideBatch(t, b.ID, "run", b.Version)
 	eventually(t, "each has its result", sweepLimit, func() bool { return w.batch(t, b.ID).State == ops.BatchDone })
 	require.Equal(t, ops.BatchCounts{Total: 3, Done: 2, Skipped: 1}, w.batch(t, b.ID).Counts)
@@ -167,8 +175,10 @@ func TestARehearsalAsksLittle(t *testing.T) {
 			w.task(t, number, "formal-review", "office.qian")
 		}
 	}
+
 	file("少数", 2)
 	file("多数", 12)
+
 	// statements counts how often each text was sent to the database.
 	statements := func(title string, order map[string]any) map[string]int {
 		spans.Reset()
@@ -179,6 +189,7 @@ func TestARehearsalAsksLittle(t *testing.T) {
 			all = trace(spans.GetSpans(), "POST /batches")
 			return whole(all)
 		})
+
 		sent := map[string]int{}
 		for _, s := range all {
 			for _, a := range s.Attributes {
@@ -187,9 +198,11 @@ func TestARehearsalAsksLittle(t *testing.T) {
 				}
 			}
 		}
+
 		require.NotEmpty(t, sent)
 		return sent
 	}
+
 	for name, x := range map[string]struct {
 		order map[string]any
 		each  int

@@ -117,6 +117,7 @@ func clusterOn(t *testing.T, dsn, engine string) *cluster {
 			"GONGZHI_BALLOT_KEY=" + strings.Repeat("0b", 32),
 		},
 	}
+
 	c.command(t, "", "migrate")
 	c.command(t, "", "migrate") // it may be repeated
 	seedDistrict(t, dsn, c.password)
@@ -325,6 +326,7 @@ func (c *cluster) underFire(
 		login, key string
 		q          request
 	}
+
 	var calls []call
 	for login, stage := range stages {
 		task, key := w.task(t, number, stage, login), crand.Text()
@@ -334,9 +336,11 @@ func (c *cluster) underFire(
 			q:     request{Method: "POST", Path: actions(task.ID), Body: decision(procedure.Agree, ""), Key: key},
 		})
 	}
+
 	var mu sync.Mutex
 	var written []acknowledged
 	var faults []string
+
 	var all sync.WaitGroup
 	var once sync.Once
 	silent := 0
@@ -346,6 +350,7 @@ func (c *cluster) underFire(
 			if err != nil {
 				return
 			}
+
 			r, err := p.send(x.q)
 			once.Do(func() { _ = victim.cmd.Process.Kill() })
 			if err != nil {
@@ -357,8 +362,10 @@ func (c *cluster) underFire(
 					r, err = q.send(x.q)
 				}
 			}
+
 			mu.Lock()
 			defer mu.Unlock()
+
 			switch {
 			case err != nil:
 				faults = append(faults, err.Error())
@@ -369,6 +376,7 @@ func (c *cluster) underFire(
 			}
 		})
 	}
+
 	all.Wait()
 	<-victim.exited
 	require.Empty(t, faults)
@@ -379,6 +387,7 @@ func (c *cluster) underFire(
 			promised++
 		}
 	}
+
 	t.Logf("%s killed: %d answers, %d of them promises, %d repeated", victim.name, len(written), promised, silent)
 	return written
 }

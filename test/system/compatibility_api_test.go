@@ -69,6 +69,7 @@ func readAPI(t *testing.T, file string) api {
 		name, optional := strings.CutSuffix(name, "?")
 		all[block] = append(all[block], member{name, optional, kind, values})
 	}
+
 	return all
 }
 
@@ -106,6 +107,7 @@ func apiOf(t *testing.T, checkout string) api {
 		Components struct{ Schemas map[string]schema }
 	}
 	require.NoError(t, json.Unmarshal(raw, &document))
+
 	all := api{}
 	for path, operations := range document.Paths {
 		for method, o := range operations {
@@ -124,6 +126,7 @@ func apiOf(t *testing.T, checkout string) api {
 			all[strings.ToUpper(method)+" "+path] = sorted(members)
 		}
 	}
+
 	for name, s := range document.Components.Schemas {
 		members := []member{}
 		for field, of := range s.Properties {
@@ -131,6 +134,7 @@ func apiOf(t *testing.T, checkout string) api {
 		}
 		all[name] = sorted(members)
 	}
+
 	require.NotEmpty(t, all)
 	return all
 }
@@ -160,6 +164,7 @@ func (s schema) kind() string {
 	case s.Type == nil:
 		return "any"
 	}
+
 	kind := strings.Trim(strings.ReplaceAll(fmt.Sprint(s.Type), " ", "|"), "[]") // one word, or a list of them
 	if s.Format != "" {
 		kind += ":" + s.Format
@@ -193,6 +198,7 @@ func (a api) places() map[string]place {
 			add(inner, at+marks+"."+inner.name, at, sent, append(slices.Clone(above), name))
 		}
 	}
+
 	for operation, members := range a {
 		if !strings.Contains(operation, " ") {
 			continue
@@ -203,6 +209,7 @@ func (a api) places() map[string]place {
 			add(m, operation+" "+m.name, operation, !answer, nil)
 		}
 	}
+
 	return all
 }
 
@@ -234,6 +241,7 @@ func broken(offered, today api) []string {
 			}
 		}
 	}
+
 	for _, at := range slices.Sorted(maps.Keys(now)) {
 		is := now[at]
 		_, known := before[at]
@@ -241,5 +249,6 @@ func broken(offered, today api) []string {
 			out = append(out, at+" is new and required")
 		}
 	}
+
 	return out
 }

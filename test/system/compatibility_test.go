@@ -160,17 +160,21 @@ func exported(t *testing.T, checkout string) []string {
 	for _, p := range public {
 		cmd.Args = append(cmd.Args, "./"+p)
 	}
+
 	cmd.Dir, cmd.Stderr = checkout, t.Output()
 	out, err := cmd.Output()
 	require.NoError(t, err)
+
 	files := map[string]string{}
 	for line := range strings.Lines(string(out)) {
 		path, file, _ := strings.Cut(strings.TrimSpace(line), "=")
 		files[path] = file
 	}
+
 	read := importer.ForCompiler(token.NewFileSet(), "gc", func(path string) (io.ReadCloser, error) {
 		return os.Open(files[path])
 	})
+
 	var all []string
 	for _, p := range public {
 		pkg, err := read.Import("gongzhi/" + p)
@@ -181,6 +185,7 @@ func exported(t *testing.T, checkout string) []string {
 			}
 		}
 	}
+
 	return all
 }
 
@@ -192,10 +197,12 @@ func describe(o types.Object) []string {
 	if f, ok := o.(*types.Func); ok {
 		return []string{name + " " + say(nameless(f.Signature()))}
 	}
+
 	named, ok := o.Type().(*types.Named)
 	if _, isType := o.(*types.TypeName); !ok || !isType {
 		return []string{name + " " + say(o.Type())}
 	}
+
 	all := []string{name + " type " + say(named.Underlying())}
 	if s, ok := named.Underlying().(*types.Struct); ok {
 		all = []string{name + " type struct"}
@@ -206,12 +213,14 @@ func describe(o types.Object) []string {
 			}
 		}
 	}
+
 	methods := types.NewMethodSet(types.NewPointer(named))
 	for i := range methods.Len() {
 		if m := methods.At(i).Obj().(*types.Func); m.Exported() {
 			all = append(all, name+"."+m.Name()+" "+say(nameless(m.Signature())))
 		}
 	}
+
 	return all
 }
 
@@ -259,6 +268,7 @@ func commandsOf(t *testing.T) (all []string) {
 			}
 		}
 	}
+
 	look("gongzhi")
 	look("gongzhi-server")
 	return all
@@ -283,12 +293,14 @@ func TestDeploymentsAgreeWithTheHelp(t *testing.T) {
 			text += string(filetest.Read(t, file))
 		}
 	}
+
 	commands := regexp.MustCompile(`command: \[(gongzhi[^]]*)]`).FindAllStringSubmatch(text, -1)
 	require.Len(t, commands, 7)
 	for _, c := range commands {
 		name, _, _ := strings.Cut(strings.ReplaceAll(c[1], ",", ""), " --")
 		require.Contains(t, help(t, strings.Split(c[1], ", ")...), "Usage:\n  "+name)
 	}
+
 	settings := help(t, "gongzhi-server")
 	// lines of .env that are withheld from a program
 	text = regexp.MustCompile(`(?m)^.*: ""$`).ReplaceAllString(text, "")

@@ -57,6 +57,7 @@ func testTwoOfficialsDecideAtOnce(t *testing.T, w *town) {
 		number := w.file(t, "tjj.sun", admission.Kind, application("两人同办"))
 		task := w.task(t, number, "formal-review", "office.qian")
 		const opinion = "材料不全，请补正"
+
 		replies := together(t,
 			func() (reply, error) {
 				return officials[0].send(request{
@@ -72,6 +73,7 @@ func testTwoOfficialsDecideAtOnce(t *testing.T, w *town) {
 					Body:   decision(procedure.Supplement, opinion),
 				})
 			})
+
 		first := slices.IndexFunc(replies, func(r reply) bool { return r.Status == http.StatusOK })
 		require.GreaterOrEqual(t, first, 0, "round %d: nobody was first: %s | %s", round, replies[0], replies[1])
 		second := 1 - first
@@ -79,6 +81,7 @@ func testTwoOfficialsDecideAtOnce(t *testing.T, w *town) {
 		p := replies[second].Refusal()
 		require.Equal(t, "task.closed", p.Code, "round %d", round)
 		require.Contains(t, p.Detail, names[first]+"已先一步", "round %d", round)
+
 		if second == 1 {
 			require.Contains(t, p.Detail, "已保存为草稿", "round %d", round)
 			var drafts []struct {
@@ -91,6 +94,7 @@ func testTwoOfficialsDecideAtOnce(t *testing.T, w *town) {
 				return d.Form.Task == task.ID && d.Form.Opinion == opinion
 			}), "round %d: the opinion is lost", round)
 		}
+
 		require.Equal(t, 1, answers(t, w, number, "formal-review", ""), "round %d", round)
 	}
 }

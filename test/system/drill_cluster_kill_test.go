@@ -65,6 +65,7 @@ func TestDrillClusterKills(t *testing.T) {
 			strike: func() { close(strike) },
 			form:   soon,
 		}
+
 		worked := make(chan struct{})
 		seed := r.Uint64()
 		go func() {
@@ -76,11 +77,13 @@ func TestDrillClusterKills(t *testing.T) {
 		k.mu.Lock()
 		back := len(k.written)
 		k.mu.Unlock()
+
 		eventually(t, "the crowd works on after the "+name+" was killed", sweepLimit, func() bool {
 			k.mu.Lock()
 			defer k.mu.Unlock()
 			return len(k.written) >= back+10
 		})
+
 		over.Store(true)
 		<-worked
 		require.Empty(t, k.failures, name)

@@ -29,6 +29,7 @@ func enterOwnNamespaces(t *testing.T) bool {
 	if os.Getenv(marker) != "" {
 		return true
 	}
+
 	if os.Geteuid() != 0 {
 		t.Skip("only root may run programs as other users")
 	}
@@ -58,6 +59,7 @@ func newComposeHost(t *testing.T) *composeHost {
 		root:     t.TempDir(),
 		images:   map[string]composeImage{},
 	}
+
 	h.script(t, `
 		mount -t tmpfs run /run
 		hostname container
@@ -69,6 +71,7 @@ func newComposeHost(t *testing.T) *composeHost {
 		compose=$(../../tools/scripts/need-compose --no-install)
 		cp "$compose" testdata/compose/docker "$1/programs"
 		cp -R ../../docker-compose.yml ../../deploy "$2"`, h.root, h.root+composeCheckout)
+
 	return h
 }
 
@@ -102,9 +105,11 @@ func (h *composeHost) runLine(t *testing.T, dir, line string) string {
 	for _, p := range h.started {
 		require.NoError(t, os.WriteFile(filepath.Join(h.root, "tmp", p.service+".log"), []byte(p.out.String()), 0o600))
 	}
+
 	asked := filepath.Join(h.root, "tmp", "arguments")
 	require.NoError(t, os.WriteFile(asked, nil, 0o600))
 	text := "alias docker=/usr/local/bin/docker\numask 077\ncd " + dir + "\n" + line
+
 	out, err := exec.CommandContext(
 		t.Context(),
 		"unshare",
@@ -123,6 +128,7 @@ func (h *composeHost) runLine(t *testing.T, dir, line string) string {
 		text,
 	).CombinedOutput()
 	require.NoError(t, err, "%s: %s", line, out)
+
 	if command := string(filetest.Read(t, asked)); command != "" {
 		h.compose(t, command)
 	}
@@ -142,6 +148,7 @@ func (h *composeHost) compose(t *testing.T, command string) {
 	t.Helper()
 	var project composeProject
 	text := string(filetest.Read(t, filepath.Join(h.root, "tmp", "project.json")))
+
 	// The output is itself a Compose file, in which a dollar sign is doubled.
 	text = strings.ReplaceAll(text, "$$", "$")
 	require.NoError(t, json.Unmarshal([]byte(text), &project))

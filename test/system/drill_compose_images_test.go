@@ -30,6 +30,7 @@ func (h *composeHost) image(t *testing.T, reference string) composeImage {
 	if image, ok := h.images[reference]; ok {
 		return image
 	}
+
 	image := composeImage{stopSignal: syscall.SIGTERM}
 	// Temporal's images are Alpine, whose shell is BusyBox.
 	alpineShell := installed(t, "busybox", "need-images") + ":/bin/sh:ro"
@@ -64,6 +65,7 @@ func (h *composeHost) image(t *testing.T, reference string) composeImage {
 	default:
 		t.Fatalf("the drill has no programs for the image %s", reference)
 	}
+
 	bin := filepath.Join(t.TempDir(), "bin")
 	h.script(t, `install -D -t "$@"`, append([]string{bin}, programs...)...)
 	image.mounts = append(image.mounts, bin+":/usr/local/bin:ro")

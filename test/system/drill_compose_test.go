@@ -159,8 +159,10 @@ func foundDistrict(t *testing.T, address string) *town {
 	addUnits(procedure.Community, "XW-01", "0101", "0102", "0103")
 	addUnits(procedure.Community, "XW-02", "0201", "0202")
 
-	needed := strings.Fields(`tjj.sun office.qian office.xu zzb.he sgb.lv mzj.shi czj.zhang sfj.kong jw.cao lxh.zhao jd01.jin jd02.wei
-		sq0101.tao sq0102.jiang sq0103.qi sq0201.xie sq0202.zou ops.bai audit.dou`)
+	needed := strings.Fields(
+		`tjj.sun office.qian office.xu zzb.he sgb.lv mzj.shi czj.zhang sfj.kong jw.cao lxh.zhao jd01.jin jd02.wei
+		sq0101.tao sq0102.jiang sq0103.qi sq0201.xie sq0202.zou ops.bai audit.dou`,
+	)
 	for _, p := range demo.People() {
 		if !slices.Contains(needed, p.Login) {
 			continue

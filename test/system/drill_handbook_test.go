@@ -54,6 +54,7 @@ func TestDrillHandbook(t *testing.T) {
 	if packages == "" {
 		packages = packPrograms(t)
 	}
+
 	parts := map[string]func(*testing.T, *handbookReader){"machine": followOneMachine, "cluster": followCluster}
 	finished := 0
 	for name, follow := range parts {
@@ -64,6 +65,7 @@ func TestDrillHandbook(t *testing.T) {
 			finished++
 		})
 	}
+
 	if finished == len(parts) { // otherwise a part has failed, or -run has left it out
 		require.Empty(t, unaccounted(book.blocks, notRun))
 	}

@@ -30,6 +30,7 @@ func TestDrillKills(t *testing.T) {
 	w.signInCrowd(t)
 	k, stop := busy(t, w)
 	dead, all := map[string]int{}, 0
+
 	dies := func(name string, percent int) bool {
 		// the first round kills each kind of program, however few kills are asked for
 		if dead[name] > 0 && r.IntN(100) >= percent {
@@ -39,6 +40,7 @@ func TestDrillKills(t *testing.T) {
 		all++
 		return true
 	}
+
 	deadline, limited := t.Deadline() // what was done until then is still judged
 	for all < *kills && (!limited || time.Until(deadline) > 5*time.Minute) {
 		k.more(t, 8+r.IntN(16))
@@ -49,26 +51,31 @@ func TestDrillKills(t *testing.T) {
 		if noEngine {
 			engine.kill()
 		}
+
 		for _, p := range ours {
 			if dies(p.name, 85) {
 				p.kill()
 			}
 		}
+
 		if noDatabase {
 			require.NoError(t, pg.Start(t.Context()))
 		}
 		if noEngine {
 			engine = temporalOn(t, engineDSN, listen)
 		}
+
 		cluster.supervise(t, ours)
 		to(ours[0], ours[1])
 	}
+
 	k.more(t, 10)
 	stop()
 	require.Empty(t, k.failures)
 	written := append(k.written, k.repeat(t)...)
 	t.Logf("%d kills %v, %d writes acknowledged, %d sent again for want of an answer",
 		all, dead, len(written), len(k.unknown))
+
 	eventually(t, "every command is settled", 3*sweepLimit, func() bool { return pending(t, db) == 0 })
 	require.Empty(t, lost(t, db, written))
 	require.Empty(t,
@@ -76,6 +83,7 @@ func TestDrillKills(t *testing.T) {
 			"SELECT command FROM events WHERE type = 'task.answered' GROUP BY command HAVING count(*) > 1"),
 		"answered twice",
 	)
+
 	goOn(t, w)
 	require.Contains(t, cluster.command(t, "", "verify", "all"),
 		strconv.Itoa(len(storetest.QueryRows(t, db, "SELECT case_number FROM filings")))+" 件办件")

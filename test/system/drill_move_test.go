@@ -27,6 +27,7 @@ func (c *cluster) demonstrate(t *testing.T) *town {
 	t.Helper()
 	cfg, err := config.Load(c.setting)
 	require.NoError(t, err)
+
 	a, err := app.New(t.Context(), cfg, app.Parts{
 		Server: true,
 		Worker: true,
@@ -38,6 +39,7 @@ func (c *cluster) demonstrate(t *testing.T) *town {
 		},
 	})
 	require.NoError(t, err)
+
 	t.Cleanup(func() { require.NoError(t, a.Close()) })
 	return newTown("http://"+a.Addr, demo.Password)
 }

@@ -95,6 +95,7 @@ func TestDrillOutsidePooler(t *testing.T) {
 			portOf(address),
 			mode,
 		), 0o600))
+
 		args := []string{config}
 		if os.Geteuid() == 0 {
 			args = append(args, "-u", "nobody")
@@ -140,8 +141,13 @@ func TestDrillOutsidePooler(t *testing.T) {
 func TestDrillOutsideStore(t *testing.T) {
 	dir, address := t.TempDir(), freeAddress(t)
 	config := filepath.Join(dir, "s3.json")
-	require.NoError(t, os.WriteFile(config, []byte(`{"identities": [{"name": "gongzhi", "actions": ["Admin", "Read", "Write"],
-		"credentials": [{"accessKey": "id", "secretKey": "right-secret"}]}]}`), 0o600))
+	require.NoError(t, os.WriteFile(
+		config,
+		[]byte(`{"identities": [{"name": "gongzhi", "actions": ["Admin", "Read", "Write"],
+		"credentials": [{"accessKey": "id", "secretKey": "right-secret"}]}]}`),
+		0o600,
+	))
+
 	args := []string{
 		"server",
 		"-dir=" + dir,
@@ -155,12 +161,14 @@ func TestDrillOutsideStore(t *testing.T) {
 		"-s3.localSocket=" + dir + "/s3",
 		"-filer.localSocket=" + dir + "/filer",
 	}
+
 	for _, port := range []string{
 		"master.port", "master.port.grpc", "volume.port", "volume.port.grpc", "filer.port", "filer.port.grpc",
 		"s3.port.grpc",
 	} {
 		args = append(args, "-"+port+"="+portOf(freeAddress(t)))
 	}
+
 	// it makes a bucket for an administrator's first upload
 	weed := outside(t, address, nil, installed(t, "weed", "need-seaweedfs"), args...)
 	c := newCluster(t, nil).changed("GONGZHI_BLOB_URL=s3://gongzhi?region=here&endpoint=http://"+address,
@@ -172,6 +180,7 @@ func TestDrillOutsideStore(t *testing.T) {
 	require.Contains(t, c.changed("AWS_SECRET_ACCESS_KEY=wrong-secret").doctor(t, 1), "对象存储不认凭据")
 	require.Contains(t,
 		c.changed("AWS_ACCESS_KEY_ID=", "AWS_SECRET_ACCESS_KEY=", "HOME="+dir).doctor(t, 1), "没有对象存储的凭据")
+
 	weed.kill()
 	require.Contains(t, c.doctor(t, 1), "写不进去：连接被拒绝")
 }
@@ -200,6 +209,7 @@ func TestDrillOutsideMail(t *testing.T) {
 	lender.Close()
 	key, err := x509.MarshalPKCS8PrivateKey(lender.TLS.Certificates[0].PrivateKey)
 	require.NoError(t, err)
+
 	file := filepath.Join(t.TempDir(), "mail.pem")
 	require.NoError(t, os.WriteFile(
 		file,
@@ -207,6 +217,7 @@ func TestDrillOutsideMail(t *testing.T) {
 			pem.EncodeToMemory(&pem.Block{Type: "PRIVATE KEY", Bytes: key})...),
 		0o600,
 	))
+
 	all := newCluster(t, nil).changed("GONGZHI_SMTP_USER=gongzhi", "GONGZHI_SMTP_PASSWORD=right-secret",
 		"GONGZHI_SMTP_FROM=共治 <gongzhi@example.cn>", "SSL_CERT_FILE="+file)
 	for kind, asStartTLS := range map[string]string{"starttls": "", "tls": "没有回答", "none": "不支持 STARTTLS"} {
@@ -244,11 +255,13 @@ func TestDrillOutsideRollback(t *testing.T) {
 		"--namespace=gongzhi-sweeps",
 		"--dynamic-config-value=frontend.enableServerVersionCheck=false",
 	)
+
 	c := clusterOn(t, pgtest.Schema(t), address)
 	require.Contains(t, c.doctor(t, 0), "还没有启动")
 	require.Contains(t, c.changed("GONGZHI_TEMPORAL_NAMESPACE=other").doctor(t, 1), "没有命名空间 other")
 	require.Contains(t, c.changed("GONGZHI_TEMPORAL_TLS=yes").doctor(t, 1), "不使用 TLS")
 	w := newTown(c.server(t).url, c.password)
+
 	worker := func(versions string) (p *program, ready func() bool) {
 		metrics := freeAddress(t)
 		return c.changed("GONGZHI_WORKER_VERSIONS="+versions, "GONGZHI_METRICS_LISTEN="+metrics).worker(t),
@@ -257,6 +270,7 @@ func TestDrillOutsideRollback(t *testing.T) {
 				return err == nil && r.Body.Close() == nil && r.StatusCode == http.StatusOK
 			}
 	}
+
 	newer, ready := worker("yes")
 	eventually(t, "the new worker is ready", settleLimit, ready)
 	number := w.file(t, "tjj.sun", admission.Kind, soon("退回以前"))
@@ -264,6 +278,7 @@ func TestDrillOutsideRollback(t *testing.T) {
 	newer.stop(t)
 	_, ready = worker("")
 	require.False(t, ready())
+
 	operator := w.as(t, "ops.bai")
 	var health struct{ Troubles []struct{ Text string } }
 	eventually(t, "health names both versions", 3*time.Minute, func() bool {
@@ -272,6 +287,7 @@ func TestDrillOutsideRollback(t *testing.T) {
 	})
 	require.Contains(t, c.doctor(t, 1), "gongzhi-worker take-over")
 	require.Zero(t, launch(t, c.env, "gongzhi-worker", "take-over").ends(t))
+
 	eventually(t, "the old worker is ready", settleLimit, ready)
 	w.answer(t, "office.qian", number, "formal-review", procedure.Accept, "")
 	eventually(t, "nothing is listed", 2*sweepLimit, func() bool { return len(w.stuck(t, ops.NoWorker)) == 0 })

@@ -27,6 +27,7 @@ func TestDrillProxies(t *testing.T) {
 	lender.EnableHTTP2 = true
 	lender.StartTLS()
 	defer lender.Close()
+
 	key, err := x509.MarshalPKCS8PrivateKey(lender.TLS.Certificates[0].PrivateKey)
 	require.NoError(t, err)
 	for name, c := range map[string]struct{ sample, around, args string }{

@@ -134,6 +134,7 @@ func balancer(t *testing.T) (base string, to func(...*program)) {
 			http.Error(w, `{"detail":"没有应答"}`, http.StatusServiceUnavailable)
 		},
 	})
+
 	t.Cleanup(front.Close)
 	return front.URL, func(all ...*program) { servers.Store(&all) }
 }

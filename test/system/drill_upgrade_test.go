@@ -37,8 +37,10 @@ func TestDrillUpgrade(t *testing.T) {
 	listen := freeAddress(t)
 	temporalOn(t, pgtest.Schema(t), listen)
 	seeded := clusterOn(t, pgtest.Schema(t), listen)
-	cluster := seeded.with(pgtest.Schema(t), "GONGZHI_WORKER_VERSIONS=yes", "GONGZHI_PAYLOAD_KEY="+strings.Repeat("0c", 32))
-	plain := cluster.changed("GONGZHI_WORKER_VERSIONS=") // all builds are called dev: only the last worker carries a version
+	cluster := seeded.with(pgtest.Schema(t), "GONGZHI_WORKER_VERSIONS=yes",
+		"GONGZHI_PAYLOAD_KEY="+strings.Repeat("0c", 32))
+	// all builds are called dev: only the last worker carries a version
+	plain := cluster.changed("GONGZHI_WORKER_VERSIONS=")
 	require.Zero(t, launch(t, plain.env, former+"/gongzhi-server", "migrate").ends(t))
 	copyPeople(t, seeded, cluster)
 	oldWorker := launch(t, plain.env, former+"/gongzhi-worker").ready(t, "共治办理程序已启动")
@@ -120,6 +122,7 @@ func copyPeople(t *testing.T, from, to *cluster) {
 	target, err := pgx.Connect(t.Context(), to.dsn)
 	require.NoError(t, err)
 	defer target.Close(t.Context())
+
 	for _, table := range []string{"units", "users", "posts", "list_versions", "list_items", "list_allocations"} {
 		columns := storetest.QueryRows(t, to.open(t),
 			"SELECT quote_ident(column_name) FROM information_schema.columns WHERE table_name = $1", table)

@@ -86,6 +86,7 @@ func looksWell(t *testing.T, c client.Client, insp *engine.Inspector) {
 		return err == nil && len(lanes) == 2 && lanes[0].Kind == "workflow" && lanes[1].Kind == "activity" &&
 			len(lanes[0].Pollers) > 0 && len(lanes[1].Pollers) > 0
 	})
+
 	for _, l := range lanes {
 		require.True(t, strings.HasPrefix(l.Pollers[0].Identity, strconv.Itoa(os.Getpid())+"@"), l.Pollers[0].Identity)
 		require.WithinDuration(t, time.Now(), l.Pollers[0].Seen, settleLimit)
@@ -93,6 +94,7 @@ func looksWell(t *testing.T, c client.Client, insp *engine.Inspector) {
 	version, err := insp.Version(t.Context())
 	require.NoError(t, err)
 	require.Regexp(t, `^\d+\.\d+\.\d+`, version)
+
 	kept, err := insp.Retention(t.Context())
 	require.NoError(t, err)
 	require.Equal(t, embedded.DefaultRetention, kept)

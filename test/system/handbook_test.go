@@ -48,6 +48,7 @@ func printedBlocks(page, text string) (blocks []printedBlock) {
 			section = page + "#" + strings.TrimLeft(line, "# ")
 		}
 	}
+
 	return blocks
 }
 

@@ -42,6 +42,7 @@ func spoiledApplications(t *testing.T) []spoiled {
 	renamed := func(from, to string) map[string]any {
 		return with(t, func(f map[string]any) { f[to] = f[from]; delete(f, from) })
 	}
+
 	return []spoiled{
 		{name: "no body", body: "", status: 400, code: "input.malformed"},
 		{name: "null", body: "null", status: 422, code: ""},
@@ -223,6 +224,7 @@ func testBadApplications(t *testing.T, w *town) {
 			t.Errorf("%s: want %d %s, got %s", c.name, c.status, c.code, r)
 		}
 	}
+
 	// The check beside the form says the same and never writes.
 	for _, c := range spoiledApplications(t) {
 		body, isTree := c.body.(map[string]any)
@@ -236,6 +238,7 @@ func testBadApplications(t *testing.T, w *town) {
 			Key:    apiclient.NoKey,
 		})
 	}
+
 	var page struct{ Items []struct{ Number string } }
 	w.as(t, "ops.bai").get(t, "/cases", &page)
 	require.Empty(t, page.Items, "a refused application became a case")

@@ -87,6 +87,7 @@ func (c *crowd) loop(login string, r *rand.Rand, next func(*person, *rand.Rand) 
 		c.note(login + ": " + err.Error())
 		return
 	}
+
 	again := time.Tick(50 * time.Millisecond) // whoever has nothing to do leaves the machine to the programs
 	for c.over == nil || !c.over() {
 		path, body, ok := next(p, r)
@@ -121,16 +122,19 @@ func (c *crowd) next(p *person, r *rand.Rand) (string, any, bool) {
 	if err != nil || got.Status != http.StatusOK {
 		return "", nil, false
 	}
+
 	var page struct{ Items []struct{ Task record.Task } }
 	if json.Unmarshal(got.Body, &page) != nil {
 		return "", nil, false
 	}
+
 	todo := slices.DeleteFunc(page.Items, func(x struct{ Task record.Task }) bool {
 		return x.Task.CaseTitle == leftAlone
 	})
 	if len(todo) == 0 {
 		return "", nil, false
 	}
+
 	task := todo[r.IntN(len(todo))].Task
 	return actions(task.ID), decision(forward(task), "已阅，同意"), true
 }
@@ -151,6 +155,7 @@ func (c *crowd) write(p *person, path string, body any) bool {
 	r, err := p.send(q)
 	c.mu.Lock()
 	defer c.mu.Unlock()
+
 	var done result
 	switch {
 	case err != nil:
@@ -167,6 +172,7 @@ func (c *crowd) write(p *person, path string, body any) bool {
 	default:
 		c.written = append(c.written, acknowledged{q.Key, p.Login, r.Status, done.Number})
 	}
+
 	return true
 }
 
@@ -243,27 +249,32 @@ func goOn(t *testing.T, w *town) {
 	t.Helper()
 	var page struct{ Items []record.Case }
 	w.as(t, "ops.bai").get(t, "/cases?open=true&limit=200", &page)
+
 	promised := map[string]*person{}
 	for _, c := range page.Items {
 		if c.Title == leftAlone {
 			continue
 		}
+
 		task, login := inCourt(t, w, c.Number)
 		if login == "" {
 			continue
 		}
 		p := w.as(t, login)
+
 		got := p.do(t, request{Method: "POST", Path: actions(task.ID), Body: goAhead(t, w, login, task)})
 		// A command that got no answer before the program died may be the task's answer by now.
 		if got.Status == http.StatusConflict && got.says("task.closed") {
 			continue
 		}
+
 		require.Contains(t, []int{http.StatusOK, http.StatusAccepted}, got.Status, "%s does not go on: %s",
 			c.Number, got)
 		var r result
 		got.read(t, &r)
 		promised[r.Command] = p
 	}
+
 	// The engine gives a dead worker's work to the next one after some seconds; until then an action is a promise.
 	for command, p := range promised {
 		eventually(t, p.Login+"'s action "+command+" is done", sweepLimit, func() bool {

@@ -68,6 +68,7 @@ func run(m *testing.M) int {
 	if binaries != "" {
 		return m.Run()
 	}
+
 	var err error
 	binaries, err = os.MkdirTemp("", "gongzhi-programs-")
 	if err != nil {
@@ -75,6 +76,7 @@ func run(m *testing.M) int {
 		return 1
 	}
 	defer os.RemoveAll(binaries)
+
 	build := exec.Command("go", "build", "-buildvcs=false", "-ldflags=-s -w", "-o", binaries, "./cmd/gongzhi",
 		"./cmd/gongzhi-server", "./cmd/gongzhi-worker", "./test/system/cmd/engine", "./test/system/cmd/linked")
 	build.Dir = filepath.Join("..", "..")
@@ -82,5 +84,6 @@ func run(m *testing.M) int {
 		fmt.Fprintf(os.Stderr, "build: %v\n%s", err, out)
 		return 1
 	}
+
 	return m.Run()
 }

@@ -29,6 +29,7 @@ func emptyCluster(t *testing.T, data string) *cluster {
 	eng := startEngine(t, t.TempDir(), sweepsNamespace())
 	key := filetest.Read(t, filepath.Join(data, "ballot.key"))
 	c := &cluster{engine: eng, dsn: pgtest.Schema(t)}
+
 	c.env = append(
 		engineAccess(eng.Credential()),
 		"GONGZHI_DATABASE_URL="+c.dsn,
@@ -39,6 +40,7 @@ func emptyCluster(t *testing.T, data string) *cluster {
 		"GONGZHI_BALLOT_KEY="+strings.TrimSpace(string(key)),
 		"GONGZHI_PAYLOAD_KEY="+strings.Repeat("0c", 32),
 	)
+
 	return c
 }
 

@@ -111,6 +111,7 @@ func (m mutant) spoil(v any) any {
 			})] = m.odd()
 			return x
 		}
+
 		name := pick(m, names)
 		switch m.IntN(6) {
 		case 0:
@@ -127,6 +128,7 @@ func (m mutant) spoil(v any) any {
 		default:
 			x[name] = m.spoil(x[name])
 		}
+
 		return x
 	case []any:
 		if len(x) > 0 && m.IntN(3) > 0 {
@@ -168,6 +170,7 @@ func (m mutant) change(q request) request {
 	if err != nil {
 		panic(err) // never: the valid requests are plain data
 	}
+
 	q.Body = raw
 	switch n := m.IntN(20); {
 	case n < 13:
@@ -212,6 +215,7 @@ func (m mutant) change(q request) request {
 			})) +
 			pick(m, []string{"", "/actions", "?limit=-1", "?after=%ff", "/"})
 	}
+
 	return q
 }
 
@@ -223,6 +227,7 @@ func valid(t *testing.T, number, task string) map[string]func() (string, request
 		return func() (string, request) { return login, request{Method: "POST", Path: path, Body: body} }
 	}
 	onCase := "/cases/" + number + "/actions"
+
 	return map[string]func() (string, request){
 		"file":   post("tjj.sun", "/cases", filing(admission.Kind, application("变异"))),
 		"urgent": post("wjj.wu", "/cases", filing(admission.Kind, urgent(t, "变异"))),
@@ -302,6 +307,7 @@ func TestRandomMutations(t *testing.T) {
 	const rounds = 1000
 	m := mutant{random(t)}
 	_, w := demonstration(t)
+
 	number, task := freshTask(t, w)
 	last := w.lastEvent(t, number, 1)
 	refused, taken := 0, map[string]int{}
@@ -316,6 +322,7 @@ func TestRandomMutations(t *testing.T) {
 		if fault := r.fault(); fault != "" {
 			t.Errorf("%s\n  %s", what, fault)
 		}
+
 		now := w.lastEvent(t, number, last.Seq)
 		switch {
 		case r.Status >= 400:
@@ -324,11 +331,13 @@ func TestRandomMutations(t *testing.T) {
 		default:
 			taken[kind]++
 		}
+
 		if now.Hash != last.Hash { // it was valid after all: go on with a fresh case
 			number, task = freshTask(t, w)
 			last = w.lastEvent(t, number, 1)
 		}
 	}
+
 	t.Logf("%d refused, taken: %v", refused, taken)
 	require.Greater(t, refused, rounds/2, "the mutations are too tame")
 	require.NotEmpty(t, taken, "the requests are not valid even before they are spoiled")

@@ -120,6 +120,7 @@ func (r reply) fault() string {
 	if r.Status < 400 {
 		return ""
 	}
+
 	p := r.Refusal()
 	switch {
 	case r.Status >= 500:
@@ -131,11 +132,13 @@ func (r reply) fault() string {
 	case !servertest.Chinese(p.Detail):
 		return "a refusal without a Chinese sentence: " + r.String()
 	}
+
 	for _, e := range p.Errors {
 		if !stableCode.MatchString(e.Code) || !servertest.Chinese(e.Message) {
 			return "a part of a refusal without code or Chinese message: " + r.String()
 		}
 	}
+
 	return ""
 }
 

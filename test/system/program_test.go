@@ -60,6 +60,7 @@ func launch(t *testing.T, env []string, name string, args ...string) *program {
 	p := &program{name: filepath.Base(name), out: &output{}, exited: make(chan struct{})}
 	p.cmd = command(context.Background(), env, name, args...)
 	p.cmd.Stdout, p.cmd.Stderr = p.out, p.out
+
 	// nothing outlives a test process that is killed
 	p.cmd.SysProcAttr = &syscall.SysProcAttr{Pdeathsig: syscall.SIGKILL}
 	require.NoError(t, p.cmd.Start())
@@ -195,6 +196,7 @@ func (p *program) judge(t *testing.T) {
 	if !t.Failed() {
 		return
 	}
+
 	dir := filepath.Join("..", "artifacts")
 	file := filepath.Join(dir,
 		fmt.Sprintf("%s-%s-%d.log", strings.ReplaceAll(t.Name(), "/", "_"), p.name, p.cmd.Process.Pid))
@@ -202,6 +204,7 @@ func (p *program) judge(t *testing.T) {
 		t.Logf("output of %s could not be kept: %v\n%s", p.name, err, p.out)
 		return
 	}
+
 	t.Logf("output of %s: %s", p.name, file)
 }
 

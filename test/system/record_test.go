@@ -58,6 +58,7 @@ func lost(t *testing.T, db *sql.DB, written []acknowledged) []string {
 			missing = append(missing, fmt.Sprintf("%s was answered with %d and is %s", a.id, a.status, state))
 		}
 	}
+
 	return missing
 }
 
@@ -92,6 +93,7 @@ func dump(t *testing.T, path string) string {
 		slices.Sort(lines)
 		all.WriteString(strings.Join(append(lines, ""), "\n"))
 	}
+
 	require.NoError(t, db.Close())
 	return all.String()
 }
@@ -102,12 +104,14 @@ func ordered(value any) any {
 	if !ok || !strings.HasPrefix(text, "{") {
 		return value
 	}
+
 	in := json.NewDecoder(strings.NewReader(text))
 	in.UseNumber()
 	var object map[string]any
 	if in.Decode(&object) != nil {
 		return value
 	}
+
 	out, err := json.Marshal(object)
 	if err != nil {
 		return value

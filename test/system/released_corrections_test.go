@@ -97,6 +97,7 @@ func (s *script) correctedDefinitions() {
 			awaitsConfirmation,
 		)
 	}
+
 	s.on(back, civil("2026-12-21"), confirms, hasGoneBack)
 	s.on(pending, keptOn, confirms, hasGoneBack)
 	for _, story := range []string{back, pending} {

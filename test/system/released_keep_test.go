@@ -282,6 +282,7 @@ func (w *town) openVote(t *testing.T, title string) (number string, codes []stri
 	for _, l := range letters.Items {
 		codes = append(codes, l.Code)
 	}
+
 	return number, codes
 }
 
@@ -312,6 +313,7 @@ func (w *town) pass(t *testing.T, number, clock string) {
 		})
 		return due
 	}
+
 	end := period("running").Add(time.Minute)
 	if w.script != nil {
 		w.script.play(t, w, end)

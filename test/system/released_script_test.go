@@ -175,12 +175,14 @@ func sends(login, stage string, a procedure.Answer, changes, more fields) script
 		task, who := c.task(t, c.number(), stage, login), c.as(t, login)
 		body := decision(a, "见附件。", c.attach(t, login))
 		maps.Copy(body, more)
+
 		if changes != nil {
 			var d struct{ Filing struct{ Form fields } }
 			who.get(t, "/cases/"+c.number(), &d)
 			maps.Copy(d.Filing.Form, changes)
 			body["form"] = d.Filing.Form
 		}
+
 		got := who.do(t, request{Method: "POST", Path: actions(task.ID), Body: body})
 		// the stories' suppliers share a contact
 		if form, sent := body["form"].(fields); sent && strings.Contains(fmt.Sprint(got), "purchase.sign") {
@@ -192,6 +194,7 @@ func sends(login, stage string, a procedure.Answer, changes, more fields) script
 			form["signs"] = found.Signs
 			got = who.do(t, request{Method: "POST", Path: actions(task.ID), Body: body})
 		}
+
 		require.Less(t, got.Status, 300, "%s: %s", stage, got)
 		eventually(t, stage+" of "+c.number()+" is answered", settleLimit, func() bool {
 			return got.Status == http.StatusOK ||
@@ -294,6 +297,7 @@ func submit(t *testing.T, p *person, path string, values url.Values, file string
 			Content: []byte("示例文件 " + values.Encode()),
 		})
 	}
+
 	r, err := p.send(q)
 	require.NoError(t, err)
 	require.Equal(t, http.StatusOK, r.Status, "%s: %s", path, r.Body)
@@ -354,6 +358,7 @@ func registersContract(login string, winner supplier, years []fields, parts ...i
 			Terms fields
 		}
 		c.as(t, login).get(t, "/contracts/awaited", &awaited)
+
 		for _, a := range awaited {
 			if a.Case != c.number() {
 				continue
@@ -372,6 +377,7 @@ func registersContract(login string, winner supplier, years []fields, parts ...i
 			c.numbers[c.story+" contract"] = contract.ID
 			return
 		}
+
 		t.Fatalf("no contract of %s waits to be registered", c.number())
 	}
 }

@@ -114,8 +114,10 @@ func (s *script) secondMidterm() {
 			"stations": community.arrangements()["stations"],
 		}),
 	)
-	s.at(story, evening(day),
-		community.shortCount(fields{"office": "recalled", "votes": []fields{{"name": member, "for": 30, "against": 70}}})...)
+	s.at(story, evening(day), community.shortCount(fields{
+		"office": "recalled",
+		"votes":  []fields{{"name": member, "for": 30, "against": 70}},
+	})...)
 	s.on(story, day.AddDays(1), endsWith(procedure.Rejected, "罢免没有通过"))
 
 	story, day = "by-election 2", civil("2027-01-10")

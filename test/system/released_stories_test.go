@@ -403,15 +403,18 @@ func (s *script) midterm() {
 		says(community.street, "change", "publish"),
 	)
 	day := civil("2027-01-10")
-	s.on("by-election", civil("2026-11-23"), community.fillsVacancy("departure ended", "2026-11-23"), community.plansByElection(day))
+	s.on("by-election", civil("2026-11-23"), community.fillsVacancy("departure ended", "2026-11-23"),
+		community.plansByElection(day))
 	s.campaign("by-election", community, day, community.candidates("member", 8, 9))
 	s.at("by-election", evening(day), community.counts(1, community.votes("member", 8, 60, 40))...)
-	s.on("by-election", day.AddDays(1), says(community.street, "review", "agree"), endsWith(procedure.Completed, "现有成员 5 人"))
+	s.on("by-election", day.AddDays(1), says(community.street, "review", "agree"),
+		endsWith(procedure.Completed, "现有成员 5 人"))
 
 	ended := map[string]string{"election": "election ended"}
 	s.on("election complaint", civil("2026-12-21"), filesAbout(community.street, "election-complaint",
 		fields{"community": community.code, "by": "示例-申诉人", "received": "2026-12-21", "points": "唱票没有公开。"}, ended))
-	s.on("election complaint", keptOn, says(community.street, "decide", "object"), endsWith(procedure.Rejected, "申诉不成立"))
+	s.on("election complaint", keptOn, says(community.street, "decide", "object"),
+		endsWith(procedure.Rejected, "申诉不成立"))
 	s.on("election void", civil("2026-12-21"),
 		filesAbout(community.street, "election-void", fields{"community": community.code, "points": "唱票没有公开。"}, ended))
 	s.on("election void", keptOn, says(community.street, "annul", "abandon"), endsWith(procedure.Rejected, "不认定无效"))
@@ -466,7 +469,8 @@ func (s *script) midterm() {
 		"office": "recalled",
 		"votes":  []fields{{"name": voterName(community.code, 9), "for": 70, "against": 30}},
 	})...)
-	s.on("recall", civil("2026-12-28"), says(community.street, "change", "publish"), endsWith(procedure.Completed, "罢免通过：1 人"))
+	s.on("recall", civil("2026-12-28"), says(community.street, "change", "publish"),
+		endsWith(procedure.Completed, "罢免通过：1 人"))
 }
 
 // partyElection goes from the request to the count of the members' meeting.
@@ -728,6 +732,7 @@ func (s *script) grantCall(story string, last calendar.Date, form, applicant fie
 		judges = append(judges, fields{"name": judge})
 		sheets = append(sheets, fields{"expert": judge, "bidder": who, "marks": "52 33", "total": "85"})
 	}
+
 	maps.Copy(form, fields{
 		"budget":     120_000_00,
 		"source":     "社区公益金",
@@ -737,9 +742,11 @@ func (s *script) grantCall(story string, last calendar.Date, form, applicant fie
 		"conditions": "依法登记。",
 		"criteria":   []fields{{"name": "切合需求", "most": 60}, {"name": "方案可行", "most": 40}},
 	})
+
 	maps.Copy(applicant, fields{"title": "陪您出门", "price": 50_000_00, "passed": true})
 	s.on(story, last.AddDays(-28), files(buyer, "grant", form),
 		says(buyerHead, "approval", "agree"), fills(buyer, "notice", "publish", fields{"last": last}))
+
 	s.on(
 		story,
 		last.AddDays(1),
@@ -750,6 +757,7 @@ func (s *script) grantCall(story string, last calendar.Date, form, applicant fie
 		}),
 		says(buyerHead, "decision", "agree"),
 	)
+
 	s.on(story, last.AddDays(15), fills(buyer, "objections", "agree", fields{"answers": "没有收到异议。"}),
 		says(buyer, "result", "publish"), publishes(who))
 }

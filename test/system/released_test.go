@@ -253,6 +253,7 @@ func measures(t *testing.T, p *program) (all []string) {
 	eventually(t, "it says where its metrics are", startLimit, func() bool {
 		return measuresAt.MatchString(p.out.String())
 	})
+
 	for name, labels := range scrape(t, measuresAt.FindStringSubmatch(p.out.String())[1]+"/metrics") {
 		if !strings.HasPrefix(name, "gongzhi_") {
 			continue
@@ -262,6 +263,7 @@ func measures(t *testing.T, p *program) (all []string) {
 			all = append(all, name+" "+label)
 		}
 	}
+
 	slices.Sort(all)
 	return all
 }
@@ -274,6 +276,7 @@ func unpack(t *testing.T, archive string) string {
 	defer func() { _ = file.Close() }() // it was only read
 	content, err := gzip.NewReader(file)
 	require.NoError(t, err)
+
 	dir := t.TempDir()
 	for in := tar.NewReader(content); ; {
 		h, err := in.Next()

@@ -57,6 +57,7 @@ func TestTheAccusedNeverSeesWhoReported(t *testing.T) {
 		} {
 			all += string(c.do(t, request{Method: http.MethodGet, Path: path}).Body)
 		}
+
 		archive := c.do(t, request{
 			Method: http.MethodPost,
 			Path:   "/cases/" + number + "/archive.zip",
@@ -65,6 +66,7 @@ func TestTheAccusedNeverSeesWhoReported(t *testing.T) {
 		if archive.Status == http.StatusOK {
 			all += fmt.Sprint(filetest.Unzip(t, archive.Body))
 		}
+
 		return all
 	}
 

@@ -78,6 +78,7 @@ func (w *town) connectHotline(t *testing.T, to *receiver) hotline {
 		"scopes":      []string{record.ScopeStart},
 		"kinds":       []string{"xw-report"},
 	}, nil)
+
 	var token struct{ Token string }
 	w.as(t, "cy.ye").post(t, "/service-accounts/hotline/tokens", fields{}, &token)
 	var subscription struct{ ID, Secret string }
@@ -128,11 +129,13 @@ func (h hotline) finishReport(t *testing.T, w *town, number string, to *receiver
 		Body:   fields{"url": to.url},
 	})
 	require.Less(t, moved.Status, 300, "%s", moved)
+
 	w.answer(t, "wg0101.gu", number, "grid", "solved", "已更换灯泡")
 	w.answer(t, "cy.ye", number, "callback", "satisfied", "")
 	pushed := to.next(t, h.Secret)
 	require.Equal(t, number, pushed.Data.Case)
 	require.Equal(t, procedure.Completed, pushed.Data.State)
+
 	var feed struct{ Items []events.FeedEvent }
 	h.call(t, w, request{Method: "GET", Path: "/events?type=case.closed"}, &feed)
 	require.Contains(t, feed.Items, pushed)

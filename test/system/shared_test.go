@@ -8,6 +8,7 @@ import "testing"
 func TestSharedDemo(t *testing.T) {
 	t.Parallel()
 	_, w := demonstration(t)
+
 	// first: it needs a district without cases
 	t.Run("BadApplications", func(t *testing.T) { testBadApplications(t, w) })
 	for name, test := range map[string]func(*testing.T, *town){

@@ -86,12 +86,14 @@ func TestUrgentMatterLapses(t *testing.T) {
 	void := w.lapse(t, number)
 	w.jump(t, void.Add(-time.Minute))
 	require.Equal(t, procedure.Running, w.look(t, number).Case.State)
+
 	w.jump(t, void.Add(time.Minute))
 	// the work that was done is paid all the same
 	w.answer(t, "wjj.wu", number, "funding", procedure.Paid, "", w.attach(t, "wjj.wu"))
 	for _, login := range []string{"sq0101.tao", "sq0201.xie"} {
 		w.answer(t, login, number, "handover", procedure.Received, "")
 	}
+
 	eventually(t, "the matter lapses", settleLimit, func() bool { return !w.look(t, number).Case.State.Open() })
 	d := w.look(t, number)
 	require.Equal(t, procedure.Lapsed, d.Case.State)
@@ -99,6 +101,7 @@ func TestUrgentMatterLapses(t *testing.T) {
 	for _, task := range d.Tasks {
 		require.NotEqual(t, record.TaskOpen, task.State, "%s is still in somebody's court", task.Title)
 	}
+
 	r := w.as(t, "jd01.jin").do(t, request{
 		Method: "POST",
 		Path:   "/cases/" + number + "/actions",

@@ -29,12 +29,14 @@ func listen(t *testing.T, p *person, lastEventID string) *live {
 	if lastEventID != "" {
 		q.Header = map[string]string{"Last-Event-ID": lastEventID}
 	}
+
 	resp, err := p.Stream(t.Context(), q)
 	require.NoError(t, err)
 	require.Equal(t, http.StatusOK, resp.StatusCode)
 	require.Equal(t, "text/event-stream", resp.Header.Get("Content-Type"))
 	lines := bufio.NewScanner(resp.Body)
 	require.True(t, lines.Scan(), "a stream begins with a comment at once")
+
 	l := &live{}
 	go func() {
 		defer func() { _ = resp.Body.Close() }()
@@ -61,6 +63,7 @@ func (l *live) follow(lines *bufio.Scanner) {
 			}
 		}
 	}
+
 	l.mu.Lock()
 	l.closed = true
 	l.mu.Unlock()

@@ -52,7 +52,8 @@ func TestASuspendedCaseIsKilled(t *testing.T) {
 	} {
 		require.False(t, reminded(t, town, number, rung), rung)
 	}
-	require.LessOrEqual(t, town.inside(t, number).Events, length+4, "one signal, and the workflow task that took notice")
+	require.LessOrEqual(t, town.inside(t, number).Events, length+4,
+		"one signal, and the workflow task that took notice")
 	program.kill()
 
 	program, town = town.restart(t, dir)

@@ -66,6 +66,7 @@ func scrape(t *testing.T, address string) map[string]sample {
 			names[m[1]][l[1]] = true
 		}
 	}
+
 	return names
 }
 
@@ -108,6 +109,7 @@ func unknown(expression string, names map[string]sample) []string {
 	for _, g := range grouping.FindAllStringSubmatch(rest, -1) {
 		grouped = append(grouped, word.FindAllString(g[1], -1)...)
 	}
+
 	rest = grouping.ReplaceAllString(rest, " ")
 	for _, s := range selector.FindAllStringSubmatch(rest, -1) {
 		for _, m := range matcher.FindAllStringSubmatch(s[2], -1) {
@@ -116,6 +118,7 @@ func unknown(expression string, names map[string]sample) []string {
 			}
 		}
 	}
+
 	rest = window.ReplaceAllString(selector.ReplaceAllString(rest, "$1"), "")
 	var used []string
 	for _, w := range word.FindAllString(rest, -1) {
@@ -127,12 +130,14 @@ func unknown(expression string, names map[string]sample) []string {
 			used = append(used, w)
 		}
 	}
+
 	for _, label := range grouped {
 		has := func(name string) bool { return names[name][label] }
 		if !slices.Contains(ofScraper, label) && !slices.ContainsFunc(used, has) {
 			found = append(found, "by("+label+")")
 		}
 	}
+
 	if len(used) == 0 {
 		found = append(found, "no measure: "+expression)
 	}
@@ -151,9 +156,11 @@ func alertRules(t *testing.T, content []byte) map[string]string {
 			}
 		}
 	}
+
 	d := yaml.NewDecoder(bytes.NewReader(content))
 	d.KnownFields(false)
 	require.NoError(t, d.Decode(&file))
+
 	all := map[string]string{}
 	for _, g := range file.Groups {
 		for _, r := range g.Rules {
@@ -164,6 +171,7 @@ func alertRules(t *testing.T, content []byte) map[string]string {
 			all[r.Alert] = r.Expr
 		}
 	}
+
 	return all
 }
 
@@ -179,6 +187,7 @@ func boardPanels(t *testing.T, content []byte) map[string]string {
 	}
 	require.NoError(t, json.Unmarshal(content, &board))
 	require.NotEmpty(t, board.UID)
+
 	all := map[string]string{}
 	for _, p := range board.Panels {
 		for i, x := range p.Targets {
@@ -186,6 +195,7 @@ func boardPanels(t *testing.T, content []byte) map[string]string {
 		}
 		require.True(t, p.Type == "row" || len(p.Targets) > 0, p.Title)
 	}
+
 	return all
 }
 
@@ -247,7 +257,8 @@ func TestWhatIsWatchedExists(t *testing.T) {
 	}
 	require.Contains(t, text, `route="/tasks/{id}/actions"`, "control")
 	require.Contains(t, fetch(t, at+"/readyz", http.StatusOK), "ok")
-	require.NotContains(t, fetch(t, program.url+"/metrics", anyStatus), "gongzhi_", "whatever the console answers there")
+	require.NotContains(t, fetch(t, program.url+"/metrics", anyStatus), "gongzhi_",
+		"whatever the console answers there")
 }
 
 var measuresAt = regexp.MustCompile(`指标：(http://127\.0\.0\.1:\d+)/metrics`)
@@ -261,6 +272,7 @@ func TestWorkerIsReady(t *testing.T) {
 	eventually(t, "it says where its measures are", startLimit, func() bool {
 		return measuresAt.MatchString(p.out.String())
 	})
+
 	at := measuresAt.FindStringSubmatch(p.out.String())[1]
 	require.Contains(t, fetch(t, at+"/readyz", http.StatusOK), "ok")
 	require.Contains(t, fetch(t, at+"/metrics", http.StatusOK), `gongzhi_source_up{source="database"} 1`,
@@ -283,6 +295,7 @@ func traced(t *testing.T, database string) (*town, *embedded.Server, *tracetest.
 	eng := startEngine(t, dir, sweepsNamespace())
 	require.NoError(t, store.Migrate(t.Context(), database))
 	spans := tracetest.NewInMemoryExporter()
+
 	cfg := config.Config{
 		DatabaseURL:       database,
 		TemporalAddress:   eng.HostPort(),
@@ -292,12 +305,14 @@ func traced(t *testing.T, database string) (*town, *embedded.Server, *tracetest.
 		BlobURL:           "file://" + filepath.ToSlash(t.TempDir()) + "?no_tmp_dir=true",
 		BallotKeyFile:     filepath.Join(dir, "ballot.key"),
 	}
+
 	play := &app.Demo{
 		Now:      moment(t, "2026-09-07 09:00"),
 		Speed:    1,
 		Password: demo.Password,
 		Seed:     func(ctx context.Context, s *stores.Store) error { return demo.Seed(ctx, s, auth.HashPublished) },
 	}
+
 	a, err := app.New(t.Context(), cfg, app.Parts{
 		Server: true,
 		Worker: true,
@@ -386,6 +401,7 @@ func replays(t *testing.T, eng *embedded.Server, number string) {
 		require.NoError(t, err)
 		history.Events = append(history.Events, e)
 	}
+
 	again := tracetest.NewInMemoryExporter()
 	tracing := temporal.Tracing(sdktrace.NewTracerProvider(sdktrace.WithSyncer(again)))
 	for _, interceptors := range [][]interceptor.WorkerInterceptor{nil, {tracing}} {
@@ -399,6 +415,7 @@ func replays(t *testing.T, eng *embedded.Server, number string) {
 		}
 		require.NoError(t, r.ReplayWorkflowHistory(sdklog.NewStructuredLogger(slog.New(slog.DiscardHandler)), history))
 	}
+
 	require.Empty(t, again.GetSpans())
 	require.Contains(t, history.String(), "gongzhi-trace", "control: the history was made with traces")
 }
@@ -412,6 +429,7 @@ func seesTheWay(t *testing.T, spans *tracetest.InMemoryExporter, request, number
 		re := regexp.MustCompile("^" + regexp.QuoteMeta(request) + " > " + pattern + "$")
 		return slices.ContainsFunc(ways, re.MatchString)
 	}
+
 	eventually(t, "the trace of "+request, settleLimit, func() bool {
 		found, ways = trace(spans.GetSpans(), request), nil
 		for _, s := range found {
@@ -423,6 +441,7 @@ func seesTheWay(t *testing.T, spans *tracetest.InMemoryExporter, request, number
 			has(update+" > workflow update act > activity [A-Z]\\w+ > sql select") &&
 			has("append > transaction > sql (insert|update|select|script)") // what the answer brings is recorded
 	})
+
 	for _, s := range found {
 		if strings.HasPrefix(s.Name, "temporal ") ||
 			strings.HasPrefix(s.Name, "workflow ") ||

@@ -139,6 +139,7 @@ func (b *box) castAll(ctx context.Context, list []*attempt, strike int64) error 
 			}
 		})
 	}
+
 	wait.Wait()
 	return killed
 }
@@ -189,11 +190,13 @@ func TestPostgresKilledWhilePeopleVote(t *testing.T) {
 				silent = append(silent, a)
 			}
 		}
+
 		require.NotEmpty(t, silent, "PostgreSQL did not die under load: the round proves nothing")
 		require.Error(t, b.core.Ping(t.Context()), "PostgreSQL did not die")
 		require.NoError(t, b.server.Start(t.Context()))
 		b.answers(t)
 		require.Empty(t, b.lost(t, all), "round %d", round)
+
 		p, err := b.store.Poll(t.Context(), b.number)
 		require.NoError(t, err)
 		given := int64(len(all) - len(silent))
@@ -202,6 +205,7 @@ func TestPostgresKilledWhilePeopleVote(t *testing.T) {
 		require.GreaterOrEqual(t, p.Leaves, given)
 		todo = silent
 	}
+
 	require.NoError(t, b.castAll(t.Context(), todo, 0)) // without a disturbance everybody gets an answer
 	want := rules.Totals{Counting: rules.ByHousehold, All: rules.Weight{Heads: int64(len(all))}}
 	seen := map[int64]bool{}
@@ -218,6 +222,7 @@ func TestPostgresKilledWhilePeopleVote(t *testing.T) {
 			ballot.Abstain: &want.Abstain,
 		}[a.cast.Choice].Heads++
 	}
+
 	require.Empty(t, b.lost(t, all))
 	counted, err := b.store.CountBallots(t.Context(), b.number)
 	require.NoError(t, err)
@@ -245,5 +250,6 @@ func TestUnsafePostgresLosesReceipts(t *testing.T) {
 			return
 		}
 	}
+
 	t.Fatal("nothing was lost: killing PostgreSQL proves nothing about durability")
 }

@@ -91,14 +91,17 @@ func (v *voting) cast(p *person, g given) bool {
 	if v.sent.Add(1) == v.after {
 		v.strike()
 	}
+
 	r, err := p.send(request{
 		Method: "POST",
 		Path:   "/vote/cast",
 		Key:    g.key,
 		Body:   map[string]any{"code": g.code, "choice": g.choice},
 	})
+
 	v.mu.Lock()
 	defer v.mu.Unlock()
+
 	switch {
 	case err != nil:
 		v.unknown = append(v.unknown, g)
@@ -108,6 +111,7 @@ func (v *voting) cast(p *person, g given) bool {
 	default:
 		v.given = append(v.given, g)
 	}
+
 	return true
 }
 
@@ -164,22 +168,26 @@ func TestKilledWhilePeopleVote(t *testing.T) {
 				time.AfterFunc(time.Duration(r.IntN(5000))*time.Microsecond, func() { _ = program.cmd.Process.Kill() })
 			},
 		}
+
 		if round == 3 {
 			v.after = -1 // the last round is not disturbed
 		}
 		v.all(todo, 8)
 		require.Empty(t, v.wrong)
+
 		receipts = append(receipts, v.given...)
 		done := map[string]bool{}
 		for _, g := range v.given {
 			done[g.code] = true
 		}
+
 		var left []given
 		for _, g := range todo { // with the same keys again: what was cut off, and what was not begun
 			if !done[g.code] {
 				left = append(left, g)
 			}
 		}
+
 		t.Logf("round %d: %d receipts, %d without an answer, %d left", round, len(v.given), len(v.unknown), len(left))
 		todo = left
 		if round < 3 {

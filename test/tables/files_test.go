@@ -79,6 +79,7 @@ func TestFiles(t *testing.T) {
 		"p113a-owners.xlsx":     {total: "4 heads, 372 of 372 m²"},
 		"p113b-voters.xlsx":     {total: "4 voters in 1 groups"},
 	}
+
 	for _, name := range slices.Sorted(maps.Keys(files)) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

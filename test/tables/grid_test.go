@@ -86,21 +86,25 @@ func workbook(t *testing.T, names []string, sheets ...grid) file {
 	require.NoError(t, book.SetSheetName("Sheet1", names[0]))
 	struck, err := book.NewStyle(&excelize.Style{Font: &excelize.Font{Strike: true}})
 	require.NoError(t, err)
+
 	cell := func(row, column int) string {
 		name, err := excelize.CoordinatesToCellName(column+1, row+1)
 		require.NoError(t, err)
 		return name
 	}
+
 	for n, g := range sheets {
 		sheet := names[n]
 		_, err := book.NewSheet(sheet)
 		require.NoError(t, err)
+
 		for r, row := range g {
 			for c, text := range row {
 				text, note, commented := strings.Cut(text, comment)
 				if commented {
 					require.NoError(t, book.AddComment(sheet, excelize.Comment{Cell: cell(r, c), Text: note}))
 				}
+
 				text, colour, coloured := strings.Cut(text, fill)
 				if coloured {
 					style, err := book.NewStyle(&excelize.Style{
@@ -109,6 +113,7 @@ func workbook(t *testing.T, names []string, sheets ...grid) file {
 					require.NoError(t, err)
 					require.NoError(t, book.SetCellStyle(sheet, cell(r, c), cell(r, c), style))
 				}
+
 				switch kept, gone, partly := strings.Cut(text, strike); {
 				case text == left || text == up || text == "":
 					continue
@@ -123,6 +128,7 @@ func workbook(t *testing.T, names []string, sheets ...grid) file {
 						{Text: kept},
 					}))
 				}
+
 				right, bottom := c, r
 				for right+1 < len(row) && row[right+1] == left {
 					right++
@@ -130,12 +136,14 @@ func workbook(t *testing.T, names []string, sheets ...grid) file {
 				for bottom+1 < len(g) && c < len(g[bottom+1]) && g[bottom+1][c] == up {
 					bottom++
 				}
+
 				if right > c || bottom > r {
 					require.NoError(t, book.MergeCell(sheet, cell(r, c), cell(bottom, right)))
 				}
 			}
 		}
 	}
+
 	out, err := book.WriteToBuffer()
 	require.NoError(t, err)
 	require.NoError(t, book.Close())

@@ -173,6 +173,7 @@ func readRoll(c rules.Counting) func(string, []byte, map[string]string) (result,
 			Day:       today,
 			Community: community,
 		}, ballot.DefaultLimits())
+
 		got := result{Summary: r.Summary}
 		for _, l := range r.Lines {
 			var names []string
@@ -182,6 +183,7 @@ func readRoll(c rules.Counting) func(string, []byte, map[string]string) (result,
 			got.subjects, got.entries = append(got.subjects, strings.Join(names, "+")),
 				append(got.entries, fmt.Sprintf("%+v", l))
 		}
+
 		if err == nil && len(r.Lines) > 0 {
 			var count ballot.RollCount
 			count, err = ballot.CountVoters(r.Lines, rules.RollOptions{
@@ -191,6 +193,7 @@ func readRoll(c rules.Counting) func(string, []byte, map[string]string) (result,
 			})
 			got.total = fmt.Sprintf("%d heads, %d of %d m²", count.Total.Heads, count.Total.Area/100, r.Area/100)
 		}
+
 		return got, err
 	}
 }
@@ -281,6 +284,7 @@ func readRegister(name string, content []byte, answers map[string]string) (resul
 			},
 		}},
 	}
+
 	r, err := registers.Read(context.Background(), name, content, answers, registers.Register{
 		Written:    d.Registers()[0],
 		Definition: d,
@@ -288,11 +292,13 @@ func readRegister(name string, content []byte, answers map[string]string) (resul
 		Units:      units(),
 		Today:      today,
 	})
+
 	got := result{Summary: r.Summary}
 	for _, row := range r.Rows {
 		got.subjects, got.entries = append(got.subjects, strings.Trim(string(row.Values["name"]), `"`)),
 			append(got.entries, fmt.Sprintf("%s", row.Values))
 	}
+
 	return got, err
 }
 
@@ -325,10 +331,12 @@ func (i importer) answered(t *testing.T, f file, answers ...string) result {
 		for _, q := range got.Questions {
 			require.Greater(t, len(q.Choices), 1, q.Text)
 		}
+
 		questions, answer := got.Questions, ""
 		if len(given) < len(answers) {
 			answer = answers[len(given)]
 		}
+
 		if chosen, ok := strings.CutPrefix(answer, meaning); ok {
 			head, means, _ := strings.Cut(chosen, ":")
 			columns := got.Grid.Sheets[0].Columns
@@ -337,18 +345,21 @@ func (i importer) answered(t *testing.T, f file, answers ...string) result {
 			})].ID] = means
 			continue
 		}
+
 		fits := func(q table.Question) bool { return q.Answer == "" }
 		if value, ok := strings.CutPrefix(answer, assumed); ok {
 			questions, answer = got.Assumed, value
 			fits = func(q table.Question) bool { return given[q.ID] == "" && offers(q, value) }
 			require.True(t, got.DoubtRows > 0 || len(got.Bad) > 0 || value == "mark", "no row is marked")
 		}
+
 		at := slices.IndexFunc(questions, fits)
 		if at < 0 {
 			require.Len(t, given, len(answers), "%+v %+v", got.Questions, got.Assumed)
 			i.checkReleasedAnswers(t, f, got)
 			return got
 		}
+
 		require.True(t, offers(questions[at], answer), "%q does not answer %+v", answer, questions[at])
 		given[questions[at].ID] = answer
 	}

@@ -35,6 +35,7 @@ func TestANoteMarksTheRowsThatItRefersTo(t *testing.T) {
 			require.Equal(t, want, got.doubtfulRows(), "%s %s", place, note)
 		}
 	}
+
 	f := append(slices.Clone(homes), []string{"注：2号楼301为物业用房"}).xlsx(t)
 	require.Equal(t, []string{"陈一", "林二", "吴四"}, i.answered(t, f, "~none").subjects)
 }

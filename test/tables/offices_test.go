@@ -143,6 +143,7 @@ func TestRowsThatAreNoHomesOfTheEstateAreMarked(t *testing.T) {
 		require.Contains(t, got.total, fmt.Sprint(heads, " heads"), place)
 		require.Equal(t, subjects, i.answered(t, f, "~none").subjects, place)
 	}
+
 	phases := grid{
 		{"小区", "楼栋", "房号", "建筑面积", "业主"},
 		{"云杉苑一期", "1", "101", "80", "陈一"},

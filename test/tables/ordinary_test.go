@@ -18,11 +18,13 @@ func TestOrdinaryTables(t *testing.T) {
 		homes  = "48 heads, 0 of 0 m²"
 		voters = "48 voters in 4 groups"
 	)
+
 	kinds := func(duty, assist, negative int) string {
 		return strings.TrimSpace(
 			strings.Repeat("duty ", duty) + strings.Repeat("assist ", assist) + strings.Repeat("negative ", negative),
 		)
 	}
+
 	tables := map[string]struct {
 		who, answers, total, has string
 		left                     int
@@ -53,6 +55,7 @@ func TestOrdinaryTables(t *testing.T) {
 		"v19-local-and-not":      {who: "voters", total: "48 voters in 2 groups", has: "Kind:resident"},
 		"v20-household-reps":     {who: "delegates", total: voters, has: "Name:林霞"},
 	}
+
 	files, err := os.ReadDir("testdata/ordinary")
 	require.NoError(t, err)
 	for _, f := range files {

@@ -16,10 +16,12 @@ func TestTheChecksOfRollsDoNotStopAScriptThatImportsStaff(t *testing.T) {
 		require.Equal(t, []string{"王强", "刘芳", "张伟"}, got.subjects)
 		require.Contains(t, got.Assumed[len(got.Assumed)-1].Text, "按哪一列算")
 	})
+
 	t.Run("a building in a footer", func(t *testing.T) {
 		g := gridOf("单位,姓名,职务;槐荫社区,王强,书记;注：3号楼办公人员有调整，不计入本表。")
 		require.Empty(t, importers["staff"].readWith(t, g.csv(t), nil).Questions)
 	})
+
 	t.Run("a secondment", func(t *testing.T) {
 		g := gridOf("单位,姓名,职务,备注;槐荫社区,王强,书记,;槐荫社区,刘芳,网格员,借调街道")
 		first := importers["staff"].readWith(t, g.csv(t), nil).Assumed[0]

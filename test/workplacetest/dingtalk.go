@@ -29,6 +29,7 @@ func (s *Server) admit(st *State, token string, charged bool) (old int, modern s
 	case charged:
 		st.Calls++
 	}
+
 	return 0, ""
 }
 
@@ -99,6 +100,7 @@ func (s *Server) dingTalkRoutes() {
 			}
 			return http.StatusOK, object{"access_token": st.issueToken(s.now()), "expires_in": 7200}
 		})
+
 	oldCall(s, "v2/user/getuserinfo", func(st *State, r *http.Request, in struct{ Code string }) (int, object) {
 		account, ok := st.redeem(in.Code, s.now())
 		if !ok {
@@ -110,6 +112,7 @@ func (s *Server) dingTalkRoutes() {
 		}
 		return success(object{"result": object{"userid": m.Account, "unionid": unionPrefix + m.Account}})
 	})
+
 	oldCall(s, "v2/user/get", func(st *State, r *http.Request, in struct{ UserID string }) (int, object) {
 		switch m, found := st.member(in.UserID); {
 		case !found:
@@ -120,12 +123,14 @@ func (s *Server) dingTalkRoutes() {
 			return success(object{"result": dingTalkMember(m)})
 		}
 	})
+
 	oldCall(s, "v2/department/get", func(st *State, r *http.Request, in inDepartment) (int, object) {
 		if tree := st.tree(); in.ID >= 1 && in.ID <= len(tree) {
 			return success(object{"result": object{"dept_id": in.ID, "name": tree[in.ID-1].name}})
 		}
 		return errcode(r, 60003)
 	})
+
 	oldCall(s, "v2/department/listsub", func(st *State, _ *http.Request, in inDepartment) (int, object) {
 		list := []object{}
 		for _, d := range st.tree() {
@@ -135,6 +140,7 @@ func (s *Server) dingTalkRoutes() {
 		}
 		return success(object{"result": list})
 	})
+
 	oldCall(s, "v2/user/list", func(st *State, r *http.Request, in inDepartment) (int, object) {
 		all, list := st.in(in.ID), []object{}
 		if in.Size < 1 || in.Size > 100 || in.Cursor < 0 || in.Cursor > len(all) {
@@ -146,6 +152,7 @@ func (s *Server) dingTalkRoutes() {
 		}
 		return success(object{"result": object{"has_more": end < len(all), "next_cursor": end, "list": list}})
 	})
+
 	oldCall(s, "message/corpconversation/asyncsend_v2", s.dingTalkSend)
 	oldCall(s, "message/corpconversation/getsendresult", s.dingTalkResult)
 	todoCall(s, "POST", "/tasks", createTodo)
@@ -170,6 +177,7 @@ func (s *Server) dingTalkSend(st *State, r *http.Request, in dingTalkMessage) (i
 			Body        struct{ Title, Content, Author string }
 		}
 	}
+
 	switch {
 	case in.Agent != AgentID:
 		return errcode(r, 40056)
@@ -178,6 +186,7 @@ func (s *Server) dingTalkSend(st *State, r *http.Request, in dingTalkMessage) (i
 	case json.Unmarshal(in.Msg, &msg) != nil || msg.MsgType != "oa" || msg.OA.Link == "":
 		return errcode(r, 40035)
 	}
+
 	body, day := msg.OA.Body, s.now().Add(-24*time.Hour)
 	m := Message{To: in.To, Title: body.Title, Text: body.Content + "\n" + body.Author, Link: msg.OA.Link, At: s.now()}
 	m.DesktopLink = msg.OA.DesktopLink
@@ -189,6 +198,7 @@ func (s *Server) dingTalkSend(st *State, r *http.Request, in dingTalkMessage) (i
 	case st.Flooded || st.delivered(in.To, "", day) >= 500:
 		m.Dropped = "143105"
 	}
+
 	st.Messages = append(st.Messages, m)
 	return success(object{"task_id": len(st.Messages)})
 }
@@ -233,6 +243,7 @@ func createTodo(st *State, _ *http.Request, owner string, in todoFields) (int, o
 	case slices.ContainsFunc(st.Todos, func(t Todo) bool { return t.Source == in.SourceID }):
 		return refusal(code, "task exist")
 	}
+
 	t := Todo{
 		ID:      "task" + strconv.Itoa(len(st.Todos)+1),
 		Source:  in.SourceID,
@@ -241,6 +252,7 @@ func createTodo(st *State, _ *http.Request, owner string, in todoFields) (int, o
 		Link:    in.DetailURL.AppURL,
 		Due:     in.DueTime,
 	}
+
 	t.DesktopLink, t.Announced = in.DetailURL.PCURL, in.NotifyConfigs.SendAssistantChat != "false"
 	st.Todos = append(st.Todos, t)
 	return http.StatusOK, object{"id": t.ID, "sourceId": t.Source}

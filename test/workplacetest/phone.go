@@ -50,6 +50,7 @@ func (s *Server) Phone(product *url.URL) http.Handler {
 		w.Header().Set("Content-Type", "text/javascript")
 		_, _ = io.WriteString(w, strings.ReplaceAll(bridge, "VENDOR", s.vendor))
 	})
+
 	mux.HandleFunc("GET /mock/open", func(w http.ResponseWriter, r *http.Request) {
 		http.SetCookie(w, &http.Cookie{
 			Name:  holderCookie,
@@ -62,11 +63,13 @@ func (s *Server) Phone(product *url.URL) http.Handler {
 		}
 		http.Redirect(w, r, to, http.StatusSeeOther)
 	})
+
 	proxy := &httputil.ReverseProxy{
 		Rewrite:        func(r *httputil.ProxyRequest) { forward(r, product) },
 		ModifyResponse: embedBridge,
 		FlushInterval:  -1,
 	}
+
 	mux.HandleFunc("/", func(w http.ResponseWriter, r *http.Request) {
 		if holder(r) == "" {
 			http.Redirect(w, r, "/mock/", http.StatusSeeOther)
@@ -151,6 +154,7 @@ func (s *Server) setFaults(w http.ResponseWriter, r *http.Request) {
 			Flooded:   on("flooded"),
 		}
 	})
+
 	if on("tokens") {
 		s.EndTokens()
 	}
@@ -200,6 +204,7 @@ func (s *Server) showPage(w http.ResponseWriter, _ *http.Request) {
 		}
 		people = append(people, p)
 	}
+
 	slices.SortStableFunc(people, func(a, b inbox) int { return min(len(b.Messages), 1) - min(len(a.Messages), 1) })
 	_ = page.Execute(w, object{
 		"DingTalk": s.vendor == DingTalk,

@@ -164,6 +164,7 @@ func handle[Body any](s *Server, pattern string, creates bool, answer func(*Stat
 			http.Error(w, `{"errcode":47001,"code":"InvalidParameter"}`, http.StatusBadRequest)
 			return
 		}
+
 		var faults Faults
 		status, said := http.StatusServiceUnavailable, object{}
 		s.With(func(st *State) {
@@ -171,12 +172,14 @@ func handle[Body any](s *Server, pattern string, creates bool, answer func(*Stat
 				status, said = answer(st, r, body)
 			}
 		})
+
 		if faults.Hang {
 			<-r.Context().Done()
 		}
 		if faults.Hang || (faults.Lose && creates) {
 			panic(http.ErrAbortHandler)
 		}
+
 		w.Header().Set("Content-Type", "application/json")
 		w.WriteHeader(status)
 		_ = json.NewEncoder(w).Encode(said) // the caller may have gone
@@ -236,11 +239,13 @@ func (st *State) tree() []department {
 			}
 		}
 	}
+
 	list := []department{{1, 0, "示例单位"}}
 	for i, path := range st.departments[1:] {
 		slash := strings.LastIndexByte(path, '/')
 		list = append(list, department{i + 2, slices.Index(st.departments, path[:max(slash, 0)]) + 1, path[slash+1:]})
 	}
+
 	return list
 }
 

@@ -49,6 +49,7 @@ func (s *Server) weComRoutes() {
 		}
 		return success(object{"access_token": st.issueToken(s.now()), "expires_in": 7200})
 	})
+
 	// Private deployments have the older path, and other names for the fields.
 	for path, names := range map[string][2]string{"auth": {"userid", "openid"}, "user": {"UserId", "OpenId"}} {
 		weComCall(s, "GET /cgi-bin/"+path+"/getuserinfo", func(st *State, r *http.Request, _ none) (int, object) {
@@ -62,6 +63,7 @@ func (s *Server) weComRoutes() {
 			return success(object{names[0]: account})
 		})
 	}
+
 	weComCall(s, "GET /cgi-bin/user/get", func(st *State, r *http.Request, _ none) (int, object) {
 		switch m, found := st.member(r.FormValue("userid")); {
 		case !found:
@@ -72,6 +74,7 @@ func (s *Server) weComRoutes() {
 			return success(st.weComMember(m))
 		}
 	})
+
 	weComCall(s, "GET /cgi-bin/department/list", func(st *State, _ *http.Request, _ none) (int, object) {
 		var list []object
 		for _, d := range st.tree() {
@@ -79,6 +82,7 @@ func (s *Server) weComRoutes() {
 		}
 		return success(object{"department": list})
 	})
+
 	weComCall(s, "GET /cgi-bin/user/list", func(st *State, r *http.Request, _ none) (int, object) {
 		id, _ := strconv.Atoi(r.FormValue("department_id"))
 		if id < 1 || id > len(st.departments) {
@@ -90,6 +94,7 @@ func (s *Server) weComRoutes() {
 		}
 		return success(object{"userlist": list})
 	})
+
 	weComCall(s, "GET /cgi-bin/agent/get", func(_ *State, r *http.Request, _ none) (int, object) {
 		if r.FormValue("agentid") != strconv.Itoa(AgentID) {
 			return errcode(r, 301002)
@@ -131,6 +136,7 @@ func (s *Server) weComSend(st *State, r *http.Request, in weComMessage) (int, ob
 		// the vendor cuts silently
 		return errcode(r, 45002)
 	}
+
 	var invalid []string
 	for to := range strings.SplitSeq(in.ToUser, "|") {
 		m := Message{
@@ -155,5 +161,6 @@ func (s *Server) weComSend(st *State, r *http.Request, in weComMessage) (int, ob
 		}
 		st.Messages = append(st.Messages, m)
 	}
+
 	return success(object{"invaliduser": strings.Join(invalid, "|"), "msgid": strconv.Itoa(len(st.Messages))})
 }

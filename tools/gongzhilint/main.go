@@ -1,9 +1,10 @@
-// Command gongzhilint runs go vet's analyzers, staticcheck and the project's own analyzers in one pass over each package:
+// Command gongzhilint runs go vet's analyzers, staticcheck and the project's own analyzers in one pass
+// over each package:
 //
 //	go vet -vettool=bin/tools/gongzhilint ./...
 //
-// The project's analyzers check rules of this repository that no existing linter knows. Running golangci-lint as well would add minutes
-// to each cold build.
+// The project's analyzers check rules of this repository that no existing linter knows. Running golangci-lint as well
+// would add minutes to each cold build.
 package main
 
 import (
@@ -21,6 +22,8 @@ import (
 )
 
 func main() {
-	own := []*analysis.Analyzer{imports.Analyzer, nofloat.Analyzer, wallclock.Analyzer, gormsql.Analyzer, ifheader.Analyzer, past.Analyzer}
+	own := []*analysis.Analyzer{
+		imports.Analyzer, nofloat.Analyzer, wallclock.Analyzer, gormsql.Analyzer, ifheader.Analyzer, past.Analyzer,
+	}
 	unitchecker.Main(wanted(os.Args, own)...)
 }

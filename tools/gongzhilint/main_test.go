@@ -9,7 +9,8 @@ import (
 )
 
 // TestGoVetFindsPlanted runs the built program under the go command, as make lint does, on a module with one violation
-// of each check, one of go vet's own and some of staticcheck's. The folders have tests, because the go command then names the packages differently.
+// of each check, one of go vet's own and some of staticcheck's. The folders have tests, because the go command then
+// names the packages differently.
 func TestGoVetFindsPlanted(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()
@@ -17,6 +18,7 @@ func TestGoVetFindsPlanted(t *testing.T) {
 	if out, err := exec.Command("go", "build", "-o", lint, ".").CombinedOutput(); err != nil {
 		t.Fatalf("build: %v\n%s", err, out)
 	}
+
 	files := map[string]string{
 		"go.mod":                    "module gongzhi\n\ngo 1.26\n\nrequire gorm.io/gorm v0.0.0\n\nreplace gorm.io/gorm => ./gorm\n",
 		"gorm/go.mod":               "module gorm.io/gorm\n\ngo 1.26\n",
@@ -31,6 +33,7 @@ func TestGoVetFindsPlanted(t *testing.T) {
 		"verify/verify.go":          "package verify\n\nimport \"gorm.io/gorm\"\n\nfunc idle() {}\n\nfunc Old() {\n\tgorm.Once()\n\t//lint:ignore SA1019 the control: this one is meant\n\tgorm.Once()\n}\n",
 		"internal/notify/notify.go": "package notify\n\nimport _ \"gongzhi/rules\"\n",
 	}
+
 	for name, text := range files {
 		path := filepath.Join(dir, "module", name)
 		if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
@@ -40,6 +43,7 @@ func TestGoVetFindsPlanted(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
+
 	vet := exec.Command("go", "vet", "-vettool="+lint, "./...")
 	vet.Dir = filepath.Join(dir, "module")
 	vet.Env = append(os.Environ(), "GOFLAGS=-mod=mod", "GOPROXY=off", "GOWORK=off")
@@ -47,6 +51,7 @@ func TestGoVetFindsPlanted(t *testing.T) {
 	if err == nil {
 		t.Fatalf("go vet is content:\n%s", out)
 	}
+
 	for _, want := range []string{
 		"rules/rules.go:3:", "floating-point",
 		"store/store.go:5:", "SQL text given to gorm's Order",
@@ -61,11 +66,13 @@ func TestGoVetFindsPlanted(t *testing.T) {
 			t.Errorf("not found: %s", want)
 		}
 	}
+
 	for _, never := range []string{"_test.go", "internal/notify/notify.go", "verify/verify.go:10:"} {
 		if strings.Contains(string(out), never) {
 			t.Errorf("false alarm in %s", never)
 		}
 	}
+
 	if t.Failed() {
 		t.Logf("%s", out)
 	}

@@ -19,8 +19,8 @@ import (
 	"honnef.co/go/tools/unused"
 )
 
-// static returns staticcheck's analyzers. The staticcheck command analyses every dependency, which adds minutes to each cold build. Here dependencies
-// are analysed only for the most useful facts: deprecations and Printf wrappers.
+// static returns staticcheck's analyzers. The staticcheck command analyses every dependency, which adds minutes to each
+// cold build. Here dependencies are analysed only for the most useful facts: deprecations and Printf wrappers.
 func static() (list []*analysis.Analyzer) {
 	for _, a := range slices.Concat(simple.Analyzers, staticcheck.Analyzers, stylecheck.Analyzers) {
 		if !a.Doc.NonDefault {
@@ -46,6 +46,7 @@ func withIgnores(a *analysis.Analyzer) *analysis.Analyzer {
 			}
 			ignored[at.Filename][at.Line] = true
 		}
+
 		p, report := *pass, pass.Report
 		p.Report = func(d analysis.Diagnostic) {
 			if at := pass.Fset.Position(d.Pos); !ignored[at.Filename][at.Line] {
@@ -55,6 +56,7 @@ func withIgnores(a *analysis.Analyzer) *analysis.Analyzer {
 		}
 		return a.Run(&p)
 	}
+
 	return &wrapped
 }
 
@@ -67,7 +69,9 @@ func matches(checks, name string) bool {
 
 // unusedCode reports what unused.Analyzer finds, which leaves that to its own command.
 var unusedCode = &analysis.Analyzer{
-	Name: "U1000", Doc: "reports code that nothing uses", Requires: []*analysis.Analyzer{unused.Analyzer.Analyzer},
+	Name:     "U1000",
+	Doc:      "reports code that nothing uses",
+	Requires: []*analysis.Analyzer{unused.Analyzer.Analyzer},
 	Run: func(pass *analysis.Pass) (any, error) {
 		for _, o := range pass.ResultOf[unused.Analyzer.Analyzer].(unused.Result).Unused {
 			for _, f := range pass.Files {
@@ -80,7 +84,8 @@ var unusedCode = &analysis.Analyzer{
 	},
 }
 
-// wanted returns the analyzers for the package described by the configuration file that the go command passes as last argument.
+// wanted returns the analyzers for the package described by the configuration file that the go command passes
+// as last argument.
 func wanted(args []string, own []*analysis.Analyzer) []*analysis.Analyzer {
 	all := slices.Concat(vet.Suite, static(), own)
 	for _, a := range all {
@@ -90,13 +95,16 @@ func wanted(args []string, own []*analysis.Analyzer) []*analysis.Analyzer {
 	if err != nil || !strings.HasSuffix(args[len(args)-1], ".cfg") {
 		return all
 	}
+
 	var unit struct {
 		ImportPath string
 		VetxOnly   bool // it is only a dependency
 	}
-	if err := json.Unmarshal(raw, &unit); err != nil || !unit.VetxOnly || unit.ImportPath == "gongzhi" || strings.HasPrefix(unit.ImportPath, "gongzhi/") {
+	err = json.Unmarshal(raw, &unit)
+	if err != nil || !unit.VetxOnly || unit.ImportPath == "gongzhi" || strings.HasPrefix(unit.ImportPath, "gongzhi/") {
 		return all
 	}
+
 	return append(slices.Clone(vet.Suite), deprecated.Analyzer)
 }
 

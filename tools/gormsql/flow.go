@@ -11,9 +11,9 @@ import (
 	"gongzhi/tools/module"
 )
 
-// flow is a data-flow analysis of a package's local variables, parameters and unexported fields. It lets a helper that only receives constants
-// use its parameter in a query, and return text built from it. Values from other packages, exported fields, results of other functions and
-// pointers are unknown.
+// flow is a data-flow analysis of a package's local variables, parameters and unexported fields. It lets a helper that
+// only receives constants use its parameter in a query, and return text built from it. Values from other packages,
+// exported fields, results of other functions and pointers are unknown.
 type flow struct {
 	info    *types.Info
 	into    map[*types.Var][]ast.Expr // a variable is known when it has an entry
@@ -27,10 +27,15 @@ type flow struct {
 
 func newFlow(pass *analysis.Pass) *flow {
 	f := &flow{
-		info: pass.TypesInfo, into: map[*types.Var][]ast.Expr{}, unknown: map[*types.Var]bool{},
-		params: map[types.Object][]*types.Var{}, visited: map[*types.Var]bool{},
-		results: map[types.Object][]ast.Expr{}, asked: map[types.Object]bool{},
+		info:    pass.TypesInfo,
+		into:    map[*types.Var][]ast.Expr{},
+		unknown: map[*types.Var]bool{},
+		params:  map[types.Object][]*types.Var{},
+		visited: map[*types.Var]bool{},
+		results: map[types.Object][]ast.Expr{},
+		asked:   map[types.Object]bool{},
 	}
+
 	f.trusted = sqlWrappers[module.Plain(pass.Pkg.Path())]
 	for _, file := range pass.Files {
 		ast.Inspect(file, f.declare)
@@ -38,6 +43,7 @@ func newFlow(pass *analysis.Pass) *flow {
 	for _, file := range pass.Files {
 		f.follow(file)
 	}
+
 	return f
 }
 
@@ -100,6 +106,7 @@ func (f *flow) addParams(function types.Object, signature *ast.FuncType) {
 	if function == nil {
 		return
 	}
+
 	var params []*types.Var
 	for _, field := range signature.Params.List {
 		if len(field.Names) == 0 {
@@ -116,6 +123,7 @@ func (f *flow) addParams(function types.Object, signature *ast.FuncType) {
 			params = append(params, v)
 		}
 	}
+
 	f.params[function] = params
 }
 
@@ -172,7 +180,8 @@ func (f *flow) pass(params []*types.Var, call *ast.CallExpr) {
 	for i, v := range params {
 		switch {
 		case v == nil:
-		case i < len(call.Args) && !(call.Ellipsis.IsValid() && i == len(call.Args)-1): // the spread list is the last one
+		case i < len(call.Args) && !(call.Ellipsis.IsValid() && i == len(call.Args)-1):
+			// the spread list is the last one
 			f.into[v] = append(f.into[v], call.Args[i])
 		default:
 			f.lose(v)
@@ -208,6 +217,7 @@ func (f *flow) fill(literal *ast.CompositeLit) {
 	if !ok {
 		return
 	}
+
 	for i, element := range literal.Elts {
 		if pair, ok := element.(*ast.KeyValueExpr); ok {
 			f.set(pair.Key, pair.Value)
@@ -261,6 +271,7 @@ func (f *flow) constant(text ast.Expr) bool {
 	if tv.Value != nil || tv.IsNil() {
 		return true
 	}
+
 	switch e := ast.Unparen(text).(type) {
 	case *ast.BinaryExpr:
 		return e.Op == token.ADD && f.constant(e.X) && f.constant(e.Y)
@@ -283,6 +294,7 @@ func (f *flow) constant(text ast.Expr) bool {
 		v := f.variable(e)
 		return v != nil && f.fixed(v)
 	}
+
 	return false
 }
 
@@ -296,13 +308,14 @@ var madeOf = map[string][]string{
 // conditionText is the method that returns the text of a db.Condition. Only functions of sqlWrappers put text into one.
 const conditionText = "(gongzhi/store/db.Condition).SQL"
 
-// returnsConstants reports whether a call can only give a text of constants: a function of this package that returns nothing else,
-// one of madeOf that repeats or cuts a constant, or conditionText.
+// returnsConstants reports whether a call can only give a text of constants: a function of this package that returns
+// nothing else, one of madeOf that repeats or cuts a constant, or conditionText.
 func (f *flow) returnsConstants(call *ast.CallExpr) bool {
 	id := callee(call.Fun)
 	if id == nil {
 		return false
 	}
+
 	function := origin(f.info.Uses[id])
 	if function == nil {
 		return false
@@ -313,6 +326,7 @@ func (f *flow) returnsConstants(call *ast.CallExpr) bool {
 	if method, ok := function.(*types.Func); ok && method.FullName() == conditionText {
 		return true
 	}
+
 	results, known := f.results[function]
 	if !known || len(results) == 0 {
 		return false
@@ -320,6 +334,7 @@ func (f *flow) returnsConstants(call *ast.CallExpr) bool {
 	if f.asked[function] {
 		return true
 	}
+
 	f.asked[function] = true
 	defer delete(f.asked, function)
 	for _, result := range results {
@@ -327,19 +342,22 @@ func (f *flow) returnsConstants(call *ast.CallExpr) bool {
 			return false
 		}
 	}
+
 	return true
 }
 
-// fixed reports whether only constants flow into a local variable or an unexported field. A cycle adds nothing of its own. A parameter that nothing
-// flows into belongs to a function that is called in a way not seen here, such as through an interface.
+// fixed reports whether only constants flow into a local variable or an unexported field. A cycle adds nothing of
+// its own. A parameter that nothing flows into belongs to a function that is called in a way not seen here, such as
+// through an interface.
 func (f *flow) fixed(v *types.Var) bool {
 	sources, known := f.into[v]
-	if !known || sources == nil || f.unknown[v] || v.Parent() == v.Pkg().Scope() || v.IsField() && v.Exported() {
+	if !known || sources == nil || f.unknown[v] || v.Parent() == v.Pkg().Scope() || (v.IsField() && v.Exported()) {
 		return false
 	}
 	if f.visited[v] {
 		return true
 	}
+
 	f.visited[v] = true
 	defer delete(f.visited, v)
 	for _, source := range sources {
@@ -347,6 +365,7 @@ func (f *flow) fixed(v *types.Var) bool {
 			return false
 		}
 	}
+
 	return true
 }
 

@@ -1,5 +1,5 @@
-// Package gormsql is an analyzer that prevents SQL injection through GORM. GORM binds the arguments of placeholders, but copies the
-// text of a condition, an order or a column into the query unchanged, so that text must be constant.
+// Package gormsql is an analyzer that prevents SQL injection through GORM. GORM binds the arguments of placeholders,
+// but copies the text of a condition, an order or a column into the query unchanged, so that text must be constant.
 package gormsql
 
 import (
@@ -18,15 +18,32 @@ var sqlAt = map[string]int{
 	"First": 1, "Last": 1, "Take": 1, "Find": 1, "FirstOrInit": 1, "FirstOrCreate": 1, "Delete": 1,
 }
 
-// sqlWrappers lists, by package, the project's functions that pass SQL text to GORM, with the argument positions of that text. Calls to
-// them are checked like calls to GORM, so their bodies may trust these parameters.
+// sqlWrappers lists, by package, the project's functions that pass SQL text to GORM, with the argument positions of
+// that text. Calls to them are checked like calls to GORM, so their bodies may trust these parameters.
 var sqlWrappers = map[string]map[string][]int{
-	"gongzhi/store":             {"FilterCases": {2}, "VisibleCases": {1, 2}, "Containing": {1}, "ContainingPhrase": {1}},
+	"gongzhi/store": {
+		"FilterCases":      {2},
+		"VisibleCases":     {1, 2},
+		"Containing":       {1},
+		"ContainingPhrase": {1},
+	},
 	"gongzhi/store/peoplestore": {"Confers": {0, 1, 2}},
 	"gongzhi/store/db": {
-		"Each": {2}, "Gather": {3}, "RequireRow": {1}, "Column": {1}, "Insert": {1}, "Add": {0}, "Change": {1}, "Bulk": {0, 1},
-		"Containing": {1}, "Ascending": {1, 2}, "Descending": {1, 2}, "Alphabetic": {1, 2},
-		"Where": {0}, "JoinSQL": {0}, "UnionOfRows": {0, 1},
+		"Each":        {2},
+		"Gather":      {3},
+		"RequireRow":  {1},
+		"Column":      {1},
+		"Insert":      {1},
+		"Add":         {0},
+		"Change":      {1},
+		"Bulk":        {0, 1},
+		"Containing":  {1},
+		"Ascending":   {1, 2},
+		"Descending":  {1, 2},
+		"Alphabetic":  {1, 2},
+		"Where":       {0},
+		"JoinSQL":     {0},
+		"UnionOfRows": {0, 1},
 	},
 	"gongzhi/store/visibility": {
 		"To": {1, 2}, "LimitToScope": {2, 3}, "IsConfinedAway": {1, 2}, "OwnerConditions": {1}, "AnyOwner": {1},
@@ -66,13 +83,14 @@ func run(pass *analysis.Pass) (any, error) {
 	return nil, nil
 }
 
-// takesText returns the name of the function that is called, and the positions of its SQL text: of one of sqlAt on *gorm.DB, or of one
-// of sqlWrappers.
+// takesText returns the name of the function that is called, and the positions of its SQL text: of one of sqlAt on
+// *gorm.DB, or of one of sqlWrappers.
 func takesText(pass *analysis.Pass, call *ast.CallExpr) (string, []int) {
 	id := callee(call.Fun)
 	if id == nil {
 		return "", nil
 	}
+
 	fn, ok := pass.TypesInfo.Uses[id].(*types.Func)
 	if !ok || fn.Pkg() == nil {
 		return "", nil
@@ -80,6 +98,7 @@ func takesText(pass *analysis.Pass, call *ast.CallExpr) (string, []int) {
 	if positions := sqlWrappers[module.Plain(fn.Pkg().Path())][fn.Name()]; positions != nil {
 		return fn.Pkg().Name() + "'s " + fn.Name(), positions
 	}
+
 	position, ok := sqlAt[fn.Name()]
 	if !ok || !onGorm(fn) {
 		return "", nil

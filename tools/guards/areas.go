@@ -4,7 +4,8 @@ package main
 type area struct {
 	name  string
 	model string // of the simulator
-	// layers are lists of file patterns. Each layer gets an equal share of the area's faults, however long its files are.
+	// layers are lists of file patterns. Each layer gets an equal share of the area's faults, however
+	// long its files are.
 	layers [][]string
 }
 
@@ -12,37 +13,77 @@ type area struct {
 const simulator = "test/sim"
 
 var areas = []area{
-	{"admission", "admission", [][]string{
-		{"procedure/admission/*.go"},
-		{"workflows/admissions/admission*.go"},
-	}},
-	{"votes", "consent", [][]string{
-		{"rules/consent_*.go", "rules/ratio.go"},
-		{"procedure/consent/*.go"},
-		{"workflows/polls/consent*.go", "workflows/elections/paper_vote.go"},
-	}},
-	{"elections", "election", [][]string{
-		{"rules/election*.go"},
-		{"procedure/election/*.go"},
-		{"workflows/elections/election.go", "workflows/elections/election_boxes.go", "workflows/elections/election_candidates.go", "workflows/elections/election_day.go",
-			"workflows/elections/election_state.go", "workflows/elections/election_nomination.go", "workflows/elections/election_ballots.go",
-			"workflows/elections/election_repeat.go", "workflows/elections/election_roll.go"},
-	}},
-	{"purchases", "purchase", [][]string{
-		{"rules/purchase*.go"},
-		{"procedure/purchase/*.go", "procedure/purchase/planning/*.go"},
-		{"workflows/purchases/purchase*.go"},
-	}},
-	{"reminders", "admission", [][]string{
-		{"workflows/caserun/clock.go", "workflows/caserun/overdue.go", "workflows/caserun/ask.go"},
-	}},
-	{"cases", "admission", [][]string{
-		{"internal/cases/*.go"},
-	}},
-	{"messages", "admission", [][]string{
-		{"internal/notify/*.go"},
-	}},
-	{"contracts", "purchase", [][]string{
-		{"features/purchases/contracts/*.go"},
-	}},
+	{
+		name:  "admission",
+		model: "admission",
+		layers: [][]string{
+			{"procedure/admission/*.go"},
+			{"workflows/admissions/admission*.go"},
+		},
+	},
+	{
+		name:  "votes",
+		model: "consent",
+		layers: [][]string{
+			{"rules/consent_*.go", "rules/ratio.go"},
+			{"procedure/consent/*.go"},
+			{"workflows/polls/consent*.go", "workflows/elections/paper_vote.go"},
+		},
+	},
+	{
+		name:  "elections",
+		model: "election",
+		layers: [][]string{
+			{"rules/election*.go"},
+			{"procedure/election/*.go"},
+			{
+				"workflows/elections/election.go",
+				"workflows/elections/election_boxes.go",
+				"workflows/elections/election_candidates.go",
+				"workflows/elections/election_day.go",
+				"workflows/elections/election_state.go",
+				"workflows/elections/election_nomination.go",
+				"workflows/elections/election_ballots.go",
+				"workflows/elections/election_repeat.go",
+				"workflows/elections/election_roll.go",
+			},
+		},
+	},
+	{
+		name:  "purchases",
+		model: "purchase",
+		layers: [][]string{
+			{"rules/purchase*.go"},
+			{"procedure/purchase/*.go", "procedure/purchase/planning/*.go"},
+			{"workflows/purchases/purchase*.go"},
+		},
+	},
+	{
+		name:  "reminders",
+		model: "admission",
+		layers: [][]string{
+			{"workflows/caserun/clock.go", "workflows/caserun/overdue.go", "workflows/caserun/ask.go"},
+		},
+	},
+	{
+		name:  "cases",
+		model: "admission",
+		layers: [][]string{
+			{"internal/cases/*.go"},
+		},
+	},
+	{
+		name:  "messages",
+		model: "admission",
+		layers: [][]string{
+			{"internal/notify/*.go"},
+		},
+	},
+	{
+		name:  "contracts",
+		model: "purchase",
+		layers: [][]string{
+			{"features/purchases/contracts/*.go"},
+		},
+	},
 }

@@ -21,7 +21,8 @@ type goPackage struct {
 func (p goPackage) hasTests() bool { return len(p.TestGoFiles)+len(p.XTestGoFiles) > 0 }
 
 func listPackages(ctx context.Context, patterns ...string) (packages []goPackage, err error) {
-	listed, err := exec.CommandContext(ctx, "go", append([]string{"list", "-json=Dir,Name,GoFiles,TestGoFiles,XTestGoFiles"}, patterns...)...).Output()
+	listed, err := exec.CommandContext(ctx, "go",
+		append([]string{"list", "-json=Dir,Name,GoFiles,TestGoFiles,XTestGoFiles"}, patterns...)...).Output()
 	if err != nil {
 		return nil, fmt.Errorf("list the packages: %w", err)
 	}
@@ -57,6 +58,7 @@ func newBuilder(work string, faults []fault) (*builder, error) {
 		faults[i].n = i + 1
 		byFile[faults[i].path] = append(byFile[faults[i].path], faults[i])
 	}
+
 	texts := map[string][]byte{}
 	for path, faults := range byFile {
 		s, err := parse(path)
@@ -64,8 +66,10 @@ func newBuilder(work string, faults []fault) (*builder, error) {
 			return nil, err
 		}
 		texts[path] = plant(s.text, faults)
-		texts[filepath.Join(filepath.Dir(path), "fault_switches.go")] = []byte("package " + s.file.Name.Name + "\n" + switches)
+		texts[filepath.Join(filepath.Dir(path),
+			"fault_switches.go")] = []byte("package " + s.file.Name.Name + "\n" + switches)
 	}
+
 	replace := map[string]string{}
 	for path, text := range texts {
 		replace[path] = filepath.Join(work, strconv.Itoa(len(replace))+".go")
@@ -73,6 +77,7 @@ func newBuilder(work string, faults []fault) (*builder, error) {
 			return nil, err
 		}
 	}
+
 	raw, err := json.Marshal(map[string]any{"Replace": replace})
 	if err != nil {
 		return nil, err
@@ -88,7 +93,8 @@ func (b *builder) build(ctx context.Context, dir string) (string, error) {
 		return "", err
 	}
 	binary := filepath.Join(folder, filepath.Base(dir)+".test")
-	output, err := exec.CommandContext(ctx, "go", "test", "-c", "-vet=off", "-ldflags=-s -w", "-overlay", b.overlay, "-o", binary, dir).CombinedOutput()
+	output, err := exec.CommandContext(ctx, "go", "test", "-c", "-vet=off", "-ldflags=-s -w", "-overlay", b.overlay,
+		"-o", binary, dir).CombinedOutput()
 	if err != nil {
 		return "", fmt.Errorf("build the tests: %w\n%s", err, output)
 	}

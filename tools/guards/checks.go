@@ -75,16 +75,18 @@ func refusing(f *ast.FuncType) bool {
 	return false
 }
 
-// refuses reports whether statements end in a refusal: an error of their own, or that of a function that was called for nothing else. What is
-// only passed on, or wrapped, went wrong and was not refused.
+// refuses reports whether statements end in a refusal: an error of their own, or that of a function that was called for
+// nothing else. What is only passed on, or wrapped, went wrong and was not refused.
 func refuses(body []ast.Stmt, init ast.Stmt) bool {
 	if len(body) == 0 {
 		return false
 	}
+
 	r, ok := body[len(body)-1].(*ast.ReturnStmt)
 	if !ok || len(r.Results) == 0 {
 		return false
 	}
+
 	switch last := r.Results[len(r.Results)-1].(type) {
 	case *ast.Ident:
 		return last.Name != "nil" && (last.Name != "err" || asks(init))
@@ -92,13 +94,15 @@ func refuses(body []ast.Stmt, init ast.Stmt) bool {
 		f, ok := last.Fun.(*ast.SelectorExpr)
 		return !ok || f.Sel.Name != "Errorf" || !isNamed(f.X, "fmt")
 	}
+
 	return false
 }
 
 // asks reports whether a statement calls a function of one's own for nothing but its error.
 func asks(init ast.Stmt) bool {
 	a, ok := init.(*ast.AssignStmt)
-	if !ok || len(a.Rhs) != 1 || slices.ContainsFunc(a.Lhs, func(e ast.Expr) bool { return !isNamed(e, "_") && !isNamed(e, "err") }) {
+	if !ok || len(a.Rhs) != 1 ||
+		slices.ContainsFunc(a.Lhs, func(e ast.Expr) bool { return !isNamed(e, "_") && !isNamed(e, "err") }) {
 		return false
 	}
 	c, ok := a.Rhs[0].(*ast.CallExpr)

@@ -3,16 +3,18 @@
 //	guards [-only regexp] [-quick] package [more packages]
 //	guards -random n [-seed n] [-sim n] [-only regexp] [-skip regexp] [package ...]
 //
-// The first form disables each check of the packages in turn, and runs their tests. A check is an if, or a case of a tagless switch, that
-// ends by returning a refusal, or an assignment of the area to which a user is restricted. Some checks can be removed without changing any
-// response: they only propagate an error, or a later check gives the same refusal. They are listed with that reason in testdata/guards.txt
-// of the first package that has tests, and are skipped.
+// The first form disables each check of the packages in turn, and runs their tests. A check is an if, or a case
+// of a tagless switch, that ends by returning a refusal, or an assignment of the area to which a user is
+// restricted. Some checks can be removed without changing any response: they only propagate an error, or a
+// later check gives the same refusal. They are listed with that reason in testdata/guards.txt of the first
+// package that has tests, and are skipped.
 //
-// The second form plants random mistakes in each area of the product. It runs the changed package's tests on each, with -sim the model
-// too, and the tests of the packages given on what these miss. It prints every fault with what found it, and the shares found.
+// The second form plants random mistakes in each area of the product. It runs the changed package's tests on each, with
+// -sim the model too, and the tests of the packages given on what these miss. It prints every fault with what found it,
+// and the shares found.
 //
-// All faults are compiled once, each behind a numbered switch. One run of the tests records which test reaches which fault. Only those
-// tests then run with the fault switched on.
+// All faults are compiled once, each behind a numbered switch. One run of the tests records which test reaches which
+// fault. Only those tests then run with the fault switched on.
 package main
 
 import (
@@ -69,16 +71,19 @@ func run(ctx context.Context, args []string, out io.Writer) error {
 	if err != nil {
 		return err
 	}
+
 	o.packages = f.Args()
 	o.only, err = regexp.Compile(*only)
 	if err != nil {
 		return err
 	}
+
 	work, err := os.MkdirTemp("", "guards-")
 	if err != nil {
 		return err
 	}
 	defer os.RemoveAll(work)
+
 	if o.random > 0 {
 		return plantRandomFaults(ctx, o, areas, work, out)
 	}
@@ -90,6 +95,7 @@ func disableChecks(ctx context.Context, o options, work string, out io.Writer) e
 	if len(o.packages) == 0 {
 		return errors.New("of which package?")
 	}
+
 	packages, err := listPackages(ctx, o.packages...)
 	if err != nil {
 		return err
@@ -98,6 +104,7 @@ func disableChecks(ctx context.Context, o options, work string, out io.Writer) e
 	if err != nil {
 		return err
 	}
+
 	b, err := newBuilder(work, checks)
 	if err != nil {
 		return err
@@ -106,6 +113,7 @@ func disableChecks(ctx context.Context, o options, work string, out io.Writer) e
 	if len(packages) == 0 {
 		return errors.New("these packages have no tests")
 	}
+
 	checks, err = withoutExempt(checks, filepath.Join(packages[0].Dir, "testdata", "guards.txt"))
 	if err != nil {
 		return err
@@ -114,14 +122,16 @@ func disableChecks(ctx context.Context, o options, work string, out io.Writer) e
 	if err != nil {
 		return err
 	}
+
 	checks = slices.DeleteFunc(checks, func(c fault) bool {
 		reached := slices.ContainsFunc(suites, func(s *suite) bool { return len(s.tests[c.n]) > 0 })
-		return !o.only.MatchString(c.String()) || o.quick && reached
+		return !o.only.MatchString(c.String()) || (o.quick && reached)
 	})
 	noticed, err := inParallel(ctx, checks, func(c fault) (bool, error) { return anyNotices(ctx, suites, c), nil })
 	if err != nil {
 		return err
 	}
+
 	uncovered := 0
 	for i, c := range checks {
 		if !noticed[i] {
@@ -129,6 +139,7 @@ func disableChecks(ctx context.Context, o options, work string, out io.Writer) e
 			fmt.Fprintln(out, c)
 		}
 	}
+
 	fmt.Fprintf(out, "%d of %d checks\n", uncovered, len(checks))
 	if uncovered > 0 {
 		return errUncovered
@@ -153,12 +164,14 @@ func checksOf(packages []goPackage) (checks []fault, err error) {
 	return checks, nil
 }
 
-// withoutExempt removes the checks listed in a file, one per line, by function and text. A line that matches no check is an error.
+// withoutExempt removes the checks listed in a file, one per line, by function and text. A line that matches no
+// check is an error.
 func withoutExempt(checks []fault, file string) ([]fault, error) {
 	raw, err := os.ReadFile(file)
 	if err != nil && !os.IsNotExist(err) {
 		return nil, err
 	}
+
 	for line := range strings.Lines(string(raw)) {
 		line = strings.TrimSpace(line)
 		if line == "" || line[0] == '#' {
@@ -170,10 +183,12 @@ func withoutExempt(checks []fault, file string) ([]fault, error) {
 			return nil, fmt.Errorf("%s excuses what is not there: %s", file, line)
 		}
 	}
+
 	return checks, nil
 }
 
-// inParallel applies a function to each item, one at a time for each core. An interrupt is an error: it makes every test fail.
+// inParallel applies a function to each item, one at a time for each core. An interrupt is an error: it
+// makes every test fail.
 func inParallel[T, R any](ctx context.Context, items []T, do func(T) (R, error)) ([]R, error) {
 	results := make([]R, len(items))
 	var all errgroup.Group

@@ -6,15 +6,16 @@ import (
 	"strings"
 )
 
-// findMistakes notes the mistakes that a programmer could make in the functions of the file: a condition negated, half of a condition
-// forgotten, < for <=, a day too many, a statement left out. It passes over the handling of errors, which needs a failing database or
-// engine to matter.
+// findMistakes notes the mistakes that a programmer could make in the functions of the file: a condition negated, half
+// of a condition forgotten, < for <=, a day too many, a statement left out. It passes over the handling of errors,
+// which needs a failing database or engine to matter.
 func (s *source) findMistakes() {
 	for _, declaration := range s.file.Decls {
 		f, ok := declaration.(*ast.FuncDecl)
 		if !ok || f.Body == nil {
 			continue
 		}
+
 		function := f.Name.Name
 		ast.Inspect(f.Body, func(n ast.Node) bool {
 			switch n := n.(type) {
@@ -28,7 +29,8 @@ func (s *source) findMistakes() {
 				s.findOperatorMistakes(function, n)
 			case *ast.CallExpr:
 				if method, ok := n.Fun.(*ast.SelectorExpr); ok && method.Sel.Name == "AddDays" {
-					s.add(n, function, "a day more in "+s.textOf(n), s.wrap(n.Args[0], "(", ") + faultOne("+switchCall+")"))
+					s.add(n, function, "a day more in "+s.textOf(n),
+						s.wrap(n.Args[0], "(", ") + faultOne("+switchCall+")"))
 				}
 			case *ast.BlockStmt:
 				s.findOmissions(function, n.List)
@@ -49,7 +51,7 @@ func (s *source) findOperatorMistakes(function string, e *ast.BinaryExpr) {
 	switch e.Op {
 	case token.LAND, token.LOR:
 		for _, operand := range []ast.Expr{e.X, e.Y} {
-			if inner, ok := operand.(*ast.BinaryExpr); ok && inner.Op == e.Op || s.testsError(operand) {
+			if inner, ok := operand.(*ast.BinaryExpr); (ok && inner.Op == e.Op) || s.testsError(operand) {
 				continue // the operands of a chain count one by one
 			}
 			forget := s.makeFalse(operand)
@@ -61,7 +63,8 @@ func (s *source) findOperatorMistakes(function string, e *ast.BinaryExpr) {
 	case token.LSS, token.LEQ, token.GTR, token.GEQ:
 		equal := s.textOf(e.X) + " == " + s.textOf(e.Y)
 		if !strings.Contains(equal, "\n") {
-			s.add(e, function, "moves the boundary of "+s.textOf(e), s.wrap(e, "((", ") != ("+equal+" && "+switchCall+"))"))
+			s.add(e, function, "moves the boundary of "+s.textOf(e),
+				s.wrap(e, "((", ") != ("+equal+" && "+switchCall+"))"))
 		}
 	}
 }

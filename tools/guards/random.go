@@ -47,6 +47,7 @@ func plantRandomFaults(ctx context.Context, o options, areas []area, work string
 	if err != nil {
 		return err
 	}
+
 	faults := make([]fault, len(trials))
 	for i, t := range trials {
 		faults[i] = t.fault
@@ -55,9 +56,11 @@ func plantRandomFaults(ctx context.Context, o options, areas []area, work string
 	if err != nil {
 		return err
 	}
+
 	for i, t := range trials {
 		t.fault = faults[i] // with its number
 	}
+
 	// All faults are built whatever is chosen, so that a second run with -only finds them in the build cache.
 	trials = slices.DeleteFunc(trials, func(t *trial) bool { return !o.only.MatchString(t.fault.String()) })
 	r := &randomRun{options: o, builder: b, out: out}
@@ -67,6 +70,7 @@ func plantRandomFaults(ctx context.Context, o options, areas []area, work string
 	if err := r.tryRest(ctx, trials); err != nil {
 		return err
 	}
+
 	if o.simSeeds == 0 {
 		fmt.Fprintln(out, "\nThe simulator's models were not played.")
 	}
@@ -97,10 +101,12 @@ func mistakesIn(patterns []string) (faults []fault, err error) {
 		if err != nil {
 			return nil, err
 		}
+
 		paths, _ := filepath.Glob(absolute) // a malformed pattern matches nothing
 		if len(paths) == 0 {
 			return nil, fmt.Errorf("no file matches %s", pattern)
 		}
+
 		for _, path := range paths {
 			if strings.HasSuffix(path, "_test.go") {
 				continue
@@ -135,12 +141,14 @@ func (r *randomRun) packageSuite(ctx context.Context, dir string) (*suite, error
 	return r.suite(dir, func() (*suite, error) { return r.tracedSuite(ctx, dir, "-test.skip="+r.skip) })
 }
 
-// tryModelAndPackage runs the simulator's model and the changed package's tests on each fault. It prints those that they find.
+// tryModelAndPackage runs the simulator's model and the changed package's tests on each fault. It prints
+// those that they find.
 func (r *randomRun) tryModelAndPackage(ctx context.Context, trials []*trial) error {
 	binary, err := r.build(ctx, "./"+simulator)
 	if err != nil {
 		return err
 	}
+
 	_, err = inParallel(ctx, trials, func(t *trial) (_ struct{}, err error) {
 		t.bySimulator, err = r.simulatorNotices(ctx, binary, t)
 		if err != nil {
@@ -156,6 +164,7 @@ func (r *randomRun) tryModelAndPackage(ctx context.Context, trials []*trial) err
 		}
 		return struct{}{}, nil
 	})
+
 	return err
 }
 
@@ -177,7 +186,8 @@ func (r *randomRun) simulatorNotices(ctx context.Context, binary string, t *tria
 	return false, nil
 }
 
-// tryRest runs the tests of the packages given on the faults that are left. It prints each fault when it is found, and the missed ones last.
+// tryRest runs the tests of the packages given on the faults that are left. It prints each fault when it is found, and
+// the missed ones last.
 func (r *randomRun) tryRest(ctx context.Context, trials []*trial) error {
 	if len(r.packages) > 0 {
 		packages, err := listPackages(ctx, r.packages...)
@@ -185,7 +195,9 @@ func (r *randomRun) tryRest(ctx context.Context, trials []*trial) error {
 			return err
 		}
 		packages = slices.DeleteFunc(packages, func(p goPackage) bool { return !p.hasTests() })
-		_, err = inParallel(ctx, packages, func(p goPackage) (struct{}, error) { return struct{}{}, r.tryPackage(ctx, p.Dir, trials) })
+		_, err = inParallel(ctx, packages, func(p goPackage) (struct{}, error) {
+			return struct{}{}, r.tryPackage(ctx, p.Dir, trials)
+		})
 		if err != nil {
 			return err
 		}
@@ -198,12 +210,14 @@ func (r *randomRun) tryRest(ctx context.Context, trials []*trial) error {
 	return nil
 }
 
-// tryPackage runs the tests in a folder on the other packages' faults that are left. Tests that import none of these are not even built.
+// tryPackage runs the tests in a folder on the other packages' faults that are left. Tests that import none of these
+// are not even built.
 func (r *randomRun) tryPackage(ctx context.Context, dir string, trials []*trial) error {
 	imported, err := importedByTests(ctx, dir)
 	if err != nil {
 		return err
 	}
+
 	for _, t := range trials {
 		planted := filepath.Dir(t.path)
 		if t.found() || planted == dir || !slices.Contains(imported, planted) {
@@ -217,6 +231,7 @@ func (r *randomRun) tryPackage(ctx context.Context, dir string, trials []*trial)
 			r.printFound(ctx, t)
 		}
 	}
+
 	return nil
 }
 
@@ -249,6 +264,7 @@ func printShares(out io.Writer, areas []area, trials []*trial) error {
 			count(func(t *trial) bool { return t.bySimulator || t.byPackage }),
 			count((*trial).found))
 	}
+
 	for _, a := range areas {
 		row(a.name, slices.DeleteFunc(slices.Clone(trials), func(t *trial) bool { return t.area.name != a.name }))
 	}

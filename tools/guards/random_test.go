@@ -12,13 +12,16 @@ func TestEachRandomFaultIsListedWithWhatFoundIt(t *testing.T) {
 	t.Chdir("testdata/vote")
 	o := options{only: regexp.MustCompile(""), random: 100, simSeeds: 3, skip: "Slow", packages: []string{"./other"}}
 	var out bytes.Buffer
-	if err := plantRandomFaults(t.Context(), o, []area{{"law", "vote", [][]string{{"law/*.go"}}}}, t.TempDir(), &out); err != nil {
+	err := plantRandomFaults(t.Context(), o, []area{{"law", "vote", [][]string{{"law/*.go"}}}}, t.TempDir(), &out)
+	if err != nil {
 		t.Fatal(err)
 	}
+
 	var got []string
 	for line := range strings.Lines(out.String()) {
 		got = append(got, strings.Join(strings.Fields(line), " "))
 	}
+
 	for _, want := range []string{
 		"law simulator law/law.go:11: Passes: forgets heads >= 3",
 		"law simulator law/law.go:11: Passes: moves the boundary of heads >= 3",

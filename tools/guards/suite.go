@@ -47,11 +47,13 @@ func (s *suite) trace(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+
 	c.Stderr = c.Stdout
 	if err := c.Start(); err != nil {
 		return err
 	}
 	s.tests, s.took = map[int][]string{}, map[string]time.Duration{}
+
 	var test string
 	var messages []string
 	lines := bufio.NewReader(output)
@@ -73,16 +75,20 @@ func (s *suite) trace(ctx context.Context) error {
 			messages = append(messages, line)
 		}
 	}
+
 	if err := c.Wait(); err != nil {
-		return fmt.Errorf("the tests of %s fail without a fault: %w\n%s", s.dir, err, strings.Join(messages[max(0, len(messages)-keptLines):], ""))
+		return fmt.Errorf("the tests of %s fail without a fault: %w\n%s",
+			s.dir, err, strings.Join(messages[max(0, len(messages)-keptLines):], ""))
 	}
 	for _, list := range s.tests {
 		slices.SortFunc(list, func(a, b string) int { return cmp.Compare(s.took[a], s.took[b]) })
 	}
+
 	return nil
 }
 
-// fails runs some tests with fault n, or with none if n is 0. Tests that take five times as long as before have failed too.
+// fails runs some tests with fault n, or with none if n is 0. Tests that take five times as long as
+// before have failed too.
 func (s *suite) fails(ctx context.Context, n int, tests []string) bool {
 	limit := 30 * time.Second
 	var patterns []string
@@ -90,12 +96,14 @@ func (s *suite) fails(ctx context.Context, n int, tests []string) bool {
 		limit += 5 * s.took[name]
 		patterns = append(patterns, "^"+strings.ReplaceAll(regexp.QuoteMeta(name), "/", "$/^")+"$")
 	}
+
 	args := []string{"-test.failfast"}
 	if slices.Contains(tests, "") { // the fault is reached before the first test, so all of them run
 		limit += 5 * s.total()
 	} else {
 		args = append(args, "-test.run="+strings.Join(patterns, "|"))
 	}
+
 	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
 	return s.command(ctx, "FAULT="+strconv.Itoa(n), args...).Run() != nil
@@ -108,13 +116,14 @@ func (s *suite) total() (sum time.Duration) {
 	return sum
 }
 
-// failsFor reports whether some tests fail because of a fault. Tests that fail without it too prove nothing. A subtest may do so because it
-// runs alone: then its whole test is asked.
+// failsFor reports whether some tests fail because of a fault. Tests that fail without it too prove nothing. A subtest
+// may do so because it runs alone: then its whole test is asked.
 func (s *suite) failsFor(ctx context.Context, n int, tests []string) bool {
 	if !s.fails(ctx, n, tests) {
 		return false
 	}
-	passes, _ := s.controls.LoadOrStore(strings.Join(tests, "|"), sync.OnceValue(func() bool { return !s.fails(ctx, 0, tests) }))
+	passes, _ := s.controls.LoadOrStore(strings.Join(tests, "|"),
+		sync.OnceValue(func() bool { return !s.fails(ctx, 0, tests) }))
 	if passes.(func() bool)() {
 		return true
 	}

@@ -26,7 +26,8 @@ func (f fault) String() string {
 	return fmt.Sprintf("%s/%s:%d: %s", filepath.Base(filepath.Dir(f.path)), filepath.Base(f.path), f.line, f.text)
 }
 
-// edit puts text before and after a piece of a file. In both texts, switchCall stands for the call of the fault's switch.
+// edit puts text before and after a piece of a file. In both texts, switchCall stands for the call of
+// the fault's switch.
 type edit struct {
 	from, to      int // offsets
 	before, after string
@@ -34,8 +35,8 @@ type edit struct {
 
 const switchCall = "faultOn(#)"
 
-// switches is added to each package that has faults. An edit calls its switch only where the fault would make a difference, so the tests
-// that print a fault's number are the only ones that can notice it.
+// switches is added to each package that has faults. An edit calls its switch only where the fault would make a
+// difference, so the tests that print a fault's number are the only ones that can notice it.
 const switches = `
 import (
 	"fmt"
@@ -89,24 +90,36 @@ func (s *source) textOf(n ast.Node) string {
 }
 
 func (s *source) wrap(n ast.Node, before, after string) edit {
-	return edit{s.offset(n.Pos()), s.offset(n.End()), before, after}
+	return edit{from: s.offset(n.Pos()), to: s.offset(n.End()), before: before, after: after}
 }
 
 // add notes a fault at a node of a function.
 func (s *source) add(at ast.Node, function, what string, edits ...edit) {
 	what, _, _ = strings.Cut(what, "\n")
-	s.faults = append(s.faults, fault{path: s.path, line: s.set.Position(at.Pos()).Line, text: function + ": " + what, edits: edits})
+	s.faults = append(s.faults, fault{
+		path:  s.path,
+		line:  s.set.Position(at.Pos()).Line,
+		text:  function + ": " + what,
+		edits: edits,
+	})
 }
 
-// plant returns a file's text with its faults behind their switches. Lines stay where they are. Edits may lie inside each other.
+// plant returns a file's text with its faults behind their switches. Lines stay where they are. Edits may lie
+// inside each other.
 func plant(text []byte, faults []fault) []byte {
 	var edits []edit
 	for _, f := range faults {
 		numbered := strings.NewReplacer(switchCall, "faultOn("+strconv.Itoa(f.n)+")")
 		for _, e := range f.edits {
-			edits = append(edits, edit{e.from, e.to, numbered.Replace(e.before), numbered.Replace(e.after)})
+			edits = append(edits, edit{
+				from:   e.from,
+				to:     e.to,
+				before: numbered.Replace(e.before),
+				after:  numbered.Replace(e.after),
+			})
 		}
 	}
+
 	// A longer piece opens before a shorter one and closes after it.
 	slices.SortStableFunc(edits, func(a, b edit) int { return (b.to - b.from) - (a.to - a.from) })
 	opening, closing := map[int]string{}, map[int]string{}
@@ -114,11 +127,13 @@ func plant(text []byte, faults []fault) []byte {
 		opening[e.from] += e.before
 		closing[e.to] = e.after + closing[e.to]
 	}
+
 	var out bytes.Buffer
 	for i, b := range text {
 		out.WriteString(closing[i])
 		out.WriteString(opening[i])
 		out.WriteByte(b)
 	}
+
 	return out.Bytes()
 }

@@ -51,13 +51,15 @@ func splitHeader(node ast.Node) (ast.Stmt, []ast.Expr) {
 // isTested reports whether the statement is a plain assignment to something that one of the conditions reads.
 func isTested(statement ast.Stmt, conditions []ast.Expr) bool {
 	assignment, ok := statement.(*ast.AssignStmt)
-	if !ok || assignment.Tok != token.ASSIGN && assignment.Tok != token.DEFINE {
+	if !ok || (assignment.Tok != token.ASSIGN && assignment.Tok != token.DEFINE) {
 		return false
 	}
+
 	var targets []string
 	for _, target := range assignment.Lhs {
 		targets = append(targets, types.ExprString(target))
 	}
+
 	for _, condition := range conditions {
 		for node := range ast.Preorder(condition) {
 			if expr, ok := node.(ast.Expr); ok && slices.Contains(targets, types.ExprString(expr)) {
@@ -65,5 +67,6 @@ func isTested(statement ast.Stmt, conditions []ast.Expr) bool {
 			}
 		}
 	}
+
 	return false
 }

@@ -29,9 +29,11 @@ func run(pass *analysis.Pass) (any, error) {
 		return nil, nil
 	}
 	if _, known := findLayer(folder); !known && len(files) > 0 {
-		pass.Reportf(files[0].Name.Pos(), "no import rule covers the folder %q: decide where it stands in tools/imports/table.go", folder)
+		pass.Reportf(files[0].Name.Pos(),
+			"no import rule covers the folder %q: decide where it stands in tools/imports/table.go", folder)
 		return nil, nil
 	}
+
 	for _, file := range pass.Files {
 		for _, spec := range file.Imports {
 			imported, err := strconv.Unquote(spec.Path.Value)
@@ -47,6 +49,7 @@ func run(pass *analysis.Pass) (any, error) {
 			}
 		}
 	}
+
 	return nil, nil
 }
 
@@ -62,24 +65,29 @@ func kindOf(imported string) string {
 	return kind
 }
 
-// knows reports whether a folder may import a procedure kind. A procedure is one folder and one workflow: any other importer would have to
-// change for each new procedure.
+// knows reports whether a folder may import a procedure kind. A procedure is one folder and one workflow: any other
+// importer would have to change for each new procedure.
 func knows(folder, kind string) bool {
 	if kinds, isFamily := families[folder]; isFamily {
 		return slices.Contains(kinds, kind)
 	}
-	return slices.ContainsFunc(append(knowers, "procedure/"+kind), func(k string) bool { return module.Within(folder, k) })
+	return slices.ContainsFunc(append(knowers, "procedure/"+kind), func(k string) bool {
+		return module.Within(folder, k)
+	})
 }
 
-// usesPort reports whether a path is one of the ports, and the folder a procedure, the feature that the port serves, or one
-// of portUsers.
+// usesPort reports whether a path is one of the ports, and the folder a procedure, the feature that the port serves, or
+// one of portUsers.
 func usesPort(folder, imported string) bool {
 	target, _ := module.Cut(imported)
 	feature, isPort := ports[target]
-	return isPort && (module.Within(folder, feature) || strings.HasPrefix(folder, "procedure/") || slices.Contains(portUsers, folder))
+	return isPort &&
+		(module.Within(folder, feature) || strings.HasPrefix(folder, "procedure/") ||
+			slices.Contains(portUsers, folder))
 }
 
-// findLayer returns the layer of the nearest pattern at or above a folder. Of two that match one folder, the longer wins.
+// findLayer returns the layer of the nearest pattern at or above a folder. Of two that match one
+// folder, the longer wins.
 func findLayer(folder string) (found Layer, known bool) {
 	for ; folder != "."; folder = path.Dir(folder) {
 		longest := 0
@@ -107,7 +115,8 @@ func featureOf(folder string) string {
 	return name
 }
 
-// isUpward reports whether target lies in a top folder that stands before folder's in Order. A test fixture may import any.
+// isUpward reports whether target lies in a top folder that stands before folder's in Order. A test
+// fixture may import any.
 func isUpward(folder, target string) bool {
 	rank := func(folder string) int {
 		top, _, _ := strings.Cut(folder, "/")
@@ -124,6 +133,7 @@ func refuse(folder, imported string) string {
 			return fmt.Sprintf("%s is forbidden in the layer %q", never, layer.Name)
 		}
 	}
+
 	target, ours := module.Cut(imported)
 	if !ours {
 		return ""
@@ -137,6 +147,7 @@ func refuse(folder, imported string) string {
 	if isUpward(folder, target) {
 		return "imports among the top folders run only in this order: " + strings.Join(Order, ", ")
 	}
+
 	other, _ := findLayer(target)
 	switch {
 	case slices.Contains(layer.Uses, other.Name), slices.Contains(layer.Uses, "*"):
@@ -146,7 +157,9 @@ func refuse(folder, imported string) string {
 	case len(layer.Uses) == 0:
 		return fmt.Sprintf("the layer %q imports nothing of ours", layer.Name)
 	}
-	return fmt.Sprintf("it is in the layer %q, and %q may import only %s", other.Name, layer.Name, strings.Join(layer.Uses, ", "))
+
+	return fmt.Sprintf("it is in the layer %q, and %q may import only %s",
+		other.Name, layer.Name, strings.Join(layer.Uses, ", "))
 }
 
 // refuseCostly returns why an import would multiply the work of compiling and testing, or "". It applies to tests too.
@@ -155,14 +168,17 @@ func refuseCostly(folder, imported string) string {
 	if !ours || target == folder {
 		return ""
 	}
+
 	from, _ := findLayer(folder)
 	to, _ := findLayer(target)
-	mayUseAssets := from.Name == "assets" || slices.ContainsFunc(assetUsers, func(user string) bool { return module.Within(folder, user) })
+	mayUseAssets := from.Name == "assets" ||
+		slices.ContainsFunc(assetUsers, func(user string) bool { return module.Within(folder, user) })
 	switch {
 	case to.Name == "assets" && !mayUseAssets:
 		return "each edit of the console or the handbook would rerun its tests; let the program pass it in"
 	case slices.Contains(serverFixtures, to.Name) && slices.Contains(belowHandlers, from.Name):
 		return "Go would compile the handlers a second time; put the test into a package such as server/casetests"
 	}
+
 	return ""
 }

@@ -28,6 +28,7 @@ func run(pass *analysis.Pass) (any, error) {
 	if !ours || !covered(folder) {
 		return nil, nil
 	}
+
 	for _, file := range module.Product(pass) {
 		reported := map[int]bool{} // one finding a line is enough
 		report := func(expr ast.Expr, format, what string) {
@@ -50,6 +51,7 @@ func run(pass *analysis.Pass) (any, error) {
 			return true
 		})
 	}
+
 	return nil, nil
 }
 
@@ -78,7 +80,8 @@ func typeOf(pass *analysis.Pass, expr ast.Expr) types.Type {
 	return nil
 }
 
-// inexact reports whether values of a type are floats. Pointers, slices and the like are reported where their element is named.
+// inexact reports whether values of a type are floats. Pointers, slices and the like are reported where their
+// element is named.
 func inexact(t types.Type) bool {
 	if tuple, ok := t.(*types.Tuple); ok {
 		for i := range tuple.Len() {
@@ -88,6 +91,7 @@ func inexact(t types.Type) bool {
 		}
 		return false
 	}
+
 	if ptr, ok := t.(*types.Pointer); ok {
 		t = ptr.Elem()
 	}
@@ -96,6 +100,7 @@ func inexact(t types.Type) bool {
 			return true
 		}
 	}
+
 	basic, ok := t.Underlying().(*types.Basic)
 	return ok && basic.Info()&(types.IsFloat|types.IsComplex) != 0
 }

@@ -11,5 +11,6 @@ import (
 // TestPlanted proves that every kind of planted float is found, and that exact code and foreign folders pass.
 func TestPlanted(t *testing.T) {
 	t.Parallel()
-	analysistest.Run(t, analysistest.TestData(), nofloat.Analyzer, "gongzhi/rules", "gongzhi/features/polls/ballot/ledger", "gongzhi/internal/ops")
+	analysistest.Run(t, analysistest.TestData(), nofloat.Analyzer, "gongzhi/rules",
+		"gongzhi/features/polls/ballot/ledger", "gongzhi/internal/ops")
 }

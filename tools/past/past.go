@@ -41,12 +41,14 @@ func run(pass *analysis.Pass) (any, error) {
 	if !ours || module.Within(folder, "test") {
 		return nil, nil
 	}
+
 	for _, file := range module.Product(pass) {
 		isVersions := filepath.Base(pass.Fset.File(file.Pos()).Name()) == "versions.go"
 		ast.Inspect(file, func(node ast.Node) bool {
 			switch {
 			case !isVersions && usesNumber(pass.TypesInfo, node):
-				pass.Reportf(node.Pos(), "this uses the number of a version: name the difference in versions.go, and ask for that")
+				pass.Reportf(node.Pos(),
+					"this uses the number of a version: name the difference in versions.go, and ask for that")
 			case folder != gateFolder && makesGate(pass.TypesInfo, node):
 				pass.Reportf(node.Pos(), "this gate is not listed: add a constant to workflows/gate")
 			case bypassesJournal(pass.TypesInfo, folder, node):
@@ -57,6 +59,7 @@ func run(pass *analysis.Pass) (any, error) {
 			return false
 		})
 	}
+
 	return nil, nil
 }
 
@@ -75,11 +78,13 @@ func usesNumber(info *types.Info, node ast.Node) bool {
 			return isVersion(n) || isVersion(n.Args[0])
 		}
 	}
+
 	e, isExpr := node.(ast.Expr)
 	return isExpr && info.Types[e].Value != nil && isVersion(e)
 }
 
-// makesGate reports whether node is a gate that is made on the spot: a conversion, a sum, or a constant of another package.
+// makesGate reports whether node is a gate that is made on the spot: a conversion, a sum, or a constant
+// of another package.
 func makesGate(info *types.Info, node ast.Node) bool {
 	e, isExpr := node.(ast.Expr)
 	if !isExpr || !info.Types[e].IsValue() || !slices.Contains(gateTypes, typeName(info, e)) {
@@ -104,7 +109,8 @@ func bypassesJournal(info *types.Info, folder string, node ast.Node) bool {
 		return false
 	}
 	fn, isFunc := info.Uses[name].(*types.Func)
-	return isFunc && (fn.FullName() == getVersion || fn.FullName() == isNew && !slices.Contains(withoutJournal, folder))
+	return isFunc &&
+		(fn.FullName() == getVersion || (fn.FullName() == isNew && !slices.Contains(withoutJournal, folder)))
 }
 
 // typeName returns the full name of an expression's type.

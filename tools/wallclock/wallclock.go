@@ -1,5 +1,5 @@
-// Package wallclock is an analyzer that requires product code to use the injected clock, so that the demo can run on virtual time and
-// deadlines can be tested without waiting.
+// Package wallclock is an analyzer that requires product code to use the injected clock, so that the demo can run on
+// virtual time and deadlines can be tested without waiting.
 package wallclock
 
 import (
@@ -34,9 +34,10 @@ var Analyzer = &analysis.Analyzer{
 
 func run(pass *analysis.Pass) (any, error) {
 	folder, ours := module.Rel(pass)
-	if !ours || within(folder, free) && !within(folder, bound) {
+	if !ours || (within(folder, free) && !within(folder, bound)) {
 		return nil, nil
 	}
+
 	for _, file := range module.Product(pass) {
 		excused := excuses(pass, file)
 		called := map[*ast.Ident]bool{}
@@ -54,11 +55,13 @@ func run(pass *analysis.Pass) (any, error) {
 				if within(folder, injecting) && !called[n] {
 					return true
 				}
-				pass.Reportf(n.Pos(), "time.%s reads the wall clock: use the injected clock (or %s with the reason)", fn.Name(), directive)
+				pass.Reportf(n.Pos(), "time.%s reads the wall clock: use the injected clock (or %s with the reason)",
+					fn.Name(), directive)
 			}
 			return true
 		})
 	}
+
 	return nil, nil
 }
 

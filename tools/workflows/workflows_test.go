@@ -15,7 +15,8 @@ import (
 func TestPlanted(t *testing.T) {
 	t.Parallel()
 	check := filepath.Join(t.TempDir(), "workflowcheck")
-	out, err := exec.Command("go", "build", "-o", check, "go.temporal.io/sdk/contrib/tools/workflowcheck").CombinedOutput()
+	out, err := exec.Command("go", "build", "-o", check, "go.temporal.io/sdk/contrib/tools/workflowcheck").
+		CombinedOutput()
 	if err != nil {
 		t.Fatalf("build: %v\n%s", err, out)
 	}

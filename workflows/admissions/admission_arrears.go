@@ -137,11 +137,13 @@ func (c admissionCase) closeFinishedEmergency() (procedure.Outcome, error) {
 		}
 		return c.closeNamingIdle(*end)
 	}
+
 	c.Expect(c.executionWait()) // the record shows the period of the work, although it has passed
 	c.Settle(c.executionWait())
 	if c.run.revoked {
 		return c.closeNamingIdle(procedure.Outcome{State: procedure.Revoked, Result: revocation})
 	}
+
 	return c.closeNamingIdle(procedure.Outcome{
 		State:  procedure.Completed,
 		Result: "紧急事项已经结束，手续已经补办，各社区已经确认",

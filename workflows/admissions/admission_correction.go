@@ -18,6 +18,7 @@ func (c admissionCase) followCorrection(lane caserun.Case, made procedure.Correc
 	if c.Corrections().IsGoingBack() { // the case goes back, and publishes the work anew
 		return
 	}
+
 	changes := func(fields ...string) bool {
 		return slices.ContainsFunc(fields, func(field string) bool { return slices.Contains(made.Fields, field) })
 	}
@@ -31,6 +32,7 @@ func (c admissionCase) followCorrection(lane caserun.Case, made procedure.Correc
 	if c.run.listed && changesItem {
 		side.correctListedItem()
 	}
+
 	days := ""
 	if changes("start", "end") && !c.matter.End.IsZero() {
 		days = "；现在是 " + c.matter.Start.Long() + "至 " + c.matter.End.Long()
@@ -40,6 +42,7 @@ func (c admissionCase) followCorrection(lane caserun.Case, made procedure.Correc
 		side.CopyTo("这项工作的「"+strings.Join(made.Titles, "」「")+"」已经更正，请按更正后的办理"+days,
 			admission.CommunityHearing.Seat, "")
 	}
+
 	wasHeard := c.Rounds(admission.CommunityHearing) > 0
 	if wasHeard && changes(admission.AssessedFields...) && side.UsesNewPath(gate.HeardCommunitiesAreTold) {
 		why := "征求过意见的这项工作，" + procedure.QuoteTitles(made.Titles) + "已经更正" + days
@@ -48,6 +51,7 @@ func (c admissionCase) followCorrection(lane caserun.Case, made procedure.Correc
 			side.CopyTo(why, admission.CommunityHearing.Seat, "")
 		}
 	}
+
 	if changes("start") {
 		c.Corrections().ExplainReplacement(admission.Funding)
 	}

@@ -37,6 +37,7 @@ func (c admissionCase) reportingPeriod(n int) period {
 		first: c.matter.Start.AddMonths((n - 1) * months),
 		end:   c.matter.Start.AddMonths(n * months).AddDays(-1),
 	}
+
 	p.reports = c.matter.Reports
 	reach := p.end
 	if p.reports != "" {
@@ -45,6 +46,7 @@ func (c admissionCase) reportingPeriod(n int) period {
 	if !c.matter.End.IsZero() && !reach.Before(c.matter.End) {
 		p.end, p.last = c.matter.End, true
 	}
+
 	return p
 }
 
@@ -105,12 +107,14 @@ func (c admissionCase) execute(n int) (procedure.Outcome, error) {
 	run := c.run
 	run.reporting = true
 	ended, continues := false, false
+
 	c.Together(func(lane caserun.Case) {
 		run.revoked = c.onLane(lane).examineComplaints(func() bool { return ended || continues })
 	}, func(lane caserun.Case) {
 		n, continues = c.onLane(lane).collectReports(n)
 		ended = !continues
 	})
+
 	if continues && !run.revoked {
 		return c.Execution().ContinueAsNew(n, &run.lanes)
 	}
@@ -120,6 +124,7 @@ func (c admissionCase) execute(n int) (procedure.Outcome, error) {
 	if !run.awaitsArrears {
 		c.endLanes()
 	}
+
 	c.Settle(c.executionWait())
 	if run.revoked {
 		c.EarlyEnd().CleanUp(removeFromList, "撤销准入")
@@ -127,12 +132,14 @@ func (c admissionCase) execute(n int) (procedure.Outcome, error) {
 	} else {
 		c.EarlyEnd().CleanUp(removeFromList, "到期自动退出")
 	}
+
 	if run.awaitsArrears {
 		c.awaitArrears()
 	}
 	if run.revoked {
 		return c.closeNamingIdle(procedure.Outcome{State: procedure.Revoked, Result: revocation})
 	}
+
 	c.Execution().Expire()
 	return c.closeNamingIdle(c.exitOutcome())
 }
@@ -149,12 +156,14 @@ func (c admissionCase) collectReports(n int) (next int, continues bool) {
 		if n > opened && c.Execution().ShouldContinueAsNew(&c.run.lanes) && !c.isInquiring() {
 			return n, true
 		}
+
 		opened = max(opened, n)
 		p := c.reportingPeriod(n)
 		c.runPeriod(p)
 		if c.reportingPeriod(n).last && !c.run.revoked && c.mayLastDayMove() {
 			c.AwaitChanges()
 		}
+
 		switch now := c.currentPeriod(); {
 		case !c.hasMoved(p) && c.reportingPeriod(n).last:
 			return n, false
@@ -228,6 +237,7 @@ func (c admissionCase) askForProgress(unit string, p period) {
 	if c.run.reported[unit] >= p.n || !p.hasReport() || c.isRemoved(unit) {
 		return
 	}
+
 	subject := fmt.Sprintf("第 %d 期：%s至%s", p.n, p.first.Long(), p.end.Seen(p.first.Start()))
 	if p.reports == admission.FinalReport {
 		subject = c.wholeWork()
@@ -236,6 +246,7 @@ func (c admissionCase) askForProgress(unit string, p period) {
 		c.startReport(unit, p, subject)
 		return
 	}
+
 	answer := c.Decide(admission.Progress, caserun.ForCommunity(unit), caserun.DueOn(p.end), caserun.About(subject),
 		caserun.Until(func() bool { return c.isCutShort(p) }))
 	if answer != procedure.NoAnswer {

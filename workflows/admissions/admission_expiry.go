@@ -29,6 +29,7 @@ func (c admissionCase) watchLastDay() {
 	c.run.lastDayWatch++
 	watch := c.run.lastDayWatch
 	unneeded := func() bool { return c.run.started || c.run.lastDayWatch != watch }
+
 	c.Background(func(lane caserun.Case) {
 		side := c.onLane(lane)
 		finished := func() bool { return unneeded() || side.IsOver() }
@@ -37,11 +38,13 @@ func (c admissionCase) watchLastDay() {
 				return
 			}
 		}
+
 		c.run.separateStarts = true
 		if side.isPastLastDay() {
 			side.endUnexecuted()
 			return
 		}
+
 		c.Units().WakeAwaiting(&c.run.lanes)
 		if c.matter.End.IsZero() {
 			return
@@ -58,6 +61,7 @@ func (c admissionCase) endUnexecuted() {
 	if c.isPaidAfterwards() {
 		return
 	}
+
 	result := "到结束日期还没有公布，没有列入清单，没有社区执行"
 	switch {
 	case c.run.accepted:
@@ -67,6 +71,7 @@ func (c admissionCase) endUnexecuted() {
 	case c.run.listed:
 		result = "到结束日期还没有拨付经费，没有交给社区执行"
 	}
+
 	if !c.IsOver() {
 		c.End(procedure.Outcome{State: procedure.Lapsed, Result: result}, procedure.SystemSchedule)
 	}
@@ -99,6 +104,7 @@ func (c admissionCase) lapseUnless(isMoot func() bool) {
 		c.WaitUntil(nil, "等待补正", isMoot)
 		return
 	}
+
 	warned := calendar.Later(c.Today().AddDays(1), c.matter.End.AddDays(-lapseWarningDays))
 	last := warned.AddDays(lapseWarningDays)
 	if c.WaitUntil(new(warned.Start().Add(9*time.Hour)), "提醒补正", isMoot) {
@@ -108,11 +114,13 @@ func (c admissionCase) lapseUnless(isMoot func() bool) {
 		c.WaitUntil(nil, "等待补正", isMoot)
 		return
 	}
+
 	c.CopyTo("申请还在等补正；过了 "+last.Long()+"还没有提交的，申请失效", admission.Supplement.Seat, "")
 	if c.WaitUntil(new(last.End()), "补正到期", isMoot) || c.IsOver() || c.isPaidAfterwards() {
 		return
 	}
 	const why = "过了事项的结束日期还没有补正"
+
 	c.End(procedure.Outcome{
 		State:  procedure.Lapsed,
 		Result: why + "；仍要开展的，请重新申请",

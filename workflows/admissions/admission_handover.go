@@ -95,6 +95,7 @@ func (c admissionCase) runHandover(h *caserun.UnitLane) {
 	if isRemoved {
 		target = caserun.For(h.Unit)
 	}
+
 	confirm := func() (procedure.Answer, bool) {
 		return c.Units().DecideOn(h, admission.Handover, target, worded, caserun.Until(ended))
 	}
@@ -103,12 +104,14 @@ func (c admissionCase) runHandover(h *caserun.UnitLane) {
 	isOutdated := func() bool { return h.Stage() == admission.Funding.Name && moved() }
 	moot := func() bool { return ended() || isOutdated() }
 	var answer procedure.Answer
+
 	var asked bool
 	if h.Stage() == "" {
 		answer, asked = confirm()
 	} else {
 		answer, asked = c.Units().ResumeOn(h, worded, caserun.Until(moot))
 	}
+
 	hasApplicantAnswered := func() bool { return h.Stage() == admission.Funding.Name && answer != procedure.NoAnswer }
 	for asked && !ended() && (answer == procedure.Missing || hasApplicantAnswered() || isOutdated()) {
 		if hasApplicantAnswered() {
@@ -120,6 +123,7 @@ func (c admissionCase) runHandover(h *caserun.UnitLane) {
 		answer, asked = c.Units().DecideOn(h, admission.Funding, caserun.DueOn(c.fundingDay()), worded,
 			caserun.About("补拨："+h.UnitName), caserun.Until(moot))
 	}
+
 	if c.IsOver() || ended() {
 		return
 	}
@@ -128,6 +132,7 @@ func (c admissionCase) runHandover(h *caserun.UnitLane) {
 		c.run.idle = append(c.run.idle, handoverCommunityName(h))
 		return
 	}
+
 	c.Execution().AddUnit(h.Unit)
 	if !asked || isRemoved { // the successor of a merged community is asked instead
 		return

@@ -60,6 +60,7 @@ func (c admissionCase) askForLastReport(unit string) {
 	if !isOrdered || !isAdmitted || !c.isPastLastDay() {
 		return
 	}
+
 	c.run.lastReports++
 	if c.isPaidAfterwards() {
 		c.Decide(
@@ -70,6 +71,7 @@ func (c admissionCase) askForLastReport(unit string) {
 			c.Deadlines().DueSoon(c.Today().AddDays(finalReportDays)),
 		)
 	}
+
 	c.run.lastReports--
 }
 

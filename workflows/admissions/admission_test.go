@@ -17,6 +17,7 @@ func approve(c *wt.Harness, decision procedure.Answer) {
 			c.Answer("street-hearing", wt.Person("街道"+u, u, procedure.StreetOffice), procedure.Agree)
 		}
 	})
+
 	c.At("2026-09-10 10:00", func() {
 		for i, u := range wt.Communities {
 			a := procedure.Agree
@@ -26,6 +27,7 @@ func approve(c *wt.Harness, decision procedure.Answer) {
 			c.Answer("community-hearing", wt.Director(u), a)
 		}
 	})
+
 	c.At("2026-09-18 10:00", func() {
 		for _, u := range wt.Members {
 			c.Answer("joint-review", wt.Member(u), procedure.Agree)

@@ -18,9 +18,11 @@ func (c admissionCase) followUrgency() {
 	if c.run.unadmitted != nil {
 		return
 	}
+
 	if !c.run.regularised {
 		c.notifyOfUrgency(false)
 	}
+
 	switch {
 	case c.run.regularised || !c.matter.Urgent:
 		c.Deadlines().LiftLimit()
@@ -96,10 +98,12 @@ func (c admissionCase) notifyOfUrgency(hasNewDays bool) {
 	if c.matter.Urgent {
 		c.run.ordered = earlyOrder{communities: c.matter.Communities, start: c.matter.Start, end: c.matter.End}
 	}
+
 	tell := c.Order
 	if c.isPastLastDay() {
 		tell = c.CopyTo
 	}
+
 	for _, unit := range c.run.ordered.communities {
 		switch {
 		case !slices.Contains(told, unit):
@@ -108,6 +112,7 @@ func (c admissionCase) notifyOfUrgency(hasNewDays bool) {
 			tell("起止日期改了："+c.startOrder(), admission.Target(), unit)
 		}
 	}
+
 	for _, unit := range told {
 		switch {
 		case slices.Contains(c.removedPayees(), unit):

@@ -16,6 +16,7 @@ func helped() wt.Script {
 			return []procedure.Command{cmd}
 		}
 	}
+
 	finance := wt.Member("XW-CZJ")
 	others := slices.DeleteFunc(slices.Clone(wt.Members), func(u string) bool { return u == finance.Unit })
 	return wt.Script{

@@ -27,12 +27,14 @@ func emergencyScripts() []wt.Script {
 	}
 	supplement := wt.Says("2026-09-07 10:00", "formal-review", procedure.Supplement, wt.Office)
 	elsewhere := wt.SetFacts(emergency("2026-09-09").Facts, map[string]any{"communities": []string{"0101", "0103"}})
+
 	moved := wt.Does("2026-09-07 11:00", "correction", procedure.Command{
 		Action:  procedure.ActAnswer,
 		Actor:   wt.Clerk,
 		Answer:  procedure.Submit,
 		Amended: &procedure.Amended{Facts: elsewhere},
 	})
+
 	reported := emergency("2026-09-09")
 	reported.Facts = wt.SetFacts(reported.Facts, map[string]any{"reports": admission.FinalReport})
 	return []wt.Script{

@@ -142,12 +142,14 @@ func TestRedate_MendsWhatAWrongTableDid(t *testing.T) {
 	c.At("2026-12-30 10:00", func() {
 		c.Send(procedure.Command{Action: procedure.ActTerminate, Actor: wt.Ops}, c.Must)
 	})
+
 	c.Play(Admission, wt.SampleFiling())
 	require.Equal(t, []string{
 		"听取社区意见 2027-01-08 → 2027-01-05",
 		"听取街道意见 2027-01-08 → 2027-01-05",
 		"审批时限 2027-01-22 → 2027-01-19",
 	}, movedDeadlines(c, admin))
+
 	for _, e := range c.Of(procedure.TaskRedated) {
 		require.Equal(t, "2027-01-05", wt.Payload[procedure.Redated](e).Day, "every open task has the new day")
 	}

@@ -21,6 +21,7 @@ func Refusal(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, 
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
+
 	c.Record(procedure.ReceiptIssued, filing.Initiator, procedure.Issued{Receipt: filing.Case, Text: facts.Receipt})
 	notifyDepartment := func(c caserun.Case) {
 		unit := facts.Department
@@ -28,11 +29,13 @@ func Refusal(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, 
 			return facts.Department != unit
 		}), caserun.WithCloseReason(caserun.WhyReplaced))
 	}
+
 	c.OnCorrection(func(c caserun.Case, made procedure.Correction) {
 		if slices.Contains(made.Fields, "department") {
 			notifyDepartment(c)
 		}
 	})
+
 	c.Together(
 		func(c caserun.Case) { c.Decide(refusal.OfficeKnows) },
 		func(c caserun.Case) { c.Decide(refusal.SupervisionKnows) },

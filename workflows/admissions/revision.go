@@ -16,6 +16,7 @@ func Revision(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
+
 	var decision procedure.Answer
 	c.Repeatable(func() {
 		decision = c.Chain(caserun.One(revision.Hearing), caserun.One(revision.Decision))
@@ -23,6 +24,7 @@ func Revision(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 			c.Decide(revision.Publication)
 		}
 	})
+
 	if decision == procedure.Object {
 		return c.Close(procedure.Rejected, "联席会议不同意调整")
 	}

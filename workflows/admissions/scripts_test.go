@@ -249,6 +249,7 @@ func variants(main []wt.Script) []wt.Script {
 	workload := wt.Slip{By: wt.Clerk, Before: admitted.Filing.Facts, Right: map[string]any{"person_days": 1}}
 	report := procedure.Correction{Confirmers: []procedure.Confirmer{wt.AsConfirmer(office)}}
 	report.Titles, report.Opinions = []string{"执行进展的意见"}, []procedure.CorrectedOpinion{{Stage: "progress"}}
+
 	return []wt.Script{
 		set.Get("admission-final-report").Branch(
 			"admission-report-corrected",

@@ -28,6 +28,7 @@ func Batch(ctx workflow.Context, id string) error {
 		Summary:             "批量处置",
 		RetryPolicy:         &temporal.RetryPolicy{InitialInterval: time.Second, MaximumInterval: time.Minute},
 	})
+
 	again := workflow.GetSignalChannel(ctx, BatchGo)
 	var b *activities.Batches
 	for range maxSlices {
@@ -46,5 +47,6 @@ func Batch(ctx workflow.Context, id string) error {
 			return nil
 		}
 	}
+
 	return workflow.NewContinueAsNewError(ctx, BatchWorkflow, id)
 }

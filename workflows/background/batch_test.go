@@ -25,12 +25,14 @@ func (l *lot) RunItems(_ context.Context, id string, n int, beat func() bool) (b
 	if id != "b1" || n != activities.BatchSlice || !beat() {
 		return false, 0, errors.New("not as it was meant")
 	}
+
 	l.asked = append(l.asked, l.now())
 	if l.during != nil {
 		if err := l.during(len(l.asked)); err != nil {
 			return false, 0, err
 		}
 	}
+
 	if len(l.slices) == 0 {
 		return false, 0, nil
 	}

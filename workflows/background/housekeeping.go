@@ -26,11 +26,13 @@ func Housekeeping(ctx workflow.Context) (activities.Swept, error) {
 		Summary:             "例行清理",
 		RetryPolicy:         &temporal.RetryPolicy{MaximumAttempts: 1}, // the next sweep is the retry
 	})
+
 	var chores *activities.Housekeeping
 	var s activities.Swept
 	if err := workflow.ExecuteActivity(ctx, chores.RelayCommands).Get(ctx, &s); err != nil {
 		return s, err
 	}
+
 	var batches *activities.Batches
 	if err := workflow.ExecuteActivity(ctx, batches.ReviveBatches).Get(ctx, nil); err != nil {
 		return s, err
@@ -47,6 +49,7 @@ func Housekeeping(ctx workflow.Context) (activities.Swept, error) {
 	if err := workflow.ExecuteActivity(ctx, chores.RemindContracts).Get(ctx, nil); err != nil {
 		return s, err
 	}
+
 	if !gate.HousekeepingFilesScheduledCases.IsNewInHistory(ctx) {
 		return s, nil
 	}
@@ -54,6 +57,7 @@ func Housekeeping(ctx workflow.Context) (activities.Swept, error) {
 	if !gate.HousekeepingRemindsOfPolls.IsNewInHistory(ctx) {
 		return s, filed
 	}
+
 	reminded := workflow.ExecuteActivity(ctx, chores.RemindPolls).Get(ctx, nil) // also if filing has failed
 	return s, cmp.Or(filed, reminded)
 }

@@ -29,6 +29,7 @@ func Messages(ctx workflow.Context) error {
 		ScheduleToCloseTimeout: 30 * time.Second,
 		RetryPolicy:            &temporal.RetryPolicy{MaximumAttempts: 1}, // the next run is the retry
 	})
+
 	var notifier *activities.Notifier
 	var f notify.Fanned
 	for range maxBatches {
@@ -39,15 +40,18 @@ func Messages(ctx workflow.Context) error {
 			break
 		}
 	}
+
 	if !f.Due {
 		return nil
 	}
+
 	child := workflow.WithChildOptions(ctx, workflow.ChildWorkflowOptions{
 		WorkflowID:               DeliveriesWorkflow,
 		ParentClosePolicy:        enumspb.PARENT_CLOSE_POLICY_ABANDON,
 		WorkflowIDReusePolicy:    enumspb.WORKFLOW_ID_REUSE_POLICY_ALLOW_DUPLICATE,
 		WorkflowExecutionTimeout: time.Hour,
 	})
+
 	err := workflow.ExecuteChildWorkflow(child, DeliveriesWorkflow).GetChildWorkflowExecution().Get(ctx, nil)
 	if temporal.IsWorkflowExecutionAlreadyStartedError(err) {
 		return nil // it is still sending, and will find these too

@@ -44,6 +44,7 @@ func newRobot(t *testing.T, now func() time.Time, down time.Time) *robot {
 		}
 		r.ids[q.Header.Get("Idempotency-Key")]++
 	}))
+
 	t.Cleanup(r.server.Close)
 	return r
 }
@@ -117,6 +118,7 @@ func (w *town) run(t *testing.T, during, every time.Duration) {
 		}
 		return nil
 	}
+
 	w.env.ExecuteWorkflow(schedule)
 	require.True(t, w.env.IsWorkflowCompleted())
 	require.NoError(t, w.env.GetWorkflowError())
@@ -148,10 +150,12 @@ func TestMessages_RobotDownForAnHour(t *testing.T) {
 	require.Equal(t, map[string]int{d.ID: 1}, w.robot.ids, "told once")
 	require.False(t, d.SentAt.Before(storetest.Now.Add(time.Hour)))
 	require.LessOrEqual(t, d.SentAt.Sub(storetest.Now), 90*time.Minute+time.Minute)
+
 	var gaps []time.Duration
 	for i := 1; i < len(w.robot.asked); i++ {
 		gaps = append(gaps, w.robot.asked[i].Sub(w.robot.asked[i-1]).Round(10*time.Second))
 	}
+
 	require.Equal(t, []time.Duration{
 		10 * time.Second,
 		20 * time.Second,

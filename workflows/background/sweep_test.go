@@ -49,6 +49,7 @@ func newLookout(t *testing.T) *lookout {
 	l.env.SetStartTime(storetest.Now)
 	ctx := t.Context()
 	require.NoError(t, l.SaveUnit(ctx, record.Unit{Code: "XW", Name: "星梧区", Level: procedure.District, Path: "/XW/"}))
+
 	sweep := &standstill.Sweep{
 		Store:  l.Store,
 		Watch:  l.env.Now,
@@ -59,6 +60,7 @@ func newLookout(t *testing.T) *lookout {
 			eye{standstill.Silent, func() ([]standstill.Finding, error) { return l.silent() }},
 		},
 	}
+
 	l.env.RegisterWorkflow(Sweep)
 	l.env.RegisterActivity(&activities.Watch{Sweeper: sweep})
 	return l
@@ -82,6 +84,7 @@ func (l *lookout) run(t *testing.T, before ...func()) {
 		}
 		return nil
 	}
+
 	l.env.ExecuteWorkflow(schedule)
 	require.True(t, l.env.IsWorkflowCompleted())
 	require.NoError(t, l.env.GetWorkflowError())
@@ -128,6 +131,7 @@ func TestSweep_DetectorFails(t *testing.T) {
 			t.Parallel()
 			l := newLookout(t)
 			var during map[standstill.Kind]standstill.Incident
+
 			l.run(t,
 				func() { l.late = found("超期") },
 				func() { l.late, l.silent = fail, found("未回复") },

@@ -19,6 +19,7 @@ func dispatching() (dispatch, sign procedure.Stage) {
 		Role:  procedure.CommunityDirector,
 		Where: procedure.AtTarget,
 	}, procedure.Single)
+
 	dispatch.Options = []procedure.Option{
 		{
 			Answer: procedure.Accept,
@@ -31,6 +32,7 @@ func dispatching() (dispatch, sign procedure.Stage) {
 		},
 		{Answer: procedure.Refuse, Label: "不予受理", Effect: procedure.Stop, Opinion: true},
 	}
+
 	return dispatch, sign
 }
 

@@ -79,6 +79,7 @@ func (c Case) openAmendment(cmd procedure.Command) error {
 	stage, _ := c.def.Stage(cmd.Stage)
 	// the task is for the post that opens it
 	stage.Seat, stage.Fallback = stage.DeciderFor(c.filing.Figures, cmd.Actor.Role), ""
+
 	p, err := c.runPlanActivity(c.ctx, activities.PlanRequest{Seat: stage.Seat, People: true},
 		stage.Title+"：核对决定人")
 	if err != nil {
@@ -90,6 +91,7 @@ func (c Case) openAmendment(cmd procedure.Command) error {
 	if err := c.checkCommand(cmd); err != nil { // somebody else may have acted meanwhile
 		return err
 	}
+
 	stage.Segment = cmp.Or(c.segment, stage.Segment) // the case stays where it is on the stage bar
 	c.opening[stage.Name] = true
 	c.emit(c.ctx, procedure.AmendmentOpened, cmd.Actor, cmd.ID, procedure.Amending{
@@ -108,9 +110,11 @@ func (c Case) runAmendment(stage procedure.Stage) {
 		c.opening[stage.Name] = false
 		return
 	}
+
 	answer := c.Decide(stage, exactly(stage), Until(func() bool {
 		return c.areOtherLanesIdle() && !stage.Amends.IsPossible(c.state, c.openNames())
 	}))
+
 	c.opening[stage.Name] = false
 	if o, _ := stage.Option(answer); o.Effect == procedure.Forward {
 		c.made[stage.Name]++

@@ -302,6 +302,7 @@ func (c Case) openingRequest(r *Round, ask askOptions) activities.PlanRequest {
 	req.OfEach = ask.ofEach
 	req.System = r.stage.System
 	req.Beside = ask.beside
+
 	req.Opening = &activities.Opening{
 		Kind:        c.filing.Kind,
 		Version:     c.filing.Version,

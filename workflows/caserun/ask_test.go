@@ -112,12 +112,14 @@ func TestARoundAsksTheDeclaredStageWithItsOwnEdits(t *testing.T) {
 		s.Options[0].Label = "开票"
 		return s
 	}
+
 	asked := b.declaredStage(procedure.Stage{Name: "count"}, askOptions{
 		edits: []func(procedure.Stage) procedure.Stage{relabel},
 	})
 	require.Equal(t, procedure.Stage{Name: "count", Title: "计票", Options: []procedure.Option{{Label: "开票"}}}, asked)
 	require.Equal(t, "送监票", b.def.Stages[0].Options[0].Label)
 	require.Equal(t, "other", b.declaredStage(procedure.Stage{Name: "other"}, askOptions{}).Name)
+
 	b.interpreter = &Interpreter{}
 	require.Empty(t, b.declaredStage(procedure.Stage{Name: "count"}, askOptions{}).Title,
 		"a definition builds its own stages")

@@ -58,6 +58,7 @@ func Open[F any](
 		*matter = decoded
 		return describe(), err
 	}
+
 	facts, err := read(filing.Facts)
 	if err != nil {
 		return Case{}, fmt.Errorf("facts of %s: %w", filing.Case, err)
@@ -89,11 +90,13 @@ func NewCase(ctx workflow.Context, def procedure.Procedure, filing procedure.Fil
 	if state.clock.Speed == 0 {
 		state.clock = procedure.RealClock()
 	}
+
 	state.searched = workflow.GetTypedSearchAttributes(ctx).ContainsKey(
 		temporal.NewSearchAttributeKeyKeyword(procedure.SearchUnit),
 	)
 	c := Case{ctx: ctx, lane: &Lane{name: "1"}, caseState: state}
 	state.markBusy(c.lane)
+
 	// before the handler: a waiting command comes at once
 	state.clockSignals = workflow.GetSignalChannel(ctx, procedure.ClockSignal)
 	if state.player = playerOf(ctx); state.player == nil {
@@ -104,10 +107,12 @@ func NewCase(ctx workflow.Context, def procedure.Procedure, filing procedure.Fil
 	if state.journal() == nil {
 		workflow.Go(ctx, state.followClock)
 	}
+
 	workflow.Go(ctx, c.receiveCalendar)
 	if filing.Parent != nil {
 		c.Links().Listen()
 	}
+
 	if filing.Resume != nil {
 		state.restoreCommon(*filing.Resume)
 		if len(state.children) > 0 {
@@ -115,6 +120,7 @@ func NewCase(ctx workflow.Context, def procedure.Procedure, filing procedure.Fil
 		}
 		return c
 	}
+
 	state.emit(ctx, procedure.CaseStarted, filing.Initiator, filing.Command,
 		procedure.Started{Filing: filing, Title: facts.Title})
 	return c
@@ -229,17 +235,20 @@ func (state *caseState) applyForm(cmd procedure.Command, at procedure.Stage) *pr
 		state.err = fmt.Errorf("facts of the corrected %s: %w", state.filing.Case, err)
 		return nil
 	}
+
 	community := ""
 	moves := at.Revises() || (cmd.Correction != nil && state.filing.Definition != "")
 	if moves && len(facts.Communities) == 1 && !slices.Equal(facts.Communities, state.facts.Communities) {
 		community = facts.Communities[0]
 	}
+
 	state.facts, state.filing.Facts = facts, a.Facts
 	state.corrections++
 	state.asOf = procedure.AsOf{Case: state.filing.Case, Command: cmd.ID}
 	if a.Part == nil {
 		state.amended = state.seq + 1
 	}
+
 	// such a stage of a definition corrects nothing
 	filled := a.Filled || ((at.Anew || at.Decides) && state.filing.Definition != "")
 	return &procedure.Amends{

@@ -77,11 +77,13 @@ func (c Case) requestSupplement(
 		if completed == nil || completed.answer == procedure.Abandon {
 			return completed
 		}
+
 		c.Deadlines().Resume(clock)
 		if completed.undone != nil {
 			review.undone = completed.undone
 			return c.runRound(review.stage, KeepingAnswers(review))
 		}
+
 		next := c.runRoundAfter(completed, review.stage)
 		if next == nil || next.undone == nil {
 			return next
@@ -144,6 +146,7 @@ func (c Case) Chain(links ...ChainLink) procedure.Answer {
 	var last *Round
 	previous := make([]*Round, len(links)) // the latest round of each link
 	came := make([]int, len(links))        // the link that led to each; -1 for the beginning
+
 	came[0] = -1
 	returned := c.rewrites // the version of the form at the last return
 	var left []pathEntry   // the section's path at that return
@@ -153,6 +156,7 @@ func (c Case) Chain(links ...ChainLink) procedure.Answer {
 		if previous[i] != nil && previous[i].undone != nil {
 			again = append(again, KeepingAnswers(previous[i]))
 		}
+
 		c.lane.previous = nil
 		if from := came[i]; from >= 0 && len(links[from].stages) == 1 {
 			c.lane.previous = previous[from]
@@ -161,6 +165,7 @@ func (c Case) Chain(links ...ChainLink) procedure.Answer {
 		if last == nil {
 			return procedure.NoAnswer
 		}
+
 		if last.undone != nil { // repeat the link whose answer was taken back
 			from := came[i]
 			previous[from].undone = last.undone
@@ -171,11 +176,13 @@ func (c Case) Chain(links ...ChainLink) procedure.Answer {
 			i = from
 			continue
 		}
+
 		previous[i] = last
 		next := i + 1
 		if o, _ := last.stage.Option(last.answer); last.answer != procedure.Return && o.Effect == procedure.Stop {
 			return last.answer
 		}
+
 		switch {
 		case last.answer == procedure.Return:
 			next = slices.IndexFunc(links, func(s ChainLink) bool { return s.hasStage(last.back.returnTo) })
@@ -191,11 +198,13 @@ func (c Case) Chain(links ...ChainLink) procedure.Answer {
 			c.lane.section.restoreRounds(left, stageNames(links[i+1:straight]))
 			next, straight = straight, -1
 		}
+
 		if next < len(links) {
 			came[next] = i
 		}
 		i = next
 	}
+
 	if last == nil {
 		return procedure.NoAnswer
 	}

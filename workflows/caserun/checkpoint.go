@@ -57,6 +57,7 @@ func (c Control) CheckpointWhenLong(isHardToRecover, canSave func() bool, save f
 			return c.isHistoryLong() ||
 				(isHardToRecover() && !c.player.isPlaying() && ctx.Value(earlierRunKey{}) != nil)
 		}
+
 		isPossible := func() bool {
 			return c.isAtRest() && canSave() && !c.isAnyLaneWaking(func(*Lane) bool { return true })
 		}
@@ -121,12 +122,14 @@ func (c Control) Save(saveRounds func(save func(*Round) *SavedLineRound)) SavedC
 		Followers:  c.followers,
 		Objections: c.objections,
 	}
+
 	clocks := slices.DeleteFunc(slices.Clone(c.clocks), func(clock *Clock) bool { return clock.stopped })
 	kept := map[*Round]bool{}
 	saveRounds(func(r *Round) *SavedLineRound {
 		if r == nil {
 			return nil
 		}
+
 		kept[r] = true
 		saved := &SavedLineRound{
 			savedRound: r.save(),
@@ -134,15 +137,18 @@ func (c Control) Save(saveRounds func(save func(*Round) *SavedLineRound)) SavedC
 			Silence:    r.stage.Silence,
 			Within:     r.stage.Within,
 		}
+
 		for _, o := range r.stage.Options {
 			saved.Answers = append(saved.Answers, o.Answer)
 		}
 		if r.clock != nil && !slices.Contains(clocks, r.clock) {
 			clocks = append(clocks, r.clock)
 		}
+
 		saved.ClockNo = slices.Index(clocks, r.clock) + 1
 		return saved
 	})
+
 	for _, clock := range clocks {
 		s.Clocks = append(s.Clocks, clock.save())
 	}
@@ -187,12 +193,14 @@ func (c Control) Restore(s SavedCase, restoreRounds func()) (watched []string) {
 	if len(s.Followers) > 0 {
 		c.ReceiveJoins()
 	}
+
 	for _, k := range s.Clocks {
 		c.clocks = append(c.clocks, k.restore())
 		if k.Watched && !k.Expired && !k.Stopped {
 			watched = append(watched, k.Name)
 		}
 	}
+
 	restoreRounds()
 	c.order = s.Order
 	return watched
@@ -215,6 +223,7 @@ func (c Control) RestoreRound(saved *SavedLineRound, l *Lane) *Round {
 	if saved == nil {
 		return nil
 	}
+
 	r := c.restoreRound(saved.savedRound)
 	r.lane = l
 	r.stage.Seat = saved.Seat
@@ -226,5 +235,6 @@ func (c Control) RestoreRound(saved *SavedLineRound, l *Lane) *Round {
 	if saved.ClockNo > 0 {
 		r.clock = c.clocks[saved.ClockNo-1]
 	}
+
 	return r
 }

@@ -115,6 +115,7 @@ func (c Deadlines) StartClockFrom(
 	if c.IsOver() {
 		return nil
 	}
+
 	key := "clock " + name
 	if earlier, found := c.takeOver(key); found {
 		return earlier.clock
@@ -122,11 +123,13 @@ func (c Deadlines) StartClockFrom(
 	if outdated, found := c.lane.section.takeEarlier(key); found {
 		c.StopClock(outdated.clock)
 	}
+
 	period, err := span.Period(c.filing.Figures)
 	if err != nil {
 		c.Fail(err)
 		return nil
 	}
+
 	rule := calendar.Within(period)
 	if longest {
 		rule.Roll = calendar.None
@@ -135,6 +138,7 @@ func (c Deadlines) StartClockFrom(
 	if !ok {
 		return nil
 	}
+
 	clock := c.AddClock(name, title, basis.Under(c.filing.Sources, &span), *p.Deadline, p.Alarms)
 	c.noteEntry(pathEntry{key: key, clock: clock})
 	return clock
@@ -261,15 +265,18 @@ func (c Case) resumeClock(ctx workflow.Context, clock *Clock, by procedure.Actor
 	if err != nil || !clock.IsPaused() || clock.stopped || c.IsOver() {
 		return false, err
 	}
+
 	clock.held, clock.ordered = false, false
 	clock.pauses, clock.deadline, clock.alarms = pauses, *p.Deadline, p.Alarms
 	clock.version++
+
 	c.emit(ctx, procedure.ClockResumed, by, command, procedure.Clocked{
 		Clock:    clock.name,
 		Title:    clock.title,
 		Basis:    clock.basis,
 		Deadline: clock.deadline,
 	})
+
 	c.redateTasks(ctx, clock, false)
 	return true, nil
 }

@@ -62,6 +62,7 @@ func (c Deadlines) MoveDueDay(s procedure.Stage, due func() []Option) {
 	if i < 0 {
 		return
 	}
+
 	var a askOptions
 	for _, o := range due() {
 		o(&a)
@@ -71,10 +72,12 @@ func (c Deadlines) MoveDueDay(s procedure.Stage, due func() []Option) {
 	if hasPassed && r.isOverdue(c.now(c.ctx)) && c.UsesNewPath(gate.LateTaskStaysLate) {
 		a.dueDay = a.lastDay
 	}
+
 	if a.dueDay.IsZero() || a.dueDay == r.clock.deadline.Day {
 		return
 	}
 	r.clock.fixed = true
+
 	c.redateClock(r.clock, "更正", activities.DeadlineInput{
 		Anchor:    r.clock.deadline.Anchor,
 		On:        a.dueDay,

@@ -24,17 +24,20 @@ func (c Case) planShare(a *askOptions) *Clock {
 	if a.share == nil {
 		return nil
 	}
+
 	share := a.share()
 	shared := c.RunningClock(share.Clock)
 	if shared == nil {
 		return nil
 	}
+
 	c.Deadlines().KeepWithinLimit(shared)
 	part := activities.DeadlineInput{
 		Anchor: shared.deadline.Anchor,
 		Rule:   shared.deadline.Rule,
 		Pauses: slices.Clone(shared.pauses),
 	}
+
 	part.Rule.Period.N -= share.Leaves
 	if shared.IsPaused() {
 		part.Pauses[len(part.Pauses)-1].To = new(c.now(c.ctx))
@@ -49,5 +52,6 @@ func (c Case) planShare(a *askOptions) *Clock {
 	} else {
 		a.dueWith = deadline
 	}
+
 	return shared
 }

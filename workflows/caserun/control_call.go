@@ -46,10 +46,12 @@ func (c Control) StartSystemCall(request procedure.SystemCall, reached time.Time
 				return
 			}
 		}
+
 		c.Fail(err)
 		if err != nil {
 			return
 		}
+
 		called := procedure.Called{
 			Line:       request.Line,
 			Round:      request.Round,
@@ -57,6 +59,7 @@ func (c Control) StartSystemCall(request procedure.SystemCall, reached time.Time
 			Connection: request.Connection,
 			Failure:    s.Failure,
 		}
+
 		for _, f := range request.Fields {
 			called.Fields = append(called.Fields, f.Title)
 		}
@@ -65,8 +68,10 @@ func (c Control) StartSystemCall(request procedure.SystemCall, reached time.Time
 		if s.Round != nil {
 			s.Round.overtaken = "已经送到"
 		}
+
 		c.markBusy(c.lane)
 	})
+
 	return s
 }
 

@@ -120,6 +120,7 @@ func (c Case) startCorrection(cmd procedure.Command) {
 		c.runDetached(func(c Case) { c.makeCorrection(cmd, cmd.Actor, 0, a.Rework) })
 		return
 	}
+
 	proposal := procedure.Proposal{CorrectedFields: a.CorrectedFields, Holds: a.Rework != nil}
 	p := &pendingCorrection{
 		PendingCorrection: procedure.PendingCorrection{By: cmd.Actor, Titles: a.Titles, Monetary: a.Monetary},
@@ -130,6 +131,7 @@ func (c Case) startCorrection(cmd procedure.Command) {
 	if proposal.Holds {
 		c.holdTasks()
 	}
+
 	c.runDetached(func(c Case) { c.settleCorrection(p) })
 }
 
@@ -172,12 +174,14 @@ func (c Case) settleCorrection(p *pendingCorrection) {
 		}
 		c.Together(work...)
 	}
+
 	if c.IsOver() {
 		return
 	}
 	if p.heldSince != nil {
 		c.postponeAlarmsOfOthers(p)
 	}
+
 	c.correction.pending = nil
 	switch {
 	case p.withdrawn:
@@ -223,15 +227,18 @@ func (c Case) dueWithHeldTasks(p *pendingCorrection) []Option {
 			first = r
 		}
 	}
+
 	if first == nil || !c.UsesNewPath(gate.ConfirmationIsDueWithHeldTask) {
 		return nil
 	}
+
 	endsBySilence := Edited(func(s procedure.Stage) procedure.Stage {
 		if p.Holds && !first.stage.HearsOthers() {
 			s.Silence = first.stage.Silence
 		}
 		return s
 	})
+
 	if first.isOverdue(c.now(c.ctx)) {
 		return []Option{endsBySilence, c.Deadlines().DueSoon(first.LastDay())}
 	}
@@ -263,6 +270,7 @@ func (c Case) askToConfirm(p *pendingCorrection, who procedure.Confirmer) {
 	if p.answer != nil {
 		stage = stage.AsConfirmationOfDay()
 	}
+
 	isMoot := func() bool { return p.refused || p.withdrawn || (p.answer != nil && !c.tasks[p.Task].isLive()) }
 	how := []Option{
 		exactly(stage),
@@ -301,6 +309,7 @@ func (c Case) makeCorrection(cmd procedure.Command, by procedure.Actor, proposal
 	if amends == nil {
 		return
 	}
+
 	c.emit(c.ctx, procedure.CaseCorrected, by, cmd.ID, procedure.Corrected{
 		CorrectedFields: a.CorrectedFields,
 		Amends:          *amends,
@@ -308,23 +317,27 @@ func (c Case) makeCorrection(cmd procedure.Command, by procedure.Actor, proposal
 		GoesBack:        rework != nil,
 		AffectsResult:   a.AffectsResult,
 	})
+
 	a.EmitPapers(c.filing.Case, c.now(c.ctx), c.nextSeq, func(kind procedure.EventType, payload any) {
 		if sent, isCopy := payload.(procedure.Copied); isCopy {
 			c.addCopy(sent.Copy, sent.To)
 		}
 		c.emit(c.ctx, kind, procedure.SystemEngine, cmd.ID, payload)
 	})
+
 	s := c.section
 	a.Rework = rework
 	if rework != nil && s != nil {
 		s.leave(*rework)
 	}
+
 	c.runningConsequences++
 	for _, opinion := range a.Opinions {
 		if opinion.Day != nil {
 			c.followCorrectedDay(*opinion.Day)
 		}
 	}
+
 	for _, follow := range c.correction.followers {
 		follow(c, a)
 	}

@@ -29,12 +29,14 @@ func dispatched(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, er
 		c.Decide(wt.TrialStage("why", wt.SuperiorSeat, procedure.Single))
 	})
 	var handler procedure.Holder
+
 	c.Together(
 		func(c caserun.Case) {
 			c.Chain(dispatchTo(dispatch, &handler), caserun.One(sign, caserun.To(&handler)))
 		},
 		func(c caserun.Case) { c.Chain(caserun.One(rightFirst), caserun.One(rightLast)) },
 	)
+
 	c.StopClock(whole)
 	return c.Close(procedure.Completed, handler.UnitName+"已办理")
 }
@@ -45,6 +47,7 @@ func trialScript() wt.Script {
 	to := func(unit string) procedure.Command {
 		return naming(unit, procedure.CommunityDirector, procedure.Community)
 	}
+
 	return wt.Script{
 		Name:   string(trialKind),
 		Start:  wt.Monday,

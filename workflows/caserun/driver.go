@@ -59,6 +59,7 @@ func drive(
 ) (procedure.Outcome, error) {
 	ctx, cancel := workflow.NewDisconnectedContext(root) // a cancellation reaches the case as a move
 	defer cancel()
+
 	d := &driver{
 		journal: newJournal(ctx, carry, filing),
 		root:    root,
@@ -69,12 +70,14 @@ func drive(
 	if d.clock.Speed == 0 {
 		d.clock = procedure.RealClock()
 	}
+
 	for _, m := range script.Moves {
 		d.replay(ctx, m)
 	}
 	if len(script.Moves) == 0 {
 		d.apply(ctx, Move{At: d.caseTime(ctx), Begin: true})
 	}
+
 	// an error would end the case; a worker with the right code can go on
 	if script.Exact && (d.lastSeq() != head || d.fatalError() != nil) {
 		panic(fmt.Sprintf("the journal of %s leads to event %d, not %d: %v",
@@ -86,6 +89,7 @@ func drive(
 	if d.lastSeq() < head {
 		return procedure.Outcome{}, fmt.Errorf("the script of %s does not lead to event %d", filing.Case, head)
 	}
+
 	d.kase.markRecorded(head)
 	if err := d.acceptRequests(ctx); err != nil {
 		return procedure.Outcome{}, err
@@ -95,6 +99,7 @@ func drive(
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
+
 	return d.outcome, nil
 }
 
@@ -103,6 +108,7 @@ func (d *driver) run(ctx workflow.Context) error {
 	for {
 		d.woken = false
 		d.receiveSignals(ctx)
+
 		// the events of a move that fails are not recorded, so a rebuilt case tries it again
 		if err := d.fatalError(); err != nil {
 			return err
@@ -110,11 +116,13 @@ func (d *driver) run(ctx workflow.Context) error {
 		if d.recordErr != nil {
 			return d.recordErr
 		}
+
 		d.startCalls()
 		if d.advance(ctx) {
 			continue
 		}
 		d.startRecording(ctx)
+
 		recorded := d.kase.recorded >= d.barrier
 		switch {
 		case d.nextRun != nil && recorded:
@@ -125,6 +133,7 @@ func (d *driver) run(ctx workflow.Context) error {
 			d.kase.upsertIndex(ctx)
 			d.setTimer(ctx)
 		}
+
 		_ = workflow.Await(ctx, func() bool { return d.woken || d.hasSignals(ctx) })
 	}
 }
@@ -141,6 +150,7 @@ func (d *driver) advance(ctx workflow.Context) bool {
 	if d.checkpoint() != nil {
 		return false
 	}
+
 	m, ok := d.nextMove(ctx)
 	if !ok {
 		return d.takeRequest(ctx)
@@ -169,11 +179,13 @@ func (d *driver) nextMove(ctx workflow.Context) (Move, bool) {
 			return m, true
 		}
 	}
+
 	if len(d.signals) > 0 {
 		m := d.signals[0]
 		d.signals = d.signals[1:]
 		return m, true
 	}
+
 	if t := d.dueTimer(ctx); t != nil {
 		return Move{Timer: t.Lane}, true
 	}

@@ -29,6 +29,7 @@ func (d *driver) receiveSignals(ctx workflow.Context) {
 	for workflow.GetSignalChannel(ctx, procedure.ClockSignal).ReceiveAsync(&d.clock) {
 		d.stopTimer()
 	}
+
 	d.kase.clock = d.clock
 	for _, name := range caseSignals {
 		for channel := workflow.GetSignalChannel(ctx, name); channel.Len() > 0; {
@@ -38,6 +39,7 @@ func (d *driver) receiveSignals(ctx workflow.Context) {
 			}
 		}
 	}
+
 	if d.root.Err() != nil && !d.cancelled {
 		d.cancelled = true
 		d.signals = append(d.signals, Move{Cancel: true})
@@ -125,6 +127,7 @@ func (d *driver) setTimer(ctx workflow.Context) {
 			return
 		}
 	}
+
 	d.stopTimer()
 	if first == nil || !first.Until.After(laterOf(d.caseTime(ctx), d.due)) { // one that is due waits for a command
 		return
@@ -136,6 +139,7 @@ func (d *driver) setTimer(ctx workflow.Context) {
 	timer := &engineTimer{until: first.Until}
 	d.timer = timer
 	ctx, timer.cancel = workflow.WithCancel(ctx)
+
 	workflow.Go(ctx, func(ctx workflow.Context) {
 		_, err := workflow.AwaitWithOptions(ctx, options, Never)
 		if err == nil && d.timer == timer {

@@ -61,11 +61,13 @@ func (d *driver) takeRequest(ctx workflow.Context) bool {
 	if len(d.requests) == 0 || d.requests[0].taken || !d.isReadyForCommand() {
 		return false
 	}
+
 	r := d.requests[0]
 	if err := d.kase.validateUpdate(r.command); err != nil {
 		d.finishRequest(procedure.Reply{}, err)
 		return true
 	}
+
 	r.taken = true
 	d.kase.markRecorded(r.command.Head)
 	if receipt, repeated := d.kase.seen[r.command.ID]; repeated {
@@ -73,6 +75,7 @@ func (d *driver) takeRequest(ctx workflow.Context) bool {
 		d.refusal = nil
 		return true
 	}
+
 	d.applyInput(ctx, Move{Command: &r.command})
 	return true
 }
@@ -87,12 +90,14 @@ func (d *driver) sendReply() bool {
 		d.finishRequest(procedure.Reply{}, toApplicationError(d.refusal))
 		return true
 	}
+
 	if len(d.kase.pending) > batchSize {
 		d.barrier = d.kase.seq
 	}
 	if d.kase.recorded < d.barrier {
 		return false
 	}
+
 	d.finishRequest(d.kase.buildReply(d.receipt), nil)
 	return true
 }

@@ -21,11 +21,13 @@ func (d *driver) prepareNewRun(ctx workflow.Context) bool {
 	if replying {
 		return false
 	}
+
 	if next := d.checkpoint(); next != nil {
 		d.requeueSignals()
 		d.endRun(newRun{filing: *next})
 		return true
 	}
+
 	if !d.wantsNewRun(ctx) || !d.progressed || d.tooLong || d.ended || d.kase.IsOver() || !d.isReadyForCommand() {
 		return false
 	}
@@ -33,6 +35,7 @@ func (d *driver) prepareNewRun(ctx workflow.Context) bool {
 		d.applyInput(ctx, Move{Long: true})
 		return true
 	}
+
 	// The size is recorded, because it depends on the compressor.
 	err := workflow.SideEffect(ctx, func(workflow.Context) any {
 		encoded, err := Script{Journal: true, Moves: d.moves}.Encode()
@@ -41,6 +44,7 @@ func (d *driver) prepareNewRun(ctx workflow.Context) bool {
 	if err != nil || d.tooLong {
 		return false
 	}
+
 	d.endRun(newRun{filing: d.filing, moves: d.moves})
 	return true
 }

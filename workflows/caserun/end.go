@@ -51,6 +51,7 @@ func (c Case) CloseWith(outcome procedure.Outcome) (procedure.Outcome, error) {
 	c.AwaitChanges()
 	ctx, cancel := workflow.NewDisconnectedContext(c.ctx)
 	defer cancel()
+
 	if temporal.IsCanceledError(c.err) { // cancelled in the engine, not by an official
 		c.err = nil
 		c.setOutcome(procedure.Outcome{
@@ -58,6 +59,7 @@ func (c Case) CloseWith(outcome procedure.Outcome) (procedure.Outcome, error) {
 			Result: "办件在流程引擎中被取消",
 		}, procedure.SystemEngine, "")
 	}
+
 	if c.err != nil {
 		return procedure.Outcome{}, c.err
 	}
@@ -66,11 +68,13 @@ func (c Case) CloseWith(outcome procedure.Outcome) (procedure.Outcome, error) {
 	if c.expired {
 		by = procedure.SystemSchedule
 	}
+
 	outcome.Asks = c.asks
 	c.setOutcome(outcome, by, "")
 	if c.runningWatches > 0 { // nothing is recorded after the case has been closed
 		c.Fail(workflow.Await(ctx, func() bool { return c.runningWatches == 0 }))
 	}
+
 	for _, t := range c.liveTasks() {
 		c.dropTask(ctx, t, procedure.DropCaseEnded, "办件已结束："+c.outcome.Result)
 	}
@@ -78,9 +82,11 @@ func (c Case) CloseWith(outcome procedure.Outcome) (procedure.Outcome, error) {
 		c.emit(ctx, procedure.CorrectionDropped, procedure.SystemEngine, "",
 			procedure.Abandoned{Proposal: p.Seq, CaseEnded: true})
 	}
+
 	for _, clock := range c.clocks {
 		c.stopClock(ctx, clock)
 	}
+
 	if early {
 		c.flush(ctx)
 		lane := Case{ctx: ctx, lane: c.lane, caseState: c.caseState, aborting: true}
@@ -97,6 +103,7 @@ func (c Case) CloseWith(outcome procedure.Outcome) (procedure.Outcome, error) {
 			lane.Post(*c.abortNotice) // directly before the closing event, from which the recorder takes the reason
 		}
 	}
+
 	c.emit(ctx, procedure.CaseClosed, c.endedBy, c.endCommand, procedure.Closed{Outcome: *c.outcome})
 	c.recordEvents(ctx) // no later command could carry the last event
 	c.finished = true

@@ -16,6 +16,7 @@ func (c Case) learnOfGone(gone procedure.Gone, command string) {
 		}, procedure.SystemEngine, command)
 		return
 	}
+
 	stage.Segment = cmp.Or(c.segment, stage.Segment) // the case stays where it is on the stage bar
 	c.opening[stage.Name] = true
 	c.runDetached(func(lane Case) {

@@ -38,9 +38,11 @@ func (c Case) validateUpdate(cmd procedure.Command) error {
 func (c Case) handleUpdate(ctx workflow.Context, cmd procedure.Command) (procedure.Reply, error) {
 	c.receiveClock()
 	c.markRecorded(cmd.Head)
+
 	// what has been done is reported although the case is being cancelled
 	ctx, cancel := workflow.NewDisconnectedContext(ctx)
 	defer cancel()
+
 	if _, known := c.seen[cmd.ID]; known { // the first delivery may still be under way: handlers run in no fixed order
 		err := workflow.Await(ctx, func() bool {
 			r, known := c.seen[cmd.ID]
@@ -50,12 +52,14 @@ func (c Case) handleUpdate(ctx workflow.Context, cmd procedure.Command) (procedu
 			return c.buildReply(r), err
 		}
 	}
+
 	h := c.asHandler(ctx)
 	r, err := h.runCommand(cmd)
 	if err != nil {
 		h.flush(ctx) // other lanes may have left their events for this reply to carry
 		return procedure.Reply{}, toApplicationError(err)
 	}
+
 	if len(c.pending) > batchSize {
 		h.recordEvents(ctx)
 	}
@@ -77,11 +81,13 @@ func (c Case) runCommand(cmd procedure.Command) (procedure.Receipt, error) {
 	if cmd.Action != procedure.ActStart {
 		c.awaitTurn()
 	}
+
 	c.carriers++
 	err := c.applyCommand(cmd)
 	if err == nil {
 		err = workflow.Await(c.ctx, c.isIdle)
 	}
+
 	c.carriers--
 	if err != nil {
 		delete(c.seen, cmd.ID)
@@ -138,23 +144,27 @@ func (c Case) checkCommand(cmd procedure.Command) error {
 		}
 		return nil
 	}
+
 	if cmd.Action == procedure.ActReseat {
 		return c.checkReseat(cmd)
 	}
 	if cmd.Action == procedure.ActMigrate {
 		return c.checkMigrate(cmd)
 	}
+
 	d := c.snapshot(cmd)
 	no := d.May
 	if p := c.copies[cmd.Task]; p != nil {
 		no = func(cmd procedure.Command) *procedure.Error { return d.MayRead(p.to, cmd) }
 	}
+
 	if err := no(cmd); err != nil {
 		return err
 	}
 	if err := d.CheckArguments(cmd); err != nil {
 		return err
 	}
+
 	return c.checkAssessment(cmd)
 }
 
@@ -244,6 +254,7 @@ func (c Case) resumeOrderedPauses(cmd procedure.Command) error {
 		}
 		resumed = resumed || ok
 	}
+
 	if !resumed { // another command has resumed them
 		return c.checkCommand(cmd)
 	}

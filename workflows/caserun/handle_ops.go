@@ -120,13 +120,16 @@ func (c Case) extendTask(t *task, cmd procedure.Command) error {
 	if err := c.checkExtension(t.round, *p.Deadline); err != nil {
 		return err
 	}
+
 	clock.extended = true
 	c.applyDeadline(clock, p, cmd.Actor, cmd.ID)
+
 	// the round waits for other alarms now
 	c.markBusy(t.round.lane)
 	// the later stage keeps its days
 	if clock.partOf != nil && clock.partOf.limited == nil && !clock.partOf.IsPaused() {
 		c.Deadlines().Extend(clock.partOf.name, calendar.Workdays(cmd.Days))
 	}
+
 	return nil
 }

@@ -35,6 +35,7 @@ func (c Case) actOnTask(cmd procedure.Command) error {
 		}
 		return nil
 	}
+
 	t := c.tasks[cmd.Task]
 	switch cmd.Action {
 	case procedure.ActRead:
@@ -75,6 +76,7 @@ func (c Case) actOnTask(cmd procedure.Command) error {
 		}
 		c.applyAnswer(t, cmd)
 	}
+
 	return nil
 }
 
@@ -119,6 +121,7 @@ func (c Case) moveTask(t *task, to procedure.Holder, cmd procedure.Command, recu
 	if late && cmd.Actor.User != "" && t.holder.IsHeldBy(cmd.Actor) {
 		t.round.clock.notePassedOn(cmd.Actor.User, t.holder)
 	}
+
 	t.round.clock.inheritDelay(to)
 	t.holder = to
 	p := procedure.Moved{
@@ -129,6 +132,7 @@ func (c Case) moveTask(t *task, to procedure.Holder, cmd procedure.Command, recu
 		Recused:  recused,
 		Deadline: c.startHolderDeadline(c.ctx, t),
 	}
+
 	p.Late = late && p.Deadline != nil
 	if cmd.Action == procedure.ActReseat {
 		p.EmptyOffice = cmd.Seats[0].EmptyOffice()
@@ -229,6 +233,7 @@ func (c Case) applyAnswer(task *task, cmd procedure.Command) {
 		c.moveTask(task, owner, cmd, nil)
 		return
 	}
+
 	if task.unmanned && cmd.Action == procedure.ActAnswer { // the post was filled before the case was notified
 		c.resumeTask(task)
 	}
@@ -236,18 +241,21 @@ func (c Case) applyAnswer(task *task, cmd procedure.Command) {
 	if task.happened == nil || task.isLate(task.happened.Time()) {
 		c.noteMissedDeadline(c.ctx, task)
 	}
+
 	task.state = taskDone
 	task.answer = cmd.Answer
 	task.actor = cmd.Actor
 	task.returnTo = cmd.ReturnTo
 	task.mode = cmd.Mode
 	c.noteFiling(task, cmd)
+
 	if o, _ := task.round.stage.Option(cmd.Answer); o.To != nil && task.parent == nil {
 		task.to = asAssignee(*cmd.Target)
 		for _, h := range cmd.AlsoTo {
 			task.also = append(task.also, *asAssignee(h))
 		}
 	}
+
 	task.joins = cmd.Join
 	var amends *procedure.Amends
 	switch {
@@ -263,6 +271,7 @@ func (c Case) applyAnswer(task *task, cmd procedure.Command) {
 			task.round.lane.section.lapseAnswers()
 		}
 	}
+
 	c.emit(c.ctx, procedure.TaskAnswered, cmd.Actor, cmd.ID, procedure.Answered{
 		Amends:   amends,
 		To:       task.to,
@@ -281,10 +290,13 @@ func (c Case) applyAnswer(task *task, cmd procedure.Command) {
 		Happened: cmd.Happened,
 		Public:   cmd.Public,
 	})
-	if task.added == addedAfter && task.answer == procedure.Object && !task.vetoes() && task.round.stage.Sign != procedure.Collect {
+
+	if task.added == addedAfter && task.answer == procedure.Object && !task.vetoes() &&
+		task.round.stage.Sign != procedure.Collect {
 		c.reopenTask(task.parent, "后加签人不同意，请再作决定", procedure.SystemEngine, "")
 		c.resumeTask(task.parent)
 	}
+
 	c.wakeRound(task.round)
 }
 

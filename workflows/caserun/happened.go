@@ -28,6 +28,7 @@ func (c Case) proposeAnswer(t *task, cmd procedure.Command) {
 			Correction: &procedure.Correction{Confirmers: []procedure.Confirmer{*cmd.Confirmer}},
 		},
 	}
+
 	cmd.Confirmer = nil
 	p.answer = &cmd
 	p.Seq = c.emit(c.ctx, procedure.CorrectionProposed, cmd.Actor, cmd.ID,

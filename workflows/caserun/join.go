@@ -30,15 +30,18 @@ func (c Control) AwaitLead(lead string, clocks []string) {
 			paused = append(paused, name)
 		}
 	}
+
 	if c.signalJoin(lead, procedure.JoinAdded) != nil && c.lead != "" && !c.IsOver() {
 		c.undoJoin(procedure.SystemEngine, "", lead+" 已经结束")
 	}
+
 	c.Await(procedure.Waiting{
 		What:    procedure.WaitJoined,
 		For:     "一并办理的 " + lead + " 办结",
 		Court:   procedure.Time,
 		Outside: true,
 	}, func() bool { return c.lead == "" })
+
 	if c.outcome == nil || c.outcome.State != procedure.Completed {
 		_ = c.signalJoin(lead, procedure.JoinRemoved) // one that has ended need not know
 	}

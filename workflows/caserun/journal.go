@@ -88,6 +88,7 @@ func (j *journal) apply(ctx workflow.Context, m Move) {
 	default:
 		j.deliver(ctx, m)
 	}
+
 	j.awaitAllBlocked(ctx)
 	j.applying = false
 	if emitted := int(j.lastSeq() - before); emitted > 0 {
@@ -147,6 +148,7 @@ func (j *journal) takeInputs() *procedure.Inputs {
 			moves[i].Command = nil
 		}
 	}
+
 	encoded, err := json.Marshal(moves)
 	if err != nil {
 		panic(err) // its values have been decoded from JSON
@@ -156,6 +158,7 @@ func (j *journal) takeInputs() *procedure.Inputs {
 		inputs.Checkpoint = new(j.filing)
 		inputs.Checkpoint.Text = nil
 	}
+
 	j.attached = len(j.moves)
 	return inputs
 }
@@ -187,6 +190,7 @@ func (c Control) ComputeOnce(compute func() any, into any) error {
 	if j == nil {
 		return record(into)
 	}
+
 	current := &j.moves[len(j.moves)-1]
 	if !j.replaying {
 		var value json.RawMessage
@@ -195,6 +199,7 @@ func (c Control) ComputeOnce(compute func() any, into any) error {
 		}
 		current.Decided = append(current.Decided, value)
 	}
+
 	if j.decisions == len(current.Decided) {
 		return errors.New("the journal lacks a decision")
 	}
@@ -246,6 +251,7 @@ func Replay(ctx workflow.Context, carry Func, filing procedure.Filing, moves []M
 	var out Replayed
 	j := newJournal(ctx, carry, filing)
 	noted := 0
+
 	noteSignals := func() {
 		for _, c := range j.blocked.Calls {
 			if signal, is := c.asSignal(); is && c.ID > noted {
@@ -254,6 +260,7 @@ func Replay(ctx workflow.Context, carry Func, filing procedure.Filing, moves []M
 		}
 		noted = j.calls
 	}
+
 	for i, m := range moves {
 		j.replay(ctx, m)
 		if err := j.fatalError(); err != nil {
@@ -262,6 +269,7 @@ func Replay(ctx workflow.Context, carry Func, filing procedure.Filing, moves []M
 		}
 		noteSignals()
 	}
+
 	out.Events = j.emittedEvents()
 	for head := j.lastSeq(); j.fatalError() == nil; {
 		m, ok := j.nextEventlessMove(now)
@@ -274,6 +282,7 @@ func Replay(ctx workflow.Context, carry Func, filing procedure.Filing, moves []M
 		}
 		noteSignals()
 	}
+
 	return out, nil
 }
 

@@ -156,6 +156,7 @@ func TestSideBySide_EachSeriesHasItsOwnClockNameExceptInEarlierCases(t *testing.
 	asking := func(series string) func(caserun.Case) {
 		return func(c caserun.Case) { c.Decide(wt.StageA, caserun.InSeries(series)) }
 	}
+
 	trial := func(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, error) {
 		c := caserun.NewCase(ctx, procedure.Procedure{Kind: f.Kind}, f, caserun.Facts{Title: "试办"})
 		c.Together(asking("0101"), asking("0102"))

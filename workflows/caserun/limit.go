@@ -48,12 +48,14 @@ func (c Deadlines) KeepWithinLimit(clock *Clock) {
 	if clock == nil || clock.stopped || clock.IsPaused() {
 		return
 	}
+
 	if clock.limited == nil {
 		clock.limited = c.findLimitation(new(clock.deadline), clock.basis)
 	}
 	if clock.limited == nil || !c.isAfterLimit(clock.deadline) {
 		return
 	}
+
 	p, runs := c.planDeadline(clock, "提前", c.limit.countedFrom(c.limit.deadline.Anchor, c.limit.deadline.Rule))
 	if runs && c.isAfterLimit(clock.deadline) { // another lane may have moved it meanwhile
 		clock.basis = c.limit.basis

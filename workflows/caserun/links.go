@@ -61,16 +61,19 @@ func (c Links) Launch(s Subcase) *procedure.Child {
 	if child := c.FindChild(s.Key); child != nil {
 		return child
 	}
+
 	c.Listen()
 	c.markStep("child " + s.Key)
 	if s.By.User == "" {
 		s.By = c.filing.Initiator
 	}
+
 	form, err := json.Marshal(s.Form)
 	c.Fail(err)
 	if err != nil {
 		return nil
 	}
+
 	parent, before := procedure.Parent{Case: c.filing.Case, Key: s.Key}, c.FindChild(s.After)
 	if before != nil {
 		parent.After = before.Case
@@ -78,10 +81,12 @@ func (c Links) Launch(s Subcase) *procedure.Child {
 	if c.filing.Definition != "" {
 		parent.Kinds = append(slices.Clone(cmp.Or(c.filing.Parent, &procedure.Parent{}).Kinds), c.filing.Kind)
 	}
+
 	// Wait for the activity even if this case is cancelled: the child will exist, and its parent must record it.
 	ctx, cancel := workflow.NewDisconnectedContext(c.ctx)
 	defer cancel()
 	child := &procedure.Child{}
+
 	err = writeActivity(ctx, openTimeout, "发起子办件", familyActivities.OpenCase, child, procedure.Opening{
 		Parent:   parent,
 		Kind:     s.Kind,
@@ -91,17 +96,20 @@ func (c Links) Launch(s Subcase) *procedure.Child {
 		AsOf:     c.asOf,
 		Answered: s.Answered,
 	})
+
 	c.Fail(err)
 	if err != nil {
 		return nil
 	}
 	child.Ends = s.Ends
 	child.Segment = s.Segment
+
 	child.After = s.After
 	if child.Case == "" {
 		c.emit(ctx, procedure.ChildRefused, s.By, "", child)
 		return child
 	}
+
 	c.children = append(c.children, child)
 	c.emit(ctx, procedure.ChildOpened, s.By, "", child)
 	if before != nil && before.Outcome != nil {
@@ -110,6 +118,7 @@ func (c Links) Launch(s Subcase) *procedure.Child {
 	if o, ended := c.early[child.Case]; ended {
 		c.recordChildOutcome(ctx, child, o)
 	}
+
 	return child
 }
 
@@ -341,11 +350,13 @@ func (c Case) notifyFamilyOfEnd(ctx workflow.Context, early bool) {
 	if c.filing.Parent != nil {
 		tell(c.filing.Parent.Case)
 	}
+
 	for _, child := range c.children {
 		if early && child.Ends && child.Outcome == nil {
 			tell(child.Case)
 		}
 	}
+
 	for _, f := range told {
 		_ = f.Get(ctx, nil) // fails only if the recipient has ended
 	}

@@ -21,6 +21,7 @@ func renewal(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, error
 		Communities: wt.Communities[:1],
 	})
 	var who procedure.Actor
+
 	elect := func(key string) procedure.CaseState {
 		var child *procedure.Child
 		for asked := true; asked; asked = child != nil && child.Refused != "" {
@@ -44,6 +45,7 @@ func renewal(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, error
 	if elect("party") != procedure.Completed {
 		return c.Close(procedure.Rejected, "社区党组织没有选出")
 	}
+
 	elect("committee")
 	return c.Close(procedure.Completed, "两委换届完成")
 }
@@ -54,6 +56,7 @@ func linkedScripts() []wt.Script {
 	f := wt.SampleFiling()
 	f.Kind = linkedKind
 	begun := wt.Says("2026-09-07 10:00", "begin-party", procedure.Agree, wt.Director("0101"))
+
 	return []wt.Script{
 		{
 			Name:   string(linkedKind),
@@ -210,12 +213,14 @@ func TestFamily_ChildEndsWithItsParent(t *testing.T) {
 		if sealed {
 			c.Say("2026-09-08 11:00", "a", wt.Meeting, procedure.Agree, "")
 		}
+
 		o := c.TrialOf(child(), func(c caserun.Case) (procedure.Outcome, error) {
 			if sealed {
 				c.MakeIrrevocable()
 			}
 			return wt.Deciding(wt.TrialStage("a", meetingSeat, procedure.Single))(c)
 		})
+
 		if sealed {
 			require.Equal(t, procedure.Completed, o.State)
 			continue

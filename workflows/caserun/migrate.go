@@ -71,6 +71,7 @@ func (c Control) Migrate(
 	c.filing.Version = to.To
 	c.filing.Definition = to.Definition
 	c.amended = c.seq + 1 // a form that was checked under the old version is refused
+
 	event := procedure.Migrated{
 		From:       to.From,
 		To:         to.To,
@@ -78,6 +79,7 @@ func (c Control) Migrate(
 		Confirmed:  to.Confirmed,
 		Standard:   to.Standard,
 	}
+
 	if to.Standard != nil {
 		c.corrections++
 		c.asOf = procedure.AsOf{Case: c.filing.Case, Command: cmd.ID}
@@ -87,6 +89,7 @@ func (c Control) Migrate(
 	for _, row := range to.Entries {
 		c.Record(procedure.RegisterEntered, procedure.SystemEngine, row)
 	}
+
 	if to.Letter != nil {
 		c.Record(procedure.LetterIssued, procedure.SystemEngine, *to.Letter)
 	}
@@ -122,6 +125,7 @@ func (r *Round) Renew(stage procedure.Stage, back []string, led *Round) (tasks [
 			tasks = append(tasks, renewed)
 		}
 	}
+
 	return tasks
 }
 

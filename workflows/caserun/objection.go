@@ -18,6 +18,7 @@ func (c Control) DisplayForObjections(notice procedure.Posted, clock string, spa
 	if c.IsOver() {
 		return false
 	}
+
 	last, err := calendar.ParseDate(notice.Until)
 	c.Fail(err)
 	c.objections.Notice = c.nextNoticeID() // the id that Post gives it

@@ -103,6 +103,7 @@ func (state *caseState) startHolderDeadline(ctx workflow.Context, t *task) *proc
 	if !t.round.isOverdue(now) || t.round.stage.Silence != procedure.Duty {
 		return nil
 	}
+
 	due, wasLate := t.round.clock.missed[t.holder]
 	if t.own == nil && ((wasLate && due.Equal(t.round.clock.deadline.Due)) || !state.usesOwnDeadlines(ctx)) {
 		return nil
@@ -112,6 +113,7 @@ func (state *caseState) startHolderDeadline(ctx workflow.Context, t *task) *proc
 		t.own.due = calendar.DateOf(now).End()
 		t.own.alarm = &procedure.Alarm{At: t.own.due, Rung: procedure.RungRed}
 	}
+
 	return t.ownDeadlinePayload()
 }
 
@@ -195,6 +197,7 @@ func (c Case) fireOwnAlarm(t *task) {
 	if p.Rung == procedure.RungEscalate {
 		p.To = c.superiorOf(t)
 	}
+
 	c.emit(c.ctx, procedure.TaskReminded, procedure.SystemClock, "", p)
 	if p.Rung != procedure.RungRed || r.superior == nil {
 		return
@@ -219,9 +222,11 @@ func (c Case) reminderFor(t *task, rung procedure.Rung) (p procedure.Reminded, o
 	if t.holder.Role == procedure.Service {
 		return p, rung == procedure.RungRed
 	}
+
 	if rung == procedure.RungEscalate {
 		p.To = c.superiorOf(t)
 	}
+
 	_, wasLate := t.round.clock.missed[t.holder]
 	switch {
 	case wasLate || t.round.stage.Silence != procedure.Duty:
@@ -231,6 +236,7 @@ func (c Case) reminderFor(t *task, rung procedure.Rung) (p procedure.Reminded, o
 	case t.state == taskBlocked && (rung == procedure.RungRed || rung == procedure.RungEscalate):
 		return p, !c.usesOwnDeadlines(c.ctx)
 	}
+
 	return p, true
 }
 

@@ -35,6 +35,7 @@ func TestAnAnswerIsJudgedByWhenItWasAccepted(t *testing.T) {
 	pending := func(silence procedure.Silence, rung procedure.Rung, at time.Time) func(*bench) {
 		return func(b *bench) { b.r.stage.Silence, b.k.alarms = silence, []procedure.Alarm{{At: at, Rung: rung}} }
 	}
+
 	nothing := func(*bench) {}
 	for name, c := range map[string]struct {
 		change          func(*bench)
@@ -95,11 +96,13 @@ func TestOnlyAHolderWhoCouldHaveAnsweredMissesADeadline(t *testing.T) {
 		require.False(t, b.noteMissedDeadline(nil, b.task), name)
 		require.Empty(t, b.k.missed, name)
 	}
+
 	b := newBench(t, november(5, 9))
 	b.task.own = ownUntil(3)
 	for _, late := range []*task{b.task, b.addTask("second"), b.addTask("third")} {
 		require.True(t, b.noteMissedDeadline(nil, late))
 	}
+
 	require.Equal(t, new(postOf("second")), b.k.missedBy, "the first who missed the deadline of the stage")
 	require.Len(t, b.k.missed, 3)
 	require.WithinDuration(t, november(4, 0), b.k.missed[postOf("first")], 0)
@@ -247,6 +250,7 @@ func TestWhichAlarmsOfAStageConcernATask(t *testing.T) {
 	t.Parallel()
 	yellow, red, escalate := procedure.RungYellow, procedure.RungRed, procedure.RungEscalate
 	all := []procedure.Rung{yellow, red, escalate}
+
 	arrivedLate := func(b *bench) { b.task.own, b.k.missedBy = ownUntil(3), new(postOf("former")) }
 	blocked := func(b *bench) { b.task.state = taskBlocked }
 	missed := func(b *bench) { b.k.missed = map[procedure.Holder]time.Time{b.task.holder: november(3, 0)} }

@@ -30,6 +30,7 @@ func (c Case) runLanes(lanes []*Lane, work []func(Case)) {
 			}
 		})
 	}
+
 	c.markIdle(c.lane)
 	c.awaitLanes(func() bool { return left == 0 })
 	c.lane.rejoin(lanes)

@@ -146,6 +146,7 @@ func play(ctx workflow.Context, carry Func, filing procedure.Filing, start time.
 	p.blocked.Now = start
 	ctx = workflow.WithValue(ctx, playerKey{}, p)
 	p.startWorkflow(ctx, carry, filing)
+
 	ctx, _ = workflow.NewDisconnectedContext(ctx) // a cancellation takes effect after the script
 	for last := (Move{}); ; {
 		if !last.More {
@@ -230,6 +231,7 @@ func (p *player) makeCall(ctx workflow.Context, c *Call, result any) error {
 	if !p.isPlaying() {
 		return c.run(ctx, result)
 	}
+
 	p.noteProgress()
 	p.calls++
 	c.ID = p.calls
@@ -238,9 +240,11 @@ func (p *player) makeCall(ctx workflow.Context, c *Call, result any) error {
 	if p.journal != nil {
 		c.barrier = p.journal.barrier
 	}
+
 	p.blocked.Calls = append(p.blocked.Calls, c)
 	err := workflow.Await(ctx, func() bool { return c.result != nil || p.live })
 	p.noteProgress()
+
 	switch {
 	case c.result == nil && err == nil: // the script has ended
 		return c.run(ctx, result)
@@ -254,6 +258,7 @@ func (p *player) makeCall(ctx workflow.Context, c *Call, result any) error {
 	case result == nil || len(c.result.Value) == 0:
 		return nil
 	}
+
 	return json.Unmarshal(c.result.Value, result)
 }
 

@@ -32,6 +32,7 @@ func everything(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, er
 		c.Decide(wt.TrialStage("pressed", wt.SuperiorSeat, procedure.Single))
 	})
 	var end procedure.Answer
+
 	c.Together(
 		func(c caserun.Case) {
 			end = c.Chain(
@@ -49,6 +50,7 @@ func everything(ctx workflow.Context, f procedure.Filing) (procedure.Outcome, er
 		},
 		func(c caserun.Case) { c.Decide(wt.TrialStage("beside", clerkSeat, procedure.Single)) },
 	)
+
 	return c.Close(procedure.Completed, string(end))
 }
 

@@ -31,6 +31,7 @@ func (r *Round) countVotes() voteCount {
 			v.yes++
 		}
 	}
+
 	v.needed = r.stage.Quorum.Needed(v.seats)
 	if !r.stage.Seat.CanGrow() { // units have merged, or fewer were chosen: all of them must agree
 		v.needed = min(v.needed, max(v.seats, 1))

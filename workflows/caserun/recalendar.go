@@ -55,6 +55,7 @@ func (c Case) recomputeClock(clock *Clock, by procedure.Actor, command string) (
 	if clock.fixed {
 		return false, nil
 	}
+
 	now := c.now(c.ctx)
 	var next calendar.Deadline
 	var alarms []procedure.Alarm
@@ -72,6 +73,7 @@ func (c Case) recomputeClock(clock *Clock, by procedure.Actor, command string) (
 		}
 		next, alarms = *p.Deadline, p.Alarms
 	}
+
 	was := clock.deadline.Day
 	clock.deadline = next
 	clock.version++
@@ -79,6 +81,7 @@ func (c Case) recomputeClock(clock *Clock, by procedure.Actor, command string) (
 		clock.alarms = slices.DeleteFunc(alarms, func(a procedure.Alarm) bool { return !a.At.After(now) })
 		return false, nil
 	}
+
 	clock.alarms = alarms
 	c.emit(c.ctx, procedure.ClockRedated, by, command, procedure.Clocked{
 		Clock:    clock.name,
@@ -87,6 +90,7 @@ func (c Case) recomputeClock(clock *Clock, by procedure.Actor, command string) (
 		Deadline: next,
 		Was:      was.String(),
 	})
+
 	c.redateTasks(c.ctx, clock, false)
 	return true, nil
 }
@@ -110,6 +114,7 @@ func (c Case) redateAll(cmd procedure.Command) error {
 			}
 		}
 	}
+
 	if !moved {
 		return procedure.Errorf(procedure.Conflict, "redate.same", "各项期限都与现行工作日历一致，不必重算")
 	}

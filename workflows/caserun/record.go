@@ -51,11 +51,13 @@ func (state *caseState) recordEvents(ctx workflow.Context) {
 		_ = j.makeCall(ctx, &Call{run: runNothing}, nil)
 		return
 	}
+
 	for want, missing := state.seq, false; state.recorded < want; {
 		if state.writing {
 			_ = workflow.Await(ctx, func() bool { return !state.writing })
 			continue
 		}
+
 		state.writing = true
 		batch, reserve := state.nextBatch(missing)
 		var err error
@@ -66,6 +68,7 @@ func (state *caseState) recordEvents(ctx workflow.Context) {
 		} else {
 			missing, err = state.writeBatch(ctx, batch, reserve)
 		}
+
 		state.writing = false
 		if err != nil { // it retries for ever: only a history that contradicts the code comes here
 			state.err = err
@@ -99,6 +102,7 @@ func (state *caseState) writeBatch(
 			MaximumInterval:    time.Minute,
 		},
 	})
+
 	// older histories have no result
 	err = workflow.ExecuteActivity(ctx, coreActivities.Record, state.filing.Case, batch, reserve).Get(ctx, &missing)
 	if err == nil && !missing {

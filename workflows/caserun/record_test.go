@@ -28,6 +28,7 @@ func outage(t *testing.T, failures, blind int) (*wt.Harness, map[string]int) {
 	c.SetOnActivityStartedListener(func(info *activity.Info, _ context.Context, _ converter.EncodedValues) {
 		visible[info.ActivityType.Name]++
 	})
+
 	c.At(future+" 10:00", func() {
 		c.Mu.Lock()
 		c.FailingAppends, c.FailingCalendars = failures, blind
@@ -38,6 +39,7 @@ func outage(t *testing.T, failures, blind int) (*wt.Harness, map[string]int) {
 			c.Send(cmd, c.Must)
 		}
 	})
+
 	c.Say("2099-09-08 10:00", "c", wt.Meeting, procedure.Agree, "")
 	require.Equal(t, procedure.Completed, c.Trial(chaining(stageB, stageC)).State)
 	require.Zero(t, c.FailingAppends)
@@ -76,6 +78,7 @@ func TestRecord_ALostReplyLosesNothing(t *testing.T) {
 		c.Trial(chaining(stageB, stageC))
 		return c
 	}
+
 	same(t, played(0, "2026-09-07 10:05"), played(1, "2026-09-07 10:05"))
 	same(t, played(0, "2026-09-14 10:00"), played(1, "2026-09-14 10:00")) // reminders come between
 }
@@ -100,11 +103,13 @@ func TestRecord_TheClockSendsWhatIsNew(t *testing.T) {
 				Answer: procedure.Agree,
 			}, c.Must)
 		})
+
 		c.Say("2026-09-14 10:00", "b", wt.Street("XW-02"), procedure.Agree, "")
 		c.Say("2026-09-14 11:00", "c", wt.Meeting, procedure.Agree, "")
 		c.Trial(chaining(stageB, stageC))
 		return sent
 	}
+
 	calm := played(0)
 	require.Equal(t, procedure.TaskReminded, calm[0])
 	require.Equal(t, slices.Insert(calm, 1, procedure.TaskAnswered), played(1))

@@ -45,6 +45,7 @@ func (c Execution) ContinueAsNew(period int, lanes *UnitLanes) (procedure.Outcom
 		return c.handlersFinished() &&
 			(c.IsOver() || (c.areChangesSettled() && !slices.ContainsFunc(lanes.All, (*UnitLane).isBetweenRounds)))
 	}
+
 	for !c.IsOver() {
 		c.markBusy(c.lane)
 		c.applyFamilySignals()
@@ -56,6 +57,7 @@ func (c Execution) ContinueAsNew(period int, lanes *UnitLanes) (procedure.Outcom
 			break
 		}
 	}
+
 	if c.IsOver() { // somebody ended the case meanwhile
 		return c.Close(procedure.Terminated, "")
 	}
@@ -63,6 +65,7 @@ func (c Execution) ContinueAsNew(period int, lanes *UnitLanes) (procedure.Outcom
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
+
 	next := c.filing
 	next.Resume = new(c.saveCommon())
 	next.Resume.Period = period
@@ -90,6 +93,7 @@ func (state *caseState) saveCommon() procedure.Resume {
 		Suspended:  state.suspended,
 		Published:  state.published,
 	}
+
 	for _, child := range state.children {
 		r.Children = append(r.Children, *child)
 	}
@@ -98,6 +102,7 @@ func (state *caseState) saveCommon() procedure.Resume {
 			r.Copies = append(r.Copies, procedure.UnreadCopy{ID: id, To: k.to})
 		}
 	}
+
 	return r
 }
 
@@ -128,6 +133,7 @@ func (state *caseState) restoreCommon(r procedure.Resume) {
 	for _, unread := range r.Copies {
 		state.addCopy(unread.ID, unread.To)
 	}
+
 	for _, child := range r.Children {
 		state.children = append(state.children, &child)
 	}

@@ -101,6 +101,7 @@ func saveRounds(rounds []*UnitLane) (json.RawMessage, error) {
 		s.Clock = r.round.clock.save()
 		saved = append(saved, s)
 	}
+
 	if len(saved) == 0 {
 		return nil, nil
 	}
@@ -152,12 +153,14 @@ func (t *task) save() savedTask {
 		Also:     t.also,
 		Joins:    t.joins,
 	}
+
 	if t.parent != nil {
 		s.Parent = t.parent.id
 	}
 	if t.own != nil {
 		s.OwnDue, s.OwnAlarm = t.own.due, t.own.alarm
 	}
+
 	return s
 }
 
@@ -165,6 +168,7 @@ func (clock *Clock) save() *savedClock {
 	if clock == nil {
 		return nil
 	}
+
 	s := &savedClock{
 		Name:     clock.name,
 		Title:    clock.title,
@@ -184,12 +188,14 @@ func (clock *Clock) save() *savedClock {
 		Expired:  clock.expired,
 		Extended: clock.extended,
 	}
+
 	holders := workflow.DeterministicKeysFunc(clock.missed, func(a, b procedure.Holder) int {
 		return slices.Compare([]string{a.Unit, string(a.Role), a.User}, []string{b.Unit, string(b.Role), b.User})
 	})
 	for _, h := range holders {
 		s.Missed = append(s.Missed, missedDeadline{h, clock.missed[h]})
 	}
+
 	return s
 }
 
@@ -227,16 +233,19 @@ func (c Case) restoreRound(s savedRound) *Round {
 		set:       s.Set,
 		facts:     s.Facts,
 	}
+
 	if s.Clock != nil {
 		r.clock = s.Clock.restore()
 		c.clocks = append(c.clocks, r.clock)
 	}
+
 	for _, saved := range s.Tasks {
 		t := saved.restore()
 		t.round, t.parent = r, c.tasks[saved.Parent]
 		r.tasks = append(r.tasks, t)
 		c.addTask(t)
 	}
+
 	return r
 }
 
@@ -294,6 +303,7 @@ func (s savedClock) restore() *Clock {
 	if clock.started.IsZero() {
 		clock.started = s.Deadline.Anchor
 	}
+
 	for _, m := range s.Missed {
 		clock.missed[m.Holder] = m.Due
 	}

@@ -89,6 +89,7 @@ func Recovered(
 		if err := decompress(encoded, &script); err != nil {
 			return procedure.Outcome{}, fmt.Errorf("script of %s: %w", filing.Case, err)
 		}
+
 		carry := find(filing)
 		if carry == nil {
 			panic("no workflow for " + filing.Kind) // an error would end the case for good
@@ -96,12 +97,14 @@ func Recovered(
 		if script.Journal {
 			return drive(ctx, carry, filing, head, script)
 		}
+
 		p := play(workflow.WithValue(ctx, earlierRunKey{}, true), carry, filing, script.Start, &script)
 		if p.err != nil || p.kase.caseState == nil || p.kase.seq != head {
 			return procedure.Outcome{}, errors.Join(
 				fmt.Errorf("the script of %s does not lead to event %d", filing.Case, head), p.err,
 			)
 		}
+
 		p.goLive(ctx)
 		waiting, cancel := workflow.NewDisconnectedContext(ctx) // the case itself handles a cancellation
 		defer cancel()

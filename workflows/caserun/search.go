@@ -33,6 +33,7 @@ func (state *caseState) upsertIndex(ctx workflow.Context) {
 	if state.busyLanes > 0 || !state.searched {
 		return
 	}
+
 	var now searchAttributes
 	for _, t := range state.liveTasks() {
 		now.holders, now.stages = append(now.holders, t.holder.Unit), append(now.stages, t.round.stage.Title)
@@ -41,17 +42,20 @@ func (state *caseState) upsertIndex(ctx workflow.Context) {
 			now.due = min(day, cmp.Or(now.due, day))
 		}
 	}
+
 	now.holders, now.stages = limitKeywords(now.holders), limitKeywords(now.stages)
 	if slices.Equal(now.holders, state.indexed.holders) && slices.Equal(now.stages, state.indexed.stages) &&
 		now.due == state.indexed.due {
 		return
 	}
+
 	state.indexed = now
 	key := temporal.NewSearchAttributeKeyKeyword(procedure.SearchDue)
 	due := key.ValueUnset()
 	if now.due != "" {
 		due = key.ValueSet(now.due)
 	}
+
 	_ = workflow.UpsertTypedSearchAttributes(ctx, due, // it refuses only reserved names
 		temporal.NewSearchAttributeKeyKeywordList(procedure.SearchHolders).ValueSet(now.holders),
 		temporal.NewSearchAttributeKeyKeywordList(procedure.SearchStages).ValueSet(now.stages))

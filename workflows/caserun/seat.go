@@ -145,11 +145,13 @@ func (c Case) reseat(cmd procedure.Command) {
 		c.learnOfGone(*cmd.Gone, cmd.ID)
 		return
 	}
+
 	t := c.tasks[cmd.Task]
 	if t.isForMissingPost() {
 		c.fillPosts(t, cmd)
 		return
 	}
+
 	switch s := cmd.Seats[0]; {
 	case s.Recused != nil && s.Recused.To != nil:
 		to := *s.Recused.To

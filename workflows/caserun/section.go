@@ -41,6 +41,7 @@ func (c Case) Repeatable(part func()) {
 		part()
 		return
 	}
+
 	s := &section{}
 	began := c.now(c.ctx)
 	c.section, c.lane.section = s, s
@@ -56,6 +57,7 @@ func (c Case) Repeatable(part func()) {
 		c.abandonRounds()
 		c.lane.past = began
 	}
+
 	c.section, c.lane.section, c.lane.past = nil, nil, time.Time{}
 }
 
@@ -69,6 +71,7 @@ func (c Case) abandonRounds() {
 		cause, why = procedure.DropCaseEnded, s.lapse
 		s.lapse = ""
 	}
+
 	var rounds []*Round
 	for _, t := range c.openTasksOn(c.lane) {
 		c.dropTask(c.ctx, t, cause, why)
@@ -76,6 +79,7 @@ func (c Case) abandonRounds() {
 			rounds = append(rounds, t.round)
 		}
 	}
+
 	for _, r := range rounds {
 		if r.stage.Clock == "" {
 			c.StopClock(r.clock)
@@ -215,12 +219,14 @@ func (c Case) noteEntry(t pathEntry) {
 	if s == nil || c.IsOver() {
 		return
 	}
+
 	t.lane = c.lane
 	i := slices.IndexFunc(s.path, func(o pathEntry) bool { return o.key == t.key })
 	if i < 0 || t.round == nil {
 		s.path = append(s.path, t)
 		return
 	}
+
 	loopsOnOwnLane := s.path[i].lane == c.lane
 	isRepeated := func(o pathEntry) bool {
 		isBeside := loopsOnOwnLane && !o.lane.isSelfOrDescendantOf(c.lane)
@@ -294,6 +300,7 @@ func (c Case) takeOverRound(stage procedure.Stage, a *askOptions) *Round {
 	if !found || r.undone != nil || r.off || r.replaced {
 		return nil
 	}
+
 	isOffered := func(answer procedure.Answer) bool {
 		_, offered := stage.Option(answer)
 		return offered || answer == procedure.Silent || answer == procedure.NoAnswer
@@ -303,11 +310,13 @@ func (c Case) takeOverRound(stage procedure.Stage, a *askOptions) *Round {
 		c.noteEntry(earlier)
 		return r
 	}
+
 	for _, t := range r.tasks {
 		if (t.state == taskDone || t.state == taskSilent) && isOffered(t.answer) {
 			a.keptAnswers = append(a.keptAnswers, t)
 		}
 	}
+
 	return nil
 }
 
@@ -321,6 +330,7 @@ func (c Case) hasSameHolders(r *Round, stage procedure.Stage, a askOptions) bool
 		System: stage.System,
 		People: true,
 	}
+
 	req.Beside = a.beside
 	p, ok := c.resolvePlan(req, stage.Title+"：核对办理人")
 	asked := 0
@@ -333,6 +343,7 @@ func (c Case) hasSameHolders(r *Round, stage procedure.Stage, a askOptions) bool
 		}
 		asked++
 	}
+
 	return ok && asked == len(p.Holders)
 }
 

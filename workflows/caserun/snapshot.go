@@ -26,6 +26,7 @@ func (c Case) snapshot(cmd procedure.Command) procedure.Snapshot {
 			return !c.isAwaitingAnswers(r) && r.lane.previous != r
 		},
 	}
+
 	d.Procedure.Confined = c.filing.Confined // a migration does not change it
 	if cmd.Action == procedure.ActAmend || c.everOpened {
 		d.Open = c.openNames()
@@ -39,6 +40,7 @@ func (c Case) snapshot(cmd procedure.Command) procedure.Snapshot {
 	if c.suspended != nil {
 		d.Suspended = &procedure.Suspension{Since: *c.suspended}
 	}
+
 	switch t := c.tasks[cmd.Task]; {
 	case cmd.Action == procedure.ActAmend: // an agent's right depends on the agent's open tasks
 		for _, open := range c.liveTasks() {
@@ -56,6 +58,7 @@ func (c Case) snapshot(cmd procedure.Command) procedure.Snapshot {
 			d.Tasks = append(d.Tasks, o.snapshot(c.caseState))
 		}
 	}
+
 	d.Clocks = make([]procedure.ClockSnapshot, 0, len(c.clocks))
 	for _, clock := range c.clocks {
 		d.Clocks = append(d.Clocks, clock.snapshot())
@@ -98,15 +101,18 @@ func (t *task) snapshot(state *caseState) procedure.TaskSnapshot {
 		EditsForm: r.stage.EditsForm && t.owner == nil && t.parent == nil && state.applyFacts != nil,
 		Back:      r.lane.returnTargets(r.stage.Name),
 	}
+
 	if t.parent != nil {
 		u.Parent, u.Options = t.parent.id, procedure.SignerOptions()
 	}
+
 	if t.state == taskDone {
 		u.Label = t.label()
 	} else if !u.Live || u.Late {
 		_, why := r.dropReason()
 		u.Shut = cmp.Or(t.shut, why)
 	}
+
 	if r.clock != nil && !r.clock.stopped {
 		u.Clock = new(r.clock.snapshot())
 	}
@@ -118,5 +124,6 @@ func (t *task) snapshot(state *caseState) procedure.TaskSnapshot {
 		u.Urged = t.urges[n-1]
 		u.Nudges = t.countUrgesOnDay(calendar.DateOf(u.Urged))
 	}
+
 	return u
 }

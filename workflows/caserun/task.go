@@ -103,6 +103,7 @@ func (state *caseState) openTask(ctx workflow.Context, t *task, by procedure.Act
 		Lane:    r.lane.name,
 		Returns: r.lane.returnTargets(r.stage.Name),
 	}
+
 	if local := r.stage.Under(state.filing.Sources).Basis; local != r.stage.Basis {
 		e.Basis = local
 	}
@@ -111,6 +112,7 @@ func (state *caseState) openTask(ctx workflow.Context, t *task, by procedure.Act
 		e.Parent = t.parent.id
 		e.Options = procedure.SignerOptions()
 	}
+
 	if r.clock != nil {
 		e.Clock = r.clock.name
 		e.Due, e.Day, e.Provisional = r.clock.due()
@@ -118,12 +120,14 @@ func (state *caseState) openTask(ctx workflow.Context, t *task, by procedure.Act
 			e.Basis = r.clock.basis
 		}
 	}
+
 	if own := state.startHolderDeadline(ctx, t); own != nil {
 		e.Due = own.Due
 		e.Day = own.Day
 		e.Provisional = false
 		e.Overdue = own.Overdue
 	}
+
 	state.emit(ctx, procedure.TaskOpened, by, command, e)
 	state.addTask(t)
 	r.tasks = append(r.tasks, t)
@@ -176,6 +180,7 @@ func (r *Round) isSettled() bool {
 	if r.hasQuorumRule() && r.isResultCertain() {
 		return true
 	}
+
 	for _, t := range r.tasks {
 		if t.state != taskDone {
 			continue
@@ -190,6 +195,7 @@ func (r *Round) isSettled() bool {
 			return true
 		}
 	}
+
 	return false
 }
 
@@ -222,6 +228,7 @@ func (r *Round) conclude() {
 			(t.added != "" && t.answer == procedure.Object && !t.vetoes() && r.stage.Sign != procedure.Collect) {
 			continue // advice
 		}
+
 		count[t.answer]++
 		switch {
 		case t.answer == procedure.Return:
@@ -234,6 +241,7 @@ func (r *Round) conclude() {
 			r.answer = t.answer
 		}
 	}
+
 	r.text = r.summary(count)
 	if r.hasQuorumRule() {
 		r.concludeCount()
@@ -258,6 +266,7 @@ func (r *Round) summary(count map[procedure.Answer]int) string {
 			asked++
 		}
 	}
+
 	var parts []string
 	for _, o := range slices.Concat(r.stage.Options, procedure.SignerOptions(), implicitOptions) {
 		n := count[o.Answer]
@@ -270,6 +279,7 @@ func (r *Round) summary(count map[procedure.Answer]int) string {
 			parts = append(parts, fmt.Sprintf("%s %d", o.Word(), n))
 		}
 	}
+
 	return strings.Join(parts, "，")
 }
 
@@ -291,12 +301,14 @@ func (r *Round) dropReason() (procedure.DropCause, string) {
 	if r.off {
 		return procedure.DropUnneeded, procedure.WhyOperatorReturned
 	}
+
 	if r.moot != nil && r.moot() {
 		if r.overtaken == "" {
 			return procedure.DropMoot, "事项已结束"
 		}
 		return procedure.DropUnneeded, r.overtaken
 	}
+
 	if r.hasQuorumRule() && r.isResultCertain() {
 		return procedure.DropUnneeded, r.stage.Title + "的结果已经确定"
 	}
@@ -305,5 +317,6 @@ func (r *Round) dropReason() (procedure.DropCause, string) {
 			return procedure.DropUnneeded, fmt.Sprintf("%s已由%s办理", r.stage.Title, t.actor.Title())
 		}
 	}
+
 	return procedure.DropUnneeded, "本环节已结束"
 }

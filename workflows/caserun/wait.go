@@ -64,11 +64,13 @@ func (c Case) WaitUntil(until *time.Time, why string, enough func() bool) bool {
 		if c.IsOver() || enough() { // the caller flushes these events with its next ones
 			return enough()
 		}
+
 		recorded := c.recorded
 		c.flush(c.ctx)
 		if c.IsOver() || enough() {
 			return enough()
 		}
+
 		// Lanes that have waited for the recorder go on in no fixed order, so a script names it.
 		if until != nil && !until.After(c.caseState.now(c.ctx)) && (!c.player.isPlaying() || c.recorded == recorded) {
 			return false
@@ -78,6 +80,7 @@ func (c Case) WaitUntil(until *time.Time, why string, enough func() bool) bool {
 		c.parked[c.lane], c.lane.reached = wake, calendar.Date{}
 		c.markIdle(c.lane)
 		c.updateSearchIndex(c.ctx)
+
 		var fired bool
 		var err error
 		switch {
@@ -91,6 +94,7 @@ func (c Case) WaitUntil(until *time.Time, why string, enough func() bool) bool {
 				TimerOptions: workflow.TimerOptions{Summary: why},
 			}, wake)
 		}
+
 		c.Fail(err)
 		delete(c.parked, c.lane)
 		c.markBusy(c.lane)

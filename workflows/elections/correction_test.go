@@ -58,6 +58,7 @@ func resultScripts(set wt.ScriptSet) []wt.Script {
 	chairman, office, witness := wt.Director("0201"), wt.Street("XW-02"), wt.Person("骆监", "0201", procedure.Witness)
 	elected, recalled := set.Get("election-v2-plain"), set.Get("recall-chair")
 	barred := wt.Slip{By: office, Before: listedFacts(elected), Right: map[string]any{"barred": nil}}
+
 	sheets := wt.Slip{
 		By:        organiser,
 		Before:    recalled.Filing.Facts,
@@ -100,6 +101,7 @@ func reopenedScripts(set wt.ScriptSet, name string) []wt.Script {
 	office, witness := wt.Street("XW-02"), wt.Person("骆监", "0201", procedure.Witness)
 	plain, twice := set.Get(name+"-plain"), set.Get(name)
 	sheets := wt.Slip{By: organiser, Before: listedFacts(plain), Ballot: 1, Rework: wt.AskingAgain(), Confirmer: office}
+
 	recounted := func(day string) []wt.Scene {
 		return []wt.Scene{
 			sheets.Corrected(day + " 09:00"),
@@ -110,6 +112,7 @@ func reopenedScripts(set wt.ScriptSet, name string) []wt.Script {
 			wt.Terminates(day + " 15:00"),
 		}
 	}
+
 	open, full := countOf(twice).judged[0], countOf(plain).judged[0]
 	unused := twice.Branch(name+"-reopened-unused", "2026-11-29 09:00", procedure.Terminated,
 		recounted("2026-11-29")...)
@@ -119,6 +122,7 @@ func reopenedScripts(set wt.ScriptSet, name string) []wt.Script {
 	aside := twice.Branch(name+"-reopened-aside", "2026-11-30", procedure.Terminated, recounted("2026-11-30")...)
 	editCount(&aside).judged = slices.Concat(countOf(twice).judged, []count.Judged{full})
 	editCount(&aside).outcomeDiffers = true
+
 	return []wt.Script{
 		plain.Branch(name+"-reopened", "2026-11-23", procedure.Terminated, recounted("2026-11-23")...),
 		unused,
@@ -135,6 +139,7 @@ func repairScripts(set wt.ScriptSet, name string) []wt.Script {
 	corrects := func(moment string, before json.RawMessage, right map[string]any) wt.Scene {
 		return wt.Slip{By: organiser, Before: before, Right: right}.Corrected(moment)
 	}
+
 	submits := func(moment, stage string) wt.Scene {
 		return wt.Does(moment, stage, procedure.Command{
 			Action:  procedure.ActAnswer,
@@ -143,6 +148,7 @@ func repairScripts(set wt.ScriptSet, name string) []wt.Script {
 			Amended: &procedure.Amended{Title: "选举", Facts: listed},
 		})
 	}
+
 	short, representatives := map[string]any{"short": true}, map[string]any{"mode": rules.ResidentReps}
 	return []wt.Script{
 		// The published candidates are too many, then too few, and at last enough after all.

@@ -57,6 +57,7 @@ func decideDeparture(c caserun.Case, matter *departure.Facts) procedure.Outcome 
 			}
 		}
 	}
+
 	how := caserun.WithoutAnswer(procedure.Object)
 	if matter.Doubt != "" {
 		how = caserun.WithReason(procedure.Publish, "经核实属实，写明依据，公布并备案")
@@ -64,5 +65,6 @@ func decideDeparture(c caserun.Case, matter *departure.Facts) procedure.Outcome 
 	if c.Decide(departure.Change, how, caserun.About(matter.Doubt)) == procedure.Object {
 		return procedure.Outcome{State: procedure.Rejected, Result: "经街道核实，辞职不成立，继续任职"}
 	}
+
 	return procedure.Outcome{}
 }

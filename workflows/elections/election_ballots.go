@@ -34,6 +34,7 @@ func (c electionCase) runBallots(n int, kind count.Kind, day calendar.Date) poll
 		default:
 			kind, tied = count.Second, false
 		}
+
 		c.prepareNextBallot(day, result.TooFewCandidates, tied)
 		if c.isResultOutdated() {
 			continue // the same ballot is counted again
@@ -54,10 +55,12 @@ func (c electionCase) submitResult(
 			result = c.reviseResult(day)
 			continue
 		}
+
 		answer, isOutdated := c.reviewAndHandOver()
 		if isOutdated {
 			continue
 		}
+
 		switch answer {
 		case election.Recount:
 			result = c.recount(n, kind)
@@ -102,6 +105,7 @@ func (c electionCase) reviewResult() procedure.Answer {
 		how = append(how, caserun.WithReason(procedure.Agree, "疑点已经查明，写明理由，予以备案"))
 		doubts = append(doubts, fmt.Sprintf("第 %d 次投票还有人没有投票就登记了投票结束，请查明是否影响结果", n))
 	}
+
 	if n := c.doubts.unlistedWinners; n > 0 {
 		how = append(how, caserun.WithReason(procedure.Agree, "经核实有被选举权，写明理由，予以备案"))
 		doubts = append(doubts,
@@ -110,6 +114,7 @@ func (c electionCase) reviewResult() procedure.Answer {
 	if c.doubts.noMeeting {
 		doubts = append(doubts, "候选人见面会没有登记，请核实是否召开")
 	}
+
 	return c.Decide(election.Review,
 		append(how, caserun.About(strings.Join(doubts, "；")), caserun.Until(c.isResultOutdated))...)
 }
@@ -128,12 +133,14 @@ func (c electionCase) arrangeNextBallot(last calendar.Date, tooFew bool) bool {
 	if !tooFew {
 		how = append(how, caserun.WithoutAnswer(election.Nominate))
 	}
+
 	for c.Decide(election.Arrange, how...) == election.Nominate || c.takeTooFewCandidates() {
 		c.renominate()
 	}
 	if c.isResultOutdated() {
 		return false
 	}
+
 	c.postNotices(election.Arrange.Name, procedure.Submit)
 	return true
 }

@@ -42,6 +42,7 @@ func (b *boxState) applyDecision(c caserun.Case) {
 	if d == nil {
 		return
 	}
+
 	b.made++
 	b.pending++
 	defer func() { b.pending-- }()
@@ -49,12 +50,14 @@ func (b *boxState) applyDecision(c caserun.Case) {
 	if b.ballot.N == 0 {
 		return
 	}
+
 	b.ballot.Incidents = append(b.ballot.Incidents, electing.Incident{Decision: d.Decision})
 	for _, name := range d.Stations {
 		if station := (electing.Station{Name: name}); !slices.Contains(b.ballot.Stations, station) {
 			b.ballot.Stations = append(b.ballot.Stations, station)
 		}
 	}
+
 	c.Write("执行对投票站的决定", countActivities.DecideStations, nil, count.Deciding{
 		Number:   c.Filing().Case,
 		N:        b.ballot.N,

@@ -32,6 +32,7 @@ func withIncidents(script wt.Script) wt.Script {
 		"by-election": "2027-05-16",
 		"recall":      "2027-04-11",
 	}[script.Filing.Kind]
+
 	office, later := wt.Street("XW-02"), wt.Date(day).AddDays(3)
 	decides := func(
 		moment, stage string, by procedure.Actor, m electing.Measure, on calendar.Date, stations ...string,
@@ -55,9 +56,11 @@ func withIncidents(script wt.Script) wt.Script {
 			Amended: &procedure.Amended{Facts: facts},
 		})
 	}
+
 	opens := func(moment string, m electing.Measure, by procedure.Actor) wt.Scene {
 		return wt.Does(moment, "", procedure.Command{Action: procedure.ActAmend, Stage: string(m), Actor: by})
 	}
+
 	amends := func(
 		hour string, m electing.Measure, by procedure.Actor, on calendar.Date, stations ...string,
 	) []wt.Scene {
@@ -66,9 +69,11 @@ func withIncidents(script wt.Script) wt.Script {
 			decides(day+" "+hour+":10", string(m), by, m, on, stations...),
 		}
 	}
+
 	var none calendar.Date
 	opened := slices.IndexFunc(script.Scenes, func(c wt.Scene) bool { return c.At == day+" 01:00" })
 	script.Name, script.State = string(script.Filing.Kind)+"-boxes", procedure.Terminated
+
 	script.Scenes = slices.Concat(
 		script.Scenes[:opened+1],
 		amends("07", electing.AddStation, organiser, none),
@@ -90,6 +95,7 @@ func withIncidents(script wt.Script) wt.Script {
 			wt.Does(later.String()+" 20:00", "", procedure.Command{Action: procedure.ActTerminate, Actor: wt.Ops}),
 		},
 	)
+
 	return script
 }
 

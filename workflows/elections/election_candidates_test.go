@@ -27,6 +27,7 @@ func candidatesLeave(s wt.Script, name, day string, facts json.RawMessage) wt.Sc
 			}),
 		}
 	}
+
 	elected := procedure.Counted{
 		State:    rules.ElectionValid,
 		Next:     rules.NextCompleted,
@@ -37,6 +38,7 @@ func candidatesLeave(s wt.Script, name, day string, facts json.RawMessage) wt.Sc
 		Filled:   1,
 		Sitting:  5,
 	}
+
 	s.Name, s.State = name, procedure.Terminated
 	s.Fake = &fakeCount{judged: []count.Judged{{Counted: elected, Unvetted: 1}, {Counted: elected, Changed: true}}}
 	s.Scenes = slices.Concat(s.Scenes, leaves(day+" 07:00", election.EarlyLeave), []wt.Scene{
@@ -70,6 +72,7 @@ func peopleAreRemoved(s wt.Script, name, eve string, facts json.RawMessage, stag
 			Actor:  by,
 		}), wt.Does(hour+"30", stage.Name, answer))
 	}
+
 	s.Scenes = append(s.Scenes, wt.Does(eve+" 22:00", "", procedure.Command{
 		Action: procedure.ActTerminate,
 		Actor:  wt.Ops,

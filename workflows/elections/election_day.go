@@ -56,6 +56,7 @@ func (c electionCase) preparePoll(meet bool) (inTime bool) {
 	open, polling := c.matter.Timed && c.UsesNewPath(gate.OpenUntilPoll), false
 	polls := func() bool { return polling }
 	c.arrangements.inFinalList = meet && !c.matter.Has(election.ArrangementsByTask)
+
 	work := []func(caserun.Case){
 		func(lane caserun.Case) {
 			c.onLane(lane).publishArrangements()
@@ -65,6 +66,7 @@ func (c electionCase) preparePoll(meet bool) (inTime bool) {
 			}
 		},
 	}
+
 	if meet && election.HasCandidatesMeeting(c.Filing().Figures) && c.UsesNewPath(gate.CandidatesMeeting) {
 		work = append([]func(caserun.Case){
 			func(lane caserun.Case) {
@@ -73,6 +75,7 @@ func (c electionCase) preparePoll(meet bool) (inTime bool) {
 			},
 		}, work...)
 	}
+
 	if may := c.offersWithdrawals(); may && open {
 		work = append(work, func(lane caserun.Case) { c.onLane(lane).handleWithdrawals(polls) })
 	} else if may {
@@ -83,6 +86,7 @@ func (c electionCase) preparePoll(meet bool) (inTime bool) {
 	} else {
 		c.Together(work...)
 	}
+
 	if !open {
 		return c.awaitPoll(election.WaitPolling, &c.matter.Day)
 	}
@@ -101,6 +105,7 @@ func (c electionCase) publishArrangements() {
 		if asksPlaces {
 			c.postNotices(election.Place.Name, c.decideByPlan(election.Place))
 		}
+
 		dayMoved, modes := c.watchDayMoves(), c.arrangements.modeChanges
 		outdated := func() bool { return dayMoved() || c.arrangements.modeChanges != modes }
 		if c.matter.Timed && c.UsesNewPath(gate.ArrangementsStayOpen) {
@@ -116,6 +121,7 @@ func (c electionCase) publishArrangements() {
 		} else {
 			c.publishProxies(outdated)
 		}
+
 		again = outdated()
 		c.arrangements.keepsPlaces = again && !dayMoved()
 	}
@@ -139,6 +145,7 @@ func (c electionCase) keepOpen(stage procedure.Stage, outdated func() bool) {
 	if c.Today().After(last) || outdated() {
 		return
 	}
+
 	does := "补充或者更改已经公布的" + stage.Title + "（没有的，不用办理）"
 	about := caserun.About("已经公布。到" + last.Long() + "为止可以再提交，没有变化的不用办理")
 	// no list may be published yet
@@ -146,6 +153,7 @@ func (c electionCase) keepOpen(stage procedure.Stage, outdated func() bool) {
 		does = "登记并公布又收到的委托（没有的，不用办理）"
 		about = caserun.About("到" + last.Long() + "为止可以登记委托，没有的不用办理")
 	}
+
 	c.Together(
 		func(lane caserun.Case) {
 			c.onLane(lane).awaitMomentOr(stage.OptionalDuring, stage.Title+"截止", last.End(), stage.Basis, outdated)
@@ -166,9 +174,11 @@ func (c electionCase) askForProxies(moved func() bool) (answer procedure.Answer)
 	if !c.UsesNewPath(gate.ProxiesEndAtPoll) {
 		return c.decideByPlan(election.Proxies, caserun.Until(moved))
 	}
+
 	poll := c.matter.Day.Start()
 	begun := false
 	ended := false
+
 	c.Together(
 		func(lane caserun.Case) {
 			answer = c.onLane(lane).decideByPlan(election.Proxies, caserun.Until(func() bool {
@@ -191,6 +201,7 @@ func (c electionCase) awaitNextBallot(tied bool) (inTime bool) {
 		!c.UsesNewPath(gate.WithdrawalsBeforeNextBallot) {
 		return c.awaitPoll(what, &c.matter.Next)
 	}
+
 	polling := false
 	c.Together(
 		func(lane caserun.Case) {

@@ -53,6 +53,7 @@ func (c electionCase) announceWithdrawal(stage procedure.Stage) {
 	if !c.UsesNewPath(gate.WithdrawalIsReported.At(c.Today())) {
 		return
 	}
+
 	why := "选举委员会办理了「" + stage.Title + "」，变动见公告"
 	switch {
 	case !c.matter.TooFewCandidates:
@@ -61,6 +62,7 @@ func (c electionCase) announceWithdrawal(stage procedure.Stage) {
 	case stage.Name == election.EarlyLeave.Name:
 		why += "。候选人不够了，投票不能开始：请督促补充提名，并尽快审查"
 	}
+
 	c.arrangements.pendingChanges++ // the poll must not open while the copy is being sent
 	c.CopyTo(why, election.Review.Seat, "")
 	c.arrangements.pendingChanges--

@@ -21,6 +21,7 @@ func delayScripts(set wt.ScriptSet) []wt.Script {
 	opens := func(moment string, s procedure.Stage) wt.Scene {
 		return wt.Does(moment, "", procedure.Command{Action: procedure.ActAmend, Stage: s.Name, Actor: organiser})
 	}
+
 	heldUp := set.Get("election-v2-plain").Branch("election-v2-held-up", "2026-11-21", procedure.Terminated,
 		opens("2026-11-21 08:00", election.AddMobileVoters),
 		brings("2026-11-21 08:30", election.AddMobileVoters.Name, organiser, enough),
@@ -30,6 +31,7 @@ func delayScripts(set wt.ScriptSet) []wt.Script {
 		brings("2026-11-23 10:00", election.Renomination.Name, organiser, enough),
 		wt.Says("2026-11-23 11:00", election.Revetting.Name, procedure.Agree, office),
 		wt.Terminates("2026-11-23 12:00"))
+
 	beforeWeekend := set.Get("election-v2-plain").Branch(
 		"election-v2-before-weekend",
 		"2026-11-19",
@@ -39,6 +41,7 @@ func delayScripts(set wt.ScriptSet) []wt.Script {
 		brings("2026-11-19 15:00", election.Renomination.Name, organiser, enough),
 		wt.Terminates("2026-11-20 12:00"),
 	)
+
 	inVersion3 := func(name string) wt.Script {
 		s := set.Get("election-v2-" + name)
 		s.Name = "election-v3-" + name

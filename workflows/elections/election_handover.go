@@ -18,6 +18,7 @@ func (c electionCase) reviewAndHandOver() (answer procedure.Answer, isOutdated b
 		answer = c.reviewResult()
 		return answer, c.isResultOutdated()
 	}
+
 	isInDoubt := false
 	review := func(lane caserun.Case) {
 		answer = c.onLane(lane).reviewResult()
@@ -29,6 +30,7 @@ func (c electionCase) reviewAndHandOver() (answer procedure.Answer, isOutdated b
 		}
 		c.ReplyAfterRoundsClose()
 	}
+
 	c.Together(append([]func(caserun.Case){review}, c.listWorkOfNewChair(func() bool { return isInDoubt })...)...)
 	return answer, isOutdated
 }
@@ -44,11 +46,13 @@ func (c electionCase) listWorkOfNewChair(moot func() bool) []func(caserun.Case) 
 	if !c.matter.Has(election.NoWaitForChair) && !isDone && !c.IsOver() {
 		c.Read("核对主任岗位", countActivities.IsChairAwaited, &isAwaited, c.Filing().Case, c.matter.Community)
 	}
+
 	if !isAwaited {
 		return c.listHandoverWork(moot)
 	}
 	created := c.creationDay()
 	due := caserun.DueOn(c.LaterOfTodayAnd(c.lastDayFrom(created, "handover")))
+
 	return []func(caserun.Case){
 		func(lane caserun.Case) {
 			answer := lane.Decide(election.Appointment, due, caserun.Until(moot),
@@ -88,10 +92,12 @@ func (c electionCase) listHandoverWork(moot func() bool) (work []func(caserun.Ca
 	if c.IsOver() {
 		return nil
 	}
+
 	created := c.Now()
 	if !c.matter.Has(election.HandoverAfterReview) || c.UsesNewPath(gate.HandoverDueFromLastBallot) {
 		created = c.creationDay()
 	}
+
 	optionsOf := func(figure string, remarks ...string) []caserun.Option {
 		last := c.lastDayFrom(created, figure)
 		if last.Before(c.Today()) {
@@ -104,16 +110,19 @@ func (c electionCase) listHandoverWork(moot func() bool) (work []func(caserun.Ca
 			caserun.WithCloseReason(whyResultInDoubt),
 		}
 	}
+
 	var again []string
 	if _, wasPublished := c.announced[election.Leaders.Name]; wasPublished {
 		again = []string{"选举结果重新公布过，请核对监督委员会名单，再公布一次"}
 	}
+
 	handover, leaders := optionsOf("handover"), optionsOf("leaders", again...)
 	if !c.handover.recorded {
 		work = append(work, func(lane caserun.Case) {
 			c.handover.recorded = lane.Decide(election.Handover, handover...) == procedure.Submit
 		})
 	}
+
 	if !c.handover.leadersNamed {
 		work = append(work, func(lane caserun.Case) {
 			c.handover.leadersNamed = lane.Decide(election.Leaders, leaders...) == procedure.Submit
@@ -122,5 +131,6 @@ func (c electionCase) listHandoverWork(moot func() bool) (work []func(caserun.Ca
 			}
 		})
 	}
+
 	return work
 }

@@ -34,11 +34,13 @@ func (c electionCase) nominate() {
 			about = "街道审查以后，须更换或者补足被提名人"
 			step = election.Vetting.Name // a replacement has as long as the vetting
 		}
+
 		nominated := c.Decide(election.Nomination,
 			append(onlyToFill, caserun.DueOn(c.matter.Due(step)), caserun.About(about))...)
 		if nominated == procedure.NoAnswer && onlyToFill != nil {
 			break
 		}
+
 		c.awaitNominations()
 		for c.matter.Incomplete && !c.IsOver() {
 			c.Decide(
@@ -48,16 +50,19 @@ func (c electionCase) nominate() {
 				c.untilEnoughAreNominated(),
 			)
 		}
+
 		answer := c.decideByPlan(election.Vetting, c.aboutNominees(), followedBy(c.describeAfterVetting()))
 		tooFew := c.takeTooFewCandidates()
 		if answer == procedure.Agree && !tooFew {
 			break
 		}
+
 		onlyToFill = nil
 		if answer == procedure.Agree {
 			onlyToFill = []caserun.Option{c.untilEnoughAreNominated()}
 		}
 	}
+
 	c.postNotices(election.Vetting.Name, procedure.Agree)
 	if c.matter.Has(election.NomineesByTask) {
 		c.postNotices(election.Nominees.Name, c.decideByPlan(election.Nominees))
@@ -121,6 +126,7 @@ func (c electionCase) publishFinalList() {
 			c.preselect()
 		}
 	}
+
 	c.postNotices(election.Final.Name, procedure.Submit)
 	c.candidates.published = true
 	c.reportCutOfRoll()
@@ -154,6 +160,7 @@ func (c electionCase) awaitPartyElection() string {
 	if number == "" || order == election.AnyOrder {
 		return ""
 	}
+
 	last := c.matter.Days["nomination_to"].Start()
 	if order == election.OrderWaits {
 		c.Await(procedure.Waiting{
@@ -169,6 +176,7 @@ func (c electionCase) awaitPartyElection() string {
 			},
 		}, func() bool { return c.Links().Predecessor() != nil })
 	}
+
 	switch o := c.Links().Predecessor(); {
 	case o == nil:
 		return "这项待办发出时，社区党组织换届 " + number + " 还没有办结"

@@ -26,6 +26,7 @@ func ElectionProgramme(ctx workflow.Context, filing procedure.Filing) (procedure
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
+
 	opened, failed := openElections(c, matter)
 	for failed > 0 && c.Decide(programme.Again) == procedure.Submit {
 		opened, failed = openElections(c, matter)
@@ -33,6 +34,7 @@ func ElectionProgramme(ctx workflow.Context, filing procedure.Filing) (procedure
 	for _, child := range opened {
 		c.Links().AwaitOutcome(child)
 	}
+
 	c.Decide(programme.Conclude)
 	return c.Close(procedure.Completed, summarizeElections(c, matter, opened))
 }
@@ -45,6 +47,7 @@ func summarizeElections(c caserun.Case, matter programme.Facts, opened []*proced
 	if c.UsesNewPath(gate.SummaryAppliesAnnulments) {
 		c.Write("核对选举无效的认定", summaryActivities.AnnulledElections, &annulled, numbers)
 	}
+
 	held, repeated := map[procedure.Kind]int{}, 0
 	for _, child := range opened {
 		at := slices.IndexFunc(annulled, func(a count.Annulled) bool { return a.Case == child.Case })
@@ -55,6 +58,7 @@ func summarizeElections(c caserun.Case, matter programme.Facts, opened []*proced
 			held[child.Kind]++
 		}
 	}
+
 	result := fmt.Sprintf("%d 个社区选出了新一届居民委员会，共 %d 个",
 		held[programme.Committee]+repeated, len(matter.Communities))
 	if matter.Parts == programme.Both {
@@ -66,6 +70,7 @@ func summarizeElections(c caserun.Case, matter programme.Facts, opened []*proced
 	if waiting := len(annulled) - repeated; waiting > 0 {
 		result += fmt.Sprintf("；%d 个选举无效，重新选举还没有办结", waiting)
 	}
+
 	return result
 }
 
@@ -79,6 +84,7 @@ func openElections(c caserun.Case, matter programme.Facts) (opened []*procedure.
 			first = "party-" + community
 			elections = append(elections, caserun.Subcase{Key: first, Kind: programme.Party, Form: form})
 		}
+
 		for _, s := range append(elections, caserun.Subcase{
 			Key:   community,
 			Kind:  programme.Committee,

@@ -35,6 +35,7 @@ func (c electionCase) prepareRepeat() {
 		c.repeatFromCommittee()
 		return
 	}
+
 	c.Post(c.matter.RepeatNotice())
 	c.CopyTo("请按重新选举的日期做好准备", election.Outgoing, "")
 	c.roll.madeFor = r.RollFor
@@ -44,6 +45,7 @@ func (c electionCase) prepareRepeat() {
 			c.Filing().Initiator.Title(), c.Now())
 		c.markRollIfOutdated()
 	}
+
 	if r.From == electing.FromCandidates && !c.matter.Partial {
 		c.postNotices(election.Registered, procedure.NoAnswer)
 	}
@@ -63,6 +65,7 @@ func (c electionCase) repeatFromCommittee() {
 		c.prepareByElection()
 		return
 	}
+
 	c.Post(c.matter.RepeatNotice())
 	c.Repeatable(func() {
 		if c.matter.Chooser == election.Assembly {
@@ -70,6 +73,7 @@ func (c electionCase) repeatFromCommittee() {
 		}
 		c.postNotices(election.Committee.Name, c.decideByPlan(election.Committee))
 	})
+
 	c.postNotices(election.Method.Name, c.decideByPlan(election.Method))
 	c.registerVoters()
 	c.MakeIrrevocable()

@@ -58,6 +58,7 @@ func furtherBallotScripts(plain wt.Script, name string) []wt.Script {
 			Facts: wt.SetFacts(listedFacts(plain), map[string]any{"next": "2026-11-29"}),
 		},
 	}
+
 	votesAgain := func(suffix string, next rules.ElectionNext, before ...wt.Scene) wt.Script {
 		s := plain.Branch(name+suffix, "2026-11-23", procedure.Terminated, append(before,
 			wt.Does("2026-11-25 10:00", "arrange", arranged),
@@ -71,6 +72,7 @@ func furtherBallotScripts(plain wt.Script, name string) []wt.Script {
 		editCount(&s).judged = []count.Judged{first, full}
 		return s
 	}
+
 	return []wt.Script{
 		votesAgain("-tie", rules.NextRevote),
 		votesAgain("-void-ballot", rules.NextAnew),

@@ -39,6 +39,7 @@ func (c electionCase) publishRoll(how ...caserun.Option) bool {
 	if c.IsOver() || answer == procedure.NoAnswer {
 		return false
 	}
+
 	c.roll.unheard = true
 	c.roll.published, c.roll.madeFor, c.roll.outdated = c.Now(), c.matter.Day, false
 	// The days were counted when the form was sent. A signer after it makes the publication later.
@@ -50,6 +51,7 @@ func (c electionCase) publishRoll(how ...caserun.Option) bool {
 			c.matter.Days[p[0]] = from
 		}
 	}
+
 	c.postNotices(election.Roll.Name, answer)
 	return true
 }
@@ -94,6 +96,7 @@ func (c electionCase) republishRoll() {
 		c.hearRollObjections()
 		return
 	}
+
 	if kept {
 		c.Write("确定选民名单", electorateActivities.SettleElectorate, nil, c.Filing().Case)
 	}
@@ -124,6 +127,7 @@ func (c electionCase) hearRollObjections() {
 	if outdated() {
 		return
 	}
+
 	if c.awaitUnchallengedRoll(outdated) {
 		if !outdated() {
 			c.roll.unheard = false
@@ -131,6 +135,7 @@ func (c electionCase) hearRollObjections() {
 		}
 		return
 	}
+
 	kept, how := c.UsesNewPath(gate.VotersRoll), []caserun.Option{caserun.Until(outdated)}
 	if kept {
 		how = append(how, caserun.Provided(c.checkRollReady))
@@ -139,6 +144,7 @@ func (c electionCase) hearRollObjections() {
 	if answer == procedure.NoAnswer {
 		return
 	}
+
 	c.roll.unheard = false
 	if kept && c.UsesNewPath(gate.RollCorrections) && c.isRollCorrected() {
 		answer = procedure.Publish

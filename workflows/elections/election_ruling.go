@@ -61,6 +61,7 @@ func ElectionComplaint(ctx workflow.Context, filing procedure.Filing) (procedure
 	if rulingCase.matter.Own {
 		return rulingCase.correctFiledResult()
 	}
+
 	var notes []string
 	if rulingCase.matter.Above {
 		notes = append(notes, "原决定是区里作出的：请报上一级机关复核，在这里登记它的决定")
@@ -68,6 +69,7 @@ func ElectionComplaint(ctx workflow.Context, filing procedure.Filing) (procedure
 	if rulingCase.matter.AfterAnnulment {
 		notes = append(notes, ruling.Irreversible)
 	}
+
 	level, subject := rulingCase.matter.Level(), strings.Join(notes, "。")
 	lastDay := func(lane caserun.Case) calendar.Date {
 		return lane.DeadlineFrom(rulingCase.matter.Received.Start(), level.Decide.Title,
@@ -79,6 +81,7 @@ func ElectionComplaint(ctx workflow.Context, filing procedure.Filing) (procedure
 		day = lastDay(c)
 		return day
 	})
+
 	for !rulingCase.IsOver() {
 		var by procedure.Actor
 		stage := level.Decide
@@ -87,12 +90,15 @@ func ElectionComplaint(ctx workflow.Context, filing procedure.Filing) (procedure
 			rulingCase.orderRecount(by)
 			stage, answer = level.Recount, rulingCase.decideAndPost(level.Recount, due(), caserun.About(recountAdvice))
 		}
+
 		if answer == ruling.Reseat {
 			if rulingCase.decideAndPost(level.Reseat, due()) == procedure.Submit {
-				return rulingCase.Close(procedure.Completed, rulingCase.matter.Outcome(level.Reseat.Name, procedure.Submit))
+				return rulingCase.Close(procedure.Completed,
+					rulingCase.matter.Outcome(level.Reseat.Name, procedure.Submit))
 			}
 			continue
 		}
+
 		switch answer {
 		case procedure.Abandon:
 			return rulingCase.Close(procedure.Withdrawn, "申诉人撤回申诉")
@@ -101,10 +107,12 @@ func ElectionComplaint(ctx workflow.Context, filing procedure.Filing) (procedure
 		case procedure.Keep:
 			return rulingCase.Close(procedure.Completed, rulingCase.matter.Outcome(stage.Name, answer))
 		}
+
 		if rulingCase.decideAndPost(level.Annul, due()) == procedure.Submit {
 			return rulingCase.Close(procedure.Completed, "申诉成立，"+rulingCase.carryOutAnnulment())
 		}
 	}
+
 	return rulingCase.Close(procedure.Terminated, "")
 }
 
@@ -151,6 +159,7 @@ func (c rulingCase) carryOutAnnulment() string {
 		if c.Decide(ruling.Repeat, caserun.About(why), caserun.AnsweredBy(&by)) != procedure.Submit {
 			return c.matter.Finding() + "；重新选举另行发起"
 		}
+
 		kind := election.Kind
 		form := map[string]any{"community": c.matter.Community, "day": c.matter.Day, "repeats": c.Filing().Case}
 		if c.matter.Partial {
@@ -158,6 +167,7 @@ func (c rulingCase) carryOutAnnulment() string {
 		} else {
 			form["term"], form["chooser"] = c.matter.Term, c.matter.Chooser
 		}
+
 		child := c.Links().Launch(caserun.Subcase{Key: "repeat", Kind: kind, By: by, Form: form})
 		switch {
 		case child == nil: // the case is over
@@ -165,6 +175,7 @@ func (c rulingCase) carryOutAnnulment() string {
 		case child.Case != "":
 			return c.matter.Finding() + "；已发起重新选举 " + child.Case
 		}
+
 		why = "没有发起成功：" + child.Refused
 	}
 }
@@ -181,6 +192,7 @@ func ElectionPostponement(ctx workflow.Context, filing procedure.Filing) (proced
 	if c.Decide(ruling.Approve) != procedure.Agree {
 		return c.Close(procedure.Rejected, "不批准延期，按期换届")
 	}
+
 	c.MakeIrrevocable()
 	c.Post(matter.Notice())
 	c.CopyTo("换届已经批准延期", election.Outgoing, "")
@@ -190,5 +202,6 @@ func ElectionPostponement(ctx workflow.Context, filing procedure.Filing) (proced
 	if len(refused) > 0 {
 		c.Decide(ruling.Follow, caserun.About(strings.Join(refused, "；")))
 	}
+
 	return c.Close(procedure.Completed, "批准延期到"+matter.Until.Long())
 }

@@ -34,6 +34,7 @@ func rulingScripts() []wt.Script {
 		}
 		return f
 	}
+
 	play := func(name string, kind procedure.Kind, state procedure.CaseState, facts any, scenes ...wt.Scene) wt.Script {
 		f := electionFiling(func(*election.Form) {})
 		f.Kind, f.Facts = kind, wt.Marshalled(facts)
@@ -49,6 +50,7 @@ func rulingScripts() []wt.Script {
 			Scenes: scenes,
 		}
 	}
+
 	fills := func(moment, stage string, by procedure.Actor, f ruling.Facts, scope electing.Scope) wt.Scene {
 		f.Scope, f.Ground, f.Partial, f.Day = scope, "count", scope != electing.Whole, wt.Date("2026-12-13")
 		if scope == electing.Offices {
@@ -61,6 +63,7 @@ func rulingScripts() []wt.Script {
 			Amended: &procedure.Amended{Title: f.Title, Facts: wt.Marshalled(f)},
 		})
 	}
+
 	low, high, own := facts(false, "2026-11-23"), facts(true, "2026-11-23"), facts(false, "")
 	refusedOnce := play(
 		"",
@@ -71,6 +74,7 @@ func rulingScripts() []wt.Script {
 		fills("2026-11-25 10:00", "repeat", office, own, electing.Whole),
 		fills("2026-11-26 10:00", "repeat", office, own, electing.Whole),
 	)
+
 	refusedOnce.ChildRefusal = "这个社区的选举 XW-XJ-2026-002 还没有办结。"
 	later := ruling.Postponing{
 		Title:       "潮声社区换届延期",
@@ -79,6 +83,7 @@ func rulingScripts() []wt.Script {
 		Host:        "星梧区人民政府",
 		Until:       wt.Date("2027-03-31"),
 	}
+
 	moved := partyScripts()[0]
 	moved.Name, moved.State, moved.Scenes = "party-moved", procedure.Rejected, []wt.Scene{
 		wt.Does("2026-09-07 10:00", "", procedure.Command{
@@ -97,9 +102,11 @@ func rulingScripts() []wt.Script {
 		}),
 		wt.Says("2026-09-08 10:00", "reply", procedure.Object, wt.Street("XW-01")),
 	}
+
 	voided := wt.Passes("2026-09-24 10:00")
 	voided.Signal = procedure.FamilySignal
 	voided.News = procedure.FamilyNews{Case: "XW-WX-2026-001", Outcome: procedure.Outcome{Asks: election.Annul}}
+
 	return []wt.Script{
 		refusedOnce,
 		moved,

@@ -93,6 +93,7 @@ func newElectionCase(base caserun.Case, matter *election.Facts) electionCase {
 		handover:     &handoverState{},
 		announced:    map[string]procedure.Answer{},
 	}
+
 	c.boxes = watchStations(base, func() *election.Decided { return matter.Decided })
 	c.postResult = func(j count.Judged) {
 		c.handover.leadersNamed = false // a supervisor, or a relative of one, may be among the new winners (art. 36)
@@ -100,6 +101,7 @@ func newElectionCase(base caserun.Case, matter *election.Facts) electionCase {
 		c.doubts.noteCount(j)
 		c.postNoticesWithResult(election.Witnessing.Name, procedure.Agree, j.Counted)
 	}
+
 	c.heading = func() election.Heading { return matter.Heading() }
 	c.endWhenVoid()
 	announceEarlyEnd(c.Case, func() (string, string) { return matter.Title, matter.Street })

@@ -135,12 +135,14 @@ func electionScripts() []wt.Script {
 	chairman, office, watch := wt.Director("0201"), wt.Street("XW-02"), wt.Person("骆监", "0201", procedure.Witness)
 	method := func(f *election.Form) { f.Mode, f.Chairs, f.Vices, f.Members = rules.AllVoters, 1, 1, 3 }
 	listed := func(f *election.Form) { method(f); f.Voters = 2400 }
+
 	many := func(f *election.Form) { // one more than may stand
 		listed(f)
 		for _, name := range []string{"甲", "乙", "丙", "丁", "戊", "己", "庚"} {
 			f.People = append(f.People, election.Person{Name: name, Office: rules.Member})
 		}
 	}
+
 	valid := func(next rules.ElectionNext, seats, filled, sitting int64) count.Judged {
 		return count.Judged{
 			Counted: procedure.Counted{
@@ -155,6 +157,7 @@ func electionScripts() []wt.Script {
 			},
 		}
 	}
+
 	few := count.Judged{
 		Counted: procedure.Counted{
 			State:    rules.ElectionTooFew,
@@ -164,6 +167,7 @@ func electionScripts() []wt.Script {
 			Returned: 1200,
 		},
 	}
+
 	until := func(polling string) []wt.Scene {
 		return []wt.Scene{
 			wt.Says("2026-09-24 10:00", "audit", procedure.Publish, office),
@@ -185,6 +189,7 @@ func electionScripts() []wt.Script {
 			wt.Passes(polling),
 		}
 	}
+
 	first := until("")[:5]
 	moved := func(day string) func(*election.Form) {
 		return func(f *election.Form) { listed(f); f.Day = wt.Date(day) }
@@ -193,6 +198,7 @@ func electionScripts() []wt.Script {
 		moved("2026-11-29")(f)
 		f.People = []election.Person{{Name: "甲", Office: rules.Chair}}
 	}
+
 	return append(programmeScripts(), []wt.Script{
 		shortElectionScript(start, method, listed, valid(rules.NextCompleted, 5, 5, 5)),
 		candidatesLeave(wt.Script{

@@ -35,10 +35,12 @@ func goneScripts() (all []wt.Script) {
 		}
 		all = append(all, s)
 	}
+
 	left, office := recallScripts()[0], wt.Street("XW-02")
 	moved := recallFacts(func(f *recall.Form) {
 		f.Mode, f.Voters, f.Day = rules.AllVoters, 2400, wt.Date("2027-04-18")
 	})
+
 	left.Name, left.State, left.Scenes = "recall-left", procedure.Terminated, append(
 		left.Scenes[:3:3],
 		wt.Does("2027-03-22 09:00", "", procedure.Command{
@@ -56,6 +58,7 @@ func goneScripts() (all []wt.Script) {
 		wt.Says("2027-04-12 10:00", recall.Vacated.Name, procedure.Agree, office),
 		learns("2027-04-14 09:00", "", "被提出罢免的成员已经不再任职"),
 	)
+
 	return append(all, left, mergedDuringAmendment())
 }
 
@@ -64,6 +67,7 @@ func mergedDuringAmendment() wt.Script {
 	plain := slicex.First(electionScripts(), func(s wt.Script) bool { return s.Name == "election-plain" })
 	s := dayMovedBack(plain, "election")
 	facts := wt.SetFacts(listedFacts(plain), map[string]any{"day": "2026-12-27"})
+
 	s.Scenes = append(
 		s.Scenes[:len(s.Scenes)-3],
 		wt.Does("2026-11-10 09:00", election.Roll.Name, procedure.Command{
@@ -79,6 +83,7 @@ func mergedDuringAmendment() wt.Script {
 		learns("2026-11-11 09:00", election.Merged.Name, "社区已经合并"),
 		wt.Says("2026-11-11 10:00", election.Merged.Name, procedure.Object, wt.Street(s.Street)),
 	)
+
 	s.Name, s.State, s.Until = "election-merged-during-amendment", procedure.Terminated, ""
 	return s
 }

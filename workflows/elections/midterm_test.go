@@ -41,6 +41,7 @@ func departureScripts() []wt.Script {
 			Amended: &procedure.Amended{Title: "潮声社区居民委员会成员职务终止", Facts: departureFacts(departure.Resignation, 7, m)},
 		})
 	}
+
 	play := func(
 		name string, state procedure.CaseState, cause departure.Cause, serving int64, scenes ...wt.Scene,
 	) wt.Script {
@@ -55,6 +56,7 @@ func departureScripts() []wt.Script {
 			Scenes: scenes,
 		}
 	}
+
 	// Six sat when it was filed, and another has left since.
 	second := play(
 		"-second",
@@ -64,10 +66,12 @@ func departureScripts() []wt.Script {
 		wt.Says("2027-03-05 10:00", "verify", procedure.Agree, office),
 		wt.Says("2027-03-08 10:00", "change", procedure.Publish, office),
 	)
+
 	editCount(&second).left = 4
 	doubted := play("-doubted", procedure.Rejected, departure.Resignation, 7,
 		wt.Passes("2027-09-03 01:00"), wt.Says("2027-09-03 10:00", "change", procedure.Object, office))
 	doubted.Filing.Facts = append([]byte(`{"doubt":"请街道核实",`), doubted.Filing.Facts[1:]...)
+
 	return []wt.Script{
 		second,
 		doubted,

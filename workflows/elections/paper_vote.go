@@ -87,11 +87,13 @@ func (c paperVote) countBallot(n int, kind count.Kind, day calendar.Date) proced
 		if changed() {
 			continue
 		}
+
 		c.MakeIrrevocable() // people have voted
 		j := c.computeResult(n, kind, day)
 		if why = j.Why; why != "" {
 			continue
 		}
+
 		how := append(c.witnessOptions(j), followedBy(describeAfterCount(j)), caserun.DueOn(due),
 			caserun.Until(changed))
 		switch answer := c.Decide(c.witnesses, how...); {

@@ -66,6 +66,7 @@ func (c partyCase) holdElection() (elected int64) {
 		c.displayCandidates()
 		elected, tooFew = c.electCommittee()
 	}
+
 	hasLeaderLeft := func() bool { return c.matter.LeaderLeft }
 	led := c.matter.Led && !c.Corrections().HasEarlierRound(party.Session) // the secretary came with the count
 	for approved := false; !approved && !c.IsOver(); led = false {
@@ -81,11 +82,13 @@ func (c partyCase) holdElection() (elected int64) {
 		)
 		approved = answer == procedure.Agree
 	}
+
 	c.Post(c.matter.Notice(party.NoticeResult))
 	keepResultOnEarlyEnd(c.Case)
 	if c.matter.Has(party.HandoverByTask) {
 		c.Decide(party.Handover)
 	}
+
 	return elected
 }
 
@@ -111,6 +114,7 @@ func (c partyCase) electCommittee() (elected int64, tooFew bool) {
 			) == procedure.NoAnswer {
 			return 0, true
 		}
+
 		if !c.matter.Valid { // one to which too few have come is held again
 			continue
 		}
@@ -121,6 +125,7 @@ func (c partyCase) electCommittee() (elected int64, tooFew bool) {
 		if c.matter.Confirm == 0 && !c.matter.Tied {
 			break
 		}
+
 		if c.Decide(
 			party.Base, caserun.Edited(c.matter.RulingStage), caserun.About(c.matter.RulingSubject()),
 		) == procedure.Agree {
@@ -132,12 +137,14 @@ func (c partyCase) electCommittee() (elected int64, tooFew bool) {
 			}
 			return min(c.matter.Elected+c.matter.Confirm, c.matter.Seats), false
 		}
+
 		if c.matter.Elected > 0 && c.matter.Unfilled {
 			for again := true; again; again = c.matter.Revoted && c.isCountReturned(party.RunoffRecheck) {
 				c.Decide(party.Refill)
 			}
 			return c.matter.Elected + c.matter.Refilled, false
 		}
+
 		if c.matter.Elected > 0 || !c.UsesNewPath(gate.PartyMeetsAgainIfNobodyIsElected) {
 			break
 		}
@@ -171,6 +178,7 @@ func (c partyCase) vetCandidates() (fit, replaced bool) {
 	if c.matter.IsVettedOnPaper() {
 		return true, false
 	}
+
 	fit = true
 	c.Each(c.matter.Departments, func(lane caserun.Case, unit string) {
 		answer := lane.Decide(party.Vetting, caserun.For(unit), caserun.Until(func() bool { return replaced }),
@@ -186,5 +194,6 @@ func (c partyCase) vetCandidates() (fit, replaced bool) {
 		replaced = true
 		c.ReplyAfterRoundsClose()
 	})
+
 	return fit, replaced
 }

@@ -32,6 +32,7 @@ func partyScripts() []wt.Script {
 	if err != nil {
 		panic(err)
 	}
+
 	filing := procedure.Filing{
 		Case:      wt.SampleFiling().Case,
 		Kind:      party.Kind,
@@ -43,9 +44,11 @@ func partyScripts() []wt.Script {
 		Facts:     partyFacts(func(*party.Form) {}),
 		Command:   "start",
 	}
+
 	office := wt.Street("XW-01")
 	opened := filing
 	opened.Initiator = office
+
 	brings := func(
 		moment, stage string, by procedure.Actor, answer procedure.Answer, change func(*party.Form),
 	) wt.Scene {
@@ -56,6 +59,7 @@ func partyScripts() []wt.Script {
 			Amended: &procedure.Amended{Title: "槐荫社区第 5 届党组织换届选举", Facts: partyFacts(change)},
 		})
 	}
+
 	vetted := func(f *party.Form) { f.Departments = []string{"XW-ZZB", "XW-JW"} }
 	named := func(f *party.Form) { vetted(f); f.People = []string{"甲", "乙", "丙", "丁", "戊", "己"} }
 	met := func(present int64) func(*party.Form) {
@@ -78,6 +82,7 @@ func partyScripts() []wt.Script {
 			}
 		}
 	}
+
 	voted := func(n ...int64) func(*party.Form) {
 		return func(f *party.Form) {
 			met(37)(f)
@@ -86,15 +91,18 @@ func partyScripts() []wt.Script {
 			}
 		}
 	}
+
 	runoff := func(f *party.Form) {
 		voted(35, 34, 33, 30, 20, 20)(f)
 		f.Again = []party.Vote{{Name: "戊", For: new(int64(15))}, {Name: "己", For: new(int64(22))}}
 	}
+
 	until := []wt.Scene{
 		brings("2026-09-08 10:00", "reply", office, procedure.Agree, vetted),
 		brings("2026-09-15 10:00", "recommend", partySecretary, procedure.Submit, named),
 		wt.Says("2026-09-18 10:00", "vetting", procedure.Agree, wt.Member("XW-ZZB")),
 	}
+
 	second, partyOffice := opened, wt.Person("党建", "XW-01", procedure.StreetParty)
 	second.Facts = partyFacts(func(f *party.Form) { f.Version = 2 })
 	inSecond := func(changes ...func(*party.Form)) func(*party.Form) {
@@ -105,6 +113,7 @@ func partyScripts() []wt.Script {
 			f.Version, f.Departments = 2, nil
 		}
 	}
+
 	opens := func(moment string, stage procedure.Stage) wt.Scene {
 		return wt.Does(moment, "", procedure.Command{Action: procedure.ActAmend, Stage: stage.Name, Actor: partyOffice})
 	}
@@ -115,6 +124,7 @@ func partyScripts() []wt.Script {
 		f.RunoffPresent, f.RunoffIssued, f.RunoffReturned = 40, 40, 40
 		f.Refill = []party.Vote{{Name: "己", For: new(int64(30))}}
 	}
+
 	return []wt.Script{
 		{
 			Name:   string(party.Kind),

@@ -72,6 +72,7 @@ func newRecallCase(base caserun.Case, matter *recall.Facts) *recallCase {
 	c.boxes = watchStations(base, func() *election.Decided { return matter.Decided })
 	announceEarlyEnd(c.Case, func() (string, string) { return matter.Title, matter.Street })
 	base.OnAmendment(recall.MoveDay, func(c caserun.Case) { c.Post(matter.Notice(recall.NoticeMoved, "", true)) })
+
 	base.Deadlines().RedateOnCorrection("received", func(caserun.Case) calendar.Date {
 		if len(c.ballots.opened) > 0 { // the count is due on the polling day
 			return calendar.Date{}

@@ -18,6 +18,7 @@ func recallFacts(change func(*recall.Form)) json.RawMessage {
 	if err != nil {
 		panic(err)
 	}
+
 	f := recall.Form{
 		Community: "0201",
 		Received:  wt.Date("2027-03-02"),
@@ -27,11 +28,13 @@ func recallFacts(change func(*recall.Form)) json.RawMessage {
 		Serving:   7,
 		People:    []recall.Person{{Name: "甲", Office: rules.Member}},
 	}
+
 	change(&f)
 	raw, err := json.Marshal(f.Facts("潮声社区", "望潮街道办事处", pack.Values()))
 	if err != nil {
 		panic(err)
 	}
+
 	return raw
 }
 
@@ -50,6 +53,7 @@ func recallScripts() []wt.Script {
 	on := func(day string, also func(*recall.Form)) func(*recall.Form) {
 		return func(f *recall.Form) { also(f); f.Mode, f.Voters, f.Day = rules.AllVoters, 2400, wt.Date(day) }
 	}
+
 	takes := func(moment, stage string, by procedure.Actor, change func(*recall.Form)) wt.Scene {
 		return wt.Does(moment, stage, procedure.Command{
 			Action:  procedure.ActAnswer,
@@ -58,6 +62,7 @@ func recallScripts() []wt.Script {
 			Amended: &procedure.Amended{Title: "潮声社区居民委员会成员罢免", Facts: recallFacts(change)},
 		})
 	}
+
 	result := func(state rules.ElectionState, next rules.ElectionNext, issued, returned, recalled int64) count.Judged {
 		return count.Judged{
 			Counted: procedure.Counted{
@@ -72,6 +77,7 @@ func recallScripts() []wt.Script {
 			},
 		}
 	}
+
 	passed := result(rules.ElectionValid, rules.NextCompleted, 1410, 1400, 1)
 	heard := func(also func(*recall.Form)) []wt.Scene {
 		return []wt.Scene{
@@ -79,6 +85,7 @@ func recallScripts() []wt.Script {
 			takes("2027-03-15 10:00", "defence", office, also),
 		}
 	}
+
 	votes := func(day string) []wt.Scene {
 		return []wt.Scene{
 			wt.Passes(day + " 01:00"),
@@ -86,12 +93,14 @@ func recallScripts() []wt.Script {
 			wt.Says(day+" 19:30", "witness", procedure.Agree, watch),
 		}
 	}
+
 	join := func(parts ...[]wt.Scene) (all []wt.Scene) {
 		for _, p := range parts {
 			all = append(all, p...)
 		}
 		return all
 	}
+
 	play := func(
 		name string, state procedure.CaseState, matter func(*recall.Form), judged []count.Judged, scenes ...[]wt.Scene,
 	) wt.Script {
@@ -105,6 +114,7 @@ func recallScripts() []wt.Script {
 			Scenes: join(scenes...),
 		}
 	}
+
 	called := []wt.Scene{takes("2027-03-18 10:00", "call", wt.Director("0201"), on("2027-04-11", member))}
 	return []wt.Script{
 		play(

@@ -64,6 +64,7 @@ func electionInVersion2(s wt.Script) wt.Script {
 		}
 		scenes = append(scenes, c)
 	}
+
 	s.Scenes = scenes
 	return wt.AskingForVersion2(s)
 }
@@ -141,6 +142,7 @@ func partyInVersion2(s wt.Script) wt.Script {
 			scenes = append(scenes, wt.Says(c.Shifted(30*time.Minute), recheck, procedure.Agree, streetParty))
 		}
 	}
+
 	s.Scenes = scenes
 	return wt.AskingForVersion2(s)
 }

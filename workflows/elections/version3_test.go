@@ -54,6 +54,7 @@ func TestElection_TheNewCommitteesTasksWaitForItsChair(t *testing.T) {
 	set := wt.NewScriptSet(family.AllScripts())
 	former := set.Get("election-v2-plain")
 	editCount(&former).chairIsNew = true
+
 	for name, row := range map[string]struct {
 		story wt.Script
 		want  []string

@@ -19,6 +19,7 @@ func (p *simulation) judgeBallot(o count.Opening) count.Judged {
 			counts = append(counts, i)
 		}
 	}
+
 	next := p.timeline.counts
 	// A ballot that is counted with fewer people is recorded only if its result changes, and then
 	// before the next answer.
@@ -26,11 +27,13 @@ func (p *simulation) judgeBallot(o count.Opening) count.Judged {
 		(next == len(counts) || countAnswers(p.Events[:counts[next]]) > countAnswers(p.timeline.events)) {
 		return count.Judged{Counted: decodePayload[procedure.Counted](p.timeline, p.Events[counts[next-1]])}
 	}
+
 	j := p.nextCount(o)
 	j.Changed = o.Revised
 	if next >= len(counts) {
 		return j
 	}
+
 	after := p.Events[counts[next]+1:]
 	end := slices.IndexFunc(after, func(e procedure.Event) bool { return e.Type == procedure.BallotCounted })
 	if end >= 0 {
@@ -41,6 +44,7 @@ func (p *simulation) judgeBallot(o count.Opening) count.Judged {
 	}) != nil {
 		j.Unvetted = 1
 	}
+
 	return j
 }
 
@@ -93,6 +97,7 @@ func (p *simulation) isRollUnchallenged() bool {
 			looks = append(looks, false)
 		}
 	}
+
 	n := p.attempts[answersWait]
 	p.attempts[answersWait]++
 	return n >= len(looks) || looks[n]

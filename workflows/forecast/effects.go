@@ -33,15 +33,18 @@ func (p *simulation) findEffects(
 	if err := p.replayPast(ctx); err != nil {
 		return effects, err
 	}
+
 	open := p.timeline.openTasks()
 	clocks := p.timeline.runningClocks()
 	since := len(p.timeline.spans)
+
 	for _, c := range commands {
 		if err := p.sendCommand(ctx, c); err != nil {
 			return effects, err
 		}
 		p.sleep(ctx, 0)
 	}
+
 	effects.Moved = movedDeadlines(clocks, p.timeline.runningClocks(), p.now)
 	closed := slices.DeleteFunc(open, func(t *task) bool {
 		return t.to.IsZero() || t.Stage == procedure.ConfirmationStage
@@ -52,6 +55,7 @@ func (p *simulation) findEffects(
 	if err := p.simulateFuture(ctx); err != nil { // a task may only wait for a step that is made up for
 		return effects, err
 	}
+
 	record := newTimeline()
 	record.addEvents(p.Events...)
 	for _, t := range closed {
@@ -62,6 +66,7 @@ func (p *simulation) findEffects(
 			effects.Removed = append(effects.Removed, record.matchTaskID(p.timeline, t.Task))
 		}
 	}
+
 	return effects, nil
 }
 

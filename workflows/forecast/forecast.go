@@ -105,6 +105,7 @@ func (p *simulation) runWorkflow(player func(workflow.Context)) error {
 	suite.SetLogger(sdklog.NewStructuredLogger(slog.New(slog.DiscardHandler)))
 	env := suite.NewTestWorkflowEnvironment()
 	env.SetTestTimeout(deadlockTimeout)
+
 	// While a workflow starts, the environment sets a wall-clock timer for its earliest timer. That of a run timeout is
 	// never stopped, and would keep the simulation in memory. The workflow below limits its own time instead.
 	env.SetWorkflowRunTimeout(0)
@@ -116,6 +117,7 @@ func (p *simulation) runWorkflow(player func(workflow.Context)) error {
 	if len(p.Events) > 0 {
 		began = p.Events[0].At
 	}
+
 	env.SetStartTime(began)
 	env.ExecuteWorkflow(func(ctx workflow.Context) error {
 		workflow.Go(ctx, func(ctx workflow.Context) {
@@ -133,6 +135,7 @@ func (p *simulation) runWorkflow(player func(workflow.Context)) error {
 		}
 		return nil
 	})
+
 	return env.GetWorkflowError()
 }
 
@@ -183,6 +186,7 @@ func (p *simulation) sendCommand(ctx workflow.Context, c procedure.Command) erro
 	if p.over {
 		return procedure.CaseOver()
 	}
+
 	c.Head, c.At = p.timeline.seq, p.caseTime(ctx)
 	if c.Amended != nil { // drop its base, an event number: a simulation numbers events differently
 		c.Amended = &procedure.Amended{Title: c.Amended.Title, Facts: c.Amended.Facts}
@@ -195,6 +199,7 @@ func (p *simulation) sendCommand(ctx workflow.Context, c procedure.Command) erro
 		c.Correction = new(*c.Correction)
 		c.Correction.Base = math.MaxInt64
 	}
+
 	reply, err := p.act(ctx, c)
 	corrects := slices.ContainsFunc(reply.Events, func(e procedure.Event) bool {
 		return e.Type == procedure.CaseCorrected && e.Command == c.ID
@@ -202,6 +207,7 @@ func (p *simulation) sendCommand(ctx workflow.Context, c procedure.Command) erro
 	if err == nil && c.Amended != nil && (c.Correction == nil || corrects) {
 		p.facts = c.Amended.Facts
 	}
+
 	p.timeline.addEvents(reply.Events...)
 	return err
 }

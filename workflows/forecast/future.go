@@ -27,11 +27,13 @@ func (p *simulation) simulateFuture(ctx workflow.Context) error {
 		p.endCalls(ctx, "", "")
 	}
 	p.resumeIfSuspended(ctx)
+
 	given := map[string][]procedure.Answer{}
 	for n := 0; n < maxAnswers && !p.over && p.dependsOn == ""; {
 		if err := p.request.Err(); err != nil {
 			return err
 		}
+
 		at, waits := p.horizon()
 		var next *task
 		for _, t := range p.timeline.openTasks() {
@@ -43,12 +45,14 @@ func (p *simulation) simulateFuture(ctx workflow.Context) error {
 				at, next = when, t
 			}
 		}
+
 		if left, seq := at.Sub(p.caseTime(ctx)), p.timeline.seq; left > 0 {
 			// nobody cancels a simulation
 			_, _ = workflow.AwaitWithTimeout(ctx, left, func() bool { return p.over || p.timeline.seq != seq })
 			p.sleep(ctx, 0)
 			continue
 		}
+
 		if next == nil {
 			p.dependsOn, p.beyondHorizon = waits, waits == ""
 			return nil
@@ -58,6 +62,7 @@ func (p *simulation) simulateFuture(ctx workflow.Context) error {
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -109,8 +114,8 @@ func (p *simulation) answerTime(t *task) time.Time {
 	return t.from
 }
 
-// answerTask answers task with the first option that moves the case on and is not yet in given for this question, and adds
-// it to given. An optional task is marked unused instead. If no answer fits or the workflow refuses, it sets
+// answerTask answers task with the first option that moves the case on and is not yet in given for this question, and
+// adds it to given. An optional task is marked unused instead. If no answer fits or the workflow refuses, it sets
 // p.dependsOn to end the simulation.
 func (p *simulation) answerTask(ctx workflow.Context, task *task, given map[string][]procedure.Answer) error {
 	stage, _ := p.Procedure.Stage(task.Stage)
@@ -118,6 +123,7 @@ func (p *simulation) answerTask(ctx workflow.Context, task *task, given map[stri
 	if task.helper {
 		options = procedure.HelperOptions()
 	}
+
 	var supposed procedure.Supposed
 	if p.Suppose != nil && !advises {
 		var err error
@@ -134,11 +140,13 @@ func (p *simulation) answerTask(ctx workflow.Context, task *task, given map[stri
 			return err
 		}
 	}
+
 	isOfferedAgain := task.Round > 1 && p.timeline.isWaiting(stage.OptionalDuring)
 	task.unused = stage.Optional || supposed.Unused || isOfferedAgain
 	if task.unused {
 		return nil
 	}
+
 	question := fmt.Sprint(task.Stage, task.Holder, task.Subject, task.Parent)
 	i := slices.IndexFunc(options, func(o procedure.Option) bool {
 		return o.Effect == procedure.Forward &&
@@ -151,6 +159,7 @@ func (p *simulation) answerTask(ctx workflow.Context, task *task, given map[stri
 		p.dependsOn = task.Title
 		return nil
 	}
+
 	given[question] = append(given[question], options[i].Answer)
 	c := procedure.Command{
 		ID:     fmt.Sprint("forecast ", p.timeline.seq),
@@ -164,6 +173,7 @@ func (p *simulation) answerTask(ctx workflow.Context, task *task, given map[stri
 			Role: task.Holder.Role,
 		},
 	}
+
 	if supposed.Facts != nil {
 		facts, err := mergeFacts(p.facts, supposed.Facts)
 		if err != nil {
@@ -171,6 +181,7 @@ func (p *simulation) answerTask(ctx workflow.Context, task *task, given map[stri
 		}
 		c.Amended = &procedure.Amended{Facts: facts}
 	}
+
 	p.noteAssumption(supposed.Text)
 	if p.sendCommand(ctx, c) != nil {
 		p.dependsOn = task.Title

@@ -28,6 +28,7 @@ func (p *simulation) replayPast(ctx workflow.Context) error {
 	if len(p.Events) == 0 {
 		return nil
 	}
+
 	record := newTimeline()
 	record.addEvents(p.Events...)
 	sent := map[string]bool{"": true, p.Filing.Command: true}
@@ -35,11 +36,13 @@ func (p *simulation) replayPast(ctx workflow.Context) error {
 		if e.Type == procedure.TaskReminded || e.Type == procedure.TaskRead {
 			continue
 		}
+
 		p.advanceTo(ctx, e.At)
 		if sent[e.Command] {
 			p.replaySignal(ctx, e)
 			continue
 		}
+
 		sent[e.Command] = true
 		c, err := p.Command(p.request, e.Command)
 		if err != nil {
@@ -48,11 +51,13 @@ func (p *simulation) replayPast(ctx workflow.Context) error {
 		if slices.Contains(dateNeutralActions, c.Action) {
 			continue
 		}
+
 		c.Task, c.Removed = p.timeline.matchTaskID(record, c.Task), p.timeline.matchTaskID(record, c.Removed)
 		if p.sendCommand(ctx, c) != nil {
 			return cmp.Or[error](p.request.Err(), ErrDiffers)
 		}
 	}
+
 	p.sleep(ctx, 0)
 	if !maps.Equal(p.timeline.openDueDays(), record.openDueDays()) {
 		return ErrDiffers

@@ -44,6 +44,7 @@ func Rehearse(
 	def = def.Expand()
 	way = def.ShiftToToday(way, calendar.DateOf(now))
 	c.Plan = withStandIns(def, c.Plan)
+
 	r := &rehearsal{
 		simulation: newSimulation(ctx, c, now),
 		def:        def,
@@ -51,6 +52,7 @@ func Rehearse(
 		left:       slices.Clone(way.Steps),
 		asked:      map[string]*flow.Step{},
 	}
+
 	r.chooseFiler(procedure.Role(way.Form.Get(flow.CaseFiler).Is))
 	text := def.Text()
 	r.Filing = procedure.Filing{
@@ -67,6 +69,7 @@ func Rehearse(
 	if r.err != nil {
 		return nil, r.err
 	}
+
 	broken := r.runWorkflow(r.run)
 	return r.timeline.events, cmp.Or(broken, r.err, r.failed, r.timeline.err)
 }
@@ -97,6 +100,7 @@ func (r *rehearsal) fillForm(form, totals flow.Values, stage string, now time.Ti
 			form[i] = flow.Value{Name: v.Name, Is: calendar.DateOf(now).AddDays(30).String()}
 		}
 	}
+
 	form = r.def.HappenedOn(calendar.DateOf(now), stage, form, r.form)
 	r.form = form
 	facts := r.def.Facts(form.With(flow.FilerValue(r.filer)), r.host)
@@ -176,6 +180,7 @@ func (r *rehearsal) run(ctx workflow.Context) {
 				at, next = r.plannedAnswerTime(t), t
 			}
 		}
+
 		seq := r.timeline.seq
 		if !at.After(now) {
 			r.sendAnswer(ctx, next, *r.asked[next.Stage])
@@ -184,6 +189,7 @@ func (r *rehearsal) run(ctx workflow.Context) {
 		}); !moved && next == nil {
 			return
 		}
+
 		r.sleep(ctx, 0)
 		r.err = cmp.Or(r.err, r.request.Err())
 	}
@@ -221,12 +227,14 @@ func (r *rehearsal) sendAnswer(ctx workflow.Context, t *task, step flow.Step) {
 			Role: t.Holder.Role,
 		},
 	}
+
 	if role := step.Named.Role; role != "" {
 		c.Target, c.Level = new(r.findHolder(role)), role.Level()
 		if n := r.def.Stage(step.Line).Answer(step.Answer).Names; n.People > 0 {
 			c.Target.User, c.Target.UserName = "rehearsal "+n.As, cmp.Or(n.Title, c.Target.PostTitle())
 		}
 	}
+
 	r.dismissObjections(ctx, c)
 	s := r.def.Stage(step.Line)
 	if r.def.Public && s != nil && s.Corrects && step.Answer != procedure.Return &&
@@ -236,6 +244,7 @@ func (r *rehearsal) sendAnswer(ctx workflow.Context, t *task, step flow.Step) {
 	if step.Form != nil {
 		c.Amended = r.fillForm(step.Form, step.Totals, step.Line, r.caseTime(ctx))
 	}
+
 	r.err = cmp.Or(r.err, r.sendCommand(ctx, c))
 }
 
@@ -249,6 +258,7 @@ func Diary(events []procedure.Event) []procedure.DiaryLine {
 		if e.Type == procedure.StageEntered {
 			ofStage[decodePayload[procedure.Entered](d, e).Title] = true
 		}
+
 		clocked := e.Type == procedure.ClockStarted || e.Type == procedure.ClockStopped
 		if (clocked && ofStage[decodePayload[procedure.Clocked](d, e).Title]) ||
 			slices.Contains([]procedure.EventType{
@@ -256,6 +266,7 @@ func Diary(events []procedure.Event) []procedure.DiaryLine {
 			}, e.Type) {
 			continue
 		}
+
 		text, _ := e.Text()
 		if e.Type == procedure.NoticePosted {
 			text += "「" + decodePayload[procedure.Posted](d, e).Text + "」"
@@ -264,7 +275,9 @@ func Diary(events []procedure.Event) []procedure.DiaryLine {
 			l := decodePayload[procedure.IssuedLetter](d, e)
 			text += "「" + strings.Join(strings.Fields(l.Salutation()+l.Fill(l.Text+"\n"+l.Signed)), " ") + "」"
 		}
+
 		lines = append(lines, procedure.DiaryLine{At: e.At, Type: e.Type, Text: text})
 	}
+
 	return lines
 }

@@ -19,6 +19,7 @@ func (r *rehearsal) chooseFiler(post procedure.Role) {
 	if d.Public {
 		post = cmp.Or(post, procedure.Resident)
 	}
+
 	switch post = cmp.Or(post, d.Starts[0]); {
 	case post == procedure.Resident:
 		r.host = r.findHolder(flow.UsualPost(d.ResidentsLevel()))
@@ -30,6 +31,7 @@ func (r *rehearsal) chooseFiler(post procedure.Role) {
 	default:
 		r.host = r.findHolder(post)
 	}
+
 	r.filer = procedure.Actor{
 		User: rehearsedFiler,
 		Name: joinUnitAndPost(r.host.UnitName, r.host.PostTitle()),
@@ -53,6 +55,7 @@ func (r *rehearsal) findHolder(role procedure.Role) procedure.Holder {
 			procedure.Errorf(procedure.Conflict, "rehearsal.vacant", "本区还没有人担任%s，不能预演。", role.Title()))
 		return procedure.Holder{}
 	}
+
 	for _, h := range holders {
 		if r.def.Street == nil {
 			break
@@ -62,6 +65,7 @@ func (r *rehearsal) findHolder(role procedure.Role) procedure.Holder {
 			return h
 		}
 	}
+
 	return holders[0]
 }
 
@@ -88,17 +92,20 @@ func (r *rehearsal) startChange(ctx workflow.Context, early bool) {
 	if len(r.left) == 0 || r.over || r.left[0].Early != early {
 		return
 	}
+
 	name := r.left[0].Line
 	stage := r.def.Stage(name)
 	if stage == nil || !stage.Anytime {
 		return
 	}
+
 	by := r.filer
 	if seat := r.def.Seat(stage.Who); seat.Where != procedure.AtFiler || !by.IsStaff() {
 		for _, h := range r.findHolders(seat, r.host.Unit) {
 			by = procedure.Actor{User: "rehearsal change", Name: h.PostTitle(), Unit: h.Unit, Role: h.Role}
 		}
 	}
+
 	c := procedure.Command{
 		ID:     fmt.Sprint("rehearsal ", r.timeline.seq),
 		Action: procedure.ActAmend,

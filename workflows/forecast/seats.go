@@ -22,16 +22,19 @@ func (p *simulation) applyRecordedHolders(r activities.PlanRequest, plan activit
 			o.Stage != r.Stage || o.Round != r.Round {
 			continue
 		}
+
 		// it was asked before its merge
 		if o.Holder.Unit == r.Target || (o.Recused != nil && o.Recused.From.Unit == r.Target) {
 			plan.Merged = false
 		}
+
 		if r.Seat.Where == procedure.AtCommunities && o.Recused == nil && o.Added == "" &&
 			!slices.ContainsFunc(plan.Holders, o.Holder.IsSame) {
 			plan.Holders = append(plan.Holders, o.Holder)
 			slices.SortFunc(plan.Holders, func(a, b procedure.Holder) int { return strings.Compare(a.Unit, b.Unit) })
 			plan.Unmanned = nil
 		}
+
 		switch {
 		case o.Holder.IsMissing():
 			plan.Holders, plan.Unmanned = nil, nil

@@ -22,10 +22,12 @@ func withStandIns(def *flow.Definition, plan planner) planner {
 		if err == nil && r.Opening != nil && len(p.Holders) == 1 {
 			nameLeader(r, &p)
 		}
+
 		s := def.Stage(r.Stage)
 		if r.Stage == "" || s == nil || s.Quorum == nil || !r.Seat.CanGrow() {
 			return p, err
 		}
+
 		for n := int64(len(p.Holders)); n < max(s.Quorum.Count, 1); n++ {
 			p.Holders = append(p.Holders, procedure.Holder{
 				Unit:     r.District,
@@ -34,6 +36,7 @@ func withStandIns(def *flow.Definition, plan planner) planner {
 				UserName: r.Seat.Role.Title(),
 			})
 		}
+
 		return p, err
 	}
 }

@@ -71,6 +71,7 @@ func (d *timeline) addEvents(events ...procedure.Event) {
 		if e.Seq <= d.seq {
 			continue
 		}
+
 		d.events = append(d.events, e)
 		d.seq = e.Seq
 		switch e.Type {
@@ -172,6 +173,7 @@ func (d *timeline) steps() []procedure.ForecastStep {
 		if (s.of != nil && s.of.unused) || (!s.to.IsZero() && to.Before(s.from)) {
 			continue
 		}
+
 		i := slices.IndexFunc(steps, func(o procedure.ForecastStep) bool { return o.Step == s.step })
 		if i < 0 {
 			i, steps = len(steps), append(steps, procedure.ForecastStep{
@@ -180,10 +182,12 @@ func (d *timeline) steps() []procedure.ForecastStep {
 				From:  calendar.DateOf(s.from).String(),
 			})
 		}
+
 		step := &steps[i]
 		if !s.to.IsZero() {
 			step.To = max(step.To, calendar.DateOf(to).String())
 		}
+
 		if t := s.of; t != nil {
 			step.Bodies = append(step.Bodies, procedure.ForecastBody{
 				Unit: t.seat.Unit,

@@ -182,6 +182,7 @@ func (p *simulation) openChild(key string) procedure.Child {
 			}
 		}
 	}
+
 	if p.Filing.Kind == rehearsalKind { // it ends its children, and tells them apart by their numbers
 		return procedure.Child{
 			Key:  key,
@@ -189,6 +190,7 @@ func (p *simulation) openChild(key string) procedure.Child {
 			Case: fmt.Sprint("预演 ", len(p.attempts), "-", p.attempts[key]),
 		}
 	}
+
 	return procedure.Child{Key: key, Name: "子办件", Case: "还没有发起"}
 }
 

@@ -18,6 +18,7 @@ func (c flowCase) applyAnswerEffects(s *flow.Stage, r *caserun.Round, filled boo
 	if a != nil && a.Pays {
 		c.MakeIrrevocable()
 	}
+
 	switch {
 	case !filled:
 	case len(s.Updates) > 0:
@@ -25,6 +26,7 @@ func (c flowCase) applyAnswerEffects(s *flow.Stage, r *caserun.Round, filled boo
 	case a == nil || len(a.Revises) == 0:
 		c.moveClockStarts(before, c.matter.Values)
 	}
+
 	switch {
 	case a == nil || c.IsOver():
 	case len(a.Revises) > 0:

@@ -12,6 +12,7 @@ func (c flowCase) callSystem(line flow.Line) {
 	request, stage := c.flow.Request(line), c.flow.CallFailedStage(line.Name)
 	request.Case = c.Filing().Case
 	request.Kind = c.Filing().Kind
+
 	request.District = c.Filing().District
 	request.Round = c.NextRound(line.Name)
 	reached := c.Now()
@@ -24,12 +25,14 @@ func (c flowCase) callSystem(line flow.Line) {
 			Court:   procedure.Time,
 			Outside: true,
 		}, func() bool { return first.Ended || c.isLaneCancelled() })
+
 		first.Stop()
 		if first.IsDelivered() || c.IsOver() || c.isLaneCancelled() {
 			return
 		}
 		request.Persistent = true
 		later := c.StartSystemCall(request, reached)
+
 		r := c.RunRound(
 			stage,
 			nil,
@@ -38,6 +41,7 @@ func (c flowCase) callSystem(line flow.Line) {
 			caserun.Until(func() bool { return later.Ended || c.isLaneCancelled() }),
 			caserun.Tracking(&later.Round),
 		)
+
 		later.Stop()
 		if later.IsDelivered() || r == nil || r.Answer() == flow.SkipCall {
 			return

@@ -65,6 +65,7 @@ func (c flowCase) saveCheckpoint() (procedure.Filing, error) {
 		Frames:  map[int]savedFrame{},
 		Begun:   c.frames.begun,
 	}
+
 	form := c.formValues()
 	s.SavedCase = c.Save(func(save func(*caserun.Round) *caserun.SavedLineRound) {
 		for _, f := range c.frames.active {
@@ -82,6 +83,7 @@ func (c flowCase) saveCheckpoint() (procedure.Filing, error) {
 			s.Frames[f.ID] = saved
 		}
 	})
+
 	next, err := c.NextFiling(s)
 	next.Text = *c.text
 	return next, err
@@ -116,10 +118,12 @@ func (c flowCase) restoreFrame(s *flowCheckpoint, t *flow.Track, list []flow.Lin
 		repetition: saved.Repetition,
 		restored:   true,
 	}
+
 	if saved.Form != nil {
 		f.form = *saved.Form
 	}
 	f.last = answeredStep{from: saved.LastFrom, round: c.RestoreRound(saved.Last, l)}
+
 	f.round = c.RestoreRound(saved.Round, l)
 	c.frames.active = append(c.frames.active, f)
 	lists := f.line().Lists()
@@ -128,5 +132,6 @@ func (c flowCase) restoreFrame(s *flowCheckpoint, t *flow.Track, list []flow.Lin
 			c.restoreFrame(s, inner, lists[min(i, len(lists)-1)], l).outer = f
 		}
 	}
+
 	return f
 }

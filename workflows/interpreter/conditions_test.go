@@ -54,11 +54,13 @@ func playFlow(
 			},
 		})
 	}
+
 	for _, e := range wt.All[procedure.Entered](family.PerformBefore(t, s, func(c *wt.Harness) {
 		recordedBefore(c, older...)
 	}), procedure.StageEntered) {
 		entered = append(entered, e.Stage)
 	}
+
 	return entered
 }
 
@@ -113,6 +115,7 @@ func TestFlow_ACorrectionIsJudgedAgain(t *testing.T) {
 	filed, returned := flowMove{stage: "fix", answer: "done"}, flowMove{stage: "fin", back: "fix"}
 	head, fin := flowMove{stage: "head", answer: procedure.Agree}, flowMove{stage: "fin", answer: procedure.Agree}
 	corrected := func(form flow.Values) flowMove { return flowMove{stage: "fix", answer: "done", form: form} }
+
 	// The correction is a stage at the end of the order, whose answer names the stage that asked for it.
 	detour := func(d *flow.Definition) {
 		d.Order = append(d.Order[1:], d.Order[0])
@@ -123,6 +126,7 @@ func TestFlow_ACorrectionIsJudgedAgain(t *testing.T) {
 			Then:   "fix",
 		})
 	}
+
 	asked := flowMove{stage: "fin", answer: procedure.Supplement}
 	for name, test := range map[string]struct {
 		change func(*flow.Definition)
@@ -223,11 +227,13 @@ func TestFlow_ACorrectionIsJudgedAgain(t *testing.T) {
 			if test.change != nil {
 				test.change(d)
 			}
+
 			proof := flow.Check(d)
 			require.Empty(t, proof.Flaws)
 			if test.state == "" {
 				test.state = procedure.Completed
 			}
+
 			var want []string
 			for _, m := range test.moves {
 				want = append(want, m.stage)
@@ -251,6 +257,7 @@ func TestFlow_ANoticeIsRepeatedWhenItsFactsAreCorrected(t *testing.T) {
 		Answer:  "done",
 		Amended: &procedure.Amended{Title: "报销", Facts: flowFacts(d, "0101", yuan(90))},
 	}
+
 	c := family.Perform(t, wt.Script{
 		Start:  wt.Monday,
 		Filing: flowFiling(d, wt.Director("0101"), yuan(15)),
@@ -263,6 +270,7 @@ func TestFlow_ANoticeIsRepeatedWhenItsFactsAreCorrected(t *testing.T) {
 			wt.Says("2026-09-07 13:00", "fin", procedure.Agree, wt.Street("XW-01")),
 		},
 	})
+
 	notices := wt.All[procedure.Posted](c, procedure.NoticePosted)
 	require.Len(t, notices, 2)
 	require.Equal(t, "9000", notices[1].Text)
@@ -320,6 +328,7 @@ func TestFlow_AFailedChildIsNoDecision(t *testing.T) {
 		},
 		flow.Line{Name: "lost", When: []flow.Test{{Of: "vote", Is: []string{"rejected"}}}, Go: "rejected"},
 	)
+
 	const failed = "vote" + procedure.ChildFailedSuffix
 	colleague := wt.Person("继任", "0101", procedure.CommunityDirector)
 	ends := func(moment, key string, state procedure.CaseState) wt.Scene {
@@ -330,6 +339,7 @@ func TestFlow_AFailedChildIsNoDecision(t *testing.T) {
 			News:   procedure.FamilyNews{Case: "XW-" + key, Outcome: procedure.Outcome{State: state}},
 		}
 	}
+
 	retry := wt.Says("2026-09-10 10:00", failed, flow.Retry, colleague)
 	giveUp := wt.Says("2026-09-10 10:00", failed, flow.GiveUp, colleague)
 	for name, c := range map[string]struct {
@@ -370,6 +380,7 @@ func TestFlow_AFailedChildIsNoDecision(t *testing.T) {
 				Key:   "above-1",
 				Kinds: []procedure.Kind{"xw-above"},
 			}
+
 			played := family.PerformBefore(t,
 				wt.Script{
 					Start:        wt.Monday,
@@ -383,6 +394,7 @@ func TestFlow_AFailedChildIsNoDecision(t *testing.T) {
 				},
 				func(k *wt.Harness) { recordedBefore(k, c.older...) },
 			)
+
 			opened := played.Linked.Opened
 			require.JSONEq(t, `{"animal":"UNIT_LIFT"}`, string(opened[0].Form))
 			require.Equal(t, []procedure.Kind{"xw-above", filing.Kind}, opened[0].Kinds)
@@ -400,6 +412,7 @@ func TestFlow_AChildEndsWithItsWithdrawnParent(t *testing.T) {
 		Name: "vote",
 		Open: &flow.Open{Kind: "consent", Take: map[string]string{"title": "matter"}},
 	})
+
 	s := wt.Script{
 		Start:  wt.Monday,
 		Filing: flowFiling(d, wt.Director("0101"), yuan(0)),

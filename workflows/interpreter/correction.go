@@ -18,6 +18,7 @@ func (c flowCase) followCorrection(made procedure.Correction) {
 	if len(c.frames.active) == 0 {
 		return
 	}
+
 	root := c.frames.active[0]
 	c.restateFrames(made)
 	for _, e := range c.flow.Entries(slices.DeleteFunc(slices.Clone(made.Entries), func(row procedure.Registered) bool {
@@ -26,6 +27,7 @@ func (c flowCase) followCorrection(made procedure.Correction) {
 		*c.entered = flow.WithoutEntry(*c.entered, e)
 		c.EarlyEnd().SetCleanup(c.flow.Cleanup(*c.entered))
 	}
+
 	for _, letter := range made.Letters {
 		c.noteLetter(letter)
 	}
@@ -33,17 +35,20 @@ func (c flowCase) followCorrection(made procedure.Correction) {
 		c.keepObjectionsUndecided(made.Rework.Notices)
 		c.rewindFrames(root, c.flow.NewRedo(made))
 	}
+
 	isCorrected := func(name string) bool { return slices.Contains(made.Fields, name) }
 	rerouted := slices.ContainsFunc(c.flow.RoutingFields(), isCorrected)
 	if rerouted || made.Rework != nil {
 		c.LeaveLead("本件作了更正")
 	}
+
 	var before flow.Facts
 	c.Fail(json.Unmarshal(made.FactsBefore, &before))
 	c.recomputeClocks(before.Values.With(root.Walk.Known...), c.matter.Values.With(root.Walk.Known...))
 	for _, f := range slices.Clone(c.frames.active) {
 		c.redateStage(f, before.Values.With(f.Walk.Known...))
 	}
+
 	if rerouted {
 		c.NotifyFollowers(procedure.JoinReleased)
 	}
@@ -86,17 +91,20 @@ func (c flowCase) rewindFrames(f *frame, redo flow.Redo) {
 		}
 		return
 	}
+
 	for _, o := range c.frames.active {
 		if o.round != nil {
 			o.Asking = &flow.Asking{Signed: o.round.AnsweredTasks()}
 		}
 	}
+
 	f.rewound = c.flow.Rewind(track, f.list, redo)
 	for _, clock := range c.flow.Clocks {
 		if c.RunningClock(clock.Name) == nil {
 			f.rewound.Stopped = append(f.rewound.Stopped, clock.Name)
 		}
 	}
+
 	for _, o := range c.frames.active {
 		o.Asking = nil
 		if o.round != nil && o.isRewinding() {

@@ -16,9 +16,11 @@ func flowTimeScripts(set wt.ScriptSet) []wt.Script {
 	if err := json.Unmarshal(reportFiling("井盖缺失等安全隐患", "紧急").Facts, &urgent); err != nil {
 		panic(err)
 	}
+
 	topic := wt.Slip{By: hotline, Before: report.Filing.Facts, Right: urgent}.Corrected("2026-11-20 20:00").
 		WithCommands(func(cmd *procedure.Command) { cmd.Correction.Fields = []string{"topic"} })
 	moved := wt.Slip{By: hotline, Before: report.Filing.Facts, Rework: wt.AskingAgain("grid"), Confirmer: gridWorker}
+
 	return []wt.Script{
 		report.Branch("flow-report-unconfirmed", "2026-11-21", procedure.Terminated,
 			moved.Corrected("2026-11-20 20:00"),
@@ -42,6 +44,7 @@ func rewindScripts(set wt.ScriptSet) []wt.Script {
 	if err := json.Unmarshal(s.Filing.Facts, &before); err != nil {
 		panic(err)
 	}
+
 	right := before.Values.With(flow.Value{Name: "begins", Is: "2026-10-12", Text: "10月12日"})
 	begins := wt.Slip{
 		By:        office,
@@ -50,11 +53,13 @@ func rewindScripts(set wt.ScriptSet) []wt.Script {
 		Rework:    wt.AskingAgain("view"),
 		Confirmer: wt.Meeting,
 	}
+
 	named := func(c wt.Scene) wt.Scene {
 		return c.WithCommands(func(cmd *procedure.Command) { cmd.Correction.Fields = []string{"begins"} })
 	}
 	late := begins
 	late.Rework = wt.AskingAgain("decide")
+
 	return []wt.Script{
 		s.Branch("flow-verbs-rewound", "2026-09-09", procedure.Rejected,
 			named(begins.Corrected("2026-09-09 10:00")),

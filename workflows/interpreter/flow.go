@@ -25,12 +25,14 @@ func Flow(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, err
 		// an error would end the case for good
 		panic(fmt.Sprintf("the definition of %s is for a later program: %v", filing.Case, err))
 	}
+
 	def = *def.Expand()
 	kind := def.Procedure()
 	kind.Kind = filing.Kind
 	text := filing.Text
 	filing.Text = nil
 	figures := map[string]int64{}
+
 	var saved *flowCheckpoint
 	if filing.Resume != nil {
 		if err := caserun.ReadCheckpoint(filing, &saved); err != nil {
@@ -39,6 +41,7 @@ func Flow(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, err
 		filing.Resume = &saved.Resume
 		maps.Copy(figures, filing.Figures)
 	}
+
 	filing.Figures = figures
 	var matter flow.Facts
 	describe := func() caserun.Facts {
@@ -48,6 +51,7 @@ func Flow(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, err
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
+
 	c := flowCase{
 		Control: caserun.Control{Case: base},
 		flow:    &def,
@@ -59,22 +63,26 @@ func Flow(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, err
 		changes: map[gate.Series]int{},
 		frames:  &frames{},
 	}
+
 	c.main = c.Case
 	c.Interpret(caserun.Interpreter{
 		Amend:    func(lane caserun.Case, stage procedure.Stage) { c.onLane(lane).runChange(stage) },
 		Migrate:  func(lane caserun.Case, cmd procedure.Command) error { return c.onLane(lane).migrateTo(cmd) },
 		Position: c.position,
 	})
+
 	c.OnCorrection(func(lane caserun.Case, made procedure.Correction) { c.onLane(lane).followCorrection(made) })
 	if def.Joins() {
 		c.ReceiveJoins()
 	}
 	c.CheckpointWhenLong(c.hasTooManyLanesToRecover, c.canSave, c.saveCheckpoint)
+
 	if saved == nil {
 		c.walk(c.pushFrame(def.Order, nil))
 	} else {
 		c.walk(c.restoreCheckpoint(saved))
 	}
+
 	if err := c.Continuation(); err != nil {
 		return procedure.Outcome{}, err
 	}
@@ -146,6 +154,7 @@ func (c flowCase) walkLines(frame *frame) flow.Walk {
 		if !frame.restored {
 			c.followSupplement(line, values)
 		}
+
 		var result flow.Result
 		var asked *caserun.Round
 		var stands, filled bool
@@ -179,6 +188,7 @@ func (c flowCase) walkLines(frame *frame) flow.Walk {
 			filled = form != nil
 			c.lapseStanding(filled)
 		}
+
 		line, values = frame.line(), frame.values() // the case may have been migrated meanwhile
 		var answered answeredStep
 		switch r := asked; {
@@ -199,17 +209,20 @@ func (c flowCase) walkLines(frame *frame) flow.Walk {
 		case r.Stage().CanTakeBack && r.Answer() != procedure.Silent:
 			answered = answeredStep{frame.Walk, r}
 		}
+
 		next, acts := c.flow.Advance(frame.Walk, frame.list, result, frame.form, flow.Change{
 			Form:    c.formValues(),
 			Filled:  filled,
 			Allowed: func() bool { return c.usesNewPathFromNow(gate.FlowReevaluates) },
 		})
+
 		for _, a := range acts {
 			c.applyClockAct(a, c.formValues().With(next.Known...))
 		}
 		if asked != nil {
 			c.applyAnswerEffects(line.Ask, asked, filled, values)
 		}
+
 		frame.Move(frame.list, next, result)
 		frame.last = answered
 	}
@@ -258,12 +271,14 @@ func (c flowCase) runStageLine(
 	if s.Who.At != flow.Unit {
 		subject = unit.Text + subject
 	}
+
 	opts := append([]caserun.Option{
 		caserun.Until(c.isLaneCancelled),
 		caserun.About(subject),
 		caserun.InSeries(unit.Is),
 		caserun.ForSet(c.flow.SetAt(line.Name, values)),
 	}, again...)
+
 	named := values.Get(s.Who.At).Holders
 	if s.Anytime {
 		stage.Seat, stage.Segment = c.change.Seat, c.change.Segment
@@ -271,6 +286,7 @@ func (c flowCase) runStageLine(
 	if leader := s.Who.LeaderOf(values); leader != "" {
 		stage.Seat.User = leader
 	}
+
 	people := c.flow.PeopleOf(s.Who, values)
 	if len(people) > 0 && (!s.Anytime || stage.Seat.Where == procedure.AtFiler) {
 		opts = append(opts, caserun.ToPeople(people))
@@ -278,12 +294,14 @@ func (c flowCase) runStageLine(
 		opts = append(opts, caserun.To(&named[0]))
 		stage.Seat.Role = cmp.Or(named[0].Role, stage.Seat.Role)
 	}
+
 	if s.Lapses(values) {
 		stage.Silence = procedure.Noted
 	}
 	if c.wouldSilenceConsent(line, values) {
 		stage.Silence = procedure.Duty
 	}
+
 	switch {
 	case s.On != "": // a correction may have led back here after the clock was stopped
 		c.applyClockAct(flow.Act{Do: flow.Start, Clock: s.On}, values)
@@ -292,5 +310,6 @@ func (c flowCase) runStageLine(
 	case s.Due != "":
 		opts = append(opts, caserun.DueOn(c.parseDate(values.Get(s.Due))))
 	}
+
 	return c.RunRound(stage, s.Back, led, append(opts, caserun.Tracking(&c.frame.round))...)
 }

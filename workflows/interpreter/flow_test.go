@@ -108,6 +108,7 @@ func flowScripts() []wt.Script {
 			Level:  role.Level(),
 		})
 	}
+
 	himself := func(moment string, a procedure.Answer) wt.Scene {
 		return wt.Does(moment, "callback", procedure.Command{
 			Action: procedure.ActAnswer,
@@ -115,6 +116,7 @@ func flowScripts() []wt.Script {
 			Answer: a,
 		})
 	}
+
 	refused := func(s wt.Scene, code string) wt.Scene { s.Refused = code; return s }
 	office1, verbs := wt.Street("XW-01"), everyVerb()
 	form := flow.Values{
@@ -122,6 +124,7 @@ func flowScripts() []wt.Script {
 		unitsValue("places", "0101", "0102"),
 		{Name: "begins", Is: "2026-10-09", Text: "10月9日"},
 	}
+
 	approved := []wt.Scene{
 		wt.Says("2026-09-07 10:00", "accept", procedure.Agree, wt.Office),
 		wt.Says("2026-09-08 10:00", "view", procedure.Agree, office1),
@@ -131,6 +134,7 @@ func flowScripts() []wt.Script {
 		wt.Says("2026-09-11 10:00", "accept", procedure.Agree, wt.Office), // a day late, and straight back
 		wt.Says("2026-09-14 10:00", "decide", procedure.Agree, wt.Meeting),
 	}
+
 	settled := flowFacts(verbs, "XW-01", form.With(flow.Value{Name: "cost", Is: "20000000", Text: "200,000.00 元"}))
 	return []wt.Script{
 		// The worked example: 24 hours for the grid, two working days for the community, five for all of it.
@@ -270,6 +274,7 @@ func TestFlow_ARowIsSettledWhenItsCaseEnds(t *testing.T) {
 			Enter: &flow.Entry{Register: "项目清单", Fields: []string{d.Form[0].Name}, State: state, Otherwise: otherwise},
 		}
 	}
+
 	d.Order = slices.Insert(d.Order, 1, row("struck", "已销号", ""))
 	d.Order = slices.Insert(d.Order, 0, row("listed", "实施中", "已中止"))
 	other := row("other", "另一行", "") // of the same register: it settles nothing
@@ -277,6 +282,7 @@ func TestFlow_ARowIsSettledWhenItsCaseEnds(t *testing.T) {
 	other.Enter.Fields = []string{"second"}
 	d.Order = slices.Insert(d.Order, 1, other)
 	require.Empty(t, flow.Check(d).Flaws)
+
 	const moment = "2026-09-08 10:00"
 	for state, end := range map[procedure.CaseState]struct {
 		scene wt.Scene

@@ -67,6 +67,7 @@ func (c flowCase) pushFrame(list []flow.Line, known flow.Values) *frame {
 		lane:  c.Lane(),
 		outer: c.frame,
 	}
+
 	if outer := c.frame; outer != nil {
 		done := &outer.Done[len(outer.Done)-1]
 		if outer.line().Every != nil {
@@ -75,6 +76,7 @@ func (c flowCase) pushFrame(list []flow.Line, known flow.Values) *frame {
 		f.Own = known.Since(outer.Walk.Known)
 		done.Inner = append(done.Inner, f.Track)
 	}
+
 	c.frames.active = append(c.frames.active, f)
 	return f
 }

@@ -46,6 +46,7 @@ func monthly(months int) *flow.Definition {
 			},
 		}
 	}
+
 	d := flow.Template("simple")
 	d.Form = []flow.Field{{Name: "places", Title: "社区", Type: procedure.FieldUnits}}
 	every := &flow.Every{
@@ -56,6 +57,7 @@ func monthly(months int) *flow.Definition {
 			stage("report", flow.Who{Role: procedure.CommunityDirector, At: flow.Unit}),
 		},
 	}
+
 	d.Order = []flow.Line{
 		{Name: "all", Each: &flow.Each{Of: "places", Do: []flow.Line{{Name: "months", Every: every}}}},
 		{End: &flow.End{State: procedure.Completed, Text: "已报"}},

@@ -42,6 +42,7 @@ func TestFlow_ALaterRefusalVoidsTheLetterOfGrant(t *testing.T) {
 				letters = append(letters, wt.Payload[procedure.IssuedLetter](e))
 			}
 		}
+
 		switch last := said(events)["last"]; {
 		case len(last) == 0:
 			require.Empty(t, letters, "nothing was granted")
@@ -58,6 +59,7 @@ func TestFlow_ALaterRefusalVoidsTheLetterOfGrant(t *testing.T) {
 			require.True(t, notice.Withdraws)
 		}
 	}
+
 	require.Equal(t, 1, voided)
 }
 

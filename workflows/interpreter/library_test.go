@@ -81,6 +81,7 @@ func TestLibrary(t *testing.T) {
 			proof := flow.Check(d)
 			require.Empty(t, proof.Flaws)
 			t.Logf("%d states, %d ways", proof.States, len(proof.Ways))
+
 			var text strings.Builder
 			for _, p := range d.Words() {
 				fmt.Fprintf(&text, "%s%s %s\n", strings.Repeat("  ", p.Depth), p.No, p.Text)
@@ -88,6 +89,7 @@ func TestLibrary(t *testing.T) {
 					fmt.Fprintf(&text, "%s  · %s\n", strings.Repeat("  ", p.Depth), a)
 				}
 			}
+
 			published, err := flow.Publish(d.Text(), "XW", procedure.Kind(name), 1)
 			require.NoError(t, err)
 			for i, way := range proof.Ways {
@@ -100,6 +102,7 @@ func TestLibrary(t *testing.T) {
 					require.Equal(t, d.Line(way.End).End.State, wt.Payload[procedure.Closed](last).Outcome.State,
 						d.Summarize(way))
 				}
+
 				if !way.Raced {
 					require.Equal(t, planned(d, way), said(events), d.Summarize(way))
 				}
@@ -107,10 +110,12 @@ func TestLibrary(t *testing.T) {
 				if i > 0 && way.Overdue == "" { // the usual way is written out, and what happens when time runs out
 					continue
 				}
+
 				for _, line := range forecast.Diary(events) {
 					fmt.Fprintf(&text, "%s %s\n", line.At.In(calendar.Zone).Format("2006-01-02 15:04"), line.Text)
 				}
 			}
+
 			wt.Golden(t, "library-"+name, text.String())
 		})
 	}
@@ -133,6 +138,7 @@ func TestSilent_TemplatesGoOnWithoutOneUnit(t *testing.T) {
 				return planned(d, w)[c.silent] != nil && planned(d, w)[c.next] != nil
 			})
 			require.GreaterOrEqual(t, i, 0)
+
 			way := ways[i]
 			// A step without an answer would have the rehearsal wait for the lanes to be left at that place.
 			way.Steps = slices.DeleteFunc(slices.Clone(way.Steps), func(s flow.Step) bool {
@@ -143,6 +149,7 @@ func TestSilent_TemplatesGoOnWithoutOneUnit(t *testing.T) {
 					way.Steps[n].Answer = procedure.Silent
 				}
 			}
+
 			answers := said(rehearse(t, d, way))
 			require.Subset(t, []procedure.Answer{procedure.NoAnswer, procedure.Silent}, answers[c.silent])
 			require.NotEmpty(t, answers[c.next])

@@ -160,6 +160,7 @@ func (c flowCase) publishNotice(line flow.Line, values flow.Values) procedure.An
 		c.Post(notice)
 		return procedure.NoAnswer
 	}
+
 	span := c.RegisterSpan(*n.For)
 	if n.Objections != "" {
 		if c.DisplayForObjections(notice, "display:"+name, span, n.Basis, c.isLaneCancelled) {
@@ -167,6 +168,7 @@ func (c flowCase) publishNotice(line flow.Line, values flow.Values) procedure.An
 		}
 		return flow.Unopposed
 	}
+
 	notice.Until = c.LastDay(notice.Title, span)
 	c.Show(notice, span, n.Basis)
 	c.AwaitClock(c.StartClock(flow.DisplayClock(name, values), notice.Title, span, n.Basis), c.isLaneCancelled)
@@ -236,6 +238,7 @@ func (c flowCase) runRepetition(line flow.Line, known flow.Values) flow.Result {
 	if !f.restored {
 		f.repetition = repetition{First: c.Today(), N: 1, Known: known}
 	}
+
 	r := &f.repetition
 	out := ""
 	for ; f.restored || (r.N <= line.Every.Times && out == "" && !c.IsOver() && !c.isLaneCancelled()); r.N++ {
@@ -244,6 +247,7 @@ func (c flowCase) runRepetition(line flow.Line, known flow.Values) flow.Result {
 		r.Known = w.Known
 		out = w.Out
 	}
+
 	result := flow.Result{Go: out, Learnt: r.Known.Since(known)}
 	f.repetition = repetition{}
 	return result
@@ -259,6 +263,7 @@ func (c flowCase) awaitPeriodEnd(line flow.Line, known flow.Values) *frame {
 			return within[0]
 		}
 	}
+
 	e := line.Every
 	r := f.repetition
 	last := r.First.AddDays(r.N * e.Period.N)
@@ -268,6 +273,7 @@ func (c flowCase) awaitPeriodEnd(line flow.Line, known flow.Values) *frame {
 	case calendar.Year:
 		last = r.First.AddMonths(12 * r.N * e.Period.N)
 	}
+
 	if !c.resumeWait() {
 		c.awaitUnlessPast(procedure.Waiting{
 			What:    line.Name,
@@ -278,6 +284,7 @@ func (c flowCase) awaitPeriodEnd(line flow.Line, known flow.Values) *frame {
 			Basis:   e.Basis,
 		})
 	}
+
 	round := flow.Value{Name: flow.Round, Is: strconv.Itoa(r.N)}
 	return c.pushFrame(f.line().Every.Do, r.Known.With(c.flow.InitialLaneValues(f.line())...).With(round))
 }

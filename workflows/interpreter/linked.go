@@ -28,12 +28,14 @@ func (c flowCase) runChildCase(line flow.Line, values flow.Values) flow.Result {
 			return over
 		}
 	}
+
 	for {
 		sub.Key, sub.Ends = flow.ChildKey(name, c.NextRound(name)), c.usesNewPathFromNow(gate.FlowChildEnds)
 		child := c.Links().Launch(sub)
 		if child == nil {
 			return over
 		}
+
 		failure := "「" + cmp.Or(child.Name, string(o.Kind)) + "」未能发起：" + child.Refused
 		if child.Case != "" {
 			c.Await(procedure.Waiting{
@@ -54,9 +56,11 @@ func (c flowCase) runChildCase(line flow.Line, values flow.Values) flow.Result {
 				failure = child.Title() + "没有结论就结束了：" + child.Outcome.Result
 			}
 		}
+
 		if c.isLaneCancelled() || !c.usesNewPathFromNow(gate.FlowChildFailure) {
 			return over
 		}
+
 		stage, givesUp := c.flow.FailureStage(name), "不再发起，本件没有结论"
 		if o.Who == nil {
 			givesUp = c.Filing().ApplicantWord() + givesUp
@@ -65,6 +69,7 @@ func (c flowCase) runChildCase(line flow.Line, values flow.Values) flow.Result {
 				stage.Seat.Role = role
 			}
 		}
+
 		if !c.askToFile(stage, &sub, failure, procedure.FullStop(failure)+givesUp) {
 			return over
 		}
@@ -81,17 +86,20 @@ func (c flowCase) askToFile(stage procedure.Stage, sub *caserun.Subcase, subject
 		c.Fail(err)
 		stage.Options[0].Opens = &procedure.Prefill{Kind: sub.Kind, Form: form, Take: sub.Take}
 	}
+
 	r := c.RunRound(stage, nil, nil, caserun.About(subject), caserun.Until(c.isLaneCancelled),
 		caserun.AnsweredBy(&sub.By))
 	if r != nil && r.Answer() == flow.GiveUp {
 		c.End(procedure.Outcome{State: procedure.Terminated, Result: givenUp}, sub.By)
 	}
+
 	if r == nil || c.IsOver() || c.isLaneCancelled() {
 		return false
 	}
 	if typed {
 		sub.Answered = c.FilingCommand(r)
 	}
+
 	return true
 }
 

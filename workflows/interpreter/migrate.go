@@ -48,6 +48,7 @@ func (c flowCase) migrateTo(cmd procedure.Command) error {
 		return procedure.Errorf(procedure.Conflict, "migrate.format", "流程引擎还读不了第 %d 版，请升级完成以后再试。",
 			to.To)
 	}
+
 	next = *next.Expand()
 	var m flow.Migration
 	plan := func() any {
@@ -60,6 +61,7 @@ func (c flowCase) migrateTo(cmd procedure.Command) error {
 	if m.Refusal != "" {
 		return procedure.Errorf(procedure.Conflict, "migrate.refused", "%s", procedure.FullStop(m.Refusal))
 	}
+
 	for _, f := range c.frames.active {
 		f.Standing = c.flow.KeepStanding(f.Standing, &next)
 	}
@@ -71,6 +73,7 @@ func (c flowCase) migrateTo(cmd procedure.Command) error {
 	if next.Joins() {
 		c.onLane(c.main).ReceiveJoins()
 	}
+
 	c.migrateClocks(m.Clocks)
 	return nil
 }
@@ -82,6 +85,7 @@ func (c flowCase) adoptTrack(t *flow.Track, list []flow.Line, event *procedure.M
 	if f == nil {
 		return
 	}
+
 	t.Standing, t.Stopped = f.Standing, f.Stopped
 	f.Track, f.list, f.form = t, list, c.formValues()
 	f.last = f.last.migrate(t.Walk, list)
@@ -93,6 +97,7 @@ func (c flowCase) adoptTrack(t *flow.Track, list []flow.Line, event *procedure.M
 		stage := c.stageWithOfferedAnswers(f.line(), f.values())
 		event.Tasks = append(event.Tasks, r.Renew(stage, f.line().Ask.Back, f.last.round)...)
 	}
+
 	t.Again = false
 	lists := f.line().Lists()
 	for i, inner := range t.Done[len(t.Done)-1].Inner {

@@ -62,6 +62,7 @@ func (a *author) mutate(d *flow.Definition) {
 			stages = append(stages, l.Ask)
 		}
 	}
+
 	switch s, change := oneOf(a, stages...), a.upTo(9); {
 	case change <= 2:
 		name := fmt.Sprint("added", len(stages))
@@ -109,6 +110,7 @@ func anyVersions(
 		old, stages = anyDefinition(t)
 		prepare(old)
 	}
+
 	a := &author{T: t}
 	next = old
 	for range oneOf(a, 1, 2, 3, 0) {
@@ -118,6 +120,7 @@ func anyVersions(
 			next = d
 		}
 	}
+
 	return old, next, flow.Values{
 		{Name: "class", Is: oneOf(a, "缓", "急")},
 		{Name: "quota", Is: "40000000"},
@@ -141,6 +144,7 @@ func playSteps(
 		}
 		c.RegisterDelayedCallback(func() { tick(n + 1) }, step(c, n))
 	}
+
 	c.RegisterDelayedCallback(func() { tick(0) }, time.Minute)
 	c.RegisterWorkflowWithOptions(caserun.Journalled(interpreter.Flow), workflow.RegisterOptions{Name: "flow"})
 	filing := flowFiling(d, wt.Street("XW-01"), form)
@@ -197,6 +201,7 @@ func migrate(harness *wt.Harness, old, next *flow.Definition, form flow.Values) 
 	raw, err := json.Marshal(fit)
 	harness.Must(err)
 	m, head, before := flow.Migrate(old, next, at, fit), harness.Head(), dueDays(harness)
+
 	harness.Send(procedure.Command{
 		Action: procedure.ActMigrate,
 		Actor:  wt.Person("管理员", "XW", procedure.Admin),
@@ -214,17 +219,20 @@ func migrate(harness *wt.Harness, old, next *flow.Definition, form flow.Values) 
 			require.ErrorContains(harness.T, err, m.Refusal)
 		}
 	})
+
 	harness.RegisterDelayedCallback(func() {
 		if m.Refusal != "" {
 			require.Equal(harness.T, head, harness.Head(), "a refusal changes nothing")
 			return
 		}
+
 		var promised []string
 		for _, s := range m.Stands {
 			day, err := m.Deadline(s, at, harness.Cal)
 			harness.Must(err)
 			promised = append(promised, s.Title+" "+map[bool]string{false: day.String()}[day.IsZero()])
 		}
+
 		settled := slices.ContainsFunc(m.Notes, func(note string) bool { return strings.Contains(note, "已经答复的不用再答") })
 		for task, day := range dueDays(harness) {
 			for was, earlier := range before {
@@ -235,6 +243,7 @@ func migrate(harness *wt.Harness, old, next *flow.Definition, form flow.Values) 
 				require.Contains(harness.T, promised, task.Stage+" "+day)
 			}
 		}
+
 		for _, s := range m.Stands {
 			asked := slices.ContainsFunc(harness.Ledger().In("open", "blocked"), func(t *wt.LedgerTask) bool {
 				return t.Stage == s.Title
@@ -242,6 +251,7 @@ func migrate(harness *wt.Harness, old, next *flow.Definition, form flow.Values) 
 			require.True(harness.T, asked || settled || s.Who == "", "nobody is asked at %s", s.Title)
 		}
 	}, time.Second)
+
 	return m
 }
 
@@ -306,6 +316,7 @@ func moveAmongCooperating(t *rapid.T, moment int) (m flow.Migration) {
 	old, next, form, _ := anyVersions(t, withoutRaces)
 	t.Log(versionsText(old, next))
 	var stagesBefore, holdersBefore map[string]int
+
 	c := playSteps(t, old, form, func(c *wt.Harness, n int) time.Duration {
 		switch {
 		case n == moment:
@@ -317,12 +328,14 @@ func moveAmongCooperating(t *rapid.T, moment int) (m flow.Migration) {
 		}
 		return agreeOnce(c)
 	})
+
 	if m.Track == nil {
 		require.True(t, old != next || m.Refusal == "", m.Refusal)
 		return m
 	}
 	fresh := playSteps(t, next, form, func(c *wt.Harness, _ int) time.Duration { return agreeOnce(c) })
 	require.Equal(t, endingOf(fresh), endingOf(c))
+
 	if endingOf(fresh).State == procedure.Terminated { // agreeing leads in a circle
 		return m
 	}
@@ -331,12 +344,14 @@ func moveAmongCooperating(t *rapid.T, moment int) (m flow.Migration) {
 	for _, stage := range slices.Sorted(maps.Keys(wantStages)) {
 		require.Positive(t, stages[stage], "%s was skipped", stage)
 	}
+
 	for _, stage := range slices.Sorted(maps.Keys(stages)) {
 		require.LessOrEqual(t, stages[stage], max(wantStages[stage], stagesBefore[stage]), "%s was asked again", stage)
 	}
 	for _, who := range slices.Sorted(maps.Keys(holders)) {
 		require.LessOrEqual(t, holders[who], max(wantHolders[who], holdersBefore[who]), "%s was asked again", who)
 	}
+
 	return m
 }
 
@@ -347,6 +362,7 @@ func moveAmongRandomOfficials(t *rapid.T, moment int) (m flow.Migration) {
 	t.Log(versionsText(old, next))
 	moves := rapid.SliceOfN(rapid.Custom(func(t *rapid.T) wt.Move { return wt.DrawMove(t, stages) }), 6, 12).
 		Draw(t, "moves")
+
 	playSteps(t, old, form, func(c *wt.Harness, n int) time.Duration {
 		switch {
 		case n >= len(moves):
@@ -365,5 +381,6 @@ func moveAmongRandomOfficials(t *rapid.T, moment int) (m flow.Migration) {
 		}
 		return moves[n].After + time.Minute
 	})
+
 	return m
 }

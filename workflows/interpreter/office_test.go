@@ -12,6 +12,7 @@ func officeScript() wt.Script {
 	d := flow.Template("simple")
 	d.Stage("review").Who.Role = office.Role
 	d.Format = d.NeededFormat()
+
 	moves := func(moment string, from, to procedure.Holder) wt.Scene {
 		seats := []procedure.Assignment{{Holder: from, Restored: &to}}
 		return wt.Does(moment, "review", procedure.Command{

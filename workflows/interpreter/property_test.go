@@ -52,6 +52,7 @@ func (a *author) when() []flow.Test {
 	case len(a.stages) > 0 && a.rarely(2):
 		return []flow.Test{{Of: oneOf(a, a.stages...), Is: []string{"agree"}, Not: a.rarely(2)}}
 	}
+
 	test := a.test()
 	if a.rarely(4) {
 		test.Or = []flow.Test{a.test()}
@@ -59,6 +60,7 @@ func (a *author) when() []flow.Test {
 	if a.rarely(4) {
 		return []flow.Test{test, a.test()}
 	}
+
 	return []flow.Test{test}
 }
 
@@ -92,6 +94,7 @@ func (a *author) list(around []string, depth int, each bool) []flow.Line {
 		list[i].Name = fmt.Sprint("l", a.lines)
 		around = append(slices.Clip(around), list[i].Name)
 	}
+
 	for i := range list {
 		l, verb := &list[i], a.upTo(13)
 		if depth == 0 && i == 0 { // random officials need somebody to begin with
@@ -130,6 +133,7 @@ func (a *author) list(around []string, depth int, each bool) []flow.Line {
 			l.Ask = a.stage(list, i, around, depth, each)
 		}
 	}
+
 	return list
 }
 
@@ -142,6 +146,7 @@ func (a *author) stage(list []flow.Line, index int, around []string, depth int, 
 		Within:  []flow.Period{a.period()},
 		Answers: []flow.Answer{{Answer: procedure.Agree, Label: "同意"}},
 	}
+
 	other := flow.Answer{Answer: procedure.Object, Label: "不同意", Then: oneOf(a, around...), When: a.when()}
 	switch {
 	case each:
@@ -170,6 +175,7 @@ func (a *author) stage(list []flow.Line, index int, around []string, depth int, 
 		})
 		other.Then, other.Clocks = flow.Back, []flow.Act{{Do: flow.Extend, Clock: flow.OwnClock, By: new(a.period())}}
 	}
+
 	if depth == 0 && a.rarely(8) {
 		other.Clocks = append(other.Clocks, a.act())
 	}
@@ -185,6 +191,7 @@ func (a *author) stage(list []flow.Line, index int, around []string, depth int, 
 	if a.rarely(6) {
 		stage.Silence = oneOf(a, append([]string{flow.Onward}, around...)...)
 	}
+
 	if depth > 0 && stage.Sign == procedure.Single && a.rarely(2) {
 		a.fields = append(a.fields, flow.Field{
 			Name:     "of_" + stage.Title,
@@ -194,6 +201,7 @@ func (a *author) stage(list []flow.Line, index int, around []string, depth int, 
 			At:       stage.Title,
 		})
 	}
+
 	a.stages = append(a.stages, list[index].Name)
 	return stage
 }
@@ -202,6 +210,7 @@ func anyDefinition(t *rapid.T) (*flow.Definition, []string) {
 	a := &author{T: t}
 	order := a.list([]string{"done"}, 0, false)
 	a.takeObjections(order)
+
 	return &flow.Definition{
 		Format:  flow.Format,
 		Name:    "试办",
@@ -240,6 +249,7 @@ func TestProperty_ProvenWaysHappen(t *testing.T) {
 	t.Parallel()
 	need.Time(t)
 	compared := 0
+
 	rapid.Check(t, func(t *rapid.T) {
 		for range 2 { // half of them have a flaw
 			d, _ := anyDefinition(t)
@@ -255,6 +265,7 @@ func TestProperty_ProvenWaysHappen(t *testing.T) {
 			}
 		}
 	})
+
 	t.Logf("%d ways", compared)
 	require.Greater(t, compared, 100)
 }
@@ -264,15 +275,18 @@ func TestProperty_NothingUnprovenHappens(t *testing.T) {
 	t.Parallel()
 	need.Time(t)
 	played := 0
+
 	rapid.Check(t, func(t *rapid.T) {
 		d, stages := anyDefinition(t)
 		flaws := flow.Check(d).Flaws
 		if slices.ContainsFunc(flaws, func(f flow.Flaw) bool { return f.Code != "order.unreachable" }) {
 			return
 		}
+
 		played++
 		sums := rapid.SampledFrom([]int64{0, 10_000_000, 19_999_999, 20_000_000, 40_000_000})
 		quota := sums.Draw(t, "quota")
+
 		form := flow.Values{
 			{Name: "class", Is: rapid.SampledFrom([]string{"缓", "急"}).Draw(t, "class")},
 			{Name: "quota", Is: fmt.Sprint(quota)},
@@ -298,6 +312,7 @@ func TestProperty_NothingUnprovenHappens(t *testing.T) {
 			}
 		}
 	})
+
 	t.Logf("%d definitions", played)
 	require.Greater(t, played, 10)
 }

@@ -101,12 +101,14 @@ func TestReport_AJoinedCaseWaitsForItsLead(t *testing.T) {
 			Join:   lead,
 		})
 	}
+
 	separates := wt.Does("2026-09-07 11:00", "", procedure.Command{
 		Action: procedure.ActSeparate,
 		Actor:  procedure.ResidentOf("0101"),
 	})
 	early := separates
 	early.At, early.Refused = "2026-09-07 09:30", "join.none"
+
 	events, sent := joinSignals(t, reportScript("日常", procedure.Completed, early,
 		joins("2026-09-07 10:00", "A"), separates,
 		joins("2026-09-07 12:00", "gone"),

@@ -52,9 +52,11 @@ func (c flowCase) runInParallel(lists [][]flow.Line, own []flow.Values, known fl
 		}
 		return c.walkBranches(branches, lanes)
 	}
+
 	if c.IsOver() {
 		return flow.Result{}
 	}
+
 	for i, list := range lists {
 		branches = append(branches, branch{
 			list:     list,
@@ -64,6 +66,7 @@ func (c flowCase) runInParallel(lists [][]flow.Line, own []flow.Values, known fl
 		})
 		lanes = append(lanes, c.NewLane())
 	}
+
 	return c.walkBranches(branches, lanes)
 }
 
@@ -78,11 +81,13 @@ func (c flowCase) walkBranches(branches []branch, lanes []*caserun.Lane) flow.Re
 			one := c.onLane(lane)
 			one.group = b
 			b.addLane(one.Lane())
+
 			inner := branch.restored
 			if inner == nil {
 				inner = one.pushFrame(branch.list, branch.began)
 				inner.Standing = branch.standing
 			}
+
 			w := one.walk(inner)
 			b.removeLane(one.Lane())
 			switch {
@@ -98,12 +103,14 @@ func (c flowCase) walkBranches(branches []branch, lanes []*caserun.Lane) flow.Re
 			}
 		}
 	}
+
 	c.RunLanes(lanes, work)
 	result := flow.Result{Learnt: f.learnt}
 	f.learnt = nil
 	if b.left != nil {
 		result.Go = b.left.Out
 	}
+
 	return result
 }
 

@@ -48,11 +48,13 @@ func standardScript() wt.Script {
 	if err != nil {
 		panic(err)
 	}
+
 	standard := procedure.Standard{
 		From:     calendar.Date{Year: 2026, Month: 9, Day: 1},
 		Approver: wt.Meeting,
 		Changes:  []procedure.AmountChange{{Field: "amount", Title: "津贴", Was: 100_00, Is: 150_00}},
 	}
+
 	raises := func(moment string, base int64) wt.Scene {
 		return wt.Does(moment, "", procedure.Command{
 			Action: procedure.ActMigrate,
@@ -70,6 +72,7 @@ func standardScript() wt.Script {
 			},
 		})
 	}
+
 	stale := raises("2026-09-07 10:00", 1)
 	stale.Refused = "migrate.stale"
 	return wt.Script{

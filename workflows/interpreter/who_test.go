@@ -146,7 +146,8 @@ func TestFlow_AQuorumEndsWhenItIsCertain(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			left := wt.All[procedure.Left](playWho(t, voted(test.quorum), test.state, "", test.scenes...), procedure.StageLeft)
+			left := wt.All[procedure.Left](playWho(t, voted(test.quorum), test.state, "", test.scenes...),
+				procedure.StageLeft)
 			require.Equal(t, test.count, left[0].Text)
 		})
 	}
@@ -184,11 +185,13 @@ func TestFlow_CosigningThatIsCutShortHasNoResult(t *testing.T) {
 		if sign != procedure.ByQuorum {
 			d.Stage("review").Quorum = nil
 		}
+
 		other := flow.Line{Name: "other", Ask: flow.Template("simple").Stage("review")}
 		d.Order[0] = flow.Line{
 			Name: "lanes",
 			Side: []flow.Lane{{Do: []flow.Line{d.Order[0]}}, {Do: []flow.Line{other}}},
 		}
+
 		refuses := wt.Scene{
 			Acts: func(c *wt.Harness) []procedure.Command {
 				return []procedure.Command{{
@@ -199,6 +202,7 @@ func TestFlow_CosigningThatIsCutShortHasNoResult(t *testing.T) {
 				}}
 			},
 		}
+
 		left := wt.All[procedure.Left](
 			playWho(t, d, procedure.Rejected, "", votesAs(wt.Member(bureaus[0]), bureaus[0], procedure.Agree), refuses),
 			procedure.StageLeft,

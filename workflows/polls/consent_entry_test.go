@@ -29,6 +29,7 @@ func lateEntryScript() wt.Script {
 	late := passed
 	late.Marks = lateMarks
 	witness := procedure.Holder{Unit: "0103", Role: procedure.Witness}
+
 	return wt.Script{
 		Name:   "consent-entry",
 		Start:  wt.Monday,
@@ -78,6 +79,7 @@ func TestConsent_TheCountWaitsForPaperBallots(t *testing.T) {
 			left++
 		}
 	}
+
 	require.Equal(t, []string{
 		"second-entry ",
 		"second-entry ",

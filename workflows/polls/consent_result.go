@@ -22,6 +22,7 @@ func (c consentCase) settleResult(counted *ballot.Tally) (t ballot.Tally, isVoid
 		} else {
 			t = c.countAndCheck(checked)
 		}
+
 		if t.Why != "" { // the certified result is not complete
 			c.askOrganiser(consent.Certify, caserun.About(t.Why), c.requirePollReadyIfNew(gate.ResultIsChecked, nil))
 			continue
@@ -29,6 +30,7 @@ func (c consentCase) settleResult(counted *ballot.Tally) (t ballot.Tally, isVoid
 		if c.Decide(consent.Witnessing, caserun.About(t.Marks)) != procedure.Agree {
 			continue
 		}
+
 		span, basis := c.matter.Opinions()
 		c.Show(c.matter.ProvisionalResultNotice(t.ForNotice(), c.LastDay("询异", span)), span, basis)
 		c.AwaitDisplay("opinions", "询异", span, basis)
@@ -36,6 +38,7 @@ func (c consentCase) settleResult(counted *ballot.Tally) (t ballot.Tally, isVoid
 		if answer == consent.Refer {
 			answer = c.askForRuling()
 		}
+
 		if answer == consent.Annul {
 			return t, true
 		}
@@ -43,6 +46,7 @@ func (c consentCase) settleResult(counted *ballot.Tally) (t ballot.Tally, isVoid
 			break
 		}
 	}
+
 	span, basis := c.matter.ResultDisplay()
 	c.Show(c.matter.ResultNotice(t.ForNotice(), c.LastDay("结果公示", span)), span, basis)
 	return t, false

@@ -45,6 +45,7 @@ func consentFiling(change func(*consent.Form)) procedure.Filing {
 	if form.LegalKind == consent.Resident {
 		by = wt.Director("0103")
 	}
+
 	facts, err := form.Facts(by, 3)
 	if err != nil {
 		panic(err)
@@ -54,6 +55,7 @@ func consentFiling(change func(*consent.Form)) procedure.Filing {
 	if err != nil {
 		panic(err)
 	}
+
 	pack, err := rules.Load(consent.PackID)
 	if err != nil {
 		panic(err)
@@ -62,6 +64,7 @@ func consentFiling(change func(*consent.Form)) procedure.Filing {
 	for k, f := range pack.Figures {
 		figures[k] = f.Value
 	}
+
 	return procedure.Filing{
 		Case:      wt.SampleFiling().Case,
 		Kind:      consent.Kind,
@@ -392,12 +395,14 @@ func TestConsent_AnExtensionLastsAsLongAsItsNoticeSays(t *testing.T) {
 	zone := wt.At(wt.Monday).Location()
 	require.Equal(t, wt.At("2026-11-03 00:00"), pollOf(c).window[0].In(zone))
 	require.Equal(t, wt.At("2026-12-09 00:00"), pollOf(c).window[1].In(zone), "5 days after 12-03")
+
 	var redated []procedure.Clocked
 	for _, e := range c.Events {
 		if e.Type == procedure.ClockRedated {
 			redated = append(redated, wt.Payload[procedure.Clocked](e))
 		}
 	}
+
 	require.Len(t, redated, 1)
 	require.Equal(t, "2026-12-03", redated[0].Was)
 	require.Equal(t, "2026-12-08", redated[0].Deadline.Day.String())
@@ -426,6 +431,7 @@ func TestConsent_TheNoticeNamesItsDays(t *testing.T) {
 		}
 		return
 	}
+
 	t.Fatal("no notice")
 }
 
@@ -435,6 +441,7 @@ func TestConsent_WhatResidentsDecideIsDisclosedBeforeItBegins(t *testing.T) {
 	t.Parallel()
 	s := family.Script("consent-residents")
 	s.Filing.Figures[consent.ResultDisplay] = 1
+
 	c := family.Perform(t, s)
 	var began time.Time
 	shown := map[string]procedure.Posted{}
@@ -450,6 +457,7 @@ func TestConsent_WhatResidentsDecideIsDisclosedBeforeItBegins(t *testing.T) {
 			}
 		}
 	}
+
 	require.Len(t, shown, 4)
 	require.Contains(t, shown["：表决公告"].Text, "提议人：居委会。")
 	require.Contains(t, shown["：表决公告"].Text, "从面积合计可能算出谁选了什么。")
@@ -482,12 +490,14 @@ func TestConsent_TheCommitteesSilenceHoldsNothingUp(t *testing.T) {
 	t.Parallel()
 	s := family.Script("consent-unfit")
 	s.State = procedure.Withdrawn
+
 	s.Scenes = []wt.Scene{
 		wt.Says("2026-09-07 10:00", "advice", procedure.Agree, secretary),
 		wt.Passes("2026-09-15 01:00"),
 		wt.Says("2026-09-15 10:00", "roll", procedure.Publish, chair),
 		wt.Does("2026-09-15 11:00", "", wt.Withdrawing(chair)),
 	}
+
 	c := family.Perform(t, s)
 	silent := false
 	for _, e := range c.Events {
@@ -496,6 +506,7 @@ func TestConsent_TheCommitteesSilenceHoldsNothingUp(t *testing.T) {
 			require.Equal(t, wt.At("2026-09-15 00:00"), e.At.In(wt.At(wt.Monday).Location()))
 		}
 	}
+
 	require.True(t, silent)
 }
 

@@ -22,6 +22,7 @@ func (c consentCase) announceVote() *procedure.Dates {
 		c.announceUndatedVote()
 		return nil
 	}
+
 	span, basis := c.matter.Display()
 	d := c.fixVoteDates()
 	notice, err := c.matter.VoteNotice(d.Dates, c.roll.frozenOn, d.Disclosure)
@@ -30,12 +31,14 @@ func (c consentCase) announceVote() *procedure.Dates {
 	if c.IsOver() {
 		return nil
 	}
+
 	period := c.Deadlines().AddClock("notice", "表决公告", basis, d.Notice, nil)
 	c.informOfVote()
 	c.AwaitClock(period, caserun.Never)
 	if d.Voting == nil {
 		return nil
 	}
+
 	return &d.Dates
 }
 
@@ -111,6 +114,7 @@ func (c consentCase) holdVote(v voteOptions) (entering bool) {
 	if clock == nil {
 		return false
 	}
+
 	clock.Fix()
 	number := c.Filing().Case
 	c.Write("开始表决", pollActivities.OpenPoll, nil, ballot.Window{
@@ -118,6 +122,7 @@ func (c consentCase) holdVote(v voteOptions) (entering bool) {
 		Opens:  opens,
 		Closes: clock.Deadline().Due,
 	})
+
 	closes := clock.Deadline().Due
 	wait := procedure.Waiting{
 		What:    procedure.VotingClock,
@@ -128,17 +133,20 @@ func (c consentCase) holdVote(v voteOptions) (entering bool) {
 		Basis:   v.basis,
 		Segment: v.segment,
 	}
+
 	c.Await(wait, caserun.Never)
 	if v.extension > 0 && !c.hasTurnoutQuorum() {
 		closes = c.extendVote(clock, closes, v)
 		wait.For = "在延长的表决期内投票"
 		c.Await(wait, caserun.Never)
 	}
+
 	c.StopClock(clock)
 	if !c.UsesNewPath(gate.EntryAfterClose) {
 		c.Write("截止表决", pollActivities.ClosePoll, nil, number)
 		return false
 	}
+
 	c.Write("截止表决", pollActivities.EndVoting, &entering, ballot.Ending{
 		Number:    number,
 		Days:      v.entryDays,
@@ -154,11 +162,13 @@ func (c consentCase) startVotingClock(v voteOptions) (*caserun.Clock, time.Time)
 	if c.IsOver() {
 		return nil, time.Time{}
 	}
+
 	now := c.Now()
 	if v.dates != nil && v.dates.Voting.Due.After(now) {
 		return c.Deadlines().AddClock(procedure.VotingClock, "表决期", v.basis.Under(c.Filing().Sources, nil),
 			*v.dates.Voting, nil), v.dates.Notice.Due
 	}
+
 	clock := c.StartClock(procedure.VotingClock, "表决期", v.span, v.basis)
 	if clock != nil && v.dates != nil {
 		c.Post(procedure.Posted{
@@ -169,6 +179,7 @@ func (c consentCase) startVotingClock(v voteOptions) (*caserun.Clock, time.Time)
 			Text:   "公告的表决时间内未能开始表决，现改为即日开始，至 " + clock.Deadline().Day.Long() + " 24:00 止。",
 		})
 	}
+
 	return clock, c.Now()
 }
 
@@ -183,6 +194,7 @@ func (c consentCase) extendVote(clock *caserun.Clock, closes time.Time, v voteOp
 		text := fmt.Sprintf("参与不足规定比例，按照表决公告延长一次 %d 日", v.extension)
 		c.Deadlines().SetDeadline(clock, d, procedure.Basis{Text: text, Tag: "D"})
 	}
+
 	c.Post(procedure.Posted{
 		What:   consent.NoticeExtended,
 		Title:  c.matter.NoticeTitle(consent.NoticeExtended),
@@ -193,6 +205,7 @@ func (c consentCase) extendVote(clock *caserun.Clock, closes time.Time, v voteOp
 			v.extension, last.Long(),
 		),
 	})
+
 	return d.Due
 }
 

@@ -36,6 +36,7 @@ func (c conventionCase) revise() procedure.Outcome {
 	if c.Decide(convention.Study) == procedure.Object {
 		return procedure.Outcome{State: procedure.Rejected, Result: "社区党组织研究认为暂不修订"}
 	}
+
 	c.displayNotice(convention.NoticeOpinions, convention.OpinionPeriod, convention.Opinions)
 	for unlawful := true; unlawful; {
 		if c.Decide(convention.Draft) == procedure.Abandon {
@@ -51,6 +52,7 @@ func (c conventionCase) revise() procedure.Outcome {
 		c.Decide(convention.Report)
 		unlawful = c.Decide(convention.Filing) == convention.Correct
 	}
+
 	c.Decide(convention.Publication)
 	c.displayNotice(convention.NoticeAdopted, convention.DisplayPeriod, convention.Display)
 	return procedure.Outcome{State: procedure.Completed, Result: "居民公约已公布"}

@@ -59,6 +59,7 @@ func conventionScripts() []wt.Script {
 			wt.Passes("2026-09-29 01:00"),
 		}
 	}
+
 	enough := convention.Meeting{Body: convention.Households, Eligible: 1640, Present: 902, Yes: 655}
 	half := convention.Meeting{Body: convention.Households, Eligible: 1640, Present: 820, Yes: 800}
 	return []wt.Script{

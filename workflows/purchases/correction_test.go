@@ -86,9 +86,11 @@ func pendingScripts(set wt.ScriptSet) []wt.Script {
 		Confirmer: streetCounsel,
 		Review:    "counsel",
 	}
+
 	holding := light
 	holding.Rework = wt.AskingAgain("funding")
 	review := wt.Says("2026-08-17 11:00", "review", procedure.Agree, purchaseReview)
+
 	return []wt.Script{
 		s.Branch("purchase-v2-correction-pending", "2026-08-14 11:00", procedure.Terminated,
 			holding.Corrected("2026-08-17 10:00"),
@@ -124,24 +126,29 @@ func timeScripts(set wt.ScriptSet) []wt.Script {
 		Rework:    wt.AskingAgain("approval"),
 		Confirmer: streetHead,
 	}
+
 	accepted := wt.Slip{By: office, Before: s.Filing.Facts, Right: map[string]any{"accepted_on": "2026-09-02"}}
 	delivered := s.Scenes[1]
 	delivered.At = "2026-11-20 14:00"
 	bought := set.Get("purchase-v2")
+
 	redated := wt.Slip{By: purchaseOffice, Before: bought.Filing.Facts}.Corrected("2026-08-25 10:00").WithCommands(
 		func(cmd *procedure.Command) {
 			day := procedure.CorrectedDay{Was: wt.Date("2026-08-13"), Is: wt.Date("2026-08-24"), SameText: true}
 			cmd.Correction.Opinions = []procedure.CorrectedOpinion{{Stage: "funding", Title: "预算和实施计划", Day: &day}}
 		},
 	)
+
 	signedOn := wt.Slip{
 		By:     wt.Street("XW-01"),
 		Before: bought.Filing.Facts,
 		Right:  map[string]any{"signed_on": "2026-11-19"},
 	}
+
 	toConfirm := func(c wt.Scene) wt.Scene {
 		return c.WithCommands(func(cmd *procedure.Command) { cmd.Confirmer = new(wt.AsConfirmer(streetHead)) })
 	}
+
 	return []wt.Script{
 		set.Get("purchase-v2").Branch("purchase-v2-earlier-day", "2026-08-13", procedure.Terminated,
 			wt.Says("2026-08-25 09:00", "funding", procedure.Accept, purchaseOffice).HappenedOn("2026-08-13"),

@@ -234,6 +234,7 @@ func (c grantCase) followProject(place int, fen int64, child *procedure.Child) {
 			c.Decide(grant.Opening, which, caserun.AnsweredBy(&by)) == procedure.Submit {
 			child = c.launchProject(place, fen, by)
 		}
+
 		o := c.Links().AwaitOutcome(child)
 		if o.Asks != purchase.Next {
 			if o.State != "" {
@@ -244,6 +245,7 @@ func (c grantCase) followProject(place int, fen int64, child *procedure.Child) {
 			}
 			return
 		}
+
 		c.unallocated += fen
 		if place = c.matter.NextReserve(c.unallocated, c.taken); place == 0 {
 			return
@@ -254,6 +256,7 @@ func (c grantCase) followProject(place int, fen int64, child *procedure.Child) {
 			c.unallocated += fen
 			return
 		}
+
 		c.postNotice(fmt.Sprintf("%s-%d", grant.NoticeNext, place))
 		child = c.launchProject(place, fen, c.clerk)
 	}

@@ -134,6 +134,7 @@ func (c projectCase) settleAccounts() (back int64, returned bool) {
 			balance = c.balance()
 		}
 	})
+
 	untilTurned := caserun.Until(func() bool { return turned })
 	for due := []caserun.Option{caserun.Owed}; ; due = dueByContract(c.Case, c.matter.PayBy) {
 		turned = false

@@ -144,6 +144,7 @@ func grantScripts() []wt.Script {
 		s.Scenes = slices.Concat(scenes(b)...)
 		return s
 	}
+
 	return append(projectScripts(),
 		// The scheme is mended, the call corrected shortly before its end, a proposal completed. An objection changes
 		// the list. One organisation declines: the fourth follows, and 20,000 yuan stay.
@@ -441,6 +442,7 @@ func TestGrant_OpensItsProjects(t *testing.T) {
 			sum -= form.Fen // it declines
 		}
 	}
+
 	require.ElementsMatch(t, []string{"1", "2", "3", "4"}, opened)
 	require.Equal(t, int64(180_000_00), sum)
 }

@@ -278,6 +278,7 @@ func (c purchaseCase) runTender() (answer procedure.Answer) {
 		c.takeRulings()
 		return purchase.Awarded
 	}
+
 	offered := c.matter.Lots == 0 && c.awaitOffers()
 	repeated := false
 	c.Repeatable(func() {

@@ -20,11 +20,13 @@ func (c purchaseCase) followCorrection(made procedure.Correction) {
 	}
 	var before purchase.Facts
 	c.Fail(json.Unmarshal(made.FactsBefore, &before))
+
 	for i, candidate := range c.matter.Order { // those who have dropped out stay out while their places stand
 		if i >= len(before.Order) || before.Order[i] != candidate {
 			c.place = min(c.place, i+1)
 		}
 	}
+
 	if made.Rework != nil {
 		if c.matter.Lapse != before.Lapse {
 			c.lapsed = c.matter.Lapse.Stages()
@@ -33,6 +35,7 @@ func (c purchaseCase) followCorrection(made procedure.Correction) {
 		isInvitation := func(stage string) bool { return stage == purchase.Invitation.Name }
 		c.lapsed = slices.DeleteFunc(slices.Concat(c.lapsed, made.Rework.Stages), isInvitation)
 	}
+
 	if slices.Contains(made.Fields, "signs") {
 		c.reportCollusion()
 	}

@@ -20,6 +20,7 @@ func finalPricesPurchase() wt.Script {
 		State:  procedure.Rejected,
 		Street: "XW-01",
 	}
+
 	calls := func(opened, answered, day string) []wt.Scene {
 		return []wt.Scene{
 			wt.Does(opened, "", procedure.Command{
@@ -32,6 +33,7 @@ func finalPricesPurchase() wt.Script {
 			}),
 		}
 	}
+
 	s.Scenes = slices.Concat(
 		b.reviewed(),
 		[]wt.Scene{
@@ -56,5 +58,6 @@ func finalPricesPurchase() wt.Script {
 			wt.Says("2026-10-14 10:00", "again", procedure.Abandon, office),
 		},
 	)
+
 	return s
 }

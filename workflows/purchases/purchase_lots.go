@@ -34,6 +34,7 @@ func (c purchaseCase) runLots() (procedure.Outcome, error) {
 	var opened, closed, awarded bool
 	c.Links().OnDemand(purchase.Awarded, func(string) { awarded = true })
 	ended := func() bool { return opened && !slices.ContainsFunc(c.Links().Children(), isRunningLot) }
+
 	c.Together(func(lane caserun.Case) {
 		c.onLane(lane).passToLots(purchase.Invitation, c.publisher)
 		opened = true
@@ -61,6 +62,7 @@ func (c purchaseCase) runLots() (procedure.Outcome, error) {
 			c.End(procedure.Outcome{State: state, Result: result}, procedure.SystemEngine)
 		}
 	})
+
 	return c.Close(c.lotsOutcome())
 }
 
@@ -121,12 +123,14 @@ func (c purchaseCase) passToLot(n int, stage procedure.Stage, by procedure.Actor
 			Ends: true,
 		})
 	}
+
 	switch {
 	case lot == nil || lot.Outcome != nil:
 		return ""
 	case lot.Case == "":
 		return lot.Refused
 	}
+
 	return c.Links().RepeatAnswer(lot, stage, by)
 }
 
@@ -158,6 +162,7 @@ func (c purchaseCase) forwardRemedies(ended func() bool) {
 		}
 		return nil, nil
 	}
+
 	for !c.IsOver() && !ended() {
 		lot, remedy := next()
 		if lot == nil {

@@ -23,6 +23,7 @@ func lotScripts() []wt.Script {
 		s.Scenes = slices.Concat(scenes(b)...)
 		return s
 	}
+
 	// The first lot cannot be opened at once. One lot is served, the other finds no supplier.
 	lots := story("purchase-lots", "2026-08-03 09:00", procedure.Completed, func(f *purchase.Form) {
 		f.Lots = make([]purchase.Lot, 2)
@@ -40,6 +41,7 @@ func lotScripts() []wt.Script {
 			},
 		}
 	})
+
 	lots.ChildRefusal = "经办人目前不在岗位上，不能发起。"
 	// A lot begins with the notice. It calls for final prices, and tells its parent of the award.
 	lot := story("purchase-lot", "2026-09-24 09:00", procedure.Completed, func(f *purchase.Form) {
@@ -63,6 +65,7 @@ func lotScripts() []wt.Script {
 			b.served(),
 		}
 	})
+
 	lot.Filing.Parent = &procedure.Parent{Case: "XW-project"}
 	return []wt.Script{
 		lots,

@@ -16,11 +16,13 @@ func (c purchaseCase) postNotice(what string) {
 	if c.IsOver() {
 		return
 	}
+
 	notice := c.matter.Notice(what)
 	if c.isRepeatingParent() && (what == purchase.NoticeStart || what == purchase.NoticeChange) {
 		notice = purchase.AsExcerpt(notice, c.Filing().Parent.Case)
 	}
 	c.Post(notice)
+
 	switch kind, _, _ := strings.Cut(what, "-"); kind {
 	case purchase.NoticeStart, purchase.NoticeResult:
 		c.isRoundPublic = true

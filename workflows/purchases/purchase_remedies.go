@@ -41,9 +41,11 @@ func (c remedyCase) followCorrection(made procedure.Correction) {
 	if !slices.Contains(made.Fields, "received") {
 		return
 	}
+
 	if clock := c.RunningClock(remedy.DecisionClock); clock != nil {
 		c.Deadlines().RedateFrom(clock, "更正", c.matter.Received.Start(), clock.Deadline().Rule)
 	}
+
 	for _, s := range []procedure.Stage{
 		remedy.Reply, remedy.Dismissal, remedy.Answer, remedy.Admission, remedy.Copies,
 	} {
@@ -82,6 +84,7 @@ func PurchaseChallenge(ctx workflow.Context, filing procedure.Filing) (procedure
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
+
 	if c.matter.Untimely {
 		c.Decide(remedy.Dismissal, c.dueFromReceipt(remedy.Dismissal))
 		if c.matter.Early {
@@ -90,6 +93,7 @@ func PurchaseChallenge(ctx workflow.Context, filing procedure.Filing) (procedure
 		}
 		return c.Close(procedure.Refused, "质疑不在法定期限内提出，不予受理")
 	}
+
 	c.Links().Join(c.matter.Holds)
 	if c.matter.Online {
 		c.Decide(remedy.Receipt)
@@ -99,6 +103,7 @@ func PurchaseChallenge(ctx workflow.Context, filing procedure.Filing) (procedure
 	if changesResult && !c.matter.BelowLimit && c.UsesNewPath(gate.FinanceIsToldOfChangedResult) {
 		reportToFinance(c.Case, "质疑成立，采购结果改变", "答复在本办件的「文件」里") // 财政部令第94号 art. 16
 	}
+
 	return c.closeWithRuling("质疑", answer)
 }
 
@@ -128,9 +133,11 @@ func PurchaseComplaint(ctx workflow.Context, filing procedure.Filing) (procedure
 	if err != nil {
 		return procedure.Outcome{}, err
 	}
+
 	c.Links().Join(false)
 	period := c.Deadlines().StartClockFrom(c.matter.Received.Start(), remedy.DecisionClock, "投诉处理时限",
 		*remedy.Decision.Within, remedy.Decision.Basis, false)
+
 	answer := c.Decide(remedy.Admission, c.dueFromReceipt(remedy.Admission))
 	for answer == procedure.Supplement {
 		c.Deadlines().Pause(remedy.DecisionClock, "supplement", "投诉人")
@@ -140,12 +147,14 @@ func PurchaseComplaint(ctx workflow.Context, filing procedure.Filing) (procedure
 		c.Deadlines().Resume(remedy.DecisionClock)
 		answer = c.Decide(remedy.Admission)
 	}
+
 	switch answer {
 	case procedure.Refuse:
 		return c.closeAsRefused("投诉不予受理")
 	case remedy.Elsewhere:
 		return c.closeAsRefused("投诉不属于本机关管辖")
 	}
+
 	if answer == remedy.Suspend {
 		c.suspendPurchase()
 	}
@@ -156,6 +165,7 @@ func PurchaseComplaint(ctx workflow.Context, filing procedure.Filing) (procedure
 	if decision != procedure.Abandon {
 		c.Post(c.matter.Notice(decision))
 	}
+
 	return c.closeWithRuling("投诉", decision)
 }
 

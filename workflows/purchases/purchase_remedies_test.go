@@ -19,6 +19,7 @@ func remedyFiling(kind procedure.Kind, by procedure.Actor, received string, hold
 	if err != nil {
 		panic(err)
 	}
+
 	raw, err := json.Marshal(remedy.Facts{
 		Title: "居家养老服务：" +
 			map[procedure.Kind]string{
@@ -34,6 +35,7 @@ func remedyFiling(kind procedure.Kind, by procedure.Actor, received string, hold
 	if err != nil {
 		panic(err)
 	}
+
 	return procedure.Filing{
 		Case:      wt.SampleFiling().Case,
 		Kind:      kind,
@@ -62,6 +64,7 @@ func remedyScripts() []wt.Script {
 		f.Kind = kind
 		return wt.Script{Name: name, Start: start, Filing: f, State: state, Street: "XW-01", Scenes: scenes}
 	}
+
 	answered := func(name string, a procedure.Answer, state procedure.CaseState) wt.Script {
 		return of(
 			"purchase-challenge"+name,
@@ -72,6 +75,7 @@ func remedyScripts() []wt.Script {
 			wt.Says("2026-11-11 10:00", "answer", a, streetHead),
 		)
 	}
+
 	online := func(untimely bool) procedure.Filing {
 		f := remedyFiling(purchase.Challenge, purchasing.SupplierActor("91350100M000100Y43", "示例-暖阳服务", "XW-01"),
 			"2026-11-04", !untimely)
@@ -86,10 +90,12 @@ func remedyScripts() []wt.Script {
 		}
 		return f
 	}
+
 	complaint := func(name string, state procedure.CaseState, scenes ...wt.Scene) wt.Script {
 		return of("purchase-complaint"+name, purchase.Complaint, state, "2026-11-18 09:00",
 			remedyFiling(purchase.Complaint, purchaseOffice, "2026-11-18", false), scenes...)
 	}
+
 	return []wt.Script{
 		of(
 			"purchase-inquiry",
@@ -168,6 +174,7 @@ func TestPurchase_Held(t *testing.T) {
 	for _, e := range c.Of(procedure.ClockResumed) {
 		days = append(days, wt.Payload[procedure.Clocked](e).Deadline.Day.String())
 	}
+
 	require.Equal(t, []string{"2026-11-30", "2026-12-25"}, days,
 		"eight days were lost to the first, and 26 to the second")
 	held := func(e procedure.Event) bool {

@@ -50,6 +50,7 @@ func (c purchaseCase) offerRenewal(served func() bool) {
 		) != procedure.Agree {
 			return
 		}
+
 		next := c.Links().Launch(caserun.Subcase{
 			Key:  fmt.Sprintf(purchase.RenewalKey, attempt),
 			Kind: purchase.Kind,
@@ -63,6 +64,7 @@ func (c purchaseCase) offerRenewal(served func() bool) {
 			subject = "续签的办件没有发起：" + next.Refused
 			continue
 		}
+
 		c.WaitUntil(nil, "续签", func() bool { return next.Outcome != nil || served() || c.isTerminated() })
 		if next.Outcome == nil && c.isTerminated() {
 			c.Links().Notify(next.Case, procedure.FamilyNews{
@@ -70,6 +72,7 @@ func (c purchaseCase) offerRenewal(served func() bool) {
 				Outcome: procedure.Outcome{State: procedure.Revoked, Asks: purchase.Declined},
 			})
 		}
+
 		if next.Outcome == nil || next.Outcome.State != procedure.Withdrawn {
 			return
 		}
@@ -89,12 +92,14 @@ func (c purchaseCase) runRenewal() (procedure.Outcome, error) {
 			}, procedure.SystemEngine)
 		}
 	})
+
 	switch c.Chain(caserun.One(purchase.RenewalTerms), caserun.One(purchase.RenewalFunding)) {
 	case procedure.Refuse:
 		return c.Close(procedure.Rejected, "没有列入预算，不得续签")
 	case procedure.Abandon:
 		return c.Close(procedure.Rejected, notRenewed)
 	}
+
 	if c.Decide(
 		purchase.Signature,
 		caserun.Edited(purchase.RenewalSignature),
@@ -102,6 +107,7 @@ func (c purchaseCase) runRenewal() (procedure.Outcome, error) {
 	) != procedure.Submit {
 		return c.Close(procedure.Rejected, "续签的合同没有签成")
 	}
+
 	c.MakeIrrevocable()
 	c.signing = true
 	c.performContract() // no remedy cancels a renewal

@@ -27,6 +27,7 @@ func correctedPurchase() wt.Script {
 		State:  procedure.Completed,
 		Street: "XW-01",
 	}
+
 	s.Scenes = slices.Concat(
 		b.reviewed(),
 		b.offered(3),
@@ -56,5 +57,6 @@ func correctedPurchase() wt.Script {
 			wt.Says("2027-12-14 10:00", "archive", procedure.Submit, office),
 		},
 	)
+
 	return s
 }

@@ -28,6 +28,7 @@ func (c purchaseCase) performContract() bool {
 	if c.matter.Advance && c.Seats().IsManned(purchase.Cashier()) {
 		c.CopyTo("合同已经签订，有预付款待支付：请打开合同，付款以后登记", purchase.Cashier(), "")
 	}
+
 	stands := func() bool { return !c.IsOver() && (c.isTerminated() || c.pendingRuling() == nil) }
 	lanes := []func(caserun.Case){
 		func(lane caserun.Case) {
@@ -38,10 +39,12 @@ func (c purchaseCase) performContract() bool {
 			}
 		},
 	}
+
 	var until []caserun.Option
 	if c.UsesNewPath(gate.RulingEndsDuties) {
 		until = append(until, caserun.Until(func() bool { return c.pendingRuling() != nil }))
 	}
+
 	for _, s := range duties {
 		lanes = append(lanes, func(lane caserun.Case) {
 			switch answer := lane.Decide(s, append(c.onLane(lane).dueFromSigning(s), until...)...); {
@@ -55,6 +58,7 @@ func (c purchaseCase) performContract() bool {
 			}
 		})
 	}
+
 	c.Together(lanes...)
 	return stands()
 }
@@ -114,6 +118,7 @@ func (c purchaseCase) acceptAndPayParts() {
 	if c.isTerminated() {
 		return
 	}
+
 	c.SetPhase(procedure.Executing, "合同已签订，开始服务")
 	for i := 0; i < len(c.matter.Parts) && !c.isTerminated(); i++ { // a correction may change the parts
 		part := caserun.AboutNth("第 %d 期", i+1)
@@ -121,6 +126,7 @@ func (c purchaseCase) acceptAndPayParts() {
 		c.awaitContractDay(purchase.WaitService, fmt.Sprintf("第 %d 期服务期满", i+1), end, purchase.Acceptance.Basis)
 		moot := func() bool { return c.isTerminated() || slices.Contains(c.matter.Cancelled, i+1) }
 		c.decideUnless(moot, purchase.Opinion, part)
+
 		for c.decideUnless(moot, purchase.Acceptance, part) != procedure.NoAnswer {
 			c.postNotice(purchase.NoticeAccepted)
 			if c.matter.Refused == 0 {
@@ -128,12 +134,14 @@ func (c purchaseCase) acceptAndPayParts() {
 			}
 			c.rectify(part)
 		}
+
 		var due []caserun.Option
 		if !moot() {
 			due = dueByContract(c.Case, c.matter.PayBy)
 		} else if !c.matter.Has(purchase.CancelledPartIsPaid) {
 			continue
 		}
+
 		c.decideUnless(c.isTerminated, purchase.Payment, append(due, part, withCashier(c.matter))...)
 	}
 }
@@ -144,10 +152,12 @@ func (c purchaseCase) settleTermination() {
 	if !c.isTerminated() {
 		return
 	}
+
 	c.SetPhase(procedure.Executing, "合同已解除，办理公告和结算")
 	decide := func(lane caserun.Case, s procedure.Stage, opts ...caserun.Option) procedure.Answer {
 		return lane.Decide(s, append(c.onLane(lane).dueCountedFrom(c.matter.TerminatedOn, s), opts...)...)
 	}
+
 	var lanes []func(caserun.Case)
 	if c.matter.Has(purchase.TerminationNoticeApart) { // otherwise the amendment has published it
 		lanes = append(lanes, func(lane caserun.Case) {
@@ -156,6 +166,7 @@ func (c purchaseCase) settleTermination() {
 			}
 		})
 	}
+
 	lanes = append(lanes, func(lane caserun.Case) { decide(lane, purchase.FinalAccount, withCashier(c.matter)) })
 	if purchase.UnderProcurementLaw(c.matter.Channel) {
 		lanes = append(lanes, func(c caserun.Case) { decide(c, purchase.TerminationFiling) })

@@ -24,6 +24,7 @@ func (c purchaseCase) signAndPerformContract(period *caserun.Clock) bool {
 			Unit:   calendar.Workday,
 		}, purchase.Shown)
 	}
+
 	answer := c.decideUnlessOverruled(purchase.Signature)
 	c.StopClock(period)
 	if answer != procedure.Submit {
@@ -34,6 +35,7 @@ func (c purchaseCase) signAndPerformContract(period *caserun.Clock) bool {
 		}
 		return false
 	}
+
 	c.EarlyEnd().SetNotice(nil) // a signed contract is not ended by a notice
 	return c.performContract()
 }
@@ -151,11 +153,13 @@ func (c purchaseCase) awaitRemedies() bool {
 	if held == nil || c.IsOver() {
 		return !c.IsOver() && c.pendingRuling() == nil
 	}
+
 	who := c.matter.Host
 	if held.Kind == purchase.Complaint {
 		who = "财政部门"
 	}
 	c.Deadlines().Pause(purchase.SigningClock, procedure.WaitRemedy, who)
+
 	c.Await(procedure.Waiting{
 		What:    procedure.WaitRemedy,
 		For:     held.Title() + "处理完毕",
@@ -164,6 +168,7 @@ func (c purchaseCase) awaitRemedies() bool {
 		Basis:   purchase.Held,
 		Segment: c.currentSegment(),
 	}, func() bool { return c.holdingRemedy() == nil })
+
 	c.Deadlines().Resume(purchase.SigningClock)
 	return !c.IsOver() && c.pendingRuling() == nil
 }

@@ -33,11 +33,13 @@ func TestSilent_ADutyOfTheSigningHoldsUpOnlyTheArchive(t *testing.T) {
 				State:  procedure.Completed,
 				Street: "XW-01",
 			}
+
 			s.Scenes = slices.Concat(b.reviewed(), b.offered(3),
 				[]wt.Scene{b.ranked("2026-10-14 10:00", "丙", "乙", "甲")}, awarded(), b.served())
 			late := wt.Says("2027-12-13 15:00", duty.stage.Name, duty.stage.Options[0].Answer, wt.Street("XW-01"))
 			performed := opensTermination("2027-12-13 14:00")
 			performed.Refused = "amend.closed"
+
 			c := family.Perform(t, wt.WithScenes(wt.WithoutScene(t, s, duty.onTime), performed, late))
 			require.Equal(t, []string{"2027-06-01 00:00", "2027-12-01 00:00"}, c.EnteredAt(purchase.Opinion.Name))
 			require.Equal(t, []string{"2027-06-11 10:00", "2027-12-03 10:00"}, c.EnteredAt(purchase.Payment.Name))

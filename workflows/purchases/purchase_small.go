@@ -95,6 +95,7 @@ func (c smallCase) followCorrection(made procedure.Correction) {
 	c.Fail(json.Unmarshal(made.FactsBefore, &before))
 	c.applied.Title, c.applied.Communities = c.matter.Title, c.matter.Communities
 	decidesTier := func(field string) bool { return field == "amount" || field == "item" || field == "from" }
+
 	tier := c.matter.Requested
 	if tier.No > 0 && tier != before.Requested && slices.ContainsFunc(made.Fields, decidesTier) {
 		if c.bought { // approvals can be made up for, but not the way of buying
@@ -102,15 +103,18 @@ func (c smallCase) followCorrection(made procedure.Correction) {
 		}
 		c.applied.Tier = tier
 	}
+
 	if c.EarlyEnd().Notice() != nil {
 		c.EarlyEnd().SetNotice(new(c.matter.TerminationNotice()))
 	}
+
 	if c.matter.LastDay != before.LastDay {
 		c.applied.LastDay = c.matter.LastDay
 		c.Deadlines().MoveDueDay(small.Acceptance, func() []caserun.Option {
 			return c.Deadlines().DueAfter(c.matter.LastDay, small.Acceptance)
 		})
 	}
+
 	if c.matter.AcceptedOn != before.AcceptedOn {
 		c.Deadlines().MoveDueDay(small.Payment, func() []caserun.Option {
 			return c.Deadlines().DueAfter(c.matter.AcceptedOn, small.Payment)
@@ -172,6 +176,7 @@ func (c smallCase) performContract() procedure.Answer {
 	if !c.matter.Has(purchasing.NoCashier) && !c.UsesNewPath(gate.CashierIsAskedToPayOnly) {
 		first = append(first, withCashier(c.matter))
 	}
+
 	answer := c.Decide(small.Performance, first...)
 	for answer == small.Booked {
 		c.overpaid = c.matter.PayStep == purchasing.StepRecover
@@ -187,6 +192,7 @@ func (c smallCase) performContract() procedure.Answer {
 				append(dueByContract(c.Case, c.matter.PayBy), caserun.Edited(c.matter.AdaptPayment), beside)...)
 		}
 	}
+
 	return answer
 }
 
@@ -204,6 +210,7 @@ func (c smallCase) acceptAndPay() procedure.Answer {
 		if c.matter.LastDay.After(c.Today()) {
 			due = c.Deadlines().DueAfter(c.matter.LastDay, small.Acceptance)
 		}
+
 		switch tier := c.matter.Tier; {
 		case answer == small.Rework:
 			continue
@@ -213,6 +220,7 @@ func (c smallCase) acceptAndPay() procedure.Answer {
 			c.collectApprovals(tier.OverrunApprovals(), tier.Display, small.NoticeOverrun) == procedure.Object:
 			continue
 		}
+
 		paying := c.Deadlines().KeepingDay(payment, c.Deadlines().DueAfter(c.matter.AcceptedOn, small.Payment))
 		paying = append(paying, withCashier(c.matter), caserun.Tracking(&payment))
 		if answer = c.Decide(small.Payment, paying...); answer != small.Redo {

@@ -43,6 +43,7 @@ func smallScripts() []wt.Script {
 	petty, large := smallFacts(3000, "2026-09-08"), smallFacts(40_000, "2026-12-31")
 	reviewed, grown := petty, smallFacts(31_000, "2026-09-08")
 	reviewed.Tier.Review, grown.Tier.Review = true, true
+
 	signed := []wt.Scene{
 		wt.Says("2026-09-07 10:00", "approval", procedure.Agree, streetHead),
 		wt.Says("2026-09-09 10:00", "meeting", procedure.Agree, streetHead), // on display until 09-14

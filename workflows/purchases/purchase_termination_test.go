@@ -27,6 +27,7 @@ func terminatedPurchase() wt.Script {
 		State:  procedure.Revoked,
 		Street: "XW-01",
 	}
+
 	s.Scenes = slices.Concat(
 		b.reviewed(),
 		b.offered(3),
@@ -49,6 +50,7 @@ func terminatedPurchase() wt.Script {
 			wt.Says("2027-08-17 10:00", "archive", procedure.Submit, office),
 		},
 	)
+
 	return s
 }
 

@@ -180,6 +180,7 @@ func joins(moment, number string, kind procedure.Kind, holds bool) wt.Scene {
 			},
 		},
 	}
+
 	return s
 }
 
@@ -205,6 +206,7 @@ func purchaseScripts() []wt.Script {
 		s.Scenes = slices.Concat(scenes(b)...)
 		return s
 	}
+
 	abandon := wt.Says("2026-12-01 10:00", "again", procedure.Abandon, office)
 	return append(remedyScripts(), terminatedPurchase(), correctedPurchase(), finalPricesPurchase(),
 		story(string(purchase.Kind), procedure.Completed, homeCare(), func(b *buying) [][]wt.Scene {

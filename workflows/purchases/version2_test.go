@@ -52,6 +52,7 @@ func purchaseInVersion2(s wt.Script) wt.Script {
 			scenes = append(scenes, c)
 		}
 	}
+
 	s.Scenes = scenes
 	return wt.AskingForVersion2(s)
 }

@@ -17,6 +17,7 @@ func version3Scripts(set wt.ScriptSet) []wt.Script {
 	call, project := set.Get("grant-v2-none"), set.Get("grant-project-v2")
 	call.Name = "grant-v3-none"
 	project.Name = "grant-project-v3"
+
 	all := []wt.Script{
 		call,
 		project,
@@ -28,6 +29,7 @@ func version3Scripts(set wt.ScriptSet) []wt.Script {
 		withdrawnAt(set.Get("purchase-v2-void"), "purchase-v3-void", "2026-10-27 09:00").
 			WithFacts("2026-10-26", map[string]any{"colluded": true}),
 	}
+
 	return slicex.Map(all, func(s wt.Script) wt.Script {
 		return s.WithFacts("", map[string]any{procedure.VersionField: 3})
 	})

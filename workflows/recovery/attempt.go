@@ -114,17 +114,20 @@ func (a *attempt) Next(b caserun.Blocked) (caserun.Move, bool) {
 	if a.failure != nil || a.err != nil || a.ctx.Err() != nil {
 		return caserun.Move{}, false
 	}
+
 	options := a.options(b)
 	a.silentMoves++
 	if len(options) == 0 || a.silentMoves > maxSilent {
 		a.failure = errStuck
 		return caserun.Move{}, false
 	}
+
 	key := fmt.Sprint(a.matched, ".", a.silentMoves)
 	m, ok := options[a.pick(key, len(options), false)](key)
 	if !ok {
 		return m, false
 	}
+
 	if a.matched < len(a.events) && a.pick(key+" more", 2, false) == 1 {
 		m.More = !m.More
 	}
@@ -138,6 +141,7 @@ func (a *attempt) options(b caserun.Blocked) []option {
 	if a.matched == len(a.events) {
 		return a.optionsAfterLastEvent(b)
 	}
+
 	next := a.events[a.matched]
 	var records, calls, unlikely []option
 	opening := callSystemOptions(b.Calls, next)
@@ -158,6 +162,7 @@ func (a *attempt) options(b caserun.Blocked) []option {
 			unlikely = append(unlikely, a.callOption(c, next.At))
 		}
 	}
+
 	named, due := a.timerOptions(b, next)
 	shown, early := a.shownSignalOptions()
 	signals, later := a.signalOptions(b.Now, next.At)
@@ -167,6 +172,7 @@ func (a *attempt) options(b caserun.Blocked) []option {
 	if n := len(a.script.Moves); n > 0 {
 		last = a.script.Moves[n-1]
 	}
+
 	switch {
 	case last.More && last.Command != nil:
 		return slices.Concat(commands, early, due, named, opening, records, calls, signals, unlikely)
@@ -175,6 +181,7 @@ func (a *attempt) options(b caserun.Blocked) []option {
 	case len(records)+len(calls) > 0:
 		return slices.Concat(shown, opening, named, records, calls, signals, commands, due, early, unlikely)
 	}
+
 	return slices.Concat(shown, opening, signals, named, due, commands, early, unlikely)
 }
 
@@ -187,6 +194,7 @@ func (a *attempt) optionsAfterLastEvent(b caserun.Blocked) (options []option) {
 		due, later := a.signalOptions(b.Now, a.now)
 		silent = append(due, later...)
 	}
+
 	for _, t := range b.Timers {
 		if t.Watches && !t.Until.After(a.now) {
 			silent = append(silent, func(string) (caserun.Move, bool) {
@@ -194,11 +202,13 @@ func (a *attempt) optionsAfterLastEvent(b caserun.Blocked) (options []option) {
 			})
 		}
 	}
+
 	for _, c := range b.Calls {
 		if closed || c.Activity == nil || (len(silent) > 0 && activityName(c) == "Record") {
 			options = append(options, a.callOption(c, b.Now))
 		}
 	}
+
 	return append(append(options, silent...), func(string) (caserun.Move, bool) { return caserun.Move{}, false })
 }
 
@@ -229,6 +239,7 @@ func (a *attempt) timerOptions(b caserun.Blocked, next procedure.Event) (named, 
 			names = func(t *caserun.Timer) bool { return t.Until.Equal(*until) }
 		}
 	}
+
 	for _, t := range slices.SortedStableFunc(slices.Values(b.Timers), func(a, b *caserun.Timer) int {
 		return a.Until.Compare(b.Until)
 	}) {
@@ -244,6 +255,7 @@ func (a *attempt) timerOptions(b caserun.Blocked, next procedure.Event) (named, 
 			due = append(due, fire)
 		}
 	}
+
 	return named, due
 }
 
@@ -254,6 +266,7 @@ func (a *attempt) commandOptions() []option {
 	if first < 0 {
 		return nil
 	}
+
 	return []option{
 		func(string) (caserun.Move, bool) {
 			e := rest[first]

@@ -19,6 +19,7 @@ func callSystemOptions(calls []*caserun.Call, next procedure.Event) []option {
 	if next.Type != procedure.CallEnded {
 		return nil
 	}
+
 	ended := payload[procedure.Called](next)
 	for _, c := range slices.Backward(calls) {
 		if activityName(c) == callSystemActivity && c.Args[0].(procedure.SystemCall).Line == ended.Line {
@@ -30,5 +31,6 @@ func callSystemOptions(calls []*caserun.Call, next procedure.Event) []option {
 			}
 		}
 	}
+
 	return nil
 }

@@ -24,6 +24,7 @@ func (out *replayResult) replayJournal(s *search, inputs []record.RecordedInputs
 		out.filing = filing
 		events = events[inputs[0].Seq-1:]
 	}
+
 	moves, err := s.decodeMoves(inputs)
 	if err != nil {
 		return err
@@ -36,16 +37,19 @@ func (out *replayResult) replayJournal(s *search, inputs []record.RecordedInputs
 	for _, signal := range result.Signals {
 		out.sent = append(out.sent, Signal(signal))
 	}
+
 	for i, e := range events {
 		if i >= len(result.Events) || !eventsMatch(e, result.Events[i]) {
 			out.noteMismatch(s, e, errDiffers)
 			return nil
 		}
 	}
+
 	if failure != nil {
 		out.noteMismatch(s, events[len(events)-1], errRefused) // the workflow's own words may name people
 		return nil
 	}
+
 	script := caserun.Script{Journal: true, Moves: moves}
 	// one that came after the last event is not in the journal
 	for _, signal := range currentSignals(s.incoming, false) {
@@ -55,6 +59,7 @@ func (out *replayResult) replayJournal(s *search, inputs []record.RecordedInputs
 		}
 		script.Pending = append(script.Pending, caserun.Move{Signal: signal.Name, Value: payload})
 	}
+
 	return out.encodeScript(script)
 }
 

@@ -46,11 +46,13 @@ func possibleSenders(filing procedure.Filing, events []procedure.Event, running,
 			}
 		}
 	}
+
 	for _, c := range linkedCases(events) {
 		if isFiledAboutParent(c) || (c.Outcome == nil && running) || (c.Outcome != nil && ended) {
 			numbers = append(numbers, c.Case)
 		}
 	}
+
 	if filing.Parent != nil {
 		numbers = append(numbers, filing.Parent.Case)
 	}
@@ -98,6 +100,7 @@ func signalsWithoutEvents(signals []Signal, filing procedure.Filing, events []pr
 	}
 	closed := events[len(events)-1].Type == procedure.CaseClosed
 	slices.SortStableFunc(signals, func(a, b Signal) int { return a.At.Compare(b.At) })
+
 	for _, s := range signals {
 		keep := false
 		switch news := s.Payload.(type) {
@@ -115,6 +118,7 @@ func signalsWithoutEvents(signals []Signal, filing procedure.Filing, events []pr
 			list = append(list, s)
 		}
 	}
+
 	return list
 }
 

@@ -28,6 +28,7 @@ func TestMatches(t *testing.T) {
 		}
 		require.Equal(t, want, eventsMatch(event(recorded), event(emitted)), emitted)
 	}
+
 	e := procedure.Event{Type: procedure.TaskRead, Command: "c", Actor: procedure.Actor{User: "u"}}
 	require.True(t, eventsMatch(e, e))
 	for _, other := range []procedure.Event{

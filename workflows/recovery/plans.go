@@ -65,6 +65,7 @@ func (a *attempt) likelihood(c *caserun.Call) (score int) {
 	if !isPlan {
 		return 0
 	}
+
 	if r.Stage == "" {
 		to := a.recordedAddressees(r)
 		if (r.Reckon == nil && len(to) > 0 && to[0].Unit == r.Target) || a.nextDeadline(r) != nil {
@@ -72,6 +73,7 @@ func (a *attempt) likelihood(c *caserun.Call) (score int) {
 		}
 		return 0
 	}
+
 	o := a.nextOpening()
 	if o == nil || o.Stage != r.Stage || o.Round != r.Round {
 		return 0
@@ -83,6 +85,7 @@ func (a *attempt) likelihood(c *caserun.Call) (score int) {
 		(strings.HasSuffix(o.clock, r.Target) || (len(o.tasks) > 0 && plannedHolderOf(o.tasks[0]).Unit == r.Target)) {
 		score += 2
 	}
+
 	return score + 1
 }
 
@@ -133,6 +136,7 @@ func (a *attempt) reconstructPlan(key string, r activities.PlanRequest, lane str
 		}
 		p.Holders = candidates[a.pick(key+" holders", len(candidates), false)]
 	}
+
 	if r.EscalateTo.Role != "" {
 		candidates := a.possibleSuperiors(r, tasks, today)
 		p.Superior = candidates[a.pick(key+" superior", len(candidates), true)]
@@ -140,10 +144,12 @@ func (a *attempt) reconstructPlan(key string, r activities.PlanRequest, lane str
 	if p.Superior != nil && r.EscalateTo.Where == procedure.AtStreets {
 		p.Superiors = a.communitySuperiors(tasks, today)
 	}
+
 	calendars := a.possibleCalendars()
 	if len(calendars) == 0 || (r.Reckon == nil && r.Running == nil) {
 		return p
 	}
+
 	cal := calendars[0]
 	if p.Deadline = cmp.Or(r.Running, a.nextDeadline(r)); p.Deadline == nil {
 		cal = calendars[a.pick(key+" calendar", len(calendars), true)]
@@ -155,6 +161,7 @@ func (a *attempt) reconstructPlan(key string, r activities.PlanRequest, lane str
 		}
 		p.Deadline = dates.Deadline
 	}
+
 	p.Alarms = activities.Ladder(cal, *p.Deadline, r.RemindDays, p.Superior != nil, r.Case, r.Now)
 	if a.pick(key+" alarms", 2, true) == 1 {
 		p.Alarms = a.alarmsOnRecord(p.Alarms)
@@ -251,12 +258,14 @@ func (a *attempt) reconstructHolders(
 			)
 			continue
 		}
+
 		switch unmanned := a.findUnmannedEvent(tasks[at].Task); {
 		case unmanned != nil && unmanned.Recused && tasks[at].Recused == nil:
 			plan.Recused = append(plan.Recused, procedure.Recused{From: h})
 		case unmanned != nil:
 			plan.Unmanned = append(plan.Unmanned, i)
 		}
+
 		if recused := tasks[at].Recused; recused != nil {
 			plan.Recused = append(plan.Recused, *recused)
 		}
@@ -338,6 +347,7 @@ func (a *attempt) recordedSuperior(tasks []procedure.Opened, manual bool) *proce
 	if len(tasks) == 0 {
 		return nil
 	}
+
 	escalated := readOnce(a.search, fmt.Sprint("escalations ", manual), func() (map[string]*procedure.Holder, error) {
 		to := map[string]*procedure.Holder{}
 		for _, e := range slices.Backward(a.events) {
@@ -348,11 +358,13 @@ func (a *attempt) recordedSuperior(tasks []procedure.Opened, manual bool) *proce
 		}
 		return to, nil
 	})
+
 	for _, t := range tasks {
 		if to := escalated[t.Task]; to != nil {
 			return to
 		}
 	}
+
 	return nil
 }
 
@@ -403,10 +415,12 @@ func (a *attempt) alarmsOnRecord(computed []procedure.Alarm) (alarms []procedure
 			}
 		}
 	}
+
 	for _, alarm := range computed {
 		if alarm.At.After(a.events[len(a.events)-1].At) && !has(alarm.Rung) {
 			alarms = append(alarms, alarm)
 		}
 	}
+
 	return alarms
 }

@@ -66,12 +66,14 @@ func (r *replayer) visit(ctx context.Context, number string, wanted bool) (*repl
 	if r.visited[number] {
 		return last, nil
 	}
+
 	r.visited[number] = true
 	if !wanted && last != nil && last.why == nil {
 		if e, err := r.Store.LastWorkflowEvent(ctx, number); err != nil || e.Seq == last.head {
 			return last, err
 		}
 	}
+
 	s := &search{
 		Service:  r.Service,
 		ctx:      ctx,
@@ -79,6 +81,7 @@ func (r *replayer) visit(ctx context.Context, number string, wanted bool) (*repl
 		commands: map[string]procedure.Command{},
 		cache:    map[string]any{},
 	}
+
 	out := &replayResult{}
 	err := r.loadCase(s, number)
 	if len(s.events) > 0 {
@@ -90,10 +93,12 @@ func (r *replayer) visit(ctx context.Context, number string, wanted bool) (*repl
 			return carriesDeadline(e) && payload[procedure.Clocked](e).Deadline.Provisional
 		})
 	}
+
 	if err == nil {
 		failed := last != nil && last.why != nil
 		err = r.collectSignals(s, out, possibleSenders(s.filing, s.events, wanted || failed, failed))
 	}
+
 	switch {
 	case err != nil:
 	case last != nil && last.head == out.head && last.heard >= out.heard:
@@ -107,12 +112,14 @@ func (r *replayer) visit(ctx context.Context, number string, wanted bool) (*repl
 		r.searched = true
 		err = out.findScript(s)
 	}
+
 	if refusal := procedure.AsError(err); refusal != nil {
 		out.why, out.sent, err = errUnrecoverable("%s", refusal.Message), impliedSignals(s.filing, s.events), nil
 	}
 	if err != nil {
 		return nil, fmt.Errorf("replay %s: %w", number, err)
 	}
+
 	r.known[number], r.failed = out, r.failed || out.why != nil
 	return out, nil
 }
@@ -127,6 +134,7 @@ func (out *replayResult) findScript(s *search) error {
 	if len(inputs) > 0 && inputs[0].Seq > out.head {
 		return errUnrecoverable("这件办件正在办理，读取记录时又有了进展，请再试一次")
 	}
+
 	inputs = slices.DeleteFunc(inputs, func(in record.RecordedInputs) bool { return in.Seq > out.head })
 	if len(inputs) > 0 {
 		return out.replayJournal(s, inputs)
@@ -134,6 +142,7 @@ func (out *replayResult) findScript(s *search) error {
 	if err := s.readCommands(); err != nil {
 		return err
 	}
+
 	best, err := s.run()
 	if err != nil {
 		return err
@@ -142,6 +151,7 @@ func (out *replayResult) findScript(s *search) error {
 	if best.hasReproducedAllEvents() {
 		return out.encodeScript(best.script)
 	}
+
 	e := s.events[min(best.matched, len(s.events)-1)]
 	out.noteMismatch(s, e, best.failure)
 	if s.exhausted {
@@ -150,6 +160,7 @@ func (out *replayResult) findScript(s *search) error {
 			e.Seq, formatEventTime(e),
 		)
 	}
+
 	return nil
 }
 
@@ -182,6 +193,7 @@ func (r *replayer) loadCase(s *search, number string) (err error) {
 	if s.events, err = r.Store.Events(s.ctx, number, 0, 0); err != nil {
 		return err
 	}
+
 	end := slices.IndexFunc(s.events, func(e procedure.Event) bool { return e.Type == procedure.CaseClosed })
 	if end >= 0 {
 		s.events = s.events[:end+1] // no workflow has emitted the later ones
@@ -189,6 +201,7 @@ func (r *replayer) loadCase(s *search, number string) (err error) {
 	if len(s.events) == 0 || s.events[0].Type != procedure.CaseStarted {
 		return errUnrecoverable("没有这件办件的立案记录")
 	}
+
 	filing := payload[procedure.Started](s.events[0]).Filing
 	s.filing = filing
 	for i, e := range s.events {
@@ -196,12 +209,14 @@ func (r *replayer) loadCase(s *search, number string) (err error) {
 			return errUnrecoverable("记录从第 %d 条起不完整，请用 verify case 核验", i+1)
 		}
 	}
+
 	if s.filing, err = r.Store.WithDefinitionText(s.ctx, filing); err != nil {
 		return errUnrecoverable("找不到立案时的事项定义（第 %d 版）", filing.Version)
 	}
 	if s.caseWorkflow = r.Workflow(s.filing); s.caseWorkflow == nil {
 		return errUnrecoverable("本程序没有「%s」这类事项", filing.Kind)
 	}
+
 	return nil
 }
 
@@ -239,6 +254,7 @@ func (r *replayer) collectSignals(s *search, out *replayResult, senders []string
 		all = append(all, slices.DeleteFunc(slices.Clone(sender.sent), toOthers)...)
 		out.missed = append(out.missed, slices.DeleteFunc(currentSignals(sender.sent, sender.closed), toOthers)...)
 	}
+
 	s.incoming = signalsWithoutEvents(all, s.filing, s.events)
 	out.heard = len(s.incoming)
 	return nil

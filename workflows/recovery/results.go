@@ -54,6 +54,7 @@ func (a *attempt) possibleResults(c *caserun.Call) []any {
 		Before:   a.events[:a.matched],
 		After:    a.events[a.matched:],
 	}
+
 	switch past.Activity {
 	case "Record":
 		return nil
@@ -66,6 +67,7 @@ func (a *attempt) possibleResults(c *caserun.Call) []any {
 	case "FindItems":
 		return recordedListItems(past)
 	}
+
 	past.Calendars = a.possibleCalendars()
 	return readOnce(a.search, fmt.Sprint(past.Activity, a.matched, c.Args), func() ([]any, error) {
 		return a.PastActivityResults(a.ctx, past)
@@ -122,12 +124,14 @@ func (a *attempt) possibleCalendars() (list []*calendar.Calendar) {
 	if next := slices.IndexFunc(a.events[a.matched:], carriesDeadline); next >= 0 {
 		versions = append(versions, payload[procedure.Clocked](a.events[a.matched+next]).Deadline.CalendarVersion)
 	}
+
 	for _, e := range slices.Backward(a.events[:a.matched]) {
 		if carriesDeadline(e) {
 			versions = append(versions, payload[procedure.Clocked](e).Deadline.CalendarVersion)
 			break
 		}
 	}
+
 	for _, version := range append(versions, "") {
 		cal := readOnce(a.search, "calendar "+version, func() (*calendar.Calendar, error) {
 			cal, err := a.Store.Calendar(a.ctx, version)
@@ -141,6 +145,7 @@ func (a *attempt) possibleCalendars() (list []*calendar.Calendar) {
 			list = append(list, cal)
 		}
 	}
+
 	return list
 }
 

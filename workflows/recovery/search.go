@@ -95,6 +95,7 @@ func (s *search) improve(best *attempt, spent func() bool) *attempt {
 			}
 		}
 	}
+
 	recent := max(0, len(best.choices)-recentChoices)
 	revise(best, best.choices[recent:], nil)
 	revise(best, slices.DeleteFunc(slices.Clone(best.choices[:recent]), func(c choice) bool { return !c.lasting }), nil)

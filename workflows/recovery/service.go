@@ -74,11 +74,13 @@ func (s *Service) compare(ctx context.Context, number string, whole bool) (recor
 	if last.Seq == 0 {
 		return record.Unrecorded, nil
 	}
+
 	closed := last.Type == procedure.CaseClosed
 	in, known, err := s.Inspector.Inside(ctx, number)
 	if err != nil {
 		return record.InStep, err
 	}
+
 	var p record.Progress
 	if in.Running() {
 		if p, err = s.Inspector.Progress(ctx, in, last.Seq, whole); err != nil {
@@ -87,6 +89,7 @@ func (s *Service) compare(ctx context.Context, number string, whole bool) (recor
 		if p.Damaged && !closed {
 			return record.Damaged, nil
 		}
+
 		// its sender records the events, unless the record has lost the command
 		if p.Later != "" && p.Reached && !closed {
 			if _, err := s.Store.Command(ctx, p.Later); procedure.AsError(err) != nil {
@@ -95,6 +98,7 @@ func (s *Service) compare(ctx context.Context, number string, whole bool) (recor
 				return record.InStep, err
 			}
 		}
+
 		if !p.Reached || (p.Type != "" && (p.Type != last.Type || !p.At.Truncate(time.Microsecond).Equal(last.At))) {
 			if closed {
 				return record.Outlived, nil
@@ -102,9 +106,11 @@ func (s *Service) compare(ctx context.Context, number string, whole bool) (recor
 			return record.Behind, nil
 		}
 	}
+
 	if closed || (in.Running() && p.Recorded <= last.Seq) {
 		return record.InStep, nil
 	}
+
 	switch last, err = s.Store.LastWorkflowEvent(ctx, number); { // the case may have gone on meanwhile
 	case err != nil || last.Type == procedure.CaseClosed || (in.Running() && p.Recorded <= last.Seq):
 		return record.InStep, err
@@ -113,6 +119,7 @@ func (s *Service) compare(ctx context.Context, number string, whole bool) (recor
 	case known:
 		return record.Ended, nil
 	}
+
 	return record.Missing, nil
 }
 
@@ -142,6 +149,7 @@ func (b *Batch) Recover(ctx context.Context, number string) error {
 	if err != nil {
 		return err
 	}
+
 	if c.detail != nil {
 		b.Logger.WarnContext(ctx, "a case cannot be replayed", "case", number, "status", c.why, "error", c.detail)
 	}
@@ -151,10 +159,12 @@ func (b *Batch) Recover(ctx context.Context, number string) error {
 	if why := cmp.Or(c.why, c.doubt); why != nil || b.dry {
 		return why
 	}
+
 	c.filing.Clock = b.Clock()
 	if err := b.Engine.Recover(ctx, c.filing, c.head, c.script); err != nil {
 		return err
 	}
+
 	if c.provisional { // that year's days off may have been loaded since
 		cal, err := b.Store.Calendar(ctx, "")
 		if err != nil {
@@ -165,6 +175,7 @@ func (b *Batch) Recover(ctx context.Context, number string) error {
 			Outgoing: caserun.Outgoing{To: number, Name: procedure.CalendarSignal, Payload: news},
 		})
 	}
+
 	b.signals = append(append(b.signals, c.missed...), currentSignals(c.sent, false)...)
 	return nil
 }

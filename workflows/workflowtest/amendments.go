@@ -30,6 +30,7 @@ func (f *Family) AmendmentFaults(p procedure.Procedure, records [][]procedure.Ev
 	for _, b := range f.Procedures {
 		related = append(related, b.Declare())
 	}
+
 	waits := append([]string{procedure.WaitChild}, f.Procedures[p.Kind].SharedWaits...)
 	followed := map[string]bool{}
 	for _, events := range records {
@@ -47,6 +48,7 @@ func (f *Family) AmendmentFaults(p procedure.Procedure, records [][]procedure.Ev
 			}
 		}
 	}
+
 	for _, s := range p.Amendments() {
 		if !followed[s.Name] && !slices.Contains(f.ServerAmendments, s.Name) {
 			faults = append(faults, fmt.Sprintf("in no story does anything follow from the amendment %s", s.Name))
@@ -59,5 +61,6 @@ func (f *Family) AmendmentFaults(p procedure.Procedure, records [][]procedure.Ev
 			}
 		}
 	}
+
 	return faults
 }

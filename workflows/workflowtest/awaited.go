@@ -47,11 +47,13 @@ func AwaitedFaults(p procedure.Procedure, events []procedure.Event) (faults []st
 			closed := Payload[procedure.Waiting](e).Wait
 			open.Waits = slices.DeleteFunc(open.Waits, func(w record.Wait) bool { return w.Wait == closed })
 		}
+
 		rests := i+1 < len(events) && events[i+1].At.After(e.At)
 		required := slices.ContainsFunc(open.Tasks, func(t record.Task) bool { return !open.Optional(p, t) })
 		if rests && !required && len(open.Waits) == 0 {
 			fault("after event %d the case rests without a task or a wait", e.Seq)
 		}
 	}
+
 	return faults
 }

@@ -13,6 +13,7 @@ func TestConformance_NoticesAWaitWithoutADay(t *testing.T) {
 	event := func(when string, kind procedure.EventType, payload any) procedure.Event {
 		return procedure.NewEvent(kind, At(when), procedure.SystemEngine, "", payload)
 	}
+
 	wait := procedure.Waiting{Wait: "w", What: "reply", For: "回复", Outside: true}
 	require.Equal(t,
 		[]string{

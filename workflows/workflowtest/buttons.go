@@ -78,16 +78,19 @@ func (c *Harness) everything(currentProcedure procedure.Procedure, filing proced
 		stages = append(stages, s.Name)
 	}
 	people := []procedure.Actor{Clerk, Office, Operator, Director("0101"), Person("陈十", "XW", procedure.Admin)}
+
 	add := func(cmd procedure.Command, by ...procedure.Actor) {
 		for _, who := range by {
 			cmd.Actor = who
 			list = append(list, cmd)
 		}
 	}
+
 	over := map[string]procedure.Actor{} // who answered
 	for _, e := range c.Of(procedure.TaskAnswered) {
 		over[Payload[procedure.Answered](e).Task] = e.Actor
 	}
+
 	for _, o := range All[procedure.Opened](c, procedure.TaskOpened) {
 		holder := Person("某人", o.Holder.Unit, o.Holder.Role)
 		if o.Holder.User != "" {
@@ -97,6 +100,7 @@ func (c *Harness) everything(currentProcedure procedure.Procedure, filing proced
 		if who, answered := over[o.Task]; answered {
 			by = append(by, who)
 		}
+
 		target := procedure.Holder{Unit: "XW-ZFB", Role: procedure.GovernmentOffice}
 		for _, option := range append(
 			slices.Clone(o.Options),
@@ -107,6 +111,7 @@ func (c *Harness) everything(currentProcedure procedure.Procedure, filing proced
 				add(procedure.Command{Action: procedure.ActAnswer, Task: o.Task, Answer: option.Answer}, by...)
 			}
 		}
+
 		for _, a := range []procedure.Action{
 			procedure.ActTakeBack, procedure.ActRemoveSigner, procedure.ActUrge, procedure.ActRead,
 			procedure.ActEscalate, procedure.ActExtend, procedure.ActTransfer, procedure.ActDelegate,
@@ -114,6 +119,7 @@ func (c *Harness) everything(currentProcedure procedure.Procedure, filing proced
 		} {
 			add(procedure.Command{Action: a, Task: o.Task, Target: &target, Days: 1}, by...)
 		}
+
 		for _, s := range stages {
 			add(procedure.Command{
 				Action:   procedure.ActAnswer,
@@ -130,6 +136,7 @@ func (c *Harness) everything(currentProcedure procedure.Procedure, filing proced
 			}, Operator)
 		}
 	}
+
 	for _, a := range []procedure.Action{
 		procedure.ActWithdraw, procedure.ActTerminate, procedure.ActCopy, procedure.ActPause, procedure.ActResume,
 		procedure.ActComplain, procedure.ActSuspend, procedure.ActContinue, procedure.ActRepublish, procedure.ActRedate,
@@ -143,7 +150,9 @@ func (c *Harness) everything(currentProcedure procedure.Procedure, filing proced
 			Days:   1,
 		}, people...)
 	}
-	for _, s := range currentProcedure.Amendments() { // of other units the rows know too little: the case has the last word
+
+	// of other units the rows know too little: the case has the last word
+	for _, s := range currentProcedure.Amendments() {
 		seat := s.Decider(filing.Figures)
 		unit := filing.Initiator.Unit
 		if seat.Where != procedure.AtInitiator {
@@ -154,6 +163,7 @@ func (c *Harness) everything(currentProcedure procedure.Procedure, filing proced
 			Stage:  s.Name,
 		}, append(people, Person("某人", unit, seat.Role))...)
 	}
+
 	return list
 }
 
@@ -170,6 +180,7 @@ func (f *Family) questioned(t *testing.T, s Script) (c *Harness, said []asked) {
 		for _, scene := range s.Scenes {
 			moments = append(moments, At(scene.At))
 		}
+
 		for i, moment := range moments {
 			moment = moment.Add(time.Minute + time.Second)
 			c.RegisterDelayedCallback(func() {
@@ -185,6 +196,7 @@ func (f *Family) questioned(t *testing.T, s Script) (c *Harness, said []asked) {
 			}, moment.Sub(At(s.Start)))
 		}
 	})
+
 	return c, said
 }
 
@@ -215,6 +227,7 @@ func (f *Family) CheckButtons(t *testing.T, s Script) {
 	db := storetest.Open(t, storetest.WithIntakes(f.intakes()))
 	c, said := f.questioned(t, s)
 	require.NotEmpty(t, said)
+
 	done, asked, admitted := 0, 0, 0
 	for _, then := range said {
 		_, err := db.Append(t.Context(), s.Filing.Case, c.Events[done:then.events])
@@ -226,6 +239,7 @@ func (f *Family) CheckButtons(t *testing.T, s Script) {
 		require.NoError(t, err)
 		desk.Waits, err = db.CaseWaits(t.Context(), s.Filing.Case)
 		require.NoError(t, err)
+
 		page := desk.Snapshot(def, clocks, then.at)
 		page.Figures = s.Filing.Figures
 		for i, cmd := range then.questions {
@@ -239,6 +253,7 @@ func (f *Family) CheckButtons(t *testing.T, s Script) {
 				then.at.Format(time.DateTime), where(desk, cmd.Task), describe(cmd))
 		}
 	}
+
 	require.Positive(t, admitted)
 	t.Logf("%d questions, %d of them with the answer yes", asked, admitted)
 }

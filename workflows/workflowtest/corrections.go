@@ -35,18 +35,21 @@ func (s Slip) assess(c *Harness, cmd procedure.Command) procedure.Command {
 		Since:  1,
 		Ballot: s.Ballot,
 	}
+
 	cmd.Correction = &procedure.Correction{
 		CorrectedFields: fields,
 		Base:            c.Head(),
 		FactsBefore:     s.Before,
 		Rework:          s.Rework,
 	}
+
 	cmd.Amended = &procedure.Amended{Title: "更正以后", Facts: SetFacts(s.Before, s.Right)}
 	if s.Confirmer.User != "" {
 		confirmer := AsConfirmer(s.Confirmer)
 		confirmer.Review = s.Review
 		cmd.Correction.Confirmers = []procedure.Confirmer{confirmer}
 	}
+
 	return cmd
 }
 
@@ -89,12 +92,14 @@ func (s Script) AskedAgain(name string, n int) Script {
 		Right:  map[string]any{"title": "更正以后"},
 		Rework: AskingAgain(answer.Stage),
 	}
+
 	corrected := title.Corrected(answer.Shifted(10 * time.Minute)).WithCommands(func(cmd *procedure.Command) {
 		cmd.Correction.Notices = []procedure.Posted{
 			{What: procedure.NoticeOfCorrection, Title: "更正公告", Text: "名称有误，现予更正。", Signed: "示例单位"},
 		}
 		cmd.Correction.Copies = []procedure.Copied{{To: Holder(procedure.Supervision, "XW-DC"), Why: "内容已更正"}}
 	})
+
 	again := answer
 	again.At = answer.Shifted(20 * time.Minute)
 	return s.Branch(name, corrected.At, procedure.Terminated, corrected, again,

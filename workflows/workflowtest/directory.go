@@ -60,6 +60,7 @@ func (c *Harness) Holders(_ context.Context, q record.HolderQuery) ([]procedure.
 	case procedure.AtNamed:
 		units = q.Seat.Units.Codes()
 	}
+
 	var out []procedure.Holder
 	for _, u := range units {
 		out = append(out, Holder(q.Seat.Role, u))

@@ -67,6 +67,7 @@ func (c *Harness) Task(stage, unit string) procedure.Opened {
 	defer c.Mu.Unlock()
 	ended := map[string]bool{}
 	var found []procedure.Opened
+
 	for _, e := range c.Events {
 		switch e.Type {
 		case procedure.TaskAnswered:
@@ -77,6 +78,7 @@ func (c *Harness) Task(stage, unit string) procedure.Opened {
 			delete(ended, Payload[procedure.Tasked](e).Task)
 		}
 	}
+
 	for _, e := range c.Events {
 		if e.Type == procedure.TaskOpened {
 			o := Payload[procedure.Opened](e)
@@ -85,6 +87,7 @@ func (c *Harness) Task(stage, unit string) procedure.Opened {
 			}
 		}
 	}
+
 	require.NotEmpty(c.T, found, "no open task of %s at %s", stage, unit)
 	return found[0]
 }
@@ -119,6 +122,7 @@ func (c *Harness) LastIsClose(by procedure.Actor) procedure.Outcome {
 			delete(open, Payload[procedure.Dropped](e).Task)
 		}
 	}
+
 	require.Empty(c.T, open, "tasks open after the end")
 	return Payload[procedure.Closed](last).Outcome
 }

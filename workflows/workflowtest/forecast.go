@@ -58,12 +58,14 @@ func (f *Family) checkForecasts(t *testing.T, s Script) {
 		require.NoError(t, err)
 		Golden(t, "forecast-"+s.Name, ForecastText(future))
 	}
+
 	var rests []int
 	for n := 1; n < len(c.Events); n++ {
 		if c.Events[n].At.Sub(c.Events[n-1].At) > time.Hour {
 			rests = append(rests, n)
 		}
 	}
+
 	for some := range slices.Chunk(rests, len(rests)/2+1) {
 		n := some[len(some)-1]
 		future, err := f.Foresee(t.Context(), c, s.Filing, n, c.Events[n-1].At.Add(time.Minute))

@@ -87,6 +87,7 @@ func New(t TestingT, start string) *Harness {
 		Cal:                     calendar.Official(),
 		ListVersion:             2,
 	}
+
 	c.SetStartTime(At(start))
 	c.SetTestTimeout(time.Minute)
 	c.SetWorkerOptions(worker.Options{DeadlockDetectionTimeout: DeadlockTimeout})
@@ -108,6 +109,7 @@ func (c *Harness) Append(_ context.Context, number string, events []procedure.Ev
 		c.early = events[0].Seq // once: a case that insists is broken
 		return 0, procedure.Errorf(procedure.Invalid, record.CodeGap, "记录的序号不连续")
 	}
+
 	for _, e := range events {
 		if e.Seq <= int64(len(c.Events)) {
 			continue
@@ -120,6 +122,7 @@ func (c *Harness) Append(_ context.Context, number string, events []procedure.Ev
 		}
 		c.Events = append(c.Events, e)
 	}
+
 	return int64(len(c.Events)), nil
 }
 
@@ -132,10 +135,12 @@ func SampleFiling() procedure.Filing {
 	if err != nil {
 		panic(err)
 	}
+
 	figures := map[string]int64{}
 	for k, f := range pack.Figures {
 		figures[k] = f.Value
 	}
+
 	return procedure.Filing{
 		Case:      "XW-ZR-2026-014",
 		Kind:      "admission",
@@ -200,6 +205,7 @@ func (c *Harness) Deliver(cmd procedure.Command, then func(*Reply)) {
 	if cmd.Head == 0 {
 		cmd.Head = c.Head()
 	}
+
 	c.Unanswered++
 	c.commands = append(c.commands, cmd)
 	c.UpdateWorkflow(procedure.ActUpdate, fmt.Sprintf("update-%d", c.Sent), &Reply{
@@ -269,12 +275,14 @@ func (c *Harness) Play(wf caserun.Func, f procedure.Filing) procedure.Outcome {
 	c.OnSignalExternalWorkflow(mock.Anything, mock.Anything, "", procedure.JoinSignal, mock.Anything).Return(c.hearJoin)
 	c.ExecuteWorkflow(string(f.Kind), f)
 	require.True(c.T, c.IsWorkflowCompleted())
+
 	c.Must(c.GetWorkflowError())
 	var o procedure.Outcome
 	c.Must(c.GetWorkflowResult(&o))
 	require.Empty(c.T, c.Broken)
 	require.Zero(c.T, c.planned, "the case ended before everything scheduled had happened")
 	require.Zero(c.T, c.Unanswered, "commands without a reply")
+
 	c.RequireReplay(wf, f)
 	return o
 }

@@ -80,6 +80,7 @@ func (f *Family) chosenHistories(t *testing.T) (newest, earlier []string) {
 			earlier = append(earlier, file)
 		}
 	}
+
 	return newest, earlier
 }
 

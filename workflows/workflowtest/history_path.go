@@ -35,11 +35,13 @@ func pathOf(t *testing.T, history *historypb.History) string {
 		last := len(lines) - 1
 		lines[last] = append(lines[last], pathItems(t, e)...)
 	}
+
 	var path strings.Builder
 	for _, items := range lines {
 		slices.Sort(items)
 		path.WriteString(strings.Join(items, ", ") + "\n")
 	}
+
 	return path.String()
 }
 

@@ -30,6 +30,7 @@ func TestPathOf(t *testing.T) {
 		require.True(t, found, from)
 		return pathOf(t, history)
 	}
+
 	kept := pathWith(t, "", "")
 	for name, c := range map[string]struct {
 		from, to string

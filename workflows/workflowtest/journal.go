@@ -54,12 +54,14 @@ func (c *Harness) RecordedMoves(f procedure.Filing) (procedure.Filing, []caserun
 		}
 		moves = append(moves, more...)
 	}
+
 	for i, m := range moves {
 		if m.CommandID != "" {
 			n := slices.IndexFunc(c.commands, func(cmd procedure.Command) bool { return cmd.ID == m.CommandID })
 			moves[i].Command = &c.commands[n]
 		}
 	}
+
 	return f, moves, events
 }
 

@@ -56,6 +56,7 @@ func (c *Harness) Ledger() *Ledger {
 	if c.read == nil {
 		c.read = &Ledger{Tasks: map[string]*LedgerTask{}, commands: map[string]int{}, clocks: map[string]string{}}
 	}
+
 	l := c.read
 	for ; l.next < len(c.Events); l.next++ {
 		e := c.Events[l.next]
@@ -70,6 +71,7 @@ func (c *Harness) Ledger() *Ledger {
 		}
 		l.read(e)
 	}
+
 	return l
 }
 
@@ -175,6 +177,7 @@ func (l *Ledger) answered(e procedure.Event, p procedure.Answered) {
 	case !t.Holder.IsHeldBy(e.Actor):
 		l.fault(e, "not competent for %s", t.Holder.Title())
 	}
+
 	if t.sign == procedure.All && t.Parent == "" {
 		for _, o := range l.Order {
 			if o != t && o.Parent == "" && o.Stage == t.Stage && o.round == t.round && o.state == "answered" &&
@@ -183,5 +186,6 @@ func (l *Ledger) answered(e procedure.Event, p procedure.Answered) {
 			}
 		}
 	}
+
 	t.state, t.by = "answered", e.Actor
 }

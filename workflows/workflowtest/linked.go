@@ -25,17 +25,20 @@ func (k *LinkedCases) OpenCase(_ context.Context, o procedure.Opening) (procedur
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	k.Opened = append(k.Opened, o)
+
 	child := procedure.Child{
 		Key:  o.Key,
 		Kind: o.Kind,
 		Name: cmp.Or(map[string]string{"party": "社区党组织换届选举", "committee": "居委会换届选举"}[o.Key], "居民委员会换届选举"),
 	}
+
 	switch o.Kind {
 	case "party":
 		child.Name = "社区党组织换届选举"
 	case "grant-project":
 		child.Name = "创投项目"
 	}
+
 	switch {
 	case k.FailingOpens > 0:
 		k.FailingOpens--
@@ -45,6 +48,7 @@ func (k *LinkedCases) OpenCase(_ context.Context, o procedure.Opening) (procedur
 	default:
 		child.Case = "XW-" + o.Key
 	}
+
 	return child, nil
 }
 

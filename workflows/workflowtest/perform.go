@@ -31,11 +31,13 @@ func (f *Family) PerformOnce(t *testing.T, s Script) *Harness {
 	first := entry.(*firstPlay)
 	first.Lock()
 	defer first.Unlock()
+
 	if first.played == nil {
 		c := f.Perform(t, s)
 		first.played = &Harness{Events: c.Events, commands: c.commands, Cal: c.Cal, Vacant: c.Vacant, Street: c.Street}
 	}
 	c := first.played
+
 	return &Harness{
 		T:        t,
 		Events:   slices.Clone(c.Events),
@@ -60,6 +62,7 @@ func (f *Family) PlayScenes(c *Harness, s Script) {
 	c.T.Helper()
 	f.prepareFakes(c, s)
 	c.registerFake(c)
+
 	for i, scene := range s.Scenes {
 		act := func() {
 			if scene.long {
@@ -82,6 +85,7 @@ func (f *Family) PlayScenes(c *Harness, s Script) {
 			c.Later(time.Duration(i+1)*time.Minute, act)
 		}
 	}
+
 	require.Equal(c.T, s.State, c.Play(f.Workflows[s.Filing.Kind], s.Filing).State)
 }
 

@@ -174,6 +174,7 @@ func (c *Harness) Command(m Move) procedure.Command {
 		case len(among) == 0:
 			among = l.Order
 		}
+
 		t := among[m.task%len(among)]
 		cmd.Task, cmd.Actor = t.ID, Someone(t.Holder, m.colleague)
 		cmd.Answer = t.Options[m.option%len(t.Options)].Answer
@@ -189,12 +190,14 @@ func (c *Harness) Command(m Move) procedure.Command {
 		}, m.action):
 			cmd.Actor, cmd.Days = Ops, 1+m.option
 		}
+
 		for _, o := range l.Order {
 			if o.Parent == t.ID {
 				cmd.Removed = o.ID
 			}
 		}
 	}
+
 	if m.stranger {
 		cmd.Actor = Person("路人", "XW-TJJ", procedure.Auditor)
 	}

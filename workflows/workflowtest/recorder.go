@@ -119,6 +119,7 @@ func moveUnreleased(t *testing.T) {
 	t.Helper()
 	files, err := filepath.Glob(historyFile(Unreleased, "*", 1))
 	require.NoError(t, err)
+
 	targets := map[string]string{}
 	for _, file := range files {
 		base := filepath.Base(file)
@@ -127,6 +128,7 @@ func moveUnreleased(t *testing.T) {
 		}
 		targets[file] = filepath.Join(HistoriesFolder, *Release, base)
 	}
+
 	for file, target := range targets {
 		require.NoFileExists(t, target)
 		require.NoError(t, os.MkdirAll(filepath.Dir(target), 0o755))
@@ -230,6 +232,7 @@ func (r *recording) playScene(number string, s Scene) {
 	if s.Signal != "" {
 		r.signal(s.Signal, s.News)
 	}
+
 	for _, cmd := range s.Acts(r.Harness) {
 		r.Sent++
 		cmd.ID, cmd.Case, cmd.Head = fmt.Sprint("command-", r.Sent), number, r.Head()
@@ -240,6 +243,7 @@ func (r *recording) playScene(number string, s Scene) {
 			Args:         []any{cmd},
 			WaitForStage: client.WorkflowUpdateStageCompleted,
 		})
+
 		r.Must(err)
 		var reply procedure.Reply
 		err = update.Get(r.ctx, &reply)
@@ -247,10 +251,12 @@ func (r *recording) playScene(number string, s Scene) {
 			r.Refused(s.Refused)(err)
 			continue
 		}
+
 		require.NoError(r.T, err, "%s: %+v", s.At, cmd)
 		_, err = r.Append(r.ctx, number, reply.Events)
 		r.Must(err)
 	}
+
 	r.rest()
 }
 

@@ -56,6 +56,7 @@ func (s Script) WithFacts(from string, facts map[string]any) Script {
 	if from == "" {
 		s.Filing.Facts = SetFacts(s.Filing.Facts, facts)
 	}
+
 	s.Scenes = slices.Clone(s.Scenes)
 	for i, c := range s.Scenes {
 		if c.At < from {
@@ -69,6 +70,7 @@ func (s Script) WithFacts(from string, facts map[string]any) Script {
 			}
 		})
 	}
+
 	return s
 }
 

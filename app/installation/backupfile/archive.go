@@ -112,11 +112,13 @@ func Write(ctx context.Context, to, passphrase string, fill func(*Writer) error)
 	if passphrase == "" && strings.HasSuffix(to, ".age") {
 		return nil, errors.New("文件名以 .age 结尾，却没有设置 GONGZHI_BACKUP_PASSPHRASE，没有备份")
 	}
+
 	scratch, err := NewScratch(filepath.Dir(to))
 	if err != nil {
 		return nil, err
 	}
 	defer scratch.Remove()
+
 	name := filepath.Join(scratch.Dir, "backup")
 	f, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
 	if err != nil {
@@ -125,6 +127,7 @@ func Write(ctx context.Context, to, passphrase string, fill func(*Writer) error)
 	if err := errors.Join(writeArchive(f, passphrase, scryptCost, fill), f.Sync(), f.Close()); err != nil {
 		return nil, err
 	}
+
 	a, err := Open(ctx, name, passphrase)
 	if err != nil {
 		return nil, fmt.Errorf("写出的文件读不回来：%w", err)
@@ -132,6 +135,7 @@ func Write(ctx context.Context, to, passphrase string, fill func(*Writer) error)
 	if err := errors.Join(a.Close(), requireAbsent(to)); err != nil {
 		return nil, err
 	}
+
 	return a.Manifest, durable.Rename(name, to)
 }
 
@@ -159,6 +163,7 @@ func writeArchive(file io.Writer, passphrase string, cost int, fill func(*Writer
 		}
 		to, finish = encrypting, encrypting.Close
 	}
+
 	w := &Writer{Manifest: Manifest{Format: format, Members: map[string]Member{}}, zip: zip.NewWriter(to)}
 	if err := fill(w); err != nil {
 		return err
@@ -167,6 +172,7 @@ func writeArchive(file io.Writer, passphrase string, cost int, fill func(*Writer
 	if err != nil {
 		return err
 	}
+
 	err = w.Add(manifestName, func(to io.Writer) error { _, err := to.Write(append(text, '\n')); return err })
 	if err != nil {
 		return err
@@ -176,6 +182,7 @@ func writeArchive(file io.Writer, passphrase string, cost int, fill func(*Writer
 			return err
 		}
 	}
+
 	return nil
 }
 

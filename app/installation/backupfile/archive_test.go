@@ -45,6 +45,7 @@ func TestMembersAreComparedWithTheManifest(t *testing.T) {
 		file := repacked(t, change)
 		return readArchive(t.Context(), bytes.NewReader(file), int64(len(file)), "")
 	}
+
 	for want, change := range map[string]func(map[string]string){
 		"a：与清单不符":        func(m map[string]string) { m["a"] = "示例內容" },
 		"c：与清单不符":        func(m map[string]string) { m["c"] = "" },
@@ -56,6 +57,7 @@ func TestMembersAreComparedWithTheManifest(t *testing.T) {
 		_, err := open(change)
 		require.ErrorContains(t, err, want)
 	}
+
 	a, err := open(func(m map[string]string) { m["files/"] = "" })
 	require.NoError(t, err, "the control")
 	require.Len(t, a.Manifest.Members, 2)

@@ -53,6 +53,7 @@ func ReadEngine(ctx context.Context, t Tables, namespace string) (*Engine, error
 	if err := CheckStartable(ctx, t); err != nil {
 		return nil, err
 	}
+
 	err := t.QueryRowContext(ctx, "SELECT id FROM namespaces WHERE name = $1", namespace).Scan(&e.namespace)
 	if errors.Is(err, sql.ErrNoRows) {
 		return nil, fmt.Errorf("里面没有命名空间 %s", namespace)
@@ -60,6 +61,7 @@ func ReadEngine(ctx context.Context, t Tables, namespace string) (*Engine, error
 	if err != nil {
 		return nil, err
 	}
+
 	const createdOrRunning = "state IN (1, 2)" // WorkflowExecutionState; a paused workflow is running too
 	rows, err := t.QueryContext(ctx,
 		"SELECT workflow_id, shard_id, run_id FROM current_executions WHERE namespace_id = $1 AND "+createdOrRunning,
@@ -69,6 +71,7 @@ func ReadEngine(ctx context.Context, t Tables, namespace string) (*Engine, error
 		return nil, err
 	}
 	defer rows.Close()
+
 	for rows.Next() {
 		var id string
 		var r run
@@ -77,6 +80,7 @@ func ReadEngine(ctx context.Context, t Tables, namespace string) (*Engine, error
 		}
 		e.running[id] = r
 	}
+
 	return e, rows.Err()
 }
 
@@ -89,16 +93,19 @@ func (e *Engine) ReadHistory(
 	if !running {
 		return nil, ErrNotRunning
 	}
+
 	var state []byte
 	var end int64
 	err := e.tables.QueryRowContext(ctx, `SELECT data, next_event_id FROM executions
-		WHERE shard_id = $1 AND namespace_id = $2 AND workflow_id = $3 AND run_id = $4`, r.shard, e.namespace, workflow, r.id).Scan(&state, &end)
+		WHERE shard_id = $1 AND namespace_id = $2 AND workflow_id = $3 AND run_id = $4`, r.shard, e.namespace,
+		workflow, r.id).Scan(&state, &end)
 	if errors.Is(err, sql.ErrNoRows) {
 		return nil, ErrNotRunning
 	}
 	if err != nil {
 		return nil, err
 	}
+
 	// The server's types are not imported, for their weight. The fields are WorkflowExecutionInfo.version_histories,
 	// .histories and .branch_token, which is a HistoryBranch: tree_id, branch_id, ancestors. After a reset the history
 	// begins in the ancestors.
@@ -110,6 +117,7 @@ func (e *Engine) ReadHistory(
 			return nil, err
 		}
 	}
+
 	if err := h.readBranch(ctx, field(token, 2), end); err != nil {
 		return nil, err
 	}
@@ -136,6 +144,7 @@ func (h *history) readBranch(ctx context.Context, branchID []byte, end int64) er
 	if err != nil || err2 != nil {
 		return ErrDamaged
 	}
+
 	rows, err := h.tables.QueryContext(ctx, `SELECT node_id, -txn_id, data FROM history_node
 		WHERE shard_id = $1 AND tree_id = $2 AND branch_id = $3 AND node_id >= $4 AND node_id < $5 ORDER BY node_id, txn_id`,
 		h.shard, tree[:], branch[:], h.next, end)
@@ -143,6 +152,7 @@ func (h *history) readBranch(ctx context.Context, branchID []byte, end int64) er
 		return err
 	}
 	defer rows.Close()
+
 	for rows.Next() {
 		var node, txnID int64
 		var data []byte
@@ -152,11 +162,13 @@ func (h *history) readBranch(ctx context.Context, branchID []byte, end int64) er
 		if txnID < h.txnID {
 			continue
 		}
+
 		h.txnID = txnID
 		var batch historypb.History
 		if node != h.next || proto.Unmarshal(data, &batch) != nil || len(batch.GetEvents()) == 0 {
 			return ErrDamaged
 		}
+
 		for _, event := range batch.GetEvents() {
 			if event.GetEventId() != h.next || event.GetEventType() == enumspb.EVENT_TYPE_UNSPECIFIED {
 				return ErrDamaged
@@ -168,6 +180,7 @@ func (h *history) readBranch(ctx context.Context, branchID []byte, end int64) er
 			h.next++
 		}
 	}
+
 	if err := rows.Err(); err != nil || h.next == end {
 		return err
 	}

@@ -20,6 +20,7 @@ func TestFindReadsTheWholeHistory(t *testing.T) {
 		return protowire.AppendBytes(protowire.AppendTag(nil, number, protowire.BytesType), value)
 	}
 	ancestor := protowire.AppendVarint(protowire.AppendTag(in(1, []byte(former.String())), 3, protowire.VarintType), 5)
+
 	token := append(append(in(1, []byte(tree.String())), in(2, []byte(current.String()))...), in(3, ancestor)...)
 	for change, want := range map[string]error{
 		"SELECT 1":                                               nil,
@@ -41,6 +42,7 @@ func TestFindReadsTheWholeHistory(t *testing.T) {
 		exec("CREATE TABLE history_node (shard_id, tree_id, branch_id, node_id, txn_id, data)")
 		exec("CREATE TABLE executions (shard_id, namespace_id, workflow_id, run_id, next_event_id, data)")
 		exec("INSERT INTO executions VALUES (1, x'01', 'w', x'01', 9, ?)", in(54, in(2, in(1, token))))
+
 		for _, n := range []struct {
 			branch     uuid.UUID
 			first, txn int64
@@ -55,6 +57,7 @@ func TestFindReadsTheWholeHistory(t *testing.T) {
 			require.NoError(t, err)
 			exec("INSERT INTO history_node VALUES (1, ?, ?, ?, ?, ?)", tree[:], n.branch[:], n.first, -n.txn, data)
 		}
+
 		exec(change)
 		_, err = (&Engine{
 			tables:    db,
@@ -72,8 +75,10 @@ func TestStartable(t *testing.T) {
 		db, err := sql.Open("sqlite", ":memory:")
 		require.NoError(t, err)
 		db.SetMaxOpenConns(1)
-		_, err = db.Exec(`CREATE TABLE shards AS SELECT x'0801' AS data; CREATE TABLE namespaces AS SELECT * FROM shards;
-			CREATE TABLE cluster_metadata_info AS SELECT * FROM shards`)
+		_, err = db.Exec(
+			`CREATE TABLE shards AS SELECT x'0801' AS data; CREATE TABLE namespaces AS SELECT * FROM shards;
+			CREATE TABLE cluster_metadata_info AS SELECT * FROM shards`,
+		)
 		require.NoError(t, err)
 		if table != "" {
 			_, err = db.Exec("UPDATE " + table + " SET data = x'ffffffff'")

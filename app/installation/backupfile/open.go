@@ -53,10 +53,12 @@ func readArchive(ctx context.Context, file io.ReaderAt, size int64, passphrase s
 	if err != nil {
 		return nil, err
 	}
+
 	z, err := zip.NewReader(file, size)
 	if err != nil {
 		return nil, fmt.Errorf("不是完整的备份：%w", err)
 	}
+
 	a := &Archive{}
 	for _, f := range z.File {
 		switch {
@@ -75,12 +77,14 @@ func readArchive(ctx context.Context, file io.ReaderAt, size int64, passphrase s
 			}
 		}
 	}
+
 	if err := a.verify(ctx); err != nil {
 		if ctx.Err() != nil {
 			return nil, fmt.Errorf("没有读完：%w", ctx.Err())
 		}
 		return nil, fmt.Errorf("已经损坏：%w", err)
 	}
+
 	return a, nil
 }
 
@@ -101,10 +105,12 @@ func decrypt(file io.ReaderAt, size int64, passphrase string) (io.ReaderAt, int6
 	if passphrase == "" {
 		return nil, 0, errors.New("是加密的，请用 GONGZHI_BACKUP_PASSPHRASE_FILE 给出口令")
 	}
+
 	identity, err := age.NewScryptIdentity(passphrase)
 	if err != nil {
 		return nil, 0, err
 	}
+
 	plain, size, err := age.DecryptReaderAt(file, size, identity)
 	switch {
 	case errors.As(err, new(*age.NoIdentityMatchError)):
@@ -112,6 +118,7 @@ func decrypt(file io.ReaderAt, size int64, passphrase string) (io.ReaderAt, int6
 	case err != nil:
 		return nil, 0, fmt.Errorf("不是完整的备份：%w", err)
 	}
+
 	return plain, size, nil
 }
 
@@ -136,11 +143,13 @@ func (a *Archive) verify(ctx context.Context) error {
 	if err != nil || a.Manifest == nil {
 		return err
 	}
+
 	for _, name := range slices.Sorted(maps.Keys(a.Manifest.Members)) {
 		if !seen[name] {
 			return fmt.Errorf("缺少清单上的 %s", name)
 		}
 	}
+
 	return nil
 }
 

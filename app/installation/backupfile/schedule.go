@@ -40,11 +40,13 @@ func (s *Schedule) Tick(ctx context.Context, now time.Time) (name string, _ erro
 	if !s.isDue(now) {
 		return "", nil
 	}
+
 	s.tried = now
 	stem, extension := filepath.Join(s.Dir, namePrefix+now.In(calendar.Zone).Format(nameTime)), ".zip"
 	if s.Encrypted {
 		extension += ".age"
 	}
+
 	unchecked := stem + uncheckedTag + extension
 	err := s.Take(ctx, unchecked)
 	switch {
@@ -54,6 +56,7 @@ func (s *Schedule) Tick(ctx context.Context, now time.Time) (name string, _ erro
 	case err != nil: // the newest is kept: it may be all that there is of today
 		return "", errors.Join(err, s.prune(true, 1, now))
 	}
+
 	if err := durable.Rename(unchecked, stem+extension); err != nil {
 		return "", err
 	}

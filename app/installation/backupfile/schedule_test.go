@@ -20,6 +20,7 @@ func TestSchedule(t *testing.T) {
 	for _, name := range others {
 		require.NoError(t, os.WriteFile(filepath.Join(dir, name), nil, 0o600))
 	}
+
 	var check error
 	started := func() *Schedule {
 		return &Schedule{
@@ -31,6 +32,7 @@ func TestSchedule(t *testing.T) {
 			},
 		}
 	}
+
 	s := started()
 	tick := func(at string, failure error, want ...string) {
 		t.Helper()
@@ -43,6 +45,7 @@ func TestSchedule(t *testing.T) {
 		}
 		require.ElementsMatch(t, append(want, others...), names(t, dir))
 	}
+
 	tick("07 02:00", nil, "07-020000") // the one that was missed
 	tick("07 02:29", nil, "07-020000")
 	tick("07 02:30", nil, "07-020000", "07-023000")

@@ -29,6 +29,7 @@ func NewScratch(parent string) (*Scratch, error) {
 			removeAbandoned(filepath.Join(parent, e.Name()))
 		}
 	}
+
 	dir, err := os.MkdirTemp(parent, ScratchPrefix)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
@@ -36,10 +37,12 @@ func NewScratch(parent string) (*Scratch, error) {
 	case err != nil:
 		return nil, fmt.Errorf("目录 %s 不能写入：%w", parent, errors.Unwrap(err))
 	}
+
 	lock, err := os.Open(dir)
 	if err != nil {
 		return nil, errors.Join(err, os.Remove(dir))
 	}
+
 	// where there are no locks, nobody gets one to remove the folder either
 	_ = syscall.Flock(int(lock.Fd()), syscall.LOCK_EX)
 	return &Scratch{Dir: dir, lock: lock}, nil

@@ -56,6 +56,7 @@ func Snapshot(ctx context.Context, into string, files ...string) error {
 			return fmt.Errorf("%s 读不出来：%w", file, err)
 		}
 	}
+
 	lock := conns[len(files)]
 	if _, err := lock.ExecContext(ctx, "BEGIN IMMEDIATE"); err != nil {
 		return fmt.Errorf("没能让 %s 的写入停一瞬：%w", files[0], err)
@@ -65,9 +66,11 @@ func Snapshot(ctx context.Context, into string, files ...string) error {
 			return fmt.Errorf("%s 读不出来：%w", file, err)
 		}
 	}
+
 	if _, err := lock.ExecContext(ctx, "ROLLBACK"); err != nil {
 		return err
 	}
+
 	for i, file := range files {
 		to, err := filepath.Abs(filepath.Join(into, filepath.Base(file)))
 		if err == nil {
@@ -80,6 +83,7 @@ func Snapshot(ctx context.Context, into string, files ...string) error {
 			return fmt.Errorf("%s 复制不出来：%w", file, err)
 		}
 	}
+
 	return nil
 }
 
@@ -92,6 +96,7 @@ func copyPages(ctx context.Context, conn any, to string) error {
 	if !ok {
 		return errors.New("the SQLite driver has no online backup")
 	}
+
 	b, err := source.NewBackup(fileURI(to) + "?_pragma=journal_mode(OFF)&_pragma=synchronous(OFF)")
 	if err != nil {
 		return err
@@ -101,6 +106,7 @@ func copyPages(ctx context.Context, conn any, to string) error {
 			err = ctx.Err()
 		}
 	}
+
 	return cmp.Or(err, b.Finish()) // Finish releases the backup, so it runs after an error too
 }
 

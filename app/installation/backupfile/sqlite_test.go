@@ -18,12 +18,14 @@ func TestSnapshotsAreOfOneMoment(t *testing.T) {
 	t.Parallel()
 	dir := filepath.Join(t.TempDir(), "a ?#%b")
 	require.NoError(t, os.Mkdir(dir, 0o700))
+
 	open := func(dir, name string) *sql.DB {
 		db, err := OpenSQLite(filepath.Join(dir, name))
 		require.NoError(t, err)
 		t.Cleanup(func() { require.NoError(t, db.Close()) })
 		return db
 	}
+
 	var live []*sql.DB
 	for _, name := range []string{"engine", "record"} {
 		require.NoError(t, os.WriteFile(filepath.Join(dir, name), nil, 0o600))
@@ -32,6 +34,7 @@ func TestSnapshotsAreOfOneMoment(t *testing.T) {
 		require.NoError(t, err)
 		live = append(live, db)
 	}
+
 	var over atomic.Bool
 	var writer sync.WaitGroup
 	writer.Go(func() {
@@ -42,6 +45,7 @@ func TestSnapshotsAreOfOneMoment(t *testing.T) {
 	})
 	defer writer.Wait()
 	defer over.Store(true)
+
 	for counts := map[int]bool{}; len(counts) < 5; {
 		into := t.TempDir()
 		require.NoError(t, Snapshot(t.Context(), into, filepath.Join(dir, "record"), filepath.Join(dir, "engine")))

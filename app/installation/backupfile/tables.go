@@ -14,8 +14,10 @@ type Tables interface {
 
 // Count returns the numbers of cases, events, accounts and attachments in the program's database.
 func Count(ctx context.Context, record Tables) (c Counts, _ error) {
-	err := record.QueryRowContext(ctx, `SELECT (SELECT count(*) FROM cases), (SELECT count(*) FROM cases WHERE open), (SELECT count(*) FROM events),
-		(SELECT count(*) FROM users), (SELECT count(*) FROM attachments)`).Scan(&c.Cases, &c.OpenCases, &c.Events, &c.Accounts, &c.Attachments)
+	err := record.QueryRowContext(ctx,
+		`SELECT (SELECT count(*) FROM cases), (SELECT count(*) FROM cases WHERE open), (SELECT count(*) FROM events),
+		(SELECT count(*) FROM users), (SELECT count(*) FROM attachments)`,
+	).Scan(&c.Cases, &c.OpenCases, &c.Events, &c.Accounts, &c.Attachments)
 	return c, err
 }
 

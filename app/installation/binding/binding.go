@@ -53,10 +53,12 @@ func Relate(ctx context.Context, s *stores.Store, insp *engine.Inspector) (Relat
 	if err != nil {
 		return Unused, err
 	}
+
 	var running []record.Opened
 	if err := insp.EachOpen(ctx, func(o record.Opened) { running = append(running, o) }); err != nil {
 		return Unused, err
 	}
+
 	if len(running) == 0 { // closed cases identify it too
 		closed, err := insp.BegunSince(ctx, time.Unix(0, 0))
 		if err != nil {
@@ -66,6 +68,7 @@ func Relate(ctx context.Context, s *stores.Store, insp *engine.Inspector) (Relat
 			running = append(running, record.Opened{Case: number})
 		}
 	}
+
 	// the engine lists its oldest last
 	for _, o := range append(recorded, running[max(0, len(running)-sampleSize):]...) {
 		id, err := insp.FiledBy(ctx, o.Case)
@@ -79,12 +82,14 @@ func Relate(ctx context.Context, s *stores.Store, insp *engine.Inspector) (Relat
 			return Own, err
 		}
 	}
+
 	switch {
 	case len(running) > 0:
 		return Foreign, nil
 	case len(recorded) > 0:
 		return Empty, nil
 	}
+
 	return Unused, nil
 }
 
@@ -112,6 +117,7 @@ func refuseEngine(ctx context.Context, cfg config.Config, s *stores.Store, id st
 	if err != nil {
 		return err
 	}
+
 	recovering, _, err := s.Setting(ctx, RecoveringSetting)
 	if err != nil {
 		return err
@@ -120,6 +126,7 @@ func refuseEngine(ctx context.Context, cfg config.Config, s *stores.Store, id st
 	if err != nil {
 		return err
 	}
+
 	switch {
 	case r == Foreign:
 	case kept == MovingEngine:
@@ -127,6 +134,7 @@ func refuseEngine(ctx context.Context, cfg config.Config, s *stores.Store, id st
 	case id == recovering:
 		r = HalfRecovered
 	}
+
 	return Refusal(cfg, r, open)
 }
 
@@ -156,6 +164,7 @@ func Refusal(cfg config.Config, r Relation, open int64) error {
 		replace = "把现在的 temporal.db 连同 -wal、-shm 两个文件移走"
 		command = "gongzhi recover --data " + dir
 	}
+
 	rebuild := "执行 " + command + "（先加 --dry-run 看一遍），在办的办件就按记录重建，接着办理。"
 	text := fmt.Sprintf("流程引擎是空的，不是这个数据库原来用的那一个，程序不启动。数据库里有 %d 件在办的办件，记录都在。%s引擎的数据确实丢了的，%s",
 		open, check, rebuild)
@@ -171,6 +180,7 @@ func Refusal(cfg config.Config, r Relation, open int64) error {
 	case HalfMoved:
 		text = "从单机搬过来还没有搬完，程序不启动。请在原来的机器上用原来的设置再执行一次 gongzhi move。"
 	}
+
 	return fmt.Errorf("%s（%w）", text, ErrWrongEngine)
 }
 

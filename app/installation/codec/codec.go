@@ -84,11 +84,13 @@ func (s *Sealer) Decode(in []*commonpb.Payload) ([]*commonpb.Payload, error) {
 			out[i] = p
 			continue
 		}
+
 		id := p.Metadata["key"]
 		aead, has := s.keys[string(id)]
 		if !has {
 			return nil, fmt.Errorf("payload is encrypted with key %s, this program has %s", id, s.ID)
 		}
+
 		n := aead.NonceSize()
 		if len(p.Data) < n {
 			return nil, errors.New("payload is too short")
@@ -97,6 +99,7 @@ func (s *Sealer) Decode(in []*commonpb.Payload) ([]*commonpb.Payload, error) {
 		if err != nil {
 			return nil, fmt.Errorf("payload: %w", err)
 		}
+
 		out[i] = new(commonpb.Payload)
 		if err := proto.Unmarshal(plain, out[i]); err != nil {
 			return nil, err
@@ -113,6 +116,7 @@ func Converters(key string) (converter.DataConverter, converter.FailureConverter
 			DataConverter: converter.GetDefaultDataConverter(),
 		}, temporal.GetDefaultFailureConverter(), nil
 	}
+
 	s, err := NewSealer(key)
 	if err != nil {
 		return nil, nil, err

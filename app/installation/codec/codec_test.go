@@ -52,10 +52,12 @@ func TestCodecServer(t *testing.T) {
 	require.NoError(t, err)
 	at := httptest.NewServer(h)
 	defer at.Close()
+
 	data, _, err := Converters(key)
 	require.NoError(t, err)
 	sealed, err := data.ToPayloads("摸底登记")
 	require.NoError(t, err)
+
 	for origin, may := range map[string]bool{
 		"":                            true,
 		"http://console.example:8233": true,
@@ -83,6 +85,7 @@ func TestStopping(t *testing.T) {
 	require.NoError(t, err)
 	plain, err := converter.GetDefaultDataConverter().ToPayloads(7)
 	require.NoError(t, err)
+
 	for _, key := range []string{strings.Repeat("cd", 32), ""} {
 		data, _, err := Converters(key)
 		require.NoError(t, err)
@@ -94,6 +97,7 @@ func TestStopping(t *testing.T) {
 		require.Panics(t, func() { _ = inside.FromPayload(sealed.Payloads[0], &text) })
 		require.Error(t, inside.FromPayloads(plain, &text), "what is only of another kind is an error, as ever")
 	}
+
 	var text string
 	require.NoError(t, sealing.(workflow.ContextAware).WithWorkflowContext(nil).FromPayloads(sealed, &text))
 	require.Equal(t, "申报", text)

@@ -28,6 +28,7 @@ func codecHandler(keys, consoleURL string) (http.Handler, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	console, err := url.Parse(consoleURL)
 	if err != nil {
 		return nil, fmt.Errorf("GONGZHI_TEMPORAL_UI_URL：%w", err)
@@ -37,6 +38,7 @@ func codecHandler(keys, consoleURL string) (http.Handler, error) {
 		mux.Handle("POST "+path, http.MaxBytesHandler(converter.NewPayloadCodecHTTPHandler(decodeOnly{s}), 64<<20))
 		mux.HandleFunc("OPTIONS "+path, func(http.ResponseWriter, *http.Request) {})
 	}
+
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if origin := r.Header.Get("Origin"); origin != "" {
 			if origin != console.Scheme+"://"+console.Host {
@@ -56,6 +58,7 @@ func Serve(ctx context.Context, out io.Writer, keys, consoleURL, address string)
 	if err != nil {
 		return err
 	}
+
 	l, err := net.Listen("tcp", address)
 	if err != nil {
 		return err
@@ -63,6 +66,7 @@ func Serve(ctx context.Context, out io.Writer, keys, consoleURL, address string)
 	fmt.Fprintf(out, "解码服务：http://%s\n", l.Addr())
 	s := &http.Server{Handler: h, ReadTimeout: time.Minute}
 	defer context.AfterFunc(ctx, func() { _ = s.Close() })()
+
 	if err := s.Serve(l); !errors.Is(err, http.ErrServerClosed) {
 		return err
 	}

@@ -35,10 +35,12 @@ func (b BackupSettings) Schedule() (*backupfile.Schedule, error) {
 	if err != nil {
 		errs = append(errs, errors.New("GONGZHI_BACKUP_AT 是每天备份的北京时间，应写作 02:30"))
 	}
+
 	keep, err := strconv.Atoi(cmp.Or(b.Keep, "7"))
 	if err != nil || keep < 1 || keep > 1000 {
 		errs = append(errs, errors.New("GONGZHI_BACKUP_KEEP 是保留几份备份：1 至 1000"))
 	}
+
 	return &backupfile.Schedule{
 		Dir:       b.Dir,
 		At:        time.Duration(at.Hour())*time.Hour + time.Duration(at.Minute())*time.Minute,

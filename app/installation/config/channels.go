@@ -23,6 +23,7 @@ func (c Config) Senders(log *slog.Logger) (map[notify.Channel]notify.Sender, cha
 		}
 		senders[notify.Mail] = m
 	}
+
 	if c.SMTPPace != "" && c.MailsPerMinute() < 1 {
 		errs = append(errs, errors.New("GONGZHI_SMTP_PER_MINUTE 须为正整数"))
 	}
@@ -31,6 +32,7 @@ func (c Config) Senders(log *slog.Logger) (map[notify.Channel]notify.Sender, cha
 	if allowed.Any() {
 		senders[notify.Webhook] = channel.NewWebhook(allowed, time.Now)
 	}
+
 	sms, err := c.newSMSSender(allowed)
 	if sms != nil {
 		senders[notify.SMS] = sms

@@ -28,6 +28,7 @@ func (c Config) Check(server, worker bool) error {
 	if c.RecordDays != "" && c.AuditRetention() < minAuditDays*24*time.Hour {
 		errs = append(errs, fmt.Errorf("GONGZHI_RECORD_DAYS 是管理记录保存的天数：%d（六个月）至 36500", minAuditDays))
 	}
+
 	_, _, sendersErr := c.Senders(nil)
 	return errors.Join(append(errs,
 		checkSwitch("GONGZHI_PLAIN_HTTP", c.PlainHTTP),

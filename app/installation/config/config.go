@@ -194,6 +194,7 @@ func Load(getenv func(string) string) (Config, error) {
 		if file == "" {
 			continue
 		}
+
 		content, err := os.ReadFile(file)
 		text := strings.TrimSpace(string(content))
 		switch {
@@ -209,6 +210,7 @@ func Load(getenv func(string) string) (Config, error) {
 			*v.value = text
 		}
 	}
+
 	c.normalize()
 	return c, errors.Join(errs...)
 }

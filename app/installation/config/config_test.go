@@ -49,6 +49,7 @@ func TestCheck(t *testing.T) {
 		BallotKey:       strings.Repeat("0a", 32),
 	}
 	require.NoError(t, good.Check(true, true))
+
 	for name, spoil := range map[string]func(*Config){
 		"GONGZHI_DATABASE_URL":            func(c *Config) { c.DatabaseURL = "" },
 		"GONGZHI_BLOB_URL":                func(c *Config) { c.BlobURL = "" },
@@ -70,6 +71,7 @@ func TestCheck(t *testing.T) {
 		spoil(&bad)
 		require.ErrorContains(t, bad.Check(true, true), name)
 	}
+
 	worker := good
 	worker.BlobURL, worker.Listen, worker.TrustedProxies, worker.Witnesses = "", "", "nginx", "checkpoints"
 	require.NoError(t, worker.Check(false, true), "a worker does not read the settings of a server")
@@ -98,6 +100,7 @@ func TestBackupSettings(t *testing.T) {
 	require.Equal(t, 185*time.Minute, s.At)
 	require.Equal(t, 14, s.Keep)
 	require.NoError(t, BackupSettings{AlertHours: "0"}.check())
+
 	for name, b := range map[string]BackupSettings{
 		"DIR":         {Dir: "backup"},
 		"AT":          {At: "24:00"},
@@ -107,6 +110,7 @@ func TestBackupSettings(t *testing.T) {
 	} {
 		require.ErrorContains(t, b.check(), "GONGZHI_BACKUP_"+name+" ")
 	}
+
 	_, err = Load(func(name string) string {
 		return map[string]string{"GONGZHI_BACKUP_PASSPHRASE_FILE": os.DevNull}[name]
 	})
@@ -120,6 +124,7 @@ func TestWitnessesAreFoldersAllowedHostsAndMailAddresses(t *testing.T) {
 		SMTPAddress:  "mail.example.cn:25",
 		Witnesses:    "/w, https://witness.example/votes,示例街道 <jie@example.cn>",
 	}
+
 	list, err := c.WitnessList()
 	require.NoError(t, err)
 	require.Equal(t, []Witness{
@@ -127,11 +132,13 @@ func TestWitnessesAreFoldersAllowedHostsAndMailAddresses(t *testing.T) {
 		{Name: "https://witness.example/votes", URL: "https://witness.example/votes"},
 		{Name: "示例街道 <jie@example.cn>", Mail: "jie@example.cn"},
 	}, list)
+
 	for _, c.Witnesses = range []string{
 		"https://elsewhere.example/", "http://witness.example/", "checkpoints", "jie@",
 	} {
 		require.ErrorContains(t, errorOf(c.WitnessList()), "GONGZHI_WITNESSES", c.Witnesses)
 	}
+
 	require.ErrorContains(t, errorOf(Config{Witnesses: "jie@example.cn"}.WitnessList()), "GONGZHI_SMTP_ADDRESS")
 }
 

@@ -21,6 +21,7 @@ func (c *Config) normalize() {
 			*value = rewrite(*value)
 		}
 	}
+
 	apply(NormalizeListen, &c.Listen, &c.MetricsListen)
 	apply(normalizeAddress, &c.PublicURL, &c.TemporalAddress, &c.TemporalUIURL, &c.SMTPAddress, &c.SMTPHello,
 		&c.SMS.URL, &c.OIDC.Issuer, &c.Workplace.API, &c.Workplace.OldAPI, &c.Workplace.Authorize)
@@ -35,6 +36,7 @@ func (c *Config) normalize() {
 	apply(withoutUnit("封"), &c.SMTPPace)
 	apply(withoutUnit("次"), &c.Workplace.MonthlyCalls)
 	c.Witnesses = separateItems(c.Witnesses, looksLikeWitness)
+
 	c.NoticeNumbers = separateItems(strings.ReplaceAll(c.NoticeNumbers, "＝", "="), func(item string) bool {
 		return strings.Contains(item, "=")
 	})

@@ -37,6 +37,7 @@ func (t TemporalAccess) TLSConfig() (*tls.Config, error) {
 	if err := checkSwitch("GONGZHI_TEMPORAL_TLS", t.TLS); err != nil {
 		return nil, err
 	}
+
 	c := &tls.Config{MinVersion: tls.VersionTLS12}
 	if t.CA != "" {
 		c.RootCAs = x509.NewCertPool()
@@ -44,6 +45,7 @@ func (t TemporalAccess) TLSConfig() (*tls.Config, error) {
 			return nil, errors.New("GONGZHI_TEMPORAL_CA 不是 PEM 格式的证书；文件的路径请写在 GONGZHI_TEMPORAL_CA_FILE")
 		}
 	}
+
 	if t.Cert+t.Key != "" {
 		own, err := tls.X509KeyPair([]byte(t.Cert), []byte(t.Key))
 		if err != nil {
@@ -51,6 +53,7 @@ func (t TemporalAccess) TLSConfig() (*tls.Config, error) {
 		}
 		c.Certificates = []tls.Certificate{own}
 	}
+
 	return c, nil
 }
 
@@ -61,6 +64,7 @@ func (c Config) Dial(namespace string, log *slog.Logger, instrument func(*client
 	if err != nil {
 		return nil, err
 	}
+
 	// The engine is near and messages are small: packing them costs more than sending them.
 	plain := client.ConnectionOptions{GrpcCompression: &client.GrpcCompressionNone{}}
 	o := client.Options{
@@ -74,6 +78,7 @@ func (c Config) Dial(namespace string, log *slog.Logger, instrument func(*client
 	if o.ConnectionOptions.TLS, err = c.TemporalAccess.TLSConfig(); err != nil {
 		return nil, err
 	}
+
 	// gRPC follows HTTPS_PROXY, and a proxy cannot find a service of Compose or Kubernetes
 	if hasNoDomain(c.TemporalAddress) {
 		o.ConnectionOptions.DialOptions = []grpc.DialOption{grpc.WithNoProxy()}
@@ -84,11 +89,13 @@ func (c Config) Dial(namespace string, log *slog.Logger, instrument func(*client
 	if instrument != nil {
 		instrument(&o)
 	}
+
 	connected, err := client.Dial(o)
 	if err != nil {
 		return nil, fmt.Errorf("连不上流程引擎 %s，原因请用 doctor 命令查（GONGZHI_TEMPORAL_ADDRESS）：%w",
 			c.TemporalAddress, err)
 	}
+
 	return connected, nil
 }
 

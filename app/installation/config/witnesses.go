@@ -44,6 +44,7 @@ func (c Config) WitnessList() ([]Witness, error) {
 		}
 		list = append(list, w)
 	}
+
 	return list, errors.Join(errs...)
 }
 

@@ -19,6 +19,7 @@ func TestAStoreAtAnAddressByNumber(t *testing.T) {
 	} {
 		t.Setenv(name, value)
 	}
+
 	for endpoint, want := range map[string]bool{
 		"http://10.0.0.5:9000":                 true,
 		"https://[fd00::5]":                    true,
@@ -28,12 +29,14 @@ func TestAStoreAtAnAddressByNumber(t *testing.T) {
 	} {
 		require.Equal(t, want, needsPathStyle(endpoint), endpoint)
 	}
+
 	s3 := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if !strings.HasPrefix(r.URL.Path, "/files/") {
 			w.WriteHeader(http.StatusBadRequest)
 		}
 	}))
 	defer s3.Close()
+
 	bucket, err := Open(t.Context(), "s3://files?region=here&endpoint="+s3.URL, outbound.Proxy{})
 	require.NoError(t, err)
 	require.NoError(t, Probe(t.Context(), bucket))

@@ -38,12 +38,14 @@ func Open(ctx context.Context, address string, proxy outbound.Proxy) (*blob.Buck
 	if u.Scheme == "" {
 		return nil, errors.New("GONGZHI_BLOB_URL 的开头要有 file:// 或 s3://，目录写作 file:///var/lib/…")
 	}
+
 	q := u.Query()
 	unlessSaid := func(name, value string) {
 		if !q.Has(name) {
 			q.Set(name, value)
 		}
 	}
+
 	switch {
 	case u.Scheme == "file":
 		unlessSaid("no_tmp_dir", "true")
@@ -56,11 +58,13 @@ func Open(ctx context.Context, address string, proxy outbound.Proxy) (*blob.Buck
 			unlessSaid("use_path_style", "true")
 		}
 	}
+
 	u.RawQuery = q.Encode()
 	bucket, err := blob.OpenBucket(ctx, u.String())
 	if err != nil {
 		return nil, err
 	}
+
 	configureS3(bucket, proxy)
 	return bucket, nil
 }
@@ -93,6 +97,7 @@ func (b Blobs) Put(ctx context.Context, key string, content []byte, contentType 
 	ctx, discard := context.WithCancel(ctx)
 	defer discard()
 	var file *os.File
+
 	w, err := b.Bucket.NewWriter(ctx, key, &blob.WriterOptions{
 		ContentType: cmp.Or(contentType, "application/octet-stream"),
 		BeforeWrite: func(as func(any) bool) error { as(&file); return nil },
@@ -100,12 +105,14 @@ func (b Blobs) Put(ctx context.Context, key string, content []byte, contentType 
 	if err != nil {
 		return err
 	}
+
 	if _, err = w.Write(content); err == nil && file != nil {
 		err = file.Sync()
 	}
 	if err != nil {
 		discard()
 	}
+
 	if err = cmp.Or(err, w.Close()); err != nil || file == nil {
 		return err
 	}

@@ -38,6 +38,7 @@ func TestChangedFile(t *testing.T) {
 	bucket, err := Open(t.Context(), "file://"+folder, outbound.Proxy{})
 	require.NoError(t, err)
 	defer func() { require.NoError(t, bucket.Close()) }()
+
 	const key = "982d9e3eb996f559e633f4d194def3761d909f5a3b647d1a851fead67c32c9d1" // SHA-256 of text
 	require.NoError(t, Blobs{Bucket: bucket}.Put(t.Context(), key, []byte("text"), "text/plain"))
 	content, err := Blobs{Bucket: bucket}.Open(t.Context(), key)
@@ -58,12 +59,14 @@ func TestAStoreWithoutAmazonsChecksums(t *testing.T) {
 	} {
 		t.Setenv(name, value)
 	}
+
 	s3 := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.Header.Get("X-Amz-Checksum-Crc32")+r.Header.Get("X-Amz-Trailer") != "" {
 			w.WriteHeader(http.StatusBadRequest)
 		}
 	}))
 	defer s3.Close()
+
 	for more, works := range map[string]bool{"": true, "&request_checksum_calculation=when_supported": false} {
 		bucket, err := Open(t.Context(), "s3://files?region=here&use_path_style=true&endpoint="+s3.URL+more,
 			outbound.Proxy{})
@@ -82,11 +85,13 @@ func TestAnUploadCarriesItsMD5(t *testing.T) {
 	} {
 		t.Setenv(name, value)
 	}
+
 	sums := make(chan string, 1)
 	s3 := httptest.NewServer(http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
 		sums <- r.Header.Get("Content-MD5")
 	}))
 	defer s3.Close()
+
 	bucket, err := Open(t.Context(), "s3://files?region=here&endpoint="+s3.URL, outbound.Proxy{})
 	require.NoError(t, err)
 	defer bucket.Close()

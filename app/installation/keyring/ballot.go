@@ -75,6 +75,7 @@ func checkOverriddenFile(ctx context.Context, k Keys, s Settings) error {
 	if k.BallotKey == "" {
 		return nil
 	}
+
 	kept, err := ReadFingerprints(ctx, s, BallotSetting)
 	if err != nil {
 		return err
@@ -83,6 +84,7 @@ func checkOverriddenFile(ctx context.Context, k Keys, s Settings) error {
 	if err != nil {
 		return err
 	}
+
 	inFile, _ := BallotFingerprints(Keys{BallotKeyFile: k.BallotKeyFile}) // an unreadable file offers no key
 	if !slices.ContainsFunc(kept.MissingIndexes(given), func(i int) bool { return slices.Contains(inFile, kept[i]) }) {
 		return nil
@@ -99,6 +101,7 @@ func BuildRing(keys []seal.Key, publics []string, kept Prints) seal.Ring {
 	if len(required) == 0 || !slices.Contains(publics, required[0]) {
 		return seal.Ring{}
 	}
+
 	keys, publics = WithRetired(keys, publics, kept)
 	var oldest seal.Key
 	place := 0
@@ -107,9 +110,11 @@ func BuildRing(keys []seal.Key, publics []string, kept Prints) seal.Ring {
 			oldest, place = keys[slices.Index(publics, public)], i
 		}
 	}
+
 	if place == 0 {
 		return seal.Ring{Keys: keys, First: oldest}
 	}
+
 	// The first key was given up. No other may take its place, because cases name the others by ids that the
 	// first does not have.
 	substitute := oldest.For("gongzhi substitute for the first key 1")
@@ -122,6 +127,7 @@ func ReadBallotKeys(k Keys) (keys []seal.Key, publics []string, _ error) {
 	if k.BallotKey != "" {
 		return ParseBallotKeys(k.BallotKey)
 	}
+
 	text, err := os.ReadFile(k.BallotKeyFile)
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
@@ -129,6 +135,7 @@ func ReadBallotKeys(k Keys) (keys []seal.Key, publics []string, _ error) {
 	case err != nil:
 		return nil, nil, fmt.Errorf("表决密钥：%w", err)
 	}
+
 	if keys, publics, err = ParseBallotKeys(string(text)); err != nil {
 		return nil, nil, fmt.Errorf("%s 已经损坏，请从备份恢复；确实丢了的，把它移走，再看命令 key give-up ballot：%w",
 			k.BallotKeyFile, err)

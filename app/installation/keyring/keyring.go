@@ -176,11 +176,13 @@ func GiveUp(ctx context.Context, k Keys, s keyStore, name string, confirmed bool
 	if err != nil {
 		return "", err
 	}
+
 	if kind.Setting == BallotSetting {
 		if err := checkOverriddenFile(ctx, k, s); err != nil {
 			return "", err
 		}
 	}
+
 	kept, err := ReadFingerprints(ctx, s, kind.Setting)
 	if err != nil {
 		return "", err
@@ -189,6 +191,7 @@ func GiveUp(ctx context.Context, k Keys, s keyStore, name string, confirmed bool
 	if err != nil {
 		return "", err
 	}
+
 	lost := kept.MissingIndexes(given)
 	if lost == nil {
 		return "", fmt.Errorf("这个数据库用过的%s都在，没有要放弃的", kind.Title)
@@ -198,6 +201,7 @@ func GiveUp(ctx context.Context, k Keys, s keyStore, name string, confirmed bool
 			fmt.Errorf("用过的 %d 个%s里缺少 %d 个。放弃以后：%s\n这一步不能撤销。请先在备份和设置里找；确实丢了的，停下所有程序，加 --yes 再执行一次。现在没有改动",
 				len(kept.Required()), kind.Title, len(lost), kind.Loss)
 	}
+
 	for _, i := range lost { // the audit entry first: no key is given up without one
 		entry := record.AuditEntry{
 			Kind:    record.AuditOperation,
@@ -213,6 +217,7 @@ func GiveUp(ctx context.Context, k Keys, s keyStore, name string, confirmed bool
 			return "", err
 		}
 	}
+
 	return fmt.Sprintf("已放弃 %d 个%s，并写入管理记录。%s", len(lost), kind.Title, kind.Loss), nil
 }
 

@@ -42,6 +42,7 @@ func CheckPayloadKey(
 	if key == "" && len(kept.Required()) > 0 {
 		return ErrNoPayloadKey
 	}
+
 	if len(kept) == 0 {
 		held, err := input(ctx)
 		if err != nil {
@@ -51,6 +52,7 @@ func CheckPayloadKey(
 			return err
 		}
 	}
+
 	if key != "" {
 		_, err = checkAndRegisterKeys(ctx, PayloadSetting, PayloadFingerprints(key), s, ErrOtherPayloadKey)
 	}

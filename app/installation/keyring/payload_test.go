@@ -29,6 +29,7 @@ func TestPayloadKeyIsKept(t *testing.T) {
 		require.NoError(t, err)
 		return p
 	}
+
 	for name, c := range map[string]struct {
 		kept string // fingerprint
 		held *commonpb.Payload
@@ -62,6 +63,7 @@ func TestPayloadKeyIsKept(t *testing.T) {
 			require.Empty(t, db.settings, name)
 		}
 	}
+
 	require.NotContains(t, Fingerprint(one), one[:8])
 }
 
@@ -75,6 +77,7 @@ func TestPayloadKeyChanges(t *testing.T) {
 		"3",
 		strings.Repeat("ef", 32),
 	)
+
 	db := &fakeSecrets{settings: map[string]string{}}
 	var written []*commonpb.Payload
 	for _, start := range []struct {

@@ -185,6 +185,7 @@ func (c *backupCheck) reportRecordOnly(ctx context.Context, tables backupfile.Ta
 		c.addError("记录读不出来：%w", err)
 		return
 	}
+
 	c.printf("流程引擎：不在备份里，没有核对。恢复以后，%d 件在办的办件要%s", len(open), c.rebuildAdvice())
 	searched, err := backupfile.CasesWithoutInputs(ctx, tables)
 	if err != nil { // a cluster that has not been migrated yet lacks the table
@@ -194,9 +195,11 @@ func (c *backupCheck) reportRecordOnly(ctx context.Context, tables backupfile.Ta
 		c.printf("注意：其中 %d 件是升级以前发起的，没有记下重建要用的经过，不一定能重建：%s。%s",
 			len(searched), joinFirstTen(searched), dryRunAdvice)
 	}
+
 	if err != nil {
 		return
 	}
+
 	switch long, err := backupfile.CasesWithManyInputs(ctx, tables, record.ManyInputs); {
 	case err != nil:
 		c.addError("记录读不出来：%w", err)
@@ -220,10 +223,12 @@ func (c *backupCheck) checkEngine(ctx context.Context, record, tables backupfile
 		c.addError("记录读不出来：%w", err)
 		return
 	}
+
 	data, _, err := codec.Converters(c.cfg.PayloadKey)
 	if err != nil { // checkKeys reports it
 		data, _, _ = codec.Converters("")
 	}
+
 	var missing, damaged, behind, locked []string
 	sealed := 0
 	e, err := backupfile.ReadEngine(ctx, tables, c.cfg.TemporalNamespace)
@@ -239,6 +244,7 @@ func (c *backupCheck) checkEngine(ctx context.Context, record, tables backupfile
 				behind = append(behind, open[i])
 			}
 		}
+
 		switch {
 		case errors.Is(reading, backupfile.ErrNotRunning):
 			missing = append(missing, open[i])
@@ -253,6 +259,7 @@ func (c *backupCheck) checkEngine(ctx context.Context, record, tables backupfile
 			}
 		}
 	}
+
 	switch {
 	case err != nil:
 		c.addError("流程引擎的数据不能用：%w。%d 件在办的办件要%s", err, len(open), c.rebuildAdvice())
@@ -263,6 +270,7 @@ func (c *backupCheck) checkEngine(ctx context.Context, record, tables backupfile
 	case len(damaged)+len(behind) == 0:
 		c.printf("流程引擎：历史从头读到尾，%d 件在办的办件都在它的数据里", len(open))
 	}
+
 	if len(behind) > 0 {
 		c.addError("%d 件在办的办件里，有 %d 件在流程引擎里的进度比记录旧：%s。它们要%s",
 			len(open), len(behind), joinFirstTen(behind), c.rebuildAdvice())
@@ -271,6 +279,7 @@ func (c *backupCheck) checkEngine(ctx context.Context, record, tables backupfile
 		c.addError("%d 件在办的办件里，有 %d 件在流程引擎里的历史残缺或者读不出来：%s。它们要%s",
 			len(open), len(damaged), joinFirstTen(damaged), c.rebuildAdvice())
 	}
+
 	switch {
 	case sealed == 0, c.cfg.PayloadKey == "" && c.keysOptional:
 	case len(locked) > 0:

@@ -93,6 +93,7 @@ func writeAndCheckCluster(ctx context.Context, out io.Writer, cfg config.Config,
 	} else if cfg.TemporalDatabaseURL == "" {
 		return errors.New("没有设置 GONGZHI_TEMPORAL_DATABASE_URL。Temporal 由别人备份的，请加 --record-only")
 	}
+
 	if err := cfg.Backup.CheckPassphrase(); err != nil {
 		return err
 	}
@@ -101,11 +102,13 @@ func writeAndCheckCluster(ctx context.Context, out io.Writer, cfg config.Config,
 		return err
 	}
 	defer bucket.Close()
+
 	if err := datadir.CheckBackupDir(cfg.BlobURL, filepath.Dir(to)); err != nil {
 		return wrapBackupNotWritten(ctx, err)
 	}
 	var moment dump.Moment
 	defer moment.Close()
+
 	m, err := backupfile.Write(ctx, to, cfg.Backup.Passphrase, func(w *backupfile.Writer) error {
 		w.Manifest.Version = config.Version()
 		w.Manifest.Shape = backupfile.Cluster
@@ -117,6 +120,7 @@ func writeAndCheckCluster(ctx context.Context, out io.Writer, cfg config.Config,
 	if err != nil {
 		return wrapBackupNotWritten(ctx, err)
 	}
+
 	c := &backupCheck{out: out, cfg: cfg, rebuild: "gongzhi-server recover", keysOptional: true}
 	c.printManifest(m)
 	err = moment.Query(ctx, cfg.DatabaseURL, func(record *sql.Tx) error {
@@ -134,6 +138,7 @@ func writeAndCheckCluster(ctx context.Context, out io.Writer, cfg config.Config,
 	if err != nil {
 		c.addError("数据库读不出来：%w", err)
 	}
+
 	c.printf("没有核对记录链，也没有试着装入数据库：这两项在恢复演练时做")
 	if !recordOnly && cfg.TemporalVisibilityURL == "" {
 		c.printf("没有设置 GONGZHI_TEMPORAL_VISIBILITY_URL：引擎的 visibility 在别处的，不在这份备份里")
@@ -212,20 +217,24 @@ func addDumps(ctx context.Context, w *backupfile.Writer, cfg config.Config, mome
 		}
 		addresses, files = append(addresses, d.address), append(files, d.file)
 	}
+
 	if err := moment.Take(ctx, cfg.TemporalDatabaseURL, addresses); err != nil {
 		return err
 	}
+
 	err := moment.Query(ctx, cfg.DatabaseURL, func(record *sql.Tx) error {
 		return w.Manifest.FillFromDatabase(ctx, record)
 	})
 	if err != nil {
 		return fmt.Errorf("GONGZHI_DATABASE_URL 的记录读不出来：%w", err)
 	}
+
 	for i, file := range files {
 		if err := w.Add(file, func(to io.Writer) error { return moment.Write(ctx, addresses[i], to) }); err != nil {
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -240,11 +249,13 @@ func addBucket(ctx context.Context, w *backupfile.Writer, bucket *blob.Bucket) e
 		if err != nil {
 			return fmt.Errorf("附件读不出来：%w", err)
 		}
+
 		name := datadir.FilesFolder + "/" + o.Key
 		if w.Has(name) || isTransient(o.Key) || strings.HasSuffix(name, "/") ||
 			strings.Contains(name, backupfile.ScratchPrefix) {
 			continue
 		}
+
 		r, err := bucket.NewReader(ctx, o.Key, nil)
 		if gcerrors.Code(err) == gcerrors.NotFound { // erased meanwhile
 			continue
@@ -266,15 +277,18 @@ func RestoreCluster(ctx context.Context, out io.Writer, cfg config.Config, from 
 		return err
 	}
 	defer bucket.Close()
+
 	a, err := backupfile.Open(ctx, from, cfg.Backup.Passphrase)
 	if err != nil {
 		return fmt.Errorf("没有恢复：%w", err)
 	}
 	defer a.Close()
+
 	into, err := findRestoreTargets(ctx, out, cfg, a)
 	if err != nil {
 		return err
 	}
+
 	err = a.Each(ctx, func(name string, r io.Reader) error {
 		if key, isFile := strings.CutPrefix(name, datadir.FilesFolder+"/"); isFile {
 			if there, err := bucket.Exists(ctx, key); err != nil || there {
@@ -291,17 +305,20 @@ func RestoreCluster(ctx context.Context, out io.Writer, cfg config.Config, from 
 		}
 		return dump.Restore(ctx, into[name], r)
 	})
+
 	c := &backupCheck{out: out, cfg: cfg, rebuild: "gongzhi-server recover"}
 	if err == nil {
 		c.printManifest(a.Manifest)
 		err = c.prepareAndCheckCluster(ctx, a.Manifest, into[engineDump])
 	}
+
 	if err != nil {
 		return fmt.Errorf("没有恢复完，请排除原因，换空库重来：%w", err)
 	}
 	if err := c.restoreVerdict(ctx, "装入的数据", "先删掉装入的这几个库，再新建空库"); err != nil {
 		return err
 	}
+
 	c.printf("已恢复，以上核验都通过")
 	return nil
 }
@@ -317,6 +334,7 @@ func findRestoreTargets(
 	case !a.Has(recordDump):
 		return nil, fmt.Errorf("里面没有 %s，不是本系统的备份", recordDump)
 	}
+
 	into := map[string]string{}
 	for _, d := range databasesOf(cfg) {
 		switch {
@@ -336,6 +354,7 @@ func findRestoreTargets(
 			into[d.file] = d.address
 		}
 	}
+
 	return into, nil
 }
 
@@ -347,6 +366,7 @@ func (c *backupCheck) prepareAndCheckCluster(ctx context.Context, m *backupfile.
 		return err
 	}
 	defer record.Close()
+
 	c.checkCounts(ctx, record, m)
 	err = c.migrateAndCheckStore(ctx, c.cfg.DatabaseURL, func(s *stores.Store) {
 		c.recordRestore(ctx, s, m)
@@ -361,6 +381,7 @@ func (c *backupCheck) prepareAndCheckCluster(ctx context.Context, m *backupfile.
 		c.reportRecordOnly(ctx, record)
 		return nil
 	}
+
 	engine, err := sql.Open("pgx", engineAt)
 	if err != nil {
 		return err

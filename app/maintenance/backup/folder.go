@@ -56,6 +56,7 @@ func (f Folder) writeAndCheck(ctx context.Context, out io.Writer, to string, rec
 	if err := datadir.CheckBackupDir(datadir.FilesURL(f.Dir), filepath.Dir(to)); err != nil {
 		return wrapBackupNotWritten(ctx, err)
 	}
+
 	databases := []string{filepath.Join(f.Dir, datadir.RecordFile), filepath.Join(f.Dir, datadir.EngineFile)}
 	if recordOnly {
 		databases = databases[:1]
@@ -65,6 +66,7 @@ func (f Folder) writeAndCheck(ctx context.Context, out io.Writer, to string, rec
 			databases[1], err,
 		)
 	}
+
 	if err := checkFreeSpace(f.Dir, databases); err != nil {
 		return err
 	}
@@ -73,6 +75,7 @@ func (f Folder) writeAndCheck(ctx context.Context, out io.Writer, to string, rec
 		return err
 	}
 	defer stage.Remove()
+
 	m, err := backupfile.Write(ctx, to, f.Config.Backup.Passphrase, func(w *backupfile.Writer) error {
 		w.Manifest.Version = config.Version()
 		w.Manifest.Shape = backupfile.OneMachine
@@ -84,6 +87,7 @@ func (f Folder) writeAndCheck(ctx context.Context, out io.Writer, to string, rec
 	if err != nil {
 		return wrapBackupNotWritten(ctx, err)
 	}
+
 	c := f.newCheck(out, stage.Dir, "gongzhi recover")
 	c.keysOptional = !f.HasKeys
 	c.printManifest(m)
@@ -130,6 +134,7 @@ func (f Folder) addDatabases(ctx context.Context, w *backupfile.Writer, stage st
 	if err := backupfile.Snapshot(ctx, stage, databases...); err != nil {
 		return err
 	}
+
 	record, err := backupfile.OpenSQLite(filepath.Join(stage, datadir.RecordFile))
 	if err != nil {
 		return err
@@ -137,6 +142,7 @@ func (f Folder) addDatabases(ctx context.Context, w *backupfile.Writer, stage st
 	if err := errors.Join(w.Manifest.FillFromDatabase(ctx, record), record.Close()); err != nil {
 		return fmt.Errorf("%s 读不出来：%w", datadir.RecordFile, err)
 	}
+
 	key, err := os.ReadFile(filepath.Join(f.Dir, datadir.KeyFile))
 	if err == nil {
 		err = os.WriteFile(filepath.Join(stage, datadir.KeyFile), key, 0o600)
@@ -144,11 +150,13 @@ func (f Folder) addDatabases(ctx context.Context, w *backupfile.Writer, stage st
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return err
 	}
+
 	for _, name := range []string{datadir.RecordFile, datadir.EngineFile, datadir.KeyFile} {
 		if err := addFile(ctx, w, os.DirFS(stage), name); err != nil {
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -194,11 +202,13 @@ func (f Folder) Restore(ctx context.Context, out io.Writer, from string) error {
 				f.Dir, entries[0].Name())
 		}
 	}
+
 	a, err := backupfile.Open(ctx, from, f.Config.Backup.Passphrase)
 	if err != nil {
 		return fmt.Errorf("没有恢复：%w", err)
 	}
 	defer a.Close()
+
 	switch {
 	case a.Has(recordDump):
 		return fmt.Errorf(
@@ -207,17 +217,20 @@ func (f Folder) Restore(ctx context.Context, out io.Writer, from string) error {
 	case !a.Has(datadir.RecordFile):
 		return fmt.Errorf("没有恢复：%s 里没有 %s，不是本系统的备份", from, datadir.RecordFile)
 	}
+
 	if err := f.unpack(ctx, a, exists); err != nil {
 		return fmt.Errorf("没有恢复：%w", err)
 	}
 	c := f.newCheck(out, f.Dir, "gongzhi recover --data "+f.Dir)
 	c.printManifest(a.Manifest)
+
 	c.checkFolder(ctx, f.Dir, a.Manifest, func(s *stores.Store, _ backupfile.Tables) {
 		c.recordRestore(ctx, s, a.Manifest)
 		if err := integrity.VerifyAll(ctx, out, s, datadir.FilesURL(f.Dir), outbound.Proxy{}); err != nil {
 			c.addError("记录和附件：%w", err)
 		}
 	})
+
 	if err := c.restoreVerdict(ctx, "解开在 "+f.Dir+" 的数据", "先清空这个目录，或者换一个"); err != nil {
 		return err
 	}
@@ -238,6 +251,7 @@ func (f Folder) unpack(ctx context.Context, a *backupfile.Archive, exists bool) 
 		return err
 	}
 	defer scratch.Remove()
+
 	err = a.Each(ctx, func(name string, content io.Reader) error {
 		if !strings.HasPrefix(name, datadir.FilesFolder+"/") &&
 			!slices.Contains([]string{
@@ -259,9 +273,11 @@ func (f Folder) unpack(ctx context.Context, a *backupfile.Archive, exists bool) 
 	if err := errors.Join(err, os.MkdirAll(filepath.Join(scratch.Dir, datadir.FilesFolder), 0o700)); err != nil {
 		return err
 	}
+
 	if !exists {
 		return durable.Rename(scratch.Dir, f.Dir)
 	}
+
 	// the record is last
 	for _, name := range []string{
 		datadir.FilesFolder,
@@ -276,6 +292,7 @@ func (f Folder) unpack(ctx context.Context, a *backupfile.Archive, exists bool) 
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -298,22 +315,26 @@ func (c *backupCheck) checkFolder(
 		return
 	}
 	defer record.Close()
+
 	c.printf("%s：通过 SQLite 的完整性检查", datadir.RecordFile)
 	c.checkCounts(ctx, record, m)
 	address := "sqlite:" + filepath.Join(dir, datadir.RecordFile)
 	if err := c.migrateAndCheckStore(ctx, address, func(s *stores.Store) { contents(s, record) }); err != nil {
 		c.addError("%s 打不开：%w", datadir.RecordFile, err)
 	}
+
 	if m != nil && m.RecordOnly {
 		c.reportRecordOnly(ctx, record)
 		return
 	}
+
 	engine, err := openIntact(ctx, filepath.Join(dir, datadir.EngineFile))
 	if err != nil {
 		c.addError("%s 不能用：%w。请改用另一份备份；或者把它移走，%s", datadir.EngineFile, err, c.rebuildAdvice())
 		return
 	}
 	defer engine.Close()
+
 	c.printf("%s：通过 SQLite 的完整性检查", datadir.EngineFile)
 	c.checkEngine(ctx, record, engine)
 }

@@ -49,6 +49,7 @@ func (e *examination) checkDailyBackup(context.Context) Finding {
 	case wrong != nil:
 		return Findingf(Skipped, "先要改正设置")
 	}
+
 	if err := datadir.CheckBackupDir(e.Config.BlobURL, settings.Dir); err != nil {
 		return Finding{Level: Failed, Text: err.Error(), Advice: backupDir}
 	}
@@ -57,6 +58,7 @@ func (e *examination) checkDailyBackup(context.Context) Finding {
 		f.Text += "，备份做不成。这个目录要先建好，并且属于运行程序的账号"
 		return f
 	}
+
 	encryption := "不加密"
 	if schedule.Encrypted {
 		encryption = "加密"
@@ -72,6 +74,7 @@ func (e *examination) checkLastBackup(ctx context.Context) Finding {
 	if err != nil {
 		return Findingf(Skipped, "先要打得开数据库")
 	}
+
 	history, err := backupfile.ReadHistory(ctx, s.Setting)
 	if err != nil {
 		return Explain(err, e.settingName("GONGZHI_DATABASE_URL"))
@@ -81,6 +84,7 @@ func (e *examination) checkLastBackup(ctx context.Context) Finding {
 	if !history.Good.IsZero() {
 		text = fmt.Sprintf("最近一份通过核验的是 %s 做的，文件还在不在没有查", format(history.Good))
 	}
+
 	maxAge, _ := e.Config.Backup.MaxAge()
 	hasFailed := e.Config.ReportsFailedBackups() && history.HasFailedSince()
 	switch {
@@ -96,5 +100,6 @@ func (e *examination) checkLastBackup(ctx context.Context) Finding {
 	case history.IsOverdue(time.Now(), maxAge):
 		return Findingf(Warning, "超过 %d 小时没有备份。%s", int(maxAge.Hours()), text)
 	}
+
 	return Findingf(OK, "%s", text)
 }

@@ -18,6 +18,7 @@ func TestDoctorSaysWhetherADailyBackupIsTaken(t *testing.T) {
 	t.Parallel()
 	data, there := t.TempDir(), t.TempDir()
 	require.NoError(t, os.Mkdir(filepath.Join(data, datadir.FilesFolder), 0o700))
+
 	for _, c := range []struct {
 		folder   string
 		settings config.BackupSettings

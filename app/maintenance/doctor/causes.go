@@ -41,6 +41,7 @@ func explainPostgresError(err error) (text, advice string) {
 	if !errors.As(err, &refused) {
 		return "", ""
 	}
+
 	switch refused.SQLState() {
 	case "28P01":
 		return "账号或者口令不对", "地址里的账号和口令"
@@ -57,6 +58,7 @@ func explainPostgresError(err error) (text, advice string) {
 	case "57P03":
 		return "数据库正在启动或者停止", "稍后再试"
 	}
+
 	return "数据库或者连接池拒绝了请求", "账号、口令、库名，和对方的日志"
 }
 
@@ -82,11 +84,13 @@ func explainObjectStoreError(err error) (text, advice string) {
 		Service() string
 		Unwrap() error
 	}
+
 	for e := err; errors.As(e, &op); e = op.Unwrap() {
 		if op.Service() == "ec2imds" { // the last place where the SDK looks for credentials
 			return "没有对象存储的凭据", awsKeys
 		}
 	}
+
 	var refused interface{ ErrorCode() string }
 	var answer interface{ HTTPStatusCode() int }
 	code, status := "", 0
@@ -96,6 +100,7 @@ func explainObjectStoreError(err error) (text, advice string) {
 	if errors.As(err, &answer) {
 		status = answer.HTTPStatusCode()
 	}
+
 	switch {
 	case code == "InvalidAccessKeyId", code == "SignatureDoesNotMatch":
 		return "对象存储不认凭据", awsKeys
@@ -110,6 +115,7 @@ func explainObjectStoreError(err error) (text, advice string) {
 	case status >= http.StatusBadRequest:
 		return "对象存储拒绝了请求", "地址里的 endpoint，和对方的日志"
 	}
+
 	return "", ""
 }
 

@@ -55,6 +55,7 @@ func (d Diagnosis) Run(ctx context.Context, out io.Writer) error {
 	connecting, cancel := context.WithTimeout(ctx, d.Limit)
 	defer cancel()
 	e := &examination{Diagnosis: d, closers: make(chan func() error, 2)}
+
 	e.store = sync.OnceValues(func() (*stores.Store, error) {
 		s, err := stores.Open(connecting, store.Options{URL: d.Config.DatabaseURL, Inspect: true})
 		if err == nil {
@@ -62,6 +63,7 @@ func (d Diagnosis) Run(ctx context.Context, out io.Writer) error {
 		}
 		return s, err
 	})
+
 	e.engine = sync.OnceValues(func() (client.Client, error) {
 		if d.Config.TemporalAddress == "" {
 			return nil, errors.New("the engine is not running")
@@ -76,12 +78,14 @@ func (d Diagnosis) Run(ctx context.Context, out io.Writer) error {
 		}
 		return c, err
 	})
+
 	checks := slices.Concat(e.dataChecks(), e.engineChecks(), e.machineChecks(), e.outsideChecks(), e.workplaceChecks(),
 		e.backupChecks())
 	err := Run(ctx, out, d.Limit, d.secrets(), checks)
 	for len(e.closers) > 0 {
 		err = errors.Join(err, (<-e.closers)())
 	}
+
 	return err
 }
 
@@ -98,6 +102,7 @@ func (d Diagnosis) secrets() []string {
 		os.Getenv("AWS_SECRET_ACCESS_KEY"),
 		os.Getenv("AWS_SESSION_TOKEN"),
 	}
+
 	for _, address := range []string{c.DatabaseURL, c.TemporalDatabaseURL, c.TemporalVisibilityURL, c.BlobURL} {
 		_, secrets, _ := SplitURLSecrets(address)
 		all = append(all, secrets...)
@@ -190,6 +195,7 @@ func (e *examination) checkFolder(context.Context) Finding {
 	if err := datadir.CheckNotMoved(e.Folder); err != nil {
 		return Findingf(Failed, "%v", err)
 	}
+
 	owner := ownerOf(e.Folder)
 	for _, entry := range slices.DeleteFunc(entries, datadir.IsIgnorableEntry) {
 		if o := ownerOf(filepath.Join(e.Folder, entry.Name())); owner > 0 && o >= 0 && o != owner {
@@ -200,6 +206,7 @@ func (e *examination) checkFolder(context.Context) Finding {
 			}
 		}
 	}
+
 	if owner != os.Geteuid() {
 		return Findingf(Warning, "当前账号不是目录的所有者，查不出权限的问题。请用运行程序的账号执行")
 	}
@@ -228,6 +235,7 @@ func (e *examination) checkDatabase(ctx context.Context) Finding {
 				"数据目录是空的，第一次启动时建立数据库。已经用过的，请核对 --data，看磁盘是否已经挂载")
 		}
 	}
+
 	s, err := e.store()
 	if said, ok := errors.AsType[*procedure.Error](err); ok && said.Code == "schema.older" && e.Folder != "" {
 		return Findingf(Warning, "结构旧于本程序，启动时自动升级。请先备份")
@@ -235,10 +243,12 @@ func (e *examination) checkDatabase(ctx context.Context) Finding {
 	if err != nil {
 		return Explain(err, setting)
 	}
+
 	v, err := s.Vitals(ctx)
 	if err != nil {
 		return Explain(err, setting)
 	}
+
 	setup, err := s.Setup(ctx)
 	switch {
 	case err != nil:
@@ -246,6 +256,7 @@ func (e *examination) checkDatabase(ctx context.Context) Finding {
 	case setup.ReadOnly:
 		return Finding{Level: Failed, Text: "数据库是只读的", Advice: setting + "：是不是连到了备库"}
 	}
+
 	text := fmt.Sprintf("%s %s，结构第 %d 版，%s", v.Kind, v.Version, setup.Schema, setup.Durability)
 	_, demo, err := s.Setting(ctx, config.DemoClockSetting)
 	switch {
@@ -254,6 +265,7 @@ func (e *examination) checkDatabase(ctx context.Context) Finding {
 	case demo:
 		return Findingf(Warning, "%s。这是演示或者培训的数据库，只能用 gongzhi up --demo 启动", text)
 	}
+
 	return Findingf(OK, "%s", text)
 }
 
@@ -263,11 +275,13 @@ func (e *examination) checkKeys(ctx context.Context) Finding {
 	if err != nil {
 		return Findingf(Skipped, "指纹在数据库里，先要打得开数据库")
 	}
+
 	ballot, err := keyring.ReadFingerprints(ctx, s, keyring.BallotSetting)
 	payload, err2 := keyring.ReadFingerprints(ctx, s, keyring.PayloadSetting)
 	if err := errors.Join(err, err2); err != nil {
 		return Explain(err, e.settingName("GONGZHI_DATABASE_URL"))
 	}
+
 	ballotOnly, payloadErr := e.Config, error(nil)
 	ballotOnly.PayloadKey = ""
 	switch key := e.Config.PayloadKey; {
@@ -276,6 +290,7 @@ func (e *examination) checkKeys(ctx context.Context) Finding {
 	case payload.MissingIndexes(keyring.PayloadFingerprints(key)) != nil:
 		payloadErr = keyring.ErrOtherPayloadKey
 	}
+
 	err = keyring.Check(ctx, ballotOnly.Keys(), s, false)
 	if e.Config.BallotKey+e.Config.BallotKeyFile == "" {
 		err = errors.New("没有设置 GONGZHI_BALLOT_KEY")
@@ -286,6 +301,7 @@ func (e *examination) checkKeys(ctx context.Context) Finding {
 	if len(ballot)+len(payload) == 0 {
 		return Findingf(OK, "数据库里还没有指纹，第一次启动时登记")
 	}
+
 	return Findingf(OK, "与数据库里的指纹相符：表决密钥 %d 个，引擎密钥 %d 个",
 		len(ballot.Required()), len(payload.Required()))
 }

@@ -39,6 +39,7 @@ func diagnosed(t *testing.T, dir string, change func(*Diagnosis)) (string, error
 			BallotKeyFile: filepath.Join(dir, "ballot.key"),
 		},
 	}
+
 	if change != nil {
 		change(&d)
 	}
@@ -95,6 +96,7 @@ func TestDoctor_Causes(t *testing.T) {
 	} {
 		t.Setenv(name, value)
 	}
+
 	var outside *httptest.Server
 	outside = httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		w.Header().Set("Content-Type", "application/json")
@@ -118,11 +120,13 @@ func TestDoctor_Causes(t *testing.T) {
 		}
 	}))
 	defer outside.Close()
+
 	provider := func(issuer, secret string) func(*config.Config) {
 		return func(c *config.Config) { c.OIDC.Issuer, c.OIDC.ClientID, c.OIDC.Secret = issuer, "gongzhi", secret }
 	}
 	empty, err := url.Parse(pgtest.Schema(t))
 	require.NoError(t, err)
+
 	otherDatabase := *empty
 	otherDatabase.Path = "/none"
 	for want, change := range map[string]func(*config.Config){

@@ -60,6 +60,7 @@ func Run(ctx context.Context, out io.Writer, limit time.Duration, secrets []stri
 		results[i] = make(chan Finding, 1)
 		go func() { results[i] <- c.Run(bounded) }()
 	}
+
 	var failed []string
 	for i, c := range checks {
 		var f Finding
@@ -75,14 +76,17 @@ func Run(ctx context.Context, out io.Writer, limit time.Duration, secrets []stri
 				f = <-results[i]
 			}
 		}
+
 		if ctx.Err() != nil {
 			return errors.New("检查被中断")
 		}
 		if f.Level == Failed {
 			failed = append(failed, c.Name)
 		}
+
 		fmt.Fprint(out, f.formatReportEntry(c, secrets))
 	}
+
 	if failed != nil {
 		return fmt.Errorf("%d 项没有通过：%s", len(failed), strings.Join(failed, "、"))
 	}

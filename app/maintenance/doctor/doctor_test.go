@@ -19,6 +19,7 @@ func TestRunGoesOnAfterAFailureAndAHang(t *testing.T) {
 		defer close(never)
 		good := Check{Name: "丙", Run: func(context.Context) Finding { return Findingf(Warning, "慢") }}
 		var out strings.Builder
+
 		err := Run(t.Context(), &out, time.Minute, []string{"", "p@ss word"}, []Check{
 			{Name: "甲", Settings: "SETTING", Run: func(context.Context) Finding { return <-never }},
 			{

@@ -46,6 +46,7 @@ func (e *examination) engineChecks() []Check {
 			},
 		}
 	}
+
 	identity := connected("引擎与数据库", e.checkEngineIdentity)
 	running := identity.Run
 	if e.StoredEngine != nil {
@@ -56,6 +57,7 @@ func (e *examination) engineChecks() []Check {
 			return running(ctx)
 		}
 	}
+
 	return []Check{
 		{
 			Name:     "流程引擎",
@@ -93,6 +95,7 @@ func (e *examination) explainDialError(ctx context.Context, failed error) Findin
 	if err != nil {
 		return Findingf(Failed, "%v", err)
 	}
+
 	host, _, err := net.SplitHostPort(address)
 	if err != nil {
 		return Finding{Level: Failed, Text: "地址应写作 主机:端口", Advice: e.settingName(engineAddress)}
@@ -105,12 +108,14 @@ func (e *examination) explainDialError(ctx context.Context, failed error) Findin
 		return Explain(err, e.settingName(engineAddress))
 	}
 	defer conn.Close()
+
 	config := &tls.Config{MinVersion: tls.VersionTLS12}
 	if secured != nil {
 		config = secured
 	}
 	config.ServerName, config.NextProtos = host, []string{"h2"}
 	_ = conn.SetDeadline(time.Now().Add(2 * time.Second)) // the read below reports a closed connection
+
 	// In TLS 1.3 the refusal of a client's certificate arrives after the handshake.
 	_, err = tls.Client(conn, config).Read(make([]byte, 1))
 	cause := netfault.Of(err)
@@ -130,6 +135,7 @@ func (e *examination) explainDialError(ctx context.Context, failed error) Findin
 	case secured != nil && err != nil:
 		return Explain(err, e.settingName(engineAddress+"、"+engineTLS))
 	}
+
 	return e.explainEngineError(failed)
 }
 
@@ -138,6 +144,7 @@ func (e *examination) explainEngineError(err error) Finding {
 	for errors.Unwrap(cause) != nil {
 		cause = errors.Unwrap(cause)
 	}
+
 	switch serviceerror.ToStatus(cause).Code() {
 	case codes.Unauthenticated, codes.PermissionDenied:
 		return Finding{
@@ -162,6 +169,7 @@ func (e *examination) explainEngineError(err error) Finding {
 			Err: err,
 		}
 	}
+
 	return Explain(err, e.settingName(engineAddress))
 }
 
@@ -181,15 +189,18 @@ func (e *examination) checkNamespacesExist(ctx context.Context, c client.Client)
 				"。第一次安装的：temporal operator namespace create --namespace " + name + " --retention 90d",
 		}
 	}
+
 	if err == nil {
 		_, err = engine.NewInspector(c, config.SweepsNamespace(name)).Retention(ctx)
 	}
+
 	switch {
 	case isNamespaceMissing(err):
 		return Findingf(Warning, "有 %s，还没有 %s，worker 启动时建立", name, config.SweepsNamespace(name))
 	case err != nil:
 		return e.explainEngineError(err)
 	}
+
 	return Findingf(OK, "%s（办结以后保留 %d 天）和 %s", name, int(kept.Hours()/24), config.SweepsNamespace(name))
 }
 
@@ -200,6 +211,7 @@ func (e *examination) checkWorkers(ctx context.Context, c client.Client) Finding
 	if isNamespaceMissing(err) {
 		return Findingf(Skipped, "先要有命名空间")
 	}
+
 	sweeps, err2 := engine.NewInspector(c, config.SweepsNamespace(name)).Queue(ctx, worker.Sweeps, "例行")
 	if err == nil && !isNamespaceMissing(err2) {
 		err = err2
@@ -210,6 +222,7 @@ func (e *examination) checkWorkers(ctx context.Context, c client.Client) Finding
 	if cases.Seen == nil && len(cases.Versions.Idle) == 0 && cases.Backlog == 0 && !e.hasOpenCases(ctx) {
 		return Findingf(Warning, "还没有启动")
 	}
+
 	found, err := ops.Deserted{
 		Engine: time.Now,
 		Queues: func(context.Context) ([]record.Queue, error) { return []record.Queue{cases, sweeps}, nil },
@@ -217,6 +230,7 @@ func (e *examination) checkWorkers(ctx context.Context, c client.Client) Finding
 	if err != nil {
 		return e.explainEngineError(err)
 	}
+
 	if found != nil {
 		return Finding{
 			Level: Failed,
@@ -225,8 +239,10 @@ func (e *examination) checkWorkers(ctx context.Context, c client.Client) Finding
 				"、GONGZHI_TEMPORAL_NAMESPACE 和 GONGZHI_WORKER_VERSIONS",
 		}
 	}
+
 	text := fmt.Sprintf("最近一次来领工作是 %d 秒前，积压 %d 项",
 		max(0, int(now.Sub(*cases.Seen).Seconds())), cases.Backlog)
+
 	// the engine remembers a stopped worker for a while
 	if handover := ops.DescribeIdleVersions(cases.Versions, now); handover != "" {
 		return Findingf(Warning, "%s。%s", text, handover)

@@ -18,6 +18,7 @@ func (e *examination) checkDataFiles(ctx context.Context) Finding {
 	if _, err := e.engine(); err == nil {
 		return Findingf(Skipped, "程序在运行时不逐页检查；每次备份都检查")
 	}
+
 	_, _ = e.store() // whether there is a log must not change from here on; the check of the database reports the error
 	var intact []string
 	// a damaged record comes first: nothing can be rebuilt from it
@@ -29,6 +30,7 @@ func (e *examination) checkDataFiles(ctx context.Context) Finding {
 				err = rows
 			}
 		}
+
 		switch {
 		case err == nil:
 			intact = append(intact, name)
@@ -46,6 +48,7 @@ func (e *examination) checkDataFiles(ctx context.Context) Finding {
 				name, err, e.Folder)
 		}
 	}
+
 	if intact == nil {
 		return Findingf(Skipped, "还没有数据文件")
 	}
@@ -62,10 +65,12 @@ func (e *examination) checkAttachmentSample(ctx context.Context, bucket *blob.Bu
 	if err != nil { // the check of the database reports it
 		return Finding{}, false
 	}
+
 	files, err := s.CaseFiles(ctx)
 	if err != nil {
 		return Explain(err, e.settingName("GONGZHI_DATABASE_URL")), true
 	}
+
 	setting := e.settingName("GONGZHI_BLOB_URL")
 	tried := min(len(files), attachmentSampleSize)
 	lost := 0
@@ -80,6 +85,7 @@ func (e *examination) checkAttachmentSample(ctx context.Context, bucket *blob.Bu
 			lost++
 		}
 	}
+
 	f := Findingf(Failed, "数据库里有 %d 个附件，抽查 %d 个，有 %d 个不在这里", len(files), tried, lost)
 	f.Advice = setting + "：是不是原来放附件的地方，网络目录是否已经挂载。缺哪些，见命令 verify all"
 	return f, lost > 0

@@ -34,6 +34,7 @@ func tryGateway(ctx context.Context, site rest.Site, proxy outbound.Proxy, hasPr
 	warn := func(text, advice string) Finding {
 		return Finding{Level: Warning, Text: text, Advice: advice}
 	}
+
 	overTLS := strings.HasPrefix(site.Origin, "https:")
 	switch {
 	case site.Origin == "":
@@ -41,6 +42,7 @@ func tryGateway(ctx context.Context, site rest.Site, proxy outbound.Proxy, hasPr
 	case overTLS && !hasProxies:
 		return warn("对外是 https，却没有受信任的代理：经过网关登录不了", "GONGZHI_TRUSTED_PROXIES：写上网关的地址")
 	}
+
 	r, err := http.NewRequestWithContext(ctx, http.MethodGet, site.Origin+site.Base+"/healthz", nil)
 	if err != nil {
 		return Explain(err, "GONGZHI_PUBLIC_URL")
@@ -49,6 +51,7 @@ func tryGateway(ctx context.Context, site rest.Site, proxy outbound.Proxy, hasPr
 		Transport:     proxy.Transport(),
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
 	}
+
 	answer, err := client.Do(r)
 	if err != nil {
 		f := Explain(err, "GONGZHI_PUBLIC_URL")
@@ -56,6 +59,7 @@ func tryGateway(ctx context.Context, site rest.Site, proxy outbound.Proxy, hasPr
 		return f
 	}
 	defer answer.Body.Close()
+
 	h := answer.Header
 	omitsAFrame := func(policy string) bool {
 		_, after, limits := strings.Cut(policy, "frame-ancestors")
@@ -64,6 +68,7 @@ func tryGateway(ctx context.Context, site rest.Site, proxy outbound.Proxy, hasPr
 			return !slices.Contains(strings.Fields(list), origin)
 		})
 	}
+
 	switch {
 	case answer.StatusCode != http.StatusOK || h.Get("Content-Type") != "application/json":
 		return warn("网关没有把 "+r.URL.Path+" 转给本系统（"+answer.Status+"）",
@@ -78,6 +83,7 @@ func tryGateway(ctx context.Context, site rest.Site, proxy outbound.Proxy, hasPr
 	case !overTLS:
 		return warn("没有用 https：在别的域名的门户里，只能在新窗口打开", "GONGZHI_PUBLIC_URL：改用 https")
 	}
+
 	return Findingf(OK, "经过网关打得开本系统")
 }
 

@@ -30,6 +30,7 @@ func TestDoctorTriesTheGateway(t *testing.T) {
 			http.NotFound(w, r)
 		}
 	}))
+
 	t.Cleanup(gateway.Close)
 	for _, c := range []struct {
 		base, frames, says string
@@ -48,6 +49,7 @@ func TestDoctorTriesTheGateway(t *testing.T) {
 		require.Contains(t, f.Text, c.says)
 		require.Equal(t, c.level, f.Level)
 	}
+
 	require.Contains(t,
 		tryGateway(t.Context(), rest.Site{
 			Origin: "https://" + gateway.Listener.Addr().String(),

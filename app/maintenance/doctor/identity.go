@@ -21,10 +21,12 @@ func (e *examination) checkEngineIdentity(ctx context.Context, c client.Client) 
 	if err != nil {
 		return Findingf(Skipped, "先要打得开数据库")
 	}
+
 	data, _, err := codec.Converters(e.Config.PayloadKey)
 	if err != nil {
 		return Findingf(Skipped, "先要有正确的 GONGZHI_PAYLOAD_KEY")
 	}
+
 	switch _, err := binding.Check(
 		ctx, e.Config, s, engine.NewInspector(c, e.Config.TemporalNamespace).WithConverter(data),
 	); {
@@ -35,6 +37,7 @@ func (e *examination) checkEngineIdentity(ctx context.Context, c client.Client) 
 	case err != nil:
 		return e.explainEngineError(err)
 	}
+
 	return Findingf(OK, "流程引擎和数据库相配。各办件的进度没有核对，那要用 recover --dry-run")
 }
 
@@ -45,12 +48,14 @@ func (e *examination) checkStoredEngineIdentity(ctx context.Context) Finding {
 	if err != nil {
 		return Findingf(Skipped, "先要打得开数据库")
 	}
+
 	kept, bound, err := s.Setting(ctx, binding.EngineSetting)
 	open, err2 := s.CountOpen(ctx)
 	recovering, _, err3 := s.Setting(ctx, binding.RecoveringSetting)
 	if err := errors.Join(err, err2, err3); err != nil {
 		return Explain(err, "--data")
 	}
+
 	switch id, err := e.StoredEngine(ctx); {
 	case errors.Is(err, fs.ErrNotExist) && !bound && open == 0:
 		return Findingf(OK, "还没有 temporal.db，第一次启动时建立")
@@ -73,5 +78,6 @@ func (e *examination) checkStoredEngineIdentity(ctx context.Context) Finding {
 			Advice: "找回原来的文件；确实丢了的，把这一个移走，再看 gongzhi recover --dry-run",
 		}
 	}
+
 	return Findingf(OK, "temporal.db 是这个数据库用的那一个。各办件的进度没有核对，那要用 recover --dry-run")
 }

@@ -22,10 +22,12 @@ func (e *examination) machineChecks() (checks []Check) {
 			checks = append(checks, Check{Name: name, Target: address, Settings: setting, Run: run})
 		}
 	}
+
 	if e.Server {
 		listens("监听地址", "GONGZHI_LISTEN", e.Config.Listen)
 	}
 	listens("指标的监听地址", "GONGZHI_METRICS_LISTEN", e.Config.MetricsListen)
+
 	if file := os.Getenv("SSL_CERT_FILE"); file != "" {
 		checks = append(checks, Check{
 			Name:     "信任的证书",
@@ -34,6 +36,7 @@ func (e *examination) machineChecks() (checks []Check) {
 			Run:      func(context.Context) Finding { return checkRoots(file) },
 		})
 	}
+
 	if os.Getenv("OTEL_EXPORTER_OTLP_ENDPOINT")+os.Getenv("OTEL_EXPORTER_OTLP_TRACES_ENDPOINT") != "" {
 		checks = append(checks, Check{Name: "追踪", Settings: "OTEL_EXPORTER_OTLP_ENDPOINT", Run: checkTracing})
 	}

@@ -26,8 +26,10 @@ import (
 func (e *examination) outsideChecks() (checks []Check) {
 	config := e.Config
 	if e.Server {
-		checks = append(checks, newURLCheck("附件存储", config.BlobURL, e.settingName("GONGZHI_BLOB_URL"), e.checkFileStore))
+		checks = append(checks,
+			newURLCheck("附件存储", config.BlobURL, e.settingName("GONGZHI_BLOB_URL"), e.checkFileStore))
 	}
+
 	if config.SMTPAddress+e.MailTo != "" {
 		checks = append(checks, Check{
 			Name:     "邮件",
@@ -36,6 +38,7 @@ func (e *examination) outsideChecks() (checks []Check) {
 			Run:      e.checkMail,
 		})
 	}
+
 	if config.SMS.Provider+config.SMS.Account+e.SMSTo != "" {
 		checks = append(checks, Check{
 			Name:     "短信",
@@ -44,6 +47,7 @@ func (e *examination) outsideChecks() (checks []Check) {
 			Run:      e.checkSMSProvider,
 		})
 	}
+
 	if e.Server && config.OIDC.Issuer != "" {
 		checks = append(checks, Check{
 			Name:     "统一身份认证",
@@ -52,9 +56,11 @@ func (e *examination) outsideChecks() (checks []Check) {
 			Run:      e.checkIdentityProvider,
 		})
 	}
+
 	if e.Server {
 		checks = append(checks, e.gatewayChecks()...)
 	}
+
 	path := func(name, path, setting string, try func() error) {
 		if path != "" {
 			checks = append(checks, Check{
@@ -73,10 +79,14 @@ func (e *examination) outsideChecks() (checks []Check) {
 			})
 		}
 	}
-	path("短信目录", config.SMSDir, "GONGZHI_SMS_DIR", func() error { return CheckWritableFolder(config.SMSDir, false) })
+
+	path("短信目录", config.SMSDir, "GONGZHI_SMS_DIR", func() error {
+		return CheckWritableFolder(config.SMSDir, false)
+	})
 	if config.SMSDir == "" {
 		path("短信文件", config.SMSFile, "GONGZHI_SMS_FILE", func() error { return CheckWritableFile(config.SMSFile) })
 	}
+
 	path("检查点目录", config.CheckpointDir, "GONGZHI_CHECKPOINT_DIR", func() error {
 		return CheckWritableFolder(config.CheckpointDir, true)
 	})
@@ -84,6 +94,7 @@ func (e *examination) outsideChecks() (checks []Check) {
 	for _, w := range witnesses {
 		path("见证目录", w.Folder, "GONGZHI_WITNESSES", func() error { return CheckWritableFolder(w.Folder, true) })
 	}
+
 	for _, d := range [][2]string{
 		{"GONGZHI_TEMPORAL_DATABASE_URL", config.TemporalDatabaseURL},
 		{"GONGZHI_TEMPORAL_VISIBILITY_URL", config.TemporalVisibilityURL},
@@ -93,6 +104,7 @@ func (e *examination) outsideChecks() (checks []Check) {
 				func(ctx context.Context) Finding { return checkDatabaseForBackup(ctx, address, setting) }))
 		}
 	}
+
 	if config.WebhookHosts != "" {
 		checks = append(checks, Check{
 			Name: "群机器人",
@@ -101,6 +113,7 @@ func (e *examination) outsideChecks() (checks []Check) {
 			},
 		})
 	}
+
 	return checks
 }
 
@@ -128,11 +141,13 @@ func (e *examination) checkFileStore(ctx context.Context) Finding {
 			return Findingf(Warning, "还没有这个目录，启动时建立。已经有过附件的，请从备份恢复")
 		}
 	}
+
 	bucket, err := filestore.Open(ctx, e.Config.BlobURL, e.Config.Proxy)
 	if err != nil {
 		return Explain(err, setting)
 	}
 	defer bucket.Close()
+
 	ctx, withCause := netfault.Trace(ctx)
 	failed := func(step string, err error) Finding {
 		err = withCause(err)
@@ -143,10 +158,12 @@ func (e *examination) checkFileStore(ctx context.Context) Finding {
 		}
 		return f
 	}
+
 	key := "trial-" + rand.Text()
 	if err := (filestore.Blobs{Bucket: bucket}).Put(ctx, key, []byte(key), "text/plain"); err != nil {
 		return failed("写不进去", err)
 	}
+
 	content, unread := bucket.ReadAll(ctx, key)
 	undeleted := bucket.Delete(ctx, key)
 	switch {
@@ -161,6 +178,7 @@ func (e *examination) checkFileStore(ctx context.Context) Finding {
 	case undeleted != nil:
 		return failed("删不掉试写的 "+key, undeleted)
 	}
+
 	if f, failed := e.checkAttachmentSample(ctx, bucket); failed {
 		return f
 	}
@@ -173,6 +191,7 @@ func (e *examination) checkMail(ctx context.Context) Finding {
 	if c.SMTPAddress == "" {
 		return Findingf(Failed, "没有设置 GONGZHI_SMTP_ADDRESS，发不了测试邮件")
 	}
+
 	settings := c.MailConfig(nil)
 	settings.Limit = e.Limit
 	m, err := channel.NewMail(settings, time.Now)
@@ -183,6 +202,7 @@ func (e *examination) checkMail(ctx context.Context) Finding {
 			Advice: "GONGZHI_SMTP_ADDRESS、GONGZHI_SMTP_FROM、GONGZHI_SMTP_TLS",
 		}
 	}
+
 	if e.MailTo == "" {
 		err = m.Try(ctx)
 	} else {
@@ -195,6 +215,7 @@ func (e *examination) checkMail(ctx context.Context) Finding {
 			},
 		}})[0]
 	}
+
 	if failure, ok := errors.AsType[*channel.MailError](err); ok {
 		return Finding{Level: Failed, Text: failure.Reason, Advice: failure.Advice, Err: failure.Err}
 	} else if err != nil {
@@ -204,6 +225,7 @@ func (e *examination) checkMail(ctx context.Context) Finding {
 			Advice: "--mail-to 的地址；GONGZHI_SMTP_FROM 是不是这个账号可以用的发件人；对方要求登录的，GONGZHI_SMTP_USER",
 		}
 	}
+
 	f := Findingf(OK, "已加密")
 	if c.SMTPTLS == "none" {
 		f.Text = "没有加密"
@@ -217,6 +239,7 @@ func (e *examination) checkMail(ctx context.Context) Finding {
 	if e.MailTo != "" {
 		f.Text += "，邮件服务器收下了给 " + e.MailTo + " 的测试邮件"
 	}
+
 	return f
 }
 
@@ -225,6 +248,7 @@ func (e *examination) checkIdentityProvider(ctx context.Context) Finding {
 	if err != nil {
 		return Findingf(Failed, "%v", err)
 	}
+
 	var other *oidc.IssuerMismatchError
 	switch err := p.Try(ctx); {
 	case err == nil:
@@ -260,11 +284,13 @@ func (e *examination) checkSMSProvider(ctx context.Context) Finding {
 	if settings.Provider == "" && settings.Account == "" {
 		return Findingf(Failed, "没有设置 GONGZHI_SMS_PROVIDER，发不了测试短信")
 	}
+
 	settings.Timeout = e.Limit
 	allowed, err := e.Config.AllowedHosts()
 	if err != nil {
 		return Findingf(Failed, "%v", err)
 	}
+
 	s, err := channel.NewCloudSMS(settings, allowed, time.Now)
 	if err != nil {
 		return Findingf(Failed, "%v", err)
@@ -275,6 +301,7 @@ func (e *examination) checkSMSProvider(ctx context.Context) Finding {
 	if e.SMSTo == "" {
 		return Findingf(OK, "连得上。密钥、签名和模板对不对，要加上 --sms-to 手机号 试发才知道")
 	}
+
 	trial := "doctor-" + rand.Text()
 	for _, kind := range []notify.Kind{notify.Trial, notify.Received, notify.Progress} {
 		p := notify.Parcel{
@@ -288,6 +315,7 @@ func (e *examination) checkSMSProvider(ctx context.Context) Finding {
 			return Findingf(Failed, "“%s”没有发出：%v", p.Brief().Text(), err)
 		}
 	}
+
 	if code := s.AwaitFailure(ctx, e.SMSTo, trial, 3); code != "" {
 		return Finding{
 			Level:  Failed,
@@ -295,6 +323,7 @@ func (e *examination) checkSMSProvider(ctx context.Context) Finding {
 			Advice: "签名的实名制报备是否已经完成；别的原因请按代码向服务商查询",
 		}
 	}
+
 	return Findingf(OK, "对方收下了三条测试短信，每种一条。收下不等于送到，请在手机上看一看")
 }
 
@@ -325,6 +354,7 @@ func (e *examination) checkWorkplace(ctx context.Context, app workplace.App) Fin
 		}
 		return f
 	}
+
 	roots, err := app.Roots(ctx)
 	if err != nil {
 		return failed("", err)
@@ -334,17 +364,20 @@ func (e *examination) checkWorkplace(ctx context.Context, app workplace.App) Fin
 			return failed("", err)
 		}
 	}
+
 	if len(roots) == 0 {
 		return Finding{Level: Warning, Text: "密钥是对的，但应用看不到任何部门", Advice: "应用的可见范围"}
 	}
 	if _, _, err := app.Read(ctx, roots[0]); err != nil {
 		return failed("读不了通讯录：", err)
 	}
+
 	if _, err := app.Identify(ctx, "doctor"); err != nil && workplace.ClassOf(err) != workplace.BadCode {
 		f := failed("登录用的接口不对：", err)
 		f.Advice = "GONGZHI_WORKPLACE_USER_PATH"
 		return f
 	}
+
 	text := "密钥是对的，读得到通讯录，登录用的接口有回答；没有发消息"
 	if quota := e.Config.Workplace.Quota(); quota > 0 {
 		text += fmt.Sprintf("。每月的调用量按 %d 次提醒", quota)

@@ -35,6 +35,7 @@ func redactError(err error, secrets []string) string {
 			text = strings.NewReplacer(s, hidden, url.QueryEscape(s), hidden).Replace(text)
 		}
 	}
+
 	words := strings.FieldsFunc(withoutCredentials(text), func(r rune) bool {
 		return unicode.IsSpace(r) || unicode.IsControl(r)
 	})
@@ -42,6 +43,7 @@ func redactError(err error, secrets []string) string {
 	if len(line) > maxDetail {
 		return string(line[:maxDetail]) + "…"
 	}
+
 	return string(line)
 }
 
@@ -53,11 +55,13 @@ func SplitURLSecrets(text string) (public string, secrets []string, ok bool) {
 	if err != nil || u.Opaque != "" || u.Scheme == "" {
 		return "", nil, false
 	}
+
 	misplaced := strings.Contains(u.Path+u.Fragment, "@") && u.Scheme != "file"
 	for parameter := range strings.SplitSeq(u.RawQuery, "&") {
 		name, _, _ := strings.Cut(parameter, "=")
 		misplaced = misplaced || strings.Contains(name, "@") || (u.Path == "" && strings.Contains(parameter, "@"))
 	}
+
 	if misplaced {
 		return "", nil, false
 	}
@@ -66,5 +70,6 @@ func SplitURLSecrets(text string) (public string, secrets []string, ok bool) {
 	if endpoint, err := url.Parse(u.Query().Get("endpoint")); err == nil && endpoint.Host != "" {
 		public += "，在 " + endpoint.Host
 	}
+
 	return public, []string{password, u.Query().Get("password"), u.Query().Get("sslpassword")}, true
 }

@@ -23,6 +23,7 @@ func withMAS(t *testing.T, code string) (config.Config, *atomic.Int32) {
 			_, _ = io.WriteString(w, `{"rspcod":"`+code+`"}`)
 		}
 	}))
+
 	t.Cleanup(provider.Close)
 	return config.Config{
 		WebhookHosts: "127.0.0.0/8",

@@ -27,6 +27,7 @@ func (r *resultReader) checkSplitPurchases(
 	if err != nil {
 		return nil, err
 	}
+
 	var own []resultcheck.Purchase
 	for _, b := range bought {
 		day, err := calendar.ParseDate(b.Day)
@@ -47,6 +48,7 @@ func (r *resultReader) checkSplitPurchases(
 			})
 		}
 	}
+
 	return resultcheck.CheckSplit(own), nil
 }
 
@@ -77,6 +79,7 @@ func (r *resultReader) readContractLimit(ctx context.Context, unit record.Unit, 
 	if i < 0 || all[i].Rejected {
 		return 0, err
 	}
+
 	book, err := r.purchases.Contract(ctx, all[i].ID)
 	if err != nil {
 		return 0, err
@@ -86,6 +89,7 @@ func (r *resultReader) readContractLimit(ctx context.Context, unit record.Unit, 
 	if err != nil {
 		return 0, err
 	}
+
 	var highest int64
 	for _, v := range append(versions, record.RuleVersion{}) { // the last are the embedded rules
 		pack, err := v.Rules.Load(catalog.PurchasePack)
@@ -97,6 +101,7 @@ func (r *resultReader) readContractLimit(ctx context.Context, unit record.Unit, 
 			break
 		}
 	}
+
 	return highest, nil
 }
 
@@ -113,6 +118,7 @@ func (r *resultReader) checkAdvances(ctx context.Context, out io.Writer) (map[st
 		if err != nil {
 			return found, err
 		}
+
 		for _, u := range book.FindUnrecoveredAdvances() {
 			name := "合同 " + c.Number
 			switch {
@@ -127,5 +133,6 @@ func (r *resultReader) checkAdvances(ctx context.Context, out io.Writer) (map[st
 			}
 		}
 	}
+
 	return found, err
 }

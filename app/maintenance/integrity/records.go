@@ -24,6 +24,7 @@ func VerifyAll(ctx context.Context, out io.Writer, s *stores.Store, filesAt stri
 		wrong++
 		fmt.Fprintf(out, "  "+format+"\n", args...)
 	}
+
 	judge := func(of string, v record.Verification, err error) {
 		if err != nil {
 			say("%s 读不出来：%v", of, err)
@@ -32,10 +33,12 @@ func VerifyAll(ctx context.Context, out io.Writer, s *stores.Store, filesAt stri
 			say("%s 第 %d 条：%s", of, b.Seq, b.Why)
 		}
 	}
+
 	numbers, err := s.RecordedCases(ctx)
 	if err != nil {
 		return err
 	}
+
 	var events int64
 	for _, number := range numbers {
 		v, err := s.VerifyCase(ctx, number)
@@ -45,6 +48,7 @@ func VerifyAll(ctx context.Context, out io.Writer, s *stores.Store, filesAt stri
 		judge(number, v, err)
 		events += v.Events
 	}
+
 	auditEntries, err := s.VerifyAuditLog(ctx)
 	judge("管理记录", auditEntries, err)
 	files := "不知道附件在哪里（GONGZHI_BLOB_URL），没有核验附件"
@@ -55,6 +59,7 @@ func VerifyAll(ctx context.Context, out io.Writer, s *stores.Store, filesAt stri
 		}
 		files = fmt.Sprintf("%d 个附件", n)
 	}
+
 	fmt.Fprintf(out, "%d 件办件的 %d 条记录，%d 条管理记录，%s\n", len(numbers), events, auditEntries.Events, files)
 	if wrong > 0 {
 		return fmt.Errorf("有 %d 处缺少或者被改动过", wrong)
@@ -72,11 +77,13 @@ func verifyFiles(
 	if err != nil || len(files) == 0 {
 		return 0, err
 	}
+
 	bucket, err := filestore.Open(ctx, at, proxy)
 	if err != nil {
 		return 0, err
 	}
 	defer bucket.Close()
+
 	for _, f := range files {
 		switch _, err := (filestore.Blobs{Bucket: bucket}).Open(ctx, f.SHA256); {
 		case gcerrors.Code(err) == gcerrors.NotFound:
@@ -87,5 +94,6 @@ func verifyFiles(
 			return 0, err
 		}
 	}
+
 	return len(files), nil
 }

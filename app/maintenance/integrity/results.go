@@ -36,18 +36,21 @@ func VerifyResults(
 	if err != nil {
 		return err
 	}
+
 	reader := resultReader{
 		store:      s,
 		reads:      reads,
 		purchases:  purchasestore.NewReader(s.Core.Reader()),
 		procedures: map[procedure.Kind]procedure.Procedure{},
 	}
+
 	for _, p := range catalog.All() {
 		reader.procedures[p.Kind] = p
 	}
 	if reader.unlocked, err = keyring.Unlock(ctx, s, keys); err != nil {
 		return err
 	}
+
 	units, err := s.Units(ctx)
 	if err != nil {
 		return err
@@ -58,6 +61,7 @@ func VerifyResults(
 		fmt.Fprintf(out, "  %s 第 %d 条：%s（%s）\n", number, f.Seq, f.Text, f.Code)
 	}
 	var failed []error
+
 	noteFailure := func(what string, err error) {
 		if !reader.unlocked && errors.Is(err, store.ErrPrivateLocked) {
 			reader.skipped = true
@@ -65,6 +69,7 @@ func VerifyResults(
 			failed = append(failed, fmt.Errorf("%s 的结果没有核对完：%w", what, err))
 		}
 	}
+
 	for _, number := range numbers {
 		found, err := reader.checkCase(ctx, number)
 		noteFailure(number, err)
@@ -72,6 +77,7 @@ func VerifyResults(
 			name(number, f)
 		}
 	}
+
 	for _, unit := range units {
 		if unit.Level != procedure.Street { // only streets buy
 			continue
@@ -82,6 +88,7 @@ func VerifyResults(
 			name(number, found[number])
 		}
 	}
+
 	overpaid, err := reader.checkAdvances(ctx, out)
 	noteFailure("合同", err)
 	for _, contract := range slices.Sorted(maps.Keys(overpaid)) {
@@ -89,6 +96,7 @@ func VerifyResults(
 			name(contract, f)
 		}
 	}
+
 	if reader.skipped {
 		fmt.Fprintln(out,
 			"没有这个数据库的表决密钥（GONGZHI_BALLOT_KEY），没有核对网上递交的报价和质疑，也没有核对有保密栏目的办件的结果")
@@ -96,6 +104,7 @@ func VerifyResults(
 	if len(failed) == 0 && len(named) > 0 {
 		return WrongResults(len(named))
 	}
+
 	return errors.Join(failed...)
 }
 
@@ -115,10 +124,12 @@ func (r *resultReader) checkCase(ctx context.Context, number string) ([]resultch
 	if err != nil || len(events) == 0 {
 		return nil, err
 	}
+
 	var started procedure.Started
 	if err := json.Unmarshal(events[0].Data, &started); err != nil {
 		return nil, err
 	}
+
 	p, builtIn := r.procedures[started.Filing.Kind]
 	if !builtIn {
 		published, err := r.store.Reader().Published(ctx, started.Filing.Kind,
@@ -130,11 +141,13 @@ func (r *resultReader) checkCase(ctx context.Context, number string) ([]resultch
 			p = published.Procedure
 		}
 	}
+
 	kase := resultcheck.Case{
 		Events:    events,
 		Procedure: p,
 		Judges:    func(name string) bool { return decidesApplication(p, name, events[0].Actor.Role) },
 	}
+
 	var unreadable error
 	switch {
 	case started.Filing.Kind != "purchase":
@@ -149,6 +162,7 @@ func (r *resultReader) checkCase(ctx context.Context, number string) ([]resultch
 			return prices
 		}
 	}
+
 	found, err := resultcheck.Check(kase)
 	return found, errors.Join(err, unreadable)
 }

@@ -26,17 +26,20 @@ func (r *retirement) retireBallotKeys(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+
 	ring := keyring.BuildRing(keys, publics, r.kept)
 	r.store.Unlock(ring)
 	if err := r.reencryptColumns(ctx, r.store.EncryptedColumns()); err != nil {
 		return err
 	}
+
 	keys, publics = keyring.WithRetired(keys, publics, r.kept)
 	mark := func(at int) string {
 		public, _, _ := keyring.ParseRetired(r.kept[at])
 		return keyring.Retired + public + " " +
 			ring.Lock(keyring.WrapPurpose).SealText(public, string(keys[slices.Index(publics, public)][:]))
 	}
+
 	for at, one := range r.kept { // before the key that wraps them is retired itself
 		if public, _, is := keyring.ParseRetired(one); is && !r.dry && slices.Contains(publics, public) {
 			err := r.store.SaveSetting(ctx, keyring.FingerprintSetting(keyring.BallotSetting, at), mark(at))
@@ -45,6 +48,7 @@ func (r *retirement) retireBallotKeys(ctx context.Context) error {
 			}
 		}
 	}
+
 	places := map[string]int{}
 	for _, at := range r.former {
 		places[ring.ID(keys[slices.Index(publics, r.kept[at])])] = at
@@ -53,6 +57,7 @@ func (r *retirement) retireBallotKeys(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+
 	if len(r.former) > 0 {
 		r.printf(neverRenewed)
 	}
@@ -72,6 +77,7 @@ func (r *retirement) findBallotNeeds(ctx context.Context, places map[string]int)
 			why[p.Kind] = p.Name + "，网上递交的文件用它加密"
 		}
 	}
+
 	open, err := r.store.KeyedCases(ctx)
 	needs := map[int][]keyNeed{}
 	for _, c := range open {
@@ -79,6 +85,7 @@ func (r *retirement) findBallotNeeds(ctx context.Context, places map[string]int)
 			needs[at] = append(needs[at], keyNeed{c.Number, why[c.Kind]})
 		}
 	}
+
 	return needs, err
 }
 
@@ -105,6 +112,7 @@ func (r *retirement) reencryptColumns(ctx context.Context, columns []rolls.Colum
 			former[c.Title] += t.Former
 		}
 	}
+
 	if all == 0 {
 		r.printf("没有要重新加密的内容。")
 		return nil
@@ -115,12 +123,14 @@ func (r *retirement) reencryptColumns(ctx context.Context, columns []rolls.Colum
 		r.printf("  %s %d 项", title, former[title])
 		counts = append(counts, record.AuditChange{Name: title, After: strconv.Itoa(former[title]) + " 项"})
 	}
+
 	if r.dry {
 		return nil
 	}
 	if err := r.writeAudit(ctx, "开始重新加密", keyring.BallotSetting, counts...); err != nil {
 		return err
 	}
+
 	done := 0
 	for _, c := range due {
 		err := r.reencryptColumn(ctx, c, func(n int) { done += n; r.printProgressThrottled("已重新加密", done, all) })
@@ -128,6 +138,7 @@ func (r *retirement) reencryptColumns(ctx context.Context, columns []rolls.Colum
 			return err
 		}
 	}
+
 	if err := r.store.ScheduleWipe(ctx); err != nil {
 		return err
 	}

@@ -41,6 +41,7 @@ func (r *retirement) retirePayloadKeys(ctx context.Context) error {
 			"要问流程引擎才知道哪些办件还在用旧密钥。单机请先启动 gongzhi up，集群请设置 GONGZHI_TEMPORAL_ADDRESS",
 		)
 	}
+
 	err := r.open(ctx, r.cfg, func(m repair.Repairer) error { return r.rebuildAndFindPayloadNeeds(ctx, m, needs) })
 	if err != nil {
 		return err
@@ -58,16 +59,19 @@ func (r *retirement) rebuildAndFindPayloadNeeds(ctx context.Context, m repair.Re
 	if err := r.addCaseNeeds(ctx, m, needs); err != nil {
 		return err
 	}
+
 	outcomes, err := r.rebuildCases(ctx, m, needs)
 	if err != nil {
 		return err
 	}
+
 	if !r.dry && len(outcomes) > 0 { // the histories decide: a program may still write with a former key
 		clear(needs)
 		if err := r.addCaseNeeds(ctx, m, needs); err != nil {
 			return err
 		}
 	}
+
 	r.applyOutcomes(needs, outcomes)
 	namespace := config.SweepsNamespace(r.cfg.TemporalNamespace)
 	sweeps, err := r.cfg.Dial(namespace, slog.New(slog.DiscardHandler), nil)
@@ -75,6 +79,7 @@ func (r *retirement) rebuildAndFindPayloadNeeds(ctx context.Context, m repair.Re
 		return err
 	}
 	defer sweeps.Close()
+
 	return r.addWorkflowNeeds(ctx, engine.NewInspector(sweeps, namespace), nil, needs)
 }
 
@@ -103,16 +108,19 @@ func (r *retirement) rebuildCases(
 			}
 		}
 	}
+
 	numbers = slices.Compact(slices.Sorted(slices.Values(numbers)))
 	if len(numbers) == 0 {
 		return nil, nil
 	}
+
 	if !r.dry {
 		change := record.AuditChange{Name: "要重建的办件", After: strconv.Itoa(len(numbers))}
 		if err := r.writeAudit(ctx, "为停用旧密钥按记录重建在办的办件", keyring.PayloadSetting, change); err != nil {
 			return nil, err
 		}
 	}
+
 	outcomes := map[string]*procedure.Error{}
 	rebuilt := 0
 	for i, number := range numbers {
@@ -125,6 +133,7 @@ func (r *retirement) rebuildCases(
 			return nil, err
 		}
 	}
+
 	did := "已按记录重建"
 	if r.dry {
 		did = "可以按记录重建"
@@ -185,10 +194,12 @@ func (r *retirement) addWorkflowNeeds(
 			places[s.ID] = at
 		}
 	}
+
 	ids, err := h.Unfinished(ctx)
 	if err != nil {
 		return err
 	}
+
 	ids = slices.Compact(slices.Sorted(slices.Values(append(ids, recorded...))))
 	for i, id := range ids {
 		r.printProgressThrottled("已查看", i, len(ids))
@@ -201,11 +212,13 @@ func (r *retirement) addWorkflowNeeds(
 		if err != nil {
 			return err
 		}
+
 		if !known && slices.Contains(recorded, id) {
 			for at := range maps.Values(places) {
 				why[at] = "记录里在办，引擎里却没有，无法判断。请先执行 recover"
 			}
 		}
+
 		name, isCase := strings.CutPrefix(id, procedure.WorkflowID(""))
 		if !isCase {
 			name = "后台任务 " + id
@@ -214,5 +227,6 @@ func (r *retirement) addWorkflowNeeds(
 			needs[at] = append(needs[at], keyNeed{name, text})
 		}
 	}
+
 	return nil
 }

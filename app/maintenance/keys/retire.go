@@ -43,6 +43,7 @@ func Retire(
 	if err != nil {
 		return err
 	}
+
 	r := &retirement{cfg: cfg, store: s, open: open, out: out, dry: dry, kind: kind, lastProgress: time.Now()}
 	if err := r.findFormerKeys(ctx); err != nil {
 		return err
@@ -51,6 +52,7 @@ func Retire(
 	if kind.Setting == keyring.BallotSetting {
 		run = r.retireBallotKeys
 	}
+
 	err = run(ctx)
 	if ctx.Err() != nil && err != nil {
 		return fmt.Errorf("已中断。数据完好，再执行一次即可接着做：%w", ctx.Err())
@@ -68,6 +70,7 @@ func (r *retirement) findFormerKeys(ctx context.Context) (err error) {
 	if r.kept, err = keyring.ReadFingerprints(ctx, r.store, r.kind.Setting); err != nil {
 		return err
 	}
+
 	required := r.kept.Required()
 	switch {
 	case len(required) == 0:
@@ -82,11 +85,13 @@ func (r *retirement) findFormerKeys(ctx context.Context) (err error) {
 		return fmt.Errorf("写在最前面的%s不是最新的那个。请把最新的写在最前面；要停用的正是它，就先再换一个新的",
 			r.kind.Title)
 	}
+
 	for i, p := range r.kept {
 		if p != r.given[0] && slices.Contains(required, p) {
 			r.former = append(r.former, i)
 		}
 	}
+
 	if r.dry {
 		r.printf("试运行，不作改动。")
 	}
@@ -127,10 +132,12 @@ func (r *retirement) retireUnneeded(ctx context.Context, needs map[int][]keyNeed
 			}
 			continue
 		}
+
 		if r.dry {
 			r.printf("%s可以停用：没有在办的办件要用它。", name)
 			continue
 		}
+
 		// the audit entry first: no key is retired without one
 		setting := keyring.FingerprintSetting(r.kind.Setting, at)
 		err := r.writeAudit(ctx, "停用旧密钥", setting, record.AuditChange{
@@ -144,9 +151,11 @@ func (r *retirement) retireUnneeded(ctx context.Context, needs map[int][]keyNeed
 		if err := r.store.SaveSetting(ctx, setting, mark(at)); err != nil {
 			return err
 		}
+
 		r.printf("%s已停用，并写入管理记录。可以把它从设置里删去，再重启程序。恢复以前的备份仍然要用它，请另外保存。",
 			name)
 	}
+
 	if len(r.former) == 0 {
 		r.printf("没有要停用的%s：程序只需要写在最前面的那一个。", r.kind.Title)
 	}
@@ -154,5 +163,6 @@ func (r *retirement) retireUnneeded(ctx context.Context, needs map[int][]keyNeed
 		return fmt.Errorf("还有 %d 个%s没有停用，请留在设置里。等上面的办件办结或者终止以后，再执行一次（key.needed）",
 			left, r.kind.Title)
 	}
+
 	return nil
 }

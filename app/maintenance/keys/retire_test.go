@@ -112,7 +112,11 @@ func TestRetiringBallotKeys(t *testing.T) {
 	require.NoError(t, err)
 	keys, _ = keyring.WithRetired(keys, publics, kept)
 	require.Len(t, keys, 1, "a retired key opens no other")
-	log, err := tables.AuditEntries(ctx, record.AuditFilter{Area: record.Everywhere, Kind: record.AuditOperation, Limit: 10})
+	log, err := tables.AuditEntries(ctx, record.AuditFilter{
+		Area:  record.Everywhere,
+		Kind:  record.AuditOperation,
+		Limit: 10,
+	})
 	require.NoError(t, err)
 	require.Equal(t, "停用旧密钥", log.Items[0].What)
 }
@@ -147,13 +151,16 @@ func TestWhoNeedsAPayloadKey(t *testing.T) {
 		kept:   keyring.PayloadFingerprints(keysNamed("abc")),
 		former: []int{0, 1},
 	}
+
 	needs, names := map[int][]keyNeed{}, map[int][]string{}
 	h := fakeHistories{"case:new": "c", "case:unlisted": "cac", "batch": "b"}
 	require.NoError(t, r.addWorkflowNeeds(t.Context(), h, []string{"case:new", "case:unlisted", "case:lost"}, needs))
+
 	for at, list := range needs {
 		for _, n := range list {
 			names[at] = append(names[at], n.name)
 		}
 	}
+
 	require.Equal(t, map[int][]string{0: {"lost", "unlisted"}, 1: {"后台任务 batch", "lost"}}, names)
 }

@@ -43,6 +43,7 @@ func (m *move) checkSettings() error {
 	if m.cfg.BallotKey == "" {
 		errs = append(errs, m.errBallotKey("没有设置 GONGZHI_BALLOT_KEY"))
 	}
+
 	if errs != nil {
 		return errors.Join(errs...)
 	}
@@ -69,6 +70,7 @@ func (m *move) checkKeys(ctx context.Context, s *stores.Store) error {
 	if err != nil {
 		return err
 	}
+
 	if len(kept) == 0 { // early releases noted no fingerprint before the first vote
 		own, err := keyring.BallotFingerprints(keyring.Keys{BallotKeyFile: m.ballotKeyPath()})
 		if err == nil && own != nil {
@@ -78,17 +80,20 @@ func (m *move) checkKeys(ctx context.Context, s *stores.Store) error {
 			return err
 		}
 	}
+
 	if _, err := keyring.OpenRing(ctx, m.cfg.Keys(), s); errors.Is(err, keyring.ErrOtherBallotKey) {
 		return m.errBallotKey("GONGZHI_BALLOT_KEY 不是这个目录用的那一个")
 	} else if err != nil {
 		return err
 	}
+
 	err = keyring.CheckPayloadKey(ctx, m.cfg.PayloadKey, s, func(context.Context) (*commonpb.Payload, error) {
 		return nil, nil
 	})
 	if errors.Is(err, keyring.ErrNoPayloadKey) || errors.Is(err, keyring.ErrOtherPayloadKey) {
 		return errors.New("单机用过 GONGZHI_PAYLOAD_KEY，集群的设置里却没有它。请照抄单机的这一项；要换新的，把原来的写在逗号后面（move.payload_key）")
 	}
+
 	return err
 }
 
@@ -119,6 +124,7 @@ func (m *move) checkTarget(ctx context.Context) error {
 		return fmt.Errorf("集群的数据库：%w",
 			doctor.ExplainAddress(m.cfg, err, "GONGZHI_DATABASE_URL", m.cfg.DatabaseURL))
 	}
+
 	numbers, err := m.engine.BegunSince(ctx, time.Unix(0, 0))
 	if err != nil {
 		return fmt.Errorf("GONGZHI_TEMPORAL_ADDRESS：%w", err)
@@ -127,6 +133,7 @@ func (m *move) checkTarget(ctx context.Context) error {
 		return fmt.Errorf("集群的 Temporal 命名空间 %s 不是空的，里面有 %d 件办件（如 %s）。请新建一个命名空间，写进 GONGZHI_TEMPORAL_NAMESPACE（move.engine_not_empty）",
 			m.cfg.TemporalNamespace, len(numbers), numbers[0])
 	}
+
 	return nil
 }
 
@@ -143,6 +150,7 @@ func (m *move) verify(
 	if m.cfg.CheckpointDir != "" {
 		checkpoints = append(checkpoints, m.cfg.CheckpointDir)
 	}
+
 	l, err := polls.CheckLedgers(ctx, s, checkpoints...)
 	if err := errors.Join(err, ctx.Err()); err != nil {
 		return l, false, err
@@ -150,6 +158,7 @@ func (m *move) verify(
 	for _, fault := range l.Faults {
 		m.printf("  %s", fault)
 	}
+
 	if l.Faults == nil {
 		m.printf("%d 次表决（%d 次正在收票）的 %d 条表决记录与检查点相符", l.Polls, l.Open, l.Leaves)
 	}
@@ -162,6 +171,7 @@ func (m *move) checkRunning(ctx context.Context, s *stores.Store) (int, error) {
 	if err := s.EachOpenCase(ctx, func(o record.Opened) { open = append(open, o.Case) }); err != nil {
 		return 0, err
 	}
+
 	for _, number := range open {
 		in, known, err := m.engine.Inside(ctx, number)
 		if err != nil {
@@ -176,6 +186,7 @@ func (m *move) checkRunning(ctx context.Context, s *stores.Store) (int, error) {
 			missing = append(missing, number)
 		}
 	}
+
 	if missing != nil {
 		return 0, fmt.Errorf("%d 件在办的办件不在流程引擎里，例如 %s", len(missing), missing[0])
 	}

@@ -35,6 +35,7 @@ func listFolderFiles(ctx context.Context, dir string) (keys, changed []string, _
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, nil, err
 	}
+
 	for _, e := range entries {
 		if !isContentKey(e.Name()) {
 			continue
@@ -48,6 +49,7 @@ func listFolderFiles(ctx context.Context, dir string) (keys, changed []string, _
 			changed = append(changed, e.Name())
 		}
 	}
+
 	return keys, changed, nil
 }
 
@@ -97,5 +99,6 @@ func copyFolderFiles(ctx context.Context, dir string, keys []string, bucket *blo
 			return nil
 		})
 	}
+
 	return errors.Join(g.Wait(), ctx.Err())
 }

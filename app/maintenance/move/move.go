@@ -68,6 +68,7 @@ func Run(ctx context.Context, cfg config.Config, d Deps, out io.Writer, o Option
 	if o.Dir, err = filepath.Abs(o.Dir); err != nil {
 		return err
 	}
+
 	m := &move{Options: o, Deps: d, cfg: cfg, out: out}
 	if m.mark, err = datadir.ReadMark(m.Dir); err != nil {
 		return err
@@ -75,6 +76,7 @@ func Run(ctx context.Context, cfg config.Config, d Deps, out io.Writer, o Option
 	if err := m.checkSettings(); err != nil {
 		return err
 	}
+
 	copied, err := m.isCopiedByThisMove(ctx)
 	switch {
 	case err != nil:
@@ -86,29 +88,35 @@ func Run(ctx context.Context, cfg config.Config, d Deps, out io.Writer, o Option
 		// two clusters would have the same cases
 		return m.mark.Refusal(m.Dir)
 	}
+
 	cases, err := cfg.Dial(cfg.TemporalNamespace, slog.New(slog.DiscardHandler), nil)
 	if err != nil {
 		return fmt.Errorf("连不上集群的 Temporal（GONGZHI_TEMPORAL_ADDRESS）：%w", err)
 	}
 	defer cases.Close()
+
 	if err := binding.RequireNamespace(ctx, cases, cfg.TemporalNamespace); err != nil {
 		return err
 	}
 	m.engine = engine.NewInspector(cases, cfg.TemporalNamespace)
+
 	// personal data stays in the folder; the copy that a killed run has left is removed
 	work, err := backupfile.NewScratch(m.Dir)
 	if err != nil {
 		return err
 	}
 	defer work.Remove()
+
 	if copied {
 		m.printf("上一次已经把记录、附件和检查点搬到 %s，还差核验和重建在办的办件", m.mark.To)
 	} else if err := m.checkAndCopyToCluster(ctx, work.Dir); err != nil {
 		return fmt.Errorf("没有搬迁：%w", err)
 	}
+
 	if m.DryRun {
 		return nil
 	}
+
 	switch err := m.finish(ctx); {
 	case errors.Is(err, repair.ErrUnrecovered):
 		return fmt.Errorf("%w\n其余的都已经搬好，可以启动集群。也可以回到单机办完这几件再搬。"+datadir.WayBack, err,
@@ -117,6 +125,7 @@ func Run(ctx context.Context, cfg config.Config, d Deps, out io.Writer, o Option
 		return fmt.Errorf("没有搬完：%w\n记录已经在集群的数据库里。排除原因后再执行一次，会接着做。"+datadir.WayBack,
 			err, datadir.MarkPath(m.Dir))
 	}
+
 	return nil
 }
 
@@ -232,6 +241,7 @@ func (m *move) loadSource(ctx context.Context, file string) (from source, err er
 	if err := store.CopyFile(ctx, filepath.Join(m.Dir, datadir.RecordFile), file); err != nil {
 		return from, fmt.Errorf("gongzhi.db 读不出来，或者数据目录所在的磁盘放不下它的一个副本：%w", err)
 	}
+
 	from.url = "sqlite:" + file
 	cfg := m.cfg
 	cfg.DatabaseURL = from.url
@@ -247,12 +257,14 @@ func (m *move) loadSource(ctx context.Context, file string) (from source, err er
 	if err := m.encryptPlainText(ctx, from.store); err != nil {
 		return from, err
 	}
+
 	files := filepath.Join(m.Dir, datadir.FilesFolder)
 	from.ledgers, from.whole, err = m.verify(ctx, from.store, datadir.FilesURL(m.Dir),
 		filepath.Join(m.Dir, "checkpoints"))
 	if err != nil {
 		return from, err
 	}
+
 	var changed []string
 	if from.files, changed, err = listFolderFiles(ctx, files); err != nil {
 		return from, err
@@ -260,11 +272,13 @@ func (m *move) loadSource(ctx context.Context, file string) (from source, err er
 	for _, key := range changed {
 		m.printf("  文件 files/%s 的内容与摘要不符", key)
 	}
+
 	from.whole = from.whole && changed == nil
 	if !from.whole && !m.AsIs {
 		return from,
 			errors.New("核验没有通过，问题列在上面。请先从备份补齐；补不了的，加 --as-is 照原样搬，这会写进管理记录（move.damaged）")
 	}
+
 	return from, nil
 }
 
@@ -307,10 +321,12 @@ func (m *move) recordMove(ctx context.Context, from source) error {
 			return err
 		}
 	}
+
 	result := "通过"
 	if !from.whole {
 		result = "没有通过，照原样搬迁"
 	}
+
 	changes := []record.AuditChange{
 		{Name: "数据库", Before: m.Dir, After: m.mark.To},
 		{Name: "文件数", After: strconv.Itoa(len(from.files))},
@@ -365,24 +381,28 @@ func (m *move) finish(ctx context.Context) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, s.Close()) }()
+
 	if err := m.checkKeys(ctx, s); err != nil {
 		return err
 	}
 	if _, err := keyring.Unlock(ctx, s, m.cfg.Keys()); err != nil {
 		return err
 	}
+
 	m.printf("核验集群里的数据")
 	if _, whole, err := m.verify(ctx, s, m.cfg.BlobURL); err != nil {
 		return err
 	} else if !whole && !m.mark.AsIs {
 		return errors.New("集群里的数据没有通过核验，问题列在上面")
 	}
+
 	m.printf("在 Temporal 里重建在办的办件")
 	var running int
 	err = repair.Recover(ctx, m.cfg, m.Repairer, m.out, repair.RecoverOptions{})
 	if err == nil {
 		running, err = m.checkRunning(ctx, s)
 	}
+
 	m.mark.Done = err == nil || errors.Is(err, repair.ErrUnrecovered) // another run would rebuild no more
 	if m.mark.Done {
 		err = cmp.Or(m.mark.Write(m.Dir), err)
@@ -390,12 +410,14 @@ func (m *move) finish(ctx context.Context) (err error) {
 	if err != nil {
 		return err
 	}
+
 	m.printf("%d 件在办的办件都在流程引擎里", running)
 	if m.Demo {
 		m.printf("搬迁完成。这是演示的数据，server 和 worker 不会使用它。删除 %s，演示可以照常启动",
 			datadir.MarkPath(m.Dir))
 		return nil
 	}
+
 	m.printf(
 		"搬迁完成，可以用这些设置启动 gongzhi-server 和 gongzhi-worker。数据目录原样留着，不能再启动。"+datadir.WayBack,
 		datadir.MarkPath(m.Dir),

@@ -62,6 +62,7 @@ func (c *caseCloser) PublishList(why string, changes []procedure.ListChange) {
 	if c.err != nil {
 		return
 	}
+
 	day := calendar.DateOf(c.at)
 	var v activities.ListNumber
 	v, c.err = (&activities.Activities{Lists: c.store}).NumberList(c.ctx, activities.ListRequest{
@@ -69,6 +70,7 @@ func (c *caseCloser) PublishList(why string, changes []procedure.ListChange) {
 		Year:     day.Year,
 		Key:      c.kase.Number + "#closed",
 	})
+
 	p := procedure.Published{
 		District: cmp.Or(v.District, c.kase.District),
 		Version:  v.Version,
@@ -76,6 +78,7 @@ func (c *caseCloser) PublishList(why string, changes []procedure.ListChange) {
 		Why:      why,
 		Changes:  changes,
 	}
+
 	c.addEvent(procedure.ListPublished, procedure.SystemEngine, p)
 	notice := p.Notice(day)
 	notice.Notice = fmt.Sprintf("%s.n%d", c.kase.Number, c.nextSeq())
@@ -95,6 +98,7 @@ func loadCleanup(ctx context.Context, s *stores.Store, kase record.Case) (u proc
 	if err != nil {
 		return u, err
 	}
+
 	var started procedure.Started
 	var rows []procedure.Registered
 	listed := false
@@ -112,6 +116,7 @@ func loadCleanup(ctx context.Context, s *stores.Store, kase record.Case) (u proc
 			return u, fmt.Errorf("event %d of %s: %w", e.Seq, kase.Number, err)
 		}
 	}
+
 	if len(rows) > 0 {
 		// the case's own first; a migrated case may have written rows under earlier ones
 		var versions []*flow.Definition
@@ -126,6 +131,7 @@ func loadCleanup(ctx context.Context, s *stores.Store, kase record.Case) (u proc
 		}
 		u = flow.CleanupOf(rows, versions)
 	}
+
 	u.Poll, u.List = true, listed // the event log does not show whether there is a poll; voiding none does nothing
 	return u, nil
 }

@@ -65,6 +65,7 @@ func (m Repairer) replaceRun(ctx context.Context, batch *recovery.Batch, number 
 	if err != nil {
 		return err
 	}
+
 	// From here on the case has no run, so an interrupt must not stop the work.
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), engine.RebuildLimit)
 	defer cancel()
@@ -75,12 +76,14 @@ func (m Repairer) replaceRun(ctx context.Context, batch *recovery.Batch, number 
 	if err == nil {
 		err = batch.Recover(ctx, number)
 	}
+
 	if err != nil { // not wrapped: a refusal would say that nothing has changed
 		return fmt.Errorf(
 			"%s 在引擎里可能已经停下，还没有重建好。记录都在，请再执行 recover，或者在运行监控里「校正」：%v",
 			number, err,
 		)
 	}
+
 	return nil
 }
 
@@ -92,11 +95,13 @@ func (m Repairer) prepareScript(ctx context.Context, batch *recovery.Batch, numb
 	if err != nil {
 		return 0, err
 	}
+
 	batch.SetDry(true)
 	defer batch.SetDry(false)
 	if err := batch.Recover(ctx, number); err != nil {
 		return 0, err
 	}
+
 	after, err := m.Store.LastEvent(ctx, number)
 	if err != nil || after.Seq == before.Seq {
 		return after.Seq, err
@@ -106,5 +111,6 @@ func (m Repairer) prepareScript(ctx context.Context, batch *recovery.Batch, numb
 		err = procedure.Errorf(procedure.Conflict, recovery.CodeUnrecoverable,
 			"这件办件刚才有人办理，这次没有重建。请稍后再执行一次")
 	}
+
 	return after.Seq, err
 }

@@ -53,6 +53,7 @@ func (r *recoveryRun) run(ctx context.Context, cfg config.Config) error {
 			err = binding.Refusal(cfg, found, 0)
 		}
 	}
+
 	if err != nil {
 		return err
 	}
@@ -61,17 +62,20 @@ func (r *recoveryRun) run(ctx context.Context, cfg config.Config) error {
 			return err
 		}
 	}
+
 	switch err := r.recoverSelectedCases(ctx); {
 	case ctx.Err() != nil:
 		return errors.New("中断了。再执行一次就接着做，做过的不会重做")
 	case err != nil:
 		return fmt.Errorf("没有做完，排除原因以后再执行一次，做过的不会重做：%w", err)
 	}
+
 	if !r.DryRun { // last: until then the programs refuse to start
 		if err := r.bindEngine(ctx, id); err != nil {
 			return err
 		}
 	}
+
 	return r.printReport()
 }
 
@@ -105,6 +109,7 @@ func (r *recoveryRun) recoverSelectedCases(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+
 	r.total, r.shown = len(numbers), time.Now()
 	fmt.Fprintf(r.out, "核对 %d 件办件的记录和流程引擎\n", r.total)
 	batches := make([]*recovery.Batch, recoveryConcurrency)
@@ -118,6 +123,7 @@ func (r *recoveryRun) recoverSelectedCases(ctx context.Context) error {
 			return err
 		})
 	}
+
 	err = g.Wait()
 	// the next run does not look at these cases again
 	finishing, cancel := context.WithTimeout(context.WithoutCancel(ctx), time.Minute)
@@ -125,6 +131,7 @@ func (r *recoveryRun) recoverSelectedCases(ctx context.Context) error {
 	for _, b := range batches {
 		err = errors.Join(err, b.Finish(finishing))
 	}
+
 	return err
 }
 
@@ -145,6 +152,7 @@ func (r *recoveryRun) selectCases(ctx context.Context) ([]string, error) {
 		}
 		all[number] = true
 	}
+
 	var err error
 	add := func(o record.Opened) { all[o.Case] = true }
 	if len(all) == 0 {
@@ -156,6 +164,7 @@ func (r *recoveryRun) selectCases(ctx context.Context) ([]string, error) {
 			}
 		})
 	}
+
 	return slices.Sorted(maps.Keys(all)), err
 }
 
@@ -170,18 +179,21 @@ func (r *recoveryRun) recoverOne(ctx context.Context, b *recovery.Batch, number 
 	default:
 		err = r.repairer.rebuildInBatch(ctx, b, number, drift, RebuildRequest(ctx))
 	}
+
 	waits := false
 	if err == nil && drift == record.Unrecorded {
 		if waits, err = r.repairer.Store.IsFilingPending(ctx, number); err == nil && !r.DryRun {
 			err = r.repairer.Store.SkipCaseNumber(ctx, number)
 		}
 	}
+
 	why := procedure.AsError(err)
 	if err != nil && why == nil {
 		return err
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
+
 	r.done++
 	switch {
 	case why != nil:
@@ -197,6 +209,7 @@ func (r *recoveryRun) recoverOne(ctx context.Context, b *recovery.Batch, number 
 	default:
 		r.rebuilt = append(r.rebuilt, fmt.Sprintf("  %s（%s）", number, drift.Text()))
 	}
+
 	if time.Since(r.shown) >= progressEvery {
 		r.shown = time.Now()
 		fmt.Fprintf(r.out, "  %d / %d\n", r.done, r.total)
@@ -210,6 +223,7 @@ func (r *recoveryRun) bindEngine(ctx context.Context, id string) error {
 	if err != nil || (former == id && len(r.rebuilt)+r.outlived == 0) {
 		return err
 	}
+
 	changes := []record.AuditChange{
 		{Name: "重建的办件", After: strconv.Itoa(len(r.rebuilt))},
 		{Name: "不能重建的办件", After: strconv.Itoa(len(r.failed))},
@@ -217,6 +231,7 @@ func (r *recoveryRun) bindEngine(ctx context.Context, id string) error {
 	if former != id {
 		changes = append(changes, record.AuditChange{Name: "流程引擎", Before: former, After: id})
 	}
+
 	entry := record.AuditEntry{
 		Kind:    record.AuditOperation,
 		What:    "按记录重建在办的办件",
@@ -227,6 +242,7 @@ func (r *recoveryRun) bindEngine(ctx context.Context, id string) error {
 	if err := r.repairer.Store.WriteAudit(ctx, entry); err != nil {
 		return err
 	}
+
 	return r.repairer.Store.SaveSetting(ctx, binding.EngineSetting, id)
 }
 
@@ -241,6 +257,7 @@ func (r *recoveryRun) printReport() error {
 			fmt.Fprintln(r.out, line)
 		}
 	}
+
 	did, stopped := "已按记录重建", "已经停掉"
 	if r.DryRun {
 		did, stopped = "可以按记录重建", "会停掉"
@@ -248,11 +265,13 @@ func (r *recoveryRun) printReport() error {
 	if len(r.rebuilt) <= maxListed {
 		list(r.rebuilt, did+" %d 件：")
 	}
+
 	list(r.failed, "不能重建 %d 件，记录原样保留：")
 	list(r.unknown, "只在引擎里、记录里没有的 %d 件，没有动；数据库可能比引擎旧。请在运行监控里处置：")
 	if r.outlived > 0 {
 		fmt.Fprintf(r.out, "%d 件已经办结的办件在引擎里还在运行，%s\n", r.outlived, stopped)
 	}
+
 	fmt.Fprintf(r.out, "在办的共 %d 件：%d 件本来就一致，%d 件%s，%d 件不能重建\n",
 		r.inStep+len(r.rebuilt)+len(r.failed), r.inStep, len(r.rebuilt), did, len(r.failed))
 	if r.others > 0 {
@@ -263,6 +282,7 @@ func (r *recoveryRun) printReport() error {
 	} else if len(r.rebuilt) > 0 {
 		fmt.Fprintln(r.out, "程序启动以后这些办件接着办理；这期间到期的提醒随即补发")
 	}
+
 	if len(r.failed) > 0 {
 		return fmt.Errorf("有 %d 件办件不能重建。它们会列在运行监控里。还能办理的，尽早办结；不能办理的，找回引擎的备份，或者由两个人终止以后重新发起（%w）",
 			len(r.failed), ErrUnrecovered)

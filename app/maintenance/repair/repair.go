@@ -57,10 +57,12 @@ func (m Repairer) Reconcile(ctx context.Context, number string, by record.Repair
 	if drift != record.InStep {
 		return explainFailedRebuild(m.Rebuild(ctx, number, drift, by), drift)
 	}
+
 	kase, err := m.Store.Case(ctx, record.Scope{{Everything: true}}, number)
 	if err != nil || kase.State.Open() {
 		return err
 	}
+
 	// the parent may have missed the signal
 	return m.signalParent(ctx, kase, procedure.Outcome{State: kase.State, Result: kase.Result})
 }
@@ -113,6 +115,7 @@ func (m Repairer) MayAbandon(ctx context.Context, number string) error {
 			return err
 		}
 	}
+
 	return procedure.Errorf(procedure.Conflict, "machine.mendable",
 		"这件办件「校正」就能恢复，不必放弃。确实不办了的，校正以后在办件上终止。")
 }
@@ -124,6 +127,7 @@ func (m Repairer) Abandon(ctx context.Context, number string, by record.RepairRe
 	if err := m.MayAbandon(ctx, number); err != nil {
 		return err
 	}
+
 	last, err := m.Store.LastEvent(ctx, number)
 	if err != nil {
 		return err
@@ -132,17 +136,20 @@ func (m Repairer) Abandon(ctx context.Context, number string, by record.RepairRe
 	if err != nil {
 		return err
 	}
+
 	if in.Running() {
 		if err := m.Terminate(ctx, in, by); err != nil {
 			return err
 		}
 	}
+
 	if last.Seq == 0 {
 		return m.Store.SkipCaseNumber(ctx, number)
 	}
 	if err := m.Store.Refold(ctx, number); err != nil {
 		return err
 	}
+
 	return m.recordTermination(ctx, number, by)
 }
 
@@ -156,9 +163,11 @@ func (m Repairer) SkipLostNumbers(ctx context.Context, demo bool) error {
 	if err != nil {
 		return err
 	}
+
 	if demo {
 		last = time.Unix(1, 0)
 	}
+
 	numbers, err := m.BegunSince(ctx, last.Add(-time.Second))
 	highest := map[string]string{} // by counter
 	for _, number := range numbers {
@@ -167,6 +176,7 @@ func (m Repairer) SkipLostNumbers(ctx context.Context, demo bool) error {
 			highest[counter] = number
 		}
 	}
+
 	for _, number := range highest {
 		err = cmp.Or(err, m.Store.SkipCaseNumber(ctx, number))
 	}
@@ -181,6 +191,7 @@ func (m Repairer) recordTermination(ctx context.Context, number string, by recor
 	if err != nil {
 		return err
 	}
+
 	deadlines, err := m.Store.CaseDeadlines(ctx, number)
 	if err != nil {
 		return err
@@ -190,6 +201,7 @@ func (m Repairer) recordTermination(ctx context.Context, number string, by recor
 	if err != nil {
 		return err
 	}
+
 	c := &caseCloser{ctx: ctx, store: m.Store, features: m.Features, kase: desk.Case, at: by.At}
 	for _, t := range desk.Tasks {
 		if t.State == record.TaskOpen || t.State == record.TaskBlocked {
@@ -200,10 +212,12 @@ func (m Repairer) recordTermination(ctx context.Context, number string, by recor
 			})
 		}
 	}
+
 	if p := desk.Case.Correction; p != nil {
 		c.addEvent(procedure.CorrectionDropped, procedure.SystemEngine,
 			procedure.Abandoned{Proposal: p.Seq, CaseEnded: true})
 	}
+
 	for _, d := range deadlines {
 		if d.State != "stopped" {
 			c.addEvent(procedure.ClockStopped, procedure.SystemEngine, procedure.Clocked{
@@ -214,11 +228,13 @@ func (m Repairer) recordTermination(ctx context.Context, number string, by recor
 			})
 		}
 	}
+
 	o := procedure.Outcome{State: procedure.Terminated, Result: why + "：" + by.Reason}
 	cleanup.Run(c, "办件终止，事项退出清单："+desk.Case.Title)
 	if c.err != nil {
 		return c.err
 	}
+
 	c.addEvent(procedure.CaseClosed, by.Actor, procedure.Closed{Outcome: o})
 	if err := m.Store.AppendAbandonment(ctx, number, c.events, by); err != nil {
 		return err

@@ -50,11 +50,13 @@ func apiBase(address string, allowHTTP bool) (string, error) {
 		return "", fmt.Errorf("请用 --server 或者环境变量 %s 给出服务器的地址，如 https://gongzhi.example.cn",
 			serverVariable)
 	}
+
 	u, err := url.Parse(address)
 	isWebAddress := err == nil && (u.Scheme == "http" || u.Scheme == "https") && u.Hostname() != ""
 	if !isWebAddress || u.User != nil || u.RawQuery != "" || u.Fragment != "" {
 		return "", errors.New("服务器的地址应是以 https:// 开头的网址，可以带路径，不带账号、? 和 #")
 	}
+
 	ip, _ := netip.ParseAddr(u.Hostname())
 	if u.Scheme == "http" && !allowHTTP && !ip.IsLoopback() && u.Hostname() != "localhost" {
 		return "", errors.New("http:// 不加密，令牌会被别人看到。请改用 https://；内网确实没有证书的，加 --allow-http")
@@ -74,6 +76,7 @@ func readToken(file string, getenv func(string) string) (string, error) {
 	if file == "" && token == "" {
 		file = getenv(tokenVariable + "_FILE")
 	}
+
 	if file != "" {
 		content, err := os.ReadFile(file)
 		if err != nil { // without the name: it may be the token itself
@@ -81,6 +84,7 @@ func readToken(file string, getenv func(string) string) (string, error) {
 		}
 		token = string(content)
 	}
+
 	token = strings.TrimSpace(
 		strings.TrimPrefix(strings.TrimSpace(strings.TrimPrefix(token, byteOrderMark)), "Bearer "),
 	)
@@ -91,6 +95,7 @@ func readToken(file string, getenv func(string) string) (string, error) {
 		strings.ContainsFunc(token, func(r rune) bool { return r <= ' ' || r > '~' }):
 		return "", errors.New("令牌的格式不对：它以 gzs_ 开头，只有一行")
 	}
+
 	return token, nil
 }
 
@@ -151,6 +156,7 @@ func (c *client) sendOnce(ctx context.Context, r request, into any) error {
 	if err != nil {
 		return err
 	}
+
 	if token, err := c.reread(); err == nil { // while the file is being rewritten, the former token stays in use
 		c.token = token
 	}
@@ -159,11 +165,13 @@ func (c *client) sendOnce(ctx context.Context, r request, into any) error {
 		sent.Header.Set(rest.KeyHeader, r.key)
 		sent.Header.Set("Content-Type", r.contentType)
 	}
+
 	answer, err := c.http.Do(sent)
 	if err != nil {
 		return explainConnectionError(sent.URL.Host, err)
 	}
 	defer answer.Body.Close()
+
 	body, err := io.ReadAll(io.LimitReader(answer.Body, maxResponse))
 	if err != nil {
 		return explainConnectionError(sent.URL.Host, err)
@@ -172,6 +180,7 @@ func (c *client) sendOnce(ctx context.Context, r request, into any) error {
 	if status/100 == 2 && json.Unmarshal(body, into) == nil {
 		return nil
 	}
+
 	var no refusal
 	switch {
 	case status >= http.StatusBadRequest && json.Unmarshal(body, &no.Problem) == nil && no.Code != "":
@@ -184,11 +193,13 @@ func (c *client) sendOnce(ctx context.Context, r request, into any) error {
 		err = fmt.Errorf("%s 的回答（%d）不是共治的接口。请核对服务器的地址，部署在子路径下的要带上路径",
 			c.base, status)
 	}
+
 	if status == http.StatusTooManyRequests || status >= http.StatusInternalServerError ||
 		no.Code == "idempotency.running" {
 		seconds, _ := strconv.Atoi(answer.Header.Get("Retry-After"))
 		return transientError{err, time.Duration(min(seconds, int(maxPause/time.Second))) * time.Second}
 	}
+
 	return err
 }
 

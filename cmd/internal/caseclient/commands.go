@@ -59,12 +59,14 @@ func (o *options) newClient(c *cobra.Command) (*client, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	proxy := outbound.Proxy{URL: o.getenv("GONGZHI_PROXY"), Except: o.getenv("GONGZHI_NO_PROXY")}
 	if err := proxy.Check(); err != nil {
 		return nil, err
 	}
 	read := func() (string, error) { return readToken(o.tokenFile, o.getenv) }
 	token, err := read()
+
 	web := &http.Client{
 		Timeout:       requestTimeout,
 		Transport:     proxy.Transport(),
@@ -99,6 +101,7 @@ func listCasesCommand(options *options) *cobra.Command {
 	var kind, text string
 	var open, closed bool
 	var limit int
+
 	c := &cobra.Command{
 		Use:   "list",
 		Short: "列出看得到的办件，最近发起的在前",
@@ -107,19 +110,23 @@ func listCasesCommand(options *options) *cobra.Command {
 			if (open && closed) || limit < 0 {
 				return errors.New("--open 和 --closed 只能选一个，--limit 不能是负数")
 			}
+
 			api, err := options.newClient(c)
 			if err != nil {
 				return err
 			}
+
 			query := url.Values{"sort": {"started"}}
 			for name, value := range map[string]string{"kind": kind, "text": text} {
 				if value != "" {
 					query.Set(name, value)
 				}
 			}
+
 			if open || closed {
 				query.Set("open", strconv.FormatBool(open))
 			}
+
 			rows := []json.RawMessage{}
 			for more := true; more; {
 				size := maxPage
@@ -138,9 +145,11 @@ func listCasesCommand(options *options) *cobra.Command {
 					break
 				}
 			}
+
 			return printValue(c.OutOrStdout(), options.json, rows, printCases)
 		},
 	}
+
 	c.Flags().StringVar(&kind, "kind", "", "只列这种事项，如 xw-report")
 	c.Flags().StringVar(&text, "text", "", "在编号、对方编号、标题和申请表里查找")
 	c.Flags().BoolVar(&open, "open", false, "只列在办的")

@@ -117,12 +117,14 @@ func TestAPIBase(t *testing.T) {
 		require.NoError(t, err)
 		require.Equal(t, "https://a.example/gz/api/v1", base)
 	}
+
 	for _, address := range []string{
 		"", "a.example", "https://u:p@a.example", "https://a.example/?x", "http://a.example",
 	} {
 		_, err := apiBase(address, false)
 		require.Error(t, err, address)
 	}
+
 	_, err := apiBase("http://a.example", true)
 	require.NoError(t, err)
 }
@@ -142,6 +144,7 @@ func TestWatchOutlastsAnOutageAndKeepsItsPlace(t *testing.T) {
 	var requests atomic.Int32
 	ctx, stop := context.WithCancel(t.Context())
 	defer stop()
+
 	s := newShell(t, "gzs_secret", func(w http.ResponseWriter, r *http.Request) {
 		switch after := r.URL.Query().Get("after"); {
 		case after == "7":
@@ -154,12 +157,14 @@ func TestWatchOutlastsAnOutageAndKeepsItsPlace(t *testing.T) {
 			stop()
 		}
 	})
+
 	s.ctx = ctx
 	cursor := filepath.Join(t.TempDir(), "cursor")
 	require.NoError(t, os.WriteFile(cursor, []byte("7\n"), 0o600))
 	out, err := s.run("", "watch", "--cursor-file", cursor)
 	require.NoError(t, err)
 	require.Regexp(t, `^.*A \[2J  办件发起\n.*A  办件结束\n$`, out)
+
 	saved, err := os.ReadFile(cursor)
 	require.NoError(t, err)
 	require.Equal(t, "9\n", string(saved))

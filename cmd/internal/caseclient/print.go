@@ -39,6 +39,7 @@ func printValue[T any](w io.Writer, asJSON bool, value any, text func(io.Writer,
 	if err != nil {
 		return err
 	}
+
 	var b strings.Builder
 	if asJSON {
 		for _, r := range string(raw) { // in compact JSON an unsafe character can only be inside a string
@@ -56,6 +57,7 @@ func printValue[T any](w io.Writer, asJSON bool, value any, text func(io.Writer,
 		}
 		text(&b, v)
 	}
+
 	_, err = io.WriteString(w, b.String())
 	return err
 }
@@ -98,6 +100,7 @@ func printCases(w io.Writer, list []record.Case) {
 		fmt.Fprintln(w, "没有符合条件的办件")
 		return
 	}
+
 	rows := [][]string{{"编号", "对方编号", "状态", "发起时间", "当前环节", "标题"}}
 	for _, c := range list {
 		rows = append(rows, []string{
@@ -109,6 +112,7 @@ func printCases(w io.Writer, list []record.Case) {
 			c.Title,
 		})
 	}
+
 	printTable(w, rows)
 }
 
@@ -118,6 +122,7 @@ func printCase(w io.Writer, d caseDetail) {
 	if c.Reference != "" {
 		rows = append(rows, []string{"对方编号", c.Reference})
 	}
+
 	rows = append(
 		rows,
 		[]string{"事项", c.KindName},
@@ -125,6 +130,7 @@ func printCase(w io.Writer, d caseDetail) {
 		[]string{"发起", formatChinaTime(c.StartedAt) + " " + c.UnitName + " " + c.InitiatorName},
 		[]string{"状态", c.StateName},
 	)
+
 	if c.State.Open() {
 		rows = append(rows, []string{"进展", d.Sentence.Text})
 	}
@@ -133,11 +139,13 @@ func printCase(w io.Writer, d caseDetail) {
 			rows = append(rows, []string{"待办", t.ID + " " + t.Holder.Title() + "「" + t.Title + "」"})
 		}
 	}
+
 	for _, r := range d.Replies {
 		rows = append(rows, []string{"答复", formatChinaTime(r.At) + " " + r.Unit + "，" + r.Label + "：" + r.Text})
 	}
 	if c.Result != "" {
 		rows = append(rows, []string{"结果", c.Result})
 	}
+
 	printTable(w, rows)
 }

@@ -45,6 +45,7 @@ func startCaseCommand(o *options) *cobra.Command {
 			if err != nil {
 				return err
 			}
+
 			api, err := o.newClient(c)
 			if err != nil {
 				return err
@@ -54,12 +55,14 @@ func startCaseCommand(o *options) *cobra.Command {
 				seed: rand.Text(),
 				in:   cases.CaseInput{Kind: procedure.Kind(args[0]), Reference: reference, Files: []string{}},
 			}
+
 			if reference != "" { // a second run reuses the attachments of the first
 				f.seed = reference
 			}
 			if err := f.attach(c.Context(), form, files, papers); err != nil {
 				return err
 			}
+
 			result, err := f.send(c.Context(), o.pause)
 			if err != nil {
 				return err
@@ -68,11 +71,13 @@ func startCaseCommand(o *options) *cobra.Command {
 				fmt.Fprintln(c.ErrOrStderr(),
 					"注意：办件已经保存，流程引擎还没有确认。它恢复以后自动开始办理，不必重新发起")
 			}
+
 			return printValue(c.OutOrStdout(), o.json, result, func(w io.Writer, r cases.FilingResult) {
 				fmt.Fprintln(w, sanitize(r.Number))
 			})
 		},
 	}
+
 	c.Flags().StringVar(&formFile, "form", "", "申请表，JSON 文件；- 是标准输入")
 	c.Flags().StringVar(&reference, "reference", "", "这件事在您的系统里的编号；同一个编号只发起一次")
 	c.Flags().StringArrayVar(&files, "file", nil, "附件；可以写多次")
@@ -84,6 +89,7 @@ func readFormFromFileOrStdin(name string, stdin io.Reader) (map[string]json.RawM
 	if name == "" {
 		return nil, errors.New("请用 --form 给出申请表的 JSON 文件；- 是标准输入")
 	}
+
 	if name != "-" {
 		file, err := os.Open(name)
 		if err != nil {
@@ -92,6 +98,7 @@ func readFormFromFileOrStdin(name string, stdin io.Reader) (map[string]json.RawM
 		defer file.Close()
 		stdin = file
 	}
+
 	text, err := io.ReadAll(io.LimitReader(stdin, maxForm+1))
 	if err != nil {
 		return nil, fmt.Errorf("申请表读不了：%w", err)
@@ -107,6 +114,7 @@ func parseJSONForm(text []byte) (form map[string]json.RawMessage, _ error) {
 	case !utf8.Valid(text):
 		return nil, errors.New("申请表不是 UTF-8 编码的，请另存为 UTF-8")
 	}
+
 	err := json.Unmarshal(text, &form)
 	if syntax, ok := errors.AsType[*json.SyntaxError](err); ok {
 		return nil, fmt.Errorf("申请表第 %d 行不是有效的 JSON。引号、逗号、冒号都要用半角的",
@@ -115,12 +123,14 @@ func parseJSONForm(text []byte) (form map[string]json.RawMessage, _ error) {
 	if err != nil || form == nil {
 		return nil, errors.New(`申请表应是一个 JSON 对象：{"栏目": "内容"}`)
 	}
+
 	if _, err := rest.Strict(text); err != nil { // a map has kept only the last of two fields of one name
 		if p, ok := errors.AsType[*rest.Problem](err); ok {
 			return nil, refusal{*p}
 		}
 		return nil, err
 	}
+
 	return form, nil
 }
 
@@ -141,6 +151,7 @@ func (f *filing) attach(ctx context.Context, form map[string]json.RawMessage, fi
 		}
 		f.in.Files = append(f.in.Files, id)
 	}
+
 	ids := map[string][]string{}
 	for _, paper := range papers {
 		field, name, ok := strings.Cut(paper, "=")
@@ -153,11 +164,13 @@ func (f *filing) attach(ctx context.Context, form map[string]json.RawMessage, fi
 		}
 		ids[field] = append(ids[field], id)
 	}
+
 	for field, list := range ids {
 		if form[field], err = json.Marshal(list); err != nil {
 			return err
 		}
 	}
+
 	f.in.Form, err = json.Marshal(form)
 	return err
 }
@@ -170,6 +183,7 @@ func (f *filing) upload(ctx context.Context, name string) (id string, _ error) {
 		return "", fmt.Errorf("附件读不了：%w", err)
 	}
 	defer file.Close()
+
 	content, err := io.ReadAll(io.LimitReader(file, rest.MaxFile+1))
 	if err != nil {
 		return "", fmt.Errorf("附件读不了：%w", err)
@@ -177,12 +191,14 @@ func (f *filing) upload(ctx context.Context, name string) (id string, _ error) {
 	if len(content) > rest.MaxFile {
 		return "", fmt.Errorf("附件 %s 超过 %d MiB", name, rest.MaxFile>>20)
 	}
+
 	key := idempotency.Digest("upload", f.seed, filepath.Base(name), content)
 	var body bytes.Buffer
 	parts := multipart.NewWriter(&body)
 	if err := parts.SetBoundary(key); err != nil { // the same file makes the same request
 		return "", err
 	}
+
 	part, err := parts.CreateFormFile("file", filepath.Base(name))
 	if err != nil {
 		return "", err
@@ -191,6 +207,7 @@ func (f *filing) upload(ctx context.Context, name string) (id string, _ error) {
 	if err := errors.Join(err, parts.Close()); err != nil {
 		return "", err
 	}
+
 	var stored record.Attachment
 	err = f.api.sendWithRetries(ctx, request{
 		method:      http.MethodPost,
@@ -202,6 +219,7 @@ func (f *filing) upload(ctx context.Context, name string) (id string, _ error) {
 	if err != nil {
 		return "", fmt.Errorf("附件 %s：%w", name, err)
 	}
+
 	return stored.ID, nil
 }
 
@@ -212,6 +230,7 @@ func (f *filing) send(ctx context.Context, pause time.Duration) (result cases.Fi
 	if err != nil {
 		return result, err
 	}
+
 	err = f.api.sendWithRetries(ctx, request{
 		method:      http.MethodPost,
 		path:        "/cases",
@@ -224,6 +243,7 @@ func (f *filing) send(ctx context.Context, pause time.Duration) (result cases.Fi
 			"%w\n办件可能已经发起。带着同一个 --reference 再执行不会重复；没有带的，请先用 gongzhi case list 查看", err,
 		)
 	}
+
 	for n := 0; err == nil && result.State == record.CommandPending && n < maxConfirmationPolls; n++ {
 		var command struct {
 			State        record.CommandState
@@ -240,5 +260,6 @@ func (f *filing) send(ctx context.Context, pause time.Duration) (result cases.Fi
 			result.State, result.Where = command.State, ""
 		}
 	}
+
 	return result, err
 }

@@ -36,16 +36,19 @@ func watchCaseOrFeedCommand(o *options) *cobra.Command {
 			if every <= 0 || timeout < 0 {
 				return errors.New("--every 和 --timeout 应是一段时间，如 5s、2h")
 			}
+
 			api, err := o.newClient(c)
 			if err != nil {
 				return err
 			}
+
 			ctx := c.Context()
 			if timeout > 0 {
 				var cancel context.CancelFunc
 				ctx, cancel = context.WithTimeout(ctx, timeout)
 				defer cancel()
 			}
+
 			w := watcher{api: api, out: c.OutOrStdout(), json: o.json, every: every}
 			if len(args) == 1 {
 				if err = w.followCase(ctx, args[0]); err != nil && ctx.Err() != nil {
@@ -53,15 +56,18 @@ func watchCaseOrFeedCommand(o *options) *cobra.Command {
 				}
 				return err
 			}
+
 			err = w.followFeed(ctx, after, cursorFile)
 			if ctx.Err() != nil && api.retriesForever {
 				return nil
 			} else if ctx.Err() != nil {
 				return errors.New("已停止等待，还没有连上服务器")
 			}
+
 			return err
 		},
 	}
+
 	c.Flags().StringVar(&after, "after", "", "从这个位置以后读；0 是从头读；不写则从现在起")
 	c.Flags().StringVar(&cursorFile, "cursor-file", "",
 		"把读到的位置记在这个文件里，下次接着读；文件里的位置先于 --after")
@@ -86,12 +92,14 @@ func (w watcher) followCase(ctx context.Context, number string) error {
 	if err != nil {
 		return err
 	}
+
 	for seq, ended := int64(0), false; !ended; {
 		var page []json.RawMessage
 		err := w.api.get(ctx, fmt.Sprintf("%s/events?after_seq=%d&limit=%d", path, seq, eventsPage), &page)
 		if err != nil {
 			return err
 		}
+
 		w.api.retriesForever = true
 		for _, raw := range page {
 			var e cases.EventView
@@ -100,12 +108,14 @@ func (w watcher) followCase(ctx context.Context, number string) error {
 			}
 			seq, ended = e.Seq, ended || e.Type == procedure.CaseClosed
 		}
+
 		if !ended && len(page) < eventsPage {
 			if err := retry.Sleep(ctx, w.every); err != nil {
 				return err
 			}
 		}
 	}
+
 	if w.json {
 		return nil
 	}
@@ -113,6 +123,7 @@ func (w watcher) followCase(ctx context.Context, number string) error {
 	if err := w.api.get(ctx, path, &d); err != nil {
 		return err
 	}
+
 	fmt.Fprintln(w.out)
 	printCase(w.out, d)
 	return nil
@@ -141,12 +152,14 @@ func (w watcher) followFeed(ctx context.Context, after, cursorFile string) error
 		if err := w.api.get(ctx, "/events?after="+url.QueryEscape(after), &page); err != nil {
 			return err
 		}
+
 		w.api.retriesForever = true
 		for _, raw := range page.Items {
 			if err := printValue(w.out, w.json, raw, printFeedEvent); err != nil {
 				return err
 			}
 		}
+
 		after = page.Next
 		if cursorFile != "" && after != saved {
 			// an empty file would mean "from now on"
@@ -155,6 +168,7 @@ func (w watcher) followFeed(ctx context.Context, after, cursorFile string) error
 			}
 			saved = after
 		}
+
 		if !page.More {
 			if err := retry.Sleep(ctx, w.every); err != nil {
 				return err
@@ -181,6 +195,7 @@ func printFeedEvent(w io.Writer, e events.FeedEvent) {
 			words = append(words, more)
 		}
 	}
+
 	if e.Data.KeptUntil != nil {
 		words = append(words,
 			formatChinaTime(*e.Data.KeptUntil)+" 以后、这一条以前的事件都已不在了，请重新核对有关的办件")

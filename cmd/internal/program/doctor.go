@@ -28,6 +28,7 @@ func Doctor(server bool, onFolder func(*doctor.Diagnosis) error) *cobra.Command 
 			if d.Limit < time.Second || d.Limit > 10*time.Minute {
 				return errors.New("--timeout 须在 1s 至 10m 之间")
 			}
+
 			if c.Flags().Changed("mail-to") {
 				to, err := mail.ParseAddress(d.MailTo)
 				if err != nil {
@@ -35,25 +36,30 @@ func Doctor(server bool, onFolder func(*doctor.Diagnosis) error) *cobra.Command 
 				}
 				d.MailTo = to.Address
 			}
+
 			if c.Flags().Changed("sms-to") && len(record.Mobiles(d.SMSTo)) != 1 {
 				return fmt.Errorf("--sms-to 须是一个 11 位的手机号，「%s」不是", d.SMSTo)
 			}
 			d.Config, d.Unread = config.Load(os.Getenv)
+
 			d.Unknown = unknownSettings(os.Environ())
 			if onFolder != nil {
 				if err := onFolder(&d); err != nil {
 					return err
 				}
 			}
+
 			return d.Run(c.Context(), c.OutOrStdout())
 		},
 	}
+
 	c.Flags().StringVar(&d.MailTo, "mail-to", "", "给这个地址发一封测试邮件")
 	c.Flags().StringVar(&d.SMSTo, "sms-to", "", "经阿里云或移动云MAS给这个手机号发三条测试短信，每种一条")
 	c.Flags().DurationVar(&d.Limit, "timeout", 15*time.Second, "至多等多久，各项同时检查")
 	if onFolder != nil {
 		c.Flags().StringVar(&d.Folder, "data", "./data", "数据目录")
 	}
+
 	return c
 }
 

@@ -38,6 +38,7 @@ func (h Help) addTo(root *cobra.Command) {
 		ID:    "advanced",
 		Title: "高级命令（少数时候才用）：",
 	})
+
 	cobraOwn := map[string]string{"help": "某个命令的用法", "completion": "生成 shell 的补全脚本"}
 	commands := slices.Clone(root.Commands())
 	for _, c := range commands {
@@ -47,6 +48,7 @@ func (h Help) addTo(root *cobra.Command) {
 		}
 		c.Short = cmp.Or(cobraOwn[c.Name()], c.Short)
 	}
+
 	slices.SortStableFunc(commands, func(a, b *cobra.Command) int {
 		return slices.Index(h.Commands, a.Name()) - slices.Index(h.Commands, b.Name())
 	})
@@ -54,6 +56,7 @@ func (h Help) addTo(root *cobra.Command) {
 	root.RemoveCommand(commands...)
 	root.AddCommand(commands...)
 	printCommands := root.HelpFunc()
+
 	root.SetHelpFunc(func(c *cobra.Command, args []string) {
 		printCommands(c, args)
 		if c == root {
@@ -71,6 +74,7 @@ func (h Help) describeSettings() string {
 	for _, name := range h.Settings {
 		fmt.Fprintf(&out, "  %-25s %s\n", name, settingMeanings[name])
 	}
+
 	out.WriteString("\n高级设置（用到才写，见手册的“设置”一页）：\n")
 	advanced := slices.DeleteFunc(config.Variables(), func(name string) bool {
 		return slices.Contains(h.Settings, name)
@@ -82,5 +86,6 @@ func (h Help) describeSettings() string {
 		}
 		out.WriteString(strings.TrimRight(line, " ") + "\n")
 	}
+
 	return out.String()
 }

@@ -60,6 +60,7 @@ func rejectUnknownCommands(c *cobra.Command) {
 	if !c.HasSubCommands() {
 		return
 	}
+
 	c.Args = func(c *cobra.Command, args []string) error {
 		if len(args) > 0 {
 			return fmt.Errorf("没有「%s」这个命令，有哪些见 %s --help", args[0], c.CommandPath())
@@ -69,6 +70,7 @@ func rejectUnknownCommands(c *cobra.Command) {
 	if !c.Runnable() {
 		c.RunE = func(c *cobra.Command, _ []string) error { return c.Help() }
 	}
+
 	for _, below := range c.Commands() {
 		rejectUnknownCommands(below)
 	}

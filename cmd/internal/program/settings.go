@@ -52,6 +52,7 @@ func readSettings(folder string, own, environ []string, warn io.Writer) (map[str
 		name, value, _ := strings.Cut(e, "=")
 		set[name] = value
 	}
+
 	named := set[settingsFile] != ""
 	files := []string{set[settingsFile]}
 	if !named {
@@ -60,6 +61,7 @@ func readSettings(folder string, own, environ []string, warn io.Writer) (map[str
 			files = append(files, filepath.Join(folder, name))
 		}
 	}
+
 	configured := slices.ContainsFunc(environ, func(e string) bool { return strings.HasPrefix(e, "GONGZHI_") })
 	values := map[string]string{}
 	for _, file := range files {
@@ -79,6 +81,7 @@ func readSettings(folder string, own, environ []string, warn io.Writer) (map[str
 			return nil, fmt.Errorf("设置文件 %s 读不了：%w", file, err)
 		}
 	}
+
 	maps.DeleteFunc(values, func(name, _ string) bool {
 		_, given := set[name]
 		base, isFile := strings.CutSuffix(name, "_FILE")
@@ -97,6 +100,7 @@ func readSettingsFile(name string, warn io.Writer) (map[string]string, error) {
 		return nil, err
 	}
 	defer file.Close()
+
 	text, err := io.ReadAll(io.LimitReader(file, maxSettingsSize+1))
 	if err != nil {
 		return nil, err
@@ -104,6 +108,7 @@ func readSettingsFile(name string, warn io.Writer) (map[string]string, error) {
 	if len(text) > maxSettingsSize {
 		return nil, errors.New("超过 1 MiB")
 	}
+
 	f := envfile.Parse(string(text))
 	if f.Invalid != 0 {
 		return nil, fmt.Errorf("第 %d 行不是 UTF-8 编码的文字", f.Invalid)
@@ -112,6 +117,7 @@ func readSettingsFile(name string, warn io.Writer) (map[string]string, error) {
 		fmt.Fprintf(warn, "注意：%s 第 %d 行不起作用。应写作 名称=值：用半角的等号，前面不加 export，文件不带 BOM\n",
 			name, line)
 	}
+
 	if f.Unclosed != 0 {
 		fmt.Fprintf(warn, "注意：%s 第 %d 行的引号没有配对，后面各行都成了它的值\n", name, f.Unclosed)
 	}

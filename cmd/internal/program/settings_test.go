@@ -44,12 +44,14 @@ func TestANamedSettingsFileReplacesTheOthers(t *testing.T) {
 		"gbk":        "\nA=\xb9\xb2",
 		"large":      strings.Repeat("#", maxSettingsSize+1),
 	})
+
 	read := func(file string) (map[string]string, error) {
 		return readSettings(dir, []string{"server.env"}, []string{settingsFile + "=" + file}, io.Discard)
 	}
 	got, err := read(filepath.Join(dir, "other"))
 	require.NoError(t, err)
 	require.Equal(t, map[string]string{"C": "1"}, got)
+
 	got, err = read(os.DevNull)
 	require.NoError(t, err)
 	require.Empty(t, got)
@@ -63,6 +65,7 @@ func TestANamedSettingsFileReplacesTheOthers(t *testing.T) {
 		require.ErrorContains(t, err, "设置文件 "+file)
 		require.ErrorContains(t, err, cause)
 	}
+
 	_, err = readSettings(t.TempDir(), []string{"server.env"}, nil, io.Discard)
 	require.NoError(t, err, "the default files may be missing")
 }

@@ -35,6 +35,7 @@ func verifyArchiveCommand() *cobra.Command {
 			return nil
 		},
 	}
+
 	c.Flags().StringVar(&key, "key", "", "出具档案的单位的公钥")
 	return c
 }
@@ -64,6 +65,7 @@ func redactArchiveCommand() *cobra.Command {
 			return errors.Join(err, f.Close())
 		},
 	}
+
 	c.Flags().StringArrayVar(&keep, "keep", nil, "留下这份附件，如 材料/001.pdf；可以给多个")
 	return c
 }
@@ -75,6 +77,7 @@ func openArchive(name, key string) (*archive.Archive, io.Closer, error) {
 	if err != nil {
 		return nil, nil, err
 	}
+
 	var content io.ReaderAt = file
 	size, err := file.Seek(0, io.SeekEnd)
 	if err != nil { // a pipe
@@ -84,6 +87,7 @@ func openArchive(name, key string) (*archive.Archive, io.Closer, error) {
 		}
 		content, size = bytes.NewReader(all), int64(len(all))
 	}
+
 	a, err := archive.Open(content, size, key)
 	if err != nil {
 		return nil, nil, errors.Join(err, file.Close())

@@ -70,6 +70,7 @@ func userAccountCommand(url string) *cobra.Command {
 	user := &cobra.Command{Use: "user", Short: "账号（没有管理员能登录时，由此补建）"}
 	d := database{known: url}
 	var unit, role string
+
 	add := d.addDatabaseFlags(&cobra.Command{
 		Use:   "add LOGIN NAME",
 		Short: "建立账号和岗位，密码从标准输入读取",
@@ -81,6 +82,7 @@ func userAccountCommand(url string) *cobra.Command {
 			})
 		},
 	})
+
 	add.Flags().StringVar(&unit, "unit", "", "单位编码")
 	add.Flags().StringVar(&role, "role", string(procedure.Admin), "岗位："+formatRoleList())
 	user.AddCommand(add)
@@ -103,6 +105,7 @@ func addUser(
 	if unit == "" {
 		return "", errors.New("请用 --unit 写明单位编码")
 	}
+
 	at, err := s.Unit(ctx, unit)
 	if err != nil {
 		return "", err
@@ -110,6 +113,7 @@ func addUser(
 	if at.Disabled {
 		return "", fmt.Errorf("「%s」已停用，不再接收任职", at.Name)
 	}
+
 	text, err := io.ReadAll(io.LimitReader(password, 1<<10))
 	if err != nil {
 		return "", err
@@ -121,6 +125,7 @@ func addUser(
 	if err := validateLikeAPI(u); err != nil {
 		return "", err
 	}
+
 	hash, err := auth.HashPassword(u.Password)
 	if err != nil {
 		return "", err
@@ -129,6 +134,7 @@ func addUser(
 	if err != nil {
 		return "", err
 	}
+
 	post := record.Post{
 		ID:       u.ID + "-1",
 		User:     u.ID,
@@ -140,6 +146,7 @@ func addUser(
 	if err := s.CreateAccount(ctx, record.User{ID: u.ID, Name: u.Name}, hash, post); err != nil {
 		return "", err
 	}
+
 	return fmt.Sprintf("已建立账号 %s（%s），岗位：%s·%s", u.ID, u.Name, at.Name, role.Title()), nil
 }
 
@@ -160,6 +167,7 @@ func unitCommand(url string) *cobra.Command {
 			})
 		},
 	}))
+
 	unit.AddCommand(d.reorganiseCommands()...)
 	return unit
 }
@@ -169,6 +177,7 @@ func addUnit(ctx context.Context, s *stores.Store, in admin.NewUnit) (string, er
 	if err := validateLikeAPI(in); err != nil {
 		return "", err
 	}
+
 	list, err := s.Units(ctx)
 	if err != nil {
 		return "", err
@@ -184,12 +193,14 @@ func addUnit(ctx context.Context, s *stores.Store, in admin.NewUnit) (string, er
 	if above, ok := units[u.Parent]; ok {
 		return fmt.Sprintf("已建立单位 %s（%s），上级：%s", u.Code, u.Name, above.Name), nil
 	}
+
 	if u.IsStandaloneStreet() {
 		return fmt.Sprintf(
 			"已建立单位 %s（%s），没有上级。这个街道单独使用，区级岗位也设在街道；以后可以用 unit move 划到区里",
 			u.Code, u.Name,
 		), nil
 	}
+
 	return fmt.Sprintf("已建立单位 %s（%s），没有上级", u.Code, u.Name), nil
 }
 

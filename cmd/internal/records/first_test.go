@@ -68,12 +68,14 @@ func TestFirstAccounts(t *testing.T) {
 		require.Contains(t, said, step.said)
 		require.Equal(t, 1, strings.Count(said, "\n"), "one line: %s", said)
 	}
+
 	said, err := run("", "verify", "deeds")
 	require.NoError(t, err)
 	require.Contains(t, said, "管理记录：5 条记录", "three units, an account and its post")
 	s, err := stores.Open(t.Context(), store.Options{URL: url})
 	require.NoError(t, err)
 	defer func() { require.NoError(t, s.Close()) }()
+
 	district, err := s.Unit(t.Context(), "XW")
 	require.NoError(t, err)
 	require.Equal(t, "星梧区 /YT/XW/", district.Name+" "+district.Path, "neither renamed nor moved")
@@ -81,6 +83,7 @@ func TestFirstAccounts(t *testing.T) {
 	require.NoError(t, err)
 	require.Len(t, auditEntries.Items, 2)
 	require.Contains(t, auditEntries.Items[0].By.Name, "命令行")
+
 	users, err := s.Users(t.Context(), record.UserFilter{})
 	require.NoError(t, err)
 	require.Len(t, users, 1)
@@ -96,12 +99,14 @@ func TestUnitsAreMovedAndMergedOnlyWithYes(t *testing.T) {
 		require.NoError(t, err, args)
 		return said
 	}
+
 	for _, args := range []string{
 		"migrate", "unit add XW 星梧区 district", "unit add A 东关街道 street XW", "unit add B 西苑街道 street XW",
 		"unit add C 槐荫社区 community A", "unit add D 柳岸社区 community B",
 	} {
 		must(args)
 	}
+
 	unit := func() record.Unit {
 		s, err := stores.Open(t.Context(), store.Options{URL: url})
 		require.NoError(t, err)
@@ -115,6 +120,7 @@ func TestUnitsAreMovedAndMergedOnlyWithYes(t *testing.T) {
 	require.Contains(t, must("unit move C B --yes"), "已保存")
 	require.Equal(t, "B", unit().Parent)
 	require.False(t, unit().Disabled)
+
 	must("unit merge C D --yes")
 	require.True(t, unit().Disabled)
 }

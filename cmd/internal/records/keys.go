@@ -49,6 +49,7 @@ func encryptionKeyCommand(url string) *cobra.Command {
 			return errors.Join(err, s.Close())
 		},
 	})
+
 	giveUp.Flags().BoolVar(&yes, "yes", false, "已经知道后果，确实放弃")
 	key := &cobra.Command{Use: "key", Short: "密钥"}
 	key.AddCommand(giveUp, retireOldKeysCommand(url))
@@ -81,6 +82,7 @@ func retireOldKeysCommand(url string) *cobra.Command {
 			})
 		},
 	})
+
 	retire.Flags().BoolVar(&dry, "dry-run", false, "只清点，不作改动")
 	return retire
 }

@@ -52,6 +52,7 @@ func exportListCommand(url string) *cobra.Command {
 			})
 		},
 	})
+
 	c.Flags().StringVar(&district, "district", "", "区的单位编码；只有一个区时可以不写")
 	return c
 }
@@ -61,6 +62,7 @@ func importListCommand(url string) *cobra.Command {
 	var district, why string
 	var yes bool
 	var answers *answerFlag
+
 	c := d.addDatabaseFlags(&cobra.Command{
 		Use:   "import FILE",
 		Short: "核对一份清单（.xlsx、.csv）与现行清单的差别；加 --yes 才导入",
@@ -76,6 +78,7 @@ func importListCommand(url string) *cobra.Command {
 			})
 		},
 	})
+
 	c.Flags().StringVar(&district, "district", "", "区的单位编码；只有一个区时可以不写")
 	c.Flags().StringVar(&why, "why", "", "改了什么，写进公告")
 	answers = addAnswerFlag(c)
@@ -92,6 +95,7 @@ func importList(
 	if err != nil {
 		return err
 	}
+
 	var report lists.Report
 	summary, err := f.answers.read(out, f.warnings, func(answers map[string]string) (_ table.Summary, err error) {
 		report, err = lists.Read(ctx, f.name, f.content, current.Items, answers)
@@ -103,23 +107,27 @@ func importList(
 	if err := printSummaryOrRefuse(out, summary); err != nil {
 		return err
 	}
+
 	for _, w := range report.Wordless {
 		if w.Kind == "negative" && len(w.Keywords) > 0 {
 			fmt.Fprintf(out, "负面事项「%s」没有填检索词，按名称取了「%s」；部门还有别的说法的，请填在表里\n",
 				w.Title, strings.Join(w.Keywords, "、"))
 		}
 	}
+
 	next := lists.MergeAdmitted(report.OwnItems(), current.Items)
 	changes := lists.Diff(current.Items, next)
 	for _, removal := range report.Removals {
 		fmt.Fprintf(out, "请留意：%s。\n", removal)
 	}
+
 	fmt.Fprintf(out, "与现行清单（%s）相比有 %d 处差别：\n", cmp.Or(current.Version, "还没有清单"), len(changes))
 	for _, ch := range changes {
 		item := cmp.Or(ch.New, ch.Old)
 		fmt.Fprintf(out, "  %s 第 %s 项 %s\n",
 			map[string]string{"add": "新增", "change": "修改", "remove": "移出"}[ch.Op], ch.No, item.Title)
 	}
+
 	switch {
 	case len(changes) == 0:
 		return nil
@@ -127,10 +135,12 @@ func importList(
 		fmt.Fprintln(out, "还没有保存。核对无误后加上 --yes 再执行一次。")
 		return nil
 	}
+
 	now, err := app.CaseTime(ctx, s)
 	if err != nil {
 		return err
 	}
+
 	v, err := s.ImportNextList(AsOperator(ctx), record.ListVersion{
 		District:  current.District,
 		Base:      current.Version,
@@ -142,6 +152,7 @@ func importList(
 	if err == nil {
 		fmt.Fprintf(out, "已公布清单 %s 版，共 %d 项\n", v.Version, len(next))
 	}
+
 	return err
 }
 
@@ -160,6 +171,7 @@ func loadListInForce(ctx context.Context, s *stores.Store, district string) (rec
 	if err != nil {
 		return record.ListVersion{}, err
 	}
+
 	known := slicex.FilterMap(units, func(u record.Unit) (string, bool) {
 		return u.Code, u.IsDistrict() && (district == "" || u.Code == district)
 	})
@@ -172,6 +184,7 @@ func loadListInForce(ctx context.Context, s *stores.Store, district string) (rec
 		return record.ListVersion{}, fmt.Errorf("有 %d 个区，请用 --district 写明是哪一个：%s",
 			len(known), strings.Join(known, "、"))
 	}
+
 	list, err := s.List(ctx, known[0], "")
 	if procedure.IsNotFound(err) {
 		return record.ListVersion{District: known[0]}, nil

@@ -42,15 +42,18 @@ func stateLastNumbers(ctx context.Context, s *stores.Store, numbers []string, wa
 			"注意：查不出数据库是不是用 PostgreSQL 自己的工具恢复的（%v）。启动以后请不带编号再执行一次，核对下一件的编号\n",
 			err)
 	}
+
 	if err := s.ReloadPublished(ctx); err != nil {
 		return "", err
 	}
+
 	names := map[string][]string{} // of the procedures, by prefix
 	for _, p := range slices.Concat(catalog.All(), s.Catalog()) {
 		if !slices.Contains(names[p.Prefix], p.Name) {
 			names[p.Prefix] = append(names[p.Prefix], p.Name)
 		}
 	}
+
 	prefixes := slices.Sorted(maps.Keys(names))
 	describe := func(n store.Numbering) string {
 		return fmt.Sprintf("数据里编到 %s，下一件是 %s（%s）", n.Known, n.Next, strings.Join(names[n.Prefix], "、"))
@@ -59,6 +62,7 @@ func stateLastNumbers(ctx context.Context, s *stores.Store, numbers []string, wa
 		all, err := s.NumberingsAfterRestore(ctx, prefixes)
 		return strings.Join(slicex.Map(all, describe), "\n"), err
 	}
+
 	stated, err := s.StateLastNumbers(ctx, prefixes, numbers)
 	if err != nil {
 		return "", fmt.Errorf("编号都没有改动：%w", err)

@@ -62,6 +62,7 @@ func (d *database) address() (string, error) {
 	if url := cmp.Or(d.url, d.known); url != "" {
 		return url, nil
 	}
+
 	dir, err := filepath.Abs(d.data)
 	if err != nil {
 		return "", err
@@ -69,6 +70,7 @@ func (d *database) address() (string, error) {
 	if _, err := os.Stat(dir); err != nil {
 		return "", fmt.Errorf("数据目录 %s 打不开（新的目录，请先用 gongzhi up 启动一次）：%w", dir, err)
 	}
+
 	// what is written here would never reach the cluster
 	if err := datadir.CheckNotMoved(dir); err != nil && !d.verifies {
 		return "", err
@@ -156,6 +158,7 @@ func verifyCommand(url string) *cobra.Command {
 			})
 		},
 	}))
+
 	verify.AddCommand(d.addDatabaseFlags(&cobra.Command{
 		Use:   "deeds",
 		Short: "核验管理记录的链",
@@ -170,12 +173,14 @@ func verifyCommand(url string) *cobra.Command {
 			})
 		},
 	}))
+
 	verify.AddCommand(d.addDatabaseFlags(&cobra.Command{
 		Use:   "all",
 		Short: "核验全部办件的记录链和附件，以及管理记录；列出结果不合规定的办件",
 		Args:  cobra.NoArgs,
 		RunE:  func(c *cobra.Command, _ []string) error { return d.verifyAll(c) },
 	}))
+
 	verify.AddCommand(voteCommand(), checkpointCommand(), verifyReceiptCommand(), verifyArchiveCommand())
 	return verify
 }

@@ -23,10 +23,12 @@ func RecoverCommand(data *string, run func(context.Context, io.Writer, repair.Re
 			return run(AsOperator(c.Context()), c.OutOrStdout(), o)
 		},
 	}
+
 	c.Flags().BoolVar(&o.DryRun, "dry-run", false, "预演：只说哪些能重建，不改动")
 	if data != nil {
 		c.Short += "；程序须先停下"
 		c.Flags().StringVar(data, "data", "./data", "数据目录")
 	}
+
 	return c
 }

@@ -16,6 +16,7 @@ func (d *database) reorganiseCommands() []*cobra.Command {
 	move := &cobra.Command{Use: "move CODE PARENT", Short: "把单位划到另一个上级"}
 	merge := &cobra.Command{Use: "merge CODE INTO", Short: "把单位并入同级的另一个单位"}
 	var yes bool
+
 	run := func(c *cobra.Command, args []string) error {
 		return d.applyChange(c, func(ctx context.Context, s *stores.Store) (string, error) {
 			done, err := s.Reorganise(ctx, record.Reorganisation{
@@ -31,6 +32,7 @@ func (d *database) reorganiseCommands() []*cobra.Command {
 			return done.Summary + "\n  " + strings.Join(done.Changes, "\n  ") + "\n" + end, err
 		})
 	}
+
 	for _, c := range []*cobra.Command{move, merge} {
 		c.Args, c.RunE = cobra.ExactArgs(2), run
 		c.Flags().BoolVar(&yes, "yes", false, "保存；不写则只列出会有哪些变化")

@@ -29,6 +29,7 @@ func staffCommand(url string) *cobra.Command {
 	passwords := ""
 	yes := false
 	var answers *answerFlag
+
 	c := d.addDatabaseFlags(&cobra.Command{
 		Use:   "import FILE",
 		Short: "预演一张表（.xlsx、.xls、.csv）会增加什么；加 --yes 才导入",
@@ -58,9 +59,11 @@ func staffCommand(url string) *cobra.Command {
 			})
 		},
 	})
+
 	c.Flags().StringVar(&passwords, "passwords", "", "新账号的初始密码写到哪个文件")
 	answers = addAnswerFlag(c)
 	c.Flags().BoolVar(&yes, "yes", false, "已核对，导入")
+
 	all.AddCommand(c, &cobra.Command{
 		Use:   "table FILE.xlsx",
 		Short: "写出一张空表",
@@ -76,6 +79,7 @@ func staffCommand(url string) *cobra.Command {
 			return err
 		},
 	})
+
 	return all
 }
 
@@ -88,11 +92,13 @@ func previewStaffImport(
 	if err != nil {
 		return none, err
 	}
+
 	known, err := staff.LoadKnown(ctx, s, record.Everywhere, calendar.DateOf(now).String())
 	if err != nil {
 		return none, err
 	}
 	var r staff.Report
+
 	summary, err := f.answers.read(out, f.warnings, func(answers map[string]string) (_ table.Summary, err error) {
 		r, err = staff.Read(ctx, f.name, f.content, answers, known)
 		return r.Summary, err
@@ -103,23 +109,27 @@ func previewStaffImport(
 	if err := printSummaryOrRefuse(out, summary); err != nil {
 		return none, err
 	}
+
 	fmt.Fprintf(out, "将增加 %d 个单位、%d 个账号、%d 个岗位；%d 个岗位已经有了\n",
 		len(r.Units), len(r.Users), r.Added, r.Same)
 	for _, m := range r.Misplaced {
 		fmt.Fprintf(out, "请留意 %s：%s\n", m.At(), m.Why)
 	}
+
 	for _, c := range r.Custom {
 		fmt.Fprintf(out, "  新设岗位 %s\n", staff.DescribePost(c.Appoint(record.Post{})))
 	}
 	for _, u := range r.Units {
 		fmt.Fprintf(out, "  单位 %s %s，上级 %s\n", u.Code, u.Name, u.Parent)
 	}
+
 	for _, u := range r.Users {
 		fmt.Fprintf(out, "  账号 %s %s\n", u.ID, u.Name)
 	}
 	for _, login := range slices.Sorted(maps.Keys(r.Names)) {
 		fmt.Fprintf(out, "  改正姓名 %s %s，原为 %s\n", login, r.Names[login], known.Users[login].Name)
 	}
+
 	for _, p := range r.Posts {
 		fmt.Fprintf(out, "  岗位 %s %s·%s，%s\n",
 			p.User, p.UnitName, p.RoleName, strings.TrimSuffix(p.From+" 起至 "+p.To, "至 "))
@@ -127,6 +137,7 @@ func previewStaffImport(
 	if len(r.Placements) > 0 {
 		fmt.Fprintf(out, "  修改 %d 个已有岗位的科室或者上级\n", len(r.Placements))
 	}
+
 	for _, d := range r.Departures {
 		fmt.Fprintf(out, "  表里不再有 %s %s·%s；不会免去，要免去的请在页面上导入\n", d.User, d.UnitName, d.Post)
 	}
@@ -135,6 +146,7 @@ func previewStaffImport(
 		fmt.Fprintf(out, "  联系方式 %s %s\n",
 			login, strings.Join(strings.Fields(c.Phone+" "+c.Mail+" "+c.Workplace), "，"))
 	}
+
 	return r.Staffing, nil
 }
 
@@ -147,6 +159,7 @@ func saveStaff(ctx context.Context, s *stores.Store, change record.Staffing, to 
 	if to == "" {
 		return "", errors.New("有新账号，请用 --passwords 写明初始密码存到哪个文件。没有导入")
 	}
+
 	passwords, err := admin.FirstPasswords(&change)
 	if err != nil {
 		return "", err
@@ -155,11 +168,13 @@ func saveStaff(ctx context.Context, s *stores.Store, change record.Staffing, to 
 	for _, u := range change.Users {
 		lines = fmt.Appendf(lines, "%s　%s　初始密码 %s\n", u.ID, u.Name, passwords[u.ID])
 	}
+
 	if err := writeNew(to, lines, 0o600); err != nil {
 		return "", err
 	}
 	if err := s.ApplyStaffing(ctx, change); err != nil {
 		return "", errors.Join(err, os.Remove(to))
 	}
+
 	return "已导入。初始密码在 " + to + "，分别告诉本人以后请删除", nil
 }

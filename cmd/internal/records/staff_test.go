@@ -20,6 +20,7 @@ func TestADistrictIsJoined(t *testing.T) {
 	} {
 		require.NoError(t, os.WriteFile(filepath.Join(dir, name), []byte(text), 0o600))
 	}
+
 	all := ""
 	for _, step := range []struct{ args, said, refusal string }{
 		{"migrate", "", ""},
@@ -42,6 +43,7 @@ func TestADistrictIsJoined(t *testing.T) {
 		}
 		require.Contains(t, said, step.said, step.args)
 	}
+
 	first, err := os.ReadFile(filepath.Join(dir, "first"))
 	require.NoError(t, err)
 	require.Regexp(t, `^lin　示例-林杏　初始密码 \S{19}\n$`, string(first))

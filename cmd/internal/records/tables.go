@@ -32,24 +32,28 @@ func printSummaryOrRefuse(out io.Writer, s answeredTable) error {
 	if err := s.requireAnswers(out); err != nil {
 		return err
 	}
+
 	for _, b := range s.Bad {
 		fmt.Fprintf(out, "%s %s「%s」：%s\n", b.At(), b.Column, b.Value, b.Why)
 	}
 	if len(s.Bad) > 0 {
 		return fmt.Errorf("表里有 %d 处须先改好，没有导入", len(s.Bad))
 	}
+
 	for _, q := range s.Assumed {
 		s.printQuestion(out, q)
 	}
 	for _, d := range s.Doubts {
 		fmt.Fprintf(out, "%s 请核对：%s%s\n", d.At(), d.Column, d.Why)
 	}
+
 	for _, n := range s.Notes {
 		fmt.Fprintln(out, n)
 	}
 	for _, l := range s.Left {
 		fmt.Fprintf(out, "%s %s 不列入：%s\n", l.At(), l.Name, l.Why)
 	}
+
 	if len(s.Unused) > 0 {
 		fmt.Fprintln(out, "没有用到的栏："+strings.Join(s.Unused, "、"))
 	}

@@ -30,6 +30,7 @@ func TestANumberedAnswerReachesOnlyAQuestion(t *testing.T) {
 		var got map[string]string
 		var said strings.Builder
 		flag := answerFlag{byID: map[string]string{}, byPosition: c.given}
+
 		_, err := flag.read(&said, io.Discard, func(answers map[string]string) (table.Summary, error) {
 			got = answers
 			s := table.Summary{Assumed: []table.Question{{ID: "assumed", Choices: choices}}}
@@ -39,6 +40,7 @@ func TestANumberedAnswerReachesOnlyAQuestion(t *testing.T) {
 			return s, nil
 		})
 		require.Equal(t, !c.asks, strings.Contains(said.String(), "没有用上"), name)
+
 		if c.refusal != "" {
 			require.ErrorContains(t, err, c.refusal, name)
 			continue

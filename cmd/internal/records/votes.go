@@ -26,6 +26,7 @@ func voteCommand() *cobra.Command {
 	var key string
 	var points, receipts []string
 	var asJSON bool
+
 	c := &cobra.Command{
 		Use:   "vote FILE",
 		Short: "只凭公开的导出文件重新计票（.ndjson、.gz，- 为标准输入）",
@@ -39,6 +40,7 @@ func voteCommand() *cobra.Command {
 				}
 				known.Receipts = append(known.Receipts, string(text))
 			}
+
 			var r verify.Report
 			err := withInput(c, args[0], func(in io.Reader) (err error) {
 				file := bufio.NewReader(in)
@@ -52,9 +54,11 @@ func voteCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
+
 			return printVote(c.OutOrStdout(), r, asJSON)
 		},
 	}
+
 	c.Flags().StringVar(&key, "key", "", "签名公钥（公告上的一行），不给时用文件自带的")
 	c.Flags().StringArrayVar(&points, "checkpoint", nil, "留存的检查点：文件，或者一个目录，可以给多个")
 	c.Flags().StringArrayVar(&receipts, "receipt", nil, "您的回执文件：在公布的名单和票表里找到您的票，可以给多个")
@@ -108,6 +112,7 @@ func checkpointCommand() *cobra.Command {
 	var key string
 	var points []string
 	var asJSON bool
+
 	c := &cobra.Command{
 		Use:   "checkpoint FILE",
 		Short: "把一个检查点与留存的对照：账本有没有分叉、倒退",
@@ -118,6 +123,7 @@ func checkpointCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
+
 			var r verify.Comparison
 			err = withInput(c, args[0], func(in io.Reader) error {
 				later, err := io.ReadAll(in)
@@ -130,17 +136,21 @@ func checkpointCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
+
 			return printComparison(c.OutOrStdout(), r, asJSON)
 		},
 	}
+
 	c.Flags().StringVar(&key, "key", "", "签名公钥（公告上的一行）")
 	c.Flags().StringArrayVar(&points, "kept", nil, "留存的检查点：文件，或者一个目录，可以给多个")
 	c.Flags().BoolVar(&asJSON, "json", false, "输出 JSON")
+
 	for _, name := range []string{"key", "kept"} {
 		if err := c.MarkFlagRequired(name); err != nil {
 			panic(err) // the flags are named above
 		}
 	}
+
 	return c
 }
 
@@ -179,11 +189,13 @@ func verifyReceiptCommand() *cobra.Command {
 			return printReceipt(c.OutOrStdout(), r, asJSON)
 		},
 	}
+
 	c.Flags().StringVar(&key, "key", "", "签名公钥（公告上的一行）")
 	c.Flags().BoolVar(&asJSON, "json", false, "输出 JSON")
 	if err := c.MarkFlagRequired("key"); err != nil {
 		panic(err) // the flag is named two lines above
 	}
+
 	return c
 }
 
@@ -198,6 +210,7 @@ func withInput(c *cobra.Command, name string, use func(io.Reader) error) error {
 		defer func() { _ = f.Close() }() // it was only read
 		in = f
 	}
+
 	buffered := bufio.NewReader(in)
 	if magic, _ := buffered.Peek(2); !bytes.Equal(magic, []byte{0x1f, 0x8b}) {
 		return use(buffered)
@@ -206,6 +219,7 @@ func withInput(c *cobra.Command, name string, use func(io.Reader) error) error {
 	if err != nil {
 		return fmt.Errorf("解压：%w", err)
 	}
+
 	return use(unpacked)
 }
 
@@ -259,6 +273,7 @@ func printCount(out io.Writer, r verify.Report) {
 	if r.Outcome == "" {
 		return
 	}
+
 	fmt.Fprintf(out, "\n%s\n规则：%s；计票单位：%s\n清册核对码：%s（含姓名的清册不公开，请与公告对照）\n签名公钥：%s\n",
 		r.Question, r.Rule, r.Counting, r.Print, r.Key)
 	fmt.Fprintf(out, "清册 %s，收到 %d 张票（含改票）\n", formatWeight(r.Totals.All), r.Ballots)
@@ -266,20 +281,24 @@ func printCount(out io.Writer, r verify.Report) {
 		fmt.Fprintf(out, "据文件所记，截止前收到、截止后录入的 %d 张，写明原因没有计入的纸质票 %d 张\n",
 			r.Late, r.SetAside)
 	}
+
 	fmt.Fprintf(out, "  同意 %s\n  不同意 %s\n  弃权 %s\n",
 		formatWeight(r.Totals.Yes), formatWeight(r.Totals.No), formatWeight(r.Totals.Abstain))
 	for _, t := range r.Tests {
 		fmt.Fprintf(out, "  %s %s\n", marks[thresholdState(t)], formatThreshold(t))
 	}
+
 	if r.Void {
 		fmt.Fprintln(out, "据文件所记，本次表决无效：下面的结论只是当时的计票，不作数。")
 	}
+
 	if r.AreasWithheld {
 		fmt.Fprintf(out,
 			"公布的结论：%s\n各选项的面积不公开：同意的面积是否达到比例，凭这个文件核验不了。组织单位、街道、监票人和审计可以下载完整的表决数据核验。\n",
 			verify.OutcomeName(r.Outcome))
 		return
 	}
+
 	fmt.Fprintf(out, "重新计票的结论：%s\n", verify.OutcomeName(r.Outcome))
 }
 
@@ -302,6 +321,7 @@ func formatThreshold(t verify.Result) string {
 	if t.Measure == "area" {
 		of, number = "面积", formatHundredthsAsSquareMetres
 	}
+
 	ratio := fmt.Sprintf("%d/%d 以上", t.Num, t.Den)
 	if t.Strict {
 		ratio = fmt.Sprintf("超过 %d/%d", t.Num, t.Den)
@@ -310,6 +330,7 @@ func formatThreshold(t verify.Result) string {
 		said := map[bool]string{true: "达到", false: "未达到"}[t.Met]
 		return fmt.Sprintf("%s%s／%s%s：不公开，须%s；公布为%s", who[t.Part], of, who[t.Whole], of, ratio, said)
 	}
+
 	return fmt.Sprintf("%s%s／%s%s：%s/%s，须%s",
 		who[t.Part], of, who[t.Whole], of, number(t.Left), number(t.Right), ratio)
 }
@@ -330,6 +351,7 @@ func printReceipt(out io.Writer, r verify.Receipt, asJSON bool) error {
 	if asJSON {
 		return printJSON(out, r)
 	}
+
 	choice := map[string]string{"yes": "同意", "no": "不同意", "abstain": "弃权"}[r.Choice]
 	channel := map[string]string{"web": "网上", "paper": "纸质", "door": "入户"}[r.Channel]
 	var b strings.Builder
@@ -338,6 +360,7 @@ func printReceipt(out io.Writer, r verify.Receipt, asJSON bool) error {
 	if r.Listed != "" {
 		fmt.Fprintf(&b, "  在公布的票表里，编号 %s\n", r.Listed)
 	}
+
 	fmt.Fprintf(&b, "  收到 %s\n", r.At.In(calendar.Zone).Format(time.DateTime))
 	fmt.Fprintf(&b, "  检查点签到第 %d 条，%s\n", r.Size, r.Signed.In(calendar.Zone).Format(time.DateTime))
 	_, err := io.WriteString(out, b.String())

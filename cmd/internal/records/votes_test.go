@@ -101,6 +101,7 @@ func TestKeptCheckpoints(t *testing.T) {
 	text, err := run(t, nil, "checkpoint", "testdata/checkpoint.txt", "--kept", folder, "--key", key)
 	require.NoError(t, err)
 	require.Contains(t, text, "✓ 条数相同的，内容也相同（没有分叉）")
+
 	text, err = run(t, nil, "vote", "testdata/vote.ndjson", "--checkpoint", folder)
 	require.NoError(t, err)
 	require.Contains(t, text, "✓ 您手中的检查点都是本账本的前段")
@@ -108,6 +109,7 @@ func TestKeptCheckpoints(t *testing.T) {
 		"-", "--checkpoint", folder)
 	require.Error(t, err)
 	require.Contains(t, text, "✗ 您手中的检查点都是本账本的前段")
+
 	_, err = run(t, nil, "checkpoint", "testdata/vote.ndjson", "--kept", folder, "--key", key)
 	require.ErrorIs(t, err, verify.ErrCheckpoint)
 }

@@ -75,6 +75,7 @@ func (s *Service) listElections(
 	if err != nil {
 		return nil, err
 	}
+
 	type line struct {
 		of record.Case
 		plannedElection
@@ -83,10 +84,12 @@ func (s *Service) listElections(
 	if err != nil {
 		return nil, err
 	}
+
 	lines := make([]line, len(cases))
 	for i, c := range cases {
 		lines[i] = line{c, planned[i]}
 	}
+
 	slices.SortStableFunc(lines, func(a, b line) int {
 		return cmp.Or(
 			cmp.Compare(b.row.countFailedSegments(), a.row.countFailedSegments()),
@@ -95,6 +98,7 @@ func (s *Service) listElections(
 			cmp.Compare(a.of.Number, b.of.Number),
 		)
 	})
+
 	from := slices.IndexFunc(lines, func(l line) bool { return l.of.Number == in.After }) + 1
 	to := min(from+in.Limit, len(lines))
 	page := slicex.Map(lines[from:to], func(l line) record.Case { return l.of })
@@ -102,6 +106,7 @@ func (s *Service) listElections(
 	if err != nil {
 		return nil, err
 	}
+
 	held, err := s.Counting.LastBallots(ctx, caseNumbers(page))
 	if err != nil {
 		return nil, err
@@ -110,6 +115,7 @@ func (s *Service) listElections(
 	if err != nil {
 		return nil, err
 	}
+
 	out := record.Page[ElectionRow]{Items: make([]ElectionRow, 0, len(rows))}
 	for i, l := range lines[from:to] {
 		l.row.Case, l.row.Rulings = rows[i], rulingsOn(rulings, l.of, l.unit)
@@ -119,6 +125,7 @@ func (s *Service) listElections(
 		}
 		out.Items = append(out.Items, l.row)
 	}
+
 	if to < len(lines) {
 		out.Next = lines[to-1].of.Number
 	}
@@ -147,6 +154,7 @@ func (s *Service) loadSchedules(ctx context.Context, cases []record.Case) ([]pla
 	if err != nil {
 		return nil, err
 	}
+
 	all := make([]plannedElection, len(cases))
 	for i, c := range cases {
 		if all[i], err = s.computeSchedule(ctx, cal, c); err != nil {
@@ -157,6 +165,7 @@ func (s *Service) loadSchedules(ctx context.Context, cases []record.Case) ([]pla
 			all[i].row.Late = max(all[i].row.Late, 1)
 		}
 	}
+
 	return all, nil
 }
 
@@ -168,6 +177,7 @@ func (s *Service) computeSchedule(ctx context.Context, cal *calendar.Calendar, c
 	if hooks.Elect == nil {
 		return empty, nil
 	}
+
 	today := calendar.DateOf(s.Clock.Now())
 	if known, same := s.elections.Get(c.Number, scheduleVersionOf(c, today, cal.Version())); same {
 		return known, nil
@@ -176,6 +186,7 @@ func (s *Service) computeSchedule(ctx context.Context, cal *calendar.Calendar, c
 	if err != nil {
 		return empty, err
 	}
+
 	kind, _ := s.Cases.Procedure(c.Kind)
 	p := plannedElection{row: empty.row, plan: days.Plan, done: days.Done}
 	if hooks.Profiles != nil {
@@ -183,17 +194,20 @@ func (s *Service) computeSchedule(ctx context.Context, cal *calendar.Calendar, c
 			return empty, err
 		}
 	}
+
 	if p.announced, err = s.loadConfirmedResults(ctx, c.Number); err != nil {
 		return empty, err
 	}
 	p.findings, p.row.Line = p.plan.Findings, days.Line
 	p.announced.markMilestones(p.row.Line, today)
 	p.row.Parts = summarizeSegments(kind, p.row.Line)
+
 	p.row.Late = slicex.Count(p.row.Line, func(m cases.DayMark) bool { return m.State == "late" })
 	// a by-election that has opened by itself has no day yet
 	if vote, _ := p.plan.Step(electing.VoteMilestone); !vote.Day.IsZero() {
 		p.row.Day, p.row.Left = vote.Day.String(), today.DaysUntil(vote.Day)
 	}
+
 	p.unit = electing.CommunityOf(days.Filed.Facts)
 	s.elections.Put(c.Number, scheduleVersionOf(days.Desk.Case, today, cal.Version()), p)
 	return p, nil
@@ -211,6 +225,7 @@ func summarizeSegments(kind procedure.Procedure, line []cases.DayMark) []Electio
 		}
 		of[i] = cmp.Or(segment, kind.Segments()[len(kind.Segments())-1])
 	}
+
 	now := true // until the first part that is not over
 	for _, title := range kind.Segments() {
 		part := ElectionPart{Title: title, State: "done"}
@@ -218,10 +233,12 @@ func summarizeSegments(kind procedure.Procedure, line []cases.DayMark) []Electio
 			if of[i] != title || m.State == daySkipped {
 				continue
 			}
+
 			part.Day = m.Day.String()
 			if m.State == "done" {
 				continue
 			}
+
 			part.Next = cmp.Or(part.Next, m.Title)
 			switch {
 			case m.State == dayFailed || part.State == dayFailed:
@@ -234,15 +251,18 @@ func summarizeSegments(kind procedure.Procedure, line []cases.DayMark) []Electio
 				part.State = "coming"
 			}
 		}
+
 		if part.Day == "" {
 			continue
 		}
 		if part.State == "coming" && now {
 			part.State = "next"
 		}
+
 		now = now && part.State == "done"
 		all = append(all, part)
 	}
+
 	return all
 }
 
@@ -264,6 +284,7 @@ func (s *Service) previewElectionDay(ctx context.Context, in *trialInput) (*rest
 	if err := calendar.CheckTyped(in.Day); err != nil {
 		return nil, procedure.Invalidf("election.day", "%s。", err)
 	}
+
 	day, err := calendar.ParseDate(in.Day)
 	if err != nil {
 		return nil, procedure.Invalidf("election.day", "选举日无效：请选择一个真实存在的日期。")
@@ -275,6 +296,7 @@ func (s *Service) previewElectionDay(ctx context.Context, in *trialInput) (*rest
 	if s.Cases.Intakes[kase.Kind].PlanDays == nil {
 		return nil, procedure.Errorf(procedure.NotFound, "election.none", "这个办件不是选举。")
 	}
+
 	now, err := s.loadSchedule(ctx, kase)
 	if err != nil {
 		return nil, err
@@ -283,10 +305,12 @@ func (s *Service) previewElectionDay(ctx context.Context, in *trialInput) (*rest
 	if err != nil {
 		return nil, err
 	}
+
 	then, err := s.Cases.Schedule(ctx, cal, kase, day)
 	if err != nil {
 		return nil, err
 	}
+
 	return rest.Answer(ElectionTrial{
 		Day:      day.String(),
 		Line:     then.Line,
@@ -301,6 +325,7 @@ func (s *Service) findPassedDeadline(ctx context.Context, number, stage string) 
 	if err != nil {
 		return cases.Blocker{}, err
 	}
+
 	p, err := s.loadSchedule(ctx, kase)
 	for _, f := range p.findings {
 		step, _ := p.plan.Step(f.Field)
@@ -314,6 +339,7 @@ func (s *Service) findPassedDeadline(ctx context.Context, number, stage string) 
 			}, nil
 		}
 	}
+
 	return cases.Blocker{}, err
 }
 

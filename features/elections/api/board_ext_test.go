@@ -130,6 +130,7 @@ func TestAnotherElectionDayIsTried(t *testing.T) {
 	for _, m := range trial.Moves {
 		moved[m.Key] = m.To.String()
 	}
+
 	require.Equal(t, "2026-12-06", moved[election.Vote])
 	require.Equal(t, "2026-11-11", moved["roll"])
 	require.NotContains(t, moved, "programme", "what is done does not move")
@@ -164,9 +165,11 @@ func TestAnOverdueTaskCountsAsLate(t *testing.T) {
 			w.As("street").Do(http.MethodGet, "/elections", nil)).Items[0].Late
 	}
 	require.Zero(t, late())
+
 	kase, err := w.Store.Case(t.Context(), access.Everything, electionstest.ElectionNumber)
 	require.NoError(t, err)
 	due := w.App.Clock.Now().Add(-time.Hour)
+
 	opened := procedure.NewEvent(
 		procedure.TaskOpened,
 		due.Add(-time.Hour),
@@ -181,6 +184,7 @@ func TestAnOverdueTaskCountsAsLate(t *testing.T) {
 			Day:    calendar.DateOf(due).String(),
 		},
 	)
+
 	w.AppendEvents(kase.Number, opened)
 	require.Equal(t, 1, late())
 }

@@ -20,6 +20,7 @@ func TestCommitteeFigures(t *testing.T) {
 		"乙": {Party: "member", Hukou: "elsewhere"},
 		"丙": {Party: "none"},
 	}
+
 	var f CommitteeFigures
 	for name, office := range map[string]rules.Office{
 		"甲": rules.Chair,
@@ -29,6 +30,7 @@ func TestCommitteeFigures(t *testing.T) {
 	} {
 		f.addMember(is[name], office, name == "丁")
 	}
+
 	require.Equal(t, CommitteeFigures{
 		People:    4,
 		Women:     2,

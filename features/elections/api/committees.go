@@ -82,12 +82,14 @@ func (s *Service) currentCommittees(ctx context.Context, cases []record.Case, un
 	if err != nil {
 		return all, err
 	}
+
 	rulings, err := s.Terms.Rulings(ctx)
 	if err != nil {
 		return all, err
 	}
 	newest := slices.DeleteFunc(slices.Clone(cases), func(c record.Case) bool { return rulings.About(c.Number).Void() })
 	slices.SortStableFunc(newest, func(a, b record.Case) int { return b.StartedAt.Compare(a.StartedAt) })
+
 	type sitting struct {
 		of       record.Case
 		day      string
@@ -95,23 +97,27 @@ func (s *Service) currentCommittees(ctx context.Context, cases []record.Case, un
 		profiles map[string]electing.Profile
 		whole    bool // profiles covers every member
 	}
+
 	var now []*sitting
 	of := map[string]*sitting{}
 	planned, err := s.loadSchedules(ctx, newest)
 	if err != nil {
 		return all, err
 	}
+
 	for i, c := range newest {
 		p := planned[i]
 		confirmed := p.announced.ballots
 		if len(confirmed) == 0 {
 			continue
 		}
+
 		r := new(*confirmed[len(confirmed)-1].Result)
 		r.Result = rulings.About(c.Number).Reseat(r.Result)
 		if r.Result.Revote != nil {
 			r.Result.Seated = listSeatedDuringTie(confirmed[len(confirmed)-1].Election.Seated, r.Result.Offices)
 		}
+
 		for _, o := range r.Result.Offices {
 			if o.Office == rules.Recalled {
 				for _, name := range o.Elected {
@@ -119,11 +125,13 @@ func (s *Service) currentCommittees(ctx context.Context, cases []record.Case, un
 				}
 			}
 		}
+
 		for _, ruling := range rulings.About(c.Number) {
 			for _, name := range ruling.Unseated {
 				gone = append(gone, departure{unit: p.unit, name: name, at: ruling.At})
 			}
 		}
+
 		if len(r.Result.Seated) == 0 {
 			continue
 		}
@@ -131,6 +139,7 @@ func (s *Service) currentCommittees(ctx context.Context, cases []record.Case, un
 			of[p.unit] = &sitting{of: c, day: p.row.Day, elected: *r, profiles: map[string]electing.Profile{}}
 			now = append(now, of[p.unit])
 		}
+
 		if sits := of[p.unit]; !sits.whole { // a member who stayed at a by-election has a profile in an earlier case
 			for name, profile := range p.profiles {
 				if _, known := sits.profiles[name]; !known {
@@ -140,12 +149,14 @@ func (s *Service) currentCommittees(ctx context.Context, cases []record.Case, un
 			sits.whole = !slices.ContainsFunc(r.Result.Seated, func(m rules.Seated) bool { return m.Sitting })
 		}
 	}
+
 	for _, g := range gone {
 		if c := of[g.unit]; c != nil && g.at.After(c.elected.At) {
 			c.elected.Result.Seated = slices.DeleteFunc(slices.Clone(c.elected.Result.Seated),
 				func(m rules.Seated) bool { return identity.SameName(m.Name, g.name) })
 		}
 	}
+
 	for _, c := range now {
 		v := CommitteeView{
 			Number:           c.of.Number,
@@ -153,11 +164,13 @@ func (s *Service) currentCommittees(ctx context.Context, cases []record.Case, un
 			Day:              c.day,
 			CommitteeFigures: CommitteeFigures{Committees: 1},
 		}
+
 		lines, err := s.Electorates.Namesakes(ctx, c.of.Number,
 			slicex.Map(c.elected.Result.Seated, func(m rules.Seated) string { return m.Name }))
 		if err != nil {
 			return all, err
 		}
+
 		roll := electing.IndexRoll(lines)
 		for _, member := range c.elected.Result.Seated {
 			profile := c.profiles[member.Name]
@@ -171,9 +184,11 @@ func (s *Service) currentCommittees(ctx context.Context, cases []record.Case, un
 			}
 			v.addMember(profile, member.Office, slices.Contains(c.elected.Women, member.Name))
 		}
+
 		all.Items = append(all.Items, v)
 		all.Total.add(v.CommitteeFigures)
 	}
+
 	return all, nil
 }
 
@@ -197,10 +212,12 @@ func (s *Service) listDepartures(ctx context.Context, unit string) ([]departure,
 			f.Kinds = append(f.Kinds, kind)
 		}
 	}
+
 	cases, err := s.listAllCases(ctx, f)
 	if err != nil {
 		return nil, err
 	}
+
 	all := make([]departure, 0, len(cases))
 	for _, c := range cases {
 		p, known := s.elections.GetCase(c) // a closed case's entry never expires
@@ -218,6 +235,7 @@ func (s *Service) listDepartures(ctx context.Context, unit string) ([]departure,
 			all = append(all, departure{unit: p.unit, name: p.left, at: *c.ClosedAt})
 		}
 	}
+
 	return all, nil
 }
 
@@ -228,6 +246,7 @@ func (f *CommitteeFigures) addMember(is electing.Profile, office rules.Office, w
 	if woman || is.Woman {
 		f.Women++
 	}
+
 	switch is.Party {
 	case "secretary":
 		f.Party++
@@ -239,6 +258,7 @@ func (f *CommitteeFigures) addMember(is electing.Profile, office rules.Office, w
 	case "":
 		f.PartyOpen++
 	}
+
 	switch is.Hukou {
 	case "elsewhere":
 		f.Elsewhere++

@@ -22,6 +22,7 @@ func (s *Service) RecountConfirmer(ctx context.Context, c record.Case, ballot in
 	if err != nil {
 		return procedure.Confirmer{}, err
 	}
+
 	rulings, err := s.Terms.Rulings(ctx)
 	if err != nil {
 		return procedure.Confirmer{}, err
@@ -29,12 +30,14 @@ func (s *Service) RecountConfirmer(ctx context.Context, c record.Case, ballot in
 	if no := checkReopening(state, rulings.About(c.Number), ballot); no != nil {
 		return procedure.Confirmer{}, no
 	}
+
 	street, err := s.Cases.People.Holders(ctx, procedure.HolderQuery{
 		District:    c.District,
 		Communities: []string{electing.CommunityOf(state.Pinned.Facts)},
 		Day:         s.Clock.Today(),
 		Seat:        procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets},
 	})
+
 	street = append(street, procedure.NoPost(c.District, procedure.StreetOffice))
 	const why = "更正已经公布的计票单，须经街道决定。此后还没有使用的投票随即取消；已经使用的，结果改变时作废，以街道的名义公告"
 	return procedure.Confirmer{Holder: street[0], Why: why}, err

@@ -58,6 +58,7 @@ func (s *Service) listPostDutiesIn(
 	if err != nil {
 		return nil, err
 	}
+
 	due, err := s.compareOffices(ctx, community, offices, calendar.DateOf(cases[0].ChangedAt))
 	if err != nil || len(due) == 0 {
 		return nil, err
@@ -66,6 +67,7 @@ func (s *Service) listPostDutiesIn(
 	if err != nil {
 		return nil, err
 	}
+
 	d := awaited.Duty{Title: "换届以后调整岗位", Page: "/admin/users"}
 	if d.Holders, err = s.Cases.FindOfficers(ctx, community, []procedure.Role{procedure.Admin}); err != nil {
 		return nil, err
@@ -73,6 +75,7 @@ func (s *Service) listPostDutiesIn(
 	if d.Since, d.Day, err = s.datePostDuty(ctx, cases); err != nil {
 		return nil, err
 	}
+
 	newest := slices.MaxFunc(cases, func(a, b record.Case) int { return a.StartedAt.Compare(b.StartedAt) })
 	// with the day, so that they are told when a task begins to wait
 	d.Key = "post/" + newest.Number + "/" + d.Day.String()
@@ -110,10 +113,12 @@ func (s *Service) listSheetDuties(ctx context.Context, f awaited.DutyFilter) ([]
 	if err != nil || len(cases) == 0 {
 		return nil, err
 	}
+
 	last, err := s.Counting.LastBallots(ctx, caseNumbers(cases))
 	if err != nil {
 		return nil, err
 	}
+
 	return awaited.CollectDuties(cases, func(c record.Case) ([]awaited.Duty, error) {
 		held, hasBallot := last[c.Number]
 		if !hasBallot || held.Ballot.Result != nil || !c.State.Open() {
@@ -132,10 +137,12 @@ func (s *Service) listSheetDutiesOf(
 	if err != nil {
 		return nil, err
 	}
+
 	for _, sheet := range sheets {
 		if sheet.First == nil || sheet.Agreed() {
 			continue
 		}
+
 		d := awaited.Duty{
 			Key:       fmt.Sprintf("sheet/%s/%d/%s", kase.Number, ballot, sheet.Station),
 			Title:     "核对“" + sheet.Station + "”不一致的计票单",
@@ -148,12 +155,14 @@ func (s *Service) listSheetDutiesOf(
 		if d.Holders, d.Except, err = s.findTypists(ctx, kase); err != nil {
 			return nil, err
 		}
+
 		if sheet.Second == nil {
 			d.Title = "第二人录入“" + sheet.Station + "”的计票单"
 			d.Except = append(d.Except, sheet.First.By)
 		}
 		duties = append(duties, d)
 	}
+
 	return duties, nil
 }
 
@@ -166,10 +175,12 @@ func (s *Service) findTypists(
 	if err != nil {
 		return nil, nil, err
 	}
+
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return nil, nil, err
 	}
+
 	of, _ := s.Cases.Procedure(kase.Kind)
 	for _, role := range access.Enterers(of) {
 		post := procedure.Holder{Unit: electing.CommunityOf(filed.Facts), Role: role}
@@ -178,6 +189,7 @@ func (s *Service) findTypists(
 		}
 		posts = record.AppendOnce(posts, post)
 	}
+
 	byTask, err := s.Cases.RecusedUsers(ctx, []string{kase.Number})
 	for _, users := range byTask {
 		recused = append(recused, users...)

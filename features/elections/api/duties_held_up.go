@@ -36,26 +36,31 @@ func (s *Service) listHeldUpDutiesOf(ctx context.Context, kase record.Case) ([]a
 	if s.Hooks[kase.Kind].Record == nil || !kase.State.Open() {
 		return nil, nil
 	}
+
 	poll, err := s.heldUp.LoadCase(ctx, s.Clock.Now(), kase, func() (heldUpPoll, error) {
 		return s.loadHeldUpPoll(ctx, kase)
 	})
 	if err != nil || !s.hasCome(poll.day) {
 		return nil, err
 	}
+
 	desk, err := s.Reader.CaseDesk(ctx, access.Everything, kase.Number)
 	if err != nil {
 		return nil, err
 	}
+
 	asksStreet := func(t record.Task) bool {
 		return t.Unfinished() && t.Holder.Role == procedure.StreetOffice && !t.OpenedAt.Before(poll.day.Start())
 	}
 	if slices.ContainsFunc(desk.Tasks, asksStreet) {
 		return nil, nil
 	}
+
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return nil, err
 	}
+
 	return []awaited.Duty{{
 		Key:     "held-up/" + kase.Number + "/" + poll.day.String(),
 		Title:   "不能如期投票，督促准备或者改期",

@@ -172,10 +172,12 @@ func (s *Service) electionBlockers(
 			}
 			continue
 		}
+
 		reason, first, err := s.checkPrecondition(ctx, t.Case, option.Requires)
 		if err != nil {
 			return nil, err
 		}
+
 		if reason.Why != "" {
 			blocked[option.Answer] = cases.Blocker{
 				Why:   procedure.Conflictf(reason.Code, "%s", reason.Why),
@@ -183,6 +185,7 @@ func (s *Service) electionBlockers(
 			}
 		}
 	}
+
 	return blocked, nil
 }
 
@@ -236,6 +239,7 @@ func (s *Service) getElection(ctx context.Context, in *rest.CasePath) (*rest.Rep
 		return nil, procedure.Errorf(procedure.NotFound, "election.not_found",
 			"%s不是居民委员会的选举，请到「办件」里查看。", kase.Number)
 	}
+
 	cases, err := s.Cases.Rows(ctx, []record.Case{kase})
 	if err != nil {
 		return nil, err
@@ -245,11 +249,13 @@ func (s *Service) getElection(ctx context.Context, in *rest.CasePath) (*rest.Rep
 	if err != nil {
 		return nil, err
 	}
+
 	board.Roll = franchise.Community != ""
 	election, err := s.loadSchedule(ctx, kase)
 	if err != nil {
 		return nil, err
 	}
+
 	board.ElectionRow, board.Findings = election.row, election.findings
 	if board.Findings == nil {
 		board.Findings = []procedure.Finding{}
@@ -258,6 +264,7 @@ func (s *Service) getElection(ctx context.Context, in *rest.CasePath) (*rest.Rep
 	if err != nil {
 		return nil, err
 	}
+
 	board.Case, board.Rulings = cases[0], rulingsOn(rulings, kase, election.unit)
 	if board.Contests, err = s.loadContests(ctx, kase); err != nil {
 		return nil, err
@@ -266,6 +273,7 @@ func (s *Service) getElection(ctx context.Context, in *rest.CasePath) (*rest.Rep
 	if err != nil {
 		return nil, err
 	}
+
 	who, enters, err := s.findCountActor(ctx, kase)
 	if err != nil {
 		return nil, err
@@ -275,24 +283,29 @@ func (s *Service) getElection(ctx context.Context, in *rest.CasePath) (*rest.Rep
 			return nil, err
 		}
 	}
+
 	state, err := procedure.ReadState(ctx, s.Cases.Reader, in.Number, electing.Fold)
 	if err != nil {
 		return nil, err
 	}
+
 	for _, ballot := range ballots {
 		sheets, err := s.Counting.CountSheets(ctx, in.Number, ballot.N)
 		if err != nil {
 			return nil, err
 		}
+
 		ballot.Election.Voters = electing.Rulings(board.Rulings).TrueVoters(ballot.Election.Voters)
 		view := newBallotView(ballot, election.announced, sheets, who.User, enters)
 		if view.Readings, err = s.listCountReadings(ctx, kase, ballot, sheets); err != nil {
 			return nil, err
 		}
+
 		view.Repeated = warnOfRepeatedEntries(view.Readings)
 		addStationDecisions(&view, ballot, s.Clock.Now())
 		view.Closes, view.Polling = ballot.ClosesAt(), ballot.CheckPollsClosed(s.Clock.Now()) != nil
 		view.Recount = recountView(ballot)
+
 		view.MayCorrect = enters && checkReopening(state, board.Rulings, ballot.N) == nil
 		if c := ballot.ClosedEarly; c != nil {
 			view.ClosedEarly = &EnteredBy{c.Name, c.At}
@@ -304,6 +317,7 @@ func (s *Service) getElection(ctx context.Context, in *rest.CasePath) (*rest.Rep
 				return nil, err
 			}
 		}
+
 		view.Result.markVoided(ballots)
 		view.applyRulings(board.Rulings)
 		board.Ballots = append(board.Ballots, view)
@@ -311,6 +325,7 @@ func (s *Service) getElection(ctx context.Context, in *rest.CasePath) (*rest.Rep
 		board.applyRulings(board.Rulings)
 		board.May.Enter = enters && ballot.Result == nil
 	}
+
 	return rest.Answer(board), nil
 }
 
@@ -351,6 +366,7 @@ func newBallotView(b count.Ballot, a confirmedResults, sheets []count.Sheet, who
 		Contests: contestViews(b.Contests()),
 		Sheets:   []CountSheetView{},
 	}
+
 	v.Quorum, v.Outcome = quorumView(b, sheets), a.outcome(b)
 	v.Optional, v.Round = b.OptionalCells(), b.Round
 	for _, station := range b.Stations {
@@ -360,6 +376,7 @@ func newBallotView(b count.Ballot, a confirmedResults, sheets []count.Sheet, who
 		view.LeftOut = b.WhyLeftOut(sheet)
 		v.Sheets = append(v.Sheets, view)
 	}
+
 	if b.Result != nil {
 		v.Result = newCountedView(*b.Result)
 		v.Result.markMissing(b.CountedSheets(sheets))
@@ -371,6 +388,7 @@ func newBallotView(b count.Ballot, a confirmedResults, sheets []count.Sheet, who
 			}
 		}
 	}
+
 	return v
 }
 
@@ -411,6 +429,7 @@ func newCountedView(r count.Result) *CountedView {
 		Signed:   r.Signed,
 		At:       r.At,
 	}
+
 	v.Text += strings.Join(r.Incidents, "")
 	if len(r.Unlisted) > 0 {
 		v.Text += strings.Join(r.Unlisted, "、") + "不在选民名单上，由街道在备案时认定有没有被选举权。"
@@ -420,6 +439,7 @@ func newCountedView(r count.Result) *CountedView {
 			v.Seated = append(v.Seated, SeatView{seat.Name, seat.Office.Label()})
 		}
 	}
+
 	for _, o := range r.Sheet.Offices {
 		votes := OfficeVotes{Office: o.Office, Label: o.Office.Label()}
 		var elected []string
@@ -433,5 +453,6 @@ func newCountedView(r count.Result) *CountedView {
 		slices.SortStableFunc(votes.Votes, func(a, b PersonVote) int { return cmp.Compare(b.For, a.For) })
 		v.Offices = append(v.Offices, votes)
 	}
+
 	return v
 }

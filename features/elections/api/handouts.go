@@ -68,6 +68,7 @@ func (s *Service) authorizeHandouts(
 	if f, err = s.loadRollAccess(ctx, in.Number); err != nil {
 		return f, by, b, err
 	}
+
 	by, enters, err := s.findCountActor(ctx, f.kase)
 	if err != nil {
 		return f, by, b, err
@@ -78,6 +79,7 @@ func (s *Service) authorizeHandouts(
 	if err := s.checkRecusal(ctx, f.kase, electing.OnSheets); err != nil {
 		return f, by, b, err
 	}
+
 	ballots, err := s.Counting.ElectionBallots(ctx, in.Number)
 	if err != nil {
 		return f, by, b, err
@@ -86,6 +88,7 @@ func (s *Service) authorizeHandouts(
 	if i < 0 {
 		return f, by, b, procedure.Errorf(procedure.NotFound, count.CodeBallot, "还没有到投票日，不能登记领票。")
 	}
+
 	return f, by, ballots[i], nil
 }
 
@@ -99,6 +102,7 @@ func (s *Service) searchTableVoters(ctx context.Context, in *tableVotersInput) (
 	if err := s.Readings.Read(ctx, f.kase); err != nil {
 		return nil, err
 	}
+
 	found := []electorate.Elector{}
 	for _, text := range searchTexts(in.Text) {
 		more, err := s.Electorates.RollVoters(ctx, in.Number, electorate.Filter{Text: text}, "", maxAtTable)
@@ -111,11 +115,13 @@ func (s *Service) searchTableVoters(ctx context.Context, in *tableVotersInput) (
 			}
 		}
 	}
+
 	found = found[:min(len(found), maxAtTable)]
 	numbers, names := make([]string, len(found)), make([]string, len(found))
 	for i, v := range found {
 		numbers[i], names[i] = v.No, v.Name
 	}
+
 	namesakes, err := s.Electorates.Namesakes(ctx, in.Number, names)
 	if err != nil {
 		return nil, err
@@ -125,6 +131,7 @@ func (s *Service) searchTableVoters(ctx context.Context, in *tableVotersInput) (
 	if err != nil {
 		return nil, err
 	}
+
 	discarded, err := s.Counting.Discarded(ctx, in.Number, in.Ballot, numbers)
 	if err != nil {
 		return nil, err
@@ -133,6 +140,7 @@ func (s *Service) searchTableVoters(ctx context.Context, in *tableVotersInput) (
 	if err != nil {
 		return nil, err
 	}
+
 	list := make([]TableVoter, len(found))
 	for i, v := range found {
 		list[i] = TableVoter{No: v.No, Name: v.Name, ID: v.ID, Group: v.Group, Home: v.Home, Again: discarded[v.No]}
@@ -147,6 +155,7 @@ func (s *Service) searchTableVoters(ctx context.Context, in *tableVotersInput) (
 			list[i].Handout = &h
 		}
 	}
+
 	return rest.Answer(list), nil
 }
 
@@ -199,6 +208,7 @@ func (s *Service) recordHandout(ctx context.Context, in *handoutInput) (*rest.Re
 	if err := s.checkOwnStation(ctx, in, f.rules.Places); err != nil {
 		return nil, err
 	}
+
 	h, err := s.Electorates.HandOut(ctx, in.Number, electorate.Handout{
 		Ballot:  b.N,
 		No:      in.No,
@@ -216,6 +226,7 @@ func (s *Service) checkOwnStation(ctx context.Context, in *handoutInput, places 
 	if _, assigned := electing.StationOf(places, ""); (!assigned && !hasNamedVoters(places)) || in.Body.Elsewhere {
 		return nil
 	}
+
 	found, err := s.Electorates.RollVoters(ctx, in.Number, electorate.Filter{Text: in.No}, "", maxAtTable)
 	for _, v := range found {
 		if v.No != in.No || slices.Contains(electing.ListServing(places, lineOf(v)), in.Body.Station) {
@@ -232,6 +243,7 @@ func (s *Service) checkOwnStation(ctx context.Context, in *handoutInput, places 
 		own, _ := electing.StationOf(places, v.Group)
 		return procedure.Conflictf("handout.station", "%s的选民在%s投票。"+advice, v.Group, own.Name)
 	}
+
 	return err
 }
 
@@ -242,6 +254,7 @@ func (s *Service) takeBackHandout(ctx context.Context, in *handoutPath) (*rest.D
 	if err != nil {
 		return nil, err
 	}
+
 	papers, err := s.Electorates.Handouts(ctx, in.Number, b.N, []string{in.No})
 	if err != nil {
 		return nil, err
@@ -253,6 +266,7 @@ func (s *Service) takeBackHandout(ctx context.Context, in *handoutPath) (*rest.D
 	if err := s.checkPollOpen(ctx, in.Number, b, h.Station); err != nil {
 		return nil, err
 	}
+
 	return &rest.Done{}, s.Electorates.TakeBackHandout(ctx, in.Number, electorate.Handout{
 		Ballot: b.N,
 		No:     in.No,
@@ -281,9 +295,11 @@ func (s *Service) addAttendance(
 	if err != nil || t.Voters == 0 {
 		return err
 	}
+
 	if t.Came > 0 || b.Result == nil {
 		b.Came = &t
 	}
+
 	for i := range b.Sheets {
 		sheet := &b.Sheets[i]
 		sheet.Came = t.Stations[sheet.Station]
@@ -292,6 +308,7 @@ func (s *Service) addAttendance(
 			sheet.noteMismatch(describeMismatch(int64(sheet.Came), sheet.Issued))
 		}
 	}
+
 	return nil
 }
 
@@ -335,6 +352,7 @@ func (s *Service) getLiveTurnout(ctx context.Context, in *unitInput) (*rest.Repl
 	if err != nil {
 		return nil, err
 	}
+
 	held, err := s.Counting.LastBallots(ctx, caseNumbers(cases))
 	if err != nil {
 		return nil, err
@@ -347,6 +365,7 @@ func (s *Service) getLiveTurnout(ctx context.Context, in *unitInput) (*rest.Repl
 	if err != nil {
 		return nil, err
 	}
+
 	now := VotingNow{Communities: []CommunityAttendance{}}
 	for _, c := range cases {
 		b := held[c.Number].Ballot
@@ -362,6 +381,7 @@ func (s *Service) getLiveTurnout(ctx context.Context, in *unitInput) (*rest.Repl
 		now.Voters, now.Came = now.Voters+one.Voters, now.Came+one.Came
 		now.Communities = append(now.Communities, one)
 	}
+
 	slices.SortFunc(now.Communities, func(a, b CommunityAttendance) int {
 		return cmp.Or(electorate.CompareTurnout(a.Came, a.Voters, b.Came, b.Voters), cmp.Compare(a.Number, b.Number))
 	})

@@ -75,6 +75,7 @@ func TestRollIsTakenOver(t *testing.T) {
 	t.Parallel()
 	w := electionstest.Refilling(t)
 	const roll = "/elections/" + electionstest.RefillNumber + "/roll"
+
 	look := func() electionapi.ElectorateView {
 		return servertest.Read[electionapi.ElectorateView](t, w.As("street").Do(http.MethodGet, roll, nil))
 	}
@@ -83,6 +84,7 @@ func TestRollIsTakenOver(t *testing.T) {
 		Day:    "2026-11-22",
 		Voters: 2,
 	}, look().Previous)
+
 	taken := servertest.Read[electorate.Edition](t, w.As("street").Do(http.MethodPost, roll+"/former", nil))
 	require.Equal(t, [2]int{1, 2}, [2]int{taken.Version, taken.Voters})
 	require.Nil(t, look().Previous)

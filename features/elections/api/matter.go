@@ -16,6 +16,7 @@ func (s *Service) loadMatterFacts(ctx context.Context, kase record.Case) ([]proc
 	if readBoxes == nil || !kase.State.Open() {
 		return nil, nil
 	}
+
 	form, err := s.Reader.CaseForm(ctx, kase.Number)
 	if err != nil {
 		return nil, err
@@ -24,6 +25,7 @@ func (s *Service) loadMatterFacts(ctx context.Context, kase record.Case) ([]proc
 	if err != nil {
 		return nil, err
 	}
+
 	var reduced []string
 	for _, box := range boxes {
 		if box.Struck > 0 {
@@ -31,6 +33,7 @@ func (s *Service) loadMatterFacts(ctx context.Context, kase record.Case) ([]proc
 				box.Name, box.MobileVoters(), box.Mobile, box.Struck))
 		}
 	}
+
 	if len(reduced) == 0 {
 		return nil, nil
 	}

@@ -97,6 +97,7 @@ func (s *Service) writeNoticeBoard(g *gin.Context) error {
 	if err != nil {
 		return err
 	}
+
 	notices, err := s.Reader.CaseNotices(ctx, kase.Number)
 	if err != nil {
 		return err
@@ -104,6 +105,7 @@ func (s *Service) writeNoticeBoard(g *gin.Context) error {
 	if notices, err = s.withRulingNotices(ctx, kase, notices); err != nil {
 		return err
 	}
+
 	held, err := s.Counting.LastBallots(ctx, []string{kase.Number})
 	if err != nil {
 		return err
@@ -113,11 +115,13 @@ func (s *Service) writeNoticeBoard(g *gin.Context) error {
 	if err != nil {
 		return err
 	}
+
 	page := newBoardPage(kase, notices, day, calendar.DateOf(s.Clock.Now()))
 	events, err := s.Cases.Reader.Events(ctx, kase.Number, 0, 0)
 	if err != nil {
 		return err
 	}
+
 	state, err := electing.Fold(events)
 	if err != nil {
 		return err
@@ -127,17 +131,20 @@ func (s *Service) writeNoticeBoard(g *gin.Context) error {
 	if err != nil {
 		return err
 	}
+
 	for i, n := range page.Notices {
 		if n.What == electing.NoticeResult && !n.Superseded {
 			page.Notices[i].Ruled = ruled
 		}
 	}
+
 	if err := s.updateVotingDay(ctx, kase, events, &page); err != nil {
 		return err
 	}
 	if page.Voting != nil {
 		page.Voting.Rows = applyStationDecisions(page.Voting.Rows, last, day)
 	}
+
 	boardTemplate.Send(g, s.Logger, http.StatusOK, page)
 	return nil
 }
@@ -178,10 +185,12 @@ func (s *Service) markNotices(ctx context.Context, c record.Case, notices []reco
 	if !slices.ContainsFunc(notices, func(n record.Notice) bool { return n.What == electing.NoticeResult }) {
 		return nil // no other notice is marked, so the events need not be read
 	}
+
 	state, err := procedure.ReadState(ctx, s.Cases.Reader, c.Number, electing.Fold)
 	if err != nil {
 		return err
 	}
+
 	ruled, err := s.describeRuledChanges(ctx, c.Number, state)
 	superseded := state.SupersededNotices()
 	for i, n := range notices {
@@ -197,6 +206,7 @@ func (s *Service) markNotices(ctx context.Context, c record.Case, notices []reco
 		notices[i].Title, notices[i].Text = n.Title+mark, blocks.Text(note, n.Text).String()
 		notices[i].Body = blocks.Join(blocks.Text(note), n.Body)
 	}
+
 	return err
 }
 
@@ -209,6 +219,7 @@ func (s *Service) updateVotingDay(
 	if readRecord == nil || !kase.State.Open() || len(page.Notices) == 0 {
 		return nil
 	}
+
 	form, err := s.Reader.CaseForm(ctx, kase.Number)
 	if err != nil {
 		return err
@@ -217,6 +228,7 @@ func (s *Service) updateVotingDay(
 	if err != nil {
 		return err
 	}
+
 	isCorrection := func(n boardNotice) bool { return n.What == procedure.NoticeOfCorrection }
 	switch {
 	case s.hasCome(r.HeldUp):
@@ -225,6 +237,7 @@ func (s *Service) updateVotingDay(
 	case page.Voting != nil && slices.ContainsFunc(page.Notices, isCorrection):
 		page.Voting.Rows = listPollingRows(r)
 	}
+
 	return nil
 }
 
@@ -283,6 +296,7 @@ func newBoardPage(kase record.Case, notices []record.Notice, day, today calendar
 		Now:    today.Long(),
 		Voting: findVotingDay(notices, day, today),
 	}
+
 	page.Ended = kase.State == procedure.Withdrawn || kase.State == procedure.Terminated
 	for _, n := range slices.Backward(notices) {
 		n.Body = n.Body.Layout()
@@ -301,6 +315,7 @@ func newBoardPage(kase record.Case, notices []record.Notice, day, today calendar
 		}
 		page.Notices = append(page.Notices, shown)
 	}
+
 	return page
 }
 

@@ -58,6 +58,7 @@ func applyStationDecisions(published []blocks.Row, b count.Ballot, day calendar.
 			rows[at].Text = note + "地点：" + rows[at].Text
 		}
 	}
+
 	hours = slices.Compact(hours)
 	for i, r := range rows {
 		switch {
@@ -70,6 +71,7 @@ func applyStationDecisions(published []blocks.Row, b count.Ballot, day calendar.
 			rows[i].Text = "见各投票站"
 		}
 	}
+
 	return rows
 }
 

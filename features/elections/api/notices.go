@@ -27,11 +27,13 @@ func (s *Service) listNoticeSeries(ctx context.Context, in *rest.CasePath) (*res
 	if err != nil {
 		return nil, err
 	}
+
 	set := []SeriesNotice{}
 	listSeries := s.Hooks[kase.Kind].Series
 	if listSeries == nil {
 		return rest.Answer(set), nil
 	}
+
 	filed, err := s.Cases.Filed(ctx, in.Number)
 	if err != nil {
 		return nil, err
@@ -40,6 +42,7 @@ func (s *Service) listNoticeSeries(ctx context.Context, in *rest.CasePath) (*res
 	if err != nil {
 		return nil, err
 	}
+
 	notices, err := s.Reader.CaseNotices(ctx, in.Number)
 	if err != nil {
 		return nil, err
@@ -48,6 +51,7 @@ func (s *Service) listNoticeSeries(ctx context.Context, in *rest.CasePath) (*res
 	if err != nil {
 		return nil, err
 	}
+
 	desk, err := s.Reader.CaseDesk(ctx, access.From(ctx).Scope, in.Number)
 	if err != nil {
 		return nil, err
@@ -56,9 +60,11 @@ func (s *Service) listNoticeSeries(ctx context.Context, in *rest.CasePath) (*res
 	if err != nil {
 		return nil, err
 	}
+
 	units := slices.DeleteFunc(slices.Collect(maps.Values(tree)), func(u record.Unit) bool {
 		return u.District != tree[kase.Unit].District
 	})
+
 	rename := record.Renamer(units, kase.StartedAt, nil)
 	left := slicex.Index(desk.Stages, func(stage record.Stage) (string, bool) { return stage.Stage, stage.Left != nil })
 	for _, issue := range issues {
@@ -78,5 +84,6 @@ func (s *Service) listNoticeSeries(ctx context.Context, in *rest.CasePath) (*res
 		}
 		set = append(set, n)
 	}
+
 	return rest.Answer(set), nil
 }

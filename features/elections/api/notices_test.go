@@ -155,6 +155,7 @@ func TestNoticesAreShownBeforeTheyArePublished(t *testing.T) {
 	v := electionstest.Electing(t)
 	v.App.Cases.Intakes[election.Kind] = election.Intake(place{})
 	task := electionstest.ElectionNumber + ".t3"
+
 	hang(v, t, procedure.Opened{
 		Task:   task,
 		Stage:  election.Audit.Name,
@@ -162,12 +163,14 @@ func TestNoticesAreShownBeforeTheyArePublished(t *testing.T) {
 		Round:  1,
 		Holder: procedure.Holder{Unit: "XW-01", UnitName: "梧桐里街道", Role: procedure.StreetOffice},
 	})
+
 	shown := servertest.Read[[]cases.NoticePreview](t,
 		v.As("street").Do(http.MethodPost, "/tasks/"+task+"/notices", `{"answer":"publish","opinion":"没有发现问题。"}`))
 	require.Len(t, shown, 1)
 	require.Equal(t, "离任审计结果公告", shown[0].Title)
 	require.Equal(t, "没有发现问题。", shown[0].Body[1].Text)
 	require.Equal(t, "梧桐里街道换届选举工作指导小组", shown[0].Signed)
+
 	set := servertest.Read[[]electionapi.SeriesNotice](t,
 		v.As("street").Do(http.MethodGet, "/elections/"+electionstest.ElectionNumber+"/notices", nil))
 	require.Equal(t, "audit", set[1].What)

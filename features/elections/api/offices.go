@@ -89,6 +89,7 @@ func (s *Service) collectDuePosts(ctx context.Context, scope record.Scope, unit 
 	if err != nil {
 		return nil, err
 	}
+
 	earliest := s.postsWatchedSince()
 	cases = slices.DeleteFunc(cases, func(c record.Case) bool {
 		return !c.State.Open() && c.ChangedAt.Before(earliest)
@@ -98,6 +99,7 @@ func (s *Service) collectDuePosts(ctx context.Context, scope record.Scope, unit 
 	if err != nil {
 		return nil, err
 	}
+
 	due := []DuePost{}
 	for _, community := range slices.Sorted(maps.Keys(casesOf)) {
 		found, err := s.findDuePosts(ctx, community, casesOf[community]...)
@@ -106,6 +108,7 @@ func (s *Service) collectDuePosts(ctx context.Context, scope record.Scope, unit 
 		}
 		due = append(due, found...)
 	}
+
 	return due, nil
 }
 
@@ -146,6 +149,7 @@ func (s *Service) compareOffices(
 	if err != nil || units[community].MergedInto != "" {
 		return nil, err
 	}
+
 	for _, office := range offices {
 		holders, err := s.Cases.Incumbents(ctx, procedure.Holder{Unit: community, Role: office.Role}, s.Clock.Today())
 		if err != nil {
@@ -157,6 +161,7 @@ func (s *Service) compareOffices(
 			due = append(due, post)
 		}
 	}
+
 	return due, nil
 }
 
@@ -171,6 +176,7 @@ func comparePost(office electing.Office, holders []procedure.Person, changed cal
 			post.Leaving = append(post.Leaving, LeavingUser{p.User, p.Name})
 		}
 	}
+
 	var steps []string
 	switch {
 	case slices.ContainsFunc(holders, office.MayBeHeldBy):
@@ -181,6 +187,7 @@ func comparePost(office electing.Office, holders []procedure.Person, changed cal
 		post.Eligible = office.Eligible
 		steps = append(steps, describeEligible(office))
 	}
+
 	leaving := strings.Join(slicex.Map(post.Leaving, func(u LeavingUser) string { return u.Name }), "、")
 	switch {
 	case leaving == "":
@@ -189,6 +196,7 @@ func comparePost(office electing.Office, holders []procedure.Person, changed cal
 	default:
 		steps = append(steps, leaving+"不再担任这个职务，还没有免去")
 	}
+
 	if len(steps) > 0 {
 		post.Text = fmt.Sprintf("「%s」：%s", office.Role.Title(), strings.Join(steps, "；"))
 	}

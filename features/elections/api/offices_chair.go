@@ -20,21 +20,25 @@ func (s *Service) withAnnouncedChair(
 	if !c.State.Open() {
 		return offices, nil
 	}
+
 	desk, err := s.Reader.CaseDesk(ctx, access.Everything, c.Number)
 	hasBegun := slices.ContainsFunc(desk.Tasks, func(t record.Task) bool {
 		return t.Stage == electing.AppointmentStage || t.Stage == electing.LeadersStage
 	})
+
 	isOnFile := slices.ContainsFunc(desk.Tasks, func(t record.Task) bool {
 		return t.Stage == electing.ReviewStage && t.Added == "" && t.Answer == procedure.Agree
 	})
 	if err != nil || !hasBegun || isOnFile {
 		return offices, err
 	}
+
 	offices = slices.DeleteFunc(offices, func(o electing.Office) bool { return o.Role == procedure.CommunityDirector })
 	ballots, err := s.Counting.ElectionBallots(ctx, c.Number)
 	if director, isSettled := count.FindDirectorOffice(ballots); isSettled {
 		offices = append(offices, director)
 	}
+
 	return offices, err
 }
 

@@ -17,9 +17,11 @@ func TestAPostIsDueUntilTheWinnerHoldsItAndTheFormerHolderDoesNot(t *testing.T) 
 		Head:    "王芳（00012）",
 		Members: []string{"王芳（00012）", "李明"},
 	}
+
 	holder := func(name, since string) procedure.Person {
 		return procedure.Person{User: name, Name: name, Since: since}
 	}
+
 	former, winner := holder("赵强", "2021-01-01"), holder("王芳", "2026-11-23")
 	for want, holders := range map[string][]procedure.Person{
 		"「社区主任」：王芳（00012）已经当选，还没有任职；赵强不再担任这个职务，还没有免去": {former},
@@ -29,6 +31,7 @@ func TestAPostIsDueUntilTheWinnerHoldsItAndTheFormerHolderDoesNot(t *testing.T) 
 	} {
 		require.Equal(t, want, comparePost(office, holders, calendar.Date{Year: 2026, Month: 11, Day: 23}).Text)
 	}
+
 	office.Head = ""
 	acting := []procedure.Person{holder("李明", "2021-01-01")}
 	require.Empty(t, comparePost(office, acting, calendar.Date{Year: 2026, Month: 11, Day: 23}).Text,

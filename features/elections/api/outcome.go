@@ -72,6 +72,7 @@ func (s *Service) loadConfirmedResults(ctx context.Context, number string) (a co
 	if err != nil {
 		return a, err
 	}
+
 	state, err := electing.Fold(events)
 	if err != nil {
 		return a, err
@@ -80,6 +81,7 @@ func (s *Service) loadConfirmedResults(ctx context.Context, number string) (a co
 	for _, c := range state.Standing() {
 		last = c.Ballot
 	}
+
 	ballots, err := s.Counting.ElectionBallots(ctx, number)
 	a.underWay = len(ballots) > 0 && ballots[len(ballots)-1].N > last
 	a.ballots = slices.DeleteFunc(ballots, func(b count.Ballot) bool { return b.Result == nil || b.N > last })
@@ -102,6 +104,7 @@ func (a confirmedResults) outcome(b count.Ballot) BallotOutcome {
 	case !a.isConfirmed(b):
 		return BallotOutcome{outcomeUnconfirmed, unconfirmedLabel}
 	}
+
 	r := b.Result.Result
 	recall := len(r.Offices) == 1 && r.Offices[0].Office == rules.Recalled
 	switch {
@@ -120,17 +123,20 @@ func (a confirmedResults) outcome(b count.Ballot) BallotOutcome {
 	case r.Next == rules.NextRevote:
 		return BallotOutcome{outcomeOpen, "得票相同，须重新投票"}
 	}
+
 	elected := fmt.Sprintf("当选 %d 人",
 		len(slices.DeleteFunc(slices.Clone(r.Seated), func(s rules.Seated) bool { return s.Sitting })))
 	if b.Election.Second { // the number includes those of earlier ballots
 		elected = "累计" + elected
 	}
+
 	switch r.Next {
 	case rules.NextSecond:
 		return BallotOutcome{outcomeOpen, elected + "，须另行选举"}
 	case rules.NextMayRest:
 		return BallotOutcome{outcomeDecided, elected + "，缺额暂缺"}
 	}
+
 	return BallotOutcome{outcomeDecided, elected}
 }
 
@@ -161,12 +167,14 @@ func (a confirmedResults) markMilestones(line []cases.DayMark, today calendar.Da
 	if at < 0 {
 		return
 	}
+
 	vote := &line[at]
 	first, further, voted := a.mainBallot()
 	var last string
 	if voted {
 		last = a.outcome(a.ballots[len(a.ballots)-1]).State
 	}
+
 	valid := voted && a.outcome(first).State != outcomeFailed
 	switch {
 	case valid:
@@ -178,6 +186,7 @@ func (a confirmedResults) markMilestones(line []cases.DayMark, today calendar.Da
 	default: // nobody has voted yet, or another election day is set
 		vote.State = pendingState(vote.Day, today)
 	}
+
 	for i := at + 1; i < len(line); i++ {
 		m := &line[i]
 		switch second := m.Key == electing.SecondBallotMilestone; {
@@ -211,6 +220,7 @@ func (p plannedElection) addLastBallot(row *ElectionRow, h count.Held) {
 	row.Turnout = &TurnoutView{Day: b.Day.String(), Voters: b.Election.Voters, Stations: len(b.Stations)}
 	row.Turnout.Issued, row.Turnout.Returned, row.Turnout.Counted = h.Turnout()
 	row.Turnout.Stations -= len(b.VoidStations()) // nobody checks their sheets
+
 	row.Turnout.Counted -= len(b.VoidStations())
 	row.Ballot, row.Quorum, row.Outcome = b.Kind.Title(), new(quorumView(b, h.Sheets)), new(p.announced.outcome(b))
 	row.Boxes = nil
@@ -239,9 +249,11 @@ func (v *CountedView) addVerdict(b count.Ballot, confirmed bool) {
 		}
 		v.Text = text
 	}
+
 	if r.State != rules.ElectionValid || b.Tie != nil {
 		return
 	}
+
 	for i, o := range v.Offices {
 		at := slices.IndexFunc(r.Offices, func(c rules.OfficeResult) bool { return c.Office == o.Office })
 		if at < 0 || r.Offices[at].Need == rules.Unreachable {

@@ -37,18 +37,21 @@ func (s *Service) listCountReadings(
 	if err != nil || len(all) == 0 {
 		return nil, err
 	}
+
 	who := access.From(ctx)
 	kind, _ := s.Cases.Procedure(kase.Kind)
 	reviews, err := s.isCountReviewer(ctx, kase, kind)
 	if err != nil {
 		return nil, err
 	}
+
 	counts := holdsAnyRole(who, access.Enterers(kind)) ||
 		slices.ContainsFunc(all, func(r count.Reading) bool { return r.By == who.User.ID })
 	type author struct {
 		round         int
 		station, user string
 	}
+
 	attempts := map[author]int{}
 	var views []CountReading
 	for _, r := range all {
@@ -63,6 +66,7 @@ func (s *Service) listCountReadings(
 			Outcome: describeReading(r),
 			user:    r.By,
 		}
+
 		// The current sheet decides for earlier rounds too: a recount must not be copied from them.
 		settled := count.SheetAt(sheets, r.Station).Agreed()
 		if reviews && (settled || !counts) && b.CheckPollsClosed(s.Clock.Now()) == nil {
@@ -71,8 +75,10 @@ func (s *Service) listCountReadings(
 				v.Outcome += "：" + strings.Join(r.Differs, "；")
 			}
 		}
+
 		views = append(views, v)
 	}
+
 	return views, nil
 }
 
@@ -128,6 +134,7 @@ func (s *Service) archiveReadings(ctx context.Context, kase record.Case, a *case
 	if err != nil {
 		return err
 	}
+
 	for _, b := range ballots {
 		sheets, err := s.Counting.CountSheets(ctx, kase.Number, b.N)
 		if err != nil {
@@ -141,6 +148,7 @@ func (s *Service) archiveReadings(ctx context.Context, kase record.Case, a *case
 			a.Add("计票单的录入记录", r.archiveFile(kase.Number, b))
 		}
 	}
+
 	return nil
 }
 
@@ -154,6 +162,7 @@ func (r CountReading) archiveFile(number string, b count.Ballot) cases.ArchiveFi
 		Folder: "计票单",
 		By:     procedure.Actor{Name: r.Name},
 	}
+
 	if r.Round > 0 {
 		p.Name += fmt.Sprintf("（第 %d 次重新清点）", r.Round)
 	}
@@ -161,5 +170,6 @@ func (r CountReading) archiveFile(number string, b count.Ballot) cases.ArchiveFi
 		text := p.Name + "\n" + p.What + "\n\n" + strings.Join(r.Figures, "\n") + "\n"
 		p.Content = func(context.Context) ([]byte, error) { return []byte(text), nil }
 	}
+
 	return p
 }

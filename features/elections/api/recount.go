@@ -49,6 +49,7 @@ func (s *Service) chooseRecount(ctx context.Context, in *recountInput) (*rest.Do
 	if err != nil {
 		return nil, err
 	}
+
 	kind, _ := s.Cases.Procedure(kase.Kind)
 	by, witnesses, err := s.findActor(ctx, kase, kind.Witnesses)
 	if err != nil {
@@ -64,6 +65,7 @@ func (s *Service) chooseRecount(ctx context.Context, in *recountInput) (*rest.Do
 	if err := s.checkAwaitsWitness(ctx, kind, in.BallotPath); err != nil {
 		return nil, err
 	}
+
 	choice := count.Recount{
 		Stations: slices.Compact(slices.Sorted(slices.Values(in.Body.Stations))),
 		By:       by.User,
@@ -81,10 +83,12 @@ func (s *Service) checkAwaitsWitness(ctx context.Context, kind procedure.Procedu
 	if err != nil {
 		return err
 	}
+
 	ballots, err := s.Counting.ElectionBallots(ctx, at.Number)
 	if err != nil {
 		return err
 	}
+
 	open := slices.ContainsFunc(desk.Tasks, func(t record.Task) bool {
 		return t.Unfinished() && confirmsCount(kind, t.Stage)
 	})
@@ -92,6 +96,7 @@ func (s *Service) checkAwaitsWitness(ctx context.Context, kind procedure.Procedu
 		return procedure.Errorf(procedure.Conflict, count.CodeBallot, "第 %d 次投票没有在等监票人确认，不能重新清点。",
 			at.Ballot)
 	}
+
 	return nil
 }
 

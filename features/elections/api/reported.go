@@ -17,11 +17,13 @@ func (s *Service) buildStatisticsSheet(
 	if err != nil {
 		return all, err
 	}
+
 	for i, c := range cases {
 		report := s.Hooks[c.Kind].Reported
 		if report == nil {
 			continue
 		}
+
 		_, form, err := s.Cases.FiledForm(ctx, c.Number)
 		if err != nil {
 			return all, err
@@ -30,10 +32,12 @@ func (s *Service) buildStatisticsSheet(
 		if err != nil {
 			return all, err
 		}
+
 		row := []any{c.Title, c.Number, planned[i].row.Day}
 		for _, f := range figures {
 			row = append(row, f.Value)
 		}
+
 		if len(all.Rows) == 0 {
 			for _, f := range figures {
 				all.Heads, all.Texts = append(all.Heads, f.Title), append(all.Texts, 12)
@@ -41,8 +45,10 @@ func (s *Service) buildStatisticsSheet(
 			all.Heads = append(all.Heads, "选民中妇女", "性别未登记", "选民中党员", "政治面貌未登记", "选民中少数民族",
 				"民族未登记")
 		}
+
 		all.Rows = append(all.Rows, append(row, voterCells(voters[c.Number])...))
 	}
+
 	return all, nil
 }
 
@@ -66,16 +72,19 @@ func (s *Service) buildMeetingsSheet(ctx context.Context, unit string) (table.Sh
 		Texts: []float64{36, 16, 16, 16, 12},
 		Heads: []any{"办件", "编号", "议题", "会议", "日期", "应到", "到会", "同意"},
 	}
+
 	f := record.CaseFilter{Unit: unit}
 	for kind, hooks := range s.Hooks {
 		if hooks.Meetings != nil {
 			f.Kinds = append(f.Kinds, kind)
 		}
 	}
+
 	cases, err := s.listAllCases(ctx, f)
 	if err != nil {
 		return all, err
 	}
+
 	for _, c := range cases {
 		current, err := s.Reader.CaseForm(ctx, c.Number)
 		if err != nil {
@@ -93,5 +102,6 @@ func (s *Service) buildMeetingsSheet(ctx context.Context, unit string) (table.Sh
 			all.Rows = append(all.Rows, row)
 		}
 	}
+
 	return all, nil
 }

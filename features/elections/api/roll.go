@@ -94,6 +94,7 @@ func (s *Service) addRollRights(ctx context.Context, f rollAccess) (rollAccess, 
 	if err != nil {
 		return f, err
 	}
+
 	kind, _ := s.Cases.Procedure(f.kase.Kind)
 	seats := access.From(ctx).Seats(f.kase.Kind)
 	f.by, f.may.Change = access.FindVoteActor(seats, append(slices.Clip(kind.Organisers), procedure.StreetOffice),
@@ -102,6 +103,7 @@ func (s *Service) addRollRights(ctx context.Context, f rollAccess) (rollAccess, 
 		f.may.People = true
 		return f, nil
 	}
+
 	f.by, f.may.People = access.FindVoteActor(seats, access.Enterers(kind), f.rules.Community, units)
 	f.may.People = f.may.People || access.From(ctx).Has(procedure.Auditor)
 	return f, nil
@@ -134,11 +136,13 @@ func (s *Service) getElectorate(ctx context.Context, in *rest.CasePath) (*rest.R
 	if err != nil {
 		return nil, err
 	}
+
 	if f.may.Change {
 		if f.may.Change, err = s.isFreeOfRecusal(ctx, f.kase, electing.OnElectorate); err != nil {
 			return nil, err
 		}
 	}
+
 	v := ElectorateView{May: f.may, Twice: []TwiceView{}}
 	if v.Roll, err = s.Electorates.Electorate(ctx, in.Number); err != nil {
 		return nil, err
@@ -149,11 +153,13 @@ func (s *Service) getElectorate(ctx context.Context, in *rest.CasePath) (*rest.R
 	if v.Groups, err = s.Electorates.ElectorateGroups(ctx, in.Number); err != nil {
 		return nil, err
 	}
+
 	if v.Version == 0 && f.may.Change {
 		if v.Previous, err = s.findPreviousRoll(ctx, f); err != nil {
 			return nil, err
 		}
 	}
+
 	v.May.People = f.may.People && !v.Anonymous
 	if !v.May.People {
 		return rest.Answer(v), nil // objections and duplicates contain names
@@ -167,6 +173,7 @@ func (s *Service) getElectorate(ctx context.Context, in *rest.CasePath) (*rest.R
 	if v.Objections, err = s.Electorates.RollObjections(ctx, in.Number); err != nil || v.Settled || v.Version == 0 {
 		return rest.Answer(v), err
 	}
+
 	twice, err := electorate.FindDuplicates(ctx, s.Electorates, in.Number, f.place)
 	if err != nil {
 		return nil, err
@@ -204,16 +211,19 @@ func (s *Service) listRollVoters(
 	case !f.may.People:
 		return nil, errRollPersons
 	}
+
 	voters, err := s.Electorates.RollVoters(ctx, in.Number, electorate.Filter{Group: in.Group, Text: in.Text},
 		in.After, in.Limit+1)
 	if err != nil {
 		return nil, err
 	}
+
 	if in.Print {
 		err = s.Readings.Print(ctx, f.kase, "选民名单", in.After)
 	} else {
 		err = s.Readings.Read(ctx, f.kase)
 	}
+
 	if err != nil {
 		return nil, err
 	}
@@ -222,6 +232,7 @@ func (s *Service) listRollVoters(
 		page.Items = voters[:in.Limit]
 		page.Next = voters[in.Limit-1].No
 	}
+
 	for i := range page.Items {
 		page.Items[i].Prints = electorate.Prints{} // only for matching; users must not identify people by them
 		page.Items[i].Traits = electorate.Traits{} // only for statistics; never shown per person
@@ -259,10 +270,12 @@ func (s *Service) correctElectorate(
 	if len(in.Body.Strike)+len(in.Body.Add) == 0 {
 		return nil, procedure.Invalidf("electorate.correction", "请选择要除名的人，或者填写要补登的人。")
 	}
+
 	o, err := s.loadRollReadOptions(ctx, f)
 	if err != nil {
 		return nil, err
 	}
+
 	var add []electorate.Elector
 	for _, e := range in.Body.Add {
 		voter, err := e.Voter(o)
@@ -271,11 +284,13 @@ func (s *Service) correctElectorate(
 		}
 		add = append(add, voter)
 	}
+
 	if f.rules.Mode == rules.HouseholdReps {
 		if err := electorate.CheckHouseholds(ctx, s.Electorates, in.Number, in.Body.Strike, add); err != nil {
 			return nil, err
 		}
 	}
+
 	var v CorrectionView
 	if v.Warnings, err = s.warnOfStruckNominees(ctx, f, in.Body.Strike); err != nil {
 		return nil, err
@@ -284,6 +299,7 @@ func (s *Service) correctElectorate(
 	if err != nil {
 		return nil, err
 	}
+
 	v.Warnings = append(v.Warnings, ofProxies...)
 	return rest.ReplyOf(s.storeCorrection(ctx, f, in.Body, add, v))
 }
@@ -298,6 +314,7 @@ func (s *Service) storeCorrection(
 	if err != nil {
 		return v, err
 	}
+
 	edition := electorate.Edition{Why: in.Why, By: f.by.Title(), At: s.Clock.Now()}
 	if roll.Settled {
 		if edition.BeforePoll, err = s.isBeforePoll(ctx, number); err != nil {
@@ -307,12 +324,14 @@ func (s *Service) storeCorrection(
 			return v, err
 		}
 	}
+
 	if v.Edition, err = s.Electorates.CorrectElectorate(ctx, number, in.Strike, add, edition); err != nil {
 		return v, err
 	}
 	if err := s.reportManyStruck(ctx, f, v.Voters); err != nil { // the roll has changed, so the request must not fail
 		s.Logger.WarnContext(ctx, "tell the street of struck voters", "case", number, "error", err)
 	}
+
 	if !roll.Settled {
 		return v, nil
 	}
@@ -323,6 +342,7 @@ func (s *Service) storeCorrection(
 	if len(add) > 0 {
 		changes = append(changes, fmt.Sprintf("补登 %d 人", len(add)))
 	}
+
 	v.Warnings = append(v.Warnings,
 		s.publishRollChange(ctx, f, v.Version, "经核实，"+strings.Join(changes, "，")+"。")...)
 	return v, nil
@@ -363,6 +383,7 @@ func (s *Service) addRollObjection(
 	if err != nil {
 		return nil, err
 	}
+
 	cal, err := s.Reader.Calendar(ctx, "")
 	if err != nil {
 		return nil, err
@@ -371,15 +392,18 @@ func (s *Service) addRollObjection(
 	if err != nil {
 		return nil, err
 	}
+
 	within := calendar.Within(calendar.Period{N: int(filed.Figures["objection_decision"]), Unit: calendar.Day})
 	due, err := cal.Deadline(s.Clock.Now(), within, nil)
 	if err != nil {
 		return nil, err
 	}
+
 	struck, err := s.listRestorable(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
+
 	o, err := s.Electorates.AddRollObjection(ctx, in.Number, electorate.Appeal{
 		ID:              rand.Text(),
 		Who:             in.Body.Who,

@@ -110,6 +110,7 @@ func (s *Service) readElectorate(
 	if err != nil {
 		return electorate.Report{}, err
 	}
+
 	o, err := s.loadRollReadOptions(ctx, f)
 	if err != nil {
 		return electorate.Report{}, err
@@ -120,6 +121,7 @@ func (s *Service) readElectorate(
 	if o.Current, err = electorate.AllVoters(ctx, s.Electorates, f.kase.Number); err != nil {
 		return electorate.Report{}, err
 	}
+
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return electorate.Report{}, err
@@ -136,6 +138,7 @@ func (s *Service) previewRollImport(
 	if err != nil {
 		return nil, err
 	}
+
 	form := in.RawBody.Data()
 	r, err := s.readElectorate(ctx, f, form.File, form.Answers, form.Add)
 	if err != nil {
@@ -144,21 +147,25 @@ func (s *Service) previewRollImport(
 	if err := r.OfferCorrections(); err != nil {
 		return nil, err
 	}
+
 	v := ElectorateReport{
 		Report:      r,
 		Good:        len(r.Voters),
 		Groups:      []electorate.ResidentGroup{},
 		Fingerprint: electorate.Fingerprint(r.Voters),
 	}
+
 	if r.Kept > 0 {
 		v.Fingerprint = "" // the numbers of those who are added are given when they are stored
 	}
+
 	for _, voter := range r.Voters {
 		if n := len(v.Groups); n == 0 || v.Groups[n-1].Name != voter.Group {
 			v.Groups = append(v.Groups, electorate.ResidentGroup{Name: voter.Group})
 		}
 		v.Groups[len(v.Groups)-1].Voters++
 	}
+
 	twice, err := s.Electorates.OnRolls(ctx, in.Number, f.place, r.Voters)
 	if err != nil {
 		return nil, err
@@ -176,6 +183,7 @@ func (s *Service) importElectorate(
 	if err != nil {
 		return nil, err
 	}
+
 	form := in.RawBody.Data()
 	if err := rollImport.CheckAccepted(form.Accept); err != nil {
 		return nil, err
@@ -187,6 +195,7 @@ func (s *Service) importElectorate(
 	if err := rest.OneLine("why", form.Why); err != nil {
 		return nil, err
 	}
+
 	why, err := rollImport.Reason(form.Why, current.Version)
 	if err != nil {
 		return nil, err
@@ -203,6 +212,7 @@ func (s *Service) importElectorate(
 	); err != nil {
 		return nil, err
 	}
+
 	v := electorate.Edition{Why: why, By: f.by.Title(), At: s.Clock.Now()}
 	switch {
 	case r.Kept == 0:
@@ -212,6 +222,7 @@ func (s *Service) importElectorate(
 	default:
 		v, err = s.Electorates.CorrectElectorate(ctx, in.Number, nil, r.Voters, v)
 	}
+
 	return rest.Answer(v), err
 }
 
@@ -221,6 +232,7 @@ func (s *Service) findPreviousRoll(ctx context.Context, f rollAccess) (*electora
 	if !f.rules.Partial || f.rules.Mode == "" {
 		return nil, nil
 	}
+
 	previous, err := s.Electorates.PreviousRoll(ctx, f.kase.Number, f.place)
 	if err != nil || previous.Case == "" {
 		return nil, err
@@ -232,6 +244,7 @@ func (s *Service) findPreviousRoll(ctx context.Context, f rollAccess) (*electora
 	if of, err := s.loadFranchise(ctx, kase); err != nil || of.Mode != f.rules.Mode {
 		return nil, err
 	}
+
 	return &previous, nil
 }
 
@@ -242,6 +255,7 @@ func (s *Service) copyPreviousRoll(ctx context.Context, in *rest.CasePath) (*res
 	if err != nil {
 		return nil, err
 	}
+
 	roll, err := s.Electorates.Electorate(ctx, in.Number)
 	if err != nil {
 		return nil, err
@@ -250,6 +264,7 @@ func (s *Service) copyPreviousRoll(ctx context.Context, in *rest.CasePath) (*res
 		return nil, procedure.Errorf(procedure.Conflict, electorate.CodeNoPreviousRoll,
 			"选民名单已有第 %d 版，请在它上面更正。", roll.Version)
 	}
+
 	previous, err := s.findPreviousRoll(ctx, f)
 	if err != nil {
 		return nil, err
@@ -258,11 +273,13 @@ func (s *Service) copyPreviousRoll(ctx context.Context, in *rest.CasePath) (*res
 		return nil, procedure.Errorf(procedure.NotFound, electorate.CodeNoPreviousRoll,
 			"本平台没有可以沿用的名单：只有补选可以沿用，而且由谁投票须与上次相同。请导入名单。")
 	}
+
 	voters, err := electorate.AllVoters(ctx, s.Electorates, previous.Case)
 	if err != nil {
 		return nil, err
 	}
 	electorate.AssignNumbers(voters)
+
 	v, err := s.Electorates.BringElectorate(ctx, in.Number, f.place, voters, electorate.Edition{
 		Why: "沿用 " + previous.Case + " 的选民名单",
 		By:  f.by.Title(),

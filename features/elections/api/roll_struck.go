@@ -44,10 +44,12 @@ func (s *Service) reportManyStruck(ctx context.Context, f rollAccess, left int) 
 	if err != nil || tenths == 0 {
 		return err
 	}
+
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return err
 	}
+
 	return s.QueueMessages(ctx, []notify.Message{{
 		Source:    fmt.Sprintf("struck.%s.%d", f.kase.Number, tenths),
 		Kind:      notify.Copied,
@@ -101,10 +103,12 @@ func (s *Service) restoreVoters(ctx context.Context, f rollAccess, in Correction
 	if len(in.Strike)+len(in.Add) > 0 {
 		return v, procedure.Invalidf("electorate.correction", "恢复登记不能与除名、补登同时办理。")
 	}
+
 	struck, err := s.listRestorable(ctx, number)
 	if err != nil {
 		return v, err
 	}
+
 	var back []electorate.Elector
 	for _, key := range in.Restore {
 		i := slices.IndexFunc(struck, func(o electorate.Struck) bool { return o.Key == key })
@@ -114,11 +118,13 @@ func (s *Service) restoreVoters(ctx context.Context, f rollAccess, in Correction
 		}
 		back = append(back, struck[i].Elector)
 	}
+
 	if f.rules.Mode == rules.HouseholdReps {
 		if err := electorate.CheckHouseholds(ctx, s.Electorates, number, nil, back); err != nil {
 			return v, err
 		}
 	}
+
 	roll, err := s.Electorates.Electorate(ctx, number)
 	if err != nil {
 		return v, err
@@ -128,9 +134,11 @@ func (s *Service) restoreVoters(ctx context.Context, f rollAccess, in Correction
 			return v, err
 		}
 	}
+
 	if v.Warnings, err = s.warnOfDroppedNominees(ctx, f, back); err != nil {
 		return v, err
 	}
+
 	v.Edition, err = s.Electorates.RestoreVoters(ctx, number, back, electorate.Edition{
 		Why: in.Why,
 		By:  f.by.Title(),
@@ -139,6 +147,7 @@ func (s *Service) restoreVoters(ctx context.Context, f rollAccess, in Correction
 	if err != nil || !roll.Settled { // the end of the objections publishes all corrections
 		return v, err
 	}
+
 	v.Warnings = append(v.Warnings,
 		s.publishRollChange(ctx, f, v.Version, fmt.Sprintf("经核实，恢复 %d 人的选民登记。", len(back)))...)
 	return v, nil
@@ -159,6 +168,7 @@ func (s *Service) publishRollChange(ctx context.Context, f rollAccess, version i
 	if err != nil {
 		s.Logger.WarnContext(ctx, "publish a change of a voters' roll", "case", number, "error", err)
 	}
+
 	if err != nil || refused != "" {
 		return []string{"名单已经更正。请选举委员会看办件里有没有这次的更正公告；没有的，办理「更正选民名单」公布。"}
 	}
@@ -174,21 +184,25 @@ func (s *Service) restoreObjector(ctx context.Context, f rollAccess, id string) 
 	if err != nil || state.Has(s.Hooks, electing.ObjectorEnrolledByHand) {
 		return err
 	}
+
 	objections, err := s.Electorates.RollObjections(ctx, number)
 	i := slices.IndexFunc(objections, func(o electorate.Appeal) bool { return o.ID == id && o.Answered == nil })
 	if err != nil || i < 0 {
 		return err
 	}
+
 	struck, err := s.listRestorable(ctx, number)
 	objector, found := electorate.FindObjector(struck, objections[i])
 	if err != nil || !found {
 		return err
 	}
+
 	restored, err := s.restoreVoters(ctx, f, CorrectionInput{Restore: []string{objector.Key}, Why: "申诉成立"})
 	isRefused := procedure.AsError(err) != nil
 	if err != nil && !isRefused {
 		return err
 	}
+
 	if isRefused || len(restored.Warnings) > 0 { // their texts name people, so they stay out of the log
 		s.Logger.WarnContext(ctx, "restoring an objector to a voters' roll has findings", "case", number,
 			"ok", !isRefused)
@@ -202,6 +216,7 @@ func (s *Service) warnOfObjections(ctx context.Context, number string, b *proced
 	if err != nil || len(objections) == 0 {
 		return err
 	}
+
 	struck, err := s.listStruck(ctx, number)
 	if err != nil {
 		return err
@@ -211,6 +226,7 @@ func (s *Service) warnOfObjections(ctx context.Context, number string, b *proced
 		b.Findings.Warn("roll.upheld", "",
 			"有 %d 件对选民名单的申诉已经采纳，名单没有随之更正。请在「选民名单」页核对。", n)
 	}
+
 	open := slices.DeleteFunc(objections, func(a electorate.Appeal) bool { return a.Answered != nil })
 	if len(open) > 0 {
 		b.Findings.Warn("roll.objections", "", "还有 %d 件对选民名单的申诉没有答复。", len(open))
@@ -240,6 +256,7 @@ func (s *Service) warnOfDroppedNominees(
 	if len(f.rules.Nominees) == 0 {
 		return nil, nil
 	}
+
 	form, err := s.Reader.CaseForm(ctx, f.kase.Number)
 	if err != nil {
 		return nil, err
@@ -248,6 +265,7 @@ func (s *Service) warnOfDroppedNominees(
 	if err != nil {
 		return nil, err
 	}
+
 	r, err := s.Hooks[f.kase.Kind].Record(form, events)
 	for _, v := range back {
 		isVoter := func(name, no string) bool {
@@ -262,6 +280,7 @@ func (s *Service) warnOfDroppedNominees(
 				"因为除名才去掉的：正式候选人还没有公布的，请补充提名；已经公布的，请报告街道。")
 		}
 	}
+
 	return warnings, err
 }
 
@@ -275,10 +294,12 @@ func (s *Service) addStruckToBrief(ctx context.Context, kase record.Case, b *pro
 	if err != nil {
 		return err
 	}
+
 	var v ElectorateView
 	if err := s.addStruck(ctx, kase, &v); err != nil || len(v.Struck) == 0 {
 		return err
 	}
+
 	table := procedure.BriefTable{
 		Title:  fmt.Sprintf("选民名单公布以后除名 %d 人", len(v.Struck)),
 		Folded: true,
@@ -289,6 +310,7 @@ func (s *Service) addStruckToBrief(ctx context.Context, kase record.Case, b *pro
 			{Title: "经办"},
 		},
 	}
+
 	for _, p := range v.Struck {
 		table.AddRow(p.No, p.Name, p.Why, p.By)
 	}

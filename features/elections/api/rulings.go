@@ -29,10 +29,12 @@ func (b *ElectionBallot) applyRulings(rulings electing.Rulings) {
 	if v == nil {
 		return
 	}
+
 	b.Outcome = b.Outcome.afterRulings(rulings)
 	for i, s := range v.Seated {
 		v.Seated[i].Name = rulings.TrueWinner(s.Name)
 	}
+
 	v.Seated = slices.DeleteFunc(v.Seated, func(s SeatView) bool { return rulings.Unseats(s.Name) })
 	for _, o := range v.Offices {
 		var winners []string
@@ -45,6 +47,7 @@ func (b *ElectionBallot) applyRulings(rulings electing.Rulings) {
 			o.Votes[i].Elected = slices.Contains(winners, p.Name) && !rulings.Unseats(p.Name)
 		}
 	}
+
 	for _, r := range rulings {
 		if r.ChangesResult() {
 			v.Text += procedure.FullStop(r.Text)
@@ -80,10 +83,12 @@ func (s *Service) withRulingNotices(
 	if err != nil || len(all) == 0 {
 		return notices, err
 	}
+
 	p, err := s.loadSchedule(ctx, kase)
 	if err != nil {
 		return nil, err
 	}
+
 	for _, r := range rulingsOn(all, kase, p.unit) {
 		more, err := s.Reader.CaseNotices(ctx, r.Case)
 		if err != nil {
@@ -94,6 +99,7 @@ func (s *Service) withRulingNotices(
 			notices = append(notices, n)
 		}
 	}
+
 	slices.SortStableFunc(notices, func(a, b record.Notice) int { return a.From.Compare(b.From) })
 	return notices, nil
 }

@@ -132,12 +132,14 @@ func sheetView(s count.Sheet, mobile int64, who string, enters bool) CountSheetV
 			v.Mine.LeftBlank = e.LeftBlank
 		}
 	}
+
 	if v.Agreed {
 		v.Issued, v.Returned = s.First.Count.Issued, s.First.Count.Returned
 		if v.Returned > v.Issued {
 			v.Mismatch = fmt.Sprintf("收回选票比发出的多 %d 张", v.Returned-v.Issued)
 		}
 	}
+
 	if enters {
 		v.Differences = s.DifferencesFor(who)
 	}
@@ -193,6 +195,7 @@ func (s *Service) closePollsEarly(ctx context.Context, in *closeInput) (*rest.Do
 	if err != nil {
 		return nil, err
 	}
+
 	by, err := s.requireCountActor(ctx, kase)
 	if err != nil {
 		return nil, err
@@ -201,6 +204,7 @@ func (s *Service) closePollsEarly(ctx context.Context, in *closeInput) (*rest.Do
 	if err != nil {
 		return nil, err
 	}
+
 	closing := count.EarlyClose{By: by.User, Name: by.Name, At: s.Clock.Now()}
 	return &rest.Done{}, s.Counting.ChangeBallot(ctx, in.Number, in.Ballot, func(b *count.Ballot) error {
 		return b.CloseEarly(closing, in.Body.Issued, int64(came[in.Number][in.Ballot]))
@@ -213,6 +217,7 @@ func (s *Service) reopenPolls(ctx context.Context, in *BallotPath) (*rest.Done, 
 	if err != nil {
 		return nil, err
 	}
+
 	by, err := s.requireCountActor(ctx, kase)
 	if err != nil {
 		return nil, err
@@ -221,6 +226,7 @@ func (s *Service) reopenPolls(ctx context.Context, in *BallotPath) (*rest.Done, 
 	if err != nil {
 		return nil, err
 	}
+
 	return &rest.Done{}, s.Counting.ChangeBallot(ctx, in.Number, in.Ballot, func(b *count.Ballot) error {
 		return b.ReopenPolls(count.EarlyClose{By: by.User, Name: by.Name, At: s.Clock.Now()}, sheets)
 	})
@@ -233,6 +239,7 @@ func (s *Service) enterCount(ctx context.Context, in *countInput) (*rest.Reply[C
 	if err != nil {
 		return nil, err
 	}
+
 	by, err := s.requireCountActor(ctx, kase)
 	if err != nil {
 		return nil, err
@@ -240,10 +247,12 @@ func (s *Service) enterCount(ctx context.Context, in *countInput) (*rest.Reply[C
 	if err := s.checkNotHeldBack(ctx, in.BallotPath); err != nil {
 		return nil, err
 	}
+
 	attendance, err := s.Electorates.Attendance(ctx, in.Number, in.Ballot)
 	if err != nil {
 		return nil, err
 	}
+
 	entry := count.Entry{
 		By:          by.User,
 		Name:        by.Name,
@@ -257,6 +266,7 @@ func (s *Service) enterCount(ctx context.Context, in *countInput) (*rest.Reply[C
 		Explanation: strings.Join(strings.Fields(in.Body.Explanation), " "),
 		Came:        int64(attendance.Stations[in.Body.Station]),
 	}
+
 	franchise, err := s.loadFranchise(ctx, kase)
 	if err != nil {
 		return nil, err
@@ -265,6 +275,7 @@ func (s *Service) enterCount(ctx context.Context, in *countInput) (*rest.Reply[C
 	if entry, err = s.resolveWriteIns(ctx, kase, in.Ballot, entry); err != nil {
 		return nil, err
 	}
+
 	var sheet count.Sheet
 	err = s.Access.WithTwoPeople(ctx, access.Step{
 		Title: "录入计票单",
@@ -277,6 +288,7 @@ func (s *Service) enterCount(ctx context.Context, in *countInput) (*rest.Reply[C
 	if err != nil {
 		return nil, err
 	}
+
 	if sheet.Agreed() {
 		s.Cases.EndReadyTasks(ctx, in.Number)
 	}
@@ -290,11 +302,13 @@ func (s *Service) resolveWriteIns(ctx context.Context, kase record.Case, n int, 
 	if resolve == nil {
 		return e, nil
 	}
+
 	ballots, err := s.Counting.ElectionBallots(ctx, kase.Number)
 	at := slices.IndexFunc(ballots, func(b count.Ballot) bool { return b.N == n })
 	if err != nil || at < 0 {
 		return e, err
 	}
+
 	if remarked := ballots[at].RemarkedWriteIns(e.Count); len(remarked) > 0 {
 		_, form, err := s.Cases.FiledForm(ctx, kase.Number)
 		if err != nil {
@@ -306,6 +320,7 @@ func (s *Service) resolveWriteIns(ctx context.Context, kase record.Case, n int, 
 		}
 		e = e.Renamed(names)
 	}
+
 	writeIns := ballots[at].VotedWriteIns(e.Count)
 	if len(writeIns) == 0 {
 		return e, nil

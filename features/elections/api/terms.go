@@ -69,6 +69,7 @@ func (s *Service) listTerms(ctx context.Context, in *unitInput) (*rest.Reply[Ter
 	if err != nil {
 		return nil, err
 	}
+
 	terms, err := s.Terms.Terms(ctx)
 	if err != nil {
 		return nil, err
@@ -77,12 +78,14 @@ func (s *Service) listTerms(ctx context.Context, in *unitInput) (*rest.Reply[Ter
 	if err != nil {
 		return nil, err
 	}
+
 	enters, err := s.editableTermPaths(ctx)
 	if err != nil {
 		return nil, err
 	}
 	today := calendar.DateOf(s.Clock.Now())
 	electing.SortByEnd(terms)
+
 	list := TermList{Items: []TermView{}, Years: rules.Years}
 	for _, t := range terms {
 		seen := slices.ContainsFunc(access.From(ctx).Scope, func(g record.Grant) bool {
@@ -91,6 +94,7 @@ func (s *Service) listTerms(ctx context.Context, in *unitInput) (*rest.Reply[Ter
 		if !seen || (in.Unit != "" && !access.IsBelowAny(t.Path, []string{units[in.Unit].Path})) {
 			continue
 		}
+
 		v := TermView{
 			Community: t.Community,
 			Name:      t.Name,
@@ -102,11 +106,13 @@ func (s *Service) listTerms(ctx context.Context, in *unitInput) (*rest.Reply[Ter
 			Soon:      t.Listed(t.Rules, today),
 			May:       access.IsBelowAny(t.Path, enters),
 		}
+
 		if !t.Entry.Ends.IsZero() {
 			v.EnteredBy = t.Entry.By
 		}
 		list.Items = append(list.Items, v)
 	}
+
 	return rest.Answer(list), nil
 }
 
@@ -117,10 +123,12 @@ func (s *Service) enterTerms(ctx context.Context, in *rest.Body[TermsInput]) (*r
 	if err != nil {
 		return nil, err
 	}
+
 	enters, err := s.editableTermPaths(ctx)
 	if err != nil {
 		return nil, err
 	}
+
 	on := calendar.DateOf(s.Clock.Now())
 	entries := map[string]electing.TermEntry{}
 	for _, item := range in.Body.Items {
@@ -140,5 +148,6 @@ func (s *Service) enterTerms(ctx context.Context, in *rest.Body[TermsInput]) (*r
 		}
 		entries[item.Community] = entry
 	}
+
 	return &rest.Done{}, s.Terms.EnterTerms(ctx, entries)
 }

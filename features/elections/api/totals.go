@@ -53,6 +53,7 @@ func (t *StreetTotal) add(a confirmedResults, rulings electing.Rulings, refilled
 	default:
 		t.Open++
 	}
+
 	if voted {
 		q := quorumView(first, nil)
 		t.Voters, t.Took = t.Voters+rulings.TrueVoters(q.Voters), t.Took+q.Took
@@ -83,6 +84,7 @@ func (s *Service) sumByStreet(
 	if err != nil {
 		return all, err
 	}
+
 	latest := map[string]int{} // by community
 	refilled := map[string]time.Time{}
 	for i, c := range cases {
@@ -97,10 +99,12 @@ func (s *Service) sumByStreet(
 			latest[planned[i].unit] = i
 		}
 	}
+
 	rulings, err := s.Terms.Rulings(ctx)
 	if err != nil {
 		return all, err
 	}
+
 	streets := map[string]StreetTotal{}
 	for community, i := range latest {
 		street := units[community].Parent
@@ -110,6 +114,7 @@ func (s *Service) sumByStreet(
 		streets[street] = t
 		all.Total.add(planned[i].announced, rulings.About(cases[i].Number), refilled[community])
 	}
+
 	all.Streets = slices.AppendSeq(all.Streets, maps.Values(streets))
 	slices.SortFunc(all.Streets, func(a, b StreetTotal) int { return cmp.Compare(a.Street, b.Street) })
 	return all, nil

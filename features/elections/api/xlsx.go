@@ -29,6 +29,7 @@ func (s *Service) electionsXLSX(ctx context.Context, in *electionsExportInput) (
 		Texts: []float64{36, 16, 12, 9},
 		Heads: []any{"选举", "编号", "选举日", "已过期（项）"},
 	}
+
 	votes := table.Sheet{
 		Name:  "计票",
 		Texts: []float64{36, 16, 12, 16},
@@ -37,6 +38,7 @@ func (s *Service) electionsXLSX(ctx context.Context, in *electionsExportInput) (
 			"当选所需票数", "差几票", "本场结果", "说明",
 		},
 	}
+
 	people := table.Sheet{
 		Name:  "构成",
 		Texts: []float64{36, 16, 12},
@@ -45,6 +47,7 @@ func (s *Service) electionsXLSX(ctx context.Context, in *electionsExportInput) (
 			"户籍未登记", "一肩挑未登记",
 		},
 	}
+
 	turnouts := table.Sheet{
 		Name:  "投票率",
 		Texts: []float64{36, 16, 12, 20},
@@ -53,16 +56,19 @@ func (s *Service) electionsXLSX(ctx context.Context, in *electionsExportInput) (
 			"投票率", "至少须参加", "还差（人）", "本场结果", "说明",
 		},
 	}
+
 	groups := table.Sheet{
 		Name:  "小组领票",
 		Texts: []float64{36, 16, 12, 16, 12},
 		Heads: []any{"选举", "编号", "投票日", "场次", "居民小组", "名单人数", "已领票"},
 	}
+
 	var steps []string // those of all elections, by their keys
 	cases, err := s.listElectionCases(ctx, record.CaseFilter{Unit: in.Unit})
 	if err != nil {
 		return nil, err
 	}
+
 	planned, err := s.loadSchedules(ctx, cases)
 	if err != nil {
 		return nil, err
@@ -71,16 +77,19 @@ func (s *Service) electionsXLSX(ctx context.Context, in *electionsExportInput) (
 	if err != nil {
 		return nil, err
 	}
+
 	rulings, err := s.Terms.Rulings(ctx)
 	if err != nil {
 		return nil, err
 	}
+
 	var longest ElectionRow // its steps are the first columns
 	for i, c := range cases {
 		if row := planned[i].row; c.State.Open() && len(row.Line) > len(longest.Line) {
 			longest = row
 		}
 	}
+
 	dayCells(longest, &steps, &days.Heads)
 	var outcomes [][]any // for the rows of days
 	for i, c := range cases {
@@ -89,6 +98,7 @@ func (s *Service) electionsXLSX(ctx context.Context, in *electionsExportInput) (
 		if err != nil {
 			return nil, err
 		}
+
 		if c.State.Open() {
 			p.row.Case.Case = c
 			if len(ballots) > 0 {
@@ -99,25 +109,30 @@ func (s *Service) electionsXLSX(ctx context.Context, in *electionsExportInput) (
 			days.Rows = append(days.Rows, dayCells(p.row, &steps, &days.Heads))
 			outcomes = append(outcomes, p.row.outcomeCells())
 		}
+
 		for _, b := range ballots {
 			sheets, err := s.Counting.CountSheets(ctx, c.Number, b.N)
 			if err != nil {
 				return nil, err
 			}
+
 			var papers electorate.Attendance
 			if came[c.Number][b.N] > 0 {
 				if papers, err = s.Electorates.Attendance(ctx, c.Number, b.N); err != nil {
 					return nil, err
 				}
 			}
+
 			b.Election.Voters = rulings.About(c.Number).TrueVoters(b.Election.Voters)
 			turnouts.Rows = append(turnouts.Rows,
 				turnoutCells(c, b, p.announced.outcome(b).afterRulings(rulings.About(c.Number)), sheets, papers)...)
+
 			for _, g := range papers.Groups {
 				groups.Rows = append(groups.Rows, []any{
 					c.Title, c.Number, b.Day.String(), b.Kind.Title(), g.Name, g.Voters, g.Came,
 				})
 			}
+
 			if b.Result != nil {
 				b.Result.Result = rulings.About(c.Number).Reseat(b.Result.Result)
 				view := newBallotView(b, p.announced, nil, "", false)
@@ -127,6 +142,7 @@ func (s *Service) electionsXLSX(ctx context.Context, in *electionsExportInput) (
 			}
 		}
 	}
+
 	figures, err := s.buildStatisticsSheet(ctx, cases, planned)
 	if err != nil {
 		return nil, err
@@ -135,6 +151,7 @@ func (s *Service) electionsXLSX(ctx context.Context, in *electionsExportInput) (
 	if err != nil {
 		return nil, err
 	}
+
 	committees, err := s.currentCommittees(ctx, cases, in.Unit)
 	if err != nil {
 		return nil, err
@@ -142,17 +159,20 @@ func (s *Service) electionsXLSX(ctx context.Context, in *electionsExportInput) (
 	for _, v := range committees.Items {
 		people.Rows = append(people.Rows, append([]any{v.Title, v.Number, v.Day}, v.cells()...))
 	}
+
 	people.Rows = append(people.Rows, append([]any{"合计", "", ""}, committees.Total.cells()...))
 	totals, err := s.sumByStreet(ctx, cases, planned)
 	if err != nil {
 		return nil, err
 	}
+
 	days.Texts = append(days.Texts, slices.Repeat([]float64{16}, len(steps))...)
 	for i, row := range days.Rows {
 		days.Rows[i] = append(append(row, slices.Repeat([]any{""}, len(days.Heads)-len(row))...), outcomes[i]...)
 	}
 	days.Heads, days.Texts = append(days.Heads, "投票结果", "说明"), append(days.Texts, 28, 60)
 	title := "换届选举 " + calendar.DateOf(s.Clock.Now()).String()
+
 	content, err := table.Workbook(title, []table.Sheet{
 		days,
 		turnouts,
@@ -166,6 +186,7 @@ func (s *Service) electionsXLSX(ctx context.Context, in *electionsExportInput) (
 	if err != nil {
 		return nil, err
 	}
+
 	return rest.File(title+".xlsx", rest.XLSX, content), nil
 }
 
@@ -227,6 +248,7 @@ func turnoutCells(
 		}
 		return came
 	}
+
 	var rows [][]any
 	for _, station := range b.Stations {
 		s := count.SheetAt(sheets, station.Name)
@@ -240,6 +262,7 @@ func turnoutCells(
 			rows = append(rows, row)
 		}
 	}
+
 	issued, returned, _ := count.Held{Ballot: b, Sheets: sheets}.Turnout()
 	q := quorumView(b, sheets)
 	total := append(slices.Clone(about), "全部", b.Election.Voters, issued, returned, noted(papers.Came),
@@ -248,6 +271,7 @@ func turnoutCells(
 	if void > 0 {
 		total = append(total, fmt.Sprintf("领票登记含票箱作废的投票站的 %d 人", void))
 	}
+
 	return append(rows, total)
 }
 
@@ -281,6 +305,7 @@ func countCells(c record.Case, b ElectionBallot, result rules.ElectionResult, ru
 			}
 		}
 	}
+
 	if len(rows) == 0 {
 		return [][]any{about}
 	}

@@ -82,16 +82,19 @@ func listAnswers(_ context.Context, c document.Case) ([]document.Document[Answer
 	if err := json.Unmarshal(c.Form, &form); err != nil {
 		return nil, fmt.Errorf("the form of %s: %w", c.Number, err)
 	}
+
 	a := Answer{To: form.By, What: "申诉", Received: form.Received.Start()}
 	if form.Round == "appeal" {
 		a.What = "复核申请"
 	}
+
 	for _, e := range procedure.Restate(c.Events) {
 		var data struct{ Task, What, Title, Text, Signed string }
 		if (e.Type != procedure.TaskAnswered && e.Type != procedure.NoticePosted) ||
 			json.Unmarshal(e.Data, &data) != nil {
 			continue
 		}
+
 		decides := func(t record.Task) bool { return t.ID == data.Task && t.Added == "" && t.Owner == nil }
 		switch {
 		case data.What == electing.NoticeDecided:
@@ -114,6 +117,7 @@ func listAnswers(_ context.Context, c document.Case) ([]document.Document[Answer
 			a.Reasons = e.Note
 		}
 	}
+
 	if !c.State.Open() { // it was withdrawn
 		return nil, nil
 	}

@@ -83,12 +83,14 @@ func (j Judged) ForWitness() string {
 	if j.ClosedTooEarly {
 		text += "；还有人没有投票就登记了投票结束，请查明有没有人因此没能投票"
 	}
+
 	switch {
 	case j.Excess > 0 && j.State != rules.ElectionVoid:
 		return text + fmt.Sprintf("；有 %d 个投票站收回的选票多于发出的，请查明原因再确认", j.Excess)
 	case j.Doubtful > 0:
 		return text + fmt.Sprintf("；有 %d 个投票站的计票单有疑点，请查明原因再确认", j.Doubtful)
 	}
+
 	return text
 }
 
@@ -111,6 +113,7 @@ func (a *Activities) OpenBallot(ctx context.Context, o Opening) error {
 	if len(ballots) > 0 && ballots[len(ballots)-1].N >= o.N {
 		return nil // a repeated call
 	}
+
 	e, stations, err := a.loadElection(ctx, o.Number, o.Figures)
 	if err != nil {
 		return err
@@ -119,6 +122,7 @@ func (a *Activities) OpenBallot(ctx context.Context, o Opening) error {
 	if err != nil {
 		return fmt.Errorf("%s: %w", o.Number, err)
 	}
+
 	b.Day, b.Unreturned = o.Day, o.Figures[UnreturnedFigure]
 	if b.Closes, err = a.closingTime(ctx, o.Number, o.Day); err != nil {
 		return err
@@ -168,6 +172,7 @@ func (a *Activities) loadElection(
 	if hooks.Elect == nil {
 		return rules.Election{}, nil, fmt.Errorf("%s elects nobody", number)
 	}
+
 	e, stations, err := hooks.Elect(form, figures)
 	if err != nil {
 		return e, stations, err
@@ -175,6 +180,7 @@ func (a *Activities) loadElection(
 	if err := hooks.MarkStruck(ctx, number, form, stations); err != nil {
 		return e, stations, err
 	}
+
 	voters, err := a.Voters(ctx, number)
 	if voters > 0 {
 		e.Voters = voters
@@ -205,15 +211,16 @@ func Ready(ctx context.Context, r Reader, number string) error {
 	return last.CheckReady(sheets)
 }
 
-// CountBallot counts the ballot opening.N and stores the result. If the sheets are not ready, it returns the reason in judged.Why
-// instead. If their sum is impossible, it also sets them aside to be entered again. It may be called again after a
-// winner's election has become void.
+// CountBallot counts the ballot opening.N and stores the result. If the sheets are not ready, it returns the reason in
+// judged.Why instead. If their sum is impossible, it also sets them aside to be entered again. It may be called again
+// after a winner's election has become void.
 func (a *Activities) CountBallot(ctx context.Context, opening Opening) (judged Judged, err error) {
 	ctx = opening.AsOf.Context(ctx)
 	ballots, err := a.Store.ElectionBallots(ctx, opening.Number)
 	if err != nil {
 		return judged, err
 	}
+
 	at := slices.IndexFunc(ballots, func(b Ballot) bool { return b.N == opening.N })
 	if at < 0 {
 		return judged, fmt.Errorf("there is no ballot %d of %s", opening.N, opening.Number)
@@ -222,7 +229,9 @@ func (a *Activities) CountBallot(ctx context.Context, opening Opening) (judged J
 	if err != nil {
 		return judged, err
 	}
-	now, _, err := a.loadElection(ctx, opening.Number, opening.Figures) // the current form says who is barred or retired
+
+	// the current form says who is barred or retired
+	now, _, err := a.loadElection(ctx, opening.Number, opening.Figures)
 	if err != nil {
 		return judged, err
 	}
@@ -230,6 +239,7 @@ func (a *Activities) CountBallot(ctx context.Context, opening Opening) (judged J
 	if err != nil {
 		return judged, err
 	}
+
 	ballots[at].Election.Retired = now.Retired
 	announced := ballots[at].keepAnnouncedWinners(ballots[:at], sheets, now, disqualified, opening.Revised)
 	r, err := ballots[at].Count(ballots[:at], sheets, now.Barred)
@@ -237,6 +247,7 @@ func (a *Activities) CountBallot(ctx context.Context, opening Opening) (judged J
 	if h.Code == CodeResult { // agreed sheets are locked, and the witness is not asked without a result
 		err = a.Store.ReopenSheets(ctx, opening.Number, opening.N, ballots[at].Round)
 	}
+
 	judged.Why = h.Why
 	if err != nil || judged.Why != "" {
 		return judged, err
@@ -250,6 +261,7 @@ func (a *Activities) CountBallot(ctx context.Context, opening Opening) (judged J
 	if old := ballots[at].Result; old != nil {
 		r.At = old.At
 	}
+
 	if r.Unlisted, err = a.findUnlistedWinners(ctx, opening.Number, r.Result.Seated); err != nil {
 		return judged, err
 	}
@@ -263,6 +275,7 @@ func (a *Activities) CountBallot(ctx context.Context, opening Opening) (judged J
 	if ballots[at].Tie != nil && r.Result.State == rules.ElectionValid {
 		r.Incidents = append(r.Incidents, "这次只在得票相同的人之间投票；应选和当选的人数，包括此前的投票已经确定的。")
 	}
+
 	judged.Voided, judged.ClosedTooEarly = r.Voided, tooEarly
 	judged.DroppedMayDecide = len(r.Void) > 0 && r.Voided != electing.VoidHarmless
 	if err := a.compareWriteIns(ctx, opening.Number, ballots[at], &r, &judged); err != nil {
@@ -271,6 +284,7 @@ func (a *Activities) CountBallot(ctx context.Context, opening Opening) (judged J
 	if err := a.assessCandidates(ctx, opening, ballots[at], now, &r, &judged); err != nil {
 		return judged, err
 	}
+
 	return judged, a.Store.SettleBallot(ctx, opening.Number, opening.N, &r)
 }
 

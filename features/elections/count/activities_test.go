@@ -210,12 +210,14 @@ func TestThinSecondBallotsLeaveTheFirstStanding(t *testing.T) {
 	require.Equal(t, rules.NextSecond, p.count().Next)
 	open := []rules.Contest{{Office: rules.Member, Seats: 1, Candidates: []string{"委乙", "委丙", "委丁"}}}
 	require.Equal(t, open, p.last().Result.Open)
+
 	for _, kind := range []Kind{Second, Again} {
 		require.Equal(t, open, p.open(kind))
 		p.enter("一站", 400, 400, nil, got(rules.Member, "委乙", 250))
 		require.Contains(t, p.count().Text(), "已有的 4 名成员不受影响")
 		require.Contains(t, p.last().Result.Result.String(), "已经当选的主甲、副甲、委甲、委戊不受影响")
 	}
+
 	p.list.Withdrawn = []string{"委丁"}
 	open[0].Candidates = open[0].Candidates[:2]
 	require.Equal(t, open, p.open(First), "on the new election day")

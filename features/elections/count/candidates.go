@@ -31,6 +31,7 @@ func (a *Activities) assessCandidates(
 	if old := b.Result; old != nil && o.Revised {
 		j.Changed = old.Result.String() != r.Result.String() || !slices.Equal(old.Result.Seated, r.Result.Seated)
 	}
+
 	if r.Result.Next == rules.NextSecond {
 		next := rules.Election{
 			Contests: r.Open,
@@ -41,6 +42,7 @@ func (a *Activities) assessCandidates(
 		}.Refill(list)
 		j.TooFewCandidates = j.TooFewCandidates || slices.ContainsFunc(next.Contests, rules.Contest.Short)
 	}
+
 	hooks, form, err := a.loadCase(ctx, o.Number)
 	if err != nil || hooks.Unvetted == nil {
 		return err
@@ -57,10 +59,12 @@ func (a *Activities) compareWriteIns(ctx context.Context, number string, b Ballo
 	if err != nil || hooks.Organisers == nil {
 		return err
 	}
+
 	elected := electedNames(r.Result.Seated)
 	if r.Organisers, err = hooks.Organisers(form, elected); err != nil {
 		return err
 	}
+
 	var others []string
 	for _, o := range r.Sheet.Offices {
 		for _, v := range o.Votes {
@@ -70,6 +74,7 @@ func (a *Activities) compareWriteIns(ctx context.Context, number string, b Ballo
 			}
 		}
 	}
+
 	if len(others) > 0 {
 		r.Strangers, err = hooks.Unlisted(ctx, number, form, others)
 	}

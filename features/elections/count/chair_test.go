@@ -26,6 +26,7 @@ func TestChairIsAwaitedUnlessTheOnlyDirector(t *testing.T) {
 		State:  rules.ElectionValid,
 		Seated: []rules.Seated{{Name: "许秀英（00012）", Office: rules.Chair}},
 	}
+
 	store := storedBallots{ballots: []Ballot{{Result: &Result{Result: result}}}}
 	chair, former := procedure.Person{Name: "许秀英"}, procedure.Person{Name: "赵强"}
 	for name, row := range map[string]struct {

@@ -91,11 +91,13 @@ func (b *Ballot) ReopenPolls(by EarlyClose, sheets []Sheet) error {
 		return procedure.Errorf(procedure.Conflict, CodeClosed,
 			"公布的投票时间已过，或者已经计票，不能恢复投票。请如实计票；还有人没有投票的，由监票人和街道查明。")
 	}
+
 	b.MistakenCloses = append(b.MistakenCloses, MistakenClose{
 		Close:    *b.ClosedEarly,
 		TakeBack: by,
 		Counted:  len(sheets) > 0,
 	})
+
 	b.ClosedEarly, b.Present = nil, 0
 	if len(sheets) > 0 {
 		b.Round++

@@ -23,6 +23,7 @@ func TestAMeetingOfRepresentativesClosesWhenThosePresentHaveVoted(t *testing.T) 
 			Contests: []rules.Contest{{Office: rules.Chair, Seats: 1}},
 		},
 	}
+
 	b.Election.Rule = defaultRule(t)
 	require.ErrorContains(t, b.CloseEarly(EarlyClose{At: now}, 55, 0), "每个人都投过票")
 	b.Election.Mode = rules.ResidentReps
@@ -30,6 +31,7 @@ func TestAMeetingOfRepresentativesClosesWhenThosePresentHaveVoted(t *testing.T) 
 	require.ErrorContains(t, b.CloseEarly(EarlyClose{At: now}, 55, 54), "登记领票的是 54 人")
 	require.NoError(t, b.CloseEarly(EarlyClose{At: now}, 55, 0))
 	require.NoError(t, b.CheckPollsClosed(now))
+
 	issued := func(n int64) []Sheet {
 		e := &Entry{Count: rules.CountSheet{Issued: n, Returned: n}}
 		return []Sheet{{Station: "会场", First: e, Second: e}}

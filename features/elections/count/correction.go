@@ -82,6 +82,7 @@ func (a *Activities) CorrectBallots(ctx context.Context, number string, figures 
 	if err != nil {
 		return err
 	}
+
 	before, after, err := a.readLastCorrection(ctx, number)
 	if err != nil {
 		return err
@@ -91,6 +92,7 @@ func (a *Activities) CorrectBallots(ctx context.Context, number string, figures 
 	if err != nil {
 		return err
 	}
+
 	is, err := readTerms(hooks, after, figures)
 	if err != nil {
 		return err
@@ -98,10 +100,12 @@ func (a *Activities) CorrectBallots(ctx context.Context, number string, figures 
 	if err := hooks.MarkStruck(ctx, number, after, is.stations); err != nil {
 		return err
 	}
+
 	all, err := a.Store.AllBallots(ctx, number)
 	if err != nil {
 		return err
 	}
+
 	counting := false // the ballots after one that is being counted again are evaluated again too
 	for _, b := range all {
 		counting = counting || b.Result == nil
@@ -116,6 +120,7 @@ func (a *Activities) CorrectBallots(ctx context.Context, number string, figures 
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -159,6 +164,7 @@ func (b *Ballot) respell(patch procedure.Patch) error {
 	if len(names) == 0 {
 		return nil
 	}
+
 	raw, err := json.Marshal(b)
 	if err != nil {
 		return err
@@ -167,6 +173,7 @@ func (b *Ballot) respell(patch procedure.Patch) error {
 	if err := json.Unmarshal(patch.RespellCandidates(raw), b); err != nil {
 		return err
 	}
+
 	maps.Copy(names, b.Spellings)
 	b.Spellings = names
 	return nil

@@ -103,6 +103,7 @@ func (h Held) Turnout() (issued, returned int64, stations int) {
 	if r := h.Ballot.Result; r != nil {
 		return r.Sheet.Issued, r.Sheet.Returned, len(h.Ballot.Stations)
 	}
+
 	void := h.Ballot.voidBoxTurnout(false)
 	issued = void.Issued
 	returned = void.Returned
@@ -116,6 +117,7 @@ func (h Held) Turnout() (issued, returned int64, stations int) {
 			issued, returned = issued+s.First.Count.Issued, returned+s.First.Count.Returned
 		}
 	}
+
 	return issued, returned, stations
 }
 
@@ -203,6 +205,7 @@ func (s Sheet) Differences() []Difference {
 	if s.First == nil || s.Second == nil {
 		return nil
 	}
+
 	known := spellings{}
 	a, b := listFigures(*s.First, known), listFigures(*s.Second, known)
 	var out []Difference
@@ -211,11 +214,13 @@ func (s Sheet) Differences() []Difference {
 			out = append(out, Difference{What: f.what, First: f.n, Second: n})
 		}
 	}
+
 	for _, f := range b {
 		if !slices.ContainsFunc(a, func(o figure) bool { return o.what == f.what }) && f.n != 0 {
 			out = append(out, Difference{What: f.what, First: 0, Second: f.n})
 		}
 	}
+
 	return slices.DeleteFunc(out, func(d Difference) bool {
 		return s.First.isBlank(d.What, d.First) || s.Second.isBlank(d.What, d.Second)
 	})
@@ -247,6 +252,7 @@ func listFigures(e Entry, known spellings) []figure {
 				figure{SheetCell{Kind: AbstainCell, Office: o.Office, Name: v.Name}.label(), v.Abstain})
 		}
 	}
+
 	for _, name := range known.respellAll(e.Women) {
 		all = append(all, figure{name + " 是妇女", 1})
 	}
@@ -282,6 +288,7 @@ func (b Ballot) Check(station string, s rules.CountSheet) error {
 	if err := b.checkStationExists(station); err != nil {
 		return err
 	}
+
 	e := b.Election
 	e.Contests = b.Contests()
 	// As written, and with the lines about one person added up.
@@ -290,15 +297,18 @@ func (b Ballot) Check(station string, s rules.CountSheet) error {
 			return procedure.Errorf(procedure.Invalid, f.Code, "%s。", f.Text)
 		}
 	}
+
 	if b.Tie == nil {
 		return b.checkWriteIns(s)
 	}
+
 	for _, v := range s.Offices[0].Votes {
 		if !b.isCandidate(v.Name) {
 			return procedure.Errorf(procedure.Invalid, CodeOthers, "这次只在得票相同的%s之间投票，不能选“%.30s”。",
 				strings.Join(b.Tie.Names, "、"), v.Name)
 		}
 	}
+
 	return nil
 }
 

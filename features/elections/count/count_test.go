@@ -64,16 +64,19 @@ func TestASheetIsReadByTwoPeople(t *testing.T) {
 	require.NoError(t, err)
 	require.Nil(t, s.Second)
 	require.Nil(t, s.Differences())
+
 	s, err = s.Enter(Entry{By: "b", Count: right, Women: []string{"丙"}})
 	require.NoError(t, err)
 	require.Equal(t, []Difference{{"委员 甲 赞成", 5, 50}, {"委员 乙 赞成", 3, 0}, {"丙 是妇女", 0, 1}}, s.Differences())
 	_, err = s.Enter(Entry{By: "c", Count: right})
 	require.Equal(t, CodeSame, code(t, err))
+
 	s, err = s.Enter(Entry{By: "a", Count: right, Women: []string{"丙"}})
 	require.NoError(t, err)
 	require.True(t, s.Agreed())
 	_, err = s.Enter(Entry{By: "b", Count: wrong})
 	require.Equal(t, CodeSettled, code(t, err))
+
 	_, err = s.Enter(Entry{By: "c", Count: wrong, Reopens: true})
 	require.Equal(t, CodeSettled, code(t, err), "only who has entered it reopens it")
 	s, err = s.Enter(Entry{By: "b", Count: wrong, Reopens: true})
@@ -146,11 +149,13 @@ func TestAnOpenSeatIsVotedOnOnce(t *testing.T) {
 		Election: election(t, rules.AllVoters, 100, 2, "甲", "乙", "丙"),
 		Stations: []electing.Station{{Name: "一站"}},
 	}
+
 	r, err := first.Count(nil, []Sheet{
 		agreed(t, "一站", counted(60, 60, map[string]int64{"甲": 50, "乙": 30, "丙": 29})),
 	}, nil)
 	require.NoError(t, err)
 	require.Equal(t, rules.NextSecond, r.Result.Next)
+
 	first.Result = &r
 	second := first.Next(Second)
 	require.Equal(t, 2, second.N)

@@ -105,6 +105,7 @@ func (b Ballot) findDoubts(station string, e Entry) (d doubts) {
 	case s.Returned == 0, b.Unreturned > 0 && lost*100 > s.Issued*b.Unreturned:
 		d.add("是否漏了票箱，或者把没有发出的选票算了进去", "发出选票 %d 张，有 %d 张没有收回", s.Issued, lost)
 	}
+
 	switch box := b.station(station); {
 	case box.Mobile == 0:
 	case s.Returned > box.MobileVoters():
@@ -112,6 +113,7 @@ func (b Ballot) findDoubts(station string, e Entry) (d doubts) {
 	case s.Issued > box.MobileVoters():
 		d.add("每人只能领一张", "发出选票 %d 张，公布的流动投票人只有 %s", s.Issued, describeVoters(box))
 	}
+
 	if e.Assigned > 0 && s.Issued > e.Assigned {
 		d.add("是否写错了投票站，或者有别的站的选民来投票", excessFormat, s.Issued, e.Assigned)
 	}
@@ -121,12 +123,14 @@ func (b Ballot) findDoubts(station string, e Entry) (d doubts) {
 	if s.SignedIn > s.Issued {
 		d.add("是否有人签到以后没有领票", "签到 %d 人，发出选票只有 %d 张", s.SignedIn, s.Issued)
 	}
+
 	var marks doubts
 	for _, c := range b.Contests() {
 		if i := slices.IndexFunc(s.Offices, func(o rules.OfficeCount) bool { return o.Office == c.Office }); i >= 0 {
 			marks.checkOffice(c, s.Offices[i], s.Returned)
 		}
 	}
+
 	if len(marks) > 0 && b.isMobile(station) { // doubts are published, and the box's few voters are known
 		check := strings.Join(slicex.Map(marks, func(d doubt) string { return d.fact }), "；")
 		marks = doubts{{"各栏的票数须核对", check}}
@@ -140,6 +144,7 @@ func (d *doubts) checkOffice(c rules.Contest, o rules.OfficeCount, returned int6
 	if o.Void+o.Blank > marked {
 		d.add("是否和得票写错了行", "%s的无效票 %d 张、弃权票 %d 张，超过收回选票的一半", label, o.Void, o.Blank)
 	}
+
 	var marks, against int64
 	var candidates []rules.Votes
 	for _, v := range o.Votes {
@@ -148,11 +153,13 @@ func (d *doubts) checkOffice(c rules.Contest, o rules.OfficeCount, returned int6
 			candidates = append(candidates, v)
 		}
 	}
+
 	if marks < marked { // each of these ballots has at least one mark
 		d.add("是否漏了得票、反对票、无效票或者弃权票",
 			"%s收回的 %d 张选票里，有 %d 张既没有计入得票，也不是无效票、弃权票", label, returned, marked-marks)
 		return
 	}
+
 	// Many sheets note only the votes for. One complete line shows that this one notes every mark.
 	recall := c.Office == rules.Recalled
 	if recall ||
@@ -164,6 +171,7 @@ func (d *doubts) checkOffice(c rules.Contest, o rules.OfficeCount, returned int6
 			}
 		}
 	}
+
 	opposed := len(candidates) > 1 &&
 		!slices.ContainsFunc(candidates, func(v rules.Votes) bool { return v.For >= v.Against })
 	if opposed && !recall && against <= c.Seats*marked {

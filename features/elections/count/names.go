@@ -23,6 +23,7 @@ func (b Ballot) knownSpellings() spellings {
 	for _, s := range b.Election.Seated {
 		known.respell(s.Name)
 	}
+
 	known.respellAll(b.Election.Women)
 	for _, pair := range b.Election.Relatives {
 		known.respellAll(pair[:])
@@ -32,6 +33,7 @@ func (b Ballot) knownSpellings() spellings {
 			known[key] = right
 		}
 	}
+
 	return known
 }
 

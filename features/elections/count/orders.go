@@ -28,6 +28,7 @@ func (o *Orders) ReopenOrderedBallot(ctx context.Context, complaint string, seq 
 	if filed == nil {
 		return fmt.Errorf("there is no case %s", complaint)
 	}
+
 	r, err := electing.ReadRuling(*filed, nil)
 	if err != nil {
 		return err
@@ -39,6 +40,7 @@ func (o *Orders) ReopenOrderedBallot(ctx context.Context, complaint string, seq 
 	if r.Ballot == 0 && s.IsStageOpen(electing.ReviewStage) && s.Has(o.Hooks, electing.RecountFromReview) {
 		return nil
 	}
+
 	return o.Reopen(ctx, fmt.Sprintf("%s.recount.%d", complaint, seq), by, r.Election, s.OrderedBallot(r),
 		"申诉 "+complaint+" 的处理机关要求重新清点")
 }

@@ -17,6 +17,7 @@ func PastCountResults(ctx context.Context, a Activities, call record.PastCall) (
 	if err != nil {
 		return nil, err
 	}
+
 	var j Judged
 	at := slices.IndexFunc(ballots, func(b Ballot) bool { return b.N == o.N })
 	if at >= 0 && ballots[at].Result != nil {
@@ -27,6 +28,7 @@ func PastCountResults(ctx context.Context, a Activities, call record.PastCall) (
 		j.Counted, j.Why = ballots[at].Counted(), ""
 		j.TooFewCandidates = j.TooFewCandidates || short
 	}
+
 	// A result that was published, or that a later count has replaced, is taken from the record.
 	ofBallot := func(counted procedure.Counted) bool { return counted.Ballot == o.N }
 	earlier := slices.Clone(call.Before)
@@ -39,6 +41,7 @@ func PastCountResults(ctx context.Context, a Activities, call record.PastCall) (
 	if published != nil {
 		j.Counted = *published
 	}
+
 	vetted := j
 	short := j
 	failed := Judged{Why: call.Subject()}

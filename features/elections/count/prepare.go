@@ -15,6 +15,7 @@ func Prepare(previous []Ballot, kind Kind, list rules.Election, stations []elect
 	if len(previous) > 0 {
 		last = previous[len(previous)-1]
 	}
+
 	b := Ballot{N: last.nextNumber(), Kind: kind, Election: list, Stations: stations}
 	switch {
 	case kind == Recall, kind == First && !last.Election.Second:
@@ -27,10 +28,12 @@ func Prepare(previous []Ballot, kind Kind, list rules.Election, stations []elect
 		b = last.Next(kind)
 		b.Stations = stations // one may have been added since
 	}
+
 	if b.Tie == nil && (b.Election.Second || b.Kind == Again) {
 		// a result of an earlier release has none, and its notices have named nobody by them
 		b.Election.Runners = last.Result.Runners
 		b.Election = b.Election.Refill(list)
 	}
+
 	return b, nil
 }

@@ -52,6 +52,7 @@ func (e Entry) Figures() []string {
 	if c.SignedIn > 0 {
 		lines[0] += fmt.Sprintf("，签到人数 %d", c.SignedIn)
 	}
+
 	for _, o := range c.Offices {
 		for _, v := range o.Votes {
 			against, abstain := FindMissingMarks(o.Office, v.Name, c).Format(v)
@@ -62,12 +63,14 @@ func (e Entry) Figures() []string {
 		blank := e.format(SheetCell{Kind: BlankCell, Office: o.Office, Name: ""}, o.Blank)
 		lines = append(lines, fmt.Sprintf("%s：无效票 %s，弃权票 %s", o.Office.Label(), void, blank))
 	}
+
 	if len(e.Women) > 0 {
 		lines = append(lines, "另选他人中的妇女："+strings.Join(e.Women, "、"))
 	}
 	if e.Explanation != "" {
 		lines = append(lines, "说明："+e.Explanation)
 	}
+
 	return lines
 }
 

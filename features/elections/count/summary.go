@@ -29,6 +29,7 @@ func (a *Summaries) AnnulledElections(ctx context.Context, numbers []string) (al
 	if err != nil {
 		return nil, err
 	}
+
 	for _, number := range numbers {
 		about := rulings.About(number)
 		if !about.Void() {
@@ -40,6 +41,7 @@ func (a *Summaries) AnnulledElections(ctx context.Context, numbers []string) (al
 		}
 		all = append(all, Annulled{number, repeated})
 	}
+
 	return all, nil
 }
 
@@ -49,6 +51,7 @@ func (a *Summaries) wasRepeated(ctx context.Context, number, community string, r
 	if err != nil || void == nil {
 		return false, err
 	}
+
 	filed, err := a.Cases.Mentioning(ctx, community, void.Kind)
 	later := false
 	for _, f := range filed {
@@ -59,5 +62,6 @@ func (a *Summaries) wasRepeated(ctx context.Context, number, community string, r
 		}
 		later = later || f.Number == number
 	}
+
 	return false, err
 }

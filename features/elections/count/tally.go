@@ -17,6 +17,7 @@ func (b Ballot) Count(previous []Ballot, sheets []Sheet, barred []string) (Resul
 	if err := b.CheckReady(sheets); err != nil {
 		return Result{}, err
 	}
+
 	known := b.knownSpellings()
 	r := b.sumSheets(sheets, known)
 	main, revotes := r.Sheet, []Ballot(nil)
@@ -29,11 +30,13 @@ func (b Ballot) Count(previous []Ballot, sheets []Sheet, barred []string) (Resul
 		b.Result = &r
 		revotes = append(earlier, b)
 	}
+
 	for _, o := range main.Offices {
 		for _, v := range o.Votes {
 			known.respell(v.Name)
 		}
 	}
+
 	e := b.Election
 	r.Barred = known.respellAll(barred)
 	e.Women, e.Barred, e.BarredBefore = r.Women, r.Barred, known.respellAll(b.Election.Barred)
@@ -46,6 +49,7 @@ func (b Ballot) Count(previous []Ballot, sheets []Sheet, barred []string) (Resul
 	default:
 		r.Result, err = countWithRevotes(e, main, revotes)
 	}
+
 	if err != nil {
 		return r, procedure.Errorf(procedure.Conflict, CodeResult,
 			"各站的计票单合在一起不可能：%v。计票单已经退回，请对照领票登记和纸质计票单核对，两人重新录入。", err)
@@ -53,6 +57,7 @@ func (b Ballot) Count(previous []Ballot, sheets []Sheet, barred []string) (Resul
 	if e.Second && r.Result.State != rules.ElectionValid { // what the earlier ballots have decided stands
 		r.Result.Seated = e.Seated
 	}
+
 	b.Result = &r
 	r.Open = b.nextContests()
 	return r, nil
@@ -68,6 +73,7 @@ func (b Ballot) sumSheets(sheets []Sheet, known spellings) Result {
 		if b.checkStationExists(s.Station) != nil || b.isVoid(s.Station) {
 			continue
 		}
+
 		if q, ok := b.doubtsOnAgreedSheet(s); ok {
 			r.Doubts = append(r.Doubts, q)
 		}
@@ -76,25 +82,30 @@ func (b Ballot) sumSheets(sheets []Sheet, known spellings) Result {
 			r.Void = append(r.Void, s.Station)
 			continue
 		}
+
 		if counted.Returned > counted.Issued {
 			r.Excess = append(r.Excess, s.Station)
 		}
 		if signs && counted.SignedIn == 0 { // this station did not count signatures: each ballot was signed for
 			counted.SignedIn = counted.Issued
 		}
+
 		r.Sheet = r.Sheet.Plus(counted)
 		r.Signed = record.AppendOnce(r.Signed, s.First.Name, s.Second.Name)
+
 		// The sex of a candidate was entered at the nomination.
 		r.Women = known.respellAll(
 			slices.Concat(r.Women, slices.DeleteFunc(slices.Clone(s.First.Women), b.isCandidate)),
 		)
 	}
+
 	r.Sheet = r.Sheet.Plus(b.voidBoxTurnout(signs))
 	if len(r.Sheet.Offices) == 0 { // every box is void
 		for _, c := range b.Contests() {
 			r.Sheet.Offices = append(r.Sheet.Offices, rules.OfficeCount{Office: c.Office})
 		}
 	}
+
 	for _, c := range b.Contests() { // a candidate who is on no sheet has no votes
 		if c.Office == rules.Recalled {
 			continue
@@ -103,6 +114,7 @@ func (b Ballot) sumSheets(sheets []Sheet, known spellings) Result {
 		zero.Votes = slicex.Map(c.Candidates, func(name string) rules.Votes { return rules.Votes{Name: name} })
 		r.Sheet = r.Sheet.Plus(rules.CountSheet{Offices: []rules.OfficeCount{zero}})
 	}
+
 	return r
 }
 

@@ -33,6 +33,7 @@ func (b Ballot) voidEffect(previous []Ballot, sheets []Sheet, void []string) ele
 	if err != nil {
 		return electing.VoidUnknown
 	}
+
 	counting := b.withDecision(electing.Decision{Measure: electing.Resume, Stations: void})
 	counting.Stations = slices.Clone(b.Stations)
 	for i, s := range counting.Stations {
@@ -40,12 +41,14 @@ func (b Ballot) voidEffect(previous []Ballot, sheets []Sheet, void []string) ele
 			counting.Stations[i].Mobile = 0
 		}
 	}
+
 	try := func(uncounted bool, office rules.Office, name string) (rules.ElectionResult, error) {
 		all := slices.DeleteFunc(slices.Clone(sheets), func(s Sheet) bool { return slices.Contains(void, s.Station) })
 		unseen := b.Election.Voters - without.Sheet.Issued // the most that boxes without a known number can hold
 		for _, station := range void {
 			unseen -= b.LatestDecision(station).Issued[station]
 		}
+
 		for _, station := range void {
 			e := Entry{Count: rules.CountSheet{Issued: b.LatestDecision(station).Issued[station]}}
 			if s := SheetAt(sheets, station); s.Agreed() {
@@ -61,9 +64,11 @@ func (b Ballot) voidEffect(previous []Ballot, sheets []Sheet, void []string) ele
 			e.Count = e.Count.Plus(b.uniformSheet(more, office, name))
 			all = append(all, Sheet{Station: station, First: &e, Second: &e})
 		}
+
 		r, err := counting.Count(previous, all, b.Election.Barred)
 		return r.Result, err
 	}
+
 	most, err := try(true, "", "")
 	if without.Result.State == rules.ElectionTooFew && (err != nil || most.State != rules.ElectionTooFew) {
 		return electing.VoidTooFew
@@ -73,6 +78,7 @@ func (b Ballot) voidEffect(previous []Ballot, sheets []Sheet, void []string) ele
 			return electing.VoidChanges
 		}
 	}
+
 	for _, c := range b.Contests() {
 		for _, name := range append(candidatesAndWriteIns(c, without.Sheet), "") {
 			if r, err := try(true, c.Office, name); err != nil || outcomeKey(r) != outcomeKey(without.Result) {
@@ -80,6 +86,7 @@ func (b Ballot) voidEffect(previous []Ballot, sheets []Sheet, void []string) ele
 			}
 		}
 	}
+
 	return electing.VoidHarmless
 }
 
@@ -127,6 +134,7 @@ func (b Ballot) voidBoxTurnout(signs bool) rules.CountSheet {
 			voters += void.Issued[station]
 		}
 	}
+
 	if voters == 0 {
 		return rules.CountSheet{}
 	}
@@ -135,6 +143,7 @@ func (b Ballot) voidBoxTurnout(signs bool) rules.CountSheet {
 	if signs {
 		s.SignedIn = voters
 	}
+
 	return s
 }
 

@@ -97,6 +97,7 @@ func ElectingWithHooks(t *testing.T, replaced map[procedure.Kind]electing.Hooks)
 	v := votetest.New(t, func(c *servertest.Config) { configure(c, replaced) })
 	day, err := calendar.ParseDate("2026-11-22")
 	require.NoError(t, err)
+
 	form := election.Form{
 		Community: "0101",
 		Term:      7,
@@ -109,6 +110,7 @@ func ElectingWithHooks(t *testing.T, replaced map[procedure.Kind]electing.Hooks)
 		Stations:  []election.Station{{Name: "第一投票站", Place: "居委会"}},
 		People:    []election.Person{{Name: "甲", Office: rules.Chair}, {Name: "乙", Office: rules.Chair}},
 	}
+
 	facts, err := form.Facts(rules.District{}, calendar.Official(), "槐荫社区", "梧桐里街道")
 	require.NoError(t, err)
 	require.Equal(t, ElectionNumber, Files(v, t, election.Kind, "XJ", form, facts))
@@ -117,6 +119,7 @@ func ElectingWithHooks(t *testing.T, replaced map[procedure.Kind]electing.Hooks)
 		Why:  "请做好准备",
 		To:   procedure.Holder{Unit: "0101", UnitName: "槐荫社区", Role: procedure.CommunityDirector},
 	})
+
 	acts, opening := Tallying(v, t)
 	require.NoError(t, acts.OpenBallot(t.Context(), opening))
 	return v
@@ -137,6 +140,7 @@ func Files(v *servertest.World, t *testing.T, kind procedure.Kind, prefix string
 		Clock:     procedure.RealClock(),
 		Figures:   pack.Values(),
 	}
+
 	filing.Facts, err = json.Marshal(facts)
 	require.NoError(t, err)
 	raw, err := json.Marshal(form)
@@ -151,6 +155,7 @@ func Tallying(v *servertest.World, t *testing.T) (*count.Activities, count.Openi
 	require.NoError(t, err)
 	pack, err := rules.Load(election.PackID)
 	require.NoError(t, err)
+
 	acts := &count.Activities{
 		Store: Store(v),
 		Now:   v.App.Clock.Now,
@@ -204,6 +209,7 @@ func configure(c *servertest.Config, replaced map[procedure.Kind]electing.Hooks)
 	servertest.WithProcedure(byelection.Procedure(), withoutReads(byelection.Intake(nil)))(c)
 	servertest.WithProcedure(departure.Procedure(), departure.Intake(nil))(c)
 	servertest.WithProcedure(recall.Procedure(), withoutReads(recall.Intake(nil)))(c)
+
 	c.Features = append(c.Features, func(w *servertest.World) servertest.Feature {
 		a, s, hooks := w.App, Store(w), hooksOf(w)
 		maps.Copy(hooks, replaced)

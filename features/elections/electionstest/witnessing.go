@@ -19,9 +19,11 @@ func Witnessing(t *testing.T) *servertest.World {
 		servertest.Expect(t, http.StatusOK,
 			w.As(login).Do(http.MethodPost, "/elections/"+ElectionNumber+"/ballots/1/sheets", CountSheet(75)))
 	}
+
 	acts, opening := Tallying(w, t)
 	_, err := acts.CountBallot(t.Context(), opening)
 	require.NoError(t, err)
+
 	w.OpenTask(ElectionNumber, procedure.Opened{
 		Stage:  election.Witnessing.Name,
 		Title:  election.Witnessing.Title,

@@ -76,6 +76,7 @@ func (a *Activities) CopyElectorate(ctx context.Context, from, to string, p Plac
 	if err != nil {
 		return err
 	}
+
 	if len(versions) == 0 {
 		voters, err := AllVoters(ctx, a.Store, from)
 		if err != nil || len(voters) == 0 { // without voters, the roll is kept on paper
@@ -90,5 +91,6 @@ func (a *Activities) CopyElectorate(ctx context.Context, from, to string, p Plac
 			return err
 		}
 	}
+
 	return a.SettleElectorate(ctx, to)
 }

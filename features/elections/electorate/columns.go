@@ -162,6 +162,7 @@ func rollImportColumns() []table.Column {
 			Also:    []string{"入住日期", "入住时间", "居住起始日期", "开始居住日期", "到社区居住时间"},
 		},
 	}
+
 	id := &all[colID]
 	born := &all[colBorn]
 	wish := &all[colWish]
@@ -174,6 +175,7 @@ func rollImportColumns() []table.Column {
 	born.Example = "1961-03-02"
 	all[colFloor].Extra, all[colRoom].Note = true, "每户派代表的，须填写到户"
 	words := wish.Means
+
 	wish.Means = func(text string) string {
 		if isAnyDate(text) {
 			return table.Yes // the day on which a person came to register

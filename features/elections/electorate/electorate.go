@@ -209,6 +209,7 @@ func Ready(ctx context.Context, r Reader, number string, p Place) error {
 	if err != nil || roll.Version == 0 || roll.Settled {
 		return err
 	}
+
 	objections, err := r.RollObjections(ctx, number)
 	if err != nil {
 		return err
@@ -216,6 +217,7 @@ func Ready(ctx context.Context, r Reader, number string, p Place) error {
 	if i := slices.IndexFunc(objections, func(o Appeal) bool { return o.Answered == nil }); i >= 0 {
 		return procedure.Errorf(procedure.Conflict, CodeObjection, "%s对选民名单的申诉还没有答复。", objections[i].Who)
 	}
+
 	twice, err := FindDuplicates(ctx, r, number, p)
 	if err != nil || len(twice) == 0 {
 		return err
@@ -281,9 +283,11 @@ func AssignNumbers(voters []Elector) {
 	for i, v := range voters {
 		order[i] = place{group: identity.Order(v.Group), home: identity.Order(v.Home), index: i}
 	}
+
 	slices.SortFunc(order, func(a, b place) int {
 		return cmp.Or(strings.Compare(a.group, b.group), strings.Compare(a.home, b.home), a.index-b.index)
 	})
+
 	unsorted := slices.Clone(voters)
 	for i, p := range order {
 		voters[i] = unsorted[p.index]
@@ -307,11 +311,13 @@ func Fingerprint(voters []Elector) string {
 		}
 		lines[i] = line
 	}
+
 	slices.SortFunc(lines, bytes.Compare) // the number comes first in each
 	hash := sha256.New()
 	hash.Write([]byte("gongzhi voters 1\n"))
 	for _, line := range lines {
 		hash.Write(append(line, '\n'))
 	}
+
 	return hex.EncodeToString(hash.Sum(nil))
 }

@@ -26,6 +26,7 @@ func (e Enrolment) Voter(o Occasion) (Elector, error) {
 	texts[colName], texts[colID], texts[colGroup], texts[colAddress] = e.Name, e.ID, e.Group, e.Home
 	texts[colKind], texts[colSince] = e.Kind.Label(), e.Since
 	o.typed = true
+
 	r := readTable(table.CheckTypedRow(spec, texts), o)
 	refuse := func(format string, args ...any) (Elector, error) {
 		return Elector{}, procedure.Errorf(procedure.Invalid, CodePerson, format, args...)
@@ -38,6 +39,7 @@ func (e Enrolment) Voter(o Occasion) (Elector, error) {
 	case table.CountUnanswered(r.Questions) > 0:
 		return refuse("证件号码隐去了出生日期，无法核对年龄。请填写完整的号码。")
 	}
+
 	return r.Voters[0], nil
 }
 
@@ -55,6 +57,7 @@ func CheckHouseholds(ctx context.Context, r Reader, number string, strike []stri
 			}
 		}
 	}
+
 	for _, v := range add {
 		home := identity.Place{Room: v.Home}.Key()
 		if other, taken := homes[home]; taken {
@@ -63,5 +66,6 @@ func CheckHouseholds(ctx context.Context, r Reader, number string, strike []stri
 		}
 		homes[home] = v.Name
 	}
+
 	return nil
 }

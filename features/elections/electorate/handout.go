@@ -59,6 +59,7 @@ func NewAttendance(groups []ResidentGroup, papers []HandedOut) Attendance {
 		t.Groups[i].ResidentGroup, at[g.Name] = g, i
 		t.Voters += g.Voters
 	}
+
 	for _, p := range papers {
 		t.Came += p.Came
 		t.Stations[p.Station] += p.Came
@@ -66,6 +67,7 @@ func NewAttendance(groups []ResidentGroup, papers []HandedOut) Attendance {
 			t.Groups[i].Came += p.Came
 		}
 	}
+
 	slices.SortStableFunc(t.Groups, func(a, b GroupAttendance) int {
 		return CompareTurnout(a.Came, a.Voters, b.Came, b.Voters)
 	})

@@ -20,9 +20,11 @@ func TestTraits(t *testing.T) {
 		row.SetText(colParty, party)
 		return readTraits(row)
 	}
+
 	var c Composition
 	c.Add(read("女", "彝族", "中共预备党员"), 2)
 	c.Add(read("男", "汉", "群众"), 1)
+
 	c.Add(read("", "其他", "？"), 1)
 	require.Equal(t, Composition{
 		Voters:     4,

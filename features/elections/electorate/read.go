@@ -110,6 +110,7 @@ func readTable(t *table.Table, o Occasion) (report Report) {
 		}
 		report.Kept = len(o.Current)
 	}
+
 	places.Read(t)
 	if o.Mode == rules.HouseholdReps {
 		places.AskAboutParts(t)
@@ -118,6 +119,7 @@ func readTable(t *table.Table, o Occasion) (report Report) {
 	for _, row := range t.Rows {
 		r.drafts = append(r.drafts, r.readPerson(row))
 	}
+
 	r.checkAges()
 	r.checkDuplicates()
 	for _, d := range r.drafts[report.Kept:] {
@@ -125,6 +127,7 @@ func readTable(t *table.Table, o Occasion) (report Report) {
 			report.Voters = append(report.Voters, d.voter)
 		}
 	}
+
 	AssignNumbers(report.Voters)
 	report.Summary = t.Summary()
 	report.Subtotals = table.NewSubtotals("小组", "人")
@@ -133,6 +136,7 @@ func readTable(t *table.Table, o Occasion) (report Report) {
 			report.Subtotals.Add(d.voter.Group, 0)
 		}
 	}
+
 	report.Rows = len(report.Voters) + report.BadRows + report.LeftRows
 	return report
 }
@@ -161,18 +165,21 @@ func (r *reader) readPerson(row *table.Row) *draft {
 		r.groups[key] = v.Group
 		row.SetText(colGroup, v.Group)
 	}
+
 	d.home.Room = d.home.Door()
 	v.Home = d.home.String()
 	r.readIDNumber(d)
 	if d.home.Room == "" && r.Mode == rules.HouseholdReps && !row.IsCellRejected(colAddress) {
 		row.Reject(colRoom, "没有填写：每户派一名代表的，须写明是哪一户")
 	}
+
 	written := row.Require(colKind)
 	for kind, word := range kindWords {
 		if written == word {
 			v.Kind = kind
 		}
 	}
+
 	switch {
 	case v.Kind == Worker:
 		r.checkMonths(row, colSince, r.Months, "工作", "城市居民委员会组织法第十六条",
@@ -188,6 +195,7 @@ func (r *reader) readPerson(row *table.Row) *draft {
 				r.Residence, r.ResidenceLaw, r.Head(colSettled)),
 		)
 	}
+
 	if row.Cell(colWish).Text == "" && r.wishes {
 		row.SetText(colWish, r.AskBlank(row, colWish))
 	}
@@ -197,6 +205,7 @@ func (r *reader) readPerson(row *table.Row) *draft {
 	if row.Text(colDeprived) == table.Yes {
 		row.LeaveOut("被剥夺政治权利（城市居民委员会组织法第十六条）")
 	}
+
 	return d
 }
 
@@ -207,6 +216,7 @@ func (r *reader) readIDNumber(d *draft) {
 	if (r.Has[colID] || r.typed) && d.row.Require(colID) == "" {
 		return
 	}
+
 	text := d.row.Text(colID)
 	n, why := identity.ReadNumber(text)
 	switch identifying, fault := identity.ReadIdentifying(text); {
@@ -215,6 +225,7 @@ func (r *reader) readIDNumber(d *draft) {
 	case !r.typed && identifying == nil && fault == "":
 		n, why = identity.Number{}, ""
 	}
+
 	if why != "" {
 		d.row.Reject(colID, "%s", why)
 		return
@@ -227,6 +238,7 @@ func (r *reader) readIDNumber(d *draft) {
 	if n.IsZero() && text != "" {
 		d.row.Doubt(colID, "不能区分同名的人，当作没有号码")
 	}
+
 	d.adult = roll.ReadAdulthood(d.row, n, colBorn, colAge, r.Day)
 }
 
@@ -238,11 +250,13 @@ func (r *reader) checkMonths(row *table.Row, column int, months int64, doing, la
 		row.Reject(column, "没有填写：%s", missing)
 		return
 	}
+
 	first, last, why := row.Cell(column).Span()
 	since, short := row.Text(column), first.AddMonths(int(months)).After(r.Day)
 	if first == last {
 		since = first.Long()
 	}
+
 	switch {
 	case why != "":
 		row.Reject(column, "%s", why)
@@ -276,9 +290,11 @@ func (r *reader) checkAges() {
 			d.row.Reject(colBorn, "到选举日是否满 18 周岁，要看是哪一天出生：请写成 2008-03-02")
 		}
 	}
+
 	if len(unknown) == 0 {
 		return
 	}
+
 	answer, _ := r.Ask(table.Question{
 		Column: r.Head(colBorn),
 		About:  "ages\n" + r.Day.String(),
@@ -292,6 +308,7 @@ func (r *reader) checkAges() {
 	if answer != answerNo {
 		return
 	}
+
 	for _, d := range unknown {
 		d.row.Reject(colBorn, "没有填写，证件号码里也看不出")
 	}
@@ -310,10 +327,12 @@ func (r *reader) checkDuplicates() {
 			Unnumbered: d.number.IsZero(),
 		}
 	}
+
 	first := identity.Compare(mentions, func(doubt identity.Doubt) bool {
 		return r.askIfSamePerson(own[doubt.First], own[doubt.Second], doubt)
 	})
 	names := map[*table.Row]string{}
+
 	homes := roll.Homes{
 		Table:  r.Table,
 		Places: places,
@@ -321,6 +340,7 @@ func (r *reader) checkDuplicates() {
 			return fmt.Sprintf("这一户已由%s的“%s”代表，每户只有一名代表", first.Row.At(), names[first.Row])
 		},
 	}
+
 	households := map[string]*roll.Home{} // by 户号
 	// of those who are stored: their complete numbers are known only by their digests
 	numbers := map[string]*draft{}
@@ -335,6 +355,7 @@ func (r *reader) checkDuplicates() {
 			d.row.Reject(colID, "与%s的“%s”号码相同", stored.row.At(), stored.voter.Name)
 			continue
 		}
+
 		if r.Mode != rules.HouseholdReps {
 			continue
 		}
@@ -343,17 +364,20 @@ func (r *reader) checkDuplicates() {
 			Row:   d.row,
 			Code:  d.voter.Name + "（" + d.voter.Home + "，" + d.voter.ID + "）",
 		}
+
 		names[d.row] = d.voter.Name
 		homes.All = append(homes.All, home)
 		if d.row.IsStored() {
 			continue
 		}
+
 		if no := d.row.Text(colHousehold); no != "" && households[no] != nil {
 			d.row.Reject(colHousehold, "%s", homes.Twice(households[no]))
 		} else {
 			households[no] = home
 		}
 	}
+
 	homes.Compare()
 }
 
@@ -362,6 +386,7 @@ func (r *reader) askIfSamePerson(a, b *draft, doubt identity.Doubt) bool {
 	if b.row.IsStored() {
 		return false
 	}
+
 	if doubt.Namesakes {
 		return roll.Namesakes{Table: r.Table, Column: colName}.AreOneResident(roll.Namesake{
 			Row:  a.row,
@@ -369,6 +394,7 @@ func (r *reader) askIfSamePerson(a, b *draft, doubt identity.Doubt) bool {
 			Home: a.voter.Home,
 		}, roll.Namesake{Row: b.row, Name: b.voter.Name, Home: b.voter.Home})
 	}
+
 	answer, _ := r.Ask(table.Question{
 		Row:    b.row.Number,
 		Column: r.Head(colName),
@@ -379,5 +405,6 @@ func (r *reader) askIfSamePerson(a, b *draft, doubt identity.Doubt) bool {
 		}, "\n"),
 		Choices: []table.Choice{{Value: answerYes, Label: "同一人"}, {Value: answerNo, Label: "不是同一人"}},
 	})
+
 	return answer == answerYes
 }

@@ -68,21 +68,25 @@ func TestWhoMayVote(t *testing.T) {
 	)
 	require.Empty(t, r.Bad)
 	require.Empty(t, r.Questions)
+
 	left := map[string]string{}
 	for _, l := range r.Left {
 		left[l.Name] = l.Why
 	}
+
 	require.Len(t, left, 5)
 	require.Contains(t, left["示例-吴四"], "未满 18 周岁（2026年11月23日")
 	require.Contains(t, left["示例-王六"], "不满 6 个月")
 	require.Contains(t, left["示例-陈八"], "没有表示愿意")
 	require.Contains(t, left["示例-褚九"], "被剥夺政治权利")
 	require.Equal(t, "与第 2 行是同一人", left["示例-陈 一"])
+
 	var names []string
 	for _, v := range r.Voters {
 		names = append(names, v.No+" "+v.Name+" "+v.Home)
 		require.Contains(t, v.ID, "********")
 	}
+
 	require.Equal(t, []string{
 		"00001 示例-卫十 3-1-101", "00002 示例-陈一 3-1-201", "00003 示例-周三 5-2-102", "00004 示例-郑五 ", "00005 示例-冯七 ",
 	}, names)
@@ -119,6 +123,7 @@ func TestBadRows(t *testing.T) {
 		if name == "a day that is two" {
 			row[6], c.why = "社区工作者", "看不出是哪一天"
 		}
+
 		r := read(t, occasion(), row, []string{
 			"示例-林二",
 			person("19881120", 2),
@@ -173,6 +178,7 @@ func TestMasked(t *testing.T) {
 	r := read(t, o, rows...)
 	require.Len(t, r.Questions, 1)
 	require.Equal(t, 1, table.CountUnanswered(r.Questions))
+
 	o.Answers = map[string]string{r.Questions[0].ID: "yes"}
 	r = read(t, o, rows...)
 	require.Zero(t, table.CountUnanswered(r.Questions))
@@ -213,6 +219,7 @@ func TestPrints(t *testing.T) {
 		require.Len(t, r.Voters, 1)
 		return r.Voters[0].Prints
 	}
+
 	complete, masked := one("示例-陈一", person("19610302", 1)), one("示例-陈 一", "990101********"+person("19610302", 1)[14:])
 	require.True(t, complete.Same(masked))
 	require.True(t, complete.Same(one("示例-陈壹", person("19610302", 1))), "a name may be written otherwise")
@@ -242,17 +249,20 @@ func TestMarks(t *testing.T) {
 		{"示例-林二", person("19881120", 2), "同上", "〃", "同上", "202", "同上", "同上", "——", "/"},
 		{"示例-周三", person("19881121", 3), "同上", "同上", "无", "203", "同上", "是", "暂无", "—"},
 	}
+
 	r := read(t, o, rows...)
 	require.Len(t, r.Questions, 1, "one for the file")
 	require.Contains(t, r.Questions[0].Text, "第 3 行的“居民小组”写着“同上”")
 	o.Answers = map[string]string{r.Questions[0].ID: "yes"}
 	r = read(t, o, rows...)
 	require.Empty(t, r.Bad)
+
 	var homes []string
 	for _, v := range r.Voters {
 		homes = append(homes, v.Group+" "+v.Home)
 	}
 	require.Equal(t, []string{"1组 3-1-201", "1组 3-1-202", "1组 3-203"}, homes)
+
 	o.Answers = map[string]string{r.Questions[0].ID: "no"}
 	r = read(t, o, rows...)
 	require.Equal(t, 2, r.BadRows)
@@ -267,6 +277,7 @@ func TestHomesInOneColumn(t *testing.T) {
 	for i, home := range []string{"示例花园3号楼1单元201室", "3-1-201", "示例花园3号楼1单元2层东户", "3号楼1单元3层东户", "示例路12号院平房"} {
 		text += fmt.Sprintf("示例-%c,%s,1组,本地户籍,%s\n", '甲'+i, person("19610302", i+1), home)
 	}
+
 	r, err := electorate.Read(t.Context(), "名单.csv", []byte(text), o)
 	require.NoError(t, err)
 	require.Len(t, r.Bad, 1)
@@ -275,6 +286,7 @@ func TestHomesInOneColumn(t *testing.T) {
 	for _, v := range r.Voters {
 		homes = append(homes, v.Home)
 	}
+
 	require.ElementsMatch(t, []string{"3-1-201", "3-1-2层东", "3-1-3层东", "示例路12号院平房"}, homes)
 }
 
@@ -285,6 +297,7 @@ func TestSinceWithoutADay(t *testing.T) {
 		return read(t, occasion(), []string{"示例-郑五", person("19790615", 5), "社区", "", "", "", "社区工作者", "是", since, ""},
 			[]string{"示例-陈一", person("19610302", 1), "1组", "3", "1", "201", "本地户籍", "是", "", ""})
 	}
+
 	for since, want := range map[string][2]int{
 		"2020年3月": {},
 		"2019":    {},
@@ -297,6 +310,7 @@ func TestSinceWithoutADay(t *testing.T) {
 		r := worker(since)
 		require.Equal(t, want, [2]int{len(r.Bad), len(r.Left)}, since)
 	}
+
 	require.Len(t, read(t, occasion(), []string{"示例-陈一", person("19610302", 1), "1组", "3", "1", "201", "", "是", "", ""},
 		[]string{"示例-郑五", person("19790615", 5), "1组", "3", "1", "202", "本地户籍", "是", "", ""}).Bad, 1)
 }

@@ -42,6 +42,7 @@ func Search(ctx context.Context, r Reader, number string, terms []string) ([]Fou
 		found[i] = Found{Term: term, Exact: []Pick{}, Similar: []Pick{}}
 		wanted[i] = newSearchTerm(term)
 	}
+
 	most := max(mostSimilar/max(len(terms), 1), 5)
 	bearers := map[string]int{}
 	for voters, err := range Pages(ctx, r, number) {
@@ -67,6 +68,7 @@ func Search(ctx context.Context, r Reader, number string, terms []string) ([]Fou
 			}
 		}
 	}
+
 	for i := range found {
 		f := &found[i]
 		for _, picks := range [][]Pick{f.Exact, f.Similar} {
@@ -76,6 +78,7 @@ func Search(ctx context.Context, r Reader, number string, terms []string) ([]Fou
 		}
 		f.applyRemark()
 	}
+
 	return found, nil
 }
 

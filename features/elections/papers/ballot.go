@@ -64,6 +64,7 @@ func ballotOffice(label string, c rules.Contest, order string, writeIns int64) B
 		}
 		boxes = append(boxes, BallotBox{"候选人", name})
 	}
+
 	for range writeIns {
 		boxes = append(boxes, BallotBox{Role: "另选他人"})
 	}
@@ -72,6 +73,7 @@ func ballotOffice(label string, c rules.Contest, order string, writeIns int64) B
 			o.Rows = append(o.Rows, BallotLine{line})
 		}
 	}
+
 	return o
 }
 
@@ -114,6 +116,7 @@ func (e election) ballotPaper(r round, title string, contests []rules.Contest) B
 		}
 		p.Offices = append(p.Offices, ballotOffice(c.Office.Label(), c, e.describeOrder(r, c), writeIns))
 	}
+
 	add := func(text string) { p.Instructions = append(p.Instructions, text) }
 	counted := "画“○”的人数（含另选他人）"
 	if r.Tie == nil {
@@ -122,6 +125,7 @@ func (e election) ballotPaper(r round, title string, contests []rules.Contest) B
 		counted = "画“○”的人数"
 		add("这次只在得票相同的人之间投票，得票多的当选，不能另选他人。")
 	}
+
 	switch rule := r.Election.Rule; {
 	case len(contests) == 1:
 		add(counted + "等于或者少于应选名额的有效；多于应选名额的，这张选票无效。")
@@ -130,6 +134,7 @@ func (e election) ballotPaper(r round, title string, contests []rules.Contest) B
 	default:
 		add("每个职务" + counted + "等于或者少于应选名额的有效；多于应选名额的，这个职务的部分无效，其他职务照计。")
 	}
+
 	if len(contests) > 1 && r.Election.Rule.DualVoidsAll {
 		add("把同一人选为两个职务的，整张选票无效。")
 	}
@@ -138,6 +143,7 @@ func (e election) ballotPaper(r round, title string, contests []rules.Contest) B
 	} else if e.Quota != "" && r.Tie == nil && !r.Election.Second {
 		add(e.Quota)
 	}
+
 	add(keepSecret)
 	return p
 }

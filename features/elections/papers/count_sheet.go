@@ -115,12 +115,14 @@ func (s Source) defineCountSheet() document.Kind {
 					}),
 				), nil
 			}
+
 			r, err := s.currentRound(ctx, e)
 			if err != nil {
 				return nil, err
 			}
 			groups, err := s.Rolls.ElectorateGroups(ctx, e.kase.Number)
 			ready := r.And(e.Arranged)
+
 			return listOnceKnown(e.kase, ready, newDocument(r.id(), r.title(title), func() CountSheets {
 				sheets := CountSheets{
 					Heading: e.heading(ready.At),

@@ -84,16 +84,19 @@ func (e election) newCommittee(all []confirmedResult, rulings electing.Rulings, 
 			HandoverDays: e.Figures["handover"],
 		},
 	}
+
 	c.Body = fmt.Sprintf("%s第 %d 届居民委员会", c.Community, e.Term)
 	c.Term = "任期" + formatYearsInChinese(e.Figures["term"])
 	if e.kase.Kind == kindByElection {
 		c.Body, c.Term = c.Community+"居民委员会", "任期至本届居民委员会任期届满为止"
 	}
+
 	street := cmp.Or(e.FiledBy, e.kase.Units[e.Community].Parent)
 	c.Street = e.kase.UnitName(street, at)
 	if strings.HasSuffix(c.Street, "街道") {
 		c.Street += "办事处"
 	}
+
 	c.Seats = slicex.Sum(e.Election.Contests, func(contest rules.Contest) int64 { return contest.Seats })
 	for i, a := range all {
 		if !slices.ContainsFunc(all[i+1:], func(later confirmedResult) bool { return later.Ballot == a.Ballot }) {
@@ -101,6 +104,7 @@ func (e election) newCommittee(all []confirmedResult, rulings electing.Rulings, 
 			c.Ballots = append(c.Ballots, a.summary()+strings.Join(a.result.Incidents, ""))
 		}
 	}
+
 	last := all[len(all)-1]
 	for i, seat := range last.winners() {
 		if rulings.Unseats(rulings.TrueWinner(seat.Name)) { // the others keep their numbers
@@ -113,6 +117,7 @@ func (e election) newCommittee(all []confirmedResult, rulings electing.Rulings, 
 		}
 		c.Members = append(c.Members, m)
 	}
+
 	if len(last.result.Barred) > 0 {
 		c.Remarks = append(c.Remarks, strings.Join(last.result.Barred, "、")+"当选无效。")
 	}
@@ -122,6 +127,7 @@ func (e election) newCommittee(all []confirmedResult, rulings electing.Rulings, 
 	if open := last.describeOpenSeats(); open != "" {
 		c.Remarks = append(c.Remarks, "暂缺"+open+"。")
 	}
+
 	c.Count, c.Remarks = len(c.Members), append(c.Remarks, describeAnnulments(rulings)...)
 	return c
 }
@@ -138,6 +144,7 @@ func (e election) describeRemovals(struck []electorate.Struck) (sentences []stri
 		}
 		sentences = append(sentences, fmt.Sprintf("%s：%s，%s登记。", r.Name, r.Ground, r.On.Long()))
 	}
+
 	roll := e.RollChange
 	if n := len(struck) + e.StruckOnPaper; n > 0 {
 		roll = fmt.Sprintf("选民名单公布以后除名 %d 人，姓名和原因见除名名单。", n) + roll
@@ -145,6 +152,7 @@ func (e election) describeRemovals(struck []electorate.Struck) (sentences []stri
 	if roll != "" {
 		sentences = append(sentences, roll)
 	}
+
 	return sentences
 }
 
@@ -209,6 +217,7 @@ func (e election) describeWinner(all []confirmedResult, seat rules.Seated) Elect
 	} else if electing.HasName(all[len(all)-1].result.Women, seat.Name) {
 		m.Sex = "女"
 	}
+
 	decided := false // by this ballot or by a later vote among equals
 	for _, a := range slices.Backward(all) {
 		decided = decided || slices.ContainsFunc(a.result.Result.Offices, func(o rules.OfficeResult) bool {
@@ -230,6 +239,7 @@ func (e election) describeWinner(all []confirmedResult, seat rules.Seated) Elect
 			}
 		}
 	}
+
 	return m
 }
 
@@ -250,10 +260,12 @@ func defineOutcomeDocument[T NewCommittee | handoverList](
 			if err != nil {
 				return nil, err
 			}
+
 			ready := fact(e, all)
 			if !ready.Known() {
 				return listOnceKnown(e.kase, ready, document.Document[T]{}), nil
 			}
+
 			rulings, err := s.loadRulingsAbout(ctx, e)
 			if err != nil || len(all) == 0 ||
 				!slices.ContainsFunc(all[len(all)-1].winners(), func(s rules.Seated) bool {
@@ -261,6 +273,7 @@ func defineOutcomeDocument[T NewCommittee | handoverList](
 				}) {
 				return nil, err
 			}
+
 			return listOnceKnown(e.kase, ready, document.Document[T]{
 				Data: func(ctx context.Context) (T, error) {
 					c := e.newCommittee(all, rulings, ready.At)

@@ -72,9 +72,11 @@ func (e partyElection) votes() []partyVote {
 		contest:  rules.Contest{Seats: e.Seats, Candidates: e.Candidates},
 		writeIns: e.Seats,
 	}}
+
 	if e.RunoffDue.Known() {
 		all = append(all, partyVote{Fact: e.RunoffDue, id: "runoff", name: "得票相同的再次投票", contest: e.Runoff})
 	}
+
 	if e.Approved.Known() && e.Secretary == "" && e.kase.State.Open() {
 		all = append(all, partyVote{
 			Fact:    e.Approved,
@@ -82,6 +84,7 @@ func (e partyElection) votes() []partyVote {
 			contest: rules.Contest{Candidates: blanks(int64(len(e.Candidates)))},
 		})
 	}
+
 	return all
 }
 
@@ -236,6 +239,7 @@ func (e partyElection) report() PartyReport {
 		Secretary:    e.Secretary,
 		Deputies:     strings.Join(e.Deputies, "、"),
 	}
+
 	r.Unseated = strings.Join(e.Unseated, "、")
 	for _, m := range e.Meetings {
 		meeting := PartyMeeting{
@@ -261,5 +265,6 @@ func (e partyElection) report() PartyReport {
 		}
 		r.Meetings = append(r.Meetings, meeting)
 	}
+
 	return r
 }

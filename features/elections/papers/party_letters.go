@@ -77,9 +77,11 @@ func (e partyElection) listRequests() (docs []document.Document[PartyLetter]) {
 			}
 		}))...)
 	}
+
 	add("election", "关于召开党员大会进行换届选举的请示", e.Requested, fmt.Sprintf(
 		"根据《中国共产党基层组织选举工作条例》，拟于%s召开党员大会，选举产生第 %d 届委员会。设委员 %d 名，候选人的差额不少于应选人数的百分之二十，以无记名投票方式选举；书记、副书记由新一届委员会等额选举。",
 		e.Day.Long(), e.Term, e.Seats))
+
 	add(
 		"candidates",
 		"关于委员候选人预备人选的请示",
@@ -107,11 +109,13 @@ func (e partyElection) listReplies() (docs []document.Document[PartyLetter]) {
 			}
 		}))...)
 	}
+
 	decision := "暂不换届。"
 	if e.Reply.Agreed {
 		decision = fmt.Sprintf("同意于%s召开党员大会，选举产生第 %d 届委员会，设委员 %d 名。",
 			e.Day.Long(), e.Term, e.Seats)
 	}
+
 	add("election", "关于召开党员大会进行换届选举的批复", e.Reply, "你们关于换届选举的请示收悉。经研究，"+decision)
 	add(
 		"candidates",
@@ -120,6 +124,7 @@ func (e partyElection) listReplies() (docs []document.Document[PartyLetter]) {
 		fmt.Sprintf("你们关于候选人预备人选的请示收悉。经审查，同意%s（按姓氏笔画排列）为第 %d 届委员会委员候选人预备人选。请在公示期满以后提交党员大会选举。",
 			strings.Join(e.Displayed, "、"), e.Term),
 	)
+
 	leaders := e.Secretary + "任书记"
 	if len(e.Deputies) > 0 {
 		leaders += "，" + strings.Join(e.Deputies, "、") + "任副书记"
@@ -127,6 +132,7 @@ func (e partyElection) listReplies() (docs []document.Document[PartyLetter]) {
 	if len(e.Unseated) > 0 {
 		leaders += "。" + strings.Join(e.Unseated, "、") + "当选以后不列入委员会，名额空缺"
 	}
+
 	add(
 		"result",
 		"关于选举结果的批复",

@@ -79,6 +79,7 @@ func (s Source) loadProxiesWithRollNumbers(ctx context.Context, e election) ([]e
 		}
 		return electing.RollNumber(no)
 	}
+
 	proxies := make([]electing.Proxy, len(e.Proxies))
 	for i, p := range e.Proxies {
 		proxies[i] = electing.Proxy{
@@ -88,6 +89,7 @@ func (s Source) loadProxiesWithRollNumbers(ctx context.Context, e election) ([]e
 			AgentNo: number(p.Agent, p.AgentNo),
 		}
 	}
+
 	return proxies, err
 }
 
@@ -117,6 +119,7 @@ func (s Source) defineProxyCards() document.Kind {
 			if over && len(e.Proxies) > 0 && len(e.Counts) > 0 {
 				return []document.Document[ProxyCards]{{Used: true}}, nil
 			}
+
 			e, err := s.withoutLapsedProxies(ctx, e)
 			if err != nil {
 				return nil, err
@@ -124,6 +127,7 @@ func (s Source) defineProxyCards() document.Kind {
 			if over || (e.ProxyList.Known() && len(e.Proxies) == 0) {
 				return nil, nil
 			}
+
 			return listOnceKnown(e.kase, e.ProxyList, document.Document[ProxyCards]{
 				Data: func(ctx context.Context) (ProxyCards, error) {
 					cards := ProxyCards{Heading: e.heading(e.ProxyList.At), Day: e.Day.Start()}
@@ -131,11 +135,13 @@ func (s Source) defineProxyCards() document.Kind {
 					if err != nil {
 						return cards, err
 					}
+
 					lines, err := s.Rolls.Namesakes(ctx, e.kase.Number,
 						slicex.Map(proxies, func(p electing.Proxy) string { return p.Voter }))
 					if err != nil {
 						return cards, err
 					}
+
 					roll := electing.IndexRoll(lines)
 					for i, p := range proxies {
 						var own electing.Place
@@ -151,6 +157,7 @@ func (s Source) defineProxyCards() document.Kind {
 							Station: own.Name,
 						})
 					}
+
 					return cards, s.Readings.Print(ctx, e.kase.Case, title, "")
 				},
 			}), nil

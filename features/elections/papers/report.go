@@ -99,6 +99,7 @@ func (s Source) defineReport() document.Kind {
 			if e.isRecall() {
 				title = "罢免投票结果报告单"
 			}
+
 			all, err := s.loadResults(ctx, e)
 			times := map[int]int{}
 			for i, a := range all {
@@ -116,6 +117,7 @@ func (s Source) defineReport() document.Kind {
 				}
 				docs = append(docs, d)
 			}
+
 			if err != nil || e.Coming.Fact == (electing.Fact{}) {
 				return docs, err
 			}
@@ -142,6 +144,7 @@ func (s Source) fillReport(
 		Turnout:  a.describeTurnout(),
 		Remarks:  a.remarks(later, e.Election.Retired),
 	}
+
 	rulings, err := s.loadRulingsAbout(ctx, e)
 	if err != nil {
 		return report, err
@@ -151,6 +154,7 @@ func (s Source) fillReport(
 	if slices.ContainsFunc(later, func(l confirmedResult) bool { return l.Ballot <= a.Ballot }) {
 		rulings = nil // they are about the result that has replaced this one
 	}
+
 	ruled := a.afterRulings(rulings)
 	report.Outcome = ruled.result.Result.String()
 	if rulings.Void() || len(ruled.winners()) < len(a.winners()) {
@@ -162,6 +166,7 @@ func (s Source) fillReport(
 	if !e.isRecall() {
 		report.Seated, report.Open = ruled.describeWinners(), a.describeOpenSeats()
 	}
+
 	// the sheets are no longer those of this result
 	if round.Result == nil || !reflect.DeepEqual(round.Result.Sheet, a.result.Sheet) {
 		report.addOffices(a, rulings, []rules.CountSheet{a.result.Sheet})
@@ -169,6 +174,7 @@ func (s Source) fillReport(
 	}
 	sheets, err := s.Counts.CountSheets(ctx, e.kase.Number, round.N)
 	report.addOffices(a, rulings, round.CountedSheets(sheets))
+
 	report.Remarks = append(report.Remarks, round.DescribeUnknownTotals(sheets)...)
 	for _, station := range round.Stations {
 		line := ReportStation{Name: station.Name, Issued: "—", Returned: "—"}
@@ -187,6 +193,7 @@ func (s Source) fillReport(
 		}
 		report.Stations = append(report.Stations, line)
 	}
+
 	return report, err
 }
 
@@ -247,10 +254,12 @@ func (a confirmedResult) reportOffice(
 		Void:  o.Void,
 		Blank: o.Blank,
 	}
+
 	wins := "当选"
 	if o.Office == rules.Recalled {
 		out.Label, wins = "罢免（赞成即同意罢免）", "罢免通过"
 	}
+
 	switch {
 	case a.State != rules.ElectionValid:
 	case a.ballot.Tie != nil:
@@ -258,6 +267,7 @@ func (a confirmedResult) reportOffice(
 	case decided.Need != rules.Unreachable:
 		out.Need = fmt.Sprintf("%s至少须 %d 票", wins, decided.Need)
 	}
+
 	elected := slicex.Map(decided.Elected, rulings.TrueWinner)
 	for _, v := range o.Votes {
 		var notes []string
@@ -266,6 +276,7 @@ func (a confirmedResult) reportOffice(
 				notes = append(notes, text)
 			}
 		}
+
 		tie := a.result.Result.Revote
 		note(!electing.HasName(contest.Candidates, v.Name), writeInNote)
 		wasElected, isElected := electing.HasName(decided.Elected, v.Name), electing.HasName(elected, v.Name)
@@ -279,6 +290,7 @@ func (a confirmedResult) reportOffice(
 		note(electing.HasName(decided.Retired, v.Name), "已经不是候选人")
 		note(tie != nil && tie.Office == o.Office && electing.HasName(tie.Names, v.Name), "得票相同")
 		against, abstain := count.FindMissingMarks(o.Office, v.Name, counted...).Format(v)
+
 		out.Votes = append(out.Votes, ReportLine{
 			Name:    v.Name,
 			For:     v.For,
@@ -287,6 +299,7 @@ func (a confirmedResult) reportOffice(
 			Note:    strings.Join(notes, "，"),
 		})
 	}
+
 	slices.SortStableFunc(out.Votes, func(a, b ReportLine) int { return cmp.Compare(b.For, a.For) })
 	return out
 }
@@ -327,6 +340,7 @@ func (a confirmedResult) remarks(later []confirmedResult, retired []string) (rem
 	if len(r.Unlisted) > 0 {
 		remarks = append(remarks, strings.Join(r.Unlisted, "、")+"不在选民名单上，由街道在备案时认定有没有被选举权。")
 	}
+
 	for _, s := range a.winners() {
 		if slices.ContainsFunc(later, func(l confirmedResult) bool {
 			return electing.HasName(l.result.Barred, s.Name)
@@ -336,6 +350,7 @@ func (a confirmedResult) remarks(later []confirmedResult, retired []string) (rem
 			remarks = append(remarks, s.Name+"后来不再是候选人，不计入当选。")
 		}
 	}
+
 	if len(later) > 0 && later[0].Ballot == a.Ballot {
 		remarks = append(remarks, fmt.Sprintf("本报告单已由%s%s 确定结果的报告单代替。",
 			calendar.DateOf(later[0].At).Long(), later[0].At.In(calendar.Zone).Format(" 15:04")))

@@ -82,6 +82,7 @@ func (s Source) loadRounds(ctx context.Context, e election) ([]round, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	var all []round
 	for _, b := range stored {
 		r := round{Ballot: b, Fact: e.Coming.Fact, over: !e.kase.State.Open()}
@@ -93,9 +94,11 @@ func (s Source) loadRounds(ctx context.Context, e election) ([]round, error) {
 		}
 		all = append(all, r)
 	}
+
 	if n := len(all); (n > 0 && !all[n-1].over) || !e.kase.State.Open() || e.Coming.Fact == (electing.Fact{}) {
 		return all, nil
 	}
+
 	next := round{Fact: e.Coming.Fact}
 	if next.Known() {
 		if n := len(all); n > 0 && e.isBeingRecounted(all[n-1]) { // it follows from a result that has been taken back
@@ -108,6 +111,7 @@ func (s Source) loadRounds(ctx context.Context, e election) ([]round, error) {
 		next.Ballot, err = count.Prepare(stored, e.comingKind(), e.Election, stations)
 		next.Day = e.Coming.Day
 	}
+
 	return append(all, next), err
 }
 

@@ -95,6 +95,7 @@ func newProgrammeSummary(c document.Case, summary electing.Summary) ProgrammeSum
 		}
 		report.Elections = append(report.Elections, line)
 	}
+
 	totals := slicex.Map(bodies, func(body string) string {
 		return fmt.Sprintf("%d 个社区换届%s，%d 个已经选出。", held[body], body, elected[body])
 	})

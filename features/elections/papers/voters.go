@@ -144,6 +144,7 @@ func groupCards(voters []Voter, places []electing.Place) []VoterGroup {
 		box := electing.MobileBoxOf(places, v.line())
 		byBox[box] = append(byBox[box], v)
 	}
+
 	groups := groupVoters(byBox[""], places)
 	for _, p := range places {
 		if len(p.Voters) > 0 && len(byBox[p.Name]) > 0 {
@@ -154,6 +155,7 @@ func groupCards(voters []Voter, places []electing.Place) []VoterGroup {
 			})
 		}
 	}
+
 	return groups
 }
 
@@ -179,10 +181,12 @@ func (s Source) defineVoterCards() document.Kind {
 			if !e.kase.State.Open() || e.Coming.Fact == (electing.Fact{}) { // nobody votes any more
 				return nil, err
 			}
+
 			day := cmp.Or(e.Coming.Day, e.Day)
 			if len(e.Counts) > 0 {
 				ready = ready.And(e.Coming.Fact)
 			}
+
 			return listOnceKnown(e.kase, ready, document.Document[VoterCards]{
 				Data: func(ctx context.Context) (VoterCards, error) {
 					voters, err := s.loadVotersAndLog(ctx, e, title)
@@ -246,6 +250,7 @@ func (s Source) defineHandoutRegister() document.Kind {
 			if err != nil {
 				return nil, err
 			}
+
 			ready := r.And(e.Arranged)
 			if e.ProxyList != (electing.Fact{}) {
 				ready = ready.And(e.ProxyList)
@@ -253,6 +258,7 @@ func (s Source) defineHandoutRegister() document.Kind {
 			if ready, err = s.factOnceRollSettled(ctx, e, ready); !ready.Known() {
 				return listOnceKnown(e.kase, ready, document.Document[Register]{}), err
 			}
+
 			for i, station := range r.Stations {
 				if r.Box(station.Name).State == electing.BoxVoid {
 					continue
@@ -266,6 +272,7 @@ func (s Source) defineHandoutRegister() document.Kind {
 					},
 				})
 			}
+
 			return docs, nil
 		}),
 	})
@@ -280,6 +287,7 @@ func (s Source) fillRegister(
 	if err != nil {
 		return Register{}, err
 	}
+
 	reg := Register{
 		Heading: election.heading(at),
 		Round:   r.name(),
@@ -291,6 +299,7 @@ func (s Source) fillRegister(
 		Proxies: len(election.Proxies),
 		ByProxy: r.Election.Mode != rules.ResidentReps,
 	}
+
 	if station.Struck > 0 {
 		reg.Note += fmt.Sprintf("登记过的选民有 %d 人已经除名，本票箱至多发票 %d 张。", station.Struck, reg.Mobile)
 	}
@@ -298,10 +307,12 @@ func (s Source) fillRegister(
 		reg.Voters, err = s.listMobileVoters(ctx, election, station)
 		return reg, err
 	}
+
 	voters, err := s.loadVotersAndLog(ctx, election, "发票登记册")
 	if err != nil {
 		return reg, err
 	}
+
 	if len(voters) == 0 {
 		for _, p := range election.Proxies {
 			reg.Voters = append(reg.Voters, Voter{
@@ -310,29 +321,35 @@ func (s Source) fillRegister(
 				Agent: electing.WithRollNumber(p.Agent, p.AgentNo),
 			})
 		}
+
 		for _, p := range election.Places {
 			for _, name := range p.Voters {
 				reg.Voters = append(reg.Voters, Voter{Name: name, Agent: "在" + p.Name + "投票"})
 			}
 		}
+
 		hasNames := len(reg.Voters) > 0
 		reg.Voters = append(reg.Voters, make([]Voter, linesOnPage)...)
 		if hasNames {
 			err = s.Readings.Print(ctx, election.kase.Case, "发票登记册", "")
 		}
+
 		return reg, err
 	}
+
 	proxies, err := s.loadProxiesWithRollNumbers(ctx, election)
 	agents := map[string]string{}
 	for _, p := range proxies {
 		agents[p.VoterNo] = electing.WithRollNumber(p.Agent, p.AgentNo)
 	}
+
 	for i := range voters {
 		voters[i].Agent = agents[voters[i].No]
 		if box := electing.MobileBoxOf(election.Places, voters[i].line()); box != "" {
 			voters[i].Agent = strings.TrimSpace(voters[i].Agent + " 在" + box + "投票")
 		}
 	}
+
 	reg.OnRoll = int64(len(voters))
 	var served []string
 	groups := groupVoters(voters, election.Places)
@@ -341,6 +358,7 @@ func (s Source) fillRegister(
 			reg.Voters, served = append(reg.Voters, g.Voters...), append(served, g.Name)
 		}
 	}
+
 	if len(served) < len(groups) {
 		reg.Groups, reg.Here = strings.Join(served, "、"), len(reg.Voters)
 		reg.Voters = append(reg.Voters, make([]Voter, linesForVisitors)...)

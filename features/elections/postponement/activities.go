@@ -32,10 +32,12 @@ func (a *Activities) MoveElections(
 	if filed == nil {
 		return nil, fmt.Errorf("there is no case %s", number)
 	}
+
 	moves, err := a.Hooks.Moves(ctx, number, filed.Form)
 	if err != nil {
 		return nil, err
 	}
+
 	for _, m := range moves {
 		why, err := a.Amend(ctx, number+"."+m.Case, by, m)
 		if err != nil {
@@ -45,5 +47,6 @@ func (a *Activities) MoveElections(
 			refused = append(refused, m.Case+" 没有改成："+strings.TrimSuffix(why, "。"))
 		}
 	}
+
 	return refused, nil
 }

@@ -16,11 +16,13 @@ func (r *Reader) LastPoll(ctx context.Context, number string) (electing.StationP
 	if err != nil || len(ballots) == 0 {
 		return electing.StationPoll{}, err
 	}
+
 	b := ballots[len(ballots)-1]
 	sheets, err := r.knownSheets(ctx, number, b)
 	if err != nil {
 		return electing.StationPoll{}, err
 	}
+
 	came, err := r.Attendance(ctx, number, b.N)
 	return electing.StationPoll{
 		Ballot:  b.N,
@@ -58,6 +60,7 @@ func (r *Reader) knownSheets(ctx context.Context, number string, b count.Ballot)
 		Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the count sheets: %w", err)
 	}
+
 	for _, row := range rows {
 		s, err := db.Decode[count.Sheet](row.Body)
 		if err != nil {
@@ -72,5 +75,6 @@ func (r *Reader) knownSheets(ctx context.Context, number string, b count.Ballot)
 			sheets[at] = s
 		}
 	}
+
 	return sheets, nil
 }

@@ -11,6 +11,7 @@ func encryptedColumns(safe *rolls.Safe) []rolls.Column {
 	const title = "选民名单和申诉"
 	key := []string{"case_number", "no", "since"}
 	whose := func(key []string) string { return "voter " + key[1] + " " + key[2] }
+
 	return []rolls.Column{
 		safe.Column(title, "electorate_voters", key, whose),
 		{

@@ -64,6 +64,7 @@ func (r *Reader) ElectionBallots(ctx context.Context, number string) ([]count.Ba
 	if err != nil || len(all) == 0 {
 		return all, err
 	}
+
 	all = count.Standing(all)
 	kase, err := r.core.Case(ctx, record.Scope{{Everything: true}}, number)
 	if procedure.AsError(err) != nil { // a case without a record has no corrections
@@ -72,6 +73,7 @@ func (r *Reader) ElectionBallots(ctx context.Context, number string) ([]count.Ba
 	if err != nil || kase.State.Open() {
 		return all, err
 	}
+
 	events, err := r.core.Events(ctx, number, 0, 0)
 	if err != nil {
 		return nil, err
@@ -110,6 +112,7 @@ func (r *Reader) LastBallots(ctx context.Context, numbers []string) (map[string]
 		if err := r.db.Read(ctx).Where("case_number IN ?", part).Order("case_number, n").Find(&rows).Error; err != nil {
 			return nil, fmt.Errorf("read the last ballots: %w", err)
 		}
+
 		for _, row := range rows {
 			b, err := row.ballot()
 			if err != nil {
@@ -118,11 +121,13 @@ func (r *Reader) LastBallots(ctx context.Context, numbers []string) (map[string]
 			standing := count.Standing([]count.Ballot{all[row.CaseNumber].Ballot, b})
 			all[row.CaseNumber] = count.Held{Ballot: standing[len(standing)-1]}
 		}
+
 		var sheets []sheetRow
 		err := r.db.Read(ctx).Where("case_number IN ?", part).Order("case_number, station").Find(&sheets).Error
 		if err != nil {
 			return nil, fmt.Errorf("read the count sheets: %w", err)
 		}
+
 		for _, row := range sheets {
 			held := all[row.CaseNumber]
 			if held.Ballot.Result != nil || row.N != held.Ballot.N || row.Round != held.Ballot.Round {
@@ -159,9 +164,11 @@ func (w *Writer) EnterCount(
 			texts = append(texts, v.Name)
 		}
 	}
+
 	if err := db.CheckText(append(texts, e.Women...)...); err != nil {
 		return sheet, err
 	}
+
 	err = w.changeBallot(ctx, number, n, func(tx *gorm.DB, b *count.Ballot) error {
 		if b.Result != nil {
 			return db.Conflict(count.CodeBallot, "第 %d 次投票已经计票，不能再录入计票单", n)
@@ -172,6 +179,7 @@ func (w *Writer) EnterCount(
 		if err := cmp.Or(b.CheckBlanks(e), b.Check(station, e.Count)); err != nil {
 			return err
 		}
+
 		key := sheetRow{CaseNumber: number, N: n, Round: b.Round, Station: station}
 		old, found, err := db.Optional[sheetRow](
 			tx.Where("case_number = ? AND n = ? AND round = ? AND station = ?", number, n, b.Round, station),
@@ -180,6 +188,7 @@ func (w *Writer) EnterCount(
 		if err != nil {
 			return err
 		}
+
 		sheet = count.Sheet{Station: station}
 		if found {
 			if sheet, err = db.Decode[count.Sheet](old.Body); err != nil {
@@ -189,6 +198,7 @@ func (w *Writer) EnterCount(
 				return err
 			}
 		}
+
 		// Also an entry that a third person replaces: a refusal must not reveal which of the two was matched.
 		earlier := []*count.Entry{sheet.First, sheet.Second}
 		if sheet, err = sheet.Enter(e); err != nil {
@@ -197,6 +207,7 @@ func (w *Writer) EnterCount(
 		if err := cmp.Or(b.CheckPlausible(station, e), b.CheckCombined(sheet)); err != nil {
 			return err
 		}
+
 		for _, other := range earlier {
 			if other != nil && other.By != e.By {
 				if err := record.CheckSecond(ctx, record.Act{User: other.By, At: other.At}); err != nil {
@@ -204,14 +215,17 @@ func (w *Writer) EnterCount(
 				}
 			}
 		}
+
 		if key.Body, err = db.Encode(sheet); err != nil {
 			return err
 		}
 		if err := db.Replace(tx, "case_number", "n", "round", "station").Create(&key).Error; err != nil {
 			return fmt.Errorf("keep the count sheet: %w", err)
 		}
+
 		return addSheetVersion(tx, key)
 	})
+
 	return sheet, err
 }
 

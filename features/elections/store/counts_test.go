@@ -114,6 +114,7 @@ func testNames(t *testing.T, b bundle) {
 	start.Prefix = "XJ"
 	start.Command.Filing.Kind = election.Kind
 	start.Form = json.RawMessage(`{"community":"0101","term":7,"day":"2026-11-22","chooser":"representatives","chairs":1,"people":[{"name":"示例-沈安","office":"chair","sex":"female","by":"party"}]}`)
+
 	c, _, err := b.StartCase(ctx, start)
 	require.NoError(t, err)
 	require.NoError(t, b.OpenBallot(ctx, c.Case, aBallot(1)))
@@ -122,18 +123,21 @@ func testNames(t *testing.T, b bundle) {
 		Result: rules.ElectionResult{State: rules.ElectionValid},
 	}))
 	s := storetest.Begin(c.Case, storetest.Initiator, procedure.Started{Filing: *c.Filing, Title: "换届选举"})
+
 	s.Add(procedure.NoticePosted, procedure.SystemEngine, "", procedure.Posted{
 		Notice: c.Case + ".n2",
 		What:   election.NoticeFinal,
 		Title:  "正式候选人",
 		Text:   "名单如下。",
 	})
+
 	s.Add(procedure.BallotCounted, procedure.SystemEngine, "", procedure.Counted{Ballot: 1, State: rules.ElectionValid})
 	storetest.AppendAll(t, b.Bundle, s)
 	storetest.AppendAll(t, b.Bundle, s) // told twice, it is the same
 	notice, err := b.Notice(ctx, c.Case+".n2")
 	require.NoError(t, err)
 	require.Contains(t, notice.Text, "示例-沈安")
+
 	events, err := b.Events(ctx, c.Case, 2, 1)
 	require.NoError(t, err)
 	require.Contains(t, string(events[0].Fields), "示例-李四")

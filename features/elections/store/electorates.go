@@ -95,6 +95,7 @@ func newVoterRow(people rolls.Roll, number string, since int, v electorate.Elect
 	if err := db.CheckText(row.Residents); err != nil {
 		return row, err
 	}
+
 	var err error
 	if row.Traits, err = db.Encode(v.Traits); err != nil {
 		return row, err
@@ -155,6 +156,7 @@ func (r *Reader) RollVoters(
 	if err != nil {
 		return nil, err
 	}
+
 	chosen := func() *gorm.DB {
 		q := r.db.Read(ctx).Where("case_number = ? AND until = 0 AND no > ?", number, after).Order("no")
 		if f.Group != "" {
@@ -162,6 +164,7 @@ func (r *Reader) RollVoters(
 		}
 		return q
 	}
+
 	rows, err := rolls.ReadMatching[voterRow](people, r.db.Read(ctx), f.Text, after, limit, chosen)
 	if err != nil {
 		return nil, fmt.Errorf("read a voters' roll: %w", err)
@@ -194,11 +197,13 @@ func (r *Reader) Compositions(ctx context.Context, numbers []string) (map[string
 			CaseNumber, Traits string
 			Voters             int
 		}
+
 		err := r.db.Read(ctx).Model(&voterRow{}).Where("case_number IN ? AND until = 0", piece).
 			Select("case_number, traits, COUNT(*) AS voters").Group("case_number, traits").Scan(&rows).Error
 		if err != nil {
 			return nil, fmt.Errorf("count what is reported of voters: %w", err)
 		}
+
 		for _, row := range rows {
 			var t electorate.Traits
 			if row.Traits != "" {
@@ -233,6 +238,7 @@ func (r *Reader) findLinesByName(
 	if err != nil {
 		return nil, err
 	}
+
 	called := slicex.FlatMap(names, func(name string) []string { return people.Names(electorate.NormalizeName(name)) })
 	slices.Sort(called)
 	var lines []electing.RollLine
@@ -244,10 +250,12 @@ func (r *Reader) findLinesByName(
 			Find(&rows).Error; err != nil {
 			return nil, fmt.Errorf("look for names on a voters' roll: %w", err)
 		}
+
 		voters, err := decryptVoters(people, rows)
 		if err != nil {
 			return nil, err
 		}
+
 		for _, v := range voters {
 			lines = append(lines, electing.RollLine{
 				No:    v.No,
@@ -259,6 +267,7 @@ func (r *Reader) findLinesByName(
 			})
 		}
 	}
+
 	slices.SortFunc(lines, func(a, b electing.RollLine) int { return cmp.Compare(a.No, b.No) })
 	return lines, nil
 }
@@ -275,6 +284,7 @@ func (r *Reader) OnRolls(
 	if err != nil {
 		return nil, err
 	}
+
 	var rolls []rollRow
 	err = r.db.Read(ctx).
 		Where("district = ? AND community <> ? AND case_number <> ? AND day > ? AND day < ?",
@@ -284,10 +294,12 @@ func (r *Reader) OnRolls(
 	if err != nil || len(rolls) == 0 {
 		return nil, err
 	}
+
 	numbers, community := make([]string, len(rolls)), map[string]string{}
 	for i, roll := range rolls {
 		numbers[i], community[roll.CaseNumber] = roll.CaseNumber, roll.Community
 	}
+
 	var found []electorate.Twice
 	for part := range slices.Chunk(voters, lookupBatch) {
 		var known, shown []string
@@ -297,6 +309,7 @@ func (r *Reader) OnRolls(
 				known = append(known, v.Number)
 			}
 		}
+
 		var rows []voterRow
 		err := r.db.Read(ctx).
 			Where("until = 0 AND case_number IN ? AND (shown IN ? OR number IN ?)",
@@ -306,6 +319,7 @@ func (r *Reader) OnRolls(
 		if err != nil {
 			return nil, fmt.Errorf("look for voters on other rolls: %w", err)
 		}
+
 		for _, row := range rows {
 			other := electorate.Prints{Number: row.Number, Shown: row.Shown}
 			for _, v := range part {
@@ -320,5 +334,6 @@ func (r *Reader) OnRolls(
 			}
 		}
 	}
+
 	return found, nil
 }

@@ -146,7 +146,10 @@ func testElectorate(t *testing.T, bundle bundle) {
 
 	var both errgroup.Group // two people correct it at the same moment: nothing is lost
 	for _, no := range []string{"00010", "00011"} {
-		both.Go(func() error { _, err := bundle.CorrectElectorate(ctx, number, []string{no}, nil, edition); return err })
+		both.Go(func() error {
+			_, err := bundle.CorrectElectorate(ctx, number, []string{no}, nil, edition)
+			return err
+		})
 	}
 	require.NoError(t, both.Wait())
 	now, err := bundle.Electorate(ctx, number)

@@ -15,6 +15,7 @@ func (w *Writer) eraseNames(tx *gorm.DB, number string) error {
 	if err != nil {
 		return err
 	}
+
 	var objections []objectionRow
 	for _, done := range []*gorm.DB{
 		tx.Exec("UPDATE electorate_voters SET name = '', number = '', shown = '', body = '' WHERE case_number = ?",
@@ -26,6 +27,7 @@ func (w *Writer) eraseNames(tx *gorm.DB, number string) error {
 			return fmt.Errorf("erase who is on the voters' roll: %w", done.Error)
 		}
 	}
+
 	for _, row := range objections {
 		row.Body, err = rolls.Reseal(people, row.encryptionLabel(), row.Body,
 			func(o electorate.Appeal) electorate.Appeal {
@@ -46,5 +48,6 @@ func (w *Writer) eraseNames(tx *gorm.DB, number string) error {
 			return fmt.Errorf("erase an objection: %w", err)
 		}
 	}
+
 	return people.DropTexts(tx)
 }

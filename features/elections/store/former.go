@@ -16,6 +16,7 @@ func (w *Writer) encryptFormerRoll(tx *gorm.DB, number string) error {
 	if err != nil {
 		return err
 	}
+
 	var last voterRow
 	for {
 		var rows []voterRow
@@ -29,6 +30,7 @@ func (w *Writer) encryptFormerRoll(tx *gorm.DB, number string) error {
 		if len(rows) == 0 {
 			break
 		}
+
 		var texts []rolls.Text
 		for i, row := range rows {
 			v, err := db.Decode[electorate.Elector](row.Body)
@@ -41,14 +43,17 @@ func (w *Writer) encryptFormerRoll(tx *gorm.DB, number string) error {
 				texts = append(texts, searchIndexEntry(v))
 			}
 		}
+
 		if err := db.Replace(tx, "case_number", "no", "since").Create(&rows).Error; err != nil {
 			return fmt.Errorf("seal the voters: %w", err)
 		}
 		if err := people.AddTexts(tx, texts); err != nil {
 			return err
 		}
+
 		last = rows[len(rows)-1]
 	}
+
 	var objections []objectionRow
 	if err := tx.Where("case_number = ?", number).Find(&objections).Error; err != nil || len(objections) == 0 {
 		return err
@@ -56,5 +61,6 @@ func (w *Writer) encryptFormerRoll(tx *gorm.DB, number string) error {
 	for i, row := range objections {
 		objections[i].Body = people.SealText(row.encryptionLabel(), row.Body)
 	}
+
 	return db.Replace(tx, "case_number", "id").CreateInBatches(&objections, batchSize).Error
 }

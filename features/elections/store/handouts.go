@@ -67,6 +67,7 @@ func (r *Reader) Attendance(ctx context.Context, number string, ballot int) (ele
 	if err != nil {
 		return electorate.Attendance{}, fmt.Errorf("count the ballot papers that were collected: %w", err)
 	}
+
 	var last handoutRow
 	err = r.db.Read(ctx).
 		Where("case_number = ? AND ballot = ?", number, ballot).
@@ -76,11 +77,13 @@ func (r *Reader) Attendance(ctx context.Context, number string, ballot int) (ele
 	if err != nil {
 		return electorate.Attendance{}, fmt.Errorf("read the roll of a ballot: %w", err)
 	}
+
 	roll := r.db.Read(ctx).Where("case_number = ? AND until = 0", number)
 	if last.Version > 0 { // a later election day may have another roll
 		roll = r.db.Read(ctx).Where("case_number = ? AND since <= ? AND (until = 0 OR until > ?)",
 			number, last.Version, last.Version)
 	}
+
 	list, err := countGroups(roll)
 	return electorate.NewAttendance(list, papers), err
 }
@@ -120,11 +123,13 @@ func (w *Writer) HandOut(ctx context.Context, number string, handout electorate.
 		if !roll.Settled {
 			return db.Conflict(electorate.CodeHandout, "选民名单还没有确定，不能登记领票")
 		}
-		voter, err := db.One[voterRow](tx.Where("case_number = ? AND no = ? AND until = 0", number, handout.No), "a voter",
-			db.NotFound(electorate.CodeNone, "名单上没有第 %.10s 号", handout.No))
+
+		voter, err := db.One[voterRow](tx.Where("case_number = ? AND no = ? AND until = 0", number, handout.No),
+			"a voter", db.NotFound(electorate.CodeNone, "名单上没有第 %.10s 号", handout.No))
 		if err != nil {
 			return err
 		}
+
 		var last handoutRow
 		err = tx.Where("case_number = ? AND ballot = ? AND no = ?", number, handout.Ballot, handout.No).
 			Order("turn DESC").
@@ -133,6 +138,7 @@ func (w *Writer) HandOut(ctx context.Context, number string, handout electorate.
 		if err != nil {
 			return fmt.Errorf("read whether a voter has collected a ballot paper: %w", err)
 		}
+
 		if last.Turn > 0 && last.BackAt == 0 {
 			first := last.handout()
 			if first.Station != handout.Station || first.By != handout.By {
@@ -150,9 +156,11 @@ func (w *Writer) HandOut(ctx context.Context, number string, handout electorate.
 			handout = first
 			return nil
 		}
+
 		if err := checkHandoutAllowed(tx, number, handout); err != nil {
 			return err
 		}
+
 		row := handoutRow{
 			CaseNumber: number,
 			Ballot:     handout.Ballot,
@@ -168,6 +176,7 @@ func (w *Writer) HandOut(ctx context.Context, number string, handout electorate.
 		if err := tx.Create(&row).Error; err != nil {
 			return fmt.Errorf("note that a voter has collected a ballot paper: %w", err)
 		}
+
 		handout = row.handout()
 		return nil
 	})

@@ -41,6 +41,7 @@ func (w *Writer) AddIncident(
 		if _, err := readRoll(db.ForUpdate(tx), number); err != nil { // waits for handouts in progress
 			return err
 		}
+
 		for _, station := range i.Stations {
 			var err error
 			papers := tx.Model(&handoutRow{}).Where("case_number = ? AND ballot = ? AND station = ?",
@@ -63,10 +64,12 @@ func (w *Writer) AddIncident(
 					}, b.Round)
 				}
 			}
+
 			if err != nil {
 				return fmt.Errorf("change the handouts or the sheet of a station that polls again: %w", err)
 			}
 		}
+
 		if i.Measure == electing.Repoll {
 			return startRecount(tx, number, b, i.Stations)
 		}
@@ -80,6 +83,7 @@ func checkHandoutAllowed(tx *gorm.DB, number string, h electorate.Handout) error
 	if !found {
 		return err
 	}
+
 	b, err := row.ballot()
 	if err != nil || len(b.Incidents) == 0 {
 		return err
@@ -87,6 +91,7 @@ func checkHandoutAllowed(tx *gorm.DB, number string, h electorate.Handout) error
 	if err := b.CheckIssuing(h.Station, calendar.DateOf(h.At)); err != nil {
 		return err
 	}
+
 	discarded, err := readDiscarded(tx, number, h.Ballot, []string{h.No})
 	if err != nil {
 		return err

@@ -42,6 +42,7 @@ func (w *Writer) AddRollObjection(ctx context.Context, number string, o electora
 	if err := db.CheckText(o.ID, o.Who, o.Voter, o.Text); err != nil {
 		return o, err
 	}
+
 	err := w.changeRoll(ctx, number, func(tx *gorm.DB, row *rollRow) error {
 		if row.Settled && !o.AgainstStriking {
 			return rollSettledError()
@@ -56,6 +57,7 @@ func (w *Writer) AddRollObjection(ctx context.Context, number string, o electora
 		}
 		return db.ErrorOf(db.Once(tx, "case_number", "id").Create(&kept), "keep the objection")
 	})
+
 	return o, err
 }
 
@@ -70,10 +72,12 @@ func (w *Writer) AnswerRollObjection(ctx context.Context, number string, o elect
 		if err != nil {
 			return err
 		}
+
 		people, err := w.rolls.Roll(tx, number)
 		if err != nil {
 			return err
 		}
+
 		old, err := rolls.Open[electorate.Appeal](people, row.encryptionLabel(), row.Body)
 		switch {
 		case err != nil:
@@ -85,6 +89,7 @@ func (w *Writer) AnswerRollObjection(ctx context.Context, number string, o elect
 				Upheld: o.Upheld,
 			}, electorate.CodeObjection, "申诉")
 		}
+
 		old.Answer = o.Answer
 		old.Upheld = o.Upheld
 		old.Answered = db.CleanPtr(o.Answered)
@@ -93,6 +98,7 @@ func (w *Writer) AnswerRollObjection(ctx context.Context, number string, o elect
 		if row.Body, err = people.Seal(row.encryptionLabel(), old); err != nil {
 			return err
 		}
+
 		return db.ErrorOf(tx.Save(&row), "answer the objection")
 	})
 }

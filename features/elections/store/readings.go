@@ -50,11 +50,13 @@ func (r *Reader) CountReadings(ctx context.Context, number string, n int) ([]cou
 	if err != nil {
 		return nil, fmt.Errorf("read the count sheets: %w", err)
 	}
+
 	var rows []sheetVersionRow
 	err = r.db.Read(ctx).Where("case_number = ? AND n = ?", number, n).Order("version").Find(&rows).Error
 	if err != nil {
 		return nil, fmt.Errorf("read the versions of count sheets: %w", err)
 	}
+
 	var all []count.Reading
 	for _, s := range sheets {
 		bodies := slicex.FilterMap(rows, func(v sheetVersionRow) (string, bool) {
@@ -69,5 +71,6 @@ func (r *Reader) CountReadings(ctx context.Context, number string, n int) ([]cou
 		}
 		all = append(all, count.Readings(s.Round, versions)...)
 	}
+
 	return all, nil
 }

@@ -20,6 +20,7 @@ func (r *Reader) Rulings(ctx context.Context) (electing.Rulings, error) {
 	if err != nil {
 		return nil, fmt.Errorf("read the rulings: %w", err)
 	}
+
 	all := make(electing.Rulings, len(rows))
 	for i, row := range rows {
 		current, err := r.core.CaseForm(ctx, row.Number)
@@ -40,5 +41,6 @@ func (r *Reader) Rulings(ctx context.Context) (electing.Rulings, error) {
 			return nil, err
 		}
 	}
+
 	return all, nil
 }

@@ -21,6 +21,7 @@ func (r *Reader) StruckSince(ctx context.Context, number string, version int) ([
 	if err != nil {
 		return nil, fmt.Errorf("read the versions of a voters' roll: %w", err)
 	}
+
 	versions, err := r.ElectorateVersions(ctx, number)
 	if err != nil {
 		return nil, err
@@ -29,12 +30,14 @@ func (r *Reader) StruckSince(ctx context.Context, number string, version int) ([
 	if err != nil {
 		return nil, err
 	}
+
 	heldUntil := map[string]int{} // by number, the Until of its last holder
 	for _, row := range rows {
 		if until, isKnown := heldUntil[row.No]; !isKnown || until != 0 {
 			heldUntil[row.No] = row.Until
 		}
 	}
+
 	var all []electorate.Struck
 	for _, row := range findMissingPeople(rows) {
 		voter, err := row.decrypt(people)
@@ -51,6 +54,7 @@ func (r *Reader) StruckSince(ctx context.Context, number string, version int) ([
 			IsNumberReused: heldUntil[row.No] != row.Until,
 		})
 	}
+
 	return all, nil
 }
 
@@ -64,6 +68,7 @@ func findMissingPeople(rows []voterRow) (missing []voterRow) {
 		seen[p.Shown], seen[p.Number] = append(seen[p.Shown], p), append(seen[p.Number], p)
 		return !known
 	}
+
 	for ; len(rows) > 0 && rows[0].Until == 0; rows = rows[1:] {
 		isNew(rows[0])
 	}
@@ -72,6 +77,7 @@ func findMissingPeople(rows []voterRow) (missing []voterRow) {
 			missing = append(missing, row)
 		}
 	}
+
 	slices.Reverse(missing)
 	return missing
 }

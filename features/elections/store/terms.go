@@ -68,6 +68,7 @@ func (r *Reader) Terms(ctx context.Context) ([]electing.Term, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	var rows []termRow
 	if err := r.db.Read(ctx).Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the terms: %w", err)
@@ -77,10 +78,12 @@ func (r *Reader) Terms(ctx context.Context) ([]electing.Term, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	elections, err := r.readTermElections(ctx, rulings)
 	if err != nil {
 		return nil, err
 	}
+
 	for _, u := range units { // a community without a term of its own continues that of one merged into it
 		if row, entered := kept[u.Code]; entered && u.MergedInto != "" && kept[u.MergedInto].Ends == "" {
 			if _, elects := elections[u.MergedInto]; !elects {
@@ -88,12 +91,14 @@ func (r *Reader) Terms(ctx context.Context) ([]electing.Term, error) {
 			}
 		}
 	}
+
 	kind := r.fullElectionKind()
 	terms, rules := []electing.Term{}, map[string]electing.TermRules{}
 	for _, u := range units {
 		if u.Level != procedure.Community || u.Disabled {
 			continue
 		}
+
 		t := elections[u.Code]
 		t.Community = u.Code
 		t.Name = u.Name
@@ -103,15 +108,18 @@ func (r *Reader) Terms(ctx context.Context) ([]electing.Term, error) {
 		if err := kept[u.Code].copyTo(&t); err != nil {
 			return nil, fmt.Errorf("the term of %s: %w", u.Code, err)
 		}
+
 		if _, read := rules[u.District]; !read {
 			if rules[u.District], err = r.TermRules(ctx, u.District); err != nil {
 				return nil, err
 			}
 		}
+
 		t.Rules, t.Postponed = rules[u.District], rulings.In(u.Code).Postponed()
 		t.ComputeEnd(t.Rules)
 		terms = append(terms, t)
 	}
+
 	return terms, nil
 }
 
@@ -135,6 +143,7 @@ func (r *Reader) readTermElections(ctx context.Context, rulings electing.Rulings
 		Open         bool
 		Ballot       string // with a result; empty: none
 	}
+
 	err := r.db.Read(ctx).Table("cases").
 		Select("cases.number, cases.open, filings.form, COALESCE(ballots.body, '') AS ballot").
 		Joins("JOIN filings ON filings.case_number = cases.number").
@@ -146,6 +155,7 @@ func (r *Reader) readTermElections(ctx context.Context, rulings electing.Rulings
 	if err != nil {
 		return nil, fmt.Errorf("read the elections: %w", err)
 	}
+
 	all := map[string]electing.Term{}
 	for _, row := range rows {
 		community := electing.CommunityOf([]byte(row.Form))
@@ -164,6 +174,7 @@ func (r *Reader) readTermElections(ctx context.Context, rulings electing.Rulings
 		}
 		all[community] = t
 	}
+
 	return all, nil
 }
 
@@ -175,6 +186,7 @@ func (w *Writer) EnterTerms(ctx context.Context, entries map[string]electing.Ter
 		rows = append(rows, termRow{Community: community, Ends: e.Ends.String(), Entered: e.On.String(), ByName: e.By})
 	}
 	slices.SortFunc(rows, byCommunity)
+
 	err := w.db.Script(ctx, func(script *db.Script) error {
 		auditEntries, err := termAuditEntries(script.TX, rows)
 		if err != nil {
@@ -190,6 +202,7 @@ func (w *Writer) EnterTerms(ctx context.Context, entries map[string]electing.Ter
 		}
 		return nil
 	})
+
 	return db.Wrap(err, "enter the terms")
 }
 
@@ -199,17 +212,20 @@ func termAuditEntries(tx *gorm.DB, rows []termRow) ([]record.AuditEntry, error) 
 	if _, known := record.AuditActorOf(tx.Statement.Context); !known || len(rows) == 0 {
 		return nil, nil
 	}
+
 	codes := make([]string, len(rows))
 	entered := map[string]termRow{}
 	for i, row := range rows {
 		codes[i], entered[row.Community] = row.Community, row
 	}
+
 	var known []termRow
 	if err := tx.Where("community IN ?", codes).Find(&known).Error; err != nil {
 		return nil, fmt.Errorf("read the terms: %w", err)
 	}
 	before := slicex.Index(known, func(row termRow) (string, string) { return row.Community, row.Ends })
 	var units []struct{ Code, Name, Parent, Path string }
+
 	err := tx.Table("units").
 		Select("code, name, parent, path").
 		Where("code IN ?", codes).
@@ -218,6 +234,7 @@ func termAuditEntries(tx *gorm.DB, rows []termRow) ([]record.AuditEntry, error) 
 	if err != nil {
 		return nil, fmt.Errorf("read the communities: %w", err)
 	}
+
 	var auditEntries []record.AuditEntry
 	for _, u := range units {
 		if n := len(auditEntries); n == 0 || auditEntries[n-1].Thing != u.Parent {
@@ -233,6 +250,7 @@ func termAuditEntries(tx *gorm.DB, rows []termRow) ([]record.AuditEntry, error) 
 			d.Changes = append(d.Changes, record.AuditChange{Name: u.Name, Before: before[u.Code], After: after})
 		}
 	}
+
 	return slices.DeleteFunc(auditEntries, func(d record.AuditEntry) bool { return len(d.Changes) == 0 }), nil
 }
 

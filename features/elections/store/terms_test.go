@@ -36,11 +36,13 @@ func electionOf(t *testing.T, b bundle, community string, end procedure.CaseStat
 		v.N = i + 1
 		require.NoError(t, b.OpenBallot(t.Context(), c.Case, v))
 	}
+
 	if end != "" {
 		s.Add(procedure.CaseClosed, procedure.SystemEngine, "", procedure.Closed{
 			Outcome: procedure.Outcome{State: end},
 		})
 	}
+
 	storetest.AppendAll(t, b.Bundle, s)
 	return c.Case
 }

@@ -53,14 +53,17 @@ func (w *Writer) BringElectorate(
 	if len(voters) == 0 {
 		return v, db.Invalid(electorate.CodeEmpty, "名单上没有人")
 	}
+
 	first := rollRow{CaseNumber: number, District: p.District, Community: p.Community, Day: p.Day}
 	if err := db.Once(w.db.Write(ctx), "case_number").Create(&first).Error; err != nil {
 		return v, fmt.Errorf("begin a voters' roll: %w", err)
 	}
+
 	err := w.changeRoll(ctx, number, func(tx *gorm.DB, row *rollRow) error {
 		if row.Settled {
 			return rollSettledError()
 		}
+
 		v.Fingerprint, v.Voters = electorate.Fingerprint(voters), len(voters)
 		latest, err := readNewestVersion(tx, *row)
 		if err != nil {
@@ -70,6 +73,7 @@ func (w *Writer) BringElectorate(
 			v, err = latest.version()
 			return err
 		}
+
 		row.District = p.District
 		row.Community = p.Community
 		row.Day = p.Day
@@ -78,6 +82,7 @@ func (w *Writer) BringElectorate(
 		if err != nil {
 			return fmt.Errorf("end the former version: %w", err)
 		}
+
 		people, err := w.rolls.Roll(tx, number)
 		if err != nil {
 			return err
@@ -85,9 +90,11 @@ func (w *Writer) BringElectorate(
 		if err := people.DropTexts(tx); err != nil { // the newest version is searched
 			return err
 		}
+
 		row.LastNo = len(voters)
 		return insertVersion(tx, people, row, voters, v)
 	})
+
 	return v, err
 }
 
@@ -121,6 +128,7 @@ func insertVersion(
 			return fmt.Errorf("store voters: %w", err)
 		}
 	}
+
 	row.Version, row.Voters = v.Version, v.Voters
 	stored := versionRow{
 		CaseNumber:  row.CaseNumber,
@@ -131,6 +139,7 @@ func insertVersion(
 		ByName:      v.By,
 		At:          db.Micros(v.At),
 	}
+
 	if err := db.CheckText(v.Why, v.By); err != nil {
 		return err
 	}
@@ -147,6 +156,7 @@ func (w *Writer) CorrectElectorate(
 		if row.Settled && !v.BeforePoll {
 			return rollSettledError()
 		}
+
 		v.Version = row.Version + 1
 		for _, no := range strike {
 			done := tx.Model(&voterRow{}).Where("case_number = ? AND no = ? AND until = 0", number, no).
@@ -157,6 +167,7 @@ func (w *Writer) CorrectElectorate(
 				return err
 			}
 		}
+
 		more = slices.Clone(more)
 		for i := range more {
 			more[i].No = ""
@@ -173,6 +184,7 @@ func (w *Writer) appendVoters(tx *gorm.DB, row *rollRow, more []electorate.Elect
 	if err := tx.Where("case_number = ? AND until = 0", row.CaseNumber).Order("no").Find(&rows).Error; err != nil {
 		return fmt.Errorf("read the voters' roll: %w", err)
 	}
+
 	people, err := w.rolls.Roll(tx, row.CaseNumber)
 	if err != nil {
 		return err
@@ -181,6 +193,7 @@ func (w *Writer) appendVoters(tx *gorm.DB, row *rollRow, more []electorate.Elect
 	if err != nil {
 		return err
 	}
+
 	for i, added := range more {
 		if at := slices.IndexFunc(voters, func(o electorate.Elector) bool { return o.Same(added.Prints) }); at >= 0 {
 			return db.Conflict(electorate.CodePerson, "%s已在名单上：第 %s 号", added.Name, voters[at].No)
@@ -192,6 +205,7 @@ func (w *Writer) appendVoters(tx *gorm.DB, row *rollRow, more []electorate.Elect
 		}
 		voters = append(voters, more[i])
 	}
+
 	if len(voters) == 0 {
 		return db.Invalid(electorate.CodeEmpty, "这样名单上就没有人了")
 	}

@@ -32,6 +32,7 @@ func (h *Handlers) loadPoll(ctx context.Context, number string) (loadedPoll, err
 	if err != nil {
 		return loadedPoll{}, err
 	}
+
 	of, _ := h.Cases.Procedure(kase.Kind)
 	m := loadedPoll{kase: kase, proc: of}
 	if m.poll, err = h.Store.Poll(ctx, number); err != nil {
@@ -40,12 +41,14 @@ func (h *Handlers) loadPoll(ctx context.Context, number string) (loadedPoll, err
 	if m.who, err = h.Access.ForCase(ctx, access.From(ctx), number); err != nil {
 		return loadedPoll{}, err
 	}
+
 	units := m.who.Units()
 	seats := m.who.Seats(kase.Kind)
 	if m.actor, m.isOrganiser = access.FindVoteActor(seats, of.Organisers, m.poll.Unit, units); m.isOrganiser {
 		m.canEnter = true
 		return m, nil
 	}
+
 	m.actor, m.canEnter = access.FindVoteActor(seats, access.Enterers(of), m.poll.Unit, units)
 	return m, nil
 }
@@ -87,6 +90,7 @@ func (h *Handlers) loadForPostOrNamed(
 	if procedure.AsError(refusal) == nil {
 		return m, refusal
 	}
+
 	who := access.From(ctx)
 	p, err := h.Store.Poll(ctx, number)
 	if err != nil && procedure.AsError(err) == nil {
@@ -95,6 +99,7 @@ func (h *Handlers) loadForPostOrNamed(
 	if !isNamed(p, who.User.ID) {
 		return m, refusal
 	}
+
 	kase, err := h.Reader.Case(ctx, access.Everything, number)
 	of, _ := h.Cases.Procedure(kase.Kind)
 	return loadedPoll{kase: kase, proc: of, poll: p, actor: who.Actor()}, err

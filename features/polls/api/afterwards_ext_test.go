@@ -31,10 +31,12 @@ func TestResidentsReadWhatBecameOfAPassedVote(t *testing.T) {
 		for _, no := range []string{"0001", "0002", "0003", "0004", "0005", "0006", "0007", "0008", "0009"} {
 			w.Votes(no, ballot.Yes)
 		}
+
 		require.Empty(t, open(w.Client(), code).Poll.Afterwards)
 		w.Counted()
 		_, err := w.Activities.FinishPoll(t.Context(), servertest.PollNumber)
 		require.NoError(t, err)
+
 		if c.meeting != "" {
 			w.Record(servertest.PollNumber, procedure.NoticePosted, procedure.Posted{
 				Notice: "n1",
@@ -42,6 +44,7 @@ func TestResidentsReadWhatBecameOfAPassedVote(t *testing.T) {
 				Text:   c.meeting,
 			})
 		}
+
 		if c.end.State != "" {
 			w.Record(servertest.PollNumber, procedure.CaseClosed, procedure.Closed{Outcome: c.end})
 		}

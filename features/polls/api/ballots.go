@@ -51,20 +51,24 @@ func (h *Handlers) buildBallotsPage(ctx context.Context, poll ballot.Poll) (any,
 	if !hasBallotList(poll) {
 		return nil, htmlpage.Message{Status: http.StatusNotFound, Title: "票表还没有公布", Text: "计票以后在这里查看。"}
 	}
+
 	read := func(after string, limit int) ([]ballot.CountedVoter, error) {
 		return h.Store.CountedVoters(ctx, poll.Number, after, limit)
 	}
+
 	page := ballotsPage{
 		Poll:   poll,
 		Back:   urlpath.PublicPage(poll.Number),
 		ByArea: poll.Options.Counting == rules.ByOwner,
 	}
+
 	lists, err := ballot.BuildLists(read, false, func(v ballot.ListedVoter) {
 		page.Voters = append(page.Voters, listedVoter{Masked: v.Masked, Area: v.Area, Voted: v.Sealed != ""})
 	})
 	if err != nil {
 		return nil, err
 	}
+
 	page.Total = len(lists.Ballots)
 	for _, c := range []ballot.Choice{ballot.Yes, ballot.No, ballot.Abstain} {
 		cast := castBallots{Choice: c.Label()}
@@ -75,6 +79,7 @@ func (h *Handlers) buildBallotsPage(ctx context.Context, poll ballot.Poll) (any,
 		}
 		page.Cast = append(page.Cast, cast)
 	}
+
 	return page, nil
 }
 

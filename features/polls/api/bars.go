@@ -53,6 +53,7 @@ func publicBars(r ballot.Result) []ResultBar {
 	if !r.AreasWithheld || len(bars) < 2 {
 		return bars
 	}
+
 	area, all := ResultBar{Name: bars[1].Name}, r.Totals.All.Area
 	for _, t := range r.Verdict.Tests {
 		switch {
@@ -79,6 +80,7 @@ func publicBars(r ballot.Result) []ResultBar {
 			}
 		}
 	}
+
 	return []ResultBar{bars[0], area}
 }
 
@@ -100,6 +102,7 @@ func newBar(v rules.Verdict, m rules.Measure) ResultBar {
 	if m == rules.Area {
 		b.Name, amount = b.Name+"（平方米）", formatArea
 	}
+
 	all, drawn := m.In(t.All), int64(0)
 	add := func(part, name string, n int64) {
 		b.Parts = append(b.Parts, BarPart{
@@ -111,6 +114,7 @@ func newBar(v rules.Verdict, m rules.Measure) ResultBar {
 		})
 		drawn += n
 	}
+
 	add("yes", "同意", m.In(t.Yes))
 	followers := int64(0) // non-voters who count as agreeing
 	for _, test := range v.Tests {
@@ -122,6 +126,7 @@ func newBar(v rules.Verdict, m rules.Measure) ResultBar {
 		}
 		b.Tests = append(b.Tests, newBarTest(test, t))
 	}
+
 	if followers > 0 {
 		add("follows", "未表决，按多数计入同意", followers)
 	}
@@ -133,6 +138,7 @@ func newBar(v rules.Verdict, m rules.Measure) ResultBar {
 	if all > drawn {
 		add("silent", "未表决", all-drawn)
 	}
+
 	return b
 }
 

@@ -37,6 +37,7 @@ func (h *Handlers) findBlockers(
 			return nil, err
 		}
 	}
+
 	return blocked, nil
 }
 

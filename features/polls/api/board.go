@@ -24,15 +24,23 @@ func (h *Handlers) Board(ctx context.Context, in *PollPath) (*rest.Reply[Board],
 	if err != nil {
 		return nil, err
 	}
+
 	poll, err := h.withVotingWindow(ctx, loaded.kase.Kind, loaded.poll)
 	if err != nil {
 		return nil, err
 	}
 	loaded.poll.Opens = poll.Opens
-	board := Board{Poll: redactCertified(poll, loaded.who.User.ID), Now: h.Clock.Now(), May: loaded.rights(), Secrecy: loaded.secrecy()}
+
+	board := Board{
+		Poll:    redactCertified(poll, loaded.who.User.ID),
+		Now:     h.Clock.Now(),
+		May:     loaded.rights(),
+		Secrecy: loaded.secrecy(),
+	}
 	if board.Notice, err = poll.Rule.Notice(poll.Options.Counting); err != nil {
 		return nil, err
 	}
+
 	channels, err := h.Store.Channels(ctx, poll.Number)
 	if err != nil {
 		return nil, err
@@ -41,6 +49,7 @@ func (h *Handlers) Board(ctx context.Context, in *PollPath) (*rest.Reply[Board],
 		board.Channels = append(board.Channels, ChannelCount{Channel: c, Label: c.Label(), Ballots: channels[c]})
 		board.Turnout.Ballots += channels[c]
 	}
+
 	if board.Cells, err = h.loadCells(ctx, poll, loaded.canReadRoll()); err != nil {
 		return nil, err
 	}
@@ -48,31 +57,37 @@ func (h *Handlers) Board(ctx context.Context, in *PollPath) (*rest.Reply[Board],
 	if err != nil {
 		return nil, err
 	}
+
 	board.Turnout.fill(poll, totals)
 	board.Canvassers, board.Enterers = poll.Canvassers, poll.Enterers
 	if board.Sheets, err = h.Store.SheetCounts(ctx, poll.Number); err != nil {
 		return nil, err
 	}
+
 	if loaded.isOrganiser {
 		if board.Days, err = h.previewVotingDays(ctx, loaded.kase.Kind, poll); err != nil {
 			return nil, err
 		}
 	}
+
 	stands := pollStanding{poll: poll, totals: totals, channels: channels}
 	stands.poll.Hidden = poll.Hidden || board.Secrecy.Restricted
 	if board.Forecast, err = stands.forecast(); err != nil {
 		return nil, err
 	}
+
 	if board.Forecast != nil {
 		board.Totals = &totals
 	}
 	if board.Measures, err = stands.measures(); err != nil {
 		return nil, err
 	}
+
 	board.Left = windowLeft(poll, board.Now)
 	if board.Prospects, err = h.assessProspects(ctx, stands); err != nil {
 		return nil, err
 	}
+
 	if board.May.People {
 		if board.Letters, err = h.Store.LetterRuns(ctx, poll.Number, shownLetterRuns); err != nil {
 			return nil, err
@@ -81,6 +96,7 @@ func (h *Handlers) Board(ctx context.Context, in *PollPath) (*rest.Reply[Board],
 			return nil, err
 		}
 	}
+
 	if board.Gaps, err = h.loadGaps(ctx, poll); err != nil {
 		return nil, err
 	}
@@ -93,6 +109,7 @@ func (h *Handlers) Board(ctx context.Context, in *PollPath) (*rest.Reply[Board],
 	if err := h.addGuidance(ctx, loaded.kase.Kind, &board); err != nil {
 		return nil, err
 	}
+
 	if board.Secrecy.Restricted {
 		board.removeNonPublic()
 	}
@@ -106,6 +123,7 @@ func (h *Handlers) addGuidance(ctx context.Context, kind procedure.Kind, b *Boar
 	if err != nil {
 		return err
 	}
+
 	versions, err := h.Store.RollVersions(ctx, b.Poll.Number)
 	if err != nil {
 		return err
@@ -114,6 +132,7 @@ func (h *Handlers) addGuidance(ctx context.Context, kind procedure.Kind, b *Boar
 	if err != nil {
 		return err
 	}
+
 	var imported *time.Time
 	if len(versions) > 0 {
 		imported = &versions[0].At
@@ -183,6 +202,7 @@ func suppressSmallCells(cells []ballot.Cell) {
 			bySize = append(bySize, &cells[i])
 		}
 	}
+
 	slices.SortStableFunc(bySize, func(a, b *ballot.Cell) int { return cmp.Compare(a.Ballots, b.Ballots) })
 	sum := int64(0)
 	for _, c := range bySize {
@@ -211,15 +231,18 @@ func mergeCells(cells []ballot.Cell) []ballot.Cell {
 			large = append(large, c)
 		}
 	}
+
 	if len(small) == 0 {
 		return large
 	}
+
 	if voters < ballot.SmallCell && len(large) > 0 {
 		least := slices.MinFunc(large, func(a, b ballot.Cell) int { return cmp.Compare(a.Voters, b.Voters) })
 		small = append(small, least)
 		large = slices.DeleteFunc(large, func(c ballot.Cell) bool { return c.Building == least.Building })
 		slices.SortFunc(small, func(a, b ballot.Cell) int { return compareBuildings(a.Building, b.Building) })
 	}
+
 	return append(large, sumCells(small))
 }
 
@@ -246,12 +269,14 @@ func buildingNames(names []string) string {
 	if len(names) == 1 {
 		return names[0]
 	}
+
 	const most = 8 // that a chart has room for
 	more := ""
 	if len(names) > most {
 		more = fmt.Sprintf("等 %d 栋", len(names))
 		names = names[:most]
 	}
+
 	numbers := make([]string, len(names))
 	for i, n := range names {
 		numbers[i] = strings.TrimSpace(strings.TrimSuffix(n, "号楼"))
@@ -259,6 +284,7 @@ func buildingNames(names []string) string {
 			return strings.Join(names, "、") + more
 		}
 	}
+
 	return strings.Join(numbers, "、") + " 号楼" + more
 }
 

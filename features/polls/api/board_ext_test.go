@@ -27,6 +27,7 @@ func TestBoard(t *testing.T) {
 	require.Equal(t, "16.66%", b.Turnout.AreaPercent)
 	require.Equal(t, rules.Weight{Heads: 2, Area: 16_000}, b.Turnout.Cast)
 	require.Equal(t, []int64{1, 1, 0}, []int64{b.Channels[0].Ballots, b.Channels[1].Ballots, b.Channels[2].Ballots})
+
 	one := rules.Weight{Heads: 1, Area: 8_000}
 	require.Equal(t, rules.Totals{
 		Counting: rules.ByOwner,
@@ -49,6 +50,7 @@ func TestCertaintyOnlyOfFinalBallots(t *testing.T) {
 		web.Votes(no, ballot.No)
 		paper.Hands(no, ballot.No)
 	}
+
 	for name, c := range map[string]struct {
 		w       *pollstest.Voting
 		certain bool
@@ -57,6 +59,7 @@ func TestCertaintyOnlyOfFinalBallots(t *testing.T) {
 		require.Equal(t, rules.WillFail, f.Prospect, name)
 		require.Equal(t, c.certain, f.Certain, name)
 	}
+
 	revisable.Ends()
 	require.True(t, board(revisable, "director").Forecast.Certain, "after the close nothing changes")
 }

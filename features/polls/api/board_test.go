@@ -42,6 +42,7 @@ func TestSmallCellsAreMerged(t *testing.T) {
 		}
 		require.Equal(t, c.want, got)
 	}
+
 	nine := make([]ballot.Cell, 0, 9)
 	for _, b := range []string{"1", "2", "3", "4", "5", "6", "7", "8", "9"} {
 		nine = append(nine, cell(b, 2))
@@ -88,6 +89,7 @@ func TestQuietCellsProperties(t *testing.T) {
 		for i, n := range sizes {
 			cells[i], all = ballot.Cell{Ballots: n, Yes: rules.Weight{Heads: n}}, all+n
 		}
+
 		suppressSmallCells(cells)
 		for i, c := range cells {
 			switch {
@@ -97,6 +99,7 @@ func TestQuietCellsProperties(t *testing.T) {
 				r.Fatalf("%d ballots are told: %v", sizes[i], sizes)
 			}
 		}
+
 		if hidden > 0 && hidden < ballot.SmallCell && all >= ballot.SmallCell {
 			r.Fatalf("%d hidden ballots of %v can be found by subtraction", hidden, sizes)
 		}
@@ -114,6 +117,7 @@ func TestMergedCellsProperties(t *testing.T) {
 			in = append(in, cell(string(rune('A'+i)), n))
 			voters += n
 		}
+
 		var sum ballot.Cell
 		for _, c := range mergeCells(in) {
 			if c.Voters < ballot.SmallCell && voters >= ballot.SmallCell {
@@ -122,6 +126,7 @@ func TestMergedCellsProperties(t *testing.T) {
 			sum.Voters, sum.All.Area, sum.Yes.Heads =
 				sum.Voters+c.Voters, sum.All.Area+c.All.Area, sum.Yes.Heads+c.Yes.Heads
 		}
+
 		if sum.Voters != voters || sum.All.Area != voters*100 || sum.Yes.Heads != int64(len(sizes)) {
 			r.Fatalf("lost: %+v", sum)
 		}

@@ -22,6 +22,7 @@ func (h *Handlers) completeBrief(ctx context.Context, kase record.Case, stage st
 	if err != nil {
 		return err
 	}
+
 	result := m.poll.Result
 	if stage == "" || m.secrecy().Restricted {
 		result = m.poll.PublicResult()
@@ -35,6 +36,7 @@ func (h *Handlers) completeBrief(ctx context.Context, kase record.Case, stage st
 	if stage == polling.RulingStage {
 		warnOfPublishedGround(b)
 	}
+
 	board := "/polls/" + url.PathEscape(kase.Number)
 	switch {
 	case slices.Contains([]string{"roll", "roll-objections"}, stage):
@@ -44,6 +46,7 @@ func (h *Handlers) completeBrief(ctx context.Context, kase record.Case, stage st
 	case stage == "settle", stage == polling.RulingStage:
 		b.AddLink("收到的异议", "%s?tab=objections", board)
 	}
+
 	if stage == "roll-objections" {
 		return h.warnOfUncorrectedRoll(ctx, kase.Number, b)
 	}
@@ -71,6 +74,7 @@ func addResult(b *procedure.Brief, r ballot.Result) {
 			}, t.Fraction(counting), least)
 		}
 	}
+
 	b.AddTable(tests)
 	choices := procedure.BriefTable{
 		Columns: []procedure.BriefColumn{
@@ -78,6 +82,7 @@ func addResult(b *procedure.Brief, r ballot.Result) {
 			{Title: measureTitle(counting, rules.Heads), Numeric: true},
 		},
 	}
+
 	if r.Totals.All.Area > 0 && !r.AreasWithheld {
 		choices.Columns = append(choices.Columns, procedure.BriefColumn{Title: "面积（平方米）", Numeric: true})
 	}
@@ -91,6 +96,7 @@ func addResult(b *procedure.Brief, r ballot.Result) {
 	if r.Verdict.Warning != "" {
 		b.Findings.Warn("poll.rule", "", "%s", r.Verdict.Warning)
 	}
+
 	for _, condition := range r.Verdict.Conditions {
 		b.Findings.Warn("poll.condition", "", "票数以外还须具备：%s", condition)
 	}

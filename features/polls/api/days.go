@@ -32,6 +32,7 @@ func (h *Handlers) previewVotingDays(ctx context.Context, kind procedure.Kind, p
 	if p.State != ballot.Preparing || p.Opens != nil || p.Platform != "" {
 		return nil, nil
 	}
+
 	schedule, cal, err := h.loadSchedule(ctx, kind, p.Number)
 	if err != nil || cal == nil {
 		return nil, err
@@ -40,11 +41,13 @@ func (h *Handlers) previewVotingDays(ctx context.Context, kind procedure.Kind, p
 	if err != nil {
 		return nil, err
 	}
+
 	schedule.Days = p.Days
 	chosen, err := schedule.From(cal, h.Clock.Now())
 	if err != nil || chosen.Voting == nil {
 		return nil, err
 	}
+
 	return &DaysView{
 		First:    chosen.Notice.Day.AddDays(1),
 		Last:     chosen.Voting.Day,
@@ -78,6 +81,7 @@ func (h *Handlers) ChooseDays(ctx context.Context, in *rest.CaseBody[DaysInput])
 	if err != nil {
 		return nil, err
 	}
+
 	p, err := h.withVotingWindow(ctx, m.kase.Kind, m.poll)
 	if err != nil {
 		return nil, err
@@ -86,6 +90,7 @@ func (h *Handlers) ChooseDays(ctx context.Context, in *rest.CaseBody[DaysInput])
 	if err != nil {
 		return nil, err
 	}
+
 	days := procedure.VotingDays(in.Body)
 	switch {
 	case now == nil:
@@ -98,5 +103,6 @@ func (h *Handlers) ChooseDays(ctx context.Context, in *rest.CaseBody[DaysInput])
 	case calendar.DateOf(h.Clock.Now()).DaysUntil(days.Last) > maxDaysAhead:
 		return nil, procedure.Invalidf("poll.days", "最后一天在一年以后，请核对年份。")
 	}
+
 	return &rest.Done{}, h.Store.ChooseDays(ctx, in.Number, days)
 }

@@ -54,27 +54,32 @@ func (h *Handlers) Door(ctx context.Context, in *PollPath) (*rest.Reply[DoorView
 	if err != nil {
 		return nil, err
 	}
+
 	p, me := m.poll, m.actor.User
 	v := newDoorView(p)
 	witnesses, err := h.loadPostsAndNamed(ctx, m, m.poll.Canvassers)
 	if err != nil {
 		return nil, err
 	}
+
 	for _, u := range witnesses {
 		if u.ID != me {
 			v.Witnesses = append(v.Witnesses, ballot.Canvasser{User: u.ID, Name: u.Name})
 		}
 	}
+
 	sheets, err := h.Store.WaitingSheets(ctx, p.Number, maxSearchedSheets)
 	if err != nil {
 		return nil, err
 	}
+
 	for _, s := range sheets {
 		if nextDoorEnterer(s.Sheet) == me ||
 			(s.State == ballot.SheetDifferent && s.Channel == ballot.Door && s.First.By == me) {
 			v.Waiting = append(v.Waiting, s.Voter)
 		}
 	}
+
 	return rest.Answer(v), nil
 }
 
@@ -97,6 +102,7 @@ func (h *Handlers) loadPostsAndNamed(
 	if err != nil {
 		return nil, err
 	}
+
 	var filters []record.UserFilter
 	for unit := range strings.FieldsFuncSeq(units[m.poll.Unit].Path, func(r rune) bool { return r == '/' }) {
 		filters = append(filters, record.UserFilter{Unit: unit, InUse: true})
@@ -104,6 +110,7 @@ func (h *Handlers) loadPostsAndNamed(
 	for _, c := range named {
 		filters = append(filters, record.UserFilter{ID: c.User, InUse: true})
 	}
+
 	enters := func(p record.Post) bool { return access.Serves(p, access.Enterers(m.proc), m.poll.Unit, units) }
 	var witnesses []record.User
 	for _, f := range filters {
@@ -118,6 +125,7 @@ func (h *Handlers) loadPostsAndNamed(
 			}
 		}
 	}
+
 	return witnesses, nil
 }
 
@@ -138,10 +146,12 @@ func (h *Handlers) CastAtDoor(ctx context.Context, in *rest.CaseBody[DoorInput])
 	if err != nil {
 		return nil, err
 	}
+
 	files, err := h.Cases.UsableFiles(ctx, ballot.AttachmentIDs(in.Body.Files, in.Body.Signed))
 	if err != nil {
 		return nil, err
 	}
+
 	var witness procedure.Actor
 	if in.Body.Witness != "" || in.Body.WitnessUser != "" { // otherwise it is the witness who confirms
 		if !slices.ContainsFunc(files, isPicture) {
@@ -151,6 +161,7 @@ func (h *Handlers) CastAtDoor(ctx context.Context, in *rest.CaseBody[DoorInput])
 			return nil, err
 		}
 	}
+
 	sheet, receipt, err := h.enterSheet(ctx, m, ballot.Cast{
 		Number:   in.Number,
 		Voter:    in.Body.Voter,
@@ -168,6 +179,7 @@ func (h *Handlers) CastAtDoor(ctx context.Context, in *rest.CaseBody[DoorInput])
 	if err != nil {
 		return nil, err
 	}
+
 	if witness.User != "" && sheet.Waiting() {
 		h.notifyWitness(ctx, m, witness, sheet.Voter)
 	}
@@ -175,6 +187,7 @@ func (h *Handlers) CastAtDoor(ctx context.Context, in *rest.CaseBody[DoorInput])
 	if receipt != nil {
 		out.ReceiptView = h.receiptView(ctx, *receipt)
 	}
+
 	return rest.Answer(out), nil
 }
 
@@ -187,10 +200,12 @@ func (h *Handlers) findWitness(ctx context.Context, m loadedPoll, in DoorInput) 
 	if named(access.From(ctx).User) {
 		return procedure.Actor{}, procedure.Invalidf("poll.witness", "见证人不能是录入人自己。")
 	}
+
 	users, err := h.loadPostsAndNamed(ctx, m, m.poll.Canvassers)
 	if err != nil {
 		return procedure.Actor{}, err
 	}
+
 	users = slices.DeleteFunc(users, func(u record.User) bool { return !named(u) })
 	switch len(users) {
 	case 0:
@@ -200,6 +215,7 @@ func (h *Handlers) findWitness(ctx context.Context, m loadedPoll, in DoorInput) 
 	case 1:
 		return procedure.Actor{User: users[0].ID, Name: users[0].Name}, nil
 	}
+
 	return procedure.Actor{Name: in.Witness}, nil
 }
 

@@ -50,6 +50,7 @@ func (h *Handlers) listCaseDuties(ctx context.Context, kase record.Case) ([]awai
 	if of, _ := h.Cases.Procedure(kase.Kind); of.Board != procedure.Polls || !kase.State.Open() {
 		return nil, nil
 	}
+
 	p, err := h.Store.Poll(ctx, kase.Number)
 	if procedure.IsNotFound(err) {
 		return nil, nil
@@ -57,6 +58,7 @@ func (h *Handlers) listCaseDuties(ctx context.Context, kase record.Case) ([]awai
 	if err != nil {
 		return nil, err
 	}
+
 	letters, err := h.listLetterDuties(ctx, kase, p)
 	if err != nil {
 		return nil, err
@@ -73,6 +75,7 @@ func (h *Handlers) listLetterDuties(ctx context.Context, kase record.Case, p bal
 	if !isPrintable(p) || p.Opens == nil {
 		return nil, nil
 	}
+
 	unprinted, err := h.Store.CountUnprinted(ctx, p.Number)
 	if err != nil || unprinted == 0 {
 		return nil, err
@@ -81,17 +84,20 @@ func (h *Handlers) listLetterDuties(ctx context.Context, kase record.Case, p bal
 	if err != nil {
 		return nil, err
 	}
+
 	announced := kase.StartedAt
 	for _, n := range notices {
 		if n.From.After(announced) && !n.From.After(*p.Opens) {
 			announced = n.From
 		}
 	}
+
 	printer, err := h.findPrinter(ctx, kase)
 	if err != nil {
 		return nil, err
 	}
 	first := calendar.DateOf(*p.Opens)
+
 	return []awaited.Duty{{
 		Key:         "poll/" + p.Number + "/letters",
 		Title:       "打印投票口令信",
@@ -131,6 +137,7 @@ func (h *Handlers) listResumptionDuties(ctx context.Context, kase record.Case, p
 	if !p.Held {
 		return nil, nil
 	}
+
 	gaps, err := h.Store.Gaps(ctx, p.Number)
 	if err != nil || len(gaps) == 0 {
 		return nil, err
@@ -139,6 +146,7 @@ func (h *Handlers) listResumptionDuties(ctx context.Context, kase record.Case, p
 	if err != nil {
 		return nil, err
 	}
+
 	found := gaps[len(gaps)-1].Found
 	return []awaited.Duty{{
 		Key:      "poll/" + p.Number + "/gap/" + found.UTC().Format(time.RFC3339),
@@ -162,16 +170,19 @@ func (h *Handlers) listEntryDuties(
 	if err != nil || len(requests) == 0 {
 		return nil, err
 	}
+
 	tasks, err := h.Reader.CaseTasks(ctx, p.Number)
 	if err != nil {
 		return nil, err
 	}
+
 	tasks = slicex.Filter(tasks, func(t record.Task) bool {
 		return t.Stage == procedure.SecondEntryStage && t.Unfinished()
 	})
 	if err := h.Cases.Lists.FillExpected(ctx, tasks); err != nil {
 		return nil, err
 	}
+
 	for _, r := range requests {
 		asksHim := func(t record.Task) bool { return r.of.holds(t.Holder) }
 		since := slices.MinFunc(slicex.Map(r.sheets, lastEntryTime), time.Time.Compare)
@@ -187,6 +198,7 @@ func (h *Handlers) listEntryDuties(
 			Announced: r.isAnnounced(),
 			Task:      slicex.First(tasks, asksHim).ID,
 		}
+
 		d.Unreported = len(tasks) > 0 && d.Task == "" // the delay is reported once, as that of the task
 		if slices.ContainsFunc(r.sheets, func(s ballot.Sheet) bool { return s.State == ballot.SheetDifferent }) {
 			d.Title = "核对两遍不一致的票，再录一遍"
@@ -195,8 +207,10 @@ func (h *Handlers) listEntryDuties(
 			d.Case = kase
 			d.Holders = []procedure.Holder{r.of.byName}
 		}
+
 		duties = append(duties, d)
 	}
+
 	return duties, nil
 }
 
@@ -222,6 +236,7 @@ func (h *Handlers) listCertificateDuties(ctx context.Context, kase record.Case, 
 	if p.Imported == nil || p.Imported.Second != "" {
 		return nil, nil
 	}
+
 	staff, err := h.loadEntryStaff(ctx, kase, p)
 	if err != nil {
 		return nil, err
@@ -230,6 +245,7 @@ func (h *Handlers) listCertificateDuties(ctx context.Context, kase record.Case, 
 	if err != nil {
 		return nil, err
 	}
+
 	task := slicex.First(tasks, record.Task.Unfinished)
 	d := awaited.Duty{
 		Key:    "poll/" + p.Number + "/certified",
@@ -239,9 +255,11 @@ func (h *Handlers) listCertificateDuties(ctx context.Context, kase record.Case, 
 		Except: []string{p.Imported.By},
 		Since:  cmp.Or(task.OpenedAt, kase.ChangedAt),
 	}
+
 	if task.Due != nil {
 		d.Day = calendar.DateOf(procedure.LastMoment(*task.Due))
 	}
+
 	of, _ := h.Cases.Procedure(kase.Kind)
 	for _, e := range staff.people {
 		posts := slicex.Filter(e.posts, func(post procedure.Holder) bool {
@@ -255,6 +273,7 @@ func (h *Handlers) listCertificateDuties(ctx context.Context, kase record.Case, 
 		}
 		d.Holders = record.AppendOnce(d.Holders, posts...)
 	}
+
 	if len(d.Holders) == 0 {
 		d.Holders = []procedure.Holder{staff.organiser}
 	}
@@ -273,19 +292,23 @@ func listHelperDuties(kase record.Case, p ballot.Poll, entries []awaited.Duty) (
 			Since:    kase.StartedAt,
 			Optional: true,
 		}
+
 		if !p.TakesSheets() {
 			d.Note = "表决还没有开始"
 		}
+
 		for _, person := range people {
 			leadsThere := func(e awaited.Duty) bool { return e.Page == page && e.Holders[0].User == person.User }
 			if !slices.ContainsFunc(entries, leadsThere) {
 				d.Holders = append(d.Holders, procedure.Holder{Unit: p.Unit, User: person.User, UserName: person.Name})
 			}
 		}
+
 		if len(d.Holders) > 0 {
 			duties = append(duties, d)
 		}
 	}
+
 	add("入户收票", doorPage(p.Number), p.Canvassers)
 	add("录票", paperPage(p.Number), p.Enterers)
 	return duties

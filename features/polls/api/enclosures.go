@@ -73,16 +73,19 @@ func (h *Handlers) loadNoticeFacts(ctx context.Context, p ballot.Poll) (NoticeFa
 	if err != nil {
 		return NoticeFacts{}, err
 	}
+
 	facts := NoticeFacts{
 		FrozenOn:   published.Frozen,
 		QueriesEnd: published.QueriesEnd,
 		Afterwards: describeAfterwards(p, published),
 	}
+
 	for _, enclosed := range published.Enclosures {
 		files, err := h.loadPublicFiles(ctx, p, enclosed)
 		if err != nil {
 			return facts, err
 		}
+
 		view := PublicEnclosure{
 			What:   enclosed.Notice.What,
 			Notice: enclosed.Notice.Notice,
@@ -90,6 +93,7 @@ func (h *Handlers) loadNoticeFacts(ctx context.Context, p ballot.Poll) (NoticeFa
 			Title:  identity.MaskCards(enclosed.Notice.Title),
 			Text:   identity.MaskCards(enclosed.Text),
 		}
+
 		for _, file := range files {
 			link := rest.Path(ctx, urlpath.API+"/public/polls/"+url.PathEscape(p.Number)+"/files/"+file.ID)
 			view.Files = append(view.Files, PublicFile{Name: identity.MaskCards(file.Name), Link: link})
@@ -98,6 +102,7 @@ func (h *Handlers) loadNoticeFacts(ctx context.Context, p ballot.Poll) (NoticeFa
 			facts.Enclosures = append(facts.Enclosures, view)
 		}
 	}
+
 	return facts, nil
 }
 
@@ -107,10 +112,12 @@ func (h *Handlers) DownloadPublicFile(ctx context.Context, in *publicFilePath) (
 	if err != nil {
 		return nil, err
 	}
+
 	published, err := h.loadPublished(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
+
 	for _, enclosed := range published.Enclosures {
 		files, err := h.loadPublicFiles(ctx, p, enclosed)
 		if err != nil {
@@ -120,6 +127,7 @@ func (h *Handlers) DownloadPublicFile(ctx context.Context, in *publicFilePath) (
 			return h.streamFile(ctx, files[i])
 		}
 	}
+
 	return nil, procedure.Errorf(procedure.NotFound, "attachment.not_found", "本次表决没有公开这个文件。")
 }
 

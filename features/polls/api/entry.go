@@ -19,10 +19,12 @@ func (h *Handlers) Sheets(ctx context.Context, in *sheetsInput) (*rest.Reply[rec
 	if err != nil {
 		return nil, err
 	}
+
 	sheets, err := h.Store.Sheets(ctx, in.Number, in.State, in.After, in.Limit+1)
 	if err != nil {
 		return nil, err
 	}
+
 	out := cutPage(sheets, in.Limit, func(s ballot.Sheet) string { return s.Voter })
 	out.Items = slices.Clone(out.Items)
 	for i, sheet := range out.Items {
@@ -30,6 +32,7 @@ func (h *Handlers) Sheets(ctx context.Context, in *sheetsInput) (*rest.Reply[rec
 			out.Items[i] = redactSheet(sheet, m.who.User.ID, hidesChoices(m.poll))
 		}
 	}
+
 	return rest.Answer(out), nil
 }
 
@@ -73,6 +76,7 @@ func (h *Handlers) EnterSheet(ctx context.Context, in *rest.CaseBody[SheetInput]
 	if _, err := h.Cases.UsableFiles(ctx, ballot.AttachmentIDs(in.Body.Files, in.Body.Signed)); err != nil {
 		return nil, err
 	}
+
 	sheet, receipt, err := h.enterSheet(ctx, m, ballot.Cast{
 		Number:    in.Number,
 		Voter:     in.Body.Voter,
@@ -89,6 +93,7 @@ func (h *Handlers) EnterSheet(ctx context.Context, in *rest.CaseBody[SheetInput]
 	if err != nil {
 		return nil, err
 	}
+
 	out := SheetResult{Sheet: redactSheet(sheet, m.actor.User, false)}
 	if receipt != nil {
 		out.Receipt = new(h.receiptView(ctx, *receipt))
@@ -150,6 +155,7 @@ func (h *Handlers) SaveCertified(
 		return nil, procedure.Invalidf("poll.counting", "本次表决按%s计票，认证结果的计票单位与此不同。",
 			m.poll.Options.Counting.Label())
 	}
+
 	c := ballot.Certified{
 		Platform: in.Body.Platform,
 		Document: in.Body.Document,
@@ -160,11 +166,13 @@ func (h *Handlers) SaveCertified(
 	if err := m.poll.Certify(&c); err != nil {
 		return nil, err
 	}
+
 	if old := m.poll.Imported; old == nil || old.File != c.File {
 		if _, err := h.Cases.UsableFiles(ctx, []string{c.File}); err != nil {
 			return nil, err
 		}
 	}
+
 	step := access.Step{Title: "录入认证结果", Case: in.Number, Unit: m.poll.Unit}
 	err = h.Access.WithTwoPeople(ctx, step, func(ctx context.Context) error {
 		return h.Store.SaveCertified(ctx, in.Number, c)
@@ -172,6 +180,7 @@ func (h *Handlers) SaveCertified(
 	if err != nil {
 		return nil, err
 	}
+
 	p, err := h.Store.Poll(ctx, in.Number)
 	if err != nil {
 		return nil, err

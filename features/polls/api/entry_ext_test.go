@@ -109,12 +109,14 @@ func TestCertifiedByTwo(t *testing.T) {
 	n := "/polls/" + servertest.PollNumber + "/certified"
 	theirs := strings.Replace(servertest.Certificate, `"p1"`, `"p2"`, 1)
 	director, street := w.As("director"), w.As("street")
+
 	servertest.RefusedWith(t,
 		director.Do(http.MethodPost, n,
 			strings.Replace(servertest.Certificate, `"counting":"owner"`, `"counting":"household"`, 1)),
 		422,
 		"poll.counting",
 	)
+
 	servertest.RefusedWith(t, director.Do(http.MethodPost, n, theirs), 422, "attachment.unknown")
 	require.Empty(t,
 		servertest.Read[ballot.Certified](t, director.Do(http.MethodPost, n, servertest.Certificate)).Second)
@@ -124,11 +126,13 @@ func TestCertifiedByTwo(t *testing.T) {
 	)
 	require.Len(t, w.DutiesOf("street"), 1)
 	require.Empty(t, w.DutiesOf("director"))
+
 	servertest.RefusedWith(t, street.Do(http.MethodPost, n, strings.Replace(theirs, `"heads":9`, `"heads":8`, 1)), 409,
 		ballot.CodeResult)
 	require.NotZero(t, board(w, "director").Poll.Imported.Totals.Yes)
 	require.Zero(t, board(w, "street").Poll.Imported.Totals.Yes,
 		"the second person reads the certificate, not the first entry")
+
 	c := servertest.Read[ballot.Certified](t, street.Do(http.MethodPost, n, theirs))
 	require.Equal(t, []string{"director", "street", "p1"}, []string{c.By, c.Second, c.File})
 	require.Empty(t, w.DutiesOf("street"))
@@ -144,11 +148,13 @@ func TestCertifiedFitsTheRoll(t *testing.T) {
 	own := strings.Replace(servertest.Certificate, `"all":{"heads":12,"area":96000}`,
 		`"all":{"heads":9,"area":72000}`, 1)
 	require.NotEqual(t, servertest.Certificate, own)
+
 	servertest.RefusedWith(t,
 		director.Do(http.MethodPost, n, strings.Replace(own, `"yes":{"heads":9`, `"yes":{"heads":13`, 1)),
 		422,
 		rules.CodeConsentImpossible,
 	)
+
 	servertest.RefusedWith(t, director.Do(http.MethodPost, n, strings.Replace(servertest.Certificate, "市业主", "别的", 1)),
 		422, ballot.CodeResult)
 	require.Equal(t, rules.Weight{Heads: 12, Area: 96_000},
@@ -299,6 +305,7 @@ func TestObjectionsNameNobodyToOthers(t *testing.T) {
 	t.Parallel()
 	w := pollstest.Preparing(t)
 	n := "/polls/" + servertest.PollNumber
+
 	o := servertest.Read[ballot.Objection](t,
 		w.As("director").Do(http.MethodPost, n+"/objections", `{"about":"roll","who":"示例-业主甲","text":"面积不对"}`))
 	require.Equal(t,
@@ -308,11 +315,13 @@ func TestObjectionsNameNobodyToOthers(t *testing.T) {
 	)
 	require.Equal(t, "示例-业主甲",
 		servertest.Read[pollapi.RollView](t, w.As("director").Do(http.MethodGet, n+"/roll", nil)).Objections[0].Who)
+
 	for _, path := range []string{n + "/objections?about=roll", n + "/roll"} {
 		r := w.As("operator").Do(http.MethodGet, path, nil)
 		require.Contains(t, r.Body.String(), "面积不对")
 		require.NotContains(t, r.Body.String(), "业主甲")
 	}
+
 	require.Equal(t, 204,
 		w.As("director").Do(http.MethodPost, n+"/objections/"+o.ID+"/answer", `{"answer":"已核对","upheld":true}`).Code)
 	answered, err := w.Polls.Objections(t.Context(), servertest.PollNumber, "roll")
@@ -336,6 +345,7 @@ func TestPagesOfVoters(t *testing.T) {
 			break
 		}
 	}
+
 	require.Len(t, seen, 12)
 	require.Equal(t, "0012", seen[11])
 	r := c.Do(http.MethodGet, "/polls/roll-template?counting=household&format=xlsx", nil)

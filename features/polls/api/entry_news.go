@@ -32,6 +32,7 @@ func (h *Handlers) notifyLateEntry(ctx context.Context, kase record.Case, p ball
 	if !hasLateEntry(p) || !h.Clock.Now().Before(*p.EntryUntil) {
 		return nil
 	}
+
 	compose := func(occasion string, to procedure.Holder, page string) notify.Message {
 		message := h.newMessage(kase, occasion, to)
 		message.Subject = "已收到的票还可以录入"
@@ -40,11 +41,13 @@ func (h *Handlers) notifyLateEntry(ctx context.Context, kase record.Case, p ball
 		message.Page = page
 		return message
 	}
+
 	messages := []notify.Message{compose("entry", organiserOf(kase), entryPage(p.Number))}
 	for _, c := range p.Canvassers {
 		to := procedure.Holder{Unit: p.Unit, User: c.User, UserName: c.Name}
 		messages = append(messages, compose("entry."+c.User, to, doorPage(p.Number)))
 	}
+
 	for _, c := range p.Enterers {
 		to := procedure.Holder{Unit: p.Unit, User: c.User, UserName: c.Name}
 		messages = append(messages, compose("entry."+c.User, to, paperPage(p.Number)))
@@ -74,6 +77,7 @@ func (h *Handlers) listEntryRequests(ctx context.Context, kase record.Case, p ba
 	if !p.TakesSheets() {
 		return nil, nil
 	}
+
 	sheets, err := h.Store.WaitingSheets(ctx, p.Number, maxSearchedSheets)
 	if err != nil || len(sheets) == 0 {
 		return nil, err
@@ -82,12 +86,14 @@ func (h *Handlers) listEntryRequests(ctx context.Context, kase record.Case, p ba
 	if err != nil {
 		return nil, err
 	}
+
 	waiting := map[string][]ballot.Sheet{}
 	for _, s := range sheets {
 		for _, e := range staff.chooseEnterers(s.Sheet) {
 			waiting[e.ID] = append(waiting[e.ID], s.Sheet)
 		}
 	}
+
 	return slicex.FilterMap(staff.people, func(e enterer) (entryRequest, bool) {
 		return entryRequest{e, waiting[e.ID]}, len(waiting[e.ID]) > 0
 	}), nil

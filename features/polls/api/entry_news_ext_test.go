@@ -66,6 +66,7 @@ func TestSecondEntryMovesToAPostThatCanEnter(t *testing.T) {
 	}
 	enterAtDoor(w, "street", "0001")
 	require.Equal(t, procedure.StreetOffice, asked.Role, "no post of the unit can enter it")
+
 	w.OpenTask(servertest.PollNumber, procedure.Opened{Stage: consent.SecondEntry.Name, Round: 1, Holder: asked})
 	w.Later(2 * time.Hour)
 	enterPaper(w, "director", "0002")
@@ -82,6 +83,7 @@ func TestThoseWhoCanEnterHaveItOnTheirDesks(t *testing.T) {
 	w.API.Messages = told
 	enterAtDoor(w, "street", "0001")
 	require.Contains(t, told.list[0].Remark, "0001 号")
+
 	enterPaper(w, "director", "0002")
 	enterPaper(w, "director", "0003")
 	enterPaper(w, "witness", "0004")
@@ -90,6 +92,7 @@ func TestThoseWhoCanEnterHaveItOnTheirDesks(t *testing.T) {
 		duty := w.DutiesOf(user)[0]
 		require.Equal(t, []string{numbers + " 号票", first.AddDays(4).String()}, []string{duty.Note, duty.Expected})
 	}
+
 	witness := procedure.Holder{Unit: "0101", Role: procedure.Witness}
 	w.OpenTask(servertest.PollNumber, procedure.Opened{Stage: consent.SecondEntry.Name, Round: 1, Holder: witness})
 	require.NotEmpty(t, w.DutiesOf("witness")[0].Task, "it takes the place of his task")
@@ -106,12 +109,14 @@ func TestLateEntryIsAnnouncedOnce(t *testing.T) {
 	w.API.Messages = told
 	require.Equal(t, 204, w.As("director").Do(http.MethodPost, pollPath+"/canvassers", `{"users":["clerk"]}`).Code)
 	require.Empty(t, remindTwice(w, told, subject))
+
 	endVoting(w)
 	messages := remindTwice(w, told, subject)
 	require.Len(t, messages, 2)
 	require.Equal(t, procedure.CommunityDirector, messages[0].To.Role)
 	require.Equal(t, "clerk", messages[1].To.User)
 	require.Contains(t, messages[1].Remark, calendar.DateOf(servertest.Monday).AddDays(7).Long())
+
 	w.Later(24 * time.Hour)
 	require.Empty(t, remindTwice(w, told, subject))
 }

@@ -48,6 +48,7 @@ func (h *Handlers) loadEntryStaff(ctx context.Context, kase record.Case, p ballo
 	if err != nil {
 		return entryStaff{}, err
 	}
+
 	units, err := h.Access.Units(ctx)
 	if err != nil {
 		return entryStaff{}, err
@@ -57,6 +58,7 @@ func (h *Handlers) loadEntryStaff(ctx context.Context, kase record.Case, p ballo
 		organiser: procedure.Holder{Unit: kase.Unit, Role: kase.InitiatorRole},
 		street:    procedure.Holder{Unit: units[kase.Unit].Parent, Role: procedure.StreetOffice},
 	}
+
 	for _, u := range users {
 		person := enterer{User: u, door: hasUser(p.Canvassers, u.ID), paper: hasUser(p.Enterers, u.ID)}
 		for _, post := range u.Posts {
@@ -71,6 +73,7 @@ func (h *Handlers) loadEntryStaff(ctx context.Context, kase record.Case, p ballo
 		}
 		staff.people = append(staff.people, person)
 	}
+
 	return staff, nil
 }
 
@@ -91,12 +94,14 @@ func (staff entryStaff) chooseEnterers(s ballot.Sheet) []enterer {
 		},
 		func(e enterer) bool { return len(e.posts) > 0 },
 	}
+
 	for _, preferred := range preferences {
 		people := slicex.Filter(staff.people, func(e enterer) bool { return preferred(e) && e.mayEnter(s) })
 		if len(people) > 0 {
 			return people
 		}
 	}
+
 	return nil
 }
 
@@ -113,15 +118,18 @@ func (staff entryStaff) chooseHolders(sheets []ballot.WaitingSheet) []procedure.
 			named = record.AppendOnce(named, e.byName)
 		}
 	}
+
 	slices.SortStableFunc(posts, func(a, b procedure.Holder) int {
 		return slices.Index(staff.roles, a.Role) - slices.Index(staff.roles, b.Role)
 	})
+
 	isBarred := func(h procedure.Holder) bool { return staff.reachesFirstEnterer(h, sheets) }
 	for _, candidates := range [][]procedure.Holder{slices.Concat(posts, named), {staff.organiser}} {
 		if holders := slices.DeleteFunc(candidates, isBarred); len(holders) > 0 {
 			return holders
 		}
 	}
+
 	return []procedure.Holder{staff.street}
 }
 

@@ -67,16 +67,19 @@ func (h *Handlers) renamePoll(ctx context.Context, c record.Case) error {
 	if err != nil {
 		return err
 	}
+
 	raw, err := h.Reader.CaseForm(ctx, c.Number)
 	if err != nil {
 		return err
 	}
+
 	var form struct {
 		Estate string `json:"estate"`
 	}
 	if err := json.Unmarshal(raw, &form); err != nil {
 		return err
 	}
+
 	poll.Title, poll.Estate = c.Title, form.Estate
 	return h.Store.CorrectPoll(ctx, poll.Terms)
 }

@@ -24,6 +24,7 @@ func TestCompression(t *testing.T) {
 	voting.Enrol()
 	voting.Freeze()
 	voting.Begin()
+
 	code := `{"code":"` + codeOf(voting, "0003") + `"}`
 	for _, test := range []struct {
 		name, method, path, body string
@@ -85,6 +86,7 @@ func TestCompression(t *testing.T) {
 			for name, value := range test.heads {
 				r.Header.Set(name, value)
 			}
+
 			rec := httptest.NewRecorder()
 			voting.App.Server.Handler().ServeHTTP(rec, r)
 			require.Equal(t, http.StatusOK, rec.Code)
@@ -93,6 +95,7 @@ func TestCompression(t *testing.T) {
 				require.Contains(t, rec.Body.String(), servertest.PollNumber)
 				return
 			}
+
 			require.Equal(t, "gzip", rec.Header().Get("Content-Encoding"))
 			require.Contains(t, rec.Header().Get("Vary"), "Accept-Encoding")
 			unpacked, err := gzip.NewReader(rec.Body)

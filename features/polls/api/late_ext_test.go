@@ -224,6 +224,7 @@ func TestLettersAreOnTheOrganisersDeskUntilTheyArePrinted(t *testing.T) {
 	require.Len(t, duties, 1)
 	require.Equal(t, calendar.DateOf(opens).AddDays(-1).String(), duties[0].Day)
 	require.Empty(t, w.DutiesOf("witness"))
+
 	w.Later(10 * 24 * time.Hour)
 	require.Equal(t, procedure.CardRed, w.DutiesOf("director")[0].Card)
 	require.Equal(t, 200, w.As("director").Do(http.MethodPost, pollPath+"/letters", `{"limit":1}`).Code)
@@ -236,16 +237,19 @@ func TestOrganiserHearsOfTurnout(t *testing.T) {
 	t.Parallel()
 	w := pollstest.Preparing(t, func(terms *ballot.Terms) { terms.Rule.Silent = rules.SilentFollows })
 	w.Freeze()
+
 	opens := calendar.DateOf(servertest.Monday).Start()
 	require.NoError(t, w.Activities.OpenPoll(t.Context(), ballot.Window{
 		Number: servertest.PollNumber,
 		Opens:  opens,
 		Closes: opens.AddDate(0, 0, 20),
 	}))
+
 	told := new(outbox)
 	w.API.Messages = told
 	printLetters(w)
 	w.Votes("0001", ballot.Yes)
+
 	var days []int
 	for day := 1; day <= 20; day++ {
 		if day == 20 {
@@ -260,6 +264,7 @@ func TestOrganiserHearsOfTurnout(t *testing.T) {
 		}
 		w.Later(24 * time.Hour)
 	}
+
 	require.Equal(t, []int{11, 18, 19, 20}, days)
 	require.Equal(t, procedure.CommunityDirector, told.list[0].To.Role)
 	require.Contains(t, told.list[0].Remark,

@@ -75,6 +75,7 @@ func (h *Handlers) loadPollPage(
 	if err != nil {
 		return out, err
 	}
+
 	units := access.From(ctx).Units()
 	out.Next = polls.Next
 	for _, l := range polls.Items {
@@ -85,6 +86,7 @@ func (h *Handlers) loadPollPage(
 		row.UnitName = units[l.Unit].Name
 		out.Items = append(out.Items, row)
 	}
+
 	return out, nil
 }
 
@@ -112,10 +114,12 @@ func (h *Handlers) buildPollRow(ctx context.Context, l ballot.Listed) (PollRow, 
 			State: l.Case.State,
 		},
 	}
+
 	cal, err := h.Reader.Calendar(ctx, "")
 	if err != nil {
 		return PollRow{}, err
 	}
+
 	row.Next.Left = h.Cases.CaseLeft(l.Case, cal)
 	if p.State == ballot.Open { // a case has no task while people vote
 		row.Next = PollNext{
@@ -126,6 +130,7 @@ func (h *Handlers) buildPollRow(ctx context.Context, l ballot.Listed) (PollRow, 
 			Left:  windowLeft(p, h.Clock.Now()),
 		}
 	}
+
 	row.Turnout.fill(p, l.Totals)
 	for _, n := range l.Channels {
 		row.Turnout.Ballots += n

@@ -85,11 +85,13 @@ func TestWhoSeesTheFilesOfABallot(t *testing.T) {
 		w := pollstest.Opened(t, func(terms *ballot.Terms) { terms.Hidden = hidden })
 		w.Uploads("mandate", "application/pdf", "director")
 		see := func(login string) int { return w.As(login).Do(http.MethodGet, "/attachments/p1", nil).Code }
+
 		cast := func() pollapi.BallotView {
 			return servertest.Read[record.Page[pollapi.BallotView]](t,
 				w.As("street").Do(http.MethodGet, "/polls/"+servertest.PollNumber+"/voters/0006/ballots", nil)).Items[0]
 		}
 		require.Equal(t, 404, see("street"), "loose")
+
 		n := "/polls/" + servertest.PollNumber + "/door"
 		r := w.As("director").Do(http.MethodPost, n,
 			`{"voter":"0006","choice":"no","files":["p1","mandate"],"proxy":"0002","witness":"示例-周六"}`)
@@ -99,6 +101,7 @@ func TestWhoSeesTheFilesOfABallot(t *testing.T) {
 		b := cast()
 		require.Equal(t, []string{"示例-郑八", "示例-周六", "0002"}, []string{b.By, b.Second, b.Proxy},
 			"who entered it shows no choice")
+
 		may := map[string]int{
 			"director": 200,
 			"street":   200,
@@ -107,6 +110,7 @@ func TestWhoSeesTheFilesOfABallot(t *testing.T) {
 			"street2":  404,
 			"stranger": 404,
 		}
+
 		if hidden {
 			require.Empty(t, b.Files)
 			require.Equal(t, []int{200, 404, 404}, []int{see("director"), see("street"), see("auditor")},
@@ -114,6 +118,7 @@ func TestWhoSeesTheFilesOfABallot(t *testing.T) {
 			w.Ends()
 			b = cast()
 		}
+
 		require.Equal(t, "票.jpg", b.Files[0].Name)
 		for login, want := range may {
 			require.Equal(t, want, see(login), login)

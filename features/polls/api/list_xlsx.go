@@ -38,6 +38,7 @@ func (h *Handlers) ListXLSX(ctx context.Context, in *pollsExportInput) (*rest.St
 	if err != nil {
 		return nil, err
 	}
+
 	units := access.From(ctx).Units()
 	sheet := table.Sheet{
 		Name:  "表决",
@@ -47,11 +48,13 @@ func (h *Handlers) ListXLSX(ctx context.Context, in *pollsExportInput) (*rest.St
 			"已收票数", "参与比例", "面积参与比例", "结果", "还能通过吗", "下一步", "等谁", "期限",
 		},
 	}
+
 	for _, p := range rows {
 		var first, last string
 		if p.Opens != nil && p.Closes != nil {
 			first, last = calendar.DateOf(*p.Opens).String(), calendar.DateOf(procedure.LastMoment(*p.Closes)).String()
 		}
+
 		row := []any{
 			p.Number,
 			p.Title,
@@ -64,9 +67,11 @@ func (h *Handlers) ListXLSX(ctx context.Context, in *pollsExportInput) (*rest.St
 			last,
 			p.Counting,
 		}
+
 		row = append(row, turnoutCells(p)...)
 		sheet.Rows = append(sheet.Rows, append(row, p.Result, p.Prospects.Text, p.Next.Title, p.Next.Who, p.Next.Day))
 	}
+
 	now := h.Clock.Now().In(calendar.Zone)
 	about := table.Sheet{
 		Name:  "说明",
@@ -79,6 +84,7 @@ func (h *Handlers) ListXLSX(ctx context.Context, in *pollsExportInput) (*rest.St
 			},
 		},
 	}
+
 	for _, f := range [][2]string{
 		{"文字", in.Text},
 		{"状态", stateTitles[in.State]},
@@ -88,11 +94,13 @@ func (h *Handlers) ListXLSX(ctx context.Context, in *pollsExportInput) (*rest.St
 			about.Rows = append(about.Rows, []any{f[0] + "：" + f[1]})
 		}
 	}
+
 	title := "表决 " + h.Clock.Today()
 	content, err := table.Workbook(title, []table.Sheet{sheet, about}, in.DateColumns("开始", "截止", "期限")...)
 	if err != nil {
 		return nil, err
 	}
+
 	return rest.File(title+".xlsx", rest.XLSX, content), nil
 }
 

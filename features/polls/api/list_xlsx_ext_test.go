@@ -21,6 +21,7 @@ func TestListOfVotesExports(t *testing.T) {
 	}
 	rows := export("street", "?state=open&unit=XW-01&text=听雨")
 	require.Len(t, rows, 2)
+
 	for head, want := range map[string]string{
 		"编号":   servertest.PollNumber,
 		"组织单位": "槐荫社区",
@@ -34,6 +35,7 @@ func TestListOfVotesExports(t *testing.T) {
 	} {
 		require.Equal(t, want, rows[1][slices.Index(rows[0], head)], head)
 	}
+
 	require.Len(t, export("street2", ""), 1, "another street gets the headings alone")
 	for _, query := range []string{"?state=final", "?unit=XW-02", "?text=车库"} {
 		require.Len(t, export("operator", query), 1, query)

@@ -45,6 +45,7 @@ func TestNoPublicAnswerHasAnIdentityNumber(t *testing.T) {
 	for _, path := range []string{page, page + "/ballots", data, data + "/export"} {
 		answers[path] = w.Get(path).Body.String()
 	}
+
 	report, err := verify.Verify(w.Get(data + "/export").Body)
 	require.NoError(t, err)
 	require.True(t, report.OK(), "%+v", report.Checks)

@@ -29,6 +29,7 @@ func (h *Handlers) loadMatterFacts(ctx context.Context, kase record.Case) ([]pro
 	if m.poll.State != ballot.Open || m.poll.Platform != "" {
 		return nil, nil
 	}
+
 	totals, err := h.Store.Totals(ctx, kase.Number)
 	if err != nil {
 		return nil, err

@@ -32,10 +32,12 @@ func (v pollStanding) measures() ([]MeasureView, error) {
 	if isRunning(p) && rule.Silent == rules.SilentFollows {
 		rule.Silent = rules.SilentAbsent // the majority that non-voters follow is known only at the close
 	}
+
 	verdict, err := rules.Judge(rule, v.totals)
 	if err != nil {
 		return nil, err
 	}
+
 	c := p.Options.Counting
 	views := []MeasureView{{Measure: rules.Heads, Title: measureTitle(c, rules.Heads), Unit: headUnit(c)}}
 	for _, t := range verdict.Tests {
@@ -51,6 +53,7 @@ func (v pollStanding) measures() ([]MeasureView, error) {
 		}
 		views[i].Tests = append(views[i].Tests, newTestView(t, c))
 	}
+
 	return views, nil
 }
 
@@ -59,6 +62,7 @@ func newTestView(t rules.TestResult, c rules.Counting) TestView {
 	if t.Measure == rules.Area {
 		amount = formatArea
 	}
+
 	v := TestView{
 		Key:    t.Key,
 		Title:  groupTitles[t.Part] + "／" + groupTitles[t.Whole],
@@ -68,6 +72,7 @@ func newTestView(t rules.TestResult, c rules.Counting) TestView {
 		Shown:  amount(t.Left) + "/" + amount(t.Right) + "，" + rules.PercentFloor(t.Left, t.Right),
 		Needed: t.Needed(c),
 	}
+
 	if least := t.Ratio.Least(t.Right); least != rules.Unreachable {
 		v.Least = least
 	}

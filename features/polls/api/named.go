@@ -56,10 +56,12 @@ func (h *Handlers) namePeople(
 	if err != nil {
 		return nil, err
 	}
+
 	units := m.who.Units()
 	inDistrict := func(p record.Post) bool {
 		return strings.HasPrefix(units[p.Unit].Path, record.AreaOf(units[m.poll.Unit]))
 	}
+
 	var people []ballot.Canvasser
 	var messages []notify.Message
 	for _, id := range slices.Compact(slices.Sorted(slices.Values(in.Body.Users))) {
@@ -81,6 +83,7 @@ func (h *Handlers) namePeople(
 		message.Page = list.page
 		messages = append(messages, message)
 	}
+
 	if err := list.save(ctx, in.Number, people); err != nil {
 		return nil, err
 	}
@@ -119,6 +122,7 @@ func (h *Handlers) Duties(ctx context.Context, _ *rest.None) (*rest.Reply[record
 			})
 		}
 	}
+
 	return rest.Answer(record.Page[PollDuty]{Items: duties}), err
 }
 

@@ -22,6 +22,7 @@ func TestRemindersTell(t *testing.T) {
 	r := servertest.Read[pollapi.Reminder](t, w.As("director").Do(http.MethodPost, n, `{"building":"1"}`))
 	require.Equal(t, []string{"槐荫社区社区主任"}, r.Told)
 	require.Equal(t, 1, w.Rows("outbox WHERE source LIKE 'vote.%'"))
+
 	var m notify.Message
 	require.NoError(t, json.Unmarshal(
 		[]byte(servertest.Ask[string](w.World, "SELECT body FROM outbox WHERE source LIKE 'vote.%'")), &m,

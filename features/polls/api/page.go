@@ -97,6 +97,7 @@ func (h *Handlers) Page(g *gin.Context) {
 	default:
 		err = h.sendNotice(g, number)
 	}
+
 	if refusal := procedure.AsError(err); refusal != nil && refusal.Kind == procedure.NotFound {
 		err = errNoPoll
 	}
@@ -117,6 +118,7 @@ func (h *Handlers) sendList(
 		g.Header("Retry-After", "30")
 		return htmlpage.Message{Status: http.StatusTooManyRequests, Title: "正在有人查看", Text: "请过半分钟再打开。"}
 	}
+
 	poll, err := h.Store.Poll(g.Request.Context(), number)
 	if err != nil {
 		return err
@@ -125,6 +127,7 @@ func (h *Handlers) sendList(
 	if err != nil {
 		return err
 	}
+
 	t.Send(g, h.Logger, http.StatusOK, page)
 	return nil
 }
@@ -135,6 +138,7 @@ func (h *Handlers) sendNotice(g *gin.Context, number string) error {
 	if err != nil {
 		return err
 	}
+
 	page := noticePage{Poll: poll, Self: urlpath.PublicPage(number), State: pollStates[poll.State]}
 	if poll.State == ballot.Counted && !page.TakesQueries() {
 		page.State = "询异期已满，结果还没有最后确定。"
@@ -142,6 +146,7 @@ func (h *Handlers) sendNotice(g *gin.Context, number string) error {
 	if poll.State == ballot.Preparing && poll.Frozen && !page.IsHeldHere() {
 		page.State = "清册已经确定，表决结果还没有公布。"
 	}
+
 	if poll.State == ballot.Preparing {
 		shown, err := h.loadRollDisplay(g.Request.Context(), number)
 		if err != nil {
@@ -151,6 +156,7 @@ func (h *Handlers) sendNotice(g *gin.Context, number string) error {
 			page.Shown = shown.Deadline.Day.Long()
 		}
 	}
+
 	notices, err := h.Reader.CaseNotices(g.Request.Context(), number)
 	if err != nil {
 		return err
@@ -159,12 +165,14 @@ func (h *Handlers) sendNotice(g *gin.Context, number string) error {
 	if poll.Result != nil {
 		page.Rows = countRows(*poll.Result)
 	}
+
 	if asked := g.Query("receipt"); asked != "" {
 		page.Check, err = h.checkReceipt(g, poll, asked)
 		if err != nil {
 			return err
 		}
 	}
+
 	noticeTemplate.Send(g, h.Logger, http.StatusOK, page)
 	return nil
 }

@@ -77,6 +77,7 @@ func TestReceiptInWords(t *testing.T) {
 	page := w.Get("/gs/" + servertest.PollNumber + "?receipt=" + typed).Body.String()
 	require.Contains(t, page, "第 1 条")
 	require.Contains(t, page, "您的票：同意，9月21日 10:00 收到<")
+
 	before, folded, _ := strings.Cut(page, "<details>")
 	require.NotContains(t, before, "choice yes")
 	require.Contains(t, folded, template.HTMLEscapeString(r.Leaf))
@@ -84,6 +85,7 @@ func TestReceiptInWords(t *testing.T) {
 	require.Contains(t, page, "回执核对")
 	require.NotContains(t, page, "您的票")
 	require.NotContains(t, page, "<b>")
+
 	w.Later(servertest.Monday.AddDate(1, 0, 0).Sub(servertest.Monday))
 	require.Contains(t, w.Get("/gs/"+servertest.PollNumber+"?receipt="+typed).Body.String(), "2026年9月21日 10:00 收到")
 }
@@ -98,6 +100,7 @@ func TestListOfBallots(t *testing.T) {
 	list, check := "/gs/"+servertest.PollNumber+"/ballots", "/gs/"+servertest.PollNumber+"?receipt="+receipts[0].Tracker
 	require.Equal(t, 404, w.Get(list).Code)
 	require.NotContains(t, w.Get(check).Body.String(), own, "there is no list yet")
+
 	w.Counted()
 	page := w.Get(list).Body.String()
 	before, _, found := strings.Cut(page, own)
@@ -105,6 +108,7 @@ func TestListOfBallots(t *testing.T) {
 	require.Contains(t, before, "<h2>"+receipts[0].Choice.Label())
 	require.Contains(t, w.Get(check).Body.String(), list+"#"+own)
 	require.Contains(t, w.Get("/gs/"+servertest.PollNumber).Body.String(), list)
+
 	for _, telling := range []string{voter(w, "0001").Pseudonym, receipts[0].Tracker, receipts[0].At.Format("15:04")} {
 		require.NotContains(t, page, telling)
 	}
@@ -142,6 +146,7 @@ func TestNoticePageMissing(t *testing.T) {
 		require.Equal(t, http.StatusNotFound, r.Code, path)
 		require.Contains(t, r.Body.String(), "没有这个表决")
 	}
+
 	w.API.Store = broken{w.Polls}
 	r := w.Get("/gs/" + servertest.PollNumber)
 	require.Equal(t, 500, r.Code)

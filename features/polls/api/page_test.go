@@ -25,6 +25,7 @@ func TestResultComesFirst(t *testing.T) {
 		out := httptest.NewRecorder()
 		g, _ := gin.CreateTestContext(out)
 		g.Request = httptest.NewRequest(http.MethodGet, "/", nil)
+
 		noticeTemplate.Send(g, slog.Default(), http.StatusOK, noticePage{
 			Poll: PublicPoll{
 				State:    ballot.Final,
@@ -35,9 +36,11 @@ func TestResultComesFirst(t *testing.T) {
 			},
 			Rows: countRows(ballot.Result{Totals: totals}),
 		})
+
 		_, page, _ := strings.Cut(out.Body.String(), "</h1>")
 		return strings.TrimSpace(page)
 	}
+
 	totals := rules.Totals{
 		Counting: rules.ByOwner,
 		All:      weight(80),
@@ -45,6 +48,7 @@ func TestResultComesFirst(t *testing.T) {
 		No:       weight(10),
 		Abstain:  weight(4),
 	}
+
 	page := show(totals)
 	require.True(t, strings.HasPrefix(page, `<p class="result">通过：同意 45/59 人</p>`), page[:200])
 	bars, _, _ := strings.Cut(page, "表决事项")
@@ -62,6 +66,7 @@ func TestResultComesFirst(t *testing.T) {
 	} {
 		require.Contains(t, bars, shown)
 	}
+
 	totals.Yes, totals.No = weight(44), weight(11)
 	require.Contains(t, show(totals)[:60], "未通过：同意 44/59 人<")
 }

@@ -32,6 +32,7 @@ func (h *Handlers) previewNotice(
 	if hooks.Paper == nil || len(tasks) == 0 {
 		return nil, nil
 	}
+
 	f, err := h.Cases.FiledAsCorrected(ctx, p.Number)
 	if err != nil || len(f.Facts) == 0 {
 		return nil, err
@@ -40,6 +41,7 @@ func (h *Handlers) previewNotice(
 	if err != nil {
 		return nil, err
 	}
+
 	on := procedure.NoticeInputs{Now: h.Clock.Now(), Days: p.Days, Frozen: published.Frozen}
 	if on.Calendar, err = h.Reader.Calendar(ctx, ""); err != nil {
 		return nil, err
@@ -50,6 +52,7 @@ func (h *Handlers) previewNotice(
 	if p.Result != nil {
 		on.Tally = p.PublicResult().Tally().ForNotice()
 	}
+
 	for _, t := range tasks {
 		posted, answer, err := hooks.Paper(f, t.Stage, on, p.Disclosure())
 		if err != nil {
@@ -72,6 +75,7 @@ func (h *Handlers) previewNotice(
 			}, nil
 		}
 	}
+
 	return nil, nil
 }
 
@@ -81,6 +85,7 @@ func (h *Handlers) withVotingWindow(ctx context.Context, kind procedure.Kind, p 
 	if p.Opens != nil || !p.Frozen || p.State != ballot.Preparing || p.Platform != "" {
 		return p, nil
 	}
+
 	deadlines, err := h.Reader.CaseDeadlines(ctx, p.Number)
 	i := slices.IndexFunc(deadlines, func(d record.Deadline) bool {
 		return d.Clock == "notice" && d.State == "running"
@@ -88,6 +93,7 @@ func (h *Handlers) withVotingWindow(ctx context.Context, kind procedure.Kind, p 
 	if err != nil || i < 0 {
 		return p, err
 	}
+
 	schedule, cal, err := h.loadSchedule(ctx, kind, p.Number)
 	if err != nil || cal == nil {
 		return p, err
@@ -97,6 +103,7 @@ func (h *Handlers) withVotingWindow(ctx context.Context, kind procedure.Kind, p 
 	if err != nil {
 		return p, err
 	}
+
 	p.Opens, p.Closes = &opens, &voting.Due
 	return p, nil
 }

@@ -40,6 +40,7 @@ func buildTimeline(poll ballot.Poll, deadlines []record.Deadline, imported *time
 		d := deadlines[i]
 		return calendar.DateOf(d.Deadline.Anchor).String(), d.Deadline.Day.String(), d.State
 	}
+
 	roll := PathStep{Key: "roll", Title: "清册"}
 	if imported != nil {
 		roll.From = calendar.DateOf(*imported).String()
@@ -49,17 +50,20 @@ func buildTimeline(poll ballot.Poll, deadlines []record.Deadline, imported *time
 	noticed := ""
 	notice.From, notice.Until, noticed = clock("notice")
 	scheme := PathStep{Key: "scheme", Title: "方案", From: notice.From}
+
 	vote := PathStep{Key: "vote", Title: "表决"}
 	if poll.Opens != nil && poll.Closes != nil {
 		vote.From = calendar.DateOf(*poll.Opens).String()
 		vote.Until = calendar.DateOf(procedure.LastMoment(*poll.Closes)).String()
 	}
+
 	result := PathStep{Key: "result", Title: "结果"}
 	if poll.Result != nil {
 		result.From = calendar.DateOf(poll.Result.At).String()
 	}
 	opened := poll.State != ballot.Preparing
 	voted := (opened && poll.State != ballot.Open) || poll.Result != nil
+
 	steps := []struct {
 		PathStep
 		begun, done bool
@@ -73,6 +77,7 @@ func buildTimeline(poll ballot.Poll, deadlines []record.Deadline, imported *time
 		{PathStep: vote, begun: opened || noticed == "stopped", done: voted},
 		{PathStep: result, begun: voted, done: poll.State == ballot.Final},
 	}
+
 	path := make([]PathStep, 0, len(steps))
 	for _, s := range steps {
 		if s.Key == "letters" && poll.Platform != "" {
@@ -87,6 +92,7 @@ func buildTimeline(poll ballot.Poll, deadlines []record.Deadline, imported *time
 		}
 		path = append(path, s.PathStep)
 	}
+
 	return path
 }
 
@@ -98,6 +104,7 @@ func findNextStep(p ballot.Poll, tasks []cases.OpenTask, may PollRights, letters
 		if !t.Mine {
 			continue
 		}
+
 		step := NextStep{
 			Label: cmp.Or(t.Next, t.Does),
 			Link:  "/cases/" + url.PathEscape(p.Number) + "?act=" + url.QueryEscape(t.ID),
@@ -106,6 +113,7 @@ func findNextStep(p ballot.Poll, tasks []cases.OpenTask, may PollRights, letters
 			step.Label = "票已录完，开票计票"
 			step.Why = "截止前收到、还没有录入的纸质票，请先在「票」里录入。开票以后不能再录。"
 		}
+
 		for _, lack := range t.Refused {
 			switch {
 			case lack.First != nil:
@@ -114,8 +122,10 @@ func findNextStep(p ballot.Poll, tasks []cases.OpenTask, may PollRights, letters
 				step.Label, step.Why = "重新公示更正后的清册", lack.Why.Message
 			}
 		}
+
 		return &step
 	}
+
 	switch {
 	case may.Letters && !letters:
 		return &NextStep{Label: "打印每户的口令信", Link: page + "/letters", Why: "每户一封，表决开始以前送到。"}
@@ -126,5 +136,6 @@ func findNextStep(p ballot.Poll, tasks []cases.OpenTask, may PollRights, letters
 	case may.Remind:
 		return &NextStep{Label: "走访还没有表决的人家", Link: page + "?tab=visits"}
 	}
+
 	return nil
 }

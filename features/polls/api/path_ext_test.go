@@ -97,12 +97,14 @@ func TestWhoHasSeenTheRoll(t *testing.T) {
 	} {
 		require.Equal(t, http.StatusOK, w.As("director").Do(http.MethodGet, at+path, nil).Code, path)
 	}
+
 	require.Equal(t, http.StatusOK, w.As("auditor").Do(http.MethodGet, at+"/voters", nil).Code)
 	require.Equal(t, http.StatusForbidden, w.As("operator").Do(http.MethodGet, at+"/voters", nil).Code)
 	var seen []string
 	for _, r := range board(w, "street").Readings {
 		seen = append(seen, r.Name+" "+r.What)
 	}
+
 	require.Equal(t, []string{"示例-褚一 查看名单", "示例-郑八 打印表决票", "示例-郑八 打印走访单", "示例-郑八 打印走访单", "示例-郑八 查看名单"}, seen)
 	require.Empty(t, board(w, "operator").Readings)
 }

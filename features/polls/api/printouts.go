@@ -183,15 +183,18 @@ func definePrintout[T any](
 					Used:     p.Frozen && !isPrintable(p),
 				}), nil
 			}
+
 			f := ballot.VoterFilter{
 				Building: c.Filter["building"],
 				Silent:   c.Filter["silent"] == "true",
 				Text:     c.Filter["text"],
 			}
+
 			all, size := int(p.Voters), batchSize
 			if f.Building != "" || f.Text != "" { // few voters, from anywhere in the roll
 				size = all
 			}
+
 			for done := 0; done < all; done += size {
 				batch := f
 				batch.Last = ballot.VoterNo(min(done+size, all), all)
@@ -207,6 +210,7 @@ func definePrintout[T any](
 				}
 				docs = append(docs, d)
 			}
+
 			return docs, nil
 		},
 	})
@@ -231,12 +235,14 @@ func (h *Handlers) describePoll(ctx context.Context, p ballot.Poll) (printedPoll
 		Personal:  head.Personal.Text,
 		Link:      head.PublicLink,
 	}
+
 	if !strings.Contains(p.Title, p.Estate) {
 		out.Project = p.Estate + " " + head.Title
 	}
 	if p.Opens != nil && p.Closes != nil {
 		out.Opens, out.Closes = formatDateTime(*p.Opens), rest.EndTime(*p.Closes)
 	}
+
 	return out, err
 }
 
@@ -264,6 +270,7 @@ func (h *Handlers) issuePrintedLetters(
 	if err != nil {
 		return nil, err
 	}
+
 	out := make([]printedLetter, len(letters))
 	for i, l := range letters {
 		code, err := document.QRCode(l.Link, 32)
@@ -277,6 +284,7 @@ func (h *Handlers) issuePrintedLetters(
 			QR:           code,
 		}
 	}
+
 	return out, nil
 }
 

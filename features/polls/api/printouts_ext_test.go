@@ -159,12 +159,14 @@ func TestLargeRollIsPrintedInBatches(t *testing.T) {
 	for i := range 2003 {
 		file = fmt.Appendf(file, "%d-%d,%[1]d,住宅,80.00,登记簿,示例-业主%[2]d,990101********%04[2]d\n", i/1000+1, i+1)
 	}
+
 	servertest.Read[ballot.RollVersion](t,
 		w.As("director").Roll(pollPath+"/roll", "清册.csv", file, map[string]string{"accept": "true"}))
 	w.Freeze()
 	w.Begin()
 	list := w.As("director").Do(http.MethodGet, "/cases/"+servertest.PollNumber+"/documents", nil).Body.String()
 	require.Contains(t, list, "投票口令信（2001 至 2003 号）")
+
 	number := regexp.MustCompile(`>(\d{4})</span></p>`)
 	for query, want := range map[string][]any{
 		"&id=1":                     {2000, "0001", "2000"},
@@ -176,6 +178,7 @@ func TestLargeRollIsPrintedInBatches(t *testing.T) {
 		require.NotEmpty(t, found, page)
 		require.Equal(t, want, []any{len(found), found[0][1], found[len(found)-1][1]}, query)
 	}
+
 	require.Equal(t, 3, strings.Count(printed(w, "director", "letters", "&id=2").Body.String(), "data:image/png"))
 }
 

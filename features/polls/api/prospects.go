@@ -49,6 +49,7 @@ func (h *Handlers) assessProspects(ctx context.Context, v pollStanding) (Prospec
 	case p.Closes == nil:
 		return Prospects{}, fmt.Errorf("the poll %s is open without end", p.Number)
 	}
+
 	f, err := v.forecast()
 	if err != nil {
 		return Prospects{}, err
@@ -58,11 +59,13 @@ func (h *Handlers) assessProspects(ctx context.Context, v pollStanding) (Prospec
 	if f != nil && f.Prospect != rules.Open {
 		return prospectsWhenDecided(o, *f, end), nil
 	}
+
 	o.Text = "在" + end + "截止之前都还可以通过，截止时没有达到比例的，不能通过。"
 	more, err := p.Rule.Extendable(v.totals)
 	if err != nil || !more || p.Extension == 0 || p.Extended > 0 {
 		return o, err
 	}
+
 	cal, err := h.Reader.Calendar(ctx, "")
 	if err != nil {
 		return o, err
@@ -71,6 +74,7 @@ func (h *Handlers) assessProspects(ctx context.Context, v pollStanding) (Prospec
 	if err != nil {
 		return o, err
 	}
+
 	o.Latest = &d.Due
 	o.Text = fmt.Sprintf(
 		"在%s截止之前都还可以通过；截止时参与不足规定比例的，按公告延长一次 %d 日，到%s为止，此后不能再通过。",

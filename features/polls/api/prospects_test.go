@@ -46,6 +46,7 @@ func TestProspects(t *testing.T) {
 	handlers := New(Deps{Reader: official{}})
 	closes := time.Date(2026, 9, 22, 16, 0, 0, 0, time.UTC)
 	weight := func(n int64) rules.Weight { return rules.Weight{Heads: n, Area: n * 8_000} }
+
 	outside := func(p *ballot.Poll) { p.State, p.Platform = ballot.Preparing, "省平台" }
 	state := func(s ballot.PollState) func(*ballot.Poll) { return func(p *ballot.Poll) { p.State = s } }
 	final := func(p *ballot.Poll) { p.Revisable = false }
@@ -115,6 +116,7 @@ func TestProspects(t *testing.T) {
 			if test.change != nil {
 				test.change(&p)
 			}
+
 			totals := rules.Totals{Counting: rules.ByOwner, All: weight(12), Yes: weight(test.yes), No: weight(test.no)}
 			got, err := handlers.assessProspects(t.Context(), pollStanding{
 				p,
@@ -125,6 +127,7 @@ func TestProspects(t *testing.T) {
 			require.Equal(t, test.chance, got.Chance)
 			require.Equal(t, test.certain, got.Certain)
 			require.Contains(t, got.Text, test.text)
+
 			latest := ""
 			if got.Latest != nil {
 				latest = got.Latest.Add(-time.Microsecond).In(calendar.Zone).Format(time.DateOnly)
@@ -133,6 +136,7 @@ func TestProspects(t *testing.T) {
 			require.Equal(t, p.State == ballot.Open, got.Until != nil)
 		})
 	}
+
 	p, totals := sample(t), rules.Totals{Counting: rules.ByOwner, All: weight(12), Yes: weight(1), No: weight(1)}
 	verdict, err := rules.Judge(p.Rule, totals)
 	require.NoError(t, err)
@@ -140,6 +144,7 @@ func TestProspects(t *testing.T) {
 	got, err := handlers.assessProspects(t.Context(), pollStanding{p, totals, nil})
 	require.NoError(t, err)
 	require.Equal(t, Prospects{Chance: "over", Text: "初步统计结果是参与未达规定比例，表决不成立，询异结束后确定。"}, got)
+
 	p.State = ballot.Final
 	got, err = handlers.assessProspects(t.Context(), pollStanding{p, totals, nil})
 	require.NoError(t, err)

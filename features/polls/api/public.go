@@ -33,6 +33,7 @@ func (h *Handlers) loadPublicView(ctx context.Context, number string) (PublicPol
 	if err != nil {
 		return PublicPoll{}, err
 	}
+
 	publicPoll := PublicPoll{
 		LegalKind: poll.LegalKind,
 		State:     poll.State,
@@ -50,6 +51,7 @@ func (h *Handlers) loadPublicView(ctx context.Context, number string) (PublicPol
 	if publicPoll.PollHead, err = h.buildPollHead(ctx, poll); err != nil {
 		return publicPoll, err
 	}
+
 	if publicPoll.NoticeFacts, err = h.loadNoticeFacts(ctx, poll); err != nil {
 		return publicPoll, err
 	}
@@ -57,18 +59,21 @@ func (h *Handlers) loadPublicView(ctx context.Context, number string) (PublicPol
 	if err != nil {
 		return publicPoll, err
 	}
+
 	if len(versions) > 0 {
 		roll := versions[0]
 		roll.By = "" // the names of officials are not public
 		roll.Why = identity.MaskCards(roll.Why)
 		publicPoll.Roll = &roll
 	}
+
 	if publicPoll.Checkpoints, err = h.Store.LastCheckpoints(ctx, number, shownCheckpoints); err != nil {
 		return publicPoll, err
 	}
 	if publicPoll.Gaps, err = h.loadGaps(ctx, poll); err != nil {
 		return publicPoll, err
 	}
+
 	for i := range publicPoll.Gaps {
 		publicPoll.Gaps[i].By = ""
 		publicPoll.Gaps[i].Reason = identity.MaskCards(publicPoll.Gaps[i].Reason)
@@ -76,6 +81,7 @@ func (h *Handlers) loadPublicView(ctx context.Context, number string) (PublicPol
 	if publicPoll.Verifier, err = ballot.VerifierOf(ctx, h.Secret, number); err != nil {
 		return publicPoll, err
 	}
+
 	if poll.Result != nil {
 		publicPoll.Headline, publicPoll.Bars = publicPoll.Result.Headline(), publicBars(*publicPoll.Result)
 		publicPoll.ResultTitle = "初步统计结果"
@@ -83,11 +89,13 @@ func (h *Handlers) loadPublicView(ctx context.Context, number string) (PublicPol
 			publicPoll.ResultTitle = "结果"
 		}
 	}
+
 	if poll.IsCountVoid() {
 		publicPoll.Headline = voidOutcome
 		publicPoll.Bars = nil
 		publicPoll.ResultTitle = "原计票结果（不作数）"
 	}
+
 	if c := poll.Imported; c != nil && poll.Result != nil {
 		publicPoll.Certified = &PublicCertified{
 			Platform: identity.MaskCards(c.Platform),
@@ -95,6 +103,7 @@ func (h *Handlers) loadPublicView(ctx context.Context, number string) (PublicPol
 			Totals:   c.Totals,
 		}
 	}
+
 	if isExportable(poll) {
 		publicPoll.Export = rest.Path(ctx, urlpath.API+"/public/polls/"+url.PathEscape(number)+"/export")
 	}
@@ -138,6 +147,7 @@ func (h *Handlers) streamExport(ctx context.Context, p ballot.Poll, name string,
 		return nil, procedure.Errorf(procedure.Conflict, ballot.CodeNotOpen,
 			"表决结束并完成计票以后，才能下载表决数据。")
 	}
+
 	secret, err := h.Secret.Of(ctx, p.Number)
 	if err != nil {
 		return nil, err
@@ -147,6 +157,7 @@ func (h *Handlers) streamExport(ctx context.Context, p ballot.Poll, name string,
 	default:
 		return nil, rest.NewProblem(http.StatusTooManyRequests, "export.busy", "正在有人下载，请稍后再试。").RetryIn(30)
 	}
+
 	return &rest.Stream{
 		Body: func(hc huma.Context) {
 			defer func() { <-h.exports }()

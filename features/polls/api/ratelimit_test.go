@@ -19,6 +19,7 @@ func TestManyAddresses(t *testing.T) {
 	for i := range guessAddresses - 1 {
 		g.countWrongCode(from(i), now)
 	}
+
 	now = now.Add(guessEvery)
 	for range guessBurst {
 		require.LessOrEqual(t, g.countWrongCode(from(guessAddresses), now), time.Duration(0))
@@ -26,6 +27,7 @@ func TestManyAddresses(t *testing.T) {
 	g.countWrongCode(from(guessAddresses+1), now)
 	require.Len(t, g.clearsAt, 2)
 	require.Equal(t, guessEvery, g.countWrongCode(from(guessAddresses), now))
+
 	for i := range guessAddresses + 10 {
 		g.countWrongCode(from(i), now)
 	}

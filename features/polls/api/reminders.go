@@ -23,6 +23,7 @@ func (h *Handlers) Remind(ctx context.Context, in *rest.CaseBody[ReminderInput])
 	if m.poll.State != ballot.Open {
 		return nil, procedure.Errorf(procedure.Conflict, ballot.CodeNotOpen, "只有表决期内才能提醒。")
 	}
+
 	cells, err := h.Store.Cells(ctx, in.Number)
 	if err != nil {
 		return nil, err
@@ -31,6 +32,7 @@ func (h *Handlers) Remind(ctx context.Context, in *rest.CaseBody[ReminderInput])
 	if in.Body.Building != "" {
 		query.Set("building", in.Body.Building)
 	}
+
 	r := Reminder{Letters: "/polls/" + url.PathEscape(in.Number) + "/letters?" + query.Encode()}
 	found := in.Body.Building == ""
 	for _, c := range cells {
@@ -44,12 +46,14 @@ func (h *Handlers) Remind(ctx context.Context, in *rest.CaseBody[ReminderInput])
 			Area:  r.Weight.Area + c.All.Area - c.Cast.Area,
 		}
 	}
+
 	if !found {
 		return nil, procedure.Invalidf("poll.building", "清册里没有这栋楼。")
 	}
 	if r.Silent > 0 {
 		r.Told, err = h.notifyVisitors(ctx, m, in.Body.Building, r.Silent)
 	}
+
 	return rest.Answer(r), err
 }
 
@@ -60,6 +64,7 @@ func (h *Handlers) notifyVisitors(ctx context.Context, m loadedPoll, building st
 	if err != nil {
 		return nil, err
 	}
+
 	base := notify.Message{
 		Source:    "vote." + m.poll.Number + "." + h.Clock.Today() + "." + building,
 		Kind:      notify.Vote,
@@ -70,6 +75,7 @@ func (h *Handlers) notifyVisitors(ctx context.Context, m loadedPoll, building st
 		Silent:    silent,
 		Building:  building,
 	}
+
 	var list []notify.Message
 	var told []string
 	for _, u := range users {
@@ -84,6 +90,7 @@ func (h *Handlers) notifyVisitors(ctx context.Context, m loadedPoll, building st
 			}
 		}
 	}
+
 	return told, h.Messages.QueueMessages(ctx, list)
 }
 

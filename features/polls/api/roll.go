@@ -54,11 +54,13 @@ func (h *Handlers) readRoll(
 	if why := table.CheckName(upload.Name); why != "" {
 		return ballot.Report{}, procedure.Invalidf("file.type", "%s。", why)
 	}
+
 	tooLarge := rest.NewProblem(http.StatusRequestEntityTooLarge, "file.too_large",
 		"清册文件超过 10 MB。"+table.HowToShrink(upload.Name)+"。")
 	if err := upload.CheckSize(maxRollBytes, tooLarge); err != nil {
 		return ballot.Report{}, err
 	}
+
 	answers, err := table.WithRemembered(ctx, h.TableAnswers, p.Unit, upload.Answers)
 	if err != nil {
 		return ballot.Report{}, err
@@ -67,6 +69,7 @@ func (h *Handlers) readRoll(
 	if err != nil {
 		return ballot.Report{}, err
 	}
+
 	secret, err := h.Secret.Of(ctx, p.Number)
 	if err != nil {
 		return ballot.Report{}, err
@@ -75,6 +78,7 @@ func (h *Handlers) readRoll(
 	if err != nil {
 		return ballot.Report{}, err
 	}
+
 	return ballot.ReadRoll(ctx, upload.Name, upload.Content, ballot.Occasion{
 		Counting:  p.Options.Counting,
 		Answers:   answers,
@@ -92,6 +96,7 @@ func (h *Handlers) CheckRoll(ctx context.Context, in *rollCheckInput) (*rest.Rep
 	if err != nil {
 		return nil, err
 	}
+
 	form := in.RawBody.Data()
 	file, err := h.readRoll(ctx, form.File, form.Answers, form.Add, m.poll)
 	if err != nil {
@@ -100,6 +105,7 @@ func (h *Handlers) CheckRoll(ctx context.Context, in *rollCheckInput) (*rest.Rep
 	if err := file.OfferCorrections(); err != nil {
 		return nil, err
 	}
+
 	r := RollReport{Summary: file.Summary, Rows: file.Rows, Good: len(file.Lines) - file.Kept, Kept: file.Kept}
 	if len(file.Lines) > 0 {
 		count, err := ballot.CountVoters(file.Lines, m.poll.Options) // as the freezing of the roll will
@@ -114,6 +120,7 @@ func (h *Handlers) CheckRoll(ctx context.Context, in *rollCheckInput) (*rest.Rep
 		m.poll.Exposure = count.Exposure
 		r.Reveals, r.Risk = m.poll.Reveals(), m.poll.Risk()
 	}
+
 	return rest.Answer(r), nil
 }
 
@@ -125,10 +132,12 @@ func (h *Handlers) ImportRoll(ctx context.Context, in *rollImportInput) (*rest.R
 	if err != nil {
 		return nil, err
 	}
+
 	form := in.RawBody.Data()
 	if err := rollImport.CheckAccepted(form.Accept); err != nil {
 		return nil, err
 	}
+
 	if loaded.poll.Frozen || loaded.poll.State != ballot.Preparing {
 		return nil, procedure.Errorf(
 			procedure.Conflict,
@@ -138,6 +147,7 @@ func (h *Handlers) ImportRoll(ctx context.Context, in *rollImportInput) (*rest.R
 				"发布以后请运行监控终止，再按正确的清册重新发起。",
 		)
 	}
+
 	why, err := h.checkRollReason(ctx, in.Number, form.Why)
 	if err != nil {
 		return nil, err
@@ -152,6 +162,7 @@ func (h *Handlers) ImportRoll(ctx context.Context, in *rollImportInput) (*rest.R
 	if len(file.Lines) == file.Kept {
 		return nil, procedure.Invalidf("roll.empty", "文件里没有可用的行，没有导入。")
 	}
+
 	count, err := ballot.CountVoters(file.Lines, loaded.poll.Options)
 	if err != nil {
 		return nil, err
@@ -160,10 +171,12 @@ func (h *Handlers) ImportRoll(ctx context.Context, in *rollImportInput) (*rest.R
 	if err != nil {
 		return nil, err
 	}
+
 	next := 0
 	if file.Kept > 0 {
 		next = loaded.poll.Roll + 1
 	}
+
 	v, err := h.Store.AddRoll(ctx, in.Number, file.Lines, ballot.RollVersion{
 		Version:     next,
 		Fingerprint: ballot.Fingerprint(file.Lines),
@@ -179,6 +192,7 @@ func (h *Handlers) ImportRoll(ctx context.Context, in *rollImportInput) (*rest.R
 	if err == nil && v.Version > loaded.poll.Roll {
 		h.signalRoll(ctx, in.Number)
 	}
+
 	return rest.Answer(v), err
 }
 
@@ -220,6 +234,7 @@ func (h *Handlers) RollLines(ctx context.Context, in *rollLinesInput) (*rest.Rep
 	if err != nil {
 		return nil, err
 	}
+
 	lines, err := h.Store.RollLines(ctx, in.Number, in.Version, in.After, in.Limit+1)
 	if err != nil {
 		return nil, err
@@ -227,11 +242,13 @@ func (h *Handlers) RollLines(ctx context.Context, in *rollLinesInput) (*rest.Rep
 	if err := h.Readings.Read(ctx, m.kase); err != nil {
 		return nil, err
 	}
+
 	for _, l := range lines {
 		for i := range l.Owners {
 			l.Owners[i].Person = "" // only for counting; it must not identify anybody to the client
 		}
 	}
+
 	return rest.Answer(cutPage(lines, in.Limit, func(l ballot.Line) string { return l.Code })), nil
 }
 
@@ -255,6 +272,7 @@ func (h *Handlers) loadObjections(ctx context.Context, m loadedPoll, about strin
 	if isRuling, err := h.rulesAsStreetHead(ctx, m); err != nil || (isRuling && about == "result") {
 		return list, err
 	}
+
 	list = slices.Clone(list)
 	for i := range list {
 		o := &list[i]
@@ -266,6 +284,7 @@ func (h *Handlers) loadObjections(ctx context.Context, m loadedPoll, about strin
 			}
 		}
 	}
+
 	return list, nil
 }
 
@@ -279,10 +298,12 @@ func (h *Handlers) Objections(
 	if err != nil {
 		return nil, err
 	}
+
 	about := []string{"roll", "result"}
 	if in.About != "" {
 		about = []string{in.About}
 	}
+
 	var all []ballot.Objection
 	for _, a := range about {
 		list, err := h.loadObjections(ctx, m, a)
@@ -291,6 +312,7 @@ func (h *Handlers) Objections(
 		}
 		all = append(all, list...)
 	}
+
 	return rest.Answer(record.Page[ballot.Objection]{Items: all}), nil
 }
 

@@ -39,6 +39,7 @@ func (h *Handlers) signalSecondEntryTask(ctx context.Context, kase record.Case, 
 	if h.Signal == nil {
 		return nil
 	}
+
 	sheets, err := h.Store.WaitingSheets(ctx, p.Number, sampledSheets)
 	if err != nil {
 		return err
@@ -47,12 +48,14 @@ func (h *Handlers) signalSecondEntryTask(ctx context.Context, kase record.Case, 
 	if err != nil {
 		return err
 	}
+
 	var last record.Task
 	for _, t := range tasks {
 		if t.Stage == procedure.SecondEntryStage && t.Parent == "" {
 			last = t
 		}
 	}
+
 	open := last.ID != "" && last.Unfinished()
 	paused := last.ID != "" && h.Clock.Now().Sub(last.OpenedAt) < secondEntryPause
 	if len(sheets) == 0 {
@@ -61,6 +64,7 @@ func (h *Handlers) signalSecondEntryTask(ctx context.Context, kase record.Case, 
 		}
 		return h.Signal(ctx, []string{p.Number}, procedure.SheetSignal, procedure.Holder{})
 	}
+
 	if (paused && !open) || (open && isHandedOn(last)) {
 		return nil
 	}
@@ -68,6 +72,7 @@ func (h *Handlers) signalSecondEntryTask(ctx context.Context, kase record.Case, 
 	if err != nil {
 		return err
 	}
+
 	holders := staff.chooseHolders(sheets)
 	switch {
 	case open && slices.ContainsFunc(holders, last.Holder.IsSame):
@@ -77,6 +82,7 @@ func (h *Handlers) signalSecondEntryTask(ctx context.Context, kase record.Case, 
 	case staff.reachesFirstEnterer(last.Holder, sheets): // the next task opens after the pause
 		return h.Signal(ctx, []string{p.Number}, procedure.SheetSignal, procedure.Holder{})
 	}
+
 	return nil
 }
 

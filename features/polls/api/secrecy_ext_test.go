@@ -93,6 +93,7 @@ func everythingPublic(t *testing.T, w *pollstest.Voting) string {
 	tally, err := w.Activities.CountPoll(t.Context(), servertest.PollNumber)
 	require.NoError(t, err)
 	page := "/gs/" + servertest.PollNumber
+
 	return strings.Join([]string{
 		tally.Text,
 		tally.Short,
@@ -124,6 +125,7 @@ func fitting(areas []int64, k int, known map[string]bool) (sets [][]int) {
 		all += a
 	}
 	var search func(set []int, from int, sum int64)
+
 	search = func(set []int, from int, sum int64) {
 		if len(set) == k {
 			if known[fmt.Sprint(all-sum)] && known[fmt.Sprint(sum)] {
@@ -135,6 +137,7 @@ func fitting(areas []int64, k int, known map[string]bool) (sets [][]int) {
 			search(append(set, i), i+1, sum+areas[i])
 		}
 	}
+
 	search(nil, 0, 0)
 	return sets
 }
@@ -258,9 +261,11 @@ func TestVotersAreTold(t *testing.T) {
 		require.Equal(t, warned, report.Reveals)
 		require.Equal(t, warned, strings.Contains(report.Risk, "12 位业主的面积与谁都不同"))
 		require.Equal(t, report.Risk, board(w, "director").Secrecy.Risk)
+
 		w.Freeze()
 		require.Equal(t, report.Risk, board(w, "director").Secrecy.Risk)
 		w.Begin()
+
 		for _, text := range []string{
 			open(w.Client(), codeOf(w, "0003")).Poll.ReadBy,
 			w.Get("/gs/" + servertest.PollNumber).Body.String(),

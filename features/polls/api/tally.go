@@ -141,12 +141,14 @@ func (h *Handlers) buildTallySheet(ctx context.Context, number string) (tallyShe
 	if err != nil {
 		return tallySheet{}, err
 	}
+
 	currentBoard := board.Body
 	poll := board.Body.Poll
 	r := board.Body.Poll.Result
 	if r == nil {
 		return tallySheet{}, procedure.Conflictf(ballot.CodeResult, "还没有计票。")
 	}
+
 	t, verdict := r.Totals, r.Verdict
 	cast := rules.Weight{
 		Heads: t.Yes.Heads + t.No.Heads + t.Abstain.Heads,
@@ -155,6 +157,7 @@ func (h *Handlers) buildTallySheet(ctx context.Context, number string) (tallyShe
 	if r.AreasWithheld {
 		cast.Area = currentBoard.Turnout.Cast.Area
 	}
+
 	sheet := tallySheet{
 		LegalKind: legalKinds[poll.LegalKind],
 		RuleTitle: poll.Rule.Title,
@@ -170,6 +173,7 @@ func (h *Handlers) buildTallySheet(ctx context.Context, number string) (tallyShe
 			r.Roll, r.Print, rules.Thousands(r.Leaves), r.Root),
 		Printed: formatDateTime(currentBoard.Now),
 	}
+
 	for _, test := range verdict.Tests {
 		sheet.Tests = append(sheet.Tests, tallyTest{
 			Title:     test.Title,
@@ -179,6 +183,7 @@ func (h *Handlers) buildTallySheet(ctx context.Context, number string) (tallyShe
 			Met:       test.Met,
 		})
 	}
+
 	if len(verdict.Conditions) > 0 {
 		sheet.Remarks = append(sheet.Remarks, "另须："+strings.Join(verdict.Conditions, "；")+"。")
 	}
@@ -188,8 +193,10 @@ func (h *Handlers) buildTallySheet(ctx context.Context, number string) (tallyShe
 	if verdict.Art278 != nil {
 		sheet.Remarks = append(sheet.Remarks, verdict.Art278.Text)
 	}
+
 	if poll.Imported != nil {
-		sheet.Remarks = append(sheet.Remarks, "本结果由 "+poll.Imported.Platform+" 认证，证书 "+poll.Imported.Document+"。")
+		sheet.Remarks = append(sheet.Remarks,
+			"本结果由 "+poll.Imported.Platform+" 认证，证书 "+poll.Imported.Document+"。")
 	} else {
 		var channels []string
 		for _, c := range currentBoard.Channels {
@@ -197,6 +204,7 @@ func (h *Handlers) buildTallySheet(ctx context.Context, number string) (tallyShe
 		}
 		sheet.Channels = strings.Join(channels, "，")
 	}
+
 	sheet.printedPoll, err = h.describePoll(ctx, poll)
 	return sheet, err
 }

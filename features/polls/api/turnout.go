@@ -40,6 +40,7 @@ func (h *Handlers) sendPollReminders(ctx context.Context, number string) error {
 	if err != nil || !isRunning(p) {
 		return err
 	}
+
 	kase, err := h.Reader.Case(ctx, access.Everything, number)
 	if err != nil {
 		return err
@@ -48,6 +49,7 @@ func (h *Handlers) sendPollReminders(ctx context.Context, number string) error {
 	if err != nil {
 		return err
 	}
+
 	noLetters := len(runs) == 0
 	if err := h.notifyTurnout(ctx, kase, p, noLetters); err != nil {
 		return err
@@ -63,6 +65,7 @@ func (h *Handlers) notifyTurnout(ctx context.Context, kase record.Case, p ballot
 	if p.State != ballot.Open || !now.Before(*p.Closes) {
 		return nil
 	}
+
 	totals, err := h.Store.Totals(ctx, p.Number)
 	if err != nil {
 		return err
@@ -71,6 +74,7 @@ func (h *Handlers) notifyTurnout(ctx context.Context, kase record.Case, p ballot
 	if err != nil || text == "" {
 		return err
 	}
+
 	occasion, subject := "half", "还需要走访"
 	text += "。" + formatLastDay(*p.Closes) + " 24:00 截止。"
 	switch {
@@ -81,6 +85,7 @@ func (h *Handlers) notifyTurnout(ctx context.Context, kase record.Case, p ballot
 	case calendar.DateOf(now).DaysUntil(calendar.DateOf(procedure.LastMoment(*p.Closes))) < urgentDays:
 		occasion = h.Clock.Today()
 	}
+
 	message := h.newMessage(kase, "turnout."+occasion, organiserOf(kase))
 	message.Subject, message.Remark = subject, text
 	message.Page = "/polls/" + p.Number
@@ -94,6 +99,7 @@ func (h *Handlers) notifyTurnout(ctx context.Context, kase record.Case, p ballot
 			message.Remark += "是否延长，按截止时已经录完的票判断。"
 		}
 	}
+
 	return h.Messages.QueueMessages(ctx, []notify.Message{message})
 }
 
@@ -109,6 +115,7 @@ func describeTurnout(p ballot.Poll, totals rules.Totals) (text string, enough bo
 	if err != nil {
 		return "", false, err
 	}
+
 	var turnout Turnout
 	turnout.fill(p, totals)
 	var parts []string
@@ -117,6 +124,7 @@ func describeTurnout(p ballot.Poll, totals rules.Totals) (text string, enough bo
 		if t.Whole != rules.Everybody {
 			continue
 		}
+
 		amount := rules.Thousands
 		unit := headUnit(p.Options.Counting)
 		present := turnout.Cast.Heads
@@ -128,6 +136,7 @@ func describeTurnout(p ballot.Poll, totals rules.Totals) (text string, enough bo
 		if t.Quorum() {
 			present = t.Left // with those whom the rule counts because they have signed
 		}
+
 		least := t.Ratio.Least(t.Right)
 		part := fmt.Sprintf("已参与 %s/%s %s，至少须 %s %s",
 			amount(present), amount(t.Right), unit, amount(least), unit)
@@ -139,8 +148,10 @@ func describeTurnout(p ballot.Poll, totals rules.Totals) (text string, enough bo
 			part += fmt.Sprintf("，参与还差 %s %s", amount(least-present), unit)
 			enough = false
 		}
+
 		parts = append(parts, part)
 	}
+
 	return strings.Join(parts, "；"), enough, nil
 }
 

@@ -30,6 +30,7 @@ func (h *Handlers) OpenVote(ctx context.Context, in *rest.Body[CodeInput]) (*res
 	if err != nil {
 		return nil, err
 	}
+
 	v, err := h.Store.Voter(ctx, number, no)
 	if err != nil {
 		return nil, err
@@ -38,6 +39,7 @@ func (h *Handlers) OpenVote(ctx context.Context, in *rest.Body[CodeInput]) (*res
 	if err != nil {
 		return nil, err
 	}
+
 	now := h.Clock.Now()
 	if p.State == ballot.Open && !v.Signed && p.Opens != nil && !now.Before(*p.Opens) && p.Closes != nil &&
 		now.Before(*p.Closes) {
@@ -47,10 +49,12 @@ func (h *Handlers) OpenVote(ctx context.Context, in *rest.Body[CodeInput]) (*res
 			return nil, err
 		}
 	}
+
 	head, err := h.buildPollHead(ctx, p)
 	if err != nil {
 		return nil, err
 	}
+
 	o := OpenedVote{
 		Poll:     OpenedPoll{PollHead: head, State: p.State, Result: outcomeLabel(p)},
 		Voter:    OpenedVoter{Masked: v.Masked, Units: v.Units, Weight: v.Weight},
@@ -63,6 +67,7 @@ func (h *Handlers) OpenVote(ctx context.Context, in *rest.Body[CodeInput]) (*res
 	if o.Poll.NoticeFacts, err = h.loadNoticeFacts(ctx, p); err != nil {
 		return nil, err
 	}
+
 	o.MayVote = mayVote(p, now, o.Ballots)
 	o.Verifier, err = ballot.VerifierOf(ctx, h.Secret, p.Number)
 	return rest.Answer(o), err
@@ -100,6 +105,7 @@ func (h *Handlers) CastVote(ctx context.Context, in *rest.Body[VoteInput]) (*res
 	if err != nil {
 		return nil, err
 	}
+
 	r, err := h.Box.Cast(ctx, ballot.Cast{
 		Number:  number,
 		Voter:   no,
@@ -111,6 +117,7 @@ func (h *Handlers) CastVote(ctx context.Context, in *rest.Body[VoteInput]) (*res
 	if err != nil {
 		return nil, err
 	}
+
 	return rest.Answer(h.receiptView(ctx, r)), nil
 }
 

@@ -153,6 +153,7 @@ func TestCodesAreInNoLog(t *testing.T) {
 	c, code := w.Client(), codeOf(w, "0003")
 	open(c, code)
 	require.Equal(t, 200, c.Do(http.MethodPost, "/vote/cast", map[string]string{"code": code, "choice": "yes"}).Code)
+
 	c.Do(http.MethodPost, "/vote/open", map[string]string{"code": "7777-7777-7777-7777"})
 	c.Do(http.MethodPost, "/vote/open", `{"code":"`+code+`","extra":1}`)
 	c.Do(http.MethodPost, "/vote/cast", `{"code":"`+code+`"`)
@@ -160,6 +161,7 @@ func TestCodesAreInNoLog(t *testing.T) {
 	require.Contains(t, letters.Body.String(), code, "control: here it is shown")
 	require.Contains(t, printed(w, "director", "letters", "").Body.String(), code)
 	require.Contains(t, printedText(w, "director", "letters", ""), code)
+
 	w.API.Store = broken{w.Polls}
 	c.Do(http.MethodPost, "/vote/open", map[string]string{"code": code})
 	require.Contains(t, w.Log.String(), `"route":"/vote/open"`)
@@ -171,11 +173,13 @@ func TestCodesAreInNoLog(t *testing.T) {
 		"SELECT file FROM pragma_database_list WHERE name = 'main'").Scan(&file))
 	files, err := filepath.Glob(file + "*")
 	require.NoError(t, err)
+
 	for _, name := range files { // with what is not yet in the one file
 		content, err := os.ReadFile(name)
 		require.NoError(t, err)
 		stored += string(content)
 	}
+
 	require.Contains(t, stored, voter(w, "0003").Pseudonym, "control: what is stored is read")
 	for _, part := range []string{code, strings.ReplaceAll(code, "-", ""), code[:9], "7777-7777", "77777777"} {
 		require.NotContains(t, stored, part)
@@ -253,6 +257,7 @@ func TestExportsAreFew(t *testing.T) {
 	reads := func(f func() ([]ballot.LeafRow, error)) { w.API.Store = leaves{w.Polls, f} }
 	reads(func() ([]ballot.LeafRow, error) { return nil, errors.New("disk") })
 	servertest.RefusedWith(t, w.Client().Do(http.MethodGet, path, nil), 500, "server.fault")
+
 	for range most + 1 {
 		n := 0
 		reads(func() ([]ballot.LeafRow, error) {
@@ -268,6 +273,7 @@ func TestExportsAreFew(t *testing.T) {
 		})
 		require.PanicsWithValue(t, http.ErrAbortHandler, func() { w.Client().Do(http.MethodGet, path, nil) })
 	}
+
 	writing, finish, done := make(chan bool), make(chan bool), make(chan int)
 	reads(func() ([]ballot.LeafRow, error) { writing <- true; <-finish; return nil, nil })
 	for range most {
@@ -275,6 +281,7 @@ func TestExportsAreFew(t *testing.T) {
 		go func() { done <- c.Do(http.MethodGet, path, nil).Code }()
 		<-writing
 	}
+
 	r := w.Client().Do(http.MethodGet, path, nil)
 	servertest.RefusedWith(t, r, 429, "export.busy")
 	require.NotEmpty(t, r.Header().Get("Retry-After"))

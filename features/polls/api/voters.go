@@ -19,6 +19,7 @@ func (h *Handlers) Voters(ctx context.Context, in *votersInput) (*rest.Reply[rec
 	if err != nil {
 		return nil, err
 	}
+
 	voters, err := h.loadVoterPage(ctx, in.Number, ballot.VoterFilter{
 		Building: in.Building,
 		Silent:   in.Silent,
@@ -27,14 +28,17 @@ func (h *Handlers) Voters(ctx context.Context, in *votersInput) (*rest.Reply[rec
 	if err != nil {
 		return nil, err
 	}
+
 	if in.Print {
 		err = h.Readings.Print(ctx, m.kase, "走访单", in.After)
 	} else {
 		err = h.Readings.Read(ctx, m.kase)
 	}
+
 	if err != nil {
 		return nil, err
 	}
+
 	out := record.Page[VoterView]{Next: voters.Next}
 	for _, v := range voters.Items {
 		view := VoterView{
@@ -56,6 +60,7 @@ func (h *Handlers) Voters(ctx context.Context, in *votersInput) (*rest.Reply[rec
 		}
 		out.Items = append(out.Items, view)
 	}
+
 	return rest.Answer(out), nil
 }
 
@@ -73,6 +78,7 @@ func (h *Handlers) VoterBallots(ctx context.Context, in *voterPath) (*rest.Reply
 	if err != nil {
 		return nil, err
 	}
+
 	v, err := h.Store.Voter(ctx, in.Number, in.No)
 	if err != nil {
 		return nil, err
@@ -81,6 +87,7 @@ func (h *Handlers) VoterBallots(ctx context.Context, in *voterPath) (*rest.Reply
 	if err != nil {
 		return nil, err
 	}
+
 	papers, err := h.Store.Papers(ctx, in.Number, in.No)
 	if err != nil {
 		return nil, err
@@ -88,6 +95,7 @@ func (h *Handlers) VoterBallots(ctx context.Context, in *voterPath) (*rest.Reply
 	if err := h.Readings.Read(ctx, m.kase); err != nil {
 		return nil, err
 	}
+
 	var out record.Page[BallotView]
 	for _, r := range receipts {
 		came := papers[r.N]
@@ -101,6 +109,7 @@ func (h *Handlers) VoterBallots(ctx context.Context, in *voterPath) (*rest.Reply
 			Proxy:   came.Proxy,
 			Notice:  came.Notice,
 		}
+
 		if !hidesChoices(m.poll) {
 			b.Choice = r.Choice
 			b.Tracker = r.Tracker
@@ -109,8 +118,10 @@ func (h *Handlers) VoterBallots(ctx context.Context, in *voterPath) (*rest.Reply
 				return nil, err
 			}
 		}
+
 		out.Items = append(out.Items, b)
 	}
+
 	return rest.Answer(out), nil
 }
 
@@ -121,6 +132,7 @@ func (h *Handlers) Letters(ctx context.Context, in *rest.CaseBody[LettersInput])
 	if err != nil {
 		return nil, err
 	}
+
 	voters, err := h.loadVoterPage(ctx, in.Number, ballot.VoterFilter{
 		Building: in.Body.Building,
 		Silent:   in.Body.Silent,
@@ -128,6 +140,7 @@ func (h *Handlers) Letters(ctx context.Context, in *rest.CaseBody[LettersInput])
 	if err != nil {
 		return nil, err
 	}
+
 	out := Letters{Next: voters.Next}
 	if out.Poll, err = h.buildPollHead(ctx, m.poll); err != nil {
 		return nil, err
@@ -135,6 +148,7 @@ func (h *Handlers) Letters(ctx context.Context, in *rest.CaseBody[LettersInput])
 	if err := h.Readings.Print(ctx, m.kase, "投票口令信", in.Body.After); err != nil {
 		return nil, err
 	}
+
 	out.Items, err = h.issueLetters(ctx, m, in.Body, voters.Items)
 	return rest.Answer(out), err
 }
@@ -147,11 +161,13 @@ func (h *Handlers) issueLetters(
 	if len(voters) == 0 {
 		return nil, nil
 	}
+
 	number := m.poll.Number
 	secret, err := ballot.FindCodeSecret(ctx, h.Secret, h.Store, number)
 	if err != nil {
 		return nil, err
 	}
+
 	base := h.Proxies.Origin(ctx, h.PublicURL)
 	for _, v := range voters {
 		code := secret.Code(number, v.No)
@@ -164,6 +180,7 @@ func (h *Handlers) issueLetters(
 			Link:    base + "/v#" + code,
 		})
 	}
+
 	_, _, err = h.Store.VoterByCode(ctx, ballot.CodeHash(letters[0].Code))
 	if procedure.AsError(err) != nil {
 		return nil, fmt.Errorf("the secret of this program is not the one with which the codes of %s were made", number)
@@ -171,6 +188,7 @@ func (h *Handlers) issueLetters(
 	if err != nil {
 		return nil, err
 	}
+
 	return letters, h.Store.AddLetters(ctx, number, in.After, ballot.LetterRun{
 		By:       m.actor.User,
 		Name:     m.actor.Title(),
@@ -201,6 +219,7 @@ func (h *Handlers) loadForPrinting(ctx context.Context, number string) (loadedPo
 		return m, procedure.Errorf(procedure.Conflict, ballot.CodeTerms,
 			"投票口令信和表决票上要写明什么时候表决，表决公告发布以后才能打印。")
 	}
+
 	return m, nil
 }
 
@@ -210,6 +229,7 @@ func (h *Handlers) PrintSheets(ctx context.Context, in *printSheetsInput) (*rest
 	if err != nil {
 		return nil, err
 	}
+
 	voters, err := h.loadVoterPage(ctx, in.Number, ballot.VoterFilter{
 		Building: in.Building,
 		Silent:   in.Silent,
@@ -220,6 +240,7 @@ func (h *Handlers) PrintSheets(ctx context.Context, in *printSheetsInput) (*rest
 	if err := h.Readings.Print(ctx, m.kase, "表决票", in.After); err != nil {
 		return nil, err
 	}
+
 	out := PrintSheets{Next: voters.Next}
 	for _, v := range voters.Items {
 		out.Items = append(out.Items, PrintSheet{
@@ -231,6 +252,7 @@ func (h *Handlers) PrintSheets(ctx context.Context, in *printSheetsInput) (*rest
 			Weight:  v.Weight,
 		})
 	}
+
 	out.Poll, err = h.buildPollHead(ctx, m.poll)
 	return rest.Answer(out), err
 }
@@ -241,6 +263,7 @@ func (h *Handlers) buildPollHead(ctx context.Context, p ballot.Poll) (PollHead, 
 	if err != nil {
 		return PollHead{}, err
 	}
+
 	units, err := h.Access.Units(ctx)
 	return PollHead{
 		Number:     p.Number,

@@ -44,6 +44,7 @@ func (h *Handlers) buildWallPage(ctx context.Context, poll ballot.Poll) (any, er
 			Text:   "保存期满，清册上的个人信息已经删除。表决结果和回执照常可以核对。",
 		}
 	}
+
 	shown, err := h.loadRollDisplay(ctx, poll.Number)
 	if err != nil {
 		return nil, err
@@ -51,6 +52,7 @@ func (h *Handlers) buildWallPage(ctx context.Context, poll ballot.Poll) (any, er
 	if shown == nil { // it is still being made
 		return nil, htmlpage.Message{Status: http.StatusNotFound, Title: "清册还没有公示", Text: "公示以后在这里查看。"}
 	}
+
 	roll, lines, err := ballot.ReadWallRoll(ctx, h.Store, poll.Number)
 	if err != nil {
 		return nil, err
@@ -59,6 +61,7 @@ func (h *Handlers) buildWallPage(ctx context.Context, poll ballot.Poll) (any, er
 	if err != nil {
 		return nil, err
 	}
+
 	page := wallPage{
 		Poll:      poll,
 		Roll:      roll,
@@ -69,6 +72,7 @@ func (h *Handlers) buildWallPage(ctx context.Context, poll ballot.Poll) (any, er
 		Back:      urlpath.PublicPage(poll.Number),
 		Buildings: groupByBuilding(lines, func(l ballot.WallLine) string { return l.Building }),
 	}
+
 	if shown.State == "running" {
 		page.Until = shown.Deadline.Day.Long()
 	}

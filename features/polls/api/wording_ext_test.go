@@ -22,6 +22,7 @@ func TestAReplacedBallotHasNoNumberOnTheList(t *testing.T) {
 	const replaced = "已被后来的票替代"
 	require.NotContains(t, check(first), replaced,
 		"whoever has taken the receipt cannot press the voter to change back")
+
 	w.Counted()
 	require.Contains(t, check(first), replaced)
 	require.NotContains(t, check(first), ballot.ListedAs(first.Leaf))

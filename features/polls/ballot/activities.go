@@ -147,10 +147,12 @@ func (a *Activities) ensureFrozen(ctx context.Context, number string) (Frozen, e
 	if err != nil {
 		return Frozen{}, err
 	}
+
 	v, err := newestRoll(ctx, a.Store, number)
 	if err != nil {
 		return Frozen{}, err
 	}
+
 	if !p.Frozen {
 		if err := a.freeze(ctx, p, v); err != nil {
 			return Frozen{}, err
@@ -159,6 +161,7 @@ func (a *Activities) ensureFrozen(ctx context.Context, number string) (Frozen, e
 			return Frozen{}, err
 		}
 	}
+
 	return Frozen{Version: v.Version, Fingerprint: v.Fingerprint, Voters: p.Voters, Total: p.All}, nil
 }
 
@@ -170,10 +173,12 @@ func (a *Activities) freeze(ctx context.Context, p Poll, v RollVersion) error {
 	if err != nil {
 		return err
 	}
+
 	codeSecret, err := a.Secret.OfRoll(ctx, p.Number, v.Fingerprint)
 	if err != nil {
 		return err
 	}
+
 	return a.Store.FreezeRoll(ctx, p.Number, v.Version, codeSecret.Codes(p.Number, v.Voters),
 		func(yield func(Voter, error) bool) {
 			roll, lines, err := groupLinesIntoHeads(iterateRollLines(ctx, a.Store, p.Number, v.Version),
@@ -192,6 +197,7 @@ func iterateRollLines(ctx context.Context, r Reader, number string, version int)
 	return func(yield func(Line, error) bool) {
 		var reading sync.WaitGroup
 		defer reading.Wait()
+
 		next, err := r.RollLines(ctx, number, version, "", pageSize)
 		for ; err == nil && len(next) > 0; reading.Wait() {
 			part := next
@@ -205,6 +211,7 @@ func iterateRollLines(ctx context.Context, r Reader, number string, version int)
 				}
 			}
 		}
+
 		if err != nil {
 			yield(Line{}, err)
 		}
@@ -230,6 +237,7 @@ func (a *Activities) DatePoll(ctx context.Context, r Dating) (Dated, error) {
 	if err != nil {
 		return Dated{}, err
 	}
+
 	p, err := a.Store.Poll(ctx, r.Number)
 	if err != nil {
 		return Dated{}, err
@@ -239,11 +247,13 @@ func (a *Activities) DatePoll(ctx context.Context, r Dating) (Dated, error) {
 	if err != nil {
 		return Dated{}, err
 	}
+
 	if d.Voting != nil {
 		if err := a.Store.AnnouncePoll(ctx, r.Number, d.Notice.Due, d.Voting.Due); err != nil {
 			return Dated{}, err
 		}
 	}
+
 	p, err = a.Store.Poll(ctx, r.Number)
 	return Dated{Dates: d, Disclosure: p.Disclosure()}, err
 }
@@ -279,6 +289,7 @@ func (a *Activities) EndVoting(ctx context.Context, e Ending) (entering bool, er
 	if err != nil {
 		return false, err
 	}
+
 	cal, err := a.Calendar(ctx)
 	if err != nil {
 		return false, err
@@ -287,6 +298,7 @@ func (a *Activities) EndVoting(ctx context.Context, e Ending) (entering bool, er
 	if p.Closes != nil && p.Closes.After(from) {
 		from = *p.Closes
 	}
+
 	until, err := cal.Deadline(from, calendar.Within(calendar.Period{N: e.Days, Unit: calendar.Day}), nil)
 	if err != nil {
 		return false, err
@@ -294,6 +306,7 @@ func (a *Activities) EndVoting(ctx context.Context, e Ending) (entering bool, er
 	if entering, err = a.Store.EndVoting(ctx, e.Number, until.Due, e.LateEntry, a.Clock); err != nil || entering {
 		return entering, err
 	}
+
 	return false, a.Checkpoint(ctx, e.Number)
 }
 
@@ -327,6 +340,7 @@ func (a *Activities) countAndSaveResult(ctx context.Context, number string) (Tal
 	if poll.Result != nil && poll.State != Closed {
 		return poll.PublicResult().Tally(), nil
 	}
+
 	if poll.State == Closed && poll.EntryUntil != nil {
 		if err := a.ClosePoll(ctx, number); err != nil {
 			return Tally{}, err
@@ -335,6 +349,7 @@ func (a *Activities) countAndSaveResult(ctx context.Context, number string) (Tal
 			return Tally{}, err
 		}
 	}
+
 	var t rules.Totals
 	switch {
 	case poll.Imported != nil || poll.State == Preparing:
@@ -347,6 +362,7 @@ func (a *Activities) countAndSaveResult(ctx context.Context, number string) (Tal
 			return Tally{}, err
 		}
 	}
+
 	verdict, err := rules.Judge(poll.Rule, t)
 	if err != nil {
 		return Tally{}, err
@@ -355,6 +371,7 @@ func (a *Activities) countAndSaveResult(ctx context.Context, number string) (Tal
 	if err != nil {
 		return Tally{}, err
 	}
+
 	r := Result{
 		Totals:   t,
 		Verdict:  verdict,
@@ -363,6 +380,7 @@ func (a *Activities) countAndSaveResult(ctx context.Context, number string) (Tal
 		Late:     sheets.Late,
 		SetAside: sheets.SetAside,
 	}
+
 	versions, err := a.Store.RollVersions(ctx, number)
 	if err != nil {
 		return Tally{}, err
@@ -370,6 +388,7 @@ func (a *Activities) countAndSaveResult(ctx context.Context, number string) (Tal
 	if len(versions) > 0 {
 		r.Roll, r.Print = versions[0].Version, versions[0].Fingerprint
 	}
+
 	last, err := a.Store.LastCheckpoints(ctx, number, 1)
 	if err != nil {
 		return Tally{}, err
@@ -377,6 +396,7 @@ func (a *Activities) countAndSaveResult(ctx context.Context, number string) (Tal
 	if len(last) > 0 {
 		r.Root = last[0].Root
 	}
+
 	poll.Result = &r
 	return poll.PublicResult().Tally(), a.Store.SaveResult(ctx, number, r)
 }

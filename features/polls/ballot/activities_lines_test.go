@@ -38,11 +38,13 @@ func TestRollLines_EachOnceOrAnError(t *testing.T) {
 		}
 		return n, nil
 	}
+
 	for _, n := range []int{0, 1, pageSize - 1, pageSize, pageSize + 1, 3 * pageSize} {
 		got, err := read(numbered{n: n, readable: n})
 		require.NoError(t, err)
 		require.Equal(t, n, got)
 	}
+
 	got, err := read(numbered{n: 3 * pageSize, readable: pageSize})
 	require.ErrorIs(t, err, io.ErrUnexpectedEOF)
 	require.Equal(t, 2*pageSize, got)

@@ -62,6 +62,7 @@ func fill(t *testing.T, store *casterFunc, n int) map[string]error {
 		}
 		var mu sync.Mutex
 		var g errgroup.Group
+
 		start := func(voter string) {
 			g.Go(func() error {
 				r, err := b.Cast(t.Context(), Cast{Voter: voter})
@@ -74,16 +75,19 @@ func fill(t *testing.T, store *casterFunc, n int) map[string]error {
 				return nil
 			})
 		}
+
 		start("first")
 		synctest.Wait()
 		for i := range n {
 			start(fmt.Sprint(i))
 		}
+
 		synctest.Wait()
 		close(release)
 		require.NoError(t, g.Wait())
 		b.Wait()
 	})
+
 	return errs
 }
 
@@ -142,6 +146,7 @@ func TestARefusalIsNotTriedAgain(t *testing.T) {
 			return ends
 		},
 	}
+
 	errs := fill(t, store, 20)
 	var refusal *procedure.Error
 	require.ErrorAs(t, errs["7"], &refusal)
@@ -158,14 +163,17 @@ func TestAVoterWhoLeavesDoesNotWait(t *testing.T) {
 			return accepted(casts)
 		},
 	}
+
 	b := &Box{Store: store, Clock: sameTime}
 	ctx, cancel := context.WithCancel(t.Context())
 	ended := make(chan error)
+
 	go func() {
 		_, err := b.Cast(ctx, Cast{Voter: "1"})
 		ended <- err
 	}()
 	require.Eventually(t, func() bool { return len(store.transactions()) == 1 }, time.Minute, time.Millisecond)
+
 	cancel()
 	require.ErrorIs(t, <-ended, context.Canceled)
 	_, err := b.Cast(ctx, Cast{Voter: "2"})

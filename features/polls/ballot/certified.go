@@ -23,12 +23,14 @@ func (p Poll) Certify(c *Certified) error {
 		return refuse(procedure.Invalid, CodeResult, "表决公告写明在“%s”表决，不能录入“%.60s”的结果",
 			p.Platform, c.Platform)
 	}
+
 	c.Platform, c.Totals.All = p.Platform, p.All
 	_, err := rules.Judge(p.Rule, c.Totals)
 	if refusal, ok := errors.AsType[*rules.Error](err); ok {
 		return refuse(procedure.Invalid, refusal.Code, "认证结果与冻结的清册（共 %d 票）不符：%s",
 			p.All.Heads, refusal.Text)
 	}
+
 	return err
 }
 

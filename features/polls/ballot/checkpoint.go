@@ -59,6 +59,7 @@ func openCheckpoint(signed, verifierKey string) (origin string, tree tlog.Tree, 
 	if err != nil {
 		return "", tlog.Tree{}, at, refuse(procedure.Invalid, CodeReceipt, "核验公钥格式不正确")
 	}
+
 	opened, err := note.Open([]byte(signed), note.VerifierList(verifier))
 	if err != nil {
 		return "", tlog.Tree{}, at, refuse(procedure.Invalid, CodeReceipt, "检查点的签名无效")
@@ -67,12 +68,14 @@ func openCheckpoint(signed, verifierKey string) (origin string, tree tlog.Tree, 
 	if len(lines) != 5 || lines[4] != "" {
 		return "", tlog.Tree{}, at, refuse(procedure.Invalid, CodeReceipt, "检查点的格式不正确")
 	}
+
 	size, err := strconv.ParseInt(lines[1], 10, 64)
 	root, rootErr := tlog.ParseHash(lines[2])
 	at, timeErr := time.Parse("at "+leafTime, lines[3])
 	if err != nil || size < 0 || rootErr != nil || timeErr != nil {
 		return "", tlog.Tree{}, time.Time{}, refuse(procedure.Invalid, CodeReceipt, "检查点的格式不正确")
 	}
+
 	return lines[0], tlog.Tree{N: size, Hash: root}, at, nil
 }
 
@@ -90,6 +93,7 @@ func VerifyProof(p Proof, verifierKey string) error {
 	if err != nil {
 		return err
 	}
+
 	lines := strings.SplitN(p.Leaf, "\n", 3)
 	if len(lines) < 3 || lines[1] != "poll "+strings.TrimPrefix(origin, "gongzhi/") {
 		return refuse(procedure.Invalid, CodeReceipt, "检查点不是这次表决的")
@@ -97,6 +101,7 @@ func VerifyProof(p Proof, verifierKey string) error {
 	if p.Index < 0 || p.Index >= tree.N {
 		return refuse(procedure.Invalid, CodeReceipt, "检查点签名时，账本还没有第 %d 条", p.Index+1)
 	}
+
 	proof := make(tlog.RecordProof, len(p.Hashes))
 	for i, text := range p.Hashes {
 		b, err := hex.DecodeString(text)
@@ -105,6 +110,7 @@ func VerifyProof(p Proof, verifierKey string) error {
 		}
 		copy(proof[i][:], b)
 	}
+
 	if tlog.CheckRecord(proof, tree.N, tree.Hash, p.Index, tlog.RecordHash([]byte(p.Leaf))) != nil {
 		return refuse(procedure.Invalid, CodeReceipt, "这张票不在检查点所签的账本里")
 	}

@@ -105,10 +105,12 @@ func (k *Checkpointer) sign(ctx context.Context, poll Poll) (Checkpoint, error) 
 	if l.last != nil && l.last.Size >= poll.Leaves {
 		return *l.last, nil
 	}
+
 	size, err := l.Extend(ctx)
 	if err != nil {
 		return Checkpoint{}, err
 	}
+
 	if l.last == nil {
 		last, err := k.Store.LastCheckpoints(ctx, number, 1)
 		if err != nil {
@@ -118,6 +120,7 @@ func (k *Checkpointer) sign(ctx context.Context, poll Poll) (Checkpoint, error) 
 			l.last = &last[0]
 		}
 	}
+
 	if l.last != nil {
 		// The tree that is signed next must begin with the tree that was signed last.
 		if root, err := l.Root(l.last.Size); err != nil || hex.EncodeToString(root[:]) != l.last.Root {
@@ -127,6 +130,7 @@ func (k *Checkpointer) sign(ctx context.Context, poll Poll) (Checkpoint, error) 
 			return *l.last, nil
 		}
 	}
+
 	root, err := l.Root(size)
 	if err != nil {
 		return Checkpoint{}, err
@@ -135,6 +139,7 @@ func (k *Checkpointer) sign(ctx context.Context, poll Poll) (Checkpoint, error) 
 	if err != nil {
 		return Checkpoint{}, err
 	}
+
 	c, err := signCheckpoint(secret, number, size, root, k.Now())
 	if err != nil {
 		return Checkpoint{}, err
@@ -142,6 +147,7 @@ func (k *Checkpointer) sign(ctx context.Context, poll Poll) (Checkpoint, error) 
 	if err := k.Store.AddCheckpoint(ctx, number, c); err != nil {
 		return Checkpoint{}, fmt.Errorf("keep checkpoint of %s: %w", number, err)
 	}
+
 	l.last = &c
 	return c, nil
 }
@@ -153,6 +159,7 @@ func (k *Checkpointer) Proof(ctx context.Context, number, tracker string) (Proof
 	if err != nil {
 		return Proof{}, err
 	}
+
 	row, err := k.Store.LeafByTracker(ctx, number, tracker)
 	if err != nil {
 		return Proof{}, err
@@ -161,12 +168,14 @@ func (k *Checkpointer) Proof(ctx context.Context, number, tracker string) (Proof
 	if err != nil {
 		return Proof{}, err
 	}
+
 	l := k.cachedLedger(poll)
 	if known, _ := l.snapshot(); known < c.Size {
 		if _, err := l.Extend(ctx); err != nil {
 			return Proof{}, err
 		}
 	}
+
 	path, err := l.Prove(c.Size, row.Index)
 	if err != nil {
 		return Proof{}, fmt.Errorf("prove leaf %d of %s: %w", row.Index, number, err)
@@ -175,6 +184,7 @@ func (k *Checkpointer) Proof(ctx context.Context, number, tracker string) (Proof
 	for i, h := range path {
 		p.Hashes[i] = hex.EncodeToString(h[:])
 	}
+
 	return p, nil
 }
 
@@ -205,6 +215,7 @@ func (k *Checkpointer) cachedLedger(p Poll) *Ledger {
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	number := p.Number
+
 	l, known := k.ledgers[number]
 	if !known || l.gaps != p.Gaps {
 		if k.ledgers == nil {
@@ -214,6 +225,7 @@ func (k *Checkpointer) cachedLedger(p Poll) *Ledger {
 		l.gaps = p.Gaps
 		k.ledgers[number] = l
 	}
+
 	k.recent = append(slices.DeleteFunc(k.recent, func(other string) bool { return other == number }), number)
 	k.evictLedgers(maxCachedLeaves)
 	return l

@@ -50,11 +50,13 @@ func expandStoredNumber(text string) (string, bool) {
 			return "", false
 		}
 	}
+
 	whole, part, _ := strings.Cut(mantissa, ".")
 	all := whole + part
 	if len(all) > 40 || !isDigits(all) {
 		return "", false
 	}
+
 	// The number is 0.all × 10^point.
 	point := len(whole) + exponent
 	kept := strings.TrimLeft(all, "0")
@@ -72,6 +74,7 @@ func expandStoredNumber(text string) (string, bool) {
 			kept = next
 		}
 	}
+
 	if kept == "" {
 		return "0", true
 	}
@@ -81,6 +84,7 @@ func expandStoredNumber(text string) (string, bool) {
 	if point >= len(kept) {
 		return kept + strings.Repeat("0", point-len(kept)), true
 	}
+
 	return kept[:point] + "." + kept[point:], true
 }
 

@@ -159,6 +159,7 @@ func writeExport(ctx context.Context, w io.Writer, r Reader, s Secret, poll Poll
 	case poll.Result == nil || poll.Opens == nil || poll.Closes == nil:
 		return refuse(procedure.Conflict, CodeResult, "计票完成后才能导出")
 	}
+
 	checkpoints, err := r.Checkpoints(ctx, number)
 	if err != nil {
 		return fmt.Errorf("checkpoints of %s: %w", number, err)
@@ -166,6 +167,7 @@ func writeExport(ctx context.Context, w io.Writer, r Reader, s Secret, poll Poll
 	if len(checkpoints) == 0 || checkpoints[len(checkpoints)-1].Size != poll.Leaves {
 		return refuse(procedure.Conflict, CodeResult, "账本的最后一个检查点还没有签名，请稍后再导出")
 	}
+
 	header, err := newExportHeader(poll, len(checkpoints), s)
 	if err != nil {
 		return err
@@ -173,6 +175,7 @@ func writeExport(ctx context.Context, w io.Writer, r Reader, s Secret, poll Poll
 	if header.Format, err = chooseExportFormat(ctx, r, poll); err != nil {
 		return err
 	}
+
 	e := newExporter(w)
 	e.areasWithheld = header.AreasWithheld
 	e.writeLine(header)
@@ -180,12 +183,14 @@ func writeExport(ctx context.Context, w io.Writer, r Reader, s Secret, poll Poll
 	if poll.Sealed {
 		voters = e.writeLists
 	}
+
 	if err := voters(ctx, r, number, poll.Rule.Silent == rules.SilentAbstains); err != nil {
 		return err
 	}
 	if err := e.writeLedger(ctx, r, number); err != nil {
 		return err
 	}
+
 	for _, c := range checkpoints {
 		e.writeLine(map[string]exportCheckpoint{"checkpoint": {Size: c.Size, Root: c.Root, Note: c.Note}})
 	}
@@ -215,6 +220,7 @@ func newExportHeader(poll Poll, checkpoints int, s Secret) (exportHeader, error)
 	if err != nil {
 		return exportHeader{}, fmt.Errorf("verifier of %s: %w", poll.Number, err)
 	}
+
 	r := poll.Result
 	result := exportResult{
 		Totals:  r.Totals,
@@ -224,6 +230,7 @@ func newExportHeader(poll Poll, checkpoints int, s Secret) (exportHeader, error)
 		At:      r.At.UTC(),
 		Tests:   []exportTest{},
 	}
+
 	for _, t := range r.Verdict.Tests {
 		result.Tests = append(result.Tests, exportTest{
 			Key:     t.Key,
@@ -233,6 +240,7 @@ func newExportHeader(poll Poll, checkpoints int, s Secret) (exportHeader, error)
 			Decides: t.Decides,
 		})
 	}
+
 	if law := r.Verdict.Art278; law != nil {
 		result.Law278 = &exportLaw{Known: law.Known, Satisfied: law.Satisfied}
 	}
@@ -240,6 +248,7 @@ func newExportHeader(poll Poll, checkpoints int, s Secret) (exportHeader, error)
 	if r.Late > 0 {
 		late = &exportLate{From: r.Leaves - 1 - r.Late, Ballots: r.Late}
 	}
+
 	poll = poll.Masked()
 	return exportHeader{
 		Format:        ExportFormat,
@@ -306,6 +315,7 @@ func (e *exporter) writeRoll(ctx context.Context, r Reader, number string, signe
 		if err != nil {
 			return fmt.Errorf("voters of %s after %q: %w", number, after, err)
 		}
+
 		for _, v := range voters {
 			line.Voter = exportVoter{
 				Pseudonym: v.Pseudonym,
@@ -321,10 +331,12 @@ func (e *exporter) writeRoll(ctx context.Context, r Reader, number string, signe
 			e.writeLine(&line)
 			count, after = count+1, v.No
 		}
+
 		if len(voters) < pageSize || e.err != nil {
 			break
 		}
 	}
+
 	e.writeLine(map[string]any{
 		"masked": map[string]any{"voters": count, "fingerprint": hex.EncodeToString(sum.Sum(nil))},
 	})
@@ -339,6 +351,7 @@ func (e *exporter) writeLists(ctx context.Context, r Reader, number string, sign
 	read := func(after string, limit int) ([]CountedVoter, error) {
 		return r.CountedVoters(ctx, number, after, limit)
 	}
+
 	l, err := BuildLists(read, signed, func(v ListedVoter) {
 		line.Listed = v
 		e.writeLine(&line)
@@ -346,12 +359,14 @@ func (e *exporter) writeLists(ctx context.Context, r Reader, number string, sign
 	if err != nil {
 		return fmt.Errorf("lists of %s: %w", number, err)
 	}
+
 	if e.areasWithheld {
 		l.Area = "" // with it, guessed areas could be tested against the commitments
 	}
 	for _, b := range l.Ballots {
 		e.writeLine(map[string]ListedBallot{"ballot": b})
 	}
+
 	e.writeLine(map[string]any{
 		"lists": exportLists{
 			Voters:      l.Voters,

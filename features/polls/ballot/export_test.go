@@ -31,6 +31,7 @@ func TestExportIsRecounted(t *testing.T) {
 				require.NoError(t, err)
 			}
 		}
+
 		require.Equal(t, ballot.CodeResult, code(ballot.Export(t.Context(), new(bytes.Buffer), s, secret, number)),
 			"not counted yet")
 		s.count(t, k)
@@ -38,6 +39,7 @@ func TestExportIsRecounted(t *testing.T) {
 		require.NoError(t, ballot.Export(t.Context(), &file, s, secret, number))
 		require.NotContains(t, file.String(), "张三丰")
 		require.NotContains(t, file.String(), "13800000000")
+
 		r, err := verify.Known{
 			Key:         verifierKey(t),
 			Checkpoints: []string{s.points[0].Note},
@@ -46,6 +48,7 @@ func TestExportIsRecounted(t *testing.T) {
 		for _, c := range r.Checks {
 			require.Equal(t, verify.Passed, c.State, "%s: %s", c.Code, c.Detail)
 		}
+
 		require.Equal(t, string(s.poll.Result.Verdict.Outcome), r.Outcome)
 		require.Equal(t, s.poll.Result.Totals.Yes.Area, r.Totals.Yes.Area)
 		require.Equal(t, int64(n-1), r.Ballots)
@@ -82,11 +85,13 @@ func TestWriteSample(t *testing.T) {
 	s.cast(3, ballot.No)
 	receipt, err := k.Proof(t.Context(), number, ballot.Tracker(first))
 	require.NoError(t, err)
+
 	s.count(t, k)
 	var file bytes.Buffer
 	require.NoError(t, ballot.Export(t.Context(), &file, s, secret, number))
 	proof, err := json.MarshalIndent(receipt, "", "  ")
 	require.NoError(t, err)
+
 	folder := filepath.Join("..", "..", "..", "cmd", "internal", "records", "testdata")
 	for name, want := range map[string][]byte{
 		"vote.ndjson":    file.Bytes(),

@@ -35,6 +35,7 @@ func TestExposureAgainstSubsetSums(t *testing.T) {
 		for i := range areas {
 			areas[i] = 6_000 + 250*random.Int64N(kinds)
 		}
+
 		everybody := uint(1)<<len(areas) - 1
 		reveals, unique, rarest := false, 0, len(areas)
 		for w, sets := range candidates(areas) {
@@ -48,6 +49,7 @@ func TestExposureAgainstSubsetSums(t *testing.T) {
 				unique += bits.OnesCount(always)
 			}
 		}
+
 		e := ballot.ExposureOf(slices.Clone(areas))
 		p := ballot.Poll{Terms: ballot.Terms{Options: rules.RollOptions{Counting: rules.ByOwner}}, Exposure: &e}
 		require.Equal(t, []any{reveals, unique, rarest}, []any{p.Reveals(), e.Unique, e.Rarest}, areas)
@@ -55,6 +57,7 @@ func TestExposureAgainstSubsetSums(t *testing.T) {
 			safe++
 		}
 	}
+
 	require.Greater(t, safe, 20, "both answers occur")
 	require.Less(t, safe, 250)
 }

@@ -17,18 +17,21 @@ func Fingerprint(lines []Line) string {
 	for i := range order {
 		order[i] = int32(i)
 	}
+
 	slices.SortFunc(order, func(a, b int32) int {
 		if by := strings.Compare(lines[a].Code, lines[b].Code); by != 0 {
 			return by
 		}
 		return bytes.Compare(lineText(lines[a]), lineText(lines[b]))
 	})
+
 	hash := sha256.New()
 	hash.Write([]byte("gongzhi roll 1\n"))
 	encoder := json.NewEncoder(hash)
 	for _, i := range order {
 		encodeLine(encoder, &lines[i])
 	}
+
 	return hex.EncodeToString(hash.Sum(nil))
 }
 

@@ -24,6 +24,7 @@ func TestLedgersUsedLongestAgoAreForgotten(t *testing.T) {
 		_, err := k.cachedLedger(Poll{Terms: Terms{Number: number}}).Extend(t.Context())
 		require.NoError(t, err)
 	}
+
 	require.Equal(t, []string{"b", "a", "c"}, k.recent)
 	k.evictLedgers(9)
 	require.Len(t, k.ledgers, 3)
@@ -31,6 +32,7 @@ func TestLedgersUsedLongestAgoAreForgotten(t *testing.T) {
 	require.Equal(t, []string{"a", "c"}, k.recent)
 	require.Len(t, k.ledgers, 2)
 	require.NotContains(t, k.ledgers, "b")
+
 	k.evictLedgers(1)
 	require.Equal(t, []string{"c"}, k.recent, "the one in use stays")
 }

@@ -59,10 +59,12 @@ func (k *Checkpointer) DetectRollbacks(ctx context.Context, report func(number s
 	if k.Copies == nil {
 		return nil
 	}
+
 	numbers, err := k.Copies.Numbers()
 	if err != nil {
 		return fmt.Errorf("checkpoints outside of the database: %w", err)
 	}
+
 	for _, number := range numbers {
 		_, _, err := k.loadVerifiedPoll(ctx, number)
 		if refusal, ok := errors.AsType[*procedure.Error](err); ok && refusal.Code == CodePoll {
@@ -72,6 +74,7 @@ func (k *Checkpointer) DetectRollbacks(ctx context.Context, report func(number s
 			report(number, err)
 		}
 	}
+
 	return nil
 }
 
@@ -86,6 +89,7 @@ func (k *Checkpointer) loadVerifiedPoll(ctx context.Context, number string) (Pol
 			return Poll{}, nil, fmt.Errorf("checkpoint of %s outside of the database: %w", number, err)
 		}
 	}
+
 	poll, err := k.Store.Poll(ctx, number)
 	switch {
 	case err != nil:
@@ -95,12 +99,14 @@ func (k *Checkpointer) loadVerifiedPoll(ctx context.Context, number string) (Pol
 	case poll.State == Counted || poll.State == Final || poll.State == Void:
 		return poll, nil, nil
 	}
+
 	var kept []Checkpoint
 	for _, signed := range notes {
 		c, err := k.openOwnCheckpoint(ctx, number, signed)
 		if err != nil {
 			return poll, nil, err
 		}
+
 		same, err := k.extendsCheckpoint(ctx, poll, c)
 		if err != nil {
 			return poll, nil, err
@@ -109,6 +115,7 @@ func (k *Checkpointer) loadVerifiedPoll(ctx context.Context, number string) (Pol
 			kept = append(kept, c)
 			continue
 		}
+
 		gap := Gap{Size: c.Size, Signed: c.At, Leaves: poll.Leaves, Note: signed, Found: k.Now()}
 		held, err := k.Store.HoldPoll(ctx, number, gap)
 		if err != nil {
@@ -119,6 +126,7 @@ func (k *Checkpointer) loadVerifiedPoll(ctx context.Context, number string) (Pol
 				gap.Text())
 		}
 	}
+
 	return poll, kept, nil
 }
 

@@ -80,6 +80,7 @@ func ReadLeaf(text string) (c Choice, at time.Time, ok bool) {
 	var number, pseudonym, channel, moment, rule string
 	var n, heads, area int64
 	text, _ = splitSalt(text)
+
 	_, err := fmt.Sscanf(
 		text,
 		leafBallot+"\npoll %s\nvoter %s\nn %d\nchoice %s\nheads %d\narea %d\nchannel %s\nat %s\nrule %s\n",
@@ -96,6 +97,7 @@ func ReadLeaf(text string) (c Choice, at time.Time, ok bool) {
 	if err != nil {
 		return "", time.Time{}, false
 	}
+
 	at, err = time.Parse(leafTime, moment)
 	return c, at, err == nil
 }

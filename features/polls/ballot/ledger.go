@@ -37,12 +37,14 @@ func NewLedger(number string, from leafReader) *Ledger { return &Ledger{number: 
 func (l *Ledger) Extend(ctx context.Context) (int64, error) {
 	l.extending.Lock()
 	defer l.extending.Unlock()
+
 	size, hashes := l.snapshot()
 	for {
 		rows, err := l.from.Leaves(ctx, l.number, size, pageSize)
 		if err != nil {
 			return 0, fmt.Errorf("leaves of %s from %d: %w", l.number, size, err)
 		}
+
 		for _, row := range rows {
 			if row.Index != size {
 				return 0, fmt.Errorf("ledger of %s: leaf %d is missing", l.number, size)
@@ -55,6 +57,7 @@ func (l *Ledger) Extend(ctx context.Context) (int64, error) {
 			hashes = append(hashes, added...)
 			size++
 		}
+
 		l.mu.Lock()
 		l.size, l.hashes = size, hashes
 		l.mu.Unlock()

@@ -20,15 +20,18 @@ func (k *Checkpointer) Check(ctx context.Context, p Poll, gaps []Gap) (newest Ch
 	case size != p.Leaves:
 		faults = append(faults, fmt.Sprintf("应有 %d 条表决记录，现有 %d 条", p.Leaves, size))
 	}
+
 	last, err := k.Store.LastCheckpoints(ctx, p.Number, 1)
 	notes, copiesErr := k.readCopies(ctx, p.Number)
 	if err := errors.Join(err, copiesErr); err != nil {
 		return newest, nil, err
 	}
+
 	for _, c := range last {
 		notes = append(notes, c.Note)
 	}
 	slices.Sort(notes)
+
 	for _, signed := range slices.Compact(notes) {
 		if slices.ContainsFunc(gaps, func(g Gap) bool { return g.Note == signed }) {
 			continue
@@ -47,5 +50,6 @@ func (k *Checkpointer) Check(ctx context.Context, p Poll, gaps []Gap) (newest Ch
 			newest = c
 		}
 	}
+
 	return newest, faults, nil
 }

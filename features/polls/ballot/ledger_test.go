@@ -37,6 +37,7 @@ func TestLeafTexts(t *testing.T) {
 	)
 	require.Regexp(t, "^[0-9A-HJKMNP-TV-Z]{16}$", ballot.Tracker(text))
 	require.NotEqual(t, ballot.Tracker(text), ballot.Tracker(text+"\n"))
+
 	choice, read, ok := ballot.ReadLeaf(text)
 	require.True(t, ok)
 	require.Equal(t, ballot.Yes, choice)
@@ -148,6 +149,7 @@ func TestProofRefusesForgeries(t *testing.T) {
 			tracker = ballot.Tracker(text)
 		}
 	}
+
 	honest, err := checkpointer(s).Proof(t.Context(), number, tracker)
 	require.NoError(t, err)
 	other, err := ballot.Secret{}.Verifier(ballot.Origin(number))
@@ -158,6 +160,7 @@ func TestProofRefusesForgeries(t *testing.T) {
 	k.Secret = ballot.Secret{}
 	foreign, err := k.Checkpoint(t.Context(), number)
 	require.NoError(t, err)
+
 	for name, forge := range map[string]func(p *ballot.Proof, key *string){
 		"choice": func(p *ballot.Proof, _ *string) {
 			p.Leaf = strings.Replace(p.Leaf, "choice yes", "choice no", 1)
@@ -183,6 +186,7 @@ func TestProofRefusesForgeries(t *testing.T) {
 		forge(&p, &key)
 		require.Equal(t, ballot.CodeReceipt, code(ballot.VerifyProof(p, key)), name)
 	}
+
 	require.NoError(t, ballot.VerifyProof(honest, verifierKey(t)))
 }
 
@@ -196,6 +200,7 @@ func TestNewBallotWaitsForItsCheckpoint(t *testing.T) {
 	third := s.cast(2, ballot.Yes)
 	_, err = k.Proof(t.Context(), number, ballot.Tracker(third))
 	require.Equal(t, ballot.CodeReceipt, code(err), "asking cannot make a checkpoint for every ballot")
+
 	for i := 3; i < 23; i++ {
 		s.cast(i, ballot.Yes) // 20 seconds go by
 	}
@@ -204,6 +209,7 @@ func TestNewBallotWaitsForItsCheckpoint(t *testing.T) {
 		require.NoError(t, err)
 		require.NoError(t, ballot.VerifyProof(p, verifierKey(t)))
 	}
+
 	require.Len(t, s.points, 2)
 }
 
@@ -226,6 +232,7 @@ func TestRewrittenLedgerIsNotSigned(t *testing.T) {
 		require.ErrorIs(t, err, ballot.ErrForked, name)
 		require.Len(t, s.points, 1)
 	}
+
 	s := vote(t, 9)
 	s.cast(0, ballot.Yes)
 	s.leaves[0].Index = 1
@@ -262,6 +269,7 @@ func TestManyReadersOneLedger(t *testing.T) {
 	var mu sync.Mutex
 	var texts []string
 	var all sync.WaitGroup
+
 	all.Go(func() {
 		for i := range 200 {
 			text := s.cast(i, ballot.Yes)
@@ -273,6 +281,7 @@ func TestManyReadersOneLedger(t *testing.T) {
 			mu.Unlock()
 		}
 	})
+
 	key := verifierKey(t)
 	for range 4 {
 		all.Go(func() {
@@ -297,6 +306,7 @@ func TestManyReadersOneLedger(t *testing.T) {
 			}
 		})
 	}
+
 	all.Wait()
 	require.Len(t, s.points, 200)
 }
@@ -309,12 +319,14 @@ func TestLedgerIsRFC6962(t *testing.T) {
 	size, err := l.Extend(t.Context())
 	require.NoError(t, err)
 	require.Equal(t, int64(3), size)
+
 	root, err := l.Root(3)
 	require.NoError(t, err)
 	leaf := func(text string) tlog.Hash { return tlog.RecordHash([]byte(text)) }
 	require.Equal(t, tlog.NodeHash(tlog.NodeHash(leaf(a), leaf(b)), leaf(c)), root)
 	_, err = l.Root(4)
 	require.Error(t, err)
+
 	_, err = l.Prove(4, 0)
 	require.Error(t, err)
 }

@@ -63,6 +63,7 @@ func BuildLists(
 		if err != nil {
 			return Lists{}, fmt.Errorf("voters after %q: %w", after, err)
 		}
+
 		for _, v := range voters {
 			after = v.No
 			line := ListedVoter{
@@ -73,6 +74,7 @@ func BuildLists(
 				Signed:   signed && v.Signed,
 				Sealed:   v.Sealed,
 			}
+
 			fmt.Fprintf(sum, "voter\t%s\t%s\t%d\t%d\t%t\t%s\n",
 				line.Masked, line.Building, line.Heads, line.Area, line.Signed, line.Sealed)
 			each(line)
@@ -80,6 +82,7 @@ func BuildLists(
 			if v.Choice == "" {
 				continue
 			}
+
 			salt, err := parseSalt(v.Leaf)
 			if err != nil {
 				return Lists{}, fmt.Errorf("ballot of voter %s: %w", v.No, err)
@@ -88,10 +91,12 @@ func BuildLists(
 			heads.MultiplyAdd(salt, weightScalar(v.Weight.Heads), heads)
 			area.MultiplyAdd(salt, weightScalar(v.Weight.Area), area)
 		}
+
 		if len(voters) < pageSize {
 			break
 		}
 	}
+
 	slices.SortFunc(l.Ballots, func(a, b ListedBallot) int { return cmp.Compare(a.Number, b.Number) })
 	for _, b := range l.Ballots {
 		fmt.Fprintf(sum, "ballot\t%s\t%s\n", b.Number, b.Choice)

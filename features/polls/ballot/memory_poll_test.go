@@ -164,6 +164,7 @@ func vote(t *testing.T, n int) *memoryPoll {
 			Voters: int64(n),
 		},
 	}
+
 	for i := range n {
 		no := fmt.Sprintf("%04d", i+1)
 		v := ballot.Voter{
@@ -178,6 +179,7 @@ func vote(t *testing.T, n int) *memoryPoll {
 		s.voters = append(s.voters, v)
 		s.poll.All = rules.Weight{Heads: s.poll.All.Heads + 1, Area: s.poll.All.Area + 8000}
 	}
+
 	return s
 }
 
@@ -211,6 +213,7 @@ func (s *memoryPoll) count(t *testing.T, k *ballot.Checkpointer) {
 			part.Heads, part.Area = part.Heads+v.Weight.Heads, part.Area+v.Weight.Area
 		}
 	}
+
 	text := ballot.CloseText(number, totals, int64(len(s.leaves)), closes)
 	if s.poll.Sealed {
 		read := func(after string, limit int) ([]ballot.CountedVoter, error) {
@@ -220,12 +223,14 @@ func (s *memoryPoll) count(t *testing.T, k *ballot.Checkpointer) {
 		require.NoError(t, err)
 		text = ballot.CloseLists(text, lists.Fingerprint)
 	}
+
 	s.add(text)
 	verdict, err := rules.Judge(s.poll.Rule, totals)
 	require.NoError(t, err)
 	c, err := k.Checkpoint(t.Context(), number)
 	require.NoError(t, err)
 	s.poll.State = ballot.Counted
+
 	s.poll.Result = &ballot.Result{
 		Totals:  totals,
 		Verdict: verdict,

@@ -57,6 +57,7 @@ func (p *packedLines) lines() iter.Seq[Line] {
 			rest = rest[size:]
 			return int(n)
 		}
+
 		text := func() (s string) {
 			n := number()
 			s, rest = rest[:n], rest[n:]

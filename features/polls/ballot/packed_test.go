@@ -24,6 +24,7 @@ func TestPacked_MakesTheSameVoters(t *testing.T) {
 			strings.Repeat("长", random.IntN(200)),
 		}[random.IntN(5)]
 	}
+
 	var lines []Line
 	var all packedLines
 	for range 500 {
@@ -42,12 +43,14 @@ func TestPacked_MakesTheSameVoters(t *testing.T) {
 			Developer:  random.IntN(2) == 0,
 			Delivered:  random.IntN(2) == 0,
 		}
+
 		for range []int{0, 1, 3, 130}[random.IntN(4)] {
 			l.Owners = append(l.Owners, Owner{Name: text(), ID: text(), Person: text(), Num: 1, Den: 2})
 		}
 		lines = append(lines, l)
 		all.add(l)
 	}
+
 	n := 0
 	for l := range all.lines() {
 		for _, e := range []rules.RollEntry{{Key: "1"}, {Key: "1", Developer: true}} {
@@ -59,5 +62,6 @@ func TestPacked_MakesTheSameVoters(t *testing.T) {
 		}
 		n++
 	}
+
 	require.Len(t, lines, n)
 }

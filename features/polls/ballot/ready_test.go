@@ -19,6 +19,7 @@ func TestReady(t *testing.T) {
 	roll := []ballot.RollVersion{{Version: 2, At: imported}}
 	open := []ballot.Objection{{ID: "o1"}}
 	answered := []ballot.Objection{{ID: "o1", Answered: &imported}}
+
 	upheld := []ballot.Objection{{ID: "o2", Answered: &imported, Upheld: true}}
 	once := &ballot.Poll{Imported: &ballot.Certified{By: "a"}}
 	twice := &ballot.Poll{Imported: &ballot.Certified{By: "a", Second: "b"}}
@@ -179,6 +180,7 @@ func TestWall_ShowsNoPerson(t *testing.T) {
 			Owners:   []ballot.Owner{{Name: "王小明", ID: "990101********1001"}, {Name: "李秀英", ID: "990101********1002"}},
 		}},
 	}
+
 	_, wall, err := ballot.ReadWallRoll(t.Context(), k, "")
 	require.NoError(t, err)
 	require.Equal(t, []ballot.WallLine{

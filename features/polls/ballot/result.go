@@ -73,10 +73,12 @@ func (r Result) Tally() Tally {
 		}
 		all = append(all, text)
 	}
+
 	text := r.Headline() + "。" + strings.Join(all, "；")
 	if r.Marks() != "" {
 		text += "。" + r.Marks()
 	}
+
 	return Tally{
 		Passed:  r.Verdict.Outcome == rules.Passed,
 		Word:    r.Verdict.Outcome.Label(),

@@ -39,18 +39,21 @@ func TestAddresses(t *testing.T) {
 		require.Empty(t, report.Questions, head)
 		assert.Equal(t, "1-1-101|1|1||101，1-1-102|1|1||102，2-1-101|2|1||101", homes(report), head)
 	}
+
 	report := read(t, "a.csv", located("坐落", "1-1-101", "1-2-101"), rules.ByOwner)
 	assert.Equal(t, "1-1-101|1|1||101，1-2-101|1|2||101", homes(report))
 	report = read(t, "a.csv", located("坐落,房号", "示例花园1号楼,101", "示例花园2号楼,101"), rules.ByOwner)
 	assert.Equal(t, "1-101|1|||101，2-101|2|||101", homes(report))
 	report = read(t, "a.csv", located("坐落", "\"示例花园\n1号楼1单元3层东户\"", "示例花园1号楼1单元4层东户", "示例花园1号楼1单元4层2室"), rules.ByOwner)
 	assert.Equal(t, "1-1-3层东|1|1|3|东，1-1-4层东|1|1|4|东，1-1-402|1|1|4|2", homes(report), "%v", report.Bad)
+
 	report = read(t, "a.csv", []byte("户主,家庭住址\n甲一,1栋101\n甲二,同上\n"), rules.ByHousehold)
 	require.Len(t, report.Bad, 1, "the second household of one home")
 	report = read(t, "a.csv", located("楼栋,楼层,房号", "1,3,2", "1,4,2"), rules.ByOwner)
 	assert.Equal(t, "1-302|1||3|2，1-402|1||4|2", homes(report), "%v", report.Bad)
 	report = read(t, "a.csv", located("楼栋,楼层,房号", "1,3,2", "1,4,3"), rules.ByOwner)
 	assert.Equal(t, "1-2|1||3|2，1-3|1||4|3", homes(report))
+
 	// Rows that cannot be cut are blamed, the others are read.
 	report = read(t, "a.csv", located("坐落", "1号楼101", "示例花园", "", "1号楼102"), rules.ByOwner)
 	assert.Len(t, report.Lines, 2)
@@ -62,6 +65,7 @@ func TestAddresses(t *testing.T) {
 		Why:    "看不出是哪一栋、哪一室，请写成“1号楼1单元101室”",
 	}, report.Bad[0])
 	assert.Equal(t, "没有填写", report.Bad[1].Why)
+
 	// Where the file has the columns themselves, the address is nobody's business.
 	report = read(t, "a.csv", located("楼栋,房号,地址", "1,101,别处", "1,102,"), rules.ByOwner)
 	assert.Equal(t, []string{"地址"}, report.Unused)
@@ -81,12 +85,14 @@ func TestAddressesUnderOtherHeadings(t *testing.T) {
 		require.NotEmpty(t, report.Notes, head)
 		assert.Equal(t, "“"+head+"”这一列里是房屋坐落，按房屋坐落读", report.Notes[0].Text)
 	}
+
 	report := read(t, "a.csv", located("房号", "1-1-101", "2-1-101"), rules.ByOwner)
 	assert.Equal(t, want, homes(report), "a room that says its building")
 	report = read(t, "a.csv", located("编号,房号", "A1,1幢1单元101", "A2,2幢1单元101"), rules.ByOwner)
 	assert.Equal(t, "A1|1|1||101，A2|2|1||101", homes(report), "the codes stay")
 	report = read(t, "a.csv", []byte("姓名,房号,证件号码\n甲一,1栋1单元101,E1234567\n甲二,1栋1单元102,E1234568\n"), rules.ByResident)
 	assert.Equal(t, "1-1-101-1|1|1||101，1-1-102-1|1|1||102", homes(report), "%v", report.Bad)
+
 	for _, head := range []string{"编号,楼栋,房号", "编号,楼栋,房屋坐落"} { // of a template, filled in where it was handy
 		report = read(t, "a.csv", located(head, ",,1幢1单元101", ",,2幢1单元101"), rules.ByOwner)
 		assert.Equal(t, want, homes(report), "%s: %v", head, report.Bad)
@@ -94,6 +100,7 @@ func TestAddressesUnderOtherHeadings(t *testing.T) {
 	report = read(t, "a.csv", located("楼栋,房号", ",101", ",102"), rules.ByOwner)
 	require.Len(t, report.Bad, 2)
 	assert.Equal(t, "没有填写", report.Bad[0].Why, "nothing makes up for the building")
+
 	// Rooms alone do not tell the building, nor do codes.
 	for _, head := range []string{"房号", "编号"} {
 		_, err := ballot.ReadRoll(t.Context(), "a.csv", located(head, "101", "102"),

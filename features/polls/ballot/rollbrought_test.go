@@ -52,14 +52,17 @@ func TestBroughtRolls(t *testing.T) {
 		report := read(t, file, content, rules.ByOwner)
 		assert.Zero(t, table.CountUnanswered(report.Questions), file)
 		assert.Len(t, report.Lines, want.good, "%s %v", file, report.Bad)
+
 		var blamed []int
 		for _, b := range report.Bad {
 			blamed = append(blamed, b.Row)
 		}
 		assert.Equal(t, want.blamed, slices.Compact(blamed), "%s %v", file, report.Bad)
+
 		if want.good == 0 {
 			continue
 		}
+
 		voters, total, _, err := ballot.BuildVoters("CN-1", report.Lines, rules.RollOptions{
 			Counting: rules.ByOwner,
 			BuyerKey: rules.ExactSet,
@@ -67,6 +70,7 @@ func TestBroughtRolls(t *testing.T) {
 		require.NoError(t, err, file)
 		assert.Len(t, voters, want.heads, file)
 		assert.Equal(t, want.area, total.Area, file)
+
 		var notes strings.Builder
 		for _, n := range report.Notes {
 			notes.WriteString(n.Text + "\n")

@@ -71,6 +71,7 @@ func (ch *checker) readRows(ctx context.Context) error {
 		ch.leaveOutRelatives()
 		ch.addressColumns().AskAboutParts(ch.Table)
 	}
+
 	if ch.Counting == rules.ByOwner {
 		ch.readRepeatedHomes()
 		ch.splitParking()
@@ -85,6 +86,7 @@ func (ch *checker) readRows(ctx context.Context) error {
 		ch.hasHandoverDates, ch.marksOnlyDelivered =
 			says(fieldHandover, ""), says(fieldDelivered, table.Yes) && !says(fieldDelivered, table.No)
 	}
+
 	ch.byFloor = ch.numbersRoomsByFloor()
 	ch.drafts = slices.Grow(ch.drafts, len(ch.Rows))
 	for _, row := range ch.Rows {
@@ -95,6 +97,7 @@ func (ch *checker) readRows(ctx context.Context) error {
 		r.readRow()
 		ch.drafts = append(ch.drafts, r.draft)
 	}
+
 	ch.rejectConflictingLines()
 	ch.doubtHugeHomes()
 	return ctx.Err()
@@ -132,6 +135,7 @@ func (ch *checker) buildReport() (report Report) {
 			report.Area += d.line.Area
 		}
 	}
+
 	if ch.Counting == rules.ByOwner {
 		total, _ := ch.Total(ch.at[fieldArea])
 		if stated, why := parseArea(stripAreaFormatting(total.Rounded()), total.Number); why == "" && stated != read {
@@ -139,6 +143,7 @@ func (ch *checker) buildReport() (report Report) {
 				formatArea(stated), formatArea(read))
 		}
 	}
+
 	report.Summary = ch.Summary()
 	return report
 }
@@ -193,16 +198,19 @@ func (r rowReader) readRow() {
 	if l.Voter = r.fieldText(fieldVoter); l.Voter == selfName {
 		l.Voter = "" // joint owners have still to choose their voter
 	}
+
 	l.Developer = r.fieldText(fieldDeveloper) == table.Yes
 	if r.Counting == rules.ByResident && r.Has[r.at[fieldIDs]] {
 		r.require(fieldIDs)
 	}
 	r.readOwners()
+
 	if r.Counting == rules.ByOwner {
 		l.AreaSource, l.Delivered = parseAreaSource(r.fieldText(fieldSource)), r.readDelivered()
 		r.readArea()
 		r.checkOwnership()
 	}
+
 	r.sayWhoVotes()
 	if r.fieldText(fieldIDs) != "" && r.needsNumbers(*l) && !hasAllOwnerIDs(*l) {
 		r.draft.row.Doubt(r.at[fieldIDs], "没有能区分同名人的号码")
@@ -236,16 +244,19 @@ func (r rowReader) readArea() {
 	if r.require(fieldArea) == "" {
 		return
 	}
+
 	cell := r.cell(fieldArea)
 	text := cell.Rounded()
 	if text != cell.Text {
 		r.Note("", 0, "面积有两位以上小数的，四舍五入到两位")
 	}
+
 	area, why := parseArea(stripAreaFormatting(text), cell.Number)
 	if why != "" {
 		r.reject(fieldArea, "%s", why)
 		return
 	}
+
 	r.draft.line.Area = area
 	r.draft.row.SetText(r.at[fieldArea], formatArea(area))
 }
@@ -262,12 +273,14 @@ func (r rowReader) readAddress() {
 	if r.Counting == rules.ByOwner {
 		l.Use = parseUse(r.require(fieldUse))
 	}
+
 	if r.Has[r.at[fieldAddress]] && r.cell(fieldBuilding).Text == "" {
 		r.require(fieldAddress)
 		if row.IsCellRejected(r.at[fieldAddress]) {
 			return
 		}
 	}
+
 	r.require(fieldBuilding)
 	switch l.Code = withASCIIHyphens(r.fieldText(fieldCode)); {
 	case l.Code != "":
@@ -288,6 +301,7 @@ func (ch *checker) numbersRoomsByFloor() bool {
 	if !slices.ContainsFunc(ch.drafts, isStoredWithFloor) && !slices.ContainsFunc(ch.Rows, hasFloor) {
 		return false
 	}
+
 	floors := make(map[identity.Place]string, len(ch.Rows))
 	again := func(p identity.Place) bool {
 		floor := p.Floor
@@ -309,6 +323,7 @@ func (ch *checker) generateCode(l Line) string {
 	if ch.byFloor {
 		room = addressOf(l).Door()
 	}
+
 	for _, part := range []string{l.Building, l.Stair, room} {
 		for _, word := range []string{"号楼", "号", "楼", "幢", "栋", "座", "单元", "室"} {
 			if rest, found := strings.CutSuffix(part, word); found && isDigits(rest) {
@@ -319,16 +334,19 @@ func (ch *checker) generateCode(l Line) string {
 			parts = append(parts, part)
 		}
 	}
+
 	home := strings.Join(parts, "-")
 	if l.Use == rules.Parking {
 		home += "车位"
 	}
+
 	for ch.Counting == rules.ByResident {
 		ch.codes[home+"-"]++
 		if code := home + "-" + strconv.Itoa(ch.codes[home+"-"]); ch.codes[code] == 0 {
 			return code
 		}
 	}
+
 	return home
 }
 
@@ -341,6 +359,7 @@ func (r rowReader) readDelivered() bool {
 	if word == "" && !r.draft.line.Developer {
 		word = r.spec.Columns[column].Meaning(text)
 	}
+
 	switch {
 	case word != "" || r.draft.line.Developer:
 		return word == table.Yes
@@ -371,6 +390,7 @@ func (r rowReader) readDelivered() bool {
 	default:
 		return true
 	}
+
 	row.SetText(column, word)
 	return word == table.Yes
 }

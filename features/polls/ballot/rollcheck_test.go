@@ -304,10 +304,12 @@ func TestSpreadsheetCells(t *testing.T) {
 				col = i
 			}
 		}
+
 		if col == len(heads[0]) {
 			require.NoError(t, book.SetCellStr("清册", at(t, col, 1), c.head))
 		}
 		require.NoError(t, c.set(book, at(t, col, 3)))
+
 		report := read(t, "a.xlsx", saved(t, book), rules.ByOwner)
 		if c.why == "" {
 			assert.Empty(t, report.Bad, name)
@@ -316,6 +318,7 @@ func TestSpreadsheetCells(t *testing.T) {
 			}
 			continue
 		}
+
 		if assert.Len(t, report.Bad, 1, name) {
 			assert.Equal(t, 3, report.Bad[0].Row, name)
 			assert.Equal(t, c.head, report.Bad[0].Column, name)
@@ -367,11 +370,13 @@ func TestTemplates(t *testing.T) {
 		for i, head := range heads[0] {
 			assert.Equal(t, head, notes[i+1][0])
 		}
+
 		style, err := book.GetCellStyle("清册", "B2")
 		require.NoError(t, err)
 		text, err := book.GetStyle(style)
 		require.NoError(t, err)
 		assert.Equal(t, 49, text.NumFmt, "a share must not become a date")
+
 		lists, err := book.GetDataValidations("清册")
 		require.NoError(t, err)
 		assert.Len(t, lists, map[rules.Counting]int{rules.ByOwner: 5}[c])
@@ -380,6 +385,7 @@ func TestTemplates(t *testing.T) {
 		require.NoError(t, err)
 		assert.Equal(t, "\uFEFF"+strings.Join(heads[0], ",")+"\r\n", string(csvFile))
 	}
+
 	_, err := ballot.Template(rules.ByOwner, "pdf")
 	refused(t, err, "roll.format", "format")
 	_, err = ballot.Template("car", "xlsx")

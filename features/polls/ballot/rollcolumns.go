@@ -107,9 +107,17 @@ func newLayout(counting rules.Counting, limits Limits) (layout, error) {
 	default:
 		return layout{}, refuse(procedure.Invalid, CodeRollCounting, "计票单位“%.20s”无效", string(counting))
 	}
+
 	l := layout{
-		spec: table.Spec{Name: "清册", Code: "roll", Limits: limits, Partial: true, Everyone: counting == rules.ByResident},
+		spec: table.Spec{
+			Name:     "清册",
+			Code:     "roll",
+			Limits:   limits,
+			Partial:  true,
+			Everyone: counting == rules.ByResident,
+		},
 	}
+
 	l.spec.Opinions = []string{Yes.Label(), Abstain.Label(), "反对", "意见", "建议", "不参加", "放弃"}
 	for f, column := range all {
 		l.at[f] = -1
@@ -118,6 +126,7 @@ func newLayout(counting rules.Counting, limits Limits) (layout, error) {
 			l.at[f], l.spec.Columns = len(l.spec.Columns), append(l.spec.Columns, column)
 		}
 	}
+
 	l.spec.Subject = l.at[fieldNames]
 	l.spec.Place = []int{l.at[fieldBuilding], l.at[fieldStair], l.at[fieldAddress], l.at[fieldRoom]}
 	if counting == rules.ByOwner {
@@ -129,6 +138,7 @@ func newLayout(counting rules.Counting, limits Limits) (layout, error) {
 			{Label: "还没有售出，由建设单位投票", Column: l.at[fieldDeveloper], Text: table.Yes},
 		}
 	}
+
 	return l, nil
 }
 
@@ -195,6 +205,7 @@ func commonColumns() [fields]table.Column {
 			},
 		},
 	}
+
 	all[fieldBuilding].Required, all[fieldBuilding].Note = true, "分楼栋统计参与情况用"
 	all[fieldRoom].Max = 20
 	return all
@@ -234,6 +245,7 @@ func addOwnerColumns(all *[fields]table.Column) {
 			"":    "没有自己的产权登记，不列入清册",
 		},
 	}
+
 	all[fieldArea] = table.Column{
 		Head:     "建筑面积（平方米）",
 		Kind:     table.Amount,
@@ -248,6 +260,7 @@ func addOwnerColumns(all *[fields]table.Column) {
 		Also:      []string{"面积", "房屋建筑面积", "产权面积", "登记面积", "证载面积", "产权建筑面积", "房屋面积"},
 		Ambiguous: "费面积",
 	}
+
 	all[fieldSource] = table.Column{
 		Head:     "面积来源",
 		Kind:     table.Word,
@@ -265,6 +278,7 @@ func addOwnerColumns(all *[fields]table.Column) {
 			"合同":  "网签合同 买卖合同 购房合同 商品房买卖合同 合同面积",
 		}),
 	}
+
 	all[fieldHolding] = table.Column{
 		Head:    "持有方式",
 		Kind:    table.Word,
@@ -279,6 +293,7 @@ func addOwnerColumns(all *[fields]table.Column) {
 			"按份": "按份共有",
 		}),
 	}
+
 	all[fieldNames] = table.Column{
 		Head:     "业主姓名",
 		Kind:     table.Name,
@@ -297,11 +312,13 @@ func addOwnerColumns(all *[fields]table.Column) {
 			unsoldName: "未售 未售出 未出售 尚未出售 未销售 待售 在售 库存 开发商 开发商所有 建设单位 建设单位所有",
 		}),
 	}
+
 	ids := &all[fieldIDs]
 	ids.Several, ids.Max, ids.More = true, 600, coOwnerHeadings("身份证", "身份证号", "身份证号码",
 		"证件号", "证件号码")
 	ids.Note = "与姓名一一对应，用分号隔开；完整的号码先用来判断是否同一人，再隐去出生日期；不填的，同名的业主要说明是否同一人"
 	ids.Example = "990101********0015；990101********0028"
+
 	all[fieldShares] = table.Column{
 		Head:    "份额",
 		Kind:    table.Amount,
@@ -312,6 +329,7 @@ func addOwnerColumns(all *[fields]table.Column) {
 		Also:    []string{"共有份额", "产权份额", "所占份额", "占有份额", "持有份额"},
 		More:    coOwnerHeadings("份额"),
 	}
+
 	all[fieldBuyer] = table.Column{
 		Head:    "买受人标识",
 		Max:     40,
@@ -319,6 +337,7 @@ func addOwnerColumns(all *[fields]table.Column) {
 		Note:    "相同的文字是同一买受人，名下各单元合计一票人数；要么每行都填，要么都不填",
 		Example: "K002",
 	}
+
 	all[fieldDeveloper] = table.YesNo(
 		table.Column{
 			Head:    "建设单位所有",
@@ -335,6 +354,7 @@ func addOwnerColumns(all *[fields]table.Column) {
 		"未售 未售出 未出售 尚未出售 未销售 待售 在售",
 		"已售 已售出 已出售 已销售 售出",
 	)
+
 	all[fieldDelivered] = table.YesNo(
 		table.Column{
 			Head:    "已交付",
@@ -351,6 +371,7 @@ func addOwnerColumns(all *[fields]table.Column) {
 		"已交 已收房 已交楼 已交付 已交房 已入住",
 		"未交 尚未交付 未收房 未交楼 未交付 未交房",
 	)
+
 	all[fieldVoter] = table.Column{
 		Head:    "投票人",
 		Kind:    table.Name,
@@ -360,6 +381,7 @@ func addOwnerColumns(all *[fields]table.Column) {
 		Also:    []string{"表决人", "投票代表", "共有人代表", "推选的投票人"},
 		Means:   table.Synonyms(map[string]string{selfName: "本人 业主 业主本人 户主 户主本人 同业主 产权人"}),
 	}
+
 	// Many lists say on which day a home was handed over, and not whether it was.
 	all[fieldHandover] = table.Column{
 		Head:  "交房日期",
@@ -372,6 +394,7 @@ func addOwnerColumns(all *[fields]table.Column) {
 			"收房时间", "接房日期", "接房时间", "入伙日期", "入伙时间",
 		},
 	}
+
 	all[fieldSpace] = table.Column{
 		Head:  "车位号",
 		Max:   20,

@@ -18,6 +18,7 @@ func (ch *checker) rejectConflictingLines() {
 			ch.rejectDraft(d, ch.codeField(d), "与%s重复", ch.drafts[first].row.At())
 		}
 	}
+
 	ch.rejectDuplicateHomes()
 	ch.identifyPeople()
 	switch ch.Counting {
@@ -71,6 +72,7 @@ func (ch *checker) rejectDuplicateHomes() {
 		Places: ch.addressColumns(),
 		Twice:  func(first *roll.Home) string { return "与" + first.Row.At() + "是同一处" },
 	}
+
 	placed := slices.DeleteFunc(slices.Clone(ch.drafts), func(d *draft) bool { return d.line.Building == "" })
 	homes.All = make([]*roll.Home, 0, len(placed))
 	for _, d := range placed {
@@ -82,11 +84,13 @@ func (ch *checker) rejectDuplicateHomes() {
 			Parking: d.line.Use == rules.Parking,
 		})
 	}
+
 	if ch.Counting == rules.ByResident {
 		homes.NameBuildings()
 	} else {
 		homes.Compare()
 	}
+
 	for i, d := range placed {
 		d.line.Building = homes.All[i].Building
 	}
@@ -124,15 +128,18 @@ func (ch *checker) checkBuyerKeys() {
 			}
 		}
 	}
+
 	if keyed == 0 {
 		return
 	}
+
 	keys, owners := firstSeen{}, firstSeen{}
 	for i, d := range ch.drafts {
 		l := d.line
 		if isVotedByDeveloper(l) || len(l.Owners) == 0 {
 			continue
 		}
+
 		switch stray := keyed < keyless; { // the few are mistaken, not the many
 		case stray && l.Buyer != "":
 			ch.rejectDraft(d, fieldBuyer,
@@ -144,6 +151,7 @@ func (ch *checker) checkBuyerKeys() {
 			ch.rejectDraft(d, fieldBuyer, "%s填写了买受人标识，这一行没有填写", ch.drafts[first].row.At())
 			continue
 		}
+
 		if first := keys.add(l.Buyer, i); first >= 0 && !sameOwners(ch.drafts[first].line, l) {
 			ch.rejectDraft(d, fieldBuyer, "与%s的买受人标识相同，业主却不同", ch.drafts[first].row.At())
 			continue
@@ -151,6 +159,7 @@ func (ch *checker) checkBuyerKeys() {
 		if !hasAllOwnerIDs(l) {
 			continue
 		}
+
 		if first := owners.add(ownerSetKey(l), i); first >= 0 && ch.drafts[first].line.Buyer != l.Buyer {
 			ch.rejectDraft(d, fieldBuyer, "与%s的业主相同，买受人标识却不同", ch.drafts[first].row.At())
 		}

@@ -30,11 +30,13 @@ func CountVoters(lines []Line, o rules.RollOptions) (RollCount, error) {
 	if err := checkSpeakers(lines, roll); err != nil {
 		return RollCount{}, err
 	}
+
 	areas := slicex.Map(roll.Entries, func(e rules.RollEntry) int64 { return e.Weight.Area })
 	count := RollCount{Voters: len(roll.Entries), Total: roll.Total, Exposure: new(ExposureOf(areas))}
 	for _, l := range selectLines(lines, roll.Excluded) {
 		count.Excluded = append(count.Excluded, l.Code)
 	}
+
 	return count, nil
 }
 
@@ -60,6 +62,7 @@ func checkSpeakers(lines []Line, roll rules.Roll) error {
 			entryOf[code] = i
 		}
 	}
+
 	linesOf := map[int][]Line{}
 	for _, l := range selectLines(lines, codes) {
 		i := entryOf[l.Code]
@@ -72,6 +75,7 @@ func checkSpeakers(lines []Line, roll rules.Roll) error {
 		}
 		delete(linesOf, i)
 	}
+
 	return nil
 }
 

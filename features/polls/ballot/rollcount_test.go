@@ -21,6 +21,7 @@ func TestCountVotersAgreesWithBuildVoters(t *testing.T) {
 			{Name: "丙", ID: "3"},
 			{Name: "丁"},
 		})
+
 		var lines []ballot.Line
 		for n := range rapid.IntRange(1, 12).Draw(t, "lines") {
 			lines = append(lines, ballot.Line{
@@ -33,14 +34,17 @@ func TestCountVotersAgreesWithBuildVoters(t *testing.T) {
 				Delivered: rapid.IntRange(0, 5).Draw(t, "delivered") < 5,
 			})
 		}
+
 		o := rules.RollOptions{Counting: rules.ByOwner, ExcludeParking: rapid.Bool().Draw(t, "parking")}
 		o.BuyerKey = rapid.SampledFrom([]rules.BuyerKey{rules.ExactSet, rules.AnySharedOwner}).Draw(t, "buyer")
 		voters, total, excluded, refusal := ballot.BuildVoters("CN-1", lines, o, ballot.Secret{1})
 		got, err := ballot.CountVoters(lines, o)
 		require.Equal(t, refusal, err)
+
 		if err != nil {
 			return
 		}
+
 		exposure := ballot.ExposureOf(slicex.Map(voters, func(v ballot.Voter) int64 { return v.Weight.Area }))
 		require.Equal(t, ballot.RollCount{
 			Voters:   len(voters),

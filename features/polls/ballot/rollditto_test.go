@@ -34,10 +34,12 @@ func TestDittos(t *testing.T) {
 		assert.Equal(t, 3, report.Bad[0].Row, mark)
 		assert.Contains(t, report.Bad[0].Why, "请写出是什么", mark)
 	}
+
 	first := brought(t, rules.ByHousehold, "", row{"编号": "1", "楼栋": "1", "户代表": "同上"})
 	require.Len(t, first.Bad, 1, "nothing is above it")
 	among := brought(t, rules.ByOwner, "", owned("0001", "业主姓名", "王芳；同上", "证件号码", "1；2"))
 	require.Len(t, among.Bad, 1)
+
 	// The second owner of a home, whose own columns say 同上.
 	further := owned("同上", "业主姓名", "李明", "证件号码", "990101********0028")
 	for _, head := range []string{"楼栋", "单元", "楼层", "房号", "用途", "建筑面积（平方米）", "面积来源"} {
@@ -58,12 +60,14 @@ func TestHandover(t *testing.T) {
 		}
 		return []byte(text)
 	}
+
 	delivered := func(r ballot.Report) (all []bool) {
 		for _, l := range r.Lines {
 			all = append(all, l.Delivered)
 		}
 		return all
 	}
+
 	o := ballot.Occasion{Counting: rules.ByOwner, Day: calendar.Date{Year: 2027, Month: 1, Day: 29}}
 	for _, head := range []string{"交房日期", "交付时间", "收房日期"} {
 		content := file(head, "2024-05-01", "2024年5月1日", "2027/6/30", "未交付", "")
@@ -80,6 +84,7 @@ func TestHandover(t *testing.T) {
 			assert.Equal(t, []bool{true, true, false, false, last}, delivered(report))
 		}
 	}
+
 	report, err := ballot.ReadRoll(t.Context(), "a.csv", file("交房日期", "", ""), o, ballot.DefaultLimits())
 	require.NoError(t, err)
 	assert.Empty(t, report.Questions, "the column is empty")
@@ -87,6 +92,7 @@ func TestHandover(t *testing.T) {
 	report, err = ballot.ReadRoll(t.Context(), "a.csv", file("交房日期", "五月"), o, ballot.DefaultLimits())
 	require.NoError(t, err)
 	require.Len(t, report.Bad, 1)
+
 	report, err = ballot.ReadRoll(t.Context(), "a.csv", file("约定交房日期", "2024-05-01"), o, ballot.DefaultLimits())
 	require.NoError(t, err)
 	require.Equal(t, []string{"约定交房日期"}, report.Unused, "it is not the day on which the home was handed over")

@@ -46,6 +46,7 @@ func rowOf(l ballot.Line, c rules.Counting) row {
 			shares = append(shares, fmt.Sprintf("%d/%d", o.Num, o.Den))
 		}
 	}
+
 	r := row{
 		"编号":   l.Code,
 		"楼栋":   l.Building,
@@ -56,11 +57,13 @@ func rowOf(l ballot.Line, c rules.Counting) row {
 		"证件号码": strings.Join(ids, "；"),
 		"监护人":  l.Guardian,
 	}
+
 	r[map[rules.Counting]string{
 		rules.ByOwner:     "业主姓名",
 		rules.ByHousehold: "户代表",
 		rules.ByResident:  "姓名",
 	}[c]] = strings.Join(names, "；")
+
 	if c != rules.ByOwner {
 		return r
 	}
@@ -89,12 +92,14 @@ func filled(t require.TestingT, c rules.Counting, format string, rows ...row) []
 		require.NoError(t, w.Error())
 		return out.Bytes()
 	}
+
 	book, err := excelize.OpenReader(bytes.NewReader(content))
 	require.NoError(t, err)
 	defer book.Close()
 	heads, err := book.GetRows("清册")
 	require.NoError(t, err)
 	require.Len(t, heads, 1)
+
 	for i, r := range rows {
 		for col, text := range r.under(heads[0]) {
 			if text != "" {
@@ -102,6 +107,7 @@ func filled(t require.TestingT, c rules.Counting, format string, rows ...row) []
 			}
 		}
 	}
+
 	var out bytes.Buffer
 	require.NoError(t, book.Write(&out))
 	return out.Bytes()
@@ -155,6 +161,7 @@ func TestRoundTrip(t *testing.T) {
 		plain := bytes.TrimPrefix(text, []byte("\uFEFF"))
 		gb, err := simplifiedchinese.GB18030.NewEncoder().Bytes(plain)
 		require.NoError(t, err)
+
 		for name, content := range map[string][]byte{
 			"a.csv": text, "plain.csv": plain, "gb.CSV": gb, "a.xlsx": filled(t, c, "xlsx", rows...),
 		} {
@@ -232,6 +239,7 @@ func TestRefusedFiles(t *testing.T) {
 		_, err := ballot.ReadRoll(t.Context(), c.file, []byte(c.text), ballot.Occasion{Counting: c.counting}, c.limits)
 		refused(t, err, c.code, name)
 	}
+
 	tight.File = limits.File
 	report, err := ballot.ReadRoll(t.Context(), "a.csv", []byte(good),
 		ballot.Occasion{Counting: rules.ByHousehold}, tight)
@@ -257,6 +265,7 @@ func TestLargeRoll(t *testing.T) {
 	for i := range n {
 		fmt.Fprintf(&file, "%d-%d,%d,住宅,%d.%02d,实测,示例-张,%d\n", i/100, i, i/100, 50+i%90, i%100, i)
 	}
+
 	report := read(t, "large.csv", file.Bytes(), rules.ByOwner)
 	assert.Empty(t, report.Bad)
 	require.Len(t, report.Lines, n)
@@ -286,9 +295,11 @@ func FuzzReadRoll(f *testing.F) {
 		f.Add(format, "resident18",
 			filled(f, rules.ByResident, format, rowOf(ballot.Line{Code: "1", Building: "1"}, rules.ByResident)))
 	}
+
 	f.Add("csv", "household", []byte("编号,楼栋,户代表\n1-1,1,\"示例-张一\"\n1-1,1,\n"))
 	f.Add("csv", "household", []byte("\xb1\xe0\xba\xc5,x\n"))
 	f.Add("csv", "owner", []byte("编号,楼栋,用途,建筑面积（平方米）,面积来源,业主姓名,证件号码,已交付\n1,1,车位,1.5,合同,a；a,1；,N\n"))
+
 	f.Fuzz(func(t *testing.T, format, counting string, content []byte) {
 		c := rules.Counting(counting)
 		limits := ballot.Limits{File: 1 << 20, Unpacked: 4 << 20, Rows: 1000, Columns: 64}
@@ -298,12 +309,14 @@ func FuzzReadRoll(f *testing.F) {
 			require.ErrorAs(t, err, &refusal, "every end is a refusal that says why")
 			return
 		}
+
 		require.Equal(t, report.Rows, len(report.Lines)+report.BadRows)
 		for _, b := range report.Bad {
 			require.Positive(t, b.Row)
 			require.NotEmpty(t, b.Why)
 			require.NotEmpty(t, b.Column)
 		}
+
 		if len(report.Lines) == 0 {
 			return
 		}
@@ -315,6 +328,7 @@ func FuzzReadRoll(f *testing.F) {
 		if errors.As(err, &refusal) {
 			require.Equal(t, ballot.CodeRollSpeaker, refusal.Code, "only several voters of one buyer are found later")
 		}
+
 		for _, l := range report.Lines {
 			texts := []string{l.Code, l.Building, l.Buyer, l.Contact}
 			for _, o := range l.Owners { // an unsold home may have none
@@ -324,6 +338,7 @@ func FuzzReadRoll(f *testing.F) {
 				require.Equal(t, text, table.SafeCell(text), "no formula comes in")
 			}
 		}
+
 		require.True(t, slices.IsSortedFunc(report.Bad, func(a, b table.BadLine) int { return a.Row - b.Row }))
 	})
 }

@@ -37,6 +37,7 @@ func (ch *checker) leaveOutRelatives() {
 		code  string
 		place identity.Place
 	}
+
 	var relatives []*table.Row
 	var current home
 	members, headed := map[home][]*table.Row{}, map[home]bool{}
@@ -50,6 +51,7 @@ func (ch *checker) leaveOutRelatives() {
 		if !isKnown {
 			relation, isKnown = row.RelationTo(homeOwner)
 		}
+
 		sharesName := n > 0 && current == previous && name.Joined && name.Text == ch.text(ch.Rows[n-1], fieldNames)
 		switch {
 		case current.code == "" && current.place.Room == "":
@@ -61,6 +63,7 @@ func (ch *checker) leaveOutRelatives() {
 			members[current] = append(members[current], row)
 		}
 	}
+
 	for h := range headed {
 		relatives = append(relatives, members[h]...)
 	}

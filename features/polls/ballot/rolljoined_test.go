@@ -50,22 +50,26 @@ func TestOwnersInRows(t *testing.T) {
 		owned("0002", "业主姓名", "陈一", "证件号码", "990101********0036"),
 		owned("0002", "业主姓名", "林二", "证件号码", "990101********0044"),
 	}
+
 	report := brought(t, rules.ByOwner, "yes", rows...)
 	require.Empty(t, report.Bad)
 	require.Len(t, report.Questions, 1)
 	require.Len(t, report.Lines, 2)
 	require.Equal(t, "李明", report.Lines[0].Owners[1].Name)
+
 	// Other homes may stand between them, and the home may be written in another way.
 	apart := brought(t, rules.ByOwner, "yes", rows[0], rows[2],
 		owned("０００１", "业主姓名", "李明", "证件号码", "990101********0028", "建筑面积（平方米）", "80"), rows[3])
 	require.Empty(t, apart.Bad)
 	require.Len(t, apart.Questions, 1)
 	require.Equal(t, report.Lines, apart.Lines)
+
 	report = brought(t, rules.ByOwner, "no", rows...)
 	require.Contains(t, report.Bad[0].Why, "重复")
 	report = brought(t, rules.ByOwner, "yes", rows[0], rows[0]) // the same line twice is no second owner
 	require.Empty(t, report.Questions)
 	require.Contains(t, report.Bad[0].Why, "重复")
+
 	other := owned("0001", "业主姓名", "李明", "证件号码", "990101********0028", "建筑面积（平方米）", "81.00")
 	require.NotEmpty(t, brought(t, rules.ByOwner, "yes", rows[0], other).Bad, "another area is another matter")
 }

@@ -30,6 +30,7 @@ func (r rowReader) readOwners() {
 	case r.require(fieldNames) == "":
 		return
 	}
+
 	numbers, why := identity.ReadIdentifying(r.fieldText(fieldIDs))
 	shares := r.readShareTexts()
 	names := []string{r.fieldText(fieldNames)}
@@ -40,6 +41,7 @@ func (r rowReader) readOwners() {
 			names = more
 		}
 	}
+
 	if len(shares) == 1 && strings.HasPrefix(shares[0], "各") { // 各占二分之一
 		shares = slices.Repeat(shares, min(len(names), maxOwners))
 	}
@@ -51,10 +53,12 @@ func (r rowReader) readOwners() {
 		r.reject(fieldNames, "超过 %d 人", maxOwners)
 		return
 	}
+
 	owners := make([]Owner, len(names))
 	for i, name := range names {
 		owners[i].Name = name
 	}
+
 	r.draft.line.Owners, r.draft.numbers = owners, make([]identity.Number, len(names))
 	switch {
 	case why != "":
@@ -66,6 +70,7 @@ func (r rowReader) readOwners() {
 	case len(numbers) > 0:
 		r.reject(fieldIDs, "有 %d 个，与 %d 名业主不对应；几个人之间请用分号隔开", len(numbers), len(names))
 	}
+
 	r.readAges()
 	if len(numbers) == 0 {
 		r.draft.numbers = nil
@@ -75,6 +80,7 @@ func (r rowReader) readOwners() {
 	} else if len(shares) > 0 {
 		r.reject(fieldShares, "有 %d 份，与 %d 名业主不对应", len(shares), len(names))
 	}
+
 	for i, o := range owners {
 		for j, earlier := range owners[:i] {
 			if identity.SameName(earlier.Name, o.Name) && r.draft.number(j) == r.draft.number(i) {
@@ -113,6 +119,7 @@ func (r rowReader) checkOwnership() {
 	if len(l.Owners) == 0 {
 		return
 	}
+
 	joint := len(l.Owners) > 1
 	switch r.fieldText(fieldHolding) {
 	case "单独":
@@ -128,6 +135,7 @@ func (r rowReader) checkOwnership() {
 			r.reject(fieldHolding, "按份共有须有两名以上业主，并填写份额")
 		}
 	}
+
 	named := func(o Owner) bool { return identity.SameName(o.Name, l.Voter) }
 	if len(l.Owners) > 1 && l.Voter != "" && !slices.ContainsFunc(l.Owners, named) {
 		r.reject(fieldVoter, "不是这个单元的业主")

@@ -170,6 +170,7 @@ func findFilledDownNumbers(mentions []identity.Mention) []int {
 		}
 		return max(20, len(mentions)/500) // what a masked number shows, many people have
 	}
+
 	for _, m := range mentions {
 		if m.Number.IsZero() {
 			continue
@@ -179,12 +180,14 @@ func findFilledDownNumbers(mentions []identity.Mention) []int {
 			names[m.Number] = append(known, name)
 		}
 	}
+
 	var found []int
 	for i, m := range mentions {
 		if len(names[m.Number]) > most(m.Number) {
 			found = append(found, i)
 		}
 	}
+
 	return found
 }
 
@@ -230,6 +233,7 @@ func (ch *checker) newMention(d *draft, o Owner, i int, before map[string]string
 	} else if m.Known == "" && len(before) > 0 {
 		m.Known = before[ownerLineKey(d.line.Code, o)]
 	}
+
 	switch l := d.line; {
 	case ch.Counting != rules.ByOwner:
 	case l.Developer:
@@ -239,6 +243,7 @@ func (ch *checker) newMention(d *draft, o Owner, i int, before map[string]string
 	case l.Buyer != "":
 		m.Circle = "buyer " + l.Buyer
 	}
+
 	return m
 }
 
@@ -256,6 +261,7 @@ func (ch *checker) askSamePerson(a, b *draft, i, j int, doubt identity.Doubt) bo
 	if a.row.IsStored() && b.row.IsStored() {
 		return ownerID(x) == ownerID(y) && x.ID+x.Person != ""
 	}
+
 	namesakes := roll.Namesakes{Table: ch.Table, Column: ch.at[fieldNames]}
 	switch {
 	case doubt.Namesakes && ch.Counting == rules.ByOwner:
@@ -263,17 +269,20 @@ func (ch *checker) askSamePerson(a, b *draft, i, j int, doubt identity.Doubt) bo
 	case doubt.Namesakes:
 		return namesakes.AreOneResident(a.namesake(i), b.namesake(j))
 	}
+
 	text := fmt.Sprintf("%s和%s都有“%s”，证件号码是 %s 和 %s，看不出是否相同。是同一人吗？",
 		a.row.At(), b.row.At(), table.Shorten(x.Name), x.ID, y.ID)
 	if oneNumber {
 		text = fmt.Sprintf("%s的“%s”和%s的“%s”证件号码相同，姓名不同。是同一人吗？",
 			a.row.At(), table.Shorten(x.Name), b.row.At(), table.Shorten(y.Name))
 	}
+
 	whole := func(n identity.Number) bool { return n.Complete() || n.Hidden() != "" }
 	if oneNumber && !(whole(a.number(i)) && whole(b.number(j))) {
 		text = fmt.Sprintf("%s的“%s”和%s的“%s”姓名相近，证件号码看得见的数位相同。是同一人吗？",
 			a.row.At(), table.Shorten(x.Name), b.row.At(), table.Shorten(y.Name))
 	}
+
 	answer, _ := ch.Ask(table.Question{
 		Row:     b.row.Number,
 		Column:  ch.heading(fieldNames),
@@ -323,6 +332,7 @@ func (ch *checker) isMinor(d *draft, owner int, yes, no string) (age int, young 
 	if ch.Day.IsZero() || owner >= len(d.adult) || !d.adult[owner].Last.After(ch.Day) {
 		return 0, false
 	}
+
 	from := d.adult[owner].Last
 	for age = 17; age > 0 && from.After(ch.Day.AddMonths(12*(18-age))); {
 		age--
@@ -330,6 +340,7 @@ func (ch *checker) isMinor(d *draft, owner int, yes, no string) (age int, young 
 	if d.adult[owner].First.After(ch.Day.AddMonths(12)) {
 		return age, true
 	}
+
 	name := d.line.Owners[owner].Name
 	answer, _ := ch.Ask(table.Question{
 		Row:    d.row.Number,
@@ -350,12 +361,14 @@ func (ch *checker) checkGuardians() {
 		if isVotedByDeveloper(l) || l.Guardian != "" || len(l.Owners) == 0 {
 			continue
 		}
+
 		voters := l.Owners // any of them may be chosen
 		if l.Voter != "" {
 			voters = slices.DeleteFunc(slices.Clone(voters), func(o Owner) bool {
 				return !identity.SameName(o.Name, l.Voter)
 			})
 		}
+
 		children := 0
 		for j, o := range l.Owners {
 			if slices.Contains(voters, o) {
@@ -365,9 +378,11 @@ func (ch *checker) checkGuardians() {
 				children++
 			}
 		}
+
 		if children == 0 || children < len(voters) {
 			continue
 		}
+
 		if spoken == nil {
 			spoken = map[string]bool{}
 			for _, other := range ch.drafts {
@@ -376,6 +391,7 @@ func (ch *checker) checkGuardians() {
 				}
 			}
 		}
+
 		if !spoken[ownerSetKey(l)] {
 			ch.rejectDraft(d, fieldGuardian, "“%s”未满十八周岁，由监护人投票，请填写监护人的姓名",
 				table.Shorten(voters[0].Name))

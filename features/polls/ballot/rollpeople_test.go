@@ -28,6 +28,7 @@ func brought(t *testing.T, c rules.Counting, answer string, rows ...row) (report
 		Day:      calendar.Date{Year: 2027, Month: 1, Day: 29},
 		Answers:  map[string]string{},
 	}
+
 	content := filled(t, c, "csv", rows...)
 	for known := -1; known < len(o.Answers); {
 		var err error
@@ -40,6 +41,7 @@ func brought(t *testing.T, c rules.Counting, answer string, rows ...row) (report
 			}
 		}
 	}
+
 	return report
 }
 
@@ -117,6 +119,7 @@ func TestOneHomeWithMoreWords(t *testing.T) {
 	home := func(code, building, room string, more ...string) row {
 		return owned(code, append([]string{"楼栋", building, "楼层", "", "房号", room, "证件号码", "E" + code}, more...)...)
 	}
+
 	short := []row{home("1", "1", "101"), home("2", "1", "102"), home("3", "2", "101")}
 	for name, c := range map[string]struct {
 		rows           []row
@@ -145,6 +148,7 @@ func TestOneHomeWithMoreWords(t *testing.T) {
 			assert.Empty(t, brought(t, rules.ByOwner, "no", rows...).Bad, name)
 		}
 	}
+
 	report := brought(t, rules.ByOwner, "yes",
 		append(short, home("4", "示例花园1号楼", "101"), home("5", "示例花园1号楼", "103"))...)
 	assert.Equal(t, "1", report.Lines[3].Building, "turnout is shown by building")
@@ -158,6 +162,7 @@ func TestWhoIsWho(t *testing.T) {
 		return owned(fmt.Sprintf("1-1-%d01", n),
 			append([]string{"楼层", fmt.Sprint(n), "房号", fmt.Sprintf("%d01", n), "业主姓名", name, "证件号码", id}, more...)...)
 	}
+
 	for name, test := range map[string]struct {
 		rows      []row
 		answer    string
@@ -318,6 +323,7 @@ func TestLaterVersion_KnowsWhoIsWho(t *testing.T) {
 	alone, err := ballot.ReadRoll(t.Context(), "a.csv", masked, o, ballot.DefaultLimits())
 	require.NoError(t, err)
 	assert.Len(t, built(t, byOwner(rules.ExactSet), alone.Lines...), 1, "nothing tells them apart")
+
 	o.Current, err = ballot.CurrentLines(t.Context(), &kept{lines: stored(t, first.Lines)}, "CN-1")
 	require.NoError(t, err)
 	second, err := ballot.ReadRoll(t.Context(), "a.csv", masked, o, ballot.DefaultLimits())
@@ -340,6 +346,7 @@ func TestResidents_AreAdultsAndOnce(t *testing.T) {
 			"证件号码": id,
 		}
 	}
+
 	rows := []row{
 		resident(1, "王芳", "990101197001010015"),
 		resident(2, "王芳", "990101198502020015"),
@@ -348,12 +355,14 @@ func TestResidents_AreAdultsAndOnce(t *testing.T) {
 		resident(5, "童乙", "990101200902280037"),
 		resident(6, "童丙", "990101200901290053"),
 	}
+
 	bad := func(r ballot.Report) (rows []int) {
 		for _, b := range r.Bad {
 			rows = append(rows, b.Row)
 		}
 		return rows
 	}
+
 	report := brought(t, rules.ByResident, "no", rows...)
 	assert.Equal(t, []int{4}, bad(report))
 	require.Len(t, report.Left, 2, "children need no correction, and 18 on the day itself is old enough")
@@ -403,6 +412,7 @@ func TestChildrenWhoOwn(t *testing.T) {
 			assert.Equal(t, "监护人", report.Bad[0].Column, name)
 		}
 	}
+
 	home := func(room, guardian string) row {
 		return owned("1-1-"+room, "房号", room, "业主姓名", "童甲", "证件号码", child, "监护人", guardian)
 	}
@@ -467,15 +477,18 @@ func TestAnotherWayOfWriting(t *testing.T) {
 				id+"（本人）",
 			)
 		}
+
 		called := func(name string) string {
 			r := []rune(name)
 			return pick(name, string(r[0])+"　"+string(r[1:]), string(r[0])+" "+string(r[1:]), " "+name)
 		}
+
 		var clean, written []row
 		for i := range 40 {
 			floor, room := i/2+1, fmt.Sprintf("%d%02d", i/2+1, i%2+1)
 			var names, ids, otherNames, otherIDs []string
 			between := pick("；", ";", "、", "，", ",", "/", "|", "\\", "\n", "，\n")
+
 			for range 1 + random.IntN(2) {
 				person := random.IntN(12)
 				name := "赵钱孙李周吴郑王冯陈褚卫"[person*3:person*3+3] + pick("芳")
@@ -486,9 +499,11 @@ func TestAnotherWayOfWriting(t *testing.T) {
 				names, ids = append(names, name), append(ids, id)
 				otherNames, otherIDs = append(otherNames, called(name)), append(otherIDs, number(id))
 			}
+
 			r := owned("1-1-"+room, "楼层", fmt.Sprint(floor), "房号", room, "业主姓名", strings.Join(names, "；"), "证件号码",
 				strings.Join(ids, "；"))
 			clean = append(clean, r)
+
 			written = append(written, owned(
 				"1-1-"+room,
 				"楼栋",
@@ -505,6 +520,7 @@ func TestAnotherWayOfWriting(t *testing.T) {
 				strings.Join(otherIDs, between),
 			))
 		}
+
 		for _, o := range []rules.RollOptions{byOwner(rules.ExactSet), byOwner(rules.AnySharedOwner)} {
 			want, got := brought(t, rules.ByOwner, "", clean...), brought(t, rules.ByOwner, "", written...)
 			require.Empty(t, got.Bad, seed)
@@ -545,6 +561,7 @@ func TestEarlierRolls_CountAsBefore(t *testing.T) {
 		require.NoError(t, json.Unmarshal([]byte(text), &l))
 		lines = append(lines, l)
 	}
+
 	assert.Equal(t, "8d13f74042fe80a228e35ddd8470f0b141ceabc0d1602225b271713e430ae0cf", ballot.Fingerprint(lines))
 	k := &kept{poll: &ballot.Poll{Terms: ballot.Terms{Options: byOwner(rules.ExactSet)}}, lines: lines}
 	_, err := conduct(k).FreezeRoll(t.Context(), "")
@@ -554,6 +571,7 @@ func TestEarlierRolls_CountAsBefore(t *testing.T) {
 	for _, v := range k.frozen {
 		got = append(got, fmt.Sprint(v.No, " ", v.Units, v.Weight, v.Names, v.Speaker, " ", v.Address, " ", v.Masked))
 	}
+
 	assert.Equal(t, []string{
 		"0001 [1-1-1001] {1 8000} [王　芳]王　芳 1号楼1单元1001室 1-1-10** 王*",
 		"0002 [1-1-101 10-1-101] {1 17050} [王芳]王芳 1号楼1单元101室等2处 1-1-1**等2处 王*",

@@ -44,6 +44,7 @@ func (ch *checker) mergeOwnerRows() {
 				into = nil
 			}
 		}
+
 		switch c := row.Cell(area); {
 		case into != nil:
 			ch.Merge(into, row, ch.at[fieldNames], ch.at[fieldIDs], ch.at[fieldShares])
@@ -55,8 +56,10 @@ func (ch *checker) mergeOwnerRows() {
 				r.Reject(area, "是合并单元格，无法判断是每一处的面积还是合计，请拆开后逐行填写")
 			}
 		}
+
 		last = row
 	}
+
 	ch.Compact()
 }
 
@@ -131,22 +134,26 @@ func (ch *checker) splitParking() {
 	if !ch.Has[space] && !ch.Has[size] {
 		return
 	}
+
 	split, bare := 0, 0
 	ch.Split(func(row, second *table.Row) bool {
 		number, area := row.Cell(space), row.Cell(size)
 		if row.IsCellRejected(space) || row.IsCellRejected(size) {
 			return false
 		}
+
 		for _, r := range []*table.Row{row, second} {
 			r.SetCell(space, table.Cell{})
 			r.SetCell(size, table.Cell{})
 		}
+
 		if strings.Trim(area.Text, "0.") == "" {
 			if number.Text != "" {
 				bare++
 			}
 			return false
 		}
+
 		if code := second.Cell(ch.at[fieldCode]); code.Text != "" {
 			second.SetText(ch.at[fieldCode], code.Text+"车位")
 		}
@@ -155,11 +162,13 @@ func (ch *checker) splitParking() {
 			second.SetCell(ch.at[fieldFloor], table.Cell{})
 			second.SetCell(ch.at[fieldRoom], number)
 		}
+
 		second.SetCell(ch.at[fieldUse], table.Cell{Text: "车位"})
 		second.SetCell(ch.at[fieldArea], area)
 		split++
 		return true
 	})
+
 	if split > 0 {
 		ch.Note("", 0, "有 %d 行另写着车位面积，各另列为一处车位，业主相同；车位计不计票，按这次表决的规定", split)
 	}

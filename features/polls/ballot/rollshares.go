@@ -33,6 +33,7 @@ func parseShare(share string) (num, den string) {
 		place := func(numeral string) string { return strconv.Itoa(strings.Index(numerals, numeral)/len(numeral) + 1) }
 		return place(m[2]), place(m[1])
 	}
+
 	if m := decimalShare.FindStringSubmatch(share); m != nil && m[2]+m[3] != "" {
 		whole := int64(1)
 		for range len(m[2]) + 2*len(m[3]) {
@@ -43,6 +44,7 @@ func parseShare(share string) (num, den string) {
 			return part.Num().String(), part.Denom().String()
 		}
 	}
+
 	num, den, cut := strings.Cut(share, "/")
 	if !cut {
 		den = "1"
@@ -83,6 +85,7 @@ func (r rowReader) readShares(owners []Owner, shares []string) {
 			r.reject(fieldShares, "“%s”不在零与一之间", share)
 			return
 		}
+
 		if strings.ContainsAny(share, ".%") {
 			hint = "；除不尽的请写分数，如 1/3"
 		}

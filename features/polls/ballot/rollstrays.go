@@ -34,6 +34,7 @@ func (ch *checker) checkAssumedHomes() {
 	rows := slices.DeleteFunc(slices.Clone(ch.Rows), func(row *table.Row) bool {
 		return !row.IsImplied(column) || row.Text(column) != "住宅"
 	})
+
 	areas, numbered := make([]int64, len(rows)), 0
 	for n, row := range rows {
 		cell := row.Cell(ch.at[fieldArea])
@@ -42,6 +43,7 @@ func (ch *checker) checkAssumedHomes() {
 			numbered++
 		}
 	}
+
 	sorted := slices.Sorted(slices.Values(areas))
 	for n, row := range rows {
 		p := ch.addressColumns().Of(row)
@@ -60,18 +62,21 @@ func (ch *checker) checkAssumedHomes() {
 		default:
 			continue
 		}
+
 		q := table.Question{
 			Column:  ch.heading(fieldUse),
 			About:   "use\n" + why,
 			Default: use,
 			Text:    why + "。这样的各行算哪一种？",
 		}
+
 		for _, word := range append(slices.Clone(ch.spec.Columns[column].Words), "") {
 			q.Choices = append(q.Choices, table.Choice{
 				Value: cmp.Or(word, table.NotImported),
 				Label: ch.spec.Columns[column].Labels[word],
 			})
 		}
+
 		if answer, _ := ch.AskAbout(row, q); answer == table.NotImported {
 			row.LeaveOut("%s", why)
 		} else {
@@ -99,6 +104,7 @@ func (ch *checker) doubtOtherEstates() {
 			largest = estates[n]
 		}
 	}
+
 	for n, estate := range estates {
 		if estate == "" || estate == largest {
 			continue

@@ -39,6 +39,7 @@ func TestUses(t *testing.T) {
 			require.Len(t, report.Lines, 3, word)
 			assert.Equal(t, use, report.Lines[2].Use, word)
 		}
+
 		report := brought(t, rules.ByOwner, "none", rows...)
 		require.Empty(t, report.Bad, word)
 		assert.Len(t, report.Lines, 1, word)

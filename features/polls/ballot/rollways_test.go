@@ -51,6 +51,7 @@ func TestUsualWays(t *testing.T) {
 				"联系方式",
 				fmt.Sprintf("138%08d", i),
 			)
+
 			if rapid.IntRange(0, 5).Draw(t, "developer") == 0 {
 				r["建设单位所有"] = "是"
 			}
@@ -113,6 +114,7 @@ func textOf(t *rapid.T, table [][]string, titles int) []byte {
 	for i := range titles {
 		require.NoError(t, w.Write([]string{fmt.Sprintf("示例花园业主清册（%d）", i)}))
 	}
+
 	require.NoError(t, w.WriteAll(table))
 	text := out.Bytes()
 	var err error
@@ -124,6 +126,7 @@ func textOf(t *rapid.T, table [][]string, titles int) []byte {
 	case "UTF-16":
 		text, err = unicode.UTF16(unicode.LittleEndian, unicode.UseBOM).NewEncoder().Bytes(text)
 	}
+
 	require.NoError(t, err)
 	return text
 }
@@ -149,6 +152,7 @@ func workbookOf(t *rapid.T, table [][]string, titles, building int, apart bool) 
 		require.NoError(t, book.SetSheetRow(sheet, fmt.Sprintf("A%d", next[sheet]), &cells))
 		next[sheet]++
 	}
+
 	var out bytes.Buffer
 	require.NoError(t, book.Write(&out))
 	require.NoError(t, book.Close())

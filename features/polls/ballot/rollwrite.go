@@ -17,6 +17,7 @@ func RollFile(lines []Line, c rules.Counting) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	var cols []field
 	var row []string
 	for f, at := range l.at {
@@ -25,12 +26,14 @@ func RollFile(lines []Line, c rules.Counting) ([]byte, error) {
 			row = append(row, l.spec.Columns[at].Head)
 		}
 	}
+
 	var out bytes.Buffer
 	out.WriteString("\uFEFF") // Excel needs the byte order mark to read UTF-8
 	w := csv.NewWriter(&out)
 	if err := w.Write(row); err != nil {
 		return nil, fmt.Errorf("ballot: roll: %w", err)
 	}
+
 	for _, line := range lines {
 		for i, col := range cols {
 			row[i] = line.cellText(col)
@@ -39,6 +42,7 @@ func RollFile(lines []Line, c rules.Counting) ([]byte, error) {
 			return nil, fmt.Errorf("ballot: roll: %w", err)
 		}
 	}
+
 	w.Flush()
 	return out.Bytes(), w.Error()
 }

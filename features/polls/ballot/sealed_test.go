@@ -73,6 +73,7 @@ func TestSealedVoteIsRecounted(t *testing.T) {
 	require.NoError(t, err)
 	s.count(t, k)
 	file := s.published(t)
+
 	r, err := verify.Known{
 		Key:         verifierKey(t),
 		Checkpoints: []string{early.Note},
@@ -83,6 +84,7 @@ func TestSealedVoteIsRecounted(t *testing.T) {
 	for _, c := range r.Checks {
 		require.Equal(t, verify.Passed, c.State, "%s: %s", c.Code, c.Detail)
 	}
+
 	totals := s.poll.Result.Totals
 	require.Equal(t,
 		[]int64{
@@ -95,6 +97,7 @@ func TestSealedVoteIsRecounted(t *testing.T) {
 		},
 	)
 	require.EqualValues(t, 30, r.Ballots)
+
 	for _, v := range s.voters {
 		require.NotContains(t, string(file), v.Pseudonym)
 	}
@@ -103,6 +106,7 @@ func TestSealedVoteIsRecounted(t *testing.T) {
 		_, salt, _ := strings.Cut(leaf.Text, "\nsalt ")
 		require.NotContains(t, string(file), strings.TrimSpace(salt))
 	}
+
 	require.Equal(t, []string{"own.ballot"}, failed(t, verify.Known{Receipts: []string{s.receipt(t, k, 0)}}, file),
 		"was changed later")
 }
@@ -114,6 +118,7 @@ func TestSealedVoteIsNotChanged(t *testing.T) {
 	s := sealedVote(t)
 	k := checkpointer(s)
 	s.count(t, k)
+
 	for name, c := range map[string]struct {
 		change func(voters map[string]ballot.CountedVoter)
 		finds  []string
@@ -143,6 +148,7 @@ func TestSealedVoteIsNotChanged(t *testing.T) {
 		require.Subset(t, failed(t, verify.Known{}, s.published(t)), c.finds, name)
 		s.counted = before
 	}
+
 	s.voters[1].Weight, s.voters[4].Weight = s.voters[4].Weight, s.voters[1].Weight
 	require.Subset(t, failed(t, verify.Known{}, s.published(t)), []string{"sealed.area", "lists.closed"},
 		"swapped areas")
@@ -157,11 +163,13 @@ func TestSealedFileIsNotEdited(t *testing.T) {
 	s := sealedVote(t)
 	k := checkpointer(s)
 	s.count(t, k)
+
 	lines := strings.SplitAfter(string(s.published(t)), "\n")
 	first := map[string]int{} // line of each kind
 	for i, line := range slices.Backward(lines) {
 		first[line[:min(len(line), 8)]] = i
 	}
+
 	listed, ballots, lists, leaves := first[`{"listed`], first[`{"ballot`], first[`{"lists"`], first[`{"leaf":`]
 	tested := map[string]bool{}
 	for name, c := range map[string]struct {
@@ -209,6 +217,7 @@ func TestSealedFileIsNotEdited(t *testing.T) {
 			tested[code] = true
 		}
 	}
+
 	for _, code := range []string{
 		"lists.order", "lists.count", "lists.closed", "sealed.proof", "sealed.heads", "sealed.area", "own.ballot",
 	} {

@@ -103,6 +103,7 @@ func normalizeCodeRune(r rune) rune {
 	if r >= 'a' && r <= 'z' {
 		r -= 'a' - 'A'
 	}
+
 	switch r {
 	case ' ', '\t', '\r', '\n', '\u00a0', '　', '-', '‐', '‑', '–', '—', '−':
 		return -1
@@ -111,6 +112,7 @@ func normalizeCodeRune(r rune) rune {
 	case 'I', 'L':
 		return '1'
 	}
+
 	return r
 }
 

@@ -41,6 +41,7 @@ func groupLinesIntoHeads(lines iter.Seq2[Line, error], n int, o rules.RollOption
 	units := make([]rules.RollUnit, 0, n)
 	var kept packedLines
 	kept.all.Grow(n * typicalPackedSize)
+
 	for l, err := range lines {
 		if err != nil {
 			return rules.Roll{}, nil, err
@@ -50,6 +51,7 @@ func groupLinesIntoHeads(lines iter.Seq2[Line, error], n int, o rules.RollOption
 		u.Place = int64(len(units) + 1)
 		units = append(units, u)
 	}
+
 	roll, err := countUnits(units, o)
 	for i := range roll.Entries {
 		roll.Entries[i].Owners = nil // they would stay in memory as long as the heads
@@ -68,6 +70,7 @@ func iterateVoters(number string, lines iter.Seq[Line], roll rules.Roll, s Secre
 				further[code] = i
 			}
 		}
+
 		come := map[int][]Line{} // of a head with more units than have come
 		next := 0                // the head whose first unit has not come
 		var mine []Line
@@ -77,6 +80,7 @@ func iterateVoters(number string, lines iter.Seq[Line], roll rules.Roll, s Secre
 				i, counts = next, true
 				next++
 			}
+
 			if !counts {
 				continue // excluded
 			}
@@ -85,6 +89,7 @@ func iterateVoters(number string, lines iter.Seq[Line], roll rules.Roll, s Secre
 				come[i] = append(come[i], l)
 				continue
 			}
+
 			mine = append(append(mine[:0], come[i]...), l)
 			delete(come, i)
 			v, err := newVoter(e, mine, roll.Counting)
@@ -92,6 +97,7 @@ func iterateVoters(number string, lines iter.Seq[Line], roll rules.Roll, s Secre
 				yield(Voter{}, err)
 				return
 			}
+
 			v.No = VoterNo(i+1, len(roll.Entries))
 			v.Pseudonym = keys.pseudonym(number, v.No)
 			if !yield(v, nil) {
@@ -116,10 +122,12 @@ func newRollUnit(l Line, o rules.RollOptions) rules.RollUnit {
 		u.Developer = l.Developer
 		return u
 	}
+
 	u.Developer = isVotedByDeveloper(l)
 	if l.Buyer != "" {
 		u.Owners = append(u.Owners, "buyer\t"+l.Buyer)
 	}
+
 	if l.Buyer == "" || o.BuyerKey == rules.AnySharedOwner {
 		for _, owner := range l.Owners {
 			id := "owner\t" + ownerID(owner)
@@ -129,6 +137,7 @@ func newRollUnit(l Line, o rules.RollOptions) rules.RollUnit {
 			u.Owners = append(u.Owners, id)
 		}
 	}
+
 	if l.Developer && len(u.Owners) == 0 { // an unsold unit needs no name
 		u.Owners = []string{DeveloperName}
 	}
@@ -144,6 +153,7 @@ func newVoter(e rules.RollEntry, lines []Line, counting rules.Counting) (Voter, 
 		// The buyer of a unit that is not delivered neither votes nor speaks for the developer.
 		people = slices.DeleteFunc(slices.Clone(lines), func(l Line) bool { return !l.Developer })
 	}
+
 	from, named := "", map[string]bool{}
 	for _, l := range people {
 		for _, o := range l.Owners {
@@ -163,22 +173,26 @@ func newVoter(e rules.RollEntry, lines []Line, counting rules.Counting) (Voter, 
 			v.Speaker, from = speaker, l.Code
 		}
 	}
+
 	if e.Developer && len(v.Names) == 0 {
 		v.Names = []string{DeveloperName}
 	}
 	if v.Speaker == "" && len(v.Names) == 1 {
 		v.Speaker = v.Names[0] // joint owners have still to choose one of them
 	}
+
 	v.Address = formatAddress(lines[0])
 	code := e.Key
 	if counting == rules.ByResident {
 		code = homeCode(code, lines[0].Room)
 	}
+
 	v.Masked = maskCode(code)
 	if n := len(lines); n > 1 {
 		v.Address += fmt.Sprintf("等%d处", n)
 		v.Masked += fmt.Sprintf("等%d处", n)
 	}
+
 	v.Masked += " " + maskNames(v)
 	return v, nil
 }

@@ -18,10 +18,12 @@ func BuildVoters(number string, lines []Line, o rules.RollOptions, s Secret) ([]
 			}
 		}
 	}
+
 	roll, again, err := groupLinesIntoHeads(each, len(lines), o)
 	if err != nil {
 		return nil, rules.Weight{}, nil, err
 	}
+
 	voters := make([]Voter, 0, len(roll.Entries))
 	for v, err := range iterateVoters(number, again, roll, s) {
 		if err != nil {
@@ -29,6 +31,7 @@ func BuildVoters(number string, lines []Line, o rules.RollOptions, s Secret) ([]
 		}
 		voters = append(voters, v)
 	}
+
 	slices.SortFunc(voters, func(a, b Voter) int { return strings.Compare(a.No, b.No) })
 	return voters, roll.Total, roll.Excluded, nil
 }

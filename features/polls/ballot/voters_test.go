@@ -34,6 +34,7 @@ func unit(code string, owners ...string) ballot.Line {
 		AreaSource: "register",
 		Delivered:  true,
 	}
+
 	for _, o := range owners {
 		name, id, _ := strings.Cut(o, "/")
 		l.Owners = append(l.Owners, ballot.Owner{Name: name, ID: id})
@@ -209,18 +210,21 @@ func TestUncounted(t *testing.T) {
 	parking := with(unit("B-1-001", "甲/1"), func(l *ballot.Line) { l.Use = rules.Parking })
 	o := byOwner(rules.ExactSet)
 	o.ExcludeParking = true
+
 	voters, total, excluded, err := ballot.BuildVoters("CN-1", []ballot.Line{parking, unit("1-1-101", "乙/2")}, o,
 		ballot.Secret{1})
 	require.NoError(t, err)
 	assert.Len(t, voters, 1)
 	assert.Equal(t, rules.Weight{Heads: 1, Area: 8000}, total)
 	assert.Equal(t, []string{"B-1-001"}, excluded)
+
 	_, _, _, err = ballot.BuildVoters("CN-1", nil, o, ballot.Secret{1})
 	refused(t, err, rules.CodeRollEmpty, "no line")
 	household := ballot.Line{Code: "0001", Building: "1", Owners: []ballot.Owner{{Name: "示例-张一"}}}
 	voters = built(t, rules.RollOptions{Counting: rules.ByHousehold}, household)
 	assert.Equal(t, "00** 示例-张*", voters[0].Masked)
 	assert.Equal(t, "0001", voters[0].Address)
+
 	household.Developer = true
 	_, _, _, err = ballot.BuildVoters("CN-1", []ballot.Line{household}, rules.RollOptions{Counting: rules.ByHousehold},
 		ballot.Secret{1})

@@ -91,6 +91,7 @@ func (c Courier) claimDueSendings(ctx context.Context, number string, now, until
 	if err != nil {
 		return nil, err
 	}
+
 	last, err := c.Store.LastCheckpoints(ctx, number, 1)
 	if err != nil || len(last) == 0 {
 		return nil, err
@@ -99,6 +100,7 @@ func (c Courier) claimDueSendings(ctx context.Context, number string, now, until
 	if err != nil {
 		return nil, err
 	}
+
 	for _, w := range c.Witnesses {
 		s := Sent{Witness: w.Name}
 		if i := slices.IndexFunc(sendings, func(known Sent) bool { return known.Witness == w.Name }); i >= 0 {
@@ -116,6 +118,7 @@ func (c Courier) claimDueSendings(ctx context.Context, number string, now, until
 			due = append(due, sending{to: w, before: s, checkpoint: last[0]})
 		}
 	}
+
 	return due, nil
 }
 

@@ -40,6 +40,7 @@ func With(c *servertest.Config) {
 		a, s := w.App, pollstore.New(w.Core)
 		box := &ballot.Box{Store: s, Clock: func(at time.Time) time.Time { return a.Clock.Mapping().Case(at) }}
 		w.T.Cleanup(box.Wait)
+
 		return pollapi.New(pollapi.Deps{
 			Access:       a.Access,
 			Cases:        a.Cases,
@@ -66,6 +67,7 @@ func NewVoting(t *testing.T, change ...func(*servertest.Config)) *Voting {
 	v := &Voting{World: votetest.New(t, append(change, With)...)}
 	v.Polls = pollstore.New(v.Core)
 	v.API = servertest.FeatureOf[*pollapi.Handlers](v.World)
+
 	v.Activities = &ballot.Activities{
 		Store:    v.Polls,
 		Secret:   Secret(),
@@ -77,6 +79,7 @@ func NewVoting(t *testing.T, change ...func(*servertest.Config)) *Voting {
 			return err
 		},
 	}
+
 	return v
 }
 
@@ -96,11 +99,13 @@ func (v *Voting) Prepare(change ...func(*ballot.Terms)) {
 		Sealed:    true,
 		Proxies:   3,
 	}
+
 	for _, r := range rules.ConsentRules() {
 		if r.ID == "cc278.special" {
 			terms.Rule = r
 		}
 	}
+
 	for _, c := range change {
 		c(&terms)
 	}
@@ -126,6 +131,7 @@ func (v *Voting) Enrol() ballot.RollVersion {
 			},
 		}
 	}
+
 	count, err := ballot.CountVoters(lines, rules.RollOptions{Counting: rules.ByOwner, BuyerKey: rules.ExactSet})
 	require.NoError(v.T, err)
 	require.Equal(v.T, 12, count.Voters, count.Excluded)
@@ -138,6 +144,7 @@ func (v *Voting) Enrol() ballot.RollVersion {
 		At:          servertest.Monday,
 	})
 	require.NoError(v.T, err)
+
 	return version
 }
 

@@ -20,6 +20,7 @@ func (w *Writer) Cast(ctx context.Context, casts []ballot.Cast, clock func(time.
 	// statistics of a new poll. If another voter used that request, the ledger's unique key fails the attempt, and the
 	// second one refuses the ballot.
 	hopeful := true
+
 	cast := func(script *db.Script) error {
 		b, err := w.lockBallots(script, casts, clock, hopeful)
 		if err != nil {
@@ -35,6 +36,7 @@ func (w *Writer) Cast(ctx context.Context, casts []ballot.Cast, clock func(time.
 		}
 		return b.save()
 	}
+
 	err := w.db.Script(ctx, cast)
 	if err != nil && !errors.Is(err, db.ErrRows) {
 		hopeful = false
@@ -45,6 +47,7 @@ func (w *Writer) Cast(ctx context.Context, casts []ballot.Cast, clock func(time.
 			ends[i] = ballot.Accepted{Err: err}
 		}
 	}
+
 	return ends
 }
 
@@ -87,6 +90,7 @@ func (b *ballotTx) cast(c ballot.Cast) (ballot.Receipt, error) {
 	if err := checkAttestation(c); err != nil {
 		return ballot.Receipt{}, err
 	}
+
 	v, err := p.checkBallot(c, p.row.checkVotingWindow(p.at))
 	if err != nil {
 		return ballot.Receipt{}, err
@@ -94,6 +98,7 @@ func (b *ballotTx) cast(c ballot.Cast) (ballot.Receipt, error) {
 	if err := b.attachments.checkUsable(c); err != nil {
 		return ballot.Receipt{}, err
 	}
+
 	b.attachments.attachToCase(c)
 	return p.accept(v, c)
 }
@@ -172,6 +177,7 @@ func (p *pollBallots) checkReplacement(v *voterRow, c ballot.Cast) error {
 	if v.N == 0 {
 		return nil
 	}
+
 	counts := ballot.Channel(v.Channel)
 	switch {
 	case c.Channel == ballot.Web && p.terms.MayReviseOnWeb(counts, p.onSignedList[v.No]):
@@ -182,6 +188,7 @@ func (p *pollBallots) checkReplacement(v *voterRow, c ballot.Cast) error {
 	case c.Channel != ballot.Web:
 		return db.Conflict(ballot.CodeVoted, "第 %s 号已在网上表决；以纸质票更正须附签字清单", v.No)
 	}
+
 	remedy := ""
 	if counts != ballot.Web {
 		remedy = "。" + remedyOfMiscount
@@ -203,11 +210,13 @@ func (p *pollBallots) checkProxy(c ballot.Cast) error {
 	case isEmptyOrDigits(agent) && p.voters[agent] == nil:
 		return db.Invalid(ballot.CodeProxy, "受托人：清册上没有第 %.20s 号", agent)
 	}
+
 	represented := p.representedBy(agent)
 	if !represented[c.Voter] && int64(len(represented)) >= p.terms.Proxies {
 		return db.Conflict(ballot.CodeProxy, "一人最多代 %d 户表决，该受托人已满。同名的另一个人，请在姓名后面加上住址",
 			p.terms.Proxies)
 	}
+
 	return nil
 }
 
@@ -289,6 +298,7 @@ func (p *pollBallots) newLeaf(v *voterRow, c ballot.Cast) (leafRow, error) {
 	if err != nil {
 		return leafRow{}, err
 	}
+
 	second, err := encodeActor(c.Second)
 	if err != nil {
 		return leafRow{}, err
@@ -297,6 +307,7 @@ func (p *pollBallots) newLeaf(v *voterRow, c ballot.Cast) (leafRow, error) {
 	if err != nil {
 		return leafRow{}, err
 	}
+
 	text := ballot.LeafText(p.row.Number, v.Pseudonym, v.N+1, c.Choice, v.weight(), c.Channel, p.at, p.terms.Rule.ID)
 	sealed := ""
 	if p.terms.Sealed {
@@ -304,6 +315,7 @@ func (p *pollBallots) newLeaf(v *voterRow, c ballot.Cast) (leafRow, error) {
 		salt, sealed = ballot.Commit(p.row.Number, c.Choice)
 		text = ballot.SaltLeaf(text, salt)
 	}
+
 	return leafRow{
 		Poll:        p.row.Number,
 		Idx:         p.row.Leaves,
@@ -339,6 +351,7 @@ func (w *Writer) MarkSigned(ctx context.Context, number, voter string, clock fun
 		if err != nil {
 			return err
 		}
+
 		now, err := w.db.Clock(tx, clock)
 		if err != nil {
 			return err
@@ -347,6 +360,7 @@ func (w *Writer) MarkSigned(ctx context.Context, number, voter string, clock fun
 		if err != nil && row.State != string(ballot.Preparing) && db.Micros(now) >= row.Opens {
 			return err // sheets are handed out, and signed for, before the window too
 		}
+
 		v, err := loadVoterRow[voterRow](tx, number, voter)
 		if err != nil || v.Signed {
 			return err
@@ -358,6 +372,7 @@ func (w *Writer) MarkSigned(ctx context.Context, number, voter string, clock fun
 		if v.N > 0 {
 			return nil
 		}
+
 		p := pollBallots{row: row, sums: map[string]*sumRow{}}
 		p.adjustSum(&v, sumSigned, 1)
 		return p.saveSums(script)

@@ -24,6 +24,7 @@ func testPollWindow(t *testing.T, b bundle) {
 	require.NoError(t, b.OpenPoll(ctx, poll, opens, closes))
 	_, _, err = b.EnterSheet(ctx, sheet(onPaper, 10, ballot.Yes, reader1, "first"), within)
 	require.NoError(t, err)
+
 	for i, tc := range []struct {
 		at   time.Time
 		code string
@@ -47,6 +48,7 @@ func testPollWindow(t *testing.T, b bundle) {
 			storetest.Refused(t, err, tc.code)
 		}
 	}
+
 	_, _, err = b.EnterSheet(ctx, sheet(onPaper, 10, ballot.Yes, reader2, "second"), at(closes))
 	storetest.Refused(t, err, ballot.CodeOver) // the first reading was in time
 	require.Zero(t, exact(t, b, onPaper).Yes)
@@ -57,6 +59,7 @@ func testPollWindow(t *testing.T, b bundle) {
 	unknown := b.MarkSigned(ctx, poll, "9999", within)
 	storetest.Refused(t, unknown, ballot.CodeVoter)
 	require.ErrorContains(t, unknown, "没有第 9999 号")
+
 	totals := exact(t, b, poll)
 	require.EqualValues(t, 3, totals.Yes.Heads)
 	require.EqualValues(t, 2, totals.Signed.Heads)
@@ -199,6 +202,7 @@ func testPollReplace(t *testing.T, b bundle) {
 		_, _, err = b.EnterSheet(t.Context(), c, within)
 		return err
 	}
+
 	hand := func(
 		t *testing.T, b bundle, number string, n int, channel ballot.Channel, choice ballot.Choice, list string,
 	) error {
@@ -213,6 +217,7 @@ func testPollReplace(t *testing.T, b bundle) {
 		_, err := cast(t, b, c, within)
 		return err
 	}
+
 	i := 0
 	for _, revisable := range []bool{false, true} {
 		for _, first := range []ballot.Channel{ballot.Web, ballot.Paper, ballot.Door} {
@@ -228,6 +233,7 @@ func testPollReplace(t *testing.T, b bundle) {
 						((second == ballot.Web && revisable) || (second != ballot.Web && list != ""))) ||
 						(first == ballot.Door && second == ballot.Web && revisable) // the voter's own word
 					totals := exact(t, b, free.Number)
+
 					one := rules.Weight{Heads: 1, Area: 8000}
 					if allowed {
 						require.NoError(t, err, "%s after %s", second, first)
@@ -235,6 +241,7 @@ func testPollReplace(t *testing.T, b bundle) {
 						require.Zero(t, totals.Yes)
 						continue
 					}
+
 					require.Error(t, err, "%s after %s, list %q", second, first, list)
 					storetest.Refused(t, err, ballot.CodeVoted)
 					require.Equal(t, one, totals.Yes)
@@ -410,6 +417,7 @@ func testPollCells(t *testing.T, b bundle) {
 	casts(t, b, web(poll, 51, ballot.No, "c"))
 	casts(t, b, door(poll, 52, ballot.Abstain, "d"))
 	require.NoError(t, b.MarkSigned(ctx, poll, "0052", within), "after the ballot it changes nothing")
+
 	cells, err := b.Cells(ctx, poll)
 	require.NoError(t, err)
 	require.Len(t, cells, 2)
@@ -421,6 +429,7 @@ func testPollCells(t *testing.T, b bundle) {
 	require.Zero(t, cells[1].Yes)
 	require.Equal(t, rules.Weight{Heads: 1, Area: 2 * 8050}, cells[1].No)
 	require.Equal(t, rules.Weight{Heads: 1, Area: 8051}, cells[1].Abstain)
+
 	totals := exact(t, b, poll)
 	require.Equal(t, rules.Weight{Heads: 1, Area: 8001}, totals.Signed, "signed, and no ballot")
 }

@@ -29,12 +29,15 @@ func sameCertificateAndTotals(a, b ballot.Certified) bool {
 // differing entry by another person is stored, yet a refusal is returned. A confirmed result cannot be changed. The
 // audit log keeps each entry.
 func (w *Writer) SaveCertified(ctx context.Context, number string, certified ballot.Certified) error {
-	if err := db.CheckText(certified.Platform, certified.Document, certified.File, certified.By, certified.Second); err != nil {
+	if err := db.CheckText(
+		certified.Platform, certified.Document, certified.File, certified.By, certified.Second,
+	); err != nil {
 		return err
 	}
 	if certified.Platform == "" || certified.Document == "" || certified.By == "" || certified.By == certified.Second {
 		return db.Invalid(ballot.CodeResult, "须写明平台、证明编号和录入人，复核须由另一人")
 	}
+
 	var differs error // returned once its audit entry is committed
 	err := w.changePoll(ctx, number, func(tx *gorm.DB, row *pollRow) error {
 		differs = nil
@@ -45,6 +48,7 @@ func (w *Writer) SaveCertified(ctx context.Context, number string, certified bal
 		if terms.Platform == "" {
 			return db.Conflict(ballot.CodeResult, "表决 %s 在本系统进行，不能以外来的结果代替表决票", number)
 		}
+
 		audit := func(what string) error {
 			return core.Audit(tx, record.AuditEntry{
 				Kind:    record.AuditOperation,
@@ -54,15 +58,19 @@ func (w *Writer) SaveCertified(ctx context.Context, number string, certified bal
 				Changes: describeCertified(certified),
 			})
 		}
+
 		what := "录入认证结果"
 		if row.Certified != "" {
 			old, err := db.Decode[certifiedEntries](row.Certified)
 			if err != nil {
 				return err
 			}
-			if d := old.Differing; d != nil && sameCertificateAndTotals(*d, certified) && certified.By != d.By && certified.By != old.By {
+
+			if d := old.Differing; d != nil && sameCertificateAndTotals(*d, certified) && certified.By != d.By &&
+				certified.By != old.By {
 				old.Certified = *d
 			}
+
 			same := sameCertificateAndTotals(old.Certified, certified)
 			switch {
 			case same && (old.Second != "" || (certified.By == old.By && certified.File == old.File)):
@@ -98,6 +106,7 @@ func (w *Writer) SaveCertified(ctx context.Context, number string, certified bal
 				return audit("复核认证结果")
 			}
 		}
+
 		if row.Result != "" || row.State == string(ballot.Void) {
 			return db.Conflict(ballot.CodeResult, "表决 %s 已有结果或已作废，不能导入平台结果", number)
 		}
@@ -107,8 +116,10 @@ func (w *Writer) SaveCertified(ctx context.Context, number string, certified bal
 		if row.Certified, err = db.Encode(certified); err != nil {
 			return err
 		}
+
 		return audit(what)
 	})
+
 	return cmp.Or(err, differs)
 }
 

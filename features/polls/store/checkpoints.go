@@ -32,6 +32,7 @@ func (w *Writer) AddCheckpoint(ctx context.Context, number string, c ballot.Chec
 		if c.Size < 0 || c.Size > p.Leaves {
 			return fmt.Errorf("checkpoint of poll %s: size %d, but the ledger has %d leaves", number, c.Size, p.Leaves)
 		}
+
 		result := db.Once(tx, "poll", "size").Create(&row)
 		if result.Error != nil {
 			return fmt.Errorf("keep the checkpoint: %w", result.Error)
@@ -39,6 +40,7 @@ func (w *Writer) AddCheckpoint(ctx context.Context, number string, c ballot.Chec
 		if result.RowsAffected == 1 {
 			return nil
 		}
+
 		var old checkpointRow
 		if err := tx.Where("poll = ? AND size = ?", number, c.Size).Take(&old).Error; err != nil {
 			return fmt.Errorf("read the checkpoint: %w", err)
@@ -46,6 +48,7 @@ func (w *Writer) AddCheckpoint(ctx context.Context, number string, c ballot.Chec
 		if old.Root != c.Root {
 			return fmt.Errorf("checkpoint of poll %s: another root was signed for size %d", number, c.Size)
 		}
+
 		return nil
 	})
 }

@@ -110,6 +110,7 @@ func clientCasts(ctx context.Context, b bundle, box *ballot.Box, c ballot.Cast, 
 			return *receipt, nil
 		}
 	}
+
 	first, err := try()
 	if err != nil {
 		return first, err
@@ -118,6 +119,7 @@ func clientCasts(ctx context.Context, b bundle, box *ballot.Box, c ballot.Cast, 
 	if err == nil && again != first {
 		err = fmt.Errorf("the same request gave another receipt: %v and %v", first, again)
 	}
+
 	return first, err
 }
 
@@ -146,6 +148,7 @@ func testPollResend(t *testing.T, b bundle) {
 			return err
 		})
 	}
+
 	require.NoError(t, g.Wait())
 	box.Wait()
 	totals := exact(t, b, poll)
@@ -181,6 +184,7 @@ func testPollLock(t *testing.T, b bundle) {
 			_, err := conn.ExecContext(ctx, "SELECT number FROM polls WHERE number = $1 FOR UPDATE", poll)
 			require.NoError(t, err)
 		}
+
 		var seen time.Time
 		done := make(chan error, 1)
 		go func() {
@@ -189,11 +193,13 @@ func testPollLock(t *testing.T, b bundle) {
 				return opens.Add(-time.Hour) // nothing is accepted
 			})
 		}()
+
 		released := release()
 		err := <-done
 		if name != "mark" && name != "close" {
 			storetest.Refused(t, err, ballot.CodeNotOpen)
 		}
+
 		require.False(t, seen.Before(released), "%s: the clock was read at %v, before the lock was free at %v",
 			name, seen, released)
 	}
@@ -207,11 +213,13 @@ func holdLock(t *testing.T, b bundle) (conn *sql.Conn, release func() time.Time)
 	raw := b.Raw(t)
 	conn, err := raw.Conn(ctx)
 	require.NoError(t, err)
+
 	run := func(statement string) {
 		t.Helper()
 		_, err := conn.ExecContext(ctx, statement)
 		require.NoError(t, err)
 	}
+
 	var pid int
 	if b.Postgres() {
 		run("BEGIN")
@@ -219,6 +227,7 @@ func holdLock(t *testing.T, b bundle) (conn *sql.Conn, release func() time.Time)
 	} else {
 		run("BEGIN IMMEDIATE")
 	}
+
 	return conn, func() time.Time {
 		t.Helper()
 		if b.Postgres() {
@@ -244,12 +253,21 @@ func testPollGuards(t *testing.T, b bundle) {
 	_, err := b.ClosePoll(ctx, poll, at(closes))
 	require.NoError(t, err)
 	raw := b.Raw(t)
+
 	leaf := func(idx, n int, kind, request, voter string) error {
-		_, err := raw.ExecContext(ctx, fmt.Sprintf(`INSERT INTO poll_leaves SELECT poll, %d, '%s', '%s', '%s', %d, choice, channel, at,
+		_, err := raw.ExecContext(ctx, fmt.Sprintf(
+			`INSERT INTO poll_leaves SELECT poll, %d, '%s', '%s', '%s', %d, choice, channel, at,
 			text, tracker, by_actor, second_actor, proxy, signed_list, files, sealed, notice FROM poll_leaves WHERE poll = '%s' AND idx = 0`,
-			idx, kind, request, voter, n, poll))
+			idx,
+			kind,
+			request,
+			voter,
+			n,
+			poll,
+		))
 		return err
 	}
+
 	for name, refused := range map[string]func() error{
 		"the same place":           func() error { return leaf(0, 1, "ballot", "r2", "0002") },
 		"the same version":         func() error { return leaf(2, 1, "ballot", "r2", "0001") },
@@ -278,6 +296,7 @@ func testPollGuards(t *testing.T, b bundle) {
 	} {
 		require.Error(t, refused(), name)
 	}
+
 	require.NoError(t, leaf(2, 1, "ballot", "r2", "0002"), "the statement itself is right")
 	counted, err := b.CountBallots(ctx, poll)
 	require.NoError(t, err)
@@ -296,22 +315,26 @@ func testPollVersionGuard(t *testing.T, b bundle) {
 		"UPDATE poll_voters SET choice = 'no', channel = 'web', n = 1, leaf = 7 WHERE no = '0002'")
 	require.NoError(t, err)
 	done := make(chan []ballot.Accepted, 1)
+
 	go func() {
 		done <- b.Cast(context.Background(), []ballot.Cast{
 			web(poll, 1, ballot.Yes, "r1"),
 			web(poll, 2, ballot.Yes, "r2"),
 		}, within)
 	}()
+
 	release()
 	ends := <-done
 	p, err := b.Poll(t.Context(), poll)
 	require.NoError(t, err)
+
 	if !b.Postgres() {
 		require.NoError(t, ends[0].Err)
 		storetest.Refused(t, ends[1].Err, ballot.CodeVoted)
 		require.EqualValues(t, 1, p.Leaves)
 		return
 	}
+
 	for _, end := range ends {
 		require.ErrorContains(t, end.Err, "does not hold their lock")
 	}

@@ -24,6 +24,7 @@ func (w *Writer) EndVoting(
 		if entering || p.isLedgerClosed() {
 			return nil
 		}
+
 		at, err := w.closingTime(tx, p, clock)
 		if err != nil {
 			return err
@@ -32,6 +33,7 @@ func (w *Writer) EndVoting(
 		if err != nil {
 			return err
 		}
+
 		entering = lateEntry || waiting > 0
 		if !entering {
 			return w.closeLedger(tx, p, at)
@@ -42,6 +44,7 @@ func (w *Writer) EndVoting(
 		if lateEntry {
 			p.EntryUntil = db.Micros(db.Clean(until))
 		}
+
 		p.LastAt = db.Micros(at) // no later entry is dated before the close
 		return nil
 	})
@@ -68,6 +71,7 @@ func (w *Writer) closePoll(tx *gorm.DB, p *pollRow, clock func(time.Time) time.T
 	if p.isLedgerClosed() {
 		return nil
 	}
+
 	at, err := w.closingTime(tx, p, clock)
 	if err != nil {
 		return err
@@ -79,6 +83,7 @@ func (w *Writer) closePoll(tx *gorm.DB, p *pollRow, clock func(time.Time) time.T
 	if err := ballot.CheckNoSheetsWaiting(waiting); err != nil {
 		return err
 	}
+
 	return w.closeLedger(tx, p, at)
 }
 
@@ -98,6 +103,7 @@ func (w *Writer) closingTime(tx *gorm.DB, p *pollRow, clock func(time.Time) time
 	case p.Held:
 		return time.Time{}, ballot.HeldError()
 	}
+
 	now, err := w.db.Clock(tx, clock)
 	if err != nil {
 		return time.Time{}, err
@@ -106,6 +112,7 @@ func (w *Writer) closingTime(tx *gorm.DB, p *pollRow, clock func(time.Time) time
 	if db.Micros(at) < p.Closes {
 		return time.Time{}, db.Conflict(ballot.CodeEarly, "表决 %s 尚未到截止时间", p.Number)
 	}
+
 	return at, nil
 }
 
@@ -115,6 +122,7 @@ func (w *Writer) closeLedger(tx *gorm.DB, p *pollRow, at time.Time) error {
 	if err := setAsideOvertaken(tx, w.rolls, p.Number, at); err != nil {
 		return err
 	}
+
 	terms, err := p.terms()
 	if err != nil {
 		return err
@@ -123,6 +131,7 @@ func (w *Writer) closeLedger(tx *gorm.DB, p *pollRow, at time.Time) error {
 	if err != nil {
 		return err
 	}
+
 	text := ballot.CloseText(p.Number, totals, p.Ballots, at)
 	if terms.Sealed {
 		read := func(after string, limit int) ([]ballot.CountedVoter, error) {
@@ -137,6 +146,7 @@ func (w *Writer) closeLedger(tx *gorm.DB, p *pollRow, at time.Time) error {
 			text = ballot.CloseHeads(p.Number, totals, p.Ballots, at, lists.Fingerprint)
 		}
 	}
+
 	leaf := leafRow{
 		Poll:    p.Number,
 		Idx:     p.Leaves,
@@ -149,6 +159,7 @@ func (w *Writer) closeLedger(tx *gorm.DB, p *pollRow, at time.Time) error {
 	if err := tx.Create(&leaf).Error; err != nil {
 		return fmt.Errorf("append the close: %w", err)
 	}
+
 	p.Leaves++
 	p.LastAt, p.State = leaf.At, string(ballot.Closed)
 	p.Entering = false

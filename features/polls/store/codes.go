@@ -27,12 +27,14 @@ func storeCodes(script *db.Script, v pollRollRow, codes iter.Seq2[string, ballot
 	for no, hash := range codes {
 		all = append(all, code{hash, no})
 	}
+
 	if len(all) != v.Voters {
 		return errRollMismatch(v)
 	}
 	slices.SortFunc(all, func(a, b code) int {
 		return cmp.Compare(binary.BigEndian.Uint64(a.hash[:]), binary.BigEndian.Uint64(b.hash[:]))
 	})
+
 	rows := script.Bulk("poll_codes", "hash poll no")
 	for part := range slices.Chunk(all, voterBatchSize) {
 		for i := range part {
@@ -42,6 +44,7 @@ func storeCodes(script *db.Script, v pollRollRow, codes iter.Seq2[string, ballot
 			return fmt.Errorf("store the codes: %w", err)
 		}
 	}
+
 	return nil
 }
 

@@ -26,12 +26,15 @@ func countBallots(tx *gorm.DB, number string, counting rules.Counting) (rules.To
 	if err := tx.Raw("SELECT COUNT(*) FROM poll_voters WHERE poll = ?", number).Scan(&size).Error; err != nil {
 		return rules.Totals{}, fmt.Errorf("count the roll: %w", err)
 	}
+
 	voters := make([]voterTally, 0, size)
 	place := make(map[string]int32, size) // in voters, by number
+
 	// Declared outside the closures, to avoid an allocation for each row.
 	var no, choice string
 	var n int64
 	var v voterTally
+
 	read := func(rows *sql.Rows) error {
 		err := rows.Scan(&no, &v.heads, &v.area, &v.signed)
 		place[no] = int32(len(voters))
@@ -43,6 +46,7 @@ func countBallots(tx *gorm.DB, number string, counting rules.Counting) (rules.To
 	}); err != nil {
 		return rules.Totals{}, fmt.Errorf("count the roll: %w", err)
 	}
+
 	count := func(rows *sql.Rows) error {
 		if err := rows.Scan(&no, &n, &choice); err != nil {
 			return err
@@ -56,11 +60,13 @@ func countBallots(tx *gorm.DB, number string, counting rules.Counting) (rules.To
 		}
 		return nil
 	}
+
 	err := db.Each(tx, count, "SELECT voter, n, choice FROM poll_leaves WHERE poll = ? AND kind = ?",
 		[]any{number, leafBallot})
 	if err != nil {
 		return rules.Totals{}, fmt.Errorf("count the ballots: %w", err)
 	}
+
 	var row sumRow
 	for _, v := range voters {
 		w := rules.Weight{Heads: v.heads, Area: v.area}
@@ -72,6 +78,7 @@ func countBallots(tx *gorm.DB, number string, counting rules.Counting) (rules.To
 			row.Signed.add(1, w)
 		}
 	}
+
 	return row.totals(counting), nil
 }
 
@@ -88,7 +95,15 @@ func readCountedVoters(q *gorm.DB, number, after string, limit int) ([]ballot.Co
 			&v.Leaf, &v.Sealed)
 		return v, err
 	}
-	return db.Gather(q, "the voters with their ballots", scan, `SELECT v.no, v.masked, v.building, v.heads, v.area, v.signed, v.choice, COALESCE(l.text, ''), COALESCE(l.sealed, '')
+	return db.Gather(
+		q,
+		"the voters with their ballots",
+		scan,
+		`SELECT v.no, v.masked, v.building, v.heads, v.area, v.signed, v.choice, COALESCE(l.text, ''), COALESCE(l.sealed, '')
 		FROM poll_voters v LEFT JOIN poll_leaves l ON l.poll = v.poll AND l.idx = v.leaf
-		WHERE v.poll = ? AND v.no > ? ORDER BY v.no LIMIT ?`, number, after, limit)
+		WHERE v.poll = ? AND v.no > ? ORDER BY v.no LIMIT ?`,
+		number,
+		after,
+		limit,
+	)
 }

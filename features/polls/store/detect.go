@@ -28,11 +28,13 @@ func (r *Reader) OpenVotes(ctx context.Context) ([]ops.Vote, error) {
 	if err != nil {
 		return nil, fmt.Errorf("read open votes: %w", err)
 	}
+
 	numbers := db.Map(rows, func(row pollWithUnitName) string { return row.Row.Number })
 	sums, err := r.loadSums(ctx, numbers)
 	if err != nil {
 		return nil, err
 	}
+
 	return db.Convert(rows, func(watched pollWithUnitName) (ops.Vote, error) {
 		row := watched.Row
 		p, err := row.poll()

@@ -35,6 +35,7 @@ func testOpsLost(t *testing.T, b bundle) {
 	for _, terms := range []ballot.Terms{sure, hidden, may} {
 		openPoll(t, b, terms, 10)
 	}
+
 	no := func(number string, from, to int) {
 		for voter := from; voter <= to; voter++ {
 			c := door(number, voter, ballot.No, fmt.Sprintf("request-%s-%d", number, voter))
@@ -44,17 +45,20 @@ func testOpsLost(t *testing.T, b bundle) {
 			casts(t, b, c)
 		}
 	}
+
 	minute := 0
 	look := func() []ops.Incident {
 		minute++
 		storetest.Sweep(t, b.Bundle, opens.Add(time.Duration(minute)*time.Minute), detector)
 		return storetest.Live(t, b.Bundle)
 	}
+
 	no(sure.Number, 1, 1)
 	require.Empty(t, look(), "it may still pass")
 	for _, terms := range []ballot.Terms{sure, hidden, may} {
 		no(terms.Number, 2, 10)
 	}
+
 	list := look()
 	require.Len(t, list, 1, "not the hidden one, and not the one whose ballots may still be changed")
 	require.Equal(t, sure.Number, list[0].Cause)

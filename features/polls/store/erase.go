@@ -36,6 +36,7 @@ func (w *Writer) eraseNames(tx *gorm.DB, number string) error {
 	if err := reencryptPersons(tx, people, number, func(Person) Person { return Person{} }); err != nil {
 		return err
 	}
+
 	err = rewriteObjections(tx, number, func(row objectionRow) (string, error) {
 		return rolls.Reseal(people, objectionLabel(row.ID), row.Body, func(o ballot.Objection) ballot.Objection {
 			return ballot.Objection{
@@ -52,6 +53,7 @@ func (w *Writer) eraseNames(tx *gorm.DB, number string) error {
 	if err != nil {
 		return err
 	}
+
 	for _, done := range []*gorm.DB{
 		tx.Exec("DELETE FROM poll_lines WHERE poll = ?", number),
 		tx.Exec("DELETE FROM poll_sheets WHERE poll = ?", number),
@@ -63,6 +65,7 @@ func (w *Writer) eraseNames(tx *gorm.DB, number string) error {
 			return fmt.Errorf("erase who is on the roll: %w", done.Error)
 		}
 	}
+
 	return people.DropTexts(tx)
 }
 

@@ -16,6 +16,7 @@ func (w *Writer) encryptLegacyData(tx *gorm.DB, number string) error {
 	if err != nil {
 		return err
 	}
+
 	err = rewriteLines(tx, number, func(row pollLineRow) (string, error) {
 		return people.SealText(row.encryptionLabel(), row.Body), nil
 	})
@@ -28,6 +29,7 @@ func (w *Writer) encryptLegacyData(tx *gorm.DB, number string) error {
 	if err := encryptAgents(tx, people, number); err != nil {
 		return err
 	}
+
 	var sheets []sheetRow
 	if err := tx.Where("poll = ?", number).Find(&sheets).Error; err != nil {
 		return fmt.Errorf("read the sheets: %w", err)
@@ -35,6 +37,7 @@ func (w *Writer) encryptLegacyData(tx *gorm.DB, number string) error {
 	for i, row := range sheets {
 		sheets[i].Body = people.SealText(row.encryptionLabel(), row.Body)
 	}
+
 	if err := db.Replace(tx, "poll", "voter").CreateInBatches(&sheets, rollBatch).Error; err != nil {
 		return fmt.Errorf("seal the sheets: %w", err)
 	}
@@ -50,6 +53,7 @@ func encryptAgents(tx *gorm.DB, people rolls.Roll, number string) error {
 	if err != nil {
 		return fmt.Errorf("read who represents somebody: %w", err)
 	}
+
 	for _, agent := range agents {
 		for _, of := range []any{&leafRow{}, &voterRow{}} {
 			err := tx.Model(of).Where("poll = ? AND proxy = ?", number, agent).
@@ -59,6 +63,7 @@ func encryptAgents(tx *gorm.DB, people rolls.Roll, number string) error {
 			}
 		}
 	}
+
 	return nil
 }
 

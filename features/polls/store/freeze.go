@@ -74,6 +74,7 @@ func (f *rollFreezer) save(codes iter.Seq2[string, ballot.Digest], voters iter.S
 			}
 		}
 	}
+
 	if err := f.flush(); err != nil {
 		return err
 	}
@@ -83,6 +84,7 @@ func (f *rollFreezer) save(codes iter.Seq2[string, ballot.Digest], voters iter.S
 	if err := f.writing.Wait(); err != nil {
 		return err
 	}
+
 	sums := slices.SortedFunc(maps.Values(f.sums), func(a, b *sumRow) int {
 		return strings.Compare(a.Building, b.Building)
 	})

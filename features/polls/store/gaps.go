@@ -82,6 +82,7 @@ func (w *Writer) ResumePoll(ctx context.Context, number, reason string, by proce
 	if reason == "" {
 		return db.Invalid(ballot.CodeHeld, "请写明理由，会公布在表决公示页上")
 	}
+
 	return w.changePoll(ctx, number, func(tx *gorm.DB, p *pollRow) error {
 		if !p.Held {
 			return db.Conflict(ballot.CodeHeld, "表决 %s 没有停止收票", number)

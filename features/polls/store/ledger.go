@@ -68,6 +68,7 @@ func (w *Writer) lockBallots(
 	for _, c := range casts {
 		byPoll[c.Number] = append(byPoll[c.Number], c)
 	}
+
 	var rows []pollRow
 	err := db.ForUpdate(tx).Where("number IN ?", slices.Sorted(maps.Keys(byPoll))).
 		Order("number").Find(&rows).Error
@@ -77,6 +78,7 @@ func (w *Writer) lockBallots(
 	if len(rows) == 0 {
 		return b, nil
 	}
+
 	now, err := w.db.Clock(tx, clock)
 	if err != nil {
 		return nil, err
@@ -84,6 +86,7 @@ func (w *Writer) lockBallots(
 	if b.attachments, err = lockAttachments(tx, casts); err != nil {
 		return nil, err
 	}
+
 	for _, row := range rows {
 		p := &pollBallots{
 			row:          row,
@@ -102,15 +105,18 @@ func (w *Writer) lockBallots(
 		if p.terms, err = row.terms(); err != nil {
 			return nil, err
 		}
+
 		if err := p.loadVoters(tx, byPoll[row.Number]); err != nil {
 			return nil, err
 		}
 		if err := p.loadAcceptedRequests(tx, byPoll[row.Number], hopeful); err != nil {
 			return nil, err
 		}
+
 		b.order = append(b.order, row.Number)
 		b.polls[row.Number] = p
 	}
+
 	return b, nil
 }
 
@@ -123,11 +129,13 @@ func (p *pollBallots) loadVoters(tx *gorm.DB, casts []ballot.Cast) error {
 			agents = append(agents, agent)
 		}
 	}
+
 	var voters []voterRow
 	err := tx.Where("poll = ? AND no IN ?", p.row.Number, db.Padded(append(numbers, agents...))).Find(&voters).Error
 	if err != nil {
 		return fmt.Errorf("read the voters: %w", err)
 	}
+
 	var atDoor []int64
 	for i, v := range voters {
 		if voters[i].Proxy, err = p.people.DecryptAgent(v.Proxy); err != nil {
@@ -138,12 +146,14 @@ func (p *pollBallots) loadVoters(tx *gorm.DB, casts []ballot.Cast) error {
 			atDoor = append(atDoor, v.Leaf)
 		}
 	}
+
 	if err := p.loadSignedListVoters(tx, atDoor); err != nil {
 		return err
 	}
 	if len(agents) == 0 {
 		return nil
 	}
+
 	return p.loadRepresented(tx, agents)
 }
 
@@ -156,15 +166,18 @@ func (p *pollBallots) loadAcceptedRequests(tx *gorm.DB, casts []ballot.Cast, hop
 			requests = append(requests, c.Request)
 		}
 	}
+
 	if len(requests) == 0 {
 		return nil
 	}
 	var leaves []leafRow
+
 	err := tx.Where("poll = ? AND kind = ? AND request IN ?", p.row.Number, leafBallot, db.Padded(requests)).
 		Find(&leaves).Error
 	if err != nil {
 		return fmt.Errorf("read the ledger: %w", err)
 	}
+
 	for _, leaf := range leaves {
 		p.accepted[leaf.Request] = leaf
 	}
@@ -180,6 +193,7 @@ func (p *pollBallots) loadRepresented(tx *gorm.DB, agents []string) error {
 	if err != nil {
 		return fmt.Errorf("read who represents somebody: %w", err)
 	}
+
 	asked := map[string]string{} // agents by what is written of them
 	for _, written := range spellings {
 		name, err := p.people.DecryptAgent(written)
@@ -188,6 +202,7 @@ func (p *pollBallots) loadRepresented(tx *gorm.DB, agents []string) error {
 		}
 		asked[written] = ballot.AgentKey(name)
 	}
+
 	if err := p.loadAgentNames(tx, slices.AppendSeq(slices.Clone(agents), maps.Values(asked))); err != nil {
 		return err
 	}
@@ -197,6 +212,7 @@ func (p *pollBallots) loadRepresented(tx *gorm.DB, agents []string) error {
 	if len(asked) == 0 {
 		return nil
 	}
+
 	var represented []voterRow
 	err = tx.Select("no", "proxy").
 		Where("poll = ? AND proxy <> '' AND proxy IN ?", p.row.Number, slices.Sorted(maps.Keys(asked))).
@@ -204,6 +220,7 @@ func (p *pollBallots) loadRepresented(tx *gorm.DB, agents []string) error {
 	if err != nil {
 		return fmt.Errorf("read whom the agents represent: %w", err)
 	}
+
 	for _, v := range represented {
 		p.addRepresented(asked[v.Proxy], v.No)
 	}
@@ -258,6 +275,7 @@ func (b *ballotTx) save() error {
 		if err := p.saveSums(b.script); err != nil {
 			return err
 		}
+
 		err := b.script.Add(
 			"UPDATE polls SET leaves = ?, ballots = ?, web = ?, paper = ?, door = ?, last_at = ? WHERE number = ?",
 			p.row.Leaves, p.row.Ballots, p.row.Web, p.row.Paper, p.row.Door, p.row.LastAt, number,
@@ -278,13 +296,18 @@ func (p *pollBallots) saveVoters(script *db.Script) error {
 			v := p.voters[no]
 			values = append(values, no, v.Choice, v.Channel, v.N, v.Leaf, p.people.EncryptAgent(v.Proxy), p.before[no])
 		}
+
 		// column1 to column7 are what both databases call the columns of VALUES. The versions are compared by a
 		// difference, which no index serves: from 37 rows on SQLite would otherwise walk the whole roll by an index
 		// that it makes of column7.
-		err := script.Change(len(part), `UPDATE poll_voters SET choice = v.column2, channel = v.column3, n = v.column4, leaf = v.column5,
+		err := script.Change(
+			len(part),
+			`UPDATE poll_voters SET choice = v.column2, channel = v.column3, n = v.column4, leaf = v.column5,
 			proxy = v.column6 FROM (VALUES `+
-			db.Repeated("(?, ?, ?, CAST(? AS BIGINT), CAST(? AS BIGINT), ?, CAST(? AS BIGINT))", len(part))+`) v
-			WHERE poll_voters.poll = ? AND poll_voters.no = v.column1 AND poll_voters.n - v.column7 = 0`, append(values, p.row.Number)...)
+				db.Repeated("(?, ?, ?, CAST(? AS BIGINT), CAST(? AS BIGINT), ?, CAST(? AS BIGINT))", len(part))+`) v
+			WHERE poll_voters.poll = ? AND poll_voters.no = v.column1 AND poll_voters.n - v.column7 = 0`,
+			append(values, p.row.Number)...,
+		)
 		if err != nil {
 			return fmt.Errorf("count the ballots: %w", err)
 		}

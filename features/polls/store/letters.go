@@ -51,6 +51,7 @@ func (w *Writer) AddLetters(ctx context.Context, number, after string, l ballot.
 	if l.By == "" || l.First == "" || l.Last == "" || l.Letters < 1 {
 		return db.Invalid(ballot.CodeVoter, "投票口令信的登记须写明打印人和票号")
 	}
+
 	row := letterRow{
 		Poll:     number,
 		N:        1,
@@ -63,6 +64,7 @@ func (w *Writer) AddLetters(ctx context.Context, number, after string, l ballot.
 		LastNo:   l.Last,
 		Letters:  l.Letters,
 	}
+
 	return w.changePoll(ctx, number, func(tx *gorm.DB, p *pollRow) error {
 		if !p.Frozen || (p.State != string(ballot.Preparing) && p.State != string(ballot.Open)) {
 			return procedure.Errorf(procedure.Conflict, ballot.CodeRoll, "清册确定以后、表决结束以前才能打印投票口令信")
@@ -90,9 +92,10 @@ func (r *Reader) LetterRuns(ctx context.Context, number string, limit int) ([]ba
 
 // CountUnprinted returns how many voters have neither voted nor been included in an export of letters.
 func (r *Reader) CountUnprinted(ctx context.Context, number string) (n int64, _ error) {
-	result := r.db.Read(ctx).Raw(`SELECT count(*) FROM poll_voters AS v WHERE v.poll = ? AND v.choice = '' AND NOT EXISTS (
+	result := r.db.Read(ctx).
+		Raw(`SELECT count(*) FROM poll_voters AS v WHERE v.poll = ? AND v.choice = '' AND NOT EXISTS (
 		SELECT 1 FROM poll_letters AS l WHERE l.poll = v.poll AND v.no BETWEEN l.first_no AND l.last_no AND l.building IN ('', v.building))`,
-		number).Scan(&n)
+			number).Scan(&n)
 	return n, db.ErrorOf(result, "count the voters without a letter")
 }
 
@@ -103,16 +106,19 @@ func (r *Reader) Papers(ctx context.Context, number, voter string) (map[int]ball
 	if err != nil {
 		return nil, fmt.Errorf("read the papers of a voter's ballots: %w", err)
 	}
+
 	people, err := r.rolls.Roll(r.db.Read(ctx), number)
 	if err != nil {
 		return nil, err
 	}
+
 	all := make(map[int]ballot.Papers, len(rows))
 	for _, row := range rows {
 		if all[row.N], err = row.decodeEvidence(people); err != nil {
 			return nil, err
 		}
 	}
+
 	return all, nil
 }
 
@@ -125,12 +131,14 @@ func (r leafRow) decodeEvidence(people rolls.Roll) (p ballot.Papers, err error) 
 	if p.Files, err = db.Decode[[]string](r.Files); err != nil {
 		return p, err
 	}
+
 	if r.SignedList != "" {
 		p.Files = append(p.Files, r.SignedList)
 	}
 	if err := decodeOptional(r.ByActor, &p.By); err != nil {
 		return p, err
 	}
+
 	err = decodeOptional(r.SecondActor, &p.Second)
 	return p, err
 }

@@ -304,6 +304,7 @@ func testPollOrder(t *testing.T, b bundle) {
 			})
 		}
 	}
+
 	_, err := b.AddRoll(ctx, poll, lines, version(lines, nil, rules.Weight{}))
 	require.NoError(t, err)
 	codes := func(after string, limit int) (list []string) {
@@ -316,6 +317,7 @@ func testPollOrder(t *testing.T, b bundle) {
 	}
 	require.Equal(t, []string{"1-901", "1-1001", "2-901", "2-1001", "10-901", "10-1001"}, codes("", 10))
 	require.Equal(t, []string{"2-901", "2-1001"}, codes("1-1001", 2))
+
 	_, err = b.Raw(t).ExecContext(ctx, "UPDATE poll_lines SET place = 0")
 	require.NoError(t, err)
 	require.Equal(t, []string{"1-1001", "1-901", "10-1001", "10-901", "2-1001", "2-901"}, codes("", 10))
@@ -385,6 +387,7 @@ func testPollBuildings(t *testing.T, b bundle) {
 	for i, building := range []string{"甲", "乙", "甲", "乙", "丙", "甲"} {
 		voters[i].Building = building
 	}
+
 	// come back as they were sealed
 	voters[0].Names, voters[1].Address = []string{"\"<𠮷&>\u2028\\"}, strings.Repeat("很长的住址", 200)
 	require.NoError(t, b.PreparePoll(ctx, terms(poll)))
@@ -393,6 +396,7 @@ func testPollBuildings(t *testing.T, b bundle) {
 	require.NoError(t, freeze(t, b, poll, 1, []ballot.Voter{
 		voters[2], voters[5], voters[3], voters[0], voters[4], voters[1],
 	}))
+
 	for building, want := range map[string][]ballot.Voter{
 		"甲": {voters[0], voters[2], voters[5]}, "乙": {voters[1], voters[3]}, "丙": {voters[4]}, "丁": {},
 	} {

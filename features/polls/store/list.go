@@ -20,22 +20,26 @@ func (r *Reader) PollPage(
 	if f.State != "" {
 		q = q.Where("state = ?", string(f.State))
 	}
+
 	rows, next, err := db.ReadPage(newestFirst, q, f.After, f.Limit, func(p pollRow) (int64, string) {
 		return p.Prepared, p.Number
 	})
 	if err != nil {
 		return page, err
 	}
+
 	page.Next = next
 	numbers := db.Map(rows, func(row pollRow) string { return row.Number })
 	sums, err := r.loadSums(ctx, numbers)
 	if err != nil {
 		return page, err
 	}
+
 	cases, err := r.core.CasesByNumber(ctx, numbers)
 	if err != nil {
 		return page, err
 	}
+
 	page.Items, err = db.Convert(rows, func(row pollRow) (ballot.Listed, error) {
 		p, err := row.poll()
 		return ballot.Listed{

@@ -43,6 +43,7 @@ func (w *Writer) AddObjection(ctx context.Context, number string, o ballot.Objec
 	if (o.About != aboutRoll && o.About != aboutResult) || o.Who == "" || o.Text == "" {
 		return o, db.Invalid(ballot.CodeObjection, "异议须写明对清册还是对结果、异议人和内容")
 	}
+
 	err := w.changePoll(ctx, number, func(tx *gorm.DB, p *pollRow) error {
 		if o.ID != "" {
 			old, found, err := w.loadObjection(tx, number, o.ID)
@@ -53,12 +54,14 @@ func (w *Writer) AddObjection(ctx context.Context, number string, o ballot.Objec
 				return replayObjection(old, &o)
 			}
 		}
+
 		switch {
 		case o.About == aboutRoll && (p.Frozen || p.State != string(ballot.Preparing)):
 			return errRollFrozen(number)
 		case o.About == aboutResult && p.State != string(ballot.Counted):
 			return db.Conflict(ballot.CodeResult, "表决 %s 不在结果询异期内", number)
 		}
+
 		var n int64
 		if err := tx.Model(&objectionRow{}).Where("poll = ?", number).Count(&n).Error; err != nil {
 			return fmt.Errorf("count objections: %w", err)
@@ -68,9 +71,11 @@ func (w *Writer) AddObjection(ctx context.Context, number string, o ballot.Objec
 		if err != nil {
 			return err
 		}
+
 		row := objectionRow{Poll: number, ID: o.ID, N: n + 1, About: o.About, Body: body}
 		return db.ErrorOf(tx.Create(&row), "keep the objection")
 	})
+
 	return o, err
 }
 
@@ -127,6 +132,7 @@ func (w *Writer) AnswerObjection(ctx context.Context, number string, o ballot.Ob
 			first := roll.ObjectionAnswer{Answer: old.Answer, Upheld: old.Upheld}
 			return first.Repeat(roll.ObjectionAnswer{Answer: o.Answer, Upheld: o.Upheld}, ballot.CodeObjection, "异议")
 		}
+
 		old.Answer = o.Answer
 		old.Upheld = o.Upheld
 		old.Answered = db.CleanPtr(o.Answered)
@@ -135,6 +141,7 @@ func (w *Writer) AnswerObjection(ctx context.Context, number string, o ballot.Ob
 		if err != nil {
 			return err
 		}
+
 		result := tx.Model(&objectionRow{}).Where("poll = ? AND id = ?", number, o.ID).
 			Updates(map[string]any{"answered": true, "body": body})
 		return db.ErrorOf(result, "answer the objection")

@@ -51,7 +51,8 @@ func testPollPapers(t *testing.T, bundle bundle) {
 		before := storetest.Dump(t, bundle.Bundle, append([]string{"attachments"}, pollTables...)...)
 		end := bundle.Cast(ctx, []ballot.Cast{c}, within)[0]
 		storetest.Refused(t, end.Err, want)
-		storetest.SameDump(t, before, storetest.Dump(t, bundle.Bundle, append([]string{"attachments"}, pollTables...)...))
+		storetest.SameDump(t, before,
+			storetest.Dump(t, bundle.Bundle, append([]string{"attachments"}, pollTables...)...))
 	}
 	c = door(poll, 2, ballot.Yes, "b")
 	c.Files = []string{"loose", "missing"}

@@ -58,6 +58,7 @@ func (r pollRow) poll() (ballot.Poll, error) {
 	if err != nil {
 		return ballot.Poll{}, err
 	}
+
 	p := ballot.Poll{
 		Terms:     terms,
 		State:     ballot.PollState(r.State),
@@ -74,9 +75,11 @@ func (r pollRow) poll() (ballot.Poll, error) {
 		Anonymous: r.Anonymous,
 		Entering:  r.Entering,
 	}
+
 	if r.EntryUntil != 0 {
 		p.EntryUntil = db.MomentPtr(r.EntryUntil)
 	}
+
 	err = errors.Join(
 		decodeOptional(r.Days, &p.Days),
 		decodeOptional(r.Canvassers, &p.Canvassers),
@@ -108,10 +111,12 @@ func (w *Writer) PreparePoll(ctx context.Context, t ballot.Terms) error {
 	if t.Number == "" || t.Proxies < 0 {
 		return db.Invalid(ballot.CodeTerms, "表决的设定不完整：须有编号，代理人数不得为负")
 	}
+
 	terms, err := db.Encode(t)
 	if err != nil {
 		return err
 	}
+
 	row := pollRow{
 		Number:   t.Number,
 		District: t.District,
@@ -122,6 +127,7 @@ func (w *Writer) PreparePoll(ctx context.Context, t ballot.Terms) error {
 		Opens:    db.Never,
 		Closes:   db.Never,
 	}
+
 	return w.db.Transaction(ctx, func(tx *gorm.DB) error {
 		result := db.Once(tx, "number").Create(&row)
 		if result.Error != nil {
@@ -288,6 +294,7 @@ func (w *Writer) SaveResult(ctx context.Context, number string, r ballot.Result)
 	if err != nil {
 		return err
 	}
+
 	return w.changePoll(ctx, number, func(_ *gorm.DB, p *pollRow) error {
 		imported := p.Certified != ""
 		switch {

@@ -79,9 +79,12 @@ func (r *Reader) Leaves(ctx context.Context, number string, from int64, limit in
 // Overruled reports whether any voter of the poll has replaced a ballot that was taken at the door with a web ballot.
 func (r *Reader) Overruled(ctx context.Context, number string) (bool, error) {
 	var n int64
-	err := r.db.Read(ctx).Raw(`SELECT count(*) FROM (SELECT 1 FROM poll_leaves own JOIN poll_leaves before
+	err := r.db.Read(ctx).
+		Raw(`SELECT count(*) FROM (SELECT 1 FROM poll_leaves own JOIN poll_leaves before
 		ON before.poll = own.poll AND before.voter = own.voter AND before.n = own.n - 1
-		WHERE own.poll = ? AND own.n > 1 AND own.channel = ? AND before.channel = ? LIMIT 1) found`, number, ballot.Web, ballot.Door).Scan(&n).Error
+		WHERE own.poll = ? AND own.n > 1 AND own.channel = ? AND before.channel = ? LIMIT 1) found`,
+			number, ballot.Web, ballot.Door).
+		Scan(&n).Error
 	return n > 0, db.Wrap(err, "read the ledger")
 }
 
@@ -95,7 +98,8 @@ func (r *Reader) LeafByTracker(ctx context.Context, number, tracker string) (bal
 // IsReplaced reports whether the voter of the ballot at an index of the ledger has cast a later one.
 func (r *Reader) IsReplaced(ctx context.Context, number string, index int64) (bool, error) {
 	var n int64
-	err := r.db.Read(ctx).Raw(`SELECT count(*) FROM poll_leaves l JOIN poll_voters v ON v.poll = l.poll AND v.no = l.voter
+	err := r.db.Read(ctx).
+		Raw(`SELECT count(*) FROM poll_leaves l JOIN poll_voters v ON v.poll = l.poll AND v.no = l.voter
 		WHERE l.poll = ? AND l.idx = ? AND v.n > l.n`, number, index).Scan(&n).Error
 	return n > 0, db.Wrap(err, "read the ledger")
 }

@@ -22,11 +22,13 @@ func rewriteLines(tx *gorm.DB, number string, body func(pollLineRow) (string, er
 		if len(rows) == 0 {
 			return nil
 		}
+
 		for i, row := range rows {
 			if rows[i].Body, err = body(row); err != nil {
 				return err
 			}
 		}
+
 		if err := db.Replace(tx, "poll", "version", "code").Create(&rows).Error; err != nil {
 			return fmt.Errorf("write the roll anew: %w", err)
 		}

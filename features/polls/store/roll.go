@@ -76,11 +76,13 @@ func (w *Writer) AddRoll(
 	if len(lines) == 0 || version.Fingerprint == "" {
 		return version, db.Invalid(ballot.CodeRoll, "清册是空的")
 	}
+
 	version.At = db.Clean(version.At)
 	err := w.changePoll(ctx, number, func(tx *gorm.DB, p *pollRow) error {
 		if p.Frozen || p.State != string(ballot.Preparing) {
 			return errRollFrozen(number)
 		}
+
 		newest, err := loadRollVersion(tx, number, p.Roll)
 		if err != nil {
 			return err
@@ -93,6 +95,7 @@ func (w *Writer) AddRoll(
 			version, err = newest.version()
 			return err
 		}
+
 		p.Roll++
 		if version.Version != 0 && version.Version != p.Roll {
 			return db.Conflict(ballot.CodeRoll, "清册刚刚有了新的一版，没有导入。请重新选择文件核对")
@@ -100,6 +103,7 @@ func (w *Writer) AddRoll(
 		if p.Exposure, err = db.Encode(version.Exposure); err != nil {
 			return err
 		}
+
 		version.Version, version.Lines = p.Roll, len(lines)
 		row := pollRollRow{
 			Poll:        number,
@@ -117,10 +121,12 @@ func (w *Writer) AddRoll(
 		if err := tx.Create(&row).Error; err != nil {
 			return fmt.Errorf("store the roll: %w", err)
 		}
+
 		people, err := w.rolls.Roll(tx, number)
 		if err != nil {
 			return err
 		}
+
 		place := int64(1)
 		for part := range slices.Chunk(ballot.DeliveryOrder(lines), rollBatch) {
 			rows := make([]pollLineRow, len(part))
@@ -138,8 +144,10 @@ func (w *Writer) AddRoll(
 				return fmt.Errorf("store the lines of the roll: %w", err)
 			}
 		}
+
 		return nil
 	})
+
 	return version, err
 }
 
@@ -173,6 +181,7 @@ func (w *Writer) FreezeRoll(
 		case p.Roll == 0:
 			return db.Conflict(ballot.CodeRoll, "表决 %s 还没有清册", number)
 		}
+
 		if err := checkRollObjectionsAnswered(tx, number); err != nil {
 			return err
 		}
@@ -183,6 +192,7 @@ func (w *Writer) FreezeRoll(
 		if of != version.Version {
 			return errRollMismatch(version)
 		}
+
 		people, err := w.rolls.Roll(tx, number)
 		if err != nil {
 			return err
@@ -194,6 +204,7 @@ func (w *Writer) FreezeRoll(
 		if p.Exposure, err = db.Encode(ballot.ExposureOf(f.areas)); err != nil {
 			return err
 		}
+
 		p.Frozen = true
 		p.Voters = int64(version.Voters)
 		p.Heads = version.Heads

@@ -70,6 +70,7 @@ func estate(number string, n int) ([]ballot.Line, []ballot.Voter, rules.Weight) 
 			Masked:    building + "-** 示*",
 			Weight:    rules.Weight{Heads: 1},
 		}
+
 		for unit := range 1 + i%3/2 {
 			line := ballot.Line{
 				Code:     fmt.Sprintf("%s-%04d-%d", building, i+1, unit),
@@ -82,11 +83,13 @@ func estate(number string, n int) ([]ballot.Line, []ballot.Voter, rules.Weight) 
 			v.Units = append(v.Units, line.Code)
 			v.Weight.Area += line.Area
 		}
+
 		v.Key = v.Units[0]
 		voters = append(voters, v)
 		total.Heads++
 		total.Area += v.Weight.Area
 	}
+
 	return lines, voters, total
 }
 
@@ -260,11 +263,13 @@ func exact(t *testing.T, b bundle, number string) rules.Totals {
 		case v.Signed:
 			add(&rows.Signed, v.Weight)
 		}
+
 		own := versions[v.No]
 		require.Len(t, own, v.N)
 		for i, r := range own {
 			require.Equal(t, i+1, r.N, "no version is missing")
 		}
+
 		if v.N > 0 {
 			require.Equal(t, v.Choice, own[v.N-1].Choice, "the last ballot counts")
 			require.Equal(t, v.Channel, own[v.N-1].Channel)
@@ -316,6 +321,7 @@ func savePoll(t *testing.T, b bundle) {
 	ctx := t.Context()
 	frozenPoll(t, b, terms(poll), 60)
 	require.NoError(t, b.PreparePoll(ctx, terms("XW-YZ-2026-002")))
+
 	_, err := b.AddObjection(ctx, "XW-YZ-2026-002", ballot.Objection{
 		About: "roll",
 		Who:   "示例-钱",
@@ -329,6 +335,7 @@ func savePoll(t *testing.T, b bundle) {
 	casts(t, b, door(poll, 51, ballot.No, "r2"))
 	papers(t, b, sheet(poll, 3, ballot.Abstain, reader1, "r3"))
 	require.NoError(t, b.AddCheckpoint(ctx, poll, ballot.Checkpoint{Size: 2, Root: "ab", Note: "n", At: opens}))
+
 	_, err = b.HoldPoll(ctx, poll, ballot.Gap{Size: 5, Signed: opens, Leaves: 3, Note: "n", Found: opens})
 	require.NoError(t, err)
 	require.NoError(t, b.ResumePoll(ctx, poll, "备份坏了 𠮷", reader1, opens))

@@ -41,8 +41,8 @@ type sheetDoc struct {
 
 // EnterSheet stores one person's entry of a paper or door ballot, and returns its sheet. If a second person's entry
 // agrees, it accepts the ballot and returns the receipt, which is otherwise nil. If the entries differ, two people must
-// enter the ballot again. For a door ballot cast.Second names the witness, who must be one of the two. clock converts the
-// database's time to case time.
+// enter the ballot again. For a door ballot cast.Second names the witness, who must be one of the two. clock converts
+// the database's time to case time.
 func (w *Writer) EnterSheet(
 	ctx context.Context, cast ballot.Cast, clock func(time.Time) time.Time,
 ) (ballot.Sheet, *ballot.Receipt, error) {
@@ -52,15 +52,18 @@ func (w *Writer) EnterSheet(
 	} else {
 		cast.Channel = ballot.Paper
 	}
+
 	cast.Proxy, cast.Second = strings.TrimSpace(cast.Proxy), procedure.Actor{}
 	var doc sheetDoc
 	var receipt *ballot.Receipt
+
 	err := w.db.Script(ctx, func(script *db.Script) error {
 		tx := script.TX
 		ballotTx, err := w.lockBallots(script, []ballot.Cast{cast}, clock, false)
 		if err != nil {
 			return err
 		}
+
 		p, ok := ballotTx.polls[cast.Number]
 		if !ok {
 			return errNoPoll(cast.Number)
@@ -68,18 +71,22 @@ func (w *Writer) EnterSheet(
 		if doc, err = readSheet(tx, p.people, cast.Number, cast.Voter); err != nil {
 			return err
 		}
+
 		if known, err := p.isRepeatedEntry(doc, cast); known || err != nil {
 			if err == nil && doc.State == ballot.SheetCounted {
 				receipt, err = loadSheetReceipt(tx, cast)
 			}
 			return err
 		}
+
 		if !doc.isOpenTo(cast) {
 			return procedure.Errorf(procedure.Forbidden, ballot.CodeSheet, "第 %s 号已有别人经手的票，请交给组织者",
 				cast.Voter)
 		}
+
 		if doc.Waiting() {
-			cast.Channel = cmp.Or(doc.Channel, ballot.Paper) // the first entry's channel, whichever page makes the second
+			// the first entry's channel, whichever page makes the second
+			cast.Channel = cmp.Or(doc.Channel, ballot.Paper)
 		} else {
 			anew := ballot.Sheet{
 				Voter:       cast.Voter,
@@ -89,15 +96,18 @@ func (w *Writer) EnterSheet(
 			}
 			doc = sheetDoc{Sheet: anew, Readings: doc.Readings}
 		}
+
 		if err := ballotTx.attachments.checkUsable(cast); err != nil {
 			return err
 		}
 		ballotTx.attachments.attachToCase(cast)
+
 		if doc.First != nil {
 			if err := p.loadAgentNames(tx, []string{ballot.AgentKey(doc.First.Proxy)}); err != nil {
 				return err
 			}
 		}
+
 		doc.replaceWitness(cast.By.User, witness)
 		if receipt, err = p.applyEntry(&doc, cast); err != nil {
 			return err
@@ -107,6 +117,7 @@ func (w *Writer) EnterSheet(
 				return err
 			}
 		}
+
 		if err := saveSheet(tx, p.people, cast.Number, doc); err != nil {
 			return err
 		}
@@ -115,6 +126,7 @@ func (w *Writer) EnterSheet(
 	if err != nil {
 		return ballot.Sheet{}, nil, err
 	}
+
 	return doc.Sheet, receipt, nil
 }
 
@@ -168,12 +180,13 @@ func (p *pollBallots) isRepeatedEntry(doc sheetDoc, c ballot.Cast) (bool, error)
 	return known, nil
 }
 
-// applyEntry validates cast as the first or second entry of a paper ballot, and adds it to doc. If cast is the second entry
-// and agrees with the first, it accepts the ballot and returns the receipt; otherwise the receipt is nil.
+// applyEntry validates cast as the first or second entry of a paper ballot, and adds it to doc. If cast is the second
+// entry and agrees with the first, it accepts the ballot and returns the receipt; otherwise the receipt is nil.
 func (p *pollBallots) applyEntry(doc *sheetDoc, cast ballot.Cast) (*ballot.Receipt, error) {
 	if cast.By.User == "" {
 		return nil, db.Invalid(ballot.CodeSheet, "缺少录入人")
 	}
+
 	cast.Signed = cmp.Or(doc.Signed, cast.Signed)
 	cast.Files = record.AppendOnce(slices.Clone(doc.Files), cast.Files...)
 	v, err := p.checkBallot(cast, p.row.checkEntryWindow(p.at, doc.WasEntered()))
@@ -183,6 +196,7 @@ func (p *pollBallots) applyEntry(doc *sheetDoc, cast ballot.Cast) (*ballot.Recei
 	if err := p.setReceivedTime(doc, cast.Received); err != nil {
 		return nil, err
 	}
+
 	entry := ballot.Entry{Choice: cast.Choice, Proxy: cast.Proxy, By: cast.By.User, Name: cast.By.Name, At: p.at}
 	if doc.State == ballot.SheetOnce && doc.First.By == entry.By {
 		return nil, db.Conflict(ballot.CodeSheet,
@@ -193,6 +207,7 @@ func (p *pollBallots) applyEntry(doc *sheetDoc, cast ballot.Cast) (*ballot.Recei
 			"第 %s 号是入户票，须由见证人%s用自己的账号确认。他不能确认的，请%s在「入户表决」里重录，改写见证人",
 			cast.Voter, doc.Witness, doc.oldestEntry().Name)
 	}
+
 	doc.Signed, doc.Files = cast.Signed, cast.Files
 	doc.Readings[cast.Request] = entry
 	if cast.Channel == ballot.Door && doc.Witness == "" {
@@ -202,6 +217,7 @@ func (p *pollBallots) applyEntry(doc *sheetDoc, cast ballot.Cast) (*ballot.Recei
 	if cast.Channel == ballot.Door && cast.Proxy != "" && len(cast.Files) < 2 {
 		return nil, db.Invalid(ballot.CodeProxy, "受托代投须附委托书")
 	}
+
 	if doc.State != ballot.SheetOnce { // a new sheet, or one whose two readings differ
 		if doc.State == ballot.SheetDifferent {
 			doc.Past = append(doc.Past, *doc.First, *doc.Second)
@@ -216,16 +232,19 @@ func (p *pollBallots) applyEntry(doc *sheetDoc, cast ballot.Cast) (*ballot.Recei
 		}
 		return nil, nil
 	}
+
 	doc.Second, doc.State = &entry, ballot.SheetDifferent
 	if entry.Choice != doc.First.Choice ||
 		!p.isSameAgent(ballot.AgentKey(entry.Proxy), ballot.AgentKey(doc.First.Proxy)) {
 		return nil, nil
 	}
+
 	doc.State, doc.Late = ballot.SheetCounted, p.row.Entering
 	cast.By, cast.Second = doc.FirstBy, cast.By
 	if err := checkAttestation(cast); err != nil {
 		return nil, err
 	}
+
 	receipt, err := p.accept(v, cast)
 	return &receipt, err
 }
@@ -302,6 +321,7 @@ func (r *Reader) Sheets(
 	default:
 		q = q.Where("state = ? AND NOT aside", state)
 	}
+
 	people, err := r.rolls.Roll(r.db.Read(ctx), number)
 	if err != nil {
 		return nil, err

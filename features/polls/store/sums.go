@@ -120,8 +120,14 @@ func (r *Reader) Cells(ctx context.Context, number string) ([]ballot.Cell, error
 		c.Cast.Area = c.Yes.Area + c.No.Area + c.Abstain.Area
 		return c, err
 	}
-	return db.Gather(r.db.Read(ctx), "the sums", scan, `SELECT building, roll_voters, yes_voters + no_voters + abstain_voters, roll_heads, roll_area,
-		yes_heads, yes_area, no_heads, no_area, abstain_heads, abstain_area FROM poll_sums WHERE poll = ? ORDER BY building`, number)
+	return db.Gather(
+		r.db.Read(ctx),
+		"the sums",
+		scan,
+		`SELECT building, roll_voters, yes_voters + no_voters + abstain_voters, roll_heads, roll_area,
+		yes_heads, yes_area, no_heads, no_area, abstain_heads, abstain_area FROM poll_sums WHERE poll = ? ORDER BY building`,
+		number,
+	)
 }
 
 // Totals returns the current totals from the running sums.
@@ -139,15 +145,22 @@ func (r *Reader) loadSums(ctx context.Context, numbers []string) (map[string]sum
 	if len(numbers) == 0 {
 		return nil, nil
 	}
+
 	var rows []sumRow
-	err := r.db.Read(ctx).Select(`poll, CAST(SUM(roll_voters) AS BIGINT) AS roll_voters, CAST(SUM(roll_heads) AS BIGINT) AS roll_heads, CAST(SUM(roll_area) AS BIGINT) AS roll_area,
+	err := r.db.Read(ctx).
+		Select(
+			`poll, CAST(SUM(roll_voters) AS BIGINT) AS roll_voters, CAST(SUM(roll_heads) AS BIGINT) AS roll_heads, CAST(SUM(roll_area) AS BIGINT) AS roll_area,
 		CAST(SUM(yes_voters) AS BIGINT) AS yes_voters, CAST(SUM(yes_heads) AS BIGINT) AS yes_heads, CAST(SUM(yes_area) AS BIGINT) AS yes_area,
 		CAST(SUM(no_voters) AS BIGINT) AS no_voters, CAST(SUM(no_heads) AS BIGINT) AS no_heads, CAST(SUM(no_area) AS BIGINT) AS no_area,
 		CAST(SUM(abstain_voters) AS BIGINT) AS abstain_voters, CAST(SUM(abstain_heads) AS BIGINT) AS abstain_heads, CAST(SUM(abstain_area) AS BIGINT) AS abstain_area,
-		CAST(SUM(signed_voters) AS BIGINT) AS signed_voters, CAST(SUM(signed_heads) AS BIGINT) AS signed_heads, CAST(SUM(signed_area) AS BIGINT) AS signed_area`).
-		Where("poll IN ?", numbers).Group("poll").Find(&rows).Error
+		CAST(SUM(signed_voters) AS BIGINT) AS signed_voters, CAST(SUM(signed_heads) AS BIGINT) AS signed_heads, CAST(SUM(signed_area) AS BIGINT) AS signed_area`,
+		).
+		Where("poll IN ?", numbers).
+		Group("poll").
+		Find(&rows).Error
 	if err != nil {
 		return nil, fmt.Errorf("read the sums: %w", err)
 	}
+
 	return slicex.Index(rows, func(row sumRow) (string, sumRow) { return row.Poll, row }), nil
 }

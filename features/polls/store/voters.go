@@ -119,6 +119,7 @@ func (r *Reader) Voters(
 	if err != nil {
 		return nil, err
 	}
+
 	var building sumRow // stays zero for an unknown building, so that no voter matches
 	if f.Building != "" {
 		err := r.db.Read(ctx).Where("poll = ? AND building = ?", number, f.Building).Find(&building).Error
@@ -126,6 +127,7 @@ func (r *Reader) Voters(
 			return nil, fmt.Errorf("read the building: %w", err)
 		}
 	}
+
 	rows, err := rolls.ReadMatching[voterWithPerson](people, r.db.Read(ctx), f.Text, after, limitOrDefault(limit),
 		func() *gorm.DB {
 			q := selectVotersWithPersons(r.db.Read(ctx)).Where("poll = ? AND no > ?", number, after).Order("no")
@@ -143,6 +145,7 @@ func (r *Reader) Voters(
 	if err != nil {
 		return nil, fmt.Errorf("read voters: %w", err)
 	}
+
 	return db.Convert(rows, func(row voterWithPerson) (ballot.Voter, error) { return row.voter(people) })
 }
 
@@ -153,7 +156,8 @@ func (r *Reader) MaskedVoters(ctx context.Context, number, after string, limit i
 		err := rows.Scan(&v.No, &v.Pseudonym, &v.Masked, &v.Building, &v.Weight.Heads, &v.Weight.Area, &v.Signed)
 		return v, err
 	}
-	return db.Gather(r.db.Read(ctx), "the masked roll", scan, `SELECT no, pseudonym, masked, building, heads, area, signed FROM poll_voters
+	return db.Gather(r.db.Read(ctx), "the masked roll", scan,
+		`SELECT no, pseudonym, masked, building, heads, area, signed FROM poll_voters
 		WHERE poll = ? AND no > ? ORDER BY no LIMIT ?`, number, after, limitOrDefault(limit))
 }
 
@@ -193,6 +197,7 @@ func (r *Reader) RollLines(
 		}
 		version = p.Roll
 	}
+
 	q := func() *gorm.DB { return r.db.Read(ctx).Where("poll = ? AND version = ?", number, version) }
 	var place int64
 	if after != "" {
@@ -200,11 +205,13 @@ func (r *Reader) RollLines(
 			return nil, fmt.Errorf("find the line of the roll: %w", err)
 		}
 	}
+
 	people, err := r.rolls.Roll(r.db.Read(ctx), number)
 	if err != nil {
 		return nil, err
 	}
 	rows := make([]pollLineRow, 0, limitOrDefault(limit))
+
 	err = db.Each(
 		r.db.Read(ctx),
 		func(found *sql.Rows) error {
@@ -217,6 +224,7 @@ func (r *Reader) RollLines(
 	if err != nil {
 		return nil, fmt.Errorf("read the roll: %w", err)
 	}
+
 	lines := make([]ballot.Line, len(rows))
 	var opening errgroup.Group // decryption is most of the work, so it runs in parallel
 	for first := 0; first < len(rows); first += rollBatch {
@@ -228,6 +236,7 @@ func (r *Reader) RollLines(
 			return err
 		})
 	}
+
 	return lines, opening.Wait()
 }
 

@@ -110,6 +110,7 @@ func (w *Writer) SetAside(
 	if reason == "" {
 		return ballot.Sheet{}, db.Invalid(ballot.CodeSheet, "请写明不计入的原因，监票人要核对")
 	}
+
 	var doc sheetDoc
 	err := w.changePoll(ctx, number, func(tx *gorm.DB, p *pollRow) error {
 		if !p.acceptsPaperBallots() {
@@ -118,6 +119,7 @@ func (w *Writer) SetAside(
 		if _, err := loadVoterRow[voterRow](tx, number, voter); err != nil {
 			return err
 		}
+
 		people, err := w.rolls.Roll(tx, number)
 		if err != nil {
 			return err
@@ -129,6 +131,7 @@ func (w *Writer) SetAside(
 			return db.Conflict(ballot.CodeVoted,
 				"第 %s 号的票两遍一致，已经计票，不能再改为不计入。"+remedyOfMiscount, voter)
 		}
+
 		now, err := w.db.Clock(tx, clock)
 		if err != nil {
 			return err
@@ -138,11 +141,13 @@ func (w *Writer) SetAside(
 		if err := saveSheet(tx, people, number, doc); err != nil {
 			return err
 		}
+
 		return p.writeAuditEntry(tx, "登记不计入的表决票", record.AuditChange{
 			Name:  "第 " + voter + " 号",
 			After: reason,
 		})
 	})
+
 	return doc.Sheet, err
 }
 
@@ -153,10 +158,12 @@ func setAsideOvertaken(tx *gorm.DB, safe *rolls.Safe, number string, at time.Tim
 	if err != nil || len(docs) == 0 {
 		return err
 	}
+
 	people, err := safe.Roll(tx, number)
 	if err != nil {
 		return err
 	}
+
 	for _, doc := range docs {
 		doc.State = ballot.SheetAside
 		doc.Aside = &ballot.Aside{Reason: overtakenReason, At: at}
@@ -164,5 +171,6 @@ func setAsideOvertaken(tx *gorm.DB, safe *rolls.Safe, number string, at time.Tim
 			return err
 		}
 	}
+
 	return nil
 }

@@ -118,7 +118,8 @@ func testWaitingSheetsHoldTheCount(t *testing.T, bundle bundle) {
 	}
 	_, err = enter(t, bundle, number, 5, reader1, closes)
 	requireRefusal(t, err, ballot.CodeOver) // nobody had begun it, and this vote has no late entry
-	require.Equal(t, ballot.SheetOnce, mustEnter(t, bundle, number, 2, reader2, closes).State, "it needs two new entries")
+	require.Equal(t, ballot.SheetOnce, mustEnter(t, bundle, number, 2, reader2, closes).State,
+		"it needs two new entries")
 	require.Equal(t, ballot.SheetCounted, mustEnter(t, bundle, number, 2, reader3, closes).State)
 
 	_, err = bundle.ClosePoll(ctx, number, at(closes))

@@ -58,11 +58,13 @@ func (r *Reader) FailedSendings(ctx context.Context) (map[string][]ballot.Sent, 
 	if err != nil {
 		return nil, fmt.Errorf("read what witnesses lack: %w", err)
 	}
+
 	failed := map[string][]ballot.Sent{}
 	for _, row := range rows {
 		s, _ := row.toSent()
 		failed[row.Poll] = append(failed[row.Poll], s)
 	}
+
 	return failed, nil
 }
 

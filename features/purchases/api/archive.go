@@ -42,6 +42,7 @@ func (s *Service) archiveOffers(ctx context.Context, c record.Case, list *cases.
 	if s.Hooks[c.Kind].Tender == nil {
 		return nil
 	}
+
 	words := archiveWordsOf(c)
 	part := words.offer
 	page := cases.CasePage(c.Number, "")
@@ -50,6 +51,7 @@ func (s *Service) archiveOffers(ctx context.Context, c record.Case, list *cases.
 		if err != nil {
 			return err
 		}
+
 		rounds = offers.Body.Rounds
 		for _, r := range offers.Body.Resets {
 			name, what := r.Supplier+"的密码重设记录", strings.Join(append([]string{r.What}, r.Since...), "；")
@@ -62,16 +64,19 @@ func (s *Service) archiveOffers(ctx context.Context, c record.Case, list *cases.
 				Content: textFile(name, what),
 			})
 		}
+
 		if offers.Body.State != "open" && (round < rounds || !c.State.Open()) {
 			if err := s.archiveUnopenedOffers(ctx, c, round, part, list); err != nil {
 				return err
 			}
 		}
+
 		var key []string // what the labels stand for
 		for i, o := range offers.Body.Offers {
 			bidder := purchasing.BidderName(o.Supplier, o.Members)
 			label := fmt.Sprintf("第 %d 次%s第 %d 份", round, words.round, i+1)
 			key = append(key, label+"："+bidder+" "+o.Code)
+
 			list.Add(part, cases.ArchiveFile{
 				Name:    bidder + "的" + words.price + "和说明",
 				What:    "核对码 " + o.Print,
@@ -84,6 +89,7 @@ func (s *Service) archiveOffers(ctx context.Context, c record.Case, list *cases.
 				link := fmt.Sprintf("/api/v1/cases/%s/offers/%d/files/%d?round=%d",
 					url.PathEscape(c.Number), i+1, j+1, round)
 				key = append(key, fmt.Sprintf("　第 %d 个文件：%s", j+1, oneLine(f.Name)))
+
 				which := &offerFileInput{
 					CasePath: rest.CasePath{Number: c.Number},
 					Round:    round,
@@ -104,6 +110,7 @@ func (s *Service) archiveOffers(ctx context.Context, c record.Case, list *cases.
 				})
 			}
 		}
+
 		if len(key) > 0 {
 			name := fmt.Sprintf("第 %d 次%s的%s清单", round, words.round, words.offer)
 			what := "各份的" + words.firm + "和文件名"
@@ -116,10 +123,12 @@ func (s *Service) archiveOffers(ctx context.Context, c record.Case, list *cases.
 				Content: textFile(key...),
 			})
 		}
+
 		for _, f := range offers.Body.Former {
 			what := "核对码 " + f.Print + "，" + preciseTime(f.Ended) + " 撤回或者替换，内容不开启"
 			list.Add(part, cases.ArchiveFile{Name: "撤回、替换的一份", What: what, At: f.At, Link: page})
 		}
+
 		for _, f := range offers.Body.Finals {
 			if f.State == "open" {
 				name := fmt.Sprintf("第 %d 次采购第 %d 轮最后报价", round, f.Round)
@@ -134,6 +143,7 @@ func (s *Service) archiveOffers(ctx context.Context, c record.Case, list *cases.
 			}
 		}
 	}
+
 	return nil
 }
 
@@ -146,6 +156,7 @@ func (s *Service) archiveUnopenedOffers(
 	if err != nil || v.last.No == 0 {
 		return err
 	}
+
 	receipts, err := s.Bidding.Unopened(ctx, v.last)
 	kind := archiveWordsOf(c).round
 	for i, r := range receipts {
@@ -156,6 +167,7 @@ func (s *Service) archiveUnopenedOffers(
 			Link: cases.CasePage(c.Number, ""),
 		})
 	}
+
 	return err
 }
 
@@ -168,18 +180,21 @@ func formatOfferAsLines(o OpenedOffer, words archiveWords) []string {
 		"核对码：" + o.Print,
 		"密封的" + words.price + "：" + rules.Yuan(o.Fen) + " 元",
 	}
+
 	for _, m := range o.Members {
 		lines = append(lines, fmt.Sprintf("联合体成员：%s %s，合同份额 %d%%", m.Name, m.Code, m.Share))
 	}
 	if o.Project != "" {
 		lines = append(lines, "项目："+o.Project)
 	}
+
 	for _, l := range o.Lines {
 		lines = append(lines, "预算："+l.Name+" "+rules.Yuan(l.Fen)+" 元")
 	}
 	for n, f := range o.Files {
 		lines = append(lines, fmt.Sprintf("第 %d 个文件：%s（%d 字节）", n+1, f.Name, f.Size))
 	}
+
 	return append(lines, "说明：", o.Statement)
 }
 
@@ -205,10 +220,12 @@ func (s *Service) archiveLetters(ctx context.Context, c record.Case, list *cases
 	if s.Hooks[c.Kind].Tender == nil {
 		return nil
 	}
+
 	letters, err := s.listCaseLetters(ctx, &rest.CasePath{Number: c.Number})
 	if err != nil {
 		return err
 	}
+
 	firm := archiveWordsOf(c).firm
 	for _, l := range letters.Body {
 		if l.Case == "" {
@@ -222,6 +239,7 @@ func (s *Service) archiveLetters(ctx context.Context, c record.Case, list *cases
 			})
 		}
 	}
+
 	return nil
 }
 
@@ -233,9 +251,11 @@ func (s *Service) linkedCases(ctx context.Context, c record.Case) (all []record.
 	if err != nil {
 		return nil, err
 	}
+
 	if family != nil {
 		all = family.Children
 	}
+
 	letters, err := s.Bidding.Store.Letters(ctx, c.Number)
 	for _, l := range letters {
 		number, err := s.letterCaseNumber(ctx, l)
@@ -251,6 +271,7 @@ func (s *Service) linkedCases(ctx context.Context, c record.Case) (all []record.
 			return nil, err
 		}
 	}
+
 	return all, err
 }
 
@@ -261,6 +282,7 @@ func (s *Service) archiveRemedies(ctx context.Context, c record.Case, list *case
 	if err != nil {
 		return err
 	}
+
 	for _, child := range linked {
 		r, err := s.loadRemedy(ctx, child)
 		if err != nil {
@@ -269,6 +291,7 @@ func (s *Service) archiveRemedies(ctx context.Context, c record.Case, list *case
 		if r == nil {
 			continue
 		}
+
 		part := child.KindName + " " + child.Number
 		lines := []string{
 			part,
@@ -277,9 +300,11 @@ func (s *Service) archiveRemedies(ctx context.Context, c record.Case, list *case
 			r.About,
 			r.Points,
 		}
+
 		for _, step := range r.Steps {
 			lines = append(lines, "", preciseTime(step.At)+"　"+step.Title+"："+step.Label, step.Opinion)
 		}
+
 		list.Add(part, cases.ArchiveFile{
 			Name:    "来函和答复的全文",
 			What:    r.By + "提出",
@@ -288,6 +313,7 @@ func (s *Service) archiveRemedies(ctx context.Context, c record.Case, list *case
 			Label:   "来函和答复的全文",
 			Content: textFile(lines...),
 		})
+
 		own, err := s.Cases.Archive(ctx, child.Number)
 		if err != nil {
 			return err
@@ -298,6 +324,7 @@ func (s *Service) archiveRemedies(ctx context.Context, c record.Case, list *case
 			}
 		}
 	}
+
 	return nil
 }
 
@@ -308,12 +335,14 @@ func (s *Service) archiveContracts(ctx context.Context, c record.Case, list *cas
 		if summary.Case != c.Number {
 			continue
 		}
+
 		h, err := s.loadContract(ctx, summary.ID)
 		if err != nil {
 			return err
 		}
 		link, name := "/contracts/"+url.PathEscape(h.id), "合同 "+h.book.Number+" 的台账"
 		place := func(code string) string { return h.units[code].Name }
+
 		list.Add("合同台账", cases.ArchiveFile{
 			Name:    name,
 			What:    "条款和全部登记",
@@ -352,9 +381,11 @@ func bookLines(h visibleContract, place func(code string) string) []string {
 		fmt.Sprintf("付款期限：%d 日", b.PayWithin),
 		"采购预算：" + rules.Yuan(b.Budget) + " 元",
 	}
+
 	for _, f := range b.Funds {
 		lines = append(lines, fmt.Sprintf("%d 年度资金：%s 元（%s）", f.Year, rules.Yuan(f.Fen), f.Basis))
 	}
+
 	for _, m := range b.Milestones {
 		for _, item := range m.Items {
 			lines = append(lines, strings.TrimSpace(fmt.Sprintf("%s（%s）：%s %s 元　%s",
@@ -364,12 +395,14 @@ func bookLines(h visibleContract, place func(code string) string) []string {
 			lines = append(lines, fmt.Sprintf("%s的价款另含预付款 %s 元", m.Name, rules.Yuan(m.SetOff)))
 		}
 	}
+
 	lines = append(lines, "")
 	for _, e := range b.Entries {
 		lines = append(lines, fmt.Sprintf("%d. %s　%s　%s：%s",
 			e.Seq, preciseTime(e.At), e.By.Name, b.EntryTitle(e), b.DescribeEntry(e, place))+
 			procedure.DescribeDoubts(e.Warnings))
 	}
+
 	if b.Broken > 0 {
 		lines = append(lines, fmt.Sprintf("第 %d 笔在数据库里被改动过，它和以后的登记没有列出。", b.Broken))
 	}

@@ -29,10 +29,12 @@ func (s *Service) archiveProjectLinks(ctx context.Context, c record.Case, list *
 	if c.Kind != callKind {
 		return nil
 	}
+
 	family, err := s.Cases.Reader.Family(ctx, access.From(ctx).Scope, c.Number)
 	if err != nil || family == nil {
 		return err
 	}
+
 	for _, child := range family.Children {
 		list.Add(child.KindName+" "+child.Number, cases.ArchiveFile{
 			Name: "资助协议、验收书、结果公告和合同台账",
@@ -41,5 +43,6 @@ func (s *Service) archiveProjectLinks(ctx context.Context, c record.Case, list *
 			Link: cases.CasePage(child.Number, ""),
 		})
 	}
+
 	return nil
 }

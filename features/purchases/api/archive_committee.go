@@ -17,11 +17,13 @@ func (s *Service) archiveCommittee(ctx context.Context, c record.Case, list *cas
 	if s.Hooks[c.Kind].Standings == nil {
 		return nil
 	}
+
 	evaluation, err := s.getCaseEvaluation(ctx, &rest.CasePath{Number: c.Number})
 	if err != nil {
 		return err
 	}
 	const name = "打分和更换的经过"
+
 	var times []time.Time
 	lines := []string{name}
 	for _, m := range evaluation.Body.Members {
@@ -31,6 +33,7 @@ func (s *Service) archiveCommittee(ctx context.Context, c record.Case, list *cas
 			lines = append(lines, strings.TrimSpace(preciseTime(e.At)+"　"+e.By+" "+e.What+" "+e.Text))
 		}
 	}
+
 	if len(times) > 0 {
 		list.Add("评审", cases.ArchiveFile{
 			Name:    name,
@@ -41,5 +44,6 @@ func (s *Service) archiveCommittee(ctx context.Context, c record.Case, list *cas
 			Content: textFile(lines...),
 		})
 	}
+
 	return nil
 }

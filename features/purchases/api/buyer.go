@@ -17,6 +17,7 @@ func (s *Service) tenderActor(ctx context.Context, c record.Case) (by procedure.
 	if err != nil {
 		return by, false, err
 	}
+
 	who := access.From(ctx)
 	if by, may = access.FindVoteActor(who.Seats(c.Kind), access.Buyers, c.Unit, units); may {
 		return by, true, nil
@@ -25,6 +26,7 @@ func (s *Service) tenderActor(ctx context.Context, c record.Case) (by procedure.
 	if err != nil {
 		return by, false, err
 	}
+
 	var form struct{ Agency struct{ Until calendar.Date } }
 	if err := json.Unmarshal(raw, &form); err != nil || form.Agency.Until.Before(calendar.DateOf(s.Clock.Now())) {
 		return by, false, err
@@ -33,6 +35,7 @@ func (s *Service) tenderActor(ctx context.Context, c record.Case) (by procedure.
 	if err != nil {
 		return by, false, err
 	}
+
 	for _, t := range desk.Tasks {
 		if t.Post().Role != procedure.PurchaseAgent {
 			continue
@@ -41,5 +44,6 @@ func (s *Service) tenderActor(ctx context.Context, c record.Case) (by procedure.
 			return agent, true, nil
 		}
 	}
+
 	return by, false, nil
 }

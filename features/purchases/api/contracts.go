@@ -159,10 +159,12 @@ func (s *Service) visibleContracts(ctx context.Context, unit string) ([]Contract
 	if err != nil {
 		return nil, err
 	}
+
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return nil, err
 	}
+
 	rows := []ContractRow{}
 	hasPassed := func(day calendar.Date) bool { return !day.IsZero() && day.String() < s.Clock.Today() }
 	for _, c := range all {
@@ -184,6 +186,7 @@ func (s *Service) visibleContracts(ctx context.Context, unit string) ([]Contract
 		}
 		rows = append(rows, row)
 	}
+
 	return rows, nil
 }
 
@@ -241,6 +244,7 @@ func (s *Service) loadContract(ctx context.Context, id string) (h visibleContrac
 	if h.closesTasks, err = s.closesTasks(ctx, h.kase); err != nil {
 		return h, err
 	}
+
 	seats := access.From(ctx).Seats("") // a delegation that is limited to some procedures does not cover contracts
 	h.buyer, h.may.Buy = access.FindVoteActor(seats, access.Buyers, h.book.Unit, h.units)
 	h.reviewer, h.may.Review = access.FindVoteActor(seats, budgetReviewerRoles, h.book.Unit, h.units)
@@ -248,12 +252,14 @@ func (s *Service) loadContract(ctx context.Context, id string) (h visibleContrac
 		street := record.Tree(h.units).Successor(h.book.Unit)
 		h.payer, h.may.Pay = access.FindVoteActor(seats, []procedure.Role{procedure.StreetCashier}, street, h.units)
 	}
+
 	h.serviceRecorder, h.may.Serve = h.buyer, h.may.Buy
 	for _, community := range h.book.Communities {
 		if !h.may.Serve {
 			h.serviceRecorder, h.may.Serve = access.FindVoteActor(seats, serviceRecordRoles, community, h.units)
 		}
 	}
+
 	return h, nil
 }
 
@@ -263,10 +269,12 @@ func (s *Service) getContract(ctx context.Context, in *rest.IDPath) (*rest.Reply
 	if err != nil {
 		return nil, err
 	}
+
 	limits, err := s.loadLimits(ctx, h.book.Unit, h.book.Case)
 	if err != nil {
 		return nil, err
 	}
+
 	v := s.contractView(h, limits)
 	if b := h.book; b.Case != "" && b.Channel != rules.Grant && !b.Void && v.Termination == nil {
 		cancelled, err := s.isCancelledInCase(ctx, h)
@@ -279,6 +287,7 @@ func (s *Service) getContract(ctx context.Context, in *rest.IDPath) (*rest.Reply
 			}
 		}
 	}
+
 	if err := s.excuseAcceptances(ctx, h.book.Case, v.Dues); err != nil {
 		return nil, err
 	}
@@ -288,6 +297,7 @@ func (s *Service) getContract(ctx context.Context, in *rest.IDPath) (*rest.Reply
 	if err := s.addLineActions(ctx, h, &v); err != nil {
 		return nil, err
 	}
+
 	v.Said, err = s.communityFeedback(ctx, h)
 	return rest.Answer(v), err
 }
@@ -305,6 +315,7 @@ func (s *Service) contractView(h visibleContract, l contracts.Limits) ContractVi
 	if book.Void {
 		h.may = ContractRights{}
 	}
+
 	view := ContractView{
 		ID:          h.id,
 		Terms:       book.Terms,
@@ -334,20 +345,28 @@ func (s *Service) contractView(h visibleContract, l contracts.Limits) ContractVi
 		FollowsCase: book.FollowsCase(),
 		Missed:      book.DescribeMissed(),
 	}
+
 	earned, isExact := book.EarnedAdvance()
 	view.Earned, view.EarnedOpen = earned, !isExact
 	if h.may.Pay {
 		view.Account = book.LastAccount()
 	}
+
 	unrecovered := book.FindUnrecoveredAdvances()
 	for _, code := range book.Communities {
 		view.Places = append(view.Places, ContractPlace{code, place(code)})
 	}
+
 	for _, f := range book.Funds {
 		if !slices.ContainsFunc(view.Years, func(y ContractYear) bool { return y.Year == f.Year }) {
-			view.Years = append(view.Years, ContractYear{Year: f.Year, Granted: book.FundsOf(f.Year), Paid: book.DrawnFrom(f.Year)})
+			view.Years = append(view.Years, ContractYear{
+				Year:    f.Year,
+				Granted: book.FundsOf(f.Year),
+				Paid:    book.DrawnFrom(f.Year),
+			})
 		}
 	}
+
 	slices.SortFunc(view.Years, func(a, b ContractYear) int { return a.Year - b.Year })
 	for _, bond := range book.Bonds {
 		view.Bonds = append(view.Bonds, ContractDeposit{
@@ -357,9 +376,11 @@ func (s *Service) contractView(h visibleContract, l contracts.Limits) ContractVi
 			Kept:     book.Refund(bond.Kind).Kept,
 		})
 	}
+
 	for _, a := range ledgerAccounts {
 		view.Accounts = append(view.Accounts, ContractAccount{Account: a, Title: a.Title(), Fen: book.Balances[a]})
 	}
+
 	for _, e := range slices.Backward(book.Entries) {
 		line := ContractLine{
 			Seq:       e.Seq,
@@ -374,6 +395,7 @@ func (s *Service) contractView(h visibleContract, l contracts.Limits) ContractVi
 			Demands:   e.Demands,
 			Warnings:  e.Warnings,
 		}
+
 		line.WriteOff = e.WriteOff != nil
 		line.Postpones = book.DescribePostponement(e.Seq)
 		for _, u := range unrecovered {
@@ -386,6 +408,7 @@ func (s *Service) contractView(h visibleContract, l contracts.Limits) ContractVi
 				})
 			}
 		}
+
 		if e.Acceptance != nil && view.Group == nil {
 			view.Group = e.Acceptance.Group
 		}
@@ -394,8 +417,10 @@ func (s *Service) contractView(h visibleContract, l contracts.Limits) ContractVi
 				line.Moves = append(line.Moves, p)
 			}
 		}
+
 		view.Lines = append(view.Lines, line)
 	}
+
 	return view
 }
 
@@ -407,12 +432,14 @@ func (s *Service) addLineActions(ctx context.Context, h visibleContract, v *Cont
 		e, undoable := h.book.Entries[line.Seq-1], h.book.Undoable(line.Seq) && !v.Closed
 		line.Undo = undoable && (e.Payment != nil || e.Return != nil)
 		isBuyerOrPayer := v.May.Buy || (v.May.Pay && e.MovesMoney())
+
 		line.Reverse = undoable && (isBuyerOrPayer || (e.Work != nil && h.canRecordService(e.Work.Community)))
 		if undoable && isClosedSmall(h.kase, h.closesTasks) {
 			if _, line.Reverse, err = s.findReverser(ctx, h, line.Seq); err != nil {
 				return err
 			}
 		}
+
 		if !line.Pending || (v.Closed && line.Postpones == "") {
 			continue
 		}
@@ -420,11 +447,13 @@ func (s *Service) addLineActions(ctx context.Context, h visibleContract, v *Cont
 		if err != nil {
 			return err
 		}
+
 		line.Review = may && e.By.User != by.User
 		current, err := s.recheckReview(ctx, h, contracts.Review{Seq: line.Seq})
 		if err != nil {
 			return err
 		}
+
 		line.Demands = cmp.Or(current, line.Demands)
 	}
 	return nil

@@ -33,6 +33,7 @@ func (s *Service) enterAnswers(ctx context.Context, c record.Case) error {
 	if s.Hooks[c.Kind].CaseEntries == nil || !c.State.Open() {
 		return nil
 	}
+
 	id, err := s.findContractID(ctx, c.Number)
 	if err != nil || id == "" {
 		return err
@@ -41,10 +42,12 @@ func (s *Service) enterAnswers(ctx context.Context, c record.Case) error {
 	if err != nil {
 		return err
 	}
+
 	wanted, err := s.loadCaseEntries(ctx, c, b)
 	if err != nil {
 		return err
 	}
+
 	for _, e := range slices.Backward(b.EntriesInForce()) {
 		key, _, _ := strings.Cut(e.Key, "#")
 		if !e.FromCase || slices.Contains(slicex.Map(wanted, contracts.CaseKey), key) {
@@ -61,6 +64,7 @@ func (s *Service) enterAnswers(ctx context.Context, c record.Case) error {
 			return err
 		}
 	}
+
 	for _, w := range wanted {
 		e, isMissing := b.EntryFromCase(w)
 		if !isMissing {
@@ -73,6 +77,7 @@ func (s *Service) enterAnswers(ctx context.Context, c record.Case) error {
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -82,16 +87,19 @@ func (s *Service) reverseReplaced(ctx context.Context, h visibleContract, e cont
 	if !replaces {
 		return nil
 	}
+
 	limits, err := s.loadLimits(ctx, h.book.Unit, h.book.Case)
 	if err != nil {
 		return err
 	}
+
 	trial := h.book
 	for _, next := range []contracts.Entry{undo, e} {
 		if trial, _, err = trial.Add(next, limits, calendar.DateOf(s.Clock.Now())); err != nil {
 			return err
 		}
 	}
+
 	_, err = s.appendEntry(ctx, h.id, h.buyer, h.book.Terms, undo)
 	return err
 }

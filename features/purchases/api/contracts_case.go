@@ -160,11 +160,13 @@ func (s *Service) checkVoid(ctx context.Context, b *contracts.Book, hooks purcha
 				"办件 %s 已经记下第 %d 笔验收：请先冲销它，在办件里更正，再作废。", b.Case, e.Seq)
 		}
 	}
+
 	h, err := procedure.ReadState(ctx, s.Reader, b.Case, purchasing.FoldHistory)
 	if err == nil && len(purchasing.UnrecordedRestatements(b.ForCase(), h)) > 0 {
 		return procedure.Errorf(procedure.Conflict, contracts.CodeVoid,
 			"请先在办件 %s 里办理「更正验收和支付」，再作废。", b.Case)
 	}
+
 	return err
 }
 
@@ -180,6 +182,7 @@ func (s *Service) addCaseState(ctx context.Context, h visibleContract, v *Contra
 	if v.Closed = isArchived(b, kase, v.ClosesTasks); v.Closed {
 		v.May, v.Account = ContractRights{}, ""
 	}
+
 	if !kase.State.Open() || kase.Number == "" ||
 		!slices.ContainsFunc(b.Entries, func(e contracts.Entry) bool { return e.Restates }) {
 		return nil

@@ -18,6 +18,7 @@ func TestContractTakesFullWidthCodes(t *testing.T) {
 	t.Parallel()
 	w := purchasestest.New(t)
 	w.Stock()
+
 	register := func(code string) *httptest.ResponseRecorder {
 		p := contracts.Provider{
 			Name: "示例-暖阳",
@@ -30,6 +31,7 @@ func TestContractTakesFullWidthCodes(t *testing.T) {
 		return w.As("street").Do(http.MethodPost, "/contracts",
 			purchasestest.ContractBody(t, map[string]any{"provider": p}))
 	}
+
 	servertest.RefusedWith(t, register("９１３５０１００m000100y44"), 422, contracts.CodeTerms)
 	p := servertest.Read[purchaseapi.ContractView](t, register("９１３５０１００m000100y43")).Terms.Provider
 	require.Equal(t, "91350100M000100Y43", p.Code)

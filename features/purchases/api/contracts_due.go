@@ -39,17 +39,20 @@ func (s *Service) paymentDeadline(
 	if paymentStage == nil {
 		return s.periodEnd(ctx, day, b.PayWithin, calendar.Day)
 	}
+
 	stage := paymentStage(due)
 	desk, err := s.Reader.CaseDesk(ctx, access.Everything, b.Case)
 	if err != nil {
 		return day, err
 	}
+
 	for _, t := range desk.Tasks {
 		due, err := calendar.ParseDate(t.Day)
 		if err == nil && t.Stage == stage.Name && t.State == record.TaskOpen && !due.Before(day) {
 			return due, nil
 		}
 	}
+
 	filed, err := s.Cases.Filed(ctx, b.Case)
 	if err != nil {
 		return day, err
@@ -90,6 +93,7 @@ func (s *Service) findKeptDays(ctx context.Context, terms contracts.Terms) (days
 	if err != nil {
 		return nil, err
 	}
+
 	for _, c := range all {
 		isSame := c.Number == terms.Number || (c.Case != "" && c.Case == terms.Case)
 		if !isSame {
@@ -101,5 +105,6 @@ func (s *Service) findKeptDays(ctx context.Context, terms contracts.Terms) (days
 		}
 		days = record.AppendOnce(days, void.KeptDaysFor(terms)...)
 	}
+
 	return days, nil
 }

@@ -90,11 +90,13 @@ func (s *Service) registerSigned(ctx context.Context, c record.Case) error {
 	if err != nil {
 		return err
 	}
+
 	books := slices.DeleteFunc(all, func(o contracts.Summary) bool { return o.Case != c.Number })
 	terms, err := s.signedTerms(ctx, c)
 	if err != nil {
 		return err
 	}
+
 	by, may := buyerActor(ctx, c)
 	replaces := slices.ContainsFunc(books, func(o contracts.Summary) bool { return o.IsInForceFor(c.Number) })
 	for _, o := range books {
@@ -122,6 +124,7 @@ func (s *Service) registerSigned(ctx context.Context, c record.Case) error {
 			return nil
 		}
 	}
+
 	if terms == nil || !may {
 		return nil
 	}
@@ -205,6 +208,7 @@ func (s *Service) answerSettledTask(ctx context.Context, c record.Case) error {
 	if err != nil {
 		return err
 	}
+
 	for _, t := range desk.Tasks {
 		_, holds := access.From(ctx).ActorFor(t.Holder, c.Kind)
 		if !holds || t.State != record.TaskOpen || t.Added != "" {
@@ -220,6 +224,7 @@ func (s *Service) answerSettledTask(ctx context.Context, c record.Case) error {
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -249,6 +254,7 @@ func (s *Service) answerFromBook(ctx context.Context, c record.Case, t record.Ta
 	if err != nil {
 		return err
 	}
+
 	if stage, _ := p.ForFiling(filing).Stage(t.Stage); stage.EditsForm {
 		check, err := s.Cases.CheckTaskForm(ctx, t.ID, json.RawMessage("{}"), nil)
 		if err != nil {
@@ -261,6 +267,7 @@ func (s *Service) answerFromBook(ctx context.Context, c record.Case, t record.Ta
 			action.Form = json.RawMessage("{}")
 		}
 	}
+
 	// ActOnTask would keep a refused answer as a draft
 	if _, err := s.Cases.PrepareOnTask(ctx, t.ID, action); err != nil {
 		return err

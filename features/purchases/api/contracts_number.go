@@ -21,16 +21,19 @@ func (s *Service) completeForm(
 	if p, _ := s.Cases.Procedure(c.Kind); !slices.Contains(p.Writable(t.Stage), field) {
 		return s.completeReport(ctx, c, t, form)
 	}
+
 	var typed struct {
 		Number string `json:"contract_no"`
 	}
 	_ = json.Unmarshal(form, &typed) // the intake reports a malformed form
 	other, err := s.findContractByNumber(ctx, c, typed.Number)
+
 	var found procedure.Findings
 	if other != nil {
 		found.Block("purchase.contract_no", field, "合同台账里已经有编号为 %s 的合同（%s）：请给这份合同另编一个号",
 			other.Number, other.Title)
 	}
+
 	return form, found, err
 }
 

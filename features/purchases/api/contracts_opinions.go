@@ -36,10 +36,12 @@ func (s *Service) addCommunityOpinions(ctx context.Context, h visibleContract, e
 	if a.Milestone < 1 || a.Milestone > len(h.book.Stages) { // the book refuses it
 		return nil
 	}
+
 	opinions, err := s.loadOpinions(ctx, h, a.Milestone)
 	if err != nil {
 		return err
 	}
+
 	passes := !slices.ContainsFunc(a.Items, func(j contracts.Judged) bool { return j.Verdict != contracts.Passed })
 	for _, o := range opinions {
 		e.Said = append(e.Said, o.Text)
@@ -47,6 +49,7 @@ func (s *Service) addCommunityOpinions(ctx context.Context, h visibleContract, e
 			e.Warnings.Doubt(contracts.CodeOpinion, "items", "验收全部合格，社区的意见却是“%s”：支付以前请核对", o.Text)
 		}
 	}
+
 	for _, heard := range h.book.Stages[a.Milestone-1].Heard {
 		e.Said = append(e.Said, h.units[heard.Community].Name+"："+oneLine(heard.Opinion))
 	}

@@ -33,14 +33,17 @@ func (s *Service) listAwaitedContracts(ctx context.Context, _ *rest.None) (*rest
 	if _, may := access.Buyer(who, ""); !may {
 		return rest.Answer(list), nil
 	}
+
 	all, err := s.Contracts.Contracts(ctx)
 	if err != nil {
 		return nil, err
 	}
+
 	for kind, hooks := range s.Hooks {
 		if hooks.SignedContract == nil {
 			continue
 		}
+
 		cases, err := record.ReadAll(func(after string) (record.Page[record.Case], error) {
 			return s.Reader.Cases(ctx, who.Scope, record.CaseFilter{
 				Kind:  kind,
@@ -52,10 +55,12 @@ func (s *Service) listAwaitedContracts(ctx context.Context, _ *rest.None) (*rest
 		if err != nil {
 			return nil, err
 		}
+
 		for _, c := range cases {
 			if _, may := buyerActor(ctx, c); !may {
 				continue
 			}
+
 			signed, err := hooks.SignedContract(ctx, c.Number)
 			if err != nil {
 				return nil, err
@@ -63,16 +68,19 @@ func (s *Service) listAwaitedContracts(ctx context.Context, _ *rest.None) (*rest
 			if signed == nil {
 				continue
 			}
+
 			// A book from before the signing was possible is that of a cancelled contract.
 			registered := slices.ContainsFunc(all, func(o contracts.Summary) bool {
 				return o.IsInForceFor(c.Number) && !o.Signed.Before(signed.Earliest)
 			})
+
 			replaceable := ""
 			if registered && signed.ProviderCode == "" {
 				if replaceable, err = s.findBookAwaitingCode(ctx, c.Number); err != nil {
 					return nil, err
 				}
 			}
+
 			if !registered || replaceable != "" {
 				list = append(list, ContractAwaited{
 					Case:        c.Number,
@@ -83,6 +91,7 @@ func (s *Service) listAwaitedContracts(ctx context.Context, _ *rest.None) (*rest
 			}
 		}
 	}
+
 	return rest.Answer(list), nil
 }
 
@@ -99,6 +108,7 @@ func (s *Service) contractLink(ctx context.Context, kase record.Case) (*cases.Ca
 	if _, may := buyerActor(ctx, kase); !may || !kase.State.Open() {
 		return nil, nil
 	}
+
 	signed, err := signedContract(ctx, kase.Number)
 	if err != nil || signed == nil {
 		return nil, err
@@ -116,6 +126,7 @@ func (s *Service) ledgerBlockers(
 	if settles == nil {
 		return nil, nil
 	}
+
 	found, err := settles(ctx, t.Case, t.Stage)
 	if err != nil || found == nil {
 		return nil, err
@@ -123,6 +134,7 @@ func (s *Service) ledgerBlockers(
 	if t.Stage == purchasing.RestatementStage && found.Accepts && t.Holder.Role == procedure.StreetCashier {
 		found = purchasing.BlockStage("", errNotBuying.Code, "改动里有验收，须由街道社区办更正：请转办给他们。")
 	}
+
 	free := cases.Blocker{Says: found.Says, Covers: found.Covers, ByHand: !found.Closes}
 	blocker := free
 	if found.Lacks != nil {
@@ -131,6 +143,7 @@ func (s *Service) ledgerBlockers(
 			return nil, err
 		}
 	}
+
 	blocked := map[procedure.Answer]cases.Blocker{}
 	stage, _ := p.Stage(t.Stage)
 	for _, option := range stage.Options {
@@ -149,6 +162,7 @@ func (s *Service) ledgerBlockers(
 			blocked[option.Answer] = blocker
 		}
 	}
+
 	return blocked, nil
 }
 
@@ -169,6 +183,7 @@ func (s *Service) openAmendment(ctx context.Context, number, stage string, by pr
 		_, err = s.Cases.ActOnTask(ctx, idempotency.ForKey("book."+idempotency.SubKey(opened.Task, "buyer")),
 			opened.Task, pass)
 	}
+
 	if procedure.AsError(err) != nil {
 		return nil
 	}

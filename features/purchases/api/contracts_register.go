@@ -25,6 +25,7 @@ func (s *Service) checkTermsAgainstCase(ctx context.Context, id, replaced string
 	if err != nil {
 		return err
 	}
+
 	signedContract := s.Hooks[kase.Kind].SignedContract
 	if signedContract == nil || buyerOf(ctx, kase) != terms.Unit {
 		return procedure.Invalidf(contracts.CodePurchase, "%s不是本街道的采购。", terms.Case)
@@ -43,6 +44,7 @@ func (s *Service) checkTermsAgainstCase(ctx context.Context, id, replaced string
 			"采购 %s 还没有签订合同：质疑期满、办理「签订合同」以后才能登记（政府采购质疑和投诉办法（财政部令第94号）第十条、政府采购法第四十六条）。",
 			terms.Case)
 	}
+
 	switch other, err := s.findContractID(ctx, terms.Case); {
 	case err != nil:
 		return err
@@ -50,11 +52,13 @@ func (s *Service) checkTermsAgainstCase(ctx context.Context, id, replaced string
 		return procedure.Errorf(procedure.Conflict, contracts.CodePurchase,
 			"采购 %s 的合同已经登记。撤销后重新签订的，先作废原来的登记；已经付款的，登记解除。", terms.Case)
 	}
+
 	if other, err := s.findContractByNumber(ctx, kase, signed.Number); err != nil {
 		return err
 	} else if other != nil { // another contract has taken the number since the signing
 		signed.Number = ""
 	}
+
 	e.Warnings = terms.CaseDoubts(*signed)
 	e.Demands = terms.UnagreedAdvance(kase.Kind, *signed)
 	e.Pending = e.Demands != ""
@@ -103,11 +107,13 @@ func (s *Service) checkSupplementWithoutCase(ctx context.Context, h visibleContr
 		slices.ContainsFunc(b.Entries, func(o contracts.Entry) bool { return o.Key == e.Key }) {
 		return nil
 	}
+
 	who := procedure.Filer{Actor: h.buyer, District: access.DistrictOf(b.Unit, h.units)}
 	limits, err := s.loadLimits(ctx, b.Unit, "")
 	if err != nil {
 		return err
 	}
+
 	earlier, err := s.otherPurchases(ctx, h.id, b.Unit, who)
 	if err != nil {
 		return err
@@ -116,6 +122,7 @@ func (s *Service) checkSupplementWithoutCase(ctx context.Context, h visibleContr
 	if err != nil {
 		return err
 	}
+
 	e.Pending = true
 	e.Demands, err = s.describeCaseDemands(ctx, terms, who, limits, earlier)
 	return err
@@ -134,10 +141,12 @@ func (s *Service) otherPurchases(ctx context.Context, id, unit string, who proce
 			earlier = append(earlier, bought...)
 		}
 	}
+
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return nil, err
 	}
+
 	for _, code := range slices.Sorted(maps.Keys(units)) {
 		if code != unit && units[code].MergedInto != unit {
 			continue
@@ -146,6 +155,7 @@ func (s *Service) otherPurchases(ctx context.Context, id, unit string, who proce
 			return nil, err
 		}
 	}
+
 	return earlier, nil
 }
 
@@ -161,6 +171,7 @@ func (s *Service) warnOfProviderCode(ctx context.Context, e *contracts.Entry) er
 	if err != nil || identity.SimilarFirm(owner.Name, p.Name) {
 		return err
 	}
+
 	known, err := s.loadDealtSupplier(ctx, owner.ID)
 	if procedure.AsError(err) != nil {
 		return nil
@@ -168,6 +179,7 @@ func (s *Service) warnOfProviderCode(ctx context.Context, e *contracts.Entry) er
 	if trust := known.Mandate.Trust(); err != nil || trust == bidding.Unproven || trust == bidding.Distrust {
 		return err
 	}
+
 	e.Warnings.Doubt(contracts.CodeProvider, "provider",
 		"%s 在供应商网页上是以另一个名称注册的：请对照%s的登记证书核对", p.Code, p.Name)
 	return nil
@@ -182,6 +194,7 @@ func (s *Service) checkContractInForce(ctx context.Context, h visibleContract, e
 	if s.Hooks[h.kase.Kind].SignedContract == nil || b.Termination() != nil || !dependsOnContract {
 		return nil
 	}
+
 	cancelled, err := s.isCancelledInCase(ctx, h)
 	annuls := e.Termination != nil && e.Termination.Ground == contracts.Annulled
 	switch {
@@ -192,6 +205,7 @@ func (s *Service) checkContractInForce(ctx context.Context, h visibleContract, e
 	case annuls && !cancelled:
 		return procedure.Invalidf(contracts.CodePurchase, "采购 %s 没有撤销这份合同：请选择其他解除事由。", b.Case)
 	}
+
 	return nil
 }
 

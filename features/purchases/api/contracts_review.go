@@ -24,6 +24,7 @@ func (s *Service) requireSecondPerson(ctx context.Context, b *contracts.Book, r 
 	if !r.Approved || !b.AwaitsReview(r.Seq) {
 		return nil
 	}
+
 	first, title := b.Entries[r.Seq-1], "增加年度预算"
 	if b.IsAgreement(r.Seq) {
 		title = "直接登记合同"
@@ -34,6 +35,7 @@ func (s *Service) requireSecondPerson(ctx context.Context, b *contracts.Book, r 
 	if first.WriteOff != nil {
 		title = first.What()
 	}
+
 	return s.Access.RequireTwoPeople(ctx, access.Step{Title: title, Case: b.Case, Unit: b.Unit},
 		record.Act{User: first.By.User, At: first.At})
 }
@@ -45,6 +47,7 @@ func (s *Service) describeCaseDemands(
 	if t.Channel == rules.Grant {
 		return "公益创投须经征集、评审和公示，这些不在本系统里。", nil
 	}
+
 	total, err := t.YearTotal(l, earlier)
 	if err != nil {
 		return "", err
@@ -53,12 +56,14 @@ func (s *Service) describeCaseDemands(
 	if warning := purchasing.ProhibitedWarning(t.Title, t.Item); warning != "" {
 		text = warning + "。" + text
 	}
+
 	if t.Channel != rules.BelowLimit {
 		return text + t.Channel.Label() + "的审批、评审和成交结果不在本系统里。", nil
 	}
 	if who, err = s.Cases.FilerIn(ctx, who.District, who.Actor); err != nil {
 		return "", err
 	}
+
 	pack, err := who.Load(contracts.PackID)
 	if describe := s.Hooks[purchasing.Small].DescribeTier; describe != nil && err == nil {
 		return text + "按小额采购" + describe(pack, t.Budget) + "。", nil
@@ -75,11 +80,13 @@ func (s *Service) recheckReview(ctx context.Context, h visibleContract, r contra
 	if b.Case != "" || !b.IsAgreement(r.Seq) || !b.AwaitsReview(r.Seq) {
 		return "", nil
 	}
+
 	who := procedure.Filer{Actor: procedure.Actor{Unit: b.Unit}, District: access.DistrictOf(b.Unit, h.units)}
 	limits, err := s.loadLimits(ctx, b.Unit, "")
 	if err != nil {
 		return "", err
 	}
+
 	others, err := s.otherPurchases(ctx, h.id, b.Unit, who)
 	if err != nil {
 		return "", err
@@ -90,22 +97,26 @@ func (s *Service) recheckReview(ctx context.Context, h visibleContract, r contra
 	if err != nil || !r.Approved || terms.Channel != rules.BelowLimit {
 		return demands, err
 	}
+
 	all, err := s.Contracts.Contracts(ctx)
 	if err != nil {
 		return "", err
 	}
+
 	others = slices.DeleteFunc(others, func(o rules.Bought) bool {
 		unapproved := func(c contracts.Summary) bool {
 			return c.Unit == b.Unit && c.Number == o.Number && !c.Void && ((c.Review && !c.Finished) || c.Rejected)
 		}
 		return o.Channel != rules.BelowLimit || slices.ContainsFunc(all, unapproved)
 	})
+
 	total, err := terms.YearTotal(limits, others)
 	if limit := limits.Thresholds.Limit * 100; err == nil && total >= limit {
 		return "", procedure.Errorf(procedure.Conflict, rules.CodePurchaseSplit,
 			"同一品目全年自行采购合计 %s 元，达到采购限额 %s 元，不能复核同意。请选择不同意，改按政府采购办理。",
 			rules.Yuan(total), rules.Yuan(limit))
 	}
+
 	return demands, err
 }
 
@@ -212,6 +223,7 @@ func (s *Service) contractsToReview(ctx context.Context, _ *rest.None) (*rest.Re
 	if err != nil {
 		return nil, err
 	}
+
 	list := []ContractRow{}
 	for _, row := range rows {
 		if !row.Review {
@@ -225,5 +237,6 @@ func (s *Service) contractsToReview(ctx context.Context, _ *rest.None) (*rest.Re
 			list = append(list, row)
 		}
 	}
+
 	return rest.Answer(list), nil
 }

@@ -50,6 +50,7 @@ func TestContractWithoutCaseIsPaidAfterItsReview(t *testing.T) {
 			w.Stock()
 			w.Hires("peer", "示例-同事", "XW-01", procedure.StreetOffice)
 			w.Hires("above", "示例-区办", "XW", procedure.GovernmentOffice)
+
 			switch c.head {
 			case "chief":
 				w.Hires(c.head, "示例-邵街", "XW-01", procedure.StreetHead)
@@ -57,6 +58,7 @@ func TestContractWithoutCaseIsPaidAfterItsReview(t *testing.T) {
 				w.Hires("chief", "示例-邵街", "XW-01", procedure.StreetHead)
 				w.Exec("UPDATE posts SET user_id = 'street' WHERE id = 'p-chief'")
 			}
+
 			purchasestest.Hook(w, purchasing.Small, func(h *purchasing.Hooks) {
 				h.DescribeTier = catalog.PurchaseHooks(nil)[purchasing.Small].DescribeTier
 			})
@@ -64,17 +66,20 @@ func TestContractWithoutCaseIsPaidAfterItsReview(t *testing.T) {
 			require.Contains(t, v.Lines[0].Demands, "290,000.00 元，按小额采购属于第三档")
 			require.Contains(t, v.Lines[0].Demands, "3 家报价，街道负责人审批，会议集体研究，公示")
 			require.False(t, v.Lines[0].Review)
+
 			told := procedure.GovernmentOffice
 			if c.head == "chief" {
 				told = procedure.StreetHead
 			}
 			require.Equal(t, told, listDutiesUnder(w, v.ID)[0].Holders[0].Role)
 			require.Equal(t, 200, write("street", purchasestest.AcceptedAll).Code)
+
 			servertest.RefusedWith(t, write("street", payAll), 409, contracts.CodeSecond)
 			require.Equal(t, 4, write("street", confirm).Code/100)
 			require.Equal(t, 4, write(c.refused, confirm).Code/100)
 			require.True(t, servertest.Read[purchaseapi.ContractView](t,
 				w.As(c.reviewer).Do(http.MethodGet, "/contracts/"+v.ID, nil)).Lines[1].Review)
+
 			waiting := func(login string) []purchaseapi.ContractRow {
 				return servertest.Read[[]purchaseapi.ContractRow](t,
 					w.As(login).Do(http.MethodGet, "/contracts/reviews", nil))
@@ -97,12 +102,14 @@ func TestRejectedContractIsRegisteredAgain(t *testing.T) {
 	w.Hires("chief", "示例-邵街", "XW-01", procedure.StreetHead)
 	_, write := directContract(t, w)
 	require.Equal(t, 200, write("street", purchasestest.AcceptedAll).Code)
+
 	row := func() purchaseapi.ContractRow {
 		return servertest.Read[struct{ Items []purchaseapi.ContractRow }](t,
 			w.As("street").Do(http.MethodGet, "/contracts", nil)).Items[0]
 	}
 	require.False(t, row().Rejected)
 	require.NotZero(t, row().PayBy)
+
 	refused := servertest.Read[purchaseapi.ContractView](t,
 		write("chief", `{"review":{"seq":1,"approved":false,"why":"没有上会"}}`))
 	require.True(t, refused.Rejected && refused.Stages[0].Refused && row().Rejected)
@@ -110,6 +117,7 @@ func TestRejectedContractIsRegisteredAgain(t *testing.T) {
 	require.NotContains(t, fmt.Sprint(refused.Dues), "支付")
 	require.Contains(t, servertest.RefusedWith(t, write("street", payAll), 409, contracts.CodeSecond).Detail, "作废登记")
 	require.Equal(t, 200, write("street", `{"void":{"why":"复核没有通过"}}`).Code)
+
 	v, _ := directContract(t, w)
 	require.True(t, v.Lines[0].Pending)
 }
@@ -123,6 +131,7 @@ func TestSupplementWithoutCaseIsReviewedAndHeldToTheLimit(t *testing.T) {
 		w.Hires("peer", "示例-同事", "XW-01", procedure.StreetOffice)
 		v, write := directContract(t, w)
 		require.Equal(t, 200, write("chief", confirm).Code)
+
 		supplement := func(fen int) string {
 			return fmt.Sprintf(`{"supplement":{"number":"B-1","signed":"2026-09-20","why":"人数增加","milestone":{"name":"追加","due":"2026-09-20","items":[{"name":"助餐","fen":%d}]}}}`,
 				fen)
@@ -132,16 +141,19 @@ func TestSupplementWithoutCaseIsReviewedAndHeldToTheLimit(t *testing.T) {
 		require.True(t, added.Pending)
 		require.Equal(t, 200,
 			write("street", strings.Replace(purchasestest.AcceptedAll, `"milestone":1`, `"milestone":2`, 1)).Code)
+
 		const pay = `{"payment":{"milestone":2,"fen":10000,"day":"2026-09-21","voucher":"P2"}}`
 		servertest.RefusedWith(t, write("street", pay), 409, contracts.CodeSecond)
 		review := fmt.Sprintf(`{"review":{"seq":%d,"approved":%t,"why":"对照了纸质材料"}}`, added.Seq, approved)
 		require.Equal(t, 403, write("peer", review).Code)
 		require.Equal(t, "复核合同", servertest.Read[purchaseapi.ContractView](t, write("chief", review)).Lines[0].What)
+
 		if approved {
 			require.Equal(t, 200, write("street", pay).Code)
 			continue
 		}
 		servertest.RefusedWith(t, write("street", pay), 409, contracts.CodeSecond)
+
 		undo := func(seq int) *httptest.ResponseRecorder {
 			return write("street", fmt.Sprintf(`{"undo":{"seq":%d,"why":"复核没有通过"}}`, seq))
 		}
@@ -168,6 +180,7 @@ func TestProviderIsComparedWithEarlierContracts(t *testing.T) {
 	t.Parallel()
 	w, _ := purchasestest.Registered(t)
 	known := purchasestest.AContract("").Provider
+
 	register := func(number, name, code, why string) *httptest.ResponseRecorder {
 		return w.As("street").Do(http.MethodPost, "/contracts", purchasestest.ContractBody(t, map[string]any{
 			"number":   number,
@@ -175,9 +188,11 @@ func TestProviderIsComparedWithEarlierContracts(t *testing.T) {
 			"renamed":  why,
 		}))
 	}
+
 	line := func(number, name, code, why string) purchaseapi.ContractLine {
 		return servertest.Read[purchaseapi.ContractView](t, register(number, name, code, why)).Lines[0]
 	}
+
 	explained := line("HT-2", "示例-甲", known.Code, "八月已经更名")
 	require.Contains(t, explained.Text, "八月已经更名")
 	require.Empty(t, explained.Warnings)

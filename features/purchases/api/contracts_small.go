@@ -17,6 +17,7 @@ func (s *Service) checkAgainstSmallPurchases(ctx context.Context, h visibleContr
 		return procedure.Errorf(procedure.Conflict, contracts.CodePurchase,
 			"小额采购的合同不能超过批准的金额。追加的部分请另办一件「小额采购」，同一品目合并计算。")
 	}
+
 	caseWithVoucher := s.Hooks[purchasing.Small].CaseWithVoucher
 	if caseWithVoucher == nil || e.Payment == nil {
 		return nil
@@ -26,6 +27,7 @@ func (s *Service) checkAgainstSmallPurchases(ctx context.Context, h visibleContr
 	if err != nil {
 		return err
 	}
+
 	if paidIn != "" {
 		e.Warnings = append(e.Warnings,
 			purchasing.DoubtInvoice(contracts.CodeTwice, e.Payment.Invoice, "办件 "+paidIn)...)
@@ -34,6 +36,7 @@ func (s *Service) checkAgainstSmallPurchases(ctx context.Context, h visibleContr
 	if err != nil || number == "" {
 		return err
 	}
+
 	return procedure.Errorf(procedure.Conflict, contracts.CodeTwice,
 		"凭证 %.60s 已经登记在办件 %s 里，不能重复登记。一张凭证确有几笔的，在凭证号后写明第几笔。",
 		e.Payment.Voucher, number)

@@ -28,10 +28,13 @@ func TestContractFromPage(t *testing.T) {
 	write := func(login, body string) *httptest.ResponseRecorder {
 		return world.As(login).Do(http.MethodPost, "/contracts/"+id+"/entries", body)
 	}
-	servertest.RefusedWith(t, world.As("street").Do(http.MethodPost, "/contracts", purchasestest.ContractBody(t, nil)), 409,
-		contracts.CodeNumber)
-	servertest.RefusedWith(t, world.As("director").Do(http.MethodPost, "/contracts", purchasestest.ContractBody(t, nil)),
-		403, "contract.forbidden")
+	servertest.RefusedWith(t, world.As("street").Do(http.MethodPost, "/contracts", purchasestest.ContractBody(t, nil)),
+		409, contracts.CodeNumber)
+	servertest.RefusedWith(t,
+		world.As("director").Do(http.MethodPost, "/contracts", purchasestest.ContractBody(t, nil)),
+		403,
+		"contract.forbidden",
+	)
 	servertest.RefusedWith(t,
 		world.As("street2").Do(http.MethodPost, "/contracts",
 			purchasestest.ContractBody(t, map[string]any{"communities": []string{"XW-01"}})),
@@ -39,8 +42,11 @@ func TestContractFromPage(t *testing.T) {
 		contracts.CodeTerms,
 	)
 	require.Contains(t,
-		servertest.RefusedWith(t, world.As("street2").Do(http.MethodPost, "/contracts", purchasestest.ContractBody(t, nil)),
-			422, contracts.CodeTerms).Detail,
+		servertest.RefusedWith(t,
+			world.As("street2").Do(http.MethodPost, "/contracts", purchasestest.ContractBody(t, nil)),
+			422,
+			contracts.CodeTerms,
+		).Detail,
 		"槐荫社区不属于",
 	)
 	long := map[string]any{
@@ -260,6 +266,7 @@ func TestContractsOfAMergedStreetCount(t *testing.T) {
 				"communities": []string{community},
 			}))
 		}
+
 		for _, u := range []record.Unit{
 			{Code: "XW-09", Name: "东城街道", Level: procedure.Street, Parent: "XW", Path: "/YT/XW/XW-09/", District: "XW"},
 			{
@@ -273,12 +280,14 @@ func TestContractsOfAMergedStreetCount(t *testing.T) {
 		} {
 			require.NoError(t, w.Store.AddUnit(t.Context(), u))
 		}
+
 		w.Hires("east", "示例-东一", "XW-09", procedure.StreetOffice)
 		require.NotEmpty(t, servertest.Read[purchaseapi.ContractView](t, register("east", "HT-1", "0901")).ID)
 		if !merge {
 			require.NotEmpty(t, servertest.Read[purchaseapi.ContractView](t, register("street", "HT-2", "0101")).ID)
 			continue
 		}
+
 		_, err := w.Store.Reorganise(t.Context(), record.Reorganisation{Unit: "XW-09", To: "XW-01", Merge: true})
 		require.NoError(t, err)
 		w.App.Access.InvalidateCache()
@@ -296,6 +305,7 @@ func TestContractUnderAnothersCode(t *testing.T) {
 	const code = "91350100M000100Y43"
 	require.NoError(t,
 		accounts.AddSupplier(ctx, bidding.Supplier{ID: "other", Code: code, Name: "示例-邻里家政", At: w.Now}, "hash"))
+
 	doubted := func(number, name string) bool {
 		body := purchasestest.ContractBody(t, map[string]any{
 			"number":   number,
@@ -307,6 +317,7 @@ func TestContractUnderAnothersCode(t *testing.T) {
 	}
 	require.False(t, doubted("HT-1", "示例-暖阳服务"), "anybody can open an account")
 	require.NoError(t, accounts.AddMandate(ctx, bidding.Mandate{ID: "m", Supplier: "other", At: w.Now}))
+
 	m := purchasestest.Invites(w)
 	m.Tender.Rounds[0].From = w.Now.Add(time.Second)
 	require.False(t, doubted("HT-4", "示例-暖阳服务"), "a warning would name a supplier that may be bidding")
@@ -314,6 +325,7 @@ func TestContractUnderAnothersCode(t *testing.T) {
 	require.NoError(t, accounts.AddLetter(ctx, letter, func(at time.Time) time.Time { return at }))
 	require.True(t, doubted("HT-5", "示例-暖阳服务"))
 	require.False(t, doubted("HT-2", "示例-邻里家政"))
+
 	_, err := accounts.JudgeMandate(ctx, "other", "m", bidding.Verdict{Why: "冒用", At: w.Now})
 	require.NoError(t, err)
 	require.False(t, doubted("HT-3", "示例-暖阳服务"))
@@ -327,6 +339,7 @@ func TestGrantFromPage(t *testing.T) {
 	v := servertest.Read[purchaseapi.ContractView](t, w.As("street").Do(http.MethodPost, "/contracts",
 		purchasestest.ContractBody(t, map[string]any{"channel": "grant"})))
 	require.True(t, v.Settles)
+
 	purchasestest.Confirm(w, v.ID)
 	write := func(body string) *httptest.ResponseRecorder {
 		return w.As("street").Do(http.MethodPost, "/contracts/"+v.ID+"/entries", body)
@@ -334,11 +347,13 @@ func TestGrantFromPage(t *testing.T) {
 	servertest.RefusedWith(t, write(`{"return":{"fen":1,"day":"2026-09-20","voucher":"T1"}}`), 409, contracts.CodeEntry)
 	require.Equal(t, 200, write(purchasestest.AcceptedAll).Code)
 	require.Equal(t, 200, write(`{"payment":{"milestone":1,"fen":1000000,"day":"2026-09-20","voucher":"P1"}}`).Code)
+
 	v = servertest.Read[purchaseapi.ContractView](t,
 		write(`{"settlement":{"spent":900000,"day":"2026-09-20","text":"核减餐费"}}`))
 	require.False(t, v.Settles)
 	require.Equal(t, int64(100_000), v.Back)
 	require.Contains(t, v.Dues, contracts.Due{Day: "2026-10-20", What: "收回结余 1,000.00 元"}, "thirty days")
+
 	v = servertest.Read[purchaseapi.ContractView](t,
 		write(`{"return":{"fen":100000,"day":"2026-09-21","voucher":"T1"}}`))
 	require.Zero(t, v.Back)

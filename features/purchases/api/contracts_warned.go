@@ -15,6 +15,7 @@ func (s *Service) examinePayment(ctx context.Context, h visibleContract, e *cont
 	if e.Payment == nil {
 		return nil
 	}
+
 	var approvers []procedure.Actor
 	if h.kase.Number != "" {
 		if approvers, err = s.Cases.MoneyApprovers(ctx, h.kase.Number); err != nil {
@@ -27,6 +28,7 @@ func (s *Service) examinePayment(ctx context.Context, h visibleContract, e *cont
 	if len(approvers) > 0 && !money.HasOtherThan(approvers, h.payer) {
 		e.Warnings.Doubt(money.CodeOwnApproval, "", "批准的和付款的是同一个人")
 	}
+
 	reviewers, err := s.findReviewersOf(ctx, h.book, h.payer)
 	e.Told = slices.DeleteFunc(reviewers, func(r procedure.Holder) bool { return r.Role == procedure.StreetOffice })
 	return err

@@ -89,16 +89,19 @@ func (s *Service) loadLimits(ctx context.Context, unit, number string) (contract
 	if err != nil {
 		return contracts.Limits{}, err
 	}
+
 	buyer, err := s.Cases.FilerIn(ctx, access.DistrictOf(unit, units), procedure.Actor{Unit: unit})
 	if err != nil {
 		return contracts.Limits{}, err
 	}
+
 	var filed procedure.Filing
 	if number != "" {
 		if filed, err = s.Cases.Filed(ctx, number); err != nil {
 			return contracts.Limits{}, err
 		}
 	}
+
 	return contracts.LoadLimits(filed.WithFallback(buyer))
 }
 
@@ -167,11 +170,13 @@ func (s *Service) attemptRegistration(
 	if err != nil {
 		return nil, err
 	}
+
 	terms := in.Body
 	by, may := access.Buyer(access.From(ctx), s.streetOfTerms(ctx, terms, units))
 	if !may {
 		return nil, errNotBuying
 	}
+
 	terms.Unit, terms.Provider = by.Unit, terms.Provider.Normalized()
 	for i := range terms.Milestones {
 		terms.Milestones[i].SetOff = 0
@@ -179,6 +184,7 @@ func (s *Service) attemptRegistration(
 	if units[by.Unit].Disabled && terms.Case == "" { // a case that runs on after a merger still needs its contract
 		return nil, procedure.Invalidf(contracts.CodeTerms, "%s已经停用，不能再登记合同。", units[by.Unit].Name)
 	}
+
 	for i, code := range terms.Communities {
 		u := units[code]
 		if u.Level != procedure.Community || u.District != access.DistrictOf(by.Unit, units) ||
@@ -190,6 +196,7 @@ func (s *Service) attemptRegistration(
 				"%s不属于%s：请只选择本街道的社区，其他社区由它所在的街道登记。", units[code].Name, units[by.Unit].Name)
 		}
 	}
+
 	if terms.Provider.Code == "" { // only the signing may leave it out
 		return nil, procedure.Invalidf(contracts.CodeTerms, "请对照登记证书，填写承接单位的统一社会信用代码。")
 	}
@@ -198,6 +205,7 @@ func (s *Service) attemptRegistration(
 	if err := s.openBook(ctx, id, by, contracts.Entry{Agreed: &terms, Pending: terms.Case == ""}); err != nil {
 		return nil, err
 	}
+
 	if kase, err := s.Access.VisibleCase(ctx, terms.Case); err == nil && kase.Kind == purchasing.Small {
 		s.closeSettledTask(ctx, kase) // the book may have another day for a payment than the task
 	}
@@ -215,12 +223,14 @@ func (s *Service) openBook(ctx context.Context, id string, by procedure.Actor, e
 	if err := purchasing.ClaimPurchases(ctx, terms.Unit); err != nil {
 		return err
 	}
+
 	replaced := ""
 	if terms.Case != "" && !entry.FromSigning {
 		if replaced, err = s.findBookAwaitingCode(ctx, terms.Case); err != nil {
 			return err
 		}
 	}
+
 	if terms.Case != "" {
 		err = s.checkTermsAgainstCase(ctx, id, replaced, &entry)
 	} else {
@@ -229,17 +239,20 @@ func (s *Service) openBook(ctx context.Context, id string, by procedure.Actor, e
 			District: access.DistrictOf(by.Unit, access.From(ctx).Units()),
 		}, limits)
 	}
+
 	if err != nil {
 		return err
 	}
 	if err := s.warnOfProviderCode(ctx, &entry); err != nil {
 		return err
 	}
+
 	doubts, err := terms.ProviderDoubts(ctx, s.Contracts)
 	if err != nil {
 		return err
 	}
 	entry.Warnings = append(entry.Warnings, doubts...)
+
 	terms.Bonds = slices.Clone(terms.Bonds)
 	for i := range terms.Bonds {
 		if terms.Bonds[i].Kind != contracts.BidBond {
@@ -249,6 +262,7 @@ func (s *Service) openBook(ctx context.Context, id string, by procedure.Actor, e
 			return err
 		}
 	}
+
 	if replaced != "" {
 		if _, _, err := new(contracts.Book).Add(entry, limits, calendar.DateOf(s.Clock.Now())); err != nil {
 			return err
@@ -264,6 +278,7 @@ func (s *Service) openBook(ctx context.Context, id string, by procedure.Actor, e
 			return err
 		}
 	}
+
 	if entry.Kept, err = s.findKeptDays(ctx, *terms); err != nil {
 		return err
 	}
@@ -502,15 +517,18 @@ func (s *Service) readSchedule(ctx context.Context, in *scheduleInput) (*rest.Re
 	if err != nil {
 		return nil, err
 	}
+
 	who := access.From(ctx)
 	answers, err := table.WithRemembered(ctx, s.TableAnswers, who.Active.Unit, upload.Answers)
 	if err != nil {
 		return nil, err
 	}
+
 	schedule, err := contracts.ReadSchedule(ctx, upload.Name, upload.Content, answers)
 	if err != nil {
 		return nil, err
 	}
+
 	if schedule.BadRows == 0 && table.CountUnanswered(schedule.Questions) == 0 {
 		err := s.TableAnswers.SaveTableAnswers(ctx, who.Active.Unit, schedule.Remembered(), who.Actor().Title(),
 			s.Clock.Now())
@@ -518,6 +536,7 @@ func (s *Service) readSchedule(ctx context.Context, in *scheduleInput) (*rest.Re
 			return nil, err
 		}
 	}
+
 	err = schedule.OfferCorrections()
 	return rest.Answer(schedule), err
 }

@@ -21,6 +21,7 @@ func (s *Service) exportContracts(ctx context.Context, in *contractsExportInput)
 	if err != nil {
 		return nil, err
 	}
+
 	register := table.Sheet{
 		Name:  "合同台账",
 		Texts: []float64{18, 30, 24, 30, 12, 12, 14, 14, 14, 14, 12, 10},
@@ -29,6 +30,7 @@ func (s *Service) exportContracts(ctx context.Context, in *contractsExportInput)
 			"已验收待付（元）", "已支付（元）", "最近付款期限", "状态", "曾经逾期",
 		},
 	}
+
 	for _, c := range rows {
 		state := "履行中"
 		switch {
@@ -41,10 +43,12 @@ func (s *Service) exportContracts(ctx context.Context, in *contractsExportInput)
 		case c.Late:
 			state = "有事项逾期"
 		}
+
 		wasLate := ""
 		if c.WasLate || c.Late {
 			wasLate = "是"
 		}
+
 		register.Rows = append(register.Rows, []any{
 			c.Number,
 			c.Title,
@@ -60,12 +64,14 @@ func (s *Service) exportContracts(ctx context.Context, in *contractsExportInput)
 			wasLate,
 		})
 	}
+
 	title := "政府购买服务合同 " + calendar.DateOf(s.Clock.Now()).String()
 	content, err := table.Workbook(title, []table.Sheet{register},
 		in.DateColumns("签订日期", "合同止日", "最近付款期限")...)
 	if err != nil {
 		return nil, err
 	}
+
 	return rest.File(title+".xlsx", rest.XLSX, content), nil
 }
 
@@ -80,6 +86,7 @@ func (s *Service) exportContract(ctx context.Context, in *contractExportInput) (
 	if err != nil {
 		return nil, err
 	}
+
 	view := s.contractView(h, contracts.Limits{}) // what is due is not in the workbook
 	stages := table.Sheet{
 		Name:  "节点",
@@ -89,6 +96,7 @@ func (s *Service) exportContract(ctx context.Context, in *contractExportInput) (
 			"认定价款（元）",
 		},
 	}
+
 	for _, stage := range view.Stages {
 		if stage.Reversed {
 			continue
@@ -108,16 +116,19 @@ func (s *Service) exportContract(ctx context.Context, in *contractExportInput) (
 			})
 		}
 	}
+
 	lines := table.Sheet{
 		Name:  "经过",
 		Texts: []float64{7, 17, 14, 16, 90},
 		Heads: []any{"序号", "登记时间", "事项", "登记人", "内容"},
 	}
+
 	ledger := table.Sheet{
 		Name:  "账簿",
 		Texts: []float64{7, 14, 18, 18, 14},
 		Heads: []any{"序号", "事项", "转出", "转入", "金额（元）"},
 	}
+
 	for _, line := range slices.Backward(view.Lines) {
 		if line.Reversed {
 			line.What += "（已冲销）"
@@ -133,6 +144,7 @@ func (s *Service) exportContract(ctx context.Context, in *contractExportInput) (
 			ledger.Rows = append(ledger.Rows, []any{m.Seq, line.What, m.From.Title(), m.To.Title(), table.Yuan(m.Fen)})
 		}
 	}
+
 	sheets := []table.Sheet{stages, lines, ledger}
 	if members := view.Terms.Provider.Members; len(members) > 0 {
 		firms := table.Sheet{
@@ -152,6 +164,7 @@ func (s *Service) exportContract(ctx context.Context, in *contractExportInput) (
 		}
 		sheets = append(sheets, firms)
 	}
+
 	content, err := table.Workbook("合同 "+view.Terms.Number, sheets, in.DateColumns("完成日期", "登记时间")...)
 	if err != nil {
 		return nil, err

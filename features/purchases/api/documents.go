@@ -49,16 +49,19 @@ func (s *Service) draftDocument(
 	if !slices.ContainsFunc(s.documentSource().Kinds(), func(k document.Kind) bool { return k.Key == in.Body.Kind }) {
 		return nil, procedure.Errorf(procedure.NotFound, "document.kind", "这种文书没有草稿。")
 	}
+
 	form, err := s.completeDraft(ctx, in.Number, in.Body.Stage, in.Body.Form)
 	if err != nil {
 		return nil, err
 	}
+
 	ctx = papers.WithUnsent(ctx, purchasing.Unsent{
 		Stage:   in.Body.Stage,
 		Form:    form,
 		Answer:  in.Body.Answer,
 		Opinion: in.Body.Opinion,
 	})
+
 	file, err := s.Cases.FillDocuments(ctx, in.Body.Kind, cases.DocumentChoice{
 		Cases:   []string{in.Number},
 		Current: true,
@@ -66,5 +69,6 @@ func (s *Service) draftDocument(
 	if err != nil {
 		return nil, err
 	}
+
 	return rest.Answer(DraftedDocument{Title: file.Title, HTML: file.HTML(), Word: file.Word()}), nil
 }

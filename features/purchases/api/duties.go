@@ -52,6 +52,7 @@ func (s *Service) listRegistrationDuties(ctx context.Context, f awaited.DutyFilt
 	if err != nil || len(recent) == 0 {
 		return nil, err
 	}
+
 	unfinished, err := s.Contracts.UnfinishedContracts(ctx, "")
 	if err != nil {
 		return nil, err
@@ -60,15 +61,18 @@ func (s *Service) listRegistrationDuties(ctx context.Context, f awaited.DutyFilt
 	for _, k := range unfinished {
 		hasBook[k.Case] = hasBook[k.Case] || k.IsInForceFor(k.Case)
 	}
+
 	numbers := slicex.Map(recent, func(c record.Case) string { return c.Number })
 	placements, err := s.Placements.PlacementsByCase(ctx, numbers)
 	if err != nil {
 		return nil, err
 	}
+
 	hasLetters, err := s.Bidding.Store.HaveLetters(ctx, numbers)
 	if err != nil {
 		return nil, err
 	}
+
 	return awaited.CollectDuties(recent, func(c record.Case) ([]awaited.Duty, error) {
 		notices, noticesErr := s.listPlacementDuties(ctx, c, placements[c.Number])
 		letters, lettersErr := s.listLetterDuties(ctx, c, hasLetters[c.Number])
@@ -106,11 +110,13 @@ func (s *Service) listPlacementDuties(
 	if err != nil || len(required) == 0 {
 		return nil, err
 	}
+
 	placed := placement.Current(records)
 	lacking := slicex.Filter(required, func(n record.Notice) bool { return placed[n.ID].Day.IsZero() })
 	if len(lacking) == 0 {
 		return nil, nil
 	}
+
 	d, err := s.newBuyerDuty(ctx, c, "placements", "登记公告的发布情况")
 	d.Page += "?tab=notices"
 	d.Note = fmt.Sprintf("%d 份公告还没有登记", len(lacking))
@@ -141,10 +147,12 @@ func (s *Service) listLetterDuties(
 	if !hasLetters || s.Hooks[c.Kind].Registration == nil || !c.State.Open() {
 		return nil, nil
 	}
+
 	letters, err := s.Bidding.Store.Letters(ctx, c.Number)
 	if err != nil {
 		return nil, err
 	}
+
 	for _, l := range letters {
 		filing, err := s.Reader.Command(ctx, l.Key())
 		if err != nil && !procedure.IsNotFound(err) {
@@ -162,6 +170,7 @@ func (s *Service) listLetterDuties(
 		d.Pressing = true
 		duties = append(duties, d)
 	}
+
 	return duties, nil
 }
 
@@ -177,6 +186,7 @@ func (s *Service) listUnregisteredContract(ctx context.Context, c record.Case, h
 	if hasBook || !c.State.Open() || s.Hooks[c.Kind].SignedContract == nil {
 		return nil, nil
 	}
+
 	signed, err := s.loadSignedContract(ctx, c)
 	if err != nil || signed == nil {
 		return nil, err
@@ -188,6 +198,7 @@ func (s *Service) listUnregisteredContract(ctx context.Context, c record.Case, h
 	if err := s.Cases.Lists.FillExpected(ctx, desk.Tasks); err != nil {
 		return nil, err
 	}
+
 	// A case whose book is finished has a task, and the later tasks of any other lead to the registration.
 	if slices.ContainsFunc(desk.Tasks, func(t record.Task) bool { return t.Unfinished() && !t.Optional }) {
 		return nil, nil
@@ -195,6 +206,7 @@ func (s *Service) listUnregisteredContract(ctx context.Context, c record.Case, h
 	if id, err := s.findContractID(ctx, c.Number); err != nil || id != "" {
 		return nil, err
 	}
+
 	d, err := s.newBuyerDuty(ctx, c, "contract", "登记合同")
 	d.Page = "/contracts/new?case=" + url.QueryEscape(c.Number)
 	d.Since = signed.Signed.Start()
@@ -208,14 +220,17 @@ func (s *Service) listResetDuties(ctx context.Context, f awaited.DutyFilter) ([]
 	if err != nil {
 		return nil, err
 	}
+
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return nil, err
 	}
+
 	return awaited.CollectDuties(all, func(r bidding.Recovery) ([]awaited.Duty, error) {
 		if r.By.User == "" || r.State(s.Clock.Engine()) != bidding.Requested || !f.Includes(r.By.Unit) {
 			return nil, nil
 		}
+
 		_, known, err := s.resetSubject(ctx, r)
 		if err != nil {
 			return nil, err
@@ -225,9 +240,11 @@ func (s *Service) listResetDuties(ctx context.Context, f awaited.DutyFilter) ([]
 		if err != nil {
 			return nil, err
 		}
+
 		if len(deciders) == 0 {
 			deciders = []procedure.Holder{{Unit: district, Role: procedure.Operator}}
 		}
+
 		return []awaited.Duty{{
 			Key:       "reset/" + r.ID,
 			Title:     "复核",

@@ -34,6 +34,7 @@ func (s *Service) loadRunningContracts(
 	if err != nil {
 		return nil, err
 	}
+
 	for _, summary := range slicex.Filter(unfinished, func(c contracts.Summary) bool { return f.Includes(c.Unit) }) {
 		book, err := s.loadCachedBook(ctx, summary)
 		if procedure.AsError(err) != nil {
@@ -45,17 +46,20 @@ func (s *Service) loadRunningContracts(
 			failure = cmp.Or(failure, err)
 			continue
 		}
+
 		desk, err := s.Reader.CaseDesk(ctx, access.Everything, book.Case)
 		if err != nil && !procedure.IsNotFound(err) {
 			failure = cmp.Or(failure, err)
 			continue
 		}
+
 		c := runningContract{id: summary.ID, book: book, kase: desk.Case}
 		if !summary.Annulled { // the tasks are about the contract that replaces it
 			c.tasks = slicex.Filter(desk.Tasks, record.Task.Unfinished)
 		}
 		list = append(list, c)
 	}
+
 	return list, failure
 }
 
@@ -86,6 +90,7 @@ func (s *Service) listContractDuties(
 		failure = cmp.Or(failure, err) // one contract must not hide the payments under the others
 		duties = append(duties, found...)
 	}
+
 	return duties, failure
 }
 
@@ -95,6 +100,7 @@ func (s *Service) listDutiesUnder(ctx context.Context, c runningContract, remind
 	if err != nil {
 		return nil, err
 	}
+
 	if isCancelled || c.book.Rejected() {
 		d := c.newDuty("void", "作废登记", c.book.Entries[len(c.book.Entries)-1])
 		d.Note = "复核没有通过，不能支付"
@@ -103,6 +109,7 @@ func (s *Service) listDutiesUnder(ctx context.Context, c runningContract, remind
 		}
 		return []awaited.Duty{d}, nil
 	}
+
 	duties, err := s.listReviewDuties(ctx, c)
 	if err != nil {
 		return nil, err
@@ -111,6 +118,7 @@ func (s *Service) listDutiesUnder(ctx context.Context, c runningContract, remind
 	if err != nil {
 		return nil, err
 	}
+
 	for _, o := range obligations {
 		remindOn := o.Day.AddDays(-reminderDays)
 		isForLater := o.Kind == contracts.ToAccept || o.Kind == contracts.ToRefund
@@ -125,6 +133,7 @@ func (s *Service) listDutiesUnder(ctx context.Context, c runningContract, remind
 		d.Announced = d.Announced || isForLater // by that reminder
 		duties = append(duties, d)
 	}
+
 	return duties, nil
 }
 
@@ -165,9 +174,11 @@ func (s *Service) newObligationDuty(
 	case contracts.ToAccept:
 		d.Title = "验收“" + o.Milestone + "”"
 	}
+
 	if o.Fen > 0 {
 		d.Payment = &awaited.Payment{Fen: o.Fen}
 	}
+
 	if o.Kind == contracts.ToPay || o.Kind == contracts.ToRefund {
 		d.Payment = &awaited.Payment{Fen: o.Fen, Payee: c.book.Provider.Label()}
 		d.Pressing = c.book.Channel != rules.Grant // the law sets no day for a grant
@@ -179,15 +190,18 @@ func (s *Service) newObligationDuty(
 			d.Holders = []procedure.Holder{*cashier}
 		}
 	}
+
 	asking := s.listTasksAskingFor(c, o)
 	// that task is reported
 	d.Unreported = slices.ContainsFunc(asking, func(t record.Task) bool { return remindsOf(t, o) })
 	d.Announced = slices.ContainsFunc(asking, func(t record.Task) bool { return t.Holder.IsSame(d.Holders[0]) })
+
 	includesIt := func(t record.Task) bool {
 		asksForIt := !s.settlesAll(t) && slices.ContainsFunc(asking, func(a record.Task) bool { return a.ID == t.ID })
 		isUndated := t.CanPay() && t.Day == "" && !t.Paused
 		return (asksForIt || isUndated) && t.Holder.IsSame(d.Holders[0])
 	}
+
 	d.Task = slicex.First(c.tasks, includesIt).ID
 	return d, nil
 }
@@ -199,6 +213,7 @@ func (s *Service) listReviewDuties(ctx context.Context, c runningContract) (duti
 		if !c.book.AwaitsReview(e.Seq) {
 			continue
 		}
+
 		d := c.newDuty("review", "复核"+describeReviewed(c.book, e), e)
 		d.Note = c.book.Provider.Label() + " · 合同金额 " + rules.Yuan(c.book.Total()) + " 元"
 		d.Except = []string{e.By.User}
@@ -207,11 +222,13 @@ func (s *Service) listReviewDuties(ctx context.Context, c runningContract) (duti
 		if d.Holders, err = s.listReviewers(ctx, c.book, e.Seq); err != nil {
 			return nil, err
 		}
+
 		for _, o := range c.book.Obligations() {
 			if o.Review == e.Seq && (d.Day.IsZero() || o.Day.Before(d.Day)) {
 				d.Day = o.Day
 			}
 		}
+
 		d.HasDeadline = !d.Day.IsZero()
 		if kept := c.book.DayKeptAgainst(e.Seq); !d.HasDeadline && !kept.Before(calendar.DateOf(e.At)) {
 			d.Day = kept

@@ -28,6 +28,7 @@ func (s *Service) listUnaskedObligations(ctx context.Context, c runningContract)
 			return nil, err
 		}
 	}
+
 	stages := s.Hooks[c.kase.Kind].AcceptanceStages
 	willAsk := len(stages) > 0 && c.kase.State.Open() // for the acceptance, when the milestone has ended
 	isAccepting := slices.ContainsFunc(c.tasks, func(t record.Task) bool { return slices.Contains(stages, t.Stage) })
@@ -39,6 +40,7 @@ func (s *Service) listUnaskedObligations(ctx context.Context, c runningContract)
 		isAboutToEnd := func(w record.Wait) bool { return w.Outside && w.Until != nil && !w.Until.After(s.Clock.Now()) }
 		isAccepting = slices.ContainsFunc(waits, isAboutToEnd)
 	}
+
 	return slices.DeleteFunc(all, func(o contracts.Obligation) bool {
 		if o.Kind == contracts.ToAccept {
 			return isAccepting || (willAsk && s.Clock.Now().Before(o.Day.End()))
@@ -92,20 +94,24 @@ func (s *Service) listMoneyAskedBy(t record.Task, all []contracts.Obligation) []
 	if s.settlesAll(t) {
 		return money
 	}
+
 	if s.Hooks[t.Kind].PaysAcceptedWorkOnly {
 		money = slices.DeleteFunc(money, func(o contracts.Obligation) bool {
 			return o.Advance || o.Kind == contracts.ToRecover
 		})
 	}
+
 	if !t.CanPay() || (t.Day == "" && !t.Paused) || len(money) == 0 {
 		return nil
 	}
+
 	dueOn := func(day string) []contracts.Obligation {
 		return slicex.Filter(money, func(o contracts.Obligation) bool { return o.Day.String() == day })
 	}
 	if own := dueOn(t.AsOwed().Day); len(own) > 0 {
 		return own
 	}
+
 	unreversed := slicex.Filter(money, func(o contracts.Obligation) bool { return o.Cause.Undo == nil })
 	if len(unreversed) > 0 {
 		money = unreversed
@@ -120,27 +126,32 @@ func (s *Service) findTaskPayment(ctx context.Context, t record.Task) (_ *awaite
 	if !t.CanPay() && !s.settlesAll(t) {
 		return nil, false, nil
 	}
+
 	running, err := s.loadRunningContracts(ctx, t.Case, awaited.DutyFilter{})
 	// an annulled contract has none
 	running = slices.DeleteFunc(running, func(c runningContract) bool { return len(c.tasks) == 0 })
 	if err != nil || len(running) == 0 {
 		return nil, false, err
 	}
+
 	b := running[0].book
 	units, err := s.Access.Units(ctx)
 	if err != nil || !s.canSeeAnyUnit(ctx, append([]string{b.Unit}, b.Communities...), units) {
 		return nil, true, err
 	}
+
 	asked := s.listMoneyAskedBy(t, b.Obligations())
 	if len(asked) == 0 {
 		return nil, true, nil
 	}
+
 	var payment awaited.Payment
 	for _, o := range asked {
 		if o.Kind == asked[0].Kind {
 			payment.Fen += o.Fen
 		}
 	}
+
 	if asked[0].Kind == contracts.ToPay {
 		payment.Payee = b.Provider.Label()
 	}

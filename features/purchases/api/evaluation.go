@@ -95,6 +95,7 @@ func (s *Service) buildCompletedReport(
 	if c.members, err = s.Committees.Members(ctx, m.Meeting); err != nil {
 		return c, err
 	}
+
 	for i := range c.members {
 		c.members[i].RelabelSheets(listLabels(standings))
 	}
@@ -102,6 +103,7 @@ func (s *Service) buildCompletedReport(
 	if err != nil {
 		return c, err
 	}
+
 	c.report, c.findings = c.report.Complete(c.members, signs)
 	c.form, err = c.report.WriteInto(form)
 	return c, err
@@ -195,6 +197,7 @@ func (s *Service) getCaseEvaluation(ctx context.Context, in *rest.CasePath) (*re
 	if err != nil || slices.Contains(hidden, "sheets") {
 		return none, err
 	}
+
 	m, err := s.loadCurrentEvaluation(ctx, c)
 	if errors.Is(err, errNoEvaluation) {
 		return none, nil
@@ -202,6 +205,7 @@ func (s *Service) getCaseEvaluation(ctx context.Context, in *rest.CasePath) (*re
 	if err != nil {
 		return nil, err
 	}
+
 	task, err := s.evaluationTask(ctx, m)
 	if err != nil || task.Answer != procedure.Submit {
 		return none, err
@@ -216,6 +220,7 @@ func (s *Service) getCaseEvaluation(ctx context.Context, in *rest.CasePath) (*re
 	if stored.members, err = s.Committees.Members(ctx, m.Meeting); err != nil {
 		return nil, err
 	}
+
 	return s.evaluationView(ctx, m, stored, noSitting)
 }
 
@@ -246,6 +251,7 @@ func (s *Service) evaluationView(
 		Members:   []CommitteeMember{},
 		Signs:     append([]purchasing.Sign{}, c.report.Signs...),
 	}
+
 	for _, member := range c.members {
 		member.RelabelSheets(listLabels(standings))
 		row := CommitteeMember{
@@ -257,6 +263,7 @@ func (s *Service) evaluationView(
 			Replaced: member.Replaced,
 			Reissued: member.Reissued,
 		}
+
 		switch {
 		case member.Link == nil:
 			row.Link = "none"
@@ -265,11 +272,13 @@ func (s *Service) evaluationView(
 		case member.Declared():
 			row.Link = "used"
 		}
+
 		for _, e := range member.History {
 			row.History = append(row.History, CommitteeEntry{At: e.At, By: e.By.Name, What: e.What, Text: e.Text})
 		}
 		v.Members = append(v.Members, row)
 	}
+
 	return rest.Answer(v), err
 }
 

@@ -32,6 +32,7 @@ func (s *Service) inviteMember(
 	if err != nil {
 		return nil, err
 	}
+
 	standings, err := m.hooks.Standings(ctx, in.Number, typed.Form, s.Clock.Now())
 	if err != nil {
 		return nil, err
@@ -40,21 +41,25 @@ func (s *Service) inviteMember(
 	if err := json.Unmarshal(typed.Form, &report); err != nil {
 		return nil, err
 	}
+
 	name := strings.TrimSpace(in.Body.Name)
 	judge, listed := report.Judge(name)
 	if !listed || name == "" {
 		return nil, procedure.Invalidf(committee.CodeMember, "请先把这个人列为评审人员，再发出链接。")
 	}
+
 	link := committee.Link{
 		Until:    s.Clock.Engine().Add(committee.LinkLife),
 		Sitting:  typed.Task.Round,
 		Criteria: standings.Criteria,
 	}
+
 	for _, b := range standings.Bidders {
 		if b.Status != purchasing.BidUnqualified {
 			link.Bidders = append(link.Bidders, committee.Bidder{Label: b.Label, Name: b.Name, Code: b.Code})
 		}
 	}
+
 	secret := committee.NewSecret()
 	member, err := s.Committees.ChangeMember(ctx, m.Meeting, name, func(member *committee.Member) error {
 		member.RelabelSheets(listLabels(standings))
@@ -64,6 +69,7 @@ func (s *Service) inviteMember(
 	if err != nil {
 		return nil, err
 	}
+
 	// Browsers send a fragment to nobody: it is in no access log and in no Referer.
 	url := s.Proxies.Origin(ctx, s.PublicURL) + expertsPath + "#" + member.ID + "." + secret
 	return rest.Answer(ScoringLink{URL: url, Hours: int(committee.LinkLife.Hours())}), nil
@@ -82,11 +88,13 @@ func (s *Service) changeMember(ctx context.Context, in *rest.CaseBody[MemberChan
 	if err != nil {
 		return nil, err
 	}
+
 	name := strings.TrimSpace(in.Body.Name)
 	if name == "" {
 		return nil, procedure.Invalidf(committee.CodeMember, "请填写评审人员的姓名。")
 	}
 	act := committee.Act{By: typed.By, At: s.Clock.Now()}
+
 	_, err = s.Committees.ChangeMember(ctx, m.Meeting, name, func(member *committee.Member) error {
 		switch in.Body.Action {
 		case "ask":
@@ -99,5 +107,6 @@ func (s *Service) changeMember(ctx context.Context, in *rest.CaseBody[MemberChan
 		member.Revoke(act)
 		return nil
 	})
+
 	return &struct{}{}, err
 }

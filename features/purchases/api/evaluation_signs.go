@@ -52,10 +52,12 @@ func (s *Service) findCollusionSigns(
 	if standings.Informal {
 		return nil, nil
 	}
+
 	offers, err := s.meetingOffers(ctx, m)
 	if err != nil {
 		return nil, err
 	}
+
 	var bids []committee.Bid
 	for _, b := range standings.Bidders {
 		bid := committee.Bid{Label: b.Label}
@@ -75,6 +77,7 @@ func (s *Service) findCollusionSigns(
 		}
 		bids = append(bids, bid)
 	}
+
 	template, err := s.buyersTemplate(ctx, m)
 	return committee.Signs(bids, template), err
 }
@@ -96,9 +99,11 @@ func (s *Service) buyersTemplate(ctx context.Context, m meeting) (committee.Temp
 				return io.ReadAll(blob)
 			}))
 	}
+
 	if err != nil {
 		return template, err
 	}
+
 	_, issued, err := s.loadIssuedDocuments(ctx, m.Case, nil)
 	for _, d := range issued {
 		template.Files = append(template.Files, s.examineFile(ctx,
@@ -113,6 +118,7 @@ func (s *Service) buyersTemplate(ctx context.Context, m meeting) (committee.Temp
 			},
 		))
 	}
+
 	return template, err
 }
 

@@ -110,6 +110,7 @@ func (s *Service) admitExpert(
 	if !proves(&v.member) {
 		return v, errLink
 	}
+
 	c, err := s.Reader.Case(ctx, access.Everything, v.member.Meeting.Case)
 	if err != nil {
 		return v, err
@@ -123,6 +124,7 @@ func (s *Service) admitExpert(
 	if v.meeting.Meeting != v.member.Meeting || !v.task.Unfinished() || !s.isLinkValid(v.member.Link, v.task.Round) {
 		return v, errLink
 	}
+
 	return v, nil
 }
 
@@ -149,6 +151,7 @@ func (s *Service) openExpertLink(ctx context.Context, g *gin.Context, form rest.
 	if v.member.Declared() { // the cookie is sent only to the member's own path
 		return expertPage{next: v.scoringPagePath()}, nil
 	}
+
 	http.SetCookie(g.Writer, &http.Cookie{
 		Name:     expertCookie,
 		Value:    committee.NewSecret(),
@@ -174,6 +177,7 @@ func (s *Service) changeAsExpert(
 	if err != nil {
 		return err
 	}
+
 	act := committee.Act{
 		By: procedure.Actor{User: "@expert-" + v.member.ID, Name: v.member.Name, Unit: v.meeting.kase.Unit},
 		At: s.Clock.Now(),
@@ -181,6 +185,7 @@ func (s *Service) changeAsExpert(
 	audited := s.Access.AuditActor(s.Proxies.Client(g.Request), nil)
 	audited.By, audited.Post, audited.Area = act.By, "评审人员", record.AreaOf(units[act.By.Unit])
 	audited.By.Name = identity.MaskName(act.By.Name)
+
 	_, err = s.Committees.ChangeMember(record.WithAuditActor(ctx, audited), v.member.Meeting, v.member.Name,
 		func(m *committee.Member) error {
 			if !proves(m) {
@@ -200,6 +205,7 @@ func (s *Service) declareTies(ctx context.Context, g *gin.Context, form rest.For
 	if err != nil {
 		return expertPage{}, err
 	}
+
 	tied := form.Line("ties") == "some"
 	err = s.changeAsExpert(ctx, g, v, opens, func(m *committee.Member, act committee.Act) error {
 		switch {
@@ -216,12 +222,14 @@ func (s *Service) declareTies(ctx context.Context, g *gin.Context, form rest.For
 		m.Declare(act, cookie)
 		return nil
 	})
+
 	switch {
 	case err != nil:
 		return declarationPage(v, secret), err
 	case tied:
 		return expertPage{Show: "recused"}, nil
 	}
+
 	return expertPage{next: v.scoringPagePath()}, nil
 }
 
@@ -268,6 +276,7 @@ func (s *Service) saveMarks(ctx context.Context, g *gin.Context, form rest.Form)
 	if err != nil {
 		return expertPage{}, err
 	}
+
 	typed := func(c committee.Cell) string { return form.Get(markFieldName(c)) }
 	sheets, wrong := v.member.ReadMarks(typed)
 	var refused error
@@ -282,6 +291,7 @@ func (s *Service) saveMarks(ctx context.Context, g *gin.Context, form rest.Form)
 			return m.Score(act, sheets)
 		})
 	}
+
 	if refused == nil {
 		return expertPage{next: v.scoringPagePath() + "?saved=1"}, nil
 	}
@@ -304,6 +314,7 @@ func (s *Service) sendExpertFile(ctx context.Context, g *gin.Context) error {
 	if err != nil {
 		return err
 	}
+
 	offers, err := s.meetingOffers(ctx, v.meeting)
 	if err != nil {
 		return err
@@ -314,6 +325,7 @@ func (s *Service) sendExpertFile(ctx context.Context, g *gin.Context) error {
 	if all := v.member.Link.Bidders; bidder >= 1 && bidder <= len(all) {
 		o, _ = findOffer(offers, all[bidder-1].Name, all[bidder-1].Code)
 	}
+
 	if file < 1 || file > len(o.Files) {
 		return procedure.Errorf(procedure.NotFound, "attachment.not_found", "没有这个文件，请回到前一页。")
 	}
@@ -322,6 +334,7 @@ func (s *Service) sendExpertFile(ctx context.Context, g *gin.Context) error {
 	if err != nil {
 		return err
 	}
+
 	g.Header("Content-Disposition", rest.Disposition(f.Name))
 	g.Header("Content-Security-Policy", "sandbox; default-src 'none'")
 	g.Data(http.StatusOK, f.Type, content)

@@ -90,11 +90,13 @@ func (s *Service) scoringPage(
 	if err != nil {
 		return expertPage{}, err
 	}
+
 	tender := v.meeting.tender
 	finals, err := s.buyerFinals(ctx, tender, roundOf(v.meeting.Case, tender, v.meeting.Round))
 	if err != nil {
 		return expertPage{}, err
 	}
+
 	page.Ceiling = tenderView{Tender: tender}.CeilingYuan()
 	for i, b := range link.Bidders {
 		row := &page.Bidders[i]
@@ -102,11 +104,13 @@ func (s *Service) scoringPage(
 		if o, online := findOffer(offers, b.Name, b.Code); online {
 			row.setOffer(o, fmt.Sprintf("%s/files/%d", v.scoringPagePath(), i+1))
 		}
+
 		var saved []string
 		at := slices.IndexFunc(v.member.Sheets, func(s purchasing.Sheet) bool { return s.Bidder == b.Label })
 		if at >= 0 {
 			saved, row.Total = strings.Fields(v.member.Sheets[at].Marks), v.member.Sheets[at].Total
 		}
+
 		for j, criterion := range link.Criteria {
 			at := committee.Cell{Bidder: i, Criterion: j}
 			cell := expertCell{Criterion: criterion, Field: markFieldName(at), Wrong: wrong[at]}
@@ -118,6 +122,7 @@ func (s *Service) scoringPage(
 			row.Cells = append(row.Cells, cell)
 		}
 	}
+
 	page.Signs, err = s.findSignsFromStoredForm(ctx, v.meeting)
 	return page, err
 }

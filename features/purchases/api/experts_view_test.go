@@ -22,6 +22,7 @@ func TestExpertsSeeOpenedFinalPrices(t *testing.T) {
 		{Round: 2, Prices: []FinalPriceEntry{{Supplier: "示例-甲", How: "left"}}},
 		{Round: 3, State: "sealed"},
 	}
+
 	of := func(name string) string {
 		return strings.Join(describeFinalPrices(rounds, identity.Firm{Name: name}), "；")
 	}

@@ -35,10 +35,12 @@ func (s *Service) listCaseLots(ctx context.Context, in *rest.CasePath) (*rest.Re
 	if err != nil {
 		return nil, err
 	}
+
 	lots, err := s.lotsOf(ctx, c)
 	if err != nil {
 		return nil, err
 	}
+
 	list := []PurchaseLot{}
 	for _, lot := range lots {
 		row := PurchaseLot{Lot: lot, Status: "没有开始采购"}
@@ -55,6 +57,7 @@ func (s *Service) listCaseLots(ctx context.Context, in *rest.CasePath) (*rest.Re
 		}
 		list = append(list, row)
 	}
+
 	return rest.Answer(list), nil
 }
 
@@ -111,6 +114,7 @@ func (s *Service) supplierLots(ctx context.Context, t tenderView, who *bidding.S
 	if err != nil {
 		return nil, err
 	}
+
 	lots, err := s.lotsOf(ctx, project)
 	for _, lot := range lots {
 		v := lotView{
@@ -129,6 +133,7 @@ func (s *Service) supplierLots(ctx context.Context, t tenderView, who *bidding.S
 		}
 		views = append(views, v)
 	}
+
 	return views, err
 }
 
@@ -139,6 +144,7 @@ func (s *Service) addLotStatus(ctx context.Context, v *lotView, who *bidding.Sup
 	if err != nil {
 		return err
 	}
+
 	t, invites, err := s.loadTender(ctx, c)
 	if err != nil || !invites {
 		return err
@@ -147,6 +153,7 @@ func (s *Service) addLotStatus(ctx context.Context, v *lotView, who *bidding.Sup
 	if err := s.addReceipts(ctx, own, who); err != nil {
 		return err
 	}
+
 	v.Path, v.Status = own[0].Path, lotStatus(c, v.Lot)
 	switch {
 	case own[0].Taking:
@@ -156,6 +163,7 @@ func (s *Service) addLotStatus(ctx context.Context, v *lotView, who *bidding.Sup
 	case v.Winner != "":
 		v.Status += " · " + v.Winner + "，" + rules.Yuan(v.Price) + " 元"
 	}
+
 	if own[0].Receipt != nil {
 		v.Status += " · 您已递交"
 	}

@@ -84,11 +84,13 @@ func (s *Service) loadNotices(ctx context.Context, c record.Case) (p caseNotices
 	if p.records, err = s.Placements.Placements(ctx, c.Number); err != nil {
 		return p, err
 	}
+
 	p.current = placement.Current(p.records)
 	noticeDuties := s.Hooks[c.Kind].NoticeDuties
 	if noticeDuties == nil {
 		return p, nil
 	}
+
 	form, err := s.Reader.CaseForm(ctx, c.Number)
 	if err != nil {
 		return p, err
@@ -97,6 +99,7 @@ func (s *Service) loadNotices(ctx context.Context, c record.Case) (p caseNotices
 	if err != nil {
 		return p, err
 	}
+
 	cal, err := s.Reader.Calendar(ctx, "")
 	if err != nil {
 		return p, err
@@ -105,6 +108,7 @@ func (s *Service) loadNotices(ctx context.Context, c record.Case) (p caseNotices
 	for id, placed := range p.current {
 		days[id] = placed.Day
 	}
+
 	if p.duties, err = noticeDuties(cal, form, events, days); err != nil {
 		return p, err
 	}
@@ -113,6 +117,7 @@ func (s *Service) loadNotices(ctx context.Context, c record.Case) (p caseNotices
 			p.duties[n.ID] = purchasing.NoticeDuty{Required: of.Required, Early: of.Early}
 		}
 	}
+
 	return p, nil
 }
 
@@ -123,6 +128,7 @@ func (s *Service) invitationMedium(ctx context.Context, c record.Case, notice st
 	if err != nil {
 		return "", calendar.Date{}, err
 	}
+
 	if _, placed := p.current[notice]; !placed && p.duties[notice].Repeats {
 		project, err := s.Reader.Case(ctx, access.Everything, c.Parent)
 		if err != nil {
@@ -138,6 +144,7 @@ func (s *Service) invitationMedium(ctx context.Context, c record.Case, notice st
 			}
 		}
 	}
+
 	if placed, is := p.current[notice]; is {
 		return placed.Medium + "（" + placed.Where + "）", placed.Day, nil
 	}
@@ -173,6 +180,7 @@ func (s *Service) listCasePlacements(ctx context.Context, in *rest.CasePath) (*r
 	if err != nil {
 		return nil, err
 	}
+
 	p, err := s.loadNotices(ctx, c)
 	if err != nil {
 		return nil, err
@@ -181,6 +189,7 @@ func (s *Service) listCasePlacements(ctx context.Context, in *rest.CasePath) (*r
 	if _, out.May, err = s.noticePublisher(ctx, c); err != nil {
 		return nil, err
 	}
+
 	for _, n := range p.notices {
 		duty := p.duties[n.ID]
 		v := PlacedNotice{
@@ -195,16 +204,19 @@ func (s *Service) listCasePlacements(ctx context.Context, in *rest.CasePath) (*r
 		if v.Copy, err = s.noticeCopy(ctx, n, duty); err != nil {
 			return nil, err
 		}
+
 		for _, r := range p.records {
 			if r.Notice == n.ID {
 				v.History = append(v.History, viewPlacement(r))
 			}
 		}
+
 		if _, placed := p.current[n.ID]; placed {
 			v.Current = &v.History[len(v.History)-1]
 		}
 		out.Notices = append(out.Notices, v)
 	}
+
 	return rest.Answer(out), nil
 }
 
@@ -217,6 +229,7 @@ func (s *Service) recordPlacement(
 	if err != nil {
 		return nil, err
 	}
+
 	by, may, err := s.noticePublisher(ctx, c)
 	if err != nil {
 		return nil, err
@@ -225,6 +238,7 @@ func (s *Service) recordPlacement(
 		return nil, procedure.Errorf(procedure.Forbidden, "placement.forbidden",
 			"只有发布公告的单位或者它委托的代理机构可以登记。请切换到相应的岗位。")
 	}
+
 	p, err := s.loadNotices(ctx, c)
 	if err != nil {
 		return nil, err
@@ -233,9 +247,11 @@ func (s *Service) recordPlacement(
 	if at < 0 {
 		return nil, procedure.Invalidf("placement.notice", "这件办件没有这份公告，请刷新以后重新选择。")
 	}
+
 	n := p.notices[at]
 	b := in.Body
 	call := rest.CallOf(ctx)
+
 	entry := placement.Placement{
 		ID:     idempotency.Digest(call.User, call.Key),
 		Notice: n.ID,
@@ -243,12 +259,14 @@ func (s *Service) recordPlacement(
 		By:     by,
 		At:     s.Clock.Now(),
 	}
+
 	if !b.Retract {
 		entry.Medium, entry.Where, entry.Day = strings.TrimSpace(b.Medium), strings.TrimSpace(b.Where), b.Day
 		if err := entry.Check(calendar.DateOf(n.From), calendar.DateOf(entry.At)); err != nil {
 			return nil, err
 		}
 	}
+
 	old, placed := p.current[n.ID]
 	switch repeated := slices.ContainsFunc(p.records, func(r placement.Placement) bool { return r.ID == entry.ID }); {
 	case repeated:
@@ -257,6 +275,7 @@ func (s *Service) recordPlacement(
 	case placed && entry.Why == "":
 		return nil, procedure.Invalidf("placement.why", "这份公告已经登记过：%s要更正的，请写明原因。", old.Text())
 	}
+
 	if err := s.Placements.AddPlacement(ctx, c.Number, p.label(n), entry); err != nil {
 		return nil, err
 	}
@@ -264,6 +283,7 @@ func (s *Service) recordPlacement(
 	if err != nil {
 		return nil, err
 	}
+
 	return out, s.Cases.LogPlacement(ctx, call, c, by, "《"+p.label(n)+"》"+entry.Text()+out.Body.Notices[at].Late)
 }
 
@@ -278,6 +298,7 @@ func (s *Service) archivePlacements(ctx context.Context, c record.Case, list *ca
 				lines, at = append(lines, r.By.Title()+" "+preciseTime(r.At)+" 登记："+r.Text()), r.At
 			}
 		}
+
 		current, placed := p.current[n.ID]
 		what := "没有登记在指定媒体的发布情况。"
 		if placed {
@@ -285,6 +306,7 @@ func (s *Service) archivePlacements(ctx context.Context, c record.Case, list *ca
 		} else if !p.duties[n.ID].Required && len(lines) == 0 {
 			continue
 		}
+
 		list.Add("公告", cases.ArchiveFile{
 			Name:    p.label(n) + "的发布记录",
 			What:    what,

@@ -33,10 +33,12 @@ func (s *Service) publicNotices(ctx context.Context, v supplierVisit, number str
 	if err != nil {
 		return nil, err
 	}
+
 	p, err := s.loadNotices(ctx, c)
 	if err != nil {
 		return nil, err
 	}
+
 	origin := s.Proxies.OriginOf(v.Request, s.PublicURL)
 	for _, n := range slices.Backward(p.notices) {
 		text := blocks.Text(n.CorrectionNote(), p.text(n)).String() // the page lists the correction above it
@@ -50,6 +52,7 @@ func (s *Service) publicNotices(ctx context.Context, v supplierVisit, number str
 			Cancels:      p.duties[n.ID].Cancels,
 			Refund:       p.duties[n.ID].Refund,
 		}
+
 		if placed, is := p.current[n.ID]; is {
 			view.Placed = &publicPlacement{
 				Medium: placed.Medium,
@@ -58,6 +61,7 @@ func (s *Service) publicNotices(ctx context.Context, v supplierVisit, number str
 				Day:    placed.Day.Long(),
 			}
 		}
+
 		files, err := s.publicFiles(ctx, p.duties[n.ID])
 		if err != nil {
 			return nil, err
@@ -65,8 +69,10 @@ func (s *Service) publicNotices(ctx context.Context, v supplierVisit, number str
 		for _, f := range files {
 			view.Files = append(view.Files, publicFile{f.Name, noticeFilePath(number, f)})
 		}
+
 		all = append(all, view)
 	}
+
 	return all, nil
 }
 
@@ -96,10 +102,12 @@ func (s *Service) sendNoticeFile(ctx context.Context, g *gin.Context) error {
 	if err != nil {
 		return err
 	}
+
 	p, err := s.loadNotices(ctx, c)
 	if err != nil {
 		return err
 	}
+
 	for _, n := range p.notices {
 		files, err := s.publicFiles(ctx, p.duties[n.ID])
 		if err != nil {
@@ -109,6 +117,7 @@ func (s *Service) sendNoticeFile(ctx context.Context, g *gin.Context) error {
 			return s.sendAttachment(ctx, g, files[at])
 		}
 	}
+
 	return none
 }
 
@@ -132,10 +141,12 @@ func (s *Service) loadListedNotices(ctx context.Context, c record.Case) (list []
 	if cached, found := s.listings.GetCase(c); found {
 		return cached, nil
 	}
+
 	p, err := s.loadNotices(ctx, c)
 	if err != nil {
 		return nil, err
 	}
+
 	for _, n := range p.notices {
 		if p.duties[n.ID].Repeats {
 			continue
@@ -154,6 +165,7 @@ func (s *Service) loadListedNotices(ctx context.Context, c record.Case) (list []
 			early: p.duties[n.ID].Early,
 		})
 	}
+
 	s.listings.PutCase(c, list)
 	return list, nil
 }
@@ -182,10 +194,12 @@ func (s *Service) homePage(ctx context.Context, v supplierVisit) (supplierPage, 
 	if err != nil {
 		return page, err
 	}
+
 	all, err := s.loadCasesOfKinds(ctx, s.publishesNotices, nil)
 	if err != nil {
 		return page, err
 	}
+
 	today := calendar.DateOf(s.Clock.Now())
 	for _, c := range all {
 		old := c.ClosedAt != nil && calendar.DateOf(*c.ClosedAt).DaysUntil(today) > recentDays
@@ -200,6 +214,7 @@ func (s *Service) homePage(ctx context.Context, v supplierVisit) (supplierPage, 
 			page.Board.add(c, list, today)
 		}
 	}
+
 	for _, list := range [][]listedNotice{page.Board.Hearings, page.Board.Intents, page.Board.Recent} {
 		slices.SortStableFunc(list, func(a, b listedNotice) int { return b.from.Compare(a.from) })
 	}

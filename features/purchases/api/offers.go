@@ -105,11 +105,13 @@ func (s *Service) loadVisibleOffers(ctx context.Context, number string, no int) 
 	if _, may, err := s.tenderActor(ctx, c); err != nil || (!may && !cases.IsExaminer(ctx)) {
 		return v, err
 	}
+
 	t, invites, err := s.loadTender(ctx, c)
 	v.count = len(t.Rounds)
 	if err != nil || !invites || no > v.count {
 		return v, err
 	}
+
 	v.unit, v.tender = c.Unit, t
 	first, until := 0, v.count
 	switch {
@@ -118,15 +120,18 @@ func (s *Service) loadVisibleOffers(ctx context.Context, number string, no int) 
 	case t.Call == nil:
 		first = v.count - 1
 	}
+
 	for i := first; i < until; i++ {
 		v.last = roundOf(number, t, i+1)
 		if !t.Rounds[i].Opened {
 			continue
 		}
+
 		offers, err := s.Bidding.Open(ctx, v.last)
 		if err != nil {
 			return v, err
 		}
+
 		for _, o := range offers {
 			if o.Withheld {
 				v.withheld = append(v.withheld, o.Supplier.Name)
@@ -134,18 +139,21 @@ func (s *Service) loadVisibleOffers(ctx context.Context, number string, no int) 
 				v.offers = append(v.offers, openedOffer{o, v.last})
 			}
 		}
+
 		withdrawn, err := s.Bidding.Replaced(ctx, v.last)
 		if err != nil {
 			return v, err
 		}
 		v.withdrawn, v.opened = append(v.withdrawn, withdrawn...), append(v.opened, v.last)
 	}
+
 	switch r := t.Rounds[until-1]; {
 	case r.Taking, len(v.withheld) > 0:
 		v.state = "sealed"
 	case r.Opened:
 		v.state = "open"
 	} // otherwise the round ended before its opening, and its offers stay sealed
+
 	return v, nil
 }
 
@@ -162,11 +170,13 @@ func (s *Service) getCaseOffers(ctx context.Context, in *offersInput) (*rest.Rep
 	if err != nil || offers.State == "none" {
 		return rest.Answer(offers), err
 	}
+
 	offers.Until, offers.Withheld = &opened.last.Until, opened.withheld
 	offers.Negotiated = opened.tender.Negotiated
 	if offers.Finals, err = s.buyerFinals(ctx, opened.tender, opened.last); err != nil {
 		return nil, err
 	}
+
 	var afterReset []string
 	for _, round := range opened.opened {
 		resets, prints, err := s.roundResets(ctx, opened.unit, opened.tender, round)
@@ -175,6 +185,7 @@ func (s *Service) getCaseOffers(ctx context.Context, in *offersInput) (*rest.Rep
 		}
 		offers.Resets, afterReset = append(offers.Resets, resets...), append(afterReset, prints...)
 	}
+
 	bidders := slicex.Map(opened.offers, func(o openedOffer) string { return o.Supplier.ID })
 	var known dealings
 	if len(bidders) > 0 {
@@ -182,6 +193,7 @@ func (s *Service) getCaseOffers(ctx context.Context, in *offersInput) (*rest.Rep
 			return nil, err
 		}
 	}
+
 	for _, f := range opened.withdrawn {
 		offers.Former = append(offers.Former, FormerOffer{
 			Print:      f.Fingerprint,
@@ -191,11 +203,13 @@ func (s *Service) getCaseOffers(ctx context.Context, in *offersInput) (*rest.Rep
 			AfterReset: slices.Contains(afterReset, f.Fingerprint),
 		})
 	}
+
 	for _, o := range opened.offers {
 		mandates, err := s.Bidding.Store.Mandates(ctx, o.Supplier.ID)
 		if err != nil {
 			return nil, err
 		}
+
 		line := OpenedOffer{
 			Print:      o.Fingerprint,
 			Supplier:   o.Supplier.Name,
@@ -211,12 +225,14 @@ func (s *Service) getCaseOffers(ctx context.Context, in *offersInput) (*rest.Rep
 			Trust:      known.visibleMandate(mandates).Trust(),
 			AfterReset: slices.Contains(afterReset, o.Fingerprint),
 		}
+
 		line.Lines = slicex.Map(o.Lines, func(l bidding.Line) BudgetLine { return BudgetLine(l) })
 		for _, f := range o.Files {
 			line.Files = append(line.Files, OpenedFile{Name: f.Name, Agreement: f.Agreement, Size: f.Size})
 		}
 		offers.Offers = append(offers.Offers, line)
 	}
+
 	return rest.Answer(offers), nil
 }
 
@@ -242,11 +258,13 @@ func (s *Service) openOfferFile(ctx context.Context, in *offerFileInput) (f bidd
 	if err != nil {
 		return f, nil, err
 	}
+
 	if opened.state == "sealed" && in.Offer > len(opened.offers) {
 		if _, err := s.Bidding.Open(ctx, opened.last); err != nil { // its error says that the offers are still sealed
 			return f, nil, err
 		}
 	}
+
 	if opened.state == "none" || in.Offer > len(opened.offers) || in.File > len(opened.offers[in.Offer-1].Files) {
 		return f, nil, missing
 	}

@@ -50,6 +50,7 @@ func (s *Service) loadDisclosure(ctx context.Context, number string) (record.Cas
 	if procedure.AsError(err) != nil {
 		return kase, purchasing.Disclosure{}, nil
 	}
+
 	disclose := s.Hooks[kase.Kind].Disclose
 	if err != nil || disclose == nil {
 		return kase, purchasing.Disclosure{}, err
@@ -58,6 +59,7 @@ func (s *Service) loadDisclosure(ctx context.Context, number string) (record.Cas
 	if err != nil {
 		return kase, purchasing.Disclosure{}, err
 	}
+
 	events, err := s.Reader.Events(ctx, number, 0, 0)
 	if err != nil {
 		return kase, purchasing.Disclosure{}, err
@@ -65,6 +67,7 @@ func (s *Service) loadDisclosure(ctx context.Context, number string) (record.Cas
 	if len(filing.Versions) > 0 {
 		filing.Form = filing.Versions[0].Form
 	}
+
 	d, err := disclose(filing.Form, events)
 	return kase, d, err
 }
@@ -82,6 +85,7 @@ func (s *Service) loadReleaseSources(
 	if err != nil || len(d.Notices) == 0 {
 		return nil, err
 	}
+
 	pub.Unit, pub.Buyer = root.Unit, cmp.Or(d.Notices[0].Buyer, root.UnitName)
 	pub.Page = func(number string) string { return s.Proxies.Origin(ctx, s.PublicURL) + tenderPath(number) }
 	if d.Renews != "" {
@@ -93,10 +97,12 @@ func (s *Service) loadReleaseSources(
 			pub.Renews = prior.Notices[n-1].Process
 		}
 	}
+
 	summaries, err := s.Contracts.Contracts(ctx)
 	if err != nil {
 		return nil, err
 	}
+
 	var all []contracts.Source
 	for i, member := range append([]string{root.Number}, d.Parts...) {
 		part := d
@@ -105,6 +111,7 @@ func (s *Service) loadReleaseSources(
 				return nil, err
 			}
 		}
+
 		if i > 0 && part.Parent != root.Number {
 			continue
 		}
@@ -112,12 +119,14 @@ func (s *Service) loadReleaseSources(
 		if err != nil {
 			return nil, err
 		}
+
 		renewals, err := s.renewalsOf(ctx, member, part)
 		if err != nil {
 			return nil, err
 		}
 		all = append(all, contracts.Source{Notices: part.Notices, Books: books, Renewals: renewals})
 	}
+
 	return all, nil
 }
 
@@ -177,11 +186,13 @@ func (s *Service) contractRelease(ctx context.Context, in *releaseInput) (*rest.
 	if err != nil {
 		return nil, err
 	}
+
 	pub := contracts.Publication{
 		URI:   "urn:gongzhi:contract:" + in.ID,
 		Unit:  h.book.Unit,
 		Buyer: h.units[h.book.Unit].Name,
 	}
+
 	sources, err := s.loadReleaseSources(ctx, h.book.Case, &pub)
 	if err != nil {
 		return nil, err
@@ -189,6 +200,7 @@ func (s *Service) contractRelease(ctx context.Context, in *releaseInput) (*rest.
 	if pub.Prefix, err = s.prefixOf(ctx, pub.Unit, in.PrefixQuery); err != nil {
 		return nil, err
 	}
+
 	release, err := contracts.LatestRelease(pub, sources, contracts.StoredBook{ID: in.ID, Book: h.book})
 	return rest.Answer(release), err
 }
@@ -230,6 +242,7 @@ func (s *Service) publicPurchases(
 	if len(kinds) == 0 {
 		return rest.Answer(page), nil
 	}
+
 	found, err := s.Reader.Cases(ctx, access.Everything, record.CaseFilter{
 		Kinds: kinds,
 		Sort:  "started",
@@ -239,6 +252,7 @@ func (s *Service) publicPurchases(
 	if err != nil {
 		return nil, err
 	}
+
 	page.Next = found.Next
 	for _, c := range found.Items {
 		_, d, err := s.loadDisclosure(ctx, c.Number)
@@ -252,6 +266,7 @@ func (s *Service) publicPurchases(
 			})
 		}
 	}
+
 	return rest.Answer(page), nil
 }
 

@@ -116,6 +116,7 @@ func (s *Service) supplierPages() http.Handler {
 			(r.path == "/unit" || r.path == "/cg/:number/offer" || r.path == "/cg/:number/letter")
 		pages.Handle(r.method, suppliersPath+r.path, s.supplierRoute(r.handle, r.known, takesFiles))
 	}
+
 	pages.GET(suppliersPath+"/cg/:number/papers/:file", s.supplierDownload(s.sendTenderAttachment))
 	pages.GET(suppliersPath+"/cg/:number/files/:file", s.supplierDownload(s.sendLetterFile))
 	pages.GET(suppliersPath+"/cg/:number/ws/:kind/:id", s.supplierDownload(s.sendSupplierDocument))
@@ -137,6 +138,7 @@ func (s *Service) supplierRoute(handle supplierHandler, known, takesFiles bool) 
 		v := supplierVisit{Context: g}
 		var page supplierPage
 		who, err := s.signedInSupplier(g.Request.Context())
+
 		v.who = who
 		if g.Request.Method == http.MethodPost {
 			files := int64(0)
@@ -156,12 +158,14 @@ func (s *Service) supplierRoute(handle supplierHandler, known, takesFiles bool) 
 				err = unread
 			}
 		}
+
 		ctx, cancel := context.WithTimeout(g.Request.Context(), rest.RequestTimeout)
 		defer cancel()
 		if err == nil && who != nil && takesFiles { // the session may have been ended while the files arrived
 			who, err = s.signedInSupplier(ctx)
 			v.who = who
 		}
+
 		switch {
 		case err != nil:
 		case known && who == nil:
@@ -171,6 +175,7 @@ func (s *Service) supplierRoute(handle supplierHandler, known, takesFiles bool) 
 		default:
 			page, err = handle(ctx, v)
 		}
+
 		page.Who = cmp.Or(page.Who, v.who)
 		if err == nil && page.Who != nil && page.next == "" {
 			page.LastReset, err = s.recentReset(ctx, page.Who)
@@ -193,6 +198,7 @@ func (s *Service) renderSupplierPage(g *gin.Context, page supplierPage, err erro
 		rest.SeeOther(g, page.next)
 		return
 	}
+
 	page.Sends, page.Mails = s.describeCodeChannels(), s.canSendOver(notify.Mail)
 	page.Framed = g.GetHeader("Sec-Fetch-Dest") == "iframe"
 	page.Today = calendar.DateOf(s.Clock.Now()).Long()

@@ -72,6 +72,7 @@ func (s *Service) registerSupplier(ctx context.Context, visit supplierVisit) (su
 	if err := s.Auth.MayHaveSession(visit.Request); err != nil {
 		return page, err
 	}
+
 	who, err := bidding.Supplier{
 		ID:      rand.Text(),
 		Code:    visit.form.Get("code"),
@@ -85,11 +86,13 @@ func (s *Service) registerSupplier(ctx context.Context, visit supplierVisit) (su
 	if err != nil {
 		return page, err
 	}
+
 	reached := notify.DefaultQuietHours()
 	reached.Address = who.Mail
 	if err := reached.Check(); err != nil {
 		return page, err
 	}
+
 	password, err := readNewPassword(visit.form, who.Code)
 	if err != nil {
 		return page, err
@@ -103,9 +106,10 @@ func (s *Service) registerSupplier(ctx context.Context, visit supplierVisit) (su
 		return page, rest.NewProblem(http.StatusTooManyRequests, "supplier.too_many",
 			"同一个网络地址连续注册不能超过 20 次，请 15 分钟以后再试。").RetryIn(int(auth.LockFor.Seconds()))
 	}
+
 	today := calendar.DateOf(s.Clock.Engine()).String()
-	allowed, err = s.Auth.Throttle(ctx, "register "+suppliersPath+" "+today, s.Proxies.Client(visit.Request), 24*time.Hour,
-		maxRegisteredDaily)
+	allowed, err = s.Auth.Throttle(ctx, "register "+suppliersPath+" "+today, s.Proxies.Client(visit.Request),
+		24*time.Hour, maxRegisteredDaily)
 	if err != nil {
 		return page, err
 	}
@@ -113,6 +117,7 @@ func (s *Service) registerSupplier(ctx context.Context, visit supplierVisit) (su
 		return page, rest.NewProblem(http.StatusTooManyRequests, "supplier.too_many",
 			"同一个网络地址每天最多注册 50 次。请换一个网络，或者明天再试。")
 	}
+
 	hash, err := s.Auth.Hash(ctx, password)
 	if err != nil {
 		return page, err
@@ -120,6 +125,7 @@ func (s *Service) registerSupplier(ctx context.Context, visit supplierVisit) (su
 	if err := s.Bidding.Store.AddSupplier(ctx, who, hash); err != nil {
 		return page, err
 	}
+
 	return redirectBack(visit.form), s.signInSupplier(ctx, who, hash)
 }
 
@@ -132,6 +138,7 @@ func (s *Service) supplierLogin(ctx context.Context, v supplierVisit) (supplierP
 	if err := s.Auth.MayHaveSession(v.Request); err != nil {
 		return page, err
 	}
+
 	code, err := bidding.ReadCode(v.form.Get("code"))
 	if err != nil {
 		return page, err
@@ -140,6 +147,7 @@ func (s *Service) supplierLogin(ctx context.Context, v supplierVisit) (supplierP
 	if err != nil && procedure.AsError(err) == nil {
 		return page, err
 	}
+
 	ok, err := s.Auth.IsPassword(ctx, suppliersPath+" "+code, v.form.Get("password"), hash)
 	if err != nil {
 		return page, err
@@ -147,6 +155,7 @@ func (s *Service) supplierLogin(ctx context.Context, v supplierVisit) (supplierP
 	if !ok {
 		return page, errSupplierLogin
 	}
+
 	return redirectBack(v.form), s.signInSupplier(ctx, who, hash)
 }
 

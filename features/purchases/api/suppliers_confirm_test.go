@@ -69,7 +69,8 @@ func TestSumIsShownBackBeforeItIsSealed(t *testing.T) {
 	page := check("91.2万")
 	require.Contains(t, page, "高于最高限价 900,000.00 元")
 	require.Zero(t, market.Rows("offers"), "nothing is sealed yet")
-	require.Contains(t, browser.Sends(tenderURL+"/edit", carried(t, page, tenderURL+"/edit")).Body.String(), `value="91.2万"`)
+	require.Contains(t, browser.Sends(tenderURL+"/edit", carried(t, page, tenderURL+"/edit")).Body.String(),
+		`value="91.2万"`)
 
 	r := browser.Sends(tenderURL+"/offer", carried(t, page, tenderURL+"/offer"), "a.exe:1")
 	refuses(t, r, 422, "不接受这种文件")
@@ -89,8 +90,10 @@ func TestSumIsShownBackBeforeItIsSealed(t *testing.T) {
 		require.NotContains(t, get(other, tenderURL+path), "912,000")
 		require.NotContains(t, get(&purchasestest.Browser{M: market}, tenderURL+path), "912,000")
 	}
-	require.Contains(t, browser.Send(http.MethodGet, tenderURL+"/receipt?save=1", "", "").Header().Get("Content-Disposition"),
-		"attachment")
+	require.Contains(t,
+		browser.Send(http.MethodGet, tenderURL+"/receipt?save=1", "", "").Header().Get("Content-Disposition"),
+		"attachment",
+	)
 	refuses(t, other.Send(http.MethodGet, tenderURL+"/receipt", "", ""), 404, "没有回执")
 
 	market.Opens()
@@ -121,6 +124,7 @@ func TestReceiptAfterAResetByOfficials(t *testing.T) {
 	b := m.Registers(purchasestest.Sunny)
 	require.Equal(t, http.StatusSeeOther, b.Offers("912000", "送餐").Code)
 	require.Contains(t, get(b, tenderURL), "912,000.00")
+
 	at := m.Now.Add(time.Minute)
 	require.NoError(t, purchasestest.Store(m.World).RequestRecovery(t.Context(), bidding.Recovery{
 		ID:        "R",
@@ -131,6 +135,7 @@ func TestReceiptAfterAResetByOfficials(t *testing.T) {
 		Confirmed: true,
 		Decided:   at,
 	}))
+
 	for _, path := range []string{"", "/receipt", "/rounds"} {
 		require.NotContains(t, get(b, tenderURL+path), "912,000.00")
 	}
@@ -145,9 +150,11 @@ func finalMarket(t *testing.T, others ...purchasing.FinalBidder) (m purchasestes
 	a, b = m.Registers(purchasestest.Sunny), m.Registers(near)
 	require.Equal(t, http.StatusSeeOther, a.Offers("900000", "送餐").Code)
 	require.Equal(t, http.StatusSeeOther, b.Offers("910000", "送餐").Code)
+
 	m.Opens()
 	refuses(t, finalPrice(a, "5"), 409, "还没有征集")
 	round := &m.Tender.Rounds[0]
+
 	round.Finals = []purchasing.FinalRound{{
 		From:  round.Until,
 		Until: round.Until.Add(time.Hour),
@@ -155,6 +162,7 @@ func finalMarket(t *testing.T, others ...purchasing.FinalBidder) (m purchasestes
 		Bidders: append(others, purchasing.FinalBidder{Name: "示例-供应商91"},
 			purchasing.FinalBidder{Name: "示例-供应商52", Code: near}),
 	}}
+
 	m.Touch(purchasestest.Bought)
 	return m, a, b
 }

@@ -92,6 +92,7 @@ func readMembers(
 		}
 		err = purchasing.CheckMembers(members)
 	}
+
 	why := purchasing.ReserveExclusion(purchasing.Firms(identity.Firm{Name: lead.Name, Code: lead.Code}, members))
 	if t.Reserved && why != "" {
 		err = procedure.Errorf(procedure.Forbidden, bidding.CodeSocial, "%s。", why)

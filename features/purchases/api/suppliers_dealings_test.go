@@ -27,6 +27,7 @@ func TestRejectingAMandateRevealsNoBidder(t *testing.T) {
 			b := m.Registers(purchasestest.Sunny)
 			require.Equal(t, http.StatusSeeOther, b.Offers("5", "服务").Code)
 			m.Opens()
+
 			who := suppliers(m, "street")[0]
 			for i, step := range strings.Fields(steps) {
 				m.At(m.App.Clock.Now().Add(time.Minute))
@@ -44,6 +45,7 @@ func TestRejectingAMandateRevealsNoBidder(t *testing.T) {
 					)
 				}
 			}
+
 			require.Equal(t, shown, suppliers(m, "street")[0].Mandate.ID != who.Mandate.ID)
 		})
 	}

@@ -44,6 +44,7 @@ func (s *Service) addDocuments(ctx context.Context, page *supplierPage, who *bid
 			numbers = append(numbers, number)
 		}
 	}
+
 	for _, number := range numbers {
 		links, err := s.supplierDocumentLinks(ctx, number, who)
 		if err != nil {
@@ -51,6 +52,7 @@ func (s *Service) addDocuments(ctx context.Context, page *supplierPage, who *bid
 		}
 		page.Documents = append(page.Documents, links...)
 	}
+
 	return nil
 }
 
@@ -84,10 +86,12 @@ func (s *Service) loadIssuedDocuments(
 	if err != nil {
 		return c, nil, err
 	}
+
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return c, nil, err
 	}
+
 	issued, err := s.documentSource().Issued(ctx, document.Case{Case: c, Units: units}, s.Cases.DocumentKinds)
 	for _, d := range issued {
 		may := d.Public || (who != nil && d.To == who.Code)
@@ -100,6 +104,7 @@ func (s *Service) loadIssuedDocuments(
 			readable = append(readable, d)
 		}
 	}
+
 	return c, readable, err
 }
 
@@ -140,10 +145,12 @@ func (s *Service) sendSupplierDocument(ctx context.Context, g *gin.Context) erro
 	if err != nil {
 		return err
 	}
+
 	c, issued, err := s.loadIssuedDocuments(ctx, g.Param("number"), who)
 	if err != nil {
 		return err
 	}
+
 	at := slices.IndexFunc(issued, func(d papers.Issued) bool {
 		return d.Kind.Key == g.Param("kind") && d.ID == g.Param("id")
 	})
@@ -151,6 +158,7 @@ func (s *Service) sendSupplierDocument(ctx context.Context, g *gin.Context) erro
 		return procedure.Errorf(procedure.NotFound, "document.not_found",
 			"没有这份文书，或者它不是发给您的。发给您的文书，请登录以后在采购的页面里下载。")
 	}
+
 	file, err := s.Cases.FillIssued(ctx, issued[at].Kind, c, issued[at].Document)
 	if err != nil {
 		return err

@@ -38,10 +38,12 @@ func (s *Service) ownFinals(
 	if err != nil || len(finals) == 0 {
 		return nil, err
 	}
+
 	reset, err := s.lastOfficialReset(ctx, who)
 	if err != nil {
 		return nil, err
 	}
+
 	for _, f := range slices.Backward(finals) {
 		if _, invited := f.Invitation(who.ID); !invited {
 			continue
@@ -61,6 +63,7 @@ func (s *Service) ownFinals(
 		}
 		own = append(own, v)
 	}
+
 	return own, nil
 }
 
@@ -101,11 +104,13 @@ func (s *Service) previewFinalPrice(ctx context.Context, v supplierVisit) (suppl
 	if err != nil {
 		return page, err
 	}
+
 	first, invited := f.Invitation(v.who.ID)
 	if !invited || !page.Finals[0].Taking {
 		return page, procedure.Errorf(procedure.Conflict, bidding.CodeOver,
 			"现在不能提交最后报价：已经截止、已经提交过，或者贵单位不在受邀之列。有疑问的，请马上联系采购单位。")
 	}
+
 	c := newConfirmation(v.form.Values)
 	if c.Readings == nil {
 		fen, err := bidding.ReadFinal(v.form.Get("price"))
@@ -115,6 +120,7 @@ func (s *Service) previewFinalPrice(ctx context.Context, v supplierVisit) (suppl
 		before := viewSum(first.Price)
 		c.Price, c.Before, c.Higher = page.Tender.viewPrice(fen), &before, fen > first.Price
 	}
+
 	page.Show = "confirm-final"
 	page.Title = "还没有提交：请核对最后报价"
 	page.Confirm = c
@@ -205,11 +211,13 @@ func (s *Service) finalEntries(ctx context.Context, f bidding.Final) ([]FinalPri
 			entries[i].How = "paper"
 		}
 	}
+
 	for _, o := range f.Prices {
 		resets, err := s.Bidding.Store.Recoveries(ctx, o.Supplier.Code)
 		if err != nil {
 			return nil, err
 		}
+
 		first, _ := f.Invitation(o.Supplier.ID)
 		e := FinalPriceEntry{
 			Supplier: o.Supplier.Name,
@@ -219,6 +227,7 @@ func (s *Service) finalEntries(ctx context.Context, f bidding.Final) ([]FinalPri
 			At:       &o.At,
 			Print:    o.Fingerprint,
 		}
+
 		e.AfterReset = slices.ContainsFunc(resets, func(r bidding.Recovery) bool {
 			return r.Confirmed && !r.Decided.Before(first.At) && !r.Decided.After(o.At)
 		})
@@ -229,5 +238,6 @@ func (s *Service) finalEntries(ctx context.Context, f bidding.Final) ([]FinalPri
 			entries[at[0]] = e
 		}
 	}
+
 	return entries, nil
 }

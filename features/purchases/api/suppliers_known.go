@@ -62,11 +62,13 @@ func (s *Service) listSuppliers(ctx context.Context, _ *rest.None) (*rest.Reply[
 	if err != nil {
 		return nil, err
 	}
+
 	ids := slicex.Map(all, func(k bidding.Known) string { return k.ID })
 	d, err := s.ownDealings(ctx, ids...)
 	if err != nil {
 		return nil, err
 	}
+
 	list := []KnownSupplier{}
 	for _, k := range all {
 		if !d.dealsWith(k.ID) {
@@ -79,6 +81,7 @@ func (s *Service) listSuppliers(ctx context.Context, _ *rest.None) (*rest.Reply[
 		k.Mandate = d.visibleMandate(mandates)
 		list = append(list, viewKnownSupplier(k))
 	}
+
 	slices.SortStableFunc(list, func(a, b KnownSupplier) int {
 		first := func(v KnownSupplier) int {
 			if v.Trust == bidding.Waiting {
@@ -118,12 +121,14 @@ func (s *Service) reviewMandate(ctx context.Context, in *verdictInput) (*rest.Re
 	if k.Mandate.ID != in.Mandate {
 		return nil, procedure.Conflictf(bidding.CodeMandate, "供应商已经换了授权委托书，请刷新以后重新核实。")
 	}
+
 	v := bidding.Verdict{
 		Confirmed: in.Body.Confirmed,
 		Why:       in.Body.Why,
 		By:        access.From(ctx).Actor().Title(),
 		At:        s.Clock.Now(),
 	}
+
 	m, err := s.Bidding.Store.JudgeMandate(ctx, in.ID, in.Mandate, v)
 	return rest.Answer(viewKnownSupplier(bidding.Known{Supplier: k.Supplier, Mandate: m})), err
 }

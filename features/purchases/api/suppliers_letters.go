@@ -51,11 +51,13 @@ func (s *Service) ownLetters(ctx context.Context, number string, who *bidding.Su
 	if who == nil {
 		return nil, nil
 	}
+
 	all, err := s.Bidding.Store.Letters(ctx, number)
 	for _, l := range all {
 		if l.Supplier.ID != who.ID {
 			continue
 		}
+
 		v := ownLetter{
 			Title:  l.About.Title(),
 			Points: l.Points,
@@ -68,6 +70,7 @@ func (s *Service) ownLetters(ctx context.Context, number string, who *bidding.Su
 		if v.Files, err = s.letterAttachments(ctx, l); err != nil {
 			return nil, err
 		}
+
 		if l.About == purchasing.AboutCall {
 			v.State = "街道已经收到。对拟资助名单的异议，处理结果写在资助名单公告里。"
 		}
@@ -75,13 +78,16 @@ func (s *Service) ownLetters(ctx context.Context, number string, who *bidding.Su
 		if err != nil {
 			return nil, err
 		}
+
 		if as != "" {
 			if err := s.addLetterProgress(ctx, as, &v); err != nil {
 				return nil, err
 			}
 		}
+
 		own = append(own, v)
 	}
+
 	return own, err
 }
 
@@ -110,6 +116,7 @@ func (s *Service) sendLetter(ctx context.Context, v supplierVisit) (supplierPage
 	if !page.Tender.Running {
 		return page, procedure.Errorf(procedure.Conflict, "letter.ended", "这件事已经结束，不能再询问、质疑。")
 	}
+
 	earlier, err := s.ownLetters(ctx, page.Tender.Number, v.who)
 	if err != nil {
 		return page, err
@@ -118,6 +125,7 @@ func (s *Service) sendLetter(ctx context.Context, v supplierVisit) (supplierPage
 	if err != nil {
 		return page, err
 	}
+
 	enclosed := slicex.Map(files, func(f enclosure) bidding.File { return f.File })
 	l, err := bidding.Letter{
 		Case:     page.Tender.Number,
@@ -135,14 +143,17 @@ func (s *Service) sendLetter(ctx context.Context, v supplierVisit) (supplierPage
 		return page, procedure.Errorf(procedure.Invalid, bidding.CodeLetter,
 			"各采购包分别评审和成交：质疑采购过程或者结果的，请打开那个采购包，在它的页面上提出。")
 	}
+
 	for slices.ContainsFunc(earlier, func(o ownLetter) bool {
 		return o.id == l.ID && (o.closed || calendar.DateOf(o.at) != calendar.DateOf(s.Clock.Now()))
 	}) {
 		l = l.WithNextID() // the same words are a retry only on the day of a letter that is still open
 	}
+
 	if err := s.Bidding.Store.AddLetter(ctx, l, s.Bidding.Clock); err != nil {
 		return page, err
 	}
+
 	// the letter is kept: it stops the signing, and the buyer can register it
 	if err := s.startLetterCase(ctx, l.Case, l.ID, files); err != nil {
 		s.Logger.WarnContext(ctx, "case of a letter is not confirmed yet", "case", l.Case, "error", err)
@@ -151,6 +162,7 @@ func (s *Service) sendLetter(ctx context.Context, v supplierVisit) (supplierPage
 				"来函已经收到，附件没有存下。请重新选择同样的附件，再发送一次。")
 		}
 	}
+
 	// A repeated letter has the same key, so the outbox drops its message.
 	return supplierPage{next: page.Tender.Path + "?done=letter"}, s.Outbox.QueueMessages(ctx, []notify.Message{{
 		Source:    l.Key(),
@@ -188,16 +200,19 @@ func (s *Service) loadReadableLetters(
 	if c, err = s.Access.VisibleCase(ctx, number); err != nil {
 		return nil, c, false, err
 	}
+
 	units, err := s.Access.Units(ctx)
 	if err != nil {
 		return nil, c, false, err
 	}
+
 	_, may = access.FindVoteActor(access.From(ctx).Seats(c.Kind), access.Buyers, c.Unit, units)
 	if !may && !cases.IsExaminer(ctx) {
 		if _, conducts, err := s.tenderActor(ctx, c); err != nil || !conducts {
 			return nil, c, false, err
 		}
 	}
+
 	all, err = s.Bidding.Store.Letters(ctx, number)
 	return all, c, may, err
 }
@@ -209,10 +224,12 @@ func (s *Service) listCaseLetters(ctx context.Context, in *rest.CasePath) (*rest
 	if err != nil || len(all) == 0 {
 		return rest.Answer(list), err
 	}
+
 	t, _, err := s.loadTender(ctx, c)
 	if err != nil {
 		return nil, err
 	}
+
 	for _, l := range all {
 		v := SupplierLetter{
 			ID:       l.ID,
@@ -230,11 +247,13 @@ func (s *Service) listCaseLetters(ctx context.Context, in *rest.CasePath) (*rest
 		if v.Case, err = s.letterCaseNumber(ctx, l); err != nil {
 			return nil, err
 		}
+
 		if v.Notes, err = s.letterNotes(ctx, l, c, v.Case); err != nil {
 			return nil, err
 		}
 		list = append(list, v)
 	}
+
 	return rest.Answer(list), err
 }
 
@@ -260,11 +279,13 @@ func (s *Service) registerLetter(ctx context.Context, in *letterInput) (*cases.F
 	if !may {
 		return nil, procedure.Errorf(procedure.Forbidden, "letter.forbidden", "来函由采购单位的街道社区办登记。")
 	}
+
 	i := slices.IndexFunc(all, func(l bidding.Letter) bool { return l.ID == in.Letter })
 	missing := procedure.Errorf(procedure.NotFound, bidding.CodeNoLetter, "没有这封来函。")
 	if i < 0 {
 		return nil, missing
 	}
+
 	f, err := s.letterApplication(ctx, all[i], c)
 	if err != nil {
 		return nil, err
@@ -272,6 +293,7 @@ func (s *Service) registerLetter(ctx context.Context, in *letterInput) (*cases.F
 	if f == nil {
 		return nil, missing
 	}
+
 	filed, err := s.fileLetter(ctx, all[i], *f, nil)
 	if err != nil {
 		return nil, err
@@ -280,10 +302,12 @@ func (s *Service) registerLetter(ctx context.Context, in *letterInput) (*cases.F
 	if err != nil || reply.Case == nil {
 		return reply, err
 	}
+
 	desk, err := s.Reader.CaseDesk(ctx, access.Everything, filed.Case)
 	if err != nil {
 		return nil, err
 	}
+
 	at := slices.IndexFunc(desk.Tasks, func(t record.Task) bool {
 		return t.Stage == purchasing.LetterReceipt && t.State == record.TaskOpen
 	})
@@ -294,6 +318,7 @@ func (s *Service) registerLetter(ctx context.Context, in *letterInput) (*cases.F
 		}
 		return s.Cases.StartStored(ctx, filed, "")
 	}
+
 	if slices.ContainsFunc(desk.Tasks, func(t record.Task) bool { return t.Stage == purchasing.LetterDismissal }) {
 		return nil, s.refuseUntimely(ctx, *f, filed.Case)
 	}

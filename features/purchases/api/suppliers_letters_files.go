@@ -35,6 +35,7 @@ func checkEnclosures(page supplierPage, sent []rest.FormFile, earlier []ownLette
 	if page.Tender.Call != nil {
 		return nil, procedure.Invalidf(bidding.CodeLetter, "这里只收文字。有材料的，请书面交给街道。")
 	}
+
 	files, err := checkUploadedFiles(sent)
 	all, size := make([]enclosure, len(files)), int64(0)
 	for i, f := range files {
@@ -42,16 +43,19 @@ func checkEnclosures(page supplierPage, sent []rest.FormFile, earlier []ownLette
 		f.SHA256, f.Size = hex.EncodeToString(sum[:]), len(sent[i].Content)
 		all[i], size = enclosure{f, sent[i].Content}, size+int64(f.Size)
 	}
+
 	for _, l := range earlier {
 		for _, f := range l.Files {
 			size += f.Size
 		}
 	}
+
 	if size > bidding.MaxLetterBytes {
 		return nil, procedure.Errorf(procedure.Conflict, bidding.CodeQuota,
 			"对一个采购的来函，附件累计不超过 %d MB。请去掉附件再发送，材料书面交给采购单位。",
 			bidding.MaxLetterBytes>>20)
 	}
+
 	return all, err
 }
 
@@ -77,6 +81,7 @@ func (s *Service) storeEnclosures(
 		if err := s.Cases.Files.SaveAttachment(ctx, a); err != nil {
 			return nil, err
 		}
+
 		ids = append(ids, a.ID)
 	}
 	return ids, nil
@@ -108,6 +113,7 @@ func (s *Service) addAnswer(ctx context.Context, desk record.Desk, v *ownLetter)
 	if err != nil {
 		return err
 	}
+
 	for _, a := range slices.Backward(h.Answers) {
 		if !slices.Contains([]string{
 			purchasing.LetterReply, purchasing.LetterRuling, purchasing.LetterDismissal,
@@ -122,6 +128,7 @@ func (s *Service) addAnswer(ctx context.Context, desk record.Desk, v *ownLetter)
 			return err
 		}
 	}
+
 	return nil
 }
 
@@ -131,6 +138,7 @@ func (s *Service) sendLetterFile(ctx context.Context, g *gin.Context) error {
 	if err != nil {
 		return err
 	}
+
 	letters, err := s.ownLetters(ctx, g.Param("number"), who)
 	if err != nil {
 		return err
@@ -139,11 +147,13 @@ func (s *Service) sendLetterFile(ctx context.Context, g *gin.Context) error {
 	for _, l := range letters {
 		files = slices.Concat(files, l.Files, l.AnswerFiles)
 	}
+
 	i := slices.IndexFunc(files, func(a record.Attachment) bool { return a.ID == g.Param("file") })
 	if i < 0 {
 		return procedure.Errorf(procedure.NotFound, "attachment.not_found",
 			"没有这个文件。来函和答复的附件，只有来函的单位登录以后才能下载。")
 	}
+
 	return s.sendAttachment(ctx, g, files[i])
 }
 
@@ -153,6 +163,7 @@ func (s *Service) sendAttachment(ctx context.Context, g *gin.Context, a record.A
 		return err
 	}
 	defer content.Close()
+
 	h := g.Writer.Header()
 	h.Set("Content-Type", a.Type)
 	h.Set("Content-Length", strconv.FormatInt(a.Size, 10))
@@ -162,5 +173,6 @@ func (s *Service) sendAttachment(ctx context.Context, g *gin.Context, a record.A
 	if _, err := io.Copy(g.Writer, content); err != nil {
 		s.Logger.InfoContext(ctx, "download broke off", "error", err)
 	}
+
 	return nil
 }

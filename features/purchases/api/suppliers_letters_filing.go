@@ -30,6 +30,7 @@ func (s *Service) letterApplication(ctx context.Context, l bidding.Letter, about
 	if registration == nil {
 		return nil, nil
 	}
+
 	kind, form, err := registration(l.Content())
 	if err != nil {
 		return nil, err
@@ -39,6 +40,7 @@ func (s *Service) letterApplication(ctx context.Context, l bidding.Letter, about
 	if err != nil {
 		return nil, err
 	}
+
 	who, err := s.Cases.FilerIn(ctx, about.District,
 		purchasing.SupplierActor(l.Supplier.Code, l.Supplier.Name, about.Unit))
 	return &letterFiling{kind: kind, form: form, intake: intake, who: who}, err
@@ -53,11 +55,13 @@ func (s *Service) fileLetter(
 	if procedure.AsError(err) == nil {
 		return stored, err
 	}
+
 	ids, err := s.storeEnclosures(ctx, files, f.who.Actor)
 	if err != nil {
 		return record.Command{}, err
 	}
 	in := cases.CaseInput{Kind: f.kind, Form: f.form, Files: ids}
+
 	filed, err := s.Cases.StoreFiling(ctx, cases.Application{
 		CaseInput: in,
 		Call:      idempotency.ForKey(l.Key()),
@@ -67,6 +71,7 @@ func (s *Service) fileLetter(
 	if err != nil {
 		return record.Command{}, err
 	}
+
 	return *filed, nil
 }
 
@@ -77,11 +82,13 @@ func (s *Service) startLetterCase(ctx context.Context, number, id string, files 
 	if err != nil {
 		return err
 	}
+
 	all, err := s.Bidding.Store.Letters(ctx, number) // the store has set the letter's time of arrival
 	at := slices.IndexFunc(all, func(l bidding.Letter) bool { return l.ID == id })
 	if err != nil || at < 0 {
 		return err
 	}
+
 	f, err := s.letterApplication(ctx, all[at], about)
 	if err != nil || f == nil {
 		return err
@@ -90,6 +97,7 @@ func (s *Service) startLetterCase(ctx context.Context, number, id string, files 
 	if err != nil {
 		return err
 	}
+
 	_, err = s.Cases.Send(ctx, filed)
 	return err
 }
@@ -102,12 +110,14 @@ func (s *Service) letterNotes(
 	if l.About == purchasing.AboutQuestion || !about.State.Open() {
 		return nil, nil
 	}
+
 	if registered != "" {
 		own, err := s.Reader.Case(ctx, access.Everything, registered)
 		if procedure.AsError(err) == nil && (err != nil || !own.State.Open()) {
 			return nil, err
 		}
 	}
+
 	f, err := s.letterApplication(ctx, l, about)
 	if err != nil || f == nil {
 		return nil, err
@@ -123,6 +133,7 @@ func (s *Service) refuseUntimely(ctx context.Context, f letterFiling, number str
 	if err != nil {
 		return err
 	}
+
 	p := procedure.Invalidf("case.blocked", "这封质疑函不在法定期限内，不能受理。请在办件 %s 里答复供应商。", number)
 	for _, found := range check.Findings {
 		if cases.IsBlocking(found) {
@@ -133,5 +144,6 @@ func (s *Service) refuseUntimely(ctx context.Context, f letterFiling, number str
 			})
 		}
 	}
+
 	return p
 }

@@ -58,6 +58,7 @@ func (s *Service) uploadMandate(ctx context.Context, v supplierVisit) (supplierP
 	if err = cmp.Or(err, v.unread); err != nil {
 		return page, err
 	}
+
 	files, err := checkUploadedFiles(v.form.Files)
 	if err != nil {
 		return page, err
@@ -66,6 +67,7 @@ func (s *Service) uploadMandate(ctx context.Context, v supplierVisit) (supplierP
 		return page, procedure.Invalidf("supplier.mandate_file",
 			"请上传一个文件：加盖公章的授权委托书，扫描件或者照片。")
 	}
+
 	content := v.form.Files[0].Content
 	sum := sha256.Sum256(content)
 	m := bidding.Mandate{
@@ -77,10 +79,12 @@ func (s *Service) uploadMandate(ctx context.Context, v supplierVisit) (supplierP
 		SHA256:   hex.EncodeToString(sum[:]),
 		At:       s.Clock.Now(),
 	}
+
 	differs, err := earlier.Admit(m)
 	if err != nil {
 		return page, err
 	}
+
 	if differs {
 		if err := s.Cases.Blobs.Put(ctx, m.SHA256, content, m.Type); err != nil {
 			return page, err
@@ -90,6 +94,7 @@ func (s *Service) uploadMandate(ctx context.Context, v supplierVisit) (supplierP
 		}
 		earlier = append(earlier, m)
 	}
+
 	if err := s.notifyOfMandate(ctx, earlier); err != nil {
 		return page, err
 	}
@@ -97,6 +102,7 @@ func (s *Service) uploadMandate(ctx context.Context, v supplierVisit) (supplierP
 	if procedure.AsError(err) != nil {
 		return supplierPage{next: suppliersPath + "/unit?done=sent"}, nil
 	}
+
 	return supplierPage{next: t.Path}, err
 }
 
@@ -110,15 +116,18 @@ func (s *Service) notifyOfMandate(ctx context.Context, all bidding.Mandates) err
 	if first == len(all) {
 		return nil
 	}
+
 	last := all.Last()
 	tenders, err := s.listTenders(ctx, nil)
 	if err != nil {
 		return err
 	}
+
 	streets, err := s.dealingsByStreet(ctx, tenders, last.Supplier)
 	if err != nil {
 		return err
 	}
+
 	var list []notify.Message
 	for unit, d := range streets {
 		if d.visibleMandate(all).ID == last.ID {
@@ -132,5 +141,6 @@ func (s *Service) notifyOfMandate(ctx context.Context, all bidding.Mandates) err
 			})
 		}
 	}
+
 	return s.Outbox.QueueMessages(ctx, list)
 }

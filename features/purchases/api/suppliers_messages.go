@@ -51,15 +51,18 @@ func (s *Service) NotifySuppliers(ctx context.Context) error {
 	if s.describeCodeChannels() == "" {
 		return nil
 	}
+
 	now := s.Clock.Now()
 	tenders, err := s.listTenders(ctx, nil)
 	if err != nil {
 		return err
 	}
+
 	since := now.Add(-longestStop)
 	if last := s.notifiedUntil.Load(); last != nil {
 		since = last.Add(-runOverlap)
 	}
+
 	var failed []error
 	for _, t := range tenders {
 		if t.changed.Before(since) {
@@ -73,6 +76,7 @@ func (s *Service) NotifySuppliers(ctx context.Context) error {
 			}
 		}
 	}
+
 	if err := errors.Join(failed...); err != nil {
 		return err
 	}
@@ -86,10 +90,12 @@ func (s *Service) notifyOfEvent(ctx context.Context, t tenderView, e procedure.E
 	if err != nil || len(to) == 0 {
 		return err
 	}
+
 	key, err := s.Bidding.Key.Of(ctx, t.Number)
 	if err != nil {
 		return err
 	}
+
 	var failed []error
 	for _, who := range to {
 		failed = append(failed, s.queueMessage(ctx, who, messageRef{
@@ -98,6 +104,7 @@ func (s *Service) notifyOfEvent(ctx context.Context, t tenderView, e procedure.E
 			Alias: key.MessageAlias(e.Seq, who.ID),
 		}))
 	}
+
 	return errors.Join(failed...)
 }
 
@@ -153,6 +160,7 @@ func (s *Service) sendEventMessage(ctx context.Context, id string, ref messageRe
 	if err != nil {
 		return err
 	}
+
 	events, err := s.Reader.Events(ctx, ref.Case, ref.Seq-1, 1)
 	if err != nil || len(events) == 0 {
 		return cmp.Or[error](err, errOutdated)
@@ -161,16 +169,19 @@ func (s *Service) sendEventMessage(ctx context.Context, id string, ref messageRe
 	if err != nil {
 		return err
 	}
+
 	key, err := s.Bidding.Key.Of(ctx, ref.Case)
 	if err != nil {
 		return err
 	}
+
 	for _, who := range to {
 		if key.MessageAlias(ref.Seq, who.ID) == ref.Alias {
 			return s.sendToSupplier(ctx, id, who, tenderPath(t.Number), subject,
 				"“"+t.Title+"”（"+t.Number+"）"+text+"请登录供应商网页查看。")
 		}
 	}
+
 	return errOutdated
 }
 
@@ -181,11 +192,13 @@ func (s *Service) sendResetMessage(ctx context.Context, id string, ref messageRe
 	if err != nil || i < 0 {
 		return cmp.Or[error](err, errOutdated)
 	}
+
 	r := all[i]
 	who, err := s.findSupplier(ctx, r.Code)
 	if err != nil {
 		return err
 	}
+
 	subject, text := "有人申请重设贵单位的密码", r.UnitName+"的"+r.By.Name+"申请重设贵单位的密码，正在等待复核。"
 	if ref.Confirmed {
 		subject, text = "贵单位的密码已经重设", describeReset(r)+"。原来的密码已经失效。"
@@ -208,6 +221,7 @@ func (s *Service) composeMessage(
 	if err := json.Unmarshal(e.Data, &p); err != nil {
 		return "", "", nil, err
 	}
+
 	kind, _, _ := strings.Cut(p.What, "-")
 	switch {
 	case p.Stage == purchasing.FinalCallStage && p.Answer == procedure.Submit:
@@ -231,6 +245,7 @@ func (s *Service) composeMessage(
 		to, err = s.senderOf(ctx, t.Number, p.Case)
 		return "来函已有答复", "的来函已有答复。", to, err
 	}
+
 	return "", "", nil, nil
 }
 
@@ -252,6 +267,7 @@ func (s *Service) participants(ctx context.Context, t tenderView) ([]bidding.Sup
 	if err != nil {
 		return nil, err
 	}
+
 	ids := slicex.Map(known, func(k bidding.Known) string { return k.ID })
 	if ids, err = s.Bidding.Bidders(ctx, roundOf(t.Number, t.Tender, len(t.Rounds)), ids); err != nil {
 		return nil, err
@@ -260,6 +276,7 @@ func (s *Service) participants(ctx context.Context, t tenderView) ([]bidding.Sup
 	for _, l := range letters {
 		ids = append(ids, l.Supplier.ID)
 	}
+
 	all := slicex.FilterMap(known, func(k bidding.Known) (bidding.Supplier, bool) {
 		return k.Supplier, slices.Contains(ids, k.ID)
 	})

@@ -102,6 +102,7 @@ func TestSuppliersAreToldOnce(t *testing.T) {
 	m := newMarket(t)
 	sent, service := sendsMail(m), servertest.FeatureOf[*purchaseapi.Service](m.World)
 	service.Channels = []notify.Channel{notify.SMS}
+
 	registers := func(code, phone string) *purchasestest.Browser {
 		b, form := &purchasestest.Browser{M: m}, purchasestest.Registration(code)
 		form.Set("phone", phone)
@@ -111,6 +112,7 @@ func TestSuppliersAreToldOnce(t *testing.T) {
 	}
 	require.Equal(t, http.StatusSeeOther, registers(purchasestest.Sunny, "13800000001").Offers("912000", "送餐").Code)
 	require.Equal(t, http.StatusSeeOther, registers(near, "13800000002").Writes("question", "几点开标？").Code)
+
 	registers("52510100MJ0000018W", "13800000003")
 	told := func(kind procedure.EventType, payload any, age time.Duration) (phones []string) {
 		*sent = nil
@@ -126,12 +128,14 @@ func TestSuppliersAreToldOnce(t *testing.T) {
 		}
 		return phones
 	}
+
 	both := []string{"13800000001", "13800000002"}
 	require.Empty(t, told(procedure.NoticePosted, procedure.Posted{What: "change"}, 11*24*time.Hour),
 		"nobody is told of the distant past")
 	require.ElementsMatch(t, both, told(procedure.NoticePosted, procedure.Posted{What: "change"}, 0))
 	require.Empty(t, told(procedure.NoticePosted, procedure.Posted{What: "contract"}, 0))
 	require.Equal(t, both[1:], told(procedure.ChildEnded, procedure.Child{Case: letters(m, "street")[0].Case}, 0))
+
 	m.Opens()
 	round := &m.Tender.Rounds[0]
 	round.Finals = []purchasing.FinalRound{
@@ -147,6 +151,7 @@ func TestSuppliersAreToldOnce(t *testing.T) {
 	)
 	require.Contains(t, (*sent)[0].Text, "01:00 截止")
 	require.ElementsMatch(t, both, told(procedure.NoticePosted, procedure.Posted{What: "result-1"}, 0))
+
 	round.From = m.App.Clock.Now()
 	require.Empty(t, told(procedure.NoticePosted, procedure.Posted{What: "void"}, time.Minute),
 		"the end of an earlier round")
@@ -161,6 +166,7 @@ func TestSuppliersAreToldOfWhatHappenedJustBeforeAStop(t *testing.T) {
 	require.Equal(t, http.StatusSeeOther, firm.Post("/gys/register", form).Code)
 	require.Equal(t, http.StatusSeeOther, firm.Sends("/gys/unit", nil, "授权.txt:授权").Code)
 	require.Equal(t, http.StatusSeeOther, firm.Offers("912000", "送餐").Code)
+
 	service.PublicURL = "https://gongzhi.example.cn/"
 	for i, run := range []string{"the first run of a process", "a run after a pause"} {
 		posted := procedure.NewEvent(procedure.NoticePosted, m.App.Clock.Now(), procedure.SystemEngine, "",
@@ -172,5 +178,6 @@ func TestSuppliersAreToldOfWhatHappenedJustBeforeAStop(t *testing.T) {
 		sendQueued(m)
 		require.Len(t, *sent, i+1, run)
 	}
+
 	require.Equal(t, "https://gongzhi.example.cn/gys/cg/"+purchasestest.Bought, (*sent)[0].DirectLink())
 }

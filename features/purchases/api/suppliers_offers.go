@@ -39,6 +39,7 @@ func (s *Service) readOffer(page supplierPage, v supplierVisit) (o bidding.Offer
 	if err := page.Mandate.Trust.MayOffer(); err != nil {
 		return o, err
 	}
+
 	o = bidding.Offer{Supplier: *v.who, Statement: v.form.Line("statement")}
 	if o.Members, err = readMembers(t.Tender, *v.who, v.form); err != nil {
 		return o, err
@@ -46,6 +47,7 @@ func (s *Service) readOffer(page supplierPage, v supplierVisit) (o bidding.Offer
 	if o.Price, err = bidding.ReadYuan(v.form.Get("price")); err != nil {
 		return o, err
 	}
+
 	if t.Call != nil {
 		o.Project = v.form.Get("project")
 		if o.Lines, err = bidding.ReadLines(v.form.Line("lines")); err != nil {
@@ -53,6 +55,7 @@ func (s *Service) readOffer(page supplierPage, v supplierVisit) (o bidding.Offer
 		}
 		return o.CheckProposal(*t.Call)
 	}
+
 	return o, bidding.CheckPrice(o.Price)
 }
 
@@ -94,11 +97,13 @@ func (s *Service) submitOffer(ctx context.Context, v supplierVisit) (supplierPag
 	if err != nil {
 		return page, err
 	}
+
 	t := page.Tender
 	o, err := s.readOffer(page, v)
 	if err != nil {
 		return page, cmp.Or(v.unread, err)
 	}
+
 	if t.Taking { // what is refused from here on can be sent again with other files
 		page = offerConfirmationPage(page, o)
 	}
@@ -108,6 +113,7 @@ func (s *Service) submitOffer(ctx context.Context, v supplierVisit) (supplierPag
 	if err := markAgreement(&o, v.form.Files); err != nil {
 		return page, err
 	}
+
 	contents := slicex.Map(v.form.Files, func(f rest.FormFile) []byte { return f.Content })
 	if _, err := s.Bidding.Submit(ctx, roundOf(t.Number, t.Tender, len(t.Rounds)), o, contents); err != nil {
 		return page, err
@@ -120,6 +126,7 @@ func checkUploadedFiles(sent []rest.FormFile) ([]bidding.File, error) {
 	if len(sent) > maxOfferFiles {
 		return nil, procedure.Invalidf("offer.files", "最多上传 %d 个文件，请合并以后重新上传。", maxOfferFiles)
 	}
+
 	files := make([]bidding.File, len(sent))
 	for i, f := range sent {
 		name, err := rest.FileName(f.Name)
@@ -135,6 +142,7 @@ func checkUploadedFiles(sent []rest.FormFile) ([]bidding.File, error) {
 		}
 		files[i] = bidding.File{Name: name, Type: kind}
 	}
+
 	return files, nil
 }
 

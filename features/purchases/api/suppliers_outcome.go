@@ -18,6 +18,7 @@ func (s *Service) ownOutcomes(
 	if outcomes == nil || (len(t.Rounds) == 1 && !t.last.Opened) {
 		return nil, nil
 	}
+
 	events, err := s.Reader.Events(ctx, t.Number, 0, 0)
 	if err != nil {
 		return nil, err
@@ -26,6 +27,7 @@ func (s *Service) ownOutcomes(
 	if err != nil || len(all) == 0 || trust == bidding.Confirmed {
 		return all, err
 	}
+
 	receipts, err := s.Bidding.Receipts(ctx, t.rounds(), who.ID)
 	for no := range all {
 		// an extended call keeps its earlier proposals
@@ -33,6 +35,7 @@ func (s *Service) ownOutcomes(
 			delete(all, no)
 		}
 	}
+
 	return all, err
 }
 

@@ -68,6 +68,7 @@ func (s *Service) requestResetCode(ctx context.Context, v supplierVisit) (suppli
 	if err != nil {
 		return page, err
 	}
+
 	allowed, err := s.Auth.Throttle(ctx, "forgotten "+suppliersPath, s.Proxies.Client(v.Request), auth.LockFor,
 		maxRegistered)
 	if err != nil {
@@ -77,6 +78,7 @@ func (s *Service) requestResetCode(ctx context.Context, v supplierVisit) (suppli
 		return page, rest.NewProblem(http.StatusTooManyRequests, "supplier.too_many",
 			"从这里申请得太多，请 15 分钟以后再试。").RetryIn(int(auth.LockFor.Seconds()))
 	}
+
 	ways := s.describeCodeChannels()
 	if ways != "" {
 		ctx := context.WithoutCancel(ctx)
@@ -88,12 +90,14 @@ func (s *Service) requestResetCode(ctx context.Context, v supplierVisit) (suppli
 			}
 		})
 	}
+
 	next := newPasswordPage(v.form)
 	next.Done = "如果这家单位注册过，重设码已经发到注册时填写的" + ways +
 		"，15 分钟内有效。没有收到的，请联系采购单位。"
 	if ways == "" {
 		next.Done = "请向采购单位领取重设码，填在下面。"
 	}
+
 	return next, nil
 }
 
@@ -107,6 +111,7 @@ func (s *Service) deliverResetCode(ctx context.Context, code string) error {
 	if way, _ := s.channelTo(who); way == "" {
 		return nil
 	}
+
 	allowed, err := s.Auth.Throttle(ctx, "code "+suppliersPath+" "+who.ID, "", auth.LockFor, maxSentCodes)
 	if err != nil || !allowed {
 		return err
@@ -116,6 +121,7 @@ func (s *Service) deliverResetCode(ctx context.Context, code string) error {
 	if err != nil {
 		return err
 	}
+
 	err = s.Bidding.Store.SaveReset(ctx, who.ID, bidding.Reset{
 		Code:  hash,
 		Until: s.Clock.Engine().Add(sentCodeLifetime),
@@ -123,6 +129,7 @@ func (s *Service) deliverResetCode(ctx context.Context, code string) error {
 	if err != nil {
 		return err
 	}
+
 	// Only the hash of a code is stored, so this message cannot wait in the outbox. The supplier can ask for another.
 	return s.sendToSupplier(ctx,
 		rand.Text(),
@@ -155,10 +162,12 @@ func (s *Service) sendToSupplier(
 	if way == "" {
 		return &retry.PermanentError{Reason: "没有能用的邮箱或者手机号"}
 	}
+
 	link := ""
 	if s.PublicURL != "" {
 		link = s.printedOrigin() + path
 	}
+
 	return s.Post(ctx, way, notify.Parcel{
 		ID:     id,
 		At:     s.Clock.Now(),
@@ -194,6 +203,7 @@ func (s *Service) matchReset(ctx context.Context, who bidding.Supplier, code, ty
 	if err != nil {
 		return sent, err
 	}
+
 	if now.Before(reset.Until) {
 		sent.Secret = reset.Code
 	}
@@ -201,15 +211,18 @@ func (s *Service) matchReset(ctx context.Context, who bidding.Supplier, code, ty
 	if err != nil {
 		return sent, err
 	}
+
 	if i := slices.IndexFunc(all, func(r bidding.Recovery) bool { return r.State(now) == bidding.Approved }); i >= 0 {
 		given = all[i]
 	}
+
 	for i, r := range []bidding.Recovery{given, sent} {
 		ok, err := s.Auth.IsPassword(ctx, suppliersPath+" reset "+strconv.Itoa(i)+" "+code, typed, r.Secret)
 		if err != nil || ok {
 			return r, err
 		}
 	}
+
 	return sent, errResetCode
 }
 
@@ -222,6 +235,7 @@ func (s *Service) renewPassword(ctx context.Context, v supplierVisit) (supplierP
 	if err := s.Auth.MayHaveSession(v.Request); err != nil {
 		return page, err
 	}
+
 	code, err := bidding.ReadCode(v.form.Get("code"))
 	if err != nil {
 		return page, err
@@ -230,6 +244,7 @@ func (s *Service) renewPassword(ctx context.Context, v supplierVisit) (supplierP
 	if err != nil {
 		return page, err
 	}
+
 	who, err := s.findSupplier(ctx, code)
 	if err != nil {
 		return page, err
@@ -238,6 +253,7 @@ func (s *Service) renewPassword(ctx context.Context, v supplierVisit) (supplierP
 	if err != nil {
 		return page, err
 	}
+
 	reset.Used = s.Clock.Now()
 	hash, err := s.Auth.Hash(ctx, password)
 	if err != nil {
@@ -246,6 +262,7 @@ func (s *Service) renewPassword(ctx context.Context, v supplierVisit) (supplierP
 	if err := s.Bidding.Store.ResetPassword(ctx, reset, hash); err != nil {
 		return page, err
 	}
+
 	return redirectBack(v.form), s.signInSupplier(ctx, who, hash)
 }
 

@@ -102,11 +102,13 @@ func TestMandateQuota(t *testing.T) {
 	b := m.Registers(purchasestest.Sunny)
 	require.Equal(t, http.StatusSeeOther, b.Offers("5", "服务").Code)
 	m.Opens()
+
 	for i := range bidding.MaxMandates - 1 {
 		for range 2 {
 			require.Equal(t, http.StatusSeeOther, b.Sends("/gys/unit", nil, fmt.Sprint("授权.txt:", i)).Code)
 		}
 	}
+
 	before := len(m.Blobs)
 	refuses(t, b.Sends("/gys/unit", nil, "授权.txt:又一份"), 409, "最多上传 5 份")
 	require.Len(t, m.Blobs, before)
@@ -131,6 +133,7 @@ func TestLetterQuotaOfAPurchase(t *testing.T) {
 		}
 		require.NoError(t, store.AddLetter(t.Context(), letter, func(time.Time) time.Time { return m.Now }))
 	}
+
 	for i := range bidding.ReservedLetters {
 		require.Equal(t, http.StatusSeeOther, b.Writes("question", fmt.Sprint(i)).Code)
 	}

@@ -48,6 +48,7 @@ func (t tenderView) viewOffer(o bidding.Offer) *offerView {
 		Bidder:  o.Bidder(),
 		Members: o.Members,
 	}
+
 	v.Lines = slicex.Map(o.Lines, func(l bidding.Line) lineView { return lineView{l.Name, viewSum(l.Fen).Yuan} })
 	for _, f := range o.Files {
 		file := fileView{Name: f.Name, Size: formatFileSize(int64(f.Size))}
@@ -56,6 +57,7 @@ func (t tenderView) viewOffer(o bidding.Offer) *offerView {
 		}
 		v.Files = append(v.Files, file)
 	}
+
 	return v
 }
 

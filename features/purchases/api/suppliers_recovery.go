@@ -78,6 +78,7 @@ func (s *Service) requestResetByID(ctx context.Context, in *rest.IDPath) (*rest.
 	if err != nil {
 		return nil, err
 	}
+
 	by := access.From(ctx).Actor()
 	for _, seat := range access.From(ctx).Seats("") {
 		if !slices.Contains(access.Buyers, seat.Post.Role) {
@@ -92,6 +93,7 @@ func (s *Service) requestResetByID(ctx context.Context, in *rest.IDPath) (*rest.
 			break
 		}
 	}
+
 	return s.requestReset(ctx, by, k.Code)
 }
 
@@ -115,6 +117,7 @@ func (s *Service) requestReset(ctx context.Context, by procedure.Actor, code str
 	if err != nil {
 		return nil, err
 	}
+
 	secret := newResetCode()
 	r := bidding.Recovery{
 		ID:       rand.Text(),
@@ -127,6 +130,7 @@ func (s *Service) requestReset(ctx context.Context, by procedure.Actor, code str
 	if r.Secret, err = s.Auth.Hash(ctx, secret); err != nil {
 		return nil, err
 	}
+
 	_, known, err := s.resetSubject(ctx, r)
 	if err != nil {
 		return nil, err
@@ -134,6 +138,7 @@ func (s *Service) requestReset(ctx context.Context, by procedure.Actor, code str
 	if err := s.Bidding.Store.RequestRecovery(ctx, r); err != nil {
 		return nil, err
 	}
+
 	s.notifyOfReset(ctx, r)
 	return rest.Answer(ResetCode{
 		Code:    hyphenateCode(secret),
@@ -221,6 +226,7 @@ func (s *Service) viewReset(ctx context.Context, r bidding.Recovery) (SupplierRe
 		v.Name = who.Name
 		return v, err
 	}
+
 	who, known, err := s.resetSubject(ctx, r)
 	no := checkResetDecider(ctx, r, known)
 	v.MayDecide = no == nil
@@ -233,6 +239,7 @@ func (s *Service) viewReset(ctx context.Context, r bidding.Recovery) (SupplierRe
 	if v.MayDecide {
 		v.Contact, v.Phone = who.Contact, who.Phone
 	}
+
 	return v, err
 }
 
@@ -242,10 +249,12 @@ func (s *Service) listResets(ctx context.Context, _ *rest.None) (*rest.Reply[[]S
 	if err != nil {
 		return nil, err
 	}
+
 	all, err := s.Bidding.Store.Recoveries(ctx, "")
 	if err != nil {
 		return nil, err
 	}
+
 	list := []SupplierReset{}
 	for _, r := range slices.Backward(all) {
 		if ctx, concerned := withResetSeat(ctx, units, r); concerned && len(list) < resetsListed {
@@ -256,6 +265,7 @@ func (s *Service) listResets(ctx context.Context, _ *rest.None) (*rest.Reply[[]S
 			list = append(list, v)
 		}
 	}
+
 	return rest.Answer(list), nil
 }
 
@@ -268,6 +278,7 @@ func (s *Service) decideReset(
 	if err != nil {
 		return nil, err
 	}
+
 	all, err := s.Bidding.Store.Recoveries(ctx, "")
 	if err != nil {
 		return nil, err
@@ -277,6 +288,7 @@ func (s *Service) decideReset(
 	if !concerned {
 		return nil, procedure.Errorf(procedure.NotFound, bidding.CodeNoRecovery, "没有这项申请。")
 	}
+
 	who, known, err := s.resetSubject(ctx, r)
 	if err != nil {
 		return nil, err
@@ -284,6 +296,7 @@ func (s *Service) decideReset(
 	if no := checkResetDecider(ctx, r, known); no != nil {
 		return nil, no
 	}
+
 	var unusable string
 	if in.Body.Confirmed {
 		if err := s.checkResetConfirmation(ctx, units, r, who, known); err != nil {
@@ -293,6 +306,7 @@ func (s *Service) decideReset(
 			return nil, err
 		}
 	}
+
 	d := bidding.Decision{
 		By:        access.From(ctx).Actor(),
 		At:        s.Clock.Now(),
@@ -302,6 +316,7 @@ func (s *Service) decideReset(
 	if r, err = s.Bidding.Store.DecideRecovery(ctx, r, d, s.Clock.Engine(), unusable); err != nil {
 		return nil, err
 	}
+
 	if r.Confirmed {
 		s.notifyOfReset(ctx, r)
 	}
@@ -334,6 +349,7 @@ func (s *Service) checkResetWithoutDealings(
 	if who.ID == "" {
 		return procedure.Conflictf(bidding.CodeArea, "这个统一社会信用代码没有注册过。请点「不同意」，让对方直接注册。")
 	}
+
 	all, err := s.listTenders(ctx, nil)
 	if err != nil {
 		return err
@@ -347,15 +363,18 @@ func (s *Service) checkResetWithoutDealings(
 		return procedure.Conflictf(bidding.CodeArea,
 			"这家单位和%s往来过，须由往来过的街道申请。请点「不同意」，让对方去那里办理。", units[unit].Name)
 	}
+
 	acts, err := s.offerActs(ctx, all, who.ID)
 	if err != nil {
 		return err
 	}
+
 	if len(acts) > 0 && !slices.ContainsFunc(acts, func(a offerAct) bool {
 		return units[a.tender.unit].District == units[r.By.Unit].District
 	}) {
 		return procedure.Conflictf(bidding.CodeArea,
 			"这家单位不归本区办理。请点「不同意」，让对方联系它参加的采购的采购单位。")
 	}
+
 	return nil
 }

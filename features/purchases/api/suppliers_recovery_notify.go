@@ -18,6 +18,7 @@ func (s *Service) notifyResetDeciders(ctx context.Context, r bidding.Recovery, d
 	if err != nil {
 		return err
 	}
+
 	first := r
 	for _, e := range slices.Backward(all) {
 		if e.By.Unit != r.By.Unit {
@@ -28,10 +29,12 @@ func (s *Service) notifyResetDeciders(ctx context.Context, r bidding.Recovery, d
 		}
 		first = e
 	}
+
 	deciders, err := s.resetDeciders(ctx, r.By, district, known)
 	if err != nil || len(deciders) == 0 {
 		return err
 	}
+
 	const title = "密码重设申请"
 	var asks []notify.Message
 	for _, to := range deciders {
@@ -44,6 +47,7 @@ func (s *Service) notifyResetDeciders(ctx context.Context, r bidding.Recovery, d
 			To:        to,
 		})
 	}
+
 	return s.Outbox.QueueMessages(ctx, asks)
 }
 
@@ -58,6 +62,7 @@ func (s *Service) resetDeciders(
 	if err != nil {
 		return nil, err
 	}
+
 	posts, err := s.Reader.PostsOf(ctx, by.User, s.Clock.Today())
 	if err != nil {
 		return nil, err
@@ -66,6 +71,7 @@ func (s *Service) resetDeciders(
 	if known && manned && !slices.ContainsFunc(posts, isHead) {
 		return []procedure.Holder{head}, nil
 	}
+
 	for _, role := range access.Confirmers {
 		holders, err := s.Reader.Holders(ctx, record.HolderQuery{
 			Seat:     procedure.Seat{Role: role, Where: procedure.AtDistrict},
@@ -77,5 +83,6 @@ func (s *Service) resetDeciders(
 		}
 		all = append(all, holders...)
 	}
+
 	return all, nil
 }

@@ -39,6 +39,7 @@ func (s *Service) offerActs(ctx context.Context, tenders []tenderView, supplier 
 			rounds, of = append(rounds, r), append(of, t)
 		}
 	}
+
 	receipts, err := s.Bidding.Receipts(ctx, rounds, supplier)
 	if err != nil {
 		return nil, err
@@ -47,6 +48,7 @@ func (s *Service) offerActs(ctx context.Context, tenders []tenderView, supplier 
 	if err != nil {
 		return nil, err
 	}
+
 	for i, r := range rounds {
 		what := "递交"
 		for _, f := range withdrawn[i] {
@@ -72,6 +74,7 @@ func (s *Service) offerActs(ctx context.Context, tenders []tenderView, supplier 
 			})
 		}
 	}
+
 	slices.SortStableFunc(acts, func(a, b offerAct) int { return a.at.Compare(b.at) })
 	return acts, nil
 }
@@ -105,6 +108,7 @@ func (s *Service) ownResets(
 	if err != nil || len(all) == 0 {
 		return nil, err
 	}
+
 	tenders, err := s.listTenders(ctx, nil)
 	if err != nil {
 		return nil, err
@@ -113,6 +117,7 @@ func (s *Service) ownResets(
 	if err != nil {
 		return nil, err
 	}
+
 	var next time.Time
 	for _, r := range slices.Backward(all) {
 		from := r.Effective()
@@ -127,6 +132,7 @@ func (s *Service) ownResets(
 			})
 			continue
 		}
+
 		v := ownReset{At: preciseTime(from), What: describeReset(r)}
 		follows := func(at time.Time) bool { return !at.Before(from) && (next.IsZero() || at.Before(next)) }
 		for _, a := range acts {
@@ -134,13 +140,16 @@ func (s *Service) ownResets(
 				v.Since = append(v.Since, a.tender.Number+"「"+a.tender.Title+"」："+a.String())
 			}
 		}
+
 		for _, m := range mandates {
 			if follows(m.At) {
 				v.Since = append(v.Since, preciseTime(m.At)+" 上传授权委托书")
 			}
 		}
+
 		list, next = append(list, v), from
 	}
+
 	return list, nil
 }
 
@@ -163,11 +172,13 @@ func (s *Service) roundResets(
 	if err != nil {
 		return nil, nil, err
 	}
+
 	for _, r := range all {
 		at := r.Effective()
 		if at.IsZero() || !at.Before(round.Until) {
 			continue
 		}
+
 		who, _, err := s.Bidding.Store.Supplier(ctx, r.Code)
 		if err != nil {
 			return nil, nil, err
@@ -176,17 +187,21 @@ func (s *Service) roundResets(
 		if err != nil {
 			return nil, nil, err
 		}
+
 		acts = slices.DeleteFunc(acts, func(a offerAct) bool { return a.round != round.No })
 		if len(acts) == 0 && (r.By.Unit != unit || at.Before(t.Rounds[round.No-1].From)) {
 			continue
 		}
+
 		v := OpenedReset{Supplier: who.Name, Code: who.Code, At: at, What: describeReset(r), Since: []string{}}
 		for _, a := range acts {
 			if !a.at.Before(at) {
 				v.Since, prints = append(v.Since, a.String()), append(prints, a.print)
 			}
 		}
+
 		list = append(list, v)
 	}
+
 	return list, prints, nil
 }

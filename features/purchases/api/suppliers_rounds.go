@@ -76,12 +76,14 @@ func (s *Service) ownRoundsPage(ctx context.Context, v supplierVisit) (supplierP
 	if err != nil {
 		return page, err
 	}
+
 	t := page.Tender
 	rounds := t.rounds()
 	reset, err := s.lastOfficialReset(ctx, v.who)
 	if err != nil {
 		return page, err
 	}
+
 	receipts, err := s.Bidding.Receipts(ctx, rounds, v.who.ID)
 	if err != nil {
 		return page, err
@@ -90,10 +92,12 @@ func (s *Service) ownRoundsPage(ctx context.Context, v supplierVisit) (supplierP
 	if err != nil {
 		return page, err
 	}
+
 	letters, err := s.ownLetters(ctx, t.Number, v.who)
 	if err != nil {
 		return page, err
 	}
+
 	for i, r := range slices.Backward(t.Rounds) {
 		view := roundView{No: i + 1, State: describeRoundState(r), Outcome: page.outcomes[i+1]}
 		if view.Finals, err = s.ownFinals(ctx, *t, i+1, v.who); err != nil {
@@ -111,6 +115,7 @@ func (s *Service) ownRoundsPage(ctx context.Context, v supplierVisit) (supplierP
 		view.Letters = slicex.Filter(letters, func(l ownLetter) bool { return roundAt(t.Tender, l.at) == i+1 })
 		page.Rounds = append(page.Rounds, view)
 	}
+
 	page.Show, page.Title = "rounds", "递交和来函的记录"
 	return page, nil
 }

@@ -62,6 +62,7 @@ func (s *Service) loadTender(ctx context.Context, c record.Case) (t purchasing.T
 	if readTender == nil {
 		return t, false, nil
 	}
+
 	isCurrent := !procedure.IsPast(ctx) // c.Seq is the present one even when a correction reads the past
 	if cached, found := s.tenders.GetCase(c); found && isCurrent {
 		return cached, len(cached.Rounds) > 0, nil
@@ -70,6 +71,7 @@ func (s *Service) loadTender(ctx context.Context, c record.Case) (t purchasing.T
 	if err != nil {
 		return t, false, err
 	}
+
 	events, err := s.Reader.Events(ctx, c.Number, 0, 0)
 	if err != nil {
 		return t, false, err
@@ -77,6 +79,7 @@ func (s *Service) loadTender(ctx context.Context, c record.Case) (t purchasing.T
 	if t, err = readTender(current, events); err != nil {
 		return t, false, err
 	}
+
 	if isCurrent {
 		s.tenders.PutCase(c, t)
 	}
@@ -117,11 +120,13 @@ func (s *Service) viewTender(c record.Case, t purchasing.Tender) tenderView {
 		Budget:  rules.Yuan(t.Budget),
 		last:    *t.Last(),
 	}
+
 	v.Running, v.Project = c.State.Open(), c.Parent
 	v.Taking = v.last.Taking && v.Running && s.Clock.Now().Before(v.last.Until)
 	if !v.last.Until.IsZero() {
 		v.Until = rest.EndTime(v.last.Until)
 	}
+
 	return v
 }
 
@@ -152,6 +157,7 @@ func (s *Service) listTenders(ctx context.Context, open *bool) (all []tenderView
 	if err != nil {
 		return nil, err
 	}
+
 	for _, c := range found {
 		t, invites, err := s.loadTender(ctx, c)
 		if err != nil {
@@ -161,6 +167,7 @@ func (s *Service) listTenders(ctx context.Context, open *bool) (all []tenderView
 			all = append(all, s.viewTender(c, t))
 		}
 	}
+
 	slices.SortFunc(all, func(a, b tenderView) int {
 		return cmp.Or(a.last.Until.Compare(b.last.Until), cmp.Compare(a.Number, b.Number))
 	})
@@ -175,6 +182,7 @@ func (s *Service) supplierHome(ctx context.Context, v supplierVisit) (supplierPa
 	if v.who == nil { // what has ended is of interest only to those who took part
 		open = new(true)
 	}
+
 	all, err := s.listTenders(ctx, open)
 	if err != nil {
 		return page, err
@@ -182,6 +190,7 @@ func (s *Service) supplierHome(ctx context.Context, v supplierVisit) (supplierPa
 	if err := s.addReceipts(ctx, all, v.who); err != nil {
 		return page, err
 	}
+
 	for _, t := range groupLots(all) {
 		switch {
 		case t.Receipt != nil:
@@ -195,6 +204,7 @@ func (s *Service) supplierHome(ctx context.Context, v supplierVisit) (supplierPa
 			page.Rest = append(page.Rest, t)
 		}
 	}
+
 	return page, nil
 }
 
@@ -228,6 +238,7 @@ func (s *Service) findTender(ctx context.Context, number string) (v tenderView, 
 	if err != nil {
 		return v, err
 	}
+
 	t, invites, err := s.loadTender(ctx, c)
 	if err != nil {
 		return v, err
@@ -235,12 +246,14 @@ func (s *Service) findTender(ctx context.Context, number string) (v tenderView, 
 	if !invites {
 		return v, none
 	}
+
 	v = s.viewTender(c, t)
 	if t.Call != nil {
 		if v.Call, err = s.withCommunityNames(ctx, *v.Call); err != nil {
 			return v, err
 		}
 	}
+
 	v.Papers, err = s.loadAttachments(ctx, v.last.Papers)
 	return v, err
 }
@@ -265,6 +278,7 @@ func (s *Service) tenderPage(ctx context.Context, v supplierVisit) (supplierPage
 	if err := s.addDocuments(ctx, &page, v.who); err != nil {
 		return page, err
 	}
+
 	switch done := v.Query("done"); {
 	case done == "offer" && page.Tender.Receipt != nil:
 		page.Done = "已经递交。请核对下面的回执，打印或者保存。"
@@ -275,6 +289,7 @@ func (s *Service) tenderPage(ctx context.Context, v supplierVisit) (supplierPage
 	case done == "letter" && len(page.Letters) > 0:
 		page.Done = "已经送达采购单位。收到的时间见下面。"
 	}
+
 	return page, nil
 }
 
@@ -285,6 +300,7 @@ func (s *Service) loadTenderPage(ctx context.Context, v supplierVisit) (supplier
 	if err != nil {
 		return supplierPage{}, err
 	}
+
 	views := []tenderView{t}
 	if err := s.addReceipts(ctx, views, v.who); err != nil {
 		return supplierPage{}, err
@@ -293,6 +309,7 @@ func (s *Service) loadTenderPage(ctx context.Context, v supplierVisit) (supplier
 	if page.Lots, err = s.supplierLots(ctx, t, v.who); err != nil {
 		return page, err
 	}
+
 	page.Notices, err = s.publicNotices(ctx, v, t.Number)
 	if err != nil || v.who == nil {
 		return page, err
@@ -301,6 +318,7 @@ func (s *Service) loadTenderPage(ctx context.Context, v supplierVisit) (supplier
 	if err != nil {
 		return page, err
 	}
+
 	page.Mandate = viewMandate(mandates.Last())
 	page.Mandate.Trust = mandates.Last().TrustFor(t.last.From)
 	if page.Finals, err = s.ownFinals(ctx, t, len(t.Rounds), v.who); err != nil {
@@ -309,6 +327,7 @@ func (s *Service) loadTenderPage(ctx context.Context, v supplierVisit) (supplier
 	if page.outcomes, err = s.ownOutcomes(ctx, t, v.who, mandates.Last().Trust()); err != nil {
 		return page, err
 	}
+
 	page.Outcome = page.outcomes[len(t.Rounds)]
 	letters, err := s.ownLetters(ctx, t.Number, v.who)
 	page.Letters = slices.DeleteFunc(letters, func(l ownLetter) bool { return roundAt(t.Tender, l.at) < len(t.Rounds) })

@@ -148,6 +148,7 @@ func TestOfferRefusals(t *testing.T) {
 		refuses(t, r, 422, words)
 		require.Contains(t, r.Body.String(), "已经写好的说明&lt;i&gt;")
 	}
+
 	refuses(t, b.Offers("5", ""), 422, "请写明怎样提供服务")
 	refuses(t, b.Offers("5", "", "a.txt:1", "b.txt:1", "c.txt:1", "d.txt:1", "e.txt:1", "f.txt:1"), 422, "最多上传 5 个")
 	refuses(t, b.Offers("5", "", "a.exe:1"), 422, "不接受这种文件")
@@ -155,6 +156,7 @@ func TestOfferRefusals(t *testing.T) {
 	refuses(t, b.Offers("5", "", "a.txt:"), 422, "是空的")
 	refuses(t, b.Offers("5", "", "a.txt:"+strings.Repeat("大", rest.MaxFile/3+40_000)), 413, "超过 20 MB，没有收下")
 	require.NotContains(t, get(b, "/gys/cg/"+purchasestest.Bought), "已经收到您的响应文件")
+
 	refuses(t, b.Send(http.MethodGet, "/gys/cg/XW-CG-2026-999", "", ""), 404, "没有这个采购")
 	refuses(t, b.Send(http.MethodGet, "/gys/nowhere", "", ""), 404, "没有这个页面")
 	m.Tender.Rounds[0].Taking = false
@@ -239,6 +241,7 @@ func TestRegisterRefusals(t *testing.T) {
 	t.Parallel()
 	m := newMarket(t)
 	m.Registers(purchasestest.Sunny)
+
 	for i, c := range []struct {
 		field, value string
 		status       int

@@ -138,6 +138,7 @@ func TestEarlierRounds(t *testing.T) {
 	require.Equal(t, http.StatusSeeOther, b.Offers("5", "服务").Code)
 	require.Equal(t, http.StatusSeeOther, b.Offers("4", "服务", "响应.txt:明细").Code)
 	require.Equal(t, http.StatusSeeOther, b.Writes("question", "第一次的问题").Code)
+
 	m.Opens()
 	next := m.Tender.Rounds[0].Until.AddDate(0, 0, 7)
 	m.Tender.Rounds = append(m.Tender.Rounds, purchasing.TenderRound{
@@ -145,6 +146,7 @@ func TestEarlierRounds(t *testing.T) {
 		Until:  next.AddDate(0, 0, 20),
 		Taking: true,
 	})
+
 	m.Touch(purchasestest.Bought)
 	m.At(next.Add(time.Hour))
 	require.NotContains(t, get(b, "/gys/cg/"+purchasestest.Bought), "第一次的问题")
@@ -152,6 +154,7 @@ func TestEarlierRounds(t *testing.T) {
 	for _, words := range []string{"第 2 次征集", "第 1 次征集", "由新的一份代替", "第一次的问题"} {
 		require.Contains(t, page, words)
 	}
+
 	require.Equal(t, "sealed", caseOffers(m, "street").State)
 	first := servertest.Read[purchaseapi.CaseOffers](t,
 		m.As("street").Do(http.MethodGet, "/cases/"+purchasestest.Bought+"/offers?round=1", nil))

@@ -54,6 +54,7 @@ func TestSupplierCheck(t *testing.T) {
 	s, err := good.Check()
 	require.NoError(t, err)
 	require.Equal(t, "示例-暖阳 养老", s.Name)
+
 	wide := good
 	wide.Phone = "０１０－５５５０１００"
 	s, err = wide.Check()

@@ -33,6 +33,7 @@ func (s Safe) Finals(ctx context.Context, r Round, calls []purchasing.FinalRound
 	if len(calls) == 0 {
 		return nil, nil
 	}
+
 	offers, err := s.Open(ctx, r)
 	if err != nil {
 		return nil, err
@@ -40,6 +41,7 @@ func (s Safe) Finals(ctx context.Context, r Round, calls []purchasing.FinalRound
 	firms := slicex.Map(offers, func(o Offer) identity.Firm {
 		return identity.Firm{Name: o.Supplier.Name, Code: o.Supplier.Code}
 	})
+
 	all, left := make([]Final, len(calls)), map[string]bool{}
 	for i, call := range calls {
 		f := Final{Round: Round{Case: r.Case, No: r.No, Final: i + 1, Until: call.Until}, Call: call}
@@ -60,6 +62,7 @@ func (s Safe) Finals(ctx context.Context, r Round, calls []purchasing.FinalRound
 		}
 		all[i] = f
 	}
+
 	return all, nil
 }
 
@@ -113,6 +116,7 @@ func (s Safe) putFinal(ctx context.Context, f Final, o Offer) error {
 		return procedure.Errorf(procedure.Forbidden, CodeNone,
 			"只有在网上递交了响应文件、通过资格审查而且没有退出的供应商，才在这里提交最后报价。在系统外递交的，请书面交给采购单位。")
 	}
+
 	own, err := s.Receipts(ctx, []Round{f.Round}, o.Supplier.ID)
 	if r, has := own[0]; err != nil || (has && r.Offer.Price == o.Price) {
 		return err
@@ -120,16 +124,19 @@ func (s Safe) putFinal(ctx context.Context, f Final, o Offer) error {
 	if f.Call.Ended {
 		return procedure.Errorf(procedure.Conflict, CodeOver, "评审已经结束，或者采购已经终止，不再接收最后报价。")
 	}
+
 	key, err := s.Key.Of(ctx, f.Round.Case)
 	if err != nil {
 		return err
 	}
+
 	h := Handover{
 		Round:  key.pseudonym(f.Round, ""),
 		Bidder: key.pseudonym(f.Round, o.Supplier.ID),
 		Until:  f.Round.Until,
 		Once:   true,
 	}
+
 	_, err = s.Store.PutOffer(ctx, h, s.Clock, func(at time.Time) ([]byte, error) {
 		o.At = at
 		return key.encryptOffer(f.Round, h.Bidder, o)
@@ -138,5 +145,6 @@ func (s Safe) putFinal(ctx context.Context, f Final, o Offer) error {
 		return procedure.Errorf(procedure.Conflict, CodeLate,
 			"已经过了最后报价的截止时间，这次没有收下。请马上联系采购单位。")
 	}
+
 	return err
 }

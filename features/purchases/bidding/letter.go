@@ -47,11 +47,13 @@ func (l Letter) Check(enclosed ...File) (Letter, error) {
 	if !slices.Contains(purchasing.LetterAbouts, l.About) {
 		return l, procedure.Errorf(procedure.Invalid, CodeLetter, "请选择是询问，还是质疑什么。")
 	}
+
 	n := utf8.RuneCountInString(l.Points)
 	if n == 0 || n > maxStatement || !utf8.ValidString(l.Points) ||
 		slices.ContainsFunc([]rune(l.Points), isForbiddenControl) {
 		return l, procedure.Errorf(procedure.Invalid, CodeLetter, "请写明事项和理由，最多 %d 个字。", maxStatement)
 	}
+
 	content := fmt.Appendf(nil, "%q %q %q %q", l.Case, l.Supplier.ID, l.About, l.Points)
 	for _, f := range enclosed {
 		content = fmt.Appendf(content, " %q %s", f.Name, f.SHA256)

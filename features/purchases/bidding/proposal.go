@@ -52,6 +52,7 @@ func readLine(text string) (l Line, err error) {
 	if m != nil {
 		name, amount = m[1], m[2]
 	}
+
 	l.Name = name
 	l.Fen, err = rules.ReadYuan(amount)
 	_, rest, spaced := strings.Cut(name, " ")
@@ -68,6 +69,7 @@ func readLine(text string) (l Line, err error) {
 			"预算明细“%.60s”的金额是 %s 元，还是 %s 元？金额里请不要空格，名称末尾的数字请带上单位。",
 			text, rules.Yuan(l.Fen), rules.Yuan(grouped))
 	}
+
 	return l, nil
 }
 
@@ -79,6 +81,7 @@ func (o Offer) CheckProposal(c purchasing.Call) (Offer, error) {
 		return o, procedure.Errorf(procedure.Forbidden, CodeSocial,
 			"这次征集只限民政部门登记的社会组织，您登记的统一社会信用代码不是社会组织的。")
 	}
+
 	var err error
 	if o.Project, err = readTextField(o.Project, "项目名称", maxName); err != nil {
 		return o, err
@@ -87,11 +90,13 @@ func (o Offer) CheckProposal(c purchasing.Call) (Offer, error) {
 		return o, procedure.Errorf(procedure.Invalid, CodePrice, "申请金额须大于 0，每个项目最多申请 %s 元。",
 			rules.Yuan(c.Most))
 	}
+
 	sum := slicex.Sum(o.Lines, func(l Line) int64 { return l.Fen })
 	if sum != o.Price {
 		return o, procedure.Errorf(procedure.Invalid, CodeLines, "预算明细合计 %s 元，申请金额是 %s 元：两者须相等。",
 			rules.Yuan(sum), rules.Yuan(o.Price))
 	}
+
 	return o, nil
 }
 

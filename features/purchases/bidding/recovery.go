@@ -80,6 +80,7 @@ func (r Recovery) Decide(d Decision, now time.Time) (Recovery, error) {
 	case (!d.Confirmed && why == "") || utf8.RuneCountInString(why) > 200:
 		return r, procedure.Errorf(procedure.Invalid, CodeRecovery, "不同意的，请写明理由，最多 200 个字。")
 	}
+
 	r.Second = d.By
 	r.Decided = d.At
 	r.Confirmed = d.Confirmed
@@ -87,5 +88,6 @@ func (r Recovery) Decide(d Decision, now time.Time) (Recovery, error) {
 	if !d.Confirmed {
 		r.Secret = ""
 	}
+
 	return r, nil
 }

@@ -45,6 +45,7 @@ func (s Safe) putReplacing(ctx context.Context, r Round, o, current Offer) (Rece
 	if err := o.Check(); err != nil {
 		return Receipt{}, err
 	}
+
 	key, err := s.Key.Of(ctx, r.Case)
 	if err != nil {
 		return Receipt{}, err
@@ -53,11 +54,13 @@ func (s Safe) putReplacing(ctx context.Context, r Round, o, current Offer) (Rece
 	if err != nil {
 		return Receipt{}, err
 	}
+
 	round, bidder := key.pseudonym(r, ""), key.pseudonym(r, o.Supplier.ID)
 	files, err := common.encryptFileKeys(bidder, o.Files)
 	if err != nil {
 		return Receipt{}, err
 	}
+
 	keep, err := s.retention(ctx, r.Case)
 	if err != nil {
 		return Receipt{}, err
@@ -66,6 +69,7 @@ func (s Safe) putReplacing(ctx context.Context, r Round, o, current Offer) (Rece
 	if h.Unshared, err = common.encryptFileKeys(bidder, filesNotIn(current.Files, o.Files)); err != nil {
 		return Receipt{}, err
 	}
+
 	added := filesNotIn(o.Files, current.Files)
 	h.Size = slicex.Sum(added, func(f File) int64 { return int64(f.Size) })
 	kept, err := s.Store.PutOffer(ctx, h, s.Clock, func(at time.Time) ([]byte, error) {
@@ -78,6 +82,7 @@ func (s Safe) putReplacing(ctx context.Context, r Round, o, current Offer) (Rece
 	if err != nil {
 		return Receipt{}, errors.Join(err, s.deleteBlobs(context.WithoutCancel(ctx), blobKeys(added)))
 	}
+
 	return Receipt{At: kept.At, Fingerprint: Fingerprint(kept.Body), Files: len(o.Files)}, nil
 }
 
@@ -102,6 +107,7 @@ func (s Safe) Receipts(ctx context.Context, rounds []Round, supplier string) (ma
 	if err != nil {
 		return nil, err
 	}
+
 	kept, err := s.Store.SealedOffers(ctx, bidders)
 	all := map[int]Receipt{}
 	for _, k := range kept {
@@ -114,6 +120,7 @@ func (s Safe) Receipts(ctx context.Context, rounds []Round, supplier string) (ma
 		o, _ := key.decryptOffer(r, k.Bidder, k.Body)
 		all[at[k.Bidder]] = Receipt{At: k.At, Fingerprint: Fingerprint(k.Body), Files: len(o.Files), Offer: o}
 	}
+
 	return all, err
 }
 
@@ -135,6 +142,7 @@ func (s Safe) Open(ctx context.Context, r Round) ([]Offer, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	offers, err := key.OffersOf(r, func(round string) ([]Sealed, error) {
 		return s.Store.EndRound(ctx, round, r.Until, s.Clock)
 	})
@@ -149,6 +157,7 @@ func (s Safe) Open(ctx context.Context, r Round) ([]Offer, error) {
 			}
 		}
 	}
+
 	return offers, err
 }
 

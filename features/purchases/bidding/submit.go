@@ -14,6 +14,7 @@ func (s Safe) Submit(ctx context.Context, round Round, offer Offer, contents [][
 	if err := offer.Check(); err != nil {
 		return Receipt{}, err
 	}
+
 	key, err := s.Key.Of(ctx, round.Case)
 	if err != nil {
 		return Receipt{}, err
@@ -23,6 +24,7 @@ func (s Safe) Submit(ctx context.Context, round Round, offer Offer, contents [][
 	if err != nil {
 		return Receipt{}, err
 	}
+
 	var current Offer
 	if len(stored) > 0 {
 		current, _ = key.decryptOffer(round, bidder, stored[0].Body) // a damaged offer can still be replaced
@@ -31,6 +33,7 @@ func (s Safe) Submit(ctx context.Context, round Round, offer Offer, contents [][
 	for _, f := range current.Files {
 		keys[f.SHA256] = f.Key
 	}
+
 	var size int64
 	offer.Files = slices.Clone(offer.Files)
 	for i, content := range contents {
@@ -42,6 +45,7 @@ func (s Safe) Submit(ctx context.Context, round Round, offer Offer, contents [][
 		}
 		f.Key = keys[f.SHA256]
 	}
+
 	if offer.hasSameContent(current) {
 		return Receipt{At: stored[0].At, Fingerprint: current.Fingerprint, Files: len(current.Files)}, nil
 	}
@@ -52,6 +56,7 @@ func (s Safe) Submit(ctx context.Context, round Round, offer Offer, contents [][
 	if err := used.Admit(size); err != nil {
 		return Receipt{}, err
 	}
+
 	for i, f := range offer.Files {
 		if keys[f.SHA256] == "" {
 			added, err := s.PutFile(ctx, round, offer.Supplier.ID, f.Name, f.Type, contents[i])
@@ -62,6 +67,7 @@ func (s Safe) Submit(ctx context.Context, round Round, offer Offer, contents [][
 		}
 		offer.Files[i].Key = keys[f.SHA256]
 	}
+
 	return s.putReplacing(ctx, round, offer, current)
 }
 
@@ -93,15 +99,18 @@ func (s Safe) Bidders(ctx context.Context, r Round, suppliers []string) (ids []s
 	if err != nil {
 		return nil, err
 	}
+
 	stored, err := s.Store.RoundOffers(ctx, key.pseudonym(r, ""))
 	if err != nil || len(stored) == 0 {
 		return nil, err
 	}
+
 	for _, id := range suppliers {
 		name := key.pseudonym(r, id)
 		if slices.ContainsFunc(stored, func(o Sealed) bool { return o.Bidder == name }) {
 			ids = append(ids, id)
 		}
 	}
+
 	return ids, nil
 }

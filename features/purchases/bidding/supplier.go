@@ -76,6 +76,7 @@ func (s Supplier) Check() (Supplier, error) {
 	if s.Code, err = ReadCode(s.Code); err != nil {
 		return s, err
 	}
+
 	s.Phone = width.Fold.String(s.Phone)
 	for _, f := range []struct {
 		value *string
@@ -90,12 +91,14 @@ func (s Supplier) Check() (Supplier, error) {
 			return s, err
 		}
 	}
+
 	if s.Mail = strings.TrimSpace(s.Mail); len(s.Mail) > 100 {
 		return s, procedure.Errorf(procedure.Invalid, CodeField, "邮箱地址太长，请换一个；没有的可以不填。")
 	}
 	if digits := strings.Count(strings.Map(digitToZero, s.Phone), "0"); digits < 7 {
 		return s, procedure.Errorf(procedure.Invalid, CodeField, "请填写能联系到您的电话号码。")
 	}
+
 	return s, nil
 }
 

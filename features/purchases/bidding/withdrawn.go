@@ -91,10 +91,12 @@ func (s Safe) Clear(ctx context.Context) (n int, err error) {
 	if err != nil {
 		return 0, err
 	}
+
 	key, err := s.Key.Of(ctx, "")
 	if err != nil {
 		return 0, err
 	}
+
 	for _, f := range due {
 		text, err := key.decrypt(Round{}, "files "+f.Bidder, f.Files)
 		if err != nil {
@@ -112,6 +114,7 @@ func (s Safe) Clear(ctx context.Context) (n int, err error) {
 		}
 		n++
 	}
+
 	return n, nil
 }
 

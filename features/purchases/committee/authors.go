@@ -34,6 +34,7 @@ func Examine(name string, content []byte) File {
 	if len(content) == 0 {
 		return f
 	}
+
 	sum := sha256.Sum256(content)
 	f.SHA256 = hex.EncodeToString(sum[:])
 	for _, author := range append(officeAuthors(content), pdfAuthor(content)) {
@@ -45,6 +46,7 @@ func Examine(name string, content []byte) File {
 			f.Authors = append(f.Authors, author)
 		}
 	}
+
 	return f
 }
 
@@ -54,11 +56,13 @@ func officeAuthors(content []byte) []string {
 	if err != nil {
 		return nil
 	}
+
 	part, err := archive.Open("docProps/core.xml")
 	if err != nil {
 		return nil
 	}
 	defer part.Close()
+
 	var properties struct {
 		Creator string `xml:"creator"`
 		Editor  string `xml:"lastModifiedBy"`
@@ -66,6 +70,7 @@ func officeAuthors(content []byte) []string {
 	if xml.NewDecoder(io.LimitReader(part, maxProperties)).Decode(&properties) != nil {
 		return nil
 	}
+
 	return []string{properties.Creator, properties.Editor}
 }
 
@@ -77,6 +82,7 @@ func pdfAuthor(content []byte) string {
 	if at < 0 || !bytes.HasPrefix(content, []byte("%PDF-")) {
 		return ""
 	}
+
 	entry := pdfAuthorEntry.FindSubmatch(content[at:min(at+400, len(content))])
 	if entry == nil {
 		return ""
@@ -85,6 +91,7 @@ func pdfAuthor(content []byte) string {
 	if text == nil {
 		text, _ = hex.DecodeString(string(entry[2])) // an odd digit at the end is dropped
 	}
+
 	wide, isUTF16 := bytes.CutPrefix(text, []byte{0xFE, 0xFF})
 	if !isUTF16 {
 		return string(text)
@@ -93,5 +100,6 @@ func pdfAuthor(content []byte) string {
 	for i := range units {
 		units[i] = uint16(wide[2*i])<<8 | uint16(wide[2*i+1])
 	}
+
 	return string(utf16.Decode(units))
 }

@@ -24,6 +24,7 @@ func (m *Member) ReadMarks(typed func(Cell) string) (sheets []purchasing.Sheet, 
 		if !slices.ContainsFunc(marks, func(mark string) bool { return mark != "" }) {
 			continue
 		}
+
 		total := int64(0)
 		for c, criterion := range m.Link.Criteria {
 			switch n := purchasing.ParseHundredths(marks[c]); {
@@ -35,6 +36,7 @@ func (m *Member) ReadMarks(typed func(Cell) string) (sheets []purchasing.Sheet, 
 				marks[c], total = purchasing.FormatPoints(n), total+n
 			}
 		}
+
 		sheets = append(sheets, purchasing.Sheet{
 			Expert: m.Name,
 			Bidder: bidder.Label,

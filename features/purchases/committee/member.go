@@ -253,17 +253,20 @@ func (m *Member) Score(a Act, sheets []purchasing.Sheet) error {
 	if len(m.History) >= maxSaves {
 		return procedure.Errorf(procedure.Conflict, CodeMarks, "保存的次数太多，不能再改。请联系经办人。")
 	}
+
 	var changes []string
 	for _, s := range sheets {
 		if !slices.Contains(m.Sheets, s) {
 			changes = append(changes, s.Bidder+"："+s.Marks)
 		}
 	}
+
 	for _, old := range m.Sheets {
 		if !slices.ContainsFunc(sheets, func(s purchasing.Sheet) bool { return s.Bidder == old.Bidder }) {
 			changes = append(changes, old.Bidder+"：清空")
 		}
 	}
+
 	what := "打分"
 	if len(changes) == 0 {
 		what = "复核以后维持原来的分"

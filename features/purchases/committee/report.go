@@ -69,12 +69,14 @@ func (r Report) Complete(members []Member, signs []purchasing.Sign) (done Report
 			}
 		}
 	}
+
 	for _, sign := range signs {
 		if at := slices.IndexFunc(r.Signs, func(typed purchasing.Sign) bool { return typed.Key == sign.Key }); at >= 0 {
 			sign.Decision, sign.Reason = r.Signs[at].Decision, r.Signs[at].Reason
 		}
 		done.Signs = append(done.Signs, sign)
 	}
+
 	return done, found
 }
 
@@ -84,6 +86,7 @@ func (r Report) WriteInto(form json.RawMessage) (json.RawMessage, error) {
 	if err := json.Unmarshal(form, &fields); err != nil {
 		return nil, err
 	}
+
 	for name, list := range map[string]any{"sheets": r.Sheets, "signs": r.Signs, "replaced": r.Replaced} {
 		raw, err := json.Marshal(list)
 		if err != nil {
@@ -94,5 +97,6 @@ func (r Report) WriteInto(form json.RawMessage) (json.RawMessage, error) {
 			delete(fields, name)
 		}
 	}
+
 	return json.Marshal(fields)
 }

@@ -139,6 +139,7 @@ func (t trait) findSharedSigns(bids []Bid, template Template) (all []purchasing.
 			holders[v[0]] = append(holders[v[0]], b.Label)
 		}
 	}
+
 	for _, v := range values {
 		group := holders[v[0]]
 		if len(group) < 2 ||
@@ -154,6 +155,7 @@ func (t trait) findSharedSigns(bids []Bid, template Template) (all []purchasing.
 		all = append(all,
 			newSign(t.kind, group, fmt.Sprintf(t.says, strings.Join(group, "、"), strings.Join(shown, "、"))))
 	}
+
 	return all
 }
 
@@ -189,6 +191,7 @@ func pricePatterns(bids []Bid) (all []purchasing.Sign) {
 			first = last
 		}
 	}
+
 	return all
 }
 

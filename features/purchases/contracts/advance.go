@@ -65,12 +65,14 @@ func (b *Book) shareOutAdvance() {
 	if b.Channel == rules.Grant {
 		return
 	}
+
 	amounts := make([]int64, len(b.Stages))
 	for i, s := range b.Stages {
 		if !s.Advance {
 			amounts[i] = s.Sum()
 		}
 	}
+
 	for i, share := range purchasing.Apportion(b.advanceTotal(), amounts) {
 		s := &b.Stages[i]
 		if b.statesShares() {
@@ -111,6 +113,7 @@ func (b *Book) setOffAdvance(seq int) {
 	if b.Channel == rules.Grant || b.Void || len(b.Stages) == 0 {
 		return
 	}
+
 	due := max(b.entitlement()-b.Balances[Paid], 0)
 	var total int64
 	for _, advance := range []bool{false, true} {
@@ -127,6 +130,7 @@ func (b *Book) setOffAdvance(seq int) {
 			}
 		}
 	}
+
 	b.post(seq, Owed, Claim, max(b.Balances[Owed]-total, 0))
 	b.post(seq, Claim, Owed, total-b.Balances[Owed])
 }
@@ -185,20 +189,24 @@ func (b *Book) FindUnrecoveredAdvances() (found []UnrecoveredAdvance) {
 	if b.Void || b.closing != nil {
 		return nil
 	}
+
 	net := slices.DeleteFunc(b.EntriesInForce(), func(e Entry) bool {
 		return e.Acceptance == nil || e.Gross || b.sumReducedShares(*e.Acceptance, isReduced) == 0
 	})
+
 	most := b.entitlement() + b.Balances[Open]
 	least := most
 	for _, e := range net {
 		most -= b.sumReducedShares(*e.Acceptance, isReducedToNothing)
 		least -= b.sumReducedShares(*e.Acceptance, isReduced)
 	}
+
 	paid := b.Balances[Paid]
 	payable := "合同最多应付 " + rules.Yuan(most) + " 元"
 	if least < most {
 		payable = fmt.Sprintf("验收写的金额不含预付款的，%s；是全额的，最多应付 %s 元", payable, rules.Yuan(least))
 	}
+
 	for _, e := range net {
 		a := *e.Acceptance
 		text := fmt.Sprintf("“%s”减价接收，价款里的预付款 %s 元没有随之扣回：%s，已付 %s 元",
@@ -206,5 +214,6 @@ func (b *Book) FindUnrecoveredAdvances() (found []UnrecoveredAdvance) {
 		overpaid := paid > most && b.sumReducedShares(a, isReducedToNothing) > 0
 		found = append(found, UnrecoveredAdvance{Seq: e.Seq, Overpaid: overpaid, Doubtful: paid > least, Text: text})
 	}
+
 	return found
 }

@@ -18,6 +18,7 @@ func advanced(t *testing.T) *play {
 	t.Helper()
 	terms := care(t)
 	terms.Price, terms.Bonds = 510_000_00, nil
+
 	half := func(name, due string) Milestone {
 		return Milestone{
 			Name:   name,
@@ -26,11 +27,13 @@ func advanced(t *testing.T) *play {
 			Items:  []Item{{Name: "上门照护", Fen: 153_000_00}},
 		}
 	}
+
 	terms.Milestones = []Milestone{
 		{Name: "预付款", Due: day(t, "2026-12-20"), Advance: true, Items: []Item{{Name: "预付款", Fen: 204_000_00}}},
 		half("上半年", "2027-05-31"),
 		half("下半年", "2027-11-30"),
 	}
+
 	p := &play{t, &Book{}, day(t, "2027-12-01")}
 	p.does(Entry{Agreed: &terms})
 	p.does(paid(t, 1, 204_000_00, "P0"))
@@ -112,6 +115,7 @@ func TestWriteOff_NeedsASecondPerson(t *testing.T) {
 	p.refused(CodeTwice, debt(1, "对方已经注销"))
 	p.refused(CodeSecond, Entry{Review: &Review{Seq: seq, Approved: true}})
 	require.False(t, p.book.Finished())
+
 	p.does(review(seq, true))
 	require.True(t, p.book.Finished())
 	require.Equal(t, int64(327_000_00), p.book.Balances[Paid], "the money has not come back")
@@ -120,6 +124,7 @@ func TestWriteOff_NeedsASecondPerson(t *testing.T) {
 	p.does(Entry{Return: &Return{Fen: 20_000_00, Day: p.today, Voucher: "T2"}}) // the pursuer has recovered it
 	require.Equal(t, int64(50_000_00), p.book.WrittenOff())
 	require.True(t, p.book.Finished())
+
 	p.does(Entry{Undo: &Undo{Seq: seq, Why: "对方又来还款"}})
 	require.Equal(t, int64(50_000_00), p.book.Overpayment())
 }
@@ -179,12 +184,14 @@ func TestAmountWithoutGross_IsWhatIsOwed(t *testing.T) {
 		e.Acceptance.Gross = false
 		return e
 	}
+
 	p := advanced(t)
 	p.refused(CodeMilestone, net(153_000_00))
 	p.does(net(140_000_00))
 	require.Contains(t, p.book.Entries[2].Warnings[0].Message, "102,000.00 元")
 	require.Equal(t, int64(140_000_00), p.book.Balances[Owed])
 	require.Contains(t, p.book.BookedMilestone(2).Items[0].Note, "153,000.00 元减为 140,000.00 元")
+
 	p.does(accepted(t, 3, Judged{Item: 1, Verdict: Passed}))
 	p.payAll()
 	found := p.book.FindUnrecoveredAdvances()[0]
@@ -212,17 +219,20 @@ func TestAmountWithoutGross_KeepsItsMeaningBesideWorkAcceptedAtNothing(t *testin
 	p := &play{t, &Book{}, day(t, "2027-12-01")}
 	p.does(Entry{Agreed: &terms})
 	p.payAll()
+
 	e := accepted(t, 2, Judged{Item: 1, Verdict: Reduced, Why: "没做"}, Judged{
 		Item:    2,
 		Verdict: Reduced,
 		Fen:     60_000_00,
 		Why:     "少做",
 	})
+
 	e.Key, e.Acceptance.Gross = "mixed", false
 	book, _, err := p.book.Add(e, Limits{}, p.today)
 	require.NoError(t, err)
 	require.Equal(t, int64(60_000_00-51_000_00), book.Balances[Owed], "the first item's share is set off")
 	require.Contains(t, fmt.Sprint(book.Entries[len(book.Entries)-1].Warnings), "元不扣回", "the second keeps its share")
+
 	_, added, err := book.Add(e, Limits{}, p.today)
 	require.NoError(t, err)
 	require.False(t, added, "the request was sent again")
@@ -260,6 +270,7 @@ func TestPayment_DoubtsPayeeAccountAndInvoice(t *testing.T) {
 	t.Parallel()
 	p := started(t)
 	p.does(accepted(t, 2, Judged{Item: 1, Verdict: Passed}))
+
 	pay := func(voucher, invoice, payee, account string) []string {
 		e := paid(t, 2, 1000_00, voucher)
 		e.Payment.Invoice, e.Payment.Payee, e.Payment.Account = invoice, payee, account
@@ -270,6 +281,7 @@ func TestPayment_DoubtsPayeeAccountAndInvoice(t *testing.T) {
 	}
 	require.Empty(t, pay("P1", "F1", p.book.Provider.Name, "6222 0000 1234"))
 	require.Equal(t, []string{"payee", "account", "invoice"}, pay("P2", "F1", "示例-张三", "6222 0000 9999"))
+
 	text := p.book.DescribeEntry(p.book.Entries[2], nil)
 	require.Contains(t, text, "尾号 1234")
 	require.NotContains(t, text, "6222")
@@ -299,8 +311,10 @@ func TestAdvance_IsAlwaysSetOffInTheEnd(t *testing.T) {
 			if p.try(tries[r.IntN(len(tries))]) == nil && r.IntN(2) == 0 {
 				p.payAll()
 			}
+
 			balanced(t, p.book)
 		}
+
 		p.payAll()
 		worth := p.book.Stages[1].Items[0].Worth + p.book.Stages[2].Items[0].Worth
 		require.Equal(t, worth, p.book.Balances[Paid]-p.book.Overpayment())

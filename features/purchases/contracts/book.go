@@ -97,12 +97,14 @@ func Fold(entries []Entry) (*Book, error) {
 		undone:   map[int]bool{},
 		lateness: lateness{setBy: map[milestoneDay]Entry{}, postponedBy: map[int]postponement{}},
 	}
+
 	for i, e := range entries {
 		if e.Seq != i+1 {
 			return nil, fmt.Errorf("entry %d of a contract has the number %d", i+1, e.Seq)
 		}
 		b.applyWithLateness(e)
 	}
+
 	b.applyKeptDays()
 	for i, s := range b.Stages {
 		b.Stages[i].Refused = b.Rejected() || b.isRefused(s.seq)
@@ -123,6 +125,7 @@ func (b *Book) Add(e Entry, l Limits, today calendar.Date) (next *Book, added bo
 		}
 		return b, false, nil
 	}
+
 	e.Gross = e.Acceptance != nil && (e.Acceptance.Gross || b.sumReducedShares(*e.Acceptance, isReduced) == 0)
 	if err := b.checkEntry(e, l, today); err != nil {
 		return b, false, err
@@ -140,6 +143,7 @@ func (b *Book) Add(e Entry, l Limits, today calendar.Date) (next *Book, added bo
 	if e.WriteOff != nil {
 		e.Warnings = slices.Concat(e.Warnings, b.writeOffDoubts())
 	}
+
 	e.Seq, e.Pending = len(b.Entries)+1, e.Pending || e.Fund != nil || e.WriteOff != nil
 	next, err = Fold(append(slices.Clone(b.Entries), e))
 	return next, err == nil, err

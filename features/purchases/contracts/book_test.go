@@ -347,6 +347,7 @@ func TestDues(t *testing.T) {
 	p := started(t)
 	p.does(accepted(t, 1, Judged{Item: 1, Verdict: Passed}, Judged{Item: 2, Verdict: Rework, Why: "只完成六成"}))
 	p.does(Entry{Refund: &Refund{Kind: BidBond, Day: day(t, "2026-11-25")}})
+
 	dues := p.book.Dues(day(t, "2027-07-05"), limits(t))
 	require.Equal(t, []Due{
 		{Day: "2027-07-05", What: "支付“上半年” 400,000.00 元"},
@@ -354,6 +355,7 @@ func TestDues(t *testing.T) {
 		{Day: "2027-11-30", What: "“下半年”完成并验收", Work: true},
 		{Day: "2027-12-31", What: "退还履约保证金 45,600.00 元"},
 	}, dues)
+
 	late := p.book.Dues(day(t, "2027-07-07"), limits(t))[0]
 	require.True(t, late.Late)
 	require.Contains(t, late.Note, "已逾期 2 日")
@@ -430,17 +432,20 @@ func balanced(t *testing.T, b *Book) {
 		again[p.From] -= p.Fen
 		again[p.To] += p.Fen
 	}
+
 	for account, fen := range b.Balances {
 		total += fen
 		require.Equal(t, again[account], fen, account)
 	}
 	require.Zero(t, total)
+
 	for _, account := range []Account{Funds, Open, Owed, Paid, Held, Forfeit} {
 		require.GreaterOrEqual(t, b.Balances[account], int64(0), account)
 	}
 	require.Equal(t, -b.Balances[Claim], b.Balances[Open]+b.Balances[Owed])
 	require.Equal(t, -b.Balances[Granted], b.Balances[Funds]+b.Balances[Paid])
 	require.Equal(t, -b.Balances[Given], b.Balances[Held]+b.Balances[Forfeit])
+
 	accepted, paid := int64(0), int64(0)
 	for _, s := range b.Stages {
 		require.LessOrEqual(t, s.Paid, s.Accepted)
@@ -448,6 +453,7 @@ func balanced(t *testing.T, b *Book) {
 		require.Equal(t, s.Paid == s.Accepted, s.PayBy.IsZero(), "%+v", s)
 		accepted, paid = accepted+s.Accepted, paid+s.Paid
 	}
+
 	require.Equal(t, accepted-paid, b.Balances[Owed])
 	require.Equal(t, paid, b.Balances[Paid])
 	years := int64(0)
@@ -455,6 +461,7 @@ func balanced(t *testing.T, b *Book) {
 		require.LessOrEqual(t, b.DrawnFrom(year), b.FundsOf(year))
 		years += b.PaidIn(year)
 	}
+
 	require.Equal(t, paid, years)
 }
 
@@ -465,6 +472,7 @@ func TestLedgerBalances(t *testing.T) {
 	thisRand := rand.New(rand.NewPCG(14, 4))
 	thisLimits, today := limits(t), day(t, "2027-12-01")
 	admitted := map[string]int{}
+
 	some := func(most int64) int64 {
 		return []int64{
 			most,
@@ -478,6 +486,7 @@ func TestLedgerBalances(t *testing.T) {
 			math.MinInt64,
 		}[thisRand.IntN(9)]
 	}
+
 	for range 300 {
 		book, _, err := (&Book{}).Add(Entry{Key: "0", Agreed: new(care(t))}, thisLimits, today)
 		require.NoError(t, err)
@@ -521,7 +530,8 @@ func TestLedgerBalances(t *testing.T) {
 			case 6:
 				entry.Fund = &Fund{Year: 2025 + thisRand.IntN(4), Fen: some(100_000_00), Basis: "文" + entry.Key}
 				if last := len(book.Entries); book.AwaitsReview(last) {
-					entry.Fund, entry.By, entry.Review = nil, procedure.Actor{User: "shao"}, review(last, thisRand.IntN(4) > 0).Review
+					entry.Fund, entry.By, entry.Review =
+						nil, procedure.Actor{User: "shao"}, review(last, thisRand.IntN(4) > 0).Review
 				}
 			case 8:
 				entry.Termination = &Termination{
@@ -537,6 +547,7 @@ func TestLedgerBalances(t *testing.T) {
 					entry.Refund.Kept, entry.Refund.Why = some(45_600_00), "违约"
 				}
 			}
+
 			next, added, err := book.Add(entry, thisLimits, today)
 			if !added {
 				require.Same(t, book, next)
@@ -545,6 +556,7 @@ func TestLedgerBalances(t *testing.T) {
 				require.NotNil(t, procedure.AsError(err), "%v", err)
 				continue
 			}
+
 			book = next
 			if added {
 				admitted[entry.What()]++
@@ -552,6 +564,7 @@ func TestLedgerBalances(t *testing.T) {
 			}
 		}
 	}
+
 	for _, what := range []string{"验收", "支付", "冲销", "补充合同", "年度预算", "复核预算", "退还投标保证金", "解除合同"} {
 		require.Greater(t, admitted[what], 20, "%v", admitted)
 	}

@@ -70,6 +70,7 @@ func (b *Book) checkFund(f Fund, today calendar.Date) error {
 	if !strings.ContainsFunc(f.Basis, unicode.IsDigit) {
 		return invalidf(CodeBudget, "“%.40s”不是批复文件：请照预算批复填写文号，如“财预〔2027〕12号”。", f.Basis)
 	}
+
 	have := b.FundsOf(f.Year)
 	for _, e := range b.EntriesInForce() {
 		if e.Fund == nil || e.Fund.Year != f.Year || b.isRefused(e.Seq) {
@@ -82,11 +83,13 @@ func (b *Book) checkFund(f Fund, today calendar.Date) error {
 			have += e.Fund.Fen
 		}
 	}
+
 	if most := max(b.Budget, b.Total()); have+f.Fen > most {
 		return conflictf(CodeBudget,
 			"%d 年已有预算 %s 元（含待复核的），最多再增加 %s 元：一年的预算不超过采购预算或者合同总额 %s 元。批复里还有其他项目的，只填这份合同的部分。",
 			f.Year, rules.Yuan(have), rules.Yuan(max(most-have, 0)), rules.Yuan(most))
 	}
+
 	return nil
 }
 
@@ -97,6 +100,7 @@ func (b *Book) checkReview(e Entry) error {
 	if !b.AwaitsReview(r.Seq) {
 		return conflictf(CodeEntry, "第 %d 笔不在等待复核：它不须复核，或者已经复核、冲销。请刷新页面。", r.Seq)
 	}
+
 	switch debt := b.Entries[r.Seq-1].WriteOff; {
 	case b.IsAgreement(r.Seq) && b.Entries[r.Seq-1].By.User == e.By.User:
 		return conflictf(CodeSecond, "合同和补充合同须由登记人以外的人复核：%s。", Confirmers)
@@ -113,6 +117,7 @@ func (b *Book) checkReview(e Entry) error {
 	case !r.Approved && isBlank(r.Why):
 		return invalidf(CodeEntry, "请写明为什么不同意。")
 	}
+
 	return nil
 }
 

@@ -10,6 +10,7 @@ func TestLimitsOfAddedBudget(t *testing.T) {
 	t.Parallel()
 	p := started(t) // 2027 has 660,000 of 960,000 yuan
 	asked := p.after(funded(2027, 1))
+
 	attempts{
 		"the year after the end":      {p, funded(2028, 1), ""},
 		"two years after it":          {p, funded(2029, 1), "用不到"},
@@ -23,6 +24,7 @@ func TestLimitsOfAddedBudget(t *testing.T) {
 		"the same for another year":   {asked, funded(2028, 1), ""},
 		"the same by another paper":   {asked, Entry{Fund: &Fund{2027, 1, "财预10号"}}, ""},
 	}.check(t)
+
 	mixed := asked.after(funded(2027, 2), funded(2027, 4), review(3, false), review(4, true))
 	require.Equal(t, int64(960_000_04), mixed.book.Balances[Funds])
 	require.Equal(t, int64(660_000_04), mixed.book.FundsOf(2027), "only approved budget counts")

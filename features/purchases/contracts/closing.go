@@ -82,6 +82,7 @@ func (b *Book) checkReturn(r Return, today calendar.Date) error {
 		return conflictf(CodeEntry,
 			"现在没有须退回的款项：没有抵完的预付款从以后的各期里扣，扣不完的，或者结算、解除以后多付的，才退回。支付写错的，可以冲销。")
 	}
+
 	err := cmp.Or(fromRuleError(rules.CheckMoney("退回金额", r.Fen)), b.checkDaySinceSigning(r.Day, today))
 	if err != nil {
 		return err
@@ -96,18 +97,21 @@ func (b *Book) checkReturn(r Return, today calendar.Date) error {
 		return conflictf(CodeAbove, "退回 %s 元超过须退回的%s %s 元。",
 			rules.Yuan(r.Fen), b.surplusName(), rules.Yuan(back))
 	}
+
 	// the surplus of a grant may come back before it is settled
 	if t := b.Termination(); t != nil && r.Day.Before(t.Day) {
 		return invalidf(CodeDay,
 			"合同%s才解除，退回的日期不能早于这一天（民法典第五百六十六条）。请核对凭证；款项确实先到的，填写解除日期，在凭证号后写明到账日期。",
 			t.Day.Long())
 	}
+
 	var paid int64 // by that day
 	for _, e := range b.EntriesInForce() {
 		if e.Payment != nil && !e.Payment.Day.After(r.Day) {
 			paid += e.Payment.Fen
 		}
 	}
+
 	if r.Fen > paid {
 		return invalidf(CodeDay, "到%s只支付了 %s 元：退回的日期不能早于支付的日期。", r.Day.Long(), rules.Yuan(paid))
 	}

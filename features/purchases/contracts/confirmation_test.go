@@ -18,6 +18,7 @@ func TestNothingIsPaidBeforeItsReview(t *testing.T) {
 	terms.Case = caseNumber
 	direct := unreviewed(t).after(passed(t, 2))
 	more := started(t).after(pending(supplement(t)), passed(t, 2), passed(t, 3))
+
 	attempts{
 		"without a case": {in: direct, entry: paid(t, 2, 1, "P1"), says: "没有办件"},
 		"with an advance": {
@@ -47,6 +48,7 @@ func TestAReviewNeedsASecondPersonAndARefusalItsReason(t *testing.T) {
 		e.Review.Why = ""
 		return e
 	}
+
 	debt := overpaid(t).after(writtenOff(t, 100_000_00))
 	attempts{
 		"one's own contract":     {unreviewed(t), own(1), "合同和补充合同须由"},

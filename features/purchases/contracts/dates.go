@@ -53,6 +53,7 @@ func (b *Book) acceptanceDoubts(a Acceptance) (found procedure.Findings) {
 			break
 		}
 	}
+
 	if s.DescribeEarlyAcceptance(a) != "" && !isReason(a.WhyEarly) {
 		found.Doubt(CodeDay, "why_early", "没有写明提前完成的情况：支付以前请核对服务是不是已经做完")
 	}
@@ -64,6 +65,7 @@ func (b *Book) acceptanceDoubts(a Acceptance) (found procedure.Findings) {
 			"减价以后的金额按预付款以外还须支付的登记，预付款里的 %s 元不扣回：支付以前请核对，写的是全部价款的，冲销以后重新登记",
 			rules.Yuan(share))
 	}
+
 	return found
 }
 
@@ -76,21 +78,25 @@ func (b *Book) checkPaymentDay(p Payment) error {
 		}
 		return nil
 	}
+
 	if s.Advance {
 		return nil
 	}
+
 	days := []calendar.Date{p.Day}
 	for _, e := range b.EntriesInForce() {
 		if e.Payment != nil && e.Payment.Milestone == p.Milestone && e.Payment.Day.After(p.Day) {
 			days = append(days, e.Payment.Day)
 		}
 	}
+
 	for _, day := range days {
 		if accepted := b.acceptedBy(p.Milestone, day); b.paidBy(p.Milestone, day)+p.Fen > accepted {
 			return invalidf(CodeDay, "到 %s 为止，“%s”只验收了 %s 元：支付日期不能早于验收日期，请核对凭证%s。",
 				day, s.Name, rules.Yuan(accepted), b.cite("政府采购法实施条例第四十五条、第五十一条"))
 		}
 	}
+
 	return nil
 }
 
@@ -141,6 +147,7 @@ func (b *Book) checkTerminationDay(day calendar.Date) error {
 		if s.Advance || !slices.ContainsFunc(s.Items, func(item ItemState) bool { return item.statedValue() > 0 }) {
 			continue
 		}
+
 		if taken := s.sumTaken(); day.Before(s.Due) && taken == s.Sum() && b.acceptedBy(i+1, day) < taken {
 			return invalidf(
 				CodeDay,
@@ -150,17 +157,20 @@ func (b *Book) checkTerminationDay(day calendar.Date) error {
 				s.Due,
 			)
 		}
+
 		start := b.Term.From
 		for _, o := range b.Stages {
 			if s.Supplement == "" && o.Supplement == "" && !o.Advance && o.Due.Before(s.Due) {
 				start = max(start, o.Due.String())
 			}
 		}
+
 		for _, e := range b.EntriesInForce() {
 			if e.Supplement != nil && e.Supplement.Number == s.Supplement {
 				start = max(start, e.Supplement.Signed.String())
 			}
 		}
+
 		if day.String() < start {
 			return invalidf(CodeDay, "“%s”已经验收，这部分服务 %s 以后才有：解除日期不能早于这一天，请核对解除的文书。",
 				s.Name, start)

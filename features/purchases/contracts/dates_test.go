@@ -79,6 +79,7 @@ func TestVoucherOnce(t *testing.T) {
 	p := started(t)
 	p.does(accepted(t, 2, Judged{Item: 1, Verdict: Passed}))
 	p.does(paid(t, 2, 1, "P-1"))
+
 	for _, voucher := range []string{"p-1", "Ｐ－１", "P-1 "} {
 		p.refused(CodeTwice, paid(t, 2, 1, voucher))
 		_, err := p.book.CheckUnique(paid(t, 1, 1, voucher))
@@ -87,6 +88,7 @@ func TestVoucherOnce(t *testing.T) {
 		require.NoError(t, err, "another sum in another contract")
 		require.Len(t, doubts, 1)
 	}
+
 	doubts, err := p.book.CheckUnique(on(day(t, "2028-01-05"), paid(t, 1, 1, "P-1")))
 	require.NoError(t, err, "vouchers are numbered by the year")
 	require.Empty(t, doubts)
@@ -97,11 +99,13 @@ func TestAnInvoiceOfAnotherContractRaisesADoubt(t *testing.T) {
 	t.Parallel()
 	p := started(t)
 	p.does(accepted(t, 2, Judged{Item: 1, Verdict: Passed}))
+
 	withInvoice := func(fen int64, voucher, invoice string) Entry {
 		e := paid(t, 2, fen, voucher)
 		e.Payment.Invoice = invoice
 		return e
 	}
+
 	p.does(withInvoice(1, "P-1", "FM1204"))
 	p.does(withInvoice(1, "P-2", "无"))
 	for invoice, want := range map[string]int{"fm1204": 1, "FM1205": 0, "无": 0} {

@@ -11,6 +11,7 @@ func TestAVoucherOrInvoiceIsFoundInTheBuyersContracts(t *testing.T) {
 	t.Parallel()
 	payment := paid(t, 2, 1, "P1")
 	payment.Payment.Invoice = "FM1204"
+
 	p := started(t).after(passed(t, 2), payment)
 	for name, c := range map[string]struct {
 		shelf      shelf

@@ -26,6 +26,7 @@ func (b *Book) EntryFromCase(c purchasing.CaseEntry) (Entry, bool) {
 	if c.Answer == nil {
 		return Entry{}, false
 	}
+
 	e := Entry{Key: fmt.Sprint(CaseKey(c), "#", len(b.Entries)+1), FromCase: true}
 	day := calendar.DateOf(c.Answer.At)
 	place := 1 + slices.IndexFunc(b.Stages, func(s Stage) bool { return s.Name == c.Milestone && !s.Reversed })
@@ -45,6 +46,7 @@ func (b *Book) EntryFromCase(c purchasing.CaseEntry) (Entry, bool) {
 	default:
 		return Entry{}, false
 	}
+
 	return e, !slices.ContainsFunc(b.Entries, func(o Entry) bool {
 		fact := b.Subject(o)
 		isSameFact := fact.What() == e.What() && fact.milestoneNumber() == e.milestoneNumber()

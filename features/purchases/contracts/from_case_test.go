@@ -49,6 +49,7 @@ func TestAnAnswerMakesItsEntryOnce(t *testing.T) {
 	require.Equal(t, CaseKey(midterm)+"#2", e.Key)
 	require.NotEqual(t, CaseKey(midterm), CaseKey(settlement))
 	require.Empty(t, CaseKey(purchasing.CaseEntry{}))
+
 	e.Acceptance.PayBy = p.today
 	entered, reversal := p.after(enteredOn(p.today, e)), enteredOn(p.today, undo(2))
 	for name, c := range map[string]struct {

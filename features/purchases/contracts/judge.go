@@ -80,6 +80,7 @@ func (b *Book) checkServiceRecord(w Work, today calendar.Date) error {
 	if err != nil {
 		return err
 	}
+
 	const most = 1_000_000 // people in one record
 	switch {
 	case s.Settled():
@@ -93,6 +94,7 @@ func (b *Book) checkServiceRecord(w Work, today calendar.Date) error {
 	case !slices.Contains(b.Communities, w.Community):
 		return invalidf(CodeEntry, "这个社区不在合同的服务范围内。")
 	}
+
 	return cmp.Or(b.checkDaySinceSigning(w.Day, today), b.checkServiceBegun(w.Day))
 }
 
@@ -107,6 +109,7 @@ func (b *Book) checkAcceptance(e Entry, today calendar.Date) error {
 	if s.Settled() {
 		return conflictf(CodeMilestone, "节点“%s”已经验收完毕。写错的，先在「经过」里冲销那次验收。", s.Name)
 	}
+
 	seen := map[int]bool{}
 	for _, j := range a.Items {
 		if j.Item < 1 || j.Item > len(s.Items) || seen[j.Item] || !s.Items[j.Item-1].awaitsAcceptance() {
@@ -124,12 +127,14 @@ func (b *Book) checkAcceptance(e Entry, today calendar.Date) error {
 				item.Name, rules.Yuan(e.StatedPrice(item)))
 		}
 	}
+
 	for i, item := range s.Items {
 		if item.awaitsAcceptance() && !seen[i+1] {
 			return invalidf(CodeMilestone, "“%s”还没有验收结论：须逐项验收%s。",
 				item.Name, b.cite("政府采购法实施条例第四十五条"))
 		}
 	}
+
 	// Below the limit a street also buys goods and services for itself, which have no recipients to hear. A midterm
 	// review hears none either: the recipients of a grant are heard at its end.
 	unheard := (b.Channel == rules.BelowLimit || e.FromCase) && a.Asked == 0 && a.Satisfied == 0
@@ -143,6 +148,7 @@ func (b *Book) checkAcceptance(e Entry, today calendar.Date) error {
 	if a.PayBy.Before(a.Day) {
 		return invalidf(CodeDay, "付款期限早于验收日。")
 	}
+
 	return cmp.Or(checkGroup(a.Group), b.checkAcceptanceDay(a, today))
 }
 
@@ -151,6 +157,7 @@ func (b *Book) checkPayment(p Payment, today calendar.Date) error {
 	if err != nil {
 		return err
 	}
+
 	err = cmp.Or(
 		b.checkConfirmed(),
 		b.checkSupplementConfirmed(s),
@@ -166,6 +173,7 @@ func (b *Book) checkPayment(p Payment, today calendar.Date) error {
 	if err := b.checkVoucher(Entry{Payment: &p}); err != nil {
 		return err
 	}
+
 	if due := s.Accepted - s.Paid; p.Fen > due {
 		return conflictf(CodeAbove, "支付 %s 元超过节点“%s”已验收未付的 %s 元：按合同约定和验收结果支付%s。",
 			rules.Yuan(p.Fen), s.Name, rules.Yuan(due), b.cite("政府采购法实施条例第四十五条、第五十一条"))
@@ -178,6 +186,7 @@ func (b *Book) checkPayment(p Payment, today calendar.Date) error {
 			"支付 %s 元超过 %d 年预算和上年结转剩余的 %s 元%s。这一年另有预算的，先点「增加年度预算」，经另一个人复核后再登记支付。",
 			rules.Yuan(p.Fen), p.Day.Year, rules.Yuan(left), b.cite("政府采购法第六条：严格按照批准的预算执行"))
 	}
+
 	return nil
 }
 
@@ -200,6 +209,7 @@ func (b *Book) checkSupplement(s Supplement, l Limits, today calendar.Date) erro
 	if isBlank(s.Number) || isBlank(s.Why) {
 		return invalidf(CodeTerms, "请填写补充合同的编号和理由。")
 	}
+
 	earlier := int64(0)
 	for _, stage := range b.Stages {
 		if stage.Reversed {
@@ -213,6 +223,7 @@ func (b *Book) checkSupplement(s Supplement, l Limits, today calendar.Date) erro
 			earlier += stage.Milestone.Sum()
 		}
 	}
+
 	from, err := calendar.ParseDate(b.Term.From)
 	if err != nil {
 		return err
@@ -230,6 +241,7 @@ func (b *Book) checkSupplement(s Supplement, l Limits, today calendar.Date) erro
 	if s.Milestone.Due.Before(s.Signed) {
 		return invalidf(CodeDay, "补充的服务不能在补充合同签订以前完成：请核对两个日期。")
 	}
+
 	return fromRuleError(l.CheckSupplement(b.Price, earlier, s.Milestone.Sum()))
 }
 
@@ -248,6 +260,7 @@ func (b *Book) checkDueDateChange(c Change) error {
 		return invalidf(CodeDay, "完成日期须在合同期限 %s 至 %s 之内：不得擅自变更合同期限%s。",
 			b.Term.From, b.Term.Until, b.cite("政府采购法第五十条"))
 	}
+
 	return nil
 }
 
@@ -258,6 +271,7 @@ func (b *Book) checkDepositRefund(r Refund, today calendar.Date) error {
 	if day := b.Returned(r.Kind); !day.IsZero() {
 		return conflictf(CodeBond, "%s已于 %s 退还。写错的，先冲销那一笔。", r.Kind.Title(), day)
 	}
+
 	switch bond := b.findBond(r.Kind).Fen; {
 	case r.Kept < 0 || r.Kept > bond:
 		return invalidf(CodeBond, "扣留的金额须在 0 至 %s 元之间。", rules.Yuan(bond))
@@ -266,5 +280,6 @@ func (b *Book) checkDepositRefund(r Refund, today calendar.Date) error {
 	case r.Kept > 0 && isBlank(r.Why):
 		return invalidf(CodeBond, "请写明违约的事实，以及合同怎样约定扣留。")
 	}
+
 	return b.checkDaySinceSigning(r.Day, today)
 }

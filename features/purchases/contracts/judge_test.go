@@ -11,6 +11,7 @@ func TestAnEntryNeedsItsContractAndMilestone(t *testing.T) {
 	t.Parallel()
 	p := started(t)
 	ended, reversed := p.after(termination(t)), p.after(supplement(t), undo(2))
+
 	attempts{
 		"no contract": {in: unregistered(t), entry: served(t, 1), says: "还没有登记"},
 		"signed tomorrow": {
@@ -56,6 +57,7 @@ func TestLimitsOfAnAcceptance(t *testing.T) {
 		change(e.Acceptance)
 		return e
 	}
+
 	heard := func(asked, satisfied int64, opinion string) Entry {
 		return with(func(a *Acceptance) { a.Asked, a.Satisfied, a.Opinion = asked, satisfied, opinion })
 	}
@@ -65,6 +67,7 @@ func TestLimitsOfAnAcceptance(t *testing.T) {
 	early := supplement(t)
 	early.Supplement.Milestone.Due = day(t, "2027-07-01")
 	partly := play.after(accepted(t, 1, Judged{Item: 1, Verdict: Passed}, Judged{Item: 2, Verdict: Rework, Why: "少做"}))
+
 	attempts{
 		"accepted before":         {in: play.after(passed(t, 2)), entry: passed(t, 2), says: "验收完毕"},
 		"an item accepted before": {in: partly, entry: firstHalf(t), says: "服务内容无效"},
@@ -149,14 +152,17 @@ func TestLimitsOfASupplement(t *testing.T) {
 		e.Supplement.Number, e.Supplement.Milestone.Name, e.Supplement.Milestone.Items[0].Fen = number, name, fen
 		return e
 	}
+
 	signed := func(d string) Entry {
 		e := supplement(t)
 		e.Supplement.Signed = day(t, d)
 		return e
 	}
+
 	unexplained := supplement(t)
 	unexplained.Supplement.Why = " "
 	second := p.after(more("B1", "甲", 1))
+
 	attempts{
 		"no number":           {p, more(" ", "甲", 1), "编号和理由"},
 		"no reason":           {p, unexplained, "编号和理由"},
@@ -186,6 +192,7 @@ func TestLimitsOfAReduction(t *testing.T) {
 	p, unexplained := started(t), cutBy(t, Cut{1, 1, 1})
 	unexplained.Reduction.Why = " "
 	half := p.after(firstHalf(t))
+
 	attempts{
 		"of a grant":         {granted(t), cutBy(t, Cut{2, 1, 1}), "结算时核减"},
 		"no reason":          {p, unexplained, "写明少做什么"},
@@ -210,6 +217,7 @@ func TestLimitsOfMoneyThatMoves(t *testing.T) {
 	unexplained.WriteOff.Why, unchecked.Settlement.Text = "收不回", " "
 	secured := registered(t, func(c *Terms) { c.Milestones[0].Advance = true }).
 		after(paid(t, 1, 1, "P1"), termination(t))
+
 	attempts{
 		"no voucher":                        {in: p.after(passed(t, 2)), entry: paid(t, 2, 1, " "), says: "凭证号"},
 		"a receipt with a payment's number": {in: debt, entry: returned(t, 1, "P0"), says: ""},

@@ -60,6 +60,7 @@ func (b *Book) applyWithLateness(e Entry) {
 			before[i].PayBy = calendar.Date{}
 		}
 	}
+
 	if e.Review != nil && e.Review.Approved {
 		b.releaseKeptDays(e.Review.Seq)
 	}
@@ -67,6 +68,7 @@ func (b *Book) applyWithLateness(e Entry) {
 	b.setOffAdvance(e.Seq)
 	b.kept = append(b.kept, e.Kept...)
 	b.followLateEntries(e)
+
 	for i, s := range b.Stages {
 		var was Stage
 		if i < len(before) {
@@ -169,6 +171,7 @@ func (b *Book) judgePayDay(e Entry, milestone int, was Stage) {
 	if was.PayBy.IsZero() {
 		return
 	}
+
 	day, today := b.payDay(milestone, was), calendar.DateOf(e.At)
 	missed := missedDay{milestoneDay: milestoneDay{milestone, day}, seq: e.Seq}
 	if p := e.Payment; p != nil {
@@ -178,6 +181,7 @@ func (b *Book) judgePayDay(e Entry, milestone int, was Stage) {
 		}
 		return
 	}
+
 	next := b.Stages[milestone-1].PayBy
 	isPostponed := next.IsZero() || next.After(was.PayBy)
 	isFreshSlip := calendar.DateOf(b.setBy[milestoneDay{milestone, was.PayBy}].At) == today
@@ -185,10 +189,12 @@ func (b *Book) judgePayDay(e Entry, milestone int, was Stage) {
 	if !isPostponed || isFreshSlip || followsCase {
 		return
 	}
+
 	wasRejected := b.wasRefusedBy(Registration, day) || b.wasRefusedBy(was.seq, day)
 	if day.Before(today) && !wasRejected {
 		b.missed = append(b.missed, missed)
 	}
+
 	// a final sum has its own period for what is not yet overdue
 	if day.Before(today) || e.Undo != nil || e.Void != nil {
 		b.kept = append(b.kept, KeptDay{Milestone: milestone, Day: day, Fen: was.Accepted})

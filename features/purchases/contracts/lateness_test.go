@@ -30,6 +30,7 @@ func TestAPaymentKeepsItsDay(t *testing.T) {
 	undo := func(n, seq int) Entry { return at(n, Entry{Undo: &Undo{Seq: seq}}) }
 	review := func(approved bool) Entry { return at(35, Entry{Review: &Review{Seq: 4, Approved: approved}}) }
 	part := at(60, on(start.AddDays(60), paid(t, 2, 100, "P1")))
+
 	agreesToPayment := at(35, Entry{Review: &Review{Seq: 5, Approved: true}})
 	corrected := undo(34, 2)
 	corrected.By = procedure.SystemEngine
@@ -214,6 +215,7 @@ func TestAnEntryThatIsTimelyOnlyByItsOwnDateRaisesADoubt(t *testing.T) {
 	rework := on(due,
 		accepted(t, 1, Judged{Item: 1, Verdict: Rework, Why: "少做"}, Judged{Item: 2, Verdict: Rework, Why: "少做"}))
 	owed := p.after(enteredOn(payBy, passed(t, 2)))
+
 	attempts{
 		"accepted on the day":        {p, accept(0, 0), ""},
 		"accepted late":              {p, accept(1, 1), ""},
@@ -242,6 +244,7 @@ func TestWhichMissedDaysStayOnRecord(t *testing.T) {
 		money   = "“上半年”应在2027年7月5日（周一）以前支付，第 3 笔"
 		payment = money + "支付时已经逾期。"
 	)
+
 	p, last, late := started(t), day(t, "2027-07-05"), day(t, "2027-07-06")
 	pay := func(voucher string) Entry { return enteredOn(late, on(late, paid(t, 1, 1, voucher))) }
 	byCase := func(e Entry) Entry { return enteredBy(procedure.SystemEngine, enteredOn(p.today, e)) }
@@ -289,6 +292,7 @@ func TestTheHeadIsToldWhatAnEntryWouldPostpone(t *testing.T) {
 	require.Equal(t, day(t, "2027-07-05"), p.book.DayKeptAgainst(4))
 	require.Zero(t, p.book.DayKeptAgainst(3))
 	require.Zero(t, p.after(review(4, true)).book.DayKeptAgainst(4))
+
 	pay := func(d string, fen int64) Entry { return on(day(t, d), paid(t, 2, fen, d)) }
 	late := started(t).after(firstHalf(t), passed(t, 2), pay("2027-07-06", 1))
 	reversed := late.after(enteredOn(day(t, "2027-07-07"), undo(4)))
@@ -309,6 +313,7 @@ func TestTheHeadIsToldWhatAnEntryWouldPostpone(t *testing.T) {
 	} {
 		assert.Regexp(t, c.want, c.in.book.DescribePostponement(c.seq), name)
 	}
+
 	require.Empty(t, lastDay.after(review(4, true)).book.DescribeMissed())
 	require.NotEmpty(t, lastDay.after(funded(2027, 1), review(6, true)).book.DescribeMissed(), "another review")
 	require.NotEmpty(t, reversed.after(pay("2027-07-05", 1), review(6, false)).book.DescribeMissed())

@@ -29,6 +29,7 @@ func LoadLimits(r procedure.Rules) (Limits, error) {
 	if err != nil {
 		return Limits{}, err
 	}
+
 	grants, err := r.Load("grant")
 	if err != nil {
 		return Limits{}, err
@@ -40,6 +41,7 @@ func LoadLimits(r procedure.Rules) (Limits, error) {
 	if term, set := grants.Local["project_term"]; set {
 		local["project_term"] = term
 	}
+
 	return Limits{
 		PurchaseRule: rule,
 		PayWithin:    int(figures["payment"]),

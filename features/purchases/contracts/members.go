@@ -29,6 +29,7 @@ func (p Provider) checkMembers() error {
 	if lead := p.Members[0]; len(p.Members) < 2 || lead.Code != p.Code || !identity.SameName(lead.Name, p.Name) {
 		return invalidf(CodeTerms, "联合体至少有两个成员，第一个是牵头单位，也就是承接单位。")
 	}
+
 	var shares int64
 	for i, m := range p.Members {
 		code, valid := identity.CreditCode(m.Code)
@@ -42,6 +43,7 @@ func (p Provider) checkMembers() error {
 		}
 		shares += m.Share
 	}
+
 	if shares > 100 {
 		return invalidf(CodeTerms, "联合体各成员的份额合计 %d%%，不能超过 100%%。", shares)
 	}

@@ -39,6 +39,7 @@ func (b *Book) Obligations() (list []Obligation) {
 	if b.Void {
 		return nil
 	}
+
 	for i, s := range b.Stages {
 		number := strconv.Itoa(i + 1)
 		if owed := s.Accepted - s.Paid; owed > 0 && b.isPayable(i) {
@@ -64,6 +65,7 @@ func (b *Book) Obligations() (list []Obligation) {
 			})
 		}
 	}
+
 	if back := b.Overpayment(); back > 0 {
 		list = append(list, Obligation{
 			Kind:  ToRecover,
@@ -73,6 +75,7 @@ func (b *Book) Obligations() (list []Obligation) {
 			Cause: b.Entries[0],
 		})
 	}
+
 	for _, bond := range b.Bonds {
 		if b.Returned(bond.Kind).IsZero() {
 			list = append(list, Obligation{
@@ -85,6 +88,7 @@ func (b *Book) Obligations() (list []Obligation) {
 			})
 		}
 	}
+
 	return list
 }
 

@@ -47,6 +47,7 @@ func TestAPaymentNamesItsCauseAndTheReviewThatItAwaits(t *testing.T) {
 		o := c.in.obligation(ToPay)
 		assert.Equal(t, []any{c.of, c.cause, c.review}, []any{o.Of, o.Cause.Seq, o.Review}, name)
 	}
+
 	require.Equal(t, 3, started(t).after(firstHalf(t), undo(2)).obligation(ToAccept).Cause.Seq)
 }
 
@@ -166,6 +167,7 @@ func TestASummaryHasTheFirstDayOfEachKind(t *testing.T) {
 			s.BondBy.String(),
 		}, name)
 	}
+
 	require.Equal(t, int64(1_003_199_99), thisPlay.after(supplement(t), cutBy(t, Cut{1, 1, 1})).book.Summary("").Price)
 }
 

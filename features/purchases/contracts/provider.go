@@ -16,6 +16,7 @@ func (t Terms) ProviderDoubts(ctx context.Context, r Reader) (found procedure.Fi
 	if isReason(t.Renamed) {
 		return nil, nil
 	}
+
 	books, err := readBooks(ctx, r, func(s Summary) bool { return s.Unit == t.Unit && !s.Void })
 	if err != nil {
 		return nil, err
@@ -24,6 +25,7 @@ func (t Terms) ProviderDoubts(ctx context.Context, r Reader) (found procedure.Fi
 		purchasing.ConsortiumMember
 		contract string
 	}
+
 	var all []known
 	for _, b := range books {
 		for _, firm := range b.Provider.firms() {
@@ -32,6 +34,7 @@ func (t Terms) ProviderDoubts(ctx context.Context, r Reader) (found procedure.Fi
 			}
 		}
 	}
+
 	for _, firm := range t.Provider.firms() {
 		sameName := func(k known) bool { return identity.SameName(k.Name, firm.Name) }
 		code, valid := identity.CreditCode(firm.Code)
@@ -45,5 +48,6 @@ func (t Terms) ProviderDoubts(ctx context.Context, r Reader) (found procedure.Fi
 				all[i].contract, all[i].Name, all[i].Code, firm.Name, firm.Code)
 		}
 	}
+
 	return found, nil
 }

@@ -29,12 +29,14 @@ func FromPurchase(number string, c purchasing.SignedContract) Terms {
 		Funds:       []Fund{},
 		Milestones:  []Milestone{},
 	}
+
 	if c.Bond > 0 {
 		t.Bonds = []Bond{{Kind: PerformanceBond, Fen: c.Bond}}
 	}
 	if c.BudgetLine != "" {
 		t.Funds = append(t.Funds, Fund{Year: firstYear(c), Fen: c.Budget, Basis: c.BudgetLine})
 	}
+
 	for i, p := range c.Parts {
 		t.Price += p.Fen
 		name := cmp.Or(p.Name, fmt.Sprintf("第 %d 期", i+1))
@@ -46,6 +48,7 @@ func FromPurchase(number string, c purchasing.SignedContract) Terms {
 			Items:   []Item{{Name: cmp.Or(p.What, c.Item), Standard: p.Standard, Fen: p.Fen}},
 		})
 	}
+
 	return t
 }
 
@@ -80,6 +83,7 @@ func (b *Book) BookedMilestone(place int) purchasing.BookedMilestone {
 	if place < 1 || place > len(b.Stages) {
 		return purchasing.BookedMilestone{}
 	}
+
 	s := b.Stages[place-1]
 	m := purchasing.BookedMilestone{
 		Name:    s.Name,
@@ -89,11 +93,13 @@ func (b *Book) BookedMilestone(place int) purchasing.BookedMilestone {
 		Owed:    s.Accepted - s.Paid,
 		PayBy:   s.PayBy,
 	}
+
 	for _, e := range b.EntriesInForce() { // a part that is paid already keeps its deadline
 		if a := e.Acceptance; a != nil && a.Milestone == place && s.PayBy.IsZero() && s.Accepted > 0 {
 			m.PayBy = a.PayBy
 		}
 	}
+
 	for _, item := range s.Items {
 		switch {
 		case s.Advance || item.Verdict == Stopped:
@@ -103,6 +109,7 @@ func (b *Book) BookedMilestone(place int) purchasing.BookedMilestone {
 			m.Items = append(m.Items, item.asAccepted())
 		}
 	}
+
 	for _, e := range b.EntriesInForce() {
 		switch {
 		case e.Acceptance != nil && e.Acceptance.Milestone == place:
@@ -117,6 +124,7 @@ func (b *Book) BookedMilestone(place int) purchasing.BookedMilestone {
 			m.Payments = append(m.Payments, b.DescribeEntry(e, nil))
 		}
 	}
+
 	return m
 }
 
@@ -164,17 +172,20 @@ func (b *Book) ForCase() *purchasing.ContractBook {
 		FollowsCase: b.FollowsCase(),
 		Reduced:     b.Price - b.entitlement() - b.Balances[Open],
 	}
+
 	for i, s := range b.Stages {
 		if !s.Reversed {
 			told.Milestones = append(told.Milestones, b.BookedMilestone(i+1))
 		}
 	}
+
 	if t := b.Termination(); t != nil {
 		told.Termination, told.TerminatedOn = b.describeTermination(*t), t.Day
 	}
 	if b.closing != nil {
 		told.Spent = &b.closing.total
 	}
+
 	told.Back, told.Owed, told.WrittenOff = b.Overpayment(), b.Balances[Owed], b.WrittenOff() > 0
 	told.SettleBy, told.SettleStep = b.nextSettlement()
 	for _, e := range b.Entries {
@@ -184,10 +195,12 @@ func (b *Book) ForCase() *purchasing.ContractBook {
 		if e.IsAmendment() && !b.Undone(e.Seq) {
 			told.Changes = append(told.Changes, b.changeOf(e, false))
 		}
+
 		subject := b.Subject(e)
 		if e.Undo != nil && subject.IsAmendment() {
 			told.Changes = append(told.Changes, b.changeOf(subject, true))
 		}
+
 		if e.Restates {
 			reference := fmt.Sprintf("合同 %s 第 %d 笔：", b.Number, e.Seq)
 			told.Restatements = append(told.Restatements, purchasing.BookRestatement{
@@ -199,19 +212,23 @@ func (b *Book) ForCase() *purchasing.ContractBook {
 				At:         e.At,
 			})
 		}
+
 		if e.Return != nil && !b.Undone(e.Seq) {
 			told.Returns = append(told.Returns, b.DescribeEntry(e, nil))
 		}
 	}
+
 	for _, e := range b.approvedWriteOffs() {
 		told.Returns = append(told.Returns, b.describeWriteOff(*e.WriteOff))
 	}
+
 	told.Left = slicex.Map(b.Dues(calendar.Date{}, Limits{}), func(d Due) string { return d.What })
 	for _, s := range b.Stages {
 		if s.Refused && s.Accepted > s.Paid {
 			told.Left = append(told.Left, "“"+s.Name+"”复核没有通过，不能支付")
 		}
 	}
+
 	return told
 }
 

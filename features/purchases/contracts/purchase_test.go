@@ -32,11 +32,13 @@ func TestForCase(t *testing.T) {
 	require.Equal(t, []Heard{{"0101", "准时"}}, p.book.Stages[0].Heard)
 	require.Equal(t, []int64{4, 3}, []int64{p.book.Stages[0].Asked, p.book.Stages[0].Satisfied})
 	require.True(t, p.book.ForCase().Milestones[0].Unjudged)
+
 	p.does(Entry{Change: &Change{Milestone: 1, Due: day(t, "2027-06-30"), Why: "来不及"}})
 	p.does(accepted(t, 1, Judged{Item: 1, Verdict: Passed}, Judged{Item: 2, Verdict: Rework, Why: "只完成六成"}))
 	p.does(paid(t, 1, 100_000_00, "P1"))
 	p.does(paid(t, 1, 1, "P2"))
 	p.does(Entry{Undo: &Undo{Seq: 6, Why: "写错"}})
+
 	told := p.book.ForCase()
 	require.Equal(t, purchasing.BookedMilestone{
 		Name:      "上半年",
@@ -131,6 +133,7 @@ func TestACaseReadsWhatIsLeftToSettle(t *testing.T) {
 		by                        string
 		step                      purchasing.SettleStep
 	}
+
 	owed, ended := started(t).after(reducedTo(t, 2, 7), paid(t, 2, 1, "P1")), advanced(t).after(termination(t))
 	for name, c := range map[string]struct {
 		in   *play
@@ -184,6 +187,7 @@ func TestACaseReadsWhatIsLeftToSettle(t *testing.T) {
 			b.SettleStep,
 		}, name)
 	}
+
 	require.Equal(t, new(int64(7)), owed.after(termination(t)).book.ForCase().Spent)
 }
 
@@ -192,6 +196,7 @@ func TestACaseReadsEachMilestoneByItself(t *testing.T) {
 	p, e := started(t), firstHalf(t)
 	e.Said = []string{"准时"}
 	b := p.after(e, paid(t, 1, 456_000_00, "P1"), on(p.today, reducedTo(t, 2, 0))).book
+
 	first, second := b.MilestoneOf(e), b.BookedMilestone(2)
 	require.Equal(t, []any{"2027-06-03", "2027-07-05", e.Said}, []any{
 		first.Day.String(),
@@ -234,11 +239,13 @@ func TestWhichEntriesRestateWhatTheCaseHasRecorded(t *testing.T) {
 		reversed, err := b.Restates(undo(1), c.taken)
 		assert.Equal(t, []bool{c.added, c.reversed, c.final}, []bool{added, reversed, err != nil}, name)
 	}
+
 	e := undo(2)
 	e.Restates = true
 	told := started(t).after(passed(t, 2), e).book.ForCase()
 	require.Empty(t, told.Changes)
 	require.Len(t, told.Restatements, 1)
+
 	r := told.Restatements[0]
 	require.Equal(t, []any{"下半年", true, "合同 HT-2026-08 第 3 笔："}, []any{r.Milestone, r.Acceptance, r.Reference})
 }

@@ -42,6 +42,7 @@ func (b *Book) checkReduction(r Reduction, today calendar.Date) error {
 	case isBlank(r.Why) || len(r.Cuts) == 0:
 		return invalidf(CodeEntry, "请填写核减的金额，写明少做什么，以及双方签订的协议。")
 	}
+
 	for i, c := range r.Cuts {
 		s, err := b.stageAt(c.Milestone)
 		if err != nil {
@@ -58,6 +59,7 @@ func (b *Book) checkReduction(r Reduction, today calendar.Date) error {
 				item.Name, rules.Yuan(item.Price()))
 		}
 	}
+
 	if r.Sum() == b.sumOpenPrices() {
 		return conflictf(CodeAbove, "剩下的服务都不再履行的，请点「解除合同」，事由选「双方协商一致」。")
 	}

@@ -49,10 +49,12 @@ func (t Terms) MatchCase(c purchasing.SignedContract) (Terms, error) {
 				t.Case, fact.is, known.cite("政府采购法第四十六条"))
 		}
 	}
+
 	if name, taken := c.Others[t.Provider.Code]; taken && c.ProviderCode == "" {
 		return t, invalidf(CodePurchase, "%s 是%s的统一社会信用代码：请对照%s的登记证书填写。",
 			t.Provider.Code, name, c.Provider)
 	}
+
 	switch {
 	case c.Earliest == c.Signed && t.Signed != c.Signed:
 		return t, invalidf(CodePurchase, "办件 %s 里的签订日期是%s：登记须与办件一致。", t.Case, c.Signed.Long())
@@ -63,6 +65,7 @@ func (t Terms) MatchCase(c purchasing.SignedContract) (Terms, error) {
 	case slices.ContainsFunc(t.Bonds, func(b Bond) bool { return b.Kind == BidBond }):
 		return t, invalidf(CodePurchase, "投标保证金在采购办件里退还，这里不再登记。")
 	}
+
 	t.Provider.Name, t.Provider.Members = c.Provider, c.Members
 	t.Item, t.Budget = c.Item, c.Budget
 	t.Milestones = slices.Clone(t.Milestones)
@@ -79,6 +82,7 @@ func isWithinTerm(term, agreed rules.Term) bool {
 		}
 		days[i] = day
 	}
+
 	from := days[0]
 	until := days[1]
 	agreedFrom := days[2]
@@ -110,6 +114,7 @@ func (t Terms) CaseDoubts(c purchasing.SignedContract) (found procedure.Findings
 		found.Doubt(CodePurchase, "budget", "登记时填的预算是 %s 元，已按办件记为 %s 元",
 			rules.Yuan(t.Budget), rules.Yuan(c.Budget))
 	}
+
 	return found
 }
 
@@ -125,6 +130,7 @@ func (t Terms) matchParts(parts []Milestone) error {
 		}
 		return p.Advance
 	})
+
 	sums, within := make([]int64, len(parts)), make([][]*Milestone, len(parts))
 	for i, m := range t.Milestones {
 		at := slices.IndexFunc(parts, func(p Milestone) bool { return !m.Due.After(p.Due) })
@@ -141,9 +147,11 @@ func (t Terms) matchParts(parts []Milestone) error {
 			within[at] = append(within[at], &t.Milestones[i])
 		}
 	}
+
 	if t.Channel == rules.Grant && advance != 0 {
 		return invalidf(CodePurchase, "预付的金额与办件 %s 里的首期款不同：登记须与办件一致。", t.Case)
 	}
+
 	for i, p := range parts {
 		if sums[i] <= 0 || sums[i] > p.Sum() {
 			return invalidf(CodePurchase,
@@ -155,6 +163,7 @@ func (t Terms) matchParts(parts []Milestone) error {
 			within[i][j].SetOff = share
 		}
 	}
+
 	return nil
 }
 
@@ -187,20 +196,24 @@ func (t Terms) DoubtsWithoutCase(l Limits, earlier []rules.Bought) (found proced
 		}
 		return found
 	}
+
 	if rules.CheckApproval(t.Approval) != nil {
 		found.Doubt(rules.CodePurchaseChannel, "approval", "“%.40s”不是批准文号，按没有批准登记", t.Approval)
 	}
+
 	similar := slices.Clone(earlier)
 	for i, b := range similar {
 		if identity.SimilarItem(b.Item, t.Item) {
 			similar[i].Item = t.Item
 		}
 	}
+
 	if isBlank(t.Distinct) && t.checkChannel(similar, l) != nil {
 		found.Doubt(rules.CodePurchaseSplit, "distinct",
 			"本年度有品目相近的采购，合并计算就不能采用%s，登记时没有写「与相近品目的区别」：请核对是不是化整为零",
 			t.Channel.Label())
 	}
+
 	return found
 }
 
@@ -258,6 +271,7 @@ func Purchases(ctx context.Context, r Reader, unit, except string, cases []rules
 	if err != nil {
 		return nil, err
 	}
+
 	all := slices.Clone(cases)
 	for _, b := range books {
 		bought := rules.Bought{
@@ -270,6 +284,7 @@ func Purchases(ctx context.Context, r Reader, unit, except string, cases []rules
 			Approved:   rules.NamesApproval(b.Approval),
 			Registered: b.Entries[0].At,
 		}
+
 		if i := slices.IndexFunc(all, func(o rules.Bought) bool { return o.Number == b.Case }); i >= 0 {
 			bought = all[i]
 			all = slices.Delete(all, i, i+1)
@@ -283,5 +298,6 @@ func Purchases(ctx context.Context, r Reader, unit, except string, cases []rules
 			all = append(all, bought)
 		}
 	}
+
 	return all, nil
 }

@@ -43,6 +43,7 @@ func TestMatchCase(t *testing.T) {
 			Items:   []Item{{Name: "启动", Fen: 100_00}},
 		})
 	}
+
 	type known = purchasing.SignedContract
 	instalment := func(channel rules.Channel, delay int) func(*Terms, *known) {
 		return func(t *Terms, k *known) {
@@ -154,6 +155,7 @@ func TestMatchCase(t *testing.T) {
 			t.Parallel()
 			terms := care(t)
 			terms.Bonds = nil
+
 			k := known{
 				Item:         terms.Item,
 				Communities:  terms.Communities,
@@ -170,9 +172,11 @@ func TestMatchCase(t *testing.T) {
 					{Due: day(t, "2027-11-30"), Fen: 456_000_00},
 				},
 			}
+
 			test.change(&terms, &k)
 			matched, err := terms.MatchCase(k)
 			requireOutcome(t, test.says, terms.CaseDoubts(k), err)
+
 			if err == nil {
 				require.Equal(t, []any{k.Provider, k.Item, k.Budget}, []any{
 					matched.Provider.Name, matched.Item, matched.Budget,

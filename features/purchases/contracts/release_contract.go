@@ -62,6 +62,7 @@ func (p *process) contractOf(a award) (c ocdsContract, found bool) {
 	default:
 		return c, false
 	}
+
 	c.ID = cmp.Or(a.contractID, c.ID)
 	c.Documents = a.contractNotices
 	c.Related = a.renewals
@@ -71,6 +72,7 @@ func (p *process) contractOf(a award) (c ocdsContract, found bool) {
 	if a.cancelled {
 		c.Status = "terminated"
 	}
+
 	return c, true
 }
 
@@ -100,6 +102,7 @@ func (b *Book) ocdsTransactions(buyer, supplier ocdsRef) []ocdsTransaction {
 		default:
 			continue
 		}
+
 		if e.Undo != nil {
 			t.ID, t.Date, t.Value.Amount = t.ID+"-reversal", releaseTime(e.At), -t.Value.Amount
 		}
@@ -121,6 +124,7 @@ func (b *Book) toOCDSContract(award string, buyer, supplier ocdsRef) ocdsContrac
 		DateSigned: b.Signed.Start(),
 		number:     b.Number,
 	}
+
 	if b.closing != nil {
 		contract.Value = ocdsValueOfFen(b.closing.total)
 	}
@@ -133,12 +137,15 @@ func (b *Book) toOCDSContract(award string, buyer, supplier ocdsRef) ocdsContrac
 	} else if t != nil && t.Day.String() < b.Term.Until {
 		contract.Period.End = t.Day.End().Add(-time.Second)
 	}
-	contract.Implementation.Transactions, contract.Implementation.Milestones = b.ocdsTransactions(buyer, supplier), []ocdsMilestone{}
+
+	contract.Implementation.Transactions, contract.Implementation.Milestones =
+		b.ocdsTransactions(buyer, supplier), []ocdsMilestone{}
 	for i, s := range b.Stages {
 		if !s.Reversed {
 			contract.Implementation.Milestones = append(contract.Implementation.Milestones, b.toOCDSMilestone(i+1, s))
 		}
 	}
+
 	for _, e := range b.EntriesInForce() {
 		id := fmt.Sprint(e.Seq)
 		amend := func(at time.Time, rationale, format string, args ...any) {
@@ -164,6 +171,7 @@ func (b *Book) toOCDSContract(award string, buyer, supplier ocdsRef) ocdsContrac
 			amend(e.Termination.Day.Start(), e.Termination.Ground.Title(), "%s", b.describeTermination(*e.Termination))
 		}
 	}
+
 	return contract
 }
 
@@ -185,10 +193,12 @@ func (b *Book) toOCDSMilestone(place int, s Stage) ocdsMilestone {
 			done, last = done+b.acceptedValue(e), e.Acceptance.Day.Start()
 		}
 	}
+
 	reviewed := slices.ContainsFunc(s.Items, func(i ItemState) bool { return i.Verdict != "" })
 	if s.Advance {
 		m.Type, reviewed = "payment", b.closing != nil && s.Accepted == 0
 	}
+
 	switch {
 	case done == s.Sum() && !last.IsZero():
 		m.Status, m.DateMet = "met", &last
@@ -200,6 +210,7 @@ func (b *Book) toOCDSMilestone(place int, s Stage) ocdsMilestone {
 	default:
 		m.Status = "scheduled"
 	}
+
 	return m
 }
 

@@ -74,21 +74,25 @@ func LatestRelease(pub Publication, sources []Source, b StoredBook) (Release, er
 	if at < 0 && err == nil {
 		processes, err = applyChanges(pub, b.standaloneChanges())
 	}
+
 	if err != nil {
 		return Release{}, err
 	}
 	releases := processes[max(at, 0)].releases
+
 	r := releases[len(releases)-1]
 	if i := slices.IndexFunc(r.Contracts, func(c ocdsContract) bool { return c.number == b.Number }); i >= 0 {
 		j := slices.IndexFunc(r.Awards, func(a ocdsAward) bool { return a.ID == r.Contracts[i].AwardID })
 		r.Contracts[0], r.Contracts[i], r.Awards[0], r.Awards[j] =
 			r.Contracts[i], r.Contracts[0], r.Awards[j], r.Awards[0]
 	}
+
 	for i, party := range r.Parties { // existing API clients read the identifier of every party
 		if party.Identifier == (ocdsIdentifier{}) {
 			r.Parties[i].Identifier = ocdsIdentifier{Scheme: nameScheme, ID: party.ID, LegalName: party.Name}
 		}
 	}
+
 	return pub.newPackage([]ocdsRelease{r}), nil
 }
 
@@ -123,11 +127,13 @@ func buildProcesses(pub Publication, sources []Source, preview string) ([]*proce
 				apply:   func(p *process) ([]string, error) { return p.applyNotice(n), nil },
 			})
 		}
+
 		for _, b := range s.Books {
 			if n, found := s.noticeOf(b.Book, b.ID == preview); found {
 				changes = append(changes, b.changes(n)...)
 			}
 		}
+
 		for _, n := range s.Renewals {
 			changes = append(changes, change{
 				id:      n.ID,
@@ -142,6 +148,7 @@ func buildProcesses(pub Publication, sources []Source, preview string) ([]*proce
 			})
 		}
 	}
+
 	slices.SortStableFunc(changes, func(a, b change) int { return a.at.Compare(b.at) })
 	return applyChanges(pub, changes)
 }
@@ -194,12 +201,14 @@ func (b StoredBook) changes(n purchasing.Notice) (all []change) {
 			}
 			tag, at = "contract", n.At
 		}
+
 		if tag == "contract" && n.Contract != nil { // the notice has published it
 			tag = "contractUpdate"
 		}
 		if tag == "" {
 			continue
 		}
+
 		all = append(all, change{
 			id:      fmt.Sprintf("%s-%d", b.ID, e.Seq),
 			process: n.Process,
@@ -239,6 +248,7 @@ func (b StoredBook) standaloneChanges() []change {
 					p.newAward(purchasing.PublicAward{ID: b.Number, Firms: b.Provider.firms(), Fen: b.Price}),
 				}
 			}
+
 			tags, err := c.apply(p)
 			if b.Void && i == len(all)-1 {
 				p.tender, p.awards = ocdsTender{ID: p.tender.ID, Status: "withdrawn"}, nil
@@ -262,6 +272,7 @@ func applyChanges(pub Publication, changes []change) (all []*process, err error)
 		if err != nil {
 			return nil, err
 		}
+
 		r := p.state()
 		now, err := r.jsonTree()
 		if err != nil {
@@ -270,6 +281,7 @@ func applyChanges(pub Publication, changes []change) (all []*process, err error)
 		if len(tags) == 0 || p.tender.Status == "" || reflect.DeepEqual(now, p.last) {
 			continue
 		}
+
 		r.OCID = pub.Prefix + "-" + p.id
 		r.ID = c.id
 		r.Date = releaseTime(c.at)
@@ -278,6 +290,7 @@ func applyChanges(pub Publication, changes []change) (all []*process, err error)
 		if n := len(p.releases); n > 0 && !r.Date.After(p.releases[n-1].Date) {
 			r.Date = p.releases[n-1].Date.Add(time.Second)
 		}
+
 		p.releases, p.last, p.merged = append(p.releases, r), now, overlay(p.merged, now, keepValue)
 	}
 	return all, nil

@@ -47,6 +47,7 @@ func twoLots(t *testing.T) []Source {
 		Closes:  hour(3),
 		Lots:    []purchasing.InvitedLot{{Title: "照护", Budget: 960_000_00}, {Title: "助餐", Budget: 240_000_00}},
 	}
+
 	firms := []purchasing.ConsortiumMember{
 		{Name: "示例-春晖", Code: "52510100MJ0000018W"},
 		{Name: "示例-邻里", Code: "91350100M000100Y43"},
@@ -61,6 +62,7 @@ func twoLots(t *testing.T) []Source {
 	p.does(accepted(t, 1, Judged{Item: 1, Verdict: Passed}, Judged{Item: 2, Verdict: Reduced, Why: "示例-周六说没有做"}))
 	p.does(paid(t, 1, 400_000_00, "P1"))
 	p.does(termination(t))
+
 	again := purchasing.Notice{
 		ID:      "L2-20",
 		At:      hour(6),
@@ -71,6 +73,7 @@ func twoLots(t *testing.T) []Source {
 		Channel: rules.Talks,
 		Budget:  240_000_00,
 	}
+
 	return []Source{
 		{
 			Notices: []purchasing.Notice{
@@ -199,6 +202,7 @@ func TestContractKeepsTheIDOfItsNotice(t *testing.T) {
 			Signed: care(t).Signed,
 			Term:   care(t).Term,
 		}
+
 		all, err := Releases(publication, sources)
 		require.NoError(t, err)
 		first := slices.IndexFunc(all.Releases, func(r ocdsRelease) bool { return len(r.Contracts) > 0 })
@@ -207,6 +211,7 @@ func TestContractKeepsTheIDOfItsNotice(t *testing.T) {
 			all.Releases[first].Tag,
 			all.Releases[first].Contracts[0].Value,
 		}, c.name)
+
 		// the last two are of the other lot's second round
 		for _, r := range all.Releases[first+1 : len(all.Releases)-2] {
 			require.Equal(t, c.id, r.Contracts[0].ID, c.name)

@@ -116,11 +116,13 @@ func (p *process) applyNotice(notice purchasing.Notice) (tags []string) {
 	if notice.Channel != "" || len(notice.Awards) > 0 {
 		p.agency = cmp.Or(notice.Agency, p.agency)
 	}
+
 	for i := range p.awards {
 		if slices.Contains(notice.Withdrawn, p.awards[i].ID) {
 			p.awards[i].cancelled, tags = true, []string{"awardCancellation"}
 		}
 	}
+
 	switch {
 	case notice.Step == purchasing.Planned:
 		tags = []string{map[bool]string{true: "planning", false: "planningUpdate"}[t.Status == ""]}
@@ -130,7 +132,8 @@ func (p *process) applyNotice(notice purchasing.Notice) (tags []string) {
 		p.planning.Rationale = notice.Need
 		kind := "hearingNotice"
 		if notice.Budget > 0 {
-			t.Status, p.planning.Budget.Amount, kind = "planned", ocdsValueOfFen(notice.Budget), "plannedProcurementNotice"
+			t.Status, p.planning.Budget.Amount, kind =
+				"planned", ocdsValueOfFen(notice.Budget), "plannedProcurementNotice"
 		}
 		p.planning.Documents = slices.Concat(p.planning.Documents, p.noticeDocuments(notice, kind))
 	case notice.Step == purchasing.Amended && notice.Lot > 0:
@@ -144,9 +147,11 @@ func (p *process) applyNotice(notice purchasing.Notice) (tags []string) {
 		tags = append(tags, map[bool]string{true: "tenderCancellation", false: "tenderUpdate"}[notice.Lot == 0])
 		p.setFinalStatus(notice.Lot, "cancelled")
 	}
+
 	if kind := tenderDocuments[notice.Step]; kind != "" {
 		t.Documents = slices.Concat(t.Documents, p.noticeDocuments(notice, kind))
 	}
+
 	for _, public := range notice.Awards {
 		a := p.newAward(public)
 		a.at, a.lot = releaseTime(notice.At), notice.Lot
@@ -155,12 +160,14 @@ func (p *process) applyNotice(notice purchasing.Notice) (tags []string) {
 		}
 		p.awards = append(p.awards, a)
 	}
+
 	for i, firm := range notice.Tenderers {
 		ref := p.firmRef(firm, fmt.Sprintf("%s-t%d", notice.ID, i+1))
 		if !slices.ContainsFunc(p.tenderers, func(o ocdsRef) bool { return o.ID == ref.ID }) {
 			p.tenderers = append(p.tenderers, ref)
 		}
 	}
+
 	if len(notice.Awards) > 0 {
 		tags = append(tags, "award")
 		p.setFinalStatus(notice.Lot, "complete")
@@ -190,6 +197,7 @@ func (p *process) applyInvitation(n purchasing.Notice) (tag string) {
 	t.Criteria, t.CriteriaDetails, p.planning.Budget.Amount =
 		awardCriteria[n.Basis], n.Criteria, ocdsValueOfFen(n.Budget)
 	defer p.sumLots()
+
 	t.Method, t.Details = ocdsMethod(n.Channel, true), n.Channel.Label()
 	if n.Step == purchasing.Contracted {
 		t.Details, t.Rationale = "续签", n.Renewal
@@ -199,10 +207,12 @@ func (p *process) applyInvitation(n purchasing.Notice) (tag string) {
 	if !n.Closes.IsZero() {
 		t.Period = ocdsPeriod{cmp.Or(t.Period.Start, releaseTime(n.At)), releaseTime(n.Closes)}
 	}
+
 	if n.Step == purchasing.Amended {
 		p.addAmendment(n, "")
 		return "tenderAmendment"
 	}
+
 	t.Status, t.Lots = "active", nil
 	for i, lot := range n.Lots {
 		t.Lots = append(t.Lots, ocdsLot{
@@ -213,6 +223,7 @@ func (p *process) applyInvitation(n purchasing.Notice) (tag string) {
 			Value:       ocdsValueOfFen(cmp.Or(lot.Ceiling, lot.Budget)),
 		})
 	}
+
 	return "tender"
 }
 
@@ -284,6 +295,7 @@ func (p *process) state() ocdsRelease {
 			Roles:      []string{"buyer"},
 		}},
 	}
+
 	for _, a := range p.awards {
 		o := ocdsAward{
 			ID:        a.ID,
@@ -293,15 +305,18 @@ func (p *process) state() ocdsRelease {
 			Suppliers: a.suppliers,
 			Documents: a.notices,
 		}
+
 		if a.lot > 0 {
 			o.Lots = []string{fmt.Sprint(a.lot)}
 		}
+
 		for i, firm := range a.Firms {
 			if i == 0 && firm.Code == "" && a.book != nil { // only the register has asked for it
 				firm.Code = a.book.Provider.Code
 			}
 			release.addPartyRole(a.suppliers[i], firm.Code, "supplier")
 		}
+
 		if a.cancelled {
 			o.Status = "cancelled"
 		}
@@ -310,12 +325,14 @@ func (p *process) state() ocdsRelease {
 		if !signed {
 			continue
 		}
+
 		for _, t := range c.Implementation.Transactions {
 			release.addPartyRole(t.Payer, "", "payer")
 			release.addPartyRole(t.Payee, "", "payee")
 		}
 		release.Contracts = append(release.Contracts, c)
 	}
+
 	// These come last: existing API clients find the supplier in the second place.
 	release.Tender.Tenderers, release.Tender.TendererCount = p.tenderers, len(p.tenderers)
 	for _, ref := range p.tenderers {
@@ -325,6 +342,7 @@ func (p *process) state() ocdsRelease {
 		}
 		release.addPartyRole(ref, code, "tenderer")
 	}
+
 	if p.agency != "" {
 		release.Tender.Entity = ocdsRef{"agency-" + p.agency, p.agency}
 		release.addPartyRole(release.Tender.Entity, "", "procuringEntity")

@@ -72,6 +72,7 @@ func TestNoticesSetTheStateOfATender(t *testing.T) {
 	hearing := notice{Step: purchasing.Planned, Heading: "征求意见"}
 	plan := notice{Step: purchasing.Planned, Heading: "采购意向", Budget: 1}
 	cancelled := func(lot int) notice { return notice{Step: purchasing.Cancelled, Lot: lot} }
+
 	amended := func(lot int, repeats bool) notice {
 		return notice{
 			Step:    purchasing.Amended,
@@ -83,6 +84,7 @@ func TestNoticesSetTheStateOfATender(t *testing.T) {
 			Repeats: repeats,
 		}
 	}
+
 	copied := invitation()
 	copied.Lot, copied.Repeats = 1, true
 	for name, test := range map[string]struct {
@@ -173,10 +175,12 @@ func TestNoticesSetTheStateOfATender(t *testing.T) {
 		documents := slicex.Map(slices.Concat(r.Planning.Documents, r.Tender.Documents), func(d ocdsDocument) string {
 			return d.Type
 		})
-		assert.Equal(t, []any{[]string{test.tag}, test.status, test.value}, []any{r.Tag, status, r.Tender.Value.Amount}, name)
+		assert.Equal(t, []any{[]string{test.tag}, test.status, test.value},
+			[]any{r.Tag, status, r.Tender.Value.Amount}, name)
 		assert.Equal(t, test.documents, strings.Join(documents, " "), name)
 		assert.Len(t, r.Tender.Amendments, test.amendments, name)
 	}
+
 	require.Equal(t, ocdsPeriod{releaseTime(hour(1)), releaseTime(hour(9))},
 		published(t, whole, amended(0, false)).Tender.Period)
 }
@@ -189,6 +193,7 @@ func TestAReleaseNamesEachPartyOnce(t *testing.T) {
 	require.Equal(t, []string{"甲", "priceOnly", "照护"}, []string{
 		tender.Entity.Name, tender.Criteria, tender.Description,
 	})
+
 	awarded.Agency = "乙"
 	awarded.Tenderers = []purchasing.ConsortiumMember{
 		{Name: "示例-暖阳"},
@@ -196,6 +201,7 @@ func TestAReleaseNamesEachPartyOnce(t *testing.T) {
 		{Name: "示例-邻里", Code: otherCode},
 		{Name: "示例-暖阳"},
 	}
+
 	r := published(t, invited, awarded)
 	require.Equal(t, 3, r.Tender.TendererCount)
 	require.Equal(t, []ocdsParty{

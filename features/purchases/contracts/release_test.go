@@ -114,7 +114,8 @@ func TestTheStateOfAContractInOpenData(t *testing.T) {
 		if end := contract.Period.End; !end.IsZero() {
 			until = end.Format(time.DateTime)
 		}
-		assert.Equal(t, []any{test.status, test.until, test.amendments}, []any{status, until, len(contract.Amendments)}, name)
+		assert.Equal(t, []any{test.status, test.until, test.amendments},
+			[]any{status, until, len(contract.Amendments)}, name)
 	}
 }
 

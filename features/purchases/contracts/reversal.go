@@ -65,6 +65,7 @@ func (b *Book) checkUndo(u Undo) error {
 	if isBlank(u.Why) {
 		return invalidf(CodeEntry, "请写明为什么冲销。")
 	}
+
 	e := b.Entries[u.Seq-1]
 	if b.isInFinalSum(e) {
 		closing := b.Entries[b.closing.seq-1]
@@ -72,12 +73,14 @@ func (b *Book) checkUndo(u Undo) error {
 			"第 %d 笔%s是按这一笔算的，须先冲销它。办件已经确认解除，或者已经按结算结清的，不能再冲销。",
 			closing.Seq, closing.What())
 	}
+
 	for _, later := range slices.Backward(b.EntriesInForce()) {
 		if later.Seq > e.Seq && b.dependsOn(later, e) {
 			return conflictf(CodeEntry, "第 %d 笔%s是在这一笔的基础上登记的：请先冲销第 %d 笔，改正以后再重新登记。",
 				later.Seq, later.What(), later.Seq)
 		}
 	}
+
 	after, err := Fold(append(slices.Clone(b.Entries), Entry{Seq: len(b.Entries) + 1, Undo: &u}))
 	switch {
 	case err != nil:
@@ -87,6 +90,7 @@ func (b *Book) checkUndo(u Undo) error {
 	case e.Fund != nil && after.isOverdrawn():
 		return conflictf(CodeBudget, "这笔预算已经用于支付：请先登记正确的预算并经复核，或者冲销那些支付。")
 	}
+
 	return nil
 }
 
@@ -141,11 +145,13 @@ func (b *Book) reverse(seq int, e Entry) {
 	if r := b.findReview(e.Seq); r != nil && e.Fund != nil {
 		posted = r.Seq
 	}
+
 	for _, p := range slices.Clone(b.Postings) {
 		if p.Seq == posted {
 			b.post(seq, p.To, p.From, p.Fen)
 		}
 	}
+
 	switch {
 	case e.Supplement != nil:
 		s := &b.Stages[b.milestoneAddedBy(e.Seq)-1]
@@ -219,5 +225,6 @@ func (b *Book) recountItems(milestone int) {
 			}
 		}
 	}
+
 	s.PayBy = b.nextPaymentDeadline(milestone, s.Paid)
 }

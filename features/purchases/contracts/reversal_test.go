@@ -70,14 +70,17 @@ func TestEveryEntryIsReversed(t *testing.T) {
 		if e.Fund != nil {
 			p.does(review(3, true))
 		}
+
 		p.refused(CodeEntry, Entry{Undo: &Undo{Seq: 3, Why: " "}})
 		p.does(undo(3))
 		p.refused(CodeEntry, undo(3))
+
 		p.refused(CodeEntry, undo(len(p.book.Entries)))
 		require.Equal(t, before.Balances, p.book.Balances, name)
 		require.Equal(t, before.Stages, p.book.Stages[:2], name)
 		require.Equal(t, before.Funds, p.book.Funds, name)
 		require.Equal(t, before.Summary("c"), p.book.Summary("c"), name)
+
 		told := p.book.ForCase()
 		require.Equal(t, e.Supplement != nil || e.Change != nil, len(told.Changes) == 1, name)
 		told.Changes = nil
@@ -85,6 +88,7 @@ func TestEveryEntryIsReversed(t *testing.T) {
 		for _, kept := range p.book.Entries {
 			require.NotEmpty(t, p.book.DescribeEntry(kept, func(string) string { return "" }), name)
 		}
+
 		p.does(e)
 	}
 }
@@ -225,6 +229,7 @@ func TestAnEntryIsReversedAfterThoseThatRestOnIt(t *testing.T) {
 	cut := func(milestone int) Entry { return cutBy(t, Cut{milestone, 1, 1}) }
 	move := func(milestone int) Entry { return moved(t, milestone, "2027-05-01") }
 	back, off := returned(t, 1, "T1"), writtenOff(t, 1)
+
 	attempts{
 		"acceptance, repayment":          {in: debt.after(back), entry: undo(5), says: rests},
 		"payment, repayment":             {in: debt.after(back), entry: undo(4), says: rests},
@@ -316,6 +321,7 @@ func TestAReversalKeepsTheOtherEntries(t *testing.T) {
 		moved(t, 2, "2027-11-01"),
 		cutBy(t, Cut{1, 1, 1}, Cut{2, 1, 2}),
 	)
+
 	for _, e := range []Entry{
 		served(t, 1),
 		moved(t, 1, "2027-05-02"),
@@ -325,6 +331,7 @@ func TestAReversalKeepsTheOtherEntries(t *testing.T) {
 	} {
 		assert.Equal(t, p.book.Stages, p.after(e, undo(7)).book.Stages, e.What())
 	}
+
 	require.Zero(t, p.after(termination(t), undo(2), undo(7)).book.Stages[0].Served)
 	require.Equal(t, p.book.Balances, p.after(pending(prepaidSupplement(t)), review(7, true), undo(7)).book.Balances)
 	require.Equal(t, granted(t).book.Stages, granted(t).after(settledAt(t, 1), undo(2)).book.Stages)

@@ -98,6 +98,7 @@ func ReadSchedule(ctx context.Context, name string, content []byte, answers map[
 	if err != nil {
 		return Schedule{}, err
 	}
+
 	s := Schedule{Milestones: []Milestone{}}
 	var heads []Milestone // without items: what the first row of each milestone says
 	for n, row := range t.Rows {
@@ -108,6 +109,7 @@ func ReadSchedule(ctx context.Context, name string, content []byte, answers map[
 			row.LeaveOut("已经算在上面一项里")
 			continue
 		}
+
 		if !t.Has[colAdvance] && strings.Contains(row.Text(colName)+row.Text(colItem), "预付") {
 			advance, _ := t.Ask(table.Question{
 				Row:    row.Number,
@@ -121,6 +123,7 @@ func ReadSchedule(ctx context.Context, name string, content []byte, answers map[
 			})
 			row.SetText(colAdvance, advance)
 		}
+
 		heads = s.addRow(row, heads)
 		if fen := row.Cell(colFen); fen.Joined && n > 0 && t.Rows[n-1].Cell(colFen).Text != "" {
 			for _, r := range t.Rows[n-1 : n+1] {
@@ -128,6 +131,7 @@ func ReadSchedule(ctx context.Context, name string, content []byte, answers map[
 			}
 		}
 	}
+
 	if total, there := t.Total(colFen); there && !slices.ContainsFunc(t.Rows, (*table.Row).Rejected) {
 		if stated, why := total.Fen(); why == "" && stated != s.Sum {
 			t.Ask(table.Question{
@@ -138,6 +142,7 @@ func ReadSchedule(ctx context.Context, name string, content []byte, answers map[
 			})
 		}
 	}
+
 	s.Summary = t.Summary()
 	return s, nil
 }
@@ -171,6 +176,7 @@ func (s *Schedule) addRow(row *table.Row, heads []Milestone) []Milestone {
 	m := Milestone{Name: line(row.Require(colName)), Advance: row.Text(colAdvance) == table.Yes}
 	item := Item{Name: line(row.Require(colItem)), Standard: line(row.Text(colStandard)), Fen: readItemPrice(row)}
 	named := func(other Milestone) bool { return other.Name == m.Name }
+
 	at := slices.IndexFunc(heads, named)
 	if at < 0 || row.Cell(colDue).Text != "" {
 		var why string
@@ -178,6 +184,7 @@ func (s *Schedule) addRow(row *table.Row, heads []Milestone) []Milestone {
 			row.Reject(colDue, "%s", why)
 		}
 	}
+
 	switch {
 	case at < 0:
 		heads = append(heads, m)
@@ -188,6 +195,7 @@ func (s *Schedule) addRow(row *table.Row, heads []Milestone) []Milestone {
 	default:
 		m = heads[at]
 	}
+
 	if row.Rejected() || m.Due.IsZero() {
 		return heads
 	}
@@ -195,6 +203,7 @@ func (s *Schedule) addRow(row *table.Row, heads []Milestone) []Milestone {
 	if !slices.ContainsFunc(s.Milestones, named) {
 		s.Milestones = append(s.Milestones, m)
 	}
+
 	milestone := &s.Milestones[slices.IndexFunc(s.Milestones, named)]
 	milestone.Items, s.Sum = append(milestone.Items, item), s.Sum+item.Fen
 	return heads

@@ -46,10 +46,12 @@ func TestAScheduleRejectsWrongRowsAndAsksAboutUnclearOnes(t *testing.T) {
 		first   = head + "上半年,2027-05-31,照护,100\n"
 		prepaid = "节点,完成日期,服务内容,金额（元）,预付\n签约,2026-12-10,预付款,100,是\n"
 	)
+
 	type result struct {
 		yuan, advance        int64
 		questions, bad, left int
 	}
+
 	for name, test := range map[string]struct {
 		file, answer string
 		want         result
@@ -98,7 +100,8 @@ func TestAScheduleRejectsWrongRowsAndAsksAboutUnclearOnes(t *testing.T) {
 		require.NoError(t, err, name)
 		if test.answer != "" {
 			require.NotEmpty(t, s.Questions, name)
-			s, err = ReadSchedule(t.Context(), "节点.csv", []byte(test.file), map[string]string{s.Questions[0].ID: test.answer})
+			s, err = ReadSchedule(t.Context(), "节点.csv", []byte(test.file),
+				map[string]string{s.Questions[0].ID: test.answer})
 			require.NoError(t, err, name)
 		}
 		advance := Terms{Milestones: s.Milestones}.advanceTotal()

@@ -55,6 +55,7 @@ func (b *Book) Summary(id string) Summary {
 		Finished:    b.Finished(),
 		Void:        b.Void,
 	}
+
 	s.WasLate = len(b.missed) > 0
 	if t := b.Termination(); t != nil {
 		s.Terminated, s.Annulled = true, t.Ground == Annulled
@@ -62,6 +63,7 @@ func (b *Book) Summary(id string) Summary {
 	if b.Void {
 		return s // nothing is due
 	}
+
 	s.Price, s.Rejected = b.Total(), b.Rejected()
 	s.Review = slices.ContainsFunc(b.Entries, func(e Entry) bool { return b.AwaitsReview(e.Seq) })
 	sooner := func(than *calendar.Date, day calendar.Date) {
@@ -69,6 +71,7 @@ func (b *Book) Summary(id string) Summary {
 			*than = day
 		}
 	}
+
 	for i, stage := range b.Stages {
 		if b.isPayable(i) {
 			sooner(&s.PayBy, stage.PayBy)
@@ -77,11 +80,13 @@ func (b *Book) Summary(id string) Summary {
 			sooner(&s.WorkBy, stage.Due)
 		}
 	}
+
 	for _, bond := range b.Bonds {
 		if b.Returned(bond.Kind).IsZero() {
 			sooner(&s.BondBy, bond.Due)
 		}
 	}
+
 	return s
 }
 

@@ -165,6 +165,7 @@ func (b *Book) checkTermination(t Termination, today calendar.Date) error {
 		return invalidf(CodeAbove,
 			"还没有验收过任何服务，预付款须全部退回。已经做了一部分的，先逐项验收，减价接收（民法典第五百六十六条）。")
 	}
+
 	return cmp.Or(b.checkDaySinceSigning(t.Day, today), b.checkTerminationDay(t.Day))
 }
 

@@ -23,11 +23,13 @@ func quarterly(t *testing.T, advancePaid int64) *play {
 			Items: []Item{{Name: "照护", Fen: 200_000_00}},
 		})
 	}
+
 	p := &play{t, &Book{}, day(t, "2027-06-20")}
 	p.does(Entry{Agreed: &terms})
 	if advancePaid > 0 {
 		p.does(paid(t, 1, advancePaid, "Y1"))
 	}
+
 	return p
 }
 
@@ -45,7 +47,8 @@ func terminated(t *testing.T, earned int64) Entry {
 
 func TestTerminationSettles(t *testing.T) {
 	t.Parallel()
-	for name, test := range map[string]struct{ advancePaid, accepted, paid, earned, owed, back, freed int64 }{ // in yuan
+	// in yuan
+	for name, test := range map[string]struct{ advancePaid, accepted, paid, earned, owed, back, freed int64 }{
 		"nothing was done":                 {freed: 960_000},
 		"the whole advance comes back":     {advancePaid: 100_000, back: 100_000, freed: 860_000},
 		"accepted work is paid":            {accepted: 200_000, owed: 200_000, freed: 760_000},
@@ -273,6 +276,7 @@ func TestLimitsOfTheAdvanceThatIsKept(t *testing.T) {
 	t.Parallel()
 	stated, unstated := advanced(t).after(passed(t, 2)), quarterly(t, 0).after(passed(t, 2))
 	net := advanced(t).after(netOfAdvance(reducedTo(t, 2, 1)))
+
 	attempts{
 		"a fen below the stated share": {in: stated, entry: terminated(t, 101_999_99), says: "不能少于"},
 		"the stated share":             {in: stated, entry: terminated(t, 102_000_00), says: ""},
@@ -298,6 +302,7 @@ func TestLimitsOfTheAdvanceThatIsKept(t *testing.T) {
 		},
 		"a net amount leaves it open": {in: net, entry: terminated(t, 1), says: ""},
 	}.check(t)
+
 	earned, _ := net.after(passed(t, 3)).book.EarnedAdvance()
 	require.Equal(t, int64(204_000_00), earned, "a half that another has followed was not cut short")
 }
@@ -308,6 +313,7 @@ func TestLimitsOfTheDayOfATermination(t *testing.T) {
 	done, more := p.after(firstHalf(t), passed(t, 2)), p.after(supplement(t))
 	ofCase := registered(t, func(c *Terms) { c.Case = caseNumber }).after(firstHalf(t), passed(t, 2))
 	short := p.after(firstHalf(t), reducedTo(t, 2, 1))
+
 	attempts{
 		"all is accepted":         {in: ofCase, entry: termination(t), says: "全部服务已经验收"},
 		"annulled in its case":    {in: ofCase, entry: annulled(t), says: ""},
@@ -362,6 +368,7 @@ func TestLimitsOfTheDayOfATermination(t *testing.T) {
 			says:  "",
 		},
 	}.check(t)
+
 	for _, over := range []*play{granted(t), short.after(voided()), short.after(termination(t))} {
 		require.False(t, over.book.Terminable())
 	}

@@ -160,6 +160,7 @@ func (t Terms) Check(r rules.PurchaseRule, maxPayDays int) error {
 			return invalidf(CodeTerms, "请填写%s。", text.name)
 		}
 	}
+
 	isUnknown := t.Provider.Code == "" && t.Case != "" // the signing has left it out
 	if code, valid := identity.CreditCode(t.Provider.Code); !isUnknown && (!valid || code != t.Provider.Code) {
 		return invalidf(CodeTerms, "统一社会信用代码应为 18 位数字和大写字母，末位是校验码。请对照登记证书。")
@@ -167,11 +168,13 @@ func (t Terms) Check(r rules.PurchaseRule, maxPayDays int) error {
 	if t.Channel.Label() == "" || len(t.Communities) == 0 {
 		return invalidf(CodeTerms, "请选择采购方式，以及为哪些社区服务。")
 	}
+
 	err := cmp.Or(fromRuleError(rules.CheckMoney("合同金额", t.Price)),
 		fromRuleError(rules.CheckMoney("采购预算", t.Budget)), t.checkTerm(r))
 	if err != nil {
 		return err
 	}
+
 	from, _ := calendar.ParseDate(t.Term.From)
 	until, _ := calendar.ParseDate(t.Term.Until)
 	switch {
@@ -186,6 +189,7 @@ func (t Terms) Check(r rules.PurchaseRule, maxPayDays int) error {
 	case len(t.Funds) == 0:
 		return invalidf(CodeBudget, "请填写已经批复的年度预算%s。", t.cite("政府采购法第六条：没有预算的项目不得采购"))
 	}
+
 	for i, f := range t.Funds {
 		if slices.ContainsFunc(t.Funds[:i], func(o Fund) bool { return o.Year == f.Year }) {
 			return invalidf(CodeBudget, "%d 年的预算写了两次。", f.Year)
@@ -199,6 +203,7 @@ func (t Terms) Check(r rules.PurchaseRule, maxPayDays int) error {
 				f.Year, rules.Yuan(f.Fen), rules.Yuan(t.Budget))
 		}
 	}
+
 	return cmp.Or(t.Provider.checkMembers(), t.checkBonds(r), t.checkMilestones(from, until))
 }
 
@@ -255,6 +260,7 @@ func (t Terms) checkMilestones(from, until calendar.Date) error {
 	if !slices.ContainsFunc(t.Milestones, func(m Milestone) bool { return !m.Advance }) {
 		return invalidf(CodeMilestone, "至少有一个节点须验收后支付%s。", t.cite("政府采购法实施条例第四十五条"))
 	}
+
 	for i, m := range t.Milestones {
 		if slices.ContainsFunc(t.Milestones[:i], func(o Milestone) bool { return o.Name == m.Name }) {
 			return invalidf(CodeMilestone, "节点“%.60s”写了两次。", m.Name)
@@ -268,6 +274,7 @@ func (t Terms) checkMilestones(from, until calendar.Date) error {
 		}
 		sum += m.Sum()
 	}
+
 	if sum != t.Price {
 		return invalidf(CodeTerms, "各节点合计 %s 元，合同金额是 %s 元：两者须相等。",
 			rules.Yuan(sum), rules.Yuan(t.Price))
@@ -284,6 +291,7 @@ func (m Milestone) check(from, until calendar.Date) error {
 	if m.Due.Before(from) || m.Due.After(until) {
 		return invalidf(CodeDay, "节点“%s”的完成日期须在合同期限 %s 至 %s 之内。", m.Name, from, until)
 	}
+
 	for i, item := range m.Items {
 		if isBlank(item.Name) || slices.ContainsFunc(m.Items[:i], func(o Item) bool { return o.Name == item.Name }) {
 			return invalidf(CodeMilestone, "节点“%s”的服务内容“%.60s”没有名称或者写了两次。", m.Name, item.Name)
@@ -292,5 +300,6 @@ func (m Milestone) check(from, until calendar.Date) error {
 			return fromRuleError(err)
 		}
 	}
+
 	return nil
 }

@@ -16,15 +16,18 @@ func TestLimitsOfTerms(t *testing.T) {
 	oneDay := func(c *Terms) {
 		c.Channel, c.Term.From, c.Milestones[0].Due = rules.Grant, c.Term.Until, c.Milestones[1].Due
 	}
+
 	advanceOn := func(due, signed string) func(*Terms) {
 		return func(c *Terms) {
 			c.Bonds, c.Signed = nil, day(t, signed)
 			c.Milestones[0].Advance, c.Milestones[0].Due = true, day(t, due)
 		}
 	}
+
 	signedOn := func(d string) func(*Terms) {
 		return func(c *Terms) { c.Signed, c.Bonds, c.Funds = day(t, d), nil, c.Funds[1:] }
 	}
+
 	thisLimits := limits(t)
 	for name, test := range map[string]struct {
 		change func(*Terms)

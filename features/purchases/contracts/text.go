@@ -22,8 +22,8 @@ func (b *Book) DescribeEntry(entry Entry, place func(code string) string) string
 			labelledSentence("与相近品目的区别：", entry.Agreed.Distinct) +
 			labelledSentence("承接单位的名称或者代码与以前登记的不同：", entry.Agreed.Renamed)
 	case entry.Work != nil:
-		return fmt.Sprintf("%s在%s服务 %d 人次（%s）：%s",
-			on(entry.Work.Day), place(entry.Work.Community), entry.Work.People, stage(entry.Work.Milestone), entry.Work.Text) +
+		return fmt.Sprintf("%s在%s服务 %d 人次（%s）：%s", on(entry.Work.Day), place(entry.Work.Community),
+			entry.Work.People, stage(entry.Work.Milestone), entry.Work.Text) +
 			entry.Work.describeFeedback()
 	case entry.Acceptance != nil && entry.FromCase:
 		return b.describeAcceptance(*entry.Acceptance) + "办件里已经通过中期评估，随之登记。"
@@ -37,16 +37,18 @@ func (b *Book) DescribeEntry(entry Entry, place func(code string) string) string
 		return "登记作废：" + entry.Void.Why
 	case entry.Undo != nil && b.Subject(entry).Return != nil:
 		r := b.Subject(entry).Return
-		return fmt.Sprintf("冲销第 %d 笔退回 %s 元（凭证 %s）：%s", entry.Undo.Seq, yuan(r.Fen), r.Voucher, entry.Undo.Why)
+		return fmt.Sprintf("冲销第 %d 笔退回 %s 元（凭证 %s）：%s",
+			entry.Undo.Seq, yuan(r.Fen), r.Voucher, entry.Undo.Why)
 	case entry.Undo != nil && b.Subject(entry).Payment == nil:
 		return fmt.Sprintf("冲销第 %d 笔%s：%s", entry.Undo.Seq, b.EntryTitle(b.Subject(entry)), entry.Undo.Why)
 	case entry.Undo != nil:
 		p := b.Entries[entry.Undo.Seq-1].Payment
-		return fmt.Sprintf("冲销第 %d 笔支付 %s 元（凭证 %s）：%s", entry.Undo.Seq, yuan(p.Fen), p.Voucher, entry.Undo.Why)
+		return fmt.Sprintf("冲销第 %d 笔支付 %s 元（凭证 %s）：%s",
+			entry.Undo.Seq, yuan(p.Fen), p.Voucher, entry.Undo.Why)
 	case entry.Supplement != nil:
 		// this line and the next must keep their words: a purchase knows by them what it has published
-		return fmt.Sprintf("%s签订补充合同 %s，增加 %s 元：%s",
-			on(entry.Supplement.Signed), entry.Supplement.Number, yuan(entry.Supplement.Milestone.Sum()), entry.Supplement.Why)
+		return fmt.Sprintf("%s签订补充合同 %s，增加 %s 元：%s", on(entry.Supplement.Signed), entry.Supplement.Number,
+			yuan(entry.Supplement.Milestone.Sum()), entry.Supplement.Why)
 	case entry.Change != nil:
 		return fmt.Sprintf("%s改为%s完成：%s", stage(entry.Change.Milestone), on(entry.Change.Due), entry.Change.Why)
 	case entry.Reduction != nil:
@@ -60,7 +62,8 @@ func (b *Book) DescribeEntry(entry Entry, place func(code string) string) string
 	case entry.Review != nil && b.Entries[entry.Review.Seq-1].WriteOff != nil && entry.Review.Approved:
 		return fmt.Sprintf("复核同意第 %d 笔%s。", entry.Review.Seq, b.Entries[entry.Review.Seq-1].What())
 	case entry.Review != nil && b.Entries[entry.Review.Seq-1].WriteOff != nil:
-		return fmt.Sprintf("复核不同意第 %d 笔%s：%s", entry.Review.Seq, b.Entries[entry.Review.Seq-1].What(), entry.Review.Why)
+		return fmt.Sprintf("复核不同意第 %d 笔%s：%s",
+			entry.Review.Seq, b.Entries[entry.Review.Seq-1].What(), entry.Review.Why)
 	case entry.Review != nil && entry.Review.Seq == Registration && entry.Review.Approved:
 		return "复核同意这份合同。" + cmp.Or(entry.Demands, b.Entries[0].Demands) + entry.Review.Why
 	case entry.Review != nil && entry.Review.Seq == Registration:
@@ -95,6 +98,7 @@ func (b *Book) DescribeEntry(entry Entry, place func(code string) string) string
 		return fmt.Sprintf("%s退回%s %s 元，凭证 %s。",
 			on(entry.Return.Day), b.surplusName(), yuan(entry.Return.Fen), entry.Return.Voucher)
 	}
+
 	return ""
 }
 
@@ -129,6 +133,7 @@ func (b *Book) describeAcceptance(a Acceptance) string {
 			items[i] += "（" + j.Why + "）"
 		}
 	}
+
 	group := ""
 	if len(a.Group) > 0 {
 		group = "验收小组：" + strings.Join(a.Group, "、") + "。"
@@ -137,6 +142,7 @@ func (b *Book) describeAcceptance(a Acceptance) string {
 	if a.Asked > 0 {
 		heard = fmt.Sprintf("服务对象 %d 人参加，%d 人满意：%s", a.Asked, a.Satisfied, a.Opinion)
 	}
+
 	return fmt.Sprintf("%s验收“%s”：%s。%s%s%s",
 		a.Day.Long(), s.Name, strings.Join(items, "，"), s.DescribeEarlyAcceptance(a), group, heard)
 }

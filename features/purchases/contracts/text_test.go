@@ -12,6 +12,7 @@ func TestEachEntryHasItsTitleAndLine(t *testing.T) {
 	p, debt := started(t), overpaid(t)
 	more, budget, off := p.after(pending(supplement(t))), p.after(funded(2027, 1)), debt.after(writtenOff(t, 1))
 	heard, said, midterm, pursued := served(t, 1), reducedTo(t, 2, 1), firstHalf(t), writtenOff(t, 1)
+
 	heard.Work.Asked, heard.Work.Opinion = 1, "太晚"
 	said.Said, said.Acceptance.Group = []string{"准时"}, []string{"甲", "乙"}
 	midterm.FromCase, pursued.WriteOff.Pursuer = true, "司法所"

@@ -36,6 +36,7 @@ func readBooks(ctx context.Context, r Reader, wanted func(Summary) bool) (books 
 	if err != nil {
 		return nil, err
 	}
+
 	for _, s := range summaries {
 		if !wanted(s) {
 			continue
@@ -49,5 +50,6 @@ func readBooks(ctx context.Context, r Reader, wanted func(Summary) bool) (books 
 		}
 		books = append(books, b)
 	}
+
 	return books, nil
 }

@@ -16,16 +16,19 @@ func (b *Book) WarnedPayment(id string, e Entry) *record.WarnedPayment {
 	if e.Payment == nil {
 		return nil
 	}
+
 	doubts := e.Warnings
 	for _, earlier := range b.EntriesInForce() {
 		if earlier.Acceptance != nil && earlier.Acceptance.Milestone == e.Payment.Milestone {
 			doubts = slices.Concat(doubts, earlier.Warnings)
 		}
 	}
+
 	reason := record.ReasonOf(doubts)
 	if reason == "" {
 		return nil
 	}
+
 	return &record.WarnedPayment{
 		Source:   fmt.Sprintf("contract.%s.%d", id, e.Seq),
 		Case:     b.Case,

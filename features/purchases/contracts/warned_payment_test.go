@@ -22,6 +22,7 @@ func TestDoubtsAboutAnAccount(t *testing.T) {
 	t.Parallel()
 	p := started(t)
 	p.does(accepted(t, 2, Judged{Item: 1, Verdict: Passed}))
+
 	pay := func(voucher, payee, account string) string {
 		e := paid(t, 2, 1, voucher)
 		e.Payment.Payee = payee
@@ -29,6 +30,7 @@ func TestDoubtsAboutAnAccount(t *testing.T) {
 		return p.doesAs("a", e)
 	}
 	require.Empty(t, pay("P1", p.book.Provider.Name, "0001"))
+
 	p.does(Entry{Undo: &Undo{Seq: 3, Why: "登记有误"}})
 	require.Contains(t, pay("P2", p.book.Provider.Name, "9999"), "与上一次支付的不同")
 	require.Empty(t, pay("P4", p.book.Provider.Name, "9999"))

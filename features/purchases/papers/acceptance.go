@@ -119,11 +119,13 @@ func (f caseFile) newCertificate(b book, act purchasing.Act, milestone, nth int)
 		Part:           part,
 		Group:          slices.Repeat([]string{""}, spareRows),
 	}
+
 	var form struct{ Communities []string }
 	// as its contract says
 	if f.Kind == purchasing.Small && json.Unmarshal(f.Form, &form) == nil && len(form.Communities) == 0 {
 		d.Places = f.UnitName(b.Unit, act.At)
 	}
+
 	return actDocument[Acceptance]{Act: act, title: "验收书·" + part, data: d}
 }
 
@@ -149,6 +151,7 @@ func (d *Acceptance) fillVerdicts(stage contracts.Stage, e contracts.Entry) {
 		}
 		count[j.Verdict]++
 	}
+
 	d.Verdict = fmt.Sprintf("本次验收 %d 项", len(a.Items))
 	for _, v := range []contracts.Verdict{contracts.Passed, contracts.Reduced, contracts.Rework} {
 		d.Verdict += textIf(count[v] > 0, fmt.Sprintf("，%s %d 项", v.Title(), count[v]))

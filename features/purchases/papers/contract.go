@@ -86,9 +86,11 @@ func newParties(c purchasing.Contract, book *contracts.Book) Parties {
 		Address:        orBlank(c.Contact.Address),
 		Phone:          orBlank(c.Contact.Phone),
 	}
+
 	if book != nil && c.ContractNumber == "" {
 		p.ContractNumber = book.Number
 	}
+
 	for n, m := range c.Provider.Members {
 		p.Signers = append(p.Signers, Signer{
 			Role:    cmp.Or(textIf(n == 0, "乙方（联合体牵头方）"), "乙方（联合体成员）"),
@@ -99,6 +101,7 @@ func newParties(c purchasing.Contract, book *contracts.Book) Parties {
 			Phone:   blank,
 		})
 	}
+
 	if !p.Consortium {
 		p.Signers = []Signer{{Role: "乙方", Name: c.Provider.Name, Code: orBlank(c.Provider.Code)}}
 	}
@@ -186,6 +189,7 @@ func (f caseFile) contracts(books []book) (all []actDocument[Contract]) {
 			Clauses: f.clauses(c.Act, c.Project, c.Provider.Final),
 			Parties: newParties(c, b),
 		}
+
 		if c.PayWithin > 0 {
 			d.PayWithin = strconv.Itoa(c.PayWithin)
 		}
@@ -193,6 +197,7 @@ func (f caseFile) contracts(books []book) (all []actDocument[Contract]) {
 		if len(c.Parts) > 0 {
 			d.Parts = nil
 		}
+
 		for _, p := range c.Parts {
 			if p.Advance {
 				d.Advance = formatSum(p.Fen) + "，" + formatDay(p.Due) + "以前支付"
@@ -200,6 +205,7 @@ func (f caseFile) contracts(books []book) (all []actDocument[Contract]) {
 				d.Parts = append(d.Parts, Part{Name: p.Name, Due: formatDay(p.Due), Sum: yuan(p.Fen)})
 			}
 		}
+
 		all = append(all, actDocument[Contract]{
 			Act:   c.Act,
 			id:    awardID(all, c.Round, c.Place),

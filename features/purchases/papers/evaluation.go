@@ -190,6 +190,7 @@ func (f caseFile) scoreSheetData(e purchasing.Evaluation, member int) ScoreSheet
 	if !e.Day.IsZero() {
 		d.Day = formatDay(e.Day)
 	}
+
 	for bids := range slices.Chunk(validBids(e), biddersInTable) {
 		var t ScoreTable
 		for _, factor := range scoredFactors(e.Project) {
@@ -205,6 +206,7 @@ func (f caseFile) scoreSheetData(e purchasing.Evaluation, member int) ScoreSheet
 		}
 		d.Tables = append(d.Tables, t)
 	}
+
 	return d
 }
 
@@ -231,6 +233,7 @@ func resultRows(e purchasing.Evaluation, members int) (all []Result) {
 	slices.SortStableFunc(bids, func(a, b purchasing.Bid) int {
 		return cmp.Or(a.Rank, len(bids)+1) - cmp.Or(b.Rank, len(bids)+1)
 	})
+
 	for _, b := range bids {
 		r := Result{
 			Rank:       textIf(b.Rank > 0, strconv.Itoa(b.Rank)),
@@ -249,6 +252,7 @@ func resultRows(e purchasing.Evaluation, members int) (all []Result) {
 		}
 		all = append(all, r)
 	}
+
 	return all
 }
 
@@ -285,18 +289,21 @@ func (f caseFile) summaries() (all []actDocument[Summary]) {
 		if !isScored(e.Channel) || e.Failed {
 			continue
 		}
+
 		d := Summary{
 			Head:    f.commonPlaceholders(e.Act, e.Project, "供评审人员核对、签字，尚未登记"),
 			Members: make([]string, spareRows),
 			Priced:  e.Channel != rules.Grant,
 			Weight:  e.Weight,
 		}
+
 		if len(e.Members) > 0 {
 			d.Members = nil
 		}
 		for _, m := range e.Members {
 			d.Members = append(d.Members, m.Name)
 		}
+
 		d.Results = resultRows(e, len(d.Members))
 		if !e.Day.IsZero() {
 			d.Day = formatDay(e.Day)

@@ -67,15 +67,18 @@ func (f caseFile) commonPlaceholders(a purchasing.Act, p purchasing.Project, dra
 		Day:     formatDayOf(a.At),
 		Lawful:  p.Channel != rules.BelowLimit && p.Channel != rules.Grant,
 	}
+
 	if a.Round > 1 {
 		h.Project += fmt.Sprintf("（第 %d 次）", a.Round)
 	}
+
 	switch {
 	case a.Draft:
 		h.Status, h.Day = "草稿："+draft, blankDay
 	case a.Void != "":
 		h.Status = "已作废：" + a.Void
 	}
+
 	return h
 }
 

@@ -25,6 +25,7 @@ func (s Source) Issued(ctx context.Context, c document.Case, kinds []document.Ki
 	if err != nil {
 		return nil, err
 	}
+
 	add := func(key string, act purchasing.Act, d document.Document[any], to Issued) {
 		for _, k := range kinds {
 			if k.Key == key && !act.Draft {
@@ -33,18 +34,21 @@ func (s Source) Issued(ctx context.Context, c document.Case, kinds []document.Ki
 			}
 		}
 	}
+
 	for _, p := range f.solicitations() {
 		add(solicitationKey, p.Act, p.toUntypedDocument(), Issued{Public: true})
 	}
 	for n, p := range f.awardLetters() { // a draft, which a list may lack, comes last
 		add(awardLetterKey, p.Act, p.toUntypedDocument(), Issued{To: f.Awards[n].Winner.Code})
 	}
+
 	for _, p := range f.replies() {
 		add(replyKey, p.Act, p.toUntypedDocument(), Issued{Reply: true})
 	}
 	if len(f.Contracts) == 0 || c.Kind != purchaseKind {
 		return all, nil
 	}
+
 	books, err := s.loadBooks(ctx, c.Number)
 	for n, p := range f.contracts(books) {
 		add(contractKey, p.Act, p.toUntypedDocument(), Issued{
@@ -52,6 +56,7 @@ func (s Source) Issued(ctx context.Context, c document.Case, kinds []document.Ki
 			To:     f.Contracts[n].Provider.Code,
 		})
 	}
+
 	return all, err
 }
 

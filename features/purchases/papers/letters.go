@@ -64,6 +64,7 @@ func (f caseFile) awardLetters() (all []actDocument[AwardLetter]) {
 		if a.Draft && !canReadEvaluation(f.Case) { // the winner is not public yet
 			continue
 		}
+
 		d := AwardLetter{
 			Head:       f.commonPlaceholders(a.Act, a.Project, "结果尚未公告，不得发出"),
 			Winner:     a.Winner.Name,
@@ -76,6 +77,7 @@ func (f caseFile) awardLetters() (all []actDocument[AwardLetter]) {
 			Contact:    "联系人：" + orBlank(a.Contact.Name) + "；电话：" + orBlank(a.Contact.Phone),
 			Fee:        textIf(a.WinnerPays, yuan(a.AgencyFee)),
 		}
+
 		title := d.Win + "通知书" + textIf(a.Place > 1, fmt.Sprintf("·第 %d 名", a.Place))
 		all = append(all, actDocument[AwardLetter]{
 			Act:   a.Act,
@@ -121,6 +123,7 @@ func (f caseFile) replies() []actDocument[Reply] {
 	if f.Remedy == nil || f.Remedy.Reply == nil {
 		return nil
 	}
+
 	r, reply := f.Remedy, f.Remedy.Reply
 	d := Reply{
 		Head: f.commonPlaceholders(reply.Act, purchasing.Project{
@@ -138,5 +141,6 @@ func (f caseFile) replies() []actDocument[Reply] {
 		Complaint:  f.Figures["complaint"],
 		ComplainBy: textIf(!reply.ComplainBy.IsZero(), formatDay(reply.ComplainBy)),
 	}
+
 	return []actDocument[Reply]{{Act: reply.Act, id: "reply", title: "质疑答复函", data: d}}
 }

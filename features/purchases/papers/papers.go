@@ -152,6 +152,7 @@ func (p actDocument[T]) toDocument() document.Document[T] {
 	if len(notes) > 0 {
 		p.title += "（" + strings.Join(notes, "，") + "）"
 	}
+
 	return document.Document[T]{
 		ID:    p.id,
 		Title: p.title,

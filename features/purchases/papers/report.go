@@ -95,18 +95,21 @@ func (f caseFile) reports() (all []actDocument[Report]) {
 			Conclusion: conclusion(e),
 			Dissent:    nonBlankLines(e.Dissent),
 		}
+
 		if e.TieRule != "" {
 			d.Deductions = f.smallFirmTerms(e.Project)
 		}
 		if !e.Day.IsZero() {
 			d.Day = d.Met
 		}
+
 		for _, m := range e.Members {
 			d.Members = append(d.Members, Member{
 				Name: m.Name,
 				Role: cmp.Or(textIf(m.Expert, "评审专家"), "采购人代表"),
 			})
 		}
+
 		if len(d.Members) == 0 {
 			d.Members = make([]Member, spareRows)
 		}
@@ -128,6 +131,7 @@ func conclusion(e purchasing.Evaluation) []string {
 	case len(ranked) == 0:
 		return []string{"推荐的候选供应商、顺序和理由：" + strings.Repeat(blank, 2)}
 	}
+
 	order := "按评审价由低到高"
 	if isScored(e.Channel) {
 		order = "按总分由高到低，总分相同的按报价由低到高"
@@ -136,11 +140,13 @@ func conclusion(e purchasing.Evaluation) []string {
 	if e.Channel == rules.SoleSource {
 		all[0] = "经协商，推荐成交供应商如下："
 	}
+
 	for _, b := range ranked {
 		rank := textIf(e.Channel != rules.SoleSource, fmt.Sprintf("第 %d 名：", b.Rank))
 		all = append(all,
 			fmt.Sprintf("%s%s，报价 %s 元%s。", rank, b.Name, yuan(b.Final), textIf(b.Total != "", "，总分 "+b.Total)))
 	}
+
 	if e.Tie != "" {
 		all = append(all, "并列的供应商怎样排序："+procedure.FullStop(e.Tie))
 	}

@@ -22,6 +22,7 @@ func sampleCases() (purchase, grant caseFile) {
 	act := func(month time.Month, n int) purchasing.Act {
 		return purchasing.Act{At: sampleDay(month, n).Start(), Round: 1}
 	}
+
 	project := purchasing.Project{
 		Number:         "XW-CG-2027-001",
 		Title:          "社区居家养老服务",
@@ -47,6 +48,7 @@ func sampleCases() (purchase, grant caseFile) {
 		},
 		TieRule: "按技术指标优劣排序",
 	}
+
 	yes, no := true, false
 	marks := func(plan, total string) []purchasing.Marks {
 		m := purchasing.Marks{ByFactor: []string{plan, "25"}, Total: total}
@@ -56,6 +58,7 @@ func sampleCases() (purchase, grant caseFile) {
 		{Name: "示例-安康养老服务公司", Code: "91350100M000100Y43", Share: 60},
 		{Name: "示例-春晖社工中心", Code: "52510100MJ0000018W", Share: 40},
 	}
+
 	bids := []purchasing.Bid{
 		{
 			Name:       purchasing.BidderName(members[0].Name, members),
@@ -92,11 +95,13 @@ func sampleCases() (purchase, grant caseFile) {
 			First:     880_000_00,
 		},
 	}
+
 	purchase.Case = document.Case{
 		Case:  record.Case{Number: project.Number, Unit: "XW-01"},
 		Units: record.Tree{"XW-01": {Name: "梧桐里街道办事处"}, "0101": {Name: "槐荫社区"}},
 	}
 	grant.Case = purchase.Case
+
 	purchase.Dossier = purchasing.Dossier{
 		Figures: map[string]int64{
 			"challenge":   7,
@@ -122,7 +127,9 @@ func sampleCases() (purchase, grant caseFile) {
 				{Name: "示例-孙三"},
 			},
 		}},
-		Awards: []purchasing.Award{{Act: act(3, 17), Project: project, Place: 1, Winner: bids[0], SignBy: sampleDay(4, 16)}},
+		Awards: []purchasing.Award{
+			{Act: act(3, 17), Project: project, Place: 1, Winner: bids[0], SignBy: sampleDay(4, 16)},
+		},
 		Contracts: []purchasing.Contract{{
 			Act:      act(4, 8),
 			Project:  project,
@@ -150,6 +157,7 @@ func sampleCases() (purchase, grant caseFile) {
 			},
 		},
 	}
+
 	grant.Dossier = purchasing.Dossier{
 		Figures: map[string]int64{"payment": 10, "refund": 10},
 		Channel: rules.Grant,
@@ -175,6 +183,7 @@ func sampleCases() (purchase, grant caseFile) {
 			},
 		}},
 	}
+
 	return purchase, grant
 }
 
@@ -194,6 +203,7 @@ func sampleContractBooks() []book {
 			},
 		}},
 	}
+
 	accepted := contracts.Acceptance{
 		Milestone: 1,
 		Day:       sampleDay(9, 6),
@@ -205,6 +215,7 @@ func sampleContractBooks() []book {
 			{Item: 2, Verdict: contracts.Reduced, Fen: 120_000_00, Why: "少探访五分之一"},
 		},
 	}
+
 	b, err := contracts.Fold([]contracts.Entry{
 		{Seq: 1, Agreed: &terms},
 		{Seq: 2, At: accepted.Day.Start(), Acceptance: &accepted},
@@ -212,5 +223,6 @@ func sampleContractBooks() []book {
 	if err != nil {
 		panic(err) // the entries are numbered
 	}
+
 	return []book{{"sample", b}}
 }

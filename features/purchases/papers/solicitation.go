@@ -82,6 +82,7 @@ func scoredFactors(p purchasing.Project) (all []Factor) {
 	if len(criteria) == 0 && isScored(p.Channel) && p.Weight < 100 {
 		criteria = []purchasing.Criterion{{Name: "价格以外的因素", Most: 100 - p.Weight}}
 	}
+
 	for _, c := range criteria {
 		f := Factor{Name: c.Name, Most: c.Most, Kind: "评审人员各自独立打分"}
 		if c.Objective {
@@ -92,6 +93,7 @@ func scoredFactors(p purchasing.Project) (all []Factor) {
 		}
 		all = append(all, f)
 	}
+
 	return all
 }
 
@@ -146,8 +148,8 @@ func (f caseFile) solicitationData(solicitation purchasing.Solicitation) Solicit
 		Closes:  formatClosingTime(solicitation.Project),
 		Place:   orBlank(solicitation.Place),
 		Page:    orBlank(f.page),
-		Contact: fmt.Sprintf("联系人：%s；电话：%s；地址：%s",
-			orBlank(solicitation.Contact.Name), orBlank(solicitation.Contact.Phone), orBlank(solicitation.Contact.Address)),
+		Contact: fmt.Sprintf("联系人：%s；电话：%s；地址：%s", orBlank(solicitation.Contact.Name),
+			orBlank(solicitation.Contact.Phone), orBlank(solicitation.Contact.Address)),
 		Special:      nonBlankLines(solicitation.Qualifications),
 		Consortia:    solicitation.Consortia,
 		SmallFirms:   f.smallFirmTerms(solicitation.Project),
@@ -158,22 +160,32 @@ func (f caseFile) solicitationData(solicitation purchasing.Solicitation) Solicit
 		RefundLosers: f.Figures["bond_losers"],
 		RefundWinner: f.Figures["bond_winner"],
 	}
-	currentSolicitation.Account, currentSolicitation.Forfeits = strings.TrimSpace(solicitation.DepositAccount), purchasing.ForfeitGrounds
-	currentSolicitation.Advance = textIf(solicitation.AdvanceRate > 0, fmt.Sprintf("为合同金额的 %d%%，签订合同以后支付", solicitation.AdvanceRate))
-	currentSolicitation.Bond = textIf(solicitation.BondRate > 0, fmt.Sprintf("为合同金额的 %d%%", solicitation.BondRate))
+
+	currentSolicitation.Account, currentSolicitation.Forfeits =
+		strings.TrimSpace(solicitation.DepositAccount), purchasing.ForfeitGrounds
+	currentSolicitation.Advance = textIf(solicitation.AdvanceRate > 0,
+		fmt.Sprintf("为合同金额的 %d%%，签订合同以后支付", solicitation.AdvanceRate))
+	currentSolicitation.Bond = textIf(solicitation.BondRate > 0,
+		fmt.Sprintf("为合同金额的 %d%%", solicitation.BondRate))
 	currentSolicitation.Industry, currentSolicitation.Rhythm = solicitation.Industry, solicitation.Rhythm.Title()
 	if currentSolicitation.Rhythm != "" {
 		currentSolicitation.Parts = announcedParts(solicitation.Project)
 	}
+
 	switch {
 	case solicitation.Replaced && currentSolicitation.Status == "":
 		currentSolicitation.Status = "本文件已经更正，以更正后的文件为准"
 	case solicitation.Draft && solicitation.DefaultScoring && isScored(solicitation.Channel):
 		currentSolicitation.Status += "。评审办法还没有填写，这里是默认办法"
 	}
+
 	for _, c := range solicitation.Corrections {
-		currentSolicitation.Corrections = append(currentSolicitation.Corrections, Correction{Day: formatDayOf(c.At), Text: orBlank(c.Text)})
+		currentSolicitation.Corrections = append(currentSolicitation.Corrections, Correction{
+			Day:  formatDayOf(c.At),
+			Text: orBlank(c.Text),
+		})
 	}
+
 	for _, l := range solicitation.Lots {
 		if len(l.Communities) == 0 {
 			l.Communities = solicitation.Communities
@@ -187,14 +199,17 @@ func (f caseFile) solicitationData(solicitation purchasing.Solicitation) Solicit
 			Ceiling: yuan(cmp.Or(l.Ceiling, l.Budget)),
 		})
 	}
+
 	if solicitation.Agency.Name != "" {
 		payer := "采购人"
 		if solicitation.WinnerPays {
 			payer = currentSolicitation.Win + "供应商"
 		}
 		currentSolicitation.AgencyTerms = fmt.Sprintf("电话：%s；地址：%s。代理费 %s 元，由%s支付",
-			orBlank(solicitation.Agency.Phone), orBlank(solicitation.Agency.Address), orBlank(yuan(solicitation.AgencyFee)), payer)
+			orBlank(solicitation.Agency.Phone), orBlank(solicitation.Agency.Address),
+			orBlank(yuan(solicitation.AgencyFee)), payer)
 	}
+
 	return currentSolicitation
 }
 
@@ -223,15 +238,18 @@ func (f caseFile) smallFirmTerms(p purchasing.Project) (terms []string) {
 	default:
 		terms = append(terms, "本项目不预留份额，面向所有供应商。")
 	}
+
 	if p.ReservedSmall > 0 {
 		terms = append(terms, "预留份额中，"+rules.Yuan(p.ReservedSmall)+" 元留给小型、微型企业。")
 	}
+
 	if p.Deduction > 0 {
 		terms = append(terms, fmt.Sprintf(
 			"小型、微型企业的报价扣除 %d%% 后参加评审，合同金额不扣除。联合体各方都是小微企业的，视同小微企业。",
 			p.Deduction,
 		))
 	}
+
 	if p.ConsortiumDeduction > 0 {
 		terms = append(terms, fmt.Sprintf("联合体中小微企业的合同份额达到 %d%% 的，报价扣除 %d%% 后参加评审。",
 			f.Figures["consortium_share"], p.ConsortiumDeduction))

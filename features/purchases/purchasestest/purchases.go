@@ -100,6 +100,7 @@ func Invites(w *servertest.World) Market {
 			{Until: calendar.Date{Year: 2026, Month: 9, Day: 22}.Start(), Taking: true, Papers: []string{"f9"}},
 		},
 	}
+
 	Hook(w, w.Kind.Kind, func(h *purchasing.Hooks) {
 		h.Tender = func([]byte, []procedure.Event) (purchasing.Tender, error) { return *tender, nil }
 		// a case of the world's kind
@@ -108,6 +109,7 @@ func Invites(w *servertest.World) Market {
 			return w.Kind.Kind, raw, err
 		}
 	})
+
 	w.Kind.Also = []procedure.Role{procedure.StreetOffice}
 	m := Market{w, tender}
 	m.Uploaded(servertest.Attachment("f9", "street"))
@@ -206,6 +208,7 @@ func Proven(w *servertest.World) {
 		SHA256:   "mandate",
 		At:       w.Now,
 	}
+
 	who := bidding.Supplier{
 		ID:      "SUPPLIER",
 		Code:    "SUPPLIER",
@@ -216,6 +219,7 @@ func Proven(w *servertest.World) {
 	}
 	require.NoError(w.T, Store(w).AddSupplier(w.T.Context(), who, "hash"))
 	require.NoError(w.T, Store(w).AddMandate(w.T.Context(), m))
+
 	w.Blobs["mandate"] = []byte("委托")
 	Invites(w).Tender.Rounds[0].From = w.Now.Add(time.Second)
 	letter := bidding.Letter{
@@ -226,6 +230,7 @@ func Proven(w *servertest.World) {
 		Points:   "几点开标？",
 	}
 	require.NoError(w.T, Store(w).AddLetter(w.T.Context(), letter, func(time.Time) time.Time { return w.Now }))
+
 	by := procedure.Actor{User: "street", Name: "示例-周六", Unit: "XW-01", Role: procedure.StreetOffice}
 	reset := bidding.Recovery{
 		ID:       "RESET",

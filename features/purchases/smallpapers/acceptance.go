@@ -64,6 +64,7 @@ func listAcceptance(_ context.Context, c document.Case) ([]document.Document[acc
 	if err != nil || !f.SignedOn.IsZero() {
 		return nil, err
 	}
+
 	data, doc := acceptance{Approved: rules.Yuan(f.Amount)}, document.Document[acceptance]{}
 	var passed *record.Task // the acceptance, unless a later answer has sent the case back to it
 	var last *record.Task   // the last acceptance that passed, unless the delivery failed afterwards
@@ -78,6 +79,7 @@ func listAcceptance(_ context.Context, c document.Case) ([]document.Document[acc
 			passed = nil
 		}
 	}
+
 	open := slices.IndexFunc(c.Tasks, func(t record.Task) bool {
 		return t.Stage == purchasing.SmallAcceptance && t.Unfinished()
 	})
@@ -103,6 +105,7 @@ func listAcceptance(_ context.Context, c document.Case) ([]document.Document[acc
 	default:
 		return nil, nil
 	}
+
 	data.Purchase = commonPlaceholders(c, f, doc.At)
 	doc.Data = func(context.Context) (acceptance, error) { return data, nil }
 	return []document.Document[acceptance]{doc}, nil

@@ -60,16 +60,19 @@ func listContract(c document.Case, ledger contracts.Reader) ([]document.Document
 	if err != nil {
 		return nil, err
 	}
+
 	data := contract{
 		From:    f.From.Start(),
 		Until:   f.LastDay().Start(),
 		Amount:  rules.Yuan(f.Amount),
 		Capital: rules.CapitalYuan(f.Amount),
 	}
+
 	if f.Advance > 0 {
 		data.Advance = rules.Yuan(f.Advance)
 	}
 	var doc document.Document[contract]
+
 	since, _ := answeredTasks(c)
 	since = slices.DeleteFunc(since, func(t record.Task) bool { return t.Stage != purchasing.SmallSigning })
 	open := slices.IndexFunc(c.Tasks, func(t record.Task) bool {
@@ -83,11 +86,13 @@ func listContract(c document.Case, ledger contracts.Reader) ([]document.Document
 	default:
 		return nil, nil
 	}
+
 	data.Purchase = commonPlaceholders(c, f, doc.At)
 	places := []string{data.Street}
 	if len(f.Communities) > 0 {
 		places = nil
 	}
+
 	for _, code := range f.Communities {
 		places = append(places, c.UnitName(code, doc.At))
 	}

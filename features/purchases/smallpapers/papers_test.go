@@ -20,6 +20,7 @@ func TestAcceptanceNoteFollowsTheCase(t *testing.T) {
 		Form: []byte(`{"title":"音响","supplier":"东风商行","amount":300000,"final":310000,"why_over":"加了话筒","accepted_on":"2026-10-18"}`),
 	}
 	c.State = procedure.Executing
+
 	// step answers the open task, if there is one, and opens the next.
 	step := func(answer procedure.Answer, next string) string {
 		n := len(c.Tasks)
@@ -42,6 +43,7 @@ func TestAcceptanceNoteFollowsTheCase(t *testing.T) {
 	require.Contains(t, step("rework", "acceptance"), "2026年10月19日登记：少一只话筒")
 	require.Contains(t, step("submit", "overrun_approval"), "3,100.00 元（人民币叁仟壹佰元整）比批准的多 100.00 元。原因：加了话筒。重新审批办完以前不得支付")
 	require.NotContains(t, step("object", "acceptance"), "3,100.00")
+
 	step("submit", "overrun_approval")
 	require.Contains(t, step("agree", "payment"), "已经重新批准")
 	step("redo", "acceptance")

@@ -62,11 +62,13 @@ func listQuotes(_ context.Context, c document.Case) ([]document.Document[compari
 	if err != nil || (len(f.Quotes) == 0 && strings.TrimSpace(f.WhyFew) == "") {
 		return nil, err
 	}
+
 	at, clerk := c.StartedAt, c.InitiatorName
 	if _, revision := answeredTasks(c); revision != nil {
 		at, clerk = *revision.ClosedAt, revision.ActorName
 	}
 	tier, _, _ := strings.Cut(f.Assessment, "\n") // the other lines are hints for the approver
+
 	data := comparison{
 		Purchase:   commonPlaceholders(c, f, at),
 		Quotes:     rankQuotes(f),
@@ -75,6 +77,7 @@ func listQuotes(_ context.Context, c document.Case) ([]document.Document[compari
 		Assessment: tier,
 		Clerk:      clerk,
 	}
+
 	if f.PassesOverLowest() {
 		data.WhyChosen = f.WhyChosen
 	}

@@ -40,11 +40,13 @@ func (r supplierRow) decrypt(safe *rolls.Safe) (bidding.Supplier, error) {
 	if err != nil {
 		return bidding.Supplier{}, err
 	}
+
 	for whose, column := range r.contactColumns() {
 		if *column, err = people.OpenText(whose, *column); err != nil {
 			return bidding.Supplier{}, err
 		}
 	}
+
 	return bidding.Supplier{
 		ID:      r.ID,
 		Code:    r.Code,
@@ -150,6 +152,7 @@ func (w *Writer) AddSupplier(ctx context.Context, s bidding.Supplier, passwordHa
 	if err := db.CheckText(s.Code, s.Name, s.Contact, s.Phone, s.Mail); err != nil {
 		return err
 	}
+
 	row := supplierRow{
 		ID:       s.ID,
 		Code:     s.Code,
@@ -164,6 +167,7 @@ func (w *Writer) AddSupplier(ctx context.Context, s bidding.Supplier, passwordHa
 	if err := row.encryptContacts(w.safe); err != nil {
 		return err
 	}
+
 	added := db.Once(w.db.Write(ctx), "code").Create(&row)
 	return db.RequireChange(
 		added,
@@ -209,6 +213,7 @@ func (w *Writer) PutOffer(
 		if !now.Before(h.Until) {
 			return lateError()
 		}
+
 		used, err := readUsage(tx, h.Round, h.Bidder)
 		if err != nil {
 			return err
@@ -219,6 +224,7 @@ func (w *Writer) PutOffer(
 		if _, err := retireOffer(tx, h, now, true); err != nil {
 			return err
 		}
+
 		body, err := seal(now)
 		if err != nil {
 			return err
@@ -227,6 +233,7 @@ func (w *Writer) PutOffer(
 		if err := db.Replace(tx, "bidder").Create(&row).Error; err != nil {
 			return fmt.Errorf("keep an offer: %w", err)
 		}
+
 		kept, err = row.toSealed()
 		return err
 	})

@@ -73,6 +73,7 @@ func testSuppliers(t *testing.T, b bundle) {
 		return b.AddSupplier(ctx, s, "hash")
 	})
 	require.Len(t, storetest.Winners(t, refused, bidding.CodeRegistered), 1)
+
 	s, hash, err := b.Supplier(ctx, ASupplier(0).Code)
 	require.NoError(t, err)
 	require.Equal(t, "hash", hash)
@@ -81,6 +82,7 @@ func testSuppliers(t *testing.T, b bundle) {
 	require.Equal(t, "hash", hash)
 	require.Equal(t, s, again)
 	require.Equal(t, ASupplier(0).Name, s.Name)
+
 	_, _, err = b.Supplier(ctx, ASupplier(1).Code)
 	storetest.Refused(t, err, bidding.CodeSupplier)
 }
@@ -89,7 +91,12 @@ func testSuppliers(t *testing.T, b bundle) {
 // whom, or for what.
 func testSealedOffers(t *testing.T, bundle bundle) {
 	ctx, blobs := t.Context(), &files{all: map[string][]byte{}}
-	safe := bidding.Safe{Store: bundle.purchaseStore, Blobs: blobs, Key: bidding.Key{7}, Clock: at(until.Add(-time.Hour))}
+	safe := bidding.Safe{
+		Store: bundle.purchaseStore,
+		Blobs: blobs,
+		Key:   bidding.Key{7},
+		Clock: at(until.Add(-time.Hour)),
+	}
 	round := bidding.Round{Case: "XW-CG-2026-042", No: 1, Until: until}
 	o := bidding.Offer{Supplier: ASupplier(0), Price: 876_543_21, Statement: "每日送餐三十份"}
 	file, err := safe.PutFile(ctx, round, o.Supplier.ID, "响应文件.txt", "text/plain", []byte("报价明细：87654321"))
@@ -161,22 +168,26 @@ func testLateOffers(t *testing.T, b bundle) {
 		return bidding.Offer{Supplier: ASupplier(n), Price: 100, Statement: "服务"}
 	}
 	last := safe(until.Add(-time.Microsecond))
+
 	storetest.RunConcurrently(t, 6, func(i int) error { // two offers, each sent three times at once
 		_, err := last.Put(ctx, r, offer(i%2))
 		return err
 	})
 	require.NoError(t, last.Drop(ctx, r, ASupplier(1).ID))
 	storetest.Refused(t, last.Drop(ctx, r, ASupplier(1).ID), bidding.CodeNone)
+
 	for _, late := range []time.Duration{0, time.Second} {
 		_, err := safe(until.Add(late)).Put(ctx, r, offer(1))
 		storetest.Refused(t, err, bidding.CodeLate)
 		storetest.Refused(t, safe(until.Add(late)).Drop(ctx, r, ASupplier(0).ID), bidding.CodeLate)
 	}
+
 	again := bidding.Round{Case: r.Case, No: 2, Until: until}
 	receipts, err := last.Receipts(ctx, []bidding.Round{again, r}, ASupplier(0).ID)
 	require.NoError(t, err)
 	require.Len(t, receipts, 1)
 	require.True(t, receipts[1].At.Equal(until.Add(-time.Microsecond)))
+
 	offers, err := safe(until).Open(ctx, r)
 	require.NoError(t, err)
 	require.Len(t, offers, 1)
@@ -199,11 +210,13 @@ func testLetters(t *testing.T, b bundle) {
 	have, err := b.HaveLetters(ctx, []string{number, "XW-CG-2026-043"})
 	require.NoError(t, err)
 	require.Equal(t, map[string]bool{number: true}, have)
+
 	all, err := b.Letters(ctx, number)
 	require.NoError(t, err)
 	require.Len(t, all, 1)
 	require.True(t, all[0].At.Equal(until), "it came when it came first")
 	require.Equal(t, who, all[0].Supplier)
+
 	for i := range bidding.MaxLetters - 1 {
 		require.NoError(t, write(fmt.Sprint(i), until))
 	}

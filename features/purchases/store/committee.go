@@ -82,6 +82,7 @@ func (w *Writer) ChangeMember(
 		if err != nil {
 			return err
 		}
+
 		key := secret.For(memberKey + of.Case)
 		id := hex.EncodeToString(key.For("ids").Digest(fmt.Sprint(of.Round, " ", identity.FoldName(name)))[:12])
 		row, err := lockMember(tx, of, id)
@@ -91,6 +92,7 @@ func (w *Writer) ChangeMember(
 		if m, err = decryptMember(tx, w.safe, row); err != nil {
 			return err
 		}
+
 		if row.Body == "" {
 			m.Name = name
 		}
@@ -101,6 +103,7 @@ func (w *Writer) ChangeMember(
 		if len(m.History) == before {
 			return tx.Where("id = ? AND body = ''", id).Delete(&memberRow{}).Error
 		}
+
 		body, err := json.Marshal(m)
 		if err != nil {
 			return err
@@ -109,6 +112,7 @@ func (w *Writer) ChangeMember(
 		if err != nil {
 			return fmt.Errorf("save a member of a committee: %w", err)
 		}
+
 		return core.Audit(tx, record.AuditEntry{
 			Kind:  record.AuditSupplier,
 			What:  "评审：" + m.History[before].What,
@@ -137,6 +141,7 @@ func lockMember(tx *gorm.DB, of committee.Meeting, id string) (row memberRow, er
 	if err := db.ForUpdate(tx).Where("id = ?", id).Take(&row).Error; err != nil {
 		return row, fmt.Errorf("lock a member of a committee: %w", err)
 	}
+
 	var pending int64
 	if err := tx.Table("commands").Where("state = ? AND case_number = ?", string(record.CommandPending), of.Case).
 		Count(&pending).Error; err != nil {
@@ -146,5 +151,6 @@ func lockMember(tx *gorm.DB, of committee.Meeting, id string) (row memberRow, er
 		return row, db.Conflict(committee.CodeSending,
 			"这个办件有一项操作正在处理，可能是送交评审报告。刚才的内容没有保存，请稍后再试。")
 	}
+
 	return row, nil
 }

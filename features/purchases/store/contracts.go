@@ -95,17 +95,20 @@ func loadBook(tx *gorm.DB, row contractRow) (*contracts.Book, error) {
 	if err := tx.Where("contract = ?", row.ID).Order("seq").Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read a contract: %w", err)
 	}
+
 	head, whole := "", 0
 	for whole < len(rows) && rows[whole].Seq == whole+1 && rows[whole].Chain == chainHash(head, rows[whole].Body) {
 		head = rows[whole].Chain
 		whole++
 	}
+
 	entries, err := db.Convert(rows[:whole], func(r entryRow) (contracts.Entry, error) {
 		return db.Decode[contracts.Entry](r.Body)
 	})
 	if err != nil {
 		return nil, err
 	}
+
 	b, err := contracts.Fold(entries)
 	if err != nil {
 		return nil, err
@@ -114,6 +117,7 @@ func loadBook(tx *gorm.DB, row contractRow) (*contracts.Book, error) {
 	if head != row.Head {
 		b.Broken = whole + 1
 	}
+
 	return b, nil
 }
 
@@ -138,6 +142,7 @@ func (w *Writer) WriteContract(
 				return fmt.Errorf("begin a contract: %w", err)
 			}
 		}
+
 		others, err := lockOthers(tx, id, e)
 		if err != nil {
 			return err
@@ -146,6 +151,7 @@ func (w *Writer) WriteContract(
 		if e.Agreed != nil {
 			missing = db.Conflict(contracts.CodeNumber, "编号为 %.60s 的合同已经登记。", e.Agreed.Number)
 		}
+
 		row, err := db.One[contractRow](db.ForUpdate(tx).Where("id = ?", id), "a contract", missing)
 		if err != nil {
 			return err
@@ -157,6 +163,7 @@ func (w *Writer) WriteContract(
 		if before.Broken > 0 {
 			return alteredContractError()
 		}
+
 		var duplicate error // reported only for an entry that is valid and new
 		for _, o := range others {
 			other, err := loadBook(tx, o)
@@ -167,6 +174,7 @@ func (w *Writer) WriteContract(
 			duplicate = cmp.Or(duplicate, err)
 			e.Warnings = slices.Concat(e.Warnings, doubts)
 		}
+
 		var added bool
 		if book, added, err = before.Add(e, l, today); err != nil || !added {
 			return err
@@ -177,6 +185,7 @@ func (w *Writer) WriteContract(
 		if duplicate != nil {
 			return duplicate
 		}
+
 		return saveLastEntry(tx, row, book, before.Head)
 	})
 	if err != nil {
@@ -207,6 +216,7 @@ func saveLastEntry(tx *gorm.DB, row contractRow, b *contracts.Book, head string)
 	if err != nil {
 		return err
 	}
+
 	row.Signed = b.Signed.String()
 	if b.Void {
 		row.Number = "void " + row.ID // the number may be used again
@@ -214,10 +224,12 @@ func saveLastEntry(tx *gorm.DB, row contractRow, b *contracts.Book, head string)
 	if row.Summary, err = db.Encode(b.Summary(row.ID)); err != nil {
 		return err
 	}
+
 	row.Head = chainHash(head, body)
 	if err := tx.Create(&entryRow{Contract: row.ID, Seq: last.Seq, Body: body, Chain: row.Head}).Error; err != nil {
 		return fmt.Errorf("write into a contract: %w", err)
 	}
+
 	if payment := b.WarnedPayment(row.ID, last); payment != nil {
 		if err := store.SaveWarnedPayment(tx, *payment); err != nil {
 			return err
@@ -227,5 +239,6 @@ func saveLastEntry(tx *gorm.DB, row contractRow, b *contracts.Book, head string)
 			return err
 		}
 	}
+
 	return db.ErrorOf(tx.Save(&row), "sum a contract up")
 }

@@ -37,6 +37,7 @@ func renewSummaries(ctx context.Context, tx *gorm.DB, log *slog.Logger, ids []st
 	if err := db.ForUpdate(tx).Where("id IN ?", ids).Where(formerSummary).Order("id").Find(&rows).Error; err != nil {
 		return fmt.Errorf("lock contracts of earlier releases: %w", err)
 	}
+
 	for _, row := range rows {
 		b, err := loadBook(tx, row)
 		if err != nil || b.Broken > 0 {
@@ -50,5 +51,6 @@ func renewSummaries(ctx context.Context, tx *gorm.DB, log *slog.Logger, ids []st
 			return err
 		}
 	}
+
 	return nil
 }

@@ -134,6 +134,7 @@ func testContracts(t *testing.T, bundle bundle) {
 				storetest.Exec(t, bundle.Bundle, text)
 			}
 		}
+
 		keep("CREATE TABLE spare AS SELECT * FROM contract_entries", how)
 		changed, err := bundle.Contract(ctx, "c1")
 		if seq == 0 {
@@ -142,6 +143,7 @@ func testContracts(t *testing.T, bundle bundle) {
 			require.NoError(t, err)
 			require.Equal(t, seq+1, changed.Broken, how)
 		}
+
 		storetest.Refused(t, write("c1", "later", accepted), contracts.CodeBroken)
 		keep("DELETE FROM contract_entries", "INSERT INTO contract_entries SELECT * FROM spare", "DROP TABLE spare")
 		whole, err := bundle.Contract(ctx, "c1")

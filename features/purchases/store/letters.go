@@ -67,6 +67,7 @@ func (w *Writer) AddLetter(ctx context.Context, l bidding.Letter, clock func(tim
 		if err := db.ForUpdate(tx).Where("id = ?", l.Supplier.ID).Take(&who).Error; err != nil {
 			return fmt.Errorf("lock a supplier: %w", err)
 		}
+
 		var before []letterRow
 		if err := tx.Where("case_number = ? AND supplier = ?", l.Case, who.ID).Find(&before).Error; err != nil {
 			return fmt.Errorf("read the letters: %w", err)
@@ -78,6 +79,7 @@ func (w *Writer) AddLetter(ctx context.Context, l bidding.Letter, clock func(tim
 			return db.Conflict(bidding.CodeLetters, "您对这次采购已经发了 %d 封来函。还有问题的，请直接联系采购单位。",
 				len(before))
 		}
+
 		var all int64
 		if err := tx.Model(&letterRow{}).Where("case_number = ?", l.Case).Count(&all).Error; err != nil {
 			return fmt.Errorf("count the letters: %w", err)
@@ -87,10 +89,12 @@ func (w *Writer) AddLetter(ctx context.Context, l bidding.Letter, clock func(tim
 				"这次采购的来函已有 %d 封，每家单位只能发 %d 封。还有问题的，请书面交给采购单位。",
 				bidding.CaseLetters, bidding.ReservedLetters)
 		}
+
 		now, err := w.db.Clock(tx, clock)
 		if err != nil {
 			return err
 		}
+
 		row := letterRow{
 			ID:         l.ID,
 			CaseNumber: l.Case,

@@ -57,10 +57,12 @@ func (w *Writer) AddPlacement(ctx context.Context, number, title string, p place
 	if err := db.CheckText(p.Medium, p.Where, p.Why); err != nil {
 		return err
 	}
+
 	body, err := db.Encode(p)
 	if err != nil {
 		return err
 	}
+
 	return w.db.Transaction(ctx, func(tx *gorm.DB) error {
 		var before int64
 		if err := tx.Model(&placementRow{}).Where("case_number = ?", number).Count(&before).Error; err != nil {

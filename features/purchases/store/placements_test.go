@@ -17,6 +17,7 @@ func testPlacements(t *testing.T, b bundle) {
 		Where:  "第 1 号",
 		Day:    calendar.Date{Year: 2026, Month: 9, Day: 1},
 	}
+
 	retracted := placement.Placement{ID: "a", Notice: "n1", Why: "登记错了公告"}
 	for _, p := range []placement.Placement{first, retracted, first} {
 		require.NoError(t, b.AddPlacement(t.Context(), "CG-1", "采购意向", p))
@@ -25,6 +26,7 @@ func testPlacements(t *testing.T, b bundle) {
 	require.NoError(t, err)
 	require.Equal(t, []placement.Placement{first, retracted}, all)
 	require.Empty(t, placement.Current(all))
+
 	other, err := b.Placements(t.Context(), "CG-2")
 	require.NoError(t, err)
 	require.Empty(t, other)

@@ -106,10 +106,12 @@ func (w *Writer) RequestRecovery(ctx context.Context, r bidding.Recovery) error 
 		if _, err := lockSupplier(tx, "code = ?", r.Code); err != nil {
 			return err
 		}
+
 		earlier, err := listRecoveries(tx.Where("code = ? AND secret <> ''", r.Code))
 		if err != nil {
 			return err
 		}
+
 		for _, e := range earlier {
 			if e.By.Unit == r.By.Unit && !e.Confirmed {
 				e.Secret = ""
@@ -118,6 +120,7 @@ func (w *Writer) RequestRecovery(ctx context.Context, r bidding.Recovery) error 
 				}
 			}
 		}
+
 		if err := saveRecovery(tx, r); err != nil {
 			return err
 		}
@@ -142,6 +145,7 @@ func (w *Writer) DecideRecovery(
 		if err != nil {
 			return err
 		}
+
 		var row recoveryRow
 		if err := db.ForUpdate(tx).Where("id = ?", r.ID).Take(&row).Error; err != nil {
 			return fmt.Errorf("lock a password reset: %w", err)
@@ -152,18 +156,21 @@ func (w *Writer) DecideRecovery(
 		if r, err = r.Decide(d, now); err != nil {
 			return err
 		}
+
 		entry := record.AuditEntry{
 			Kind:    record.AuditSupplier,
 			What:    "不同意重设供应商的密码",
 			Thing:   r.Code,
 			Changes: []record.AuditChange{{Name: "申请人", After: r.By.Name}},
 		}
+
 		if r.Confirmed {
 			entry.What, entry.Name = "同意重设供应商的密码", who.Name
 			err = setPassword(tx, who, unusableHash, r)
 		} else {
 			err = saveRecovery(tx, r)
 		}
+
 		if err != nil {
 			return err
 		}
@@ -197,6 +204,7 @@ func (w *Writer) ResetPassword(ctx context.Context, r bidding.Recovery, password
 		if err != nil {
 			return err
 		}
+
 		code := tx.Model(&resetRow{}).Where("supplier = ? AND code = ?", who.ID, r.Secret)
 		if r.Confirmed {
 			code = tx.Model(&recoveryRow{}).Where("id = ? AND secret = ?", r.ID, r.Secret)
@@ -208,6 +216,7 @@ func (w *Writer) ResetPassword(ctx context.Context, r bidding.Recovery, password
 		if valid == 0 {
 			return db.Conflict(bidding.CodeReset, "这个重设码已经用过，请重新获取。")
 		}
+
 		used := r
 		used.Secret = ""
 		return setPassword(tx, who, passwordHash, used)

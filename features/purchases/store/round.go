@@ -24,12 +24,14 @@ func readUsage(tx *gorm.DB, round, bidder string) (u bidding.Usage, err error) {
 	if err := tx.Raw(query, round, round).Scan(&rows).Error; err != nil {
 		return u, fmt.Errorf("count the offers: %w", err)
 	}
+
 	for _, row := range rows {
 		u.All, u.AllBytes = u.All+1, u.AllBytes+row.Size
 		if row.Bidder == bidder {
 			u.Own, u.OwnBytes = u.Own+1, u.OwnBytes+row.Size
 		}
 	}
+
 	return u, nil
 }
 

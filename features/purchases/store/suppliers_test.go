@@ -140,6 +140,7 @@ func testMandate(t *testing.T, b bundle) {
 	require.NoError(t, err)
 	m := none.Last()
 	require.Equal(t, bidding.Unproven, m.Trust())
+
 	for i, id := range []string{"m1", "m2"} {
 		require.NoError(t, b.AddMandate(ctx, bidding.Mandate{
 			ID:       id,
@@ -149,6 +150,7 @@ func testMandate(t *testing.T, b bundle) {
 			At:       storetest.Now.Add(time.Duration(i) * time.Hour).UTC(),
 		}))
 	}
+
 	_, err = b.JudgeMandate(ctx, who.ID, "m3", bidding.Verdict{Confirmed: true, By: "示例-周六", At: storetest.Now.UTC()})
 	storetest.Refused(t, err, bidding.CodeMandate)
 	for range 2 {
@@ -160,10 +162,12 @@ func testMandate(t *testing.T, b bundle) {
 		require.NoError(t, err)
 		require.Len(t, m.Verdicts, 1)
 	}
+
 	_, err = b.JudgeMandate(ctx, who.ID, "m2", bidding.Verdict{By: "示例-周六", At: storetest.Now.UTC()})
 	storetest.Refused(t, err, bidding.CodeMandate)
 	_, err = b.JudgeMandate(ctx, who.ID, "m2", bidding.Verdict{Why: "公章不符", By: "示例-周六", At: storetest.Now.UTC()})
 	require.NoError(t, err)
+
 	all, err := b.Suppliers(ctx)
 	require.NoError(t, err)
 	require.Equal(t, bidding.Distrust, all[0].Mandate.Trust())

@@ -52,11 +52,13 @@ func (r *Reader) Suppliers(ctx context.Context) ([]bidding.Known, error) {
 	if err := r.db.Read(ctx).Order("at, id").Find(&rows).Error; err != nil {
 		return nil, fmt.Errorf("read the suppliers: %w", err)
 	}
+
 	var mandates []mandateRow
 	if err := r.db.Read(ctx).Order("at, id").Find(&mandates).Error; err != nil {
 		return nil, fmt.Errorf("read the mandates: %w", err)
 	}
 	last := slicex.Index(mandates, func(m mandateRow) (string, mandateRow) { return m.Supplier, m })
+
 	all, err := db.Convert(rows, func(s supplierRow) (bidding.Known, error) {
 		who, err := s.decrypt(r.safe)
 		if err != nil {
@@ -65,6 +67,7 @@ func (r *Reader) Suppliers(ctx context.Context) ([]bidding.Known, error) {
 		m, err := last[s.ID].toMandate()
 		return bidding.Known{Supplier: who, Mandate: m}, err
 	})
+
 	slices.SortStableFunc(all, func(a, b bidding.Known) int {
 		return cmp.Compare(b.Mandate.At.UnixMicro(), a.Mandate.At.UnixMicro())
 	})
@@ -77,14 +80,17 @@ func (w *Writer) AddMandate(ctx context.Context, m bidding.Mandate) error {
 	if err := db.CheckText(m.Name, m.Type); err != nil {
 		return err
 	}
+
 	body, err := db.Encode(m)
 	if err != nil {
 		return err
 	}
+
 	return w.db.Transaction(ctx, func(tx *gorm.DB) error {
 		if _, err := lockSupplier(tx, "id = ?", m.Supplier); err != nil {
 			return err
 		}
+
 		rows, err := mandateRows(tx, m.Supplier)
 		if err != nil {
 			return err
@@ -96,6 +102,7 @@ func (w *Writer) AddMandate(ctx context.Context, m bidding.Mandate) error {
 		if differs, err := bidding.Mandates(earlier).Admit(m); !differs {
 			return err
 		}
+
 		row := mandateRow{ID: m.ID, Supplier: m.Supplier, At: db.Micros(m.At), Body: body}
 		if len(rows) > 0 {
 			row.At = max(row.At, rows[len(rows)-1].At+1) // case time may stand still
@@ -121,6 +128,7 @@ func (w *Writer) JudgeMandate(
 		if m, err = row.toMandate(); err != nil {
 			return err
 		}
+
 		before := len(m.Verdicts)
 		if m, err = m.Judge(v); err != nil || len(m.Verdicts) == before {
 			return err
@@ -131,6 +139,7 @@ func (w *Writer) JudgeMandate(
 		if err := tx.Save(&row).Error; err != nil {
 			return fmt.Errorf("keep a verdict: %w", err)
 		}
+
 		what := "通过授权委托书"
 		if !v.Confirmed {
 			what = "不予通过授权委托书"

@@ -48,6 +48,7 @@ func retireOffer(tx *gorm.DB, h bidding.Handover, now time.Time, replaced bool) 
 	if h.Once && len(old) > 0 {
 		return false, db.Conflict(bidding.CodeChanged, "贵单位已经提交过，不能再更改。请看下面的回执。")
 	}
+
 	if h.Replaces != "" {
 		if len(old) == 0 || bidding.Fingerprint(old[0].Body) != h.Replaces {
 			return false, db.Conflict(bidding.CodeChanged,
@@ -55,9 +56,11 @@ func retireOffer(tx *gorm.DB, h bidding.Handover, now time.Time, replaced bool) 
 		}
 		old[0].Files = h.Unshared
 	}
+
 	if len(old) == 0 {
 		return false, nil
 	}
+
 	row := withdrawnRow{
 		Print:    bidding.Fingerprint(old[0].Body),
 		Bidder:   h.Bidder,
@@ -72,6 +75,7 @@ func retireOffer(tx *gorm.DB, h bidding.Handover, now time.Time, replaced bool) 
 	if err := tx.Create(&row).Error; err != nil {
 		return true, fmt.Errorf("keep that there was an offer: %w", err)
 	}
+
 	return true, db.ErrorOf(tx.Delete(&old[0]), "take an offer away")
 }
 

@@ -144,12 +144,14 @@ func newApproval(d *cases.Summary, of document.Case) (approval, error) {
 	if n := len(of.Events); n > 0 && a.Closed { // a correction may follow the end
 		a.AsOf = formatMoment(of.Events[n-1].At)
 	}
+
 	if runes := []rune(c.Title); len(runes) > titleLength {
 		a.ShortTitle = string(runes[:titleLength-1]) + "…"
 	}
 	if a.Resident {
 		a.Seals = []string{"承办单位"}
 	}
+
 	a.Attachments = slicex.FilterMap(d.Filing.Attachments, func(file record.Attachment) (string, bool) {
 		return file.Name, !isReplaced(of.Procedure, d.Filing, file.ID)
 	})
@@ -159,6 +161,7 @@ func newApproval(d *cases.Summary, of document.Case) (approval, error) {
 	if err != nil {
 		return a, fmt.Errorf("the form of %s: %w", c.Number, err)
 	}
+
 	f.names = d.ChoiceNames
 	a.Lines, a.MainLines = f.formatFields(d.Filing.Form), f.only(d.Brief.Fields).formatFields(d.Filing.Form)
 	a.Objections = listObjections(d.Tasks)
@@ -186,12 +189,14 @@ func describeProgress(p procedure.Procedure, d *cases.CaseDetail) string {
 	if d.Case.Suspended != nil {
 		parts = append(parts, "已挂起")
 	}
+
 	var stages []string
 	for _, t := range d.Tasks {
 		if t.Unfinished() && !slices.Contains(stages, t.Title) {
 			stages = append(stages, t.Title)
 		}
 	}
+
 	if now := cmp.Or(strings.Join(stages, "、"), d.Case.Segment); now != "" && d.Case.ClosedAt == nil {
 		parts = append(parts, "当前环节："+now)
 	}
@@ -208,12 +213,14 @@ func newDeadlineRow(v cases.DeadlineView) deadline {
 		State:  v.StateName,
 		Basis:  d.Basis.Text,
 	}
+
 	if p := d.Deadline.Rule.Period; p.N > 0 {
 		out.Length = p.String()
 	}
 	if d.Deadline.Provisional {
 		out.Due += "（暂定）"
 	}
+
 	return out
 }
 

@@ -71,6 +71,7 @@ func newFormFormatter(filing cases.FilingView, units record.Tree, closed *time.T
 		Sections []struct{ Fields []string }
 		Widgets  map[string]string
 	}
+
 	for into, from := range map[any]json.RawMessage{&root: filing.Schema, &ui: filing.UI} {
 		if len(from) > 0 {
 			if err := json.Unmarshal(from, into); err != nil {
@@ -78,6 +79,7 @@ func newFormFormatter(filing cases.FilingView, units record.Tree, closed *time.T
 			}
 		}
 	}
+
 	var order []string
 	for _, s := range ui.Sections {
 		order = append(order, s.Fields...)
@@ -116,6 +118,7 @@ func (f formFormatter) formatTable(s schema, rows []any) (all []line) {
 			}
 		}
 	}
+
 	var sums []string
 	for _, column := range s.Items.Properties {
 		if f.widgets[s.name+"."+column.name] == "money" {
@@ -124,6 +127,7 @@ func (f formFormatter) formatTable(s schema, rows []any) (all []line) {
 			sums = append(sums, column.Title+"："+procedure.NumberText(totals[column.name], column.Places, column.Unit))
 		}
 	}
+
 	if len(rows) > 0 && len(sums) > 0 {
 		all = append(all, line{s.Title + "合计", strings.Join(sums, "；")})
 	}
@@ -159,18 +163,21 @@ func (f formFormatter) formatValue(s schema, value any, path string) string {
 			return procedure.NumberText(fen, s.Places, s.Unit)
 		}
 	}
+
 	text := fmt.Sprint(value)
 	for _, option := range s.OneOf {
 		if fmt.Sprint(option.Const) == text && option.Title != nil {
 			return cmp.Or(f.names[path], fmt.Sprint(option.Title))
 		}
 	}
+
 	if day, err := calendar.ParseDate(text); err == nil && (s.Format == "date" || widget == "date") {
 		return day.Long()
 	}
 	if strings.HasPrefix(widget, "unit") {
 		return f.unitName(text)
 	}
+
 	return text
 }
 
@@ -186,6 +193,7 @@ func (f formFormatter) formatObject(s schema, values map[string]any, path string
 		}
 		return cmp.Or(strings.Join(parts, "、"), "无")
 	}
+
 	for _, p := range s.Properties {
 		text := f.formatValue(p, values[p.name], path+"."+p.name)
 		if text == "" && p.Type == "boolean" {
@@ -198,6 +206,7 @@ func (f formFormatter) formatObject(s schema, values map[string]any, path string
 			parts = append(parts, text)
 		}
 	}
+
 	return strings.Join(parts, "；")
 }
 
@@ -207,10 +216,12 @@ func (f formFormatter) formatList(s schema, values []any, path string) string {
 	if f.widgets[path] == string(procedure.FieldFile) && len(values) > 0 {
 		return fmt.Sprintf("%d 份", len(values))
 	}
+
 	const listed = 12 // more communities are written by street
 	if f.widgets[path] == "units:community" && len(values) > listed {
 		return f.formatByStreet(values)
 	}
+
 	item, separator := *cmp.Or(s.Items, &schema{}), "、"
 	texts := make([]string, len(values))
 	for i, v := range values {
@@ -219,6 +230,7 @@ func (f formFormatter) formatList(s schema, values []any, path string) string {
 			texts[i], separator = fmt.Sprintf("%d. %s", i+1, texts[i]), "\n"
 		}
 	}
+
 	return strings.Join(texts, separator)
 }
 

@@ -22,6 +22,7 @@ func TestATableIsPrintedWithItsTotals(t *testing.T) {
 			{Name: "share", Title: "分摊", Type: procedure.FieldMoney},
 		},
 	}}
+
 	p, err := flow.Publish(d.Text(), "XW", "xw-lift", 1)
 	require.NoError(t, err)
 	f, err := newFormFormatter(cases.FilingView{Schema: p.Procedure.Schema, UI: p.Procedure.UI}, nil, nil)

@@ -143,6 +143,7 @@ func (l *Letter) fill(c document.Case, filing record.Filing) (LetterText, error)
 			filled.Values[name] = joinUnits(c, l.decisiveAnswers(c, stage))
 		}
 	}
+
 	if err := l.addFields(filled.Values, c, filing); err != nil {
 		return LetterText{}, err
 	}
@@ -151,6 +152,7 @@ func (l *Letter) fill(c document.Case, filing record.Filing) (LetterText, error)
 			filled.Values[name] = procedure.WithoutWeekdays(value)
 		}
 	}
+
 	text := LetterText{
 		Title:    l.Title,
 		No:       l.no,
@@ -158,15 +160,18 @@ func (l *Letter) fill(c document.Case, filing record.Filing) (LetterText, error)
 		Signed:   filled.Fill(l.Signed),
 		Standing: l.validityNote(filing.PrivateErased),
 	}
+
 	if l.replacedBy == nil && !l.Withdraws {
 		text.Enclosures = l.enclosedFiles(filing)
 	}
+
 	for paragraph := range strings.Lines(filled.Fill(l.Text)) {
 		if paragraph = strings.TrimSpace(paragraph); paragraph != "" {
 			// The template and a quoted opinion may both end the sentence.
 			text.Paragraphs = append(text.Paragraphs, strings.ReplaceAll(paragraph, "。。", "。"))
 		}
 	}
+
 	return text, nil
 }
 
@@ -178,6 +183,7 @@ func (l *Letter) addFields(values map[string]string, c document.Case, filing rec
 	if err != nil {
 		return err
 	}
+
 	fields, _ := procedure.DecodeTree(l.formAtIssue(filing)).(map[string]any)
 	for _, name := range slices.Concat(l.Private, l.Tables) {
 		s := slicex.First(f.fields, func(s schema) bool { return s.name == name })
@@ -192,6 +198,7 @@ func (l *Letter) addFields(values map[string]string, c document.Case, filing rec
 			values[name] = cmp.Or(f.formatValue(s, fields[name], name), "（未填）")
 		}
 	}
+
 	return nil
 }
 

@@ -50,6 +50,7 @@ func opinionRows(tasks []cases.TaskView) (all []opinion) {
 		return t.Unfinished() || t.ClosedAt == nil || wasNotNeeded(t) || isDoneByColleague(t, tasks)
 	})
 	slices.SortStableFunc(ended, func(a, b cases.TaskView) int { return a.OpenedAt.Compare(b.OpenedAt) })
+
 	for _, group := range record.GroupBy(ended, func(t cases.TaskView) string {
 		return fmt.Sprint(t.Stage, "#", t.Round)
 	}) {
@@ -61,19 +62,23 @@ func opinionRows(tasks []cases.TaskView) (all []opinion) {
 				At:    formatMoment(*t.ClosedAt),
 				Text:  strings.TrimSpace(describeOutcome(t) + "\n" + t.Opinion),
 			}
+
 			o.Stage += procedure.RoundNote(t.Stage, t.Round)
 			if !t.HappenedOn.IsZero() {
 				o.At = t.HappenedOn.Long() + "\n登记于 " + o.At
 			}
+
 			switch n := len(t.AlsoFor); {
 			case n == 1:
 				o.Text += "\n（同一人还代表" + t.AlsoFor[0] + "办理）"
 			case n > 1:
 				o.Text += fmt.Sprintf("\n（同一人还代表%s等 %d 家办理）", t.AlsoFor[0], n)
 			}
+
 			all = append(all, o)
 		}
 	}
+
 	return all
 }
 

@@ -34,6 +34,7 @@ func TestAUnitThatACorrectionHasReleasedIsNotCountedAsSilent(t *testing.T) {
 			},
 		}
 	}
+
 	released := heard("0102", 1, "")
 	released.State, released.DropCause = record.TaskClosed, procedure.DropUnneeded
 	tasks := []cases.TaskView{heard("0101", 1, "同意"), released, heard("0201", 2, "不同意")}
@@ -53,6 +54,7 @@ func TestAnObjectionStandsUntilItsUnitAnswersAgain(t *testing.T) {
 			},
 		}
 	}
+
 	objected := asked(1, record.TaskDone, procedure.Object)
 	require.Len(t, listObjections([]cases.TaskView{objected, asked(2, record.TaskClosed, "")}), 1)
 	require.Empty(t, listObjections([]cases.TaskView{objected, asked(2, record.TaskDone, procedure.Agree)}))
@@ -89,6 +91,7 @@ func TestALapsedAnswerIsCountedApart(t *testing.T) {
 			},
 		}
 	}
+
 	tasks := markLapsed([]cases.TaskView{agreed("01"), agreed("02")}, func(task string) bool { return task == "02" })
 	require.Equal(t, []string{"听取意见：同意 1，同意（此后有退回或者更正，已不作数） 1"}, tallyStages(tasks))
 }

@@ -63,9 +63,11 @@ func listReceipts(_ context.Context, c document.Case) (all []document.Document[r
 		if e.Type != procedure.ReceiptIssued {
 			continue
 		}
+
 		if isCorrected && len(all) > 0 {
 			e.At = all[0].At
 		}
+
 		all = append(all[:0], document.Document[receipt]{
 			ID: strconv.FormatInt(e.Seq, 10),
 			At: e.At,

@@ -106,6 +106,7 @@ func Sign(
 		Attachments: attachments,
 		proof:       proof{Key: key, Files: map[string]node{}},
 	}
+
 	text, total := Format+"\n"+about+"\n", int64(0)
 	for _, name := range a.names() {
 		seed := make([]byte, sha256.Size)
@@ -121,6 +122,7 @@ func Sign(
 		}
 		text += line + "\n"
 	}
+
 	signed, err := note.Sign(&note.Note{Text: text}, signer)
 	a.proof.Note = string(signed)
 	return a, err
@@ -146,6 +148,7 @@ func (a *Archive) signedLine(name string) (_ string, size int64, err error) {
 		text, size = bytes.Runes(content), int64(len(content))
 		root, err = n.rootHash(text)
 	}
+
 	return fmt.Sprintf("%x %d %s", root, len(text), name), size, err
 }
 
@@ -155,6 +158,7 @@ func (a *Archive) WriteZip(out io.Writer) error {
 	if err != nil {
 		return err
 	}
+
 	z := zip.NewWriter(out)
 	for _, name := range append(a.names(), proofFile) {
 		w, err := z.Create(name)
@@ -171,6 +175,7 @@ func (a *Archive) WriteZip(out io.Writer) error {
 			return err
 		}
 	}
+
 	return z.Close()
 }
 
@@ -191,11 +196,13 @@ func verifyFiles(files map[string][]byte, attachments map[string]Attachment, key
 	if json.Unmarshal(files[proofFile], &a.proof) != nil {
 		return nil, errors.New("不是完整的档案：读不出 " + proofFile)
 	}
+
 	delete(files, proofFile)
 	verifier, err := note.NewVerifier(a.Key())
 	if err != nil || (key != "" && key != a.Key()) {
 		return nil, errors.New("档案不是用这个公钥签名的")
 	}
+
 	signed, err := note.Open([]byte(a.proof.Note), note.VerifierList(verifier))
 	if err != nil {
 		return nil, errors.New("签名不对：证明被改动过")
@@ -204,6 +211,7 @@ func verifyFiles(files map[string][]byte, attachments map[string]Attachment, key
 	if lines[0] != Format || len(lines) != 2+len(a.proof.Files) {
 		return nil, errors.New("证明不全，或者不是 " + Format + " 格式")
 	}
+
 	a.About = lines[1]
 	var wrong []error
 	for i, name := range slices.Sorted(maps.Keys(a.proof.Files)) {
@@ -211,11 +219,13 @@ func verifyFiles(files map[string][]byte, attachments map[string]Attachment, key
 			wrong = append(wrong, fmt.Errorf("%q 缺少或者被改动过", name))
 		}
 	}
+
 	for _, name := range a.names() {
 		if _, known := a.proof.Files[name]; !known {
 			wrong = append(wrong, fmt.Errorf("%q 是后来加进去的", name))
 		}
 	}
+
 	if wrong != nil {
 		return nil, errors.Join(wrong...)
 	}
@@ -229,6 +239,7 @@ func unzip(file io.ReaderAt, size int64) (texts map[string][]byte, attachments m
 	if err != nil {
 		return nil, nil, err
 	}
+
 	texts, attachments = map[string][]byte{}, map[string]Attachment{}
 	left := uint64(2 * MaxBytes) // blacking out makes texts and proof longer
 	for _, f := range z.File {
@@ -238,6 +249,7 @@ func unzip(file io.ReaderAt, size int64) (texts map[string][]byte, attachments m
 		if f.UncompressedSize64 > left { // the reader gives no more than is declared
 			return nil, nil, ErrTooLarge
 		}
+
 		left -= f.UncompressedSize64
 		switch {
 		case strings.HasSuffix(f.Name, "/"):
@@ -251,5 +263,6 @@ func unzip(file io.ReaderAt, size int64) (texts map[string][]byte, attachments m
 			texts[f.Name] = text.Bytes()
 		}
 	}
+
 	return texts, attachments, nil
 }

@@ -90,6 +90,7 @@ func TestOnlyBlackingOutHolds(t *testing.T) {
 			a, err = sent(t, a)
 			require.NoError(t, err)
 		}
+
 		text := bytes.Runes(a.Texts["a"])
 		var walk func(n node, text []rune)
 		walk = func(n node, text []rune) {
@@ -99,6 +100,7 @@ func TestOnlyBlackingOutHolds(t *testing.T) {
 				walk(n.Halves[1], text[len(text)/2:])
 			}
 		}
+
 		walk(a.proof.Files["a"], text)
 		at := rapid.IntRange(0, len(text)-1).Draw(t, "at")
 		other := rapid.SliceOfN(rapid.OneOf(letter, rapid.Just(Black)), 0, 2).
@@ -125,6 +127,7 @@ func TestTampering(t *testing.T) {
 		_, err := sent(t, a)
 		require.ErrorContains(t, err, says)
 	}
+
 	file := zipped(t, made(t, ""))
 	_, err := opened(file, "another")
 	require.ErrorContains(t, err, "公钥")

@@ -22,6 +22,7 @@ func (a *Archive) BlackOut(words, keep []string) error {
 			return fmt.Errorf("档案里没有 %s", name)
 		}
 	}
+
 	patterns := []*regexp.Regexp{hashes}
 	people := strings.Split(string(a.Texts[People]), "\n")
 	for _, person := range people {
@@ -29,6 +30,7 @@ func (a *Archive) BlackOut(words, keep []string) error {
 			people = append(people, name)
 		}
 	}
+
 	sensitive := strings.Split(string(a.Texts[Sensitive]), "\n")
 	for _, word := range slices.Concat(words, people, sensitive) {
 		word = strings.TrimSpace(strings.ToValidUTF8(word, ""))
@@ -41,6 +43,7 @@ func (a *Archive) BlackOut(words, keep []string) error {
 		}
 		patterns = append(patterns, p)
 	}
+
 	private := strings.Fields(string(a.Texts[Private]))
 	for _, text := range a.privateTexts(private) { // an opinion or another field may repeat them
 		p, err := wordPattern(strings.TrimSpace(text))
@@ -49,11 +52,13 @@ func (a *Archive) BlackOut(words, keep []string) error {
 		}
 		patterns = append(patterns, p)
 	}
+
 	for name, content := range a.Texts {
 		after := redactText(content, patterns, private)
 		a.Texts[name], a.proof.Files[name] =
 			[]byte(string(after)), a.proof.Files[name].redact(bytes.Runes(content), after)
 	}
+
 	for name, attachment := range a.Attachments {
 		if slices.Contains(keep, name) {
 			continue
@@ -65,6 +70,7 @@ func (a *Archive) BlackOut(words, keep []string) error {
 		a.proof.Files[name] = node{Hash: hash}
 		delete(a.Attachments, name)
 	}
+
 	return nil
 }
 
@@ -98,10 +104,12 @@ func redactText(text []byte, patterns []*regexp.Regexp, private []string) []rune
 			after[i] = Black
 		}
 	}
+
 	found := [][][]int{privateValues(text, private)}
 	for _, p := range patterns {
 		found = append(found, p.FindAllIndex(text, -1))
 	}
+
 	for _, ranges := range found {
 		letter, end := 0, 0
 		for _, at := range ranges {
@@ -112,6 +120,7 @@ func redactText(text []byte, patterns []*regexp.Regexp, private []string) []rune
 			}
 		}
 	}
+
 	return after
 }
 

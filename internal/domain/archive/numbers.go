@@ -54,6 +54,7 @@ func findNumbers(text []rune) (found [][2]int) {
 			run = digitRun{run.digits[:0], run.at[:0]}
 		}
 	}
+
 	return append(found, run.findNumbers()...)
 }
 

@@ -66,6 +66,7 @@ func (n node) rootHash(text []rune) ([]byte, error) {
 	case n.isUnredacted() && len(text) <= 1:
 		return taggedHash(ofLetter, n.Seed, []byte(string(text))), nil
 	}
+
 	halves, middle := n.halves(), len(text)/2
 	if len(halves) != 2 || middle == 0 {
 		return nil, errProof
@@ -74,6 +75,7 @@ func (n node) rootHash(text []rune) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	second, err := halves[1].rootHash(text[middle:])
 	return taggedHash(ofHalves, first, second), err
 }

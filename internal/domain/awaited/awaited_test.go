@@ -21,6 +21,7 @@ func TestExpectedDay(t *testing.T) {
 	own := rules.District{
 		Settings: []rules.Setting{{Pack: Pack, Key: PeriodFigure, Value: 3, Document: "本区办法", Number: "3号"}},
 	}
+
 	funding := func(day int) []record.Task { return []record.Task{{Stage: "funding", Due: new(september(day).End())}} }
 	bounded := procedure.Stage{NoLaterThan: "funding"}
 	for name, c := range map[string]struct {
@@ -77,6 +78,7 @@ func TestSuperiorIsTheFirstHeldPostAbove(t *testing.T) {
 	}
 	district := unit("D", procedure.District, record.Unit{})
 	street := unit("S", procedure.Street, district)
+
 	units := []record.Unit{
 		district,
 		street,
@@ -85,6 +87,7 @@ func TestSuperiorIsTheFirstHeldPostAbove(t *testing.T) {
 		unit("G", procedure.Department, district),
 		unit("A", procedure.District, record.Unit{}),
 	}
+
 	director := procedure.Holder{Unit: "C", Role: procedure.CommunityDirector}
 	// Each is the superior once those before it are vacant.
 	chain := []procedure.Holder{
@@ -95,15 +98,18 @@ func TestSuperiorIsTheFirstHeldPostAbove(t *testing.T) {
 		{Unit: "G", Role: procedure.Supervision},
 		{},
 	}
+
 	strangers := []procedure.Holder{
 		{Unit: "S2", Role: procedure.StreetOffice},
 		{Unit: "A", Role: procedure.GovernmentOffice},
 	}
+
 	declared := procedure.Seat{Role: procedure.Organisation, Where: procedure.AtDistrict}
 	for i, want := range chain {
 		got := NewPosts(units, append(strangers, chain[i:]...)).Superior(director, declared, "G")
 		require.True(t, want.IsSame(got), "want %v, got %v", want, got)
 	}
+
 	require.Equal(t, procedure.Supervision, NewPosts(units, chain[:5]).Superior(chain[3], procedure.Seat{}, "G").Role,
 		"nobody is his own superior")
 }

@@ -167,6 +167,7 @@ func (d Duty) Items() []Item {
 	if d.Vacant {
 		item.Obstacle = Vacancy
 	}
+
 	return slicex.Map(d.Holders, func(h procedure.Holder) Item {
 		item.Holder = h
 		return item

@@ -55,6 +55,7 @@ func (p Planner) TaskItem(t record.Task, stage procedure.Stage, others []record.
 	if t.Transferred != nil {
 		item.Since = *t.Transferred
 	}
+
 	item = p.withDefaultPeriod(item, key)
 	latest := item.Day
 	for _, other := range others {
@@ -65,6 +66,7 @@ func (p Planner) TaskItem(t record.Task, stage procedure.Stage, others []record.
 			}
 		}
 	}
+
 	if earliest, _ := p.calendar.AddWorkdays(calendar.DateOf(item.Since), 1); latest.Before(earliest) {
 		latest = earliest
 	}
@@ -72,6 +74,7 @@ func (p Planner) TaskItem(t record.Task, stage procedure.Stage, others []record.
 		item.Basis = procedure.Basis{Text: stage.Undated, Tag: string(rules.Default)}
 		return item.withExpectedDay(latest)
 	}
+
 	return item
 }
 

@@ -51,6 +51,7 @@ func follow(t *testing.T, script string) *Path {
 			return a == procedure.Return || a == procedure.Supplement
 		},
 	}
+
 	for i, word := range strings.Fields(script) {
 		add := func(kind procedure.EventType, payload any) {
 			e := procedure.NewEvent(kind, time.Date(2026, time.March, 1+i, 2, 0, 0, 0, time.UTC),
@@ -92,6 +93,7 @@ func follow(t *testing.T, script string) *Path {
 			add(procedure.StageLeft, procedure.Left{Stage: name, Answer: procedure.Answer(answer)})
 		}
 	}
+
 	path, err := Trace(sample, events, u)
 	require.NoError(t, err)
 	return path

@@ -18,6 +18,7 @@ func (p *Path) Marked(proc procedure.Procedure, filing procedure.Filing) *proced
 	for i := range g.Edges {
 		g.Edges[i].Taken = p.taken[i]
 	}
+
 	g.Edges = slices.DeleteFunc(g.Edges, func(e procedure.GraphEdge) bool { return !e.Taken && !applies(e.Applies) })
 	for i, s := range g.Steps {
 		g.Steps[i].Mark = p.markStep(s)
@@ -26,6 +27,7 @@ func (p *Path) Marked(proc procedure.Procedure, filing procedure.Filing) *proced
 			g.Steps[i].When = ""
 		}
 	}
+
 	p.markEnd(g, proc)
 	isUntouched := func(s procedure.GraphStep) bool { return s.Mark.Rounds == 0 }
 	graph.Remove(g, func(s procedure.GraphStep) bool { return isUntouched(s) && !applies(s.Applies) })
@@ -89,6 +91,7 @@ func (p *Path) markStep(s procedure.GraphStep) *procedure.StepMark {
 	if v == nil {
 		return &procedure.StepMark{State: procedure.MarkAhead}
 	}
+
 	mark := &procedure.StepMark{From: dayOf(v.entered), Rounds: v.rounds}
 	isReturning := p.returned != nil && slices.Contains(s.Stages, p.returned.Stage)
 	switch {
@@ -119,6 +122,7 @@ func (p *Path) markStep(s procedure.GraphStep) *procedure.StepMark {
 	default:
 		mark.State, mark.Day = procedure.MarkDone, dayOf(v.left)
 	}
+
 	return mark
 }
 
@@ -144,6 +148,7 @@ func (p *Path) markEnd(g *procedure.Graph, proc procedure.Procedure) {
 	if p.closed == nil || len(g.Steps) == 0 {
 		return
 	}
+
 	end := g.Step(p.closed.step)
 	if end == nil {
 		from := cmp.Or(g.Step(p.last), &g.Steps[0])
@@ -152,6 +157,7 @@ func (p *Path) markEnd(g *procedure.Graph, proc procedure.Procedure) {
 		g.Steps = append(g.Steps, procedure.GraphStep{ID: id, Kind: procedure.StepEnd, Phase: from.Phase})
 		end = g.Step(id)
 	}
+
 	if slices.Index(end.States, p.closed.state) != 0 {
 		end.Title, end.Exception = proc.Ending(p.closed.state), p.closed.state != procedure.Completed
 	}
@@ -166,11 +172,13 @@ func (p *Path) findStepsAhead(g *procedure.Graph) map[string]bool {
 	if p.closed != nil {
 		return ahead
 	}
+
 	queue := p.OpenSteps()
 	standing := slices.Clone(queue)
 	if !slices.ContainsFunc(queue, func(id string) bool { return !p.graph.Step(id).Optional }) {
 		queue = append(queue, p.last)
 	}
+
 	for ; len(queue) > 0; queue = queue[1:] {
 		leadsBack := slices.Contains(standing, queue[0]) && p.graph.Step(queue[0]).Exception
 		for _, e := range g.Edges {
@@ -180,6 +188,7 @@ func (p *Path) findStepsAhead(g *procedure.Graph) map[string]bool {
 			}
 		}
 	}
+
 	return ahead
 }
 
@@ -207,6 +216,7 @@ func (p *Path) markPhases(g *procedure.Graph) {
 			}
 		}
 	}
+
 	for i, phase := range g.Phases {
 		switch {
 		case i > reached || phase.From == "":

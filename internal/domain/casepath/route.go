@@ -33,16 +33,19 @@ func (p *Path) follow(x *exit, step string, overDone bool) bool {
 	} else if way == nil {
 		return false
 	}
+
 	x.isUsed = true
 	if x.isCut && len(way) > 0 && !p.graph.Edges[way[0]].Passes {
 		return true
 	}
+
 	for _, edge := range way {
 		p.taken[edge] = true
 		if e := p.graph.Edges[edge]; e.From != x.step && !e.Passes {
 			p.restore(p.graph.Step(e.From))
 		}
 	}
+
 	return true
 }
 

@@ -85,6 +85,7 @@ func (p *Path) followReturn(step *procedure.GraphStep) {
 	if p.returned == nil {
 		return
 	}
+
 	from := p.graph.StepOfStage(p.returned.Stage).ID
 	leadsBack := func(e procedure.GraphEdge) bool { return e.From == step.ID && p.leadsTo(e.To, from) }
 	switch {

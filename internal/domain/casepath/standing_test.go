@@ -139,6 +139,7 @@ func TestACorrectionThatChangesTheBranchJoinsItToThePath(t *testing.T) {
 		graph.Step(stage("board", "three")),
 		graph.End(),
 	)
+
 	path, err := Trace(
 		g,
 		recordOf(
@@ -153,6 +154,7 @@ func TestACorrectionThatChangesTheBranchJoinsItToThePath(t *testing.T) {
 		Undoing{},
 	)
 	require.NoError(t, err)
+
 	phases, _, edges := describe(path.Marked(procedure.Procedure{}, procedure.Filing{}))
 	require.Equal(t, strings.Fields("one:done two:unneeded three:current"), phases)
 	require.Contains(t, edges, "check>board")
@@ -169,6 +171,7 @@ func TestACorrectionInOneLaneLeavesTheOthers(t *testing.T) {
 		agreed,
 		procedure.Corrected{GoesBack: true},
 	)
+
 	path, err := Trace(sample, events, Undoing{
 		Reworks: map[int64]Rework{7: {Stages: []string{"check"}, Units: []string{"B"}}},
 	})

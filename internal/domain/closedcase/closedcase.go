@@ -73,16 +73,19 @@ func (w *writer) checkCommand() *procedure.Error {
 		}
 		return nil
 	}
+
 	snapshot := w.Snapshot(procedure.Procedure{}, nil, w.now) // the server has checked what depends on the procedure
 	if no := snapshot.May(cmd); no != nil {
 		return no
 	}
+
 	confirms := cmd.Action == procedure.ActAnswer && cmd.Answer != procedure.Object
 	switch a := cmd.Correction; {
 	case cmd.Action == procedure.ActCorrect && (a == nil || a.Base != w.Case.Seq || len(a.Confirmers) == 0),
 		confirms && (a == nil || cmd.Amended == nil):
 		return procedure.AssessmentOutdated()
 	}
+
 	return snapshot.CheckArguments(cmd)
 }
 
@@ -127,16 +130,19 @@ func (w *writer) askNewConfirmers() (asked int) {
 	options := slices.DeleteFunc(stage.Options, func(o procedure.Option) bool {
 		return o.Answer == procedure.Reconsider
 	})
+
 	round := 0
 	for _, s := range w.Stages {
 		if s.Stage == stage.Name {
 			round = max(round, s.Round)
 		}
 	}
+
 	for _, who := range w.cmd.Correction.Confirmers {
 		if slices.ContainsFunc(w.confirmations(), func(t record.Task) bool { return t.WasOpenedFor(who.Holder) }) {
 			continue
 		}
+
 		asked++
 		w.emit(procedure.StageEntered, procedure.SystemEngine, procedure.Entered{
 			Stage:   stage.Name,
@@ -144,6 +150,7 @@ func (w *writer) askNewConfirmers() (asked int) {
 			Segment: w.Case.Segment,
 			Round:   round + asked,
 		})
+
 		id := fmt.Sprintf("%s.%d", w.cmd.Case, w.nextSeq())
 		w.emit(procedure.TaskOpened, procedure.SystemEngine, procedure.Opened{
 			Task:    id,
@@ -156,10 +163,12 @@ func (w *writer) askNewConfirmers() (asked int) {
 			Subject: who.Why,
 			Returns: []string{},
 		})
+
 		if who.Holder.IsMissing() {
 			w.emit(procedure.TaskUnmanned, procedure.SystemEngine, procedure.Unmanned(id, who.Holder, nil))
 		}
 	}
+
 	return asked
 }
 
@@ -176,6 +185,7 @@ func (w *writer) answer(t record.Task) {
 		Answer: cmd.Answer,
 		Label:  option.Label,
 	})
+
 	w.emit(procedure.StageLeft, procedure.SystemEngine, procedure.Left{
 		Stage:  t.Stage,
 		Title:  t.Title,
@@ -183,6 +193,7 @@ func (w *writer) answer(t record.Task) {
 		Answer: cmd.Answer,
 		Text:   option.Word(),
 	})
+
 	proposal := w.Case.Correction.Seq
 	if cmd.Answer == procedure.Object {
 		w.dropOtherTasks()
@@ -190,6 +201,7 @@ func (w *writer) answer(t record.Task) {
 			procedure.Abandoned{Proposal: proposal, Refused: true})
 		return
 	}
+
 	if w.askNewConfirmers() == 0 && len(w.otherOpenTasks()) == 0 {
 		w.makeCorrection(proposal)
 	}

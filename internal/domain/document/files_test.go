@@ -36,6 +36,7 @@ func shown(t testing.TB, page string) string {
 	t.Helper()
 	root, err := html.Parse(strings.NewReader(page))
 	require.NoError(t, err)
+
 	var text strings.Builder
 	for n := range root.Descendants() {
 		if n.Type == html.ElementNode {
@@ -55,5 +56,6 @@ func shown(t testing.TB, page string) string {
 			text.WriteString(n.Data)
 		}
 	}
+
 	return strings.Join(strings.Fields(text.String()), "")
 }

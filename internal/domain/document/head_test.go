@@ -22,6 +22,7 @@ func TestTheSignerIsTheLastOfTheIssuersStaffWhoActed(t *testing.T) {
 	answer := func(a procedure.Actor, at time.Time) procedure.Event {
 		return procedure.Event{Type: procedure.TaskAnswered, Actor: a, At: at}
 	}
+
 	events := []procedure.Event{
 		answer(procedure.Actor{User: "a", Name: "街道甲", Unit: "s"}, day),
 		answer(procedure.Actor{User: "b", Name: "社区乙", Unit: "c"}, day),

@@ -90,9 +90,11 @@ func TestEachDocumentOfAFileHasItsOwnListsAndFooters(t *testing.T) {
 		require.NoError(t, err)
 		file.Add(template, document.Head{}, slip{})
 	}
+
 	require.Equal(t, "一、甲二、乙三、丙接着二页一、甲二、乙三、丙接着", shown(t, file.HTML()))
 	word, err := docx.Open(file.Word())
 	require.NoError(t, err)
+
 	definition := func(section int) int {
 		id, _ := docx.ListPlace(word.Sections[section].Body.Find("w:pPr"))
 		require.NotNil(t, word.Lists()[id].Levels[0])
@@ -129,6 +131,7 @@ func TestLayoutStaysInTheWordFile(t *testing.T) {
 		`<w:docGrid w:type="lines" w:linePitch="579"/>`,
 		`<w:pStyle w:val="T"/>`,
 	}
+
 	body := `<w:p><w:pPr>` + kept[3] + kept[0] + `</w:pPr><w:r><w:rPr>` + kept[1] + `</w:rPr><w:t>字</w:t></w:r></w:p>` +
 		`<w:p>` + field(`PAGE \* ROMAN \* MERGEFORMAT`, "I") + `</w:p><w:sectPr>` + kept[2] + `</w:sectPr>`
 	parts := editedParts()
@@ -142,6 +145,7 @@ func TestLayoutStaysInTheWordFile(t *testing.T) {
 	for _, want := range append(kept, `w:instr="PAGE \* ROMAN"`) {
 		require.Contains(t, word["word/document.xml"], want)
 	}
+
 	require.Contains(t, word["word/styles.xml"], `w:styleId="T"`)
 	require.Regexp(t, `"><w:mirrorMargins/><w:compat><w:useFELayout/></w:compat></w:settings>$`,
 		word["word/settings.xml"])
@@ -158,6 +162,7 @@ func TestWhatABrowserCannotShowIsNamedAndNotPrinted(t *testing.T) {
 			},
 		)
 	}
+
 	for want, content := range map[string][]byte{
 		"浮动的图片、文本框或线条":  readSample(t, "shapes_on_page"),
 		"艺术字":           readSample(t, "word_art"),
@@ -173,6 +178,7 @@ func TestWhatABrowserCannotShowIsNamedAndNotPrinted(t *testing.T) {
 		require.Contains(t, file.HTML(),
 			`<div class="doc fixed"><div class="limits">请下载 Word 文件打印。网页显示不准模板里的这些内容：`+want)
 	}
+
 	_, plain := accept(t, upload(t, para("字"), nil))
 	require.NotContains(t, plain.HTML(), `class="limits"`)
 	require.Contains(t, plain.HTML(), `<div class="doc">`)
@@ -221,6 +227,7 @@ func TestFieldsAndSymbolsAreKeptOrNamed(t *testing.T) {
 		require.Contains(t, strings.Join(u.Notes, ""), c.note, name)
 		require.Equal(t, c.note == "", len(u.Notes) == 0, name)
 	}
+
 	_, file := accept(t, readSample(t, "enclosed_characters"))
 	require.Contains(t, unzip(t, file.Word())["word/document.xml"], `EQ \o(\s\up 9(示例区民政局),\s\do 3(示例区财政局))`)
 	_, file = accept(t, readSample(t, "word_art"))

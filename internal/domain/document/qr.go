@@ -19,6 +19,7 @@ func QRCode(text string, millimetres int) (Image, error) {
 		// err may quote the text, which can be a secret
 		return Image{}, fmt.Errorf("draw a QR code of %d bytes: too long", len(text))
 	}
+
 	side := code.Bounds().Dx() * pixels
 	picture := image.NewPaletted(image.Rect(0, 0, side, side), color.Palette{color.White, color.Black})
 	for y := range side {
@@ -28,6 +29,7 @@ func QRCode(text string, millimetres int) (Image, error) {
 			}
 		}
 	}
+
 	var file bytes.Buffer
 	err = png.Encode(&file, picture)
 	return Image{PNG: file.Bytes(), Width: millimetres, Height: millimetres}, err

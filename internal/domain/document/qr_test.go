@@ -25,6 +25,7 @@ func TestQRCode(t *testing.T) {
 	require.NoError(t, err)
 	side := picture.Bounds().Dx()
 	require.Equal(t, 8*want.Bounds().Dx(), side)
+
 	for y := range side {
 		for x := range side {
 			if color.GrayModel.Convert(want.At(x/8, y/8)) != color.GrayModel.Convert(picture.At(x, y)) {
@@ -32,6 +33,7 @@ func TestQRCode(t *testing.T) {
 			}
 		}
 	}
+
 	_, err = document.QRCode(strings.Repeat("secret", 700), 40)
 	require.Error(t, err)
 	require.NotContains(t, err.Error(), "secret")

@@ -110,6 +110,7 @@ func TestASignatureIsToldFromTextByItsWords(t *testing.T) {
 		k := document.Define(document.Spec[letter]{Key: "letter", Template: "正文\n" + line})
 		return keptInWord(t, documenttest.Fill(t, k, nil, letter{Clerk: "丁一", Issuer: "居委会"}))
 	}
+
 	for _, signature := range []string{
 		"甲方（盖章）", "监票人：＿＿＿＿", "移交人（上一届主任）：", "供应商确认", "经办人：　　年　月　日", "经办人 {{经办人}}",
 		"经办人：{{经办人}}", "经办人：　　审核人：",
@@ -117,6 +118,7 @@ func TestASignatureIsToldFromTextByItsWords(t *testing.T) {
 	} {
 		require.Equal(t, []string{"正文"}, keptBefore(signature), signature)
 	}
+
 	for _, text := range []string{"三、结果确认", "修正须经供应商确认", "经办人", "经办人应当核对原件。", "经办人：{{经办人}}，电话见附件。"} {
 		require.Empty(t, keptBefore(text), text)
 	}

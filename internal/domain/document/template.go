@@ -88,11 +88,13 @@ func (k Kind) Open(content []byte) (*Template, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	if content == nil {
 		if content, err = k.Builtin(); err != nil {
 			return nil, err
 		}
 	}
+
 	file, err := docx.Open(content)
 	if err != nil {
 		return nil, err
@@ -101,6 +103,7 @@ func (k Kind) Open(content []byte) (*Template, error) {
 	for _, s := range file.Sections {
 		markSignatures(s.Body)
 	}
+
 	t := &Template{
 		Limits:      dochtml.FindLimits(file, true),
 		laterLimits: dochtml.FindLimits(file, false),
@@ -109,6 +112,7 @@ func (k Kind) Open(content []byte) (*Template, error) {
 	if t.filler, err = fill.Compile(file, common, own); err != nil {
 		return nil, err
 	}
+
 	// Smaller text would move against shapes that stand on the page, and an official document has the
 	// sizes of its standard.
 	_, official := t.SerialMark("")
@@ -158,6 +162,7 @@ func (f *File) Add(t *Template, head Head, data any) {
 	for i, s := range filled.Sections {
 		filled.Sections[i] = s.KeepTextWithSignatures()
 	}
+
 	limits := t.Limits
 	if len(f.file.Sections) > 0 {
 		limits = t.laterLimits
@@ -165,6 +170,7 @@ func (f *File) Add(t *Template, head Head, data any) {
 	for _, name := range limits {
 		f.limits = record.AppendOnce(f.limits, name)
 	}
+
 	f.hasFoot = f.hasFoot || t.hasFoot
 	f.file.Append(filled)
 }

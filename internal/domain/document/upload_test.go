@@ -71,6 +71,7 @@ func TestUnfitUploadsAreRefusedWithTheirCause(t *testing.T) {
 	good := body(para("{{社区}}{别的字}"))
 	_, err := kindOf("").Accept(good)
 	require.NoError(t, err)
+
 	for _, test := range []struct {
 		code, says string
 		file       []byte
@@ -216,12 +217,14 @@ func TestAnEditedTemplateIsFilledAndReachesNobody(t *testing.T) {
 	require.NoError(t, err)
 	file := documenttest.Fill(t, k, stored.Content, sample())
 	require.Equal(t, "潮声社区\n链接旧值\n甲\n乙\n框潮声社区", documenttest.TextOf(t, file.Word()))
+
 	page := file.HTML()
 	require.Contains(t, shown(t, page), "潮声社区链接旧值（一）甲（二）乙框潮声社区")
 	require.Len(t, stored.Notes, 4, "revisions, a link and two fields")
 	for _, want := range []string{`"潮声社区" counter(page);`, "font-size:26pt", "text-align:center", "data:image/png"} {
 		require.Contains(t, page, want)
 	}
+
 	require.Equal(t, 1, strings.Count(page, "</style>"))
 	for _, content := range slices.Concat(
 		slices.Collect(maps.Values(unzip(t, stored.Content))),
@@ -248,6 +251,7 @@ func FuzzUpload(f *testing.F) {
 	} {
 		f.Add(seed)
 	}
+
 	k, parts := kindOf(""), editedParts()
 	k.OnePage = true
 	f.Fuzz(func(t *testing.T, body string) {

@@ -36,6 +36,7 @@ func (s Sheet) Normalize(catalog []procedure.Procedure) (Sheet, error) {
 		case systems[kept.Title]:
 			return s, newSheetError("有两个体系都叫「%s」，请改掉一个。", kept.Title)
 		}
+
 		systems[kept.Title] = true
 		for m, one := range system.Indicators {
 			one.Title = strings.TrimSpace(one.Title)
@@ -53,8 +54,10 @@ func (s Sheet) Normalize(catalog []procedure.Procedure) (Sheet, error) {
 			}
 			kept.Indicators = append(kept.Indicators, one)
 		}
+
 		clean.Systems = append(clean.Systems, kept)
 	}
+
 	if len(titles) > MaxIndicators {
 		return s, newSheetError("指标最多 %d 项，现在有 %d 项。", MaxIndicators, len(titles))
 	}
@@ -96,10 +99,12 @@ func (i Indicator) validate(catalog []procedure.Procedure) string {
 	case slices.ContainsFunc(s.Except, func(a procedure.Answer) bool { return slices.Contains(s.Answers, a) }):
 		return "里同一个答复不能既计入又剔除"
 	}
+
 	p, known := s.Procedure(catalog)
 	if s.Way != Answers || !known {
 		return ""
 	}
+
 	// An answer that nobody can give would read as a share of nought.
 	stage, _ := p.Stage(s.Stage)
 	for _, answer := range slices.Concat(s.Answers, s.Except) {
@@ -107,5 +112,6 @@ func (i Indicator) validate(catalog []procedure.Procedure) string {
 			return "所选的环节或答复在「" + p.Name + "」里已经没有，请重新选择"
 		}
 	}
+
 	return ""
 }

@@ -76,6 +76,7 @@ func TestReadPeriod(t *testing.T) {
 		require.NoError(t, err)
 		require.Equal(t, want, p.First.String()+" "+p.Last().String())
 	}
+
 	for _, asked := range [][2]string{
 		{"2026-01", ""},
 		{"2026-02", "2026-01"},

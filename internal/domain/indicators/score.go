@@ -86,6 +86,7 @@ func (i Indicator) Score(t Tally, p Period, communities int) Score {
 	if i.Source.Way == Cases {
 		s.Target = (s.Target*p.Months + 11) / 12 // up: half a meeting cannot be held
 	}
+
 	s.Counted = t.Whole > 0 || !s.Share
 	if t.Whole == 0 {
 		return s
@@ -95,6 +96,7 @@ func (i Indicator) Score(t Tally, p Period, communities int) Score {
 	if s.Share { // from the fraction itself, not from its rounded percentage
 		reached, wanted = reached*100, wanted*int64(t.Whole)
 	}
+
 	s.Tenths = int(int64(i.Weight) * 10 * min(reached, wanted) / wanted)
 	return s
 }

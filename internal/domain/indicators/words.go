@@ -33,6 +33,7 @@ func (s Source) Text(catalog []procedure.Procedure) string {
 	case States:
 		return "台账「" + s.Register + "」里" + s.State + "的比例"
 	}
+
 	if s.State != "" {
 		return "台账「" + s.Register + "」里" + s.State + "的条数"
 	}

@@ -18,6 +18,7 @@ func Diff(from, to []procedure.ListItem) []ItemChange {
 		}
 		return &items[i]
 	}
+
 	var changes []ItemChange
 	for i := range to {
 		item := &to[i]
@@ -29,11 +30,13 @@ func Diff(from, to []procedure.ListItem) []ItemChange {
 			changes = append(changes, ItemChange{Op: "change", No: item.No, Old: old, New: item})
 		}
 	}
+
 	for i := range from {
 		if item := &from[i]; find(to, item.No) == nil {
 			changes = append(changes, ItemChange{Op: "remove", No: item.No, Old: item})
 		}
 	}
+
 	return changes
 }
 

@@ -27,10 +27,12 @@ func Edit(entries []ListEntry, current []procedure.ListItem) ([]procedure.ListIt
 	if len(entries) == 0 {
 		return nil, procedure.Errorf(procedure.Invalid, "list.empty", "清单至少要有一项。")
 	}
+
 	own := map[string]procedure.ListItem{}
 	for _, item := range WithoutAdmitted(current) {
 		own[item.No] = item
 	}
+
 	r := reader{current: current}
 	numbers, titles := map[string]bool{}, map[[2]string]bool{}
 	for _, e := range entries {
@@ -52,6 +54,7 @@ func Edit(entries []ListEntry, current []procedure.ListItem) ([]procedure.ListIt
 		numbers[e.No], titles[[2]string{item.Kind, item.Title}] = true, true
 		r.report.Items = append(r.report.Items, item)
 	}
+
 	r.numberItems()
 	return r.report.Items, nil
 }
@@ -69,6 +72,7 @@ func (e ListEntry) toItem(was procedure.ListItem) (item procedure.ListItem, why 
 		Keywords:   e.Keywords,
 		ValidUntil: e.ValidUntil,
 	}
+
 	item = was
 	for _, c := range columns {
 		text := strings.TrimSpace(c.text(given))
@@ -86,6 +90,7 @@ func (e ListEntry) toItem(was procedure.ListItem) (item procedure.ListItem, why 
 			return item, c.head + "一栏" + why
 		}
 	}
+
 	if len(item.Keywords) == 0 && (item.Title != was.Title || len(was.Keywords) > 0) {
 		item.Keywords = keywordsFromTitle(item.Title)
 	}
@@ -94,5 +99,6 @@ func (e ListEntry) toItem(was procedure.ListItem) (item procedure.ListItem, why 
 			return item, "检索词" + why
 		}
 	}
+
 	return item, ""
 }

@@ -56,6 +56,7 @@ func TestWorkInOtherWordsIsFound(t *testing.T) {
 		}
 		require.Equal(t, []string{c.why}, got, c.text)
 	}
+
 	for _, text := range []string{
 		"", " ", "的", "社区", "协助社区开展灭蚊工作", "公共场所控烟劝导", "党组织关系转接", "下载并张贴防火海报", "2026 年经济形势宣讲", "门牌核对，不涉及城管执法",
 	} {

@@ -63,6 +63,7 @@ var spec = func() table.Spec {
 		Subject: titleColumn,
 		Limits:  table.Limits{File: MaxBytes, Unpacked: 32 << 20, Rows: 2 * maxItems, Columns: 64},
 	}
+
 	for _, c := range columns {
 		s.Columns = append(s.Columns, table.Column{
 			Head:     c.head,
@@ -73,16 +74,19 @@ var spec = func() table.Spec {
 			Words:    c.choices,
 		})
 	}
+
 	kind := &s.Columns[kindColumn]
 	kind.Kind = table.Word
 	kind.Means = kindWords
 	kind.PerSheet = true
 	kind.Sparse = true
+
 	kind.Labels = map[string]string{
 		"职责": "职责：社区依法要做的",
 		"协助": "协助：社区协助政府做的",
 		"负面": "负面：不得要求社区做的",
 	}
+
 	kind.Guess = guessKind
 	kind.Titled = kindOfTitle
 	s.Columns[titleColumn].Like = regexp.MustCompile(
@@ -110,6 +114,7 @@ func Read(
 	if err != nil {
 		return Report{}, err
 	}
+
 	r := reader{
 		table:   t,
 		seen:    map[string]string{},
@@ -117,6 +122,7 @@ func Read(
 		answers: answers,
 		report:  Report{Items: []procedure.ListItem{}, Wordless: []Wordless{}},
 	}
+
 	for _, row := range t.Rows {
 		r.readRow(row)
 	}
@@ -124,6 +130,7 @@ func Read(
 		return r.report, procedure.Errorf(procedure.Invalid, "list.too_large", "清单最多 %d 项，表里有 %d 项。",
 			maxItems, len(r.report.Items))
 	}
+
 	r.askAboutOtherKinds()
 	r.numberItems()
 	r.report.Summary = t.Summary()
@@ -180,12 +187,14 @@ func (r *reader) readRow(row *table.Row) {
 			row.Reject(i, "%s", why)
 		}
 	}
+
 	if len(item.Keywords) > maxWords {
 		row.Reject(wordsColumn, "最多 %d 个", maxWords)
 	}
 	if row.Rejected() {
 		return
 	}
+
 	at := slices.IndexFunc(r.current, func(c procedure.ListItem) bool { return c.No == item.No && isRowOf(c, row) })
 	if at >= 0 {
 		item = r.current[at]
@@ -195,6 +204,7 @@ func (r *reader) readRow(row *table.Row) {
 		row.Reject(titleColumn, "与%s相同", first)
 		return
 	}
+
 	r.seen[key] = row.At()
 	if len(item.Keywords) == 0 {
 		var why string
@@ -203,6 +213,7 @@ func (r *reader) readRow(row *table.Row) {
 			return
 		}
 	}
+
 	if item.Kind == "negative" && len(item.Keywords) == 0 {
 		r.table.Note(row.Sheet, row.Number, "「%s」名称太笼统，只有写得几乎一样的申请会被拦下，请填写检索词",
 			item.Title)
@@ -218,11 +229,13 @@ func (r *reader) findKeywords(item procedure.ListItem) (words []string, fault st
 	if at >= 0 && len(r.current[at].Keywords) > 0 {
 		return r.current[at].Keywords, ""
 	}
+
 	id := fmt.Sprintf("words:%x", sha256.Sum256([]byte(item.Kind+"\n"+item.Title)))[:24]
 	setKeywords(&item, r.answers[id])
 	if len(item.Keywords) == 0 {
 		item.Keywords = keywordsFromTitle(item.Title)
 	}
+
 	r.report.Wordless = append(r.report.Wordless, Wordless{
 		ID:       id,
 		Title:    item.Title,
@@ -265,6 +278,7 @@ func (r *reader) askAboutOtherKinds() {
 	for _, item := range r.report.Items {
 		brought = record.AppendOnce(brought, item.Kind)
 	}
+
 	unread := r.table.UnreadText
 	others := slices.DeleteFunc(WithoutAdmitted(r.current), func(i procedure.ListItem) bool {
 		isUnread := r.seen[i.Kind+"\n"+i.Title] == "" &&
@@ -274,9 +288,11 @@ func (r *reader) askAboutOtherKinds() {
 	if len(brought) == 0 || len(others) == 0 {
 		return
 	}
+
 	for _, item := range others {
 		lacking = record.AppendOnce(lacking, kindTitles[item.Kind])
 	}
+
 	q := table.Question{
 		Column:  columns[kindColumn].head,
 		About:   "other kinds",
@@ -284,6 +300,7 @@ func (r *reader) askAboutOtherKinds() {
 		Text:    fmt.Sprintf("表里没有%s事项。现行清单里的这 %d 项怎么办？", strings.Join(lacking, "、"), len(others)),
 		Choices: []table.Choice{{Value: keep, Label: "照旧保留"}, {Value: remove, Label: "都移出"}},
 	}
+
 	if r.answers[byKindAnswer] == "yes" {
 		q.Default = keep
 	}
@@ -318,6 +335,7 @@ func (r *reader) whyNumbersUnusable() string {
 		}
 		used[item.No] = true
 	}
+
 	if different > max(same, 1) ||
 		slices.ContainsFunc(r.report.others, func(c procedure.ListItem) bool { return used[c.No] }) {
 		return "表里的序号和现行清单对不上，已按事项的名称对照"
@@ -335,10 +353,12 @@ func (r *reader) numberItems() {
 			items[i].No = ""
 		}
 	}
+
 	used := map[string]bool{}
 	for _, i := range items {
 		used[i.No] = true
 	}
+
 	for _, c := range r.current { // numbers that admitted matters have, and that others had, are not given anew
 		at := slices.IndexFunc(items, func(i procedure.ListItem) bool { return i.No == "" && sameKindAndTitle(i, c) })
 		if at >= 0 && !used[c.No] {
@@ -346,6 +366,7 @@ func (r *reader) numberItems() {
 		}
 		used[c.No] = true
 	}
+
 	n := 1
 	for i := range items {
 		for ; items[i].No == ""; n++ {

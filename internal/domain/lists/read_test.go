@@ -79,6 +79,7 @@ func TestATableAsAnOfficeKeepsIt(t *testing.T) {
 		}
 		require.NoError(t, f.MergeCell("Sheet1", "B3", "B4"))
 	})
+
 	r := read(t, "a.xlsx", content)
 	require.Empty(t, r.Bad)
 	require.Equal(t, []string{"备注"}, r.Unused)
@@ -102,12 +103,14 @@ func TestASheetForEachList(t *testing.T) {
 			require.NoError(t, f.SetSheetRow(sheet, "A2", &[]any{"1", title}))
 		}
 	})
+
 	r := read(t, "a.xlsx", content)
 	require.Empty(t, r.Bad)
 	var got []string
 	for _, i := range r.Items {
 		got = append(got, i.No+i.Kind+i.Title)
 	}
+
 	require.Equal(t, []string{"1duty居务公开", "2assist疫苗接种通知", "3negative拆违"}, got)
 	require.Contains(t, r.Notes, table.Note{Text: "序号有重复，已重新编号"})
 }
@@ -152,11 +155,13 @@ func TestNumbersStayWithTheirItems(t *testing.T) {
 		{No: "2", Title: "居民协商", Kind: "duty"},
 		{No: "2026.3-1", Title: "摸底", Kind: "assist", Case: "XW-ZR-2026-001"},
 	}
+
 	r := read(t, "a.csv", "事项,类别\n新的一项,职责\n居民协商,职责\n", current...)
 	require.Equal(t, "3", r.Items[0].No, "no number is given twice")
 	require.Equal(t, "2", r.Items[1].No)
 	next := MergeAdmitted(r.Items, current)
 	require.Equal(t, current[2], next[2], "what a case admitted stays until the case takes it off")
+
 	var ops []string
 	for _, c := range Diff(current, next) {
 		ops = append(ops, c.Op+c.No)
@@ -211,6 +216,7 @@ func TestAFileOfOneKindIsMatchedByNameAndLeavesTheOthers(t *testing.T) {
 		}
 		return r, ops
 	}
+
 	const negatives = "1,亲属关系证明,负面\n2,拆除违建,负面\n"
 	r, ops := changes(negatives, nil)
 	require.Equal(t, []string{"add5", "remove1", "remove2", "remove3"}, ops,
@@ -221,6 +227,7 @@ func TestAFileOfOneKindIsMatchedByNameAndLeavesTheOthers(t *testing.T) {
 		_, ops = changes(negatives, answers)
 		require.Equal(t, []string{"add5", "remove3"}, ops)
 	}
+
 	r, _ = changes("1,调解纠纷,职责\n2,人口普查,协助\n", byKind)
 	require.Equal(t, "keep", r.Assumed[0].Answer, "two kinds leave the third alone")
 	_, ops = changes("1,调解纠纷,职责\n2,居务公开,职责\n", byKind)

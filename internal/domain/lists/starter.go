@@ -11,6 +11,7 @@ func Starter() []ListEntry {
 		local  = "本区设定；" + law + "第四十三条"
 		burden = "本区设定；整治形式主义为基层减负若干规定"
 	)
+
 	var all []ListEntry
 	for _, row := range [][5]string{
 		{
@@ -144,5 +145,6 @@ func Starter() []ListEntry {
 			Keywords: strings.Fields(row[4]),
 		})
 	}
+
 	return all
 }

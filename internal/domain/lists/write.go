@@ -19,10 +19,12 @@ func Write(items []procedure.ListItem) ([]byte, error) {
 		Help:      [][]any{{"这一栏", "怎么填"}},
 		HelpWidth: 48,
 	}
+
 	for _, c := range columns {
 		form.Columns = append(form.Columns, table.Guide{Head: c.head, Choices: c.choices})
 		form.Help = append(form.Help, []any{c.head, c.help})
 	}
+
 	form.Help = append(form.Help, nil, []any{
 		"导入的是整张清单：表里没有的事项会从清单移出，导入前会列出全部差别。经准入列入的事项随办件进出，不用写在表里。",
 	})
@@ -30,6 +32,7 @@ func Write(items []procedure.ListItem) ([]byte, error) {
 		row := slicex.Map(columns, func(c column) any { return c.text(item) })
 		form.Rows = append(form.Rows, row)
 	}
+
 	return form.XLSX()
 }
 

@@ -18,6 +18,7 @@ func playPayment(t *testing.T, steps string) Payment {
 	p := sampleProcedure()
 	p.FieldRules = procedure.FieldRules{PeriodicStages: []string{"payyearly"}}
 	p.Stages = p.Stages[:3]
+
 	form := map[string]any{}
 	var events []procedure.Event
 	var stage procedure.Stage
@@ -36,6 +37,7 @@ func playPayment(t *testing.T, steps string) Payment {
 			form[title] = value
 			stage.Asks = append(stage.Asks, title)
 		}
+
 		encoded, err := json.Marshal(form)
 		require.NoError(t, err)
 		e := answer(stage.Name, stage.Name, string(encoded))
@@ -49,14 +51,17 @@ func playPayment(t *testing.T, steps string) Payment {
 			}
 			e = event(procedure.TaskAnswered, "payer", paid, string(encoded))
 		}
+
 		switch stage.Name {
 		case "correct":
 			e = event(procedure.CaseCorrected, "payer", procedure.Corrected{}, string(encoded))
 		case "takeback":
 			e = event(procedure.TaskReopened, "payer", procedure.Tasked{Task: strconv.Itoa(i - 1)}, "")
 		}
+
 		events = append(events, e)
 	}
+
 	last := len(events) - 1
 	return NewPayment(p, procedure.Intake{}, filed(string(events[0].Fields), events[1:last]...), stage, person("payer"),
 		events[last].Fields)

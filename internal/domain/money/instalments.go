@@ -21,6 +21,7 @@ func (t *Trail) instalmentsAt(stage procedure.Stage, task string) []instalment {
 	if t.proc.Definition == "" {
 		return nil
 	}
+
 	approved := latestAmounts(t.Approvals)
 	var entered, planned, claimed []instalment
 	for _, field := range t.proc.Amounts {
@@ -38,12 +39,14 @@ func (t *Trail) instalmentsAt(stage procedure.Stage, task string) []instalment {
 			claimed = append(claimed, part)
 		}
 	}
+
 	switch {
 	case len(entered) > 0:
 		return t.selectPaid(entered)
 	case len(planned) > 0:
 		return planned[:1]
 	}
+
 	return t.selectPaid(claimed)
 }
 
@@ -109,11 +112,13 @@ func (p Payment) findExcessOfInstalments(approved map[string]int64) (found proce
 	if len(p.paying) == 0 {
 		return nil
 	}
+
 	last := p.paying[len(p.paying)-1]
 	limit := p.limitOf(last.field, approved)
 	if limit == "" || limit == last.field || p.titleOf(limit).Instalment() != "" {
 		return nil
 	}
+
 	var sum int64
 	for _, part := range p.paying {
 		sum += part.fen
@@ -121,11 +126,13 @@ func (p Payment) findExcessOfInstalments(approved map[string]int64) (found proce
 	isHidden := slices.ContainsFunc(slices.Concat(p.instalments, p.paying), func(i instalment) bool {
 		return slices.Contains(p.Hidden, i.field)
 	})
+
 	for _, earlier := range p.instalments {
 		if p.sharesLimit(earlier, last, limit) {
 			sum += earlier.fen
 		}
 	}
+
 	if sum <= approved[limit] {
 		return nil
 	}
@@ -133,6 +140,7 @@ func (p Payment) findExcessOfInstalments(approved map[string]int64) (found proce
 	if !isHidden {
 		total += " " + rules.Yuan(sum) + " 元"
 	}
+
 	found.Doubt(CodeAboveApproval, "", "%s，高于批准的%s，多出的部分没有人批准过", total, p.describe(approved, limit))
 	return found
 }

@@ -25,6 +25,7 @@ func sampleProcedure() procedure.Procedure {
 			},
 		}
 	}
+
 	p := procedure.Procedure{
 		Initiator: procedure.CommunityDirector,
 		Schema:    json.RawMessage(`{}`),
@@ -41,6 +42,7 @@ func sampleProcedure() procedure.Procedure {
 			AmountSources: map[string][]string{"total": {"rows"}},
 		},
 	}
+
 	p.Definition = "sample"
 	return p
 }
@@ -121,6 +123,7 @@ func TestDoubtsAboutAPayment(t *testing.T) {
 	t.Parallel()
 	const computed, account = `{"rows":[1],"total":500}`, `{"sum":500,"account":"1"}`
 	approved, redirected := answer("head", "first", ""), answer("a", "work", `{"sum":500,"account":"2"}`)
+
 	raised, swapped := answer("a", "last", nine), answer("a", "last", `{"sum":500,"account":"2"}`)
 	opened, ended := linkedCase("vote-1")
 	joined, left := linkedCase(linkedNumber)

@@ -107,6 +107,7 @@ func (p Payment) findUncovered(approvals []Approval) (found procedure.Findings) 
 	if len(approved) == 0 && len(toPay) > 0 {
 		found.Doubt(CodeUnapproved, "", "%s，没有经过别人批准", p.describe(toPay, p.proc.Amounts...))
 	}
+
 	for _, field := range p.proc.Amounts {
 		limit := p.limitOf(field, approved)
 		if limit != "" && toPay[field] > approved[limit] {
@@ -114,6 +115,7 @@ func (p Payment) findUncovered(approvals []Approval) (found procedure.Findings) 
 				p.describe(toPay, field), p.describe(approved, limit))
 		}
 	}
+
 	if len(found) > 0 {
 		return found
 	}

@@ -14,6 +14,7 @@ func (t *Trail) followStandard(e procedure.Event) {
 	if standard == nil {
 		return
 	}
+
 	t.enter(e.Seq, e.CarriedForm())
 	approved := latestAmounts(t.Approvals)
 	confirmation := Approval{
@@ -21,6 +22,7 @@ func (t *Trail) followStandard(e procedure.Event) {
 		Amounts:     map[string]int64{},
 		coversMoney: true,
 	}
+
 	confirmation.Title = procedure.StandardStep
 	for _, change := range standard.Changes {
 		t.replaceAuthor(Author{By: e.Actor, Field: change.Field, At: e.At})
@@ -28,6 +30,7 @@ func (t *Trail) followStandard(e procedure.Event) {
 			confirmation.Amounts[change.Field] = change.Is
 		}
 	}
+
 	if len(confirmation.Amounts) > 0 {
 		confirmation.signed = maps.Clone(confirmation.Amounts)
 		t.Approvals = append(t.Approvals, confirmation)

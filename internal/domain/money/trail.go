@@ -182,6 +182,7 @@ func (t *Trail) enter(seq int64, form json.RawMessage) (changed []string) {
 	if json.Unmarshal(form, &next) != nil { // the event has no form
 		return nil
 	}
+
 	for _, field := range t.proc.TypedMoney() {
 		if (next.has(field) || t.form.has(field)) && !procedure.IsSameJSON(t.form[field], next[field]) {
 			changed = append(changed, field)
@@ -189,6 +190,7 @@ func (t *Trail) enter(seq int64, form json.RawMessage) (changed []string) {
 			t.firstWritten[field] = cmp.Or(t.firstWritten[field], seq)
 		}
 	}
+
 	t.form = next
 	// An amount stays approved if only its formula has changed it, as when an allowance rises with age.
 	for _, a := range t.Approvals {
@@ -198,6 +200,7 @@ func (t *Trail) enter(seq int64, form json.RawMessage) (changed []string) {
 			}
 		}
 	}
+
 	return changed
 }
 
@@ -209,6 +212,7 @@ func (t *Trail) followAnswer(answer Approval) {
 		t.confirmed = answer
 		return
 	}
+
 	stage, _ := t.proc.Stage(answer.Stage)
 	option, _ := stage.Option(answer.Answer)
 	consents := option.IsConsent() && stage.Sign != procedure.Collect
@@ -296,17 +300,20 @@ func (t *Trail) approve(a Approval, stage procedure.Stage) {
 		return t.form.has(field) && covers(field) && !sets(field)
 	})
 	entered := slicex.Filter(slices.Concat(t.proc.Amounts, t.proc.MoneyInputs), t.form.has)
+
 	a.coversMoney = slices.ContainsFunc(entered, covers) || (len(entered) == 0 && !IsSamePerson(t.filer, a.Actor))
 	for field := range a.Amounts {
 		if sets(field) {
 			t.setters[field] = a
 		}
 	}
+
 	for field, change := range t.replaced {
 		if covers(field) {
 			change.approvers = append(change.approvers, a.Actor)
 		}
 	}
+
 	t.Approvals = slices.DeleteFunc(t.Approvals, func(o Approval) bool {
 		return o.Stage == a.Stage && o.Round != a.Round
 	})
@@ -321,6 +328,7 @@ func (t *Trail) followCorrection(e procedure.Event) {
 	if made.Proposal != 0 {
 		author.By = t.proposer
 	}
+
 	for _, author.Field = range t.enter(e.Seq, e.CarriedForm()) {
 		t.replaceAuthor(author)
 		t.correctInstalment(author.Field)
@@ -328,11 +336,13 @@ func (t *Trail) followCorrection(e procedure.Event) {
 			change.approvers = []procedure.Actor{t.confirmed.Actor}
 		}
 	}
+
 	confirmation, approved := t.confirmed, latestAmounts(t.Approvals)
 	confirmation.Seq, confirmation.Amounts = e.Seq, t.currentAmounts()
 	maps.DeleteFunc(confirmation.Amounts, func(field string, _ int64) bool {
 		return approved[field] == 0 || !t.isWrittenSince(field, e.Seq)
 	})
+
 	if made.Proposal != 0 && len(confirmation.Amounts) > 0 {
 		confirmation.coversMoney = true
 		confirmation.signed = maps.Clone(confirmation.Amounts)

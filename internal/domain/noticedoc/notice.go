@@ -101,6 +101,7 @@ func SheetOf(n record.Notice, units record.Tree, link string) (s Sheet, err erro
 		Title:  cmp.Or(n.Subject, n.Title),
 		Signed: cmp.Or(n.Signed, units[n.District].NameAt(n.From)),
 	}
+
 	for _, b := range blocks.Join(blocks.Text(n.CorrectionNote()), n.Body, displayPeriod(n)).Layout() {
 		var p Part
 		switch {
@@ -116,6 +117,7 @@ func SheetOf(n record.Notice, units record.Tree, link string) (s Sheet, err erro
 		}
 		s.Body = append(s.Body, p)
 	}
+
 	if link != "" {
 		s.Scan = "扫码看全部公告"
 		if n.Objections != "" && strings.HasSuffix(link, n.ID) {
@@ -123,6 +125,7 @@ func SheetOf(n record.Notice, units record.Tree, link string) (s Sheet, err erro
 		}
 		s.Code, err = document.QRCode(link, 22)
 	}
+
 	return s, err
 }
 

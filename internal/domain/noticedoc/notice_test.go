@@ -17,6 +17,7 @@ func TestNoticeOnPaper(t *testing.T) {
 	t.Parallel()
 	at := time.Date(2026, 11, 22, 0, 0, 0, 0, time.UTC)
 	units := record.Tree{"XW": {Name: "新名区", Former: []record.FormerUnit{{Name: "星梧区", Until: at.Add(time.Hour)}}}}
+
 	n := record.Notice{
 		District: "XW",
 		From:     at,
@@ -25,6 +26,7 @@ func TestNoticeOnPaper(t *testing.T) {
 		Title:    "名单",
 		Body:     blocks.FromFormerText("一、说明\n名单如下：\n甲、乙、丙、丁、戊\n主任：甲\n委员：乙\n一个很长很长的单位、另一个"),
 	}
+
 	const body = "第7届换届选举公告\n第2-1号\n名单\n一、说明\n名单如下：\n甲 | 乙 | 丙 | 丁\n戊 |  |  | \n主任 | 甲\n委员 | 乙\n一个很长很长的单位 | 另一个\n"
 	for link, code := range map[string]string{"": "", "https://vote.example/gs/1": "扫码看全部公告"} {
 		sheet, err := SheetOf(n, units, link)

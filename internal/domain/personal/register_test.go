@@ -52,6 +52,7 @@ func page(r personaltest.Register) string {
 			fmt.Fprintf(&b, "| %s | %s |\n", line[0], line[1])
 		}
 	}
+
 	b.WriteString("\n## 告知\n\n居民选择和报事以前、供应商注册以前、工作人员登录以前看到的话。居民填写的栏目要公示的，告知后面逐个写明。看到的是第几版，和票、办件、账号一起保存。改动时加一版，旧的留着。\n")
 	for _, a := range []struct {
 		of   personal.Audience
@@ -69,6 +70,7 @@ func page(r personaltest.Register) string {
 			fmt.Fprintf(&b, "\n**%s，第 %d 版：** %s\n", a.name, version, personal.NoticeVersion(a.of, version).Text)
 		}
 	}
+
 	return b.String()
 }
 

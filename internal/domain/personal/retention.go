@@ -98,6 +98,7 @@ func (p Periods) Sentence(e Erasure, held bool, now time.Time) string {
 	case e.Ended.IsZero():
 		return "办结以后" + retentionText(days)
 	}
+
 	last := calendar.DateOf(e.Ended).AddDays(days)
 	switch {
 	case !calendar.DateOf(now).After(last):
@@ -107,6 +108,7 @@ func (p Periods) Sentence(e Erasure, held bool, now time.Time) string {
 	case e.Announced.IsZero():
 		e.Announced = now
 	}
+
 	return "保存期满，" + calendar.DateOf(e.Announced).AddDays(Grace).Long() + "以后删除"
 }
 

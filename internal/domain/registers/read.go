@@ -47,17 +47,20 @@ func Read(
 	if r.table, err = table.Read(ctx, name, content, r.layout.Spec, answers); err != nil {
 		return Report{}, err
 	}
+
 	r.noteIgnoredColumns()
 	lines := make([]*line, len(r.table.Rows))
 	for i, row := range r.table.Rows {
 		lines[i] = r.readLine(row)
 	}
+
 	stored := r.skipUnchangedLines(lines)
 	for _, l := range lines {
 		if l.Good() || l.Rejected() {
 			r.checkLine(l)
 		}
 	}
+
 	r.handleDuplicates(lines)
 	var report Report
 	for _, l := range lines {
@@ -74,6 +77,7 @@ func Read(
 		}
 		report.Rows = append(report.Rows, l.ImportedRow)
 	}
+
 	report.Summary = r.table.Summary()
 	return report, nil
 }
@@ -109,6 +113,7 @@ func (r *reader) readLine(row *table.Row) *line {
 		problems:    map[int]string{},
 		ImportedRow: record.ImportedRow{Unit: r.Unit, Values: map[string]json.RawMessage{}},
 	}
+
 	for _, i := range r.layout.ignored {
 		l.private += row.Cell(i).Text + "\n"
 		row.SetCell(i, table.Cell{})
@@ -116,6 +121,7 @@ func (r *reader) readLine(row *table.Row) *line {
 	row.SetCell(r.layout.source-1, table.Cell{})
 	row.SetCell(r.layout.source, table.Cell{})
 	row.Require(0)
+
 	for i, c := range r.fields() {
 		f := r.Definition.Field(c.Field)
 		if row.Text(i) != "" && c.Type == procedure.FieldPhone {
@@ -124,11 +130,13 @@ func (r *reader) readLine(row *table.Row) *line {
 		if row.Text(i) == "" || (c.Private && row.Text(i) == withheldText) {
 			continue
 		}
+
 		value, shown, why := r.parseValue(f, row.Cell(i))
 		if why != "" {
 			l.problems[i] = why
 			continue
 		}
+
 		row.SetCell(i, table.Cell{Text: shown})
 		if r.isKeyField(c.Field) {
 			l.ImportedRow.Number = shown
@@ -137,6 +145,7 @@ func (r *reader) readLine(row *table.Row) *line {
 			l.Values[c.Field] = encodeJSONOrNil(value)
 		}
 	}
+
 	if name := row.Text(r.layout.unit); name != "" {
 		u, why := r.directory.find(name, "")
 		l.Unit = u.Code
@@ -146,6 +155,7 @@ func (r *reader) readLine(row *table.Row) *line {
 			row.SetText(r.layout.unit, u.Name)
 		}
 	}
+
 	if r.layout.state >= 0 {
 		l.State = row.Text(r.layout.state)
 	}
@@ -180,10 +190,12 @@ func (r *reader) checkLine(l *line) {
 			l.Reject(i, "%s", why)
 		}
 	}
+
 	own := r.Units[r.Unit]
 	if !Covers(own, r.Units[l.Unit]) {
 		l.Reject(r.layout.unit, "只能导入%s的，别的单位的由它自己导入", areaName(own))
 	}
+
 	findings := r.Definition.CheckPast(l.Values, r.Today)
 	for i, c := range r.Columns {
 		for _, f := range findings {

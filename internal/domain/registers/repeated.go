@@ -30,12 +30,14 @@ func (r *reader) changedHeadings(l *line, old record.RegisterRow) (heads []strin
 			heads = append(heads, c.Title)
 		}
 	}
+
 	if comparisonKey(old.Name.Value) != comparisonKey(l.Values[r.Columns[0].Field]) {
 		heads = append(heads, r.Columns[0].Title)
 	}
 	if l.State != "" && l.State != old.State {
 		heads = append(heads, r.table.Head(r.layout.state))
 	}
+
 	return heads
 }
 
@@ -47,21 +49,25 @@ func (r *reader) skipUnchangedLines(lines []*line) map[string]record.RegisterRow
 		name := row.Unit + "\n" + comparisonKey(row.Name.Value)
 		byID[row.ID], byName[name] = row, append(byName[name], row)
 	}
+
 	for _, l := range lines {
 		if !l.Good() {
 			continue
 		}
+
 		if l.id != "" {
 			if old, there := byID[l.id]; there && len(r.changedHeadings(l, old)) == 0 {
 				l.LeaveOut("台账里已有，内容相同")
 			}
 			continue
 		}
+
 		name := l.Unit + "\n" + comparisonKey(l.Values[r.Columns[0].Field])
 		alike := byName[name]
 		if len(alike) == 0 {
 			continue
 		}
+
 		switch i := slices.IndexFunc(alike, func(old record.RegisterRow) bool {
 			return len(r.changedHeadings(l, old)) == 0
 		}); {
@@ -74,6 +80,7 @@ func (r *reader) skipUnchangedLines(lines []*line) map[string]record.RegisterRow
 			byName[name] = alike[1:]
 		}
 	}
+
 	return byID
 }
 
@@ -103,6 +110,7 @@ func (r *reader) handleDuplicates(lines []*line) {
 	if r.KeyField == "" {
 		key = 0
 	}
+
 	for _, l := range lines {
 		if !l.Good() {
 			continue

@@ -90,6 +90,7 @@ func (r Register) buildLayout() layout {
 			Limits:  table.Limits{File: MaxBytes, Unpacked: 100 << 20, Rows: MaxRows, Columns: 200},
 		},
 	}
+
 	l.Community = record.Tree(r.Units).CommunityName(r.Unit)
 	for i, c := range r.fields() {
 		if isImported(c) || r.isKeyField(c.Field) {
@@ -99,6 +100,7 @@ func (r Register) buildLayout() layout {
 			l.add(ignoredColumn(c.Title, c.Type, c.Unit))
 		}
 	}
+
 	r.configureNameColumn(&l.Columns[0])
 	unit := table.Column{
 		Head:  l.unusedHeading("记入单位"),
@@ -110,6 +112,7 @@ func (r Register) buildLayout() layout {
 	if !unit.Extra && !strings.Contains(l.Columns[0].Head, "单位") {
 		unit.Also = []string{"单位"}
 	}
+
 	l.unit = l.add(unit)
 	if states := r.states(); len(states) > 0 {
 		l.state = l.add(wordColumn(table.Column{
@@ -118,6 +121,7 @@ func (r Register) buildLayout() layout {
 			Example:  states[0],
 		}, states))
 	}
+
 	l.add(ignoredColumn(l.unusedHeading("最近记入"), procedure.FieldDate, ""))
 	l.source = l.add(ignoredColumn(l.unusedHeading("来源办件"), procedure.FieldText, ""))
 	for i, c := range r.Shape.Columns {
@@ -125,6 +129,7 @@ func (r Register) buildLayout() layout {
 			l.ignored = append(l.ignored, l.add(ignoredColumn(c.Title, c.Type, c.Unit)))
 		}
 	}
+
 	return l
 }
 
@@ -211,6 +216,7 @@ func (r Register) tableColumn(of procedure.Column) table.Column {
 	case of.Type == procedure.FieldUnits:
 		c.Note = f.Level.Title() + "的名称，几个用顿号隔开"
 	}
+
 	return c
 }
 

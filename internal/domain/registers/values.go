@@ -81,6 +81,7 @@ func parseNumber(f *flow.Field, cell table.Cell) (n int64, why string) {
 	if m == nil {
 		return 0, strings.TrimSuffix("不是数字，单位须是"+f.Unit, "，单位须是")
 	}
+
 	fraction := strings.TrimRight(m[2], "0")
 	switch {
 	case len(fraction) > f.Places && f.Places == 0:
@@ -88,11 +89,13 @@ func parseNumber(f *flow.Field, cell table.Cell) (n int64, why string) {
 	case len(fraction) > f.Places:
 		return 0, fmt.Sprintf("最多 %d 位小数", f.Places)
 	}
+
 	n, err := strconv.ParseInt(strings.ReplaceAll(m[1], ",", "")+fraction+strings.Repeat("0", f.Places-len(fraction)),
 		10, 64)
 	if err != nil {
 		return 0, "数字太大"
 	}
+
 	return n, ""
 }
 
@@ -123,11 +126,13 @@ func (r *reader) pickPhone(row *table.Row, column int, f *flow.Field) string {
 	whole := row.Text(column)
 	candidates := slices.Concat([]string{whole}, splitAtSeparators(strings.ReplaceAll(whole, "/", ",")),
 		strings.Fields(whole))
+
 	// two numbers, which the form would take for a long one
 	if len(strings.Fields(whole)) > 1 && len(strings.Fields(whole)[0]) >= 7 {
 		candidates = candidates[1:]
 		candidates = slices.DeleteFunc(candidates, func(c string) bool { return c == whole })
 	}
+
 	for _, number := range candidates {
 		if len(r.Definition.CheckPast(map[string]json.RawMessage{f.Name: encodeJSONOrNil(number)}, r.Today)) == 0 {
 			if number != whole {
@@ -136,6 +141,7 @@ func (r *reader) pickPhone(row *table.Row, column int, f *flow.Field) string {
 			return number
 		}
 	}
+
 	r.table.Note(row.Sheet, row.Number, "%s不像电话号码；这一格没有读", f.Title)
 	return ""
 }

@@ -33,11 +33,13 @@ func (c *checker) checkEnding() {
 	if closed.Type != procedure.CaseClosed || closed.Command == "" {
 		return
 	}
+
 	withdrawn := closed.Outcome.State == procedure.Withdrawn || closed.Outcome.State == procedure.Cancelled
 	ended := "终止"
 	if withdrawn {
 		ended = "撤回"
 	}
+
 	answers := c.listAnswers()
 	for _, a := range answers {
 		switch {
@@ -54,9 +56,11 @@ func (c *checker) checkEnding() {
 			return
 		}
 	}
+
 	if len(answers) == 0 {
 		return
 	}
+
 	last := answers[len(answers)-1]
 	if stage, _ := c.Procedure.Stage(last.Stage); stage.Amends == nil && last.isOvertaken(closed.At) {
 		c.addFinding("ending.overtaken", closed,
@@ -90,12 +94,14 @@ func (c *checker) listAnswers() []answer {
 			Wait   string
 			Answer procedure.Answer
 		}
+
 		// Other payloads use these names for other types. The events below decode whole.
 		_ = json.Unmarshal(e.Data, &data)
 		last := &answer{}
 		if len(answers) > 0 {
 			last = &answers[len(answers)-1]
 		}
+
 		switch e.Type {
 		case procedure.TaskOpened:
 			if slices.Contains(c.Procedure.Unsealed, data.Stage) {
@@ -139,6 +145,7 @@ func (c *checker) listAnswers() []answer {
 		default:
 		}
 	}
+
 	return answers
 }
 

@@ -15,6 +15,7 @@ func TestCheckEnding(t *testing.T) {
 	event := func(kind procedure.EventType, payload any) procedure.Event {
 		return procedure.NewEvent(kind, at, procedure.Actor{}, "", payload)
 	}
+
 	options := []procedure.Option{
 		{Answer: "agree", Last: true},
 		{Answer: "object", Effect: procedure.Stop},
@@ -22,22 +23,26 @@ func TestCheckEnding(t *testing.T) {
 		{Answer: "pass", Then: []string{"next"}},
 		{Answer: "depends"},
 	}
+
 	ask := func(task, stage string, sign procedure.Sign) procedure.Event {
 		return event(procedure.TaskOpened, procedure.Opened{Task: task, Stage: stage, Sign: sign, Options: options})
 	}
 	says := func(stage string, a procedure.Answer) procedure.Event {
 		return event(procedure.TaskAnswered, procedure.Answered{Task: "1", Stage: stage, Answer: a})
 	}
+
 	ends := func(state procedure.CaseState, command string, after time.Duration) procedure.Event {
 		return procedure.NewEvent(procedure.CaseClosed, at.Add(after), procedure.Actor{}, command, procedure.Closed{
 			Outcome: procedure.Outcome{State: state},
 		})
 	}
+
 	review, next := ask("1", "review", procedure.Single), ask("2", "next", procedure.Single)
 	left := event(procedure.StageLeft, procedure.Left{Stage: "review"})
 	reopened := event(procedure.TaskReopened, procedure.Tasked{Task: "1"})
 	withdrawn, terminated := ends(procedure.Withdrawn, "c", 0), ends(procedure.Terminated, "c", 0)
 	type events = []procedure.Event
+
 	for name, test := range map[string]struct {
 		events events
 		want   string

@@ -63,6 +63,7 @@ func (c *checker) checkPurchase() {
 			}
 		}
 	}
+
 	if award != nil {
 		c.checkAward(*award, awardRound)
 	}
@@ -81,10 +82,12 @@ func (c *checker) checkAward(notice entry, round int) {
 		c.addFinding("purchase.too_few", notice, "有效的响应只有 %d 家，不足 %d 家，本应终止采购（%s）",
 			len(valid), least.n, least.basis)
 	}
+
 	// by other channels a last offer may differ
 	if c.SealedPrices == nil || (f.Channel != "tender" && f.Channel != "below_limit") {
 		return
 	}
+
 	sealed := c.SealedPrices(round)
 	for _, o := range valid {
 		prices := sealed[cmp.Or(o.Code, o.Name)]

@@ -106,12 +106,14 @@ func Check(kase Case) ([]Finding, error) {
 		default:
 		}
 	}
+
 	if len(c.entries) == 0 || c.err != nil {
 		return nil, c.err
 	}
 	c.checkSelfApproval()
 	c.checkEnding()
 	general := len(c.findings)
+
 	switch c.entries[0].Filing.Kind {
 	case "election", "by-election":
 		c.checkSeats()
@@ -122,6 +124,7 @@ func Check(kase Case) ([]Finding, error) {
 	case "purchase":
 		c.checkPurchase()
 	}
+
 	return append(c.findings[:general], slices.DeleteFunc(c.findings[general:], c.isSuperseded)...), c.err
 }
 

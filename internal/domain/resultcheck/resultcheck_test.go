@@ -21,6 +21,7 @@ func TestCheck(t *testing.T) {
 		e.Fields = json.RawMessage(fields)
 		return e
 	}
+
 	answer := func(stage string, a procedure.Answer, form string) procedure.Event {
 		return event(procedure.TaskAnswered, procedure.Answered{Stage: stage, Answer: a}, form)
 	}
@@ -32,11 +33,13 @@ func TestCheck(t *testing.T) {
 	closed := func(result string) procedure.Event {
 		return event(procedure.CaseClosed, procedure.Closed{Outcome: procedure.Outcome{Result: result}}, "")
 	}
+
 	notice := func(what, note string) procedure.Event {
 		e := event(procedure.NoticePosted, procedure.Posted{What: what}, "")
 		e.Note = note
 		return e
 	}
+
 	type events = []procedure.Event
 	vetted := func(name string) events {
 		return events{
@@ -44,17 +47,20 @@ func TestCheck(t *testing.T) {
 			answer("vetting", "agree", ""),
 		}
 	}
+
 	revetted := func(name string) events {
 		return events{
 			answer("renomination", "submit", `{"people":[{"name":"`+name+`"}]}`),
 			answer("revetting", "agree", ""),
 		}
 	}
+
 	elected := counted(1, `{"elected":["甲"]}`)
 	bar := answer("bar", "submit", `{"barred":[" 甲"]}`)
 	filed := answer("review", "agree", "")
 	hadVotes := event(procedure.BallotCounted, procedure.Counted{Ballot: 1},
 		`{"sheet":{"offices":[{"votes":[{"name":"甲"}]}]}}`)
+
 	ruled := func(ruling procedure.Answer, votes string) events {
 		return events{
 			answer("base", ruling, ""),
@@ -62,6 +68,7 @@ func TestCheck(t *testing.T) {
 			answer("approval", "agree", ""),
 		}
 	}
+
 	awarded := func(channel, offers string, then ...procedure.Event) events {
 		return append(events{
 			answer("start", "publish", ""),
@@ -69,16 +76,19 @@ func TestCheck(t *testing.T) {
 			notice("result-1", "供应商：甲；成交价：1.00 元"),
 		}, then...)
 	}
+
 	reworded := func(winner string) procedure.Event {
 		return event(procedure.NoticePosted, procedure.Posted{What: "result-2"}, `{"facts":{"winner":`+winner+`}}`)
 	}
 	const first, others = `{"name":"甲","price":100}`, `,{"name":"乙","price":200},{"name":"丙","price":300}`
+
 	waits := func(days int) procedure.Event {
 		return event(procedure.WaitOpened, procedure.Waiting{
 			What:  "challenge",
 			Until: new(day.AddDate(0, 0, days)),
 		}, "")
 	}
+
 	signed := answer("signed", "submit", "")
 	for name, test := range map[string]struct {
 		kind   procedure.Kind
@@ -230,6 +240,7 @@ func TestCheck(t *testing.T) {
 		for i := range all {
 			all[i].Seq = int64(i + 1)
 		}
+
 		found, err := Check(Case{
 			Events: all,
 			Judges: func(stage string) bool { return stage == "decision" },
@@ -243,6 +254,7 @@ func TestCheck(t *testing.T) {
 		for _, f := range found {
 			codes += f.Code
 		}
+
 		require.Equal(t, test.want, codes, name)
 	}
 }
@@ -254,18 +266,21 @@ func TestCheckJudgesByTheCorrectedValues(t *testing.T) {
 		e.Fields = json.RawMessage(fields)
 		return e
 	}
+
 	answer := func(stage string, a procedure.Answer) procedure.Event {
 		return event(procedure.TaskAnswered, procedure.Answered{Stage: stage, Answer: a}, "")
 	}
 	form := func(votes string) string {
 		return `{"due":46,"secretary":"甲","votes":[{"name":"甲","for":` + votes + `}]}`
 	}
+
 	entered := func(votes string) procedure.Event {
 		return event(procedure.TaskAnswered, procedure.Answered{
 			Stage:  "session",
 			Amends: &procedure.Amends{},
 		}, form(votes))
 	}
+
 	corrected := func(votes string, goesBack bool) procedure.Event {
 		return event(procedure.CaseCorrected, procedure.Corrected{GoesBack: goesBack}, form(votes))
 	}
@@ -275,6 +290,7 @@ func TestCheckJudgesByTheCorrectedValues(t *testing.T) {
 		Outcome: procedure.Outcome{Mandates: &procedure.Mandates{Seats: 5, Filled: 6}},
 	}, "")
 	type events = []procedure.Event
+
 	for name, c := range map[string]struct {
 		events events
 		want   string

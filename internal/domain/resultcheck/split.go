@@ -33,10 +33,12 @@ func CheckSplit(purchases []Purchase) map[string]Finding {
 				numbers = append(numbers, o.Number)
 			}
 		}
+
 		if len(numbers) < 2 || total < limit {
 			continue
 		}
 		slices.Sort(numbers)
+
 		found[p.Number] = Finding{
 			Code: "purchase.split",
 			Seq:  1,

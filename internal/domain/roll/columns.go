@@ -143,6 +143,7 @@ func ReadAdulthood(row *table.Row, n identity.Number, born, age int, day calenda
 			row.Reject(born, "与证件号码里的出生日期不同")
 		}
 	}
+
 	if row.Text(age) == "" {
 		return known
 	}
@@ -150,6 +151,7 @@ func ReadAdulthood(row *table.Row, n identity.Number, born, age int, day calenda
 	if err != nil || years < 0 || years > 150 || !known.First.IsZero() || day.IsZero() {
 		return known
 	}
+
 	last := day.AddMonths(adultMonths - 12*years)
 	return Adulthood{last.AddMonths(-18), last} // the file may be some months old
 }

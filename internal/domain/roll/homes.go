@@ -41,6 +41,7 @@ func (h Homes) Compare() {
 		homeKey
 		floor int
 	}
+
 	// Where each home is first; floors has those that say on which floor they are.
 	homes, floors := make(map[homeKey]*Home, len(h.All)), map[floorKey]*Home{}
 	for _, d := range h.All {
@@ -58,6 +59,7 @@ func (h Homes) Compare() {
 			floors[floorKey{at, floor}] = d
 		}
 	}
+
 	h.rejectJoinedDuplicates()
 	h.compareStairs()
 	h.compareShorter(homes)
@@ -105,6 +107,7 @@ func (h Homes) NameBuildings() {
 			best[key] = d
 		}
 	}
+
 	for _, d := range h.All {
 		if key := keys[d.Building]; key != "" {
 			d.Building = best[key].Building
@@ -120,6 +123,7 @@ func (h Homes) rejectJoinedDuplicates() {
 		index int
 		room  string
 	}
+
 	joined := map[homeKey]part{} // the first of each
 	for i, d := range h.All {
 		for _, p := range d.Rooms() {
@@ -132,9 +136,11 @@ func (h Homes) rejectJoinedDuplicates() {
 			}
 		}
 	}
+
 	if len(joined) == 0 {
 		return
 	}
+
 	for i, d := range h.All {
 		switch larger, there := joined[homeKey{d.Key(), d.Parking}]; {
 		case !there || !mayBeSameHome(d, larger.Home):
@@ -153,16 +159,19 @@ func (h Homes) compareStairs() {
 	if !slices.ContainsFunc(h.All, func(d *Home) bool { return d.Stair != "" }) {
 		return
 	}
+
 	lacking := slicex.Filter(h.All, func(d *Home) bool { return d.Stair == "" })
 	if len(lacking) == 0 {
 		return
 	}
+
 	stairs := map[homeKey][]*Home{}
 	for _, d := range h.All {
 		if d.Stair != "" {
 			stairs[without(d)] = append(stairs[without(d)], d)
 		}
 	}
+
 	for _, d := range lacking {
 		choices := []table.Choice{{Value: no, Label: "另有一处"}}
 		about := "stair\n" + d.Code
@@ -176,9 +185,11 @@ func (h Homes) compareStairs() {
 				about, others[other.Code] = about+"\n"+other.Code, other
 			}
 		}
+
 		if len(others) == 0 {
 			continue
 		}
+
 		answer, _ := h.Ask(table.Question{
 			Row:     d.Row.Number,
 			Column:  h.Head(h.Stair),
@@ -204,6 +215,7 @@ func (h Homes) compareShorter(homes map[homeKey]*Home) {
 			if other == nil || other.Use != d.Use || !mayBeSameHome(d, other) {
 				continue
 			}
+
 			answer, _ := h.Ask(table.Question{
 				Row:    d.Row.Number,
 				Column: h.Head(h.Room),

@@ -50,6 +50,7 @@ func (n Namesakes) AreOneOwner(a, b Namesake) bool {
 		a.Row.Doubt(n.Column, "与%s同名", b.Row.At())
 		b.Row.Doubt(n.Column, "与%s同名", a.Row.At())
 	}
+
 	return answer == yes || (answer == byPhone && a.Phone != "" && a.Phone == b.Phone) ||
 		(answer == byPair && n.askPair(a, b))
 }

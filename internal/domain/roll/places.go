@@ -56,11 +56,13 @@ func (p Places) Read(t *table.Table) {
 			}
 		}
 	}
+
 	if slices.ContainsFunc(texts, func(text string) bool { return text != "" }) {
 		for i, a := range identity.ReadAddresses(texts) {
 			p.splitAddress(t, t.Rows[i], texts[i], a)
 		}
 	}
+
 	p.prefixEstates(t)
 }
 
@@ -106,6 +108,7 @@ func (p Places) askNumbers(t *table.Table, row *table.Row, a *identity.Address) 
 			choices[1],
 		}
 	}
+
 	answer, _ := t.Ask(table.Question{
 		Row:     row.Number,
 		Column:  t.Head(p.Address),
@@ -118,6 +121,7 @@ func (p Places) askNumbers(t *table.Table, row *table.Row, a *identity.Address) 
 	if answer == storey {
 		a.Stair, a.Floor = "", a.Stair
 	}
+
 	return answer != no
 }
 

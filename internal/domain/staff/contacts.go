@@ -39,12 +39,14 @@ func (r *reader) readContact(row *table.Row, u record.User) {
 	if phone != old.Phone {
 		change.Phone = cmp.Or(change.Phone, phone)
 	}
+
 	if first, seen := r.phones[phone]; !seen {
 		r.phones[phone] = u
 	} else if phone != "" && first.ID != u.ID {
 		r.table.Note(row.Sheet, row.Number, "%s和%s写的是同一个手机号，两人的提醒都会发给它，请核对",
 			u.Name, first.Name)
 	}
+
 	if mail := r.checkConsistent(row, u, personMail, r.readMail(row)); mail != old.Mail {
 		change.Mail = cmp.Or(change.Mail, mail)
 	}
@@ -52,9 +54,11 @@ func (r *reader) readContact(row *table.Row, u record.User) {
 	if !strings.EqualFold(account, old.Workplace) {
 		change.Workplace = cmp.Or(change.Workplace, account)
 	}
+
 	if change == (record.Contact{}) {
 		return
 	}
+
 	for _, p := range u.Posts {
 		if (p.To == "" || p.To >= r.known.Today) && !strings.HasPrefix(r.known.Units[p.Unit].Path, r.known.Area) {
 			r.table.Note(row.Sheet, row.Number, "%s在%s也有岗位，联系方式要由市级的系统管理员修改；这一行的没有读",
@@ -62,6 +66,7 @@ func (r *reader) readContact(row *table.Row, u record.User) {
 			return
 		}
 	}
+
 	if r.Contacts == nil {
 		r.Contacts = map[string]record.Contact{}
 	}
@@ -134,5 +139,6 @@ func (r *reader) readWorkplace(row *table.Row, u record.User) string {
 	default:
 		row.Reject(personWorkplace, "已经填在一个不归您管的账号上")
 	}
+
 	return ""
 }

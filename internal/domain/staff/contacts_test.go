@@ -36,6 +36,7 @@ func TestContactsAsPeopleBringThem(t *testing.T) {
 			"lin": {Phone: "13800000001", Mail: "lin@example.cn", Workplace: "LinXing"},
 		}, r.Contacts, heads)
 	}
+
 	r := readContacts(t, "手机", "槐荫社区,陶槐,tao,,13800000001\n")
 	require.Empty(t, r.Bad, "an account that is there needs no post")
 	require.Equal(t, map[string]record.Contact{"tao": {Phone: "13800000001"}}, r.Contacts)

@@ -50,6 +50,7 @@ func CheckCustomPost(c record.CustomPost) (record.CustomPost, *procedure.Error) 
 		return c, procedure.Errorf(procedure.Invalid, "custom_post.built_in",
 			"「%s」是内置岗位「%s」的名称，可以直接任职。自设岗位请用别的名称。", c.Title, role.Title())
 	}
+
 	for _, role := range c.Duties {
 		switch {
 		case slices.Contains(procedure.SeparatedRoles(), role):
@@ -59,6 +60,7 @@ func CheckCustomPost(c record.CustomPost) (record.CustomPost, *procedure.Error) 
 			return c, procedure.Errorf(procedure.Invalid, "custom_post.duty", "没有「%.40s」这项职责。", role)
 		}
 	}
+
 	c.Duties = slices.DeleteFunc(CustomDuties(), func(r procedure.Role) bool { return !slices.Contains(c.Duties, r) })
 	return c, nil
 }

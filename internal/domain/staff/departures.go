@@ -163,6 +163,7 @@ func (r *reader) listDepartures() {
 	for _, p := range r.Posts {
 		isNew[appointmentOf(p)], promoted[personUnit{p.User, p.Unit}] = true, true
 	}
+
 	var order []appointment
 	stored := map[appointment][]record.Post{}
 	for _, p := range r.before.Ranks() {
@@ -174,6 +175,7 @@ func (r *reader) listDepartures() {
 			stored[a] = append(stored[a], p)
 		}
 	}
+
 	for _, a := range order {
 		p, here := stored[a][0], personUnit{a.user, a.unit}
 		now, isListed := r.firstRow[p.User]
@@ -186,15 +188,18 @@ func (r *reader) listDepartures() {
 			Post:     p.Title(),
 			Posts:    stored[a],
 		}
+
 		d.Successor, d.Twice = r.findSuccessor(d.Posts, isNew)
 		isKept := r.untitled[p.User] || (p.Custom == "" && isSideDuty(p.Role, isListed)) ||
 			(r.rowUnits[here] && !promoted[here])
 		if p.Waits || r.isBeyondTable(d.Posts) || (isKept && !d.Twice) {
 			continue
 		}
+
 		d.SuccessorName, d.Now = r.known.Users[d.Successor].Name, now
 		r.Departures = append(r.Departures, d)
 	}
+
 	slices.SortStableFunc(r.Departures, func(a, b Departure) int { return strings.Compare(a.Unit, b.Unit) })
 }
 
@@ -206,6 +211,7 @@ func (r *reader) findSuccessor(posts []record.Post, isNew map[appointment]bool) 
 	if head := r.officeHead(p.Unit, p.Office); p.HeadsOffice && head != "" && head != p.User {
 		return head, true
 	}
+
 	holders := r.holders[post]
 	twice = len(holders) > 0 && slices.ContainsFunc(posts, func(p record.Post) bool { return record.LeadsUnit(p.Role) })
 	newcomers := slices.DeleteFunc(slices.Clone(holders), func(login string) bool {
@@ -217,5 +223,6 @@ func (r *reader) findSuccessor(posts []record.Post, isNew map[appointment]bool) 
 	case len(holders) == 1:
 		return holders[0], twice
 	}
+
 	return "", twice
 }

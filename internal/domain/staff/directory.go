@@ -74,6 +74,7 @@ func FromDirectory(ctx context.Context, listed []Listed, known Known) (Directory
 	out := DirectoryTable{Left: []DirectoryNote{}, Check: []DirectoryNote{}}
 	people := mergeByAccount(listed)
 	out.People, out.Missing = len(people), d.findMissingAccounts(people)
+
 	people = slices.DeleteFunc(people, func(e *entry) bool { return e.Closed })
 	out.Closed = out.People - len(people)
 	claims := map[string][]*entry{}
@@ -86,6 +87,7 @@ func FromDirectory(ctx context.Context, listed []Listed, known Known) (Directory
 			claims[e.login] = append(claims[e.login], e)
 		}
 	}
+
 	for login, rivals := range claims {
 		for _, e := range rivals {
 			if len(rivals) > 1 {
@@ -94,10 +96,12 @@ func FromDirectory(ctx context.Context, listed []Listed, known Known) (Directory
 			}
 		}
 	}
+
 	rows, err := d.importableRows(ctx, people)
 	if err != nil {
 		return out, err
 	}
+
 	var rest []*entry
 	for _, e := range people {
 		if e.whyLeftOut != "" {
@@ -110,6 +114,7 @@ func FromDirectory(ctx context.Context, listed []Listed, known Known) (Directory
 			out.Check = append(out.Check, DirectoryNote{Name: e.Name, Account: e.Account, Why: e.assumption})
 		}
 	}
+
 	out.Rows = len(rows)
 	if out.Table, err = d.writeWorkbook(rows, false); err != nil {
 		return out, err
@@ -126,6 +131,7 @@ func indexKnownStaff(known Known) *directory {
 		loginByAccount: map[string]string{},
 		newLogins:      map[string]bool{},
 	}
+
 	d.districts = listDistrictNames(known)
 	for _, u := range known.Units {
 		if !u.Disabled && u.MergedInto == "" && strings.HasPrefix(u.Path, known.Area) {
@@ -137,6 +143,7 @@ func indexKnownStaff(known Known) *directory {
 			}
 		}
 	}
+
 	for _, login := range slices.Sorted(maps.Keys(known.Users)) {
 		if known.Own[login] {
 			u := known.Users[login]
@@ -146,6 +153,7 @@ func indexKnownStaff(known Known) *directory {
 			d.loginByAccount[strings.ToLower(account)] = login
 		}
 	}
+
 	return d
 }
 
@@ -188,6 +196,7 @@ func (d *directory) findMissingAccounts(people []*entry) []DirectoryNote {
 			})
 		}
 	}
+
 	return notes
 }
 
@@ -232,6 +241,7 @@ func (d *directory) matchAccount(e *entry) {
 			e.units = append(e.units, u)
 		}
 	}
+
 	if len(e.units) > 0 {
 		e.unit = e.units[0]
 	}
@@ -239,9 +249,11 @@ func (d *directory) matchAccount(e *entry) {
 		d.useExistingAccount(e, d.known.Users[login])
 		return
 	}
+
 	namesakes := slices.DeleteFunc(slices.Clone(d.users[identity.FoldName(e.Name)]), func(u record.User) bool {
 		return !d.mayBeSamePerson(e, u)
 	})
+
 	how, same := "手机号", slices.DeleteFunc(slices.Clone(namesakes), func(u record.User) bool {
 		return !slices.Contains(record.Mobiles(e.Phone), d.known.Contacts[u.ID].Phone)
 	})
@@ -250,6 +262,7 @@ func (d *directory) matchAccount(e *entry) {
 			return !e.sharesUnitWith(u)
 		})
 	}
+
 	switch {
 	case len(same) == 1 && d.known.Contacts[same[0].ID].Workplace != "":
 		e.whyLeftOut = fmt.Sprintf("同名的账号 %s 已经填了 %s。是同一个人的，请在账号里改",
@@ -284,12 +297,14 @@ func (d *directory) useExistingAccount(e *entry, u record.User) {
 		e.whyLeftOut = "已经填在一个不归您管的账号上"
 		return
 	}
+
 	if !identity.SameName(e.Name, u.Name) {
 		e.assumption = "通讯录里叫" + e.Name + "，本系统的账号 " + u.ID + " 叫" + u.Name + "。换了人的，请改账号上填的"
 	} else if len(e.units) > 0 && len(u.Posts) > 0 && !e.sharesUnitWith(u) {
 		e.assumption = "通讯录里在" + e.unit.Name + "，本系统的岗位在" + u.Posts[0].UnitName +
 			"。岗位不会改动，调动了的请另外办"
 	}
+
 	e.login, e.Name = u.ID, u.Name
 	for _, p := range u.Posts {
 		unit := d.known.Units[p.Unit]
@@ -298,6 +313,7 @@ func (d *directory) useExistingAccount(e *entry, u record.User) {
 			break
 		}
 	}
+
 	if e.unit.Code == "" {
 		e.whyLeftOut = "账号 " + u.ID + " 现在没有岗位"
 	}
@@ -313,6 +329,7 @@ func (d *directory) planNewAccount(e *entry) {
 		sum := sha256.Sum256([]byte(e.login))
 		e.login = "u" + hex.EncodeToString(sum[:4])
 	}
+
 	d.newLogins[e.login] = true
 	switch {
 	case len(e.units) == 0:
@@ -335,10 +352,12 @@ func (d *directory) importableRows(ctx context.Context, people []*entry) ([]*ent
 			}
 			rows = rows[:maxDirectoryRows]
 		}
+
 		content, err := d.writeWorkbook(rows, false)
 		if err != nil || len(rows) == 0 {
 			return nil, err
 		}
+
 		r, err := Read(ctx, "directory.xlsx", content, nil, d.known)
 		rejected := false
 		for _, bad := range r.Bad {
@@ -346,6 +365,7 @@ func (d *directory) importableRows(ctx context.Context, people []*entry) ([]*ent
 				rows[at].whyLeftOut, rejected = cmp.Or(rows[at].whyLeftOut, bad.Column+"："+bad.Why), true
 			}
 		}
+
 		if err != nil || !rejected {
 			return rows, err
 		}
@@ -358,14 +378,17 @@ func (d *directory) writeWorkbook(rows []*entry, withReasons bool) ([]byte, erro
 	if len(rows) == 0 {
 		return nil, nil
 	}
+
 	sheet := table.Sheet{
 		Name:  "人员表",
 		Heads: []any{"单位", "单位代码", "姓名", "账号", "岗位", HeadPhone, HeadMail, HeadWorkplace},
 		Texts: []float64{20, 12, 12, 18, 18, 16, 26, 22},
 	}
+
 	if withReasons {
 		sheet.Heads, sheet.Texts = append(sheet.Heads, "没有列入的原因"), append(sheet.Texts, 60)
 	}
+
 	for _, e := range rows {
 		unit, title := e.unit.Name, ""
 		if path := e.departments[0]; unit == "" && len(path) > 0 {
@@ -377,5 +400,6 @@ func (d *directory) writeWorkbook(rows []*entry, withReasons bool) ([]byte, erro
 		row := []any{unit, e.unit.Code, e.Name, e.login, title, e.Phone, e.Mail, e.Account, e.whyLeftOut}
 		sheet.Rows = append(sheet.Rows, row[:len(sheet.Heads)])
 	}
+
 	return table.Workbook("人员表", []table.Sheet{sheet})
 }

@@ -68,6 +68,7 @@ func LoadKnown(ctx context.Context, d Directory, area, today string) (Known, err
 		Area:  area,
 		Today: today,
 	}
+
 	units, err := d.Units(ctx)
 	if err != nil {
 		return k, err
@@ -75,12 +76,14 @@ func LoadKnown(ctx context.Context, d Directory, area, today string) (Known, err
 	for _, u := range units {
 		k.Units[u.Code] = u
 	}
+
 	if k.Contacts, err = d.Contacts(ctx); err != nil {
 		return k, err
 	}
 	if k.Custom, err = d.CustomPosts(ctx); err != nil {
 		return k, err
 	}
+
 	for _, area := range []string{"", k.Area} {
 		for f := (record.UserFilter{Area: area, Day: k.Today, Limit: 5000}); ; {
 			users, err := d.Users(ctx, f)
@@ -96,5 +99,6 @@ func LoadKnown(ctx context.Context, d Directory, area, today string) (Known, err
 			}
 		}
 	}
+
 	return k, nil
 }

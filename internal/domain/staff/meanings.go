@@ -161,6 +161,7 @@ func splitConcurrent(entry string) (titles []string) {
 	if bothPosts.ReplaceAllString(entry, "") == "" {
 		return []string{"书记", "主任"}
 	}
+
 	entry = afterSecretary.ReplaceAllString(bothPosts.ReplaceAllString(entry, ""), "$1、$2")
 	for _, title := range identity.Parts(concurrent.ReplaceAllString(entry, "$2、$1")) {
 		if !strings.ContainsAny(title, "(（") {
@@ -170,6 +171,7 @@ func splitConcurrent(entry string) (titles []string) {
 			titles = append(titles, title)
 		}
 	}
+
 	return titles
 }
 

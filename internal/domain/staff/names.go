@@ -18,6 +18,7 @@ func (r *reader) askAboutName(row *placedRow) string {
 	if name == "" || phone == "" {
 		return ""
 	}
+
 	choices := []table.Choice{{Value: successor, Label: "是另一个人，接用了这个手机号，另建账号"}}
 	var owners []string
 	for _, login := range r.loginsByPhone[phone] {
@@ -29,9 +30,11 @@ func (r *reader) askAboutName(row *placedRow) string {
 			})
 		}
 	}
+
 	if len(owners) == 0 {
 		return ""
 	}
+
 	q := table.Question{
 		Row:     row.Number,
 		Column:  r.table.Head(personName),
@@ -40,11 +43,13 @@ func (r *reader) askAboutName(row *placedRow) string {
 		About:   "name\n" + name + "\n" + row.unit.Code,
 		Text:    name + "的手机号和本单位的" + strings.Join(owners, "、") + "相同。是改正了姓名，还是换了人？",
 	}
+
 	answer, _ := r.table.AskAbout(row.Row, q.ListedLast())
 	login, isCorrected := strings.CutPrefix(answer, corrects)
 	if !isCorrected {
 		return ""
 	}
+
 	r.correctName(login, name)
 	return login
 }

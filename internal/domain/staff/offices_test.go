@@ -26,6 +26,7 @@ func newDistrict(name string, streets ...[]string) Known {
 		Today:    "2026-12-30",
 		Contacts: map[string]record.Contact{},
 	}
+
 	for i, names := range streets {
 		street := record.Unit{Code: fmt.Sprint("S", i), Name: names[0], Level: procedure.Street}.PlacedUnder(district)
 		k.Units[street.Code] = street
@@ -38,6 +39,7 @@ func newDistrict(name string, streets ...[]string) Known {
 			k.Units[u.Code] = u
 		}
 	}
+
 	return k
 }
 
@@ -48,16 +50,19 @@ func afterImport(k Known, r Report) Known {
 	for _, u := range r.Units {
 		k.Units[u.Code] = u
 	}
+
 	record.Tree(k.Units).Qualify()
 	for _, u := range r.Users {
 		k.Users[u.ID], k.Own[u.ID] = u, true
 	}
+
 	for _, p := range r.Posts {
 		u := k.Users[p.User]
 		p.ID = fmt.Sprint(p.User, len(u.Posts))
 		u.Posts = append(slices.Clone(u.Posts), p)
 		k.Users[p.User] = u
 	}
+
 	maps.Copy(k.Contacts, r.Contacts)
 	k.Custom = slices.Concat(k.Custom, r.Custom)
 	return k
@@ -71,6 +76,7 @@ func importTwice(t *testing.T, k Known, name string, content []byte, labels ...s
 	answers := map[string]string{}
 	r, err := Read(t.Context(), name, content, answers, k)
 	require.NoError(t, err)
+
 	for _, label := range labels {
 		at := slices.IndexFunc(r.Questions, func(q table.Question) bool { return q.Answer == "" })
 		require.GreaterOrEqual(t, at, 0, "no question for %s", label)
@@ -81,6 +87,7 @@ func importTwice(t *testing.T, k Known, name string, content []byte, labels ...s
 		r, err = Read(t.Context(), name, content, answers, k)
 		require.NoError(t, err)
 	}
+
 	require.Zero(t, table.CountUnanswered(r.Questions), "%+v", r.Questions)
 	require.Empty(t, r.Bad)
 	after := afterImport(k, r)
@@ -88,6 +95,7 @@ func importTwice(t *testing.T, k Known, name string, content []byte, labels ...s
 	require.NoError(t, err)
 	require.Empty(t, again.Bad)
 	require.Equal(t, record.Staffing{}, again.Staffing, "the second import")
+
 	var posts []string
 	for _, p := range listDuties(r.Posts) {
 		unit := after.Units[p.Unit].Plain()
@@ -96,6 +104,7 @@ func importTwice(t *testing.T, k Known, name string, content []byte, labels ...s
 		}
 		posts = append(posts, fmt.Sprint(p.User, " ", unit.Name, " ", p.Role.Title()))
 	}
+
 	return r, posts
 }
 
@@ -137,9 +146,11 @@ func TestADistrictsOwnTableGoesInWithoutAQuestion(t *testing.T) {
 		for _, u := range r.Units {
 			units[u.Level]++
 		}
+
 		for _, p := range listDuties(r.Posts) {
 			roles[p.Role.Title()]++
 		}
+
 		require.Equal(t, map[procedure.Level]int{
 			procedure.Department: 6,
 			procedure.Street:     3,
@@ -152,6 +163,7 @@ func TestADistrictsOwnTableGoesInWithoutAQuestion(t *testing.T) {
 			"街道社区办": 3, "社区党组织书记": 29, "社区主任": 29, "居务监督委员会主任": 30, "业委会主任": 1, "网格员": 29, "代拟": 18,
 		}, roles, name)
 	}
+
 	r, posts := importFile(t, newDistrict("青岚区"), "staff-as-written.xlsx")
 	require.Subset(t, posts, []string{
 		"zhangwei 区财政局 联审成员", "zhangwei2 区住建局 部门经办人", "yuanlixin 东湖街道 街道社区办", "huxiuying 东湖街道/新华社区 社区主任",
@@ -304,6 +316,7 @@ func TestWhatATableDoesNotSayOfAUnitIsAsked(t *testing.T) {
 		require.Equal(t, c.want,
 			strings.Join(importText(t, k, "单位,姓名,职务|"+c.rows, strings.Fields(c.answers)...), "|"), c.rows)
 	}
+
 	require.Equal(t, []string{"chenyi 西岭街道/松林社区 网格员"}, importText(t, k, "社区,姓名,电话|松林社区,陈一,13900000001", "就是内置岗位「网格员」"))
 }
 
@@ -315,6 +328,7 @@ func TestAColumnForEachTitleGivesARowForEachName(t *testing.T) {
 		Rows:  [][]any{{"新华社区", "陈一", 13900000001, "林二", 13900000002}, {"柳岸社区", "", "", "周三", 13900000003}},
 	}})
 	require.NoError(t, err)
+
 	r, posts := importTwice(t, newDistrict("青岚区"), "人员.xlsx", book)
 	require.Equal(t, []string{"chenyi 东湖街道/新华社区 社区党组织书记", "liner 东湖街道/新华社区 社区主任", "zhousan 东湖街道/柳岸社区 社区主任"}, posts)
 	require.Equal(t, map[string]record.Contact{

@@ -45,6 +45,7 @@ func (r *reader) findOrAddPerson(row *placedRow) bool {
 			login = r.askAboutName(row)
 		}
 	}
+
 	u, there := r.known.Users[login]
 	r.untitled[login] = r.untitled[login] || !hasTitle
 	updatesContact := func() bool { return there && (r.onlyContacts || hasContact(row.Row)) }
@@ -80,6 +81,7 @@ func (r *reader) findOrAddPerson(row *placedRow) bool {
 	default:
 		row.Reject(postRoles, "请写岗位")
 	}
+
 	return false
 }
 
@@ -108,6 +110,7 @@ func (r *reader) findAccount(row *placedRow) string {
 			withoutPost = cmp.Or(withoutPost, login)
 		}
 	}
+
 	return cmp.Or(inUnit, withoutPost)
 }
 
@@ -120,11 +123,13 @@ func (r *reader) askAboutNamesake(row *placedRow) string {
 	if len(namesakes) == 0 || (firstMobile(row.Row) != "" && r.phoneOf(namesakes[0]) != "") {
 		return ""
 	}
+
 	const same, other = "same", "other"
 	login, assumed := namesakes[0], other
 	if len(namesakes) == 1 && r.onlyAdministers(login) && r.isOnePerson(row) {
 		assumed = same
 	}
+
 	answer, _ := r.table.AskAbout(row.Row, table.Question{
 		Row:     row.Number,
 		Column:  r.table.Head(personName),
@@ -136,6 +141,7 @@ func (r *reader) askAboutNamesake(row *placedRow) string {
 	if answer != same {
 		return ""
 	}
+
 	return login
 }
 
@@ -194,6 +200,7 @@ func (r *reader) addAccount(row *placedRow, written string) string {
 			login = candidate
 		}
 	}
+
 	key := identity.FoldName(name)
 	u := record.User{ID: login, Name: name, PasswordGiven: true}
 	r.Users, r.loginsByName[key] = append(r.Users, u), append(r.loginsByName[key], login)
@@ -217,9 +224,11 @@ func spellName(name string) string {
 			name, spelled = given, reading
 		}
 	}
+
 	spelled += strings.Join(pinyin.LazyPinyin(name, pinyin.Args{
 		Fallback: func(c rune, _ pinyin.Args) []string { return []string{string(c)} },
 	}), "")
+
 	spelled = strings.Map(func(c rune) rune {
 		if c > unicode.MaxASCII || !unicode.IsLetter(c) {
 			return -1
@@ -229,6 +238,7 @@ func spellName(name string) string {
 	if len(spelled) < 2 {
 		return "user"
 	}
+
 	return spelled[:min(len(spelled), 40)]
 }
 

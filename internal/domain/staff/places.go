@@ -35,9 +35,11 @@ func (r *reader) readPlace(row *table.Row, titled place) place {
 			row.Text(unitParent) != "" {
 			names = []string{row.Text(unitName)} // a unit that is fully described keeps its name as written
 		}
+
 		if column == unitStreet && p.level == procedure.Street {
 			continue
 		}
+
 		for i, name := range names {
 			withinUnit := cmp.Or(p.level, titled.level) != "" && p.level != procedure.District &&
 				!endsWith(p.name, "政府", "区委", "县委")
@@ -77,6 +79,7 @@ func (p *place) descend(name string, level procedure.Level, column int) {
 			p.street = p.name
 		}
 	}
+
 	p.name = name
 	p.level = level
 	p.office = ""
@@ -104,6 +107,7 @@ func (r *reader) splitPath(c table.Cell) []string {
 	if c.Text == "" {
 		return nil
 	}
+
 	parts := pathSeparator.Split(secondPath.ReplaceAllString(c.Text, "$1"), -1)
 	isPath := strings.Contains(c.Text, "/") ||
 		slices.ContainsFunc(parts[:len(parts)-1], func(part string) bool {
@@ -112,6 +116,7 @@ func (r *reader) splitPath(c table.Cell) []string {
 	if len(r.unitsNamed(c.Text)) > 0 || !isPath {
 		parts = []string{c.Text}
 	}
+
 	return slicex.FlatMap(parts, r.splitJoinedNames)
 }
 
@@ -123,6 +128,7 @@ func (r *reader) splitJoinedNames(name string) []string {
 	if len(r.unitsNamed(name)) > 0 {
 		return []string{name}
 	}
+
 	name = strings.Join(strings.Fields(name), "")
 	for _, district := range r.districts {
 		_, rest, found := strings.Cut(name, district)
@@ -134,12 +140,14 @@ func (r *reader) splitJoinedNames(name string) []string {
 			return append([]string{district}, r.splitJoinedNames(rest)...)
 		}
 	}
+
 	for _, joined := range []*regexp.Regexp{streetAndRest, townAndVillage, communityAndRest} {
 		isWhole := joined == communityAndRest && levelByName(name, false) == procedure.Community
 		if m := joined.FindStringSubmatch(trimBodySuffix(name)); m != nil && !isWhole {
 			return append(m[1:2], r.splitJoinedNames(m[2])...)
 		}
 	}
+
 	return []string{name}
 }
 
@@ -154,6 +162,7 @@ func (r *reader) levelOf(name string, withinUnit bool, column int) procedure.Lev
 	if groupName.MatchString(identity.FoldName(name)) {
 		return ""
 	}
+
 	level := levelByName(name, withinUnit)
 	switch alike := r.unitsAlike(name); {
 	case level != "":
@@ -167,6 +176,7 @@ func (r *reader) levelOf(name string, withinUnit bool, column int) procedure.Lev
 	case column == unitParent && !strings.HasSuffix(name, "市"):
 		return procedure.Street
 	}
+
 	return ""
 }
 
@@ -178,10 +188,12 @@ func (r *reader) readTitledPlace(titles []string) (p place) {
 		if strings.ContainsAny(title, ":：") && !strings.HasPrefix(title, "附件") {
 			continue // 填表单位：… says who wrote the table, not whom it lists
 		}
+
 		if i := slices.IndexFunc(r.districts, func(name string) bool { return strings.Contains(title, name) }); i >= 0 {
 			p.district = cmp.Or(p.district, r.districts[i])
 		}
 		street := r.findNameIn(title, procedure.Street, titledStreet)
+
 		community := r.findNameIn(title, procedure.Community, titledCommunity)
 		department := r.findNameIn(title, procedure.Department, titledDepartment)
 		p.street = cmp.Or(p.street, street)
@@ -265,6 +277,7 @@ func (r *reader) readPlaces(rows []*table.Row) []*placedRow {
 			above = place{}
 			streetAbove = ""
 		}
+
 		p := r.readPlace(row, titled)
 		p.district = cmp.Or(p.district, titled.district)
 		switch {
@@ -276,6 +289,7 @@ func (r *reader) readPlaces(rows []*table.Row) []*placedRow {
 		case p.office != "" && above.level == procedure.Street:
 			p.name, p.level = above.name, above.level
 		}
+
 		switch {
 		case p.level == procedure.Street && above.level == procedure.Street && p.name != above.name:
 			streetAbove = "" // the table lists all streets before their communities
@@ -288,8 +302,10 @@ func (r *reader) readPlaces(rows []*table.Row) []*placedRow {
 				p.street = streetAbove
 			}
 		}
+
 		placed[i], above = &placedRow{Row: row, place: p}, p
 	}
+
 	return placed
 }
 

@@ -79,11 +79,13 @@ func Read(ctx context.Context, name string, content []byte, answers map[string]s
 	if err != nil {
 		return Report{}, err
 	}
+
 	splitUnitsFromTitles(t)
 	r := newReader(t, known)
 	rows := slices.DeleteFunc(slices.Clone(t.Rows), (*table.Row).Rejected)
 	r.onlyContacts = slices.ContainsFunc(rows, hasContact) &&
 		!slices.ContainsFunc(rows, func(row *table.Row) bool { return row.Text(postRoles) != "" })
+
 	people := slices.DeleteFunc(r.placeRows(rows), func(row *placedRow) bool {
 		r.noteUnit(row)
 		if r.hasLeft(row) {
@@ -92,20 +94,24 @@ func Read(ctx context.Context, name string, content []byte, answers map[string]s
 		}
 		return !r.findOrAddPerson(row)
 	})
+
 	r.interpretTitles(people)
 	r.indexRows(people)
 	for _, row := range people {
 		r.readOffices(row)
 	}
+
 	r.readSuperiors(people)
 	for _, row := range people {
 		r.readPosts(row)
 		r.readContact(row.Row, r.known.Users[row.user])
 	}
+
 	r.listDepartures()
 	if !t.Has[personName] && len(rows) > 0 {
 		t.Note("", 0, "没有“姓名”一列，只建单位。要建账号的，请一人写一行")
 	}
+
 	r.Summary = t.Summary()
 	r.Subtotals = table.NewSubtotals("单位", "人")
 	counted := map[[2]string]bool{} // a person may have several rows in a unit
@@ -119,6 +125,7 @@ func Read(ctx context.Context, name string, content []byte, answers map[string]s
 			r.Subtotals.Add(name, 0)
 		}
 	}
+
 	return r.Report, nil
 }
 
@@ -143,10 +150,12 @@ func newReader(t *table.Table, known Known) *reader {
 		loginsByPhone: map[string][]string{},
 		comparison:    newComparison(),
 	}
+
 	r.known.Units, r.known.Users, r.known.Own = maps.Clone(known.Units), maps.Clone(known.Users), maps.Clone(known.Own)
 	for _, code := range slices.Sorted(maps.Keys(known.Units)) {
 		r.indexGovernedUnit(known.Units[code])
 	}
+
 	for _, login := range slices.Sorted(maps.Keys(known.Users)) {
 		if known.Own[login] {
 			name := identity.FoldName(known.Users[login].Name)
@@ -155,9 +164,11 @@ func newReader(t *table.Table, known Known) *reader {
 			r.loginsByPhone[phone] = append(r.loginsByPhone[phone], login)
 		}
 	}
+
 	for login, c := range known.Contacts {
 		r.workplaces[strings.ToLower(c.Workplace)] = login
 	}
+
 	for _, row := range t.Rows {
 		for _, column := range []int{unitCode, personLogin} {
 			r.written[cellValue{column, strings.ToLower(codeText(row.Cell(column)))}] = true
@@ -165,6 +176,7 @@ func newReader(t *table.Table, known Known) *reader {
 		name := identity.FoldName(row.Text(personName))
 		r.phonesByName[name] = append(r.phonesByName[name], firstMobile(row))
 	}
+
 	return r
 }
 
@@ -195,10 +207,12 @@ func (r *reader) readPosts(row *placedRow) {
 	if to != "" && to < max(from, r.known.Today) {
 		row.Reject(postTo, "早于任职日期，或者已经过去")
 	}
+
 	user, unit := r.known.Users[row.user], row.unit
 	isHeld := func(p record.Post) bool {
 		return p.Unit == unit.Code && (p.To == "" || p.To >= max(from, r.known.Today))
 	}
+
 	kept := slices.DeleteFunc(slices.Clone(r.before.Users[user.ID].Posts), func(p record.Post) bool {
 		return !isHeld(p) || r.isTakenOver(p)
 	})
@@ -210,6 +224,7 @@ func (r *reader) readPosts(row *placedRow) {
 			row.Result = append(row.Result, "已有岗位，不另加"+t.text)
 			continue
 		}
+
 		rows, why := r.postsForTitle(t, unit, record.Post{
 			User:      user.ID,
 			Unit:      unit.Code,
@@ -218,6 +233,7 @@ func (r *reader) readPosts(row *placedRow) {
 			To:        to,
 			Placement: placement,
 		})
+
 		held := slices.DeleteFunc(slices.Clone(user.Posts), func(p record.Post) bool {
 			return len(rows) == 0 || !isHeld(p) || appointmentOf(p).unitPost != appointmentOf(rows[0]).unitPost
 		})
@@ -241,11 +257,13 @@ func (r *reader) readPosts(row *placedRow) {
 			r.listMisplaced(row, t, rows)
 		}
 	}
+
 	r.describePlacement(row)
 	account := "新账号 "
 	if _, isOld := r.before.Users[user.ID]; isOld {
 		account = "已有账号 "
 	}
+
 	row.Result = append(row.Result, account+user.ID)
 	r.known.Users[user.ID] = user
 }

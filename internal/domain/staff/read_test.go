@@ -89,6 +89,7 @@ func TestTableAsPeopleBringIt(t *testing.T) {
 			"陶槐", "陶　槐", "账号", "登录名", "\n", "\r\n").Replace(clean)
 	gbk, err := simplifiedchinese.GBK.NewEncoder().String(typed)
 	require.NoError(t, err)
+
 	for _, file := range []string{clean, typed, gbk} {
 		r, err := Read(t.Context(), "人员.csv", []byte(file), nil, known())
 		require.NoError(t, err)
@@ -97,9 +98,11 @@ func TestTableAsPeopleBringIt(t *testing.T) {
 		for _, u := range r.Units {
 			got = append(got, u.Path+" "+u.District)
 		}
+
 		for _, p := range r.Posts {
 			got = append(got, fmt.Sprint(p.User, " ", p.Unit, p.RoleName, p.From, " ", p.To))
 		}
+
 		require.Equal(t, []string{
 			"/YT/XW/XW-03/ XW",
 			"/YT/XW/XW-03/0301/ XW",

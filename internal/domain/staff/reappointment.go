@@ -17,12 +17,14 @@ func (r *reader) isOutdated(row *placedRow, p record.Post) bool {
 	if row.unit.Level != procedure.Community || ended == "" || beginsLater {
 		return false
 	}
+
 	successors := slicex.Filter(r.before.Ranks(), func(o record.Post) bool {
 		return appointmentOf(o).unitPost == appointmentOf(p).unitPost && o.From >= ended
 	})
 	if extendsTerm := p.To != "" && len(successors) == 0; extendsTerm {
 		return false
 	}
+
 	q := table.Question{
 		Row:     row.Number,
 		Column:  r.table.Head(postRoles),
@@ -32,12 +34,14 @@ func (r *reader) isOutdated(row *placedRow, p record.Post) bool {
 			" 为止。是表没有更新，还是重新任职？",
 		Choices: []table.Choice{{Value: keep, Label: "表没有更新，岗位照现在的"}, {Value: again, Label: "重新任职"}},
 	}
+
 	if r.known.KeepsEnded {
 		q.Default = keep
 	}
 	if answer, _ := r.table.AskAbout(row.Row, q.ListedLast()); answer == again {
 		return false
 	}
+
 	for _, successor := range successors {
 		r.noteListed(successor)
 	}

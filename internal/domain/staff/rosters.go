@@ -24,6 +24,7 @@ func (r Report) Rosters(known Known) []DistrictRoster {
 	for _, p := range r.Posts {
 		districts[units[p.Unit].District] = true
 	}
+
 	ends := map[appointment]bool{}
 	for _, d := range r.Departures {
 		if r.Ends[d.ID] != "" {
@@ -31,11 +32,13 @@ func (r Report) Rosters(known Known) []DistrictRoster {
 			districts[units[d.Unit].District] = true
 		}
 	}
+
 	delete(districts, "")
 	ever := slices.Clone(r.Posts)
 	for _, u := range known.Users {
 		ever = append(ever, u.Posts...)
 	}
+
 	held := slices.DeleteFunc(slices.Clone(ever), func(p record.Post) bool {
 		return known.Users[p.User].Disabled || p.From > known.Today || p.Ended(known.Today) || ends[appointmentOf(p)]
 	})
@@ -43,5 +46,6 @@ func (r Report) Rosters(known Known) []DistrictRoster {
 	for _, code := range slices.Sorted(maps.Keys(districts)) {
 		list = append(list, DistrictRoster{units[code], vacancy.New(units, code, held, ever)})
 	}
+
 	return list
 }

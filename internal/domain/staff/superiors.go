@@ -21,11 +21,13 @@ func (r *reader) readSuperiors(rows []*placedRow) {
 		key := personUnit{row.user, row.unit.Code}
 		given[key] = cmp.Or(given[key], r.readSuperior(row))
 	}
+
 	for row := r.findRowInCycle(rows, given); row != nil; row = r.findRowInCycle(rows, given) {
 		key := personUnit{row.user, row.unit.Code}
 		row.Doubt(personName, "上级绕成了一个圈：他又是%s的上级，所以没有读他的上级", r.known.Users[given[key]].Name)
 		delete(given, key) // his stored superior counts again
 	}
+
 	for _, row := range rows {
 		for i := range row.placements {
 			row.placements[i].Superior = given[personUnit{row.user, row.unit.Code}]
@@ -68,6 +70,7 @@ func (r *reader) findSuperior(row *placedRow, column int) string {
 	if noSuperior.MatchString(text) {
 		return ""
 	}
+
 	named := r.findNamedIn(text)
 	for _, unit := range []string{row.unit.Code, row.unit.Parent} {
 		near := slices.DeleteFunc(slices.Clone(named), func(login string) bool {
@@ -84,6 +87,7 @@ func (r *reader) findSuperior(row *placedRow, column int) string {
 			return ""
 		}
 	}
+
 	row.Doubt(column, "本单位和上级单位都没有「%s」，这一格没有读。请写姓名；没有上级的，由单位负责人审批",
 		table.Shorten(row.Text(column)))
 	return ""

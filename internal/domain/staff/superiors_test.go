@@ -116,6 +116,7 @@ func TestANewerTableShowsWhatHasChanged(t *testing.T) {
 	k = afterImport(k, august)
 	content, err := os.ReadFile("testdata/staff-60-november.xlsx")
 	require.NoError(t, err)
+
 	for range 2 { // also after an import that has ended nothing
 		november, err := Read(t.Context(), "11月.xlsx", content, nil, k)
 		require.NoError(t, err)

@@ -32,6 +32,7 @@ func (r *reader) readTermDay(row *table.Row, column int) string {
 	if text := row.Cell(column).Text; text == "" || (column == postTo && (text == "长期" || text == "至今")) {
 		return ""
 	}
+
 	day, last, why := row.Cell(column).Span()
 	if cell := row.Cell(column); !cell.Number && strings.HasSuffix(cell.Text, ".1") && why == "" && day != last {
 		last = day.AddMonths(1).AddDays(-1) // as a text it has lost no zero
@@ -39,6 +40,7 @@ func (r *reader) readTermDay(row *table.Row, column int) string {
 	if why == "" && day.AddMonths(1).Before(last) {
 		why = "看不出是哪个月，请写成 2026-03-02"
 	}
+
 	if why != "" && column == postFrom && r.isInEarlierYear(row.Cell(column).Text) {
 		return "" // the post holds from today either way
 	}
@@ -46,6 +48,7 @@ func (r *reader) readTermDay(row *table.Row, column int) string {
 		row.Reject(column, "%s", why)
 		return ""
 	}
+
 	if column == postTo {
 		day = last
 	}

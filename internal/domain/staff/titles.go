@@ -53,6 +53,7 @@ func (r *reader) interpretTitles(rows []*placedRow) {
 			t.rows, row.titles = append(t.rows, row), append(row.titles, t)
 		}
 	}
+
 	levelsOf := map[string]int{}
 	for _, t := range unknown {
 		levelsOf[identity.FoldName(t.text)]++
@@ -88,6 +89,7 @@ func (r *reader) splitTitles(row *placedRow) (titles []string) {
 	if _, isOld := r.before.Users[row.user]; !r.table.Has[postRoles] && !isOld {
 		return []string{""}
 	}
+
 	for _, entry := range identity.Parts(row.Cell(postRoles).Text) {
 		_, isCustom := r.findCustomPost(entry, row.unit)
 		if isCustom || r.answerForAllLevels(entry) != "" {
@@ -96,6 +98,7 @@ func (r *reader) splitTitles(row *placedRow) (titles []string) {
 		}
 		titles = append(titles, splitConcurrent(entry)...)
 	}
+
 	if len(titles) == 0 && row.Text(postRoles) != "" {
 		return []string{procedure.Member.Title()}
 	}
@@ -115,22 +118,26 @@ func (r *reader) readTitle(written string, row *placedRow) *title {
 	if short, found := strings.CutPrefix(written, row.unit.Plain().Name); found && short != "" {
 		t.text = short
 	}
+
 	switch {
 	case row.office != "" && headOrDeputy.MatchString(identity.FoldName(t.text)):
 		t.text = row.office + t.text
 	case t.text == "主任" && governmentOffice.MatchString(r.districts.unitKey(row.unit.Name)):
 		t.text = "区政府办主任"
 	}
+
 	if role, found := findBuiltInRole(written); found {
 		t.meaning = asBuiltIn + string(role)
 		return t
 	}
+
 	for _, name := range []string{levelName(t.level) + t.text, t.text, written} {
 		if c, found := r.findCustomPost(name, row.unit); found && fitsLevel(c, t.level) {
 			t.meaning = asCustom + c.Title
 			return t
 		}
 	}
+
 	if _, invalid := CheckCustomPost(record.CustomPost{Title: written}); invalid != nil && written != "" {
 		t.meaning, t.name = asNew, written // postsForTitle says what is wrong
 	}
@@ -180,6 +187,7 @@ func (r *reader) askTitle(t *title, atSeveralLevels bool) {
 		t.meaning, t.name = r.askAbout(t.rows, q), levelName(t.level)+procedure.Member.Title()
 		return
 	}
+
 	q.Default = suggested
 	t.name = t.text
 	t.isGuess = isGuess && !answered
@@ -189,6 +197,7 @@ func (r *reader) askTitle(t *title, atSeveralLevels bool) {
 		districtLeader.MatchString(t.text) ||
 		unitLeader.MatchString(t.text) ||
 		strings.Contains(t.text, "负责")
+
 	switch {
 	case suggested == asNew && mayLead, grantsReading: // a leader with nothing to do, or all cases to read
 		t.meaning = r.askAbout(t.rows, q)
@@ -199,6 +208,7 @@ func (r *reader) askTitle(t *title, atSeveralLevels bool) {
 	default:
 		t.meaning, _ = r.table.Ask(q)
 	}
+
 	// A custom post is found by its name at every level, so a name that means something else at another level
 	// must say its own.
 	isSynonym := slices.ContainsFunc(synonyms, func(s synonym) bool {
@@ -244,27 +254,32 @@ func (r *reader) titleQuestion(t *title, suggested string) table.Question {
 				return row.unit.Level == role.Level() || (role.Level() == procedure.Department && row.unit.IsDistrict())
 			})
 	})
+
 	choices := []table.Choice{{Value: asNew, Label: "新设岗位，不带职责：只办本人发起的和点名交给他的事"}}
 	if len(t.rows) > 0 && r.findFinanceRole(t) != "" {
 		choices[0].Label = "新设为财务岗位：查看本街道的采购和合同，出纳还登记支付"
 	}
+
 	for _, role := range slices.Backward(duties) { // preparing and reading come first
 		choices = append(choices, table.Choice{
 			Value: asNew + string(role),
 			Label: "新设岗位，" + dutyChoiceLabel(role),
 		})
 	}
+
 	for _, role := range duties {
 		choices = append(choices, table.Choice{
 			Value: asBuiltIn + string(role),
 			Label: "就是内置岗位「" + role.Title() + "」",
 		})
 	}
+
 	for _, c := range r.known.Custom {
 		if !slices.ContainsFunc(t.rows, func(row *placedRow) bool { return !c.AppliesTo(row.unit) }) {
 			choices = append(choices, table.Choice{Value: asCustom + c.Title, Label: "就是自设岗位「" + c.Title + "」"})
 		}
 	}
+
 	i := max(0, slices.IndexFunc(choices, func(c table.Choice) bool { return c.Value == suggested }))
 	first := choices[i]
 	q := table.Question{
@@ -272,11 +287,13 @@ func (r *reader) titleQuestion(t *title, suggested string) table.Question {
 		About:   identity.FoldName(t.text),
 		Choices: slices.Insert(slices.Delete(choices, i, i+1), 0, first),
 	}
+
 	if len(t.rows) > 0 {
 		q.Row = t.rows[0].Number
 		q.Text = fmt.Sprintf("%s的 %d 位「%s」任什么岗位？",
 			levelName(t.level), len(t.rows), cmp.Or(t.text, "没有写职务的人"))
 	}
+
 	return q
 }
 
@@ -295,6 +312,7 @@ func (r *reader) postsForTitle(t *title, unit record.Unit, p record.Post) (rows 
 		p.Role, p.RoleName = procedure.Role(role), procedure.Role(role).Title()
 		return []record.Post{p}, ""
 	}
+
 	name, isOld := strings.CutPrefix(t.meaning, asCustom)
 	if !isOld {
 		name = t.name
@@ -303,6 +321,7 @@ func (r *reader) postsForTitle(t *title, unit record.Unit, p record.Post) (rows 
 	if c, found := r.findCustomPost(name, unit); found && isNew && !fitsLevel(c, t.level) {
 		name = levelName(t.level) + name
 	}
+
 	if c, found := r.findCustomPost(name, unit); found && (isOld || isNew) {
 		return c.Appoint(p), ""
 	}
@@ -312,6 +331,7 @@ func (r *reader) postsForTitle(t *title, unit record.Unit, p record.Post) (rows 
 	if !isNew {
 		return nil, ""
 	}
+
 	c, invalid := CheckCustomPost(record.CustomPost{Title: name, Owner: cmp.Or(unit.District, unit.Code)})
 	if invalid != nil {
 		return nil, strings.TrimSuffix(invalid.Message, "。")
@@ -319,12 +339,14 @@ func (r *reader) postsForTitle(t *title, unit record.Unit, p record.Post) (rows 
 	if duty != "" {
 		c.Duties = []procedure.Role{procedure.Role(duty)}
 	}
+
 	plain := c.Title
 	if plain == levelName(t.level)+t.text { // a role names its level by itself
 		plain = t.text
 	}
 	c = withLevel(c, postLevel(t.level), plain, unit, slices.Concat(r.known.Custom, r.Custom))
 	c.Role = cmp.Or(r.findFinanceRole(t), c.Role)
+
 	// The id must be the same in the preview and in the import, and differ from that of a post that has
 	// been renamed since.
 	c.ID = fmt.Sprintf("%.12x", sha256.Sum256(fmt.Append(nil, c.Owner, c.Title, r.known.Custom)))

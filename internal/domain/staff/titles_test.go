@@ -79,6 +79,7 @@ func TestAnAnswerForAWholeTitleHoldsAtEveryLevel(t *testing.T) {
 		return hex.EncodeToString(sum[:12])
 	}
 	file := []byte(head + "槐荫社区,,,,林杏,lin,主任,,\n梧桐里街道,,,,王二,wang,主任,,\n槐荫社区,,,,周三,zhou,书记兼主任,,\n")
+
 	r, err := Read(t.Context(), "人员.csv", file, map[string]string{
 		idOf("主任"):    "new:unit.reader",
 		idOf("书记兼主任"): "is:grid.worker",
@@ -88,6 +89,7 @@ func TestAnAnswerForAWholeTitleHoldsAtEveryLevel(t *testing.T) {
 	for _, p := range listDuties(r.Posts) {
 		got = append(got, p.RoleName+"/"+string(p.Role))
 	}
+
 	require.Equal(t, []string{"主任/unit.reader", "街道主任/unit.reader", "网格员/grid.worker"}, got)
 }
 
@@ -102,6 +104,7 @@ func TestTheMeaningOfATitleCanBeChosen(t *testing.T) {
 	open, err := Read(t.Context(), "人员.csv", file, nil, k)
 	require.NoError(t, err)
 	require.Len(t, open.Assumed, 1)
+
 	q := open.Assumed[0]
 	require.Equal(t, "is:community.director", q.Choices[0].Value)
 	for answer, want := range map[string]string{
@@ -121,6 +124,7 @@ func TestTheMeaningOfATitleCanBeChosen(t *testing.T) {
 		require.Equal(t, want+want, got, answer)
 		require.Equal(t, strings.HasPrefix(want, "主任/"), len(r.Custom) == 1, answer)
 	}
+
 	officer, err := Read(t.Context(), "人员.csv", []byte(head+"槐荫社区,,,,林杏,lin,系统管理员,,\n"), nil, k)
 	require.NoError(t, err)
 	require.Empty(t, officer.Questions)

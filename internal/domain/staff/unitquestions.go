@@ -50,9 +50,11 @@ func (r *reader) askAboutOtherDistricts(rows []*placedRow) {
 		for _, u := range r.known.Units {
 			exists = exists || u.Code == name || identity.SameName(u.Name, name)
 		}
+
 		if exists || len(own) != 1 {
 			continue
 		}
+
 		answer := r.askAboutUnit(group, table.Question{
 			About: "district\n" + name,
 			Text:  fmt.Sprintf("有 %d 行写的是%s，不是%s。", len(group), name, own[0].Name),
@@ -80,6 +82,7 @@ func (r *reader) askAboutUnknownNames(rows []*placedRow) {
 	if len(unknown) == 0 {
 		return
 	}
+
 	var choices []table.Choice
 	for _, level := range []procedure.Level{procedure.Department, procedure.Street, procedure.Community} {
 		choices = append(choices, table.Choice{Value: string(level), Label: "是" + level.Title()})
@@ -87,12 +90,14 @@ func (r *reader) askAboutUnknownNames(rows []*placedRow) {
 	for _, c := range r.streetChoices() {
 		choices = append(choices, table.Choice{Value: c.Value, Label: "是" + c.Label + "的科室"})
 	}
+
 	assumed := ""
 	if slices.ContainsFunc(rows, func(row *placedRow) bool {
 		return row.level == procedure.Department && row.Sheet == unknown[0].Sheet
 	}) {
 		assumed = string(procedure.Department)
 	}
+
 	answer := r.askAboutUnit(unknown, table.Question{
 		About:   "level",
 		Text:    "「" + listNames(unknown) + "」是什么单位？",
@@ -135,6 +140,7 @@ func (r *reader) askForStreets(rows []*placedRow) {
 	if len(open) == 0 {
 		return
 	}
+
 	// a street without a district
 	if own := r.governedUnits(procedure.Street); len(own) == 1 && own[0].Path == r.known.Area {
 		for _, row := range open {
@@ -142,9 +148,11 @@ func (r *reader) askForStreets(rows []*placedRow) {
 		}
 		return
 	}
+
 	const each = "each"
 	streets := r.streetChoices()
 	communities := groupRows(open, func(row *placedRow) string { return identity.FoldName(row.name) })
+
 	ask := func(group []*placedRow, about string, choices []table.Choice) string {
 		return r.askAboutUnit(group, table.Question{
 			About:   about,
@@ -152,6 +160,7 @@ func (r *reader) askForStreets(rows []*placedRow) {
 			Choices: choices,
 		})
 	}
+
 	common := each
 	if len(communities) > 1 {
 		common = ask(open, "street", append(slices.Clone(streets), table.Choice{
@@ -159,6 +168,7 @@ func (r *reader) askForStreets(rows []*placedRow) {
 			Label: "不在一个街道，逐个回答",
 		}))
 	}
+
 	for _, group := range communities {
 		answer := common
 		if answer == each {
@@ -186,11 +196,13 @@ func (r *reader) askAboutCommunitiesElsewhere(rows []*placedRow) {
 		if len(elsewhere) == 0 {
 			continue
 		}
+
 		const existing, namesake = "existing", "new"
 		street, assumed := group[0].street, ""
 		if 2*len(groupRows(elsewhere, byName)) < len(groupRows(group, byName)) {
 			assumed = namesake
 		}
+
 		other := r.known.Units[r.unitsAlike(elsewhere[0].name)[0].Parent]
 		answer := r.askAboutUnit(elsewhere, table.Question{
 			About:   "elsewhere\n" + street,
@@ -202,6 +214,7 @@ func (r *reader) askAboutCommunitiesElsewhere(rows []*placedRow) {
 				{Value: namesake, Label: "只是同名，在" + street + "新建"},
 			},
 		})
+
 		for _, row := range elsewhere {
 			if answer != namesake {
 				row.street = ""
@@ -241,15 +254,18 @@ func (r *reader) askWhichNamesake(row *placedRow, namesakes []record.Unit, above
 			return above
 		}
 	}
+
 	q := table.Question{
 		About: "namesake\n" + row.Sheet + "\n" + row.name + "\n" + row.Text(personName),
 		Text:  fmt.Sprintf("有 %d 个单位叫「%s」。%s写的是哪一个？", len(namesakes), row.name, row.At()),
 	}
+
 	q.Choices = slicex.Map(namesakes, func(u record.Unit) table.Choice {
 		return table.Choice{Value: u.Code, Label: describe(u)}
 	})
 	if chosen := r.askAboutUnit([]*placedRow{row}, q); chosen != "" {
 		return r.known.Units[chosen]
 	}
+
 	return namesakes[0] // nothing is imported while the question is open; the rows below continue this one
 }

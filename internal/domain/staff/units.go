@@ -29,12 +29,14 @@ func (r *reader) placeRows(rows []*table.Row) []*placedRow {
 	r.askAboutOtherDistricts(placed)
 	r.askAboutUnknownNames(placed)
 	r.askAboutCommunitiesElsewhere(placed)
+
 	// A row that names its street comes first: another row may name the same community alone.
 	for _, row := range placed {
 		if row.level != procedure.Community || row.street != "" {
 			row.unit = r.findOrAddUnit(row, record.Unit{})
 		}
 	}
+
 	r.askForStreets(placed)
 	var above record.Unit
 	for _, row := range placed {
@@ -43,6 +45,7 @@ func (r *reader) placeRows(rows []*table.Row) []*placedRow {
 		}
 		above = row.unit
 	}
+
 	return slices.DeleteFunc(placed, func(row *placedRow) bool { return row.unit.Code == "" })
 }
 
@@ -119,10 +122,12 @@ func (r *reader) findOrAddUnit(row *placedRow, above record.Unit) record.Unit {
 	if row.name == "" || !row.Good() {
 		return record.Unit{}
 	}
+
 	found := r.findUnits(row.place, codeText(row.Cell(unitCode)))
 	if inUse := slices.DeleteFunc(slices.Clone(found), func(u record.Unit) bool { return u.Disabled }); len(inUse) > 0 {
 		found = inUse
 	}
+
 	switch {
 	case len(found) == 0:
 		return r.addUnit(row)
@@ -135,6 +140,7 @@ func (r *reader) findOrAddUnit(row *placedRow, above record.Unit) record.Unit {
 	default:
 		return found[0]
 	}
+
 	return record.Unit{}
 }
 
@@ -145,6 +151,7 @@ func (r *reader) addUnit(row *placedRow) record.Unit {
 		row.Reject(row.column, "%s", change)
 		return record.Unit{}
 	}
+
 	parent := r.findOrAddParent(row)
 	if parent.Code == "" {
 		return record.Unit{}
@@ -154,6 +161,7 @@ func (r *reader) addUnit(row *placedRow) record.Unit {
 		row.Reject(column, "%s", why)
 		return record.Unit{}
 	}
+
 	if u.Code == "" {
 		u.Code, u.Name = r.deriveCode(u.Level, parent), completeName(u)
 	}
@@ -164,6 +172,7 @@ func (r *reader) addUnit(row *placedRow) record.Unit {
 	if u.Level == procedure.District {
 		r.districts = append(r.districts, identity.FoldName(u.Name))
 	}
+
 	return u
 }
 
@@ -205,6 +214,7 @@ func (r *reader) findOrAddParent(row *placedRow) record.Unit {
 		}
 		return found
 	}
+
 	name := row.district
 	if row.level == procedure.District {
 		name = codeText(row.Cell(unitParent))
@@ -213,6 +223,7 @@ func (r *reader) findOrAddParent(row *placedRow) record.Unit {
 	if name == "" && row.level != procedure.District {
 		parents = r.governedUnits(procedure.District)
 	}
+
 	switch {
 	case len(parents) == 0 && name == "":
 		row.Reject(row.column, "您管辖的单位里没有它。新单位请写上级单位")
@@ -223,6 +234,7 @@ func (r *reader) findOrAddParent(row *placedRow) record.Unit {
 	default:
 		return parents[0]
 	}
+
 	return record.Unit{}
 }
 
@@ -256,6 +268,7 @@ func (r *reader) whyInvalid(u, parent record.Unit) (column int, why string) {
 	case len(twins) > 0: // a spreadsheet makes 101 of 0101
 		return unitCode, parent.Name + "已有这个单位，代码是 " + twins[0].Code
 	}
+
 	return 0, ""
 }
 
@@ -293,6 +306,7 @@ func (r *reader) explainFormerName(name string) string {
 	case len(named) > 0:
 		return r.mergedMessage(named[0])
 	}
+
 	for _, code := range slices.Sorted(maps.Keys(r.before.Units)) {
 		u := r.known.Units[code]
 		hadName := slices.ContainsFunc(u.Former, func(f record.FormerUnit) bool {
@@ -305,6 +319,7 @@ func (r *reader) explainFormerName(name string) string {
 			return "它已改名为" + u.Name + "，请改写这一栏"
 		}
 	}
+
 	return ""
 }
 

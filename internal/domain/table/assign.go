@@ -26,6 +26,7 @@ func (f *finder) askWhichHeading(b *block, column int, cells []int) []int {
 	if len(cells) == 1 {
 		return cells
 	}
+
 	c := f.spec.Columns[column]
 	var choices []Choice
 	for _, at := range cells {
@@ -35,12 +36,14 @@ func (f *finder) askWhichHeading(b *block, column int, cells []int) []int {
 		}
 		choices = append(choices, Choice{Value: columnName(at), Label: label})
 	}
+
 	switch {
 	case c.Kind == Phone:
 		return cells
 	case c.Several && !slices.Contains(b.unused, cells[0]):
 		choices = append(choices, Choice{Value: together, Label: "都是，合在一起读"})
 	}
+
 	q := whichQuestion(b, c)
 	q.Choices, q.Text = choices, fmt.Sprintf("有 %d 列都像是“%s”。哪一列是？", len(cells), c.Head)
 	q.fallback = b.formerChoiceOfColumn(cells)
@@ -52,6 +55,7 @@ func (f *finder) askWhichHeading(b *block, column int, cells []int) []int {
 	if i := slices.IndexFunc(cells, func(at int) bool { return columnName(at) == answer }); i >= 0 {
 		return cells[i : i+1]
 	}
+
 	return cells
 }
 

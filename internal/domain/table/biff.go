@@ -24,6 +24,7 @@ func readBinaryWorkbook(content []byte, spec Spec) (sheets []sheet, notes []Note
 	if err != nil {
 		return nil, nil, spec.explainBinaryError(err)
 	}
+
 	b := &binaryWorkbook{Book: book, spec: spec, texts: map[*xls.Text]richText{}}
 	b.readStyles()
 	for _, s := range book.Sheets {
@@ -37,6 +38,7 @@ func readBinaryWorkbook(content []byte, spec Spec) (sheets []sheet, notes []Note
 		}
 		sheets = append(sheets, sheet{name: s.Name, rows: rows})
 	}
+
 	if len(sheets) == 0 {
 		return nil, nil, errShape
 	}
@@ -93,6 +95,7 @@ func (b *binaryWorkbook) readSheet(s xls.Sheet) ([]line, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	g := grid{spec: b.spec, used: &b.used}
 	err = b.ReadCells(s, func(stored xls.Cell) error {
 		var format style
@@ -108,12 +111,14 @@ func (b *binaryWorkbook) readSheet(s xls.Sheet) ([]line, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	for _, m := range layout.Merged {
 		err := g.merge(mergedRange{top: m.Top + 1, bottom: max(m.Top, m.Bottom) + 1, left: m.Left, right: m.Right})
 		if err != nil {
 			return nil, err
 		}
 	}
+
 	for _, c := range layout.Comments {
 		g.comment(c.Row+1, c.Text)
 	}
@@ -153,6 +158,7 @@ func (b *binaryWorkbook) convertText(stored *xls.Text) richText {
 		whole := trimValue(stored.First)
 		return richText{whole: whole, plain: whole}
 	}
+
 	text, known := b.texts[stored]
 	if !known {
 		var all, unstruck strings.Builder
@@ -169,5 +175,6 @@ func (b *binaryWorkbook) convertText(stored *xls.Text) richText {
 		}
 		b.texts[stored] = text
 	}
+
 	return text
 }

@@ -119,6 +119,7 @@ func (f *finder) findBlocks(s *sheet, unknown bool) []*block {
 			best, most = i, n
 		}
 	}
+
 	if first := s.rows[:min(len(s.rows), maxAbove)]; best < 0 && len(first) > 0 {
 		widest := slices.MaxFunc(first, func(a, b line) int { return countFilled(a) - countFilled(b) })
 		headed := countFilled(widest) > 1 &&
@@ -129,6 +130,7 @@ func (f *finder) findBlocks(s *sheet, unknown bool) []*block {
 			best = slices.IndexFunc(first, func(l line) bool { return f.names.match(l.cells)[f.spec.Subject] != nil })
 		}
 	}
+
 	var all []*block
 	for rows := s.rows; best >= 0 && len(all) < maxBlocks; {
 		first, last := f.names.headingRows(rows, best)
@@ -140,6 +142,7 @@ func (f *finder) findBlocks(s *sheet, unknown bool) []*block {
 			headRows: rows[first : last+1],
 			lines:    rows[last+1:],
 		}
+
 		cells := slicex.Map(b.headRows, func(l line) []Cell { return l.cells })
 		b.heads = headingsOf(cells...)
 		best = slices.IndexFunc(b.lines, func(l line) bool { return f.beginsTable(b, l) })
@@ -152,8 +155,10 @@ func (f *finder) findBlocks(s *sheet, unknown bool) []*block {
 			b.lines = b.lines[:end]
 			best = best - end
 		}
+
 		all = append(all, f.splitSideBySide(b)...)
 	}
+
 	return all
 }
 
@@ -181,6 +186,7 @@ func (f *finder) splitSideBySide(b *block) []*block {
 			begin = min(begin, cells[0])
 		}
 	}
+
 	if len(subjects) < 2 || repeated < 2 || (f.spec.Columns[f.spec.Subject].Several && !shared) {
 		return []*block{b}
 	}
@@ -188,6 +194,7 @@ func (f *finder) splitSideBySide(b *block) []*block {
 		b.head(begin-1).key() == b.head(begin-1+step).key(); {
 		begin-- // 序号
 	}
+
 	if repeated < len(best) {
 		answer := f.askAboutColumns(Question{
 			Column:  f.Head(f.spec.Subject),
@@ -199,6 +206,7 @@ func (f *finder) splitSideBySide(b *block) []*block {
 			return []*block{b}
 		}
 	}
+
 	all := make([]*block, len(subjects))
 	for n, subject := range subjects {
 		from, to := subject-subjects[0]+begin, f.spec.Limits.Columns
@@ -217,6 +225,7 @@ func (f *finder) splitSideBySide(b *block) []*block {
 		}
 		all[n] = &half
 	}
+
 	return all
 }
 
@@ -232,11 +241,13 @@ func (f *finder) matchColumns(b *block) {
 	f.dropUnusedFallbacks(b, best)
 	f.detectByContent(b, best)
 	f.detectByNames(b, best)
+
 	for i, cells := range unfilled {
 		if !f.hasSubstitute(i, best) {
 			best[i] = cells
 		}
 	}
+
 	b.newlyRead = map[int]bool{}
 	b.columns, b.fixed, b.missing = map[int][]int{}, map[int]string{}, f.missingColumns(best)
 	for _, i := range slices.Sorted(maps.Keys(best)) {
@@ -247,17 +258,20 @@ func (f *finder) matchColumns(b *block) {
 			delete(b.columns, i)
 		}
 	}
+
 	used := map[int]bool{}
 	for _, cells := range slices.Concat(slices.Collect(maps.Values(b.columns)), slices.Collect(maps.Values(unfilled))) {
 		for _, at := range cells {
 			used[at] = true
 		}
 	}
+
 	if i := slices.IndexFunc(f.spec.Columns, isRequiredWordColumn); i >= 0 && b.columns[i] == nil {
 		if b.ticked = f.tickColumns(b.heads); b.ticked != nil {
 			b.missing = slices.DeleteFunc(b.missing, func(missing int) bool { return missing == i })
 		}
 	}
+
 	for at := range b.width() {
 		if b.owns(at) && !used[at] && b.ticked[at] == "" && b.head(at).key() != reasonHead {
 			b.unused = append(b.unused, at)
@@ -323,6 +337,7 @@ func (f *finder) dropUnusedFallbacks(b *block, headings map[int][]int) {
 			delete(headings, i)
 		}
 	}
+
 	needed := map[int][]int{}
 	for i, c := range f.spec.Columns {
 		for other, cells := range spare {
@@ -331,5 +346,6 @@ func (f *finder) dropUnusedFallbacks(b *block, headings map[int][]int) {
 			}
 		}
 	}
+
 	maps.Copy(headings, needed)
 }

@@ -27,10 +27,12 @@ func (t *Table) copyDittos() {
 				IsDitto(before.Cell(i).Text) {
 				continue
 			}
+
 			fallback := ""
 			if row.block.wasUnread(i) {
 				fallback = "yes"
 			}
+
 			v := t.decide(Question{ // without the value: it may be a number
 				Row:      row.Number,
 				About:    "ditto",
@@ -48,6 +50,7 @@ func (t *Table) copyDittos() {
 				row.SetCell(i, c)
 			}
 		}
+
 		continues := len(copied) > 0 && t.Continues(row)
 		for _, i := range copied {
 			c := row.Cell(i)
@@ -100,12 +103,14 @@ func (c Column) tidyText(text string) string {
 			return r
 		}, text)
 	}
+
 	if c.Kind == Phone {
 		text = countryCode.ReplaceAllString(foldWidth(text), "${1}00$2")
 		if strings.Contains(text, ",") && groupedNumber.MatchString(text) {
 			text = strings.ReplaceAll(text, ",", "")
 		}
 	}
+
 	switch {
 	case c.Kind == Prose || !strings.ContainsFunc(text, isLineEnd):
 		return text
@@ -114,6 +119,7 @@ func (c Column) tidyText(text string) string {
 			return string([]rune(strings.TrimSpace(end) + entrySeparator)[:1])
 		})
 	}
+
 	return wrappedLine.ReplaceAllString(text, "$1$2")
 }
 
@@ -130,6 +136,7 @@ func (t *Table) fillDown() {
 		if !c.Sparse {
 			continue
 		}
+
 		var empty []int
 		written, open := 0, false
 		for n, row := range t.Rows {
@@ -144,10 +151,12 @@ func (t *Table) fillDown() {
 				empty = append(empty, n)
 			}
 		}
+
 		if len(empty) < written || len(empty) < 2 {
 			continue
 		}
 		first := t.Rows[empty[0]]
+
 		answer, _ := t.Ask(Question{
 			Row:     first.Number,
 			Column:  c.Head,
@@ -188,6 +197,7 @@ func (t *Table) readWords() {
 		if c.Kind != Word {
 			continue
 		}
+
 		asked := map[string]bool{}
 		for _, row := range t.Rows {
 			cell := row.Cell(i)
@@ -198,11 +208,13 @@ func (t *Table) readWords() {
 			if cell.Text == "" || row.left != "" || c.whyUnusable(cell) != "" {
 				continue
 			}
+
 			text, answer := removeSpaces(foldWidth(cell.Text)), pointOut
 			if c.isWording(text) && (asked[text] || len(asked) < maxWords) {
 				asked[text] = true
 				answer = t.askWord(row, i, text)
 			}
+
 			switch answer {
 			case pointOut:
 				row.rejectUnusable(i, "只能填"+strings.Join(c.Words, "、"))
@@ -228,6 +240,7 @@ func (t *Table) askWord(row *Row, column int, text string) string {
 			q.suggested = c.suggestedBy(row.block.plainKey(cells[0]), text)
 		}
 	}
+
 	// earlier releases reject these rows, and their clients expect no question
 	if strings.ContainsAny(text, "/、,;0123456789") {
 		q.Default, q.rank = cmp.Or(q.Default, pointOut), listedLater
@@ -237,6 +250,7 @@ func (t *Table) askWord(row *Row, column int, text string) string {
 	if !v.given && !v.assumed {
 		row.Doubt(column, "“%s”算哪一种，还没有回答", Shorten(text))
 	}
+
 	return v.answer
 }
 
@@ -285,6 +299,7 @@ func (t *Table) checkCells() {
 			if cell == (Cell{}) || c.Kind == Ignored || (c.Kind == Word && slices.Contains(c.Words, cell.Text)) {
 				continue
 			}
+
 			switch why := c.whyUnusable(cell); {
 			case c.revealsIdentity(cell.Text):
 				row.rejectUnusable(i, "含有证件号码或者出生日期，这里不能填")
@@ -313,10 +328,12 @@ func (c Column) whyUnusable(cell Cell) string {
 		cell.Text = strings.Join(strings.Fields(cell.Text), " ")
 		return cell.WhyUnusable(cmp.Or(c.Max, defaultMax))
 	}
+
 	why := cell.WhyUnusable(cmp.Or(c.Max, defaultMax))
 	if why == "" && (!c.Signed || !negativeInteger.MatchString(cell.Text)) {
 		why = cell.FormulaRisk()
 	}
+
 	switch {
 	case why != "", c.Kind == Day:
 		return why
@@ -330,6 +347,7 @@ func (c Column) whyUnusable(cell Cell) string {
 	case (c.Kind == Text || c.Kind == Label || c.Kind == Name) && cell.HasLostCharacters():
 		return lostText
 	}
+
 	return cell.Mangled()
 }
 

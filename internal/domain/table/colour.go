@@ -41,6 +41,7 @@ func colourOf(rgb uint32) colour {
 	r := float64(rgb >> 16 & 0xff)
 	g := float64(rgb >> 8 & 0xff)
 	b := float64(rgb & 0xff)
+
 	high, low := max(r, g, b), min(r, g, b)
 	switch {
 	case high < 80 || low > 247:
@@ -48,16 +49,19 @@ func colourOf(rgb uint32) colour {
 	case high-low < 16:
 		return grey
 	}
+
 	hue := math.Mod(math.Atan2(math.Sqrt(3)*(g-b), 2*r-g-b)*180/math.Pi+360, 360)
 	sectors := []struct {
 		end float64
 		colour
 	}{{15, red}, {40, orange}, {70, yellow}, {170, green}, {255, blue}, {330, purple}}
+
 	for _, s := range sectors {
 		if hue < s.end {
 			return s.colour
 		}
 	}
+
 	return red
 }
 
@@ -170,12 +174,14 @@ func (b *block) rowColours() map[int]string {
 		at int
 		tint
 	}
+
 	count := map[cell]int{}
 	for _, r := range b.records {
 		for at, t := range r.tints {
 			count[cell{at, t}]++
 		}
 	}
+
 	filled := map[int]int{}
 	colours := map[int]string{}
 	for _, r := range b.records {
@@ -196,6 +202,7 @@ func (b *block) rowColours() map[int]string {
 			}
 		}
 	}
+
 	return colours
 }
 
@@ -214,6 +221,7 @@ func (f *finder) askColours(all []*block, legend string) {
 	}
 	m := newRemark("颜色", func(b *block, r record) string { return colours[b][r.number] })
 	m.verb = "是"
+
 	c := collectContents(all, m.title, m.title, m.text)
 	if legend != "" && len(c.values) == 0 {
 		f.Ask(Question{
@@ -223,6 +231,7 @@ func (f *finder) askColours(all []*block, legend string) {
 				excerpt(legend)),
 		})
 	}
+
 	for _, v := range c.values {
 		q := Question{
 			Column:  m.title,
@@ -238,5 +247,6 @@ func (f *finder) askColours(all []*block, legend string) {
 			m.verdicts[v] = f.decide(q)
 		}
 	}
+
 	addRemark(all, m)
 }

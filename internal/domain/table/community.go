@@ -91,12 +91,14 @@ func (b *block) communitiesOf(r record, columns []int, ofSheet []string) (names 
 			return names
 		}
 	}
+
 	if r.section != nil {
 		names = namedCommunities(r.section.title)
 	}
 	if names == nil {
 		return ofSheet
 	}
+
 	return names
 }
 
@@ -130,6 +132,7 @@ func (f *finder) askCommunities(all []*block) {
 	if f.spec.Community == "" {
 		return
 	}
+
 	own := f.ownCommunity()
 	others := map[*block]map[int]string{} // by row number
 	for _, b := range all {
@@ -147,11 +150,13 @@ func (f *finder) askCommunities(all []*block) {
 			}
 		}
 	}
+
 	m := newRemark("所在社区", func(b *block, r record) string { return others[b][r.number] })
 	c := collectContents(all, m.title, m.title, m.text)
 	if len(c.values) == 0 {
 		return
 	}
+
 	v := f.decide(Question{
 		Column: m.title,
 		About:  "community\n" + strings.Join(c.values, "\n"),
@@ -159,6 +164,7 @@ func (f *finder) askCommunities(all []*block) {
 			f.spec.Community, f.spec.Name, c.quote(c.values)),
 		Choices: []Choice{{Value: leaveOut, Label: "是别的社区的，不列入"}, {Value: keep, Label: "照样列入"}},
 	})
+
 	for _, name := range c.values {
 		m.verdicts[name] = v
 	}

@@ -33,11 +33,13 @@ func (c Cell) Day() (day calendar.Date, why string) {
 	if c.Month && strings.HasSuffix(text, "-01") { // typed as a month
 		return day, "只有年月，看不出是哪一天，请写成 2026-03-02"
 	}
+
 	if m := datePattern.FindStringSubmatch(text); m != nil {
 		text = m[1] + "-" + m[2] + "-" + m[3]
 	} else if len(text) == len("20060102") && isDigits(text) {
 		text = text[:4] + "-" + text[4:6] + "-" + text[6:]
 	}
+
 	t, err := time.Parse("2006-1-2", text)
 	switch {
 	case err == nil && calendar.CheckTyped(t.Format(time.DateOnly)) != nil:
@@ -49,6 +51,7 @@ func (c Cell) Day() (day calendar.Date, why string) {
 	case c.Number:
 		return day, "以数字存放，看不出是哪一天，请把这一列设为日期格式"
 	}
+
 	return day, "看不出是哪一天，请写成 2026-03-02"
 }
 
@@ -83,15 +86,18 @@ func (c Cell) Span() (first, last calendar.Date, why string) {
 		first, why = c.Day()
 		return first, first, why
 	}
+
 	year := m[1]
 	lastYear := m[1]
 	month := m[2] + m[3] + m[5]
+
 	if m[4] != "" {
 		year, lastYear = "19"+m[4], "19"+m[4]
 		if m[4] < "40" {
 			lastYear = "20" + m[4]
 		}
 	}
+
 	lastMonth := month
 	switch {
 	case month == "":
@@ -99,11 +105,13 @@ func (c Cell) Span() (first, last calendar.Date, why string) {
 	case strings.HasSuffix(text, ".1"):
 		lastMonth = "10"
 	}
+
 	if first, why = (Cell{Text: year + "-" + month + "-1"}).Day(); why == "" {
 		last, why = Cell{Text: lastYear + "-" + lastMonth + "-1"}.Day()
 	}
 	if why != "" {
 		return calendar.Date{}, calendar.Date{}, why
 	}
+
 	return first, last.AddMonths(1).AddDays(-1), ""
 }

@@ -19,6 +19,7 @@ func TestDay(t *testing.T) {
 		require.Empty(t, why, text)
 		require.Equal(t, calendar.Date{Year: 2026, Month: 3, Day: 2}, day, text)
 	}
+
 	for _, text := range []string{
 		"", "3/4/2026", "26-3-2", "2026-02-30", "2026年3月", "2026-03-02 08:30", "昨天", "2026年3月2日至3日",
 	} {
@@ -26,6 +27,7 @@ func TestDay(t *testing.T) {
 		require.Contains(t, why, "2026-03-02", text)
 		require.True(t, day.IsZero(), text)
 	}
+
 	_, why := table.Cell{Text: "46083", Number: true}.Day()
 	require.Contains(t, why, "日期格式")
 }

@@ -69,9 +69,11 @@ func (f *finder) detectByContent(b *block, headings map[int][]int) {
 			wanted = wanted ||
 				(headings[other] == nil && slices.Contains(absent.Instead, c.Head) && !f.hasSubstitute(other, headings))
 		}
+
 		if _, there := headings[i]; there || c.Detect == nil || !wanted {
 			continue
 		}
+
 		for at, head := range b.heads {
 			name, known := f.names.lookup(head)
 			called := ""
@@ -80,10 +82,12 @@ func (f *finder) detectByContent(b *block, headings map[int][]int) {
 			} else if headings[i] == nil {
 				called = f.impliedRoomHeading(b, headings, at)
 			}
+
 			if head == nil || b.chosen[at] || head.key() == reasonHead ||
 				!isMostly(b.lines, at, func(text string) bool { return c.Detect(called, text) }) {
 				continue
 			}
+
 			if known {
 				headings[name.column] = slices.DeleteFunc(headings[name.column], func(cell int) bool {
 					return cell == at
@@ -92,6 +96,7 @@ func (f *finder) detectByContent(b *block, headings map[int][]int) {
 					delete(headings, name.column)
 				}
 			}
+
 			headings[i] = append(headings[i], at)
 			f.Note(b.sheet, b.headRow(), "“%s”这一列里是%s，按%s读", b.title(at), c.Head, c.Head)
 		}

@@ -30,6 +30,7 @@ func keyLines(sheets []sheet) {
 	for _, s := range sheets {
 		lines += len(s.rows)
 	}
+
 	count, seen := make(map[uint64]int, lines), map[uint64]int{}
 	for _, s := range sheets {
 		numbered := slices.ContainsFunc(s.rows[:min(len(s.rows), serialRows)], func(l line) bool {
@@ -46,6 +47,7 @@ func keyLines(sheets []sheet) {
 			count[s.rows[i].key]++
 		}
 	}
+
 	for _, s := range sheets {
 		for i, l := range s.rows {
 			if count[l.key] > 1 {
@@ -92,6 +94,7 @@ func (t *Table) correctCells(sheets []sheet) {
 			edits[parts[0]+":"+parts[1]] = append(edits[parts[0]+":"+parts[1]], parts[2])
 		}
 	}
+
 	for _, s := range sheets {
 		for i := range s.rows {
 			for _, rest := range edits[s.rows[i].lineID()] {
@@ -115,6 +118,7 @@ func (t *Table) correctCell(rows []line, at int, block string, c Cell) {
 	if old.Joined || old.Text == "" {
 		return
 	}
+
 	c.Joined = c.Text != ""
 	for i := 1; i < len(rows); i++ {
 		l := &rows[i]
@@ -156,6 +160,7 @@ func (f *finder) applyMeanings(b *block, best, more map[int][]int) {
 	if len(f.Answers) == 0 {
 		return
 	}
+
 	for at := range b.width() {
 		exact, loose := f.meaningIDs(b, at)
 		answer := f.Answers[exact]
@@ -164,6 +169,7 @@ func (f *finder) applyMeanings(b *block, best, more map[int][]int) {
 				answer = f.Head(i)
 			}
 		}
+
 		column := f.columnByHead(answer)
 		if !b.owns(at) || (column < 0 && answer != NotImported) {
 			continue
@@ -173,6 +179,7 @@ func (f *finder) applyMeanings(b *block, best, more map[int][]int) {
 		f.remember(loose, answer)
 		dropSheetColumn(best, at)
 		dropSheetColumn(more, at)
+
 		switch {
 		case column < 0:
 		case f.spec.Columns[column].Several && best[column] != nil:
@@ -181,6 +188,7 @@ func (f *finder) applyMeanings(b *block, best, more map[int][]int) {
 			best[column] = append(slices.DeleteFunc(best[column], func(other int) bool { return !b.chosen[other] }), at)
 		}
 	}
+
 	promoteFurther(best, more)
 }
 

@@ -39,6 +39,7 @@ func Workbook(title string, sheets []Sheet, dateHeads ...string) ([]byte, error)
 		}
 		layouts[i] = l
 	}
+
 	return writeXLSX(layouts)
 }
 

@@ -137,6 +137,7 @@ func readSheets(name string, content []byte, spec Spec) (sheets []sheet, notes [
 	if int64(len(content)) > spec.Limits.File {
 		return nil, nil, spec.errFileTooLarge(name)
 	}
+
 	head, isText := asciiHead(content), slices.Contains(textExtensions, extension(name))
 	switch why := CheckName(name); {
 	case why != "":
@@ -158,12 +159,14 @@ func readSheets(name string, content []byte, spec Spec) (sheets []sheet, notes [
 	default:
 		err = errShape
 	}
+
 	if err != nil {
 		return nil, nil, spec.explainDecodingError(err)
 	}
 	if len(sheets) == 1 && sheets[0].isTooWide() {
 		return nil, nil, spec.errTooWide()
 	}
+
 	return sheets, notes, nil
 }
 

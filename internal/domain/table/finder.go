@@ -27,17 +27,20 @@ func (f *finder) findTable(sheets []sheet) error {
 	if err != nil {
 		return err
 	}
+
 	for _, b := range all {
 		f.prepareBlock(b)
 	}
 	f.blocks = slices.Clone(all)
 	all = slices.DeleteFunc(all, func(b *block) bool { return f.Answers[b.sheetID()] == NotImported })
+
 	all = f.chooseBlocks(all)
 	if !slices.ContainsFunc(all, func(b *block) bool { return b.label != all[0].label }) {
 		for _, b := range all {
 			b.label = ""
 		}
 	}
+
 	f.findMissing(all)
 	if i := slices.IndexFunc(all, func(b *block) bool { return len(b.missing) > 0 }); i >= 0 {
 		return f.errMissingColumns(all[i])
@@ -46,6 +49,7 @@ func (f *finder) findTable(sheets []sheet) error {
 	if countFilledRecords(all) > f.spec.Limits.Rows {
 		return f.spec.errTooManyRows()
 	}
+
 	f.askUnused(all)
 	if f.blocked {
 		return nil
@@ -57,12 +61,14 @@ func (f *finder) findTable(sheets []sheet) error {
 	f.askComments(all)
 	f.askColours(all, findLegend(sheets, f.blocks))
 	f.readBlocks(all)
+
 	switch {
 	case len(f.all) == 0 && CountUnanswered(f.Questions) == 0:
 		return f.spec.refuse("empty", "文件中没有%s内容", f.spec.Name)
 	case len(f.all) > f.spec.Limits.Rows:
 		return f.spec.errTooManyRows()
 	}
+
 	return nil
 }
 
@@ -106,6 +112,7 @@ func (f *finder) findAllBlocks(sheets []sheet) ([]*block, error) {
 			break
 		}
 	}
+
 	var all []*block
 	for i := range sheets {
 		s := &sheets[i]
@@ -123,6 +130,7 @@ func (f *finder) findAllBlocks(sheets []sheet) ([]*block, error) {
 			all = append(all, f.takeSpareSheet(s, i)...)
 		}
 	}
+
 	if headless {
 		return nil, f.errNoHeadings(sheets)
 	}
@@ -150,6 +158,7 @@ func (f *finder) chooseBlocks(all []*block) []*block {
 			fewest = min(fewest, len(lacking(b)))
 		}
 	}
+
 	return slices.DeleteFunc(all, func(b *block) bool {
 		if b.spare || len(lacking(b)) == fewest {
 			return false
@@ -198,6 +207,7 @@ func (f *finder) dropRepeatedSheets(all []*block) []*block {
 	if len(all) == 1 {
 		return all
 	}
+
 	seed := maphash.MakeSeed()
 	seen := map[uint64]bool{}
 	return slices.DeleteFunc(all, func(b *block) bool {
@@ -214,6 +224,7 @@ func (f *finder) dropRepeatedSheets(all []*block) []*block {
 				again++
 			}
 		}
+
 		if again > 0 && 2*again >= len(own) && b.foreign == nil {
 			answer := f.askAboutColumns(Question{
 				About: "again\n" + b.sheet + "\n" + b.headingsKey(),
@@ -228,6 +239,7 @@ func (f *finder) dropRepeatedSheets(all []*block) []*block {
 				return true
 			}
 		}
+
 		for _, sum := range own {
 			seen[sum] = true
 		}
@@ -250,6 +262,7 @@ func (f *finder) errNoHeadings(sheets []sheet) error {
 		}
 		looked = append(looked, rowPosition(s.name, widest.number)+"是"+quoteHeadings(headingsOf(widest.cells)))
 	}
+
 	if len(looked) == 0 {
 		return f.spec.refuse("empty", "文件中没有%s内容", f.spec.Name)
 	}

@@ -32,6 +32,7 @@ func outline(sheets []sheet) string {
 		}
 		return ""
 	}
+
 	for _, s := range sheets {
 		if len(sheets) > 1 {
 			out = append(out, "["+s.name+"]")
@@ -45,6 +46,7 @@ func outline(sheets []sheet) string {
 			out = append(out, fmt.Sprintf("%d%s:%s", l.number, mark(l.hidden, "?"), strings.Join(cells, "|")))
 		}
 	}
+
 	return strings.Join(out, " ")
 }
 
@@ -61,6 +63,7 @@ func TestLibertiesOfOtherWriters(t *testing.T) {
 	sheet := func(pairs ...string) map[string]string {
 		return parts(name, strings.NewReplacer(pairs...).Replace(sheetXML))
 	}
+
 	texts := func(e encoding.Encoding, label string) map[string]string {
 		return parts("xl/sharedStrings.xml", encoded(t, e, `<?xml version="1.0" encoding="`+label+`"?>`+textsXML))
 	}
@@ -167,6 +170,7 @@ func TestFormatsThatAreRefused(t *testing.T) {
 	const bof = "\x09\x08\x10\x00\x00\x06\x05\x00____________"
 	locked, err := excelize.Encrypt(make([]byte, 5000), &excelize.Options{Password: "1"})
 	require.NoError(t, err)
+
 	for what, c := range map[string]struct{ content, code, says string }{
 		"Excel 95": {
 			content: strings.Replace(bof, "\x06", "\x05", 1),

@@ -44,12 +44,14 @@ func (g *grid) put(p place, c Cell, rest string) error {
 	if c == (Cell{}) {
 		return nil
 	}
+
 	l := g.getOrAddLine(p.row)
 	l.hidden = l.hidden || p.hidden
 	beyond := p.column >= g.spec.Limits.Columns
 	if !beyond {
 		g.widen(l, p.column)
 	}
+
 	if g.used.rows > g.spec.Limits.Rows+maxBesides {
 		return g.spec.errTooManyRows()
 	}
@@ -63,6 +65,7 @@ func (g *grid) put(p place, c Cell, rest string) error {
 	if old := l.cells[p.column]; old != (Cell{}) && old != c {
 		return errShape
 	}
+
 	l.setCell(p.column, c, rest)
 	return nil
 }
@@ -156,6 +159,7 @@ func (g *grid) finish() ([]line, error) {
 		cell Cell
 		rest string
 	}
+
 	var open []value
 	next := 0
 	for i := range g.lines {
@@ -171,6 +175,7 @@ func (g *grid) finish() ([]line, error) {
 				return nil, errShape // they overlap, which no spreadsheet allows
 			}
 		}
+
 		for _, v := range open {
 			g.widen(l, v.right)
 			for at := v.left; at <= v.right; at++ {
@@ -185,5 +190,6 @@ func (g *grid) finish() ([]line, error) {
 			}
 		}
 	}
+
 	return g.lines, nil
 }

@@ -45,6 +45,7 @@ func headingsOf(rows ...[]Cell) []heading {
 	for _, cells := range rows {
 		width = max(width, len(cells))
 	}
+
 	heads := make([]heading, width)
 	for n, cells := range slices.Backward(rows) {
 		spanning := ""
@@ -66,6 +67,7 @@ func headingsOf(rows ...[]Cell) []heading {
 			}
 		}
 	}
+
 	return heads
 }
 
@@ -117,6 +119,7 @@ func (s Spec) knownHeadings() names {
 		add(rankUsual, c.Also...)
 		add(rankFurther, c.More...)
 	}
+
 	return all
 }
 
@@ -145,16 +148,19 @@ func (n names) lookup(h heading) (name, bool) {
 	if len(h) == 0 {
 		return name{}, false
 	}
+
 	last := foldHeading(h[len(h)-1])
 	if len(h) == 1 {
 		return n.lookupNumbered(last)
 	}
+
 	upper := foldHeading(h[len(h)-2])
 	for _, key := range []string{upper + last, last + upper} {
 		if found, ok := n.lookupNumbered(key); ok {
 			return found, true
 		}
 	}
+
 	found, ok := n.lookupNumbered(last)
 	found.rank = min(found.rank, rankUsual)
 	return found, ok
@@ -194,6 +200,7 @@ func (n names) find(heads []heading) (best, more map[int][]int) {
 			best[i] = append(best[i], at)
 		}
 	}
+
 	promoteFurther(best, more)
 	return best, more
 }
@@ -259,6 +266,7 @@ func (n names) isLowerRow(heads, lower line) bool {
 	if heads.number+1 != lower.number || countFilled(lower) == 0 {
 		return false
 	}
+
 	merged := false
 	gap := false
 	named := false
@@ -278,6 +286,7 @@ func (n names) isLowerRow(heads, lower line) bool {
 			named, spanned = named || (known && !found.isWord), spanned || above.Text == "" || above.Across
 		}
 	}
+
 	hasMoreCells := countFilled(lower) > 1 && countFilled(heads) < countFilled(lower)
 	dividesHeadings := named && spanned && (gap || hasMoreCells)
 	return merged || dividesHeadings

@@ -52,6 +52,7 @@ func readHTML(content []byte, spec Spec) ([]sheet, error) {
 	if !ok {
 		return nil, spec.errUnknownEncoding()
 	}
+
 	h := &htmlReader{
 		grid:     grid{spec: spec, used: &usage{}},
 		classes:  map[string]appearance{},
@@ -69,6 +70,7 @@ func readHTML(content []byte, spec Spec) ([]sheet, error) {
 			"这个文件是网页的框架，内容在它旁边的同名文件夹（.files 或 _files）里，要在有这个文件夹的电脑上打开",
 		)
 	}
+
 	if len(h.ends) == 0 {
 		return nil, spec.refuse("format", "这是网页，里面没有表格。可能是导出时登录已经过期，请重新导出")
 	}
@@ -76,6 +78,7 @@ func readHTML(content []byte, spec Spec) ([]sheet, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	return splitTables(rows, h.ends, spec.knownHeadings()), nil
 }
 
@@ -155,6 +158,7 @@ func (h *htmlReader) startTag(t html.Token) error {
 	case "frame":
 		h.frames = true
 	}
+
 	e, look := h.newElement(t)
 	if !slices.Contains(voidTags, t.Data) {
 		h.open = append(h.open, e)
@@ -162,6 +166,7 @@ func (h *htmlReader) startTag(t html.Token) error {
 			return errShape
 		}
 	}
+
 	switch {
 	case e.ignored:
 		return nil
@@ -176,6 +181,7 @@ func (h *htmlReader) startTag(t html.Token) error {
 	case t.Data == "td" || t.Data == "th":
 		return h.startCell(t, look)
 	}
+
 	return h.lineBreak(t.Data)
 }
 
@@ -194,29 +200,34 @@ func (h *htmlReader) newElement(t html.Token) (element, appearance) {
 	case "tr":
 		e.row = len(h.open)
 	}
+
 	var look appearance
 	for class := range strings.FieldsSeq(htmlAttribute(t, "class")) {
 		look = look.overriddenBy(h.classes[class])
 		e.ignored = e.ignored || strings.HasPrefix(class, "msocom") // Excel's comments and their marks
 	}
+
 	if own := htmlAttribute(t, "style"); own != "" {
 		if _, known := h.inline[own]; !known {
 			h.inline[own] = parseAppearance(own)
 		}
 		look = look.overriddenBy(h.inline[own])
 	}
+
 	switch {
 	case look.decoration == "line-through", t.Data == "s", t.Data == "del", t.Data == "strike":
 		e.struck = true
 	case look.decoration == "none" && t.Data == "font": // Excel's run of rich text
 		e.struck = false
 	}
+
 	e.hidden = e.hidden || look.hidden || hasAttribute(t, "hidden")
 	e.ignored = e.ignored || slices.Contains(ignoredTags, t.Data)
 	// A table in the first filled cell of a row only serves the layout of the page.
 	if _, filled := h.grid.index[h.at.row]; t.Data == "table" && h.cell.open && filled {
 		e.inCell = true
 	}
+
 	return e, look
 }
 
@@ -237,6 +248,7 @@ func (h *htmlReader) endTag(tag string) error {
 	case depth == 0:
 		return nil
 	}
+
 	e := h.open[depth]
 	h.closeAbove(depth - 1)
 	switch {
@@ -253,6 +265,7 @@ func (h *htmlReader) endTag(tag string) error {
 	case tag == "td" || tag == "th":
 		return h.endCell()
 	}
+
 	return h.lineBreak(tag)
 }
 

@@ -38,23 +38,27 @@ func (h *htmlReader) startCell(t html.Token, look appearance) error {
 	if err := h.endCell(); err != nil {
 		return err
 	}
+
 	if !h.inRow {
 		h.startRow(false)
 	}
 	for h.next < len(h.covered) && h.covered[h.next] >= h.at.row {
 		h.next++
 	}
+
 	h.at.column = h.next
 	h.next += spanAttribute(t, "colspan", maxFields)
 	bottom := h.at.row + spanAttribute(t, "rowspan", maxRowSpan) - 1
 	for column := h.at.column; column < min(h.next, len(h.covered)); column++ {
 		h.covered[column] = max(h.covered[column], bottom)
 	}
+
 	h.cell.open, h.cell.format, h.cell.text = true, look.format, htmlAttribute(t, "x:str")
 	h.cell.number, h.cell.isNumber = htmlAttribute(t, "x:num"), hasAttribute(t, "x:num")
 	if look.overflow {
 		return nil
 	}
+
 	return h.grid.merge(mergedRange{top: h.at.row, left: h.at.column, bottom: bottom, right: h.next - 1})
 }
 
@@ -82,12 +86,14 @@ func (h *htmlReader) endCell() error {
 	if c.Text == "" {
 		return nil
 	}
+
 	if !read.open {
 		h.at = place{row: h.at.row + 1}
 	}
 	if rest != "" && rest != c.Text {
 		return h.grid.put(h.at, c, rest)
 	}
+
 	switch {
 	case read.text != "":
 		c.Text = trimValue(read.text)
@@ -96,6 +102,7 @@ func (h *htmlReader) endCell() error {
 	case read.isNumber && storedNumber.MatchString(c.Text) && shownNumber.MatchString(c.Text):
 		c = style{}.numberCell(c.Text, false)
 	}
+
 	return h.grid.put(h.at, c, style{struck: rest == ""}.unstruckText(c.Text))
 }
 
@@ -129,10 +136,12 @@ func splitTables(rows []line, ends []int, known names) []sheet {
 		last := &sheets[len(sheets)-1]
 		last.rows, rows = append(last.rows, rows[:n]...), rows[n:]
 	}
+
 	if len(sheets) > 1 {
 		for i := range sheets {
 			sheets[i].name = fmt.Sprintf("表格 %d", i+1)
 		}
 	}
+
 	return sheets
 }

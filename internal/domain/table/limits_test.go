@@ -32,6 +32,7 @@ func TestAFileOfSeparatorsIsRefusedInLittleMemory(t *testing.T) {
 		require.ErrorContains(t, err, c.why, name)
 		require.Less(t, after.TotalAlloc-before.TotalAlloc, c.most, name)
 	}
+
 	padded, err := table.Read(t.Context(), "a.csv",
 		[]byte(strings.ReplaceAll(clean, "\n", strings.Repeat(",", 1000)+"\n")), homes, nil)
 	require.NoError(t, err, "a spreadsheet writes the empty columns that were once formatted")
@@ -50,6 +51,7 @@ func homesFile(t *testing.T, name string, count int) []byte {
 			text += "\n小计,,,160\n" + heads
 		}
 	}
+
 	text += "9999\n合计,,,800\n制表人：示例-乙\n"
 	if name == "a.csv" {
 		return []byte(text)
@@ -58,6 +60,7 @@ func homesFile(t *testing.T, name string, count int) []byte {
 	for line := range strings.SplitSeq(text, "\n") {
 		rows = append(rows, slicex.Map(strings.Split(line, ","), func(cell string) any { return cell }))
 	}
+
 	content, err := table.Workbook("清册", []table.Sheet{{Name: "清册", Heads: rows[0], Rows: rows[1:]}})
 	require.NoError(t, err)
 	return content

@@ -34,6 +34,7 @@ func (t *Table) markMentionedRows() {
 	for _, b := range t.blocks {
 		notes = append(append(notes, b.footnotes...), b.titles()...)
 	}
+
 	// the tables' own notes go first
 	notes = append(slices.Compact(slices.Sorted(slices.Values(notes))), t.sheetNotes...)
 	asked := map[string]bool{}
@@ -41,6 +42,7 @@ func (t *Table) markMentionedRows() {
 		if signature.MatchString(note) && !footnote.MatchString(note) {
 			continue
 		}
+
 		signs := slices.DeleteFunc(noteSign.FindAllString(plainForm.Replace(note), maxListed), t.isUsualSign)
 		places := findPlaces(note)
 		numbered := findNumberedRows(note)
@@ -106,12 +108,14 @@ func (t *Table) findReference(row *Row, note string, signs []string, places [][]
 	if i := slices.IndexFunc(signs, row.carries); i >= 0 {
 		return signs[i]
 	}
+
 	separates := func(r rune) bool { return t.spec.Columns[t.spec.Subject].Kind == Name && !unicode.IsLetter(r) }
 	for name := range strings.FieldsFuncSeq(removeSpaces(row.Cell(t.spec.Subject).Text), separates) {
 		if strings.Contains(note, name) && len([]rune(name)) > 1 {
 			return name
 		}
 	}
+
 	if len(places) == 0 {
 		return ""
 	}
@@ -119,6 +123,7 @@ func (t *Table) findReference(row *Row, note string, signs []string, places [][]
 	for _, column := range t.spec.Place {
 		own = append(own, placePart.FindAllString(plainPlace(row.Cell(column).Text), -1)...)
 	}
+
 	for _, place := range places {
 		n, m := len(own), len(place)
 		if n == 0 || own[n-1] != place[m-1] || (n > 2 && m > 2 && own[n-2] != place[m-2]) {
@@ -129,5 +134,6 @@ func (t *Table) findReference(row *Row, note string, signs []string, places [][]
 			return strings.Join(place, "-")
 		}
 	}
+
 	return ""
 }

@@ -33,6 +33,7 @@ func (f *finder) findMissing(all []*block) {
 				likely[b] = only[0].Value
 			}
 		}
+
 		for _, b := range lacking {
 			if len(choices[b]) > 0 {
 				f.applySource(b, i, f.askSource(b, c, choices[b], all, likely))
@@ -50,9 +51,11 @@ func (b *block) sheetKind(c Column) string {
 	return sheetSerial.ReplaceAllString(b.sheet, "")
 }
 
-// askSource returns which of choices gives the values of column in currentBlock, or "" while that is open. likely has the default for
-// each block. Similar sheets in all share a question.
-func (f *finder) askSource(currentBlock *block, column Column, choices []Choice, all []*block, likely map[*block]string) string {
+// askSource returns which of choices gives the values of column in currentBlock, or "" while that is open. likely has
+// the default for each block. Similar sheets in all share a question.
+func (f *finder) askSource(
+	currentBlock *block, column Column, choices []Choice, all []*block, likely map[*block]string,
+) string {
 	question := Question{
 		Column:   column.Head,
 		About:    "missing\n" + currentBlock.headingsKey(),
@@ -61,14 +64,18 @@ func (f *finder) askSource(currentBlock *block, column Column, choices []Choice,
 		accepted: currentBlock.columnChoices(currentBlock.unused, nil),
 		Text:     fmt.Sprintf("文件里没有“%s”一列。各行的%s是？", column.Head, column.Head),
 	}
+
 	question.suggested, question.Display = f.reviseSource(currentBlock, column, likely[currentBlock])
 	if asked, at := f.findFormColumn(currentBlock, column); asked != nil {
 		question = question.WithFurtherChoices(currentBlock.columnChoices([]int{at}, nil)...)
 	}
-	question.remember = !column.PerSheet || column.Kind != Word // the next file with these headings may be another of the lists
+
+	// the next file with these headings may be another of the lists
+	question.remember = !column.PerSheet || column.Kind != Word
 	if currentBlock.hasBanners {
 		question.About += "\nsections"
 	}
+
 	ask := func(q Question) string {
 		isOnly := len(choices) == 1 && likely[currentBlock] == Absent
 		if isOnly {
@@ -77,27 +84,33 @@ func (f *finder) askSource(currentBlock *block, column Column, choices []Choice,
 		isUnimportant := column.Kind == Word && likely[currentBlock] == Absent
 		isAmbiguous := column.Ambiguous != "" && strings.Contains(q.Default, column.Ambiguous)
 		key, isColumn := strings.CutPrefix(q.Default, byHeading)
+
 		isClearColumn := isColumn && !isAmbiguous
-		isByShape := (column.Like != nil && !column.Like.MatchString(key)) || (column.Like == nil && column.Kind == Name)
+		isByShape := (column.Like != nil && !column.Like.MatchString(key)) ||
+			(column.Like == nil && column.Kind == Name)
 		switch {
 		case isClearColumn && isByShape:
 			q = q.ListedLast()
 		case isClearColumn, isOnly, isUnimportant: // the Grid shows a heading as the column's meaning
 			return cmp.Or(f.findAnswer(q).Value, q.Default)
 		}
+
 		answer, answered := f.Ask(q)
 		f.blocked = f.blocked || !answered
 		return answer
 	}
+
 	others := slices.DeleteFunc(slices.Clone(all), func(o *block) bool { return o.sheet == currentBlock.sheet })
 	if len(others) == 0 {
 		if slices.ContainsFunc(all, func(o *block) bool {
 			return o.headRow() != currentBlock.headRow() && o.headingsKey() != currentBlock.headingsKey()
 		}) {
-			question.Text = fmt.Sprintf("第 %d 行起的表没有“%s”一列。各行的%s是？", currentBlock.headRow(), column.Head, column.Head)
+			question.Text = fmt.Sprintf("第 %d 行起的表没有“%s”一列。各行的%s是？",
+				currentBlock.headRow(), column.Head, column.Head)
 		}
 		return ask(question)
 	}
+
 	others = slices.DeleteFunc(others, func(o *block) bool {
 		return o.sheetKind(column) != currentBlock.sheetKind(column) || o.headingsKey() != currentBlock.headingsKey()
 	})
@@ -105,11 +118,13 @@ func (f *finder) askSource(currentBlock *block, column Column, choices []Choice,
 		shared := question
 		shared.About += "\nsheets\n" + currentBlock.sheetKind(column)
 		shared.Choices = append(slices.Clone(choices), Choice{Value: separate, Label: "各张工作表不一样，分开回答"})
-		shared.Text = fmt.Sprintf("“%s”等几张工作表没有“%s”一列。各行的%s是？", Shorten(currentBlock.sheet), column.Head, column.Head)
+		shared.Text = fmt.Sprintf("“%s”等几张工作表没有“%s”一列。各行的%s是？",
+			Shorten(currentBlock.sheet), column.Head, column.Head)
 		if slices.ContainsFunc(others, func(o *block) bool { return likely[o] != likely[currentBlock] }) {
 			shared.Default = separate
 			shared.Display = ""
 		}
+
 		isRevisedOtherwise := func(o *block) bool {
 			suggested, _ := f.reviseSource(o, column, likely[o])
 			return suggested != question.suggested
@@ -118,13 +133,16 @@ func (f *finder) askSource(currentBlock *block, column Column, choices []Choice,
 			shared.suggested = separate
 			shared.Display = ""
 		}
+
 		if answer := ask(shared); answer != separate {
 			return answer
 		}
 	}
+
 	currentBlock.named = currentBlock.named || (column.PerSheet && column.Kind == Word)
 	question.About += "\nsheet\n" + currentBlock.sheet
-	question.Text = fmt.Sprintf("工作表“%s”没有“%s”一列。这张表里各行的%s是？", Shorten(currentBlock.sheet), column.Head, column.Head)
+	question.Text = fmt.Sprintf("工作表“%s”没有“%s”一列。这张表里各行的%s是？",
+		Shorten(currentBlock.sheet), column.Head, column.Head)
 	return ask(question)
 }
 
@@ -185,6 +203,7 @@ func (f *finder) likelySource(b *block, c Column, all []*block) string {
 	case len(found) > 1:
 		return ""
 	}
+
 	isAmbiguous := func(of *contents) bool { return c.Ambiguous != "" && strings.Contains(of.key, c.Ambiguous) }
 	if found := b.columnChoices(b.unused, isAmbiguous); len(found) == 1 {
 		return found[0].Value
@@ -199,6 +218,7 @@ func (f *finder) likelySource(b *block, c Column, all []*block) string {
 	if source := f.sourceByTitles(b, c); source != "" {
 		return source
 	}
+
 	return f.assumedSource(b, c, all)
 }
 
@@ -256,6 +276,7 @@ func (f *finder) sourceByShape(b *block, c Column) string {
 	if b.spare || len(b.columns) == 0 || f.spec.Custom {
 		return ""
 	}
+
 	found := b.columnChoices(b.unused, func(of *contents) bool {
 		hasNames := c.Kind == Name && 2*len(of.values) > of.rows && of.isMostly(identity.IsCommonName)
 		hasCodes := f.ambiguousSubstitute(c) >= 0 && !f.spec.Everyone && of.isMostly(numberedAddress.MatchString)
@@ -267,18 +288,21 @@ func (f *finder) sourceByShape(b *block, c Column) string {
 		return (hasNames || hasAmounts || hasCodes || (c.Kind == Prose && strings.HasSuffix(of.key, c.Head))) &&
 			!isAlarming(of.key)
 	})
+
 	isRoom := func(of *contents, _ Column) bool {
 		precedes := func(part int) bool {
 			return len(b.columns[part]) > 0 && b.columnKey(b.columns[part][0]+1) == of.key
 		}
 		return strings.HasSuffix(of.key, "号") && of.mayHold(c) && slices.ContainsFunc(f.spec.Place, precedes)
 	}
+
 	if found == nil {
 		found = f.substituteChoices(b, c, isRoom)
 	}
 	if len(found) != 1 {
 		return ""
 	}
+
 	return found[0].Value
 }
 
@@ -340,12 +364,14 @@ func (f *finder) sourceChoices(b *block, c Column) (choices []Choice) {
 			Label: fmt.Sprintf("看各段的小标题，如“%s”", Shorten(b.sections[0].title)),
 		})
 	}
+
 	if c.PerSheet && c.Kind != Word && b.sheet != "" {
 		choices = append(choices, Choice{
 			Value: bySheet,
 			Label: fmt.Sprintf("就是工作表的名称，如“%s”", Shorten(b.sheet)),
 		})
 	}
+
 	if part := b.buildingOrGroupInTitle(); c.PerSheet && c.Kind == Text && part != "" {
 		choices = append(choices, Choice{Value: byTitle, Label: "看表的标题，如“" + part + "”"})
 	}
@@ -353,12 +379,14 @@ func (f *finder) sourceChoices(b *block, c Column) (choices []Choice) {
 	if c.Kind == Word {
 		words = c.Words
 	}
+
 	for _, w := range words {
 		choices = append(choices, Choice{Value: byWord + w, Label: "每一行都是“" + w + "”"})
 	}
 	if c.Waiver != "" {
 		choices = append(choices, Choice{Value: Absent, Label: c.Waiver})
 	}
+
 	fits := func(of *contents) bool { return of.mayHold(c) }
 	choices = append(choices, b.columnChoices(b.unused, fits)...)
 	choices = append(choices, f.substituteChoices(b, c, (*contents).mayHold)...)
@@ -367,6 +395,7 @@ func (f *finder) sourceChoices(b *block, c Column) (choices []Choice) {
 			choices = append(choices, b.columnChoices(b.columns[i], fits)...)
 		}
 	}
+
 	if len(choices) == 0 {
 		return b.columnChoices(b.unused, nil)
 	}
@@ -445,11 +474,13 @@ func (f *finder) dropTopicColumns(b *block) {
 		if !isRequiredWordColumn(c) || len(b.columns[i]) != 1 || b.chosen[b.columns[i][0]] {
 			continue
 		}
+
 		at := b.columns[i][0]
 		isTitled := c.PerSheet && f.suggestedWord(b, c) != ""
 		isAssumed := slices.Contains(c.Words, c.Assume) && !strings.HasPrefix(b.columnKey(at), c.Head) &&
 			len(b.contentsOf(at).values) > 1
 		isFilled := func(r record) bool { return cellAt(r.cells, at) != Cell{} }
+
 		isBlank := slices.Contains(c.Words, c.Assume) &&
 			!f.Corrected &&
 			len(b.records) > 0 &&
@@ -457,6 +488,7 @@ func (f *finder) dropTopicColumns(b *block) {
 		if !isTitled && !isAssumed && !isBlank {
 			continue
 		}
+
 		relevant := func(v string) bool {
 			if isAssumed && (c.suggestedBy(b.columnKey(at), v) != "" || changeText.MatchString(v)) {
 				return true

@@ -58,6 +58,7 @@ func (f *finder) findStatedMoneyUnit(b *block, c Column) string {
 	if m := headingUnit.FindString(foldHeading(b.sheet)); len(m) > len("元") {
 		units = append(units, m)
 	}
+
 	for _, l := range slices.Concat(b.above, b.lines) {
 		if data[l.number] {
 			continue
@@ -71,9 +72,11 @@ func (f *finder) findStatedMoneyUnit(b *block, c Column) string {
 			}
 		}
 	}
+
 	if len(units) < 2 {
 		return strings.Join(units, "")
 	}
+
 	answer, _ := f.Ask(Question{
 		Column:  c.Head,
 		About:   "unit\n" + b.label,

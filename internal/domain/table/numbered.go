@@ -34,16 +34,19 @@ func findNumberedRows(note string) (found []numberedRows) {
 		before := m[1]
 		list := m[2]
 		after := m[3]
+
 		n := numberedRows{text: before + list}
 		for _, r := range noteRange.FindAllStringSubmatch(list, maxAsked) {
 			from, _ := strconv.Atoi(r[1]) // the pattern matches only digits
 			to, _ := strconv.Atoi(r[2])
 			n.ranges = append(n.ranges, [2]int{from, max(from, to)})
 		}
+
 		countsRows := strings.ContainsAny(after, "行项户人名位")
 		if countsRows {
 			n.text += after
 		}
+
 		switch {
 		case strings.Contains(before, "号"):
 			n.serials = true
@@ -60,10 +63,12 @@ func findNumberedRows(note string) (found []numberedRows) {
 			n.doors = n.ranges[0][0] > 100
 			n.serials = after == "号" || (!isDigits(list) && after != "室")
 		}
+
 		if n.serials || n.doors || n.fromEnd {
 			found = append(found, n)
 		}
 	}
+
 	return found
 }
 
@@ -81,6 +86,7 @@ func (t *Table) isNumbered(row *Row, n numberedRows) bool {
 	if n.fromEnd {
 		return n.has(len(b.records)-index) && !n.has(len(b.records))
 	}
+
 	if n.doors {
 		for _, column := range slices.Backward(t.spec.Place) {
 			if text := strings.TrimSuffix(row.Cell(column).Text, "室"); text != "" {
@@ -91,11 +97,13 @@ func (t *Table) isNumbered(row *Row, n numberedRows) bool {
 			}
 		}
 	}
+
 	serial, err := strconv.Atoi(cellAt(row.line.cells, b.firstColumn).Whole())
 	if err != nil ||
 		(!slices.Contains(b.unused, b.firstColumn) && !strings.HasSuffix(b.columnKey(b.firstColumn), "序号")) {
 		serial = index + 1
 	}
+
 	return (n.serials && n.has(serial)) || (n.lines && n.has(row.Number))
 }
 

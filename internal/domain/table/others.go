@@ -16,6 +16,7 @@ func (f *finder) withoutOtherPeople(b *block, column int, cells, names []int) []
 	if !isPersonal || f.Answers[whichQuestion(b, c).id()] != "" {
 		return cells
 	}
+
 	subjects := b.columns[f.spec.Subject]
 	own := slices.DeleteFunc(slices.Clone(cells), func(at int) bool {
 		group := b.head(at).group()
@@ -34,6 +35,7 @@ func (f *finder) withoutOtherPeople(b *block, column int, cells, names []int) []
 	if len(own) == 0 && (c.Required || b.head(cells[0]).group() == "") {
 		return cells
 	}
+
 	return own
 }
 

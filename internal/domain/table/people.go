@@ -30,6 +30,7 @@ func (t *Table) readNames() {
 		if c.Kind != Name {
 			continue
 		}
+
 		asked := map[string]bool{}
 		named := make([]*Row, 0, len(t.Rows))
 		for _, row := range t.Rows {
@@ -43,6 +44,7 @@ func (t *Table) readNames() {
 				}
 			}
 		}
+
 		t.askUnlikelyNames(named, i)
 	}
 }
@@ -61,11 +63,13 @@ func (t *Table) askBracketed(row *Row, column int, asked map[string]bool) {
 		if (namesakeRemark.MatchString(note) && !isAlarming(note)) || m[0] == cell.Text {
 			continue
 		}
+
 		const retain = "retain"
 		choices := t.rowChoices("照样列入，姓名里不带这几个字")
 		if !isAlarming(note) {
 			choices = slices.Insert(choices, 1, Choice{Value: retain, Label: "是区分同名的，留在姓名里"})
 		}
+
 		q := Question{
 			Row:     row.Number,
 			Column:  t.Head(column),
@@ -74,6 +78,7 @@ func (t *Table) askBracketed(row *Row, column int, asked map[string]bool) {
 			Text: fmt.Sprintf("%s的“%s”，姓名后面写着“%s”。这样写的各行怎么办？%s",
 				row.At(), Shorten(cell.Text), Shorten(note), t.spec.Caution),
 		}
+
 		if !strings.ContainsAny(note, footnoteSigns) { // what a sign means stands elsewhere
 			q.Default = defaultFor(note)
 		}
@@ -82,6 +87,7 @@ func (t *Table) askBracketed(row *Row, column int, asked map[string]bool) {
 		if v.answer == leaveOut && (column != t.spec.Subject || len(identity.Parts(bare)) > 1) {
 			v.answer = pointOut // the others of the row stay
 		}
+
 		t.applyVerdict(row, v, cellError{column: column, value: cell.Text, why: "后面写着“" + Shorten(note) + "”"})
 		if v.answer != retain && v.answer != pointOut {
 			cell.Text = strings.TrimSpace(bare)
@@ -99,6 +105,7 @@ func (t *Table) checkName(row *Row, column int) bool {
 	if c.Several {
 		onePerRow = ""
 	}
+
 	for _, name := range names {
 		switch {
 		case IsDitto(name):
@@ -110,18 +117,21 @@ func (t *Table) checkName(row *Row, column int) bool {
 			row.rejectUnusable(column, "“"+Shorten(name)+"”没有写出每一个人，请逐一写出"+onePerRow)
 		}
 	}
+
 	if !c.Several && (len(names) > 1 || (more != nil && !isAlarming(text) && t.AskSeveral(row, column, more))) {
 		row.rejectUnusable(column, "只能填一人"+onePerRow)
 	}
 	if !strings.ContainsFunc(text, func(r rune) bool { return !isPlain(r) }) {
 		return !row.IsCellRejected(column)
 	}
+
 	if strings.ContainsFunc(text, func(r rune) bool { return unicode.Is(unicode.So, r) }) {
 		row.Doubt(column, "里有图形符号，请核对")
 	}
 	if strings.ContainsFunc(text, func(r rune) bool { return unicode.Is(unicode.Co, r) }) {
 		t.Note(row.Sheet, row.Number, "“%s”里有生僻字，照原样导入；没有装这个字的电脑和打印机显示不出来", Shorten(text))
 	}
+
 	return !row.IsCellRejected(column)
 }
 
@@ -174,9 +184,11 @@ func (t *Table) askUnlikelyNames(rows []*Row, column int) {
 		}
 		of[names[i]] = append(of[names[i]], row)
 	}
+
 	unusual := slices.DeleteFunc(slices.Clone(texts), func(text string) bool {
 		return isAlarming(text) || identity.IsDescription(text)
 	})
+
 	together := eachValue
 	if len(unusual) > maxListed {
 		choices := []Choice{{Value: keep, Label: "都是姓名"}, {Value: eachValue, Label: "不都是，逐个回答"}}
@@ -188,11 +200,13 @@ func (t *Table) askUnlikelyNames(rows []*Row, column int) {
 				t.Head(column), len(unusual), Shorten(strings.Join(unusual[:maxListed], "、"))),
 		})
 	}
+
 	asked := map[string]bool{}
 	for _, text := range texts {
 		if together != eachValue && !isAlarming(text) && !identity.IsDescription(text) {
 			continue
 		}
+
 		q := Question{
 			Row:    of[text][0].Number,
 			Column: t.Head(column),
@@ -203,9 +217,11 @@ func (t *Table) askUnlikelyNames(rows []*Row, column int) {
 				return (c.Value == leaveOut && column != t.spec.Subject) || strings.HasPrefix(c.Value, asOutcome)
 			}),
 		}
+
 		if len([]rune(text)) <= 3 && !identity.IsDescription(text) { // a rare surname
 			q.Default = defaultFor(text)
 		}
+
 		v := t.decideValue(asked, text, q)
 		for _, row := range of[text] {
 			t.applyVerdict(row, v, cellError{
@@ -225,16 +241,19 @@ func (t *Table) checkIdentityNumbers() {
 		if c.Kind != Document {
 			continue
 		}
+
 		rows := slices.DeleteFunc(slices.Clone(t.Rows), func(r *Row) bool {
 			return !identity.HasMistypedNumber(r.Text(i))
 		})
 		if len(rows) == 0 {
 			continue
 		}
+
 		places := make([]string, min(len(rows), maxListed))
 		for n := range places {
 			places[n] = rows[n].At() + "（" + Shorten(rows[n].Cell(t.spec.Subject).Text) + "）"
 		}
+
 		answer, _ := t.Ask(Question{
 			Column: c.Head,
 			About:  "check digit",
@@ -245,6 +264,7 @@ func (t *Table) checkIdentityNumbers() {
 				{Value: keep, Label: "已经核对过本人，照原样列入"},
 			},
 		})
+
 		for _, row := range rows {
 			if answer == pointOut {
 				row.Reject(i, "校验不通过，有数字写错了，请对照证件逐位核对")

@@ -94,6 +94,7 @@ func (t *Table) gridSheet(b *block, rows []*Row) GridSheet {
 		Columns: []GridColumn{},
 		Rows:    []GridRow{},
 	}
+
 	shown := b.shownColumns()
 	for _, at := range shown {
 		id, _ := t.meaningIDs(b, at)
@@ -104,6 +105,7 @@ func (t *Table) gridSheet(b *block, rows []*Row) GridSheet {
 			Meaning: t.meaningOf(b, at),
 		})
 	}
+
 	added := t.addedColumns(b, rows)
 	for _, i := range added {
 		s.Columns = append(s.Columns, GridColumn{Key: addedColumn + t.Head(i), Head: t.Head(i), Meaning: t.Head(i)})
@@ -112,6 +114,7 @@ func (t *Table) gridSheet(b *block, rows []*Row) GridSheet {
 	if slices.Contains(t.unread, b) {
 		most = min(most, unreadRows)
 	}
+
 	for n, r := range b.records {
 		count := 0
 		for count < len(rows) && rows[count].line == r.line {
@@ -123,19 +126,23 @@ func (t *Table) gridSheet(b *block, rows []*Row) GridSheet {
 		if !r.edited && ((n >= most && !noticeable) || len(s.Rows) >= 2*most) {
 			continue
 		}
+
 		v := GridRow{ID: b.rowID(r.line), Row: r.number, State: stateUnread}
 		v.Cells = slicex.Map(shown, func(at int) string { return gridCell(cellAt(r.cells, at).Text) })
 		for _, i := range added {
 			v.Cells = append(v.Cells, gridCell(t.answerOn(b, r.line, ":"+addedColumn+t.Head(i))))
 		}
+
 		if len(own) == 0 && len(t.all) > 0 {
 			v.State, v.Result = stateLeft, []string{"没有读"}
 		}
 		for _, row := range own {
 			t.describeRow(&v, row)
 		}
+
 		s.Rows = append(s.Rows, v)
 	}
+
 	return s
 }
 
@@ -219,6 +226,7 @@ func (t *Table) describeRow(v *GridRow, row *Row) {
 	default:
 		v.Result = append(v.Result, t.derivedValues(row, v.State != stateUnread)...)
 	}
+
 	if state == stateGood && len(marks) > 0 {
 		state = stateDoubt
 	}
@@ -226,12 +234,14 @@ func (t *Table) describeRow(v *GridRow, row *Row) {
 	if slices.Index(order, state) > slices.Index(order, v.State) {
 		v.State = state
 	}
+
 	for _, f := range marks {
 		mark := GridMark{Column: t.gridKey(row.block, f), Text: maskNumbers(t.explain(f))}
 		if !slices.Contains(v.Marks, mark) {
 			v.Marks = append(v.Marks, mark)
 		}
 	}
+
 	for _, id := range row.questions {
 		if !slices.Contains(v.Questions, id) {
 			v.Questions = append(v.Questions, id)

@@ -22,6 +22,7 @@ func (s sheetLayout) setUpPrinting(book *excelize.File) error {
 	if across > 1 {
 		repeated = "'" + s.name + "'!$A:$A," + repeated
 	}
+
 	return errors.Join(
 		s.setRowHeights(book),
 		book.SetSheetProps(s.name, &excelize.SheetPropsOptions{FitToPage: new(true)}),
@@ -69,6 +70,7 @@ func (s sheetLayout) setRowHeights(book *excelize.File) error {
 	for _, c := range s.columns {
 		heads = append(heads, c.head)
 	}
+
 	for i, row := range slices.Concat([][]any{heads}, s.rows) {
 		lines := 1
 		for n, cell := range row[:min(len(row), len(s.columns))] {
@@ -82,6 +84,7 @@ func (s sheetLayout) setRowHeights(book *excelize.File) error {
 			return err
 		}
 	}
+
 	return nil
 }
 

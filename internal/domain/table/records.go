@@ -64,8 +64,8 @@ func bareTitle(title string) string {
 	return tally.ReplaceAllString(numbering.ReplaceAllString(removeSpaces(title), ""), "")
 }
 
-// findRecords sorts block.lines into block.records (the data), block.sections, block.totals, block.footnotes and block.skipped. It may ask
-// about section titles.
+// findRecords sorts block.lines into block.records (the data), block.sections, block.totals, block.footnotes and
+// block.skipped. It may ask about section titles.
 func (f *finder) findRecords(block *block) {
 	var current *section
 	block.counted = map[int]*contents{}
@@ -73,11 +73,13 @@ func (f *finder) findRecords(block *block) {
 		current = &section{title: title, row: row, values: map[int]string{}}
 		block.sections = append(block.sections, current)
 	}
+
 	if n := len(block.above); n > 0 && countFilled(block.above[n-1]) == 1 {
 		if title := block.ownCells(block.above[n-1], true)[0].Text; block.stacked || f.looksLikeSectionTitle(title) {
 			begin(title, block.above[n-1].number)
 		}
 	}
+
 	repeated := 0
 	required := f.requiredColumns(block)
 	block.records = slices.Grow(block.records, len(block.lines))
@@ -87,14 +89,19 @@ func (f *finder) findRecords(block *block) {
 			repeated++
 			continue
 		}
+
 		why, title := f.skipReason(block, l, required)
-		isAloneAboveHeadings := why == "" && len(l.cells) == 1 && i+1 < len(block.lines) && block.repeatsHeadings(block.lines[i+1])
+		isAloneAboveHeadings := why == "" &&
+			len(l.cells) == 1 &&
+			i+1 < len(block.lines) &&
+			block.repeatsHeadings(block.lines[i+1])
 		if isAloneAboveHeadings && !slices.Contains(block.columns[f.spec.Subject], 0) && !isDigits(l.cells[0].Text) {
 			title = l.cells[0].Text // of the next table
 		}
 		if why != "" && (isAlarming(lineText(*l)) || footnote.MatchString(lineText(*l))) {
 			block.footnotes = append(block.footnotes, lineText(*l))
 		}
+
 		switch {
 		case title != "":
 			begin(title, l.number)
@@ -108,15 +115,18 @@ func (f *finder) findRecords(block *block) {
 			block.skipped = append(block.skipped, Note{Row: l.number, Text: why})
 		}
 	}
+
 	if repeated > 0 {
 		block.skipped = append(block.skipped, Note{Text: fmt.Sprintf("表头在后面重复了 %d 行，重复的没有读", repeated)})
 	}
+
 	headed := map[*section]bool{}
 	for _, r := range block.records {
 		if r.section != nil {
 			headed[r.section] = true
 		}
 	}
+
 	for _, s := range block.sections {
 		text := "“" + Shorten(s.title) + "”是小标题，不算一行"
 		if !headed[s] {
@@ -125,6 +135,7 @@ func (f *finder) findRecords(block *block) {
 		}
 		block.skipped = append(block.skipped, Note{Row: s.row, Text: text})
 	}
+
 	block.hasBanners = len(block.sections) > 0
 	for n := len(block.sections); n > 0 && !headed[block.sections[n-1]]; n-- { // closing lines
 		block.sections = block.sections[:n-1]
@@ -297,6 +308,7 @@ func (f *finder) isSection(b *block, l *line, c placedCell, complete bool) bool 
 	case !f.looksLikeSectionTitle(text):
 		return false
 	}
+
 	answer, _ := f.Ask(Question{
 		Row:   l.number,
 		About: "section",

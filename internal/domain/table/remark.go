@@ -189,8 +189,8 @@ func columnQuestion(c *contents, values []string) Question {
 }
 
 // askAllValues finds whether the undecided values of an unused column affect which rows are imported, and stores the
-// result in remark.verdicts. It asks one question if open is set, and otherwise only follows an answer that was sent. If
-// that says that the column is one of the Spec's, it returns that one, and otherwise -1.
+// result in remark.verdicts. It asks one question if open is set, and otherwise only follows an answer that was sent.
+// If that says that the column is one of the Spec's, it returns that one, and otherwise -1.
 func (f *finder) askAllValues(remark *remark, c *contents, open bool) int {
 	values := slices.DeleteFunc(slices.Clone(c.values), func(v string) bool {
 		_, done := remark.verdicts[v]
@@ -199,6 +199,7 @@ func (f *finder) askAllValues(remark *remark, c *contents, open bool) int {
 	if len(values) == 0 {
 		return -1
 	}
+
 	// Under a heading such as 选民资格, 无 is an answer and no placeholder.
 	denials := slices.DeleteFunc(slices.Clone(c.values), func(v string) bool {
 		return !countingHeading.MatchString(c.key) || !IsPlaceholder(v) || slices.Contains(values, v)
@@ -206,6 +207,7 @@ func (f *finder) askAllValues(remark *remark, c *contents, open bool) int {
 	q := columnQuestion(c, values)
 	q.Choices = c.choices(values, denials)
 	q.accepted = f.headingChoices()
+
 	q.Text = fmt.Sprintf("“%s”里写着%s。这些字关系到列不列入吗？", c.title, c.quote(slices.Concat(values, denials)))
 	if c.kind == Document {
 		q.Text = fmt.Sprintf("“%s”这一列里还有证件号码，如 %s，它不导入。这些人也要列入吗？",
@@ -215,6 +217,7 @@ func (f *finder) askAllValues(remark *remark, c *contents, open bool) int {
 			{Value: pointOut, Label: "要列入，把这些行指出来，改好再导入"},
 		}
 	}
+
 	v := verdict{answer: f.findAnswer(q).Value, given: true}
 	if open {
 		q.fallback = keepUnless(f.spec.wasColumnAsked(c))
@@ -222,6 +225,7 @@ func (f *finder) askAllValues(remark *remark, c *contents, open bool) int {
 	} else if v.answer == "" {
 		return -1
 	}
+
 	rest := v
 	switch {
 	case v.answer == "" && len(denials) > 0:
@@ -242,11 +246,13 @@ func (f *finder) askAllValues(remark *remark, c *contents, open bool) int {
 		remark.verdicts[c.valueOf(v.answer)], rest.answer = verdict{answer: keep}, leaveOut
 		values = append(values, "")
 	}
+
 	for _, value := range values {
 		if _, done := remark.verdicts[value]; !done {
 			remark.verdicts[value] = rest
 		}
 	}
+
 	return -1
 }
 
@@ -262,6 +268,7 @@ func (c *contents) choices(values, denials []string) []Choice {
 			})
 		}
 	}
+
 	offerToLeaveOut(denials)
 	if len(values) <= 2 {
 		offerToLeaveOut(values)
@@ -269,15 +276,18 @@ func (c *contents) choices(values, denials []string) []Choice {
 			choices = append(choices, Choice{Value: notValue, Label: "空着的不列入"})
 		}
 	}
+
 	if c.blank > 0 && len(values) > 1 {
 		choices = append(choices, Choice{Value: leaveOut, Label: "写了这些字的都不列入"})
 	}
+
 	if i := slices.IndexFunc(c.values, affirmingText.MatchString); i >= 0 && len(values) > 1 {
 		choices = append(choices, Choice{
 			Value: onlyValue + strconv.Itoa(i),
 			Label: "只列入写着“" + c.values[i] + "”的",
 		})
 	}
+
 	if len(values) <= maxAsked {
 		return append(choices, Choice{Value: eachValue, Label: "有关系，每种写法分开回答"})
 	}
@@ -305,6 +315,7 @@ func (f *finder) askFootnote(text string, rows []*Row) {
 			f.askMention(text, row)
 		}
 	}
+
 	namesPart := placedNumber.MatchString(plainPlace(foldWidth(text)))
 	marksRows := findPlaces(text) != nil || findNumberedRows(text) != nil
 	pointsAtRows := namesPart || marksRows || noteSign.MatchString(plainForm.Replace(text))
@@ -313,6 +324,7 @@ func (f *finder) askFootnote(text string, rows []*Row) {
 		namesPart &&
 		!marksRows &&
 		(countingText.MatchString(text) || changeText.MatchString(text))
+
 	switch {
 	case named || (!isAlarming(text) && !doubtsPart) || isLegend(text):
 	case isRequest && !pointsAtRows:
@@ -339,6 +351,7 @@ func (f *finder) askMention(text string, row *Row) {
 	if row.left != "" {
 		return
 	}
+
 	f.mentioned[row] = true
 	name := removeSpaces(row.Cell(f.spec.Subject).Text)
 	v := f.decide(Question{
@@ -392,6 +405,7 @@ func (t *Table) askAnnotations() {
 				})) {
 				continue // 未交付 for a day of handover is the importer's to read
 			}
+
 			q := Question{
 				Row:     row.Number,
 				Column:  c.Head,
@@ -401,12 +415,14 @@ func (t *Table) askAnnotations() {
 				Text: fmt.Sprintf("%s的“%s”里写着“%s”。这样写的各行怎么办？%s",
 					row.At(), c.Head, excerpt(note), t.spec.Caution),
 			}
+
 			q.fallback = t.formerAnswerOnCell(row, i)
 			onlyLacksPhone := c.Kind == Phone && q.Default == keep && !changeText.MatchString(note)
 			if onlyLacksPhone && t.Answers[q.id()] == "" {
 				t.Note("", 0, "有的“%s”写着“%s”，照样列入", c.Head, excerpt(note))
 				continue
 			}
+
 			t.applyVerdict(row, t.decideValue(asked, note, q), cellError{
 				column: i,
 				value:  row.Cell(i).Text,
@@ -430,12 +446,14 @@ func (c Column) annotation(text string) string {
 	if c.Kind == Word || c.Kind == Name || !strings.ContainsFunc(text, isHan) {
 		return ""
 	}
+
 	for _, m := range bracketedRemark.FindAllStringSubmatch(text, -1) {
 		if isAlarming(m[1]) ||
 			(c.Kind == Text && c.Shared && len([]rune(m[1])) > 1 && !strings.ContainsAny(m[1], "0123456789东西南北")) {
 			return removeSpaces(m[1])
 		}
 	}
+
 	const short = 8
 	switch {
 	case c.Kind == Prose:
@@ -447,5 +465,6 @@ func (c Column) annotation(text string) string {
 			!identity.IsPlaceholderName(text):
 		return removeSpaces(strings.TrimFunc(text, func(r rune) bool { return !isHan(r) }))
 	}
+
 	return ""
 }

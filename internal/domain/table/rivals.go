@@ -16,11 +16,13 @@ func (f *finder) rivalsSubject(blocks []*block, at int, c *contents) bool {
 	if subject.Kind != Name || f.spec.Everyone || len(own) == 0 || first.headed {
 		return false
 	}
+
 	namesDelegates := strings.Contains(first.columnKey(own[0]), "代表")
 	isSettled := (first.chosen[own[0]] || namesDelegates) && !subject.Several
 	if isSettled || c.kind != Text || !c.isMostly(identity.IsCommonName) {
 		return false
 	}
+
 	names, same := columnContents(blocks, own[0]), 0
 	isOther := func(v string) bool { return names.count[v] == 0 && identity.LooksLikeName(v) }
 	if !slices.ContainsFunc(c.values, isOther) {
@@ -29,6 +31,7 @@ func (f *finder) rivalsSubject(blocks []*block, at int, c *contents) bool {
 	if subject.isRivalHeading(c.key) {
 		return true
 	}
+
 	for _, b := range blocks {
 		same += b.countEqualCells(at, own[0])
 	}
@@ -98,6 +101,7 @@ func (f *finder) releaseSubject(b *block, at int) {
 			b.assignColumn(i, b.columnKey(phone))
 		}
 	}
+
 	if b.countEqualCells(at, old) == 0 {
 		b.former = former
 	}

@@ -20,15 +20,18 @@ func (r *Row) findCell(column int) *Cell {
 			return &r.changed[i].Cell
 		}
 	}
+
 	if r.block == nil {
 		return nil
 	}
+
 	switch source := &r.block.sources[column]; {
 	case source.at < 0:
 		return &source.Cell
 	case source.at < len(r.line.cells):
 		return &r.line.cells[source.at]
 	}
+
 	return nil
 }
 
@@ -85,10 +88,12 @@ func (t *Table) filledColumns() (columns []int) {
 			filled[i] = filled[i] || source.at >= 0 || source.Text != ""
 		}
 	}
+
 	for i := range filled {
 		if filled[i] {
 			columns = append(columns, i)
 		}
 	}
+
 	return columns
 }

@@ -26,14 +26,15 @@ func (f *finder) readBlocks(all []*block) {
 	}
 }
 
-// readBlock appends block's non-empty records to f.all as rows, and its totals to f.totals. It asks about struck-through
-// text and remarks.
+// readBlock appends block's non-empty records to f.all as rows, and its totals to f.totals. It asks about
+// struck-through text and remarks.
 func (f *finder) readBlock(block *block) {
 	f.noteLayout(block)
 	block.findSources(len(f.spec.Columns))
 	erase := f.askEraseStruck(block)
 	first := len(f.all)
 	hidden := 0
+
 	empty := 0
 	titles := append([]string{block.sheet}, block.titles()...)
 	f.all = slices.Grow(f.all, len(block.records))
@@ -46,6 +47,7 @@ func (f *finder) readBlock(block *block) {
 			empty++
 			continue
 		}
+
 		if r.hidden {
 			hidden++
 		}
@@ -54,17 +56,24 @@ func (f *finder) readBlock(block *block) {
 			row.LeaveOut("在预览里去掉了")
 			continue
 		}
+
 		f.restoreSubject(row)
 		further := f.furtherRows(row)
 		f.all = append(f.all, further...)
 		if erase && block.hasStruckText(r) {
-			f.eraseStruckText(row, f.recordCells(block, r, true),
-				n+1 < len(block.records) && f.Continues(new(Row).setCells(f.recordCells(block, block.records[n+1], false))))
+			f.eraseStruckText(
+				row,
+				f.recordCells(block, r, true),
+				n+1 < len(block.records) &&
+					f.Continues(new(Row).setCells(f.recordCells(block, block.records[n+1], false))),
+			)
 		}
+
 		f.compareImplied(block, r, row)
 		if text := f.mentions[removeSpaces(row.Cell(f.spec.Subject).Text)]; text != "" {
 			f.askMention(text, row)
 		}
+
 		for _, row := range append(further, row) {
 			for _, m := range block.remarks {
 				m.apply(f.Table, block, r, row)
@@ -77,18 +86,21 @@ func (f *finder) readBlock(block *block) {
 			}
 		}
 	}
+
 	for _, text := range block.footnotes {
 		f.askFootnote(text, f.all[first:])
 	}
 	for _, l := range block.totals {
 		f.totals = append(f.totals, f.recordCells(block, record{line: l}, false))
 	}
+
 	if empty > 0 {
 		f.Note(block.label, 0, "有 %d 行在要读的各列里都是空的，没有读", empty)
 	}
 	if hidden > 0 {
 		f.Note(block.label, 0, "有 %d 行在文件里是隐藏的，也读了", hidden)
 	}
+
 	f.compareHeadcount(block, len(f.all)-first)
 }
 
@@ -123,6 +135,7 @@ func (f *finder) furtherRows(row *Row) (rows []*Row) {
 		if !hasOwnValue(name) || name.Struck || IsPlaceholder(name.Text) {
 			continue
 		}
+
 		b := row.block
 		next := &Row{Sheet: row.Sheet, Number: row.Number, Titles: row.Titles, block: b, line: row.line}
 		cells := make([]Cell, len(f.spec.Columns))
@@ -136,6 +149,7 @@ func (f *finder) furtherRows(row *Row) (rows []*Row) {
 				cells[i] = row.Cell(i)
 			}
 		}
+
 		rows = append(rows, next.setCells(cells))
 	}
 	return rows
@@ -150,6 +164,7 @@ func (f *finder) noteLayout(b *block) {
 	if len(b.above) > 0 {
 		f.Note(b.label, b.headRow(), "是表头，上面 %d 行没有读", len(b.above))
 	}
+
 	for i, c := range f.spec.Columns {
 		f.Has[i] = f.Has[i] || b.hasColumn(i)
 		if b.columns[i] == nil && b.fixed[i] != "" && len(b.sections) == 0 && c.Meaning(bareTitle(b.sheet)) != "" {
@@ -159,9 +174,11 @@ func (f *finder) noteLayout(b *block) {
 			f.Note(b.label, 0, "“%s”一列里的人，也按“%s”读了", b.title(cells[1]), c.Head)
 		}
 	}
+
 	for _, n := range b.skipped {
 		f.Note(b.label, n.Row, "%s", n.Text)
 	}
+
 	for _, at := range b.unused {
 		switch {
 		case b.head(at) == nil && b.sample(at) != "":
@@ -202,6 +219,7 @@ func (f *finder) recordCell(b *block, r record, i int, erase bool) (cell Cell) {
 			cell.Number = cell.Number && f.spec.Columns[i].Kind != Phone // two phones are not one long number
 		}
 	}
+
 	if b.ticked != nil && i == slices.IndexFunc(f.spec.Columns, isRequiredWordColumn) {
 		cell.Text = b.tickedWords(r)
 	}
@@ -214,6 +232,7 @@ func (f *finder) recordCell(b *block, r record, i int, erase bool) (cell Cell) {
 	if f.spec.Columns[i].Kind == Money {
 		cell = convertToYuan(cell, b.moneyUnitOf(r, i))
 	}
+
 	return cell
 }
 
@@ -253,10 +272,12 @@ func (f *finder) compareImplied(b *block, r record, row *Row) {
 		if !c.PerSheet || c.Kind != Word || row.left != "" {
 			continue
 		}
+
 		implied, own := b.impliedValue(r, i), c.Meaning(row.Cell(i).Text)
 		if implied == "" || own == "" || own == implied {
 			continue
 		}
+
 		answer, answered := f.Ask(Question{
 			Row:    row.Number,
 			Column: c.Head,
@@ -289,9 +310,11 @@ func (f *finder) askEraseStruck(b *block) bool {
 			first, count = cmp.Or(first, r.number), count+1
 		}
 	}
+
 	if count == 0 {
 		return false
 	}
+
 	answer, _ := f.Ask(Question{
 		Row:     first,
 		About:   "struck\n" + b.label,

@@ -20,6 +20,7 @@ const aboutSummary = "summary"
 func (f *finder) markByShape(m *remark, c *contents) {
 	values, usual := c.exceptions()
 	isCheck := c.isCheck() && !f.spec.isSurvey(c)
+
 	// Clients of earlier releases answer about single values of any column.
 	isAnswered := func(about string) bool { return f.isAnswered(c, about) }
 	marksAll := (isCheck && c.countRows(values) <= max(10, c.rows/10)) || isAnswered("rest\n"+keep)
@@ -30,6 +31,7 @@ func (f *finder) markByShape(m *remark, c *contents) {
 	case lacksTicks && !f.spec.lacksTicksForHere(c):
 		f.Note("", 0, "有 %d 行的“%s”空着，照样列入", c.blank, c.title)
 	}
+
 	marked := map[string]bool{}
 	var others []string
 	for _, v := range values {
@@ -39,11 +41,13 @@ func (f *finder) markByShape(m *remark, c *contents) {
 			others = append(others, v)
 		}
 	}
+
 	if len(others) > 0 && f.summarizeValues(m, c, others) == markRows {
 		for _, v := range others {
 			marked[v] = true
 		}
 	}
+
 	f.askEachValue(m, c, func(v string) bool { return marked[v] || isAnswered("remark\n"+v) }, keep)
 }
 
@@ -59,10 +63,12 @@ func (f *finder) summarizeValues(m *remark, c *contents, values []string) string
 		f.Note("", 0, "%s，照样列入", text)
 		return keep
 	}
+
 	display := notDisplayed
 	if f.spec.mayServeReader(c, values) {
 		display = ""
 	}
+
 	v := f.decide(Question{
 		Column:  c.title,
 		About:   aboutSummary,
@@ -72,6 +78,7 @@ func (f *finder) summarizeValues(m *remark, c *contents, values []string) string
 		Display: display,
 		Choices: []Choice{{Value: keep, Label: "不用核对"}, {Value: markRows, Label: "把这些行标出来，逐行核对"}},
 	})
+
 	if f.summarized == nil {
 		f.summarized = map[string]func(*Row) bool{}
 	}
@@ -109,11 +116,13 @@ func (c *contents) exceptions() (values []string, usual string) {
 	if 2*filled <= c.rows || (remarkHeading.MatchString(c.head.key()) && !isUniform) {
 		return slices.DeleteFunc(values, affirmingText.MatchString), ""
 	}
+
 	usual = slices.MaxFunc(values, func(a, b string) int { return c.count[a] - c.count[b] })
 	hasCategories := c.kind == Text && (2*len(values) <= filled || 3*c.count[usual] > filled)
 	if !isUniform && !hasCategories { // numbers, dates, or a text of its own for each row
 		return nil, ""
 	}
+
 	if c.count[withoutDenial(usual)] > 0 {
 		usual = withoutDenial(usual)
 	}

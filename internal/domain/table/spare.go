@@ -19,6 +19,7 @@ func (f *finder) takeSpareSheet(s *sheet, n int) []*block {
 	for _, b := range blocks {
 		trial.prepareBlock(b)
 	}
+
 	if b := blocks[0]; f.Answers[b.sheetID()] != NotImported {
 		if !s.isTooWide() && f.wantsSpareBlock(b) {
 			return f.findSpareBlocks(s, n)
@@ -27,6 +28,7 @@ func (f *finder) takeSpareSheet(s *sheet, n int) []*block {
 			f.UnreadText += strings.Join(slicex.Map(s.rows, lineText), "\n")
 		}
 	}
+
 	f.unread = append(f.unread, blocks...)
 	f.Note(s.name, 0, "没有认出表头，没有读")
 	f.noteMentions(s)
@@ -56,6 +58,7 @@ func (f *finder) wantsSpareBlock(b *block) bool {
 			return true
 		}
 	}
+
 	isOpen := func(i int) bool { return f.likelySource(b, f.spec.Columns[i], nil) == "" }
 	switch {
 	case !b.isTabular():
@@ -63,6 +66,7 @@ func (f *finder) wantsSpareBlock(b *block) bool {
 	case f.spec.Columns[f.spec.Subject].Required && !slices.ContainsFunc(b.missing, isOpen):
 		return true
 	}
+
 	answer, _ := f.Ask(Question{
 		About:   "spare\n" + b.sheetID(),
 		Default: "no",
@@ -73,6 +77,7 @@ func (f *finder) wantsSpareBlock(b *block) bool {
 		),
 		Choices: []Choice{{Value: "no", Label: "不是，不读这一张"}, {Value: "yes", Label: "是，我来选各列的含义"}},
 	})
+
 	return answer == "yes"
 }
 

@@ -27,6 +27,7 @@ func (b *workbook) readStyles(name string) error {
 	var fills []colour
 	patterned := false // the current fill is visible
 	own := map[int]style{}
+
 	err := b.parsePart(name, func(open []string, token xml.Token) error {
 		start, ok := token.(xml.StartElement)
 		switch {
@@ -57,6 +58,7 @@ func (b *workbook) readStyles(name string) error {
 		}
 		return nil
 	})
+
 	for _, f := range formats {
 		s, known := own[f.number]
 		if !known {
@@ -70,6 +72,7 @@ func (b *workbook) readStyles(name string) error {
 		}
 		b.styles = append(b.styles, s)
 	}
+
 	return err
 }
 
@@ -105,6 +108,7 @@ func parseNumberFormat(format string) style {
 	}, format) {
 		return style{} // named formats of HTML and XML Spreadsheet 2003; those of dates have the letters of one
 	}
+
 	m := withUnit.FindStringSubmatch(decoration.ReplaceAllString(format, ""))
 	if m != nil && !literalPoint.MatchString(format) {
 		return style{unit: m[1]}
@@ -113,6 +117,7 @@ func parseNumberFormat(format string) style {
 	if onlyZeros.MatchString(first) && !strings.ContainsAny(format, ".万") {
 		return style{zeros: len(first)}
 	}
+
 	return style{
 		day:   strings.ContainsAny(first, "ymdhs"),
 		month: strings.Contains(first, "y") && strings.Contains(first, "m") && !strings.ContainsAny(first, "dhs"),
@@ -169,6 +174,7 @@ func roundAsDisplayed(stored string) string {
 	if len(stored) <= exactDigits {
 		return stored
 	}
+
 	m := storedFraction.FindStringSubmatch(stored)
 	if m == nil {
 		return stored
@@ -180,6 +186,7 @@ func roundAsDisplayed(stored string) string {
 	if !ok || excess <= 0 || places < 0 {
 		return stored
 	}
+
 	text := value.FloatString(places)
 	if places > 0 {
 		text = strings.TrimSuffix(strings.TrimRight(text, "0"), ".")

@@ -17,6 +17,7 @@ func TestStrikeThrough(t *testing.T) {
 		// the first run has the font of the cell
 		second = `<r><t>甲</t></r><r><rPr><strike val="false"/></rPr><t>乙</t></r>`
 	)
+
 	sheets, _, err := readSheets("a.xlsx", filetest.Zip(t, parts(
 		"xl/_rels/workbook.xml.rels",
 		strings.Replace(relsXML, "</", `<Relationship Id="r3" Type="t/styles" Target="styles.xml"/></`, 1),

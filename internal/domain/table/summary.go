@@ -89,6 +89,7 @@ func (t *Table) Summary() Summary {
 		table:      t,
 		remembered: t.remembered,
 	}
+
 	slices.SortStableFunc(t.Assumed, func(a, b Question) int { return a.rank - b.rank })
 	s.Assumed = append([]Question{}, t.Assumed[:min(len(t.Assumed), MaxReported)]...)
 	var shown []*Row
@@ -115,6 +116,7 @@ func (t *Table) Summary() Summary {
 			shown = append(shown, row)
 		}
 	}
+
 	s.Preview = t.preview(shown)
 	return s
 }
@@ -209,6 +211,7 @@ func (s *Summary) OfferCorrections() (err error) {
 	if s.BadRows == 0 || CountUnanswered(s.Questions) > 0 {
 		return nil
 	}
+
 	rows := slices.DeleteFunc(slices.Clone(t.all), func(r *Row) bool {
 		return !r.Rejected() && (t.spec.Partial || !r.Good())
 	})
@@ -220,6 +223,7 @@ func (s *Summary) OfferCorrections() (err error) {
 		rows = rows[:maxCorrections]
 		s.Notes = append(s.Notes, Note{Text: "不能使用的行太多，下载的文件里只有前 5000 行，请在原来的文件里改"})
 	}
+
 	form := Form{
 		Name:      t.spec.Name,
 		MaxRows:   len(rows),
@@ -230,12 +234,14 @@ func (s *Summary) OfferCorrections() (err error) {
 		Columns:   []Guide{{Head: reasonHead}},
 		Rows:      make([][]any, len(rows)),
 	}
+
 	for n, row := range rows {
 		form.Rows[n] = []any{""}
 		if row.Rejected() {
 			form.Rows[n][0] = "原文件" + row.At() + "，" + t.joinReasons(row)
 		}
 	}
+
 	for i, c := range t.spec.Columns {
 		if !anyFilled(rows, i) && !slices.ContainsFunc(rows, func(r *Row) bool { return r.IsCellRejected(i) }) &&
 			(c.Extra || (c.Required && !t.Has[i])) {
@@ -246,6 +252,7 @@ func (s *Summary) OfferCorrections() (err error) {
 			form.Rows[n] = append(form.Rows[n], row.Cell(i).Text)
 		}
 	}
+
 	s.Corrections, err = form.XLSX()
 	return err
 }

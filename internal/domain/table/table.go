@@ -81,6 +81,7 @@ func Read(ctx context.Context, name string, content []byte, spec Spec, answers m
 	if err := ctx.Err(); err != nil {
 		return nil, err
 	}
+
 	t := &Table{
 		spec:      spec,
 		Has:       make([]bool, len(spec.Columns)),
@@ -88,11 +89,13 @@ func Read(ctx context.Context, name string, content []byte, spec Spec, answers m
 		mentioned: map[*Row]bool{},
 		Interview: Interview{Answers: answers},
 	}
+
 	edited := t.hasRowEdits()
 	if edited {
 		keyLines(sheets)
 		t.correctCells(sheets)
 	}
+
 	err = (&finder{
 		Table:    t,
 		fileName: name,
@@ -102,6 +105,7 @@ func Read(ctx context.Context, name string, content []byte, spec Spec, answers m
 	if err != nil {
 		return nil, err
 	}
+
 	if !edited { // only the Grid needs the keys, and a refused file has none
 		keyLines(sheets)
 	}
@@ -109,6 +113,7 @@ func Read(ctx context.Context, name string, content []byte, spec Spec, answers m
 	if err := t.cleanAndCheckRows(ctx); err != nil {
 		return nil, err
 	}
+
 	return t, nil
 }
 

@@ -75,6 +75,7 @@ func TestTextFiles(t *testing.T) {
 	for i := 0; i < len(turned); i += 2 {
 		turned[i], turned[i+1] = turned[i+1], turned[i]
 	}
+
 	for name, content := range map[string][]byte{
 		"mark":                []byte("\uFEFF" + clean),
 		"GB18030":             gb,
@@ -97,6 +98,7 @@ func TestTextFiles(t *testing.T) {
 	} {
 		assert.Equal(t, want, texts(read(t, "a.csv", content, nil)), name)
 	}
+
 	notes := read(t, "a.csv", []byte("标题,,\n"+clean+"合计,2,170.00,,\n"), nil).Notes
 	require.Len(t, notes, 2)
 	assert.Equal(t, 5, notes[1].Row)
@@ -110,6 +112,7 @@ func TestAbsentColumn(t *testing.T) {
 	first := read(t, "a.csv", content, nil)
 	require.Len(t, first.Questions, 1)
 	require.Empty(t, first.Rows)
+
 	q := first.Questions[0]
 	assert.Equal(t, "用途", q.Column)
 	require.Len(t, q.Choices, 3)
@@ -119,6 +122,7 @@ func TestAbsentColumn(t *testing.T) {
 	} {
 		assert.Equal(t, want, texts(read(t, "a.csv", content, map[string]string{q.ID: value}))[1])
 	}
+
 	// Another file with the same headings needs the same answer.
 	other := bytes.Replace(content, []byte("示例-甲"), []byte("示例-丙"), 1)
 	assert.Equal(t, q.ID, read(t, "b.csv", other, nil).Questions[0].ID)
@@ -158,6 +162,7 @@ func book(t testing.TB, change func(*excelize.File), sheets ...[][]any) []byte {
 			require.NoError(t, f.SetSheetRow(name, cell, &row))
 		}
 	}
+
 	if change != nil {
 		change(f)
 	}
@@ -234,6 +239,7 @@ func TestMangled(t *testing.T) {
 		assert.Contains(t, table.Cell{Text: text}.Mangled(), why, text)
 		assert.Equal(t, why == "", table.Cell{Text: text}.Mangled() == "", text)
 	}
+
 	assert.Equal(t, "101", table.Cell{Text: "101.0"}.Whole())
 	found := read(t, "a.xlsx", book(t, func(f *excelize.File) {
 		day, err := f.NewStyle(&excelize.Style{NumFmt: 58})
@@ -254,12 +260,14 @@ func FuzzRead(f *testing.F) {
 	f.Add("a.csv", []byte(clean))
 	f.Add("a.csv", []byte("sep=;\n\"楼栋\";=\"房号\";建筑面积\n"))
 	f.Add("a.txt", utf16LE(strings.ReplaceAll(clean, ",", "\t")))
+
 	f.Add("a.xlsx", book(
 		f,
 		func(x *excelize.File) { assert.NoError(f, x.MergeCell("Sheet1", "A2", "B3")) },
 		[][]any{head, {"1", "101", 80, "住宅", "甲"}, {nil, nil, 80, "住宅", "乙"}},
 		[][]any{head, {"1", "101", 80, "住宅", "甲"}},
 	))
+
 	spec := homes
 	spec.Limits = table.Limits{File: 1 << 20, Unpacked: 4 << 20, Rows: 1000, Columns: 64}
 	f.Fuzz(func(t *testing.T, name string, content []byte) {
@@ -271,6 +279,7 @@ func FuzzRead(f *testing.F) {
 				require.ErrorAs(t, err, &refusal)
 				return
 			}
+
 			for _, r := range found.Rows {
 				for i, c := range spec.Columns {
 					if c.Kind == table.Word && !r.Rejected() && r.Cell(i).Text != "" {
@@ -279,11 +288,13 @@ func FuzzRead(f *testing.F) {
 				}
 				require.Positive(t, r.Number)
 			}
+
 			if table.CountUnanswered(found.Questions) == 0 {
 				s := found.Summary()
 				require.True(t, len(found.Rows) > 0 || s.LeftRows > 0)
 				return
 			}
+
 			for _, q := range found.Questions {
 				require.NotEmpty(t, q.Choices)
 				answers[q.ID] = q.Choices[0].Value

@@ -64,6 +64,7 @@ func templateXLSX(spec Spec, guides []Guide) ([]byte, error) {
 		}
 		help = append(help, []any{g.Head, required, g.Example, g.Note})
 	}
+
 	help = append(help, nil, []any{"列的次序可以变；多出来的列不导入。导入前可以在预览里改每一列的含义。"})
 	return Form{
 		Name:      spec.Name,
@@ -103,6 +104,7 @@ func (f Form) XLSX() ([]byte, error) {
 	if f.Wrap {
 		text.Alignment = wrapAlignment()
 	}
+
 	data := sheetLayout{name: f.Name, rows: f.Rows, maxRows: f.MaxRows}
 	for _, g := range f.Columns {
 		fill := plainFill
@@ -117,6 +119,7 @@ func (f Form) XLSX() ([]byte, error) {
 			choices:   g.Choices,
 		})
 	}
+
 	help := sheetLayout{name: helpSheet, rows: f.Help[1:]}
 	for _, head := range f.Help[0] {
 		help.columns = append(help.columns, columnLayout{
@@ -125,6 +128,7 @@ func (f Form) XLSX() ([]byte, error) {
 			headStyle: headStyle(plainFill),
 		})
 	}
+
 	return writeXLSX([]sheetLayout{data, help})
 }
 

@@ -24,12 +24,14 @@ func readText(content []byte, spec Spec, known names) ([]sheet, error) {
 	if !ok {
 		return nil, spec.errUnknownEncoding()
 	}
+
 	r := csvScanner{text: text, mark: ','}
 	if mark, rest, ok := cutSeparatorLine(text); ok {
 		r = csvScanner{text: rest, mark: mark, line: 1}
 	} else {
 		r.mark = detectSeparator(text, known)
 	}
+
 	s := sheet{rows: make([]line, 0, min(strings.Count(text, "\n")+1, spec.Limits.Rows+maxBesides+1))}
 	kept := 0 // cells
 	for {
@@ -43,17 +45,20 @@ func readText(content []byte, spec Spec, known names) ([]sheet, error) {
 		if len(fields) > maxFields {
 			return nil, spec.errTooWide()
 		}
+
 		for len(fields) > 0 && fields[len(fields)-1] == "" {
 			fields = fields[:len(fields)-1]
 		}
 		if len(fields) > spec.Limits.Columns {
 			return nil, spec.errTooWide()
 		}
+
 		cells := make([]Cell, len(fields))
 		for i, f := range fields {
 			cells[i].Text = trimValue(f)
 			cells[i].Fault = isErrorValue(cells[i].Text)
 		}
+
 		if !slices.ContainsFunc(cells, func(c Cell) bool { return c != Cell{} }) {
 			continue
 		}
@@ -64,8 +69,10 @@ func readText(content []byte, spec Spec, known names) ([]sheet, error) {
 		if kept > maxCells {
 			return nil, spec.errTooManyCells()
 		}
+
 		s.rows = append(s.rows, line{number: row, cells: cells})
 	}
+
 	return []sheet{s}, nil
 }
 
@@ -134,6 +141,7 @@ func fromUTF16(content []byte) (string, bool) {
 			low = 1
 		}
 	}
+
 	units := make([]uint16, 0, len(content)/2)
 	for i := start; i+1 < len(content); i += 2 {
 		units = append(units, uint16(content[i+low])|uint16(content[i+1-low])<<8)
@@ -217,6 +225,7 @@ func (r *csvScanner) next() (fields []string, row int, ok bool) {
 	if r.text == "" {
 		return nil, 0, false
 	}
+
 	row = r.line + 1
 	r.fields = r.fields[:0]
 	for mark := string(r.mark); ; {
@@ -256,6 +265,7 @@ func (r *csvScanner) readField() string {
 		r.text = r.text[end:]
 		return field
 	}
+
 	rest := r.text[1:]
 	var field strings.Builder
 	for {
@@ -272,10 +282,12 @@ func (r *csvScanner) readField() string {
 		field.WriteByte('"')
 		rest = rest[1:]
 	}
+
 	r.text = rest
 	r.line += strings.Count(field.String(), "\n")
 	if next, _ := utf8.DecodeRuneInString(rest); rest != "" && next != r.mark && next != '\n' && next != '\r' {
 		r.broken = true
 	}
+
 	return field.String()
 }

@@ -37,21 +37,25 @@ func (f *finder) askTitles(all []*block) {
 		}
 		return removeSpaces(r.section.title)
 	})
+
 	if !slices.ContainsFunc(all, func(b *block) bool { return b.sheet != all[0].sheet }) {
 		return
 	}
+
 	f.askAboutTitles(all, "工作表的名称", f.isUnknownTitle, func(b *block, _ record) string {
 		if b.named || f.hasOwnCommunitysName(b) {
 			return ""
 		}
 		return b.sheet
 	})
+
 	titles := map[*block]string{}
 	for _, b := range all {
 		if !f.isUnknownTitle(b.sheet) || b.named {
 			titles[b] = f.findOddTitle(b, all)
 		}
 	}
+
 	f.askAboutTitles(all, "标题", nil, func(b *block, _ record) string { return titles[b] })
 }
 
@@ -153,6 +157,7 @@ func (f *finder) askComments(all []*block) {
 	f.askCountingValues(&m, c)
 	f.askEachValue(&m, c, nil, keep)
 	addRemark(all, m)
+
 	for _, b := range all {
 		for _, l := range slices.Concat(b.above, b.headRows) {
 			if l.comment != "" {

@@ -27,6 +27,7 @@ func (f *finder) askUnused(all []*block) {
 		}
 		alike[key] = append(alike[key], b)
 	}
+
 	for _, key := range order {
 		if f.blocked { // an unused column may yet be chosen for a missing one
 			return
@@ -47,6 +48,7 @@ func (f *finder) askColumn(blocks, all []*block, at int) {
 	if len(c.values) == 0 {
 		return
 	}
+
 	m := newRemark(c.title, columnText(at))
 	switch answer := f.askMeaning(blocks, at, c); {
 	case strings.HasPrefix(answer, byHeading):
@@ -60,12 +62,14 @@ func (f *finder) askColumn(blocks, all []*block, at int) {
 			m.verdicts[v] = verdict{answer: pointOut}
 		}
 	}
+
 	c.setsSheetApart = c.kind == Text && setsSheetApart(blocks, all, at)
 	f.askAlarmingValues(&m, b, c)
 	if column := f.askAllValues(&m, c, f.mayDecideRows(b, at, c)); column >= 0 && !b.chosen[at] {
 		f.takeColumn(blocks, column, at)
 		return
 	}
+
 	f.askCountingValues(&m, c)
 	f.markByShape(&m, c)
 	f.markVotersElsewhere(&m, c)
@@ -80,6 +84,7 @@ func (f *finder) askMeaning(blocks []*block, at int, c *contents) (answer string
 	if block.chosen[at] {
 		return notRead
 	}
+
 	question := Question{
 		Column:   c.title,
 		About:    "candidate\n" + block.headingsKey(),
@@ -87,8 +92,11 @@ func (f *finder) askMeaning(blocks []*block, at int, c *contents) (answer string
 		accepted: append(f.headingChoices(), Choice{Value: pointOut, Label: "把这些行指出来"},
 			Choice{Value: notRead, Label: "不读这一列"}),
 	}
+
 	says := fmt.Sprintf("“%s”这一列写着“%s”等", c.title, excerpt(c.values[0]))
-	likely := slices.IndexFunc(f.spec.Columns, func(column Column) bool { return f.isLikelyOptional(block, column, at) })
+	likely := slices.IndexFunc(f.spec.Columns, func(column Column) bool {
+		return f.isLikelyOptional(block, column, at)
+	})
 	subject := f.spec.Columns[f.spec.Subject]
 	rival := f.rivalledColumn(blocks, at, c)
 	word := f.contradictedColumn(block, c)
@@ -98,6 +106,7 @@ func (f *finder) askMeaning(blocks []*block, at int, c *contents) (answer string
 	if isRival && !subject.Several {
 		rival = f.spec.Subject
 	}
+
 	switch {
 	case likely >= 0 && !f.isChosenAmongLikely(block, likely, at):
 		return f.findAnswer(question).Value
@@ -142,6 +151,7 @@ func (f *finder) askMeaning(blocks []*block, at int, c *contents) (answer string
 	default:
 		return f.findAnswer(question).Value
 	}
+
 	return f.askAboutColumns(question)
 }
 
@@ -203,6 +213,7 @@ func (f *finder) rivalledColumn(blocks []*block, at int, c *contents) int {
 	if c.kind != Amount || otherMeasure.MatchString(c.key) {
 		return -1
 	}
+
 	for i, column := range f.spec.Columns {
 		if !column.Required || (column.Kind != Amount && column.Kind != Money) || b.columns[i] == nil ||
 			b.chosen[b.columns[i][0]] {
@@ -218,6 +229,7 @@ func (f *finder) rivalledColumn(blocks []*block, at int, c *contents) int {
 			return i
 		}
 	}
+
 	return -1
 }
 
@@ -318,10 +330,12 @@ func (f *finder) mayDecideRows(b *block, at int, c *contents) bool {
 	if c.kind == Document { // of further people whose names were not found
 		return (f.spec.Everyone || f.spec.Columns[f.spec.Subject].Several) && !b.chosen[at] && !b.followsNames(at)
 	}
+
 	counts := func(v string) bool { return inForceText.MatchString(v) || slices.Contains(f.spec.Standing, v) }
 	isRemark := remarkHeading.MatchString(c.head.key())
 	isStatus := flagHeading.MatchString(c.key) && !remarkHeading.MatchString(c.key) && !strings.Contains(c.key, Yes+No)
 	codes := isStatus && !strings.ContainsFunc(strings.Join(c.values, ""), isHan)
+
 	switch {
 	case f.spec.holdsOpinions(c) && !remarkHeading.MatchString(c.key) && !goneText.MatchString(c.key):
 		return false
@@ -334,6 +348,7 @@ func (f *finder) mayDecideRows(b *block, at int, c *contents) bool {
 	case isRemark:
 		return varied && 2*c.countRows(f.spec.Standing) > c.rows
 	}
+
 	return varied && (codes || countingHeading.MatchString(c.key) || slices.ContainsFunc(c.values, counts))
 }
 
@@ -360,5 +375,6 @@ func setsSheetApart(blocks, all []*block, at int) bool {
 		silent = silent || len(c.values) == 0
 		uniform = uniform || (len(c.values) == 1 && c.blank == 0 && slices.Contains(blocks, b))
 	}
+
 	return uniform && silent
 }

@@ -39,15 +39,18 @@ func trimValue(text string) string {
 	if isDigits(text) {
 		return text
 	}
+
 	if strings.Contains(text, "&nbsp;") { // of a list that was copied from a page
 		text = strings.ReplaceAll(text, "&nbsp;", " ")
 	}
+
 	text = strings.TrimFunc(text, isSpaceOrBOM)
 	if inner, ok := strings.CutPrefix(text, `="`); ok {
 		if inner, ok = strings.CutSuffix(inner, `"`); ok && !strings.Contains(inner, `"`) {
 			return trimValue(inner)
 		}
 	}
+
 	if inner, ok := strings.CutPrefix(text, "'"); ok {
 		return strings.TrimFunc(strings.TrimSuffix(inner, "'"), isSpaceOrBOM)
 	}
@@ -129,6 +132,7 @@ func (c Cell) Mangled() string {
 	case len(text) > exactDigits && isDigits(text) && strings.Trim(text[exactDigits:], "0") == "":
 		return "第 15 位以后都是零，可能是电子表格截断的" + mend
 	}
+
 	return ""
 }
 

@@ -54,6 +54,7 @@ func openWorkbook(content []byte, spec Spec) (*workbook, error) {
 	if len(archive.File) > maxParts {
 		return nil, spec.explainDecodingError(errSize)
 	}
+
 	b := &workbook{parts: map[string]*zip.File{}, rich: map[int]richText{}, spec: spec}
 	var declared uint64
 	for _, part := range archive.File {
@@ -67,6 +68,7 @@ func openWorkbook(content []byte, spec Spec) (*workbook, error) {
 		}
 		b.parts[name] = part
 	}
+
 	if b.parts["mimetype"] != nil && b.parts["xl/workbook.xml"] == nil {
 		return nil, spec.errUnsupported("这是 .ods 一类的文件，不能直接导入")
 	}
@@ -79,6 +81,7 @@ func (b *workbook) read() ([]sheet, []Note, error) {
 	if err != nil {
 		return nil, nil, err
 	}
+
 	main := b.findPart(root, "officeDocument", "xl/workbook.xml")
 	if path.Ext(main) == ".bin" {
 		return nil, nil, b.spec.errUnsupported("这是二进制工作簿（.xlsb），不能直接导入")
@@ -87,6 +90,7 @@ func (b *workbook) read() ([]sheet, []Note, error) {
 	if err != nil {
 		return nil, nil, err
 	}
+
 	related, err := b.relationships(main)
 	if err != nil {
 		return nil, nil, err
@@ -106,6 +110,7 @@ func (b *workbook) read() ([]sheet, []Note, error) {
 			return nil, nil, err
 		}
 	}
+
 	sheets := make([]sheet, 0, len(entries))
 	for _, e := range entries {
 		at := slices.IndexFunc(related, func(r relationship) bool { return r.id == e.id })
@@ -121,6 +126,7 @@ func (b *workbook) read() ([]sheet, []Note, error) {
 		}
 		sheets = append(sheets, sheet{name: e.name, rows: rows})
 	}
+
 	return sheets, notes, nil
 }
 
@@ -197,6 +203,7 @@ func (b *workbook) relationships(source string) (all []relationship, err error) 
 	if b.parts[name] == nil {
 		return nil, nil
 	}
+
 	err = b.parsePart(name, func(open []string, token xml.Token) error {
 		if start, ok := token.(xml.StartElement); ok && isWithin(open, "Relationship") {
 			all = append(all, relationship{
@@ -210,6 +217,7 @@ func (b *workbook) relationships(source string) (all []relationship, err error) 
 		}
 		return nil
 	})
+
 	return all, err
 }
 

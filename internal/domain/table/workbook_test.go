@@ -113,6 +113,7 @@ func TestBrokenWorkbooks(t *testing.T) {
 		_, _, err := readAll(filetest.Zip(t, all), roomy())
 		refusedAs(t, err, "roll.unreadable", name)
 	}
+
 	whole := filetest.Zip(t, parts())
 	_, _, err := readAll(whole[:len(whole)-1], roomy())
 	refusedAs(t, err, "roll.unreadable", "archive cut off")
@@ -149,6 +150,7 @@ func rawPart(t testing.TB, out io.Writer, body []byte, declared uint64, sum uint
 		_, err = io.WriteString(part, text)
 		require.NoError(t, err)
 	}
+
 	part, err := w.CreateRaw(&zip.FileHeader{
 		Name:               "xl/worksheets/sheet1.xml",
 		Method:             zip.Deflate,
@@ -231,6 +233,7 @@ func TestGreedyWorkbooks(t *testing.T) {
 	for i := range maxParts + 1 {
 		many[strings.Repeat("a", i+1)] = ""
 	}
+
 	for name, all := range map[string]map[string]string{
 		"a cell in the last column": sheet(`<row r="1"><c r="XFD1"><v>1</v></c></row>`),
 		"attributes":                sheet(`<row` + strings.Repeat(` a=">"`, maxElement/4) + `/>`),
@@ -242,6 +245,7 @@ func TestGreedyWorkbooks(t *testing.T) {
 		_, _, err := readSheets("a.xlsx", filetest.Zip(t, all), rolls(limits))
 		refusedAs(t, err, "roll.too_large", name)
 	}
+
 	// The last column that is allowed, an empty cell beyond it, and just as many attributes as are harmless.
 	_, rows, err := readAll(
 		filetest.Zip(t,

@@ -73,12 +73,14 @@ func (b *workbook) readSheet(name string) ([]line, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	if !s.started {
 		return nil, errShape
 	}
 	if err := b.readComments(name, &s.grid); err != nil {
 		return nil, err
 	}
+
 	return s.grid.finish()
 }
 
@@ -89,6 +91,7 @@ func (b *workbook) readComments(name string, g *grid) error {
 	if err != nil || part == "" {
 		return err
 	}
+
 	var runs runReader
 	row := 0
 	return b.parsePart(part, func(open []string, token xml.Token) error {
@@ -155,6 +158,7 @@ func (s *sheetReader) moveTo(name string) error {
 		s.at.column++
 		return nil
 	}
+
 	if isDigits(name) {
 		n, err := strconv.ParseUint(name, 10, 31)
 		if err != nil {
@@ -163,6 +167,7 @@ func (s *sheetReader) moveTo(name string) error {
 		s.at.column = s.numbers.column(int(n), s.at.column)
 		return nil
 	}
+
 	column, row, ok := parseCellName(name)
 	if !ok {
 		column, row, ok = parseCellName(name + "0") // only the column is named
@@ -170,6 +175,7 @@ func (s *sheetReader) moveTo(name string) error {
 	if !ok {
 		return errShape
 	}
+
 	s.at.column = column
 	if !s.numbered && row > s.at.row {
 		s.at.row = row
@@ -204,12 +210,14 @@ func (s *sheetReader) endCell() error {
 	default:
 		c.Text = trimValue(unescape(value))
 	}
+
 	// The result of =IF(A1="","",…) is an empty cell; a formula that was never calculated has no result at all.
 	c.Formula = s.cell.formula && (c.Text != "" || s.cell.kind != "str" || !s.cell.stored)
 	rest := format.unstruckText(c.Text)
 	if c.Text == text.whole {
 		rest = text.rest(format)
 	}
+
 	err := s.grid.put(s.at, c, rest)
 	s.grid.paint(s.at, format.tint)
 	return err

@@ -37,6 +37,7 @@ func writeXLSX(sheets []sheetLayout) (content []byte, err error) {
 			err = fmt.Errorf("workbook: %w", e)
 		}
 	}()
+
 	for i, s := range sheets {
 		if i == 0 {
 			err = book.SetSheetName("Sheet1", s.name)
@@ -47,6 +48,7 @@ func writeXLSX(sheets []sheetLayout) (content []byte, err error) {
 			return nil, fmt.Errorf("workbook: sheet %s: %w", s.name, err)
 		}
 	}
+
 	out, err := book.WriteToBuffer()
 	if err != nil {
 		return nil, fmt.Errorf("workbook: %w", err)
@@ -100,12 +102,14 @@ func (s sheetLayout) writeColumn(book *excelize.File, n int, c columnLayout) err
 	if err != nil {
 		return err
 	}
+
 	if c.cellStyle != nil {
 		style, err := book.NewStyle(c.cellStyle)
 		if err = errors.Join(err, book.SetColStyle(s.name, name, style)); err != nil {
 			return err
 		}
 	}
+
 	if len(c.choices) > 0 {
 		list := excelize.NewDataValidation(true)
 		list.SetSqref(fmt.Sprintf("%s2:%s%d", name, name, s.maxRows+1))
@@ -113,6 +117,7 @@ func (s sheetLayout) writeColumn(book *excelize.File, n int, c columnLayout) err
 			return err
 		}
 	}
+
 	head := name + "1"
 	style, err := book.NewStyle(c.headStyle)
 	return errors.Join(

@@ -42,6 +42,7 @@ func walkXML(decoder *xml.Decoder, visit visitor) error {
 		if err != nil {
 			return err
 		}
+
 		switch t := token.(type) {
 		case xml.StartElement:
 			unclosed = append(unclosed, t.Name)
@@ -73,6 +74,7 @@ func walkXML(decoder *xml.Decoder, visit visitor) error {
 				err = visit(open, token)
 			}
 		}
+
 		if err != nil {
 			return err
 		}

@@ -36,11 +36,13 @@ func readXMLSpreadsheet(content []byte, spec Spec) ([]sheet, []Note, error) {
 	if !ok {
 		return nil, nil, spec.errUnknownEncoding()
 	}
+
 	decoder := xml.NewDecoder(&elementLimiter{from: strings.NewReader(text)})
 	decoder.CharsetReader = func(_ string, from io.Reader) (io.Reader, error) { return from, nil }
 	decoder.Entity = xml.HTMLEntity
 	x := &xmlSpreadsheet{spec: spec, styles: map[string]style{}}
 	x.grid = grid{spec: spec, used: &x.used}
+
 	err := walkXML(decoder, func(open []string, token xml.Token) error {
 		switch t := token.(type) {
 		case xml.StartElement:
@@ -55,6 +57,7 @@ func readXMLSpreadsheet(content []byte, spec Spec) ([]sheet, []Note, error) {
 	if err == nil && len(x.sheets) == 0 {
 		err = errShape
 	}
+
 	return x.sheets, x.notes, err
 }
 
@@ -109,6 +112,7 @@ func (x *xmlSpreadsheet) readStyle(open []string, t xml.StartElement) error {
 		s = parseNumberFormat(attribute(t, "Format"))
 		s.struck, s.tint = look.struck, look.tint
 	}
+
 	x.styles[x.styleID] = s
 	if len(x.styles) > maxStyles {
 		return errSize
@@ -123,12 +127,14 @@ func (x *xmlSpreadsheet) startCell(t xml.StartElement) error {
 	if x.at.row < 1 || x.at.column < 0 || x.skip.columns < 0 || down < 0 {
 		return errShape
 	}
+
 	id := cmp.Or(attribute(t, "StyleID"), x.rowStyle)
 	if id == "" && x.at.column < len(x.columns) {
 		id = x.columns[x.at.column]
 	}
 	x.cell = storedCell{style: x.styles[id], formula: attribute(t, "Formula") != ""}
 	x.whole, x.rest, x.comment = x.whole[:0], x.rest[:0], x.comment[:0]
+
 	return x.grid.merge(mergedRange{
 		top:    x.at.row,
 		left:   x.at.column,
@@ -186,11 +192,13 @@ func (x *xmlSpreadsheet) endCell() error {
 	case "Error":
 		c.Fault = true
 	}
+
 	c.Formula = x.cell.formula && (c.Text != "" || !x.cell.stored)
 	rest := format.unstruckText(c.Text)
 	if c.Text == value {
 		rest = trimValue(string(x.rest))
 	}
+
 	err := x.grid.put(x.at, c, rest)
 	x.grid.paint(x.at, format.tint)
 	x.grid.comment(x.at.row, string(x.comment))

@@ -40,17 +40,20 @@ func (r *Roster) Votes(p procedure.Procedure, s procedure.Seat) (most, least int
 	if !s.Everyone {
 		return len(in), len(in)
 	}
+
 	var all []string
 	var each []int
 	for _, u := range in {
 		logins := r.Holders(u.Code, s.Role)
 		all, each = append(all, logins...), append(each, len(logins))
 	}
+
 	slices.Sort(all)
 	if len(in) == 0 || s.Where == procedure.AtDistrict || s.Where == procedure.AtNamed {
 		n := len(slices.Compact(all))
 		return n, n
 	}
+
 	return slices.Max(each), slices.Min(each)
 }
 

@@ -83,6 +83,7 @@ func (r *Roster) collectDemands(list *demands, p procedure.Procedure, catalog []
 	if p.Street != "" {
 		r = r.Within(p)
 	}
+
 	if !p.Child && !p.Initiator.IsAllStaff() {
 		level := p.Initiator.Level()
 		add(procedure.Seat{Role: p.Initiator}, "发起", r.filterUnits(func(u record.Unit) bool {
@@ -90,6 +91,7 @@ func (r *Roster) collectDemands(list *demands, p procedure.Procedure, catalog []
 				(level != procedure.Department && u.Level == level && !r.canFile(p, u))
 		}))
 	}
+
 	waited := awaitedStages(p, catalog)
 	for _, s := range waited {
 		add(s.Seat, s.Title, r.unitsForSeat(p, s.Seat))
@@ -128,6 +130,7 @@ func (r *Roster) FilingWarnings(
 	if json.Unmarshal(form, &value) == nil {
 		collectStrings(value, named)
 	}
+
 	concerned := r.filterUnits(func(u record.Unit) bool { return u.Code == unit || named[u.Code] })
 	var list demands
 	for _, s := range awaitedStages(p, catalog) {
@@ -150,6 +153,7 @@ func (r *Roster) FilingWarnings(
 			r.addDemand(&list, s.Seat, s.Title, in)
 		}
 	}
+
 	var found procedure.Findings
 	for _, n := range r.describeNeeds(list) {
 		switch {
@@ -161,6 +165,7 @@ func (r *Roster) FilingWarnings(
 			found.Warn("seat.vacant", "", "%s。可以提交，但办到「%s」会停下，请系统管理员先任命", n.Text, n.For[0])
 		}
 	}
+
 	return found
 }
 
@@ -194,6 +199,7 @@ func (r *Roster) describeNeeds(list demands) []PostNeed {
 			Later:    d.role == procedure.ElectionCommittee,
 			Vacant:   []VacantUnits{},
 		}
+
 		for j, u := range vacant {
 			if j == 0 || vacant[j-1].Parent != u.Parent {
 				n.Vacant = append(n.Vacant, VacantUnits{Parent: r.all[u.Parent].Name})
@@ -201,6 +207,7 @@ func (r *Roster) describeNeeds(list demands) []PostNeed {
 			group := &n.Vacant[len(n.Vacant)-1]
 			group.Units = append(group.Units, VacantUnit{u.Code, u.Name})
 		}
+
 		n.Text = r.vacancySentence(n, in, vacant)
 		needs[i] = n
 	}
@@ -214,6 +221,7 @@ func (r *Roster) vacancySentence(n PostNeed, in, vacant []record.Unit) string {
 	if level := n.Role.Level(); level != procedure.Department {
 		kind = level.Title()
 	}
+
 	var names []string
 	for _, u := range vacant[:min(3, len(vacant))] {
 		if len(r.filterUnits(func(o record.Unit) bool { return o.Name == u.Name })) > 1 {
@@ -221,6 +229,7 @@ func (r *Roster) vacancySentence(n PostNeed, in, vacant []record.Unit) string {
 		}
 		names = append(names, u.Name)
 	}
+
 	switch {
 	case n.Filled:
 		return fmt.Sprintf("%d 个%s已任命%s", len(in), kind, n.RoleName)
@@ -229,5 +238,6 @@ func (r *Roster) vacancySentence(n PostNeed, in, vacant []record.Unit) string {
 	case len(vacant) <= 3:
 		return strings.Join(names, "、") + "还没有" + n.RoleName
 	}
+
 	return fmt.Sprintf("%s等 %d 个%s还没有%s", strings.Join(names, "、"), len(vacant), kind, n.RoleName)
 }

@@ -41,6 +41,7 @@ func Load(ctx context.Context, from Posts, units map[string]record.Unit, distric
 	if err != nil {
 		return nil, err
 	}
+
 	ever, err := from.Officers(ctx, "", roles...)
 	if err != nil {
 		return nil, err
@@ -49,6 +50,7 @@ func Load(ctx context.Context, from Posts, units map[string]record.Unit, distric
 	if err != nil {
 		return nil, err
 	}
+
 	r := New(units, district, held, ever)
 	r.addOffices(members)
 	return r, nil
@@ -63,6 +65,7 @@ func New(units map[string]record.Unit, district string, held, ever []record.Post
 			r.units = append(r.units, u)
 		}
 	}
+
 	slices.SortFunc(r.units, func(a, b record.Unit) int { return cmp.Compare(a.Path, b.Path) })
 	for _, p := range held {
 		r.held[seat{p.Unit, p.Role}], r.had[seat{p.Unit, p.Role}] = true, true
@@ -70,6 +73,7 @@ func New(units map[string]record.Unit, district string, held, ever []record.Post
 			r.posts = append(r.posts, p)
 		}
 	}
+
 	for _, p := range ever {
 		r.had[seat{p.Unit, p.Role}] = true
 	}

@@ -41,6 +41,7 @@ func checkRobotResponse(form notify.Form, text []byte) error {
 	if form == notify.Plain {
 		return nil
 	}
+
 	var said struct {
 		ErrCode *int64 `json:"errcode"` // 企业微信, 钉钉
 		ErrMsg  string `json:"errmsg"`
@@ -52,6 +53,7 @@ func checkRobotResponse(form notify.Form, text []byte) error {
 	if err := json.Unmarshal(text, &said); err != nil {
 		return errors.New("机器人的回答读不懂")
 	}
+
 	for _, a := range []struct {
 		code  *int64
 		words string
@@ -71,6 +73,7 @@ func checkRobotResponse(form notify.Form, text []byte) error {
 		}
 		return errors.New("机器人拒绝了（" + words + "）")
 	}
+
 	return errors.New("机器人的回答读不懂")
 }
 

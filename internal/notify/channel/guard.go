@@ -143,6 +143,7 @@ func (a Allowed) newClient(resolver *net.Resolver) *http.Client {
 		IdleConnTimeout:        30 * time.Second,
 		ForceAttemptHTTP2:      true,
 	}
+
 	a.proxy.Apply(transport, a.checkAddress)
 	return &http.Client{
 		Timeout:       requestTimeout,

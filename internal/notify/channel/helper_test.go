@@ -18,6 +18,7 @@ func partsOf(t *testing.T, m *stdmail.Message) map[string]string {
 	t.Helper()
 	_, params, err := mime.ParseMediaType(m.Header.Get("Content-Type"))
 	require.NoError(t, err)
+
 	parts := map[string]string{}
 	r := multipart.NewReader(m.Body, params["boundary"])
 	for {

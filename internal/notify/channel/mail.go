@@ -55,10 +55,12 @@ func NewMail(c MailConfig, now func() time.Time) (*Mail, error) {
 	if err := errors.Join(err, err2); err != nil || host == "" {
 		return nil, fmt.Errorf("邮件服务器「%s」应写作 主机:端口", c.Address)
 	}
+
 	from, err := stdmail.ParseAddress(c.From)
 	if err != nil {
 		return nil, fmt.Errorf("发件人「%s」无效", c.From)
 	}
+
 	m := &Mail{
 		host:   host,
 		from:   from,
@@ -66,11 +68,13 @@ func NewMail(c MailConfig, now func() time.Time) (*Mail, error) {
 		now:    now,
 		log:    cmp.Or(c.Log, slog.New(slog.DiscardHandler)),
 	}
+
 	m.options = []mail.Option{
 		mail.WithPort(port),
 		mail.WithTimeout(cmp.Or(c.Limit, mailTimeout)),
 		mail.WithHELO(cmp.Or(c.Hello, "gongzhi."+m.domain)),
 	}
+
 	switch c.TLS {
 	case "", "starttls":
 		m.options = append(m.options, mail.WithTLSPolicy(mail.TLSMandatory))
@@ -81,9 +85,11 @@ func NewMail(c MailConfig, now func() time.Time) (*Mail, error) {
 	default:
 		return nil, fmt.Errorf("邮件加密方式「%s」应为 starttls、tls 或 none", c.TLS)
 	}
+
 	if c.Trust != nil {
 		m.options = append(m.options, mail.WithTLSConfig(c.Trust))
 	}
+
 	if c.User != "" {
 		login := mail.WithSMTPAuth(mail.SMTPAuthAutoDiscover)
 		// the operator's choice: without TLS, discovery leaves out PLAIN and LOGIN, which is all that most servers have
@@ -93,6 +99,7 @@ func NewMail(c MailConfig, now func() time.Time) (*Mail, error) {
 		}
 		m.options = append(m.options, login, mail.WithUsername(c.User), mail.WithPassword(c.Password))
 	}
+
 	if _, err := mail.NewClient(host, m.options...); err != nil {
 		return nil, fmt.Errorf("邮件服务器：%w", err)
 	}
@@ -139,6 +146,7 @@ func (m *Mail) Send(ctx context.Context, parcels []notify.Parcel) []error {
 	errs := make([]error, len(parcels))
 	l := &session{mail: m}
 	defer l.disconnect()
+
 	var down error
 	for i, p := range parcels {
 		switch {
@@ -154,6 +162,7 @@ func (m *Mail) Send(ctx context.Context, parcels []notify.Parcel) []error {
 			}
 		}
 	}
+
 	return errs
 }
 
@@ -163,10 +172,12 @@ func (m *Mail) sendOne(ctx context.Context, l *session, p notify.Parcel) (err er
 	if err != nil {
 		return err, false
 	}
+
 	used := l.client != nil
 	if err := l.open(ctx); err != nil {
 		return m.logFailure(ctx, err), true
 	}
+
 	err = l.client.Send(msg)
 	if used && wasConnectionClosed(err) {
 		l.disconnect()
@@ -175,9 +186,11 @@ func (m *Mail) sendOne(ctx context.Context, l *session, p notify.Parcel) (err er
 		}
 		err = l.client.Send(msg)
 	}
+
 	if err == nil {
 		return nil, false
 	}
+
 	// Whatever went wrong after the server had taken the mail, it has it: sent again, it would arrive twice.
 	if msg.IsDelivered() {
 		l.disconnect()
@@ -187,6 +200,7 @@ func (m *Mail) sendOne(ctx context.Context, l *session, p notify.Parcel) (err er
 	if refused, ok := errors.AsType[*mail.SendError](err); ok {
 		code = refused.ErrorCode()
 	}
+
 	switch {
 	case code == codeUnavailable:
 		return fmt.Errorf("邮件服务器暂不接收（%d）", code), true
@@ -195,12 +209,14 @@ func (m *Mail) sendOne(ctx context.Context, l *session, p notify.Parcel) (err er
 	case code < 400:
 		return m.logFailure(ctx, err), true
 	}
+
 	if l.client.Reset() != nil { // it refuses to go on after a refusal
 		l.disconnect()
 	}
 	if code >= 500 {
 		return &retry.PermanentError{Reason: fmt.Sprintf("邮件服务器拒收（%d）", code)}, false
 	}
+
 	return fmt.Errorf("邮件服务器暂不接收（%d）", code), false
 }
 

@@ -31,11 +31,13 @@ func (s *moody) serve(c net.Conn) {
 		return err == nil
 	}
 	say("220 mail.example.cn")
+
 	for taken := false; ; {
 		line, err := in.ReadLine()
 		if err != nil {
 			return
 		}
+
 		verb := strings.ToUpper(strings.SplitN(line, " ", 2)[0])
 		answer := map[string]string{
 			"EHLO": "250-mail.example.cn\r\n250 8BITMIME",
@@ -48,16 +50,19 @@ func (s *moody) serve(c net.Conn) {
 		if taken {
 			answer = s.after(verb)
 		}
+
 		if answer == "" || !say(answer) || strings.HasPrefix(answer, "421") || verb == "QUIT" {
 			return
 		}
 		if verb != "DATA" {
 			continue
 		}
+
 		mail, err := in.ReadDotLines()
 		if err != nil {
 			return
 		}
+
 		for _, line := range mail {
 			if id, ok := strings.CutPrefix(line, "Message-ID: <"); ok {
 				s.mu.Lock()
@@ -65,6 +70,7 @@ func (s *moody) serve(c net.Conn) {
 				s.mu.Unlock()
 			}
 		}
+
 		taken = true
 		if !say("250 taken") {
 			return
@@ -77,6 +83,7 @@ func (s *moody) start(t *testing.T) *Mail {
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)
 	var serving sync.WaitGroup
+
 	serving.Go(func() {
 		for {
 			c, err := l.Accept()
@@ -86,6 +93,7 @@ func (s *moody) start(t *testing.T) *Mail {
 			serving.Go(func() { s.serve(c) })
 		}
 	})
+
 	t.Cleanup(func() { require.NoError(t, l.Close()); serving.Wait() })
 	m, err := NewMail(MailConfig{
 		Address: l.Addr().String(),

@@ -61,6 +61,7 @@ func mailReason(err error) (reason, advice string) {
 		return "邮件服务器没有提供可用的登录方式",
 			"GONGZHI_SMTP_TLS：有的服务器加密以后才让登录；不用登录的，去掉 GONGZHI_SMTP_USER"
 	}
+
 	return "邮件服务器连接不上", address
 }
 

@@ -38,6 +38,7 @@ func TestMailNamesAndLogsTheCause(t *testing.T) {
 	t.Parallel()
 	secure, plain := openPost(t), plainPost(t, false)
 	require.NoError(t, secure.channel(t).Try(t.Context()), "the control")
+
 	for _, c := range []struct {
 		at             *post
 		change         func(*MailConfig)

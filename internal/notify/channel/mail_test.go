@@ -94,6 +94,7 @@ func openPost(t *testing.T) *post {
 	t.Helper()
 	key, err := ecdsa.GenerateKey(elliptic.P256(), rand.Reader)
 	require.NoError(t, err)
+
 	template := &x509.Certificate{
 		SerialNumber:          big.NewInt(1),
 		Subject:               pkix.Name{CommonName: "mail"},
@@ -104,6 +105,7 @@ func openPost(t *testing.T) *post {
 		BasicConstraintsValid: true,
 		KeyUsage:              x509.KeyUsageCertSign | x509.KeyUsageDigitalSignature,
 	}
+
 	der, err := x509.CreateCertificate(rand.Reader, template, template, &key.PublicKey, key)
 	require.NoError(t, err)
 	cert, err := x509.ParseCertificate(der)
@@ -122,6 +124,7 @@ func openPost(t *testing.T) *post {
 	server.Domain = "mail.example.cn"
 	l, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)
+
 	p.address = l.Addr().String()
 	done := make(chan error, 1)
 	go func() { done <- server.Serve(l) }()
@@ -210,6 +213,7 @@ func TestMailTrouble(t *testing.T) {
 	absent, err := net.Listen("tcp", "127.0.0.1:0")
 	require.NoError(t, err)
 	var answering sync.WaitGroup
+
 	answering.Go(func() {
 		for {
 			c, err := absent.Accept()
@@ -219,6 +223,7 @@ func TestMailTrouble(t *testing.T) {
 			_ = c.Close()
 		}
 	})
+
 	t.Cleanup(func() { require.NoError(t, absent.Close()); answering.Wait() })
 	for name, c := range map[string]struct {
 		change func(*MailConfig)
@@ -239,6 +244,7 @@ func TestMailTrouble(t *testing.T) {
 		var postponed *retry.Postponed
 		require.ErrorAs(t, errs[1], &postponed, name)
 	}
+
 	require.Empty(t, p.mails)
 	require.NoError(t, errors.Join(p.channel(t).Send(t.Context(), []notify.Parcel{mailTo("li@example.cn", "a1")})...),
 		"the control")
@@ -266,6 +272,7 @@ func TestMailConfig(t *testing.T) {
 	good := MailConfig{Address: "mail.example.cn:587", From: "共治 <gongzhi@example.cn>"}
 	_, err := NewMail(good, time.Now)
 	require.NoError(t, err)
+
 	for _, spoil := range []func(*MailConfig){
 		func(c *MailConfig) { c.Address = "mail.example.cn" },
 		func(c *MailConfig) { c.Address = "mail.example.cn:smtp" },
@@ -284,6 +291,7 @@ func TestMailThatComesTooFast(t *testing.T) {
 	p := openPost(t)
 	p.refuse["gone@example.cn"] = &smtp.SMTPError{Code: 550, Message: "Mailbox not found"}
 	p.refuse["li@example.cn"] = &smtp.SMTPError{Code: 550, Message: "Sender frequency limited"}
+
 	errs := p.channel(t, func(c *MailConfig) { c.Hello = "out.example.cn" }).
 		Send(t.Context(), []notify.Parcel{
 			mailTo("gone@example.cn", "1"),
@@ -294,6 +302,7 @@ func TestMailThatComesTooFast(t *testing.T) {
 	require.ErrorContains(t, errs[1], "频率")
 	require.NotErrorAs(t, errs[1], new(*retry.PermanentError))
 	require.ErrorAs(t, errs[2], new(*retry.Postponed), "the rest waits")
+
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	require.Equal(t, "out.example.cn", p.hello)

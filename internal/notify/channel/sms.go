@@ -39,12 +39,14 @@ func (s *FileSMS) Send(_ context.Context, parcels []notify.Parcel) []error {
 	if err != nil {
 		return slices.Repeat([]error{err}, len(parcels))
 	}
+
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	f, err := os.OpenFile(s.path, os.O_APPEND|os.O_CREATE|os.O_WRONLY, 0o600)
 	if err != nil {
 		return slices.Repeat([]error{errors.New("短信文件打不开")}, len(parcels))
 	}
+
 	_, err = f.Write(text)
 	if err := errors.Join(err, f.Sync(), f.Close()); err != nil {
 		return slices.Repeat([]error{errors.New("短信文件写不进去")}, len(parcels))

@@ -69,15 +69,18 @@ func (a aliyun) newRequest(ctx context.Context, mobile string, p notify.Parcel) 
 	if err != nil {
 		return nil, err
 	}
+
 	code := map[notify.BriefTemplate]string{
 		notify.ReminderBrief: a.Reminder,
 		notify.ReceivedBrief: a.Received,
 		notify.ResultBrief:   a.Result,
 	}[brief.Template]
+
 	r, err := http.NewRequestWithContext(ctx, http.MethodPost, a.URL, nil)
 	if err != nil {
 		return nil, err
 	}
+
 	query := url.Values{
 		"PhoneNumbers":  {mobile},
 		"SignName":      {a.Sign},
@@ -85,6 +88,7 @@ func (a aliyun) newRequest(ctx context.Context, mobile string, p notify.Parcel) 
 		"TemplateParam": {string(variables)},
 		"OutId":         {p.ID},
 	}
+
 	r.Header.Set("Accept", "application/json")
 	signACS3(r, query, acsCall{
 		action:  "SendSms",
@@ -113,6 +117,7 @@ func signACS3(r *http.Request, query url.Values, call acsCall, key, secret strin
 	const algorithm = "ACS3-HMAC-SHA256"
 	digest := func(text string) string { d := sha256.Sum256([]byte(text)); return hex.EncodeToString(d[:]) }
 	r.URL.RawQuery = strings.ReplaceAll(query.Encode(), "+", "%20")
+
 	headers := map[string]string{
 		"host":                  r.URL.Host,
 		"x-acs-action":          call.action,
@@ -121,6 +126,7 @@ func signACS3(r *http.Request, query url.Values, call acsCall, key, secret strin
 		"x-acs-date":            call.at.UTC().Format(time.RFC3339),
 		"x-acs-content-sha256":  digest(""),
 	}
+
 	names := slices.Sorted(maps.Keys(headers))
 	var lines strings.Builder
 	for _, name := range names {
@@ -129,6 +135,7 @@ func signACS3(r *http.Request, query url.Values, call acsCall, key, secret strin
 			r.Header.Set(name, headers[name])
 		}
 	}
+
 	signed := strings.Join(names, ";")
 	canonical := strings.Join([]string{
 		r.Method,
@@ -138,6 +145,7 @@ func signACS3(r *http.Request, query url.Values, call acsCall, key, secret strin
 		signed,
 		digest(""),
 	}, "\n")
+
 	signature := hex.EncodeToString(hmacSHA256(secret, algorithm+"\n"+digest(canonical)))
 	r.Header.Set("Authorization", algorithm+" Credential="+key+",SignedHeaders="+signed+",Signature="+signature)
 }

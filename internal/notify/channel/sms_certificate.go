@@ -18,10 +18,12 @@ func pinCertificate(fingerprint string) (*tls.Config, error) {
 	if fingerprint == "" {
 		return nil, nil
 	}
+
 	wanted := strings.ToLower(strings.NewReplacer(":", "", " ", "").Replace(fingerprint))
 	if sum, err := hex.DecodeString(wanted); err != nil || len(sum) != sha256.Size {
 		return nil, errors.New("GONGZHI_SMS_CERT_SHA256 应是证书的 SHA-256 指纹：64 位十六进制数字，可以带冒号")
 	}
+
 	verify := func(s tls.ConnectionState) error {
 		if fingerprintOf(s.PeerCertificates[0]) != wanted {
 			return &tls.CertificateVerificationError{

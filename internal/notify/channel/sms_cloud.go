@@ -97,15 +97,18 @@ func NewCloudSMS(c CloudSMSConfig, allowed Allowed, now func() time.Time) (*Clou
 	default:
 		return nil, errors.New("GONGZHI_SMS_PROVIDER 只能是 aliyun 或 mas")
 	}
+
 	var missing []string
 	for _, r := range required {
 		if r[1] == "" {
 			missing = append(missing, "GONGZHI_SMS_"+r[0])
 		}
 	}
+
 	if len(missing) > 0 {
 		return nil, fmt.Errorf("用%s发短信，还要设置 %s", s.title, strings.Join(missing, "、"))
 	}
+
 	u, err := url.Parse(c.URL)
 	switch {
 	case err != nil || (u.Scheme != "https" && u.Scheme != "http") || u.Hostname() == "" || u.User != nil ||
@@ -114,17 +117,20 @@ func NewCloudSMS(c CloudSMSConfig, allowed Allowed, now func() time.Time) (*Clou
 	case c.Provider == "mas" && strings.Trim(u.Path, "/") == "":
 		return nil, errors.New("GONGZHI_SMS_URL 要写完整的接口地址，以 /sms/submit 或 /sms/norsubmit 结尾")
 	}
+
 	pinned, err := pinCertificate(c.Fingerprint)
 	if err != nil {
 		return nil, err
 	}
 	s.address, s.client = c.URL, allowed.Client()
+
 	s.client.Timeout = cmp.Or(c.Timeout, smsTimeout)
 	if t, ok := s.client.Transport.(*http.Transport); ok {
 		// On a reused connection that the provider has just closed, nobody could tell whether a request had arrived.
 		t.ResponseHeaderTimeout, t.DisableKeepAlives = s.client.Timeout, true
 		t.TLSClientConfig = pinned
 	}
+
 	return s, nil
 }
 
@@ -179,6 +185,7 @@ func (s *CloudSMS) sendOne(ctx context.Context, p notify.Parcel) (own, rest erro
 	if len(mobiles) == 0 {
 		return &retry.PermanentError{Reason: "不是中国大陆的手机号，" + s.title + "不能发"}, nil
 	}
+
 	var connected atomic.Bool
 	r, err := s.provider.newRequest(httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{
 		GotConn: func(httptrace.GotConnInfo) { connected.Store(true) },
@@ -186,6 +193,7 @@ func (s *CloudSMS) sendOne(ctx context.Context, p notify.Parcel) (own, rest erro
 	if err != nil {
 		return &retry.PermanentError{Reason: "短信写不出来"}, nil
 	}
+
 	answer, err := s.client.Do(r)
 	if err != nil && !connected.Load() {
 		err = s.connectionError(err)
@@ -194,11 +202,13 @@ func (s *CloudSMS) sendOne(ctx context.Context, p notify.Parcel) (own, rest erro
 		}
 		return err, &retry.Postponed{Reason: err.Error()}
 	}
+
 	if err != nil {
 		return s.unknownOutcome("没有回答")
 	}
 	defer func() { _ = answer.Body.Close() }()
 	body, _ := io.ReadAll(io.LimitReader(answer.Body, maxAnswer)) // a part has no code
+
 	code, accepted := s.provider.parseResponse(body)
 	known := s.refusals[code]
 	switch status := answer.StatusCode; {
@@ -214,6 +224,7 @@ func (s *CloudSMS) sendOne(ctx context.Context, p notify.Parcel) (own, rest erro
 	default:
 		return s.unknownOutcome("的回答读不懂")
 	}
+
 	reason := fmt.Sprintf("%s拒绝了：%s（%s）", s.title, known.why, code)
 	own = &retry.PermanentError{Reason: reason, Channel: known.scope != thisNumber}
 	switch known.scope {
@@ -222,6 +233,7 @@ func (s *CloudSMS) sendOne(ctx context.Context, p notify.Parcel) (own, rest erro
 	case everything:
 		return own, own
 	}
+
 	return own, nil
 }
 

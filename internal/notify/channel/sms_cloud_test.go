@@ -30,6 +30,7 @@ func TestACS3WorkedExample(t *testing.T) {
 		URL:    &url.URL{Host: "ecs.cn-shanghai.aliyuncs.com"},
 		Header: http.Header{},
 	}
+
 	query := url.Values{"RegionId": {"cn-shanghai"}, "ImageId": {"win2019_1809_x64_dtc_zh-cn_40G_alibase_20230811.vhd"}}
 	at := time.Date(2023, time.October, 26, 18, 22, 32, 0, time.FixedZone("", 8*60*60))
 	signACS3(r, query, acsCall{
@@ -73,10 +74,12 @@ func newSMSServer(t *testing.T, answers map[string]http.HandlerFunc) *smsServer 
 			accept = `{"rspcod":"success","success":true}`
 			refuse = `{"rspcod":"IllegalMac","success":false}`
 		}
+
 		mobile, text, signed := read(t, r)
 		s.mu.Lock()
 		s.took = append(s.took, mobile+" "+text)
 		s.mu.Unlock()
+
 		switch answer := s.answers[mobile]; {
 		case !signed:
 			says(http.StatusBadRequest, refuse)(w, r)
@@ -86,6 +89,7 @@ func newSMSServer(t *testing.T, answers map[string]http.HandlerFunc) *smsServer 
 			says(http.StatusOK, accept)(w, r)
 		}
 	}))
+
 	t.Cleanup(s.Close)
 	return s
 }
@@ -142,6 +146,7 @@ func sendThree(t *testing.T, c CloudSMSConfig, hosts string) (outcomes []string,
 	require.NoError(t, err)
 	s, err := NewCloudSMS(c, allowed, time.Now)
 	require.NoError(t, err)
+
 	var parcels []notify.Parcel
 	for i, kind := range []notify.Kind{notify.Red, notify.Received, notify.Progress} {
 		parcels = append(parcels, notify.Parcel{
@@ -154,6 +159,7 @@ func sendThree(t *testing.T, c CloudSMSConfig, hosts string) (outcomes []string,
 			Choice: notify.Choice{Phone: fmt.Sprint("+861380000000", i)},
 		})
 	}
+
 	for _, err := range s.Send(t.Context(), parcels) {
 		require.NotRegexp(t, smsSecret+"|1380000000", fmt.Sprint(err))
 		outcome, permanent := "retry", (*retry.PermanentError)(nil)
@@ -167,6 +173,7 @@ func sendThree(t *testing.T, c CloudSMSConfig, hosts string) (outcomes []string,
 		}
 		outcomes, first = append(outcomes, outcome), cmp.Or(first, err)
 	}
+
 	return outcomes, first
 }
 
@@ -318,10 +325,14 @@ func TestACarriersRefusalIsFound(t *testing.T) {
 			r.Header.Get("x-acs-action"),
 			r.FormValue("PhoneNumber"),
 		})
-		_, _ = io.WriteString(w, `{"Code":"OK","SmsSendDetailDTOs":{"SmsSendDetailDTO":[
-			{"OutId":"lost","SendStatus":2,"ErrCode":"PORT_NOT_REGISTERED"},{"OutId":"arrived","SendStatus":3,"ErrCode":"DELIVERED"}]}}`)
+		_, _ = io.WriteString(
+			w,
+			`{"Code":"OK","SmsSendDetailDTOs":{"SmsSendDetailDTO":[
+			{"OutId":"lost","SendStatus":2,"ErrCode":"PORT_NOT_REGISTERED"},{"OutId":"arrived","SendStatus":3,"ErrCode":"DELIVERED"}]}}`,
+		)
 	}))
 	defer provider.Close()
+
 	allowed, err := ParseAllowed(loopback)
 	require.NoError(t, err)
 	s, err := NewCloudSMS((&smsServer{Server: provider}).config("aliyun"), allowed, time.Now)

@@ -45,11 +45,13 @@ func (m mas) newRequest(ctx context.Context, mobile string, p notify.Parcel) (*h
 	if err != nil {
 		return nil, err
 	}
+
 	r, err := http.NewRequestWithContext(ctx, http.MethodPost, m.URL,
 		strings.NewReader(base64.StdEncoding.EncodeToString(body)))
 	if err == nil {
 		r.Header.Set("Content-Type", "application/json; charset=utf-8")
 	}
+
 	return r, err
 }
 

@@ -44,8 +44,10 @@ func (s *CloudSMS) AwaitFailure(ctx context.Context, phone, id string, n int) st
 	if !canAsk || len(mobiles) == 0 {
 		return ""
 	}
+
 	ctx, cancel := context.WithTimeout(ctx, receiptsWithin)
 	defer cancel()
+
 	for ctx.Err() == nil {
 		receipts, answered := provider.queryReceipts(ctx, s.client, mobiles[0])
 		delivered := 0
@@ -63,6 +65,7 @@ func (s *CloudSMS) AwaitFailure(ctx context.Context, phone, id string, n int) st
 		}
 		wait(ctx, receiptsInterval)
 	}
+
 	return ""
 }
 
@@ -75,20 +78,24 @@ func (a aliyun) queryReceipts(
 	if err != nil {
 		return nil, false
 	}
+
 	today := a.now().In(calendar.Zone).Format("20060102")
 	query := url.Values{"PhoneNumber": {mobile}, "SendDate": {today}, "PageSize": {"50"}, "CurrentPage": {"1"}}
 	r.Header.Set("Accept", "application/json")
+
 	signACS3(r, query, acsCall{
 		action:  "QuerySendDetails",
 		version: "2017-05-25",
 		nonce:   rand.Text(),
 		at:      a.now(),
 	}, a.Account, a.Secret)
+
 	answer, err := client.Do(r)
 	if err != nil {
 		return nil, false
 	}
 	defer answer.Body.Close()
+
 	var said struct {
 		Code              string
 		SmsSendDetailDTOs struct{ SmsSendDetailDTO []aliyunReceipt }

@@ -45,6 +45,7 @@ func (s *SpoolSMS) write(text []byte, now time.Time) error {
 	case err != nil:
 		return errors.New("短信目录写不进去")
 	}
+
 	_, err = f.Write(text)
 	if err = errors.Join(err, f.Chmod(0o640), f.Sync(), f.Close()); err == nil { // whatever the umask is
 		err = os.Rename(f.Name(), filepath.Join(s.dir, strings.TrimPrefix(filepath.Base(f.Name()), ".")+".jsonl"))
@@ -53,6 +54,7 @@ func (s *SpoolSMS) write(text []byte, now time.Time) error {
 		_ = os.Remove(f.Name()) // no gateway reads it
 		return errors.New("短信文件写不进去")
 	}
+
 	dir, err := os.Open(s.dir)
 	if err != nil || errors.Join(dir.Sync(), dir.Close()) != nil {
 		return errors.New("短信目录写不进去")

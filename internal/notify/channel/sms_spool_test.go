@@ -19,6 +19,7 @@ func TestSpoolHasFinishedFilesThatTheGroupReads(t *testing.T) {
 		require.Equal(t, []error{nil, nil},
 			NewSpoolSMS(dir, func() time.Time { return stamp }).Send(t.Context(), batch))
 	}
+
 	files, err := os.ReadDir(dir)
 	require.NoError(t, err)
 	require.Len(t, files, 2)
@@ -31,5 +32,6 @@ func TestSpoolHasFinishedFilesThatTheGroupReads(t *testing.T) {
 		require.NoError(t, err)
 		require.Equal(t, 2, strings.Count(string(text), `{"id":"d1"`))
 	}
+
 	require.ErrorContains(t, NewSpoolSMS(filepath.Join(dir, "x"), time.Now).Send(t.Context(), batch)[1], "不存在")
 }

@@ -88,6 +88,7 @@ func (w *Webhook) post(ctx context.Context, p notify.Parcel) error {
 	if p.Choice.Lost {
 		return &retry.PermanentError{Reason: "机器人的地址和密钥已不能读取，请本人在「通知设置」里重新填写"}
 	}
+
 	u, err := url.Parse(p.Choice.URL)
 	if err != nil {
 		return &retry.PermanentError{Reason: "机器人地址无效"}
@@ -95,6 +96,7 @@ func (w *Webhook) post(ctx context.Context, p notify.Parcel) error {
 	if err := w.allowed.check(u); err != nil {
 		return &retry.PermanentError{Reason: "机器人地址被拒绝，" + err.Error()}
 	}
+
 	r, err := w.newRequest(ctx, u, p)
 	if err != nil {
 		return err
@@ -104,6 +106,7 @@ func (w *Webhook) post(ctx context.Context, p notify.Parcel) error {
 		return explainRequestError(err)
 	}
 	defer func() { _ = answer.Body.Close() }()
+
 	text, err := io.ReadAll(io.LimitReader(answer.Body, maxAnswer))
 	switch code := answer.StatusCode; {
 	case code >= 300 && code < 400:
@@ -118,6 +121,7 @@ func (w *Webhook) post(ctx context.Context, p notify.Parcel) error {
 	case err != nil:
 		return explainRequestError(err)
 	}
+
 	return checkRobotResponse(p.Choice.Form, text)
 }
 
@@ -170,6 +174,7 @@ func (w *Webhook) newRequest(ctx context.Context, u *url.URL, parcel notify.Parc
 		}
 		payload = body
 	}
+
 	body, err := json.Marshal(payload)
 	if err != nil {
 		return nil, err
@@ -178,14 +183,17 @@ func (w *Webhook) newRequest(ctx context.Context, u *url.URL, parcel notify.Parc
 	if err != nil {
 		return nil, &retry.PermanentError{Reason: "机器人地址无效"}
 	}
+
 	r.Header.Set("Content-Type", "application/json; charset=utf-8")
 	r.Header.Set("User-Agent", "gongzhi")
 	r.Header.Set(headerKey, parcel.ID)
+
 	if parcel.Choice.Form == notify.Plain {
 		stamp := strconv.FormatInt(now.Unix(), 10)
 		r.Header.Set(headerTimestamp, stamp)
 		r.Header.Set(headerSignature, "sha256="+hex.EncodeToString(hmacSHA256(secret, stamp+"."+string(body))))
 	}
+
 	return r, nil
 }
 

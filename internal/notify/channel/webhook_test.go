@@ -46,6 +46,7 @@ func robot(t *testing.T, status int, answer string) (address string, got func() 
 		w.WriteHeader(status)
 		_, _ = io.WriteString(w, answer)
 	}))
+
 	t.Cleanup(s.Close)
 	return s.URL, func() []asked {
 		var list []asked
@@ -357,6 +358,7 @@ func nameserver(t *testing.T) *net.Resolver {
 	conn, err := net.ListenPacket("udp", "127.0.0.1:0")
 	require.NoError(t, err)
 	t.Cleanup(func() { require.NoError(t, conn.Close()) })
+
 	go func() {
 		buffer := make([]byte, 1500)
 		for {
@@ -364,10 +366,12 @@ func nameserver(t *testing.T) *net.Resolver {
 			if err != nil {
 				return
 			}
+
 			var m dnsmessage.Message
 			if m.Unpack(buffer[:n]) != nil || len(m.Questions) == 0 {
 				continue
 			}
+
 			m.Response, m.Additionals = true, nil
 			if q := m.Questions[0]; q.Type == dnsmessage.TypeA {
 				m.Answers = []dnsmessage.Resource{{
@@ -375,11 +379,13 @@ func nameserver(t *testing.T) *net.Resolver {
 					Body:   &dnsmessage.AResource{A: [4]byte{127, 0, 0, 1}},
 				}}
 			}
+
 			if packed, err := m.Pack(); err == nil {
 				_, _ = conn.WriteTo(packed, from)
 			}
 		}
 	}()
+
 	return &net.Resolver{
 		PreferGo: true,
 		Dial: func(ctx context.Context, _, _ string) (net.Conn, error) {
@@ -413,6 +419,7 @@ func TestAllowed(t *testing.T) {
 	} {
 		require.Equal(t, want, a.Check(address) == nil, address)
 	}
+
 	none, err := ParseAllowed("")
 	require.NoError(t, err)
 	require.False(t, none.Any())
@@ -427,6 +434,7 @@ func TestReach(t *testing.T) {
 	t.Parallel()
 	a, err := ParseAllowed("robot.example.cn,10.1.2.0/24,169.254.0.0/16,100.64.0.0/10")
 	require.NoError(t, err)
+
 	for ip, want := range map[string]bool{
 		"8.8.8.8":                true,
 		"2400:3200::1":           true,
@@ -456,6 +464,7 @@ func TestReach(t *testing.T) {
 	} {
 		require.Equal(t, want, a.canReach(netip.MustParseAddr(ip)), ip)
 	}
+
 	require.ErrorIs(t, a.checkDialAddress("tcp", "127.0.0.1:443", nil), errInternalAddress)
 	require.ErrorIs(t, a.checkDialAddress("tcp", "nonsense", nil), errInternalAddress)
 	require.NoError(t, a.checkDialAddress("tcp", "8.8.8.8:443", nil))
@@ -470,6 +479,7 @@ func TestSMS(t *testing.T) {
 	for range 2 {
 		require.Equal(t, []error{nil, nil}, s.Send(t.Context(), []notify.Parcel{p, p}))
 	}
+
 	b, err := os.ReadFile(path)
 	require.NoError(t, err)
 	lines := strings.Split(strings.TrimSpace(string(b)), "\n")
@@ -477,6 +487,7 @@ func TestSMS(t *testing.T) {
 	require.JSONEq(t,
 		`{"id":"d1","at":"2026-09-07T09:00:00Z","phone":"13800000000","text":"示例-[李四](https://evil.example)，请办理。"}`,
 		lines[0])
+
 	info, err := os.Stat(path)
 	require.NoError(t, err)
 	require.Equal(t, os.FileMode(0o600), info.Mode().Perm(), "phone numbers are nobody else's")

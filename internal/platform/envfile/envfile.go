@@ -36,16 +36,19 @@ func Parse(text string) File {
 			p.takeUntil(newlines)
 			continue
 		}
+
 		name := strings.TrimRight(p.take(1)+p.takeUntil("="+newlines), blanks)
 		if !p.isAtAny("=") {
 			f.Ignored = append(f.Ignored, line)
 			continue
 		}
+
 		p.take(1)
 		value, closed := p.readValue()
 		if !closed {
 			f.Unclosed = line
 		}
+
 		switch {
 		case !utf8.ValidString(name+"="+value) || strings.Contains(name+value, "\x00"):
 			f.Invalid = cmp.Or(f.Invalid, line)
@@ -55,6 +58,7 @@ func Parse(text string) File {
 			f.Ignored = append(f.Ignored, line)
 		}
 	}
+
 	return f
 }
 

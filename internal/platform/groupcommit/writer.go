@@ -41,6 +41,7 @@ func (w *Writer[T]) Do(ctx context.Context, item T) error {
 	if err := ctx.Err(); err != nil {
 		return err
 	}
+
 	e := entry[T]{item: item, caller: ctx, done: make(chan error, 1)}
 	w.mu.Lock()
 	w.waiting = append(w.waiting, e)
@@ -48,6 +49,7 @@ func (w *Writer[T]) Do(ctx context.Context, item T) error {
 		w.running = true
 		w.idle.Go(w.run)
 	}
+
 	w.mu.Unlock()
 	select {
 	case err := <-e.done:
@@ -72,6 +74,7 @@ func (w *Writer[T]) run() {
 func (w *Writer[T]) takeBatch() []entry[T] {
 	w.mu.Lock()
 	defer w.mu.Unlock()
+
 	var batch, rest []entry[T]
 	taken := map[string]bool{}
 	for _, e := range w.waiting {
@@ -86,6 +89,7 @@ func (w *Writer[T]) takeBatch() []entry[T] {
 		taken[key] = true
 		batch = append(batch, e)
 	}
+
 	w.waiting, w.running = rest, len(batch) > 0
 	return batch
 }

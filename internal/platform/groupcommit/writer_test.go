@@ -26,6 +26,7 @@ func (w *written) write(_ context.Context, items []string) error {
 	if first {
 		<-w.hold
 	}
+
 	for _, item := range items {
 		switch item {
 		case "bad":
@@ -34,6 +35,7 @@ func (w *written) write(_ context.Context, items []string) error {
 			panic("a fold that cannot go on")
 		}
 	}
+
 	return nil
 }
 
@@ -43,6 +45,7 @@ func together(t *testing.T, key func(string) string, items ...string) ([][]strin
 	t.Helper()
 	w := &written{}
 	ends := make([]error, len(items))
+
 	synctest.Test(t, func(t *testing.T) {
 		w.hold = make(chan struct{})
 		b := Writer[string]{Write: w.write, Key: key, Most: 3, Budget: time.Second}
@@ -55,6 +58,7 @@ func together(t *testing.T, key func(string) string, items ...string) ([][]strin
 		wait.Wait()
 		b.Wait()
 	})
+
 	return w.batches, ends
 }
 
@@ -128,6 +132,7 @@ func TestWriterFollowsItsCaller(t *testing.T) {
 	var seen any
 	var ended error
 	caller, cancel := context.WithCancel(context.WithValue(t.Context(), followed{}, "a trace"))
+
 	w := &Writer[int]{
 		Most:   1,
 		Budget: time.Second,
@@ -137,6 +142,7 @@ func TestWriterFollowsItsCaller(t *testing.T) {
 			return nil
 		},
 	}
+
 	_ = w.Do(caller, 1) // its caller has left
 	w.Wait()
 	require.Equal(t, "a trace", seen)

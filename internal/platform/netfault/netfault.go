@@ -79,6 +79,7 @@ func Of(err error) Cause {
 		errors.Is(err, syscall.EPIPE):
 		return Closed
 	}
+
 	return ""
 }
 

@@ -28,10 +28,12 @@ func TestCauses(t *testing.T) {
 		t.Cleanup(s.Close)
 		return s
 	}
+
 	secure, strict := serve(nil), serve(&tls.Config{ClientAuth: tls.RequireAnyClientCert, MaxVersion: tls.VersionTLS12})
 	plain := httptest.NewServer(http.NotFoundHandler())
 	defer plain.Close()
 	roots := secure.Client().Transport.(*http.Transport).TLSClientConfig.RootCAs
+
 	get := func(url string, c *tls.Config) error {
 		r, err := (&http.Client{Transport: &http.Transport{TLSClientConfig: c, DisableKeepAlives: true}}).Get(url)
 		if err == nil {
@@ -40,6 +42,7 @@ func TestCauses(t *testing.T) {
 		return err
 	}
 	require.NoError(t, get(secure.URL, &tls.Config{RootCAs: roots}), "the control")
+
 	for want, err := range map[Cause]error{
 		Untrusted: get(secure.URL, &tls.Config{}),
 		WrongName: get(secure.URL, &tls.Config{RootCAs: roots, ServerName: "other.invalid"}),
@@ -58,6 +61,7 @@ func TestCauses(t *testing.T) {
 		require.Equal(t, want, Of(fmt.Errorf("wrapped: %w", err)), "%v", err)
 		require.NotEmpty(t, want.Advice())
 	}
+
 	require.Empty(t, Of(errors.New("connection refused by an unknown authority")))
 }
 

@@ -16,6 +16,7 @@ func Trace(ctx context.Context) (_ context.Context, withCause func(error) error)
 			last.Store(&err)
 		}
 	}
+
 	ctx = httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{
 		DNSDone:     func(info httptrace.DNSDoneInfo) { note(info.Err) },
 		ConnectDone: func(_, _ string, err error) { note(err) },

@@ -59,14 +59,17 @@ func (p Proxy) parseURL() (*url.URL, error) {
 	if err != nil {
 		return nil, errMalformed
 	}
+
 	usualPort, known := map[string]string{"http": "80", "socks5": "1080", "socks5h": "1080"}[u.Scheme]
 	port := cmp.Or(u.Port(), usualPort)
 	_, err = strconv.ParseUint(port, 10, 16)
+
 	isStray := func(r rune) bool { return r > '~' || r == ',' } // such as a full-width colon, or a second proxy
 	if err != nil || !known || u.Hostname() == "" || strings.ContainsFunc(u.Host, isStray) ||
 		strings.Trim(u.Path, "/")+u.RawQuery+u.Fragment != "" {
 		return nil, errMalformed
 	}
+
 	u.Host = net.JoinHostPort(u.Hostname(), port)
 	return u, nil
 }
@@ -89,6 +92,7 @@ func (p Proxy) Apply(t *http.Transport, permit func(netip.Addr) error) {
 	if p.URL == "" {
 		return
 	}
+
 	book := &addressBook{resolve: net.DefaultResolver.LookupNetIP}
 	t.Proxy = func(r *http.Request) (*url.URL, error) { return p.chooseProxy(r.URL, book, permit) }
 	t.OnProxyConnectResponse = func(_ context.Context, _ *url.URL, _ *http.Request, answer *http.Response) error {
@@ -97,9 +101,11 @@ func (p Proxy) Apply(t *http.Transport, permit func(netip.Addr) error) {
 		}
 		return nil
 	}
+
 	proxyAddress := p.Address()
 	plain := &net.Dialer{Timeout: dialTimeout}
 	direct := t.DialContext
+
 	t.DialContext = func(ctx context.Context, network, address string) (net.Conn, error) {
 		if address == proxyAddress || direct == nil {
 			return plain.DialContext(ctx, network, address)
@@ -114,11 +120,13 @@ func (p Proxy) chooseProxy(target *url.URL, book *addressBook, permit func(netip
 	if err != nil {
 		return nil, err
 	}
+
 	except := strings.NewReplacer("，", ",", "、", ",", "；", ",", ";", ",", " ", ",").Replace(p.Except)
 	rules := httpproxy.Config{HTTPProxy: proxy.String(), HTTPSProxy: proxy.String(), NoProxy: except}
 	if chosen, err := rules.ProxyFunc()(target); chosen == nil {
 		return nil, err
 	}
+
 	addresses := book.lookUp(target.Hostname())
 	if except == "" && slices.ContainsFunc(addresses, IsInternal) {
 		return nil, nil
@@ -126,10 +134,12 @@ func (p Proxy) chooseProxy(target *url.URL, book *addressBook, permit func(netip
 	if permit == nil {
 		return proxy, nil
 	}
+
 	for _, ip := range addresses {
 		if err := permit(ip); err != nil {
 			return nil, err
 		}
 	}
+
 	return proxy, nil
 }

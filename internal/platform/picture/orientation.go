@@ -19,6 +19,7 @@ func readOrientation(tiff []byte) uint16 {
 	if len(tiff) < 8 {
 		return upright
 	}
+
 	var order binary.ByteOrder = binary.BigEndian
 	if tiff[0] == 'I' {
 		order = binary.LittleEndian
@@ -27,6 +28,7 @@ func readOrientation(tiff []byte) uint16 {
 	if len(directory) < 2 {
 		return upright
 	}
+
 	const entrySize = 12
 	for n, entry := order.Uint16(directory),
 		directory[2:]; n > 0 && len(entry) >= entrySize; n, entry = n-1, entry[entrySize:] {
@@ -34,6 +36,7 @@ func readOrientation(tiff []byte) uint16 {
 			return value
 		}
 	}
+
 	return upright
 }
 

@@ -79,11 +79,13 @@ func TestOnlyWhatAViewerNeedsIsKept(t *testing.T) {
 			"\x00\x00\x00\x00"
 		transform = "Adobe\x00\x64\x00\x00\x00\x00\x01"
 	)
+
 	plainJPEG, _ := taggedJPEG(t, 40, 30)
 	plainPNG, _ := taggedPNG(t, image.NewGray(image.Rect(0, 0, 40, 30)))
 	inJPEG := func(parts ...[]byte) []byte {
 		return slices.Concat(plainJPEG[:2], slices.Concat(parts...), plainJPEG[2:])
 	}
+
 	inPNG := func(part []byte) []byte { return slices.Concat(plainPNG[:33], part, plainPNG[33:]) }
 	ofCamera := segment(0xe1, exifMark+camera)
 	for name, c := range map[string]struct{ sent, want []byte }{
@@ -137,6 +139,7 @@ func TestStripKeepsThePixelsAndRefusesDamage(t *testing.T) {
 			require.ErrorIs(t, err, ErrUnreadable, "cut at %d", end)
 		}
 	}
+
 	end := len(plainPNG) - 12
 	for name, damaged := range map[string][]byte{
 		"checksum":           slices.Concat(plainPNG[:end-1], []byte{^plainPNG[end-1]}, plainPNG[end:]),
@@ -147,6 +150,7 @@ func TestStripKeepsThePixelsAndRefusesDamage(t *testing.T) {
 		_, err := asPNG(damaged)
 		require.ErrorIs(t, err, ErrUnreadable, name)
 	}
+
 	for _, other := range []image.Config{{Width: 2, Height: 2}, {Width: 4000, Height: 4000}} {
 		_, err := stripPNG(plainPNG, other)
 		require.ErrorIs(t, err, ErrUnreadable, "too many or too few pixels")
@@ -158,6 +162,7 @@ func FuzzStrip(f *testing.F) {
 	_, ofJPEG := taggedJPEG(f, 8, 8)
 	f.Add(ofPNG)
 	f.Add(ofJPEG)
+
 	f.Fuzz(func(t *testing.T, content []byte) {
 		require.LessOrEqual(t, readOrientation(content), uint16(8))
 		p, err := Read(content)

@@ -41,10 +41,12 @@ func stripJPEG(content []byte) ([]byte, error) {
 		if len(rest) < 4 {
 			return nil, ErrUnreadable
 		}
+
 		end := 2 + int(binary.BigEndian.Uint16(rest[2:]))
 		if end < 4 || end > len(rest) {
 			return nil, ErrUnreadable
 		}
+
 		data := rest[4:end]
 		switch rest[1] {
 		case startOfScan:
@@ -63,6 +65,7 @@ func stripJPEG(content []byte) ([]byte, error) {
 				out = append(out, encodeSegment(adobeSegment, data[:adobeLength])...)
 			}
 		}
+
 		rest = rest[end:]
 	}
 }
@@ -98,6 +101,7 @@ func stripPNG(content []byte, size image.Config) ([]byte, error) {
 		if end > int64(len(rest)) || crc32.ChecksumIEEE(rest[4:end-4]) != binary.BigEndian.Uint32(rest[end-4:]) {
 			break
 		}
+
 		switch string(rest[4:8]) {
 		case "IDAT":
 			pixels = append(pixels, rest[8:end-4]...)
@@ -112,8 +116,10 @@ func stripPNG(content []byte, size image.Config) ([]byte, error) {
 			}
 			return append(out, rest[:end]...), nil
 		}
+
 		rest = rest[end:]
 	}
+
 	return nil, ErrUnreadable
 }
 

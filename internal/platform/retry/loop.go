@@ -43,10 +43,12 @@ func (l Loop[T]) Run(ctx context.Context) ([]Outcome, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	groups := l.groupByDestination(items)
 	outcomes := make([][]Outcome, len(groups))
 	var work errgroup.Group
 	work.SetLimit(maxDestinations)
+
 	for i, group := range groups {
 		deliver := func() error {
 			outcomes[i] = l.attempt(ctx, group)
@@ -57,6 +59,7 @@ func (l Loop[T]) Run(ctx context.Context) ([]Outcome, error) {
 		}
 		work.Go(func() error { return panics.Catch(deliver) })
 	}
+
 	err = work.Wait()
 	return slices.Concat(outcomes...), err
 }

@@ -47,11 +47,13 @@ func (p Policy) Judge(h History, err error, now time.Time) Outcome {
 	if err == nil {
 		return Outcome{At: now}
 	}
+
 	o := Outcome{Err: err, At: now, Failures: h.Failures}
 	postponed, isPostponed := errors.AsType[*Postponed](err)
 	if !isPostponed {
 		o.Failures++
 	}
+
 	next := now.Add(p.Waits[min(max(o.Failures, 1), len(p.Waits))-1])
 	if isPostponed && !postponed.Until.IsZero() {
 		next = postponed.Until
@@ -62,6 +64,7 @@ func (p Policy) Judge(h History, err error, now time.Time) Outcome {
 	if !permanent && !exhausted && !expired {
 		o.Next = next
 	}
+
 	return o
 }
 

@@ -33,16 +33,19 @@ func (f *logFile) reopenIfReplaced() error {
 	if f.name == "" {
 		return nil
 	}
+
 	present, err := os.Stat(f.name)
 	if err != nil {
 		return err
 	}
+
 	if f.open != nil {
 		held, err := f.open.Stat()
 		if err != nil || os.SameFile(held, present) {
 			return err
 		}
 	}
+
 	next, err := os.OpenFile(f.name, os.O_WRONLY, 0)
 	if err != nil {
 		return err
@@ -52,6 +55,7 @@ func (f *logFile) reopenIfReplaced() error {
 	if former == nil {
 		return nil
 	}
+
 	return former.Close()
 }
 

@@ -97,6 +97,7 @@ func (k *cachingConn) PrepareContext(ctx context.Context, query string) (driver.
 		s.busy = true
 		return s, nil
 	}
+
 	// SQLite plans by the value of a bound LIMIT, and so recompiles the statement each time. With an expression it
 	// does not.
 	inner, err := k.connection.PrepareContext(ctx, strings.ReplaceAll(query, "LIMIT ?", "LIMIT 0+?"))
@@ -107,6 +108,7 @@ func (k *cachingConn) PrepareContext(ctx context.Context, query string) (driver.
 	if !ok || k.cache[query] != nil { // the cached statement is in use, so this one is not cached
 		return inner, nil
 	}
+
 	if len(k.cache) >= maxCachedStatements {
 		for text, s := range k.cache { // evict any idle statement
 			if !s.busy {
@@ -118,6 +120,7 @@ func (k *cachingConn) PrepareContext(ctx context.Context, query string) (driver.
 			}
 		}
 	}
+
 	s := &statement{prepared: ready, on: k, busy: true}
 	k.cache[query] = s
 	return s, nil

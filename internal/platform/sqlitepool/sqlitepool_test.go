@@ -52,6 +52,7 @@ func TestLimits(t *testing.T) {
 	db, err := Open(filepath.Join(t.TempDir(), "limit.db"))
 	require.NoError(t, err)
 	defer func() { require.NoError(t, db.Close()) }()
+
 	for _, c := range []struct {
 		limit string
 		args  []any

@@ -103,6 +103,7 @@ func newLog() *Log {
 	l := &Log{}
 	l.flush = l.file.sync
 	l.turns.Most, l.turns.Budget = math.MaxInt, time.Minute
+
 	l.turns.Write = func(context.Context, []struct{}) error {
 		if err := l.Err(); err != nil {
 			return err
@@ -115,6 +116,7 @@ func newLog() *Log {
 		}
 		return l.Err()
 	}
+
 	return l
 }
 
@@ -124,6 +126,7 @@ func LogOf(pool *sql.DB) (*Log, error) {
 	if !is {
 		return nil, errors.New("the pool is not one of sqlitepool.Open")
 	}
+
 	var file string // reading the schema opens the log
 	err := pool.QueryRow(
 		"SELECT file FROM pragma_database_list, (SELECT count(*) FROM sqlite_master) WHERE name = 'main'",
@@ -134,6 +137,7 @@ func LogOf(pool *sql.DB) (*Log, error) {
 	if _, err := os.Stat(file + "-wal"); err != nil {
 		return nil, fmt.Errorf("find the log of the database: %w", err)
 	}
+
 	return ours.log, ours.log.file.setName(file + "-wal")
 }
 

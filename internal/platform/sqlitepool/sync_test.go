@@ -42,12 +42,14 @@ func TestUnsynced(t *testing.T) {
 		_, err := db.ExecContext(ctx, note, n)
 		return err
 	}
+
 	within := func(ctx context.Context, n int, end func(*sql.Tx) error) error {
 		tx, err := db.BeginTx(ctx, nil)
 		require.NoError(t, err)
 		_, err = tx.Exec(note, n)
 		return errors.Join(err, end(tx))
 	}
+
 	synced, unsynced := t.Context(), Unsynced(t.Context())
 	require.NoError(t, errors.Join(alone(synced, 1), alone(unsynced, 2), alone(synced, 3)))
 	require.Error(t, alone(unsynced, 3))
@@ -78,6 +80,7 @@ func TestAConnectionThatDoesNotSyncIsDropped(t *testing.T) {
 		return nil
 	}))
 	require.NoError(t, c.Close())
+
 	for n, ctx := range []context.Context{Unsynced(t.Context()), t.Context()} {
 		_, err = db.ExecContext(ctx, note, n)
 		require.NoError(t, err)
@@ -116,23 +119,27 @@ func TestSync(t *testing.T) {
 		log, disk := newLog(), make(chan error)
 		log.flush = func() error { return <-disk }
 		var well, failed atomic.Int32
+
 		come := func(n int) {
 			for range n {
 				go func() { map[bool]*atomic.Int32{true: &well, false: &failed}[log.Sync() == nil].Add(1) }()
 			}
 			synctest.Wait()
 		}
+
 		turn := func(err error) [2]int32 {
 			disk <- err
 			synctest.Wait()
 			return [2]int32{well.Load(), failed.Load()}
 		}
+
 		come(1)
 		come(5)
 		require.Zero(t, well.Load())
 		require.Equal(t, [2]int32{1, 0}, turn(nil))
 		come(2)
 		require.Equal(t, [2]int32{6, 0}, turn(nil))
+
 		come(1)
 		require.Equal(t, [2]int32{6, 3}, turn(errors.New("input/output error")))
 		require.ErrorContains(t, log.Sync(), "input/output error")

@@ -36,6 +36,7 @@ func NewRequest(ctx context.Context, url, id, body string, now time.Time, secret
 			return nil, err
 		}
 	}
+
 	r, err := http.NewRequestWithContext(ctx, http.MethodPost, url, strings.NewReader(body))
 	if err != nil {
 		return nil, err

@@ -41,9 +41,11 @@ func ReadPublished(events []procedure.Event) (Published, error) {
 	if err := history.Fold(events, nil); err != nil {
 		return published, err
 	}
+
 	if history.Closing != nil {
 		published.End = history.Closing.Outcome
 	}
+
 	for _, n := range history.Notices {
 		switch {
 		case n.What == NoticeMeeting, isFormerMeetingNotice(n.Posted):
@@ -57,6 +59,7 @@ func ReadPublished(events []procedure.Event) (Published, error) {
 			}
 			published.QueriesEnd = day
 		}
+
 		enclosed, err := procedure.NoticeFacts[Enclosed](n.Event)
 		if err != nil {
 			return published, err
@@ -65,5 +68,6 @@ func ReadPublished(events []procedure.Event) (Published, error) {
 			published.Enclosures = append(published.Enclosures, Enclosure{n.Posted.Recorded(n.Event), *enclosed})
 		}
 	}
+
 	return published, nil
 }

@@ -63,6 +63,7 @@ func stages(shared procedure.Procedure) []procedure.Stage {
 			s.Amends = new(*s.Amends)
 			s.Amends.During, s.Amends.Unless = withoutPartyWait(s.Amends.During), withoutPartyWait(s.Amends.Unless)
 		}
+
 		switch s.Name {
 		case election.Roll.Name:
 			s.Asks = []string{"voters"}
@@ -76,6 +77,7 @@ func stages(shared procedure.Procedure) []procedure.Stage {
 			s.Options = slices.Clone(s.Options)
 			s.Options[0].Then, s.Options[0].After, s.Options[0].Last = nil, "", true
 		}
+
 		all = append(all, s)
 	}
 	return all

@@ -19,11 +19,13 @@ func vacant(t *testing.T) (Form, Context) {
 	t.Helper()
 	pack, err := rules.Load(election.PackID)
 	require.NoError(t, err)
+
 	stay := []election.Member{
 		{Name: "甲", Office: rules.ViceChair, Sex: "male"},
 		{Name: "乙", Office: rules.Member, Sex: "female"},
 		{Name: "丙", Office: rules.Member, Sex: "male"},
 	}
+
 	f := Form{Since: calendar.Date{Year: 2027, Month: 3, Day: 1}, Size: 5, Stay: stay}
 	f.Community = "0201"
 	f.Mode = rules.AllVoters
@@ -32,6 +34,7 @@ func vacant(t *testing.T) (Form, Context) {
 	f.Members = 1
 	f.Day = calendar.Date{Year: 2027, Month: 5, Day: 30}
 	f.Partial, f.Sitting = true, stay
+
 	known := committee.Committee{
 		Election: "XW-XJ-2026-001",
 		Mode:     rules.AllVoters,
@@ -201,10 +204,12 @@ func TestElect(t *testing.T) {
 		{Name: "庚", Office: rules.Chair, Sex: "male"},
 		{Name: "辛", Office: rules.Chair, Sex: "male"},
 	}
+
 	raw, err := json.Marshal(form)
 	require.NoError(t, err)
 	e, _, err := Hooks(nil).Elect(raw, against.Figures)
 	require.NoError(t, err)
+
 	r, err := e.Count(rules.CountSheet{
 		Issued:   1500,
 		Returned: 1500,
@@ -302,6 +307,7 @@ func TestScheme_ProposesTheOpenSeatsAndTheSittingMembers(t *testing.T) {
 	rolls := committee.Rolls{rules.AllVoters: {Voters: 2400}}
 	require.Empty(t, form.proposeScheme(against.Committee, rolls))
 	var empty Form
+
 	empty.Mode = rules.AllVoters
 	require.Equal(t, map[string]any{
 		"sitting": form.Stay,
@@ -311,6 +317,7 @@ func TestScheme_ProposesTheOpenSeatsAndTheSittingMembers(t *testing.T) {
 		"vices":   int64(0),
 		"members": int64(1),
 	}, empty.proposeScheme(against.Committee, rolls))
+
 	empty.Enrolled = true
 	require.NotContains(t, empty.proposeScheme(against.Committee, rolls), "voters",
 		"a roll of its own gives the number")

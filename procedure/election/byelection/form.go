@@ -84,6 +84,7 @@ func (ch *checker) checkScheme() {
 	if ch.Mode.Label() == "" {
 		ch.Block("form.required", "mode", "请选择由谁补选（%s第二十四条）", electing.LawCommittee)
 	}
+
 	if !ch.Enrolled && (ch.Voters < 1 || ch.Voters > 1_000_000) {
 		ch.Block("election.voters", "voters", "请填写名单上的人数")
 	} else if roll := ch.Rolls[ch.Mode]; !ch.Enrolled && roll.Voters > 0 && ch.Voters != roll.Voters {
@@ -91,12 +92,14 @@ func (ch *checker) checkScheme() {
 			"补选沿用 %s 的选民名单，上面有 %d 人，现在填的是 %d 人。补选是否有效按填写的人数计算，请核对",
 			roll.Case, roll.Voters, ch.Voters)
 	}
+
 	ch.checkSittingMembers()
 	ch.checkSeats()
 	if ch.Day.IsZero() {
 		ch.Block("form.required", "day", "请选择投票日")
 		return
 	}
+
 	left := int64(len(ch.Stay))
 	latest := ch.Since.AddMonths(int(ch.Figures["vacancy"]))
 	if committee.IsTooSmall(left, ch.Figures) && ch.Day.After(latest) {
@@ -125,6 +128,7 @@ func (ch *checker) checkSittingMembers() {
 			!slices.Contains([]rules.Office{rules.Chair, rules.ViceChair, rules.Member}, m.Office) {
 			ch.Block("form.required", "sitting", "请选择%s的职务和性别", m.Name)
 		}
+
 		committee.CheckMember(&ch.Findings, ch.Committee, "sitting", m.Name)
 		switch known, sits := ch.Committee.Find(m.Name); {
 		case !sits:
@@ -160,6 +164,7 @@ func (ch *checker) checkSeats() {
 		ch.Block("by_election.size", "size", "居民委员会共几名成员：%s（%s第八条）", text, electing.LawCommittee)
 		return
 	}
+
 	wanted, open := ch.Chairs+ch.Vices+ch.Members, ch.Size-int64(len(ch.Stay))
 	switch {
 	case ch.Chairs < 0 || ch.Vices < 0 || ch.Members < 0 || wanted < 1:

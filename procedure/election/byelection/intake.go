@@ -54,25 +54,30 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	if form.Repeats != "" && who.Case == "" {
 		return form.CheckRepeatFiling(ctx, i, who, now)
 	}
+
 	form.Deceased = against.Committee.Deceased
 	check := procedure.Check{Findings: Examine(form, who.Stage, against)}
 	if who.Stage == Scheme.Name && against.Committee.Known() {
 		check.Proposed = form.proposeScheme(against.Committee, against.Rolls)
 	}
+
 	if who.Stage == "" {
 		return i.checkFiling(ctx, check, form, against, who, now)
 	}
+
 	reviewed, err := form.CheckStage(ctx, i, who, now)
 	if who.Stage != Scheme.Name { // Examine has nothing to add
 		reviewed.Findings = append(reviewed.Findings,
 			form.warnOfLateDay(who.Stage, against.Figures, against.Sources)...)
 		return reviewed, err
 	}
+
 	check.Findings = append(check.Findings, reviewed.Findings...)
 	if reviewed.Proposed != nil {
 		maps.Copy(reviewed.Proposed, check.Proposed)
 		check.Proposed = reviewed.Proposed
 	}
+
 	return check, err
 }
 
@@ -125,6 +130,7 @@ func (i intake) checkFiling(
 	if err := against.CheckFiler(ctx, i, &check, f.Community, who); err != nil {
 		return check, err
 	}
+
 	found := procedure.Findings(check.Findings)
 	if !f.Day.IsZero() { // only a repeated election is filed with its day
 		found.Block("form.later", "day", "「投票日」到「%s」环节才填写，这里请留空。", Scheme.Title)
@@ -132,10 +138,12 @@ func (i intake) checkFiling(
 	if err := election.ClaimCommittee(ctx, f.Community); err != nil {
 		return check, err
 	}
+
 	running, err := i.Running(ctx, who.District, Kind)
 	if err != nil {
 		return check, err
 	}
+
 	for _, r := range running {
 		if other, err := Parse(r.Form); err != nil || other.Community != f.Community {
 			continue
@@ -148,11 +156,13 @@ func (i intake) checkFiling(
 			found.Block("election.running", "community", "这个社区的补选 %s 还没有办结", r.Number)
 		}
 	}
+
 	check.Findings = found
 	cal, err := i.Calendar(ctx, "")
 	if err != nil || f.Community == "" {
 		return check, err
 	}
+
 	t := procedure.Timetable{
 		Seats:       i,
 		Calendar:    cal,
@@ -161,6 +171,7 @@ func (i intake) checkFiling(
 		Sources:     against.Sources,
 		Communities: []string{f.Community},
 	}
+
 	t.Stage(ctx, Scheme, now)
 	check.Plan = append(t.Plan, procedure.PlanStep{
 		Stage: election.Count.Name,
@@ -190,6 +201,7 @@ func (i intake) File(
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
+
 	cal, err := i.Calendar(ctx, "")
 	if err != nil {
 		return procedure.Filing{}, "", err
@@ -197,6 +209,7 @@ func (i intake) File(
 	if form.Enrolled, err = i.hasOwnRoll(ctx, form, who.Case, h.Figures); err != nil {
 		return procedure.Filing{}, "", err
 	}
+
 	facts, err := form.Facts(who, cal, h.Community, h.Office)
 	if err != nil {
 		return procedure.Filing{}, "", err
@@ -207,6 +220,7 @@ func (i intake) File(
 	if facts.Decided, err = form.Polling().Decide(ctx, i, who, now, facts.Heading()); err != nil {
 		return procedure.Filing{}, "", err
 	}
+
 	filing, err := Procedure().File(who, facts)
 	return filing, facts.Title, err
 }

@@ -19,6 +19,7 @@ func (i intake) Inherit(ctx context.Context, raw []byte) ([]byte, error) {
 	if err != nil || f.Repeats == "" {
 		return raw, err
 	}
+
 	g, err := f.FindRepeatedRuling(ctx, i)
 	if err != nil || g == nil {
 		return raw, err
@@ -27,6 +28,7 @@ func (i intake) Inherit(ctx context.Context, raw []byte) ([]byte, error) {
 	if err := json.Unmarshal(g.Void.Form, &old); err != nil {
 		return nil, err
 	}
+
 	seats := map[rules.Office]int64{}
 	f.Stay, f.Since = old.Stay, calendar.DateOf(g.At)
 	for _, m := range g.Void.Winners {
@@ -36,15 +38,18 @@ func (i intake) Inherit(ctx context.Context, raw []byte) ([]byte, error) {
 			f.Stay = append(slices.DeleteFunc(f.Stay, func(o election.Member) bool { return o.Name == m.Name }), m)
 		}
 	}
+
 	f.Chairs = seats[rules.Chair]
 	f.Vices = seats[rules.ViceChair]
 	f.Members = seats[rules.Member]
+
 	f.Size = old.Size
 	if g.Scope == electing.Whole {
 		f.Chairs = old.Chairs
 		f.Vices = old.Vices
 		f.Members = old.Members
 	}
+
 	now, err := committee.Load(ctx, i, f.Community)
 	if err != nil {
 		return nil, err
@@ -52,6 +57,7 @@ func (i intake) Inherit(ctx context.Context, raw []byte) ([]byte, error) {
 	if now.Known() {
 		f.Stay, f.Size = now.Members, now.Size()
 	}
+
 	f.Sitting = f.Stay
 	if err := f.CopyFromVoidElection(ctx, i, *g); err != nil {
 		return nil, err

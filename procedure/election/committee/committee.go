@@ -121,10 +121,12 @@ func loadChanges(
 	if err != nil {
 		return Committee{}, err
 	}
+
 	rulings, err := election.RulingsIn(ctx, cases, community)
 	if err != nil {
 		return Committee{}, err
 	}
+
 	var changes []change
 	for _, f := range filed {
 		more, err := changesOf(ctx, cases, f, rulings.About(f.Number))
@@ -133,6 +135,7 @@ func loadChanges(
 		}
 		changes = append(changes, more...)
 	}
+
 	slices.SortStableFunc(changes, func(a, b change) int { return a.at.Compare(b.at) })
 	var c Committee
 	for _, ch := range changes {
@@ -140,6 +143,7 @@ func loadChanges(
 			ch.apply(&c)
 		}
 	}
+
 	return c, nil
 }
 
@@ -165,15 +169,18 @@ func changesOf(
 	if err := json.Unmarshal(f.Form, &asked); err != nil {
 		return nil, fmt.Errorf("the form of %s: %w", f.Number, err)
 	}
+
 	s, err := procedure.ReadState(ctx, cases, f.Number, Fold)
 	if err != nil {
 		return nil, err
 	}
+
 	// The result of an election may be set aside until the street has put it on file.
 	final := (f.Kind != election.Kind && f.Kind != ByElection) || f.State == procedure.Completed
 	if s.Reviewed {
 		final = s.Certified
 	}
+
 	var last change
 	switch {
 	case len(s.Valid) > 0:
@@ -188,6 +195,7 @@ func changesOf(
 	case f.Kind == Departure && !s.ChangePublished.IsZero():
 		last = change{s.ChangePublished, func(c *Committee) { c.applyDeparture(asked) }}
 	}
+
 	return changesWithRulings(f, last, final, rulings), nil
 }
 
@@ -201,6 +209,7 @@ func (c *Committee) applyResult(f procedure.Filed, asked form, b *electing.Tally
 		}
 		return
 	}
+
 	if f.Kind == election.Kind {
 		*c = Committee{
 			Election: f.Number,
@@ -212,12 +221,14 @@ func (c *Committee) applyResult(f procedure.Filed, asked form, b *electing.Tally
 			},
 		}
 	}
+
 	if c.Elected == nil {
 		c.Elected = map[string]calendar.Date{}
 	}
 	if !c.Known() { // the by-election's own list is all that is known
 		c.Members = nil
 	}
+
 	for _, s := range b.Result.Seated {
 		if s.Sitting && c.Known() { // the member may have left since the by-election began
 			continue
@@ -233,6 +244,7 @@ func (c *Committee) applyResult(f procedure.Filed, asked form, b *electing.Tally
 			c.Vetted = append(c.Vetted, s.Name)
 		}
 	}
+
 	slices.SortStableFunc(c.Members, func(a, b election.Member) int {
 		return cmp.Compare(officeRank(a.Office), officeRank(b.Office))
 	})

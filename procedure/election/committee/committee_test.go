@@ -160,6 +160,7 @@ func TestRollsOf(t *testing.T) {
 		published, nil)
 	p.add(t, ByElection, procedure.Running, `{"mode":"all_voters","voters":7}`, 4, procedure.StageLeft,
 		procedure.Left{Stage: "scheme"}, nil)
+
 	rolls, err := RollsOf(t.Context(), p, imported{
 		voters: map[string]int64{p.filed[2].Number: 602, p.filed[3].Number: 7},
 	}, "0201")

@@ -18,6 +18,7 @@ func ListDeparted(
 	if err != nil {
 		return nil, err
 	}
+
 	for _, f := range departures {
 		var asked form
 		if err := json.Unmarshal(f.Form, &asked); err != nil {
@@ -31,5 +32,6 @@ func ListDeparted(
 			names = append(names, asked.Name)
 		}
 	}
+
 	return names, nil
 }

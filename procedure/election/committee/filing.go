@@ -96,11 +96,13 @@ func HostsOf(ctx context.Context, r Reads, community string, who procedure.Filer
 	if err != nil {
 		return h, err
 	}
+
 	h.Community, h.Office = names[0], "街道办事处"
 	above, err := listStreetOfficeHolders(ctx, r, community, who.District, calendar.DateOf(now))
 	if err != nil {
 		return h, err
 	}
+
 	if len(above) > 0 {
 		h.Office = above[0].UnitName + "办事处"
 	}

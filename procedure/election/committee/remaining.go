@@ -25,10 +25,12 @@ func CountRemaining(
 	if err != nil || c.Known() || stated.Case == "" {
 		return electing.Remaining{Known: c.Known(), Members: c.CountWithout(leaving...)}, err
 	}
+
 	changed, err := loadChangesDuring(ctx, cases, stated)
 	if err != nil {
 		return electing.Remaining{}, err
 	}
+
 	gone := slices.Clone(leaving)
 	for _, name := range changed.Former {
 		_, reelected := changed.Elected[name]
@@ -36,6 +38,7 @@ func CountRemaining(
 			gone = append(gone, name)
 		}
 	}
+
 	if len(changed.Members) > 0 { // a by-election has listed all members
 		return electing.Remaining{Known: true, Members: changed.CountWithout(gone...)}, nil
 	}

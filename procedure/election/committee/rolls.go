@@ -32,6 +32,7 @@ func RollsOf(
 	if err != nil {
 		return nil, err
 	}
+
 	rolls := Rolls{}
 	for _, f := range slices.Backward(filed) {
 		var asked form
@@ -41,6 +42,7 @@ func RollsOf(
 		if _, later := rolls[asked.Mode]; later {
 			continue
 		}
+
 		s, err := procedure.ReadState(ctx, cases, f.Number, Fold)
 		if err != nil {
 			return nil, err
@@ -48,12 +50,14 @@ func RollsOf(
 		if !s.RollPublished {
 			continue
 		}
+
 		imported, err := electorates.VotersOn(ctx, f.Number)
 		if err != nil {
 			return nil, err
 		}
 		rolls[asked.Mode] = Roll{f.Number, cmp.Or(imported, asked.Voters)}
 	}
+
 	return rolls, nil
 }
 

@@ -19,6 +19,7 @@ func changesWithRulings(f procedure.Filed, result change, final bool, rulings el
 	if result.apply == nil || isUnconfirmed || (rulings.Void() && !isFinalElection) {
 		return nil
 	}
+
 	var before Committee
 	changes := []change{{
 		result.at,
@@ -27,6 +28,7 @@ func changesWithRulings(f procedure.Filed, result change, final bool, rulings el
 			result.apply(c)
 		},
 	}}
+
 	for _, r := range rulings {
 		at := r.At
 		if at.Before(result.at) { // the ballot was counted again since
@@ -43,6 +45,7 @@ func changesWithRulings(f procedure.Filed, result change, final bool, rulings el
 			},
 		})
 	}
+
 	return changes
 }
 

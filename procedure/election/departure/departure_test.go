@@ -113,6 +113,7 @@ func TestExamine(t *testing.T) {
 				Held:      today,
 				Meeting:   rules.Meeting{Body: rules.Representatives, Eligible: 60, Present: 40, Yes: 21},
 			}
+
 			against := Context{
 				Context: committee.Context{
 					Today: today,
@@ -122,12 +123,14 @@ func TestExamine(t *testing.T) {
 					},
 				},
 			}
+
 			test.change(&form, &against)
 			found := Examine(form, test.stage, against)
 			if test.code == "" {
 				require.Empty(t, found)
 				return
 			}
+
 			if found[0].Doubt { // the result of the meeting follows
 				found = found[:len(found)-1]
 			}

@@ -83,15 +83,18 @@ func (f Form) Facts(community, street string, figures map[string]int64) Facts {
 		Meeting:   f.Meeting,
 		Version:   f.Version,
 	}
+
 	if f.Cause == Resignation && !f.Day.IsZero() {
 		facts.Deemed = f.Day.AddMonths(int(figures["resignation"]))
 	}
+
 	switch {
 	case f.Cause != Resignation:
 		facts.Ended = f.Day
 	case f.Valid() && f.Adopted():
 		facts.Ended = f.Held
 	}
+
 	return facts
 }
 
@@ -151,6 +154,7 @@ func (ch *checker) checkFiling() {
 	if strings.TrimSpace(ch.Name) == "" {
 		ch.Block("form.required", "name", "请填写是哪一位成员")
 	}
+
 	committee.CheckMember(&ch.Findings, ch.Committee, "name", ch.Name)
 	if number := ch.Running[identity.FoldName(ch.Name)]; number != "" {
 		ch.Block("departure.running", "name", "%s的职务终止 %s 还没有办结", ch.Name, number)
@@ -158,6 +162,7 @@ func (ch *checker) checkFiling() {
 	if ch.Day.IsZero() || ch.Day.After(ch.Today) {
 		ch.Block("departure.day", "day", "请填写提出书面辞职或者事实发生的日期，不能晚于今天")
 	}
+
 	m, sits := ch.Committee.Find(ch.Name)
 	if sits && ch.Cause == Resignation && !ch.Day.IsZero() && ch.Day.Before(ch.Committee.Elected[m.Name]) {
 		ch.Block("departure.day", "day", "%s是%s当选的，辞职不能早于这一天（%s第二十一条）。请照书面辞职核对日期",
@@ -165,6 +170,7 @@ func (ch *checker) checkFiling() {
 	} else if doubt := ch.deemedDoubt(); doubt != "" {
 		ch.Warn("departure.deemed", "day", "%s", doubt)
 	}
+
 	if n := utf8.RuneCountInString(ch.Proof); strings.TrimSpace(ch.Proof) == "" || n > 500 {
 		ch.Block("departure.proof", "proof",
 			"请写明书面辞职或者文书的名称和编号，最多 500 字（%s第二十一条、第二十三条）", electing.LawCommittee)
@@ -188,6 +194,7 @@ func (ch *checker) checkMeeting() {
 	if ch.Held.IsZero() || ch.Held.After(ch.Today) || ch.Held.Before(ch.Day) {
 		ch.Block("departure.held", "held", "请填写会议日期：在提出辞职以后，不能晚于今天")
 	}
+
 	// More residents may attend an assembly than have registered to vote.
 	mode := modes[ch.Body]
 	if ch.Body.Known() && ch.Eligible > 0 &&
@@ -197,6 +204,7 @@ func (ch *checker) checkMeeting() {
 	if doubt := ch.meetingSizeDoubt(); doubt != "" && len(ch.Findings) == 0 {
 		ch.Warn("departure.base", "eligible", "%s", doubt)
 	}
+
 	valid := !slices.ContainsFunc(ch.Findings, func(f procedure.Finding) bool { return f.Level == procedure.Block })
 	switch {
 	case ch.Eligible < 1 || ch.Present < 0 || ch.Present > ch.Eligible || ch.Yes < 0 || ch.Yes > ch.Present:

@@ -46,6 +46,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	if against.Context, err = committee.LoadContext(ctx, i, form.Community, who, now); err != nil {
 		return procedure.Check{}, err
 	}
+
 	if form.Community != "" && who.Case == "" {
 		others, err := committee.ClaimAndListCases(ctx, i, form.Community, Kind)
 		if err != nil {
@@ -55,17 +56,20 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 			return procedure.Check{}, err
 		}
 	}
+
 	check := procedure.Check{Findings: Examine(form, who.Stage, against)}
 	if who.Case != "" { // it is under way: the plan is known
 		check.Next = form.describeNext(who.Stage)
 		return check, nil
 	}
+
 	if n := len(against.Committee.Members); n > 0 && form.Serving == 0 {
 		check.Proposed = map[string]any{"serving": n}
 	}
 	if err := against.CheckFiler(ctx, i, &check, form.Community, who); err != nil {
 		return check, err
 	}
+
 	check.Plan, err = i.timetable(ctx, form, who, against.Context, now)
 	return check, err
 }
@@ -78,10 +82,12 @@ func (i intake) timetable(
 	if f.Community == "" || causes[f.Cause] == "" {
 		return nil, nil
 	}
+
 	cal, err := i.Calendar(ctx, "")
 	if err != nil {
 		return nil, err
 	}
+
 	t := procedure.Timetable{
 		Seats:       i,
 		Calendar:    cal,
@@ -90,6 +96,7 @@ func (i intake) timetable(
 		Sources:     c.Sources,
 		Communities: []string{f.Community},
 	}
+
 	first := Verify
 	if f.Cause == Resignation {
 		first = Adopt
@@ -98,6 +105,7 @@ func (i intake) timetable(
 	if deemed := f.Facts("", "", c.Figures).Deemed; t.Err == nil && !deemed.IsZero() {
 		t.Plan[0].DueDay, at = deemed.String(), deemed.End()
 	}
+
 	t.Stage(ctx, Change, at)
 	return t.Plan, t.Err
 }
@@ -111,12 +119,14 @@ func (i intake) File(
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
+
 	facts := form.Facts(h.Community, h.Office, h.Figures)
 	stated := committee.Stated{Community: form.Community, Case: who.Case, Serving: form.Serving}
 	left, err := committee.CountRemaining(ctx, i, stated, form.Name)
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
+
 	if left.Known { // others may have left since it was filed
 		facts.Serving = left.Members + 1
 	}
@@ -125,6 +135,7 @@ func (i intake) File(
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
+
 	facts.Doubt = form.doubt(who.Stage, Context{Context: against})
 	filing, err := Procedure().File(who, facts)
 	return filing, facts.Title, err

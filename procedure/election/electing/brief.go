@@ -34,6 +34,7 @@ func (s State) listRecountedVotes(now Count) procedure.BriefTable {
 			{Title: "现在", Numeric: true},
 		},
 	}
+
 	first := s.Counts[slices.IndexFunc(s.Counts, func(c Count) bool {
 		return c.Ballot == now.Ballot && c.Tally != nil
 	})]
@@ -42,6 +43,7 @@ func (s State) listRecountedVotes(now Count) procedure.BriefTable {
 			table.AddRow(is.office.Label(), is.name, rules.Thousands(was.bar.Value), rules.Thousands(is.bar.Value))
 		}
 	}
+
 	return table
 }
 
@@ -51,6 +53,7 @@ func BriefOfTallies(tallies []Tally, mode rules.ElectionMode) (b procedure.Brief
 	if len(tallies) == 0 {
 		return b
 	}
+
 	last := tallies[len(tallies)-1]
 	winners := listWinners(tallies)
 	b.Headline, b.Note = describeResult(last, len(winners)), describeTurnout(last, mode)
@@ -62,6 +65,7 @@ func BriefOfTallies(tallies []Tally, mode rules.ElectionMode) (b procedure.Brief
 	if isRecall(last) {
 		won, lost = "被罢免的人", "没有被罢免"
 	}
+
 	b.AddTable(newVotesTable(won, winners))
 	if len(others) > 0 {
 		table := newVotesTable("姓名", others)
@@ -69,6 +73,7 @@ func BriefOfTallies(tallies []Tally, mode rules.ElectionMode) (b procedure.Brief
 		table.Folded = len(winners) > 0
 		b.AddTable(table)
 	}
+
 	for _, remark := range slices.Concat(last.StationRemarks(), last.Incidents, describeSeatDoubts(last)) {
 		b.Findings.Warn("count.remark", "", "%s", remark)
 	}
@@ -120,11 +125,13 @@ func listWinners(tallies []Tally) (winners []personVotes) {
 			}
 		}
 	}
+
 	for _, seat := range seats {
 		if !seat.Sitting {
 			winners = append(winners, findVotes(tallies, seat.Name, seat.Office))
 		}
 	}
+
 	return winners
 }
 
@@ -186,14 +193,17 @@ func describeSeatDoubts(t Tally) (said []string) {
 			said = append(said, strings.Join(names, "、")+what)
 		}
 	}
+
 	add(t.Unlisted, "当选了，但在选民名单上对不上，请核实被选举权。")
 	add(t.Organisers, "是选举委员会成员，又被另选当选，请查明有没有影响投票和计票。")
 	add(t.Strangers, "得了票，但不在选民名单上，请核对姓名。")
+
 	for _, o := range t.Result.Offices {
 		add(o.WriteIns, "不是候选人，是另选他人当选的。")
 		add(o.Related, "得票够了，因为有近亲属当选而不能任职。")
 		add(o.Voided, "得票够了，但当选无效。")
 		add(o.Retired, "得票够了，但已经退出、去世或者取消资格。")
 	}
+
 	return said
 }

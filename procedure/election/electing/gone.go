@@ -72,11 +72,13 @@ func FindMerged(ctx context.Context, r MergeReads, number, accepting string) (*p
 	if err != nil || filed == nil {
 		return nil, err
 	}
+
 	community := ElectingCommunity(filed.Form, filed.Unit)
 	successors, err := r.Successors(ctx, community)
 	if err != nil || len(successors) == 0 || successors[0] == community {
 		return nil, err
 	}
+
 	s, err := procedure.ReadState(ctx, r, number, Fold)
 	if err != nil || s.HasEntered(mergedStage) || s.LastExit(procedure.Agree, accepting).Stage != "" {
 		return nil, err
@@ -85,6 +87,7 @@ func FindMerged(ctx context.Context, r MergeReads, number, accepting string) (*p
 	if err != nil {
 		return nil, err
 	}
+
 	return &procedure.Gone{Stage: mergedStage, Why: fmt.Sprintf("%s已经并入%s", names[0], names[1])}, nil
 }
 

@@ -45,6 +45,7 @@ func lastMinute(text string) (last int, ok bool) {
 		part := m[1]
 		hour := parseNumeral(m[2])
 		minute := parseNumeral(m[3] + m[4])
+
 		at := hour*60 + minute
 		switch {
 		case hour == 12 && (part == "晚" || part == "夜"),
@@ -53,6 +54,7 @@ func lastMinute(text string) (last int, ok bool) {
 			hour < 12 && part == "" && (afternoon || (at < first && first <= 12*60)): // 8点到6点, 晚上7点到9点
 			at, afternoon = at+12*60, true
 		}
+
 		if minute > 59 || at > 24*60 {
 			return 0, false
 		}
@@ -61,6 +63,7 @@ func lastMinute(text string) (last int, ok bool) {
 			first = at
 		}
 	}
+
 	return last, first >= 0 && last > first
 }
 
@@ -88,6 +91,7 @@ func parseNumeral(text string) (n int) {
 	if n, ok := map[string]int{"半": 30, "一刻": 15, "三刻": 45}[text]; ok {
 		return n
 	}
+
 	for _, r := range text {
 		if r == '十' {
 			n = max(n, 1) * 10
@@ -106,5 +110,6 @@ func parseNumeral(text string) (n int) {
 			}[r]
 		}
 	}
+
 	return n
 }

@@ -101,6 +101,7 @@ func ReadRuling(filed procedure.Filed, events []procedure.Event) (Ruling, error)
 	if err := json.Unmarshal(filed.Form, &form); err != nil {
 		return Ruling{}, fmt.Errorf("the form of %s: %w", filed.Number, err)
 	}
+
 	r := Ruling{
 		Case:        filed.Number,
 		Kind:        filed.Kind,
@@ -109,9 +110,11 @@ func ReadRuling(filed procedure.Filed, events []procedure.Event) (Ruling, error)
 		Ballot:      form.Ballot,
 		Own:         form.Round == "own",
 	}
+
 	if form.Community != "" {
 		r.Communities = []string{form.Community}
 	}
+
 	err := new(procedure.History).Fold(events, func(m procedure.Moment, payload any) error {
 		switch p := payload.(type) {
 		case procedure.Posted:
@@ -138,6 +141,7 @@ func ReadRuling(filed procedure.Filed, events []procedure.Event) (Ruling, error)
 		}
 		return nil
 	})
+
 	r.Pending = r.At.IsZero() && filed.State.Open()
 	r.Text = r.sentence()
 	return r, err

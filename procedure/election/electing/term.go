@@ -73,12 +73,14 @@ func (t *Term) ComputeEnd(r TermRules) {
 	if t.Ends.IsZero() && !t.Elected.IsZero() {
 		t.Ends = t.Elected.AddMonths(12 * r.Years)
 	}
+
 	approved := calendar.DateOf(t.Postponed.At)
 	if t.Postponed.Until.IsZero() || t.Elected.After(approved) ||
 		(!t.Entry.Ends.IsZero() && t.Entry.On.After(approved)) {
 		t.Postponed = Ruling{}
 		return
 	}
+
 	t.Ends, t.Entry = t.Postponed.Until, (TermEntry{})
 	if t.Told.Before(approved) { // the new end is announced once too
 		t.Told = calendar.Date{}

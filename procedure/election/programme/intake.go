@@ -109,6 +109,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 			}},
 		}, nil
 	}
+
 	if len(slices.Compact(slices.Sorted(slices.Values(form.Communities)))) < len(form.Communities) {
 		return procedure.Check{
 			Findings: []procedure.Finding{{
@@ -119,6 +120,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 			}},
 		}, nil
 	}
+
 	names, err := i.UnitNames(ctx, form.Communities...)
 	if err != nil {
 		return procedure.Check{}, err
@@ -126,15 +128,18 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	if foreign, err := i.checkOwnCommunities(ctx, form, names, who); err != nil || foreign != nil {
 		return procedure.Check{Findings: foreign}, err
 	}
+
 	var all procedure.Check
 	for n, community := range form.Communities {
 		check, err := checkAsFiled(ctx, i.committee, form.ElectionForm(community), who, now)
 		if err != nil {
 			return all, err
 		}
+
 		if n == 0 {
 			all.Plan = check.Plan
 		}
+
 		findings := mapFindings(check.Findings, names[n], nil)
 		if first := form.PartyForm(community); first != nil {
 			if check, err = checkAsFiled(ctx, i.party, first, who, now); err != nil {
@@ -142,12 +147,14 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 			}
 			findings = append(findings, mapFindings(check.Findings, names[n], partyFields)...)
 		}
+
 		for _, f := range findings {
 			if !slices.Contains(all.Findings, f) {
 				all.Findings = append(all.Findings, f)
 			}
 		}
 	}
+
 	order, err := form.checkPartyFirst(who, all.Plan)
 	all.Findings = append(all.Findings, order...)
 	return all, err
@@ -165,6 +172,7 @@ func (i intake) checkOwnCommunities(
 			others = append(others, names[n])
 		}
 	}
+
 	if err != nil || len(others) == 0 || who.Case != "" {
 		return nil, err
 	}
@@ -173,6 +181,7 @@ func (i intake) checkOwnCommunities(
 	if len(others) > named {
 		which += fmt.Sprintf("等 %d 个社区", len(others))
 	}
+
 	return []procedure.Finding{{
 		Level:   procedure.Block,
 		Code:    "election.community",

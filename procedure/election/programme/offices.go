@@ -22,6 +22,7 @@ func (s summaries) listOffices(ctx context.Context, community string) (offices [
 	if err != nil {
 		return nil, err
 	}
+
 	if approved != nil {
 		offices = append(offices, electing.Office{
 			Role:    procedure.PartySecretary,
@@ -29,10 +30,12 @@ func (s summaries) listOffices(ctx context.Context, community string) (offices [
 			Members: approved.Members,
 		})
 	}
+
 	sitting, err := committee.Load(ctx, s, community)
 	if err != nil {
 		return nil, err
 	}
+
 	switch {
 	case sitting.Known() || len(sitting.Members) > 0: // a by-election lists all members too
 		seatOf := func(m election.Member) rules.Seated { return rules.Seated{Name: m.Name, Office: m.Office} }
@@ -40,6 +43,7 @@ func (s summaries) listOffices(ctx context.Context, community string) (offices [
 	case len(sitting.Former) > 0:
 		offices = append(offices, electing.Office{Role: procedure.CommunityDirector, Former: sitting.Former})
 	}
+
 	votes, err := committee.ClaimAndListCases(ctx, s, community, Committee, committee.ByElection, committee.Recall)
 	if err != nil || len(votes) == 0 {
 		return offices, err
@@ -48,6 +52,7 @@ func (s summaries) listOffices(ctx context.Context, community string) (offices [
 	if err != nil {
 		return nil, err
 	}
+
 	witness, err := s.findWitnessOffice(ctx, votes, rulings)
 	if err != nil {
 		return nil, err
@@ -55,12 +60,14 @@ func (s summaries) listOffices(ctx context.Context, community string) (offices [
 	if witness != nil {
 		offices = append(offices, *witness)
 	}
+
 	disputes, err := committee.ClaimAndListCases(ctx, s, community, electing.Complaint, electing.Annulment)
 	isOpen := func(f procedure.Filed) bool { return f.State.Open() }
 	awaitsRepeat := rulings.About(votes[len(votes)-1].Number).Void()
 	if !awaitsRepeat && !slices.ContainsFunc(slices.Concat(votes, disputes), isOpen) {
 		offices = append(offices, electing.Office{Role: procedure.ElectionCommittee})
 	}
+
 	return offices, err
 }
 
@@ -73,6 +80,7 @@ func (s summaries) findWitnessOffice(
 		if vote.Kind != Committee || rulings.About(vote.Number).Void() {
 			continue
 		}
+
 		state, err := procedure.ReadState(ctx, s, vote.Number, electing.Fold)
 		if err != nil {
 			return nil, err
@@ -81,6 +89,7 @@ func (s summaries) findWitnessOffice(
 		if published.Stage == "" {
 			continue
 		}
+
 		var form election.Form
 		err = json.Unmarshal(vote.Form, &form)
 		return &electing.Office{

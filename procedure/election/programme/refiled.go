@@ -17,16 +17,19 @@ func findLastAttempt(
 	if !isGivenUp(attempt) {
 		return attempt, nil
 	}
+
 	community := electing.ElectingCommunity(attempt.Form, attempt.Unit)
 	list := cases.Mentioning
 	if attempt.Kind == Party { // its form need not name the community
 		list = cases.Concerning
 	}
+
 	all, err := list(ctx, community, attempt.Kind)
 	own := slices.IndexFunc(all, func(f procedure.Filed) bool { return f.Number == attempt.Number })
 	if err != nil || own < 0 {
 		return attempt, err
 	}
+
 	closing, isClosed := slicex.Find(programme, func(e procedure.Event) bool { return e.Type == procedure.CaseClosed })
 	for _, later := range all[own+1:] {
 		if !isGivenUp(attempt) || electing.ElectingCommunity(later.Form, later.Unit) != community {
@@ -40,6 +43,7 @@ func findLastAttempt(
 			attempt = later
 		}
 	}
+
 	return attempt, nil
 }
 

@@ -31,6 +31,7 @@ func (s summaries) summarize(ctx context.Context, events []procedure.Event) (sum
 	if err != nil {
 		return summary, err
 	}
+
 	summary.Opinion = state.LastOpinion(Conclude)
 	for _, child := range state.Children {
 		filed, err := s.Filed(ctx, child.Child.Case)
@@ -40,6 +41,7 @@ func (s summaries) summarize(ctx context.Context, events []procedure.Event) (sum
 		if filed == nil {
 			continue
 		}
+
 		last, err := findLastAttempt(ctx, s, *filed, events)
 		if err != nil {
 			return summary, err
@@ -47,12 +49,14 @@ func (s summaries) summarize(ctx context.Context, events []procedure.Event) (sum
 		if slices.ContainsFunc(summary.Rows, func(r electing.SummaryRow) bool { return r.Case == last.Number }) {
 			continue
 		}
+
 		row, err := s.summarizeElection(ctx, last)
 		if err != nil {
 			return summary, fmt.Errorf("the result of %s: %w", last.Number, err)
 		}
 		summary.Rows = append(summary.Rows, row)
 	}
+
 	return summary, nil
 }
 
@@ -80,6 +84,7 @@ func (s summaries) addPartyResult(ctx context.Context, filed procedure.Filed, ro
 	if r.Reply.Known() && !r.Reply.Agreed {
 		row.State = "暂不换届"
 	}
+
 	if err != nil || !r.Result.Known() || len(r.Meetings) == 0 {
 		return err
 	}
@@ -87,11 +92,13 @@ func (s summaries) addPartyResult(ctx context.Context, filed procedure.Filed, ro
 	for _, name := range r.Deputies {
 		members = append(members, name+"（副书记）")
 	}
+
 	for _, name := range r.Members {
 		if name != r.Secretary && !slices.Contains(r.Deputies, name) {
 			members = append(members, name+"（委员）")
 		}
 	}
+
 	met := r.Meetings[0]
 	row.Elected, row.State, row.Members = true, describeSeats(len(members), r.Seats), strings.Join(members, "、")
 	row.Day, row.Turnout = met.Held, describeTurnout(met.Present, met.Due)
@@ -104,6 +111,7 @@ func (s summaries) addCommitteeResult(ctx context.Context, filed procedure.Filed
 	if err != nil {
 		return err
 	}
+
 	rulings, err := election.RulingsOn(ctx, s, filed.Number)
 	if rulings.Void() {
 		row.State = "选举无效，以重新选举为准"
@@ -111,18 +119,21 @@ func (s summaries) addCommitteeResult(ctx context.Context, filed procedure.Filed
 	if err != nil || rulings.Void() || !held.State().IsOnFile() {
 		return err
 	}
+
 	var members []string
 	for _, m := range held.Winners {
 		if !rulings.Unseats(m.Name) {
 			members = append(members, m.Name+"（"+m.Office.Label()+"）")
 		}
 	}
+
 	seats := held.Asked.Chairs + held.Asked.Vices + held.Asked.Members
 	row.Elected, row.State, row.Members = true, describeSeats(len(members), seats), strings.Join(members, "、")
 	counts := held.State().Standing()
 	if i := slices.IndexFunc(counts, func(c electing.Count) bool { return c.State == rules.ElectionValid }); i >= 0 {
 		row.Day, row.Turnout = counts[i].VotedOn(), describeTurnout(counts[i].Returned, counts[i].Voters)
 	}
+
 	return nil
 }
 
@@ -139,6 +150,7 @@ func (s summaries) brief(ctx context.Context, in procedure.Briefing) (b procedur
 	if in.Stage == Again.Name {
 		return b, nil
 	}
+
 	summary, err := s.summarize(ctx, in.Events)
 	table := procedure.BriefTable{
 		Columns: []procedure.BriefColumn{
@@ -148,6 +160,7 @@ func (s summaries) brief(ctx context.Context, in procedure.Briefing) (b procedur
 			{Title: "当选人"},
 		},
 	}
+
 	for _, row := range summary.Rows {
 		table.AddRow(row.Community, row.Body, row.State, cmp.Or(row.Members, "—"))
 	}

@@ -27,6 +27,7 @@ func (i intake) brief(ctx context.Context, in procedure.Briefing) (procedure.Bri
 	if err != nil {
 		return procedure.Brief{}, err
 	}
+
 	switch in.Stage {
 	case Check.Name:
 		return f.briefOfPetition(), nil
@@ -42,6 +43,7 @@ func (i intake) brief(ctx context.Context, in procedure.Briefing) (procedure.Bri
 		s, err := Fold(in.Events)
 		return s.Brief(f.Mode), err
 	}
+
 	return procedure.Brief{}, nil
 }
 

@@ -83,6 +83,7 @@ func (ch *checker) checkFiling() {
 		ch.Warn("recall.late", "received", "收到罢免要求已超过 %d 个月，本应在%s以前投票：请尽快办理（%s）",
 			ch.Figures["recall_vote"], ch.lastVotingDay(ch.Figures).Long(), ch.Sources.Cite("recall_vote"))
 	}
+
 	if n := utf8.RuneCountInString(ch.Reasons); strings.TrimSpace(ch.Reasons) == "" || n > 2000 {
 		ch.Block("recall.reasons", "reasons", "罢免要求须写明事实和理由，最多 2000 字（%s第二十条）",
 			electing.LawCommittee)
@@ -144,9 +145,11 @@ func (ch *checker) checkPetition() {
 		ch.Block("form.required", "by", "请选择由谁联名")
 		return
 	}
+
 	if ch.All > 0 {
 		committee.CheckElectorate(&ch.Findings, ch.Rolls, ch.By, "all", ch.All, ch.RollNote)
 	}
+
 	t, err := rules.RecallPetition(ch.By, ch.Signed, ch.All)
 	switch roll := ch.Rolls.LowerBound(rules.AllVoters); {
 	case err != nil:
@@ -214,6 +217,7 @@ func (ch *checker) checkCall() {
 		ch.Block("recall.mode", "mode", "本届居民委员会由%s选举，罢免也由%s投票（%s第二十条）",
 			known.Mode.Label(), known.Mode.Label(), electing.LawCommittee)
 	}
+
 	ch.checkVoters()
 	notice, latest := int(ch.Figures["meeting_notice"]), ch.lastVotingDay(ch.Figures)
 	switch {
@@ -229,6 +233,7 @@ func (ch *checker) checkCall() {
 		ch.Warn("recall.notice", "day", "投票一般提前 %d 日通知，特殊情况除外（%s第二十六条）",
 			notice, electing.LawCommittee)
 	}
+
 	place := election.Form{Hours: ch.Hours, Stations: ch.Stations, Voters: ch.Voters, Mode: ch.Mode}
 	ch.Findings = append(ch.Findings, election.Check(place, election.Place.Name, ch.Figures, ch.Today)...)
 }

@@ -47,6 +47,7 @@ func corrections(hooks electing.Hooks) procedure.CorrectionRules {
 			Instead: "请在公布的日期投票，或者更正为留足通知期限的一天",
 		},
 	}
+
 	return procedure.CorrectionRules{
 		Clerical: []string{"seal"},
 		Sections: [][]string{{Check.Name, Defence.Name, Call.Name}},

@@ -156,6 +156,7 @@ func (f Form) Facts(community, street string, figures map[string]int64) Facts {
 		Version:   f.Version,
 		Reworded:  true,
 	}
+
 	for _, p := range f.People {
 		facts.Chief = facts.Chief || p.Office == rules.Chair
 	}
@@ -210,6 +211,7 @@ func (f Facts) Notice(what, result string, street bool) procedure.Posted {
 	if street {
 		p.Signed = f.Street
 	}
+
 	switch what {
 	case NoticeVote:
 		p.Title = "罢免投票公告"
@@ -226,6 +228,7 @@ func (f Facts) Notice(what, result string, street bool) procedure.Posted {
 		p.Title, p.Text = "居民委员会成员变动公告", result+"下列人员经居民投票罢免，不再担任居民委员会职务："
 		p.Signed = f.Street
 	}
+
 	p.Title = f.Title + "：" + p.Title
 	return p
 }

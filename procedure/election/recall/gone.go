@@ -40,6 +40,7 @@ func (i intake) findGone(ctx context.Context, number string) (*procedure.Gone, e
 	if err != nil {
 		return nil, err
 	}
+
 	if len(leavers) > 0 {
 		s, err := procedure.ReadState(ctx, i, number, Fold)
 		switch {
@@ -57,6 +58,7 @@ func (i intake) findGone(ctx context.Context, number string) (*procedure.Gone, e
 			}, nil
 		}
 	}
+
 	return electing.FindMerged(ctx, i, number, Change.Name)
 }
 
@@ -67,6 +69,7 @@ func (i intake) listLeavers(ctx context.Context, number string) (leavers []strin
 	if err != nil || filed == nil {
 		return nil, false, err
 	}
+
 	f, err := Parse(filed.Form)
 	if err != nil {
 		return nil, false, err
@@ -75,6 +78,7 @@ func (i intake) listLeavers(ctx context.Context, number string) (leavers []strin
 	if err != nil || len(first) == 0 {
 		return nil, false, err
 	}
+
 	departed, err := committee.ListDeparted(ctx, i, f.Community, first[0].At)
 	leavers = slicex.Filter(f.memberNames(), func(name string) bool { return electing.HasName(departed, name) })
 	return leavers, len(leavers) == len(f.People), err
@@ -89,6 +93,7 @@ func (i intake) refuseWithLeavers(
 	if !concerns {
 		return nil, nil
 	}
+
 	leavers, _, err := i.listLeavers(ctx, number)
 	if err != nil || len(leavers) == 0 {
 		return nil, err
@@ -97,6 +102,7 @@ func (i intake) refuseWithLeavers(
 	if err != nil || s.HasEntered(Count.Name) {
 		return nil, err
 	}
+
 	why := procedure.Conflictf("recall.left",
 		"%s已经不再任职。请登记罢免要求的岗位先点「更正」，把他从被提出罢免的成员里去掉。", strings.Join(leavers, "、"))
 	return map[procedure.Answer]*procedure.Error{answer: why}, nil

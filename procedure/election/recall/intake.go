@@ -65,16 +65,19 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	if election.IsIncident(who.Stage) {
 		return form.polling().CheckIncident(ctx, i, who, now)
 	}
+
 	var against Context
 	var err error
 	if against.Context, err = committee.LoadContext(ctx, i, form.Community, who, now); err != nil {
 		return procedure.Check{}, err
 	}
+
 	if form.Community != "" {
 		if against.Earlier, err = i.listEarlierRecalls(ctx, form.Community, who.Case, against.Figures); err != nil {
 			return procedure.Check{}, err
 		}
 	}
+
 	check := procedure.Check{Findings: Examine(form, who.Stage, against)}
 	if propose := rulesByStage[who.Stage].propose; propose != nil {
 		check.Proposed = propose(form, against.Context)
@@ -82,12 +85,14 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	if who.Stage == Again.Name && !form.Next.IsZero() && !form.Next.After(against.Today) {
 		check.Outdated = []string{"next"}
 	}
+
 	if who.Case != "" { // it is under way: the plan is known
 		return check, nil
 	}
 	if err := against.CheckFiler(ctx, i, &check, form.Community, who); err != nil {
 		return check, err
 	}
+
 	check.Plan, err = i.timetable(ctx, form, who, against.Context, now)
 	return check, err
 }
@@ -136,6 +141,7 @@ func (i intake) listEarlierRecalls(
 	if err != nil {
 		return nil, err
 	}
+
 	var out []Earlier
 	for _, c := range cases {
 		if c.Number == self {
@@ -155,6 +161,7 @@ func (i intake) listEarlierRecalls(
 			out = append(out, e)
 		}
 	}
+
 	return out, nil
 }
 
@@ -183,10 +190,12 @@ func (i intake) timetable(
 	if f.Community == "" {
 		return nil, nil
 	}
+
 	cal, err := i.Calendar(ctx, "")
 	if err != nil {
 		return nil, err
 	}
+
 	t := procedure.Timetable{
 		Seats:       i,
 		Calendar:    cal,
@@ -195,12 +204,14 @@ func (i intake) timetable(
 		Sources:     c.Sources,
 		Communities: []string{f.Community},
 	}
+
 	at := t.Stage(ctx, Check, now)
 	t.Stage(ctx, Defence, at)
 	by := "居民委员会召集"
 	if f.Facts("", "", c.Figures).Chief {
 		by = "街道召集"
 	}
+
 	if latest := f.lastVotingDay(c.Figures); !latest.IsZero() {
 		t.Plan = append(t.Plan, procedure.PlanStep{
 			Stage:  Count.Name,
@@ -211,6 +222,7 @@ func (i intake) timetable(
 		})
 		t.Stage(ctx, Change, latest.Start().Add(20*time.Hour))
 	}
+
 	return t.Plan, t.Err
 }
 
@@ -223,12 +235,14 @@ func (i intake) File(
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
+
 	facts := form.Facts(h.Community, h.Office, h.Figures)
 	stated := committee.Stated{Community: form.Community, Case: who.Case, Serving: form.Serving}
 	left, err := committee.CountRemaining(ctx, i, stated, form.memberNames()...)
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
+
 	if left.Known { // others may have left since it was filed
 		facts.Serving = left.Members + int64(len(form.People))
 	}
@@ -236,9 +250,11 @@ func (i intake) File(
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
+
 	if len(rolls) > 0 && rolls[form.By].Voters != form.All {
 		facts.Unconfirmed = form.All
 	}
+
 	facts.Decided, err = form.polling().Decide(ctx, i, who, now, election.Heading{
 		Title:     facts.Title,
 		Community: h.Community,
@@ -247,6 +263,7 @@ func (i intake) File(
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
+
 	filing, err := Procedure().File(who, facts)
 	return filing, facts.Title, err
 }
@@ -330,6 +347,7 @@ func (intake) PlanDays(in procedure.Planning) (procedure.DayPlan, error) {
 	if err != nil {
 		return procedure.DayPlan{}, err
 	}
+
 	vote := procedure.DayStep{
 		Key:    election.Vote,
 		Title:  "投票表决",
@@ -339,6 +357,7 @@ func (intake) PlanDays(in procedure.Planning) (procedure.DayPlan, error) {
 		Latest: f.lastVotingDay(in.Filed.Figures),
 		Basis:  Call.Under(in.Filed.Sources).Basis,
 	}
+
 	if f.Day.IsZero() {
 		vote.Day = vote.Latest
 		vote.Chosen = false
@@ -350,10 +369,12 @@ func (intake) PlanDays(in procedure.Planning) (procedure.DayPlan, error) {
 	if !in.Other.IsZero() {
 		vote.Day = in.Other
 	}
+
 	findings := procedure.Findings{}
 	if vote.Day.After(vote.Latest) && f.Next.IsZero() {
 		findings.Warn("recall.late", vote.Key, "应在%s以前投票（%s）。",
 			vote.Latest.Long(), in.Filed.Sources.Cite("recall_vote"))
 	}
+
 	return procedure.DayPlan{Steps: []procedure.DayStep{vote}, Findings: findings}, nil
 }

@@ -14,10 +14,12 @@ func documentRecord(raw []byte, events []procedure.Event) (r electing.Record, er
 	if err != nil {
 		return r, err
 	}
+
 	s, err := Fold(events)
 	if err != nil {
 		return r, err
 	}
+
 	r = electing.Record{
 		Community: f.Community,
 		Subject:   "居民委员会成员罢免",
@@ -28,6 +30,7 @@ func documentRecord(raw []byte, events []procedure.Event) (r electing.Record, er
 		Counts:    s.Confirmed(Call.Name, Again.Name),
 		Arranged:  s.Fact(Call.Name, procedure.Submit, "公布投票的日期以后"),
 	}
+
 	r.People = slicex.Map(f.People, func(p Person) electing.Person {
 		return electing.Person{Name: p.Name, Office: p.Office}
 	})
@@ -40,6 +43,7 @@ func documentRecord(raw []byte, events []procedure.Event) (r electing.Record, er
 			Day:  f.Next,
 		}
 	}
+
 	r.Election, _, err = readElection(raw, r.Figures)
 	return r, err
 }

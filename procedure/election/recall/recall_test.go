@@ -25,6 +25,7 @@ func judged(t *testing.T) (Form, Context) {
 	t.Helper()
 	pack, err := rules.Load(election.PackID)
 	require.NoError(t, err)
+
 	known := committee.Committee{
 		Election: "XW-XJ-2026-001",
 		Mode:     rules.AllVoters,

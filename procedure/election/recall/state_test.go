@@ -19,6 +19,7 @@ func TestFoldListsTheVotes(t *testing.T) {
 		e.Fields = json.RawMessage(fields)
 		return e
 	}
+
 	passed, err := json.Marshal(electing.Tally{
 		Result: rules.ElectionResult{
 			State:   rules.ElectionValid,

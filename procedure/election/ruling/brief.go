@@ -26,6 +26,7 @@ func (i intake) brief(ctx context.Context, in procedure.Briefing) (b procedure.B
 	if err != nil || f.Election == "" || in.Stage == "" {
 		return b, err
 	}
+
 	s, err := procedure.ReadState(ctx, i, f.Election, electing.Fold)
 	if err != nil {
 		return b, err
@@ -35,6 +36,7 @@ func (i intake) brief(ctx context.Context, in procedure.Briefing) (b procedure.B
 	if b = s.Brief(held.Mode); b.Headline != "" {
 		b.Headline = "公布的结果：" + b.Headline
 	}
+
 	b.AddLink("打开 "+f.Election, "/cases/%s", f.Election)
 	return b, nil
 }

@@ -56,6 +56,7 @@ func (ch *checker) checkFiling(ctx context.Context, complains bool) error {
 		ch.Block("election.community", "community", "这个社区不归您的单位管，请由它所在的街道或者区办理")
 		return err
 	}
+
 	held, rulings, err := ch.findElection(ctx)
 	if err != nil || held == nil {
 		return err
@@ -64,15 +65,18 @@ func (ch *checker) checkFiling(ctx context.Context, complains bool) error {
 		ch.Block("ruling.void", "election",
 			"这次选举已经认定无效，认定不能撤销。对申诉的处理决定不服的，由区政府办登记复核；对重新选举有异议的，请填写重新选举的办件编号")
 	}
+
 	if !complains {
 		return nil
 	}
 	ch.checkBallot(*held)
+
 	if ch.Received.IsZero() || ch.Received.After(ch.today) || ch.Received.Before(held.Announced) {
 		ch.Block("ruling.received", "received", "请填写哪天收到或者发现：不早于公布结果的%s，不晚于今天",
 			held.Announced.Long())
 		return nil
 	}
+
 	if ch.Round == Own {
 		if !held.State().IsOnFile() {
 			ch.Block("ruling.not_filed", "round",
@@ -80,12 +84,14 @@ func (ch *checker) checkFiling(ctx context.Context, complains bool) error {
 		}
 		return nil
 	}
+
 	if err := ch.planTimetable(ctx); err != nil {
 		return err
 	}
 	if ch.Round == Appeal {
 		return ch.checkAppeal(ctx, rulings)
 	}
+
 	if isBlank(ch.By) {
 		ch.Block("form.required", "by", "请填写申诉人的姓名")
 	}
@@ -95,6 +101,7 @@ func (ch *checker) checkFiling(ctx context.Context, complains bool) error {
 	if ch.AgainstStreet && ch.who.Actor.Role != procedure.GovernmentOffice {
 		ch.Fine("ruling.district", "against_street", "申诉涉及街道，登记以后由区政府办处理")
 	}
+
 	return nil
 }
 
@@ -121,10 +128,12 @@ func (ch *checker) findElection(ctx context.Context) (*election.Held, electing.R
 	if err != nil {
 		return nil, nil, err
 	}
+
 	for _, f := range slices.Backward(filed) {
 		if ch.Election != "" && f.Number != ch.Election {
 			continue
 		}
+
 		held, err := election.ReadHeld(ctx, ch.reads, f)
 		switch {
 		case err != nil:
@@ -140,9 +149,11 @@ func (ch *checker) findElection(ctx context.Context) (*election.Held, electing.R
 				"这次选举还没有公布结果。投票以前的问题，请在选举的办件里纠正；对选民名单的申诉，在「选民名单」里登记")
 			return nil, nil, nil
 		}
+
 		rulings, err := election.RulingsOn(ctx, ch.reads, f.Number)
 		return &held, rulings, err
 	}
+
 	ch.Block("ruling.election", "election",
 		"这个社区在本平台没有这次选举，或者还没有公布过选举结果。请核对社区和办件编号")
 	return nil, nil, nil
@@ -155,6 +166,7 @@ func (ch *checker) checkAppeal(ctx context.Context, rulings electing.Rulings) er
 		ch.Block("ruling.appeal_level", "round", "复核申请向上一级提出，请交区政府办登记")
 		return nil
 	}
+
 	var decided []string
 	for _, r := range rulings {
 		if r.Kind != electing.Complaint {
@@ -171,6 +183,7 @@ func (ch *checker) checkAppeal(ctx context.Context, rulings electing.Rulings) er
 			decided = append(decided, r.Case)
 		}
 	}
+
 	if !slices.Contains(decided, ch.Appeals) {
 		if len(decided) == 1 && ch.Appeals == "" {
 			ch.proposed["appeals"] = decided[0]
@@ -179,10 +192,12 @@ func (ch *checker) checkAppeal(ctx context.Context, rulings electing.Rulings) er
 			cmp.Or(strings.Join(decided, "、"), "没有"))
 		return nil
 	}
+
 	first := rulings[slices.IndexFunc(rulings, func(r electing.Ruling) bool { return r.Case == ch.Appeals })]
 	if first.Scope != "" {
 		ch.Warn("ruling.irreversible", "appeals", "%s", Irreversible)
 	}
+
 	at := first.At
 	days := ch.pack.Values()[AppealFigure]
 	last, err := ch.cal.Deadline(at, calendar.Within(calendar.Days(int(days))), nil)
@@ -196,6 +211,7 @@ func (ch *checker) checkAppeal(ctx context.Context, rulings electing.Rulings) er
 			"复核最迟须在%s申请：处理决定后 %d 日内（%s）。有新的事实的，请登记为新的申诉",
 			last.Day.Long(), days, ch.pack.Local.Cite(AppealFigure))
 	}
+
 	return err
 }
 
@@ -214,12 +230,14 @@ func (ch *checker) checkAnnulment(ctx context.Context) error {
 	if err := ch.checkNotSuperseded(ctx); err != nil {
 		return err
 	}
+
 	seated := slices.DeleteFunc(slices.Clone(held.Winners), func(m election.Member) bool {
 		return rulings.Unseats(m.Name)
 	})
 	if err := ch.proposeAnnulment(ctx, seated); err != nil {
 		return err
 	}
+
 	switch {
 	case isBlank(ch.Reason):
 		ch.Block("form.required", "reason", "请写明理由，它随公告公布")
@@ -228,10 +246,12 @@ func (ch *checker) checkAnnulment(ctx context.Context) error {
 	case ch.By != "" && strings.Contains(ch.Reason, ch.By):
 		ch.Warn("ruling.private", "reason", "理由随公告公布，请不要写出是谁申诉的")
 	}
+
 	if ch.Scope != electing.Whole && ch.Scope != electing.Offices && ch.Scope != electing.Winners {
 		ch.Block("form.required", "scope", "请选择哪些无效")
 		return nil
 	}
+
 	_, known := grounds[ch.Ground]
 	switch from := ch.restartStep(); {
 	case ch.Scope != electing.Winners && !known:
@@ -244,6 +264,7 @@ func (ch *checker) checkAnnulment(ctx context.Context) error {
 		ch.Block("ruling.unfinished", "scope",
 			"这次选举还要再次投票，或者正在重新清点。只有部分无效的，请等结果公布以后再认定")
 	}
+
 	ch.derived = map[string]any{"winners": ch.resolveUnseated(seated), "from": ch.restartStep()}
 	return nil
 }
@@ -325,12 +346,14 @@ func (ch *checker) checkRepeatDay(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+
 	next := election.Form{
 		Community: ch.Community,
 		Repeats:   ch.who.Case,
 		Day:       ch.Day,
 		Partial:   held.Asked.Partial || ch.Scope != electing.Whole,
 	}
+
 	if held.Asked.Partial { // its repetition keeps both
 		next.Version, next.Mode = held.Asked.Version, held.Asked.Mode
 	}

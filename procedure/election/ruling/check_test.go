@@ -29,6 +29,7 @@ func TestFiling_IsAboutAnAnnouncedResultInTheFilersArea(t *testing.T) {
 	r.expect(in, byStreet, about(""), "block ruling.election 没有这次选举")
 	r.count(650)
 	assert.Equal(t, "XJ-1", r.expect(in, byStreet, about(""), "block form.required 最近一次是 XJ-1").Proposed["election"])
+
 	r.expect(in, byStreet, about("XJ-2"), "block ruling.election 没有这次选举")
 	r.expect(in, byStreet, about("XJ-1"))
 	r.expect(in, byDistrict, about("XJ-1"))
@@ -43,6 +44,7 @@ func TestComplaint_NamesItsDayItsBallotAndItsComplainant(t *testing.T) {
 	check := r.expectOf(byStreet, Form{By: "赵一", Received: electionDay})
 	assert.Equal(t, 1, check.Proposed["ballot"])
 	assert.Equal(t, "2026-12-22", check.Plan[0].DueDay)
+
 	for _, received := range []calendar.Date{{}, electionDay.AddDays(-1), electionDay.AddDays(1)} {
 		r.expectOf(byStreet, Form{By: "赵一", Received: received}, "block ruling.received 不早于公布结果的2026年11月22日")
 	}
@@ -52,6 +54,7 @@ func TestComplaint_NamesItsDayItsBallotAndItsComplainant(t *testing.T) {
 		"block election.name 被申诉的人")
 	against := Form{By: "赵一", Received: electionDay, AgainstStreet: true}
 	assert.Equal(t, District.Decide.Name, r.expectOf(byStreet, against, "ok ruling.district 区政府办").Plan[0].Stage)
+
 	r.expectOf(byDistrict, against)
 	r.expectOf(byStreet, Form{Round: Own, Received: electionDay}, "block ruling.not_filed 更正计票单")
 	r.putOnFile().expectOf(byStreet, Form{Round: Own, Received: electionDay})
@@ -73,6 +76,7 @@ func TestAppeal_IsFiledOnceByTheDistrictWithinFifteenDays(t *testing.T) {
 	r.expectOf(byDistrict, appeal("SS-1", 16), "block ruling.appeal_late 2026年12月8日")
 	r.expectOf(byDistrict, appeal("SS-2", 0), "block ruling.appeals 已有处理决定的申诉：SS-1")
 	assert.Equal(t, "SS-1", r.expectOf(byDistrict, appeal("", 0), "block ruling.appeals SS-1").Proposed["appeals"])
+
 	r.rule("SS-3", electing.Complaint, appeal("SS-1", 0), "").
 		expectOf(byDistrict, appeal("SS-1", 0), "block ruling.appealed SS-3")
 	r.rule("SS-4", electing.Complaint, Form{Scope: electing.Whole}, electing.NoticeAnnulled)
@@ -161,7 +165,9 @@ func TestReseat_GivesASeatOnlyToSomebodyWhoCanHoldIt(t *testing.T) {
 
 func TestDecision_EachAnswerHasItsNotices(t *testing.T) {
 	t.Parallel()
-	records := newRecords(t).count(650).rule("SS-1", electing.Complaint, Form{Scope: electing.Whole}, electing.NoticeAnnulled)
+	records := newRecords(t).count(650).
+		rule("SS-1", electing.Complaint, Form{Scope: electing.Whole}, electing.NoticeAnnulled)
+
 	reseated := []electing.Reseat{{Announced: "委甲", Winner: "委丙", Votes: 600}}
 	for _, test := range []struct {
 		form   Form
@@ -239,13 +245,15 @@ func TestDecision_EachAnswerHasItsNotices(t *testing.T) {
 		},
 	} {
 		test.form.Community, test.form.Election, test.form.Received = "0101", "XJ-1", electionDay
-		filing, _, err := ComplaintIntake(records).File(t.Context(), records.marshal(test.form), test.who, records.today.Start())
+		filing, _, err := ComplaintIntake(records).File(t.Context(), records.marshal(test.form), test.who,
+			records.today.Start())
 		require.NoError(t, err)
 		var facts Facts
 		require.NoError(t, json.Unmarshal(filing.Facts, &facts))
-		texts := slicex.Map(facts.Notices(test.stage.Name, test.answer, records.figures()), func(notice procedure.Posted) string {
-			return notice.Signed + " " + notice.Title + " " + notice.Text
-		})
+		texts := slicex.Map(facts.Notices(test.stage.Name, test.answer, records.figures()),
+			func(notice procedure.Posted) string {
+				return notice.Signed + " " + notice.Title + " " + notice.Text
+			})
 		assert.Regexp(t, test.want, strings.Join(texts, " "))
 	}
 }

@@ -149,11 +149,13 @@ func (f Facts) AnnulmentNotice() procedure.Posted {
 		Signed: f.Host,
 		Text:   "经查，" + f.Name,
 	}
+
 	if f.Scope == electing.Winners {
 		notice.Title = f.Name + "：当选无效公告"
 		notice.Text += "中有人当选无效，缺额重新选举，其他人的当选有效。"
 		return notice
 	}
+
 	notice.Text += "中，" + grounds[f.Ground].words + "，现认定" + f.Finding()
 	if f.Scope != electing.Whole {
 		notice.Text += "，其他职务的选举有效"

@@ -54,10 +54,12 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 		today:    calendar.DateOf(now),
 		proposed: map[string]any{},
 	}
+
 	var err error
 	if ch.pack, ch.cal, err = procedure.LoadLaw(ctx, i, who, election.PackID); err != nil {
 		return procedure.Check{}, err
 	}
+
 	switch who.Stage {
 	case "":
 		err = ch.checkFiling(ctx, i.definition().Kind == electing.Complaint)
@@ -68,6 +70,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	default:
 		err = ch.checkAnnulment(ctx)
 	}
+
 	return procedure.Check{Findings: ch.Findings, Proposed: ch.proposed, Derived: ch.derived, Plan: ch.plan}, err
 }
 
@@ -107,6 +110,7 @@ func (i intake) File(
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
+
 	currentProcedure := i.definition()
 	facts := Facts{
 		Title:     held.Title + "：" + currentProcedure.Name,
@@ -124,9 +128,11 @@ func (i intake) File(
 		Term:      held.Asked.Term,
 		Chooser:   held.Asked.Chooser,
 	}
+
 	if form.Round == Own {
 		facts.Own, facts.Title = true, held.Title+"：更正选举结果"
 	}
+
 	facts.SameWinners = len(form.Reseated) == 0 && (form.Voters > 0 || form.Erratum != "")
 	if form.Voters > 0 {
 		rulings, err := election.RulingsOn(ctx, i, form.Election)
@@ -136,6 +142,7 @@ func (i intake) File(
 		earlier := slices.DeleteFunc(rulings, func(r electing.Ruling) bool { return r.Case == who.Case })
 		facts.Announced, facts.Voters = earlier.TrueVoters(held.State().LastCount().Voters), form.Voters
 	}
+
 	if facts.Appeal {
 		facts.Title = held.Title + "：申诉复核"
 		if facts.Above, err = i.isDistrictLevel(ctx, form.Appeals); err != nil {
@@ -149,21 +156,25 @@ func (i intake) File(
 			return r.Case == form.Appeals && r.Scope != ""
 		})
 	}
+
 	if who.Case != "" { // the level was settled at the filing
 		if facts.District, err = i.isDistrictLevel(ctx, who.Case); err != nil {
 			return procedure.Filing{}, "", err
 		}
 	}
+
 	hosts, err := committee.HostsOf(ctx, i, form.Community, who, now)
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
+
 	facts.Host = hosts.Office
 	if facts.District {
 		if facts.Host, err = governmentName(ctx, i, who.District); err != nil {
 			return procedure.Filing{}, "", err
 		}
 	}
+
 	filing, err := currentProcedure.File(who, facts)
 	filing.Parent = &procedure.Parent{Case: form.Election}
 	return filing, facts.Title, err
@@ -192,6 +203,7 @@ func (i intake) Parties(ctx context.Context, raw []byte) ([]procedure.Party, err
 	if err != nil {
 		return nil, err
 	}
+
 	held, err := election.FindHeld(ctx, i, f.Election)
 	if err != nil {
 		return nil, err
@@ -200,9 +212,11 @@ func (i intake) Parties(ctx context.Context, raw []byte) ([]procedure.Party, err
 	for _, m := range held.Winners {
 		named = append(named, procedure.Party{Kind: election.Candidate, Name: m.Name, Why: "在这次选举中当选"})
 	}
+
 	for _, name := range f.Accused {
 		named = append(named, procedure.Party{Kind: Accused, Name: name, Why: "是被申诉的人"})
 	}
+
 	parties := procedure.ElectingIn(f.Community)
 	for _, unit := range slices.Compact([]string{"", held.Unit, f.Community}) {
 		for _, p := range named {
@@ -210,5 +224,6 @@ func (i intake) Parties(ctx context.Context, raw []byte) ([]procedure.Party, err
 			parties = append(parties, p)
 		}
 	}
+
 	return parties, nil
 }

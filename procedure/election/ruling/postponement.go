@@ -174,6 +174,7 @@ func (i postponer) Check(ctx context.Context, f Request, who procedure.Filer, no
 	if !f.Until.After(today) {
 		found.Block("postponement.until", "until", "请选择延期到哪一天，须晚于今天")
 	}
+
 	for _, d := range []struct {
 		field string
 		day   calendar.Date
@@ -182,16 +183,19 @@ func (i postponer) Check(ctx context.Context, f Request, who procedure.Filer, no
 			found.Block("postponement.day", d.field, "新的日期须晚于今天，不晚于延期到的那一天")
 		}
 	}
+
 	own, err := i.CommunitiesOf(ctx, who.Actor.Unit)
 	if err != nil {
 		return procedure.Check{}, err
 	}
+
 	n := len(f.Communities)
 	if n == 0 || len(slices.Compact(slices.Sorted(slices.Values(f.Communities)))) < n ||
 		slices.ContainsFunc(f.Communities, func(c string) bool { return !slices.Contains(own, c) }) {
 		found.Block("election.community", "communities", "请选择本街道的社区，每个只选一次")
 		return procedure.Check{Findings: found}, nil
 	}
+
 	names, err := i.UnitNames(ctx, f.Communities...)
 	if err != nil {
 		return procedure.Check{}, err
@@ -201,6 +205,7 @@ func (i postponer) Check(ctx context.Context, f Request, who procedure.Filer, no
 			return procedure.Check{}, err
 		}
 	}
+
 	pack, cal, err := procedure.LoadLaw(ctx, i, who, election.PackID)
 	if err != nil {
 		return procedure.Check{}, err
@@ -217,10 +222,12 @@ func (i postponer) checkCommunity(ctx context.Context, found *procedure.Findings
 	if err != nil {
 		return err
 	}
+
 	if !f.Until.IsZero() && !ends.IsZero() && !f.Until.After(ends) {
 		found.Block("postponement.within_term", "until",
 			"%s的任期到%s才届满，不必延期。任期以内改日子的，请在选举的办件里办理「变更选举日」", name, ends.Long())
 	}
+
 	rulings, err := election.RulingsIn(ctx, i, code)
 	for _, r := range rulings {
 		if r.Kind == electing.Postponement && r.Pending {
@@ -228,9 +235,11 @@ func (i postponer) checkCommunity(ctx context.Context, found *procedure.Findings
 				name, r.Case)
 		}
 	}
+
 	if err != nil {
 		return err
 	}
+
 	running, err := i.listRunningElections(ctx, code)
 	for _, r := range running {
 		switch {
@@ -250,6 +259,7 @@ func (i postponer) checkCommunity(ctx context.Context, found *procedure.Findings
 				name, r.number)
 		}
 	}
+
 	return err
 }
 
@@ -283,10 +293,12 @@ func (i postponer) RefusedAnswers(
 	if err != nil || filed == nil || stage != Approve.Name {
 		return nil, err
 	}
+
 	f, err := procedure.Decode[Request](filed.Form)
 	if err != nil {
 		return nil, err
 	}
+
 	for _, community := range f.Communities {
 		running, err := i.listRunningElections(ctx, community)
 		if err != nil {
@@ -301,6 +313,7 @@ func (i postponer) RefusedAnswers(
 			}
 		}
 	}
+
 	return nil, nil
 }
 
@@ -311,6 +324,7 @@ func (i postponer) listRunningElections(ctx context.Context, community string) (
 	if err != nil {
 		return nil, err
 	}
+
 	named, err := committee.ClaimAndListCases(ctx, i, community, election.Kind, partyKind)
 	for _, f := range append(filed, named...) {
 		var form struct {
@@ -318,16 +332,19 @@ func (i postponer) listRunningElections(ctx context.Context, community string) (
 			Repeats string
 			Held    calendar.Date // of the members' meeting
 		}
+
 		if !f.State.Open() || slices.ContainsFunc(all, func(r runningElection) bool { return r.number == f.Number }) {
 			continue
 		}
 		if err := json.Unmarshal(f.Form, &form); err != nil {
 			return nil, fmt.Errorf("the form of %s: %w", f.Number, err)
 		}
+
 		r := runningElection{number: f.Number, kind: f.Kind, day: form.Day, repeats: form.Repeats != ""}
 		if f.Kind == partyKind && !form.Held.IsZero() {
 			continue
 		}
+
 		if f.Kind == election.Kind {
 			held, err := election.ReadHeld(ctx, i, f)
 			if err != nil {
@@ -339,8 +356,10 @@ func (i postponer) listRunningElections(ctx context.Context, community string) (
 			}
 			r.voted, r.polling = len(held.Winners) > 0, poll.Ballot > 0 && !held.Confirmed(poll.Ballot)
 		}
+
 		all = append(all, r)
 	}
+
 	return all, err
 }
 
@@ -351,6 +370,7 @@ func (i postponer) listMoves(ctx context.Context, number string, raw []byte) (mo
 	if err != nil {
 		return nil, err
 	}
+
 	for _, community := range f.Communities {
 		running, err := i.listRunningElections(ctx, community)
 		if err != nil {
@@ -371,6 +391,7 @@ func (i postponer) listMoves(ctx context.Context, number string, raw []byte) (mo
 			}
 		}
 	}
+
 	return moves, nil
 }
 
@@ -386,6 +407,7 @@ func (i postponer) File(
 	if facts.Host, err = governmentName(ctx, i, who.District); err != nil {
 		return procedure.Filing{}, "", err
 	}
+
 	facts.Title = facts.Names[0]
 	if len(facts.Names) > 1 {
 		facts.Title += fmt.Sprintf("等 %d 个社区", len(facts.Names))

@@ -60,6 +60,7 @@ func TestPostponement_IsTooLateOnceABallotHasOpened(t *testing.T) {
 	t.Parallel()
 	r := newRecords(t)
 	r.file("YQ-1", electing.Postponement, Request{Communities: []string{"0101"}})
+
 	refusal := func() string {
 		refused, err := PostponementIntake(r).RefusedAnswers(t.Context(), "YQ-1", Approve.Name, r.today.Start())
 		require.NoError(t, err)
@@ -69,6 +70,7 @@ func TestPostponement_IsTooLateOnceABallotHasOpened(t *testing.T) {
 		return refused[procedure.Agree].Error()
 	}
 	assert.Empty(t, refusal())
+
 	r.poll.Ballot = 1
 	assert.Contains(t, refusal(), "已经到投票日")
 	r.count(650)

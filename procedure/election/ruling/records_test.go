@@ -43,6 +43,7 @@ func newRecords(t *testing.T) *records {
 		Chairs:    1,
 		Members:   2,
 	}
+
 	form.People = []election.Person{
 		{Name: "主甲", Office: rules.Chair},
 		{Name: "主乙", Office: rules.Chair, Relative: "委甲"},
@@ -50,6 +51,7 @@ func newRecords(t *testing.T) *records {
 		{Name: "委乙", Office: rules.Member, Sex: "female"},
 		{Name: "委丙", Office: rules.Member},
 	}
+
 	r.file("XJ-1", election.Kind, form)
 	r.add("XJ-1", procedure.CaseStarted, procedure.Started{Title: "换届选举"}, form)
 	return r
@@ -70,6 +72,7 @@ func (r *records) count(votesOfWoman int64) *records {
 			},
 		},
 	}
+
 	result, err := e.Count(sheet)
 	require.NoError(r.t, err)
 	counted := procedure.Counted{Ballot: 1, State: result.State, Voters: 1000, Issued: 850, Returned: 850}

@@ -79,6 +79,7 @@ func (ch *checker) checkReseating(ctx context.Context) error {
 	if err != nil || held == nil {
 		return err
 	}
+
 	switch {
 	case !held.State().IsOnFile():
 		ch.Block("ruling.not_filed", "reseated",
@@ -87,10 +88,12 @@ func (ch *checker) checkReseating(ctx context.Context) error {
 	case len(ch.Reseated) == 0 && ch.Voters == 0 && isBlank(ch.Erratum):
 		ch.Block("form.required", "reseated", "请写明谁没有当选、谁当选；当选人不变的，填写名单人数或者其他更正")
 	}
+
 	ch.checkRollSize(*held)
 	seated := slices.DeleteFunc(slices.Clone(held.Winners), func(m election.Member) bool {
 		return rulings.Unseats(m.Name)
 	})
+
 	everybody := namesWhere(seated, func(election.Member) bool { return true })
 	var named []string
 	for _, row := range ch.Reseated {
@@ -106,6 +109,7 @@ func (ch *checker) checkReseating(ctx context.Context) error {
 		}
 		named = append(named, row.Announced, row.Winner)
 	}
+
 	ch.checkReseatedCommittee(*held, everybody)
 	return ch.checkNotSuperseded(ctx)
 }
@@ -136,12 +140,14 @@ func (ch *checker) checkTrueWinner(held election.Held, row electing.Reseat, offi
 			!wasVotedFor(c.Tally.Sheet, office, row.Winner) {
 			continue
 		}
+
 		need := int64(1)
 		for _, o := range c.Tally.Result.Offices {
 			if o.Office == office && o.Need != rules.Unreachable {
 				need = max(need, o.Need)
 			}
 		}
+
 		if electing.HasName(barred, row.Winner) {
 			ch.Block("ruling.reseated", "reseated", "%s已经当选，或者不能当选", row.Winner)
 		} else if row.Votes < need || row.Votes > c.Returned {
@@ -149,6 +155,7 @@ func (ch *checker) checkTrueWinner(held election.Held, row electing.Reseat, offi
 				"%s得 %d 票：当选至少要 %d 票，收回的选票是 %d 张。没有人当选的，请改为认定无效",
 				row.Winner, row.Votes, need, c.Returned)
 		}
+
 		return
 	}
 	ch.Block("ruling.reseated", "reseated", "计票单上%s一栏没有%.30s，请照选举结果公告填写姓名",

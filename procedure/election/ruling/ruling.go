@@ -63,6 +63,7 @@ func newLevel(seat procedure.Seat, suffix, prefix string) Level {
 			Opinion: true,
 		}
 	}
+
 	const answered = "公布处理结果；意见写进给申诉人的书面答复"
 	decide := procedure.Stage{
 		Name:        "decide" + suffix,
@@ -83,6 +84,7 @@ func newLevel(seat procedure.Seat, suffix, prefix string) Level {
 			{Answer: procedure.Abandon, Label: "申诉人撤回申诉", Said: "已撤回", Effect: procedure.Stop, Opinion: true},
 		},
 	}
+
 	unchanged := forward(procedure.Keep, "已经清点，以现在公布的结果为准", "已重新清点", answered)
 	unchanged.Attachment = true
 	recount := procedure.Stage{
@@ -102,6 +104,7 @@ func newLevel(seat procedure.Seat, suffix, prefix string) Level {
 			forward(election.Annul, "公布的当选人有误，认定无效", "当选人有误", "接着写明哪些无效，公布以后才生效"),
 		},
 	}
+
 	annul := procedure.Stage{
 		Name:         "annul" + suffix,
 		Title:        prefix + "认定无效",
@@ -136,6 +139,7 @@ func newLevel(seat procedure.Seat, suffix, prefix string) Level {
 			},
 		},
 	}
+
 	return Level{Decide: decide, Recount: recount, Reseat: newReseatStage(seat, suffix, prefix), Annul: annul}
 }
 

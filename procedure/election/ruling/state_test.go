@@ -19,6 +19,7 @@ func TestFoldTakesTheReasonOfTheDecidingLevel(t *testing.T) {
 		e.Note = note
 		return e
 	}
+
 	filing := procedure.Filing{Facts: json.RawMessage(`{"district":true}`)}
 	events := []procedure.Event{
 		procedure.NewEvent(procedure.CaseStarted, time.Time{}, procedure.SystemEngine, "",

@@ -43,6 +43,7 @@ func (f Formula) narrow(s System) (changed, ok bool) {
 				corner[i] = s.Most[v]
 			}
 		}
+
 		fits := func() bool {
 			*s.Steps += len(corner)
 			if highest {
@@ -53,17 +54,20 @@ func (f Formula) narrow(s System) (changed, ok bool) {
 		if !fits() {
 			return changed, false
 		}
+
 		switch n := f.Apply(corner); {
 		case highest && n < s.Most[f.Out]:
 			s.Most[f.Out], changed = n, true
 		case !highest && n > s.Least[f.Out]:
 			s.Least[f.Out], changed = n, true
 		}
+
 		for i, v := range f.In {
 			own, far := corner[i], &s.Most[v]
 			if highest != f.isDecreasingIn(i) {
 				far = &s.Least[v]
 			}
+
 			corner[i] = *far
 			if !fits() {
 				good, bad := own, *far
@@ -77,6 +81,7 @@ func (f Formula) narrow(s System) (changed, ok bool) {
 				}
 				*far, changed = good, true
 			}
+
 			corner[i] = own
 		}
 	}
@@ -130,16 +135,19 @@ func (s System) FindSolution(wanted func(v int, earlier []int64) int64) []int64 
 	if !ok {
 		return nil
 	}
+
 	for v, least := range s.Least {
 		most := s.Most[v]
 		if least == most {
 			continue
 		}
+
 		n, middle := min(max(wanted(v, s.Least), least), most), least+(most-least)/2
 		parts := [][2]int64{{n, n}, {least, n - 1}, {n + 1, middle}, {middle + 1, most}}
 		if n > middle {
 			parts = [][2]int64{{n, n}, {n + 1, most}, {middle + 1, n - 1}, {least, middle}}
 		}
+
 		for _, part := range parts {
 			if part[0] > part[1] {
 				continue
@@ -148,7 +156,9 @@ func (s System) FindSolution(wanted func(v int, earlier []int64) int64) []int64 
 				return found
 			}
 		}
+
 		return nil
 	}
+
 	return s.Least
 }

@@ -78,6 +78,7 @@ func AtLeastAfter(high, low int, gap Span) Inequality {
 		Up:   func(n int64) int64 { return n + days },
 		Down: func(n int64) int64 { return n - days },
 	}
+
 	months := gap.Months
 	if months == 0 {
 		return q
@@ -85,6 +86,7 @@ func AtLeastAfter(high, low int, gap Span) Inequality {
 	mean := int64(months) * 146_097 / 4800 // 400 years have that many days and months
 	q.Adds = [2]int64{mean - 5, mean + 5}
 	q.Up = func(n int64) int64 { return DayNumber(DayOf(n).AddMonths(months)) }
+
 	q.Down = func(n int64) int64 {
 		last := DayNumber(DayOf(n).AddMonths(-months))
 		for q.Up(last+1) <= n { // several days lead to the last day of a shorter month
@@ -138,11 +140,13 @@ func (s System) Solve() (System, bool) {
 			return s, false
 		}
 	}
+
 	for round, changed := 0, true; changed; round++ {
 		*s.Steps += len(s.Rules)
 		if *s.Steps > MaxSteps || (round == 2*len(s.Least) && s.withImplied().diverges()) {
 			return s, false
 		}
+
 		changed = false
 		for _, q := range s.Rules {
 			least, most := max(s.Least[q.high], q.Up(s.Least[q.low])), min(s.Most[q.low], q.Down(s.Most[q.high]))
@@ -152,6 +156,7 @@ func (s System) Solve() (System, bool) {
 			changed = changed || least != s.Least[q.high] || most != s.Most[q.low]
 			s.Least[q.high], s.Most[q.low] = least, most
 		}
+
 		for _, f := range s.Formulas {
 			narrowed, ok := f.narrow(s)
 			changed = changed || narrowed
@@ -160,6 +165,7 @@ func (s System) Solve() (System, bool) {
 			}
 		}
 	}
+
 	return s, true
 }
 
@@ -171,6 +177,7 @@ func (s System) diverges() bool {
 	for v := range factor {
 		factor[v] = big.NewRat(1, 1)
 	}
+
 	for range len(s.Least) + 1 {
 		changed := false
 		for _, q := range s.Rules {
@@ -183,6 +190,7 @@ func (s System) diverges() bool {
 			return false
 		}
 	}
+
 	return true
 }
 

@@ -61,6 +61,7 @@ func (f Form) briefOfProposals() (b procedure.Brief) {
 			{Title: "初审"},
 		},
 	}
+
 	passed := 0
 	for _, p := range f.Proposals {
 		result := "未通过：" + p.Why
@@ -70,6 +71,7 @@ func (f Form) briefOfProposals() (b procedure.Brief) {
 		}
 		table.AddRow(p.Name, p.Title, rules.Yuan(p.Price), result)
 	}
+
 	b.Headline = fmt.Sprintf("收到 %d 份申报，%d 份通过初审", len(f.Proposals), passed)
 	b.AddTable(table)
 	return b
@@ -81,6 +83,7 @@ func (f Form) briefOfGrants() (b procedure.Brief) {
 	if len(f.Grants) == 0 {
 		return b
 	}
+
 	b.Findings = purchase.BriefOfStandings(f.Standings(), f.Signs, "", "").Findings
 	table := procedure.BriefTable{
 		Columns: []procedure.BriefColumn{
@@ -90,6 +93,7 @@ func (f Form) briefOfGrants() (b procedure.Brief) {
 			{Title: "资助（元）", Numeric: true},
 		},
 	}
+
 	var funded, total int64
 	for i, g := range f.Grants {
 		table.AddRow(strconv.Itoa(i+1), g.Name, g.Points, rules.Yuan(g.Fen))
@@ -103,6 +107,7 @@ func (f Form) briefOfGrants() (b procedure.Brief) {
 			b.Findings.Warn("grant.why", "", "%s：%s", g.Name, g.Why)
 		}
 	}
+
 	b.Headline = fmt.Sprintf("资助 %d 个项目，共 %s 元", funded, rules.Yuan(total))
 	b.Note = "总预算 " + rules.Yuan(f.Budget) + " 元"
 	b.AddTable(table)

@@ -148,6 +148,7 @@ func (ch *checker) checkFiling() {
 	if f.Expected < 1 || f.Expected > 200 {
 		ch.Block("grant.expected", "expected", "预计资助的项目须在 1 至 200 个之间")
 	}
+
 	ch.checkTerm()
 	ch.blockOnRuleError("criteria", f.scoringRules().CheckTable())
 }

@@ -43,6 +43,7 @@ func (ch *checker) checkScreening() {
 			ch.Block("grant.why", "proposals", "%s没有通过初审，请写明原因", name)
 		}
 	}
+
 	taken := map[int]bool{}
 	for _, o := range ch.Offered {
 		i := ch.form.rowOf(o)
@@ -79,6 +80,7 @@ func (ch *checker) checkReview() {
 		ch.Block(rules.CodeCommittee, "judges", "评审人员须为 %d 人以上单数，现在 %d 人（%s）",
 			ch.packFigure("judges"), n, ch.Pack.Local.Cite("judges"))
 	}
+
 	_, names := f.passedOffers()
 	seen := map[string]bool{}
 	for i, j := range f.Judges {
@@ -95,6 +97,7 @@ func (ch *checker) checkReview() {
 			}
 		}
 	}
+
 	if slices.ContainsFunc(ch.Findings, func(found procedure.Finding) bool { return found.Level == procedure.Block }) {
 		return
 	}
@@ -104,6 +107,7 @@ func (ch *checker) checkReview() {
 		ch.Block(rules.CodeScoreSheet, "sheets", "请录入每个人给每个项目的评分表")
 		return
 	}
+
 	_, err := f.rankProposals()
 	ch.blockOnRuleError("sheets", err)
 }
@@ -223,12 +227,14 @@ func (ch *checker) proposeMissingRows() map[string]any {
 			rows[fmt.Sprintf("proposals.%d.title", i)], rows[fmt.Sprintf("proposals.%d.price", i)] = p.Title, p.Price
 		}
 	}
+
 	switch {
 	case len(rows) == 0:
 		return nil
 	case len(f.Proposals) == 0:
 		return map[string]any{"proposals": fresh}
 	}
+
 	return rows
 }
 

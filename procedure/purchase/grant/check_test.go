@@ -60,6 +60,7 @@ func neighbours(t *testing.T) Form {
 		},
 		Judges: []Judge{{Name: "一"}, {Name: "二", Ties: []string{"丁"}}, {Name: "三"}},
 	}
+
 	for _, judge := range f.Judges {
 		for bidder, plan := range map[string]int{"甲": 30, "乙": 40, "丙": 20} {
 			f.Sheets = append(f.Sheets, purchasing.Sheet{
@@ -70,6 +71,7 @@ func neighbours(t *testing.T) Form {
 			})
 		}
 	}
+
 	ranked, err := f.rankProposals()
 	require.NoError(t, err)
 	f.Grants = f.allocateBudget(ranked, 60)
@@ -305,6 +307,7 @@ func TestCheck_NamesakesAndTies(t *testing.T) {
 	}
 	f.Proposals, f.Sheets, f.Budget = f.Proposals[:1], nil, 60_000_00
 	require.Contains(t, refusals(f, Screening.Name, c), "91510100MA0000004X")
+
 	f.Proposals = nil
 	f.Proposals = Check(f, Screening.Name, c).Proposed["proposals"].([]Proposal)
 	for i := range f.Proposals {
@@ -318,12 +321,14 @@ func TestCheck_NamesakesAndTies(t *testing.T) {
 			})
 		}
 	}
+
 	require.Empty(t, refusals(f, Review.Name, c))
 	f.Grants = []Grant{
 		{Name: "甲（91510100MA0000004X）", Points: "80.00", Fen: 60_000_00},
 		{Name: "甲（52510100MJ0000018W）", Points: "80.00"},
 	}
 	require.Empty(t, refusals(f, Selection.Name, c))
+
 	doubt := func(f procedure.Finding) bool { return f.Doubt && f.Code == "grant.tie" }
 	require.True(t, slices.ContainsFunc(Check(f, Selection.Name, c).Findings, doubt))
 	f.Grants[0].Why = "抽签确定"
@@ -357,6 +362,7 @@ func TestTender(t *testing.T) {
 	}
 	published := event(procedure.TaskAnswered, procedure.Answered{Stage: Notice.Name, Answer: procedure.Publish})
 	opened := event(procedure.TaskOpened, procedure.Opened{Stage: Screening.Name})
+
 	tender, err := intake{}.Tender(raw, []procedure.Event{published})
 	require.NoError(t, err)
 	require.Equal(t, int64(60_000_00), tender.Call.Most)
@@ -364,6 +370,7 @@ func TestTender(t *testing.T) {
 	require.Equal(t, []purchasing.TenderRound{
 		{From: published.At, Until: day(t, "2026-08-21").Start(), Taking: true},
 	}, tender.Rounds)
+
 	tender, err = intake{}.Tender(raw, []procedure.Event{published, opened, opened, published})
 	require.NoError(t, err)
 	require.Len(t, tender.Rounds, 2, "an extension is another round")
@@ -382,6 +389,7 @@ func TestNames(t *testing.T) {
 		Key:     "1",
 		Outcome: &procedure.Outcome{Result: "项目完成"},
 	})
+
 	for what, want := range map[string]string{
 		NoticeCall: "1. 为老：独居老人没人说话", NoticeList: "1. 乙《助行》，90.00 分，资助 50,000.00 元", NoticeResult: "经核实不成立",
 		NoticeNext + "-3": "第 3 名 丙《义诊》，资助 40,000.00 元", NoticeSummary: "乙《助行》：项目完成",
@@ -390,6 +398,7 @@ func TestNames(t *testing.T) {
 		require.NoError(t, err)
 		require.Contains(t, said.Body.String(), want, what)
 	}
+
 	said, err := intake{}.WriteNotice(procedure.Posted{What: NoticeList}, raw, nil)
 	require.NoError(t, err)
 	require.Contains(t, said.Body.String(), "3. 丙《义诊》，70.00 分，候补")

@@ -23,6 +23,7 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 	}
 	const callIsOut = "征集公告已经发布，社会组织按它申报"
 	basis := PlatformBasis("公布的条件对所有申报者一样，不能事后改变")
+
 	return procedure.CorrectionRules{
 		Clerical: []string{"contact"},
 		Names: []string{
@@ -80,15 +81,18 @@ func (i intake) findProjectFinals(ctx context.Context, number string) (finals []
 	if err != nil {
 		return nil, err
 	}
+
 	for _, project := range history.Children {
 		place, err := strconv.Atoi(project.Key)
 		if err != nil || project.Case == "" {
 			continue
 		}
+
 		renamed := procedure.Trigger{
 			Fields: []string{"proposals"},
 			Once:   func(p procedure.Progress) bool { return renamesProject(p, place) },
 		}
+
 		if slices.ContainsFunc(history.Outcomes, func(ended procedure.ChildNews) bool {
 			return ended.Case == project.Case
 		}) {
@@ -99,10 +103,12 @@ func (i intake) findProjectFinals(ctx context.Context, number string) (finals []
 				Instead: "请写书面说明，与两个办件的档案一同保存",
 			})
 		}
+
 		registered, err := purchasing.FinalOnceRegistered(i, "source")(ctx, project.Case)
 		if err != nil {
 			return nil, err
 		}
+
 		for _, final := range registered {
 			final.Why = "项目 " + project.Case + " 的" + final.Why
 			finals = append(finals, final)
@@ -110,6 +116,7 @@ func (i intake) findProjectFinals(ctx context.Context, number string) (finals []
 			finals = append(finals, final)
 		}
 	}
+
 	return finals, nil
 }
 

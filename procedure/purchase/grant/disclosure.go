@@ -21,12 +21,14 @@ func (intake) Disclose(filed []byte, events []procedure.Event) (d purchasing.Dis
 	if err != nil {
 		return d, err
 	}
+
 	d.Parts = purchasing.ListChildren(s.History, Project)
 	for _, p := range purchasing.Postings(filed, s.History) {
 		f, err := Parse(p.Form)
 		if err != nil {
 			return d, err
 		}
+
 		n := p.Notice(p.Case)
 		award := func(place int, fen int64) {
 			proposal, _ := f.ProposalAt(place)
@@ -37,6 +39,7 @@ func (intake) Disclose(filed []byte, events []procedure.Event) (d purchasing.Dis
 				Fen:   fen,
 			})
 		}
+
 		switch what, place, _ := strings.Cut(p.What, "-"); what {
 		case NoticeCall, NoticeChange:
 			n.Step, n.Title, n.Item, n.Channel, n.Budget, n.Closes =
@@ -61,9 +64,11 @@ func (intake) Disclose(filed []byte, events []procedure.Event) (d purchasing.Dis
 		case NoticeVoid:
 			n.Step = purchasing.Cancelled
 		}
+
 		if n.Step != 0 {
 			d.Notices = append(d.Notices, n)
 		}
 	}
+
 	return d, nil
 }

@@ -17,6 +17,7 @@ func (i intake) Dossier(
 	if err != nil || r == nil {
 		return d, err
 	}
+
 	d.Channel = rules.Grant
 	add := func(act purchasing.Act, f Form) {
 		act.Round = len(d.Evaluations) + 1
@@ -31,6 +32,7 @@ func (i intake) Dossier(
 				Criteria: f.Criteria,
 			},
 		}
+
 		for _, name := range f.judgeNames() {
 			e.Members = append(e.Members, rules.Assessor{Name: name, Expert: true})
 		}
@@ -39,8 +41,10 @@ func (i intake) Dossier(
 			b.Name += "《" + f.Proposals[n].Title + "》"
 			e.Bids = append(e.Bids, b)
 		}
+
 		d.Evaluations = append(d.Evaluations, e)
 	}
+
 	for _, review := range r.State.Reviews {
 		f, err := r.FormAt(review)
 		if err != nil {
@@ -48,6 +52,7 @@ func (i intake) Dossier(
 		}
 		add(purchasing.Act{At: review.At, Stage: Review.Name}, f)
 	}
+
 	if !r.State.IsStageOpen(Review.Name) {
 		return d, nil
 	}
@@ -55,6 +60,7 @@ func (i intake) Dossier(
 	if err != nil {
 		return d, err
 	}
+
 	add(purchasing.DraftAct(r.State.History, Review.Name), f)
 	return d, nil
 }

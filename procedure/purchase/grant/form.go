@@ -127,6 +127,7 @@ func (f Form) Facts(street string, places []string) Facts {
 		Expected:    f.Expected,
 		Budget:      f.Budget,
 	}
+
 	facts.Passed = slicex.Count(f.Proposals, func(p Proposal) bool { return p.Passed })
 	for _, g := range f.Grants {
 		p, _ := f.findProposal(g.Name)
@@ -138,12 +139,14 @@ func (f Form) Facts(street string, places []string) Facts {
 		}
 		facts.Ranking = append(facts.Ranking, place)
 	}
+
 	if ranked, err := f.rankProposals(); err == nil && len(ranked) > 0 { // what cannot be ranked was not reviewed
 		facts.Scores = purchasing.Digest(slicex.Map(ranked, func(r rules.Scored) string {
 			p, _ := f.findProposal(r.Bidder)
 			return fmt.Sprint(slices.Index(f.Proposals, p), ":", r.TotalShown)
 		}))
 	}
+
 	return facts
 }
 

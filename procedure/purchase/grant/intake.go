@@ -42,6 +42,7 @@ func (i intake) NameSubject(ctx context.Context, number, stage, subject string) 
 	if stage != Succession.Name {
 		return "", nil
 	}
+
 	f, err := Read(ctx, i, number)
 	if err != nil || f == nil {
 		return "", err
@@ -50,12 +51,14 @@ func (i intake) NameSubject(ctx context.Context, number, stage, subject string) 
 	if err != nil {
 		return "", err
 	}
+
 	place := 0
 	for _, t := range s.Tasks {
 		if t.Stage == stage && t.Subject == subject {
 			place = purchasing.OrdinalOf(t.Opened)
 		}
 	}
+
 	p, found := f.ProposalAt(place)
 	if !found {
 		return "", nil
@@ -74,11 +77,13 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	if c.Communities, err = i.CommunitiesOf(ctx, who.Actor.Unit); err != nil {
 		return procedure.Check{}, err
 	}
+
 	if load := stageChecks[who.Stage].load; load != nil {
 		if err := load(i, ctx, form, who.Case, &c); err != nil {
 			return procedure.Check{}, err
 		}
 	}
+
 	check := Check(form, who.Stage, c)
 	if who.Case != "" {
 		return check, nil
@@ -87,6 +92,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	if err != nil {
 		return procedure.Check{}, err
 	}
+
 	check.Plan, err = i.buildTimetable(ctx, c, who, now)
 	if n := len(check.Plan); n > 0 && !form.From.IsZero() && form.From.String() < check.Plan[n-1].DueDay {
 		check.Findings = append(check.Findings, procedure.Finding{
@@ -96,6 +102,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 			Message: "每一步都用足期限的话，项目开始时还没有公布资助名单",
 		})
 	}
+
 	return check, err
 }
 
@@ -130,6 +137,7 @@ func listOnlineProposals(
 	if err != nil {
 		return nil, err
 	}
+
 	t := f.toTender(s)
 	at, rounds := map[string]int{}, t.Rounds
 	for n := range rounds {
@@ -147,6 +155,7 @@ func listOnlineProposals(
 			all = append(all, o)
 		}
 	}
+
 	return all, nil
 }
 

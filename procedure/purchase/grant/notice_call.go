@@ -19,12 +19,14 @@ func (f Form) callText(filing procedure.Filing) (blocks.Body, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	conditions := f.Conditions
 	if f.Social {
 		conditions = "只限民政部门登记的社会组织。" + conditions
 	}
 	budget := fmt.Sprintf("%s 元，每个项目最多 %s 元，预计资助 %d 个项目",
 		rules.Yuan(f.Budget), rules.Yuan(f.Ceiling), f.Expected)
+
 	return blocks.Join(
 		blocks.Text("需求："),
 		f.needRows(),

@@ -47,9 +47,11 @@ func TestCallSaysWhoMayApplyWhereAndHowItIsScored(t *testing.T) {
 	c.Served = []string{"东社区", "西社区"}
 	f.Served, _ = Check(f, Notice.Name, c).Derived["served"].([]string)
 	require.Len(t, f.needRows().Layout()[0].Rows, 3, "the needs are one table")
+
 	call := procedure.Posted{What: NoticeCall}
 	require.Contains(t, noticeText(t, call, f), "申报条件：在本区开展服务。")
 	f.Social = true
+
 	text := noticeText(t, call, f)
 	for _, words := range []string{
 		"1. 东社区 · 为老：", "2. 西社区 · 助残：", "3. 东社区 · 青少年：", "申报条件：只限民政部门登记的社会组织。在本区", "预计资助 2 个项目", "资金来源：社区公益金",
@@ -57,6 +59,7 @@ func TestCallSaysWhoMayApplyWhereAndHowItIsScored(t *testing.T) {
 	} {
 		require.Contains(t, text, words)
 	}
+
 	f.Served = nil // an earlier release took the answer
 	require.Contains(t, noticeText(t, call, f), "2. 助残：")
 	require.Contains(t, noticeText(t, procedure.Posted{What: NoticeChange}, f), "项目时间：2026年10月12日（周一）至 2027年10月11日")
@@ -72,12 +75,14 @@ func TestSuccessionNamesWhoDeclined(t *testing.T) {
 	t.Parallel()
 	f := neighbours(t)
 	f.Grants = []Grant{{Name: "乙", Fen: 50_000_00}, {Name: "甲", Fen: 60_000_00}, {Name: "丙"}}
+
 	ended := func(key string, asks procedure.Answer) procedure.Event {
 		return procedure.NewEvent(procedure.ChildEnded, time.Time{}, procedure.SystemEngine, "", procedure.Child{
 			Key:     key,
 			Outcome: &procedure.Outcome{Asks: asks},
 		})
 	}
+
 	text := noticeText(t,
 		procedure.Posted{What: NoticeNext + "-3"},
 		f,

@@ -14,10 +14,12 @@ func (intake) Outcomes(events []procedure.Event, firm identity.Firm) (map[int]*p
 	if err != nil || s.Listed == nil {
 		return nil, err
 	}
+
 	f, err := Parse(s.Listed)
 	if err != nil {
 		return nil, err
 	}
+
 	row, proposed := f.Standings().RowOf(firm)
 	switch {
 	case !proposed:
@@ -27,6 +29,7 @@ func (intake) Outcomes(events []procedure.Event, firm identity.Firm) (map[int]*p
 	case row.Rank == 0:
 		return nil, nil
 	}
+
 	return map[int]*purchasing.Outcome{
 		s.Calls: {Verdict: "贵单位的评审结果如下，是否资助见公告", Total: row.Total, Rank: row.Rank},
 	}, nil

@@ -21,17 +21,20 @@ func TestOutcomeIsToldWithThePublishedList(t *testing.T) {
 		Amends: &procedure.Amends{Version: 2},
 	})
 	screened.Fields = json.RawMessage(`{"proposals":[{"name":"甲","title":"花园","price":100,"why":"没有年检"}]}`)
+
 	events := []procedure.Event{
 		event(procedure.NoticePosted, procedure.Posted{What: NoticeCall}),
 		screened,
 		event(procedure.NoticePosted, procedure.Posted{What: NoticeList}),
 	}
+
 	told, err := intake{}.Outcomes(events, identity.Firm{Name: "甲"})
 	require.NoError(t, err)
 	require.Equal(t, "没有年检", told[1].Why)
 	told, err = intake{}.Outcomes(events[:2], identity.Firm{Name: "甲"})
 	require.NoError(t, err)
 	require.Empty(t, told)
+
 	told, err = intake{}.Outcomes(events, identity.Firm{Name: "乙"})
 	require.NoError(t, err)
 	require.Empty(t, told)

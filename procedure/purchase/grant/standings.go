@@ -26,6 +26,7 @@ func (f Form) Standings() purchasing.Standings {
 		Experts:  append([]string{}, f.judgeNames()...),
 		Bidders:  []purchasing.Standing{},
 	}
+
 	for _, p := range f.Proposals {
 		row := purchasing.Standing{
 			Label:      f.label(p),
@@ -41,11 +42,13 @@ func (f Form) Standings() purchasing.Standings {
 		}
 		s.Bidders = append(s.Bidders, row)
 	}
+
 	offers, _ := f.passedOffers()
 	purchase.AddScores(&s, f.scoringRules(), offers, purchase.AddSheets(&s, f.scoringRules(), f.countedSheets()))
 	if ranked, err := f.rankProposals(); err == nil {
 		purchase.AddRanks(&s, ranked, slices.Concat(rules.Tied(ranked)...))
 	}
+
 	return s
 }
 

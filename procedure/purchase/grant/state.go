@@ -45,5 +45,6 @@ func (s *State) applyEvent(m procedure.Moment, payload any) error {
 			s.Listed = m.Form
 		}
 	}
+
 	return nil
 }

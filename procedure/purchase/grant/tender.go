@@ -25,11 +25,13 @@ func (f Form) toTender(s State) purchasing.Tender {
 		Call:    &purchasing.Call{Most: f.Ceiling, Social: f.Social},
 		Rounds:  slices.Clone(s.Tenders),
 	}
+
 	for _, n := range f.Needs {
 		t.Call.Needs = append(t.Call.Needs, purchasing.CallNeed{Unit: n.Community, Field: n.Field, Text: n.Text})
 	}
 	if last := t.Last(); last != nil && !f.Last.IsZero() {
 		last.Until = f.Last.End()
 	}
+
 	return t
 }

@@ -34,6 +34,7 @@ func MakePlan(cal *calendar.Calendar, d Draft, pack rules.Pack) (procedure.DayPl
 		return procedure.DayPlan{}, procedure.Errorf(procedure.Invalid, "purchase.start",
 			"采购开始的日期无效：请选择一个真实存在的日期。")
 	}
+
 	k := planner{
 		cal:           cal,
 		draft:         d,
@@ -41,11 +42,13 @@ func MakePlan(cal *calendar.Calendar, d Draft, pack rules.Pack) (procedure.DayPl
 		days:          map[string]calendar.Date{},
 		earliestBasis: map[string]procedure.Basis{},
 	}
+
 	k.rows = slices.DeleteFunc(stepRules(d.Channel), func(r stepRule) bool { return !r.appliesTo(d.Channel) })
 	if err := k.checkChosenDays(); err != nil {
 		return procedure.DayPlan{}, err
 	}
 	k.scheduleSteps()
+
 	return procedure.DayPlan{
 		Steps:    k.steps,
 		Findings: append([]procedure.Finding{}, k.findings...),
@@ -124,6 +127,7 @@ func (k *planner) scheduleStep(r stepRule) (s procedure.DayStep, there bool) {
 			s.Counted, s.Safe = d.raw, k.workdayOnOrBefore(d.raw)
 		}
 	}
+
 	for _, l := range r.after {
 		if d, ok := k.computeDeadline(l); ok {
 			first := d.Day
@@ -139,6 +143,7 @@ func (k *planner) scheduleStep(r stepRule) (s procedure.DayStep, there bool) {
 			}
 		}
 	}
+
 	switch chosen, ok := k.draft.Chosen[r.key]; {
 	case ok:
 		s.Day, s.Chosen = chosen, true
@@ -154,6 +159,7 @@ func (k *planner) scheduleStep(r stepRule) (s procedure.DayStep, there bool) {
 			s.Day = offered // while documents go out nobody can have finished an offer
 		}
 	}
+
 	s.Off = k.cal.DayOff(s.Day)
 	return s, true
 }
@@ -171,11 +177,13 @@ func (k *planner) computeDeadline(l legalPeriod) (r stepDeadline, ok bool) {
 	if _, happened := k.days[l.when]; !known || (l.when != "" && !happened) {
 		return r, false
 	}
+
 	f, err := k.pack.Figure(l.figure)
 	if err != nil {
 		k.recordFirstError(err)
 		return r, false
 	}
+
 	period := calendar.Period{N: int(f.Value), Unit: calendar.Unit(f.Unit)}
 	rule := calendar.Within(period)
 	switch l.counting {
@@ -184,6 +192,7 @@ func (k *planner) computeDeadline(l legalPeriod) (r stepDeadline, ok bool) {
 	case countLongest:
 		rule.Roll = calendar.None
 	}
+
 	if r.Deadline, err = k.cal.Deadline(from.Start(), rule, nil); err != nil {
 		k.recordFirstError(err)
 		return r, false
@@ -193,6 +202,7 @@ func (k *planner) computeDeadline(l legalPeriod) (r stepDeadline, ok bool) {
 	if period.Unit == calendar.Day && l.counting == countWithin {
 		r.raw = from.AddDays(period.N)
 	}
+
 	return r, true
 }
 

@@ -63,12 +63,14 @@ func TestPurchases(t *testing.T) {
 		Chosen: days(t, Open, "2026-10-12", Signed, "2026-11-20",
 			Challenged, "2026-11-02", Complained, "2026-11-18", Suspended, "2026-11-19"),
 	})
+
 	tender := plan(t, Draft{
 		Channel: rules.Tender,
 		Start:   day(t, "2027-01-18"),
 		Chosen: days(t, Open, "2027-02-15", Signed, "2027-03-24",
 			Challenged, "2027-03-04", Complained, "2027-03-23", Suspended, "2027-03-24"),
 	})
+
 	for _, r := range []struct {
 		what
 		key, consult, tender string
@@ -104,6 +106,7 @@ func TestPurchases(t *testing.T) {
 		}
 		require.Equal(t, r.tender, read(t, tender, r.key, r.what), r.key)
 	}
+
 	require.Empty(t, consult.Findings)
 	require.Empty(t, tender.Findings)
 	_, there := consult.Step("notice_end")
@@ -275,6 +278,7 @@ func TestFindings(t *testing.T) {
 		require.Contains(t, all, r.finding+" "+r.key, name)
 		require.Contains(t, text, r.says, name)
 	}
+
 	late := plan(t, Draft{Channel: rules.Talks, Start: day(t, "2026-09-24"), Today: day(t, "2026-08-26")})
 	require.Len(t, late.Findings, 1)
 	require.Equal(t, "purchase.passed", late.Findings[0].Code)
@@ -286,6 +290,7 @@ func TestRefusals(t *testing.T) {
 	start := day(t, "2026-09-24")
 	pack, err := rules.Load(PackID)
 	require.NoError(t, err)
+
 	for name, r := range map[string]struct {
 		draft Draft
 		code  string
@@ -314,6 +319,7 @@ func TestRefusals(t *testing.T) {
 		require.ErrorAs(t, err, &refusal, name)
 		require.Equal(t, r.code, refusal.Code, name)
 	}
+
 	other, err := rules.Load("cn.rcl2025.election")
 	require.NoError(t, err)
 	_, err = MakePlan(calendar.Official(), Draft{Channel: rules.Tender, Start: start}, other)

@@ -278,6 +278,7 @@ func stepRules(channel rules.Channel) []stepRule {
 			deadline: legalPeriod{figure: "complaint_decision", from: Complained, counting: countWithin},
 		},
 	}
+
 	signed := stepRule{
 		key:       Signed,
 		title:     "签订合同",
@@ -285,11 +286,13 @@ func stepRules(channel rules.Channel) []stepRule {
 		deadline:  legalPeriod{figure: "signing", from: Result, counting: countWithin},
 		after:     []legalPeriod{{figure: "challenge", from: "result_end"}},
 	}
+
 	if channel == rules.BelowLimit {
 		signed.deadline = legalPeriod{}
 		signed.basis = "本平台设定：公示期满后签订"
 		signed.after = []legalPeriod{{figure: "display", from: Evaluated}}
 	}
+
 	return append(all, signed,
 		stepRule{
 			key:      "contract_notice",

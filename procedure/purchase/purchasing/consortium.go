@@ -49,6 +49,7 @@ func CheckMembers(members []ConsortiumMember) error {
 	if len(members) < 2 || len(members) > MaxMembers {
 		return invalid("联合体连同牵头方须有 2 至 %d 家成员；单独参加的，不填联合体。", MaxMembers)
 	}
+
 	sum := int64(0)
 	for i, m := range members {
 		_, valid := identity.CreditCode(m.Code)
@@ -69,6 +70,7 @@ func CheckMembers(members []ConsortiumMember) error {
 		}
 		sum += m.Share
 	}
+
 	if sum != 100 {
 		return invalid("联合体各方的合同份额合计 %d%%，须为 100%%。", sum)
 	}

@@ -93,16 +93,19 @@ func (r *Record[F, S]) DraftForm(p procedure.Procedure, stage procedure.Stage, u
 	if unsent.Stage == stage.Name && len(unsent.Form) > 0 && json.Unmarshal(unsent.Form, &entered) != nil {
 		return draft, procedure.Errorf(procedure.Invalid, "form.invalid", "填写的内容无法读取，请刷新页面后重试。")
 	}
+
 	for _, field := range stage.Asks {
 		if stage.Anew && (entered != nil || !slices.Contains(p.Early, field)) {
 			delete(form, field)
 		}
 	}
+
 	for _, field := range p.Writable(stage.Name) {
 		if value := entered[field]; value != nil {
 			form[field] = value
 		}
 	}
+
 	raw, err := json.Marshal(form)
 	if err != nil {
 		return draft, err

@@ -132,6 +132,7 @@ func ReadSmallCases(ctx context.Context, r CaseReads, who procedure.Filer) (all 
 	if err != nil {
 		return nil, err
 	}
+
 	for _, unit := range units {
 		concerning, err := r.Concerning(ctx, unit, Small)
 		if err != nil {
@@ -141,6 +142,7 @@ func ReadSmallCases(ctx context.Context, r CaseReads, who procedure.Filer) (all 
 			if c.Number == who.Case || c.Kind != Small {
 				continue
 			}
+
 			open, err := isUnderWay(ctx, r, c)
 			if err != nil {
 				return nil, err
@@ -148,6 +150,7 @@ func ReadSmallCases(ctx context.Context, r CaseReads, who procedure.Filer) (all 
 			if !open && c.State != procedure.Completed {
 				continue
 			}
+
 			own, err := isBoughtBy(ctx, r, c, unit, who.Actor.Unit)
 			if err != nil {
 				return nil, err
@@ -155,6 +158,7 @@ func ReadSmallCases(ctx context.Context, r CaseReads, who procedure.Filer) (all 
 			if !own || slices.ContainsFunc(all, func(o SmallCase) bool { return o.Number == c.Number }) {
 				continue
 			}
+
 			form, err := procedure.Decode[SmallForm](c.Form)
 			if err != nil {
 				return nil, err
@@ -163,14 +167,17 @@ func ReadSmallCases(ctx context.Context, r CaseReads, who procedure.Filer) (all 
 			if err != nil {
 				return nil, err
 			}
+
 			if !one.Open && !form.SignedOn.IsZero() {
 				if one.Reduced, err = sumReductions(ctx, r, c.Number); err != nil {
 					return nil, err
 				}
 			}
+
 			all = append(all, one)
 		}
 	}
+
 	return all, nil
 }
 

@@ -87,6 +87,7 @@ func (s TenderSteps) Apply(rounds []TenderRound, m procedure.Moment, payload any
 	if len(rounds) == 0 {
 		return nil
 	}
+
 	r := &rounds[len(rounds)-1]
 	switch p := payload.(type) {
 	case procedure.Answered:
@@ -103,6 +104,7 @@ func (s TenderSteps) Apply(rounds []TenderRound, m procedure.Moment, payload any
 	case procedure.Closed:
 		r.Taking = false
 	}
+
 	return rounds
 }
 

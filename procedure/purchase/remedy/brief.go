@@ -31,6 +31,7 @@ func (i intake) brief(ctx context.Context, in procedure.Briefing) (b procedure.B
 	if err != nil || f.Challenge == "" || in.Stage == "" {
 		return b, err
 	}
+
 	filed, err := i.Filed(ctx, f.Challenge)
 	if err != nil || filed == nil || filed.Kind != purchase.Challenge {
 		return b, err
@@ -39,6 +40,7 @@ func (i intake) brief(ctx context.Context, in procedure.Briefing) (b procedure.B
 	if err != nil || challenge.Purchase != f.Purchase {
 		return b, err
 	}
+
 	s, err := procedure.ReadState(ctx, i, f.Challenge, Fold)
 	if err != nil {
 		return b, err
@@ -47,15 +49,18 @@ func (i intake) brief(ctx context.Context, in procedure.Briefing) (b procedure.B
 	if err != nil {
 		return b, err
 	}
+
 	b.Headline = "此前的质疑：" + challenge.Received.Long() + "收到"
 	b.Note = fmt.Sprintf("%s：%s\n%s", challenge.About.Title(), challenge.Points, s.describeRuling())
 	answerBy, complainBy := complaintPeriod(challenge.Received, pack, cal)
+
 	period := fmt.Sprintf("质疑的答复期到%s，投诉最迟在%s提起", answerBy.Long(), complainBy.Long())
 	if f.Received.After(complainBy) {
 		b.Findings.Warn("remedy.late", "received", "投诉已过期限：%s", period)
 	} else {
 		b.Findings.Fine("remedy.in_time", "received", "投诉没有过期限：%s", period)
 	}
+
 	return b, nil
 }
 

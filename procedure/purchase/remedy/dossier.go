@@ -27,6 +27,7 @@ func (i intake) Dossier(
 	if err != nil || r == nil {
 		return d, err
 	}
+
 	f := r.Form
 	d.Figures = r.State.Pinned.Figures
 	d.Remedy = &purchasing.Remedy{
@@ -37,10 +38,12 @@ func (i intake) Dossier(
 		About:    f.About.Title(),
 		Points:   f.Points,
 	}
+
 	of, err := purchasing.ReadForm[purchase.Form](ctx, i, f.Purchase, purchase.Kind)
 	if err != nil || of == nil {
 		return d, err
 	}
+
 	d.Remedy.Project, d.Remedy.Number, d.Channel = of.Title, of.ProjectNumber(f.Purchase), of.Channel
 	for _, a := range r.State.Answers {
 		d.Remedy.Steps = append(d.Remedy.Steps, purchasing.RemedyStep{
@@ -50,6 +53,7 @@ func (i intake) Dossier(
 			Opinion: a.Note,
 		})
 	}
+
 	reply := r.State.writtenReply(unsent)
 	if reply == nil {
 		return d, nil
@@ -59,10 +63,12 @@ func (i intake) Dossier(
 	if err != nil {
 		return d, err
 	}
+
 	answerBy, _ := cal.AddWorkdays(f.Received, int(pack.Figures["challenge_answer"].Value))
 	if day, provisional := cal.AddWorkdays(answerBy, int(pack.Figures["complaint"].Value)); !provisional {
 		reply.ComplainBy = day
 	}
+
 	holders, err := i.Holders(ctx, procedure.HolderQuery{
 		District:      r.Filed.District,
 		InitiatorUnit: r.Filed.Unit,
@@ -72,6 +78,7 @@ func (i intake) Dossier(
 	if len(holders) == 1 && !holders[0].IsMissing() {
 		reply.Authority = holders[0].UnitName
 	}
+
 	return d, err
 }
 

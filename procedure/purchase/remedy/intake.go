@@ -51,6 +51,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	if err := i.checkAgainstPurchase(ctx, &ch, who); err != nil {
 		return procedure.Check{}, err
 	}
+
 	check := procedure.Check{Findings: ch.Findings}
 	if form.Purchase == "" {
 		var err error
@@ -58,6 +59,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 			return check, err
 		}
 	}
+
 	pack, cal, err := procedure.LoadLaw(ctx, i, who, purchase.PackID)
 	if err != nil {
 		return check, err
@@ -68,6 +70,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	if !received.IsZero() && !received.Before(ch.today.AddMonths(-maxLetterAge)) && !received.After(ch.today) {
 		from = received.Start()
 	}
+
 	for _, s := range i.definition().Stages { // each counts from the day on which the letter came
 		if !slices.Contains([]string{
 			Correction.Name, Refusal.Name, Defence.Name, Receipt.Name, Dismissal.Name,
@@ -75,6 +78,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 			t.Stage(ctx, s, from)
 		}
 	}
+
 	check.Plan = t.Plan
 	return check, t.Err
 }
@@ -111,6 +115,7 @@ func (i intake) checkAgainstPurchase(ctx context.Context, ch *checker, who proce
 		ch.Block("form.required", "purchase", "请填写采购的办件编号")
 		return nil
 	}
+
 	bought, err := i.Filed(ctx, f.Purchase)
 	if err != nil {
 		return err
@@ -127,6 +132,7 @@ func (i intake) checkAgainstPurchase(ctx context.Context, ch *checker, who proce
 		ch.Block("remedy.ended", "purchase", "这次采购已经结束")
 		return nil
 	}
+
 	switch i.definition().Kind {
 	case purchase.Challenge:
 		r, _, err := i.readPurchase(ctx, bought.Number)
@@ -143,6 +149,7 @@ func (i intake) checkAgainstPurchase(ctx context.Context, ch *checker, who proce
 		}
 		return i.warnOfUnfoundedComplaints(ctx, ch, who)
 	}
+
 	return nil
 }
 
@@ -153,6 +160,7 @@ func (i intake) warnOfUnfoundedComplaints(ctx context.Context, ch *checker, who 
 	if err != nil {
 		return err
 	}
+
 	earlier, err := i.Concerning(ctx, who.Actor.Unit, purchase.Complaint)
 	first, n := ch.today.AddMonths(-int(pack.Figures["unfounded_within"].Value)), int64(0)
 	for _, c := range earlier {
@@ -162,6 +170,7 @@ func (i intake) warnOfUnfoundedComplaints(ctx context.Context, ch *checker, who 
 			n++
 		}
 	}
+
 	if n >= pack.Figures["unfounded"].Value {
 		ch.Warn("remedy.abuse", "by", "%s在 %d 个月内已有 %d 次投诉查无实据，应列入不良行为记录名单（%s）",
 			ch.form.By, pack.Figures["unfounded_within"].Value, n, pack.Figures["unfounded"].Source.Article)
@@ -178,16 +187,19 @@ func (i intake) checkChallengeAdmissible(ctx context.Context, ch *checker, r *pu
 		ch.Block("form.required", "about", "请选择质疑什么")
 		return nil
 	}
+
 	of, s := r.Form, r.State
 	pack, cal, err := procedure.LoadLaw(ctx, i, s.Pinned, purchase.PackID)
 	if err != nil {
 		return err
 	}
+
 	if len(of.Bidders) > 0 && f.About != purchasing.AboutDocuments && f.By != "" && !of.TookPart(f.supplier()) {
 		ch.Warn("remedy.outsider", "by",
 			"开标时登记的供应商里没有%s。只有参加了本次采购的供应商才能质疑采购过程和结果：请核对名称，确实没有参加的，在答复里说明（%s第十一条）",
 			f.By, lawProtests)
 	}
+
 	end := of.ChallengeDeadline(f.About, s, cal, pack)
 	surely, _ := cal.AddWorkdays(cmp.Or(s.Amended, s.Documents, f.Received), int(pack.Figures["challenge"].Value))
 	article := pack.Figures["challenge"].Source.Article
@@ -205,6 +217,7 @@ func (i intake) checkChallengeAdmissible(ctx context.Context, ch *checker, r *pu
 			"期限从供应商获取采购文件那天起算，文件到截止都可以下载，所以照常登记。查明它早已获取的，可以在答复里说明（%s第五十三条）",
 			lawDetail)
 	}
+
 	return nil
 }
 
@@ -221,21 +234,25 @@ func (i intake) checkComplaintFollowsChallenge(ctx context.Context, ch *checker,
 			lawBuy)
 		return nil
 	}
+
 	old, err := Parse(first.Form)
 	if err != nil || old.Purchase != f.Purchase {
 		ch.Block("remedy.unchallenged", "challenge", "这件质疑不是针对这次采购的%s",
 			i.sameProjectHint(ctx, old.Purchase, f.Purchase))
 		return nil
 	}
+
 	if f.By != "" && !old.supplier().Same(f.supplier()) {
 		ch.Warn("remedy.other_supplier", "by",
 			"这件质疑是%s提出的，不是%s。投诉人须自己先依法质疑：请核对名称和编号，确实没有质疑过的，登记后不予受理（%s第十九条）",
 			old.By, f.By, lawProtests)
 	}
+
 	pack, cal, err := procedure.LoadLaw(ctx, i, who, purchase.PackID)
 	if err != nil {
 		return err
 	}
+
 	answered, end := complaintPeriod(old.Received, pack, cal)
 	switch {
 	case first.State.Open() && !f.Received.After(answered):
@@ -244,6 +261,7 @@ func (i intake) checkComplaintFollowsChallenge(ctx context.Context, ch *checker,
 		ch.Block("remedy.late", "received", "投诉最迟须在%s提起：答复期满后 %d 个工作日内（%s）",
 			end.Long(), pack.Figures["complaint"].Value, pack.Figures["complaint"].Source.Article)
 	}
+
 	return nil
 }
 
@@ -266,12 +284,14 @@ func (i intake) File(
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
+
 	names, err := i.UnitNames(ctx, who.Actor.Unit)
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
 	p := i.definition()
 	title := r.Form.Title + "：" + p.Name
+
 	facts := Facts{
 		Title:    title,
 		Buyer:    r.Filed.Unit,
@@ -280,6 +300,7 @@ func (i intake) File(
 		Holds:    form.Holds,
 		Online:   who.Actor.Role == procedure.Supplier,
 	}
+
 	if p.Kind == purchase.Challenge {
 		facts.BelowLimit = !purchase.UnderProcurementLaw(r.Form.Channel)
 		ch := checker{form: form, today: calendar.DateOf(now)}
@@ -295,6 +316,7 @@ func (i intake) File(
 		// only a running service depends on the form's checkbox
 		facts.Holds = !facts.Untimely && (form.Holds || !r.State.Serving)
 	}
+
 	if p.Kind == purchase.Complaint {
 		buyer, err := i.UnitNames(ctx, r.Filed.Unit)
 		if err != nil {
@@ -302,6 +324,7 @@ func (i intake) File(
 		}
 		facts.BuyerName = buyer[0]
 	}
+
 	filing, err := p.File(who, facts)
 	filing.Parent = &procedure.Parent{Case: r.Filed.Number}
 	return filing, title, err

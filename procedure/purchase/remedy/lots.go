@@ -31,6 +31,7 @@ func (i intake) checkChallengedCase(ctx context.Context, ch *checker, r *purchas
 			numbers = append(numbers, fmt.Sprintf("第 %d 包（%s）是 %s", n+1, r.Form.Lots[n].Title, lot.Filed.Number))
 		}
 	}
+
 	switch about := ch.form.About; {
 	case r.Form.IsRenewal():
 		ch.Block("remedy.renewal", "purchase",
@@ -45,6 +46,7 @@ func (i intake) checkChallengedCase(ctx context.Context, ch *checker, r *purchas
 			"只针对第 %d 包。涉及整个项目的采购文件的，请改填 %s：登记一次，对每个包都有效",
 			r.Form.Origin.Lot, r.Form.Origin.Case)
 	}
+
 	return err
 }
 

@@ -46,10 +46,12 @@ func writeNotice(notice procedure.Posted, raw []byte, before []procedure.Event) 
 	if err != nil || notice.What != NoticeDecision {
 		return procedure.Content{}, err
 	}
+
 	var facts Facts
 	if err := json.Unmarshal(s.Pinned.Facts, &facts); err != nil {
 		return procedure.Content{}, err
 	}
+
 	return procedure.Content{
 		Body: blocks.Join(
 			purchase.Field("投诉编号", s.Pinned.Case),

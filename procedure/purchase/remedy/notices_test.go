@@ -18,6 +18,7 @@ func TestTheNoticeOfADecisionNamesThePurchaseAndTheParties(t *testing.T) {
 		e.Note = note
 		return e
 	}
+
 	text := func(facts string) string {
 		form := `{"purchase":"CG-1","by":"安康养老","received":"2026-11-02","points":"成本明细"}`
 		content, err := write(procedure.Posted{What: NoticeDecision}, []byte(form), []procedure.Event{
@@ -29,6 +30,7 @@ func TestTheNoticeOfADecisionNamesThePurchaseAndTheParties(t *testing.T) {
 		require.NoError(t, err)
 		return content.Body.String()
 	}
+
 	current := text(`{"buyer_name":"望潮街道"}`)
 	require.Regexp(t, "(?s)TS-1.*CG-1.*安康养老.*望潮街道.*2026年11月2日.*第94号", current)
 	require.NotContains(t, current, "成本明细", "the letter may hold trade secrets")

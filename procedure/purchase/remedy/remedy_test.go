@@ -99,6 +99,7 @@ func (w world) Filed(_ context.Context, number string) (*procedure.Filed, error)
 	default:
 		return nil, nil
 	}
+
 	raw, err := json.Marshal(form)
 	f.Form = raw
 	return f, err
@@ -132,11 +133,13 @@ func TestLetters(t *testing.T) {
 		Received: day(t, "2026-11-04"),
 		About:    purchasing.AboutOutcome,
 	}
+
 	of := func(change func(*Form)) Form {
 		f := letter
 		change(&f)
 		return f
 	}
+
 	complaint := of(func(f *Form) { f.Challenge, f.About, f.Received = "XW-ZY-1", "", day(t, "2026-12-02") })
 	corrected := world{
 		more: []procedure.Event{
@@ -144,10 +147,12 @@ func TestLetters(t *testing.T) {
 				procedure.Posted{What: purchase.NoticeChange}),
 		},
 	}
+
 	late := func(f Form, received string) Form {
 		f.Received = day(t, received)
 		return f
 	}
+
 	for name, test := range map[string]struct {
 		judge func(purchasing.Reads) procedure.Intake
 		world world
@@ -303,6 +308,7 @@ func TestLetters(t *testing.T) {
 			now := time.Date(2026, 12, 31, 9, 0, 0, 0, calendar.Zone)
 			check, err := test.judge(test.world).Check(t.Context(), raw, who, now)
 			require.NoError(t, err)
+
 			if test.code == "" {
 				require.Empty(t, check.Findings)
 				filing, title, err := test.judge(test.world).File(t.Context(), raw, who, now)
@@ -311,6 +317,7 @@ func TestLetters(t *testing.T) {
 				require.Contains(t, title, "居家养老服务：采购")
 				return
 			}
+
 			require.NotEmpty(t, check.Findings)
 			require.Equal(t, test.code, check.Findings[0].Code)
 			require.Contains(t, check.Findings[0].Message, test.says)
@@ -324,6 +331,7 @@ func TestPeriods(t *testing.T) {
 	t.Parallel()
 	pack, err := rules.Load(purchase.PackID)
 	require.NoError(t, err)
+
 	for _, r := range []struct {
 		stage procedure.Stage
 		want  string
@@ -355,6 +363,7 @@ func TestAbuse(t *testing.T) {
 		Received:  day(t, "2026-12-02"),
 	})
 	require.NoError(t, err)
+
 	for n, want := range map[int]int{2: 0, 3: 1} {
 		check, err := ComplaintIntake(world{t: t, empty: n}).Check(t.Context(), raw, procedure.Filer{
 			District: "XW",
@@ -536,6 +545,7 @@ func TestRefusedRulings(t *testing.T) {
 			Ordinal: place,
 		})
 	}
+
 	void := procedure.NewEvent(procedure.NoticePosted, time.Time{}, procedure.SystemEngine, "",
 		procedure.Posted{What: purchase.NoticeVoid})
 	for name, c := range map[string]struct {
@@ -559,6 +569,7 @@ func TestRefusedRulings(t *testing.T) {
 		require.NoError(t, err)
 		require.ElementsMatch(t, c.want, slices.Collect(maps.Keys(refused)), name)
 	}
+
 	early := world{t: t, more: []procedure.Event{candidate(1)}, terminated: day(t, "2026-11-04")}
 	refused, err := ChallengeIntake(early).RefusedAnswers(t.Context(), "XW-ZY-1", Answer.Name, time.Time{})
 	require.NoError(t, err)
@@ -577,6 +588,7 @@ func TestChallengeThatLayUnregisteredAtTheSigning(t *testing.T) {
 	})
 	require.NoError(t, err)
 	at := day(t, "2026-11-06").Start()
+
 	codes := func(more ...procedure.Event) (all []string) {
 		check, err := ChallengeIntake(world{t: t, more: more}).
 			Check(t.Context(), raw, procedure.Filer{District: "XW", Actor: procedure.Actor{Unit: "XW-01"}}, at)
@@ -587,6 +599,7 @@ func TestChallengeThatLayUnregisteredAtTheSigning(t *testing.T) {
 		return all
 	}
 	require.Empty(t, codes())
+
 	signed := procedure.NewEvent(procedure.StageLeft, at, procedure.SystemEngine, "", procedure.Left{
 		Stage:  purchase.Signed,
 		Answer: procedure.Submit,

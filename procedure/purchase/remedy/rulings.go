@@ -18,6 +18,7 @@ func (i intake) NameSubject(ctx context.Context, number, stage, _ string) (strin
 	if stage != Receipt.Name && stage != Answer.Name {
 		return "", nil
 	}
+
 	form, err := purchasing.ReadForm[Form](ctx, i, number, i.definition().Kind)
 	if err != nil || form == nil {
 		return "", err
@@ -26,6 +27,7 @@ func (i intake) NameSubject(ctx context.Context, number, stage, _ string) (strin
 	if err != nil {
 		return "", err
 	}
+
 	ch := checker{form: *form, today: form.Received}
 	if err := i.checkChallengeAdmissible(ctx, &ch, r); err != nil {
 		return "", err
@@ -34,12 +36,14 @@ func (i intake) NameSubject(ctx context.Context, number, stage, _ string) (strin
 		"remedy.outsider":         "开标时登记的供应商里没有" + form.By,
 		"remedy.signed_meanwhile": "合同是在收到质疑以后签订的",
 	}
+
 	var said []string
 	for _, f := range ch.Findings {
 		if hint := hints[f.Code]; hint != "" {
 			said = append(said, hint)
 		}
 	}
+
 	return strings.Join(said, "；"), nil
 }
 
@@ -51,6 +55,7 @@ func (i intake) RefusedAnswers(
 	if stage != Answer.Name && stage != Decision.Name {
 		return nil, nil
 	}
+
 	form, err := purchasing.ReadForm[Form](ctx, i, number, i.definition().Kind)
 	if err != nil || form == nil {
 		return nil, err
@@ -59,10 +64,12 @@ func (i intake) RefusedAnswers(
 	if err != nil {
 		return nil, err
 	}
+
 	refuse := func(text string) *procedure.Error {
 		return procedure.Errorf(procedure.Conflict, "remedy.ruling", "%s（%s第十六条、第三十二条）。",
 			text, lawProtests)
 	}
+
 	// a terminated contract is wound up: the purchase does not return to its candidates
 	if r.State.Serving || !r.Form.TerminatedOn.IsZero() {
 		performed := refuse("合同已经履行或者解除，不能再改由下一名成交或者重新采购：请选择「合同已经履行或者解除」一项；没有这一项的，选择「继续采购」，在意见里写明赔偿责任")
@@ -77,16 +84,19 @@ func (i intake) RefusedAnswers(
 	if why := r.Form.WhyNoNextCandidate(r.State); why != "" || !r.Filed.State.Open() {
 		refused[purchase.Next] = refuse(cmp.Or(why, "现在没有下一名候选供应商") + "：影响结果的，请选择重新采购")
 	}
+
 	isUnamended := r.State.IsStageOpen(purchase.Change.Name) && r.State.Amended.Before(form.Received)
 	about, err := i.findSubject(ctx, *form)
 	if err != nil {
 		return nil, err
 	}
+
 	if about == purchasing.AboutDocuments && isUnamended {
 		refused[procedure.Keep] = refuse(
 			"对采购文件的质疑、投诉成立的，须修改采购文件才能继续采购：请社区办先在采购的办件里公布更正公告，再作答复",
 		)
 	}
+
 	return refused, nil
 }
 

@@ -16,6 +16,7 @@ func TestFoldTakesNoReasonsFromAnAdviser(t *testing.T) {
 		e.Note = note
 		return e
 	}
+
 	s, err := Fold([]procedure.Event{
 		event(procedure.TaskOpened, procedure.Opened{Task: "2", Stage: Answer.Name, Added: "after"}, ""),
 		event(procedure.TaskAnswered, procedure.Answered{

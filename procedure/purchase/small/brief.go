@@ -13,6 +13,7 @@ func shownFields() map[string][]string {
 	request := []string{"supplier", "amount", "budget_line", "from", "until", "need", "quotes", "why_chosen", "why_few"}
 	overrun := []string{"supplier", "amount", "final", "why_over", "why_unmet", "variance"}
 	ordered := []string{"supplier", "amount", "from", "until", "need"}
+
 	return map[string][]string{
 		Review.Name:        request,
 		Approval.Name:      request,
@@ -32,10 +33,12 @@ func brief(_ context.Context, in procedure.Briefing) (b procedure.Brief, err err
 	if !slices.Contains([]string{Review.Name, Approval.Name, Meeting.Name}, in.Stage) {
 		return b, nil
 	}
+
 	f, err := Parse(in.Form)
 	if err != nil {
 		return b, err
 	}
+
 	for line := range strings.Lines(f.Assessment) {
 		text, isWarning := strings.CutPrefix(strings.TrimRight(line, "。\n"), warningLead)
 		if isWarning {
@@ -44,5 +47,6 @@ func brief(_ context.Context, in procedure.Briefing) (b procedure.Brief, err err
 			b.Findings.Fine("small.tier", "assessment", "%s", text)
 		}
 	}
+
 	return b, nil
 }

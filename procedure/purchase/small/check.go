@@ -114,6 +114,7 @@ func (ch *checker) checkApplication() {
 	ch.checkMaxLength("need", "用途和要求", f.Need, 2000)
 	ch.checkMaxLength("why_few", "报价不足的理由", f.WhyFew, 500)
 	ch.checkMaxLength("why_chosen", "不选最低报价的理由", f.WhyChosen, 500)
+
 	for i, code := range f.Communities {
 		if !slices.Contains(ch.Communities, code) || slices.Contains(f.Communities[:i], code) {
 			ch.Block("purchase.community", "communities",
@@ -121,6 +122,7 @@ func (ch *checker) checkApplication() {
 			break
 		}
 	}
+
 	if warning := purchasing.ProhibitedWarning(f.Title, f.Item); warning != "" {
 		ch.Warn("small.prohibited", "item", "%s", warning)
 	}
@@ -129,6 +131,7 @@ func (ch *checker) checkApplication() {
 	if !ch.checkAmount("amount", "金额", f.Amount) {
 		return
 	}
+
 	t, err := ch.totalOf(f, f.Amount)
 	if err != nil { // the findings say what is missing
 		return
@@ -137,6 +140,7 @@ func (ch *checker) checkApplication() {
 		ch.referToPurchase(t)
 		return
 	}
+
 	ch.requireQuotesOrReason(t.tier)
 	ch.checkStartAfterFiling(t.tier)
 	ch.warnOfSimilarItems(t)
@@ -244,6 +248,7 @@ func (ch *checker) referToPurchase(t total) {
 			t, limit.Text(), limit.Source.Article,
 		),
 	}
+
 	finding.Instead = purchase.Refer(purchase.Kind, "改办政府购买服务", map[string]any{
 		"title":       f.Title,
 		"item":        f.Item,
@@ -254,6 +259,7 @@ func (ch *checker) referToPurchase(t total) {
 		"budget":      f.Amount,
 		"budget_line": f.BudgetLine,
 	})
+
 	ch.Findings = append(ch.Findings, finding)
 }
 
@@ -296,26 +302,31 @@ func (ch *checker) warnOfSameSupplier(own total) {
 			others, fen = append(others, c.Number), fen+bought.Budget
 		}
 	}
+
 	if len(twice) > 0 {
 		ch.Warn("small.twice", "supplier", "%s 也是同一天向%s购买，名称或者金额相同，请核对是不是重复申请",
 			purchase.ListNumbers(twice), f.Supplier)
 	}
+
 	if !differencesOf(f).Has(TierOfYear) && len(twice) == 0 && len(sameDay) > 0 &&
 		TierOf(ch.Pack, dayFen).No > own.tier.No {
 		ch.Warn(rules.CodePurchaseSplit, "supplier",
 			"连同同一天向%s购买的 %s，合计 %s 元，属于%s：请核对是不是把一次采购拆开了",
 			f.Supplier, purchase.ListNumbers(sameDay), rules.Yuan(dayFen), TierOf(ch.Pack, dayFen).name())
 	}
+
 	if len(others) == 0 {
 		return
 	}
 	tier := TierOf(ch.Pack, fen)
+
 	result := "属于" + tier.name()
 	if limit := ch.Pack.Figures[rules.PurchaseLimit].Value * 100; fen >= limit && own.fen < limit {
 		result = "达到采购限额"
 	} else if tier.No == own.tier.No || !differencesOf(f).Has(TierOfYear) {
 		return
 	}
+
 	ch.Warn("small.same_supplier", "supplier",
 		"同一年度的 %s 也是向%s购买，品目不同。如果是同一类东西，合计 %s 元，%s，品目须写成一样的",
 		purchase.ListNumbers(others), f.Supplier, rules.Yuan(fen), result)
@@ -330,6 +341,7 @@ func (ch *checker) checkOtherQuotes() {
 		ch.Block("form.range", "quotes", "其他报价最多 %d 家", most)
 		return
 	}
+
 	names, lowest := []string{f.Supplier}, f.Amount
 	for i, q := range f.Quotes {
 		field := fmt.Sprintf("quotes.%d.", i)
@@ -349,6 +361,7 @@ func (ch *checker) checkOtherQuotes() {
 		}
 		names = append(names, q.Name)
 	}
+
 	if lowest < f.Amount {
 		ch.requireReason("small.not_lowest", "why_chosen", f.WhyChosen,
 			fmt.Sprintf("选定的报价比最低的高 %s 元", rules.Yuan(f.Amount-lowest)), "请写明为什么选这一家")

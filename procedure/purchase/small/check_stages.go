@@ -47,11 +47,13 @@ func (ch *checker) checkSigning() {
 	f := ch.form
 	ch.checkDates()
 	ch.derivePayDay() // clears that of a signing that was taken back
+
 	ch.Findings = append(ch.Findings, purchase.CheckProviderCode(f.ProviderCode, "", differencesOf(f))...)
 	if f.Advance < 0 || f.Advance >= f.Amount {
 		ch.Block("purchase.advance", "advance", "预付款须少于合同金额 %s 元，留出验收以后支付的款项",
 			rules.Yuan(f.Amount))
 	}
+
 	switch {
 	case !ch.checkPastDay("signed_on", "签订日期", f.SignedOn):
 	case f.SignedOn.Before(ch.SignableFrom):
@@ -61,10 +63,12 @@ func (ch *checker) checkSigning() {
 		ch.Block("small.early", "from", "%s才签订，不能从%s开始。请照合同修改开始和完成的日期",
 			f.SignedOn.Long(), f.From.Long())
 	}
+
 	if f.From.Year == ch.Stored.From.Year {
 		return
 	}
 	moved, err := ch.totalOf(f, f.Amount)
+
 	approved, _ := ch.totalOf(ch.Stored, f.Amount) // it was valid when it was stored
 	if err == nil && (moved.overLimit || moved.tier.No > approved.tier.No) {
 		ch.Block(rules.CodePurchaseSplit, "from", "改到 %d 年开始，%s，超出了批准的一档。请选择「%s」",
@@ -101,6 +105,7 @@ func (ch *checker) checkAcceptance() {
 	for _, field := range Signing.Asks { // left by a signing that was taken back
 		ch.derived[field] = nil
 	}
+
 	switch {
 	case !ch.checkPastDay("accepted_on", "验收日期", f.AcceptedOn):
 	case f.AcceptedOn.Before(f.From):
@@ -109,9 +114,11 @@ func (ch *checker) checkAcceptance() {
 	case f.AcceptedOn.Before(f.LastDay()):
 		ch.Warn("small.unfinished", "accepted_on", "申请的是%s完成，验收早于这一天：须已经全部完成", f.LastDay().Long())
 	}
+
 	if !ch.checkAmount("final", "实际金额", f.Final) {
 		return
 	}
+
 	summary := "实际金额与批准的相同"
 	switch {
 	case f.Final < f.Amount:
@@ -120,6 +127,7 @@ func (ch *checker) checkAcceptance() {
 	case f.Final > f.Amount:
 		summary = ch.checkOverrun()
 	}
+
 	if f.Final <= f.Amount {
 		ch.derived["why_over"], ch.derived["why_unmet"] = nil, nil
 	}
@@ -143,18 +151,21 @@ func (ch *checker) checkOverrun() string {
 			t, ch.Pack.Figures[rules.PurchaseLimit].Text(), rules.Yuan(f.Amount))
 		return ""
 	}
+
 	ch.checkMaxLength("why_over", "超支的原因", f.WhyOver, 500)
 	if !isReason(f.WhyOver) {
 		ch.Block("small.why_over", "why_over",
 			"实际金额比批准的多 %s 元：请写明超支的原因（至少 %d 个字），审批的人会看到",
 			rules.Yuan(f.Final-f.Amount), shortestReason)
 	}
+
 	ch.checkUnmetTier(t.tier)
 	for _, q := range f.Quotes {
 		if q.Price >= f.Amount && q.Price < f.Final {
 			ch.Warn("small.not_lowest", "final", "实际金额高于%s当时的报价 %s 元", q.Name, rules.Yuan(q.Price))
 		}
 	}
+
 	return fmt.Sprintf("实际金额比批准的 %s 元多 %s 元，须重新审批。%s属于%s：%s", rules.Yuan(f.Amount),
 		rules.Yuan(f.Final-f.Amount), t.beforeTier(), t.tier.name(), t.tier.requirementsText(false))
 }
@@ -173,6 +184,7 @@ func (ch *checker) checkUnmetTier(t Tier) {
 	if t.Contract {
 		lacks = append(lacks, noContract)
 	}
+
 	departure := t.name() + strings.Join(lacks, "；")
 	ch.checkMaxLength("why_unmet", "没有比价、签合同的理由", f.WhyUnmet, 500)
 	switch {
@@ -220,6 +232,7 @@ func (ch *checker) checkPaymentDayAndVoucher() {
 	case f.PaidOn.Before(f.AcceptedOn):
 		ch.Warn("small.prepaid", "paid_on", "支付早于%s的验收。确实是先付款的，照实登记", f.AcceptedOn.Long())
 	}
+
 	ch.RequireText("voucher", "凭证号", f.Voucher, 60)
 	switch {
 	case strings.TrimSpace(f.Voucher) != "" && !strings.ContainsFunc(f.Voucher, unicode.IsDigit):
@@ -228,6 +241,7 @@ func (ch *checker) checkPaymentDayAndVoucher() {
 		ch.Block("small.voucher_twice", "voucher",
 			"凭证 %s 已经登记在%s 里，不能重复登记。一张凭证确有几笔的，在凭证号后写明第几笔", f.Voucher, ch.VoucherIn)
 	}
+
 	ch.checkPayee()
 	ch.shortenAccount()
 	ch.Fine("small.payable", "", "应付%s %s 元", f.Supplier, rules.Yuan(f.Final))

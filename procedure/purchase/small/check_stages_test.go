@@ -40,6 +40,7 @@ func TestAnOverrunNeedsItsReasons(t *testing.T) {
 		return func(r *trial) { r.Final, r.WhyOver, r.WhyUnmet = fen, whyOver, whyUnmet }
 	}
 	const reason, far = "临时加了话筒", "doubt small.final_far final"
+
 	checkRows(t, Acceptance.Name, func(r *trial) { r.AcceptedOn, r.Final = r.From, r.Amount },
 		when("as approved", unchanged),
 		when("before the start", func(r *trial) { r.AcceptedOn = october(11) }, "block small.day accepted_on"),

@@ -164,6 +164,7 @@ func TestPurchasesOfOneItemOrSupplierAreAddedUp(t *testing.T) {
 			r.From = october(13)
 		}, "warn small.same_supplier supplier: 达到采购限额"),
 	)
+
 	checkRows(t, "", func(r *trial) { r.Version = 1 },
 		when("version 1, another supplier", func(r *trial) { r.bought("灯光", "东风商行", 3000_00) }),
 		when("version 1, the same tier", func(r *trial) { r.bought("辅具", "安康养老", 100_00) }),

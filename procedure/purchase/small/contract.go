@@ -18,6 +18,7 @@ func (i intake) SignedContract(ctx context.Context, number string) (*purchasing.
 	if err != nil || !r.State.Signed {
 		return nil, err
 	}
+
 	f := r.Form
 	if len(f.Communities) == 0 {
 		street, err := i.findBuyer(ctx, r.Filed.Unit)
@@ -28,6 +29,7 @@ func (i intake) SignedContract(ctx context.Context, number string) (*purchasing.
 			return nil, err
 		}
 	}
+
 	c := &purchasing.SignedContract{
 		Number:      strings.TrimSpace(f.ContractNo),
 		Title:       f.Title,
@@ -42,10 +44,12 @@ func (i intake) SignedContract(ctx context.Context, number string) (*purchasing.
 		Term:        deliveryPeriodOf(f),
 		Registers:   !differencesOf(f).Has(purchasing.LedgerByHand),
 	}
+
 	c.ProviderCode, _ = identity.CreditCode(f.ProviderCode)
 	if f.Advance > 0 {
 		c.Parts = append(c.Parts, purchase.AdvancePart(f.Advance, f.SignedOn, f.LastDay(), 0))
 	}
+
 	c.Parts = append(c.Parts, purchasing.ContractPart{
 		Name:     "全部完成",
 		Due:      f.LastDay(),
@@ -64,6 +68,7 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 	if stage != Performance.Name {
 		return nil, nil
 	}
+
 	book, err := i.ContractBook(ctx, number)
 	switch {
 	case err != nil:
@@ -72,10 +77,12 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 		return purchasing.BlockStage("", "purchase.unregistered",
 			"合同还没有登记。验收、支付和解除登记在合同里，这里直接读取。"), nil
 	}
+
 	f, err := purchasing.ReadForm[Form](ctx, i, number, Kind)
 	if err != nil {
 		return nil, err
 	}
+
 	closes := f != nil && !differencesOf(*f).Has(purchasing.LedgerByHand)
 	if len(book.Left) > 0 {
 		left := strings.Join(book.Left, "；")
@@ -87,10 +94,12 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 		}
 		return s, nil
 	}
+
 	s := &purchasing.Settlement{Answer: procedure.Paid, Closes: closes}
 	if book.Termination != "" {
 		s.Answer = Ended
 	}
+
 	says := "合同编号：" + book.Number + "。" + book.Termination
 	for _, m := range book.Milestones {
 		for _, item := range m.Items {
@@ -100,6 +109,7 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 		}
 		says += strings.Join(m.Payments, "")
 	}
+
 	s.Says = says + strings.Join(book.Returns, "")
 	return s, nil
 }
@@ -111,6 +121,7 @@ func (i intake) RefusedAnswers(
 	if stage != Performance.Name {
 		return nil, nil
 	}
+
 	book, err := i.ContractBook(ctx, number)
 	if err != nil || book == nil {
 		return nil, err
@@ -119,6 +130,7 @@ func (i intake) RefusedAnswers(
 		Redo: procedure.Conflictf("small.registered",
 			"合同已经登记。登记有误的，请先在合同里作废登记；不再履行的，请在合同里解除。"),
 	}
+
 	if book.Termination == "" {
 		refused[Ended] = procedure.Conflictf("purchase.unterminated",
 			"合同没有解除。不再履行的，请先在合同里点「解除合同」。")
@@ -126,5 +138,6 @@ func (i intake) RefusedAnswers(
 		refused[procedure.Paid] = procedure.Conflictf("purchase.terminated",
 			"合同已经解除，请在结清以后选择「合同已解除并结清，办结」。")
 	}
+
 	return refused, nil
 }

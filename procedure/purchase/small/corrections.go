@@ -22,6 +22,7 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 	isPaymentRepeated := func(p procedure.Progress) bool {
 		return p.HasPassed(Payment.Name) && p.IsStageOpen(Payment.Name)
 	}
+
 	return procedure.CorrectionRules{
 		Clerical: []string{"voucher", "invoice", "contract_no"},
 		Sections: [][]string{stages},
@@ -98,6 +99,7 @@ func (i intake) listLaterCases(ctx context.Context, number string) (purchasing.S
 	if filed.Unit, err = i.findBuyer(ctx, filed.Unit); err != nil {
 		return nil, err
 	}
+
 	all, err := i.Concerning(ctx, filed.Unit, Kind) // the oldest first
 	if err != nil {
 		return nil, err
@@ -118,6 +120,7 @@ func (i intake) separateLater(ctx context.Context, c *Context, now time.Time) er
 	if !procedure.IsPast(ctx) {
 		return nil
 	}
+
 	for _, b := range c.Earlier {
 		started, err := i.Events(ctx, b.Number, 0, 1)
 		if err != nil {
@@ -127,6 +130,7 @@ func (i intake) separateLater(ctx context.Context, c *Context, now time.Time) er
 			c.Later = append(c.Later, b)
 		}
 	}
+
 	isLater := func(number string) bool {
 		return slices.ContainsFunc(c.Later, func(b rules.Bought) bool { return b.Number == number })
 	}

@@ -78,12 +78,14 @@ func (i intake) loadContext(ctx context.Context, f Form, who procedure.Filer, no
 	if c.Others, err = purchasing.ReadSmallCases(ctx, i, who); err != nil {
 		return c, err
 	}
+
 	if c.Earlier, err = purchase.ListEarlier(ctx, i.Reads, who); err != nil {
 		return c, err
 	}
 	if err = i.separateLater(ctx, &c, now); err != nil || who.Case == "" {
 		return c, err
 	}
+
 	r, err := purchasing.RequireRecord[Form](ctx, i, who.Case, Fold)
 	if err != nil {
 		return c, err
@@ -98,6 +100,7 @@ func (i intake) loadContext(ctx context.Context, f Form, who procedure.Filer, no
 	if who.Stage == Payment.Name && f.Invoice != "" && err == nil {
 		c.InvoiceIn, err = i.findInvoiceUse(ctx, who, f.Invoice)
 	}
+
 	return c, err
 }
 
@@ -124,6 +127,7 @@ func (i intake) buildTimetable(
 	if wrong != nil || total.overLimit { // the findings say so
 		return nil, nil
 	}
+
 	cal, err := i.Calendar(ctx, "")
 	if err != nil {
 		return nil, err
@@ -133,6 +137,7 @@ func (i intake) buildTimetable(
 	for _, s := range total.tier.Approvals() {
 		at = t.Stage(ctx, s, at)
 	}
+
 	if total.tier.Display {
 		street, err := i.nameBuyer(ctx, who.Actor.Unit)
 		if err != nil {
@@ -140,6 +145,7 @@ func (i intake) buildTimetable(
 		}
 		at = t.Period(DisplayTitle, street, DisplayPeriod, DisplayBasis, at)
 	}
+
 	if total.tier.Contract {
 		t.Stage(ctx, Signing, at)
 	}
@@ -154,6 +160,7 @@ func (i intake) File(
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
+
 	total, err := c.totalOf(f, amountAtStage(f, who.Stage))
 	if err != nil {
 		return procedure.Filing{}, "", err
@@ -162,10 +169,12 @@ func (i intake) File(
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
+
 	requested, err := c.totalOf(f, f.Amount)
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
+
 	facts := Facts{
 		Version:     f.Version,
 		Title:       f.Title,
@@ -183,6 +192,7 @@ func (i intake) File(
 	if facts.Overrun {
 		facts.OverrunTier = total.tier.No
 	}
+
 	filing, err := Procedure().File(who, facts)
 	return filing, f.Title, err
 }

@@ -55,11 +55,13 @@ func (intake) WriteNotice(notice procedure.Posted, raw []byte, before []procedur
 	if err != nil {
 		return procedure.Content{}, err
 	}
+
 	var body blocks.Body
 	row := func(head, text string) { body = blocks.Join(body, blocks.Pair(head, text)) }
 	if len(before) > 0 {
 		row("项目编号", before[0].Case)
 	}
+
 	row("品目", f.Item)
 	row("供应商", f.Supplier)
 	if notice.What == NoticeOverrun {
@@ -69,6 +71,7 @@ func (intake) WriteNotice(notice procedure.Posted, raw []byte, before []procedur
 	} else {
 		row("金额", rules.Yuan(f.Amount)+" 元")
 	}
+
 	if notice.What == purchase.NoticeVoid {
 		row("终止的理由", endReason(s))
 		return procedure.Content{Body: body}, nil
@@ -80,12 +83,14 @@ func (intake) WriteNotice(notice procedure.Posted, raw []byte, before []procedur
 	if f.PassesOverLowest() {
 		row("不选最低报价的理由", f.WhyChosen)
 	}
+
 	if notice.What == NoticeOverrun && f.WhyUnmet != "" {
 		if strings.Contains(f.Variance, noContract) {
 			body = blocks.Join(body, blocks.Text("按实际金额"+noContract))
 		}
 		row("没有比价、签合同的理由", f.WhyUnmet)
 	}
+
 	return procedure.Content{Body: blocks.Join(body, purchase.DisplayRow(notice))}, nil
 }
 
@@ -115,6 +120,7 @@ func (intake) Announce(
 	if err := json.Unmarshal(facts, &f); err != nil || answer != procedure.Agree || !f.Tier.Display {
 		return nil, err
 	}
+
 	last := func(stages []procedure.Stage) bool { return stages[len(stages)-1].Name == stage }
 	what := NoticeChoice
 	if last(f.Tier.OverrunApprovals()) {
@@ -122,6 +128,7 @@ func (intake) Announce(
 	} else if !last(f.Tier.Approvals()) {
 		return nil, nil
 	}
+
 	period, err := DisplayPeriod.Period(on.Figures)
 	if err != nil {
 		return nil, err

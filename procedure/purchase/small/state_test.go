@@ -18,6 +18,7 @@ func TestFoldVoidsReplacedDisplays(t *testing.T) {
 	posted := func(id, what string) procedure.Event {
 		return event(procedure.NoticePosted, procedure.Posted{Notice: id, What: what})
 	}
+
 	s, err := Fold([]procedure.Event{
 		posted("first", NoticeChoice),
 		event(procedure.StageEntered, procedure.Entered{Stage: Signing.Name}),

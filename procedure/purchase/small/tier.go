@@ -34,6 +34,7 @@ func TierOf(pack rules.Pack, total int64) Tier {
 			no++
 		}
 	}
+
 	// the figure is the index of the first tier that requires it
 	reached := func(key string) bool { return int64(no) > figure(key) }
 	approver := figure(fmt.Sprintf("tier%d_approver", no))
@@ -82,6 +83,7 @@ func (t Tier) requirementsText(beforePurchase bool) string {
 	if t.Quotes > 1 {
 		quotes = fmt.Sprintf("%d 家报价", t.Quotes)
 	}
+
 	var said []string
 	for _, step := range []struct {
 		required bool
@@ -98,6 +100,7 @@ func (t Tier) requirementsText(beforePurchase bool) string {
 			said = append(said, step.text)
 		}
 	}
+
 	return strings.Join(said, "，")
 }
 
@@ -131,6 +134,7 @@ func (t Tier) citeSources(pack rules.Pack) string {
 			local = append(local, figure.name)
 		}
 	}
+
 	note := pack.Local.Note(keys...)
 	switch len(local) {
 	case 0:
@@ -138,6 +142,7 @@ func (t Tier) citeSources(pack rules.Pack) string {
 	case len(keys):
 		return note
 	}
+
 	return strings.TrimSuffix(note, "）") + "，规定了" + strings.Join(local, "、") + "；其余为" +
 		rules.PlatformDefault + "）"
 }

@@ -37,6 +37,7 @@ func (c Context) totalOf(f Form, fen int64) (total, error) {
 	default:
 		choice, err = rules.ChooseChannel(own, c.Earlier, c.Pack.Limits())
 	}
+
 	t := total{
 		item:      strings.TrimSpace(f.Item),
 		year:      f.From.Year,
@@ -50,6 +51,7 @@ func (c Context) totalOf(f Form, fen int64) (total, error) {
 	if t.isAlone {
 		t.tier = TierOf(c.Pack, fen)
 	}
+
 	return t, err
 }
 
@@ -77,6 +79,7 @@ func (i intake) Recheck(ctx context.Context, number, stage string) (procedure.Fi
 	if !slices.Contains([]string{Review.Name, Approval.Name, Meeting.Name}, approval) {
 		return nil, nil
 	}
+
 	filed, err := i.Filed(ctx, number)
 	if err != nil || filed == nil {
 		return nil, err
@@ -88,6 +91,7 @@ func (i intake) Recheck(ctx context.Context, number, stage string) (procedure.Fi
 	if filed.Unit, err = i.findBuyer(ctx, filed.Unit); err != nil {
 		return nil, err
 	}
+
 	own := rules.Bought{Number: number, Item: f.Item, Day: f.From.String(), Budget: f.Amount, Channel: rules.BelowLimit}
 	if overrun {
 		own.Budget = f.Final

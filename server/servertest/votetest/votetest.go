@@ -53,6 +53,7 @@ func voteFiling(t *testing.T) procedure.Filing {
 		Proposer:  consent.ByResidents,
 		Effect:    "预算 60 万元，从维修资金列支。",
 	}
+
 	facts, err := form.Facts(by, 0)
 	require.NoError(t, err)
 	facts.Host = "槐荫社区居民委员会"
@@ -60,6 +61,7 @@ func voteFiling(t *testing.T) procedure.Filing {
 	require.NoError(t, err)
 	pack, err := rules.Load(consent.PackID)
 	require.NoError(t, err)
+
 	return procedure.Filing{
 		Kind:      consent.Kind,
 		Version:   1,

@@ -31,11 +31,13 @@ func precedeAdmission(w *sim.World) {
 	if w.Chance(50) {
 		return
 	}
+
 	plan := admissionPlan{
 		detours: map[string][]procedure.Answer{
 			"decision": {sim.Pick(w, []procedure.Answer{procedure.Agree, procedure.Object})},
 		},
 	}
+
 	start := sim.AddWorkingDays(w.Today(), sim.AdmissionLeadDays+1)
 	form := sampleform.Override(sim.AdmissionApplication(w, start), sim.Object{
 		"end":         start.AddDays(1).String(),
@@ -88,11 +90,13 @@ func drawAdmissionPlan(w *sim.World) admissionPlan {
 		delays:     sim.DrawDelayPlan(w),
 		complaints: sim.Pick(w, []int{0, 1, 2}),
 	}
+
 	for _, d := range admissionDetours {
 		if w.Chance(d.percent) {
 			plan.detours[d.stage] = append(plan.detours[d.stage], d.answer)
 		}
 	}
+
 	if w.Chance(30) {
 		plan.lastDayAt = sim.Pick(w, []string{"decision", "publication", "funding"})
 	}
@@ -104,6 +108,7 @@ func drawAdmissionPlan(w *sim.World) admissionPlan {
 			"handover", "handover", "handover", "funding", "publication", "correction",
 		})
 	}
+
 	plan.reports = sim.Pick(w, []string{"", "none", "final", "monthly", "monthly"})
 	return plan
 }
@@ -118,10 +123,12 @@ func fileAdmission(w *sim.World) {
 	if len(w.Cases) == 0 {
 		probeAdmissionLimits(by, form)
 	}
+
 	probeAdmissionDates(by, form)
 	if len(w.Cases) > 0 {
 		by = referToEarlierAdmission(by, form)
 	}
+
 	switch {
 	case w.Chance(20), w.Tape != nil && w.Chance(20):
 		start := w.Today().AddDays(w.Between(0, 10))
@@ -133,6 +140,7 @@ func fileAdmission(w *sim.World) {
 		form["term"] = "long_term"
 		delete(form, "end")
 	}
+
 	if w.Tape != nil { // slips need the optional fields too
 		form["not_negative"] = "由我局负责，社区只告知居民"
 		form["demands"] = sim.Object{
@@ -143,6 +151,7 @@ func fileAdmission(w *sim.World) {
 			"system":    false,
 		}
 	}
+
 	if form["person_days"].(int)%3 != 0 { // the others are filed as by an older client
 		form["version"] = admission.Procedure().Versions().Latest()
 	}
@@ -228,10 +237,12 @@ func (r *admissionRun) answer(t *sim.Turn) {
 	if r.staysSilent(t) || r.delayer.Delay(t) {
 		return
 	}
+
 	if planned := r.detours[stage]; len(planned) > 0 {
 		t.Answer = planned[0]
 		r.detours[stage] = planned[1:]
 	}
+
 	switch stage {
 	case "correction":
 		r.correct(t)
@@ -251,6 +262,7 @@ func (r *admissionRun) answer(t *sim.Turn) {
 			t.Answer = admission.Rectified
 		}
 	}
+
 	if t.Answer == procedure.Return && r.detours != nil && r.W.Chance(50) { // a correction comes between two hearings
 		t.Body["return_to"] = "formal-review"
 		t.Body["mode"] = procedure.Straight // which the correction must override
@@ -278,6 +290,7 @@ func (r *admissionRun) decide(t *sim.Turn) {
 		}
 		return cases.ActionView{}
 	}
+
 	plain, conditional := offer(procedure.Agree), offer(procedure.AgreeIf)
 	expired := admissionFormOf(r.Case).expiredOn(r.W.Today()) && !admissionFormOf(r.Case).Urgent
 	if offer(procedure.Object).Allowed && (plain.Allowed == expired || !conditional.Allowed) {
@@ -287,6 +300,7 @@ func (r *admissionRun) decide(t *sim.Turn) {
 	if expired && t.Answer == procedure.Agree {
 		t.Answer = sim.Pick(r.W, []procedure.Answer{procedure.Object, procedure.AgreeIf})
 	}
+
 	isEndless := admissionFormOf(r.Case).End.IsZero()
 	if t.Form != nil && r.reports != "" && (r.reports != "final" || !isEndless) {
 		t.Form["reports"] = r.reports
@@ -309,6 +323,7 @@ func (r *admissionRun) setScope(t *sim.Turn) {
 	want.PersonDays = w.Between(1, form.PersonDays)
 	want.Reports, _ = t.Form["reports"].(string)
 	t.Form["person_days"] = want.PersonDays
+
 	maps.Copy(t.Form, sim.Object{
 		"communities": want.Communities,
 		"term":        "temporary",
@@ -335,6 +350,7 @@ func (r *admissionRun) correct(t *sim.Turn) {
 	if !form.Urgent {
 		start = sim.LaterDay(start, sim.AddWorkingDays(calendar.DateOf(r.Events[0].At), sim.AdmissionLeadDays))
 	}
+
 	t.Form["start"] = start.String()
 	t.Form["communities"] = w.SomeOf(w.Communities, 4)
 	if !form.End.IsZero() {
@@ -343,6 +359,7 @@ func (r *admissionRun) correct(t *sim.Turn) {
 	if !form.Urgent && start.After(w.Today().AddDays(1)) {
 		probeCorrectedStart(r.Case, t, start)
 	}
+
 	// a merged department may no longer refer to its earlier cases
 	if w.Successor(r.Case.Case.Unit) != r.Case.Case.Unit {
 		t.Doubtful = true

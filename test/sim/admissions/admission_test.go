@@ -23,6 +23,7 @@ func TestAdmissionSeeds(t *testing.T) {
 			reached[key] += n
 		}
 	}
+
 	for _, key := range []string{
 		"admission/correction/submit", "admission/street-hearing/agree", "admission/community-hearing/object",
 		"admission/joint-review/object", "admission/decision/return", "admission/handover/missing",
@@ -41,6 +42,7 @@ func TestCountingDays(t *testing.T) {
 		require.NoError(t, err)
 		return d
 	}
+
 	within := func(n int, unit calendar.Unit) calendar.Rule {
 		return calendar.Within(calendar.Period{N: n, Unit: unit})
 	}
@@ -49,6 +51,7 @@ func TestCountingDays(t *testing.T) {
 	require.Equal(t, day("2026-09-29"), sim.AddWorkingDays(day("2026-11-16"), -30))
 	require.Equal(t, day("2026-03-12"), sim.CountPeriod(day("2026-02-13"), within(15, calendar.Workday), nil))
 	require.Equal(t, day("2026-10-08"), sim.CountPeriod(day("2026-09-22"), within(10, calendar.Day), nil))
+
 	pause := []sim.DayInterval{{After: day("2026-03-03"), Through: day("2026-03-05")}}
 	require.Equal(t, day("2026-03-09"), sim.CountPeriod(day("2026-03-02"), within(3, calendar.Workday), pause))
 	require.Equal(t, day("2026-02-28"), sim.AddCivilMonths(day("2026-01-31"), 1))
@@ -108,11 +111,13 @@ func playEventfulAdmission(w *sim.World) *sim.Case {
 	answerStage(c, "formal-review", procedure.Supplement)
 	passWorkingDays(w, 2)
 	answerStage(c, "correction", procedure.Submit)
+
 	w.Operator.Post("/tasks/"+c.OpenTasks()[0].ID+"/actions", sim.Object{
 		"action":  procedure.ActExtend,
 		"days":    2,
 		"opinion": "材料较多。",
 	}).Must()
+
 	passWorkingDays(w, 6)
 	answerStage(c, "formal-review", procedure.Accept)
 	answerStage(c, "community-hearing", procedure.Object)
@@ -202,6 +207,7 @@ func TestAdmissionInvariants(t *testing.T) {
 				To:   string(procedure.Supervision),
 			},
 		})
+
 		emergency := sim.FileSampleAdmission(world, true)
 		passWorkingDays(world, admissionRegulariseDays+1)
 		requireNoticed(t, emergency, []sim.RecordFault{
@@ -227,9 +233,11 @@ func TestListInvariants(t *testing.T) {
 			{Rule: "refusal.outcome", On: `stage.left .*"supervision-knows"`, Drop: true},
 			{Rule: "refusal.receipt", On: `receipt.issued`, Drop: true},
 		})
+
 		revision := sim.MustFile(w.Actor(sim.SocialWorkOffice, procedure.AdmissionOffice), "revision",
 			sampleform.Revision())
 		w.PlayOut()
+
 		requireNoticed(t, revision, []sim.RecordFault{
 			{Rule: "revision.unheard", On: `task.opened .*"hearing"`, From: `"LH-02"`, To: `"LH-01"`},
 			{Rule: "revision.order", On: `task.answered .*"decision"`, From: `"agree"`, To: `"object"`},
@@ -246,7 +254,8 @@ func TestSpoiledResponsesAreNoticed(t *testing.T) {
 		probe := func() { probeAdmissionDates(clerk, sim.AdmissionApplication(world, world.Today())) }
 		missDeadline := func() {
 			plan := admissionPlan{delays: sim.DelayPlan{ChecksMessages: true}}
-			c, r := world.FileDriven(clerk, "admission", sim.AdmissionApplication(world, world.Today().AddDays(90)), plan.drive)
+			c, r := world.FileDriven(clerk, "admission",
+				sim.AdmissionApplication(world, world.Today().AddDays(90)), plan.drive)
 			r.Must()
 			world.RunPeriodicWork()
 			// Only somebody who has not got the request is warned of so short a period.
@@ -257,6 +266,7 @@ func TestSpoiledResponsesAreNoticed(t *testing.T) {
 			passWorkingDays(world, admissionReviewDays)
 			answerStage(c, "formal-review", procedure.Refuse)
 		}
+
 		decide := func() {
 			c := sim.FileSampleAdmission(world, false)
 			answerStage(c, "formal-review", procedure.Accept)

@@ -104,6 +104,7 @@ func (a *admissionAudit) followHandover(unit string, answer procedure.Answer) {
 		delete(a.received, unit)
 		return
 	}
+
 	a.received[unit] = true
 	_, last := a.form.periodDays(a.period)
 	switch {
@@ -187,6 +188,7 @@ func (a *admissionAudit) followExecution(e cases.EventView) {
 	if a.executing && a.End == "" && a.endsAs == "" && (a.form.Reports != "" || a.OpenRound("progress") == nil) {
 		a.expectPeriod(e.At)
 	}
+
 	switch e.Type {
 	case procedure.ListPublished:
 		a.checkListed(e)
@@ -217,6 +219,7 @@ func (a *admissionAudit) checkResult() {
 	if a.C.Case.State != procedure.Completed || merged {
 		return
 	}
+
 	for _, t := range a.C.Tasks {
 		if t.Stage != "handover" || t.Added != "" {
 			continue
@@ -246,6 +249,7 @@ func (a *admissionAudit) checkExecutionSettled() {
 	if len(a.mustReport) > 0 {
 		a.Failf("reports", "period %d does not ask %v", a.period, a.mustReport)
 	}
+
 	a.mustReport = nil
 }
 
@@ -268,18 +272,21 @@ func (a *admissionAudit) expectPeriod(now time.Time) {
 	if slices.Contains(a.Next, "progress") {
 		return
 	}
+
 	first, _ := a.form.periodDays(a.period + 1)
 	// it begins without an event
 	for !a.form.hasReport(a.period+1) && !a.form.expiredOn(first) && !now.Before(sim.AtHour(first, 0)) {
 		a.period++
 		first, _ = a.form.periodDays(a.period + 1)
 	}
+
 	over := a.form.expiredOn(first)
 	if over {
 		first = a.form.End.AddDays(1)
 	} else if a.form.Reports == "final" && a.form.hasReport(a.period+1) {
 		first = sim.LaterDay(first, a.form.reportDay(a.period+1, first).AddDays(-admissionFinalReportDays))
 	}
+
 	due := sim.LaterTime(a.idleSince, sim.AtHour(first, 0))
 	switch {
 	case now.Before(due.Add(-sim.SameMoment)):
@@ -356,6 +363,7 @@ func (a *admissionAudit) checkListed(e cases.EventView) {
 	if !slices.ContainsFunc(p.Changes, func(change procedure.ListChange) bool { return change.Op == "add" }) {
 		return
 	}
+
 	if !a.mustList {
 		a.Failf("list", "the work is listed at %s, where nobody has published it", sim.FormatMoment(e.At))
 	}
@@ -364,10 +372,12 @@ func (a *admissionAudit) checkListed(e cases.EventView) {
 	if !a.C.Open() || a.form.expiredOn(a.C.W.Today()) { // the list no longer shows it
 		return
 	}
+
 	until := ""
 	if !a.form.End.IsZero() {
 		until = a.form.End.String()
 	}
+
 	item := a.listedItem()
 	if item == nil ||
 		item.Title != a.form.Title ||

@@ -31,6 +31,7 @@ func probeFiling(
 	if !valid && w.Chance(15) && by.Post("/cases", sim.Object{"kind": kind, "form": form, "files": []string{}}).OK() {
 		w.Fatalf(string(kind)+".filing", "", "%s is filed", what)
 	}
+
 	return check
 }
 
@@ -60,6 +61,7 @@ func probeAdmissionLimits(by *sim.Actor, form sim.Object) {
 	for _, field := range []string{"title", "legal", "need", "content", "payer", "exit", "contact"} {
 		probe(false, "a blank "+field, sim.Object{field: " "})
 	}
+
 	probe(true, "the lowest values", sim.Object{
 		"fen":         0,
 		"person_days": 1,
@@ -67,12 +69,14 @@ func probeAdmissionLimits(by *sim.Actor, form sim.Object) {
 		"systems":     nil,
 		"impact":      nil,
 	})
+
 	probe(true, "the highest values", sim.Object{
 		"fen":         10_000_000_000,
 		"person_days": 100_000,
 		"title":       strings.Repeat("事", 80),
 		"need":        strings.Repeat("需", 4000),
 	})
+
 	probe(false, "a title of 81 characters", sim.Object{"title": strings.Repeat("事", 81)})
 	probe(false, "a text of 4001 characters", sim.Object{"need": strings.Repeat("需", 4001)})
 	probe(true, "no word on money", sim.Object{"fen": nil})
@@ -97,12 +101,14 @@ func probeAdmissionLimits(by *sim.Actor, form sim.Object) {
 	if w.Chance(25) { // the district has no list
 		return
 	}
+
 	// docs/handbook/lists.md
 	publishSampleList(w)
 	const reason, mention = "由我局负责，社区只告知居民", "告知居民，" + forbiddenWork + "由我局负责"
 	probe(false, "forbidden work", sim.Object{"title": forbiddenWork, "not_negative": reason})
 	probe(false, "a mention of forbidden work", sim.Object{"content": mention})
 	probe(true, "a mention of forbidden work with a reason", sim.Object{"content": mention, "not_negative": reason})
+
 	probe(false, "an emergency that mentions forbidden work", sim.Object{
 		"content":      mention,
 		"not_negative": reason,
@@ -125,9 +131,11 @@ func probeAdmissionDates(by *sim.Actor, form sim.Object) {
 		}
 		return probeFiling(by, "admission", form, valid, what, change)
 	}
+
 	first := sim.AddWorkingDays(today, sim.AdmissionLeadDays)
 	check := probe(true, "the first possible day", first, first.AddDays(1), "")
 	probe(false, "the day before the first possible one", first.AddDays(-1), first.AddDays(1), "")
+
 	if len(w.Cases) == 0 {
 		probe(false, "work that ends on its first day", first, first, "")
 		probe(true, "an emergency from today", today, first, "临政发7号")
@@ -135,6 +143,7 @@ func probeAdmissionDates(by *sim.Actor, form sim.Object) {
 		probe(false, "an emergency of two years ago", today.AddMonths(-24), first, "临政发7号")
 		probe(false, "an emergency that nobody has declared", today, first, " ")
 	}
+
 	heard, decided := admissionReviewDays+admissionHearingDays, admissionReviewDays+admissionDecisionDays
 	days := map[string]int{
 		"formal-review":     admissionReviewDays,
@@ -145,6 +154,7 @@ func probeAdmissionDates(by *sim.Actor, form sim.Object) {
 		"publication":       decided + admissionPublishDays,
 		"funding":           sim.AdmissionLeadDays,
 	}
+
 	want, got := map[string]string{}, map[string]string{}
 	for stage, n := range days {
 		want[stage] = sim.AddWorkingDays(today, n).String()
@@ -152,6 +162,7 @@ func probeAdmissionDates(by *sim.Actor, form sim.Object) {
 	for _, step := range check.Plan {
 		got[step.Stage] = step.DueDay
 	}
+
 	if check.OK && !maps.Equal(want, got) {
 		w.Failf("admission.timetable", "", "an application of %s is shown the days %v, not %v", today, got, want)
 	}
@@ -217,6 +228,7 @@ func probeReferences(earlier *sim.Case, form sim.Object) (reference sim.Object) 
 	if !slices.Contains(departments, earlier.Case.Unit) {
 		return nil
 	}
+
 	by := w.Actor(earlier.Case.Unit, procedure.DepartmentClerk)
 	renewal := sim.Object{"renews": earlier.Number}
 	again := sim.Object{"reapplies": earlier.Number, "new_facts": "经费已经落实"}
@@ -224,6 +236,7 @@ func probeReferences(earlier *sim.Case, form sim.Object) (reference sim.Object) 
 	probeFiling(by, "admission", form, renewable, "the renewal of a case that is "+string(state), renewal)
 	repeatable := state == procedure.Rejected && earlier.Form()["reapplies"] == nil
 	probeFiling(by, "admission", form, repeatable, "a new application for a case that is "+string(state), again)
+
 	switch {
 	case renewable:
 		reference = renewal
@@ -235,6 +248,7 @@ func probeReferences(earlier *sim.Case, form sim.Object) (reference sim.Object) 
 	default:
 		return nil
 	}
+
 	other := w.Actor(sim.Pick(w, departments), procedure.DepartmentClerk)
 	if !slices.ContainsFunc(w.Holders(by.Unit, by.Role), func(a *sim.Actor) bool { return a.User == other.User }) {
 		probeFiling(other, "admission", form, false, "a reference to the case of another department", reference)

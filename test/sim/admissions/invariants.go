@@ -42,6 +42,7 @@ func admissionRules() map[string]sim.StageRule {
 		}
 		return units
 	}
+
 	office, government := sim.UnitsHolding(procedure.AdmissionOffice), procedure.GovernmentOffice
 	return map[string]sim.StageRule{
 		"formal-review": {
@@ -189,16 +190,19 @@ func (a *admissionAudit) followEvent(e cases.EventView) {
 	a.followSupplement(e)
 	a.followExecution(e)
 	a.followArrears(e)
+
 	var p struct {
 		Task, Clock string
 		Cause       procedure.DropCause
 		Amends      *procedure.Amends
 		Deadline    struct{ Day string }
 	}
+
 	a.C.Decode(e.Data, &p)
 	if p.Clock == "decision" && p.Deadline.Day != "" {
 		a.decisionDay, _ = calendar.ParseDate(p.Deadline.Day)
 	}
+
 	switch e.Type {
 	case procedure.ClockPaused:
 		a.pausedBy[p.Clock] = e.Actor
@@ -292,6 +296,7 @@ func (a *admissionAudit) checkEmergencyEntry() {
 			a.Failf("emergency", "urgent: %t; %s is told before the review: %t", a.form.Urgent, community, told)
 		}
 	}
+
 	var want time.Time
 	if a.form.Urgent {
 		want = sim.AtHour(sim.AddWorkingDays(calendar.DateOf(a.Now), admissionRegulariseDays), 24)
@@ -406,6 +411,7 @@ func (a *admissionAudit) completeStep(stage string, answer procedure.Answer) {
 			a.Failf("expired", "work that has ended on %s is admitted at %s", a.form.End, sim.FormatMoment(a.decidedAt))
 		}
 	}
+
 	next := a.step + 1
 	if !a.corrected {
 		next = max(next, a.straightTo)

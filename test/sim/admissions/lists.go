@@ -27,18 +27,21 @@ func fileRefusal(w *sim.World) {
 		w.Advance(w.Now().Add(9 * time.Hour))
 	}
 	by := w.Actor(sim.Pick(w, w.Communities).Code, procedure.CommunityDirector)
+
 	form := sim.Object{
 		"matter":     sim.Pick(w, []string{"每周上报商户扫码率", "派人到会场凑人数"}),
 		"department": sim.Pick(w, w.UnitsFor(procedure.DepartmentClerk)),
 		"demanded":   w.Today().AddDays(-w.Between(0, 20)).String(),
 		"reason":     sim.Pick(w, []string{"off_list", "unfunded", "ranking"}),
 	}
+
 	if len(w.Cases) == 0 {
 		probeRefusalLimits(by, form)
 	}
 	if w.Tape != nil { // slips need the optional fields too
 		form["remark"] = "已经电话说明。"
 	}
+
 	_, r := w.File(by, "refusal", form)
 	r.Must()
 }
@@ -76,6 +79,7 @@ func driveRefusal(c *sim.Case) sim.Driver {
 			Units: func(*sim.Case) []string { return []string{form.Department} },
 		},
 	}
+
 	audit := sim.NewRoundAudit(c, rules, slices.Sorted(maps.Keys(rules))...)
 	unread := len(rules)
 	audit.OnLeave = func(*sim.AuditedRound, procedure.Answered) {
@@ -120,6 +124,7 @@ func fileRevisions(w *sim.World) {
 				"kind":  sim.Pick(w, []string{"duty", "assist", "negative"}),
 			}
 		}
+
 		changes := []sim.Object{{"op": "add", "item": item(0)}, {"op": "add", "item": item(1)}}
 		for i, old := range w.ListedItems() {
 			if w.Chance(40) {
@@ -128,6 +133,7 @@ func fileRevisions(w *sim.World) {
 				changes = append(changes, sim.Object{"op": sim.Pick(w, []string{"change", "remove"}), "item": changed})
 			}
 		}
+
 		form := sim.Object{"title": "清单调整", "why": "社区反映", "changes": changes}
 		if n == 0 {
 			probeRevisionLimits(by, form)
@@ -148,6 +154,7 @@ func probeRevisionLimits(by *sim.Actor, form sim.Object) {
 	remove := func(no string) sim.Object {
 		return sim.Object{"op": "remove", "item": sim.Object{"no": no, "title": "旧事项", "kind": "duty"}}
 	}
+
 	items := by.W.ListedItems()
 	if len(items) == 0 {
 		probeFiling(by, "revision", form, false, "no reason", sim.Object{"why": " "})
@@ -155,6 +162,7 @@ func probeRevisionLimits(by *sim.Actor, form sim.Object) {
 		probe(false, "an item that is not listed", remove("999"))
 		return
 	}
+
 	probe(true, "one change", remove(items[0].No))
 	probe(false, "two changes of one item", remove(items[0].No), remove(items[0].No))
 }
@@ -168,14 +176,17 @@ func newRevisionAudit(c *sim.Case) *sim.RoundAudit {
 		}
 		return units
 	}
+
 	admission := admissionRules()
 	hearing := admission["street-hearing"]
 	hearing.Units = streets
+
 	rules := map[string]sim.StageRule{
 		"hearing":     hearing,
 		"decision":    admission["decision"],
 		"publication": admission["publication"],
 	}
+
 	audit := sim.NewRoundAudit(c, rules, "hearing")
 	audit.OnLeave = func(r *sim.AuditedRound, result procedure.Answered) {
 		switch {
@@ -191,6 +202,7 @@ func newRevisionAudit(c *sim.Case) *sim.RoundAudit {
 			audit.End = procedure.Rejected
 		}
 	}
+
 	return audit
 }
 
@@ -227,17 +239,20 @@ func checkRevisedList(c *sim.Case, before []procedure.ListItem) {
 	var form struct{ Changes []procedure.ListChange }
 	c.Decode(c.Filing.Form, &form)
 	now := c.W.ListedItems()
+
 	has := func(list []procedure.ListItem, no, title string) bool {
 		return slices.ContainsFunc(list, func(i procedure.ListItem) bool {
 			return (no == "" || i.No == no) && (title == "" || i.Title == title)
 		})
 	}
+
 	for _, change := range form.Changes {
 		gone := change.Op == "remove" || (change.Op == "change" && !has(before, change.Item.No, ""))
 		if (gone && has(now, change.Item.No, "")) || (!gone && !has(now, change.Item.No, change.Item.Title)) {
 			c.Failf("revision.ignored", "the list does not show: %s %s", change.Op, change.Item.Title)
 		}
 	}
+
 	for _, old := range before {
 		touched := slices.ContainsFunc(form.Changes, func(change procedure.ListChange) bool {
 			return change.Item.No == old.No

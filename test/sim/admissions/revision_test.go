@@ -46,6 +46,7 @@ func TestWorkWhoseLastDayHasPassedDoesNotBegin(t *testing.T) {
 		at := func(stage string) *sim.Case { return sim.StepTo(sim.Apply(w, clerk), stage) }
 		undecided, unpublished, unfunded := at("decision"), at("publication"), at("funding")
 		w.Advance(w.Now().AddDate(0, 0, 91))
+
 		task := undecided.OpenTasks()[0]
 		for _, refused := range []*sim.Response{
 			sim.Say(w.Actor(task.Holder.Unit, task.Holder.Role), task.ID, procedure.Agree),
@@ -58,6 +59,7 @@ func TestWorkWhoseLastDayHasPassedDoesNotBegin(t *testing.T) {
 			require.Equal(t, http.StatusConflict, refused.Status, "%s", refused)
 			require.True(t, refused.Says("admission.expired"), "%s", refused)
 		}
+
 		sim.SendAnswer(undecided, "decision", procedure.Object, sim.Reply{Opinion: "已经过期"}).Must()
 		w.PlayOut()
 		require.Equal(t, procedure.Rejected, undecided.Case.State)

@@ -40,12 +40,14 @@ func (g lineGraph) link(list []flow.Line, after string, repeated bool) {
 		for _, branch := range l.Side {
 			nested = append(nested, branch.Do)
 		}
+
 		if l.Each != nil {
 			nested = append(nested, l.Each.Do)
 		}
 		if l.Every != nil {
 			nested = append(nested, l.Every.Do)
 		}
+
 		for _, lines := range nested {
 			g.inner[l.Name] = append(g.inner[l.Name], lines[0].Name)
 			g.link(lines, g.next[l.Name], repeated || l.Every != nil)
@@ -77,6 +79,7 @@ func (g lineGraph) successors(name string) (to []string) {
 	case l.End == nil:
 		to = append(slices.Clone(g.inner[name]), g.next[name])
 	}
+
 	if len(l.When) > 0 {
 		to = append(to, g.next[name])
 	}
@@ -135,6 +138,7 @@ func (d *definitionCase) takeAim(task cases.TaskView) {
 		d.graph.distance(task.Stage, d.aim) < unreachable {
 		return
 	}
+
 	var unseen, unanswered []string
 	for _, l := range d.def.Lines() {
 		switch {
@@ -147,6 +151,7 @@ func (d *definitionCase) takeAim(task cases.TaskView) {
 			unanswered = append(unanswered, l.Name)
 		}
 	}
+
 	d.aim = ""
 	if len(unseen) == 0 {
 		unseen = unanswered
@@ -180,6 +185,7 @@ func (d *definitionCase) aimedAnswer(
 			best, least = o, n
 		}
 	}
+
 	if d.aim == stage {
 		d.aim = ""
 	}

@@ -36,6 +36,7 @@ func (d *definitionCase) actAsApplicant(resident *sim.Client, code string, seen 
 		w.Observe()
 		return
 	}
+
 	c := seen.Supplement
 	if c == nil {
 		return
@@ -45,6 +46,7 @@ func (d *definitionCase) actAsApplicant(resident *sim.Client, code string, seen 
 			d.Failf("definition.private", "the applicant reads %s", f.Title)
 		}
 	}
+
 	form := maps.Clone(d.Form())
 	texts := slices.DeleteFunc(slices.Clone(c.Fields), func(f flow.Field) bool {
 		return form[f.Name] == nil ||
@@ -54,5 +56,6 @@ func (d *definitionCase) actAsApplicant(resident *sim.Client, code string, seen 
 		f := sim.Pick(w, texts)
 		form[f.Name] = d.filler.value(f, form)
 	}
+
 	correctAsResident(resident, code, sim.Pick(w, c.Answers), form, "补上了。")
 }

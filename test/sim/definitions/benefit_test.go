@@ -94,6 +94,7 @@ func displaySubsistence(w *sim.World, kind procedure.Kind, first int) (*sim.Case
 		card := identity.NewCard("990101", w.Today().AddMonths(-600), n+first)
 		members = append(members, sim.Object{"name": "丁" + relation, "relation": relation, "card": card, "income": 0})
 	}
+
 	c := sim.MustFile(director, kind, sim.Object{
 		"applicant": "丁本人",
 		"community": community,
@@ -104,6 +105,7 @@ func displaySubsistence(w *sim.World, kind procedure.Kind, first int) (*sim.Case
 		"hukou":     []string{director.Attach()},
 		"mandate":   []string{director.Attach()},
 	})
+
 	sim.SendAnswer(c, "intake", "accept", sim.Reply{}).Must()
 	sim.SendAnswer(c, "means", procedure.Submit, sim.Reply{
 		Form:   sim.Object{"standard": 800_00, "verified": 0},
@@ -261,6 +263,7 @@ func TestOnlyTheReadersOfAHouseholdLearnThatItLacksTheApplicant(t *testing.T) {
 		community := w.Communities[0]
 		director := sim.AppointOnly(w, community.Code, procedure.CommunityDirector)
 		card := func(n int) string { return identity.NewCard("990101", w.Today().AddMonths(-600), n) }
+
 		c := sim.MustFile(director, publishBound(w, "subsistence"), sim.Object{
 			"applicant": "丁本人",
 			"community": community.Code,
@@ -271,6 +274,7 @@ func TestOnlyTheReadersOfAHouseholdLearnThatItLacksTheApplicant(t *testing.T) {
 			"hukou":     []string{director.Attach()},
 			"mandate":   []string{director.Attach()},
 		})
+
 		isWarned := func(reader *sim.Actor) bool {
 			var detail cases.CaseDetail
 			reader.Get("/cases/" + c.Number).Into(&detail)

@@ -46,6 +46,7 @@ func boundTemplatesModel() sim.Model {
 	for _, name := range templateNames(true) {
 		kinds = append(kinds, sim.TemplateKind(name))
 	}
+
 	file := func(w *sim.World) {
 		if len(w.Library().Kinds) == 0 {
 			template := pickTemplate(w, true)
@@ -63,6 +64,7 @@ func boundTemplatesModel() sim.Model {
 			w.Observe()
 		}
 	}
+
 	return sim.Model{
 		Name:         "bound-templates",
 		Kinds:        kinds,
@@ -95,6 +97,7 @@ func publishBoundIn(w *sim.World, format int, template string) procedure.Kind {
 			w.Departments = append(w.Departments, added)
 		}
 	}
+
 	var v definitions.DefinitionView
 	w.Admin.Post("/definitions", sim.Object{"template": template, "format": format}).Into(&v)
 	for _, l := range v.Definition.Expand().Lines() {
@@ -109,11 +112,13 @@ func publishBoundIn(w *sim.World, format int, template string) procedure.Kind {
 			w.Actor(u.Code, who.Role)
 		}
 	}
+
 	for _, role := range v.Definition.OwnPosts() {
 		for _, unit := range w.UnitsFor(role) {
 			w.Appoint(unit, role)
 		}
 	}
+
 	if !w.Publish(v) {
 		w.Fatalf("template.refused", "", "%s cannot be published", v.Name)
 	}

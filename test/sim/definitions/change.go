@@ -17,6 +17,7 @@ func (d *definitionCase) startChange() {
 		if l.Ask == nil || !l.Ask.Anytime || !d.Case.Case.State.Open() || d.entered(l.Name) > 1 || len(d.Tasks) == 0 {
 			continue
 		}
+
 		isExecuting := d.Case.Case.State == procedure.Executing
 		if !isExecuting && !canWithdraw(d.def, l.Name) {
 			continue
@@ -24,6 +25,7 @@ func (d *definitionCase) startChange() {
 		if !(isExecuting && d.count(l.Name) == 0 && w.Chance(30)) && !w.Upset(5) {
 			continue
 		}
+
 		for _, by := range append(
 			w.WhoMayAnswer(sim.Pick(w, d.Tasks).Holder), w.Holders(d.Case.Case.Unit, d.Case.Case.InitiatorRole)...,
 		) {

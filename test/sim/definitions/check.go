@@ -47,6 +47,7 @@ func holds(d *flow.Definition, tests []flow.Test, form sim.Object, answers map[s
 					(slices.Contains(t.Is, c.Title) || slices.Contains(t.Is, c.Group))
 			})
 		}
+
 		if met == t.Not &&
 			!slices.ContainsFunc(t.Or, func(o flow.Test) bool { return holds(d, []flow.Test{o}, form, answers) }) {
 			return false
@@ -94,6 +95,7 @@ func (d *definitionCase) check() {
 		}
 		kinds = append(kinds, above.Case.Kind)
 	}
+
 	if form := d.Form(); len(d.def.Discreet) > 0 && holds(d.def, d.def.Discreet, form, nil) {
 		for _, e := range sim.EventsOf[procedure.Answered](d.Case, procedure.TaskAnswered) {
 			if e.Seq > d.lastRevision() && e.Actor.Role != procedure.Resident && e.Actor.Unit == form[d.def.Concerned] {
@@ -102,6 +104,7 @@ func (d *definitionCase) check() {
 			}
 		}
 	}
+
 	d.checkJoined()
 	d.checkObjections()
 	d.checkLanes()
@@ -113,11 +116,13 @@ func (d *definitionCase) check() {
 	if (state != procedure.Completed && state != procedure.Rejected) || d.Case.Case.JoinedTo != "" {
 		return
 	}
+
 	a := d.audit()
 	for _, line := range slices.Sorted(maps.Keys(a.failed)) {
 		d.Failf("definition.child", "it has ended as %s although the linked case of %s came to no decision",
 			state, line)
 	}
+
 	if state == procedure.Completed {
 		if fault := a.walk([]position{{list: d.def.Order}}, progress{}); fault != nil {
 			d.Failf(fault.rule, "%s", fault.text)
@@ -152,11 +157,13 @@ func (d *definitionCase) audit() *audit {
 		failed:         map[string]bool{},
 		figures:        map[int64]sim.Object{},
 	}
+
 	if versions := d.Filing.Versions; len(versions) > 0 {
 		var filed sim.Object
 		d.Decode(versions[0].Form, &filed)
 		currentAudit.forms[0] = filed
 	}
+
 	form, returned := currentAudit.forms[0], map[string]string{}
 	for _, e := range d.Events {
 		var p struct {
@@ -214,6 +221,7 @@ func (d *definitionCase) audit() *audit {
 			}
 		}
 	}
+
 	return currentAudit
 }
 
@@ -232,6 +240,7 @@ func (a *audit) holdsAt(tests []flow.Test, seq int64) bool {
 	answers := map[string]string{}
 	form := sim.Object{dayOfFiling: calendar.DateOf(a.Case.Case.StartedAt).String()}
 	final := a.Form()
+
 	answers[flow.CaseFiler] = a.testedPostOfFiler()
 	for _, e := range a.exits {
 		if e.seq <= seq {
@@ -239,6 +248,7 @@ func (a *audit) holdsAt(tests []flow.Test, seq int64) bool {
 			maps.Copy(form, a.figures[e.seq])
 		}
 	}
+
 	then := a.forms[slices.Max(
 		slices.DeleteFunc(slices.Collect(maps.Keys(a.forms)), func(at int64) bool { return at > seq }),
 	)]
@@ -248,6 +258,7 @@ func (a *audit) holdsAt(tests []flow.Test, seq int64) bool {
 			form[f.Name] = final[f.Name]
 		}
 	}
+
 	return holds(a.def, tests, form, answers)
 }
 
@@ -292,6 +303,7 @@ func (a *audit) walk(stack []position, progress progress) *fault {
 	if a.steps > maxAuditSteps || (len(stack) == 1 && top.at >= len(top.list)) {
 		return &fault{"definition.way", "the last answers lead to no end"}
 	}
+
 	if top.at >= len(top.list) {
 		if len(top.lanes) > 0 {
 			*top = position{list: top.lanes[0].Do, lanes: top.lanes[1:]}
@@ -299,6 +311,7 @@ func (a *audit) walk(stack []position, progress progress) *fault {
 		}
 		return a.walk(jump(stack[:len(stack)-1], ""), progress)
 	}
+
 	l := top.list[top.at]
 	switch {
 	case !a.holdsAt(l.When, progress.seq):
@@ -343,6 +356,7 @@ func (a *audit) walk(stack []position, progress progress) *fault {
 	case l.Go != "":
 		return a.walk(jump(stack, l.Go), progress)
 	}
+
 	return a.walk(jump(stack, ""), progress)
 }
 
@@ -363,15 +377,21 @@ func jump(stack []position, name string) []position {
 func (a *audit) leave(stack []position, line flow.Line, progress progress) *fault {
 	e := a.last(line.Name)
 	// A stage that can answer «back» serves several others: its last answer may have been to another of them.
-	if line.Ask != nil && slices.ContainsFunc(line.Ask.Answers, func(o flow.Answer) bool { return o.Then == flow.Back }) {
+	if line.Ask != nil &&
+		slices.ContainsFunc(line.Ask.Answers, func(o flow.Answer) bool { return o.Then == flow.Back }) {
 		next := slices.IndexFunc(a.exits, func(o exit) bool { return o.line == line.Name && o.seq > progress.seq })
 		if next >= 0 {
 			e = a.exits[next]
 		}
 	}
+
 	if e.answer == "" {
-		return &fault{"definition.skipped", fmt.Sprintf("its final data require %s, which was never answered", line.Name)}
+		return &fault{
+			"definition.skipped",
+			fmt.Sprintf("its final data require %s, which was never answered", line.Name),
+		}
 	}
+
 	for _, t := range withAlternatives(line.When) {
 		if f := a.def.Field(t.Of); f != nil && f.At == "" && a.changed[t.Of] > e.seq {
 			return &fault{
@@ -380,16 +400,19 @@ func (a *audit) leave(stack []position, line flow.Line, progress progress) *faul
 			}
 		}
 	}
+
 	progress.seq = max(progress.seq, e.seq)
 	if line.Ask == nil {
 		return a.walk(jump(stack, ""), progress)
 	}
+
 	if progress.silent != "" && progress.consent == line.Name {
 		return &fault{
 			"definition.silence",
 			fmt.Sprintf("the silence of %s led to %s, as its consent would", progress.silent, line.Name),
 		}
 	}
+
 	agree, answer, to := line.Ask.Answer(procedure.Agree), line.Ask.Answer(procedure.Answer(e.answer)), e.target
 	switch {
 	case e.answer == string(procedure.Silent):
@@ -414,6 +437,7 @@ func (a *audit) leave(stack []position, line flow.Line, progress progress) *faul
 			}
 		}
 	}
+
 	if len(line.Ask.Answers) > 1 {
 		progress.silent = ""
 	}
@@ -445,6 +469,7 @@ func (a *audit) repeated(stack []position, l flow.Line, body []flow.Line, p prog
 			}
 		}
 	}
+
 	if len(left) > 0 {
 		steps := a.steps
 		if a.walk(jump(stack, left[len(left)-1]), p) == nil {
@@ -452,6 +477,7 @@ func (a *audit) repeated(stack []position, l flow.Line, body []flow.Line, p prog
 		}
 		a.steps = min(a.steps, steps+maxAuditSteps/10)
 	}
+
 	if first := body[0]; l.Each != nil && first.Ask != nil && len(first.When) == 0 {
 		units, _ := a.Form()[l.Each.Of].([]any)
 		asked := slices.DeleteFunc(slices.Clone(a.exits), func(e exit) bool {
@@ -464,5 +490,6 @@ func (a *audit) repeated(stack []position, l flow.Line, body []flow.Line, p prog
 			}
 		}
 	}
+
 	return a.walk(jump(stack, ""), p)
 }

@@ -30,6 +30,7 @@ func computedValue(d *flow.Definition, f flow.Field, form sim.Object) (value any
 		}
 		return nil, false
 	}
+
 	first := form[c.Of[0]]
 	rows, _ := first.([]any)
 	switch {
@@ -63,6 +64,7 @@ func computedValue(d *flow.Definition, f flow.Field, form sim.Object) (value any
 		to, _ := time.Parse(time.DateOnly, fmt.Sprint(form[c.Of[1]]))
 		return to.Sub(from).Hours()/24 + 1, !to.Before(from)
 	}
+
 	return arithmetic(d, f, form)
 }
 
@@ -89,6 +91,7 @@ func arithmetic(d *flow.Definition, f flow.Field, form sim.Object) (value any, p
 		}
 		return int64(math.Pow10(f.Places))
 	}
+
 	operand := func(name string) *big.Rat { return big.NewRat(int64(form[name].(float64)), scale(d.Field(name))) }
 	a, b := operand(f.Computed.Of[0]), operand(f.Computed.Of[1])
 	switch {
@@ -101,6 +104,7 @@ func arithmetic(d *flow.Definition, f flow.Field, form sim.Object) (value any, p
 	default:
 		a.Quo(a, b)
 	}
+
 	a.Mul(a, big.NewRat(scale(&f), 1))
 	n, _ := new(big.Int).Quo(a.Num(), a.Denom()).Float64()
 	return max(n, 0), true
@@ -188,6 +192,7 @@ func (f formFiller) rows(field flow.Field, most int) any {
 		field.Least = max(field.Least, int64(f.w.Between(1, min(most, 6))))
 		field.Most = field.Least
 	}
+
 	rows := field.Sample(serial).([]any)
 	for _, row := range rows {
 		cells := row.(map[string]any)
@@ -200,6 +205,7 @@ func (f formFiller) rows(field flow.Field, most int) any {
 			}
 		}
 	}
+
 	return rows
 }
 
@@ -212,6 +218,7 @@ func (f formFiller) criticalDays(field flow.Field, form sim.Object) (days []cale
 			days = append(days, moved(day, n, unit))
 		}
 	}
+
 	var ages []string
 	for _, o := range f.computedFrom(field.Name) {
 		if o.Computed.Op != flow.OpAge {
@@ -223,6 +230,7 @@ func (f formFiller) criticalDays(field flow.Field, form sim.Object) (days []cale
 			add("", -int(o.Most)-1, calendar.Year)
 		}
 	}
+
 	for _, t := range f.tests() {
 		gap, sign := cmp.Or(t.After, t.Before, &flow.Gap{}), 1
 		if t.Before != nil {
@@ -240,6 +248,7 @@ func (f formFiller) criticalDays(field flow.Field, form sim.Object) (days []cale
 			add("", -int(*t.MoreThan)-1, calendar.Year)
 		}
 	}
+
 	return days
 }
 

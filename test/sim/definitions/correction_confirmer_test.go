@@ -29,6 +29,7 @@ func TestAnApplicantIsCorrectedInTheHouseholdAndInTheLastDisplay(t *testing.T) {
 				{"name": "丁一", "relation": "配偶", "card": otherCard, "income": 100_00},
 			},
 		})
+
 		sim.SendAnswer(c, "intake", "accept", sim.Reply{}).Must()
 		sim.SendAnswer(c, "means", procedure.Submit, sim.Reply{
 			Form:   sim.Object{"standard": 800_00, "verified": 300_00},

@@ -81,12 +81,14 @@ func TestThePayerIsWarnedOfAnAccountThatOnePersonHasReplaced(t *testing.T) {
 			"  - {name: claim,",
 			"  - {name: begun, phase: 已批准}\n  - {name: claim,",
 		).Replace(claimFile)
+
 		director := sim.AppointOnly(w, w.Communities[0].Code, procedure.CommunityDirector)
 		c := sim.MustFile(director, sim.PublishFile(t, w, file).Kind, sim.Object{
 			"matter":   "修屋顶",
 			"estimate": 500_00,
 			"account":  "示例银行 1",
 		})
+
 		sim.AgreeAt(c, "approve")
 		sim.SendAnswer(c, "claim", procedure.Submit, sim.Reply{Form: sim.Object{"spent": 400_00, "account": "示例银行 2"}}).
 			Must()
@@ -105,12 +107,14 @@ func TestTheLastApproverAndTheCheckerConfirmAPayeeAndTheOthersGetACopy(t *testin
 			"vouchers": []string{filer.Attach()},
 			"receipts": []sim.Object{{"day": w.Today().String(), "item": "纸", "amount": 300_00}},
 		})
+
 		for !c.At("pay") {
 			sim.AgreeAt(c, c.OpenTasks()[0].Stage)
 		}
 		right := sim.Object{"payee": "示例银行 2"}
 		require.Equal(t, "[street.head own.street.财务]",
 			fmt.Sprint(sim.ConfirmingRoles(sim.PreviewCorrection(c, filer, right))))
+
 		sim.Correct(c, filer, right).Must()
 		sim.ConfirmCorrection(c)
 		require.Len(t, sim.CopyReasons(c), 3, "secretary, director and office")

@@ -32,7 +32,11 @@ func readRegister(by *sim.Actor, title string) string {
 func TestALoopThatASlipHasCausedIsUndone(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		office := officeOfFirstStreet(w)
-		c := sim.MustFile(office, sim.PublishFile(t, w, sim.ExpandStages(pathsHead+`  - {name: present, title: 到会人数, type: number, at: meeting}
+		c := sim.MustFile(
+			office,
+			sim.PublishFile(t,
+				w,
+				sim.ExpandStages(pathsHead+`  - {name: present, title: 到会人数, type: number, at: meeting}
 order:
   - {name: call, ask: {title: 召集, who: {role: street.counsel, at: initiator}, USUAL]}}
   - {name: meeting, ask: {title: 开会, who: {role: street.party, at: initiator}, USUAL]}}
@@ -41,7 +45,10 @@ order:
   - end: {state: completed, text: 已办结}
   - {name: failed, show: {title: 改期公告, text: 人数不够，另行开会。}}
   - {name: anew, go: call}
-`)).Kind, sim.Object{"matter": "议事"})
+`),
+			).Kind,
+			sim.Object{"matter": "议事"},
+		)
 		party := sim.AppointOnly(w, office.Unit, procedure.StreetParty)
 		w.Engine.RunLength = 1
 		sim.AgreeAt(c, "call")
@@ -65,7 +72,11 @@ order:
 func TestThePapersOfADroppedUnitAreWithdrawn(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		office, a, b := officeOfFirstStreet(w), w.Communities[0], w.Communities[1]
-		c := sim.MustFile(office, sim.PublishFile(t, w, sim.ExpandStages(pathsHead+`  - {name: places, title: 社区, type: units, level: community}
+		c := sim.MustFile(
+			office,
+			sim.PublishFile(t,
+				w,
+				sim.ExpandStages(pathsHead+`  - {name: places, title: 社区, type: units, level: community}
   - {name: homes, title: 户数, type: number, at: report}
 order:
   - name: units
@@ -78,7 +89,10 @@ order:
         - {name: row, enter: {register: 户数, fields: [matter, homes], state: 已填报, readers: case}}
   - {name: file, ask: {title: 归档, who: {role: street.counsel, at: initiator}, USUAL]}}
   - end: {state: completed, text: 已办结}
-`)).Kind, sim.Object{"matter": "摸底", "places": []string{a.Code, b.Code}})
+`),
+			).Kind,
+			sim.Object{"matter": "摸底", "places": []string{a.Code, b.Code}},
+		)
 		for _, homes := range []int{7311, 7322} {
 			sim.SendAnswer(c, "report", procedure.Agree, sim.Reply{Form: sim.Object{"homes": homes}}).Must()
 		}
@@ -112,12 +126,16 @@ order:
 func TestAWithdrawnRowStaysOutOfItsRegisterWhenTheCaseEnds(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		office := officeOfFirstStreet(w)
-		c := sim.MustFile(office, sim.PublishFile(t, w, sim.ExpandStages(pathsHead+`  - {name: large, title: 重点, type: yes}
+		c := sim.MustFile(
+			office,
+			sim.PublishFile(t, w, sim.ExpandStages(pathsHead+`  - {name: large, title: 重点, type: yes}
 order:
   - {name: row, when: [{of: large, is: [yes]}], enter: {register: 重点, fields: [matter], state: 在办, otherwise: 中止}}
   - {name: file, ask: {title: 归档, who: {role: street.counsel, at: initiator}, USUAL]}}
   - end: {state: rejected, text: 不予办理}
-`)).Kind, sim.Object{"matter": "修桥", "large": true})
+`)).Kind,
+			sim.Object{"matter": "修桥", "large": true},
+		)
 		sim.RequireWords(t, readRegister(office, "重点"), "修桥")
 		sim.Correct(c, office, sim.Object{"large": false}).Must()
 		sim.ConfirmCorrection(c)
@@ -134,22 +152,26 @@ func TestAUnitCorrectsItsOwnRowOfAPrivateTable(t *testing.T) {
 			"price":  100,
 			"places": []string{a, b},
 		})
+
 		sim.SendAnswer(c, "plan", "done", sim.Reply{Form: sim.Object{"gap": 5}}).Must()
 		sim.SendAnswer(c, "fire", "done", sim.Reply{Form: sim.Object{"way": "东侧通道"}}).Must()
 		for _, phone := range []string{"13900000001", "13900000002"} {
 			sim.SendAnswer(c, "report", "done", sim.Reply{Form: sim.Object{"homes": 3, "phone": phone}}).Must()
 		}
+
 		first := sim.AppointOnly(w, a, procedure.CommunityDirector)
 		row := func(unit, phone string) sim.Object {
 			return sim.Object{"Sets_phone": []sim.Object{{"unit": unit, "phone": phone}}}
 		}
 		require.True(t, sim.Correct(c, first, row(b, "13900000002")).Says("correction.not_yours"))
+
 		sim.Correct(c, first, row(a, "13900000003")).Must()
 		for _, path := range []string{"", "/corrections"} {
 			page := string(first.Get("/cases/" + c.Number + path).Must().Body)
 			sim.RequireWords(t, page, "Sets_phone", "13900000003")
 			require.NotContains(t, page, "13900000002")
 		}
+
 		require.NotContains(t,
 			string(sim.AppointOnly(w, b, procedure.CommunityDirector).Get("/cases/"+c.Number+"/events").Must().Body),
 			"13900000003",
@@ -162,13 +184,18 @@ func TestSignaturesStandWhenAListGoesBack(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
 		office, a, b := officeOfFirstStreet(w), w.Communities[0].Code, w.Communities[1].Code
 		head := strings.Replace(pathsHead, "form:", "concerned: places\nform:", 1)
-		c := sim.MustFile(office, sim.PublishFile(t, w, sim.ExpandStages(head+`  - {name: places, title: 社区, type: units, level: community}
+		c := sim.MustFile(
+			office,
+			sim.PublishFile(t, w, sim.ExpandStages(head+`  - {name: places, title: 社区, type: units, level: community}
   - {name: large, title: 重点, type: yes}
 order:
   - {name: extra, when: [{of: large, is: [yes]}], ask: {title: 加审, who: {role: street.counsel, at: initiator}, USUAL]}}
   - {name: sign, ask: {title: 会签, who: {role: community.director, at: communities}, sign: all, USUAL]}}
   - end: {state: completed, text: 已办结}
-`)).Kind, sim.Object{"matter": "修桥", "places": []string{a, b}})
+`)).Kind,
+			sim.Object{"matter": "修桥", "places": []string{a, b}},
+		)
+
 		sim.AgreeAt(c, "sign")
 		waiting := sim.OpenTask(c, "sign").Holder.Unit
 		sim.Correct(c, office, sim.Object{"large": true}).Must()
@@ -177,6 +204,7 @@ order:
 		sim.AgreeAt(c, "extra")
 		require.Equal(t, []string{"sign"}, sim.OpenStageNames(c))
 		require.Equal(t, waiting, sim.OpenTask(c, "sign").Holder.Unit)
+
 		sim.AgreeAt(c, "sign")
 		require.Equal(t, procedure.Completed, c.Case.State)
 	})
@@ -192,6 +220,7 @@ func TestStandingAnswersOutlastACheckpointAndAMigration(t *testing.T) {
 			"name":   "丁一",
 			"amount": 700_00,
 		})
+
 		sim.AgreeAt(c, "check", "vet")
 		w.Engine.RunLength = 1
 		sim.Correct(c, director, sim.Object{"urgent": true, "amount": 7000_00}).Must()
@@ -201,6 +230,7 @@ func TestStandingAnswersOutlastACheckpointAndAMigration(t *testing.T) {
 		require.True(t, w.Publish(DraftDefinition(w, v.Kind, &v.Definition)))
 		require.Empty(t, Migrate(w, v.Kind)[0].Refusal)
 		require.Equal(t, 2, c.Case.Version)
+
 		w.LoseEngine()
 		sim.AgreeAt(c, "fast")
 		require.Equal(t, []string{"pay"}, sim.OpenStageNames(c))
@@ -218,11 +248,13 @@ order:
   - {name: file, ask: {title: 归档, who: {role: street.counsel, at: initiator}, USUAL]}}
   - end: {state: completed, text: 已办结}
 `)).Kind
+
 		countRows := func() int {
 			var rows struct{ Items []struct{} }
 			office.Get("/registers/rows?register=名册").Into(&rows)
 			return len(rows.Items)
 		}
+
 		sim.MustFile(office, kind, sim.Object{"matter": "丁一", "card": "11010519491231002X", "home": "一巷"})
 		c := sim.MustFile(office, kind, sim.Object{"matter": "丁一", "card": "110105194912310038", "home": "二巷"})
 		require.Equal(t, 2, countRows())

@@ -212,17 +212,21 @@ func TestAValueIsFinalOnceALinkedCaseHasTakenIt(t *testing.T) {
 
 func TestAComplaintIsHiddenFromItsCommunityOnceCorrected(t *testing.T) {
 	sim.Story(t, func(w *sim.World) {
-		file := sim.ExpandStages(strings.Replace(stepsHead, "form: [", "form: [{name: about, title: 反映社区, type: yes}, ", 1) + `public: true
+		file := sim.ExpandStages(strings.Replace(stepsHead, "form: [",
+			"form: [{name: about, title: 反映社区, type: yes}, ", 1) +
+			`public: true
 discreet: [{of: about, is: [yes]}]
 order:
   - {name: review, ask: {title: 受理, who: {role: street.office, at: streets}, USUAL]}}
   - end: {state: completed, text: 已办结}
 `)
+
 		community := w.Communities[0].Code
 		director := sim.AppointOnly(w, community, procedure.CommunityDirector)
 		office := sim.AppointOnly(w, w.StreetOf(community), procedure.StreetOffice)
 		c := FileOnline(w, sim.PublishFile(t, w, file).Kind, sim.Object{"matter": "乱收费", "community": community})
 		require.True(t, director.Get("/cases/"+c.Number).OK())
+
 		sim.Correct(c, office, sim.Object{"about": true}).Must()
 		sim.ConfirmCorrection(c)
 		require.False(t, director.Get("/cases/"+c.Number).OK())

@@ -83,11 +83,13 @@ func fileDefinition(w *sim.World, kind procedure.Kind) {
 		role = sim.Pick(w, slices.DeleteFunc(slices.Concat(procedure.Roles(), d.OwnPosts()),
 			func(r procedure.Role) bool { return !role.Includes(r) }))
 	}
+
 	by := w.Actor(sim.Pick(w, w.UnitsFor(role)), role)
 	var described procedure.Procedure
 	by.Get("/procedures/" + string(kind)).Into(&described)
 	filler, form := newFormFiller(w, d, described.Schema), sim.Object{}
 	filler.fill(form, "")
+
 	if f := d.Field(d.Concerned); f != nil && f.Type == procedure.FieldUnit && role.Level() == procedure.Community {
 		form[f.Name] = by.Unit
 	} else if f != nil && role.Level() == procedure.Street {
@@ -97,6 +99,7 @@ func fileDefinition(w *sim.World, kind procedure.Kind) {
 			form[f.Name] = own[0]
 		}
 	}
+
 	file := func(form sim.Object) *sim.Response {
 		c, r := w.File(by, kind, withPapers(d, form, by.Attach))
 		if d.Public && r.OK() {
@@ -104,6 +107,7 @@ func fileDefinition(w *sim.World, kind procedure.Kind) {
 		}
 		return r
 	}
+
 	if d.Triage != "" && w.Tape == nil && w.Chance(35) {
 		fileAsHotline(w, kind, form)
 		return
@@ -121,6 +125,7 @@ func fileDefinition(w *sim.World, kind procedure.Kind) {
 			w.Failf("definition.accepted", "", "%s was filed with %s", d.Name, mistake)
 		}
 	}
+
 	file(form).Must()
 }
 
@@ -158,6 +163,7 @@ func driveDefinition(c *sim.Case) sim.Driver {
 	if len(versions) == 0 { // a procedure in Go that has no model
 		return sim.Driver{}
 	}
+
 	def := versions[max(c.Case.Version, 1)-1]
 	d := &definitionCase{
 		Case:        c,
@@ -168,6 +174,7 @@ func driveDefinition(c *sim.Case) sim.Driver {
 		aimed:       map[string]bool{},
 		withdrawals: drawWithdrawals(c.W, def),
 	}
+
 	driver := sim.Driver{Step: d.step, Answer: d.answer, Check: d.check, Judges: d.judges}
 	if def.Template == "" {
 		driver.Coverage = sim.NoCoverage
@@ -198,6 +205,7 @@ func (d *definitionCase) step() {
 	d.reviseAndMigrate()
 	d.changeStandard()
 	d.startChange()
+
 	if code := w.Library().Codes[d.Number]; code != "" && w.Upset(20) {
 		var seen residents.Followed
 		resident := w.Stranger("resident")
@@ -214,6 +222,7 @@ func (d *definitionCase) step() {
 		d.object(resident, code, seen)
 		d.actAsApplicant(resident, code, seen)
 	}
+
 	for _, l := range d.def.Lines() {
 		switch {
 		case l.Open == nil || w.Library().Versions[l.Open.Kind] == nil:
@@ -237,8 +246,10 @@ func (d *definitionCase) answer(turn *sim.Turn) {
 	if currentStage == nil || len(offers) == 0 {
 		return
 	}
+
 	d.takeAim(turn.Task)
-	if currentStage.Anytime && world.ChanceOnTape(70) { // a calm world leaves optional tasks alone, and slips need their fields
+	// a calm world leaves optional tasks alone, and slips need their fields
+	if currentStage.Anytime && world.ChanceOnTape(70) {
 		turn.Skip = false
 	}
 	if currentStage.Silence != "" && turn.Task.Due != nil && world.Upset(15) {
@@ -246,12 +257,15 @@ func (d *definitionCase) answer(turn *sim.Turn) {
 		world.Advance(turn.Task.Due.Add(1))
 		return
 	}
-	if currentStage.Due != "" && world.Now().Sub(turn.Task.OpenedAt) < 24*time.Hour && (d.graph.repeated[d.aim] || world.Chance(15)) {
+
+	if currentStage.Due != "" && world.Now().Sub(turn.Task.OpenedAt) < 24*time.Hour &&
+		(d.graph.repeated[d.aim] || world.Chance(15)) {
 		// The work takes a quarter, and what repeats beside it falls due.
 		turn.Skip = true
 		world.Advance(world.Now().AddDate(0, 3, 2))
 		return
 	}
+
 	offer, aimed := d.aimedAnswer(currentStage, stage, offers)
 	if !aimed {
 		offer = d.choose(currentStage, stage, offers)
@@ -261,6 +275,7 @@ func (d *definitionCase) answer(turn *sim.Turn) {
 	if a := currentStage.Answer(turn.Answer); a != nil && a.SkipsForm && offer.Needs.Form {
 		d.Failf("definition.form", "%s of %s demands the form", a.Label, currentStage.Title)
 	}
+
 	switch {
 	case offer.Needs.Join:
 		turn.Body["join"] = sim.Pick(world, d.duplicates(turn)).Number
@@ -268,16 +283,19 @@ func (d *definitionCase) answer(turn *sim.Turn) {
 		d.revise(turn, currentStage.Answer(turn.Answer))
 		return
 	}
+
 	if !offer.Needs.Form {
 		return
 	}
 	d.addOwnRows(turn)
+
 	d.filler.borderline, d.filler.filed = turn.Task.Round <= 2, calendar.DateOf(d.Case.Case.StartedAt)
 	if d.aim != "" {
 		turn.Form = d.aimedForm(turn, currentStage.Answer(turn.Answer))
 	} else {
 		d.filler.fill(turn.Form, stage)
 	}
+
 	turn.Form = withPapers(d.def, turn.Form, turn.By.Attach)
 	if world.Upset(8) {
 		var mistake string
@@ -305,6 +323,7 @@ func (d *definitionCase) choose(s *flow.Stage, stage string, offers []cases.Acti
 			return o
 		}
 	}
+
 	if !w.Calm {
 		return offers[0]
 	}
@@ -312,6 +331,7 @@ func (d *definitionCase) choose(s *flow.Stage, stage string, offers []cases.Acti
 	if w.Today().Year > sim.LastFilingDay.Year+3 { // a yearly stage would outlast the world
 		patience = 1
 	}
+
 	cost := func(o cases.ActionView) int {
 		given := d.given[stage+"/"+string(o.Answer)] / max(1, len(d.roundTasks(stage)))
 		if o.Answer == offers[0].Answer {

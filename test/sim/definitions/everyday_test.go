@@ -207,10 +207,12 @@ func TestOnlyANewAmountIsSignedAgainAfterTheCashiersReturn(t *testing.T) {
 			if name == "expenses" {
 				unit, form["heading"] = w.Communities[0].Code, "办公经费"
 			}
+
 			filer := appointMember(w, unit)
 			form["vouchers"] = []string{filer.Attach()}
 			c := sim.MustFile(filer, kind, form)
 			first := sim.OpenStageNames(c)
+
 			resubmit := func(field string, value any) []string {
 				for !c.At("pay") {
 					sim.AgreeAt(c, c.OpenTasks()[0].Stage)
@@ -222,6 +224,7 @@ func TestOnlyANewAmountIsSignedAgainAfterTheCashiersReturn(t *testing.T) {
 			}
 			require.Equal(t, first, resubmit("receipts", receipts(400_00)))
 			require.Equal(t, []string{"recheck"}, resubmit("payee", "示例银行 2"))
+
 			sim.AgreeAt(c, "recheck")
 			copies := sim.CopyReasons(c)
 			sim.SendAnswer(c, "pay", "paid", sim.Reply{Attach: true}).Must()

@@ -136,6 +136,7 @@ func (f formFiller) value(field flow.Field, form sim.Object) any {
 	case field.Type == procedure.FieldPhone:
 		return fmt.Sprintf("139%08d", w.Between(0, 99_999_999))
 	}
+
 	text := []rune(fmt.Sprintf("%d号%s", w.Between(1, 99), field.Title))
 	return string(text[:min(len(text), schema.MaxLength)])
 }
@@ -149,12 +150,14 @@ func (f formFiller) number(field flow.Field, s fieldSchema, form sim.Object) int
 	for range field.Places {
 		usual *= 10
 	}
+
 	if bound, ok := form[field.Within].(float64); ok {
 		most, usual = min(most, int(bound)), int(bound)
 	}
 	if len(f.computedFrom(field.Name)) > 0 {
 		usual = f.scattered(field, usual)
 	}
+
 	var limits []int
 	for _, t := range f.tests() {
 		whole, _ := form[cmp.Or(t.Share, &flow.Share{}).Of].(float64)
@@ -172,6 +175,7 @@ func (f formFiller) number(field flow.Field, s fieldSchema, form sim.Object) int
 			}
 		}
 	}
+
 	if len(limits) > 0 && !f.usual && (f.borderline || !w.Calm) && w.Chance(40) {
 		usual = sim.Pick(w, limits)
 	}
@@ -185,6 +189,7 @@ func (f formFiller) spoil(lawful sim.Object, stage string) (form sim.Object, mis
 	field := sim.Pick(w, slices.DeleteFunc(slices.Clone(f.def.Form), func(field flow.Field) bool {
 		return form[field.Name] == nil || field.Computed != nil || f.ignored(field, stage)
 	}))
+
 	s := f.schema.Properties[field.Name]
 	var wrong []any
 	switch n, numeric := form[field.Name].(float64); {
@@ -214,6 +219,7 @@ func (f formFiller) spoil(lawful sim.Object, stage string) (form sim.Object, mis
 	default:
 		wrong = []any{"没有这一项"}
 	}
+
 	if f.writes(field, stage) && !field.Optional && s.Type != "boolean" {
 		wrong = append(wrong, nil)
 	}

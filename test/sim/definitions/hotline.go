@@ -53,6 +53,7 @@ func (d *definitionCase) followUpAsHotline() {
 	if hotline == nil || !w.Chance(15) || !w.Quiet() {
 		return
 	}
+
 	action := sim.Pick(w, []procedure.Action{procedure.ActUrge, procedure.ActCopy})
 	open, copies := d.OpenTasks(), len(sim.EventsOf[procedure.Copied](d.Case, procedure.CaseCopied))
 	r := hotline.Post("/cases/"+d.Number+"/actions", sim.Object{"action": action, "opinion": "来电人又来电话。"})
@@ -60,6 +61,7 @@ func (d *definitionCase) followUpAsHotline() {
 	if r.OK() && d.Case.Case.InitiatorRole != procedure.Service {
 		d.Failf("hotline.foreign", "the hotline may %s a case of somebody else", action)
 	}
+
 	for _, e := range sim.EventsOf[procedure.Copied](d.Case, procedure.CaseCopied)[copies:] {
 		holds := func(t cases.TaskView) bool {
 			return t.Holder.Unit == e.Value.To.Unit && t.Holder.Role == e.Value.To.Role

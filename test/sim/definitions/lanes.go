@@ -26,6 +26,7 @@ func (a *author) lanesWithFields() []flow.Line {
 		})
 		return []flow.Line{l}
 	}
+
 	l, counsel := flow.Line{Name: a.name("line")}, flow.Who{Role: procedure.StreetCounsel, At: "streets"}
 	switch a.Between(0, 4) {
 	case 0, 1:
@@ -44,6 +45,7 @@ func (a *author) lanesWithFields() []flow.Line {
 			Do:       entering(counsel),
 		}
 	}
+
 	large := a.approval(true)
 	large.When = []flow.Test{{Of: field, AtLeast: new(int64(200_000))}}
 	return []flow.Line{l, large}
@@ -126,15 +128,18 @@ func (d *definitionCase) checkLanes() {
 		if i < 1 {
 			continue
 		}
+
 		var before, after sim.Object
 		var set procedure.Set
 		d.Decode(versions[i-1].Form, &before)
 		d.Decode(versions[i].Form, &after)
+
 		for _, t := range d.Tasks {
 			if t.ID == e.Value.Task {
 				set = t.Set
 			}
 		}
+
 		for _, f := range d.def.Form {
 			beside := sideBySide(d.def, f.At, e.Value.Stage)
 			others := func(form sim.Object) []sim.Object {

@@ -19,6 +19,7 @@ func (d *definitionCase) fileLinked(t *sim.Turn) {
 	if i < 0 {
 		return
 	}
+
 	w, kind, form := d.W, t.Offers[i].Needs.Opens, sim.Object{}
 	switch kind {
 	case "consent":
@@ -39,6 +40,7 @@ func (d *definitionCase) fileLinked(t *sim.Turn) {
 			"chooser":   "assembly",
 		}
 	}
+
 	var check procedure.Check
 	if r := t.By.Post("/tasks/"+t.Task.ID+"/check", sim.Object{"form": sim.Object{}}); r.OK() {
 		r.Into(&check)
@@ -46,6 +48,7 @@ func (d *definitionCase) fileLinked(t *sim.Turn) {
 	maps.DeleteFunc(form, func(field string, _ any) bool {
 		return slices.ContainsFunc(check.Given, func(g procedure.GivenField) bool { return g.Field == field })
 	})
+
 	// A deputy may not file it, and the child may refuse what the parent gives.
 	t.Body["form"], t.Doubtful = form, !w.Calm
 }

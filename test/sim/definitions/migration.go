@@ -26,6 +26,7 @@ func Migrate(w *sim.World, kind procedure.Kind) (rows []definitions.MigrationRow
 		w.Admin.Get(path + "/preview?after=" + after).Into(&page)
 		rows, version = append(rows, page.Items...), page.Version
 	}
+
 	if len(rows) == 0 {
 		return nil
 	}
@@ -34,6 +35,7 @@ func Migrate(w *sim.World, kind procedure.Kind) (rows []definitions.MigrationRow
 	for _, row := range rows {
 		numbers, before[row.Case] = append(numbers, row.Case), w.Case(row.Case).OpenTasks()
 	}
+
 	var order definitions.MigrationView
 	w.Admin.Post(path, sim.Object{"version": version, "cases": numbers, "reason": "新的办法已经施行", "new_readers": true}).
 		Into(&order)
@@ -41,6 +43,7 @@ func Migrate(w *sim.World, kind procedure.Kind) (rows []definitions.MigrationRow
 	for range len(rows)/20 + 1 {
 		w.Admin.Post(path+"/progress", sim.Object{}).Into(&order)
 	}
+
 	w.Advance(w.Now())
 	for i, row := range rows {
 		c, result := w.Case(row.Case), order.Cases[i]
@@ -51,6 +54,7 @@ func Migrate(w *sim.World, kind procedure.Kind) (rows []definitions.MigrationRow
 			checkMigrated(c, row, before[row.Case])
 		}
 	}
+
 	return rows
 }
 

@@ -21,6 +21,7 @@ func TestManyCasesMigrateToANewPrivateField(t *testing.T) {
 		community := w.Communities[0].Code
 		director := sim.AppointOnly(w, community, procedure.CommunityDirector)
 		office := sim.AppointOnly(w, w.StreetOf(community), procedure.StreetOffice)
+
 		for range 21 {
 			director.Post("/cases", sim.Object{
 				"kind":  v.Kind,
@@ -28,6 +29,7 @@ func TestManyCasesMigrateToANewPrivateField(t *testing.T) {
 				"files": []string{},
 			}).Must()
 		}
+
 		v.Definition.Form = append(v.Definition.Form, flow.Field{
 			Name:  "phone",
 			Title: "电话",
@@ -37,12 +39,14 @@ func TestManyCasesMigrateToANewPrivateField(t *testing.T) {
 		})
 		require.True(t, w.Publish(DraftDefinition(w, v.Kind, &v.Definition)))
 		require.Len(t, Migrate(w, v.Kind), 21)
+
 		c := w.Cases[20]
 		require.False(t, sim.Say(office, c.OpenTasks()[0].ID, "done").OK(), "the task has the new form")
 		form := c.Form()
 		form["phone"] = "13900000731"
 		sim.Act(office, c.OpenTasks()[0].ID, sim.Object{"action": "answer", "answer": "done", "form": form}).Must()
 		require.Equal(t, []any{procedure.Completed, "13900000731"}, []any{c.Case.State, c.Form()["phone"]})
+
 		var page json.RawMessage
 		sim.AppointOnly(w, w.StreetOf(community), procedure.StreetHead).Get("/cases/" + c.Number + "/events").
 			Into(&page)
@@ -61,6 +65,7 @@ func TestRunningCasesMigrate(t *testing.T) {
 		s.Answers = []flow.Answer{{Answer: procedure.Agree, Label: "同意"}}
 		return flow.Line{Name: "head", Ask: &s}
 	}
+
 	at := func(d *flow.Definition) int {
 		return slices.IndexFunc(d.Order, func(l flow.Line) bool { return l.Name == "review" })
 	}

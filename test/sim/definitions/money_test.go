@@ -22,6 +22,7 @@ func fileSmallRelief(w *sim.World, isPressing bool) reliefCase {
 		clerk: sim.AppointOnly(w, community.Parent, procedure.StreetOffice),
 		head:  sim.AppointOnly(w, community.Parent, procedure.StreetHead),
 	}
+
 	r.Case = sim.MustFile(sim.AppointOnly(w, community.Code, procedure.CommunityDirector), kind, sim.Object{
 		"applicant": "示例-王五",
 		"community": community.Code,
@@ -32,6 +33,7 @@ func fileSmallRelief(w *sim.World, isPressing bool) reliefCase {
 		"asked":     500_00,
 		"pressing":  isPressing,
 	})
+
 	return r
 }
 
@@ -118,6 +120,7 @@ func TestAnInvoiceOfAHigherTierIsListed(t *testing.T) {
 			"  - {name: pay,", check+"  - {name: pay,").Replace(claimFile)
 		kind, community := sim.PublishFile(t, w, file).Kind, w.Communities[0]
 		head := sim.AppointOnly(w, community.Parent, procedure.StreetHead)
+
 		pay := func(fen int) string {
 			c := sim.MustFile(w.Actor(community.Code, procedure.CommunityDirector), kind,
 				sim.Object{"matter": "接待", "estimate": 280_00})
@@ -130,6 +133,7 @@ func TestAnInvoiceOfAHigherTierIsListed(t *testing.T) {
 			return sim.PaymentWarnings(c)
 		}
 		require.Empty(t, pay(300_00))
+
 		sim.RequireWords(t, pay(2800_00), "2,800.00 元", "应当经过「审批」")
 		require.Len(t, sim.MessagesOf(head, "payment"), 1)
 	})

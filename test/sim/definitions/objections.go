@@ -36,17 +36,20 @@ func (d *definitionCase) oppose() {
 	if d.aim != "" && !d.investigates(d.aim) {
 		percent = 10
 	}
+
 	if len(shown) == 0 ||
 		len(sim.EventsOf[procedure.Objected](d.Case, procedure.ObjectionRaised)) >= maxSimObjections ||
 		!w.Chance(percent) {
 		return
 	}
+
 	n, neighbour := shown[len(shown)-1], w.Stranger("neighbour")
 	by, path, body := neighbour, "/public/notices/"+n.ID+"/objections", sim.Object{"text": objectionText, "who": "邻居"}
 	clerks := w.Holders(d.Case.Case.Unit, d.Case.Case.InitiatorRole)
 	if len(clerks) > 0 && w.Chance(40) && clerks[0].Get("/cases/"+d.Number).OK() {
 		by, path, body["notice"] = clerks[0].Client, "/cases/"+d.Number+"/objections", n.ID
 	}
+
 	before := w.Today().String()
 	r := by.Post(path, body)
 	switch {
@@ -77,6 +80,7 @@ func (d *definitionCase) replyToObjections(t *sim.Turn) {
 	if !d.investigates(t.Task.Stage) {
 		return
 	}
+
 	var all cases.CaseObjections
 	t.By.Get("/cases/" + d.Number + "/objections").Into(&all)
 	for _, o := range all.Items {
@@ -88,6 +92,7 @@ func (d *definitionCase) replyToObjections(t *sim.Turn) {
 			}).Must()
 		}
 	}
+
 	d.W.Observe()
 	t.Offers = d.Answers(t.By, t.Task.ID)
 }
@@ -130,6 +135,7 @@ func (a *audit) afterDisplay(stack []position, l flow.Line) []position {
 			notice = e.Value.Notice
 		}
 	}
+
 	raised := sim.EventsOf[procedure.Objected](a.Case, procedure.ObjectionRaised)
 	if slices.ContainsFunc(raised, func(o sim.Payload[procedure.Objected]) bool { return o.Value.Notice == notice }) {
 		return jump(stack, l.Show.Objections)
@@ -138,5 +144,6 @@ func (a *audit) afterDisplay(stack []position, l flow.Line) []position {
 	if top := stack[len(stack)-1]; top.at < len(top.list) && top.list[top.at].Name == l.Show.Objections {
 		return jump(stack, "")
 	}
+
 	return stack
 }

@@ -51,6 +51,7 @@ func TestWhatASecondFieldChangesIsListed(t *testing.T) {
 				file := fmt.Sprintf(instalmentsFile, fmt.Sprintf(field, "one", c.titleA, c.kind, c.atA),
 					fmt.Sprintf(field, "two", c.titleB, c.kind, c.atB))
 				kind := sim.PublishFile(t, w, file).Kind
+
 				pay := func(b any) string {
 					forms := map[string]sim.Object{"": {"matter": "修屋顶", "estimate": 1000_00}}
 					for _, at := range []string{c.atA, c.atB} {

@@ -20,17 +20,20 @@ func fileRandomDefinition(w *sim.World) {
 	if len(l.Kinds) > 0 {
 		applicant = l.Newest(l.Kinds[0]).Starts[0]
 	}
+
 	for _, kind := range l.Kinds {
 		setRetired(w, kind, false)
 	}
 	var v definitions.DefinitionView
 	w.Admin.Post("/definitions", sim.Object{"file": string(newAuthor(w, applicant).write().Text())}).Into(&v)
+
 	for tries := 0; !w.Publish(v); tries++ { // what is unsound is for the checker to refuse
 		if tries > 30 {
 			w.Fatalf("definition.refused", "", "no random definition is published")
 		}
 		v = DraftDefinition(w, v.Kind, newAuthor(w, applicant).write())
 	}
+
 	if earlier := l.Kinds[0]; earlier != v.Kind && w.Chance(40) {
 		d := *l.Newest(earlier)
 		d.Order = slices.Insert(slices.Clone(d.Order), 0, flow.Line{
@@ -39,6 +42,7 @@ func fileRandomDefinition(w *sim.World) {
 		})
 		w.Publish(DraftDefinition(w, earlier, &d))
 	}
+
 	for range 2 {
 		fileDefinition(w, v.Kind)
 	}
@@ -135,6 +139,7 @@ func (a *author) write() *flow.Definition {
 		d.Order = append(d.Order, a.correction(""))
 		a.stages = append(a.stages, d.Order[0].Name)
 	}
+
 	d.Order = append(d.Order, a.approval(true))
 	for range a.Between(1, 4) {
 		d.Order = append(d.Order, a.lines()...)
@@ -151,6 +156,7 @@ func (a *author) lines() []flow.Line {
 	if a.Chance(12) {
 		return a.lanesWithFields()
 	}
+
 	line, kinds := flow.Line{Name: a.name("line"), When: a.condition(30)}, a.Library().Kinds
 	switch n := a.Between(0, 13); {
 	case n == 0 && a.Chance(50):
@@ -209,6 +215,7 @@ func (a *author) lines() []flow.Line {
 	default:
 		line = a.approval(true)
 	}
+
 	return []flow.Line{line}
 }
 
@@ -286,22 +293,26 @@ func (a *author) approval(top bool) flow.Line {
 	}, verdicts("")...)
 	s := l.Ask
 	l.When = a.condition(45)
+
 	if a.Chance(15) {
 		s.Who, s.Sign = flow.Who{Role: procedure.DepartmentHead, At: "district"}, sim.Pick(a.World, []procedure.Sign{
 			procedure.Any, procedure.All, procedure.InTurn,
 		})
 		a.narrow(s)
 	}
+
 	if !top {
 		return l
 	}
 	if len(a.stages) > 0 && a.Chance(70) {
 		s.Back = slices.Compact([]string{a.stages[0], sim.Pick(a.World, a.stages)})
 	}
+
 	a.stages = append(a.stages, l.Name)
 	if s.Sign != procedure.Single {
 		return l
 	}
+
 	if a.Chance(35) {
 		detour := a.correction(l.Name)
 		a.detours, s.Answers = append(a.detours, detour), append(s.Answers, flow.Answer{
@@ -311,6 +322,7 @@ func (a *author) approval(top bool) flow.Line {
 			Then:    detour.Name,
 		})
 	}
+
 	switch n := a.Between(0, 15); n {
 	case 0, 1, 2:
 		s.Silence = []string{flow.Onward, "done", "rejected"}[n]
@@ -318,5 +330,6 @@ func (a *author) approval(top bool) flow.Line {
 		instead := a.stage("instead", a.def.Above, verdicts("done")...)
 		a.detours, s.Silence = append(a.detours, instead), instead.Name
 	}
+
 	return l
 }

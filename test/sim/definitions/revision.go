@@ -17,9 +17,11 @@ func (d *definitionCase) reviseAndMigrate() {
 	if d.def.Template != "" || len(w.Library().Versions[kind]) >= maxVersions || !w.Upset(4) {
 		return
 	}
+
 	var next flow.Definition
 	d.Decode(json.RawMessage(w.Library().Newest(kind).Text()), &next)
 	a := &author{World: w, def: &next, names: 1000 * len(w.Library().Versions[kind])}
+
 	for _, l := range next.Lines() {
 		switch {
 		case l.Ask == nil || !w.Chance(30):
@@ -29,6 +31,7 @@ func (d *definitionCase) reviseAndMigrate() {
 			l.Ask.Who.Role = procedure.StreetHead
 		}
 	}
+
 	if last := slices.IndexFunc(next.Order, func(l flow.Line) bool { return l.Name == "done" }); last >= 0 {
 		next.Order = slices.Insert(next.Order, w.Between(0, last), a.approval(false))
 	}

@@ -12,6 +12,7 @@ func FileReport(w *sim.World, fields sim.Object) (*sim.Case, *sim.Actor) {
 	w.Actor(community, procedure.GridWorker)
 	w.Actor(sim.DepartmentsWith(procedure.GovernmentOffice)[0], procedure.GovernmentOffice)
 	hotline := w.Actor(sim.DepartmentsWith(procedure.Hotline)[0], procedure.Hotline)
+
 	form := sim.Object{
 		"topic":     "其他",
 		"what":      "井盖不见了。",
@@ -19,6 +20,7 @@ func FileReport(w *sim.World, fields sim.Object) (*sim.Case, *sim.Actor) {
 		"place":     "3 号楼前",
 		"phone":     "13900000001",
 	}
+
 	for field, value := range fields {
 		form[field] = value
 	}
@@ -57,7 +59,8 @@ const LiftByVote = stepsHead + "public: true\n" + stepsReview + `  - name: vote
 `
 
 // ByElection is a definition whose case opens an election and waits for its result.
-const ByElection = stepsHead + stepsReview + `  - {name: poll, open: {kind: election, who: {role: street.office, at: streets}, take: {community: community}}}
+const ByElection = stepsHead + stepsReview +
+	`  - {name: poll, open: {kind: election, who: {role: street.office, at: streets}, take: {community: community}}}
   - end: {state: completed, text: "当选 {poll.seated} 人：{poll.winners}"}
 `
 

@@ -80,17 +80,20 @@ func (d *definitionCase) changeStandard() {
 	if d.def.Template != "allowance" || len(w.Library().Versions[kind]) >= maxVersions || !w.Upset(10) {
 		return
 	}
+
 	var next flow.Definition
 	d.Decode(json.RawMessage(w.Library().Newest(kind).Text()), &next)
 	bands := next.Field("amount").Computed.Bands
 	for i := range bands {
 		bands[i].Value += int64(w.Between(-30, 90))*100 + 1
 	}
+
 	setRetired(w, kind, false)
 	if !w.Publish(DraftDefinition(w, kind, &next)) {
 		return
 	}
 	order := orderStandard(w, kind, w.Today().AddDays(-w.Between(0, 400)))
+
 	bureau := w.Actor(next.Stage("grant").Who.Units[0].Code, procedure.DepartmentClerk)
 	if bureau == nil || readStandard(bureau, kind).Order == nil {
 		w.Admin.Post("/definitions/"+string(kind)+"/migration/review", sim.Object{
@@ -100,6 +103,7 @@ func (d *definitionCase) changeStandard() {
 		})
 		return
 	}
+
 	w.CheckDutyShown("/standards/"+string(kind), bureau)
 	answerStandard(bureau, kind, order.ID, w.Chance(80)).Must()
 	applyStandards(w)

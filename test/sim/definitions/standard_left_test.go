@@ -21,17 +21,20 @@ func TestStandard_ABusyCaseFollowsByItself(t *testing.T) {
 		beginChange(c, director, "moved").Must()
 		sim.SendAnswer(c, "moved", "reported", sim.Reply{Opinion: "换了卡", Form: sim.Object{"moved_to": "示例银行 2"}}).Must()
 		require.False(t, hasDuty(w.Admin, applyDuty))
+
 		a.publish(150_00)
 		require.True(t, hasDuty(w.Admin, applyDuty))
 		sim.RequireWords(t, string(w.Admin.Get("/definitions/"+string(a.kind)+"/migration/preview").Must().Body),
 			`"later":true`)
 		order := orderStandard(w, a.kind, w.Today())
 		require.EqualValues(t, 50_00, readStandard(a.bureau, a.kind).Order.Arrears[0].Fen)
+
 		answerStandard(a.bureau, a.kind, order.ID, true).Must()
 		applyStandards(w)
 		require.Len(t, readStandard(a.bureau, a.kind).Waiting, 1)
 		require.EqualValues(t, 100_00, c.Form()["amount"])
 		require.False(t, hasDuty(w.Admin, applyDuty))
+
 		sim.SendAnswer(c, "rebank", "keep", sim.Reply{Opinion: "不是本人的"}).Must()
 		applyStandards(w)
 		require.EqualValues(t, 150_00, c.Form()["amount"])
@@ -80,6 +83,7 @@ func TestStandard_AFamilyThatNowQualifiesIsNotRejectedUnnoticed(t *testing.T) {
 		applyStandards(w)
 		require.Empty(t, readStandard(head, kind).Arrears, "the other family has not been paid yet")
 		require.True(t, hasDuty(w.Admin, applyDuty))
+
 		sim.RequireWords(t, string(clerk.Get("/cases/"+c.Number).Must().Body), "统一为 850.00 元", "请选「核定有误，重新登记」")
 		refusal := sim.Object{"action": "answer", "answer": "object", "opinion": "收入超过标准"}
 		require.True(t,

@@ -35,6 +35,7 @@ func TestStandard_APendingChangeIsComputedOnTheNewOne(t *testing.T) {
 		c, director := grantSubsistence(w, kind)
 		head := sim.AppointOnly(w, w.StreetOf(director.Unit), procedure.StreetHead)
 		w.Advance(w.Now().AddDate(0, 3, 0))
+
 		// the first replaces a typed standard, the second a fixed one
 		for i, standard := range []int64{900_00, 1000_00} {
 			beginChange(c, director, "reported").Must()
@@ -48,6 +49,7 @@ func TestStandard_APendingChangeIsComputedOnTheNewOne(t *testing.T) {
 			require.Equal(t, i+2, c.Case.Version)
 			require.EqualValues(t, (i+1)*200_00, readStandard(head, kind).Arrears[0].Fen)
 		}
+
 		sim.RequireWords(t, printLetters(head, c), "每一期应补发 400.00 元")
 	})
 }

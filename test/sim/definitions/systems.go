@@ -20,6 +20,7 @@ func connectPlatform(w *sim.World) {
 	if p.Account != nil {
 		return
 	}
+
 	owner := w.Actor(sim.Pick(w, w.UnitsFor(procedure.GovernmentOffice)), procedure.GovernmentOffice)
 	w.Admin.Post("/service-accounts", sim.Object{
 		"code":        "platform",
@@ -28,11 +29,13 @@ func connectPlatform(w *sim.World) {
 		"responsible": owner.User,
 		"scopes":      []string{"tasks:answer"},
 	}).Must()
+
 	var issued struct{ Token string }
 	owner.Post("/service-accounts/platform/tokens", sim.Object{}).Into(&issued)
 	p.Account = w.Stranger("platform")
 	p.Account.Token = issued.Token
 	var saved connections.SavedConnection
+
 	w.Admin.Post("/connections", sim.Object{
 		"name":    platformName,
 		"url":     p.Server.URL + "/orders",
@@ -51,6 +54,7 @@ func (a *author) systemLines(l flow.Line) []flow.Line {
 		Who:        office,
 		Fields:     sim.Shuffled(a.World, []string{"matter", "amount", "places", "items"})[:a.Between(0, 3)],
 	}
+
 	if a.Chance(30) {
 		return []flow.Line{l}
 	}
@@ -89,17 +93,20 @@ func (d *definitionCase) resend(t *sim.Turn) {
 	if !failed {
 		return
 	}
+
 	t.Answer = flow.Retry
 	if d.W.Chance(25) {
 		t.Answer = flow.SkipCall
 		return
 	}
+
 	p, id := d.W.Platform, ""
 	for _, e := range sim.EventsOf[procedure.Called](d.Case, procedure.CallEnded) {
 		if e.Value.Line == line {
 			id = d.callID(e.Value)
 		}
 	}
+
 	p.Locked(func() { p.Repaired[id] = true })
 	t.Done = func(r *sim.Response) { p.Locked(func() { p.Repaired[id] = r.OK() }) }
 }
@@ -117,6 +124,7 @@ func (d *definitionCase) checkSystems() {
 	if len(p.Forged) > 0 {
 		d.Failf("system.signature", "the receiver could not verify %v", p.Forged)
 	}
+
 	for _, e := range sim.EventsOf[procedure.Called](d.Case, procedure.CallEnded) {
 		got, accepted := p.Accepted[d.callID(e.Value)]
 		switch l := d.def.Line(e.Value.Line); {
@@ -127,6 +135,7 @@ func (d *definitionCase) checkSystems() {
 			d.Failf("system.fields", "%s has sent %v", e.Value.Title, got)
 		}
 	}
+
 	for _, e := range sim.EventsOf[procedure.Answered](d.Case, procedure.TaskAnswered) {
 		if s := d.def.Stage(e.Value.Stage); e.Actor.Role == procedure.Service && s != nil && s.System == "" {
 			d.Failf("system.decides", "%s has answered %s", e.Actor.Title(), e.Value.Title)

@@ -42,7 +42,11 @@ func TestAWorkOrderGoesToAnotherSystemAndBack(t *testing.T) {
 		view := sim.PublishFile(t, world, workOrder)
 		file := func(down bool) *sim.Case {
 			platform.Locked(func() { platform.Fails = func(string) bool { return down } })
-			return sim.MustFile(director, view.Kind, sim.Object{"matter": "路灯不亮", "note": "不外传", "phone": "13900000731"})
+			return sim.MustFile(director, view.Kind, sim.Object{
+				"matter": "路灯不亮",
+				"note":   "不外传",
+				"phone":  "13900000731",
+			})
 		}
 		answer := func(by *sim.Client, task string, form sim.Object) *sim.Response {
 			defer world.Observe()
@@ -66,7 +70,8 @@ func TestAWorkOrderGoesToAnotherSystemAndBack(t *testing.T) {
 		require.Contains(t, string(office.Get("/cases/"+c.Number).Must().Body), "13900000731")
 		require.True(t, director.Post("/tasks/"+own.ID+"/actions", sim.Object{"action": "urge"}).Says("urge.system"))
 		require.False(t, answer(platform.Account, beside.ID, sim.Object{"order_no": "A1"}).OK())
-		require.True(t, answer(platform.Account, own.ID, sim.Object{"order_no": "A1", "matter": "别的事"}).Says("form.fixed"))
+		require.True(t,
+			answer(platform.Account, own.ID, sim.Object{"order_no": "A1", "matter": "别的事"}).Says("form.fixed"))
 		var accounts systems.ServiceAccounts
 		world.Admin.Get("/service-accounts").Into(&accounts)
 		account := accounts.Items[0].ServiceAccount
@@ -118,17 +123,21 @@ func TestAWorkOrderGoesToAnotherSystemAndBack(t *testing.T) {
 		require.Len(t, platform.Accepted, 2, "nothing more is sent for the other two")
 		world.LoseEngine()
 
-		require.True(t, world.Admin.Do(http.MethodDelete, "/connections/"+platform.Connection.ID, nil).Says("connection.used"))
+		require.True(t,
+			world.Admin.Do(http.MethodDelete, "/connections/"+platform.Connection.ID, nil).Says("connection.used"))
 		setDisabled(true)
 		require.True(t,
-			answer(platform.Account, healed.OpenTasks()[0].ID, sim.Object{"order_no": "B1"}).Says("connection.disabled"))
+			answer(platform.Account, healed.OpenTasks()[0].ID, sim.Object{"order_no": "B1"}).
+				Says("connection.disabled"),
+		)
 		answer(office.Client, healed.OpenTasks()[1].ID, sim.Object{"order_no": "B1"}).Must()
 		require.Equal(t, procedure.Completed, healed.Case.State)
 		require.Contains(t, file(false).OpenTasks()[0].Subject, "已停用")
 
 		var proof definitions.DefinitionProof
 		view.Definition.Order[0].Call.Connection = "没有登记的"
-		world.Admin.Post("/definitions/"+string(view.Kind)+"/proof", sim.Object{"definition": view.Definition}).Into(&proof)
+		world.Admin.Post("/definitions/"+string(view.Kind)+"/proof", sim.Object{"definition": view.Definition}).
+			Into(&proof)
 		require.Len(t, proof.Flaws, 2)
 		require.Equal(t, "connection.unknown connection.disabled", proof.Flaws[0].Code+" "+proof.Flaws[1].Code)
 
@@ -138,7 +147,8 @@ func TestAWorkOrderGoesToAnotherSystemAndBack(t *testing.T) {
 			"system.arrived": func(id string) { delete(platform.Accepted, id) },
 		} {
 			plant("call_" + c.Number + "_send_1")
-			broken := sim.ViolationsOf(world, (&definitionCase{Case: c, def: world.Library().Versions[view.Kind][0]}).checkSystems)
+			broken := sim.ViolationsOf(world,
+				(&definitionCase{Case: c, def: world.Library().Versions[view.Kind][0]}).checkSystems)
 			require.Len(t, broken, 1)
 			require.True(t, strings.HasPrefix(broken[0], rule))
 		}

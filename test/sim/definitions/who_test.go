@@ -57,7 +57,8 @@ func TestWhoActs_FromAnOwnPostToAVote(t *testing.T) {
 		var view definitions.DefinitionView
 		world.Admin.Post("/definitions", sim.Object{"file": string(d.Text())}).Into(&view)
 		var proof definitions.DefinitionProof
-		world.Admin.Post("/definitions/"+string(view.Kind)+"/proof", sim.Object{"definition": view.Definition}).Into(&proof)
+		world.Admin.Post("/definitions/"+string(view.Kind)+"/proof", sim.Object{"definition": view.Definition}).
+			Into(&proof)
 		require.Empty(t, proof.Flaws)
 		require.Contains(t, proof.Diary[len(proof.Diary)-1].Text, "已同意")
 		require.True(t, world.Publish(view))
@@ -94,7 +95,8 @@ func TestWhoActs_FromAnOwnPostToAVote(t *testing.T) {
 		chooses(first, second).Must()
 		require.Equal(t, []bool{true, false}, []bool{sees(first), sees(stranger)})
 
-		world.Admin.Do(http.MethodPut, "/post-types/"+members.ID, sim.Object{"title": "支委", "version": members.Version}).
+		world.Admin.Do(http.MethodPut, "/post-types/"+members.ID,
+			sim.Object{"title": "支委", "version": members.Version}).
 			Into(&members)
 		setRetired(world, view.Kind, true)
 		require.Contains(t, world.Admin.Do(http.MethodDelete, "/post-types/"+clerks.ID, nil).Problem.Detail, c.Number)

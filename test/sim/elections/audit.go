@@ -142,6 +142,7 @@ func (a *electionAudit) answered(e procedure.Event) {
 		(a.isCandidate(e.Actor.User) || a.isCandidate(e.Actor.For)) {
 		a.failf("recusal", "the candidate %s answers %s", e.Actor.Title(), answer.Title)
 	}
+
 	if answer.Amends == nil {
 		return
 	}
@@ -150,6 +151,7 @@ func (a *electionAudit) answered(e procedure.Event) {
 	a.run.Decode(e.Fields, &a.form)
 	a.gone = slices.DeleteFunc(a.form.left(), func(name string) bool { return hasPerson(before.left(), name) })
 	a.checkRemovals(answer.Stage, before)
+
 	switch answer.Stage {
 	case "late_leave":
 		a.late, a.ruled = append(a.late, a.gone...), true
@@ -207,10 +209,12 @@ func (a *electionAudit) filed() {
 		!slices.ContainsFunc(a.seated, func(s committeeSeat) bool { return a.woman(s.Name) }) {
 		a.failf("committee.woman", "a committee without a woman is put on file: %v", a.seated)
 	}
+
 	m := a.run.community
 	if !a.partial {
 		m.electedHere, m.mode, m.seats, m.members = true, a.form.Mode, a.seats, nil
 	}
+
 	for _, s := range a.elected() {
 		if a.form.seatless(s.Name) {
 			a.failf("retired.seated", "%s is certified, who has withdrawn or died", s.Name)
@@ -228,6 +232,7 @@ func (a *electionAudit) posted(e procedure.Event) {
 	a.run.Decode(e.Data, &notice)
 	text := plainName(notice.Text + e.Note)
 	a.checkPublic(notice.Title, notice.Text+e.Note)
+
 	var names []string
 	switch notice.What {
 	case "roll":
@@ -264,6 +269,7 @@ func (a *electionAudit) posted(e procedure.Event) {
 			names = append(names, o.Elected...)
 		}
 	}
+
 	for _, name := range names {
 		if !strings.Contains(text, plainName(name)) {
 			a.failf("notice."+notice.What, "%s does not say %s: %s", notice.Title, name, notice.Text+e.Note)
@@ -276,6 +282,7 @@ func (a *electionAudit) counted(e procedure.Event) {
 	poll := a.run.poll
 	b, result := poll.counted(e)
 	tally := poll.tally(b)
+
 	a.polling = false
 	if b.N > a.ballots {
 		a.ballots = b.N
@@ -294,6 +301,7 @@ func (a *electionAudit) counted(e procedure.Event) {
 			a.takeVotes(b, tally)
 		}
 	}
+
 	a.last = result
 	if result.State != "valid" {
 		return
@@ -301,10 +309,12 @@ func (a *electionAudit) counted(e procedure.Event) {
 	if poll.tied = result.Revote != nil; poll.tied {
 		return
 	}
+
 	a.checkSeats(result.Seated)
 	if a.pending != nil {
 		a.pending(&result)
 	}
+
 	// A count that was made before somebody left is published as it is. The next one takes that into account.
 	a.ruled = slices.ContainsFunc(result.Seated, func(s committeeSeat) bool { return a.form.seatless(s.Name) })
 	a.seated, a.pending = result.Seated, nil
@@ -316,6 +326,7 @@ func (a *electionAudit) checkBallot(b pollBallot) {
 	if a.run.poll.tied {
 		return
 	}
+
 	asked := map[string]int{}
 	for _, c := range b.Contests {
 		office := plainOffice(c.Office)
@@ -335,6 +346,7 @@ func (a *electionAudit) checkBallot(b pollBallot) {
 			}
 		}
 	}
+
 	for _, office := range committeeOffices {
 		if open := a.seats[office] - seatsTaken(a.elected(), office); asked[office] > open {
 			a.failf("ballot.seats", "ballot %d is for %d seats of %s, and %d are open: %v sit",
@@ -358,6 +370,7 @@ func (a *electionAudit) takeVotes(b pollBallot, tally pollTally) {
 			}
 		}
 	}
+
 	voided := slices.Clone(a.voided)
 	a.pending = func(r *pollResult) {
 		for _, c := range b.Contests {
@@ -376,12 +389,14 @@ func (a *electionAudit) checkWinners(
 			(c.Office == officeWoman && !a.woman(name)) {
 			continue
 		}
+
 		ahead, womanAhead := 0, false
 		for _, other := range passed {
 			if other != name && votes[other] >= votes[name] && !hasPerson(voidedBefore, other) {
 				ahead++
 			}
 		}
+
 		for _, s := range seated {
 			womanAhead = womanAhead ||
 				(a.woman(s.Name) && (s.Office != c.Office || s.Sitting || votes[plainName(s.Name)] >= votes[name]))
@@ -404,6 +419,7 @@ func (a *electionAudit) checkSeats(seated []committeeSeat) {
 			a.failf("seats.exceeded", "%d are elected to %d seats of %s", n, a.seats[office], office)
 		}
 	}
+
 	for i, s := range seated {
 		switch {
 		case seatOf(seated[:i], s.Name) != nil:
@@ -418,6 +434,7 @@ func (a *electionAudit) checkSeats(seated []committeeSeat) {
 			a.failf("relatives", "%s sits with a close relative", s.Name)
 		}
 	}
+
 	// When the only woman's election is void, the last member's seat becomes a woman's.
 	womanVoided := a.ruled && slices.ContainsFunc(a.voided, a.woman)
 	for _, s := range a.seated {

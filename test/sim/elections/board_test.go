@@ -39,6 +39,7 @@ func (e *scriptedElection) cells(sheet string, heads ...string) (all [][]string)
 	defer func() { require.NoError(e.t, book.Close()) }()
 	rows, err := book.GetRows(sheet)
 	require.NoError(e.t, err)
+
 	for _, row := range rows[1:] {
 		row = append(row, make([]string, len(rows[0]))...)
 		var cells []string
@@ -48,6 +49,7 @@ func (e *scriptedElection) cells(sheet string, heads ...string) (all [][]string)
 		}
 		all = append(all, cells)
 	}
+
 	return all
 }
 

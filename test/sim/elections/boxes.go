@@ -70,12 +70,14 @@ func (p *paperPoll) stepBoxes() {
 		if p.At(stage) || (!p.scenario.Take(stage) && !w.Upset(1)) {
 			continue
 		}
+
 		organiser := w.Actor(p.community.code, procedure.ElectionCommittee)
 		by := organiser
 		if stage != stageAddStation && stage != stageSuspend {
 			p.tryAsCommittee(organiser, stage)
 			by = w.Actor(w.StreetOf(p.community.code), procedure.StreetOffice)
 		}
+
 		if p.Act(by, sim.Object{"action": "amend", "stage": stage}).OK() {
 			w.Observe()
 			p.opened = stage
@@ -84,6 +86,7 @@ func (p *paperPoll) stepBoxes() {
 			}
 			p.opened = ""
 		}
+
 		if w.Tape == nil { // the property needs the fields of all decisions before the count
 			return
 		}
@@ -102,6 +105,7 @@ func (p *paperPoll) tryAsCommittee(member *sim.Actor, stage string) {
 	if slices.Contains(w.TwoLevels, member.User) || !p.Act(member, sim.Object{"action": "amend", "stage": stage}).OK() {
 		return
 	}
+
 	forStreet := func(d sim.Delegation) bool {
 		return d.Deputy.User == member.User &&
 			(d.Of.Role.Level() != procedure.Community || slices.Contains(w.TwoLevels, d.Of.User))
@@ -109,6 +113,7 @@ func (p *paperPoll) tryAsCommittee(member *sim.Actor, stage string) {
 	if !slices.ContainsFunc(w.Deputies, forStreet) {
 		p.Failf("box.decider", "the election committee opens %s", stage)
 	}
+
 	w.Observe()
 	for _, t := range p.OpenTasks() {
 		if t.Stage == stage &&
@@ -148,6 +153,7 @@ func (p *paperPoll) fillDecision(t *sim.Turn) {
 		p.orGiveUp(t)
 		return
 	}
+
 	ballots := p.ballots()
 	b, measure := ballots[len(ballots)-1], stage
 	fit := p.stationsWith(b, "", "resume", stageRepoll)
@@ -157,16 +163,19 @@ func (p *paperPoll) fillDecision(t *sim.Turn) {
 	case stageRevokeBox:
 		fit = p.stationsWith(b, stageVoidBox, stageRepoll)
 	}
+
 	if measure == stageVoidBox && len(p.stationsWith(b, stageVoidBox))+1 == len(b.Sheets) {
 		measure = "resume"
 		if stage == stageVoidBox {
 			fit = nil
 		}
 	}
+
 	if len(fit) == 0 {
 		t.Answer = procedure.Abandon
 		return
 	}
+
 	station := sim.Pick(w, fit)
 	t.Form = sim.Object{"boxes": []string{station}}
 	switch measure {
@@ -181,6 +190,7 @@ func (p *paperPoll) fillDecision(t *sim.Turn) {
 		t.Doubtful = p.log.latest(b.N, station) == stageRepoll // it may have begun
 		p.orGiveUp(t)
 	}
+
 	if stage == stageRuling {
 		t.Form["outcome"] = measure
 	}
@@ -219,6 +229,7 @@ func (p *paperPoll) awaitStation(b pollBallot, station string, sheet pollSheet) 
 		}
 		return false
 	}
+
 	closes := w.Today().Start().Add(17 * time.Hour)
 	if slices.Contains(p.log.inForce[b.N][station], stageRepoll) && w.Now().Before(closes) {
 		w.Advance(closes)
@@ -270,6 +281,7 @@ func (p *paperPoll) boxDecided(e procedure.Event) {
 	if answer.Amends == nil || (measure != stageRuling && !slices.Contains(boxAmendments, measure)) {
 		return
 	}
+
 	var form struct {
 		Boxes   []string
 		Outcome string
@@ -282,10 +294,12 @@ func (p *paperPoll) boxDecided(e procedure.Event) {
 	if measure != stageAddStation && measure != stageSuspend && e.Actor.Unit == p.community.code {
 		p.Failf("box.decider", "%s of the community decides on %s", e.Actor.Title(), measure)
 	}
+
 	n := l.counted + 1
 	if l.inForce[n] == nil {
 		l.inForce[n] = map[string][]string{}
 	}
+
 	for _, station := range form.Boxes {
 		list := l.inForce[n][station]
 		if measure == stageRevokeBox {

@@ -66,7 +66,8 @@ func TestElection_AVoidBoxNeedsNoSheetAndIsInUseAtTheSecondBallot(t *testing.T) 
 	scriptElection(t, func(script *scriptedElection) {
 		script.untilPoll("一站", "二站", "三站")
 		script.paper("count_sheet", "", "三站")
-		script.refused(script.Act(script.organiser, sim.Object{"action": "amend", "stage": stageVoidBox}), "amend.not_decider", "街道")
+		script.refused(script.Act(script.organiser, sim.Object{"action": "amend", "stage": stageVoidBox}),
+			"amend.not_decider", "街道")
 		require.Contains(t, script.told(boxes("三站")), "其他票箱还没有计完票")
 		script.refused(script.decide(script.street, stageVoidBox, boxes("四站")), "election.box", "一站、二站、三站")
 		script.refused(script.decide(script.street, stageVoidBox, boxes("一站", "二站", "三站")), "election.box", "重新投票")
@@ -75,8 +76,10 @@ func TestElection_AVoidBoxNeedsNoSheetAndIsInUseAtTheSecondBallot(t *testing.T) 
 		}
 		require.Contains(t, script.told(sim.Object{"boxes": []string{"三站"}, "box_voters": 20}), "都不改变结果")
 		require.Contains(t, script.told(sim.Object{"boxes": []string{"三站"}, "box_voters": 300}), "足以改变结果")
-		script.refused(script.decide(script.street, stageVoidBox, sim.Object{"boxes": []string{"三站"}, "box_voters": 401}),
-			"election.box", "至多 400 人")
+		script.refused(script.decide(script.street, stageVoidBox, sim.Object{
+			"boxes":      []string{"三站"},
+			"box_voters": 401,
+		}), "election.box", "至多 400 人")
 		void := sim.Object{"boxes": []string{"三站"}, "box_voters": 300}
 		preview := script.street.Post("/tasks/"+script.open(stageVoidBox).ID+"/notices", sim.Object{
 			"answer":  "submit",
@@ -99,14 +102,17 @@ func TestElection_AVoidBoxNeedsNoSheetAndIsInUseAtTheSecondBallot(t *testing.T) 
 		require.Contains(t, script.lastNotice("选举结果"), "收回 600 张")
 		require.Contains(t, script.lastNotice("选举结果"), "三站票箱已作废")
 		script.paper("report", "", "收回选票 | 600 张", "三站 | — | — | 票箱作废", "三站票箱已作废")
-		script.refused(script.Act(script.street, sim.Object{"action": "amend", "stage": stageRevokeBox}), "amend.closed", "申诉")
+		script.refused(script.Act(script.street, sim.Object{"action": "amend", "stage": stageRevokeBox}),
+			"amend.closed", "申诉")
 
 		require.Contains(t, script.lastNotice("选举结果"), "委员当选所需：至少 301 票")
 		require.NotContains(t, script.lastNotice("选举结果"), "主任当选所需")
 
 		script.submit("arrange", sim.Object{"next": "2026-11-25"})
 		require.Contains(t, script.lastNotice("再次投票"), "这次是另行选举")
-		script.decided(script.organiser, stageAddStation, sim.Object{"added": []sim.Object{{"name": "四站", "place": "学校"}}})
+		script.decided(script.organiser, stageAddStation, sim.Object{
+			"added": []sim.Object{{"name": "四站", "place": "学校"}},
+		})
 		script.paper("count_sheet", "", "三站", "四站")
 		script.paper("register", "&id=2-4", "四站", "| 受托人 |")
 		script.paper("voter_cards", "", "2026年11月25日", "四站（学校）")
@@ -166,6 +172,7 @@ func TestElection_ADistrictDecidesOnBoxesAndCountsTheirVoters(t *testing.T) {
 				localSetting("local.xw.election", "box_decider", 1),
 			},
 		})
+
 		office := e.W.Appoint(sim.DistrictCode+"-ZFB", procedure.GovernmentOffice)
 		e.untilPoll("一站", "二站")
 		e.refused(e.Act(e.street, sim.Object{"action": "amend", "stage": stageVoidBox}), "amend.not_decider", "区政府办")
@@ -207,7 +214,8 @@ func TestElection_OnlyItsOwnVotersPollAgainAtAStation(t *testing.T) {
 		}
 		script.refused(script.decide(script.organiser, stageAddStation, added()), "election.box", "已经开始投票")
 
-		script.refused(script.decide(script.organiser, stageSuspend, sim.Object{"every_box": true}), "form.required", "封存情况")
+		script.refused(script.decide(script.organiser, stageSuspend, sim.Object{"every_box": true}),
+			"form.required", "封存情况")
 		script.decided(script.organiser, stageSuspend, sim.Object{"every_box": true, "seal": "监票人在场封存"})
 		require.Contains(t, script.lastNotice("中止投票公告"), "一站、二站自11月22日 09:00起中止投票")
 		require.False(t, script.At("count"))
@@ -270,9 +278,11 @@ func TestRecall_AStationPollsAgainAndABoxIsVoided(t *testing.T) {
 			"people":    []sim.Object{{"name": "委甲", "office": "member"}},
 			"reasons":   "账目没有公开。",
 		})
+
 		e.do(e.street, "check", "accept", nil)
 		e.do(e.street, "defence", "submit", sim.Object{})
 		e.paperWaits("recall_ballot", "公布投票的日期")
+
 		e.do(e.director, "call", "submit", sim.Object{
 			"mode":     "all_voters",
 			"voters":   1000,
@@ -280,6 +290,7 @@ func TestRecall_AStationPollsAgainAndABoxIsVoided(t *testing.T) {
 			"hours":    "8:00 至 17:00",
 			"stations": []sim.Object{{"name": "一站", "place": "居委会"}},
 		})
+
 		e.paper("recall_ballot", "", "委甲 | 委员", "同意罢免", "2026年12月6日")
 		require.NotContains(t, e.paper("count_sheet", "", "同意罢免的记赞成"), "另选")
 		e.paperAs(e.director, "register", "").Must() // it names nobody
@@ -288,12 +299,14 @@ func TestRecall_AStationPollsAgainAndABoxIsVoided(t *testing.T) {
 		e.sheet("一站", 600, 600, evenVotes(290, "委甲"))
 		e.sheet("二站", 100, 100, evenVotes(90, "委甲"))
 		require.Contains(t, e.told(boxes("二站")), "结果不同")
+
 		e.do(e.street, stageVoidBox, "abandon", nil)
 		e.decided(e.street, stageRepoll, sim.Object{
 			"boxes":      []string{"一站"},
 			"poll_day":   "2026-12-07",
 			"poll_hours": "8:00 至 9:00",
 		})
+
 		sheets := e.board().Ballots[0].Sheets
 		require.Equal(t, []bool{false, true}, []bool{sheets[0].Agreed, sheets[1].Agreed})
 		e.to("2026-12-07")
@@ -301,6 +314,7 @@ func TestRecall_AStationPollsAgainAndABoxIsVoided(t *testing.T) {
 		e.decided(e.street, stageVoidBox, boxes("二站"))
 		e.confirm()
 		require.Contains(t, e.lastNotice("罢免投票结果"), "都不改变结果")
+
 		e.paper("report", "", "罢免投票结果报告单", "罢免通过至少须 301 票", "委甲被罢免")
 		require.True(t, e.At("change"))
 	})

@@ -32,6 +32,7 @@ func fileByElection(w *sim.World) {
 			return
 		}
 	}
+
 	filer := m.filer(w)
 	form := sim.Object{"community": m.code, "since": w.Today().AddDays(-w.Between(0, 20))}
 	chooseElectionVersion(w, form)
@@ -46,6 +47,7 @@ func sittingCommittee(w *sim.World) *electionCommunity {
 		w.Successor(m.code) == m.code {
 		return m
 	}
+
 	m := electionCommunityOf(w, sim.Pick(w, w.Communities).Code)
 	w.Memory[key] = m
 	if m.members != nil || w.Chance(50) {
@@ -53,11 +55,13 @@ func sittingCommittee(w *sim.World) *electionCommunity {
 		w.PlayOut()
 		return m
 	}
+
 	m.mode, m.seats = sim.Pick(w, electionModes), map[string]int{
 		officeChair:  1,
 		officeVice:   1,
 		officeMember: sim.Pick(w, []int{3, 3, 4, 5}),
 	}
+
 	for _, p := range sim.Shuffled(w, m.residents) {
 		i := slices.IndexFunc(committeeOffices, func(office string) bool { return m.vacant(office) > 0 })
 		if i >= 0 && !m.sits(p.name) && (p.woman || len(m.members) > 0) {
@@ -65,6 +69,7 @@ func sittingCommittee(w *sim.World) *electionCommunity {
 				append(m.members, committeeSeat{Name: p.name, Office: committeeOffices[i]}), p.woman
 		}
 	}
+
 	return m
 }
 
@@ -91,6 +96,7 @@ func (e *electionRun) scheme(t *sim.Turn) {
 			"sex":    (&elector{woman: m.women[plainName(s.Name)]}).sex(),
 		})
 	}
+
 	for _, office := range committeeOffices {
 		t.Form[seatFields[office]] = m.vacant(office)
 	}
@@ -98,6 +104,7 @@ func (e *electionRun) scheme(t *sim.Turn) {
 	if last := e.form().Since.AddMonths(3); day.After(last) && w.Today().DaysUntil(last) >= 35 { // 四川 art. 43
 		day, t.Doubtful = last, true
 	}
+
 	switch {
 	case w.Upset(6):
 		t.Form["members"], t.Doubtful = m.vacant(officeMember)+1, true
@@ -106,11 +113,13 @@ func (e *electionRun) scheme(t *sim.Turn) {
 	case w.Upset(6):
 		sitting[0]["name"], t.Doubtful = mistypedName(w, m.members[0].Name), true
 	}
+
 	t.Form["mode"], t.Form["size"], t.Form["sitting"], t.Form["day"] =
 		sim.Pick(w, electionModes), len(m.members)+m.vacancies(), sitting, day
 	if e.isShort() && t.Form["mode"] == modeDelegates { // they have no roll that would give their number
 		t.Form["voters"] = len(m.eligible(modeDelegates))
 	}
+
 	t.Done = func(r *sim.Response) {
 		if !r.OK() {
 			return

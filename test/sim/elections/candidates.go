@@ -68,17 +68,20 @@ func (e *electionRun) newNominee(office string, womanOnly bool) electionNominee 
 	w := e.W
 	womanOnly = womanOnly || e.onlyWomen()
 	sitting := e.form().Sitting
+
 	free := slices.DeleteFunc(e.others(e.voters(), len(e.voters())), func(p *elector) bool {
 		return e.poll.writtenIn[p.name] ||
 			e.onDuty[p.name] ||
 			hasPerson(e.community.deceased, p.name) ||
 			seatOf(sitting, p.name) != nil
 	})
+
 	i := slices.IndexFunc(free, func(p *elector) bool { return p.woman || !womanOnly })
 	if i < 0 { // a small roll of representatives: any resident can stand
 		free, i = []*elector{e.community.add(w, w.PersonName()+"新")}, 0
 		free[0].woman = true
 	}
+
 	p := free[i]
 	e.nominees[p.name], e.community.women[p.name] = p, p.woman
 	row := electionNominee{Name: p.name, Office: office, Sex: p.sex(), By: "party"}
@@ -89,6 +92,7 @@ func (e *electionRun) newNominee(office string, womanOnly bool) electionNominee 
 	if isThorough(w) {
 		row.electionParticulars = drawParticulars(w)
 	}
+
 	return row
 }
 
@@ -124,6 +128,7 @@ func (e *electionRun) nominate(t *sim.Turn) {
 	default:
 		people = append(people, e.newNominee(sim.Pick(w, people).Office, false))
 	}
+
 	if w.Upset(8) {
 		t.Doubtful = true
 		p := &people[w.Rand.IntN(len(people))]
@@ -138,6 +143,7 @@ func (e *electionRun) nominate(t *sim.Turn) {
 			people = append(people, twice)
 		}
 	}
+
 	t.Form["people"] = people
 	t.Done = func(r *sim.Response) { e.replace, e.incomplete = e.replace && !r.OK(), e.incomplete && !r.OK() }
 }
@@ -161,6 +167,7 @@ func (e *electionRun) firstNominees(f electionForm) (people []electionNominee) {
 			people = append(people, e.newNominee(office, false))
 		}
 	}
+
 	pair := w.Rand.Perm(len(people))
 	if w.Chance(15) {
 		people[pair[0]].Relative = people[pair[1]].Name
@@ -186,6 +193,7 @@ func (e *electionRun) shortlist(t *sim.Turn) {
 		of := sim.Shuffled(w, nomineesFor(f.standing(), office))
 		people = append(people, of[:min(len(of), f.seats()[office]+candidateMargin(office))]...)
 	}
+
 	if w.Upset(10) {
 		t.Doubtful = true
 		p := &people[w.Rand.IntN(len(people))]
@@ -199,6 +207,7 @@ func (e *electionRun) shortlist(t *sim.Turn) {
 			p.Office, other.Office = other.Office, p.Office
 		}
 	}
+
 	t.Form["people"] = people
 	e.offerRenomination(t, 5)
 }
@@ -212,6 +221,7 @@ func (e *electionRun) standDown(t *sim.Turn) {
 	if t.Skip = len(f.standing()) == 0 || (t.Skip && !e.scenario.Take("withdrawal")); t.Skip {
 		return
 	}
+
 	gone := sim.Pick(w, f.standing())
 	e.furtherNominationFollows(t.Task.Stage)
 	t.Form["withdrawn"] = append(f.Withdrawn, gone.Name)
@@ -219,12 +229,14 @@ func (e *electionRun) standDown(t *sim.Turn) {
 	if w.Tape != nil {
 		t.Done = func(r *sim.Response) { e.scenario["withdrawal"] = !r.OK() } // the property needs one
 	}
+
 	for _, next := range nomineesFor(e.audit.vetted, gone.Office) {
 		if !hasPerson(nomineeNames(f.People), next.Name) {
 			t.Form["people"] = append(f.People, next)
 			return
 		}
 	}
+
 	if w.Upset(15) {
 		t.Form["people"] = append(f.People, e.newNominee(gone.Office, false))
 	}
@@ -253,6 +265,7 @@ func (e *electionRun) renominate(t *sim.Turn) {
 	f.People = slices.DeleteFunc(f.People, func(p electionNominee) bool {
 		return slices.Contains(e.added, p.Name) && !hasPerson(nomineeNames(e.audit.vetted), p.Name)
 	})
+
 	var added []electionNominee
 	isForOpenSeats := e.nominating == "arrange" || len(e.audit.elected()) > 0
 	for _, office := range committeeOffices {
@@ -272,6 +285,7 @@ func (e *electionRun) renominate(t *sim.Turn) {
 			added = append(added, e.newNominee(office, isForOpenSeats))
 		}
 	}
+
 	t.Form["people"] = append(f.People, added...)
 	t.Done = func(r *sim.Response) {
 		if r.OK() {

@@ -18,6 +18,7 @@ func (e *electionRun) appointChair(t *sim.Turn) {
 	if len(post.Eligible) > 0 {
 		post.Elected = post.Eligible[0]
 	}
+
 	t.Answer = election.StandIn
 	if !isListed || post.Elected == "" || w.Chance(40) {
 		return

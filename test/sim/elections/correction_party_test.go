@@ -56,6 +56,7 @@ func (p scriptedParty) elect(votes ...int) {
 	p.nominate()
 	sim.SendAnswer(p.Case, "approve", procedure.Agree, sim.Reply{}).Must()
 	sim.StepTo(p.Case, "meeting")
+
 	meeting := sim.Object{
 		"held":     p.W.Today(),
 		"due":      50,
@@ -64,6 +65,7 @@ func (p scriptedParty) elect(votes ...int) {
 		"returned": 50,
 		"votes":    partyVotes(votes...),
 	}
+
 	sim.SendAnswer(p.Case, "meeting", procedure.Submit, sim.Reply{Form: meeting, Attach: true}).Must()
 	sim.SendAnswer(p.Case, "session", procedure.Submit, sim.Reply{Form: sim.Object{"secretary": "丁一"}, Attach: true}).
 		Must()
@@ -206,6 +208,7 @@ func TestAListThatReplacedAnotherStandsWhenTheCaseGoesBack(t *testing.T) {
 		for p.At("vetting") {
 			sim.SendAnswer(p.Case, "vetting", procedure.Agree, sim.Reply{}).Must()
 		}
+
 		sim.SendAnswer(p.Case, "approve", procedure.Agree, sim.Reply{}).Must()
 		sim.StepTo(p.Case, "meeting")
 		meeting := sim.Object{
@@ -216,6 +219,7 @@ func TestAListThatReplacedAnotherStandsWhenTheCaseGoesBack(t *testing.T) {
 			"returned": 50,
 			"votes":    partyVotes(45, 40, 38, 10),
 		}
+
 		sim.SendAnswer(p.Case, "meeting", procedure.Submit, sim.Reply{Form: meeting, Attach: true}).Must()
 		sim.CorrectAndConfirm(p.Case, sim.Object{"due": 50})
 		require.Equal(t, []string{"session"}, sim.OpenStageNames(p.Case))

@@ -384,6 +384,7 @@ func (e *scriptedElection) callRecall(day string) {
 		"signed":    300,
 		"all":       1000,
 	})
+
 	e.do(e.street, "check", "accept", nil)
 	e.do(e.street, "defence", "submit", sim.Object{})
 	e.do(e.director, "call", "submit", sim.Object{

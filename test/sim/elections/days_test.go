@@ -104,21 +104,25 @@ func TestElection_ALongPostponementRenewsTheRoll(t *testing.T) {
 		require.Equal(t, "2026-11-27", e.open("roll").Day)
 		require.Equal(t, []string{"done", "coming", "coming", "coming"},
 			e.states("roll", "roll_again", "objection", "decision"))
+
 		e.to("2026-11-27")
 		require.ElementsMatch(t, []string{"roll", "vetting"}, e.openStages())
 		e.vetAndPublish()
+
 		e.submit("roll", sim.Object{"voters": 1010})
 		require.Contains(t, e.lastNotice("选民名单公告"), "共 1010 人，按居民小组张贴，证件号码已隐去。对名单有异议的，请在2026年12月2日")
 		require.Len(t, e.notices("提名候选人公告"), 1)
 		require.Equal(t, []string{"done", "done", "coming", "coming"},
 			e.states("roll", "roll_again", "objection", "decision"))
 		require.Equal(t, []string{"2026-10-28", "2026-11-27"}, e.days("roll", "roll_again"))
+
 		e.refused(e.move("2026-12-16"), "election.late", "重新核实并公布选民名单是2026年11月27日")
 		e.do(e.street, "move_day", "abandon", nil)
 		e.submit("final", sim.Object{})
 		e.place("一站")
 		e.to("2026-12-23")
 		require.False(t, e.At("count"), "the objections to the new roll have no answer")
+
 		e.submit("decision", nil)
 		require.EqualValues(t, 1010, e.board().Ballots[0].Voters)
 	})
@@ -158,6 +162,7 @@ func TestByElection_SharesTheDaysAndTheAmendment(t *testing.T) {
 			"sitting": sitting,
 			"day":     "2026-11-22",
 		})
+
 		e.to("2026-11-02")
 		e.submit("roll", sim.Object{"voters": 1000})
 		require.Contains(t, e.lastNotice("选民名单公告"), "2026年11月9日")

@@ -45,6 +45,7 @@ func fileDepartureOf(w *sim.World, m *electionCommunity, name, cause string) {
 		"proof":     "书面材料",
 		"serving":   len(m.members),
 	}
+
 	chooseElectionVersion(w, form)
 	if w.Upset(10) {
 		form["name"] = mistypedName(w, name)
@@ -87,6 +88,7 @@ func driveDeparture(c *sim.Case) sim.Driver {
 	w := c.W
 	form := func() (f departureForm) { c.Decode(c.Filing.Form, &f); return f }
 	m, seen, verified := electionCommunityOf(w, form().Community), 0, false
+
 	// the member changes his mind, or the papers prove nothing
 	rare := sim.DrawScenario(w, 12, "adopt/abandon", "verify/object")
 	rare.Draw(w, 30, "change/object")
@@ -95,11 +97,13 @@ func driveDeparture(c *sim.Case) sim.Driver {
 		if t.Task.Stage != "adopt" {
 			return
 		}
+
 		body := sim.Pick(w, []string{"residents", "households", "representatives"})
 		eligible := m.electorate(meetingModes[body])
 		if w.Upset(10) {
 			eligible, t.Doubtful = max(mistypedCount(w, eligible), 1), true
 		}
+
 		present := eligible - eligible*w.Between(0, 25)/100
 		if w.Upset(25) {
 			present = sim.Pick(w, []int{eligible / 2, eligible/2 + 1, eligible * 2 / 3})
@@ -109,6 +113,7 @@ func driveDeparture(c *sim.Case) sim.Driver {
 		if isThorough(w) && !t.Doubtful {
 			t.Form["roll_note"] = "已对照户籍资料核实。"
 		}
+
 		t.Done = func(r *sim.Response) {
 			if roll := m.rolls[meetingModes[body]]; r.OK() && t.Answer == procedure.Submit && eligible < roll {
 				c.Failf("departure.electorate", "the meeting is measured against %d people, and the last roll has %d",
@@ -116,12 +121,14 @@ func driveDeparture(c *sim.Case) sim.Driver {
 			}
 		}
 	}
+
 	check := func() {
 		for ; seen < len(c.Events); seen++ {
 			e, f := c.Events[seen].Event, form()
 			m.checkRecusal(c, e, []string{f.Name})
 			var data struct{ Stage, Answer, What string }
 			c.Decode(e.Data, &data)
+
 			switch {
 			case e.Type == procedure.StageLeft && data.Stage == "verify":
 				verified = data.Answer == string(procedure.Agree)
@@ -140,6 +147,7 @@ func driveDeparture(c *sim.Case) sim.Driver {
 			}
 		}
 	}
+
 	return sim.Driver{Answer: answer, Check: check, Reviews: map[string]string{"verify": ""}}
 }
 

@@ -32,16 +32,19 @@ func fileElection(w *sim.World, community string) {
 		"day":       w.Today().AddDays(w.Between(55, 75)),
 		"chooser":   sim.Pick(w, []string{"assembly", "representatives"}),
 	}
+
 	chooseElectionVersion(w, form)
 	if w.Seed%3 == 1 {
 		form["version"] = 3
 	}
 	street := w.Actor(w.StreetOf(community), procedure.StreetOffice)
+
 	_, r := w.File(street, "election", form)
 	if r.Says("election.passed") { // a long holiday lies in the way: the refusal asks for a later day
 		form["day"] = w.Today().AddDays(75)
 		_, r = w.File(street, "election", form)
 	}
+
 	r.Must()
 }
 
@@ -109,12 +112,14 @@ func driveElection(c *sim.Case) sim.Driver {
 			},
 		}
 	}
+
 	e := &electionRun{
 		Case:       c,
 		nominees:   map[string]*elector{},
 		onDuty:     map[string]bool{},
 		leaveTried: map[string]bool{},
 	}
+
 	e.community = electionCommunityOf(c.W, e.form().Community)
 	e.poll = newPaperPoll(c, e.community)
 	e.audit = newElectionAudit(e)
@@ -130,6 +135,7 @@ func driveElection(c *sim.Case) sim.Driver {
 	if c.W.Tape != nil {
 		delete(e.scenario, "bar/abandon") // the property needs the fields of a further ballot
 	}
+
 	return sim.Driver{
 		Step:    e.step,
 		Answer:  e.answer,
@@ -171,6 +177,7 @@ func (e *electionRun) step() {
 	if e.roll != nil && e.Waiting("objections") != nil && e.W.Upset(12) {
 		e.objectToRoll()
 	}
+
 	drawn := e.At("vetting") && e.scenario.Take("move_day")
 	if e.hasStage("move_day") && !e.At("move_day") && e.movedFrom.IsZero() &&
 		(e.late || drawn || (e.audit.ballots == 0 && e.W.Upset(1))) {
@@ -221,6 +228,7 @@ func (e *electionRun) answer(turn *sim.Turn) {
 		"change_organisers": e.changeOrganisers,
 		stageAddMobile:      e.addMobileVoter,
 	}[turn.Task.Stage]
+
 	if !strings.HasSuffix(turn.Task.Stage, "_leave") && (e.At("early_leave") || e.At("late_leave")) {
 		turn.Skip = true
 		return
@@ -229,6 +237,7 @@ func (e *electionRun) answer(turn *sim.Turn) {
 	if fill != nil {
 		fill(turn)
 	}
+
 	e.dropNominee(turn)
 	if e.isShort() {
 		e.completeShortAnswer(turn)
@@ -236,9 +245,11 @@ func (e *electionRun) answer(turn *sim.Turn) {
 	if isThorough(world) {
 		e.fillOptional(turn)
 	}
+
 	if e.poll.decideBoxes(turn) || turn.Skip {
 		return
 	}
+
 	corrects := e.Stage(turn.Task.Stage).EditsForm
 	switch {
 	case corrects && e.late && !e.hasStage("move_day"): // without the amendment the day is an ordinary field
@@ -246,6 +257,7 @@ func (e *electionRun) answer(turn *sim.Turn) {
 	case corrects && e.audit.seats != nil && world.Upset(3):
 		e.overtype(turn)
 	}
+
 	done := turn.Done
 	turn.Done = func(r *sim.Response) {
 		if done != nil {
@@ -336,15 +348,18 @@ func (e *electionRun) newDay(t *sim.Turn) {
 		e.moveDayBack(t)
 		return
 	}
+
 	w, old := e.W, e.form().Day
 	day := sim.LaterDay(old, w.Today()).AddDays(sim.Pick(w, []int{3, 7, 7, 14, 14, 21, 35}) + 10*e.badDays)
 	if w.Upset(10) {
 		day = old.AddDays(-w.Between(1, 14))
 	}
+
 	t.Form["day"], t.Skip, t.Doubtful = day, false, e.badDays < 8
 	if t.Task.Stage == "move_day" && (e.late || w.Calm) {
 		t.Answer = procedure.Submit
 	}
+
 	t.Done = func(r *sim.Response) {
 		e.badDays++
 		if !r.OK() {
@@ -419,6 +434,7 @@ func pollingStations(w *sim.World, mode string, voters int) []sim.Object {
 	for i := range stations {
 		stations[i] = sim.Object{"name": fmt.Sprintf("第 %d 投票站", i+1), "place": "党群服务中心"}
 	}
+
 	if n > 1 && w.Chance(35) {
 		stations[n-1] = sim.Object{"name": "流动票箱", "place": "各楼栋", "mobile": min(w.Between(2, 8), voters)}
 	}
@@ -427,5 +443,6 @@ func pollingStations(w *sim.World, mode string, voters int) []sim.Object {
 			stations[i]["groups"] = []string{fmt.Sprintf("%d组", i+1)}
 		}
 	}
+
 	return stations
 }

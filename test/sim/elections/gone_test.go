@@ -85,6 +85,7 @@ func TestGone_ARecallOfSeveralGoesOnWithoutEachWhoLeaves(t *testing.T) {
 			{"name": "委乙", "office": "member"},
 			{"name": "委戊", "office": "member"},
 		}
+
 		e.file("recall", sim.Object{
 			"community": scriptedCommunity,
 			"received":  "2026-11-22",
@@ -95,12 +96,14 @@ func TestGone_ARecallOfSeveralGoesOnWithoutEachWhoLeaves(t *testing.T) {
 			"signed":    300,
 			"all":       1000,
 		})
+
 		e.do(e.street, "check", "accept", nil)
 		e.depart("委甲", 5)
 		e.refused(e.try(e.street, "vacated", "agree", nil), "recall.left", "委甲已经不再任职")
 		e.corrects(e.street, sim.Object{"people": people[1:]})
 		e.do(e.street, "vacated", "agree", nil)
 		require.Equal(t, []string{"defence"}, e.openStages())
+
 		e.depart("委乙", 4)
 		e.refused(e.try(e.street, "vacated", "agree", nil), "recall.left", "委乙已经不再任职")
 	})
@@ -120,6 +123,7 @@ func TestGone_TheStreetIsWarnedOfARecalledMemberWhoLeftDuringTheVote(t *testing.
 			"signed":    300,
 			"all":       1000,
 		})
+
 		e.do(e.street, "check", "accept", nil)
 		e.do(e.street, "defence", "submit", sim.Object{})
 		e.do(e.director, "call", "submit", sim.Object{
@@ -129,6 +133,7 @@ func TestGone_TheStreetIsWarnedOfARecalledMemberWhoLeftDuringTheVote(t *testing.
 			"hours":    "8:00 至 18:00",
 			"stations": []sim.Object{{"name": "一站", "place": "服务中心"}},
 		})
+
 		e.to("2026-12-06")
 		e.depart("委甲", 5)
 		e.do(e.street, "vacated", "agree", nil)

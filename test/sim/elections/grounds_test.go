@@ -85,12 +85,14 @@ func TestRestoring_PutsNobodyOnTwoRolls(t *testing.T) {
 		next := *e
 		next.director = w.Actor(other.Code, procedure.CommunityDirector)
 		next.organiser = w.Appoint(other.Code, procedure.ElectionCommittee)
+
 		next.file("election", sim.Object{
 			"community": other.Code,
 			"term":      7,
 			"day":       "2026-11-22",
 			"chooser":   "representatives",
 		})
+
 		next.untilMethod()
 		next.method()
 		e.untilNominationOnRoll("李明")

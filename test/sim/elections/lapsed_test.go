@@ -17,17 +17,20 @@ func TestProxy_LapsesWhenEitherVoterIsStruckOff(t *testing.T) {
 				e.untilShortFinal()
 				path := "/elections/" + e.Number
 				e.submit("final", mobileArrangements(shortVoterName(9)))
+
 				e.submit("proxies", sim.Object{
 					"proxies": []sim.Object{
 						{"voter": shortVoterName(0), "agent": shortVoterName(1)},
 						{"voter": shortVoterName(2), "agent": shortVoterName(3)},
 					},
 				})
+
 				reply := e.organiser.Post(path+"/roll/corrections",
 					sim.Object{"strike": []string{struck}, "why": "去世"}).Must()
 				require.Contains(t, string(reply.Body), "委托随除名失效")
 				require.NotContains(t, e.paper("proxy_cards", "", "00004"), "00002")
 				require.NotContains(t, e.paper("register", "&id=1-1", "委托投票 1 人"), "（00002）")
+
 				e.to("2026-11-22")
 				for no, hasProxy := range map[string]bool{"00001": false, "00002": false, "00003": true} {
 					var found []struct {
@@ -69,6 +72,7 @@ func TestPosts_ADirectorElectedElsewhereIsRecalled(t *testing.T) {
 			"signed":    300,
 			"all":       1000,
 		})
+
 		e.do(e.street, "check", "accept", nil)
 		e.do(e.street, "defence", "submit", sim.Object{})
 		e.do(e.street, e.openStages()[0], "submit", sim.Object{
@@ -78,6 +82,7 @@ func TestPosts_ADirectorElectedElsewhereIsRecalled(t *testing.T) {
 			"hours":    "8:00 至 18:00",
 			"stations": []sim.Object{{"name": "一站", "place": "服务中心"}},
 		})
+
 		e.to("2026-12-06")
 		votes := []sim.Object{{"name": e.director.Name, "for": 600, "against": 250}}
 		offices := []sim.Object{{"office": rules.Recalled, "votes": votes}}

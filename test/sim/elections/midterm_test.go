@@ -25,10 +25,12 @@ func (e *scriptedElection) vacate(name, seats string, stay ...string) (scheme si
 		"proof":     "死亡证明",
 		"serving":   5,
 	})
+
 	e.do(e.street, "verify", "agree", nil)
 	e.do(e.street, "change", "publish", nil)
 	require.Contains(e.t, e.Case.Case.Result, "已发起补选")
 	e.Case = e.W.Case(sim.EventsOf[procedure.Child](e.Case, procedure.ChildOpened)[0].Value.Case)
+
 	return sim.Object{
 		"mode":    "all_voters",
 		"size":    5,
@@ -84,16 +86,19 @@ func TestByElection_OnlyThoseWhoCanTakeTheSeatAreNominated(t *testing.T) {
 		man["sex"] = "male"
 		e.publishScheme(scheme)
 		require.Contains(t, e.notices("补选")[0], "妇女名额")
+
 		people := scriptedPeople("委丙", "委丁")
 		people[0]["sex"] = "female"
 		e.refused(e.try(e.organiser, "nomination", "submit", sim.Object{"people": people}), "election.woman", "委丁不能被提名")
 		people[1]["sex"] = "female"
+
 		with := func(more sim.Object) *sim.Response {
 			more["sex"], more["by"] = "female", "party"
 			return e.try(e.organiser, "nomination", "submit", sim.Object{
 				"people": []sim.Object{people[0], people[1], more},
 			})
 		}
+
 		e.refused(with(sim.Object{"name": "委 戊", "office": "member"}), "election.deceased", "去世")
 		e.refused(with(sim.Object{"name": "主甲", "office": "member"}), "election.sitting", "现任主任")
 		e.refused(with(sim.Object{"name": "委己", "office": "member", "relative": "主甲"}), "election.sitting", "近亲属")
@@ -167,12 +172,14 @@ func TestShortByElection_OfRepresentativesTakesSevenTasksAndNoRegistration(t *te
 		require.Contains(t, e.lastNotice("补选：公告"), "联系电话：0123-4567890")
 		require.False(t, sim.Correct(e.Case, e.organiser, sim.Object{"mode": "all_voters"}).OK(),
 			"those voters would have to register")
+
 		e.submit("nomination", sim.Object{"people": scriptedPeople("委丙", "委丁")})
 		e.to("2026-12-09")
 		e.do(e.street, "vetting", "agree", nil)
 		e.to("2026-12-21")
 		e.finishShortByElection("2026-12-27", 55)
 		require.Empty(t, e.notices("选民"))
+
 		tasks, _ := countSteps(e.Case)
 		require.Equal(t, 7, tasks)
 	})
@@ -190,6 +197,7 @@ func TestShortByElection_OfAllVotersTakesEightTasks(t *testing.T) {
 			"sitting":        sittingMembers("主甲", "副甲", "委乙", "委戊"),
 			"office_address": "服务中心一楼",
 		})
+
 		e.to("2026-12-23")
 		e.importGroupedRoll()
 		e.submit("roll", sim.Object{"voters": shortVoters})
@@ -249,6 +257,7 @@ func TestShortRecall_TheLastSheetGoesToTheWitness(t *testing.T) {
 			"people":    []sim.Object{{"name": "委甲", "office": "member"}},
 			"reasons":   "账目没有公开。",
 		})
+
 		e.do(e.street, "check", "accept", nil)
 		e.do(e.street, "defence", "submit", sim.Object{})
 		e.do(e.director, "call", "submit", sim.Object{
@@ -258,6 +267,7 @@ func TestShortRecall_TheLastSheetGoesToTheWitness(t *testing.T) {
 			"hours":    "8:00 至 17:00",
 			"stations": []sim.Object{{"name": "一站", "place": "居委会"}},
 		})
+
 		e.to("2026-12-06")
 		e.sheet("一站", 600, 600, evenVotes(500, "委甲"))
 		e.W.Observe()

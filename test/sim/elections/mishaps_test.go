@@ -169,8 +169,10 @@ func TestElection_TheBallotsOfAnOverfullMobileBoxMayChangeTheResult(t *testing.T
 						{"name": "流动箱", "place": "上门", "mobile": 2},
 					},
 				})
+
 				e.submit("proxies", sim.Object{})
 				e.to("2026-11-22")
+
 				// the last has 303: more than half of 603, not of 606
 				e.sheet("一站", 600, 600, evenVotes(307, fiveWinners...))
 				e.decided(e.street, stageVoidBox, sim.Object{"boxes": []string{"流动箱"}, "box_voters": voters})
@@ -194,11 +196,13 @@ func TestSelection_AnotherCandidateDiesWhileOthersAreNominated(t *testing.T) {
 			"people":   people,
 			"deceased": []string{"路人"},
 		}), "election.withdrawn", "路人")
+
 		e.send(e.organiser, "renomination", "submit", sim.Object{
 			"people":    people,
 			"withdrawn": []string{},
 			"deceased":  []string{"副乙"},
 		}).Must()
+
 		e.do(e.street, "revetting", "agree", nil)
 		require.Contains(t, e.lastNotice("补充提名"), "去世：副乙")
 		require.NotContains(t, e.lastNotice("补充提名"), "主乙")

@@ -34,6 +34,7 @@ func (e *electionRun) addMobileVoter(t *sim.Turn) {
 		t.Answer = procedure.Abandon
 		return
 	}
+
 	var stored struct{ Stations []sim.Object }
 	var page struct {
 		Filing struct{ Form json.RawMessage }
@@ -43,6 +44,7 @@ func (e *electionRun) addMobileVoter(t *sim.Turn) {
 	box := e.form().Stations[at]
 	stored.Stations[at]["mobile"] = box.Mobile + 1
 	t.Form["stations"] = stored.Stations
+
 	t.Done = func(r *sim.Response) {
 		e.W.Observe()
 		notices := sim.EventsOf[procedure.Posted](e.Case, procedure.NoticePosted)

@@ -70,7 +70,8 @@ func TestPapers_FollowTheRecord(t *testing.T) {
 		script.paperWaits("report", "监票人确认")
 		script.paperWaits("certificates", "街道备案")
 		script.do(script.witness, "witness", "agree", nil)
-		script.paper("report", "", "850 人，占 85.00%；须超过 1/2，即至少 501 人，已经达到", "当选至少须 426 票", "一站 | 850 | 850", "缺额：委员 1 人")
+		script.paper("report", "", "850 人，占 85.00%；须超过 1/2，即至少 501 人，已经达到",
+			"当选至少须 426 票", "一站 | 850 | 850", "缺额：委员 1 人")
 		script.paper("ballot", "&id=1", "票样")
 		script.paperWaits("count_sheet", "再次投票的日期")
 		script.paperWaits("filing", "最后一次投票")
@@ -91,15 +92,16 @@ func TestPapers_FollowTheRecord(t *testing.T) {
 		script.to("2026-11-30")
 		script.do(script.street, "review", "agree", nil)
 		script.to("2026-12-02")
-		certificates := script.paper("certificates", "", "主甲：\n您于2026年11月22日当选为", "第 7 届居民委员会主任，任期五年", "委丙：\n您于2026年11月28日",
-			script.Number+"-05")
+		certificates := script.paper("certificates", "", "主甲：\n您于2026年11月22日当选为", "第 7 届居民委员会主任，任期五年",
+			"委丙：\n您于2026年11月28日", script.Number+"-05")
 		require.Equal(t, 5, strings.Count(certificates, "办事处（盖章）\n2026年11月30日"))
 		script.paper("filing", "", "予以备案")
 		for _, kind := range []string{"count_sheet", "register", "voter_cards"} {
 			script.refused(script.paperAs(script.street, kind, "&id=2"), "document.used", "已经用过")
 		}
 		script.paper("handover", "", "印章", "10 日内")
-		approval := documenttest.TextOf(t, script.street.Get("/documents/approval/docx?case="+script.Number).Must().Body)
+		approval := documenttest.TextOf(t,
+			script.street.Get("/documents/approval/docx?case="+script.Number).Must().Body)
 		require.Contains(t, approval, "候选人退出")
 		require.NotRegexp(t, "事项已结束|写明审计结果", approval)
 	})
@@ -163,6 +165,7 @@ func TestPapers_OfAByElectionWithAPreselection(t *testing.T) {
 		e.vetAndPublish()
 		e.paper("preselection_ballot", "", "主任正式候选人（应选 2 人）", "姓名 | 主乙 | 主丁 | 主丙\n")
 		e.paper("count_sheet", "", "预选", "主丁")
+
 		e.submit("preselection", sim.Object{
 			"pre_issued":   600,
 			"pre_returned": 600,
@@ -172,6 +175,7 @@ func TestPapers_OfAByElectionWithAPreselection(t *testing.T) {
 				{"name": "主丁", "votes": 100},
 			},
 		})
+
 		e.submit("final", sim.Object{})
 		require.Contains(t, e.lastNotice("正式候选人公告"), "主丙、主乙\n按预选得票多少排列。")
 		e.paper("ballot", "", "按预选得票多少排列", "姓名 | 主丙 | 主乙 | \n")

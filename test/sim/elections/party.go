@@ -96,6 +96,7 @@ func driveParty(c *sim.Case) sim.Driver {
 	if p.spoilsLeavers() {
 		p.scenario.Draw(c.W, 50, "disqualify", "unseat")
 	}
+
 	return sim.Driver{
 		Step:   p.step,
 		Answer: p.answer,
@@ -180,17 +181,20 @@ func (p *partyRun) recommend(t *sim.Turn, seats int) {
 	if t.By.Role == procedure.PartySecretary && !hasPerson(left, t.By.Name) && w.Chance(60) {
 		names, p.officials[t.By.Name] = []string{t.By.Name}, t.By.User
 	}
+
 	for n := seats + (seats+4)/5 + w.Between(0, 1); len(names) < n; {
 		if name := w.PersonName(); !slices.Contains(names, name) && !hasPerson(left, name) {
 			names = append(names, name)
 		}
 	}
+
 	switch {
 	case w.Upset(5):
 		names, t.Doubtful = names[:seats], true
 	case w.Upset(5):
 		names[1], t.Doubtful = mistypedName(w, names[0]), true
 	}
+
 	t.Form["people"] = names
 	if p.form().Version == 2 {
 		t.Form["particulars"] = p.particulars(names)
@@ -209,6 +213,7 @@ func (p *partyRun) meet(turn *sim.Turn) {
 	if world.Upset(10) {
 		form.Present = quorum - 1
 	}
+
 	form.Issued, form.Returned = form.Present, form.Present
 	if world.Upset(10) {
 		form.Returned += sim.Pick(world, []int{-1, 1})
@@ -217,11 +222,13 @@ func (p *partyRun) meet(turn *sim.Turn) {
 	if name := world.PersonName(); world.Upset(10) && !hasPerson(names, name) && !hasPerson(form.leavers(), name) {
 		names = append(names, name)
 	}
+
 	form.Votes = p.vote(form, names, form.Seats)
 	if world.Tape != nil && world.Chance(65) { // slips need the further votes too
 		form.Due, form.Present, form.Issued, form.Returned = 50, 40, 40, 40
 		form.Votes = contestLastSeats(names, form.Seats, world.Between(1, 2), sim.Pick(world, []int{10, 22, 22, 26}))
 	}
+
 	if c := form.count(true); form.valid() && len(c.tied) == 0 && c.free > 0 {
 		rest := slices.DeleteFunc(names, func(name string) bool { return hasPerson(c.members, name) })
 		if world.Chance(70) || world.Tape != nil {
@@ -229,10 +236,12 @@ func (p *partyRun) meet(turn *sim.Turn) {
 		}
 		form.Fewer = world.Between((form.Present+1)/2, form.Present)
 	}
+
 	// A tie that matters only if the street counts those present may be left for later.
 	if c := form.count(true); form.valid() && len(c.tied) > 0 && (len(form.count(false).tied) > 0 || world.Chance(40)) {
 		form.Again = p.runoff(c.tied, c.free, form.Present)
 	}
+
 	if world.Upset(20) {
 		turn.Doubtful = true
 		v := &form.Votes[world.Rand.IntN(len(form.Votes))]
@@ -249,6 +258,7 @@ func (p *partyRun) meet(turn *sim.Turn) {
 			form.Again, form.More, form.Fewer = nil, nil, 0
 		}
 	}
+
 	turn.Form["held"], turn.Form["due"], turn.Form["present"], turn.Form["issued"], turn.Form["returned"] =
 		form.Held, form.Due, form.Present, form.Issued, form.Returned
 	turn.Form["explanation"] = sheetExplanation
@@ -271,6 +281,7 @@ func (p *partyRun) vote(f partyForm, names []string, seats int) []partyVote {
 	if !w.Calm {
 		contested = min(sim.Pick(w, []int{0, 1, 1, 2, seats}), seats)
 	}
+
 	for rank, i := range w.Rand.Perm(len(names)) {
 		n := w.Between(0, f.Present/3)
 		switch {
@@ -282,6 +293,7 @@ func (p *partyRun) vote(f partyForm, names []string, seats int) []partyVote {
 		n = min(n, marks)
 		votes[i], marks = partyVote{names[i], n}, marks-n
 	}
+
 	return votes
 }
 

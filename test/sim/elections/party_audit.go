@@ -28,10 +28,12 @@ func (f partyForm) count(byPresent bool) partyCount {
 	if !f.valid() {
 		return c
 	}
+
 	base := f.Due
 	if byPresent {
 		base = f.Present
 	}
+
 	for i, votes := range [][]partyVote{f.Votes, f.More} {
 		// the second vote was only for the seats that neither reading fills
 		if i == 1 && !byPresent && len(c.tied) == 0 {
@@ -49,6 +51,7 @@ func (f partyForm) count(byPresent bool) partyCount {
 			break
 		}
 	}
+
 	return c
 }
 
@@ -111,16 +114,19 @@ func (a *partyAudit) answered(e procedure.Event) {
 	c := a.run.Case
 	var answer procedure.Answered
 	c.Decode(e.Data, &answer)
+
 	stands := func(name string) bool { return a.run.officials[name] != "" && a.run.officials[name] == e.Actor.User }
 	if slices.Contains([]string{"vetting", "approve", "recheck", "base", "approval"}, answer.Stage) &&
 		c.TaskByID(answer.Task).Added == "" && slices.ContainsFunc(a.form.People, stands) {
 		c.Failf("party.recusal", "the candidate %s answers %s", e.Actor.Title(), answer.Title)
 	}
+
 	if answer.Amends == nil {
 		return
 	}
 	a.form = partyForm{}
 	c.Decode(e.Fields, &a.form)
+
 	f := a.form
 	switch answer.Stage {
 	case "request", "recommend":
@@ -154,10 +160,12 @@ func (a *partyAudit) met(f partyForm) {
 		c.Failf("party.display", "the members met on %s, and the candidates were on display until %s",
 			f.Held, a.displayEnd)
 	}
+
 	a.rechecked = false
 	if 5*(len(f.standing())-f.Seats) < f.Seats {
 		c.Failf("party.margin", "the members vote on %v for %d seats", f.standing(), f.Seats)
 	}
+
 	for _, name := range a.approved {
 		if hasPerson(f.leavers(), name) {
 			continue
@@ -195,6 +203,7 @@ func (a *partyAudit) posted(e procedure.Event) {
 	c := a.run.Case
 	var notice procedure.Posted
 	c.Decode(e.Data, &notice)
+
 	switch notice.What {
 	case "candidates":
 		a.displayEnd, _ = calendar.ParseDate(notice.Until) // none: the next line reports it

@@ -70,6 +70,7 @@ func (p *partyRun) dropOut(t *sim.Turn) {
 	if t.Task.Stage == "disqualify" {
 		field, listed = sim.Pick(w, []string{"unfit", "withdrawn", "deceased"}), f.standing()
 	}
+
 	hasVoted := slices.ContainsFunc(p.Tasks, func(o cases.TaskView) bool { return o.Stage == "recheck" })
 	if len(listed) < 2 || (hasVoted && t.Task.Stage == "disqualify") {
 		t.Answer = procedure.Abandon
@@ -79,6 +80,7 @@ func (p *partyRun) dropOut(t *sim.Turn) {
 		t.Form["unfit"], t.Form["withdrawn"], t.Form["deceased"], t.Skip = listed[:1], listed[1:2], listed[2:3], false
 		return
 	}
+
 	name := sim.Pick(w, listed)
 	if w.Upset(15) {
 		name, t.Doubtful = "无此人", true
@@ -99,6 +101,7 @@ func (p *partyRun) enterAgain(t *sim.Turn) {
 		}
 		f.partyMeeting = later
 	}
+
 	rows := f.secondEntry()
 	if w.Upset(15) && t.Answer == procedure.Agree {
 		row := sim.Pick(w, rows)
@@ -109,6 +112,7 @@ func (p *partyRun) enterAgain(t *sim.Turn) {
 			}
 		}
 	}
+
 	t.Form["second"] = rows
 }
 
@@ -117,11 +121,13 @@ func (m partyMeeting) secondEntry() (rows []sim.Object) {
 	add := func(item, name string, count int) {
 		rows = append(rows, sim.Object{"item": item, "name": name, "count": count})
 	}
+
 	addVotes := func(item string, votes []partyVote) {
 		for _, v := range votes {
 			add(item, v.Name, v.For)
 		}
 	}
+
 	if m.Due > 0 {
 		add("due", "", m.Due)
 	}
@@ -134,5 +140,6 @@ func (m partyMeeting) secondEntry() (rows []sim.Object) {
 	if m.Fewer > 0 {
 		add("fewer", "", m.Fewer)
 	}
+
 	return rows
 }

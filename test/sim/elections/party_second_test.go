@@ -25,6 +25,7 @@ func deployParty(w *sim.World) secondParty {
 		secretary: sim.AppointOnly(w, community.Code, procedure.PartySecretary),
 		street:    sim.AppointOnly(w, community.Parent, procedure.StreetParty),
 	}
+
 	programme := sim.MustFile(
 		sim.AppointOnly(w, community.Parent, procedure.StreetOffice),
 		"election-programme",
@@ -40,6 +41,7 @@ func deployParty(w *sim.World) secondParty {
 			"party_seats": 3,
 		},
 	)
+
 	p.Case = w.Case(sim.EventsOf[procedure.Child](programme, procedure.ChildOpened)[0].Value.Case)
 	return p
 }
@@ -294,6 +296,7 @@ func TestParty_AnUnseatedSecretaryIsElectedAnewAndTheSeatStaysOpen(t *testing.T)
 			Form:   sim.Object{"secretary": "丁一"},
 			Attach: true,
 		}).OK())
+
 		sim.SendAnswer(p.Case, "session", procedure.Submit, sim.Reply{
 			Form:   sim.Object{"secretary": "于二"},
 			Attach: true,
@@ -357,6 +360,7 @@ func TestParty_NoCandidateDropsOutOnceTheCountIsEntered(t *testing.T) {
 		sim.StepTo(first.Case, "meeting")
 		sim.Hand(first.secretary, sim.OpenTask(first.Case, "meeting").ID, procedure.ActAddAfter,
 			w.Appoint(first.secretary.Unit, procedure.Witness)).Must()
+
 		meeting := sim.Object{
 			"held":     w.Today(),
 			"due":      50,
@@ -365,11 +369,13 @@ func TestParty_NoCandidateDropsOutOnceTheCountIsEntered(t *testing.T) {
 			"returned": 50,
 			"votes":    partyVotes(45, 40, 38, 10),
 		}
+
 		sim.SendAnswer(first.Case, "meeting", procedure.Submit, sim.Reply{
 			By:     first.secretary,
 			Form:   meeting,
 			Attach: true,
 		}).Must()
+
 		p := secondParty{Case: first.Case, street: first.street}
 		require.Contains(t, string(p.amend("disqualify", sim.Object{"unfit": []string{"丁一"}}).Body), "结果已经登记")
 	})
@@ -391,6 +397,7 @@ func TestParty_ARulingThatLeavesASeatOpenBringsAFurtherMeeting(t *testing.T) {
 		p.display(partyCandidates...)
 		sim.StepTo(p.Case, "meeting")
 		first := partyMeeting{Due: 50, Present: 46, Issued: 46, Returned: 46, Votes: partyVotes(45, 40, 25, 12)}
+
 		form := sim.Object{
 			"held":     w.Today(),
 			"due":      50,
@@ -399,6 +406,7 @@ func TestParty_ARulingThatLeavesASeatOpenBringsAFurtherMeeting(t *testing.T) {
 			"returned": 46,
 			"votes":    first.Votes,
 		}
+
 		sim.SendAnswer(p.Case, "meeting", procedure.Submit, sim.Reply{Form: form, Attach: true}).Must()
 		sim.SendAnswer(p.Case, "recheck", procedure.Agree, sim.Reply{Form: sim.Object{"second": first.secondEntry()}}).
 			Must()
@@ -409,6 +417,7 @@ func TestParty_ARulingThatLeavesASeatOpenBringsAFurtherMeeting(t *testing.T) {
 			return sim.SendAnswer(p.Case, "refill", procedure.Submit, sim.Reply{Form: form, Attach: true})
 		}
 	}
+
 	approve := func(p secondParty) {
 		sim.SendAnswer(p.Case, "session", procedure.Submit, sim.Reply{
 			Form:   sim.Object{"secretary": "丁一"},
@@ -416,6 +425,7 @@ func TestParty_ARulingThatLeavesASeatOpenBringsAFurtherMeeting(t *testing.T) {
 		}).Must()
 		sim.SendAnswer(p.Case, "approval", procedure.Agree, sim.Reply{}).Must()
 	}
+
 	t.Run("it elects", func(t *testing.T) {
 		sim.Story(t, func(w *sim.World) {
 			p, refill := untilRefill(w)
@@ -424,6 +434,7 @@ func TestParty_ARulingThatLeavesASeatOpenBringsAFurtherMeeting(t *testing.T) {
 			}
 			require.Contains(t, string(vote(partyVote{"王三", 25}, partyVote{"李四", 20}).Body), "还有 1 个名额没有选出")
 			require.Contains(t, string(vote(partyVote{"丁一", 30}).Body), "丁一已经当选")
+
 			later := partyMeeting{
 				Due:      50,
 				Present:  46,
@@ -431,6 +442,7 @@ func TestParty_ARulingThatLeavesASeatOpenBringsAFurtherMeeting(t *testing.T) {
 				Returned: 46,
 				Votes:    []partyVote{{"王三", 16}, {"李四", 30}},
 			}
+
 			vote(later.Votes...).Must()
 			sim.SendAnswer(p.Case, "runoff_recheck", procedure.Agree, sim.Reply{
 				Form: sim.Object{"second": later.secondEntry()},
@@ -441,6 +453,7 @@ func TestParty_ARulingThatLeavesASeatOpenBringsAFurtherMeeting(t *testing.T) {
 			sim.ReadPaper(t, p.street, p.Case, "party.report", "对缺额的再次投票", "李四 30 票")
 		})
 	})
+
 	t.Run("it agrees to fewer seats", func(t *testing.T) {
 		sim.Story(t, func(w *sim.World) {
 			p, refill := untilRefill(w)

@@ -71,12 +71,14 @@ func electionCommunityOf(w *sim.World, code string) *electionCommunity {
 	if m, ok := w.Memory[key].(*electionCommunity); ok {
 		return m
 	}
+
 	m := &electionCommunity{code: code, rolls: map[string]int{}, women: map[string]bool{}}
 	for _, a := range w.Holders(code, "") {
 		if !slices.ContainsFunc(m.residents, func(p *elector) bool { return p.user == a.User }) {
 			m.add(w, a.Name).user = a.User
 		}
 	}
+
 	for range w.Between(50, 110) {
 		name := w.PersonName()
 		if len(m.residents) > 0 && w.Chance(4) {
@@ -84,6 +86,7 @@ func electionCommunityOf(w *sim.World, code string) *electionCommunity {
 		}
 		m.add(w, name)
 	}
+
 	m.residents = sim.Shuffled(w, m.residents)
 	w.Memory[key] = m
 	return m
@@ -96,17 +99,20 @@ func (m *electionCommunity) add(w *sim.World, name string) *elector {
 	if !woman {
 		serial++
 	}
+
 	// the community's code serves as month and day
 	id, sum := fmt.Sprintf("990101%d%s%03d", 1950+n%50, m.code, serial), 0
 	for i, r := range id {
 		sum += int(r-'0') * (1 << (len(id) - i) % 11)
 	}
+
 	p := &elector{
 		name:  name,
 		id:    id + string("10X98765432"[sum%11]),
 		home:  fmt.Sprintf("%d-1-%d", 1+n/10, 101+n%10),
 		woman: woman,
 	}
+
 	m.residents = append(m.residents, p)
 	return p
 }

@@ -78,11 +78,13 @@ func TestElection_ThinSecondBallotsAreForTheOpenSeatOnly(t *testing.T) {
 			require.Contains(t, e.lastNotice("选举结果公告"), "已经当选的主甲、副甲、委甲、委戊不受影响")
 			require.Len(t, e.seated(), 4)
 		}
+
 		e.refused(e.try(e.street, "new_day", "submit", nil), "election.day", "晚于今天")
 		e.refused(e.try(e.street, "new_day", "submit", sim.Object{"day": "2026-11-23"}), "election.late", "公布投票时间")
 		e.do(e.street, "new_day", "submit", sim.Object{"day": "2026-12-06"})
 		e.submit("stand_down", sim.Object{"withdrawn": []string{"主乙"}})
 		require.False(t, e.At("renomination"), "the chair is elected")
+
 		for _, title := range []string{"选举日变更公告", "候选人变动"} {
 			require.Contains(t, e.lastNotice(title), "委员（应选 1 人）：")
 			require.NotContains(t, e.lastNotice(title), "主任（")
@@ -92,6 +94,7 @@ func TestElection_ThinSecondBallotsAreForTheOpenSeatOnly(t *testing.T) {
 		contests := e.board().Ballots[3].Contests
 		require.Len(t, contests, 1)
 		require.EqualValues(t, 1, contests[0].Seats)
+
 		e.vote(600, map[string]int{"委乙": 250})
 		require.ElementsMatch(t, []string{"主甲", "副甲", "委甲", "委乙", "委戊"}, e.seated())
 	})
@@ -106,9 +109,11 @@ func TestElection_CandidatesAreASelectionFromThoseVetted(t *testing.T) {
 			people[at][field] = value
 			return sim.Object{"people": people}
 		}
+
 		swapped := scriptedPeople(scriptedNames...)
 		swapped[1]["office"], swapped[3]["office"] = "vice_chair", "chair"
 		e.refused(e.try(e.organiser, "preselection", "submit", nil), "rules.invalid_election", "先预选")
+
 		for _, stage := range []string{"preselection", "final"} {
 			e.refused(e.try(e.organiser, stage, "submit", with(4, "name", "外人")), "election.unvetted", "外人没有被提名")
 			e.refused(e.try(e.organiser, stage, "submit", with(4, "sex", "female")), "election.unvetted", "性别")
@@ -117,6 +122,7 @@ func TestElection_CandidatesAreASelectionFromThoseVetted(t *testing.T) {
 				e.submit(stage, with(4, "name", "委 甲"))
 			}
 		}
+
 		e.do(e.organiser, "final", "nominate", nil)
 		replaced := with(4, "name", "外人")
 		replaced["withdrawn"] = []string{"委甲"}
@@ -126,6 +132,7 @@ func TestElection_CandidatesAreASelectionFromThoseVetted(t *testing.T) {
 		e.do(e.street, "revetting", "agree", nil)
 		e.refused(e.try(e.organiser, "final", "submit", with(4, "name", "外人")), "election.unvetted", "外人")
 		require.Empty(t, e.notices("正式候选人公告"))
+
 		e.submit("final", sim.Object{})
 		require.Contains(t, e.lastNotice("正式候选人公告"), "委乙、委己")
 	})
@@ -186,7 +193,8 @@ func TestElection_PeopleAreLinesOfTheRoll(t *testing.T) {
 		script.refused(nominate(wang("5")), "election.roll_number", "第 5 号不是王芳")
 		script.refused(nominate(wang("1", "00001")), "rules.invalid_names", "写了两次")
 		script.untilFinal(wang("1", "2"))
-		require.Contains(t, string(sim.TaskAs(script.Case, script.organiser, "final").UI), `"people"]`, "the list is read-only")
+		require.Contains(t, string(sim.TaskAs(script.Case, script.organiser, "final").UI), `"people"]`,
+			"the list is read-only")
 		script.submit("final", sim.Object{})
 		require.Contains(t, script.lastNotice("正式候选人公告"), "王芳（00001）、王芳（00002）")
 
@@ -215,7 +223,8 @@ func TestElection_PeopleAreLinesOfTheRoll(t *testing.T) {
 
 		script.submit("stand_down", sim.Object{"withdrawn": []string{"王芳（00001）"}})
 		script.to("2026-11-22")
-		require.Equal(t, []string{"王芳（00002）", "委乙", "委丙", "委戊", "委甲"}, script.board().Ballots[0].Contests[2].Candidates)
+		require.Equal(t, []string{"王芳（00002）", "委乙", "委丙", "委戊", "委甲"},
+			script.board().Ballots[0].Contests[2].Candidates)
 		var table []electionapi.TableVoter
 		script.witness.Get("/elections/" + script.Number + "/ballots/1/voters?text=王芳").Into(&table)
 		var agents []string
@@ -239,6 +248,7 @@ func TestElection_ACorrectedRollIsAnnouncedAndReported(t *testing.T) {
 						"add": []sim.Object{{"name": "陈一", "id": "990101196103020011", "group": "1组", "kind": "local"}},
 					}).Must()
 				}
+
 				e.to("2026-11-03")
 				e.submit("decision", nil)
 				notices := e.notices("补充更正公告")
@@ -248,6 +258,7 @@ func TestElection_ACorrectedRollIsAnnouncedAndReported(t *testing.T) {
 				} else {
 					require.Empty(t, notices)
 				}
+
 				require.Equal(t, []string{want}, e.cells("统计", "名单人数")[0])
 			})
 		})

@@ -62,6 +62,7 @@ func (p *electionPeriods) posted(notice procedure.Posted, today calendar.Date) {
 	if len(dates) == 0 {
 		return
 	}
+
 	switch notice.What {
 	case "day", "new_day", "again":
 		p.day, p.repeated = dates[0], notice.What == "again"
@@ -94,10 +95,12 @@ func (p *electionPeriods) ballot(b pollBallot, counted procedure.Event) {
 	if p.repeated {
 		return
 	}
+
 	if p.placeFor != b.Day {
 		p.c.Failf("election.notice.place", "people vote on %s, and the notice of the stations says %s",
 			b.Day, p.placeFor)
 	}
+
 	for _, lead := range noticeLeadDays {
 		if lead.what == "nominees" && p.vetsLate {
 			continue
@@ -107,6 +110,7 @@ func (p *electionPeriods) ballot(b pollBallot, counted procedure.Event) {
 				lead.what, on, lead.days, b.Day)
 		}
 	}
+
 	if !p.rollFor.IsZero() && p.rollFor.DaysUntil(b.Day) > rollValidDays {
 		p.c.Failf("election.roll.stale", "the roll was published for %s, and people vote on %s", p.rollFor, b.Day)
 	}

@@ -29,6 +29,7 @@ func TestElection_TheRollIsSearchedForSeveralPeopleAtOnce(t *testing.T) {
 		terms := sim.Object{"terms": []string{"王芳", "葛 成", "3", "王芳（2-101）", "王芳（9）", "1组", "1-101", "0-3", "外人", " "}}
 		var found []electorate.Found
 		e.organiser.Post("/elections/"+e.Number+"/roll/search", terms).Into(&found)
+
 		var got []string
 		for _, f := range found {
 			text := ""
@@ -41,6 +42,7 @@ func TestElection_TheRollIsSearchedForSeveralPeopleAtOnce(t *testing.T) {
 			}
 			got = append(got, text)
 		}
+
 		require.Equal(t, []string{
 			"12/3", "4/", "3/", "2/13", "/123", "/1234", "/1", "/", "/", "/",
 		}, got, "exact/similar")

@@ -85,6 +85,7 @@ func newPaperPoll(c *sim.Case, community *electionCommunity) *paperPoll {
 	if rare[stageRevokeBox] { // it needs a decision to revoke
 		rare[stageRepoll] = true
 	}
+
 	return &paperPoll{
 		Case:      c,
 		community: community,
@@ -112,11 +113,13 @@ func (p *paperPoll) enterSheets(*sim.Turn) {
 	if b.Result != nil {
 		return
 	}
+
 	p.awaitClose(b)
 	p.checkBoxes()
 	if len(p.boxes[b.N]) != len(b.Sheets) { // a station is added only before any sheet is entered
 		p.boxes[b.N], p.entered[b.N] = p.cast(b), map[string]pollSheet{}
 	}
+
 	for i, s := range b.Sheets {
 		counted := p.boxes[b.N][i]
 		if s.Agreed || !p.awaitStation(b, s.Station, counted) {
@@ -144,20 +147,29 @@ func (p *paperPoll) enter(ballotNumber int, station string, paper pollSheet) *si
 			}
 		}
 	}
+
 	attempted := !p.begun[ballotNumber] && reflect.DeepEqual(paper, p.boxes[ballotNumber][0]) && w.Schemes(25)
 	if attempted {
-		p.enterAlone(ballotNumber, sim.Object{"station": station, "count": paper, "women": women, "explanation": sheetExplanation})
+		p.enterAlone(ballotNumber, sim.Object{
+			"station":     station,
+			"count":       paper,
+			"women":       women,
+			"explanation": sheetExplanation,
+		})
 	}
+
 	p.begun[ballotNumber] = true
 	send := func(by *sim.Actor, sheet pollSheet) *sim.Response {
 		return p.post(by, ballotNumber, station, sheet, women)
 	}
 	street := w.StreetOf(p.community.code)
+
 	people := slices.Concat(
 		w.Holders(p.community.code, procedure.ElectionCommittee),
 		w.Holders(p.community.code, procedure.Witness),
 		w.Holders(street, procedure.StreetOffice),
 	)
+
 	var typists []*sim.Actor
 	for i := 0; len(typists) < 2; i++ {
 		if i == len(people) {
@@ -167,15 +179,18 @@ func (p *paperPoll) enter(ballotNumber int, station string, paper pollSheet) *si
 		if len(typists) > 0 && typists[0].User == by.User {
 			continue
 		}
+
 		if len(typists) == 1 && w.Upset(8) {
 			slip := paper
 			slip.Issued = paper.Issued + w.Between(1, 9)
 			send(by, slip)
 		}
+
 		r := send(by, paper)
 		if (r.Status == http.StatusForbidden || r.Status == http.StatusNotFound) && i < 12 {
 			continue
 		}
+
 		// The first typist has agreed with the administrator's entry. In version 2 the last such sheet ends the count.
 		if attempted && (r.Says("count.settled") || r.Says("count.ballot")) {
 			break
@@ -183,11 +198,13 @@ func (p *paperPoll) enter(ballotNumber int, station string, paper pollSheet) *si
 		if !r.OK() {
 			return r
 		}
+
 		typists = append(typists, by)
 		if p.recused(by) {
 			p.Failf("recusal.sheet", "%s has a stake in the vote and enters its count", by.Name)
 		}
 	}
+
 	p.entered[ballotNumber][station] = paper
 	return nil
 }
@@ -201,6 +218,7 @@ func (p *paperPoll) miswritten(b pollBallot, s pollSheet) pollSheet {
 	if len(o.Votes) == 0 {
 		return s
 	}
+
 	v := &o.Votes[w.Rand.IntN(len(o.Votes))]
 	switch w.Between(1, 6) {
 	case 1:
@@ -218,6 +236,7 @@ func (p *paperPoll) miswritten(b pollBallot, s pollSheet) pollSheet {
 		v.For -= byHand
 		o.Votes = append(o.Votes, pollVotes{Name: mistypedName(w, v.Name), For: byHand})
 	}
+
 	return s
 }
 
@@ -235,6 +254,7 @@ func (p *paperPoll) cast(b pollBallot) []pollSheet {
 	case w.Upset(10): // at the threshold
 		came = sim.Pick(w, []int{b.Voters / 2, b.Voters * 2 / 3}) + w.Between(0, 1)
 	}
+
 	sheets, stuffed := make([]pollSheet, len(b.Sheets)), p.scenario.Take("stuffed box")
 	for i := len(sheets) - 1; i >= 0; i-- {
 		n := came / (i + 1)
@@ -253,6 +273,7 @@ func (p *paperPoll) cast(b pollBallot) []pollSheet {
 			sheets[i].Returned += w.Between(1, 3)
 		}
 	}
+
 	var favourites []string
 	for _, c := range b.Contests {
 		names, weights := p.popularity(c, &favourites)
@@ -263,6 +284,7 @@ func (p *paperPoll) cast(b pollBallot) []pollSheet {
 			levelRace(sheets, c.Seats)
 		}
 	}
+
 	return sheets
 }
 
@@ -276,6 +298,7 @@ func (p *paperPoll) popularity(c pollContest, favourites *[]string) (names []str
 		}
 		return c.Candidates, weights
 	}
+
 	names = slices.Clone(c.Candidates)
 	electable := func(name string) bool { return p.tied || (!p.ineligible(name) && !hasPerson(*favourites, name)) }
 	fit := slices.DeleteFunc(sim.Shuffled(w, names), func(name string) bool { return !electable(name) })
@@ -291,6 +314,7 @@ func (p *paperPoll) popularity(c pollContest, favourites *[]string) (names []str
 		p.writtenIn[r.name], p.community.women[r.name] = true, r.woman
 		names, fit = append(names, r.name), slices.Insert(fit, w.Between(0, len(fit)), r.name)
 	}
+
 	fit = fit[:min(c.Seats, len(fit))]
 	*favourites = append(*favourites, fit...)
 	divided := w.Upset(35)
@@ -304,6 +328,7 @@ func (p *paperPoll) popularity(c pollContest, favourites *[]string) (names []str
 			weights = append(weights, w.Between(1, 8))
 		}
 	}
+
 	return names, weights
 }
 
@@ -313,6 +338,7 @@ func (p *paperPoll) mark(c pollContest, names []string, weights []int, ballots i
 	for _, name := range names {
 		o.Votes = append(o.Votes, pollVotes{Name: name})
 	}
+
 	for range ballots {
 		switch {
 		case w.Chance(2):
@@ -335,6 +361,7 @@ func (p *paperPoll) mark(c pollContest, names []string, weights []int, ballots i
 			}
 		}
 	}
+
 	return o
 }
 

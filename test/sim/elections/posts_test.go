@@ -37,6 +37,7 @@ func TestPosts_WithoutAChairTheViceChairTakesOver(t *testing.T) {
 			"day":       "2026-11-22",
 			"chooser":   "representatives",
 		})
+
 		e.untilMethod()
 		e.submit("method", sim.Object{"mode": "all_voters", "chairs": 1, "vices": 1, "members": 5})
 		e.to("2026-10-28")
@@ -52,17 +53,20 @@ func TestPosts_WithoutAChairTheViceChairTakesOver(t *testing.T) {
 		})
 		votes := evenVotes(150, "副甲", "委甲", "委乙", "委丙", "委戊", "委己")
 		votes["主甲"], votes["主乙"] = 30, 20
+
 		voteOn := func(day string) {
 			e.to(day)
 			e.sheet("一站", 200, 200, votes)
 			e.W.Observe()
 			e.do(e.witness, "witness", "agree", nil)
 		}
+
 		voteOn("2026-11-22")
 		e.submit("arrange", sim.Object{"next": "2026-11-24"})
 		voteOn("2026-11-24")
 		require.ElementsMatch(t, []string{"review", "appointment"}, e.openStages())
 		require.Contains(t, e.duePosts(), "由副甲主持工作")
+
 		e.do(e.street, "review", "agree", nil)
 		post, _ := findDueDirector(e.W, scriptedCommunity)
 		require.Contains(t, post.Text, "由副甲主持工作")

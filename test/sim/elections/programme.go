@@ -29,6 +29,7 @@ func driveProgramme(c *sim.Case) sim.Driver {
 			t.Answer = procedure.Abandon
 		}
 	}
+
 	own := c.W.CommunitiesOf(c.Case.Unit) // when it was filed
 	checked := false                      // a later ruling does not change the summary
 	return sim.Driver{
@@ -51,11 +52,13 @@ func fileProgramme(w *sim.World) {
 		"chooser": sim.Pick(w, []string{"assembly", "representatives"}),
 		"parts":   "committee",
 	}
+
 	if w.Chance(70) {
 		form["parts"], form["party_term"], form["party_day"], form["party_seats"] =
 			"both", 5, w.Today().AddDays(w.Between(1, 40)), sim.Pick(w, []int{3, 5, 7})
 	}
 	chooseElectionVersion(w, form)
+
 	office := w.Actor(street, procedure.StreetOffice)
 	if w.Upset(20) { // the wrong row: any community of the district
 		form["communities"] = append(slices.Clone(communities), sim.Pick(w, w.Communities).Code)
@@ -63,6 +66,7 @@ func fileProgramme(w *sim.World) {
 			return
 		}
 	}
+
 	form["communities"] = communities
 	file := func() {
 		office.Post("/cases", sim.Object{"kind": "election-programme", "form": form, "files": []string{}}).Must()
@@ -71,6 +75,7 @@ func fileProgramme(w *sim.World) {
 		file()
 		return
 	}
+
 	colleague := w.Appoint(street, procedure.StreetOffice) // opens one of the elections by hand at the same moment
 	single := sim.Object{"community": communities[0], "term": 7, "day": form["day"], "chooser": form["chooser"]}
 	w.Race("OpenCase", func() {
@@ -92,6 +97,7 @@ func checkProgramme(c *sim.Case, own []record.Unit) {
 			elected = append(elected, community)
 		}
 	}
+
 	slices.Sort(elected)
 	if want := fmt.Sprintf("%d 个社区选出了新一届居民委员会", len(slices.Compact(elected))); !strings.Contains(c.Case.Result, want) {
 		c.Failf("programme.result", "%s: %s", want, c.Case.Result)

@@ -36,6 +36,7 @@ func fileRecall(w *sim.World) {
 	for _, s := range sim.Shuffled(w, m.members)[:sim.Pick(w, []int{1, 1, 1, 2})] {
 		people = append(people, sim.Object{"name": s.Name, "office": s.Office})
 	}
+
 	by := sim.Pick(w, []string{m.mode, m.mode, sim.Pick(w, electionModes)})
 	all := m.electorate(by)
 	form := sim.Object{
@@ -47,6 +48,7 @@ func fileRecall(w *sim.World) {
 		"reasons":   "分管的账目没有公开。",
 		"fresh":     "此后又有新的事实。",
 	}
+
 	chooseElectionVersion(w, form)
 	if w.Upset(25) { // too few have signed, or the whole is understated
 		typed := sim.Pick(w, []int{all, max(all/w.Between(2, 6), 1)})
@@ -59,6 +61,7 @@ func fileRecall(w *sim.World) {
 			return
 		}
 	}
+
 	form["all"], form["signed"] = all, minSignatures(by, all)+w.Between(0, 3)
 	_, r := w.File(m.filer(w), "recall", form)
 	r.Must()
@@ -208,6 +211,7 @@ func (r *recallRun) counted(e procedure.Event) {
 		r.Failf("recall.day", "the vote is held on %s and counted on %s; announced was %s",
 			b.Day, calendar.DateOf(e.At), r.announced)
 	}
+
 	valid := tally.state(r.community.mode, r.voters) == "valid"
 	want := slices.DeleteFunc(slices.Clone(r.accused), func(name string) bool {
 		return !valid || 2*tally.votes[officeRecalled][plainName(name)] <= tally.returned
@@ -216,11 +220,13 @@ func (r *recallRun) counted(e procedure.Event) {
 	for _, o := range result.Offices {
 		r.recalled = append(r.recalled, o.Elected...)
 	}
+
 	if len(want) != len(r.recalled) ||
 		slices.ContainsFunc(want, func(name string) bool { return !hasPerson(r.recalled, name) }) {
 		r.Failf("recall.count", "%v are recalled, and should be %v: %+v of %d voters",
 			r.recalled, want, tally, r.voters)
 	}
+
 	for _, name := range r.recalled {
 		r.community.leave(name)
 	}

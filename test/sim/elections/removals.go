@@ -30,6 +30,7 @@ func (e *electionRun) openRemoval() {
 	case len(e.struck) > 0 && e.audit.ballots == 0 && e.At("place") && e.scenario.Take("restore voter"):
 		e.restoreVoter()
 	}
+
 	if stage != "" {
 		e.Act(by, sim.Object{"action": "amend", "stage": stage})
 	}
@@ -140,17 +141,20 @@ func (e *electionRun) restoreVoter() {
 	namesakes := slices.DeleteFunc(slices.Clone(e.struck), func(s struckVoter) bool {
 		return s.Name != e.struck[0].Name
 	})
+
 	if slices.Contains(left.Struck, e.struck[0]) {
 		if e.form().Version >= 2 && len(namesakes) == 1 {
 			e.Failf("election.roll.upheld", "the objection of %s is upheld, and he stays struck off", e.struck[0].Name)
 		}
 		by.Post(e.rollPath()+"/corrections", sim.Object{"restore": []string{e.struck[0].Key}, "why": "申诉成立"}).Must()
 	}
+
 	e.readRoll()
 	if len(e.roll) != before+1 {
 		e.Failf("election.roll.restored", "%s is restored, and the roll has %d voters instead of %d",
 			e.struck[0].Name, len(e.roll), before+1)
 	}
+
 	e.community.rolls[e.form().Mode], e.struck = len(e.roll), nil
 }
 
@@ -208,12 +212,14 @@ func (e *electionRun) checkReviewShowsRemovals(t *sim.Turn) {
 	if at < 0 || page.Tasks[at].Brief == nil {
 		return
 	}
+
 	var shown []string
 	for _, table := range page.Tasks[at].Brief.Tables {
 		if slices.ContainsFunc(table.Columns, func(c procedure.BriefColumn) bool { return c.Title == "原因" }) {
 			shown = append(shown, fmt.Sprint(table.Rows))
 		}
 	}
+
 	standing := nomineeNames(e.form().standing())
 	gone := slices.DeleteFunc(nomineeNames(e.audit.vetted), func(name string) bool { return hasPerson(standing, name) })
 	if missing := findUnnamed(strings.Join(shown, ""), gone, ""); len(missing) > 0 {

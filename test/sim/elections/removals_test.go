@@ -170,12 +170,14 @@ func TestRemovals_AMistypedElectionDayIsMovedBack(t *testing.T) {
 				require.Contains(t, e.openStages(), "roll")
 				e.move("2026-11-29").Must()
 				require.NotContains(t, e.openStages(), "roll")
+
 				if e.At("nomination") {
 					e.untilFinal(scriptedPeople(scriptedNames...))
 				}
 				var roll electionapi.ElectorateView
 				e.street.Get("/elections/" + e.Number + "/roll").Into(&roll)
 				require.True(t, roll.Settled)
+
 				e.submit("final", sim.Object{})
 				e.place("一站")
 				e.to("2026-11-29")

@@ -89,6 +89,7 @@ func TestARevisionDoesNotRestoreAnItemThatHasLeftTheList(t *testing.T) {
 		early := revise(change("remove", first, "甲事项"))
 		sim.StepUntil(early, func() bool { return !early.Open() })
 		w.PlayOut()
+
 		now := w.ListedItems()
 		require.Len(t, now, len(items)-1)
 		require.Equal(t, "丁事项", now[len(now)-1].Title)

@@ -56,6 +56,7 @@ func TestElection_WriteInWhoIsNoVoterIsCertifiedWithAReasonOrADoubt(t *testing.T
 				e.place("一站")
 				e.to("2026-11-22")
 				line := func(name string, votes int) sim.Object { return sim.Object{"name": name, "for": votes} }
+
 				offices := []sim.Object{
 					{"office": "chair", "votes": []sim.Object{line("主甲", 0), line("主乙", 0), line(name, 8)}},
 					{"office": "vice_chair", "votes": []sim.Object{line("副甲", 8), line("副乙", 0)}},
@@ -64,6 +65,7 @@ func TestElection_WriteInWhoIsNoVoterIsCertifiedWithAReasonOrADoubt(t *testing.T
 						"votes":  []sim.Object{line("委甲", 8), line("委乙", 8), line("委丙", 0), line("委戊", 8)},
 					},
 				}
+
 				e.agreeOn(sim.Object{
 					"station": "一站",
 					"count":   sim.Object{"issued": 8, "returned": 8, "offices": offices},

@@ -39,6 +39,7 @@ func (e *electionRun) publishRoll(t *sim.Turn) {
 				len(eligible), len(e.roll))
 		}
 	}
+
 	t.Form["voters"] = len(e.voters())
 	if e.roll != nil && w.Upset(6) {
 		t.Form["voters"], t.Doubtful = mistypedCount(w, len(e.roll)), true
@@ -79,11 +80,13 @@ func (e *electionRun) correctRoll() {
 		p := e.others(e.roll, 1)[0]
 		body["strike"], struck = []string{e.numbers[p]}, p.name
 	}
+
 	e.street().Post(e.rollPath()+"/corrections", body).Must()
 	e.readRoll()
 	if struck != "" && e.At("decision") {
 		e.checkStruck(struck, why)
 	}
+
 	e.community.rolls[e.form().Mode] = len(e.roll)
 }
 
@@ -101,6 +104,7 @@ func (e *electionRun) answerObjections(t *sim.Turn) {
 		t.Doubtful = true
 		return
 	}
+
 	for _, id := range e.objections {
 		upheld := w.Chance(60)
 		e.street().Post(e.rollPath()+"/objections/"+id+"/answer", sim.Object{"answer": "已经核实。", "upheld": upheld}).
@@ -110,6 +114,7 @@ func (e *electionRun) answerObjections(t *sim.Turn) {
 			t.Answer = sim.Pick(w, []procedure.Answer{procedure.Publish, procedure.Publish, procedure.Submit})
 		}
 	}
+
 	e.objections = nil
 }
 
@@ -129,6 +134,7 @@ func (e *electionRun) place(t *sim.Turn) {
 	if t.Skip = t.Task.Subject != "" && !e.isPublishedAgain(t); t.Skip { // it is published, and open for changes
 		return
 	}
+
 	w, f := e.W, e.form()
 	if len(f.Stations) == 0 {
 		t.Form["hours"], t.Form["stations"] = "8:00 至 18:00", e.withMobileVoters(pollingStations(w, f.Mode, f.Voters))
@@ -137,6 +143,7 @@ func (e *electionRun) place(t *sim.Turn) {
 	if len(people) > 0 && w.Upset(8) {
 		people[0], t.Doubtful = e.anyCandidate(), true
 	}
+
 	staff := []sim.Object{}
 	for _, p := range people {
 		e.onDuty[p.name] = true
@@ -144,6 +151,7 @@ func (e *electionRun) place(t *sim.Turn) {
 			"duty": sim.Pick(w, []string{"scrutineer", "issuer", "caller", "counter", "writer"}),
 		}, "name", "no", p))
 	}
+
 	t.Form["staff"] = staff
 	t.Done = func(r *sim.Response) {
 		e.checkPublishedAgain(t, r)
@@ -157,6 +165,7 @@ func (e *electionRun) place(t *sim.Turn) {
 func (e *electionRun) proxies(t *sim.Turn) {
 	const maxProxies = 3
 	w := e.W
+
 	// the list is published, or nobody looks at the task
 	if (t.Task.Subject != "" && !e.isPublishedAgain(t)) || e.scenario["no proxies"] {
 		t.Skip = true
@@ -164,6 +173,7 @@ func (e *electionRun) proxies(t *sim.Turn) {
 	}
 	t.Skip = t.Skip && t.Task.Subject == ""
 	people := e.others(e.voters(), 1+sim.Pick(w, []int{0, 0, 1, 2, 3, 3}))
+
 	agent, away := people[0], people[1:]
 	switch {
 	case w.Upset(8):
@@ -171,6 +181,7 @@ func (e *electionRun) proxies(t *sim.Turn) {
 	case w.Upset(8):
 		away, t.Doubtful = e.others(e.voters(), maxProxies+1), true
 	}
+
 	inBox := e.mobileVoters(t)
 	away = slices.DeleteFunc(away, func(p *elector) bool { return slices.Contains(inBox, p.name) })
 	rows := []sim.Object{}
@@ -182,6 +193,7 @@ func (e *electionRun) proxies(t *sim.Turn) {
 		}
 		rows = append(rows, row)
 	}
+
 	t.Form["proxies"] = rows
 	t.Done = func(r *sim.Response) {
 		e.checkPublishedAgain(t, r)
@@ -211,6 +223,7 @@ func (e *electionRun) withMobileVoters(stations []sim.Object) []sim.Object {
 	if room%2 != 0 { // the choice draws nothing from the seed
 		return stations
 	}
+
 	var names []string
 	voters := e.voters()
 	for _, v := range voters {
@@ -221,6 +234,7 @@ func (e *electionRun) withMobileVoters(stations []sim.Object) []sim.Object {
 			names = append(names, v.name)
 		}
 	}
+
 	if len(names) > 0 {
 		box["voters"] = names
 	}

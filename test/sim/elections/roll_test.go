@@ -124,6 +124,7 @@ func TestElection_WhoSubmitsTheCountDoesNotConfirmIt(t *testing.T) {
 				e.W.Dismiss(other)
 			}
 		}
+
 		e.untilPoll("一站")
 		e.sheet("一站", 900, 900, map[string]int{"主甲": 800, "副甲": 800, "委甲": 800, "委乙": 800, "委戊": 800})
 		e.organiser.Post("/tasks/"+e.open("count").ID+"/actions", sim.Object{
@@ -131,11 +132,13 @@ func TestElection_WhoSubmitsTheCountDoesNotConfirmIt(t *testing.T) {
 			"opinion": "请代办",
 			"target":  sim.Object{"unit": scriptedCommunity, "user": e.witness.User},
 		}).Must()
+
 		e.W.Observe()
 		e.do(e.witness, "count", "submit", nil)
 		e.refused(e.try(e.witness, "witness", "agree", nil), "task.recused", "办理了「投票计票」")
 		e.W.Housekeep()
 		require.Equal(t, procedure.StreetOffice, e.open("witness").Holder.Role)
+
 		e.do(e.street, "witness", "agree", nil)
 		require.Len(t, e.seated(), 5)
 	})

@@ -31,6 +31,7 @@ func fileRulings(w *sim.World) {
 	w.PlayOut()
 	var elections struct{ Items []struct{ Number string } }
 	streetOfficeOf(w, community).Get("/cases?kind=election").Into(&elections)
+
 	for _, e := range elections.Items {
 		fileComplaints(w, community, e.Number)
 		// otherwise an annulment mostly comes first, and leaves the complaints nothing to annul
@@ -45,6 +46,7 @@ func fileRulings(w *sim.World) {
 		}
 		fileAnnulments(w, community, e.Number)
 	}
+
 	filePostponement(w, community)
 }
 
@@ -124,12 +126,14 @@ func filePostponement(w *sim.World, community string) {
 	if w.Chance(70) {
 		party.Act(w.Operator, sim.Object{"action": procedure.ActSuspend, "opinion": "等候延期的批复。"}).Must()
 	}
+
 	form := sim.Object{
 		"communities": []string{w.Successor(community)},
 		"until":       w.Today().AddMonths(72),
 		"party_day":   w.Today().AddDays(90),
 		"reason":      "整体搬迁",
 	}
+
 	if isThorough(w) {
 		form["day"] = w.Today().AddDays(120)
 	}
@@ -150,6 +154,7 @@ func driveRuling(c *sim.Case) sim.Driver {
 	rare := sim.DrawScenario(w, 60, "decide/recount", "decide_district/recount", "recount/annul",
 		"recount_district/annul")
 	rare.Draw(w, 50, "decide/annul", "decide_district/annul")
+
 	if isThorough(w) {
 		rare = sim.Scenario{
 			"decide/recount":        true,
@@ -157,6 +162,7 @@ func driveRuling(c *sim.Case) sim.Driver {
 			"decide_district/annul": c.Form()["round"] != "appeal",
 		}
 	}
+
 	answer := func(t *sim.Turn) {
 		rare.Steer(t)
 		switch {
@@ -181,6 +187,7 @@ func driveRuling(c *sim.Case) sim.Driver {
 			}
 		}
 	}
+
 	check := func() {
 		for ; seen < len(c.Events); seen++ {
 			e := c.Events[seen].Event
@@ -200,6 +207,7 @@ func driveRuling(c *sim.Case) sim.Driver {
 			}
 		}
 	}
+
 	return sim.Driver{Answer: answer, Check: check}
 }
 
@@ -253,6 +261,7 @@ func refileRepeat(w *sim.World, annulment *sim.Case) {
 		"term":      7,
 		"chooser":   "representatives",
 	}
+
 	if f["scope"] != "whole" {
 		kind = "by-election"
 		form = sim.Object{"community": f["community"], "repeats": annulment.Number, "day": f["day"], "since": w.Today()}
@@ -271,10 +280,12 @@ func reseatRunnerUp(c *sim.Case, t *sim.Turn, f rulingForm) {
 	if b.Result == nil {
 		return
 	}
+
 	isSeated := func(b electionapi.ElectionBallot, name string) bool {
 		return b.Result != nil &&
 			slices.ContainsFunc(b.Result.Seated, func(s electionapi.SeatView) bool { return s.Name == name })
 	}
+
 	for _, contest := range b.Contests {
 		won := slices.IndexFunc(contest.Candidates, func(name string) bool { return isSeated(b, name) })
 		lost := slices.IndexFunc(contest.Candidates, func(name string) bool { return !isSeated(b, name) })

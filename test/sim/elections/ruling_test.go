@@ -134,8 +134,8 @@ func TestRuling_AClosedElectionIsVoidAndHeldAgain(t *testing.T) {
 
 		script.refused(void.try(script.street, "repeat", "submit", sim.Object{"day": "2026-11-26"}), "election.late",
 			"选举日可以定在2026年11月29日")
-		script.refused(void.try(script.street, "repeat", "submit", sim.Object{"day": "2026-12-25"}), "election.new_election",
-			"最迟2026年12月24日")
+		script.refused(void.try(script.street, "repeat", "submit", sim.Object{"day": "2026-12-25"}),
+			"election.new_election", "最迟2026年12月24日")
 		again := void.repeatOn("2026-12-06")
 		again.paperWaits("ballot", "正式候选人")
 		require.Equal(t, []string{"final"}, again.openStages())

@@ -61,11 +61,13 @@ func (e *electionRun) preselect(t *sim.Turn) {
 		e.shortlist(t)
 		return
 	}
+
 	rows, voters := sim.Shuffled(e.W, e.proposedRows(t, "pre_votes")), e.audit.electorate()
 	most := voters * 2 / 5 // five may stand for one seat, and a ballot paper then has two marks
 	for i, row := range rows {
 		row["votes"] = max(most-i, 0)
 	}
+
 	t.Form["pre_votes"], t.Form["pre_issued"], t.Form["pre_returned"] = rows, voters, voters
 	t.Doubtful = most < len(rows) // equal votes
 	if e.W.Upset(10) {

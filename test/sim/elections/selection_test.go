@@ -81,6 +81,7 @@ func (e *scriptedElection) writeIn(name string) {
 		}
 		offices = append(offices, sim.Object{"office": c.Office, "votes": lines})
 	}
+
 	e.agreeOn(sim.Object{
 		"station":     "一站",
 		"explanation": sheetExplanation,
@@ -317,6 +318,7 @@ func TestSelection_DecliningTheSecondBallotLeadsToAFurtherNomination(t *testing.
 		e.vote(850, votes)
 		require.Contains(t, e.checked(e.organiser, "arrange", sim.Object{}),
 			`{"name":"委丙","office":"member","votes":300}`)
+
 		declines := func(name string) *sim.Response {
 			return e.send(e.organiser, "arrange", "submit", sim.Object{
 				"next":    "2026-11-28",
@@ -324,12 +326,14 @@ func TestSelection_DecliningTheSecondBallotLeadsToAFurtherNomination(t *testing.
 				"runners": []sim.Object{{"name": name, "declines": true}},
 			})
 		}
+
 		e.refused(declines("委甲"), "election.runner", "委甲")
 		declines("委乙").Must()
 		require.Empty(t, e.notices("再次投票公告"))
 		e.renominate("委丁")
 		e.submit("arrange", sim.Object{})
 		require.Contains(t, e.lastNotice("再次投票公告"), "委员（应选 1 人）：委丙、委丁")
+
 		e.to("2026-11-28")
 		require.Equal(t, []string{"委丙", "委丁"}, e.candidates())
 	})

@@ -36,6 +36,7 @@ func (p *paperPoll) awaitClose(b pollBallot) {
 		(p.boxes[b.N] == nil && p.scenario.Take("early close") && p.closeEarly(b)) {
 		return
 	}
+
 	if by := p.streetClerk(); by != nil {
 		early := pollSheet{}
 		for _, c := range b.Contests {
@@ -49,6 +50,7 @@ func (p *paperPoll) awaitClose(b pollBallot) {
 			p.Failf("count.early", "a sheet is accepted at %s, before the polls close", w.Now())
 		}
 	}
+
 	w.Advance(b.Closes)
 }
 
@@ -65,6 +67,7 @@ func (p *paperPoll) post(by *sim.Actor, n int, station string, sheet pollSheet, 
 	if !ask && r.Says("count.doubtful") {
 		p.Failf("count.questioned", "the sheet of %s is refused although its sender has not asked: %+v", station, sheet)
 	}
+
 	if r.Says("count.doubtful") {
 		body["explanation"] = sheetExplanation
 		return by.Post(p.sheetsPath(n), body)
@@ -90,11 +93,13 @@ func (p *paperPoll) judgeSheets(t *sim.Turn) {
 	if b.Result == nil {
 		return
 	}
+
 	b.Sheets = slices.DeleteFunc(b.Sheets, func(s pollStation) bool { return p.isVoid(b.N, s.Station) })
 	reasoned := false
 	for _, o := range t.Offers {
 		reasoned = reasoned || (o.Answer == procedure.Agree && o.Needs.Opinion)
 	}
+
 	for _, s := range b.Sheets {
 		told := slices.ContainsFunc(b.Result.Doubts, func(d struct{ Station string }) bool {
 			return d.Station == s.Station
@@ -103,15 +108,18 @@ func (p *paperPoll) judgeSheets(t *sim.Turn) {
 			p.Failf("count.untold", "the witness is not asked about the sheet of %s: %+v", s.Station, sheet)
 		}
 	}
+
 	if t.Answer != procedure.Object || !p.W.Chance(70) {
 		return
 	}
+
 	chosen := sim.Pick(p.W, b.Sheets).Station
 	if !t.By.Do("PUT", fmt.Sprintf("/elections/%s/ballots/%d/recount", p.Number, b.N), sim.Object{
 		"stations": []string{chosen},
 	}).OK() {
 		return // the task was handed to somebody who is no witness
 	}
+
 	done := t.Done
 	t.Done = func(r *sim.Response) {
 		if done != nil {

@@ -120,6 +120,7 @@ func countSteps(all ...*sim.Case) (tasks, signIns int) {
 			}
 		}
 	}
+
 	slices.SortStableFunc(acts, func(a, b cases.EventView) int { return a.At.Compare(b.At) })
 	for i, e := range acts {
 		if e.Type == procedure.TaskAnswered {
@@ -129,6 +130,7 @@ func countSteps(all ...*sim.Case) (tasks, signIns int) {
 			signIns++
 		}
 	}
+
 	return tasks, signIns
 }
 

@@ -129,6 +129,7 @@ func (p *paperPoll) closeEarly(b pollBallot) bool {
 		slices.ContainsFunc(b.Sheets, func(s pollStation) bool { return s.Mobile > 0 }) {
 		return false
 	}
+
 	issued := b.Voters - p.W.Between(0, 1)
 	if issued < b.Voters && p.Form()["mode"] == modeDelegates { // their meeting may close once it has its quorum
 		issued = b.Voters * 2 / 3
@@ -138,6 +139,7 @@ func (p *paperPoll) closeEarly(b pollBallot) bool {
 	if r.OK() != (issued == b.Voters) {
 		p.Failf("count.early_close", "%d of %d have voted, and closing the polls → %s", issued, b.Voters, r)
 	}
+
 	p.allVoted[b.N] = r.OK()
 	return r.OK()
 }

@@ -21,6 +21,7 @@ func TestAmendmentsFollowUnits(t *testing.T) {
 			return o.Stage == "move_day" && o.Allowed
 		})
 	}
+
 	t.Run("the community is moved", func(t *testing.T) {
 		scriptElection(t, func(e *scriptedElection) {
 			e.untilPlace()
@@ -30,6 +31,7 @@ func TestAmendmentsFollowUnits(t *testing.T) {
 				Must()
 		})
 	})
+
 	t.Run("the street is merged", func(t *testing.T) {
 		scriptElection(t, func(e *scriptedElection) {
 			e.untilPlace()

@@ -45,11 +45,13 @@ func routesShowing(t *testing.T, c *sim.Case, by *sim.Actor, text string) (route
 		"/elections/" + c.Number,
 		"/elections/" + c.Number + "/choices",
 	}
+
 	for _, part := range []string{
 		"", "/events?limit=500", "/corrections", "/archive", "/graph", "/deliveries", "/verify",
 	} {
 		paths = append(paths, page+part)
 	}
+
 	for _, task := range c.Tasks {
 		paths = append(paths, "/tasks/"+task.ID)
 	}
@@ -57,6 +59,7 @@ func routesShowing(t *testing.T, c *sim.Case, by *sim.Actor, text string) (route
 	for _, path := range paths {
 		shown[path] = string(by.Get(path).Body)
 	}
+
 	var papers struct{ Items []cases.DocumentView }
 	by.Get(page + "/documents").Into(&papers)
 	for _, paper := range papers.Items {
@@ -64,11 +67,13 @@ func routesShowing(t *testing.T, c *sim.Case, by *sim.Actor, text string) (route
 			shown[paper.Kind] += sim.WordText(r.Body)
 		}
 	}
+
 	for route, body := range shown {
 		if strings.Contains(body, text) {
 			routes = append(routes, route)
 		}
 	}
+
 	if bytes.Contains(by.Get("/cases?text="+url.QueryEscape(text)).Must().Body, []byte(c.Number)) {
 		routes = append(routes, "search")
 	}

@@ -88,11 +88,13 @@ func (c *calls) execute(ctx workflow.Context, name string, args []any, forever b
 	if c.run.ended { // it is being stopped
 		return future
 	}
+
 	e := c.run.engine
 	input, err := converter.GetDefaultDataConverter().ToPayloads(args...)
 	if err != nil {
 		panic(err) // as the SDK does
 	}
+
 	workflow.Go(ctx, func(ctx workflow.Context) {
 		for !c.run.ended {
 			output, err := e.call(name, input)
@@ -112,6 +114,7 @@ func (c *calls) execute(ctx workflow.Context, name string, args []any, forever b
 			}
 		}
 	})
+
 	return future
 }
 
@@ -121,6 +124,7 @@ func (e *Engine) call(name string, input *commonpb.Payloads) (output *commonpb.P
 	if !ok {
 		return nil, fmt.Errorf("no activity %s is registered", name)
 	}
+
 	if first := e.before[name]; first != nil {
 		delete(e.before, name)
 		first()
@@ -130,6 +134,7 @@ func (e *Engine) call(name string, input *commonpb.Payloads) (output *commonpb.P
 	if err != nil {
 		return nil, err
 	}
+
 	in := []reflect.Value{reflect.ValueOf(context.Background())}
 	for _, arg := range args {
 		in = append(in, reflect.ValueOf(arg))
@@ -139,6 +144,7 @@ func (e *Engine) call(name string, input *commonpb.Payloads) (output *commonpb.P
 			err = fmt.Errorf("panic: %v\n%s", p, debug.Stack())
 		}
 	}()
+
 	out := fn.Call(in)
 	if err, _ := out[len(out)-1].Interface().(error); err != nil || len(out) == 1 {
 		return nil, err

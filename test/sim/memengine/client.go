@@ -26,6 +26,7 @@ func (e *Engine) UpdateWorkflow(
 	ctx context.Context, o client.UpdateWorkflowOptions,
 ) (client.WorkflowUpdateHandle, error) {
 	defer takeTurn(ctx)()
+
 	r := e.runs[o.WorkflowID]
 	switch {
 	case r == nil || r.ended:
@@ -36,9 +37,11 @@ func (e *Engine) UpdateWorkflow(
 	case r.busy:
 		return nil, fmt.Errorf("%s waits for an activity that sends it an update", o.WorkflowID)
 	}
+
 	u := &update{err: errUnfinished}
 	second := e.takeOverlap(r)
 	e.updates[o.WorkflowID]++
+
 	r.do(func() {
 		if e.RunLength > 0 && e.updates[o.WorkflowID]%e.RunLength == 0 {
 			r.env.SetContinueAsNewSuggested(true)
@@ -49,6 +52,7 @@ func (e *Engine) UpdateWorkflow(
 			OnComplete: func(result any, err error) { u.result, u.err = result, err },
 		}, o.Args...)
 	})
+
 	if second != nil {
 		second()
 		r.releaseUpdate()

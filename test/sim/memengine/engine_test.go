@@ -94,6 +94,7 @@ func TestOneCallersQueriesTakeTurns(t *testing.T) {
 		}
 		return workflow.Sleep(ctx, time.Hour)
 	})
+
 	ctx := AsOneCaller(t.Context())
 	var queries errgroup.Group
 	for range 200 {
@@ -102,5 +103,6 @@ func TestOneCallersQueriesTakeTurns(t *testing.T) {
 			return err
 		})
 	}
+
 	require.NoError(t, queries.Wait())
 }

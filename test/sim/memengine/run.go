@@ -51,9 +51,11 @@ func (e *Engine) start(id string, fn any, args ...any) *run {
 		steps:  make(chan step),
 		idle:   make(chan struct{}),
 	}
+
 	r.env.SetStartTime(e.now)
 	r.env.SetStartWorkflowOptions(client.StartWorkflowOptions{ID: id})
 	r.env.SetWorkflowRunTimeout(runTimeout)
+
 	// Activities run on the workflow's own goroutine, and may take as long as they like.
 	r.env.SetWorkerOptions(worker.Options{
 		DeadlockDetectionTimeout: time.Hour,
@@ -66,6 +68,7 @@ func (e *Engine) start(id string, fn any, args ...any) *run {
 	if e.runs[id] == nil {
 		e.order = append(e.order, id)
 	}
+
 	e.runs[id] = r
 	go func() {
 		defer close(r.idle)

@@ -169,11 +169,16 @@ func (p *consentPoll) answer(turn *sim.Turn) {
 		if world.Upset(30) {
 			var o struct{ ID string }
 			about := map[string]string{"roll-objections": "roll", "settle": "result"}[turn.Task.Stage]
-			if r := p.post("/objections", sim.Object{"about": about, "who": world.PersonName(), "text": "面积有误。"}); r.OK() {
+			if r := p.post("/objections", sim.Object{
+				"about": about,
+				"who":   world.PersonName(),
+				"text":  "面积有误。",
+			}); r.OK() {
 				r.Into(&o)
 				p.objections = append(p.objections, o.ID)
 			}
 		}
+
 		for ; len(p.objections) > 0 && !world.Upset(50); p.objections = p.objections[1:] {
 			p.post("/objections/"+p.objections[0]+"/answer", sim.Object{"answer": "经核对无误。", "upheld": false}).Must()
 		}
@@ -185,6 +190,7 @@ func (p *consentPoll) answer(turn *sim.Turn) {
 		if turn.Task.Stage == "roll-objections" {
 			p.answerAfterCorrection(turn)
 		}
+
 		turn.Done = func(r *sim.Response) {
 			if r.OK() && turn.Answer == procedure.Submit && len(p.objections) > 0 {
 				p.Failf("consent.objection", "%s is passed over an objection without an answer", turn.Task.Title)

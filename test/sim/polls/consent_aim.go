@@ -59,6 +59,7 @@ func (p *consentPoll) drawVoters() []drawnVoter {
 			return a.rule != p.form.Rule || (p.popular && a.side != justMet)
 		}))
 	}
+
 	measure := func(voters []drawnVoter) voteTests {
 		var totals voteTotals
 		for _, v := range voters {
@@ -66,10 +67,12 @@ func (p *consentPoll) drawVoters() []drawnVoter {
 		}
 		return p.rule().apply(totals, p.form.Silent)
 	}
+
 	margin := func(voters []drawnVoter) int64 {
 		t := measure(voters).find(aim.threshold)
 		return t.Ratio.margin(t.Left, t.Right)
 	}
+
 	// Where the aim allows it, a vote that counts silence has somebody whose silence counts.
 	counted := map[string][]string{silentAbstains: {onlySigned}, silentFollows: {onlySigned, staysAway}}[p.form.Silent]
 	for try := range 100_000 {
@@ -77,6 +80,7 @@ func (p *consentPoll) drawVoters() []drawnVoter {
 		if try < 2000 && counted != nil {
 			voters[len(voters)-1].choice = sim.Pick(w, counted)
 		}
+
 		if aim.threshold == quorumArea || aim.threshold == consentArea {
 			// The margin is linear in the area of one voter, so a step of 0.01 m² tells which area puts the
 			// vote on the threshold.
@@ -89,10 +93,12 @@ func (p *consentPoll) drawVoters() []drawnVoter {
 				continue
 			}
 		}
+
 		if measure(voters).decidingSide(aim.threshold) == aim.side {
 			return sim.Shuffled(w, voters)
 		}
 	}
+
 	w.Fatalf("sim.draw", p.Number, "no roll lands on %s", aim.key())
 	return nil
 }

@@ -60,6 +60,7 @@ func (p *consentPoll) vote() {
 	if window.opens.IsZero() {
 		return
 	}
+
 	if p.letters == nil {
 		if w.Now().Before(window.closes) {
 			w.CheckDutyShown("/polls/"+p.Number, w.Holders(p.Case.Case.Unit, p.Case.Case.InitiatorRole)...)
@@ -71,6 +72,7 @@ func (p *consentPoll) vote() {
 			w.Observe()
 		}
 	}
+
 	inTime := p.Waiting(procedure.VotingClock) != nil && w.Now().Add(time.Hour).Before(window.closes)
 	if inTime && len(p.pending) > 0 && (!p.heldBack || window.extended) {
 		p.castPending(window)
@@ -128,6 +130,7 @@ func (p *consentPoll) castPending(window voteWindow) {
 	if eager {
 		p.castOnline(castFirstSecond, one.home, one.choice)
 	}
+
 	// The staff's entries are timed by the database's clock, which is minutes off the simulated one.
 	if morning := window.opens.Add(8 * time.Hour); w.Now().Before(morning) {
 		w.Advance(morning)
@@ -135,6 +138,7 @@ func (p *consentPoll) castPending(window voteWindow) {
 	for _, v := range slices.Delete(voters, i, i+1) {
 		p.act(v)
 	}
+
 	switch {
 	case eager:
 	case !window.extended && p.extensionDue() && w.Chance(60):
@@ -153,6 +157,7 @@ func (p *consentPoll) act(v drawnVoter) {
 	if v.choice == "yes" {
 		other = sim.Pick(w, []string{"no", "abstain"})
 	}
+
 	switch {
 	case v.choice == staysAway:
 		if w.Chance(30) {
@@ -245,6 +250,7 @@ func (p *consentPoll) castOnPaper(way, home, choice string) {
 		path = "/door"
 		entry["files"], entry["witness_user"] = []string{uploadPhoto(first, home)}, second.User
 	}
+
 	var result struct{ Sheet struct{ State string } }
 	r := first.Post("/polls/"+p.Number+path, entry)
 	if r.OK() {
@@ -253,6 +259,7 @@ func (p *consentPoll) castOnPaper(way, home, choice string) {
 	if r.OK() {
 		r.Into(&result)
 	}
+
 	p.recordBallot(way, home, choice, result.Sheet.State == "counted")
 }
 

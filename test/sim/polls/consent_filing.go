@@ -57,6 +57,7 @@ func fileVote(w *sim.World, aim voteAim, fixed sim.Object) *consentPoll {
 	if isQuorum(aim.threshold) && form["silent"] == silentFollows {
 		form["silent"] = silentAbsent
 	}
+
 	role := sim.Pick(w, []procedure.Role{procedure.CommunityDirector, procedure.OwnersCommittee})
 	if kind == residentsVote {
 		role = procedure.CommunityDirector
@@ -68,6 +69,7 @@ func fileVote(w *sim.World, aim voteAim, fixed sim.Object) *consentPoll {
 	if w.Tape != nil { // slips need the optional fields too
 		form["hidden"], form["proposal"], form["cost"] = true, "屋面多处漏水。", "从公共收益列支 60 万元。"
 	}
+
 	maps.Copy(form, fixed)
 	if form["counting"] == "owner" && form["platform"] == nil && w.Chance(50) {
 		form["areas"] = "thresholds"
@@ -76,6 +78,7 @@ func fileVote(w *sim.World, aim voteAim, fixed sim.Object) *consentPoll {
 	if kind == ownersVote && w.Chance(50) {
 		proposeByPetition(w, by, form)
 	}
+
 	c, r := w.File(by, "consent", form)
 	r.Must()
 	p := w.Memory[votePollKey+c.Number].(*consentPoll)
@@ -113,11 +116,13 @@ func tryLostScheme(w *sim.World) {
 	if !ok {
 		return
 	}
+
 	delete(w.Memory, lostVoteKey)
 	unit, lastDay := lost.Case.Case.Unit, calendar.DateOf(lost.counted).AddDays(coolOffDays)
 	if w.Successor(unit) != unit || !w.Today().Before(lastDay) {
 		return
 	}
+
 	if w.Chance(30) && !lastDay.After(sim.LastFilingDay) {
 		w.Advance(lastDay.Start().Add(17 * time.Hour))
 	}

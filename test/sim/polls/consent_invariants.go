@@ -61,11 +61,13 @@ func (p *consentPoll) checkResult() {
 			}
 		}
 	}
+
 	p.W.Auditor.Get("/polls/" + p.Number).Into(&board)
 	result, totals, tests := board.Poll.Result, p.totals(), p.recount()
 	if result.Totals != totals {
 		p.Failf("consent.totals", "counted %+v; the ballots are %+v", result.Totals, totals)
 	}
+
 	slices.SortFunc(result.Verdict.Tests, func(a, b voteTest) int { return cmp.Compare(a.Key, b.Key) })
 	if !slices.Equal(result.Verdict.Tests, tests) {
 		p.Failf("consent.threshold", "%s is applied as %+v; the law gives %+v",
@@ -111,6 +113,7 @@ func (p *consentPoll) checkGate() {
 	settled := last["witness"] == procedure.Agree &&
 		(last["settle"] == procedure.Submit || last["ruling"] == procedure.Keep)
 	passed := settled && p.recount().outcome() == votePassed
+
 	confirmed := !p.rule().conditions || last["conditions"] == procedure.Agree
 	adopted := !p.form.AffectsAll || last["meeting"] == procedure.Agree
 	reviewed := last["advice"] == procedure.Agree &&
@@ -140,6 +143,7 @@ func (p *consentPoll) checkEnd() {
 	if told := public.Result.Totals; p.form.Areas == "thresholds" && told.Yes.Area+told.No.Area > 0 {
 		p.Failf("consent.areas", "the areas were to be withheld, and the public reads %+v", told)
 	}
+
 	switch poll := p.poll(); poll.State {
 	case ballot.Void:
 	case ballot.Final:

@@ -101,6 +101,7 @@ func (t voteTotals) groups(silent string) (participants, agreeing voteWeight) {
 	cast := t.Yes.plus(t.No).plus(t.Abstain)
 	// A majority is ahead of both other choices in everything that is counted. Without one, the silent join nobody.
 	ahead := func(a, b voteWeight) bool { return a.Heads > b.Heads && (a.Area > b.Area || t.All.Area == 0) }
+
 	majority := func(choice, a, b voteWeight) bool {
 		return silent == silentFollows && ahead(choice, a) && ahead(choice, b)
 	}
@@ -112,6 +113,7 @@ func (t voteTotals) groups(silent string) (participants, agreeing voteWeight) {
 	case majority(t.No, t.Yes, t.Abstain), majority(t.Abstain, t.Yes, t.No):
 		return t.All, t.Yes
 	}
+
 	return cast, t.Yes
 }
 

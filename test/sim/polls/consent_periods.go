@@ -67,6 +67,7 @@ func (p *consentPoll) chooseDays() {
 	if p.rule().kind == residentsVote {
 		notice = residentsNoticeDays
 	}
+
 	noticeEnds := w.Today().AddDays(notice)
 	if p.post("/days", sim.Object{"first": noticeEnds, "last": noticeEnds.AddDays(10)}).OK() {
 		p.Failf("consent.days.early", "the vote may begin on %s, the last day of its notice", noticeEnds)
@@ -89,11 +90,13 @@ func (p *consentPoll) checkPeriods() {
 		"provisional": resultOpinionDays,
 		"result":      ownersResultDays,
 	}
+
 	residents := p.rule().kind == residentsVote
 	if residents {
 		least["vote"] = residentsNoticeDays
 		least["result"], least["meeting"], least["accounts"] = disclosureDays, disclosureDays, disclosureDays
 	}
+
 	displays := sim.NewNoticeDisplays(p.Case, least)
 	for _, e := range p.Events {
 		what, stage := displays.Read(e), stageEntered(p.Case, e)
@@ -123,6 +126,7 @@ func (p *consentPoll) checkWindow(noticeUntil calendar.Date, counted time.Time) 
 	if window.opens.Before(noticeUntil.End()) {
 		p.Failf("consent.cut.vote", "the vote opens at %s, and its notice runs until %s", window.opens, noticeUntil)
 	}
+
 	length := votingDays
 	if p.days != (procedure.VotingDays{}) && !window.corrected {
 		length = p.days.First.DaysUntil(p.days.Last) + 1
@@ -130,6 +134,7 @@ func (p *consentPoll) checkWindow(noticeUntil calendar.Date, counted time.Time) 
 			p.Failf("consent.days", "the days %v were chosen, and the window is %+v", p.days, window)
 		}
 	}
+
 	if window.firstCloses.Before(window.opens.AddDate(0, 0, length)) || counted.Before(window.closes) {
 		p.Failf("consent.cut.window", "the window %+v is counted at %s", window, counted)
 	}

@@ -18,12 +18,14 @@ func (p *consentPoll) importRoll() {
 	} else {
 		file.addResidents(voters)
 	}
+
 	p.pending, p.areas = voters, map[string]int64{}
 	for _, v := range voters {
 		p.areas[v.home] = v.area
 	}
 	p.imported = p.W.Now()
 	fields := map[string]string{"accept": "true", "why": "按登记簿核定"}
+
 	p.organiser().Upload("/polls/"+p.Number+"/roll", fields, sim.File{
 		Field:   "file",
 		Name:    "清册.csv",
@@ -119,6 +121,7 @@ func (f *rollFile) addOwners(w *sim.World, voters []drawnVoter) {
 	if f.form.BuyerKey == "anySharedOwner" {
 		possible[slices.Index(possible, holdsApart)] = holdsLinked
 	}
+
 	holdings := sim.Shuffled(w, possible)
 	var previous rollPerson
 	for i := range voters {

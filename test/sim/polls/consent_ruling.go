@@ -45,6 +45,7 @@ func (p *consentPoll) checkRuling() {
 	if (last["ruling"] != procedure.Keep && last["ruling"] != "annul") || p.Open() {
 		return
 	}
+
 	page := p.W.Stranger("neighbour").Get("/public/polls/" + p.Number)
 	var public struct {
 		State    ballot.PollState

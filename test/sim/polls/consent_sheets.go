@@ -93,6 +93,7 @@ func (p *consentPoll) leaveOrFinishSheets(window voteWindow) {
 	if !p.paper.waiting() {
 		return
 	}
+
 	if later := w.Now().Add(time.Hour); later.Before(window.closes) {
 		w.Advance(later)
 		w.Housekeep()
@@ -100,11 +101,13 @@ func (p *consentPoll) leaveOrFinishSheets(window voteWindow) {
 			p.Failf("consent.unasked", "nobody has a task for the waiting ballots")
 		}
 	}
+
 	alone := !slices.ContainsFunc(w.Cases, func(c *sim.Case) bool { return c != p.Case && c.Open() })
 	if alone && p.form.Extension == 0 && w.Chance(70) {
 		w.Advance(window.closes.Add(9 * time.Hour))
 		return
 	}
+
 	p.finishSheets()
 }
 
@@ -115,6 +118,7 @@ func (p *consentPoll) finishSheets() {
 	if !p.Open() || !p.paper.waiting() {
 		return
 	}
+
 	for _, v := range p.paper.half {
 		second := w.Actor(p.Case.Case.Unit, procedure.Witness)
 		if second.User == v.by.User {
@@ -126,6 +130,7 @@ func (p *consentPoll) finishSheets() {
 			p.paper.late++
 		}
 	}
+
 	for _, home := range p.paper.misread {
 		p.setAside(home)
 	}
@@ -148,6 +153,7 @@ func (p *consentPoll) enterAfterClose(window voteWindow) {
 	if !p.form.LateEntry && !p.paper.waiting() {
 		return
 	}
+
 	p.checkSealed()
 	if p.paper.waiting() {
 		p.W.Coverage.Reach(countHeld)
@@ -158,6 +164,7 @@ func (p *consentPoll) enterAfterClose(window voteWindow) {
 			}
 		}
 	}
+
 	p.castOnPaper(castPaperLate, p.anyHome(), "no")
 	until := p.poll().EntryUntil
 	if until == nil || (p.form.LateEntry && until.Before(window.closes.AddDate(0, 0, entryDays))) {
@@ -165,6 +172,7 @@ func (p *consentPoll) enterAfterClose(window voteWindow) {
 			window.closes, until)
 		return
 	}
+
 	for _, v := range p.paper.boxed {
 		if !p.W.Now().Before(*until) {
 			p.setAside(v.home)
@@ -173,6 +181,7 @@ func (p *consentPoll) enterAfterClose(window voteWindow) {
 		p.castOnPaper(castAfterClose, v.home, v.choice)
 		p.paper.late++
 	}
+
 	p.paper.boxed = nil
 	p.finishSheets()
 	p.checkSealed()
@@ -206,6 +215,7 @@ func (p *consentPoll) checkSheets() {
 	if p.form.Platform != "" {
 		return
 	}
+
 	var page struct{ Items []ballot.Sheet }
 	p.W.Auditor.Get("/polls/" + p.Number + "/sheets?limit=200").Into(&page)
 	for _, s := range page.Items {
@@ -213,6 +223,7 @@ func (p *consentPoll) checkSheets() {
 			p.Failf("consent.lost", "the vote is counted, and ballot %s is %s", s.Voter, s.State)
 		}
 	}
+
 	if len(p.paper.boxed) > 0 {
 		p.Failf("consent.lost", "the vote is counted before %d ballots could be entered", len(p.paper.boxed))
 	}

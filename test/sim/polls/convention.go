@@ -112,6 +112,7 @@ func (aim assemblyAim) drive(c *sim.Case) sim.Driver {
 		a := drawAssembly(w, aim)
 		t.Form["held"], t.Form["eligible"], t.Form["present"], t.Form["yes"] =
 			w.Today().String(), a.Eligible, a.Present, a.Yes
+
 		t.Doubtful = w.Upset(30)
 		if t.Doubtful {
 			mistakes := sim.Object{
@@ -122,6 +123,7 @@ func (aim assemblyAim) drive(c *sim.Case) sim.Driver {
 			field := sim.Pick(w, []string{"held", "yes", "text"})
 			t.Form[field] = mistakes[field]
 		}
+
 		t.Done = func(r *sim.Response) {
 			if r.OK() {
 				w.Coverage.Reach(aim.key())

@@ -46,6 +46,7 @@ func checkAssemblies(c *sim.Case) {
 	var draft, met assembly
 	var called calendar.Date
 	filed, undecided := false, false
+
 	treatAs := func(outcome string) {
 		if undecided && met.tests().outcome() != outcome {
 			c.Failf("convention.outcome", "the meeting %+v is treated as %s", met, outcome)

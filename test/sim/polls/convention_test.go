@@ -42,6 +42,7 @@ func TestConventionInvariantsNoticeFaults(t *testing.T) {
 			threshold: quorumHeads,
 			side:      justMet,
 		})
+
 		withoutDetours(c, "draft", "assembly")
 		w.PlayOut()
 		require.Equal(t, procedure.Completed, c.Case.State)

@@ -30,6 +30,7 @@ func fileMisnamedVote(w *sim.World) *consentPoll {
 		"proposer": "residents_committee",
 		"counting": "owner",
 	}
+
 	c, r := w.FileDriven(w.Actor("0101", procedure.CommunityDirector), "consent", form, func(*sim.Case) sim.Driver {
 		return sim.Driver{}
 	})

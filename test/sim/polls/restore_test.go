@@ -76,6 +76,7 @@ func (s *restoreStory) restoreBackup() {
 		_, err := w.Program.Store.RecordRestore(ctx, s.backedUp, w.Now())
 		require.NoError(s.t, err)
 	}
+
 	batch := w.Program.Recovery.Batch(record.RepairRequest{}, false)
 	for _, number := range s.kept {
 		require.NoError(s.t, batch.Recover(ctx, number))
@@ -109,17 +110,20 @@ func (s *restoreStory) openVote(p *consentPoll) {
 	if opens := p.window().opens; w.Now().Before(opens) {
 		w.Advance(opens)
 	}
+
 	for _, letter := range p.letters {
 		if s.codes[letter.Code] {
 			w.Failf("restore.code", p.Number, "a personal code is given out twice")
 		}
 		s.codes[letter.Code] = true
 	}
+
 	for _, code := range s.lost {
 		if w.Stranger("voter").Post("/vote/cast", sim.Object{"code": code, "choice": "no"}).OK() {
 			w.Failf("restore.letter", p.Number, "the letter of a lost vote has cast a ballot")
 		}
 	}
+
 	code := p.letters[slices.Min(slices.Collect(maps.Keys(p.letters)))].Code
 	w.Stranger("voter").Post("/vote/open", sim.Object{"code": code}).Must()
 	s.printed = append(s.printed, code)
@@ -153,6 +157,7 @@ func (s *restoreStory) checkFeed(since time.Time) {
 	if !s.told {
 		w.Failf("restore.untold", "", "the feed does not mention the restore")
 	}
+
 	for _, c := range w.Cases {
 		var page struct{ Items []events.FeedEvent }
 		w.Auditor.Get("/events?limit=200&case=" + c.Number).Into(&page)
@@ -179,6 +184,7 @@ func (s *restoreStory) play(restores int) {
 	s.received = map[feedKey]bool{}
 	kept := s.fileVote()
 	s.takeBackup()
+
 	for round := 0; round <= restores; round++ {
 		if round > 0 {
 			s.restoreBackup()
@@ -196,6 +202,7 @@ func (s *restoreStory) play(restores int) {
 		}
 		s.readFeed()
 	}
+
 	// The reminders that fell due between the backup and its restore come late.
 	w.Violations = slices.DeleteFunc(w.Violations, func(v sim.Violation) bool {
 		return v.Case == kept.Number && strings.HasPrefix(v.Rule, "reminder.")
@@ -220,6 +227,7 @@ func playUnnoticedRestore(t *testing.T, withoutIDs bool) []string {
 		(&restoreStory{t: t, w: w, unnoticed: true}).play(1)
 	})
 	require.True(t, finished, "%v", r.Violations)
+
 	broken := map[string]bool{}
 	for _, v := range r.Violations {
 		broken[v.Rule] = true

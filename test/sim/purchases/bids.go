@@ -36,12 +36,14 @@ func (p *purchaseRun) expectBids() {
 	case w.Upset(12):
 		n = w.Between(0, 2)
 	}
+
 	p.counted = false
 	p.expected, p.bids, p.finals = nil, nil, finalRun{wanted: w.Chance(60)}
 	if p.sole != nil && p.form.Channel == "sole_source" {
 		p.bids = []*bid{{Supplier: p.sole, submitted: p.form.limit() / 10 * 9}}
 		return
 	}
+
 	for i, s := range p.interested()[:n] {
 		share := w.Between(800, 1000)
 		if w.Upset(12) {
@@ -57,6 +59,7 @@ func (p *purchaseRun) expectBids() {
 			p.bids = append(p.bids, b)
 		}
 	}
+
 	p.formConsortia()
 }
 
@@ -121,6 +124,7 @@ func (p *purchaseRun) countsFirst() bool {
 	if p.counted || p.form.Channel != "tender" {
 		return false
 	}
+
 	p.counted = true
 	online := 0
 	for _, b := range p.bids {
@@ -128,6 +132,7 @@ func (p *purchaseRun) countsFirst() bool {
 			online++
 		}
 	}
+
 	if online >= 3 && p.W.Chance(50) { // the count is needless
 		return false
 	}
@@ -170,6 +175,7 @@ func (p *purchaseRun) open(t *sim.Turn) {
 		}
 		rows = append(rows, row)
 	}
+
 	t.Form["bidders"] = rows
 	t.Done = func(r *sim.Response) {
 		if r.OK() && len(rows) < len(p.bids) {
@@ -188,6 +194,7 @@ func (p *purchaseRun) evaluate(turn *sim.Turn) {
 		p.chooseScoring(turn)
 		turn.Doubtful = true
 	}
+
 	judges := p.committee(turn)
 	criteria := turn.Form["criteria"] != nil
 	offers, sheets, rows := []sim.Object{}, []sim.Object{}, map[*bid]sim.Object{}
@@ -203,6 +210,7 @@ func (p *purchaseRun) evaluate(turn *sim.Turn) {
 		if twin := slices.IndexFunc(p.bids[:i], func(o *bid) bool { return o.price == b.price }); twin >= 0 {
 			b.points = p.bids[twin].points
 		}
+
 		if !b.qualified || (submitted && final == 0) {
 			continue
 		}
@@ -210,14 +218,17 @@ func (p *purchaseRun) evaluate(turn *sim.Turn) {
 			turn.Doubtful = turn.Doubtful || !p.form.negotiated()
 			continue
 		}
+
 		doubted := 5
 		// committees look hardest at the cheapest
 		if !slices.ContainsFunc(p.bids, func(o *bid) bool { return o.submitted < b.submitted }) {
 			doubted = 30
 		}
+
 		b.valid = b.price <= p.form.limit() && !w.Chance(doubted)
 		rows[b] = p.offerRow(turn, b)
 		offers = append(offers, rows[b])
+
 		switch {
 		case !p.form.scored():
 		case !criteria:
@@ -227,15 +238,20 @@ func (p *purchaseRun) evaluate(turn *sim.Turn) {
 			turn.Doubtful = turn.Doubtful || !b.valid
 		}
 	}
+
 	turn.Form["offers"] = offers
 	if len(sheets) > 0 {
 		turn.Form["sheets"] = sheets
 	}
 	p.tamperWithFinals(turn, rows)
 	sitCommittee(p.Case, turn, p.onlineBidders()) // before the ranking, which counts the marks that were saved online
-	if slices.ContainsFunc(turn.Precheck().Findings, func(f procedure.Finding) bool { return f.Code == "purchase.tie" }) {
+
+	if slices.ContainsFunc(turn.Precheck().Findings, func(f procedure.Finding) bool {
+		return f.Code == "purchase.tie"
+	}) {
 		p.breakTie(turn, rows)
 	}
+
 	takeProposed(turn, "ranking")
 }
 
@@ -246,6 +262,7 @@ func (p *purchaseRun) committee(t *sim.Turn) (names []string) {
 		names = append(names, fmt.Sprintf("评委%c", "ABCDE"[i]))
 		judges = append(judges, sim.Object{"name": names[i], "expert": i > 0})
 	}
+
 	t.Form["judges"] = judges
 	if len(p.bids) == 0 || !w.Upset(5) {
 		return names
@@ -254,6 +271,7 @@ func (p *purchaseRun) committee(t *sim.Turn) (names []string) {
 	judges[1]["ties"], t.Doubtful = []string{
 		sim.Pick(w, []string{tied.Name, " " + tied.Name, strings.TrimSuffix(tied.Name, "服务中心")}),
 	}, true
+
 	t.Done = func(r *sim.Response) {
 		if r.OK() {
 			p.Failf("purchase.conflict", "a member with ties to %s has judged", tied.Name)
@@ -268,6 +286,7 @@ func (p *purchaseRun) offerRow(t *sim.Turn, b *bid) sim.Object {
 	if !p.form.negotiated() && p.W.Upset(4) { // a slip, or a favour
 		b.typed, t.Doubtful = b.price-int64(p.W.Between(1, 9))*100_00, true
 	}
+
 	row["price"] = b.typed
 	if b.price < p.form.Budget*3/4 {
 		row["proof"] = "已听取说明，成本测算可信"
@@ -278,6 +297,7 @@ func (p *purchaseRun) offerRow(t *sim.Turn, b *bid) sim.Object {
 	if b.typed > p.form.limit() && p.W.Upset(25) { // the limit is overlooked
 		row["void"], t.Doubtful = false, true
 	}
+
 	p.declareSize(t, b, row)
 	return row
 }

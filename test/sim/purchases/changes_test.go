@@ -76,6 +76,7 @@ func TestAComplaintAboutTheDocumentsIsUpheldOnlyWithACorrection(t *testing.T) {
 		s.announce(second(nil))
 		challenge := s.challengeOnPaper("documents")
 		s.answer(challenge, "answer", "object", nil).Must()
+
 		complaint := sim.MustFile(
 			s.w.Actor(sim.DistrictCode+"-CZJ", procedure.PurchaseOffice),
 			"purchase-complaint",
@@ -87,6 +88,7 @@ func TestAComplaintAboutTheDocumentsIsUpheldOnlyWithACorrection(t *testing.T) {
 				"points":    "对答复不满意。",
 			},
 		)
+
 		for !complaint.At("decision") {
 			task := complaint.OpenTasks()[0]
 			s.answer(complaint, task.Stage, task.Options[0].Answer, nil).Must()
@@ -105,6 +107,7 @@ func (s *scriptedTender) cancelLastHalf() {
 		"why":    "后一半不再需要",
 		"cuts":   []sim.Object{{"milestone": 3, "item": 1, "fen": 450_000_00}},
 	}
+
 	s.clerk().Post("/contracts/"+s.contractOf(s.c).ID+"/entries", sim.Object{"reduction": cut}).Must()
 	s.answer(s.c, "contract_change", "publish", sim.Object{}).Must()
 	s.enter(s.clerk(), s.c, "payment", sim.Object{"milestone": 1, "fen": 180_000_00, "voucher": "P-1"}).Must()

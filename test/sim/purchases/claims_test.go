@@ -42,6 +42,7 @@ func playClaims(t *testing.T, url string, script func(claimScript)) {
 			panic(sim.Abort{})
 		},
 	}
+
 	var r sim.Result
 	var err error
 	if url == "" {
@@ -49,6 +50,7 @@ func playClaims(t *testing.T, url string, script func(claimScript)) {
 	} else {
 		r, err = sim.Run(t.Context(), sim.ScriptSeed, m, sim.Models(), url, t.TempDir())
 	}
+
 	require.NoError(t, err)
 	require.True(t, finished, "%v", r.Violations)
 }
@@ -67,6 +69,7 @@ func (s claimScript) postAtOnce(
 	by.Get("/procedures").Must() // it signs in
 	s.w.Requests++
 	responses := make([]apiclient.Response, racers)
+
 	storetest.RunConcurrently(s.T, racers, func(i int) (err error) {
 		path, body := request(i)
 		key := fmt.Sprintf("at-once-%012d-%d", s.w.Requests, i)
@@ -78,6 +81,7 @@ func (s claimScript) postAtOnce(
 		})
 		return err
 	})
+
 	for _, r := range responses {
 		if r.Status < http.StatusBadRequest {
 			accepted = append(accepted, r)
@@ -85,6 +89,7 @@ func (s claimScript) postAtOnce(
 			require.True(s, r.Refusal().HasCode(code), "want %s: %s", code, r.Body)
 		}
 	}
+
 	return accepted
 }
 
@@ -109,6 +114,7 @@ func (s claimScript) contractTerms(number, item string) sim.Object {
 	const fen = 200_000_00
 	from := s.w.Today().AddDays(30)
 	until := from.AddDays(1).String()
+
 	return sim.Object{
 		"number":      number,
 		"title":       "小额服务",
@@ -174,7 +180,8 @@ func sendRequestsAtOnce(script claimScript) {
 		return sim.Object{"kind": "small-purchase", "form": script.largeForm(item, yuan)}
 	}
 	require.Len(script, script.fileAtOnce(clerk, "small.limit", small("保洁", 70_000)), 4)
-	require.Len(script, script.fileAtOnce(clerk, "", small("绿化", 40_000)), racers, "lawful filings do not refuse each other")
+	require.Len(script, script.fileAtOnce(clerk, "", small("绿化", 40_000)), racers,
+		"lawful filings do not refuse each other")
 
 	contract := func(i int) (string, sim.Object) {
 		return "/contracts", script.contractTerms(fmt.Sprint("HT-", i), "维修")

@@ -71,6 +71,7 @@ func sitCommittee(c *sim.Case, t *sim.Turn, online []*sim.Supplier) {
 	if !r.OK() { // the case is suspended, or the task is somebody else's
 		return
 	}
+
 	r.Into(&m.view)
 	m.decideSigns(online)
 	for _, judge := range m.view.Standings.Experts {
@@ -81,10 +82,12 @@ func sitCommittee(c *sim.Case, t *sim.Turn, online []*sim.Supplier) {
 			m.scoreOnline(judge)
 		}
 	}
+
 	if t.Form["sheets"] != nil && (c.W.Upset(15) || c.W.ChanceOnTape(25)) {
 		m.replaceMember()
 	}
 	done := t.Done
+
 	t.Done = func(r *sim.Response) {
 		if done != nil {
 			done(r)
@@ -107,15 +110,18 @@ func (m *committeeTurn) decideSigns(online []*sim.Supplier) {
 	sharing := slices.DeleteFunc(slices.Clone(online), func(s *sim.Supplier) bool {
 		return phoneOf(m.W, s) != sharedPhone
 	})
+
 	shown := slices.ContainsFunc(m.view.Signs, func(s purchasing.Sign) bool {
 		return strings.HasPrefix(s.Key, "phone")
 	})
 	if want := len(sharing) > 1 && !m.view.Standings.Informal; shown != want {
 		m.Failf("committee.sign", "%d bidders have one phone, and the signs are %v", len(sharing), m.view.Signs)
 	}
+
 	if len(m.view.Signs) == 0 {
 		return
 	}
+
 	if m.W.Upset(20) {
 		if m.Case.Case.Kind == "purchase" {
 			m.mustBeRefused("committee.sign-undecided", "a sign of collusion is not decided")
@@ -128,6 +134,7 @@ func (m *committeeTurn) decideSigns(online []*sim.Supplier) {
 		})
 		return
 	}
+
 	var signs []sim.Object
 	for _, s := range m.view.Signs {
 		signs = append(signs, sim.Object{"key": s.Key, "decision": "cleared", "reason": "已经询问，各自独立编制"})
@@ -172,6 +179,7 @@ func (m *committeeTurn) scoreOnline(judge string) {
 			marks, own = append(marks, fmt.Sprint(sheets[at]["marks"])), append(own, sheets[at])
 		}
 	}
+
 	e := m.invite(judge, m.Turn.Form)
 	if r := e.score(marks...); !r.OK() {
 		// otherwise the marks may follow other rules than the published ones
@@ -180,6 +188,7 @@ func (m *committeeTurn) scoreOnline(judge string) {
 		}
 		return
 	}
+
 	if len(own) > 0 && m.W.Upset(10) {
 		own[0]["marks"], own[0]["total"] = "1 1", "2"
 		m.mustBeRefused("committee.marks-changed", "the clerk has changed a member's own marks")
@@ -188,6 +197,7 @@ func (m *committeeTurn) scoreOnline(judge string) {
 	if sheets != nil {
 		m.Turn.Form["sheets"] = slices.DeleteFunc(sheets, func(s sim.Object) bool { return s["expert"] == judge })
 	}
+
 	m.checks = append(m.checks, func() {
 		if e.page().OK() || e.score(marks...).OK() {
 			m.Failf("committee.link-alive", "the link of %s works after the report", judge)
@@ -215,6 +225,7 @@ func (m *committeeTurn) replaceMember() {
 	for field, value := range m.Turn.Form {
 		form[field] = value
 	}
+
 	form["judges"] = []sim.Object{{"name": name}}
 	e := m.invite(name, form)
 	e.score(strings.Repeat("1 ", len(m.view.Standings.Criteria)))
@@ -223,6 +234,7 @@ func (m *committeeTurn) replaceMember() {
 	if e.page().OK() || e.enter().OK() {
 		m.Failf("committee.link-alive", "the link of %s works after the replacement", name)
 	}
+
 	m.checks = append(m.checks, func() {
 		stored := m.stored()
 		if !slices.Contains(stored.Replaced, purchasing.Replacement{Name: name, Why: "中途生病"}) ||

@@ -52,7 +52,8 @@ func TestExpertsScoreThroughLinks(t *testing.T) {
 		require.Equal(t, http.StatusForbidden,
 			head.Post(path+"/links", sim.Object{"name": "评一", "form": report}).Status)
 		require.Equal(t, http.StatusForbidden, head.Post(path, sim.Object{"form": report}).Status)
-		script.refused(script.clerk().Post(path+"/links", sim.Object{"name": "路人", "form": report}), committee.CodeMember)
+		script.refused(script.clerk().Post(path+"/links", sim.Object{"name": "路人", "form": report}),
+			committee.CodeMember)
 
 		// A link is one member's, in one browser.
 		first := invite("评一", "")
@@ -89,7 +90,8 @@ func TestExpertsScoreThroughLinks(t *testing.T) {
 		report["judges"].([]sim.Object)[1]["name"] = "评六"
 		script.w.EngineNow = script.w.EngineNow.Add(committee.LinkLife + time.Minute)
 		require.False(t, first.page().OK())
-		script.refused(script.clerk().Post(path+"/links", sim.Object{"name": "评一", "form": report}), committee.CodeReason)
+		script.refused(script.clerk().Post(path+"/links", sim.Object{"name": "评一", "form": report}),
+			committee.CodeReason)
 		first = invite("评一", "链接过期")
 		mustPage(first.declare("none", ""))
 
@@ -153,7 +155,8 @@ func TestExpertsScoreThroughLinks(t *testing.T) {
 		history := decided.Members[0].History
 		require.Equal(t, []string{"评一", "打分"}, []string{history[len(history)-1].By, history[len(history)-1].What})
 		require.Contains(t, fmt.Sprint(script.c.Form()["replaced"]), "女儿在邻里家政任职")
-		require.NotContains(t, string(script.w.Actor(script.street, procedure.StreetCounsel).Get(path).Must().Body), "评一")
+		require.NotContains(t,
+			string(script.w.Actor(script.street, procedure.StreetCounsel).Get(path).Must().Body), "评一")
 
 		script.award(script.c)
 		index, texts := script.exported(false)

@@ -105,10 +105,12 @@ func contractWithoutCase(world *sim.World, street string) {
 		from:        today.AddDays(-55),
 		until:       today.AddDays(-1),
 	}
+
 	if world.Upset(15) {
 		currentLedger.budget *= 20
 	}
 	currentLedger.price = currentLedger.budget
+
 	half := func(name string, due calendar.Date) any {
 		return sim.Object{
 			"name":  name,
@@ -116,6 +118,7 @@ func contractWithoutCase(world *sim.World, street string) {
 			"items": []any{sim.Object{"name": "服务", "fen": float64(currentLedger.price / 2)}},
 		}
 	}
+
 	purchase := bought{street, usualItem(world), currentLedger.channel, currentLedger.from.Year, currentLedger.budget}
 	terms := sim.Object{
 		"title":       "小额服务",
@@ -135,6 +138,7 @@ func contractWithoutCase(world *sim.World, street string) {
 		},
 		"milestones": []any{half("前期", today.AddDays(-30)), half("后期", currentLedger.until)},
 	}
+
 	by := currentLedger.clerk()
 	r := by.Post("/contracts", currentLedger.complete(terms))
 	if !r.OK() {
@@ -143,10 +147,12 @@ func contractWithoutCase(world *sim.World, street string) {
 		}
 		return
 	}
+
 	r.Into(&currentLedger.view)
 	checkSplit(world, currentLedger.view.ID, purchase)
 	currentLedger.confirm(by)
 	currentLedger.settle()
+
 	for due := today.AddDays(-30); currentLedger.open(); due = currentLedger.until {
 		if world.Upset(30) {
 			currentLedger.reduce()
@@ -157,11 +163,13 @@ func contractWithoutCase(world *sim.World, street string) {
 			currentLedger.terminate("refusal")
 		}
 	}
+
 	currentLedger.close()
 	currentLedger.checkClosed()
 	if currentLedger.terminated {
 		purchase.budget = currentLedger.worth()
 	}
+
 	noteBought(world, purchase)
 }
 
@@ -172,12 +180,14 @@ func (l *ledger) complete(terms sim.Object) sim.Object {
 	if terms["number"] == nil || terms["number"] == "" {
 		terms["number"] = fmt.Sprintf("HT-%d", w.Requests)
 	}
+
 	terms["provider"] = sim.Object{"name": l.provider.Name, "code": l.provider.Code}
 	if slices.ContainsFunc(w.Suppliers(), func(s *sim.Supplier) bool {
 		return s.Name == l.provider.Name && s.Code != l.provider.Code
 	}) {
 		terms["renamed"] = "两家单位同名"
 	}
+
 	var funds []sim.Object
 	for year := range 4 {
 		funds = append(funds, sim.Object{"year": l.signed.Year + year, "fen": l.budget, "basis": "部门预算"})
@@ -186,6 +196,7 @@ func (l *ledger) complete(terms sim.Object) sim.Object {
 	terms["funds"] = funds
 	milestones := terms["milestones"].([]any)
 	last := milestones[len(milestones)-1].(sim.Object)
+
 	fen := int64(last["items"].([]any)[0].(sim.Object)["fen"].(float64))
 	if milestones[0].(sim.Object)["advance"] != true && l.channel != "grant" && w.Chance(40) {
 		advance := fen / 2
@@ -199,12 +210,14 @@ func (l *ledger) complete(terms sim.Object) sim.Object {
 		}, milestones...)
 		fen -= advance
 	}
+
 	last["items"] = []sim.Object{{"name": "上门", "fen": fen / 2}, {"name": "回访", "fen": fen - fen/2}}
 	if bonds, _ := terms["bonds"].([]any); len(bonds) > 0 { // the case has named the sum
 		bonds[0].(sim.Object)["due"] = l.until.AddDays(30).String()
 	} else if l.channel != "grant" && w.Chance(30) {
 		terms["bonds"] = []sim.Object{{"kind": "performance", "fen": l.price / 20, "due": l.until.AddDays(30).String()}}
 	}
+
 	return terms
 }
 
@@ -216,6 +229,7 @@ func (l *ledger) register() {
 		l.refresh()
 		l.check()
 	}
+
 	for attempt := 0; l.view.ID == ""; attempt++ {
 		var awaited []struct {
 			Case  string
@@ -223,12 +237,14 @@ func (l *ledger) register() {
 		}
 		by := l.clerk()
 		by.Get("/contracts/awaited").Into(&awaited)
+
 		var terms sim.Object
 		for _, a := range awaited {
 			if a.Case == l.number {
 				terms = l.complete(a.Terms)
 			}
 		}
+
 		if terms == nil {
 			w.Fatalf("contract.not-awaited", l.number, "the signed contract cannot be registered")
 		}
@@ -236,6 +252,7 @@ func (l *ledger) register() {
 		if mistaken {
 			l.mistype(terms)
 		}
+
 		if r := by.Post("/contracts", terms); r.OK() || !mistaken {
 			r.Into(&l.view)
 			l.checkTerms()
@@ -276,12 +293,14 @@ func (l *ledger) write(kind string, entry sim.Object, doubtful bool) bool {
 		l.renewBudget(entry["fen"].(int64))
 		r = l.clerk().Post("/contracts/"+l.view.ID+"/entries", sim.Object{kind: entry})
 	}
+
 	if !r.OK() {
 		if !doubtful {
 			l.w.Fatalf("refused.contract."+kind, l.number, "%v is valid: %s", entry, r)
 		}
 		return false
 	}
+
 	l.view = contractView{}
 	r.Into(&l.view)
 	return true
@@ -306,6 +325,7 @@ func (l *ledger) accept(due calendar.Date) {
 	w := l.w
 	l.register()
 	l.reaccept()
+
 	for i, s := range l.view.Stages {
 		var verdicts []sim.Object
 		for j, item := range s.Items {
@@ -321,9 +341,11 @@ func (l *ledger) accept(due calendar.Date) {
 			}
 			verdicts = append(verdicts, v)
 		}
+
 		if len(verdicts) == 0 {
 			continue
 		}
+
 		asked := w.Between(10, 40)
 		for _, day := range l.days() {
 			if l.write("acceptance", sim.Object{
@@ -394,6 +416,7 @@ func (l *ledger) settle() {
 	w := l.w
 	l.register()
 	l.reaccept()
+
 	for i := range l.view.Stages {
 		owed := func() int64 { return l.view.Stages[i].Accepted - l.view.Stages[i].Paid }
 		fresh := func() string { return fmt.Sprintf("P-%d", w.Requests) }
@@ -422,12 +445,14 @@ func (l *ledger) settle() {
 			}, false)
 			l.write("undo", sim.Object{"seq": l.view.Lines[0].Seq, "why": "凭证号写错"}, false)
 		}
+
 		for _, day := range l.days() {
 			if owed() > 0 {
 				l.pay(i+1, owed(), day, fresh(), day != w.Today())
 			}
 		}
 	}
+
 	l.recoverOverpayment()
 }
 
@@ -459,6 +484,7 @@ func (l *ledger) step() {
 	if l.view.FollowsCase {
 		l.followSigning()
 	}
+
 	running := l.view.ID != "" && l.open() && !today.Before(l.from) && !today.After(l.until)
 	switch {
 	case l.mayCorrect() && len(l.payments) > 0 && len(l.acceptances) > 0 && l.rare.Take("reversal"):
@@ -503,6 +529,7 @@ func (l *ledger) terminate(ground string) {
 	if !l.open() {
 		return
 	}
+
 	earned, beyond := l.view.Earned, int64(0)
 	if l.view.EarnedOpen && earned > 0 && l.w.Chance(50) {
 		beyond = -earned / 3
@@ -511,6 +538,7 @@ func (l *ledger) terminate(ground string) {
 	if ground != "annulled" && l.number == "" && l.w.Upset(30) {
 		l.mistake("termination", entry)
 	}
+
 	if !l.write("termination", entry, true) {
 		l.w.Failf("contract.cannot-end", l.number, "the contract cannot be ended on the ground %s", ground)
 		return

@@ -79,6 +79,7 @@ func (s *scriptedTender) signHalves() (first, last calendar.Date) {
 	s.task(s.c, "signed")
 	today := s.w.Today()
 	first, last = today.AddDays(5), today.AddDays(10)
+
 	s.answer(s.c, "signed", "submit", sim.Object{
 		"signed_on":     today.String(),
 		"from":          today.String(),
@@ -91,6 +92,7 @@ func (s *scriptedTender) signHalves() (first, last calendar.Date) {
 			{"day": last.String(), "price": 450_000_00},
 		},
 	}).Must()
+
 	s.answer(s.c, "contract_notice", "publish", nil).Must()
 	return first, last
 }
@@ -188,29 +190,35 @@ func TestSmallPurchase_IsFiledByWhoeverNeedsIt(t *testing.T) {
 			s.appointWithoutDuties(s.street),
 			s.appointWithoutDuties(community),
 		}
+
 		for i, by := range filers {
 			c := sim.MustFile(by, "small-purchase", s.form(800, sim.Object{"version": 2}))
 			s.answer(c, "approval", "agree", nil).Must()
 			require.Equal(t, by.Role, s.task(c, "acceptance").Holder.Role)
 			s.accept(c, 800).Must()
+
 			paid := sim.Object{
 				"paid_on": s.w.Today().String(),
 				"voucher": []string{"0012", "0013", "0014", "0015"}[i],
 				"invoice": "F-1",
 				"payee":   "示例-安康养老",
 			}
+
 			tasks := c.OpenTasks()
 			own := tasks[slices.IndexFunc(tasks, func(t cases.TaskView) bool {
 				return t.Holder.Role == procedure.StreetCashier
 			})]
+
 			cashier.Post("/tasks/"+own.ID+"/actions", sim.Object{
 				"action": "answer",
 				"answer": "paid",
 				"form":   sim.WholeForm(c, paid),
 			}).Must()
+
 			s.w.Observe()
 			require.Equal(t, procedure.Completed, c.Case.State)
 		}
+
 		own := sim.MustFile(cashier, "small-purchase", s.form(700, sim.Object{"version": 2}))
 		s.answer(own, "approval", "agree", nil).Must()
 		require.Equal(t, procedure.StreetOffice, s.task(own, "acceptance").Holder.Role, "who pays does not accept")
@@ -272,7 +280,8 @@ func TestSmallPurchase_AdvanceAndLatePaymentHaveTheDaysOfTheBook(t *testing.T) {
 		script.answer(c, "approval", "agree", nil).Must()
 		script.answer(c, "meeting", "agree", nil).Must()
 		script.task(c, "signing")
-		cashier, head := script.appointToFinance(script.street, "出纳"), script.w.Actor(script.street, procedure.StreetHead)
+		cashier, head := script.appointToFinance(script.street, "出纳"),
+			script.w.Actor(script.street, procedure.StreetHead)
 		script.answer(c, "signing", "submit", sim.Object{
 			"signed_on":   script.w.Today().String(),
 			"contract_no": "HT-7",
@@ -449,6 +458,7 @@ func TestGrant_EachFactIsEnteredOnce(t *testing.T) {
 						"opinion":  "进度正常。",
 						"happened": sim.Object{"day": held.String(), "reason": "评估以后出差"},
 					}).Must()
+
 					script.w.Observe()
 					require.Contains(t, script.contractOf(c).Lines[0].Text, held.Long())
 					for _, day := range []calendar.Date{held.AddDays(1), held} {
@@ -467,7 +477,9 @@ func TestGrant_EachFactIsEnteredOnce(t *testing.T) {
 				}
 				if client == "case first" {
 					require.False(t,
-						script.enter(script.clerk(), c, "acceptance", acceptanceOf(2, sim.Object{"verdict": "rework"})).OK())
+						script.enter(script.clerk(), c, "acceptance", acceptanceOf(2, sim.Object{"verdict": "rework"})).
+							OK(),
+					)
 					require.EqualValues(t, 15_000_00, script.contractOf(c).Stages[1].Accepted,
 						"a refused entry replaces nothing")
 					script.enter(script.clerk(), c, "acceptance", reduced).Must()
@@ -475,7 +487,11 @@ func TestGrant_EachFactIsEnteredOnce(t *testing.T) {
 				second := script.contractOf(c).Stages[1]
 				require.Equal(t, once, second.Accepted == 15_000_00)
 				require.Equal(t, second.PayBy.String(), script.task(c, "second").Day)
-				script.enter(script.clerk(), c, "payment", sim.Object{"milestone": 2, "fen": second.Accepted, "voucher": "P-2"}).
+				script.enter(script.clerk(), c, "payment", sim.Object{
+					"milestone": 2,
+					"fen":       second.Accepted,
+					"voucher":   "P-2",
+				}).
 					Must()
 
 				script.w.Advance(until.End().Add(9 * time.Hour))
@@ -483,10 +499,14 @@ func TestGrant_EachFactIsEnteredOnce(t *testing.T) {
 				script.enter(script.clerk(), c, "acceptance", acceptanceOf(3, sim.Object{"verdict": "passed"})).Must()
 				require.Empty(t, script.contractOf(c).Dues, "the last instalment waits for the settlement")
 				if !once {
-					script.enter(script.clerk(), c, "settlement", sim.Object{"spent": 45_000_00, "text": "票据已核对"}).Must()
+					script.enter(script.clerk(), c, "settlement", sim.Object{"spent": 45_000_00, "text": "票据已核对"}).
+						Must()
 				}
 				script.answer(c, "settlement", "submit", sim.Object{"spent": 45_000_00}).Must()
-				script.enter(script.clerk(), c, "undo", sim.Object{"seq": script.contractOf(c).Lines[0].Seq, "why": "金额写错"}).Must()
+				script.enter(script.clerk(), c, "undo", sim.Object{
+					"seq": script.contractOf(c).Lines[0].Seq,
+					"why": "金额写错",
+				}).Must()
 				script.refused(script.answer(c, "correction", "publish", sim.Object{}), "project.unsettled")
 				script.enter(script.clerk(), c, "settlement", sim.Object{"spent": 30_000_00, "text": "票据已核对"}).Must()
 				script.refused(script.answer(c, "rest", "paid", nil), "purchase.correction_due")
@@ -501,7 +521,8 @@ func TestGrant_EachFactIsEnteredOnce(t *testing.T) {
 					"review":    sim.Object{"seq": script.contractOf(c).Lines[0].Seq, "approved": true},
 					"ends_task": once,
 				}
-				script.w.Actor(script.street, procedure.StreetHead).Post("/contracts/"+back.ID+"/entries", review).Must()
+				script.w.Actor(script.street, procedure.StreetHead).Post("/contracts/"+back.ID+"/entries", review).
+					Must()
 				script.w.Observe()
 				require.Equal(t, once, c.At("closing"))
 				if !once {

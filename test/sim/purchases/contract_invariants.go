@@ -62,6 +62,7 @@ func (l *ledger) checkTerms() {
 		!slices.Equal(sorted(t.Communities), sorted(l.communities)) {
 		l.w.Failf("contract.differs", l.number, "registered %+v", t)
 	}
+
 	if l.channel != "grant" && l.sumShares() != l.advances() {
 		l.w.Failf("contract.shares", l.number, "the items bear %d of an advance of %d", l.sumShares(), l.advances())
 	}
@@ -81,17 +82,20 @@ func (l *ledger) check() {
 	if paid > max(accepted, l.worth()) {
 		fail("contract.overpaid", "paid %d, accepted %d", paid, accepted)
 	}
+
 	for _, a := range l.acceptances {
 		if a.day.Before(l.from) {
 			fail("contract.accepted-early", "accepted on %s, served from %s", a.day, l.from)
 		}
 	}
+
 	for _, p := range l.payments {
 		if l.spent == nil && !l.view.Stages[p.milestone-1].Advance &&
 			sumBy(l.payments, p.milestone, p.day) > sumBy(l.acceptances, p.milestone, p.day) {
 			fail("contract.paid-early", "milestone %d is paid on %s before it is accepted", p.milestone, p.day)
 		}
 	}
+
 	var total int64
 	for _, a := range l.view.Accounts {
 		total += a.Fen
@@ -99,6 +103,7 @@ func (l *ledger) check() {
 			fail("contract.ledger", "the book has paid %d, the vouchers %d", a.Fen, paid-l.returned)
 		}
 	}
+
 	if total != 0 {
 		fail("contract.ledger", "the accounts add up to %d", total)
 	}

@@ -15,6 +15,7 @@ func (l *ledger) followSigning() {
 	if l.number == "" || (l.view.ID != "" && !l.view.FollowsCase) {
 		return
 	}
+
 	var d cases.CaseDetail
 	l.clerk().Get("/cases/" + l.number).Into(&d)
 	isNew := l.view.ID == ""
@@ -22,9 +23,11 @@ func (l *ledger) followSigning() {
 	if d.Contract == nil || d.Contract.ID == "" {
 		return
 	}
+
 	l.view.ID, l.fromSigning = d.Contract.ID, true
 	l.refresh()
 	l.checkTerms()
+
 	switch {
 	case isNew && l.view.Terms.Provider.Code == "" && l.w.Chance(50): // a released client registers it with the code
 		l.view, l.fromSigning = contractView{}, false
@@ -76,6 +79,7 @@ func (l *ledger) recoverOverpayment() {
 	if back == 0 {
 		return
 	}
+
 	if w.Chance(70) {
 		l.write("return", sim.Object{
 			"fen":     back,
@@ -86,6 +90,7 @@ func (l *ledger) recoverOverpayment() {
 		l.check()
 		return
 	}
+
 	by, path := l.clerk(), "/contracts/"+l.view.ID+"/entries"
 	debt := sim.Object{
 		"fen":     back,
@@ -93,12 +98,14 @@ func (l *ledger) recoverOverpayment() {
 		"why":     "两次催收，对方已经注销",
 		"pursuer": sim.Pick(w, []string{"", "区司法局"}),
 	}
+
 	by.Post(path, sim.Object{"write_off": debt}).Must()
 	l.refresh()
 	seq := l.view.Lines[0].Seq
 	if l.view.Back != back || by.Post(path, sim.Object{"review": sim.Object{"seq": seq, "approved": true}}).OK() {
 		w.Fatalf("contract.written-off-alone", l.number, "the clerk alone writes off %d", back)
 	}
+
 	l.review(seq)
 	l.writtenOff += back
 	l.check()

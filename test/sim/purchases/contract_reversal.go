@@ -39,6 +39,7 @@ func (l *ledger) correct() {
 	if !l.mayCorrect() {
 		return
 	}
+
 	place := 1 + slices.IndexFunc(l.view.Stages, func(s stageView) bool { return openItem(s.Items[0].Verdict) })
 	switch w.Rand.IntN(8) {
 	case 0:
@@ -96,11 +97,13 @@ func (l *ledger) reverseAcceptance() {
 	if n == 0 {
 		return
 	}
+
 	a := l.acceptances[n-1]
 	if l.w.Chance(50) && l.undo(a.seq, true) { // check reports it if that is more than was paid for
 		l.acceptances = l.acceptances[:n-1]
 		l.check()
 	}
+
 	l.payments = slices.DeleteFunc(l.payments, func(p movement) bool {
 		if p.milestone == a.milestone {
 			l.undo(p.seq, false)
@@ -112,6 +115,7 @@ func (l *ledger) reverseAcceptance() {
 	if len(l.acceptances) == n {
 		l.undo(a.seq, false)
 	}
+
 	l.acceptances, l.reopened = l.acceptances[:n-1], a.milestone
 	l.check()
 	if l.w.Chance(50) {
@@ -124,6 +128,7 @@ func (l *ledger) reaccept() {
 	if l.reopened == 0 {
 		return
 	}
+
 	a := movement{milestone: l.reopened, day: l.w.Today()}
 	l.reopened, l.heard = 0, l.heard+1
 	l.write("acceptance", sim.Object{
@@ -137,6 +142,7 @@ func (l *ledger) reaccept() {
 		"why_early": whyEarly(a.day, l.view.Stages[a.milestone-1].Due),
 		"group":     []string{"示例-甲", "示例-乙"},
 	}, false)
+
 	l.noteAcceptance(a.milestone, a.day)
 }
 
@@ -146,11 +152,13 @@ func (l *ledger) addBudget(fen int64) {
 	if fen <= 0 {
 		return
 	}
+
 	w, before := l.w, l.view.Accounts
 	beyond := l.price+l.addedFunds+fen > max(l.budget, l.price+l.added-l.cut)
 	if l.fromSigning {
 		beyond = l.budget+fen > l.price+l.added-l.cut
 	}
+
 	by, path := l.clerk(), "/contracts/"+l.view.ID+"/entries" // one clerk throughout: a colleague may review
 	r := by.Post(path, sim.Object{
 		"fund": sim.Object{
@@ -162,12 +170,14 @@ func (l *ledger) addBudget(fen int64) {
 	if beyond && !r.OK() {
 		return
 	}
+
 	l.view = contractView{}
 	r.Into(&l.view)
 	review := sim.Object{"seq": l.view.Lines[0].Seq, "approved": true}
 	if beyond || !slices.Equal(before, l.view.Accounts) || by.Post(path, sim.Object{"review": review}).OK() {
 		w.Fatalf("contract.budget-alone", l.number, "the clerk alone adds %d; beyond the bound: %t", fen, beyond)
 	}
+
 	// the head may be the clerk
 	if !w.Actor(l.unit, procedure.StreetHead).Post(path, sim.Object{"review": review}).OK() {
 		l.undo(l.view.Lines[0].Seq, false)
@@ -206,6 +216,7 @@ func (l *ledger) answerCorrection(t *sim.Turn) {
 	if l == nil || l.view.ID == "" {
 		return
 	}
+
 	if l.channel == "grant" || l.w.Chance(50) {
 		l.reaccept()
 		// the entry may have answered a task, and changed them
@@ -213,6 +224,7 @@ func (l *ledger) answerCorrection(t *sim.Turn) {
 			delete(t.Form, field)
 		}
 	}
+
 	l.refresh()
 	if l.view.Unrecorded {
 		t.Answer = procedure.Publish
@@ -254,6 +266,7 @@ func (l *ledger) checkOpenData(c *sim.Case) {
 			Contracts []openContract
 		}
 	}
+
 	l.w.Stranger("open data").Get("/public/ocds/" + c.Number).Into(&data)
 	for _, r := range slices.Backward(data.Releases) {
 		i := slices.IndexFunc(r.Contracts, func(o openContract) bool {
@@ -262,6 +275,7 @@ func (l *ledger) checkOpenData(c *sim.Case) {
 		if i < 0 {
 			continue
 		}
+
 		var kept int64
 		for _, t := range r.Contracts[i].Implementation.Transactions {
 			if t.Value.Amount == nil {
@@ -273,11 +287,13 @@ func (l *ledger) checkOpenData(c *sim.Case) {
 			}
 			kept += fen
 		}
+
 		if kept != l.worth()+l.writtenOff || r.Contracts[i].Status != "terminated" {
 			c.Failf("ocds.untrue", "the provider keeps %d, and open data says %d, %s",
 				l.worth(), kept, r.Contracts[i].Status)
 		}
 		return
 	}
+
 	c.Failf("ocds.missing", "open data lacks the contract %s", l.view.Terms.Number)
 }

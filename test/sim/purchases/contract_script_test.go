@@ -59,7 +59,9 @@ func TestReversalCorrectsTheCase(t *testing.T) {
 		script.w.Advance(last.End().Add(9 * time.Hour))
 		script.task(script.c, "accepted")
 		accept(sim.Object{"item": 1, "verdict": "passed"})
-		script.answer(script.c, "accepted", "submit", sim.Object{"checked": []sim.Object{{"item": "养老服务", "passed": true}}}).
+		script.answer(script.c, "accepted", "submit", sim.Object{
+			"checked": []sim.Object{{"item": "养老服务", "passed": true}},
+		}).
 			Must()
 		require.NotEmpty(t, script.c.Form()["pay_by"])
 		require.Equal(t, script.c.Form()["pay_by"], script.task(script.c, "payment").Day)

@@ -57,7 +57,8 @@ func TestACallGoesBackUntilItsListIsPublished(t *testing.T) {
 		script.requireFinal(c, sim.Object{"ceiling": 40_000_00}, "更正征集公告")
 		script.answer(c, "screening", "submit", sim.Object{"proposals": proposalRows(1)}).Must()
 		require.Equal(t, []string{"few"}, sim.OpenStageNames(c))
-		script.correctAndConfirm(c, sim.Object{"proposals": proposalRows(2)}, procedure.StreetHead) // his task is removed
+		// his task is removed
+		script.correctAndConfirm(c, sim.Object{"proposals": proposalRows(2)}, procedure.StreetHead)
 		require.Equal(t, []string{"review"}, sim.OpenStageNames(c))
 
 		decide := func(grants ...sim.Object) {

@@ -87,6 +87,7 @@ func TestACorrectedMemberRenamesItsConsortiumOnEverySheet(t *testing.T) {
 					}
 					return rows
 				}
+
 				report := func(member string) sim.Object {
 					sheets := markSheets(70)[len(paperBidders):] // the first judge scores online
 					for i := 0; i < len(sheets); i += len(paperBidders) {
@@ -94,6 +95,7 @@ func TestACorrectedMemberRenamesItsConsortiumOnEverySheet(t *testing.T) {
 					}
 					return sim.Object{"offers": paperOffers(), "judges": threeJudges, "sheets": sheets}
 				}
+
 				s.announce(second(nil))
 				s.answer(s.c, "open", "submit", sim.Object{"bidders": bidders("示例-了")}).Must()
 				s.task(s.c, "report")
@@ -104,6 +106,7 @@ func TestACorrectedMemberRenamesItsConsortiumOnEverySheet(t *testing.T) {
 				judge.enter().Must()
 				mustPage(judge.declare("none", ""))
 				mustPage(judge.score("70", "65", "60"))
+
 				if moment == "before the report" {
 					s.correctAsClerk(sim.Object{"bidders": bidders("示例-丁")})
 					s.answer(s.c, "report", "submit", report("示例-丁")).Must()
@@ -111,6 +114,7 @@ func TestACorrectedMemberRenamesItsConsortiumOnEverySheet(t *testing.T) {
 					s.answer(s.c, "report", "submit", report("示例-了")).Must()
 					s.correctAsClerk(sim.Object{"bidders": bidders("示例-丁")})
 				}
+
 				require.NotContains(t, fmt.Sprint(s.c.Form()), "示例-了")
 				require.Equal(t, len(threeJudges), strings.Count(fmt.Sprint(s.c.Form()["sheets"]), "示例-丁"))
 				s.requireCandidate("联合体（示例-甲、示例-丁）")

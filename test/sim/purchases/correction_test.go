@@ -316,6 +316,7 @@ func TestReviewsLapseWhenANewTenderRewritesTheNeed(t *testing.T) {
 		s.answer(s.c, "again", "submit", sim.Object{"start": s.w.Today().String(), "qualifications": "只许本街道的单位"}).Must()
 		s.requireFinal(s.c, sim.Object{"bidders": qualified(3)}, "重新采购")
 		require.Equal(t, []string{"counsel"}, sim.OpenStageNames(s.c))
+
 		sim.Act(
 			s.w.Actor(s.street, procedure.StreetCounsel),
 			sim.OpenTask(s.c, "counsel").ID,
@@ -328,6 +329,7 @@ func TestReviewsLapseWhenANewTenderRewritesTheNeed(t *testing.T) {
 			},
 		).
 			Must()
+
 		s.answer(s.c, "need", "submit", sim.Object{"qualifications": ""}).Must()
 		s.answer(s.c, "funding", "accept", nil).Must()
 		s.passReviews()

@@ -22,11 +22,13 @@ func (s *scriptedTender) closeWithTwoOnline() (bidders []sim.Object) {
 		"from":    today.AddDays(150).String(),
 		"until":   today.AddDays(150).AddMonths(12).AddDays(-1).String(),
 	})))
+
 	s.answer(s.c, "need", "submit", s.needFields(sim.Object{"industry": "餐饮业", "rhythm": "half_yearly"})).Must()
 	s.answer(s.c, "funding", "accept", nil).Must()
 	s.passReviews()
 	s.task(s.c, "start")
 	s.publishInvitation(sim.Object{"open": s.w.Today().AddDays(30).String()}).Must()
+
 	for i, price := range []string{"2345678", "2287654"} {
 		s.bidOnline(i, price)
 		bidders = append(bidders, sim.Object{
@@ -35,6 +37,7 @@ func (s *scriptedTender) closeWithTwoOnline() (bidders []sim.Object) {
 			"passed": true,
 		})
 	}
+
 	s.task(s.c, "open")
 	return bidders
 }
@@ -122,6 +125,7 @@ func TestACountedPaperOfferOpensTheTender(t *testing.T) {
 		bidders = append(bidders, sim.Object{"name": "示例-邻里家政", "price": 239_000_000, "passed": true})
 		s.answer(s.c, "open", "submit", sim.Object{"bidders": bidders}).Must()
 		var sheets []sim.Object
+
 		s.answer(s.c, "report", "submit", scriptedReport(func(r sim.Object, offers []sim.Object) {
 			for i, fen := range []int{239_000_000, 234_567_800, 228_765_400} {
 				offers[i]["price"] = fen
@@ -139,6 +143,7 @@ func TestACountedPaperOfferOpensTheTender(t *testing.T) {
 			}
 			r["sheets"] = sheets
 		})).Must()
+
 		s.award(s.c)
 		s.answer(s.c, "signed", "submit", sim.Object{
 			"parts": []sim.Object{{"day": s.c.Form()["until"], "price": 228_765_400}},

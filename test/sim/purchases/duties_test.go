@@ -37,8 +37,9 @@ func TestDuties_AnAdvanceIsListedRemindedAndEscalatedUntilItIsPaid(t *testing.T)
 		require.Empty(t, sim.ViolationsOf(world, world.CheckDesks))
 		hidden := sim.PlantedFault{On: "GET /duties", From: `(?s).+`, To: "[]"}
 		require.Contains(t, sim.ViolationsWithFault(script.c, hidden, world.CheckDesks), "desk.payment")
-		require.Contains(t,
-			sim.ViolationsWithFault(script.c, hidden, func() { world.CheckDutyShown(advance.Page, cashier) }), "desk.duty")
+		require.Contains(t, sim.ViolationsWithFault(script.c, hidden, func() {
+			world.CheckDutyShown(advance.Page, cashier)
+		}), "desk.duty")
 
 		script.hear(first, procedure.Satisfied, "按时上门")
 		script.enter(script.clerk(), script.c, "acceptance", acceptanceOf(2, sim.Object{"verdict": "passed"})).Must()
@@ -74,7 +75,11 @@ func TestDuties_AnAdvanceIsListedRemindedAndEscalatedUntilItIsPaid(t *testing.T)
 
 		world.Dismiss(cashier)
 		require.Contains(t, dutyTitles(script.clerk()), advance.Title)
-		script.enter(script.clerk(), script.c, "payment", sim.Object{"milestone": 1, "fen": 360_000_00, "voucher": "P-1"}).Must()
+		script.enter(script.clerk(), script.c, "payment", sim.Object{
+			"milestone": 1,
+			"fen":       360_000_00,
+			"voucher":   "P-1",
+		}).Must()
 		world.RunPeriodicWork()
 		require.NotContains(t, dutyTitles(script.clerk()), advance.Title)
 		require.False(t, world.Operator.Get("/incidents?kind=overdue").Mentions(advance.Title))

@@ -49,12 +49,14 @@ func (p *purchaseRun) awaitsFinals(t *sim.Turn) bool {
 		}
 		return true
 	}
+
 	if hasField(p.Case, "final_at") && (p.form.Channel == "talks" || p.form.Channel == "negotiation") &&
 		(f.wanted || w.Upset(4)) {
 		f.wanted = false
 		amend(p.Case, "final_prices")
 		return true
 	}
+
 	return false
 }
 
@@ -66,6 +68,7 @@ func (p *purchaseRun) callFinals(t *sim.Turn) {
 		t.Answer = procedure.Abandon
 		return
 	}
+
 	until := w.Now().Add(time.Duration(w.Between(30, 300)) * time.Minute).Truncate(time.Minute)
 	t.Form["final_day"], t.Form["final_at"] = calendar.DateOf(until).String(), until.In(calendar.Zone).Format("15:04")
 	rows, onPaper, missing := []sim.Object{}, map[*bid]int64{}, false
@@ -84,6 +87,7 @@ func (p *purchaseRun) callFinals(t *sim.Turn) {
 			missing = true
 		}
 	}
+
 	t.Form["final_paper"] = rows
 	running := f.sealed(w.Now())
 	t.Done = func(r *sim.Response) {
@@ -109,6 +113,7 @@ func (p *purchaseRun) submitFinals() {
 	if len(f.due) == 0 || !p.At("report") {
 		return
 	}
+
 	late := !w.Now().Before(f.until)
 	f.due = slices.DeleteFunc(f.due, func(b *bid) bool {
 		fen := b.submitted / 100_00 * int64(w.Between(90, 102)) * 100
@@ -130,18 +135,21 @@ func (p *purchaseRun) submitFinals() {
 			mustPage(submit(fen))
 			w.Coverage.Reach(sim.FinalPriceOnline)
 		}
+
 		f.prices[b] = fen
 		if w.Upset(20) && submit(fen+100).Status == http.StatusSeeOther {
 			p.Failf("purchase.final-changed", "%s has submitted twice", b.Name)
 		}
 		return true
 	})
+
 	var seen struct {
 		Finals []struct {
 			State  string
 			Prices []sim.Object
 		}
 	}
+
 	w.Auditor.Get("/cases/" + p.Number + "/offers").Into(&seen)
 	if last := seen.Finals[len(seen.Finals)-1]; f.sealed(w.Now()) && (last.State != "sealed" || len(last.Prices) > 0) {
 		p.Failf("purchase.final-unsealed", "final prices can be read before %s", f.until)
@@ -154,12 +162,14 @@ func (p *purchaseRun) tamperWithFinals(t *sim.Turn, rows map[*bid]sim.Object) {
 	if i < 0 || !p.W.Upset(15) {
 		return
 	}
+
 	b := p.bids[i]
 	rows[b]["price"], t.Doubtful = b.price-100, true
 	if p.W.Chance(50) {
 		offers, _ := t.Form["offers"].([]sim.Object)
 		t.Form["offers"] = slices.DeleteFunc(offers, func(o sim.Object) bool { return o["price"] == b.price-100 })
 	}
+
 	t.Done = func(r *sim.Response) {
 		if r.OK() {
 			p.Failf("purchase.final-overtyped", "the report lacks the final price of %s", b.Name)

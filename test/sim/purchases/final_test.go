@@ -24,18 +24,21 @@ func (s *scriptedTender) talksUntilTheReport() {
 	s.prepare(s.purchaseForm(sim.Object{"start": s.w.Today().AddDays(10).String(), "urgent": true}))
 	w, c := s.w, s.c
 	day := sim.AddWorkingDays(w.Today().AddDays(21), 1)
+
 	s.refused(s.answer(c, "start", "publish", sim.Object{
 		"open":      day.String(),
 		"open_at":   "25:00",
 		"weight":    20,
 		"deduction": 10,
 	}), "purchase.hour")
+
 	s.answer(c, "start", "publish", sim.Object{"open": day.String(), "open_at": "９点30", "weight": 20, "deduction": 10}).
 		Must()
 	s.refused(s.answer(c, "change", "publish", sim.Object{"change": "提前。", "open_at": "09:00"}),
 		"purchase.closing_earlier")
 	s.answer(c, "change", "publish", sim.Object{"change": "推迟。", "open_at": "14:00"}).Must()
 	w.Advance(day.Start().Add(13*time.Hour + 59*time.Minute))
+
 	bidders := []sim.Object{{"name": "纸质家政", "price": 930_000_00, "passed": true}}
 	for i := range 4 {
 		firm := &sim.Supplier{Name: sim.SupplierNames[i], Code: sim.CreditCode(i)}
@@ -46,6 +49,7 @@ func (s *scriptedTender) talksUntilTheReport() {
 		}))
 		bidders = append(bidders, sim.Object{"name": firm.Name, "code": firm.Code, "passed": i < 3})
 	}
+
 	bidders[4]["why"] = "没有食品经营许可"
 	require.Contains(s, s.page(0), day.Long()+" 14:00")
 	require.False(s, c.At("open"))
@@ -91,8 +95,10 @@ func TestTalksWithFinalPricesAndAChallenge(t *testing.T) {
 		paper := sim.Object{"name": "纸质家政", "price": 920_000_00, "points": "150"}
 
 		script.refused(script.callFinals(world.Now().Add(-time.Hour)), "purchase.final_time")
-		script.refused(script.callFinals(world.Now().Add(time.Hour), sim.Object{"name": sim.SupplierNames[0], "price": 1}),
-			"purchase.final_online")
+		script.refused(script.callFinals(world.Now().Add(time.Hour), sim.Object{
+			"name":  sim.SupplierNames[0],
+			"price": 1,
+		}), "purchase.final_online")
 		script.callFinals(world.Now().Add(10 * time.Minute)).Must()
 		world.Advance(world.Now().Add(11 * time.Minute)) // nobody has submitted
 		require.Equal(t, http.StatusConflict, final(0, "88万").Status)
@@ -107,7 +113,8 @@ func TestTalksWithFinalPricesAndAChallenge(t *testing.T) {
 
 		world.Advance(world.Now().Add(time.Hour))
 		var check procedure.Check
-		script.clerk().Post("/tasks/"+script.task(script.c, "report").ID+"/check", sim.Object{"form": script.c.Form()}).Into(&check)
+		script.clerk().Post("/tasks/"+script.task(script.c, "report").ID+"/check", sim.Object{"form": script.c.Form()}).
+			Into(&check)
 		require.Len(t, check.Proposed["offers"], 3, "one has left")
 		require.Contains(t, fmt.Sprint(check.Proposed["offers"]), "8.8e+07")
 		script.refused(report(row(0, 870_000_00), second, paper), "purchase.final_price")
@@ -155,6 +162,7 @@ func TestASecondRoundIgnoresTheFormOfTheFirst(t *testing.T) {
 		s.talksUntilTheReport()
 		w := s.w
 		s.callFinals(w.Now().Add(time.Hour)).Must()
+
 		offers := []sim.Object{{"name": "纸质家政", "price": 920_000_00, "points": "150"}}
 		for i, fen := range []int{880_000_00, 911_000_00, 897_000_00} {
 			mustPage(s.firms[i].PostForm("//gys/cg/"+s.c.Number+"/final", url.Values{"price": {fmt.Sprint(fen / 100)}}))
@@ -166,6 +174,7 @@ func TestASecondRoundIgnoresTheFormOfTheFirst(t *testing.T) {
 				"proof": "没有盖章",
 			})
 		}
+
 		w.Advance(w.Now().Add(2 * time.Hour))
 		s.answer(s.c, "report", "submit", sim.Object{
 			"offers": offers,
@@ -178,6 +187,7 @@ func TestASecondRoundIgnoresTheFormOfTheFirst(t *testing.T) {
 		send("again", "submit", sim.Object{"start": w.Today().String()})
 		send("start", "publish", sim.Object{"open": sim.AddWorkingDays(w.Today().AddDays(21), 1).String()})
 		send("change", "publish", sim.Object{"change": "响应文件一式三份。"})
+
 		send("open", "submit", sim.Object{
 			"bidders": []sim.Object{
 				{"name": "甲", "passed": true},
@@ -186,6 +196,7 @@ func TestASecondRoundIgnoresTheFormOfTheFirst(t *testing.T) {
 			},
 		})
 		require.NotContains(t, s.c.Form(), "final_day")
+
 		s.c.Act(s.clerk(), sim.Object{"action": "amend", "stage": "final_prices"}).Must()
 		send("final_prices", "submit", sim.Object{"final_day": w.Today().AddDays(1).String(), "final_at": "10:00"})
 		require.NotContains(t, s.c.Form(), "offers")

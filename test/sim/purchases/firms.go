@@ -63,6 +63,7 @@ func (p *purchaseRun) chooseTerms(t *sim.Turn) {
 	if stage != "start" && stage != "change" {
 		return
 	}
+
 	switch {
 	case p.divided():
 	case w.Upset(4):
@@ -70,6 +71,7 @@ func (p *purchaseRun) chooseTerms(t *sim.Turn) {
 	case w.Chance(20):
 		t.Form["ceiling"] = ceilingOf(w, p.form.Budget)
 	}
+
 	if stage == "change" || (p.form.Version >= 2 && p.reviewedAgain()) {
 		return
 	}
@@ -145,12 +147,14 @@ func (p *purchaseRun) registerMembers(t *sim.Turn, b *bid, row sim.Object) {
 	if len(b.members) > 0 {
 		p.W.Coverage.Reach(sim.ConsortiumBid)
 	}
+
 	if p.excluded(b) {
 		b.qualified, row["passed"] = false, false
 		if p.W.Upset(30) {
 			row["passed"], t.Doubtful = true, true
 		}
 	}
+
 	if len(b.members) == 0 || b.online { // sealed members are filled in
 		return
 	}
@@ -158,6 +162,7 @@ func (p *purchaseRun) registerMembers(t *sim.Turn, b *bid, row sim.Object) {
 	for _, m := range b.members {
 		members = append(members, sim.Object{"name": m.Name, "code": m.Code, "share": m.share, "small": m.Small})
 	}
+
 	row["members"] = members
 }
 

@@ -121,6 +121,7 @@ func (p *purchaseRun) checkBidders() {
 			p.Failf("purchase.unknown-bidder", "%s is recorded, and has not bid", row.Name)
 			continue
 		}
+
 		if p.isUnopened() {
 			offers := p.W.Auditor.Get("/cases/" + p.Number + "/offers")
 			if row.Passed || strings.Contains(string(offers.Body), `"fen"`) {
@@ -129,6 +130,7 @@ func (p *purchaseRun) checkBidders() {
 			}
 			continue
 		}
+
 		if row.Passed && p.excluded(b) {
 			p.Failf("purchase.excluded-bidder", "%s has qualified", b.label())
 		}
@@ -162,6 +164,7 @@ func (p *purchaseRun) checkResultNotice(won *bid, valid []*bid, notice string) {
 			p.Failf("purchase.notice.members", "the notice leaves out %s: %s", name, notice)
 		}
 	}
+
 	field, want, slack := "评审总得分：", float64(p.score(won, valid))/10_000, float64(rounding)/10_000
 	if !p.form.scored() {
 		field, want, slack = "评审报价（价格扣除以后）：", float64(won.typed*(100-p.deduction(won)))/100_00, 0.01
@@ -170,6 +173,7 @@ func (p *purchaseRun) checkResultNotice(won *bid, valid []*bid, notice string) {
 	if !stated && !p.form.scored() && p.deduction(won) == 0 {
 		return
 	}
+
 	line, _, _ := strings.Cut(after, "\n")
 	got, err := strconv.ParseFloat(strings.NewReplacer(",", "", " 元", "").Replace(line), 64)
 	if err != nil || math.Abs(got-want) > slack {

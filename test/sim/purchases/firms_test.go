@@ -15,6 +15,7 @@ func TestFirmInvariantsNoticeFaults(t *testing.T) {
 	t.Parallel()
 	lead, partner := &sim.Supplier{Name: "甲", Code: "91A"}, &sim.Supplier{Name: "乙", Code: "91B", Small: true}
 	society := &sim.Supplier{Name: "丙", Code: "52C"}
+
 	consortium := &bid{Supplier: lead, members: []member{{lead, 70}, {partner, 30}}, typed: 100_00, points: 60}
 	alone := &bid{Supplier: society, typed: 90_00}
 	const members = `"bidders":[{"name":"甲","passed":true,"members":[{"code":"91A","share":70},{"code":"91B","share":30,"small":true}]}]`

@@ -31,6 +31,7 @@ func fileGrant(w *sim.World) {
 	for _, code := range w.SomeCommunities(street) {
 		needs = append(needs, sim.Object{"community": code, "field": "为老", "text": "独居老人白天没有人说话"})
 	}
+
 	from, ceiling := w.Today().AddDays(w.Between(30, 90)), w.Between(3, 8)*10_000_00
 	form := sim.Object{
 		"title":      fmt.Sprintf("第 %d 批公益创投", len(w.Cases)+1),
@@ -44,6 +45,7 @@ func fileGrant(w *sim.World) {
 		"until":      from.AddDays(w.Between(90, 360)).String(),
 		"criteria":   []sim.Object{{"name": "切合需求", "most": 60}, {"name": "方案可行", "most": 40}},
 	}
+
 	if w.Chance(70) {
 		form["version"] = 2 + w.Today().Day%2
 	}
@@ -110,6 +112,7 @@ func (g *grantRun) expectProposals() {
 	case (g.scarce && g.rounds == 1) || w.Upset(10):
 		n = sim.Pick(w, []int{0, 1, 1})
 	}
+
 	g.expected = nil
 	for _, s := range sim.Shuffled(w, w.Suppliers())[:n] {
 		p := &proposal{
@@ -139,22 +142,26 @@ func (g *grantRun) handIn() {
 		if w.Upset(25) {
 			return false
 		}
+
 		fields := map[string]string{
 			"price":     yuan(p.asked),
 			"project":   p.title,
 			"lines":     fmt.Sprint("活动 ", p.asked/100),
 			"statement": "每周探访。",
 		}
+
 		mustPage(signIn(w, p.Supplier).Upload("//gys/cg/"+g.Number+"/offer", fields))
 		g.proposals = append(slices.DeleteFunc(g.proposals, func(o *proposal) bool {
 			return o.Supplier == p.Supplier
 		}), p)
+
 		if w.Upset(5) {
 			mustPage(signIn(w, p.Supplier).PostForm("//gys/cg/"+g.Number+"/letter", url.Values{
 				"about":  {"call"},
 				"points": {"预算可以列志愿者补贴吗？"},
 			}))
 		}
+
 		return true
 	})
 }
@@ -191,7 +198,9 @@ func (g *grantRun) answer(turn *sim.Turn) {
 	case "selection":
 		takeProposed(turn, "grants")
 		rows, _ := turn.Form["grants"].([]any)
-		if slices.ContainsFunc(turn.Precheck().Findings, func(f procedure.Finding) bool { return f.Code == "grant.tie" }) {
+		if slices.ContainsFunc(turn.Precheck().Findings, func(f procedure.Finding) bool {
+			return f.Code == "grant.tie"
+		}) {
 			for _, row := range rows {
 				if row := row.(sim.Object); row["fen"] != 0.0 {
 					row["why"] = "抽签确定"
@@ -273,6 +282,7 @@ func (g *grantRun) review(t *sim.Turn) {
 		sim.Pick(w, g.proposals).passed = false
 	}
 	g.list(t)
+
 	judges, sheets := []sim.Object{{"name": "评委A"}, {"name": "评委B"}, {"name": "评委C"}}, []sim.Object{}
 	for _, p := range g.proposals {
 		p.points = w.Between(55, 95)
@@ -288,6 +298,7 @@ func (g *grantRun) review(t *sim.Turn) {
 			})
 		}
 	}
+
 	t.Form["judges"], t.Form["sheets"] = judges, sheets
 	if tied := sim.Pick(w, g.proposals); tied.passed && w.Upset(8) {
 		judges[0]["ties"], t.Doubtful = []string{
@@ -311,11 +322,13 @@ func (g *grantRun) check() {
 			Stage, What string
 			Answer      procedure.Answer
 		}
+
 		// an operator may post a notice again
 		if e.Type != procedure.StageLeft && (e.Type != procedure.NoticePosted || e.Actor.User != "") {
 			continue
 		}
 		g.Decode(e.Data, &data)
+
 		switch {
 		case data.What == "call":
 			g.rounds++

@@ -39,6 +39,7 @@ func driveProject(c *sim.Case) sim.Driver {
 	if p.call.crowded && len(p.call.projects) == 0 {
 		p.detours["agreement"] = "declined"
 	}
+
 	p.call.projects = append(p.call.projects, p)
 	quits := c.W.Chance(15)
 	return sim.Driver{
@@ -74,7 +75,10 @@ func (p *projectRun) answer(turn *sim.Turn) {
 	case "first", "rest", "refund", "closing":
 		p.book.settle()
 		if !p.book.hasClosed(turn) && turn.Task.Stage == "refund" {
-			turn.Answer = map[bool]procedure.Answer{false: procedure.Received, true: "written_off"}[p.book.writtenOff > 0]
+			turn.Answer = map[bool]procedure.Answer{
+				false: procedure.Received,
+				true:  "written_off",
+			}[p.book.writtenOff > 0]
 		}
 	case "termination":
 		turn.Skip, turn.Answer = false, procedure.Abandon
@@ -110,7 +114,11 @@ func (p *projectRun) answer(turn *sim.Turn) {
 				world.Between(0, 100),
 				world.Between(60, 100),
 			}))
-			p.book.write("settlement", sim.Object{"spent": spent, "day": world.Today().String(), "text": "票据已核对"}, false)
+			p.book.write("settlement", sim.Object{
+				"spent": spent,
+				"day":   world.Today().String(),
+				"text":  "票据已核对",
+			}, false)
 			p.book.spent = &spent
 		}
 		turn.Form["spent"] = *p.book.spent
@@ -161,6 +169,7 @@ func (p *projectRun) agree(t *sim.Turn) {
 	if w.Chance(20) {
 		t.Form["first"], t.Form["second"], t.Form["rest"] = p.form.Fen/2, 0, p.form.Fen-p.form.Fen/2
 	}
+
 	switch {
 	case w.Upset(6):
 		t.Form["first"], t.Doubtful = p.form.Fen, true
@@ -174,6 +183,7 @@ func (p *projectRun) check() {
 	if p.seen == 0 {
 		p.checkGrant()
 	}
+
 	events := p.Events[p.seen:]
 	p.seen = len(p.Events)
 	for _, e := range events {
@@ -263,6 +273,7 @@ func (p *projectRun) checkEnd() {
 	if c.State != procedure.Completed && c.State != procedure.Revoked {
 		return
 	}
+
 	p.book.checkClosed()
 	p.book.checkArchived(p.Case)
 	want := "支出 " + yuan(*p.book.spent) + " 元"

@@ -16,6 +16,7 @@ func (p *purchaseRun) check() {
 	p.form = purchaseForm{}
 	p.Decode(p.Filing.Form, &p.form)
 	p.checkAgency()
+
 	events := p.Events[p.seen:]
 	p.seen = len(p.Events)
 	for _, e := range events {
@@ -48,6 +49,7 @@ func (p *purchaseRun) check() {
 			p.checkCancellation()
 		}
 	}
+
 	p.checkLots()
 }
 
@@ -83,6 +85,7 @@ func (p *purchaseRun) left(stage string, answer procedure.Answer) bool {
 	}, answer) {
 		return false
 	}
+
 	p.checkFirms(stage)
 	switch stage {
 	case "review":
@@ -101,6 +104,7 @@ func (p *purchaseRun) left(stage string, answer procedure.Answer) bool {
 		}
 		p.paidParts++
 	}
+
 	return true
 }
 
@@ -114,11 +118,13 @@ func (p *purchaseRun) checkPreparation() {
 	if !p.form.IntentOn.IsZero() {
 		p.passed["intent"] = p.form.IntentOn
 	}
+
 	for _, stage := range stages {
 		if _, passed := p.passed[stage]; !passed {
 			p.Failf("purchase.unreviewed", "the notice is out, and %s was not passed", stage)
 		}
 	}
+
 	public, passed := p.passed["intent"]
 	if p.form.Channel != "below_limit" && !p.form.Urgent && (!passed || public.DaysUntil(p.invited) < 30) {
 		p.Failf("purchase.intent", "the intention is public since %q, and the notice is out on %s", public, p.invited)
@@ -130,12 +136,14 @@ func (p *purchaseRun) posted(what string, e cases.EventView) {
 	var notice procedure.Posted
 	p.Decode(e.Data, &notice)
 	text, must := notice.Text+e.Note, []string{}
+
 	var place int
 	if _, err := fmt.Sscanf(what, "result-%d", &place); err == nil {
 		p.checkAward(place, text)
 		p.checkOwnResults()
 		return
 	}
+
 	switch what {
 	case "intent":
 		p.passed[what] = calendar.DateOf(e.At)
@@ -163,6 +171,7 @@ func (p *purchaseRun) posted(what string, e cases.EventView) {
 			must = append(must, yuan(p.book.worth()))
 		}
 	}
+
 	for _, words := range must {
 		if !strings.Contains(text, words) {
 			p.Failf("purchase.notice."+what, "the notice does not say %q: %s", words, text)
@@ -180,11 +189,13 @@ func (p *purchaseRun) checkAward(place int, notice string) {
 	if len(named) == 0 {
 		p.W.Fatalf("purchase.notice.result", p.Number, "the notice names no bidder: %s", notice)
 	}
+
 	won := named[0]
 	p.winner, p.awarded, p.awardVoided = won, p.W.Today(), false
 	if len(won.members) > 0 {
 		p.W.Coverage.Reach(sim.ConsortiumWon)
 	}
+
 	if !won.qualified || !won.valid {
 		p.Failf("purchase.invalid-winner", "the bid of %s was found invalid: %s", won.Name, notice)
 		return
@@ -192,6 +203,7 @@ func (p *purchaseRun) checkAward(place int, notice string) {
 	if !strings.Contains(notice, yuan(won.price)) {
 		p.Failf("purchase.price-changed", "%s has offered %s: %s", won.Name, yuan(won.price), notice)
 	}
+
 	valid := slices.DeleteFunc(slices.Clone(p.bids), func(b *bid) bool { return !b.valid })
 	p.checkNoRefuser(won)
 	if len(valid) < p.form.leastBids() {
@@ -201,6 +213,7 @@ func (p *purchaseRun) checkAward(place int, notice string) {
 		p.Failf("purchase.scoring-late", "the rules were %s at the opening, and are %s",
 			p.scoring, p.form.scoringRules())
 	}
+
 	p.checkResultNotice(won, valid, notice)
 	better := slices.DeleteFunc(slices.Clone(valid), func(b *bid) bool {
 		return p.score(b, valid) <= p.score(won, valid)+rounding
@@ -236,6 +249,7 @@ func (p *purchaseRun) checkSigning() {
 				l.by.Name, l.number)
 		}
 	}
+
 	if !p.form.SignedOn.IsZero() {
 		day = p.form.SignedOn
 	}
@@ -249,6 +263,7 @@ func (p *purchaseRun) checkSigning() {
 	if p.form.From.Before(day) {
 		p.Failf("purchase.served-before-signing", "signed on %s for a service from %s", day, p.form.From)
 	}
+
 	p.book = &ledger{
 		w:           p.W,
 		unit:        p.CaseDetail.Case.Unit,
@@ -295,6 +310,7 @@ func (p *purchaseRun) checkEnd() {
 		p.Failf("purchase.no-contract", "the case has ended as %s without a contract", state)
 		return
 	}
+
 	if p.book.terminated != strings.Contains(p.CaseDetail.Case.Result, "解除") ||
 		p.book.terminated != (state == procedure.Revoked) {
 		p.Failf("purchase.result-untrue", "terminated: %t; result: %s", p.book.terminated, p.CaseDetail.Case.Result)

@@ -22,6 +22,7 @@ func TestASuspensionOfLotsSurvivesTheLossOfTheEngine(t *testing.T) {
 				require.Equal(t, want, lot.Waiting("remedy") != nil, lot.Number)
 			}
 		}
+
 		challenge := s.challengeOnPaper("documents")
 		s.answer(challenge, "answer", "object", nil).Must()
 		complaint := sim.MustFile(
@@ -35,6 +36,7 @@ func TestASuspensionOfLotsSurvivesTheLossOfTheEngine(t *testing.T) {
 				"points":    "对答复不满意。",
 			},
 		)
+
 		heldAfterALoss(false)
 		s.answer(complaint, "admission", "suspend", nil).Must()
 		heldAfterALoss(true)

@@ -31,9 +31,11 @@ func divideOrRenew(w *sim.World, form sim.Object) {
 	if w.Chance(renewed) {
 		form["steady"], form["renewals"] = true, w.Between(1, 2)
 	}
+
 	if form["channel"] == "sole_source" || (!w.Chance(divided) && !w.ChanceOnTape(8)) {
 		return
 	}
+
 	var lots []sim.Object
 	communities, n := form["communities"].([]string), w.Between(2, 3)
 	for i, left := 0, form["budget"].(int64); i < n; i++ {
@@ -47,6 +49,7 @@ func divideOrRenew(w *sim.World, form sim.Object) {
 		}
 		lots, left = append(lots, lot), left-budget
 	}
+
 	form["lots"] = lots
 	delete(form, "ceiling")
 }
@@ -75,11 +78,13 @@ func (p *purchaseRun) inherit() {
 	if origin == nil {
 		return
 	}
+
 	if origin.winner == nil || origin.divided() {
 		maps.Copy(p.passed, origin.passed)
 		p.reviewed = origin.reviewed
 		return
 	}
+
 	winner := *origin.winner
 	winner.typed = winner.price
 	p.winner, p.bids, p.awarded, p.plannedLetter = &winner, []*bid{&winner}, origin.awarded, noLetter
@@ -137,6 +142,7 @@ func (p *purchaseRun) checkRenewal() {
 	if f.Origin.Year == 0 {
 		return
 	}
+
 	var price int64
 	for _, part := range p.Form()["parts"].([]any) {
 		price += int64(part.(map[string]any)["price"].(float64))
@@ -145,6 +151,7 @@ func (p *purchaseRun) checkRenewal() {
 	for first.form.Origin.Year > 0 {
 		first = first.origin()
 	}
+
 	_, funded := p.passed["renewal_funding"]
 	for _, rule := range []struct {
 		name   string
@@ -184,11 +191,13 @@ func (p *purchaseRun) checkLots() {
 			p.Failf("lots.parent-awarded", "the parent has entered %s", e.Value.Stage)
 		}
 	}
+
 	if !p.divided() || p.rounds == 0 || !p.At("change") || p.gaveUpLots() {
 		return
 	}
 	var rows []purchaseapi.PurchaseLot
 	p.W.Auditor.Get("/cases/" + p.Number + "/lots").Into(&rows)
+
 	var sum int64
 	for _, row := range rows {
 		lot := p.W.Case(row.Case)
@@ -205,6 +214,7 @@ func (p *purchaseRun) checkLots() {
 			p.Failf("lots.correction-lost", "the project closes on %s, and lot %d on %s", p.form.Open, row.No, own.Open)
 		}
 	}
+
 	if sum != p.form.Budget {
 		p.Failf("lots.sum", "the lots have %s of %s", yuan(sum), yuan(p.form.Budget))
 	}

@@ -115,7 +115,8 @@ func TestLotsGoOnByThemselves(t *testing.T) {
 
 		// A correction of the project reaches both lots, and leaves what one has corrected for itself.
 		later := sim.AddWorkingDays(script.w.Today(), 18).String()
-		script.answer(baths, "change", "publish", sim.Object{"change": "本包的价格分改为 25 分。", "weight": 25, "open": later}).Must()
+		script.answer(baths, "change", "publish", sim.Object{"change": "本包的价格分改为 25 分。", "weight": 25, "open": later}).
+			Must()
 		script.answer(script.c, "change", "publish", sim.Object{
 			"change": "回访每月两次。",
 			"open":   sim.AddWorkingDays(script.w.Today(), 16).String(),
@@ -171,7 +172,11 @@ func TestLotsGoOnByThemselves(t *testing.T) {
 				{"name": "示例-丙", "passed": true},
 			},
 		}).Must()
-		proposed := (&sim.Turn{Task: script.task(baths, "report"), By: script.clerk(), Form: baths.Form()}).Precheck().Proposed
+		proposed := (&sim.Turn{
+			Task: script.task(baths, "report"),
+			By:   script.clerk(),
+			Form: baths.Form(),
+		}).Precheck().Proposed
 		require.Len(t, proposed["judges"], len(threeJudges))
 		script.withdraw(baths).Must()
 
@@ -191,7 +196,8 @@ func TestLotsGoOnByThemselves(t *testing.T) {
 		})
 		script.paper(script.c, "solicitation", "&id=1-1", "磋商文件", "第 2 包")
 		script.paper(meals, "award_letter", "", "（第 1 包：", "项目编号 "+script.c.Number)
-		require.Contains(t, string(script.clerk().Get("/cases/"+meals.Number+"/archive").Must().Body), script.c.Number+" 居家养老")
+		require.Contains(t, string(script.clerk().Get("/cases/"+meals.Number+"/archive").Must().Body),
+			script.c.Number+" 居家养老")
 		for _, c := range []*sim.Case{script.c, meals} {
 			script.clerk().Post("/cases/"+c.Number+"/forecast", sim.Object{}).Must()
 		}
@@ -225,6 +231,7 @@ func (s *scriptedTender) signYear(c *sim.Case, price int64, number string) (entr
 	s.answer(c, "contract_filing", "submit", nil).Must()
 	announced := s.openData(c).last(c.Number)
 	require.Contains(s, announced.Tag, "contract")
+
 	sim.RequireWords(
 		s.T,
 		announced.Contracts.String(),
@@ -233,12 +240,14 @@ func (s *scriptedTender) signYear(c *sim.Case, price int64, number string) (entr
 		"contractNotice",
 		`"dateSigned":"`+s.w.Today().String(),
 	)
+
 	entries = entriesOf(s.registerContract(sim.Object{"number": number, "pay_within": 30}))
 	var before, after []struct{ ID string }
 	continued := s.openData(c).last(c.Number)
 	require.NoError(s,
 		errors.Join(json.Unmarshal(announced.Contracts, &before), json.Unmarshal(continued.Contracts, &after)))
 	require.Equal(s, before, after, "the register continues the contract of the notice")
+
 	sim.RequireWords(s.T, continued.Contracts.String(), number, `"status":"scheduled"`)
 	return entries
 }

@@ -120,11 +120,13 @@ func TestWinnersDeclarationIsPublic(t *testing.T) {
 		s.clerk().Upload("/attachments", nil, sim.File{Field: "file", Name: "中小企业声明函.txt", Content: []byte("属于小型企业")}).
 			Into(&declaration)
 		other := s.clerk().Attach()
+
 		s.clerk().Post(task+"/actions", sim.Object{
 			"action": "answer",
 			"answer": "publish",
 			"files":  []string{declaration.ID, other},
 		}).Must()
+
 		path := "/cg/" + s.c.Number + "/notices/"
 		require.NotContains(t, sim.RequireWords(t, s.public("/cg/"+s.c.Number), path+declaration.ID), other)
 		require.Equal(t, "属于小型企业", s.public(path+declaration.ID))

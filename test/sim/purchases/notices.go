@@ -19,6 +19,7 @@ func (p *purchaseRun) placeNotice() {
 	if len(p.Notices) == 0 || (!w.Upset(4) && !w.Chance(2)) {
 		return
 	}
+
 	var before, after purchaseapi.CasePlacements
 	if r := clerkOf(p.Case).Get(path); r.OK() {
 		r.Into(&before)
@@ -26,11 +27,13 @@ func (p *purchaseRun) placeNotice() {
 	if !before.May || len(before.Notices) == 0 {
 		return
 	}
+
 	at := w.Between(0, len(before.Notices)-1)
 	n := before.Notices[at]
 	where := fmt.Sprintf("https://ccgp.example/%d", len(n.History))
 	retract := n.Current != nil && w.Chance(30)
 	refusal := ""
+
 	entry := sim.Object{
 		"notice":  n.ID,
 		"medium":  "政府采购网",
@@ -39,6 +42,7 @@ func (p *purchaseRun) placeNotice() {
 		"why":     "网址写错",
 		"retract": retract,
 	}
+
 	switch {
 	case n.Current != nil && w.Chance(20):
 		entry["why"], refusal = " ", "placement.why"
@@ -53,6 +57,7 @@ func (p *purchaseRun) placeNotice() {
 	case w.Chance(10):
 		entry["where"], refusal = " ", "placement.incomplete"
 	}
+
 	r := clerkOf(p.Case).Post(path, entry)
 	clerkOf(p.Case).Get(path).Into(&after)
 	now := after.Notices[at]
@@ -63,6 +68,7 @@ func (p *purchaseRun) placeNotice() {
 		}
 		return
 	}
+
 	w.Coverage.Reach(sim.PlacementRecorded)
 	if !r.OK() || retract != (now.Current == nil) || (!retract && now.Current.Link != where) ||
 		len(now.History) != len(n.History)+1 {

@@ -40,7 +40,8 @@ func TestNoticesArePublicPlacedAndCancelled(t *testing.T) {
 		path, notices := "/cases/"+script.c.Number+"/placements", script.placements().Notices
 		start, today := notices[2], script.w.Today()
 		require.Equal(t, []bool{false, true, true}, []bool{notices[0].Required, notices[1].Required, start.Required})
-		require.Regexp(t, "(?s)一、项目基本情况\n项目编号："+script.c.Number+".* ＿+/gys/cg/"+script.c.Number+".*地点：301 室", start.Copy)
+		require.Regexp(t,
+			"(?s)一、项目基本情况\n项目编号："+script.c.Number+".* ＿+/gys/cg/"+script.c.Number+".*地点：301 室", start.Copy)
 		entry := func(where, why string, days int) sim.Object {
 			return sim.Object{
 				"notice": start.ID,
@@ -68,7 +69,8 @@ func TestNoticesArePublicPlacedAndCancelled(t *testing.T) {
 		require.Contains(t, last.Note, "期限不足")
 		require.Equal(t, script.clerk().Name, last.Actor.Name)
 
-		script.clerk().Post("/cases/"+script.c.Number+"/actions", sim.Object{"action": "withdraw", "opinion": "预算被收回"}).Must()
+		script.clerk().Post("/cases/"+script.c.Number+"/actions", sim.Object{"action": "withdraw", "opinion": "预算被收回"}).
+			Must()
 		script.w.Observe()
 		require.Contains(t, script.public(""), "终止公告")
 		require.NotContains(t, sim.RequireWords(t, script.page(0), "预算被收回。"), "任务取消")

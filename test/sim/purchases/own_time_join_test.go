@@ -25,17 +25,20 @@ func TestLateness_ListsWhoGetsAJoinedReportBack(t *testing.T) {
 				community := s.w.Communities[0].Code
 				lead, hotline := fileAndPassUp(s.w, "其他", "dispatch")
 				s.w.Advance(s.w.Now().Add(time.Minute))
+
 				c := sim.MustFile(hotline, lead.Case.Kind, sim.Object{
 					"topic":     "其他",
 					"what":      "没有人管。",
 					"community": community,
 					"place":     "服务站",
 				})
+
 				for !c.At("dispatch") {
 					answerAsHolder(c, sim.Object{"answer": "up"})
 				}
 				answerAsHolder(c, sim.Object{"answer": "join", "join": lead.Number})
 				s.w.Advance(s.w.Now().AddDate(0, 0, route.days))
+
 				answer := sim.Object{"answer": route.answer}
 				switch route.answer {
 				case "revise":
@@ -43,6 +46,7 @@ func TestLateness_ListsWhoGetsAJoinedReportBack(t *testing.T) {
 				case "assign_street":
 					answer["target"] = sim.Object{"unit": s.w.StreetOf(community)}
 				}
+
 				answerAsHolder(lead, answer)
 				require.Equal(t, route.isListed, isListedAs(c, "own_deadline"))
 			})

@@ -37,12 +37,14 @@ func TestLateness_ListsWhoGivesHimselfTime(t *testing.T) {
 	pauses := func(c *sim.Case, hotline *sim.Actor) {
 		c.Act(hotline, sim.Object{"action": procedure.ActPause, "ground": "review", "opinion": "请专家评审。"}).Must()
 	}
+
 	revises := func(c *sim.Case, _ *sim.Actor) {
 		sim.SendAnswer(c, "street", "revise", sim.Reply{
 			Opinion: "类别选错了。",
 			Form:    sim.WholeForm(c, sim.Object{"topic": "其他"}),
 		}).Must()
 	}
+
 	resumesAfter := func(days int) func(*sim.Case, *sim.Actor) {
 		return func(c *sim.Case, hotline *sim.Actor) {
 			pauses(c, hotline)
@@ -50,6 +52,7 @@ func TestLateness_ListsWhoGivesHimselfTime(t *testing.T) {
 			c.Act(hotline, sim.Object{"action": procedure.ActResume, "opinion": "继续办理。"}).Must()
 		}
 	}
+
 	revisesAtOnce := func(c *sim.Case, _ *sim.Actor) {
 		c.W.Advance(c.W.Now().Add(time.Minute))
 		sim.SendAnswer(c, "grid", "revise", sim.Reply{
@@ -57,6 +60,7 @@ func TestLateness_ListsWhoGivesHimselfTime(t *testing.T) {
 			Form:    sim.WholeForm(c, sim.Object{"topic": "其他"}),
 		}).Must()
 	}
+
 	takesBackAfter := func(days int) func(*sim.Case, *sim.Actor) {
 		return func(c *sim.Case, _ *sim.Actor) {
 			handler := c.W.Actor(sim.StatisticsBureau, procedure.DepartmentClerk)
@@ -70,6 +74,7 @@ func TestLateness_ListsWhoGivesHimselfTime(t *testing.T) {
 			sim.Act(holder, task.ID, sim.Object{"action": procedure.ActTakeBack, "opinion": "再看看。"}).Must()
 		}
 	}
+
 	asks := func(answer string, grantsHimself bool) func(*sim.Case, *sim.Actor) {
 		return func(c *sim.Case, granter *sim.Actor) {
 			task := c.OpenTasks()[0]
@@ -84,6 +89,7 @@ func TestLateness_ListsWhoGivesHimselfTime(t *testing.T) {
 				Must()
 		}
 	}
+
 	for name, route := range map[string]struct {
 		topic, stage string
 		act          func(*sim.Case, *sim.Actor)

@@ -72,6 +72,7 @@ func (s *scriptedTender) exported(redacted bool) (index, texts string) {
 	body := s.clerk().Post("/cases/"+s.c.Number+"/archive.zip", sim.Object{"black_out": redacted}).Must().Body
 	files, err := zip.NewReader(bytes.NewReader(body), int64(len(body)))
 	require.NoError(s, err)
+
 	for _, f := range files.File {
 		r, err := f.Open()
 		require.NoError(s, err)
@@ -84,13 +85,15 @@ func (s *scriptedTender) exported(redacted bool) (index, texts string) {
 			texts += string(content)
 		}
 	}
+
 	return index, texts
 }
 
 func TestPurchasePapers_FollowTheRecord(t *testing.T) {
 	playTender(t, func(script *scriptedTender) {
 		script.open(sim.Object{"weight": 15, "deduction": 10, "open_at": "09:30"})
-		published := script.paper(script.c, "solicitation", "&id=1-1", "招标文件", "价格 | 15", "扣除 10%", "09:30", "视为串通", "合同草案")
+		published := script.paper(script.c, "solicitation", "&id=1-1", "招标文件", "价格 | 15", "扣除 10%",
+			"09:30", "视为串通", "合同草案")
 		require.NotContains(t, published, "草稿")
 		visitor, issued := script.w.Stranger("visitor"), "//gys/cg/"+script.c.Number+"/ws/purchase."
 		require.Equal(t, published, documenttest.TextOf(t, visitor.Get(issued+"solicitation/1-1").Must().Body))
@@ -99,7 +102,8 @@ func TestPurchasePapers_FollowTheRecord(t *testing.T) {
 		opening := script.paper(script.c, "opening", "", "共 3 家", "2,480,000.00", "2,560,000.00")
 		script.paper(script.c, "score_sheet", "", "草稿", "示例-邻里家政")
 		report := scriptedReport(func(sim.Object, []sim.Object) {})
-		script.draft("report", "report", report, "评标报告", "第 1 名：示例-安康养老（52110108MJ01234562），报价 2,390,000.00 元", "评五 | 采购人代表")
+		script.draft("report", "report", report, "评标报告", "第 1 名：示例-安康养老（52110108MJ01234562），报价 2,390,000.00 元",
+			"评五 | 采购人代表")
 		require.NotContains(t, script.paper(script.c, "report", ""), "评五", "a draft stores nothing")
 		script.answer(script.c, "report", "submit", report).Must()
 		require.NotContains(t, script.paper(script.c, "report", "", "第 3 名：示例-邻里家政"), "草稿")
@@ -127,7 +131,8 @@ func TestPurchasePapers_FollowTheRecord(t *testing.T) {
 		script.answer(script.c, "result", "publish", nil).Must()
 		script.paper(script.c, "award_letter", "", "中标通知书", "人民币贰佰叁拾玖万元整", script.task(script.c, "signed").Day[:4]+"年")
 		script.firms[1].Get(issued + "award_letter/1-1").Must()
-		require.Equal(t, http.StatusNotFound, script.firms[0].Get(issued+"award_letter/1-1").Status, "its namesake has lost")
+		require.Equal(t, http.StatusNotFound, script.firms[0].Get(issued+"award_letter/1-1").Status,
+			"its namesake has lost")
 		script.answer(script.c, "signed", "declined", nil).Must()
 		script.award(script.c)
 		script.paper(script.c, "award_letter", "&id=1-1", "已作废：供应商没有签订合同", "2,390,000.00")
@@ -174,7 +179,8 @@ func TestPurchasePapers_FollowTheRecord(t *testing.T) {
 			},
 		}).Must()
 		script.paper(script.c, "acceptance", "", "减价接收 | 2,000,000.00 | 少了助浴", "送餐常常晚到")
-		script.clerk().Post("/contracts/"+book.ID+"/entries", sim.Object{"undo": sim.Object{"seq": 2, "why": "登记错了"}}).Must()
+		script.clerk().Post("/contracts/"+book.ID+"/entries", sim.Object{"undo": sim.Object{"seq": 2, "why": "登记错了"}}).
+			Must()
 		script.paper(script.c, "acceptance", "&id="+book.ID+"-2", "已作废")
 
 		secrets := []string{

@@ -67,9 +67,11 @@ func filePurchase(world *sim.World) {
 	if world.ChanceOnTape(12) {
 		channel = "sole_source"
 	}
+
 	budget := int64(world.Between(310, 1900)) * 1000_00
 	start := sim.AddWorkingDays(world.Today().AddDays(world.Between(40, 50)), 1)
 	from := start.AddDays(world.Between(45, 90))
+
 	form := sim.Object{
 		"title":       fmt.Sprintf("第 %d 项社区服务", len(world.Cases)+1),
 		"nature":      "service",
@@ -81,6 +83,7 @@ func filePurchase(world *sim.World) {
 		"channel":     channel,
 		"start":       start.String(),
 	}
+
 	switch {
 	case channel == "below_limit":
 		budget = int64(world.Between(3, 290)) * 1000_00
@@ -89,6 +92,7 @@ func filePurchase(world *sim.World) {
 	case world.Chance(10) || world.ChanceOnTape(40):
 		budget, form["approval"] = budget+tenderThreshold, "江财采〔2026〕3号"
 	}
+
 	form["budget"] = budget
 	if world.Chance(70) && !world.ChanceOnTape(25) { // only version 1 has the acceptance typed into the form
 		form["version"] = 2 + world.Today().Day%2
@@ -96,12 +100,14 @@ func filePurchase(world *sim.World) {
 	if channel != "below_limit" && (world.Chance(10) || world.ChanceOnTape(30)) {
 		form["intent_on"] = world.Today().AddDays(-world.Between(0, 60)).String()
 	}
+
 	if channel != "below_limit" && channel != "sole_source" {
 		reserve(world, form, budget)
 		if world.Chance(40) || world.ChanceOnTape(30) {
 			form["deposit"] = budget / 100
 		}
 	}
+
 	if channel != "below_limit" && (world.Chance(25) || world.ChanceOnTape(15)) {
 		drawMandate(world, form, street)
 	}
@@ -109,9 +115,11 @@ func filePurchase(world *sim.World) {
 	if world.Chance(10) {
 		form["urgent"] = true
 	}
+
 	world.FillOptional(form, sim.Object{"contact": sampleContact})
 	divideOrRenew(world, form)
 	setCeilings(world, form)
+
 	items := slices.Concat([]string{usualItem(world)}, sim.Shuffled(world, purchaseItems))
 	for i, item := range items { // an item that the street has bought this year may need another method
 		form["item"] = item
@@ -189,6 +197,7 @@ func drivePurchase(c *sim.Case) sim.Driver {
 	for _, action := range sim.PurchaseActions {
 		c.W.Coverage[action] += 0
 	}
+
 	return sim.Driver{
 		Judges: func(stage string) bool {
 			return slices.Contains([]string{
@@ -212,7 +221,8 @@ func (p *purchaseRun) answer(turn *sim.Turn) {
 	world := p.W
 	switch turn.Task.Stage {
 	case "need":
-		turn.Form["survey"], turn.Form["asked"], turn.Form["heard"] = world.Today().String(), sim.SupplierNames[:3], "采纳了增加回访的意见"
+		turn.Form["survey"], turn.Form["asked"], turn.Form["heard"] =
+			world.Today().String(), sim.SupplierNames[:3], "采纳了增加回访的意见"
 		postponeTerm(p.Case, turn, sim.LaterDay(world.Today(), dayIn(turn, "start")).AddDays(45))
 		tenderIfSplit(turn)
 		p.settleScoring(turn)
@@ -222,7 +232,8 @@ func (p *purchaseRun) answer(turn *sim.Turn) {
 		turn.Skip = !world.Upset(6) && (turn.Form["change"] != nil || !world.ChanceOnTape(20))
 		turn.Form["change"] = "回访改为每两周一次。"
 		if turn.Doubtful = world.Upset(25); !turn.Doubtful { // a late change must postpone the closing
-			turn.Form["open"] = sim.AddWorkingDays(sim.LaterDay(dayIn(turn, "open"), world.Today().AddDays(21)), 1).String()
+			turn.Form["open"] = sim.AddWorkingDays(sim.LaterDay(dayIn(turn, "open"), world.Today().AddDays(21)), 1).
+				String()
 		}
 	case "argument":
 		vary(turn, world, 50)
@@ -276,6 +287,7 @@ func (p *purchaseRun) answer(turn *sim.Turn) {
 	case "archive":
 		p.book.close()
 	}
+
 	if slices.Contains([]string{"need", "start", "again"}, turn.Task.Stage) {
 		dropAgent(turn)
 	}
@@ -283,6 +295,7 @@ func (p *purchaseRun) answer(turn *sim.Turn) {
 	if turn.Task.Stage == "change" && p.form.Version >= 2 { // the need is changed by a correction
 		turn.Form["change_was"], turn.Form["change"] = "响应文件一式两份。", "响应文件一式三份。"
 	}
+
 	p.chooseTerms(turn)
 	p.detours.take(turn)
 	p.answerContinued(turn)
@@ -307,9 +320,11 @@ func (p *purchaseRun) fillOptional(t *sim.Turn) {
 		"result": demandedFields("result"),
 		"signed": {"contract_no": "HT-" + p.Number, "pay_within": 30, "performance_bond": 100_00},
 	}[t.Task.Stage])
+
 	if p.form.Version >= 2 {
 		maps.Copy(t.Form, demandedFields(t.Task.Stage))
 	}
+
 	if (w.Tape != nil || p.form.Version >= 2) && t.Task.Stage == "start" && p.form.Channel == "sole_source" {
 		p.sole = p.interested()[0]
 		maps.Copy(t.Form, sim.Object{
@@ -363,9 +378,11 @@ func (p *purchaseRun) chooseScoring(t *sim.Turn) {
 	for _, field := range []string{"weight", "deduction", "criteria"} {
 		delete(t.Form, field)
 	}
+
 	if f.Reserve == "open" && (f.scored() || f.Channel == "negotiation") {
 		t.Form["deduction"] = w.Between(10, 20)
 	}
+
 	if f.scored() {
 		weight := w.Between(10, 30)
 		t.Form["weight"] = weight
@@ -405,6 +422,7 @@ func (p *purchaseRun) sign(t *sim.Turn) {
 	if w.Upset(12) {
 		t.Answer = "declined"
 	}
+
 	delete(t.Form, "signed_on")
 	w.FillOptional(t.Form, sim.Object{"signed_on": w.Today().String()})
 	if hasField(p.Case, "signed_on") && w.Upset(25) {
@@ -418,6 +436,7 @@ func (p *purchaseRun) sign(t *sim.Turn) {
 	if dayIn(t, "from").Year != p.form.From.Year {
 		giveUpOn(t, rules.CodePurchaseSplit, "declined")
 	}
+
 	from, until, n := dayIn(t, "from"), dayIn(t, "until"), w.Between(1, 3)
 	var parts []sim.Object
 	for i, left := 1, p.winner.typed; i <= n; i++ {
@@ -425,6 +444,7 @@ func (p *purchaseRun) sign(t *sim.Turn) {
 		parts = append(parts, sim.Object{"day": from.AddDays(from.DaysUntil(until) * i / n).String(), "price": price})
 		left = left - price
 	}
+
 	delete(t.Form, "provider_code")
 	if hasField(p.Case, "provider_code") && w.Chance(70) {
 		t.Form["provider_code"] = p.winner.Code
@@ -433,6 +453,7 @@ func (p *purchaseRun) sign(t *sim.Turn) {
 	if hasField(p.Case, "advance") && w.Chance(25) {
 		t.Form["advance"] = p.winner.typed * int64(w.Between(1, 8)) / 10
 	}
+
 	t.Form["parts"] = parts
 	if w.Upset(6) {
 		parts[0]["price"], t.Doubtful = p.winner.typed+1000_00, true
@@ -449,6 +470,7 @@ func (p *purchaseRun) perform() {
 	if p.book == nil {
 		return
 	}
+
 	p.book.step()
 	p.book.remind(p.Case)
 	if _, ended := p.passed["termination"]; !ended && !p.book.terminated && ((p.quits && w.Chance(20)) || w.Upset(2)) {
@@ -457,6 +479,7 @@ func (p *purchaseRun) perform() {
 		}))
 		w.Observe()
 	}
+
 	if _, ended := p.passed["termination"]; !ended && p.book.terminated && !p.At("termination") && !w.Upset(70) {
 		amend(p.Case, "termination")
 	}

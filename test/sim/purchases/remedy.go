@@ -89,6 +89,7 @@ func (p *purchaseRun) correspond() {
 	case p.book != nil && w.Upset(1): // delayed in the post
 		p.write("outcome")
 	}
+
 	for _, l := range p.letters {
 		switch c := w.Case(l.number); {
 		case l.number == "" && !l.tried:
@@ -131,12 +132,14 @@ func (p *purchaseRun) send(about string, received calendar.Date, paper bool) {
 	if p.divided() && about != "question" { // the rest is challenged in the lots
 		about = "documents"
 	}
+
 	l := &letter{
 		by:       sim.Pick(w, w.Suppliers()),
 		about:    about,
 		received: received,
 		points:   fmt.Sprintf("第 %d 封来函：评分有误，请求复核。", len(p.letters)+1),
 	}
+
 	if len(p.bids) > 0 {
 		l.by = sim.Pick(w, p.bids).Supplier
 	}
@@ -144,6 +147,7 @@ func (p *purchaseRun) send(about string, received calendar.Date, paper bool) {
 		p.winner != nil &&
 		p.form.Channel != "below_limit" &&
 		!received.After(p.challengeEnd())
+
 	if !paper {
 		mustPage(signIn(w, l.by).PostForm("//gys/cg/"+p.Number+"/letter",
 			url.Values{"about": {about}, "points": {l.points}}))
@@ -151,12 +155,14 @@ func (p *purchaseRun) send(about string, received calendar.Date, paper bool) {
 		p.findLetter(l)
 		return
 	}
+
 	kind := procedure.Kind("purchase-inquiry")
 	form := sim.Object{"purchase": p.Number, "by": l.by.Name, "received": received.String(), "points": l.points}
 	w.FillOptional(form, sim.Object{"code": l.by.Code})
 	if about != "question" {
 		kind, form["about"], form["holds"] = "purchase-challenge", about, !w.Upset(20)
 	}
+
 	c, r := w.File(clerkOf(p.Case), kind, form)
 	switch {
 	case c != nil:
@@ -197,6 +203,7 @@ func driveRemedy(c *sim.Case) sim.Driver {
 	w, seen := c.W, 0
 	p := w.Memory[c.Case.Parent].(*purchaseRun)
 	planned := drawDetours(w, remedyDetours)
+
 	return sim.Driver{
 		Step: c.SamplePapers,
 		Answer: func(t *sim.Turn) {

@@ -30,6 +30,7 @@ func (p *purchaseRun) checkAsReviewed(notice string) {
 	if f.Version < 2 {
 		return
 	}
+
 	if f.reviewedRules() != p.reviewed {
 		p.Failf("purchase.published-unreviewed", "the review has passed %s, and %s is published",
 			p.reviewed, f.reviewedRules())
@@ -37,6 +38,7 @@ func (p *purchaseRun) checkAsReviewed(notice string) {
 	if f.scored() && len(f.Criteria) == 0 {
 		p.Failf("purchase.no-standard", "offers are scored, and the notice has no factor")
 	}
+
 	for _, c := range f.Criteria {
 		if f.scored() && (c.Standard == "" || !strings.Contains(notice, c.Standard)) {
 			p.Failf("purchase.no-standard", "the notice does not say how %s is scored: %s", c.Name, notice)

@@ -209,6 +209,7 @@ func TestARulingIsCopiedToFinanceAndPassesTheAwardOnOnlyWhileEnoughAreQualified(
 		s.announce(second(nil))
 		s.evaluateOnPaper()
 		s.award(s.c)
+
 		uphold := func(letter *sim.Case, ruling procedure.Answer) {
 			s.answer(letter, "answer", ruling, nil).Must()
 			require.Len(t, letter.Copies, 1, ruling)
@@ -217,6 +218,7 @@ func TestARulingIsCopiedToFinanceAndPassesTheAwardOnOnlyWhileEnoughAreQualified(
 			sim.RequireWords(t, string(s.w.Actor(to.Unit, to.Role).Get("/cases/"+letter.Number).Must().Body), "采购结果改变")
 			sim.RequireWords(t, sim.ApprovalText(letter, s.clerk()), "报财政部门", to.UnitName, "采购结果改变")
 		}
+
 		dismissed := s.challengeOnPaper("outcome")
 		s.answer(dismissed, "answer", procedure.Object, nil).Must()
 		require.Empty(t, dismissed.Copies)

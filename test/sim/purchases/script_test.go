@@ -109,16 +109,19 @@ func (s *scriptedTender) prepare(form sim.Object) {
 		s.task(s.c, "start")
 		return
 	}
+
 	s.answer(s.c, "need", "submit", sim.Object{
 		"survey": s.w.Today().String(),
 		"asked":  []string{"甲", "乙", "丙"},
 		"heard":  "已采纳。",
 	}).Must()
+
 	s.answer(s.c, "funding", "accept", nil).Must()
 	s.answer(s.c, "counsel", "agree", nil).Must()
 	if form["urgent"] != true {
 		s.answer(s.c, "intent", "publish", nil).Must()
 	}
+
 	s.answer(s.c, "general", "agree", nil).Must()
 	s.answer(s.c, "focused", "agree", nil).Must()
 	s.task(s.c, "start")
@@ -149,6 +152,7 @@ func (s *scriptedTender) bidOnline(i int, price string) {
 	if s.oneContact {
 		contact = "示例-岑联"
 	}
+
 	firm.PostForm("//gys/register", url.Values{
 		"code":     {f.code},
 		"name":     {f.name},
@@ -157,11 +161,13 @@ func (s *scriptedTender) bidOnline(i int, price string) {
 		"password": {"Nuanyang-2026-x"},
 		"again":    {"Nuanyang-2026-x"},
 	}).Must()
+
 	firm.Upload("//gys/unit", map[string]string{"cg": s.c.Number}, sim.File{
 		Field:   "files",
 		Name:    "授权.txt",
 		Content: []byte(f.code),
 	}).Must()
+
 	firm.Upload(
 		"//gys/cg/"+s.c.Number+"/offer",
 		map[string]string{"price": price, "statement": "每日送餐。"},
@@ -201,6 +207,7 @@ func (s *scriptedTender) open(scoring sim.Object) {
 		"channel": "tender",
 		"need":    "送餐、助浴。",
 	})
+
 	maps.Copy(form, s.filing)
 	_, r := w.File(s.clerk(), "purchase", form)
 	s.refused(r, "purchase.term_early")
@@ -211,10 +218,12 @@ func (s *scriptedTender) open(scoring sim.Object) {
 	for i, f := range scriptedFirms {
 		s.bidOnline(i, f.price)
 	}
+
 	paper := sim.Object{"name": "示例-邻里家政", "price": 256_000_000, "passed": true}
 	s.refused(s.answer(s.c, "open", "submit", sim.Object{
 		"bidders": []sim.Object{{"name": "示例-安康养老", "passed": true}, paper},
 	}), "purchase.ambiguous")
+
 	s.answer(s.c, "open", "submit", sim.Object{
 		"bidders": []sim.Object{
 			{"name": "示例-安康养老", "code": scriptedFirms[0].code, "passed": true},
@@ -239,6 +248,7 @@ func scriptedReport(change func(report sim.Object, offers []sim.Object)) sim.Obj
 	for _, f := range scriptedFirms {
 		offers = append(offers, sim.Object{"name": f.name, "code": f.code, "price": f.fen, "points": "380"})
 	}
+
 	report := sim.Object{
 		"offers": offers,
 		"judges": []sim.Object{
@@ -249,6 +259,7 @@ func scriptedReport(change func(report sim.Object, offers []sim.Object)) sim.Obj
 			{"name": "评五"},
 		},
 	}
+
 	change(report, offers)
 	return report
 }
@@ -261,6 +272,7 @@ func (s *scriptedTender) settledAt(stage string) (settled []string) {
 			UI    struct{ Settled []string }
 		}
 	}
+
 	s.task(s.c, stage)
 	require.NoError(s, json.Unmarshal(s.clerk().Get("/cases/"+s.c.Number).Must().Body, &detail))
 	for _, task := range detail.Tasks {
@@ -268,6 +280,7 @@ func (s *scriptedTender) settledAt(stage string) (settled []string) {
 			settled = append(settled, task.UI.Settled...)
 		}
 	}
+
 	require.NotEmpty(s, settled)
 	return settled
 }
@@ -307,7 +320,11 @@ func TestTenderFromTheNoticeToTheContract(t *testing.T) {
 		require.Contains(t, script.c.Form()["ranking"], "1. 示例-安康养老（52110108MJ01234562） 2,390,000.00 元",
 			"the report was sent without it")
 		head := script.w.Actor(script.street, procedure.StreetHead)
-		for _, path := range []string{"/tasks", "/tasks/" + script.task(script.c, "decide").ID, "/cases/" + script.c.Number} {
+		for _, path := range []string{
+			"/tasks",
+			"/tasks/" + script.task(script.c, "decide").ID,
+			"/cases/" + script.c.Number,
+		} {
 			require.Contains(t, string(head.Get(path).Must().Body),
 				"第 1 名候选供应商：示例-安康养老（52110108MJ01234562），报价 2,390,000.00 元", path)
 		}
@@ -336,7 +353,8 @@ func TestTenderFromTheNoticeToTheContract(t *testing.T) {
 		letter, late := script.challenge("评分有误。")
 		require.NotEqual(t, timely.Number, late.Number, "the same words after the answer are a new letter")
 		require.Len(t, letter.Notes, 1)
-		script.refused(script.clerk().Post("/cases/"+script.c.Number+"/letters/"+letter.ID, sim.Object{}), "remedy.late")
+		script.refused(script.clerk().Post("/cases/"+script.c.Number+"/letters/"+letter.ID, sim.Object{}),
+			"remedy.late")
 		require.Contains(t, string(script.clerk().Get("/tasks/"+script.task(script.c, "signed").ID).Must().Body),
 			"（52110108MJ01234562），报价 2,390,000.00 元")
 		signing := sim.Object{
@@ -365,8 +383,9 @@ func TestTenderFromTheNoticeToTheContract(t *testing.T) {
 		require.True(t, script.c.At("termination"), "the entry in the book opens it")
 		script.clerk().Get("/cases/" + script.c.Number + "/documents").Into(&papers)
 		require.NotContains(t, fmt.Sprint(papers), "登记合同以后", "no certificate is awaited")
-		script.refused(script.answer(script.c, "termination", "submit", sim.Object{"terminated_on": script.w.Today().String()}),
-			"purchase.terminated_on")
+		script.refused(script.answer(script.c, "termination", "submit", sim.Object{
+			"terminated_on": script.w.Today().String(),
+		}), "purchase.terminated_on")
 		script.answer(script.c, "termination", "submit", sim.Object{}).Must()
 		require.Equal(t, answered.String(), script.c.Form()["terminated_on"])
 		script.answer(script.c, "contract_filing", "submit", nil).Must()

@@ -22,7 +22,12 @@ func TestSigningStatesHowTheContractIsPaid(t *testing.T) {
 		}
 		payAdvance := func(registered *sim.Response) *sim.Response {
 			return script.clerk().Post(entriesOf(registered), sim.Object{
-				"payment": sim.Object{"milestone": 1, "fen": 1_00, "day": script.w.Today().String(), "voucher": script.c.Number},
+				"payment": sim.Object{
+					"milestone": 1,
+					"fen":       1_00,
+					"day":       script.w.Today().String(),
+					"voucher":   script.c.Number,
+				},
 			})
 		}
 		script.announce(sim.Object{"deposit": 0})
@@ -39,7 +44,8 @@ func TestSigningStatesHowTheContractIsPaid(t *testing.T) {
 			"pay_within":       15,
 			"performance_bond": 20_000_00,
 		}).Must()
-		signed := script.paper(script.c, "contract", "", "预付款 300,000.00", "40,000.00", "160,000.00", "15 日内", "履约保证金 20,000.00")
+		signed := script.paper(script.c, "contract", "", "预付款 300,000.00", "40,000.00", "160,000.00", "15 日内",
+			"履约保证金 20,000.00")
 
 		bond := []sim.Object{{"kind": "performance", "fen": 20_000_00, "due": script.c.Form()["until"]}}
 		script.refused(script.registerContract(sim.Object{"bonds": []sim.Object{}}), "contract.purchase")

@@ -52,18 +52,21 @@ func fileSmallPurchases(w *sim.World) {
 		if w.Chance(15) {
 			contractWithoutCase(w, street)
 		}
+
 		form := sim.Object{
 			"title":       "社区活动",
 			"item":        usualItem(w),
 			"budget_line": "社区工作经费",
 			"communities": w.SomeCommunities(street),
 		}
+
 		if w.Chance(40) { // the sums of the usual items soon need a contract
 			form["item"] = sim.Pick(w, purchaseItems)
 		}
 		if w.Chance(70) {
 			form["version"] = 2
 		}
+
 		w.FillOptional(form, sim.Object{"need": "重阳节活动用"})
 		doubtful := planSmallPurchase(w, form)
 		_, r := w.File(w.Actor(street, procedure.StreetOffice), "small-purchase", form)
@@ -79,6 +82,7 @@ func adoptColleagueReview(w *sim.World) {
 		Version  int
 		Proposal struct{ ID string }
 	}
+
 	setting := func(key string, value int) sim.Object {
 		return sim.Object{
 			"pack":     "purchase",
@@ -88,6 +92,7 @@ func adoptColleagueReview(w *sim.World) {
 			"number":   "临政办〔2026〕5号",
 		}
 	}
+
 	w.Admin.Get("/rules").Into(&v)
 	choices := sim.Object{"settings": []sim.Object{setting("tier1_approver", 0), setting("tier3_approver", 2)}}
 	w.Admin.Post("/rules/proposal", sim.Object{"base": v.Version, "choices": choices, "reason": "区里发了新文件"}).Into(&v)
@@ -105,6 +110,7 @@ func planSmallPurchase(w *sim.World, form sim.Object) (doubtful bool) {
 	from := w.Today().AddDays(w.Between(0, 20))
 	form["supplier"], form["amount"], form["from"], form["until"] =
 		sim.Pick(w, w.Suppliers()).Name, amount, from.String(), from.AddDays(w.Between(0, 40)).String()
+
 	var quotes []sim.Object
 	for i := range w.Between(0, 3) {
 		quotes = append(quotes, sim.Object{
@@ -112,6 +118,7 @@ func planSmallPurchase(w *sim.World, form sim.Object) (doubtful bool) {
 			"price": amount + int64(w.Between(-2, 5))*100_00,
 		})
 	}
+
 	form["quotes"], form["why_few"], form["why_chosen"] = quotes, sim.GoodReason, sim.GoodReason
 	if !w.Upset(30) {
 		return false
@@ -197,6 +204,7 @@ func (p *smallRun) sign(t *sim.Turn) {
 	if hasField(p.Case, "advance") && (w.Chance(30) || w.ChanceOnTape(50)) {
 		t.Form["advance"] = f.Amount / 2
 	}
+
 	w.FillOptional(t.Form, sim.Object{"contract_no": "HT-" + p.Number})
 	switch {
 	case w.Upset(20):
@@ -215,6 +223,7 @@ func (p *smallRun) accept(t *sim.Turn) {
 		t.Doubtful = true
 		t.Skip = t.Answer == procedure.Submit && !w.Upset(20)
 	}
+
 	switch {
 	case !t.Doubtful && p.rare.Take("overrun"):
 		t.Form["final"] = sim.Pick(w, []int64{f.Amount + 1, thirdTier})
@@ -225,6 +234,7 @@ func (p *smallRun) accept(t *sim.Turn) {
 	default:
 		return
 	}
+
 	t.Form["why_over"], t.Form["why_unmet"] = "现场增加了数量", "当天来不及重新报批"
 	t.Doubtful = t.Doubtful ||
 		slices.ContainsFunc(t.Precheck().Findings, func(f procedure.Finding) bool { return f.Code == "small.limit" })
@@ -241,6 +251,7 @@ func (p *smallRun) perform(turn *sim.Turn) {
 	if p.book == nil && turn.Answer == "redo" {
 		return
 	}
+
 	if p.book == nil {
 		p.book = &ledger{
 			w:           w,
@@ -256,14 +267,17 @@ func (p *smallRun) perform(turn *sim.Turn) {
 			until:       cmp.Or(f.Until, f.From),
 		}
 	}
+
 	l := p.book
 	w.Memory["small book "+p.Number] = l
 	l.register()
+
 	milestone := sim.Object{
 		"name":  "追加",
 		"due":   l.until.String(),
 		"items": []sim.Object{{"name": "追加的服务", "fen": l.price / 20}},
 	}
+
 	switch {
 	case w.Upset(10) &&
 		l.write("supplement", sim.Object{
@@ -280,6 +294,7 @@ func (p *smallRun) perform(turn *sim.Turn) {
 	default:
 		p.Idle = 0 // the task has no timer, and waiting for the delivery is no dead end
 	}
+
 	turn.Skip = l.open() && !w.Upset(20)
 	if !l.open() {
 		l.close()

@@ -28,6 +28,7 @@ func TestSmallPurchase_EndsAfterItsDisplayWithANotice(t *testing.T) {
 		withdrawn := s.displayed("演出")
 		last := sim.AddWorkingDays(s.w.Today(), 3)
 		until := "到 " + last.Long() + "为止"
+
 		sim.RequireWords(t, s.public(""), until)
 		require.NotContains(t,
 			sim.RequireWords(t,
@@ -37,17 +38,20 @@ func TestSmallPurchase_EndsAfterItsDisplayWithANotice(t *testing.T) {
 			),
 			"已作废",
 		)
+
 		s.clerk().Post("/cases/"+withdrawn.Number+"/actions", sim.Object{"action": "withdraw", "opinion": "有异议，不买了"}).
 			Must()
 		require.NotContains(t, sim.RequireWords(t, s.public(""), "小额采购公示（已作废）"), until)
 		require.NotContains(t,
 			sim.RequireWords(t, s.public("/cg/"+withdrawn.Number), "已作废：本次采购已于", "终止的理由：有异议，不买了。", "本次采购已经终止"), "保证金")
 		require.Regexp(t, "(?s)有异议，不买了.*"+s.clerk().Name+".*采购公示.*中途停止", s.paper(withdrawn, "approval"))
+
 		given := s.displayed("印刷")
 		s.task(given, "signing")
 		require.NotContains(t, sim.RequireWords(t, s.paper(given, "approval"), "已届满"), "到期后结束")
 		s.answer(given, "signing", "abandon", nil).Must()
 		require.NotContains(t, sim.RequireWords(t, s.public("/cg/"+given.Number), "终止的理由："), "终止的理由：不再购买。")
+
 		withdrawn.Refresh()
 		require.Equal(t, procedure.Cancelled, withdrawn.Case.State)
 		require.Contains(t, withdrawn.Case.Result, "批准后撤销")
@@ -120,11 +124,13 @@ func TestSmallPurchase_CountsWithWhatWasAccepted(t *testing.T) {
 				c := s.displayed("演出")
 				s.task(c, "signing")
 				today := s.w.Today()
+
 				s.answer(c, "signing", "submit", sim.Object{
 					"signed_on": today.String(),
 					"from":      today.String(),
 					"until":     today.String(),
 				}).Must()
+
 				l := &ledger{
 					w:        s.w,
 					unit:     s.street,
@@ -137,6 +143,7 @@ func TestSmallPurchase_CountsWithWhatWasAccepted(t *testing.T) {
 					from:     today,
 					until:    today,
 				}
+
 				s.register(l, nil)
 				l.write("acceptance", sim.Object{
 					"milestone": 1,
@@ -147,17 +154,20 @@ func TestSmallPurchase_CountsWithWhatWasAccepted(t *testing.T) {
 					"opinion":   "",
 					"items":     []sim.Object{{"item": 1, "verdict": "reduced", "fen": 3000_00, "why": "只做了一场就退出"}},
 				}, false)
+
 				// for the invariants
 				l.acceptances, s.w.Memory["small book "+c.Number] = []movement{{milestone: 1, fen: 3000_00}}, l
 				if end == "ended" {
 					l.write("termination", sim.Object{"ground": "refusal", "day": today.String(), "why": "来函退出"}, false)
 				}
+
 				l.write("payment", sim.Object{
 					"milestone": 1,
 					"fen":       3000_00,
 					"day":       today.String(),
 					"voucher":   "P-1",
 				}, false)
+
 				s.answer(c, "performance", end, nil).Must()
 				require.Contains(t, s.file(1000, sim.Object{"item": "演出"}).Form()["assessment"], "合计 4,000.00 元，属于第一档")
 			})

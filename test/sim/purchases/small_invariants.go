@@ -78,12 +78,14 @@ func (p *smallRun) yearTotal(fen int64) int64 {
 		return w.Successor(street) == w.Successor(p.Case.Case.Unit) && year == p.form.From.Year &&
 			strings.ReplaceAll(item, " ", "") == strings.ReplaceAll(p.form.Item, " ", "")
 	}
+
 	contracts, _ := w.Memory["bought"].([]bought)
 	for _, b := range contracts {
 		if counts(b.street, b.item, b.year) {
 			fen += b.budget
 		}
 	}
+
 	for _, c := range w.Cases {
 		var f smallForm
 		c.Decode(c.Filing.Form, &f)
@@ -99,6 +101,7 @@ func (p *smallRun) yearTotal(fen int64) int64 {
 			fen += cmp.Or(f.Final, f.Amount)
 		}
 	}
+
 	return fen
 }
 
@@ -166,12 +169,14 @@ func (p *smallRun) checkEntered(stage string, day calendar.Date) {
 			}
 		}
 	}
+
 	if begins {
 		p.approved = f.Amount
 		if stage == "acceptance" && p.total >= thirdTier {
 			p.Failf("small.no-contract", "a total of %s is bought without a contract", yuan(p.total))
 		}
 	}
+
 	if stage == "payment" && (!p.accepted || f.AcceptedOn.Before(f.From) || f.AcceptedOn.After(day)) {
 		p.Failf("small.unaccepted", "payment is asked for on %s; accepted: %t, on %s, of a purchase from %s",
 			day, p.accepted, f.AcceptedOn, f.From)

@@ -204,7 +204,8 @@ func TestSmallPurchase_ContractAndVouchers(t *testing.T) {
 		script.task(c, "signing")
 		require.Regexp(t, "40,000.00 元（人民币肆万元整）.*签订日期：＿", script.paper(c, "small.contract"))
 		today := w.Today()
-		script.refused(script.answer(c, "signing", "submit", sim.Object{"signed_on": today.AddDays(-1).String()}), "small.day")
+		script.refused(script.answer(c, "signing", "submit", sim.Object{"signed_on": today.AddDays(-1).String()}),
+			"small.day")
 		script.refused(script.answer(c, "signing", "submit", sim.Object{"signed_on": today.String()}), "small.early")
 		script.answer(c, "signing", "submit", sim.Object{
 			"signed_on": today.String(),
@@ -322,7 +323,8 @@ func TestSmallPurchase_CountsWithPurchasesAndContracts(t *testing.T) {
 			Form:  sim.Object{"amount": float64(3000_00)},
 		}, *advice.Instead)
 		require.Nil(t, script.referral("purchase", sim.Object{"budget": 300_000_00}).Instead)
-		require.Equal(t, procedure.Kind("purchase"), script.referral("small-purchase", script.form(300_000, nil)).Instead.Kind)
+		require.Equal(t, procedure.Kind("purchase"),
+			script.referral("small-purchase", script.form(300_000, nil)).Instead.Kind)
 
 		script.file(3000, nil)
 		_, r := world.File(script.clerk(), "purchase", purchase("活动服务", 297_000))
@@ -335,7 +337,8 @@ func TestSmallPurchase_CountsWithPurchasesAndContracts(t *testing.T) {
 		r.Must()
 		script.refuses("small.limit", 1000, sim.Object{"item": "养老服务"})
 		require.Contains(t,
-			script.file(999, sim.Object{"item": "养老服务", "until": today.String(), "why_few": "金额很小。"}).Form()["assessment"],
+			script.file(999, sim.Object{"item": "养老服务", "until": today.String(), "why_few": "金额很小。"}).
+				Form()["assessment"],
 			"属于第三档",
 		)
 	})

@@ -23,6 +23,7 @@ func signIn(w *sim.World, s *sim.Supplier) *sim.Client {
 	if s.Client != nil {
 		return s.Client
 	}
+
 	hash, err := sim.PasswordHash() // registering on the page would cost a real password hash
 	if err == nil {
 		account := bidding.Supplier{
@@ -38,6 +39,7 @@ func signIn(w *sim.World, s *sim.Supplier) *sim.Client {
 			return purchasestore.New(w.Program.Store.Core).AddSupplier(context.Background(), account, hash)
 		})
 	}
+
 	if err != nil {
 		w.Fatalf("sim.account", "", "%v", err)
 	}
@@ -115,6 +117,7 @@ func amend(c *sim.Case, stage string) {
 			Allowed       bool
 		}
 	}
+
 	by := clerkOf(c)
 	by.Get("/cases/" + c.Number).Into(&page)
 	for _, o := range page.Actions {

@@ -32,6 +32,7 @@ func (p *purchaseRun) resetAlone(s *sim.Supplier) {
 				})
 			}
 		}
+
 		r := his[0].Post("/suppliers/"+s.Code+"/reset", sim.Object{})
 		if !r.OK() {
 			r = his[0].Post("/supplier-resets", sim.Object{"code": s.Code})
@@ -39,17 +40,20 @@ func (p *purchaseRun) resetAlone(s *sim.Supplier) {
 		if !r.OK() {
 			return false
 		}
+
 		var reset struct{ ID, Code string }
 		r.Into(&reset)
 		confirmed := slices.ContainsFunc(his, func(c *sim.Client) bool {
 			return c.Post("/supplier-resets/"+reset.ID, sim.Object{"confirmed": true}).OK()
 		})
+
 		form := url.Values{
 			"code":     {s.Code},
 			"reset":    {reset.Code},
 			"password": {sim.GivenPassword},
 			"again":    {sim.GivenPassword},
 		}
+
 		used := w.Stranger("clerk as "+s.Name).PostForm("//gys/password/new", form).Status == http.StatusSeeOther
 		w.Operator.Post("/supplier-resets/"+reset.ID, sim.Object{"confirmed": false, "why": "供应商没有提出。"})
 		return confirmed || used

@@ -70,6 +70,7 @@ func correctAnAcceptance(s *scriptedTender) {
 	entries := entriesOf(s.registerContract(sim.Object{"number": "HT-1", "pay_within": 10}))
 	s.answer(s.c, "contract_notice", "publish", nil).Must()
 	s.answer(s.c, "contract_filing", "submit", nil).Must()
+
 	accept := func(verdict sim.Object) {
 		s.clerk().Post(entries, sim.Object{
 			"acceptance": sim.Object{
@@ -83,6 +84,7 @@ func correctAnAcceptance(s *scriptedTender) {
 			},
 		}).Must()
 	}
+
 	s.w.Advance(last.End().Add(9 * time.Hour))
 	s.task(s.c, "accepted")
 	accept(sim.Object{"item": 1, "verdict": "passed"})

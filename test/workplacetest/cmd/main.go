@@ -26,18 +26,21 @@ func main() {
 	if err != nil || target.Host == "" || (*vendor != workplacetest.WeCom && *vendor != workplacetest.DingTalk) {
 		log.Fatal("-vendor 应是 wecom 或者 dingtalk，-product 应写作 http://127.0.0.1:8080")
 	}
+
 	l, err := net.Listen("tcp", *listen)
 	if err != nil {
 		log.Fatal(err)
 	}
 	s := workplacetest.New(*vendor, time.Now, members(*more)...) //gongzhi:wallclock this is the composition root
 	s.With(func(st *workplacetest.State) { st.PerSecond = 20 })
+
 	fmt.Printf(`# 用这些设置启动共治：
 export GONGZHI_PUBLIC_URL=%s GONGZHI_WORKPLACE=%s GONGZHI_WORKPLACE_API_URL=http://%s
 export GONGZHI_WORKPLACE_CORP_ID=%s GONGZHI_WORKPLACE_AGENT_ID=%d GONGZHI_WORKPLACE_CLIENT_ID=%s GONGZHI_WORKPLACE_SECRET=%s
 # 每个人收到了什么：http://%[3]s/mock/
 # 从那一页打开的共治经过本程序转发，登录凭证由它代替手机上的应用提供。不用浏览器的：GET /mock/code?account=账号
-`, *product, *vendor, l.Addr(), workplacetest.CorpID, workplacetest.AgentID, workplacetest.ClientID, workplacetest.Secret)
+`, *product, *vendor, l.Addr(), workplacetest.CorpID, workplacetest.AgentID, workplacetest.ClientID,
+		workplacetest.Secret)
 	log.Fatal((&http.Server{Handler: s.Phone(target), ReadHeaderTimeout: time.Minute}).Serve(l))
 }
 
@@ -53,6 +56,7 @@ func members(n int) (list []workplacetest.Member) {
 			Closed:      account == "LiKai",
 		})
 	}
+
 	add("SunYi", "孙一", "区统计局", "科员")
 	add("LiJu", "李局", "区统计局", "局长")
 	add("QianEr", "钱二", "区委社会工作部/基层治理科", "科员")
@@ -63,6 +67,7 @@ func members(n int) (list []workplacetest.Member) {
 	add("WuZhi", "无职", "梧桐里街道/槐荫社区", "")
 	add("HouQin", "后勤", "机关食堂", "厨师")
 	add("LiKai", "离开", "区统计局", "科员")
+
 	communities := []string{"梧桐里街道/槐荫社区", "梧桐里街道/石榴巷社区", "梧桐里街道/听雨社区", "望潮街道/潮声社区", "望潮街道/灯塔社区"}
 	for i := range n {
 		add(
@@ -72,5 +77,6 @@ func members(n int) (list []workplacetest.Member) {
 			"网格员",
 		)
 	}
+
 	return list
 }

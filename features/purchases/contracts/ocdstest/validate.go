@@ -148,6 +148,7 @@ func fits(t *testing.T, at, kind string, value any) {
 	if _, object := standard[kind]; value == nil && !object && !strings.HasPrefix(kind, "[]") { // it is deleted
 		return
 	}
+
 	if inner, ok := strings.CutPrefix(kind, "[]"); ok {
 		list, isList := value.([]any)
 		require.True(t, isList, at)
@@ -161,6 +162,7 @@ func fits(t *testing.T, at, kind string, value any) {
 		}
 		return
 	}
+
 	if fields, ok := standard[kind]; ok {
 		have, isObject := value.(map[string]any)
 		require.True(t, isObject, at)
@@ -179,11 +181,13 @@ func fits(t *testing.T, at, kind string, value any) {
 		}
 		return
 	}
+
 	kind, codes, closed := strings.Cut(kind, ":")
 	if kind == "number" {
 		require.IsType(t, json.Number(""), value, at)
 		return
 	}
+
 	text, isText := value.(string)
 	require.True(t, isText, at)
 	require.NotEmpty(t, text, at)

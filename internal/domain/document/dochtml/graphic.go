@@ -45,6 +45,7 @@ func (w *writer) writeGraphic(g *docx.Node) {
 	css := fmt.Sprintf("display:inline-block;vertical-align:bottom;text-indent:0;width:%s;min-height:%s",
 		pt(width), pt(height)) +
 		w.positionStyle(g.Find("wp:anchor"), width)
+
 	box := g.Find("w:txbxContent")
 	if picture := g.Find("a:blip", "v:imagedata"); picture != nil && picture.Image != nil && box == nil {
 		if w.images[picture.Image] == "" { // a picture that every card has is sent once
@@ -54,6 +55,7 @@ func (w *writer) writeGraphic(g *docx.Node) {
 			`" class="`, w.addStyle(css), " ", w.images[picture.Image], `"></span>`)
 		return
 	}
+
 	shape := g.Find("wps:spPr")
 	if line := shape.Child("a:ln"); shape != nil && line.Child("a:noFill") == nil {
 		stroke := pt(max(10, line.Int("w")/emuPerTwip)) + " solid " +
@@ -67,6 +69,7 @@ func (w *writer) writeGraphic(g *docx.Node) {
 			css += ";border:" + stroke
 		}
 	}
+
 	css += ";background:" + cssColour(shape.Child("a:solidFill", "a:srgbClr").Attr("val"), "none")
 	if box != nil {
 		css += ";padding:" + textBoxPadding(g.Find("wps:bodyPr"))
@@ -76,6 +79,7 @@ func (w *writer) writeGraphic(g *docx.Node) {
 		size := pt(min(height, 2*width/docx.HalfWidths(art)))
 		css += ";text-align:center;font-size:" + size + ";color:" + vmlColour(g.Find("v:shape").Attr("fillcolor"))
 	}
+
 	w.write(`<div class="`, w.addStyle(css), `">`, docx.Escape(art))
 	w.writeBlocks(box, width)
 	w.write("</div>")
@@ -119,6 +123,7 @@ func (w *writer) positionStyle(anchor *docx.Node, width int) string {
 	if anchor == nil {
 		return ""
 	}
+
 	offset := func(axis *docx.Node) int {
 		emu := 0
 		if n := axis.Child("wp:posOffset"); n != nil {
@@ -126,6 +131,7 @@ func (w *writer) positionStyle(anchor *docx.Node, width int) string {
 		}
 		return emu / emuPerTwip
 	}
+
 	across, down := anchor.Child("wp:positionH"), anchor.Child("wp:positionV")
 	left := offset(across)
 	if align := graphicAlignment(anchor); align != "" {
@@ -133,6 +139,7 @@ func (w *writer) positionStyle(anchor *docx.Node, width int) string {
 	} else if across.Attr("relativeFrom") == "page" {
 		left -= w.page.Left
 	}
+
 	if anchor.Child("wp:wrapNone") == nil { // it takes room from the text
 		return ";display:block;margin-left:" + pt(left)
 	}
@@ -140,14 +147,17 @@ func (w *writer) positionStyle(anchor *docx.Node, width int) string {
 	if anchor.Attr("behindDoc") == "1" {
 		css += ";z-index:-1"
 	}
+
 	if align := down.Child("wp:align"); align != nil && align.Text == "bottom" {
 		return css + ";bottom:" + pt(w.page.Bottom)
 	}
+
 	switch down.Attr("relativeFrom") {
 	case "page", "topMargin":
 		return css + ";top:" + pt(offset(down))
 	case "margin":
 		return css + ";top:" + pt(w.page.Top+offset(down))
 	}
+
 	return css + ";margin-top:" + pt(offset(down))
 }

@@ -56,6 +56,7 @@ func Write(out io.Writer, title string, file *docx.File, limits []string, hasFoo
 		counter:  listCounter{lists: file.Lists(), counts: map[[2]int]int{}, begun: map[[2]int]bool{}},
 		mirrored: file.Settings.On("w:mirrorMargins"),
 	}
+
 	class := "doc"
 	if hasFoot || len(limits) > 0 {
 		class += " fixed"
@@ -66,6 +67,7 @@ func Write(out io.Writer, title string, file *docx.File, limits []string, hasFoo
 		w.write(`<div class="limits">请下载 Word 文件打印。网页显示不准模板里的这些内容：`,
 			docx.Escape(strings.Join(limits, "；")), "。</div>")
 	}
+
 	for i, s := range file.Sections {
 		w.writeSection(s, i == 0)
 	}
@@ -137,12 +139,14 @@ func (w *writer) writeSection(s docx.Section, first bool) {
 	if !first && s.Props.Val("w:type") != "continuous" {
 		printed += ";break-before:page"
 	}
+
 	w.write(
 		`<section class="`,
 		w.addRule(fmt.Sprintf("@media print{.doc .&{%s}}@media screen{.doc .&{width:%s;min-height:%s;padding:%s %s %s %s}}.doc .&{columns:%s}",
 			printed, pt(p.Width), pt(p.Height), pt(p.Top), pt(p.Right), pt(p.Bottom), pt(p.Left), columnCount(s))),
 		`">`,
 	)
+
 	w.writeScreenMargins(s)
 	w.writeBody(s.Body)
 	w.write("</section>")
@@ -180,12 +184,14 @@ func (w *writer) writeParagraph(p *docx.Node) {
 			element, extra = "div", " p" // a text box holds paragraphs
 		}
 	}
+
 	if level := props.Val("w:outlineLvl"); level != "" && level != "9" && element == "p" && len(p.Kids) > 1 {
 		element = cmp.Or(map[string]string{"0": "h1"}[level], "h2")
 	}
 	if props.On("w:pageBreakBefore") {
 		w.write(`<div class="page-start `, w.addStyle("break-before:page"), `"></div>`)
 	}
+
 	w.write(
 		"<",
 		element,
@@ -196,6 +202,7 @@ func (w *writer) writeParagraph(p *docx.Node) {
 		extra,
 		`">`,
 	)
+
 	w.writeListNumber(props)
 	empty := true
 	for _, r := range p.Kids {
@@ -207,6 +214,7 @@ func (w *writer) writeParagraph(p *docx.Node) {
 			empty = empty && findGraphic(r).Find("wp:anchor") != nil
 		}
 	}
+
 	if empty {
 		w.write("<br>")
 	}

@@ -15,6 +15,7 @@ func (w *writer) writeBody(body *docx.Node) {
 		w.writeTogether(group)
 		group = nil
 	}
+
 	for n := range body.Children {
 		last := n
 		switch {
@@ -38,11 +39,13 @@ func (w *writer) writeBody(body *docx.Node) {
 		case docx.BreaksPage(n):
 			endGroup()
 		}
+
 		group = append(group, n)
 		if !docx.IsKeptWithNext(last) {
 			endGroup()
 		}
 	}
+
 	endGroup()
 }
 
@@ -55,6 +58,7 @@ func (w *writer) writeTogether(blocks []*docx.Node) {
 		w.writeBlocks(group, w.page.TextWidth())
 		return
 	}
+
 	isLong := func(n *docx.Node) bool { return n.Name == "w:p" && w.estimateHeight(n) > w.page.TextHeight()/4 }
 	if i := slices.IndexFunc(blocks, isLong); i >= 0 {
 		w.writeBlocks(&docx.Node{Kids: blocks[:i]}, w.page.TextWidth())
@@ -62,6 +66,7 @@ func (w *writer) writeTogether(blocks []*docx.Node) {
 		w.writeTogether(blocks[i+1:])
 		return
 	}
+
 	if w.estimateHeight(blocks...) <= w.page.TextHeight() {
 		w.write(`<div class="together">`)
 		defer w.write("</div>")

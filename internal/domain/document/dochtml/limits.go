@@ -16,6 +16,7 @@ func FindLimits(file *docx.File, first bool) []string {
 			l.bandedStyles[style.Attr("w:styleId")] = true
 		}
 	}
+
 	l.addIf(file.Settings.On("w:bookFoldPrinting") || file.Settings.On("w:printTwoOnOne"), "书籍折页或拼页")
 	for i, s := range file.Sections {
 		l.checkPages(s, first && i == 0)
@@ -24,6 +25,7 @@ func FindLimits(file *docx.File, first bool) []string {
 			l.checkMargin(m.Root)
 		}
 	}
+
 	return l.names
 }
 
@@ -50,6 +52,7 @@ func (l *limits) checkPages(s docx.Section, first bool) {
 	l.addIf(!first && marginBoxes(s, docx.FirstPage) != marginBoxes(s, docx.OtherPages),
 		"后面各节或者各份文书首页的页眉页脚")
 	numbering := s.Props.Child("w:pgNumType")
+
 	restarts := numbering.Attr("w:start") != "" && (!first || numbering.Int("w:start") != 1)
 	for _, m := range s.Margins {
 		for n := range m.Root.All {

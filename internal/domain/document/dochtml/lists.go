@@ -26,6 +26,7 @@ func (c *listCounter) countParagraph(id, level int) string {
 	if list.Restarts[level] != nil && !c.begun[[2]int{id, level}] {
 		delete(c.counts, key(level))
 	}
+
 	c.begun[[2]int{id, level}] = true
 	own := list.Levels[level]
 	text := fmt.Sprintf("%.30s", own.Val("w:lvlText"))
@@ -46,6 +47,7 @@ func (c *listCounter) countParagraph(id, level int) string {
 		numeral, _ := formatNumeral(c.counts[key(i)], format) // FindLimits names an unknown format
 		text = strings.ReplaceAll(text, "%"+strconv.Itoa(i+1), numeral)
 	}
+
 	return text
 }
 
@@ -55,11 +57,13 @@ func (w *writer) writeListNumber(props *docx.Node) {
 	if id == 0 {
 		return
 	}
+
 	id += w.listOffset
 	def := w.counter.lists[id].Levels[level]
 	if def == nil {
 		return
 	}
+
 	format := docx.Merge(props.Child("w:rPr"), def.Child("w:rPr"))
 	text, _ := translateSymbols(w.counter.countParagraph(id, level), latinFont(format))
 	css := runStyle(format)
@@ -68,6 +72,7 @@ func (w *writer) writeListNumber(props *docx.Node) {
 		text += " "
 		css += ";display:inline-block;text-indent:0;min-width:" + pt(hanging)
 	}
+
 	w.write(`<span class="`, w.addStyle(css), `">`, docx.Escape(text), "</span>")
 }
 
@@ -89,6 +94,7 @@ func formatNumeral(n int, format string) (text string, known bool) {
 	if n < 1 || n > 999 {
 		return digits, true
 	}
+
 	switch format {
 	case "", "decimal", "bullet":
 		return digits, true
@@ -111,6 +117,7 @@ func formatNumeral(n int, format string) (text string, known bool) {
 		}
 		return strings.Replace(formatChinese(n, "零一二三四五六七八九", "十", "百"), "一十", "十", max(0, 20-n)), true
 	}
+
 	series := []rune(numeralSeries[format])
 	if n <= len(series) {
 		return string(series[n-1]), true

@@ -75,6 +75,7 @@ func (m *margin) addParagraphs(n *docx.Node, align string) {
 			m.addParagraphs(p, align)
 			continue
 		}
+
 		i := m.boxIndex(cmp.Or(align, p.Child("w:pPr", "w:framePr").Attr("w:xAlign"), alignment(p.Child("w:pPr"))))
 		begun := false
 		for _, r := range p.Kids {
@@ -91,6 +92,7 @@ func (m *margin) addParagraphs(n *docx.Node, align string) {
 			default:
 				text = cssString(runText(r))
 			}
+
 			if text == "" {
 				continue
 			}
@@ -101,6 +103,7 @@ func (m *margin) addParagraphs(n *docx.Node, align string) {
 			if b.content == "" {
 				b.props, b.layout = props, boxLayout(p, boxAlignments[i])
 			}
+
 			b.content, begun = b.content+" "+text, true
 		}
 	}

@@ -49,6 +49,7 @@ func fontFamily(fonts *docx.Node) string {
 			names = append(names, cssString(name))
 		}
 	}
+
 	const song = `"Source Han Serif SC","Noto Serif CJK SC",SimSun,serif`
 	switch {
 	case strings.Contains(asian, "小标宋"):
@@ -60,6 +61,7 @@ func fontFamily(fonts *docx.Node) string {
 	case strings.Contains(asian, "黑"), strings.Contains(asian, "等线"):
 		names = append(names, `SimHei,"Source Han Sans SC","Noto Sans CJK SC",sans-serif`)
 	}
+
 	return strings.Join(append(names, song), ",")
 }
 
@@ -84,6 +86,7 @@ func runStyle(props *docx.Node) string {
 			css += ";" + on.Value
 		}
 	}
+
 	if spacing := props.Child("w:spacing").Int("w:val"); spacing != 0 {
 		css += ";letter-spacing:" + pt(spacing)
 	}
@@ -99,6 +102,7 @@ func runStyle(props *docx.Node) string {
 	if props.On("w:bdr") {
 		css += ";border:" + borderStyle(props.Child("w:bdr"))
 	}
+
 	return css + shadingStyle(props)
 }
 
@@ -131,6 +135,7 @@ func paragraphStyle(p *docx.Node, pitch int) string {
 	props, size := p.Child("w:pPr"), docx.FontSize(p)*10
 	spacing, ind := props.Child("w:spacing"), props.Child("w:ind")
 	indent := func(name string) int { return cmp.Or(ind.Int(name+"Chars")*size/100, ind.Int(name)) }
+
 	css := fmt.Sprintf(
 		"font-size:%s;line-height:%s;text-align:%s;text-indent:%s;margin:%s %s %s %s",
 		pt(size),
@@ -142,17 +147,20 @@ func paragraphStyle(p *docx.Node, pitch int) string {
 		pt(spacing.Int("w:after")),
 		pt(cmp.Or(ind.Int("w:left"), ind.Int("w:start"), indent("w:left"))),
 	)
+
 	if props.Val("w:jc") == "distribute" {
 		css += ";text-align-last:justify"
 	}
 	if props.On("w:keepNext") {
 		css += ";break-after:avoid"
 	}
+
 	for _, name := range sides {
 		if line := findSide(props.Child("w:pBdr"), name); line != nil {
 			css += fmt.Sprintf(";border-%s:%s;padding-%s:%dpt", name, borderStyle(line), name, line.Int("w:space"))
 		}
 	}
+
 	return css + shadingStyle(props)
 }
 

@@ -35,6 +35,7 @@ func translateSymbols(text, font string) (translated string, known bool) {
 	if !isSymbolic {
 		return text, true
 	}
+
 	known = true
 	translated = strings.Map(func(r rune) rune {
 		if r&^0xFF == privateArea {
@@ -49,6 +50,7 @@ func translateSymbols(text, font string) (translated string, known bool) {
 		known = false
 		return '□'
 	}, text)
+
 	return translated, known
 }
 

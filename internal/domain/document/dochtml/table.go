@@ -17,12 +17,14 @@ func (w *writer) writeTable(t *docx.Node, room int) {
 	if t.Find("w:tr") == nil {
 		return
 	}
+
 	props := t.Child("w:tblPr")
 	grid := docx.Columns(t)
 	width := 0
 	for _, c := range grid {
 		width += c
 	}
+
 	css := "width:" + cssPercentage(cmp.Or(width, room), room) + ";margin-left:" +
 		cmp.Or(
 			map[string]string{
@@ -31,6 +33,7 @@ func (w *writer) writeTable(t *docx.Node, room int) {
 			}[alignment(props)],
 			pt(props.Child("w:tblInd").Int("w:w")),
 		)
+
 	w.write(`<table class="`, w.addStyle(css))
 	if len(grid) >= wideTable && borderStyle(props.Child("w:tblBorders", "w:insideV")) != "none" {
 		w.write(" wide")
@@ -39,6 +42,7 @@ func (w *writer) writeTable(t *docx.Node, room int) {
 	for _, c := range grid {
 		w.write(`<col class="`, w.addStyle("width:"+cssPercentage(c, width)), `">`)
 	}
+
 	w.write("</colgroup>")
 	// Rows are buffered until all rows that are merged with them have been read.
 	var held []*docx.Node
@@ -54,6 +58,7 @@ func (w *writer) writeTable(t *docx.Node, room int) {
 		}
 		held = append(held, row)
 	}
+
 	w.writeRows(props, grid, held, first, true)
 	w.write("</table>")
 }
@@ -125,10 +130,12 @@ func (w *writer) writeRows(table *docx.Node, grid []int, rows []*docx.Node, firs
 			w.cachedClass(classKey{props: props, table: table, variant: -1}, func() string { return rowStyle(props) }),
 			`">`,
 		)
+
 		columns, cells := cellsOf(row)
 		if len(columns) > 0 && columns[0] > 0 {
 			w.write(`<td colspan="`, strconv.Itoa(columns[0]), `"></td>`)
 		}
+
 		for j, width := range docx.CellWidths(row, grid) {
 			if i > 0 && docx.IsMergedWithAbove(cells[j]) {
 				continue
@@ -143,6 +150,7 @@ func (w *writer) writeRows(table *docx.Node, grid []int, rows []*docx.Node, firs
 			w.writeCell(cells[j], props.Child("w:trHeight"), width, down)
 			w.write("</", element, ">")
 		}
+
 		w.write("</tr>")
 	}
 }

@@ -41,6 +41,7 @@ func (s *sanitiser) readFieldMark(mark, props *Node) []*Node {
 	if len(s.fields) == 0 {
 		return nil
 	}
+
 	open := s.fields[len(s.fields)-1]
 	switch {
 	case kind == "separate":
@@ -54,6 +55,7 @@ func (s *sanitiser) readFieldMark(mark, props *Node) []*Node {
 	default:
 		open.nested = true
 	}
+
 	return nil
 }
 
@@ -79,6 +81,7 @@ func (s *sanitiser) endField() []*Node {
 	if f.hidden {
 		return nil
 	}
+
 	runs := f.replacement()
 	switch {
 	case runs != nil && f.isDate():
@@ -92,6 +95,7 @@ func (s *sanitiser) endField() []*Node {
 		s.note("“%s”是自动更新的域（%.20s），已变成固定的文字，每份文书都一样。要随办件变的，请写成占位符。",
 			f.shown, f.name())
 	}
+
 	return runs
 }
 
@@ -156,6 +160,7 @@ func (f *field) replacement() []*Node {
 	if f.isDate() {
 		return []*Node{Run(f.props, "{{成文日期}}")}
 	}
+
 	switch f.name() {
 	case "PAGE", "NUMPAGES", "SECTIONPAGES":
 		code := f.name()
@@ -181,6 +186,7 @@ func (f *field) replacement() []*Node {
 			return []*Node{New("w:r").Add(f.props, New("w:sym", "w:font", m[2], "w:char", fmt.Sprintf("%04X", code)))}
 		}
 	}
+
 	return nil
 }
 

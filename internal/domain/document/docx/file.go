@@ -75,9 +75,11 @@ func (f *File) Append(doc *File) {
 	} else {
 		offset = f.addLists(doc.Numbering)
 	}
+
 	if f.Styles != doc.Styles {
 		f.Styles = nil
 	}
+
 	for i, s := range doc.Sections {
 		if i == 0 {
 			isType := func(p *Node) bool { return p.Name == "w:type" } // the default type starts a page

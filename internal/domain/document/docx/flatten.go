@@ -104,12 +104,14 @@ func (c *cascade) runProps(own *Node, styles []*Node) *Node {
 	if fonts == nil {
 		return props
 	}
+
 	named := New("w:rFonts")
 	for _, script := range []string{"w:ascii", "w:hAnsi", "w:eastAsia", "w:cs"} {
 		if name := cmp.Or(c.themeFont(fonts.Attr(script+"Theme")), fonts.Attr(script)); name != "" {
 			named.Set(script, name)
 		}
 	}
+
 	if hint := fonts.Attr("w:hint"); hint != "" {
 		named.Set("w:hint", hint)
 	}

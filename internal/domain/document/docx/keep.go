@@ -52,12 +52,14 @@ func (k keeper) yieldKept(nodes iter.Seq[*Node], signatureFollows bool, yield fu
 		held = held[:0]
 		return true
 	}
+
 	for n := range nodes {
 		if !isSpacer(n) && !release(beginsWithSignature(n)) {
 			return
 		}
 		held = append(held, n)
 	}
+
 	release(signatureFollows)
 }
 
@@ -70,6 +72,7 @@ func (k keeper) keep(n *Node, withNext bool) *Node {
 	case !withNext:
 		return n
 	}
+
 	kept := *n
 	kept.Kids = slices.Clone(n.Kids)
 	for i, kid := range kept.Kids {
@@ -83,6 +86,7 @@ func (k keeper) keep(n *Node, withNext bool) *Node {
 			kept.Kids[i] = k.props[kid]
 		}
 	}
+
 	return &kept
 }
 

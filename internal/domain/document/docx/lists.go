@@ -26,6 +26,7 @@ func (f *File) Lists() map[int]List {
 			definitions[n.Int("w:abstractNumId")] = n
 		}
 	}
+
 	for num := range f.Numbering.Children {
 		if num.Name != "w:num" || num.Int("w:numId") <= 0 {
 			continue
@@ -45,6 +46,7 @@ func (f *File) Lists() map[int]List {
 		}
 		lists[num.Int("w:numId")] = list
 	}
+
 	return lists
 }
 
@@ -62,20 +64,24 @@ func (f *File) pruneLists() {
 	if f.Numbering == nil {
 		return
 	}
+
 	used := map[string]bool{}
 	byStyle := map[string]string{}
 	linked := map[string]string{}
+
 	for n := range (&Node{Kids: append(f.contentRoots(), f.Styles)}).All {
 		if n.Name == "w:numId" {
 			used[n.Attr("w:val")] = true
 		}
 	}
+
 	for _, n := range f.Numbering.Kids {
 		if style := n.Val("w:styleLink"); style != "" {
 			byStyle[style] = n.Attr("w:abstractNumId")
 		}
 		linked[n.Attr("w:abstractNumId")] = n.Val("w:numStyleLink")
 	}
+
 	defining := map[string]bool{}
 	for _, n := range f.Numbering.Kids {
 		if id := n.Child("w:abstractNumId"); id != nil && used[n.Attr("w:numId")] {
@@ -83,6 +89,7 @@ func (f *File) pruneLists() {
 			defining[id.Attr("w:val")] = true
 		}
 	}
+
 	f.Numbering.Kids = slices.DeleteFunc(f.Numbering.Kids, func(n *Node) bool {
 		return !used[n.Attr("w:numId")] && !defining[n.Attr("w:abstractNumId")]
 	})
@@ -94,10 +101,12 @@ func (f *File) addLists(numbering *Node) (offset int) {
 	if numbering == nil {
 		return 0
 	}
+
 	all := slices.Collect(f.Numbering.Children)
 	for _, n := range all {
 		offset = max(offset, n.Int("w:numId")+1, n.Int("w:abstractNumId")+1)
 	}
+
 	shift := func(n *Node, attr string) { n.Set(attr, strconv.Itoa(n.Int(attr)+offset)) }
 	copied := numbering.Clone()
 	for n := range copied.All {
@@ -114,6 +123,7 @@ func (f *File) addLists(numbering *Node) (offset int) {
 			return k.Name == "w:nsid" || k.Name == "w:pStyle" || k.Name == "w:styleLink"
 		})
 	}
+
 	all = append(all, copied.Kids...)
 	slices.SortStableFunc(all, func(a, b *Node) int { return cmp.Compare(a.Name, b.Name) }) // definitions come first
 	f.Numbering = New("w:numbering").Add(all...)

@@ -48,6 +48,7 @@ func (r *reader) readFile() (*File, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	name := top.entryNameByType("officeDocument")
 	if !strings.HasPrefix(name, "word/") {
 		return nil, templateError("format", "这不是 Word 文档，或者是 Strict 格式的。"+saveAsHint)
@@ -59,6 +60,7 @@ func (r *reader) readFile() (*File, error) {
 	if root.Child("w:body") == nil {
 		return nil, errDamaged
 	}
+
 	f := &File{}
 	for _, part := range f.sharedParts() {
 		if name := rels.entryNameByType(part.kind); name != "" {
@@ -67,6 +69,7 @@ func (r *reader) readFile() (*File, error) {
 			}
 		}
 	}
+
 	if f.Settings, err = r.readSettings(rels.entryNameByType("settings")); err != nil {
 		return nil, err
 	}
@@ -138,10 +141,12 @@ func newReader(content []byte, maxXML int) (*reader, error) {
 	case !bytes.HasPrefix(content, []byte("PK")):
 		return nil, templateError("format", "这不是 Word 文档。"+saveAsHint)
 	}
+
 	z, err := zip.NewReader(bytes.NewReader(content), int64(len(content)))
 	if err != nil {
 		return nil, errDamaged
 	}
+
 	r := &reader{files: map[string]*zip.File{}, images: map[string]*Image{}, unpackLeft: maxUnpacked, xmlLeft: maxXML}
 	for _, f := range z.File {
 		// the second is of WPS
@@ -150,6 +155,7 @@ func newReader(content []byte, maxXML int) (*reader, error) {
 		}
 		r.files[f.Name] = f
 	}
+
 	types, err := r.readBytes("[Content_Types].xml")
 	if bytes.Contains(types, []byte("macroEnabled.main")) {
 		return nil, errMacro
@@ -167,12 +173,14 @@ func (r *reader) readBytes(name string) ([]byte, error) {
 	if f.UncompressedSize64 > uint64(r.unpackLeft) { // the zip reader gives no more than is declared
 		return nil, errUnpacked
 	}
+
 	r.unpackLeft -= int64(f.UncompressedSize64)
 	in, err := f.Open()
 	if err != nil {
 		return nil, errDamaged
 	}
 	defer in.Close()
+
 	content, err := io.ReadAll(in)
 	if err != nil {
 		return nil, errDamaged
@@ -247,6 +255,7 @@ func (r *reader) splitSections(body *Node, rels targets, even bool) (all []Secti
 	if body.Child("w:sectPr") == nil {
 		body.Add(New("w:sectPr"))
 	}
+
 	blocks, inherited := New("w:body"), map[[2]string]string{}
 	for _, n := range body.Kids {
 		props := n
@@ -255,12 +264,14 @@ func (r *reader) splitSections(body *Node, rels targets, even bool) (all []Secti
 				blocks.Add(n)
 			}
 		}
+
 		if props == nil {
 			continue
 		}
 		if len(all) == maxSections {
 			return nil, errComplex
 		}
+
 		s := Section{Props: New("w:sectPr"), Body: blocks}
 		for _, p := range props.Kids {
 			if isHeaderOrFooterReference(p) {
@@ -269,11 +280,13 @@ func (r *reader) splitSections(body *Node, rels targets, even bool) (all []Secti
 				s.Props.Add(p)
 			}
 		}
+
 		if s.Margins, err = r.readMargins(inherited, s.Props.On("w:titlePg"), even); err != nil {
 			return nil, err
 		}
 		all, blocks = append(all, s), New("w:body")
 	}
+
 	for _, s := range all {
 		for n := range s.Body.All {
 			n.Kids = slices.DeleteFunc(n.Kids, func(k *Node) bool {
@@ -281,6 +294,7 @@ func (r *reader) splitSections(body *Node, rels targets, even bool) (all []Secti
 			})
 		}
 	}
+
 	return all, nil
 }
 

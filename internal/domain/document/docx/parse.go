@@ -69,6 +69,7 @@ func parseXML(content []byte) (*Node, error) {
 		if err != nil {
 			return nil, errDamaged
 		}
+
 		top := open[len(open)-1]
 		switch t := token.(type) {
 		case xml.StartElement:
@@ -91,6 +92,7 @@ func parseXML(content []byte) (*Node, error) {
 			text = append(text, t...)
 		}
 	}
+
 	if len(open[0].Kids) == 0 {
 		return nil, nil
 	}

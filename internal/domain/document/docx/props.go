@@ -71,6 +71,7 @@ func overrideProperty(base, p *Node) *Node {
 	case base == nil || (p.Name != "w:rFonts" && p.Name != "w:spacing" && p.Name != "w:ind" && p.Name != "w:framePr"):
 		return p
 	}
+
 	both := &Node{Name: p.Name, Attrs: base.Attrs}
 	if p.Attr("w:firstLine")+p.Attr("w:hanging") != "" {
 		both.Unset("w:firstLine", "w:hanging", "w:firstLineChars", "w:hangingChars")
@@ -78,6 +79,7 @@ func overrideProperty(base, p *Node) *Node {
 	for _, a := range p.Attrs {
 		both.Unset(a.Name + "Theme")
 	}
+
 	for _, a := range p.Attrs {
 		both.Set(a.Name, a.Value)
 	}
@@ -98,6 +100,7 @@ func (s Section) Page() Page {
 		margin = New("", "w:top", "1440", "w:right", "1440", "w:bottom", "1440", "w:left", "1440")
 	}
 	side := func(name string) int { return max(margin.Int(name), -margin.Int(name)) }
+
 	p := Page{
 		Width:  cmp.Or(size.Int("w:w"), 11906),
 		Height: cmp.Or(size.Int("w:h"), 16838),
@@ -106,6 +109,7 @@ func (s Section) Page() Page {
 		Bottom: side("w:bottom"),
 		Left:   side("w:left") + side("w:gutter"),
 	}
+
 	if grid := s.Props.Child("w:docGrid"); grid.Attr("w:type") != "" && grid.Attr("w:type") != "default" {
 		p.LinePitch = max(0, grid.Int("w:linePitch"))
 	}
@@ -139,6 +143,7 @@ func LineHeight(p *Node, pitch int) int {
 		single = (single + pitch - 1) / pitch * pitch
 		unit, least = pitch, single
 	}
+
 	switch line := spacing.Int("w:line"); {
 	case line <= 0:
 		return single
@@ -185,6 +190,7 @@ func Text(n *Node) string {
 			parts = append(parts, Text(k))
 		}
 	}
+
 	switch n.Name {
 	case "w:t":
 		return n.Text
@@ -197,5 +203,6 @@ func Text(n *Node) string {
 	case "w:body", "w:tbl", "w:tc", "w:hdr", "w:ftr", "w:txbxContent":
 		return strings.Join(parts, "\n")
 	}
+
 	return strings.Join(parts, "")
 }

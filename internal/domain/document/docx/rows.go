@@ -53,12 +53,14 @@ func SplitOffEnding(table *Node) (start *Node, ending []*Node) {
 		ending = append(ending, row)
 		joined = IsKeptWithNext(row) || IsHeaderRow(row)
 	}
+
 	switch {
 	case before == 0:
 		return nil, ending
 	case !slices.ContainsFunc(ending, IsKeptWithNext):
 		return table, nil
 	}
+
 	return WithRows(table, func(yield func(*Node) bool) {
 		left := before
 		for row := range Rows(table) {

@@ -13,9 +13,11 @@ var unwrappedElements = strings.Fields(
 )
 
 // droppedElements are removed with their content: tracked deletions, comments, and what only an editor needs.
-var droppedElements = strings.Fields(`w:del w:moveFrom w:moveFromRangeStart w:moveFromRangeEnd w:moveToRangeStart w:moveToRangeEnd w:sdtPr w:sdtEndPr
+var droppedElements = strings.Fields(
+	`w:del w:moveFrom w:moveFromRangeStart w:moveFromRangeEnd w:moveToRangeStart w:moveToRangeEnd w:sdtPr w:sdtEndPr
 	w:smartTagPr w:customXmlPr w:proofErr w:bookmarkStart w:bookmarkEnd w:permStart w:permEnd w:commentRangeStart w:commentRangeEnd
-	w:commentReference w:cellIns w:cellMerge w:lastRenderedPageBreak w:numPicBullet w:lvlPicBulletId w:background w:latentStyles w:fldData a:extLst a:hlinkClick a:hlinkHover`)
+	w:commentReference w:cellIns w:cellMerge w:lastRenderedPageBreak w:numPicBullet w:lvlPicBulletId w:background w:latentStyles w:fldData a:extLst a:hlinkClick a:hlinkHover`,
+)
 
 const (
 	noteLinks     = "超链接已去掉，文字还在。"
@@ -81,6 +83,7 @@ func (s *sanitiser) cleanChildren(n *Node) error {
 			unended = k
 		}
 	}
+
 	return nil
 }
 
@@ -102,9 +105,11 @@ func (s *sanitiser) cleanElement(n *Node) ([]*Node, error) {
 	if what := unsupportedContent(n); what != "" {
 		return nil, templateError("unsupported", "模板里有%s，不能用。请删去，或者改成普通的文字、表格、图片。", what)
 	}
+
 	if text := removalNotes[n.Name]; text != "" {
 		s.note("%s", text)
 	}
+
 	unwrap := slices.Contains(unwrappedElements, n.Name)
 	switch {
 	case slices.Contains(droppedElements, n.Name),
@@ -134,6 +139,7 @@ func (s *sanitiser) cleanElement(n *Node) ([]*Node, error) {
 		}
 		return nil, nil
 	}
+
 	n.Unset("href", "src", "althref")
 	if err := s.cleanChildren(n); err != nil || unwrap {
 		return n.Kids, err
@@ -149,6 +155,7 @@ func (s *sanitiser) splitRun(n *Node) (runs []*Node, err error) {
 			return nil, err
 		}
 	}
+
 	for _, k := range n.Kids {
 		if k.Name == "w:fldChar" || k.Name == "w:instrText" {
 			runs = append(runs, s.readFieldMark(k, props)...)
@@ -166,6 +173,7 @@ func (s *sanitiser) splitRun(n *Node) (runs []*Node, err error) {
 			runs = append(runs, New("w:r").Add(props, content))
 		}
 	}
+
 	return runs, nil
 }
 
@@ -176,10 +184,12 @@ func (s *sanitiser) loadPicture(n *Node) (bool, error) {
 	if id == "" {
 		return false, nil
 	}
+
 	name := s.rels.entryNameByID(id)
 	if name == "" {
 		return false, templateError("linked_image", "模板里有链接到别处的图片。请删去，用「插入图片」把它放进文件里。")
 	}
+
 	if s.images[name] == nil {
 		data, err := s.readBytes(name)
 		if err != nil {
@@ -191,6 +201,7 @@ func (s *sanitiser) loadPicture(n *Node) (bool, error) {
 			}
 		}
 	}
+
 	n.Attrs, n.Image = nil, s.images[name]
 	if n.Image == nil {
 		return false, templateError("image", "模板里的图片只能是 PNG、JPG 或 GIF 格式的。请换一张。")

@@ -40,6 +40,7 @@ func (f *File) checkSize() error {
 	for _, s := range f.Sections {
 		roots = append(roots, s.Props)
 	}
+
 	var size, paragraphs, runs, characters int
 	for n := range (&Node{Kids: roots}).All {
 		size += len(n.Name) + len(n.Text)
@@ -47,12 +48,14 @@ func (f *File) checkSize() error {
 			size += len(a.Name) + len(a.Value)
 		}
 		characters += utf8.RuneCountInString(n.Text)
+
 		switch n.Name {
 		case "w:p":
 			paragraphs++
 		case "w:r":
 			runs++
 		}
+
 		switch {
 		case paragraphs > maxParagraphs:
 			return templateError("complex",
@@ -63,5 +66,6 @@ func (f *File) checkSize() error {
 			return errExpands
 		}
 	}
+
 	return nil
 }

@@ -30,16 +30,19 @@ func (f *File) Write(out io.Writer) error {
 	if err != nil {
 		return err
 	}
+
 	rels, err := p.encode(w, New("w:document").Add(body))
 	if err != nil {
 		return err
 	}
+
 	p.listOffset = 0
 	for _, part := range f.sharedParts() {
 		if *part.root != nil {
 			p.addPart(part.kind, part.kind+".xml", *part.root)
 		}
 	}
+
 	p.addPart("settings", "settings.xml", f.settings())
 	p.files = append(
 		p.files,
@@ -50,6 +53,7 @@ func (f *File) Write(out io.Writer) error {
 		},
 		packedFile{"[Content_Types].xml", p.contentTypes()},
 	)
+
 	for _, file := range p.files {
 		w, err := z.Create(file.name)
 		if err != nil {
@@ -59,6 +63,7 @@ func (f *File) Write(out io.Writer) error {
 			return err
 		}
 	}
+
 	return z.Close()
 }
 
@@ -114,6 +119,7 @@ func (p *packer) yieldBody(sections []Section, yield func(*Node) bool) {
 				return
 			}
 		}
+
 		props := New("w:sectPr").Add(p.addHeadersAndFooters(s)...).Add(s.Props.Kids...)
 		if i < len(sections)-1 {
 			end := Hairline()
@@ -122,6 +128,7 @@ func (p *packer) yieldBody(sections []Section, yield func(*Node) bool) {
 		} else if last != "w:p" && !yield(Hairline()) {
 			return
 		}
+
 		if !yield(props) {
 			return
 		}
@@ -226,11 +233,13 @@ func (e *encoder) writeNode(n *Node) {
 			e.writeNode(Hairline(e.keepNext))
 		}
 	}
+
 	if n.Name == "w:p" {
 		e.keepNext = n.Child("w:pPr", "w:keepNext")
 	}
 	e.afterTable = false
 	e.write("<", n.Name)
+
 	for _, a := range n.Attrs {
 		if n.Name == "wp:docPr" && a.Name == "id" { // unique within the file
 			e.drawings++
@@ -241,6 +250,7 @@ func (e *encoder) writeNode(n *Node) {
 		}
 		e.write(" ", a.Name, `="`, Escape(a.Value), `"`)
 	}
+
 	switch {
 	case n.Name == "w:t", n.Name == "w:instrText":
 		e.write(` xml:space="preserve"`)
@@ -252,16 +262,19 @@ func (e *encoder) writeNode(n *Node) {
 		e.write("/>")
 		return
 	}
+
 	e.write(">", Escape(n.Text))
 	for _, k := range n.Kids {
 		e.writeNode(k)
 	}
+
 	if n.More != nil {
 		n.More(func(k *Node) bool {
 			e.writeNode(k)
 			return e.err == nil
 		})
 	}
+
 	e.write("</", n.Name, ">")
 	e.afterTable = n.Name == "w:tbl"
 }

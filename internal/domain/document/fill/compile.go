@@ -71,6 +71,7 @@ func Compile(file *docx.File, scopes ...[]*Field) (*Template, error) {
 		}
 		t.sections = append(t.sections, compiled)
 	}
+
 	if len(c.unknown) > 0 {
 		return nil, templateError("unknown", "不认识的占位符：%s。请对照「可用的占位符」改正。",
 			strings.Join(c.unknown[:min(len(c.unknown), 20)], "、"))
@@ -78,6 +79,7 @@ func Compile(file *docx.File, scopes ...[]*Field) (*Template, error) {
 	if missing := c.missingFields(slices.Concat(scopes...), ""); len(missing) > 0 {
 		return nil, templateError("missing", "这种文书不能没有：%s。请补上。", strings.Join(missing, "、"))
 	}
+
 	t.Notes = c.notes
 	return t, nil
 }
@@ -132,6 +134,7 @@ func (c *compiler) compileElement(n *docx.Node) (s *step, err error) {
 	case n.Name == "w:instrText" && strings.ContainsAny(n.Text, "{｛"):
 		c.note("带圈字符、合并字符里的占位符不会填写，会原样印出来。请把它写在外面。")
 	}
+
 	s = &step{node: n}
 	if s.kids, err = c.compileNodes(n.Kids); err != nil {
 		return nil, err
@@ -167,6 +170,7 @@ func (c *compiler) compileWordArt(n *docx.Node) *step {
 		c.used[value.field] = true
 		s.kids, at = append(s.kids, literal(text[at:m[0]]), value), m[1]
 	}
+
 	s.kids, s.fixed = append(s.kids, literal(text[at:])), at == 0
 	return s
 }
@@ -196,6 +200,7 @@ func (c *compiler) compileNodes(nodes []*docx.Node) (steps []*step, err error) {
 			s, err = c.compileBlock(t, nodes[i+1:i+end])
 			i += end
 		}
+
 		if err != nil {
 			return nil, err
 		}
@@ -267,10 +272,12 @@ func (c *compiler) compileBlock(t *tag, nodes []*docx.Node) (s *step, err error)
 	if s = c.resolve(t); s.field == nil {
 		return s, nil
 	}
+
 	f := s.field
 	scopes := c.scopes
 	open := c.open
 	printed := c.printed
+
 	switch {
 	case t.layout != "" && (t.sign == "^" || !f.isList()):
 		return nil, templateError("layout", "%s：只有重复的列表才能写“%s”。", t, t.layout)
@@ -286,15 +293,18 @@ func (c *compiler) compileBlock(t *tag, nodes []*docx.Node) (s *step, err error)
 	case f.Type == Group:
 		c.scopes = append(slices.Clip(scopes), f.Fields)
 	}
+
 	if t.layout != "" && (&docx.Node{Kids: nodes}).Find("w:numPr") != nil {
 		c.note(t.String() + " 里的自动编号会一直往下编。每一项都要从头编号的，请把编号打成文字。")
 	}
 	s.kids, err = c.compileNodes(nodes)
+
 	c.scopes, c.open = scopes, open
 	if t.sign == "#" &&
 		(f.Type == Flag || f.Type == List || ((f.Type == Group || f.Type == Texts) && c.printed > printed)) {
 		c.used[f] = true
 	}
+
 	s.divides = t.layout == layoutSplit || hasSplitCell(s.kids)
 	return s, err
 }
@@ -314,6 +324,7 @@ func (c *compiler) missingFields(fields []*Field, within string) (names []string
 			choices = append(choices, f.tagText())
 		}
 	}
+
 	if len(choices) > 0 && !slices.ContainsFunc(fields, func(f *Field) bool { return f.Either && c.used[f] }) {
 		names = append(names, within+strings.Join(choices, " 或者 "))
 	}

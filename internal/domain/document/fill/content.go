@@ -16,6 +16,7 @@ func newInlinePicture(img Image, name string) *docx.Node {
 		"cy",
 		strconv.Itoa(img.Height * emuPerMillimetre),
 	}
+
 	picture := n("pic:pic").Add(
 		n("pic:nvPicPr").Add(n("pic:cNvPr", "id", "0", "name", name), n("pic:cNvPicPr")),
 		n("pic:blipFill").Add(&docx.Node{
@@ -50,6 +51,7 @@ func splitLines(p *docx.Node) []*docx.Node {
 			lines[len(lines)-1].Add(k)
 		}
 	}
+
 	props := p.Child("w:pPr")
 	for i, line := range lines {
 		changes := docx.New("w:pPr")
@@ -62,6 +64,7 @@ func splitLines(p *docx.Node) []*docx.Node {
 		line.Signature = p.Signature
 		line.Kids = slices.Insert(line.Kids, 0, docx.Merge(props, changes))
 	}
+
 	return lines
 }
 

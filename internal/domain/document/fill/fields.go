@@ -58,6 +58,7 @@ func FieldsOf(t reflect.Type) (fields []*Field, err error) {
 		if name == "" {
 			continue
 		}
+
 		field := &Field{
 			Name:      name,
 			Help:      f.Tag.Get("help"),
@@ -72,6 +73,7 @@ func FieldsOf(t reflect.Type) (fields []*Field, err error) {
 		if findField(fields, name) != nil {
 			return nil, fmt.Errorf("%s has two placeholders %s", t, name)
 		}
+
 		fields = append(fields, field)
 	}
 	return fields, nil
@@ -139,6 +141,7 @@ func formatValue(v reflect.Value) string {
 		}
 		return strings.Join(texts, "、")
 	}
+
 	t, _ := v.Interface().(time.Time)
 	if t.IsZero() {
 		return ""

@@ -15,6 +15,7 @@ func (t *Template) Fill(values ...any) *docx.File {
 	for _, v := range values {
 		sc = &scope{value: reflect.Indirect(reflect.ValueOf(v)), outer: sc}
 	}
+
 	file := *t.file
 	file.Sections = nil
 	for i, s := range t.sections {
@@ -36,6 +37,7 @@ func (t *Template) Fill(values ...any) *docx.File {
 		}
 		file.Sections = append(file.Sections, filled)
 	}
+
 	return &file
 }
 
@@ -113,6 +115,7 @@ func (f *filler) fillElement(s *step, sc *scope) *docx.Node {
 	if s.fixed {
 		return s.node
 	}
+
 	n := &docx.Node{Name: s.node.Name, Attrs: s.node.Attrs, Image: s.node.Image, Signature: s.node.Signature}
 	if n.Name == "w:tbl" && !s.divides {
 		head := slices.IndexFunc(s.kids, func(k *step) bool { return !k.fixed })
@@ -120,6 +123,7 @@ func (f *filler) fillElement(s *step, sc *scope) *docx.Node {
 		n.More = func(yield func(*docx.Node) bool) { f.yieldSteps(s.kids[head:], sc, yield) }
 		return n
 	}
+
 	n.Kids = f.collectSteps(s.kids, sc)
 	switch {
 	case n.Name == "w:p":
@@ -133,6 +137,7 @@ func (f *filler) fillElement(s *step, sc *scope) *docx.Node {
 	case needsFinalParagraph(n) && !endsInParagraph(n):
 		n.Add(docx.BlankLine())
 	}
+
 	return n
 }
 
@@ -188,12 +193,14 @@ func (f *filler) yieldBlock(s *step, sc *scope, yield func(*docx.Node) bool) boo
 	case s.tag.layout == layoutFlow:
 		return f.flowIntoRows(s, sc, reflect.Indirect(v), yield)
 	}
+
 	for i := range reflect.Indirect(v).Len() {
 		if (i > 0 && s.tag.layout == layoutNewPage && !yield(docx.PageBreak())) ||
 			!f.yieldSteps(s.kids, sc.itemScope(reflect.Indirect(v), i), yield) {
 			return false
 		}
 	}
+
 	return true
 }
 

@@ -45,6 +45,7 @@ func (f *filler) flowIntoRows(s *step, sc *scope, list reflect.Value, yield func
 			return false
 		}
 	}
+
 	return true
 }
 
@@ -55,6 +56,7 @@ func (f *filler) splitCell(s *step, sc *scope, list reflect.Value, yield func(*d
 		i := slices.IndexFunc(s.kids, isCell)
 		return i < 0 || yield(emptyCell(s.kids[i].node))
 	}
+
 	var cells []*docx.Node
 	for i := range list.Len() {
 		cells = append(cells, f.collectSteps(s.kids, sc.itemScope(list, i))...)
@@ -62,6 +64,7 @@ func (f *filler) splitCell(s *step, sc *scope, list reflect.Value, yield func(*d
 	if f.shares == nil {
 		f.shares = map[*docx.Node]share{}
 	}
+
 	for i, cell := range cells {
 		own := &docx.Node{Name: cell.Name, Kids: cell.Kids}
 		f.shares[own] = share{i, len(cells)}
@@ -69,6 +72,7 @@ func (f *filler) splitCell(s *step, sc *scope, list reflect.Value, yield func(*d
 			return false
 		}
 	}
+
 	return true
 }
 
@@ -83,17 +87,20 @@ func (f *filler) rebuildGrid(table *docx.Node) *docx.Node {
 			lines = append(lines, edges[row]...)
 		}
 	}
+
 	slices.Sort(lines)
 	lines = slices.Compact(lines)
 	columns := docx.New("w:tblGrid")
 	for i, line := range lines[1:] {
 		columns.Add(docx.New("w:gridCol", "w:w", strconv.Itoa(line-lines[i])))
 	}
+
 	out := docx.New("w:tbl").Add(table.Child("w:tblPr"), columns)
 	for _, row := range table.Kids {
 		if row.Name != "w:tr" {
 			continue
 		}
+
 		placed, at := docx.New("w:tr"), edges[row]
 		for _, cell := range row.Kids {
 			if cell.Name == "w:tc" {
@@ -109,8 +116,10 @@ func (f *filler) rebuildGrid(table *docx.Node) *docx.Node {
 			}
 			placed.Add(cell)
 		}
+
 		out.Add(placed)
 	}
+
 	return out
 }
 

@@ -75,6 +75,7 @@ func (all tags) extractTags(n *docx.Node) error {
 			return err
 		}
 	}
+
 	if n.Name != "w:p" {
 		return nil
 	}
@@ -82,11 +83,13 @@ func (all tags) extractTags(n *docx.Node) error {
 	if half := halfPattern.FindString(tagPattern.ReplaceAllString(whole, " ")); half != "" {
 		return templateError("braces", "“%s”的大括号没有配对。占位符前后各要两个大括号，写在同一段里。", half)
 	}
+
 	found := tagPattern.FindAllStringSubmatchIndex(whole, maxTags+1)
 	if len(all)+len(found) > maxTags {
 		return templateError("complex", "占位符至多 %d 个。", maxTags)
 	}
 	kids := n.Kids
+
 	at := 0
 	end := 0 // at is where the text that is neither kept nor in a tag begins
 	n.Kids = nil
@@ -95,6 +98,7 @@ func (all tags) extractTags(n *docx.Node) error {
 			n.Add(k)
 			continue
 		}
+
 		props := k.Child("w:rPr")
 		for end += len(k.Child("w:t").Text); len(found) > 0 && found[0][0] < end; found = found[1:] {
 			m, node := found[0], &docx.Node{}
@@ -105,11 +109,13 @@ func (all tags) extractTags(n *docx.Node) error {
 			all[node].props = props
 			n.Add(node)
 		}
+
 		if at < end {
 			n.Add(docx.Run(props, whole[at:end]))
 			at = end
 		}
 	}
+
 	return nil
 }
 
@@ -142,6 +148,7 @@ func (all tags) pairBlocks(root *docx.Node) (starts []*docx.Node, err error) {
 			t.partner, all[start].partner, open = start, n, open[:len(open)-1]
 		}
 	}
+
 	if len(open) > 0 {
 		return nil, unclosedError(all[open[len(open)-1]])
 	}
@@ -193,6 +200,7 @@ func (all tags) hoistBlockTags(root *docx.Node, starts []*docx.Node) error {
 			parents[k] = n
 		}
 	}
+
 	// below returns the child of an ancestor that holds n, or nil.
 	below := func(ancestor, n *docx.Node) *docx.Node {
 		for n != nil && parents[n] != ancestor {
@@ -200,12 +208,14 @@ func (all tags) hoistBlockTags(root *docx.Node, starts []*docx.Node) error {
 		}
 		return n
 	}
+
 	for _, start := range starts {
 		t := all[start]
 		level := parents[start]
 		for below(level, t.partner) == nil || (level.Name == "w:tr" && level != root) {
 			level = parents[level]
 		}
+
 		if wanted := map[string]string{layoutFlow: "w:tbl", layoutSplit: "w:tr"}[t.layout]; wanted != "" {
 			for level != nil && level.Name != wanted {
 				level = parents[level]
@@ -214,9 +224,11 @@ func (all tags) hoistBlockTags(root *docx.Node, starts []*docx.Node) error {
 				return templateError("layout", "%s 和它的结束要写在表格的同一个单元格里。", t)
 			}
 		}
+
 		if t.layout == layoutNewPage && level.Name != "w:body" {
 			return templateError("layout", "%s 和它的结束要各占一段，写在表格外面。", t)
 		}
+
 		for after, n := range []*docx.Node{start, t.partner} {
 			if holder := below(level, n); holder != n {
 				parents[n].Kids = slices.DeleteFunc(parents[n].Kids, func(k *docx.Node) bool { return k == n })
@@ -224,5 +236,6 @@ func (all tags) hoistBlockTags(root *docx.Node, starts []*docx.Node) error {
 			}
 		}
 	}
+
 	return nil
 }

@@ -22,6 +22,7 @@ func Compile(source string) (*docx.File, error) {
 			return nil, fmt.Errorf("line %d: %w", i+1, c.err)
 		}
 	}
+
 	if c.table != nil {
 		return nil, fmt.Errorf("a table lacks its @end")
 	}
@@ -136,6 +137,7 @@ func (c *compiler) buildSection() docx.Section {
 	if c.page.has("landscape") {
 		size.Set("w:orient", "landscape")
 	}
+
 	s := docx.Section{
 		Body: c.body,
 		Props: docx.New("w:sectPr").Add(size, docx.New(
@@ -156,16 +158,19 @@ func (c *compiler) buildSection() docx.Section {
 			"0",
 		)),
 	}
+
 	if c.page["numbers"] == "official" {
 		c.addOfficialPageNumbers(&s)
 	} else if c.footer == nil && c.page["numbers"] != "off" {
 		c.compileLine("@footer 第 %PAGE% 页")
 	}
+
 	for _, root := range []*docx.Node{c.header, c.footer} {
 		if root != nil {
 			s.Margins = append(s.Margins, docx.Margin{Pages: docx.OtherPages, Root: root})
 		}
 	}
+
 	return s
 }
 
@@ -193,6 +198,7 @@ func (c *compiler) buildStyles() *docx.Node {
 	if c.page.has("official") { // what a character gives up so that 28 stand in a line
 		text = docx.Merge(text, docx.New("w:rPr").Add(docx.Val("w:spacing", "-5")))
 	}
+
 	closeUp := docx.New("w:pPr").Add(
 		docx.Val("w:autoSpaceDE", "0"),
 		docx.Val("w:autoSpaceDN", "0"),

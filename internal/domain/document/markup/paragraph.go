@@ -67,6 +67,7 @@ func (c *compiler) formatParagraph(text string, o options) *docx.Node {
 			o[style] = ""
 		}
 	}
+
 	return p
 }
 
@@ -77,6 +78,7 @@ func (c *compiler) runProps(o options) *docx.Node {
 	if o.has("kai") {
 		font = "楷体"
 	}
+
 	if font != "" {
 		name, known := fonts[font]
 		if !known {
@@ -84,6 +86,7 @@ func (c *compiler) runProps(o options) *docx.Node {
 		}
 		props.Add(docx.New("w:rFonts", "w:ascii", name, "w:hAnsi", name, "w:eastAsia", name, "w:hint", "eastAsia"))
 	}
+
 	if o.has("bold") {
 		props.Add(docx.New("w:b"))
 	}
@@ -96,6 +99,7 @@ func (c *compiler) runProps(o options) *docx.Node {
 	if o.has("underline") {
 		props.Add(docx.Val("w:u", "single"))
 	}
+
 	return props
 }
 
@@ -105,11 +109,13 @@ func (c *compiler) paragraphProps(o options) *docx.Node {
 	props := docx.New("w:pPr")
 	spacing := docx.New("w:spacing")
 	indent := docx.New("w:ind")
+
 	set := func(n *docx.Node, attr, option string, unit float64) {
 		if o[option] != "" {
 			n.Set(attr, strconv.Itoa(c.parseNumber(o[option], unit)))
 		}
 	}
+
 	set(spacing, "w:before", "before", point)
 	set(spacing, "w:after", "after", point)
 	set(spacing, "w:line", "size", point*1.5)
@@ -117,28 +123,33 @@ func (c *compiler) paragraphProps(o options) *docx.Node {
 	if spacing.Attr("w:line") != "" {
 		spacing.Set("w:lineRule", "exact")
 	}
+
 	set(indent, "w:left", "inset", millimetre)
 	set(indent, "w:right", "outset", millimetre)
 	if o.has("indent") {
 		indent.Set("w:firstLineChars", "200").Set("w:firstLine",
 			strconv.Itoa(c.parseNumber(c.effectiveFontPoints(o), 2*point)))
 	}
+
 	for _, n := range []*docx.Node{spacing, indent} {
 		if len(n.Attrs) > 0 {
 			props.Add(n)
 		}
 	}
+
 	for _, align := range []string{"left", "center", "right"} {
 		if o.has(align) {
 			props.Add(docx.Val("w:jc", align))
 		}
 	}
+
 	if o.has("keep") {
 		props.Add(docx.New("w:keepNext"))
 	}
 	if o.has("outline") {
 		props.Add(docx.Val("w:outlineLvl", o["outline"]))
 	}
+
 	if o.has("rule") {
 		line := docx.New("w:bottom", "w:val", "single", "w:sz", "6", "w:space", "4", "w:color", "000000")
 		if o["rule"] == "red" || o.has("red") {
@@ -146,6 +157,7 @@ func (c *compiler) paragraphProps(o options) *docx.Node {
 		}
 		props.Add(docx.New("w:pBdr").Add(line))
 	}
+
 	return docx.Merge(props)
 }
 

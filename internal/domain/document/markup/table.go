@@ -30,17 +30,20 @@ func (c *compiler) startTable(words string) {
 		t.columns = append(t.columns, c.parseNumber(word, 100))
 		sum += t.columns[len(t.columns)-1]
 	}
+
 	t.options = c.parseOptions(strings.Join(named, " "), paragraphOptions+"borders height top imprint ")
 	width, grid := c.pageLayout().TextWidth(), docx.New("w:tblGrid")
 	for i := range t.columns {
 		t.columns[i] = t.columns[i] * width / max(1, sum)
 		grid.Add(docx.New("w:gridCol", "w:w", strconv.Itoa(t.columns[i])))
 	}
+
 	borders := docx.New("w:tblBorders")
 	for _, side := range []string{"w:top", "w:left", "w:bottom", "w:right", "w:insideH", "w:insideV"} {
 		borders.Add(docx.New(side, "w:val", cmp.Or(t.options["borders"], "single"), "w:sz", "4", "w:space", "0",
 			"w:color", "000000"))
 	}
+
 	padding := []string{"w:w", "108", "w:type", "dxa"}
 	t.node = docx.New("w:tbl").Add(
 		docx.New("w:tblPr").Add(
@@ -55,6 +58,7 @@ func (c *compiler) startTable(words string) {
 	if t.options.has("imprint") {
 		t.node.Kids[0] = docx.Merge(t.node.Kids[0], imprintProps(c.pageLayout()))
 	}
+
 	c.table = t
 }
 
@@ -109,6 +113,7 @@ func (c *compiler) compileRow(cells []string) {
 				row[name] = own[name]
 			}
 		}
+
 		span := max(1, c.parseNumber(own["span"], 1))
 		if lines[0] == "^" && !own.has("span") {
 			span = max(1, t.above[column].Child("w:gridSpan").Int("w:val"))
@@ -117,6 +122,7 @@ func (c *compiler) compileRow(cells []string) {
 			c.recordFirstError("the row has more than %d columns", len(t.columns))
 			return
 		}
+
 		defaults := t.options.withDefaults(options{"center": ""})
 		if row.has("header") {
 			defaults = options{"bold": "", "center": ""}.withDefaults(defaults)
@@ -124,6 +130,7 @@ func (c *compiler) compileRow(cells []string) {
 		nodes = append(nodes, c.compileCell(lines, own, defaults, column, span))
 		column += span
 	}
+
 	if column < len(t.columns) {
 		if len(cells) > 1 {
 			c.recordFirstError("the row has %d of %d columns", column, len(t.columns))
@@ -132,6 +139,7 @@ func (c *compiler) compileRow(cells []string) {
 			nodes = append(nodes, c.compileCell([]string{""}, nil, nil, column, 1))
 		}
 	}
+
 	t.node.Add(docx.New("w:tr").Add(c.rowProps(row)).Add(nodes...))
 }
 
@@ -140,6 +148,7 @@ func (c *compiler) rowProps(o options) *docx.Node {
 	if !o.has("split") {
 		props.Add(docx.New("w:cantSplit"))
 	}
+
 	if o["height"] != "" {
 		rule := "atLeast"
 		if o.has("exact") {
@@ -149,6 +158,7 @@ func (c *compiler) rowProps(o options) *docx.Node {
 			docx.New("w:trHeight", "w:val", strconv.Itoa(c.parseNumber(o["height"], millimetre)), "w:hRule", rule),
 		)
 	}
+
 	if o.has("header") {
 		props.Add(docx.New("w:tblHeader"))
 	}
@@ -162,28 +172,33 @@ func (c *compiler) compileCell(lines []string, own, defaults options, column, sp
 	for _, w := range t.columns[column : column+span] {
 		width += w
 	}
+
 	align, first := "center", own.withDefaults(defaults)
 	for _, side := range []string{"top", "bottom"} {
 		if first.has(side) {
 			align = side
 		}
 	}
+
 	props := docx.New("w:tcPr").Add(
 		docx.New("w:tcW", "w:w", strconv.Itoa(width), "w:type", "dxa"),
 		docx.Val("w:gridSpan", strconv.Itoa(span)),
 		docx.Val("w:vAlign", align),
 	)
+
 	if above := t.above[column]; lines[0] == "^" && above != nil {
 		*above = *docx.Merge(above, docx.New("w:tcPr").Add(docx.Val("w:vMerge", "restart")))
 		return docx.New("w:tc").Add(docx.Merge(props, docx.New("w:tcPr").Add(docx.New("w:vMerge"))), docx.New("w:p"))
 	}
 	t.above[column] = props
 	cell := docx.New("w:tc").Add(props, c.formatParagraph(lines[0], first))
+
 	for _, name := range []string{"left", "center", "right"} {
 		if own.has(name) {
 			defaults = options{name: ""}.withDefaults(defaults)
 		}
 	}
+
 	for _, line := range lines[1:] {
 		cell.Add(c.compileParagraph(line, defaults))
 	}

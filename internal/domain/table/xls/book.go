@@ -57,6 +57,7 @@ func Open(content []byte) (*Book, error) {
 	if err := checkVersion(stream); err != nil {
 		return nil, err
 	}
+
 	b := &Book{}
 	if err := b.readGlobals(stream); err != nil {
 		return nil, err
@@ -64,6 +65,7 @@ func Open(content []byte) (*Book, error) {
 	if err := b.locateSheets(stream); err != nil {
 		return nil, err
 	}
+
 	return b, nil
 }
 
@@ -114,6 +116,7 @@ func (b *Book) readGlobals(stream []byte) error {
 			return ErrTooLarge
 		}
 	}
+
 	b.completeFormats(numberFormats)
 	return b.readSharedTexts(&shared)
 }

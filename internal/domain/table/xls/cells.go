@@ -43,6 +43,7 @@ func (b *Book) ReadCells(s Sheet, visit func(Cell) error) error {
 		if err != nil {
 			return err
 		}
+
 		cells = cells[:0]
 		switch r.kind {
 		case recordString:
@@ -63,6 +64,7 @@ func (b *Book) ReadCells(s Sheet, visit func(Cell) error) error {
 			}
 			awaitsText = new(c)
 		}
+
 		if r.isShort {
 			return ErrDamaged
 		}
@@ -72,6 +74,7 @@ func (b *Book) ReadCells(s Sheet, visit func(Cell) error) error {
 			}
 		}
 	}
+
 	if awaitsText != nil {
 		return ErrDamaged
 	}

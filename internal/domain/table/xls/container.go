@@ -49,11 +49,13 @@ func readWorkbookStream(content []byte) ([]byte, error) {
 	if !bytes.HasPrefix(content, []byte(compoundSignature)) {
 		return content, nil
 	}
+
 	from := &limitedReader{content: bytes.NewReader(content), left: maxDirectoryBytes}
 	file, err := mscfb.New(from)
 	if err != nil {
 		return nil, ErrDamaged
 	}
+
 	from.left = math.MaxInt
 	streams := map[string]*mscfb.File{}
 	for _, stream := range file.File {
@@ -61,6 +63,7 @@ func readWorkbookStream(content []byte) ([]byte, error) {
 			streams[strings.ToLower(stream.Name)] = stream
 		}
 	}
+
 	switch {
 	case streams["workbook"] != nil:
 		return readStream(streams["workbook"], len(content))
@@ -69,6 +72,7 @@ func readWorkbookStream(content []byte) ([]byte, error) {
 	case streams["book"] != nil: // Excel 5 and 95; some scripts write BIFF8 under this name
 		return readStream(streams["book"], len(content))
 	}
+
 	return nil, ErrNoWorkbook
 }
 

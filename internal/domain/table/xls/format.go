@@ -91,6 +91,7 @@ func (b *Book) readExactColours(r *record) {
 	r.skip(14)
 	n := r.readUint16()
 	r.skip(2)
+
 	for count := r.readUint16(); count > 0 && n < len(b.Formats) && !r.isShort; count-- {
 		property, size := r.readUint16(), r.readUint16()
 		value := *r
@@ -106,6 +107,7 @@ func (b *Book) readExactColours(r *record) {
 			b.Formats[n].textColour = colour
 		}
 	}
+
 	r.isShort = false // the record only refines a format, so a faulty one does not cost the workbook
 }
 

@@ -58,5 +58,6 @@ func (s Sheet) ReadLayout() (Layout, error) {
 			}
 		}
 	}
+
 	return l, nil
 }

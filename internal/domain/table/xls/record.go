@@ -68,11 +68,13 @@ func substream(data []byte) iter.Seq2[*record, error] {
 				yield(nil, ErrDamaged)
 				return
 			}
+
 			data = skipContinues(rest)
 			r = record{kind: kind, part: body, continued: rest[:len(rest)-len(data)]}
 			if kind == recordBOF {
 				depth++
 			}
+
 			if depth == 1 && !yield(&r, nil) {
 				return
 			}
@@ -80,6 +82,7 @@ func substream(data []byte) iter.Seq2[*record, error] {
 				yield(nil, ErrDamaged)
 				return
 			}
+
 			if kind == recordEOF {
 				depth--
 			}

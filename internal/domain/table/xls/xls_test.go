@@ -54,6 +54,7 @@ func readAll(content []byte) (lines []string, err error) {
 	if err != nil {
 		return nil, err
 	}
+
 	for _, s := range b.Sheets {
 		if _, err := s.ReadLayout(); err != nil {
 			return nil, err
@@ -73,6 +74,7 @@ func readAll(content []byte) (lines []string, err error) {
 			return nil, err
 		}
 	}
+
 	return lines, nil
 }
 
@@ -163,6 +165,7 @@ func TestAFileThatCannotBeReadSaysWhy(t *testing.T) {
 		entry := func(name string) []byte { return fields(name, make([]byte, 64-2*len(name)), 2*len(name)+2) }
 		return bytes.Replace(savedFile(t), entry("Workbook"), entry(name), 1)
 	}
+
 	textResult := rec(recordFormula, 0, 0, 0, []byte{0, 0, 0, 0, 0, 0, 0xFF, 0xFF})
 	for what, c := range map[string]struct {
 		content []byte

@@ -171,6 +171,7 @@ func (i intake) CaseEntries(
 	if err != nil || r == nil {
 		return nil, err
 	}
+
 	var entries []purchasing.CaseEntry
 	passed := r.State.standingAnswer(Midterm, procedure.Agree)
 	if passed != nil || r.State.Stopped == nil {
@@ -178,6 +179,7 @@ func (i intake) CaseEntries(
 			entries = append(entries, purchasing.CaseEntry{Milestone: m.Name, Answer: passed})
 		}
 	}
+
 	settlement := purchasing.CaseEntry{Answer: r.State.standingAnswer(Settlement, procedure.Submit)}
 	if r.Form.Spent != nil {
 		settlement.Spent = *r.Form.Spent

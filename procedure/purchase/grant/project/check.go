@@ -87,11 +87,13 @@ func (ch *checker) agreementDefaults() map[string]any {
 	if ch.Call == nil || !ch.form.From.IsZero() {
 		return nil
 	}
+
 	first, second, rest := splitInstalments(ch.form.Fen, ch.Pack)
 	from, until := calendar.Later(ch.Call.From, ch.Today), ch.Call.Until
 	if !until.After(from.AddDays(1)) { // the announced term has passed: its length stays
 		until = from.AddDays(ch.Call.From.DaysUntil(until))
 	}
+
 	return map[string]any{
 		"communities": ch.Call.Communities(),
 		"from":        from,
@@ -113,10 +115,12 @@ func (ch *checker) checkAgreement() {
 		})) {
 		ch.Block("project.communities", "communities", "请选择项目服务哪些社区：须是征集公告里的社区")
 	}
+
 	signed := cmp.Or(f.SignedOn, ch.Today)
 	if signed.Before(ch.Granted) || signed.After(ch.Today) {
 		ch.Block("project.signed", "signed_on", "签订日期须在确定资助的%s和今天之间", ch.Granted.Long())
 	}
+
 	switch most := int(ch.Pack.Figures["project_term"].Value); {
 	case f.From.IsZero() || f.Until.IsZero():
 		purchasing.RequireTerm(&ch.Findings, "项目", f.From, f.Until)
@@ -136,6 +140,7 @@ func (ch *checker) checkAgreement() {
 		ch.Warn("project.term_later", "until",
 			"征集公告里项目到%s结束，现在填的晚于这一天：请核对协议，并确认经费届时还能使用", ch.Call.Until.Long())
 	}
+
 	switch sum := f.First + f.Second + f.Rest; {
 	case min(f.First, f.Second, f.Rest) < 0 || max(f.First, f.Second, f.Rest) > f.Fen || sum != f.Fen:
 		ch.Block("project.sum", "rest", "首期款、中期款和尾款合计须等于资助金额 %s 元", rules.Yuan(f.Fen))
@@ -159,6 +164,7 @@ func (ch *checker) checkAcceptance() {
 	if len(f.Checked) == 0 {
 		ch.Block("form.required", "checked", "请按协议逐项填写验收结果")
 	}
+
 	seen := map[string]bool{}
 	for i, c := range f.Checked {
 		name := strings.TrimSpace(c.Item)
@@ -170,6 +176,7 @@ func (ch *checker) checkAcceptance() {
 		}
 		seen[name] = true
 	}
+
 	if f.Heard < 1 || f.Heard > 1_000_000 || f.Satisfied < 0 || f.Satisfied > f.Heard {
 		ch.Block("project.heard", "heard",
 			"验收须有服务对象参加：请填写听取了多少人的意见、其中多少人满意（本平台设定）")
@@ -178,6 +185,7 @@ func (ch *checker) checkAcceptance() {
 		ch.Block("project.booked", "checked", "验收结果以合同里登记的为准，这里不能另外填写：%s",
 			strings.Join(purchase.Verdicts(ch.Accepted), "；"))
 	}
+
 	isSum := f.Heard == ch.HeardInAll && f.Satisfied == ch.SatisfiedInAll
 	if ch.Heard > 0 && !isSum && (f.Heard != ch.Heard || f.Satisfied != ch.Satisfied) {
 		ch.Block("project.booked", "heard",

@@ -32,6 +32,7 @@ func (i intake) SignedContract(ctx context.Context, number string) (*purchasing.
 	if err != nil || r == nil {
 		return nil, err
 	}
+
 	f, s := r.Form, r.State
 	if s.Signing == nil {
 		return nil, nil
@@ -40,11 +41,13 @@ func (i intake) SignedContract(ctx context.Context, number string) (*purchasing.
 	if err != nil || call == nil {
 		return nil, err
 	}
+
 	due := cmp.Or(s.FirstDue, f.From)
 	if due.After(f.Until) {
 		due = f.Until
 	}
 	p, _ := call.ProposalAt(f.Place)
+
 	c := &purchasing.SignedContract{
 		Title:       projectTitle(p),
 		Item:        rules.Grant.Label(),
@@ -60,11 +63,13 @@ func (i intake) SignedContract(ctx context.Context, number string) (*purchasing.
 		Parts:       f.contractParts(due),
 		Registers:   !f.Has(purchasing.LedgerByHand),
 	}
+
 	c.ProviderCode, _ = identity.CreditCode(p.Code)
 	for _, other := range call.Proposals {
 		if other.Code != "" && other.Code != p.Code {
 			c.Others[other.Code] = other.Name
 		}
 	}
+
 	return c, nil
 }

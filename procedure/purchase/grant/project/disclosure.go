@@ -23,5 +23,6 @@ func (intake) Disclose(filed []byte, events []procedure.Event) (d purchasing.Dis
 		}
 		d.Notices = append(d.Notices, n)
 	}
+
 	return d, err
 }

@@ -19,6 +19,7 @@ func (i intake) Dossier(
 	if err != nil || r == nil {
 		return dossier, err
 	}
+
 	s := r.State
 	dossier.Channel, dossier.Figures = rules.Grant, s.Pinned.Figures
 	var c purchasing.Contract
@@ -33,12 +34,14 @@ func (i intake) Dossier(
 	default:
 		return dossier, nil
 	}
+
 	if err != nil {
 		return dossier, err
 	}
 	if s.Stopped != nil {
 		c.TerminatedOn = calendar.DateOf(s.Stopped.At)
 	}
+
 	call, err := grant.Read(ctx, i, f.Call)
 	if err != nil || call == nil {
 		return dossier, err
@@ -50,6 +53,7 @@ func (i intake) Dossier(
 	c.Source = call.Source
 	c.Midterm = f.Mid
 	c.SignedOn = f.SignedOn
+
 	c.Project = purchasing.Project{
 		Number:      number,
 		Title:       p.Title,
@@ -63,11 +67,13 @@ func (i intake) Dossier(
 			Address: call.Contact.Address,
 		},
 	}
+
 	c.Provider = purchasing.Bid{Name: p.Name, Code: p.Code, First: p.Price, Final: f.Fen}
 	c.Parts = f.contractParts(calendar.Date{})
 	if !c.Draft {
 		c.SignedOn = cmp.Or(f.SignedOn, calendar.DateOf(c.At))
 	}
+
 	dossier.Contracts = append(dossier.Contracts, c)
 	return dossier, nil
 }

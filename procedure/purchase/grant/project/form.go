@@ -69,6 +69,7 @@ func (f Form) Facts(title, street string) Facts {
 		Second:      f.Second,
 		Quoted:      f.Has(grant.UnquotedOpinions),
 	}
+
 	if f.Spent != nil {
 		facts.Spent = *f.Spent
 	}

@@ -39,6 +39,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 	if c.Call, err = purchasing.ReadForm[grant.Form](ctx, i, form.Call, grant.Kind); err != nil {
 		return procedure.Check{}, err
 	}
+
 	if !who.Filed.IsZero() {
 		c.Granted = calendar.DateOf(who.Filed)
 	}
@@ -47,6 +48,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 			return procedure.Check{}, err
 		}
 	}
+
 	return Check(form, who.Stage, c), nil
 }
 
@@ -57,6 +59,7 @@ func (i intake) loadLedgerInto(ctx context.Context, f Form, who procedure.Filer,
 	if err != nil || book == nil {
 		return err
 	}
+
 	milestones := f.milestonesOfStage(book, who.Stage)
 	c.Accepted = purchase.CollectVerdicts(milestones)
 	c.Spent = book.Spent
@@ -66,6 +69,7 @@ func (i intake) loadLedgerInto(ctx context.Context, f Form, who procedure.Filer,
 		c.HeardInAll += m.Asked
 		c.SatisfiedInAll += m.Satisfied
 	}
+
 	s, err := procedure.ReadState(ctx, i, who.Case, Fold)
 	c.Assessed = s.HasPassed(Acceptance.Name)
 	return err
@@ -83,11 +87,13 @@ func (i intake) File(
 		return procedure.Filing{}, "", procedure.Errorf(procedure.Invalid, "project.call",
 			"没有找到这个编号的公益创投。")
 	}
+
 	names, err := i.UnitNames(ctx, who.Actor.Unit)
 	if err != nil {
 		return procedure.Filing{}, "", err
 	}
 	p, _ := call.ProposalAt(form.Place)
+
 	facts := form.Facts(projectTitle(p), names[0])
 	if form.Spent != nil && who.Case != "" {
 		book, err := i.ContractBook(ctx, who.Case)
@@ -98,6 +104,7 @@ func (i intake) File(
 			facts.Paid, facts.PayBy = &book.PaidBefore, book.SettleBy
 		}
 	}
+
 	filing, err := Procedure().File(who, facts)
 	return filing, facts.Title, err
 }

@@ -29,6 +29,7 @@ func (intake) WriteNotice(_ procedure.Posted, raw []byte, before []procedure.Eve
 	if err != nil {
 		return procedure.Content{}, err
 	}
+
 	ended := ""
 	if s.Stopped != nil {
 		ended = map[string]string{
@@ -36,6 +37,7 @@ func (intake) WriteNotice(_ procedure.Posted, raw []byte, before []procedure.Eve
 			Midterm.Name:     "项目没有通过中期评估，提前终止",
 		}[s.Stopped.Stage]
 	}
+
 	var lines []string
 	if f.Heard > 0 {
 		lines = append(lines, fmt.Sprintf("听取 %d 名服务对象的意见，%d 人满意", f.Heard, f.Satisfied))
@@ -43,6 +45,7 @@ func (intake) WriteNotice(_ procedure.Posted, raw []byte, before []procedure.Eve
 	for _, opinion := range s.opinions() {
 		lines = append(lines, opinion.Public)
 	}
+
 	if f.Spent != nil {
 		lines = append(lines, fmt.Sprintf("资助 %s 元，认定支出 %s 元", rules.Yuan(f.Fen), rules.Yuan(*f.Spent)))
 	}
@@ -52,11 +55,13 @@ func (intake) WriteNotice(_ procedure.Posted, raw []byte, before []procedure.Eve
 	if s.WrittenOff {
 		lines = append(lines, "已拨付而没有用完的资助款没有全部收回，已经核销或者转追偿")
 	}
+
 	for i, c := range f.Checked {
 		if c.Item == rules.Grant.Label() { // the ledger's name for the whole project
 			f.Checked[i].Item = "项目验收"
 		}
 	}
+
 	numbers := blocks.Join(purchase.Field("项目编号", s.Pinned.Case), purchase.Field("征集编号", f.Call))
 	return procedure.Content{
 		Body: blocks.Join(blocks.Text(ended), purchase.VerdictRows(f.Checked), blocks.Text(lines...), numbers),

@@ -16,6 +16,7 @@ func TestResultNamesTerminationAndRefund(t *testing.T) {
 		return procedure.NewEvent(procedure.StageLeft, time.Unix(1, 0), procedure.SystemEngine, "",
 			procedure.Left{Stage: s.Name, Answer: a})
 	}
+
 	const money = "资助 1,000.00 元，认定支出 200.00 元"
 	for want, events := range map[string][]procedure.Event{
 		money:              {left(Termination, procedure.Abandon), left(Midterm, procedure.Agree)},
@@ -33,12 +34,14 @@ func TestResultQuotesTheOpinionsOfEveryNewProject(t *testing.T) {
 	t.Parallel()
 	filedToday, err := json.Marshal(Form{}.Facts("助餐", "望潮街道"))
 	require.NoError(t, err)
+
 	said := procedure.NewEvent(procedure.TaskAnswered, time.Unix(2, 0), procedure.SystemEngine, "", procedure.Answered{
 		Stage:  Opinion.Name,
 		Holder: procedure.Holder{UnitName: "听雨社区"},
 		Answer: procedure.Dissatisfied,
 		Label:  "不满意",
 	})
+
 	said.Note = "只来了三次"
 	for facts, want := range map[string]string{
 		string(filedToday): "听雨社区：不满意，只来了三次",

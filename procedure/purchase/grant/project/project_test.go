@@ -28,6 +28,7 @@ func contextOf(t *testing.T) Context {
 	t.Helper()
 	pack, err := rules.Load(grant.PackID)
 	require.NoError(t, err)
+
 	return Context{
 		Today: day(t, "2026-09-25"),
 		Pack:  pack,
@@ -55,6 +56,7 @@ func helping(t *testing.T) Form {
 		Spent:     &spent,
 		Checked:   []purchase.Checked{{Item: "互助活动", Passed: true}},
 	}
+
 	p := Check(f, Agreement.Name, contextOf(t)).Proposed
 	f.Communities = p["communities"].([]string)
 	f.From, f.Until, f.Mid = p["from"].(calendar.Date), p["until"].(calendar.Date), p["mid"].(calendar.Date)
@@ -214,6 +216,7 @@ func TestSettles(t *testing.T) {
 			b.Milestones[2].Items = []purchasing.AcceptedItem{{Name: "互助活动", Passed: passed}}
 		}
 	}
+
 	for name, test := range map[string]struct {
 		stage  string
 		change func(*purchasing.ContractBook)
@@ -301,6 +304,7 @@ func TestSettles(t *testing.T) {
 					}),
 				},
 			}
+
 			if test.change != nil {
 				s.book = &purchasing.ContractBook{
 					Milestones: []purchasing.BookedMilestone{
@@ -311,20 +315,24 @@ func TestSettles(t *testing.T) {
 				}
 				test.change(s.book)
 			}
+
 			found, err := Hooks(s).Settles(t.Context(), "XW-XM-2026-001", test.stage)
 			require.NoError(t, err)
 			if test.change == nil {
 				require.Nil(t, found)
 				return
 			}
+
 			require.Equal(t, test.says, found.Says)
 			if test.lacks == "" {
 				require.Nil(t, found.Lacks)
 				return
 			}
+
 			require.Equal(t, test.lacks, found.Lacks.Code)
 		})
 	}
+
 	found, err := Hooks(shelf{}).Settles(t.Context(), "XW-XM-2026-001", First.Name)
 	require.NoError(t, err)
 	require.Equal(t, "project.unregistered", found.Lacks.Code)

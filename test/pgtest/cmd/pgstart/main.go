@@ -40,17 +40,20 @@ func run(args []string) (code int, err error) {
 	if err != nil {
 		return 1, err
 	}
+
 	defer func() {
 		if closeErr := server.Close(); closeErr != nil {
 			code, err = max(code, 1), errors.Join(err, closeErr)
 		}
 	}()
+
 	child := exec.Command(args[0], args[1:]...)
 	child.Stdin, child.Stdout, child.Stderr = os.Stdin, os.Stdout, os.Stderr
 	child.Env = append(os.Environ(), pgtest.EnvDSN+"="+server.Admin())
 	if err := child.Start(); err != nil {
 		return 1, err
 	}
+
 	done := make(chan error, 1)
 	go func() { done <- child.Wait() }()
 	for {

@@ -33,10 +33,12 @@ func run(ctx context.Context, dir, listen string, beside []string) error {
 	if strings.HasPrefix(dir, "postgres://") {
 		return onPostgres(ctx, dir, listen, append(beside, embedded.DefaultNamespace))
 	}
+
 	namespaces := map[string]time.Duration{}
 	for _, name := range beside {
 		namespaces[name] = 24 * time.Hour
 	}
+
 	s, err := embedded.Start(ctx, embedded.Options{
 		Dir:        dir,
 		HostPort:   listen,
@@ -46,6 +48,7 @@ func run(ctx context.Context, dir, listen string, beside []string) error {
 	if err != nil {
 		return err
 	}
+
 	fmt.Println("the engine answers")
 	<-ctx.Done()
 	return s.Stop()

@@ -22,10 +22,12 @@ func onPostgres(ctx context.Context, dsn, listen string, names []string) error {
 	if err != nil {
 		return err
 	}
+
 	store := c.Persistence.DataStores[c.Persistence.DefaultStore].SQL
 	if err := createTables(store, postgres.Version); err != nil {
 		return err
 	}
+
 	for _, name := range names {
 		n, err := namespaces.NewNamespaceConfig(c.ClusterMetadata.CurrentClusterName, name, false, nil)
 		if err == nil {
@@ -35,10 +37,12 @@ func onPostgres(ctx context.Context, dsn, listen string, names []string) error {
 			return err
 		}
 	}
+
 	hosts, err := place(c, listen)
 	if err != nil {
 		return err
 	}
+
 	s, err := temporal.NewServer(
 		temporal.ForServices(temporal.DefaultServices),
 		temporal.WithConfig(c),
@@ -52,6 +56,7 @@ func onPostgres(ctx context.Context, dsn, listen string, names []string) error {
 	if err == nil {
 		err = s.Start()
 	}
+
 	if err != nil {
 		return err
 	}
@@ -66,6 +71,7 @@ func settings(dsn string) (*config.Config, error) {
 	if err != nil {
 		return nil, err
 	}
+
 	password, _ := u.User.Password()
 	for name, value := range map[string]string{
 		"DB":                "postgres12",
@@ -80,6 +86,7 @@ func settings(dsn string) (*config.Config, error) {
 			return nil, err
 		}
 	}
+
 	return config.Load(config.WithEmbedded())
 }
 
@@ -100,5 +107,6 @@ func place(c *config.Config, listen string) (map[primitives.ServiceName]static.H
 		}
 		hosts[primitives.ServiceName(service)], listen = static.SingleLocalHost(l.Addr().String()), "127.0.0.1:0"
 	}
+
 	return hosts, nil
 }

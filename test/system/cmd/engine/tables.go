@@ -21,9 +21,11 @@ func createTables(c *config.SQL, version string) error {
 		return err
 	}
 	defer db.Close()
+
 	if has, err := db.ListTables(c.DatabaseName); err != nil || len(has) > 0 {
 		return err
 	}
+
 	for _, name := range []string{"temporal", "visibility"} {
 		text, err := fs.ReadFile(schema.Assets(), "postgresql/v12/"+name+"/schema.sql")
 		if err == nil {
@@ -33,6 +35,7 @@ func createTables(c *config.SQL, version string) error {
 			return err
 		}
 	}
+
 	if err := db.CreateSchemaVersionTables(); err != nil {
 		return err
 	}

@@ -47,6 +47,7 @@ func run(ctx context.Context, dir string, dying bool) error {
 	if err != nil {
 		return err
 	}
+
 	cfg, err := config.Load(os.Getenv)
 	if err != nil {
 		return err
@@ -58,6 +59,7 @@ func run(ctx context.Context, dir string, dying bool) error {
 	if err := store.Migrate(ctx, cfg.DatabaseURL); err != nil {
 		return err
 	}
+
 	a, err := app.New(ctx, cfg, app.Parts{
 		Server: true,
 		Worker: true,
@@ -77,6 +79,7 @@ func run(ctx context.Context, dir string, dying bool) error {
 	if err != nil {
 		return err
 	}
+
 	fmt.Println("http://" + a.Addr)
 	if err := a.Run(ctx); err != nil {
 		return err
@@ -128,6 +131,7 @@ func campaign(dying bool) caserun.Func {
 		c := caserun.NewCase(ctx, definition(), f, caserun.Facts{Title: "集中拒绝"})
 		var who procedure.Actor
 		c.Decide(begin, caserun.AnsweredBy(&who))
+
 		refuse := func(key string, ends bool) *procedure.Child {
 			return c.Links().Launch(caserun.Subcase{
 				Key:  key,
@@ -142,12 +146,14 @@ func campaign(dying bool) caserun.Func {
 				},
 			})
 		}
+
 		first := refuse("first", true)
 		refuse("second", false)
 		o := c.Links().AwaitOutcome(first)
 		if dying && o.State == procedure.Completed {
 			_ = syscall.Kill(os.Getpid(), syscall.SIGKILL)
 		}
+
 		c.Decide(conclude)
 		return c.Close(procedure.Completed, "第一件的结果："+o.Result)
 	}

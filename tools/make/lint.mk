@@ -16,17 +16,22 @@ scan: need-go ## look for known holes in the Go packages that the programs impor
 	GOVERSION=$(RELEASE_GO) go run golang.org/x/vuln/cmd/govulncheck@v1.11.0 -scan=package -tags=nomsgpack \
 		-db="file://$$(tools/scripts/module-dir golang.org/x/vulndb@$(VULNDB))/data/osv" ./cmd/...
 
+GOLINES := go run github.com/golangci/golines@v0.16.1 --max-len=120 --no-reformat-tags --shorten-comments --base-formatter=gofmt
+
+# golines gets only the files that have a wide line, since it would also take apart each call with a long string.
 .PHONY: fmt
-fmt: web/node_modules/.package-lock.json ## format the Go code and the console
+fmt: $(TOOLS)/layout web/node_modules/.package-lock.json ## format the Go code and the console
 	gofmt -w $$($(GO_FILES))
+	wide=$$($(TOOLS)/layout -w $$($(GO_FILES))) && { [ -z "$$wide" ] || $(GOLINES) -w $$wide; }
 	npm --prefix web run format
 
 # The steps of make lint.
 
 .PHONY: lint-format
-lint-format:
+lint-format: $(TOOLS)/layout
 	@unformatted=$$(gofmt -l $$($(GO_FILES))); \
 	if [ -n "$$unformatted" ]; then echo "not formatted, run make fmt:"; echo "$$unformatted"; exit 1; fi
+	@$(TOOLS)/layout $$($(GO_FILES))
 
 # The checks of go vet, staticcheck and our own. A process for each package: it ends before collecting garbage would pay.
 .PHONY: lint-vet

@@ -5,9 +5,9 @@ $(TOOLS):
 	@mkdir -p $(TOOLS)
 	cd tools && go build -o ../$(TOOLS)/ ./gongzhilint go.temporal.io/sdk/contrib/tools/workflowcheck
 
-.PHONY: $(TOOLS)/guards
-$(TOOLS)/guards: need-go
-	cd tools && go build -o ../$(TOOLS)/ ./guards
+.PHONY: $(TOOLS)/guards $(TOOLS)/layout
+$(TOOLS)/guards $(TOOLS)/layout: need-go
+	cd tools && go build -o ../$(TOOLS)/ ./$(@F)
 
 # The schema of the API, from the makers' own source.
 $(TOOLS)/kubernetes.json:

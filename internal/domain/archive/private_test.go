@@ -10,9 +10,11 @@ import (
 func TestPrivateFieldsAreBlackedOutWhole(t *testing.T) {
 	t.Parallel()
 	for text, want := range map[string]string{
-		`{"form":{"a":"income","income":43217,"family":"甲\",}乙"},"income":1}`:    `{"form":{"a":"income","income":█,"family":"█"},"income":1}`,
-		`{"fields":{"family":[{"b":"]"},2],"rows":[{"income":3}]}}{"fields":{}}`: `{"fields":{"family":█,"rows":[{"income":3}]}}{"fields":{}}`,
-		"\"form\": {\n  \"family\": \"\",\n  \"income\": 7\n}":                   "\"form\": {\n  \"family\": \"\",\n  \"income\": █\n}",
+		`{"form":{"a":"income","income":43217,"family":"甲\",}乙"},"income":1}`: `{"form":` +
+			`{"a":"income","income":█,"family":"█"},"income":1}`,
+		`{"fields":{"family":[{"b":"]"},2],"rows":[{"income":3}]}}{"fields":{}}`: `{"fields":` +
+			`{"family":█,"rows":[{"income":3}]}}{"fields":{}}`,
+		"\"form\": {\n  \"family\": \"\",\n  \"income\": 7\n}": "\"form\": {\n  \"family\": \"\",\n  \"income\": █\n}",
 		`"facts":{"income":5`: `"facts":{"income":█`,
 	} {
 		a := madeOf(t, map[string][]byte{"a": []byte(text), Private: []byte("family\nincome\n")})

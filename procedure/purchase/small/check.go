@@ -167,9 +167,11 @@ func (ch *checker) withWarnings(summary string) string {
 // checkRevision checks the application again, and clears the fields entered under the previous approval.
 func (ch *checker) checkRevision() {
 	ch.checkApplication()
-	ch.derived["signed_on"], ch.derived["accepted_on"], ch.derived["final"], ch.derived["why_over"], ch.derived["why_unmet"] =
-		nil, nil, nil, nil, nil
-	ch.derived["contract_no"], ch.derived["provider_code"], ch.derived["advance"] = nil, nil, nil
+	for _, field := range []string{
+		"signed_on", "accepted_on", "final", "why_over", "why_unmet", "contract_no", "provider_code", "advance",
+	} {
+		ch.derived[field] = nil
+	}
 	if ch.Stored.Variance != "" {
 		ch.derived["variance"] = "申请已经修改，原来的验收不再算数。"
 	}

@@ -19,28 +19,48 @@ var Module = fx.Provide(func() Client { return Client{} })
 type Client struct{}
 
 // DescribeWorkerControllerInstance says what the engine expects of a worker that starts by itself: nothing is found.
-func (Client) DescribeWorkerControllerInstance(context.Context, *namespace.Namespace, *deploymentpb.WorkerDeploymentVersion) (
+func (Client) DescribeWorkerControllerInstance(
+	context.Context,
+	*namespace.Namespace,
+	*deploymentpb.WorkerDeploymentVersion,
+) (
 	*iface.QueryDescribeWorkerControllerInstanceResponse, []byte, error,
 ) {
 	return nil, nil, serviceerror.NewNotFound("the embedded engine starts no workers")
 }
 
 // UpdateWorkerControllerInstance refuses.
-func (Client) UpdateWorkerControllerInstance(context.Context, *namespace.Namespace, *deploymentpb.WorkerDeploymentVersion, []byte, string,
-	map[string]iface.ScalingGroupSpecUpdate, []string,
+func (Client) UpdateWorkerControllerInstance(
+	context.Context,
+	*namespace.Namespace,
+	*deploymentpb.WorkerDeploymentVersion,
+	[]byte,
+	string,
+	map[string]iface.ScalingGroupSpecUpdate,
+	[]string,
 ) (*iface.UpdateWorkerControllerInstanceResponse, error) {
 	return nil, errRefused()
 }
 
 // ValidateWorkerControllerInstanceSpec refuses.
-func (Client) ValidateWorkerControllerInstanceSpec(context.Context, *namespace.Namespace, *deploymentpb.WorkerDeploymentVersion, string,
-	map[string]iface.ScalingGroupSpecUpdate, []string,
+func (Client) ValidateWorkerControllerInstanceSpec(
+	context.Context,
+	*namespace.Namespace,
+	*deploymentpb.WorkerDeploymentVersion,
+	string,
+	map[string]iface.ScalingGroupSpecUpdate,
+	[]string,
 ) error {
 	return errRefused()
 }
 
 // DeleteWorkerControllerInstance has nothing to delete.
-func (Client) DeleteWorkerControllerInstance(context.Context, *namespace.Namespace, *deploymentpb.WorkerDeploymentVersion, string) error {
+func (Client) DeleteWorkerControllerInstance(
+	context.Context,
+	*namespace.Namespace,
+	*deploymentpb.WorkerDeploymentVersion,
+	string,
+) error {
 	return nil
 }
 

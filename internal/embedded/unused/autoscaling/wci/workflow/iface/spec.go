@@ -1,4 +1,5 @@
-// Package iface names what the engine would say of workers that it starts in a cloud. It starts none, so nothing of this is ever filled.
+// Package iface names what the engine would say of workers that it starts in a cloud. It starts none, so nothing of
+// this is ever filled.
 package iface
 
 import (

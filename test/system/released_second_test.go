@@ -191,16 +191,42 @@ func (s *script) secondAdmission() {
 // and its service begins on another.
 func (s *script) shortPurchase(version int, story, item string, open, from calendar.Date) {
 	until := civil("2027-07-11")
-	s.on(story, open.AddDays(-63), files(buyer, "purchase", fields{"version": version, "title": item, "item": item,
-		"nature": "service", "communities": []string{"0101"}, "need": "为 75 岁以上独居老人服务。", "from": from, "until": until,
-		"budget": 960_000_00, "budget_line": item + "（2026 年度）", "channel": "talks", "reserve": "open",
-		"kept_why": "按政策优先由社会组织承接", "start": open.AddDays(-14)}), says("sq0101.tao", "voices", "agree"))
-	s.on(story, open.AddDays(-49), fills(buyer, "need", "submit", fields{"survey": open.AddDays(-50),
-		"asked": []string{ankang.name, nuanyang.name, linli.name}, "heard": "已采纳居民的意见。", "weight": 20, "deduction": 10,
-		"criteria": []fields{{"name": "服务方案", "most": 80, "standard": "每缺一个方面扣 10 分"}}}),
-		says(regulator, "funding", "accept"), says("jd01.rong", "counsel", "agree"), says("jd01.ren", "review", "agree"))
-	s.on(story, open.AddDays(-14), fills(buyer, "start", "publish", fields{"open": open, "place": "街道三楼会议室",
-		"contact": fields{"name": "示例-岑联", "phone": "010-5550123", "address": "东关路 12 号"}}))
+	s.on(story, open.AddDays(-63), files(buyer, "purchase", fields{
+		"version":     version,
+		"title":       item,
+		"item":        item,
+		"nature":      "service",
+		"communities": []string{"0101"},
+		"need":        "为 75 岁以上独居老人服务。",
+		"from":        from,
+		"until":       until,
+		"budget":      960_000_00,
+		"budget_line": item + "（2026 年度）",
+		"channel":     "talks",
+		"reserve":     "open",
+		"kept_why":    "按政策优先由社会组织承接",
+		"start":       open.AddDays(-14),
+	}), says("sq0101.tao", "voices", "agree"))
+	s.on(
+		story,
+		open.AddDays(-49),
+		fills(buyer, "need", "submit", fields{
+			"survey":    open.AddDays(-50),
+			"asked":     []string{ankang.name, nuanyang.name, linli.name},
+			"heard":     "已采纳居民的意见。",
+			"weight":    20,
+			"deduction": 10,
+			"criteria":  []fields{{"name": "服务方案", "most": 80, "standard": "每缺一个方面扣 10 分"}},
+		}),
+		says(regulator, "funding", "accept"),
+		says("jd01.rong", "counsel", "agree"),
+		says("jd01.ren", "review", "agree"),
+	)
+	s.on(story, open.AddDays(-14), fills(buyer, "start", "publish", fields{
+		"open":    open,
+		"place":   "街道三楼会议室",
+		"contact": fields{"name": "示例-岑联", "phone": "010-5550123", "address": "东关路 12 号"},
+	}))
 	s.opening(story, open)
 
 	judges := []fields{{"name": "示例-邵评"}, {"name": "示例-岑评", "expert": true}, {"name": "示例-卞评", "expert": true}}
@@ -230,9 +256,23 @@ func (s *script) fundedGrant(version int, title string, applicant supplier) {
 	last, mid, until := civil("2026-11-22"), civil("2027-01-06"), civil("2027-07-11")
 	s.grantCall(call, last, fields{"version": version, "title": title, "from": keptOn, "until": until},
 		fields{"name": applicant.name, "code": applicant.code})
-	s.on(project, last.AddDays(15), openedBy(call, "grant-project"),
-		fills(buyer, "agreement", "submit", fields{"communities": []string{"0101"}, "from": keptOn, "until": until,
-			"mid": mid, "first": 30_000_00, "rest": 20_000_00}), hasContract, pays(1, 30_000_00, last.AddDays(15)))
+
+	s.on(
+		project,
+		last.AddDays(15),
+		openedBy(call, "grant-project"),
+		fills(buyer, "agreement", "submit", fields{
+			"communities": []string{"0101"},
+			"from":        keptOn,
+			"until":       until,
+			"mid":         mid,
+			"first":       30_000_00,
+			"rest":        20_000_00,
+		}),
+		hasContract,
+		pays(1, 30_000_00, last.AddDays(15)),
+	)
+
 	s.on(project, mid, says(buyer, "midterm", "agree"))
 	day := until.AddDays(1)
 	s.on(project, day, says("sq0101.tao", "opinion", "satisfied"), accepts(2, day), reaches(buyer, "settlement"),

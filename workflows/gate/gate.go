@@ -151,14 +151,15 @@ const (
 // The series, each with what tells its gates apart. The search for the inputs of a run without a journal assumes that a
 // series whose id ends in @ stays on the old path once it has taken it.
 const (
-	RerunAfterRewrite      Series = "rerun-corrected-"       // de3fe92: by the number of changes of the form
-	OwnDeadline            Series = "own-deadline#"          // de3fe92: by the number of the case's last event
-	OneCommandAtATime      Series = "one command at a time@" // a58e6f1: by the number of overlapping commands
-	SeparateStarts         Series = "separate-starts@"       // a58e6f1: by the day
-	DueWithinLimit         Series = "due-within-limit#"      // 678f80b: by the number of the case's last event
-	EmergencyIsPaid        Series = "emergency-is-paid-"     // 678f80b: by the day
-	Checkpoint             Series = "checkpoint@"            // a58e6f1: by the length of the history
-	AddedNotice            Series = "notice-"                // b10c125: by the code of a notice that has "added" in an election's notices.json
+	RerunAfterRewrite Series = "rerun-corrected-"       // de3fe92: by the number of changes of the form
+	OwnDeadline       Series = "own-deadline#"          // de3fe92: by the number of the case's last event
+	OneCommandAtATime Series = "one command at a time@" // a58e6f1: by the number of overlapping commands
+	SeparateStarts    Series = "separate-starts@"       // a58e6f1: by the day
+	DueWithinLimit    Series = "due-within-limit#"      // 678f80b: by the number of the case's last event
+	EmergencyIsPaid   Series = "emergency-is-paid-"     // 678f80b: by the day
+	Checkpoint        Series = "checkpoint@"            // a58e6f1: by the length of the history
+	// b10c125: by the code of a notice that has "added" in an election's notices.json
+	AddedNotice            Series = "notice-"
 	WithdrawalIsReported   Series = "withdrawal-reported-"   // 678f80b: by the day
 	RenominationIsDated    Series = "renomination-dated-"    // 678f80b: by the day
 	HeldUpPollIsReported   Series = "held-up-poll-reported-" // 678f80b: by the day

@@ -534,6 +534,7 @@ describe("a vote of 60 households with a pile of 35 papers, typed in a hurry", {
       await type(page, [31]);
       await said(second, "0031 号已录第一遍（同意）");
       const last = await openForm(page, director);
+      await refused(last, "0018 号没有录上"); // the tab has kept the refusal, without the choice
       await type(page, [31]);
       await said(last, "0031 号两遍一致：同意");
     }),

@@ -21,7 +21,7 @@ import {
   withNumber,
   withOwner,
 } from "./paperEntry";
-import { type EntryFeedback, type Refusal, useEntryQueue } from "./useEntryQueue";
+import { type EntryFeedback, type Refusal, refusalTitle, useEntryQueue } from "./useEntryQueue";
 
 /** What the form needs to know of a vote. */
 export type EntryPoll = Pick<Poll, "number" | "proxies" | "entering">;
@@ -77,7 +77,7 @@ export function EntryForm<R>(props: Props<R>) {
     flushSync(() => begin(refused));
     number.current?.input?.setSelectionRange(0, refused.number.length);
   };
-  const queue = useEntryQueue(poll.number, (refused) => {
+  const queue = useEntryQueue(poll.number, name, (refused) => {
     if (isBlank(paper) && !uploading) {
       takeBack(refused);
     }
@@ -149,18 +149,18 @@ export function EntryForm<R>(props: Props<R>) {
           poll={poll}
           paper={paper}
           needsPhoto={needsPhoto}
-          hasVoted={queue.refusals.some((refusal) => refusal.paper.id === paper.id && refusal.hasVoted)}
+          hasVoted={queue.refusals.some((refusal) => refusal.paper?.id === paper.id && refusal.hasVoted)}
           onChange={change}
           onBusy={setUploading}
         />
         {problem && <Alert type="warning" showIcon role="alert" title={problem} />}
         {queue.refusals.map((refusal) => (
           <RefusalAlert
-            key={refusal.paper.id}
+            key={refusal.voter}
             refusal={refusal}
-            isInForm={refusal.paper.id === paper.id}
-            onTakeBack={() => takeBack(refusal.paper)}
-            onDismiss={() => queue.dismiss(refusal.paper.owner)}
+            isInForm={refusal.paper?.id === paper.id}
+            onTakeBack={takeBack}
+            onDismiss={() => queue.dismiss(refusal.voter)}
           />
         ))}
         <Button type="primary" htmlType="submit" disabled={uploading}>
@@ -189,25 +189,30 @@ export function EntryForm<R>(props: Props<R>) {
 interface RefusalProps {
   refusal: Refusal;
   isInForm: boolean;
-  onTakeBack: () => void;
+  onTakeBack: (paper: Paper) => void;
   onDismiss: () => void;
 }
 
-function RefusalAlert({ refusal: { title, why }, isInForm, onTakeBack, onDismiss }: RefusalProps) {
+function RefusalAlert({ refusal, isInForm, onTakeBack, onDismiss }: RefusalProps) {
+  const { paper, why } = refusal;
   return (
     <Alert
       type="warning"
       showIcon
       role="alert"
-      title={title}
+      title={refusalTitle(refusal)}
       description={
         <>
           <p>{why}</p>
           {!isInForm && (
             <div className="row">
-              <Button size="small" onClick={onTakeBack}>
-                取回这张票
-              </Button>
+              {paper ? (
+                <Button size="small" onClick={() => onTakeBack(paper)}>
+                  取回这张票
+                </Button>
+              ) : (
+                <span>请找出原票核对，需要的重新录入。</span>
+              )}
               <Button size="small" onClick={onDismiss}>
                 知道了
               </Button>

@@ -3,8 +3,10 @@ import { App } from "antd";
 import { useEffect, useRef, useState } from "react";
 import { ApiError, errorMessage } from "../../api/errors";
 import { keys } from "../../api/keys";
+import { useMe } from "../../app/session";
 import { choiceLabels } from "../../lib/votes";
 import type { Paper } from "./paperEntry";
+import { type RefusalNote, refusalNotes } from "./refusalNotes";
 
 export interface EntryFeedback {
   text: string;
@@ -12,37 +14,42 @@ export interface EntryFeedback {
 }
 
 /** A ballot that the server has refused, or that may not have reached it. */
-export interface Refusal {
-  paper: Paper;
-  title: string;
-  why: string;
+export interface Refusal extends RefusalNote {
+  /** It is lost when the page is left or loaded again. */
+  paper?: Paper;
   /** The voter has a ballot already. */
-  hasVoted: boolean;
+  hasVoted?: boolean;
 }
 
 const linesShown = 6;
 
 function refusalOf(paper: Paper, error: unknown): Refusal {
   const failure = error instanceof ApiError ? error : undefined;
-  const ballot = `${paper.owner} 号（${paper.choice && choiceLabels[paper.choice]}）`;
   return {
     paper,
-    title: failure?.unknown ? `${ballot}还不知道是否录上` : `${ballot}没有录上`,
+    voter: paper.owner,
+    outcome: failure?.unknown ? "还不知道是否录上" : "没有录上",
     why: errorMessage(error),
     hasVoted: failure?.code === "poll.voted",
   };
+}
+
+export function refusalTitle({ voter, paper, outcome }: Refusal): string {
+  const choice = paper?.choice ? `（${choiceLabels[paper.choice]}）` : "";
+  return `${voter} 号${choice}${outcome}`;
 }
 
 /**
  * Sends ballots in the order in which they were entered, while the clerk types the next one. A refused ballot is kept
  * until she dismisses it or enters that voter again.
  */
-export function useEntryQueue(poll: string, onRefused: (paper: Paper) => void) {
+export function useEntryQueue(poll: string, form: string, onRefused: (paper: Paper) => void) {
   const client = useQueryClient();
   const { notification } = App.useApp();
   const [waiting, setWaiting] = useState(0);
   const [said, setSaid] = useState<(EntryFeedback & { id: string })[]>([]);
-  const [refusals, setRefusals] = useState<Refusal[]>([]);
+  const notes = refusalNotes(useMe().user.id, poll, form);
+  const [refusals, setRefusals] = useState<Refusal[]>(notes.read);
   const queue = useRef(Promise.resolve());
   const write = useMutation({ mutationFn: (send: () => Promise<EntryFeedback>) => send() });
 
@@ -65,16 +72,21 @@ export function useEntryQueue(poll: string, onRefused: (paper: Paper) => void) {
     return () => window.removeEventListener("beforeunload", stay);
   }, [isSending]);
 
-  const dismiss = (voter: string) => setRefusals((old) => old.filter(({ paper }) => paper.owner !== voter));
+  const dismiss = (voter: string) => {
+    notes.forget(voter);
+    setRefusals((old) => old.filter((refusal) => refusal.voter !== voter));
+  };
 
-  const refuse = (refusal: Refusal) => {
+  const refuse = (paper: Paper, error: unknown) => {
+    const refusal = refusalOf(paper, error);
+    notes.keep(refusal);
     if (!tellForm.current) {
-      notification.warning({ title: refusal.title, description: refusal.why, duration: 0 });
+      notification.warning({ title: refusalTitle(refusal), description: refusal.why, duration: 0 });
       return;
     }
 
     setRefusals((old) => [refusal, ...old]);
-    tellForm.current(refusal.paper);
+    tellForm.current(paper);
   };
 
   const add = (paper: Paper, send: () => Promise<EntryFeedback>) => {
@@ -85,7 +97,7 @@ export function useEntryQueue(poll: string, onRefused: (paper: Paper) => void) {
         const feedback = await write.mutateAsync(send);
         setSaid((old) => [{ id: paper.id, ...feedback }, ...old].slice(0, linesShown));
       } catch (error) {
-        refuse(refusalOf(paper, error));
+        refuse(paper, error);
       }
 
       setWaiting((count) => count - 1);

@@ -141,6 +141,9 @@ describe("事项设计", () => {
     at.visit("wide", async (page) => {
       await enter(page, "admin.shui", address);
       await step(page, /公示/).click();
+      await blank(page, "公示期").fill("2.5");
+      await page.getByText("没有改，仍是 7").waitFor();
+      await line(page, "公示 7 日").waitFor();
       await blank(page, "公示期").fill("3");
       await line(page, "公示 3 日").waitFor();
       await button(page, "撤销").click();

@@ -14,6 +14,8 @@ interface Props extends Omit<InputProps, "value" | "onChange" | "min" | "max" | 
   max?: number;
   /** What was typed earlier and is no such number. */
   unread?: string;
+  /** A refused text leaves the value as it was before the typing. This is for pages that save without a button. */
+  keepsValue?: boolean;
 }
 
 /**
@@ -21,11 +23,13 @@ interface Props extends Omit<InputProps, "value" | "onChange" | "min" | "max" | 
  * form from being submitted meanwhile.
  */
 export function DecimalInput(props: Props) {
-  const { value, onChange, onBlur, places = 0, unit = "", min, max, unread = "", className = "", ...rest } = props;
+  const { value, onChange, onBlur, places = 0, unit = "", min, max, ...others } = props;
+  const { unread = "", keepsValue, className = "", ...rest } = others;
   const shownValue = value === undefined ? "" : formatDecimal(value, places);
   const [text, setText] = useState(shownValue || unread);
   const input = useRef<InputRef>(null);
   const isTyping = useRef(false);
+  const beforeTyping = useRef(value);
 
   const read = (typed: string) => parseDecimalWithin(typed, { places, unit, min, max });
   const parsed = read(text);
@@ -41,6 +45,24 @@ export function DecimalInput(props: Props) {
     });
   }, [value, shownValue, places, unit, min, max]);
 
+  const type = (typed: string) => {
+    if (!isTyping.current) {
+      beforeTyping.current = value;
+    }
+    isTyping.current = true;
+    setText(typed);
+
+    const now = read(typed);
+    if (now.ok) {
+      onChange(now.value);
+    } else if (!keepsValue || !typed.trim()) {
+      onChange(undefined);
+    } else if (value !== beforeTyping.current) {
+      onChange(beforeTyping.current);
+    }
+  };
+
+  const kept = keepsValue && shownValue ? `。没有改，仍是 ${shownValue}` : "";
   return (
     <>
       <Input
@@ -53,12 +75,7 @@ export function DecimalInput(props: Props) {
         autoComplete="off"
         maxLength={40}
         data-pending={problem ? `“${text}”：${problem}` : undefined}
-        onChange={({ target }) => {
-          const now = read(target.value);
-          isTyping.current = true;
-          setText(target.value);
-          onChange(now.ok ? now.value : undefined);
-        }}
+        onChange={({ target }) => type(target.value)}
         onBlur={(e) => {
           isTyping.current = false;
           if (!problem) {
@@ -67,7 +84,7 @@ export function DecimalInput(props: Props) {
           onBlur?.(e);
         }}
       />
-      {problem && <p className="field-errors decimal-problem">{problem}</p>}
+      {problem && <p className="field-errors decimal-problem">{problem + kept}</p>}
     </>
   );
 }

@@ -9,6 +9,8 @@ interface Props extends Omit<InputProps, "value" | "onChange"> {
   onChange?: (fen: number | undefined) => void;
   /** What was typed earlier and is no amount. */
   unread?: string;
+  /** See DecimalInput. */
+  keepsValue?: boolean;
 }
 
 const wan = 1_000_000; // in fen
@@ -26,10 +28,12 @@ function echo(text: string, fen: number): string {
  * An input that shows yuan with two decimals; its value is an integer in fen. It shows what it has read, asks about an
  * ambiguous amount, and keeps its form from being submitted with text that is no amount.
  */
-export function MoneyInput({ value, onChange, onBlur, unread = "", ...rest }: Props) {
+export function MoneyInput({ value, onChange, onBlur, unread = "", keepsValue, ...rest }: Props) {
   const [text, setText] = useState(value === undefined ? unread : formatYuan(value));
   const [read, setRead] = useState<{ fen: number; text: string }>();
   const input = useRef<InputRef>(null);
+  const isTyping = useRef(false);
+  const beforeTyping = useRef(value);
   const parsed = text ? parseYuan(text) : undefined;
   const problem = parsed && !parsed.ok ? parsed.message : "";
   useEffect(() => {
@@ -39,15 +43,23 @@ export function MoneyInput({ value, onChange, onBlur, unread = "", ...rest }: Pr
       if (value === undefined) {
         return now.ok && now.fen !== 0 ? "" : old; // a form may take 0 for none, and 0.5 begins with it
       }
-      return now.ok && now.fen === value ? old : formatYuan(value);
+      const stays = now.ok ? now.fen === value : keepsValue && isTyping.current;
+      return stays ? old : formatYuan(value);
     });
-  }, [value]);
+  }, [value, keepsValue]);
   useEffect(() => input.current?.input?.setCustomValidity(problem), [problem]);
   const type = (typed: string) => {
+    if (!isTyping.current) {
+      beforeTyping.current = value;
+    }
+    isTyping.current = true;
+
     const now = parseYuan(typed);
     setText(typed);
     setRead(now.ok ? { fen: now.fen, text: echo(typed, now.fen) } : undefined);
-    onChange?.(now.ok ? now.fen : undefined);
+
+    const kept = keepsValue && typed.trim() ? beforeTyping.current : undefined;
+    onChange?.(now.ok ? now.fen : kept);
   };
   return (
     <>
@@ -62,6 +74,7 @@ export function MoneyInput({ value, onChange, onBlur, unread = "", ...rest }: Pr
         style={{ width: 200, maxWidth: "100%" }}
         onChange={(e) => type(e.target.value)}
         onBlur={(e) => {
+          isTyping.current = false;
           if (parsed?.ok) {
             setText(formatYuan(parsed.fen));
           }

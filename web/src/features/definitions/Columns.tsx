@@ -61,10 +61,10 @@ interface FigureProps extends Editing<number | undefined> {
 export function Figure({ field, label, locked, ...input }: FigureProps) {
   const shared = { "aria-label": label, disabled: locked || undefined, ...input };
   if (field?.type === "money") {
-    return <MoneyInput {...shared} />;
+    return <MoneyInput {...shared} keepsValue />;
   }
   return field?.places || field?.unit ? (
-    <DecimalInput {...shared} places={field.places} unit={field.unit} />
+    <DecimalInput {...shared} places={field.places} unit={field.unit} keepsValue />
   ) : (
     <NumberField label={label} locked={locked} {...input} />
   );

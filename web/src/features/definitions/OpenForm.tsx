@@ -192,7 +192,7 @@ function Constant({ field, widget, value, onChange }: { field: Theirs; widget: s
   if (field.type === "integer") {
     const number = typeof value === "number" ? value : undefined;
     return widget === "money" ? (
-      <MoneyInput aria-label={label} value={number} onChange={(fen) => fen !== undefined && onChange(fen)} />
+      <MoneyInput aria-label={label} value={number} keepsValue onChange={(fen) => fen !== undefined && onChange(fen)} />
     ) : (
       <NumberField label={label} value={number} onChange={(n) => onChange(n ?? 0)} />
     );

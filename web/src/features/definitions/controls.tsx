@@ -96,6 +96,7 @@ export function NumberField({ label, value, onChange, locked, placeholder }: Bla
       value={value ?? null}
       min={0}
       max={1e9}
+      keepsValue
       placeholder={placeholder}
       disabled={locked || undefined}
       onChange={(n) => onChange(n ?? undefined)}

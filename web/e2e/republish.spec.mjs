@@ -90,7 +90,9 @@ describe("补公示", () => {
     assert.equal(await page.locator("#days").inputValue(), "15");
     await page.locator("#days").fill("14");
     await page.locator("#remedy-reason").fill("公示天数不足，从今天起重新公示。");
-    assert.equal(await page.locator("#days").inputValue(), "15", "fewer would mend nothing");
+    await drawer(page).getByText("不能小于 15").waitFor(); // fewer would mend nothing
+    assert.equal(await page.locator("#days").inputValue(), "14", "what was typed is not replaced");
+    await page.locator("#days").fill("15");
     await drawer(page)
       .locator("strong", { hasText: `公示至 ${await lastDay(15)}` })
       .waitFor();

@@ -4,7 +4,7 @@ import { idempotent } from "./client";
 import { ApiError } from "./errors";
 
 /** Whether the server has decided against a write. It may repeat that refusal for the same key, even after its cause has gone. */
-function isRefusal(error: Error): boolean {
+function isRefusal(error: unknown): boolean {
   return error instanceof ApiError && [409, 422].includes(error.status) && error.code !== "idempotency.running";
 }
 
@@ -31,5 +31,23 @@ export function useIdempotencyKey() {
         answered();
       }
     },
+  };
+}
+
+/** Returns a function that sends the writes of a batch. Each content keeps its key until the server refuses it. */
+export function keyedSender() {
+  const keys = new Map<string, string>();
+  return async <T>(content: string, send: (header: ReturnType<typeof idempotent>) => Promise<T>): Promise<T> => {
+    const key = keys.get(content) ?? newKey();
+    keys.set(content, key);
+
+    try {
+      return await send(idempotent(key));
+    } catch (error) {
+      if (isRefusal(error)) {
+        keys.delete(content);
+      }
+      throw error;
+    }
   };
 }

@@ -23,21 +23,6 @@ export function withMissingFields(findings: Finding[], marks: FieldMarks | undef
   return [...findings.filter((f) => !isAboutMissing(f)), ...missing];
 }
 
-/**
- * Whether a finding only says that something has not been filled in yet, so that it is no error before the user tries to send the
- * form. A warning is shown as soon as anything is typed.
- */
-export function isPremature(f: Finding, form: FormData, isTyped: boolean): boolean {
-  if (f.level === "ok" || f.stops || f.instead) {
-    return false;
-  }
-  const isEmpty = f.field ? isSameValue(form[f.field.split(".")[0] ?? ""], undefined) : false;
-  if (f.level === "warn") {
-    return isEmpty && !isTyped;
-  }
-  return f.code === "form.missing";
-}
-
 /** Drops the server's errors on fields that have changed since they were sent. */
 export function stillRefused<T extends { path: string }>(
   refused: T[],

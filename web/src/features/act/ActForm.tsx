@@ -20,7 +20,15 @@ import { SimilarCases } from "../lists/SimilarCases";
 import { NoticePreviews } from "../notices/NoticePreviews";
 import { ActionFields } from "./ActionFields";
 import { AnswerChoice } from "./AnswerChoice";
-import { defaultInput, describeObstacle, formIsOptional, needsOpinion, proposedAnswer, takesForm } from "./actions";
+import {
+  defaultInput,
+  describeObstacle,
+  formIsOptional,
+  needsOpinion,
+  proposedAnswer,
+  shownInput,
+  takesForm,
+} from "./actions";
 import { findApproval } from "./adjacent";
 import { CaseObjections } from "./CaseObjections";
 import { DisputedSelect } from "./DisputedSelect";
@@ -177,14 +185,11 @@ export function ActForm({
       const result = await act.mutateAsync({
         offer: chosen,
         input: {
-          ...input,
+          ...shownInput(chosen, input),
           opinion: opinion.trim(),
           files: files.map((f) => f.id),
           public: chosen.needs.public && !preparing ? isPublic : undefined,
           form: opens ? linked.sent : editsForm ? edited.sent : undefined,
-          also_to: chosen.needs.to?.people ? input.also_to : undefined,
-          disputed: chosen.needs.disputed ? input.disputed : undefined,
-          join: chosen.needs.join ? input.join : undefined,
           happened,
           preparation: prepared && !preparing ? refOf(prepared) : undefined,
         },
@@ -240,7 +245,6 @@ export function ActForm({
         detail={detail}
         disputed={task?.asked?.disputed ?? []}
         ui={edited.ui}
-        isTyped={edited.isTyped}
         form={edited.form}
         onChange={edited.setForm}
         findings={edited.findings}

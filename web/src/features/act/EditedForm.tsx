@@ -1,5 +1,5 @@
 import type { CaseDetail, FieldMarks, Finding, FormData, Procedure } from "../../api/types";
-import { isPremature, withMissingFields } from "../../lib/findings";
+import { withMissingFields } from "../../lib/findings";
 import { type FormHints, isAsked } from "../../lib/form";
 import { FindingList } from "../launch/CheckPanel";
 import { FormFields } from "../launch/FormFields";
@@ -16,13 +16,11 @@ interface Props {
   marks: FieldMarks | undefined;
   refused: { path: string; message: string }[];
   tried: boolean;
-  /** The user has entered something. */
-  isTyped: boolean;
 }
 
 /** The application itself, to be edited, with what the reviewer disputes marked at its field. */
 export default function EditedForm(props: Props) {
-  const { detail, disputed, ui, form, onChange, findings, marks, refused, tried, isTyped } = props;
+  const { detail, disputed, ui, form, onChange, findings, marks, refused, tried } = props;
   const { filing } = detail;
   const open = disputed.filter((f) => JSON.stringify(form[f]) === JSON.stringify(filing.form[f]));
   // What stands against a field that is not shown here is said below the form.
@@ -49,10 +47,7 @@ export default function EditedForm(props: Props) {
         number={detail.case.number}
       />
       {/* What the figures lead to is read before they are sent; what stops them stands at its field. */}
-      <FindingList
-        findings={tried ? said : withMissingFields(said, marks, form)}
-        isPremature={(f) => !tried && isPremature(f, form, isTyped)}
-      />
+      <FindingList findings={tried ? said : withMissingFields(said, marks, form)} />
     </div>
   );
 }

@@ -1,9 +1,9 @@
 import { Alert } from "antd";
-import { Fragment, useState } from "react";
+import { Fragment } from "react";
 import { errorMessage } from "../../api/errors";
 import type { Finding } from "../../api/types";
-import { isPremature, withMissingFields } from "../../lib/findings";
-import { isAsked, isSameValue } from "../../lib/form";
+import { withMissingFields } from "../../lib/findings";
+import { isAsked } from "../../lib/form";
 import { FindingList } from "../launch/CheckPanel";
 import { FormFields } from "../launch/FormFields";
 import type { useLinkedForm } from "./useLinkedForm";
@@ -18,7 +18,6 @@ interface Props {
 /** The form of a child case: what its parent gives, to be read, and the rest, to be filled in. */
 export default function LinkedForm({ linked, refused, tried }: Props) {
   const { procedure, error, given, form, findings, marks } = linked;
-  const [first] = useState(form);
   if (!procedure) {
     return error ? (
       <Alert type="warning" showIcon title={errorMessage(error)} />
@@ -56,10 +55,7 @@ export default function LinkedForm({ linked, refused, tried }: Props) {
         refused={refused}
         showAll={tried}
       />
-      <FindingList
-        findings={tried ? said : withMissingFields(said, marks, form)}
-        isPremature={(f) => !tried && isPremature(f, form, !isSameValue(form, first))}
-      />
+      <FindingList findings={tried ? said : withMissingFields(said, marks, form)} />
     </div>
   );
 }

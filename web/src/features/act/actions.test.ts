@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { ActionOffer } from "../../api/types";
-import { answersOf, defaultInput, groupActions, isQuick, needsOpinion, unreadTasks } from "./actions";
+import { answersOf, defaultInput, groupActions, isQuick, needsOpinion, shownInput, unreadTasks } from "./actions";
 
 const offer = (action: string, task?: string, needs: Partial<ActionOffer["needs"]> = {}): ActionOffer => ({
   action,
@@ -51,4 +51,13 @@ it("reads only the task that is shown, and not one that its answer has opened", 
   expect(unreadTasks(offers)).toEqual(["t1", "t2"]);
   expect(unreadTasks(offers, "t1")).toEqual(["t1"]);
   expect(unreadTasks([offer("read", "t2")], "t1")).toEqual([]);
+});
+
+it("sends only the choices that the chosen answer shows", () => {
+  const target = { unit: "0101" };
+  const input = { target, return_to: "review", mode: "rerun" as const, days: 3, join: "XW-1" };
+
+  expect(shownInput(offer("answer"), input)).toEqual({});
+  expect(shownInput(offer("answer", "A/2", { target: true }), input)).toEqual({ target });
+  expect(shownInput(offer("extend", "A/2", { days: 5 }), input)).toEqual({ days: 3 });
 });

@@ -1,4 +1,5 @@
 import type { ActionOffer } from "../../api/types";
+import type { ActInput } from "../../components/useAct";
 
 /** The answers to one task belong together: they are chosen in one drawer. Those that 更正 replaces are left out. */
 export function answersOf(actions: ActionOffer[], task: string): ActionOffer[] {
@@ -47,6 +48,23 @@ function asksAnything({ needs }: ActionOffer): boolean {
 export function defaultInput({ needs }: Pick<ActionOffer, "needs">): { notice?: string; days?: number } {
   const [notice, other] = needs.notice ?? [];
   return { ...(notice && !other && { notice: notice.notice }), ...(needs.least && { days: needs.least }) };
+}
+
+/** Returns the choices that an offer asks for. The form also holds those made for another answer, which it hides. */
+export function shownInput({ needs }: Pick<ActionOffer, "needs">, input: ActInput): ActInput {
+  const returns = Boolean(needs.return_to?.length);
+  return {
+    target: needs.target || needs.to?.people ? input.target : undefined,
+    also_to: needs.to?.people ? input.also_to : undefined,
+    return_to: returns ? input.return_to : undefined,
+    mode: returns ? input.mode : undefined,
+    ground: needs.ground?.length ? input.ground : undefined,
+    notice: needs.notice?.length ? input.notice : undefined,
+    days: needs.days ? input.days : undefined,
+    removed: needs.removable?.length ? input.removed : undefined,
+    disputed: needs.disputed ? input.disputed : undefined,
+    join: needs.join ? input.join : undefined,
+  };
 }
 
 export interface ActionGroup {

@@ -7,7 +7,7 @@ import type { CaseDetail, FormData } from "../../api/types";
 import { useToday } from "../../app/now";
 import { useMe } from "../../app/session";
 import { currentFindings } from "../../lib/findings";
-import { type FormHints, fieldsToMark, isSameValue, withDefaults, writtenAt } from "../../lib/form";
+import { type FormHints, fieldsToMark, withDefaults, writtenAt } from "../../lib/form";
 import { formDraftKey, formDraftText, readFormDraft, useFormDraft } from "../../lib/formDraft";
 import { changedFields, typingOf, typingOfMixedDraft } from "../../lib/typing";
 import { readUnownedDraft } from "../../lib/unownedDrafts";
@@ -106,16 +106,10 @@ export function useEditedForm(
   });
   useProposals(state, { ...check, data: checked ? check.data : undefined });
 
-  const [isTyped, setTyped] = useState(changed);
   return {
     ui,
     form,
-    setForm: (next: FormData) => {
-      setTyped((was) => was || !isSameValue(next, form)); // the form also reports the empty values that it starts with
-      state.setForm(next);
-    },
-    /** Whether the user has entered anything. Suggested values do not count. */
-    isTyped,
+    setForm: state.setForm,
     /** Whether the fields start from an earlier round. */
     prefilled: Object.keys(before).length > 0,
     findings: checked ? currentFindings(check.data?.findings ?? [], check.data?.of, JSON.parse(text)) : [],

@@ -1,11 +1,10 @@
 import { useQueryClient } from "@tanstack/react-query";
 import { Alert, App, Button, Modal } from "antd";
-import { useRef, useState } from "react";
-import { idempotent } from "../../api/client";
+import { useState } from "react";
 import type { ActionOffer, TaskRow } from "../../api/types";
+import { keyedSender } from "../../api/useIdempotencyKey";
 import { refresh } from "../../app/live";
 import { sendAction } from "../../components/useAct";
-import { newKey } from "../../lib/ids";
 import { OpinionBox } from "../act/OpinionBox";
 import { answerEach, type Refused, sharedAnswers } from "./tasks";
 
@@ -84,24 +83,15 @@ function Confirm({ answer, rows: all, onClose, onLeft }: ConfirmProps) {
   const [done, setDone] = useState<number>();
   const [skipped, setSkipped] = useState<Refused[]>([]);
   const [failed, setFailed] = useState<Refused[]>([]);
-  const keys = useRef(new Map<string, string>());
-  const header = (content: string) => {
-    const key = keys.current.get(content) ?? newKey();
-    keys.current.set(content, key);
-    return idempotent(key);
-  };
+  const [sendOnce] = useState(keyedSender);
 
   const send = async () => {
     const said = opinion.trim();
     setFailed([]);
     const result = await answerEach(rows, answer.answer, (row, offer, i) => {
       setDone(i);
-      return sendAction(
-        row.task.case,
-        offer,
-        { opinion: said },
-        header(`${row.task.id} ${answer.answer} ${said}`),
-        () => {},
+      return sendOnce(`${row.task.id} ${answer.answer} ${said}`, (header) =>
+        sendAction(row.task.case, offer, { opinion: said }, header, () => {}),
       );
     });
     setDone(undefined);

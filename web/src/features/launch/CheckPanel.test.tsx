@@ -4,10 +4,10 @@ import type { Finding } from "../../api/types";
 import { FindingList } from "./CheckPanel";
 
 const warning: Finding = { level: "warn", code: "few", field: "bidders", message: "登记以后随即发布终止公告" };
-const missing: Finding = { level: "block", code: "form.required", field: "day", message: "请填写日期" };
+const missing: Finding = { level: "block", code: "form.missing", field: "day", message: "请填写日期" };
 
 function render(findings: Finding[]) {
-  const page = renderToStaticMarkup(<FindingList findings={findings} isPremature={() => true} />);
+  const page = renderToStaticMarkup(<FindingList findings={findings} />);
   const [visible = "", folded = ""] = page.split("<details>");
   return { visible, folded };
 }
@@ -18,9 +18,14 @@ it("shows a warning about an empty field, and does not count it as missing", () 
   expect(folded).toBe("");
 });
 
-it("folds and counts only what blocks", () => {
+it("folds and counts only what is missing", () => {
   const { visible, folded } = render([warning, missing]);
   expect(visible).toContain(warning.message);
   expect(visible).not.toContain(missing.message);
   expect(folded).toContain("还有 1 处没有填");
+});
+
+it("shows a fault of what was typed", () => {
+  const fault: Finding = { ...missing, code: "late", message: "日期太晚" };
+  expect(render([fault]).visible).toContain(fault.message);
 });

@@ -21,7 +21,6 @@ const order = { block: 0, warn: 1, ok: 2 };
 
 interface Props {
   check: { data: Check | undefined; error: unknown; isPending: boolean; isFetching: boolean; refetch: () => unknown };
-  isPremature: (finding: Finding) => boolean;
   elsewhere: string[];
   /** Before the judgement, and after its plan. */
   above: ReactNode;
@@ -29,7 +28,7 @@ interface Props {
 }
 
 /** The running check: what stands against the form, what the lists say, the money, and who will act when. */
-export function CheckPanel({ check, isPremature, elsewhere, above, below }: Props) {
+export function CheckPanel({ check, elsewhere, above, below }: Props) {
   return (
     <aside className="check" aria-label="校核结果" aria-busy={check.isFetching}>
       {above}
@@ -39,7 +38,7 @@ export function CheckPanel({ check, isPremature, elsewhere, above, below }: Prop
             <section className="panel panel-pad stack">
               <h2>校核</h2>
               {result.findings.length === 0 && <p className="muted">没有发现问题。</p>}
-              <FindingList findings={result.findings} isPremature={isPremature} />
+              <FindingList findings={result.findings} />
             </section>
             {result.hits.length > 0 && <Hits hits={result.hits} />}
             {result.money && (
@@ -65,18 +64,13 @@ export function CheckPanel({ check, isPremature, elsewhere, above, below }: Prop
   );
 }
 
-interface ListProps {
-  findings: Finding[];
-  isPremature: (finding: Finding) => boolean;
-}
-
 /**
- * The findings of a check, the gravest first. Those that block only because a field is still empty are folded into one
- * line. A warning is never folded: the form can be sent as it is, and the warning says what that causes.
+ * The findings of a check, the gravest first. Those that withMissingFields has added are folded into one line.
+ * A warning is never folded: the form can be sent as it is, and the warning says what that causes.
  */
-export function FindingList({ findings, isPremature }: ListProps) {
+export function FindingList({ findings }: { findings: Finding[] }) {
   const sorted = [...findings].sort((a, b) => rank(a) - rank(b));
-  const unfilled = sorted.filter((f) => f.level === "block" && isPremature(f));
+  const unfilled = sorted.filter((f) => f.code === "form.missing");
   const items = (of: Finding[]) =>
     of.map((f) => <FindingItem key={f.code + (f.field ?? "") + f.message} finding={f} />);
   return (

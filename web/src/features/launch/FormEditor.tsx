@@ -2,11 +2,12 @@ import { useMutation, useQueryClient } from "@tanstack/react-query";
 import { Alert, App, Button } from "antd";
 import { useCallback, useEffect, useMemo, useState } from "react";
 import { useNavigate, useSearchParams } from "react-router";
-import { api, data, idempotent } from "../../api/client";
+import { api, data } from "../../api/client";
 import { awaitCommand } from "../../api/command";
 import { ApiError, errorMessage } from "../../api/errors";
 import { formOfPreparation, type Preparation, refOf } from "../../api/preparations";
 import type { Draft, FormData, Procedure } from "../../api/types";
+import { useIdempotencyKey } from "../../api/useIdempotencyKey";
 import { refresh } from "../../app/live";
 import { useToday } from "../../app/now";
 import { useMe } from "../../app/session";
@@ -15,9 +16,8 @@ import { PlainForm } from "../../components/PlainForm";
 import { PreparationNote } from "../../components/PreparationNote";
 import { Uploads, unfinishedUpload } from "../../components/Uploads";
 import { preventSubmitOnEnter } from "../../lib/enter";
-import { currentFindings, isPremature, stillRefused, withMissingFields } from "../../lib/findings";
+import { currentFindings, stillRefused, withMissingFields } from "../../lib/findings";
 import { type FieldSchema, type FormHints, formToSend, withDefaults } from "../../lib/form";
-import { newKey } from "../../lib/ids";
 import { typingOf } from "../../lib/typing";
 import { useProposals, useTyping } from "../../lib/useTyping";
 import { FormForecast } from "../forecast/FormForecast";
@@ -76,7 +76,7 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
   const [attaching, setUploading] = useState(false);
   const uploading = useUploadingPapers() || attaching;
   const [tried, setTried] = useState(false);
-  const [key] = useState(newKey);
+  const { header, failed } = useIdempotencyKey();
 
   const sent = useMemo(() => formToSend(form, ui), [form, ui]);
   const subject = form.title ?? form.matter;
@@ -116,7 +116,6 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
   const blocks = findings.filter((f) => f.level === "block");
   const ready = judgement !== undefined && blocks.length === 0 && !uploading;
   const stops = blocks.filter((f) => f.stops);
-  const isTyped = Boolean(opened ?? preparation) || draft.state.is !== "fresh" || unsaved;
   const listed = stops.length > 0 ? stops : tried ? blocks : [];
 
   const file = useMutation({
@@ -124,8 +123,7 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
       await draft.save();
       const result = await data(
         api.POST("/api/v1/cases", {
-          // The key stands for this form as it is: a repetition files it once, a corrected form is another request.
-          params: { header: idempotent(keyOf(key, filing)) },
+          params: { header: header(filing) },
           body: {
             kind,
             form: filed,
@@ -143,6 +141,7 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
       message.success(`已提交，编号 ${result.number}`);
       navigate(`/cases/${encodeURIComponent(result.number)}`, { replace: true });
     },
+    onError: failed,
   });
   const handOver = useHandOver(kind, content.files, draft, preparation);
   const submit = preparing ? handOver : file;
@@ -270,7 +269,6 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
         </PlainForm>
         <CheckPanel
           check={{ ...check, data: judgement && { ...judgement, findings } }}
-          isPremature={(f) => !tried && isPremature(f, form, isTyped)}
           elsewhere={procedure.elsewhere ?? []}
           above={
             <Earlier procedure={procedure} form={form} onTake={(some) => setForm((now) => ({ ...now, ...some }))} />
@@ -299,14 +297,4 @@ function startOf(
     ...(about && field ? { [field]: about } : {}),
     ...(communities.length > 0 && schema.properties?.communities ? { communities } : {}),
   };
-}
-
-/** A key for this form with this content, so that the same submission repeated after a broken line files once. */
-function keyOf(base: string, content: unknown): string {
-  const text = JSON.stringify(content);
-  let hash = 0;
-  for (let i = 0; i < text.length; i++) {
-    hash = (Math.imul(hash, 31) + text.charCodeAt(i)) >>> 0;
-  }
-  return `${base.replaceAll("-", "")}-${hash.toString(16)}`;
 }

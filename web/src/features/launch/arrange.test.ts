@@ -1,6 +1,5 @@
 import { expect, it } from "vitest";
 import type { Finding } from "../../api/types";
-import { isPremature } from "../../lib/findings";
 import { arrangeSections, isFilledIn } from "./arrange";
 
 const fields = ["title", "item", "need", "qualifications", "budget", "channel", "survey"];
@@ -23,20 +22,6 @@ it("puts the new fields of a step first, and folds the earlier ones if they are 
   ]);
   expect(arranged({ fresh: ["survey"], settled: fields.slice(0, 4) })).toEqual(["survey budget channel", ""]);
   expect(arranged({})).toEqual([fields.join(" "), ""]);
-});
-
-it("calls nothing an error that is only not filled in yet", () => {
-  const on = (level: Finding["level"], more = {}): Finding => ({
-    level,
-    code: "c",
-    field: "rows.0",
-    message: "",
-    ...more,
-  });
-  expect(isPremature(on("block", { code: "form.missing" }), { rows: [] }, true)).toBe(true);
-  expect(isPremature(on("block"), { rows: [{ name: "甲" }] }, false)).toBe(false);
-  expect(isPremature(on("block", { stops: true }), {}, false)).toBe(false);
-  expect([false, true].map((isTyped) => isPremature(on("warn"), {}, isTyped))).toEqual([true, false]);
 });
 
 it("draws a field that answers a finding only after that finding, or if it is filled in", () => {

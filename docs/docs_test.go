@@ -207,6 +207,9 @@ var (
 	lower = regexp.MustCompile(`^[a-z]+(-[a-z]+)*$`)
 )
 
+// commandName matches the source up to the name of a command: its field Use, or the first text that storyCommand gets.
+const commandName = `(Use: +|storyCommand\([^")]*)"`
+
 var (
 	definesFlags = regexp.MustCompile(`\) add\w+Flags\(`)
 	callsFlags   = regexp.MustCompile(`\.add\w+Flags\(`)
@@ -224,7 +227,7 @@ func (p project) runs(line string) bool {
 	of := func(commands ...string) []string {
 		return slices.DeleteFunc(slices.Clone(makers), func(f string) bool {
 			return slices.ContainsFunc(commands, func(c string) bool {
-				return !regexp.MustCompile(`Use: +"` + c + `\b`).MatchString(f)
+				return !regexp.MustCompile(commandName + c + `\b`).MatchString(f)
 			})
 		})
 	}
@@ -374,7 +377,7 @@ func TestFalseNamesAreFound(t *testing.T) {
 func TestEverySettingIsInTheHandbook(t *testing.T) {
 	t.Parallel()
 	p := read(t)
-	settings := regexp.MustCompile(`\{"(GONGZHI_[A-Z_]+)"`).
+	settings := regexp.MustCompile(`name: +"(GONGZHI_[A-Z_]+)"`).
 		FindAllStringSubmatch(p.files["app/installation/config/config.go"], -1)
 	require.NotEmpty(t, settings)
 	for _, s := range settings {

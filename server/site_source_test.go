@@ -15,12 +15,14 @@ import (
 func TestResponsesKeepTheBasePath(t *testing.T) {
 	t.Parallel()
 	mistake := regexp.MustCompile(
-		`\.Redirect\(|\.Data\(.*text/html|Cookie\{.*Path: +"/|(Where|Location)\b[^(\n]*[=:,] +urlpath\.API`,
+		`\.Redirect\(|\.Data\([^)]*text/html|Cookie\{[^}]*Path: +"/|(Where|Location)\b[^(\n]*[=:,] +urlpath\.API`,
 	)
 	for _, line := range []string{
 		`g.Redirect(303, "/gys")`,
 		`g.Data(200, "text/html", page)`,
 		`http.Cookie{Name: n, Path: "/"}`,
+		"g.Data(\n\t200,\n\t\"text/html\",\n\tpage,\n)",
+		"http.Cookie{\n\tName: n,\n\tPath: \"/\",\n}",
 		`Where: urlpath.API + id`,
 	} {
 		require.Regexp(t, mistake, line)

@@ -174,11 +174,20 @@ func addComments(comments map[string]string, prefix string, decl *ast.GenDecl) {
 		case *ast.ValueSpec:
 			for _, value := range spec.Values {
 				if literal, ok := value.(*ast.BasicLit); ok {
-					add(fmt.Sprint(spec.Type, "=", strings.Trim(literal.Value, `"`)), spec.Comment)
+					add(fmt.Sprint(spec.Type, "=", strings.Trim(literal.Value, `"`)), commentOfValue(spec))
 				}
 			}
 		}
 	}
+}
+
+// commentOfValue returns the comment beside a constant, or else the one above it. A comment above that begins with the
+// constant's name is for programmers, and does not count.
+func commentOfValue(spec *ast.ValueSpec) *ast.CommentGroup {
+	if spec.Comment != nil || strings.HasPrefix(spec.Doc.Text(), spec.Names[0].Name) {
+		return spec.Comment
+	}
+	return spec.Doc
 }
 
 // reference is the page while it is written.

@@ -9,7 +9,7 @@
 //   - What a procedure does outside of its workflow: intake.go has [Intake], reads.go what it may read, and
 //     check.go its findings. See also adapters.go, claims.go, step_rules.go, brief.go and matter.go.
 //   - Forms: decode.go, schema.go, layout.go, bounds.go, limits.go, normalize.go, text.go, papers.go, patch.go,
-//     asof.go and money*.go. private.go, withheld.go and persons.go protect personal data.
+//     same_form.go, asof.go and money*.go. private.go, withheld.go and persons.go protect personal data.
 //   - People and posts: roles.go, own_role.go, office.go, staff.go, service.go, seating.go, leader.go, applicant.go
 //     and party.go.
 //   - Commands and permission: command.go has [Command], and snapshot.go the [Snapshot] on which may*.go decide.

@@ -12,8 +12,11 @@
 //   - The service: deps has Service and what it needs, extension what a feature may add, and inputs and views the
 //     types of requests and replies.
 //   - Procedures: catalog finds them, and rules* applies the rules of a district or those that a case was filed with.
+//     groups says which are switched off.
 //   - Loading: load builds Loaded, from which actions and views are computed. case_cache keeps what is costly to read.
 //   - Filing: filing*, computed and limits. scheduled files the cases that recur.
+//   - Forms: required says which fields are required, typed_form applies unsent input, and returned_entry restores
+//     what a returned answer held.
 //   - What a user may do: actions* lists it, and actor chooses the post. contact, gone, residents and system_stage
 //     block single answers.
 //   - Acting: act and act_* validate a request, and deliver stores and sends its command. answer_*, chosen, revision,
@@ -24,10 +27,12 @@
 //   - Changing what is recorded: correction* and form_changes. amend and amendments change what was decided.
 //   - Linked cases: family*, linked_form and joining.
 //   - Who holds a task: seating*, offices, unmanned and vacancies.
-//   - Who must stand aside: recusal*, intervention, two_people and cosigning.
+//   - Who must stand aside: recusal*, intervention, two_people and cosigning. same_person shows who has answered for
+//     several units.
 //   - Who may read what: private, withheld*, lanes, suppliers, tenure and readable_form.
-//   - Pages and lists: detail, events, tasks, desk, brief*, sentence, halted, matter, replies and graph*.
-//   - Time: deadlines, schedule and duties*.
+//   - Pages and lists: detail, events, tasks, desk, brief*, sentence, halted, matter, replies and graph*. all_pages
+//     reads a whole list for its export.
+//   - Time: deadlines, schedule and duties*. sweep_position says where a periodic pass continues.
 //   - Notices: notices* and objections.
 //   - Attachments and documents: files, papers, documents*, archive and export.
 package cases

@@ -9,6 +9,7 @@
 //   - The timetable: plan.go has [MakePlan]. See also planner.go, milestones.go, check.go, window.go, progress.go
 //     and move_day.go.
 //   - Checking a form: intake.go, shared.go, review.go, check_form.go, stage_rules.go, history.go and hours.go.
+//     outdated.go finds the times that have passed.
 //   - Organisers and staff: organisers.go, office.go, people.go, names.go, namesakes.go and supervisors.go.
 //   - The roll and the stations: electorate.go, roll_*.go, station_groups.go, mobile_*.go, proxies.go and
 //     incident*.go.

@@ -7,7 +7,7 @@
 // the [State] that checks, notices and documents read.
 //   - Declaration: stages.go, service_stages.go, law.go, versions.go and graph.go.
 //   - Days: package planning computes them. days.go, timetable.go, closing.go and challenges.go apply its plan to a
-//     case.
+//     case. outdated.go proposes new days for a delayed one.
 //   - Checking a form: intake.go and check*.go. lapse.go and recheck.go say when a review no longer holds.
 //   - The need and the documents: ceiling.go, reserve.go, barriers.go, consortium.go, scoring.go, standards.go,
 //     announced_payment.go, agency.go, contact.go, clarification.go, corrected_need.go, lots.go and origin.go.
@@ -17,10 +17,10 @@
 //   - The contract: contract.go, payment_terms.go, service.go, restatement.go and renewal.go.
 //   - Corrections: correction_*.go.
 //   - What is published and filed: notice*.go, former_notices.go, disclosure.go and dossier*.go.
-//   - What pages and the purchases feature ask: brief.go, matter.go, suppose.go and hooks.go.
+//   - What pages and the purchases feature ask: brief.go, matter.go, next.go, suppose.go and hooks.go.
 //
 // # Packages below this folder
 //
-// Packages small, grant and remedy are related procedures. Package purchasing has what the purchases feature and
-// the procedures ask of each other.
+// Packages small, grant and remedy are related procedures. Package planning computes the legal days. Package
+// purchasing has what the purchases feature and the procedures ask of each other.
 package purchase

@@ -163,6 +163,12 @@ func (e Entry) hasSameContent(o Entry) bool {
 	e.Said = o.Said
 	e.Kept = o.Kept
 	e.DaysOff = o.DaysOff
+	if e.Termination != nil && o.Termination != nil && e.Termination.earnedFen() == o.Termination.earnedFen() {
+		ended := *e.Termination
+		ended.Earned = o.Termination.Earned // earlier releases stored a stated 0 as absent
+		e.Termination = &ended
+	}
+
 	one, err := json.Marshal(e)
 	other, err2 := json.Marshal(o)
 	return err == nil && err2 == nil && string(one) == string(other)

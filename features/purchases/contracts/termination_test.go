@@ -381,3 +381,14 @@ func TestATerminationFreesWhatComesBack(t *testing.T) {
 	require.Equal(t, int64(756_000_01), p.after(returned(t, 1, "T1")).book.FreedBudget())
 	require.Zero(t, overpaid(t).after(returned(t, 1, "T1")).book.FreedBudget())
 }
+
+func TestAStatedZeroRepeatsATerminationThatWasStoredWithoutIt(t *testing.T) {
+	t.Parallel()
+	stored, retried := termination(t), termination(t)
+
+	retried.Termination.Earned = new(int64(0))
+	require.True(t, stored.hasSameContent(retried))
+
+	retried.Termination.Earned = new(int64(1))
+	require.False(t, stored.hasSameContent(retried))
+}

@@ -30,6 +30,7 @@ func (s *Service) PrepareOnTask(ctx context.Context, id string, sent TaskAction)
 	// A step relies on those before it, and the user is told of the first refusal.
 	steps := []func(context.Context) error{
 		request.authorize,
+		request.takeOverFromAction,
 		request.resolveTargets,
 		request.checkArguments,
 		request.addImpliedTargets,
@@ -142,10 +143,12 @@ func (r *taskRequest) authorize(ctx context.Context) error {
 	if err := r.service.checkDueStandard(ctx, r.loaded, r.task, r.command); err != nil {
 		return err
 	}
-	if err := r.service.recheckApproval(ctx, r.task, r.command); err != nil {
-		return err
-	}
+	return r.service.recheckApproval(ctx, r.task, r.command)
+}
 
+// takeOverFromAction adds what the action itself says: the opinion if none was typed, and what the answer covers.
+func (r *taskRequest) takeOverFromAction(context.Context) error {
+	action := r.prepared.action
 	r.prepared.Input.Opinion = action.opinionToRecord(r.sent.Opinion)
 	r.command.Covers = action.covers
 	return nil

@@ -85,7 +85,7 @@ var errPostponed = errors.New("left to the next sweep")
 // Get returns the value that Put has stored for this version of key.
 func (c *Cache[V]) Get(key string, version any) (_ V, isKnown bool) {
 	known, isKnown := c.find(key, version)
-	return known.value, isKnown
+	return known.value, isKnown && known.failure == nil
 }
 
 // Put stores a value in place of that of any other version of key. version must be comparable, and not nil.

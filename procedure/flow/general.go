@@ -44,7 +44,7 @@ func appendMissing(list []string, texts ...string) []string {
 	return list
 }
 
-// findFirst returns the first item that matches, or nil. Unlike procedure.Find, it returns a pointer into the list.
+// findFirst returns the first item that matches, or nil. Unlike slicex.Find, it returns a pointer into the list.
 func findFirst[T any](list []T, is func(T) bool) *T {
 	for i := range list {
 		if is(list[i]) {

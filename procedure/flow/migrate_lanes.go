@@ -2,8 +2,9 @@ package flow
 
 import "slices"
 
-// The workflow has the values of lanes from the answers, and only those that the order read then. So a case that has
-// reached its lanes moves only to a version with the same fields in them, of which the order reads no further one.
+// Steps that run side by side, for each unit or for each period are lanes, and each lane fills in its own fields. The
+// workflow has only those of a lane's values that the definition's steps used when the lane was answered. So a case
+// that has reached its lanes can move to a new version only if that has the same lane fields, and uses no more of them.
 
 const changedLanes = "本件已经到了同时办理、逐个单位或定期办理的步骤，新版改了其中各自填写的栏目，或者新用到了它们"
 
@@ -13,6 +14,7 @@ func sameLanes(old, next *Definition) bool {
 	outlines := func(d *Definition) (all []Field) {
 		for _, f := range d.Form {
 			if d.inLane(f.At) {
+				// The wording may change. The title is reused to compare in which lanes the field is filled in.
 				f.Title, f.Help = d.describeSets(f.At)+d.unitsField(f.At), ""
 				all = append(all, f)
 			}

@@ -9,7 +9,7 @@ import (
 	"gorm.io/gorm/clause"
 )
 
-// Map returns the result of one for each element of a list. Unlike procedure.Map, it never returns nil.
+// Map returns the result of one for each element of a list. Unlike slicex.Map, it never returns nil.
 func Map[R, V any](list []R, one func(R) V) []V {
 	values := make([]V, len(list))
 	for i, r := range list {

@@ -33,7 +33,7 @@ func Admission(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome
 	var ended *procedure.Outcome
 	c.Repeatable(func() {
 		c.undoAdmission()
-		if c.run.unadmitted == nil {
+		if c.run.unadmitted == nil { // a refused emergency is not heard again: it only waits for its payment
 			decision := c.Chain(c.formalReview(), c.hearings(), c.jointReview(), caserun.One(admission.Decision))
 			ended = c.publishAndFund(decision)
 		}

@@ -97,11 +97,11 @@ func (c Case) chooseWhomToAsk(stage *procedure.Stage, ask *askOptions) {
 func (c Case) returnToPresent(ask *askOptions) {
 	isDayFromPast := c.Corrections().IsCatchingUp() && !ask.dueDay.IsZero()
 	keepsDay := isDayFromPast && ask.owed && c.UsesNewPath(gate.PaymentIsLateAtOnce)
+
+	c.Corrections().StopCatchingUp() // first, so that today is the present day
 	if isDayFromPast && !keepsDay {
-		c.Corrections().StopCatchingUp() // first, so that today is the present day
 		ask.dueDay = c.LaterOfTodayAnd(ask.dueDay)
 	}
-	c.Corrections().StopCatchingUp()
 }
 
 // nextRound numbers a new round of a stage, marks it in the history and returns it. The round is not open yet.

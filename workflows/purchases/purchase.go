@@ -34,7 +34,8 @@ func Purchase(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome,
 		return c.runRenewal()
 	}
 
-	// Opinions on the need are heard, the purchase is reviewed, and suppliers are invited.
+	// Opinions on the need are heard, the purchase is reviewed, and suppliers are invited. The purchase goes on unless
+	// the review's answer is a refusal, which closes it at the start of the loop below.
 	review := procedure.NoAnswer
 	if c.matter.Lot > 0 {
 		c.beginAsLot() // it was reviewed as a part of the whole purchase

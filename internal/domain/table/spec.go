@@ -22,16 +22,17 @@ type Spec struct {
 	// Custom: the columns are a district's own, so their other usual headings are unknown, and any sheet
 	// may have the table.
 	Custom bool
-	// Everyone: each person whom the file names belongs in the table, also one who stands beside another in a row.
+	// Everyone is set for a table of all residents, such as a voters' list. If a row names a second person in another
+	// column, such as a spouse, that person needs a row too, and the user is asked about it.
 	Everyone bool
-	// Standing are the words by which an unused column says that a row's person is the one who counts: 业主
-	// among 租户 and 子女.
+	// Standing are the values of a column that is not imported which confirm that a row belongs in the table, such as
+	// 业主 in a roll of owners. The other values of that column, such as 租户, raise a question.
 	Standing []string
-	// Unfit matches a value of an unused column that speaks against its row in this kind of table only: 租户 among
-	// owners. It is optional.
+	// Unfit matches the values of a column that is not imported which suggest that a row does not belong in this kind
+	// of table, such as 租户 in a roll of owners. It is optional.
 	Unfit *regexp.Regexp
-	// Opinions are words that show a column of opinions, if the people of the table are to vote. Nobody is
-	// marked for an opinion.
+	// Opinions are words by which a column of voters' opinions is recognised. Such a column never raises a question,
+	// since nobody may be left off a roll for his opinion.
 	Opinions []string
 	// Community is the name of the community whose table this is. Rows of another one are asked about.
 	// Empty: it may have any.
@@ -41,7 +42,8 @@ type Spec struct {
 	IsPartTitle func(title string) bool
 	// ResultHead is the heading above Row.Result in the Grid. It is optional.
 	ResultHead string
-	// Outcomes are further answers to a question about a remark.
+	// Outcomes are the choices, beside keeping the rows or leaving them out, when the user is asked what a remark in
+	// the file means. Each sets a value in those rows.
 	Outcomes []Outcome
 	// Caution is added to a question whether rows are to be left out.
 	Caution string

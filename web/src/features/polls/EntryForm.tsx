@@ -11,6 +11,7 @@ import { ChoiceKeys } from "./ChoiceKeys";
 import { PaperExtras } from "./PaperExtras";
 import {
   blankPaper,
+  canReplace,
   type Details,
   type Entry,
   entryOf,
@@ -22,6 +23,8 @@ import {
   withOwner,
 } from "./paperEntry";
 import { type EntryFeedback, type Refusal, refusalTitle, useEntryQueue } from "./useEntryQueue";
+
+const formInUse = "表单里还有一张票，请先提交它，或者清空票号。";
 
 /** What the form needs to know of a vote. */
 export type EntryPoll = Pick<Poll, "number" | "proxies" | "entering">;
@@ -65,12 +68,6 @@ export function EntryForm<R>(props: Props<R>) {
     setPaper(next);
     setProblem(undefined);
   };
-  useImperativeHandle(ref, () => ({
-    take: (voter) => {
-      flushSync(() => begin(withOwner(blankPaper(voter))));
-      choices.current?.focus();
-    },
-  }));
 
   // The number is selected, so that typing the next one replaces the whole ballot.
   const takeBack = (refused: Paper) => {
@@ -82,6 +79,20 @@ export function EntryForm<R>(props: Props<R>) {
       takeBack(refused);
     }
   });
+
+  const refusedPapers = queue.refusals.flatMap((refusal) => refusal.paper ?? []);
+  const isFree = canReplace(paper, refusedPapers) && !uploading;
+  useImperativeHandle(ref, () => ({
+    take: (voter) => {
+      if (isFree) {
+        flushSync(() => begin(withOwner(blankPaper(voter))));
+        choices.current?.focus();
+      } else {
+        setProblem(formInUse);
+        number.current?.focus();
+      }
+    },
+  }));
 
   const change = (details: Partial<Details>) => setPaper((now) => withDetails(now, paper.id, details));
   const changeNumber = (text: string) => {
@@ -159,6 +170,7 @@ export function EntryForm<R>(props: Props<R>) {
             key={refusal.voter}
             refusal={refusal}
             isInForm={refusal.paper?.id === paper.id}
+            isFormFree={isFree}
             onTakeBack={takeBack}
             onDismiss={() => queue.dismiss(refusal.voter)}
           />
@@ -189,11 +201,12 @@ export function EntryForm<R>(props: Props<R>) {
 interface RefusalProps {
   refusal: Refusal;
   isInForm: boolean;
+  isFormFree: boolean;
   onTakeBack: (paper: Paper) => void;
   onDismiss: () => void;
 }
 
-function RefusalAlert({ refusal, isInForm, onTakeBack, onDismiss }: RefusalProps) {
+function RefusalAlert({ refusal, isInForm, isFormFree, onTakeBack, onDismiss }: RefusalProps) {
   const { paper, why } = refusal;
   return (
     <Alert
@@ -207,7 +220,7 @@ function RefusalAlert({ refusal, isInForm, onTakeBack, onDismiss }: RefusalProps
           {!isInForm && (
             <div className="row">
               {paper ? (
-                <Button size="small" onClick={() => onTakeBack(paper)}>
+                <Button size="small" disabled={!isFormFree} onClick={() => onTakeBack(paper)}>
                   取回这张票
                 </Button>
               ) : (
@@ -216,6 +229,7 @@ function RefusalAlert({ refusal, isInForm, onTakeBack, onDismiss }: RefusalProps
               <Button size="small" onClick={onDismiss}>
                 知道了
               </Button>
+              {paper && !isFormFree && <span className="muted">{formInUse}</span>}
             </div>
           )}
         </>

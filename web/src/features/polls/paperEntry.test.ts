@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import type { Attachment } from "../../api/types";
-import { blankPaper, type Details, entryOf, withDetails, withNumber, withOwner } from "./paperEntry";
+import { blankPaper, canReplace, type Details, entryOf, withDetails, withNumber, withOwner } from "./paperEntry";
 
 const files = (id: string) => [{ id } as Attachment];
 const details: Details = {
@@ -47,4 +47,12 @@ it("gives a changed ballot another idempotency key", () => {
   const paper = filled("0016");
   expect(withOwner(paper).key).toBe(paper.key);
   expect(withDetails(paper, paper.id, { choice: "no" }).key).not.toBe(paper.key);
+});
+
+it("lets another ballot into the form only if nothing that is typed gets lost", () => {
+  const refused = blankPaper("16");
+  expect(canReplace(blankPaper(), [])).toBe(true);
+  expect(canReplace(blankPaper("17"), [refused])).toBe(false);
+  expect(canReplace(refused, [refused])).toBe(true);
+  expect(canReplace(withDetails(refused, refused.id, { proxy: "王芳" }), [refused])).toBe(false);
 });

@@ -50,6 +50,11 @@ export function isBlank(paper: Paper): boolean {
   return !paper.number && !paper.choice && !hasExtras(paper);
 }
 
+/** Whether another ballot may take this one's place in the form. A refused one that is unchanged stays in its list. */
+export function canReplace(paper: Paper, refused: Paper[]): boolean {
+  return isBlank(paper) || refused.some(({ key }) => key === paper.key);
+}
+
 /** Notes that the number is complete. From now on the details are that voter's. */
 export function withOwner(paper: Paper): Paper {
   return { ...paper, owner: voterNumber(paper.number) };

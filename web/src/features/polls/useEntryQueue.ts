@@ -23,12 +23,19 @@ export interface Refusal extends RefusalNote {
 
 const linesShown = 6;
 
+const unknownOutcome = "还不知道是否录上";
+
+/** What is shown of a ballot if the page is loaded again before the server has answered. */
+function noteOfUnanswered(voter: string): RefusalNote {
+  return { voter, outcome: unknownOutcome, why: "离开或者刷新页面的时候，这张票还没有提交完。" };
+}
+
 function refusalOf(paper: Paper, error: unknown): Refusal {
   const failure = error instanceof ApiError ? error : undefined;
   return {
     paper,
     voter: paper.owner,
-    outcome: failure?.unknown ? "还不知道是否录上" : "没有录上",
+    outcome: failure?.unknown ? unknownOutcome : "没有录上",
     why: errorMessage(error),
     hasVoted: failure?.code === "poll.voted",
   };
@@ -51,6 +58,7 @@ export function useEntryQueue(poll: string, form: string, onRefused: (paper: Pap
   const notes = refusalNotes(useMe().user.id, poll, form);
   const [refusals, setRefusals] = useState<Refusal[]>(notes.read);
   const queue = useRef(Promise.resolve());
+  const unanswered = useRef(new Set<Paper>());
   const write = useMutation({ mutationFn: (send: () => Promise<EntryFeedback>) => send() });
 
   // It is undefined once the form has been left.
@@ -72,8 +80,17 @@ export function useEntryQueue(poll: string, form: string, onRefused: (paper: Pap
     return () => window.removeEventListener("beforeunload", stay);
   }, [isSending]);
 
+  const forgetNote = (voter: string) => {
+    const isQueued = [...unanswered.current].some((paper) => paper.owner === voter);
+    if (isQueued) {
+      notes.keep(noteOfUnanswered(voter));
+    } else {
+      notes.forget(voter);
+    }
+  };
+
   const dismiss = (voter: string) => {
-    notes.forget(voter);
+    forgetNote(voter);
     setRefusals((old) => old.filter((refusal) => refusal.voter !== voter));
   };
 
@@ -90,11 +107,15 @@ export function useEntryQueue(poll: string, form: string, onRefused: (paper: Pap
   };
 
   const add = (paper: Paper, send: () => Promise<EntryFeedback>) => {
+    unanswered.current.add(paper);
+    notes.keep(noteOfUnanswered(paper.owner));
     setWaiting((count) => count + 1);
+
     const turn: Promise<void> = queue.current.then(async () => {
       dismiss(paper.owner);
       try {
-        const feedback = await write.mutateAsync(send);
+        const feedback = await write.mutateAsync(send).finally(() => unanswered.current.delete(paper));
+        forgetNote(paper.owner);
         setSaid((old) => [{ id: paper.id, ...feedback }, ...old].slice(0, linesShown));
       } catch (error) {
         refuse(paper, error);

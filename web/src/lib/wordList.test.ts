@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { splitAllWords, splitWords, textOfWords } from "./wordList";
+import { splitAllWords, splitKeywords, splitWords, textOfWords, wordsToBlackOut } from "./wordList";
 
 it("keeps the place of a word that is edited", () => {
   const text = textOfWords(["王芬", "于二", "李四"], "");
@@ -48,4 +48,15 @@ it("loses no Chinese character of any text, and returns no empty word", () => {
     expect(chinese(words.join("")), text).toBe(chinese(text));
     expect(words, text).not.toContain("");
   }
+});
+
+it("blacks out each word between spaces, and a spaced-out name as a whole", () => {
+  expect(wordsToBlackOut("zhangsan lisi、a@x.com b@y.com、白　雪")).toEqual(
+    expect.arrayContaining(["zhangsan", "lisi", "a@x.com", "b@y.com", "白雪"]),
+  );
+});
+
+it("joins no Latin keywords, and leaves the typed space in their box", () => {
+  expect(splitKeywords("APP OA、下载率 APP")).toEqual(["APP", "OA", "下载率"]);
+  expect(textOfWords(["APP", "O"], "APP O", splitKeywords)).toBe("APP O");
 });

@@ -91,8 +91,19 @@ export function splitWords(text: string): string[] {
   return [...new Set(splitAllWords(text))];
 }
 
+/** Returns the distinct keywords of a text. Unlike a name, a keyword ends at a space. */
+export function splitKeywords(text: string): string[] {
+  return [...new Set(splitAllWords(text).flatMap((word) => word.split(" ")))];
+}
+
+/** Returns the words of both readings, as names and as split at each space, so that nothing meant stays readable. */
+export function wordsToBlackOut(text: string): string[] {
+  const pieces = text.split(/[\s,，、;；]+/).filter(Boolean);
+  return [...new Set([...splitWords(text), ...pieces])];
+}
+
 /** Returns the text that shows a list of words: what the user has typed, as long as that says the same. */
-export function textOfWords(words: string[], typed: string): string {
+export function textOfWords(words: string[], typed: string, split = splitWords): string {
   const joined = words.join("、");
-  return splitWords(typed).join("、") === joined ? typed : joined;
+  return split(typed).join("、") === joined ? typed : joined;
 }

@@ -3,11 +3,10 @@ import { Checkbox, Input, Radio } from "antd";
 import { type ComponentProps, useState } from "react";
 import { DecimalInput } from "../../components/DecimalInput";
 import { MoneyInput } from "../../components/MoneyInput";
+import { decimalProps, moneyProps } from "../../components/unreadNumber";
 import { ComputedField } from "../../features/launch/ComputedField";
 import type { FormFields as ConsoleFields } from "../../features/launch/FormFields";
-import { parseDecimal } from "../../lib/decimal";
 import { type FieldSchema, isEmpty } from "../../lib/form";
-import { parseYuan } from "../../lib/money";
 import InConsole from "./InConsole";
 import { type ShortField, shortFieldsOf } from "./shortForm";
 
@@ -75,31 +74,15 @@ function Control({ field: { kind, schema }, id, value, onChange }: ControlProps)
     maxLength: schema.maxLength,
     onChange: (e: { target: { value: string } }) => onChange(e.target.value || undefined),
   };
-  // Text that is no number becomes the value, as in the console, so that the server refuses the form.
-  const number = (reads: (typed: string) => boolean, mark: string) => ({
-    ...named,
-    value: typeof value === "number" ? value : undefined,
-    unread: typeof value === "string" ? value.slice(0, -1) : undefined,
-    onChange,
-    onBlur: ({ target }: { target: { value: string } }) => {
-      if (target.value.trim() && !reads(target.value)) {
-        onChange(target.value + mark);
-      }
-    },
-  });
   switch (kind) {
     case "textarea":
       return <Input.TextArea {...text} autoSize={{ minRows: 3 }} />;
     case "date":
       return <Input {...text} type="date" />;
     case "money":
-      return <MoneyInput {...number((typed) => parseYuan(typed).ok, "元")} />;
-    case "number": {
-      const { places = 0, unit } = schema;
-      return (
-        <DecimalInput {...number((typed) => parseDecimal(typed, places, unit).ok, "?")} places={places} unit={unit} />
-      );
-    }
+      return <MoneyInput {...named} {...moneyProps({ value, onChange })} />;
+    case "number":
+      return <DecimalInput {...named} {...decimalProps({ value, onChange }, schema)} />;
     case "boolean":
       return (
         <Checkbox checked={value === true} onChange={(e) => onChange(e.target.checked)}>

@@ -9,15 +9,14 @@ import { DecimalInput } from "../../components/DecimalInput";
 import { MoneyInput } from "../../components/MoneyInput";
 import { RequiredPaths } from "../../components/RequiredMark";
 import { UnitsSelect } from "../../components/UnitsSelect";
+import { decimalProps, moneyProps } from "../../components/unreadNumber";
 import { useDayCells } from "../../components/useDayCells";
 import { useUnitName } from "../../components/useUnitName";
 import { useUnits } from "../../components/useUnits";
 import { dayFormats, parseDay, shortDay } from "../../lib/dates";
-import { parseDecimal } from "../../lib/decimal";
 import type { FieldSchema } from "../../lib/form";
-import { parseYuan } from "../../lib/money";
 import { districtUnits, ownUnits, unitGroups } from "../../lib/units";
-import { splitWords, textOfWords } from "../../lib/wordList";
+import { splitKeywords, splitWords, textOfWords } from "../../lib/wordList";
 import { NameInput } from "../registers/NameInput";
 import type { FormFieldsContext } from "./context";
 import { PaperWidget } from "./PaperWidget";
@@ -206,45 +205,16 @@ function DateWidget(props: Props) {
   );
 }
 
-/** Text that is no amount becomes the value, so that the server refuses the form. Its unit keeps rjsf from reading it as a number. */
-function MoneyWidget(props: Props) {
-  const { id, value, onChange, onBlur } = props;
-  return (
-    <MoneyInput
-      {...common(props)}
-      value={typeof value === "number" ? value : undefined}
-      unread={typeof value === "string" ? value.replace(/元$/, "") : undefined}
-      onChange={onChange}
-      onBlur={({ target }) => {
-        if (target.value.trim() && !parseYuan(target.value).ok) {
-          onChange(`${target.value}元`);
-        }
-        onBlur(id, value);
-      }}
-    />
-  );
+function numberField({ id, value, onChange, onBlur }: Props) {
+  return { value, onChange, onBlur: () => onBlur(id, value) };
 }
 
-/** As with money, text that is no number becomes the value. The question mark keeps rjsf from reading it as one. */
+function MoneyWidget(props: Props) {
+  return <MoneyInput {...common(props)} {...moneyProps(numberField(props))} />;
+}
+
 function DecimalWidget(props: Props) {
-  const { id, value, onChange, onBlur } = props;
-  const { places = 0, unit } = props.schema as FieldSchema;
-  return (
-    <DecimalInput
-      {...common(props)}
-      places={places}
-      unit={unit}
-      value={typeof value === "number" ? value : undefined}
-      unread={typeof value === "string" ? value.replace(/\?$/, "") : undefined}
-      onChange={onChange}
-      onBlur={({ target }) => {
-        if (target.value.trim() && !parseDecimal(target.value, places, unit).ok) {
-          onChange(`${target.value}?`);
-        }
-        onBlur(id, value);
-      }}
-    />
-  );
+  return <DecimalInput {...common(props)} {...decimalProps(numberField(props), props.schema as FieldSchema)} />;
 }
 
 /**
@@ -316,16 +286,17 @@ function UnitsWidget(props: Props) {
 function WordsWidget(props: Props) {
   const { id, value, onChange, onBlur } = props;
   const [typed, setTyped] = useState("");
+  const split = props.name === "keywords" ? splitKeywords : splitWords;
   return (
     <Input.TextArea
       {...common(props)}
       aria-labelledby={`${id}-label`}
       autoSize={{ minRows: 1, maxRows: 8 }}
-      value={textOfWords((Array.isArray(value) ? value : []) as string[], typed)}
+      value={textOfWords((Array.isArray(value) ? value : []) as string[], typed, split)}
       placeholder="有几个的，用顿号或者空格隔开"
       onChange={(e) => {
         setTyped(e.target.value);
-        onChange(splitWords(e.target.value));
+        onChange(split(e.target.value));
       }}
       onBlur={() => {
         setTyped("");

@@ -1,6 +1,6 @@
 import { afterEach, expect, it, vi } from "vitest";
 import { formDraftKey, formDraftText, readFormDraft } from "./formDraft";
-import { shownForm } from "./typing";
+import { afterCheck, shownForm } from "./typing";
 import { forgetUnownedDrafts } from "./unownedDrafts";
 
 afterEach(() => vi.unstubAllGlobals());
@@ -32,4 +32,11 @@ it("forgets only the drafts that name no user", () => {
   const items = stubStorage({ "correction:N.3": "{}", "linked:N.4": "{}", "typed:li:N.3": "{}" });
   forgetUnownedDrafts();
   expect(Object.keys(items)).toEqual(["typed:li:N.3"]);
+});
+
+it("remembers that a proposal was emptied", () => {
+  stubStorage({ draft: formDraftText({ typed: { advance: undefined }, proposed: {}, declined: ["advance"] }) });
+
+  const draft = readFormDraft("draft");
+  expect(draft && shownForm(afterCheck(draft, { advance: 500 }), {})).toEqual({});
 });

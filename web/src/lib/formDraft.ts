@@ -8,6 +8,7 @@ interface Stored {
   /** An emptied field is null. */
   typed: FormData;
   doubtful?: FormData;
+  declined?: string[];
 }
 
 export function formDraftKey(user: string, ...subject: (string | undefined)[]): string {
@@ -21,19 +22,20 @@ export function readFormDraft(key: string): Typing | undefined {
   }
 
   const typed = Object.entries(stored.typed).map(([field, value]) => [field, value ?? undefined]);
-  return { typed: Object.fromEntries(typed), proposed: {}, doubtful: stored.doubtful };
+  return { ...stored, typed: Object.fromEntries(typed), proposed: {} };
 }
 
 /** Returns the text of a draft, or "" if there is nothing to keep. Controls report empty values that nobody has typed. */
-export function formDraftText({ typed, doubtful }: Typing, given: FormData = {}): string {
+export function formDraftText({ typed, doubtful, declined }: Typing, given: FormData = {}): string {
   const entered = Object.entries(typed).filter(([field, value]) => !isEmpty(value) || !isEmpty(given[field]));
-  if (entered.length === 0 && Object.keys(doubtful ?? {}).length === 0) {
+  if (entered.length === 0 && Object.keys(doubtful ?? {}).length === 0 && !declined?.length) {
     return "";
   }
 
   const stored: Stored = {
     typed: Object.fromEntries(entered.map(([field, value]) => [field, value ?? null])),
     doubtful,
+    declined,
   };
   return JSON.stringify(stored);
 }

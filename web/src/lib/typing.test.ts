@@ -91,3 +91,22 @@ it("replaces or empties the given values that are outdated, but none that was ty
   const typed = { start: "2026-10-30", hours: "9:00 至 12:00" };
   expect(shown(typed)).toEqual({ ...given, ...typed });
 });
+
+it("leaves a proposal away that was emptied, at once or key by key", () => {
+  const proposals = { number: "CG-1" };
+  const proposed = afterCheck(typingOf({}), proposals);
+  const emptied = edit(proposed, { number: undefined });
+  expect(shownForm(afterCheck(emptied, proposals), {})).toEqual({});
+
+  const backspaced = edit(edit(proposed, { number: "C" }), { number: undefined });
+  expect(shownForm(afterCheck(backspaced, proposals), {})).toEqual({});
+});
+
+it("proposes again for a new row in the place of one whose proposal was emptied", () => {
+  const proposals = { "rows.0.word": "下载率" };
+  const emptied = edit(afterCheck(typingOf({ rows: [{}] }), proposals), { rows: [{}] });
+  expect(shownForm(afterCheck(emptied, proposals), {})).toEqual({ rows: [{}] });
+
+  const added = edit(edit(emptied, { rows: [] }), { rows: [{}] });
+  expect(shownForm(afterCheck(added, proposals), {})).toEqual({ rows: [{ word: "下载率" }] });
+});

@@ -8,6 +8,8 @@ export interface Typing {
   /** The fields that the user has changed. One that was emptied is undefined. */
   typed: FormData;
   proposed: Proposals;
+  /** The paths at which the user has changed or emptied a proposal. None is shown there again. */
+  declined?: string[];
   /** Fields whose given value lies too early by now. The form shows a proposal in its place, or nothing. */
   outdated?: string[];
   /** Days from a draft that did not tell typed values from proposed ones. They wait for the first check. */
@@ -64,15 +66,19 @@ function chosenValues({ typed, outdated = [] }: Typing, given: FormData = {}): F
   return { ...Object.fromEntries(current), ...typed };
 }
 
-/** Returns the paths at which a proposal is shown: those that are empty or hold a default. */
+/** Whether the row that a dotted path leads into exists. It may have been removed. */
+function hasPlace(form: FormData, name: string): boolean {
+  return isNode(valueAt(form, name.split(".").slice(0, -1)));
+}
+
+/** Returns the paths at which a proposal is shown: those that are empty or hold a default, and are not declined. */
 function shownProposals(typing: Typing, { given, defaults }: Blank): string[] {
   const chosen = chosenValues(typing, given);
   const form = { ...defaults, ...chosen };
 
   return Object.keys(typing.proposed).filter((name) => {
-    const path = name.split(".");
-    const hasPlace = isNode(valueAt(form, path.slice(0, -1))); // a row may have been removed
-    return hasPlace && valueAt(chosen, path) === undefined;
+    const isFree = valueAt(chosen, name.split(".")) === undefined && !typing.declined?.includes(name);
+    return isFree && hasPlace(form, name);
   });
 }
 
@@ -98,9 +104,11 @@ export function afterEdit(typing: Typing, blank: Blank, next: FormData): Typing 
     }
   }
 
+  const touched = Object.keys(typing.proposed).filter((name) => !isUntouched(name));
   return {
     ...typing,
     typed: { ...typing.typed, ...changed },
+    declined: [...new Set([...(typing.declined ?? []), ...touched])].filter((name) => hasPlace(next, name)),
     proposed: Object.fromEntries(Object.entries(typing.proposed).filter(([name]) => isUntouched(name))),
   };
 }
@@ -116,7 +124,7 @@ export function afterCheck(typing: Typing, proposals: Proposals): Typing {
   }
 
   const typedDays = Object.entries(typing.doubtful).filter(([field]) => !(field in proposed));
-  return { typed: { ...Object.fromEntries(typedDays), ...typing.typed }, proposed, outdated: typing.outdated };
+  return { ...typing, typed: { ...Object.fromEntries(typedDays), ...typing.typed }, proposed, doubtful: undefined };
 }
 
 /** Adds the fields that a check calls outdated. Earlier ones stay, because the next check sees their replacements. */

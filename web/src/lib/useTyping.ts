@@ -5,7 +5,7 @@ import { afterCheck, afterEdit, type Blank, type Proposals, shownForm, type Typi
 interface Options extends Blank {
   /** Names what the form is about. For another subject it starts anew. */
   subject: string;
-  /** Proposals hold for one day. */
+  /** Proposals hold for one day: today, or the earlier day of a step that is entered late. */
   today: string;
   start: () => Typing;
 }

@@ -290,7 +290,9 @@ export function ActForm({
         {editsForm && edited.prefilled && (
           <Alert type="info" showIcon title="下面是上一次填写的内容，请核对，有变化的改过来。" />
         )}
-        {editsForm && <OutdatedNote fields={edited.outdated} schema={detail.filing.schema} />}
+        {editsForm && (
+          <OutdatedNote outdated={edited.outdated} keptDays={edited.keptDays} schema={detail.filing.schema} />
+        )}
         {!decides && form}
         {opens && (
           <Suspense fallback={<p className="muted">正在打开表格…</p>}>

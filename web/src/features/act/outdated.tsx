@@ -12,12 +12,19 @@ export function isCheckedAsStored({ procedure }: CaseDetail, stage: Stage | unde
   return !procedure.defined && !stage?.optional && writes.length > 0 && !writes.includes(wholeApplication);
 }
 
-/** Tells the user which values of the case the form does not take over. */
-export function OutdatedNote({ fields, schema }: { fields: string[]; schema: FieldSchema }) {
-  if (fields.length === 0) {
-    return null;
-  }
+interface Props {
+  outdated: string[];
+  keptDays: string[];
+  schema: FieldSchema;
+}
 
-  const titles = fields.map((field) => `「${schema.properties?.[field]?.title ?? field}」`).join("");
-  return <Alert type="info" showIcon title={`原定的时间已经赶不上，请核对或者重新填写${titles}。`} />;
+/** Tells the user which values of the case the form does not take over, and which days are those of an earlier attempt. */
+export function OutdatedNote({ outdated, keptDays, schema }: Props) {
+  const titles = (fields: string[]) =>
+    fields.map((field) => `「${schema.properties?.[field]?.title ?? field}」`).join("");
+  const sentences = [
+    outdated.length > 0 ? `原定的时间已经赶不上，请核对或者重新填写${titles(outdated)}。` : "",
+    keptDays.length > 0 ? `${titles(keptDays)}还是上一次提交时的日期，请核对。` : "",
+  ].join("");
+  return sentences ? <Alert type="info" showIcon title={sentences} /> : null;
 }

@@ -68,16 +68,17 @@ export function useEditedForm(
     return typingOf(kept ? changesIn(kept) : {});
   };
   const today = useToday();
-  const state = useTyping({ subject: key, today, given: filed, start: () => readFormDraft(key) ?? start() });
+  const state = useTyping({
+    subject: key,
+    today: day ?? today,
+    given: filed,
+    start: () => readFormDraft(key) ?? start(),
+  });
   useFormDraft(task && key, formDraftText(state.typing, filed), unownedKey);
 
   // What the stage does not write follows the case: another stage may change it meanwhile.
-  const form = useMemo(() => {
-    return Object.fromEntries([
-      ...Object.entries(state.form).filter(([field]) => !isFixed(field, ui)),
-      ...Object.entries(filed).filter(([field]) => isFixed(field, ui)),
-    ]);
-  }, [state.form, filed, ui]);
+  const form = useMemo(() => withFixed(state.form, filed, ui), [state.form, filed, ui]);
+  const setForm = (next: FormData) => state.setForm((shown) => withFixed(next, shown, ui));
   const text = JSON.stringify(writtenAt(form, hints));
   const changed = useMemo(() => text !== JSON.stringify(writtenAt(filed, hints)), [text, hints, filed]);
 
@@ -85,8 +86,9 @@ export function useEditedForm(
   const hasDoubts = Boolean(state.typing.doubtful);
   const checked = changed || asks || hasDoubts || Boolean(ui.computed) || isCheckedAsStored(detail, stage);
   const settled = useDebounced(text, 600);
+  const mark = fieldsToMark(schema, ui, form);
   const check = useQuery({
-    queryKey: keys.editedForm(task, settled, day, today, decision),
+    queryKey: keys.editedForm(task, settled, day, today, mark),
     enabled: Boolean(task), // an unchanged form is checked for its marks
     queryFn: async () => {
       const of: FormData = JSON.parse(settled);
@@ -95,7 +97,7 @@ export function useEditedForm(
         data(
           api.POST("/api/v1/tasks/{id}/check", {
             params,
-            body: { form: readable, mark: fieldsToMark(schema, ui, form), happened: day ? { day } : undefined },
+            body: { form: readable, mark, happened: day ? { day } : undefined },
           }),
         );
       return { ...(await checkReadable(of, schema, ask)), of };
@@ -106,16 +108,20 @@ export function useEditedForm(
   });
   useProposals(state, { ...check, data: checked ? check.data : undefined });
 
+  const differences = changedFields(filed, form);
+  const isReplaced = (field: string) => field in differences && !(field in state.typing.typed);
   return {
     ui,
     form,
-    setForm: state.setForm,
+    setForm,
     /** Whether the fields start from an earlier round. */
     prefilled: Object.keys(before).length > 0,
     findings: checked ? currentFindings(check.data?.findings ?? [], check.data?.of, JSON.parse(text)) : [],
     marks: check.data?.marks,
     /** The fields whose stored values time has overtaken. */
-    outdated: state.typing.outdated ?? [],
+    outdated: (state.typing.outdated ?? []).filter(isReplaced),
+    /** The fields that still show days of an earlier attempt. The server does not say whether those were only proposed. */
+    keptDays: findKeptDays(differences, opened?.kept?.form as FormData | undefined),
     /** What follows the main answer, if these values decide that. */
     next: checked && check.data?.ok ? check.data.next : undefined,
     /** Whether the findings are about what is typed now. Until they are, the server judges what is sent. */
@@ -138,6 +144,21 @@ export function layoutOfDecision({ fresh, ...ui }: FormHints, fields: string[], 
 /** Returns a kept form. One that lacks a needed field holds only some changes, as another program may send them, and is laid over the case's. */
 export function completeForm(kept: FormData | undefined, filed: FormData, needed: string[]): FormData | undefined {
   return kept && needed.some((field) => field in filed && !(field in kept)) ? { ...filed, ...kept } : kept;
+}
+
+/** Returns `form` with the values of `source` in the fields that the stage does not write. */
+function withFixed(form: FormData, source: FormData, ui: FormHints): FormData {
+  return Object.fromEntries([
+    ...Object.entries(form).filter(([field]) => !isFixed(field, ui)),
+    ...Object.entries(source).filter(([field]) => isFixed(field, ui)),
+  ]);
+}
+
+/** Returns the fields of `shown` that are as in the kept form and hold a day, at any depth. */
+function findKeptDays(shown: FormData, kept: FormData | undefined): string[] {
+  const corrected = changedFields(kept ?? {}, shown);
+  const holdsDay = (field: string) => /"\d{4}-\d\d-\d\d/.test(JSON.stringify([shown[field]]));
+  return Object.keys(shown).filter((field) => !(field in corrected) && holdsDay(field));
 }
 
 /** Whether a path leads into a field that the stage does not write. */

@@ -71,7 +71,7 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
   };
   const state = useTyping({ subject: kind, today, defaults, start });
   const { form, setForm } = state;
-  const { typed } = state.typing;
+  const { typed, declined } = state.typing;
   const [files, setFiles] = useState(restored?.files ?? (preparation ?? opened)?.attachments ?? []);
   const [attaching, setUploading] = useState(false);
   const uploading = useUploadingPapers() || attaching;
@@ -98,11 +98,11 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
     : draft.unsaved;
   useEffect(() => {
     if (unsaved) {
-      memory.keep({ base, typed, files });
+      memory.keep({ base, typed, declined, files });
     } else {
       memory.forget(base);
     }
-  }, [memory, unsaved, base, typed, files]);
+  }, [memory, unsaved, base, typed, declined, files]);
   const check = useCheck(procedure, sent, draft.id());
   useProposals(state, check);
   // What was wrong with the empty form says nothing about one that has just been filled in.

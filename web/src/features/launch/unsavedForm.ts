@@ -5,6 +5,7 @@ interface Unsaved {
   /** Names the saved version that was being changed. */
   base: string;
   typed?: FormData;
+  declined?: string[];
   /** Earlier releases kept the whole form, with its proposed values. */
   form?: FormData;
   files: Attachment[];
@@ -29,8 +30,8 @@ export function unsavedForm(user: string, kind: string) {
   };
 }
 
-export function typingOfUnsaved({ typed, form = {} }: Unsaved): Typing {
-  return typed ? typingOf(typed) : typingOfMixedDraft(form);
+export function typingOfUnsaved({ typed, declined, form = {} }: Unsaved): Typing {
+  return typed ? { ...typingOf(typed), declined } : typingOfMixedDraft(form);
 }
 
 export const baseOf = (draft?: { id: string; version: number }) => (draft ? `${draft.id}:${draft.version}` : "new");

@@ -150,20 +150,45 @@ func (loaded Loaded) applyAnswerForm(t record.Task, stored, sent json.RawMessage
 	return loaded.proc.Write(t.Stage, current, restoreNames(current, sent, loaded.withheld.Names))
 }
 
+// formEditing is what every check of a task's form starts from.
+type formEditing struct {
+	loaded Loaded
+	task   record.Task
+	intake procedure.Intake
+	stored json.RawMessage
+}
+
+func (s *Service) loadFormEditing(ctx context.Context, loaded Loaded, task record.Task) (formEditing, error) {
+	intake, err := s.findIntakeAt(ctx, loaded, task.Stage)
+	if err != nil {
+		return formEditing{}, err
+	}
+
+	stored, err := s.Reader.CaseForm(ctx, loaded.Case.Number)
+	return formEditing{loaded: loaded, task: task, intake: intake, stored: stored}, err
+}
+
 // checkEditedForm applies sent to the stored form and validates the result. A blocking finding is no error:
 // it clears check.OK.
 func (s *Service) checkEditedForm(
 	ctx context.Context, loaded Loaded, task record.Task, sent json.RawMessage,
 ) (answerForm, error) {
-	intake, err := s.findIntakeAt(ctx, loaded, task.Stage)
+	editing, err := s.loadFormEditing(ctx, loaded, task)
 	if err != nil {
 		return answerForm{}, err
 	}
 
-	stored, err := s.Reader.CaseForm(ctx, loaded.Case.Number)
-	if err != nil {
-		return answerForm{}, err
+	c, err := s.validateEdit(ctx, editing, sent)
+	if err != nil || c.amended == nil {
+		return c, err
 	}
+	return editing.completeAmendment(ctx, c)
+}
+
+// validateEdit is checkEditedForm without what only an accepted answer needs: see completeAmendment.
+func (s *Service) validateEdit(ctx context.Context, editing formEditing, sent json.RawMessage) (answerForm, error) {
+	loaded, task := editing.loaded, editing.task
+	intake, stored := editing.intake, editing.stored
 	written, err := loaded.applyAnswerForm(task, stored, sent)
 	if err != nil {
 		return answerForm{}, err
@@ -228,20 +253,22 @@ func (s *Service) checkEditedForm(
 	if rewritesApplication(stage) {
 		c.warnings = warningsToStore(loaded.proc, c.check.Findings)
 	}
-	renewed, title, err := intake.File(ctx, c.form, who, loaded.actTime())
+	c.amended = &procedure.Amended{Base: loaded.Case.Seq, Filled: written.Filled}
+	return c, nil
+}
 
-	c.amended = &procedure.Amended{
-		Title:   title,
-		Urgency: renewed.Urgency,
-		Facts:   renewed.Facts,
-		Base:    loaded.Case.Seq,
-		Filled:  written.Filled,
-	}
+// completeAmendment adds the title and the facts that follow from a valid change of the form.
+func (e formEditing) completeAmendment(ctx context.Context, c answerForm) (answerForm, error) {
+	proc := e.loaded.proc
+	renewed, title, err := e.intake.File(ctx, c.form, e.loaded.formFiler(e.task), e.loaded.actTime())
+	c.amended.Title = title
+	c.amended.Urgency = renewed.Urgency
+	c.amended.Facts = renewed.Facts
 
-	c.form, c.amended.Part = loaded.proc.Unfocus(task.Stage, task.Set, stored, c.form)
-	changed := loaded.proc.ChangedFields(stored, c.form)
-	c.amended.Clerical = len(changed) == 0 || intake.Corrections.AreClerical(changed)
-	if stage.Revises() {
+	c.form, c.amended.Part = proc.Unfocus(e.task.Stage, e.task.Set, e.stored, c.form)
+	changed := proc.ChangedFields(e.stored, c.form)
+	c.amended.Clerical = len(changed) == 0 || e.intake.Corrections.AreClerical(changed)
+	if stage, _ := proc.Stage(e.task.Stage); stage.Revises() {
 		c.amended.KeptFrom = renewed.KeptFrom
 	}
 

@@ -50,8 +50,13 @@ func (s *Service) MarkTaskForm(ctx context.Context, task string, form json.RawMe
 	if loaded, err = loaded.withEarlierDay(t, procedure.NoAnswer, happened); err != nil {
 		return nil, err
 	}
+	editing, err := s.loadFormEditing(ctx, loaded, t)
+	if err != nil {
+		return nil, err
+	}
+
 	typed.Check = func(values json.RawMessage) ([]procedure.Finding, error) {
-		c, err := s.checkEditedForm(ctx, loaded, t, values)
+		c, err := s.validateEdit(ctx, editing, values)
 		return c.check.Findings, err
 	}
 	return typed.Mark(fields)

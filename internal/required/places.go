@@ -30,6 +30,7 @@ type fieldSchema struct {
 type place struct {
 	path       string // people.0.sex
 	title      string // 「候选人」第 1 项的「性别」
+	column     string // people.sex
 	group      string // the same for the places that are tried together
 	schema     fieldSchema
 	isEmpty    bool
@@ -48,7 +49,7 @@ func listPlaces(form fieldSchema, fields []string, values map[string]any) []plac
 	for _, name := range slices.Sorted(maps.Keys(form.Properties)) {
 		if slices.Contains(fields, name) {
 			schema := form.Properties[name]
-			field := place{path: name, title: "「" + schema.Title + "」", group: name, schema: schema}
+			field := place{path: name, title: "「" + schema.Title + "」", column: name, group: name, schema: schema}
 			places = append(places, field.withInner(values[name])...)
 		}
 	}
@@ -70,6 +71,7 @@ func (p place) withInner(value any) []place {
 		row := place{
 			path:   p.path + "." + strconv.Itoa(i),
 			title:  fmt.Sprintf("%s第 %d 项", p.title, i+1),
+			column: p.column,
 			group:  p.group + "." + strconv.Itoa(i),
 			schema: *p.schema.Items,
 		}
@@ -93,6 +95,7 @@ func (p place) members(value any) (places []place) {
 		member := place{
 			path:       p.path + "." + name,
 			title:      p.title + "的「" + schema.Title + "」",
+			column:     p.column + "." + name,
 			group:      p.group + "." + name,
 			schema:     schema,
 			isDeclared: slices.Contains(p.schema.Required, name),
@@ -119,10 +122,19 @@ func (s fieldSchema) shapeOf(row any) string {
 }
 
 // groupAlike gathers the places that are tried together, in the order of their first members.
-func groupAlike(places []place) (groups [][]place) {
+func groupAlike(places []place) [][]place {
+	return groupBy(places, func(p place) string { return p.group })
+}
+
+// groupByColumn gathers the cells of each column of a list. Any other place stands alone.
+func groupByColumn(places []place) [][]place {
+	return groupBy(places, func(p place) string { return p.column })
+}
+
+func groupBy(places []place, keyOf func(place) string) (groups [][]place) {
 	index := map[string]int{}
 	for _, p := range places {
-		key := fmt.Sprint(p.group, p.isEmpty)
+		key := keyOf(p)
 		if _, isKnown := index[key]; !isKnown {
 			index[key] = len(groups)
 			groups = append(groups, nil)

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // CodeMissing is the code of the findings in FieldMarks.Missing.
@@ -49,10 +50,9 @@ func (f Form) Mark(fields []string) (*FieldMarks, error) {
 	}
 
 	required := slices.Clone(missing)
-	for _, group := range groupAlike(places) {
-		if !group[0].isEmpty && s.isRefusedWithout(group) {
-			required = append(required, group...)
-		}
+	filled := slicex.Filter(places, func(p place) bool { return !p.isEmpty })
+	for _, column := range groupByColumn(filled) {
+		required = append(required, s.findRequired(column)...)
 	}
 
 	marks := &FieldMarks{Required: []string{}, Missing: describeMissing(missing, typed)}

@@ -3,6 +3,7 @@ package required
 import (
 	"encoding/json"
 	"errors"
+	"fmt"
 	"strings"
 	"testing"
 
@@ -113,6 +114,31 @@ func TestMark_ALongListTakesFewChecks(t *testing.T) {
 	require.Len(t, marks.Missing, 100)
 	require.Equal(t, "请填写「报价」第 2 项的「金额」", marks.Missing[0].Message)
 	require.Less(t, checks, 15)
+}
+
+func TestMark_AColumnTakesOneCheckIfItIsOptionalOrItsCellsAreNamed(t *testing.T) {
+	t.Parallel()
+	checks := 0
+	nameCells := func(values json.RawMessage) ([]procedure.Finding, error) {
+		checks++
+		var form struct{ Offers []struct{ Price int } }
+		err := json.Unmarshal(values, &form)
+
+		var found procedure.Findings
+		for i, offer := range form.Offers {
+			if offer.Price == 0 {
+				found.Block("price", fmt.Sprintf("offers.%d.price", i), "没有金额")
+			}
+		}
+		return found, err
+	}
+
+	const row = `{"price": 5, "excuse": "无"}`
+	values := `{"offers": [` + row + `, ` + row + `, ` + row + `]}`
+	marks, err := Form{Schema: []byte(offersSchema), Values: []byte(values), Check: nameCells}.Mark([]string{"offers"})
+	require.NoError(t, err)
+	require.Equal(t, []string{"offers.0.price", "offers.1.price", "offers.2.price"}, marks.Required)
+	require.Equal(t, 4, checks, "the typed form, the list and its two columns")
 }
 
 func TestMark_ReturnsTheFailureOfACheck(t *testing.T) {

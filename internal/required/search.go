@@ -42,15 +42,42 @@ func (s *search) try(values map[string]any) variant {
 	return variant{values, refusalsIn(found)}
 }
 
-// isRefusedWithout reports whether the check refuses the form when the filled places of a group are emptied.
-func (s *search) isRefusedWithout(group []place) bool {
-	without := s.try(withoutValues(s.current.values, group))
-	if _, isNamed := without.blocks.about(group[0].path); isNamed {
-		return true
+// findRequired returns the filled places of a column that the check refuses to do without. One check suffices if the
+// whole column may be empty, or if the findings name its cells.
+func (s *search) findRequired(column []place) (required []place) {
+	blocks, isRefused := s.tryWithout(column)
+	if !isRefused {
+		return nil
+	}
+
+	groups := groupAlike(column)
+	if len(groups) == 1 {
+		return column
+	}
+
+	for _, group := range groups {
+		_, isRequired := blocks.about(group[0].path)
+		if !isRequired {
+			_, isRequired = s.tryWithout(group)
+		}
+		if isRequired {
+			required = append(required, group...)
+		}
+	}
+	return required
+}
+
+// tryWithout empties some filled places of a column, and reports whether the check refuses the form for that.
+func (s *search) tryWithout(places []place) (_ refusals, isRefused bool) {
+	blocks := s.try(withoutValues(s.current.values, places)).blocks
+	for _, p := range places {
+		if _, isNamed := blocks.about(p.path); isNamed {
+			return blocks, true
+		}
 	}
 
 	// A box that is not ticked is an answer too, unless the check demands the tick.
-	return !group[0].isBox() && without.blocks.addTo(s.current.blocks, group[0].field())
+	return blocks, !places[0].isBox() && blocks.addTo(s.current.blocks, places[0].field())
 }
 
 // findMissing returns the empty places of a field for whose lack the typed form is refused.
@@ -91,25 +118,41 @@ func (s *search) complete(field string, empty []place) []place {
 	}
 	s.current = s.try(values)
 
-	// Where one of two cells suffices, the one that the schema requires stays.
-	groups := groupAlike(empty)
-	isDeclared := func(group []place) bool { return group[0].isDeclared }
-	isOptional := func(group []place) bool { return !group[0].isDeclared }
-	groups = slices.Concat(slices.DeleteFunc(slices.Clone(groups), isDeclared), slices.DeleteFunc(groups, isOptional))
+	// Most columns are optional in every row. Where one of two cells suffices, the one that the schema requires stays.
+	var optional, declared [][]place
+	for _, column := range groupByColumn(empty) {
+		if column[0].isDeclared {
+			declared = append(declared, groupAlike(column)...)
+		} else if !s.removeSamples(column) {
+			optional = append(optional, groupAlike(column)...)
+		}
+	}
 
 	// A sample may be needed only because of another, so each is tried again once another has gone.
+	groups := slices.Concat(optional, declared)
 	for kept := 0; kept < len(groups); {
 		group := groups[0]
 		groups = groups[1:]
 
-		without := s.try(withoutValues(s.current.values, group))
-		if without.blocks.within(field).addTo(s.current.blocks, field) {
+		if s.removeSamples(group) {
+			kept = 0
+		} else {
 			groups = append(groups, group)
 			kept++
-		} else {
-			s.current = without
-			kept = 0
 		}
 	}
 	return slices.Concat(groups...)
+}
+
+// removeSamples empties some places of a field in s.current, if the check can do without them. It reports
+// whether it has.
+func (s *search) removeSamples(places []place) bool {
+	field := places[0].field()
+	without := s.try(withoutValues(s.current.values, places))
+	if without.blocks.within(field).addTo(s.current.blocks, field) {
+		return false
+	}
+
+	s.current = without
+	return true
 }

@@ -113,6 +113,10 @@ func (i intake) checkDecision(
 		Money:    &procedure.Money{PerCommunityFen: form.Fen, TotalFen: form.Money()},
 		Proposed: map[string]any{"reports": proposeReports(form, today)},
 	}
+	hasExpired := !applied.Urgent && !applied.End.IsZero() && today.After(applied.End)
+	if hasExpired { // the meeting may admit work whose first day alone has passed
+		check.Outdated = form.listPassedDays(today)
+	}
 	if omitsWorkload(raw) { // the meeting could not change it in earlier releases, whose clients do not send it
 		form.PersonDays = reviewed.PersonDays
 		check.Derived = map[string]any{"person_days": form.PersonDays}

@@ -158,3 +158,20 @@ func TestAReportThatTheMeetingHasOrderedStaysDue(t *testing.T) {
 	require.Equal(t, procedure.Duty, chosen.Silence)
 	require.Contains(t, chosen.Basis.Text, "按联席会议的决定")
 }
+
+func TestPassedDaysAreOutdatedAtASupplementAndOnceTheWorkHasExpired(t *testing.T) {
+	t.Parallel()
+	begun := changed(func(f *Form) { f.Start = day(today).AddDays(-9) })
+	expired := begun
+	expired.End = day(today).AddDays(-1)
+
+	supplementing := clerk()
+	supplementing.Case = "ZR-1"
+	require.Empty(t, records{}.check(t, encode(application()), supplementing).Outdated)
+	require.Equal(t, []string{"start"}, records{}.check(t, encode(begun), supplementing).Outdated)
+
+	r, meeting := atTheMeeting(begun)
+	require.Empty(t, r.check(t, encode(begun), meeting).Outdated)
+	r, meeting = atTheMeeting(expired)
+	require.Equal(t, []string{"start", "end"}, r.check(t, encode(expired), meeting).Outdated)
+}

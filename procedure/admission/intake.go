@@ -76,9 +76,23 @@ func (i intake) Check(ctx context.Context, raw []byte, who procedure.Filer, now 
 		Derived:  derived,
 		Proposed: proposeExit(form),
 	}
+	if who.Case != "" && !form.Urgent {
+		check.Outdated = form.listPassedDays(c.Today)
+	}
 
 	check.Plan, err = i.planTimetable(ctx, form, who, c, now)
 	return check, err
+}
+
+// listPassedDays returns the fields of the work's first and last day, if these lie before today.
+func (f Form) listPassedDays(today calendar.Date) (fields []string) {
+	if !f.Start.IsZero() && f.Start.Before(today) {
+		fields = append(fields, "start")
+	}
+	if !f.End.IsZero() && f.End.Before(today) {
+		fields = append(fields, "end")
+	}
+	return fields
 }
 
 // proposeExit proposes the 退出条件 of temporary work, and takes that back if the work becomes long-term.

@@ -102,6 +102,9 @@ func (ch *checker) checkMethod() {
 		ch.Block("election.seats", "members", "居民委员会共 %d 人：应为 %d 至 %d 人（%s第八条）",
 			all, least, most, electing.LawCommittee)
 	}
+	if ch.form.Vices == 0 && all < least {
+		ch.Block("election.seats", "vices", "居民委员会至少 %d 人：设副主任的，请填写名额", least)
+	}
 	ch.checkMeeting(Method)
 }
 
@@ -128,20 +131,21 @@ func (ch *checker) checkNomination() {
 func (ch *checker) checkNominees(people []Person) {
 	for _, p := range people {
 		if p.Sex != female && p.Sex != "male" {
-			ch.Block("form.required", "people", "请选择%s的性别", p.Name)
+			ch.Block("form.required", ch.form.personCell(p, "sex"), "请选择%s的性别", p.Name)
 		}
 
 		switch {
 		case p.By == ByVoters && p.Signed < ch.figures["nominators"]:
-			ch.Block("election.nominators", "people", "%s由 %d 名选民联合提名：须 %d 名以上（%s第十八条）",
+			ch.Block("election.nominators", ch.form.personCell(p, "signed"),
+				"%s由 %d 名选民联合提名：须 %d 名以上（%s第十八条）",
 				p.Name, p.Signed, ch.figures["nominators"], electing.LawCommittee)
 		case p.By != ByVoters && p.By != ByParty:
-			ch.Block("form.required", "people", "请选择%s由谁提名", p.Name)
+			ch.Block("form.required", ch.form.personCell(p, "by"), "请选择%s由谁提名", p.Name)
 		}
 
 		if !ch.form.hasSeatsFor(p.Office) {
-			ch.Block("election.office", "people", "%s被提名的职务这次没有名额：请改为要选的职务，或者从名单里删去",
-				p.Name)
+			ch.Block("election.office", ch.form.personCell(p, "office"),
+				"%s被提名的职务这次没有名额：请改为要选的职务，或者从名单里删去", p.Name)
 		}
 		ch.checkAgainstSitting(p)
 		ch.checkParticulars(p)

@@ -145,7 +145,7 @@ func TestNomination_TooFewAreAcceptedOnlyWhileNominationsAreOpen(t *testing.T) {
 	c.expect(Nomination, signed(ByVoters, 11, ten+" 一"), "block election.nominators people “一”写了两次")
 	c.expect(Nomination, signed(ByVoters, 10, "一"), "block election.nominators people 列出了 1 位")
 	c.expect(Nomination, signed(ByParty, 10, ten), "block election.nominators people 列出了 10 位")
-	c.expect(Nomination, first(func(p *Person) { p.Sex = "" }), "block form.required people 主甲的性别")
+	c.expect(Nomination, first(func(p *Person) { p.Sex = "" }), "block form.required people.0.sex 主甲的性别")
 }
 
 func TestNamesakes_NoticesTellThemFromTheCandidate(t *testing.T) {

@@ -71,7 +71,8 @@ func TestRenomination_AfterTheFinalListOnlyAddsPeople(t *testing.T) {
 	c.expect(Renomination, more, hint)
 	c.expect(Renomination, both(more, func(f *Form) { f.People[0].Sex = female }), hint,
 		"block election.unvetted people 这里只能增加人选")
-	c.expect(Renomination, both(more, func(f *Form) { f.People[8].By = "" }), hint, "block form.required people 主丙由谁提名")
+	c.expect(Renomination, both(more, func(f *Form) { f.People[8].By = "" }), hint,
+		"block form.required people.8.by 主丙由谁提名")
 	c.expect(Renomination, both(more, func(f *Form) {
 		f.Proxies = []Proxy{{Voter: "赵一", Agent: "主丙"}}
 	}), hint, "block election.proxy people 主丙已经接受了委托")

@@ -110,6 +110,15 @@ func (f Form) personField(i int) string {
 	return rowField("people", i)
 }
 
+// personCell returns the field name for a finding about one cell of a nominee, in the list as it was submitted.
+func (f Form) personCell(p Person, cell string) string {
+	i := indexOfPerson(f.entered, p)
+	if i < 0 {
+		return "people"
+	}
+	return rowField("people", i) + "." + cell
+}
+
 // voterKey returns a key that identifies a voter: the roll number if there is one, and otherwise the normalised name.
 func voterKey(name, no string) string {
 	if no != "" {

@@ -65,6 +65,10 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 		check.Proposed = proposed
 	}
 
+	if who.Stage == Request.Name && !form.Day.IsZero() && !form.Day.After(calendar.DateOf(now)) {
+		check.Outdated = []string{"day"}
+	}
+
 	check.Next = form.describeNext(who.Stage, pack.Values())
 	if derive := rulesByStage[who.Stage].derive; derive != nil {
 		check.Derived = derive(form)

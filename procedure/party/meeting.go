@@ -70,6 +70,7 @@ func (ch *checker) checkMeeting() {
 		ch.blockUnneededVotingRound(t.extra)
 	case t.pending != "":
 		ch.Block("party.open", t.field, "%s", t.pending)
+		ch.nameEmptyFigures()
 	case len(t.tied) > 0 && len(ch.form.Again) > 0:
 		ch.blockUnresolvedTie(t)
 	case len(t.tied) > 0:
@@ -91,8 +92,8 @@ func (ch *checker) checkMeeting() {
 	ch.checkLeadersOfMeeting(t)
 }
 
-// nameEmptyFigures asks for the attendance and the ballot papers that a refused count lacks. A meeting that has
-// failed needs no more.
+// nameEmptyFigures asks for the attendance, the ballot papers and the votes that a refused count lacks. A meeting that
+// has failed needs no more.
 func (ch *checker) nameEmptyFigures() {
 	if ch.form.hasFailedBeforeCount(ch.figures) {
 		return
@@ -105,6 +106,9 @@ func (ch *checker) nameEmptyFigures() {
 	}
 	if ch.form.Returned == 0 {
 		ch.Block("form.required", "returned", "请填写收回的选票")
+	}
+	if len(ch.form.Votes) == 0 {
+		ch.Block("form.required", "votes", "请填写每位候选人的得票")
 	}
 }
 

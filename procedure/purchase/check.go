@@ -438,3 +438,8 @@ func (ch *checker) checkStartDay() {
 		}
 	}
 }
+
+// CellPath returns the path by which a finding names a cell of a list, such as offers.0.price.
+func CellPath(list string, row int, cell string) string {
+	return fmt.Sprintf("%s.%d.%s", list, row, cell)
+}

@@ -75,7 +75,7 @@ func (ch *checker) checkEvaluation() {
 		return
 	}
 	if _, err := ReadSheets(form.Sheets); err != nil {
-		ch.blockOnRuleError("sheets", err)
+		ch.blockOnRuleError(PathOfSheetFault(form.Sheets), err)
 		return
 	}
 
@@ -88,7 +88,8 @@ func (ch *checker) checkEvaluation() {
 	ch.checkTies(ranked)
 	first, found := form.candidateAt(ch.rule, 1)
 	if found && form.isReserved() && !form.Has(AllDeclareSize) && form.lacksDeclaration(first) {
-		ch.Block("purchase.declaration", "offers",
+		row := slices.IndexFunc(form.Offers, func(o Offer) bool { return form.offerLabel(o) == form.offerLabel(first) })
+		ch.Block("purchase.declaration", CellPath("offers", row, "declared"),
 			"请填写排名第一的%s的《中小企业声明函》，成交后随结果公布（%s第十三条）", first.Name, lawSmall)
 	}
 

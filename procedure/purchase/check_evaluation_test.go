@@ -437,7 +437,7 @@ func TestTheReportOfTodaysVersionIsComplete(t *testing.T) {
 	checkRows(t, published, stageChecks[Reported].check,
 		when("complete", unchanged),
 		when("rules that rank as the default does", func(r *trial) { r.c.Stored.ScoringRules = ScoringRules{} }),
-		when("reserved, the first has not declared", reserved, "block purchase.declaration offers: 排名第一的甲"),
+		when("reserved, the first has not declared", reserved, "block purchase.declaration offers.0.declared: 排名第一的甲"),
 		when("reserved, only the first has", func(r *trial) {
 			reserved(r)
 			r.Offers[0].Declared, r.Offers[1].Declared = "小型企业", ""

@@ -107,8 +107,15 @@ func (ch *checker) checkSignature() {
 	var sum int64
 	last := f.From.AddDays(-1)
 	for i, p := range f.Parts {
-		if rules.CheckMoney("", p.Price) != nil || !p.Day.After(last) || p.Day.After(f.Until) {
-			ch.Block("purchase.part", "parts", "第 %d 期的金额须大于 0，日期须在服务期限内、晚于上一期", i+1)
+		isPriceWrong := rules.CheckMoney("", p.Price) != nil
+		if isPriceWrong {
+			ch.Block("purchase.part", CellPath("parts", i, "price"), "第 %d 期的金额须大于 0", i+1)
+		}
+		isDayWrong := !p.Day.After(last) || p.Day.After(f.Until)
+		if isDayWrong {
+			ch.Block("purchase.part", CellPath("parts", i, "day"), "第 %d 期的日期须在服务期限内、晚于上一期", i+1)
+		}
+		if isPriceWrong || isDayWrong {
 			return
 		}
 		sum, last = sum+p.Price, p.Day

@@ -135,9 +135,9 @@ func (ch *checker) checkSizeDeclarations() {
 	if ch.form.isReserved() && !ch.form.Has(AllDeclareSize) {
 		return
 	}
-	for _, o := range ch.form.Offers {
+	for i, o := range ch.form.Offers {
 		if ch.form.lacksDeclaration(o) {
-			ch.Block("purchase.declaration", "offers",
+			ch.Block("purchase.declaration", CellPath("offers", i, "declared"),
 				"请填写%s的《中小企业声明函》，成交后随结果公布（%s第十一条、第十三条）", o.Name, lawSmall)
 		}
 	}

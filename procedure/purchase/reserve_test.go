@@ -31,7 +31,7 @@ func TestAConsortiumIsWarnedOfTheDeductionThatItLoses(t *testing.T) {
 func TestEveryDeductionNeedsADeclaration(t *testing.T) {
 	t.Parallel()
 	checkRows(t, func(r *trial) { r.Offers[1].Declared = "" }, (*checker).checkSizeDeclarations,
-		when("open to all", unchanged, "block purchase.declaration offers: 乙"),
+		when("open to all", unchanged, "block purchase.declaration offers.1.declared: 乙"),
 		when("reserved, so nothing is deducted", func(r *trial) { r.Reserve = KeptWhole }),
 	)
 }

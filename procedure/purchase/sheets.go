@@ -63,6 +63,16 @@ func ReadSheets(sheets []purchasing.Sheet) ([]rules.ScoreSheet, error) {
 	return all, nil
 }
 
+// PathOfSheetFault returns the path for a finding that refuses score sheets: the first empty total, or else the list.
+func PathOfSheetFault(sheets []purchasing.Sheet) string {
+	for i, sheet := range sheets {
+		if strings.TrimSpace(sheet.Total) == "" {
+			return CellPath("sheets", i, "total")
+		}
+	}
+	return "sheets"
+}
+
 // warnOfOutlyingMarks warns of a mark that may have lost a digit: below a third of every other member's, and at
 // least 10 points lower.
 func (ch *checker) warnOfOutlyingMarks() {

@@ -84,17 +84,30 @@ func Check(f Form, stage string, c Context) (result procedure.Check) {
 
 	switch stage {
 	case Notice.Name:
-		ch.postponeProjects(&result)
+		ch.postponeProjects(&result, ch.earliestClosing(ch.Today))
+	case Change.Name:
+		ch.postponeClosing(&result)
 	case Screening.Name:
 		result.Next = f.describeAfterScreening()
 	}
 	return result
 }
 
+// postponeClosing proposes the earliest closing day that a correction allows, in place of one that is too near.
+func (ch *checker) postponeClosing(result *procedure.Check) {
+	closing := ch.earliestClosingAfterChange()
+	if !ch.form.Last.Before(closing) {
+		return
+	}
+
+	result.Proposed = map[string]any{"last": closing}
+	result.Outdated = []string{"last"}
+	ch.postponeProjects(result, closing)
+}
+
 // postponeProjects proposes a later time of the same length for projects that would begin before the call can close.
-func (ch *checker) postponeProjects(result *procedure.Check) {
+func (ch *checker) postponeProjects(result *procedure.Check, closing calendar.Date) {
 	f := ch.form
-	closing := ch.earliestClosing(ch.Today)
 	if f.From.IsZero() || f.Until.IsZero() || closing.Before(f.From) {
 		return
 	}
@@ -105,7 +118,7 @@ func (ch *checker) postponeProjects(result *procedure.Check) {
 	}
 	result.Proposed["from"] = from
 	result.Proposed["until"] = purchase.MovedEnd(f.From, f.Until, from)
-	result.Outdated = []string{"from", "until"}
+	result.Outdated = append(result.Outdated, "from", "until")
 }
 
 // describeAfterScreening says what follows a screening that too few proposals have passed, and otherwise nothing.
@@ -160,7 +173,8 @@ func (ch *checker) checkNeeds() {
 	seen := map[Need]bool{}
 	for i, n := range ch.form.Needs {
 		if !slices.Contains(ch.Communities, n.Community) {
-			ch.Block("grant.community", "needs", "第 %d 项：请选择本街道的社区，其他社区由它所在的街道征集", i+1)
+			ch.Block("grant.community", purchase.CellPath("needs", i, "community"),
+				"第 %d 项：请选择本街道的社区，其他社区由它所在的街道征集", i+1)
 		}
 		for _, t := range []struct {
 			name, text string
@@ -262,10 +276,16 @@ func (ch *checker) checkClosingBeforeProjects(last calendar.Date) {
 // precedes the projects.
 func (ch *checker) checkChange() {
 	ch.RequireText("change", "更正的内容", ch.form.Change, 2000)
-	if first, _ := ch.Calendar.AddWorkdays(ch.Today, int(ch.packFigure("change"))); ch.form.Last.Before(first) {
+	if first := ch.earliestClosingAfterChange(); ch.form.Last.Before(first) {
 		ch.Block("grant.late_change", "last", "离截止太近：申报截止日至少顺延到%s（%s）",
 			first.Long(), ch.Pack.Local.Cite("change"))
 		return
 	}
 	ch.checkClosingBeforeProjects(ch.form.Last)
+}
+
+// earliestClosingAfterChange returns the first day on which a call that is corrected today may close.
+func (ch *checker) earliestClosingAfterChange() calendar.Date {
+	first, _ := ch.Calendar.AddWorkdays(ch.Today, int(ch.packFigure("change")))
+	return first
 }

@@ -109,7 +109,7 @@ func (ch *checker) checkReview() {
 	}
 
 	_, err := f.rankProposals()
-	ch.blockOnRuleError("sheets", err)
+	ch.blockOnRuleError(purchase.PathOfSheetFault(f.Sheets), err)
 }
 
 // selectionDefaults suggests the field grants from the ranking. It returns nil if the form has grants or
@@ -146,9 +146,11 @@ func (ch *checker) checkSelection() {
 		scored := ranked[i]
 
 		switch {
-		case form.label(named) != scored.Bidder || grant.Points != scored.TotalShown:
-			ch.Block("grant.ranking", "grants", "第 %d 名应为%s，%s 分：按得分排列",
-				i+1, scored.Bidder, scored.TotalShown)
+		case form.label(named) != scored.Bidder:
+			ch.blockWrongRank(i, "name", scored)
+			return
+		case grant.Points != scored.TotalShown:
+			ch.blockWrongRank(i, "points", scored)
 			return
 		case grant.Fen < 0 || grant.Fen > scored.Fen:
 			ch.Block("grant.sum", "grants", "%s申请 %s 元，资助不能超过申请", grant.Name, rules.Yuan(scored.Fen))
@@ -165,6 +167,12 @@ func (ch *checker) checkSelection() {
 	if sum > form.Budget {
 		ch.Block("grant.budget", "grants", "资助合计 %s 元，超过总预算 %s 元", rules.Yuan(sum), rules.Yuan(form.Budget))
 	}
+}
+
+// blockWrongRank blocks a cell of the grants that differs from the ranking.
+func (ch *checker) blockWrongRank(row int, cell string, scored rules.Scored) {
+	ch.Block("grant.ranking", purchase.CellPath("grants", row, cell), "第 %d 名应为%s，%s 分：按得分排列",
+		row+1, scored.Bidder, scored.TotalShown)
 }
 
 // checkFundedProposal checks the grant at the place i of the ranking. followsReserve says that a proposal before it is

@@ -426,3 +426,17 @@ func TestTheScreeningSaysWhenTooFewHavePassed(t *testing.T) {
 	f.Proposals = f.Proposals[1:]
 	require.Contains(t, Check(f, Screening.Name, c).Next, "没有合格的申报")
 }
+
+func TestALateChangeProposesALaterClosingDay(t *testing.T) {
+	t.Parallel()
+	form := neighbours(t)
+	form.Change = "地址有误。"
+	require.Empty(t, Check(form, Change.Name, contextOf(t, "2026-08-05")).Outdated)
+
+	late := contextOf(t, "2026-08-19")
+	check := Check(form, Change.Name, late)
+	require.Equal(t, []string{"last"}, check.Outdated)
+
+	form.Last = check.Proposed["last"].(calendar.Date)
+	require.Empty(t, Check(form, Change.Name, late).Findings)
+}

@@ -143,10 +143,28 @@ func (ch *checker) checkAgreement() {
 
 	switch sum := f.First + f.Second + f.Rest; {
 	case min(f.First, f.Second, f.Rest) < 0 || max(f.First, f.Second, f.Rest) > f.Fen || sum != f.Fen:
-		ch.Block("project.sum", "rest", "首期款、中期款和尾款合计须等于资助金额 %s 元", rules.Yuan(f.Fen))
+		for _, field := range f.listInstalmentsToMend() {
+			ch.Block("project.sum", field, "首期款、中期款和尾款合计须等于资助金额 %s 元", rules.Yuan(f.Fen))
+		}
 	case f.Rest == 0:
 		ch.Block("project.sum", "rest", "须留出尾款，验收以后再付")
 	}
+}
+
+// listInstalmentsToMend returns the fields that a wrong sum is reported at: the empty instalments if the sum is too
+// small, or else the last one.
+func (f Form) listInstalmentsToMend() (fields []string) {
+	isShort := f.First+f.Second+f.Rest < f.Fen
+	if isShort && f.First == 0 {
+		fields = append(fields, "first")
+	}
+	if isShort && f.Second == 0 {
+		fields = append(fields, "second")
+	}
+	if len(fields) == 0 || f.Rest == 0 {
+		fields = append(fields, "rest")
+	}
+	return fields
 }
 
 // acceptanceDefaults returns the contract ledger's verdicts and participant counts by form field, or nil if the

@@ -8,15 +8,16 @@ import (
 	"gongzhi/procedure/slicex"
 )
 
-// unchangedCodes refuse a form that changes nothing. Any field would mend that, so they require none.
-var unchangedCodes = []string{"amend.unchanged", "correction.unchanged"}
+// codesWithoutField require no field. They refuse a form that changes nothing, which any field would mend, or a change
+// of what is final, which none would.
+var codesWithoutField = []string{"amend.unchanged", "correction.unchanged", "correction.final"}
 
 // refusals are the blocking findings that filling in a field may mend.
 type refusals []procedure.Finding
 
 func refusalsIn(found []procedure.Finding) refusals {
 	return slices.DeleteFunc(slices.Clone(found), func(f procedure.Finding) bool {
-		return f.Level != procedure.Block || slices.Contains(unchangedCodes, f.Code)
+		return f.Level != procedure.Block || slices.Contains(codesWithoutField, f.Code)
 	})
 }
 

@@ -97,7 +97,10 @@ func (s *search) findMissing(field string, places []place, typed refusals) (miss
 		}
 	}
 
-	if len(inner) == 0 || len(typed.within(field)) == 0 {
+	isUnexplained := func(f procedure.Finding) bool {
+		return !slices.ContainsFunc(inner, func(p place) bool { return p.path == f.Field })
+	}
+	if len(inner) == 0 || !slices.ContainsFunc(typed.within(field), isUnexplained) {
 		return missing
 	}
 	for _, p := range s.complete(field, inner) {

@@ -95,7 +95,7 @@ func (ch *checker) checkUnchanged(p, vetted Person, remedy string) {
 		ch.Block("election.unvetted", "people", "%s被提名为%s，不能改为%s候选人（%s第十八条）。%s",
 			p.Name, vetted.Office.Label(), p.Office.Label(), electing.LawCommittee, remedy)
 	case p.Sex != vetted.Sex:
-		ch.Block("election.unvetted", "people", "%s的性别与资格审查时不同（%s第八条）。%s",
+		ch.Block("election.unvetted", ch.form.personCell(p, "sex"), "%s的性别与资格审查时不同（%s第八条）。%s",
 			p.Name, electing.LawCommittee, remedy)
 	case relative != "" && ch.form.declaredRelativeOf(p) != relative:
 		ch.Block("election.unvetted", "people", "资格审查时登记了%s是%s的近亲属（%s第八条）。%s",

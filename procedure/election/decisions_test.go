@@ -95,7 +95,7 @@ func TestFinalList_HasOnlyPeopleAsTheyWereVetted(t *testing.T) {
 	c.expect(Final, func(f *Form) {
 		f.People = append(f.People, people("外人")...)
 	}, "block election.unvetted people 外人没有被提名")
-	c.expect(Final, func(f *Form) { f.People[4].Sex = female }, "block election.unvetted people 委甲的性别")
+	c.expect(Final, func(f *Form) { f.People[4].Sex = female }, "block election.unvetted people.4.sex 委甲的性别")
 	c.expect(Final, func(f *Form) { f.People[0].Relative = "" }, "block election.unvetted people 委甲是主甲的近亲属")
 	c.expect(Final, func(f *Form) { f.People[1].Office, f.People[3].Office = rules.ViceChair, rules.Chair },
 		"block election.unvetted people 主乙被提名为主任，不能改为副主任", "block election.unvetted people 副乙被提名为副主任")

@@ -28,12 +28,22 @@ import (
 
 var updatesMarks = flag.Bool("update", false, "write the files in "+marksFolder+" anew")
 
-// marksFolder has a file for each model that is played. It lists the forms that were compared, and where a mark and the
-// server still disagree. The file of unreachedForms lists the other forms.
+// marksFolder has a file for each model that is played. It lists the forms that were compared. The file of
+// unreachedForms lists the other forms.
 const (
 	marksFolder    = "testdata/marks"
 	unreachedForms = "unreached"
 )
+
+// markedTogether are paths that must be marked when all of them are empty, as in a form that was just opened.
+var markedTogether = map[string][]string{
+	"election/committee":  {"organisers"},
+	"election/method":     {"mode", "chairs", "vices", "members"},
+	"election/nomination": {"people.0.sex", "people.1.sex", "people.0.by"},
+	"election/final":      {"hours", "stations"},
+	"party/meeting":       {"due", "present", "votes"},
+	"purchase/report":     {"offers.0.declared"},
+}
 
 // TestMarks_AgreeWithRefusals plays one round of some models. Of each form that the server would accept, it leaves out
 // each field, member and cell in turn, and compares the mark 必填 with what the server then says.
@@ -54,7 +64,7 @@ func TestMarks_AgreeWithRefusals(t *testing.T) {
 				w.PlayOut()
 				audit.compareCorrections()
 			})
-			requireMarksFile(t, m.Name, slices.AppendSeq(audit.disagreements, maps.Keys(audit.compared)))
+			requireMarksFile(t, m.Name, slices.Collect(maps.Keys(audit.compared)))
 		})
 	}
 }
@@ -67,6 +77,8 @@ func TestMarks_NoFormIsLeftOut(t *testing.T) {
 		text, _ := os.ReadFile(marksFile(m.Name)) // a model without a file is not played
 		compared = append(compared, strings.Split(string(text), "\n")...)
 	}
+
+	require.Subset(t, compared, slices.Collect(maps.Keys(markedTogether)))
 
 	var forms []string
 	for _, p := range catalog.All() {
@@ -93,21 +105,20 @@ func requireMarksFile(t *testing.T, name string, lines []string) {
 
 	known, err := os.ReadFile(marksFile(name))
 	require.NoError(t, err)
-	require.Equal(t, string(known), text, "mend the check or reach the form; -update records what is left")
+	require.Equal(t, string(known), text, "reach the form if you can; -update writes the lists anew")
 }
 
 // markAudit compares each form of a model once, when it is first sent.
 type markAudit struct {
-	t             *testing.T
-	model         Model
-	compared      map[string]bool // "purchase/filing", "purchase/need", "purchase/correction/budget"
-	disagreements []string
-	typist        *Client // has sent the last form that was compared
-	number        string  // of its case; empty: the case that it has filed
+	t        *testing.T
+	model    Model
+	compared map[string]bool // "purchase/filing", "purchase/need", "purchase/correction/budget"
+	typist   *Client         // has sent the last form that was compared
+	number   string          // of its case; empty: the case that it has filed
 }
 
 func (a *markAudit) disagree(form sentForm, format string, args ...any) {
-	a.disagreements = append(a.disagreements, form.name+": "+fmt.Sprintf(format, args...))
+	a.t.Errorf("%s: %s", form.name, fmt.Sprintf(format, args...))
 }
 
 // isOfAnotherModel reports whether another model files the cases of a form, which this one needs only
@@ -125,8 +136,10 @@ type sentForm struct {
 	schema json.RawMessage
 	fields []string
 	values Object
-	check  func(values Object, mark []string) formVerdict
-	submit func(values Object) apiclient.Response
+	// skipsCells leaves out the cells of rows. In a correction they take long, and their stage has the same check.
+	skipsCells bool
+	check      func(values Object, mark []string) formVerdict
+	submit     func(values Object) apiclient.Response
 }
 
 // formVerdict is what a check and the preview of a correction have in common.
@@ -136,10 +149,11 @@ type formVerdict struct {
 	Marks    required.FieldMarks
 }
 
-// isRefused reports whether the server refuses a form for another reason than that it changes nothing.
+// isRefused reports whether the server refuses a form for another reason than that it changes nothing, or
+// something final.
 func (v formVerdict) isRefused() bool {
 	return slices.ContainsFunc(v.Findings, func(f procedure.Finding) bool {
-		return f.Level == procedure.Block && !strings.HasSuffix(f.Code, ".unchanged")
+		return f.Level == procedure.Block && !strings.HasSuffix(f.Code, ".unchanged") && f.Code != "correction.final"
 	})
 }
 
@@ -189,6 +203,7 @@ func (a *markAudit) beforeWrite(c *Client, path string, body any) {
 	}
 	if form.check(values, nil).OK {
 		a.compare(form)
+		a.compareOpened(form)
 		a.typist, a.number = c, number
 	}
 }
@@ -230,7 +245,7 @@ func (a *markAudit) compareCorrections() {
 	by.Get(path + "/corrections").Into(&view)
 
 	for _, f := range view.Fields {
-		name := fmt.Sprintf("%s/correction/%s", kase.Case.Kind, f.Field)
+		name := fmt.Sprintf("%s/correction/%s", detail.Case.Kind, f.Field)
 		if !f.Allowed || view.WhyNot != "" || stored[f.Field] == nil || a.compared[name] {
 			continue
 		}
@@ -239,10 +254,11 @@ func (a *markAudit) compareCorrections() {
 			return Object{"values": Object{f.Field: values[f.Field]}, "reason": "录入时写错了。"}
 		}
 		a.compare(sentForm{
-			name:   name,
-			schema: detail.Filing.Schema,
-			fields: []string{f.Field},
-			values: Object{f.Field: stored[f.Field]},
+			name:       name,
+			skipsCells: true,
+			schema:     detail.Filing.Schema,
+			fields:     []string{f.Field},
+			values:     Object{f.Field: stored[f.Field]},
 			check: func(values Object, mark []string) formVerdict {
 				return by.askVerdict(path+"/corrections/preview", withMember(request(values), "mark", mark))
 			},
@@ -266,7 +282,7 @@ func (a *markAudit) compare(form sentForm) {
 	require.NoError(a.t, json.Unmarshal(form.schema, &schema))
 	for _, path := range schema.listFilled("", form.values) {
 		field, _, _ := strings.Cut(path, ".")
-		if !slices.Contains(form.fields, field) {
+		if !slices.Contains(form.fields, field) || (form.skipsCells && strings.Contains(path, ".0.")) {
 			continue
 		}
 
@@ -280,11 +296,33 @@ func (a *markAudit) compare(form sentForm) {
 		case isMarked && !verdict.isRefused():
 			a.disagree(form, "%s is marked, and may be left out", path)
 		case !isMarked && verdict.isRefused():
-			a.disagree(form, "%s is not marked, and may not be left out", path)
+			a.disagree(form, "%s is not marked, and may not be left out: %+v", path, verdict.Findings)
+		case isMarked && !isCounted && len(form.check(without, form.fields).Marks.Missing) > 0:
+			// One of two fields suffices, and the other is counted now.
 		case isMarked != isCounted:
-			a.disagree(form, "%s loses its mark when it is empty", path)
+			a.disagree(form, "%s loses its mark when it is empty: %+v", path, verdict.Findings)
 		case isMarked && form.submit(without).Status < http.StatusBadRequest:
 			a.t.Fatalf("%s is accepted without the marked %s", form.name, path)
+		}
+	}
+}
+
+// compareOpened empties the paths of markedTogether at once.
+func (a *markAudit) compareOpened(form sentForm) {
+	paths := markedTogether[form.name]
+	if len(paths) == 0 {
+		return
+	}
+
+	values := form.values
+	for _, path := range paths {
+		values = leaveOut(values, strings.Split(path, ".")).(Object)
+	}
+
+	marks := form.check(values, form.fields).Marks
+	for _, path := range paths {
+		if !slices.Contains(marks.Required, path) {
+			a.disagree(form, "%s is not marked in the opened form", path)
 		}
 	}
 }

@@ -19,12 +19,8 @@ import (
 // openingDelays are how long after its arrival the form of a task is opened.
 var openingDelays = []time.Duration{0, 150 * 24 * time.Hour}
 
-// keptDays are stored days that a form still shows after they have passed. They were applied for or announced, and the
-// user decides what takes their place.
-var keptDays = []string{
-	"admission.correction.start", "admission.correction.end", "admission.decision.start", "admission.decision.end",
-	"grant.change.last", "party.request.day",
-}
+// lastForms end the play of a model early. A whole election takes long, and the model "ruling" plays one to its end.
+var lastForms = map[string]string{"programme": "party.request", "election": "election.vetting"}
 
 // TestNoFormProposesWhatItRefuses opens the form of each task of each model, at once and months later. It takes the
 // proposals as the console does and types nothing. The check may then miss values, but must refuse none that is shown.
@@ -36,7 +32,12 @@ func TestNoFormProposesWhatItRefuses(t *testing.T) {
 		}
 		t.Run(m.Name, func(t *testing.T) {
 			t.Parallel()
-			watcher := &proposalWatcher{t: t, watched: map[*Case]bool{}, opened: map[string]bool{}}
+			watcher := &proposalWatcher{
+				t:        t,
+				lastForm: lastForms[m.Name],
+				watched:  map[*Case]bool{},
+				opened:   map[string]bool{},
+			}
 			models := slicex.Map(Models(), watcher.watchModel)
 			played := watcher.watchModel(m)
 			played.Rounds = 1
@@ -55,9 +56,10 @@ func TestNoFormProposesWhatItRefuses(t *testing.T) {
 
 // proposalWatcher opens the forms of one world before its models answer them.
 type proposalWatcher struct {
-	t       *testing.T
-	watched map[*Case]bool
-	opened  map[string]bool // by kind and stage
+	t        *testing.T
+	lastForm string
+	watched  map[*Case]bool
+	opened   map[string]bool // by kind and stage
 }
 
 func (p *proposalWatcher) watchModel(m Model) Model {
@@ -87,13 +89,13 @@ func (p *proposalWatcher) watchDriver(c *Case, d Driver) Driver {
 			p.opened[name] = true
 			for _, delay := range openingDelays {
 				for _, f := range c.findRefusedProposals(t, delay) {
-					if slices.Contains(keptDays, name+"."+f.Field) {
-						continue
-					}
 					p.t.Errorf("%s, opened after %s, shows a value of %s that it refuses: %s",
 						name, delay, f.Field, f.Message)
 				}
 			}
+		}
+		if name == p.lastForm {
+			panic(Abort{})
 		}
 		answer(t)
 	}

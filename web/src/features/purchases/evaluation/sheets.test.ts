@@ -32,6 +32,14 @@ describe("the grid of marks", () => {
     expect(rows[4]?.marks).toEqual(["40", "29"]);
   });
 
+  it("lets no pasted line overwrite the objective marks of other members", () => {
+    const entered = withMarks(blank, criteria, 0, 1, [["18"]]);
+    const pasted = withMarks(entered, criteria, 2, 0, blockOf("46\t12"));
+
+    expect([pasted[0]?.marks[1], pasted[2]?.marks[1]]).toEqual(["18", "12"]);
+    expect(pasted.slice(0, 1).map((row) => problemAt(pasted, criteria, row, 1))).toEqual(["客观分不一致"]);
+  });
+
   it("gives a member who is added later the objective marks", () => {
     const rows = rowsOf(
       ["甲评", "丁评"],

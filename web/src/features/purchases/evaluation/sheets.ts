@@ -86,7 +86,10 @@ function cleaned(typed: string): string {
     .slice(0, 9);
 }
 
-/** Enters a block of marks with its top left corner at a cell. An objective mark goes to all paper sheets of its bidder. */
+/**
+ * Enters a block of marks with its top left corner at a cell. A single objective mark goes to all paper sheets of its
+ * bidder. One in a pasted block fills only their empty cells, so that sheets which disagree are seen to disagree.
+ */
 export function withMarks(
   rows: GridRow[],
   criteria: Criterion[],
@@ -95,6 +98,7 @@ export function withMarks(
   block: string[][],
 ): GridRow[] {
   const next = rows.map((r) => ({ ...r, marks: [...r.marks] }));
+  const isSingle = block.flat().length === 1;
   block.forEach((line, down) => {
     const row = next[top + down];
     line.slice(0, criteria.length - left).forEach((typed, right) => {
@@ -103,7 +107,8 @@ export function withMarks(
       if (!row || row.online || (shared && block.length > 1 && !typed.trim())) {
         return;
       }
-      for (const target of shared ? next.filter((r) => r.bidder === row.bidder && !r.online) : [row]) {
+      const follows = (r: GridRow) => shared && r.bidder === row.bidder && !r.online && (isSingle || !r.marks[column]);
+      for (const target of [row, ...next.filter(follows)]) {
         target.marks[column] = cleaned(typed);
       }
     });

@@ -6,7 +6,7 @@ const files = (id: string) => [{ id } as Attachment];
 const details: Details = {
   choice: "yes",
   photos: files("photo"),
-  proxy: " 0012 ",
+  proxy: " 12 ",
   mandate: files("mandate"),
   signedList: files("list"),
   received: "2026-09-20T09:30",

@@ -74,7 +74,7 @@ export function withDetails(paper: Paper, id: string, details: Partial<Details>)
 }
 
 export function entryOf(paper: Paper, choice: Choice): Entry {
-  const proxy = paper.proxy.trim();
+  const proxy = /^\d+$/.test(paper.proxy.normalize("NFKC").trim()) ? voterNumber(paper.proxy) : paper.proxy.trim();
   const [signedList] = paper.signedList;
   return {
     voter: voterNumber(paper.number),

@@ -44,7 +44,8 @@ func (ch *checker) checkMeeting() {
 	if ch.refuseVotesForLeavers() {
 		return
 	}
-	if !ch.requireAllVotes() || ch.form.Due < 1 {
+	lacksAttendance := ch.form.Present == 0 && (ch.form.Issued > 0 || ch.form.Returned > 0)
+	if !ch.requireAllVotes() || ch.form.Due < 1 || lacksAttendance {
 		ch.nameEmptyFigures()
 		return
 	}

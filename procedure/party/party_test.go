@@ -334,3 +334,19 @@ func TestAnnounce(t *testing.T) {
 		require.Contains(t, names.Body.String(), c.names)
 	}
 }
+
+func TestMeeting_BallotsWithoutAnAttendanceVoidNothing(t *testing.T) {
+	t.Parallel()
+	form := `{"seats": 3, "people": ["甲"], "held": "2026-11-10", "votes": [{"name": "甲", "for": 40}],
+		"due": 51, "issued": 45, "returned": 45}`
+	who := procedure.Filer{Case: "XW-DZ-2026-001", Stage: Assembly.Name}
+
+	found, err := Intake(recorded{}).Check(t.Context(), []byte(form), who, today.Start())
+	require.NoError(t, err)
+	require.Contains(t, found.Findings, procedure.Finding{
+		Level:   procedure.Block,
+		Code:    "form.required",
+		Field:   "present",
+		Message: "请填写实到会人数",
+	})
+}

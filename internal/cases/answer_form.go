@@ -20,10 +20,12 @@ import (
 func (s *Service) CheckTaskForm(
 	ctx context.Context, task string, form json.RawMessage, happened *HappenedInput,
 ) (*procedure.Check, error) {
-	loaded, t, form, err := s.loadTaskForCheck(ctx, task, form)
+	checked, err := s.loadTaskForCheck(ctx, task, form)
 	if err != nil {
 		return nil, err
 	}
+
+	loaded, t, form := checked.loaded, checked.task, checked.form
 	if childPrefill(t) != nil {
 		_, check, err := s.checkChildForm(access.NewContext(ctx, loaded.who), t, loaded.actorForTask(t), form)
 		return &check, err
@@ -52,24 +54,34 @@ func (s *Service) CheckTaskForm(
 	return &c.check, nil
 }
 
+// checkedTask is a task with the form that is being entered for it.
+type checkedTask struct {
+	loaded Loaded
+	task   record.Task
+	form   json.RawMessage
+	hidden []string // the fields that an assistant may not read
+}
+
 // loadTaskForCheck loads a task for its holder, or for an assistant in the holder's name. An assistant's form gets back
 // the fields that are hidden from him.
-func (s *Service) loadTaskForCheck(ctx context.Context, task string, form json.RawMessage,
-) (Loaded, record.Task, json.RawMessage, error) {
+func (s *Service) loadTaskForCheck(ctx context.Context, task string, form json.RawMessage) (checkedTask, error) {
 	loaded, t, err := s.loadTask(ctx, task)
 	if err != nil {
-		return loaded, t, nil, err
+		return checkedTask{}, err
 	}
+
+	var hidden []string
 	if signer := loaded.signerForTask(t); signer != nil {
-		if form, _, err = s.restoreHiddenFields(ctx, loaded, t, form); err != nil {
-			return loaded, t, nil, err
+		if form, hidden, err = s.restoreHiddenFields(ctx, loaded, t, form); err != nil {
+			return checkedTask{}, err
 		}
 		loaded.who = signer
 	}
+
 	if no := loaded.requireHolder(t); no != nil {
-		return loaded, t, nil, no
+		return checkedTask{}, no
 	}
-	return loaded, t, form, nil
+	return checkedTask{loaded: loaded, task: t, form: form, hidden: hidden}, nil
 }
 
 var errUnexpectedForm = procedure.Invalidf("form.unexpected", "只有申请单位在补正时才能更改申请表。")

@@ -3,10 +3,12 @@ package cases
 import (
 	"context"
 	"encoding/json"
+	"slices"
 
 	"gongzhi/internal/access"
 	"gongzhi/internal/required"
 	"gongzhi/procedure"
+	"gongzhi/procedure/slicex"
 )
 
 // This file gives package required the checks of filings, answers and corrections. Nothing in it writes.
@@ -31,12 +33,16 @@ func (s *Service) MarkFiling(ctx context.Context, kind procedure.Kind, form json
 func (s *Service) MarkTaskForm(ctx context.Context, task string, form json.RawMessage, happened *HappenedInput,
 	fields []string,
 ) (*required.FieldMarks, error) {
-	loaded, t, form, err := s.loadTaskForCheck(ctx, task, form)
+	checked, err := s.loadTaskForCheck(ctx, task, form)
 	if err != nil {
 		return nil, err
 	}
 
-	typed := required.Form{Schema: loaded.proc.Schema, Values: form, Today: s.Clock.Today()}
+	// The marks of a hidden field would tell how many rows it has, and which of its cells are filled in.
+	fields = slicex.Filter(fields, func(field string) bool { return !slices.Contains(checked.hidden, field) })
+
+	loaded, t := checked.loaded, checked.task
+	typed := required.Form{Schema: loaded.proc.Schema, Values: checked.form, Today: s.Clock.Today()}
 	if opens := childPrefill(t); opens != nil {
 		child, _ := s.Procedure(opens.Kind)
 		typed.Schema = child.Schema
@@ -69,6 +75,9 @@ func (s *Service) MarkCorrection(ctx context.Context, number string, in Correcti
 	loaded, err := s.loadForReading(ctx, number)
 	if err != nil {
 		return nil, err
+	}
+	if loaded.withSnapshot().snapshot.May(procedure.Command{Action: procedure.ActCorrect}) != nil {
+		return nil, nil // the preview says why the case cannot be corrected
 	}
 	past, err := s.loadPast(ctx, loaded)
 	if err != nil {

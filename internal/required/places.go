@@ -13,6 +13,13 @@ import (
 // are tried together.
 const shortList = 5
 
+// The time of a search grows with the square of its places. The cells of a list with more than maxRows get no mark, and
+// neither do the innermost places beyond maxPlaces.
+const (
+	maxRows   = 300
+	maxPlaces = 3000
+)
+
 // fieldSchema is what the search reads of a JSON Schema.
 type fieldSchema struct {
 	Type       string
@@ -55,18 +62,18 @@ func listPlaces(form fieldSchema, fields []string, values map[string]any) []plac
 	}
 
 	slices.SortStableFunc(places, func(a, b place) int { return cmp.Compare(len(a.steps()), len(b.steps())) })
-	return places
+	return places[:min(len(places), maxPlaces)]
 }
 
 // withInner returns a place that holds value, and the places inside it.
 func (p place) withInner(value any) []place {
 	p.isEmpty = isEmpty(value)
 	places := append([]place{p}, p.members(value)...)
-	if p.schema.Items == nil {
+	rows, _ := value.([]any)
+	if p.schema.Items == nil || len(rows) > maxRows {
 		return places
 	}
 
-	rows, _ := value.([]any)
 	for i, cells := range rows {
 		row := place{
 			path:   p.path + "." + strconv.Itoa(i),

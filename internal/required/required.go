@@ -45,8 +45,10 @@ func (f Form) Mark(fields []string) (*FieldMarks, error) {
 	places := listPlaces(schema, fields, values)
 
 	var missing []place
-	for _, field := range slices.Compact(slices.Sorted(slices.Values(fields))) {
-		missing = append(missing, s.findMissing(field, places, typed)...)
+	for _, p := range places {
+		if p.path == p.field() {
+			missing = append(missing, s.findMissing(p.path, places, typed)...)
+		}
 	}
 
 	required := slices.Clone(missing)

@@ -149,3 +149,17 @@ func TestMark_ReturnsTheFailureOfACheck(t *testing.T) {
 	_, err := Form{Schema: []byte(offersSchema), Values: []byte(`{"title": "甲"}`), Check: fail}.Mark(offersFields)
 	require.ErrorIs(t, err, failure)
 }
+
+func TestTheCellsOfAnOverlongListAreNotTried(t *testing.T) {
+	t.Parallel()
+	marksOf := func(rows int) []string {
+		values := `{"title": "助餐", "offers": [{}` + strings.Repeat(",{}", rows-1) + `]}`
+		form := Form{Schema: []byte(offersSchema), Values: []byte(values), Check: checkOffers}
+		marks, err := form.Mark(offersFields)
+		require.NoError(t, err)
+		return marks.Required
+	}
+
+	require.Contains(t, marksOf(maxRows), "offers.0.price")
+	require.NotContains(t, marksOf(maxRows+1), "offers.0.price")
+}

@@ -70,7 +70,7 @@ func TestRenomination_AfterTheFinalListOnlyAddsPeople(t *testing.T) {
 	c.expect(Renomination, nil, hint, "block rules.invalid_election people 须多于应选名额")
 	c.expect(Renomination, more, hint)
 	c.expect(Renomination, both(more, func(f *Form) { f.People[0].Sex = female }), hint,
-		"block election.unvetted people 这里只能增加人选")
+		"block election.unvetted people.0.sex 这里只能增加人选")
 	c.expect(Renomination, both(more, func(f *Form) { f.People[8].By = "" }), hint,
 		"block form.required people.8.by 主丙由谁提名")
 	c.expect(Renomination, both(more, func(f *Form) {

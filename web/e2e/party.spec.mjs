@@ -1,5 +1,6 @@
 // 社区党组织换届选举 in the browser: the result of the members' meeting, whose sheet names the candidates already,
 // and its second entry by the street.
+import assert from "node:assert/strict";
 import { describe, it } from "node:test";
 import { enter, serving, shot } from "./browser.mjs";
 import { Play } from "./play.mjs";
@@ -33,16 +34,16 @@ for (const size of ["wide", "phone"]) {
           .getByRole("button", { name: /^办理：/ })
           .click();
         await page.locator("#f_votes_3_for").waitFor(); // the names and the day are proposed
-        for (const [field, n] of Object.entries({
-          due: 40,
-          present: 36,
-          issued: 36,
-          returned: 36,
-          votes_0_for: 34,
-          votes_1_for: 30,
-          votes_2_for: 25,
-        })) {
+        for (const [field, n] of Object.entries({ due: 40, present: 36, issued: 36, returned: 36 })) {
           await page.locator(`#f_${field}`).fill(String(n));
+        }
+
+        // The votes are typed key by key, with Tab between the cells.
+        await page.locator("#f_votes_0_for").click();
+        for (const [row, count] of ["34", "30", "25"].entries()) {
+          await page.keyboard.type(count, { delay: 50 });
+          assert.equal(await page.locator(`#f_votes_${row}_for`).inputValue(), count);
+          await page.keyboard.press("Tab");
         }
         await page.getByText("请填写示例-江岸的赞成票").first().waitFor();
         await page.locator("#f_votes_3_for").fill("15");
@@ -63,7 +64,9 @@ for (const size of ["wide", "phone"]) {
         const second = { 应到会人数: 40, 实到会人数: 36, 发出选票: 36, 收回选票: 36 };
         const votes = [34, 30, 15, 25].map((n, i) => [candidates[i], n]);
         for (const [row, n] of [...Object.entries(second), ...votes]) {
-          await page.getByLabel(`${row}：报告单上的数字`).fill(String(n));
+          const cell = page.getByLabel(`${row}：报告单上的数字`);
+          await cell.pressSequentially(String(n), { delay: 50 });
+          assert.equal(await cell.inputValue(), String(n));
         }
         await page.getByText("示例-田荫的赞成票与社区登记的不一致").first().waitFor();
         await shot(page, `party-recheck-${size}`);

@@ -1,5 +1,5 @@
 import type { RegistryWidgetsType, RJSFSchema, WidgetProps } from "@rjsf/utils";
-import { type ComponentType, Suspense } from "react";
+import { type ComponentType, Suspense, useEffect, useRef } from "react";
 import type { FormData } from "../../api/types";
 import type { FormWidgetProps } from "../../app/feature";
 import { features } from "../../app/features";
@@ -21,6 +21,17 @@ function rowErrorsOf(list: string, errors: FormFieldsContext["errors"]): Map<num
 function adapted(Widget: ComponentType<FormWidgetProps>) {
   return function FeatureWidget({ id, name, schema, value, onChange, onBlur, options, registry }: WidgetProps) {
     const { procedure, form, number, errors, findings, onChange: setForm } = registry.formContext as FormFieldsContext;
+
+    // What is wrong with a change is said at once, but only after the change is drawn. If rjsf gets new errors in the
+    // same render, it draws the old value once more, and an input loses what was typed.
+    const hasChanged = useRef(false);
+    useEffect(() => {
+      if (hasChanged.current) {
+        hasChanged.current = false;
+        onBlur(id, value);
+      }
+    });
+
     return (
       <Suspense fallback={<p className="muted">正在打开…</p>}>
         <Widget
@@ -29,8 +40,8 @@ function adapted(Widget: ComponentType<FormWidgetProps>) {
           schema={schema as FieldSchema}
           value={value}
           onChange={(next) => {
+            hasChanged.current = true;
             onChange(next);
-            onBlur(id, next); // what is wrong with a choice is said at once
           }}
           option={typeof options.level === "string" ? options.level : undefined}
           widgets={procedure.ui.widgets ?? {}}

@@ -1,11 +1,23 @@
 import { Button } from "antd";
-import { useState } from "react";
+import { type KeyboardEvent, useState } from "react";
 import type { FormWidgetProps } from "../../../app/feature";
 import { RequiredMark } from "../../../components/RequiredMark";
 import { valueText } from "../../../lib/form";
 import { Cell } from "./Cell";
 import { type Row, rowsOfNames, textOf } from "./rows";
 import "./picker.css";
+
+/** Lets Tab go from a cell to the next one, past the button that removes a row. Shift+Tab reaches that button. */
+function tabToNextCell(e: KeyboardEvent<HTMLElement>) {
+  const cells = [...e.currentTarget.querySelectorAll("input")];
+  const at = cells.indexOf(e.target as HTMLInputElement);
+  const next = cells[at + 1];
+  if (e.key === "Tab" && !e.shiftKey && at >= 0 && next) {
+    e.preventDefault();
+    next.focus();
+    next.select();
+  }
+}
 
 /**
  * The widget `rows`: a table whose rows the server proposes. `rows:people` has one row for each name in the field
@@ -45,7 +57,7 @@ export default function RowsWidget({ id, name, schema, value, onChange, option, 
     onChange(rows.map((row, i) => (i === at ? { ...row, [key]: next } : row)));
   return (
     <div id={id} className="picker form-wide">
-      <table className="picker-table">
+      <table className="picker-table" onKeyDown={tabToNextCell}>
         <thead hidden={rows.length === 0}>
           <tr>
             {columns.map(([key, column]) => (

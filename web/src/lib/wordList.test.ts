@@ -33,6 +33,26 @@ it.each([
   expect(splitWords(names.join("、"))).toEqual(names);
 });
 
+it.each([
+  ["12\t赵南生\t男\n13\t钱南生\t女", ["赵南生", "钱南生"]],
+  ["12\t赵南生\t男\r\n", ["赵南生"]],
+  ["白　雪\t女\t45岁\t汉族\t中共党员\t3栋201\n田大为\t男\t52岁\t回族\t群众\t5栋302", ["白雪", "田大为"]],
+  ["候选人名单\t\t\n序号\t姓　名\t职业\n1\t白雪\t会计\n2\t田大为\t教师\n", ["白雪", "田大为"]],
+  ["1\t白雪\t3\t孟凡军\n2\t田大为\t\t", ["白雪", "孟凡军", "田大为"]],
+  ["白雪\t女\n田大为\t男\n孟凡军", ["白雪", "田大为", "孟凡军"]],
+  ["白雪\t女\n田大为\t男、孟凡军", ["白雪", "田大为", "孟凡军"]],
+  ["白雪\t田大为\t王芳（3栋）", ["白雪", "田大为", "王芳（3栋）"]],
+  ["姓名\n白雪\n田大为", ["白雪", "田大为"]],
+  ["12\t13\n14\t15", ["12", "13", "14", "15"]],
+])("takes only the names from the table %j", (text, names) => {
+  expect(splitAllWords(text)).toEqual(names);
+});
+
+it("takes keywords and words to black out from every column", () => {
+  expect(splitKeywords("热线\t12345")).toEqual(["热线", "12345"]);
+  expect(wordsToBlackOut("白雪\t13800000000")).toEqual(["白雪", "13800000000"]);
+});
+
 it("loses no Chinese character of any text, and returns no empty word", () => {
   const alphabet = [..."白雪王 　\t\n、，（）·1.A"];
   const chinese = (text: string) => text.replace(/[^白雪王]/g, "");

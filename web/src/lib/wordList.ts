@@ -1,4 +1,5 @@
 // Reads the lists of names and other short words that people type, or paste from Word and Excel.
+import { onlyNameColumns } from "./nameColumns";
 
 /** One entry of a list. A separator within brackets belongs to the entry: 王芳（3栋，201）. */
 const entryPattern = /(?:[（(][^（()）\r\n]*[)）]|[^\r\n、丶﹑､，,；;。|])+/g;
@@ -80,10 +81,15 @@ function isNumbered(words: string[]): boolean {
   return words.length >= 4 && words.every(fits);
 }
 
-/** Returns all words of a text in order, without their numbering. A word may repeat. */
-export function splitAllWords(text: string): string[] {
+/** Returns the words of a text and of all its columns in order, without their numbering. */
+function wordsOfText(text: string): string[] {
   const words = splitEntries(text).flat();
   return isNumbered(words) ? words.filter((_, i) => i % 2 === 1) : words;
+}
+
+/** Returns all words of a text in order. Of a table it takes only the names. A word may repeat. */
+export function splitAllWords(text: string): string[] {
+  return wordsOfText(onlyNameColumns(text));
 }
 
 /** Returns the distinct words of a text, in order. */
@@ -93,17 +99,17 @@ export function splitWords(text: string): string[] {
 
 /** Returns the distinct keywords of a text. Unlike a name, a keyword ends at a space. */
 export function splitKeywords(text: string): string[] {
-  return [...new Set(splitAllWords(text).flatMap((word) => word.split(" ")))];
+  return [...new Set(wordsOfText(text).flatMap((word) => word.split(" ")))];
 }
 
 /** Returns the words of both readings, as names and as split at each space, so that nothing meant stays readable. */
 export function wordsToBlackOut(text: string): string[] {
   const pieces = text.split(/[\s,，、;；]+/).filter(Boolean);
-  return [...new Set([...splitWords(text), ...pieces])];
+  return [...new Set([...wordsOfText(text), ...pieces])];
 }
 
 /** Returns the text that shows a list of words: what the user has typed, as long as that says the same. */
-export function textOfWords(words: string[], typed: string, split = splitWords): string {
+export function textOfWords(words: string[], typed: string, split = splitAllWords): string {
   const joined = words.join("、");
   return split(typed).join("、") === joined ? typed : joined;
 }

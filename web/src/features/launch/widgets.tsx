@@ -16,7 +16,7 @@ import { useUnits } from "../../components/useUnits";
 import { dayFormats, parseDay, shortDay } from "../../lib/dates";
 import type { FieldSchema } from "../../lib/form";
 import { districtUnits, ownUnits, unitGroups } from "../../lib/units";
-import { splitKeywords, splitWords, textOfWords } from "../../lib/wordList";
+import { splitAllWords, splitKeywords, textOfWords } from "../../lib/wordList";
 import { NameInput } from "../registers/NameInput";
 import type { FormFieldsContext } from "./context";
 import { PaperWidget } from "./PaperWidget";
@@ -286,7 +286,7 @@ function UnitsWidget(props: Props) {
 function WordsWidget(props: Props) {
   const { id, value, onChange, onBlur } = props;
   const [typed, setTyped] = useState("");
-  const split = props.name === "keywords" ? splitKeywords : splitWords;
+  const split = props.name === "keywords" ? splitKeywords : splitAllWords;
   return (
     <Input.TextArea
       {...common(props)}

@@ -6,7 +6,7 @@ import { errorMessage } from "../../../api/errors";
 import type { RollFound } from "../../../api/types";
 import { useDebounced } from "../../../lib/useDebounced";
 import { mostTerms, rollSearch, useRollSearch } from "./api";
-import { describe, entriesOf, isName, meant, type Person } from "./terms";
+import { describe, entriesOf, isName, meant, type Person, repeatsOf } from "./terms";
 
 interface Props {
   id: string;
@@ -35,6 +35,8 @@ interface Offer {
 
 interface Entry {
   text: string;
+  /** How often it is written. */
+  times: number;
   hint?: string;
   offers: Offer[];
 }
@@ -43,19 +45,20 @@ const termsOf = (text: string, pairs: boolean) => [...new Set(entriesOf(text, pa
 
 /** What each entry of the text can mean. `found` is undefined where there is no roll to search. */
 function interpret(text: string, pairs: boolean, found: RollFound[] | undefined): Entry[] {
-  const entries = [...new Map(entriesOf(text, pairs).map((e) => [e.join(" "), e]))];
+  const entries = repeatsOf(text, pairs);
   const byTerm = new Map(found?.map((f) => [f.term, f]));
-  return entries.map(([key, terms]): Entry => {
+  return entries.map(({ terms, times }): Entry => {
+    const key = terms.join(" ");
     const [term = ""] = terms;
     const f = byTerm.get(term);
     if (found && terms.some((t) => !byTerm.has(t))) {
-      return { text: key, hint: `一次最多查 ${mostTerms} 人，请先加入前面的`, offers: [] };
+      return { text: key, times, hint: `一次最多查 ${mostTerms} 人，请先加入前面的`, offers: [] };
     }
     if (terms.length > 1 || !f) {
       const people = terms.map((t): Person => meant(byTerm.get(t)) ?? { name: t });
       return people.every((p) => isName(p.name))
-        ? { text: key, offers: [{ key, people, sure: true }] }
-        : { text: key, hint: found ? `选民名单上找不到“${key}”` : `“${key}”不是姓名`, offers: [] };
+        ? { text: key, times, offers: [{ key, people, sure: true }] }
+        : { text: key, times, hint: found ? `选民名单上找不到“${key}”` : `“${key}”不是姓名`, offers: [] };
     }
     const one = meant(f);
     const listed = entries.length === 1 || f.exact.length === 0 ? [...f.exact, ...f.similar] : f.exact;
@@ -63,7 +66,7 @@ function interpret(text: string, pairs: boolean, found: RollFound[] | undefined)
     if (f.exact.length === 0 && isName(term)) {
       offers.push({ key, people: [{ name: term }], sure: false, note: "不在名单上，照写" });
     }
-    return { text: key, hint: hintOf(f), offers };
+    return { text: key, times, hint: hintOf(f), offers };
   });
 }
 
@@ -124,7 +127,9 @@ export function RollSearch({ id, title, number, pair, has, onAdd, addsOnLeave, c
       if (chosen.length > 0) {
         onAdd(chosen.map((o) => o.people));
       }
-      const rest = all.filter((e) => !e.offers.some(done)).map((e) => e.text);
+      // A name that is written twice may mean two people, so it stays until both are added or the user removes it.
+      const timesLeft = (e: Entry) => Math.max(0, e.times - e.offers.filter(done).length);
+      const rest = all.flatMap((e) => Array<string>(timesLeft(e)).fill(e.text));
       setText((now) => rest.join("\n") + (now.startsWith(text) ? now.slice(text.length) : now));
       setTicks({});
       if (refocus) {
@@ -186,6 +191,7 @@ export function RollSearch({ id, title, number, pair, has, onAdd, addsOnLeave, c
         <ul className="picker-matches" aria-label={`找到的${title}`}>
           {entries.map((entry) => (
             <li key={entry.text}>
+              {entry.times > 1 && <p className="field-errors">{`“${entry.text}”写了 ${entry.times} 次，请核对`}</p>}
               {entry.hint && <p className="field-errors">{entry.hint}</p>}
               {entry.offers.map((o) => (
                 <Checkbox

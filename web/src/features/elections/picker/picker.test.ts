@@ -1,7 +1,7 @@
 import { expect, it } from "vitest";
 import type { RollPick } from "../../../api/types";
 import { choicesOf, slotsOf, withPerson } from "./rows";
-import { entriesOf, listedName, meant } from "./terms";
+import { entriesOf, listedName, meant, repeatsOf } from "./terms";
 
 it.each([
   ["张三、李四，00012\n王五", [["张三"], ["李四"], ["00012"], ["王五"]]],
@@ -16,6 +16,21 @@ it("reads two names on a line as a pair, and a list as single people", () => {
     ["赵二", "12"],
     ["赵三"],
     ["赵四"],
+  ]);
+});
+
+it("takes no row number of a table for a voter's number", () => {
+  expect(entriesOf("12\t赵南生\t男\n13\t钱南生\t女", false)).toEqual([["赵南生"], ["钱南生"]]);
+  expect(entriesOf("1\t赵一\t李明\n2\t赵二\t王芳", true)).toEqual([
+    ["赵一", "李明"],
+    ["赵二", "王芳"],
+  ]);
+});
+
+it("counts how often a name is written", () => {
+  expect(repeatsOf("宋选、王芳、王芳", false)).toEqual([
+    { terms: ["宋选"], times: 1 },
+    { terms: ["王芳"], times: 2 },
   ]);
 });
 

@@ -1,4 +1,5 @@
 import type { RollFound, RollPick } from "../../../api/types";
+import { onlyNameColumns } from "../../../lib/nameColumns";
 import { splitAllWords, splitEntries } from "../../../lib/wordList";
 
 /** A voter from the roll, or only a name that was typed. */
@@ -10,7 +11,17 @@ export function entriesOf(text: string, pairs: boolean): string[][] {
   if (!pairs) {
     return alone(splitAllWords(text));
   }
-  return splitEntries(text).flatMap((words) => (words.length === 2 ? [words] : alone(words)));
+  return splitEntries(onlyNameColumns(text)).flatMap((words) => (words.length === 2 ? [words] : alone(words)));
+}
+
+/** Returns the distinct entries of a text, each with how often it is written. */
+export function repeatsOf(text: string, pairs: boolean): { terms: string[]; times: number }[] {
+  const counted = new Map<string, { terms: string[]; times: number }>();
+  for (const terms of entriesOf(text, pairs)) {
+    const key = terms.join(" ");
+    counted.set(key, { terms, times: (counted.get(key)?.times ?? 0) + 1 });
+  }
+  return [...counted.values()];
 }
 
 /** Whether a term can be a name: numbers and homes cannot. */

@@ -39,7 +39,6 @@ import { focusField, missingIn } from "./missing";
 import { OpinionBox } from "./OpinionBox";
 import { OpenedByLink } from "./openedByLink";
 import { draftName, forgetOpinions, useOpinionDraft } from "./opinionDraft";
-import { OutdatedNote } from "./outdated";
 import { TaskBrief } from "./TaskBrief";
 import { ActingPost, CaseFiles, OtherAnswers, TaskHelp } from "./TaskContext";
 import { UnsentOpinion } from "./UnsentOpinion";
@@ -249,6 +248,8 @@ export function ActForm({
         onChange={edited.setForm}
         findings={edited.findings}
         marks={edited.marks}
+        outdated={edited.outdated}
+        keptDays={edited.keptDays}
         refused={refused}
         tried={tried}
       />
@@ -289,9 +290,6 @@ export function ActForm({
         {atStage && !preparing && <CaseObjections detail={detail} inTask repeated={(task?.round ?? 1) > 1} />}
         {editsForm && edited.prefilled && (
           <Alert type="info" showIcon title="下面是上一次填写的内容，请核对，有变化的改过来。" />
-        )}
-        {editsForm && (
-          <OutdatedNote outdated={edited.outdated} keptDays={edited.keptDays} schema={detail.filing.schema} />
         )}
         {!decides && form}
         {opens && (

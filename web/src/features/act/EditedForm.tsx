@@ -3,6 +3,7 @@ import { withMissingFields } from "../../lib/findings";
 import { type FormHints, isAsked } from "../../lib/form";
 import { FindingList } from "../launch/CheckPanel";
 import { FormFields } from "../launch/FormFields";
+import { OutdatedNote } from "./OutdatedNote";
 import "../launch/form.css";
 
 interface Props {
@@ -14,6 +15,8 @@ interface Props {
   onChange: (form: FormData) => void;
   findings: Finding[];
   marks: FieldMarks | undefined;
+  outdated: string[];
+  keptDays: string[];
   refused: { path: string; message: string }[];
   tried: boolean;
 }
@@ -36,6 +39,7 @@ export default function EditedForm(props: Props) {
   ];
   return (
     <div className="edited-form">
+      <OutdatedNote outdated={props.outdated} keptDays={props.keptDays} schema={filing.schema} />
       <FormFields
         procedure={{ ...detail.procedure, schema: filing.schema, ui } as Procedure}
         form={form}

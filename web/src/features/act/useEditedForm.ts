@@ -14,7 +14,6 @@ import { readUnownedDraft } from "../../lib/unownedDrafts";
 import { checkReadable } from "../../lib/unread";
 import { useDebounced } from "../../lib/useDebounced";
 import { useProposals, useTyping } from "../../lib/useTyping";
-import { isCheckedAsStored } from "./outdated";
 
 /**
  * The application of a case while the holder of a task fills it in. What he types is kept in this tab until it is sent,
@@ -135,6 +134,14 @@ export function useEditedForm(
 type Stage = CaseDetail["procedure"]["stages"][number];
 
 type Task = CaseDetail["tasks"][number];
+
+const wholeApplication = "*";
+
+/** Whether the server checks the stored form of a task even if nothing is changed. Time may have overtaken it. */
+function isCheckedAsStored({ procedure }: CaseDetail, stage: Stage | undefined): boolean {
+  const writes = stage?.writes ?? [];
+  return !procedure.defined && !stage?.optional && writes.length > 0 && !writes.includes(wholeApplication);
+}
 
 /** A plain consent enters only the fields that its stage asks for. One that sets terms shows the others too, unfolded. */
 export function layoutOfDecision({ fresh, ...ui }: FormHints, fields: string[], answer: string): FormHints {

@@ -1,8 +1,9 @@
 import { Button, Drawer, Grid } from "antd";
-import { useState } from "react";
+import { lazy, Suspense, useState } from "react";
 import { api, data } from "../../api/client";
 import type { FormData } from "../../api/types";
-import { WhatIf } from "./WhatIf";
+
+const WhatIf = lazy(() => import("./WhatIf").then((m) => ({ default: m.WhatIf })));
 
 /** The forecast of an application that is not filed yet. */
 export function FormForecast({ kind, form }: { kind: string; form: FormData }) {
@@ -12,14 +13,16 @@ export function FormForecast({ kind, form }: { kind: string; form: FormData }) {
     <>
       <Button onClick={() => setOpen(true)}>试算哪天办结</Button>
       <Drawer open={open} onClose={() => setOpen(false)} title="试算" size={wide ? 740 : "100%"} destroyOnHidden>
-        <WhatIf
-          of={["forecast", kind, form]}
-          ask={(assumed) =>
-            data(
-              api.POST("/api/v1/procedures/{kind}/forecast", { params: { path: { kind } }, body: { form, assumed } }),
-            )
-          }
-        />
+        <Suspense>
+          <WhatIf
+            of={["forecast", kind, form]}
+            ask={(assumed) =>
+              data(
+                api.POST("/api/v1/procedures/{kind}/forecast", { params: { path: { kind } }, body: { form, assumed } }),
+              )
+            }
+          />
+        </Suspense>
       </Drawer>
     </>
   );

@@ -1,16 +1,5 @@
 import { Alert } from "antd";
-import type { CaseDetail } from "../../api/types";
 import type { FieldSchema } from "../../lib/form";
-
-type Stage = CaseDetail["procedure"]["stages"][number];
-
-const wholeApplication = "*";
-
-/** Whether the server checks the stored form of a task even if nothing is changed. Time may have overtaken it. */
-export function isCheckedAsStored({ procedure }: CaseDetail, stage: Stage | undefined): boolean {
-  const writes = stage?.writes ?? [];
-  return !procedure.defined && !stage?.optional && writes.length > 0 && !writes.includes(wholeApplication);
-}
 
 interface Props {
   outdated: string[];

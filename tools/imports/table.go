@@ -82,6 +82,7 @@ var Table = []Layer{
 		Name: "domain",
 		Folders: []string{
 			"internal/domain", "internal/record", "internal/clock", "internal/notify", "internal/sampleform",
+			"internal/required",
 		},
 		Uses:  pure,
 		Never: impure,

@@ -96,7 +96,7 @@ func Check(f Form, stage string, c Context) (result procedure.Check) {
 // postponeClosing proposes the earliest closing day that a correction allows, in place of one that is too near.
 func (ch *checker) postponeClosing(result *procedure.Check) {
 	closing := ch.earliestClosingAfterChange()
-	if !ch.form.Last.Before(closing) {
+	if ch.form.Last.IsZero() || !ch.form.Last.Before(closing) {
 		return
 	}
 

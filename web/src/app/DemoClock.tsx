@@ -5,6 +5,7 @@ import { PlainForm } from "../components/PlainForm";
 import { addDays, type Day, dayOf, daysBetween, moment } from "../lib/dates";
 import { nextMorningDay, useFastForward } from "./fastForward";
 import { useClock, useNow } from "./now";
+import "./demoClock.css";
 
 /** The virtual clock of a demonstration or a training district. It moves on to the next deadline, or to a chosen day. */
 export function DemoClock() {

@@ -1,9 +1,10 @@
 // Finds the names in rows that were copied from a table, whose cells are separated by tabs.
 
-const nameHeading = /姓名|^(?:名字|候选人|委托人|受托人|被委托人)$/;
+const nameHeading = /姓名|^(?:名字|候选人|委托人|受托人|[被受]委托人|代理人)$/;
 
 /** What lists of people say beside a name. */
 const details = [
+  nameHeading,
   /^[^\p{L}]*[Xx]?$/u, // a number, a day, a telephone or an identity number
   /^[^（(]*\d+(?:岁|年|月|组|栋|幢|号|楼|室|单元)/,
   /^(?:男|女|是|否|无|汉|.{1,4}族|群众|.*[党团委]员|.*(?:书记|主任|组长|代表|社区|小区|支部|小组))$/,
@@ -34,7 +35,7 @@ export function onlyNameColumns(text: string): string {
   const rows = lines.map((line) => line.split("\t"));
   const isInTable = (row: string[]) => row.length > 1;
 
-  const headingAt = rows.findIndex((row) => isInTable(row) && row.some(isNameHeading));
+  const headingAt = rows.findIndex((row) => rows.length > 1 && isInTable(row) && row.some(isNameHeading));
   const headings = rows[headingAt];
   const isTitle = (row: string[], at: number) => at < headingAt && isInTable(row) && row.filter(Boolean).length < 2;
   const isHeading = (row: string[]) => withoutSpaces(row[0]) === "姓名" || (isInTable(row) && row.some(isNameHeading));

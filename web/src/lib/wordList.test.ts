@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { splitAllWords, splitKeywords, splitWords, textOfWords, wordsToBlackOut } from "./wordList";
+import { splitAllWords, splitKeywords, splitWords, textOfWords } from "./wordList";
 
 it("keeps the place of a word that is edited", () => {
   const text = textOfWords(["王芬", "于二", "李四"], "");
@@ -50,7 +50,7 @@ it.each([
 
 it("takes keywords and words to black out from every column", () => {
   expect(splitKeywords("热线\t12345")).toEqual(["热线", "12345"]);
-  expect(wordsToBlackOut("白雪\t13800000000")).toEqual(["白雪", "13800000000"]);
+  expect(splitKeywords("白雪\t13800000000")).toEqual(["白雪", "13800000000"]);
 });
 
 it("loses no Chinese character of any text, and returns no empty word", () => {
@@ -71,12 +71,24 @@ it("loses no Chinese character of any text, and returns no empty word", () => {
 });
 
 it("blacks out each word between spaces, and a spaced-out name as a whole", () => {
-  expect(wordsToBlackOut("zhangsan lisi、a@x.com b@y.com、白　雪")).toEqual(
-    expect.arrayContaining(["zhangsan", "lisi", "a@x.com", "b@y.com", "白雪"]),
-  );
+  expect(splitKeywords("zhangsan lisi、a@x.com b@y.com、白　雪")).toEqual([
+    "zhangsan",
+    "lisi",
+    "a@x.com",
+    "b@y.com",
+    "白雪",
+  ]);
 });
 
 it("joins no Latin keywords, and leaves the typed space in their box", () => {
   expect(splitKeywords("APP OA、下载率 APP")).toEqual(["APP", "OA", "下载率"]);
   expect(textOfWords(["APP", "O"], "APP O", splitKeywords)).toBe("APP O");
+});
+
+it("takes no single row for the headings of a table", () => {
+  expect(splitAllWords("候选人\t白雪\t田大为")).toEqual(["白雪", "田大为"]);
+});
+
+it("keeps both columns of a table of proxies", () => {
+  expect(splitAllWords("委托人\t代理人\n白雪\t田大为")).toEqual(["白雪", "田大为"]);
 });

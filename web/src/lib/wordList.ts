@@ -102,12 +102,6 @@ export function splitKeywords(text: string): string[] {
   return [...new Set(wordsOfText(text).flatMap((word) => word.split(" ")))];
 }
 
-/** Returns the words of both readings, as names and as split at each space, so that nothing meant stays readable. */
-export function wordsToBlackOut(text: string): string[] {
-  const pieces = text.split(/[\s,，、;；]+/).filter(Boolean);
-  return [...new Set([...wordsOfText(text), ...pieces])];
-}
-
 /** Returns the text that shows a list of words: what the user has typed, as long as that says the same. */
 export function textOfWords(words: string[], typed: string, split = splitAllWords): string {
   const joined = words.join("、");

@@ -4,7 +4,7 @@ import { useState } from "react";
 import { api, data } from "../../api/client";
 import { errorMessage } from "../../api/errors";
 import { saveBlob } from "../../lib/files";
-import { wordsToBlackOut } from "../../lib/wordList";
+import { splitKeywords } from "../../lib/wordList";
 
 /** The whole case as one signed file, with or without names. */
 export function ExportArchive({ number }: { number: string }) {
@@ -13,7 +13,7 @@ export function ExportArchive({ number }: { number: string }) {
   const save = useMutation({
     mutationFn: async () => {
       const params = { path: { number } };
-      const body = { black_out: black, words: black ? wordsToBlackOut(typed) : [] };
+      const body = { black_out: black, words: black ? splitKeywords(typed) : [] };
       const file = await data(api.POST("/api/v1/cases/{number}/archive.zip", { params, body, parseAs: "blob" }));
       saveBlob(`${number} 档案${black ? "（已涂黑）" : ""}.zip`, file);
       return data(api.GET("/api/v1/public/archive-keys/{number}", { params }));

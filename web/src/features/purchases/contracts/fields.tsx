@@ -181,7 +181,7 @@ export function AcceptanceFields({ of: stage, contract: c }: { of: ContractStage
         label="验收小组成员"
         extra={`姓名之间用顿号隔开，${belowLimit ? "印在验收书上" : "随验收结果公布"}`}
       >
-        <Input maxLength={400} />
+        <Input.TextArea autoSize maxLength={400} />
       </Form.Item>
       {items.map((item, i) => (
         <fieldset key={item.name} className="contract-item">

@@ -1,5 +1,5 @@
 import { Button, Checkbox, Input, Select } from "antd";
-import { useState } from "react";
+import { type ClipboardEvent, useState } from "react";
 import { splitAllWords } from "../../../lib/wordList";
 import type { Member } from "./api";
 import { MemberActions } from "./MemberActions";
@@ -55,6 +55,16 @@ export function Judges({ number, report, members, bidders, call, onChange }: Pro
     onChange({ judges: all });
   };
   const addTyped = () => add(splitAllWords(typed));
+  // A box of one line would join the rows of a pasted table.
+  const pasteNames = (e: ClipboardEvent<HTMLInputElement>) => {
+    const pasted = e.clipboardData.getData("text/plain");
+    if (pasted.includes("\n")) {
+      e.preventDefault();
+      const box = e.currentTarget;
+      box.setRangeText(splitAllWords(pasted).join("、"), box.selectionStart ?? 0, box.selectionEnd ?? 0, "end");
+      setTyped(box.value);
+    }
+  };
   const set = (judge: Judge, values: Partial<Judge>) => judges.map((j) => (j === judge ? { ...j, ...values } : j));
   const rename = (judge: Judge, input: HTMLInputElement) => {
     const name = input.value.trim();
@@ -82,6 +92,7 @@ export function Judges({ number, report, members, bidders, call, onChange }: Pro
           value={typed}
           data-pending={typed.trim() ? "还有姓名没有添加：请点「添加」，或者删掉。" : undefined}
           onChange={(e) => setTyped(e.target.value)}
+          onPaste={pasteNames}
           onPressEnter={(e) => e.nativeEvent.isComposing || addTyped()}
         />
         <Button onClick={addTyped}>添加</Button>

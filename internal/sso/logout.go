@@ -39,8 +39,8 @@ func (p *Provider) Left(ctx context.Context, raw string) (Identity, error) {
 		return Identity{}, errors.New("not a logout token: it needs the logout event and jti, and no nonce")
 	case token.Subject == "" && said.stringClaim("sid") == "":
 		return Identity{}, errors.New("the logout token has neither sub nor sid")
+	//gongzhi:wallclock the provider's token has real times
 	case token.Expiry.IsZero() && time.Since(token.IssuedAt).Abs() > logoutFresh:
-		//gongzhi:wallclock the provider's token has real times
 		return Identity{}, errors.New(
 			"the logout token has no exp, and its iat is not within five minutes: compare the clocks",
 		)

@@ -64,6 +64,9 @@ func (c Case) Repeatable(part func()) {
 // IsGoingBack reports whether the lane's section is being left.
 func (c Corrections) IsGoingBack() bool { return c.lane.section != nil && c.lane.section.unwinding }
 
+// IsHeld reports whether a correction that would send the case back awaits its confirmation. No section ends meanwhile.
+func (c Corrections) IsHeld() bool { return c.isHeld() }
+
 // abandonRounds closes the rounds that were open on the lane and its descendants when the section was left.
 func (c Case) abandonRounds() {
 	cause, why := procedure.DropUnneeded, WhyReplaced

@@ -28,7 +28,7 @@ func Consent(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, 
 	}
 
 	// The scheme is announced and voted on. The count is witnessed, and objections to it are answered.
-	var dates *procedure.Dates
+	var dates *announcedDates
 	c.Repeatable(func() {
 		c.askOrganiser(consent.Scheme)
 		c.MakeIrrevocable() // the initiator can no longer withdraw the case, and it does not end with its parent

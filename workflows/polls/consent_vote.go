@@ -12,9 +12,15 @@ import (
 	"gongzhi/workflows/gate"
 )
 
+// announcedDates are the dates that the notice of a vote names.
+type announcedDates struct {
+	procedure.Dates
+	isOpeningHeld bool // a correction was pending when voting should have begun
+}
+
 // announceVote publishes the notice of the vote, sends the required copies, and waits for the legal notice period. It
 // returns the voting dates, or nil if the notice names none.
-func (c consentCase) announceVote() *procedure.Dates {
+func (c consentCase) announceVote() *announcedDates {
 	if c.IsOver() {
 		return nil
 	}
@@ -44,7 +50,7 @@ func (c consentCase) announceVote() *procedure.Dates {
 		return nil
 	}
 
-	return &d.Dates
+	return &announcedDates{Dates: d.Dates, isOpeningHeld: c.Corrections().IsHeld()}
 }
 
 // informOfVote sends a copy to those whom the law wants informed of the vote.
@@ -56,7 +62,7 @@ func (c consentCase) informOfVote() {
 
 // collectBallots holds the vote, or has the result of another platform certified. It returns the count if the entry of
 // paper ballots has ended with one, and otherwise nil.
-func (c consentCase) collectBallots(dates *procedure.Dates) *ballot.Tally {
+func (c consentCase) collectBallots(dates *announcedDates) *ballot.Tally {
 	defer c.second.end()
 	if c.matter.Platform != "" {
 		c.askOrganiser(consent.Certify, c.requirePollReadyIfNew(gate.ResultIsChecked, nil))
@@ -79,7 +85,7 @@ func (c consentCase) fixVoteDates() (d ballot.Dated) {
 }
 
 // voteSettings returns the settings of the vote. dates are those of its notice.
-func (c consentCase) voteSettings(dates *procedure.Dates) voteOptions {
+func (c consentCase) voteSettings(dates *announcedDates) voteOptions {
 	basis := procedure.Basis{
 		Text:   "本平台设定：表决期 30 日，本地另有规定的从其规定",
 		Tag:    "D",
@@ -103,12 +109,12 @@ func (c consentCase) voteSettings(dates *procedure.Dates) voteOptions {
 type voteOptions struct {
 	span      procedure.Span // of the window, where no notice has fixed its dates
 	basis     procedure.Basis
-	segment   string           // of the stage bar, while people vote
-	extension int              // days by which it is extended once when too few take part; 0: it is not
-	dates     *procedure.Dates // as the notice names them
-	signed    string           // who publishes an extension; empty: the district
-	entryDays int              // for how long after the close paper ballots can be entered
-	lateEntry bool             // the entry goes on after the close even if no ballot waits for its second entry
+	segment   string          // of the stage bar, while people vote
+	extension int             // days by which it is extended once when too few take part; 0: it is not
+	dates     *announcedDates // as the notice names them
+	signed    string          // who publishes an extension; empty: the district
+	entryDays int             // for how long after the close paper ballots can be entered
+	lateEntry bool            // the entry goes on after the close even if no ballot waits for its second entry
 }
 
 // holdVote opens the voting window, waits for its end, extends it once if turnout is too low and v allows that, and
@@ -168,6 +174,10 @@ func (c consentCase) startVotingClock(v voteOptions) (*caserun.Clock, time.Time)
 		return nil, time.Time{}
 	}
 
+	if v.dates != nil && v.dates.isOpeningHeld {
+		return c.startPostponedClock(v)
+	}
+
 	now := c.Now()
 	if v.dates != nil && v.dates.Voting.Due.After(now) {
 		return c.Deadlines().AddClock(procedure.VotingClock, "表决期", v.basis.Under(c.Filing().Sources, nil),
@@ -176,16 +186,36 @@ func (c consentCase) startVotingClock(v voteOptions) (*caserun.Clock, time.Time)
 
 	clock := c.StartClock(procedure.VotingClock, "表决期", v.span, v.basis)
 	if clock != nil && v.dates != nil {
-		c.Post(procedure.Posted{
-			What:   "corrected",
-			Title:  "表决时间更正公告",
-			Signed: v.signed,
-			Until:  clock.Deadline().Day.String(),
-			Text:   "公告的表决时间内未能开始表决，现改为即日开始，至 " + clock.Deadline().Day.Long() + " 24:00 止。",
-		})
+		c.postNewVotingDays("公告的表决时间内未能开始表决", clock.Deadline().Day, v)
 	}
 
 	return clock, c.Now()
+}
+
+// startPostponedClock is startVotingClock for a vote whose opening was delayed by a correction that did not take
+// effect. Voters get at least as many days as the notice promised them.
+func (c consentCase) startPostponedClock(v voteOptions) (*caserun.Clock, time.Time) {
+	days := calendar.DateOf(v.dates.Notice.Due).DaysUntil(v.dates.Voting.Day) + 1
+	end := c.DeadlineFrom(c.Now(), "表决期", calendar.Period{N: days, Unit: calendar.Day})
+	if c.IsOver() {
+		return nil, time.Time{}
+	}
+
+	basis := procedure.Basis{Text: "系统默认：表决推迟开始的，表决期不短于表决公告载明的天数", Tag: "D"}
+	clock := c.Deadlines().AddClock(procedure.VotingClock, "表决期", basis, end, nil)
+	c.postNewVotingDays("表决未能按公告的时间开始", end.Day, v)
+	return clock, c.Now()
+}
+
+// postNewVotingDays publishes why voting begins only now, and its new last day.
+func (c consentCase) postNewVotingDays(why string, last calendar.Date, v voteOptions) {
+	c.Post(procedure.Posted{
+		What:   "corrected",
+		Title:  "表决时间更正公告",
+		Signed: v.signed,
+		Until:  last.String(),
+		Text:   why + "，现改为即日开始，至 " + last.Long() + " 24:00 止。",
+	})
 }
 
 // extendVote extends a vote that ends at closes by v.extension days, redates its clock, posts a notice and

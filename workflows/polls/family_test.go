@@ -38,6 +38,7 @@ func variants(main []wt.Script) []wt.Script {
 		set.Get("convention").AskedAgain("convention-back", 0),
 		namedEntryScript(),
 		correctedCostScript(),
+		refusedCostScript(),
 		correctedMeetingScript(),
 	}
 }

@@ -2,6 +2,7 @@ package polls
 
 import (
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -45,16 +46,21 @@ func uncorrectedRollScript() wt.Script {
 	}
 }
 
-// correctedCostScript corrects the cost while the notice of the vote is on display.
-func correctedCostScript() wt.Script {
-	vote := uncorrectedRollScript()
-	cost := wt.Slip{
+// costSlip is the correction of a vote's cost after its notice.
+func costSlip(vote wt.Script) wt.Slip {
+	return wt.Slip{
 		By:        chair,
 		Before:    vote.Filing.Facts,
 		Right:     map[string]any{"cost": "预算 60 万元。"},
 		Rework:    &procedure.Rework{Notices: []string{consent.NoticeVote}},
 		Confirmer: secretary,
 	}
+}
+
+// correctedCostScript corrects the cost while the notice of the vote is on display.
+func correctedCostScript() wt.Script {
+	vote := uncorrectedRollScript()
+	cost := costSlip(vote)
 	return vote.Branch("consent-cost-corrected", "2026-09-28", procedure.Terminated,
 		cost.Corrected("2026-09-28 10:00"),
 		cost.Confirmed("2026-09-29 10:00", procedure.Agree), // notice until 10-14
@@ -79,6 +85,32 @@ func TestConsent_ACorrectedCostGetsANewNoticeAndItsFullPeriod(t *testing.T) {
 	require.Equal(t, "2026-10-14", notices[1].Until)
 	require.True(t, wt.At("2026-10-15 00:00").Equal(pollOf(c).window[0]))
 	require.Len(t, c.OpenedAt("scheme", "0103"), 1)
+}
+
+// refusedCostScript refuses a correction of the cost ten days after voting should have begun.
+func refusedCostScript() wt.Script {
+	vote := uncorrectedRollScript()
+	cost := costSlip(vote)
+	return vote.Branch("consent-cost-refused", "2026-10-08", procedure.Terminated,
+		cost.Corrected("2026-10-08 10:00"),
+		wt.Passes("2026-10-09 01:00"),
+		cost.Confirmed("2026-10-19 10:00", procedure.Object),
+		wt.Terminates("2026-10-20 10:00"),
+	)
+}
+
+func TestConsent_APendingCorrectionDoesNotShortenTheVote(t *testing.T) {
+	t.Parallel()
+	c := family.Perform(t, refusedCostScript())
+
+	// The notice named the 32 days from 10-09 to 11-09.
+	require.WithinDuration(t, wt.At("2026-10-19 10:00"), pollOf(c).window[0], time.Minute)
+	require.True(t, wt.At("2026-11-21 00:00").Equal(pollOf(c).window[1]))
+
+	notices := c.Of(procedure.NoticePosted)
+	last := wt.Payload[procedure.Posted](notices[len(notices)-1])
+	require.Equal(t, "表决时间更正公告", last.Title)
+	require.Equal(t, "2026-11-20", last.Until)
 }
 
 // redraftedConventionScript is a convention in today's steps that the meeting rejects twice.

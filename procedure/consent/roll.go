@@ -48,6 +48,6 @@ func writeFreezingGround(before []procedure.Event) (procedure.Content, error) {
 	if answer.Answer != FreezeUncorrected {
 		return procedure.Content{}, nil
 	}
-	ground := "对清册的异议成立后，组织者未再更正清册。理由：" + procedure.FullStop(answer.Note)
+	ground := "对清册的异议已采纳，异议登记后未再导入新的清册。理由：" + procedure.FullStop(answer.Note)
 	return procedure.Content{Body: blocks.Text(ground), Facts: polling.Enclosed{Text: ground}}, nil
 }

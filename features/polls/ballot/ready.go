@@ -26,15 +26,16 @@ func CheckPrecondition(ctx context.Context, r Reader, number string, on procedur
 		_, err := loadUsableRoll(ctx, r, number)
 		return err
 	case procedure.OnShownRoll:
-		n, err := countUncorrected(ctx, r, number, shown)
-		if n > 0 {
+		uncorrected, err := countUncorrected(ctx, r, number, shown)
+		if uncorrected.blocking > 0 {
 			return refuse(procedure.Conflict, CodeUncorrected,
-				"有 %d 件异议已采纳，但此后未导入新的清册。请导入更正后的清册；确实无需更正的，请公布理由", n)
+				"有 %d 件异议已采纳，但异议登记后未导入新的清册。请导入更正后的清册；确实无需更正的，请公布理由",
+				uncorrected.blocking)
 		}
 		return err
 	case polling.OnUncorrectedRoll:
-		n, err := countUncorrected(ctx, r, number, shown)
-		if err == nil && n == 0 {
+		uncorrected, err := countUncorrected(ctx, r, number, shown)
+		if err == nil && uncorrected.all == 0 {
 			return refuse(procedure.Conflict, CodeNotUpheld, "没有已采纳而未更正的异议，无需公布理由")
 		}
 		return err
@@ -62,25 +63,37 @@ func CheckPrecondition(ctx context.Context, r Reader, number string, on procedur
 	return nil
 }
 
+// uncorrectedCount counts the upheld objections to a roll that no new version has followed.
+type uncorrectedCount struct {
+	all      int
+	blocking int // those over which the roll is frozen only with a published reason
+}
+
 // countUncorrected returns how many upheld objections to the roll were registered since its newest version. It refuses
 // while one is unanswered. It also refuses a version that was imported after shown, unless that is a small change.
-func countUncorrected(ctx context.Context, r Reader, number string, shown time.Time) (int, error) {
+func countUncorrected(ctx context.Context, r Reader, number string, shown time.Time) (n uncorrectedCount, _ error) {
 	v, err := loadUsableRoll(ctx, r, number)
 	if err != nil {
-		return 0, err
+		return n, err
 	}
 	p, err := r.Poll(ctx, number)
 	if err != nil {
-		return 0, err
+		return n, err
 	}
 	if v.At.After(shown) && v.Version != p.SmallChange {
-		return 0, refuse(procedure.Conflict, CodeShown, "清册第 %d 版是公示开始以后导入的，须重新公示，期满才能确定清册",
+		return n, refuse(procedure.Conflict, CodeShown, "清册第 %d 版是公示开始以后导入的，须重新公示，期满才能确定清册",
 			v.Version)
 	}
 
 	objections, err := loadAnsweredObjections(ctx, r, number, "roll", "清册")
-	isUncorrected := func(o Objection) bool { return o.Upheld && !v.At.After(o.At) }
-	return slicex.Count(objections, isUncorrected), err
+	uncorrected := slicex.Filter(objections, func(o Objection) bool { return o.Upheld && !v.At.After(o.At) })
+	n.all, n.blocking = len(uncorrected), len(uncorrected)
+	if p.Has(polling.FreezesUnlessWrong) {
+		// An objection may be registered after its correction, and one that names no line may need none.
+		isStillWrong := func(o Objection) bool { return v.Version == 1 && o.Line != "" }
+		n.blocking = slicex.Count(uncorrected, isStillWrong)
+	}
+	return n, err
 }
 
 // newestRoll returns the newest version of a poll's roll, or a refusal if none was imported.

@@ -10,6 +10,7 @@ import (
 	"gongzhi/features/polls/ballot"
 	"gongzhi/procedure"
 	"gongzhi/procedure/consent"
+	"gongzhi/procedure/consent/polling"
 )
 
 // Nothing is published before it exists, and nothing is settled over an objection: each refusal says what to bring.
@@ -164,6 +165,40 @@ func TestReady(t *testing.T) {
 			require.ErrorAs(t, err, &refusal)
 			require.Equal(t, test.code, refusal.Code)
 		})
+	}
+}
+
+func TestVersion1FreezesARollUnlessItIsCertainlyWrong(t *testing.T) {
+	t.Parallel()
+	shown := time.Date(2026, 9, 14, 2, 0, 0, 0, time.UTC)
+	registered := shown.Add(time.Hour)
+
+	for name, c := range map[string]struct {
+		steps     procedure.StepsVersion
+		roll      int
+		line      string
+		isRefused bool
+	}{
+		"corrected before the objection": {steps: 1, roll: 2, line: "101"},
+		"no line is said to be wrong":    {steps: 1, roll: 1},
+		"a wrong line, never corrected":  {steps: 1, roll: 1, line: "101", isRefused: true},
+		"version 2 asks for a reason":    {steps: 2, roll: 2, isRefused: true},
+	} {
+		store := &kept{
+			poll:       &ballot.Poll{Terms: ballot.Terms{Version: c.steps}},
+			versions:   []ballot.RollVersion{{Version: c.roll, At: shown}},
+			objections: []ballot.Objection{{Line: c.line, At: registered, Answered: &registered, Upheld: true}},
+		}
+		require.NoError(t, ballot.CheckPrecondition(t.Context(), store, "", polling.OnUncorrectedRoll, shown), name)
+
+		err := ballot.CheckPrecondition(t.Context(), store, "", procedure.OnShownRoll, shown)
+		if !c.isRefused {
+			require.NoError(t, err, name)
+			continue
+		}
+		var refusal *procedure.Error
+		require.ErrorAs(t, err, &refusal, name)
+		require.Equal(t, ballot.CodeUncorrected, refusal.Code, name)
 	}
 }
 

@@ -132,7 +132,11 @@ func (h *Handlers) addGuidance(ctx context.Context, kind procedure.Kind, b *Boar
 	if err != nil {
 		return err
 	}
-	unprinted, err := h.Store.CountUnprinted(ctx, b.Poll.Number)
+	notices, err := h.Reader.CaseNotices(ctx, b.Poll.Number)
+	if err != nil {
+		return err
+	}
+	unprinted, err := h.Store.CountUnprinted(ctx, b.Poll.Number, lettersValidSince(notices))
 	if err != nil {
 		return err
 	}

@@ -62,8 +62,9 @@ type Store interface {
 	// LetterRuns lists the print runs of letters with personal codes, newest first. AddLetters records a run, or
 	// extends the one that ended at the voter number after.
 	LetterRuns(ctx context.Context, number string, limit int) ([]ballot.LetterRun, error)
-	// CountUnprinted returns how many voters have neither voted nor been included in an export of letters.
-	CountUnprinted(ctx context.Context, number string) (int64, error)
+	// CountUnprinted returns how many voters have neither voted nor been included in an export of letters. Exports
+	// before since do not count.
+	CountUnprinted(ctx context.Context, number string, since time.Time) (int64, error)
 	AddLetters(ctx context.Context, number, after string, l ballot.LetterRun) error
 	HasPrintedCodes(ctx context.Context, number, user string) (bool, error)
 	// ReissueCode gives a voter a new code. Reissues lists those of a poll, oldest first.

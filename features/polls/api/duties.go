@@ -16,6 +16,7 @@ import (
 	"gongzhi/internal/platform/each"
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
+	"gongzhi/procedure/consent/polling"
 	"gongzhi/procedure/slicex"
 )
 
@@ -82,12 +83,12 @@ func (h *Handlers) listLetterDuties(ctx context.Context, kase record.Case, p bal
 		return nil, nil
 	}
 
-	unprinted, err := h.Store.CountUnprinted(ctx, p.Number)
-	if err != nil || unprinted == 0 {
-		return nil, err
-	}
 	notices, err := h.Reader.CaseNotices(ctx, p.Number)
 	if err != nil {
+		return nil, err
+	}
+	unprinted, err := h.Store.CountUnprinted(ctx, p.Number, lettersValidSince(notices))
+	if err != nil || unprinted == 0 {
 		return nil, err
 	}
 
@@ -116,6 +117,16 @@ func (h *Handlers) listLetterDuties(ctx context.Context, kase record.Case, p bal
 		HasDeadline: true,
 		RemindOn:    first.AddDays(-urgentDays),
 	}}, nil
+}
+
+// lettersValidSince returns when the notice of a vote was last replaced, or the zero time. Letters that were printed
+// earlier state what the void notice did. notices are those of the case, oldest first.
+func lettersValidSince(notices []record.Notice) time.Time {
+	announcements := slicex.Filter(notices, func(n record.Notice) bool { return n.What == polling.NoticeVote })
+	if len(announcements) < 2 {
+		return time.Time{}
+	}
+	return announcements[len(announcements)-1].From
 }
 
 // findPrinter returns the post that prints the letters: the organiser's or, while only that is vacant,

@@ -5,18 +5,22 @@ import (
 	"errors"
 	"net/http"
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
 	pollapi "gongzhi/features/polls/api"
 	"gongzhi/features/polls/pollstest"
+	"gongzhi/procedure"
+	"gongzhi/procedure/consent/polling"
+	"gongzhi/server/servertest"
 )
 
 var errLetters = errors.New("the letters cannot be read")
 
 type storeWithoutLetters struct{ pollapi.Store }
 
-func (storeWithoutLetters) CountUnprinted(context.Context, string) (int64, error) {
+func (storeWithoutLetters) CountUnprinted(context.Context, string, time.Time) (int64, error) {
 	return 0, errLetters
 }
 
@@ -38,4 +42,33 @@ func TestTheStreetPrintsTheLettersIfTheOrganiserHasLeft(t *testing.T) {
 	require.Len(t, w.DutiesOf("street"), 1)
 	require.Equal(t, 200, w.As("street").Do(http.MethodPost, pollPath+"/letters", `{}`).Code)
 	require.Empty(t, w.DutiesOf("street"))
+}
+
+func TestTheLettersArePrintedAgainAfterANewNoticeOfTheVote(t *testing.T) {
+	t.Parallel()
+	w := pollstest.Opened(t)
+	announce := func(id string) {
+		w.Later(time.Minute)
+		w.Record(servertest.PollNumber, procedure.NoticePosted, procedure.Posted{
+			Notice: servertest.PollNumber + "." + id,
+			From:   w.App.Clock.Now(),
+			What:   polling.NoticeVote,
+			Title:  "表决公告",
+			Text:   "是否同意？",
+		})
+	}
+	printLetters := func() {
+		servertest.Expect(t, 200, w.As("director").Do(http.MethodPost, pollPath+"/letters", `{}`))
+	}
+
+	printLetters()
+	announce("n1")
+	require.Empty(t, w.DutiesOf("director"), "the first notice outdates no letter")
+
+	announce("n2")
+	require.Len(t, w.DutiesOf("director"), 1)
+	require.Equal(t, "打印每户的表决通知信", board(w, "director").Next.Label)
+
+	printLetters()
+	require.Empty(t, w.DutiesOf("director"))
 }

@@ -3,6 +3,7 @@ package store
 import (
 	"context"
 	"fmt"
+	"time"
 
 	"gorm.io/gorm"
 
@@ -90,12 +91,14 @@ func (r *Reader) LetterRuns(ctx context.Context, number string, limit int) ([]ba
 		"the runs of letters", letterRow.toLetterRun)
 }
 
-// CountUnprinted returns how many voters have neither voted nor been included in an export of letters.
-func (r *Reader) CountUnprinted(ctx context.Context, number string) (n int64, _ error) {
+// CountUnprinted returns how many voters have neither voted nor been included in an export of letters. Exports
+// before since do not count.
+func (r *Reader) CountUnprinted(ctx context.Context, number string, since time.Time) (n int64, _ error) {
 	result := r.db.Read(ctx).
 		Raw(`SELECT count(*) FROM poll_voters AS v WHERE v.poll = ? AND v.choice = '' AND NOT EXISTS (
-		SELECT 1 FROM poll_letters AS l WHERE l.poll = v.poll AND v.no BETWEEN l.first_no AND l.last_no AND l.building IN ('', v.building))`,
-			number).Scan(&n)
+		SELECT 1 FROM poll_letters AS l WHERE l.poll = v.poll AND l.at >= ?
+		AND v.no BETWEEN l.first_no AND l.last_no AND l.building IN ('', v.building))`,
+			number, db.Micros(since)).Scan(&n)
 	return n, db.ErrorOf(result, "count the voters without a letter")
 }
 

@@ -2,6 +2,7 @@ package store_test
 
 import (
 	"testing"
+	"time"
 
 	"github.com/stretchr/testify/require"
 
@@ -132,9 +133,12 @@ func testPollLetters(t *testing.T, bundle bundle) {
 	goesOn.At = opens.AddDate(0, 0, 1).UTC()
 	require.NoError(t, bundle.AddLetters(ctx, poll, "0004", goesOn))
 	require.NoError(t, bundle.AddLetters(ctx, poll, "", run("0001", "0004", 4))) // printed again
-	unprinted, err := bundle.CountUnprinted(ctx, poll)
+	unprinted, err := bundle.CountUnprinted(ctx, poll, time.Time{})
 	require.NoError(t, err)
 	require.EqualValues(t, len(voters)-8, unprinted)
+	unprinted, err = bundle.CountUnprinted(ctx, poll, goesOn.At.Add(time.Second))
+	require.NoError(t, err)
+	require.EqualValues(t, len(voters), unprinted)
 	other := run("0005", "0008", 4)
 	other.By, other.Name = "he", "示例-何二"
 	require.NoError(t, bundle.AddLetters(ctx, poll, "0004", other))

@@ -5,15 +5,17 @@ import (
 	"reflect"
 	"slices"
 	"time"
+
+	"gongzhi/rules"
 )
 
-// linesPerSmallChange is how many lines of a roll allow one to be added or changed without a new display. It is the
-// platform's own figure.
-const linesPerSmallChange = 20
+// smallChangeDivisor limits a change without a new display to this fraction of a roll's lines and area: a twentieth. It
+// is the platform's own figure.
+const smallChangeDivisor = 20
 
-// IsSmallChange reports whether lines differ little from the roll whose display began at shown. They do if no line is
-// removed, and at most one in linesPerSmallChange is added or changed; a single line is always few. Earlier small
-// changes count too, because they were not displayed either.
+// IsSmallChange reports whether lines differ little from the roll whose display began at shown. They do if few lines
+// and little area are added or changed; a single line is always few. No line may be removed, or get another voter
+// without an upheld objection to it. Earlier small changes count too, because they were not displayed either.
 func IsSmallChange(ctx context.Context, r Reader, p Poll, shown time.Time, lines []Line) (bool, error) {
 	versions, err := r.RollVersions(ctx, p.Number)
 	if err != nil {
@@ -25,21 +27,50 @@ func IsSmallChange(ctx context.Context, r Reader, p Poll, shown time.Time, lines
 	}
 	displayed := versions[i]
 
-	byCode := make(map[string]*Line, len(lines))
-	for i := range lines {
-		byCode[lines[i].Code] = &lines[i]
+	objections, err := r.Objections(ctx, p.Number, "roll")
+	if err != nil {
+		return false, err
+	}
+	isUpheld := func(code string) bool {
+		return slices.ContainsFunc(objections, func(o Objection) bool { return o.Upheld && o.Line == code })
 	}
 
-	changed := len(lines)
+	added := make(map[string]*Line, len(lines))
+	for i := range lines {
+		added[lines[i].Code] = &lines[i]
+	}
+
+	var changedLines int
+	var changedArea int64
 	for was, err := range iterateRollLines(ctx, r, p.Number, displayed.Version) {
-		is := byCode[was.Code]
+		is := added[was.Code]
 		if err != nil || is == nil {
 			return false, err
 		}
-		if reflect.DeepEqual(was, *is) {
-			changed--
+		delete(added, was.Code)
+
+		switch {
+		case reflect.DeepEqual(was, *is):
+		case hasSameVoter(was, *is), isUpheld(was.Code):
+			changedLines++
+			changedArea += max(is.Area-was.Area, was.Area-is.Area)
+		default:
+			return false, nil
 		}
 	}
+	for _, line := range added {
+		changedLines++
+		changedArea += line.Area
+	}
 
-	return changed <= max(1, displayed.Lines/linesPerSmallChange), nil
+	hasFewLines := changedLines <= max(1, displayed.Lines/smallChangeDivisor)
+	hasLittleArea := p.Options.Counting != rules.ByOwner || changedArea <= displayed.Total.Area/smallChangeDivisor
+	return hasFewLines && hasLittleArea, nil
+}
+
+// hasSameVoter reports whether two versions of a line agree in all that decides whether it has a vote, and whose it is.
+func hasSameVoter(was, is Line) bool {
+	hasSameOwners := slices.Equal(was.Owners, is.Owners) && was.Buyer == is.Buyer && was.Developer == is.Developer
+	hasSameSpeaker := was.Voter == is.Voter && was.Guardian == is.Guardian
+	return hasSameOwners && hasSameSpeaker && was.Use == is.Use && was.Delivered == is.Delivered
 }

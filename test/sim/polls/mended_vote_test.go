@@ -63,15 +63,15 @@ func TestOnlyALargerChangeOfTheRollRestartsItsDisplay(t *testing.T) {
 		first := *p.Waiting("roll").Until
 
 		p.W.Advance(p.W.Now().AddDate(0, 0, 7))
-		importHomes(p, 80_00, 90_00, 70_00)
+		importHomes(p, 81_00, 90_00)
 		require.True(t, first.Equal(*p.Waiting("roll").Until))
-		importHomes(p, 80_00, 90_00, 70_00, 60_00)
-		require.True(t, first.Before(*p.Waiting("roll").Until), "both homes are new since the display began")
+		importHomes(p, 81_00, 91_00)
+		require.True(t, first.Before(*p.Waiting("roll").Until), "both homes have changed since the display began")
 
 		passWait(p.Case, "roll")
 		p.upholdRollObjection()
 		p.W.Advance(p.W.Now().AddDate(0, 0, 1))
-		importHomes(p, 75_10, 90_00, 70_00, 60_00)
+		importHomes(p, 75_10, 91_00)
 		p.W.LoseEngine()
 		sim.SendAnswer(p.Case, "roll-objections", procedure.Submit, sim.Reply{}).Must()
 		sim.RequireWords(t, sim.NoticeTexts(p.Case, "frozen")[0], "第 4 版", "有少量更正")
@@ -90,7 +90,7 @@ func TestARollIsFrozenAgainstAnUpheldObjectionOnlyWithAPublishedReason(t *testin
 		p.upholdRollObjection()
 		require.True(t, freeze(procedure.Submit).Says("poll.roll_uncorrected"))
 		freeze(consent.FreezeUncorrected).Must()
-		sim.RequireWords(t, sim.NoticeTexts(p.Case, "frozen")[0], "理由：第 1 版已按登记簿核对")
+		sim.RequireWords(t, sim.NoticeTexts(p.Case, "frozen")[0], "异议登记后未再导入新的清册", "理由：第 1 版已按登记簿核对")
 		sim.RequireWords(t, readPublicPoll(p).Enclosures[0].Text, "理由：第 1 版已按登记簿核对")
 	})
 }

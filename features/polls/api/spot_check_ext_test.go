@@ -71,6 +71,13 @@ func TestWitnessFindsForgedBallots(t *testing.T) {
 	servertest.Expect(t, 204, recordCall(w, "witness", "0010", "denied"))
 	servertest.RefusedWith(t, recordCall(w, "witness", "0010", "voted"), 409, ballot.CodeCall)
 
+	denials, err := w.Polls.Objections(t.Context(), servertest.PollNumber, "result")
+	require.NoError(t, err)
+	require.Len(t, denials, len(forged))
+	for _, denial := range denials {
+		require.NotRegexp(t, "001[012]", denial.ID, "those who may not know the voter can read the id")
+	}
+
 	const told = "系统随机抽取 10 名网上投票人，监票人已询问 9 名，其中 3 名否认投过票"
 	tally, err := w.Activities.CountPoll(t.Context(), servertest.PollNumber)
 	require.NoError(t, err)

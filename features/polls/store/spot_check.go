@@ -113,7 +113,7 @@ func (w *Writer) RecordCall(ctx context.Context, number string, call ballot.Call
 // addDenial stores a voter's denial as an objection to the result that is already upheld.
 func (w *Writer) addDenial(tx *gorm.DB, number string, call ballot.Call) error {
 	o := ballot.Objection{
-		ID:       "call-" + call.Voter,
+		ID:       cryptorand.Text(), // everybody who sees the case can list the ids, so they name no voter
 		About:    aboutResult,
 		Who:      "第 " + call.Voter + " 号表决人",
 		Text:     "第 " + call.Voter + " 号有网上票计入，本人否认投过。",

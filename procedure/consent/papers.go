@@ -125,6 +125,12 @@ func (f Facts) describeVoters(frozen calendar.Date) string {
 	return "由" + frozen.Long() + "清册确定时在册的业主表决，此后房屋转让的，清册不再改动。"
 }
 
+// These sentences tell voters which ballot counts if they vote both on the web and on paper.
+const (
+	paperBeforeWeb = "已在网上表决又交纸质票的，以签名的纸质票为准。"
+	webBeforePaper = "已在网上表决又交纸质票的，以网上的为准，本人签字确认以纸质票为准的除外。"
+)
+
 func (f Facts) describeVotingMethods() string {
 	if f.Platform != "" {
 		return "本次表决在" + f.Platform + "进行，结果以该平台出具的为准。"
@@ -138,17 +144,24 @@ func (f Facts) describeVotingMethods() string {
 	}
 
 	if f.EntryDays > 0 {
-		lines = append(lines, fmt.Sprintf(
+		entry := fmt.Sprintf(
 			"纸质票和入户票须在截止以前交到。按时交到的，由两名工作人员至迟在截止次日起 %d 日内录入（次日当天不计），录完才开票；"+
-				"截止后录入的张数随结果公布。%s",
-			f.EntryDays, f.describePaperAfterWeb(),
-		))
+				"截止后录入的张数随结果公布。",
+			f.EntryDays,
+		)
+		if f.Has(polling.CodeIsEnough) {
+			entry += webBeforePaper
+		}
+		lines = append(lines, entry)
 	}
 
 	if f.Revisable {
 		lines = append(lines, "网上表决截止前可以更改，以最后一次为准。")
 	} else {
 		lines = append(lines, "网上表决提交后不能更改。")
+	}
+	if !f.Has(polling.CodeIsEnough) {
+		lines = append(lines, paperBeforeWeb)
 	}
 	if f.Proxies > 0 {
 		lines = append(lines, fmt.Sprintf("可以书面委托他人表决，一人最多代 %d 票。", f.Proxies))

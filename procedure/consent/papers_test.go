@@ -222,6 +222,7 @@ func TestEachSettingAddsItsSentenceToTheNoticeOfAVote(t *testing.T) {
 		{func(f *Facts) { f.Extension = 1 }, "参与不足规定比例的，表决期延长一次，共 1 日。", "2026年12月17日（周四） 24:00。\n"},
 		{func(f *Facts) { f.EntryDays = 3 }, "由两名工作人员至迟在截止次日起 3 日内录入", "带表决票上门。\n网上表决"},
 		{func(f *Facts) { f.Revisable = true }, "网上表决截止前可以更改，以最后一次为准。", "网上表决提交后不能更改。"},
+		{func(f *Facts) { f.Version, f.EntryDays = 2, 0 }, "\n已在网上表决又交纸质票的，以签名的纸质票为准。\n", ""},
 		{func(f *Facts) { f.Proxies = 1 }, "可以书面委托他人表决，一人最多代 1 票。", "本次表决不接受委托。"},
 		{func(f *Facts) { f.Meeting = true }, "再公布最终结果。事项涉及全体居民，表决通过以后由居民会议或者居民代表会议决定。", ""},
 		{func(f *Facts) { f.Cost = "60 万元" }, "谁出\n60 万元\n", "见随本公告张贴的方案、预算和费用分摊。"},

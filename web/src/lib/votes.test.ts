@@ -1,6 +1,7 @@
 import { describe, expect, it } from "vitest";
 import {
   codeProblem,
+  dialLink,
   formatBuilding,
   formatProject,
   formatSpeaker,
@@ -85,4 +86,10 @@ describe("names on paper and screen", () => {
     expect(formatProject({ estate: "听雨花园", title: "听雨花园：外墙" })).toBe("听雨花园：外墙");
     expect(formatProject({ estate: "听雨花园", title: "外墙" })).toBe("听雨花园 外墙");
   });
+});
+
+it("dials only a whole number, without its spaces", () => {
+  expect(dialLink("010 555-0100")).toBe("tel:010555-0100");
+  expect(dialLink("138****1001")).toBeUndefined();
+  expect(dialLink()).toBeUndefined();
 });

@@ -144,3 +144,8 @@ export function sheetMarks({ late, set_aside }: { late?: number; set_aside?: num
     (set_aside ? `另有 ${set_aside} 张纸质票写明原因，没有计入。` : "")
   );
 }
+
+/** Returns the link that dials a telephone number, or undefined if the number is missing or masked. */
+export function dialLink(phone?: string): string | undefined {
+  return phone && /^[\d -]{7,}$/.test(phone) ? `tel:${phone.replace(/ /g, "")}` : undefined;
+}

@@ -1,7 +1,7 @@
 import type { OpenedVote } from "../api/types";
 import { withBase } from "../lib/base";
 import { endMoment, longMoment } from "../lib/dates";
-import { channelLabels, choiceLabels, squareMetres } from "../lib/votes";
+import { channelLabels, choiceLabels, dialLink, squareMetres } from "../lib/votes";
 import { hidesCounted } from "./receipts";
 
 type Poll = OpenedVote["poll"];
@@ -108,14 +108,15 @@ function HiddenBallot({ vote: { poll, locked, replaced, ballots } }: { vote: Ope
 /** Says where the voter reaches the organiser. It is empty if the filing names no office. */
 export function Office({ poll }: { poll: Pick<Poll, "office_address" | "office_phone"> }) {
   const { office_address: address, office_phone: phone } = poll;
+  const link = dialLink(phone);
   return (
     <>
       {address && <p>交票、咨询和提出异议的地点：{address}</p>}
       {phone && (
         <p>
           联系电话：
-          {/^[\d -]{7,}$/.test(phone) ? (
-            <a className="r-link" href={`tel:${phone.replace(/ /g, "")}`}>
+          {link ? (
+            <a className="r-link" href={link}>
               {phone}
             </a>
           ) : (

@@ -5,7 +5,7 @@ import { keys } from "../../api/keys";
 import type { Board, Schemas } from "../../api/types";
 import { Loaded } from "../../components/Loaded";
 import { moment } from "../../lib/dates";
-import { grouped } from "../../lib/votes";
+import { dialLink, grouped } from "../../lib/votes";
 import { usePollWrite } from "./api";
 import { recordCall, useSpotCheck } from "./checks";
 
@@ -73,6 +73,7 @@ function Call({ number, call, mayRecord }: { number: string; call: Schemas["Call
     await recordCall(number, { voter: call.voter, answer });
     await client.invalidateQueries({ queryKey: keys.case(number) }); // the task warns of those who are left
   });
+  const link = dialLink(call.contact);
   const button = (answer: Answer) => (
     <Button disabled={save.isPending || call.answer === answer} onClick={() => save.mutate(answer)}>
       {answerLabels[answer]}
@@ -83,11 +84,7 @@ function Call({ number, call, mayRecord }: { number: string; call: Schemas["Call
     <li className="version" aria-label={`${call.voter} 号`}>
       <p>
         <strong className="num">{call.voter} 号</strong> {call.address} {call.names.join("、")}{" "}
-        {call.contact && /^[\d -]{7,}$/.test(call.contact) ? (
-          <a href={`tel:${call.contact}`}>{call.contact}</a>
-        ) : (
-          call.contact
-        )}
+        {link ? <a href={link}>{call.contact}</a> : call.contact}
       </p>
       <p className="muted">{moment(call.cast_at)} 在网上投票</p>
       <p role="status">

@@ -9,7 +9,15 @@ import { LoadedPages } from "../../components/LoadedList";
 import { PlainTable } from "../../components/PlainTable";
 import { useFilters } from "../../components/useFilters";
 import { compact } from "../../lib/filters";
-import { channelLabels, choiceLabels, formatSpeaker, grouped, headUnit, squareMetres } from "../../lib/votes";
+import {
+  channelLabels,
+  choiceLabels,
+  dialLink,
+  formatSpeaker,
+  grouped,
+  headUnit,
+  squareMetres,
+} from "../../lib/votes";
 import { markSigned, remind, usePollWrite, useVoters } from "./api";
 
 /** The tab that lists who has not voted, in door-to-door order, with the actions available for them. */
@@ -176,5 +184,6 @@ function Row({ of: v, number, area, enter }: { of: Voter; number: string; area: 
 
 /** A number that the roll holds in full can be called from here; a masked one is only shown. */
 function Phone({ number }: { number?: string }) {
-  return number && /^[\d -]{7,}$/.test(number) ? <a href={`tel:${number}`}>{number}</a> : number;
+  const link = dialLink(number);
+  return link ? <a href={link}>{number}</a> : number;
 }

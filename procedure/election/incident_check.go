@@ -301,6 +301,11 @@ func (k *incidentChecker) checkVoiding(ctx context.Context, r Records, number st
 	}
 
 	takePart := k.pack.Values()[VoidTurnoutFigure] == 1
+	if takePart && k.leavesOnlyMobileBoxes() { // the ballot would be valid, with their few votes as its result
+		k.Block(codeBox, "boxes", "作废后只剩流动票箱，不能据此确定选举结果。请改为重新投票（「%s」）", Repoll.Title)
+		return nil
+	}
+
 	var unknown []int
 	room := k.poll.Voters
 	for _, b := range k.poll.Boxes {
@@ -339,6 +344,14 @@ func (k *incidentChecker) checkVoiding(ctx context.Context, r Records, number st
 		"%s（%s，可以在规则包里改）。这些选民不能再领票；要让他们再投一次的，请改为重新投票",
 		electing.DescribeVoidVoters(k.countVotersInBoxes(), takePart), k.pack.Local.Cite(VoidTurnoutFigure))
 	return err
+}
+
+// leavesOnlyMobileBoxes reports whether every box that is not mobile is void or selected.
+func (k *incidentChecker) leavesOnlyMobileBoxes() bool {
+	return !slices.ContainsFunc(k.poll.Boxes, func(b electing.BallotBox) bool {
+		isSelected := slices.ContainsFunc(k.boxes, func(o electing.BallotBox) bool { return o.Name == b.Name })
+		return !b.Mobile && b.State != electing.BoxVoid && !isSelected
+	})
 }
 
 // countVotersInBoxes returns how many people voted in the selected boxes, or 0 if that is unknown for one of them.

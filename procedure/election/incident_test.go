@@ -206,6 +206,17 @@ func TestIncident_AVoidBoxHasItsVotersFromTheRecordOrFromTheForm(t *testing.T) {
 	assert.True(t, c.expectDecision(VoidBox, voiding("一站", 0), "人民政府 票箱作废公告…600 人计入").TakePart)
 }
 
+func TestIncident_NoValidBallotIsLeftToMobileBoxes(t *testing.T) {
+	t.Parallel()
+	boxes := []electing.BallotBox{{Name: "一站", Issued: 600}, {Name: "东箱", Issued: 3, Mobile: true}}
+
+	c := polling(t, map[string]int64{VoidTurnoutFigure: 1}, boxes...)
+	c.expect(VoidBox, choosing("一站"), "block election.box boxes 只剩流动票箱")
+	c.expectDecision(VoidBox, choosing("东箱"), "东箱的票箱作废")
+
+	polling(t, nil, boxes...).expectDecision(VoidBox, choosing("一站"), "一站的票箱作废")
+}
+
 func TestIncident_AStationIsAddedUntilThePollsClose(t *testing.T) {
 	t.Parallel()
 	c := polling(t, nil)

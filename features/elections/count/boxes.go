@@ -78,6 +78,7 @@ func (b Ballot) Boxes(sheets []Sheet, handed map[string]int) []electing.BallotBo
 		sheet := SheetAt(sheets, station.Name)
 		boxes[i] = b.Box(station.Name)
 		boxes[i].Entered, boxes[i].Issued = sheet.First != nil, int64(handed[station.Name])
+		boxes[i].Mobile = station.Mobile > 0
 		boxes[i].MixedWith = mixedWith(sheets, station.Name)
 		if sheet.Agreed() {
 			boxes[i].Issued = sheet.First.Count.Issued

@@ -56,26 +56,39 @@ func (b Ballot) CheckPlausible(station string, e Entry) error {
 		station, strings.Join(lines, "；"))
 }
 
-// doubtsOnAgreedSheet returns the doubts and explanations of an agreed sheet. ok is false if there are no doubts.
-// Doubts are published, so those about votes have no figures if withholdsVotes is set.
-func (b Ballot) doubtsOnAgreedSheet(s Sheet, withholdsVotes bool) (q electing.Questioned, ok bool) {
+// doubtsOnAgreedSheet returns the doubts and explanations of s, which is an agreed one of sheets. ok is false if there
+// are no doubts. Both are published. So if a sheet has the votes of mobile boxes alone, its votes raise no doubt, those
+// of the other sheets raise one without figures, and whatever may explain such a doubt is left out.
+func (b Ballot) doubtsOnAgreedSheet(s Sheet, sheets []Sheet) (q electing.Questioned, ok bool) {
+	found := b.findPaperDoubts(s.Station, s.agreedEntry())
+	onVotes := b.findVoteDoubts(s.agreedEntry())
+	explained := s
+	if host := SheetAt(sheets, s.EnteredOn); host.Agreed() { // a mixed box repeats its host's explanations
+		explained = host
+	}
+
+	switch {
+	case !b.hasMobileVotes(sheets) || len(b.findVoteDoubts(explained.agreedEntry())) == 0:
+		found = append(found, onVotes...)
+		q.Explanations = s.explanations()
+	case len(onVotes) > 0 && !b.hasOnlyMobilePapers(s):
+		found = append(found, doubt{fact: withheldDoubt})
+	}
+
+	q.Station = s.Station
+	q.Doubts = slicex.Map(found, func(d doubt) string { return d.fact })
+	return q, len(q.Doubts) > 0
+}
+
+// agreedEntry returns the later entry of an agreed sheet, with the figures that count.
+func (s Sheet) agreedEntry() Entry {
 	last := *s.Second // it was compared with the handouts as they stand
 	if s.First.At.After(last.At) {
 		last = *s.First
 	}
 	last.Count = s.Count()
 	last.Uncounted = s.isUncounted()
-
-	onVotes := b.findVoteDoubts(last)
-	if len(onVotes) > 0 && withholdsVotes {
-		onVotes = doubts{{fact: withheldDoubt}}
-	}
-
-	found := append(b.findPaperDoubts(s.Station, last), onVotes...)
-	q.Station = s.Station
-	q.Doubts = slicex.Map(found, func(d doubt) string { return d.fact })
-	q.Explanations = s.explanations()
-	return q, len(q.Doubts) > 0
+	return last
 }
 
 // explanations returns the different explanations of an agreed sheet's two entries.
@@ -151,9 +164,9 @@ func (b Ballot) findPaperDoubts(station string, e Entry) (d doubts) {
 	return d
 }
 
-// isRegisterKept reports whether a station has recorded its handouts here. One that has recorded fewer than half of
-// them has changed to the paper register, so their number says nothing about its sheet.
-func isRegisterKept(came, issued int64) bool { return came > 0 && 2*came >= issued }
+// isRegisterKept reports whether a station has recorded its handouts here. One that has recorded fewer than ten, and
+// fewer than a tenth of them, has changed to the paper register, so their number says nothing about its sheet.
+func isRegisterKept(came, issued int64) bool { return came >= 10 || (came > 0 && 10*came >= issued) }
 
 // findVoteDoubts returns what is implausible in the votes of an entry.
 func (b Ballot) findVoteDoubts(e Entry) (marks doubts) {

@@ -39,6 +39,8 @@ func TestImplausibleSheetsAreQuestionedOnRequest(t *testing.T) {
 	}
 	plain := sheet(100, 100, 10, line{60}, line{30})
 	came := func(n int64) Entry { e := plain; e.Came = n; return e }
+	mistyped := sheet(900, 900, 0, line{600}, line{300})
+	mistyped.Came = 30
 	signed := plain
 	signed.Count.SignedIn = 120
 	for name, c := range map[string]struct {
@@ -59,8 +61,9 @@ func TestImplausibleSheetsAreQuestionedOnRequest(t *testing.T) {
 		"all zeros":              {"一站", sheet(0, 0, 0, line{}, line{}), "都是 0"},
 		"an unused mobile box":   {"流动", sheet(0, 0, 0, line{}, line{}), ""},
 		"more than handed out":   {"一站", came(99), "领票登记是 99 人"},
-		"a paper register":       {"一站", came(49), ""},
-		"half handed out":        {"一站", came(50), "领票登记是 50 人"},
+		"a paper register":       {"一站", came(9), ""},
+		"a tenth handed out":     {"一站", came(10), "领票登记是 10 人"},
+		"a digit too many":       {"一站", mistyped, "领票登记是 30 人"},
 		"fewer than handed out":  {"一站", came(101), "领票登记是 101 人"},
 		"fewer than signed in":   {"一站", signed, "签到 120 人"},
 		"more than a box's list": {"流动", sheet(101, 100, 10, line{60}, line{30}), "发出选票 101 张，公布的"},

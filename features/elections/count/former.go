@@ -30,6 +30,13 @@ const formerDoubt = `[^，；。"\n]*(?:` +
 // formerDoubts matches consecutive doubts in a sentence or in a JSON array, because their number tells something too.
 var formerDoubts = regexp.MustCompile(formerDoubt + `(?:(?:；|",\s*")` + formerDoubt + `)*`)
 
+// explanationsInText and explanationsInJSON match withheldDoubt with the explanations after it, which may give the
+// same figures.
+var (
+	explanationsInText = regexp.MustCompile(withheldDoubt + `。(?:录入人说明“(?s:.*?)”。)+`)
+	explanationsInJSON = regexp.MustCompile(withheldDoubt + `"\],\s*"explanations":\s*\[(?:"(?:[^"\\]|\\.)*",?\s*)*\]`)
+)
+
 var formerEffects = strings.NewReplacer(
 	formerVoidChanges, electing.VoidMayChange.Text(),
 	`"voided":"`+string(electing.VoidChanges)+`"`, `"voided":"`+string(electing.VoidMayChange)+`"`,
@@ -61,7 +68,7 @@ func (c *Concealment) Include(b Ballot, readings []Reading, tallies []electing.T
 			continue
 		}
 
-		isOverfull := r.Count.Returned > b.station(r.Station).MobileVoters()
+		isOverfull := r.Agreed && r.Count.Returned > b.station(r.Station).MobileVoters()
 		wasVoided := slices.ContainsFunc(b.Incidents, func(i electing.Incident) bool {
 			return i.Measure == electing.VoidBox && slices.Contains(i.Stations, r.Station)
 		})
@@ -70,10 +77,12 @@ func (c *Concealment) Include(b Ballot, readings []Reading, tallies []electing.T
 	}
 }
 
-// Apply returns a plain or JSON text with the remarks worded as a count words them today.
+// Apply returns a plain or JSON text with the remarks reworded, and without the explanations of such doubts.
 func (c Concealment) Apply(text string) string {
 	if c.Doubts {
 		text = formerDoubts.ReplaceAllLiteralString(text, withheldDoubt)
+		text = explanationsInText.ReplaceAllLiteralString(text, withheldDoubt+"。")
+		text = explanationsInJSON.ReplaceAllLiteralString(text, withheldDoubt+`"]`)
 	}
 	if c.VoidEffect {
 		text = formerEffects.Replace(text)
@@ -90,6 +99,9 @@ func (r Result) Concealed(conceal func(string) string) Result {
 	r.Doubts = slices.Clone(r.Doubts)
 	for i, q := range r.Doubts {
 		r.Doubts[i].Doubts = slices.Compact(slicex.Map(q.Doubts, conceal))
+		if slices.Contains(r.Doubts[i].Doubts, withheldDoubt) {
+			r.Doubts[i].Explanations = nil
+		}
 	}
 	return r
 }

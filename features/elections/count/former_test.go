@@ -22,6 +22,7 @@ func formerTally() electing.Tally {
 				"委员甲的赞成、反对、弃权共 1 票，比有效票少 2 票",
 				"委员每位候选人的反对票都多于赞成票",
 			},
+			Explanations: []string{"两位老人主任一栏没有选", `一位写了"都不选"`},
 		}},
 		Incidents: []string{"按已经录入的计票单，计入与不计入作废的票箱，结果不同。"},
 		Voided:    electing.VoidChanges,
@@ -54,8 +55,10 @@ func TestConcealment_RewordsSentencesEventsAndResults(t *testing.T) {
 func TestConcealment_NeedsAMobileBoxThatWasCountedAlone(t *testing.T) {
 	t.Parallel()
 	sheet := func(station string, returned int64) Reading {
-		return Reading{Station: station, Entry: Entry{Count: rules.CountSheet{Returned: returned}}}
+		return Reading{Station: station, Entry: Entry{Count: rules.CountSheet{Returned: returned}}, Agreed: true}
 	}
+	mistyped := sheet("东箱", 30)
+	mistyped.Agreed = false
 	mixed := Reading{Station: "会场", Entry: withBox(rules.CountSheet{Returned: 70}, 3)}
 
 	for name, c := range map[string]struct {
@@ -67,6 +70,7 @@ func TestConcealment_NeedsAMobileBoxThatWasCountedAlone(t *testing.T) {
 		"alone":          {sheet("东箱", 3), "", formerTally(), Concealment{Doubts: true}},
 		"no figures":     {sheet("东箱", 3), "", electing.Tally{}, Concealment{}},
 		"over-full":      {sheet("东箱", 4), "", electing.Tally{}, Concealment{VoidEffect: true}},
+		"mistyped":       {mistyped, "会场", electing.Tally{}, Concealment{}},
 		"voided":         {sheet("东箱", 3), "东箱", electing.Tally{}, Concealment{VoidEffect: true}},
 		"another voided": {sheet("东箱", 3), "会场", electing.Tally{}, Concealment{}},
 		"unused":         {sheet("东箱", 0), "东箱", formerTally(), Concealment{}},

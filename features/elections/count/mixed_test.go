@@ -50,6 +50,7 @@ func TestMixedBoxesAreCountedOnOneSheet(t *testing.T) {
 	require.Equal(t, []rules.CountSheet{r.Sheet}, b.CountedSheets(sheets))
 	require.Equal(t, []string{"会场"}, b.Boxes(sheets, nil)[1].MixedWith)
 	require.EqualValues(t, 3, b.Boxes(sheets, nil)[1].Issued)
+	require.True(t, b.Boxes(sheets, nil)[1].Mobile)
 }
 
 func TestTheLinesOfMixedBoxesAreEnteredTwice(t *testing.T) {

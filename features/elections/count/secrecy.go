@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 )
 
 // The few voters of a mobile box are known, so its votes must not be shown. They also follow from the total and the
@@ -40,15 +41,37 @@ func isBoxConcealed(box string, readings []Reading) bool {
 	return isReported
 }
 
-// hasMobileVotes reports whether a mobile box that was used has a sheet of its own.
+// hasMobileVotes reports whether one of the sheets has the votes of mobile boxes alone.
 func (b Ballot) hasMobileVotes(sheets []Sheet) bool {
-	return slices.ContainsFunc(sheets, func(s Sheet) bool {
-		return b.isMobile(s.Station) && s.EnteredOn == "" && s.First != nil && s.First.Count.Returned > 0
+	return slices.ContainsFunc(sheets, func(s Sheet) bool { return s.EnteredOn == "" && b.hasOnlyMobilePapers(s) })
+}
+
+// hasOnlyMobilePapers reports whether a sheet has ballot papers, and all of them are from mobile boxes.
+func (b Ballot) hasOnlyMobilePapers(s Sheet) bool {
+	switch {
+	case s.First == nil:
+		return false
+	case s.First.Count.Returned > 0:
+		return b.isMobile(s.Station)
+	}
+	return slices.ContainsFunc(s.First.Boxes, func(box MixedBox) bool {
+		return b.isMobile(box.Station) && !box.Apart && box.Returned > 0
 	})
 }
 
+// countsOnlyMobileBoxes reports whether some ballot papers count, and all of them are from mobile boxes.
+func (b Ballot) countsOnlyMobileBoxes(sheets []Sheet) bool {
+	used := slicex.Filter(sheets, func(s Sheet) bool {
+		return s.Agreed() && s.First.Count.Returned > 0 && b.WhyLeftOut(s) == ""
+	})
+	return len(used) > 0 && !slices.ContainsFunc(used, func(s Sheet) bool { return !b.isMobile(s.Station) })
+}
+
 // mayUseVotes reports whether a published statement about a void box may rest on the votes of its sheet.
-func (b Ballot) mayUseVotes(s Sheet) bool {
-	isMixed := s.EnteredOn != "" && !s.Apart
-	return s.Agreed() && (isMixed || !b.isMobile(s.Station) || s.First.Count.Returned == 0)
+func (b Ballot) mayUseVotes(sheets []Sheet, station string) bool {
+	s := SheetAt(sheets, station)
+	if s.EnteredOn != "" && !s.Apart {
+		s = SheetAt(sheets, s.EnteredOn)
+	}
+	return s.Agreed() && !b.hasOnlyMobilePapers(s)
 }

@@ -60,6 +60,9 @@ func (b Ballot) Count(previous []Ballot, sheets []Sheet, barred []string) (Resul
 	if slices.ContainsFunc(sheets, func(s Sheet) bool { return s.isUncounted() && !b.isVoid(s.Station) }) {
 		r.Sheet.Offices = []rules.OfficeCount{} // its zeros are no votes
 	}
+	if r.Result.State != rules.ElectionValid && b.countsOnlyMobileBoxes(sheets) {
+		r.Sheet.Offices = []rules.OfficeCount{} // they decide nothing, and the voters are known
+	}
 
 	b.Result = &r
 	r.Open = b.nextContests()
@@ -77,7 +80,7 @@ func (b Ballot) sumSheets(sheets []Sheet, known spellings) Result {
 			continue
 		}
 
-		if q, ok := b.doubtsOnAgreedSheet(s, b.hasMobileVotes(sheets)); ok {
+		if q, ok := b.doubtsOnAgreedSheet(s, sheets); ok {
 			r.Doubts = append(r.Doubts, q)
 		}
 		counted := known.respellSheet(s.Count())

@@ -55,7 +55,7 @@ func (b Ballot) voidEffect(previous []Ballot, sheets []Sheet, void []string) ele
 		for _, station := range void {
 			e := Entry{Count: rules.CountSheet{Issued: b.LatestDecision(station).Issued[station]}}
 			switch s := SheetAt(sheets, station); {
-			case b.mayUseVotes(s):
+			case b.mayUseVotes(sheets, station):
 				e = *s.First
 				e.Count = s.Count()
 			case s.Agreed():
@@ -79,7 +79,7 @@ func (b Ballot) voidEffect(previous []Ballot, sheets []Sheet, void []string) ele
 	if without.Result.State == rules.ElectionTooFew && (err != nil || most.State != rules.ElectionTooFew) {
 		return electing.VoidTooFew
 	}
-	if !slices.ContainsFunc(void, func(station string) bool { return !b.mayUseVotes(SheetAt(sheets, station)) }) {
+	if !slices.ContainsFunc(void, func(station string) bool { return !b.mayUseVotes(sheets, station) }) {
 		if r, err := try(false, "", ""); err == nil && outcomeKey(r) != outcomeKey(without.Result) {
 			return electing.VoidChanges
 		}

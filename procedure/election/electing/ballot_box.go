@@ -49,6 +49,7 @@ type BallotBox struct {
 	Latest  string
 	Decided calendar.Date
 
+	Mobile  bool  // it is a mobile box
 	Entered bool  // a user has entered its count sheet
 	Issued  int64 // ballot papers, by the agreed sheet or else by the handouts; 0: not on record
 	// MixedWith names the boxes whose ballot papers were mixed with its own for the count.

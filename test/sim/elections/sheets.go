@@ -104,7 +104,11 @@ func (p *paperPoll) judgeSheets(t *sim.Turn) {
 		told := slices.ContainsFunc(b.Result.Doubts, func(d struct{ Station string }) bool {
 			return d.Station == s.Station
 		})
-		if sheet, entered := p.entered[b.N][s.Station]; entered && sheet.unbalanced() && (!told || !reasoned) {
+		sheet, entered := p.entered[b.N][s.Station]
+		if s.Station == "流动票箱" && sheet.Returned > 0 { // its votes are secret, so only its papers are doubted
+			sheet.Offices = nil
+		}
+		if entered && sheet.unbalanced() && (!told || !reasoned) {
 			p.Failf("count.untold", "the witness is not asked about the sheet of %s: %+v", s.Station, sheet)
 		}
 	}

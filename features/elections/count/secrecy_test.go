@@ -1,0 +1,59 @@
+package count
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure/election/electing"
+	"gongzhi/rules"
+)
+
+func TestAFailedBallotOfMobileBoxesAloneHasNoVotes(t *testing.T) {
+	t.Parallel()
+	b := hallAndBox(t)
+	box := agreed(t, "东箱", counted(3, 3, map[string]int64{"甲": 3}))
+
+	r, err := b.Count(nil, []Sheet{agreed(t, "会场", counted(20, 20, map[string]int64{"甲": 20})), box}, nil)
+	require.NoError(t, err)
+	require.Equal(t, rules.ElectionTooFew, r.Result.State)
+	require.NotEmpty(t, r.Sheet.Offices)
+
+	b = b.withDecision(electing.Decision{Measure: electing.VoidBox, Stations: []string{"会场"}})
+	r, err = b.Count(nil, []Sheet{box}, nil)
+	require.NoError(t, err)
+	require.EqualValues(t, 3, r.Sheet.Returned)
+	require.Empty(t, r.Sheet.Offices)
+	require.Empty(t, r.Result.Offices)
+}
+
+func TestNoExplanationOfVotesIsPublishedBesideAMobileBox(t *testing.T) {
+	t.Parallel()
+	sheets := []Sheet{
+		agreed(t, "会场", counted(70, 70, map[string]int64{"甲": 60})),
+		agreed(t, "东箱", counted(3, 3, map[string]int64{"甲": 1})),
+	}
+	sheets[0].First.Explanation = "十张是空白票"
+	sheets[1].First.Explanation = "两位老人没有选"
+
+	r, err := hallAndBox(t).Count(nil, sheets, nil)
+
+	require.NoError(t, err)
+	require.Equal(t, []electing.Questioned{{Station: "会场", Doubts: []string{"各栏的票数须核对"}}}, r.Doubts)
+}
+
+func TestABoxThatIsMixedWithNoPapersCountsAsAlone(t *testing.T) {
+	t.Parallel()
+	b := hallAndBox(t)
+	e := withBox(counted(0, 0, map[string]int64{"甲": 1}), 3)
+	e.Explanation = "两位老人没有选"
+	sheets := b.AddMixedBoxes(enterAtHall(t, b, e, e))
+
+	r, err := b.Count(nil, sheets, nil)
+
+	require.NoError(t, err)
+	require.Equal(t, []electing.Questioned{{Station: "会场", Doubts: []string{"发出和收回的选票都是 0"}}}, r.Doubts)
+	require.Empty(t, r.Sheet.Offices)
+	require.False(t, b.mayUseVotes(sheets, "会场"))
+	require.False(t, b.mayUseVotes(sheets, "东箱"))
+}

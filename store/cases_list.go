@@ -211,7 +211,7 @@ func (r *Reader) candidateSets(tx *gorm.DB, s record.Scope, f record.CaseFilter)
 		add(db.Where("unit IN (?)", UnitsBelow(tx, f.Unit)))
 	}
 
-	texts := searchWords(f.Text)
+	texts := record.SearchWords(f.Text)
 	if strings.TrimSpace(f.Phrase) != "" {
 		texts = append(texts, f.Phrase)
 	}

@@ -182,7 +182,7 @@ func (r *Reader) limitToAnswered(
 	if f.Case != "" {
 		sets = append(sets, casesWhere(db.Where("number = ?", f.Case)))
 	}
-	if words := searchWords(f.Text); len(words) > 0 {
+	if words := record.SearchWords(f.Text); len(words) > 0 {
 		sets = append(sets, r.fullTextCandidates(words...))
 	}
 	if f.Kind != "" {

@@ -6,10 +6,10 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"unicode"
 
 	"gorm.io/gorm"
 
+	"gongzhi/internal/record"
 	"gongzhi/procedure"
 	"gongzhi/procedure/flow"
 	"gongzhi/store/db"
@@ -31,23 +31,10 @@ type formUnitRow struct {
 
 func (formUnitRow) TableName() string { return formUnitsTable }
 
-// searchWords returns a search text's distinct words, sorted. It splits at spaces and, if any word remains, at list
-// marks and quotes.
-func searchWords(text string) []string {
-	words := strings.FieldsFunc(text, func(r rune) bool {
-		return unicode.IsSpace(r) || strings.ContainsRune(`,，、;；"“”「」『』`, r)
-	})
-	if len(words) == 0 {
-		words = strings.Fields(text)
-	}
-	slices.Sort(words)
-	return slices.Compact(words)
-}
-
 // searchCases limits a query of cases to those that contain every word of a text: in their number, title, applicant,
 // unit, procedure or form.
 func searchCases(q *gorm.DB, text string) *gorm.DB {
-	for _, word := range searchWords(text) {
+	for _, word := range record.SearchWords(text) {
 		inForm := Containing(db.Fresh(q).Table(wordsTable).Select("1").Where("case_number = cases.number"),
 			"words", word)
 		named := unitsNamed(q, word)

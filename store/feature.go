@@ -96,7 +96,7 @@ func UnitsUnderPath(tx *gorm.DB, prefix string) *gorm.DB {
 
 // Containing limits a query to rows whose search column contains every word of a text.
 func Containing(q *gorm.DB, column, text string) *gorm.DB {
-	for _, word := range searchWords(text) {
+	for _, word := range record.SearchWords(text) {
 		q = ContainingPhrase(q, column, word)
 	}
 	return q

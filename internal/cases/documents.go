@@ -72,6 +72,8 @@ func (s *Service) loadDocumentCase(ctx context.Context, loaded Loaded) (c docume
 	for _, e := range events {
 		if hidesHashes {
 			e = loaded.eventWithoutWithheld(e)
+		} else {
+			e = loaded.conceal.applyToEvent(e) // an auditor's papers are reworded too
 		}
 		if e, err = redactEvent(e, c.Hidden); err != nil {
 			return c, err

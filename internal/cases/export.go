@@ -62,11 +62,17 @@ func (s *Service) Exportable(ctx context.Context, number string) (Export, error)
 		x.Omitted = append(x.Omitted, "来函的供应商")
 	}
 
-	if x.hasWithheld, err = s.hasWithheld(ctx, loaded); err != nil {
+	verbatim := loaded
+	verbatim.conceal = nil // reworded events get a reason of their own
+	if x.hasWithheld, err = s.hasWithheld(ctx, verbatim); err != nil {
 		return Export{}, err
 	}
 	if x.hasWithheld {
 		x.Omitted = append(x.Omitted, "涉及个人情况的姓名或者意见")
+	}
+	if slices.ContainsFunc(events, loaded.concealsEvent) {
+		x.hasWithheld = true
+		x.Omitted = append(x.Omitted, "涉及投票秘密的原文（本档案中已改写）")
 	}
 
 	x.Sensitive = loaded.listSensitiveTexts(events)

@@ -51,8 +51,8 @@ type Extension struct {
 	NoticeText func(text string) string
 	// MarkNotices marks those notices of a case that no longer stand, for display and print.
 	MarkNotices func(ctx context.Context, c record.Case, notices []record.Notice) error
-	// Conceal returns a function that rewords what earlier releases have recorded of a case, and nobody may read. It
-	// takes plain text and JSON.
+	// Conceal returns a function that rewords what earlier releases have recorded of a case, and must not be shown.
+	// It takes plain text and JSON.
 	Conceal func(ctx context.Context, number string) func(text string) string
 	// MayReadBallotFiles refuses the files that came in with ballots unless the session may see them.
 	MayReadBallotFiles func(ctx context.Context, number string) error

@@ -4,13 +4,17 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"slices"
+	"strings"
 
 	"gongzhi/internal/record"
 	"gongzhi/procedure"
 )
 
-// An earlier release may have recorded words that nobody may read. Events never change, so this file applies
-// Extension.Conceal to events, tasks and notices when they are shown.
+// An earlier release may have recorded words that must not be shown. Events never change, so this file applies
+// Extension.Conceal to events, tasks and notices when they are shown. Auditors and supervisors get the
+// events as they are stored, because they must be able to recompute the hashes. Nobody else gets a hash, since it would
+// confirm a guess at the words.
 
 // concealer rewords the texts of one case. nil changes nothing.
 type concealer func(string) string
@@ -29,6 +33,25 @@ func (s *Service) ConcealedNotice(ctx context.Context, n record.Notice) record.N
 		n.Text, n.Body = conceal(n.Text), n.Body.Map(conceal)
 	}
 	return n
+}
+
+// DropConcealedHits removes the notices that a search for text has found only by their concealed words.
+func (s *Service) DropConcealedHits(ctx context.Context, hits []record.Notice, text string) []record.Notice {
+	if text == "" {
+		return hits
+	}
+
+	return slices.DeleteFunc(hits, func(n record.Notice) bool {
+		shown := s.ConcealedNotice(ctx, n)
+		searched := record.NormalizeForSearch(shown.Title + "\n" + shown.Text)
+		isMissing := func(word string) bool { return !strings.Contains(searched, record.NormalizeForSearch(word)) }
+		return shown.Text != n.Text && slices.ContainsFunc(record.SearchWords(text), isMissing)
+	})
+}
+
+// concealsEvent reports whether the user gets e reworded.
+func (loaded Loaded) concealsEvent(e procedure.Event) bool {
+	return loaded.conceal.changes(e) && !loaded.who.Has(examinerRoles...)
 }
 
 func (c concealer) applyToTask(t record.Task) record.Task {

@@ -279,6 +279,11 @@ func (s *Service) withSubject(ctx context.Context, v TaskView) (TaskView, error)
 		return v, nil
 	}
 	name, err := nameSubject(ctx, v.Case, v.Stage, v.Subject)
+	p, _ := s.Procedure(v.Kind)
+	if conceal := s.newConcealer(ctx, p, v.Case); conceal != nil {
+		name = conceal(name)
+	}
+
 	if name != "" && v.Subject != "" {
 		v.Subject += "："
 	}

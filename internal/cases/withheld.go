@@ -185,7 +185,7 @@ func (s *Service) hasWithheld(ctx context.Context, loaded Loaded) (bool, error) 
 	events, _, err := s.loadEventsWithFiledForm(ctx, record.Case{Number: loaded.Case.Number})
 	return slices.ContainsFunc(events, func(e procedure.Event) bool {
 		hasNames := len(listNames(e.Fields, loaded.withheld.Names)) > 0
-		return loaded.withholdsNote(e) || hasNames || loaded.conceal.changes(e)
+		return loaded.withholdsNote(e) || hasNames || loaded.concealsEvent(e)
 	}), err
 }
 

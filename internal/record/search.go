@@ -1,6 +1,7 @@
 package record
 
 import (
+	"slices"
 	"strings"
 	"unicode"
 )
@@ -16,4 +17,17 @@ func NormalizeForSearch(text string) string {
 		}
 		return unicode.ToLower(r)
 	}, text)
+}
+
+// SearchWords returns a search text's distinct words, sorted. It splits at spaces and, if any word remains, at list
+// marks and quotes.
+func SearchWords(text string) []string {
+	words := strings.FieldsFunc(text, func(r rune) bool {
+		return unicode.IsSpace(r) || strings.ContainsRune(`,，、;；"“”「」『』`, r)
+	})
+	if len(words) == 0 {
+		words = strings.Fields(text)
+	}
+	slices.Sort(words)
+	return slices.Compact(words)
 }

@@ -88,7 +88,7 @@ func (i Shared) describeDisputes(ctx context.Context, number, stage, _ string) (
 func (s State) describeDecisiveBoxes() (said []string) {
 	for _, c := range s.Standing() {
 		if c.Tally != nil && c.Tally.Voided != "" && c.Tally.Voided != electing.VoidHarmless {
-			said = append(said, fmt.Sprintf("第 %d 次投票有票箱作废，%s", c.Ballot, s.shownEffect(c.Tally.Voided).Text()))
+			said = append(said, fmt.Sprintf("第 %d 次投票有票箱作废，%s", c.Ballot, c.Tally.Voided.Text()))
 		}
 	}
 	return said

@@ -144,6 +144,16 @@ func TestFoldFollowsWhoLeavesAfterThePoll(t *testing.T) {
 	require.Empty(t, c.fold().reinstatable, "the next ballot is opened without him")
 }
 
+func TestTheStreetIsToldThatAVoidStationChangesTheResult(t *testing.T) {
+	t.Parallel()
+	c := listedScript(t)
+	c.count(1, rules.ElectionValid, electing.VoidChanges)
+	s := c.fold()
+	s.recorded.Stations = append(s.recorded.Stations, Station{Name: "东箱", Mobile: 3})
+
+	require.Contains(t, s.describeDecisiveBoxes()[0], "结果不同")
+}
+
 func TestFoldLetsARecountReplaceItsBallot(t *testing.T) {
 	t.Parallel()
 	c := listedScript(t)

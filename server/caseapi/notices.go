@@ -29,7 +29,7 @@ func (s *Service) listNotices(
 		return nil, err
 	}
 
-	views, err := s.Cases.NoticeViews(ctx, page.Items)
+	views, err := s.Cases.NoticeViews(ctx, s.Cases.DropConcealedHits(ctx, page.Items, in.Text))
 	return rest.Answer(record.Page[cases.NoticeView]{Items: views, Next: page.Next}), err
 }
 

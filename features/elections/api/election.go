@@ -203,7 +203,7 @@ func (s *Service) lastCount(ctx context.Context, number string) (*procedure.Coun
 	}
 	last := ballots[len(ballots)-1]
 	counted := last.Counted()
-	names, err := json.Marshal(last.Result)
+	names, err := json.Marshal(last.Result.Concealed(s.newConcealer(ctx, number)))
 	return &counted, names, err
 }
 

@@ -15,6 +15,7 @@ import (
 
 // TestAnOrdinaryPair_AsksOnlyWhatIsNotKnown fills in the forms of a community's first two elections on the platform,
 // up to election day. It lists every value that the clerk wants, and which of them the forms have proposed.
+// With the count sheets, which two people enter, at most 115 values may be typed.
 func TestAnOrdinaryPair_AsksOnlyWhatIsNotKnown(t *testing.T) {
 	ScriptElection(t, func(e *ScriptedElection) {
 		w, clerk := e.W, &typist{}
@@ -79,7 +80,10 @@ func TestAnOrdinaryPair_AsksOnlyWhatIsNotKnown(t *testing.T) {
 			eachOf("stations.1.voters.%d", ShortVoterName(1), ShortVoterName(2), ShortVoterName(3)),
 			inRow("stations", 1, "name=流动票箱", "place=登记选民的住处", "why=行动不便，不能到投票站投票"))...)
 
-		t.Logf("typed %d, proposed %d", len(clerk.typed), len(clerk.proposed))
+		// Nothing is proposed for these. A sheet has the papers of two boxes, everybody's votes, and the void and blank
+		// papers of three offices. The second entry of the Party's count has four totals and everybody's votes.
+		sheet, recheck, voters := 2*2+len(ScriptedNames)+3*2, 4+len(votes), 1
+		require.LessOrEqual(t, len(clerk.typed)+2*sheet+recheck+voters, 115)
 		require.Equal(t, strings.Fields(`
 			programme:party_day programme:party_seats request:organisation
 			committee:meetings.0.about committee:meetings.0.body committee:meetings.0.held

@@ -23,7 +23,7 @@ var wordingKeys = []string{
 // laterKeys are the parts of a payload that the first releases did not write. They follow from what those wrote, or
 // from the case alone.
 var laterKeys = []string{
-	"lane", "returns", "what", "least", "outside", "seat", "cause", "mandates", "ordinal", "covers",
+	"lane", "returns", "what", "least", "outside", "seat", "cause", "mandates", "ordinal", "covers", "reached",
 }
 
 // withoutWording returns what identifies an event, and its payload without wordingKeys and laterKeys at any depth.

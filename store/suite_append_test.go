@@ -87,7 +87,8 @@ func testAppendRefusals(t *testing.T, bundle storetest.Bundle) {
 	// A release that says the same in other words, or says more of it, goes on with a running case; the record
 	// keeps the first words.
 	reword := func(data json.RawMessage) json.RawMessage {
-		more := strings.Replace(string(data), `{"task":`, `{"lane":"1","returns":["accept"],"task":`, 1)
+		const later = `{"lane":"1","returns":["accept"],"reached":"2026-09-01","task":`
+		more := strings.Replace(string(data), `{"task":`, later, 1)
 		return json.RawMessage(strings.ReplaceAll(more, `"title":"`, `"title":"新说法：`))
 	}
 	kept, err := bundle.Events(t.Context(), script.Number, 0, 0)

@@ -20,10 +20,12 @@ func eventsMatch(recorded, emitted procedure.Event) bool {
 }
 
 // ignoredMembers are the members of payloads that hold words, exact times, or what can change without an event.
+// The first day that an answer may name ("reached") differs between releases, and no step depends on it.
 var ignoredMembers = []string{
 	"basis", "title", "segment", "does", "options", "label", "subject", "text", "why", "for", "court", "result", "part",
 	"name", "unit_name", "role_name", "user_name", "signed", "series", "missing", "ground", "changes", "body", "stated",
 	"brief", "from", "since", "anchor", "pauses", "lane", "calendar_version", "provisional", "festivals", "holds",
+	"reached",
 }
 
 // requiredMembers are the members that every release has written if they had a value.

@@ -51,3 +51,12 @@ func TestAnEarlierDayMatchesWithoutItsReason(t *testing.T) {
 		require.False(t, eventsMatch(recorded, event(`{"day":"2026-09-11"}`)), kind)
 	}
 }
+
+func TestATaskMatchesWhateverDayItsAnswerMayName(t *testing.T) {
+	t.Parallel()
+	opened := func(reached string) procedure.Event {
+		data := `{"task":"a.4","reached":"` + reached + `"}`
+		return procedure.Event{Type: procedure.TaskOpened, Data: json.RawMessage(data)}
+	}
+	require.True(t, eventsMatch(opened("2026-11-03"), opened("2026-11-02")))
+}

@@ -160,13 +160,12 @@ func (ch *checker) checkSigningDay() {
 		return
 	}
 
-	if day.Before(ch.Today) || !ch.EnteredOn.IsZero() { // otherwise the workflow has waited
-		if end := ch.lastUnsignableDay(); !day.After(end) {
-			ch.Block("purchase.signed_on", "signed_on",
-				"对采购结果提出异议的期限到%s，%s起才能签订合同（%s）。日期写错的请改正；提前签了的，请双方重新签署",
-				end.Long(), end.AddDays(1).Long(), Protests.Text)
-			return
-		}
+	// The workflow has waited, but a corrected day of the result may have moved the end since the task opened.
+	if end := ch.lastUnsignableDay(); !day.After(end) {
+		ch.Block("purchase.signed_on", "signed_on",
+			"对采购结果提出异议的期限到%s，%s起才能签订合同（%s）。日期写错的请改正；提前签了的，请双方重新签署",
+			end.Long(), end.AddDays(1).Long(), Protests.Text)
+		return
 	}
 
 	for _, hold := range ch.Holds {

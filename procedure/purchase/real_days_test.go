@@ -59,6 +59,7 @@ func TestAContractMayFollowTheResultInTheDesignatedMedium(t *testing.T) {
 	}
 	checkRows(t, signed, (*checker).checkSigningDay,
 		when("no placement", unchanged, "block purchase.signed_on signed_on: 10月27日"),
+		when("signed today", func(r *trial) { r.c.Today = r.SignedOn }, "block purchase.signed_on signed_on: 10月27日"),
 		when("placed two days before", func(r *trial) { r.c.ResultPlacedOn = day(t, "2026-10-13") }),
 	)
 }
@@ -88,4 +89,18 @@ func TestASuspensionEndsOnTheRealDayOfTheRuling(t *testing.T) {
 		on("2026-11-11").add(procedure.ChildEnded, ruled).add(procedure.WaitClosed, wait).
 		state()
 	require.Equal(t, []Pause{{From: day(t, "2026-11-02"), Until: day(t, "2026-11-06")}}, s.Holds)
+}
+
+func TestASuspensionBeginsOnTheRealDayOfTheChallenge(t *testing.T) {
+	t.Parallel()
+	wait := procedure.Waiting{What: procedure.WaitRemedy}
+	answered := procedure.Child{
+		Holds:    true,
+		HeldFrom: day(t, "2026-10-27"),
+		Outcome:  &procedure.Outcome{DecidedOn: day(t, "2026-11-04")},
+	}
+	s := courseOf(t).awarded.on("2026-11-09").
+		add(procedure.WaitOpened, wait).add(procedure.ChildEnded, answered).add(procedure.WaitClosed, wait).
+		state()
+	require.Equal(t, []Pause{{From: day(t, "2026-10-27"), Until: day(t, "2026-11-04")}}, s.Holds)
 }

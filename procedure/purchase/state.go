@@ -270,6 +270,9 @@ func (s *State) apply(m procedure.Moment, payload any) error {
 		}
 		if p.Outcome != nil && p.Holds {
 			s.releasedOn = calendar.Later(s.releasedOn, cmp.Or(p.Outcome.DecidedOn, calendar.DateOf(m.At)))
+			if !p.HeldFrom.IsZero() && p.HeldFrom.Before(s.heldSince) {
+				s.heldSince = p.HeldFrom
+			}
 		}
 	case procedure.Phased:
 		s.Serving = s.Serving || p.State == procedure.Executing

@@ -83,15 +83,11 @@ func (ch *checker) checkPaymentAsAnnounced(price int64) {
 	compare("performance_bond", "履约保证金", f.Bond, f.BondRate)
 }
 
-// mostAheadPercent is by how many percentage points the share of the price that is due may exceed the share of the
-// term that has passed.
-const mostAheadPercent = 30
-
-// doubtEarlyInstalments adds a doubt if the payments run too far ahead of the service. It reports the first part at
-// whose end the share of the price that is due exceeds the elapsed share of the term by more than mostAheadPercent.
+// doubtEarlyInstalments adds a doubt for the first part that is due long before the service has earned it. The
+// contract's book finds a departure by the same rule.
 func (ch *checker) doubtEarlyInstalments(price int64) {
 	f := ch.form
-	days := int64(f.From.DaysUntil(f.Until) + 1)
+	days := f.From.DaysUntil(f.Until) + 1
 	if price <= 0 || days <= 0 {
 		return
 	}
@@ -99,11 +95,11 @@ func (ch *checker) doubtEarlyInstalments(price int64) {
 	var due int64
 	for i, p := range f.Parts {
 		due += p.Price
-		served := int64(f.From.DaysUntil(p.Day) + 1)
-		if i+1 < len(f.Parts) && due*100/price-served*100/days > mostAheadPercent {
+		earned := purchasing.DayEarned(f.From, f.Until, due, price)
+		if i+1 < len(f.Parts) && purchasing.IsFarAhead(p.Day, earned) {
 			ch.Doubt("purchase.early_part", "parts",
-				"到第 %d 期，服务只有 %d 天（共 %d 天），却要付合同金额的 %d%%：请对照合同核对，先付的应当填作预付款",
-				i+1, served, days, due*100/price)
+				"到第 %d 期，服务只有 %d 天（共 %d 天），却要付合同金额的 %d%%：请对照合同核对，先付的应当填作预付款。按此登记的，%s",
+				i+1, f.From.DaysUntil(p.Day)+1, days, due*100/price, purchasing.DescribeConsequence(f))
 			return
 		}
 	}

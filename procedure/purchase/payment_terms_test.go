@@ -51,9 +51,9 @@ func TestTheContractIsPaidAsAnnouncedAndWithinTheLaw(t *testing.T) {
 		when("both in version 1", func(r *trial) {
 			r.Version, r.AdvanceRate, r.BondRate = 1, 0, 0
 		}, "warn purchase.performance_bond performance_bond"),
-		when("30 points ahead", func(r *trial) { r.Parts[0].Price, r.Parts[1].Price = 729_599_99, 182_400_01 }),
-		when("31 points ahead", func(r *trial) { r.Parts[0].Price, r.Parts[1].Price = 729_600_00, 182_400_00 },
-			"doubt purchase.early_part parts: 到第 1 期，服务只有 182 天（共 365 天），却要付合同金额的 80%"),
+		when("30 days ahead", func(r *trial) { r.Parts[0].Price, r.Parts[1].Price = 531_000_00, 381_000_00 }),
+		when("31 days ahead", func(r *trial) { r.Parts[0].Price, r.Parts[1].Price = 532_000_00, 380_000_00 },
+			"doubt purchase.early_part parts: 到第 1 期，服务只有 182 天（共 365 天），却要付合同金额的 58%"),
 	)
 
 	r := current(t)

@@ -113,8 +113,8 @@ func (c *checker) warnAboutUndeclaredPayment(l Line) {
 	}
 }
 
-// isCashier reports whether a role is the post 出纳, at any level. A district's own post has its title as its code.
-func isCashier(r procedure.Role) bool { return r.Own() && strings.HasSuffix(string(r), ".出纳") }
+// isCashier reports whether a role is a cashier's post. A district's own post has its first title as its code.
+func isCashier(r procedure.Role) bool { return r.Own() && strings.Contains(string(r), "出纳") }
 
 // describeMoneyRole returns the words for what a stage declares about money, for Differences.
 func (d *Definition) describeMoneyRole(s *Stage) []string {

@@ -86,6 +86,10 @@ func TestTheDeclarationOfAPaymentIsChecked(t *testing.T) {
 		"a cashier who does not pay": {func(_ *Definition, s *Stage) {
 			s.Payment, s.Answers[0].Pays = nil, false
 		}, "pays.undeclared pay"},
+		"a cashier with a longer title": {func(_ *Definition, s *Stage) {
+			s.Who.Role += "员"
+			s.Payment, s.Answers[0].Pays = nil, false
+		}, "pays.undeclared pay"},
 		"a cashier who checks before he pays": {func(d *Definition, _ *Stage) {
 			d.insert("pay", heldBy(procedure.StreetCashier, newWork("look")))
 		}, ""},

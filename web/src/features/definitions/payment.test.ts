@@ -2,8 +2,8 @@ import { describe, expect, it } from "vitest";
 import { addLine } from "./create";
 import { withDefaults } from "./defaults";
 import { placeOf, putLine } from "./order";
-import { proposePayment, withMoneyRole } from "./payment";
-import { mapAnswers, pruneReferences } from "./references";
+import { moneyRoleOf, proposePayment, withMoneyRole } from "./payment";
+import { mapAnswers, pruneReferences, recode } from "./references";
 import type { Answer, Definition, Field } from "./types";
 
 const who = { role: "street.office", at: "streets" };
@@ -56,6 +56,12 @@ describe("a paying stage", () => {
     const paying = withMoneyRole(works, "cash", "pays");
     expect(stageOf(paying, "cash")).toMatchObject({ payment: { amount: "cost" }, answers: [{ pays: true }] });
     expect(withMoneyRole(paying, "cash", "")).toEqual(works);
+  });
+
+  it.each(["", "advises"] as const)("of a template can take the role '%s'", (role) => {
+    const template = withMoneyRole(recode(works, "cash", "done", "paid"), "cash", "pays");
+    const cash = stageOf(withDefaults(template, withMoneyRole(template, "cash", role)), "cash");
+    expect(cash && moneyRoleOf(cash)).toBe(role);
   });
 
   it("follows the tick of its answer", () => {

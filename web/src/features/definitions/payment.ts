@@ -2,6 +2,7 @@
 // designer sees and can change. The server reads the declaration alone.
 
 import { mapLines, placeOf, placesOf, putLine } from "./order";
+import { recode } from "./references";
 import type { Answer, Definition, Field, Payment, Stage } from "./types";
 
 export type MoneyRole = "" | "advises" | "pays";
@@ -65,7 +66,11 @@ export function withMoneyRole(d: Definition, name: string, role: MoneyRole): Def
   }
   const answers = line.ask.answers.map((a) => ({ ...a, pays: undefined }));
   const advises = role === "advises" || undefined;
-  return putLine(d, { ...line, ask: { ...line.ask, answers, advises, payment: undefined } });
+  const undeclared = putLine(d, { ...line, ask: { ...line.ask, answers, advises, payment: undefined } });
+
+  // The code "paid" would still make its answer a payment.
+  const code = answers.some((a) => a.answer === "done") ? `done${answers.length}` : "done";
+  return answers.some((a) => a.answer === "paid") ? recode(undeclared, name, "paid", code) : undeclared;
 }
 
 /**

@@ -69,8 +69,9 @@ func (o CorrectedOpinion) Redate(e Event) Event {
 	return e
 }
 
-// DecidedAtMeeting returns a copy of the answers of a stage that records a meeting. All but a return may name its day.
-func DecidedAtMeeting(options ...Option) []Option {
+// DoneElsewhere returns a copy of the answers of a stage that records a meeting, a decision on paper, or a notice in
+// another medium. All but a return may name its day.
+func DoneElsewhere(options ...Option) []Option {
 	return slicex.Map(options, func(o Option) Option {
 		o.OffPlatform = o.Effect != Back
 		return o

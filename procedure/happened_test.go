@@ -23,7 +23,7 @@ func TestOnlyWhatIsDoneOutsideThePlatformHasAnEarlierDay(t *testing.T) {
 		"a notice here":         {answer: Publish},
 		"an approval":           {of: election, answer: Agree},
 		"a meeting's decision": {
-			stage:   Stage{Options: DecidedAtMeeting(Option{Answer: Agree})},
+			stage:   Stage{Options: DoneElsewhere(Option{Answer: Agree})},
 			answer:  Agree,
 			allowed: true,
 		},

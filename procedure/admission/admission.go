@@ -224,7 +224,7 @@ var (
 		Within:     procedure.Workdays(DecisionPeriod),
 		RemindDays: 3,
 		EscalateTo: government,
-		Options: procedure.DecidedAtMeeting([]procedure.Option{
+		Options: procedure.DoneElsewhere([]procedure.Option{
 			{
 				Answer: procedure.Agree,
 				Label:  "准入并转入公布",

@@ -402,7 +402,7 @@ var (
 		Undated:    "居民会议须提前 10 日通知（第二十六条），何时召开没有统一的期限",
 		Lengthy:    true,
 		Reviews:    []string{},
-		Options: procedure.DecidedAtMeeting([]procedure.Option{
+		Options: procedure.DoneElsewhere([]procedure.Option{
 			{Answer: procedure.Agree, Label: "会议通过", Effect: procedure.Forward, Attachment: true},
 			{Answer: procedure.Object, Label: "会议未通过", Effect: procedure.Stop, Opinion: true, Danger: true},
 		}...),

@@ -66,7 +66,7 @@ var (
 		Within:     procedure.Workdays(StudyPeriod),
 		RemindDays: 2,
 		EscalateTo: street,
-		Options: procedure.DecidedAtMeeting([]procedure.Option{
+		Options: procedure.DoneElsewhere([]procedure.Option{
 			{
 				Answer: procedure.Agree,
 				Label:  "同意，公示草案征求意见",

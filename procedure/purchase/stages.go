@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"gongzhi/procedure"
-	"gongzhi/procedure/purchase/purchasing"
 )
 
 // The stages from the public invitation to suppliers to the contract. A stage is one step of the procedure, and says
@@ -48,7 +47,7 @@ var (
 		Basis:      newBasis("政府采购非招标采购方式管理办法（财政部令第74号）第四十条", "T"),
 		Within:     procedure.Workdays("single_argument"),
 		RemindDays: 2,
-		Options: purchasing.DoneElsewhere([]procedure.Option{
+		Options: procedure.DoneElsewhere([]procedure.Option{
 			{
 				Answer:  procedure.Agree,
 				Label:   "没有异议，或者论证后异议不成立",
@@ -84,7 +83,7 @@ var (
 			Writes:    append([]string{"ceiling", "open", "open_at", "place", "contact"}, noticeScoringFields...),
 		},
 		OptionalDuring: "offers",
-		Options: purchasing.DoneElsewhere([]procedure.Option{
+		Options: procedure.DoneElsewhere([]procedure.Option{
 			{Answer: procedure.Publish, Label: "公布更正公告", Said: "已更正", Effect: procedure.Forward},
 		}...),
 	}
@@ -147,7 +146,7 @@ var (
 		EscalateTo: procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict},
 		Silence:    procedure.Noted,
 		Reviews:    resultFields,
-		Options: purchasing.DoneElsewhere([]procedure.Option{
+		Options: procedure.DoneElsewhere([]procedure.Option{
 			{
 				Answer: procedure.Agree,
 				Label:  "确定这名供应商",
@@ -186,7 +185,7 @@ var (
 		Within:     procedure.Workdays("result"),
 		RemindDays: 1,
 		Editing:    procedure.Editing{EditsForm: true, Asks: []string{"awardee"}, Anew: true},
-		Options:    purchasing.DoneElsewhere(publishOnlyOptions("公告结果，发出通知书")...),
+		Options:    procedure.DoneElsewhere(publishOnlyOptions("公告结果，发出通知书")...),
 	}
 	Again = procedure.Stage{
 		Name:       "again",
@@ -198,7 +197,7 @@ var (
 		Basis:      newBasis(lawBuy+"第三十六条、第三十七条：废标后重新组织招标，须改用其他方式的先经批准", "T"),
 		Undated:    "法律没有规定期限",
 		Editing:    procedure.Editing{EditsForm: true, Writes: slices.Concat(needFields, planFields)},
-		Options: purchasing.DoneElsewhere([]procedure.Option{
+		Options: procedure.DoneElsewhere([]procedure.Option{
 			{
 				Answer: procedure.Submit,
 				Label:  "重新采购",
@@ -297,7 +296,7 @@ var (
 		Basis:      newBasis(lawDetail+"第五十条", "T"),
 		Within:     procedure.Workdays("contract_notice"),
 		RemindDays: 1,
-		Options:    purchasing.DoneElsewhere(publishOnlyOptions("公告合同")...),
+		Options:    procedure.DoneElsewhere(publishOnlyOptions("公告合同")...),
 	}
 	Winner = procedure.Stage{
 		Name:       "bond_winner",

@@ -65,7 +65,7 @@ var (
 		RemindDays: 3,
 		Seat:       procedure.Seat{Role: procedure.JointMeeting, Where: procedure.AtDistrict},
 		Within:     procedure.Workdays("decision"),
-		Options: procedure.DecidedAtMeeting([]procedure.Option{
+		Options: procedure.DoneElsewhere([]procedure.Option{
 			{
 				Answer: procedure.Agree,
 				Label:  "同意调整并转入公布",

@@ -2,6 +2,7 @@ package remedy
 
 import (
 	"cmp"
+
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"

@@ -127,7 +127,7 @@ var (
 		Basis:      legalBasis(lawProtests + "第十条、第十三条"),
 		Within:     procedure.Workdays("challenge_answer"),
 		RemindDays: 2,
-		Options: purchasing.DoneElsewhere([]procedure.Option{{
+		Options: procedure.DoneElsewhere([]procedure.Option{{
 			Answer:  procedure.Refuse,
 			Label:   "不予受理，把意见告知供应商",
 			Said:    "不予受理",
@@ -160,7 +160,7 @@ var (
 		Basis:      legalBasis(lawProtests + "第二十一条"),
 		Within:     procedure.Workdays("complaint_review"),
 		RemindDays: 1,
-		Options: purchasing.DoneElsewhere([]procedure.Option{
+		Options: procedure.DoneElsewhere([]procedure.Option{
 			{Answer: procedure.Accept, Label: "受理", Effect: procedure.Forward, Then: []string{"copies"}},
 			{
 				Answer:  Suspend,
@@ -205,7 +205,7 @@ var (
 		Seat:    finance,
 		Undated: "补正的期限由财政部门在通知里写明",
 		Basis:   legalBasis(lawProtests + "第二十一条"),
-		Options: purchasing.DoneElsewhere([]procedure.Option{
+		Options: procedure.DoneElsewhere([]procedure.Option{
 			{
 				Answer:     procedure.Submit,
 				Label:      "已收到补正材料",
@@ -272,7 +272,7 @@ var (
 		Within:     procedure.Workdays("complaint_reply"),
 		RemindDays: 1,
 		Silence:    procedure.Noted,
-		Options: purchasing.DoneElsewhere([]procedure.Option{{
+		Options: procedure.DoneElsewhere([]procedure.Option{{
 			Answer:  procedure.Submit,
 			Label:   "提交说明",
 			Said:    "已说明",

@@ -386,7 +386,7 @@ func meetingOptions(options []procedure.Option) (all []procedure.Option) {
 		o.Label, o.Opinion = "会议"+o.Label, true
 		all = append(all, o)
 	}
-	return procedure.DecidedAtMeeting(all...)
+	return procedure.DoneElsewhere(all...)
 }
 
 // overrunStage returns a copy of the approval stage s, named overrun_…, that decides on a final amount above

@@ -13,6 +13,9 @@ type Overdue struct {
 	Due time.Time `json:"due"` // of the stage
 	Day string    `json:"day"`
 	By  *Holder   `json:"by,omitempty"` // the holder when the period ran out; nil: there was none
+	// Counts is true if a deadline that passed before the task opened is missed unless the answer names a day within
+	// it. The superior confirms that day.
+	Counts bool `json:"counts,omitempty"`
 }
 
 // remark returns the log's sentence that the stage was overdue before the task reached its holder, or "" if o is nil.

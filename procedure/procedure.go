@@ -100,6 +100,9 @@ type Procedure struct {
 	Graph *Graph `json:"-"`
 	// Differences are how this version of its steps differs from today's: see Versions.
 	Differences Differences `json:"-"`
+	// CountsPassedDeadlines means that a deadline which passed before its task opened counts against the case: see
+	// Overdue.Counts. A released version must not gain it, since its clients expect no confirmation.
+	CountsPassedDeadlines bool `json:"-"`
 	// NoAddedSigners means that its tasks offer no added signers (前加签, 后加签), because the law names everybody who
 	// signs.
 	NoAddedSigners bool `json:"-"`

@@ -118,7 +118,7 @@ func (c taskChange) judgeAnswer() error {
 		c.miss(true)
 		return nil
 	}
-	if t.hasArrivedOverdue() {
+	if t.hasArrivedOverdue() && t.Overdue.Counts {
 		c.judgeStageDeadline()
 	}
 

@@ -249,6 +249,27 @@ func listLatenessRoutes(t *testing.T, bundle storetest.Bundle) []latenessRoute {
 				c.clock(procedure.ClockStopped, 11, 1, 10)
 			},
 		},
+		{
+			name:    "arrived overdue in a version that does not count it",
+			wasLate: false,
+			counted: 0,
+			script: func(c dueCase) {
+				c.answer(9, false, nil)
+				c.clock(procedure.ClockStopped, 9, 1, 10)
+				c.task = fmt.Sprintf("%s.%d", c.Number, len(c.Events)+1)
+				c.on(12, procedure.TaskOpened, procedure.Opened{
+					Task:    c.task,
+					Stage:   "pay",
+					Round:   2,
+					Holder:  storetest.StreetA,
+					Clock:   "pay#2",
+					Due:     new(inSeptember(12).End()),
+					Overdue: &procedure.Overdue{Due: inSeptember(10).End()},
+					Options: []procedure.Option{{Answer: procedure.Paid, Effect: procedure.Forward}},
+				})
+				c.answer(12, false, nil)
+			},
+		},
 		{name: "still paused", wasLate: true, counted: 0, script: func(c dueCase) { c.pause(12) }},
 	}
 }

@@ -178,7 +178,8 @@ func (s *Service) addEarlierDay(ctx context.Context, loaded Loaded, t record.Tas
 }
 
 // removesDelay reports whether the earlier day of an answer to t meets a deadline that has passed. That includes the
-// deadline of a stage whose task has arrived overdue, unless nobody owes an answer or another body has done the step.
+// deadline of a stage whose task has arrived overdue, if it counts. It does not if nobody owes an answer, or if another
+// body has done the step.
 func (s *Service) removesDelay(ctx context.Context, loaded Loaded, t record.Task) (bool, error) {
 	meetsPassed := func(due *time.Time) bool {
 		return due != nil && loaded.actTime().Before(*due) && !loaded.now.Before(*due)
@@ -188,7 +189,8 @@ func (s *Service) removesDelay(ctx context.Context, loaded Loaded, t record.Task
 	}
 
 	stage, _ := loaded.proc.Stage(t.Stage)
-	if t.Overdue == nil || !meetsPassed(&t.Overdue.Due) || stage.Silence != procedure.Duty {
+	counts := t.Overdue != nil && t.Overdue.Counts
+	if !counts || !meetsPassed(&t.Overdue.Due) || stage.Silence != procedure.Duty {
 		return false, nil
 	}
 	isRunElsewhere := s.Intakes[loaded.Case.Kind].IsRunElsewhere

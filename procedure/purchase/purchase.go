@@ -319,5 +319,7 @@ func declareToday() procedure.Procedure {
 		}, // the earlier the scoring rules are known, the better
 		Schema: schema,
 		UI:     ui,
+
+		CountsPassedDeadlines: true,
 	}
 }

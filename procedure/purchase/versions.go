@@ -38,6 +38,8 @@ const (
 	TerminationNoticeApart procedure.Difference = "termination notice apart"
 	// PerformanceApart: the service is evaluated at Performance, and Archive only archives.
 	PerformanceApart procedure.Difference = "performance apart"
+	// AwardFromEntry: the period of Award runs from the entry of the step before it, so silence always ends it.
+	AwardFromEntry procedure.Difference = "award from entry"
 )
 
 var versions = procedure.Versions{
@@ -46,8 +48,8 @@ var versions = procedure.Versions{
 		NoForfeit, FilingByTask, UnnumberedAcceptances, CancelledPartIsPaid, TerminationNoticeApart, PerformanceApart,
 		purchasing.LedgerByHand, purchasing.NoCashier, purchasing.NetAcceptances,
 	},
-	{purchasing.EarlyEntriesByHand},   // version 2
-	{purchasing.UnreviewedDepartures}, // version 3
+	{purchasing.EarlyEntriesByHand}, // version 2
+	{purchasing.UnreviewedDepartures, purchasing.UncountedPassedDeadlines, AwardFromEntry}, // version 3
 }
 
 // Has reports whether the case's version differs from today's steps by d.
@@ -159,6 +161,7 @@ var (
 
 // declareVersion changes today's stages into those of the version whose differences p has.
 func declareVersion(p *procedure.Procedure) {
+	purchasing.DeclareVersion(p)
 	p.EditStage(IntentByTask, Counsel, func(s *procedure.Stage) { s.Options[0].Then = []string{Publicity.Name} })
 	p.EditStage(ChangeRewritesNeed, Change, func(s *procedure.Stage) {
 		s.Does = "接收响应文件；采购文件须澄清、修改的，公布更正公告"

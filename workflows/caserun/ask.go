@@ -105,7 +105,7 @@ func (c Case) returnToPresent(ask *askOptions) {
 	keepsDay := isDayFromPast && ask.owed && c.UsesNewPath(gate.PaymentIsLateAtOnce)
 
 	c.Corrections().StopCatchingUp() // first, so that today is the present day
-	endsPeriod := isDayFromPast && !keepsDay && ask.dueDay == ask.lastDay
+	endsPeriod := isDayFromPast && !keepsDay && ask.keepsLast && ask.dueDay == ask.lastDay
 	keepsDay = keepsDay || (endsPeriod && c.Deadlines().keepsPassedDay(ask.dueDay))
 	if isDayFromPast && !keepsDay {
 		ask.dueDay = c.LaterOfTodayAnd(ask.dueDay)

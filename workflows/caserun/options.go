@@ -29,6 +29,7 @@ type askOptions struct {
 	dueDay      calendar.Date                  // a fixed due day
 	onWorkday   bool                           // dueDay is the platform's own, and moves to the next working day
 	lastDay     calendar.Date                  // of the stage's period, which may be before dueDay
+	keepsLast   bool                           // lastDay stays the deadline if it has passed: see DueAfter
 	missed      map[procedure.Holder]time.Time // who has missed dueWith already
 	owed        bool                           // see Owed
 	earliest    calendar.Date                  // see DatedFrom
@@ -183,15 +184,30 @@ func (c Deadlines) DueAfter(day calendar.Date, s procedure.Stage) []Option {
 	if c.IsOver() || day.IsZero() {
 		return nil
 	}
-	period, err := s.Within.Period(c.filing.Figures)
-	c.Fail(err)
-	last := c.DeadlineFrom(day.Start(), s.Title, period).Day
 
+	last := c.lastDayAfter(day, s)
 	due := c.DueSoon(last)
 	if c.keepsPassedDay(last) {
 		due = DueOn(last)
 	}
-	return []Option{due, func(a *askOptions) { a.lastDay = last }}
+	return []Option{due, func(a *askOptions) { a.lastDay, a.keepsLast = last, true }}
+}
+
+// DueSoonAfter is DueAfter for a stage whose form has the real day, so that its answer names none. A period that has
+// passed ends on the next working day from today on.
+func (c Deadlines) DueSoonAfter(day calendar.Date, s procedure.Stage) []Option {
+	if c.IsOver() || day.IsZero() {
+		return nil
+	}
+	last := c.lastDayAfter(day, s)
+	return []Option{c.DueSoon(last), func(a *askOptions) { a.lastDay = last }}
+}
+
+// lastDayAfter returns the last day of the period of the stage s, counted from a day.
+func (c Deadlines) lastDayAfter(day calendar.Date, s procedure.Stage) calendar.Date {
+	period, err := s.Within.Period(c.filing.Figures)
+	c.Fail(err)
+	return c.DeadlineFrom(day.Start(), s.Title, period).Day
 }
 
 // Tracking stores the round in *r when it opens.

@@ -114,7 +114,7 @@ func (state *caseState) startHolderDeadline(ctx workflow.Context, t *task) *proc
 		t.own.alarm = &procedure.Alarm{At: t.own.due, Rung: procedure.RungRed}
 	}
 
-	return t.ownDeadlinePayload()
+	return state.ownDeadlinePayload(t)
 }
 
 // resumeTask clears t.unmanned after the task was blocked or vacant; it does not change t.state. If the stage's
@@ -126,13 +126,18 @@ func (c Case) resumeTask(t *task) {
 }
 
 // ownDeadlinePayload returns the task's own deadline, with that of its stage, as an event's payload.
-func (t *task) ownDeadlinePayload() *procedure.Redated {
+func (state *caseState) ownDeadlinePayload(t *task) *procedure.Redated {
 	clock := t.round.clock
 	return &procedure.Redated{
-		Task:    t.id,
-		Due:     new(t.own.due),
-		Day:     calendar.DateOf(t.own.due.Add(-time.Nanosecond)).String(),
-		Overdue: &procedure.Overdue{Due: clock.deadline.Due, Day: clock.deadline.Day.String(), By: clock.missedBy},
+		Task: t.id,
+		Due:  new(t.own.due),
+		Day:  calendar.DateOf(t.own.due.Add(-time.Nanosecond)).String(),
+		Overdue: &procedure.Overdue{
+			Due:    clock.deadline.Due,
+			Day:    clock.deadline.Day.String(),
+			By:     clock.missedBy,
+			Counts: state.def.CountsPassedDeadlines,
+		},
 	}
 }
 
@@ -149,7 +154,7 @@ func (state *caseState) refreshTaskDeadline(ctx workflow.Context, t *task) proce
 		// A pause does not use up the holder's time, so the holder's own deadline starts again.
 		return *state.startHolderDeadline(ctx, t)
 	case t.own != nil:
-		return *t.ownDeadlinePayload()
+		return *state.ownDeadlinePayload(t)
 	}
 	return p
 }

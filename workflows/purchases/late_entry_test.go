@@ -29,6 +29,11 @@ func agencyStory(set wt.ScriptSet) wt.Script {
 	return story.WithFacts("2026-11-02", map[string]any{"signed_on": "2026-11-02"})
 }
 
+// inVersion4 returns a script of version 2 or 3 in version 4, which has the same stages.
+func inVersion4(s wt.Script) wt.Script {
+	return s.WithFacts("", map[string]any{procedure.VersionField: 4})
+}
+
 // endingWith returns a script up to its first answer at a stage, which is replaced by another one.
 func endingWith(s wt.Script, stage string, answer procedure.Answer) wt.Script {
 	last := s.Scenes[slices.IndexFunc(s.Scenes, func(c wt.Scene) bool { return c.Stage == stage })]
@@ -93,7 +98,7 @@ func afterwardsScripts(set wt.ScriptSet) []wt.Script {
 		unheard,
 		enter(set.Get("purchase-complaint-corrected"), "purchase-complaint-heard-late", "2026-11-19", "2026-11-27",
 			"2026-12-01 10:00", wt.Passes("2026-12-04 01:00"), wt.Terminates("2026-12-04 10:00")),
-		enter(story, "purchase-v2-afterwards", "2026-09-24 10:00", "2026-11", "2026-11-09 10:00",
+		enter(inVersion4(story), "purchase-v4-afterwards", "2026-09-24 10:00", "2026-11", "2026-11-09 10:00",
 			challenged, answered, wt.Terminates("2026-11-09 15:00")),
 		enter(story, "purchase-v2-result-redated", "2026-10-16", "2026-10-17", "2026-10-20 10:00",
 			redated, wt.Passes("2026-10-30 01:00"), wt.Terminates("2026-10-30 10:00")),
@@ -116,19 +121,20 @@ func TestTheDayOfEntryChangesNoDeadline(t *testing.T) {
 	set := wt.NewScriptSet(family.AllScripts())
 	family.CheckLateEntry(t, wt.LateEntry{
 		Stories: []wt.Script{
-			agencyStory(set),
+			inVersion4(agencyStory(set)),
 			set.Get("purchase-complaint").Branch("purchase-complaint-prompt", "2026-12-01", procedure.Completed,
 				wt.Says("2026-12-01 10:00", remedy.Defence.Name, procedure.Submit, wt.Street("XW-01")),
 				wt.Says("2026-12-02 10:00", remedy.Decision.Name, purchase.Anew, purchaseOffice)),
 			set.Get("purchase-complaint-corrected"),
-			endingWith(set.Get("purchase-restarted"), purchase.Forfeit.Name, procedure.Submit),
+			endingWith(inVersion4(set.Get("purchase-restarted")), purchase.Forfeit.Name, procedure.Submit),
 		},
 		FromEntry: map[string]string{
 			"choice":  wt.RunsHere,
 			"overrun": wt.RunsHere,
 			"start":   "no law sets the day of an invitation",
 		},
-		Unplayed: map[string]string{"grant/few": "it extends a call for proposals, which runs on this platform"},
+		FromEntryIn: map[procedure.Difference]string{purchase.AwardFromEntry: purchase.Decided},
+		Unplayed:    map[string]string{"grant/few": "it extends a call for proposals, which runs on this platform"},
 	})
 }
 
@@ -146,7 +152,7 @@ func TestEveryStepOfATenderTakesItsRealDay(t *testing.T) {
 
 func TestPurchase_AChallengeThatIsEnteredLatePausesTheSigningOnItsRealDays(t *testing.T) {
 	t.Parallel()
-	c := family.PerformOnce(t, family.Script("purchase-v2-afterwards"))
+	c := family.PerformOnce(t, family.Script("purchase-v4-afterwards"))
 	redated := wt.One[procedure.Clocked](c, procedure.ClockRedated)
 	require.Equal(t, "2026-11-17", redated.Deadline.Day.String(), "thirty days, and the two of the challenge")
 }
@@ -185,4 +191,43 @@ func TestComplaint_TheDefenceRunsFromTheDayOfTheCopies(t *testing.T) {
 
 	c = family.PerformOnce(t, family.Script("purchase-complaint-unheard"))
 	require.Equal(t, "2026-12-03", c.OpenedAt(remedy.Defence.Name, "")[0].Overdue.Day)
+}
+
+func TestPurchase_OnlyTheLatestVersionCountsADeadlineThatPassedBeforeItsTask(t *testing.T) {
+	t.Parallel()
+	script := family.Script("purchase-v2-late-notice")
+	require.False(t, family.PerformOnce(t, script).OpenedAt(purchase.Contract.Name, "")[0].Overdue.Counts)
+
+	script = inVersion4(script)
+	require.True(t, family.Perform(t, script).OpenedAt(purchase.Contract.Name, "")[0].Overdue.Counts)
+}
+
+func TestPurchase_TheAwardRunsFromItsEntryInEarlierVersions(t *testing.T) {
+	t.Parallel()
+	script := family.Script("purchase-v4-afterwards")
+	require.NotNil(t, family.PerformOnce(t, script).OpenedAt(purchase.Decided, "")[0].Overdue)
+
+	script = script.WithFacts("", map[string]any{procedure.VersionField: 3})
+	require.Equal(t, "2026-11-16", family.Perform(t, script).OpenedAt(purchase.Decided, "")[0].Day)
+}
+
+func TestSmallPurchase_ThatIsEnteredAfterwardsIsNotOverdue(t *testing.T) {
+	t.Parallel()
+	bought := smallFacts(3000, "2026-07-01")
+	accepted := delivered("2026-07-01 10:00", bought, false)
+	accepted.At = "2026-09-07 11:00"
+
+	c := family.Perform(t, wt.Script{
+		Name:   "small-purchase-afterwards",
+		Start:  wt.Monday,
+		Filing: smallFiling(bought),
+		State:  procedure.Completed,
+		Scenes: []wt.Scene{
+			wt.Says("2026-09-07 10:00", "approval", procedure.Agree, streetHead),
+			accepted,
+			wt.Says("2026-09-07 14:00", "payment", procedure.Paid, wt.Street("XW-01")),
+		},
+	})
+	require.Nil(t, c.OpenedAt("acceptance", "")[0].Overdue)
+	require.Nil(t, c.OpenedAt("payment", "")[0].Overdue)
 }

@@ -355,7 +355,10 @@ func (c purchaseCase) awardInOrder() bool {
 // (政府采购法实施条例 art. 49).
 func (c purchaseCase) decideOnCandidate() procedure.Answer {
 	c.AllowWithdrawal() // no result stands
-	how := []caserun.Option{caserun.AboutNth("第 %d 名候选供应商", c.place), caserun.FromLastStep}
+	how := []caserun.Option{caserun.AboutNth("第 %d 名候选供应商", c.place)}
+	if !c.matter.Has(purchase.AwardFromEntry) {
+		how = append(how, caserun.FromLastStep)
+	}
 	if c.place <= 1 || !c.UsesNewPath(gate.NewTenderInsteadOfNextCandidate) {
 		how = append(how, caserun.WithoutAnswer(purchase.Anew))
 	}

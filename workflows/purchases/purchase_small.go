@@ -112,13 +112,13 @@ func (c smallCase) followCorrection(made procedure.Correction) {
 	if c.matter.LastDay != before.LastDay {
 		c.applied.LastDay = c.matter.LastDay
 		c.Deadlines().MoveDueDay(small.Acceptance, func() []caserun.Option {
-			return c.Deadlines().DueAfter(c.matter.LastDay, small.Acceptance)
+			return c.Deadlines().DueSoonAfter(c.matter.LastDay, small.Acceptance)
 		})
 	}
 
 	if c.matter.AcceptedOn != before.AcceptedOn {
 		c.Deadlines().MoveDueDay(small.Payment, func() []caserun.Option {
-			return c.Deadlines().DueAfter(c.matter.AcceptedOn, small.Payment)
+			return c.Deadlines().DueSoonAfter(c.matter.AcceptedOn, small.Payment)
 		})
 	}
 }
@@ -202,7 +202,7 @@ func (c smallCase) performContract() procedure.Answer {
 // first answer makes the case irrevocable; a rework, a refused overrun or Redo repeats the acceptance. The payment
 // then keeps its day.
 func (c smallCase) acceptAndPay() procedure.Answer {
-	due := c.Deadlines().DueAfter(c.matter.LastDay, small.Acceptance)
+	due := c.Deadlines().DueSoonAfter(c.matter.LastDay, small.Acceptance)
 	var payment *caserun.Round
 	for {
 		answer := c.Decide(small.Acceptance, due...)
@@ -210,7 +210,7 @@ func (c smallCase) acceptAndPay() procedure.Answer {
 		c.bought = c.bought || answer == procedure.Submit
 		due = nil // a repeated acceptance has the full period, unless the delivery is still to come
 		if c.matter.LastDay.After(c.Today()) {
-			due = c.Deadlines().DueAfter(c.matter.LastDay, small.Acceptance)
+			due = c.Deadlines().DueSoonAfter(c.matter.LastDay, small.Acceptance)
 		}
 
 		switch tier := c.matter.Tier; {
@@ -223,7 +223,7 @@ func (c smallCase) acceptAndPay() procedure.Answer {
 			continue
 		}
 
-		paying := c.Deadlines().KeepingDay(payment, c.Deadlines().DueAfter(c.matter.AcceptedOn, small.Payment))
+		paying := c.Deadlines().KeepingDay(payment, c.Deadlines().DueSoonAfter(c.matter.AcceptedOn, small.Payment))
 		paying = append(paying, withCashier(c.matter), caserun.Tracking(&payment))
 		if answer = c.Decide(small.Payment, paying...); answer != small.Redo {
 			return answer

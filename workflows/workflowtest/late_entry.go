@@ -29,6 +29,8 @@ type LateEntry struct {
 	// FromEntry has the reasons why some clocks and waits run from the entry, by their codes. They may end later than
 	// on the day, but never earlier.
 	FromEntry map[string]string
+	// FromEntryIn has the code of a further such clock for the earlier versions that have a difference.
+	FromEntryIn map[procedure.Difference]string
 	// Unplayed has the reasons why some stages that take a real day are not played, by "kind/stage".
 	Unplayed map[string]string
 }
@@ -61,7 +63,7 @@ func (f *Family) CheckLateEntry(t *testing.T, limits LateEntry) {
 		if !slices.ContainsFunc(s.Scenes, func(c Scene) bool { return left[stageKey(s, c.Stage)] }) {
 			continue
 		}
-		onTheDay := f.PerformOnce(t, s).Events
+		onTheDay, limits := f.PerformOnce(t, s).Events, f.limitsInVersion(s, limits)
 		for _, run := range f.findPaperRuns(s, onTheDay, limits) {
 			if !slices.ContainsFunc(run.stages, func(stage string) bool { return left[stage] }) {
 				continue
@@ -85,6 +87,21 @@ func (f *Family) CheckStoryEnteredLate(t *testing.T, story Script, limits LateEn
 		stages = append(stages, run.stages...)
 	}
 	return stages
+}
+
+// limitsInVersion returns limits with the clocks that run from the entry in the version of a script.
+func (f *Family) limitsInVersion(s Script, limits LateEntry) LateEntry {
+	p, _ := f.definitionOf(s.Filing)
+	fromEntry := map[string]string{}
+	maps.Copy(fromEntry, limits.FromEntry)
+	for difference, code := range limits.FromEntryIn {
+		if p.Differences.Has(difference) {
+			fromEntry[code] = string(difference)
+		}
+	}
+
+	limits.FromEntry = fromEntry
+	return limits
 }
 
 func stageKey(s Script, stage string) string { return string(s.Filing.Kind) + "/" + stage }

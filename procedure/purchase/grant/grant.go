@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase"
+	"gongzhi/procedure/purchase/purchasing"
 )
 
 // Kind is the name of the procedure. Each project that gets money is a case of its own, which this one opens.
@@ -426,7 +427,7 @@ var (
 func Procedure() procedure.Procedure { return declaration }
 
 // declaration is shared by all cases.
-var declaration = declareToday().WithVersions(Versions, nil)
+var declaration = declareToday().WithVersions(Versions, purchasing.DeclareVersion)
 
 func declareToday() procedure.Procedure {
 	return procedure.Procedure{
@@ -466,5 +467,7 @@ func declareToday() procedure.Procedure {
 		},
 		Schema: schema,
 		UI:     ui,
+
+		CountsPassedDeadlines: true,
 	}
 }

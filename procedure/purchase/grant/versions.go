@@ -13,11 +13,11 @@ import (
 const UnquotedOpinions procedure.Difference = "unquoted opinions"
 
 // Versions lists the earlier versions of a call and of its projects. They share one list, because a project has the
-// version of its call. So far only the steps of projects differ.
+// version of its call.
 var Versions = procedure.Versions{
 	{purchasing.LedgerByHand, purchasing.NoCashier, purchasing.NetAcceptances, UnquotedOpinions}, // version 1
-	{purchasing.EarlyEntriesByHand},   // version 2
-	{purchasing.UnreviewedDepartures}, // version 3
+	{purchasing.EarlyEntriesByHand},                                        // version 2
+	{purchasing.UnreviewedDepartures, purchasing.UncountedPassedDeadlines}, // version 3
 }
 
 // ProjectForm returns the form with which the call of the given number files the project at a place of its ranking. The

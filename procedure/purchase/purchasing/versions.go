@@ -19,7 +19,15 @@ const (
 	// UnreviewedDepartures: what departs from the approved terms is paid without the head's review, and the payment is
 	// listed as doubtful. Only some advances are reviewed.
 	UnreviewedDepartures procedure.Difference = "unreviewed departures"
+	// UncountedPassedDeadlines: a deadline that passed before its task opened does not make the case late, and a day
+	// within it needs no confirmation.
+	UncountedPassedDeadlines procedure.Difference = "uncounted passed deadlines"
 )
+
+// DeclareVersion adapts p to those of its differences that change every kind of purchase in the same way.
+func DeclareVersion(p *procedure.Procedure) {
+	p.CountsPassedDeadlines = !p.Differences.Has(UncountedPassedDeadlines)
+}
 
 // Versioned is a form or the facts of a case. Has reports whether the case's version differs from today's steps by d.
 type Versioned interface {

@@ -444,5 +444,7 @@ func declareToday() procedure.Procedure {
 		},
 		Schema: schema,
 		UI:     ui,
+
+		CountsPassedDeadlines: true,
 	}
 }

@@ -16,11 +16,12 @@ const TierOfYear procedure.Difference = "tier of the year"
 
 var versions = procedure.Versions{
 	{TierOfYear, purchasing.LedgerByHand, purchasing.NoCashier, purchasing.NetAcceptances}, // version 1
-	{purchasing.UnreviewedDepartures}, // version 2
+	{purchasing.UnreviewedDepartures, purchasing.UncountedPassedDeadlines},                 // version 2
 }
 
 // declareVersion changes today's stages into those of the version whose differences p has.
 func declareVersion(p *procedure.Procedure) {
+	purchasing.DeclareVersion(p)
 	p.EditStage(purchasing.LedgerByHand, Performance, func(s *procedure.Stage) {
 		s.Editing, s.EndsWhenReady = procedure.Editing{}, false
 		s.Options = slices.DeleteFunc(s.Options, func(o procedure.Option) bool { return o.Answer == Booked })

@@ -40,6 +40,7 @@ func TestAnAgencysTenderWithLotsIsEnteredInOneSitting(t *testing.T) {
 			{"title": "助餐", "need": "每日送餐", "budget": 920_000_00},
 			{"title": "助浴", "need": "每周助浴", "budget": 40_000_00},
 		}})
+		form[procedure.VersionField] = LatestVersion()
 		drawMandate(s.W, form, s.Street)
 		delete(form["agency"].(sim.Object), "agent")
 		form["agency"].(sim.Object)["until"] = s.W.Today().AddDays(200).String()

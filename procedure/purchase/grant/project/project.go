@@ -367,5 +367,7 @@ func declareToday() procedure.Procedure {
 		Graph:  flowchart,
 		Schema: schema,
 		UI:     ui,
+
+		CountsPassedDeadlines: true,
 	}
 }

@@ -13,6 +13,7 @@ import (
 
 // declareVersion changes today's stages into those of the version whose differences p has.
 func declareVersion(p *procedure.Procedure) {
+	purchasing.DeclareVersion(p)
 	for _, stage := range []procedure.Stage{First, Second, Acceptance, Rest} {
 		p.EditStage(purchasing.EarlyEntriesByHand, stage, func(s *procedure.Stage) { s.EndsWhenReady = false })
 	}

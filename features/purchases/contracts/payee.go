@@ -15,23 +15,28 @@ func (b *Book) LastAccount() string { return findLastAccount(b.EntriesInForce())
 
 func findLastAccount(entries []Entry) string {
 	for _, e := range slices.Backward(entries) {
-		if e.Payment != nil && e.Payment.Account != "" {
+		if e.Payment != nil && !isBlank(e.Payment.Account) {
 			return e.Payment.Account
 		}
 	}
 	return ""
 }
 
-// payeeDoubts warns if p goes to somebody other than the provider, to another account than the last payment, or repeats
-// the invoice and the sum of an earlier one.
+// payeeDoubts warns if p goes to somebody other than the provider, leaves out or changes the account that an earlier
+// payment has named, or repeats the invoice and the sum of an earlier one.
 func (b *Book) payeeDoubts(p Payment) procedure.Findings {
 	firms := slicex.Map(b.Provider.firms(), func(firm purchasing.ConsortiumMember) string { return firm.Name })
 	found := purchasing.DoubtPayee(CodeProvider, p.Payee, p.Account, b.Provider.Label(), firms...)
+
 	// a reversed payment counts if no other names an account
-	last := cmp.Or(b.LastAccount(), findLastAccount(b.Entries))
-	if last != "" && !isBlank(p.Account) && !identity.SameReference(last, p.Account) {
+	switch last := cmp.Or(b.LastAccount(), findLastAccount(b.Entries)); {
+	case last == "":
+	case isBlank(p.Account):
+		found.Doubt(CodeProvider, "account", "此前的支付填有收款账号，本次未填写：请核对银行回单")
+	case !identity.SameReference(last, p.Account):
 		found.Doubt(CodeProvider, "account", "收款账号与上一次支付的不同：请向承接单位核实")
 	}
+
 	repeats := func(e Entry) bool {
 		return e.Payment != nil && e.Payment.Fen == p.Fen && purchasing.IsSameInvoice(e.Payment.Invoice, p.Invoice)
 	}

@@ -34,9 +34,29 @@ func TestDoubtsAboutAnAccount(t *testing.T) {
 	p.does(Entry{Undo: &Undo{Seq: 3, Why: "登记有误"}})
 	require.Contains(t, pay("P2", p.book.Provider.Name, "9999"), "与上一次支付的不同")
 	require.Empty(t, pay("P4", p.book.Provider.Name, "9999"))
-	require.Empty(t, pay("P5", p.book.Provider.Name, ""))
+	require.Contains(t, pay("P5", p.book.Provider.Name, ""), "本次未填写")
 	require.Equal(t, "9999", p.book.LastAccount())
 	require.Contains(t, pay("P3", "", "9999"), "没有填收款单位")
+}
+
+func TestAnAccountIsMissedOnlyAfterAPaymentHasNamedOne(t *testing.T) {
+	t.Parallel()
+	unpaid := started(t).after(passed(t, 2))
+	paidTo := func(account string) *play {
+		e := paid(t, 2, 1_00, "P1")
+		e.Payment.Payee = unpaid.book.Provider.Name
+		e.Payment.Account = account
+		return unpaid.after(e)
+	}
+
+	unnamed := paid(t, 2, 1000_00, "P2")
+	attempts{
+		"the first payment": {unpaid, unnamed, ""},
+		"never named":       {paidTo(""), unnamed, ""},
+		"named by a space":  {paidTo(" "), unnamed, ""},
+		"named before":      {paidTo("0001"), unnamed, doubt + "本次未填写"},
+		"named and undone":  {paidTo("0001").after(undo(3)), unnamed, doubt + "本次未填写"},
+	}.check(t)
 }
 
 func TestOverrulingAColleaguesAcceptanceRaisesADoubt(t *testing.T) {

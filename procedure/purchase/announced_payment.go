@@ -96,7 +96,7 @@ func (ch *checker) doubtEarlyInstalments(price int64) {
 	for i, p := range f.Parts {
 		due += p.Price
 		earned := purchasing.DayEarned(f.From, f.Until, due, price)
-		if i+1 < len(f.Parts) && purchasing.IsFarAhead(p.Day, earned) {
+		if i+1 < len(f.Parts) && purchasing.IsFarAhead(p.Day, earned, f.From, f.Until) {
 			ch.Doubt("purchase.early_part", "parts",
 				"到第 %d 期，服务只有 %d 天（共 %d 天），却要付合同金额的 %d%%：请对照合同核对，先付的应当填作预付款。按此登记的，%s",
 				i+1, f.From.DaysUntil(p.Day)+1, days, due*100/price, purchasing.DescribeConsequence(f))

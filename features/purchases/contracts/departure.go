@@ -106,6 +106,12 @@ func (t Terms) termDays() (from, until calendar.Date) {
 	return from, until
 }
 
+// isFarAhead applies purchasing.IsFarAhead to the contract's term.
+func (t Terms) isFarAhead(day, earned calendar.Date) bool {
+	from, until := t.termDays()
+	return purchasing.IsFarAhead(day, earned, from, until)
+}
+
 // findEarlyMilestone returns the first milestone that is due long before the service has earned the price of all
 // milestones up to it. A grant earns its interim instalments at half time.
 func (t Terms) findEarlyMilestone(approved purchasing.ApprovedTerms) (found procedure.Findings) {
@@ -123,7 +129,7 @@ func (t Terms) findEarlyMilestone(approved purchasing.ApprovedTerms) (found proc
 				earned = from.AddDays(from.DaysUntil(until) / 2)
 			}
 		}
-		if purchasing.IsFarAhead(m.Due, earned) {
+		if t.isFarAhead(m.Due, earned) {
 			found.Doubt(CodeDay, "milestones", "“%s”约定%s验收付款，%s", m.Name, m.Due.Long(), describeLead(m.Due, earned))
 			break
 		}
@@ -149,7 +155,7 @@ func (b *Book) findEarlyAcceptance(e Entry) (found procedure.Findings) {
 	}
 
 	earned := purchasing.DayEarned(b.findStart(s), s.agreedDue, worth, slicex.Sum(s.agreed, ItemState.Price))
-	if purchasing.IsFarAhead(a.Day, earned) {
+	if b.isFarAhead(a.Day, earned) {
 		found.Doubt(CodeDay, "day", "“%s”约定%s完成，%s已验收 %s 元，%s",
 			s.Name, s.agreedDue.Long(), a.Day.Long(), rules.Yuan(worth), describeLead(a.Day, earned))
 	}
@@ -186,7 +192,7 @@ func (b *Book) findEarlySettlement(e Entry) (found procedure.Findings) {
 	s := e.Settlement
 	from, until := b.termDays()
 	earned := purchasing.DayEarned(from, until, s.Spent, b.Price)
-	if s.Spent > paid && s.Day.Valid() && purchasing.IsFarAhead(s.Day, earned) {
+	if s.Spent > paid && s.Day.Valid() && b.isFarAhead(s.Day, earned) {
 		found.Doubt(CodeDay, "day", "项目约定%s结束，%s已认定支出 %s 元，%s",
 			until.Long(), s.Day.Long(), rules.Yuan(s.Spent), describeLead(s.Day, earned))
 	}
@@ -199,7 +205,7 @@ func describeLead(day, earned calendar.Date) string {
 
 // earlyRefundDoubts warns if the performance bond goes back long before the work that it secures is due.
 func (b *Book) earlyRefundDoubts(r Refund) (found procedure.Findings) {
-	isSecured := func(s Stage) bool { return !s.Settled() && purchasing.IsFarAhead(r.Day, s.agreedDue) }
+	isSecured := func(s Stage) bool { return !s.Settled() && b.isFarAhead(r.Day, s.agreedDue) }
 	if r.Kind == PerformanceBond && r.Kept < b.findBond(r.Kind).Fen && slices.ContainsFunc(b.Stages, isSecured) {
 		found.Doubt(CodeBond, "day", "服务尚未完成，履约保证金已经退还")
 	}

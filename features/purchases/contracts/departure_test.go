@@ -99,6 +99,21 @@ func TestWhichAcceptancesAndSettlementsDepart(t *testing.T) {
 	}
 }
 
+func TestAShortTermAllowsFewerDaysAhead(t *testing.T) {
+	t.Parallel()
+	for name, c := range map[string]struct{ from, accepted, says string }{
+		"26 days, on the first": {"2027-11-05", "2027-11-05", "早于合同进度 25 日"},
+		"26 days, 14 early":     {"2027-11-05", "2027-11-16", "早于合同进度 14 日"},
+		"26 days, 13 early":     {"2027-11-05", "2027-11-17", ""},
+		"9 days, on the first":  {"2027-11-22", "2027-11-22", "早于合同进度 8 日"},
+		"9 days, a week early":  {"2027-11-22", "2027-11-23", ""},
+	} {
+		b := *started(t).book
+		b.Term.From = c.from
+		assertDeparture(t, c.says, b.DescribeDepartures(on(day(t, c.accepted), passed(t, 2)), nil), name)
+	}
+}
+
 func TestAPaymentIsDoubtedForWhatItRestsOn(t *testing.T) {
 	t.Parallel()
 	noAdvance := approvedCare(t)

@@ -17,9 +17,12 @@ type ApprovedTerms struct {
 	Interim int64
 }
 
-// MostDaysAhead is by how many days money may run ahead of the service without a second person's consent. The platform
-// sets it, so that work which merely ends a little early needs no further step.
-const MostDaysAhead = 30
+// Money may run ahead of the service by half of its term, within these bounds, without a second person's consent. The
+// platform sets them, so that work which merely ends a little early needs no further step.
+const (
+	leastDaysAhead = 7
+	mostDaysAhead  = 30
+)
 
 // IsShortenedTo reports whether a term is shorter than the approved one, both in days and in months.
 func (a ApprovedTerms) IsShortenedTo(from, until calendar.Date) bool {
@@ -52,8 +55,12 @@ func DayEarned(from, until calendar.Date, fen, price int64) calendar.Date {
 	return from.AddDays(int(int64(from.DaysUntil(until)) * fen / price))
 }
 
-// IsFarAhead reports whether a day is more than MostDaysAhead before the one on which money is earned.
-func IsFarAhead(day, earned calendar.Date) bool { return day.DaysUntil(earned) > MostDaysAhead }
+// IsFarAhead reports whether a day is further before the one on which money is earned than a service with the term from
+// one day until another allows.
+func IsFarAhead(day, earned, from, until calendar.Date) bool {
+	halfTerm := (from.DaysUntil(until) + 1) / 2
+	return day.DaysUntil(earned) > min(max(halfTerm, leastDaysAhead), mostDaysAhead)
+}
 
 // ReadApprovedTerm returns terms with the first and last day that a case had before the stage signing could change
 // them. It looks at the first signing since the case last entered one of the stages that set these days, so that a

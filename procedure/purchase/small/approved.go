@@ -32,7 +32,7 @@ func (ch *checker) warnOfShorterTerm() {
 func (ch *checker) doubtEarlyPayment() {
 	f := ch.form
 	earned := purchasing.DayEarned(f.From, f.LastDay(), f.Final, f.Amount)
-	if !f.PaidOn.IsZero() && purchasing.IsFarAhead(f.PaidOn, earned) {
+	if !f.PaidOn.IsZero() && purchasing.IsFarAhead(f.PaidOn, earned, f.From, f.LastDay()) {
 		ch.Doubt("small.ahead", "paid_on", "批准的完成日期是%s，支付早于批准的进度 %d 日：请核对服务是否已经完成",
 			f.LastDay().Long(), f.PaidOn.DaysUntil(earned))
 	}

@@ -9,6 +9,7 @@ import (
 
 	"gongzhi/calendar"
 	"gongzhi/procedure"
+	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/rules"
 	"gongzhi/test/sim"
 )
@@ -220,6 +221,12 @@ func (p *smallRun) accept(t *sim.Turn) {
 	if w.Today().Before(f.From) {
 		t.Doubtful = true
 		t.Skip = t.Answer == procedure.Submit && !w.Upset(20)
+	}
+
+	last := cmp.Or(f.Until, f.From)
+	if w.Calm && t.Answer == procedure.Submit && purchasing.IsFarAhead(w.Today(), last, f.From, last) {
+		t.Skip = true
+		p.Idle = 0 // waiting for the work to end is no dead end
 	}
 
 	switch {

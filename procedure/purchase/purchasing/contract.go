@@ -180,9 +180,21 @@ func BlockStage(first, code, format string, args ...any) *Settlement {
 	return &Settlement{Lacks: procedure.Errorf(procedure.Conflict, code, format, args...), First: first}
 }
 
-// IsSameInvoice reports whether two texts name one invoice. A text without a digit, such as 无, names none.
+// invoiceDigits is the length from which a number identifies an invoice without the letters around it.
+const invoiceDigits = 8
+
+// IsSameInvoice reports whether two texts name one invoice. A text without a digit, such as 无, names none. Words beside
+// a full number, such as "No.", make no difference.
 func IsSameInvoice(a, b string) bool {
-	return strings.ContainsFunc(a, unicode.IsDigit) && identity.SameReference(a, b)
+	numbers := listNumbers(a)
+	if slices.ContainsFunc(numbers, func(number string) bool { return len(number) >= invoiceDigits }) {
+		return slices.Equal(numbers, listNumbers(b))
+	}
+	return len(numbers) > 0 && identity.SameReference(a, b)
+}
+
+func listNumbers(reference string) []string {
+	return strings.FieldsFunc(identity.FoldReference(reference), func(r rune) bool { return !unicode.IsDigit(r) })
 }
 
 // DoubtPayee returns the doubt about a payment to somebody other than the provider and its firms, or to an

@@ -26,6 +26,7 @@ export function FormDetails({ detail, unfolded }: { detail: CaseDetail; unfolded
   const changed = countChangedVersions(filing);
   return (
     <>
+      {shown.length + folded.length === 0 && <p className="case-part muted">除上方所列外，无其他填写内容。</p>}
       {shown.length > 0 && (
         <section className="case-part">
           <h2>主要内容</h2>

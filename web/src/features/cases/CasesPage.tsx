@@ -13,6 +13,7 @@ import { compact, oneOf } from "../../lib/filters";
 import { useProcedures } from "../launch/api";
 import { useOperates } from "../ops/api";
 import { batchLink } from "../ops/batchLink";
+import { AlterationNote } from "./AlterationNote";
 import { CaseCards } from "./CaseCards";
 import { CaseTable } from "./CaseTable";
 import { alterations, alterationTitles, focuses, focusTitles } from "./focus";
@@ -78,13 +79,14 @@ export function Component() {
         </>
       }
       above={
-        filter.kind &&
-        !narrowed && (
+        filter.kind && !narrowed ? (
           <StageCounts
             kind={filter.kind}
             chosen={filter.segment}
             onChoose={(segment) => set({ segment, open: "true", state: undefined })}
           />
+        ) : (
+          <AlterationNote altered={filter.altered} />
         )
       }
       pages={pages}

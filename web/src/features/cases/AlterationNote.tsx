@@ -1,0 +1,9 @@
+import type { alterationTitles } from "./focus";
+
+/** Says where to find the doubtful payments that a list of cases cannot hold. */
+export function AlterationNote({ altered }: { altered?: keyof typeof alterationTitles }) {
+  if (altered !== "warned_payment") {
+    return null;
+  }
+  return <p className="muted">无办件的合同不在此列，其有疑点的付款请在「效能报表」中查看。</p>;
+}

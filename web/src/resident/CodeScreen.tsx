@@ -37,6 +37,7 @@ export function CodeScreen({ code, busy, problem, onOpen }: Props) {
           ref={field}
           className="r-input"
           value={text}
+          readOnly={busy} // what is typed now would be lost when the ballot of the former code opens
           onChange={(e) => setText(e.target.value)}
           aria-describedby={problem ? "code-problem code-hint" : "code-hint"}
           aria-invalid={problem ? true : undefined}

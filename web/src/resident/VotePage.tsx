@@ -1,4 +1,4 @@
-import { useCallback, useEffect, useState } from "react";
+import { useCallback, useEffect, useRef, useState } from "react";
 import { errorMessage } from "../api/errors";
 import type { OpenedVote, VoteReceipt } from "../api/types";
 import { withBase } from "../lib/base";
@@ -43,6 +43,8 @@ function Screens({ opened, setOpened, onSay }: ScreensProps) {
   const [cast, setCast] = useState<VoteReceipt>();
   const [busy, setBusy] = useState(false);
   const [problem, setProblem] = useState<string>();
+  // Only the latest request counts, so that a slow answer for a former code does not replace the ballot of a newer one.
+  const requests = useRef(0);
 
   const open = useCallback(
     async (text: string, tracker?: string) => {
@@ -52,10 +54,14 @@ function Screens({ opened, setOpened, onSay }: ScreensProps) {
         return;
       }
       const plain = plainCode(text);
+      const request = ++requests.current;
       setBusy(true);
       setProblem(undefined);
       try {
         const vote = await openWithReceipt(plain, tracker);
+        if (request !== requests.current) {
+          return;
+        }
         keep(plain);
         setCode(plain);
         setOpened(vote);
@@ -63,9 +69,13 @@ function Screens({ opened, setOpened, onSay }: ScreensProps) {
         onSay("");
         setWhere("ballot");
       } catch (error) {
-        setProblem(errorMessage(error));
+        if (request === requests.current) {
+          setProblem(errorMessage(error));
+        }
       } finally {
-        setBusy(false);
+        if (request === requests.current) {
+          setBusy(false);
+        }
       }
     },
     [onSay, setOpened],

@@ -30,14 +30,23 @@ func (f Form) warnOfLowerMajority() (out procedure.Findings) {
 }
 
 // brief tells the organiser of a residents' vote that has passed that the works may also need the owners' decision,
-// and offers the filing of that vote. The polls feature adds the result.
-func brief(_ context.Context, in procedure.Briefing) (b procedure.Brief, _ error) {
+// and offers the filing of that vote. Once it is filed, brief reports on it instead. The polls feature adds the result.
+func (i intake) brief(ctx context.Context, in procedure.Briefing) (b procedure.Brief, _ error) {
 	if in.Stage != Meeting.Name && in.Stage != Permit.Name {
 		return b, nil
 	}
 	form, err := Parse(in.Form)
 	if err != nil || form.LegalKind != Resident || form.VoteOnly {
 		return b, err
+	}
+
+	filed, err := i.findOwnersVote(ctx, in.Number, form)
+	if err != nil {
+		return b, err
+	}
+	if filed != nil {
+		b.Findings = describeOwnersVote(*filed)
+		return b, nil
 	}
 
 	ownersVote, err := form.draftOwnersVote()
@@ -49,6 +58,51 @@ func brief(_ context.Context, in procedure.Briefing) (b procedure.Brief, _ error
 		Instead: &procedure.Alternative{Kind: Kind, Label: "发起业主表决", Form: ownersVote},
 	}}
 	return b, err
+}
+
+// findOwnersVote returns the latest owners' vote that was filed after the residents' vote number, for the same estate
+// and under the same title, or nil. A vote that was given up does not count.
+func (i intake) findOwnersVote(ctx context.Context, number string, residents Form) (*procedure.Filed, error) {
+	own, err := i.Filed(ctx, number)
+	if err != nil || own == nil {
+		return nil, err
+	}
+	votes, err := i.Concerning(ctx, own.Unit, Kind)
+	if err != nil {
+		return nil, err
+	}
+
+	for _, vote := range slices.Backward(votes) {
+		if vote.Number == number {
+			break
+		}
+		form, err := Parse(vote.Form)
+		if err != nil {
+			return nil, err
+		}
+
+		isSameWork := form.Estate == residents.Estate && form.Title == residents.Title
+		stands := vote.State.Open() || vote.State == procedure.Completed || vote.State == procedure.Rejected
+		if form.LegalKind == Owners278 && isSameWork && stands {
+			return &vote, nil
+		}
+	}
+	return nil, nil
+}
+
+// describeOwnersVote names the owners' vote, and warns against starting the works unless it has passed.
+func describeOwnersVote(vote procedure.Filed) (out procedure.Findings) {
+	const code = "consent.owners_vote"
+	const law = "工程属于《民法典》第二百七十八条所列事项的，业主表决通过前不得开工。"
+	switch vote.State {
+	case procedure.Completed, procedure.Executing:
+		out.Add(procedure.Fine, code, "", "业主表决 %s 已通过。", vote.Number)
+	case procedure.Rejected:
+		out.Warn(code, "", "业主表决 %s 已办结，未获通过。%s", vote.Number, law)
+	default:
+		out.Warn(code, "", "业主表决 %s 已发起，尚未办结。%s", vote.Number, law)
+	}
+	return out
 }
 
 // draftOwnersVote returns the form of the owners' vote on the same works. That vote ends with its result, because the

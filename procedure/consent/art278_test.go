@@ -1,6 +1,7 @@
 package consent
 
 import (
+	"context"
 	"encoding/json"
 	"testing"
 
@@ -33,7 +34,7 @@ func TestThePermitAfterAResidentsVoteOffersTheOwnersVote(t *testing.T) {
 	briefOf := func(stage string, form any) procedure.Brief {
 		raw, err := json.Marshal(form)
 		require.NoError(t, err)
-		b, err := brief(t.Context(), procedure.Briefing{Stage: stage, Form: raw})
+		b, err := intake{community{}}.brief(t.Context(), procedure.Briefing{Stage: stage, Form: raw})
 		require.NoError(t, err)
 		return b
 	}
@@ -60,5 +61,49 @@ func TestThePermitAfterAResidentsVoteOffersTheOwnersVote(t *testing.T) {
 	require.Equal(t, []any{Owners278, "2 万元", true}, []any{owners.LegalKind, owners.Cost, owners.VoteOnly})
 	for _, finding := range Check(owners, Context{}) {
 		require.NotEqual(t, procedure.Block, finding.Level, finding.Message)
+	}
+}
+
+// votingCommunity is a community with several votes, oldest first.
+type votingCommunity struct {
+	community
+	votes []procedure.Filed
+}
+
+func (c votingCommunity) Concerning(context.Context, string, ...procedure.Kind) ([]procedure.Filed, error) {
+	return c.votes, nil
+}
+
+func TestThePermitNamesTheOwnersVoteOnceItIsFiled(t *testing.T) {
+	t.Parallel()
+	vote := func(number, kind, title string, state procedure.CaseState) procedure.Filed {
+		form := Form{LegalKind: kind, Estate: "听雨花园", Title: title}
+		return procedure.Filed{Number: number, State: state, Form: encode(t, form)}
+	}
+	earlier := vote("BJ-1", Owners278, "车棚", procedure.Completed)
+	own := vote("BJ-2", Resident, "车棚", procedure.Executing)
+
+	for _, c := range []struct {
+		title     string
+		state     procedure.CaseState
+		level     procedure.Weight
+		says      string
+		isOffered bool
+	}{
+		{title: "车棚", state: procedure.Running, level: procedure.Warn, says: "BJ-3 已发起，尚未办结"},
+		{title: "车棚", state: procedure.Rejected, level: procedure.Warn, says: "BJ-3 已办结，未获通过"},
+		{title: "车棚", state: procedure.Completed, level: procedure.Fine, says: "BJ-3 已通过"},
+		{title: "车棚", state: procedure.Withdrawn, level: procedure.Warn, says: "组织业主表决", isOffered: true},
+		{title: "门禁", state: procedure.Completed, level: procedure.Warn, says: "组织业主表决", isOffered: true},
+	} {
+		votes := []procedure.Filed{earlier, own, vote("BJ-3", Owners278, c.title, c.state)}
+		reads := votingCommunity{community: community{filed: &own}, votes: votes}
+		b, err := Intake(reads).Brief(t.Context(),
+			procedure.Briefing{Number: own.Number, Stage: Permit.Name, Form: own.Form})
+		require.NoError(t, err)
+		require.Len(t, b.Findings, 1)
+		require.Contains(t, b.Findings[0].Message, c.says)
+		require.Equal(t, c.level, b.Findings[0].Level, c.says)
+		require.Equal(t, c.isOffered, b.Findings[0].Instead != nil, c.says)
 	}
 }

@@ -28,7 +28,7 @@ func Intake(r polling.Reads) procedure.Intake {
 		WriteNotice:      writeNotice,
 		RefusedAnswers:   i.RefusedAnswers,
 		Matter:           describeMatter,
-		Brief:            brief,
+		Brief:            i.brief,
 		BriefEndsAt:      procedure.Executing,
 		WarnsOnly:        map[string][]string{codeOrdinary: {Advice.Name}, polling.CodeNoOffice: nil},
 		Shows:            shownFields(),

@@ -28,6 +28,9 @@ type CorrectionRules struct {
 	// Retracted returns the notices that cease to stand if the case goes back now, such as a result that is decided
 	// again. They keep what they have stated, and their correction notice says that they are void. It may be nil.
 	Retracted func(Progress) []PostedNotice
+	// Quoted are the fields that the Retracted notices publish in full. The correction notice states their old and new
+	// values.
+	Quoted []string
 	// Superseded returns the ids of the notices that the case itself has replaced or withdrawn. They are not
 	// corrected. It may be nil.
 	Superseded func(Progress) []string

@@ -1,6 +1,7 @@
 package cases
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"slices"
@@ -174,10 +175,27 @@ func (a *assessment) retractNotices() {
 			return o.Corrects == n.Notice
 		})
 		a.Correction.Notices = append(others, retraction)
-		a.noticeTexts[n.Notice] = procedure.NoticeRecord{
-			Body: blocks.Text("该公告所依据的内容登记有误，公告作废。按更正后的内容重新办理，结果另行公告。"),
+		a.noticeTexts[n.Notice] = procedure.NoticeRecord{Body: a.writeRetraction()}
+	}
+}
+
+// writeRetraction returns the text that declares a notice void, with the old and new values that the notice quotes.
+func (a *assessment) writeRetraction() (body blocks.Body) {
+	const blank = "（未填写）"
+	if quoted := a.intake.Corrections.Quoted; len(quoted) > 0 {
+		for _, c := range a.describeChanges(a.was.form, a.is.form, nil) {
+			if slices.Contains(quoted, c.Field) {
+				body = blocks.Join(body,
+					blocks.Pair("「"+c.Title+"」原为", cmp.Or(c.Was, blank)),
+					blocks.Pair("「"+c.Title+"」现为", cmp.Or(c.Now, blank)))
+			}
 		}
 	}
+
+	if len(body) == 0 {
+		return blocks.Text("该公告所依据的内容登记有误，公告作废。按更正后的内容重新办理，结果另行公告。")
+	}
+	return blocks.Join(body, blocks.Text("原公告作废，以重新发布的公告为准。"))
 }
 
 // isRetracted reports whether an earlier correction has declared the notice void.

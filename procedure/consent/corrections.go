@@ -36,6 +36,7 @@ func corrections() procedure.CorrectionRules {
 			{Scheme.Name},
 		},
 		Retracted: listVoteNotices,
+		Quoted:    costFields,
 		Consequences: []procedure.Consequence{
 			{
 				Trigger: procedure.Trigger{Fields: costFields, Once: procedure.OncePassed(Scheme.Name)},

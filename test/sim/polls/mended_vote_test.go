@@ -42,7 +42,8 @@ func TestAWrongCostIsCorrectedUntilVotingBeginsAndGetsANewNotice(t *testing.T) {
 
 		p.W.Advance(p.W.Now().AddDate(0, 0, 7))
 		sim.CorrectAndConfirm(p.Case, sim.Object{"cost": "60 万元，从维修资金列支。"})
-		sim.RequireWords(t, sim.NoticeTexts(p.Case, procedure.NoticeOfCorrection)[0], "公告作废")
+		sim.RequireWords(t, sim.NoticeTexts(p.Case, procedure.NoticeOfCorrection)[0],
+			"「花多少、谁出」原为", "「花多少、谁出」现为", "60 万元", "原公告作废，以重新发布的公告为准")
 		sim.RequireWords(t, sim.NoticeTexts(p.Case, "vote")[1], "60 万元，从维修资金列支", "方案全文")
 		require.Len(t, readPublicPoll(p).Enclosures, 1)
 		require.Equal(t, "60 万元，从维修资金列支。", p.poll().Cost)

@@ -172,6 +172,9 @@ type Stage struct {
 	// Lengthy marks work that naturally takes months, such as building works. If its task has no deadline, it gets a
 	// later expected day than other tasks.
 	Lengthy bool `json:"-"`
+	// PlannedIn names the form's fields that plan the day of the stage. A task without a deadline is not expected
+	// before the latest of them.
+	PlannedIn []string `json:"-"`
 	// NoLaterThan names an earlier stage. A task without a deadline has time until the due day of that stage, and
 	// is expected then.
 	NoLaterThan string `json:"-"`

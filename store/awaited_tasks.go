@@ -108,8 +108,8 @@ type declarationKey struct {
 // many tasks.
 type declaredStage struct {
 	procedure.Stage
-	owner         procedure.Procedure
-	awaitsFormDay bool
+	owner     procedure.Procedure
+	dayFields []string
 }
 
 // newExpectations returns an empty cache of the data that decides whether tasks are optional, and on which day
@@ -136,7 +136,7 @@ func (e *expectations) stageOf(ctx context.Context, t record.Task) (*declaredSta
 		return nil, err
 	}
 	stage, _ := p.Stage(t.Stage)
-	e.stages[key] = &declaredStage{Stage: stage, owner: p, awaitsFormDay: awaited.AwaitsFormDay(p, t.Stage)}
+	e.stages[key] = &declaredStage{Stage: stage, owner: p, dayFields: awaited.ListDayFields(p, stage)}
 	return e.stages[key], nil
 }
 
@@ -233,7 +233,7 @@ func (e *expectations) undatedItem(ctx context.Context, t record.Task, stage *de
 	}
 
 	item := planner.TaskItem(t, stage.Stage, e.open[t.Case].Tasks)
-	if !stage.awaitsFormDay {
+	if len(stage.dayFields) == 0 {
 		return item, nil
 	}
 
@@ -241,9 +241,8 @@ func (e *expectations) undatedItem(ctx context.Context, t record.Task, stage *de
 	if err != nil {
 		return item, err
 	}
-	var form struct{ Day calendar.Date }
-	err = json.Unmarshal(raw, &form)
-	return item.NotBefore(form.Day, stage.Stage), err
+	day, err := awaited.ReadPlannedDay(raw, stage.dayFields)
+	return item.NotBefore(day, stage.Stage), err
 }
 
 // readCasesOf caches in e.open the cases of the unfinished tasks that may be optional, or whose expected day

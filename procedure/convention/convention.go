@@ -128,7 +128,7 @@ var (
 		Seat:       committee,
 		EscalateTo: street,
 		Undated:    "通知期满后召开，哪一天由居民委员会定",
-		Lengthy:    true,
+		PlannedIn:  []string{"meeting_day", "next_meeting_day"},
 		Options: []procedure.Option{
 			{
 				Answer:     procedure.Submit,

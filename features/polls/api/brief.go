@@ -45,6 +45,7 @@ func (h *Handlers) completeBrief(ctx context.Context, kase record.Case, stage st
 	}
 	if stage == polling.RulingStage {
 		warnOfPublishedGround(b)
+		addSample(m.poll, b)
 	}
 
 	warnOfSpotCheck(m.poll, stage, b)

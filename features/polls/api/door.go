@@ -42,7 +42,7 @@ func newDoorView(p ballot.Poll) DoorView {
 		Number:       p.Number,
 		Title:        p.Title,
 		Question:     p.Question,
-		Told:         describeWhoReadsChoices(p),
+		Told:         describeReadersAtDoor(p),
 		Proxies:      p.Proxies,
 		Open:         p.TakesSheets(),
 		Entering:     p.Entering,

@@ -212,6 +212,20 @@ func (p noticePage) TakesQueries() bool {
 		(p.Poll.QueriesEnd.IsZero() || !calendar.DateOf(p.Poll.Now).After(p.Poll.QueriesEnd))
 }
 
+// CountOpenDenials returns how many web voters have denied voting, as long as the street has to decide on the result.
+func (p noticePage) CountOpenDenials() int {
+	isDecided := p.Poll.State == ballot.Final || p.Poll.State == ballot.Void
+	if p.Poll.Result == nil || isDecided {
+		return 0
+	}
+	return p.Poll.Result.Calls.Denied
+}
+
+// IsBeforeCountedVote reports whether the page shows a result, and voting began after t.
+func (p noticePage) IsBeforeCountedVote(t time.Time) bool {
+	return p.Poll.Result != nil && p.Poll.Opens != nil && t.Before(*p.Poll.Opens)
+}
+
 // checkReceipt looks up asked, a tracker as a visitor typed it, and returns its inclusion proof or, in Why, the reason
 // that there is none.
 func (h *Handlers) checkReceipt(g *gin.Context, poll PublicPoll, asked string) (*receiptCheck, error) {

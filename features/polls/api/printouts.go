@@ -24,6 +24,9 @@ const batchSize = 2000
 // sheetsKey is the document kind of the paper ballots.
 const sheetsKey = "poll.sheets"
 
+// visitsKey is the document kind of the canvassers' lists.
+const visitsKey = "poll.visits"
+
 var (
 	//go:embed templates/letters.txt
 	lettersTemplate string
@@ -44,6 +47,7 @@ type printedPoll struct {
 	Closes    string `doc:"截止时间" help:"表决截止的日期和时刻"`
 	Rule      string `doc:"怎样算通过" help:"计票单位和各项比例"`
 	Revisable bool   `doc:"可以更改" help:"网上的票在截止以前可以改"`
+	ByReceipt bool   `doc:"须凭回执" help:"查看、更改网上票须凭回执"`
 	ByProxy   bool   `doc:"可以委托" help:"可以书面委托他人表决"`
 	Personal  string `doc:"个人信息告知" help:"收集哪些个人信息，保存多久"`
 	Link      string `doc:"公示网址" help:"公告和结果的网页"`
@@ -98,6 +102,7 @@ var samplePoll = printedPoll{
 	Opens:     "2026年11月2日（周一） 00:00",
 	Closes:    "2026年11月16日（周一） 24:00",
 	Revisable: true,
+	ByReceipt: true,
 	ByProxy:   true,
 	Rule:      "参与和同意的人数、面积都须达到规定的比例。",
 	Personal:  "清册上的个人信息只用于本次表决。",
@@ -126,7 +131,7 @@ func (h *Handlers) documents() []document.Kind {
 		),
 		definePrintout(h, sheetsKey, "表决票", sheetsTemplate, h.loadForPrinting, h.buildPrintedSheets,
 			printedSheet{voter, code}),
-		definePrintout(h, "poll.visits", "走访单", visitsTemplate, h.loadForRollAccess, h.buildVisitLists,
+		definePrintout(h, visitsKey, "走访单", visitsTemplate, h.loadForRollAccess, h.buildVisitLists,
 			printedBuilding{Name: "1 号楼", Count: 1, Voters: []printedVisit{{voter, "13900000000"}}}),
 		h.defineTallySheet(),
 	}
@@ -229,8 +234,11 @@ func definePrintout[T any](
 // describeSecrecy says on the printout with a key who can read a voter's choice. A paper ballot has the one sentence
 // that stands beside the choices on the phone.
 func describeSecrecy(key string, p ballot.Poll) string {
-	if key == sheetsKey {
+	switch key {
+	case sheetsKey:
 		return p.Caution()
+	case visitsKey:
+		return describeReadersAtDoor(p)
 	}
 	return describeWhoReadsChoices(p)
 }
@@ -257,6 +265,7 @@ func (h *Handlers) describePoll(ctx context.Context, p ballot.Poll) (printedPoll
 		Phone:     office.OfficePhone,
 		Rule:      head.Notice,
 		Revisable: p.Revisable,
+		ByReceipt: p.NeedsReceipt(),
 		ByProxy:   head.ByProxy,
 		Personal:  head.Personal.Text,
 		Link:      head.PublicLink,

@@ -10,12 +10,22 @@ const choiceReaders = "社区书记和主任、业委会、监票人、街道和
 // describeWhoReadsChoices returns the text that informs voters who can read their choice, before and after the close.
 // It is shown on the letter, the ballot paper, the voter's page and the public page.
 func describeWhoReadsChoices(p ballot.Poll) string {
+	return describeReaders(p) + p.Disclosure()
+}
+
+// describeReadersAtDoor is describeWhoReadsChoices as a canvasser reads it out.
+func describeReadersAtDoor(p ballot.Poll) string {
+	return describeReaders(p) + p.DisclosureAtDoor()
+}
+
+// describeReaders says which officials can read a choice, and from when.
+func describeReaders(p ballot.Poll) string {
 	if p.Platform != "" {
-		return p.Disclosure()
+		return ""
 	}
 	if !p.Hidden {
-		return "表决期间和截止以后，" + choiceReaders + "随时查得到您选了什么。" + p.Disclosure()
+		return "表决期间和截止以后，" + choiceReaders + "随时查得到您选了什么。"
 	}
 	return "开票以前，除了经手、录入或者复核纸质票的人，谁都查不到您选了什么。开票以后，" + choiceReaders +
-		"可以查，用来核对。" + p.Disclosure()
+		"可以查，用来核对。"
 }

@@ -72,3 +72,16 @@ func TestEqualAreasNeedNoWarningOfLargeHomes(t *testing.T) {
 	w := withRoll(t, slices.Repeat([]int64{8_000}, 12), func(terms *ballot.Terms) { terms.WithholdAreas = true })
 	require.NotContains(t, board(w, "director").Secrecy.Told, "面积特别大")
 }
+
+func TestTheLetterExplainsTheReceiptAndTheCanvasserDoesNot(t *testing.T) {
+	t.Parallel()
+	w := pollstest.VoteWorld(t, pollstest.WithReceipts)
+	require.Contains(t, printedText(w, "director", "letters", ""), "截止前可以更改（须凭回执），以最后一次为准")
+
+	door := w.As("director").Do(http.MethodGet, pollPath+"/door", nil).Body.String()
+	for _, told := range []string{door, printedText(w, "director", "visits", "")} {
+		require.Contains(t, told, consent.ChoiceReaders)
+		require.Contains(t, told, "都选得一样")
+		require.NotContains(t, told, "投票码只显示")
+	}
+}

@@ -61,6 +61,7 @@ func TestAnObjectorReadsTheAnswerWithTheCode(t *testing.T) {
 		map[string]any{"answer": answer, "upheld": false}))
 	answered := page(strings.ToLower(strings.ReplaceAll(own.Code, "-", "")))
 	require.Contains(t, answered, "已答复：异议不成立")
+	require.Contains(t, answered, "可向监票人或所在街道反映")
 	require.Contains(t, answered, answer)
 	require.NotContains(t, answered, "示例-业主甲")
 

@@ -154,3 +154,17 @@ func warnOfSpotCheck(p ballot.Poll, stage string, b *procedure.Brief) {
 			"有 %d 名网上投票人否认投过票，已记为成立的异议。初步统计结果将写明此事，结果是否有效由街道决定。", denied)
 	}
 }
+
+// addSample tells the street how many web voters were drawn and asked, so that it can weigh their denials.
+func addSample(p ballot.Poll, b *procedure.Brief) {
+	if p.SpotCheck == nil || len(p.SpotCheck.Calls) == 0 {
+		return
+	}
+
+	counts := p.SpotCheck.CountCalls()
+	level := procedure.Fine
+	if counts.Denied > 0 || counts.Asked == 0 {
+		level = procedure.Warn
+	}
+	b.Findings.Add(level, "poll.sample", "", "计入的网上票共 %d 张。%s。", p.SpotCheck.Web, counts.Text())
+}

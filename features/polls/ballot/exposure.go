@@ -3,6 +3,7 @@ package ballot
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"gongzhi/procedure"
 	"gongzhi/rules"
@@ -76,6 +77,15 @@ func (p Poll) Disclosure() string {
 		running = "表决期间，看得到本办件的工作人员都看得到各选项的合计，对比前后两次，能推知刚投票的人选了什么。"
 	}
 	return p.describeCode() + running + p.describePublishedData()
+}
+
+// DisclosureAtDoor is Disclosure for a voter who is visited. It leaves out the advice on web ballots, unless the voting
+// code reveals a choice.
+func (p Poll) DisclosureAtDoor() string {
+	if p.NeedsReceipt() {
+		return strings.TrimPrefix(p.Disclosure(), p.describeCode())
+	}
+	return p.Disclosure()
 }
 
 // describeCode tells voters what somebody else can do with their voting code.

@@ -115,12 +115,12 @@ function List({ poll, state, title, hint }: Props) {
 }
 
 /** Who read the paper and when. Nobody learns here what the other has read. */
-function readings({ first, second, past, aside, late, received, former, state }: VoteSheet): string {
+export function readings({ first, second, past, aside, late, received, former, state }: VoteSheet): string {
   return [
     ...(former ?? []).flatMap((f) => [
       ...(f.entries ?? []).map((e) => `${e.name} ${moment(e.at)} 录过`),
       f.counted
-        ? `计票后由 ${f.aside.name} ${moment(f.aside.at)} 发起重新录入（${f.aside.reason}）`
+        ? `${f.aside.name} ${moment(f.aside.at)} 对已计入的票发起重新录入（${f.aside.reason}）`
         : `${f.aside.name} ${moment(f.aside.at)} 曾登记不计入（${f.aside.reason}），后来重新录入`,
     ]),
     late && received && `${moment(received)} 以前收到`,

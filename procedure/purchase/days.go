@@ -3,7 +3,6 @@ package purchase
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 	"strings"
 
@@ -32,13 +31,25 @@ func (intake) PlanDays(in procedure.Planning) (procedure.DayPlan, error) {
 		return procedure.DayPlan{}, err
 	}
 
-	done := map[string]calendar.Date{}
-	maps.Copy(done, in.Done)
+	done := s.realDays(in.Done)
 	if day := cmp.Or(f.IntentOn, s.Days[Intent]); !day.IsZero() { // it may have had no stage
 		done[Intent] = day
 	}
 
 	return f.buildSchedule(in.Calendar, pack, done, in.Other, in.Today)
+}
+
+// realDays returns a copy of the days on which stages ended, with the earlier day of each answer that has named one.
+func (s State) realDays(ended map[string]calendar.Date) map[string]calendar.Date {
+	days := map[string]calendar.Date{}
+	for stage, day := range ended {
+		days[stage] = day
+		answer, _ := s.LastAnswer(stage)
+		if answer.Happened != nil && calendar.DateOf(answer.Typed) == day {
+			days[stage] = answer.Happened.Day
+		}
+	}
+	return days
 }
 
 // buildSchedule returns the schedule, with the actual days of the steps in done. other, if set, is a start day to try

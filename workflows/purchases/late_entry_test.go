@@ -231,3 +231,29 @@ func TestSmallPurchase_ThatIsEnteredAfterwardsIsNotOverdue(t *testing.T) {
 	require.Nil(t, c.OpenedAt("acceptance", "")[0].Overdue)
 	require.Nil(t, c.OpenedAt("payment", "")[0].Overdue)
 }
+
+func TestSmallPurchase_ThatWasBoughtBeforeItsFilingTakesItsRealDays(t *testing.T) {
+	t.Parallel()
+	bought := smallFacts(3000, "2026-07-01")
+	bought.Version = 3
+	accepted := delivered("2026-07-02 10:00", bought, false).HappenedOn("2026-07-02")
+	accepted.At = "2026-09-07 11:00"
+
+	c := family.Perform(t, wt.Script{
+		Name:   "small-purchase-v3-afterwards",
+		Start:  wt.Monday,
+		Filing: smallFiling(bought),
+		State:  procedure.Completed,
+		Scenes: []wt.Scene{
+			wt.Says("2026-09-07 10:00", "approval", procedure.Agree, streetHead),
+			accepted,
+			wt.Says("2026-09-07 14:00", "payment", procedure.Paid, wt.Street("XW-01")).HappenedOn("2026-07-10"),
+		},
+	})
+
+	for stage, earliest := range map[string]string{"acceptance": "2026-07-01", "payment": "2026-07-02"} {
+		opened := c.OpenedAt(stage, "")[0]
+		assert.Equal(t, earliest, opened.Reached.String(), stage)
+		assert.Nil(t, opened.Overdue, stage)
+	}
+}

@@ -6,6 +6,7 @@ import (
 
 	"go.temporal.io/sdk/workflow"
 
+	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/purchase/purchasing"
 	"gongzhi/procedure/purchase/small"
@@ -205,7 +206,7 @@ func (c smallCase) acceptAndPay() procedure.Answer {
 	due := c.Deadlines().DueSoonAfter(c.matter.LastDay, small.Acceptance)
 	var payment *caserun.Round
 	for {
-		answer := c.Decide(small.Acceptance, due...)
+		answer := c.decideDatedFrom(c.matter.LastDay, small.Acceptance, due)
 		c.MakeIrrevocable()
 		c.bought = c.bought || answer == procedure.Submit
 		due = nil // a repeated acceptance has the full period, unless the delivery is still to come
@@ -225,8 +226,23 @@ func (c smallCase) acceptAndPay() procedure.Answer {
 
 		paying := c.Deadlines().KeepingDay(payment, c.Deadlines().DueSoonAfter(c.matter.AcceptedOn, small.Payment))
 		paying = append(paying, withCashier(c.matter), caserun.Tracking(&payment))
-		if answer = c.Decide(small.Payment, paying...); answer != small.Redo {
+		if answer = c.decideDatedFrom(c.matter.AcceptedOn, small.Payment, paying); answer != small.Redo {
 			return answer
 		}
 	}
+}
+
+// decideDatedFrom runs a stage whose answer may name any day from earliest on, since a purchase can be made before it
+// is filed. The next stage does not start before this one did, so an approval does not arrive overdue.
+func (c smallCase) decideDatedFrom(earliest calendar.Date, s procedure.Stage, opts []caserun.Option) procedure.Answer {
+	if c.matter.Has(small.DatedFromTasks) {
+		return c.Decide(s, opts...)
+	}
+
+	reached := c.Deadlines().ReachedDay()
+	answer := c.Decide(s, append(opts, caserun.DatedFrom(earliest))...)
+	if c.Deadlines().ReachedDay().Before(reached) {
+		c.Deadlines().ReachedOn(reached)
+	}
+	return answer
 }

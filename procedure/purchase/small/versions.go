@@ -14,9 +14,13 @@ import (
 // the single purchase.
 const TierOfYear procedure.Difference = "tier of the year"
 
+// DatedFromTasks is a difference of earlier versions: an acceptance or a payment cannot name a day before the case
+// came to its stage.
+const DatedFromTasks procedure.Difference = "dated from tasks"
+
 var versions = procedure.Versions{
 	{TierOfYear, purchasing.LedgerByHand, purchasing.NoCashier, purchasing.NetAcceptances}, // version 1
-	{purchasing.UnreviewedDepartures, purchasing.UncountedPassedDeadlines},                 // version 2
+	{purchasing.UnreviewedDepartures, purchasing.UncountedPassedDeadlines, DatedFromTasks}, // version 2
 }
 
 // declareVersion changes today's stages into those of the version whose differences p has.

@@ -210,6 +210,9 @@ func (loaded Loaded) answerAction(task record.Task, option procedure.Option) Act
 	if o.Allowed {
 		o.Needs.EarliestDay = loaded.earliestDay(task, option)
 	}
+	if o.Needs.Form && !o.Needs.EarliestDay.IsZero() {
+		o.Needs.DayField = stage.DayField
+	}
 
 	if lacks, ok := loaded.blockers[task.ID][option.Answer]; ok && o.refusal == nil {
 		o.First = lacks.First

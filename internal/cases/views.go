@@ -148,6 +148,7 @@ type Needs struct {
 	Revises     bool          `json:"revises,omitempty"`
 	Join        bool          `json:"join,omitempty"` // the answer must name the case to join
 	EarliestDay calendar.Date `json:"earliest_day,omitzero" doc:"the answer may say that its step happened on this day or a later one"`
+	DayField    string        `json:"day_field,omitempty" doc:"with earliest_day: the field of the form that holds the day of the step. Send an earlier day in it as happened too"`
 	EarlierOnly bool          `json:"earlier_only,omitempty" doc:"the last day for the answer has passed: it is taken only with an earlier day"`
 	Private     bool          `json:"private,omitempty" doc:"the opinion and its files are withheld from most readers of the case"`
 	// OpinionTitle is empty for an ordinary opinion.

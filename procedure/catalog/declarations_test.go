@@ -94,6 +94,9 @@ func (s *subject) listFieldNames() map[string][]string {
 		lists[stage.Name+".Asks"] = stage.Asks
 		lists[stage.Name+".Writes"] = stage.Writes
 		lists[stage.Name+".Reviews"] = stage.Reviews
+		if stage.DayField != "" {
+			lists[stage.Name+".DayField"] = []string{stage.DayField}
+		}
 	}
 
 	return lists

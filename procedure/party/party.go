@@ -206,6 +206,7 @@ var (
 		Editing: procedure.Editing{
 			EditsForm: true,
 			Asks:      slices.Concat(countFields, Session.Asks),
+			DayField:  "held",
 			Anew:      true,
 		},
 		Options: []procedure.Option{
@@ -269,6 +270,7 @@ var (
 		Editing: procedure.Editing{
 			EditsForm: true,
 			Asks:      []string{"runoff_held", "runoff_present", "runoff_issued", "runoff_returned", "again"},
+			DayField:  "runoff_held",
 		},
 		Options: []procedure.Option{{
 			Answer:     procedure.Submit,

@@ -27,6 +27,7 @@ var Refill = procedure.Stage{
 			"runoff_held", "runoff_present", "runoff_issued", "runoff_returned", "refill", "refill_again",
 			"refill_fewer",
 		},
+		DayField: "runoff_held",
 	},
 	Options: []procedure.Option{{
 		Answer:     procedure.Submit,

@@ -265,7 +265,13 @@ var (
 		Clock:            SigningClock,
 		RemindDays:       5,
 		Reviews:          []string{},
-		Editing:          procedure.Editing{EditsForm: true, Asks: contractFields, Anew: true, Writes: serviceDays},
+		Editing: procedure.Editing{
+			EditsForm: true,
+			Asks:      contractFields,
+			DayField:  "signed_on",
+			Anew:      true,
+			Writes:    serviceDays,
+		},
 		Options: []procedure.Option{
 			{
 				Answer: procedure.Submit,

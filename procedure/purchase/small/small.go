@@ -203,6 +203,7 @@ var (
 		Editing: procedure.Editing{
 			EditsForm: true,
 			Asks:      []string{"signed_on", "contract_no", "provider_code", "advance"},
+			DayField:  "signed_on",
 			Anew:      true,
 			Writes:    []string{"from", "until"},
 		},
@@ -308,6 +309,7 @@ var (
 		Editing: procedure.Editing{
 			EditsForm: true,
 			Asks:      []string{"accepted_on", "final", "why_over", "why_unmet"},
+			DayField:  "accepted_on",
 			Anew:      true,
 		},
 		Binding: true,
@@ -361,6 +363,7 @@ var (
 		Editing: procedure.Editing{
 			EditsForm: true,
 			Asks:      []string{"paid_on", "voucher", "invoice", "payee", "account"},
+			DayField:  "paid_on",
 		},
 		Binding: true,
 		Pays:    payout,

@@ -66,6 +66,7 @@ var (
 		Editing: procedure.Editing{
 			EditsForm: true,
 			Asks:      []string{"communities", "signed_on", "from", "until", "mid", "first", "second", "rest"},
+			DayField:  "signed_on",
 			Anew:      true,
 		},
 		Options: []procedure.Option{

@@ -33,9 +33,9 @@ import {
 import { findApproval } from "./adjacent";
 import { CaseObjections } from "./CaseObjections";
 import { DisputedSelect } from "./DisputedSelect";
-import { EarlierDay } from "./EarlierDay";
+import { DayFromForm, EarlierDay } from "./EarlierDay";
 import { FiledFiles } from "./FiledFiles";
-import { earlierDayToSend, missingInDay } from "./happened";
+import { earlierDayInForm, earlierDayToSend, missingInDay, needsConfirmation, withReason } from "./happened";
 import { focusField, missingIn } from "./missing";
 import { OpinionBox } from "./OpinionBox";
 import { OpenedByLink } from "./openedByLink";
@@ -120,9 +120,16 @@ export function ActForm({
   const linking = offers.find((o) => o.allowed && o.needs.opens);
   const today = useToday();
   const [typedDay, setTypedDay] = useState(() => preparedDay(prepared));
-  const happened = chosen && earlierDayToSend(chosen.needs, typedDay, today);
+  const namedDay = chosen && earlierDayToSend(chosen.needs, typedDay, today)?.day;
   // A decision's form is checked from the start, so that its proposed values are there when an answer is chosen.
-  const edited = useEditedForm(detail, task, editsForm || decides, happened?.day, decides ? chosen?.answer : undefined);
+  const edited = useEditedForm(detail, task, editsForm || decides, namedDay, decides ? chosen?.answer : undefined);
+  const formDay = earlierDayInForm(chosen?.needs, edited.form, today);
+  const isConfirmed = Boolean(chosen && formDay && needsConfirmation(chosen.needs, task, formDay, today));
+  const realDay = useMemo(
+    () => (formDay ? withReason(formDay, typedDay?.reason, isConfirmed) : typedDay),
+    [formDay, typedDay, isConfirmed],
+  );
+  const happened = chosen && earlierDayToSend(chosen.needs, realDay, today);
   const opens = (chosen ?? linking)?.needs.opens;
   const linked = useLinkedForm(task?.id, opens);
   const further = useSignatures(detail, task, preparing || prepared || happened ? undefined : chosen, linked);
@@ -161,7 +168,7 @@ export function ActForm({
             ...(editsForm && edited.judged ? blocksOf(edited.findings) : []),
             ...(opens && linked.judged ? blocksOf(linked.findings) : []),
             ...missingIn(chosen, { ...input, opinion }, files.length),
-            ...missingInDay(chosen.needs, typedDay, today),
+            ...missingInDay(chosen.needs, realDay, today),
           ]
         : [{ field: "answers", text: "请选择办理结果" }],
     [
@@ -175,7 +182,7 @@ export function ActForm({
       input,
       opinion,
       files.length,
-      typedDay,
+      realDay,
       today,
     ],
   );
@@ -326,7 +333,15 @@ export function ActForm({
         {isAnswer && !isUnread && (
           <AnswerChoice offers={offers} chosen={chosen} nextByForm={edited.next} onChoose={choose} />
         )}
-        {chosen && <EarlierDay offer={chosen} value={typedDay} onChange={setTypedDay} />}
+        {chosen && !formDay && <EarlierDay offer={chosen} value={typedDay} onChange={setTypedDay} />}
+        {formDay && (
+          <DayFromForm
+            day={formDay}
+            reason={typedDay?.reason ?? ""}
+            isConfirmed={isConfirmed}
+            onChange={({ reason }) => setTypedDay({ day: "", reason })}
+          />
+        )}
         {decides && form}
         {task && offers.some((o) => o.needs.join) && (
           <Suspense>

@@ -46,19 +46,41 @@ export function EarlierDay({ offer, value, onChange }: Props) {
         />
         <p className="muted">最早 {shortDay(earliest)}。登记时已经过了期限的，须由上级确认。</p>
       </div>
-      {day && day < today && (
-        <div className="field">
-          <label className="field-label" htmlFor="happened-reason">
-            没有及时登记的原因<span className="must">必须填写</span>
-          </label>
-          <Input
-            id="happened-reason"
-            maxLength={200}
-            value={reason}
-            onChange={(e) => onChange({ day, reason: e.target.value })}
-          />
-        </div>
-      )}
+      {day && day < today && <LateReason day={day} reason={reason} onChange={onChange} />}
     </>
+  );
+}
+
+interface ReasonProps extends Happened {
+  onChange: (value: Happened) => void;
+}
+
+/** Takes the place of EarlierDay where the form has the day of the step. */
+export function DayFromForm({ isConfirmed, ...props }: ReasonProps & { isConfirmed: boolean }) {
+  const title = `按表中填写的日期登记：${shortDay(props.day)}`;
+  if (!isConfirmed) {
+    return <p className="muted">{title}。后续期限从该日起算。</p>;
+  }
+  return (
+    <>
+      <Alert type="warning" showIcon title={`${title}。登记时已过期限，该日期须经上级确认；确认后不算超期。`} />
+      <LateReason {...props} />
+    </>
+  );
+}
+
+function LateReason({ day, reason, onChange }: ReasonProps) {
+  return (
+    <div className="field">
+      <label className="field-label" htmlFor="happened-reason">
+        没有及时登记的原因<span className="must">必须填写</span>
+      </label>
+      <Input
+        id="happened-reason"
+        maxLength={200}
+        value={reason}
+        onChange={(e) => onChange({ day, reason: e.target.value })}
+      />
+    </div>
   );
 }

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { earlierDayToSend, missingInDay } from "./happened";
+import { earlierDayInForm, earlierDayToSend, missingInDay, needsConfirmation, withReason } from "./happened";
 
 const today = "2026-11-18";
 const may = { earliest_day: "2026-11-16" };
@@ -19,4 +19,30 @@ it.each([
 ])("takes %s", (_, needs, typed, isSent, missing) => {
   expect(earlierDayToSend(needs, typed, today)).toBe(isSent ? typed : undefined);
   expect(missingInDay(needs, typed, today)[0]?.field ?? "").toBe(missing);
+});
+
+it.each([
+  ["2026-11-17", "2026-11-17"],
+  [today, undefined],
+  ["2026-11-15", undefined],
+  ["2026-11-17日", undefined],
+  [undefined, undefined],
+])("takes the form's day %s as %s", (paidOn, day) => {
+  expect(earlierDayInForm({ ...may, day_field: "paid_on" }, { paid_on: paidOn }, today)).toBe(day);
+  expect(earlierDayInForm(may, { paid_on: paidOn }, today)).toBeUndefined();
+});
+
+it.each([
+  ["a deadline that has not passed", { day: today }, false],
+  ["a passed deadline that the day meets", { day: "2026-11-17" }, true],
+  ["a passed deadline that the day misses", { day: "2026-11-16" }, false],
+  ["a deadline that passed before the task", { overdue: { due: "", day: "2026-11-17", counts: true } }, true],
+  ["such a deadline that does not count", { overdue: { due: "", day: "2026-11-17" } }, false],
+])("knows whether the superior confirms the day with %s", (_, task, isConfirmed) => {
+  expect(needsConfirmation(may, task, "2026-11-17", today)).toBe(isConfirmed);
+});
+
+it("asks for a reason only if the superior confirms the form's day", () => {
+  expect(missingInDay(may, withReason("2026-11-17", undefined, false), today)).toEqual([]);
+  expect(missingInDay(may, withReason("2026-11-17", undefined, true), today)[0]?.field).toBe("happened-reason");
 });

@@ -1,11 +1,34 @@
-import type { ActionOffer } from "../../api/types";
+import type { ActionOffer, CaseDetail, FormData } from "../../api/types";
 import type { Happened } from "../../components/useAct";
 import { type Day, shortDay } from "../../lib/dates";
 import type { Missing } from "./missing";
 
 // A step may be recorded later than it was taken. The answer then carries the real day and the reason for the delay.
 
-type Needs = Pick<ActionOffer["needs"], "earliest_day" | "earlier_only">;
+type Needs = Pick<ActionOffer["needs"], "earliest_day" | "earlier_only" | "day_field">;
+
+type Deadlines = Pick<CaseDetail["tasks"][number], "day" | "missed" | "overdue">;
+
+/** Returns the form's own day of the step, such as 支付日期, if it is an earlier one that the answer can have. */
+export function earlierDayInForm(needs: Needs | undefined, form: FormData, today: Day): Day | undefined {
+  const day = needs?.day_field && form[needs.day_field];
+  if (!needs || typeof day !== "string" || !/^\d{4}-\d\d-\d\d$/.test(day)) {
+    return undefined;
+  }
+  return earlierDayToSend(needs, { day, reason: "" }, today)?.day;
+}
+
+/** Whether the superior must confirm a day, because it meets a deadline that has passed. The server has the last word. */
+export function needsConfirmation(needs: Needs, task: Deadlines | undefined, day: Day, today: Day): boolean {
+  const lastDays = [task?.day, task?.missed?.day, task?.overdue?.counts ? task.overdue.day : undefined];
+  return Boolean(needs.earlier_only) || lastDays.some((last) => last && day <= last && last < today);
+}
+
+/** Returns the form's day with its reason. Only a day that the superior must confirm needs a typed one. */
+export function withReason(day: Day, typed: string | undefined, isConfirmed: boolean): Happened {
+  const reason = typed ?? "";
+  return { day, reason: isConfirmed || reason.trim() ? reason : "以表中填写的日期为准" };
+}
 
 /** Returns the day and reason to send with an answer; undefined unless the day is an earlier one that the answer can have. */
 export function earlierDayToSend(

@@ -211,6 +211,9 @@ type Editing struct {
 	// Asks are the fields of the application that are first filled in at this stage, because the stage itself
 	// establishes them. Such a stage has EditsForm.
 	Asks []string `json:"asks,omitempty"`
+	// DayField is the field of Asks that holds the day of the stage's act, such as the date on a contract. The console
+	// sends it as the earlier day of the answer (see Happened).
+	DayField string `json:"-"`
 	// Anew means that the fields in Asks start empty in each round, since another meeting has another result.
 	Anew bool `json:"anew,omitempty"`
 	// Writes are the fields beside Asks that an answer may change. Every other field is read-only at this

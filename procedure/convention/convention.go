@@ -119,6 +119,7 @@ var (
 		Editing: procedure.Editing{
 			EditsForm: true,
 			Asks:      []string{"held", "eligible", "present", "yes", "next_meeting_day"},
+			DayField:  "held",
 			Anew:      true,
 		},
 		Basis: procedure.Basis{

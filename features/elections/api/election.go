@@ -325,7 +325,7 @@ func (s *Service) getElection(ctx context.Context, in *rest.CasePath) (*rest.Rep
 				ballot.DoubtOnEarlyClose(sheets), enters && ballot.MayReopenPolls(s.Clock.Now())
 		}
 		if board.Roll {
-			if err := s.addAttendance(ctx, in.Number, &view, sheets, franchise.Places); err != nil {
+			if err := s.addAttendance(ctx, in.Number, &view, ballot, sheets, franchise.Places); err != nil {
 				return nil, err
 			}
 		}

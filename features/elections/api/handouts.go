@@ -292,7 +292,8 @@ func (s *Service) checkPollOpen(ctx context.Context, number string, b count.Ball
 // differ from them or exceed the station's own voters. Without a roll it adds nothing. Without any handout it notes no
 // difference, and adds the zero counts only if b has no result yet.
 func (s *Service) addAttendance(
-	ctx context.Context, number string, b *ElectionBallot, sheets []count.Sheet, places []electing.Place,
+	ctx context.Context, number string, b *ElectionBallot,
+	ballot count.Ballot, sheets []count.Sheet, places []electing.Place,
 ) error {
 	t, err := s.Electorates.Attendance(ctx, number, b.N)
 	if err != nil || t.Voters == 0 {
@@ -306,7 +307,7 @@ func (s *Service) addAttendance(
 	for i := range b.Sheets {
 		sheet := &b.Sheets[i]
 		sheet.Came = t.Stations[sheet.Station]
-		sheet.noteMismatch(count.SheetAt(sheets, sheet.Station).DescribeExcess(t.AssignedTo(places, sheet.Station)))
+		sheet.noteMismatch(ballot.DescribeExcess(sheets, sheet.Station, t.AssignedTo(places, sheet.Station)))
 		if t.Came > 0 && sheet.Agreed {
 			sheet.noteMismatch(describeMismatch(int64(sheet.Came), sheet.Issued))
 		}

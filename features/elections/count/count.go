@@ -150,7 +150,7 @@ type Entry struct {
 	// Came is the number of voters who were recorded as having collected a ballot paper at the station.
 	Came int64 `json:"came,omitempty"`
 	// Assigned is how many voters the residents' groups of the station have; 0 if it has no groups of its own. It is
-	// not stored, because the groups can be corrected after the count: see Sheet.DescribeExcess.
+	// not stored, because the groups can be corrected after the count: see Ballot.DescribeExcess.
 	Assigned int64 `json:"-"`
 }
 

@@ -62,13 +62,9 @@ func (b Ballot) CheckPlausible(station string, e Entry) error {
 func (b Ballot) doubtsOnAgreedSheet(s Sheet, sheets []Sheet) (q electing.Questioned, ok bool) {
 	found := b.findPaperDoubts(s.Station, s.agreedEntry())
 	onVotes := b.findVoteDoubts(s.agreedEntry())
-	explained := s
-	if host := SheetAt(sheets, s.EnteredOn); host.Agreed() { // a mixed box repeats its host's explanations
-		explained = host
-	}
 
 	switch {
-	case !b.hasMobileVotes(sheets) || len(b.findVoteDoubts(explained.agreedEntry())) == 0:
+	case b.mayQuoteExplanations(s, sheets):
 		found = append(found, onVotes...)
 		q.Explanations = s.explanations()
 	case len(onVotes) > 0 && !b.hasOnlyMobilePapers(s):
@@ -78,6 +74,14 @@ func (b Ballot) doubtsOnAgreedSheet(s Sheet, sheets []Sheet) (q electing.Questio
 	q.Station = s.Station
 	q.Doubts = slicex.Map(found, func(d doubt) string { return d.fact })
 	return q, len(q.Doubts) > 0
+}
+
+// mayQuoteExplanations reports whether the explanations of an agreed sheet concern no votes that are withheld.
+func (b Ballot) mayQuoteExplanations(s Sheet, sheets []Sheet) bool {
+	if host := SheetAt(sheets, s.EnteredOn); host.Agreed() { // a mixed box repeats its host's explanations
+		s = host
+	}
+	return !b.hasMobileVotes(sheets) || len(b.findVoteDoubts(s.agreedEntry())) == 0
 }
 
 // agreedEntry returns the later entry of an agreed sheet, with the figures that count.
@@ -101,14 +105,17 @@ func (s Sheet) explanations() (said []string) {
 	return said
 }
 
-// DescribeExcess says, with the sheet's explanations, that an agreed sheet has issued more ballot papers than the
-// station's own groups have voters. It returns "" if that is not so, or if assigned, the number of those voters, is 0.
-func (s Sheet) DescribeExcess(assigned int64) string {
+// DescribeExcess says that a station's agreed sheet has issued more ballot papers than its own groups have voters. It
+// returns "" if that is not so, or if assigned, the number of those voters, is 0. It quotes the sheet's explanations,
+// unless they could reveal the votes of a mobile box.
+func (b Ballot) DescribeExcess(sheets []Sheet, station string, assigned int64) string {
+	s := SheetAt(sheets, station)
 	if !s.Agreed() || assigned == 0 || s.First.Count.Issued <= assigned {
 		return ""
 	}
 	text := fmt.Sprintf(excessFormat, s.First.Count.Issued, assigned)
-	if said := s.explanations(); len(said) > 0 {
+	mayQuote := !b.isMobile(station) && b.mayQuoteExplanations(s, sheets)
+	if said := s.explanations(); mayQuote && len(said) > 0 {
 		text += "（说明：" + strings.Join(said, "；") + "）"
 	}
 	return text

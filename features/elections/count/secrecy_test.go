@@ -57,3 +57,34 @@ func TestABoxThatIsMixedWithNoPapersCountsAsAlone(t *testing.T) {
 	require.False(t, b.mayUseVotes(sheets, "会场"))
 	require.False(t, b.mayUseVotes(sheets, "东箱"))
 }
+
+func TestAResultWithoutVotesNamesNoWriteIn(t *testing.T) {
+	t.Parallel()
+	b := hallAndBox(t).withDecision(electing.Decision{Measure: electing.VoidBox, Stations: []string{"会场"}})
+	box := agreed(t, "东箱", counted(3, 3, map[string]int64{"甲": 2, "丙": 1}))
+	box.First.Women = []string{"丙"}
+
+	r, err := b.Count(nil, []Sheet{box}, nil)
+
+	require.NoError(t, err)
+	require.Empty(t, r.Sheet.Offices)
+	require.Equal(t, b.Election.Women, r.Women)
+}
+
+func TestTheRemarkOnTooManyPapersQuotesNothingAboutAMobileBox(t *testing.T) {
+	t.Parallel()
+	b := hallAndBox(t)
+	sheets := []Sheet{
+		agreed(t, "会场", counted(70, 70, map[string]int64{"甲": 70})),
+		agreed(t, "东箱", counted(3, 3, map[string]int64{"甲": 3})),
+	}
+	sheets[0].First.Explanation = "有别站的选民"
+	sheets[1].First.Explanation = "三位老人都选了甲"
+
+	require.Equal(t, "发出选票 3 张，在本站投票的小组只有 2 名选民", b.DescribeExcess(sheets, "东箱", 2))
+	require.Contains(t, b.DescribeExcess(sheets, "会场", 60), "有别站的选民")
+
+	sheets[0] = agreed(t, "会场", counted(70, 70, map[string]int64{"甲": 60}))
+	sheets[0].First.Explanation = "十张是空白票"
+	require.NotContains(t, b.DescribeExcess(sheets, "会场", 60), "空白票")
+}

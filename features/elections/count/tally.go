@@ -58,15 +58,23 @@ func (b Ballot) Count(previous []Ballot, sheets []Sheet, barred []string) (Resul
 		r.Result.Seated = e.Seated
 	}
 	if slices.ContainsFunc(sheets, func(s Sheet) bool { return s.isUncounted() && !b.isVoid(s.Station) }) {
-		r.Sheet.Offices = []rules.OfficeCount{} // its zeros are no votes
+		b.removeVotes(&r) // its zeros are no votes
 	}
 	if r.Result.State != rules.ElectionValid && b.countsOnlyMobileBoxes(sheets) {
-		r.Sheet.Offices = []rules.OfficeCount{} // they decide nothing, and the voters are known
+		b.removeVotes(&r) // they decide nothing, and the voters are known
 	}
 
 	b.Result = &r
 	r.Open = b.nextContests()
 	return r, nil
+}
+
+// removeVotes takes the votes out of a result, and the women among its write-ins, whose names show who got a vote.
+func (b Ballot) removeVotes(r *Result) {
+	r.Sheet.Offices = []rules.OfficeCount{}
+	if b.Tie == nil { // a tie-break has the women of the tied ballot
+		r.Women = b.Election.Women
+	}
 }
 
 // sumSheets adds up the stations' agreed sheets, with names spelt as in known, and elects nobody. It omits void boxes

@@ -1,6 +1,7 @@
 package election
 
 import (
+	"os"
 	"testing"
 
 	"github.com/stretchr/testify/assert"
@@ -60,4 +61,17 @@ func TestAMobileBoxLosesTheVotersWhoAreStruckOff(t *testing.T) {
 			assert.Equal(t, []electing.Station{{Name: "东箱", Mobile: 5, Struck: row.struck}}, boxes)
 		})
 	}
+}
+
+// Staff are optional, so only the rows of the notice may speak of them.
+func TestTheNoticeOfMobileBoxesPromisesNoStaff(t *testing.T) {
+	t.Parallel()
+	for _, file := range []string{"notices.json", "notices_partial.json"} {
+		texts, err := os.ReadFile(file)
+		require.NoError(t, err)
+		assert.NotRegexp(t, "设流动票箱.*工作人员", string(texts), file)
+	}
+
+	f := Form{Stations: []Station{{Name: "东箱", Mobile: 3}}}
+	assert.NotContains(t, f.mobileBoxRows().String(), "工作人员")
 }

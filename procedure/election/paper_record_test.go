@@ -58,7 +58,6 @@ func TestStatistics_CountOnlyWhatIsSettled(t *testing.T) {
 	t.Parallel()
 	c := newCase(t).listed()
 	form := c.edited(func(f *Form) {
-		f.People[0].Party, f.People[1].Party, f.People[2].Party = "secretary", "member", "none"
 		f.Stations = append(f.Stations, Station{Name: "箱", Mobile: 1})
 	})
 
@@ -67,7 +66,7 @@ func TestStatistics_CountOnlyWhatIsSettled(t *testing.T) {
 		for _, s := range stages {
 			done[s.Name] = day(t, "2026-11-16")
 		}
-		rows, err := reportFigures(form, done, imported)
+		rows, err := reportFigures(form, done, imported, 2)
 		require.NoError(t, err)
 		return strings.Join(slicex.Map(rows, func(r electing.Reported) string {
 			return fmt.Sprint(r.Title, "=", r.Value)

@@ -74,7 +74,8 @@ func listMeetings(raw []byte) ([]electing.Met, error) {
 
 // reportFigures returns an election's statistics. done maps each ended stage to its end day; the figures of a stage
 // that has not ended are "", not zero. voters is the size of the imported roll, or 0 to use the form's number.
-func reportFigures(raw []byte, done map[string]calendar.Date, voters int64) ([]electing.Reported, error) {
+// party is the number of Party members among the candidates.
+func reportFigures(raw []byte, done map[string]calendar.Date, voters, party int64) ([]electing.Reported, error) {
 	form, err := Parse(raw)
 	if err != nil {
 		return nil, err
@@ -99,13 +100,10 @@ func reportFigures(raw []byte, done map[string]calendar.Date, voters int64) ([]e
 		place, proxies = Place, Proxies
 	}
 
-	var women, party, mobile int64
+	var women, mobile int64
 	for _, p := range form.People {
 		if p.Sex == female {
 			women++
-		}
-		if p.Party == "member" || p.Party == "secretary" {
-			party++
 		}
 	}
 

@@ -2,10 +2,13 @@ package api
 
 import (
 	"context"
+	"maps"
+	"slices"
 
 	"gongzhi/features/elections/electorate"
 	"gongzhi/internal/domain/table"
 	"gongzhi/internal/record"
+	"gongzhi/procedure/election/electing"
 )
 
 // This file builds the worksheets of statistics and of meetings for the Excel export of elections.
@@ -30,7 +33,11 @@ func (s *Service) buildStatisticsSheet(
 		if err != nil {
 			return all, err
 		}
-		figures, err := report(form, planned[i].done, int64(voters[c.Number].Voters))
+		party, err := s.countPartyCandidates(ctx, c.Number, planned[i])
+		if err != nil {
+			return all, err
+		}
+		figures, err := report(form, planned[i].done, int64(voters[c.Number].Voters), party)
 		if err != nil {
 			return all, err
 		}
@@ -52,6 +59,31 @@ func (s *Service) buildStatisticsSheet(
 	}
 
 	return all, nil
+}
+
+// countPartyCandidates returns how many candidates of an election are known to be Party members.
+func (s *Service) countPartyCandidates(ctx context.Context, number string, p plannedElection) (n int64, err error) {
+	if len(p.profiles) == 0 {
+		return 0, nil
+	}
+
+	lines, err := s.Electorates.Namesakes(ctx, number, slices.Sorted(maps.Keys(p.profiles)))
+	if err != nil {
+		return 0, err
+	}
+	party, err := electing.FindPartyResult(ctx, s.Hooks, p.unit)
+	if err != nil {
+		return 0, err
+	}
+
+	roll := electing.IndexRoll(lines)
+	for name, entered := range p.profiles {
+		switch electing.DescribeResident(name, entered, roll, party).Party {
+		case "secretary", "member":
+			n++
+		}
+	}
+	return n, nil
 }
 
 // voterCells returns two cells each for women, Party members and ethnic minorities: how many voters belong to the

@@ -12,8 +12,11 @@ import (
 // partyLabels are the words for the values of Party membership (政治面貌).
 var partyLabels = map[string]string{"secretary": "中共党员", "member": "中共党员", "none": "非中共党员"}
 
+// partyValues turns those words back into values.
+var partyValues = map[string]string{"中共党员": "member", "非中共党员": "none"}
+
 // loadParticulars returns a function that completes a person's Party membership and month of birth from the roll and
-// from the result of the Party election. What was entered stays. names are the people whom it will be asked about.
+// from the result of the Party election, as the statistics do. names are the people whom it will be asked about.
 func (s Source) loadParticulars(
 	ctx context.Context, e election, names []string,
 ) (func(electing.Person) electing.Person, error) {
@@ -28,8 +31,9 @@ func (s Source) loadParticulars(
 
 	roll := electing.IndexRoll(lines)
 	return func(p electing.Person) electing.Person {
-		known := electing.DescribeResident(p.Name, electing.Profile{No: p.No}, roll, party)
-		p.Party = cmp.Or(p.Party, partyLabels[known.Party])
+		entered := electing.Profile{No: p.No, Party: partyValues[p.Party]}
+		known := electing.DescribeResident(p.Name, entered, roll, party)
+		p.Party = partyLabels[known.Party]
 		p.Born = cmp.Or(p.Born, electing.FormatMonth(known.Born))
 		return p
 	}, nil

@@ -267,6 +267,7 @@ func (r *Reader) findLinesByName(
 				Group: v.Group,
 				Home:  v.Home,
 				Party: v.Party,
+				Hukou: v.Kind.Hukou(),
 				Sex:   v.Sex,
 				ID:    v.ID,
 				Born:  v.Born,

@@ -56,6 +56,7 @@ func DescribeResident(name string, entered Profile, roll RollIndex, party *Party
 		line = lines[0]
 	}
 	r.Party, r.Born = cmp.Or(r.Party, line.Party), cmp.Or(r.Born, line.Born)
+	r.Hukou = cmp.Or(r.Hukou, line.Hukou)
 	if party == nil {
 		return r
 	}

@@ -53,3 +53,11 @@ func TestDescribeResident_TheResultSaysWhoIsSecretary(t *testing.T) {
 	assert.Equal(t, "member", DescribeResident("王芳", stated, nil, &party).Party)
 	assert.Equal(t, "secretary", DescribeResident("王芳", stated, nil, nil).Party)
 }
+
+func TestDescribeResident_TheRollGivesTheHukouThatWasNotEntered(t *testing.T) {
+	t.Parallel()
+	roll := IndexRoll([]RollLine{{No: "00001", Name: "王芳", Hukou: "here"}})
+
+	assert.Equal(t, "here", DescribeResident("王芳", Profile{}, roll, nil).Hukou)
+	assert.Equal(t, "elsewhere", DescribeResident("王芳", Profile{Hukou: "elsewhere"}, roll, nil).Hukou)
+}

@@ -63,7 +63,8 @@ type Hooks struct {
 	Profiles func(form []byte) (map[string]Profile, error)
 	// Reported returns the figures that are reported with the result, always under the same titles. done are the days
 	// on which stages ended. voters is the size of the imported roll; 0: there is none, and the form gives the number.
-	Reported func(form []byte, done map[string]calendar.Date, voters int64) ([]Reported, error)
+	// party is the number of candidates who are Party members, according to DescribeResident.
+	Reported func(form []byte, done map[string]calendar.Date, voters, party int64) ([]Reported, error)
 	// Meetings returns the meetings of residents or their representatives that the application records.
 	Meetings func(form []byte) ([]Met, error)
 

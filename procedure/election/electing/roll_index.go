@@ -15,6 +15,8 @@ type RollLine struct {
 	No, Name, Group, Home string
 	// Party is "member", "none" or empty. Only the papers about a nominee or a winner, and statistics, use it.
 	Party string
+	// Hukou says where the voter's household is registered: "here", "elsewhere" or empty.
+	Hukou string
 	// Sex is "female", "male" or empty.
 	Sex string
 	// ID is the identity number without the date of birth. Born is that date's month, as in 1978-05, or empty.

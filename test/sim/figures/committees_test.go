@@ -81,6 +81,7 @@ func TestTheTableOfBothCommitteesEqualsARecount(t *testing.T) {
 
 		assert.Contains(t, e.LastNotice("居务监督委员会名单"), "居民（1组）")
 		e.Paper("filing", "", "1972年3月", "中共党员")
+		assert.Equal(t, []string{"2"}, e.Cells("统计", "其中党员（已登记的）")[0], "主甲 and 委甲, by the Party election")
 		e.Paper("certificates", "")
 		readings := string(e.Street.Get("/elections/" + e.Number + "/roll").Must().Body)
 		assert.Contains(t, readings, "打印备案表")
@@ -89,6 +90,7 @@ func TestTheTableOfBothCommitteesEqualsARecount(t *testing.T) {
 		for _, field := range numericFieldsOf(reflect.TypeFor[electionapi.Committees](), "") {
 			_, name, _ := strings.Cut(field, ".")
 			isUnitTested := name == "both_open" || name == "cross_open" // they need a missing identity number
+			isUnitTested = isUnitTested || name == "hukou_open"         // it needs a winner who is not on the roll
 			assert.NotEqual(t, isUnitTested, reached["committees:"+field], "%s is above zero in a recount", field)
 		}
 	})
@@ -217,7 +219,6 @@ func recountCommittees(party, residents *sim.Case) numbers {
 				want.addIf(nominee.Education == "本科", row+"college")
 				want.addIf(nominee.Education == "", row+"education_open")
 				want.addIf(nominee.Hukou == "elsewhere", row+"elsewhere")
-				want.addIf(nominee.Hukou == "", row+"hukou_open")
 			}
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"gongzhi/calendar"
 	"gongzhi/procedure"
 	"gongzhi/procedure/election/electing"
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -79,8 +80,9 @@ func (i Shared) brief(ctx context.Context, in procedure.Briefing) (b procedure.B
 	}
 
 	switch in.Stage {
-	case Vetting.Name, LateVetting.Name, Revetting.Name, Nominees.Name, Preselection.Name, Final.Name, StandDown.Name,
-		Renomination.Name, Meeting.Name, EarlyLeave.Name:
+	case Vetting.Name, LateVetting.Name, Revetting.Name:
+		return f.briefOfVetting(), nil
+	case Nominees.Name, Preselection.Name, Final.Name, StandDown.Name, Renomination.Name, Meeting.Name, EarlyLeave.Name:
 		return f.briefOfNominees(), nil
 	case Nomination.Name:
 		return i.briefOfNomination(ctx, f)
@@ -139,6 +141,25 @@ func (i Shared) briefOfNomination(ctx context.Context, f Form) (b procedure.Brie
 			party.Secretary)
 	}
 	return b, err
+}
+
+// briefOfVetting is briefOfNominees with a warning if the Party organisation has named more people for an office than
+// it has seats, which the nomination form forbids. The record cannot tell one group of voters from another.
+func (f Form) briefOfVetting() procedure.Brief {
+	b := f.briefOfNominees()
+	var excesses []string
+	for _, contest := range f.offices() {
+		named := slicex.Count(f.People, func(p Person) bool { return p.Office == contest.Office && p.By == ByParty })
+		if int64(named) > contest.Seats {
+			excesses = append(excesses, fmt.Sprintf("%s %d 人，应选 %d 人", contest.Office.Label(), named, contest.Seats))
+		}
+	}
+
+	if len(excesses) > 0 {
+		b.Findings.Warn("election.nominators", "", "社区党组织提名的人数多于应选名额（%s）。请对照提名表核对由谁提名。",
+			strings.Join(excesses, "；"))
+	}
+	return b
 }
 
 // briefOfNominees returns the list of nominees or candidates by office, and warns of an office that has too few.

@@ -93,6 +93,7 @@ func (ch *checker) proposeMethod(ctx context.Context, r Records, h *history) err
 
 // proposeNominees proposes the first nominee, and completes the rows that the user adds. Lists go from the chair to the
 // members, so a row gets the first office that still has too few nominees, and the nominator of the row above.
+// The row that proposeSecretary fills passes on no nominator, because the user has not chosen it.
 func (ch *checker) proposeNominees(ctx context.Context, r Records, h *history) error {
 	contests := ch.form.offices()
 	var nominator Nominator
@@ -106,7 +107,11 @@ func (ch *checker) proposeNominees(ctx context.Context, r Records, h *history) e
 			ch.propose(rowField("people", i)+".by", nominator)
 		}
 
-		nominator = cmp.Or(p.By, nominator)
+		mayBeProposed := i == 0 && !ch.form.Partial && p.Office == rules.Chair && p.By == ByParty
+		if !mayBeProposed {
+			nominator = cmp.Or(p.By, nominator)
+		}
+
 		at := slices.IndexFunc(contests, func(c rules.Contest) bool { return c.Office == cmp.Or(p.Office, office) })
 		if at >= 0 {
 			contests[at].Candidates = append(contests[at].Candidates, p.Name)
@@ -160,6 +165,9 @@ func (ch *checker) proposeSecretary(ctx context.Context, r Records, _ *history) 
 	row["name"], row["no"] = meant[0].Name, meant[0].No
 	if meant[0].Sex != "" {
 		row["sex"] = meant[0].Sex
+	}
+	if meant[0].Hukou != "" {
+		row["hukou"] = meant[0].Hukou
 	}
 	ch.propose("people", []map[string]any{row})
 	return err

@@ -108,7 +108,8 @@ func TestBrief_OfTheNomineesWarnsOfTooFewAndOfRelatives(t *testing.T) {
 	})
 	b := c.brief(Vetting)
 	assert.Equal(t, "名单上有 7 人，应选 5 人", b.Headline)
-	assertFindings(t, b.Findings, "warn election.short - 主任应选 1 人，名单上只有 1 人", "warn election.relative - 主甲与委甲是近亲属")
+	assertFindings(t, b.Findings, "warn election.short - 主任应选 1 人，名单上只有 1 人", "warn election.relative - 主甲与委甲是近亲属",
+		"warn election.nominators - 多于应选名额（副主任 2 人，应选 1 人）")
 	require.Len(t, b.Tables[0].Rows, 7)
 	assert.Equal(t, list("主任 主甲 男 社区党组织"), b.Tables[0].Rows[0].Cells)
 	assert.Equal(t, []string{"委员", "委戊", "女", "选民 10 人联名"}, b.Tables[0].Rows[6].Cells)

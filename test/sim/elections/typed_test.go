@@ -91,7 +91,7 @@ func TestAnOrdinaryPair_AsksOnlyWhatIsNotKnown(t *testing.T) {
 			method:vices method:members
 			meeting:held meeting:issued meeting:returned
 			nomination:people.0.name nomination:people.0.office nomination:people.0.by
-			nomination:people.1.office nomination:people.1.by nomination:people.2.office nomination:people.2.by
+			nomination:people.1.office nomination:people.2.office nomination:people.2.by
 			nomination:people.3.office nomination:people.3.by nomination:people.4.office nomination:people.4.by
 			nomination:people.5.office nomination:people.5.by nomination:people.6.office nomination:people.6.by
 			nomination:people.7.office nomination:people.7.by

@@ -1,0 +1,35 @@
+package election
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"gongzhi/procedure/election/electing"
+	"gongzhi/rules"
+)
+
+func TestAnAddedNomineeTakesOnlyANominatorThatTheUserHasChosen(t *testing.T) {
+	t.Parallel()
+	c := newCase(t).enrol()
+
+	proposed := c.check(Nomination, func(f *Form) {
+		f.People = people("主甲 主乙 副甲 副乙")
+		f.People[1].By, f.People[2].By, f.People[3].By = "", ByVoters, ""
+	}).Proposed
+
+	assert.NotContains(t, proposed, "people.1.by")
+	assert.NotContains(t, proposed, "people.2.by")
+	assert.EqualValues(t, ByVoters, proposed["people.3.by"])
+}
+
+func TestTheProposedSecretaryHasWhatTheRollKnows(t *testing.T) {
+	t.Parallel()
+	c := newCase(t).importRoll("王芳").enrol()
+	c.roll[0].Hukou = "here"
+	c.party = &electing.PartyRecord{Secretary: "王芳", Members: list("王芳")}
+
+	assert.Equal(t,
+		[]map[string]any{{"name": "王芳", "no": "00001", "office": rules.Chair, "by": ByParty, "hukou": "here"}},
+		c.check(Nomination, nil).Proposed["people"])
+}

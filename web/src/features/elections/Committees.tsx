@@ -1,8 +1,7 @@
 import { Link } from "react-router";
 import { PlainTable } from "../../components/PlainTable";
 import { useCommittees } from "./api";
-import { averageAge, type CommunityRow, figuresOf, rowsByCommunity } from "./bothCommittees";
-import { share } from "./days";
+import { averageAge, type CommunityRow, describeShare, figuresOf, rowsByCommunity } from "./bothCommittees";
 
 const columns: [title: string, cell: (row: CommunityRow) => string | number | undefined][] = [
   ["党组织委员", ({ party }) => party?.people],
@@ -51,7 +50,7 @@ export function Committees({ filter }: { filter: { unit?: string } }) {
               <div key={f.title}>
                 <dt>{f.title}</dt>
                 <dd>
-                  <strong className="num">{f.n}</strong> <span className="muted num">{share(f.n, f.of - f.open)}</span>
+                  <strong className="num">{f.n}</strong> <span className="muted num">{describeShare(f)}</span>
                   {f.open > 0 && <span className="muted num">另有 {f.open} 人未确认</span>}
                 </dd>
               </div>

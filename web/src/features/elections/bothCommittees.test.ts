@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { averageAge, type CommunityRow, rowsByCommunity } from "./bothCommittees";
+import { averageAge, type CommunityRow, describeShare, rowsByCommunity } from "./bothCommittees";
 
 it("has a row for a community that has elected only one of its committees", () => {
   const party = (community: string) => ({ community, community_name: community }) as NonNullable<CommunityRow["party"]>;
@@ -17,4 +17,10 @@ it("says of how many people an average age is", () => {
   expect(averageAge({ age_sum: 99, age_known: 2, people: 2 })).toBe("49.5");
   expect(averageAge({ age_sum: 99, age_known: 2, people: 5 })).toBe("49.5（按 2 人计）");
   expect(averageAge({ age_sum: 0, age_known: 0, people: 5 })).toBeUndefined();
+});
+
+it("counts a share against all members, also those who are unknown", () => {
+  expect(describeShare({ n: 3, of: 5, open: 0 })).toBe("占 5 人的 60.00%");
+  expect(describeShare({ n: 3, of: 5, open: 2 })).toBe("至少占 5 人的 60.00%");
+  expect(describeShare({ n: 0, of: 5, open: 5 })).toBe("");
 });

@@ -1,5 +1,6 @@
 import type { components } from "../../api/schema";
 import type { CommitteeFigures } from "../../api/types";
+import { share } from "./days";
 
 type Committees = components["schemas"]["Committees"];
 
@@ -33,7 +34,15 @@ export function averageAge(of: Pick<CommitteeFigures, "age_sum" | "age_known" | 
   return of.age_known < of.people ? `${mean}（按 ${of.age_known} 人计）` : mean;
 }
 
-/** A share is one of those who are known: whoever was not asked counts neither as yes nor as no. */
+/** A figure as a share of all members or chairs. It is a lower bound while some of them are unknown. */
+export function describeShare({ n, of, open }: { n: number; of: number; open: number }): string {
+  if (open === 0) {
+    return `占 ${of} 人的 ${share(n, of)}`;
+  }
+  return n === 0 ? "" : `至少占 ${of} 人的 ${share(n, of)}`;
+}
+
+/** The figures of the residents' committees. `open` counts the people of whom the fact is unknown. */
 export function figuresOf(t: CommitteeFigures) {
   return [
     { title: "妇女", n: t.women, of: t.people, open: 0 },

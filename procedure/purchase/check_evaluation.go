@@ -373,14 +373,13 @@ func (ch *checker) evaluationProposals() map[string]any {
 	if len(f.Judges) == 0 && len(ch.SiblingJudges) > 0 {
 		proposed["judges"] = ch.SiblingJudges
 	}
-	if len(f.Offers) == 0 && len(f.Judges) == 0 { // with a committee, an empty list is an answer
+	if len(f.Offers) == 0 && len(f.Judges) == 0 { // the report is not begun
 		delete(proposed, "ranking")
-		proposed["offers"] = ch.offerProposals()
-		return proposed
 	}
 
-	// the committee may have been entered while the prices were sealed
-	if len(ch.Finals.Rounds) > 0 && !ch.Finals.Sealed {
+	// A reopened draft has its committee but no offers, because it holds only what was typed.
+	areFinalsOpened := len(ch.Finals.Rounds) > 0 && !ch.Finals.Sealed
+	if len(f.Offers) == 0 || areFinalsOpened {
 		proposed["offers"] = ch.offerProposals()
 	}
 	return proposed

@@ -691,6 +691,11 @@ func TestProposals(t *testing.T) {
 		"offers":      []map[string]any{{"name": "甲"}, {"name": "乙"}, {"name": "丙"}},
 	}, Check(f, Evaluation.Name, c).Proposed, "丁 did not pass")
 
+	reopened := homeCare(t)
+	reopened.Offers = nil
+	require.Equal(t, []map[string]any{{"name": "甲"}, {"name": "乙"}, {"name": "丙"}},
+		Check(reopened, Evaluation.Name, c).Proposed["offers"], "a draft keeps the typed committee, and no proposal")
+
 	c.Offered, f.Channel = []purchasing.OpenedOffer{{Name: "乙", Code: codeA, Fen: 5}}, rules.Tender
 	require.Equal(t, map[string]any{
 		"meeting.day": c.Today,

@@ -305,7 +305,9 @@ func TestScheme_ProposesTheOpenSeatsAndTheSittingMembers(t *testing.T) {
 	t.Parallel()
 	form, against := vacant(t)
 	rolls := committee.Rolls{rules.AllVoters: {Voters: 2400}}
-	require.Empty(t, form.proposeScheme(against.Committee, rolls))
+	form.Chairs = 0
+	require.Equal(t, map[string]any{"chairs": int64(1), "vices": int64(0), "members": int64(1)},
+		form.proposeScheme(against.Committee, rolls), "a draft may hold the members alone")
 	var empty Form
 
 	empty.Mode = rules.AllVoters

@@ -118,9 +118,9 @@ func (f Form) proposeScheme(c committee.Committee, rolls committee.Rolls) map[st
 	if voters := rolls[f.Mode].Voters; voters > 0 && f.Voters == 0 && !f.Enrolled {
 		all["voters"] = voters
 	}
-	if f.Chairs+f.Vices+f.Members == 0 {
-		all["chairs"], all["vices"], all["members"] = c.Open(rules.Chair), c.Open(rules.ViceChair), c.Open(rules.Member)
-	}
+
+	// Each is proposed whatever the others hold, because a reopened draft has only the one that was typed.
+	all["chairs"], all["vices"], all["members"] = c.Open(rules.Chair), c.Open(rules.ViceChair), c.Open(rules.Member)
 	return all
 }
 

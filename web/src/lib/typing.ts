@@ -135,6 +135,17 @@ export function withOutdated(typing: Typing, fields: string[]): Typing {
   return added.length === 0 ? typing : { ...typing, outdated: [...known, ...added] };
 }
 
+/** Whether a value holds a day, at any depth. */
+export function holdsDay(value: unknown): boolean {
+  return /"\d{4}-\d\d-\d\d/.test(JSON.stringify([value]));
+}
+
+/** Drops the proposed days. The other proposals stay, so that a form sent before the next check does not lack them. */
+export function onAnotherDay(typing: Typing): Typing {
+  const lasting = Object.entries(typing.proposed).filter(([, value]) => !holdsDay(value));
+  return { ...typing, proposed: Object.fromEntries(lasting), outdated: undefined };
+}
+
 /** Begins with values that were all typed. */
 export function typingOf(typed: FormData): Typing {
   return { typed, proposed: {} };

@@ -1,11 +1,20 @@
 import { useCallback, useEffect, useMemo, useState } from "react";
 import type { FormData } from "../api/types";
-import { afterCheck, afterEdit, type Blank, type Proposals, shownForm, type Typing, withOutdated } from "./typing";
+import {
+  afterCheck,
+  afterEdit,
+  type Blank,
+  onAnotherDay,
+  type Proposals,
+  shownForm,
+  type Typing,
+  withOutdated,
+} from "./typing";
 
 interface Options extends Blank {
   /** Names what the form is about. For another subject it starts anew. */
   subject: string;
-  /** Proposals hold for one day: today, or the earlier day of a step that is entered late. */
+  /** Proposed days hold for one day: today, or the earlier day of a step that is entered late. */
   today: string;
   start: () => Typing;
 }
@@ -15,7 +24,7 @@ export function useTyping({ subject, today, start, given, defaults }: Options) {
   const [state, setState] = useState(() => ({ subject, today, typing: start() }));
   let { typing } = state;
   if (state.subject !== subject || state.today !== today) {
-    typing = state.subject === subject ? { ...typing, proposed: {}, outdated: undefined } : start();
+    typing = state.subject === subject ? onAnotherDay(typing) : start();
     setState({ subject, today, typing });
   }
 

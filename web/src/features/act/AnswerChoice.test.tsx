@@ -18,3 +18,7 @@ it("says what the form's values lead to, in place of the usual step of the main 
   expect(render(submit, byForm)).not.toContain(submit.next);
   expect(render(supplement, byForm)).toContain(supplement.next);
 });
+
+it("names no step while the form's values rule out the usual one and cannot be sent", () => {
+  expect(render(submit, "")).not.toContain("下一步");
+});

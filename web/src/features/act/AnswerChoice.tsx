@@ -4,14 +4,14 @@ import type { ActionOffer } from "../../api/types";
 interface Props {
   offers: ActionOffer[];
   chosen?: ActionOffer;
-  /** What follows the main answer, if the values of its form decide that. */
+  /** What follows the main answer, if the values of its form decide that. With "" no step is named. */
   nextByForm?: string;
   onChoose: (offer: ActionOffer) => void;
 }
 
 /** Lets the user choose an answer to a task. The chosen one says what happens next, and a disabled one says why. */
 export function AnswerChoice({ offers, chosen, nextByForm, onChoose }: Props) {
-  const next = chosen?.main && nextByForm ? nextByForm : chosen?.next;
+  const next = chosen?.main && nextByForm !== undefined ? nextByForm : chosen?.next;
   return (
     <fieldset className={offers.length === 1 && chosen ? "answers answers-one" : "answers"} id="answers">
       <legend className="field-label">您的决定</legend>

@@ -71,6 +71,16 @@ it("returns to the stored term when the step gets an earlier day", () => {
   expect(formAfter([overtake, ({ setDay }) => setDay("2026-10-28")])?.form).toEqual(stored);
 });
 
+it("keeps the proposals that hold no day when the step gets an earlier day", () => {
+  const offers = [{ name: "甲", price: 90_000_00 }];
+  const edited = formAfter([
+    ({ check }) => check({ offers, signed: "2026-11-10", parts: [{ day: "2027-11-09" }] }),
+    (page) => page.edited.setForm({ ...page.edited.form, count: 3 }),
+    ({ setDay }) => setDay("2026-10-28"),
+  ]);
+  expect(edited?.form).toEqual({ ...stored, offers, count: 3 });
+});
+
 it("calls a field outdated only if it is not typed and differs from the stored one", () => {
   expect(formAfter([overtake])?.outdated).toEqual(["start"]);
 

@@ -9,7 +9,7 @@ import { useMe } from "../../app/session";
 import { currentFindings } from "../../lib/findings";
 import { type FormHints, fieldsToMark, withDefaults, writtenAt } from "../../lib/form";
 import { formDraftKey, formDraftText, readFormDraft, useFormDraft } from "../../lib/formDraft";
-import { changedFields, typingOf, typingOfMixedDraft } from "../../lib/typing";
+import { changedFields, holdsDay, typingOf, typingOfMixedDraft } from "../../lib/typing";
 import { readUnownedDraft } from "../../lib/unsentDrafts";
 import { checkReadable } from "../../lib/unread";
 import { useDebounced } from "../../lib/useDebounced";
@@ -107,6 +107,7 @@ export function useEditedForm(
   });
   useProposals(state, { ...check, data: checked ? check.data : undefined });
 
+  const nextOnceValid = check.data?.ok ? check.data.next : "";
   const differences = changedFields(filed, form);
   const isReplaced = (field: string) => field in differences && !(field in state.typing.typed);
   return {
@@ -121,8 +122,8 @@ export function useEditedForm(
     outdated: (state.typing.outdated ?? []).filter(isReplaced),
     /** The fields that still show days of an earlier attempt. The server does not say whether those were only proposed. */
     keptDays: findKeptDays(differences, opened?.kept?.form as FormData | undefined),
-    /** What follows the main answer, if these values decide that. */
-    next: checked && check.data?.ok ? check.data.next : undefined,
+    /** What follows the main answer, if these values decide that. It is "" while they cannot be sent. */
+    next: checked && check.data?.next ? nextOnceValid : undefined,
     /** Whether the findings are about what is typed now. Until they are, the server judges what is sent. */
     judged: text === settled && !check.isPlaceholderData,
     /** What is sent: nothing when nothing was changed, unless the stage asks for something, which may be nobody, or is opened to change it. */
@@ -164,8 +165,7 @@ function withFixed(form: FormData, source: FormData, ui: FormHints): FormData {
 /** Returns the fields of `shown` that are as in the kept form and hold a day, at any depth. */
 function findKeptDays(shown: FormData, kept: FormData | undefined): string[] {
   const corrected = changedFields(kept ?? {}, shown);
-  const holdsDay = (field: string) => /"\d{4}-\d\d-\d\d/.test(JSON.stringify([shown[field]]));
-  return Object.keys(shown).filter((field) => !(field in corrected) && holdsDay(field));
+  return Object.keys(shown).filter((field) => !(field in corrected) && holdsDay(shown[field]));
 }
 
 /** Whether a path leads into a field that the stage does not write. */

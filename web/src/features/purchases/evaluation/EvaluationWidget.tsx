@@ -43,9 +43,6 @@ export default function EvaluationWidget(props: FormWidgetProps) {
   const rows = withObjectiveMarks(typedRows, criteria);
 
   useEffect(() => {
-    if (!call && !report.offers && judges.length === 0) {
-      return; // the offers are proposed only while there is no committee
-    }
     const copied = JSON.stringify(rows) === JSON.stringify(typedRows) ? undefined : { sheets: sheetsOf(rows, sheets) };
     const changes = following(members, report) ?? copied;
     if (changes) {

@@ -90,6 +90,11 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 	if len(book.Left) > 0 {
 		left := strings.Join(book.Left, "；")
 		s := purchasing.BlockStage("", "purchase.unsettled", "合同还有没办完的事：%s。%s", left, book.AdviceOnDebt())
+		if book.SettleStep == purchasing.StepReview {
+			s = purchasing.BlockStage("到合同里复核", "purchase.unsettled",
+				"合同还没有复核。请街道负责人在合同里点「复核合同」，同意以后才能支付。")
+		}
+
 		if closes && (book.SettleBy != f.PayBy || book.SettleStep != f.PayStep) {
 			s.Answer = Booked
 			s.Closes = true

@@ -95,10 +95,11 @@ const textClass = (cell = "") => (cell.length <= 4 ? "muted nowrap" : "muted");
 
 const share = (part: number, total: number) => `${Math.min(100, (100 * part) / Math.max(total, 1))}%`;
 
-/** The doubts in amber, the filings that they offer, and below them in one line the checks that were passed. */
+/** The doubts in amber, the filings that they offer, and below them in one line the checks that were passed. Each approval of a payment has a line of its own. */
 export function BriefFindings({ brief: { findings = [] } }: { brief: Brief }) {
   const texts = (ok: boolean) => [...new Set(findings.filter((f) => (f.level === "ok") === ok).map((f) => f.message))];
   const [doubts, passed] = [texts(false), texts(true)];
+  const approvals = findings.filter((f) => f.code === "payment.approved").map((f) => f.message);
   if (findings.length === 0) {
     return null;
   }
@@ -124,7 +125,9 @@ export function BriefFindings({ brief: { findings = [] } }: { brief: Brief }) {
       {passed.length > 0 && (
         <ul className="passed">
           {passed.map((text) => (
-            <li key={text}>{text}</li>
+            <li key={text} className={approvals.includes(text) ? "passed-line" : undefined}>
+              {text}
+            </li>
           ))}
         </ul>
       )}

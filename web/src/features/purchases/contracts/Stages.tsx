@@ -32,12 +32,13 @@ function Stage({
   const open = s.items.some(isOpen);
   const inCase = accepted_in_case?.includes(s.name);
   const owed = s.accepted - s.paid;
+  const day = (s.advance && s.pay_by) || s.due; // the last day of a payment moves off a day of rest
   const title = `stage-${place}`;
   return (
     <section className="panel" aria-labelledby={title}>
       <div className="row panel-bar">
         <h2 id={title}>
-          {s.name} <span className="muted num">{shortDay(s.due)}前</span>
+          {s.name} <span className="muted num">{shortDay(day)}前</span>
         </h2>
         <span className="num">{formatPayments(s, terms.channel === "grant")}</span>
       </div>

@@ -63,6 +63,7 @@ func TestAResultWithoutVotesNamesNoWriteIn(t *testing.T) {
 	b := hallAndBox(t).withDecision(electing.Decision{Measure: electing.VoidBox, Stations: []string{"会场"}})
 	box := agreed(t, "东箱", counted(3, 3, map[string]int64{"甲": 2, "丙": 1}))
 	box.First.Women = []string{"丙"}
+	box.Second.Women = box.First.Women
 
 	r, err := b.Count(nil, []Sheet{box}, nil)
 

@@ -10,7 +10,7 @@ import { common, compressAll } from "./vite.config.ts";
 const own = (name: string) => fileURLToPath(new URL(`./src/app/task/${name}`, import.meta.url));
 
 // What the console loads on demand needs its libraries. Except for these modules, the page links to the console in their place.
-const light = /\/(ReauthDialog|dingTalkCode|EditedForm|LinkedForm|Duplicates)$/;
+const light = /\/(ReauthDialog|dingTalkCode|EditedForm|LinkedForm|Duplicates|Qr)$/;
 
 const expected = /^(MODULE_LEVEL_DIRECTIVE|INEFFECTIVE_DYNAMIC_IMPORT)/;
 

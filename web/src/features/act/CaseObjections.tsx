@@ -1,6 +1,6 @@
 import { useQuery, useQueryClient } from "@tanstack/react-query";
 import { Alert } from "antd";
-import { useState } from "react";
+import { lazy, Suspense, useState } from "react";
 import { api, data } from "../../api/client";
 import { errorMessage } from "../../api/errors";
 import { keys } from "../../api/keys";
@@ -8,8 +8,10 @@ import type { components } from "../../api/schema";
 import type { CaseDetail } from "../../api/types";
 import { useIdempotencyKey } from "../../api/useIdempotencyKey";
 import { type ObjectionInput, type ObjectionItem, ObjectionList } from "../../components/ObjectionList";
-import { Qr } from "../../components/Qr";
 import { grouped, linkOf } from "../../resident/report/code";
+
+// Few tasks show a QR code, and the page that a message opens has a budget of bytes.
+const Qr = lazy(() => import("../../components/Qr").then((module) => ({ default: module.Qr })));
 
 interface Place {
   inTask?: boolean;
@@ -101,7 +103,9 @@ function Objections({ number, isClosed, inTask, repeated }: Place & { number: st
             <>
               <p>请让提异议的人抄下查询码，或者扫这个码，以后凭它看答复。查询码只显示这一次，不要交给别人。</p>
               <div style={{ width: 140 }}>
-                <Qr text={linkOf(code)} label="查看答复的二维码" />
+                <Suspense>
+                  <Qr text={linkOf(code)} label="查看答复的二维码" />
+                </Suspense>
               </div>
             </>
           }

@@ -187,8 +187,9 @@ export function ActForm({
     ],
   );
 
+  const isRestoring = opens ? linked.isRestoring : editsForm && edited.isRestoring;
   const submit = async () => {
-    if (isUnread) {
+    if (isUnread || isRestoring) {
       return;
     }
     setTried(true);
@@ -439,7 +440,7 @@ export function ActForm({
             danger={chosen?.danger}
             htmlType="submit"
             loading={act.isPending || further.isPending}
-            disabled={uploading || isUnread || further.isPlanning || Boolean(obstacle)}
+            disabled={uploading || isUnread || isRestoring || further.isPlanning || Boolean(obstacle)}
           >
             {obstacle ?? (chosen ? labelOf(chosen) : "请先选择办理结果")}
             {task?.for ? ` · 代 ${task.for}` : ""}

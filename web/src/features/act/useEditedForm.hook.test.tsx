@@ -96,6 +96,14 @@ it("keeps the values of an earlier attempt, and names its days until they are ch
   expect(formAfter([correct], kept)?.keptDays).toEqual([]);
 });
 
+it("waits for the first check only if a draft is restored", () => {
+  expect(formAfter([])?.isRestoring).toBe(false);
+
+  const draft = JSON.stringify({ typed: { count: 3 } });
+  vi.stubGlobal("sessionStorage", { getItem: (key: string) => (key.startsWith("correction:") ? null : draft) });
+  expect(formAfter([])).toMatchObject({ form: { count: 3 }, isRestoring: true });
+});
+
 it("does not take a proposal as emptied that the chosen answer hides", () => {
   const edited = formAfter([
     ({ check }) => check({ signed: "2026-11-10" }),

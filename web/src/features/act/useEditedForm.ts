@@ -66,6 +66,7 @@ export function useEditedForm(
       completeForm(opened?.kept?.form as FormData | undefined, filed, needed) ?? formOfPreparation(opened?.preparation);
     return typingOf(kept ? changesIn(kept) : {});
   };
+  const isRestored = useMemo(() => readFormDraft(key) !== undefined, [key]);
   const today = useToday();
   const state = useTyping({
     subject: key,
@@ -126,6 +127,8 @@ export function useEditedForm(
     next: checked && check.data?.next ? nextOnceValid : undefined,
     /** Whether the findings are about what is typed now. Until they are, the server judges what is sent. */
     judged: text === settled && !check.isPlaceholderData,
+    /** Whether a restored draft still lacks its proposed values, which the first check brings. */
+    isRestoring: isRestored && Boolean(task) && check.isPending,
     /** What is sent: nothing when nothing was changed, unless the stage asks for something, which may be nobody, or is opened to change it. */
     sent: changed || asks || stage?.optional ? (JSON.parse(text) as FormData) : undefined,
     forget: () => sessionStorage.removeItem(key),

@@ -40,6 +40,7 @@ export function useLinkedForm(task: string | undefined, kind: string | undefined
 
   const key = formDraftKey(useMe().user.id, task, "opens", kind);
   const unownedKey = `linked:${task}`;
+  const isRestored = useMemo(() => readFormDraft(key) !== undefined, [key]);
   const today = useToday();
   const defaults = useMemo(() => procedure && withDefaults(procedure.schema, {}), [procedure]);
   const fixed = useMemo(() => Object.fromEntries((given ?? []).map((g) => [g.field, g.value])), [given]);
@@ -83,6 +84,8 @@ export function useLinkedForm(task: string | undefined, kind: string | undefined
     marks: check.data?.marks,
     /** Whether the findings are about what is typed now. Until they are, the server judges what is sent. */
     judged: text === settled && !check.isPlaceholderData,
+    /** Whether a restored draft still lacks its proposed values, which the first check brings. */
+    isRestoring: isRestored && enabled && check.isPending,
     sent,
     forget: () => sessionStorage.removeItem(key),
   };

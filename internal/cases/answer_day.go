@@ -136,9 +136,12 @@ func (s *Service) checkFormOfTask(
 
 // addEarlierDay adds to a the earlier day on which the valid answer b says that its step happened, if b names one. It
 // refuses a day without a reason. If the answer would be late or refused when dated today, the superior must confirm
-// the day.
+// the day. An answer that names no day gets its recordedDay.
 func (s *Service) addEarlierDay(ctx context.Context, loaded Loaded, t record.Task, b TaskAction, a *Prepared) error {
 	if loaded.happened == nil {
+		if b.Action == procedure.ActAnswer {
+			a.Command.Happened = loaded.recordedDay(t, b.Answer)
+		}
 		return nil
 	}
 
@@ -175,6 +178,28 @@ func (s *Service) addEarlierDay(ctx context.Context, loaded Loaded, t record.Tas
 	}
 
 	return err
+}
+
+// recordedDay returns the day that a feature has on record for the work of t (Blocker.DoneOn), if the task has arrived
+// overdue and that day meets the deadline of its stage. Otherwise it returns nil. Nobody confirms this day, so it is
+// not used once the holder has missed his own deadline.
+func (loaded Loaded) recordedDay(t record.Task, answer procedure.Answer) *procedure.Happened {
+	hasArrivedOverdue := t.Overdue != nil && t.Overdue.Counts && !t.OpenedAt.Before(t.Overdue.Due)
+	isHolderInTime := t.Missed == nil && t.Due != nil && loaded.now.Before(*t.Due)
+	if !hasArrivedOverdue || !isHolderInTime {
+		return nil
+	}
+
+	doneOn, earliest := loaded.blockers[t.ID][answer].DoneOn, loaded.earliestDayOfTask(t, answer)
+	if doneOn.IsZero() || earliest.IsZero() {
+		return nil
+	}
+
+	happened := procedure.Happened{Day: calendar.Later(doneOn, earliest)}
+	if !happened.Time().Before(t.Overdue.Due) {
+		return nil
+	}
+	return &happened
 }
 
 // removesDelay reports whether the earlier day of an answer to t meets a deadline that has passed. That includes the

@@ -77,6 +77,8 @@ type Blocker struct {
 	Says string
 	// Covers are the keys of the records that Says describes. See procedure.Command.Covers.
 	Covers []string
+	// DoneOn is the day on which the work was done according to those records, or zero. See Loaded.recordedDay.
+	DoneOn calendar.Date
 	// ByHand keeps the system from giving the answer, although the stage has EndsWhenReady.
 	ByHand bool
 }

@@ -12,11 +12,13 @@ import (
 )
 
 // blockAgreement lets a module say something about the answer 同意.
-func (w *workplace) blockAgreement(blocker Blocker) {
+func (w *workplace) blockAgreement(blocker Blocker) { w.blockAnswer(procedure.Agree, blocker) }
+
+func (w *workplace) blockAnswer(answer procedure.Answer, blocker Blocker) {
 	w.service.Extensions = []Extension{{
 		Serves: func(procedure.Procedure) bool { return true },
 		Blockers: func(context.Context, procedure.Procedure, record.Task) (map[procedure.Answer]Blocker, error) {
-			return map[procedure.Answer]Blocker{procedure.Agree: blocker}, nil
+			return map[procedure.Answer]Blocker{answer: blocker}, nil
 		},
 	}}
 }

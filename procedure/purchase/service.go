@@ -202,12 +202,14 @@ func (f Form) settlePart(state State, stage string, book *purchasing.ContractBoo
 		s.Says += "本期已经双方协议取消，没有应付的款项。"
 	}
 
+	milestones := f.milestonesOfPart(book, state.Paid+1)
 	if stage == Payment.Name {
 		s.Answer, s.Says = procedure.Paid, cmp.Or(s.Says, "按验收结果，本期没有应付的款项。")
+		s.DoneOn = purchasing.LastPaymentDay(milestones)
 		return s
 	}
-	milestones := f.milestonesOfPart(book, state.Paid+1)
 	s.Accepts = true
+	s.DoneOn = purchasing.LastAcceptanceDay(milestones)
 	s.Says = purchasing.DescribeAcceptances(f, milestones)
 	s.Closes = s.Closes && !purchasing.NeedsSecondLook(f, state.Opinions[state.Paid+1], milestones)
 	return s

@@ -138,7 +138,7 @@ func (s *Service) ledgerBlockers(
 		found = purchasing.BlockStage("", errNotBuying.Code, "改动里有验收，须由街道社区办更正：请转办给他们。")
 	}
 
-	free := cases.Blocker{Says: found.Says, Covers: found.Covers, ByHand: !found.Closes}
+	free := cases.Blocker{Says: found.Says, Covers: found.Covers, DoneOn: found.DoneOn, ByHand: !found.Closes}
 	blocker := free
 	if found.Lacks != nil {
 		blocker = cases.Blocker{Why: found.Lacks}

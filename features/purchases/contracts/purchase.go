@@ -122,7 +122,13 @@ func (b *Book) BookedMilestone(place int) purchasing.BookedMilestone {
 			m.Said = e.Said
 		case e.Payment != nil && e.Payment.Milestone == place:
 			m.Payments = append(m.Payments, b.DescribeEntry(e, nil))
+			m.PaidOn = calendar.Later(m.PaidOn, e.Payment.Day)
 		}
+	}
+
+	lacksApproval := func(d missedDay) bool { return d.milestone == place && !d.isWork && d.redatedBy != 0 }
+	if slices.ContainsFunc(b.missed, lacksApproval) {
+		m.PaidOn = calendar.Date{}
 	}
 
 	return m

@@ -56,6 +56,7 @@ func TestForCase(t *testing.T) {
 			{Name: "助浴", Note: "只完成六成", Fen: 56_000_00},
 		},
 		Payments: []string{"2027年6月20日（周日）支付 100,000.00 元（“上半年”），凭证 P1。"},
+		PaidOn:   day(t, "2027-06-20"),
 	}, told.Milestones[0])
 	require.Equal(t, []string{
 		"支付“上半年” 300,000.00 元", "“上半年”完成并验收", "“下半年”完成并验收", "退还投标保证金 10,000.00 元", "退还履约保证金 45,600.00 元",

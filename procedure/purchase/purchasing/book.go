@@ -89,6 +89,8 @@ type BookedMilestone struct {
 	PayBy            calendar.Date  // the last day to pay what is owed
 	Owed             int64          // accepted, and not paid
 	Payments         []string       // the payments that were not reversed, in Chinese
+	// PaidOn is the latest day of those payments. It is zero while one that is dated back lacks the head's approval.
+	PaidOn calendar.Date
 }
 
 // ReducedNote is the prefix of the note of an item that was accepted at a reduced price.

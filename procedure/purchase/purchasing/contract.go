@@ -80,6 +80,8 @@ type Settlement struct {
 	Closes bool
 	// Accepts is true if an acceptance completes the stage. Otherwise an entry about money does.
 	Accepts bool
+	// DoneOn is the day of the acceptance or payment that completes the stage, or zero.
+	DoneOn calendar.Date
 }
 
 // CaseEntry is an entry of the ledger that is made by answering a task of the contract's case.

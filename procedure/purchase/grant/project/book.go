@@ -146,6 +146,7 @@ func (f Form) settleAcceptance(state State, book *purchasing.ContractBook) *purc
 		Says:    purchasing.DescribeAcceptances(f, milestones),
 		Closes:  closes,
 		Accepts: true,
+		DoneOn:  purchasing.LastAcceptanceDay(milestones),
 	}
 }
 
@@ -214,7 +215,7 @@ func (i intake) CheckSettlement(ctx context.Context, number string, today calend
 // instalmentSettlement returns the text of the milestones' payments, or a blocking error if one of them is
 // unassessed or unpaid.
 func instalmentSettlement(milestones []purchasing.BookedMilestone, closes bool) *purchasing.Settlement {
-	s := &purchasing.Settlement{Answer: procedure.Paid, Closes: closes}
+	s := &purchasing.Settlement{Answer: procedure.Paid, Closes: closes, DoneOn: purchasing.LastPaymentDay(milestones)}
 	for _, m := range milestones {
 		switch {
 		case m.Unjudged:

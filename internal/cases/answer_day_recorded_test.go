@@ -1,0 +1,77 @@
+package cases
+
+import (
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/calendar"
+	"gongzhi/internal/record"
+	"gongzhi/procedure"
+)
+
+// paymentArrivesOverdue returns a workplace whose task is a payment that was reached on 8 October and due on the 12th.
+// The task has opened today, on the 15th.
+func paymentArrivesOverdue(paidOn calendar.Date) *workplace {
+	w := newWorkplace()
+	stage := w.stage("review")
+	stage.EndsWhenReady = true
+	stage.Options = []procedure.Option{{Answer: procedure.Paid, Label: "已拨付", Effect: procedure.Forward}}
+
+	task := w.review()
+	task.Options = stage.Options
+	task.Reached = inOctober(8)
+	task.OpenedAt = w.now
+	task.Due = new(inOctober(15).End())
+	task.Overdue = &procedure.Overdue{Due: inOctober(12).End(), Counts: true}
+
+	w.blockAnswer(procedure.Paid, Blocker{DoneOn: paidOn})
+	return w
+}
+
+func TestATaskThatArrivesOverdueGetsTheRecordedDayOfItsWork(t *testing.T) {
+	t.Parallel()
+	on := func(day int) *procedure.Happened { return &procedure.Happened{Day: inOctober(day)} }
+	for name, test := range map[string]struct {
+		paidOn calendar.Date
+		change func(*record.Task)
+		want   *procedure.Happened
+	}{
+		"paid on the last day":          {paidOn: inOctober(12), want: on(12)},
+		"paid before the previous step": {paidOn: inOctober(7), want: on(8)},
+		"paid late":                     {paidOn: inOctober(13)},
+		"no day is on record":           {},
+		"the version does not count the deadline": {
+			paidOn: inOctober(12),
+			change: func(task *record.Task) { task.Overdue.Counts = false },
+		},
+		"the task was open when the deadline passed": {
+			paidOn: inOctober(12),
+			change: func(task *record.Task) { task.OpenedAt = inOctober(9).Start() },
+		},
+		"the holder has missed his own deadline": {
+			paidOn: inOctober(12),
+			change: func(task *record.Task) { task.Due = new(inOctober(14).End()) },
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			bySystem, byHolder := paymentArrivesOverdue(test.paidOn), paymentArrivesOverdue(test.paidOn)
+			if test.change != nil {
+				test.change(bySystem.review())
+				test.change(byHolder.review())
+			}
+
+			bySystem.service.EndTasksUnprompted(t.Context(), grantNumber)
+			answer := TaskAction{Action: procedure.ActAnswer, Answer: procedure.Paid}
+			_, err := byHolder.act(t, "li", byHolder.review(), answer)
+			require.NoError(t, err)
+
+			for _, w := range []*workplace{bySystem, byHolder} {
+				require.Len(t, w.sent, 1)
+				assert.Equal(t, test.want, w.sent[0].Happened)
+				assert.Nil(t, w.sent[0].Confirmer)
+			}
+		})
+	}
+}

@@ -15,6 +15,7 @@ func Hooks(r purchasing.Reads) purchasing.Hooks {
 		Standings:       i.Standings,
 		EvaluationStage: Evaluation.Name,
 		SignedContract:  i.SignedContract,
+		SigningStage:    Signed,
 		ApprovedTerms:   i.ApprovedTerms,
 		Settles:         i.Settles,
 		TakenOver:       i.TakenOver,

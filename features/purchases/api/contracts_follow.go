@@ -129,11 +129,33 @@ func (s *Service) registerSigned(ctx context.Context, c record.Case) error {
 		}
 	}
 
-	if terms == nil || !may {
+	if terms == nil {
 		return nil
 	}
+	if !may {
+		if by, may, err = s.findSigner(ctx, c); err != nil || !may {
+			return err
+		}
+	}
+
 	id := newContractID(c.Number, len(books))
 	return s.openBook(ctx, id, by, contracts.Entry{Key: id, Agreed: terms, FromSigning: true})
+}
+
+// findSigner returns who has recorded the signing of a case, and whether that post may register the contract. A signing
+// that was entered late takes effect in the request of the superior who confirms its day, and he is not its author.
+func (s *Service) findSigner(ctx context.Context, c record.Case) (procedure.Actor, bool, error) {
+	history, err := procedure.ReadState(ctx, s.Reader, c.Number, purchasing.FoldHistory)
+	if err != nil {
+		return procedure.Actor{}, false, err
+	}
+
+	for _, a := range slices.Backward(history.Answers) {
+		if a.Stage == s.Hooks[c.Kind].SigningStage && a.Answer == procedure.Submit {
+			return a.Actor, slices.Contains(access.Buyers, a.Actor.Role) && a.Actor.Unit == buyerOf(ctx, c), nil
+		}
+	}
+	return procedure.Actor{}, false, nil
 }
 
 // voidForReplacement has the system void a book that the signing has registered. If no other book follows,

@@ -45,6 +45,8 @@ type Hooks struct {
 
 	// SignedContract returns the contract of a case, or nil if none is signed. It prefills the contract's registration.
 	SignedContract func(ctx context.Context, number string) (*SignedContract, error)
+	// SigningStage is the stage whose answer Submit records the signing of that contract.
+	SigningStage string
 	// ApprovedTerms returns what was approved of that contract. events are restated, and have the filed form.
 	ApprovedTerms func(ctx context.Context, number string, events []procedure.Event) (ApprovedTerms, error)
 	// Settles returns what the ledger holds for a stage that the case has reached, or nil if the stage does not

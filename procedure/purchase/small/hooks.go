@@ -8,6 +8,7 @@ func Hooks(r purchasing.Reads) purchasing.Hooks {
 	i := intake{r}
 	return purchasing.Hooks{
 		SignedContract:  i.SignedContract,
+		SigningStage:    Signing.Name,
 		ApprovedTerms:   i.ApprovedTerms,
 		Settles:         i.Settles,
 		Purchases:       i.Purchases,

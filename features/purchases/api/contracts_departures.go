@@ -12,8 +12,11 @@ import (
 // This file compares the entries of a contract's book with the terms that its case has approved. The head reviews an
 // entry that departs from them. In earlier versions of the steps, and without a case, the payer is warned instead.
 
-// loadApprovedTerms returns what a case has approved, or nil for the zero case.
-func (s *Service) loadApprovedTerms(ctx context.Context, kase record.Case) (*purchasing.ApprovedTerms, error) {
+// loadApprovedTerms returns what a case has approved, or nil for the zero case. If e registers the contract by hand,
+// the result also has the times of the case's signing.
+func (s *Service) loadApprovedTerms(
+	ctx context.Context, kase record.Case, e contracts.Entry,
+) (*purchasing.ApprovedTerms, error) {
 	read := s.Hooks[kase.Kind].ApprovedTerms
 	if read == nil {
 		return nil, nil
@@ -23,7 +26,22 @@ func (s *Service) loadApprovedTerms(ctx context.Context, kase record.Case) (*pur
 		return nil, err
 	}
 	approved, err := read(ctx, kase.Number, events)
+	if err == nil && e.Agreed != nil && !e.FromSigning {
+		approved.Signed, err = s.loadSignedTimes(ctx, kase, *e.Agreed)
+	}
 	return &approved, err
+}
+
+// loadSignedTimes returns the times that a case has signed, or none if it has cancelled the contract with these terms.
+func (s *Service) loadSignedTimes(
+	ctx context.Context, kase record.Case, terms contracts.Terms,
+) (purchasing.SignedTimes, error) {
+	signed, err := s.Hooks[kase.Kind].SignedContract(ctx, kase.Number)
+	if err != nil || signed == nil || terms.Signed.Before(signed.Earliest) {
+		return purchasing.SignedTimes{}, err
+	}
+	limits, err := s.loadLimits(ctx, kase.Unit, kase.Number)
+	return contracts.TimesOfSigning(*signed, limits), err
 }
 
 // requestReviewOfDepartures marks an entry for the head's review if it departs from what its case has approved, and
@@ -36,7 +54,7 @@ func (s *Service) requestReviewOfDepartures(
 		return err
 	}
 
-	approved, err := s.loadApprovedTerms(ctx, kase)
+	approved, err := s.loadApprovedTerms(ctx, kase, *e)
 	if err != nil || approved == nil {
 		return err
 	}
@@ -52,7 +70,7 @@ func (s *Service) warnOfDepartures(ctx context.Context, h visibleContract, v *Co
 	if v.Finished {
 		return nil
 	}
-	approved, err := s.loadApprovedTerms(ctx, h.kase)
+	approved, err := s.loadApprovedTerms(ctx, h.kase, h.book.Entries[0])
 	if err != nil {
 		return err
 	}

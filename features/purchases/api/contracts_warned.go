@@ -29,7 +29,7 @@ func (s *Service) examinePayment(ctx context.Context, h visibleContract, e *cont
 
 // doubtApproval adds a doubt to a payment that goes beyond the approved terms, or that only its payer has approved.
 func (s *Service) doubtApproval(ctx context.Context, h visibleContract, e *contracts.Entry) error {
-	approved, err := s.loadApprovedTerms(ctx, h.kase)
+	approved, err := s.loadApprovedTerms(ctx, h.kase, h.book.Entries[0])
 	if err != nil {
 		return err
 	}

@@ -12,8 +12,9 @@ import (
 	"gongzhi/rules"
 )
 
-// A departure is a way in which an entry gives the provider more money, or earlier money, than was approved. This file
-// finds departures. An entry with one either awaits the head's review, or makes the payments that rest on it doubtful.
+// A departure is a way in which an entry gives the provider more money, or earlier money, than was approved, or gives
+// more time than was signed. This file finds departures. An entry with one either awaits the head's review, or makes
+// the payments that rest on it doubtful.
 
 // roundingFen is the difference from which an amount is not just a share that was rounded to yuan.
 const roundingFen = 100
@@ -66,7 +67,7 @@ func (b *Book) listGrounds(milestone int) []Entry {
 func (b *Book) findDepartures(e Entry, approved *purchasing.ApprovedTerms) (found procedure.Findings) {
 	switch {
 	case e.Agreed != nil && approved != nil:
-		return e.Agreed.findDepartures(*approved)
+		return append(e.Agreed.findDepartures(*approved), e.Agreed.findLaterTimes(approved.Signed)...)
 	case e.Supplement != nil && approved != nil:
 		found.Doubt(CodeAbove, "", "补充合同 %s 增加 %s 元，不在批准的合同金额以内",
 			e.Supplement.Number, rules.Yuan(e.Supplement.Milestone.Sum()))

@@ -15,6 +15,14 @@ type ApprovedTerms struct {
 	Bond        int64 // the least performance bond
 	// Interim is the most that a grant pays before its project ends, with the advance. It is 0 for a purchase.
 	Interim int64
+	// Signed is set for a contract that is registered by hand, which may differ from the signing in its case.
+	Signed SignedTimes
+}
+
+// SignedTimes are the times that the signing in a case has given a contract. A zero value sets no limit.
+type SignedTimes struct {
+	PayWithin                           int // days from an acceptance
+	Until, LastDue, AdvanceDue, BondDue calendar.Date
 }
 
 // Money may run ahead of the service by half of its term, within these bounds, without a second person's consent. The

@@ -122,6 +122,10 @@ func (h *Handlers) CheckRoll(ctx context.Context, in *rollCheckInput) (*rest.Rep
 		r.Excluded = roll.TruncateList(count.Excluded)
 		m.poll.Exposure = count.Exposure
 		r.Reveals, r.Risk = m.poll.Reveals(), m.poll.Risk()
+
+		if r.RestartsDisplay, err = h.restartsDisplay(ctx, m, file.Lines); err != nil {
+			return nil, err
+		}
 	}
 
 	return rest.Answer(r), nil

@@ -25,3 +25,20 @@ func (h *Handlers) isSmallChange(ctx context.Context, loaded loadedPoll, lines [
 
 	return ballot.IsSmallChange(ctx, h.Store, loaded.poll, shown, lines)
 }
+
+// restartsDisplay reports whether an import of these lines would start the roll's display again.
+func (h *Handlers) restartsDisplay(ctx context.Context, loaded loadedPoll, lines []ballot.Line) (bool, error) {
+	shown, err := h.rollDisplayStart(ctx, loaded.poll.Number)
+	if err != nil || shown.IsZero() || loaded.poll.Frozen {
+		return false, err
+	}
+
+	versions, err := h.Store.RollVersions(ctx, loaded.poll.Number)
+	isUnchanged := len(versions) > 0 && versions[0].Fingerprint == ballot.Fingerprint(lines)
+	if err != nil || isUnchanged {
+		return false, err
+	}
+
+	isSmall, err := h.isSmallChange(ctx, loaded, lines)
+	return !isSmall, err
+}

@@ -92,6 +92,8 @@ type RollReport struct {
 	Fingerprint string       `json:"fingerprint"`
 	Reveals     bool         `json:"reveals,omitempty" doc:"exact area totals can reveal choices on this roll"`
 	Risk        string       `json:"risk,omitempty" doc:"the same in words"`
+
+	RestartsDisplay bool `json:"restarts_display,omitempty" doc:"the import would start the roll's display again"`
 }
 
 // VoterView is one household of the door-to-door list. Its choice is omitted while results are hidden.

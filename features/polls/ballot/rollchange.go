@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"gongzhi/procedure/slicex"
 	"gongzhi/rules"
 )
 
@@ -14,8 +15,9 @@ import (
 const smallChangeDivisor = 20
 
 // IsSmallChange reports whether lines differ little from the roll whose display began at shown. They do if few lines
-// and little area are added or changed; a single line is always few. No line may be removed, or get another voter
-// without an upheld objection to it. Earlier small changes count too, because they were not displayed either.
+// and little area are added or changed; a single line is always few. No line may be removed. Each upheld objection
+// to that roll lets one line get another voter, whichever line it names, because people write a line in many ways.
+// Earlier small changes count too, because they were not displayed either.
 func IsSmallChange(ctx context.Context, r Reader, p Poll, shown time.Time, lines []Line) (bool, error) {
 	versions, err := r.RollVersions(ctx, p.Number)
 	if err != nil {
@@ -31,16 +33,14 @@ func IsSmallChange(ctx context.Context, r Reader, p Poll, shown time.Time, lines
 	if err != nil {
 		return false, err
 	}
-	isUpheld := func(code string) bool {
-		return slices.ContainsFunc(objections, func(o Objection) bool { return o.Upheld && o.Line == code })
-	}
+	upheld := slicex.Count(objections, func(o Objection) bool { return o.Upheld && !displayed.At.After(o.At) })
 
 	added := make(map[string]*Line, len(lines))
 	for i := range lines {
 		added[lines[i].Code] = &lines[i]
 	}
 
-	var changedLines int
+	var changedLines, changedVoters int
 	var changedArea int64
 	for was, err := range iterateRollLines(ctx, r, p.Number, displayed.Version) {
 		is := added[was.Code]
@@ -49,13 +49,12 @@ func IsSmallChange(ctx context.Context, r Reader, p Poll, shown time.Time, lines
 		}
 		delete(added, was.Code)
 
-		switch {
-		case reflect.DeepEqual(was, *is):
-		case hasSameVoter(was, *is), isUpheld(was.Code):
+		if !reflect.DeepEqual(was, *is) {
 			changedLines++
 			changedArea += max(is.Area-was.Area, was.Area-is.Area)
-		default:
-			return false, nil
+		}
+		if !hasSameVoter(was, *is) {
+			changedVoters++
 		}
 	}
 	for _, line := range added {
@@ -65,7 +64,7 @@ func IsSmallChange(ctx context.Context, r Reader, p Poll, shown time.Time, lines
 
 	hasFewLines := changedLines <= max(1, displayed.Lines/smallChangeDivisor)
 	hasLittleArea := p.Options.Counting != rules.ByOwner || changedArea <= displayed.Total.Area/smallChangeDivisor
-	return hasFewLines && hasLittleArea, nil
+	return hasFewLines && hasLittleArea && changedVoters <= upheld, nil
 }
 
 // hasSameVoter reports whether two versions of a line agree in all that decides whether it has a vote, and whose it is.

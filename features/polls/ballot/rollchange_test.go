@@ -20,9 +20,8 @@ func TestAChangeOfTheRollIsSmallIfItTouchesLittleAndTakesNobodysVote(t *testing.
 		homes[i] = ballot.Line{Code: fmt.Sprint(100 + i), Area: 57_10}
 	}
 	store := &kept{
-		lines:      homes[:40],
-		versions:   []ballot.RollVersion{{Version: 1, Lines: 40, Total: rules.Weight{Area: 40 * 57_10}, At: shown}},
-		objections: []ballot.Objection{{Line: "100", Upheld: true}, {Line: "101"}},
+		lines:    homes[:40],
+		versions: []ballot.RollVersion{{Version: 1, Lines: 40, Total: rules.Weight{Area: 40 * 57_10}, At: shown}},
 	}
 	resized := slices.Clone(homes)
 	resized[0].Area = 75_10
@@ -31,16 +30,22 @@ func TestAChangeOfTheRollIsSmallIfItTouchesLittleAndTakesNobodysVote(t *testing.
 		lines[0].Area, lines[1].Area = first, second
 		return lines
 	}
-	withNewOwner := func(i int) []ballot.Line {
+	withNewOwners := func(n int) []ballot.Line {
 		lines := slices.Clone(homes[:40])
-		lines[i].Owners = []ballot.Owner{{Name: "王小明"}}
+		for i := range n {
+			lines[i].Owners = []ballot.Owner{{Name: "王小明"}}
+		}
 		return lines
 	}
+	upheld := func(line string) ballot.Objection { return ballot.Objection{Line: line, Upheld: true, At: shown} }
+	rejected := ballot.Objection{Line: "100", At: shown}
+	earlier := ballot.Objection{Upheld: true, At: shown.Add(-time.Hour)}
 
 	for name, c := range map[string]struct {
-		lines    []ballot.Line
-		outdated int
-		small    bool
+		lines     []ballot.Line
+		outdated  int
+		objection ballot.Objection
+		small     bool
 	}{
 		"two homes more":            {lines: homes[:42], small: true},
 		"three homes more":          {lines: homes},
@@ -50,10 +55,15 @@ func TestAChangeOfTheRollIsSmallIfItTouchesLittleAndTakesNobodysVote(t *testing.
 		"counted in another way":    {lines: homes[:40], outdated: 1},
 		"one huge area":             {lines: withAreas(3000_00, 57_10)},
 		"area moved between homes":  {lines: withAreas(130_00, 10_00)},
-		"an owner, as upheld":       {lines: withNewOwner(0), small: true},
-		"an owner, as rejected":     {lines: withNewOwner(1)},
-		"an owner, unasked":         {lines: withNewOwner(2)},
+		"an owner, as upheld":       {lines: withNewOwners(1), objection: upheld("100"), small: true},
+		"an owner, no line named":   {lines: withNewOwners(1), objection: upheld(""), small: true},
+		"an owner, loosely named":   {lines: withNewOwners(1), objection: upheld("100室"), small: true},
+		"two owners, one upheld":    {lines: withNewOwners(2), objection: upheld("")},
+		"upheld of an earlier roll": {lines: withNewOwners(1), objection: earlier},
+		"an owner, as rejected":     {lines: withNewOwners(1), objection: rejected},
+		"an owner, unasked":         {lines: withNewOwners(1)},
 	} {
+		store.objections = []ballot.Objection{c.objection}
 		poll := ballot.Poll{Terms: ballot.Terms{OutdatedRoll: c.outdated}}
 		poll.Options.Counting = rules.ByOwner
 		small, err := ballot.IsSmallChange(t.Context(), store, poll, shown, c.lines)

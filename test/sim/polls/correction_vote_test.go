@@ -45,18 +45,19 @@ func importTwoHomes(p *consentPoll) { importHomes(p, 80_00, 90_00) }
 
 // importHomes imports a roll with one home of each area.
 func importHomes(p *consentPoll, areas ...int64) {
+	fields := map[string]string{"accept": "true", "why": "按登记簿核定"}
+	p.organiser().Upload("/polls/"+p.Number+"/roll", fields, writeHomesFile(p, areas)).Must()
+	p.W.Observe()
+}
+
+// writeHomesFile returns a roll with one home of each area.
+func writeHomesFile(p *consentPoll, areas []int64) sim.File {
 	file := &rollFile{version: 1}
 	file.addOwners(p.W, nil)
 	for _, area := range areas {
 		file.addUnit(dwellingUnit, area, file.newPerson())
 	}
-	fields := map[string]string{"accept": "true", "why": "按登记簿核定"}
-	p.organiser().Upload("/polls/"+p.Number+"/roll", fields, sim.File{
-		Field:   "file",
-		Name:    "清册.csv",
-		Content: []byte(file.text.String()),
-	}).Must()
-	p.W.Observe()
+	return sim.File{Field: "file", Name: "清册.csv", Content: []byte(file.text.String())}
 }
 
 // passWait lets a wait of a case end.

@@ -62,6 +62,13 @@ func TestOnlyALargerChangeOfTheRollRestartsItsDisplay(t *testing.T) {
 	voteStory(t, func(p *consentPoll) {
 		displayRoll(p)
 		first := *p.Waiting("roll").Until
+		warnsOfRestart := func(areas ...int64) bool {
+			var report pollapi.RollReport
+			p.organiser().Upload("/polls/"+p.Number+"/roll/check", nil, writeHomesFile(p, areas)).Into(&report)
+			return report.RestartsDisplay
+		}
+		require.False(t, warnsOfRestart(81_00, 90_00))
+		require.True(t, warnsOfRestart(81_00, 91_00))
 
 		p.W.Advance(p.W.Now().AddDate(0, 0, 7))
 		importHomes(p, 81_00, 90_00)

@@ -50,6 +50,11 @@ function Report({ poll, first, ...brought }: CheckedFile<RollReport> & { poll: B
           。
         </p>
       )}
+      {report.restarts_display && (
+        <p>
+          <strong>导入后清册须重新公示，公示期重新计算。</strong>
+        </p>
+      )}
     </ImportReport>
   );
 }

@@ -87,7 +87,8 @@ func (h *Handlers) listLetterDuties(ctx context.Context, kase record.Case, p bal
 	if err != nil {
 		return nil, err
 	}
-	unprinted, err := h.Store.CountUnprinted(ctx, p.Number, lettersValidSince(notices))
+	validSince := lettersValidSince(notices)
+	unprinted, err := h.Store.CountUnprinted(ctx, p.Number, validSince)
 	if err != nil || unprinted == 0 {
 		return nil, err
 	}
@@ -103,12 +104,18 @@ func (h *Handlers) listLetterDuties(ctx context.Context, kase record.Case, p bal
 	if err != nil {
 		return nil, err
 	}
+
 	first := calendar.DateOf(*p.Opens)
+	note := fmt.Sprintf("还有 %d 封没有打印。表决从%s起，没有信不能在网上表决", unprinted, first.Long())
+	if !validSince.IsZero() {
+		note = fmt.Sprintf("表决公告已重新发布，有 %d 封信须按新公告打印。表决从%s起，已发出的投票码仍然有效",
+			unprinted, first.Long())
+	}
 
 	return []awaited.Duty{{
 		Key:         "poll/" + p.Number + "/letters",
 		Title:       "打印表决通知信",
-		Note:        fmt.Sprintf("还有 %d 封没有打印。表决从%s起，没有信不能在网上表决", unprinted, first.Long()),
+		Note:        note,
 		Case:        kase,
 		Page:        boardPage(p.Number),
 		Holders:     []procedure.Holder{printer},

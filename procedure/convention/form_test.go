@@ -152,6 +152,7 @@ func TestAnnounce(t *testing.T) {
 		{Study.Name, procedure.Agree, 0, NoticeOpinions}, {Study.Name, procedure.Object, 0, ""},
 		{Draft.Name, procedure.Submit, 0, NoticeMeeting}, {Draft.Name, procedure.Abandon, 0, ""},
 		{Assembly.Name, procedure.Submit, 50, NoticeMeeting}, {Assembly.Name, procedure.Submit, 51, ""},
+		{Assembly.Name, procedure.Submit, 0, ""},
 		{Report.Name, procedure.Submit, 51, ""}, {Publication.Name, procedure.Publish, 51, NoticeAdopted},
 	} {
 		facts, err := json.Marshal(Facts{

@@ -1,6 +1,15 @@
 import { expect, it } from "vitest";
 import type { ActionOffer } from "../../api/types";
-import { answersOf, defaultInput, groupActions, isQuick, needsOpinion, shownInput, unreadTasks } from "./actions";
+import {
+  answersOf,
+  defaultInput,
+  groupActions,
+  isAttachmentOptional,
+  isQuick,
+  needsOpinion,
+  shownInput,
+  unreadTasks,
+} from "./actions";
 
 const offer = (action: string, task?: string, needs: Partial<ActionOffer["needs"]> = {}): ActionOffer => ({
   action,
@@ -26,6 +35,12 @@ it("keeps the answers of one task together and the case last", () => {
     ["", 0, 1],
   ]);
   expect(answersOf(offers, "A/2")).toHaveLength(2);
+});
+
+it("calls an attachment optional only if no answer needs one", () => {
+  const plain = offer("answer", "A/2");
+  expect(isAttachmentOptional([plain])).toBe(true);
+  expect(isAttachmentOptional([plain, offer("answer", "A/2", { attachment: true })])).toBe(false);
 });
 
 it("does at once only what decides nothing and asks nothing", () => {

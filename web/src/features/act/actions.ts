@@ -152,6 +152,11 @@ export function needsOpinion(offers: Pick<ActionOffer, "allowed" | "needs">[]): 
   return needs.size > 1 ? undefined : needs.has(true);
 }
 
+/** Reports whether none of the answers that can be given needs an attachment. */
+export function isAttachmentOptional(offers: Pick<ActionOffer, "allowed" | "needs">[]): boolean {
+  return !offers.some((o) => o.allowed && o.needs.attachment);
+}
+
 /** The text of the button while no answer can be given, with the first clause of the reason. Undefined if one can. */
 export function describeObstacle(offers: ActionOffer[]): string | undefined {
   if (offers.some((o) => o.allowed)) {

@@ -24,6 +24,7 @@ import {
   defaultInput,
   describeObstacle,
   formIsOptional,
+  isAttachmentOptional,
   needsOpinion,
   proposedAnswer,
   shownInput,
@@ -393,7 +394,8 @@ export function ActForm({
         {(needs?.attachment || isAnswer || chosen?.action === "complain") && (
           <div className="field">
             <p className="field-label" id="act-files">
-              附件{needs?.attachment ? <span className="must">必须上传</span> : <span className="muted">可不上传</span>}
+              附件{needs?.attachment && <span className="must">必须上传</span>}
+              {isAttachmentOptional(chosen ? [chosen] : offers) && <span className="muted">可不上传</span>}
             </p>
             <Uploads value={files} onChange={setFiles} onBusy={setUploading} labelledBy="act-files" />
             {needs?.public && (

@@ -4,6 +4,13 @@ import { TableHead } from "../../components/PlainTable";
 import { longMoment } from "../../lib/dates";
 import { Doubts } from "./Doubts";
 
+/** Reports whether an office has an open seat, and several candidates who are not elected have these votes. */
+function isTiedForOpenSeat(office: CountedBallot["offices"][number], votes: number): boolean {
+  const others = office.votes.filter((v) => !v.elected);
+  const hasOpenSeat = office.votes.length - others.length < office.seats;
+  return hasOpenSeat && others.filter((v) => v.for === votes).length > 1;
+}
+
 /** Shows the result of one round of voting (a ballot): who is elected, and each candidate's votes. */
 export function BallotResult({ result: r }: { result: CountedBallot }) {
   return (
@@ -40,7 +47,9 @@ export function BallotResult({ result: r }: { result: CountedBallot }) {
                       <span className="muted">
                         {o.woman_first
                           ? `得票过线，未当选；妇女成员${o.woman_first}优先当选`
-                          : "得票过线，不在这次的当选名单里"}
+                          : isTiedForOpenSeat(o, v.for)
+                            ? "得票过线，票数相同，本次未能确定当选"
+                            : "得票过线，不在这次的当选名单里"}
                       </span>
                     ) : null}
                     {v.elected && !r.confirmed && <span className="tag tag-yellow">待监票人确认</span>}

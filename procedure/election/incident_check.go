@@ -121,10 +121,12 @@ func (p Polling) validateDecision(
 		k.checkResumption()
 	case electing.Repoll:
 		k.checkRepoll()
+		k.warnOfRevealedVotes()
 	case electing.Revoke:
 		k.checkRevocation()
 	case electing.VoidBox:
 		err = k.checkVoiding(ctx, r, who.Case)
+		k.warnOfRevealedVotes()
 	}
 
 	return k, err

@@ -122,7 +122,7 @@ func (k *incidentChecker) noticeText() (subject, text string) {
 		return "恢复投票公告", which + "解除封存，于" + when +
 			"继续投票。已经投入的选票有效，已经领过票的选民不再投票。"
 	case electing.VoidBox:
-		return "票箱作废公告", which + "的票箱作废，其中的选票不计票；" +
+		return "票箱作废公告", electing.JoinBoxName(which, "的票箱作废，其中的选票不计票；") +
 			electing.DescribeVoidVoters(k.countVotersInBoxes(), d.TakePart) + "。" + k.countDisclosure() +
 			k.effect.Text() + "。"
 	case electing.Repoll:
@@ -139,7 +139,7 @@ func (k *incidentChecker) noticeText() (subject, text string) {
 		if b.State == electing.BoxRepolled {
 			what = "重新投票"
 		}
-		text += fmt.Sprintf("%s作出的%s%s的决定，予以撤销。", b.Decided.Long(), b.Name, what)
+		text += fmt.Sprintf("%s作出的%s的决定，予以撤销。", b.Decided.Long(), electing.JoinBoxName(b.Name, what))
 	}
 
 	return "撤销票箱决定公告", text + "恢复到作出该决定以前的状态。" + k.countDisclosure()

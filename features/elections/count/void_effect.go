@@ -158,7 +158,7 @@ func (b Ballot) voidBoxTurnout(signs bool) rules.CountSheet {
 func (b Ballot) incidentNotes(previous []Ballot, sheets []Sheet) (notes []string, effect electing.VoidEffect) {
 	for _, s := range b.Stations {
 		if note := b.BoxNote(s.Name); note != "" {
-			notes = append(notes, s.Name+note)
+			notes = append(notes, electing.JoinBoxName(s.Name, note))
 		}
 		if note := b.mobileBoxNote(SheetAt(sheets, s.Name)); note != "" {
 			notes = append(notes, note)

@@ -260,7 +260,7 @@ func (p *paperPoll) checkBoxes() {
 			var words []string
 			if notice.What == "result" {
 				for _, station := range p.stationsWith(p.ballots()[l.counted-1], StageVoidBox) {
-					words = append(words, station+"票箱已作废")
+					words = append(words, strings.TrimSuffix(station, "票箱")+"票箱已作废")
 				}
 			} else if l.owed != nil && notice.What == l.owed.stage {
 				words, l.owed = l.owed.words, nil

@@ -1,0 +1,25 @@
+package election
+
+import (
+	"slices"
+	"strings"
+
+	"gongzhi/procedure/election/electing"
+)
+
+const codeBoxSecrecy = "election.box_secrecy"
+
+// warnOfRevealedVotes warns before mobile boxes alone are taken out of a total that has been shown, since the
+// difference between the two totals reveals their votes.
+func (k *incidentChecker) warnOfRevealedVotes() {
+	isTotalShown := k.submitted || k.poll.Counted
+	isStation := func(b electing.BallotBox) bool { return !b.Mobile }
+	if !isTotalShown || slices.ContainsFunc(k.boxes, isStation) {
+		return
+	}
+
+	k.Warn(codeBoxSecrecy, "boxes",
+		"%s的得票已计入显示过的合计，比较前后两次合计即可推算该箱选民投给了谁。"+
+			"计数有疑问的，请改为重新清点；选票不能计入的，建议与一个投票站一并重新投票",
+		strings.Join(k.decision.Stations, "、"))
+}

@@ -1,0 +1,41 @@
+package election
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+
+	"gongzhi/procedure"
+	"gongzhi/procedure/election/electing"
+)
+
+func pollingWithMobileBox(t *testing.T) *testCase {
+	return polling(t, nil,
+		electing.BallotBox{Name: "一站", Issued: 300},
+		electing.BallotBox{Name: "二站", Issued: 300},
+		electing.BallotBox{Name: "流动票箱", Issued: 3, Mobile: true},
+	)
+}
+
+func TestIncident_DiscardingACountedMobileBoxWarnsOfItsSecrecy(t *testing.T) {
+	t.Parallel()
+	c := pollingWithMobileBox(t)
+	warns := func(stage procedure.Stage, boxes string) bool {
+		isSecrecy := func(f procedure.Finding) bool { return f.Code == codeBoxSecrecy }
+		return slices.ContainsFunc(c.check(stage, choosing(boxes)).Findings, isSecrecy)
+	}
+
+	assert.False(t, warns(VoidBox, "流动票箱"), "no total has been shown")
+
+	c.poll.Counted = true
+	assert.True(t, warns(VoidBox, "流动票箱"))
+	assert.True(t, warns(Repoll, "流动票箱"))
+	assert.False(t, warns(VoidBox, "一站"))
+	assert.False(t, warns(Repoll, "一站 流动票箱"))
+}
+
+func TestIncident_TheNoticeNamesAVoidMobileBoxOnce(t *testing.T) {
+	t.Parallel()
+	pollingWithMobileBox(t).expectDecision(VoidBox, choosing("流动票箱"), "投票中，流动票箱作废，")
+}

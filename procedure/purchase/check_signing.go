@@ -96,6 +96,12 @@ func (ch *checker) signatureProposals() map[string]any {
 	}
 	proposed = withValue(proposed, "signed_on", ch.Today)
 	proposed["pay_within"] = ch.figure("payment")
+
+	// The instalments belong to the term that is proposed with them.
+	isStoredTerm := f.From == ch.Stored.From && f.Until == ch.Stored.Until
+	if from, until := ch.postponedTerm(Signature.Name); isStoredTerm && !from.IsZero() {
+		f.From, f.Until = from, until
+	}
 	f.proposeAnnouncedPayment(proposed, won.Price)
 	return proposed
 }

@@ -20,16 +20,25 @@ func (ch *checker) renewOutdatedDays(stage string) (days []renewedDay) {
 		days = append(days, renewedDay{"start", ch.Today})
 	}
 
-	from := ch.postponedFirstDay(stage)
+	from, until := ch.postponedTerm(stage)
 	if from.IsZero() {
 		return days
 	}
+	return append(days, renewedDay{"from", from}, renewedDay{"until", until})
+}
 
-	until := ch.Stored.termEndFrom(from)
+// postponedTerm returns the term that replaces the stored one at a stage, or zero days if the stored one holds.
+func (ch *checker) postponedTerm(stage string) (from, until calendar.Date) {
+	from = ch.postponedFirstDay(stage)
+	if from.IsZero() {
+		return from, until
+	}
+
+	until = ch.Stored.termEndFrom(from)
 	if last := ch.Stored.lastRenewableDay(ch.Pack); ch.Stored.IsRenewal() && until.After(last) {
 		until = last
 	}
-	return append(days, renewedDay{"from", from}, renewedDay{"until", until})
+	return from, until
 }
 
 // postponedFirstDay returns the day on which the service can begin, if the stored one is too early at a stage.

@@ -49,3 +49,12 @@ func TestADelayedSigningMovesTheTermToTheDayOfTheContract(t *testing.T) {
 	r.SignedOn = day(t, "2026-11-27")
 	require.Equal(t, []any{r.From, r.Until}, term(), "it was signed in time, and is entered late")
 }
+
+func TestTheInstalmentsOfADelayedSigningEndWithTheMovedTerm(t *testing.T) {
+	t.Parallel()
+	r := delayed(t, "2026-12-10")
+	r.SignedOn = calendar.Date{}
+
+	parts := Check(r.Form, Signed, r.c).Proposed["parts"].([]Part)
+	require.Equal(t, day(t, "2027-12-09"), parts[len(parts)-1].Day)
+}

@@ -160,7 +160,7 @@ func (p *projectRun) agree(t *sim.Turn) {
 	if w.Upset(12) {
 		t.Answer = "declined"
 	}
-	takeProposed(t, "communities", "from", "until", "mid", "first", "second", "rest")
+	takeProposed(t, "communities", "signed_on", "from", "until", "mid", "first", "second", "rest")
 	w.FillOptional(t.Form, sim.Object{"signed_on": w.Today().String()})
 	if dayIn(t, "until").Before(w.Today().AddDays(30)) {
 		t.Form["from"], t.Form["mid"], t.Form["until"] =

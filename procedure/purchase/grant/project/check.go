@@ -84,25 +84,28 @@ func (ch *checker) checkFiling() {
 	}
 }
 
-// agreementDefaults returns suggested communities, dates and instalments by form field, or nil once a
-// start date is entered.
+// agreementDefaults returns suggested communities, dates and instalments by form field. The term follows the signing
+// day, and the mid-term review follows the term. The dates are proposed for a filled form too, since it may hold the
+// proposals for another signing day.
 func (ch *checker) agreementDefaults() map[string]any {
-	if ch.Call == nil || !ch.form.From.IsZero() {
+	if ch.Call == nil {
 		return nil
 	}
 
-	first, second, rest := splitInstalments(ch.form.Fen, ch.Pack)
-	from, until := remainingTerm(ch.Call.From, ch.Call.Until, ch.Today)
-
-	return map[string]any{
+	f := ch.form
+	from, until := remainingTerm(ch.Call.From, ch.Call.Until, cmp.Or(f.SignedOn, ch.Today))
+	start, end := cmp.Or(f.From, from), cmp.Or(f.Until, until)
+	proposed := map[string]any{
 		"communities": ch.Call.Communities(),
 		"from":        from,
 		"until":       until,
-		"mid":         from.AddDays(from.DaysUntil(until) / 2),
-		"first":       first,
-		"second":      second,
-		"rest":        rest,
+		"mid":         start.AddDays(start.DaysUntil(end) / 2),
 	}
+
+	if f.Rest == 0 { // a complete agreement has a last instalment, and may lack the others
+		proposed["first"], proposed["second"], proposed["rest"] = splitInstalments(f.Fen, ch.Pack)
+	}
+	return proposed
 }
 
 // checkAgreement checks the agreement's communities and dates, that the instalments add up to the grant, and that

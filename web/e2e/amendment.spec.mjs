@@ -74,7 +74,8 @@ async function typeDay(page, day) {
 
 it("opens an amendment with one button, and keeps a day that was refused", async () => {
   await at.visit("phone", async (page) => {
-    await page.route("**/check", () => undefined); // the running check is slow: the answer itself is refused
+    // The running check fails, so the answer itself is refused.
+    await page.route("**/check", (route) => route.fulfill({ status: 408, json: {} }));
     await enter(page, street, `/cases/${number}`);
     await pressMore(page, "变更选举日");
     await typeDay(page, "9999-12-31");

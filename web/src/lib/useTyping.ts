@@ -51,13 +51,18 @@ interface Check {
   isPlaceholderData: boolean;
 }
 
-/** Shows the proposals of a check. The key of its query must contain the form's subject and today. */
+/**
+ * Shows the proposals of a check, and returns whether this render still lacks them. The key of the check's query must
+ * contain the form's subject and today.
+ */
 export function useProposals({ typing, update }: ReturnType<typeof useTyping>, check: Check) {
   const answer = check.isPlaceholderData ? undefined : check.data;
+  const checked = (now: Typing) => afterCheck(withOutdated(now, answer?.outdated ?? []), answer?.proposed ?? {});
+  const isBehind = Boolean(answer) && checked(typing) !== typing;
   useEffect(() => {
-    const checked = (now: Typing) => afterCheck(withOutdated(now, answer?.outdated ?? []), answer?.proposed ?? {});
-    if (answer && checked(typing) !== typing) {
+    if (isBehind) {
       update(checked);
     }
-  }, [answer, typing, update]);
+  });
+  return isBehind;
 }

@@ -15,6 +15,7 @@ import { confirmationStage } from "../../lib/stages";
 import { useIsProposalLoaded } from "../correct/api";
 import { PendingCorrection } from "../correct/PendingCorrection";
 import { useUploadingPapers } from "../launch/uploading";
+import { useSubmitWhenChecked } from "../launch/useSubmitWhenChecked";
 import { ListPreview } from "../lists/ListPreview";
 import { SimilarCases } from "../lists/SimilarCases";
 import { NoticePreviews } from "../notices/NoticePreviews";
@@ -232,6 +233,13 @@ export function ActForm({
       // The alert below says what happened; the text stays where it is.
     }
   };
+  const isChecked = !(opens ? linked.isChecking : editsForm && edited.isChecking);
+  const press = useSubmitWhenChecked({
+    content: [chosen?.answer, linked.sent, edited.sent],
+    judged: isChecked,
+    ready: isChecked,
+    send: submit,
+  });
   if (isAnswered && !act.isPending && !act.isSuccess) {
     return (
       <div className="stack">
@@ -297,7 +305,7 @@ export function ActForm({
           message.warning(pending.dataset.pending);
           return;
         }
-        void submit();
+        press();
       }}
     >
       <div className="act-column">

@@ -113,3 +113,8 @@ it("does not take a proposal as emptied that the chosen answer hides", () => {
   ]);
   expect(edited?.form).toEqual({ ...stored, signed: "2026-11-10", count: 2 });
 });
+
+it("is not ready to be sent until the check of what was typed has answered", () => {
+  const type = ({ edited }: Page) => edited.setForm({ ...edited.form, signed: "2026-11-03" });
+  expect(formAfter([overtake, type])?.isChecking).toBe(true);
+});

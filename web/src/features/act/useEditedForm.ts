@@ -49,6 +49,7 @@ export function useEditedForm(
 
   // An open form stays with the version of an assistant's answer that it began with.
   const [version] = useState(opened?.preparation ? `:${opened.preparation.at}` : "");
+  const [earlierAttempt] = useState(opened?.kept?.form as FormData | undefined);
   const key = formDraftKey(useMe().user.id, `${opened?.id}${version}`);
   const unownedKey = `correction:${opened?.id}${version}`;
   const start = () => {
@@ -106,7 +107,7 @@ export function useEditedForm(
     staleTime: 30_000,
     gcTime: 60_000,
   });
-  useProposals(state, { ...check, data: checked ? check.data : undefined });
+  const isBehind = useProposals(state, { ...check, data: checked ? check.data : undefined });
 
   const nextOnceValid = check.data?.ok ? check.data.next : "";
   const differences = changedFields(filed, form);
@@ -122,11 +123,13 @@ export function useEditedForm(
     /** The fields whose stored values time has overtaken. */
     outdated: (state.typing.outdated ?? []).filter(isReplaced),
     /** The fields that still show days of an earlier attempt. The server does not say whether those were only proposed. */
-    keptDays: findKeptDays(differences, opened?.kept?.form as FormData | undefined),
+    keptDays: findKeptDays(differences, earlierAttempt),
     /** What follows the main answer, if these values decide that. It is "" while they cannot be sent. */
     next: checked && check.data?.next ? nextOnceValid : undefined,
     /** Whether the findings are about what is typed now. Until they are, the server judges what is sent. */
     judged: text === settled && !check.isPlaceholderData,
+    /** Whether the proposed values may still change, because their check is under way. */
+    isChecking: checked && (text !== settled || check.isFetching || isBehind),
     /** Whether a restored draft still lacks its proposed values, which the first check brings. */
     isRestoring: isRestored && Boolean(task) && check.isPending,
     /** What is sent: nothing when nothing was changed, unless the stage asks for something, which may be nobody, or is opened to change it. */

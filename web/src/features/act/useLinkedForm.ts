@@ -72,7 +72,7 @@ export function useLinkedForm(task: string | undefined, kind: string | undefined
     placeholderData: (old) => old,
     gcTime: 0,
   });
-  useProposals(state, check);
+  const isBehind = useProposals(state, check);
   const sent: FormData | undefined = text ? JSON.parse(text) : undefined;
   return {
     procedure,
@@ -84,6 +84,8 @@ export function useLinkedForm(task: string | undefined, kind: string | undefined
     marks: check.data?.marks,
     /** Whether the findings are about what is typed now. Until they are, the server judges what is sent. */
     judged: text === settled && !check.isPlaceholderData,
+    /** Whether the proposed values may still change, because their check is under way. */
+    isChecking: text !== settled || check.isFetching || isBehind,
     /** Whether a restored draft still lacks its proposed values, which the first check brings. */
     isRestoring: isRestored && enabled && check.isPending,
     sent,

@@ -104,7 +104,7 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
     }
   }, [memory, unsaved, base, typed, declined, files]);
   const check = useCheck(procedure, sent, draft.id());
-  useProposals(state, check);
+  const isBehind = useProposals(state, check);
   // What was wrong with the empty form says nothing about one that has just been filled in.
   const [copied, setCopied] = useState(false);
   if (copied && check.judged) {
@@ -145,11 +145,12 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
   });
   const handOver = useHandOver(kind, content.files, draft, preparation);
   const submit = preparing ? handOver : file;
+  const judged = check.judged && !isBehind;
   const press = useSubmitWhenChecked({
     content: filing,
-    judged: check.judged,
+    judged,
     failed: check.isError,
-    ready,
+    ready: ready && judged,
     send: () => submit.mutate(sent),
   });
   const held = submit.error instanceof ApiError ? submit.error.fields : [];

@@ -1,3 +1,4 @@
+import { App } from "antd";
 import { useEffect, useRef } from "react";
 
 interface Submission {
@@ -6,16 +7,24 @@ interface Submission {
   /** The check has answered for the form as it is now. */
   judged: boolean;
   /** The check could not be asked. */
-  failed: boolean;
+  failed?: boolean;
   ready: boolean;
   send: () => void;
 }
 
-/** Returns the handler of the submit button. A press just after typing waits for the check; a further edit cancels it. */
+/**
+ * Returns the handler of the submit button. A press just after typing waits for the check. A further edit or a new
+ * proposed value cancels it, so that nothing is sent that the user has not seen.
+ */
 export function useSubmitWhenChecked({ content, judged, failed, ready, send }: Submission) {
+  const { message } = App.useApp();
   const now = JSON.stringify(content);
   const pressedFor = useRef<string>(undefined);
   useEffect(() => {
+    if (pressedFor.current && pressedFor.current !== now) {
+      message.warning("表里的内容有变化，请核对以后再提交。");
+    }
+
     const isPressed = pressedFor.current === now && !failed;
     if (judged || !isPressed) {
       pressedFor.current = undefined;

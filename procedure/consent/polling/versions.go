@@ -6,8 +6,8 @@ import "gongzhi/procedure"
 const (
 	// CodeIsEnough means that a voting code alone reads and changes the ballot.
 	CodeIsEnough procedure.Difference = "code is enough"
-	// FreezesUnlessWrong means that an upheld objection keeps a roll from being frozen only if the roll is certainly
-	// wrong. That no new version followed the objection is otherwise a warning.
+	// FreezesUnlessWrong means that an upheld objection keeps a roll from being frozen only if it names a line and
+	// the roll is still the first import. That no new version followed the objection is otherwise a warning.
 	FreezesUnlessWrong procedure.Difference = "freezes unless wrong"
 )
 

@@ -14,6 +14,9 @@ import (
 // codeOrdinary is the code of the warning that an ordinary majority does not decide on building works.
 const codeOrdinary = "consent.ordinary"
 
+// ordinaryRule is the id of the owners' rule that does not decide on building works.
+const ordinaryRule = "cc278.ordinary"
+
 // warnOfLowerMajority returns a warning if the form's rule for owners asks for less than building works need.
 func (f Form) warnOfLowerMajority() (out procedure.Findings) {
 	rule, err := f.ConsentRule()
@@ -22,7 +25,7 @@ func (f Form) warnOfLowerMajority() (out procedure.Findings) {
 	case f.LegalKind == UnitLift && !rule.Art278:
 		out.Warn("consent.before_code", "rule",
 			"所选规则制定于《民法典》施行前，表决通过也可能不符合第二百七十八条。请改选「加装电梯：按民法典 278 条」。")
-	case f.LegalKind == Owners278 && rule.ID == "cc278.ordinary":
+	case f.LegalKind == Owners278 && rule.ID == ordinaryRule:
 		out.Warn(codeOrdinary, "rule",
 			"一般事项不包括加装电梯等改建、重建事项，以及筹集维修资金、改变共有部分用途或利用共有部分经营。此类事项应选「民法典特别事项」。")
 	}
@@ -40,7 +43,7 @@ func (i intake) brief(ctx context.Context, in procedure.Briefing) (b procedure.B
 		return b, err
 	}
 
-	filed, err := i.findOwnersVote(ctx, in.Number, form)
+	filed, err := i.findOwnersVote(ctx, in.Number)
 	if err != nil {
 		return b, err
 	}
@@ -49,7 +52,7 @@ func (i intake) brief(ctx context.Context, in procedure.Briefing) (b procedure.B
 		return b, nil
 	}
 
-	ownersVote, err := form.draftOwnersVote()
+	ownersVote, err := form.draftOwnersVote(in.Number)
 	b.Findings = procedure.Findings{{
 		Level: procedure.Warn,
 		Code:  "consent.owners_decide",
@@ -60,9 +63,9 @@ func (i intake) brief(ctx context.Context, in procedure.Briefing) (b procedure.B
 	return b, err
 }
 
-// findOwnersVote returns the latest owners' vote that was filed after the residents' vote number, for the same estate
-// and under the same title, or nil. A vote that was given up does not count.
-func (i intake) findOwnersVote(ctx context.Context, number string, residents Form) (*procedure.Filed, error) {
+// findOwnersVote returns the latest owners' vote whose form names the residents' vote number, or nil. A vote that was
+// given up does not count, and neither does one whose rule cannot decide on building works.
+func (i intake) findOwnersVote(ctx context.Context, number string) (*procedure.Filed, error) {
 	own, err := i.Filed(ctx, number)
 	if err != nil || own == nil {
 		return nil, err
@@ -73,17 +76,14 @@ func (i intake) findOwnersVote(ctx context.Context, number string, residents For
 	}
 
 	for _, vote := range slices.Backward(votes) {
-		if vote.Number == number {
-			break
-		}
 		form, err := Parse(vote.Form)
 		if err != nil {
 			return nil, err
 		}
 
-		isSameWork := form.Estate == residents.Estate && form.Title == residents.Title
+		decidesWorks := form.LegalKind == Owners278 && form.Rule != ordinaryRule
 		stands := vote.State.Open() || vote.State == procedure.Completed || vote.State == procedure.Rejected
-		if form.LegalKind == Owners278 && isSameWork && stands {
+		if form.ResidentsVote == number && decidesWorks && stands {
 			return &vote, nil
 		}
 	}
@@ -98,16 +98,16 @@ func describeOwnersVote(vote procedure.Filed) (out procedure.Findings) {
 	case procedure.Completed, procedure.Executing:
 		out.Add(procedure.Fine, code, "", "业主表决 %s 已通过。", vote.Number)
 	case procedure.Rejected:
-		out.Warn(code, "", "业主表决 %s 已办结，未获通过。%s", vote.Number, law)
+		out.Warn(code, "", "业主表决 %s 已办结，未形成可以实施的决定。%s", vote.Number, law)
 	default:
 		out.Warn(code, "", "业主表决 %s 已发起，尚未办结。%s", vote.Number, law)
 	}
 	return out
 }
 
-// draftOwnersVote returns the form of the owners' vote on the same works. That vote ends with its result, because the
-// works stay in this case.
-func (f Form) draftOwnersVote() (fields map[string]any, _ error) {
+// draftOwnersVote returns the form of the owners' vote on the works of the residents' vote number. That vote ends with
+// its result, because the works stay in this case.
+func (f Form) draftOwnersVote(number string) (fields map[string]any, _ error) {
 	usual := usualCounts[Owners278]
 	f.Version = versions.Latest()
 	f.LegalKind = Owners278
@@ -115,6 +115,7 @@ func (f Form) draftOwnersVote() (fields map[string]any, _ error) {
 	f.Counting = usual.counting
 	f.AffectsAll = false
 	f.VoteOnly = true
+	f.ResidentsVote = number
 	if !slices.Contains(allowedProposers[Owners278], f.Proposer) {
 		f.Proposer = ByResidents
 	}

@@ -34,7 +34,7 @@ func TestThePermitAfterAResidentsVoteOffersTheOwnersVote(t *testing.T) {
 	briefOf := func(stage string, form any) procedure.Brief {
 		raw, err := json.Marshal(form)
 		require.NoError(t, err)
-		b, err := intake{community{}}.brief(t.Context(), procedure.Briefing{Stage: stage, Form: raw})
+		b, err := intake{community{}}.brief(t.Context(), procedure.Briefing{Number: "BJ-2", Stage: stage, Form: raw})
 		require.NoError(t, err)
 		return b
 	}
@@ -59,6 +59,7 @@ func TestThePermitAfterAResidentsVoteOffersTheOwnersVote(t *testing.T) {
 	owners, err := Parse(raw)
 	require.NoError(t, err)
 	require.Equal(t, []any{Owners278, "2 万元", true}, []any{owners.LegalKind, owners.Cost, owners.VoteOnly})
+	require.Equal(t, "BJ-2", owners.ResidentsVote)
 	for _, finding := range Check(owners, Context{}) {
 		require.NotEqual(t, procedure.Block, finding.Level, finding.Message)
 	}
@@ -76,27 +77,31 @@ func (c votingCommunity) Concerning(context.Context, string, ...procedure.Kind) 
 
 func TestThePermitNamesTheOwnersVoteOnceItIsFiled(t *testing.T) {
 	t.Parallel()
-	vote := func(number, kind, title string, state procedure.CaseState) procedure.Filed {
-		form := Form{LegalKind: kind, Estate: "听雨花园", Title: title}
-		return procedure.Filed{Number: number, State: state, Form: encode(t, form)}
+	own := procedure.Filed{
+		Number: "BJ-2",
+		State:  procedure.Executing,
+		Form:   encode(t, Form{LegalKind: Resident, Title: "车棚"}),
 	}
-	earlier := vote("BJ-1", Owners278, "车棚", procedure.Completed)
-	own := vote("BJ-2", Resident, "车棚", procedure.Executing)
+	linked := Form{LegalKind: Owners278, Title: "车棚（业主表决）", Rule: "cc278.special", ResidentsVote: own.Number}
+	ordinary := linked
+	ordinary.Rule = ordinaryRule
+	sameTitle := Form{LegalKind: Owners278, Title: "车棚", Rule: "cc278.special"}
 
 	for _, c := range []struct {
-		title     string
+		form      Form
 		state     procedure.CaseState
 		level     procedure.Weight
 		says      string
 		isOffered bool
 	}{
-		{title: "车棚", state: procedure.Running, level: procedure.Warn, says: "BJ-3 已发起，尚未办结"},
-		{title: "车棚", state: procedure.Rejected, level: procedure.Warn, says: "BJ-3 已办结，未获通过"},
-		{title: "车棚", state: procedure.Completed, level: procedure.Fine, says: "BJ-3 已通过"},
-		{title: "车棚", state: procedure.Withdrawn, level: procedure.Warn, says: "组织业主表决", isOffered: true},
-		{title: "门禁", state: procedure.Completed, level: procedure.Warn, says: "组织业主表决", isOffered: true},
+		{form: linked, state: procedure.Running, level: procedure.Warn, says: "BJ-3 已发起，尚未办结"},
+		{form: linked, state: procedure.Rejected, level: procedure.Warn, says: "BJ-3 已办结，未形成可以实施的决定"},
+		{form: linked, state: procedure.Completed, level: procedure.Fine, says: "BJ-3 已通过"},
+		{form: linked, state: procedure.Withdrawn, level: procedure.Warn, says: "组织业主表决", isOffered: true},
+		{form: ordinary, state: procedure.Completed, level: procedure.Warn, says: "组织业主表决", isOffered: true},
+		{form: sameTitle, state: procedure.Completed, level: procedure.Warn, says: "组织业主表决", isOffered: true},
 	} {
-		votes := []procedure.Filed{earlier, own, vote("BJ-3", Owners278, c.title, c.state)}
+		votes := []procedure.Filed{own, {Number: "BJ-3", State: c.state, Form: encode(t, c.form)}}
 		reads := votingCommunity{community: community{filed: &own}, votes: votes}
 		b, err := Intake(reads).Brief(t.Context(),
 			procedure.Briefing{Number: own.Number, Stage: Permit.Name, Form: own.Form})

@@ -77,6 +77,8 @@ type Form struct {
 	// VoteOnly is true if the case ends with the result. Either nothing is built, or another case carries the
 	// decision out.
 	VoteOnly bool `json:"vote_only,omitempty"`
+	// ResidentsVote is the case number of the residents' vote whose task offered this owners' vote.
+	ResidentsVote string `json:"residents_vote,omitempty"`
 	// These fields describe a petition of owners: how many have signed, and how many there are. The floor areas are
 	// texts, as on the list of voters.
 	PetitionHeads    int64  `json:"petition_heads,omitempty"`

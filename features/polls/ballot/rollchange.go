@@ -16,7 +16,7 @@ const smallChangeDivisor = 20
 
 // IsSmallChange reports whether lines differ little from the roll whose display began at shown. They do if few lines
 // and little area are added or changed; a single line is always few. No line may be removed. Each upheld objection
-// to that roll lets one line get another voter, whichever line it names, because people write a line in many ways.
+// to that roll lets one line get another voter, as areVoterChangesUpheld describes.
 // Earlier small changes count too, because they were not displayed either.
 func IsSmallChange(ctx context.Context, r Reader, p Poll, shown time.Time, lines []Line) (bool, error) {
 	versions, err := r.RollVersions(ctx, p.Number)
@@ -33,14 +33,15 @@ func IsSmallChange(ctx context.Context, r Reader, p Poll, shown time.Time, lines
 	if err != nil {
 		return false, err
 	}
-	upheld := slicex.Count(objections, func(o Objection) bool { return o.Upheld && !displayed.At.After(o.At) })
+	upheld := slicex.Filter(objections, func(o Objection) bool { return o.Upheld && !displayed.At.After(o.At) })
 
 	added := make(map[string]*Line, len(lines))
 	for i := range lines {
 		added[lines[i].Code] = &lines[i]
 	}
 
-	var changedLines, changedVoters int
+	voterChanged := make(map[string]bool, len(lines)) // by the code of each line, whether displayed or added
+	var changedLines int
 	var changedArea int64
 	for was, err := range iterateRollLines(ctx, r, p.Number, displayed.Version) {
 		is := added[was.Code]
@@ -53,18 +54,40 @@ func IsSmallChange(ctx context.Context, r Reader, p Poll, shown time.Time, lines
 			changedLines++
 			changedArea += max(is.Area-was.Area, was.Area-is.Area)
 		}
-		if !hasSameVoter(was, *is) {
-			changedVoters++
-		}
+		voterChanged[was.Code] = !hasSameVoter(was, *is)
 	}
 	for _, line := range added {
 		changedLines++
 		changedArea += line.Area
+		voterChanged[line.Code] = false
 	}
 
 	hasFewLines := changedLines <= max(1, displayed.Lines/smallChangeDivisor)
 	hasLittleArea := p.Options.Counting != rules.ByOwner || changedArea <= displayed.Total.Area/smallChangeDivisor
-	return hasFewLines && hasLittleArea && changedVoters <= upheld, nil
+	return hasFewLines && hasLittleArea && areVoterChangesUpheld(voterChanged, upheld), nil
+}
+
+// areVoterChangesUpheld reports whether each line with another voter has an upheld objection of its own. An objection
+// that gives the exact code of a line covers only that line. Any other covers any one line, because people name no
+// line or write it in their own way, such as 102 for 3-102.
+func areVoterChangesUpheld(voterChanged map[string]bool, upheld []Objection) bool {
+	named := map[string]bool{}
+	spare := 0
+	for _, o := range upheld {
+		_, isCode := voterChanged[o.Line]
+		if isCode {
+			named[o.Line] = true
+		} else {
+			spare++
+		}
+	}
+
+	for code, isChanged := range voterChanged {
+		if isChanged && !named[code] {
+			spare--
+		}
+	}
+	return spare >= 0
 }
 
 // hasSameVoter reports whether two versions of a line agree in all that decides whether it has a vote, and whose it is.

@@ -46,12 +46,8 @@ func (h *Handlers) sendPollReminders(ctx context.Context, number string) error {
 	if err != nil {
 		return err
 	}
-	notices, err := h.Reader.CaseNotices(ctx, number)
-	if err != nil {
-		return err
-	}
 
-	noLetters := len(runs) == 0 || runs[0].At.Before(lettersValidSince(notices))
+	noLetters := len(runs) == 0
 	if err := h.notifyTurnout(ctx, kase, p, noLetters); err != nil {
 		return err
 	}

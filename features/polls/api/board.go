@@ -117,6 +117,7 @@ func (h *Handlers) Board(ctx context.Context, in *PollPath) (*rest.Reply[Board],
 	if board.Secrecy.Restricted {
 		board.removeNonPublic()
 	}
+	board.Art278Note = describeArt278(board.Poll.Result, board.Poll.State)
 	return rest.Answer(board), nil
 }
 

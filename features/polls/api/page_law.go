@@ -2,10 +2,12 @@ package api
 
 import "gongzhi/features/polls/ballot"
 
-// Art278Note returns what the page says about article 278 of the Civil Code. Of a vote that is not counted by owners,
-// it says something only if the vote has passed and is not void.
-func (p noticePage) Art278Note() string {
-	result := p.Poll.Result
+// Art278Note returns what the page says about article 278 of the Civil Code.
+func (p noticePage) Art278Note() string { return describeArt278(p.Poll.Result, p.Poll.State) }
+
+// describeArt278 returns the note on article 278 for the public page and the console. Of a vote that is not counted by
+// owners, it says something only if the vote has passed and is not void.
+func describeArt278(result *ballot.Result, state ballot.PollState) string {
 	if result == nil || result.Verdict.Art278 == nil {
 		return ""
 	}
@@ -14,7 +16,7 @@ func (p noticePage) Art278Note() string {
 	}
 
 	caveat := result.Art278Caveat()
-	if caveat == "" || p.Poll.State == ballot.Void {
+	if caveat == "" || state == ballot.Void {
 		return ""
 	}
 	return caveat + "。"

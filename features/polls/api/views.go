@@ -40,6 +40,7 @@ type Board struct {
 	Canvassers []ballot.Canvasser  `json:"canvassers,omitempty" doc:"who may take ballots at the door beside the posts that enter them"`
 	Enterers   []ballot.Canvasser  `json:"enterers,omitempty" doc:"who may enter paper ballots beside those posts"`
 	Days       *DaysView           `json:"days,omitempty" doc:"while the caller may choose the voting days"`
+	Art278Note string              `json:"art278_note,omitempty" doc:"what the result means under article 278 of the Civil Code"`
 }
 
 // ChannelCount is the number of counting ballots that came through one channel.

@@ -27,7 +27,7 @@ export function Overview({ board }: { board: Board }) {
   return (
     <div className="stack">
       <EntryStatus board={board} />
-      {poll.result && <Verdict result={poll.result} isVoid={poll.state === "void"} />}
+      {poll.result && <Verdict result={poll.result} isVoid={poll.state === "void"} lawNote={board.art278_note} />}
       <SpotCheck board={board} />
       {poll.imported && <Certified board={board} />}
       {!poll.platform && <Ballots board={board} />}

@@ -6,9 +6,8 @@ import { outcomeLabels, sheetMarks } from "../../lib/votes";
 type Result = NonNullable<Poll["result"]>;
 
 /** Shows the outcome of the count and each threshold test with its fraction. The count of a void vote has no outcome. */
-export function Verdict({ result, isVoid }: { result: Result; isVoid: boolean }) {
+export function Verdict({ result, isVoid, lawNote }: { result: Result; isVoid: boolean; lawNote: string | undefined }) {
   const { verdict } = result;
-  const mentionsLaw = verdict.art278?.known || (verdict.outcome === "passed" && !isVoid);
   return (
     <section className="panel panel-pad stack" aria-labelledby="verdict-title">
       <h2 id="verdict-title">
@@ -31,7 +30,7 @@ export function Verdict({ result, isVoid }: { result: Result; isVoid: boolean })
       {verdict.conditions && verdict.conditions.length > 0 && <p>另须：{verdict.conditions.join("；")}。</p>}
       {sheetMarks(result) && <p>{sheetMarks(result)}</p>}
       {verdict.warning && <p>{verdict.warning}</p>}
-      {mentionsLaw && verdict.art278 && <p>{verdict.art278.text}</p>}
+      {lawNote && <p>{lawNote}</p>}
       <p className="muted">
         {moment(result.at)} 计票，按清册第 {result.roll} 版和 {result.leaves} 条投票记录。
       </p>

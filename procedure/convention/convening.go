@@ -44,7 +44,7 @@ func (f Form) meetingRows(published calendar.Date) blocks.Body {
 // place, or call the meeting sooner than noticeDays from now.
 func checkConvening(f Form, stage string, today calendar.Date, noticeDays int) (out procedure.Findings) {
 	field, day := "meeting_day", f.MeetingDay
-	isCalledAgain := stage == Assembly.Name && f.Eligible > 0 && !f.Valid()
+	isCalledAgain := stage == Assembly.Name && lacksQuorum(f.Meeting)
 	switch {
 	case isCalledAgain:
 		field, day = "next_meeting_day", f.NextMeetingDay

@@ -47,7 +47,7 @@ func (f Facts) noticeForAnswer(stage string, answer procedure.Answer) string {
 	switch {
 	case stage == Study.Name && answer == procedure.Agree:
 		return NoticeOpinions
-	case stage == Draft.Name && answer == procedure.Submit, stage == Assembly.Name && f.lacksQuorum():
+	case stage == Draft.Name && answer == procedure.Submit, stage == Assembly.Name && lacksQuorum(f.Meeting):
 		return NoticeMeeting
 	case stage == Publication.Name:
 		return NoticeAdopted
@@ -56,7 +56,7 @@ func (f Facts) noticeForAnswer(stage string, answer procedure.Answer) string {
 }
 
 // lacksQuorum reports whether the meeting's attendance has been entered and is too low.
-func (f Facts) lacksQuorum() bool { return f.Eligible > 0 && f.Present > 0 && !f.Valid() }
+func lacksQuorum(m Meeting) bool { return m.Eligible > 0 && m.Present > 0 && !m.Valid() }
 
 // previewNotices returns the notice that an answer to a stage would publish, or nil. It publishes nothing.
 func (f Facts) previewNotices(stage string, answer procedure.Answer, _ procedure.NoticeInputs) []procedure.Posted {

@@ -53,6 +53,7 @@ func TestAnIncompleteOrShortMeetingNoticeIsWarnedOf(t *testing.T) {
 	require.Equal(t, []string{"meeting_day"},
 		warned(Draft.Name, 0, Convening{MeetingDay: october(10), MeetingPlace: "礼堂"}))
 
+	require.Empty(t, warned(Assembly.Name, 0, Convening{}), "the attendance is not entered yet")
 	require.Empty(t, warned(Assembly.Name, 51, Convening{}))
 	require.Equal(t, []string{"next_meeting_day"}, warned(Assembly.Name, 50, inTime))
 	require.Empty(t, warned(Assembly.Name, 50, Convening{NextMeetingDay: october(11)}))

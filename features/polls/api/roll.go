@@ -178,7 +178,11 @@ func (h *Handlers) ImportRoll(ctx context.Context, in *rollImportInput) (*rest.R
 		return nil, err
 	}
 
-	isSmall, err := h.isSmallChange(ctx, loaded, file.Lines)
+	shown, err := h.rollDisplayStart(ctx, loaded.poll.Number)
+	if err != nil {
+		return nil, err
+	}
+	isSmall, err := h.isSmallChange(ctx, loaded, shown, file.Lines)
 	if err != nil {
 		return nil, err
 	}

@@ -2,16 +2,19 @@ package api
 
 import (
 	"context"
+	"time"
 
 	"gongzhi/features/polls/ballot"
 )
 
-// isSmallChange reports whether a new version of the roll with these lines leaves the roll's display as it is.
-func (h *Handlers) isSmallChange(ctx context.Context, loaded loadedPoll, lines []ballot.Line) (bool, error) {
+// isSmallChange reports whether a new version of the roll with these lines leaves the roll's display, which
+// began at shown, as it is.
+func (h *Handlers) isSmallChange(
+	ctx context.Context, loaded loadedPoll, shown time.Time, lines []ballot.Line,
+) (bool, error) {
 	keepsDisplay := h.Hooks[loaded.kase.Kind].KeepsRollDisplay
-	shown, err := h.rollDisplayStart(ctx, loaded.poll.Number)
-	if err != nil || shown.IsZero() || keepsDisplay == nil {
-		return false, err
+	if shown.IsZero() || keepsDisplay == nil {
+		return false, nil
 	}
 
 	filed, err := h.Cases.FiledAsCorrected(ctx, loaded.poll.Number)
@@ -39,6 +42,6 @@ func (h *Handlers) restartsDisplay(ctx context.Context, loaded loadedPoll, lines
 		return false, err
 	}
 
-	isSmall, err := h.isSmallChange(ctx, loaded, lines)
+	isSmall, err := h.isSmallChange(ctx, loaded, shown, lines)
 	return !isSmall, err
 }

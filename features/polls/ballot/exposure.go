@@ -3,7 +3,6 @@ package ballot
 import (
 	"fmt"
 	"slices"
-	"strings"
 
 	"gongzhi/procedure"
 	"gongzhi/rules"
@@ -72,20 +71,25 @@ func (p Poll) Disclosure() string {
 		return p.describePublishedData()
 	}
 
-	running := ""
-	if !p.Hidden && !p.WithholdAreas {
-		running = "表决期间，看得到本办件的工作人员都看得到各选项的合计，对比前后两次，能推知刚投票的人选了什么。"
-	}
-	return p.describeCode() + running + p.describePublishedData()
+	return p.describeCode() + p.describeTotals()
 }
 
 // DisclosureAtDoor is Disclosure for a voter who is visited. It leaves out the advice on web ballots, unless the voting
 // code reveals a choice.
 func (p Poll) DisclosureAtDoor() string {
-	if p.NeedsReceipt() {
-		return strings.TrimPrefix(p.Disclosure(), p.describeCode())
+	if p.NeedsReceipt() && p.Platform == "" {
+		return p.describeTotals()
 	}
 	return p.Disclosure()
+}
+
+// describeTotals tells voters what the running totals and the published data reveal.
+func (p Poll) describeTotals() string {
+	running := ""
+	if !p.Hidden && !p.WithholdAreas {
+		running = "表决期间，看得到本办件的工作人员都看得到各选项的合计，对比前后两次，能推知刚投票的人选了什么。"
+	}
+	return running + p.describePublishedData()
 }
 
 // describeCode tells voters what somebody else can do with their voting code.

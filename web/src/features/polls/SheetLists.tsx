@@ -115,7 +115,7 @@ function List({ poll, state, title, hint }: Props) {
 }
 
 /** Who read the paper and when. Nobody learns here what the other has read. */
-export function readings({ first, second, past, aside, late, received, former, state }: VoteSheet): string {
+function readings({ first, second, past, aside, late, received, former, state }: VoteSheet): string {
   return [
     ...(former ?? []).flatMap((f) => [
       ...(f.entries ?? []).map((e) => `${e.name} ${moment(e.at)} 录过`),

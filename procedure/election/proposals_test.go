@@ -26,10 +26,10 @@ func TestAnAddedNomineeTakesOnlyANominatorThatTheUserHasChosen(t *testing.T) {
 func TestTheProposedSecretaryHasWhatTheRollKnows(t *testing.T) {
 	t.Parallel()
 	c := newCase(t).importRoll("王芳").enrol()
-	c.roll[0].Hukou = "here"
+	c.roll[0].Hukou = "elsewhere"
 	c.party = &electing.PartyRecord{Secretary: "王芳", Members: list("王芳")}
 
 	assert.Equal(t,
-		[]map[string]any{{"name": "王芳", "no": "00001", "office": rules.Chair, "by": ByParty, "hukou": "here"}},
+		[]map[string]any{{"name": "王芳", "no": "00001", "office": rules.Chair, "by": ByParty, "hukou": "elsewhere"}},
 		c.check(Nomination, nil).Proposed["people"])
 }

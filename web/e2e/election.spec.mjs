@@ -311,7 +311,7 @@ it("picks nominees from the roll, and asks which namesake is meant", async () =>
   const { filing } = await play.ask(street, "GET", `/cases/${second.number}`);
   assert.equal(filing.form.people[0].no, "00001");
   assert.deepEqual(filing.form.people.slice(9), [
-    { name: "示例-周三", no: "00003", office: "member", by: "party", sex: "male", hukou: "here" },
+    { name: "示例-周三", no: "00003", office: "member", by: "party", sex: "male" },
   ]);
 });
 

@@ -35,9 +35,10 @@ var kindWords = map[Kind]string{Local: "本地户籍", Resident: "非户籍常�
 // Label returns the kind in Chinese.
 func (k Kind) Label() string { return kindWords[k] }
 
-var kindHukous = map[Kind]string{Local: "here", Resident: "elsewhere", Worker: "elsewhere"}
+var kindHukous = map[Kind]string{Resident: "elsewhere", Worker: "elsewhere"}
 
-// Hukou returns where such a voter's household is registered, as a nomination writes it.
+// Hukou returns where such a voter's household is registered, as a nomination writes it. It is empty for Local, because
+// an import assumes that kind if the table states none.
 func (k Kind) Hukou() string { return kindHukous[k] }
 
 // Elector is one person on the roll. Of the date of birth, only the year and the month are stored.

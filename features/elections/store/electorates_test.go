@@ -59,7 +59,7 @@ func testElectorate(t *testing.T, bundle bundle) {
 	namesakes, err := bundle.Namesakes(ctx, number, []string{"示例-选7", "示例 - 选7（1组）", "示例-某人"})
 	require.NoError(t, err)
 	require.Equal(t, []electing.RollLine{
-		{No: roll[6].No, Name: "示例-选7", Group: roll[6].Group, Home: roll[6].Home, ID: roll[6].ID, Hukou: "here"},
+		{No: roll[6].No, Name: "示例-选7", Group: roll[6].Group, Home: roll[6].Home, ID: roll[6].ID},
 	}, namesakes)
 
 	edition.Why = "更正"

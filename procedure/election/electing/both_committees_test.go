@@ -56,8 +56,8 @@ func TestDescribeResident_TheResultSaysWhoIsSecretary(t *testing.T) {
 
 func TestDescribeResident_TheRollGivesTheHukouThatWasNotEntered(t *testing.T) {
 	t.Parallel()
-	roll := IndexRoll([]RollLine{{No: "00001", Name: "王芳", Hukou: "here"}})
+	roll := IndexRoll([]RollLine{{No: "00001", Name: "王芳", Hukou: "elsewhere"}})
 
-	assert.Equal(t, "here", DescribeResident("王芳", Profile{}, roll, nil).Hukou)
-	assert.Equal(t, "elsewhere", DescribeResident("王芳", Profile{Hukou: "elsewhere"}, roll, nil).Hukou)
+	assert.Equal(t, "elsewhere", DescribeResident("王芳", Profile{}, roll, nil).Hukou)
+	assert.Equal(t, "here", DescribeResident("王芳", Profile{Hukou: "here"}, roll, nil).Hukou)
 }

@@ -15,7 +15,7 @@ type RollLine struct {
 	No, Name, Group, Home string
 	// Party is "member", "none" or empty. Only the papers about a nominee or a winner, and statistics, use it.
 	Party string
-	// Hukou says where the voter's household is registered: "here", "elsewhere" or empty.
+	// Hukou is "elsewhere" if the voter's household is known to be registered outside the community, or else empty.
 	Hukou string
 	// Sex is "female", "male" or empty.
 	Sex string

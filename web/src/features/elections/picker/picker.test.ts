@@ -53,6 +53,12 @@ it("fills a row with what the roll knows and the schema has", () => {
   expect(withPerson(filled(nominee), { name: "name", no: "no" }, { name: "李四" }, nominee).no).toBeUndefined();
 });
 
+it("leaves the hukou of a local voter open, since the roll may have assumed it", () => {
+  const nominee = { properties: { name: {}, hukou: {} } };
+  const row = withPerson({}, { name: "name", no: "no" }, { name: "李四", kind: "local" }, nominee);
+  expect(row).toEqual({ name: "李四" });
+});
+
 it("offers each person once, and namesakes with their numbers", () => {
   const people = [{ name: "王芳", no: "1" }, { name: "王芳", no: "00002" }, { name: "李四" }];
   const offered = choicesOf("people+elected+missing", { people }, { elected: [{ name: "李四" }, { name: "丙" }] });

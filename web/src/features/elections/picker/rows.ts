@@ -32,7 +32,8 @@ export function withPerson(row: Row, slot: Slot, p: Person, schema: FieldSchema)
   const known = slot.name === "name" && {
     ...(p.sex && { sex: p.sex }),
     ...(p.group && { group: p.group }),
-    ...(p.kind && { hukou: p.kind === "local" ? "here" : "elsewhere" }),
+    // An import assumes the kind "local" if the table states none, so that kind says nothing about the hukou.
+    ...(p.kind && { hukou: p.kind === "local" ? undefined : "elsewhere" }),
   };
   return fitted({ ...row, ...known, [slot.name]: p.name, [slot.no]: p.no }, schema);
 }

@@ -188,7 +188,7 @@ func (p Person) forDocuments() electing.Person {
 		Education: p.Education,
 		Reason:    p.Reason,
 		Sex:       map[string]string{female: "女", "male": "男"}[p.Sex],
-		Party:     map[string]string{"secretary": "中共党员", "member": "中共党员", "none": "非中共党员"}[p.Party],
+		Party:     p.Party,
 		Nominator: map[Nominator]string{ByParty: "社区党组织", ByVoters: "选民联合"}[p.By],
 	}
 

@@ -172,7 +172,7 @@ func TestPapers_DescribeANomineeInWords(t *testing.T) {
 		Name:       "甲",
 		No:         "00007",
 		Sex:        "女",
-		Party:      "非中共党员",
+		Party:      "none",
 		Born:       "1978年5月",
 		Nominator:  "选民联合",
 		Signed:     2,

@@ -287,10 +287,10 @@ func (f *CommitteeFigures) addMember(member electing.Resident, hasParty bool, da
 	}
 	f.addAge(member.Born, day)
 
-	switch member.Party {
-	case "secretary", "member":
+	switch {
+	case member.IsPartyMember():
 		f.Party++
-	case "":
+	case member.Party == "":
 		f.PartyOpen++
 	}
 

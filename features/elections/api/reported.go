@@ -78,8 +78,7 @@ func (s *Service) countPartyCandidates(ctx context.Context, number string, p pla
 
 	roll := electing.IndexRoll(lines)
 	for name, entered := range p.profiles {
-		switch electing.DescribeResident(name, entered, roll, party).Party {
-		case "secretary", "member":
+		if electing.DescribeResident(name, entered, roll, party).IsPartyMember() {
 			n++
 		}
 	}

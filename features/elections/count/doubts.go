@@ -60,8 +60,9 @@ func (b Ballot) CheckPlausible(station string, e Entry) error {
 // are no doubts. Both are published. So if a sheet has the votes of mobile boxes alone, its votes raise no doubt, those
 // of the other sheets raise one without figures, and whatever may explain such a doubt is left out.
 func (b Ballot) doubtsOnAgreedSheet(s Sheet, sheets []Sheet) (q electing.Questioned, ok bool) {
-	found := b.findPaperDoubts(s.Station, s.agreedEntry())
-	onVotes := b.findVoteDoubts(s.agreedEntry())
+	entry := s.agreedEntry()
+	found := b.findPaperDoubts(s.Station, entry)
+	onVotes := b.findVoteDoubts(entry)
 
 	switch {
 	case b.mayQuoteExplanations(s, sheets):

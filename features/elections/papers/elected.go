@@ -216,7 +216,7 @@ func (e election) describeWinner(all []confirmedResult, seat rules.Seated) Elect
 		m.Sex = p.Sex
 		m.Born = p.Born
 		m.Education = p.Education
-		m.Party = p.Party
+		m.Party = partyLabels[p.Party]
 	} else if electing.HasName(all[len(all)-1].result.Women, seat.Name) {
 		m.Sex = "女"
 	}

@@ -55,7 +55,7 @@ func newNominee(p electing.Person) Nominee {
 		Sex:        p.Sex,
 		Born:       p.Born,
 		Education:  p.Education,
-		Party:      p.Party,
+		Party:      partyLabels[p.Party],
 		Nominator:  p.Nominator,
 		Signed:     p.Signed,
 		Reason:     p.Reason,

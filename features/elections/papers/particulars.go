@@ -12,9 +12,6 @@ import (
 // partyLabels are the words for the values of Party membership (政治面貌).
 var partyLabels = map[string]string{"secretary": "中共党员", "member": "中共党员", "none": "非中共党员"}
 
-// partyValues turns those words back into values.
-var partyValues = map[string]string{"中共党员": "member", "非中共党员": "none"}
-
 // loadParticulars returns a function that completes a person's Party membership and month of birth from the roll and
 // from the result of the Party election, as the statistics do. names are the people whom it will be asked about.
 func (s Source) loadParticulars(
@@ -31,9 +28,9 @@ func (s Source) loadParticulars(
 
 	roll := electing.IndexRoll(lines)
 	return func(p electing.Person) electing.Person {
-		entered := electing.Profile{No: p.No, Party: partyValues[p.Party]}
+		entered := electing.Profile{No: p.No, Party: p.Party}
 		known := electing.DescribeResident(p.Name, entered, roll, party)
-		p.Party = partyLabels[known.Party]
+		p.Party = known.Party
 		p.Born = cmp.Or(p.Born, electing.FormatMonth(known.Born))
 		return p
 	}, nil
@@ -50,8 +47,8 @@ func (s Source) completeWinners(ctx context.Context, e election, title string, w
 	isRollRead := false
 	for i, m := range winners {
 		nominee := slicex.First(e.People, func(p electing.Person) bool { return identity.SameName(p.Name, m.Name) })
-		p := complete(electing.Person{Name: m.Name, No: nominee.No, Party: m.Party, Born: m.Born})
-		winners[i].Party, winners[i].Born = p.Party, p.Born
+		p := complete(electing.Person{Name: m.Name, No: nominee.No, Party: nominee.Party, Born: m.Born})
+		winners[i].Party, winners[i].Born = partyLabels[p.Party], p.Born
 		isRollRead = isRollRead || p.Born != m.Born
 	}
 

@@ -46,6 +46,9 @@ type Resident struct {
 	IsSecretary bool // the matching member is the Party secretary
 }
 
+// IsPartyMember reports whether the resident is known to be a Party member.
+func (r Resident) IsPartyMember() bool { return r.Party == "secretary" || r.Party == "member" }
+
 // DescribeResident completes the profile of a nomination from the voters' roll and from the approved result of the
 // Party election, which may be nil.
 func DescribeResident(name string, entered Profile, roll RollIndex, party *PartyRecord) Resident {

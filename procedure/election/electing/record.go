@@ -87,7 +87,7 @@ type Person struct {
 	No        string // the number on the voters' roll
 	Office    rules.Office
 	Sex       string
-	Party     string // 政治面貌
+	Party     string // 政治面貌: secretary, member, none or empty
 	Born      string // 1978年5月
 	Education string
 	Reason    string // the reason for the nomination

@@ -14,7 +14,8 @@ const codeBoxSecrecy = "election.box_secrecy"
 func (k *incidentChecker) warnOfRevealedVotes() {
 	isTotalShown := k.submitted || k.poll.Counted
 	isStation := func(b electing.BallotBox) bool { return !b.Mobile }
-	if !isTotalShown || slices.ContainsFunc(k.boxes, isStation) {
+	mayHaveVotes := func(b electing.BallotBox) bool { return b.Issued > 0 || !b.Entered }
+	if !isTotalShown || slices.ContainsFunc(k.boxes, isStation) || !slices.ContainsFunc(k.boxes, mayHaveVotes) {
 		return
 	}
 

@@ -33,6 +33,9 @@ func TestIncident_DiscardingACountedMobileBoxWarnsOfItsSecrecy(t *testing.T) {
 	assert.True(t, warns(Repoll, "流动票箱"))
 	assert.False(t, warns(VoidBox, "一站"))
 	assert.False(t, warns(Repoll, "一站 流动票箱"))
+
+	c.poll.Boxes[2] = electing.BallotBox{Name: "流动票箱", Mobile: true, Entered: true}
+	assert.False(t, warns(Repoll, "流动票箱"), "its sheet has no ballot papers")
 }
 
 func TestIncident_TheNoticeNamesAVoidMobileBoxOnce(t *testing.T) {

@@ -101,7 +101,6 @@ func rollImportColumns() []table.Column {
 			Example:  Local.Label(),
 			Also:     []string{"选民类别", "人员类别", "户籍类别", "居民类别", "登记类别"},
 			Guess:    guessKind,
-			Headed:   readHukouPlace,
 			Means: table.Synonyms(map[string]string{
 				Local.Label():    "户籍 本地 户籍居民 户籍人口 常住户籍 本社区户籍 人户一致",
 				Resident.Label(): "非户籍 常住 外来 流动人口 非户籍居民 非本地户籍 外来人口 非户籍常住居民",
@@ -243,23 +242,6 @@ func guessKind(head, text string) string {
 		return map[string]string{table.Yes: Local.Label(), table.No: Resident.Label()}[text]
 	}
 	return kindPhrases(text)
-}
-
-var (
-	// hukouHeading is the heading of a column that says where a household is registered.
-	hukouHeading = regexp.MustCompile(`^户[籍口](所在地|地|情况|状况|类型|性质)?$`)
-	hukouPlaces  = table.Synonyms(map[string]string{
-		Local.Label():    "本社区 本地 本辖区 本村 本小区",
-		Resident.Label(): "外地 外省 外市 外区 外县 省外 市外 外社区 其他社区 非本地 非本社区 外地户口",
-	})
-)
-
-// readHukouPlace returns the kind of voter that a place means under a heading such as 户籍, or "".
-func readHukouPlace(head, text string) string {
-	if !hukouHeading.MatchString(head) {
-		return ""
-	}
-	return hukouPlaces(text)
 }
 
 // Template returns an empty roll to fill in and import. format is "xlsx" or "csv".

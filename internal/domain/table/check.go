@@ -237,8 +237,7 @@ func (t *Table) askWord(row *Row, column int, text string) string {
 	q := wordQuestion(c, text)
 	q.Row, q.Text = row.Number, fmt.Sprintf("%s的%s是“%s”。这样写的各行，算哪一种？", row.At(), c.Head, Shorten(text))
 	if cells := row.block.columns[column]; len(cells) > 0 {
-		head := row.block.columnKey(cells[0])
-		q.Default = cmp.Or(c.suggestedBy(head, text), c.readUnder(head, text))
+		q.Default = c.suggestedBy(row.block.columnKey(cells[0]), text)
 		q.fallback = row.block.formerWord(c, column)
 		if q.Default == "" {
 			q.suggested = c.suggestedBy(row.block.plainKey(cells[0]), text)

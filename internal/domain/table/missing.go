@@ -207,10 +207,6 @@ func (f *finder) likelySource(b *block, c Column, all []*block) string {
 		return ""
 	}
 
-	if source, isStated := b.sourceByHeaded(c); isStated {
-		return source
-	}
-
 	isAmbiguous := func(of *contents) bool { return c.Ambiguous != "" && strings.Contains(of.key, c.Ambiguous) }
 	if found := b.columnChoices(b.unused, isAmbiguous); len(found) == 1 {
 		return found[0].Value
@@ -412,7 +408,7 @@ func (f *finder) sourceChoices(b *block, c Column) (choices []Choice) {
 // mayHold reports whether an unused column is worth offering as the given one.
 func (c *contents) mayHold(column Column) bool {
 	switch {
-	case c.suggests(column), c.states(column):
+	case c.suggests(column):
 		return true
 	case !c.suitsKind(column.Kind), c.key == "序号":
 		return false

@@ -111,9 +111,6 @@ type Column struct {
 	// Guess returns the value that a text without a meaning suggests, or "". The user sees it as an assumption. head is
 	// the folded heading above the text, or "" if the text is a title or the name of a sheet.
 	Guess func(head, text string) string
-	// Headed returns the word that a text means only under the folded heading head, or "": 外地 under 户籍. One such
-	// text shows that the column is this one, unless another column suggests it. It is optional.
-	Headed func(head, text string) string
 	// Titled returns the word that a title suggests, or "". It overrides Guess, which then only decides the position of
 	// the question. It is optional.
 	Titled func(title string) string

@@ -86,6 +86,7 @@ func (c Deadlines) MoveDueDay(s procedure.Stage, due func() []Option) {
 		OnWorkday: a.onWorkday,
 	})
 
+	// Unlike returnToPresent, this keeps no passed day, so it holds without keepsLast too.
 	endsPeriod := a.dueDay == a.lastDay
 	for _, t := range r.tasks {
 		if endsPeriod && !wasOverdue && t.state == taskOpen && !t.unmanned {

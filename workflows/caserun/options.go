@@ -193,8 +193,7 @@ func (c Deadlines) DueAfter(day calendar.Date, s procedure.Stage) []Option {
 	return []Option{due, func(a *askOptions) { a.lastDay, a.keepsLast = last, true }}
 }
 
-// DueSoonAfter is DueAfter for a stage whose form has the real day, so that its answer names none. A period that has
-// passed ends on the next working day from today on.
+// DueSoonAfter is like DueAfter, but a period that has passed ends on the next working day from today on.
 func (c Deadlines) DueSoonAfter(day calendar.Date, s procedure.Stage) []Option {
 	if c.IsOver() || day.IsZero() {
 		return nil

@@ -252,8 +252,8 @@ func TestSmallPurchase_ThatWasBoughtBeforeItsFilingTakesItsRealDays(t *testing.T
 	})
 
 	for stage, earliest := range map[string]string{"acceptance": "2026-07-01", "payment": "2026-07-02"} {
-		opened := c.OpenedAt(stage, "")[0]
-		assert.Equal(t, earliest, opened.Reached.String(), stage)
-		assert.Nil(t, opened.Overdue, stage)
+		assert.Equal(t, earliest, c.OpenedAt(stage, "")[0].Reached.String(), stage)
 	}
+	assert.Nil(t, c.OpenedAt("acceptance", "")[0].Overdue)
+	assert.NotNil(t, c.OpenedAt("payment", "")[0].Overdue, "the legal period for the payment has passed")
 }

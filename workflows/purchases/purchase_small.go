@@ -118,9 +118,7 @@ func (c smallCase) followCorrection(made procedure.Correction) {
 	}
 
 	if c.matter.AcceptedOn != before.AcceptedOn {
-		c.Deadlines().MoveDueDay(small.Payment, func() []caserun.Option {
-			return c.Deadlines().DueSoonAfter(c.matter.AcceptedOn, small.Payment)
-		})
+		c.Deadlines().MoveDueDay(small.Payment, c.paymentDue)
 	}
 }
 
@@ -224,12 +222,21 @@ func (c smallCase) acceptAndPay() procedure.Answer {
 			continue
 		}
 
-		paying := c.Deadlines().KeepingDay(payment, c.Deadlines().DueSoonAfter(c.matter.AcceptedOn, small.Payment))
+		paying := c.Deadlines().KeepingDay(payment, c.paymentDue())
 		paying = append(paying, withCashier(c.matter), caserun.Tracking(&payment))
 		if answer = c.decideDatedFrom(c.matter.AcceptedOn, small.Payment, paying); answer != small.Redo {
 			return answer
 		}
 	}
+}
+
+// paymentDue counts the payment's period from the acceptance. A last day that has passed stays the deadline, except in
+// the versions whose payment cannot name a day before its task.
+func (c smallCase) paymentDue() []caserun.Option {
+	if c.matter.Has(small.DatedFromTasks) {
+		return c.Deadlines().DueSoonAfter(c.matter.AcceptedOn, small.Payment)
+	}
+	return c.Deadlines().DueAfter(c.matter.AcceptedOn, small.Payment)
 }
 
 // decideDatedFrom runs a stage whose answer may name any day from earliest on, since a purchase can be made before it

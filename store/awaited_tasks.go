@@ -108,8 +108,7 @@ type declarationKey struct {
 // many tasks.
 type declaredStage struct {
 	procedure.Stage
-	owner     procedure.Procedure
-	dayFields []string
+	owner procedure.Procedure
 }
 
 // newExpectations returns an empty cache of the data that decides whether tasks are optional, and on which day
@@ -136,7 +135,7 @@ func (e *expectations) stageOf(ctx context.Context, t record.Task) (*declaredSta
 		return nil, err
 	}
 	stage, _ := p.Stage(t.Stage)
-	e.stages[key] = &declaredStage{Stage: stage, owner: p, dayFields: awaited.ListDayFields(p, stage)}
+	e.stages[key] = &declaredStage{Stage: stage, owner: p}
 	return e.stages[key], nil
 }
 
@@ -233,7 +232,7 @@ func (e *expectations) undatedItem(ctx context.Context, t record.Task, stage *de
 	}
 
 	item := planner.TaskItem(t, stage.Stage, e.open[t.Case].Tasks)
-	if len(stage.dayFields) == 0 {
+	if len(stage.PlannedIn) == 0 {
 		return item, nil
 	}
 
@@ -241,7 +240,7 @@ func (e *expectations) undatedItem(ctx context.Context, t record.Task, stage *de
 	if err != nil {
 		return item, err
 	}
-	day, err := awaited.ReadPlannedDay(raw, stage.dayFields)
+	day, err := awaited.ReadPlannedDay(raw, stage.PlannedIn)
 	return item.NotBefore(day, stage.Stage), err
 }
 

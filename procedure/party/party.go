@@ -203,6 +203,7 @@ var (
 		AwaitsCorrection: true,
 		Basis:            newBasis(law+"：应到会的五分之四以上到会，无记名投票，差额选举", "X"),
 		Undated:          "公示期满后召开，哪一天由党组织定",
+		PlannedIn:        []string{"day"},
 		Editing: procedure.Editing{
 			EditsForm: true,
 			Asks:      slices.Concat(countFields, Session.Asks),

@@ -2,7 +2,6 @@ package awaited
 
 import (
 	"fmt"
-	"slices"
 	"time"
 
 	"gongzhi/calendar"
@@ -134,18 +133,6 @@ func pausedSince(d calendar.Deadline) time.Time {
 		}
 	}
 	return d.Anchor
-}
-
-// AwaitsFormDay reports whether a stage of p takes place on the day that the form's field "day" plans. That is the last
-// stage during which an amendment can still move that day.
-func AwaitsFormDay(p procedure.Procedure, stage string) bool {
-	return slices.ContainsFunc(p.Stages, func(s procedure.Stage) bool {
-		if s.Amends == nil || !slices.Contains(s.Writes, "day") {
-			return false
-		}
-		during := s.Amends.During
-		return len(during) > 0 && during[len(during)-1] == stage
-	})
 }
 
 // NotBefore returns the item with day as its expected day, if that is later.

@@ -5,16 +5,7 @@ import (
 	"fmt"
 
 	"gongzhi/calendar"
-	"gongzhi/procedure"
 )
-
-// ListDayFields returns the fields of the form that plan the day of a stage of p.
-func ListDayFields(p procedure.Procedure, stage procedure.Stage) []string {
-	if AwaitsFormDay(p, stage.Name) {
-		return []string{"day"}
-	}
-	return stage.PlannedIn
-}
 
 // ReadPlannedDay returns the latest day that some fields of a form hold, or the zero day if all are empty.
 func ReadPlannedDay(form json.RawMessage, fields []string) (latest calendar.Date, _ error) {

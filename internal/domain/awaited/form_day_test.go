@@ -5,28 +5,14 @@ import (
 
 	"github.com/stretchr/testify/require"
 
-	"gongzhi/procedure/catalog"
 	"gongzhi/procedure/convention"
 )
-
-func TestAwaitsFormDay_HoldsOnlyForTheMembersMeeting(t *testing.T) {
-	t.Parallel()
-	var stages []string
-	for _, p := range catalog.All() {
-		for _, s := range p.Stages {
-			if AwaitsFormDay(p, s.Name) {
-				stages = append(stages, string(p.Kind)+"/"+s.Name)
-			}
-		}
-	}
-	require.Equal(t, []string{"party/meeting"}, stages)
-}
 
 func TestAConventionsMeetingIsExpectedByItsPlannedDay(t *testing.T) {
 	t.Parallel()
 	require.False(t, convention.Assembly.Lengthy, "entering a meeting's result does not take months")
 
-	fields := ListDayFields(convention.Procedure(), convention.Assembly)
+	fields := convention.Assembly.PlannedIn
 	for form, want := range map[string]string{
 		`{"meeting_day":"2026-10-20"}`:                                 "2026-10-20",
 		`{"meeting_day":"2026-10-20","next_meeting_day":"2026-12-01"}`: "2026-12-01",

@@ -203,8 +203,8 @@ func (loaded Loaded) recordedDay(t record.Task, answer procedure.Answer) *proced
 }
 
 // removesDelay reports whether the earlier day of an answer to t meets a deadline that has passed. That includes the
-// deadline of a stage whose task has arrived overdue, if it counts. It does not if nobody owes an answer, or if another
-// body has done the step.
+// deadline of a stage whose task has arrived overdue with Overdue.Counts, unless nobody owes an answer or another body
+// has done the step.
 func (s *Service) removesDelay(ctx context.Context, loaded Loaded, t record.Task) (bool, error) {
 	meetsPassed := func(due *time.Time) bool {
 		return due != nil && loaded.actTime().Before(*due) && !loaded.now.Before(*due)

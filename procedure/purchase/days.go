@@ -39,19 +39,6 @@ func (intake) PlanDays(in procedure.Planning) (procedure.DayPlan, error) {
 	return f.buildSchedule(in.Calendar, pack, done, in.Other, in.Today)
 }
 
-// realDays returns a copy of the days on which stages ended, with the earlier day of each answer that has named one.
-func (s State) realDays(ended map[string]calendar.Date) map[string]calendar.Date {
-	days := map[string]calendar.Date{}
-	for stage, day := range ended {
-		days[stage] = day
-		answer, _ := s.LastAnswer(stage)
-		if answer.Happened != nil && calendar.DateOf(answer.Typed) == day {
-			days[stage] = answer.Happened.Day
-		}
-	}
-	return days
-}
-
 // buildSchedule returns the schedule, with the actual days of the steps in done. other, if set, is a start day to try
 // instead of the form's. A restarted purchase ignores the days of its first round.
 func (f Form) buildSchedule(

@@ -142,6 +142,19 @@ func (s State) realDayOf(what string) *procedure.Happened {
 	return answer.Happened
 }
 
+// realDays returns a copy of the days on which stages ended, with the earlier day of each answer that has named one.
+func (s State) realDays(ended map[string]calendar.Date) map[string]calendar.Date {
+	days := map[string]calendar.Date{}
+	for stage, day := range ended {
+		days[stage] = day
+		answer, _ := s.LastAnswer(stage)
+		if answer.Happened != nil && calendar.DateOf(answer.Typed) == day {
+			days[stage] = answer.Happened.Day
+		}
+	}
+	return days
+}
+
 // earliestPlacement returns the first day on which a notice can have appeared elsewhere. That is the first day that
 // its step could have named. A notice without a step of its own has the real day of the answer that has caused it.
 func (s State) earliestPlacement(p Publication) calendar.Date {

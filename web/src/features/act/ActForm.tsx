@@ -1,5 +1,5 @@
 import { Alert, App, Button, Checkbox } from "antd";
-import { lazy, type ReactNode, Suspense, useContext, useEffect, useMemo, useState } from "react";
+import { lazy, type ReactNode, Suspense, useContext, useEffect, useState } from "react";
 import { ApiError, errorMessage } from "../../api/errors";
 import { type Preparation, refOf } from "../../api/preparations";
 import type { ActionOffer, Attachment, CaseDetail, Finding } from "../../api/types";
@@ -37,7 +37,7 @@ import { CaseObjections } from "./CaseObjections";
 import { DisputedSelect } from "./DisputedSelect";
 import { DayFromForm, EarlierDay } from "./EarlierDay";
 import { FiledFiles } from "./FiledFiles";
-import { earlierDayInForm, earlierDayToSend, missingInDay, needsConfirmation, withReason } from "./happened";
+import { dayOfAnswer, earlierDayToSend, missingInDay, needsConfirmation } from "./happened";
 import { focusField, missingIn } from "./missing";
 import { OpinionBox } from "./OpinionBox";
 import { OpenedByLink } from "./openedByLink";
@@ -122,16 +122,17 @@ export function ActForm({
   const linking = offers.find((o) => o.allowed && o.needs.opens);
   const today = useToday();
   const [typedDay, setTypedDay] = useState(() => preparedDay(prepared));
-  const namedDay = chosen && earlierDayToSend(chosen.needs, typedDay, today)?.day;
+  const [checkedDay, setCheckedDay] = useState<string>();
   // A decision's form is checked from the start, so that its proposed values are there when an answer is chosen.
-  const edited = useEditedForm(detail, task, editsForm || decides, namedDay, decides ? chosen?.answer : undefined);
-  const formDay = earlierDayInForm(chosen?.needs, edited.form, today);
-  const isConfirmed = Boolean(chosen && formDay && needsConfirmation(chosen.needs, task, formDay, today));
-  const realDay = useMemo(
-    () => (formDay ? withReason(formDay, typedDay?.reason, isConfirmed) : typedDay),
-    [formDay, typedDay, isConfirmed],
-  );
-  const happened = chosen && earlierDayToSend(chosen.needs, realDay, today);
+  const edited = useEditedForm(detail, task, editsForm || decides, checkedDay, decides ? chosen?.answer : undefined);
+  const needs = chosen?.needs;
+  const realDay = dayOfAnswer(needs, task, edited.form, typedDay, today);
+  const happened = needs && earlierDayToSend(needs, realDay, today);
+  // The check follows only a day that was entered. Another day drops the proposed ones, which would then come and go.
+  const entered = needs && earlierDayToSend(needs, dayOfAnswer(needs, task, edited.entered, typedDay, today), today);
+  if (entered?.day !== checkedDay) {
+    setCheckedDay(entered?.day);
+  }
   const opens = (chosen ?? linking)?.needs.opens;
   const linked = useLinkedForm(task?.id, opens);
   const further = useSignatures(detail, task, preparing || prepared || happened ? undefined : chosen, linked);
@@ -161,33 +162,15 @@ export function ActForm({
     () => memory.keep(own, files, chosen?.answer, keepsChoice, phrases),
     [own, files, chosen, keepsChoice, phrases, memory],
   );
-  const needs = chosen?.needs;
   const isProposed = Boolean(chosen && proposedRemedy(chosen));
-  const missing = useMemo(
-    () =>
-      chosen
-        ? [
-            ...(editsForm && edited.judged ? blocksOf(edited.findings) : []),
-            ...(opens && linked.judged ? blocksOf(linked.findings) : []),
-            ...missingIn(chosen, { ...input, opinion }, files.length),
-            ...missingInDay(chosen.needs, realDay, today),
-          ]
-        : [{ field: "answers", text: "请选择办理结果" }],
-    [
-      chosen,
-      opens,
-      linked.judged,
-      linked.findings,
-      editsForm,
-      edited.judged,
-      edited.findings,
-      input,
-      opinion,
-      files.length,
-      realDay,
-      today,
-    ],
-  );
+  const missing = chosen
+    ? [
+        ...(editsForm && edited.judged ? blocksOf(edited.findings) : []),
+        ...(opens && linked.judged ? blocksOf(linked.findings) : []),
+        ...missingIn(chosen, { ...input, opinion }, files.length),
+        ...missingInDay(chosen.needs, realDay, today),
+      ]
+    : [{ field: "answers", text: "请选择办理结果" }];
 
   const isRestoring = opens ? linked.isRestoring : editsForm && edited.isRestoring;
   const submit = async () => {
@@ -343,14 +326,13 @@ export function ActForm({
         {isAnswer && !isUnread && (
           <AnswerChoice offers={offers} chosen={chosen} nextByForm={edited.next} onChoose={choose} />
         )}
-        {chosen && !formDay && <EarlierDay offer={chosen} value={typedDay} onChange={setTypedDay} />}
-        {formDay && (
+        {needs?.day_field ? (
           <DayFromForm
-            day={formDay}
-            reason={typedDay?.reason ?? ""}
-            isConfirmed={isConfirmed}
-            onChange={({ reason }) => setTypedDay({ day: "", reason })}
+            value={happened && needsConfirmation(needs, task, happened.day, today) ? happened : undefined}
+            onChange={setTypedDay}
           />
+        ) : (
+          chosen && <EarlierDay offer={chosen} value={typedDay} onChange={setTypedDay} />
         )}
         {decides && form}
         {task && offers.some((o) => o.needs.join) && (

@@ -3,6 +3,7 @@ import type { ActionOffer } from "../../api/types";
 import { useToday } from "../../app/now";
 import type { Happened } from "../../components/useAct";
 import { shortDay } from "../../lib/dates";
+import { asInForm } from "./happened";
 
 interface Props {
   offer: ActionOffer;
@@ -55,16 +56,16 @@ interface ReasonProps extends Happened {
   onChange: (value: Happened) => void;
 }
 
-/** Takes the place of EarlierDay where the form has the day of the step. */
-export function DayFromForm({ isConfirmed, ...props }: ReasonProps & { isConfirmed: boolean }) {
-  const title = `按表中填写的日期登记：${shortDay(props.day)}`;
-  if (!isConfirmed) {
-    return <p className="muted">{title}。后续期限从该日起算。</p>;
+/** Takes the place of EarlierDay where the form has the day of the step. `value` is a day to be confirmed. */
+export function DayFromForm({ value, onChange }: Omit<Props, "offer">) {
+  const title = `实际办理日期${asInForm}。`;
+  if (!value) {
+    return <p className="muted">{title}后续期限从该日起算。</p>;
   }
   return (
     <>
-      <Alert type="warning" showIcon title={`${title}。登记时已过期限，该日期须经上级确认；确认后不算超期。`} />
-      <LateReason {...props} />
+      <Alert type="warning" showIcon title={`${title}登记时已过期限，该日期须经上级确认；确认后不算超期。`} />
+      <LateReason {...value} onChange={onChange} />
     </>
   );
 }

@@ -1,9 +1,10 @@
 import { expect, it } from "vitest";
-import { earlierDayInForm, earlierDayToSend, missingInDay, needsConfirmation, withReason } from "./happened";
+import { asInForm, dayOfAnswer, earlierDayToSend, missingInDay, needsConfirmation } from "./happened";
 
 const today = "2026-11-18";
 const may = { earliest_day: "2026-11-16" };
 const must = { ...may, earlier_only: true };
+const pays = { ...may, day_field: "paid_on" };
 const on = (day: string, reason = "经办人外出") => ({ day, reason });
 
 it.each([
@@ -28,8 +29,9 @@ it.each([
   ["2026-11-17日", undefined],
   [undefined, undefined],
 ])("takes the form's day %s as %s", (paidOn, day) => {
-  expect(earlierDayInForm({ ...may, day_field: "paid_on" }, { paid_on: paidOn }, today)).toBe(day);
-  expect(earlierDayInForm(may, { paid_on: paidOn }, today)).toBeUndefined();
+  const typed = on("2026-11-16");
+  expect(dayOfAnswer(pays, undefined, { paid_on: paidOn }, typed, today)?.day).toBe(day);
+  expect(dayOfAnswer(may, undefined, { paid_on: paidOn }, typed, today)).toBe(typed);
 });
 
 it.each([
@@ -38,11 +40,14 @@ it.each([
   ["a passed deadline that the day misses", { day: "2026-11-16" }, false],
   ["a deadline that passed before the task", { overdue: { due: "", day: "2026-11-17", counts: true } }, true],
   ["such a deadline that does not count", { overdue: { due: "", day: "2026-11-17" } }, false],
-])("knows whether the superior confirms the day with %s", (_, task, isConfirmed) => {
-  expect(needsConfirmation(may, task, "2026-11-17", today)).toBe(isConfirmed);
+])("knows whether the superior confirms the day with %s", (_, task, isNeeded) => {
+  expect(needsConfirmation(may, task, "2026-11-17", today)).toBe(isNeeded);
 });
 
 it("asks for a reason only if the superior confirms the form's day", () => {
-  expect(missingInDay(may, withReason("2026-11-17", undefined, false), today)).toEqual([]);
-  expect(missingInDay(may, withReason("2026-11-17", undefined, true), today)[0]?.field).toBe("happened-reason");
+  const form = { paid_on: "2026-11-17" };
+  const overdue = { day: "2026-11-17" };
+  expect(dayOfAnswer(pays, { day: today }, form, undefined, today)).toEqual(on("2026-11-17", asInForm));
+  expect(dayOfAnswer(pays, overdue, form, undefined, today)).toEqual(on("2026-11-17", ""));
+  expect(dayOfAnswer(pays, overdue, form, on(""), today)).toEqual(on("2026-11-17"));
 });

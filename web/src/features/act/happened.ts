@@ -9,25 +9,33 @@ type Needs = Pick<ActionOffer["needs"], "earliest_day" | "earlier_only" | "day_f
 
 type Deadlines = Pick<CaseDetail["tasks"][number], "day" | "missed" | "overdue">;
 
-/** Returns the form's own day of the step, such as 支付日期, if it is an earlier one that the answer can have. */
-export function earlierDayInForm(needs: Needs | undefined, form: FormData, today: Day): Day | undefined {
-  const day = needs?.day_field && form[needs.day_field];
-  if (!needs || typeof day !== "string" || !/^\d{4}-\d\d-\d\d$/.test(day)) {
-    return undefined;
+/** The page shows these words, and sends them as the reason for a day in the form that nobody confirms. */
+export const asInForm = "以表中填写的日期为准";
+
+/**
+ * Returns the day of an answer with its reason. A day in the form counts if it is an earlier one that the answer can
+ * have, and needs a typed reason only if the superior must confirm it.
+ */
+export function dayOfAnswer(
+  needs: Needs | undefined,
+  task: Deadlines | undefined,
+  form: FormData,
+  typed: Happened | undefined,
+  today: Day,
+): Happened | undefined {
+  if (!needs?.day_field) {
+    return typed;
   }
-  return earlierDayToSend(needs, { day, reason: "" }, today)?.day;
+
+  const day = String(form[needs.day_field]);
+  const reason = needsConfirmation(needs, task, day, today) ? (typed?.reason ?? "") : typed?.reason.trim() || asInForm;
+  return /^\d{4}-\d\d-\d\d$/.test(day) ? earlierDayToSend(needs, { day, reason }, today) : undefined;
 }
 
 /** Whether the superior must confirm a day, because it meets a deadline that has passed. The server has the last word. */
 export function needsConfirmation(needs: Needs, task: Deadlines | undefined, day: Day, today: Day): boolean {
   const lastDays = [task?.day, task?.missed?.day, task?.overdue?.counts ? task.overdue.day : undefined];
   return Boolean(needs.earlier_only) || lastDays.some((last) => last && day <= last && last < today);
-}
-
-/** Returns the form's day with its reason. Only a day that the superior must confirm needs a typed one. */
-export function withReason(day: Day, typed: string | undefined, isConfirmed: boolean): Happened {
-  const reason = typed ?? "";
-  return { day, reason: isConfirmed || reason.trim() ? reason : "以表中填写的日期为准" };
 }
 
 /** Returns the day and reason to send with an answer; undefined unless the day is an earlier one that the answer can have. */

@@ -116,6 +116,8 @@ export function useEditedForm(
     ui,
     form,
     setForm,
+    /** The form without the proposed values. */
+    entered: { ...filed, ...state.typing.typed },
     /** Whether the fields start from an earlier round. */
     prefilled: Object.keys(before).length > 0,
     findings: checked ? currentFindings(check.data?.findings ?? [], check.data?.of, JSON.parse(text)) : [],

@@ -12,10 +12,10 @@ import (
 // This file compares the entries of a contract's book with the terms that its case has approved. The head reviews an
 // entry that departs from them. In earlier versions of the steps, and without a case, the payer is warned instead.
 
-// loadApprovedTerms returns what a case has approved, or nil for the zero case. With byHand, the terms of a contract
-// that was registered by hand, the result also has the times of the case's signing.
+// loadApprovedTerms returns what a case has approved, or nil for the zero case. If e registers the contract by hand,
+// the result also has the times of the case's signing.
 func (s *Service) loadApprovedTerms(
-	ctx context.Context, kase record.Case, byHand *contracts.Terms,
+	ctx context.Context, kase record.Case, e contracts.Entry,
 ) (*purchasing.ApprovedTerms, error) {
 	read := s.Hooks[kase.Kind].ApprovedTerms
 	if read == nil {
@@ -26,18 +26,10 @@ func (s *Service) loadApprovedTerms(
 		return nil, err
 	}
 	approved, err := read(ctx, kase.Number, events)
-	if err == nil && byHand != nil {
-		approved.Signed, err = s.loadSignedTimes(ctx, kase, *byHand)
+	if err == nil && e.Agreed != nil && !e.FromSigning {
+		approved.Signed, err = s.loadSignedTimes(ctx, kase, *e.Agreed)
 	}
 	return &approved, err
-}
-
-// termsRegisteredByHand returns the terms that e registers, or nil if it has none or has them from the case's signing.
-func termsRegisteredByHand(e contracts.Entry) *contracts.Terms {
-	if e.FromSigning {
-		return nil
-	}
-	return e.Agreed
 }
 
 // loadSignedTimes returns the times that a case has signed, or none if it has cancelled the contract with these terms.
@@ -62,7 +54,7 @@ func (s *Service) requestReviewOfDepartures(
 		return err
 	}
 
-	approved, err := s.loadApprovedTerms(ctx, kase, termsRegisteredByHand(*e))
+	approved, err := s.loadApprovedTerms(ctx, kase, *e)
 	if err != nil || approved == nil {
 		return err
 	}
@@ -78,7 +70,7 @@ func (s *Service) warnOfDepartures(ctx context.Context, h visibleContract, v *Co
 	if v.Finished {
 		return nil
 	}
-	approved, err := s.loadApprovedTerms(ctx, h.kase, termsRegisteredByHand(h.book.Entries[0]))
+	approved, err := s.loadApprovedTerms(ctx, h.kase, h.book.Entries[0])
 	if err != nil {
 		return err
 	}

@@ -7,7 +7,6 @@ import (
 	"gongzhi/features/purchases/contracts"
 	"gongzhi/internal/domain/money"
 	"gongzhi/procedure"
-	"gongzhi/procedure/purchase/purchasing"
 )
 
 // examinePayment adds the doubts (warnings that stay on record) about a payment's approval. It also sets who is
@@ -21,9 +20,6 @@ func (s *Service) examinePayment(ctx context.Context, h visibleContract, e *cont
 		if err := s.doubtApproval(ctx, h, e); err != nil {
 			return err
 		}
-		if err := s.doubtMissingAccount(ctx, h, e); err != nil {
-			return err
-		}
 	}
 
 	reviewers, err := s.findReviewersOf(ctx, h.book, h.payer)
@@ -31,20 +27,9 @@ func (s *Service) examinePayment(ctx context.Context, h visibleContract, e *cont
 	return err
 }
 
-// doubtMissingAccount adds a doubt to a payment without the account that an earlier one has named. Programs written for
-// earlier versions of the steps, or for contracts without a case, may send the account only once.
-func (s *Service) doubtMissingAccount(ctx context.Context, h visibleContract, e *contracts.Entry) error {
-	isExpected, err := s.isAsToday(ctx, h.kase, purchasing.UnreviewedDepartures)
-	if err != nil || !isExpected {
-		return err
-	}
-	e.Warnings = append(e.Warnings, h.book.MissingAccountDoubts(*e.Payment)...)
-	return nil
-}
-
 // doubtApproval adds a doubt to a payment that goes beyond the approved terms, or that only its payer has approved.
 func (s *Service) doubtApproval(ctx context.Context, h visibleContract, e *contracts.Entry) error {
-	approved, err := s.loadApprovedTerms(ctx, h.kase, termsRegisteredByHand(h.book.Entries[0]))
+	approved, err := s.loadApprovedTerms(ctx, h.kase, h.book.Entries[0])
 	if err != nil {
 		return err
 	}

@@ -22,26 +22,18 @@ func findLastAccount(entries []Entry) string {
 	return ""
 }
 
-// accountToCompare returns the account that a payment should name, or "". That of a reversed payment counts if no
-// other names one.
-func (b *Book) accountToCompare() string { return cmp.Or(b.LastAccount(), findLastAccount(b.Entries)) }
-
-// MissingAccountDoubts warns if p leaves out the account although an earlier payment has named one.
-func (b *Book) MissingAccountDoubts(p Payment) (found procedure.Findings) {
-	if isBlank(p.Account) && b.accountToCompare() != "" {
-		found.Doubt(CodeProvider, "account", "此前的支付填有收款账号，本次未填写：请核对银行回单")
-	}
-	return found
-}
-
-// payeeDoubts warns if p goes to somebody other than the provider, changes the account that an earlier payment has
-// named, or repeats the invoice and the sum of an earlier one.
+// payeeDoubts warns if p goes to somebody other than the provider, leaves out or changes the account that an earlier
+// payment has named, or repeats the invoice and the sum of an earlier one.
 func (b *Book) payeeDoubts(p Payment) procedure.Findings {
 	firms := slicex.Map(b.Provider.firms(), func(firm purchasing.ConsortiumMember) string { return firm.Name })
 	found := purchasing.DoubtPayee(CodeProvider, p.Payee, p.Account, b.Provider.Label(), firms...)
 
-	last := b.accountToCompare()
-	if last != "" && !isBlank(p.Account) && !identity.SameReference(last, p.Account) {
+	// a reversed payment counts if no other names an account
+	switch last := cmp.Or(b.LastAccount(), findLastAccount(b.Entries)); {
+	case last == "":
+	case isBlank(p.Account):
+		found.Doubt(CodeProvider, "account", "此前的支付填有收款账号，本次未填写：请核对银行回单")
+	case !identity.SameReference(last, p.Account):
 		found.Doubt(CodeProvider, "account", "收款账号与上一次支付的不同：请向承接单位核实")
 	}
 

@@ -34,7 +34,7 @@ func TestDoubtsAboutAnAccount(t *testing.T) {
 	p.does(Entry{Undo: &Undo{Seq: 3, Why: "登记有误"}})
 	require.Contains(t, pay("P2", p.book.Provider.Name, "9999"), "与上一次支付的不同")
 	require.Empty(t, pay("P4", p.book.Provider.Name, "9999"))
-	require.Empty(t, pay("P5", p.book.Provider.Name, ""))
+	require.Contains(t, pay("P5", p.book.Provider.Name, ""), "本次未填写")
 	require.Equal(t, "9999", p.book.LastAccount())
 	require.Contains(t, pay("P3", "", "9999"), "没有填收款单位")
 }
@@ -49,13 +49,14 @@ func TestAnAccountIsMissedOnlyAfterAPaymentHasNamedOne(t *testing.T) {
 		return unpaid.after(e)
 	}
 
-	doubtsAfter := func(p *play) string { return record.ReasonOf(p.book.MissingAccountDoubts(Payment{})) }
-	require.Empty(t, doubtsAfter(unpaid), "the first payment")
-	require.Empty(t, doubtsAfter(paidTo("")), "never named")
-	require.Empty(t, doubtsAfter(paidTo(" ")), "named by a space")
-	require.Contains(t, doubtsAfter(paidTo("0001")), "本次未填写")
-	require.Contains(t, doubtsAfter(paidTo("0001").after(undo(3))), "本次未填写")
-	require.Empty(t, paidTo("0001").book.MissingAccountDoubts(Payment{Account: "0001"}))
+	unnamed := paid(t, 2, 1000_00, "P2")
+	attempts{
+		"the first payment": {unpaid, unnamed, ""},
+		"never named":       {paidTo(""), unnamed, ""},
+		"named by a space":  {paidTo(" "), unnamed, ""},
+		"named before":      {paidTo("0001"), unnamed, doubt + "本次未填写"},
+		"named and undone":  {paidTo("0001").after(undo(3)), unnamed, doubt + "本次未填写"},
+	}.check(t)
 }
 
 func TestOverrulingAColleaguesAcceptanceRaisesADoubt(t *testing.T) {

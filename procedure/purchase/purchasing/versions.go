@@ -17,7 +17,7 @@ const (
 	// holder answers it.
 	EarlyEntriesByHand procedure.Difference = "early entries by hand"
 	// UnreviewedDepartures: what departs from the approved terms is paid without the head's review, and the payment is
-	// listed as doubtful. Only some advances are reviewed, and a payment that leaves out its account raises no doubt.
+	// listed as doubtful. Only some advances are reviewed.
 	UnreviewedDepartures procedure.Difference = "unreviewed departures"
 	// UncountedPassedDeadlines: a deadline that passed before its task opened does not make the case late, and a day
 	// within it needs no confirmation.
@@ -26,9 +26,7 @@ const (
 
 // DeclareVersion adapts p to those of its differences that change every kind of purchase in the same way.
 func DeclareVersion(p *procedure.Procedure) {
-	if p.Differences.Has(UncountedPassedDeadlines) {
-		p.CountsPassedDeadlines = false
-	}
+	p.CountsPassedDeadlines = !p.Differences.Has(UncountedPassedDeadlines)
 }
 
 // Versioned is a form or the facts of a case. Has reports whether the case's version differs from today's steps by d.

@@ -9,15 +9,7 @@ import { LoadedPages } from "../../components/LoadedList";
 import { PlainTable } from "../../components/PlainTable";
 import { useFilters } from "../../components/useFilters";
 import { compact } from "../../lib/filters";
-import {
-  channelLabels,
-  choiceLabels,
-  dialLink,
-  formatSpeaker,
-  grouped,
-  headUnit,
-  squareMetres,
-} from "../../lib/votes";
+import { channelLabels, choiceLabels, dialLink, formatSpeaker, grouped, headUnit, squareMetres } from "../../lib/votes";
 import { markSigned, remind, usePollWrite, useVoters } from "./api";
 
 /** The tab that lists who has not voted, in door-to-door order, with the actions available for them. */

@@ -57,8 +57,8 @@ func (d *Definition) Advance(w Walk, list []Line, r Result, before Values, chang
 	}
 
 	next, acts := w.Next(list, r)
-	values := overlay{change.Form, next.Known}
-	path := append(slices.Clip(w.Path), Visit{w.At, d.changeableInputs(list, w, values)})
+	values := valueSource(overlay{change.Form, next.Known})
+	path := slices.Concat(w.Path, []Visit{{w.At, d.changeableInputs(list, w, values)}})
 	switch {
 	case r.Answer == procedure.Return && next.Straight != "":
 		next.Returned = w.Path
@@ -150,20 +150,24 @@ func (d *Definition) hasChangedInputs(v Visit, values valueSource) bool {
 // correctionVoidsAnswer reports whether the correction that came with an answer makes the answer's own condition false,
 // while the stage still offers some answer. before and after are the forms before and after the correction.
 func (d *Definition) correctionVoidsAnswer(l Line, answer procedure.Answer, known, before, after Values) bool {
-	if l.Ask == nil || l.Ask.Answer(answer) == nil || len(l.Ask.Answer(answer).When) == 0 {
+	if l.Ask == nil || before.isSameSlice(after) {
+		return false
+	}
+	given := l.Ask.Answer(answer)
+	if given == nil || len(given.When) == 0 {
 		return false
 	}
 
-	before, after = before.With(known...), after.With(known...)
-	if len(l.Ask.OfferedAnswers(after)) == 0 {
+	after = after.With(known...)
+	if after.Hold(given.When) || !l.Ask.offersAnswer(after) {
 		return false
 	}
 
-	tests := slices.DeleteFunc(slices.Clone(l.Ask.Answer(answer).When), func(t Test) bool {
+	tests := slices.DeleteFunc(slices.Clone(given.When), func(t Test) bool {
 		return !d.isFiledField(t.Of) && (!t.needsFormat2() || !slices.ContainsFunc(namesIn(t), d.isFiledField)) &&
 			!slices.ContainsFunc(namesIn(t), d.isComputedFromFiling)
 	})
-	return before.Hold(tests) && !after.Hold(tests)
+	return !after.Hold(tests) && before.With(known...).Hold(tests)
 }
 
 // changeableInputs returns the values that the walk's current line depends on and that can still change after

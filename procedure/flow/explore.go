@@ -100,6 +100,26 @@ func (t trail) followedBy(next trail) trail {
 	}
 }
 
+// joinTrails returns the concatenation of one or more trails. Unlike repeated calls of followedBy, it copies each step
+// once.
+func joinTrails(parts []*trail) trail {
+	steps, marks := 0, 0
+	for _, part := range parts {
+		steps += len(part.steps)
+		marks += len(part.marks)
+	}
+
+	whole := trail{state: parts[len(parts)-1].state, steps: make([]Step, 0, steps), marks: make([]string, 0, marks)}
+	for _, part := range parts {
+		whole.steps = append(whole.steps, part.steps...)
+		whole.marks = append(whole.marks, part.marks...)
+		whole.asked = append(whole.asked, part.asked...)
+		whole.takesTime = whole.takesTime || part.takesTime
+		whole.raced = whole.raced || part.raced
+	}
+	return whole
+}
+
 // toWay converts a trail from the filing to an end into a Way.
 func (t trail) toWay() Way {
 	return Way{Form: t.steps[0].Form, Steps: t.steps[1:], End: t.end, Raced: t.raced}
@@ -117,8 +137,8 @@ type explorer struct {
 	tested      []string           // names whose value matters
 	needed      []string           // names of which only the presence of a value matters
 	summands    []string           // tested names for which an empty value equals 0
-	keyBuffer   cacheKey           // reused by stateKey
-	visit       func(Line, Values) // if set, is called for every line that is carried out
+	keyBuffer   cacheKey           // reused by encodeState
+	visit       func(Line, Values) // if set, sees every line that is carried out; it must not keep the values
 	states      int
 	reached     markSet          // the coverage marks (lines, answers, bands) that some trail has passed
 	lost        map[clockAt]bool // how a clock that ran at a stage stands when the case comes back there
@@ -305,6 +325,7 @@ func (e *explorer) exploreFrom(list []Line, beginnings []trail, top bool) []trai
 		known[e.stateKey(t.state)] = nodes[len(nodes)-1]
 	}
 
+	var values Values // of the current node; the next node reuses the array
 	for i := 0; i < len(nodes) && e.states <= maxStates; i++ {
 		n := nodes[i]
 		e.states++
@@ -317,15 +338,16 @@ func (e *explorer) exploreFrom(list []Line, beginnings []trail, top bool) []trai
 			continue
 		}
 
-		trails := e.exploreLine(list, *n.state)
+		values = n.form.appendWith(values[:0], n.Known)
+		trails := e.exploreLine(list, *n.state, values)
 		n.edges = make([]edge, len(trails))
 		for i, t := range trails {
 			t.timePassed = !top && (n.timePassed || t.takesTime)
-			key := e.stateKey(t.state)
-			to := known[key]
+			key := e.encodeState(&t.state)
+			to := known[string(key)]
 			if to == nil {
 				to = &node{state: &t.state, from: n, by: t}
-				known[key], nodes = to, append(nodes, to)
+				known[string(key)], nodes = to, append(nodes, to)
 			}
 
 			n.edges[i] = edge{t, to}
@@ -407,12 +429,13 @@ func (e *explorer) checkIdleLoops(list []Line, n *node) {
 // collectTrails returns the shortest trail to every end state, and further trails until every reachable line and
 // answer is covered.
 func collectTrails(nodes []*node) (all []trail) {
-	var to func(*node) trail
-	to = func(n *node) trail {
-		if n.from == nil {
-			return *n.by
+	to := func(n *node) trail {
+		var parts []*trail
+		for ; n != nil; n = n.from {
+			parts = append(parts, n.by)
 		}
-		return to(n.from).followedBy(*n.by)
+		slices.Reverse(parts)
+		return joinTrails(parts)
 	}
 
 	passed := markSet{}

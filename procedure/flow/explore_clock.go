@@ -87,6 +87,9 @@ func (e *explorer) applyClockActs(s state, acts ...Act) state {
 		case a.Do == Pause:
 			is = clockPaused
 		}
+		if is == was {
+			continue
+		}
 
 		clocks := map[string]clockState{}
 		maps.Copy(clocks, s.clocks)

@@ -1,7 +1,6 @@
 package flow
 
 import (
-	"maps"
 	"slices"
 	"strconv"
 )
@@ -33,11 +32,13 @@ func (k *cacheKey) addList(texts []string) {
 
 func (k *cacheKey) addClocks(clocks map[string]clockState) {
 	k.addNumber(len(clocks))
-	if len(clocks) == 0 {
-		return
+	names := make([]string, 0, 8) // a constant capacity keeps the names off the heap
+	for name := range clocks {
+		names = append(names, name)
 	}
+	slices.Sort(names)
 
-	for _, name := range slices.Sorted(maps.Keys(clocks)) {
+	for _, name := range names {
 		k.addText(name)
 		k.addNumber(int(clocks[name]))
 	}
@@ -85,7 +86,10 @@ func (k *cacheKey) addVerdict(v verdict) {
 
 // stateKey returns a key that is equal for states which continue in the same way. It omits the values
 // that no line reads.
-func (e *explorer) stateKey(s state) string {
+func (e *explorer) stateKey(s state) string { return string(e.encodeState(&s)) }
+
+// encodeState returns the bytes of stateKey, which are valid until the next call.
+func (e *explorer) encodeState(s *state) cacheKey {
 	k := e.keyBuffer[:0]
 	k.addNumber(s.At)
 	k.addTruth(s.timePassed)
@@ -103,5 +107,5 @@ func (e *explorer) stateKey(s state) string {
 	}
 
 	e.keyBuffer = k
-	return string(k)
+	return k
 }

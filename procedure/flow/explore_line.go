@@ -22,9 +22,9 @@ func answerMark(l Line, n int, what string) string {
 }
 
 // exploreLine returns a trail for each way in which the current line of a list can end in the given state, and adds the
-// flaws that it meets.
-func (e *explorer) exploreLine(list []Line, state state) (all []*trail) {
-	line, values := list[state.At], state.values()
+// flaws that it meets. values equals state.values() and must not be kept, because the caller reuses its array.
+func (e *explorer) exploreLine(list []Line, state state, values Values) (all []*trail) {
+	line := list[state.At]
 	state.verdict = e.reopenLine(line, values, state.verdict)
 	after := func(t trail, r Result) {
 		var acts []Act
@@ -80,7 +80,7 @@ func (e *explorer) exploreLine(list []Line, state state) (all []*trail) {
 
 	switch {
 	case line.Ask != nil:
-		e.exploreStage(line, t, after)
+		e.exploreStage(line, t, values, after)
 	case len(line.Lists()) > 0:
 		for _, inner := range e.exploreNestedLists(line, t) {
 			ways, results := e.joinLanes(line, state, inner)
@@ -128,9 +128,9 @@ func (e *explorer) reportMissingValue(l Line, name string) {
 
 // exploreStage calls the function after for each way in which a stage can end: each answer with each form, each return,
 // and silence. It adds flaws if no answer can be given, the stage's clock is not running, silence means consent, or
-// another system decides the case.
-func (e *explorer) exploreStage(line Line, currentTrail trail, after func(trail, Result)) {
-	currentStage, values := line.Ask, currentTrail.values()
+// another system decides the case. currentTrail begins at the stage and has no steps yet.
+func (e *explorer) exploreStage(line Line, currentTrail trail, values Values, after func(trail, Result)) {
+	currentStage := line.Ask
 	if len(e.d.Clocks) > 0 {
 		currentTrail.asked = []stageClocks{{line.Name, currentTrail.clocks}}
 	}
@@ -146,7 +146,7 @@ func (e *explorer) exploreStage(line Line, currentTrail trail, after func(trail,
 		currentTrail.marks = append(currentTrail.marks,
 			fmt.Sprint(line.Name, values.Period(currentStage.Within).Length()))
 	}
-	if len(currentStage.OfferedAnswers(values)) == 0 {
+	if !currentStage.offersAnswer(values) {
 		e.addFlaw("answer.none", "有时一个答复也不能选%s", e.describeExample(currentTrail.form))
 	}
 	if currentStage.System != "" {
@@ -157,12 +157,10 @@ func (e *explorer) exploreStage(line Line, currentTrail trail, after func(trail,
 
 	said := false
 	say := func(r Result, marked string, form Values) {
-		next := trail{
-			state:     currentTrail.state,
-			steps:     []Step{{Line: line.Name, Result: r, Form: form}},
-			marks:     []string{marked},
-			takesTime: true,
-		}
+		next := currentTrail
+		next.steps = []Step{{Line: line.Name, Result: r, Form: form}}
+		next.marks = slices.Concat(currentTrail.marks, []string{marked})
+		next.takesTime = true
 		said = true
 		if form != nil {
 			next.form, next.marks = form, append(next.marks, e.markBands(form, line.Name)...)
@@ -170,7 +168,7 @@ func (e *explorer) exploreStage(line Line, currentTrail trail, after func(trail,
 		if r.Answer == procedure.Silent { // a day or a clock may be over already
 			next.takesTime = len(currentStage.Within) > 0
 		}
-		after(currentTrail.followedBy(next), r)
+		after(next, r)
 	}
 
 	stage := e.compiledStage(line.Name)
@@ -212,7 +210,7 @@ func (e *explorer) exploreStage(line Line, currentTrail trail, after func(trail,
 		say(Result{Answer: procedure.Silent}, answerMark(line, 1, string(procedure.Silent)), nil)
 	}
 
-	if !said && len(currentStage.OfferedAnswers(values)) > 0 {
+	if !said && currentStage.offersAnswer(values) {
 		e.locateAtLine(line)
 		e.addFlaw("form.impossible", "有时这一步的表怎样填都通不过，也就不能答复%s",
 			e.describeExample(currentTrail.form))
@@ -319,11 +317,12 @@ func (e *explorer) sampleForms(old Values, stage string) []Values {
 			continue
 		}
 
+		isLater := e.d.isLater(f.At, stage)
 		var next []Values
 		for _, form := range all {
 			var values []Value
 			switch {
-			case e.d.isLater(f.At, stage) || !form.Hold(f.When):
+			case isLater || !form.Hold(f.When):
 				values = []Value{{}}
 			case f.At == stage || (f.At == "" && e.d.Stage(stage).Corrects) || e.d.Stage(stage).rewrites(f.Name):
 				values = e.sampleFieldValues(f, form)
@@ -334,7 +333,7 @@ func (e *explorer) sampleForms(old Values, stage string) []Values {
 				if v.Is == "" {
 					next = append(next, form)
 				} else {
-					next = append(next, append(slices.Clip(form), v))
+					next = append(next, slices.Concat(form, Values{v}))
 				}
 			}
 		}
@@ -408,14 +407,21 @@ func (e *explorer) sampleFieldValues(f Field, form Values) []Value {
 		slices.Reverse(all)
 	}
 
+	var filled Values
+	var outcome cacheKey
 	seen := map[string]bool{}
 	return slices.DeleteFunc(all, func(v Value) bool {
-		outcome := fmt.Sprint(v.Is == "")
+		filled = form.appendWith(filled[:0], Values{v})
+		outcome = outcome[:0]
+		outcome.addTruth(v.Is == "")
 		for _, t := range tests {
-			outcome += fmt.Sprint(form.With(v).meetsIgnoringNot(t))
+			outcome.addTruth(filled.meetsIgnoringNot(t))
 		}
-		known := seen[outcome]
-		seen[outcome] = true
-		return known
+
+		if seen[string(outcome)] {
+			return true
+		}
+		seen[string(outcome)] = true
+		return false
 	})
 }

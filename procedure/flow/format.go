@@ -467,7 +467,12 @@ func (d *Definition) Clock(name string) *Clock {
 
 // Answer returns the answer with the given code, or nil.
 func (s *Stage) Answer(code procedure.Answer) *Answer {
-	return findFirst(s.Answers, func(a Answer) bool { return a.Answer == code })
+	for i := range s.Answers { // as in Field, findFirst would copy each element
+		if s.Answers[i].Answer == code {
+			return &s.Answers[i]
+		}
+	}
+	return nil
 }
 
 // hasAnswer reports whether some answer of some stage satisfies is.

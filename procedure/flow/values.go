@@ -70,14 +70,22 @@ func (vs Values) With(more ...Value) Values {
 	if len(more) == 0 {
 		return slices.Clip(vs)
 	}
+	return vs.appendWith(make(Values, 0, len(vs)+len(more)), more)
+}
 
-	out := make(Values, 0, len(vs)+len(more))
+// appendWith appends the values of vs.With(more...) to out.
+func (vs Values) appendWith(out, more Values) Values {
 	for i := range vs {
-		if vs[i].Name == "" || Values(more).index(vs[i].Name) < 0 {
+		if vs[i].Name == "" || more.index(vs[i].Name) < 0 {
 			out = append(out, vs[i])
 		}
 	}
 	return append(out, more...)
+}
+
+// isSameSlice reports whether vs and other are the same elements of one array, and therefore equal.
+func (vs Values) isSameSlice(other Values) bool {
+	return len(vs) == len(other) && (len(vs) == 0 || &vs[0] == &other[0])
 }
 
 // Hold reports whether all tests hold.
@@ -92,16 +100,17 @@ func (vs Values) holds(t Test) bool {
 // meetsIgnoringNot evaluates the comparison of a test, without its Not and Or.
 func (vs Values) meetsIgnoringNot(t Test) bool {
 	v := vs.Get(t.Of)
-	n, err := strconv.ParseInt(v.Is, 10, 64)
 	least, figure := t.threshold()
 	switch earlier, later, gap := t.dateOperands(); {
 	case figure:
+		n, err := strconv.ParseInt(v.Is, 10, 64)
 		return err == nil && n >= least
 	case gap != nil:
 		from, none := calendar.ParseDate(vs.Get(earlier).Is)
 		to, err := calendar.ParseDate(vs.Get(later).Is)
 		return none == nil && err == nil && !to.Before(gap.addTo(from))
 	case t.Share != nil:
+		n, err := strconv.ParseInt(v.Is, 10, 64)
 		whole, none := strconv.ParseInt(vs.Get(t.Share.Of).Is, 10, 64)
 		return err == nil && none == nil && t.Share.OK(n, whole)
 	case len(v.Chosen) > 0:

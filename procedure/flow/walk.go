@@ -157,6 +157,11 @@ func (s *Stage) OfferedAnswers(vs Values) []Answer {
 	return slices.DeleteFunc(slices.Clone(s.Answers), func(a Answer) bool { return !vs.Hold(a.When) })
 }
 
+// offersAnswer reports whether the conditions of some answer of a stage hold.
+func (s *Stage) offersAnswer(vs Values) bool {
+	return slices.ContainsFunc(s.Answers, func(a Answer) bool { return vs.Hold(a.When) })
+}
+
 // Since returns the values of vs whose Is or Holders differ from those in the earlier values began, including new ones.
 func (vs Values) Since(began Values) Values {
 	return slices.DeleteFunc(slices.Clone(vs), func(v Value) bool {

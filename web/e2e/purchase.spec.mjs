@@ -294,6 +294,8 @@ for (const size of ["wide", "phone"]) {
           .click();
         await page.locator("#f_parts_0_price").waitFor();
         await date(page, "#f_signed_on", paper);
+        // Another day of signing brings the proposed instalments anew.
+        await page.waitForFunction((text) => document.querySelector("#f_parts_0_day")?.value.startsWith(text), until);
         await page.locator("#f_provider_code").fill("52510100MJ0000018W");
         await page
           .locator(".act input[type=file]")

@@ -129,7 +129,9 @@ export function ActForm({
   const realDay = dayOfAnswer(needs, task, edited.form, typedDay, today);
   const happened = needs && earlierDayToSend(needs, realDay, today);
   // The check follows only a day that was entered. Another day drops the proposed ones, which would then come and go.
-  const entered = needs && earlierDayToSend(needs, dayOfAnswer(needs, task, edited.entered, typedDay, today), today);
+  // It does so before the answer is chosen, so that choosing it changes no proposed value.
+  const dated = needs ?? offers.find((offer) => offer.needs.day_field)?.needs;
+  const entered = dated && earlierDayToSend(dated, dayOfAnswer(dated, task, edited.entered, typedDay, today), today);
   if (entered?.day !== checkedDay) {
     setCheckedDay(entered?.day);
   }

@@ -172,7 +172,7 @@ describe("a vote with hidden results, mandates and an extension", { concurrency:
       await said(await hand(page, "录入纸质票", { no: "1", key: "1" }), "0001 号两遍一致：同意，已计票");
 
       await page.getByLabel("要查的票号").fill("1");
-      await page.getByRole("button", { name: "查看" }).click();
+      await page.getByRole("button", { name: "查看", exact: true }).click();
       const versions = page.getByRole("region", { name: "查一个票号的各次表决" });
       await versions.getByText("已被替代").waitFor();
       await versions.getByText("选择在截止前不公开").nth(1).waitFor();

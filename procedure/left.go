@@ -11,6 +11,7 @@ import (
 type TimeLeft struct {
 	Text string `json:"text"`
 	Tone Tone   `json:"tone"`
+	Late bool   `json:"late,omitempty" doc:"the deadline has passed, and the text says so"`
 }
 
 // FormatTimeLeft returns the text and colour of the time left or overdue, such as 还剩 3 个工作日 ("3 working days
@@ -19,9 +20,9 @@ func FormatTimeLeft(l calendar.Left, card string) TimeLeft {
 	said := TimeLeft{Text: "还剩 " + formatPeriod(l.N, l.Unit), Tone: ToneNormal}
 	switch {
 	case l.Late && l.Overdue == 0:
-		said = TimeLeft{Text: "已超期", Tone: ToneRed}
+		said = TimeLeft{Text: "已超期", Tone: ToneRed, Late: true}
 	case l.Late:
-		said = TimeLeft{Text: "超期 " + formatPeriod(l.Overdue, l.Unit), Tone: ToneRed}
+		said = TimeLeft{Text: "超期 " + formatPeriod(l.Overdue, l.Unit), Tone: ToneRed, Late: true}
 	case l.N == 0:
 		said = TimeLeft{Text: "今天到期", Tone: ToneYellow}
 	case (l.N == 1 && l.Unit != calendar.Hour) || card == CardYellow:

@@ -269,7 +269,7 @@ func (loaded Loaded) describeFollowing(when, usually string, steps []procedure.G
 			text.WriteString(loaded.conjunction(steps[i-1], step))
 		}
 		switch {
-		case step.Kind == procedure.StepEnd && step.Title != "办结":
+		case step.Kind == procedure.StepEnd && !slices.Contains(step.States, procedure.Completed):
 			text.WriteString("到此结束（" + step.Title + "）")
 		case step.When != "" && loaded.proc.Definition == "": // a definition's conditions are worded for its designer
 			text.WriteString(step.Title + "（" + step.When + "）")

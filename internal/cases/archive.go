@@ -21,6 +21,9 @@ type ArchivePart struct {
 	Papers []ArchiveFile `json:"papers"`
 }
 
+// DocumentsPart is the title of the part with a case's documents. It names a folder of exported archives.
+const DocumentsPart = "文书"
+
 // ArchiveFile is a document, or a link to the console page that represents it.
 type ArchiveFile struct {
 	Name string    `json:"name"`

@@ -262,7 +262,7 @@ func (s *Service) archiveDocuments(ctx context.Context, loaded Loaded, list *Arc
 			query.Set("id", d.ID)
 		}
 
-		list.Add("文书", ArchiveFile{
+		list.Add(DocumentsPart, ArchiveFile{
 			Name: d.Title + ".docx",
 			What: "按记录生成",
 			At:   d.At,

@@ -13,10 +13,18 @@ type Difference struct {
 	What   string `json:"what"`
 	Before string `json:"before" doc:"empty: it is new"`
 	After  string `json:"after" doc:"empty: it has gone"`
+	Linked bool   `json:"linked,omitempty" doc:"before and after begin with the kind of a linked procedure"`
 }
 
 // statement is one described setting of a definition, under a key that is stable across versions.
 type statement struct{ key, what, says string }
+
+// linkedKindKey ends the key of the statement on the procedure that a line opens.
+const linkedKindKey = "!kind"
+
+func (s statement) difference(before, after string) Difference {
+	return Difference{What: s.what, Before: before, After: after, Linked: strings.HasSuffix(s.key, linkedKindKey)}
+}
 
 // Differences returns the changes between two versions, in Chinese. An element added or removed as a
 // whole is listed once.
@@ -35,15 +43,15 @@ func Differences(old, next *Definition) []Difference {
 	all := []Difference{}
 	for _, s := range is {
 		if before := find(was, s.key); before != nil && before.says != s.says {
-			all = append(all, Difference{What: s.what, Before: before.says, After: s.says})
+			all = append(all, s.difference(before.says, s.says))
 		} else if alone(s, was) {
-			all = append(all, Difference{What: s.what, After: s.says})
+			all = append(all, s.difference("", s.says))
 		}
 	}
 
 	for _, s := range was {
 		if alone(s, is) {
-			all = append(all, Difference{What: s.what, Before: s.says})
+			all = append(all, s.difference(s.says, ""))
 		}
 	}
 
@@ -196,7 +204,7 @@ func (d *Definition) addLineStatements(all *statements, l Line) {
 	case l.Call != nil:
 		more("who", "没有送到时的办理人", d.describeWho(l.Call.Who))
 	case l.Open != nil:
-		more("!kind", "事项", d.describeChildInputs(*l.Open)...)
+		more(linkedKindKey, "事项", d.describeChildInputs(*l.Open)...)
 	case l.Ask != nil:
 		s, answers := l.Ask, d.describeAnswers(l)
 		more(

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"strings"
 
 	"gongzhi/calendar"
 	"gongzhi/internal/cases"
@@ -104,7 +103,7 @@ func markProgress(
 			DayStep: procedure.DayStep{Key: "held-" + w.Wait, Day: calendar.DateOf(w.Since), Basis: w.Basis},
 			State:   "held",
 		}
-		m.Title = strings.TrimSuffix(w.For, "处理完毕") + "期间停止办理"
+		m.Title = w.For + "前暂停办理"
 		if w.Closed != nil {
 			m.Title += "，到" + calendar.DateOf(*w.Closed).Long()
 		}

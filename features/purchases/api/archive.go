@@ -321,7 +321,8 @@ func (s *Service) archiveRemedies(ctx context.Context, c record.Case, list *case
 		if err != nil {
 			return err
 		}
-		if at := slices.IndexFunc(own, func(p cases.ArchivePart) bool { return p.Title == "文书" }); at >= 0 {
+		hasDocuments := func(p cases.ArchivePart) bool { return p.Title == cases.DocumentsPart }
+		if at := slices.IndexFunc(own, hasDocuments); at >= 0 {
 			for _, paper := range own[at].Papers {
 				list.Add(part, paper)
 			}

@@ -78,8 +78,11 @@ func splitAtSeparators(text string) []string {
 func parseNumber(f *flow.Field, cell table.Cell) (n int64, why string) {
 	text := strings.TrimSuffix(foldText(cell.Text), foldText(f.Unit))
 	m := decimal.FindStringSubmatch(text)
+	if m == nil && f.Unit == "" {
+		return 0, "不是数字"
+	}
 	if m == nil {
-		return 0, strings.TrimSuffix("不是数字，单位须是"+f.Unit, "，单位须是")
+		return 0, "不是数字，单位须是" + f.Unit
 	}
 
 	fraction := strings.TrimRight(m[2], "0")

@@ -23,6 +23,7 @@ type GridSheet struct {
 	Name    string       `json:"name"`
 	Title   string       `json:"title,omitempty" doc:"what stands above the headings"`
 	Total   int          `json:"total" doc:"its rows; a large table lists the first ones and those with marks"`
+	Unread  bool         `json:"unread,omitempty" doc:"other tables of the file were read, but no row of this one"`
 	Columns []GridColumn `json:"columns"`
 	Rows    []GridRow    `json:"rows"`
 }
@@ -91,6 +92,7 @@ func (t *Table) gridSheet(b *block, rows []*Row) GridSheet {
 		Name:    Shorten(cmp.Or(b.label, b.sheet)),
 		Title:   excerpt(strings.Join(b.titles(), " ")),
 		Total:   len(b.records),
+		Unread:  len(rows) == 0 && len(t.all) > 0,
 		Columns: []GridColumn{},
 		Rows:    []GridRow{},
 	}

@@ -195,8 +195,6 @@ function aboutTheFile({ grid }: Summary, assumed: Summary["assumed"]) {
 /** Names the tables that were not read, though the user has not left them out. A few lines in one column are no table. */
 function describeUnread({ grid }: Summary, answers: Answers): string {
   const tables = grid.sheets.filter((s) => s.total > (s.columns.length > 1 ? 0 : 10));
-  const unread = tables.filter(
-    (s) => answers[s.id] !== notImported && s.rows.every((row) => row.result?.[0] === "没有读"),
-  );
+  const unread = tables.filter((s) => s.unread && answers[s.id] !== notImported);
   return unread.map((s) => `工作表“${s.name}”的 ${s.total} 行`).join("、");
 }

@@ -14,12 +14,14 @@ export function useDayCells(): DatePickerProps["cellRender"] {
     }
     const at = dayjs(date);
     const day = at.format("YYYY-MM-DD");
-    const mark = years?.some((y) => y.work.includes(day)) ? "班" : years?.some((y) => y.off.includes(day)) ? "休" : "";
+    const isWorked = years?.some((y) => y.work.includes(day)) ?? false;
+    const isHoliday = years?.some((y) => y.off.includes(day)) ?? false;
+    const mark = isWorked ? "班" : isHoliday ? "休" : "";
     return (
       <div
         className="ant-picker-cell-inner day-cell"
         data-mark={mark}
-        data-off={mark ? mark === "休" : at.day() % 6 === 0}
+        data-off={!isWorked && (isHoliday || at.day() % 6 === 0)}
       >
         {at.date()}
       </div>

@@ -402,12 +402,10 @@ export function ActForm({
         )}
         {isProposed && (
           <p className="act-next">
-            下一步：请另一位运行监控或者督查复核，其间办件照常办理。同意以后，{chosen?.next?.replace("下一步：", "")}
+            须经另一位运行监控人员或督查人员复核同意后生效，复核期间办件照常办理。{chosen?.next}
           </p>
         )}
-        {!isAnswer && !isProposed && chosen?.next && (
-          <p className="act-next">{chosen.next.startsWith("下一步") ? chosen.next : `下一步：${chosen.next}`}</p>
-        )}
+        {!isAnswer && !isProposed && chosen?.next && <p className="act-next">{chosen.next}</p>}
         {isAnswer && task && !preparing && <ActingPost task={task} />}
         {children}
       </div>

@@ -23,7 +23,7 @@ export function TaskRequest({ task }: { task: Task }) {
       {task.does}。{!due && !task.optional && task.expected && `预计在${shortDay(task.expected)}以前办完。`}
       {late && (
         <span className="act-late">
-          {task.left?.text.includes("超期") ? task.left.text : "已超期"}
+          {task.left?.late ? task.left.text : "已超期"}
           {due && `：期限是${due}`}。
         </span>
       )}

@@ -12,8 +12,8 @@ function Linked({ kind, taken }: { kind: string; taken: string }) {
   return `${data?.name ?? "另一个事项"}${taken.replace(/→ (\w+)/g, titled)}`;
 }
 
-function Said({ what, text }: { what: string; text: string }) {
-  const [, kind, taken = ""] = (what.endsWith("〉的事项") && /^([a-z][\w-]*)(，.*)?$/.exec(text)) || [];
+function Said({ linked, text }: { linked?: boolean; text: string }) {
+  const [, kind, taken = ""] = (linked && /^([a-z][\w-]*)(，.*)?$/.exec(text)) || [];
   return kind ? <Linked kind={kind} taken={taken} /> : plain(text);
 }
 
@@ -36,13 +36,13 @@ export function Changes({ changes, none }: { changes: Difference[]; none: string
           {c.before && (
             <p className="muted">
               原来：
-              <Said what={c.what} text={c.before} />
+              <Said linked={c.linked} text={c.before} />
             </p>
           )}
           {c.after && (
             <p>
               {c.before && "现在："}
-              <Said what={c.what} text={c.after} />
+              <Said linked={c.linked} text={c.after} />
             </p>
           )}
         </li>

@@ -63,6 +63,7 @@ function Item({ of: d, mine }: { of: Delegation; mine?: boolean }) {
   const revoke = useButtonWrite(keys.delegations, () =>
     api.DELETE("/api/v1/delegations/{id}", { params: { header: once(), path: { id: d.id } } }),
   );
+  const isInForce = !d.revoked && d.begin <= today && today <= d.end;
   const state = d.revoked ? "已收回" : d.end < today ? "已到期" : d.begin > today ? "未开始" : "生效中";
   const kinds = d.kinds.map((k) => procedures.find((p) => p.kind === k)?.name ?? k).join("、") || "全部事项";
   return (
@@ -70,7 +71,7 @@ function Item({ of: d, mine }: { of: Delegation; mine?: boolean }) {
       <div>
         <p>
           <strong>{mine ? (d.to_title ?? d.to_name) : (d.from_title ?? d.from_name)}</strong>{" "}
-          <span className={`tag ${state === "生效中" ? "tag-accent" : "tag-grey"}`}>{state}</span>
+          <span className={`tag ${isInForce ? "tag-accent" : "tag-grey"}`}>{state}</span>
         </p>
         <p className="muted">
           {daySpan(d.begin, d.end)} · {kinds}

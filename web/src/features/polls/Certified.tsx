@@ -122,7 +122,7 @@ function CertifiedForm({ board: { poll, turnout }, onDone }: { board: Board; onD
       <PlainTable
         className="plain-table certified-table"
         caption="认证的票数"
-        titles={["选择", headUnit(poll.options.counting) === "户" ? "户数" : "人数", owner && "面积（平方米）"]}
+        titles={["选择", `${headUnit(poll.options.counting)}数`, owner && "面积（平方米）"]}
       >
         {choices.map((k) => (
           <tr key={k}>

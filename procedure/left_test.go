@@ -25,6 +25,6 @@ func TestSayLeft(t *testing.T) {
 		{calendar.Left{Unit: calendar.Workday, Late: true}, "", "已超期", ToneRed},
 		{calendar.Left{Unit: calendar.Workday, N: 6, Provisional: true}, "", "还剩 6 个工作日（暂定）", ToneNormal},
 	} {
-		require.Equal(t, TimeLeft{c.text, c.tone}, FormatTimeLeft(c.left, c.card))
+		require.Equal(t, TimeLeft{Text: c.text, Tone: c.tone, Late: c.left.Late}, FormatTimeLeft(c.left, c.card))
 	}
 }

@@ -183,7 +183,7 @@ func TestALatePaymentStaysLateForANewPayer(t *testing.T) {
 		w.review().Day, w.review().Due = "2026-10-15", new(inOctober(15).End())
 		w.review().Overdue = &procedure.Overdue{Day: "2026-10-13", Due: inOctober(13).End()}
 	})
-	late := &procedure.TimeLeft{Text: "超期 2 个工作日", Tone: procedure.ToneRed}
+	late := &procedure.TimeLeft{Text: "超期 2 个工作日", Tone: procedure.ToneRed, Late: true}
 
 	rule.gives(&PaymentDay{Day: "2026-10-13", Left: late}, "the task has reached him after its day")
 	rule.gives(nil, "it has reached him in time", func(w *workplace) { w.review().Overdue = nil })

@@ -153,13 +153,13 @@ func isDoneByColleague(t cases.TaskView, tasks []cases.TaskView) bool {
 	})
 }
 
-// describeOutcome returns the label of t's answer, or why t closed unanswered. If the label is an instruction (it
-// contains 写明), it returns the answer's recorded wording instead. It has to test the label's text, because a district
-// words the labels of its own procedures. It only chooses between two wordings of one answer.
+// describeOutcome returns the label of t's answer, or why t closed unanswered. The label of an answer that needs an
+// opinion may be an instruction, such as 写明理由, so the wording that it declares for the record comes first.
 func describeOutcome(t cases.TaskView) string {
 	for _, o := range t.Options {
-		if o.Label == t.Label && o.Effect == procedure.Forward && strings.Contains(o.Label, "写明") {
-			return o.Word()
+		isGiven := o.Answer == t.Answer && o.To == nil // an assignee is named only in t's label
+		if isGiven && o.Effect == procedure.Forward && o.Opinion && o.Said != "" {
+			return o.Said
 		}
 	}
 	if t.State == record.TaskClosed && t.ClosedFor() != procedure.DropSilent {

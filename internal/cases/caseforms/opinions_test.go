@@ -13,9 +13,12 @@ import (
 
 func TestAnInstructionOnAButtonIsNotPrinted(t *testing.T) {
 	t.Parallel()
-	for label, want := range map[string]string{"写明理由，公布新的选举日": "已变更", "公布新的选举日": "公布新的选举日"} {
+	for _, label := range []string{"写明理由，公布新的选举日", "填写理由并公布"} {
 		task := record.Task{Answer: procedure.Submit, Label: label, Options: procedure.AmendmentOptions(label)}
-		require.Equal(t, want, describeOutcome(cases.TaskView{Task: task}))
+		require.Equal(t, "已变更", describeOutcome(cases.TaskView{Task: task}))
+
+		task.Options[0].Opinion = false
+		require.Equal(t, label, describeOutcome(cases.TaskView{Task: task}))
 	}
 }
 

@@ -12,7 +12,7 @@ export function DistrictWays({ choice, form }: { choice: NotifyChoice; form: Cho
           <span className="muted">{groups.length === 1 ? "各种消息" : kinds.join("、")}</span>
         </p>
       ))}
-      {groups.some(({ ways }) => ways.includes("短信")) && (
+      {groups.some(({ hasSms }) => hasSms) && (
         <p className="muted">别的渠道没有送到的待办，可能补发短信。</p>
       )}
     </div>

@@ -42,11 +42,11 @@ it("says what following the district means for this person", () => {
     ],
   } as NotifyChoice;
   expect(districtWays(choice, form)).toEqual([
-    { ways: "短信", kinds: ["新待办"] },
-    { ways: "", kinds: ["抄送"] },
+    { ways: "短信", hasSms: true, kinds: ["新待办"] },
+    { ways: "", hasSms: false, kinds: ["抄送"] },
   ]);
   const mailed = { ...form, address: "li@example.cn" };
-  expect(districtWays(choice, mailed)).toEqual([{ ways: "邮件", kinds: ["新待办", "抄送"] }]);
+  expect(districtWays(choice, mailed)).toEqual([{ ways: "邮件", hasSms: false, kinds: ["新待办", "抄送"] }]);
   expect(withFollow(choice, mailed, false).channels).toEqual(["mail"]);
   expect(withFollow(choice, { ...mailed, channels: ["mail", "webhook"] }, true).channels).toEqual(["webhook"]);
   expect(missingInChoice({ ...form, channels: ["sms"] }, choice.contact)).toEqual([]);

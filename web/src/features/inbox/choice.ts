@@ -45,26 +45,35 @@ export function withFollow(
   return { follow, channels: [...own, ...f.channels.filter((c) => c === "webhook")] };
 }
 
+/** The kinds of notification that go over the same channels. */
+interface Ways {
+  ways: string;
+  hasSms: boolean;
+  kinds: string[];
+}
+
 /**
  * Groups the kinds of notification by the channels over which the district's defaults send them to this user. The
  * server does the same in notify.Choice.Ways.
  */
-export function districtWays(choice: NotifyChoice, f: ChoiceForm): { ways: string; kinds: string[] }[] {
+export function districtWays(choice: NotifyChoice, f: ChoiceForm): Ways[] {
   const can = usable(choice, f);
-  const groups = new Map<string, string[]>();
+  const groups = new Map<string, Ways>();
   for (const route of choice.routes) {
     const ways: string[] = [];
+    let hasSms = false;
     for (const { channel, title } of choice.available) {
       const sms = route.sms === "always" || (route.sms === "fallback" && ways.length === 0);
       const routed = { workplace: route.workplace, mail: route.mail, sms, webhook: false }[channel];
       if (f.channels.includes(channel) || (routed && can.includes(channel))) {
         ways.push(title);
+        hasSms ||= channel === "sms";
       }
     }
     const key = ways.join("、");
-    groups.set(key, [...(groups.get(key) ?? []), route.title]);
+    groups.set(key, { ways: key, hasSms, kinds: [...(groups.get(key)?.kinds ?? []), route.title] });
   }
-  return [...groups].map(([ways, kinds]) => ({ ways, kinds }));
+  return [...groups.values()];
 }
 
 /** Converts the form to the request body. Empty fields are left out, and the secret is sent only if one was typed. */

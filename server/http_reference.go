@@ -22,7 +22,7 @@ const referencePath = "/api/docs"
 var referenceFile []byte
 
 // reference holds the English texts and the examples of the OpenAPI document. The routes' own summaries are Chinese,
-// because the audit log and the handbook show them.
+// because the audit log shows them.
 type reference struct {
 	Introduction string
 	Tags         []referenceTag

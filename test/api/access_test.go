@@ -21,7 +21,7 @@ import (
 )
 
 // accessFile says of every route which kind of person it lets in. It is written by TestAccess with -update.
-const accessFile = "../../docs/handbook/access.md"
+const accessFile = "testdata/access.md"
 
 var update = flag.Bool("update", false, "write "+accessFile+" anew")
 
@@ -244,9 +244,9 @@ func (v *visited) tries(t *testing.T, r rest.Route, s sample, login string) stri
 
 const accessHead = `# 权限表：谁能看什么、做什么
 
-每行是一项操作，每列是一种人。● 可以；○ 被拒绝，并记入[管理记录](accounts.md#管理记录)；空白表示对他来说不存在。
+每行是一项操作，每列是一种人。● 可以；○ 被拒绝，并记入操作日志；空白表示对他来说不存在。
 
-例子：区统计局申请的一项社区工作，区财政局参加联审；槐荫社区的一次表决和一次换届选举，都在同一个街道。「可以」指这个岗位能用，本人还要符合这一步的条件。最后一列是区统计局的一个[对接系统](systems.md)，三项权限都有。
+例子：区统计局申请的一项社区工作，区财政局参加联审；槐荫社区的一次表决和一次换届选举，都在同一个街道。「可以」指这个岗位能用，本人还要符合这一步的条件。最后一列是区统计局的一个对接系统，三项权限都有。
 
 `
 

@@ -4,7 +4,7 @@ BENCH ?= -headline
 BENCH_CONSOLE = CHROMIUM_PATH="$$(tools/scripts/need-chromium)" node web/e2e/figures.mjs
 
 # The release beside which the headline figures are measured.
-BASELINE := 4fc9676
+BASELINE := 678f80b
 BASELINE_DIR := bin/baseline/$(BASELINE)
 
 .PHONY: bench

@@ -11,7 +11,7 @@ export function Component() {
   const { message } = App.useApp();
   return (
     <div className="page account">
-      <PageHead title="我的账号" help="修改密码，设置动态口令，查看在哪里登录过。" />
+      <PageHead title="我的账号" help="修改密码，设置动态口令，查看登录记录。" />
       <SessionSection />
       <FactorSection />
       <section className="panel panel-pad stack" aria-labelledby="password-title">

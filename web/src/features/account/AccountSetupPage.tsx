@@ -19,8 +19,8 @@ export default function AccountSetupPage({ what, onDone }: { what: Me["first"]; 
         <h1>{password ? "请先修改密码" : "请先设置动态口令"}</h1>
         <p>
           {password
-            ? "现在的密码是管理员设置的，或者已经到期。"
-            : "您的岗位登录时除了密码，还要填手机上每 30 秒换一次的 6 位数字。现在设置，大约一分钟。"}
+            ? "当前密码由管理员设置或已过期。"
+            : "您的岗位登录时除密码外，还须输入手机上的 6 位动态口令（每 30 秒更新）。设置约需一分钟。"}
         </p>
         {password ? <PasswordForm onChanged={onDone} /> : <FactorSetup onDone={onDone} />}
         <div>

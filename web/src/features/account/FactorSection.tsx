@@ -29,7 +29,7 @@ export function FactorSection() {
 function Absent({ reload }: { reload: () => void }) {
   return (
     <FactorSetup onDone={reload}>
-      <p>没有启用。启用以后，登录时除了密码，还要填手机上每 30 秒换一次的 6 位数字；别人知道了密码也进不来。</p>
+      <p>未启用。启用后，登录时除密码外，还须输入手机上的 6 位动态口令（每 30 秒更新），可防止密码泄露后账号被冒用。</p>
     </FactorSetup>
   );
 }
@@ -54,7 +54,7 @@ function InUse({ factor, reload }: { factor: Factor; reload: () => void }) {
   return (
     <>
       <p>
-        {factor.since ? `${longDay(dayOf(factor.since))}启用，` : "已启用，"}恢复码还剩 {factor.recoveries} 个。
+        {factor.since ? `${longDay(dayOf(factor.since))}启用，` : "已启用，"}恢复码剩余 {factor.recoveries} 个。
         {factor.needed && "您的岗位必须使用动态口令。"}
       </p>
       <div className="row">
@@ -64,7 +64,7 @@ function InUse({ factor, reload }: { factor: Factor; reload: () => void }) {
         {!factor.needed && (
           <ConfirmRemoval
             title="停用动态口令"
-            description="以后只凭密码就能登录。"
+            description="停用后，仅凭密码即可登录。"
             okText="停用"
             onConfirm={() => drop.mutate()}
           >

@@ -34,7 +34,7 @@ export function FactorSetup({ again, onDone, children }: Props) {
         {prepare.error && <Alert type="warning" showIcon title={errorMessage(prepare.error)} />}
         <div>
           <Button type={again ? "default" : "primary"} loading={prepare.isPending} onClick={() => prepare.mutate()}>
-            {again ? "换了手机，重新设置" : "设置动态口令"}
+            {again ? "更换手机并重新设置" : "设置动态口令"}
           </Button>
         </div>
       </div>
@@ -45,13 +45,13 @@ export function FactorSetup({ again, onDone, children }: Props) {
     <Form layout="vertical" requiredMark={false} onFinish={(v: { code: string }) => start.mutate(v)}>
       <ol className="factor-steps">
         <li>
-          在手机上打开验证器，如微信小程序「腾讯身份验证器」、Microsoft Authenticator，扫下面的二维码。
+          在手机上打开验证器，如微信小程序「腾讯身份验证器」、Microsoft Authenticator，扫描下方二维码。
           <Qr text={url} label="动态口令的二维码" className="factor-qr" />
-          正在用这部手机的，<a href={url}>直接打开验证器</a>。不能扫码的，选择手动输入，填这个密钥：
+          如验证器在本机，可<a href={url}>直接打开验证器</a>。如无法扫码，请选择手动输入并填写以下密钥：
           <code className="factor-key">{key.replace(/(.{4})(?=.)/g, "$1 ")}</code>
         </li>
         <li>
-          填手机上显示的 6 位数字。
+          输入手机上显示的 6 位数字。
           <CodeInput name="code" recovery={false} />
         </li>
       </ol>

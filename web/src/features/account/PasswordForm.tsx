@@ -25,7 +25,7 @@ export function PasswordForm({ onChanged, quiet }: { onChanged: () => void; quie
   });
   return (
     <Form form={form} layout="vertical" requiredMark={false} onFinish={(v) => change.mutate(v)}>
-      <Form.Item name="old" label="现在的密码" rules={[{ required: true, message: "请填写现在的密码" }]}>
+      <Form.Item name="old" label="当前密码" rules={[{ required: true, message: "请填写当前密码" }]}>
         <Input.Password autoComplete="current-password" maxLength={256} />
       </Form.Item>
       <NewPasswordFields label="新密码" />

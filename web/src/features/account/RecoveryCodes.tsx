@@ -9,7 +9,7 @@ export function RecoveryCodes({ codes, onDone }: { codes: string[]; onDone: () =
     if (await copied(shown.join("\n"))) {
       message.success("已复制");
     } else {
-      message.warning("浏览器不允许复制，请抄下来。");
+      message.warning("浏览器不允许复制，请手动抄录。");
     }
   };
   return (
@@ -17,8 +17,8 @@ export function RecoveryCodes({ codes, onDone }: { codes: string[]; onDone: () =
       <Alert
         type="warning"
         showIcon
-        title="请把恢复码抄下来或者打印出来，放在安全的地方"
-        description="手机丢了，用恢复码代替动态口令登录，每个只能用一次。离开这里以后不再显示。"
+        title="请抄录或打印恢复码，并妥善保管"
+        description="手机丢失时，可使用恢复码代替动态口令登录，每个恢复码限用一次。离开本页后不再显示。"
       />
       <ul className="recovery-codes">
         {shown.map((c) => (
@@ -28,7 +28,7 @@ export function RecoveryCodes({ codes, onDone }: { codes: string[]; onDone: () =
       <div className="row">
         <Button onClick={copy}>复制</Button>
         <Button type="primary" onClick={onDone}>
-          已经保存好了
+          我已保存
         </Button>
       </div>
     </section>

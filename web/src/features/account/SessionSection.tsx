@@ -23,7 +23,7 @@ export function SessionSection() {
   });
   return (
     <section className="panel panel-pad stack" aria-labelledby="sessions-title">
-      <h2 id="sessions-title">登录的设备</h2>
+      <h2 id="sessions-title">登录设备</h2>
       <Loaded query={query} rows={2}>
         {(sessions) => (
           <>
@@ -39,7 +39,7 @@ export function SessionSection() {
                 </Button>
               </div>
             )}
-            <p className="muted">有不认识的设备：退出它，并且马上修改密码。</p>
+            <p className="muted">如发现陌生设备，请将其退出并立即修改密码。</p>
           </>
         )}
       </Loaded>
@@ -52,11 +52,11 @@ function SessionItem({ session, busy, onEnd }: { session: OwnSession; busy: bool
     <li>
       <div>
         <p>
-          {session.browser} {session.here && <span className="tag tag-accent">这台</span>}
+          {session.browser} {session.here && <span className="tag tag-accent">本机</span>}
         </p>
         <p className="muted">
           {moment(session.since)} 登录{session.from && `，地址 ${session.from}`}
-          {!session.here && `，${moment(session.seen)} 用过`}
+          {!session.here && `，最近使用 ${moment(session.seen)}`}
         </p>
       </div>
       {!session.here && (

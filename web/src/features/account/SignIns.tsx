@@ -9,8 +9,8 @@ export function SignIns() {
   const query = useRead(keys.auditLog("own"), () => api.GET("/api/v1/me/sign-ins"));
   return (
     <section className="panel panel-pad stack" aria-labelledby="sign-ins">
-      <h2 id="sign-ins">最近的登录</h2>
-      <p className="muted">不是您本人的，请马上修改密码，并告诉系统管理员。</p>
+      <h2 id="sign-ins">最近登录记录</h2>
+      <p className="muted">如非本人登录，请立即修改密码，并告知系统管理员。</p>
       <Loaded query={query} rows={4}>
         {(list) => (
           <ul>

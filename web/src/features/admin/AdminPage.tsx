@@ -30,36 +30,36 @@ interface Section {
 }
 
 const sections: Section[] = [
-  { key: "setup", title: "开始使用", help: "做完这四步，本区就可以办第一件事。", Body: SetupSection },
-  { key: "users", title: "账号与岗位", help: "点姓名任职、改联系方式、重置密码或者停用。", Body: UserSection },
-  { key: "staff", title: "批量导入", help: "先预演，您确认以前什么都不保存。", Body: StaffSection },
-  { key: "posts", title: "岗位设置", help: "按本区的叫法设岗位，再选它承担哪些职责。", Body: PostTypeSection },
-  { key: "units", title: "单位", help: "上级能看到下级的办件。点名称改名、划转、合并。", Body: UnitSection },
-  { key: "rules", title: "规则包", help: "按本地文件修改期限和限额，另一位同事复核以后生效。", Body: RuleSection },
+  { key: "setup", title: "开始使用", help: "完成以下四步后，本区即可开始办理事项。", Body: SetupSection },
+  { key: "users", title: "账号与岗位", help: "点击姓名，可任职、修改联系方式、重置密码或停用。", Body: UserSection },
+  { key: "staff", title: "批量导入", help: "导入前先预览，确认后保存。", Body: StaffSection },
+  { key: "posts", title: "岗位设置", help: "按本区的岗位名称设置岗位，并配置职责。", Body: PostTypeSection },
+  { key: "units", title: "单位", help: "上级可查看下级的办件。点击名称可更名、划转、合并。", Body: UnitSection },
+  { key: "rules", title: "规则配置", help: "按本地文件修改期限和限额，经他人复核后生效。", Body: RuleSection },
   {
     key: "calendars",
     title: "工作日历",
-    help: "下一年的放假安排公布以后，在这里载入或者更正。",
+    help: "下一年度放假安排公布后，可在此载入或更正。",
     Body: CalendarSection,
   },
   {
     key: "documents",
     title: "文书模板",
-    help: "下载，用 Word 或 WPS 改好，再上传；已有的文书不变。",
+    help: "下载后用 Word 或 WPS 修改并上传，不影响已有文书。",
     Body: DocumentTemplates,
   },
   {
     key: "channels",
     title: "通知",
     tab: "渠道",
-    help: "站内消息都发；此外每种消息走哪些渠道，在这里为全区设定。",
+    help: "站内消息始终发送，其他渠道在此为全区统一设置。",
     Body: ChannelSection,
   },
   {
     key: "templates",
     title: "通知",
     tab: "模板",
-    help: "每种通知一份文字，各渠道共用；已经发出的不变。",
+    help: "各渠道共用通知模板，修改不影响已发出的通知。",
     Body: TemplateSection,
   },
   {
@@ -73,7 +73,7 @@ const sections: Section[] = [
     key: "connections",
     title: "系统对接",
     tab: "发出",
-    help: "登记以后，本区设计的事项可以发给外部系统，等它答复。",
+    help: "登记后，本区自定义事项可发送至外部系统并等待答复。",
     Body: ConnectionSection,
   },
   { key: "sign-in", title: "登录规则", help: "对本平台所有账号的登录要求。", Body: SignInSection },
@@ -81,7 +81,7 @@ const sections: Section[] = [
 
 /** What auditors see in place of them. */
 const audited: Section[] = [
-  { key: "deeds", title: "管理记录", help: "办件以外做过的事，只增不改；密码和密钥不在其中。", Body: AuditSection },
+  { key: "deeds", title: "操作日志", help: "记录办件以外的操作，不可修改，不含密码和密钥。", Body: AuditSection },
 ];
 
 /** An administrator begins on these pages and not on the desk, so they show the work that belongs to no case. */

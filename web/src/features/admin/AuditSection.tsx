@@ -31,8 +31,8 @@ export function AuditSection() {
         <Verify />
         <WorkbookButton href={withBase(`/api/v1/deeds.xlsx?${new URLSearchParams({ ...filter, dates: "true" })}`)} />
       </div>
-      <search className="admin-bar audit-filters" aria-label="筛选管理记录">
-        <TextFilter name="person" placeholder="何人" label="何人" width={150} />
+      <search className="admin-bar audit-filters" aria-label="筛选操作日志">
+        <TextFilter name="person" placeholder="操作人" label="操作人" width={150} />
         <TextFilter name="thing" placeholder="对象" label="对象" width={150} />
         <Select
           aria-label="类别"
@@ -45,15 +45,15 @@ export function AuditSection() {
           ]}
         />
         <span className="audit-days">
-          <DayInput label="从哪一天" value={of("from")} onChange={(from) => set({ from: from || undefined })} />
+          <DayInput label="开始日期" value={of("from")} onChange={(from) => set({ from: from || undefined })} />
           至
-          <DayInput label="到哪一天" value={of("to")} onChange={(to) => set({ to: to || undefined })} />
+          <DayInput label="结束日期" value={of("to")} onChange={(to) => set({ to: to || undefined })} />
         </span>
       </search>
       <LoadedPages
         pages={pages}
         rows={8}
-        empty={<EmptyState title="没有符合条件的记录" hint="换一个人、对象或日期。" />}
+        empty={<EmptyState title="暂无符合条件的记录" hint="请调整操作人、对象或日期。" />}
       >
         {(entries) => (
           <ol className="audit-entries">
@@ -73,7 +73,7 @@ function AuditLine({ of: d }: { of: AuditEntry }) {
       <p className="muted num">{longMoment(d.at)}</p>
       <div>
         <p>
-          <strong>{d.by.name || "未登录的人"}</strong> {d.what}
+          <strong>{d.by.name || "未登录用户"}</strong> {d.what}
           {(d.name || d.thing) && (
             <>
               ：{d.name}
@@ -86,7 +86,7 @@ function AuditLine({ of: d }: { of: AuditEntry }) {
             {c.name}：{c.before && <del>{c.before}</del>} {c.after || "（无）"}
           </p>
         ))}
-        <p className="muted">{[d.post, d.address && `从 ${d.address}`].filter(Boolean).join(" · ")}</p>
+        <p className="muted">{[d.post, d.address && `来源地址 ${d.address}`].filter(Boolean).join(" · ")}</p>
       </div>
       <span className="tag tag-grey">{auditKinds[d.kind]}</span>
     </li>
@@ -100,12 +100,12 @@ function Verify() {
   return (
     <>
       {verify.error && <Alert type="warning" showIcon title={errorMessage(verify.error)} />}
-      {v?.ok && <Alert type="info" showIcon title={`${v.events} 条记录完整，没有改动`} />}
+      {v?.ok && <Alert type="info" showIcon title={`${v.events} 条记录完整，未被改动`} />}
       {v && !v.ok && (
         <Alert
           type="error"
           showIcon
-          title={`记录被改动过：${v.broken.map((b) => (b.seq ? `第 ${b.seq} 条，${b.why}` : b.why)).join("；")}`}
+          title={`记录已被改动：${v.broken.map((b) => (b.seq ? `第 ${b.seq} 条，${b.why}` : b.why)).join("；")}`}
         />
       )}
       <Button loading={verify.isPending} onClick={() => verify.mutate()}>

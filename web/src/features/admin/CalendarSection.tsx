@@ -120,7 +120,7 @@ function Year({ of: y, onEdit }: { of: CalendarYear; onEdit: () => void }) {
           </p>
         </>
       ) : (
-        <p className="muted">跨入这一年的期限按周一至周五暂算，并标明「暂定」；载入后自动重新计算。</p>
+        <p className="muted">涉及该年度的期限暂按周一至周五为工作日计算，并标明「暂定」；载入后自动重新计算。</p>
       )}
     </li>
   );

@@ -15,8 +15,8 @@ const queryKey = ["notify", "channels"];
 
 const smsRules: { value: Route["sms"]; label: string }[] = [
   { value: "never", label: "不发短信" },
-  { value: "fallback", label: "没有别的渠道才发短信" },
-  { value: "always", label: "都发短信" },
+  { value: "fallback", label: "无其他渠道时发短信" },
+  { value: "always", label: "始终发短信" },
 ];
 
 /** Sets the district's default channels for each kind of notification. They apply to users who have chosen none. */
@@ -51,7 +51,7 @@ function PlanEditor({ plan }: { plan: Plan }) {
   return (
     <div className="admin-pad stack">
       {unready.length > 0 && (
-        <Alert type="info" showIcon title={`还没有配置：${unready.join("、")}。可以先选好，运维人员配置以后才会发。`} />
+        <Alert type="info" showIcon title={`尚未配置：${unready.join("、")}。可预先选择，运维人员配置后开始发送。`} />
       )}
       <ul className="routes">
         {rows.map(({ kind, title, workplace, mail, sms }) => {
@@ -94,7 +94,7 @@ function PlanEditor({ plan }: { plan: Plan }) {
         >
           恢复默认
         </Button>
-        {changed.length > 0 && <span className="muted">改了 {changed.length} 种，还没有保存</span>}
+        {changed.length > 0 && <span className="muted">已修改 {changed.length} 项，尚未保存</span>}
       </div>
     </div>
   );

@@ -37,7 +37,7 @@ export function ConnectionSection() {
         {({ items, accounts }) => (
           <div className="admin-pad stack">
             {items.length === 0 && (
-              <EmptyState title="还没有登记外部系统" hint="如 12345 热线、城运平台、物业工单系统。" />
+              <EmptyState title="尚未登记外部系统" hint="如 12345 热线、城运平台、物业工单系统。" />
             )}
             <ul>
               {items.map((c) => (
@@ -61,13 +61,13 @@ export function ConnectionSection() {
         closable={false}
         footer={
           <Button type="primary" onClick={() => setSecret(undefined)}>
-            我已记下
+            我已保存
           </Button>
         }
         destroyOnHidden
       >
         <div className="stack">
-          <p>请交给对方的技术人员，对方用它核对消息是不是本平台发的。它只显示这一次；丢了可以在「修改」里换一个。</p>
+          <p>请将密钥交给对方技术人员，用于验证消息是否来自本平台。密钥仅显示一次，如有遗失，可在「修改」中更换。</p>
           <Input.TextArea aria-label="签名密钥" readOnly autoSize value={secret} onFocus={(e) => e.target.select()} />
         </div>
       </Modal>
@@ -96,17 +96,17 @@ function Item({
         {c.name} {c.disabled && <span className="tag tag-grey">已停用</span>}
       </strong>
       <div>
-        <p>{c.url ? `发往 ${c.url.split("?")[0]}${c.has_token ? "，带令牌" : ""}` : "不向它发送"}</p>
+        <p>{c.url ? `发往 ${c.url.split("?")[0]}${c.has_token ? "，附带令牌" : ""}` : "不发送消息"}</p>
         <p className="muted">
-          {c.account ? `用账号「${accounts.find((a) => a.code === c.account)?.name ?? c.account}」答复` : "不答复"} ·{" "}
-          {c.used_by.length > 0 ? `用在：${c.used_by.join("、")}` : "还没有事项用它"}
+          {c.account ? `用账号「${accounts.find((a) => a.code === c.account)?.name ?? c.account}」答复` : "无需答复"} ·{" "}
+          {c.used_by.length > 0 ? `用于：${c.used_by.join("、")}` : "暂无事项使用"}
         </p>
         {c.problem && <Alert type="warning" showIcon title={c.problem} />}
         {trial.data && (
           <Alert
             type={trial.data.arrived ? "success" : "warning"}
             showIcon
-            title={trial.data.arrived ? "对方已收到测试消息。" : `没有送到：${trial.data.reason}。`}
+            title={trial.data.arrived ? "对方已收到测试消息。" : `未送达：${trial.data.reason}。`}
           />
         )}
         {error && <Alert type="warning" showIcon title={errorMessage(error)} />}
@@ -114,7 +114,7 @@ function Item({
       <div className="row">
         {c.url && (
           <Button size="small" aria-label={`测试${c.name}`} loading={trial.isPending} onClick={() => trial.mutate()}>
-            发测试消息
+            发送测试消息
           </Button>
         )}
         <Button size="small" aria-label={`修改${c.name}`} onClick={onEdit}>
@@ -122,7 +122,7 @@ function Item({
         </Button>
         <ConfirmRemoval
           title={`删除「${c.name}」`}
-          description="地址和密钥随之删除。"
+          description="地址和密钥将一并删除。"
           okText="删除"
           onConfirm={() => remove.mutate()}
         >
@@ -172,13 +172,13 @@ function ConnectionForm({ connection: c, accounts, onSecret, onClose }: FormProp
       initial={{ name: c?.name, url: c?.url, account: c?.account || undefined, disabled: c?.disabled }}
       create={save}
       list={["definitions"]}
-      onCreated={() => message.success(c ? "已修改，下一次发送就用新的设置" : "已登记")}
+      onCreated={() => message.success(c ? "已修改，下次发送时生效" : "已登记")}
       onClose={onClose}
     >
       <Form.Item
         name="name"
         label="名称"
-        extra="事项里用这个名称，登记以后不能改。"
+        extra="该名称供事项引用，登记后不可修改。"
         rules={[{ required: true, whitespace: true, message: "请填写名称" }]}
       >
         <Input maxLength={20} autoComplete="off" placeholder="如：城运平台" disabled={Boolean(c)} />
@@ -186,28 +186,28 @@ function ConnectionForm({ connection: c, accounts, onSecret, onClose }: FormProp
       <Form.Item
         name="url"
         label="接收地址"
-        extra="对方给的网址，主机须由运维人员列入允许名单。只等它答复、不向它发送的不用填。"
+        extra="由对方提供，主机须由运维人员列入允许名单。仅接收答复时无需填写。"
       >
         <Input maxLength={1000} autoComplete="off" inputMode="url" placeholder="https://" />
       </Form.Item>
-      <Form.Item name="token" label="对方给的令牌" extra="对方要求带令牌（Bearer）的才填。加密保存，以后不再显示。">
+      <Form.Item name="token" label="对方提供的令牌" extra="仅在对方要求携带令牌（Bearer）时填写。令牌加密保存，不再显示。">
         <Input.Password
           maxLength={2000}
           autoComplete="new-password"
-          placeholder={c?.has_token ? "已保存，不填就不变" : undefined}
+          placeholder={c?.has_token ? "已保存，留空则不修改" : undefined}
         />
       </Form.Item>
-      <Form.Item name="account" label="答复用的账号" extra="要等它答复的才选。账号在「接入」里新建，须能办理待办。">
+      <Form.Item name="account" label="答复账号" extra="需对方答复时选择。账号在「接入」中新建，须有办理待办的权限。">
         <Select
           allowClear
-          placeholder="不答复"
-          notFoundContent="还没有能办理待办的账号"
+          placeholder="无需答复"
+          notFoundContent="暂无可办理待办的账号"
           options={accounts.map((a) => ({ value: a.code, label: a.name }))}
         />
       </Form.Item>
       {c?.has_token && <Tick name="dropToken">不再使用令牌</Tick>}
-      {c?.url && <Tick name="newSecret">换一个签名密钥，旧的马上作废</Tick>}
-      {c && <Tick name="disabled">停用：不再发送，也不再接受它的答复，这些步骤交给人办理</Tick>}
+      {c?.url && <Tick name="newSecret">更换签名密钥，原密钥立即失效</Tick>}
+      {c && <Tick name="disabled">停用：不再发送消息或接收答复，相关环节转人工办理</Tick>}
     </CreateModal>
   );
 }

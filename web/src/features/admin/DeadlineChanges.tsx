@@ -24,13 +24,13 @@ export function DeadlineChanges({ changes, total, choice, onChoose }: Props) {
   const all = firm.length > 0 && firm.every((c) => choice.cases.includes(c));
   const choose = (cases: string[]) => onChoose({ ...choice, cases });
   if (total === 0) {
-    return <p>没有在办的期限会改变。</p>;
+    return <p>在办件的期限均不受影响。</p>;
   }
   return (
     <div className="stack">
       <p>
-        <strong>{total} 项在办的期限会改变。</strong>
-        {firm.length > 0 && "已经确定的只在您选定以后才重算，理由记入每件办件；公示和表决期的末日已经公告，不动。"}
+        <strong>在办件的 {total} 项期限将变更。</strong>
+        {firm.length > 0 && "已确定的期限仅在选定后重算，理由记入各办件；公示期和表决期的截止日已公告，保持不变。"}
       </p>
       {firm.length > 1 && (
         <Checkbox checked={all} onChange={(e) => choose(e.target.checked ? firm : [])}>
@@ -57,22 +57,22 @@ export function DeadlineChanges({ changes, total, choice, onChoose }: Props) {
               <span className="change-days num">
                 {shortDay(c.from)} → <strong>{shortDay(c.to)}</strong>
                 {c.provisional && <span className="tag tag-grey">暂定，自动重算</span>}
-                {c.passed && <span className="tag tag-red">改后已超期</span>}
+                {c.passed && <span className="tag tag-red">变更后超期</span>}
               </span>
             </span>
           </li>
         ))}
       </ul>
-      {total > changes.length && <p className="muted">只列出前 {changes.length} 项。</p>}
+      {total > changes.length && <p className="muted">仅列出前 {changes.length} 项。</p>}
       {choice.cases.length > 0 && (
         <>
-          <label htmlFor="redate-reason">重算的理由（记入办件）</label>
+          <label htmlFor="redate-reason">重算理由（记入办件）</label>
           <Input.TextArea
             id="redate-reason"
             rows={2}
             maxLength={500}
             value={choice.reason}
-            placeholder="如：原载入的安排把 3 月 8 日至 12 日误列为放假"
+            placeholder="如：原载入的安排将 3 月 8 日至 12 日误列为放假"
             onChange={(e) => onChoose({ ...choice, reason: e.target.value })}
           />
         </>

@@ -9,19 +9,19 @@ type Departure = NonNullable<StaffReport["departures"]>[number];
 export const endable = (report: StaffReport) => (report.departures ?? []).filter((d) => !d.stays);
 
 function describe(d: Departure): string {
-  const where = d.now ? `表里现在是 ${d.now}` : "表里没有他，或者写着已经离任";
+  const where = d.now ? `表中岗位为 ${d.now}` : "表中无此人或已注明离任";
   if (d.stays) {
-    return `${where}。免去这个岗位要第二个人复核，请在他的账号里办。`;
+    return `${where}。免去该岗位须经他人复核，请在其账号中办理。`;
   }
-  const successor = d.successor_name ? `待办交给${d.successor_name}。` : "看不出谁接任。";
-  return `${where}。${d.twice ? "不免去就有两人同任。" : ""}${successor}`;
+  const successor = d.successor_name ? `待办移交${d.successor_name}。` : "无法确定接任人。";
+  return `${where}。${d.twice ? "如不免去，该岗位将由两人同时担任。" : ""}${successor}`;
 }
 
 const workShown = 5;
 
 function describeWork(work: string[]): string {
   const rest = work.length > workShown ? `等 ${work.length} 件` : "";
-  return `还在办：${work.slice(0, workShown).join("；")}${rest}。`;
+  return `在办事项：${work.slice(0, workShown).join("；")}${rest}。`;
 }
 
 /** Returns the request fields that end the departures with the ids `ends` and keep the others. */
@@ -46,8 +46,8 @@ export function Departures({ report, ends, onEnds }: Props) {
   }
   return (
     <section className="stack">
-      <h3>表里的单位有 {all.length} 个岗位和现在不一样</h3>
-      {ids.length > 0 && <p>勾选的岗位在导入时免去，待办交给接任的人；不勾选的照旧。</p>}
+      <h3>表中单位有 {all.length} 个岗位与当前任职情况不一致</h3>
+      {ids.length > 0 && <p>勾选的岗位将在导入时免去，待办移交接任人；未勾选的岗位保持不变。</p>}
       <ul className="staff">
         {all.map((d) => (
           <li key={d.id}>
@@ -75,7 +75,7 @@ export function Departures({ report, ends, onEnds }: Props) {
           indeterminate={ends.length > 0 && ends.length < ids.length}
           onChange={(e) => onEnds(e.target.checked ? ids : [])}
         >
-          全选这 {ids.length} 个岗位（表里只写了一部分人的，不要全选）
+          全选 {ids.length} 个岗位（表中仅含部分人员时请勿全选）
         </Checkbox>
       )}
     </section>

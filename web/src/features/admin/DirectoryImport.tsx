@@ -26,7 +26,7 @@ async function readDirectory(onProgress: (text: string) => void): Promise<S["Dir
       seen.add(department.id);
       waiting.push(department);
     }
-    onProgress(`已读 ${seen.size - waiting.length} 个部门，还有 ${waiting.length} 个…`);
+    onProgress(`已读取 ${seen.size - waiting.length} 个部门，剩余 ${waiting.length} 个…`);
   } while (waiting.length > 0);
   const file = new File([JSON.stringify(members)], "members.json");
   return data(api.POST("/api/v1/workplace/staff", multipart({ file })));
@@ -56,26 +56,26 @@ export function DirectoryImport({ onTable }: { onTable: (file?: File) => void })
           从{title}读取通讯录
         </Button>
         <span className="muted" role="status">
-          {reading.isPending ? progress : "不停用账号，也不改已有账号的岗位。"}
+          {reading.isPending ? progress : "本操作不停用账号，也不修改已有账号的岗位。"}
         </span>
       </div>
       {reading.error && <Alert type="warning" showIcon title={errorMessage(reading.error)} />}
       {read && (
         <>
           <p>
-            通讯录里有 {read.people} 人，{read.rows} 人列入了人员表
-            {read.closed > 0 && `，${read.closed} 人已停用或者已退出`}。
-            {read.people > 0 && read.phones === 0 && `${title}没有给出手机号；要发短信的，请另外填写。`}
+            通讯录共 {read.people} 人，{read.rows} 人已列入人员表
+            {read.closed > 0 && `，${read.closed} 人已停用或已退出`}。
+            {read.people > 0 && read.phones === 0 && `${title}未提供手机号；如需发送短信，请另行填写。`}
           </p>
           <Notes title="请核对" of={read.check} />
-          <Notes title="没有列入" of={read.left} />
-          <Notes title="可能已经离开，账号不会自动停用" of={read.missing} />
+          <Notes title="未列入" of={read.left} />
+          <Notes title="可能已离职，账号不会自动停用" of={read.missing} />
           <div className="row">
-            <Download content={read.table} name={name} label="下载这张人员表" />
+            <Download content={read.table} name={name} label="下载人员表" />
             <Download
               content={read.rest}
-              name={`${title}通讯录（没有列入）.xlsx`}
-              label="下载没有列入的人，补全后再导入"
+              name={`${title}通讯录（未列入）.xlsx`}
+              label="下载未列入人员表，补全后导入"
             />
           </div>
         </>

@@ -46,14 +46,14 @@ export function Handover({ user }: { user: string }) {
               label="原因"
               value={reason}
               onChange={setReason}
-              missing={[...(to ? [] : ["请选择接手的人"]), ...(reason.trim() ? [] : ["请写明原因"])]}
+              missing={[...(to ? [] : ["请选择接任人"]), ...(reason.trim() ? [] : ["请写明原因"])]}
               mutation={hand}
               submit="全部交接"
               onSend={() => hand.mutateAsync({ to: to ?? "", reason })}
               onCancel={() => setOpen(false)}
             >
               <Work of={w} />
-              <Field label="接手的人">
+              <Field label="接任人">
                 {(id) => <UserSelect id={id} value={to} onChange={setTo} without={user} />}
               </Field>
             </ReasonForm>
@@ -77,13 +77,13 @@ function Work({ of: w }: { of: OpenWork }) {
   return (
     <>
       <p>
-        {w.posts.length > 0 && `${titles(w.posts)}从今天起由接手的人担任，本人免去。`}
-        {w.tasks.length > 0 ? `${w.tasks.length} 件待办一并交出，期限不变。` : "现在没有待办。"}
+        {w.posts.length > 0 && `${titles(w.posts)}自今日起由接任人担任，原任职同时免去。`}
+        {w.tasks.length > 0 ? `${w.tasks.length} 件待办一并移交，期限不变。` : "暂无待办。"}
       </p>
-      {w.stays.length > 0 && <p className="muted">不在其中，须另行任免：{titles(w.stays)}。</p>}
+      {w.stays.length > 0 && <p className="muted">以下岗位不在交接范围内，须另行任免：{titles(w.stays)}。</p>}
       {w.tasks.length > 0 && (
         <details>
-          <summary>是哪几件</summary>
+          <summary>待办明细</summary>
           {w.tasks.map((t) => (
             <p key={t.task}>
               <span className="num">{t.case}</span> {t.title} <span className="muted">{shortDay(t.day)}</span>
@@ -101,12 +101,12 @@ function Handed({ of: w }: { of: OpenWork }) {
     <Alert
       type={left.length > 0 ? "warning" : "success"}
       showIcon
-      title={`已交出 ${appointments(w.posts).length} 个岗位、${w.tasks.length - left.length} 件待办。不再使用的账号，请在下面停用。`}
+      title={`已移交 ${appointments(w.posts).length} 个岗位、${w.tasks.length - left.length} 件待办。如账号不再使用，请在下方停用。`}
       description={
         left.length > 0 &&
         left.map((t) => (
           <p key={t.task}>
-            {t.case} {t.title}：{t.refused ? `${t.refused}请运行监控改派。` : "已登记，稍后转出。"}
+            {t.case} {t.title}：{t.refused ? `${t.refused}请联系运行监控人员改派。` : "已登记，稍后转出。"}
           </p>
         ))
       }

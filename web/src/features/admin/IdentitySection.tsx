@@ -31,12 +31,12 @@ export function IdentitySection({ user, waiting }: { user: string; waiting: stri
     return null;
   }
   const { login, signed_in: signedIn, name_taken: nameTaken } = identity.data;
-  const unbound = nameTaken ? `登录名 ${user} 已经绑定在另一个账号上，这个账号要另外绑定` : `按账号名 ${user} 对应`;
+  const unbound = nameTaken ? `登录名 ${user} 已绑定其他账号，本账号须另行绑定` : `按账号名 ${user} 匹配`;
   return (
     <section className="stack">
       <h3>统一身份认证</h3>
       <p className="muted" style={{ overflowWrap: "anywhere" }}>
-        {login ? `已绑定登录名 ${login}` : unbound}，{signedIn ? "已经登录过" : "还没有登录过"}。
+        {login ? `已绑定登录名 ${login}` : unbound}，{signedIn ? "已有登录记录" : "尚未登录"}。
       </p>
       <Form form={form} name="identity" layout="inline" onFinish={(v: Binding) => bind.mutate(v)}>
         <Form.Item
@@ -53,7 +53,7 @@ export function IdentitySection({ user, waiting }: { user: string; waiting: stri
       {(login || signedIn) && (
         <ConfirmRemoval
           title="解除绑定"
-          description="解除后重新按账号名对应，已经登录的会退出。"
+          description="解除后将重新按账号名匹配，已登录的设备将退出。"
           okText="解除"
           onConfirm={() => bind.mutate({ login: "" })}
         >

@@ -22,7 +22,7 @@ export function PlacementLine({ post, waiting, onDone }: { post: Post; waiting: 
     enabled: Boolean(post.superior),
   });
   const superior = found.data?.find((p) => p.user === post.superior)?.name ?? post.superior;
-  const words = [post.office && post.office + (post.heads_office ? "的负责人" : ""), superior && `上级是${superior}`];
+  const words = [post.office && post.office + (post.heads_office ? "负责人" : ""), superior && `上级为${superior}`];
   const save = async (body: Placement) => {
     const params = { header: once(), path: { id: post.id } };
     const { waits } = await data(api.PUT("/api/v1/posts/{id}/placement", { params, body }));
@@ -50,9 +50,9 @@ export function PlacementLine({ post, waiting, onDone }: { post: Post; waiting: 
             <Input maxLength={80} />
           </Form.Item>
           <Form.Item name="heads_office" valuePropName="checked">
-            <Checkbox>是这个科室的负责人</Checkbox>
+            <Checkbox>担任本科室负责人</Checkbox>
           </Form.Item>
-          <Form.Item name="superior" label="分管领导" extra="不填的，找科室负责人的上级；也没有的，由单位负责人审批。">
+          <Form.Item name="superior" label="分管领导" extra="未填写时默认为科室负责人的上级；均未设置时，由单位负责人审批。">
             <Select<string, Choice>
               {...field}
               allowClear

@@ -45,7 +45,7 @@ export function PostForm({ user, onDone }: { user: string; onDone: () => void })
     onSuccess: ({ data: post }) => {
       form.resetFields();
       if (post?.waits) {
-        message.info("已提出。这个岗位要由系统管理、运行监控、审计中另一岗位的人在「运行监控」里复核后才生效。");
+        message.info("已提交。该任职须由系统管理、运行监控、审计中另一岗位的人员在「运行监控」中复核后生效。");
       }
       onDone();
     },
@@ -77,7 +77,7 @@ export function PostForm({ user, onDone }: { user: string; onDone: () => void })
         name="role"
         label="岗位"
         rules={[{ required: true, message: "请选择岗位" }]}
-        extra={hint ?? <Link to="/admin/posts">没有合适的，新设一个</Link>}
+        extra={hint ?? <Link to="/admin/posts">新设其他岗位</Link>}
       >
         <Select
           loading={types.isPending}
@@ -93,7 +93,7 @@ export function PostForm({ user, onDone }: { user: string; onDone: () => void })
           className="post-warning"
           type="warning"
           showIcon
-          title={`${misplaced.name}应任在${misplaced.where}。任在「${unit.name}」的收不到待办。`}
+          title={`${misplaced.name}应设在${misplaced.where}。在「${unit.name}」任职将无法收到待办。`}
         />
       )}
       {!misplaced && unit && own?.level && own.level !== "department" && own.level !== unit.level && (
@@ -101,13 +101,13 @@ export function PostForm({ user, onDone }: { user: string; onDone: () => void })
           className="post-warning"
           type="warning"
           showIcon
-          title={`${own.title}是${levelNames[own.level]}的岗位。任在「${unit.name}」的收不到待办。`}
+          title={`${own.title}是${levelNames[own.level]}的岗位。在「${unit.name}」任职将无法收到待办。`}
         />
       )}
-      <Form.Item name="from" label="任职起" rules={[{ required: true, message: "请选择日期" }]}>
+      <Form.Item name="from" label="任职开始日期" rules={[{ required: true, message: "请选择日期" }]}>
         <DatePicker defaultPickerValue={dayjs(today)} format={dayFormats} style={{ width: "100%" }} />
       </Form.Item>
-      <Form.Item name="to" label="任职止" extra="不填表示没有止期">
+      <Form.Item name="to" label="任职结束日期" extra="留空表示长期任职">
         <DatePicker defaultPickerValue={dayjs(today)} format={dayFormats} style={{ width: "100%" }} />
       </Form.Item>
       {create.error && <Alert className="post-warning" type="warning" showIcon title={errorMessage(create.error)} />}

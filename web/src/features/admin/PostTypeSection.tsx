@@ -29,7 +29,7 @@ export function PostTypeSection() {
           <div className="admin-pad stack">
             <ProposedLevels />
             {custom.length === 0 && (
-              <EmptyState title="还没有自设岗位" hint="点「新设岗位」；批量导入时也可以随表新设。" />
+              <EmptyState title="暂无自设岗位" hint="请点击「新设岗位」，也可在批量导入时一并新设。" />
             )}
             <ul>
               {custom.map((c) => (
@@ -43,7 +43,7 @@ export function PostTypeSection() {
                   <strong>{b.name}</strong>
                   <div>
                     <p>{b.does}。</p>
-                    <p className="muted">任在：{b.where}</p>
+                    <p className="muted">任职单位：{b.where}</p>
                   </div>
                 </li>
               ))}
@@ -75,11 +75,11 @@ function CustomItem({ post, builtIn, onEdit }: { post: CustomPost; builtIn: Buil
           {dutyNames(post.duties, builtIn)}
         </p>
         <p className="muted">
-          {post.owner_name}设 ·{" "}
+          {post.owner_name}设立 ·{" "}
           {post.holders > 0 ? (
             <Link to={`/admin/users?text=${encodeURIComponent(post.title)}`}>{post.holders} 人在任</Link>
           ) : (
-            "还没有人担任"
+            "暂无任职人员"
           )}
         </p>
         {remove.error && <Alert type="warning" showIcon title={errorMessage(remove.error)} />}
@@ -92,7 +92,7 @@ function CustomItem({ post, builtIn, onEdit }: { post: CustomPost; builtIn: Buil
           <ConfirmRemoval
             title={`删除「${post.title}」`}
             description={
-              post.holders > 0 ? `在任的 ${post.holders} 人随之免去；没有别的岗位的不能再登录。` : "现在没有人担任它。"
+              post.holders > 0 ? `在任的 ${post.holders} 人将同时免去该岗位，无其他岗位的人员将无法登录。` : "该岗位暂无任职人员。"
             }
             okText="删除"
             onConfirm={() => remove.mutate()}
@@ -121,10 +121,10 @@ function CustomForm({ post, builtIn, onClose }: { post?: CustomPost; builtIn: Bu
         })
       : api.POST("/api/v1/post-types", { params: { header: once() }, body });
   const groups: [string, (b: BuiltInPost) => boolean][] = [
-    ["不签字的", (b) => general.includes(b.role)],
-    ["社区的", (b) => b.level === "community"],
-    ["街道的", (b) => b.level === "street"],
-    ["区里的", (b) => !b.level && !b.separated && !general.includes(b.role)],
+    ["非审批职责", (b) => general.includes(b.role)],
+    ["社区职责", (b) => b.level === "community"],
+    ["街道职责", (b) => b.level === "street"],
+    ["区级职责", (b) => !b.level && !b.separated && !general.includes(b.role)],
   ];
   return (
     <CreateModal<Values>
@@ -134,24 +134,24 @@ function CustomForm({ post, builtIn, onClose }: { post?: CustomPost; builtIn: Bu
       initial={{ title: post?.title, level: post?.level, duties: post?.duties ?? [] }}
       create={save}
       list={["users"]}
-      onCreated={() => message.success(post ? "已修改，对在任的人马上生效" : "已新设。请在「账号与岗位」里任职")}
+      onCreated={() => message.success(post ? "已修改，对在任人员立即生效" : "岗位已新设，请在「账号与岗位」中安排任职")}
       onClose={onClose}
     >
       <Form.Item name="title" label="名称" rules={[{ required: true, whitespace: true, message: "请填写名称" }]}>
         <Input maxLength={20} autoComplete="off" placeholder="如：社区工作者" />
       </Form.Item>
-      <Form.Item name="level" label="层级" extra="选了层级，本区设计的事项就能让这个岗位发起、办理。选定以后不能改。">
+      <Form.Item name="level" label="层级" extra="选择层级后，该岗位可发起、办理本区自定义事项。层级选定后不可修改。">
         <Select
           allowClear
           disabled={Boolean(post?.level)}
-          placeholder="事项里用不到的可以不选"
+          placeholder="事项不涉及该岗位时选填"
           options={Object.entries(levelNames).map(([value, label]) => ({ value, label }))}
         />
       </Form.Item>
       <Form.Item
         name="duties"
         label="职责"
-        extra="都不选的，只办交给这个岗位或者点名交给他的事。系统管理、运行监控、审计要单独任命。"
+        extra="未配置职责时，仅办理指定给该岗位或本人的待办。系统管理、运行监控、审计须单独任命。"
       >
         <Checkbox.Group className="duties">
           {groups.map(([title, has]) => (

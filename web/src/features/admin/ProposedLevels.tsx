@@ -24,8 +24,8 @@ export function ProposedLevels() {
     <Alert
       type="warning"
       showIcon
-      title={`${open.length} 个岗位还没有层级。确认以后，在任的人就能发起、审批本区设计的事项。`}
-      description={confirm.error ? errorMessage(confirm.error) : `按在任的人所在的单位：${proposals.join("，")}`}
+      title={`${open.length} 个岗位尚未设置层级。确认后，在任人员可发起、审批本区自定义事项。`}
+      description={confirm.error ? errorMessage(confirm.error) : `按在任人员所在单位确定：${proposals.join("，")}`}
       action={
         <Button loading={confirm.isPending} onClick={() => confirm.mutate()}>
           确认层级

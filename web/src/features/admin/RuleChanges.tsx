@@ -23,7 +23,7 @@ function Changes({ list }: { list: RuleChange[] }) {
     <>
       <ChangeList list={list.filter((c) => c.was !== c.is)} />
       <details>
-        <summary>另有 {same.length} 项数值不变，只换依据</summary>
+        <summary>另有 {same.length} 项数值不变，仅变更依据</summary>
         <ChangeList list={same} />
       </details>
     </>
@@ -37,7 +37,7 @@ function ChangeList({ list }: { list: RuleChange[] }) {
         <li key={`${c.pack}/${c.title}`}>
           <span className="change-text">
             {c.pack && `${c.pack}·`}
-            {c.title}：<strong>{c.was === c.is ? `仍是 ${c.is}` : `${c.was} → ${c.is}`}</strong>
+            {c.title}：<strong>{c.was === c.is ? `仍为 ${c.is}` : `${c.was} → ${c.is}`}</strong>
             {c.source && <span className="muted change-days">依据：{c.source}</span>}
           </span>
         </li>
@@ -50,15 +50,15 @@ function Confirmers({ names }: { names: string[] }) {
   if (names.length === 0) {
     return (
       <p>
-        现在没有人可以复核：请在<Link to="/admin/users">账号与岗位</Link>
-        里任命另一位系统管理员、运行监控或者审计。可以先提交，任命以后再复核。
+        暂无复核人，请在<Link to="/admin/users">账号与岗位</Link>
+        中任命另一位系统管理员、运行监控或审计人员。可先提交，任命后再复核。
       </p>
     );
   }
   return (
     <p>
       由{names.join("、")}
-      {names.length > 1 && "中的一位"}在<Link to="/ops">运行监控</Link>的「待复核的事项」里复核。
+      {names.length > 1 && "中任意一人"}在<Link to="/ops">运行监控</Link>的「待复核的事项」中复核。
     </p>
   );
 }
@@ -87,9 +87,9 @@ export function RuleDraftPanel({ rules, base, choices, preview, onEdit, onClose 
   const problems = preview?.problems ?? [];
   const without = (pack?: string, key?: string) => choices.settings.filter((s) => s.pack !== pack || s.key !== key);
   return (
-    <section id="rule-draft" className="year-preview stack" aria-label="还没有提交的修改">
+    <section id="rule-draft" className="year-preview stack" aria-label="未提交的修改">
       <div className="year-head">
-        <h3>还没有提交的修改</h3>
+        <h3>未提交的修改</h3>
         <Button onClick={onClose}>放弃修改</Button>
       </div>
       {problems.map((p) => (
@@ -101,29 +101,29 @@ export function RuleDraftPanel({ rules, base, choices, preview, onEdit, onClose 
           action={
             without(p.pack, p.key).length < choices.settings.length && (
               <Button size="small" onClick={() => onEdit({ ...choices, settings: without(p.pack, p.key) })}>
-                取消这一项
+                取消此项
               </Button>
             )
           }
         />
       ))}
       {preview && <Changes list={preview.changes} />}
-      {preview?.changes.length === 0 && problems.length === 0 && <p>各项都和现行的一样。</p>}
+      {preview?.changes.length === 0 && problems.length === 0 && <p>各项均与现行规则一致。</p>}
       {preview && preview.cases.length > 0 && (
         <>
-          <h3>这 {preview.cases.length} 件在办的办件不变，按发起时的规则办完</h3>
+          <h3>以下 {preview.cases.length} 件在办件不受影响，仍按发起时的规则办理</h3>
           {/* biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by the keyboard */}
           <ul className="changes rule-cases" tabIndex={0}>
             {preview.cases.map((c) => (
               <li key={c.number}>
                 <span className="change-text">
                   <span className="num">{c.number}</span> {c.title}
-                  <span className="muted">：{c.figures.map((f) => `${f.title}仍是 ${f.was}`).join("；")}</span>
+                  <span className="muted">：{c.figures.map((f) => `${f.title}仍为 ${f.was}`).join("；")}</span>
                 </span>
               </li>
             ))}
           </ul>
-          {preview.more && <p className="muted">只列出最近发起的 200 件，更早的同样不变。</p>}
+          {preview.more && <p className="muted">仅列出最近发起的 200 件，此前的办件同样不受影响。</p>}
         </>
       )}
       <Confirmers names={rules.confirmers} />
@@ -132,12 +132,12 @@ export function RuleDraftPanel({ rules, base, choices, preview, onEdit, onClose 
         className="stack"
         value={reason}
         onChange={setReason}
-        missing={[problems.length > 0 ? "请先改正上面的问题" : "", reason.trim() ? "" : "请填写理由"].filter(Boolean)}
+        missing={[problems.length > 0 ? "请先更正上述问题" : "", reason.trim() ? "" : "请填写理由"].filter(Boolean)}
         mutation={propose}
         submit="提交复核"
         onSend={async () => {
           await propose.mutateAsync();
-          message.success("已提交，复核以后生效");
+          message.success("已提交，复核后生效");
           onClose();
         }}
       />
@@ -161,16 +161,16 @@ export function RuleProposalPanel({ rules, of, onEdit }: ProposalProps) {
       <Alert
         type="info"
         showIcon
-        title={`${of.by}提出的上一次修改没有生效：${of.decider}${of.state === "withdrawn" ? "撤回了" : "没有同意"}。`}
+        title={`${of.by}上次提交的修改未生效：${of.decider}${of.state === "withdrawn" ? "已撤回" : "未同意"}。`}
         description={of.opinion && `理由：${of.opinion}`}
-        action={<Button onClick={() => onEdit(of.choices)}>接着修改</Button>}
+        action={<Button onClick={() => onEdit(of.choices)}>继续修改</Button>}
       />
     );
   }
   return (
-    <section className="year-preview stack" aria-label="等复核的修改">
+    <section className="year-preview stack" aria-label="待复核的修改">
       <div className="year-head">
-        <h3>第 {rules.version + 1} 版等复核，还没有生效</h3>
+        <h3>第 {rules.version + 1} 版待复核，尚未生效</h3>
         <Button loading={withdraw.isPending} onClick={() => withdraw.mutate()}>
           撤回
         </Button>
@@ -181,7 +181,7 @@ export function RuleProposalPanel({ rules, of, onEdit }: ProposalProps) {
       </p>
       <Changes list={of.changes} />
       <Confirmers names={rules.confirmers} />
-      <p className="muted">复核或者撤回以后，才能再修改。</p>
+      <p className="muted">复核或撤回后方可再次修改。</p>
     </section>
   );
 }
@@ -189,7 +189,7 @@ export function RuleProposalPanel({ rules, of, onEdit }: ProposalProps) {
 /** The versions of a district's rules, newest first. */
 export function RuleHistory({ rules, locked, onEdit }: { rules: DistrictRules; locked: boolean; onEdit: OnEdit }) {
   if (rules.versions.length === 0) {
-    return <p className="muted">还没有修改过。每次复核通过的修改都会列在这里。</p>;
+    return <p className="muted">暂无修改记录。复核通过的修改将在此列出。</p>;
   }
   return (
     <div className="stack">
@@ -200,10 +200,10 @@ export function RuleHistory({ rules, locked, onEdit }: { rules: DistrictRules; l
               第 {v.version} 版 {v.version === rules.version && <span className="tag tag-accent">现行</span>}
             </h3>
             <div className="row">
-              <a href={withBase(`/api/v1/rules/file?district=${rules.district}&version=${v.version}`)}>导出这一版</a>
+              <a href={withBase(`/api/v1/rules/file?district=${rules.district}&version=${v.version}`)}>导出此版本</a>
               {v.version !== rules.version && (
                 <Button disabled={locked} onClick={() => onEdit(v.choices)}>
-                  恢复到这一版
+                  恢复至此版本
                 </Button>
               )}
             </div>
@@ -216,12 +216,12 @@ export function RuleHistory({ rules, locked, onEdit }: { rules: DistrictRules; l
       ))}
       <section className="stack">
         <div className="year-head">
-          <h3>修改以前</h3>
+          <h3>初始规则</h3>
           <Button disabled={locked} onClick={() => onEdit({ settings: [] })}>
-            恢复到修改以前
+            恢复初始规则
           </Button>
         </div>
-        <p className="muted">不选省份，没有本区的设定，按国家的规定和平台默认。</p>
+        <p className="muted">未选择省份，无本区设定，按国家规定和系统默认值执行。</p>
       </section>
     </div>
   );

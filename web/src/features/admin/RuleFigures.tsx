@@ -19,7 +19,7 @@ const layers = {
   district: { name: "本区", tone: "tag-accent" },
   province: { name: "本省", tone: "tag-accent" },
   national: { name: "国家", tone: "tag-grey" },
-  default: { name: "平台默认", tone: "tag-yellow" },
+  default: { name: "系统默认", tone: "tag-yellow" },
 };
 
 const units: Record<string, string> = {
@@ -69,7 +69,7 @@ export function RuleFigures({ packs, choices, saved, problems, locked, onEdit }:
     <>
       <div className="rule-place">
         <ChoiceField
-          label="规则包"
+          label="规则类别"
           value={chosen}
           options={packs.map((p) => ({ value: p.id, label: p.name }))}
           onChange={(pack) => {
@@ -78,12 +78,12 @@ export function RuleFigures({ packs, choices, saved, problems, locked, onEdit }:
             setOwnOnly(false);
           }}
         />
-        <InputField label="在全部规则包里找" allowClear placeholder="如：限额" value={search} onChange={setSearch} />
+        <InputField label="搜索全部规则" allowClear placeholder="如：限额" value={search} onChange={setSearch} />
         <Checkbox checked={ownOnly} onChange={(e) => setOwnOnly(e.target.checked)}>
-          只看本区设定的（{choices.settings.length} 项）
+          仅显示本区设定（{choices.settings.length} 项）
         </Checkbox>
       </div>
-      {shown.length === 0 && <p className="muted">没有符合条件的数值。</p>}
+      {shown.length === 0 && <p className="muted">暂无符合条件的数值。</p>}
       {shown.map((p) => (
         <section key={p.id} aria-label={p.name}>
           <h3>{p.name}</h3>
@@ -139,9 +139,9 @@ function FigureRow({ figure, own, saved, problem, locked, onOpen, onReset }: Row
         <p className="muted">
           <span className={`tag ${layers[now.layer].tone}`}>{layers[now.layer].name}</span>{" "}
           {now.layer === "district"
-            ? `${now.article}；不设定时是 ${figure.inherited.text}`
+            ? `${now.article}；未设定时为 ${figure.inherited.text}`
             : `${now.layer === "default" ? "" : `${now.article}：`}${now.says}`}
-          {now.excerpt && "（没有核对全文）"}
+          {now.excerpt && "（未核对全文）"}
         </p>
         {problem && <Alert type="warning" showIcon title={problem} />}
       </div>
@@ -183,7 +183,7 @@ function FigureDialog({ pack, figure, own, last, onSave, onClose }: DialogProps)
   const range = `${figure.least} 至 ${figure.most} ${unit}`.trim();
   const whole = value !== null && Number.isSafeInteger(value);
   const missing = [
-    whole ? "" : "请填写一个整数",
+    whole ? "" : "请填写整数",
     document.trim() ? "" : "请填写文件名称",
     number.trim() ? "" : "请填写文号",
   ].filter(Boolean);
@@ -194,12 +194,12 @@ function FigureDialog({ pack, figure, own, last, onSave, onClose }: DialogProps)
     }
   };
   return (
-    <Modal open title={figure.title} okText="加入修改" onOk={save} onCancel={onClose}>
+    <Modal open title={figure.title} okText="暂存修改" onOk={save} onCancel={onClose}>
       <div className="stack">
         <p className="muted">
-          不设定时是 {figure.inherited.text}（{figure.inherited.article}：{figure.inherited.says}）。
+          未设定时为 {figure.inherited.text}（{figure.inherited.article}：{figure.inherited.says}）。
         </p>
-        <Field label={options ? "本区的规定" : `本区的数值（${range}）`}>
+        <Field label={options ? "本区规定" : `本区数值（${range}）`}>
           {(id) =>
             options ? (
               <Select
@@ -219,7 +219,7 @@ function FigureDialog({ pack, figure, own, last, onSave, onClose }: DialogProps)
             )
           }
         </Field>
-        <InputField label="文件名称（可以写到条）" maxLength={100} value={document} onChange={setDocument} />
+        <InputField label="文件名称（可注明条款）" maxLength={100} value={document} onChange={setDocument} />
         <InputField
           label="文号"
           maxLength={40}

@@ -63,7 +63,7 @@ function Editor({ rules, onDistrict }: { rules: DistrictRules; onDistrict: (code
       <div className="rule-head">
         <div>
           <h2>
-            {name}的规则：{rules.version > 0 ? `第 ${rules.version} 版` : "还没有修改过"}
+            {name}的规则：{rules.version > 0 ? `第 ${rules.version} 版` : "尚未修改"}
           </h2>
         </div>
         <div className="row">
@@ -72,7 +72,7 @@ function Editor({ rules, onDistrict }: { rules: DistrictRules; onDistrict: (code
             loading={read.isPending}
             disabled={waiting}
             accept=".json"
-            label="规则包文件"
+            label="规则配置文件"
             onFile={(file) => read.mutate(file)}
           >
             导入
@@ -85,7 +85,7 @@ function Editor({ rules, onDistrict }: { rules: DistrictRules; onDistrict: (code
           </Button>
           {rules.joined?.map((street) => (
             <Button key={street.code} href={withBase(`/api/v1/rules/file?district=${street.code}`)}>
-              导出{street.name}原来的规则
+              导出{street.name}原有规则
             </Button>
           ))}
         </div>
@@ -122,7 +122,7 @@ function Editor({ rules, onDistrict }: { rules: DistrictRules; onDistrict: (code
           disabled={waiting}
           onChange={(province) => edit({ ...choices, province })}
           options={[
-            { value: "", label: "其他省份（只按国家规定）" },
+            { value: "", label: "其他省份（仅按国家规定）" },
             ...rules.provinces.map((p) => ({ value: p.name, label: p.name })),
           ]}
         />
@@ -137,7 +137,7 @@ function Editor({ rules, onDistrict }: { rules: DistrictRules; onDistrict: (code
       <p className="muted">
         {choices.province
           ? `已收录：${rules.provinces.find((p) => p.name === choices.province)?.summary ?? ""}。`
-          : "没有列出的省份，请把本省规定的数值连同文件、文号填在下面。"}
+          : "如所在省份未列出，请在下方填写本省规定的数值及文件名称、文号。"}
       </p>
       <RuleFigures
         packs={preview?.packs ?? rules.packs}
@@ -153,13 +153,13 @@ function Editor({ rules, onDistrict }: { rules: DistrictRules; onDistrict: (code
           className="rule-unsaved"
           onClick={() => document.getElementById("rule-draft")?.scrollIntoView()}
         >
-          查看还没有提交的修改
+          查看未提交的修改
         </Button>
       )}
       <Collapse
         items={[
           { key: "history", label: "历次版本", children: <RuleHistory rules={rules} locked={waiting} onEdit={edit} /> },
-          { key: "upgrade", label: "升级以前对比", children: <RuleUpgrade /> },
+          { key: "upgrade", label: "升级前对比", children: <RuleUpgrade /> },
         ]}
       />
     </>

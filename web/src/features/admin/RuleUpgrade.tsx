@@ -17,7 +17,7 @@ export function RuleUpgrade() {
   const pack = preview.data;
   return (
     <div className="stack">
-      <p className="muted">选择新版程序里的规则包文件，先看国家规定和平台默认的数值会怎样变。只对比，不保存。</p>
+      <p className="muted">选择新版程序中的规则配置文件，可预览国家规定和系统默认数值的变化。对比结果不保存。</p>
       <div>
         <FileButton
           icon={<UploadOutlined aria-hidden />}
@@ -36,21 +36,21 @@ export function RuleUpgrade() {
             <h2>
               {pack.name}：{pack.was} → {pack.version}
             </h2>
-            <h3>{pack.figures.length > 0 ? "升级以后发起的办件" : "各项数值都和现行的一样。"}</h3>
+            <h3>{pack.figures.length > 0 ? "升级后发起的办件" : "各项数值均与现行规则一致。"}</h3>
             {pack.figures.map((f) => (
               <p key={f.title}>
                 {f.title}：{f.was} → <strong>{f.is}</strong>{" "}
                 {f.fixed && <span className="tag tag-red">法定数值，请核对依据</span>}
               </p>
             ))}
-            <h3>在办的办件都不变，按发起时的规则办完</h3>
+            <h3>在办件均不受影响，仍按发起时的规则办理</h3>
             {pack.cases.map((c) => (
               <p key={c.number}>
                 <span className="num">{c.number}</span> {c.title}
-                <span className="muted">：{c.figures.map((f) => `${f.title}仍是 ${f.was}`).join("；")}</span>
+                <span className="muted">：{c.figures.map((f) => `${f.title}仍为 ${f.was}`).join("；")}</span>
               </p>
             ))}
-            {pack.more && <p className="muted">只对比了最近发起的 200 件。</p>}
+            {pack.more && <p className="muted">仅对比最近发起的 200 件。</p>}
           </>
         )}
       </div>

@@ -33,23 +33,23 @@ function RulesForm({ rules }: { rules: SignInRules }) {
       <Form.Item
         name="factor"
         valuePropName="checked"
-        extra="建议启用。还没有设置的人，下次登录时先设置，不会被挡在外面。"
+        extra="建议启用。尚未设置动态口令的人员可在下次登录时设置，不影响登录。"
       >
         <Checkbox>运行监控、系统管理、审计岗位必须使用动态口令</Checkbox>
       </Form.Item>
       <Form.Item name="initial" valuePropName="checked">
-        <Checkbox>新账号第一次登录时，先修改初始密码</Checkbox>
+        <Checkbox>新账号首次登录时须修改初始密码</Checkbox>
       </Form.Item>
       <Form.Item
         name="again"
         valuePropName="checked"
-        extra="指终止办件、重置别人的密码这类不能撤销的操作。用动态口令的人总是输入动态口令。"
+        extra="指终止办件、重置他人密码等不可撤销的操作。已启用动态口令的人员一律输入动态口令。"
       >
-        <Checkbox>登录超过 10 分钟的，重要操作前再输入一次密码</Checkbox>
+        <Checkbox>登录超过 10 分钟后，执行重要操作前须再次输入密码</Checkbox>
       </Form.Item>
       <Form.Item
         name="days"
-        label="密码多少天后必须修改"
+        label="密码有效期"
         extra="0 表示不过期。"
         rules={[{ required: true, message: "请填写天数" }]}
       >
@@ -57,8 +57,8 @@ function RulesForm({ rules }: { rules: SignInRules }) {
       </Form.Item>
       <Form.Item
         name="former"
-        label="以前用过的最近几个密码不能再用"
-        extra="0 表示只是不能和现在的相同，最多 10 个。"
+        label="禁止重复使用的历史密码个数"
+        extra="0 表示仅不得与当前密码相同，最多 10 个。"
         rules={[{ required: true, message: "请填写个数" }]}
       >
         <NumberInput min={0} max={10} unit="个" />

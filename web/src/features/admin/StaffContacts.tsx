@@ -26,7 +26,7 @@ export function StaffContacts({ contacts }: { contacts: Contacts }) {
                 after[field] && (
                   <p key={field}>
                     {title} <span className="num">{after[field]}</span>
-                    {before[field] && <span className="setup-lacks">（原来是 {before[field]}）</span>}
+                    {before[field] && <span className="setup-lacks">（原为 {before[field]}）</span>}
                   </p>
                 ),
             )}

@@ -29,15 +29,15 @@ export function StaffPreview({ report, people }: { report: StaffReport; people: 
           {custom
             .map((c) => `${c.title}（${c.level ? `${levelNames[c.level]}，` : ""}${dutyNames(c.duties, builtIn)}）`)
             .join("、")}
-          。导入以后可以在「岗位设置」里增减职责。
+          。导入后可在「岗位设置」中增减职责。
         </p>
       )}
       {misplaced.length > 0 && (
         <Part
           open={misplaced.length <= short}
-          title={`请留意：${misplaced.length} 个岗位任错了单位，可以导入，但收不到待办`}
+          title={`请注意：${misplaced.length} 个岗位的任职单位有误，可以导入，但无法收到待办`}
         >
-          <BadCells caption="任错单位的岗位" cells={misplaced} />
+          <BadCells caption="任职单位有误的岗位" cells={misplaced} />
         </Part>
       )}
       <Vacancies vacancies={vacancies} />
@@ -47,7 +47,7 @@ export function StaffPreview({ report, people }: { report: StaffReport; people: 
             const below = units.filter((u) => u.parent === code);
             const name = units.find((u) => u.code === code)?.name ?? unitName(code);
             return (
-              <Part key={code} open={units.length <= short} title={`${name}下 ${below.length} 个`}>
+              <Part key={code} open={units.length <= short} title={`${name}下属单位 ${below.length} 个`}>
                 <p className="vacant-units">
                   {below.map((u) => (
                     <span key={u.code}>
@@ -61,17 +61,17 @@ export function StaffPreview({ report, people }: { report: StaffReport; people: 
         </Part>
       )}
       {report.people.length > 0 && (
-        <Part open={report.people.length <= short} title={`任职的 ${report.people.length} 人`}>
+        <Part open={report.people.length <= short} title={`任职人员 ${report.people.length} 人`}>
           {people}
         </Part>
       )}
       {replaced.length > 0 && (
-        <Part open title={`请核对：${replaced.length} 人原有的联系方式会改掉`}>
+        <Part open title={`请核对：${replaced.length} 人原有的联系方式将被覆盖`}>
           <StaffContacts contacts={replaced} />
         </Part>
       )}
       {filled.length > 0 && (
-        <Part open={filled.length <= short} title={`填上联系方式的 ${filled.length} 人`}>
+        <Part open={filled.length <= short} title={`补充联系方式 ${filled.length} 人`}>
           <StaffContacts contacts={filled} />
         </Part>
       )}
@@ -82,7 +82,7 @@ export function StaffPreview({ report, people }: { report: StaffReport; people: 
 /** The posts that are vacant after an import. */
 export function Vacancies({ vacancies }: Pick<StaffReport, "vacancies">) {
   return vacancies.map(({ district, needs }) => (
-    <Part key={district} open={needs.length <= 3} title={`导入以后，${district}还有 ${needs.length} 种岗位空缺`}>
+    <Part key={district} open={needs.length <= 3} title={`导入后，${district}仍有 ${needs.length} 种岗位空缺`}>
       <Needs needs={needs} />
     </Part>
   ));

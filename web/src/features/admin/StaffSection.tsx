@@ -47,8 +47,8 @@ export function StaffSection() {
         <Imported report={done} onClose={() => setDone(undefined)} />
       ) : (
         <FileImport
-          title="用一张表导入单位、人员和岗位"
-          hint="人员有变动，再导入新的表，会列出谁离任、谁调动。"
+          title="通过表格导入单位、人员和岗位"
+          hint="人员变动后可导入新表，系统将列出离任和调动人员。"
           label="人员表文件"
           tables={<DownloadLink href={withBase("/api/v1/staff/table")}>下载空表</DownloadLink>}
           source={(choose) => <DirectoryImport onTable={choose} />}
@@ -89,15 +89,15 @@ function Rehearsal({
     },
   });
   if (report.bad.length > 0) {
-    return <p>这些行改好以前，整张表都不导入。请在上面的表里改，或者去掉这些行。</p>;
+    return <p>存在错误行，整表暂不导入。请在上表中更正或删除错误行。</p>;
   }
   const none = sum(report) === "";
   const failure = store.error ?? recheck.error;
   return (
     <>
-      <h3>{none ? `表里的都已经有了${report.departures?.length ? "" : "，不用导入"}。` : `将增加 ${sum(report)}。`}</h3>
-      {report.same > 0 && <p className="muted">{report.same} 个岗位已经有了，任期照旧。</p>}
-      {report.renamed && <p>改正姓名：{report.renamed.join("；")}。账号和密码不变。</p>}
+      <h3>{none ? `表中内容均已存在${report.departures?.length ? "" : "，无需导入"}。` : `将增加 ${sum(report)}。`}</h3>
+      {report.same > 0 && <p className="muted">{report.same} 个岗位已存在，任期不变。</p>}
+      {report.renamed && <p>更正姓名：{report.renamed.join("；")}。账号和密码不变。</p>}
       <Waiting report={report} />
       <ContactNotes contacts={report.contacts} />
       <Departures report={report} ends={ends} onEnds={tick} />
@@ -111,7 +111,7 @@ function Rehearsal({
         >
           确认导入
         </Button>
-        <Button onClick={onDone}>不导入</Button>
+        <Button onClick={onDone}>取消导入</Button>
       </div>
       <StaffPreview report={{ ...report, vacancies }} people={<People of={report.people} />} />
     </>
@@ -124,7 +124,7 @@ function Waiting({ report }: { report: StaffReport }) {
     <Alert
       type="info"
       showIcon
-      title={`这些岗位要由审计或者运行监控在「待复核的事项」里同意后才生效：${report.waiting.join("；")}。`}
+      title={`以下岗位须由审计或运行监控人员在「待复核的事项」中同意后生效：${report.waiting.join("；")}。`}
     />
   ) : null;
 }
@@ -139,7 +139,7 @@ function Imported({ report, onClose }: { report: StaffReport; onClose: () => voi
         type="success"
         showIcon
         title={`${sum(report) && `已导入 ${sum(report)}。`}${ended > 0 ? `已免去 ${ended} 个岗位。` : ""}`}
-        description={fresh.length > 0 && "初始密码只显示这一次，请下载后分别交给本人。第一次登录时必须改掉。"}
+        description={fresh.length > 0 && "初始密码仅显示一次，请下载后分别交给本人。首次登录时必须修改。"}
       />
       {report.unhanded?.map((text) => (
         <Alert key={text} type="warning" showIcon title={text} />
@@ -157,8 +157,8 @@ function Imported({ report, onClose }: { report: StaffReport; onClose: () => voi
             下载初始密码
           </Button>
         )}
-        <Button onClick={onClose}>再导入一张</Button>
-        {fresh.length === 0 && <Link to="/admin/setup">看还缺什么</Link>}
+        <Button onClick={onClose}>继续导入</Button>
+        {fresh.length === 0 && <Link to="/admin/setup">查看待完成设置</Link>}
       </div>
       <People of={fresh} />
     </>

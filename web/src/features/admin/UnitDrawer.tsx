@@ -42,12 +42,12 @@ function Facts({ unit }: { unit: Unit }) {
       </Pair>
       <Pair label="层级">
         {levels[unit.level] ?? unit.level}
-        {alone && "。单独使用，区级岗位也设在街道；要加入区，先新建区，再「划转」"}
+        {alone && "。当前为街道单独使用，区级岗位也设在街道；如需加入区，请先新建区，再「划转」"}
       </Pair>
-      <Pair label="上级">{unit.parent ? unitName(unit.parent) : "没有"}</Pair>
+      <Pair label="上级">{unit.parent ? unitName(unit.parent) : "无"}</Pair>
       {pastNames.size > 0 && <Pair label="曾用名">{[...pastNames].join("、")}</Pair>}
       <Pair label="状态">
-        {unit.merged_into ? `已并入「${unitName(unit.merged_into)}」，没办完的事由它接着办` : state}
+        {unit.merged_into ? `已并入「${unitName(unit.merged_into)}」，未办结事项由该单位继续办理` : state}
       </Pair>
     </dl>
   );
@@ -71,13 +71,13 @@ function Changes({ unit }: { unit: Unit }) {
         <Form.Item name="name" label="名称" rules={[{ required: true, whitespace: true, message: "请填写名称" }]}>
           <Input maxLength={80} />
         </Form.Item>
-        <Button htmlType="submit">改名</Button>
+        <Button htmlType="submit">更名</Button>
       </Form>
-      <p className="muted">改名立即生效。已办结的办件、发出的公告和写进经过的名称不变。</p>
+      <p className="muted">更名立即生效。已办结的办件、已发布的公告和办理记录中的名称不变。</p>
       <div className="row">
-        {parentLevels[unit.level] && <Button onClick={() => setAction("move")}>划转到别的上级…</Button>}
+        {parentLevels[unit.level] && <Button onClick={() => setAction("move")}>划转至其他上级…</Button>}
         {unit.level !== "city" && unit.level !== "district" && (
-          <Button onClick={() => setAction("merge")}>并入别的单位…</Button>
+          <Button onClick={() => setAction("merge")}>并入其他单位…</Button>
         )}
       </div>
       {action && <UnitReorganise unit={unit} action={action} onClose={() => setAction(undefined)} />}
@@ -87,8 +87,8 @@ function Changes({ unit }: { unit: Unit }) {
         </Button>
       ) : (
         <ConfirmRemoval
-          title="停用这个单位"
-          description="停用后不再接收新的办件、待办和任职；手上的待办照常办完。"
+          title="停用该单位"
+          description="停用后不再接收新的办件、待办和任职；现有待办照常办理。"
           okText="停用"
           onConfirm={() => change.mutate({ disabled: true })}
         >

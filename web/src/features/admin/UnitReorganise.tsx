@@ -62,7 +62,7 @@ export function UnitReorganise({ unit, action, onClose }: { unit: Unit; action: 
     >
       <div className="stack">
         <ChoiceField
-          label={`${action === "merge" ? "并入" : "划到"}哪个${levels[level]}`}
+          label={`${action === "merge" ? "并入" : "划入"}的${levels[level]}`}
           value={to}
           loading={preview.isFetching}
           showSearch={{ optionFilterProp: "label" }}
@@ -75,18 +75,18 @@ export function UnitReorganise({ unit, action, onClose }: { unit: Unit; action: 
           style={{ width: "100%" }}
         />
         {targets.length === 0 && (
-          <Alert type="info" showIcon title={`还没有别的${levels[level]}。请先「新建单位」，再来${word}。`} />
+          <Alert type="info" showIcon title={`暂无其他${levels[level]}。请先「新建单位」，再${word}。`} />
         )}
         {error && <Alert type="warning" showIcon title={errorMessage(error)} />}
         {preview.data && (
-          <section aria-label="会有哪些变化">
-            <strong>{preview.data.summary}，会有这些变化：</strong>
+          <section aria-label="变更内容">
+            <strong>{preview.data.summary}，变更内容如下：</strong>
             <ul className="unit-changes">
               {preview.data.changes.map((line) => (
                 <li key={line}>{line}</li>
               ))}
             </ul>
-            <p className="muted">这时还没有保存。</p>
+            <p className="muted">以上变更尚未保存。</p>
           </section>
         )}
       </div>

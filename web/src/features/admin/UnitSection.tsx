@@ -44,7 +44,7 @@ export function UnitSection() {
   return (
     <>
       <div className="admin-bar">
-        <SearchField value={text ?? ""} onSearch={setText} label="找单位" placeholder="名称或编码" />
+        <SearchField value={text ?? ""} onSearch={setText} label="搜索单位" placeholder="名称或编码" />
         <div className="row">
           <LinkButton to="/admin/staff">批量导入</LinkButton>
           <Button type="primary" onClick={() => setAdding(true)}>
@@ -98,7 +98,7 @@ const create = (body: Values) => api.POST("/api/v1/units", { params: { header: o
 function UnitForm(props: { open: boolean; onClose: () => void }) {
   return (
     <CreateModal title="新建单位" create={create} list={keys.units} {...props}>
-      <Form.Item name="parent" label="上级单位" extra="单独使用的街道新建自己的区时，不选上级">
+      <Form.Item name="parent" label="上级单位" extra="单独使用的街道新建所属区时，无需选择上级单位">
         <UnitSelect label="上级单位" width="100%" forNew />
       </Form.Item>
       <Form.Item name="level" label="层级" rules={[{ required: true, message: "请选择层级" }]}>
@@ -110,10 +110,10 @@ function UnitForm(props: { open: boolean; onClose: () => void }) {
       <Form.Item
         name="code"
         label="编码"
-        extra="字母、数字、连字符；建立后不能修改"
+        extra="字母、数字、连字符；创建后不可修改"
         rules={[
           { required: true, message: "请填写编码" },
-          { pattern: /^[A-Za-z0-9-]{1,32}$/, message: "请用字母、数字、连字符，最多 32 位" },
+          { pattern: /^[A-Za-z0-9-]{1,32}$/, message: "请使用字母、数字、连字符，最多 32 位" },
         ]}
       >
         <Input maxLength={32} />

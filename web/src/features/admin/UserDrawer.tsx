@@ -26,7 +26,7 @@ export function UserDrawer({ person, onClose }: { person?: Person; onClose: () =
 }
 
 /** The message for a change to an officer's account, which another officer must confirm. */
-const waiting = "已提出，由另一岗位的人在「运行监控」→「待复核的事项」里同意后生效";
+const waiting = "已提交，由另一岗位的人员在「运行监控」→「待复核的事项」中同意后生效";
 
 function Details({ person }: { person: Person }) {
   const client = useQueryClient();
@@ -57,11 +57,11 @@ function Details({ person }: { person: Person }) {
         <Pair label="账号" className="num">
           {person.user}
         </Pair>
-        <Pair label="状态">{person.disabled ? "已停用，不能登录" : "在用"}</Pair>
+        <Pair label="状态">{person.disabled ? "已停用，无法登录" : "在用"}</Pair>
       </dl>
       <section className="stack">
         <h3>岗位</h3>
-        {person.posts.length === 0 && <p className="muted">还没有岗位，不能登录。请在下面任职。</p>}
+        {person.posts.length === 0 && <p className="muted">该账号暂无岗位，无法登录。请在下方安排任职。</p>}
         <ul>
           {appointments(person.posts).map((p) => (
             <PostItem key={p.id} post={p} onEnded={reload} />
@@ -78,7 +78,7 @@ function Details({ person }: { person: Person }) {
           <Form.Item name="name" label="姓名" rules={[{ required: true, message: "请填写姓名" }]}>
             <Input maxLength={50} />
           </Form.Item>
-          <Button htmlType="submit">改名</Button>
+          <Button htmlType="submit">修改姓名</Button>
         </Form>
         <Form form={passwordForm} layout="inline" onFinish={(v: Change) => change.mutate(v)}>
           <Form.Item name="password" label="新密码" rules={[{ required: true, message: "请填写新密码" }]}>
@@ -88,7 +88,7 @@ function Details({ person }: { person: Person }) {
         </Form>
         <ConfirmRemoval
           title="清除动态口令"
-          description="用于手机丢失。清除后只凭密码就能登录，请先确认是本人。"
+          description="适用于手机丢失的情形。清除后仅凭密码即可登录，请先核实申请人身份。"
           okText="清除"
           onConfirm={() => resetFactor.mutate()}
         >
@@ -100,8 +100,8 @@ function Details({ person }: { person: Person }) {
           <Button onClick={() => change.mutate({ disabled: false })}>恢复使用</Button>
         ) : (
           <ConfirmRemoval
-            title="停用这个账号"
-            description="停用后不能登录，名下的待办会显示无人可办，请先交接工作。"
+            title="停用该账号"
+            description="停用后无法登录，其待办将显示为无人可办，请先交接工作。"
             okText="停用"
             onConfirm={() => change.mutate({ disabled: true })}
           >
@@ -142,8 +142,8 @@ function PostItem({ post, onEnded }: { post: Post; onEnded: () => void }) {
       </div>
       {!ended && (
         <ConfirmRemoval
-          title="免去这个岗位"
-          description="从现在起不能再以这个岗位办理。"
+          title="免去该岗位"
+          description="免去后立即失去该岗位的办理权限。"
           okText="免去"
           onConfirm={() => end.mutate()}
         >

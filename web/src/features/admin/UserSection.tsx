@@ -21,7 +21,7 @@ function postsOf(p: Person, today: string) {
   return posts.length > 0 ? (
     posts.map((x) => `${x.unit_name} ${x.role_name}`).join("、")
   ) : (
-    <span className="muted">没有岗位</span>
+    <span className="muted">暂无岗位</span>
   );
 }
 
@@ -93,7 +93,7 @@ export function UserSection() {
             dataSource={people}
             pagination={{ pageSize: 50, hideOnSinglePage: true, showSizeChanger: false }}
             sticky={{ offsetHeader: 56 }}
-            locale={{ emptyText: <EmptyState title="没有找到账号" hint="可以换一个词查找，或者新建账号。" /> }}
+            locale={{ emptyText: <EmptyState title="未找到账号" hint="请更换关键词，或新建账号。" /> }}
           />
         )}
       </Loaded>

@@ -60,7 +60,7 @@ export function YearEditor({ start, onDone, onCancel }: Props) {
   return (
     <section className="year-editor stack" aria-label={`${table.year} 年工作日历`}>
       <h2>{table.year} 年工作日历</h2>
-      <label htmlFor="year-notice">粘贴国务院办公厅通知的全文，或在下面的年历上点选</label>
+      <label htmlFor="year-notice">粘贴国务院办公厅通知的全文，或在下方年历上点选</label>
       <Input.TextArea
         id="year-notice"
         rows={4}
@@ -78,7 +78,7 @@ export function YearEditor({ start, onDone, onCancel }: Props) {
         >
           选择文件
         </FileButton>
-        <span className="muted">文件可以是通知文字，也可以是 .json（本系统的，或通行的 isOffDay 格式）。</span>
+        <span className="muted">支持通知文本或 .json 文件（本系统格式或通用的 isOffDay 格式）。</span>
       </div>
       {problem && <Alert type="warning" showIcon title={errorMessage(problem)} />}
       {notes.map((n) => (
@@ -96,7 +96,7 @@ export function YearEditor({ start, onDone, onCancel }: Props) {
       />
       {preview && (
         <div className="year-preview stack">
-          <h3>载入后会改变什么</h3>
+          <h3>载入后的变更</h3>
           <p>
             {preview.off.length + preview.work.length === 0 && "工作日与现行日历一致。"}
             {preview.off.length > 0 && `改为放假：${spansOf(preview.off, String(table.year)).join("、")}。`}
@@ -117,10 +117,10 @@ export function YearEditor({ start, onDone, onCancel }: Props) {
           </Button>
         ) : (
           <Button type="primary" loading={look.isPending} onClick={() => look.mutate()}>
-            看看会改变什么
+            预览变更
           </Button>
         )}
-        <Button onClick={onCancel}>不载入</Button>
+        <Button onClick={onCancel}>取消载入</Button>
       </div>
     </section>
   );

@@ -14,7 +14,7 @@ const kinds: DayKind[] = ["off", "makeup", "weekend", "work"];
 export function YearPicture({ table, onChange }: Props) {
   return (
     <div className="year-picture">
-      <ul className="year-legend" aria-label="颜色的意思">
+      <ul className="year-legend" aria-label="图例">
         {kinds.map((k) => (
           <li key={k}>
             <span className={`day-sample day-${k}`} aria-hidden /> {kindLabels[k]}

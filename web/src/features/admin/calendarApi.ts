@@ -9,7 +9,7 @@ export async function recomputeDeadlines({ cases, reason }: Choice): Promise<str
   const parts = [
     `${got.done} 件办件的期限已重算`,
     got.pending > 0 ? `${got.pending} 件稍后完成` : "",
-    ...got.refused.map((r) => `${r.case} 没有重算：${r.why.replace(/。$/, "")}`),
+    ...got.refused.map((r) => `${r.case} 未重算：${r.why.replace(/。$/, "")}`),
   ];
   return `${parts.filter(Boolean).join("；")}。`;
 }

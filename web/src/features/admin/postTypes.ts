@@ -20,7 +20,7 @@ export function usePostTypes() {
 
 /** Lists the names of a custom post's duties. */
 export function dutyNames(duties: string[], builtIn: BuiltInPost[]): string {
-  return duties.map((d) => builtIn.find((b) => b.role === d)?.name ?? d).join("、") || "不带职责";
+  return duties.map((d) => builtIn.find((b) => b.role === d)?.name ?? d).join("、") || "未配置职责";
 }
 
 /** The levels that a custom post can have. */

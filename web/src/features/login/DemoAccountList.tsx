@@ -39,7 +39,7 @@ export function DemoAccountList({ accounts, busy, onPick }: Props) {
       </p>
       {accounts.some((a) => a.busy) && (
         <p className="tag-yellow login-busy" role="status">
-          第一次启动，这些人正在补办前几个月的事，大约半分钟。可以先进去看；这行字消失以后再动手办理。
+          首次启动，正在生成前几个月的演示数据，约需半分钟。可先登录浏览，请在本提示消失后再办理。
         </p>
       )}
       <Input
@@ -72,7 +72,7 @@ export function DemoAccountList({ accounts, busy, onPick }: Props) {
           全部 {accounts.length} 个账号
         </Button>
       )}
-      {found.length === 0 && <p className="muted">没有匹配的账号，请换一个词。</p>}
+      {found.length === 0 && <p className="muted">未找到匹配的账号，请更换关键词。</p>}
     </section>
   );
 }

@@ -90,12 +90,12 @@ export function LoginPage() {
         </div>
         {thrownOut && (
           <p className="login-expired" role="status">
-            {hasOpinionDraft() ? "登录已过期，您写的意见已保存。" : "登录已过期。"}重新登录后回到刚才的页面。
+            {hasOpinionDraft() ? "登录已过期，您填写的意见已保存。" : "登录已过期。"}重新登录后将返回原页面。
           </p>
         )}
         {founding.data?.open && (
           <p className="login-expired" role="status">
-            本系统还没有账号。请先打开程序启动时印出的网址，<a href={withBase("/start")}>建立本区和第一个管理员</a>。
+            本系统尚无账号。请先打开程序启动时显示的网址，<a href={withBase("/start")}>创建本区和首位管理员</a>。
           </p>
         )}
         <WorkplaceEntry next={next} />

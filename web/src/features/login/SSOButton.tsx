@@ -31,10 +31,10 @@ export function SSOButton({ next, notice }: Omit<Attempt, "secret">) {
     offer.data?.on && (
       <div className="login-sso">
         <Button type="primary" size="large" block {...action}>
-          {isFramed() ? "在新窗口用统一身份认证登录" : "用统一身份认证登录"}
+          {isFramed() ? "在新窗口使用统一身份认证登录" : "使用统一身份认证登录"}
         </Button>
         <p className={begin.error ? "login-error" : "muted"} aria-live="polite">
-          {begin.error ? errorMessage(begin.error) : "或者用本系统的账号和密码："}
+          {begin.error ? errorMessage(begin.error) : "或使用本系统的账号和密码："}
         </p>
       </div>
     )

@@ -32,7 +32,7 @@ export function Component() {
       mutate(attempt);
     }
   }, [attempt, grant, mutate]);
-  const waiting = attempt && grant ? "正在登录…" : "认证被取消了，或者已经过时。";
+  const waiting = attempt && grant ? "正在登录…" : "认证已取消或已超时。";
 
   return (
     <main className="login">
@@ -47,7 +47,7 @@ export function Component() {
             </Button>
           </Form>
         )}
-        <Link to="/login">回到登录页</Link>
+        <Link to="/login">返回登录页</Link>
       </section>
     </main>
   );

@@ -34,7 +34,7 @@ export function Component() {
             if (!open) {
               return (
                 <p>
-                  本系统已经启用，这个网址不能再用。请<Link to="/login">用账号登录</Link>。
+                  本系统已启用，该网址已失效。请<Link to="/login">使用账号登录</Link>。
                 </p>
               );
             }
@@ -51,11 +51,11 @@ function Insecure() {
     <Alert
       type="warning"
       showIcon
-      title="当前连接未加密，不能设置密码"
+      title="当前连接未加密，无法设置密码"
       description={
         <>
-          请在服务器上用 127.0.0.1 打开这个网址，或者请运维人员先配好
-          <HandbookLink page="install#前面的代理">带 TLS 的代理</HandbookLink>，再用 https:// 开头的地址打开。
+          请在服务器上通过 127.0.0.1 打开该网址，或请运维人员先配置
+          <HandbookLink page="install#前面的代理">带 TLS 的代理</HandbookLink>，再通过 https:// 开头的地址打开。
         </>
       }
     />
@@ -111,8 +111,8 @@ function FoundingForm({ hasUnits }: { hasUnits: boolean }) {
           label="启用码"
           extra={
             <>
-              程序启动时印出的网址里，# 后面的部分。
-              <HandbookLink page="accounts#第一个管理员">在哪里找</HandbookLink>
+              即程序启动时显示的网址中 # 之后的部分。
+              <HandbookLink page="accounts#第一个管理员">获取方法</HandbookLink>
             </>
           }
           rules={[{ required: true, message: "请填写启用码" }]}
@@ -124,16 +124,16 @@ function FoundingForm({ hasUnits }: { hasUnits: boolean }) {
         <div className="start-pair">
           <Form.Item
             name="district"
-            label="区的名称"
-            extra="一个街道单独用的，写街道"
+            label="区名称"
+            extra="街道单独使用时，请填写街道名称"
             rules={[{ required: true, whitespace: true, message: "请填写名称" }]}
           >
             <Input autoFocus maxLength={80} placeholder="如：青岚区" />
           </Form.Item>
           <Form.Item
             name="code"
-            label="办件编号的开头"
-            extra="以后不能改"
+            label="办件编号前缀"
+            extra="创建后不可修改"
             rules={[{ required: true, pattern: /^[A-Za-z0-9]+$/, message: "请填写字母或数字" }]}
           >
             <Input maxLength={8} placeholder="如：QL" />
@@ -144,7 +144,7 @@ function FoundingForm({ hasUnits }: { hasUnits: boolean }) {
         <Form.Item
           name="name"
           label="您的姓名"
-          extra="您是第一个系统管理员"
+          extra="您将成为首位系统管理员"
           rules={[{ required: true, whitespace: true, message: "请填写姓名" }]}
         >
           <Input autoComplete="name" maxLength={50} />
@@ -152,7 +152,7 @@ function FoundingForm({ hasUnits }: { hasUnits: boolean }) {
         <Form.Item
           name="login"
           label="账号"
-          extra="手机号或者姓名的拼音"
+          extra="手机号或姓名拼音"
           rules={[{ required: true, pattern: /^\s*[a-z0-9][a-z0-9._-]+\s*$/i, message: "请填写至少两位字母或数字" }]}
         >
           <Input autoComplete="username" maxLength={64} />
@@ -163,7 +163,7 @@ function FoundingForm({ hasUnits }: { hasUnits: boolean }) {
         {found.error ? errorMessage(found.error) : ""}
       </p>
       <Button type="primary" htmlType="submit" size="large" block loading={found.isPending}>
-        建立并登录
+        创建并登录
       </Button>
       {notice && <p className="muted login-note">{notice.text}</p>}
     </Form>

@@ -35,9 +35,9 @@ export function WorkplaceEntry({ next }: { next: string }) {
   return (
     <div className="login-sso">
       <Button type="primary" size="large" block onClick={() => navigate(to)}>
-        用{app.title}登录
+        使用{app.title}登录
       </Button>
-      <p className="muted">或者用本系统的账号和密码：</p>
+      <p className="muted">或使用本系统的账号和密码：</p>
     </div>
   );
 }

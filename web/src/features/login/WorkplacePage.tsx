@@ -26,7 +26,7 @@ async function askDingTalk(corpId: string, clientId: string): Promise<string> {
   try {
     return await (await import("./dingTalkCode")).dingTalkCode(corpId, clientId);
   } catch {
-    throw refusal("钉钉没有说明您是谁。请在钉钉里切换到本单位，从工作台或者消息打开；还不行的，请用账号和密码登录。");
+    throw refusal("未能从钉钉获取您的身份。请在钉钉中切换至本单位，从工作台或消息打开；如仍失败，请使用账号和密码登录。");
   }
 }
 
@@ -36,7 +36,7 @@ async function finish(body: { secret: string; state: string; grant: string; code
   // Without the cookie the next page would lead back here for ever.
   return data(api.GET("/api/v1/session")).catch((error: unknown) => {
     throw error instanceof ApiError && error.status === 401
-      ? refusal("这里的浏览器不保存登录状态。请换用手机或者电脑上的浏览器。")
+      ? refusal("当前浏览器无法保存登录状态，请改用手机或电脑上的浏览器。")
       : error;
   });
 }
@@ -92,7 +92,7 @@ export function Component() {
   return (
     <main className="login">
       <section className="login-card stack">
-        <h1>{app ? `用${app.title}登录` : "登录"}</h1>
+        <h1>{app ? `使用${app.title}登录` : "登录"}</h1>
         <p role="status" style={{ overflowWrap: "anywhere" }}>
           {error ? errorMessage(error) : "正在登录…"}
         </p>
@@ -106,11 +106,11 @@ export function Component() {
         )}
         {error && !coded && app && (
           <Button size="large" block onClick={() => mutate("begin")}>
-            再试一次
+            重试
           </Button>
         )}
         <Link to={`/login?password&next=${encodeURIComponent(next)}`} replace>
-          用账号和密码登录
+          使用账号和密码登录
         </Link>
       </section>
     </main>

@@ -13,7 +13,7 @@ const states: Record<Push["state"], [title: string, color: string]> = {
   pending: ["等待发送", "yellow"],
   delivered: ["已送达", "accent"],
   failed: ["已放弃", "red"],
-  withheld: ["没有发送", "grey"],
+  withheld: ["未发送", "grey"],
 };
 
 const route = "/api/v1/service-accounts/{code}/subscriptions/{id}";
@@ -45,11 +45,11 @@ export function Pushes({
   const ping = async () => {
     await api.POST(`${route}/ping`, { params: { header: once(), path } });
     setFailed(false);
-    return "已开始发送，结果见下面";
+    return "已开始发送，结果见下方";
   };
   const resend = async (id?: string) => {
     const { count } = await data(api.POST(`${route}/resend`, { params: { header: once(), path }, body: { id } }));
-    return count > 0 ? `正在重发 ${count} 个事件` : "没有失败的事件";
+    return count > 0 ? `正在重发 ${count} 个事件` : "暂无推送失败的事件";
   };
   return (
     <Drawer open onClose={onClose} size={Grid.useBreakpoint().md ? 640 : "100%"} title="推送记录">
@@ -57,15 +57,15 @@ export function Pushes({
         <p className="muted">{sub.receiver} · 记录保存 30 天</p>
         <div className="row">
           {of.may.operate && <WriteButton label="发送测试事件" write={ping} />}
-          {of.may.operate && <WriteButton label="重发全部失败的" write={() => resend()} />}
+          {of.may.operate && <WriteButton label="重发全部失败事件" write={() => resend()} />}
           <Checkbox checked={failed} onChange={(e) => setFailed(e.target.checked)}>
-            只看已放弃的
+            仅显示已放弃
           </Checkbox>
         </div>
         <Loaded query={pages}>
           {(pushes) => (
             <ul>
-              {pushes.length === 0 && <EmptyState title="没有推送记录" />}
+              {pushes.length === 0 && <EmptyState title="暂无推送记录" />}
               {pushes.map((p) => (
                 <li key={p.id} className="system-line">
                   <Delivery title={eventTitle(all, p.type)} of={p} />
@@ -94,12 +94,12 @@ function Delivery({ title, of }: { title: string; of: Push }) {
       <details>
         <summary className="muted">
           {longMoment(of.queued)}
-          {of.attempts.length > 1 && ` · 试了 ${of.attempts.length} 次`}
-          {of.state === "pending" && of.failures > 0 && ` · ${longMoment(of.due)} 再试`}
+          {of.attempts.length > 1 && ` · 已尝试 ${of.attempts.length} 次`}
+          {of.state === "pending" && of.failures > 0 && ` · ${longMoment(of.due)} 重试`}
         </summary>
         {of.attempts.map((a) => (
           <p key={a.at} className="muted">
-            {longMoment(a.at)} {a.error ?? `对方回答 ${a.status}`}
+            {longMoment(a.at)} {a.error ?? `对方返回 ${a.status}`}
           </p>
         ))}
         <code>{of.body || of.id}</code>

@@ -11,7 +11,7 @@ export interface Secret {
 export function SecretDialog({ of, onDone }: { of: Secret; onDone: () => void }) {
   const { message } = App.useApp();
   const copy = async () =>
-    (await copied(of.text)) ? message.success("已复制") : message.warning("浏览器不允许复制，请选中以后手动复制。");
+    (await copied(of.text)) ? message.success("已复制") : message.warning("浏览器不允许复制，请选中后手动复制。");
   return (
     <Modal
       open
@@ -22,13 +22,13 @@ export function SecretDialog({ of, onDone }: { of: Secret; onDone: () => void })
         <div className="row">
           <Button onClick={copy}>复制</Button>
           <Button type="primary" onClick={onDone}>
-            已经保存好了
+            我已保存
           </Button>
         </div>
       }
     >
       <div className="stack">
-        <Alert type="warning" showIcon title="只显示这一次" description={of.hint} />
+        <Alert type="warning" showIcon title="仅显示一次" description={of.hint} />
         <code className="system-secret">{of.text}</code>
       </div>
     </Modal>

@@ -39,11 +39,11 @@ export function Subscriptions(props: Props) {
       </div>
       {!all.webhooks && (
         <p className="muted">
-          要推送事件，请运维人员先把对方的主机写进 GONGZHI_WEBHOOK_HOSTS。对方也可以凭令牌自己来取。
+          如需推送事件，请运维人员先将对方主机加入 GONGZHI_WEBHOOK_HOSTS。对方也可凭令牌主动获取。
         </p>
       )}
       {all.webhooks && of.subscriptions.length === 0 && (
-        <p className="muted">还没有订阅。订阅以后，它看得到的办件一有进展就推送给它。</p>
+        <p className="muted">暂无订阅。订阅后，将向该系统推送其可查看办件的进展。</p>
       )}
       <ul>
         {of.subscriptions.map((s) => (
@@ -68,14 +68,14 @@ function Item({ all, of, sub, onSecret, onEdit }: Props & { sub: Subscription; o
   const [state, color] = of.disabled ? ["随系统停用", "grey"] : states[sub.state];
   const pause = async () => {
     await api.PUT(route, { params: { header: once(), path }, body: { paused: active } });
-    return active ? "已暂停，恢复以后补发这期间的事件" : "已恢复";
+    return active ? "已暂停，恢复后补发暂停期间的事件" : "已恢复";
   };
   const rotate = async () => {
     const made = await data(api.POST(`${route}/secret`, { params: { path } }));
     onSecret({
       title: "新的签名密钥",
       text: made.secret,
-      hint: "24 小时内每次推送带新旧两个签名，请对方在这期间换用新的。",
+      hint: "24 小时内每次推送均附带新旧两个签名，请对方在此期间改用新密钥。",
     });
     return undefined;
   };
@@ -87,14 +87,14 @@ function Item({ all, of, sub, onSecret, onEdit }: Props & { sub: Subscription; o
     sub.types.length > 0 ? sub.types.map((t) => eventTitle(all, t)).join("、") : "全部事件",
     sub.waiting > 0 && `${sub.waiting} 个等待发送`,
     sub.failed > 0 && `${sub.failed} 个已放弃`,
-    sub.not_before && `对方要求 ${longMoment(sub.not_before)} 以后再发`,
-    sub.former_until && `旧密钥用到 ${longMoment(sub.former_until)}`,
+    sub.not_before && `对方要求 ${longMoment(sub.not_before)} 后重发`,
+    sub.former_until && `旧密钥有效期至 ${longMoment(sub.former_until)}`,
   ];
   return (
     <li className="system-line">
       <div>
         <p>
-          <span className={`tag tag-${color}`}>{state}</span> {sub.receiver || "地址不能解密，请运维人员核对密钥"}
+          <span className={`tag tag-${color}`}>{state}</span> {sub.receiver || "地址无法解密，请运维人员核对密钥"}
         </p>
         <p className="muted">{facts.filter(Boolean).join(" · ")}</p>
       </div>
@@ -108,8 +108,8 @@ function Item({ all, of, sub, onSecret, onEdit }: Props & { sub: Subscription; o
               修改订阅
             </Button>
             <WriteButton label={active ? "暂停" : "恢复"} write={pause} />
-            <WriteButton label="更换密钥" confirm="现在的密钥再用 24 小时，更早的马上作废。" write={rotate} />
-            <WriteButton label="删除" danger confirm="没有发出的事件和推送记录一起删除。" write={remove} />
+            <WriteButton label="更换密钥" confirm="当前密钥在 24 小时内仍有效，更早的密钥立即失效。" write={rotate} />
+            <WriteButton label="删除" danger confirm="未发送的事件和推送记录将一并删除。" write={remove} />
           </>
         )}
       </div>
@@ -132,7 +132,7 @@ function SubscriptionForm({ all, of, sub, onSecret, onClose }: Props & { sub?: S
     onSecret({
       title: "签名密钥",
       text: made.secret,
-      hint: "对方用它核对推送来自本系统。对方配好以后，请在「推送记录」里发送测试事件。",
+      hint: "密钥用于验证推送是否来自本系统。对方完成配置后，请在「推送记录」中发送测试事件。",
     });
   };
   return (
@@ -148,7 +148,7 @@ function SubscriptionForm({ all, of, sub, onSecret, onClose }: Props & { sub?: S
       <Form.Item
         name="url"
         label="接收地址"
-        extra={sub ? "不改的留空" : "由对方提供。主机须在运维人员允许之列"}
+        extra={sub ? "留空则不修改" : "由对方提供，主机须由运维人员列入允许名单"}
         rules={[{ required: !sub, whitespace: !sub, message: "请填写接收地址" }]}
       >
         <Input maxLength={1000} autoComplete="off" inputMode="url" placeholder={sub?.receiver ?? "https://"} />
@@ -156,7 +156,7 @@ function SubscriptionForm({ all, of, sub, onSecret, onClose }: Props & { sub?: S
       <Form.Item name="types" label="事件">
         <Select
           mode="multiple"
-          placeholder="不选就是全部"
+          placeholder="默认为全部事件"
           showSearch={{ optionFilterProp: "label" }}
           options={all.events.map((e) => ({ value: e.type, label: `${e.title} ${e.type}` }))}
         />

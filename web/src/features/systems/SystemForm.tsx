@@ -29,13 +29,13 @@ export function SystemForm({ all, of, onClose }: { all: Systems; of?: System; on
       initial={of ?? { scopes: [], kinds: [], per_minute: 300 }}
       create={save}
       list={systemsKey}
-      onCreated={() => message.success(of ? "已修改，马上生效" : "已新建，并已通知负责人签发令牌")}
+      onCreated={() => message.success(of ? "已修改，立即生效" : "已新建，并已通知负责人签发令牌")}
       onClose={onClose}
     >
       <Form.Item
         name="name"
         label="名称"
-        extra="办件的经过里写这个名称"
+        extra="该名称将显示在办理记录中"
         rules={[{ required: true, whitespace: true, message: "请填写名称" }]}
       >
         <Input maxLength={40} autoComplete="off" placeholder="如：12345 热线" />
@@ -43,10 +43,10 @@ export function SystemForm({ all, of, onClose }: { all: Systems; of?: System; on
       <Form.Item
         name="code"
         label="代码"
-        extra="建好以后不能改"
+        extra="创建后不可修改"
         rules={[
           { required: true, message: "请填写代码" },
-          { pattern: /^\s*[a-z][a-z0-9-]{1,31}\s*$/, message: "请用 2 至 32 个小写字母、数字或连字符，以字母开头" },
+          { pattern: /^\s*[a-z][a-z0-9-]{1,31}\s*$/, message: "请使用 2 至 32 个小写字母、数字或连字符，以字母开头" },
         ]}
       >
         <Input
@@ -60,7 +60,7 @@ export function SystemForm({ all, of, onClose }: { all: Systems; of?: System; on
       <Form.Item
         name="unit"
         label="所属单位"
-        extra="它以这个单位的名义发起办件"
+        extra="对接系统以该单位的名义发起办件"
         rules={[{ required: true, message: "请选择单位" }]}
       >
         <UnitSelect label="所属单位" width="100%" forNew />
@@ -68,7 +68,7 @@ export function SystemForm({ all, of, onClose }: { all: Systems; of?: System; on
       <Form.Item
         name="responsible"
         label="负责人"
-        extra="令牌由他签发和保管。三员分立以后不能是您本人"
+        extra="负责签发和保管令牌。三员分立后不得由您本人担任"
         rules={[{ required: true, message: "请选择负责人" }]}
       >
         <Responsible of={of} />
@@ -76,7 +76,7 @@ export function SystemForm({ all, of, onClose }: { all: Systems; of?: System; on
       <Form.Item
         name="scopes"
         label="权限"
-        extra="它总能看到自己发起的和交给它的办件。审批、表决和管理不对它开放"
+        extra="对接系统始终可查看由其发起或承办的办件，不具有审批、表决和管理权限"
         rules={[{ required: true, message: "请至少选择一项权限" }]}
       >
         <Checkbox.Group className="system-scopes">
@@ -88,7 +88,7 @@ export function SystemForm({ all, of, onClose }: { all: Systems; of?: System; on
         </Checkbox.Group>
       </Form.Item>
       <Kinds all={all} />
-      <Form.Item name="per_minute" label="每分钟至多请求">
+      <Form.Item name="per_minute" label="每分钟请求上限">
         <Select
           options={[...new Set([...rates, of?.per_minute ?? 300])].map((value) => ({ value, label: `${value} 次` }))}
         />
@@ -103,7 +103,7 @@ function Kinds({ all }: { all: Systems }) {
     return null;
   }
   return (
-    <Form.Item name="kinds" label="可以发起的事项" rules={[{ required: true, message: "请选择事项" }]}>
+    <Form.Item name="kinds" label="可发起的事项" rules={[{ required: true, message: "请选择事项" }]}>
       <Select
         mode="multiple"
         showSearch={{ optionFilterProp: "label" }}

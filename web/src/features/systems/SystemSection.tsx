@@ -31,8 +31,8 @@ export function SystemSection() {
           </div>
           {all.items.length === 0 && (
             <EmptyState
-              title="还没有对接系统"
-              hint={all.may_create ? "点「新建对接系统」。" : "对接系统由系统管理员新建，并指定负责人。"}
+              title="暂无对接系统"
+              hint={all.may_create ? "请点击「新建对接系统」。" : "对接系统由系统管理员新建，并指定负责人。"}
             />
           )}
           {all.items.map((s) => (
@@ -83,8 +83,8 @@ function Card({ all, of, onEdit, onSecret }: CardProps) {
               danger={!of.disabled}
               confirm={
                 of.disabled
-                  ? "没有到期的令牌重新有效，停用期间的事件补发给它。"
-                  : "它的令牌马上不能用，也不再推送。已经发起的办件照常办理。"
+                  ? "未到期的令牌将恢复有效，停用期间的事件将补发。"
+                  : "该系统的令牌立即失效，推送同时停止。已发起的办件照常办理。"
               }
               write={toggle}
             />
@@ -93,10 +93,10 @@ function Card({ all, of, onEdit, onSecret }: CardProps) {
       </div>
       <div>
         <p>
-          {of.unit_name} · 负责人{of.responsible_name} · 每分钟至多 {of.per_minute} 次请求
+          {of.unit_name} · 负责人{of.responsible_name} · 每分钟最多 {of.per_minute} 次请求
         </p>
         <p>权限：{of.scopes.map((s) => scopes[s][0]).join("、")}</p>
-        {of.kinds.length > 0 && <p>可以发起：{of.kinds.map(kindName).join("、")}</p>}
+        {of.kinds.length > 0 && <p>可发起：{of.kinds.map(kindName).join("、")}</p>}
       </div>
       {of.notes.map((note) => (
         <Alert key={note} type="warning" showIcon title={note} />

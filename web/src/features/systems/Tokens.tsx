@@ -19,7 +19,7 @@ export function Tokens({ of, onSecret }: { of: System; onSecret: (secret: Secret
     onSecret({
       title: `「${of.name}」的令牌`,
       text: made.token,
-      hint: `请用安全的方式交给对方系统的运维人员，不要发到群里。有效期至 ${longMoment(made.expires)}。丢了就吊销，再签发一个。`,
+      hint: `请以安全方式交给对方系统的运维人员，请勿发至群聊。有效期至 ${longMoment(made.expires)}。如有遗失，请吊销后重新签发。`,
     });
   };
   const revoke = async (id: string) => {
@@ -39,7 +39,7 @@ export function Tokens({ of, onSecret }: { of: System; onSecret: (secret: Secret
         )}
       </div>
       {!of.may.issue && (
-        <p className="muted">令牌由负责人{of.responsible_name}登录后，在「我的账号」的「对接系统」里签发。</p>
+        <p className="muted">令牌由负责人{of.responsible_name}登录后，在「我的账号」的「对接系统」中签发。</p>
       )}
       <ul>
         {of.tokens.map((t) => (
@@ -54,14 +54,14 @@ export function Tokens({ of, onSecret }: { of: System; onSecret: (secret: Secret
               </p>
               <p className="muted">
                 {t.issuer_name} {longMoment(t.issued)} 签发 ·{" "}
-                {t.used ? `最近 ${longMoment(t.used)} 从 ${t.used_from} 使用` : "没有用过"}
+                {t.used ? `最近使用 ${longMoment(t.used)}，来源地址 ${t.used_from}` : "尚未使用"}
               </p>
             </div>
             {t.valid && of.may.operate && (
               <WriteButton
                 label="吊销"
                 danger
-                confirm="用这个令牌的请求马上被拒绝，不能恢复。"
+                confirm="吊销后，使用该令牌的请求将立即被拒绝，且不可恢复。"
                 write={() => revoke(t.id)}
               />
             )}
@@ -78,7 +78,7 @@ export function Tokens({ of, onSecret }: { of: System; onSecret: (secret: Secret
           list={systemsKey}
           onClose={() => setIssuing(false)}
         >
-          <Form.Item name="days" label="有效期" extra="同时可以有两个有效的令牌：先签发新的，对方换用以后再吊销旧的。">
+          <Form.Item name="days" label="有效期" extra="可同时持有两个有效令牌。请先签发新令牌，待对方更换后再吊销旧令牌。">
             <Select options={lifetimes.map((value) => ({ value, label: `${value} 天` }))} />
           </Form.Item>
         </CreateModal>

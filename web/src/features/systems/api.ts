@@ -16,9 +16,9 @@ export type Scope = System["scopes"][number];
 export const systemsKey = ["systems"] as const;
 
 export const scopes: Record<Scope, [title: string, hint: string]> = {
-  "cases:start": ["发起办件", "只能发起下面选定的事项"],
-  "cases:read": ["查阅本单位的办件", "含下级单位的；所属单位选区，就是全区的"],
-  "tasks:answer": ["答复交给它的环节", "事项里写明等它答复的环节"],
+  "cases:start": ["发起办件", "仅可发起下方选定的事项"],
+  "cases:read": ["查阅本单位的办件", "含下级单位的办件；所属单位为区时，可查阅全区办件"],
+  "tasks:answer": ["答复指定环节", "事项中指定由该系统答复的环节"],
 };
 
 /** The service accounts that the user may see. The counts of pushes change by themselves, so a page may poll. */

@@ -32,7 +32,7 @@ export function Items({ items }: { items: Item[] }) {
               {link.to ? (
                 <Link to={link.to}>{link.label}</Link>
               ) : (
-                <HandbookLink page={chapters[key]}>请运维人员照手册设置</HandbookLink>
+                <HandbookLink page={chapters[key]}>请运维人员按手册设置</HandbookLink>
               )}
             </p>
             {unreached && <Unreached people={unreached} />}

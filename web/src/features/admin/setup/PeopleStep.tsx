@@ -25,8 +25,8 @@ export function PeopleStep({ setup }: StepProps) {
           showIcon
           title={
             <>
-              {address} 只在这台电脑上打得开，可以先在这里试办。别的电脑要登录，请运维人员
-              <HandbookLink page="install#前面的代理">配好代理</HandbookLink>，您再从新的网址发通知。
+              {address} 仅限本机访问，可先在本机试用。如需从其他电脑登录，请运维人员
+              <HandbookLink page="install#前面的代理">配置代理</HandbookLink>，再通过新网址发送通知。
             </>
           }
         />
@@ -44,7 +44,7 @@ function describe({ name, posts }: Holder): string {
 /** A text file with one notice for each person, to be cut apart or forwarded. */
 function fileOf(people: Holder[], address: string): string {
   const notices = people.map(
-    (p) => `${describe(p)}\r\n请打开 ${address} 登录，先改掉初始密码。\r\n账号 ${p.user}　初始密码 ${p.password}`,
+    (p) => `${describe(p)}\r\n请打开 ${address} 登录，并修改初始密码。\r\n账号 ${p.user}　初始密码 ${p.password}`,
   );
   return `data:text/plain;charset=utf-8,${encodeURIComponent(`\ufeff${notices.join("\r\n\r\n")}`)}`;
 }
@@ -58,7 +58,7 @@ function Notices({ setup, address }: { setup: Setup; address: string }) {
   if (issue.data) {
     return (
       <>
-        <Alert type="success" showIcon title={`已生成 ${issue.data.length} 份。请现在下载，把每一份只交给本人。`} />
+        <Alert type="success" showIcon title={`已生成 ${issue.data.length} 份。请立即下载，并分别交给本人。`} />
         <div>
           <Button type="primary" download="登录通知.txt" href={fileOf(issue.data, address)}>
             下载登录通知
@@ -73,17 +73,17 @@ function Notices({ setup, address }: { setup: Setup; address: string }) {
       <div className="row">
         <Select
           mode="multiple"
-          aria-label="通知谁"
+          aria-label="通知对象"
           className="setup-people"
-          placeholder={`还没有改掉初始密码的 ${setup.unclaimed.length} 人，也可以只选几个`}
+          placeholder={`尚未修改初始密码的 ${setup.unclaimed.length} 人，也可选择部分人员`}
           showSearch={{ optionFilterProp: "label" }}
           value={users}
           onChange={setUsers}
           options={setup.unclaimed.map((p) => ({ value: p.user, label: describe(p) }))}
         />
         <Popconfirm
-          title={`给这 ${count} 人新的初始密码？`}
-          description="如果以前给过他们初始密码，旧的随之作废。"
+          title={`确认为 ${count} 人生成新的初始密码？`}
+          description="此前发放的初始密码将同时失效。"
           okText="生成"
           onConfirm={() => issue.mutate()}
         >

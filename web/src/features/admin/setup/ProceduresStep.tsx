@@ -62,7 +62,7 @@ export function ProceduresStep({ setup, onNext }: StepProps) {
       </Checkbox.Group>
       {vacancies.length > 0 && (
         <div>
-          <h3>还要任命 {vacancies.length} 种岗位</h3>
+          <h3>尚需任命 {vacancies.length} 种岗位</h3>
           {vacancies.map((vacancy) => (
             <VacancyRows
               key={vacancy.seats[0]?.role}
@@ -76,8 +76,8 @@ export function ProceduresStep({ setup, onNext }: StepProps) {
       )}
       {staffed && setup.vacant_officers.length > 0 && (
         <p className="muted">
-          运行监控、审计空着也能办事，只是没有人复核管理员。请另选两个人；都任命以后，重要的改动要
-          <HandbookLink page="accounts#系统管理运行监控审计分开">第二个人复核</HandbookLink>，不能再退回。
+          运行监控、审计岗位空缺不影响办理，但管理员的操作将无人复核。请另选两人担任；全部任命后，重要变更须经
+          <HandbookLink page="accounts#系统管理运行监控审计分开">他人复核</HandbookLink>，且不可恢复为单人操作。
         </p>
       )}
       <Misplaced posts={setup.misplaced} />
@@ -89,12 +89,12 @@ export function ProceduresStep({ setup, onNext }: StepProps) {
         </Button>
         {vacancies.length > 0 && (
           <span className="muted">
-            空着的以后再补，办件轮到时会等着，听取意见和会审只等到期满。表里没有的人，到
-            <Link to="/admin/users">账号与岗位</Link>里新建、任职
+            空缺岗位可稍后补任，办件到达该岗位时将等待任命，听取意见和会审仅等待至期满。人员表以外的人员，请在
+            <Link to="/admin/users">账号与岗位</Link>中新建账号并任职
           </span>
         )}
       </div>
-      <p className="muted">人员表里街道的财务、会计、出纳看得到本街道的采购；没有出纳的，由社区办登记支付。</p>
+      <p className="muted">人员表中街道的财务、会计、出纳可查看本街道的采购；未设出纳时，由社区办登记支付。</p>
     </>
   );
 }
@@ -113,7 +113,7 @@ function useAppoint() {
         const body = { user: person.user, unit, from, ...(own ? { custom: own.id } : { role: seat.role }) };
         const post = await data(api.POST("/api/v1/posts", { params: { header: once() }, body }));
         if (post.waits) {
-          message.info(`${person.name}任${post.role_name}已提出，由运行监控或者审计复核以后生效。`);
+          message.info(`${person.name}任${post.role_name}的申请已提交，经运行监控或审计人员复核后生效。`);
         }
       }
     },
@@ -126,7 +126,7 @@ function Misplaced({ posts }: { posts: Setup["misplaced"] }) {
     return null;
   }
   return (
-    <Fold title="任错单位的岗位" summary={`${posts.length} 个，收不到待办`}>
+    <Fold title="任职单位有误的岗位" summary={`${posts.length} 个，无法收到待办`}>
       {posts.map(({ post, why }) => (
         <p key={post.id}>
           {why}。<Link to={`/admin/users?text=${post.user}&user=${post.user}`}>改任 {post.user}</Link>

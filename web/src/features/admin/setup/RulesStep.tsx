@@ -17,9 +17,9 @@ export function RulesStep({ setup, onNext }: StepProps) {
           loading={change.isPending}
           onClick={() => change.mutate({ rules_checked: true }, { onSuccess: onNext })}
         >
-          先这样办，继续
+          确认并继续
         </Button>
-        <span className="muted">以后改了，只用于此后发起的办件</span>
+        <span className="muted">后续修改仅适用于修改后发起的办件</span>
       </div>
     </>
   );

@@ -29,7 +29,7 @@ export function SetupSection() {
         <div className="admin-pad stack">
           {setup.districts.length > 1 && (
             <Select
-              aria-label="哪个区"
+              aria-label="所属区"
               className="setup-district"
               value={setup.district}
               onChange={(code) => set({ district: code, step: undefined })}

@@ -11,7 +11,7 @@ export function StaffStep({ setup }: StepProps) {
       <>
         <StaffSection />
         <p className="muted">
-          没有表的，可以逐个<Link to="/admin/units">新建单位</Link>、<Link to="/admin/users">新建账号</Link>。
+          如无人员表，可逐个<Link to="/admin/units">新建单位</Link>、<Link to="/admin/users">新建账号</Link>。
         </p>
       </>
     );
@@ -20,7 +20,7 @@ export function StaffStep({ setup }: StepProps) {
     <>
       <Items items={items} />
       <p>
-        <Link to="/admin/staff">再导入一张表</Link>
+        <Link to="/admin/staff">继续导入</Link>
       </p>
     </>
   );

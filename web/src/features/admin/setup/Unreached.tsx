@@ -30,8 +30,8 @@ export function Unreached({ people }: { people: People }) {
         );
       })}
       <p className="muted">
-        点姓名填联系方式；人多的，在人员表里填好，再<Link to="/admin/staff">批量导入</Link>
-        一次。
+        请点击姓名填写联系方式；人数较多时，可在人员表中填写后重新<Link to="/admin/staff">批量导入</Link>
+        。
       </p>
     </>
   );

@@ -64,7 +64,7 @@ function PersonSelect({ label, near, departmentsFirst, value, onChange }: Person
     <Select<string, Choice>
       {...field}
       aria-label={label}
-      placeholder="选一个人，或者输入姓名"
+      placeholder="请选择人员或输入姓名"
       allowClear
       showSearch={{ filterOption: false, onSearch }}
       onOpenChange={() => setUsed(true)}

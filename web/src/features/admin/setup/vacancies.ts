@@ -34,7 +34,7 @@ export function vacanciesOf(
     const seats = [{ key: role, role }];
     let hint = post?.does ?? "";
     if (role === jointReviewer) {
-      hint = "参加联审的部门各选一位";
+      hint = "参加联审的部门各选一人";
       while (`${seats.at(-1)?.key}` in chosen) {
         seats.push({ key: `${role} ${seats.length}`, role });
       }

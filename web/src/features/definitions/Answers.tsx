@@ -22,18 +22,18 @@ const isAside = (at: Placed) => at.list.some((l) => l.ask?.answers.some((a) => a
 /** Returns short labels for the options that are set on an answer. */
 function marksOf(a: Answer): string[] {
   const marks: [unknown, string][] = [
-    [a.overrules, "推翻此前的不同意"],
-    [a.opinion, "须写意见"],
-    [a.attachment, "须有附件"],
+    [a.overrules, "推翻此前的否决意见"],
+    [a.opinion, "须填写意见"],
+    [a.attachment, "须上传附件"],
     [a.danger, "红色"],
-    [a.skips_form, "不用填表"],
-    [a.pays, "已经付款"],
+    [a.skips_form, "无需填表"],
+    [a.pays, "已付款"],
     [a.when?.length, "有条件"],
-    [a.names, a.names?.people ? "选人" : "派单"],
-    [a.clocks?.length, "动时限"],
-    [a.aside, "期限照走"],
+    [a.names, a.names?.people ? "指定人员" : "派单"],
+    [a.clocks?.length, "调整时限"],
+    [a.aside, "继续计时"],
     [a.told, "告知居民"],
-    [a.resident, "居民可答"],
+    [a.resident, "居民可答复"],
     [a.revises?.length, "更正"],
     [a.joins, "并案"],
   ];
@@ -52,7 +52,7 @@ export function Answers({ value: s, onChange, at }: Editing<Stage> & { at: Place
   };
   const targets = (a: Answer): Option[] => [
     { value: "", label: "下一步" },
-    ...(isAside(at) || a.then === "back" ? [{ value: "back", label: "回到原环节" }] : []),
+    ...(isAside(at) || a.then === "back" ? [{ value: "back", label: "返回原环节" }] : []),
     ...lineOptions(d, reachOf(d, at)),
   ];
   return (
@@ -70,7 +70,7 @@ export function Answers({ value: s, onChange, at }: Editing<Stage> & { at: Place
                 onChange={(label) => change({ ...a, label })}
               />
               <span className="def-then">
-                表示
+                含义
                 <SelectField
                   label="答复的含义"
                   value={a.means ?? guessed?.[i]}
@@ -79,9 +79,9 @@ export function Answers({ value: s, onChange, at }: Editing<Stage> & { at: Place
                 />
               </span>
               <span className="def-then">
-                然后
+                后续流转
                 <SelectField
-                  label="然后"
+                  label="后续流转"
                   value={a.then}
                   options={targets(a)}
                   onChange={(to) => change(withTarget(a, to))}
@@ -97,7 +97,7 @@ export function Answers({ value: s, onChange, at }: Editing<Stage> & { at: Place
                 >
                   {opened === i ? "收起" : "设置"}
                 </Button>
-                <Tool does="remove" label="删除这个答复" onClick={() => rearrange(without(s.answers, i))} />
+                <Tool does="remove" label="删除该答复" onClick={() => rearrange(without(s.answers, i))} />
               </span>
             </div>
             {opened === i ? (
@@ -114,7 +114,7 @@ export function Answers({ value: s, onChange, at }: Editing<Stage> & { at: Place
                     label="答复下移"
                     onClick={i < s.answers.length - 1 ? () => rearrange(moved(s.answers, i, i + 1), i + 1) : undefined}
                   />
-                  <span className="muted">第一个是通常的答复。</span>
+                  <span className="muted">第一项为默认答复。</span>
                 </FormRow>
               </div>
             ) : (
@@ -126,8 +126,8 @@ export function Answers({ value: s, onChange, at }: Editing<Stage> & { at: Place
       {s.answers.length < maxAnswers && !readOnly && (
         <SelectField<Meaning>
           key={s.answers.length}
-          label="加一个答复"
-          placeholder="加一个答复…"
+          label="添加答复"
+          placeholder="添加答复…"
           value={undefined}
           options={optionsOf(meanings)}
           onChange={(means) => edit((old) => addAnswer(old, at.name, means))}
@@ -145,48 +145,48 @@ function Settings({ value: a, onChange, at, stage }: Editing<Answer> & { at: Pla
   return (
     <>
       <FormRow lead="要求">
-        <CheckField label="须写意见" value={a.opinion} onChange={(opinion) => put({ opinion })} />
-        <CheckField label="须有附件" value={a.attachment} onChange={(attachment) => put({ attachment })} />
+        <CheckField label="须填写意见" value={a.opinion} onChange={(opinion) => put({ opinion })} />
+        <CheckField label="须上传附件" value={a.attachment} onChange={(attachment) => put({ attachment })} />
         <CheckField
           label="红色按钮"
           value={a.danger}
           onChange={(danger) => put({ danger, opinion: danger || a.opinion })}
         />
-        <CheckField label="已经付款，办件不能再撤回" value={a.pays} onChange={(pays) => put({ pays })} />
+        <CheckField label="已付款，办件不可撤回" value={a.pays} onChange={(pays) => put({ pays })} />
         {(a.skips_form || stage.corrects || d.form.some((f) => f.at === at.name)) && (
-          <CheckField label="不用填表" value={a.skips_form} onChange={(skips_form) => put({ skips_form })} />
+          <CheckField label="无需填表" value={a.skips_form} onChange={(skips_form) => put({ skips_form })} />
         )}
       </FormRow>
       {isCosigned(stage) && (
         <FormRow lead="会签">
           <CheckField
-            label={stage.sign === "quorum" ? "这样答复，算一票不同意" : "一家这样答复，就算不同意"}
+            label={stage.sign === "quorum" ? "该答复计为一票不同意" : "任一方作出该答复即为不同意"}
             value={a.answer === refusal}
             onChange={(is) => edit((old) => withRefusal(old, at.name, is ? a.answer : undefined))}
           />
         </FormRow>
       )}
       {a.means !== "refusal" && (
-        <FormRow lead="复核" hint={a.overrules && "如：复查、裁定。别的环节不同意的办件，这样答复以后仍可以办成。"}>
-          <CheckField label="推翻此前的不同意" value={a.overrules} onChange={(overrules) => put({ overrules })} />
+        <FormRow lead="复核" hint={a.overrules && "适用于复查、裁定等。作出该答复后，其他环节不同意的办件仍可获得批准。"}>
+          <CheckField label="推翻此前的否决意见" value={a.overrules} onChange={(overrules) => put({ overrules })} />
         </FormRow>
       )}
-      <FormRow lead="记作">
+      <FormRow lead="记录用语">
         <TextField
-          label="记入经过的说法"
+          label="办理记录用语"
           value={a.said}
           maxLength={20}
           placeholder={a.label}
           onChange={(said) => put({ said })}
         />
       </FormRow>
-      <FormRow lead="何时可选">
-        <Conditions always="总是可选" value={a.when} onChange={(when) => put({ when })} />
+      <FormRow lead="可选条件">
+        <Conditions always="始终可选" value={a.when} onChange={(when) => put({ when })} />
       </FormRow>
       <NamingInput value={a.names} onChange={(names) => put({ names })} />
       {(toStage || a.aside) && (
-        <FormRow lead="先去后回" hint="如申请延期：那个环节的答复可以选「回到原环节」。">
-          <CheckField label="那一步办完还回来，本环节的期限照走" value={a.aside} onChange={(aside) => put({ aside })} />
+        <FormRow lead="办后返回" hint="适用于申请延期等，目标环节的答复可选择「返回原环节」。">
+          <CheckField label="目标环节办理后返回，本环节继续计时" value={a.aside} onChange={(aside) => put({ aside })} />
         </FormRow>
       )}
       {(own || Boolean(d.clocks?.length || a.clocks?.length)) && (
@@ -199,10 +199,10 @@ function Settings({ value: a, onChange, at, stage }: Editing<Answer> & { at: Pla
         <FormRow lead="居民">
           <CheckField label="意见告知居民" value={a.told} onChange={(told) => put({ told })} />
           <Part>
-            <span>居民自己答复的按钮</span>
+            <span>居民答复按钮</span>
             <TextField
-              label="居民自己答复的按钮"
-              placeholder="不写就没有"
+              label="居民答复按钮"
+              placeholder="留空则不显示"
               value={a.resident}
               maxLength={20}
               onChange={(resident) => put({ resident })}
@@ -221,9 +221,9 @@ function NamingInput({ value, onChange }: Editing<Naming | undefined>) {
   const named = namedOptions(d, Boolean(value?.people));
   const [unit] = namedOptions(d, false);
   return (
-    <FormRow lead="派单" hint={value && `后面的环节可以由「${assigneeOf(value)}」办理。`}>
+    <FormRow lead="派单" hint={value && `后续环节可由「${assigneeOf(value)}」办理。`}>
       <CheckField
-        label="答复时选一个单位，派给它"
+        label="答复时指定承办单位"
         value={Boolean(value && !value.people)}
         onChange={(is) =>
           onChange(is ? { as: unit?.value ?? uniqueName(d, "n"), role: "department.clerk" } : undefined)
@@ -240,19 +240,19 @@ function NamingInput({ value, onChange }: Editing<Naming | undefined>) {
         <Part>
           <span>至少</span>
           <NumberField
-            label="至少选几位"
+            label="最少人数"
             value={value.least ?? 1}
             onChange={(n) => onChange({ ...value, least: n && n > 1 ? n : undefined })}
           />
-          <span>位，至多</span>
+          <span>位，最多</span>
           <NumberField
-            label="至多选几位"
+            label="最多人数"
             value={value.people}
             onChange={(n) => onChange({ ...value, people: n || 1 })}
           />
           <span>位，称为</span>
           <TextField
-            label="选定的人的称呼"
+            label="所选人员的称谓"
             placeholder="如：培养联系人"
             value={value.title}
             maxLength={20}
@@ -263,22 +263,22 @@ function NamingInput({ value, onChange }: Editing<Naming | undefined>) {
       {value && (
         <>
           <SelectField
-            label={value.people ? "从哪个岗位里选" : "派给哪个岗位"}
+            label={value.people ? "候选岗位" : "承办岗位"}
             value={value.role}
             options={postOptions(posts)}
             onChange={(role) => onChange({ ...value, role })}
           />
           <MultiSelectField
-            label="可派给哪一级"
-            placeholder="不限哪一级"
+            label="承办单位层级"
+            placeholder="不限层级"
             value={value.levels}
             options={optionsOf(levels as Record<Level, string>)}
             onChange={(chosen) => onChange({ ...value, levels: chosen })}
           />
           <SelectField
-            label="后面怎样称呼它"
+            label="后续环节中的称谓"
             value={value.as}
-            options={[...named, { value: "+", label: value.people ? "另外选定的人" : "另一个被派的单位" }]}
+            options={[...named, { value: "+", label: value.people ? "另行选定的人员" : "另一承办单位" }]}
             onChange={(as) => onChange({ ...value, as: as === "+" ? uniqueName(d, "n") : as })}
           />
         </>

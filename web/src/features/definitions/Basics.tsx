@@ -24,7 +24,7 @@ export function Basics() {
     <ConfigProvider componentDisabled={readOnly}>
       <div id={idOf("basics")} className="def-form def-basics">
         <NameInput />
-        <FormRow lead="编号前缀" hint="2 至 4 个字母，用在办件的编号里，不能和别的事项相同。">
+        <FormRow lead="编号前缀" hint="2 至 4 个字母，用于办件编号，不得与其他事项重复。">
           <TextField
             label="编号前缀"
             value={d.prefix}
@@ -33,55 +33,55 @@ export function Basics() {
           />
         </FormRow>
         <FormRow lead="说明">
-          <TextField label="一句话的说明" value={d.summary} maxLength={120} onChange={(summary) => put({ summary })} />
+          <TextField label="简要说明" value={d.summary} maxLength={120} onChange={(summary) => put({ summary })} />
         </FormRow>
-        <FormRow lead="办理时长" hint="写给发起的人看；改了期限，请记得改这句话。">
+        <FormRow lead="办理时长" hint="供发起人参考。修改期限后，请同步更新。">
           <TextField label="办理时长" value={d.duration} maxLength={120} onChange={(duration) => put({ duration })} />
         </FormRow>
         {(d.retained || d.form.some((f) => f.only?.length)) && (
-          <FormRow lead="长期保存" hint="保密栏目办结以后到期删除。须长期保存的，写明依据；只管以后发起的办件。">
+          <FormRow lead="长期保存" hint="办结后，保密字段到期删除。须长期保存的，请写明依据；仅适用于此后发起的办件。">
             <TextField
-              label="保密栏目长期保存的依据"
+              label="保密字段长期保存的依据"
               value={d.retained}
               maxLength={120}
               onChange={(retained) => put({ retained })}
             />
           </FormRow>
         )}
-        <FormRow lead="要准备">
+        <FormRow lead="所需材料">
           {prepare.map((thing, i) => (
             // biome-ignore lint/suspicious/noArrayIndexKey: its words change under the caret
             <Part key={i}>
               <TextField
-                label={`要准备的第 ${i + 1} 项`}
+                label={`所需材料第 ${i + 1} 项`}
                 value={thing}
                 maxLength={80}
                 onChange={(text) => put({ prepare: replaced(prepare, i, text) })}
               />
-              <Tool does="remove" label="去掉这一项" onClick={() => put({ prepare: without(prepare, i) })} />
+              <Tool does="remove" label="删除该项" onClick={() => put({ prepare: without(prepare, i) })} />
             </Part>
           ))}
           {prepare.length < 10 && (
             <Add typing onClick={() => put({ prepare: [...prepare, ""] })}>
-              加一项
+              添加一项
             </Add>
           )}
         </FormRow>
-        <FormRow lead="谁发起">
+        <FormRow lead="发起岗位">
           <MultiSelectField
-            label="谁可以发起"
+            label="发起岗位"
             value={d.starts}
             options={postOptions([...allStaff, ...posts])}
             onChange={(starts) => put({ starts })}
           />
           <CheckField
-            label="居民也可以扫码提交，不用账号"
+            label="允许居民扫码提交，无需账号"
             value={d.public}
             onChange={(is) => (is ? edit(openedToResidents) : put({ public: undefined }))}
           />
         </FormRow>
         {(d.public || d.appeal) && (
-          <FormRow lead="救济途径" hint="印在不予批准的告知书上。可以复议、起诉或者复查的，请按本事项的法律依据写明。">
+          <FormRow lead="救济途径" hint="该内容载入不予批准告知书。可申请复议、起诉或复查的，请按本事项的法律依据写明。">
             <TextField
               label="救济途径"
               value={d.appeal}
@@ -93,17 +93,17 @@ export function Basics() {
         )}
         <StreetInput />
         <OfficesInput />
-        <FormRow lead="谁能看" hint="不勾的，发起和办理的单位里的同事、上级单位也能看到办件。">
+        <FormRow lead="查看范围" hint="未勾选时，发起单位、办理单位的其他人员及上级单位也可查看办件。">
           <CheckField
-            label="只有发起人本人、办理和抄送到的人，以及督查、审计、运行监控"
+            label="仅限发起人、办理人、抄送对象及督查、审计、运行监控岗位"
             value={d.confined}
             onChange={(confined) => put({ confined })}
           />
         </FormRow>
         {(d.public || Boolean(d.discreet?.length)) && (
-          <FormRow lead="回避社区" hint="符合条件的（如：投诉）直接记在区里，社区看不到，除非派给它。">
+          <FormRow lead="回避社区" hint="符合条件的办件（如投诉）由区级直接登记，社区仅在承办时可查看。">
             <Conditions
-              always="居民提交的，所在社区都看得到"
+              always="居民提交的办件，所在社区均可查看"
               subjects={subjectsOf(d).filter((o) =>
                 d.form.some((f) => f.name === o.value && !f.at && f.type !== "date"),
               )}
@@ -115,28 +115,28 @@ export function Basics() {
         <ScheduleInput />
         <ReportingBasics />
         <FormRow lead="办件标题">
-          <TextInput label="办件的标题" value={d.title} onChange={(title) => put({ title })} />
+          <TextInput label="办件标题" value={d.title} onChange={(title) => put({ title })} />
         </FormRow>
-        <FormRow lead="涉及社区" hint="步骤里的「所在社区」「所在街道」按它来找。">
+        <FormRow lead="涉及社区" hint="办理步骤中的「所在社区」「所在街道」据此确定。">
           <SelectField
             label="涉及的社区"
             value={d.concerned}
             options={[
-              { value: "", label: "发起单位自己" },
+              { value: "", label: "发起单位" },
               ...fieldOptions(d.form.filter((f) => f.level === "community" || f.level === "street")).map((o) => ({
                 ...o,
-                label: `「${o.label}」所选的`,
+                label: `「${o.label}」所选单位`,
               })),
             ]}
             onChange={(concerned) => put({ concerned })}
           />
         </FormRow>
-        <FormRow lead="超期报给">
-          <WhoInput label="超期报给" value={d.above} onChange={(above) => put({ above })} />
+        <FormRow lead="超期上报">
+          <WhoInput label="超期上报" value={d.above} onChange={(above) => put({ above })} />
         </FormRow>
         <FormRow lead="暂停计时">
           <SelectField
-            label="谁可以暂停计时"
+            label="可暂停计时的岗位"
             value={d.pauses}
             options={[{ value: "", label: "不另设岗位" }, ...postOptions(posts)]}
             onChange={(pauses) => put({ pauses })}
@@ -156,7 +156,7 @@ function StreetInput() {
     return null;
   }
   return (
-    <FormRow lead="适用范围" hint={d.street && "只有这个街道和它的社区能发起。"}>
+    <FormRow lead="适用范围" hint={d.street && "仅该街道及其所辖社区可发起。"}>
       <SelectField
         label="适用范围"
         value={d.street?.code}

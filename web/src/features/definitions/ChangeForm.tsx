@@ -16,22 +16,22 @@ export function Starters({ value: s, onChange }: Editing<Stage>) {
   const also = s.also ?? [];
   return (
     <FormRow
-      lead="也可以由"
-      hint="转入执行以后，这些岗位随时可以在办件页发起这一步；平常的办理不经过它。直接撤销本件的答复，批准以前也能用。"
+      lead="其他发起人"
+      hint="转入执行后，所列岗位可随时在办件页发起本环节，常规流程不经过本环节。直接撤销本办件的答复在批准前也可使用。"
     >
       {also.map((who, i) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: a post has nothing but its place
         <Part key={i}>
           <WhoInput
-            label="也可以发起"
+            label="其他发起岗位"
             withOffices
             value={who}
             onChange={(next) => onChange({ ...s, also: replaced(also, i, next) })}
           />
-          <Tool does="remove" label="去掉这个岗位" onClick={() => onChange({ ...s, also: without(also, i) })} />
+          <Tool does="remove" label="移除该岗位" onClick={() => onChange({ ...s, also: without(also, i) })} />
         </Part>
       ))}
-      <Add onClick={() => onChange({ ...s, also: [...also, d.above] })}>加一个岗位</Add>
+      <Add onClick={() => onChange({ ...s, also: [...also, d.above] })}>添加岗位</Add>
     </FormRow>
   );
 }
@@ -43,9 +43,9 @@ export function Updates({ value: s, onChange, at }: Props) {
     return null;
   }
   return (
-    <FormRow lead="更新栏目" hint="填成现在的情况，由它们算出的金额跟着变；周岁算到办理的那一天。">
+    <FormRow lead="更新字段" hint="按当前情况填写后，相关金额自动重新计算；周岁计算至办理当日。">
       <MultiSelectField
-        label="更新哪些栏目"
+        label="需更新的字段"
         placeholder="不更新"
         value={s.updates}
         options={fieldOptions(fields)}

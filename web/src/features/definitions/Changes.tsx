@@ -9,7 +9,7 @@ const plain = (text: string) => text.replace(/〔([TXMPD])〕/g, (_, tag: string
 function Linked({ kind, taken }: { kind: string; taken: string }) {
   const { data } = useProcedure(kind);
   const titled = (_: string, field: string) => `→ 「${data?.schema.properties?.[field]?.title ?? "？"}」`;
-  return `${data?.name ?? "另一个事项"}${taken.replace(/→ (\w+)/g, titled)}`;
+  return `${data?.name ?? "其他事项"}${taken.replace(/→ (\w+)/g, titled)}`;
 }
 
 function Said({ linked, text }: { linked?: boolean; text: string }) {
@@ -29,19 +29,19 @@ export function Changes({ changes, none }: { changes: Difference[]; none: string
         <li key={i}>
           <p>
             <span className={`tag tag-${!c.before ? "accent" : c.after ? "yellow" : "grey"}`}>
-              {!c.before ? "新增" : c.after ? "修改" : "去掉"}
+              {!c.before ? "新增" : c.after ? "修改" : "删除"}
             </span>{" "}
             <b>{c.what}</b>
           </p>
           {c.before && (
             <p className="muted">
-              原来：
+              修改前：
               <Said linked={c.linked} text={c.before} />
             </p>
           )}
           {c.after && (
             <p>
-              {c.before && "现在："}
+              {c.before && "修改后："}
               <Said linked={c.linked} text={c.after} />
             </p>
           )}

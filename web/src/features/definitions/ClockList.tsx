@@ -23,7 +23,7 @@ export function ClockList() {
   return (
     <div className="stack">
       <p className="muted">
-        每个环节有自己的期限。要管住几个环节一共用多久，再加一个时限；它从第一步起算，也可以在「办理步骤」里改。
+        各环节的期限单独设置。如需限定多个环节的总用时，请添加时限；时限默认自第一步起算，可在「办理步骤」中调整。
       </p>
       <ol className="def-items">
         {clocks.map((k, i) => {
@@ -53,7 +53,7 @@ export function ClockList() {
       </ol>
       {!readOnly && (
         <Button className="def-switch" onClick={add}>
-          加一个时限
+          添加时限
         </Button>
       )}
     </div>
@@ -69,27 +69,27 @@ function ClockForm({ value: k, onChange }: Editing<Clock>) {
   return (
     <>
       <FormRow lead="名称">
-        <TextField label="时限的名称" value={k.title} maxLength={20} onChange={(title) => put({ title })} />
+        <TextField label="时限名称" value={k.title} maxLength={20} onChange={(title) => put({ title })} />
       </FormRow>
-      <FormRow lead="多久">
+      <FormRow lead="时长">
         <Periods value={k.within} onChange={(within) => put({ within })} />
       </FormRow>
-      <FormRow lead="从哪天起算" hint="选了日期栏目，填好以后就从那一天起算；更正那个日期，期限跟着变。">
+      <FormRow lead="起算日期" hint="选择日期字段后，时限自所填日期起算；该日期更正后，期限相应调整。">
         <SelectField
-          label="起算的日期"
+          label="起算日期"
           value={k.from}
-          options={[{ value: "", label: "办到起算的那一步时" }, ...dates]}
+          options={[{ value: "", label: "到达起算步骤时" }, ...dates]}
           onChange={(from) => put({ from: from || undefined })}
         />
       </FormRow>
       <FormRow
-        lead="最迟到哪天"
-        hint="如热线要求的办结日期。填了，又比上面的期限早，就到那一天为止。居民不填这个栏目。"
+        lead="截止日期"
+        hint="如热线要求的办结日期。所填日期早于上述期限的，以该日期为准。该字段不由居民填写。"
       >
         <SelectField
-          label="最迟的日期"
+          label="截止日期"
           value={k.until}
-          options={[{ value: "", label: "不另定" }, ...dates]}
+          options={[{ value: "", label: "不另行设置" }, ...dates]}
           onChange={(until) => put({ until: until || undefined })}
         />
       </FormRow>
@@ -100,7 +100,7 @@ function ClockForm({ value: k, onChange }: Editing<Clock>) {
           <>
             <WhoInput label="超期告知" value={late.who} onChange={(who) => put({ late: { ...late, who } })} />
             <TextField
-              label="督办的说明"
+              label="督办说明"
               value={late.why}
               maxLength={200}
               onChange={(why) => put({ late: { ...late, why } })}
@@ -108,8 +108,8 @@ function ClockForm({ value: k, onChange }: Editing<Clock>) {
           </>
         )}
       </FormRow>
-      <FormRow lead="超期失效" hint="写了说明，办件一超期就以这句话结束；不写就继续办。">
-        <TextField label="失效的说明" value={k.lapses} maxLength={200} onChange={(lapses) => put({ lapses })} />
+      <FormRow lead="超期失效" hint="填写说明后，办件超期即终止并显示该说明；留空则继续办理。">
+        <TextField label="失效说明" value={k.lapses} maxLength={200} onChange={(lapses) => put({ lapses })} />
       </FormRow>
     </>
   );

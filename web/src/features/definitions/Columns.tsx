@@ -32,7 +32,7 @@ export function Measure({ field, of = "", locked, onPlaces, onUnit }: MeasurePro
   return (
     <>
       <SelectField
-        label={`${of}几位小数`}
+        label={`${of}小数位数`}
         value={String(field.places ?? 0)}
         options={placeOptions}
         locked={locked}
@@ -76,7 +76,7 @@ export function Columns({ value: columns, onChange }: Editing<Field[]>) {
   const [limited, setLimited] = useState(columns.some((c) => c.least || c.most));
   const titles = columns.map((c) => c.title);
   return (
-    <FormRow lead="各列" hint="填表的人一行一行地加。金额列会显示合计；有身份证号码或电话的，整个表格保密。">
+    <FormRow lead="表格列" hint="填表人逐行添加，金额列显示合计。含身份证号码或电话的表格整体保密。">
       {columns.map((c, i) => {
         const of = `第 ${i + 1} 列`;
         const put = (next: Field) => onChange(replaced(columns, i, next));
@@ -96,12 +96,12 @@ export function Columns({ value: columns, onChange }: Editing<Field[]>) {
                 onChange={(type: Field["type"]) => put(withType(c, type))}
               />
               {c.type !== "yes" && (
-                <CheckField label="可以不填" value={c.optional} onChange={(optional) => put({ ...c, optional })} />
+                <CheckField label="选填" value={c.optional} onChange={(optional) => put({ ...c, optional })} />
               )}
               {(c.type === "text" || c.unique) && (
-                <CheckField label="各行不能相同" value={c.unique} onChange={(unique) => put({ ...c, unique })} />
+                <CheckField label="各行不得重复" value={c.unique} onChange={(unique) => put({ ...c, unique })} />
               )}
-              <CheckField label="不印在文书上" value={c.unprinted} onChange={(unprinted) => put({ ...c, unprinted })} />
+              <CheckField label="不在文书中打印" value={c.unprinted} onChange={(unprinted) => put({ ...c, unprinted })} />
               {c.type === "date" && (
                 <CheckField
                   label="不晚于填写当天"
@@ -132,7 +132,7 @@ export function Columns({ value: columns, onChange }: Editing<Field[]>) {
             )}
             {c.type === "choice" && (
               <Part>
-                <span>选项（用顿号隔开）</span>
+                <span>选项（以顿号分隔）</span>
                 <BlurTextField
                   label={`${of}的选项`}
                   value={c.choices?.map((o) => o.title).join("、")}
@@ -143,7 +143,7 @@ export function Columns({ value: columns, onChange }: Editing<Field[]>) {
             )}
             {limited && (c.type === "number" || c.type === "money") && (
               <Part>
-                <span>最少</span>
+                <span>下限</span>
                 <Figure
                   field={c}
                   label={`${of}的下限`}
@@ -151,7 +151,7 @@ export function Columns({ value: columns, onChange }: Editing<Field[]>) {
                   value={c.least}
                   onChange={(least) => put({ ...c, least })}
                 />
-                <span>最多</span>
+                <span>上限</span>
                 <Figure
                   field={c}
                   label={`${of}的上限`}
@@ -165,12 +165,12 @@ export function Columns({ value: columns, onChange }: Editing<Field[]>) {
         );
       })}
       {columns.length < maxColumns && (
-        <Add typing onClick={() => onChange([...columns, newColumn(d, unused("新的一列", titles))])}>
-          加一列
+        <Add typing onClick={() => onChange([...columns, newColumn(d, unused("新增列", titles))])}>
+          添加列
         </Add>
       )}
       {!limited && columns.some((c) => c.type === "number" || c.type === "money") && (
-        <Add onClick={() => setLimited(true)}>给数字和金额设上下限</Add>
+        <Add onClick={() => setLimited(true)}>设置数字和金额的上下限</Add>
       )}
     </FormRow>
   );

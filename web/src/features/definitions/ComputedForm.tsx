@@ -25,18 +25,18 @@ const maxBands = 12;
 const cappable: Method[] = ["sum", "difference", "product", "quotient"];
 
 const hints: Record<Method, string> = {
-  column: "没有填的格子算 0。",
-  count: "比如家庭成员有几行，就是几口人。",
-  days: "首尾两天都算，休息日也算。",
-  sum: "没有填的栏目算 0。",
-  difference: "不够减的算 0。",
-  product: "零头舍去，不进位。",
-  quotient: "零头舍去，不进位。除数是 0 就算不出。",
-  bands: "从上往下看，先符合哪一档就按哪一档。",
-  age: "算到发起当天，生日当天算满。不够年龄就不受理的，在下面「限制、条件、保密」里填「最少」。",
+  column: "未填写的单元格按 0 计算。",
+  count: "例如按家庭成员的行数计算家庭人数。",
+  days: "含起止当日及休息日。",
+  sum: "未填写的字段按 0 计算。",
+  difference: "差为负数时按 0 计算。",
+  product: "尾数舍去，不进位。",
+  quotient: "尾数舍去，不进位。除数为 0 时无法计算。",
+  bands: "自上而下匹配，适用首个符合条件的档次。",
+  age: "计算至发起当日，生日当日即满周岁。如有最低受理年龄，请在下方「限制、条件、保密」中填写「下限」。",
   cases:
-    "数全区这个事项在办的和已办成的，不含这一件；撤回的、未通过的、不予受理的不算。居民看不到。要拦下重复申请，请在办理步骤里加条件：这一栏达到 1。",
-  after: "按日历算，不因节假日顺延。",
+    "统计全区本事项在办及已通过的办件，不含本办件及已撤回、未通过、不予受理的办件，结果不向居民显示。如需拦截重复申请，请在办理步骤中添加条件：本字段达到 1。",
+  after: "按自然日计算，遇节假日不顺延。",
 };
 
 /** Edits whether a form field is typed in or computed, and how. It is hidden for types that cannot be computed. */
@@ -50,17 +50,17 @@ export function ComputedForm({ value: f, onChange, locked }: Editing<Field> & { 
   const lacking = method && method !== "bands" && operands(d, f, method, 0).length === 0;
   const secret = !f.only?.length && f.computed?.of?.some((name) => fieldOf(d, name)?.only?.length);
   const hint = method && [
-    lacking ? "前面还没有能用的栏目：请先加上，并排在它前面。" : hints[method],
-    secret ? "用到的栏目是保密的，算出的数不跟着保密。" : "",
+    lacking ? "暂无可引用的字段，请先添加，并置于本字段之前。" : hints[method],
+    secret ? "所引用的字段为保密字段，但计算结果不会自动保密。" : "",
   ];
   return (
-    <FormRow lead="怎么来" hint={hint?.join("")}>
+    <FormRow lead="取值方式" hint={hint?.join("")}>
       <SelectField<Method | "">
-        label="填写还是算出"
+        label="取值方式"
         value={method}
         options={[
-          { value: "", label: "由人填写" },
-          ...methods.map((value) => ({ value, label: `自动算出：${methodWords[value]}` })),
+          { value: "", label: "手工填写" },
+          ...methods.map((value) => ({ value, label: `自动计算：${methodWords[value]}` })),
         ]}
         locked={locked}
         onChange={(next) => onChange(withMethod(d, f, next))}
@@ -70,10 +70,10 @@ export function ComputedForm({ value: f, onChange, locked }: Editing<Field> & { 
       )}
       {f.computed && method && cappable.includes(method) && (
         <Part>
-          <span>最多算</span>
+          <span>封顶值</span>
           <Figure
             field={f}
-            label="封顶的数"
+            label="封顶数值"
             placeholder="不封顶"
             value={f.computed.at_most}
             onChange={(most) =>
@@ -126,7 +126,7 @@ function Sources({ field, value: c, onChange }: Props) {
       return (
         <Part>
           <MultiSelectField
-            label="相加的栏目"
+            label="求和字段"
             value={c.of}
             options={options(0)}
             onChange={(of) => onChange({ ...c, of })}
@@ -136,10 +136,10 @@ function Sources({ field, value: c, onChange }: Props) {
     case "column":
       return (
         <Part>
-          {source("合计哪个表格")}
-          <span>里各行的</span>
+          {source("求和表格")}
+          <span>中各行的</span>
           <SelectField
-            label="合计哪一列"
+            label="求和列"
             value={c.column}
             options={fieldOptions(columnsOf(first))}
             onChange={(column) => onChange({ ...c, column })}
@@ -149,35 +149,35 @@ function Sources({ field, value: c, onChange }: Props) {
     case "count":
       return (
         <Part>
-          {source("数哪个表格")}
-          <span>{fieldOf(d, first)?.type === "choices" ? "选了几项" : "有几行"}</span>
+          {source("计数表格")}
+          <span>{fieldOf(d, first)?.type === "choices" ? "的已选项数" : "的行数"}</span>
         </Part>
       );
     case "age":
       return (
         <Part>
           <span>按</span>
-          {source("按哪个栏目算周岁")}
+          {source("计算周岁的依据字段")}
         </Part>
       );
     case "after":
       return (
         <Part>
-          {source("从哪个日期起")}
+          {source("起始日期")}
           <span>之后满</span>
-          {period("过多久")}
+          {period("间隔时长")}
         </Part>
       );
     case "cases":
       return (
         <>
           <Part>
-            <span>同一个</span>
-            {source("按哪个身份证号码认人")}
+            <span>同一</span>
+            {source("用于识别人员的身份证号码")}
             <SelectField
-              label="数哪段时间的"
+              label="统计期间"
               value={c.same_year ? "year" : c.period ? "period" : "ever"}
-              options={optionsOf({ year: "同一自然年度发起的", period: "一段时间内发起的", ever: "不论何时发起的" })}
+              options={optionsOf({ year: "同一自然年度内发起", period: "指定期间内发起", ever: "不限发起时间" })}
               onChange={(span) =>
                 onChange({
                   ...c,
@@ -186,13 +186,13 @@ function Sources({ field, value: c, onChange }: Props) {
                 })
               }
             />
-            {period("多久以内")}
+            {period("统计时长")}
           </Part>
           {first && (others.length > 0 || options(1).length > 0) && (
             <Part>
-              <span>还须相同的</span>
+              <span>其他匹配字段</span>
               <MultiSelectField
-                label="还须相同的单选栏目"
+                label="须一致的单选字段"
                 placeholder="不要求"
                 value={others}
                 options={options(1)}
@@ -205,10 +205,10 @@ function Sources({ field, value: c, onChange }: Props) {
     default:
       return (
         <Part>
-          {source("算式的第一个栏目")}
+          {source("算式的第一个字段")}
           <span>{{ difference: "减", product: "乘以", quotient: "除以", days: "到" }[method]}</span>
           <SelectField
-            label="算式的第二个栏目"
+            label="算式的第二个字段"
             value={others[0]}
             options={options(1)}
             onChange={(name) => onChange({ ...c, of: [first, name] })}
@@ -236,7 +236,7 @@ function Bands({ field, value: c, onChange }: Props) {
         const figure = (
           <Figure
             field={field}
-            label={`第 ${i + 1} 档的数`}
+            label={`第 ${i + 1} 档的数值`}
             placeholder="0"
             value={b.value || undefined}
             onChange={(value = 0) => put(replaced(bands, i, { ...b, value }))}
@@ -252,20 +252,20 @@ function Bands({ field, value: c, onChange }: Props) {
                 value={b.when}
                 onChange={(when) => put(replaced(bands, i, { ...b, when }))}
               >
-                <span>就是</span>
+                <span>取值为</span>
                 {figure}
               </Conditions>
             ) : (
               <>
-                <span>{bands.length > 1 ? "其他情形是" : "固定为"}</span>
+                <span>{bands.length > 1 ? "其他情形为" : "固定为"}</span>
                 {figure}
               </>
             )}
             <span className="def-tools">
               {i > 0 && i < conditional && (
-                <Tool does="up" label="先看这一档" onClick={() => put(moved(bands, i, i - 1))} />
+                <Tool does="up" label="上移该档" onClick={() => put(moved(bands, i, i - 1))} />
               )}
-              {bands.length > 1 && <Tool does="remove" label="去掉这一档" onClick={() => put(without(bands, i))} />}
+              {bands.length > 1 && <Tool does="remove" label="删除该档" onClick={() => put(without(bands, i))} />}
             </span>
           </div>
         );
@@ -280,7 +280,7 @@ function Bands({ field, value: c, onChange }: Props) {
             ])
           }
         >
-          加一档
+          添加档次
         </Add>
       )}
       {conditional === bands.length && bands.length < maxBands && (

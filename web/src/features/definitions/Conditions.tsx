@@ -77,7 +77,7 @@ export function Conditions({
                   onChange={(t) => put(replaced(alternatives, n, t))}
                 />
                 {!fixed && !needed && (
-                  <Tool does="remove" label="去掉这个条件" onClick={() => put(without(alternatives, n))} />
+                  <Tool does="remove" label="删除该条件" onClick={() => put(without(alternatives, n))} />
                 )}
                 {!fixed && either && next && n === alternatives.length - 1 && (
                   <Add onClick={() => put([...alternatives, newTest(d, next.value)])}>或者</Add>
@@ -88,7 +88,7 @@ export function Conditions({
         );
       })}
       {children}
-      {!locked && next && <Add onClick={() => onChange([...value, newTest(d, next.value)])}>加条件</Add>}
+      {!locked && next && <Add onClick={() => onChange([...value, newTest(d, next.value)])}>添加条件</Add>}
     </>
   );
 }
@@ -105,7 +105,7 @@ function Condition({ value: t, onChange, subjects, locked }: One & { subjects: O
   const type = figuresOf(d).some((f) => f.name === t.of) ? "number" : fieldOf(d, t.of)?.type;
   const holds = (words: Record<"holds" | "fails", string>) => (
     <SelectField
-      label="是或不是"
+      label="判断方式"
       value={t.not ? "fails" : "holds"}
       options={optionsOf(words)}
       locked={locked}
@@ -115,7 +115,7 @@ function Condition({ value: t, onChange, subjects, locked }: One & { subjects: O
   return (
     <>
       <SelectField
-        label="条件看什么"
+        label="判断对象"
         value={t.of}
         options={subjects}
         locked={locked}
@@ -126,10 +126,10 @@ function Condition({ value: t, onChange, subjects, locked }: One & { subjects: O
       ) : type === "date" ? (
         <DateComparison value={t} onChange={onChange} locked={locked} />
       ) : type === "yes" ? (
-        holds({ holds: "勾了", fails: "没有勾" })
+        holds({ holds: "已勾选", fails: "未勾选" })
       ) : (
         <>
-          {holds(type === "choices" ? { holds: "含有", fails: "不含" } : { holds: "是", fails: "不是" })}
+          {holds(type === "choices" ? { holds: "包含", fails: "不含" } : { holds: "是", fails: "不是" })}
           <MultiSelectField
             label="其中之一"
             value={t.is}
@@ -155,14 +155,14 @@ function Comparison({ value: t, onChange, locked }: One) {
     : fieldOptions(d.form.slice(0, at).filter((f) => f.type === type && f.places === d.form[at]?.places));
   const { share } = t;
   const plain = { of: t.of, not: t.not };
-  const ways = optionsOf<Relation>({ reaches: "达到", misses: "不到", exceeds: "超过", stays: "不超过（含）" });
+  const ways = optionsOf<Relation>({ reaches: "达到", misses: "低于", exceeds: "超过", stays: "不超过（含）" });
   const relation = relationOf(t);
   const figure = t.more_than ?? t.at_least;
   const against = (n: number | undefined) => onChange(comparing({ ...plain, at_least: n }, relation));
   return (
     <>
       <SelectField
-        label="怎样比"
+        label="比较方式"
         value={relation}
         options={ways}
         locked={locked}
@@ -170,9 +170,9 @@ function Comparison({ value: t, onChange, locked }: One) {
       />
       {(share || wholes.length > 0) && (
         <SelectField
-          label="和什么比"
+          label="比较对象"
           value={share?.of}
-          options={[{ value: "", label: "一个数" }, ...wholes]}
+          options={[{ value: "", label: "固定值" }, ...wholes]}
           locked={locked}
           onChange={(of) =>
             of
@@ -201,7 +201,7 @@ function Comparison({ value: t, onChange, locked }: One) {
       ) : (
         <Figure
           field={d.form[at]}
-          label={type === "money" ? "金额" : "数目"}
+          label={type === "money" ? "金额" : "数值"}
           value={figure}
           locked={locked}
           onChange={against}
@@ -221,34 +221,34 @@ function DateComparison({ value: t, onChange, locked }: One) {
   return (
     <>
       <SelectField
-        label="早于还是晚于"
+        label="日期先后"
         value={side}
         options={optionsOf({ before: "早于", after: "晚于" })}
         locked={locked}
         onChange={(on) => put(gap, on)}
       />
       <SelectField
-        label="和哪一天比"
+        label="比较日期"
         value={gap.of || filing}
         options={[{ value: filing, label: "发起当天" }, ...others]}
         locked={locked}
         onChange={(of) => put({ ...gap, of: of === filing ? undefined : of })}
       />
       <SelectField
-        label="满或不满"
+        label="间隔判断方式"
         value={t.not ? "fails" : "holds"}
         options={optionsOf({ holds: "满", fails: "不满" })}
         locked={locked}
         onChange={(how) => onChange({ ...t, not: how === "fails" })}
       />
       <NumberField
-        label="相隔多久"
+        label="间隔时长"
         value={gap.n || undefined}
         locked={locked}
         onChange={(n = 0) => put({ ...gap, n })}
       />
       <SelectField
-        label="相隔多久的单位"
+        label="间隔时长单位"
         value={gap.unit}
         options={optionsOf<Gap["unit"]>({ day: "日", month: "个月", year: "年" })}
         locked={locked}

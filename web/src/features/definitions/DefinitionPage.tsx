@@ -124,19 +124,19 @@ function Page({ view, posts }: { view: View; posts: Post[] }) {
               className="def-below"
               onClick={() => document.querySelector(".def-side")?.scrollIntoView()}
             >
-              看预演
+              查看预演
             </Button>
           </div>
           <div className="def-actions">
             {!readOnly && <Saving view={view} draft={draft} />}
             <PublicAddress row={view} />
             {!readOnly && <PublishButton {...parts} />}
-            {!view.may_edit && <span className="muted">只能查看，由系统管理员修改</span>}
+            {!view.may_edit && <span className="muted">仅可查看，如需修改请联系系统管理员</span>}
           </div>
           <Unsaved draft={draft} />
         </div>
-        {view.declined && <Alert type="warning" showIcon title={`复核没有同意：${view.declined}`} />}
-        {view.oversize && <Alert type="warning" showIcon title={`草稿已保存，但是不能发布：${view.oversize}。`} />}
+        {view.declined && <Alert type="warning" showIcon title={`复核未通过：${view.declined}`} />}
+        {view.oversize && <Alert type="warning" showIcon title={`草稿已保存，但无法发布：${view.oversize}。`} />}
         <NextStarts lead="现行版本自动发起的日期" starts={view.starts} />
         {/* The picture of the order needs the whole width, so there the rehearsal stands below it. */}
         <div className={tab === "order" ? undefined : "def-columns"}>

@@ -32,8 +32,8 @@ function Doubts() {
   }
   return (
     <section className="panel" aria-labelledby="def-doubts">
-      <h2 id="def-doubts">请核对：这些已发布的事项有提醒</h2>
-      <p className="muted">它们照常办理，但是付款、文书或者结果可能和审批不符。改好以后请重新发布。</p>
+      <h2 id="def-doubts">以下已发布事项存在风险提示，请核对</h2>
+      <p className="muted">以下事项仍可正常办理，但付款、文书或结果可能与审批意见不符。请修改后重新发布。</p>
       <ul className="def-rows">
         {rows.map((row) => (
           <li key={row.kind}>
@@ -62,7 +62,7 @@ export function Component() {
   });
   return (
     <div className="page">
-      <PageHead title="事项设计" help="复制一个模板，改成本区的办法，发布以后就能发起。">
+      <PageHead title="事项设计" help="复制模板并按本区规定修改，发布后即可发起。">
         {query.data?.may_edit && (
           <ImportButton onFile={(bytes) => making.mutateAsync({ bytes })}>从文件导入</ImportButton>
         )}
@@ -78,9 +78,9 @@ export function Component() {
           <>
             <Doubts />
             <section className="panel" aria-labelledby="def-own">
-              <h2 id="def-own">本区的事项</h2>
+              <h2 id="def-own">本区事项</h2>
               {items.length === 0 && (
-                <EmptyState title="还没有自己设计的事项" hint="系统管理员可以从下面的模板复制一个。" />
+                <EmptyState title="暂无自定义事项" hint="系统管理员可复制下方模板新建事项。" />
               )}
               <ul className="def-rows">
                 {[...items]

@@ -44,11 +44,11 @@ export function DryRun({ view, proving: { proof, current, error, retry }, ...pla
               { key: "diary", label: "预演", children: <Diary proof={proof} {...playing} /> },
               {
                 key: "changes",
-                label: `改了什么（${proof.changes.length}）`,
+                label: `修改内容（${proof.changes.length}）`,
                 children: (
                   <Changes
                     changes={proof.changes}
-                    none={view.version > 0 || view.template ? `和${baselineOf(view)}一样。` : "还没有可以对比的版本。"}
+                    none={view.version > 0 || view.template ? `与${baselineOf(view)}一致。` : "暂无可对比的版本。"}
                   />
                 ),
               },
@@ -78,7 +78,7 @@ function Flaws({ proof, current }: { proof: Proof; current: boolean }) {
     <div className={first ? "def-verdict def-verdict-flawed" : "def-verdict"}>
       <p role="status">
         <Sign aria-hidden /> <b>{first ? `有 ${proof.flaws.length} 处问题` : "检查通过"}</b>
-        {first ? "，改好才能发布" : "，每条路都能走到办结"}
+        {first ? "，修改后方可发布" : "，所有路径均可办结"}
       </p>
       {first && one(first)}
       {rest.length > 0 && (
@@ -95,12 +95,12 @@ function Diary({ proof, onWay, from, onFrom }: { proof: Proof } & Pick<Props, "o
   const days = [...new Set(proof.diary.map((l) => dayOf(l.at)))];
   const [first, last] = [days[0], days[days.length - 1]];
   if (proof.ways.length === 0) {
-    return <p className="muted">问题改好以后，这里按真实的日历把每条路走一遍。</p>;
+    return <p className="muted">问题修改完毕后，此处将按实际日历预演各条办理路径。</p>;
   }
   return (
     <div className="stack">
       <ChoiceField
-        label={`走哪条路（共 ${proof.ways.length} 条）`}
+        label={`办理路径（共 ${proof.ways.length} 条）`}
         className="def-way"
         value={proof.way}
         virtual={false}
@@ -109,19 +109,19 @@ function Diary({ proof, onWay, from, onFrom }: { proof: Proof } & Pick<Props, "o
         onChange={onWay}
       />
       <div className="row">
-        <span>假如在</span>
-        <DayInput label="假如在哪天发起" value={from || first} onChange={onFrom} />
+        <span>假定于</span>
+        <DayInput label="假定发起日期" value={from || first} onChange={onFrom} />
         <span>发起</span>
       </div>
       {first && last && (
         <p>
-          <b>{first === last ? "当天办结" : `${shortDay(last)}办结，前后 ${daysBetween(first, last) + 1} 天`}</b>
+          <b>{first === last ? "当天办结" : `${shortDay(last)}办结，历时 ${daysBetween(first, last) + 1} 天`}</b>
           <span className="def-hint def-supposed">
-            假定各环节最迟在下一个工作日答复；表里填的日期是示例，一般取 30 天以后。
+            假定各环节最迟在下一个工作日答复；表单中的日期为示例，一般取 30 天后。
           </span>
         </p>
       )}
-      <ol className="def-diary" aria-label="预演的经过">
+      <ol className="def-diary" aria-label="预演记录">
         {days.map((day) => (
           <li key={day}>
             <b>{shortDay(day)}</b>

@@ -9,32 +9,32 @@ type Entry = NonNullable<Line["enter"]>;
 type Readers = NonNullable<Entry["readers"]> | "";
 type Key = NonNullable<Entry["key"]> | "";
 
-const unset = { value: "", label: "没有选定，按默认" } as const;
+const unset = { value: "", label: "未选择，按默认设置" } as const;
 
 const readersOptions: Option<Readers>[] = [
-  { value: "case", label: "能看来源办件的人" },
-  { value: "posts", label: "能看来源办件的人，和指定的岗位" },
-  { value: "district", label: "全区的工作人员" },
+  { value: "case", label: "可查看来源办件的人员" },
+  { value: "posts", label: "可查看来源办件的人员及指定岗位" },
+  { value: "district", label: "全区工作人员" },
 ];
 
 const readersHints: Record<Readers, string> = {
-  "": "默认：驻区单位和三个清单，没有个人信息栏目的，全区都能看；其余只有能看来源办件的人。",
-  case: "查找、导出和填表时的提示都按这个范围。",
-  posts: "街道、社区的岗位只看本单位及下级记入的，部门的岗位看全区的。",
-  district: "只用于单位、资源、项目，不要记个人信息。",
+  "": "默认：驻区单位和三个清单的台账不含个人信息字段时，全区均可查看；其余台账仅限可查看来源办件的人员。",
+  case: "查询、导出及填表提示均适用该范围。",
+  posts: "街道、社区岗位仅可查看本单位及下级单位的记录，部门岗位可查看全区记录。",
+  district: "仅适用于单位、资源和项目，请勿登记个人信息。",
 };
 
 const keyOptions: Option<Key>[] = [
-  { value: "case", label: "每件办件各一条" },
-  { value: "field", label: "证件号码相同的合为一条" },
-  { value: "name", label: "名称相同的合为一条" },
+  { value: "case", label: "每个办件单独登记" },
+  { value: "field", label: "按证件号码合并" },
+  { value: "name", label: "按名称合并" },
 ];
 
 const keyHints: Record<Key, string> = {
-  "": "默认：行的名称是单位、项目、场地的，名称相同的合为一条；其余每件办件各一条。",
-  case: "发放、补贴这类每一笔都要列出的，选这个。",
-  field: "身份证号码或统一社会信用代码。同一单位的后一件更新前一件；号码没有填全的各占一条。",
-  name: "同一单位的后一件更新前一件。只用于单位和事物：人会同名。",
+  "": "默认：以单位、项目或场地命名的记录按名称合并，其余按办件单独登记。",
+  case: "适用于发放、补贴等须逐笔列明的台账。",
+  field: "按身份证号码或统一社会信用代码合并，同一单位的新办件更新原记录；号码不完整的单独登记。",
+  name: "同一单位的新办件更新原记录。因人员可能重名，仅适用于单位和事物。",
 };
 
 const settingsOf = ({ readers, posts, key, key_field }: Entry) => ({ readers, posts, key, key_field });
@@ -47,23 +47,23 @@ export function EntryForm({ value: e, onChange }: Editing<Entry>) {
     <>
       <FormRow lead="台账">
         <TextField
-          label="台账的名称"
+          label="台账名称"
           value={e.register}
           maxLength={20}
           onChange={(register) => onChange({ ...e, register })}
         />
       </FormRow>
-      <FormRow lead="行的名称">
+      <FormRow lead="记录名称">
         <SelectField
-          label="哪个栏目是这一行的名称"
+          label="用作记录名称的字段"
           value={first}
           options={fieldOptions(form.filter((f) => f.type === "text" || f.type === "choice"))}
           onChange={(name) => onChange({ ...e, fields: [name, ...rest.filter((other) => other !== name)] })}
         />
       </FormRow>
-      <FormRow lead="还记" hint="保密的栏目也可以记：在办件里能看它的人，在台账里才看得到。">
+      <FormRow lead="其他字段" hint="保密字段也可登记，其查看权限与来源办件一致。">
         <MultiSelectField
-          label="还记哪些栏目"
+          label="其他登记字段"
           value={rest}
           options={fieldOptions(form.filter((f) => f.name !== first))}
           onChange={(names) => onChange({ ...e, fields: [first, ...names] })}
@@ -74,17 +74,17 @@ export function EntryForm({ value: e, onChange }: Editing<Entry>) {
       <Settings of={e} />
       <FormRow lead="状态">
         <TextField
-          label="台账里的状态"
-          placeholder="如：进行中；可以不填"
+          label="台账状态"
+          placeholder="选填，如：进行中"
           value={e.state}
           maxLength={10}
           onChange={(state) => onChange({ ...e, state })}
         />
       </FormRow>
-      <FormRow lead="没有办完">
+      <FormRow lead="中途结束">
         <TextField
-          label="办件没有再记这本台账就结束时的状态"
-          placeholder="如：已中止；不填就保持原样"
+          label="办件结束且未再更新台账时的状态"
+          placeholder="如：已中止；留空则状态不变"
           value={e.otherwise}
           maxLength={10}
           onChange={(otherwise) => onChange({ ...e, otherwise })}
@@ -105,32 +105,32 @@ function Settings({ of: e }: { of: Entry }) {
     );
   return (
     <>
-      <FormRow lead="谁能看" hint={readersHints[e.readers ?? ""]}>
+      <FormRow lead="查看范围" hint={readersHints[e.readers ?? ""]}>
         <SelectField<Readers>
-          label="谁能看这本台账"
+          label="台账查看范围"
           value={e.readers}
           options={e.readers ? readersOptions : [unset, ...readersOptions]}
           onChange={(readers) => set({ readers: readers || undefined, posts: undefined })}
         />
         {e.readers === "posts" && (
           <MultiSelectField
-            label="哪些岗位能看"
+            label="可查看的岗位"
             value={e.posts}
             options={postOptions(posts)}
             onChange={(chosen) => set({ posts: chosen })}
           />
         )}
       </FormRow>
-      <FormRow lead="怎样算一条" hint={keyHints[e.key ?? ""]}>
+      <FormRow lead="合并规则" hint={keyHints[e.key ?? ""]}>
         <SelectField<Key>
-          label="怎样算一条"
+          label="合并规则"
           value={e.key}
           options={e.key ? keyOptions : [unset, ...keyOptions]}
           onChange={(key) => set({ key: key || undefined, key_field: undefined })}
         />
         {e.key === "field" && (
           <SelectField
-            label="哪个栏目是证件号码"
+            label="证件号码字段"
             value={e.key_field}
             options={fieldOptions(d.form.filter((f) => f.type === "id" || f.type === "text"))}
             onChange={(key_field) => set({ key_field })}

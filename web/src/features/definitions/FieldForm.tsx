@@ -54,18 +54,18 @@ export function FieldForm({ field: f, stays }: { field: Field; stays: boolean })
   const deciding = fieldOptions(earlier.filter((o) => ["choice", "choices", "yes"].includes(o.type)));
   const ticks = fieldOptions(d.form.filter((o) => o.type === "yes" && o !== f));
   const readersHint = [
-    identifying(f) ? "这一栏总是保密：" : "选了环节就是保密：",
-    "只有这些环节的人、发起人、督查和审计能看。",
-    fillingStages(d).length > 0 ? "要填表的环节会看到整张表，自动加上，不能去掉。" : "",
+    identifying(f) ? "本字段始终保密：" : "选择环节后，本字段即为保密字段：",
+    "仅所选环节的办理人、发起人及督查、审计岗位可查看。",
+    fillingStages(d).length > 0 ? "需填表的环节可查看整张表单，由系统自动添加，不可移除。" : "",
   ].join("");
   return (
     <>
       <FormRow lead="名称">
-        <TextField label="栏目的名称" value={f.title} maxLength={30} onChange={(title) => put({ title })} />
+        <TextField label="字段名称" value={f.title} maxLength={30} onChange={(title) => put({ title })} />
       </FormRow>
-      <FormRow lead="类型" hint={stays && "法定的期限或人数要用到这个栏目，不能删除，也不能换类型。"}>
+      <FormRow lead="类型" hint={stays && "该字段用于计算法定期限或人数，不得删除或更改类型。"}>
         <SelectField
-          label="栏目的类型"
+          label="字段类型"
           value={f.type}
           options={offeredTypes}
           locked={stays}
@@ -73,7 +73,7 @@ export function FieldForm({ field: f, stays }: { field: Field; stays: boolean })
         />
         {(f.type === "unit" || f.type === "units") && (
           <SelectField
-            label="选哪一级单位"
+            label="可选单位层级"
             value={f.level}
             options={optionsOf({ community: "社区", street: "街道", department: "区级部门" })}
             onChange={(level) => put({ level })}
@@ -81,7 +81,7 @@ export function FieldForm({ field: f, stays }: { field: Field; stays: boolean })
         )}
         {f.type !== "yes" && (
           <CheckField
-            label={f.computed ? "算不出时留空" : "可以不填"}
+            label={f.computed ? "无法计算时留空" : "选填"}
             value={f.optional}
             onChange={(optional) => put({ optional })}
           />
@@ -105,15 +105,15 @@ export function FieldForm({ field: f, stays }: { field: Field; stays: boolean })
           label="填写说明"
           value={f.help}
           maxLength={200}
-          placeholder="可以不写"
+          placeholder="选填"
           onChange={(help) => put({ help })}
         />
       </FormRow>
-      <FormRow lead={f.computed ? "何时算" : "谁来填"}>
+      <FormRow lead={f.computed ? "计算时点" : "填写人"}>
         <SelectField
-          label="在哪一步填写"
+          label="填写环节"
           value={f.at}
-          options={[{ value: "", label: f.computed ? "发起时" : "发起人，在发起时" }, ...stageOptions(d)]}
+          options={[{ value: "", label: f.computed ? "发起时" : "发起人（发起时填写）" }, ...stageOptions(d)]}
           onChange={(at) => put({ at })}
         />
       </FormRow>
@@ -131,13 +131,13 @@ export function FieldForm({ field: f, stays }: { field: Field; stays: boolean })
         }
       >
         {["number", "money", "choices", "rows"].includes(f.type) && (
-          <FormRow lead="最少">
+          <FormRow lead="下限">
             <Figure field={f} label="下限" placeholder="不限" value={f.least} onChange={(least) => put({ least })} />
             <span>{counted[f.type]}</span>
           </FormRow>
         )}
         {f.type in counted && (
-          <FormRow lead="最多">
+          <FormRow lead="上限">
             <Figure
               field={f}
               label="上限"
@@ -151,7 +151,7 @@ export function FieldForm({ field: f, stays }: { field: Field; stays: boolean })
         {((bounds.length > 0 && f.computed?.op !== "after") || f.within) && (
           <FormRow lead={f.type === "date" ? "不早于" : "不超过"}>
             <SelectField
-              label="以哪个栏目为限"
+              label="作为限值的字段"
               value={f.within}
               options={[{ value: "", label: "不限" }, ...fieldOptions(bounds)]}
               onChange={(within) => put({ within })}
@@ -159,9 +159,9 @@ export function FieldForm({ field: f, stays }: { field: Field; stays: boolean })
           </FormRow>
         )}
         {((f.type === "date" && !f.computed && !f.ahead) || f.happened) && (
-          <FormRow lead="已经发生">
+          <FormRow lead="日期限制">
             <SelectField
-              label="是否须是已经发生的日期"
+              label="已发生日期的限制"
               value={f.happened}
               options={[
                 { value: "", label: "不限" },
@@ -177,23 +177,23 @@ export function FieldForm({ field: f, stays }: { field: Field; stays: boolean })
         {f.type === "date" && !f.computed && (f.ahead || !f.happened) && (
           <FormRow lead="提前">
             <CheckField
-              label="距填写那天至少"
+              label="距填写当日至少"
               value={Boolean(f.ahead)}
               locked={f.ahead?.fixed}
               onChange={(is) => put({ ahead: is ? days(3) : undefined })}
             />
             {f.ahead && (
-              <PeriodInput label="提前多久" not={["hour"]} value={f.ahead} onChange={(ahead) => put({ ahead })} />
+              <PeriodInput label="提前时长" not={["hour"]} value={f.ahead} onChange={(ahead) => put({ ahead })} />
             )}
           </FormRow>
         )}
-        <FormRow lead="何时填" hint={deciding.length === 0 && "前面有单选、多选或勾选的栏目时，可以按它决定填不填。"}>
-          <Conditions always="总是要填" subjects={deciding} value={f.when} onChange={(when) => put({ when })} />
+        <FormRow lead="填写条件" hint={deciding.length === 0 && "可根据排在前面的单选、多选或勾选字段设置填写条件。"}>
+          <Conditions always="始终填写" subjects={deciding} value={f.when} onChange={(when) => put({ when })} />
         </FormRow>
-        <FormRow lead="谁能看" hint={readersHint}>
+        <FormRow lead="查看范围" hint={readersHint}>
           <MultiSelectField
-            label="哪些环节能看"
-            placeholder="能看这件办件的人"
+            label="可查看的环节"
+            placeholder="可查看本办件的人员"
             value={f.only}
             options={stageOptions(d)}
             onChange={(only) => put({ only, shared: only.length > 0 ? f.shared : undefined })}
@@ -202,11 +202,11 @@ export function FieldForm({ field: f, stays }: { field: Field; stays: boolean })
         {(f.shared || (Boolean(f.only?.length) && ticks.length > 0)) && (
           <FormRow lead="本人同意">
             <SelectField
-              label="勾了哪一项就不保密"
+              label="解除保密的勾选项"
               value={f.shared}
               options={[
-                { value: "", label: "总是保密" },
-                ...ticks.map((o) => ({ ...o, label: `勾了「${o.label}」就不保密` })),
+                { value: "", label: "始终保密" },
+                ...ticks.map((o) => ({ ...o, label: `勾选「${o.label}」后不再保密` })),
               ]}
               onChange={(shared) => put({ shared })}
             />
@@ -225,7 +225,7 @@ function Choices({ field, onChange }: { field: Field; onChange: (choices: Choice
   const fixed = fixedTests(d).flatMap((t) => (t.of === field.name ? (t.is ?? []) : []));
   const put = (i: number, choice: Choice) => edit((old) => putChoice(old, field.name, i, choice));
   return (
-    <FormRow lead="选项" hint="几个选项归为一类（如：紧急），条件和期限就可以按类来定。">
+    <FormRow lead="选项" hint="将多个选项归为一类（如：紧急）后，可按类别设置条件和期限。">
       {choices.map((c, i) => {
         const locked = fixed.includes(c.title) || fixed.includes(c.group ?? "");
         return (
@@ -239,7 +239,7 @@ function Choices({ field, onChange }: { field: Field; onChange: (choices: Choice
               onChange={(title) =>
                 title && !titles.includes(title)
                   ? put(i, { ...c, title })
-                  : message.warning("选项不能空着，也不能重复。")
+                  : message.warning("选项不得为空或重复。")
               }
             />
             <span className="def-group">
@@ -256,13 +256,13 @@ function Choices({ field, onChange }: { field: Field; onChange: (choices: Choice
             {locked ? (
               <Fixed />
             ) : (
-              <Tool does="remove" label="删除这个选项" onClick={() => onChange(without(choices, i))} />
+              <Tool does="remove" label="删除该选项" onClick={() => onChange(without(choices, i))} />
             )}
           </Part>
         );
       })}
-      <Add typing onClick={() => onChange([...choices, { title: unused("新的选项", titles) }])}>
-        加一个选项
+      <Add typing onClick={() => onChange([...choices, { title: unused("新选项", titles) }])}>
+        添加选项
       </Add>
     </FormRow>
   );

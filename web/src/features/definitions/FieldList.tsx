@@ -24,12 +24,12 @@ function aboutField(d: Definition, f: Field): string {
   const parts = [
     fieldTypes[f.type],
     f.computed
-      ? `自动算出：${methodWords[methodOf(f.computed)]}`
-      : f.type !== "yes" && (f.optional ? "可以不填" : "必填"),
-    f.at && `在「${placeOf(d, f.at)?.line.ask?.title ?? "？"}」${f.computed ? "算" : "填写"}`,
+      ? `自动计算：${methodWords[methodOf(f.computed)]}`
+      : f.type !== "yes" && (f.optional ? "选填" : "必填"),
+    f.at && `在「${placeOf(d, f.at)?.line.ask?.title ?? "？"}」${f.computed ? "计算" : "填写"}`,
     setWords(d, f),
     f.happened && happenedWords[f.happened],
-    f.when?.length && "符合条件才填",
+    f.when?.length && "符合条件时填写",
     f.only?.length && "保密",
   ];
   return parts.filter(Boolean).join("，");
@@ -52,9 +52,9 @@ export function FieldList() {
     <div className="stack">
       <Segmented
         className="def-switch"
-        aria-label="看栏目还是看效果"
+        aria-label="视图切换"
         value={previewed ? "preview" : "fields"}
-        options={optionsOf({ fields: "栏目", preview: "填表的人看到的" })}
+        options={optionsOf({ fields: "字段", preview: "表单预览" })}
         onChange={(to) => {
           setLooks(to === "preview");
           open(undefined);
@@ -78,7 +78,7 @@ export function FieldList() {
                     title={f.title}
                     words={
                       <>
-                        <b>{f.title || "未命名的栏目"}</b>（{aboutField(d, f)}）
+                        <b>{f.title || "未命名的字段"}</b>（{aboutField(d, f)}）
                       </>
                     }
                     details={
@@ -96,14 +96,14 @@ export function FieldList() {
           </ol>
           {!readOnly && (
             <fieldset className="def-palette">
-              <legend>加一个栏目</legend>
+              <legend>添加字段</legend>
               {offeredTypes.map((o) => (
                 <Button key={o.value} onClick={() => add(o.value)}>
                   {o.label}
                 </Button>
               ))}
               <p className="def-hint">
-                合计、人均、周岁、分档标准：先加「数字」或「金额」，再在「怎么来」里选自动算出。
+                如需计算合计、人均、周岁或分档标准，请先添加「数字」或「金额」字段，再在「取值方式」中选择自动计算。
               </p>
             </fieldset>
           )}

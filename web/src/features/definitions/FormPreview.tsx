@@ -12,7 +12,7 @@ export default function FormPreview() {
   const procedure = useMemo(() => ({ kind, name: d.name, ...layoutOf(d) }) as Procedure, [d, kind]);
   return (
     <div className="def-preview stack">
-      <p className="muted">可以试着填，不会提交。</p>
+      <p className="muted">可在此试填，所填内容不会提交。</p>
       <FormFields
         procedure={procedure}
         form={form}

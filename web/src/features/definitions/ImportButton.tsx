@@ -12,14 +12,14 @@ export function ImportButton({ children, onFile }: { children: string; onFile: (
   const { modal } = App.useApp();
   const [busy, setBusy] = useState(false);
   const read = async (file: File) => {
-    const refuse = (content: string) => modal.warning({ title: `没有导入 ${file.name}`, content, okText: "知道了" });
+    const refuse = (content: string) => modal.warning({ title: `未能导入 ${file.name}`, content, okText: "知道了" });
     if (file.size > maxBytes) {
-      return refuse("文件太大，不像是事项定义。请选择从「事项设计」导出的文件。");
+      return refuse("文件过大，可能不是事项定义。请选择从「事项设计」导出的文件。");
     }
     setBusy(true);
     try {
       const bytes = base64Of(new Uint8Array(await file.arrayBuffer()));
-      await (bytes ? onFile(bytes) : refuse("文件是空的。请选择从「事项设计」导出的文件。"));
+      await (bytes ? onFile(bytes) : refuse("文件为空。请选择从「事项设计」导出的文件。"));
     } catch (error) {
       refuse(errorMessage(error));
     }

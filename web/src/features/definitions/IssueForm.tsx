@@ -25,15 +25,15 @@ export function IssueForm({ value: v, onChange, at }: Editing<Issue> & { at: Pla
         />
       </FormRow>
       {(d.public || v.applicant) && (
-        <FormRow lead="给居民">
+        <FormRow lead="送达居民">
           <CheckField
-            label="提交的居民凭查询码可以看、可以打印"
+            label="申请居民可凭查询码查看、打印"
             value={v.applicant}
             onChange={(applicant) => onChange({ ...v, applicant, encloses: applicant ? v.encloses : undefined })}
           />
           {v.applicant && d.form.some((f) => f.type === "file") && (
             <MultiSelectField
-              label="一并给他的材料"
+              label="随附材料"
               placeholder="不附材料"
               value={v.encloses}
               options={fieldOptions(d.form.filter((f) => f.type === "file"))}
@@ -62,22 +62,22 @@ export function IssueTexts({
   const secret = d.form.filter((f) => f.only?.length && [v.to, v.text, v.signed].join().includes(`{${f.name}}`));
   return (
     <>
-      <FormRow lead="标题" hint="标题记入经过，不能用保密的栏目。">
-        <TextInput label="文书的标题" at={at} value={v.title} onChange={(title) => onChange({ title })} />
+      <FormRow lead="标题" hint="标题将写入办理记录，不得引用保密字段。">
+        <TextInput label="文书标题" at={at} value={v.title} onChange={(title) => onChange({ title })} />
       </FormRow>
-      <FormRow lead="致" hint="可以不写。">
-        <TextInput label="致谁" variables={variables} value={v.to ?? ""} onChange={(to) => onChange({ to })} />
+      <FormRow lead="主送" hint="选填。">
+        <TextInput label="主送对象" variables={variables} value={v.to ?? ""} onChange={(to) => onChange({ to })} />
       </FormRow>
       <FormRow
         lead="正文"
         hint={
           secret.length > 0
-            ? `一行是一段。用到了保密的「${secret.map((f) => f.title).join("」「")}」，能看这些栏目的人才能打开这份文书。`
-            : "一行是一段。"
+            ? `每行为一段。正文引用了保密字段「${secret.map((f) => f.title).join("」「")}」，仅有权查看上述字段的人员可打开本文书。`
+            : "每行为一段。"
         }
       >
         <TextInput
-          label="文书的正文"
+          label="文书正文"
           lines
           variables={variables}
           value={v.text}
@@ -93,7 +93,7 @@ export function IssuePreview({ issue: v, at }: { issue: Issue; at: Placed }) {
   const shown = (text = "") => toChips(text, variables);
   return (
     <FormRow lead="预览">
-      <section className="def-letter" aria-label="文书的预览">
+      <section className="def-letter" aria-label="文书预览">
         <p className="def-letter-title">{shown(v.title)}</p>
         {v.to && <p>{shown(v.to).replace(/[：: ]*$/, "：")}</p>}
         {shown(v.text)

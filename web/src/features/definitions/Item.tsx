@@ -112,7 +112,7 @@ export function Item({
 export function QuickFixButton({ flaw }: { flaw: Flaw }) {
   const { d, edit, readOnly } = useEditor();
   if (flaw.code === "seat.vacant" && !readOnly) {
-    return <Link to="/admin/users">去任职</Link>;
+    return <Link to="/admin/users">设置任职</Link>;
   }
   const mend = readOnly ? undefined : quickFixOf(d, flaw);
   return mend ? (

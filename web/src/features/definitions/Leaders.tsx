@@ -24,7 +24,7 @@ export function Leaders({ value: who, onChange }: Editing<Who>) {
   }
   const put = (next: Leader[]) => onChange({ ...who, leaders: next.length > 0 ? next : undefined });
   return (
-    <FormRow lead="分工" hint={leaders.length > 0 && "没有写到的岗位发起的，这个岗位上的人都可以办。"}>
+    <FormRow lead="分工" hint={leaders.length > 0 && "未列出的岗位发起的办件，本岗位人员均可办理。"}>
       {leaders.map((leader, i) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: a leader who is not chosen yet has nothing but his place
         <Part key={i}>
@@ -36,11 +36,11 @@ export function Leaders({ value: who, onChange }: Editing<Who>) {
             options={options}
             onChange={(led) => put(replaced(leaders, i, { ...leader, posts: led }))}
           />
-          <Tool does="remove" label="去掉这一位" onClick={() => put(without(leaders, i))} />
+          <Tool does="remove" label="移除该人员" onClick={() => put(without(leaders, i))} />
         </Part>
       ))}
       <Add onClick={() => put([...leaders, { person: { login: "", name: "" }, posts: [] }])}>
-        按发起人的岗位找分管的人
+        按发起人岗位指定分管领导
       </Add>
     </FormRow>
   );
@@ -56,7 +56,7 @@ function LeaderInput({ value, onChange, role }: Editing<Leader> & { role?: strin
     <Select<string, Choice>
       {...field}
       className="def-pick"
-      aria-label="哪一位分管"
+      aria-label="分管领导"
       showSearch={{ filterOption: false, onSearch: search }}
       value={value.person.name || undefined}
       options={holders.map(({ person, post }) => choice(person.user, person.name, post.unit_name))}

@@ -15,7 +15,7 @@ export function LetterInput({ value: letter, onChange, at }: Editing<Letter> & {
   const { d, proof } = useEditor();
   const filled = proof?.words.find((w) => w.line === at.name)?.letter;
   const issue = letter && filled && { ...filled, ...letter };
-  const signs = `由作出决定的单位落款。${d.public ? "居民凭查询码可以看、可以打印。救济途径和名称、编号前缀在一处设置。" : ""}`;
+  const signs = `由作出决定的单位落款。${d.public ? "居民可凭查询码查看、打印。救济途径与事项名称、编号前缀在同一页面设置。" : ""}`;
   return (
     <>
       <FormRow lead="文书" hint={letter && signs}>
@@ -28,7 +28,7 @@ export function LetterInput({ value: letter, onChange, at }: Editing<Letter> & {
       {issue && (
         <>
           <IssuePreview at={at} issue={issue} />
-          <More title="改文书的文字" used={false}>
+          <More title="修改文书内容" used={false}>
             <IssueTexts at={at} issue={issue} onChange={(some) => onChange({ ...letter, ...some })} />
           </More>
         </>

@@ -30,14 +30,14 @@ export function LineForm({ at }: { at: Placed }) {
   const locked = isFixed(d, l);
   const when = (
     <FormRow
-      lead="何时"
+      lead="执行条件"
       hint={
         Boolean(l.when?.length) &&
-        "不符合的，跳过这一步。条件可以看单选、多选、勾选、数字、金额、日期栏目，或者某个环节的答复。"
+        "不符合条件时跳过本步骤。条件可引用单选、多选、勾选、数字、金额、日期字段或某一环节的答复。"
       }
     >
       <Conditions
-        always="每一件都经过这一步"
+        always="所有办件均执行本步骤"
         value={l.when}
         locked={locked}
         onChange={(tests) => put({ when: tests })}
@@ -61,12 +61,12 @@ export function LineForm({ at }: { at: Placed }) {
       {issue && <IssueForm at={at} value={issue} onChange={(v) => put({ issue: v })} />}
       {copy && (
         <>
-          <FormRow lead="抄送给">
-            <WhoInput label="抄送给" at={at} value={copy.who} onChange={(who) => put({ copy: { ...copy, who } })} />
+          <FormRow lead="抄送对象">
+            <WhoInput label="抄送对象" at={at} value={copy.who} onChange={(who) => put({ copy: { ...copy, who } })} />
           </FormRow>
           <FormRow lead="说明">
             <TextInput
-              label="抄送的说明"
+              label="抄送说明"
               at={at}
               value={copy.why}
               onChange={(why) => put({ copy: { ...copy, why } })}
@@ -75,14 +75,14 @@ export function LineForm({ at }: { at: Placed }) {
         </>
       )}
       {clock && (
-        <FormRow lead="时限" hint="时限的长短在「全程时限」里定。">
+        <FormRow lead="时限" hint="时长在「全程时限」中设置。">
           <ActInput value={clock} locked={locked} onChange={(v) => put({ clock: v })} />
         </FormRow>
       )}
       {each && (
-        <FormRow lead="单位" hint="申请表里这个栏目所选的每个单位同时办理下面的步骤，都办完再往下走。">
+        <FormRow lead="单位" hint="该字段所选的各单位同时办理下列步骤，全部完成后继续流转。">
           <SelectField
-            label="哪个栏目里的单位"
+            label="单位来源字段"
             value={each.of}
             options={fieldOptions(d.form.filter((f) => f.type === "units"))}
             onChange={(of) => put({ each: { ...each, of } })}
@@ -90,17 +90,17 @@ export function LineForm({ at }: { at: Placed }) {
         </FormRow>
       )}
       {phase && (
-        <FormRow lead="说明" hint="从这里起，办件显示为执行中。">
+        <FormRow lead="说明" hint="自本步骤起，办件显示为执行中。">
           <TextInput label="转入执行的说明" at={at} value={l.phase ?? ""} onChange={(v) => put({ phase: v })} />
         </FormRow>
       )}
       {go && (
         <FormRow lead="转到">
           <SelectField
-            label="转到哪一步"
+            label="目标步骤"
             value={go}
             options={[
-              ...(isInChange(d, at) ? [{ value: resume, label: "变化办完，本件照常执行" }] : []),
+              ...(isInChange(d, at) ? [{ value: resume, label: "变更完成，本办件继续执行" }] : []),
               ...lineOptions(d, reachOf(d, at)).filter((o) => o.value !== at.name),
             ]}
             locked={locked}
@@ -112,7 +112,7 @@ export function LineForm({ at }: { at: Placed }) {
         <>
           <FormRow lead="结果">
             <SelectField
-              label="怎样办结"
+              label="办结方式"
               value={end.state}
               options={optionsOf(endings)}
               locked={locked}
@@ -121,7 +121,7 @@ export function LineForm({ at }: { at: Placed }) {
           </FormRow>
           <FormRow lead="说明">
             <TextInput
-              label="办结的说明"
+              label="办结说明"
               at={at}
               value={end.text}
               onChange={(text) => put({ end: { ...end, text } })}
@@ -142,13 +142,13 @@ function NoticeForm({ value: n, onChange, at }: Of<"show">) {
       <FormRow lead="标题">
         <TextInput label="标题" at={at} value={n.title} onChange={(title) => onChange({ ...n, title })} />
       </FormRow>
-      <FormRow lead="正文" hint="所有人都能看到，请不要放个人信息。">
+      <FormRow lead="正文" hint="正文向社会公开，请勿包含个人信息。">
         <TextInput label="正文" lines at={at} value={n.text} onChange={(text) => onChange({ ...n, text })} />
       </FormRow>
       <SignerInput value={n.signed} onChange={(signed) => onChange({ ...n, signed })} />
       <FormRow lead="公示期">
         <CheckField
-          label="期满再往下走"
+          label="期满后继续流转"
           value={Boolean(n.for)}
           locked={n.for?.fixed}
           onChange={(is) => onChange({ ...n, for: is ? days(7) : undefined, basis: n.basis ?? ownBasis })}
@@ -165,24 +165,24 @@ function WaitForm({ value: w, onChange }: Of<"wait">) {
   const dates = fieldOptions(useEditor().d.form.filter((f) => f.type === "date"));
   return (
     <>
-      <FormRow lead="等什么">
-        <TextField label="等什么" value={w.title} maxLength={30} onChange={(title) => onChange({ ...w, title })} />
+      <FormRow lead="等待事由">
+        <TextField label="等待事由" value={w.title} maxLength={30} onChange={(title) => onChange({ ...w, title })} />
       </FormRow>
-      <FormRow lead="等多久">
+      <FormRow lead="等待时长">
         <SelectField
-          label="等到什么时候"
+          label="等待截止时间"
           value={w.until}
-          options={[{ value: "", label: "一段时间" }, ...dates.map((o) => ({ ...o, label: `等到「${o.label}」` }))]}
+          options={[{ value: "", label: "固定时长" }, ...dates.map((o) => ({ ...o, label: `等待至「${o.label}」` }))]}
           locked={w.for?.fixed}
           onChange={(until) =>
             onChange({ ...w, until, for: until ? undefined : days(7), through: until ? true : undefined })
           }
         />
         {w.until && (
-          <CheckField label="那一天过完" value={w.through} onChange={(through) => onChange({ ...w, through })} />
+          <CheckField label="至当日结束" value={w.through} onChange={(through) => onChange({ ...w, through })} />
         )}
         {!w.until && (
-          <PeriodInput label="等多久" value={w.for ?? days(0)} onChange={(period) => onChange({ ...w, for: period })} />
+          <PeriodInput label="等待时长" value={w.for ?? days(0)} onChange={(period) => onChange({ ...w, for: period })} />
         )}
       </FormRow>
       <BasisInput value={w.basis} onChange={(basis) => onChange({ ...w, basis })} />
@@ -193,18 +193,18 @@ function WaitForm({ value: w, onChange }: Of<"wait">) {
 function EveryForm({ value: e, onChange }: Of<"every">) {
   return (
     <>
-      <FormRow lead="每过">
+      <FormRow lead="每隔">
         <PeriodInput
           label="间隔"
           not={["hour", "workday"]}
           value={e.period}
           onChange={(period) => onChange({ ...e, period })}
         />
-        <span>办一次，共</span>
+        <span>办理一次，共</span>
         <NumberField label="次数" value={e.times || undefined} onChange={(times = 0) => onChange({ ...e, times })} />
         <span>次</span>
       </FormRow>
-      <FormRow lead="填写" hint={e.separate ? "各期填的都留着，数字和金额有合计。" : "后一期填的换掉前一期的。"}>
+      <FormRow lead="填写" hint={e.separate ? "各期填写内容均保留，数字和金额自动合计。" : "后一期填写的内容覆盖前一期。"}>
         <CheckField label="每期各填一份" value={e.separate} onChange={(separate) => onChange({ ...e, separate })} />
       </FormRow>
       <BasisInput value={e.basis} onChange={(basis) => onChange({ ...e, basis })} />

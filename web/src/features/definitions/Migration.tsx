@@ -40,16 +40,16 @@ function usePreview(kind: string) {
 
 function Outcome({ row }: { row: Row }) {
   if (row.later) {
-    return <p>{row.refusal}。可以一起提请，到能改的时候自动调整。</p>;
+    return <p>{row.refusal}。可一并提请，具备条件后自动调整。</p>;
   }
   if (row.refusal) {
-    return <p>不能改：{row.refusal}</p>;
+    return <p>无法调整：{row.refusal}</p>;
   }
   return (
     <>
       {row.stands.map((s) => (
         <p key={`${s.title} ${s.who} ${s.day}`}>
-          改了以后在「{s.title}」{s.who && `，由${s.who}办理`}
+          调整后处于「{s.title}」{s.who && `，由${s.who}办理`}
           {s.day && `，${s.day} 到期`}
         </p>
       ))}
@@ -101,7 +101,7 @@ function Choice({ view, onOrdered }: { view: View; onOrdered: (order: Order) => 
             checked={cases.includes(r.case)}
             onChange={(e) => setLeft(e.target.checked ? left.filter((n) => n !== r.case) : [...left, r.case])}
           >
-            {r.case}（第 {r.from} 版{r.now && `，现在在「${r.now}」`}）
+            {r.case}（第 {r.from} 版{r.now && `，当前环节为「${r.now}」`}）
           </Checkbox>
           <Outcome row={r} />
         </li>
@@ -112,12 +112,12 @@ function Choice({ view, onOrdered }: { view: View; onOrdered: (order: Order) => 
     <>
       <div className="row">
         <Button loading={run.isPending} onClick={() => run.mutate()}>
-          {run.data ? "重新试算" : `试算：改按第 ${view.version} 版会怎样`}
+          {run.data ? "重新试算" : `试算改按第 ${view.version} 版办理的结果`}
         </Button>
         <span role="status">
-          {run.data ? `${rows.length} 件里 ${ready.length} 件可以改` : progress}
-          {later > 0 && `，${later} 件要等一等`}
-          {movable.length > casesPerOrder && `。一批最多 ${casesPerOrder} 件，其余的请在这一批改完以后再提交`}
+          {run.data ? `${rows.length} 件中 ${ready.length} 件可调整` : progress}
+          {later > 0 && `，${later} 件暂缓调整`}
+          {movable.length > casesPerOrder && `。每批最多 ${casesPerOrder} 件，其余办件请在本批调整完成后提交`}
         </span>
       </div>
       {run.error && <Alert type="warning" showIcon title={errorMessage(run.error)} />}
@@ -129,7 +129,7 @@ function Choice({ view, onOrdered }: { view: View; onOrdered: (order: Order) => 
       {refused.length > 0 && list(refused)}
       {rows.some((r) => r.standard) && ready.length > 0 ? (
         <details>
-          <summary>可以改的 {ready.length} 件</summary>
+          <summary>可调整的 {ready.length} 件</summary>
           {list(ready)}
         </details>
       ) : (
@@ -144,18 +144,18 @@ function Choice({ view, onOrdered }: { view: View; onOrdered: (order: Order) => 
         <ReasonForm
           id="def-migration-reason"
           className="stack"
-          placeholder="记入每一件的记录"
+          placeholder="将写入各办件的办理记录"
           value={reason}
           onChange={setReason}
           missing={[
             ...(cases.length > 0 ? [] : ["请选择办件"]),
-            ...(readers.length === 0 || readersAgreed ? [] : ["请确认谁能看到保密栏目"]),
-            ...(!isStandard || from ? [] : ["请选择新标准从哪一天起执行"]),
+            ...(readers.length === 0 || readersAgreed ? [] : ["请确认保密字段的查看范围"]),
+            ...(!isStandard || from ? [] : ["请选择新标准的执行日期"]),
             ...(reason.trim() ? [] : ["请写明理由"]),
           ]}
           mutation={ordering}
           submit={isStandard ? `提请确认新标准（${cases.length} 件）` : usualSubmit}
-          note={<span className="muted">改了以后不能改回原来的版本。</span>}
+          note={<span className="muted">调整后无法恢复为原版本。</span>}
           onSend={() => ordering.mutateAsync()}
         >
           {isStandard && (
@@ -187,16 +187,16 @@ function Proposed({ kind, order, onDecided }: { kind: string; order: Order; onDe
   return (
     <>
       <p>
-        {order.by} 提请把 {order.cases.length} 件改按第 {order.version} 版办理，
-        {order.may_confirm ? "请您复核" : "等运行监控或另一位系统管理员复核"}。理由：{order.reason}
+        {order.by} 提请将 {order.cases.length} 件改按第 {order.version} 版办理，
+        {order.may_confirm ? "请您复核" : "待运行监控或另一位系统管理员复核"}。理由：{order.reason}
       </p>
       {order.from && (
         <p>
-          其中的新标准自 {order.from} 起执行，复核以后还要由审批的岗位确认。{figures.join("；")}
+          其中的新标准自 {order.from} 起执行，复核后还须由审批岗位确认。{figures.join("；")}
         </p>
       )}
       {order.new_readers && (
-        <Alert type="warning" showIcon title="改了以后，有新的岗位能看到保密栏目，请看下面每件的说明。" />
+        <Alert type="warning" showIcon title="调整后，可查看保密字段的岗位将增加，详见下方各办件的说明。" />
       )}
       {run.isPending && <p role="status">{progress}</p>}
       <ol className="versions">
@@ -254,7 +254,7 @@ function Waiting({ view, order }: { view: View; order: Order }) {
     <>
       <p role="status">
         新标准自 {order.from} 起执行，
-        {order.awaited ? `等${order.awaited.join("、")}确认` : "已经确认，到那一天自动调整"}。
+        {order.awaited ? `待${order.awaited.join("、")}确认` : "已确认，届时自动调整"}。
       </p>
       {view.may_edit && reason === undefined && (
         <div className="row">
@@ -289,13 +289,13 @@ export function Results({ order }: { order: Order }) {
   return (
     <details open={refused > 0}>
       <summary>
-        {order.state === "finished" ? "上一批" : "正在改"}：共 {order.cases.length} 件，{moved} 件已改按第{" "}
-        {order.version} 版办理{refused > 0 && `，${refused} 件没有改`}
+        {order.state === "finished" ? "上一批" : "正在调整"}：共 {order.cases.length} 件，{moved} 件已改按第{" "}
+        {order.version} 版办理{refused > 0 && `，${refused} 件未调整`}
       </summary>
       {refusedFirst.map((c) => (
         <p key={c.case}>
-          {c.case}：{c.moved ? "已改" : (c.refusal ?? "还没有轮到")}
-          {c.refusal && c.tried_at ? "（到能改的时候自动调整）" : ""}
+          {c.case}：{c.moved ? "已调整" : (c.refusal ?? "待调整")}
+          {c.refusal && c.tried_at ? "（具备条件后自动调整）" : ""}
         </p>
       ))}
     </details>
@@ -322,15 +322,15 @@ export function Migration({ view }: { view: View }) {
   });
   const behind = view.versions.reduce((n, v) => n + (v.version < view.version ? v.running : 0), 0);
   const hasOldStandard = view.versions.some((v) => v.running > 0 && view.old_standards?.includes(v.version));
-  const behindTitle = `${behind} 件在办的仍按旧版办理${hasOldStandard ? "，还没有用上新标准" : ""}`;
+  const behindTitle = `${behind} 个在办件仍按旧版办理${hasOldStandard ? "，尚未执行新标准" : ""}`;
   const waiting = order?.state === "proposed" || order?.state === "running" || order?.state === "waiting";
   if (!order || (behind === 0 && !waiting && moving.isIdle)) {
     return null;
   }
   return (
-    <section className="panel panel-pad stack" aria-label="在办的改按新版办理">
-      <h2>{behind > 0 ? behindTitle : `在办的都按第 ${view.version} 版办理`}</h2>
-      {order.state === "declined" && <Alert type="warning" showIcon title={`上一批没有改：${order.declined}`} />}
+    <section className="panel panel-pad stack" aria-label="在办件改按新版办理">
+      <h2>{behind > 0 ? behindTitle : `在办件均按第 ${view.version} 版办理`}</h2>
+      {order.state === "declined" && <Alert type="warning" showIcon title={`上一批未调整：${order.declined}`} />}
       {order.state === "proposed" && <Proposed kind={kind} order={order} onDecided={moving.mutate} />}
       {order.state === "waiting" && <Waiting view={view} order={order} />}
       {(order.state === "running" || order.state === "waiting" || order.state === "finished") && (
@@ -340,7 +340,7 @@ export function Migration({ view }: { view: View }) {
       {order.state === "running" && (
         <div className="row">
           <Button type="primary" loading={moving.isPending} onClick={() => moving.mutate(order)}>
-            接着改
+            继续调整
           </Button>
         </div>
       )}

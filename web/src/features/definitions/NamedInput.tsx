@@ -30,7 +30,7 @@ export function NamedUnitsInput({ value, onChange, label }: Props) {
   };
   return (
     <MultiSelectField
-      label={`${label}：哪些单位`}
+      label={`${label}：指定单位`}
       placeholder="选择单位"
       value={chosen.map(keyOf)}
       options={[
@@ -59,7 +59,7 @@ export function NamedPersonInput({ value, onChange, label }: Props) {
       <Select<string, Choice>
         {...field}
         className="def-picks"
-        aria-label={`${label}：哪一位`}
+        aria-label={`${label}：指定人员`}
         showSearch={{ filterOption: false, onSearch: search }}
         value={value.person?.login ? `${value.person.name}（${unit?.name} ${title(value.role)}）` : undefined}
         options={found.map(({ person, post, key }) =>
@@ -78,7 +78,7 @@ export function NamedPersonInput({ value, onChange, label }: Props) {
           }
         }}
       />
-      <span className="muted">他离任以后，由这个岗位上的人办理</span>
+      <span className="muted">该人员离任后，由本岗位人员办理</span>
     </>
   );
 }

@@ -28,10 +28,10 @@ export function ObjectionsInput({ at, value: n, onChange }: Editing<Notice> & { 
     <>
       <FormRow
         lead="异议"
-        hint={takes && "居民扫公示上的二维码提出，或者由工作人员登记。有异议的，期满后逐条答复才能往下办。"}
+        hint={takes && "居民可扫描公示二维码提出异议，也可由工作人员登记。公示期满后，异议须逐条答复，方可继续办理。"}
       >
         <CheckField
-          label="公示期间收异议"
+          label="公示期间受理异议"
           value={takes}
           onChange={(is) => onChange({ ...n, objections: undefined, hearing: is ? usual : undefined })}
         />
@@ -56,25 +56,25 @@ function HearingInput({ at, value: h, onChange }: Editing<Hearing> & { at: Place
   const endings = reach.filter((p) => p.name === h.refuses || (p.line.end && p.line.end.state !== "completed"));
   return (
     <>
-      <FormRow lead="谁核查">
-        <WhoInput label="谁核查异议" at={at} value={h.who} onChange={(who) => onChange({ ...h, who })} />
+      <FormRow lead="核查人">
+        <WhoInput label="异议核查人" at={at} value={h.who} onChange={(who) => onChange({ ...h, who })} />
       </FormRow>
-      <More title="核查的期限、异议成立以后" used={h.within || h.then}>
+      <More title="核查期限及异议成立后的处理" used={h.within || h.then}>
         <FormRow lead="核查期限">
           <Periods value={h.within ?? [workdays(5)]} onChange={(within) => onChange({ ...h, within })} />
         </FormRow>
         <FormRow lead="异议成立">
           <SelectField
-            label="异议成立的退回到"
+            label="异议成立后退回的环节"
             value={h.then}
             options={[{ value: "", label: "重新公示" }, ...lineOptions(d, earlier)]}
             onChange={(to) => onChange(withTarget(h, to || undefined))}
           />
           <span>或者</span>
           <SelectField
-            label="异议成立的不予批准"
+            label="异议成立时不予批准"
             value={h.refuses}
-            options={[{ value: "", label: "不能就此办结" }, ...lineOptions(d, endings)]}
+            options={[{ value: "", label: "不允许直接办结" }, ...lineOptions(d, endings)]}
             onChange={(to) => onChange({ ...h, refuses: to || undefined })}
           />
         </FormRow>

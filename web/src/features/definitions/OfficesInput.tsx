@@ -13,7 +13,7 @@ export function OfficesInput() {
     return null;
   }
   return (
-    <FormRow lead="承办科室" hint="科室取自人员表。科室里谁都可以办；科室没有人的，由单位负责人办理。">
+    <FormRow lead="承办科室" hint="科室信息取自人员表，科室人员均可办理；科室无在岗人员时，由单位负责人办理。">
       {clerks.map(({ who, steps }, i) => {
         const level = clerkLevel(who) ?? "";
         const unit = who.units?.map((u) => u.name).join("、") || (level === "street" ? "街道" : "部门");
@@ -21,7 +21,7 @@ export function OfficesInput() {
         return (
           // biome-ignore lint/suspicious/noArrayIndexKey: its role changes while it has the focus
           <Part key={i}>
-            <span>{`${unit}的 ${steps} 步交给`}</span>
+            <span>{`${unit}的 ${steps} 个环节交由`}</span>
             <SelectField
               label={`${unit}的承办科室`}
               value={who.role}

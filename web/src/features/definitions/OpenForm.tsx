@@ -15,8 +15,8 @@ import { WhoInput } from "./WhoInput";
 type Props = Editing<Open> & { at: Placed };
 
 const hints: Record<string, string | undefined> = {
-  consent: "业主大会的议事规则、管理规约和业委会人选，也用这种表决。参加和同意的人数，后面的文字和条件里都能用。",
-  election: "这是居民委员会的换届选举。业主委员会不适用，请改用「业主表决」。",
+  consent: "业主大会议事规则、管理规约和业委会人选也适用本表决。参加人数和同意人数可在后续文本及条件中引用。",
+  election: "本事项为居民委员会换届选举。业主委员会选举请使用「业主表决」。",
 };
 
 /**
@@ -31,7 +31,7 @@ export function OpenForm({ value, onChange, at }: Props) {
         <>
           <FormRow lead="名称">
             <TextField
-              label="这一步的名称"
+              label="步骤名称"
               value={value.title}
               placeholder={openName(value)}
               maxLength={12}
@@ -40,10 +40,10 @@ export function OpenForm({ value, onChange, at }: Props) {
           </FormRow>
           <FormRow
             lead="发起"
-            hint={`${hints[value.kind] ?? ""}后面的步骤可以按它的结果加条件。没有发起成，或者没有结论就结束的，由发起的岗位重新发起或者终止。`}
+            hint={`${hints[value.kind] ?? ""}后续步骤可按子办件的结果设置条件。子办件发起失败或未形成结论即结束的，由发起岗位重新发起或终止。`}
           >
             <SelectField
-              label="发起哪个事项"
+              label="发起的事项"
               value={value.kind}
               options={cards.filter((c) => c.kind !== kind).map((c) => ({ value: c.kind, label: c.name }))}
               locked={value.fixed}
@@ -51,11 +51,11 @@ export function OpenForm({ value, onChange, at }: Props) {
             />
           </FormRow>
           <FormRow
-            lead="谁发起"
-            hint={value.who && "这个岗位收到待办，把没有带过去的栏目填完，以自己的名义发起并组织。带过去的不能改。"}
+            lead="发起方式"
+            hint={value.who && "该岗位收到待办后补填其余字段，以本岗位名义发起并组织。已带入的内容不可修改。"}
           >
             <CheckField
-              label="交一个岗位补填并发起（不勾：以本件发起人的名义自动发起）"
+              label="由指定岗位补填并发起（未勾选时以本办件发起人名义自动发起）"
               value={Boolean(value.who)}
               onChange={(is) =>
                 put({ who: is ? d.above : undefined, within: is ? { n: 5, unit: "workday" } : undefined })
@@ -63,12 +63,12 @@ export function OpenForm({ value, onChange, at }: Props) {
             />
             {value.who && (
               <Part>
-                <WhoInput label="由谁发起" value={value.who} onChange={(who) => put({ who })} />
+                <WhoInput label="发起岗位" value={value.who} onChange={(who) => put({ who })} />
               </Part>
             )}
             {value.within && (
               <Part>
-                <PeriodInput label="发起的期限" value={value.within} onChange={(within) => put({ within })} />
+                <PeriodInput label="发起期限" value={value.within} onChange={(within) => put({ within })} />
                 <span>内发起</span>
               </Part>
             )}
@@ -121,10 +121,10 @@ function Taken({ value, onChange, at }: Props) {
       {({ schema: { properties = {}, required = [] }, stages, ui }) => {
         const filed = Object.keys(properties).filter((name) => !stages.some((s) => s.asks?.includes(name)));
         return (
-          <FormRow lead="带过去">
+          <FormRow lead="带入字段">
             {[...new Set([...filed, ...Object.keys({ ...value.take, ...value.set, ...value.write })])].map((name) => {
               const field = properties[name] as Theirs | undefined;
-              const title = field?.title ?? "已经没有的栏目";
+              const title = field?.title ?? "已删除的字段";
               const widget = ui.widgets?.[name] ?? "";
               const first = firstConstant(field, widget);
               const fixed = value.set?.[name];
@@ -133,15 +133,15 @@ function Taken({ value, onChange, at }: Props) {
               return (
                 <Part key={name}>
                   <span>
-                    它的「{title}」{required.includes(name) && "（必填）"}取自
+                    子办件的「{title}」{required.includes(name) && "（必填）"}取自
                   </span>
                   <SelectField
                     label={`${title}取自`}
                     value={written !== undefined ? sentence : fixed === undefined ? value.take?.[name] : constant}
                     locked={value.fixed && fixed !== undefined}
                     options={[
-                      { value: "", label: value.who ? "发起时再填" : "不带" },
-                      ...(isText ? [{ value: sentence, label: "写成一句话" }] : []),
+                      { value: "", label: value.who ? "发起时填写" : "不带入" },
+                      ...(isText ? [{ value: sentence, label: "自定义文本" }] : []),
                       ...(first === undefined ? [] : [{ value: constant, label: "固定值" }]),
                       ...ours,
                     ]}
@@ -190,7 +190,7 @@ function Constant({ field, widget, value, onChange }: { field: Theirs; widget: s
     );
   }
   if (field.type === "boolean") {
-    return <CheckField label={`勾上「${field.title}」`} value={value === true} onChange={onChange} />;
+    return <CheckField label={`勾选「${field.title}」`} value={value === true} onChange={onChange} />;
   }
   if (field.type === "integer") {
     const number = typeof value === "number" ? value : undefined;

@@ -41,7 +41,7 @@ export function Order({ dryRun }: { dryRun: ReactNode }) {
     if (id === start) {
       showBasics();
     } else if (id === unfinished && !readOnly) {
-      insert({ spot: { index: d.order.length }, label: "在最后加一步" });
+      insert({ spot: { index: d.order.length }, label: "在末尾添加步骤" });
     } else {
       open(drawn?.picture?.graph.steps.find((s) => s.id === id)?.line ?? id);
     }
@@ -49,10 +49,10 @@ export function Order({ dryRun }: { dryRun: ReactNode }) {
   const at = placeOf(d, opened);
   // A conditional end has a different id in the chart than in the definition.
   const selected = graph?.steps.find((s) => s.id.endsWith(`:${opened}`))?.id ?? opened;
-  const missing = drawn || error ? <p>现在画不出流程图。请先改正检查出的问题，或者刷新页面。</p> : <Skeleton active />;
+  const missing = drawn || error ? <p>暂时无法生成流程图。请先修改检查发现的问题，或刷新页面。</p> : <Skeleton active />;
   return (
     <div className="def-order">
-      <p className="muted">{readOnly ? "点环节，看它怎么办。" : "点环节修改，点加号插入。"}</p>
+      <p className="muted">{readOnly ? "点击环节查看详情。" : "点击环节进行修改，点击加号插入步骤。"}</p>
       {graph ? <FlowPicture graph={graph} selected={selected} onSelect={select} /> : missing}
       <div className="def-columns">
         {at && <LineItem key={at.name} at={at} onInsert={insert} />}
@@ -75,13 +75,13 @@ function LineItem({ at, onInsert }: { at: Placed; onInsert: (gap: Gap) => void }
   const by = (steps: number) => () => move({ parent: at.parent, lane: at.lane, index: index + steps });
   const others = placesOf(d).filter((p) => ![p, ...p.within].includes(at));
   const spots = [
-    { label: "最前面", spot: { index: 0 } },
+    { label: "流程开头", spot: { index: 0 } },
     ...others.flatMap((p) => [
       ...listsOf(p.line).map((_, lane) => ({
-        label: `${p.no} ${p.line.side ? `${laneName(lane)}路` : titleOf(d, p.line)} 里面`,
+        label: `${p.no} ${p.line.side ? `${laneName(lane)}分支` : titleOf(d, p.line)} 之内`,
         spot: { parent: p.name, lane, index: 0 },
       })),
-      { label: `${p.no} ${titleOf(d, p.line)} 后面`, spot: { parent: p.parent, lane: p.lane, index: p.index + 1 } },
+      { label: `${p.no} ${titleOf(d, p.line)} 之后`, spot: { parent: p.parent, lane: p.lane, index: p.index + 1 } },
     ]),
   ];
   return (
@@ -110,8 +110,8 @@ function LineItem({ at, onInsert }: { at: Placed; onInsert: (gap: Gap) => void }
           {" "}
           <SelectField
             key={at.no}
-            label="移到别处"
-            placeholder="移到…"
+            label="移动步骤"
+            placeholder="移至…"
             value={undefined}
             options={spots.map((s, i) => ({ value: String(i), label: s.label }))}
             onChange={(i) => {
@@ -120,7 +120,7 @@ function LineItem({ at, onInsert }: { at: Placed; onInsert: (gap: Gap) => void }
             }}
           />
           <Button size="small" onClick={() => onInsert(gapAfter(d, at))}>
-            在后面加一步
+            在其后添加步骤
           </Button>
         </>
       }
@@ -140,17 +140,17 @@ function Lanes({ at }: { at: Placed }) {
   }
   const put = (lanes: typeof side) => edit((old) => putLine(old, { ...at.line, side: lanes }));
   return (
-    <FormRow lead="各路">
+    <FormRow lead="分支">
       {side.map(({ do: list }, lane) => (
         // biome-ignore lint/suspicious/noArrayIndexKey: a lane has nothing but its place
         <span key={lane}>
-          {laneName(lane)}路
+          {laneName(lane)}分支
           {side.length > 1 && !list.some((l) => holdsFixed(d, l.name ?? "")) && (
-            <Tool does="remove" label={`删除${laneName(lane)}路`} onClick={() => put(without(side, lane))} />
+            <Tool does="remove" label={`删除${laneName(lane)}分支`} onClick={() => put(without(side, lane))} />
           )}
         </span>
       ))}
-      <Add onClick={() => put([...side, { do: [] }])}>再加一路</Add>
+      <Add onClick={() => put([...side, { do: [] }])}>添加分支</Add>
     </FormRow>
   );
 }
@@ -169,7 +169,7 @@ function Additions({ gap }: { gap: Gap }) {
       <h2>{gap.label}</h2>
       <StepChoices onChoose={add} />
       <Button size="small" onClick={() => open(undefined)}>
-        不加了
+        取消添加
       </Button>
     </section>
   );

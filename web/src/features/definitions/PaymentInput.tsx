@@ -18,7 +18,7 @@ export function PaymentInput({ value: s, onChange, at }: Editing<Stage> & { at: 
   const setRole = (next: MoneyRole) => edit((old) => withMoneyRole(old, at.name, next));
   const hints = {
     "": undefined,
-    advises: "本环节的同意不算批准，办件还须经其他环节审批。",
+    advises: "本环节的同意不视为批准，办件还须经其他环节审批。",
     pays: s.payment
       ? "付款时，系统将所选字段与批准的内容核对，未选的字段不核对。后填的收款人、账号须与先填的一致。"
       : "本环节未指定付款字段，系统按字段名称推测，可能漏查。",

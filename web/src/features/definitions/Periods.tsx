@@ -56,14 +56,14 @@ export function Periods({ value, onChange }: Editing<Period[]>) {
             {conditional ? (
               <>
                 <Conditions value={p.when} locked={p.fixed} onChange={(when) => put({ ...p, when })}>
-                  <span>就是</span>
+                  <span>期限为</span>
                   <PeriodInput label={`第 ${i + 1} 种情形的期限`} value={p} onChange={put} />
                 </Conditions>
                 <span className="def-tools">
                   {!fixed && i > 0 && (
-                    <Tool does="up" label="先看这种情形" onClick={() => onChange(moved(value, i, i - 1))} />
+                    <Tool does="up" label="上移该情形" onClick={() => onChange(moved(value, i, i - 1))} />
                   )}
-                  {!p.fixed && <Tool does="remove" label="去掉这种情形" onClick={() => onChange(without(value, i))} />}
+                  {!p.fixed && <Tool does="remove" label="删除该情形" onClick={() => onChange(without(value, i))} />}
                 </span>
               </>
             ) : (
@@ -75,7 +75,7 @@ export function Periods({ value, onChange }: Editing<Period[]>) {
           </div>
         );
       })}
-      {!fixed && (subject || !last) && <Add onClick={add}>按情形定期限</Add>}
+      {!fixed && (subject || !last) && <Add onClick={add}>按情形设置期限</Add>}
     </>
   );
 }
@@ -89,11 +89,11 @@ export function BasisInput({ value, onChange }: { value: Basis | undefined; onCh
           label="依据"
           value={basis.text}
           maxLength={300}
-          placeholder="哪部法规的哪一条；不填就是本区设定，法定的期限须填"
+          placeholder="法规名称及条款；法定期限必填，留空视为本区设定"
           onChange={(text) => onChange({ text, tag: basis.tag || "D" })}
         />
         <SelectField
-          label="依据有多可靠"
+          label="依据核实程度"
           value={basis.tag}
           options={optionsOf(tags)}
           onChange={(tag) => onChange({ ...basis, tag })}
@@ -110,26 +110,26 @@ export function ActInput({ value, onChange, own, locked }: Editing<Act> & { own?
   return (
     <>
       <SelectField
-        label="对时限做什么"
+        label="时限操作"
         value={value.do}
         options={optionsOf(actLabels)}
         locked={locked}
         onChange={(does) => onChange({ do: does, clock: value.clock, by: does === "extend" ? workdays(5) : undefined })}
       />
       <SelectField
-        label="哪个时限"
+        label="目标时限"
         value={value.clock}
         options={[...clockOptions(d), ...ofStage]}
         locked={locked}
         onChange={(clock) => onChange({ ...value, clock })}
       />
       {value.do === "extend" && (
-        <PeriodInput label="延长多久" value={value.by ?? workdays(0)} onChange={(by) => onChange({ ...value, by })} />
+        <PeriodInput label="延长时长" value={value.by ?? workdays(0)} onChange={(by) => onChange({ ...value, by })} />
       )}
       {value.do === "pause" && (
         <TextField
-          label="暂停的事由"
-          placeholder="暂停的事由"
+          label="暂停事由"
+          placeholder="暂停事由"
           value={value.why}
           maxLength={30}
           onChange={(why) => onChange({ ...value, why })}
@@ -149,7 +149,7 @@ export function Acts({ value, onChange, own }: Editing<Act[]> & { own: boolean }
         // biome-ignore lint/suspicious/noArrayIndexKey: an act has nothing but its place
         <Part key={i}>
           <ActInput value={act} own={own} locked={act.by?.fixed} onChange={(a) => onChange(replaced(value, i, a))} />
-          {!act.by?.fixed && <Tool does="remove" label="不动这个时限" onClick={() => onChange(without(value, i))} />}
+          {!act.by?.fixed && <Tool does="remove" label="删除该时限操作" onClick={() => onChange(without(value, i))} />}
         </Part>
       ))}
       <Add onClick={() => onChange([...value, fresh])}>起算、暂停或延长时限</Add>

@@ -28,18 +28,18 @@ function Consequences({ view, proving: { proof } }: Omit<Props, "draft">) {
   return (
     <>
       <p>
-        发布以后，新发起的按第 {view.version + 1} 版办理
-        {running > 0 && `；在办的 ${running} 件仍按原来的版本办完，也可以另行改按新版`}。
+        发布后，新发起的办件按第 {view.version + 1} 版办理
+        {running > 0 && `；在办的 ${running} 件仍按原版本办理，也可另行改按新版办理`}。
         {running > 0 &&
           view.definition.form.some((f) => f.type === "money" && f.computed?.bands) &&
-          "调了标准的，发布以后再填从哪一天起执行，在办的才会跟着调整。"}
-        {view.retired && "这个事项也就恢复使用。"}
-        {changes.length > 0 && `比${baselineOf(view)}改了 ${changes.length} 处：`}
+          "涉及标准调整的，须在发布后设置执行日期，在办件方可相应调整。"}
+        {view.retired && "本事项将同时恢复使用。"}
+        {changes.length > 0 && `较${baselineOf(view)}修改 ${changes.length} 处：`}
       </p>
       {view.version === 0 && <Standards form={d.form} />}
       {changes.length > 0 && (
         // biome-ignore lint/a11y/noNoninteractiveTabindex: what scrolls must be reached by the keyboard
-        <section className="def-scrolls" tabIndex={0} aria-label="改了什么">
+        <section className="def-scrolls" tabIndex={0} aria-label="修改内容">
           <Changes changes={changes} none="" />
         </section>
       )}
@@ -69,11 +69,11 @@ export function PublishButton({ view, draft, proving }: Props) {
   const unchanged = !view.drafted && !draft.dirty;
   const begin = () => {
     if (unchanged) {
-      return void message.info("没有要发布的修改。");
+      return void message.info("暂无待发布的修改。");
     }
     if (flaw) {
       show(flaw);
-      return void message.warning("还有问题，改好才能发布。");
+      return void message.warning("检查未通过，请修改后再发布。");
     }
     sending.reset();
     setOpen(true);
@@ -87,7 +87,7 @@ export function PublishButton({ view, draft, proving }: Props) {
         open={open}
         title={`发布「${draft.definition.name}」第 ${view.version + 1} 版`}
         okText={view.second ? "提请复核" : "发布"}
-        cancelText="再改改"
+        cancelText="继续修改"
         confirmLoading={sending.isPending}
         // Nobody publishes changes that he has not been shown.
         okButtonProps={{ disabled: !proving.current || Boolean(flaw) }}
@@ -98,7 +98,7 @@ export function PublishButton({ view, draft, proving }: Props) {
           <Consequences view={view} proving={proving} />
           <Warnings warnings={proving.proof?.warnings ?? []} onShow={close} />
           {rehearsal.status}
-          {view.second && <p className="muted">须由运行监控或另一位系统管理员复核，同意以后才生效。</p>}
+          {view.second && <p className="muted">须由运行监控或另一位系统管理员复核，通过后生效。</p>}
           {(flaw || sending.error) && (
             <Alert type="warning" showIcon title={flaw?.message ?? errorMessage(sending.error)} />
           )}
@@ -135,7 +135,7 @@ export function Review({ view, draft, proving }: Props) {
     <section className="panel panel-pad stack def-review" aria-label="复核">
       <h2>
         {view.proposer} 提请发布第 {view.version + 1} 版，
-        {view.may_confirm ? "请您复核" : "等运行监控或另一位系统管理员复核"}
+        {view.may_confirm ? "请您复核" : "待运行监控或另一位系统管理员复核"}
       </h2>
       {(view.may_confirm || !view.may_edit) && <Consequences view={view} proving={proving} />}
       {rehearsal.status}
@@ -144,10 +144,10 @@ export function Review({ view, draft, proving }: Props) {
         <ReasonForm
           id="def-reason"
           className="stack"
-          label="退回的理由"
+          label="退回理由"
           value={reason}
           onChange={setReason}
-          missing={reason.trim() ? [] : ["请写明为什么不同意"]}
+          missing={reason.trim() ? [] : ["请写明不同意的理由"]}
           mutation={deciding}
           submit="退回"
           danger

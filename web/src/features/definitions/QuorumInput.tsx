@@ -15,7 +15,7 @@ const ways = optionsOf({
   halfOrMore: "半数以上（含半数）",
   twoThirds: "三分之二以上（含）",
   share: "其他比例",
-  count: "至少几票",
+  count: "最低票数",
 });
 const bounds = optionsOf({ from: "以上（含）", over: "以上（不含）" });
 
@@ -33,16 +33,16 @@ export function QuorumInput({ value: { count, share }, onChange }: Editing<Quoru
     );
   };
   return (
-    <FormRow lead="通过需要" hint="按应当答复的全体算，没有答复的不算同意。结果一确定，其余的人不必再办。">
-      <SelectField label="多少同意才通过" value={way} options={ways} onChange={choose} />
-      {!share && <NumberField label="至少几票" value={count} onChange={(n) => onChange({ count: n })} />}
+    <FormRow lead="通过条件" hint="以应答复的全体成员为基数，未答复的不计为同意。结果确定后，其余人员无需办理。">
+      <SelectField label="通过所需的比例或票数" value={way} options={ways} onChange={choose} />
+      {!share && <NumberField label="最低票数" value={count} onChange={(n) => onChange({ count: n })} />}
       {share && way === "share" && (
         <>
           <NumberField label="分母" value={share.den} onChange={(den = 0) => onChange({ share: { ...share, den } })} />
           <span>分之</span>
           <NumberField label="分子" value={share.num} onChange={(num = 0) => onChange({ share: { ...share, num } })} />
           <SelectField
-            label="含不含本数"
+            label="是否含本数"
             value={share.strict ? "over" : "from"}
             options={bounds}
             onChange={(bound) => onChange({ share: { ...share, strict: bound === "over" } })}

@@ -42,9 +42,9 @@ export function ReportingBasics() {
   return (
     <>
       {(d.public || Boolean(d.urgent?.length)) && (
-        <FormRow lead="紧急事项" hint="标题前标明紧急，居民看到报警电话，超期立即报告上级。期限在各环节和时限里另设。">
+        <FormRow lead="紧急事项" hint="办件标题标注紧急，向居民显示报警电话，超期立即报告上级。期限在各环节和时限中另行设置。">
           <Conditions
-            always="不分紧急不紧急"
+            always="不区分紧急程度"
             subjects={subjectsOf(d).filter((o) => filed.some((f) => f.name === o.value))}
             value={d.urgent}
             onChange={(urgent) => put({ urgent })}
@@ -52,19 +52,19 @@ export function ReportingBasics() {
         </FormRow>
       )}
       {(d.public || d.triage) && (
-        <FormRow lead="待分派" hint="第一个环节能更正的栏目，热线可以不写。这时系统勾上所选的栏目，先办那个环节。">
+        <FormRow lead="待分派" hint="首个环节可更正的字段，热线可不提供。此时系统自动勾选所选字段，办件先进入该环节。">
           <SelectField
-            label="标明待分派的栏目"
+            label="待分派标记字段"
             value={d.triage}
-            options={[{ value: "", label: "热线须写全" }, ...fields("yes")]}
+            options={[{ value: "", label: "热线须完整填写" }, ...fields("yes")]}
             onChange={(triage) => put({ triage: triage || undefined })}
           />
         </FormRow>
       )}
       {(d.public || reopen) && (
-        <FormRow lead="要求重办" hint={reopen && "重办的另立一件，查询码不变。步骤的条件可以看标明重办的栏目。"}>
+        <FormRow lead="要求重办" hint={reopen && "重办时另立办件，查询码不变。步骤的条件可引用重办标记字段。"}>
           <CheckField
-            label="办结以后，居民可以要求重办"
+            label="办结后允许居民要求重办"
             value={Boolean(reopen)}
             onChange={(is) => (is ? turnOn() : put({ reopen: undefined }))}
           />
@@ -72,20 +72,20 @@ export function ReportingBasics() {
             <>
               <Part>
                 <PeriodInput
-                  label="办结后多久以内"
+                  label="要求重办的期限"
                   value={reopen.within}
                   onChange={(within) => put({ reopen: { ...reopen, within } })}
                 />
                 <span>以内</span>
               </Part>
               <SelectField
-                label="标明重办的栏目"
+                label="重办标记字段"
                 value={reopen.mark}
                 options={fields("yes")}
                 onChange={(mark) => put({ reopen: { ...reopen, mark } })}
               />
               <SelectField
-                label="写情况的栏目"
+                label="情况说明字段"
                 value={reopen.reason}
                 options={fields("long")}
                 onChange={(reason) => put({ reopen: { ...reopen, reason } })}
@@ -106,10 +106,10 @@ export function ReportingAnswer({ value: a, onChange, stage }: Editing<Answer> &
   const revisable = d.form.filter((f) => !f.at && (f.type === "choice" || f.name === d.concerned));
   return (
     <>
-      <FormRow lead="更正" hint="居民选错的，办理的人用这个答复改过来，再从「然后」那一步办起。">
+      <FormRow lead="更正" hint="居民选择有误时，办理人可通过该答复更正，办件从「后续流转」指定的步骤继续办理。">
         <MultiSelectField
-          label="可以更正的栏目"
-          placeholder="不更正栏目"
+          label="可更正的字段"
+          placeholder="不更正字段"
           value={a.revises}
           options={fieldOptions(revisable)}
           onChange={(revises) => onChange({ ...(a.then ? a : withTarget(a, stage)), revises })}
@@ -117,7 +117,7 @@ export function ReportingAnswer({ value: a, onChange, stage }: Editing<Answer> &
       </FormRow>
       <FormRow lead="并案">
         <CheckField
-          label="答复时选先登记的另一件，随它办结"
+          label="答复时并入先登记的办件，随其办结"
           value={a.joins}
           onChange={(joins) => onChange({ ...(joins ? withTarget(a, stage) : a), joins })}
         />

@@ -11,12 +11,12 @@ export function ResidentSupplements({ name, stage }: { name: string; stage: Stag
   }
   const on = stage.answers.some((a) => a.resident);
   const silent = stage.silence
-    ? "到期没有补正的，不再等。"
-    : "他一直不补的，待办留在本环节的岗位上；不想一直等，请设「到期未办」。";
+    ? "居民逾期未补正的，系统不再等待。"
+    : "居民未补正的，待办保留在本环节岗位；如需限期处理，请设置「到期未办」。";
   return (
-    <FormRow lead="居民" hint={on && `要求补正的意见，居民会读到。本环节的岗位仍可以替他补正。${silent}`}>
+    <FormRow lead="居民" hint={on && `补正意见将向居民显示。本环节的岗位仍可代为补正。${silent}`}>
       <CheckField
-        label="居民可以凭查询码自己补正"
+        label="居民可凭查询码自行补正"
         value={on}
         onChange={(is) => edit((old) => withResidentSupplement(old, name, Boolean(is)))}
       />

@@ -22,7 +22,7 @@ export function Saving({ view, draft: { dirty, trouble, undo, redo } }: { view: 
   return (
     <>
       <span className="muted def-saved">
-        {trouble ? "没有存上" : dirty ? "正在保存…" : view.drafted ? "草稿已保存" : ""}
+        {trouble ? "保存失败" : dirty ? "正在保存…" : view.drafted ? "草稿已保存" : ""}
       </span>
       <Button {...softDisabled(undo)}>撤销</Button>
       <Button {...softDisabled(redo)}>重做</Button>
@@ -42,16 +42,16 @@ export function Unsaved({ draft: { trouble, settle } }: { draft: Draft }) {
     <Alert
       type="warning"
       showIcon
-      title="这个事项刚刚在别处改过，您的修改还在这一页上，没有存上。"
+      title="本事项已在其他页面被修改。您的修改仍保留在本页，尚未保存。"
       description={
         <div className="row">
-          <Button onClick={keep("theirs")}>看别处改成的样子</Button>
-          <Button onClick={keep("mine")}>以我的为准</Button>
-          <span>不论选哪个，点「撤销」都能换到另一份。</span>
+          <Button onClick={keep("theirs")}>加载最新内容</Button>
+          <Button onClick={keep("mine")}>保留我的修改</Button>
+          <span>选择后，可点击「撤销」切换至另一份内容。</span>
         </div>
       }
     />
   ) : (
-    <Alert type="warning" showIcon title={`草稿没有存上，稍后自动再试，请不要关闭这一页。${errorMessage(trouble)}`} />
+    <Alert type="warning" showIcon title={`草稿保存失败，稍后将自动重试，请勿关闭本页。${errorMessage(trouble)}`} />
   );
 }

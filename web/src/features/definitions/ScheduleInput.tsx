@@ -33,7 +33,7 @@ export function ScheduleInput() {
       lead="按期发起"
       hint={
         s &&
-        `遇休息日顺延到下一个工作日。办件记在各单位的${post?.name ?? "发起岗位"}名下；发起时没有人填表，别的必填栏目请改到环节里填。`
+        `遇休息日顺延至下一个工作日。办件登记在各单位的${post?.name ?? "发起岗位"}名下；自动发起时无人填表，其他必填字段请改在办理环节中填写。`
       }
     >
       <CheckField
@@ -45,21 +45,21 @@ export function ScheduleInput() {
         <>
           <Part>
             <SelectField
-              label="多久发起一次"
+              label="发起周期"
               value={s.every}
               options={cycles}
               onChange={(every) => put({ every: every as Schedule["every"], month: undefined })}
             />
             {s.every !== "month" && (
               <SelectField
-                label="哪个月"
+                label="月份"
                 value={String(s.month || 1)}
                 options={months[s.every] ?? []}
                 onChange={(n) => put({ month: Number(n) })}
               />
             )}
             <SelectField
-              label="哪一天"
+              label="日期"
               value={String(s.day)}
               options={days}
               onChange={(n) => put({ day: Number(n) })}
@@ -68,7 +68,7 @@ export function ScheduleInput() {
           <Part>
             <span>为</span>
             <MultiSelectField
-              label="为哪些单位发起"
+              label="发起范围"
               placeholder={{ community: "每个社区", street: "每个街道", department: "选择单位" }[level]}
               value={named.map((u) => u.code)}
               options={known.map((u) => ({ value: u.code, label: u.name }))}
@@ -76,33 +76,33 @@ export function ScheduleInput() {
                 put({ units: known.filter((u) => codes.includes(u.code)).map(({ code, name }) => ({ code, name })) })
               }
             />
-            <span>各发起一件，单位记在</span>
+            <span>各发起一件，单位填入</span>
             <SelectField
-              label="记单位的栏目"
+              label="单位字段"
               value={s.unit_field}
               options={[
                 ...fieldOptions(filed.filter((f) => f.type === "unit" && f.level === level)),
-                { value: "+", label: "新加一个栏目" },
+                { value: "+", label: "新增字段" },
               ]}
               onChange={(name) => (name === "+" ? edit((old) => scheduled(old, level)) : put({ unit_field: name }))}
             />
           </Part>
           <Part>
             <SelectField
-              label="办的是哪一期"
+              label="办理期次"
               value={s.previous ? "previous" : "current"}
-              options={optionsOf({ current: "办本期的事", previous: "办刚结束的上一期的事" })}
+              options={optionsOf({ current: "办理本期事务", previous: "办理上一期事务" })}
               onChange={(which) => put({ previous: which === "previous" || undefined })}
             />
-            <span>哪一期记在</span>
+            <span>期次填入</span>
             <SelectField
-              label="记哪一期的栏目"
+              label="期次字段"
               value={s.period_field}
               options={fieldOptions(filed.filter((f) => f.type === "text"))}
               onChange={(period_field) => put({ period_field })}
             />
           </Part>
-          <NextStarts lead="发布以后的发起日期" starts={proof?.starts} />
+          <NextStarts lead="发布后的发起日期" starts={proof?.starts} />
         </>
       )}
     </FormRow>
@@ -118,7 +118,7 @@ export function NextStarts({ lead, starts }: { lead: string; starts: Proof["star
   return (
     <p className="muted">
       {lead}：{starts.map((o) => `${written(o.day)}（${o.period}）`).join("、")}。
-      {starts.some((o) => o.provisional) && "还没有公布节假日的年份是暂定的。"}
+      {starts.some((o) => o.provisional) && "节假日安排尚未公布的年份，日期为暂定。"}
     </p>
   );
 }

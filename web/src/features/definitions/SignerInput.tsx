@@ -17,12 +17,12 @@ export function SignerInput({ value, onChange }: Editing<string | undefined>) {
   return (
     <FormRow lead="落款">
       <SelectField
-        label="谁落款"
+        label="落款单位"
         value={isNamed ? "named" : signed}
         options={[
           { value: handler, label: "前一环节的办理单位" },
-          { value: host, label: "发起的单位" },
-          { value: "named", label: "另写名称" },
+          { value: host, label: "发起单位" },
+          { value: "named", label: "自定义名称" },
         ]}
         onChange={(who) => onChange(who === "named" ? "" : who)}
       />

@@ -21,11 +21,11 @@ import type { Editing, Option, Stage } from "./types";
 import { WhoInput } from "./WhoInput";
 
 const signs = optionsOf({
-  "": "一家答复就算",
-  any: "或签：谁先答复算谁的",
-  all: "会签：每家都要同意",
-  quorum: "按票数会签：够数就通过",
-  in_turn: "依次：一家接一家",
+  "": "任一方答复即可",
+  any: "或签：以最先答复为准",
+  all: "会签：须全部同意",
+  quorum: "按票数会签：达到票数即通过",
+  in_turn: "依次：按顺序逐一办理",
   collect: "征求意见：各自答复",
 });
 
@@ -39,14 +39,14 @@ export function StageForm({ value: s, onChange, at }: Editing<Stage> & { at: Pla
   return (
     <>
       <FormRow lead="名称">
-        <TextField label="环节的名称" value={s.title} maxLength={20} onChange={(title) => put({ title })} />
+        <TextField label="环节名称" value={s.title} maxLength={20} onChange={(title) => put({ title })} />
       </FormRow>
       {s.system ? (
         <SystemInput at={at} value={s} onChange={onChange} />
       ) : (
-        <FormRow lead="由" hint={!s.anytime && standIn(d, s.who, posts)}>
+        <FormRow lead="办理人" hint={!s.anytime && standIn(d, s.who, posts)}>
           <WhoInput
-            label="谁办"
+            label="办理人"
             at={at}
             value={s.who}
             onChange={(who) => put({ who, title: titleWith(s.title, who) })}
@@ -59,9 +59,9 @@ export function StageForm({ value: s, onChange, at }: Editing<Stage> & { at: Pla
       ) : (
         <Leaders value={s.who} onChange={(who) => put({ who })} />
       )}
-      <FormRow lead="办什么" hint={asks.length > 0 && `同时填写：${asks.map((f) => f.title).join("、")}`}>
+      <FormRow lead="办理内容" hint={asks.length > 0 && `同时填写：${asks.map((f) => f.title).join("、")}`}>
         <TextField
-          label="办什么"
+          label="办理内容"
           value={s.does}
           maxLength={60}
           placeholder="如：审核申请"
@@ -78,40 +78,40 @@ export function StageForm({ value: s, onChange, at }: Editing<Stage> & { at: Pla
       {((earlier.length > 0 && !s.system) || Boolean(s.back?.length)) && (
         <FormRow lead="可退回">
           <MultiSelectField
-            label="可以退回到"
+            label="可退回的环节"
             value={s.back}
             options={lineOptions(d, earlier)}
-            placeholder="不能退回"
+            placeholder="不可退回"
             onChange={(back) => put({ back })}
           />
         </FormRow>
       )}
       <FormRow lead="到期未办">
         <SelectField
-          label="到期没有答复"
+          label="到期未答复"
           value={s.silence}
           options={[
-            { value: "", label: "继续等，并报告上级" },
-            { value: "next", label: "不再等，到下一步" },
-            ...lineOptions(d, reach).map((o) => ({ ...o, label: `不再等，转到 ${o.label}` })),
+            { value: "", label: "继续等待，并报告上级" },
+            { value: "next", label: "不再等待，进入下一步" },
+            ...lineOptions(d, reach).map((o) => ({ ...o, label: `不再等待，转到 ${o.label}` })),
           ]}
           onChange={(silence) => put(silence ? { silence } : { silence, silence_when: undefined, coauthor: undefined })}
         />
         {s.silence && (
-          <Conditions always="每一件都这样" value={s.silence_when} onChange={(tests) => put({ silence_when: tests })} />
+          <Conditions always="适用于所有办件" value={s.silence_when} onChange={(tests) => put({ silence_when: tests })} />
         )}
         {s.silence && (
           <CheckField
-            label="征求共同制作信息的机关的意见，15 个工作日不答复视为同意公开"
+            label="征求共同制作信息的机关的意见，15 个工作日内未答复视为同意公开"
             value={s.coauthor}
             onChange={(coauthor) => put({ coauthor })}
           />
         )}
       </FormRow>
-      <More title="会签、改申请表、超期报给谁" used={s.sign || s.who.everyone || s.corrects || s.binding || s.internal}>
-        <FormRow lead="有几家时">
+      <More title="会签、申请表修改、超期上报" used={s.sign || s.who.everyone || s.corrects || s.binding || s.internal}>
+        <FormRow lead="多方办理">
           <SelectField
-            label="几家怎样办理"
+            label="多方办理方式"
             value={s.sign}
             options={signs}
             onChange={(sign) => edit((old) => withSignMode(old, at.name, sign || undefined))}
@@ -122,7 +122,7 @@ export function StageForm({ value: s, onChange, at }: Editing<Stage> & { at: Pla
               !officeOf(s.who.role) &&
               ["initiator", "communities", "streets", "district"].includes(s.who.at))) && (
             <CheckField
-              label="岗位上的每个人各办一份"
+              label="岗位内每人分别办理"
               value={s.who.everyone}
               onChange={(everyone) => put({ who: { ...s.who, everyone: everyone || undefined } })}
             />
@@ -130,22 +130,22 @@ export function StageForm({ value: s, onChange, at }: Editing<Stage> & { at: Pla
         </FormRow>
         {s.sign === "quorum" && <QuorumInput value={s.quorum ?? {}} onChange={(quorum) => put({ quorum })} />}
         <FormRow lead="答复时">
-          <CheckField label="可以改申请表（补正）" value={s.corrects} onChange={(corrects) => put({ corrects })} />
-          <CheckField label="答复后不能撤回" value={s.binding} onChange={(binding) => put({ binding })} />
+          <CheckField label="可修改申请表（补正）" value={s.corrects} onChange={(corrects) => put({ corrects })} />
+          <CheckField label="答复后不可撤回" value={s.binding} onChange={(binding) => put({ binding })} />
           {(d.public || s.internal) && (
-            <CheckField label="内部环节，居民看不到" value={s.internal} onChange={(internal) => put({ internal })} />
+            <CheckField label="内部环节，不向居民显示" value={s.internal} onChange={(internal) => put({ internal })} />
           )}
         </FormRow>
         <ResidentSupplements name={at.name} stage={s} />
-        <FormRow lead="超期报给">
+        <FormRow lead="超期上报">
           <CheckField
-            label="和整个事项不同"
+            label="本环节单独设置"
             value={Boolean(s.above)}
             onChange={(own) => put({ above: own ? d.above : undefined })}
           />
-          {s.above && <WhoInput label="超期报给" value={s.above} onChange={(above) => put({ above })} />}
+          {s.above && <WhoInput label="超期上报" value={s.above} onChange={(above) => put({ above })} />}
         </FormRow>
-        <FormRow lead="所属阶段" hint="同一阶段的环节在流程图里排成一列。">
+        <FormRow lead="所属阶段" hint="同一阶段的环节在流程图中排为一列。">
           <TextField
             label="所属阶段"
             value={s.segment}
@@ -169,19 +169,19 @@ function Time({ value: s, onChange }: Editing<Stage>) {
     within: { within: [workdays(3)] },
     on: { on: clocks[0]?.value },
     due: { due: dates[0]?.value },
-    undated: { undated: "办多久取决于事情本身" },
+    undated: { undated: "办理时长视具体情况而定" },
   };
   const ways: Option<typeof how>[] = optionsOf({
     within: "收到后",
     on: "跟随时限",
-    due: "按表里的日期",
-    undated: "没有期限",
+    due: "按表单日期",
+    undated: "不设期限",
   }).filter((o) => o.value === how || !((o.value === "on" && !clocks[0]) || (o.value === "due" && !dates[0])));
   const none = { within: undefined, on: undefined, due: undefined, undated: undefined };
   return (
     <FormRow lead="期限">
       <SelectField
-        label="期限怎样定"
+        label="期限设置方式"
         value={how}
         options={ways}
         locked={s.within?.some((p) => p.fixed)}
@@ -189,15 +189,15 @@ function Time({ value: s, onChange }: Editing<Stage>) {
       />
       {how === "within" && <Periods value={s.within ?? []} onChange={(within) => onChange({ ...s, within })} />}
       {how === "on" && (
-        <SelectField label="跟随哪个时限" value={s.on} options={clocks} onChange={(on) => onChange({ ...s, on })} />
+        <SelectField label="跟随的时限" value={s.on} options={clocks} onChange={(on) => onChange({ ...s, on })} />
       )}
       {how === "due" && (
-        <SelectField label="哪个日期" value={s.due} options={dates} onChange={(due) => onChange({ ...s, due })} />
+        <SelectField label="日期字段" value={s.due} options={dates} onChange={(due) => onChange({ ...s, due })} />
       )}
       {how === "undated" && (
         <TextField
-          label="没有期限的原因"
-          placeholder="为什么没有期限"
+          label="不设期限的原因"
+          placeholder="不设期限的原因"
           value={s.undated}
           maxLength={100}
           onChange={(undated) => onChange({ ...s, undated })}

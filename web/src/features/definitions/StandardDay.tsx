@@ -17,23 +17,23 @@ export function StandardDay({ figures, imported, value, onChange }: Props) {
     <div className="field">
       <p>{figures.join("；")}。</p>
       <label className="field-label" htmlFor="def-migration-from">
-        新标准从哪一天起执行
+        新标准执行日期
       </label>
       <DayInput id="def-migration-from" value={value} onChange={onChange} />
       {isAhead ? (
         <Alert
           type="warning"
           showIcon
-          title="这个日期只管在办的。新的申请从发布时起就按新标准算，在这一天以前发放会多发，请告知发放的岗位。"
+          title="该日期仅适用于在办件。新申请自发布之时起即按新标准计算，在该日期前发放将造成多发，请告知发放岗位。"
         />
       ) : (
-        <p className="muted">这一天起已经发放的，差额列入补发清单，包括后来结束的办件。</p>
+        <p className="muted">自该日起已发放款项的差额列入补发清单，包括此后已结束的办件。</p>
       )}
       {imported > 0 && (
         <Alert
           type="warning"
           showIcon
-          title={`台账里另有导入的 ${imported} 条记录，它们没有办件，不会跟着调整，也不列入补发清单。请导入的单位撤回那一次导入，改好金额再导入。`}
+          title={`台账中另有导入的 ${imported} 条记录，因无对应办件，不会随之调整，也不列入补发清单。请导入单位撤回该次导入，修改金额后重新导入。`}
         />
       )}
     </div>

@@ -23,7 +23,7 @@ interface Props {
 
 function CaseLine({ row }: { row: Schemas["StandardCase"] }) {
   if (!row.title) {
-    return <span>{row.case}（还没有办到您这里）</span>;
+    return <span>{row.case}（尚未流转至您）</span>;
   }
   return (
     <span>
@@ -49,7 +49,7 @@ export function Confirmation({ kind, order, onDone }: Props & { order: Schemas["
   const deciding = useWrite(keys.definitionMigration(kind), async (agree: boolean) => {
     const params = { path: { kind }, header: once() };
     await data(api.POST("/api/v1/standards/{kind}/confirmation", { params, body: { id: order.id, agree, reason } }));
-    onDone(agree ? `已确认，自 ${order.from} 起按新标准执行。` : "已退回，这些办件仍按原来的标准。");
+    onDone(agree ? `已确认，自 ${order.from} 起按新标准执行。` : "已退回，相关办件仍按原标准执行。");
   });
   return (
     <section className="panel panel-pad stack" aria-label="确认新标准">
@@ -61,10 +61,10 @@ export function Confirmation({ kind, order, onDone }: Props & { order: Schemas["
         {order.by} 提请。理由：{order.reason}
       </p>
       <p>
-        在办的 {order.cases.length - ended} 件{ended > 0 && `；另有 ${ended} 件已经结束，只结算差额`}。
+        在办 {order.cases.length - ended} 件{ended > 0 && `；另有 ${ended} 件已结束，仅结算差额`}。
       </p>
-      <strong>{order.arrears?.length ? `差额${describeTotal(order.arrears)}` : "现在没有要补发的。"}</strong>
-      <p className="muted">请对照文件核对金额和日期。确认以后，您就是新金额的批准人。</p>
+      <strong>{order.arrears?.length ? `差额${describeTotal(order.arrears)}` : "暂无需补发的款项。"}</strong>
+      <p className="muted">请对照文件核对金额和日期。确认后，您即为新金额的批准人。</p>
       {reason === undefined ? (
         <>
           {deciding.error && <Alert type="warning" showIcon title={errorMessage(deciding.error)} />}
@@ -112,7 +112,7 @@ export function Arrears({ kind, rows, onDone }: Props & { rows: Schemas["ArrearR
       <h2>补发清单</h2>
       <p>
         {describeTotal(rows)}
-        {new Set(rows.map((row) => row.case)).size < rows.length && "同一件有几笔的，各笔相加。"}
+        {new Set(rows.map((row) => row.case)).size < rows.length && "同一办件有多笔差额的，合并计算。"}
       </p>
       <Checkbox checked={arrears.length === ids.length} onChange={(e) => setLeft(e.target.checked ? [] : ids)}>
         全选
@@ -130,12 +130,12 @@ export function Arrears({ kind, rows, onDone }: Props & { rows: Schemas["ArrearR
         id="standard-settlement"
         className="stack"
         label="办理情况"
-        placeholder="付款的日期和凭证号；不用付的，写明原因"
+        placeholder="付款日期和凭证号；无需付款的，请写明原因"
         value={note}
         onChange={setNote}
-        missing={[...(arrears.length > 0 ? [] : ["请勾选结清了的"]), ...(note.trim() ? [] : ["请写明办理情况"])]}
+        missing={[...(arrears.length > 0 ? [] : ["请勾选已结清的款项"]), ...(note.trim() ? [] : ["请写明办理情况"])]}
         mutation={settling}
-        submit={`登记已经结清（${arrears.length} 笔）`}
+        submit={`登记结清（${arrears.length} 笔）`}
         onSend={() => settling.mutateAsync()}
       />
     </section>
@@ -162,8 +162,8 @@ export function Component() {
           {done && <Alert type="success" showIcon title={done} />}
           {order && <Confirmation key={order.id} kind={kind} order={order} onDone={onDone} />}
           {waiting.length > 0 && (
-            <section className="panel panel-pad stack" aria-label="还没有调整的">
-              <p>还有 {waiting.length} 件没有调整，有差额的在调整以后列入补发清单。</p>
+            <section className="panel panel-pad stack" aria-label="待调整的办件">
+              <p>尚有 {waiting.length} 件未调整，差额将在调整后列入补发清单。</p>
               {waiting.map((row) => (
                 <CaseLine key={row.case} row={row} />
               ))}
@@ -172,7 +172,7 @@ export function Component() {
           {arrears.length > 0 && <Arrears kind={kind} rows={arrears} onDone={onDone} />}
           {!order && arrears.length === 0 && waiting.length === 0 && (
             <p>
-              没有等您确认的标准，也没有要补发的。<Link to="/desk">回到工作台</Link>
+              暂无待您确认的标准或需补发的款项。<Link to="/desk">返回工作台</Link>
             </p>
           )}
         </div>

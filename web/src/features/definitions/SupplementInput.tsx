@@ -19,25 +19,25 @@ export function SupplementInput({ value: s, onChange, at }: Editing<Stage> & { a
   const top = at.within[0] ?? at;
   const earlier = reachOf(d, top).filter((p) => p.index < top.index);
   const who = d.public
-    ? "居民凭查询码自己补，也可以由发起的岗位代办，这个岗位因此能看全部保密栏目。到期不补的，办件结束。"
-    : "发起人改申请表，或者不再申请。";
+    ? "居民可凭查询码自行补正，也可由发起岗位代办，该岗位因此可查看全部保密字段。逾期未补正的，办件终止。"
+    : "发起人可修改申请表或放弃申请。";
   return (
     <>
-      <FormRow lead="补正" hint={supplement && `本环节多一个答复，须写明补什么。${who}`}>
+      <FormRow lead="补正" hint={supplement && `本环节将增加一项答复，办理人须写明补正内容。${who}`}>
         <CheckField
-          label="可以退回申请人补正"
+          label="允许退回申请人补正"
           value={Boolean(supplement)}
           onChange={(is) => put(is ? {} : undefined)}
         />
       </FormRow>
       {supplement && (
-        <More title="补正的按钮、期限、补正以后" used={supplement.label || supplement.within || supplement.then}>
+        <More title="补正按钮、期限及后续流转" used={supplement.label || supplement.within || supplement.then}>
           <FormRow lead="按钮">
             <TextField
               label="要求补正的按钮文字"
               value={supplement.label}
               maxLength={30}
-              placeholder="一次告知要补正的内容"
+              placeholder="一次性告知补正内容"
               onChange={(label) => put({ ...supplement, label })}
             />
           </FormRow>
@@ -47,13 +47,13 @@ export function SupplementInput({ value: s, onChange, at }: Editing<Stage> & { a
               onChange={(within) => put({ ...supplement, within })}
             />
           </FormRow>
-          <FormRow lead="补正以后" hint="改了前面的环节批过的金额，或者条件里的栏目，总会从那一步重办。">
+          <FormRow lead="补正后流转" hint="已审批的金额或条件引用的字段发生变更的，一律从相应环节重新办理。">
             <SelectField
-              label="补正以后回到"
+              label="补正后返回的环节"
               value={supplement.then}
               options={[
-                { value: "", label: "前面同意过的环节再批一次" },
-                { value: top.name, label: "回到本环节" },
+                { value: "", label: "已同意的环节重新审批" },
+                { value: top.name, label: "返回本环节" },
                 ...lineOptions(d, earlier),
               ]}
               onChange={(to) => put(withTarget(supplement, to || undefined))}

@@ -12,11 +12,11 @@ function ConnectionInput({ value, onChange, use }: Editing<string> & { use: "sen
   const options = registered
     .filter((c) => c[use])
     .map((c) => ({ value: c.name, label: c.disabled ? `${c.name}（已停用）` : c.name }));
-  const lacking = use === "sends" ? "填了接收地址" : "选了答复用的账号";
+  const lacking = use === "sends" ? "已设置接收地址" : "已指定答复账号";
   return (
     <FormRow
-      lead={use === "sends" ? "发给" : "等"}
-      hint={options.length === 0 && `还没有${lacking}的外部系统。请先在「管理 › 系统对接 › 发出」里登记。`}
+      lead={use === "sends" ? "接收系统" : "答复系统"}
+      hint={options.length === 0 && `暂无${lacking}的外部系统。请先在「管理 › 系统对接 › 发出」中登记。`}
     >
       <SelectField label="外部系统" value={value} options={options} onChange={onChange} />
     </FormRow>
@@ -33,35 +33,35 @@ export function CallForm({ value: c, onChange }: Editing<NonNullable<Line["call"
     <>
       <FormRow lead="名称">
         <TextField
-          label="这一步的名称"
+          label="步骤名称"
           value={c.title}
           maxLength={20}
           onChange={(title) => onChange({ ...c, title })}
         />
       </FormRow>
       <ConnectionInput use="sends" value={c.connection} onChange={(connection) => onChange({ ...c, connection })} />
-      <FormRow lead="发送" hint="办件编号总会发送。没有选的栏目和上传的材料不发送。">
+      <FormRow lead="发送" hint="办件编号始终发送，未选字段及上传的材料不发送。">
         <MultiSelectField
-          label="发送的栏目"
-          placeholder="只发办件编号"
+          label="发送的字段"
+          placeholder="仅发送办件编号"
           value={c.fields}
           options={fieldOptions(plain)}
           onChange={(fields) => onChange({ ...c, fields })}
         />
       </FormRow>
       {secret.length > 0 && (
-        <FormRow lead="保密栏目" hint="选了的会原样发给对方，发出以后本平台不能再替它保密，也不能删除。">
+        <FormRow lead="保密字段" hint="所选字段将原样发送至对方系统，发送后本平台无法再对其保密或删除。">
           <MultiSelectField
-            label="发送的保密栏目"
-            placeholder="都不发送"
+            label="发送的保密字段"
+            placeholder="均不发送"
             value={c.private}
             options={fieldOptions(secret)}
             onChange={(chosen) => onChange({ ...c, private: chosen })}
           />
         </FormRow>
       )}
-      <FormRow lead="没有送到" hint="系统一直重发，同时给这个岗位一件待办；送到以后待办自动结束。">
-        <WhoInput label="没有送到时告诉谁" value={c.who} onChange={(who) => onChange({ ...c, who })} />
+      <FormRow lead="发送失败" hint="系统将持续重发，并向该岗位发送待办；送达后待办自动结束。">
+        <WhoInput label="发送失败的通知对象" value={c.who} onChange={(who) => onChange({ ...c, who })} />
       </FormRow>
     </>
   );
@@ -72,8 +72,8 @@ export function SystemInput({ value: s, onChange, at }: Editing<Stage> & { at: P
   return (
     <>
       <ConnectionInput use="answers" value={s.system ?? ""} onChange={(system) => onChange({ ...s, system })} />
-      <FormRow lead="跟进" hint="这个岗位同时收到待办，对方不答复的可以代为登记。外部系统只报告事实和结果，不能审批。">
-        <WhoInput label="谁跟进" at={at} value={s.who} onChange={(who) => onChange({ ...s, who })} />
+      <FormRow lead="跟进" hint="该岗位同时收到待办，对方未答复时可代为登记。外部系统仅反馈事实和结果，不得审批。">
+        <WhoInput label="跟进人" at={at} value={s.who} onChange={(who) => onChange({ ...s, who })} />
       </FormRow>
     </>
   );
@@ -83,10 +83,10 @@ export function SystemInput({ value: s, onChange, at }: Editing<Stage> & { at: P
 export function SystemCodes({ stage, at }: { stage: Stage; at: Placed }) {
   const fields = useEditor().d.form.filter((f) => f.at === at.name && !f.computed);
   return (
-    <FormRow lead="代号" hint="对方答复时用这些代号，请交给对方的技术人员。">
+    <FormRow lead="代码" hint="对方系统答复时须使用这些代码，请提供给对方技术人员。">
       <span>
         答复：{stage.answers.map((a) => `${a.label} ${a.answer}`).join("，")}
-        {fields.length > 0 && `。栏目：${fields.map((f) => `${f.title} ${f.name}`).join("，")}`}
+        {fields.length > 0 && `。字段：${fields.map((f) => `${f.title} ${f.name}`).join("，")}`}
       </span>
     </FormRow>
   );

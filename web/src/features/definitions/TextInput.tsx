@@ -56,7 +56,7 @@ export function TextInput({ label, value, onChange, at, lines, variables: given 
       />
       {offered.length > 0 && (
         <SelectField
-          label={`在${label}里插入`}
+          label={`在${label}中插入`}
           placeholder="插入…"
           value={undefined}
           options={offered.map((v) => ({ value: v.title, label: v.title }))}

@@ -64,23 +64,23 @@ export function TiersInput({ at }: { at: Placed }) {
     }
   };
   return (
-    <FormRow lead="分级" hint="每一件只由其中一级审批。各级的名称、期限和答复，在图上点那一级来改。">
+    <FormRow lead="分级" hint="每个办件仅由其中一级审批。在流程图中点击相应环节，可修改其名称、期限和答复。">
       <span>按</span>
       <SelectField
-        label="按哪个金额分级"
+        label="分级依据的金额"
         value={tiers.of}
         options={fieldOptions(definition.form.filter((f) => f.type === "money"))}
         onChange={(of) => put({ of })}
       />
       <SelectField
-        label="正好等于限额的"
+        label="金额等于限额时的处理方式"
         value={startsAtLimit ? "higher" : "lower"}
-        options={optionsOf({ lower: "正好等于限额的，归低的一级", higher: "正好等于限额的，归高的一级" })}
+        options={optionsOf({ lower: "等于限额时由较低一级审批", higher: "等于限额时由较高一级审批" })}
         onChange={(to) => put({ startsAtLimit: to === "higher" })}
       />
       {lines.map((line, i) => (
         <Part key={line.name}>
-          <span>{i === limits.length ? "更高的" : startsAtLimit ? "不到" : "不超过"}</span>
+          <span>{i === limits.length ? "更高金额" : startsAtLimit ? "低于" : "不超过"}</span>
           {i < limits.length && (
             <MoneyInput
               aria-label={`第 ${i + 1} 级的限额`}
@@ -95,22 +95,22 @@ export function TiersInput({ at }: { at: Placed }) {
           )}
           <span>由</span>
           <WhoInput
-            label={`第 ${i + 1} 级谁批`}
+            label={`第 ${i + 1} 级审批人`}
             at={placeOf(definition, line.name)}
             value={line.ask?.who ?? superior}
             onChange={(who) => put({ lines: replaced(lines, i, withApprover(line, who, nameOf)) })}
           />
           {!holdsFixed(definition, line.name ?? "") && (
-            <Tool does="remove" label={`去掉第 ${i + 1} 级`} onClick={() => remove(line.name)} />
+            <Tool does="remove" label={`删除第 ${i + 1} 级`} onClick={() => remove(line.name)} />
           )}
           {refused?.index === i && (
-            <p className="field-errors">限额须一级比一级高。这一级没有改，仍是 {formatYuan(limits[i] ?? 0)} 元。</p>
+            <p className="field-errors">限额须逐级递增。本级限额未修改，仍为 {formatYuan(limits[i] ?? 0)} 元。</p>
           )}
         </Part>
       ))}
-      <Add onClick={add}>加一级</Add>
+      <Add onClick={add}>添加一级</Add>
       {!answersOf(definition).some((a) => a.pays) && (
-        <Add onClick={() => edit((old) => addPayment(old, gapAfter(old, at).spot, posts))}>批准以后付款</Add>
+        <Add onClick={() => edit((old) => addPayment(old, gapAfter(old, at).spot, posts))}>批准后付款</Add>
       )}
     </FormRow>
   );

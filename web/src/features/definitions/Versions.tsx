@@ -49,8 +49,8 @@ export function Versions({ view, draft }: { view: View; draft: Draft }) {
             danger
             onClick={() =>
               view.version > 0
-                ? ask("放弃草稿？", `没有发布的修改都不要了，回到第 ${view.version} 版。`, "放弃草稿", giveUp)
-                : ask(`删除「${name}」？`, "它还没有发布过，删除以后找不回来。", "删除事项", giveUp)
+                ? ask("放弃草稿？", `未发布的修改将全部丢弃，恢复为第 ${view.version} 版。`, "放弃草稿", giveUp)
+                : ask(`删除「${name}」？`, "本事项尚未发布，删除后无法恢复。", "删除事项", giveUp)
             }
           >
             {view.version > 0 ? "放弃草稿" : "删除事项"}
@@ -61,14 +61,14 @@ export function Versions({ view, draft }: { view: View; draft: Draft }) {
           <Button
             danger
             onClick={() =>
-              ask(`停用「${name}」？`, "不能再发起；在办的照常办完。以后可以恢复。", "停用事项", () => retired(true))
+              ask(`停用「${name}」？`, "停用后无法发起新办件，在办件不受影响。停用的事项可恢复使用。", "停用事项", () => retired(true))
             }
           >
             停用事项
           </Button>
         )}
       </div>
-      {view.versions.length === 0 && <p className="muted">还没有发布过。发布以后，每一版和它改了什么都列在这里。</p>}
+      {view.versions.length === 0 && <p className="muted">本事项尚未发布。发布后，此处将列出各版本及修改内容。</p>}
       <ol className="versions def-versions">
         {view.versions.map((v) => {
           const latest = v.version === view.version;
@@ -89,7 +89,7 @@ export function Versions({ view, draft }: { view: View; draft: Draft }) {
               {v.changes.length > 0 && (
                 <details open={latest}>
                   <summary>
-                    比{v.version > 1 ? `第 ${v.version - 1} 版` : "模板"}改了 {v.changes.length} 处
+                    较{v.version > 1 ? `第 ${v.version - 1} 版` : "模板"}修改 {v.changes.length} 处
                   </summary>
                   <Changes changes={v.changes} none="" />
                 </details>

@@ -15,13 +15,13 @@ export function WaiverInput({ value: l, onChange }: Editing<Line>) {
   const isEarly = proof?.warnings.some((w) => w.line === l.name && waivable.includes(w.code));
   if (l.unapproved || isEarly || l.phase || l.end?.state === "completed") {
     return (
-      <More title="不用审批的办件" used={l.unapproved}>
-        <FormRow lead="原因" hint="不写的，每一件都须经发起人以外的人同意，才能走到这一步。">
+      <More title="无需审批的办件" used={l.unapproved}>
+        <FormRow lead="原因" hint="未填写原因时，办件须经发起人以外的人员同意，方可进入本步骤。">
           <TextField
-            label="为什么不用任何人同意"
+            label="无需审批的原因"
             value={l.unapproved}
             maxLength={120}
-            placeholder="如：只是登记，不是审批"
+            placeholder="如：仅作登记，不涉及审批"
             onChange={(unapproved) => onChange({ ...l, unapproved })}
           />
         </FormRow>
@@ -32,10 +32,10 @@ export function WaiverInput({ value: l, onChange }: Editing<Line>) {
     return null;
   }
   return (
-    <More title="这一步的意见只供参考" used={l.nonbinding}>
-      <FormRow lead="原因" hint="不写的，这一步不同意或者没有通过，办件就不能办成，除非有人推翻。">
+    <More title="本环节意见仅供参考" used={l.nonbinding}>
+      <FormRow lead="原因" hint="未填写原因时，本环节不同意或未通过的办件不得批准，该意见被推翻的除外。">
         <TextField
-          label="为什么这一步不同意也可以办成"
+          label="意见仅供参考的原因"
           value={l.nonbinding}
           maxLength={120}
           placeholder="如：法律顾问的意见供负责人参考"

@@ -12,7 +12,7 @@ export const postOptions = (posts: Post[]): Option[] => posts.map((p) => ({ valu
 
 const places = optionsOf({ initiator: "发起单位", communities: "所在社区", streets: "所在街道", district: "全区" });
 // No field can have these names. Both are stored as the district, narrowed to what is named.
-const byName = optionsOf({ "@units": "指定的单位", "@person": "指定的人" });
+const byName = optionsOf({ "@units": "指定单位", "@person": "指定人员" });
 // A leader of the filer is stored as a place and a leader.
 const leaders: (Option & { who: Who })[] = [
   { value: "@office", label: leaderTitles.office, who: { at: "initiator", leader: "office" } },
@@ -75,10 +75,10 @@ export function WhoInput({ value, onChange, label, at, withOffices = Boolean(at)
   return (
     <>
       <SelectField
-        label={`${label}：哪里的`}
+        label={`${label}：所属单位`}
         value={place}
         options={[
-          ...(each ? [{ value: "unit", label: "这个单位" }] : []),
+          ...(each ? [{ value: "unit", label: "当前单位" }] : []),
           ...(at?.line.ask || at?.line.copy ? [{ value: filer, label: "发起人本人" }] : []),
           ...leaders.filter((o) => isStage || o === leader).map(({ value, label }) => ({ value, label })),
           ...places,
@@ -92,7 +92,7 @@ export function WhoInput({ value, onChange, label, at, withOffices = Boolean(at)
       {place === "@person" && <NamedPersonInput label={label} value={value} onChange={onChange} />}
       {place !== "@person" && !isNamed(value.at) && (
         <>
-          <span>{leader ? "没有的，由" : "的"}</span>
+          <span>{leader ? "空缺时由" : "的"}</span>
           <SelectField
             label={`${label}：岗位`}
             value={value.role}

@@ -9,17 +9,17 @@ export type Computed = NonNullable<Field["computed"]>;
 export type Method = Computed["op"] | "column";
 
 export const methodWords: Record<Method, string> = {
-  column: "表格里一列的合计",
-  count: "表格的行数，或多选的项数",
+  column: "表格单列合计",
+  count: "表格行数或多选项数",
   days: "两个日期之间的天数",
-  sum: "几个栏目相加",
-  difference: "两个栏目相减",
-  product: "两个栏目相乘",
-  quotient: "两个栏目相除",
-  bands: "按条件分档，或固定的数",
+  sum: "多个字段相加",
+  difference: "两个字段相减",
+  product: "两个字段相乘",
+  quotient: "两个字段相除",
+  bands: "按条件分档或固定值",
   age: "周岁",
-  cases: "同一人办过的件数",
-  after: "另一个日期之后多久",
+  cases: "同一人员的办件数",
+  after: "按其他日期推算",
 };
 
 const ofWholeNumbers: Method[] = ["count", "days", "age", "cases"];

@@ -116,14 +116,14 @@ export function CheckField({ label, value, onChange, locked }: Blank<boolean>) {
 /** What is chosen and is no longer there has no words, and its code is never shown. */
 function withGone<T extends string>(options: Option<T>[], chosen: T[]): Option<T>[] {
   const gone = chosen.filter((value) => !options.some((o) => o.value === value));
-  return [...gone.map((value) => ({ value, label: "（已不能选，请重选）" })), ...options];
+  return [...gone.map((value) => ({ value, label: "（已失效，请重新选择）" })), ...options];
 }
 
 const listing = {
   popupMatchSelectWidth: false,
   virtual: false,
   classNames: { popup: { root: "def-options" } },
-  notFoundContent: "没有可以选的",
+  notFoundContent: "暂无可选项",
 };
 const searched = (options: Option[]) => options.length > 9 && { optionFilterProp: "label" };
 
@@ -214,7 +214,7 @@ export const softDisabled = (onClick?: () => void) => ({
 export function Fixed() {
   return (
     <span className="tag tag-yellow">
-      <LockOutlined aria-hidden /> 法定，不能改
+      <LockOutlined aria-hidden /> 法定内容，不可修改
     </span>
   );
 }

@@ -107,7 +107,7 @@ export function withRejectedEnd(d: Definition, reach: Placed[]): [Definition, st
     return [d, found.name];
   }
   const name = uniqueName(d, "s");
-  return [insertLine(d, { index: d.order.length }, { name, end: { state: "rejected", text: "没有批准" } }), name];
+  return [insertLine(d, { index: d.order.length }, { name, end: { state: "rejected", text: "未予批准" } }), name];
 }
 
 export function newTest(d: Definition, of: string): Test {
@@ -174,38 +174,38 @@ export function addPayment(d: Definition, spot: Spot, posts: Post[], name = uniq
 /** What can be added, in the groups in which it is offered. All groups but the first are folded. */
 export const additions = {
   常用: {
-    approve: ["审批环节", "同意或者不同意"],
-    handle: ["办理环节", "办好以后往下走"],
+    approve: ["审批环节", "同意或不同意"],
+    handle: ["办理环节", "办理后继续流转"],
     pay: ["付款", "核对金额和收款人"],
-    copy: ["抄送", "告知，不用答复"],
-    own: ["发起人办理", "交回本人，如交发票"],
-    display: ["公示", "期满再往下走"],
+    copy: ["抄送", "仅告知，无需答复"],
+    own: ["发起人办理", "如由本人提交发票"],
+    display: ["公示", "期满后继续流转"],
     issue: ["出具文书", "决定书、告知书、批复"],
-    enter: ["记入台账", "把栏目记成一行"],
+    enter: ["记入台账", "将字段登记至台账"],
   },
   表决和选举: {
-    vote: ["业主表决", "通过才往下办"],
+    vote: ["业主表决", "通过后继续流转"],
     election: ["选举", "居委会换届选举"],
   },
   公开和等待: {
-    notice: ["公告", "发出就往下走"],
-    wait: ["等待", "等几天，或等到某天"],
+    notice: ["公告", "发布后继续流转"],
+    wait: ["等待", "按时长或日期等待"],
   },
   分支: {
-    go: ["条件跳转", "符合条件就转到别处"],
-    side: ["同时办理", "几路都办完再往下"],
-    each: ["逐个单位", "每个单位各办一份"],
-    every: ["定期办理", "每月、每年办一次"],
+    go: ["条件跳转", "符合条件时跳转"],
+    side: ["同时办理", "各分支完成后流转"],
+    each: ["分单位办理", "各单位分别办理"],
+    every: ["定期办理", "如每月、每年一次"],
   },
   外部系统: {
-    call: ["发给外部系统", "对方收到再往下走"],
-    system: ["等外部系统答复", "它报告事实或结果"],
+    call: ["发送至外部系统", "送达后继续流转"],
+    system: ["等待外部系统答复", "对方反馈事实或结果"],
   },
   其他: {
     clock: ["时限", "起算、暂停、延长"],
-    open: ["发起别的事项", "等它办结"],
+    open: ["发起其他事项", "等待子办件办结"],
     phase: ["转入执行", "已批准，开始执行"],
-    change: ["随时发起的变化", "去世、迁出、调整"],
+    change: ["随时发起的变更", "去世、迁出、调整"],
     end: ["办结", "办件到此结束"],
   },
 } as const;
@@ -246,7 +246,7 @@ export function addLine(
     answers,
   });
   const handles = (title: string, by = who) =>
-    stage(title, "办理", [{ answer: "done", label: "已办好", means: "done" }], by);
+    stage(title, "办理", [{ answer: "done", label: "已办理", means: "done" }], by);
   const inner = (title: string, by = who): Line[] => [{ name: uniqueName(d, "s"), ask: handles(title, by) }];
   const needs = (type: Field["type"], title: string, fits: (f: Field) => boolean = () => true) => {
     const field = d.form.find((f) => f.type === type && fits(f)) ?? newField(d, type, title);
@@ -269,14 +269,14 @@ export function addLine(
     handle: () => ({ ask: handles("办理") }),
     own: () => ({ ask: handles("本人办理", { at: filer }) }),
     change: () => {
-      const ask = handles("登记变化");
+      const ask = handles("登记变更");
       const answers = ask.answers.map((a) => ({ ...a, label: "登记", opinion: true }));
-      return { ask: { ...ask, answers, anytime: true, within: undefined, undated: "有变化时办理" } };
+      return { ask: { ...ask, answers, anytime: true, within: undefined, undated: "发生变更时办理" } };
     },
-    call: () => ({ call: { title: "发给外部系统", connection: system("sends"), who: d.above } }),
+    call: () => ({ call: { title: "发送至外部系统", connection: system("sends"), who: d.above } }),
     system: () => ({
       ask: {
-        ...stage("等处理结果", "反馈处理结果", [{ answer: "done", label: "已办好", means: "done" }]),
+        ...stage("等待处理结果", "反馈处理结果", [{ answer: "done", label: "已办理", means: "done" }]),
         system: system("answers"),
       },
     }),
@@ -296,9 +296,9 @@ export function addLine(
       const of = d.form.find((f) => ["choice", "choices", "yes", "money", "number"].includes(f.type));
       return { when: [newTest(d, of?.name ?? "")], go: ends[0]?.name ?? d.order[0]?.name ?? name };
     },
-    side: () => ({ side: [{ do: inner("甲路办理") }, { do: inner("乙路办理") }] }),
+    side: () => ({ side: [{ do: inner("甲分支办理") }, { do: inner("乙分支办理") }] }),
     each: () => {
-      const of = needs("units", "办理的社区");
+      const of = needs("units", "承办社区");
       return { each: { of, do: inner("各单位办理", unitsOf(of)) } };
     },
     every: () => ({ every: { period: { n: 1, unit: "month" }, times: 3, basis: ownBasis, do: inner("报告进展") } }),
@@ -324,7 +324,7 @@ export function addLine(
     election: () => ({ open: newElection(d) }),
     open: () => ({ open: { kind: "" } }),
     phase: () => ({ phase: "已批准，开始执行" }),
-    end: () => ({ end: { state: "completed", text: "已按程序办完" } }),
+    end: () => ({ end: { state: "completed", text: "已按程序办结" } }),
   };
   const line: Line = { name, ...verbs[what]() };
   if (what === "change") {
@@ -336,7 +336,7 @@ export function addLine(
     const lost: Line = {
       name: uniqueName(d, "s"),
       when: [{ of: name, is: ["rejected"] }],
-      end: { state: "rejected", text: "业主表决没有通过" },
+      end: { state: "rejected", text: "业主表决未通过" },
     };
     d = insertLine(d, spot, lost);
   }

@@ -14,7 +14,7 @@ export function placeDocument(old: Definition, name: string): Definition {
   if (next.end.state !== "rejected" && next.end.state !== "refused") {
     return d;
   }
-  const text = `{case.filed}提出的申请（编号 {case.number}）没有批准。\n理由：{case.reason}${d.public ? "\n{case.appeal}" : ""}`;
+  const text = `{case.filed}提出的申请（编号 {case.number}）未予批准。\n理由：{case.reason}${d.public ? "\n{case.appeal}" : ""}`;
   return putLine(d, { ...at.line, issue: { ...at.line.issue, text, signed: "{case.refuser}" } });
 }
 

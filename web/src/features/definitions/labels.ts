@@ -17,12 +17,12 @@ export const fieldTypes: Record<Field["type"], string> = {
   phone: "电话",
   id: "身份证号码",
   rows: "表格",
-  unit: "一个单位",
-  units: "几个单位",
+  unit: "单个单位",
+  units: "多个单位",
   file: "上传材料",
 };
 
-export const happenedWords = { by_today: "不晚于填写当天", during_stage: "在这一步开始到填写当天之间" };
+export const happenedWords = { by_today: "不晚于填写当天", during_stage: "本环节开始之日至填写当天" };
 
 export const endings = { completed: "已办结", rejected: "未通过", refused: "不予受理", withdrawn: "已撤销" };
 
@@ -48,16 +48,16 @@ export function titleOf(d: Definition, l: Line): string {
   const others: [unknown, string][] = [
     [l.show, l.show?.for ? "公示" : "公告"],
     [l.copy, "抄送"],
-    [l.call, l.call?.title || "发给外部系统"],
+    [l.call, l.call?.title || "发送至外部系统"],
     [l.issue, `出具文书：${l.issue?.title.replace(/\{[^}]*\}/g, "…").slice(0, 14)}`],
     [l.wait, `等待：${l.wait?.title}`],
-    [l.side, "几路同时办理"],
-    [l.each, "每个单位各办一份"],
+    [l.side, "多分支同时办理"],
+    [l.each, "各单位分别办理"],
     [l.every, "定期办理"],
     [l.enter, "记入台账"],
-    [l.open, l.open?.title || "发起另一个事项"],
-    [l.go === "back", "本件照常执行"],
-    [l.go, l.when?.length ? "按条件转到别处" : "转到别处"],
+    [l.open, l.open?.title || "发起其他事项"],
+    [l.go === "back", "本办件继续执行"],
+    [l.go, l.when?.length ? "条件跳转" : "跳转"],
   ];
   return others.find(([is]) => is)?.[1] ?? "转入执行";
 }
@@ -72,7 +72,7 @@ export const stageOptions = (d: Definition) =>
   );
 
 export const fieldOptions = (fields: Field[]): Option[] =>
-  fields.map((f) => ({ value: f.name, label: f.title || "未命名的栏目" }));
+  fields.map((f) => ({ value: f.name, label: f.title || "未命名的字段" }));
 
 export const clockOptions = (d: Definition): Option[] =>
   (d.clocks ?? []).map((k) => ({ value: k.name, label: k.title }));
@@ -95,7 +95,7 @@ export function namedOptions(d: Definition, people?: boolean): Option[] {
 }
 
 /** What people call those whom an answer names. */
-export const assigneeOf = (names: Naming) => (names.people ? names.title || "选定的人" : "被派的单位");
+export const assigneeOf = (names: Naming) => (names.people ? names.title || "选定人员" : "承办单位");
 
 /** All that a condition may say of a field or of a line. */
 export function conditionOptions(d: Definition, name: string): Option[] {
@@ -106,7 +106,7 @@ export function conditionOptions(d: Definition, name: string): Option[] {
       choices.flatMap((c) => (c.group && !choices.some((o) => o.title === c.group) ? c.group : [])),
     );
     return field.type === "yes"
-      ? [{ value: "yes", label: "勾了" }]
+      ? [{ value: "yes", label: "已勾选" }]
       : [
           ...[...groups].map((value) => ({ value, label: `${value}（整类）` })),
           ...choices.map((c) => ({ value: c.title, label: c.title })),
@@ -115,7 +115,7 @@ export function conditionOptions(d: Definition, name: string): Option[] {
   const line = placeOf(d, name)?.line;
   if (line?.ask) {
     const answers = line.ask.answers.map((a) => ({ value: a.answer, label: a.label }));
-    return [...answers, ...optionsOf({ return: "退回", silent: "到期没有答复" })];
+    return [...answers, ...optionsOf({ return: "退回", silent: "到期未答复" })];
   }
   return line?.open ? optionsOf({ completed: "已办结", rejected: "未通过" }) : [];
 }

@@ -61,7 +61,7 @@ export function layoutOf(d: Definition): { schema: FieldSchema; ui: FormHints } 
         fields: d.form.filter((f) => sectionOf(f) === title).map((f) => f.name),
       })),
       widgets: byField(widgetOf, [...d.form, ...columns]),
-      computed: byField((f) => f.computed && `${methodWords[methodOf(f.computed)]}。预览里不计算。`),
+      computed: byField((f) => f.computed && `${methodWords[methodOf(f.computed)]}。预览时不计算。`),
       when: byField((f) => f.when && Object.fromEntries(f.when.map((t) => [t.of, wanted(t)]))),
     },
   };

@@ -9,7 +9,7 @@ export const meanings: Record<Meaning, string> = {
   consent: "同意",
   refusal: "不同意",
   return: "退回",
-  done: "办完或转交",
+  done: "完成或转交",
 };
 
 export const answersOf = (d: Definition) => placesOf(d).flatMap((p) => p.line.ask?.answers ?? []);
@@ -49,7 +49,7 @@ export function addAnswer(d: Definition, stage: string, means: Meaning): Definit
   if (!line?.ask) {
     return d;
   }
-  const answer = newAnswer(d, line.ask, means === "done" ? "已办好" : meanings[means]);
+  const answer = newAnswer(d, line.ask, means === "done" ? "已办理" : meanings[means]);
   const added = putLine(d, { ...line, ask: { ...line.ask, answers: [...line.ask.answers, answer] } });
   return withMeaning(added, stage, answer.answer, means);
 }

@@ -22,18 +22,18 @@ export interface Gap {
 /** The gap below a line. Below a tier it is that below the last tier, so that the tiers stay one list. */
 export function gapAfter(d: Definition, at: Placed): Gap {
   const { parent, lane, index, no } = placeOf(d, tiersOf(d, at)?.lines.at(-1)?.name) ?? at;
-  return { spot: { parent, lane, index: index + 1 }, label: `在第 ${no} 步后面加一步` };
+  return { spot: { parent, lane, index: index + 1 }, label: `在第 ${no} 步之后添加步骤` };
 }
 
 function gapAt(d: Definition, from: string, lane?: number): Gap | undefined {
   const at = placeOf(d, from);
   if (!at) {
-    return from === start ? { spot: { index: 0 }, label: "在最前面加一步" } : undefined;
+    return from === start ? { spot: { index: 0 }, label: "在开头添加步骤" } : undefined;
   }
   if (lane === undefined) {
     return gapAfter(d, at);
   }
-  const label = `在第 ${at.no} 步${at.line.side ? `${laneName(lane)}路` : ""}里面加一步`;
+  const label = `在第 ${at.no} 步${at.line.side ? `${laneName(lane)}分支` : ""}之内添加步骤`;
   return { spot: { parent: from, lane, index: 0 }, label };
 }
 
@@ -52,7 +52,7 @@ export function graphOf(d: Definition, picture: Picture, proof?: Proof, onInsert
     return {
       id: name,
       phase: (steps.find((s) => s.id === line.go) ?? steps.at(-1))?.phase ?? "",
-      title: `${no} ${target ? `${line.when?.length ? "按条件" : ""}到「${titleOf(d, target.line)}」` : titleOf(d, line)}`,
+      title: `${no} ${target ? `${line.when?.length ? "按条件" : ""}转到「${titleOf(d, target.line)}」` : titleOf(d, line)}`,
       optional: true,
       badge: badgeOf(name, proof),
     };

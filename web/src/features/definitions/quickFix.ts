@@ -13,11 +13,11 @@ export interface QuickFix {
 
 export function quickFixOf(d: Definition, flaw: Flaw): QuickFix | undefined {
   if (flaw.code === "order.open_end") {
-    return { label: "在最后加一步办结", mended: addLine(d, { index: d.order.length }, "end")[0] };
+    return { label: "在末尾添加办结步骤", mended: addLine(d, { index: d.order.length }, "end")[0] };
   }
   const line = placeOf(d, flaw.line)?.line;
   if (flaw.code === "consent.missing" && line && !answersOf(d).some((a) => a.means === "consent")) {
-    return { label: "本事项不是审批，不用谁同意", mended: putLine(d, { ...line, unapproved: "本事项不是审批" }) };
+    return { label: "设为无需审批", mended: putLine(d, { ...line, unapproved: "本事项不属于审批事项" }) };
   }
   if (!flaw.clock || (flaw.code !== "clock.lost" && flaw.code !== "clock.held")) {
     return undefined;

@@ -41,8 +41,8 @@ export function variablesOf(d: Definition, at?: Placed): Variable[] {
     ...figuresOf(d).map((f) => ({ name: f.name, title: f.title, offered: before.some((p) => p.name === f.line) })),
     ...namedOptions(d).map((o) => ({ name: o.value, title: o.label, offered: Boolean(at) })),
     { name: filer, title: "发起人", offered: true },
-    { name: "unit", title: "这个单位", offered: Boolean(at?.within.some((p) => p.line.each)) },
-    { name: "period", title: "第几期", offered: Boolean(at?.within.some((p) => p.line.every)) },
+    { name: "unit", title: "当前单位", offered: Boolean(at?.within.some((p) => p.line.each)) },
+    { name: "period", title: "期数", offered: Boolean(at?.within.some((p) => p.line.every)) },
   ];
   return distinct(all);
 }
@@ -67,7 +67,7 @@ export function documentVariablesOf(d: Definition, at: Placed): Variable[] {
     number: "办件编号",
     filed: "申请日期",
     today: "出具日期",
-    host: "发起的单位",
+    host: "发起单位",
     refuser: "不同意的单位",
     reason: "不同意的理由",
     appeal: "救济途径",

@@ -46,9 +46,9 @@ export function useRehearsal(kind: string) {
   const status = progress && (
     <div role="status">
       <p>
-        正在预演：共 {progress.total} 条路，已走完 {progress.done} 条。走完以后自动提交，请不要离开。
+        正在预演：共 {progress.total} 条路径，已完成 {progress.done} 条。完成后自动提交，请勿离开本页。
       </p>
-      <Progress aria-label="预演的进度" percent={Math.floor((100 * progress.done) / progress.total)} />
+      <Progress aria-label="预演进度" percent={Math.floor((100 * progress.done) / progress.total)} />
     </div>
   );
   return { before, stop, status };

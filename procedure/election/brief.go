@@ -87,7 +87,7 @@ func (i Shared) brief(ctx context.Context, in procedure.Briefing) (b procedure.B
 	case Nomination.Name:
 		return i.briefOfNomination(ctx, f)
 	case MoveDay.Name:
-		b.Headline = "现定选举日：" + f.Day.Long()
+		b.Headline = "当前选举日：" + f.Day.Long()
 	case Count.Name, AddStation.Name, SuspendPoll.Name, PollRuling.Name, VoidBox.Name, Repoll.Name, RevokeBox.Name:
 		return f.briefOfPoll(s), nil
 	case LateLeave.Name, Disqualify.Name:
@@ -137,7 +137,7 @@ func (i Shared) briefOfNomination(ctx context.Context, f Form) (b procedure.Brie
 	}
 	party, err := i.PartyResult(ctx, f.Community)
 	if party != nil {
-		b.Findings.Fine("election.secretary", "", "社区党组织书记是%s。系统预填的被提名人请照提名表核对，未被提名的请移除。",
+		b.Findings.Fine("election.secretary", "", "社区党组织书记为%s。系统预填的被提名人请对照提名表核对，未被提名的请移除。",
 			party.Secretary)
 	}
 	return b, err
@@ -156,7 +156,7 @@ func (f Form) briefOfVetting() procedure.Brief {
 	}
 
 	if len(excesses) > 0 {
-		b.Findings.Warn("election.nominators", "", "社区党组织提名的人数多于应选名额（%s）。请对照提名表核对由谁提名。",
+		b.Findings.Warn("election.nominators", "", "社区党组织提名的人数多于应选名额（%s）。请对照提名表核对提名方式。",
 			strings.Join(excesses, "；"))
 	}
 	return b
@@ -164,19 +164,19 @@ func (f Form) briefOfVetting() procedure.Brief {
 
 // briefOfNominees returns the list of nominees or candidates by office, and warns of an office that has too few.
 func (f Form) briefOfNominees() (b procedure.Brief) {
-	b.Headline = fmt.Sprintf("名单上有 %d 人，应选 %d 人", len(f.People), f.Chairs+f.Vices+f.Members)
+	b.Headline = fmt.Sprintf("名单共 %d 人，应选 %d 人", len(f.People), f.Chairs+f.Vices+f.Members)
 	table := procedure.BriefTable{
 		Columns: []procedure.BriefColumn{
 			{Title: "职务"},
 			{Title: "姓名", Main: true},
 			{Title: "性别"},
-			{Title: "由谁提名"},
+			{Title: "提名方式"},
 		},
 	}
 
 	for _, contest := range f.contests() {
 		if contest.Short() {
-			b.Findings.Warn("election.short", "", "%s应选 %d 人，名单上只有 %d 人。",
+			b.Findings.Warn("election.short", "", "%s应选 %d 人，名单中仅有 %d 人。",
 				contest.Office.Label(), contest.Seats, len(contest.Candidates))
 		}
 		for _, p := range f.People {
@@ -188,7 +188,7 @@ func (f Form) briefOfNominees() (b procedure.Brief) {
 
 	for _, p := range f.People {
 		if p.Relative != "" {
-			b.Findings.Warn("election.relative", "", "%s与%s是近亲属，不能同时任职。", p.Name, p.Relative)
+			b.Findings.Warn("election.relative", "", "%s与%s是近亲属，不得同时任职。", p.Name, p.Relative)
 		}
 	}
 
@@ -265,10 +265,10 @@ func (i Shared) briefOfReview(ctx context.Context, in procedure.Briefing, f Form
 
 	s.addRollChanges(&b, f)
 	if tooFew := s.describeTooFewOrganisers(f, s.Pinned.Figures["organisers_least"]); tooFew != "" {
-		b.Findings.Warn("election.organiser", "", "%s，没有登记补推的人。", tooFew)
+		b.Findings.Warn("election.organiser", "", "%s，未登记补推人员。", tooFew)
 	}
 	if s.HasEntered(Meeting.Name) && !s.met {
-		b.Findings.Warn("election.no_meeting", "", "候选人见面会没有登记。请向选举委员会核实是否举行。")
+		b.Findings.Warn("election.no_meeting", "", "候选人见面会未登记。请向选举委员会核实是否举行。")
 	}
 
 	if last := s.LastCount().Tally; last != nil {
@@ -277,9 +277,9 @@ func (i Shared) briefOfReview(ctx context.Context, in procedure.Briefing, f Form
 		}) {
 			b.Findings.Fine("election.woman", "", "有妇女成员")
 		} else {
-			b.Findings.Warn("election.woman", "", "居民委员会里没有妇女成员。")
+			b.Findings.Warn("election.woman", "", "居民委员会中无妇女成员。")
 		}
-		b.Findings.Fine("election.relatives", "", "申报的近亲属没有同时当选")
+		b.Findings.Fine("election.relatives", "", "申报的近亲属未同时当选")
 	}
 
 	rulings, err := RulingsOn(ctx, i, number)
@@ -287,7 +287,7 @@ func (i Shared) briefOfReview(ctx context.Context, in procedure.Briefing, f Form
 		b.Findings.Warn("election.ruling", "", "%s：%s", r.Case, r.Text)
 	}
 	if len(rulings) == 0 {
-		b.Findings.Fine("election.ruling", "", "没有对选举结果的申诉")
+		b.Findings.Fine("election.ruling", "", "无选举结果申诉")
 	}
 
 	b.AddPaper("结果报告单", "election.report", number)

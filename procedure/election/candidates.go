@@ -26,7 +26,7 @@ func withNominateOption(options []procedure.Option, label string) []procedure.Op
 		Said:    "先补充提名",
 		Effect:  procedure.Stop,
 		Opinion: true,
-		After:   "选举委员会登记补充提名，街道审查以后回到本环节",
+		After:   "选举委员会登记补充提名，街道审查后返回本环节",
 	})
 }
 
@@ -37,9 +37,9 @@ var (
 		Name:       "renomination",
 		Title:      "补充提名",
 		Segment:    "候选人",
-		Does:       "登记补充提名的人",
-		Undated:    "须在投票以前办完",
-		Basis:      procedure.DefaultBasis(provisionRenomination, "候选人不够的，依次递补或者补充提名"),
+		Does:       "登记补充提名人选",
+		Undated:    "须在投票前办结",
+		Basis:      procedure.DefaultBasis(provisionRenomination, "候选人不足的，依次递补或补充提名"),
 		Seat:       organisers,
 		EscalateTo: street,
 		Editing: procedure.Editing{
@@ -55,8 +55,8 @@ var (
 		Name:        "revetting",
 		Title:       "补充提名审查",
 		Segment:     "候选人",
-		Does:        "审查补充提名的人的资格",
-		Undated:     "须在投票以前办完",
+		Does:        "审查补充提名人选的资格",
+		Undated:     "须在投票前办结",
 		Basis:       legalBasis(electing.LawCommittee+"第十八条", "T"),
 		Seat:        street,
 		RecusalRule: communityRecuses,
@@ -73,11 +73,11 @@ func joinNames(people []Person) string {
 
 // checkVetted blocks candidates and newly withdrawn people who were not vetted, and candidates who fail checkUnchanged.
 func (ch *checker) checkVetted(h *history) {
-	const remedy = "要增加或者更正的，请在「正式候选人」点「补充提名」，由街道审查"
+	const remedy = "如需增加或更正，请在「正式候选人」中点击「补充提名」，由街道审查"
 	for _, p := range ch.form.People {
 		at := indexOfPerson(h.vetted, p)
 		if at < 0 {
-			ch.Block("election.unvetted", "people", "%s没有被提名并通过资格审查，不能列为候选人（%s第十八条）。%s",
+			ch.Block("election.unvetted", "people", "%s未经提名并通过资格审查，不得列为候选人（%s第十八条）。%s",
 				p.Name, electing.LawCommittee, remedy)
 			continue
 		}
@@ -85,7 +85,7 @@ func (ch *checker) checkVetted(h *history) {
 	}
 	for _, name := range except(ch.form.Withdrawn, h.withdrawn) {
 		if !slices.ContainsFunc(h.vetted, func(p Person) bool { return p.isAmong([]string{name}) }) {
-			ch.Block("election.withdrawn", "withdrawn", "%.30s不是被提名人，请照名单填写：%s",
+			ch.Block("election.withdrawn", "withdrawn", "%.30s不是被提名人，请按名单填写：%s",
 				name, joinNames(h.vetted))
 		}
 	}
@@ -96,13 +96,13 @@ func (ch *checker) checkVetted(h *history) {
 func (ch *checker) checkUnchanged(p, vetted Person, remedy string) {
 	switch relative := ch.form.declaredRelativeOf(vetted); {
 	case p.Office != vetted.Office:
-		ch.Block("election.unvetted", "people", "%s被提名为%s，不能改为%s候选人（%s第十八条）。%s",
+		ch.Block("election.unvetted", "people", "%s被提名为%s，不得改为%s候选人（%s第十八条）。%s",
 			p.Name, vetted.Office.Label(), p.Office.Label(), electing.LawCommittee, remedy)
 	case p.Sex != vetted.Sex:
 		ch.Block("election.unvetted", ch.form.personCell(p, "sex"), "%s的性别与资格审查时不同（%s第八条）。%s",
 			p.Name, electing.LawCommittee, remedy)
 	case relative != "" && ch.form.declaredRelativeOf(p) != relative:
-		ch.Block("election.unvetted", "people", "资格审查时登记了%s是%s的近亲属（%s第八条）。%s",
+		ch.Block("election.unvetted", "people", "资格审查时已登记%s为%s的近亲属（%s第八条）。%s",
 			relative, p.Name, electing.LawCommittee, remedy)
 	}
 }
@@ -111,11 +111,11 @@ func (ch *checker) checkUnchanged(p, vetted Person, remedy string) {
 // ends the message.
 func (ch *checker) checkNotStaffOrProxy(p Person, remedy string) {
 	if slices.ContainsFunc(ch.form.Staff, func(s Staffer) bool { return p.matches(s.Name, s.No) }) {
-		ch.Block("election.staff", "people", "%s已经公布为选举工作人员，不能同时是候选人（%s）。%s",
+		ch.Block("election.staff", "people", "%s已公布为选举工作人员，不得同时作为候选人（%s）。%s",
 			p.Name, ch.sources.Cite(provisionStaff), remedy)
 	}
 	if slices.ContainsFunc(ch.form.Proxies, func(o Proxy) bool { return p.matches(o.Agent, o.AgentNo) }) {
-		ch.Block("election.proxy", "people", "%s已经接受了委托，候选人不能接受委托（%s第十九条）。%s",
+		ch.Block("election.proxy", "people", "%s已接受委托，候选人不得接受委托（%s第十九条）。%s",
 			p.Name, electing.LawCommittee, remedy)
 	}
 }
@@ -137,9 +137,9 @@ func (ch *checker) checkRenomination(h *history) {
 		switch {
 		case at < 0, second && p.Office != h.standing[at].Office: // who lost may stand for another office
 			added = append(added, p)
-			ch.checkNotStaffOrProxy(p, "请提名别的人")
+			ch.checkNotStaffOrProxy(p, "请提名其他人选")
 		default:
-			ch.checkUnchanged(p, h.standing[at], "这里只能增加人选")
+			ch.checkUnchanged(p, h.standing[at], "此处仅可增加人选")
 		}
 	}
 
@@ -155,7 +155,7 @@ func (ch *checker) checkRenomination(h *history) {
 	for _, p := range added {
 		if !slices.ContainsFunc(next, func(c rules.Contest) bool { return electing.HasName(c.Candidates, p.Name) }) {
 			ch.Block("election.renomination", "people",
-				"%s不能列入这次投票：只为候选人不够的缺额提名；已经当选、当选无效的人和当选人的近亲属不能提名，妇女名额只提名妇女（%s第八条、第十九条）",
+				"%s不得列入本次投票：仅可为候选人不足的缺额提名；已当选、当选无效的人员及当选人的近亲属不得提名，妇女名额仅可提名妇女（%s第八条、第十九条）",
 				p.Name, electing.LawCommittee)
 		}
 	}
@@ -166,7 +166,7 @@ func (ch *checker) warnOfFewCandidates(h *history) {
 	for _, c := range h.last.nextContests(ch.form) {
 		if c.Short() {
 			ch.Warn("election.renomination", "people",
-				"%s缺 %d 人，候选人只有 %d 人：宜先补充提名，使候选人多于名额（%s）；不补充的，选民可以另选他人",
+				"%s缺 %d 人，候选人仅 %d 人：宜先补充提名，使候选人多于名额（%s）；不补充的，选民可以另选他人",
 				c.Office.Label(), c.Seats, len(c.Candidates), ch.sources.Cite(provisionRenomination))
 		}
 	}
@@ -185,10 +185,10 @@ func (ch *checker) checkBarredWinners(h *history) {
 			ch.warnOfQuotaSeat(h, "barred", name)
 		case electing.HasName(h.recorded.Barred, name):
 		case near >= 0:
-			ch.Block("election.barred", "barred", "“%.30s”是不是%s？请照选举结果填写姓名", name, elected[near])
+			ch.Block("election.barred", "barred", "“%.30s”与当选人%s姓名相近，请按选举结果填写姓名", name, elected[near])
 			return
 		default:
-			ch.Block("election.barred", "barred", "%.30s没有当选，不能宣布当选无效（%s第二十二条）。当选的是：%s",
+			ch.Block("election.barred", "barred", "%.30s未当选，无法宣布当选无效（%s第二十二条）。当选人为：%s",
 				name, electing.LawCommittee, strings.Join(elected, "、"))
 			return
 		}
@@ -196,13 +196,13 @@ func (ch *checker) checkBarredWinners(h *history) {
 
 	for _, name := range h.recorded.Barred {
 		if !electing.HasName(ch.form.Barred, name) {
-			ch.Block("election.barred", "barred", "%s的当选已经公告无效，请保留在名单里，把这次的人加在后面", name)
+			ch.Block("election.barred", "barred", "%s的当选已公告无效，请保留在名单中，并在其后添加本次的人员", name)
 		}
 	}
 
 	if !found && len(ch.form.Barred) > 0 {
 		ch.Block("election.barred", "barred",
-			"请写明这次是谁当选无效。当选的是：%s。没有人当选无效的，点「没有人当选无效，回到备案」",
+			"请填写本次当选无效的人员（当选人为：%s）。如无，请点击「无人当选无效，返回备案」",
 			strings.Join(elected, "、"))
 	}
 }

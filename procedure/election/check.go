@@ -25,7 +25,7 @@ func (k *planner) checkDays() {
 	for i, r := range k.rows {
 		s := k.milestones[i]
 		if k.draft.isWaived(s) && calendar.Later(s.Day, k.draft.Today).After(s.Latest) {
-			k.Warn(codeLate, r.key, "%s最迟%s（%s），街道负责人已经同意逾期。",
+			k.Warn(codeLate, r.key, "%s的最迟日期为%s（%s），街道负责人已同意逾期。",
 				r.title, k.formatDay(s.Latest), s.Basis.Text)
 			continue
 		}
@@ -38,7 +38,7 @@ func (k *planner) checkDays() {
 		}
 
 		if r.act && s.Chosen && s.Off != "" {
-			k.Warn("election.day_off", r.key, "%s选在%s，是休息日（%s）。", r.title, k.formatDay(s.Day), s.Off)
+			k.Warn("election.day_off", r.key, "%s定于%s，当日为休息日（%s）。", r.title, k.formatDay(s.Day), s.Off)
 		}
 		if r.after == "" && !s.Chosen && s.Day.Before(k.draft.Today) {
 			k.reportPassed(r, s)
@@ -58,7 +58,7 @@ func (k *planner) checkDays() {
 	decision, nominees := k.milestone("decision"), k.milestone("nominees")
 	if decision.Day.After(nominees.Day) {
 		k.Warn("election.objections_open", "decision",
-			"对选民名单的申诉可能到%s才处理完，被提名人名单%s就公布了：选民名单宜更早公布。",
+			"选民名单申诉可能至%s方能处理完毕，而被提名人名单于%s公布，建议提前公布选民名单。",
 			k.formatDay(decision.Day), k.formatDay(nominees.Day))
 	}
 }
@@ -67,17 +67,17 @@ func (k *planner) checkDays() {
 // In a running election, a late milestone that is dated today is reported as overdue instead.
 func (k *planner) reportLate(r milestoneRule, s Milestone) {
 	if r.usual {
-		k.Warn(codeLate, r.key, "%s一般最迟%s，特殊情况除外（%s）。", r.title, k.formatDay(s.Latest), s.Basis.Text)
+		k.Warn(codeLate, r.key, "%s一般不晚于%s，特殊情况除外（%s）。", r.title, k.formatDay(s.Latest), s.Basis.Text)
 		return
 	}
 	switch {
 	case k.draft.Running && r.limit != "" && s.Day == k.draft.Today:
 		k.reportPassed(r, s)
 	case k.draft.Running && r.limit != "" && !s.Chosen:
-		k.Block(codeLate, r.key, "%s最迟%s，已经来不及：选举日须推后（%s）。%s",
+		k.Block(codeLate, r.key, "%s的最迟日期为%s，已无法按期完成，选举日须推迟（%s）。%s",
 			r.title, k.formatDay(s.Latest), s.Basis.Text, k.moveDayHint())
 	default:
-		k.Block(codeLate, r.key, "%s最迟%s（%s）。", r.title, k.formatDay(s.Latest), s.Basis.Text)
+		k.Block(codeLate, r.key, "%s的最迟日期为%s（%s）。", r.title, k.formatDay(s.Latest), s.Basis.Text)
 	}
 }
 
@@ -89,7 +89,7 @@ func (k *planner) moveDayHint() string {
 	if k.draft.DayOpen {
 		return "请另选投票日。"
 	}
-	return "请在办件里办理「变更选举日」。"
+	return "请在办件中办理「变更选举日」。"
 }
 
 // reportWrongOrder reports that the milestone s is not before its next milestone. The finding blocks the form, except
@@ -101,12 +101,12 @@ func (k *planner) reportWrongOrder(r milestoneRule, s Milestone) {
 	}
 	switch {
 	case r.order != "":
-		k.Block("election.order", r.key, "%s须在%s（%s）以前（%s）。",
+		k.Block("election.order", r.key, "%s须在%s（%s）前（%s）。",
 			r.title, next.Title, k.formatDay(next.Day), r.order)
 	case !s.Day.Before(k.draft.Day):
-		k.Block("election.order", r.key, "%s须在选举日以前（%s）。", r.title, electing.LawCommittee)
+		k.Block("election.order", r.key, "%s须在选举日前（%s）。", r.title, electing.LawCommittee)
 	default:
-		k.Warn("election.order", r.key, "%s一般在%s（%s）以前。", r.title, next.Title, k.formatDay(next.Day))
+		k.Warn("election.order", r.key, "%s一般在%s（%s）前。", r.title, next.Title, k.formatDay(next.Day))
 	}
 }
 
@@ -117,19 +117,19 @@ func (k *planner) reportPassed(r milestoneRule, s Milestone) {
 	case r.key == Vote && k.draft.Counting:
 		k.Warn(codePassed, r.key, "%s的投票尚无结果。请录入计票单，并由监票人确认。", k.formatDay(s.Day))
 	case r.key == Vote:
-		k.Block(codePassed, r.key, "选举日%s已经过去。%s", k.formatDay(s.Day), k.moveDayHint())
+		k.Block(codePassed, r.key, "选举日%s已过。%s", k.formatDay(s.Day), k.moveDayHint())
 	case r.key == Proxies.Name && k.draft.Running && s.Latest.Before(k.draft.Today):
-		k.Block(codePassed, r.key, "%s最迟%s，已经过去（%s）：不办理委托的，请提交空的名单；要办理的，选举日须推后。%s",
+		k.Block(codePassed, r.key, "%s的最迟日期%s已过（%s）。不办理委托的，请提交空名单；需办理委托的，须推迟选举日。%s",
 			r.title, k.formatDay(s.Latest), s.Basis.Text, k.moveDayHint())
 	case k.draft.isWaivable(s) && s.Latest.Before(k.draft.Today):
 		k.Block(codePassed, r.key,
-			"%s最迟%s，已经过去（%s）：请街道负责人在办件里办理「%s」，选举日不变；负责人不同意的，才须推后选举日。",
+			"%s的最迟日期%s已过（%s）。请街道负责人在办件中办理「%s」，选举日不变；负责人不同意的，须推迟选举日。",
 			r.title, k.formatDay(s.Latest), s.Basis.Text, LateVetting.Title)
 	case r.limit != "" && s.Latest.Before(k.draft.Today):
-		k.Block(codePassed, r.key, "%s最迟%s，已经过去：选举日须推后（%s）。%s",
+		k.Block(codePassed, r.key, "%s的最迟日期%s已过，须推迟选举日（%s）。%s",
 			r.title, k.formatDay(s.Latest), s.Basis.Text, k.moveDayHint())
 	default:
-		k.Warn(codePassed, r.key, "%s的计划日%s已经过去：尽快办理，或者推后选举日。", r.title, k.formatDay(s.Day))
+		k.Warn(codePassed, r.key, "%s的计划日期%s已过，请尽快办理或推迟选举日。", r.title, k.formatDay(s.Day))
 	}
 }
 

@@ -54,10 +54,10 @@ func (ch *checker) requireCommunityTermAndChooser() {
 		ch.Block("form.required", "community", "请选择社区")
 	}
 	if ch.form.Term < 1 || ch.form.Term > 99 {
-		ch.Block("form.required", "term", "请填写本届是第几届")
+		ch.Block("form.required", "term", "请填写届次")
 	}
 	if ch.form.Chooser != Assembly && ch.form.Chooser != Representatives {
-		ch.Block("form.required", "chooser", "请选择由谁推选选举委员会")
+		ch.Block("form.required", "chooser", "请选择选举委员会推选方式")
 	}
 }
 
@@ -67,9 +67,9 @@ func (ch *checker) checkNames(field, what string, list []string, least, most int
 	for i, name := range list {
 		switch {
 		case strings.TrimSpace(name) == "":
-			ch.Block("election.name", field, "%s第 %d 位没有写姓名", what, i+1)
+			ch.Block("election.name", field, "%s第 %d 位未填写姓名", what, i+1)
 		case electing.HasName(list[:i], name):
-			ch.Block("election.name", field, "%s里“%.30s”写了两次，同名的请加以区别", what, name)
+			ch.Block("election.name", field, "%s中“%.30s”重复，如为同名人员请加以区分", what, name)
 		}
 	}
 	if n := int64(len(list)); n < least || n > most {
@@ -85,7 +85,7 @@ func (ch *checker) checkCommittee() {
 	ch.checkNames("reserves", "候补人员", ch.form.Reserves, 0, 30)
 	for _, name := range ch.form.Reserves {
 		if electing.HasName(ch.form.Organisers, name) {
-			ch.Block("election.name", "reserves", "%s已是选举委员会成员，不能同时候补", name)
+			ch.Block("election.name", "reserves", "%s已是选举委员会成员，不得同时候补", name)
 		}
 	}
 	ch.checkMeeting(Committee)
@@ -115,11 +115,11 @@ func (ch *checker) checkMethod() {
 // of them is listed.
 func (ch *checker) checkVoterCount() {
 	if ch.form.Voters < 1 || ch.form.Voters > maxVoters {
-		ch.Block("election.voters", "voters", "请填写名单上的人数：%s", ch.form.Mode.Label())
+		ch.Block("election.voters", "voters", "请填写名单人数：%s", ch.form.Mode.Label())
 	}
 	if n := int64(len(ch.form.Representatives)); ch.form.Mode == rules.ResidentReps && n > 0 && n != ch.form.Voters {
 		ch.Warn("election.representatives", "voters",
-			"由居民代表选举：名单人数是 %d 人，列出的居民代表是 %d 人，请核对", ch.form.Voters, n)
+			"由居民代表选举：名单人数为 %d 人，列出的居民代表为 %d 人，请核对", ch.form.Voters, n)
 	}
 }
 
@@ -143,12 +143,12 @@ func (ch *checker) checkNominees(people []Person) {
 				"%s由 %d 名选民联合提名：须 %d 名以上（%s第十八条）",
 				p.Name, p.Signed, ch.figures["nominators"], electing.LawCommittee)
 		case p.By != ByVoters && p.By != ByParty:
-			ch.Block("form.required", ch.form.personCell(p, "by"), "请选择%s由谁提名", p.Name)
+			ch.Block("form.required", ch.form.personCell(p, "by"), "请选择%s的提名方式", p.Name)
 		}
 
 		if !ch.form.hasSeatsFor(p.Office) {
 			ch.Block("election.office", ch.form.personCell(p, "office"),
-				"%s被提名的职务这次没有名额：请改为要选的职务，或者从名单里删去", p.Name)
+				"%s被提名的职务本次无名额，请改为应选职务或将其移出名单", p.Name)
 		}
 		ch.checkAgainstSitting(p)
 		ch.checkParticulars(p)
@@ -157,7 +157,7 @@ func (ch *checker) checkNominees(people []Person) {
 		if p.Relative != "" && ch.form.declaredRelativeOf(p) == "" && !earlier &&
 			!electing.HasName(ch.form.stillUnfit(), p.Relative) {
 			ch.Block("election.relative", "people",
-				"%s的近亲属“%.30s”不在被提名人里：只填写同时被提名的近亲属，同名的写作 姓名（名单编号）",
+				"%s的近亲属“%.30s”不是被提名人。请仅填写同时被提名的近亲属，同名人员按“姓名（名单编号）”格式填写",
 				p.Name, p.Relative)
 		}
 	}
@@ -186,7 +186,7 @@ func (ch *checker) checkDistinct() {
 		})
 		if at >= 0 {
 			ch.Block(rules.CodeSheetNames, ch.form.personField(i),
-				"%s写了两次：一人只能接受一个职务的提名（%s）。是两位同名选民的，请各自填写名单编号",
+				"%s重复填写：一人只能接受一个职务的提名（%s）。如为两位同名选民，请分别填写名单编号",
 				p.Name, ch.sources.Cite(provisionOneOffice))
 		}
 	}
@@ -218,9 +218,9 @@ func (ch *checker) checkContests(allowed margin) {
 		switch {
 		case twice, tooFew && allowed == anyFewer:
 		case tooFew && ch.past && len(ch.form.People) > 0:
-			ch.Warn(f.Code, "people", "%s。人数不够的须补充提名，过多的须预选", strings.TrimSuffix(f.Text, "。"))
+			ch.Warn(f.Code, "people", "%s。人数不足的须补充提名，过多的须预选", strings.TrimSuffix(f.Text, "。"))
 		case tooFew && ch.nominating && len(ch.form.People) > 0:
-			ch.Warn(f.Code, "people", "%s。可以先登记，补足以后才交街道审查", strings.TrimSuffix(f.Text, "。"))
+			ch.Warn(f.Code, "people", "%s。可先行登记，补足后再提交街道审查", strings.TrimSuffix(f.Text, "。"))
 		default:
 			ch.Block(f.Code, "people", "%s", f.Text)
 		}
@@ -237,7 +237,7 @@ func (ch *checker) checkPollingPlaces() {
 	var names []string
 	for _, s := range ch.form.Stations {
 		if strings.TrimSpace(s.Name) == "" || electing.HasName(names, s.Name) {
-			ch.Block("election.station", "stations", "投票站“%.30s”没有名称，或者写了两次", s.Name)
+			ch.Block("election.station", "stations", "投票站“%.30s”的名称为空或重复", s.Name)
 		}
 		names = append(names, s.Name)
 		if s.Mobile < 0 || s.Mobile > ch.form.Voters {
@@ -248,13 +248,13 @@ func (ch *checker) checkPollingPlaces() {
 	for i, s := range ch.form.Staff {
 		if ch.form.isNominee(s.Name, s.No) {
 			ch.Block("election.staff", rowField("staff", i),
-				"%s是候选人，不能担任选举工作人员或者代写人（%s）。请换别人；是另一位同名选民的，请填写名单编号",
+				"%s是候选人，不得担任选举工作人员或代写人（%s）。请更换人员；如为同名选民，请填写名单编号",
 				s.Name, ch.sources.Cite(provisionStaff))
 		}
 	}
 
 	if ch.form.Mode == rules.ResidentReps && len(ch.form.Stations) > 1 {
-		ch.Block("election.station", "stations", "由居民代表选举的，召开一次会议投票，只有一个投票站（%s第十九条）",
+		ch.Block("election.station", "stations", "由居民代表选举的，集中召开一次会议投票，仅设一个投票站（%s第十九条）",
 			electing.LawCommittee)
 	}
 }
@@ -263,7 +263,7 @@ func (ch *checker) checkPollingPlaces() {
 // many to one agent.
 func (ch *checker) checkProxies() {
 	if ch.form.Mode == rules.ResidentReps && len(ch.form.Proxies) > 0 {
-		ch.Block("election.proxy", "proxies", "由居民代表选举的，不能委托投票（%s第十九条）", electing.LawCommittee)
+		ch.Block("election.proxy", "proxies", "由居民代表选举的，不得委托投票（%s第十九条）", electing.LawCommittee)
 		return
 	}
 
@@ -273,28 +273,28 @@ func (ch *checker) checkProxies() {
 		voter, agent := voterKey(p.Voter, p.VoterNo), voterKey(p.Agent, p.AgentNo)
 		switch {
 		case strings.TrimSpace(p.Voter) == "" || strings.TrimSpace(p.Agent) == "" || voter == agent:
-			ch.Block("election.proxy", rowField("proxies", i), "第 %d 项须写明委托人和受托人，不能是同一人", i+1)
+			ch.Block("election.proxy", rowField("proxies", i), "第 %d 项须写明委托人和受托人，且不得为同一人", i+1)
 			continue
 		case voters[voter]:
-			ch.Block("election.proxy", rowField("proxies", i), "%s委托了两次。是两位同名选民的，请各自填写名单编号",
+			ch.Block("election.proxy", rowField("proxies", i), "%s重复委托。如为两位同名选民，请分别填写名单编号",
 				p.Voter)
 		}
 
 		if ch.form.isNominee(p.Agent, p.AgentNo) {
-			ch.Block("election.proxy", rowField("proxies", i), "%s是候选人，不能接受委托（%s第十九条）",
+			ch.Block("election.proxy", rowField("proxies", i), "%s是候选人，不得接受委托（%s第十九条）",
 				p.Agent, electing.LawCommittee)
 		}
 		voters[voter] = true
 		agents[agent]++
 		if agents[agent] > most {
-			ch.Block("election.proxy", rowField("proxies", i), "%s接受了 %d 人以上的委托：每人最多 %d 人（%s第十九条）",
+			ch.Block("election.proxy", rowField("proxies", i), "%s已接受 %d 人以上的委托：每人最多 %d 人（%s第十九条）",
 				p.Agent, most+1, most, electing.LawCommittee)
 		}
 	}
 
 	for i, p := range ch.form.Proxies {
 		if voters[voterKey(p.Agent, p.AgentNo)] {
-			ch.Block("election.proxy", rowField("proxies", i), "%s自己委托了别人，不能再接受委托（%s）",
+			ch.Block("election.proxy", rowField("proxies", i), "%s已委托他人，不得再接受委托（%s）",
 				p.Agent, rules.PlatformDefault)
 		}
 	}
@@ -311,13 +311,13 @@ func (ch *checker) checkNextBallotDay() {
 	case ch.form.Next.IsZero():
 		ch.Block("form.required", "next", "请选择再次投票的日期")
 	case ch.form.Next.Before(ch.today):
-		ch.Block("election.next", "next", "再次投票的日期不能早于今天")
+		ch.Block("election.next", "next", "再次投票的日期不得早于今天")
 	case ch.figures["postponement"] > 0 && ch.form.Next.After(limit):
 		ch.Block("election.next", "next",
-			"另行选举应在%s以前举行，并且沿用原来的选民名单（%s）：请尽早安排，不能晚于%s",
+			"另行选举应在%s前举行，并沿用原选民名单（%s）：请尽早安排，不得晚于%s",
 			last.Seen(ch.today.Start()), ch.sources.Cite("second_ballot"), limit.Seen(ch.today.Start()))
 	case ch.form.Next.After(last):
-		ch.Warn("election.next", "next", "另行选举最迟%s（%s）",
+		ch.Warn("election.next", "next", "另行选举的最迟日期为%s（%s）",
 			last.Seen(ch.today.Start()), ch.sources.Cite("second_ballot"))
 	}
 
@@ -335,7 +335,7 @@ func (ch *checker) checkElectionDayInFuture() {
 const maxBarred = 60
 
 func (ch *checker) checkBarredNames() {
-	ch.checkNames("barred", "当选无效的人", ch.form.Barred, 1, maxBarred)
+	ch.checkNames("barred", "当选无效人员", ch.form.Barred, 1, maxBarred)
 }
 
 func (ch *checker) checkSupervisorNames() {

@@ -12,11 +12,11 @@ import (
 // who must confirm the correction, and from when on it is refused.
 
 // WrongCase is the advice to a user who has filed a case for the wrong community.
-const WrongCase = "请为正确的社区重新发起。这一件还没有办结的，请撤销它；不能撤销的，请运行监控终止"
+const WrongCase = "请选择正确的社区重新发起。本办件尚未办结的，请先撤销；无法撤销的，请联系运行监控人员终止"
 
 // PlatformBasis returns the justification that is shown for a rule which this product sets, and no law. why is the
 // reason in Chinese.
-func PlatformBasis(why string) procedure.Basis { return legalBasis("本平台设定："+why, "D") }
+func PlatformBasis(why string) procedure.Basis { return legalBasis("系统默认："+why, "D") }
 
 // corrections returns the rules for correcting a value of an election or a by-election. Only the steps up to the
 // choice of the election committee can run again. After them, the workflow deals with a correction by a further
@@ -38,7 +38,7 @@ func (i Shared) corrections() procedure.CorrectionRules {
 			{
 				Trigger: procedure.Trigger{Fields: []string{"chooser"}, Once: unchosen},
 				Rework:  &procedure.Rework{},
-				Steps:   "由居民会议推选的，补办「" + MeetingNotice.Title + "」；由居民代表会议推选的，不再办理这一步",
+				Steps:   "由居民会议推选的，补办「" + MeetingNotice.Title + "」；由居民代表会议推选的，不再办理该环节",
 			},
 			{
 				Trigger:   procedure.Trigger{Fields: []string{"people"}, Once: procedure.OncePassed(Vetting.Name)},
@@ -49,18 +49,18 @@ func (i Shared) corrections() procedure.CorrectionRules {
 		Finals: slices.Concat(dayFinals(), peopleFinals(), BallotFinals(i.Hooks()), []procedure.Final{
 			{
 				Trigger: procedure.Trigger{Fields: []string{"mode"}, Once: i.changesOwnRoll},
-				Why:     "补选方案已经公布，由居民代表补选的不登记选民，其他方式须登记",
-				Basis:   PlatformBasis("是否登记选民随方案公告"),
-				Instead: "请撤销这次补选，重新发起",
+				Why:     "补选方案已公布，由居民代表补选的不登记选民，其他方式须登记",
+				Basis:   PlatformBasis("是否登记选民已随补选方案公告"),
+				Instead: "请撤销本次补选，重新发起",
 			},
 			{
 				Trigger: procedure.Trigger{Fields: []string{"community", "repeats"}},
-				Why:     "选举已经在这个社区公告",
-				Basis:   PlatformBasis("一件选举只属于一个社区"),
+				Why:     "本次选举已在该社区公告",
+				Basis:   PlatformBasis("每个选举办件仅对应一个社区"),
 				Instead: WrongCase,
 			},
 		}),
-		Instead: "不是填错的，还没有投票的在「候选人退出」「补充提名」里变动人选；已经公布结果的，请发起「选举结果申诉」",
+		Instead: "如非填写错误，投票前请通过「候选人退出」「补充提名」变更人选；结果已公布的，请发起「选举结果申诉」",
 	}
 }
 
@@ -79,38 +79,38 @@ func dayFinals() []procedure.Final {
 				Fields: day,
 				Once:   hasBegunAfter(Roll.Name, SchemeStage, MoveDay.Name, NewDay.Name),
 			},
-			Why:     "投票已经在公布的日期开始",
+			Why:     "投票已在公布的日期开始",
 			Basis:   legalBasis(electing.LawCommittee+"第十九条", "T"),
 			Instead: wrongPollingDay,
 		},
 		{
 			Trigger: procedure.Trigger{Fields: day, Once: arePeriodsAnnounced},
-			Why:     "已经按这个选举日公布了期限，期限不得缩短",
+			Why:     "各项期限已按该选举日公布，不得缩短",
 			Basis:   legalBasis(electing.LawCommittee+"第十七条", "T"),
-			Instead: "请在办件里办理「" + MoveDay.Title + "」，它核对各项期限并公告",
+			Instead: "请在办件中办理「" + MoveDay.Title + "」，系统将核对各项期限并公告",
 		},
 		{
 			Trigger: procedure.Trigger{Fields: next, Once: hasBegunAfter(Arrange.Name, MoveNext.Name)},
-			Why:     "投票已经在公布的日期开始",
+			Why:     "投票已在公布的日期开始",
 			Basis:   legalBasis(electing.LawCommittee+"第十九条", "T"),
 			Instead: wrongPollingDay,
 		},
 		{
 			Trigger: procedure.Trigger{Fields: next},
-			Why:     "再次投票的日期已经公布",
+			Why:     "再次投票的日期已公布",
 			Basis:   PlatformBasis("改期须核对期限并公告"),
-			Instead: "请在办件里办理「" + MoveNext.Title + "」",
+			Instead: "请在办件中办理「" + MoveNext.Title + "」",
 		},
 		{
 			Trigger: procedure.Trigger{Fields: []string{"proxies"}, Once: addsLateProxy},
-			Why:     "公布委托投票名单的最后一天已经过去，这是增加委托",
+			Why:     "公布委托投票名单的期限已过，本次更正属于增加委托",
 			Basis:   legalBasis(electing.LawCommittee+"第十九条", "T"),
-			Instead: "请委托人本人投票；还没有到投票日的，也可以办理「" + MoveDay.Title + "」，推后以后重新公布名单",
+			Instead: "请委托人本人投票；尚未到投票日的，也可以办理「" + MoveDay.Title + "」，推迟后重新公布名单",
 		},
 	}
 }
 
-const wrongPollingDay = "当天不应投票的，请办理「中止投票」，由街道另定日期；已经公布结果而有异议的，请发起「选举结果申诉」"
+const wrongPollingDay = "当天不应投票的，请办理「中止投票」，由街道另定日期；对已公布的结果有异议的，请发起「选举结果申诉」"
 
 // hasBegunAfter returns the condition that a ballot has been opened since one of the stages was last answered.
 func hasBegunAfter(stages ...string) procedure.Condition {
@@ -156,35 +156,35 @@ func peopleFinals() []procedure.Final {
 	return []procedure.Final{
 		{
 			Trigger: procedure.Trigger{Fields: []string{"voters"}, Once: cutsSettledRoll},
-			Why:     "对选民名单提出申诉的期限已经过去，这是减少选民",
-			Basis:   PlatformBasis("除名须写明是谁、为什么，并且公布"),
-			Instead: "请在办件里办理「" + CorrectRoll.Title +
-				"」，写明除名的人和原因；只是抄错了总数的，到计票时对照签领名单更正",
+			Why:     "选民名单申诉期限已过，本次更正属于减少选民",
+			Basis:   PlatformBasis("除名须写明人员和原因，并予以公布"),
+			Instead: "请在办件中办理「" + CorrectRoll.Title +
+				"」，写明除名人员和原因；仅总数录入有误的，在计票时对照签领名单更正",
 		},
 		{
 			Trigger: procedure.Trigger{Fields: []string{"checks"}, Once: changes(func(f Form) any { return f.Checks })},
-			Why:     "资格审查的结论是已经作出的决定",
+			Why:     "资格审查的结论是已作出的决定",
 			Basis:   legalBasis(electing.LawCommittee+"第十八条", "T"),
-			Instead: "误判为不合格的，公布正式候选人以前可以补充提名，再次审查；误判为合格的，请街道办理「" +
-				Disqualify.Title + "」；已经备案的，请发起「认定选举无效」",
+			Instead: "误判为不合格的，公布正式候选人前可以补充提名，再次审查；误判为合格的，请街道办理「" +
+				Disqualify.Title + "」；已备案的，请发起「认定选举无效」",
 		},
 		{
 			Trigger: procedure.Trigger{
 				Fields: []string{"withdrawn", "deceased"},
 				Once:   changes(func(f Form) any { return [][]string{f.Withdrawn, f.Died} }),
 			},
-			Why:   "退出或者去世已经公告，候选人随之变动",
+			Why:   "退出或去世已公告，候选人随之变动",
 			Basis: PlatformBasis("撤销登记须同时恢复候选人和选票"),
-			Instead: "请在「" + Renomination.Title + "」「" + StandDown.Title + "」「" + EarlyLeave.Title + "」或者「" +
+			Instead: "请在「" + Renomination.Title + "」「" + StandDown.Title + "」「" + EarlyLeave.Title + "」或「" +
 				LateLeave.Title +
-				"」的“登记错了，撤销”里选他，再登记正确的人；那里不能撤销而影响了结果的，请发起「选举结果申诉」",
+				"」的“撤销误登记”中选择该人员，再登记正确的人员；无法撤销且影响结果的，请发起「选举结果申诉」",
 		},
 		{
 			Trigger: procedure.Trigger{Fields: []string{"runners", "reinstated"}},
-			Why:     "谁不再参选、谁恢复为候选人已经公告",
+			Why:     "不再参选和恢复为候选人的人员均已公告",
 			Basis:   PlatformBasis("撤销登记须同时恢复候选人和选票"),
-			Instead: "请办理「" + Renomination.Title + "」「" + StandDown.Title + "」或者「" + EarlyLeave.Title +
-				"」：误登记的在“登记错了，撤销”里选他，漏掉的登记为退出；已经投票而影响了结果的，请发起「选举结果申诉」",
+			Instead: "请办理「" + Renomination.Title + "」「" + StandDown.Title + "」或「" + EarlyLeave.Title +
+				"」：误登记的在“撤销误登记”中选择，遗漏的登记为退出；已投票且影响结果的，请发起「选举结果申诉」",
 		},
 		{
 			Trigger: procedure.Trigger{
@@ -193,7 +193,7 @@ func peopleFinals() []procedure.Final {
 					return electing.State{History: p.History}.IsOnFile() && changes(barred)(p)
 				},
 			},
-			Why:     "选举结果已经备案",
+			Why:     "选举结果已备案",
 			Basis:   legalBasis(electing.LawCommittee+"第二十二条", "T"),
 			Instead: afterFiling,
 		},
@@ -204,11 +204,11 @@ func peopleFinals() []procedure.Final {
 					return changesAt(p, formAtLatestBallot(p), func(form []byte) any { return barred(readForm(form)) })
 				},
 			},
-			Why:     "缺额已经按这份名单再次投票",
+			Why:     "缺额已按该名单再次投票",
 			Basis:   legalBasis(electing.LawCommittee+"第二十二条", "T"),
-			Instead: "请先对产生这位当选人的那次投票点「更正计票单」，在重新录入期间更正名单",
+			Instead: "请先在产生该当选人的投票中点击「更正计票单」，并在重新录入期间更正名单",
 		},
 	}
 }
 
-const afterFiling = "请发起「选举结果申诉」：重新清点以后可以更正当选人，也可以认定选举或者当选无效"
+const afterFiling = "请发起「选举结果申诉」：重新清点后可以更正当选人，也可以认定选举或当选无效"

@@ -24,29 +24,29 @@ func BallotFinals(hooks electing.Hooks) []procedure.Final {
 				Fields: []string{"boxes", "every_box", "outcome", "poll_day", "poll_hours", "poll_open", "box_voters"},
 			},
 			Why:   "对投票站的决定一经公告即生效",
-			Basis: PlatformBasis("决定只能由新的决定改变"),
-			Instead: "请办理「" + RevokeBox.Title + "」或者「" + SuspendPoll.Title +
-				"」，再作出正确的决定；结果已经公布的，先「更正计票单」；选举已经备案的，请发起「选举结果申诉」",
+			Basis: PlatformBasis("已作出的决定仅可通过新的决定变更"),
+			Instead: "请办理「" + RevokeBox.Title + "」或「" + SuspendPoll.Title +
+				"」，再作出正确的决定；结果已公布的，请先办理「更正计票单」；选举已备案的，请发起「选举结果申诉」",
 		},
 		{
 			Trigger: procedure.Trigger{Fields: terms, Once: r.changesPaper},
-			Why:     "选票和计票单已经按原来的方式、名额、人选和投票站启用",
+			Why:     "选票和计票单已按原定的方式、名额、人选和投票站启用",
 			Basis:   legalBasis(electing.LawCommittee+"第十九条", "T"),
-			Instead: "少了投票站的，投票结束以前「" + AddStation.Title + "」，多了的办理「" + VoidBox.Title +
-				"」；名称或者排列有出入的，照常计票。选举的方式、名额或者人选有误的，公布结果以后由街道发起「认定选举无效」",
+			Instead: "遗漏投票站的，请在投票结束前办理「" + AddStation.Title + "」，多设的办理「" + VoidBox.Title +
+				"」；名称或排列有出入的，照常计票。选举的方式、名额或人选有误的，公布结果后由街道发起「认定选举无效」",
 		},
 		{
 			Trigger: procedure.Trigger{Fields: terms, Once: r.changesCount},
-			Why:     "计票结果已经按原来的人数、性别和近亲属关系算出",
+			Why:     "计票结果已按原登记的人数、性别和近亲属关系计算",
 			Basis:   legalBasis(electing.LawCommittee+"第八条、第十九条", "T"),
-			Instead: "请监票人要求重新清点，已经公布的点「更正计票单」，在重新录入期间更正；选举已经备案的，" +
+			Instead: "请监票人要求重新清点（结果已公布的，点击「更正计票单」），并在重新录入期间更正；选举已备案的，" +
 				electing.OwnCorrectionAdvice,
 		},
 		{
 			Trigger: procedure.Trigger{Fields: []string{"hours"}, Once: r.closesEarlier},
-			Why:     "已经到投票日，公布的投票时间不得缩短",
-			Basis:   PlatformBasis("选民按公布的时间来投票"),
-			Instead: "请投票到公布的时间；全部选民都已投票的，可以在计票页点「登记投票结束」",
+			Why:     "已到投票日，公布的投票时间不得缩短",
+			Basis:   PlatformBasis("选民按公布的时间参加投票"),
+			Instead: "投票应持续至公布的结束时间；全部选民均已投票的，可在计票页点击「登记投票结束」",
 		},
 	}
 }

@@ -39,10 +39,10 @@ func (i Shared) refuseDroppedNominee(ctx context.Context, number string, p proce
 			return isSamePerson(was, is, electing.IndexRoll(lines))
 		}) {
 			return procedure.Final{
-				Why:   was.numberedName() + "已经过资格审查，姓名只能改写法，这是把他去掉或者换人",
+				Why:   was.numberedName() + "已经资格审查，仅可更正姓名写法，不得移除或更换人员",
 				Basis: legalBasis(electing.LawCommittee+"第十八条", "T"),
-				Instead: "他不再参选的，请登记退出；不合格的，请街道办理「" + Disqualify.Title +
-					"」；另有人选的，请办理「" + Renomination.Title + "」，经审查以后才是候选人",
+				Instead: "本人不再参选的，请登记退出；不合格的，请街道办理「" + Disqualify.Title +
+					"」；另有人选的，请办理「" + Renomination.Title + "」，经审查后方可列为候选人",
 			}.Refusal()
 		}
 	}
@@ -75,11 +75,11 @@ func (i Shared) refuseOtherCandidate(ctx context.Context, number string, p proce
 			slices.ContainsFunc(before, func(o Person) bool { return o.matches(is.Name, is.No) })
 		if isRival || !isSamePerson(was, is, electing.IndexRoll(lines)) {
 			return procedure.Final{
-				Why: "投票已经开始，姓名只能改写法，而把" + was.numberedName() + "改为" + is.numberedName() +
-					"是换了一个人",
+				Why: "投票已开始，仅可更正姓名写法，将" + was.numberedName() + "改为" + is.numberedName() +
+					"属于更换人员",
 				Basis: legalBasis(electing.LawCommittee+"第十八条、第十九条", "T"),
-				Instead: "得票录到了别人名下的，请监票人要求重新清点，已经公布的点「更正计票单」，备案以后请发起「选举结果申诉」；" +
-					"选票上的人选有误的，公布结果以后由街道发起「认定选举无效」",
+				Instead: "得票误录入他人名下的，请监票人要求重新清点；结果已公布的，请点击「更正计票单」；已备案的，请发起「选举结果申诉」；" +
+					"选票上的人选有误的，公布结果后由街道发起「认定选举无效」",
 			}.Refusal()
 		}
 	}

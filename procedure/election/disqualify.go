@@ -19,12 +19,12 @@ var Disqualify = procedure.Stage{
 	Name:        "disqualify",
 	Title:       "取消候选人资格",
 	Segment:     "候选人",
-	Does:        "取消审查以后发现不合格的人的资格，或者撤销这样的决定",
-	Undated:     "发现了才办理，到备案为止",
+	Does:        "对审查后发现不合格的人员取消资格，或撤销取消资格的决定",
+	Undated:     "备案前发现问题时办理",
 	Seat:        street,
 	RecusalRule: communityRecuses,
 	Basis: procedure.Basis{
-		Text: "本平台设定：审查以后发现不具备资格的，由街道取消资格并公布",
+		Text: "系统默认：审查后发现不具备资格的，由街道取消资格并公布",
 		Tag:  string(rules.Default),
 	},
 	Editing:  procedure.Editing{EditsForm: true, Asks: []string{"checks"}, Anew: true},
@@ -41,7 +41,7 @@ var Disqualify = procedure.Stage{
 			procedure.WaitChild, Nomination.Name, WaitNominations, Vetting.Name, Renomination.Name, Revetting.Name,
 			NewDay.Name,
 		},
-		Closed: "资格审查以后、备案以前才能取消资格。正在提名、补充提名或者另定选举日的，等那一步办完；已经备案的，请发起「认定选举无效」",
+		Closed: "仅可在资格审查后、备案前取消资格。正在提名、补充提名或另定选举日的，请在该环节完成后办理；已备案的，请发起「认定选举无效」",
 	},
 }
 
@@ -55,7 +55,7 @@ func (ch *checker) disqualify(h *history) {
 	ch.derive("checks", nil)
 	if len(changed) == 0 {
 		ch.Block("election.check", "checks",
-			"请把要取消资格的人改为不合格，选情形、写理由。此前取消错了的，把他改为合格")
+			"请将拟取消资格人员的结论改为不合格，并选择情形、填写理由。此前误取消的，请改为合格")
 	}
 
 	for _, p := range changed {
@@ -74,7 +74,7 @@ func (ch *checker) disqualify(h *history) {
 		ch.replaceDisqualified(h)
 	case !h.isRevisedBy(ch.form) && h.leavesTooFew(ch.form):
 		ch.Warn("election.renomination", "checks",
-			"再次投票的候选人不多于应选名额：选举委员会须补充提名，经街道审查才能投票")
+			"再次投票的候选人不多于应选名额：选举委员会须补充提名，经街道审查后方可投票")
 	}
 }
 
@@ -112,9 +112,9 @@ func (ch *checker) removeDisqualified(h *history, p Person) {
 		ch.warnOfQuotaSeat(h, "checks", p.Name)
 		then = "当选无效，名额另行选举，结果随即重新公布"
 	case h.isBallotOpen():
-		then = "选票不改，得票照记，不计入当选"
+		then = "选票不作修改，得票照常记录，但不计入当选"
 	}
-	ch.Warn("election.unfit", "checks", "%s取消资格以后，%s。公告不写情形和理由", p.Name, then)
+	ch.Warn("election.unfit", "checks", "%s取消资格后，%s。公告不载明情形和理由", p.Name, then)
 }
 
 // restoreDisqualified puts p back on ch.form's list. If the office then has too many candidates, the last one to
@@ -142,7 +142,7 @@ func (ch *checker) restoreDisqualified(h *history, p Person) {
 		then = "，递补的" + out.Name + "不再是候选人"
 	}
 
-	ch.Warn("election.reinstated", "checks", "%s的资格恢复以后，他仍是候选人%s", p.Name, then)
+	ch.Warn("election.reinstated", "checks", "%s的资格恢复后，仍为候选人%s", p.Name, then)
 }
 
 // replaceDisqualified promotes reserves. It warns of one who works at the poll or holds a proxy, and if too few
@@ -153,7 +153,7 @@ func (ch *checker) replaceDisqualified(h *history) {
 		conflicts := checker{form: ch.form, sources: ch.sources}
 		if indexOfPerson(h.standing, p) < 0 {
 			conflicts.checkNotStaffOrProxy(p,
-				"他是递补的候选人：请选举委员会更换工作人员或者受托人；本人不愿递补的，办理「"+StandDown.Title+"」")
+				"该人员为递补候选人：请选举委员会更换工作人员或受托人；本人不愿递补的，办理「"+StandDown.Title+"」")
 		}
 		for _, found := range conflicts.Findings { // the street's decision does not wait for that
 			ch.Doubt(found.Code, "", "%s", found.Message)
@@ -162,7 +162,7 @@ func (ch *checker) replaceDisqualified(h *history) {
 
 	if slices.ContainsFunc(ch.form.contests(), rules.Contest.Short) {
 		ch.Warn("election.renomination", "checks",
-			"剩下的人不多于应选名额：选举委员会须补充提名，经街道审查才能投票。来不及的，请办理「%s」", MoveDay.Title)
+			"剩余候选人不多于应选名额：选举委员会须补充提名，经街道审查后方可投票。无法按期完成的，请办理「%s」", MoveDay.Title)
 	}
 	ch.warnIfNoWoman(h)
 }
@@ -194,7 +194,7 @@ func (f Facts) disqualificationNotice() procedure.Posted {
 		NoticeDisqualifiedLate,
 		subject,
 		text+
-			"已经发出的选票仍然有效；取消资格的，得票照记，不计入当选。结果因此改变的，另行公告；已经公布日期而没有开始的再次投票取消，仍然需要的另行公告。",
+			"已发出的选票仍然有效；取消资格的，得票照常记录，不计入当选。结果因此改变的，另行公告；已公布日期但尚未开始的再次投票取消，仍需举行的另行公告。",
 	)
 }
 
@@ -224,6 +224,6 @@ func (f Form) disqualificationBody(what string, s State) blocks.Body {
 // warnOfDisqualified warns that a disqualified person does not become a candidate by being nominated again.
 func (ch *checker) warnOfDisqualified(*history) {
 	if names := ch.form.Disqualified; len(names) > 0 {
-		ch.Warn("election.unfit", "people", "%s已经取消资格，写在名单里也不算候选人", strings.Join(names, "、"))
+		ch.Warn("election.unfit", "people", "%s已被取消资格，即使列入名单也不作为候选人", strings.Join(names, "、"))
 	}
 }

@@ -150,7 +150,7 @@ var (
 		Options: []procedure.Option{
 			{
 				Answer:   procedure.Submit,
-				Label:    "没有申诉，或者都已答复并公布",
+				Label:    "无申诉，或均已答复并公布",
 				Effect:   procedure.Forward,
 				Requires: electing.OnElectorate,
 			},
@@ -207,7 +207,7 @@ var (
 		Name:    "preselection",
 		Title:   "预选",
 		Segment: "候选人",
-		Does:    "组织预选，登记每个人的得票",
+		Does:    "组织预选，登记各被提名人的得票",
 		Undated: undatedPlanned,
 		Editing: procedure.Editing{
 			EditsForm:    true,
@@ -242,7 +242,7 @@ var (
 			Answer: procedure.Submit,
 			Label:  "公布候选人、投票时间和地点",
 			Effect: procedure.Forward,
-			After:  "打印选票和选民证，组织候选人与居民见面，等投票日",
+			After:  "打印选票和选民证，组织候选人与居民见面，等待投票日",
 		}}, "补充提名"),
 	}
 
@@ -345,23 +345,23 @@ var (
 		Name:         "arrange",
 		Title:        "再次投票",
 		Segment:      "投票",
-		Does:         "定下并公布再次投票的日期和候选人",
+		Does:         "确定并公布再次投票的日期和候选人",
 		Undated:      "另行选举最迟在选举日后 10 日",
 		NoEarlierDay: true,
 		RecusalRule:  candidatesRecuse,
-		Basis:        procedure.DefaultBasis("second_ballot", "当日或者选举日后 10 日内"),
+		Basis:        procedure.DefaultBasis("second_ballot", "当日或选举日后 10 日内"),
 		Seat:         organisers,
 		EscalateTo:   street,
 		Editing:      procedure.Editing{EditsForm: true, Asks: []string{"next", "runners"}, Writes: []string{"hours"}},
 		Reviews:      []string{},
-		Options:      withNominateOption(singleSubmitOption("公布再次投票的日期"), "候选人不够，先补充提名"),
+		Options:      withNominateOption(singleSubmitOption("公布再次投票的日期"), "候选人不足，先补充提名"),
 	}
 	NewDay = procedure.Stage{
 		Name:         "new_day",
 		Title:        "另定选举日",
 		Segment:      "投票",
 		Does:         "另定选举日并公布",
-		Undated:      "法律没有规定期限",
+		Undated:      "法律未规定期限",
 		NoEarlierDay: true,
 		Editing:      procedure.Editing{EditsForm: true, Writes: []string{"day"}},
 		RecusalRule:  candidatesRecuse,
@@ -386,7 +386,7 @@ var (
 				Label:  "予以备案，颁发当选证书",
 				Said:   "已备案",
 				Effect: procedure.Forward,
-				After:  "打印当选证书并颁发；社区办完工作移交、公布监督委员会名单，选举即办结",
+				After:  "打印当选证书并颁发；社区完成工作移交、公布监督委员会名单后，选举即办结",
 			},
 			{
 				Answer:  procedure.Object,
@@ -413,7 +413,7 @@ var (
 		Name:        "bar",
 		Title:       "当选无效",
 		Segment:     "交接",
-		Does:        "登记当选无效的人",
+		Does:        "登记当选无效人员",
 		Undated:     "法律要求及时办理",
 		RecusalRule: communityRecuses,
 		Basis:       legalBasis(electing.LawCommittee+"第二十二条", "T"),
@@ -429,8 +429,8 @@ var (
 			},
 			{
 				Answer:  procedure.Abandon,
-				Label:   "没有人当选无效，回到备案",
-				Said:    "没有人当选无效",
+				Label:   "无人当选无效，返回备案",
+				Said:    "无人当选无效",
 				Effect:  procedure.Stop,
 				Opinion: true,
 				After:   "结果不变，街道备案",
@@ -444,13 +444,13 @@ var (
 		Name:          electing.AppointmentStage,
 		Title:         "新主任任职",
 		Segment:       "交接",
-		Does:          "请系统管理员给当选的主任任职，主任暂缺的给主持工作的人任职；调整好以后这件待办自动办结，工作移交等待办随即交给新主任",
+		Does:          "请系统管理员为当选的主任（主任暂缺时为主持工作的人员）办理任职；调整后本待办自动办结，工作移交等待办随即转交新任主任",
 		Undated:       undatedPlanned,
 		RemindDays:    5,
 		EndsWhenReady: true,
 		NoEarlierDay:  true,
 		Reviews:       []string{},
-		Basis:         legalBasis("本平台设定：新一届居民委员会的事由当选的主任办理", "D"),
+		Basis:         legalBasis("系统默认：新一届居民委员会的事务由当选的主任办理", "D"),
 		Seat:          street,
 		Options: []procedure.Option{
 			{
@@ -462,7 +462,7 @@ var (
 			},
 			{
 				Answer:  StandIn,
-				Label:   "暂时不能调整，写明原因，由现在任「社区主任」的人代为登记",
+				Label:   "暂无法调整，写明原因，由现任「社区主任」代为登记",
 				Said:    "由现任代为登记",
 				Effect:  procedure.Forward,
 				Opinion: true,
@@ -509,7 +509,7 @@ func declareToday() procedure.Procedure {
 		Name:      "居民委员会换届选举",
 		Summary:   "从部署到交接，日程由选举日倒排；计票单两人分别录入，当选由系统按法律判定。",
 		Duration:  "选举日前约 60 日开始；选举日后 10 日内移交工作，15 日内推选小组长和居务监督委员会",
-		Prepare:   []string{"选举日", "由居民会议还是居民代表会议推选选举委员会", "本届是第几届"},
+		Prepare:   []string{"选举日", "选举委员会推选方式（居民会议或居民代表会议）", "届次"},
 		Decides:   []string{"居民选举委员会组织", "居民投票", "街道备案并颁发当选证书"},
 		Voting:    PaperVoting,
 		Prefix:    "XJ",
@@ -519,12 +519,12 @@ func declareToday() procedure.Procedure {
 
 		ExOfficio: []procedure.Role{procedure.StreetOffice},
 
-		Start: "部署一个社区的选举",
+		Start: "部署社区选举",
 		Withdrawal: procedure.Withdrawal{
 			Sealed:    Roll.Name,
 			SealedToo: Count.Name,
-			SealedWhy: "选民名单公布以后，选举不能撤销；需要推迟的，请办理「变更选举日」或者「再次投票改期」；" +
-				"社区即将撤销等原因不再选举的，请运行监控「终止办件」，系统随即发布终止公告。",
+			SealedWhy: "选民名单公布后，选举不得撤销；需要推迟的，请办理「变更选举日」或「再次投票改期」；" +
+				"因社区即将撤销等原因不再选举的，请运行监控人员办理「终止办件」，系统随即发布终止公告。",
 		},
 		Ends: map[procedure.CaseState]string{VoidState: "选举无效"},
 		Stages: []procedure.Stage{

@@ -56,11 +56,11 @@ func (ch *checker) checkAgainstRoll(ctx context.Context, rolls electing.Electora
 	case ch.stage != Roll.Name:
 	case voters == 0:
 		ch.Warn("election.no_roll", "voters",
-			"还没有导入选民名单：年龄、政治权利和重复登记都没有核对。请先在“选民名单”里导入")
+			"尚未导入选民名单，年龄、政治权利和重复登记均未核对。请先在“选民名单”中导入")
 	case ch.form.Voters == 0:
 		ch.propose("voters", voters)
 	case ch.form.Voters != voters:
-		ch.Block("election.voters", "voters", "选民名单上有 %d 人，这里填写的是 %d 人", voters, ch.form.Voters)
+		ch.Block("election.voters", "voters", "选民名单共 %d 人，当前填写为 %d 人", voters, ch.form.Voters)
 	}
 
 	if voters > 0 && ch.stage != Roll.Name {
@@ -135,7 +135,7 @@ func (ch *checker) assignRollNumbers(
 		case len(lines) > 1:
 			// The warning lists addresses, so it is only shown. The doubt, which is stored, has none.
 			ch.Warn("election.namesake", m.row, "请填写%s的名单编号%s", m.name, describeLines("：", lines))
-			ch.Doubt("election.namesake", m.row, "选民名单上有 %d 位%s，没有填写名单编号，看不出是哪一位",
+			ch.Doubt("election.namesake", m.row, "选民名单上有 %d 位%s，未填写名单编号，无法确定具体人员",
 				len(lines), m.name)
 		default:
 			strangers = append(strangers, m)
@@ -167,15 +167,15 @@ func (ch *checker) reportNotOnRoll(field string, strangers []mention) {
 	said := strings.Join(names[:min(len(names), 5)], "、")
 	switch {
 	case field == "people":
-		ch.Warn("election.stranger", "people", "选民名单上没有%s，请核对", said)
+		ch.Warn("election.stranger", "people", "选民名单中未找到%s，请核对", said)
 	case field != "proxies":
 	case ch.form.Mode == rules.AllVoters:
 		for _, m := range strangers {
-			ch.Block("election.proxy", m.row, "选民名单上没有%s：只有选民可以委托和接受委托（%s第十九条）",
+			ch.Block("election.proxy", m.row, "选民名单中未找到%s：只有选民可以委托和接受委托（%s第十九条）",
 				m.name, electing.LawCommittee)
 		}
 	default: // the roll has one of each household
-		ch.Warn("election.stranger", "proxies", "名单上没有%s，请核对是不是本社区的选民", said)
+		ch.Warn("election.stranger", "proxies", "名单中未找到%s，请核对是否为本社区选民", said)
 	}
 }
 

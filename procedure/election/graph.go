@@ -38,7 +38,7 @@ func newFlowchart(p procedure.Procedure) *procedure.Graph {
 	}
 
 	g := graph.New(
-		graph.Together(graph.Step(Audit), graph.Step(MeetingNotice).When("由居民会议推选的", chosenByAssembly)),
+		graph.Together(graph.Step(Audit), graph.Step(MeetingNotice).When("由居民会议推选时", chosenByAssembly)),
 		graph.Step(Committee).Entry(),
 		graph.Step(Method),
 		graph.Optional(ChangeOrganisers),
@@ -63,23 +63,23 @@ func SharedSteps(p procedure.Procedure, hasRoll procedure.CaseTest, besideReview
 	}
 	registration, roll := graph.Wait(WaitRegistration, "选民登记").In(Roll.Segment), graph.Step(Roll).Entry()
 	if hasRoll != nil {
-		registration, roll = registration.When("另造名单的", hasRoll), roll.When("另造名单的", hasRoll)
+		registration, roll = registration.When("另行编制名单时", hasRoll), roll.When("另行编制名单时", hasRoll)
 	}
 
 	objections := graph.Step(Objections).Maybe()
 	if !p.Differences.Has(ObjectionsByTask) {
-		objections = objections.When("有申诉或者更正的", nil)
+		objections = objections.When("有申诉或更正时", nil)
 	}
-	place := graph.Step(Place).When("有变化或者改期的", nil)
-	proxies := graph.Step(Proxies).When("又有人委托的", withProxies)
+	place := graph.Step(Place).When("有变更或改期时", nil)
+	proxies := graph.Step(Proxies).When("有新增委托时", withProxies)
 	if p.Differences.Has(ArrangementsByTask) {
 		place, proxies = graph.Step(Place).Maybe(), graph.Step(Proxies).When("居民代表选举的除外", withProxies)
 	}
 
-	writeIns := graph.Step(WriteInVetting).When("另选人当选的", nil).If("没有选足", Arrange.Name)
+	writeIns := graph.Step(WriteInVetting).When("另选人当选时", nil).If("名额未选满", Arrange.Name)
 	if !p.Differences.Has(NoWaitForChair) {
 		appointment := graph.Step(Appointment).Exception().Then(Handover.Name).Also("", Leaders.Name)
-		writeIns = graph.Sequence(writeIns.Also("主任换人", Appointment.Name), appointment)
+		writeIns = graph.Sequence(writeIns.Also("主任变更", Appointment.Name), appointment)
 	}
 
 	partyElection := graph.WaitID(procedure.WaitChild)
@@ -89,26 +89,26 @@ func SharedSteps(p procedure.Procedure, hasRoll procedure.CaseTest, besideReview
 		graph.Wait(WaitObjections, "申诉期").With(WaitRollAnswers).By("选民").Only(hasRoll),
 		objections.Then(Final.Name),
 
-		graph.Wait(procedure.WaitChild, "等党组织换届").In(Nomination.Segment).
-			When("先换党组织的", followsPartyElection),
+		graph.Wait(procedure.WaitChild, "等待党组织换届").In(Nomination.Segment).
+			When("党组织先行换届时", followsPartyElection),
 		graph.Step(Nomination).Entry(),
-		graph.Step(Vetting).On(Replace, partyElection).If("人数不够", partyElection),
+		graph.Step(Vetting).On(Replace, partyElection).If("人数不足", partyElection),
 		graph.Step(Nominees).Maybe(),
-		graph.Step(Preselection).When("被提名人过多的", nil),
+		graph.Step(Preselection).When("被提名人过多时", nil),
 		graph.Step(declaredIn(p, Final)).Entry().On(Nominate, Preselection.Name).As("补充提名"),
 		graph.Optional(LateVetting, Renomination, Revetting),
 
-		graph.Together(place, graph.Step(Meeting).When("本地规定要开的", meetsResidents)),
+		graph.Together(place, graph.Step(Meeting).When("本地规定须召开时", meetsResidents)),
 		proxies,
-		graph.Wait(WaitPolling, "等投票日").If("来不及", NewDay.Name),
+		graph.Wait(WaitPolling, "等待投票日").If("无法如期举行", NewDay.Name),
 		graph.Step(Count).With(WaitStationPoll),
 		graph.Step(Witnessing).
 			On(procedure.Object, Count.Name).
-			If("投票人数不够", NewDay.Name).
-			If("没有选足", Arrange.Name),
+			If("投票人数不足", NewDay.Name).
+			If("名额未选满", Arrange.Name),
 		graph.Step(NewDay).Exception().Then(Place.Name).If("名单过期", Roll.Name).For(hasRoll),
 		graph.Step(Arrange).Exception().Then(graph.WaitID(WaitNextBallot)).On(Nominate, Arrange.Name).As(""),
-		graph.Wait(WaitNextBallot, "等再次投票").Exception().Then(Count.Name).If("来不及", Arrange.Name),
+		graph.Wait(WaitNextBallot, "等待再次投票").Exception().Then(Count.Name).If("无法如期举行", Arrange.Name),
 		graph.Optional(declaredIn(p, StandDown), MoveDay, MoveNext, EarlyLeave, LateLeave, Disqualify, CorrectRoll,
 			AddMobileVoters),
 		graph.Optional(IncidentStages()...),
@@ -116,6 +116,6 @@ func SharedSteps(p procedure.Procedure, hasRoll procedure.CaseTest, besideReview
 
 		writeIns,
 		review,
-		graph.Step(Bar).Exception().Then(WriteInVetting.Name).If("没有选足", Arrange.Name),
+		graph.Step(Bar).Exception().Then(WriteInVetting.Name).If("名额未选满", Arrange.Name),
 	)
 }

@@ -15,7 +15,7 @@ func CheckHours(hours string) (found procedure.Findings) {
 		found.Block("form.required", "hours", "请填写投票时间")
 	} else if _, ok := electing.ClosingTime(hours, calendar.Date{Year: 2000, Month: 1, Day: 1}); !ok {
 		found.Doubt("election.hours", "hours",
-			"从“%.60s”看不出投票几点开始、几点结束（如“8:00 至 17:00”），系统无法核对是不是投票结束以后才开箱计票",
+			"无法从“%.60s”识别投票起止时间（格式如“8:00 至 17:00”），系统无法核对是否在投票结束后开箱计票",
 			hours)
 	}
 	return found
@@ -30,9 +30,9 @@ func (ch *checker) checkNextHours() {
 
 	switch {
 	case ch.areNextHoursOver():
-		ch.Warn("election.hours", "hours", "今天再次投票，“%.60s”却已经过去：请填写这一次的投票时间", ch.form.Hours)
+		ch.Warn("election.hours", "hours", "再次投票定于今天，但“%.60s”已过，请填写本次投票时间", ch.form.Hours)
 	case ch.form.Next == ch.today:
-		ch.Warn("election.hours", "hours", "今天再次投票：请确认“%.60s”是这一次的投票时间，它结束以后才能计票",
+		ch.Warn("election.hours", "hours", "再次投票定于今天，请确认“%.60s”为本次投票时间；投票结束后方可计票",
 			ch.form.Hours)
 	}
 }

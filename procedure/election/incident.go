@@ -75,10 +75,10 @@ var PollRuling = procedure.Stage{
 	Name:    "poll_ruling",
 	Title:   "中止投票的处理",
 	Segment: "投票",
-	Does:    "决定中止的投票是恢复、作废还是重新进行",
-	Undated: "法律没有规定期限，应当尽快决定",
+	Does:    "对已中止的投票作出恢复、作废或重新投票的决定",
+	Undated: "法律未规定期限，应当尽快决定",
 	Basis: procedure.DefaultBasis(BoxDeciderFigure,
-		"没有查到规定，中止的投票由街道决定恢复、作废或者重新进行；由谁决定可以在规则包里改"),
+		"未查到相关规定，中止的投票由街道决定恢复、作废或重新进行；决定人可在规则配置中修改"),
 	Seat: street,
 	Editing: procedure.Editing{
 		EditsForm:   true,
@@ -101,26 +101,26 @@ var PollRuling = procedure.Stage{
 // The amendments for what goes wrong at polling stations. Each concerns one ballot; only an added station
 // stays for later ones.
 var (
-	AddStation = incidentStage(electing.AddStation, "增设投票站", "增设投票站或者流动票箱", StationDeciderFigure,
-		"没有查到规定，由居民选举委员会决定并公告，开始计票以后不再增设", []string{"added"},
+	AddStation = incidentStage(electing.AddStation, "增设投票站", "增设投票站或流动票箱", StationDeciderFigure,
+		"未查到相关规定，由居民选举委员会决定并公告，开始计票后不再增设", []string{"added"},
 		[]string{WaitPlace, Proxies.Name, WaitPolling, WaitNextBallot, Count.Name, PollRuling.Name},
-		"投票时间和地点公布以后、开始计票以前才能增设投票站。还没有公布的，请在公布时一并写上")
+		"仅可在投票时间和地点公布后、开始计票前增设投票站。尚未公布的，请在公布时一并列入")
 	SuspendPoll = incidentStage(
 		electing.Suspend,
 		"中止投票",
 		"中止投票，封存票箱并报告",
 		SuspendDeciderFigure,
-		"没有查到规定，由居民选举委员会当场封存、记录并报告，等待处理决定",
+		"未查到相关规定，由居民选举委员会当场封存、记录并报告，等待处理决定",
 		[]string{"boxes", "every_box", "seal"},
 		[]string{Count.Name, PollRuling.Name, WaitStationPoll},
-		"投票开始以后、提交监票以前才能中止投票。投票日以前要改期的，请变更投票的日期；正在监票的，请监票人先要求重新清点",
+		"仅可在投票开始后、提交监票前中止投票。投票日前需改期的，请变更投票日期；正在监票的，请先由监票人要求重新清点",
 	)
 	VoidBox = incidentStage(
 		electing.VoidBox,
 		"票箱作废",
 		"作废票箱",
 		BoxDeciderFigure,
-		"没有查到规定，票箱作废由街道决定并公告，选举委员会不能自行决定",
+		"未查到相关规定，票箱作废由街道决定并公告，选举委员会不得自行决定",
 		[]string{"boxes", "box_voters"},
 		untilResult,
 		afterResult,
@@ -130,18 +130,18 @@ var (
 		"投票站重新投票",
 		"决定投票站重新投票",
 		BoxDeciderFigure,
-		"没有查到规定，投票站重新投票须有街道的决定并公告",
+		"未查到相关规定，投票站重新投票须有街道的决定并公告",
 		[]string{"boxes", "every_box", "poll_day", "poll_hours", "poll_open"},
 		untilResult,
 		afterResult,
 	)
-	RevokeBox = incidentStage(electing.Revoke, "撤销票箱决定", "撤销票箱作废或者重新投票的决定", BoxDeciderFigure,
-		"没有查到规定，结果公布以前，街道可以撤销错误的决定并公告", []string{"boxes"}, untilResult, afterResult)
+	RevokeBox = incidentStage(electing.Revoke, "撤销票箱决定", "撤销票箱作废或重新投票的决定", BoxDeciderFigure,
+		"未查到相关规定，结果公布前，街道可以撤销错误的决定并公告", []string{"boxes"}, untilResult, afterResult)
 )
 
 var untilResult = []string{Count.Name, Witnessing.Name, PollRuling.Name, WaitStationPoll}
 
-const afterResult = "投票开始以后、监票人确认结果以前才能办理。结果已经公布而有异议的，请向街道书面申诉"
+const afterResult = "仅可在投票开始后、监票人确认结果前办理。对已公布的结果有异议的，请向街道书面申诉"
 
 // incidentStage returns the amendment stage for a measure at polling stations. figure is the key of the rule figure
 // that says who decides; asks are its form fields, during are the stages and waits in which it is open, and closed is
@@ -154,8 +154,8 @@ func incidentStage(
 		Title:       title,
 		Segment:     "投票",
 		Does:        does,
-		Undated:     "发生了才办理",
-		Basis:       procedure.DefaultBasis(figure, basis+"；由谁决定可以在规则包里改"),
+		Undated:     "发生相应情形时办理",
+		Basis:       procedure.DefaultBasis(figure, basis+"；决定人可在规则配置中修改"),
 		Seat:        organisers,
 		EscalateTo:  street,
 		Editing:     procedure.Editing{EditsForm: true, Asks: asks, Anew: m != electing.AddStation},
@@ -172,7 +172,7 @@ func incidentStage(
 	}
 
 	s.Options[0].Said, s.Options[0].After = "已决定", "决定立即生效并公布"
-	s.Options[1].Label, s.Options[1].Said = "不办理了", "不办理了"
+	s.Options[1].Label, s.Options[1].Said = "不再办理", "不再办理"
 	if figure == BoxDeciderFigure { // nobody in the community decides which of its boxes count
 		s.Seat, s.EscalateTo, s.RecusalRule = street, procedure.Seat{}, communityRecuses
 		s.Amends.Deciders = map[int64]procedure.Seat{0: street, 1: districtOffice}

@@ -107,7 +107,7 @@ func (p Polling) validateDecision(
 	}
 	if who.Stage == PollRuling.Name &&
 		!slices.Contains([]electing.Measure{electing.Resume, electing.VoidBox, electing.Repoll}, p.Outcome) {
-		k.Block("form.required", "outcome", "请选择恢复投票、票箱作废还是重新投票")
+		k.Block("form.required", "outcome", "请选择恢复投票、票箱作废或重新投票")
 		return k, nil
 	}
 	if !k.selectBoxes() {
@@ -143,25 +143,25 @@ func (k *incidentChecker) stationsInState(states ...electing.BoxState) []string 
 // selectBoxes stores the boxes that the form names in k.boxes and k.decision. It blocks a box that is unknown or in the
 // wrong state for the measure, and reports whether there are no findings.
 func (k *incidentChecker) selectBoxes() bool {
-	fit, need := k.stationsInState(electing.BoxOpen, electing.BoxRepolled, electing.BoxSuspended), "票箱已经作废"
+	fit, need := k.stationsInState(electing.BoxOpen, electing.BoxRepolled, electing.BoxSuspended), "票箱已作废"
 	switch {
 	case k.stage.Name == PollRuling.Name:
-		fit, need = k.stationsInState(electing.BoxSuspended), "投票没有中止"
+		fit, need = k.stationsInState(electing.BoxSuspended), "投票未中止"
 	case k.decision.Measure == electing.Suspend:
-		fit, need = k.stationsInState(electing.BoxOpen, electing.BoxRepolled), "投票已经中止，或者票箱已经作废"
+		fit, need = k.stationsInState(electing.BoxOpen, electing.BoxRepolled), "投票已中止或票箱已作废"
 	case k.decision.Measure == electing.Repoll:
 		fit = append(fit, k.stationsInState(electing.BoxVoid)...)
 	case k.decision.Measure == electing.Revoke:
-		fit, need = k.stationsInState(electing.BoxVoid, electing.BoxRepolled), "没有可以撤销的作废或者重新投票决定"
+		fit, need = k.stationsInState(electing.BoxVoid, electing.BoxRepolled), "无可撤销的作废或重新投票决定"
 	}
 
 	names := k.Boxes
 	if k.EveryBox && slices.Contains(k.stage.Asks, "every_box") {
 		names = fit
 	}
-	choice := "现在可以选：" + strings.Join(fit, "、")
+	choice := "当前可选：" + strings.Join(fit, "、")
 	if len(fit) == 0 {
-		choice = "现在没有可以选的投票站，请点「" + k.stage.Options[len(k.stage.Options)-1].Label + "」"
+		choice = "当前无可选的投票站，请点击「" + k.stage.Options[len(k.stage.Options)-1].Label + "」"
 	}
 	if len(names) == 0 {
 		k.Block("form.required", "boxes", "请选择投票站。%s", choice)
@@ -171,7 +171,7 @@ func (k *incidentChecker) selectBoxes() bool {
 		i := slices.IndexFunc(k.poll.Boxes, func(b electing.BallotBox) bool { return identity.SameName(b.Name, name) })
 		switch {
 		case i < 0:
-			k.Block(codeBox, "boxes", "本次投票没有“%.30s”这个投票站。%s", name, choice)
+			k.Block(codeBox, "boxes", "本次投票未设置投票站“%.30s”。%s", name, choice)
 		case !slices.Contains(fit, k.poll.Boxes[i].Name):
 			k.Block(codeBox, "boxes", "%s%s。%s", name, need, choice)
 		case !slices.Contains(k.decision.Stations, k.poll.Boxes[i].Name):
@@ -192,7 +192,7 @@ func (k *incidentChecker) checkMixedBoxes() {
 	for _, b := range k.boxes {
 		others := slicex.Filter(b.MixedWith, isLeftOut)
 		if len(others) > 0 {
-			k.Block(codeBox, "boxes", "%s已与%s混合计票，选票无法分开。请一并选择这些票箱",
+			k.Block(codeBox, "boxes", "%s已与%s混合计票，选票无法分开。请一并选择上述票箱",
 				b.Name, strings.Join(others, "、"))
 		}
 	}
@@ -200,7 +200,7 @@ func (k *incidentChecker) checkMixedBoxes() {
 
 func (k *incidentChecker) requireSealDescription() {
 	if strings.TrimSpace(k.Seal) == "" {
-		k.Block("form.required", "seal", "请写明封存情况：谁在场、已经发出多少选票、票箱存放在哪里")
+		k.Block("form.required", "seal", "请写明封存情况，包括在场人员、已发出的选票数和票箱存放地点")
 	}
 }
 
@@ -209,13 +209,13 @@ func (k *incidentChecker) requireSealDescription() {
 func (k *incidentChecker) checkResumption() {
 	if k.PollDay.IsZero() && strings.TrimSpace(k.PollHours) == "" {
 		k.Warn(codeBoxDay, "poll_day",
-			"没有另定投票时间：按原定的时间继续投票，已经过了的，启封计票。要补足中止的时间的，请填写日期和时间")
+			"未另定投票时间，将按原定时间继续投票；原定时间已过的，启封计票。如需补足中止的时间，请填写日期和时间")
 		return
 	}
 	for _, b := range k.boxes {
 		if b.Entered {
 			k.Block(codeBox, "poll_day",
-				"%s已经开箱计票，不能再往里投票。照常计票的，请去掉日期和时间；还要投票的，请改为重新投票", b.Name)
+				"%s已开箱计票，不得继续投票。照常计票的，请清空日期和时间；仍需投票的，请改为重新投票", b.Name)
 		}
 	}
 	k.checkPollTime()
@@ -231,14 +231,14 @@ func (k *incidentChecker) checkRepoll() {
 		case k.PollOpen:
 		case b.State == electing.BoxSuspended:
 			k.Warn(codeBox, "poll_open",
-				"%s的投票中止过。还有选民没有来得及投票的，请勾选「还没有领过票的选民也可以参加」", b.Name)
+				"%s的投票曾中止。如尚有选民未能投票，请勾选「允许尚未领票的选民参加」", b.Name)
 		case b.Issued == 0 && b.State != electing.BoxRepolled:
 			k.Warn(codeBox, "poll_open",
-				"%s没有领票登记，系统不知道谁在该站投过票。重新投票时要用「登记领票」的，请勾选「还没有领过票的选民也可以参加」",
+				"%s无领票登记，系统无法确定曾在该站投票的选民。重新投票时如需使用「登记领票」，请勾选「允许尚未领票的选民参加」",
 				b.Name)
 		}
 		if b.Entered {
-			k.Warn(codeBox, "boxes", "%s已经录入的计票单不再使用，录入记录保留；公告里写明这个决定是在计票以后作出的",
+			k.Warn(codeBox, "boxes", "%s已录入的计票单不再使用，录入记录保留；公告中将注明本决定于计票后作出",
 				b.Name)
 		}
 	}
@@ -257,28 +257,28 @@ func (k *incidentChecker) checkPollTime() {
 
 	switch {
 	case k.PollDay.IsZero():
-		k.Block("form.required", "poll_day", "请选择投票的日期，最迟%s（%s）", last.Long(), cite)
+		k.Block("form.required", "poll_day", "请选择投票日期，不得晚于%s（%s）", last.Long(), cite)
 	case k.PollDay.Before(k.today()):
-		k.Block(codeBoxDay, "poll_day", "投票的日期不能早于今天")
+		k.Block(codeBoxDay, "poll_day", "投票的日期不得早于今天")
 	case k.PollDay.After(last):
-		k.Block(codeBoxDay, "poll_day", "最迟%s投票：期限是 %d 日（%s，可以在规则包里改）", last.Long(), days, cite)
+		k.Block(codeBoxDay, "poll_day", "投票日期不得晚于%s，期限为 %d 日（%s，可在规则配置中修改）", last.Long(), days, cite)
 	case k.PollDay.After(due):
-		k.Warn(codeBoxDay, "poll_day", "已经超过投票日后 %d 日（%s），请在理由里写明原因", days, cite)
+		k.Warn(codeBoxDay, "poll_day", "已超过投票日后 %d 日（%s），请在理由中写明原因", days, cite)
 	}
 
 	closes, readable := electing.ClosingTime(k.PollHours, calendar.Later(k.PollDay, k.today()))
 	switch {
 	case !readable:
-		k.Block("form.required", "poll_hours", "请写明投票从几点到几点，如：8:00 至 17:00")
+		k.Block("form.required", "poll_hours", "请写明投票起止时间，如：8:00 至 17:00")
 	case !closes.After(k.now):
-		k.Block(codeBoxDay, "poll_hours", "这个投票时间已经过去，请另定")
+		k.Block(codeBoxDay, "poll_hours", "该投票时间已过，请另行确定")
 	case k.PollDay == k.today() && k.decision.Measure == electing.Repoll:
-		k.Warn(codeBoxDay, "poll_day", "当天就重新投票，选民可能来不及知道：请确认能够逐人通知，投票的时间也够用")
+		k.Warn(codeBoxDay, "poll_day", "当天重新投票，选民可能无法及时知悉。请确认能够逐人通知，且投票时间充足")
 	}
 
 	usual, timed := electing.ClosingTime(k.Hours, k.poll.Day)
 	if readable && timed && k.PollDay == k.poll.Day && closes.Before(usual) {
-		k.Warn(codeBoxDay, "poll_hours", "比原来公布的投票时间（%s）结束得早：按原来的时间来投票的选民会错过", k.Hours)
+		k.Warn(codeBoxDay, "poll_hours", "结束时间早于原公布的投票时间（%s），按原时间到场的选民将错过投票", k.Hours)
 	}
 }
 
@@ -288,7 +288,7 @@ func (k *incidentChecker) checkRevocation() {
 	for _, b := range k.boxes {
 		begun := b.Used() || (!k.today().Before(b.Day) && b.Decided != k.today())
 		if b.State == electing.BoxRepolled && (begun || b.Latest != string(electing.Repoll)) {
-			k.Block(codeBox, "boxes", "%s的重新投票已经开始，不能撤销。这次投票也有问题的，请办理「%s」或者「%s」",
+			k.Block(codeBox, "boxes", "%s的重新投票已开始，无法撤销。本次投票仍存在问题的，请办理「%s」或「%s」",
 				b.Name, VoidBox.Title, Repoll.Title)
 		}
 	}
@@ -298,13 +298,13 @@ func (k *incidentChecker) checkRevocation() {
 // possible effect on the result in k.effect.
 func (k *incidentChecker) checkVoiding(ctx context.Context, r Records, number string) (err error) {
 	if len(k.boxes)+len(k.stationsInState(electing.BoxVoid)) == len(k.poll.Boxes) {
-		k.Block(codeBox, "boxes", "不能把全部票箱都作废，那样就没有选票可计。请改为重新投票（「%s」）", Repoll.Title)
+		k.Block(codeBox, "boxes", "不得作废全部票箱，否则将无选票可计。请改为重新投票（「%s」）", Repoll.Title)
 		return nil
 	}
 
 	takePart := k.pack.Values()[VoidTurnoutFigure] == 1
 	if takePart && k.leavesOnlyMobileBoxes() { // the ballot would be valid, with their few votes as its result
-		k.Block(codeBox, "boxes", "作废后只剩流动票箱，不能据此确定选举结果。请改为重新投票（「%s」）", Repoll.Title)
+		k.Block(codeBox, "boxes", "作废后仅剩流动票箱，不得据此确定选举结果。请改为重新投票（「%s」）", Repoll.Title)
 		return nil
 	}
 
@@ -322,15 +322,15 @@ func (k *incidentChecker) checkVoiding(ctx context.Context, r Records, number st
 
 	switch {
 	case len(unknown) > 1 && (takePart || k.BoxVoters != 0):
-		k.Block(codeBox, "box_voters", "有 %d 个票箱没有领票登记和计票单，请一个一个作废，分别填写人数", len(unknown))
+		k.Block(codeBox, "box_voters", "有 %d 个票箱无领票登记和计票单，请逐个作废，分别填写人数", len(unknown))
 	case len(unknown) == 0 && k.BoxVoters != 0:
-		k.Warn(codeBox, "box_voters", "系统里有领票登记或者计票单，按记录计算，这里填写的人数不采用")
+		k.Warn(codeBox, "box_voters", "系统中已有领票登记或计票单，人数按记录计算，不采用此处填写的人数")
 	case k.BoxVoters < 0 || k.BoxVoters > max(room, 0):
-		k.Block(codeBox, "box_voters", "名单上 %d 人，除去在其他投票站领票的，这个票箱至多 %d 人",
+		k.Block(codeBox, "box_voters", "名单共 %d 人，扣除在其他投票站领票的选民后，该票箱最多 %d 人",
 			k.poll.Voters, max(room, 0))
 	case len(unknown) == 1 && k.BoxVoters == 0:
 		k.Warn(codeBox, "box_voters",
-			"%s没有领票登记和计票单。请照选票发放登记册填写人数；不填的，不计入任何人，也无法排除作废会改变结果",
+			"%s无领票登记和计票单。请按选票发放登记册填写人数；未填写的按 0 人计，且无法排除作废影响结果的可能",
 			k.boxes[unknown[0]].Name)
 	case len(unknown) == 1:
 		k.boxes[unknown[0]].Issued = k.BoxVoters
@@ -341,9 +341,9 @@ func (k *incidentChecker) checkVoiding(ctx context.Context, r Records, number st
 		k.decision.Issued[b.Name] = b.Issued
 	}
 	k.effect, err = r.IfVoided(ctx, number, k.boxes, takePart)
-	k.Warn(codeEffect, "boxes", "%s。这一点写在公告里", k.effect.Text())
+	k.Warn(codeEffect, "boxes", "%s。该情况将在公告中载明", k.effect.Text())
 	k.Warn("election.void_turnout", "boxes",
-		"%s（%s，可以在规则包里改）。这些选民不能再领票；要让他们再投一次的，请改为重新投票",
+		"%s（%s，可在规则配置中修改）。相关选民不得再次领票；如需其再次投票，请改为重新投票",
 		electing.DescribeVoidVoters(k.countVotersInBoxes(), takePart), k.pack.Local.Cite(VoidTurnoutFigure))
 	return err
 }
@@ -381,14 +381,14 @@ func (k *incidentChecker) checkAddedStations(ctx context.Context, r Records, num
 	k.addedBefore = before.Added
 
 	if slices.EqualFunc(k.Added, k.addedBefore, Station.equals) {
-		k.Block("amend.unchanged", "added", "请加上要增设的投票站。增设错了的，删去那一行")
+		k.Block("amend.unchanged", "added", "请添加需增设的投票站。增设有误的，请删除相应行")
 	}
 	if isVoting := k.poll.Ballot > 0 && !k.poll.Counted; isVoting {
 		k.checkStationChangesDuringPoll()
 	}
 	k.checkNewStations()
 	if k.Mode == rules.ResidentReps && len(k.Added) > 0 {
-		k.Block("election.station", "added", "由居民代表投票的，召开一次会议投票，只有一个投票站（%s第十九条）",
+		k.Block("election.station", "added", "由居民代表投票的，集中召开一次会议投票，仅设一个投票站（%s第十九条）",
 			electing.LawCommittee)
 	}
 	return nil
@@ -401,7 +401,7 @@ func (k *incidentChecker) checkStationChangesDuringPoll() {
 	hasCount := slices.ContainsFunc(k.poll.Boxes, func(b electing.BallotBox) bool { return b.Entered })
 	if len(stationsExcept(k.Added, k.addedBefore)) > 0 && (k.submitted || isPastClosing || hasCount) {
 		k.Block(codeBox, "added",
-			"投票已经结束，不能再增设投票站。有选民没有能投票的，请报告街道，由它决定是否重新投票")
+			"投票已结束，无法增设投票站。如有选民未能投票，请报告街道，由街道决定是否重新投票")
 	}
 
 	for _, removed := range stationsExcept(k.addedBefore, k.Added) {
@@ -409,7 +409,7 @@ func (k *incidentChecker) checkStationChangesDuringPoll() {
 			return b.Name == removed.Name && (k.submitted || b.Used() || b.Latest != "")
 		}
 		if slices.ContainsFunc(k.poll.Boxes, wasUsed) {
-			k.Block(codeBox, "added", "%s已经开始投票，不能删去或者更改。它的选票不应计入的，请办理「%s」",
+			k.Block(codeBox, "added", "%s已开始投票，不得删除或更改。其选票不应计入的，请办理「%s」",
 				removed.Name, VoidBox.Title)
 		}
 	}
@@ -423,10 +423,10 @@ func (k *incidentChecker) checkNewStations() {
 		case slices.ContainsFunc(k.addedBefore, s.equals) && !slices.ContainsFunc(k.Added[:i], s.equals):
 		case strings.TrimSpace(s.Name) == "" || strings.TrimSpace(s.Place) == "" ||
 			len([]rune(s.Name)) > maxStationName:
-			k.Block("election.station", "added", "第 %d 个须写明名称（至多 %d 个字）和地点", i+1, maxStationName)
+			k.Block("election.station", "added", "第 %d 个投票站须写明名称（最多 %d 个字）和地点", i+1, maxStationName)
 		case electing.HasName(taken, s.Name) ||
 			electing.HasName(stationNames(slices.Concat(k.Added[:i], k.Added[i+1:])), s.Name):
-			k.Block("election.station", "added", "已经有“%.30s”这个投票站，请换一个名称", s.Name)
+			k.Block("election.station", "added", "投票站“%.30s”已存在，请更换名称", s.Name)
 		case s.Mobile < 0 || s.Mobile > k.Voters:
 			k.Block("election.station", "added", "“%.30s”的流动投票人数应在 0 至 %d 之间", s.Name, k.Voters)
 		}

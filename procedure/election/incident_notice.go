@@ -38,7 +38,7 @@ func (f Facts) Heading() Heading {
 // SetAsideNotice returns the notice that the later ballots are void, because a recount has changed the
 // result of ballot.
 func (h Heading) SetAsideNotice(ballot int, later []int) procedure.Posted {
-	text := fmt.Sprintf("计票单重新录入以后，第 %d 次投票的结果已经改变。经街道决定，按原来的结果举行的第 %s 次投票作废，其中的选票不产生结果。",
+	text := fmt.Sprintf("计票单重新录入后，第 %d 次投票的结果已改变。经街道决定，按原结果举行的第 %s 次投票作废，其中的选票不产生结果。",
 		ballot, strings.Join(slicex.Map(later, strconv.Itoa), "、"))
 	return h.streetNotice(electing.NoticeSetAside, "投票作废公告", text)
 }
@@ -114,24 +114,24 @@ func (k *incidentChecker) noticeText() (subject, text string) {
 		return k.addedStationsText()
 	case electing.Suspend:
 		return "中止投票公告", which + "自" + k.now.In(k.today().Start().Location()).Format("1月2日 15:04") +
-			"起中止投票，票箱已经封存。已经投入的选票是否有效、何时继续投票，待作出处理决定后另行公告；在此以前不公布结果。"
+			"起中止投票，票箱已封存。已投入的选票是否有效、何时继续投票，待作出处理决定后另行公告；在此之前不公布结果。"
 	case electing.Resume:
 		if d.Day.IsZero() {
-			return "恢复投票公告", which + "解除封存，按原定的时间继续投票和计票。已经投入的选票有效。"
+			return "恢复投票公告", which + "解除封存，按原定的时间继续投票和计票。已投入的选票有效。"
 		}
 		return "恢复投票公告", which + "解除封存，于" + when +
-			"继续投票。已经投入的选票有效，已经领过票的选民不再投票。"
+			"继续投票。已投入的选票有效，已领票的选民不再投票。"
 	case electing.VoidBox:
 		return "票箱作废公告", electing.JoinBoxName(which, "的票箱作废，其中的选票不计票；") +
 			electing.DescribeVoidVoters(k.countVotersInBoxes(), d.TakePart) + "。" + k.countDisclosure() +
 			k.effect.Text() + "。"
 	case electing.Repoll:
-		who := "只有原来在该站领过票的选民参加，其他选民不再投票。"
+		who := "仅限原在该站领票的选民参加，其他选民不再投票。"
 		if d.Open {
-			who = "原来在该站领过票的选民和还没有领过票的选民参加，在其他投票站领过票的不再投票。"
+			who = "原在该站领票的选民和尚未领票的选民参加，已在其他投票站领票的不再投票。"
 		}
-		return "投票站重新投票公告", which + "原来的投票作废，定于" + when + "重新投票。" + who + k.countDisclosure() +
-			"全部票箱计完以后，一并公布结果。"
+		return "投票站重新投票公告", which + "原投票作废，定于" + when + "重新投票。" + who + k.countDisclosure() +
+			"全部票箱计票完毕后，一并公布结果。"
 	}
 
 	for _, b := range k.boxes {
@@ -142,20 +142,20 @@ func (k *incidentChecker) noticeText() (subject, text string) {
 		text += fmt.Sprintf("%s作出的%s的决定，予以撤销。", b.Decided.Long(), electing.JoinBoxName(b.Name, what))
 	}
 
-	return "撤销票箱决定公告", text + "恢复到作出该决定以前的状态。" + k.countDisclosure()
+	return "撤销票箱决定公告", text + "恢复到作出该决定前的状态。" + k.countDisclosure()
 }
 
 // countDisclosure returns the sentence that discloses which figures were known at the decision, or "" if none were.
 func (k *incidentChecker) countDisclosure() string {
 	if k.published {
-		return "作出决定时，已经有计票单录入，结果也已经公布过。"
+		return "作出决定时，已有计票单录入，结果也曾公布。"
 	}
 	entered := func(b electing.BallotBox) bool { return b.Entered }
 	if k.submitted || slices.ContainsFunc(k.boxes, entered) {
-		return "作出决定时，已经有计票单录入。"
+		return "作出决定时，已有计票单录入。"
 	}
 	if slices.ContainsFunc(k.poll.Boxes, entered) {
-		return "作出决定时，其他投票站已经有计票单录入。"
+		return "作出决定时，其他投票站已有计票单录入。"
 	}
 	return ""
 }
@@ -163,7 +163,7 @@ func (k *incidentChecker) countDisclosure() string {
 func (k *incidentChecker) addedStationsText() (subject, text string) {
 	subject = "投票站变动公告"
 	if removed := stationsExcept(k.addedBefore, k.Added); len(removed) > 0 {
-		text = "撤销原来增设的" + strings.Join(stationNames(removed), "、") + "。"
+		text = "撤销原增设的" + strings.Join(stationNames(removed), "、") + "。"
 	}
 
 	if added := stationsExcept(k.Added, k.addedBefore); len(added) > 0 {

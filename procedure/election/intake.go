@@ -182,7 +182,7 @@ func (i intake) checkCommunity(
 		return nil, err
 	}
 	if !slices.ContainsFunc(above, func(h procedure.Holder) bool { return h.Unit == who.Actor.Unit }) {
-		return block("election.community", "这个社区不归本街道管，请由它所在的街道部署"), nil
+		return block("election.community", "该社区不在本街道管辖范围内，应由其所在街道部署"), nil
 	}
 	if err := ClaimCommittee(ctx, f.Community); err != nil {
 		return nil, err
@@ -201,9 +201,9 @@ func (i intake) checkCommunity(
 		switch other, err := Parse(r.Form); {
 		case err != nil:
 		case other.Community == f.Community:
-			return block("election.running", "这个社区的换届选举 %s 还没有办结", r.Number), nil
+			return block("election.running", "该社区的换届选举 %s 尚未办结", r.Number), nil
 		case slices.Contains(merged, other.Community):
-			return block("election.running", "并入这个社区的原社区还有换届选举 %s 在办：请先终止它，再部署合并后的选举",
+			return block("election.running", "并入该社区的原社区尚有换届选举 %s 在办：请先终止该办件，再部署合并后的选举",
 				r.Number), nil
 		}
 	}

@@ -13,9 +13,9 @@ var LateVetting = procedure.Stage{
 	Name:        "late_vetting",
 	Title:       "同意逾期审查",
 	Segment:     "候选人",
-	Undated:     "资格审查晚了才办理",
-	Does:        "同意资格审查和被提名人名单晚于本平台设定的期限，选举日不变",
-	Basis:       PlatformBasis("本平台设定的期限经街道负责人同意可以超过，法定的期限不得缩短"),
+	Undated:     "资格审查逾期时办理",
+	Does:        "同意资格审查和被提名人名单晚于系统默认的期限，选举日不变",
+	Basis:       PlatformBasis("系统默认的期限经街道负责人同意可以超过，法定的期限不得缩短"),
 	Seat:        procedure.Seat{Role: procedure.StreetHead, Where: procedure.AtStreets},
 	RecusalRule: communityRecuses,
 	Optional:    true,
@@ -23,7 +23,7 @@ var LateVetting = procedure.Stage{
 	Options:     lateVettingOptions(),
 	Amends: &procedure.Amendment{
 		During: []string{Nomination.Name, Vetting.Name, Nominees.Name},
-		Closed: "提名和资格审查期间才能办理",
+		Closed: "仅可在提名和资格审查期间办理",
 	},
 }
 

@@ -25,7 +25,7 @@ const SameDay int64 = 1
 // the stages in during is open. At other times the user gets the message closed.
 func newLeaveStage(s procedure.Stage, closed string, during ...string) procedure.Stage {
 	s.Segment = "投票"
-	s.Undated = "有人退出或者去世才办理"
+	s.Undated = "有人员退出或去世时办理"
 	s.Seat = organisers
 	s.RecusalRule = candidatesRecuse
 	s.EditsForm, s.Optional, s.Binding, s.Writes =
@@ -45,11 +45,11 @@ var EarlyLeave = newLeaveStage(
 	procedure.Stage{
 		Name:    "early_leave",
 		Title:   "发票前候选人变动",
-		Does:    "登记退出或者去世的候选人，更换选票",
+		Does:    "登记退出或去世的候选人，更换选票",
 		Editing: procedure.Editing{Writes: []string{"people", "reinstated"}},
-		Basis:   procedure.DefaultBasis(ShortageFigure, "还没有发票的，更换选票；候选人不够的，递补或者补充提名"),
+		Basis:   procedure.DefaultBasis(ShortageFigure, "尚未发放选票的，更换选票；候选人不足的，递补或补充提名"),
 	},
-	"只在投票日发票以前办理。投票日以前的，请办理「候选人退出」；已经发票的，请办理「发票后退出或者去世」",
+	"仅可在投票日发放选票前办理。投票日前，请办理「候选人退出」；已发放选票的，请办理「发票后退出或者去世」",
 	Count.Name,
 )
 
@@ -59,11 +59,11 @@ var LateLeave = newLeaveStage(
 	procedure.Stage{
 		Name:    "late_leave",
 		Title:   "发票后退出或者去世",
-		Does:    "登记退出或者去世的候选人、当选人",
+		Does:    "登记退出或去世的候选人、当选人",
 		Editing: procedure.Editing{Asks: []string{"reinstated"}},
-		Basis:   procedure.DefaultBasis("retired_votes", "已经发票的，选票不改，得票照记，本人不计入当选"),
+		Basis:   procedure.DefaultBasis("retired_votes", "已发放选票的，选票不作修改，得票照常记录，但不计入当选"),
 	},
-	"从发票到备案以前办理。投票日以前的，请办理「候选人退出」；正在补充提名的，候选人在「补充提名」里勾选，当选人等审查以后再登记；备案以后的，请发起「居民委员会成员职务终止」",
+	"仅可在发放选票后、备案前办理。投票日前，请办理「候选人退出」；正在补充提名的，候选人在「补充提名」中勾选，当选人待审查后登记；已备案的，请发起「居民委员会成员职务终止」",
 	Count.Name,
 	PollRuling.Name,
 	WaitStationPoll,
@@ -108,7 +108,7 @@ func (ch *checker) recordLeavers(h *history) {
 // recordLeaversInRenomination checks who leaves during a further nomination, adds them to the leavers, and
 // promotes reserves.
 func (ch *checker) recordLeaversInRenomination(h *history) {
-	ch.checkNames("withdrawn", "退出或者去世的候选人", ch.form.Withdrawn, 0, 60)
+	ch.checkNames("withdrawn", "退出或去世的候选人", ch.form.Withdrawn, 0, 60)
 	fresh := except(ch.form.Withdrawn, h.withdrawn)
 	unknown := Form{People: slices.Concat(h.standing, h.vetted)}.notStanding(fresh)
 	for _, c := range h.contestsBeforeWithdrawals(ch.form) {
@@ -117,10 +117,10 @@ func (ch *checker) recordLeaversInRenomination(h *history) {
 
 	for _, name := range fresh {
 		if electing.HasName(h.last.winners(), name) {
-			ch.Block("election.withdrawn", "withdrawn", "%s已经当选：请在补充提名审查以后办理「%s」",
+			ch.Block("election.withdrawn", "withdrawn", "%s已当选：请在补充提名审查后办理「%s」",
 				name, LateLeave.Title)
 		} else if electing.HasName(unknown, name) {
-			ch.Block("election.withdrawn", "withdrawn", "%.30s现在不是候选人。这次才提名的人不参选的，从名单里删去即可",
+			ch.Block("election.withdrawn", "withdrawn", "%.30s当前不是候选人。本次新提名的人员不参选的，直接从名单中删除",
 				name)
 		}
 	}
@@ -160,7 +160,7 @@ func (ch *checker) promoteReserves(h *history) {
 		return
 	}
 
-	field, declining := "withdrawn", "也写进“退出的候选人”"
+	field, declining := "withdrawn", "请一并列入“退出的候选人”"
 	if ch.stage == Disqualify.Name {
 		field, declining = "checks", "由选举委员会办理「"+StandDown.Title+"」"
 	}
@@ -186,18 +186,18 @@ func (ch *checker) promoteReserves(h *history) {
 func (ch *checker) checkBallotUnused(ctx context.Context, r Records, h *history) error {
 	poll, err := r.LastPoll(ctx, ch.number)
 	closes, timed := electing.ClosingTime(ch.form.Hours, poll.Day)
-	const remedy = "选票不能再改：请点「不再变更」，改办「%s」"
+	const remedy = "选票无法更改。请点击「不再变更」，改为办理「%s」"
 	switch {
 	case slices.ContainsFunc(poll.Boxes, func(b electing.BallotBox) bool { return b.Used() || b.Latest != "" }):
-		ch.Block("election.issued", "withdrawn", "已经有人领票、录入了计票单，或者对投票站作出了决定，"+remedy,
+		ch.Block("election.issued", "withdrawn", "已有领票登记、计票单或针对投票站的决定，"+remedy,
 			LateLeave.Title)
 	case h.last != nil && h.last.Result.Next == rules.NextRevote:
-		ch.Block("election.issued", "withdrawn", "这次只在得票相同的人之间投票，"+remedy, LateLeave.Title)
+		ch.Block("election.issued", "withdrawn", "本次仅对得票相同的人员投票，"+remedy, LateLeave.Title)
 	case timed && !ch.now.Before(closes):
-		ch.Block("election.issued", "withdrawn", "公布的投票时间（%s）已经结束，"+remedy, ch.form.Hours,
+		ch.Block("election.issued", "withdrawn", "公布的投票时间（%s）已结束，"+remedy, ch.form.Hours,
 			LateLeave.Title)
 	default:
-		ch.Warn("election.unissued", "withdrawn", "公布的投票时间是%s。请先问过每个投票站：只要发出过一张选票，"+remedy,
+		ch.Warn("election.unissued", "withdrawn", "公布的投票时间为%s，请先向各投票站核实。如已发出选票，"+remedy,
 			ch.form.Hours, LateLeave.Title)
 	}
 
@@ -219,39 +219,39 @@ func (ch *checker) checkLateLeavers(h *history) {
 	fresh := except(ch.form.Withdrawn, h.withdrawn)
 	if ch.today.Before(ch.form.Next) && h.called {
 		ch.Warn("election.called_off", "withdrawn",
-			"提交以后，已经公布的再次投票随即取消；还须再次投票的，请重新公布日期")
+			"提交后，已公布的再次投票随即取消；仍须再次投票的，请重新公布日期")
 	}
 
 	if len(fresh) == 0 {
 		if len(ch.form.Reinstated) == 0 {
 			ch.Block("election.withdrawn", "withdrawn",
-				"请写明这次是谁退出或者去世。此前登记错了的，请在“登记错了，撤销”里选他")
+				"请填写本次退出或去世的人员。此前登记有误的，请在“撤销误登记”中选择")
 		}
 		return
 	}
 
 	if unknown := except(fresh, known); len(unknown) > 0 {
-		ch.Block("election.withdrawn", "withdrawn", "%s现在不是候选人，也没有当选。请从这些人里选：%s",
+		ch.Block("election.withdrawn", "withdrawn", "%s当前既非候选人，也未当选。请从以下人员中选择：%s",
 			strings.Join(unknown, "、"), strings.Join(known, "、"))
 		return
 	}
 
-	seat := "由得票过线的下一位当选，没有的另行选举"
+	seat := "由达到当选票数的下一位当选，如无则另行选举"
 	if ch.figures["retired_votes"] == 1 {
 		seat = "名额另行选举"
 	}
 	if slices.ContainsFunc(fresh, h.last.isOnlyWomanInHigherOffice) {
 		ch.Warn("election.woman", "withdrawn",
-			"她是唯一当选的妇女。其他已经公布的当选人不受影响；居民委员会成员中应当有妇女（%s第八条），另行选举宜提名妇女",
+			"该人员是唯一当选的妇女。其他已公布的当选人不受影响；居民委员会成员中应当有妇女（%s第八条），另行选举宜提名妇女",
 			electing.LawCommittee)
 	}
 
 	written := ""
 	if len(except(fresh, ch.form.Died)) > 0 {
-		written = "退出须本人书面提出，请附上。"
+		written = "退出须本人书面提出，请附书面材料。"
 	}
 	ch.Warn("election.retired", "withdrawn",
-		"%s选票不改，%s的得票照记，不计入当选；得票过线的，%s（%s）。已经公布的结果因此改变的，随即重新公布",
+		"%s选票不作修改，%s的得票照常记录，不计入当选；达到当选票数的，%s（%s）。已公布的结果因此改变的，随即重新公布",
 		written, strings.Join(fresh, "、"), seat, ch.sources.Cite("retired_votes"))
 }
 
@@ -261,7 +261,7 @@ func (f Form) departureRows(c candidateChanges) blocks.Body {
 		blocks.NamesRow("退出", except(f.Withdrawn, slices.Concat(c.leftBefore, f.Died))),
 		blocks.NamesRow("去世", except(f.Died, c.leftBefore)),
 		blocks.NamesRow("此前登记有误，现予撤销，得票照常计入当选", c.reinstated),
-		blocks.NamesRow("此前登记有误，现予撤销；选票不改，最近一次投票的另选得票照常计入当选", c.reinstatedStruck))
+		blocks.NamesRow("此前登记有误，现予撤销；选票不作修改，最近一次投票的另选得票照常计入当选", c.reinstatedStruck))
 }
 
 // cancellationText returns the sentence that the latest LateLeave has cancelled an announced ballot, or "".
@@ -269,7 +269,7 @@ func (f Form) cancellationText(c candidateChanges) string {
 	if c.calledOffOn.IsZero() || !c.calledOffOn.Before(f.Next) {
 		return ""
 	}
-	return "原定" + f.Next.Long() + "的再次投票取消；还须再次投票的，日期和候选人另行公告。"
+	return "原定" + f.Next.Long() + "的再次投票取消；仍须再次投票的，日期和候选人另行公告。"
 }
 
 // changedBallotBody returns the part of a notice that says who has left, who stands now and what follows. what is
@@ -284,7 +284,7 @@ func (f Form) changedBallotBody(what string, s State) blocks.Body {
 	if slices.ContainsFunc(contests, rules.Contest.Short) {
 		next = "候选人不多于应选名额，随即补充提名，名单另行公布。"
 		if what == NoticeReprinted {
-			next += "现在不发票，何时投票另行公告。"
+			next += "暂不发放选票，投票时间另行公告。"
 		}
 	} else if what == NoticeReprinted {
 		next = "投票照常进行，使用更改后的选票。"

@@ -39,7 +39,7 @@ func (i Shared) describeMatter(ctx context.Context, in procedure.MatterSource) (
 	return procedure.NewMatter(
 		line,
 		in.Field("选举日", "day"),
-		in.Field("由谁投票", "mode"),
+		in.Field("选举方式", "mode"),
 		procedure.CountFact("名额", seats, "名"),
 		in.Count("候选人", "people", "人"),
 		voters,
@@ -74,7 +74,7 @@ func Waits() procedure.WaitTexts {
 		Awaits: map[string]procedure.AwaitedParty{
 			WaitRegistration: {Who: "居民", Does: "办理选民登记"},
 			WaitObjections:   {Who: "居民", Does: "核对选民名单，有异议的提出申诉"},
-			WaitRollAnswers:  {Who: "选举委员会", Does: "登记收到的申诉；没有申诉的，名单到期自动确定"},
+			WaitRollAnswers:  {Who: "选举委员会", Does: "登记收到的申诉；无申诉的，名单到期自动确定"},
 			WaitNominations:  {Who: "选民", Does: "提名候选人"},
 		},
 	}

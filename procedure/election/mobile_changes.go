@@ -20,9 +20,9 @@ var AddMobileVoters = procedure.Stage{
 	Name:        "add_mobile_voters",
 	Title:       "增加流动票箱选民",
 	Segment:     "投票",
-	Does:        "在流动票箱那一行加选选民，原来只填了人数的请改大人数；补充公告只写人数",
-	Undated:     "有人申请才办理，与委托投票同一天截止",
-	Basis:       PlatformBasis("可以登记委托期间，流动票箱也可以增加选民并公告"),
+	Does:        "在流动票箱所在行添加选民，原仅填写人数的请调增人数；补充公告仅公布人数",
+	Undated:     "有选民申请时办理，与委托投票同日截止",
+	Basis:       PlatformBasis("委托登记期间，可以增加流动票箱选民并公告"),
 	Seat:        organisers,
 	EscalateTo:  street,
 	RecusalRule: candidatesRecuse,
@@ -32,7 +32,7 @@ var AddMobileVoters = procedure.Stage{
 	Options:     withoutOpinion(procedure.AmendmentOptions("公布补充公告")),
 	Amends: &procedure.Amendment{
 		During: []string{Proxies.Name, WaitProxies},
-		Closed: "投票安排公布以后、委托投票截止以前才能增加。此后又有人不能到站的，请办理「" + AddStation.Title +
+		Closed: "仅可在投票安排公布后、委托投票截止前增加。此后仍有选民无法到站的，请办理「" + AddStation.Title +
 			"」，另设一个流动票箱",
 	},
 }
@@ -45,7 +45,7 @@ func (i Shared) refuseWithoutMobileBox(
 	if err != nil || slices.ContainsFunc(stations, func(s Station) bool { return s.Mobile > 0 }) {
 		return nil, err
 	}
-	refusal := procedure.Conflictf(codeMobileVoter, "这次选举没有设流动票箱。要设的，请办理「%s」。", AddStation.Title)
+	refusal := procedure.Conflictf(codeMobileVoter, "本次选举未设流动票箱。如需设置，请办理「%s」。", AddStation.Title)
 	return map[procedure.Answer]*procedure.Error{procedure.Submit: refusal}, nil
 }
 
@@ -77,7 +77,7 @@ func (ch *checker) checkOnlyBoxesGrow(h *history) {
 	}
 	if !slices.EqualFunc(before, ch.form.Stations, isSameStation) {
 		ch.Block(codeMobileVoter, "stations",
-			"这里只给已有的流动票箱增加选民。要多设一个的，请办理「%s」；别的内容填错了的，请点「更正」",
+			"此处仅可为已有的流动票箱增加选民。如需增设票箱，请办理「%s」；其他内容有误的，请点击「更正」",
 			AddStation.Title)
 		return
 	}
@@ -85,7 +85,7 @@ func (ch *checker) checkOnlyBoxesGrow(h *history) {
 	for at, is := range ch.form.Stations {
 		if is.Mobile < before[at].Mobile || len(except(before[at].Voters, is.Voters)) > 0 {
 			ch.Block(codeMobileVoter, "stations",
-				"%s原有的选民请保留：已经除名的不再计入人数，能到站的可以直接到投票站领票", is.Name)
+				"请保留%s原有的选民：已除名的不再计入人数，能够到站的可直接到投票站领票", is.Name)
 		}
 		if is.Mobile > ch.form.Voters {
 			ch.Block(codeMobileVoter, "stations", "%s的人数多于名单上的 %d 人", is.Name, ch.form.Voters)
@@ -112,17 +112,17 @@ func (ch *checker) checkNumbersGrow(before []Station) {
 			report = ch.Warn
 		}
 		report(codeMobileVoter, "stations",
-			"%s原来公布 %d 人，这次加选 %d 人。都是新增的，请把「流动投票登记人数」改为 %d",
+			"%s原公布 %d 人，本次添加 %d 人。如均为新增选民，请将「流动投票登记人数」改为 %d",
 			is.Name, was.Mobile, named, was.Mobile+named)
 	}
 	if !isChanged {
-		ch.Block(codeMobileVoter, "stations", "还没有增加选民。请在流动票箱那一行加选，或者改大人数")
+		ch.Block(codeMobileVoter, "stations", "尚未增加选民。请在流动票箱所在行添加选民或调增人数")
 	}
 }
 
 // mobileSupplement returns the notice of AddMobileVoters.
 func (f Facts) mobileSupplement() procedure.Posted {
-	text := "又有不能到投票站的选民登记使用流动票箱。"
+	text := "另有部分无法到投票站的选民登记使用流动票箱。"
 	for _, box := range f.MobileBoxes {
 		text += fmt.Sprintf("%s现有选民 %d 人。", box.Name, box.MobileVoters())
 	}

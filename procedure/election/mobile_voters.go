@@ -35,7 +35,7 @@ func (ch *checker) checkMobileVoters(ctx context.Context, r Records, h *history)
 		names = append(names, s.Voters...)
 		unnamed := s.Mobile - int64(len(s.Voters))
 		if unnamed > 0 && len(s.Voters) > 0 && ch.stage != AddMobileVoters.Name {
-			ch.Warn(codeMobileVoter, "stations", "%s公布 %d 人，还有 %d 人没有选", s.Name, s.Mobile, unnamed)
+			ch.Warn(codeMobileVoter, "stations", "%s公布 %d 人，尚有 %d 人未选定", s.Name, s.Mobile, unnamed)
 		}
 	}
 
@@ -43,7 +43,7 @@ func (ch *checker) checkMobileVoters(ctx context.Context, r Records, h *history)
 		return nil
 	}
 	if !slices.ContainsFunc(ch.form.Stations, func(s Station) bool { return s.Mobile == 0 }) {
-		ch.Block(codeMobileVoter, "stations", "选了选民的是流动票箱。请至少留一个投票站给其他选民")
+		ch.Block(codeMobileVoter, "stations", "已选定选民的视为流动票箱。请至少保留一个投票站供其他选民投票")
 	}
 
 	voters, err := r.VotersOn(ctx, ch.number)
@@ -65,15 +65,15 @@ func (ch *checker) checkMobileVoters(ctx context.Context, r Records, h *history)
 		key := identity.FoldName(name)
 		switch found := roll.Find(name, ""); {
 		case len(found) > 1 && !slices.Contains(kept, name):
-			ch.Block(codeMobileVoter, "stations", "选民名单上有 %d 位%s，请在姓名后面用括号写明名单编号%s",
+			ch.Block(codeMobileVoter, "stations", "选民名单上有 %d 位%s，请在姓名后用括号写明名单编号%s",
 				len(found), name, describeLines("：", found))
 		case len(found) == 1 && electing.Place{Voters: []string{name}}.Names(found[0]):
 			key = found[0].No
 		case voters > 0 && !slices.Contains(kept, name):
-			ch.Block(codeMobileVoter, "stations", "选民名单上没有%s，不能在流动票箱投票", name)
+			ch.Block(codeMobileVoter, "stations", "选民名单中未找到%s，该人员不得在流动票箱投票", name)
 		}
 		if seen[key] {
-			ch.Block(codeMobileVoter, "stations", "%s选了两次：一位选民只在一个流动票箱投票", name)
+			ch.Block(codeMobileVoter, "stations", "%s重复选择，每位选民只能在一个流动票箱投票", name)
 		}
 		seen[key] = true
 	}
@@ -101,7 +101,7 @@ func (ch *checker) checkMobileProxies(ctx context.Context, r Records, _ *history
 			field = rowField("proxies", i)
 		}
 		if box := electing.MobileBoxOf(places, voter); box != "" {
-			ch.Block(codeMobileVoter, field, "%s既在%s投票，又委托了%s：一位选民只有一张选票，请只保留一种",
+			ch.Block(codeMobileVoter, field, "%s既在%s投票，又委托了%s：每位选民仅有一张选票，请仅保留一种方式",
 				p.Voter, box, p.Agent)
 		}
 	}
@@ -113,8 +113,8 @@ func (ch *checker) checkMobileProxies(ctx context.Context, r Records, _ *history
 // was left out of the count. The answer Agree is then recorded as the decision to leave the box out, and every client
 // must send a reason with it.
 func WitnessingDroppedBox(s procedure.Stage) procedure.Stage {
-	s = s.WithReason(procedure.Agree, "这个票箱不计入，写明理由，确认并公布")
-	s.Does = "决定是否不计入选票多于公布人数的流动票箱，这可能改变结果；要重投的，请到办件页面办理「" + Repoll.Title +
+	s = s.WithReason(procedure.Agree, "该票箱不计入，写明理由，确认并公布")
+	s.Does = "流动票箱的选票多于公布人数，请决定是否不予计入（可能影响结果）；需重新投票的，请在办件页面办理「" + Repoll.Title +
 		"」"
 	for i, o := range s.Options {
 		if o.Answer == procedure.Agree {
@@ -130,5 +130,5 @@ func (t tally) droppedBoxDecision(figures map[string]int64) string {
 	if len(t.Void) == 0 || t.Voided == electing.VoidHarmless || t.Day.IsZero() || t.Announced != nil {
 		return ""
 	}
-	return "经" + VoidBox.Decider(figures).Role.Title() + "决定，" + strings.Join(t.Void, "、") + "不计入，照此公布。"
+	return "经" + VoidBox.Decider(figures).Role.Title() + "决定，" + strings.Join(t.Void, "、") + "不予计入，结果据此公布。"
 }

@@ -42,9 +42,9 @@ var MoveDay = procedure.Stage{
 	Title:   "变更选举日",
 	Segment: "投票",
 	Does:    "写明理由，另定选举日并公布",
-	Undated: "需要变更才办理，到投票日为止",
+	Undated: "需变更时办理，截至投票日",
 	Basis: procedure.Basis{
-		Text: "本平台设定：变更选举日须公告，各项法定期限不得缩短（" + electing.LawCommittee + "第十七条）",
+		Text: "系统默认：变更选举日须公告，各项法定期限不得缩短（" + electing.LawCommittee + "第十七条）",
 		Tag:  string(rules.Default),
 	},
 	Seat:        street,
@@ -61,7 +61,7 @@ var MoveDay = procedure.Stage{
 			WaitPolling,
 		},
 		Unless:   []string{WaitNextBallot},
-		Closed:   "现在不能变更选举日。正在补充提名的，等资格审查以后再变更；再次投票要改期的，由选举委员会办理「再次投票改期」；已经到投票日的，请如实录入计票单，参加的人数不够时由街道另定选举日",
+		Closed:   "当前无法变更选举日。正在补充提名的，请在资格审查后变更；再次投票需改期的，由选举委员会办理「再次投票改期」；已到投票日的，请如实录入计票单，参加人数不足时由街道另定选举日",
 		Figure:   DeciderFigure,
 		Deciders: map[int64]procedure.Seat{StreetDecides: street, OrganisersDecide: organisers},
 	},
@@ -73,7 +73,7 @@ var MoveNext = procedure.Stage{
 	Title:       "再次投票改期",
 	Segment:     "投票",
 	Does:        "写明理由，另定再次投票的日期并公布",
-	Undated:     "需要改期才办理，到投票日为止",
+	Undated:     "需改期时办理，截至投票日",
 	Basis:       procedure.DefaultBasis("second_ballot", "再次投票改期须公告，期限不变"),
 	Seat:        organisers,
 	EscalateTo:  street,
@@ -84,7 +84,7 @@ var MoveNext = procedure.Stage{
 	Options:     procedure.AmendmentOptions("写明理由，公布新的日期"),
 	Amends: &procedure.Amendment{
 		During: []string{WaitNextBallot},
-		Closed: "再次投票的日期公布以后、投票日以前才能改期。第一次投票要改期的，请办理「变更选举日」；已经到投票日的，请如实录入计票单",
+		Closed: "仅可在再次投票日期公布后、投票日前改期。第一次投票需改期的，请办理「变更选举日」；已到投票日的，请如实录入计票单",
 	},
 }
 
@@ -95,7 +95,7 @@ const maxSearchDays = 90
 // to publish again.
 func (ch *checker) checkMovedDay(h *history) error {
 	if h.voting && ch.stage == MoveDay.Name {
-		ch.Block("election.day", "day", "居民已经投票，选举日不能变更：再次投票的日期由选举委员会公布")
+		ch.Block("election.day", "day", "居民已投票，选举日不得变更：再次投票的日期由选举委员会公布")
 		return nil
 	}
 	if !ch.form.Day.After(ch.today) { // Check has refused it
@@ -114,7 +114,7 @@ func (ch *checker) checkMovedDay(h *history) error {
 		ch.Warn("election.roll_again", "day", "选举日推迟超过 %d 日，选民名单须重新核实并公布（%s）",
 			ch.figures["postponement"], ch.sources.Cite("postponement"))
 	} else if ch.form.Day.Before(p.draft.RollFor) {
-		ch.Warn("election.roll_age", "day", "选民名单按%s计算年龄：请核对名单上的人到新的选举日都年满 18 周岁",
+		ch.Warn("election.roll_age", "day", "选民名单按%s计算年龄：请核对名单所列人员至新的选举日是否均年满 18 周岁",
 			p.draft.RollFor.Long())
 	}
 
@@ -148,12 +148,12 @@ func (ch *checker) listShortenedPeriods(h *history, day calendar.Date) (p progre
 			continue
 		}
 
-		when := "最早是" + calendar.Later(s.Day, ch.today).Long()
+		when := "最早为" + calendar.Later(s.Day, ch.today).Long()
 		if s.Chosen {
-			when = "是" + s.Day.Long()
+			when = "为" + s.Day.Long()
 		}
 		tooSoon = append(tooSoon,
-			r.title+when+"，离选举日不足 "+formatNumber(int64(s.Latest.DaysUntil(day)))+" 日（"+s.Basis.Text+"）")
+			r.title+when+"，距选举日不足 "+formatNumber(int64(s.Latest.DaysUntil(day)))+" 日（"+s.Basis.Text+"）")
 	}
 
 	return p, tooSoon, err
@@ -175,7 +175,7 @@ func (ch *checker) refuseDay(h *history, why []string) error {
 			return err
 		}
 		if len(tooSoon) == 0 {
-			found.Earliest, found.Message = day.String(), found.Message+"。选举日可以定在"+day.Long()
+			found.Earliest, found.Message = day.String(), found.Message+"。选举日可定为"+day.Long()
 		}
 	}
 
@@ -227,6 +227,6 @@ func (ch *checker) checkNewElectionLimit(h *history) {
 		report = ch.Block
 	}
 
-	report("election.new_election", field, "选举无效的，须在 %d 日内重新选举，最迟%s（%s）",
+	report("election.new_election", field, "选举无效的，须在 %d 日内重新选举，不得晚于%s（%s）",
 		days, last.Long(), ch.sources.Cite("new_election"))
 }

@@ -24,7 +24,7 @@ func (f Form) orderNote() string {
 	case 0:
 		return "按姓氏笔画排列。"
 	case len(f.offices()):
-		return "按预选得票多少排列。"
+		return "按预选得票数排列。"
 	}
-	return strings.Join(byVotes, "、") + "候选人按预选得票多少排列，其他按姓氏笔画排列。"
+	return strings.Join(byVotes, "、") + "候选人按预选得票数排列，其他按姓氏笔画排列。"
 }

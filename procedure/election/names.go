@@ -90,7 +90,7 @@ func (f Form) postingNote(notice procedure.Posted, s State, before []procedure.E
 		return ""
 	}
 
-	return "张贴日期：" + last.Happened.Day.Long() + "。本公告事后才在平台发布；有期限的，以这里写的为准。"
+	return "张贴日期：" + last.Happened.Day.Long() + "。本公告于张贴后在平台补发；涉及期限的，以本公告所载为准。"
 }
 
 // noticeBody returns the names, reasons or results that are appended to a notice's fixed text, or nil if
@@ -108,7 +108,7 @@ func (f Form) noticeBody(notice procedure.Posted, state State) blocks.Body {
 		}
 	case NoticeRoll:
 		if f.Mode == rules.ResidentReps {
-			return blocks.Text("本次由居民代表投票，名单上的是居民代表。")
+			return blocks.Text("本次由居民代表投票，名单所列人员为居民代表。")
 		}
 	case NoticeCorrected:
 		return blocks.Join(blocks.Text(cmp.Or(f.resizeReason(state), state.LastOpinion(Objections))),
@@ -156,7 +156,7 @@ func (f Form) noticeBody(notice procedure.Posted, state State) blocks.Body {
 		return blocks.Names(f.staffWithDuty(WriterFor))
 	case NoticeProxies:
 		if len(f.Proxies) == 0 {
-			return blocks.Text("没有人委托他人投票。")
+			return blocks.Text("无委托投票。")
 		}
 		rows := []blocks.Row{{Head: "委托人", Text: "受托人"}}
 		for _, p := range f.Proxies {
@@ -183,7 +183,7 @@ func (f Form) candidateList() blocks.Body {
 
 func contestRows(contests []rules.Contest) (rows blocks.Body) {
 	for _, c := range contests {
-		candidates := cmp.Or(strings.Join(c.Candidates, "、"), "没有候选人，选民可以另选他人")
+		candidates := cmp.Or(strings.Join(c.Candidates, "、"), "无候选人，选民可以另选他人")
 		rows = blocks.Join(rows, blocks.Pair(fmt.Sprintf("%s（应选 %d 人）", c.Office.Label(), c.Seats), candidates))
 	}
 	return rows
@@ -204,13 +204,13 @@ func (f Form) furtherBallotBody(s State) blocks.Body {
 	switch {
 	case s.last == nil:
 	case s.last.Result.Next == rules.NextRevote:
-		scope = "这次只在得票相同的人之间投票。"
+		scope = "本次仅对得票相同的人员投票。"
 	case len(s.last.winners()) > 0:
-		scope = "这次是另行选举，只选缺额，已经当选的不受影响。"
+		scope = "本次为另行选举，仅选举缺额，已当选人员不受影响。"
 	}
 
 	if len(f.Proxies) > 0 {
-		proxies = "已经公布的委托仍然有效，不办理新的委托。"
+		proxies = "已公布的委托仍然有效，不办理新的委托。"
 	}
 
 	return blocks.Join(
@@ -230,7 +230,7 @@ func (c *tally) missingWomanNote() string {
 		slices.ContainsFunc(c.Result.Seated, func(s rules.Seated) bool { return electing.HasName(c.Women, s.Name) }) {
 		return ""
 	}
-	return "现有成员里没有妇女，居民委员会应当有妇女成员（" + electing.LawCommittee + "第八条）。"
+	return "现有成员中无妇女，居民委员会应当有妇女成员（" + electing.LawCommittee + "第八条）。"
 }
 
 // openSeatsBody returns the part of a notice that lists the seats still to be voted on; nil before the first ballot.
@@ -240,7 +240,7 @@ func (f Form) openSeatsBody(last *tally) blocks.Body {
 	}
 	scope := ""
 	if len(last.winners()) > 0 {
-		scope = "已经当选的不受影响，这次只选缺额。"
+		scope = "已当选人员不受影响，本次仅选举缺额。"
 	}
 	return blocks.Join(blocks.Text(scope), f.nextBallotRows(NoticeNewDay, last))
 }
@@ -322,7 +322,7 @@ func Places(hours string, stations []Station) blocks.Body {
 		}
 		row := blocks.Row{Head: p.Name, Text: p.Address}
 		if voters := electing.DescribeVoters(places, p); voters != "" {
-			row.Text += "（" + voters + "的选民在这里投票）"
+			row.Text += "（" + voters + "的选民在本站投票）"
 		}
 		rows = append(rows, row)
 	}
@@ -334,9 +334,9 @@ func Places(hours string, stations []Station) blocks.Body {
 // in the notice of the boxes, so that one more of them changes one notice.
 func describeMobileBox(p electing.Place) string {
 	if len(p.Voters) > 0 {
-		return "另设" + p.Name + "，只供事先登记的、不能到投票站的选民使用。"
+		return "另设" + p.Name + "，仅供事先登记的、无法到投票站的选民使用。"
 	}
-	return fmt.Sprintf("另设%s，只供事先登记的 %d 位不能到投票站的选民使用。", p.Name, p.Mobile)
+	return fmt.Sprintf("另设%s，仅供事先登记的 %d 位无法到投票站的选民使用。", p.Name, p.Mobile)
 }
 
 // Result returns the body of the latest result notice: winners by office, votes, votes needed and remarks; nil
@@ -369,7 +369,7 @@ func Result(s electing.State) blocks.Body {
 	if !r.Day.IsZero() {
 		days := r.Day.Long()
 		if !r.LaterDay.IsZero() {
-			days += "，有投票站在" + r.LaterDay.Long() + "再投票"
+			days += "，部分投票站于" + r.LaterDay.Long() + "再次投票"
 		}
 		body = blocks.Join(body, blocks.Pair("投票日期", days))
 	}

@@ -42,7 +42,7 @@ func (f Form) namesakeNote() string {
 	if len(notes) == 0 {
 		return ""
 	}
-	return "本社区有同名的选民。这里的" + strings.Join(notes, "，") + "。"
+	return "本社区有同名选民。本公告中的" + strings.Join(notes, "，") + "。"
 }
 
 // staffName returns a staff member's name, with the roll number if the name could be taken for a candidate

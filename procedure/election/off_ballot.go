@@ -37,11 +37,11 @@ func (ch *checker) restoreReserveOrWriteIn(h *history, name string) {
 			ch.filterPeople(func(p Person) bool { return !isOut(p) })
 			ch.setPeople(append(slices.Clone(ch.form.entered), reserve))
 			h.standing = append(slices.DeleteFunc(slices.Clone(h.standing), isOut), reserve)
-			then = "由他递补，得票较少的" + out.Name + "不再是候选人"
+			then = "由其递补，得票较少的" + out.Name + "不再是候选人"
 		}
 	}
 
-	ch.Warn("election.reinstated", "reinstated", "%s的登记撤销以后，%s", name, then)
+	ch.Warn("election.reinstated", "reinstated", "%s的登记撤销后，%s", name, then)
 }
 
 // correctDeaths cancels deaths that the void election recorded by mistake: it removes the reinstated from
@@ -52,16 +52,16 @@ func (ch *checker) correctDeaths(h *history) {
 	others := except(ch.form.Reinstated, h.diedBefore)
 	for _, name := range except(ch.form.Reinstated, others) {
 		if len(ch.form.notStanding([]string{name})) > 0 {
-			ch.Block("election.reinstated", "people", "撤销%s的去世登记，须同时把他加进名单", name)
+			ch.Block("election.reinstated", "people", "撤销%s的去世登记，须同时将其列入名单", name)
 		}
 		ch.form.Deceased = except(ch.form.Deceased, []string{name})
-		ch.Warn("election.reinstated", "reinstated", "%s在原来的选举里登记为去世：撤销以后可以被提名，仍须经街道审查",
+		ch.Warn("election.reinstated", "reinstated", "%s在原选举中登记为去世：撤销后可以被提名，仍须经街道审查",
 			name)
 	}
 
 	ch.form.Reinstated = others
 	if ch.stage == Nomination.Name && len(others) > 0 {
-		ch.Block("election.reinstated", "reinstated", "%s没有在原来的选举里登记去世，不用撤销",
+		ch.Block("election.reinstated", "reinstated", "%s在原选举中未登记为去世，无需撤销",
 			strings.Join(others, "、"))
 	}
 }

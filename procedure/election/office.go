@@ -52,7 +52,7 @@ func (ch *checker) proposeOffice(ctx context.Context, r Records, _ *history) err
 	if ch.form.Office != (Office{}) || ch.past {
 		return nil
 	}
-	ch.Warn("election.office", "office_address", "没有填写办公地点和电话：公告上不会写居民到哪里登记、提名和申诉")
+	ch.Warn("election.office", "office_address", "未填写办公地点和电话，公告中将缺少居民办理登记、提名和申诉的地点")
 	earlier, err := r.Mentioning(ctx, ch.form.Community, Kind)
 	for _, filed := range slices.Backward(earlier) {
 		if f := readForm(filed.Form); f.Community == ch.form.Community && f.Office != (Office{}) {

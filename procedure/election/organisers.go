@@ -18,8 +18,8 @@ var ChangeOrganisers = procedure.Stage{
 	Name:        "change_organisers",
 	Title:       "选举委员会成员变动",
 	Segment:     "筹备",
-	Does:        "从名单里删去不再担任的人，加上补推的人",
-	Undated:     "有缺额才办理",
+	Does:        "从名单中删除不再任职的人员，添加补推人员",
+	Undated:     "出现缺额时办理",
 	Basis:       legalBasis(electing.LawCommittee+"第十五条", "T"),
 	Seat:        organisers,
 	EscalateTo:  street,
@@ -33,7 +33,7 @@ var ChangeOrganisers = procedure.Stage{
 			Method.Name, WaitRegistration, Roll.Name, Count.Name, PollRuling.Name, WaitStationPoll, Witnessing.Name,
 			Arrange.Name, WaitNextBallot, NewDay.Name, WriteInVetting.Name, Review.Name,
 		}),
-		Closed: "选举委员会名单公布以后、备案以前才能变动。姓名写错的，请点「更正」",
+		Closed: "仅可在选举委员会名单公布后、备案前变动。姓名有误的，请点击「更正」",
 	},
 }
 
@@ -67,7 +67,7 @@ func (s State) withAllNominees(f Form) Form { return f.withPeople(slices.Concat(
 func (ch *checker) warnOfNominatedOrganisers() {
 	next := ch.form.organiserSuccessors()
 	for i, name := range ch.form.nominatedOrganisers() {
-		follows := "没有候补人员，另行推选以后在办件的「更多」里办理「" + ChangeOrganisers.Title + "」"
+		follows := "无候补人员，请另行推选后在办件的「更多」中办理「" + ChangeOrganisers.Title + "」"
 		if i < len(next) {
 			follows = "由" + next[i] + "递补"
 		}
@@ -83,14 +83,14 @@ func (s State) describeTooFewOrganisers(f Form, least int64) string {
 	if left == len(f.Organisers) || int64(left) >= least {
 		return ""
 	}
-	return fmt.Sprintf("有成员接受提名以后，选举委员会只剩 %d 人，至少须 %d 人", left, least)
+	return fmt.Sprintf("有成员接受提名后，选举委员会仅剩 %d 人，不得少于 %d 人", left, least)
 }
 
 // checkEnoughOrganisers blocks the final list while the election committee is below its minimum size. In the first
 // version it only raises a doubt, because its clients may have had a successor chosen on paper.
 func (ch *checker) checkEnoughOrganisers(h *history) {
 	if tooFew := h.describeTooFewOrganisers(ch.form, ch.figures["organisers_least"]); tooFew != "" && !ch.past {
-		ch.blockOrDoubt("election.organiser", "people", "%s（%s第十五条）。请另行推选，在办件的「更多」里办理「%s」",
+		ch.blockOrDoubt("election.organiser", "people", "%s（%s第十五条）。请另行推选，在办件的「更多」中办理「%s」",
 			tooFew, electing.LawCommittee, ChangeOrganisers.Title)
 	}
 }
@@ -101,7 +101,7 @@ func (ch *checker) changeOrganisers(h *history) {
 	f, before := h.withAllNominees(ch.form), h.withAllNominees(h.recorded)
 	for _, name := range except(f.nominatedOrganisers(), before.Organisers) {
 		if len(before.Organisers) > 0 {
-			ch.Block("election.organiser", "organisers", "%s是本次选举的被提名人，不能担任选举委员会成员（%s第十五条）",
+			ch.Block("election.organiser", "organisers", "%s是本次选举的被提名人，不得担任选举委员会成员（%s第十五条）",
 				name, electing.LawCommittee)
 		}
 	}
@@ -119,11 +119,11 @@ func (ch *checker) changeOrganisers(h *history) {
 	deriveList(ch, "reserves", ch.form.Reserves)
 	ch.checkNames("reserves", "候补人员", ch.form.Reserves, 0, 30)
 	if n := int64(len(members)); n < ch.figures["organisers_least"] || n > ch.figures["organisers_most"] {
-		ch.Block("election.count", "organisers", "除去接受提名的，加上递补的，选举委员会有 %d 人：应为 %d 至 %d 人",
+		ch.Block("election.count", "organisers", "扣除接受提名人员、计入递补人员后，选举委员会有 %d 人：应为 %d 至 %d 人",
 			n, ch.figures["organisers_least"], ch.figures["organisers_most"])
 	}
 	if len(members) > 0 && len(before.Organisers) > 0 && members[0] != before.Organisers[0] {
-		ch.Warn("election.organiser", "organisers", "第一位的%s是主任：请管理员给他建账号，岗位选「选举委员会主任」",
+		ch.Warn("election.organiser", "organisers", "名列第一位的%s为主任，请管理员为其创建账号，岗位选择「选举委员会主任」",
 			members[0])
 	}
 }
@@ -134,7 +134,7 @@ func (f Form) replacedOrganiserRows() blocks.Body {
 	gone, next := f.nominatedOrganisers(), f.organiserSuccessors()
 	body := blocks.Join(blocks.NamesRow("不再担任", gone), blocks.NamesRow("递补", next))
 	if open := len(gone) - len(next); open > 0 {
-		body = blocks.Join(body, blocks.Text(fmt.Sprintf("缺额 %d 人另行推选，推选以后公告。", open)))
+		body = blocks.Join(body, blocks.Text(fmt.Sprintf("缺额 %d 人另行推选，推选后公告。", open)))
 	}
 	return body
 }
@@ -143,7 +143,7 @@ func (f Form) replacedOrganiserRows() blocks.Body {
 func (f Form) changedOrganiserRows(s State) (body blocks.Body) {
 	if before := s.formBefore(ChangeOrganisers).Organisers; len(before) > 0 {
 		body = blocks.Join(blocks.NamesRow("不再担任", except(before, f.Organisers)),
-			blocks.NamesRow("递补或者补推", except(f.Organisers, before)))
+			blocks.NamesRow("递补或补推", except(f.Organisers, before)))
 	}
 	return blocks.Join(body, blocks.NamesRow("现有成员", f.Organisers),
 		blocks.Pair("原因", s.LastOpinion(ChangeOrganisers)))

@@ -43,9 +43,9 @@ func (i Shared) documentRecord(raw []byte, events []procedure.Event) (record ele
 		Places:    PlacesOf(form.Stations),
 		Counts:    state.Confirmed(listing...),
 		Counting:  state.IsAnyUnfinished(Count.Name, Witnessing.Name),
-		Seats:     electing.Fact{WaitsFor: "定下选举方式和名额以后"},
-		Arranged:  state.arrangement(Place, "公布投票时间和地点以后"),
-		Filed:     state.Fact(Review.Name, procedure.Agree, "街道备案以后"),
+		Seats:     electing.Fact{WaitsFor: "确定选举方式和名额后"},
+		Arranged:  state.arrangement(Place, "公布投票时间和地点后"),
+		Filed:     state.Fact(Review.Name, procedure.Agree, "街道备案后"),
 		FiledBy:   state.DecidingUnit(Review.Name, procedure.Agree),
 	}
 
@@ -70,7 +70,7 @@ func (i Shared) documentRecord(raw []byte, events []procedure.Event) (record ele
 	if form.Mode == rules.ResidentReps { // they vote themselves (art. 19)
 		record.Representatives = form.Representatives
 	} else {
-		record.ProxyList = state.arrangement(Proxies, "公布委托投票名单以后（没有人委托的，提交空的名单）")
+		record.ProxyList = state.arrangement(Proxies, "公布委托投票名单后（无委托的，提交空名单）")
 		isRepublished := !record.Arranged.Known() && state.HasEntered(Place.Name) // the day has moved
 		if isRepublished || (!form.Has(ArrangementsByTask) && len(form.Proxies) == 0) {
 			record.ProxyList = record.Arranged
@@ -89,7 +89,7 @@ func (i Shared) documentRecord(raw []byte, events []procedure.Event) (record ele
 	record.People, record.Preselection = state.allNominated(), state.lastPreselection()
 	record.Nominated.At = state.LastPassed(Nomination.Name, Renomination.Name)
 	if len(record.People) == 0 {
-		record.Nominated = electing.Fact{WaitsFor: "登记被提名人以后"}
+		record.Nominated = electing.Fact{WaitsFor: "登记被提名人后"}
 	}
 
 	for _, p := range form.People { // a repeated election may have taken its candidates over
@@ -123,16 +123,16 @@ func (f Form) comingBallot(s State, counts []electing.Confirmed) electing.Coming
 	called := s.SinceCount().LastExit(procedure.Submit, Final.Name, Arrange.Name, NewDay.Name)
 	switch {
 	case s.IsAnyUnfinished(Renomination.Name, Revetting.Name):
-		return waits("补充提名经街道审查以后")
+		return waits("补充提名经街道审查后")
 	case s.IsUnfinished(NewDay.Name):
-		return waits("另定选举日以后")
+		return waits("另定选举日后")
 	case len(counts) == 0 && (called.Stage == "" || s.IsAnyUnfinished(Preselection.Name, Final.Name)):
-		return waits("公布正式候选人以后")
+		return waits("公布正式候选人后")
 	case called.Stage == "" &&
 		slices.Contains([]rules.ElectionNext{rules.NextCompleted, rules.NextMayRest}, counts[len(counts)-1].Next):
 		return electing.Coming{}
 	case called.Stage == "" || s.IsUnfinished(Arrange.Name):
-		return waits("公布再次投票的日期以后")
+		return waits("公布再次投票的日期后")
 	case called.Stage == Arrange.Name:
 		return electing.Coming{Fact: electing.Fact{At: called.At}, Day: f.Next}
 	}

@@ -72,7 +72,7 @@ func (f Facts) AmendmentNotice(stage string) (procedure.Posted, bool) {
 		return f.mobileSupplement(), true
 	case ChangeOrganisers.Name:
 		return f.Heading().organisersNotice(NoticeOrganisers, "选举委员会成员变动公告",
-			"居民选举委员会的成员变动如下，现有成员的第一位是主任："), true
+			"居民选举委员会的成员变动如下，现有成员的第一位为主任："), true
 	case Disqualify.Name:
 		return f.disqualificationNotice(), true
 	}
@@ -178,12 +178,12 @@ func (f Facts) fillPlaceholders(text, result string) procedure.Posted {
 	if f.Has(MeetingNoticeWithoutPlace) {
 		values["会期"], values["会场"] = "定于"+day(Committee.Name)+"前后", "具体时间、地点见现场通知。"
 	}
-	overmarked, twice := "这个职务的部分无效，其他职务照计", ""
+	overmarked, twice := "该职务部分无效，其他职务照常计票", ""
 	if f.OvermarkVoidsAll {
 		overmarked = "整张选票无效"
 	}
 	if f.DualVoidsAll {
-		twice = "把同一人选为两个职务的，整张选票无效。"
+		twice = "将同一人选为两个职务的，整张选票无效。"
 	}
 
 	// These placeholders are optional clauses. They are replaced first, because an empty one is not a missing value.
@@ -215,7 +215,7 @@ func (f Facts) resultText(c procedure.Counted) string {
 		subject += fmt.Sprintf("第 %d 次投票", c.Ballot)
 	}
 
-	text := fmt.Sprintf("%s的结果公布如下。名单上有 %d 人，发出选票 %d 张，收回 %d 张",
+	text := fmt.Sprintf("%s的结果公布如下。名单共 %d 人，发出选票 %d 张，收回 %d 张",
 		subject, c.Voters, c.Issued, c.Returned)
 	if c.State != rules.ElectionValid { // the body says why, and what follows
 		return text + "。"

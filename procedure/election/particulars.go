@@ -12,19 +12,19 @@ func (ch *checker) checkParticulars(p Person) {
 		const adult = 18 // art. 16
 		born, err := time.Parse("2006-01", p.Born)
 		if err != nil || born.Year() < 1900 {
-			ch.Block("election.born", "people", "%s的出生年月请写作 1978-05", p.Name)
+			ch.Block("election.born", "people", "%s的出生年月格式有误，正确格式如 1978-05", p.Name)
 		} else if !ch.form.Day.IsZero() && born.AddDate(adult, 0, 0).Format(time.DateOnly) > ch.form.Day.String() {
-			ch.Block("election.born", "people", "%s到选举日不满 %d 周岁，不能被提名（%s第十六条）",
+			ch.Block("election.born", "people", "%s至选举日不满 %d 周岁，不得被提名（%s第十六条）",
 				p.Name, adult, electing.LawCommittee)
 		}
 	}
 	for i, name := range p.Nominators {
 		if electing.HasName(p.Nominators[:i], name) {
-			ch.Block("election.nominators", "people", "联名提名%s的选民里，“%.30s”写了两次", p.Name, name)
+			ch.Block("election.nominators", "people", "联名提名%s的选民中，“%.30s”重复", p.Name, name)
 		}
 	}
 	if n := int64(len(p.Nominators)); n > 0 && (p.By != ByVoters || n != p.Signed) {
-		ch.Block("election.nominators", "people", "%s列出了 %d 位联名的选民：由谁提名应是选民联合，联名人数应是 %[2]d",
+		ch.Block("election.nominators", "people", "%s已列出 %d 位联名的选民：提名方式应为选民联合，联名人数应为 %[2]d",
 			p.Name, n)
 	}
 }

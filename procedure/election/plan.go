@@ -57,7 +57,7 @@ type (
 // for a missing figure.
 func MakePlan(cal *calendar.Calendar, d Draft, pack rules.Pack) (Plan, error) {
 	if !isPlannable(d.Day) || (!d.RollFor.IsZero() && !isPlannable(d.RollFor)) {
-		return Plan{}, procedure.Errorf(procedure.Invalid, "election.day", "选举日无效：请选择一个真实存在的日期。")
+		return Plan{}, procedure.Errorf(procedure.Invalid, "election.day", "选举日无效：请选择有效的日期。")
 	}
 
 	k := planner{cal: cal, draft: d, pack: pack, at: map[string]int{}, Findings: procedure.Findings{}}
@@ -70,7 +70,7 @@ func MakePlan(cal *calendar.Calendar, d Draft, pack rules.Pack) (Plan, error) {
 	for key, day := range d.Chosen {
 		if i, known := k.at[key]; (known && !k.rows[i].isChoosable()) || (!known && key != RollAgain) ||
 			!isPlannable(day) {
-			return Plan{}, procedure.Errorf(procedure.Invalid, "election.step", "“%.40s”这一天不能选择，或者日期无效。",
+			return Plan{}, procedure.Errorf(procedure.Invalid, "election.step", "“%.40s”的日期不可选择或无效。",
 				key)
 		}
 	}

@@ -142,7 +142,7 @@ func (ch *checker) applyPreselection(h *history) {
 	ch.derive("pre_voters", ch.form.Voters)
 	deriveList(ch, "ranking", ch.form.Ranking)
 	ch.filterPeople(func(p Person) bool { return !p.isAmong(out) })
-	ch.Fine("election.preselected", "pre_votes", "按得票进入正式候选人的是：%s",
+	ch.Fine("election.preselected", "pre_votes", "按得票确定的正式候选人：%s",
 		strings.ReplaceAll(ch.form.candidateList().String(), "\n", "；"))
 }
 
@@ -182,11 +182,11 @@ func (ch *checker) checkListWithoutVotes(crowded []rules.Contest) {
 	ch.unsettled = ch.form.needsPreselection(ch.figures) ||
 		(!ch.form.Has(PreselectionWithoutVotes) && !ch.past && len(crowded) > 0)
 	if ch.unsettled {
-		ch.Block(rules.CodeElection, "pre_votes", "被提名人过多，须先预选：请填写每个人的得票")
+		ch.Block(rules.CodeElection, "pre_votes", "被提名人过多，须先预选：请填写各被提名人的得票")
 		return
 	}
 
-	ch.Warn("election.pre_votes", "pre_votes", "没有登记得票：公告里没有票数，选票不按得票排列，递补的人须自己核对")
+	ch.Warn("election.pre_votes", "pre_votes", "未登记得票：公告中不含票数，选票不按得票排列，递补人员须人工核对")
 }
 
 // collectPreVotes returns a copy of wanted, one row per nominee, with the form's votes. It blocks missing, unknown
@@ -196,14 +196,14 @@ func (ch *checker) collectPreVotes(wanted []PreVotes) []PreVotes {
 	for _, v := range ch.form.PreVotes {
 		at := slices.IndexFunc(rows, func(w PreVotes) bool { return electing.HasName([]string{w.Name}, v.Name) })
 		if at < 0 || rows[at].Votes != nil {
-			ch.Block("election.pre_votes", "pre_votes", "%.30s不是参加预选的被提名人，或者写了两次", v.Name)
+			ch.Block("election.pre_votes", "pre_votes", "%.30s不是参加预选的被提名人，或重复填写", v.Name)
 			continue
 		}
 		rows[at].Votes, rows[at].Again, rows[at].Last = v.Votes, v.Again, v.Last
 	}
 	missing := slicex.FilterMap(rows, func(v PreVotes) (string, bool) { return v.Name, v.Votes == nil })
 	if len(missing) > 0 {
-		ch.Block("election.pre_votes", "pre_votes", "请填写%s的得票，没有的填 0", strings.Join(missing, "、"))
+		ch.Block("election.pre_votes", "pre_votes", "请填写%s的得票，如无请填 0", strings.Join(missing, "、"))
 	}
 	return rows
 }
@@ -214,18 +214,18 @@ func (ch *checker) checkPreCount(contests []rules.Contest, rows []PreVotes) {
 	enough, least := rules.Election{Mode: f.Mode, Voters: f.Voters}.Quorate(f.PreReturned)
 	switch {
 	case f.PreIssued < 1:
-		ch.Block("form.required", "pre_issued", "请填写预选发出的选票")
+		ch.Block("form.required", "pre_issued", "请填写预选发出的选票数")
 	case f.PreIssued > f.Voters:
-		ch.Block(rules.CodeSheetIssued, "pre_issued", "发出选票 %d 张，名单上只有 %d 人：每人一张",
+		ch.Block(rules.CodeSheetIssued, "pre_issued", "发出选票 %d 张，名单仅有 %d 人：每人限领一张",
 			f.PreIssued, f.Voters)
 	case f.PreReturned < 1:
-		ch.Block("form.required", "pre_returned", "请填写预选收回的选票")
+		ch.Block("form.required", "pre_returned", "请填写预选收回的选票数")
 	case f.PreReturned > f.PreIssued:
 		ch.Block(rules.CodeSheetReturned, "pre_returned",
-			"收回选票 %d 张，多于发出的 %d 张：数字无误的，预选无效，请重新预选以后再登记", f.PreReturned, f.PreIssued)
+			"收回选票 %d 张，多于发出的 %d 张：数字无误的，预选无效，请重新预选后再登记", f.PreReturned, f.PreIssued)
 	case !enough:
 		ch.Block("election.pre_turnout", "pre_returned",
-			"名单上有 %d 人，须有 %d 人以上参加，只收回 %d 张：预选不成立（%s）。请重新预选以后再登记；来不及的，办理「%s」",
+			"名单共 %d 人，须有 %d 人以上参加，实际仅收回 %d 张：预选不成立（%s）。请重新预选后再登记；无法按期完成的，请办理「%s」",
 			f.Voters, least, f.PreReturned, law, MoveDay.Title)
 	default:
 		for _, c := range contests {
@@ -244,14 +244,14 @@ func (ch *checker) checkPreMarks(c rules.Contest, rows []PreVotes) {
 		}
 		if min(v.votesBeforeTieBreaks(), v.Again, v.Last) < 0 || v.votesBeforeTieBreaks() > returned ||
 			max(v.Again, v.Last) > ch.form.Voters {
-			ch.Block(rules.CodeSheetVotes, "pre_votes", "%s不可能：收回的选票是 %d 张，名单上有 %d 人",
+			ch.Block(rules.CodeSheetVotes, "pre_votes", "%s的数据有误：收回选票 %d 张，名单共 %d 人",
 				v, returned, ch.form.Voters)
 			return
 		}
 		marks += v.votesBeforeTieBreaks()
 	}
 	if marks > c.Seats*returned {
-		ch.Block(rules.CodeSheetMarks, "pre_votes", "%s共 %d 票：收回 %d 张，每张至多选 %d 人，只能有 %d 票",
+		ch.Block(rules.CodeSheetMarks, "pre_votes", "%s共 %d 票：收回 %d 张，每张最多选 %d 人，合计不得超过 %d 票",
 			c.Office.Label(), marks, returned, c.Seats, c.Seats*returned)
 	}
 }
@@ -267,7 +267,7 @@ func (ch *checker) checkPreTies(ranked []PreVotes, places int) bool {
 		isTiedAgain := voted && v.Again == last.Again && v.Again == next.Again
 		if (v.Again > 0 && !voted) || (v.Last > 0 && !isTiedAgain) {
 			ch.Block("election.pre_tie", "pre_votes",
-				"%s不在最后一个名额得票相同的人里，不用再投：请去掉他再次投票的票数", v.Name)
+				"%s不属于最后一个名额的得票相同者，无需再次投票，请清空其再次投票的票数", v.Name)
 			return false
 		}
 		if compareVotes(v, last) == 0 {
@@ -283,7 +283,7 @@ func (ch *checker) checkPreTies(ranked []PreVotes, places int) bool {
 		column = "第三次投票"
 	}
 
-	ch.Block("election.pre_tie", "pre_votes", "%s得票相同，不能都列为%s候选人：请对他们再投一次，票数填在「%s」里",
+	ch.Block("election.pre_tie", "pre_votes", "%s得票相同，无法同时列为%s候选人：请对上述人员再次投票，票数填入「%s」",
 		strings.Join(tied, "、"), last.Office.Label(), column)
 	return false
 }
@@ -311,12 +311,12 @@ func (ch *checker) checkRevotes(ranked []PreVotes, places int) bool {
 		switch most := round.open * ch.form.Voters; {
 		case round.marks > most:
 			ch.Block(rules.CodeSheetMarks, "pre_votes",
-				"%s的%s共 %d 票：名单上有 %d 人，每张至多选 %d 人，只能有 %d 票",
+				"%s的%s共 %d 票：名单上有 %d 人，每张最多选 %d 人，合计不得超过 %d 票",
 				last.Office.Label(), round.title, round.marks, ch.form.Voters, round.open, most)
 			return false
 		case round.marks > 0 && !enough:
 			ch.Warn("election.pre_doubt", "pre_votes",
-				"%s的%s一共只有 %d 票，而须有 %d 人以上参加：请核对票数和参加的人数",
+				"%s的%s合计仅 %d 票，而须有 %d 人以上参加：请核对票数和参加人数",
 				last.Office.Label(), round.title, round.marks, least)
 		}
 	}
@@ -333,7 +333,7 @@ func (ch *checker) warnOfUnmarkedBallots(ranked []PreVotes) {
 	}
 	if left > 0 {
 		ch.Warn("election.pre_doubt", "pre_votes",
-			"收回 %d 张，其中至少 %d 张没有选任何%s被提名人：不都是弃权票、无效票的，请对照计票单更正",
+			"收回 %d 张，其中至少 %d 张未选任何%s被提名人：如并非均为弃权票或无效票，请对照计票单更正",
 			ch.form.PreReturned, left, ranked[0].Office.Label())
 	}
 }
@@ -349,7 +349,7 @@ func (ch *checker) checkVoteOrder(h *history) {
 			})
 			if at >= 0 {
 				ch.Block("election.vote_order", "people",
-					"预选时%s的得票多于%s，须先列入（%s）。本人退出的，写进“退出的候选人”",
+					"预选时%s的得票多于%s，须先列入（%s）。本人退出的，请列入“退出的候选人”",
 					next.Name, ch.form.People[at].Name, ch.sources.Cite(provisionPreselection))
 				break
 			}

@@ -35,18 +35,18 @@ const (
 )
 
 var removalLabels = map[removalGround]string{
-	removedWithoutGround:      "从名单里删去，没有登记原因",
+	removedWithoutGround:      "从名单中删除，未登记原因",
 	removedByWithdrawal:       "本人退出",
 	removedByDeath:            "去世",
 	removedByVetting:          "资格审查不合格",
-	removedByReturn:           "街道退回以后更换",
+	removedByReturn:           "街道退回后更换",
 	removedByPreselection:     "预选落选",
 	removedByDisqualification: "街道取消资格",
 	removedByRestoration:      "原候选人恢复，不再递补",
 	removedByVoiding:          "当选无效",
 	removedByStriking:         electing.StruckGround,
-	removedByCorrection:       "登记有误，已经更正",
-	removedWithoutVotes:       "预选落选，没有登记得票",
+	removedByCorrection:       "登记有误，已更正",
+	removedWithoutVotes:       "预选落选，未登记得票",
 }
 
 // removal is a person who has left the list, with the ground and the step that has recorded it.
@@ -150,15 +150,15 @@ func (ch *checker) checkNobodyDropped(ctx context.Context, r Records, h *history
 		case indexOfPerson(struck, p) >= 0, isReturned && !isVetted:
 		case isReturned:
 			ch.blockOrDoubt("election.withdrawn", "people",
-				"%s此前已经通过资格审查，请保留在名单里。本人退出或者去世的，请勾选他；不具备资格的，由街道在审查时认定",
+				"%s此前已通过资格审查，请保留在名单中。本人退出或去世的，请勾选该人员；不具备资格的，由街道在审查时认定",
 				p.Name)
 		case !isVetted:
 			ch.Doubt("election.dropped", "people",
-				"已经登记的被提名人%s从名单里删去了，没有登记原因。本人退出或者去世的，应当勾选；登记错了的，请在意见里写明",
+				"已登记的被提名人%s已从名单中删除，但未登记原因。本人退出或去世的，应当勾选；登记有误的，请在意见中写明",
 				p.Name)
 		default:
 			ch.Block("election.withdrawn", "people",
-				"%s已经通过资格审查，请保留在名单里。本人退出或者去世的，请勾选他；不具备资格的，由街道办理「%s」；姓名写错的，请点「更正」",
+				"%s已通过资格审查，请保留在名单中。本人退出或去世的，请勾选该人员；不具备资格的，由街道办理「%s」；姓名有误的，请点击「更正」",
 				p.Name, Disqualify.Title)
 		}
 	}
@@ -192,9 +192,9 @@ func (f Form) findStruckPeople(
 
 // recordLeaversInNomination checks and stores which nominees have withdrawn or died before the vetting.
 func (ch *checker) recordLeaversInNomination(h *history) {
-	ch.checkNames("withdrawn", "退出或者去世的被提名人", ch.form.Withdrawn, 0, 60)
+	ch.checkNames("withdrawn", "退出或去世的被提名人", ch.form.Withdrawn, 0, 60)
 	if unknown := (Form{People: h.standing}).notStanding(except(ch.form.Withdrawn, h.withdrawn)); len(unknown) > 0 {
-		ch.Block("election.withdrawn", "withdrawn", "%.30s还没有登记为被提名人。不接受提名的，不用登记", unknown[0])
+		ch.Block("election.withdrawn", "withdrawn", "%.30s尚未登记为被提名人。不接受提名的，无需登记", unknown[0])
 	}
 	ch.setLeavers(except(ch.form.Withdrawn, ch.form.Died))
 }
@@ -212,7 +212,7 @@ func (f Form) droppedNomineeRows(s State) blocks.Body {
 		blocks.NamesRow("退出", vetted(except(f.Withdrawn, f.Died))),
 		blocks.NamesRow("去世", vetted(f.Died)),
 		blocks.NamesRow("取消资格", f.Disqualified),
-		blocks.NamesRow("已经从选民名单上除名", struck))
+		blocks.NamesRow("已从选民名单上除名", struck))
 }
 
 // formBefore returns the form as it was before the last answer to a stage; zero if no answer had changed it yet.
@@ -267,7 +267,7 @@ func (i Shared) addRemovals(ctx context.Context, b *procedure.Brief, in procedur
 	all := s.listRemovals(f, in.Events)
 	struck, err := f.findStruckPeople(ctx, i, in.Number, slicex.Map(all, func(r removal) Person { return r.Person }))
 	table := procedure.BriefTable{
-		Title: fmt.Sprintf("被提名以后退出名单或者失去当选的 %d 人次", len(all)),
+		Title: fmt.Sprintf("提名后退出名单或丧失当选资格 %d 人次", len(all)),
 		Columns: []procedure.BriefColumn{
 			{Title: "职务"},
 			{Title: "姓名", Main: true},
@@ -283,10 +283,10 @@ func (i Shared) addRemovals(ctx context.Context, b *procedure.Brief, in procedur
 		}
 		switch r.ground {
 		case removedWithoutGround:
-			b.Findings.Warn("election.dropped", "", "%s在「%s」时从名单里删去，没有登记原因。请向选举委员会核实。",
+			b.Findings.Warn("election.dropped", "", "%s在「%s」时从名单中删除，未登记原因。请向选举委员会核实。",
 				r.Name, r.step)
 		case removedWithoutVotes:
-			b.Findings.Warn("election.dropped", "", "%s登记为预选落选，而预选没有登记得票。请核对预选的计票单。",
+			b.Findings.Warn("election.dropped", "", "%s登记为预选落选，而预选未登记得票。请核对预选的计票单。",
 				r.Name)
 		}
 		table.AddRow(r.Office.Label(), r.Name, removalLabels[r.ground], r.step, r.on.Long())
@@ -294,7 +294,7 @@ func (i Shared) addRemovals(ctx context.Context, b *procedure.Brief, in procedur
 
 	b.AddTable(table)
 	if len(all) == 0 {
-		b.Findings.Fine("election.dropped", "", "没有人退出名单")
+		b.Findings.Fine("election.dropped", "", "无人退出名单")
 	}
 	return err
 }

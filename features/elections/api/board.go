@@ -290,14 +290,14 @@ func (s *Service) previewElectionDay(ctx context.Context, in *trialInput) (*rest
 
 	day, err := calendar.ParseDate(in.Day)
 	if err != nil {
-		return nil, procedure.Invalidf("election.day", "选举日无效：请选择一个真实存在的日期。")
+		return nil, procedure.Invalidf("election.day", "选举日无效：请选择有效的日期。")
 	}
 	kase, err := s.Access.VisibleCase(ctx, in.Number)
 	if err != nil {
 		return nil, err
 	}
 	if s.Cases.Intakes[kase.Kind].PlanDays == nil {
-		return nil, procedure.Errorf(procedure.NotFound, "election.none", "这个办件不是选举。")
+		return nil, procedure.Errorf(procedure.NotFound, "election.none", "本办件不是选举办件。")
 	}
 
 	now, err := s.loadSchedule(ctx, kase)
@@ -334,7 +334,7 @@ func (s *Service) findPassedDeadline(ctx context.Context, number, stage string) 
 		step, _ := p.plan.Step(f.Field)
 		if f.Level == procedure.Block && step.Stage == stage && !step.Latest.IsZero() &&
 			calendar.DateOf(s.Clock.Now()).After(step.Latest) {
-			first := &cases.FirstStep{Label: "推算另一个选举日", Link: electionLink(number)}
+			first := &cases.FirstStep{Label: "推算其他选举日", Link: electionLink(number)}
 			return cases.Blocker{
 				Why:     procedure.Conflictf(f.Code, "%s", f.Message),
 				First:   first,
@@ -354,7 +354,7 @@ func (s *Service) checkLimitIsWaivable(ctx context.Context, number string) error
 	}
 	p, err := s.loadSchedule(ctx, kase)
 	if step, planned := p.plan.Step("nominees"); planned && step.Basis.Tag != string(rules.Default) {
-		return procedure.Conflictf("election.late", "这个期限不能超过（%s）。来不及的，请办理「变更选举日」。",
+		return procedure.Conflictf("election.late", "该期限不得超过（%s）。无法按期完成的，请办理「变更选举日」。",
 			step.Basis.Text)
 	}
 	return err

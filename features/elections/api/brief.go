@@ -56,7 +56,7 @@ func (s *Service) addRollObjections(ctx context.Context, number string, b *proce
 		return err
 	}
 	upheld := slices.DeleteFunc(slices.Clone(all), func(a electorate.Appeal) bool { return !a.Upheld })
-	b.Headline = "没有登记对选民名单的申诉"
+	b.Headline = "无选民名单申诉记录"
 	if len(all) > 0 {
 		b.Headline = fmt.Sprintf("收到 %d 件申诉，%d 件成立", len(all), len(upheld))
 	}

@@ -43,7 +43,7 @@ func (s *Service) RecountConfirmer(ctx context.Context, c record.Case, ballot in
 	})
 
 	street = append(street, procedure.NoPost(c.District, procedure.StreetOffice))
-	const why = "更正已经公布的计票单，须经街道决定。此后还没有使用的投票随即取消；已经使用的，结果改变时作废，以街道的名义公告"
+	const why = "更正已公布的计票单，须经街道决定。后续投票尚未进行的，随即取消；已进行的，在结果改变时作废，并以街道名义公告"
 	return procedure.Confirmer{Holder: street[0], Why: why}, err
 }
 
@@ -52,26 +52,26 @@ func (s *Service) RecountConfirmer(ctx context.Context, c record.Case, ballot in
 func checkReopening(s electing.State, rulings electing.Rulings, ballot int) *procedure.Error {
 	switch {
 	case s.Closing != nil && s.LastCount().Recall:
-		return procedure.Conflictf("correction.final", "罢免已经办结，计票单不能再更正（本平台设定：办结的结果不变）。"+
-			"误判为没有通过的，可以重新登记罢免要求，在「新的事实」里写明计票有误；误判为通过的，本人可以参加补选。")
+		return procedure.Conflictf("correction.final", "罢免已办结，计票单无法更正（系统默认：已办结的结果不再变更）。"+
+			"误判为未通过的，可以重新登记罢免要求，并在「新的事实」中写明计票有误；误判为通过的，本人可以参加补选。")
 	case s.Closing != nil || s.IsOnFile():
 		return procedure.Conflictf(
 			"correction.final",
-			"选举已经备案或者结束，计票单不能再更正（本平台设定：当选证书在备案时颁发）。"+
+			"选举已备案或已结束，计票单无法更正（系统默认：当选证书在备案时颁发）。"+
 				electing.OwnCorrectionAdvice+"。",
 		)
 	case slices.ContainsFunc(rulings, func(r electing.Ruling) bool { return r.Scope != "" }):
 		return procedure.Conflictf(
 			"correction.final",
-			"已经按现在的结果认定部分当选无效，计票单不能再更正（本平台设定：无效认定不能撤销）。"+
-				"请发起「选举结果申诉」，备案以后按清点的结果更正当选人。",
+			"已按当前结果认定部分当选无效，计票单无法更正（系统默认：无效认定不可撤销）。"+
+				"请发起「选举结果申诉」，备案后按清点结果更正当选人。",
 		)
 	case s.Reopened != 0:
-		return procedure.Conflictf(count.CodeBallot, "第 %d 次投票的计票单正在重新录入，请等监票人确认以后再更正。",
+		return procedure.Conflictf(count.CodeBallot, "第 %d 次投票的计票单正在重新录入，请在监票人确认后更正。",
 			s.Reopened)
 	case !slices.ContainsFunc(s.Standing(), func(c electing.Count) bool { return c.Ballot == ballot }):
 		return procedure.Conflictf(count.CodeBallot,
-			"第 %d 次投票还没有公布结果，或者已经作废。监票人确认以前，由监票人要求重新清点。", ballot)
+			"第 %d 次投票尚未公布结果或已作废。结果确认前如需更正，由监票人要求重新清点。", ballot)
 	}
 	return nil
 }
@@ -82,7 +82,7 @@ func (s *Service) checkNotHeldBack(ctx context.Context, at BallotPath) error {
 	ballots, err := s.Counting.ElectionBallots(ctx, at.Number)
 	if slices.ContainsFunc(ballots, func(b count.Ballot) bool { return b.N < at.Ballot && at.Ballot <= b.N+b.Skips }) {
 		return procedure.Conflictf(count.CodeBallot,
-			"此前的投票重新录入，第 %d 次投票已经封存或者作废，不能录入计票单。", at.Ballot)
+			"因此前的投票重新录入，第 %d 次投票已封存或作废，无法录入计票单。", at.Ballot)
 	}
 	return err
 }

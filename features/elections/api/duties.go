@@ -75,7 +75,7 @@ func (s *Service) listPostDutiesIn(
 		return nil, err
 	}
 
-	d := awaited.Duty{Title: "换届以后调整岗位", Page: "/admin/users"}
+	d := awaited.Duty{Title: "换届后调整岗位", Page: "/admin/users"}
 	if d.Holders, err = s.Cases.FindOfficers(ctx, community, []procedure.Role{procedure.Admin}); err != nil {
 		return nil, err
 	}

@@ -242,7 +242,7 @@ func (s *Service) getElection(ctx context.Context, in *rest.CasePath) (*rest.Rep
 	}
 	if kind, _ := s.Cases.Procedure(kase.Kind); kind.Board != procedure.Elections {
 		return nil, procedure.Errorf(procedure.NotFound, "election.not_found",
-			"%s不是居民委员会的选举，请到「办件」里查看。", kase.Number)
+			"%s不是居民委员会选举，请在「办件」中查看。", kase.Number)
 	}
 
 	cases, err := s.Cases.Rows(ctx, []record.Case{kase})
@@ -425,7 +425,7 @@ func (v *CountedView) markVoided(ballots []count.Ballot) {
 				return b.Result != nil && slices.Contains(b.Result.Barred, p.Name)
 			}) {
 				o.Votes[i].Elected = false
-				v.Text += p.Name + "的当选后来公告无效。"
+				v.Text += p.Name + "的当选已公告无效。"
 			}
 		}
 	}
@@ -445,7 +445,7 @@ func newCountedView(r count.Result) *CountedView {
 
 	v.Text += strings.Join(r.Incidents, "")
 	if len(r.Unlisted) > 0 {
-		v.Text += strings.Join(r.Unlisted, "、") + "不在选民名单上，由街道在备案时认定有没有被选举权。"
+		v.Text += strings.Join(r.Unlisted, "、") + "不在选民名单上，由街道在备案时认定是否具有被选举权。"
 	}
 	for _, seat := range r.Result.Seated {
 		if !seat.Sitting {

@@ -62,7 +62,7 @@ type HandoutInput struct {
 }
 
 var errNotAtTable = procedure.Errorf(procedure.Forbidden, "handout.forbidden",
-	"只有选举委员会、监票人和街道可以登记领票。请交给他们办理。")
+	"仅选举委员会、监票人和街道可登记领票，请交由上述人员办理。")
 
 // authorizeHandouts checks that the user may record handouts, and returns the roll, the acting user and the ballot.
 func (s *Service) authorizeHandouts(
@@ -89,7 +89,7 @@ func (s *Service) authorizeHandouts(
 	}
 	i := slices.IndexFunc(ballots, func(b count.Ballot) bool { return b.N == in.Ballot })
 	if i < 0 {
-		return f, by, b, procedure.Errorf(procedure.NotFound, count.CodeBallot, "还没有到投票日，不能登记领票。")
+		return f, by, b, procedure.Errorf(procedure.NotFound, count.CodeBallot, "未到投票日，无法登记领票。")
 	}
 
 	return f, by, ballots[i], nil
@@ -152,7 +152,7 @@ func (s *Service) searchTableVoters(ctx context.Context, in *tableVotersInput) (
 		list[i].Station = cmp.Or(electing.MobileBoxOf(f.rules.Places, lineOf(v)), own.Name)
 		if assigned || hasNamedVoters(f.rules.Places) {
 			list[i].Served = electing.ListServing(f.rules.Places, lineOf(v))
-			list[i].Station = cmp.Or(list[i].Station, strings.Join(list[i].Served, "或者"))
+			list[i].Station = cmp.Or(list[i].Station, strings.Join(list[i].Served, "或"))
 		}
 		if h, came := papers[v.No]; came {
 			list[i].Handout = &h
@@ -235,12 +235,12 @@ func (s *Service) checkOwnStation(ctx context.Context, in *handoutInput, places 
 		if v.No != in.No || slices.Contains(electing.ListServing(places, lineOf(v)), in.Body.Station) {
 			continue
 		}
-		const advice = "请他到那里领票；要在本站发票的，先向那个站核实他没有领过票。"
+		const advice = "请告知其前往领票；确需在本站发放选票的，请先向原投票站核实其未领票。"
 		if box := electing.MobileBoxOf(places, lineOf(v)); box != "" {
-			return procedure.Conflictf("handout.station", "这位选民登记在%s投票。"+advice, box)
+			return procedure.Conflictf("handout.station", "该选民登记在%s投票。"+advice, box)
 		}
 		if electing.IsServedAt(places, v.Group, in.Body.Station) {
-			return procedure.Conflictf("handout.station", "这位选民不在%s的名单上，应到投票站投票。"+advice,
+			return procedure.Conflictf("handout.station", "该选民不在%s的名单上，应到投票站投票。"+advice,
 				in.Body.Station)
 		}
 		own, _ := electing.StationOf(places, v.Group)
@@ -328,7 +328,7 @@ func describeMismatch(came, issued int64) string {
 		return ""
 	}
 	if came == 0 {
-		return "本站没有在平台上登记领票，请对照纸质的选票发放登记册核对"
+		return "本站未在平台登记领票，请对照纸质的选票发放登记册核对"
 	}
 	return fmt.Sprintf("领票登记 %d 人，计票单上发出选票 %d 张，相差 %d", came, issued, max(came-issued, issued-came))
 }

@@ -200,7 +200,7 @@ func (s *Service) markNotices(ctx context.Context, c record.Case, notices []reco
 		var mark, note string
 		switch {
 		case slices.Contains(superseded, n.ID):
-			mark, note = "（已失效）", "本公告的结果已经不再有效，以此后的公告为准。"
+			mark, note = "（已失效）", "本公告的结果已失效，请以此后的公告为准。"
 		case n.What == electing.NoticeResult && ruled != "":
 			mark, note = "（结果有变动）", ruled
 		default:

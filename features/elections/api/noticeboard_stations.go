@@ -69,7 +69,7 @@ func applyStationDecisions(published []blocks.Row, b count.Ballot, day calendar.
 		case len(hours) == 1:
 			rows[i].Text = hours[0]
 		case slices.Contains(hours, usual):
-			rows[i].Text += "（下面另有说明的投票站除外）"
+			rows[i].Text += "（以下另有说明的投票站除外）"
 		default:
 			rows[i].Text = "见各投票站"
 		}
@@ -85,9 +85,9 @@ func describeStation(b count.Ballot, station string, day calendar.Date) string {
 	case own.IsZero():
 		return "票箱已作废，不再投票。"
 	case own.Before(day):
-		return "投票已经结束。"
+		return "投票已结束。"
 	case repoll.Measure != "" && !repoll.Open:
-		return b.BoxNote(station) + "只限原来在本站领过票的选民。"
+		return b.BoxNote(station) + "仅限原在本站领票的选民参加。"
 	}
 	return b.BoxNote(station)
 }

@@ -188,7 +188,7 @@ func comparePost(office electing.Office, holders []procedure.Person, changed cal
 	case slices.ContainsFunc(holders, office.MayBeHeldBy):
 	case office.Head != "":
 		post.Elected = office.Head
-		steps = append(steps, post.Elected+"已经当选，还没有任职")
+		steps = append(steps, post.Elected+"已当选，尚未任职")
 	case len(office.Eligible) > 0 && len(post.Leaving) == len(holders):
 		post.Eligible = office.Eligible
 		steps = append(steps, describeEligible(office))
@@ -198,9 +198,9 @@ func comparePost(office electing.Office, holders []procedure.Person, changed cal
 	switch {
 	case leaving == "":
 	case office.Role == procedure.ElectionCommittee:
-		steps = append(steps, "选举已经结束，"+leaving+"还没有免去")
+		steps = append(steps, "选举已结束，"+leaving+"尚未免职")
 	default:
-		steps = append(steps, leaving+"不再担任这个职务，还没有免去")
+		steps = append(steps, leaving+"不再担任该职务，尚未免职")
 	}
 
 	if len(steps) > 0 {
@@ -216,7 +216,7 @@ func describeEligible(office electing.Office) string {
 		who += "中的一人"
 	}
 	if office.Role == procedure.CommunityDirector {
-		return "主任暂缺，由" + who + "主持工作，还没有任职"
+		return "主任暂缺，由" + who + "主持工作，尚未任职"
 	}
-	return "应由新一届的" + who + "担任，还没有任职"
+	return "应由新一届的" + who + "担任，尚未任职"
 }

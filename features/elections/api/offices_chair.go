@@ -69,7 +69,7 @@ func (s *Service) checkDirector(ctx context.Context, number string) (procedure.B
 	}
 	return procedure.BlockReason{
 		Code: "election.post",
-		Why:  due + "。请系统管理员在「换届以后要调整的岗位」里确认。",
+		Why:  due + "。请系统管理员在「换届后待调整岗位」中确认。",
 	}, err
 }
 
@@ -86,7 +86,7 @@ func (s *Service) warnOfOutgoingDirector(
 	due, err := s.describeDueDirector(ctx, kase)
 	if due != "" {
 		b.Findings.Warn("election.post", "",
-			"%s。这是新一届居民委员会的事：系统管理员调整岗位以后，待办自动转给新主任。", due)
+			"%s。本事项应由新一届居民委员会办理：系统管理员调整岗位后，待办自动转交新任主任。", due)
 	}
 	return err
 }

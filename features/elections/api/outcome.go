@@ -230,7 +230,7 @@ func (p plannedElection) addLastBallot(row *ElectionRow, h count.Held) {
 	for _, s := range b.Stations {
 		note := b.BoxNote(s.Name)
 		if note == "" && b.Result != nil && slices.Contains(b.Result.Void, s.Name) {
-			note = "收回的选票多于公布的人数，不计票。"
+			note = "收回的选票多于公布的人数，不予计票。"
 		}
 		if note != "" {
 			row.Boxes = append(row.Boxes, s.Name+"："+note)
@@ -244,11 +244,11 @@ func (v *CountedView) addVerdict(b count.Ballot, confirmed bool) {
 	r := b.Result.Result
 	v.Confirmed = confirmed
 	if !confirmed {
-		text := "计票结果" + unconfirmedLabel + "，还没有公布。"
+		text := "计票结果" + unconfirmedLabel + "，尚未公布。"
 		if r.State != rules.ElectionValid {
-			text += "按录入的数字，" + v.Text
+			text += "根据已录入的数据，" + v.Text
 		} else if r.Revote != nil {
-			text += "按录入的数字，" + r.Revote.String()
+			text += "根据已录入的数据，" + r.Revote.String()
 		}
 		v.Text = text
 	}

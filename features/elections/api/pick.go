@@ -10,7 +10,7 @@ import (
 )
 
 var errRollPersons = procedure.Errorf(procedure.Forbidden, "electorate.persons",
-	"选民名单涉及个人信息，只有组织选举、监票和审计的人可以在这里查看。")
+	"选民名单涉及个人信息，仅选举组织人员、监票人和审计人员可查看。")
 
 // RollSearch is a search of the voters' roll for several people at once.
 type RollSearch struct {

@@ -123,7 +123,7 @@ func holdsAnyRole(who *access.Principal, roles []procedure.Role) bool {
 
 // describeReading says in Chinese how an entry compared with the other person's entry.
 func describeReading(r count.Reading) string {
-	text := "先录入"
+	text := "首先录入"
 	switch {
 	case r.Agreed:
 		text = "与另一人一致"

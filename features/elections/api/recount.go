@@ -62,7 +62,7 @@ func (s *Service) chooseRecount(ctx context.Context, in *recountInput) (*rest.Do
 	}
 	if !witnesses {
 		return nil, procedure.Errorf(procedure.Forbidden, "count.forbidden",
-			"只有监票人和街道可以选择重新清点哪些投票站。")
+			"仅监票人和街道可选择需重新清点的投票站。")
 	}
 	if err := s.checkRecusal(ctx, kase, electing.OnSheets); err != nil {
 		return nil, err
@@ -106,7 +106,7 @@ func (s *Service) checkAwaitsWitness(ctx context.Context, kind procedure.Procedu
 		return t.Unfinished() && confirmsCount(kind, t.Stage)
 	})
 	if !open || len(ballots) == 0 || ballots[len(ballots)-1].N != at.Ballot {
-		return procedure.Errorf(procedure.Conflict, count.CodeBallot, "第 %d 次投票没有在等监票人确认，不能重新清点。",
+		return procedure.Errorf(procedure.Conflict, count.CodeBallot, "第 %d 次投票不处于待监票人确认状态，无法重新清点。",
 			at.Ballot)
 	}
 

@@ -73,7 +73,7 @@ func (s *Service) loadFranchise(ctx context.Context, kase record.Case) (electing
 	return of, err
 }
 
-var errNoElectorate = procedure.Errorf(procedure.NotFound, electorate.CodeNone, "这个办件没有选民名单。")
+var errNoElectorate = procedure.Errorf(procedure.NotFound, electorate.CodeNone, "本办件无选民名单。")
 
 // loadRollAccess returns the rules of a visible case's roll and the user's rights to it. It refuses a case
 // that has no roll.
@@ -113,7 +113,7 @@ func (s *Service) addRollRights(ctx context.Context, f rollAccess) (rollAccess, 
 }
 
 var errElectorate = procedure.Errorf(procedure.Forbidden, "electorate.forbidden",
-	"只有选举委员会和街道可以更改选民名单。请交给他们办理。")
+	"仅选举委员会和街道可更改选民名单，请交由上述单位办理。")
 
 // authorizeRollChange is loadRollAccess, but returns an error unless the user may change the roll now.
 func (s *Service) authorizeRollChange(ctx context.Context, number string) (rollAccess, error) {
@@ -124,10 +124,10 @@ func (s *Service) authorizeRollChange(ctx context.Context, number string) (rollA
 	case !f.may.Change:
 		return f, errElectorate
 	case !f.kase.State.Open():
-		return f, procedure.Errorf(procedure.Conflict, electorate.CodeSettled, "选举已经办结，选民名单不能再改。")
+		return f, procedure.Errorf(procedure.Conflict, electorate.CodeSettled, "选举已办结，选民名单无法修改。")
 	case f.rules.Mode == "":
 		return f, procedure.Errorf(procedure.Conflict, electorate.CodeNone,
-			"还没有定下由全体选民、每户代表还是居民代表选举：先在办件里登记，再导入名单。")
+			"选举方式（全体选民、每户代表或居民代表选举）尚未确定。请先在办件中登记，再导入名单。")
 	}
 	return f, s.checkRecusal(ctx, f.kase, electing.OnElectorate)
 }
@@ -272,7 +272,7 @@ func (s *Service) correctElectorate(
 		return rest.Answer(v), err
 	}
 	if len(in.Body.Strike)+len(in.Body.Add) == 0 {
-		return nil, procedure.Invalidf("electorate.correction", "请选择要除名的人，或者填写要补登的人。")
+		return nil, procedure.Invalidf("electorate.correction", "请选择除名人员或填写补登人员。")
 	}
 
 	o, err := s.loadRollReadOptions(ctx, f)
@@ -364,7 +364,7 @@ func (s *Service) warnOfStruckNominees(
 			warnings = append(
 				warnings,
 				p.Name+
-					"是本次选举的被提名人。不再有被选举权的，请在「正式候选人」里去掉；正式候选人已经公布的，请街道办理「取消候选人资格」。",
+					"是本次选举的被提名人。不再具有被选举权的，请在「正式候选人」中移除；正式候选人已公布的，请街道办理「取消候选人资格」。",
 			)
 		}
 	}

@@ -221,7 +221,7 @@ func (s *Service) importElectorate(
 	case r.Kept == 0:
 		v, err = s.Electorates.BringElectorate(ctx, in.Number, f.place, r.Voters, v)
 	case len(r.Voters) == 0:
-		err = procedure.Invalidf(electorate.CodeEmpty, "文件里没有可以补充的人，没有导入。")
+		err = procedure.Invalidf(electorate.CodeEmpty, "文件中无可补充的人员，未导入。")
 	default:
 		v, err = s.Electorates.CorrectElectorate(ctx, in.Number, nil, r.Voters, v)
 	}
@@ -265,7 +265,7 @@ func (s *Service) copyPreviousRoll(ctx context.Context, in *rest.CasePath) (*res
 	}
 	if roll.Version > 0 {
 		return nil, procedure.Errorf(procedure.Conflict, electorate.CodeNoPreviousRoll,
-			"选民名单已有第 %d 版，请在它上面更正。", roll.Version)
+			"选民名单已有第 %d 版，请在该版本上更正。", roll.Version)
 	}
 
 	previous, err := s.findPreviousRoll(ctx, f)
@@ -274,7 +274,7 @@ func (s *Service) copyPreviousRoll(ctx context.Context, in *rest.CasePath) (*res
 	}
 	if previous == nil {
 		return nil, procedure.Errorf(procedure.NotFound, electorate.CodeNoPreviousRoll,
-			"本平台没有可以沿用的名单：只有补选可以沿用，而且由谁投票须与上次相同。请导入名单。")
+			"无可沿用的名单，请导入名单。仅补选可沿用名单，且选举方式须与上次相同。")
 	}
 
 	voters, err := electorate.AllVoters(ctx, s.Electorates, previous.Case)

@@ -59,7 +59,7 @@ func (s *Service) reportManyStruck(ctx context.Context, f rollAccess, left int) 
 		Title:     f.kase.Title,
 		Procedure: f.kase.Kind,
 		From:      "系统",
-		Remark: fmt.Sprintf("选民名单公布以后已经除名 %d 人，现有 %d 人。请在投票以前到「选民名单」页核实除名的依据",
+		Remark: fmt.Sprintf("选民名单公布后已除名 %d 人，现有 %d 人。请在投票前到「选民名单」页核实除名依据",
 			len(struck), left),
 	}})
 }
@@ -115,7 +115,7 @@ func (s *Service) restoreVoters(ctx context.Context, f rollAccess, in Correction
 		i := slices.IndexFunc(struck, func(o electorate.Struck) bool { return o.Key == key })
 		if i < 0 {
 			return v, procedure.Conflictf(electorate.CodeNone,
-				"这个人已经恢复，或者投票已经开始。投票以后有异议的，请向街道提出「选举结果申诉」。")
+				"该选民已恢复登记，或投票已开始。投票后有异议的，请向街道提出「选举结果申诉」。")
 		}
 		back = append(back, struck[i].Elector)
 	}
@@ -171,7 +171,7 @@ func (s *Service) publishRollChange(ctx context.Context, f rollAccess, version i
 	}
 
 	if err != nil || refused != "" {
-		return []string{"名单已经更正。请选举委员会看办件里有没有这次的更正公告；没有的，办理「更正选民名单」公布。"}
+		return []string{"名单已更正。请选举委员会核对办件中是否已有本次更正公告；如无，请办理「更正选民名单」予以公布。"}
 	}
 	return nil
 }
@@ -225,12 +225,12 @@ func (s *Service) warnOfObjections(ctx context.Context, number string, b *proced
 	versions, err := s.Electorates.ElectorateVersions(ctx, number)
 	if n := electorate.CountUnheeded(objections, struck, versions); n > 0 {
 		b.Findings.Warn("roll.upheld", "",
-			"有 %d 件对选民名单的申诉已经采纳，名单没有随之更正。请在「选民名单」页核对。", n)
+			"有 %d 件选民名单申诉已采纳，但名单未相应更正。请在「选民名单」页核对。", n)
 	}
 
 	open := slices.DeleteFunc(objections, func(a electorate.Appeal) bool { return a.Answered != nil })
 	if len(open) > 0 {
-		b.Findings.Warn("roll.objections", "", "还有 %d 件对选民名单的申诉没有答复。", len(open))
+		b.Findings.Warn("roll.objections", "", "尚有 %d 件选民名单申诉未答复。", len(open))
 	}
 	return err
 }
@@ -246,7 +246,7 @@ func (s *Service) checkOnNoOtherRoll(ctx context.Context, f rollAccess, voters [
 		return err
 	}
 	return procedure.Conflictf(electorate.CodeTwice,
-		"%s在%s的选民名单上。一人只能在一个社区登记，那里除名以后才能在这里登记。", views[0].Name, views[0].Community)
+		"%s已列入%s的选民名单。每人只能在一个社区登记，须由该社区除名后方可在本社区登记。", views[0].Name, views[0].Community)
 }
 
 // warnOfDroppedNominees returns a warning for each of the restored voters who was nominated and is no longer on the
@@ -277,8 +277,8 @@ func (s *Service) warnOfDroppedNominees(
 			return isVoter(p.Name, p.No)
 		})
 		if wasNominated && !isNominee {
-			warnings = append(warnings, v.Name+"曾经是本次选举的被提名人，恢复登记以后不会自动回到候选人名单。"+
-				"因为除名才去掉的：正式候选人还没有公布的，请补充提名；已经公布的，请报告街道。")
+			warnings = append(warnings, v.Name+"曾是本次选举的被提名人，恢复登记后不会自动列入候选人名单。"+
+				"如其因除名被移出，请在正式候选人公布前补充提名；正式候选人已公布的，请报告街道。")
 		}
 	}
 
@@ -302,7 +302,7 @@ func (s *Service) addStruckToBrief(ctx context.Context, kase record.Case, b *pro
 	}
 
 	table := procedure.BriefTable{
-		Title:  fmt.Sprintf("选民名单公布以后除名 %d 人", len(v.Struck)),
+		Title:  fmt.Sprintf("选民名单公布后除名 %d 人", len(v.Struck)),
 		Folded: true,
 		Columns: []procedure.BriefColumn{
 			{Title: "编号"},

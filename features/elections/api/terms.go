@@ -136,7 +136,7 @@ func (s *Service) enterTerms(ctx context.Context, in *rest.Body[TermsInput]) (*r
 		u, known := units[item.Community]
 		if !known || u.Level != procedure.Community || !access.IsBelowAny(u.Path, enters) {
 			return nil, procedure.Errorf(procedure.NotFound, "term.community",
-				"没有编码为 %.32s 的社区，或者它不归您管。", item.Community)
+				"未找到编码为 %.32s 的社区，或该社区不在您的管理范围内。", item.Community)
 		}
 		entry := electing.TermEntry{On: on, By: access.From(ctx).User.Name}
 		if item.Ends != "" {
@@ -144,7 +144,7 @@ func (s *Service) enterTerms(ctx context.Context, in *rest.Body[TermsInput]) (*r
 				return nil, procedure.Invalidf("term.day", "%s的届满%s。", u.Name, err)
 			}
 			if entry.Ends, err = calendar.ParseDate(item.Ends); err != nil {
-				return nil, procedure.Invalidf("term.day", "%s的届满日期无效：请选择一个真实存在的日期。", u.Name)
+				return nil, procedure.Invalidf("term.day", "%s的届满日期无效：请选择有效的日期。", u.Name)
 			}
 		}
 		entries[item.Community] = entry

@@ -32,11 +32,11 @@ const answerRedHead = `# [after=29] 选举结果申诉答复书
 type Answer struct {
 	To       string    `doc:"申诉人,required" help:"申诉人的姓名"`
 	Election string    `doc:"选举" help:"被申诉的选举的名称"`
-	What     string    `doc:"事项" help:"申诉，或者复核申请"`
+	What     string    `doc:"事项" help:"申诉或复核申请"`
 	Received time.Time `doc:"收到日期" help:"收到书面申诉的日期"`
 	Decision string    `doc:"处理决定,required" help:"处理结果，以及向上一级申请复核的期限"`
 	Reasons  string    `doc:"事实和理由,required" help:"作出决定时填写的意见"`
-	Signed   string    `doc:"答复机关" help:"作出决定的街道办事处或者区政府"`
+	Signed   string    `doc:"答复机关" help:"作出决定的街道办事处或区政府"`
 }
 
 // IssuerName returns the body that has decided.
@@ -63,7 +63,7 @@ func Answers() document.Kind {
 		MayRead: func(_ context.Context, c document.Case) error {
 			if slices.Contains(c.Hidden, "by") {
 				return procedure.Errorf(procedure.Forbidden, "document.private",
-					"答复书上有申诉人的姓名，只有登记和处理申诉的岗位能看。")
+					"答复书含申诉人姓名，仅登记和处理申诉的岗位可查看。")
 			}
 			return nil
 		},
@@ -121,5 +121,5 @@ func listAnswers(_ context.Context, c document.Case) ([]document.Document[Answer
 	if !c.State.Open() { // it was withdrawn
 		return nil, nil
 	}
-	return []document.Document[Answer]{{WaitsFor: "作出处理决定以后"}}, nil
+	return []document.Document[Answer]{{WaitsFor: "作出处理决定后"}}, nil
 }

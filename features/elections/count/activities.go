@@ -81,14 +81,14 @@ func (j Judged) ForWitness() string {
 		text += fmt.Sprintf("；有 %d 位得票的另选他人不在选民名单上，请核对姓名", j.Strangers)
 	}
 	if j.ClosedTooEarly {
-		text += "；还有人没有投票就登记了投票结束，请查明有没有人因此没能投票"
+		text += "；登记投票结束时尚有选民未投票，请查明是否有选民因此未能投票"
 	}
 
 	switch {
 	case j.Excess > 0 && j.State != rules.ElectionVoid:
-		return text + fmt.Sprintf("；有 %d 个投票站收回的选票多于发出的，请查明原因再确认", j.Excess)
+		return text + fmt.Sprintf("；有 %d 个投票站收回的选票多于发出的，请查明原因后确认", j.Excess)
 	case j.Doubtful > 0:
-		return text + fmt.Sprintf("；有 %d 个投票站的计票单有疑点，请查明原因再确认", j.Doubtful)
+		return text + fmt.Sprintf("；有 %d 个投票站的计票单有疑点，请查明原因后确认", j.Doubtful)
 	}
 
 	return text
@@ -99,7 +99,7 @@ func (j Judged) OrganisersWarning() string {
 	if j.Organisers == 0 {
 		return ""
 	}
-	return fmt.Sprintf("当选的另选他人里有 %d 位是选举委员会成员，请查明有没有影响投票和计票", j.Organisers)
+	return fmt.Sprintf("当选的另选他人中有 %d 位是选举委员会成员，请查明是否影响投票和计票", j.Organisers)
 }
 
 // OpenBallot builds ballot o.N from the case's current form and stores it, unless it exists, so that its
@@ -201,7 +201,7 @@ func Ready(ctx context.Context, r Reader, number string) error {
 		return err
 	}
 	if len(ballots) == 0 {
-		return procedure.Errorf(procedure.Conflict, CodeBallot, "还没有投票。")
+		return procedure.Errorf(procedure.Conflict, CodeBallot, "尚未投票。")
 	}
 	last := ballots[len(ballots)-1]
 	sheets, err := r.CountSheets(ctx, number, last.N)
@@ -273,7 +273,7 @@ func (a *Activities) CountBallot(ctx context.Context, opening Opening) (judged J
 	notes, tooEarly := ballots[at].earlyCloseNotes(sheets)
 	r.Incidents = append(notes, r.Incidents...)
 	if ballots[at].Tie != nil && r.Result.State == rules.ElectionValid {
-		r.Incidents = append(r.Incidents, "这次只在得票相同的人之间投票；应选和当选的人数，包括此前的投票已经确定的。")
+		r.Incidents = append(r.Incidents, "本次仅对得票相同的人员投票；应选和当选人数包括此前投票已确定的人数。")
 	}
 
 	judged.Voided, judged.ClosedTooEarly = r.Voided, tooEarly

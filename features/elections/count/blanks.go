@@ -81,7 +81,7 @@ func (b Ballot) CheckBlanks(e Entry) error {
 	optional := b.OptionalCells()
 	for _, cell := range e.LeftBlank {
 		if !slices.Contains(optional, cell) {
-			return procedure.Errorf(procedure.Invalid, CodeBlank, "“%s”不能空着，没有的请填 0。", cell.label())
+			return procedure.Errorf(procedure.Invalid, CodeBlank, "“%s”不能为空，如无请填 0。", cell.label())
 		}
 	}
 	return nil
@@ -94,7 +94,7 @@ func (b Ballot) CheckCombined(s Sheet) error {
 		return nil
 	}
 	return procedure.Errorf(procedure.Invalid, CodeBlank,
-		"您空着的格，另一个人填了，两人的数字合在一起不可能。请对照纸质计票单，把空着的格也填上。")
+		"您未填写的项目已由另一人填写，两人的数据合并后相互矛盾。请对照纸质计票单补填空白项。")
 }
 
 // Count returns the figures of a sheet that has an entry. Where one of two agreeing entries has left a cell blank,
@@ -144,7 +144,7 @@ func (b Ballot) DescribeUnknownTotals(sheets []Sheet) (sentences []string) {
 		for _, contest := range b.Contests() {
 			for _, kind := range s.findUnknownTotals(contest) {
 				figure := contest.Office.Label() + "的" + cellTitles[kind]
-				sentences = record.AppendOnce(sentences, who+"没有录入"+figure+"，合计里不含这个数。")
+				sentences = record.AppendOnce(sentences, who+"未录入"+figure+"，合计不含该项。")
 			}
 		}
 	}

@@ -131,11 +131,11 @@ func (b Ballot) BoxNote(station string) string {
 			electing.DescribeVoidVoters(b.LatestDecision(station).Issued[station], b.LatestDecision(station).TakePart) +
 			"。"
 	case box.State == electing.BoxRepolled:
-		return fmt.Sprintf("原来的投票作废，%s %s重新投票。", box.Day.Long(), box.Hours)
+		return fmt.Sprintf("原投票作废，%s %s重新投票。", box.Day.Long(), box.Hours)
 	case !box.Day.IsZero():
-		return fmt.Sprintf("投票中止过，%s %s继续投票。", box.Day.Long(), box.Hours)
+		return fmt.Sprintf("投票曾中止，%s %s继续投票。", box.Day.Long(), box.Hours)
 	case box.Latest != "":
-		return "投票中止过，已经恢复。"
+		return "投票曾中止，现已恢复。"
 	}
 	return ""
 }
@@ -145,10 +145,10 @@ func (b Ballot) checkBoxUsable(station string) error {
 	switch b.Box(station).State {
 	case electing.BoxSuspended:
 		return procedure.Errorf(procedure.Conflict, CodeSuspended,
-			"%s的投票已经中止，票箱封存。作出处理决定以前，不能领票，也不能计票。", station)
+			"%s的投票已中止，票箱已封存。作出处理决定前，不得领票或计票。", station)
 	case electing.BoxVoid:
 		return procedure.Errorf(procedure.Conflict, CodeVoid,
-			"%s的票箱已经作废，不能领票，也不用录入计票单。作废错了的，请决定人办理「撤销票箱决定」。", station)
+			"%s的票箱已作废，不得领票，也无需录入计票单。如属误作废，请决定人办理「撤销票箱决定」。", station)
 	}
 	return nil
 }
@@ -162,10 +162,10 @@ func (b Ballot) CheckIssuing(station string, today calendar.Date) error {
 	own := b.Box(station).Day
 	switch day := cmp.Or(own, b.Day); {
 	case today.Before(own):
-		return procedure.Errorf(procedure.Conflict, CodeRepoll, "%s定于%s投票，现在不能领票。", station, day.Long())
+		return procedure.Errorf(procedure.Conflict, CodeRepoll, "%s定于%s投票，当前无法领票。", station, day.Long())
 	case today.After(day) && b.LastDay().After(day):
 		return procedure.Errorf(procedure.Conflict, CodeClosed,
-			"%s的投票已在%s结束，不在这次重新投票或者继续投票的范围内。", station, day.Long())
+			"%s的投票已在%s结束，不在本次重新投票或继续投票的范围内。", station, day.Long())
 	}
 	return nil
 }
@@ -177,11 +177,11 @@ func (b Ballot) CheckAdmission(station, discarded string) error {
 	repoll := b.LatestDecision(station, electing.Repoll)
 	switch {
 	case discarded != "" && discarded != station:
-		return procedure.Errorf(procedure.Conflict, CodeRepoll, "这位选民原来在%s领票，只能参加%[1]s的重新投票。",
+		return procedure.Errorf(procedure.Conflict, CodeRepoll, "该选民原在%s领票，只能参加%[1]s的重新投票。",
 			discarded)
 	case discarded == "" && repoll.Measure != "" && !repoll.Open:
 		return procedure.Errorf(procedure.Conflict, CodeRepoll,
-			"%s的重新投票只限原来在本站领过票的选民，这位选民没有在本站领过票。", station)
+			"%s的重新投票仅限原在本站领票的选民参加，该选民未在本站领票。", station)
 	}
 	return nil
 }
@@ -193,7 +193,7 @@ func (b Ballot) CheckCounting(station string, now time.Time) error {
 	}
 	box := b.Box(station)
 	if closes, known := electing.ClosingTime(box.Hours, box.Day); known && now.Before(closes) {
-		return procedure.Errorf(procedure.Conflict, CodeRepoll, "%s的投票时间是%s %s，投票结束以后才能录入计票单。",
+		return procedure.Errorf(procedure.Conflict, CodeRepoll, "%s的投票时间为%s %s，投票结束后方可录入计票单。",
 			station, box.Day.Long(), box.Hours)
 	}
 	return nil

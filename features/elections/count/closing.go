@@ -25,7 +25,7 @@ func (b Ballot) CheckPollsClosed(now time.Time) error {
 		return nil
 	}
 	return procedure.Errorf(procedure.Conflict, CodePolling,
-		"投票到%s结束。结束以后各票箱集中当众开箱，才能录入计票单。", closes.In(calendar.Zone).Format("1月2日 15:04 "))
+		"投票于%s结束。各票箱在投票结束后集中当众开箱，此后方可录入计票单。", closes.In(calendar.Zone).Format("1月2日 15:04 "))
 }
 
 // EarlyClose records that everybody has voted before the announced hour.
@@ -49,10 +49,10 @@ func (b *Ballot) CloseEarly(c EarlyClose, issued, came int64) error {
 		b.Present = issued
 	case issued != voters:
 		return procedure.Errorf(procedure.Conflict, CodePolling,
-			"名单上有 %d 人，发出选票 %d 张。每个人都投过票，才能提前结束。", voters, issued)
+			"名单共 %d 人，发出选票 %d 张。全部人员投票后方可提前结束。", voters, issued)
 	case came > 0 && came != voters:
 		return procedure.Errorf(procedure.Conflict, CodePolling,
-			"名单上有 %d 人，登记领票的只有 %d 人。请先补登，每个人都投过票才能提前结束。", voters, came)
+			"名单共 %d 人，仅 %d 人登记领票。请先补登，全部人员投票后方可提前结束。", voters, came)
 	}
 	b.ClosedEarly = &c
 	return nil
@@ -64,9 +64,9 @@ func (b Ballot) checkMeeting(present, came int64) error {
 	switch {
 	case required && !quorum.Pass:
 		return procedure.Errorf(procedure.Conflict, CodePolling,
-			"名单上有 %d 位代表，发出选票 %d 张，还不到法定人数，不能提前结束。", b.Election.Voters, present)
+			"名单共 %d 位代表，发出选票 %d 张，未达到法定人数，不得提前结束。", b.Election.Voters, present)
 	case came > 0 && came != present:
-		return procedure.Errorf(procedure.Conflict, CodePolling, "发出选票 %d 张，登记领票的是 %d 人。请先核对、补登。",
+		return procedure.Errorf(procedure.Conflict, CodePolling, "发出选票 %d 张，登记领票 %d 人。请先核对、补登。",
 			present, came)
 	}
 	return nil
@@ -92,7 +92,7 @@ func (b *Ballot) ReopenPolls(by EarlyClose, sheets []Sheet) error {
 	}
 	if !b.MayReopenPolls(by.At) {
 		return procedure.Errorf(procedure.Conflict, CodeClosed,
-			"公布的投票时间已过，或者已经计票，不能恢复投票。请如实计票；还有人没有投票的，由监票人和街道查明。")
+			"公布的投票时间已过或已计票，无法恢复投票。请如实计票；尚有选民未投票的，由监票人和街道查明。")
 	}
 
 	b.MistakenCloses = append(b.MistakenCloses, MistakenClose{
@@ -115,7 +115,7 @@ func (b Ballot) CheckEarlyClose(sheets []Sheet, now time.Time) error {
 		return nil
 	}
 	return procedure.Errorf(procedure.Conflict, CodePolling,
-		"%s请在计票页点「撤销登记，继续投票」；已经开箱的，同时报告街道。", doubt)
+		"%s请在计票页点击「撤销登记，继续投票」；已开箱的，请同时报告街道。", doubt)
 }
 
 // DoubtOnEarlyClose returns the sentence that the sheets contradict the early close. It is empty if they do
@@ -126,13 +126,13 @@ func (b Ballot) DoubtOnEarlyClose(sheets []Sheet) string {
 		return ""
 	}
 	if b.Present > 0 && issued != b.Present {
-		return fmt.Sprintf("投票在 %s 登记提前结束，当时发出选票 %d 张，但是计票单上是 %d 张。",
+		return fmt.Sprintf("投票在 %s 登记提前结束，当时发出选票 %d 张，但计票单记载为 %d 张。",
 			formatHour(b.ClosedEarly.At), b.Present, issued)
 	}
 	if b.Present > 0 || issued >= b.Election.Voters {
 		return ""
 	}
-	return fmt.Sprintf("投票在 %s 登记提前结束，但是计票单上发出选票 %d 张，名单上有 %d 人：还有人没有投票。",
+	return fmt.Sprintf("投票在 %s 登记提前结束，但计票单记载发出选票 %d 张，名单共 %d 人，尚有选民未投票。",
 		formatHour(b.ClosedEarly.At), issued, b.Election.Voters)
 }
 
@@ -144,7 +144,7 @@ func (b Ballot) earlyCloseNotes(sheets []Sheet) (notes []string, doubtful bool) 
 		note := fmt.Sprintf("投票在 %s 误登记为结束，%s 撤销登记，继续投票。",
 			formatHour(m.Close.At), formatHour(m.TakeBack.At))
 		if m.Counted {
-			note, doubtful = note+"其间录入过计票单，已经作废。", true
+			note, doubtful = note+"其间录入的计票单已作废。", true
 		}
 		notes = append(notes, note)
 	}

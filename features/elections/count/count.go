@@ -182,7 +182,7 @@ func (s Sheet) Enter(e Entry) (Sheet, error) {
 		s.First, s.Second = &e, nil
 	case s.Agreed():
 		return s, procedure.Errorf(procedure.Conflict, CodeSettled,
-			"%s的计票单已由%s和%s核对一致。两人都录错了的，请其中一人点「更正」。",
+			"%s的计票单已由%s和%s核对一致。如两人均录入有误，请其中一人点击「更正」。",
 			s.Station, s.First.Name, s.Second.Name)
 	case s.First == nil || s.First.By == e.By:
 		s.First = &e
@@ -190,7 +190,7 @@ func (s Sheet) Enter(e Entry) (Sheet, error) {
 		s.Second = &e
 	case !e.Third:
 		return s, procedure.Errorf(procedure.Conflict, CodeSame,
-			"%s的计票单已由%s和%s录入，请他们两人核对；他们不能来更正的，请点「作为第三人录入」。",
+			"%s的计票单已由%s和%s录入，应由两人核对；两人无法更正的，请点击「作为第三人录入」。",
 			s.Station, s.First.Name, s.Second.Name)
 	case Sheet{First: s.First, Second: &e}.Agreed():
 		s.Second = &e
@@ -287,7 +287,7 @@ func (b Ballot) CheckHandout(station string, sheets []Sheet) error {
 		return err
 	}
 	if b.Result != nil || SheetAt(sheets, station).Agreed() {
-		return procedure.Errorf(procedure.Conflict, CodeClosed, "%s的投票已经结束，计票单已经核对，领票登记不能再改。",
+		return procedure.Errorf(procedure.Conflict, CodeClosed, "%s的投票已结束，计票单已核对，领票登记无法修改。",
 			station)
 	}
 	return nil
@@ -297,7 +297,7 @@ func (b Ballot) checkStationExists(station string) error {
 	if slices.ContainsFunc(b.Stations, func(o electing.Station) bool { return o.Name == station }) {
 		return nil
 	}
-	return procedure.Errorf(procedure.Invalid, CodeStation, "本次投票没有“%.30s”这个投票站。", station)
+	return procedure.Errorf(procedure.Invalid, CodeStation, "本次投票未设置投票站“%.30s”。", station)
 }
 
 // Check refuses a count sheet with an unknown station, impossible figures or inadmissible write-ins. Figures that
@@ -322,7 +322,7 @@ func (b Ballot) Check(station string, s rules.CountSheet) error {
 
 	for _, v := range s.Offices[0].Votes {
 		if !b.isCandidate(v.Name) {
-			return procedure.Errorf(procedure.Invalid, CodeOthers, "这次只在得票相同的%s之间投票，不能选“%.30s”。",
+			return procedure.Errorf(procedure.Invalid, CodeOthers, "本次仅在得票相同的%s之间投票，不得另选“%.30s”。",
 				strings.Join(b.Tie.Names, "、"), v.Name)
 		}
 	}
@@ -350,9 +350,9 @@ func (b Ballot) checkSheetReady(s Sheet) error {
 	case s.EnteredOn != "": // it is ready when the sheet with its line is
 		return nil
 	case s.First == nil:
-		return procedure.Errorf(procedure.Conflict, CodeSheets, "%s还没有录入计票单。", s.Station)
+		return procedure.Errorf(procedure.Conflict, CodeSheets, "%s尚未录入计票单。", s.Station)
 	case s.Second == nil:
-		return procedure.Errorf(procedure.Conflict, CodeSheets, "%s的计票单只有%s一人录入，须由另一人再录一次。",
+		return procedure.Errorf(procedure.Conflict, CodeSheets, "%s的计票单仅由%s一人录入，须由另一人再次录入。",
 			s.Station, s.First.Name)
 	case !s.Agreed() && b.isMobile(s.Station): // the line could name whom its voters have written in
 		return procedure.Errorf(procedure.Conflict, CodeSheets, "%s的计票单两人录入不一致。请对照纸质计票单改正。",

@@ -22,7 +22,7 @@ const CodeDoubtful = "count.doubtful"
 const UnreturnedFigure = "sheet_unreturned"
 
 // excessFormat says that a station has issued more ballot papers than its own groups have voters.
-const excessFormat = "发出选票 %d 张，在本站投票的小组只有 %d 名选民"
+const excessFormat = "发出选票 %d 张，在本站投票的小组仅有 %d 名选民"
 
 // withheldDoubt stands for the doubts about a sheet's votes, where those could reveal the votes of a mobile box.
 const withheldDoubt = "各栏的票数须核对"
@@ -52,7 +52,7 @@ func (b Ballot) CheckPlausible(station string, e Entry) error {
 
 	lines := slicex.Map(found, func(d doubt) string { return d.fact + "（" + d.check + "）" })
 	return procedure.Errorf(procedure.Invalid, CodeDoubtful,
-		"%s的计票单有疑点：%s。请对照纸质计票单核对；确实如此的，在「说明」里写明原因再提交。",
+		"%s的计票单有疑点：%s。请对照纸质计票单核对；确认无误的，请在「说明」中写明原因后提交。",
 		station, strings.Join(lines, "；"))
 }
 
@@ -129,7 +129,7 @@ func (b Ballot) WhyLeftOut(s Sheet) string {
 	}
 	box := b.station(s.Station)
 	if box.Mobile > 0 && s.Agreed() && len(rules.CheckMobileBox(s.First.Count, box.MobileVoters())) > 0 {
-		return fmt.Sprintf("收回的选票多于公布的流动投票人数 %s，这个票箱不计票", describeVoters(box))
+		return fmt.Sprintf("收回的选票多于公布的流动投票人数 %s，该票箱不予计票", describeVoters(box))
 	}
 	return ""
 }
@@ -144,30 +144,30 @@ func (b Ballot) findPaperDoubts(station string, e Entry) (d doubts) {
 	switch lost := s.Issued - s.Returned; {
 	case s.Issued == 0 && s.Returned == 0:
 		if !b.isMobile(station) { // a mobile box may well stay unused
-			d.add("是否没有人来投票", "发出和收回的选票都是 0")
+			d.add("是否无人投票", "发出和收回的选票均为 0")
 		}
 	case lost < 0:
-		d.add("两个数是否写反", "收回选票 %d 张，比发出的 %d 张多 %d 张", s.Returned, s.Issued, -lost)
+		d.add("两项数据是否填写颠倒", "收回选票 %d 张，比发出的 %d 张多 %d 张", s.Returned, s.Issued, -lost)
 	case s.Returned == 0, b.Unreturned > 0 && lost*100 > s.Issued*b.Unreturned:
-		d.add("是否漏了票箱，或者把没有发出的选票算了进去", "发出选票 %d 张，有 %d 张没有收回", s.Issued, lost)
+		d.add("是否遗漏票箱，或误计入未发出的选票", "发出选票 %d 张，有 %d 张未收回", s.Issued, lost)
 	}
 
 	switch box := b.station(station); {
 	case box.Mobile == 0:
 	case s.Returned > box.MobileVoters():
-		d.add("数字无误的，这个票箱不计票，其选票不得混合", "收回选票 %d 张，公布的流动投票人只有 %s", s.Returned, describeVoters(box))
+		d.add("数字无误的，该票箱不予计票，其选票不得混合", "收回选票 %d 张，公布的流动投票人仅有 %s", s.Returned, describeVoters(box))
 	case s.Issued > box.MobileVoters():
-		d.add("每人只能领一张", "发出选票 %d 张，公布的流动投票人只有 %s", s.Issued, describeVoters(box))
+		d.add("每人限领一张", "发出选票 %d 张，公布的流动投票人仅有 %s", s.Issued, describeVoters(box))
 	}
 
 	if e.Assigned > 0 && s.Issued > e.Assigned {
-		d.add("是否写错了投票站，或者有别的站的选民来投票", excessFormat, s.Issued, e.Assigned)
+		d.add("投票站是否填写有误，或有其他投票站的选民在本站投票", excessFormat, s.Issued, e.Assigned)
 	}
 	if isRegisterKept(e.Came, s.Issued) && e.Came != s.Issued {
-		d.add("领票登记是否有漏记、错记", "发出选票 %d 张，领票登记是 %d 人", s.Issued, e.Came)
+		d.add("领票登记是否有漏记、错记", "发出选票 %d 张，领票登记为 %d 人", s.Issued, e.Came)
 	}
 	if s.SignedIn > s.Issued {
-		d.add("是否有人签到以后没有领票", "签到 %d 人，发出选票只有 %d 张", s.SignedIn, s.Issued)
+		d.add("是否有选民签到后未领票", "签到 %d 人，发出选票仅有 %d 张", s.SignedIn, s.Issued)
 	}
 	return d
 }
@@ -195,7 +195,7 @@ func (b Ballot) findVoteDoubts(e Entry) (marks doubts) {
 func (d *doubts) checkOffice(c rules.Contest, o rules.OfficeCount, returned int64) {
 	label, marked := c.Office.Label(), returned-o.Void-o.Blank
 	if o.Void+o.Blank > marked {
-		d.add("是否和得票写错了行", "%s的无效票 %d 张、弃权票 %d 张，超过收回选票的一半", label, o.Void, o.Blank)
+		d.add("是否误将得票数填入该行", "%s的无效票 %d 张、弃权票 %d 张，超过收回选票的一半", label, o.Void, o.Blank)
 	}
 
 	var marks, against int64
@@ -208,8 +208,8 @@ func (d *doubts) checkOffice(c rules.Contest, o rules.OfficeCount, returned int6
 	}
 
 	if marks < marked { // each of these ballots has at least one mark
-		d.add("是否漏了得票、反对票、无效票或者弃权票",
-			"%s收回的 %d 张选票里，有 %d 张既没有计入得票，也不是无效票、弃权票", label, returned, marked-marks)
+		d.add("是否遗漏得票、反对票、无效票或弃权票",
+			"%s收回的 %d 张选票中，有 %d 张既未计入得票，也不属于无效票、弃权票", label, returned, marked-marks)
 		return
 	}
 
@@ -219,7 +219,7 @@ func (d *doubts) checkOffice(c rules.Contest, o rules.OfficeCount, returned int6
 		slices.ContainsFunc(candidates, func(v rules.Votes) bool { return v.For < marked && totalMarks(v) >= marked }) {
 		for _, v := range candidates {
 			if totalMarks(v) < marked {
-				d.add("是否漏了一栏，或者数字写颠倒了", "%s%s的赞成、反对、弃权共 %d 票，比有效票少 %d 票",
+				d.add("是否漏填一栏，或数字填写颠倒", "%s%s的赞成、反对、弃权共 %d 票，比有效票少 %d 票",
 					label, v.Name, totalMarks(v), marked-totalMarks(v))
 			}
 		}
@@ -228,7 +228,7 @@ func (d *doubts) checkOffice(c rules.Contest, o rules.OfficeCount, returned int6
 	opposed := len(candidates) > 1 &&
 		!slices.ContainsFunc(candidates, func(v rules.Votes) bool { return v.For >= v.Against })
 	if opposed && !recall && against <= c.Seats*marked {
-		d.add("赞成和反对两栏是否写反", "%s每位候选人的反对票都多于赞成票", label)
+		d.add("赞成和反对两栏是否填写颠倒", "%s每位候选人的反对票均多于赞成票", label)
 	}
 }
 

@@ -169,7 +169,7 @@ func (b Ballot) CheckBoxes(station string, e Entry, sheets []Sheet) error {
 		}
 		if box.SignedIn > 0 && box.Issued > box.SignedIn {
 			return procedure.Errorf(procedure.Invalid, rules.CodeSheetIssued,
-				"%s发出选票 %d 张，签到只有 %d 人。请对照纸质计票单核对。", box.Station, box.Issued, box.SignedIn)
+				"%s发出选票 %d 张，签到仅有 %d 人。请对照纸质计票单核对。", box.Station, box.Issued, box.SignedIn)
 		}
 	}
 	return nil

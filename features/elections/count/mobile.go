@@ -28,7 +28,7 @@ func (b Ballot) isOverfull(papers BoxPapers) bool {
 // describeVoters says how many people may vote in a mobile box: 3 人.
 func describeVoters(box electing.Station) string {
 	if box.Struck > 0 {
-		return fmt.Sprintf("%d 人（不含已经除名的 %d 人）", box.MobileVoters(), box.Struck)
+		return fmt.Sprintf("%d 人（不含已除名的 %d 人）", box.MobileVoters(), box.Struck)
 	}
 	return fmt.Sprintf("%d 人", box.Mobile)
 }
@@ -47,9 +47,9 @@ func (b Ballot) mobileBoxNote(s Sheet) string {
 	}
 	switch counted := s.First.Count; {
 	case counted.Issued == 0 && counted.Returned == 0:
-		return s.Station + "没有人使用。"
+		return s.Station + "无人使用。"
 	case b.WhyLeftOut(s) != "":
-		return fmt.Sprintf("%s另外发出选票 %d 张，收回 %d 张，不在合计里。",
+		return fmt.Sprintf("%s另发出选票 %d 张，收回 %d 张，未计入合计。",
 			s.Station, counted.Issued, counted.Returned)
 	}
 	return ""

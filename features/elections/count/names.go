@@ -86,8 +86,8 @@ func (b Ballot) checkWriteIns(s rules.CountSheet) error {
 			})
 			if len(namesakes) > 0 {
 				return procedure.Errorf(procedure.Invalid, CodeOthers,
-					"“%.30s”是不是候选人%s？是的，请计入这位候选人的得票；是另一位同名居民的，请在姓名后面用括号写明名单编号或者住址。",
-					v.Name, strings.Join(namesakes, "或者"))
+					"请核实“%.30s”是否为候选人%s。如是，请计入该候选人的得票；如为同名居民，请在姓名后用括号注明名单编号或住址。",
+					v.Name, strings.Join(namesakes, "或"))
 			}
 		}
 	}

@@ -21,7 +21,7 @@ type Recount struct {
 // without a result.
 func (b *Ballot) ChooseRecount(r Recount) error {
 	if b.Result == nil {
-		return procedure.Errorf(procedure.Conflict, CodeBallot, "第 %d 次投票还没有计票，不用重新清点。", b.N)
+		return procedure.Errorf(procedure.Conflict, CodeBallot, "第 %d 次投票尚未计票，无需重新清点。", b.N)
 	}
 	for _, station := range r.Stations {
 		if err := b.checkStationExists(station); err != nil {

@@ -52,7 +52,7 @@ func (b Ballot) Count(previous []Ballot, sheets []Sheet, barred []string) (Resul
 
 	if err != nil {
 		return r, procedure.Errorf(procedure.Conflict, CodeResult,
-			"各站的计票单合在一起不可能：%v。计票单已经退回，请对照领票登记和纸质计票单核对，两人重新录入。", err)
+			"各站计票单汇总后数据矛盾：%v。计票单已退回，请对照领票登记和纸质计票单核对后，由两人重新录入。", err)
 	}
 	if e.Second && r.Result.State != rules.ElectionValid { // what the earlier ballots have decided stands
 		r.Result.Seated = e.Seated

@@ -65,7 +65,7 @@ func rollImportColumns() []table.Column {
 			Kind:     table.Name,
 			Required: true,
 			Max:      30,
-			Note:     "一行一人",
+			Note:     "每人一行",
 			Example:  "示例-陈一",
 			Also:     []string{"选民姓名", "居民姓名", "户代表姓名", "居民代表姓名", "选民", "户代表", "居民代表"},
 		},
@@ -97,7 +97,7 @@ func rollImportColumns() []table.Column {
 			Required: true,
 			Max:      30,
 			Words:    []string{Local.Label(), Resident.Label(), Worker.Label()},
-			Note:     "社区工作者指户籍不在本社区、申请参加选举的",
+			Note:     "社区工作者指户籍不在本社区、申请参加选举的工作人员",
 			Example:  Local.Label(),
 			Also:     []string{"选民类别", "人员类别", "户籍类别", "居民类别", "登记类别"},
 			Guess:    guessKind,
@@ -110,20 +110,20 @@ func rollImportColumns() []table.Column {
 		colWish: table.YesNo(table.Column{
 			Head:    "登记参选",
 			Max:     30,
-			Note:    "本人表示愿意参加选举的填“是”；没有这一列的，名单上的人都视为已经登记",
+			Note:    "本人表示愿意参加选举的填“是”；无此列时，名单所列人员均视为已登记",
 			Example: table.Yes,
 			Assume:  table.Yes,
 			Also: []string{
 				"是否登记", "是否参选", "参选意愿", "是否参加选举", "愿意参加选举", "登记日期", "参选登记日期",
 				"是否愿意参加", "是否登记参选",
 			},
-			Labels: map[string]string{table.Yes: "已经登记参选", table.No: "没有登记，不列入"},
+			Labels: map[string]string{table.Yes: "已登记参选", table.No: "未登记，不列入"},
 		}, "已登记 愿意 参加", "未登记 不愿意 不参加"),
 		colSince: {
 			Head:    "到社区工作日期",
 			Kind:    table.Day,
 			Max:     30,
-			Note:    "只有社区工作者填写",
+			Note:    "仅社区工作者填写",
 			Example: "2025-03-01",
 			Also:    []string{"入职日期", "到岗日期", "到社区工作时间", "参加工作日期", "入职时间"},
 		},
@@ -134,7 +134,7 @@ func rollImportColumns() []table.Column {
 			Example: table.No,
 			Assume:  table.No,
 			Also:    []string{"剥夺政治权利", "是否剥夺政治权利", "是否被剥夺政治权利", "剥权"},
-			Labels:  map[string]string{table.Yes: "被剥夺政治权利，不列入", table.No: "没有被剥夺"},
+			Labels:  map[string]string{table.Yes: "被剥夺政治权利，不列入", table.No: "未被剥夺"},
 		}, "有", "无 没有"),
 		colHousehold: {
 			Head:  "户号",
@@ -145,7 +145,7 @@ func rollImportColumns() []table.Column {
 		colSex: {
 			Head:    "性别",
 			Kind:    table.Ignored,
-			Note:    "只供统计，可以不填；民族、政治面貌相同",
+			Note:    "仅用于统计，选填；民族、政治面貌同此",
 			Example: "女",
 		},
 		colPeople: {Head: "民族", Kind: table.Ignored, Example: "汉族"},
@@ -159,7 +159,7 @@ func rollImportColumns() []table.Column {
 			Head:    "到社区居住日期",
 			Kind:    table.Day,
 			Max:     30,
-			Note:    "本地规定须住满一定时间的，户籍不在本社区的居民填写",
+			Note:    "本地对居住时间有要求的，由户籍不在本社区的居民填写",
 			Example: "2024-06-01",
 			Also:    []string{"入住日期", "入住时间", "居住起始日期", "开始居住日期", "到社区居住时间"},
 		},
@@ -169,11 +169,11 @@ func rollImportColumns() []table.Column {
 	born := &all[colBorn]
 	wish := &all[colWish]
 	id.Required = true
-	id.Note = "完整的号码先用来核对年龄和重复登记，再隐去出生日期"
+	id.Note = "完整号码用于核对年龄和重复登记，核对后隐去出生日期"
 	id.Example = "990101196103020011"
 	id.Waiver = roll.NoNumbers
 	born.Extra = false
-	born.Note = "证件号码完整的，不用填写"
+	born.Note = "证件号码完整的，无需填写"
 	born.Example = "1961-03-02"
 	all[colFloor].Extra, all[colRoom].Note = true, "每户派代表的，须填写到户"
 	words := wish.Means

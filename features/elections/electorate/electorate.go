@@ -222,7 +222,7 @@ func Ready(ctx context.Context, r Reader, number string, p Place) error {
 		return err
 	}
 	if i := slices.IndexFunc(objections, func(o Appeal) bool { return o.Answered == nil }); i >= 0 {
-		return procedure.Errorf(procedure.Conflict, CodeObjection, "%s对选民名单的申诉还没有答复。", objections[i].Who)
+		return procedure.Errorf(procedure.Conflict, CodeObjection, "%s对选民名单的申诉尚未答复。", objections[i].Who)
 	}
 
 	twice, err := FindDuplicates(ctx, r, number, p)
@@ -230,7 +230,7 @@ func Ready(ctx context.Context, r Reader, number string, p Place) error {
 		return err
 	}
 	return procedure.Errorf(procedure.Conflict, CodeTwice,
-		"%s等 %d 人同时在别的社区的选民名单上：一人只能在一个社区登记，请先核对更正。", twice[0].Name, len(twice))
+		"%s等 %d 人同时列入其他社区的选民名单。每人只能在一个社区登记，请先核对更正。", twice[0].Name, len(twice))
 }
 
 // pageSize is how many voters Pages reads at a time.

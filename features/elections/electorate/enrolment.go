@@ -35,9 +35,9 @@ func (e Enrolment) Voter(o Occasion) (Elector, error) {
 	case len(r.Bad) > 0:
 		return refuse("%s：%s。", r.Bad[0].Column, r.Bad[0].Why)
 	case len(r.Left) > 0:
-		return refuse("%s不能列入选民名单：%s。", e.Name, r.Left[0].Why)
+		return refuse("%s不得列入选民名单：%s。", e.Name, r.Left[0].Why)
 	case table.CountUnanswered(r.Questions) > 0:
-		return refuse("证件号码隐去了出生日期，无法核对年龄。请填写完整的号码。")
+		return refuse("证件号码已隐去出生日期，无法核对年龄。请填写完整的号码。")
 	}
 
 	return r.Voters[0], nil
@@ -61,7 +61,7 @@ func CheckHouseholds(ctx context.Context, r Reader, number string, strike []stri
 	for _, v := range add {
 		home := identity.Place{Room: v.Home}.Key()
 		if other, taken := homes[home]; taken {
-			return procedure.Errorf(procedure.Conflict, CodePerson, "%s这一户已由%s代表，每户只有一名代表。",
+			return procedure.Errorf(procedure.Conflict, CodePerson, "住户%s已由%s代表，每户限一名代表。",
 				v.Home, other)
 		}
 		homes[home] = v.Name

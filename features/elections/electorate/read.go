@@ -49,10 +49,10 @@ func Read(ctx context.Context, name string, content []byte, o Occasion) (Report,
 		return Report{}, err
 	}
 	if len(t.Rows) > 0 && !t.Has[colWish] && !t.Corrected {
-		t.Note("", 0, "文件里没有“登记参选”一列，名单上的人都视为已经登记")
+		t.Note("", 0, "文件中无“登记参选”列，名单所列人员均视为已登记")
 	}
 	if len(t.Rows) > 0 && !t.Has[colDeprived] {
-		t.Note("", 0, "文件里没有“被剥夺政治权利”一列，请另行核对")
+		t.Note("", 0, "文件中无“被剥夺政治权利”列，请另行核对")
 	}
 
 	report := readTable(t, o)
@@ -170,7 +170,7 @@ func (r *reader) readPerson(row *table.Row) *draft {
 	v.Home = d.home.String()
 	r.readIDNumber(d)
 	if d.home.Room == "" && r.Mode == rules.HouseholdReps && !row.IsCellRejected(colAddress) {
-		row.Reject(colRoom, "没有填写：每户派一名代表的，须写明是哪一户")
+		row.Reject(colRoom, "未填写：每户派一名代表的，须写明所代表的住户")
 	}
 
 	written := row.Require(colKind)
@@ -183,7 +183,7 @@ func (r *reader) readPerson(row *table.Row) *draft {
 	switch {
 	case v.Kind == Worker:
 		r.checkMonths(row, colSince, r.Months, "工作", "城市居民委员会组织法第十六条",
-			"社区工作者须写明从哪天起在本社区工作")
+			"社区工作者须写明在本社区工作的起始日期")
 	case v.Kind == Resident && r.Residence > 0:
 		r.checkMonths(
 			row,
@@ -191,7 +191,7 @@ func (r *reader) readPerson(row *table.Row) *draft {
 			r.Residence,
 			"居住",
 			r.ResidenceLaw,
-			fmt.Sprintf("户籍不在本社区的须住满 %d 个月（%s），请在“%s”一列写明从哪天起居住",
+			fmt.Sprintf("户籍不在本社区的居民须居住满 %d 个月（%s），请在“%s”列填写居住起始日期",
 				r.Residence, r.ResidenceLaw, r.Head(colSettled)),
 		)
 	}
@@ -200,7 +200,7 @@ func (r *reader) readPerson(row *table.Row) *draft {
 		row.SetText(colWish, r.AskBlank(row, colWish))
 	}
 	if row.Text(colWish) == table.No {
-		row.LeaveOut("没有表示愿意参加选举（城市居民委员会组织法第十六条）")
+		row.LeaveOut("未表示愿意参加选举（城市居民委员会组织法第十六条）")
 	}
 	if row.Text(colDeprived) == table.Yes {
 		row.LeaveOut("被剥夺政治权利（城市居民委员会组织法第十六条）")
@@ -221,7 +221,7 @@ func (r *reader) readIDNumber(d *draft) {
 	n, why := identity.ReadNumber(text)
 	switch identifying, fault := identity.ReadIdentifying(text); {
 	case r.typed && why == "" && n.IsZero():
-		why = "没有号码"
+		why = "无证件号码"
 	case !r.typed && identifying == nil && fault == "":
 		n, why = identity.Number{}, ""
 	}
@@ -236,7 +236,7 @@ func (r *reader) readIDNumber(d *draft) {
 		d.voter.Prints.Shown = r.Key.Digest("home", identity.FoldName(d.voter.Name), d.voter.Group, d.home.Key())
 	}
 	if n.IsZero() && text != "" {
-		d.row.Doubt(colID, "不能区分同名的人，当作没有号码")
+		d.row.Doubt(colID, "无法区分同名人员，按无证件号码处理")
 	}
 
 	d.adult = roll.ReadAdulthood(d.row, n, colBorn, colAge, r.Day)
@@ -258,7 +258,7 @@ func monthOfBirth(adult roll.Adulthood) string {
 // cell) go into the messages.
 func (r *reader) checkMonths(row *table.Row, column int, months int64, doing, law, missing string) {
 	if row.Text(column) == "" {
-		row.Reject(column, "没有填写：%s", missing)
+		row.Reject(column, "未填写：%s", missing)
 		return
 	}
 
@@ -272,9 +272,9 @@ func (r *reader) checkMonths(row *table.Row, column int, months int64, doing, la
 	case why != "":
 		row.Reject(column, "%s", why)
 	case short != last.AddMonths(int(months)).After(r.Day):
-		row.Reject(column, "到选举日是否满 %d 个月，要看是哪一天：请写成 2026-03-02", months)
+		row.Reject(column, "无法判断至选举日是否满 %d 个月：请填写完整日期，格式如 2026-03-02", months)
 	case short:
-		row.LeaveOut("%s起在本社区%s，到选举日不满 %d 个月（%s）", since, doing, months, law)
+		row.LeaveOut("%s起在本社区%s，至选举日不满 %d 个月（%s）", since, doing, months, law)
 	}
 }
 
@@ -294,11 +294,11 @@ func (r *reader) checkAges() {
 		case adult.First.IsZero():
 			unknown = append(unknown, d)
 		case adult.First.After(r.Day) && adult.First == adult.Last:
-			d.row.LeaveOut("到选举日未满 18 周岁（%s满）", adult.First.Long())
+			d.row.LeaveOut("至选举日未满 18 周岁（%s满）", adult.First.Long())
 		case adult.First.After(r.Day):
-			d.row.LeaveOut("到选举日未满 18 周岁")
+			d.row.LeaveOut("至选举日未满 18 周岁")
 		case adult.Last.After(r.Day):
-			d.row.Reject(colBorn, "到选举日是否满 18 周岁，要看是哪一天出生：请写成 2008-03-02")
+			d.row.Reject(colBorn, "无法判断至选举日是否年满 18 周岁：请填写完整出生日期，格式如 2008-03-02")
 		}
 	}
 
@@ -309,11 +309,11 @@ func (r *reader) checkAges() {
 	answer, _ := r.Ask(table.Question{
 		Column: r.Head(colBorn),
 		About:  "ages\n" + r.Day.String(),
-		Text: fmt.Sprintf("%s等 %d 人的证件号码里看不出出生日期，文件里也没有写。到%s他们都满 18 周岁吗？",
+		Text: fmt.Sprintf("%s等 %d 人未填写出生日期，且无法从证件号码识别。请确认上述人员至%s是否均年满 18 周岁。",
 			table.Shorten(unknown[0].voter.Name), len(unknown), r.Day.Long()),
 		Choices: []table.Choice{
-			{Value: answerYes, Label: "都满，已经核对过"},
-			{Value: answerNo, Label: "没有核对，不列入"},
+			{Value: answerYes, Label: "已核对，均已年满"},
+			{Value: answerNo, Label: "未核对，不列入"},
 		},
 	})
 	if answer != answerNo {
@@ -321,7 +321,7 @@ func (r *reader) checkAges() {
 	}
 
 	for _, d := range unknown {
-		d.row.Reject(colBorn, "没有填写，证件号码里也看不出")
+		d.row.Reject(colBorn, "未填写，且无法从证件号码识别")
 	}
 }
 
@@ -348,7 +348,7 @@ func (r *reader) checkDuplicates() {
 		Table:  r.Table,
 		Places: places,
 		Twice: func(first *roll.Home) string {
-			return fmt.Sprintf("这一户已由%s的“%s”代表，每户只有一名代表", first.Row.At(), names[first.Row])
+			return fmt.Sprintf("该户已由%s的“%s”代表，每户限一名代表", first.Row.At(), names[first.Row])
 		},
 	}
 
@@ -360,7 +360,7 @@ func (r *reader) checkDuplicates() {
 		case d.row.IsStored() && d.voter.Number != "":
 			numbers[d.voter.Number] = d
 		case first[i] != i && !d.row.IsStored():
-			d.row.LeaveOut("与%s是同一人", own[first[i]].row.At())
+			d.row.LeaveOut("与%s为同一人", own[first[i]].row.At())
 			continue
 		case stored != nil:
 			d.row.Reject(colID, "与%s的“%s”号码相同", stored.row.At(), stored.voter.Name)
@@ -409,7 +409,7 @@ func (r *reader) askIfSamePerson(a, b *draft, doubt identity.Doubt) bool {
 	answer, _ := r.Ask(table.Question{
 		Row:    b.row.Number,
 		Column: r.Head(colName),
-		Text: fmt.Sprintf("%s的“%s”（%s）和%s的“%s”（%s）是同一人吗？",
+		Text: fmt.Sprintf("%s的“%s”（%s）和%s的“%s”（%s）是否为同一人？",
 			a.row.At(), table.Shorten(a.voter.Name), a.voter.ID, b.row.At(), table.Shorten(b.voter.Name), b.voter.ID),
 		About: strings.Join([]string{
 			"person", a.voter.Name, a.voter.ID, a.voter.Home, b.voter.Name, b.voter.ID, b.voter.Home,

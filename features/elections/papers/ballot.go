@@ -16,39 +16,39 @@ import (
 // Ballots is one or more ballot papers (选票). None has a serial number or any other mark: the vote is secret.
 type Ballots struct {
 	Heading
-	Round    string        `doc:"轮次" help:"如：第 2 次投票：另行选举；第一次投票是空的"`
-	Day      time.Time     `doc:"投票日" help:"这次投票的日期；预选是空的"`
-	Voters   string        `doc:"投票人" help:"全体有选举权的居民、每户派代表或者居民代表"`
-	Specimen bool          `doc:"票样" help:"这次投票已经结束，只供存档"`
-	Papers   []BallotPaper `doc:"选票,required" help:"每张选票一项：各职务合一张的只有一项"`
+	Round    string        `doc:"轮次" help:"如：第 2 次投票：另行选举；第一次投票时为空"`
+	Day      time.Time     `doc:"投票日" help:"本次投票的日期；预选时为空"`
+	Voters   string        `doc:"投票人" help:"全体有选举权的居民、每户派代表或居民代表"`
+	Specimen bool          `doc:"票样" help:"本次投票已结束，仅供存档"`
+	Papers   []BallotPaper `doc:"选票,required" help:"每张选票一项；各职务合用一张选票时仅有一项"`
 }
 
 // BallotPaper is one sheet.
 type BallotPaper struct {
 	Title        string         `doc:"票名" help:"如：选票、主任选票、预选选票"`
-	Offices      []BallotOffice `doc:"职务,required" help:"这张选票上的职务"`
+	Offices      []BallotOffice `doc:"职务,required" help:"该选票所列的职务"`
 	Instructions []string       `doc:"说明" help:"填写方法和无效票的规则，每条一项"`
 }
 
 // BallotOffice is the part of a ballot paper for one office.
 type BallotOffice struct {
 	Label      string       `doc:"名称" help:"如：主任"`
-	Seats      int64        `doc:"名额,required" help:"应选几人"`
+	Seats      int64        `doc:"名额,required" help:"应选人数"`
 	Order      string       `doc:"排列" help:"如：按姓氏笔画排列"`
-	Candidates []string     `doc:"候选人,either" help:"按选票上的顺序；它和“行”至少要有一个"`
-	WriteIns   []string     `doc:"另选栏" help:"空白项，与名额一样多；不能另选他人的没有"`
-	Rows       []BallotLine `doc:"行,either" help:"候选人和另选栏横排，每行至多 6 格"`
+	Candidates []string     `doc:"候选人,either" help:"按选票顺序排列；本项与“行”须至少使用一项"`
+	WriteIns   []string     `doc:"另选栏" help:"空白项，数量与名额相同；不得另选他人时无此项"`
+	Rows       []BallotLine `doc:"行,either" help:"候选人和另选栏横排，每行最多 6 格"`
 }
 
 // BallotLine is a line of boxes.
 type BallotLine struct {
-	Boxes []BallotBox `doc:"格,required" help:"一位候选人或者一个另选栏"`
+	Boxes []BallotBox `doc:"格,required" help:"一位候选人或一个另选栏"`
 }
 
 // BallotBox is the place of one name.
 type BallotBox struct {
-	Role string `doc:"类别" help:"候选人或者另选他人"`
-	Name string `doc:"姓名,required" help:"另选栏是空的"`
+	Role string `doc:"类别" help:"候选人或另选他人"`
+	Name string `doc:"姓名,required" help:"另选栏中为空"`
 }
 
 const boxesInLine = 6
@@ -79,9 +79,9 @@ func ballotOffice(label string, c rules.Contest, order string, writeIns int64) B
 
 const (
 	byStrokes  = "按姓氏笔画排列"
-	howToMark  = "赞成的，在姓名下方的空格内画“○”；反对的画“×”；不画符号的是弃权。"
-	howToWrite = "另选他人的，在“另选他人”下面写上姓名，并在姓名下方画“○”；只写姓名、不画“○”的不计票。有同名的，请在姓名后面注明名单编号或者住址。"
-	keepSecret = "无记名投票，不要写自己的姓名。请用钢笔或者签字笔填写，符号要清楚。"
+	howToMark  = "赞成的，在姓名下方的空格内画“○”；反对的画“×”；不画符号的视为弃权。"
+	howToWrite = "另选他人的，在“另选他人”下方填写姓名，并在姓名下方画“○”；只写姓名、不画“○”的不计票。有同名的，请在姓名后注明名单编号或住址。"
+	keepSecret = "本次为无记名投票，请勿署名。请用钢笔或签字笔填写，符号须清晰。"
 )
 
 // describeOrder returns the caption for the order of a contest's candidates, or "" if their actual
@@ -99,7 +99,7 @@ func (e election) describeOrder(r round, c rules.Contest) string {
 	case r.Tie == nil && r.Election.Second:
 		return "按上次投票的得票排列，补充的候选人在后"
 	case r.Tie == nil && listed >= 0 && slices.Contains(e.Preselected, c.Office):
-		return "按预选得票多少排列"
+		return "按预选得票数排列"
 	case strokes.InOrder(c.Candidates):
 		return byStrokes
 	}
@@ -123,23 +123,23 @@ func (e election) ballotPaper(r round, title string, contests []rules.Contest) B
 		add(howToWrite)
 	} else {
 		counted = "画“○”的人数"
-		add("这次只在得票相同的人之间投票，得票多的当选，不能另选他人。")
+		add("本次仅对得票相同的人员投票，得票多者当选，不得另选他人。")
 	}
 
 	switch rule := r.Election.Rule; {
 	case len(contests) == 1:
-		add(counted + "等于或者少于应选名额的有效；多于应选名额的，这张选票无效。")
+		add(counted + "等于或少于应选名额的有效；多于应选名额的，该选票无效。")
 	case rule.OvermarkVoidsAll:
-		add("每个职务" + counted + "等于或者少于应选名额的有效；有一个职务多于应选名额的，整张选票无效。")
+		add("每个职务" + counted + "等于或少于应选名额的有效；任一职务多于应选名额的，整张选票无效。")
 	default:
-		add("每个职务" + counted + "等于或者少于应选名额的有效；多于应选名额的，这个职务的部分无效，其他职务照计。")
+		add("每个职务" + counted + "等于或少于应选名额的有效；多于应选名额的，该职务部分无效，其他职务照常计票。")
 	}
 
 	if len(contests) > 1 && r.Election.Rule.DualVoidsAll {
-		add("把同一人选为两个职务的，整张选票无效。")
+		add("将同一人选为两个职务的，整张选票无效。")
 	}
 	if slices.ContainsFunc(contests, func(c rules.Contest) bool { return c.Office == rules.WomanMember }) {
-		add("妇女名额只有妇女能够当选，另选他人也须是妇女。")
+		add("妇女名额仅限妇女当选，另选他人也须为妇女。")
 	} else if e.Quota != "" && r.Tie == nil && !r.Election.Second {
 		add(e.Quota)
 	}
@@ -239,9 +239,9 @@ func (s Source) definePreselectionBallot() document.Kind {
 				p := BallotPaper{
 					Title: title,
 					Instructions: []string{
-						"这是预选：按得票多少确定正式候选人，不能另选他人。",
+						"本次为预选，按得票数确定正式候选人，不得另选他人。",
 						howToMark,
-						"每个职务画“○”的人数等于或者少于应选名额的有效；多于应选名额的，这个职务的部分无效。",
+						"每个职务画“○”的人数等于或少于应选名额的有效；多于应选名额的，该职务部分无效。",
 						keepSecret,
 					},
 				}
@@ -262,10 +262,10 @@ func (s Source) definePreselectionBallot() document.Kind {
 // RecallBallot is the ballot paper of a recall (罢免票).
 type RecallBallot struct {
 	Heading
-	Round    string         `doc:"轮次" help:"如：第 2 次投票：重新投票；第一次投票是空的"`
-	Day      time.Time      `doc:"投票日" help:"这次投票的日期"`
-	Voters   string         `doc:"投票人" help:"全体有选举权的居民、每户派代表或者居民代表"`
-	Specimen bool           `doc:"票样" help:"这次投票已经结束，只供存档"`
+	Round    string         `doc:"轮次" help:"如：第 2 次投票：重新投票；第一次投票时为空"`
+	Day      time.Time      `doc:"投票日" help:"本次投票的日期"`
+	Voters   string         `doc:"投票人" help:"全体有选举权的居民、每户派代表或居民代表"`
+	Specimen bool           `doc:"票样" help:"本次投票已结束，仅供存档"`
 	Members  []OfficeHolder `doc:"成员,required" help:"被提出罢免的成员"`
 }
 

@@ -19,25 +19,25 @@ import (
 // console asks for them.
 type CountSheets struct {
 	Heading
-	Round    string        `doc:"轮次" help:"如：第 2 次投票：另行选举，或者预选；第一次投票是空的"`
-	Stations []SheetHead   `doc:"投票站,required" help:"每个投票站一项；流动票箱列在第一个投票站下，不能混合计票的才单列"`
+	Round    string        `doc:"轮次" help:"如：第 2 次投票：另行选举，或预选；第一次投票时为空"`
+	Stations []SheetHead   `doc:"投票站,required" help:"每个投票站一项；流动票箱列在第一个投票站下，无法混合计票的单独列出"`
 	Offices  []SheetOffice `doc:"职务,required" help:"选票上的职务"`
 }
 
 // SheetHead is the station of one count sheet.
 type SheetHead struct {
-	Name   string     `doc:"站名" help:"投票站或者流动票箱的名称；预选是空的"`
-	Day    time.Time  `doc:"投票日" help:"这个投票站投票的日期；预选是空的"`
-	Mobile int64      `doc:"流动投票人数" help:"流动票箱公布的人数，不含已经除名的；投票站是 0"`
-	Note   string     `doc:"情况" help:"中止、继续或者重新投票的决定，以及混合计票的要求"`
+	Name   string     `doc:"站名" help:"投票站或流动票箱的名称；预选时为空"`
+	Day    time.Time  `doc:"投票日" help:"该投票站的投票日期；预选时为空"`
+	Mobile int64      `doc:"流动投票人数" help:"流动票箱公布的人数，不含已除名人员；投票站为 0"`
+	Note   string     `doc:"情况" help:"中止、继续或重新投票的决定，以及混合计票的要求"`
 	Boxes  []SheetBox `doc:"混合票箱" help:"与本站混合计票的流动票箱"`
-	Rows   []string   `doc:"正字行" help:"唱票记录上每位候选人的行，每行 100 票；本项是到这一行末的票数"`
+	Rows   []string   `doc:"正字行" help:"唱票记录上每位候选人的行，每行 100 票；本项为截至该行末的累计票数"`
 }
 
 // SheetBox is the line of a mobile box on the count sheet of a station.
 type SheetBox struct {
 	Name   string `doc:"票箱名称" help:"流动票箱的名称"`
-	Voters int64  `doc:"票箱人数" help:"公布的人数，不含已经除名的"`
+	Voters int64  `doc:"票箱人数" help:"公布的人数，不含已除名人员"`
 }
 
 const (
@@ -75,7 +75,7 @@ func (e election) expectedVoters(r round, station electing.Station, groups []ele
 type SheetOffice struct {
 	Label      string   `doc:"名称" help:"如：主任（应选 1 人）"`
 	Candidates []string `doc:"候选人,required" help:"顺序与选票相同"`
-	WriteIns   []string `doc:"另选栏" help:"空白项；不能另选他人的没有"`
+	WriteIns   []string `doc:"另选栏" help:"空白项；不得另选他人时无此项"`
 }
 
 // leastWriteInLines leaves room for the different names that voters write in for a single seat.

@@ -22,47 +22,47 @@ import (
 
 // Elected is a person whom the case has elected.
 type Elected struct {
-	Name      string    `doc:"姓名,required" help:"当选的人"`
-	Office    string    `doc:"职务,required" help:"主任、副主任或者委员"`
+	Name      string    `doc:"姓名,required" help:"当选人姓名"`
+	Office    string    `doc:"职务,required" help:"主任、副主任或委员"`
 	Serial    string    `doc:"证书编号" help:"办件编号加顺序号"`
-	Day       time.Time `doc:"当选日期" help:"他当选的那次投票的日期；有投票站改日再投的，是最后一天"`
+	Day       time.Time `doc:"当选日期" help:"当选时的投票日期；有投票站改期投票的，取最后一个投票日"`
 	Round     string    `doc:"当选轮次" help:"如：选举、另行选举"`
-	Votes     int64     `doc:"得票" help:"那次投票的赞成票"`
-	WriteIn   bool      `doc:"另选他人" help:"他不是那次投票的候选人"`
-	Sex       string    `doc:"性别" help:"没有登记的是空的"`
-	Born      string    `doc:"出生年月" help:"没有登记的是空的"`
-	Education string    `doc:"文化程度" help:"没有登记的是空的"`
-	Party     string    `doc:"政治面貌" help:"没有登记的是空的"`
+	Votes     int64     `doc:"得票" help:"当选时所得的赞成票数"`
+	WriteIn   bool      `doc:"另选他人" help:"当选人不是该次投票的候选人"`
+	Sex       string    `doc:"性别" help:"未登记时为空"`
+	Born      string    `doc:"出生年月" help:"未登记时为空"`
+	Education string    `doc:"文化程度" help:"未登记时为空"`
+	Party     string    `doc:"政治面貌" help:"未登记时为空"`
 }
 
 // NewCommittee is the outcome of an election, as certificates and the filing form state it.
 type NewCommittee struct {
 	Succession
-	Members []Elected `doc:"当选人,required" help:"从主任到委员"`
+	Members []Elected `doc:"当选人,required" help:"按主任、副主任、委员的顺序排列"`
 }
 
 // handoverList is a NewCommittee whose template need not name the people.
 type handoverList struct {
 	Succession
-	Members []Elected `doc:"当选人" help:"从主任到委员"`
+	Members []Elected `doc:"当选人" help:"按主任、副主任、委员的顺序排列"`
 }
 
 // Succession holds the placeholders of an election's outcome other than the elected people.
 type Succession struct {
 	Heading
-	Body    string    `doc:"本届" help:"如：槐荫社区第 7 届居民委员会；补选的不写第几届"`
-	Term    string    `doc:"任期" help:"如：任期五年；补选的是任期至本届居民委员会任期届满为止"`
-	Street  string    `doc:"街道" help:"备案和发证的街道，用当时的名称；备案以前是社区所在的街道"`
-	Filed   time.Time `doc:"备案日期" help:"街道备案的日期；备案以前是空的"`
-	Mode    string    `doc:"投票人" help:"全体有选举权的居民、每户派代表或者居民代表"`
+	Body    string    `doc:"本届" help:"如：槐荫社区第 7 届居民委员会；补选时不注明届次"`
+	Term    string    `doc:"任期" help:"如：任期五年；补选时为任期至本届居民委员会任期届满为止"`
+	Street  string    `doc:"街道" help:"备案和发证的街道，使用当时的名称；备案前为社区所在街道"`
+	Filed   time.Time `doc:"备案日期" help:"街道备案的日期；备案前为空"`
+	Mode    string    `doc:"投票人" help:"全体有选举权的居民、每户派代表或居民代表"`
 	Seats   int64     `doc:"应选人数" help:"各职务合计"`
 	Count   int       `doc:"当选人数" help:"各职务合计"`
 	Ballots []string  `doc:"各次投票" help:"每次投票一段：日期、人数和选票，以及作废的票箱、重新投票的投票站"`
-	Remarks []string  `doc:"说明" help:"如：谁的当选已经无效"`
+	Remarks []string  `doc:"说明" help:"如：当选无效的人员"`
 	// Removals name no voters, because more people may print these papers than may read the roll.
-	Removals []string `doc:"名单变动" help:"退出名单或者失去当选的被提名人，每人一段；选民名单公布以后的人数变动"`
+	Removals []string `doc:"名单变动" help:"退出名单或丧失当选资格的被提名人，每人一段；以及选民名单公布后的人数变动"`
 	// HandoverDays is the period for the handover (art. 25).
-	HandoverDays int64 `doc:"移交期限" help:"新一届产生后几日内移交"`
+	HandoverDays int64 `doc:"移交期限" help:"新一届居民委员会产生后完成移交的期限（日）"`
 }
 
 // finalResultFact returns a fact dated at the confirmation of the last result, if that result is valid and requires no
@@ -73,7 +73,7 @@ func finalResultFact(all []confirmedResult) electing.Fact {
 		(all[n-1].Next == rules.NextCompleted || all[n-1].Next == rules.NextMayRest) {
 		return electing.Fact{At: all[n-1].At}
 	}
-	return electing.Fact{WaitsFor: "监票人确认最后一次投票的结果以后"}
+	return electing.Fact{WaitsFor: "监票人确认最后一次投票的结果后"}
 }
 
 // newCommittee returns the template data of the elected committee, without members whom rulings unseat. all must not be
@@ -125,7 +125,7 @@ func (e election) newCommittee(all []confirmedResult, rulings electing.Rulings, 
 		c.Remarks = append(c.Remarks, strings.Join(last.result.Barred, "、")+"当选无效。")
 	}
 	if gone := e.retiredWinners(all); len(gone) > 0 {
-		c.Remarks = append(c.Remarks, strings.Join(gone, "、")+"得票过线，已经不是候选人，不计入当选。")
+		c.Remarks = append(c.Remarks, strings.Join(gone, "、")+"得票达到当选票数，但已不是候选人，不计入当选。")
 	}
 	if open := last.describeOpenSeats(); open != "" {
 		c.Remarks = append(c.Remarks, "暂缺"+open+"。")
@@ -150,7 +150,7 @@ func (e election) describeRemovals(struck []electorate.Struck) (sentences []stri
 
 	roll := e.RollChange
 	if n := len(struck) + e.StruckOnPaper; n > 0 {
-		roll = fmt.Sprintf("选民名单公布以后除名 %d 人，姓名和原因见除名名单。", n) + roll
+		roll = fmt.Sprintf("选民名单公布后除名 %d 人，姓名和原因见除名名单。", n) + roll
 	}
 	if roll != "" {
 		sentences = append(sentences, roll)
@@ -184,7 +184,7 @@ func formatYearsInChinese(n int64) string {
 func (a confirmedResult) summary() string {
 	state := map[rules.ElectionState]string{
 		rules.ElectionValid:  "有效",
-		rules.ElectionTooFew: "参加的人数不够，不成立",
+		rules.ElectionTooFew: "参加人数不足，不成立",
 		rules.ElectionVoid:   "无效",
 	}[a.State]
 	return fmt.Sprintf("%s%s：有选举权 %d 人，发出选票 %d 张，收回 %d 张，%s。",

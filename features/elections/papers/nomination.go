@@ -13,8 +13,8 @@ import (
 type Nominations struct {
 	Heading
 	Seats    string    `doc:"应选名额" help:"如：主任 1 人、委员 4 人"`
-	Least    int64     `doc:"最少联名人数" help:"选民联合提名至少几人"`
-	Nominees []Nominee `doc:"被提名人,required" help:"每人一项；空白表只有一项，内容都是空的"`
+	Least    int64     `doc:"最少联名人数" help:"选民联合提名所需的最少人数"`
+	Nominees []Nominee `doc:"被提名人,required" help:"每人一项；空白表仅有一项，内容均为空"`
 }
 
 // Nominee is one form. In the blank form all fields are empty.
@@ -22,15 +22,15 @@ type Nominee struct {
 	Name       string    `doc:"姓名,required" help:"被提名人"`
 	No         string    `doc:"编号" help:"选民名单上的编号"`
 	Office     string    `doc:"职务" help:"被提名的职务"`
-	Sex        string    `doc:"性别" help:"男或者女"`
-	Born       string    `doc:"出生年月" help:"没有登记的是空的"`
-	Education  string    `doc:"文化程度" help:"没有登记的是空的"`
-	Party      string    `doc:"政治面貌" help:"没有登记的是空的"`
-	Nominator  string    `doc:"提名方式" help:"社区党组织或者选民联合"`
-	Signed     int64     `doc:"联名人数" help:"社区党组织提名的是 0"`
-	Reason     string    `doc:"提名理由" help:"没有登记的是空的"`
-	Nominators []string  `doc:"联名人" help:"每位联名人一项；没有登记姓名的是空白项"`
-	Entered    time.Time `doc:"登记日期" help:"选举委员会登记这项提名的日期"`
+	Sex        string    `doc:"性别" help:"男或女"`
+	Born       string    `doc:"出生年月" help:"未登记时为空"`
+	Education  string    `doc:"文化程度" help:"未登记时为空"`
+	Party      string    `doc:"政治面貌" help:"未登记时为空"`
+	Nominator  string    `doc:"提名方式" help:"社区党组织或选民联合"`
+	Signed     int64     `doc:"联名人数" help:"社区党组织提名时为 0"`
+	Reason     string    `doc:"提名理由" help:"未登记时为空"`
+	Nominators []string  `doc:"联名人" help:"每位联名人一项；未登记姓名的为空白项"`
+	Entered    time.Time `doc:"登记日期" help:"选举委员会登记该项提名的日期"`
 }
 
 // signatureLines is how many nominators sign on a blank form, and the most empty lines on a filled one.

@@ -21,7 +21,7 @@ import (
 // PartyHeading holds the placeholders that all documents of a Party election have.
 type PartyHeading struct {
 	Election     string `doc:"选举名称" help:"如：中共槐荫社区第七届委员会选举"`
-	Organisation string `doc:"党组织" help:"如：中共槐荫社区委员会；未登记全称的是“槐荫社区党组织”"`
+	Organisation string `doc:"党组织" help:"如：中共槐荫社区委员会；未登记全称时为“槐荫社区党组织”"`
 }
 
 func partyHeading(community string, term int64) PartyHeading {
@@ -136,9 +136,9 @@ func (v partyVote) title(paper string) string {
 // PartyBallot is a ballot paper or a blank count sheet of a Party election.
 type PartyBallot struct {
 	PartyHeading
-	Round string `doc:"轮次" help:"如：得票相同的再次投票；第一次投票是空的"`
+	Round string `doc:"轮次" help:"如：得票相同的再次投票；第一次投票时为空"`
 	BallotOffice
-	OpenToOthers bool `doc:"可以另选" help:"这次投票可以另选他人"`
+	OpenToOthers bool `doc:"可以另选" help:"本次投票可以另选他人"`
 }
 
 // definePartyVoteDocument defines a ballot paper or count sheet that is printed once for each vote of a Party election.
@@ -193,15 +193,15 @@ type PartyReport struct {
 	Superior    string         `doc:"上级党组织" help:"如：梧桐里街道党工委"`
 	Seats       int64          `doc:"应选人数" help:"委员名额"`
 	Candidates  []string       `doc:"候选人" help:"街道党工委批准的候选人，按姓氏笔画排列"`
-	Meetings    []PartyMeeting `doc:"会议,required" help:"选出委员的党员大会；再次开会的另有一项"`
-	Ruling      string         `doc:"认定" help:"街道党工委对只过实到会半数的人的认定"`
+	Meetings    []PartyMeeting `doc:"会议,required" help:"选出委员的党员大会；再次召开的另列一项"`
+	Ruling      string         `doc:"认定" help:"街道党工委对得票仅超过实到会人数半数人员的认定"`
 	Explanation string         `doc:"计票说明" help:"数字有疑点时写明的原因"`
-	Fewer       int64          `doc:"同意减少名额" help:"同意不再选缺额的人数；名额选满的是 0"`
+	Fewer       int64          `doc:"同意减少名额" help:"同意不再选举缺额的人数；名额已选满时为 0"`
 	Count       int            `doc:"当选人数" help:"当选的委员人数"`
 	Members     []string       `doc:"委员,required" help:"当选的委员"`
-	Unseated    string         `doc:"当选人变动" help:"当选以后不列入委员会的人，用顿号隔开"`
-	Secretary   string         `doc:"书记" help:"报告结果以前是空的，留给手填"`
-	Deputies    string         `doc:"副书记" help:"有几位的用顿号隔开；报告结果以前是空的"`
+	Unseated    string         `doc:"当选人变动" help:"当选后不列入委员会的人员，以顿号分隔"`
+	Secretary   string         `doc:"书记" help:"报告结果前为空，供手工填写"`
+	Deputies    string         `doc:"副书记" help:"多人时以顿号分隔；报告结果前为空"`
 }
 
 // PartyMeeting is one meeting of members.
@@ -211,20 +211,20 @@ type PartyMeeting struct {
 	Present  int64        `doc:"实到会" help:"到会的有选举权的党员人数"`
 	Issued   int64        `doc:"发出选票" help:"张数"`
 	Returned int64        `doc:"收回选票" help:"张数"`
-	Rounds   []PartyRound `doc:"投票" help:"这次会上的各次投票"`
+	Rounds   []PartyRound `doc:"投票" help:"本次会议的各次投票"`
 }
 
 // PartyRound is one vote of a meeting.
 type PartyRound struct {
 	Title string      `doc:"名称" help:"如：第一次投票"`
-	Votes []PartyLine `doc:"得票" help:"每人一项，票多的在前"`
+	Votes []PartyLine `doc:"得票" help:"每人一项，按得票数降序排列"`
 }
 
 // PartyLine is one person's votes.
 type PartyLine struct {
-	Name    string `doc:"姓名" help:"候选人或者另选的人"`
+	Name    string `doc:"姓名" help:"候选人或另选人"`
 	For     int64  `doc:"赞成" help:"赞成票"`
-	WriteIn bool   `doc:"另选他人" help:"他不是批准的候选人"`
+	WriteIn bool   `doc:"另选他人" help:"得票人不是经批准的候选人"`
 }
 
 func (s Source) definePartyReport() document.Kind {

@@ -16,9 +16,9 @@ import (
 type PartyLetter struct {
 	PartyHeading
 	Title      string   `doc:"标题,required" help:"如：关于召开党员大会进行换届选举的请示"`
-	To         string   `doc:"主送机关,required" help:"请示是街道党工委，批复是社区党组织"`
+	To         string   `doc:"主送机关,required" help:"请示为街道党工委，批复为社区党组织"`
 	Paragraphs []string `doc:"正文,required" help:"每段一项"`
-	From       string   `doc:"落款" help:"请示是社区党组织，批复是街道党工委"`
+	From       string   `doc:"落款" help:"请示为社区党组织，批复为街道党工委"`
 }
 
 // IssuerName returns who signs the letter.
@@ -38,7 +38,7 @@ func (s Source) definePartyLetters(
 		Title:        "关于换届选举的" + title,
 		To:           "示例街道党工委",
 		From:         "示例社区党组织",
-		Paragraphs:   []string{"这里是" + title + "的正文。"},
+		Paragraphs:   []string{"此处为" + title + "的正文。"},
 	}
 	return definePartyDocument(s, document.Spec[PartyLetter]{
 		Key:         "party." + key,
@@ -121,7 +121,7 @@ func (e partyElection) listReplies() (docs []document.Document[PartyLetter]) {
 		"candidates",
 		"关于委员候选人预备人选的批复",
 		electing.PartyReply{Fact: e.Approved, Opinion: e.Approval},
-		fmt.Sprintf("你们关于候选人预备人选的请示收悉。经审查，同意%s（按姓氏笔画排列）为%s委员会委员候选人预备人选。请在公示期满以后提交党员大会选举。",
+		fmt.Sprintf("你们关于候选人预备人选的请示收悉。经审查，同意%s（按姓氏笔画排列）为%s委员会委员候选人预备人选。请在公示期满后提交党员大会选举。",
 			strings.Join(e.Displayed, "、"), formatTerm(e.Term)),
 	)
 
@@ -130,7 +130,7 @@ func (e partyElection) listReplies() (docs []document.Document[PartyLetter]) {
 		leaders += "，" + strings.Join(e.Deputies, "、") + "任副书记"
 	}
 	if len(e.Unseated) > 0 {
-		leaders += "。" + strings.Join(e.Unseated, "、") + "当选以后不列入委员会，名额空缺"
+		leaders += "。" + strings.Join(e.Unseated, "、") + "当选后不列入委员会，名额空缺"
 	}
 
 	add(
@@ -139,7 +139,7 @@ func (e partyElection) listReplies() (docs []document.Document[PartyLetter]) {
 		e.Result,
 		fmt.Sprintf("你们关于选举结果的报告收悉。%s委员会由%s组成。经研究，同意%s。",
 			formatTerm(e.Term), strings.Join(e.Members, "、"), leaders),
-		fmt.Sprintf("请在 %d 日内办完新老班子的交接。", e.HandoverDays),
+		fmt.Sprintf("请在 %d 日内完成新老班子的交接。", e.HandoverDays),
 	)
 	return docs
 }
@@ -153,9 +153,9 @@ type PartyVetting struct {
 // PartyProfile is one candidate on that form.
 type PartyProfile struct {
 	Name   string `doc:"姓名" help:"候选人预备人选"`
-	Sex    string `doc:"性别" help:"由身份证号得出"`
-	Born   string `doc:"出生年月" help:"由身份证号得出"`
-	Card   string `doc:"身份证号" help:"没有登记，或者打印的人无权查看的，是空的"`
+	Sex    string `doc:"性别" help:"根据身份证号生成"`
+	Born   string `doc:"出生年月" help:"根据身份证号生成"`
+	Card   string `doc:"身份证号" help:"未登记或打印人无权查看时为空"`
 	Joined string `doc:"入党时间" help:"同上"`
 	Post   string `doc:"单位及职务" help:"同上"`
 }

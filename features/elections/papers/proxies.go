@@ -14,8 +14,8 @@ import (
 // ProxyForm is the blank form with which a voter names an agent (委托书).
 type ProxyForm struct {
 	Heading
-	Day  time.Time `doc:"选举日" help:"现在定的选举日"`
-	Most int64     `doc:"最多受托人数" help:"一人最多接受几人的委托"`
+	Day  time.Time `doc:"选举日" help:"当前确定的选举日"`
+	Most int64     `doc:"最多受托人数" help:"每人可接受委托的人数上限"`
 }
 
 func (s Source) defineProxyForm() document.Kind {
@@ -40,7 +40,7 @@ func (s Source) defineProxyForm() document.Kind {
 // ProxyCards are the cards that agents show at the polling station (委托投票证), each with its stub.
 type ProxyCards struct {
 	Heading
-	Day   time.Time   `doc:"选举日" help:"现在定的选举日"`
+	Day   time.Time   `doc:"选举日" help:"当前确定的选举日"`
 	Cards []ProxyCard `doc:"委托,required" help:"公布的委托名单上每人一项"`
 }
 
@@ -49,9 +49,9 @@ type ProxyCard struct {
 	Serial  string `doc:"证号" help:"按公布的名单顺序编号，如 001"`
 	Voter   string `doc:"委托人,required" help:"外出的选民"`
 	VoterNo string `doc:"委托人编号" help:"选民名单上的编号"`
-	Agent   string `doc:"受托人,required" help:"替他投票的选民"`
+	Agent   string `doc:"受托人,required" help:"代为投票的选民"`
 	AgentNo string `doc:"受托人编号" help:"选民名单上的编号"`
-	Station string `doc:"投票站" help:"委托人所在小组的投票站；没有按小组分站的是空的"`
+	Station string `doc:"投票站" help:"委托人所在小组的投票站；未按小组分站时为空"`
 }
 
 // withoutLapsedProxies returns e without the proxies that have lapsed by a change of an imported roll.

@@ -20,46 +20,46 @@ import (
 // Report is the report of a ballot's result (选举结果报告单).
 type Report struct {
 	Heading
-	Title    string          `doc:"单名" help:"选举结果报告单，或者罢免投票结果报告单"`
-	Round    string          `doc:"轮次" help:"如：第 2 次投票：另行选举；第一次投票是空的"`
-	Changed  bool            `doc:"结果有变动" help:"公布以后，结果经过更正或者被认定无效"`
-	Day      time.Time       `doc:"投票日" help:"这次投票的日期"`
-	Mode     string          `doc:"投票人" help:"全体有选举权的居民、每户派代表或者居民代表"`
+	Title    string          `doc:"单名" help:"选举结果报告单或罢免投票结果报告单"`
+	Round    string          `doc:"轮次" help:"如：第 2 次投票：另行选举；第一次投票时为空"`
+	Changed  bool            `doc:"结果有变动" help:"结果在公布后被更正或被认定无效"`
+	Day      time.Time       `doc:"投票日" help:"本次投票的日期"`
+	Mode     string          `doc:"投票人" help:"全体有选举权的居民、每户派代表或居民代表"`
 	Voters   int64           `doc:"名单人数" help:"有权投票的人数"`
 	Issued   int64           `doc:"发出选票" help:"计入结果的各站合计"`
 	Returned int64           `doc:"收回选票" help:"计入结果的各站合计"`
 	Turnout  string          `doc:"参加投票" help:"参加的人数、比例和法定的最少人数"`
 	Stations []ReportStation `doc:"投票站" help:"每个投票站、流动票箱一项"`
 	Offices  []ReportOffice  `doc:"职务,required" help:"各职务的得票"`
-	Outcome  string          `doc:"结果,required" help:"谁当选，接下来怎样"`
-	Seated   string          `doc:"已经当选" help:"连同以前各次投票当选的人"`
-	Open     string          `doc:"缺额" help:"还没有选出的名额"`
-	Remarks  []string        `doc:"说明" help:"没有计入的票箱、有疑点的计票单、后来的更正"`
+	Outcome  string          `doc:"结果,required" help:"当选情况及后续安排"`
+	Seated   string          `doc:"已经当选" help:"累计当选人员，含此前各次投票"`
+	Open     string          `doc:"缺额" help:"尚未选出的名额"`
+	Remarks  []string        `doc:"说明" help:"未计入的票箱、有疑点的计票单、后续更正"`
 }
 
 // ReportStation is the ballots of one station.
 type ReportStation struct {
-	Name     string `doc:"站名" help:"投票站或者流动票箱的名称"`
-	Issued   string `doc:"本站发出" help:"没有计票单的是“—”"`
-	Returned string `doc:"本站收回" help:"没有计票单的是“—”"`
-	Note     string `doc:"情况" help:"没有计入的原因，或者中止、重新投票的决定"`
+	Name     string `doc:"站名" help:"投票站或流动票箱的名称"`
+	Issued   string `doc:"本站发出" help:"无计票单时为“—”"`
+	Returned string `doc:"本站收回" help:"无计票单时为“—”"`
+	Note     string `doc:"情况" help:"未计入的原因，或中止、重新投票的决定"`
 }
 
 // ReportOffice is the votes for one office.
 type ReportOffice struct {
 	Label string       `doc:"名称" help:"如：主任（应选 1 人）"`
 	Need  string       `doc:"所需票数" help:"如：当选至少须 601 票"`
-	Void  int64        `doc:"无效票" help:"这个职务的无效票"`
-	Blank int64        `doc:"弃权票" help:"这个职务没有选任何人的票"`
-	Votes []ReportLine `doc:"得票,required" help:"每个得票的人一项，票多的在前"`
+	Void  int64        `doc:"无效票" help:"该职务的无效票数"`
+	Blank int64        `doc:"弃权票" help:"该职务未选任何人的票数"`
+	Votes []ReportLine `doc:"得票,required" help:"每位得票人一项，按得票数降序排列"`
 }
 
 // ReportLine is one person's votes.
 type ReportLine struct {
-	Name    string `doc:"姓名,required" help:"候选人或者另选的人"`
+	Name    string `doc:"姓名,required" help:"候选人或另选人"`
 	For     int64  `doc:"赞成,required" help:"赞成票"`
-	Against string `doc:"反对" help:"反对票；没有录入的是“—”"`
-	Abstain string `doc:"弃权" help:"弃权票；没有录入的是“—”"`
+	Against string `doc:"反对" help:"反对票；未录入时为“—”"`
+	Abstain string `doc:"弃权" help:"弃权票；未录入时为“—”"`
 	Note    string `doc:"备注" help:"如：另选他人，当选"`
 }
 
@@ -121,7 +121,7 @@ func (s Source) defineReport() document.Kind {
 			if err != nil || e.Coming.Fact == (electing.Fact{}) {
 				return docs, err
 			}
-			return append(docs, listOnceKnown(e.kase, electing.Fact{WaitsFor: "监票人确认计票结果以后"},
+			return append(docs, listOnceKnown(e.kase, electing.Fact{WaitsFor: "监票人确认计票结果后"},
 				document.Document[Report]{Title: title})...), nil
 		}),
 	})
@@ -161,7 +161,7 @@ func (s Source) fillReport(
 		report.Outcome = strings.Join(changes, "")
 	}
 	if e.isBeingRecounted(round) && len(later) == 0 {
-		report.Remarks = append(report.Remarks, "这次投票的计票单正在重新录入，以此后的报告单为准。")
+		report.Remarks = append(report.Remarks, "本次投票的计票单正在重新录入，以此后的报告单为准。")
 	}
 	if !e.isRecall() {
 		report.Seated, report.Open = ruled.describeWinners(), a.describeOpenSeats()
@@ -219,7 +219,7 @@ func (r *Report) addOffices(a confirmedResult, rulings electing.Rulings, counted
 		return !isWriteIn && (l.Against == count.NotEntered || l.Abstain == count.NotEntered)
 	}
 	if slices.ContainsFunc(lines, lacksFigure) {
-		r.Remarks = append(r.Remarks, "反对、弃权栏的“—”是没有录入，或者有的投票站没有录入，不影响结果。")
+		r.Remarks = append(r.Remarks, "反对、弃权栏的“—”表示全部或部分投票站未录入，不影响结果。")
 	}
 }
 
@@ -241,9 +241,9 @@ func (a confirmedResult) describeTurnout() string {
 	if !tested || a.ballot.Tie != nil || t.Whole == 0 {
 		return ""
 	}
-	verdict := "没有达到"
+	verdict := "未达到"
 	if t.Pass {
-		verdict = "已经达到"
+		verdict = "已达到"
 	}
 	hundredths := t.Part * 10000 / t.Whole // cut, so that it never shows more than there is
 	return fmt.Sprintf("%d 人，占 %d.%02d%%；须%s，即至少 %d 人，%s",
@@ -271,7 +271,7 @@ func (a confirmedResult) reportOffice(
 	switch {
 	case a.State != rules.ElectionValid:
 	case a.ballot.Tie != nil:
-		out.Need = "得票多的当选"
+		out.Need = "得票多者当选"
 	case decided.Need != rules.Unreachable:
 		out.Need = fmt.Sprintf("%s至少须 %d 票", wins, decided.Need)
 	}
@@ -292,11 +292,11 @@ func (a confirmedResult) reportOffice(
 		recounted, _ := rulings.RecountedVotes(v.Name)
 		note(wasElected && isElected && !isVoid, wins)
 		note(v.Name == decided.WomanFirst && isElected && !isVoid, "妇女成员优先")
-		note(wasElected && !isElected, "票数有误，更正以后没有当选")
-		note(!wasElected && isElected, fmt.Sprintf("重新清点得 %d 票，更正以后当选", recounted))
+		note(wasElected && !isElected, "票数有误，更正后未当选")
+		note(!wasElected && isElected, fmt.Sprintf("重新清点得 %d 票，更正后当选", recounted))
 		note(isVoid, "当选无效")
-		note(electing.HasName(decided.GaveWay, v.Name) && !electing.HasName(decided.Retired, v.Name), "不能任职")
-		note(electing.HasName(decided.Retired, v.Name), "已经不是候选人")
+		note(electing.HasName(decided.GaveWay, v.Name) && !electing.HasName(decided.Retired, v.Name), "不得任职")
+		note(electing.HasName(decided.Retired, v.Name), "已不是候选人")
 		note(tie != nil && tie.Office == o.Office && electing.HasName(tie.Names, v.Name), "得票相同")
 		against, abstain := count.FindMissingMarks(o.Office, v.Name, counted...).Format(v)
 
@@ -347,16 +347,16 @@ func (a confirmedResult) remarks(later []confirmedResult, retired []string) (rem
 	r := a.result
 	remarks = slices.Concat(r.Incidents, electing.Tally(r).StationRemarks())
 	if len(r.Unlisted) > 0 {
-		remarks = append(remarks, strings.Join(r.Unlisted, "、")+"不在选民名单上，由街道在备案时认定有没有被选举权。")
+		remarks = append(remarks, strings.Join(r.Unlisted, "、")+"不在选民名单上，由街道在备案时认定是否具有被选举权。")
 	}
 
 	for _, s := range a.winners() {
 		if slices.ContainsFunc(later, func(l confirmedResult) bool {
 			return electing.HasName(l.result.Barred, s.Name)
 		}) {
-			remarks = append(remarks, s.Name+"的当选后来公告无效。")
+			remarks = append(remarks, s.Name+"的当选已公告无效。")
 		} else if electing.HasName(retired, s.Name) {
-			remarks = append(remarks, s.Name+"后来不再是候选人，不计入当选。")
+			remarks = append(remarks, s.Name+"已不再是候选人，不计入当选。")
 		}
 	}
 
@@ -393,7 +393,7 @@ func sampleReport() Report {
 		Voters:   1000,
 		Issued:   850,
 		Returned: 850,
-		Turnout:  "850 人，占 85.00%；须超过 1/2，即至少 501 人，已经达到",
+		Turnout:  "850 人，占 85.00%；须超过 1/2，即至少 501 人，已达到",
 		Stations: []ReportStation{{Name: "第一投票站", Issued: "850", Returned: "850", Note: ""}},
 		Offices: []ReportOffice{{
 			Label: "主任（应选 1 人）",

@@ -18,18 +18,18 @@ const kindProgramme procedure.Kind = "election-programme"
 type ProgrammeSummary struct {
 	Title     string        `doc:"换届工作" help:"如：梧桐里街道 2026 年社区“两委”换届工作"`
 	Street    string        `doc:"街道" help:"部署换届的街道"`
-	Totals    string        `doc:"概况" help:"几个社区选出了党组织，几个选出了居民委员会"`
+	Totals    string        `doc:"概况" help:"已选出党组织、居民委员会的社区数量"`
 	Elections []SummaryLine `doc:"选举,required" help:"每个社区的每个班子一项"`
-	Opinion   string        `doc:"总结" help:"街道在「总结」环节写的；以前是空的"`
+	Opinion   string        `doc:"总结" help:"街道在「总结」环节填写的内容；填写前为空"`
 }
 
 // SummaryLine is one election in that report.
 type SummaryLine struct {
 	Community string `doc:"社区" help:"社区的名称"`
-	Body      string `doc:"班子" help:"党组织或者居民委员会"`
-	Day       string `doc:"选举日期" help:"没有选出的是空的"`
+	Body      string `doc:"班子" help:"党组织或居民委员会"`
+	Day       string `doc:"选举日期" help:"未选出时为空"`
 	Turnout   string `doc:"参加人数" help:"如：160/200"`
-	State     string `doc:"结果" help:"应选和当选的人数，或者为什么没有结果"`
+	State     string `doc:"结果" help:"应选和当选人数，或未产生结果的原因"`
 	Members   string `doc:"当选人" help:"姓名和职务"`
 }
 
@@ -39,7 +39,7 @@ func (s Source) defineSummary() document.Kind {
 	sample := ProgrammeSummary{
 		Title:  "示例街道 2026 年社区“两委”换届工作",
 		Street: "示例街道",
-		Totals: "1 个社区换届党组织，1 个已经选出。",
+		Totals: "1 个社区换届党组织，1 个已选出。",
 		Elections: []SummaryLine{{
 			Community: "示例社区",
 			Body:      "党组织",
@@ -98,7 +98,7 @@ func newProgrammeSummary(c document.Case, summary electing.Summary) ProgrammeSum
 	}
 
 	totals := slicex.Map(bodies, func(body string) string {
-		return fmt.Sprintf("%d 个社区换届%s，%d 个已经选出。", held[body], body, elected[body])
+		return fmt.Sprintf("%d 个社区换届%s，%d 个已选出。", held[body], body, elected[body])
 	})
 	report.Totals = strings.Join(totals, "")
 	return report

@@ -18,10 +18,10 @@ import (
 // Voter is a line of the roll. In a blank form all fields are empty.
 type Voter struct {
 	No    string `doc:"编号" help:"选民名单上的编号"`
-	Name  string `doc:"姓名,required" help:"没有导入名单的是空的，留给手填"`
+	Name  string `doc:"姓名,required" help:"未导入名单时为空，供手工填写"`
 	Group string `doc:"小组" help:"居民小组"`
 	Home  string `doc:"房号" help:"如：3-1-201"`
-	Agent string `doc:"受托人" help:"公布的委托名单上替他投票的人，或者他在哪个流动票箱投票；只用于选票发放登记册"`
+	Agent string `doc:"受托人" help:"已公布的委托名单所列的受托人，或该选民使用的流动票箱；仅用于选票发放登记册"`
 }
 
 // VoterGroup is the voters of one group of residents.
@@ -29,16 +29,16 @@ type VoterGroup struct {
 	Name   string  `doc:"组名" help:"居民小组的名称"`
 	Voters []Voter `doc:"选民,required" help:"按编号排列"`
 	// Places hides VoterCards.Places within the group, so that a template need not know whether groups have stations.
-	Places string `doc:"投票地点" help:"这个小组的投票站和地点；没有按小组分站的，是各投票站"`
+	Places string `doc:"投票地点" help:"该小组的投票站及地点；未按小组分站时列出全部投票站"`
 }
 
 // VoterCards are the voter cards (选民证) of an election.
 type VoterCards struct {
 	Heading
 	Title  string       `doc:"证名" help:"选民证；由户代表、居民代表选举的加以注明"`
-	Day    time.Time    `doc:"选举日" help:"现在定的选举日"`
+	Day    time.Time    `doc:"选举日" help:"当前确定的选举日"`
 	Hours  string       `doc:"投票时间" help:"如：8:00 至 17:00"`
-	Places string       `doc:"投票地点" help:"各投票站和地点；一张证上写不下的，只写站名，或者请看公告"`
+	Places string       `doc:"投票地点" help:"各投票站及地点；版面不足时仅列站名，或提示查看公告"`
 	Groups []VoterGroup `doc:"居民小组,required" help:"每个居民小组一项；流动票箱选定的选民另列，每个票箱一项"`
 }
 
@@ -88,7 +88,7 @@ func (s Source) factOnceRollSettled(ctx context.Context, e election, then electi
 	case err != nil || r.Anonymous:
 		return electing.Fact{}, err
 	case then.Known() && r.Version > 0 && !r.Settled:
-		return electing.Fact{WaitsFor: "选民名单确定以后"}, nil
+		return electing.Fact{WaitsFor: "选民名单确定后"}, nil
 	}
 	return then, nil
 }
@@ -151,7 +151,7 @@ func groupCards(voters []Voter, places []electing.Place) []VoterGroup {
 			groups = append(groups, VoterGroup{
 				Name:   p.Name,
 				Voters: byBox[p.Name],
-				Places: "在" + p.Name + "投票，不必到投票站",
+				Places: "在" + p.Name + "投票，无需前往投票站",
 			})
 		}
 	}
@@ -214,17 +214,17 @@ func (s Source) defineVoterCards() document.Kind {
 // Register is the list in which voters sign for their ballot papers at one station (选票发放登记册).
 type Register struct {
 	Heading
-	Round   string    `doc:"轮次" help:"如：第 2 次投票：另行选举；第一次投票是空的"`
-	Station string    `doc:"投票站" help:"投票站或者流动票箱的名称"`
-	Day     time.Time `doc:"投票日" help:"这个投票站投票的日期"`
-	Note    string    `doc:"情况" help:"中止、继续或者重新投票的决定"`
+	Round   string    `doc:"轮次" help:"如：第 2 次投票：另行选举；第一次投票时为空"`
+	Station string    `doc:"投票站" help:"投票站或流动票箱的名称"`
+	Day     time.Time `doc:"投票日" help:"该投票站的投票日期"`
+	Note    string    `doc:"情况" help:"中止、继续或重新投票的决定"`
 	OnRoll  int64     `doc:"名单人数" help:"有权投票的人数"`
-	Groups  string    `doc:"本站小组" help:"在这个投票站投票的居民小组；没有按小组分站的是空的"`
-	Here    int       `doc:"本站人数" help:"这些小组的选民人数"`
-	Mobile  int64     `doc:"流动投票人数" help:"流动票箱公布的人数，不含已经除名的；投票站是 0"`
+	Groups  string    `doc:"本站小组" help:"在该投票站投票的居民小组；未按小组分站时为空"`
+	Here    int       `doc:"本站人数" help:"本站各小组的选民人数"`
+	Mobile  int64     `doc:"流动投票人数" help:"流动票箱公布的人数，不含已除名人员；投票站为 0"`
 	Proxies int       `doc:"委托人数" help:"公布的委托名单上的人数"`
-	ByProxy bool      `doc:"可以委托" help:"由居民代表投票的不能委托"`
-	Voters  []Voter   `doc:"选民,required" help:"本站的选民，按居民小组排列；没有按小组分站的是全部选民；流动票箱是选定的选民；其余是空行"`
+	ByProxy bool      `doc:"可以委托" help:"由居民代表投票的不得委托"`
+	Voters  []Voter   `doc:"选民,required" help:"本站选民，按居民小组排列；未按小组分站时为全部选民，流动票箱为选定的选民；其余为空行"`
 }
 
 func (s Source) defineHandoutRegister() document.Kind {
@@ -301,7 +301,7 @@ func (s Source) fillRegister(
 	}
 
 	if station.Struck > 0 {
-		reg.Note += fmt.Sprintf("登记过的选民有 %d 人已经除名，本票箱至多发票 %d 张。", station.Struck, reg.Mobile)
+		reg.Note += fmt.Sprintf("已登记的选民中有 %d 人已除名，本票箱最多发放选票 %d 张。", station.Struck, reg.Mobile)
 	}
 	if station.Mobile > 0 {
 		reg.Voters, err = s.listMobileVoters(ctx, election, station)

@@ -45,7 +45,7 @@ func (a *Activities) MoveElections(
 			return nil, fmt.Errorf("move %s: %w", m.Case, err)
 		}
 		if why != "" {
-			refused = append(refused, m.Case+" 没有改成："+strings.TrimSuffix(why, "。"))
+			refused = append(refused, m.Case+" 变更失败："+strings.TrimSuffix(why, "。"))
 		}
 	}
 

@@ -58,7 +58,7 @@ type sheetRow struct {
 func (sheetRow) TableName() string { return "count_sheets" }
 
 func ballotNotFound(number string, n int) error {
-	return db.NotFound(count.CodeBallot, "办件 %.40s 没有第 %d 次投票", number, n)
+	return db.NotFound(count.CodeBallot, "未找到办件 %.40s 的第 %d 次投票", number, n)
 }
 
 // ElectionBallots returns the ballots of a case that are in force (see count.Standing), in order, with the names as
@@ -186,7 +186,7 @@ func (w *Writer) EnterCount(
 
 	err = w.changeBallot(ctx, number, n, func(tx *gorm.DB, b *count.Ballot) error {
 		if b.Result != nil {
-			return db.Conflict(count.CodeBallot, "第 %d 次投票已经计票，不能再录入计票单", n)
+			return db.Conflict(count.CodeBallot, "第 %d 次投票已计票，无法再录入计票单", n)
 		}
 		if err := cmp.Or(b.CheckCounting(station, e.At), b.CheckPollsClosed(e.At)); err != nil {
 			return err

@@ -121,11 +121,11 @@ func (w *Writer) HandOut(ctx context.Context, number string, handout electorate.
 	}
 	err := w.changeRoll(ctx, number, func(tx *gorm.DB, roll *rollRow) error {
 		if !roll.Settled {
-			return db.Conflict(electorate.CodeHandout, "选民名单还没有确定，不能登记领票")
+			return db.Conflict(electorate.CodeHandout, "选民名单尚未确定，无法登记领票")
 		}
 
 		voter, err := db.One[voterRow](tx.Where("case_number = ? AND no = ? AND until = 0", number, handout.No),
-			"a voter", db.NotFound(electorate.CodeNone, "名单上没有第 %.10s 号", handout.No))
+			"a voter", db.NotFound(electorate.CodeNone, "名单中未找到第 %.10s 号选民", handout.No))
 		if err != nil {
 			return err
 		}
@@ -150,7 +150,7 @@ func (w *Writer) HandOut(ctx context.Context, number string, handout electorate.
 				if err != nil {
 					return err
 				}
-				return db.Conflict(electorate.CodeHandout, "%s已经在%s领过票（%s登记）。每人一张，请核对证件",
+				return db.Conflict(electorate.CodeHandout, "%s已在%s领票（%s登记）。每人限领一张，请核对证件",
 					who.Name, first.Station, first.Name)
 			}
 			handout = first

@@ -68,7 +68,7 @@ func (w *Writer) AnswerRollObjection(ctx context.Context, number string, o elect
 	}
 	return w.changeRoll(ctx, number, func(tx *gorm.DB, _ *rollRow) error {
 		row, err := db.One[objectionRow](tx.Where("case_number = ? AND id = ?", number, o.ID), "the objection",
-			db.NotFound(electorate.CodeObjection, "没有编号为 %.40q 的申诉", o.ID))
+			db.NotFound(electorate.CodeObjection, "未找到编号为 %.40q 的申诉", o.ID))
 		if err != nil {
 			return err
 		}

@@ -21,7 +21,7 @@ import (
 const batchSize = 500
 
 func rollNotFound(number string) error {
-	return db.NotFound(electorate.CodeNone, "办件 %.40s 还没有选民名单", number)
+	return db.NotFound(electorate.CodeNone, "办件 %.40s 尚无选民名单", number)
 }
 
 // changeRoll runs f in a transaction while the roll is locked, and saves f's changes to its row. It returns
@@ -45,7 +45,7 @@ func (w *Writer) changeRoll(ctx context.Context, number string, f func(*gorm.DB,
 
 func rollSettledError() error {
 	return db.Conflict(electorate.CodeSettled,
-		"申诉已经处理，选民名单已经确定，不能再改（城市居民委员会组织法（2025年修订）第十七条）。核实有误的，投票日以前可以逐人除名、补登；推迟选举、需要重新核实的，由街道另定选举日。")
+		"申诉已处理，选民名单已确定，不得修改（城市居民委员会组织法（2025年修订）第十七条）。核实有误的，投票日前可以逐人除名、补登；推迟选举、需要重新核实的，由街道另定选举日。")
 }
 
 // BringElectorate stores imported voters as a new version that replaces the whole roll, and returns v with its
@@ -55,7 +55,7 @@ func (w *Writer) BringElectorate(
 	ctx context.Context, number string, p electorate.Place, voters []electorate.Elector, v electorate.Edition,
 ) (electorate.Edition, error) {
 	if len(voters) == 0 {
-		return v, db.Invalid(electorate.CodeEmpty, "名单上没有人")
+		return v, db.Invalid(electorate.CodeEmpty, "名单不能为空")
 	}
 
 	first := rollRow{CaseNumber: number, District: p.District, Community: p.Community, Day: p.Day}
@@ -166,7 +166,7 @@ func (w *Writer) CorrectElectorate(
 			done := tx.Model(&voterRow{}).Where("case_number = ? AND no = ? AND until = 0", number, no).
 				Update("until", v.Version)
 			err := db.RequireChange(done, "strike a voter off",
-				db.NotFound(electorate.CodeNone, "名单上没有第 %.10s 号", no))
+				db.NotFound(electorate.CodeNone, "名单中未找到第 %.10s 号选民", no))
 			if err != nil {
 				return err
 			}
@@ -211,7 +211,7 @@ func (w *Writer) appendVoters(tx *gorm.DB, row *rollRow, more []electorate.Elect
 	}
 
 	if len(voters) == 0 {
-		return db.Invalid(electorate.CodeEmpty, "这样名单上就没有人了")
+		return db.Invalid(electorate.CodeEmpty, "名单须至少保留一名选民")
 	}
 	v.Fingerprint, v.Voters = electorate.Fingerprint(voters), len(voters)
 	return insertVersion(tx, people, row, more, *v)

@@ -66,10 +66,10 @@ func Examine(f Form, stage string, c Context) []procedure.Finding {
 	switch stage {
 	case "":
 		if f.Since.IsZero() || f.Since.After(c.Today) {
-			ch.Block("by_election.since", "since", "请填写从哪一天起出缺，不能晚于今天")
+			ch.Block("by_election.since", "since", "请填写出缺日期，且不得晚于今天")
 		}
 		if c.Committee.Known() && int64(len(c.Committee.Members)) >= c.Committee.Size() {
-			ch.Block("by_election.full", "community", "居民委员会共 %d 名，现有 %d 名，没有缺额（%s第二十四条）",
+			ch.Block("by_election.full", "community", "居民委员会共 %d 名，现有 %d 名，无缺额（%s第二十四条）",
 				c.Committee.Size(), len(c.Committee.Members), electing.LawCommittee)
 		}
 	case Scheme.Name:
@@ -83,14 +83,14 @@ func Examine(f Form, stage string, c Context) []procedure.Finding {
 // checkScheme checks a by-election's mode, number of voters, sitting members, seats and polling day.
 func (ch *checker) checkScheme() {
 	if ch.Mode.Label() == "" {
-		ch.Block("form.required", "mode", "请选择由谁补选（%s第二十四条）", electing.LawCommittee)
+		ch.Block("form.required", "mode", "请选择补选方式（%s第二十四条）", electing.LawCommittee)
 	}
 
 	if !ch.Enrolled && (ch.Voters < 1 || ch.Voters > 1_000_000) {
-		ch.Block("election.voters", "voters", "请填写名单上的人数")
+		ch.Block("election.voters", "voters", "请填写名单人数")
 	} else if roll := ch.Rolls[ch.Mode]; !ch.Enrolled && roll.Voters > 0 && ch.Voters != roll.Voters {
 		ch.Doubt("election.voters", "voters",
-			"补选沿用 %s 的选民名单，上面有 %d 人，现在填的是 %d 人。补选是否有效按填写的人数计算，请核对",
+			"补选沿用 %s 的选民名单，名单共 %d 人，当前填写为 %d 人。补选是否有效按填写的人数计算，请核对",
 			roll.Case, roll.Voters, ch.Voters)
 	}
 
@@ -112,7 +112,7 @@ func (ch *checker) checkScheme() {
 		if ch.Today.AddDays(int(ch.Figures[first])).After(latest) {
 			report = ch.Warn
 		}
-		report("by_election.late", "day", "居民委员会现有 %d 人，不足 %d 人：应在%s以前补选（%s）",
+		report("by_election.late", "day", "居民委员会现有 %d 人，不足 %d 人：应在%s前补选（%s）",
 			left, ch.Figures["committee_least"], latest.Long(), ch.Sources.Cite("vacancy"))
 	}
 }
@@ -123,7 +123,7 @@ func (ch *checker) checkSittingMembers() {
 	for i, m := range ch.Stay {
 		names[i] = m.Name
 		if strings.TrimSpace(m.Name) == "" || electing.HasName(names[:i], m.Name) {
-			ch.Block("election.name", "sitting", "现任成员第 %d 位没有写姓名，或者写了两次", i+1)
+			ch.Block("election.name", "sitting", "第 %d 位现任成员的姓名未填写或重复", i+1)
 		}
 		if (m.Sex != "female" && m.Sex != "male") ||
 			!slices.Contains([]rules.Office{rules.Chair, rules.ViceChair, rules.Member}, m.Office) {
@@ -134,21 +134,21 @@ func (ch *checker) checkSittingMembers() {
 		switch known, sits := ch.Committee.Find(m.Name); {
 		case !sits:
 		case known.Office != m.Office:
-			ch.Block("committee.office", "sitting", "%s的职务是%s", m.Name, known.Office.Label())
+			ch.Block("committee.office", "sitting", "%s的职务应为%s", m.Name, known.Office.Label())
 		case known.Sex == m.Sex:
 		case electing.HasName(ch.Committee.Vetted, m.Name):
 			ch.Block("committee.sex", "sitting",
-				"%s的性别与资格审查时登记的不同：它决定补选是否留妇女名额（%s第八条），请照当时的登记填写",
+				"%s的性别与资格审查时登记的不一致。性别影响补选是否保留妇女名额（%s第八条），请按原登记信息填写",
 				m.Name, electing.LawCommittee)
 		default:
 			ch.Warn("committee.sex", "sitting",
-				"%s的性别与当选时登记的不同，请核对：它决定补选是否留妇女名额（%s第八条）",
+				"%s的性别与当选时登记的不一致，请核对。性别影响补选是否保留妇女名额（%s第八条）",
 				m.Name, electing.LawCommittee)
 		}
 	}
 	for _, m := range ch.Committee.Members {
 		if !electing.HasName(names, m.Name) {
-			ch.Block("by_election.sitting", "sitting", "%s是现任成员，没有写在名单里", m.Name)
+			ch.Block("by_election.sitting", "sitting", "%s是现任成员，但未列入名单", m.Name)
 		}
 	}
 }
@@ -160,9 +160,9 @@ func (ch *checker) checkSeats() {
 	if ch.Size < least || ch.Size > most || (ch.Committee.Known() && ch.Size != ch.Committee.Size()) {
 		text := fmt.Sprintf("应为 %d 至 %d 名", least, most)
 		if ch.Committee.Known() {
-			text = fmt.Sprintf("本届定的是 %d 名", ch.Committee.Size())
+			text = fmt.Sprintf("本届确定为 %d 名", ch.Committee.Size())
 		}
-		ch.Block("by_election.size", "size", "居民委员会共几名成员：%s（%s第八条）", text, electing.LawCommittee)
+		ch.Block("by_election.size", "size", "居民委员会成员总数：%s（%s第八条）", text, electing.LawCommittee)
 		return
 	}
 
@@ -172,12 +172,12 @@ func (ch *checker) checkSeats() {
 		ch.Block("by_election.seats", "members", "请填写补选的名额")
 	case wanted > open:
 		ch.Block("by_election.seats", "members",
-			"居民委员会共 %d 名，现有 %d 名，缺 %d 名：不能补选 %d 名（%s第二十四条）",
+			"居民委员会共 %d 名，现有 %d 名，缺 %d 名：不得补选 %d 名（%s第二十四条）",
 			ch.Size, len(ch.Stay), open, wanted, electing.LawCommittee)
 	case ch.Chairs > 1 ||
 		(ch.Chairs == 1 &&
 			slices.ContainsFunc(ch.Stay, func(m election.Member) bool { return m.Office == rules.Chair })):
-		ch.Block("by_election.seats", "chairs", "主任只有 1 名，现在没有缺额（%s第八条）", electing.LawCommittee)
+		ch.Block("by_election.seats", "chairs", "主任仅设 1 名，当前无缺额（%s第八条）", electing.LawCommittee)
 	case ch.Committee.Known() && ch.Vices > ch.Committee.Open(rules.ViceChair):
 		ch.Block("by_election.seats", "vices", "副主任缺 %d 名（%s第二十四条）",
 			ch.Committee.Open(rules.ViceChair), electing.LawCommittee)
@@ -185,7 +185,7 @@ func (ch *checker) checkSeats() {
 		ch.Block("by_election.seats", "members", "委员缺 %d 名（%s第二十四条）",
 			ch.Committee.Open(rules.Member), electing.LawCommittee)
 	case int64(len(ch.Stay))+wanted < least:
-		ch.Block("by_election.seats", "members", "补选后只有 %d 名：至少要有 %d 名（%s第八条）",
+		ch.Block("by_election.seats", "members", "补选后成员仅 %d 名，不得少于 %d 名（%s第八条）",
 			int64(len(ch.Stay))+wanted, least, electing.LawCommittee)
 	}
 }

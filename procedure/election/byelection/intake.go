@@ -90,7 +90,7 @@ func (f Form) warnOfLateDay(stage string, figures map[string]int64, sources rule
 	left, latest := int64(len(f.Stay)), f.Since.AddMonths(int(figures["vacancy"]))
 	if (stage == election.MoveDay.Name || stage == election.NewDay.Name) && committee.IsTooSmall(left, figures) &&
 		f.Day.After(latest) {
-		found.Warn("by_election.late", "day", "居民委员会现有 %d 人，不足 %d 人：应在%s以前补选（%s）",
+		found.Warn("by_election.late", "day", "居民委员会现有 %d 人，不足 %d 人：应在%s前补选（%s）",
 			left, figures["committee_least"], latest.Long(), sources.Cite("vacancy"))
 	}
 	return found
@@ -136,7 +136,7 @@ func (i intake) checkFiling(
 
 	found := procedure.Findings(check.Findings)
 	if !f.Day.IsZero() { // only a repeated election is filed with its day
-		found.Block("form.later", "day", "「投票日」到「%s」环节才填写，这里请留空。", Scheme.Title)
+		found.Block("form.later", "day", "「投票日」在「%s」环节填写，此处请留空。", Scheme.Title)
 	}
 	if err := election.ClaimCommittee(ctx, f.Community); err != nil {
 		return check, err
@@ -156,7 +156,7 @@ func (i intake) checkFiling(
 			return check, err
 		}
 		if !s.Certified { // one that is on file may open the next before it closes
-			found.Block("election.running", "community", "这个社区的补选 %s 还没有办结", r.Number)
+			found.Block("election.running", "community", "该社区的补选 %s 尚未办结", r.Number)
 		}
 	}
 

@@ -56,5 +56,5 @@ func VacancyNote(left int64, figures map[string]int64) string {
 		return fmt.Sprintf("居民委员会现有成员 %d 人，不足 %d 人，须在 %d 个月内补选。",
 			left, figures["committee_least"], figures["vacancy"])
 	}
-	return fmt.Sprintf("居民委员会现有成员 %d 人，缺额可以补选，也可以空缺到本届届满。", left)
+	return fmt.Sprintf("居民委员会现有成员 %d 人，缺额可以补选，也可以空缺至本届届满。", left)
 }

@@ -7,7 +7,7 @@ import "gongzhi/procedure"
 func CheckMemberCount(f *procedure.Findings, c Committee, serving int64) {
 	switch {
 	case serving < 1 || serving > 9:
-		f.Block("form.required", "serving", "请填写居民委员会现有几名成员")
+		f.Block("form.required", "serving", "请填写居民委员会现有成员人数")
 	case c.Known() && serving != int64(len(c.Members)):
 		f.Block("committee.serving", "serving", "居民委员会现有 %d 名成员：%s", len(c.Members), c.Names())
 	}

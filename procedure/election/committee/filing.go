@@ -69,7 +69,7 @@ func (c Context) CheckFiler(
 	}
 	above, err := listStreetOfficeHolders(ctx, r, community, who.District, c.Today)
 	if err == nil && !slices.ContainsFunc(above, func(h procedure.Holder) bool { return h.Unit == who.Actor.Unit }) {
-		found.Block("election.community", "community", "这个社区不归您的单位管，请由社区自己或者它所在的街道办理")
+		found.Block("election.community", "community", "该社区不在本单位管理范围内，请由该社区或其所在街道办理")
 	}
 	return err
 }

@@ -21,7 +21,7 @@ func corrections() procedure.CorrectionRules {
 				},
 				Rework: &procedure.Rework{},
 				Steps: "辞职的须「" + Adopt.Title + "」，其他情形由街道「" + Verify.Title +
-					"」；到会人数不足的重新开会，没有通过的继续任职",
+					"」；到会人数不足的重新召开会议，未通过的继续任职",
 			},
 			{
 				Trigger: procedure.Trigger{Facts: []string{"doubt"}, Once: verifying},
@@ -30,13 +30,13 @@ func corrections() procedure.CorrectionRules {
 			},
 			{
 				Trigger: procedure.Trigger{Fields: []string{"day", "held"}, Once: procedure.OnceClosed},
-				Warning: "已经发起补选的，补选的「从哪一天起出缺」不会跟着改，请到那一件里核对。",
+				Warning: "已发起补选的，补选办件的「出缺日期」不会同步更正，请在该办件中核对。",
 			},
 		},
 		Finals: []procedure.Final{{
 			Trigger: procedure.Trigger{Fields: []string{"community"}},
-			Why:     "办件已经记在这个社区名下",
-			Basis:   election.PlatformBasis("一件职务终止只属于一个社区"),
+			Why:     "本办件已登记在该社区名下",
+			Basis:   election.PlatformBasis("每个职务终止办件仅对应一个社区"),
 			Instead: election.WrongCase,
 		}},
 	}

@@ -41,7 +41,7 @@ var (
 		EscalateTo: street,
 		Basis: procedure.Basis{
 			Text: electing.LawCommittee +
-				"第二十一条：书面提出，经居民会议或者居民代表会议通过；本平台设定：6 个月没有审议的，视为辞职",
+				"第二十一条：书面提出，经居民会议或居民代表会议通过；系统默认：6 个月内未审议的，视为辞职",
 			Tag:    "D",
 			Figure: "resignation",
 		},
@@ -64,7 +64,7 @@ var (
 			},
 			{
 				Answer:  procedure.Abandon,
-				Label:   "会议通过以前，本人撤回了辞职",
+				Label:   "本人在会议通过前撤回辞职",
 				Said:    "本人撤回辞职",
 				Effect:  procedure.Stop,
 				Opinion: true,
@@ -79,7 +79,7 @@ var (
 		Seat:       street,
 		EscalateTo: district,
 		Basis: procedure.Basis{
-			Text: electing.LawCommittee + "第二十三条、第三十七条：职务自行终止；核实的期限为本平台设定",
+			Text: electing.LawCommittee + "第二十三条、第三十七条：职务自行终止；核实的期限为系统默认",
 			Tag:  "D",
 		},
 		Within:      procedure.Workdays("departure_check"),
@@ -131,10 +131,10 @@ func declareToday() procedure.Procedure {
 		Kind:      Kind,
 		Version:   1,
 		Name:      "居民委员会成员职务终止",
-		Summary:   "成员辞职的，由居民会议或者居民代表会议审议；丧失行为能力、被判刑、连续两次不称职的，职务自行终止。",
+		Summary:   "成员辞职的，由居民会议或居民代表会议审议；丧失行为能力、被判刑、连续两次不称职的，职务自行终止。",
 		Duration:  "辞职 6 个月内审议；职务终止后 5 日内公布并备案",
-		Prepare:   []string{"书面辞职，或者证明职务终止的文书", "居民委员会现有几名成员"},
-		Decides:   []string{"居民会议或者居民代表会议审议辞职", "街道核实、公布并备案"},
+		Prepare:   []string{"书面辞职，或证明职务终止的文书", "居民委员会现有成员人数"},
+		Decides:   []string{"居民会议或居民代表会议审议辞职", "街道核实、公布并备案"},
 		Prefix:    "ZZ",
 		Pack:      election.PackID,
 		Initiator: procedure.CommunityDirector,
@@ -143,9 +143,9 @@ func declareToday() procedure.Procedure {
 		ExOfficio: []procedure.Role{procedure.StreetOffice},
 
 		Pauses:      procedure.StreetOffice,
-		Start:       "登记辞职或者职务终止",
+		Start:       "登记辞职或职务终止",
 		EndsOffices: true,
-		Withdrawal:  procedure.Withdrawal{Sealed: Adopt.Name, SealedWhy: "辞职已经审议，不能撤回。"},
+		Withdrawal:  procedure.Withdrawal{Sealed: Adopt.Name, SealedWhy: "辞职已审议，无法撤回。"},
 		Stages:      []procedure.Stage{Adopt, Verify, Change},
 		Graph:       flowchart,
 		Schema:      schema,

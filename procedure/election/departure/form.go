@@ -134,7 +134,7 @@ func (f Form) describeNext(stage string) string {
 	case !f.Valid():
 		return "下一步：重新召开会议，审议辞职。"
 	case !f.Adopted():
-		return "这样登记以后，本人继续任职，这件事到此为止。"
+		return "登记后，该成员继续任职，本办件结束。"
 	}
 	return ""
 }
@@ -149,23 +149,23 @@ type checker struct {
 // case for a member.
 func (ch *checker) checkFiling() {
 	if causes[ch.Cause] == "" {
-		ch.Block("form.required", "cause", "请选择职务为什么终止")
+		ch.Block("form.required", "cause", "请选择职务终止原因")
 	}
 	if strings.TrimSpace(ch.Name) == "" {
-		ch.Block("form.required", "name", "请填写是哪一位成员")
+		ch.Block("form.required", "name", "请填写成员姓名")
 	}
 
 	committee.CheckMember(&ch.Findings, ch.Committee, "name", ch.Name)
 	if number := ch.Running[identity.FoldName(ch.Name)]; number != "" {
-		ch.Block("departure.running", "name", "%s的职务终止 %s 还没有办结", ch.Name, number)
+		ch.Block("departure.running", "name", "%s的职务终止 %s 尚未办结", ch.Name, number)
 	}
 	if ch.Day.IsZero() || ch.Day.After(ch.Today) {
-		ch.Block("departure.day", "day", "请填写提出书面辞职或者事实发生的日期，不能晚于今天")
+		ch.Block("departure.day", "day", "请填写提出书面辞职或事实发生的日期，不得晚于今天")
 	}
 
 	m, sits := ch.Committee.Find(ch.Name)
 	if sits && ch.Cause == Resignation && !ch.Day.IsZero() && ch.Day.Before(ch.Committee.Elected[m.Name]) {
-		ch.Block("departure.day", "day", "%s是%s当选的，辞职不能早于这一天（%s第二十一条）。请照书面辞职核对日期",
+		ch.Block("departure.day", "day", "%s于%s当选，辞职日期不得早于当选日期（%s第二十一条）。请对照书面辞职材料核对日期",
 			m.Name, ch.Committee.Elected[m.Name].Long(), electing.LawCommittee)
 	} else if doubt := ch.deemedDoubt(); doubt != "" {
 		ch.Warn("departure.deemed", "day", "%s", doubt)
@@ -173,7 +173,7 @@ func (ch *checker) checkFiling() {
 
 	if n := utf8.RuneCountInString(ch.Proof); strings.TrimSpace(ch.Proof) == "" || n > 500 {
 		ch.Block("departure.proof", "proof",
-			"请写明书面辞职或者文书的名称和编号，最多 500 字（%s第二十一条、第二十三条）", electing.LawCommittee)
+			"请写明书面辞职或文书的名称和编号，最多 500 字（%s第二十一条、第二十三条）", electing.LawCommittee)
 	}
 	committee.CheckMemberCount(&ch.Findings, ch.Committee, ch.Serving)
 }
@@ -189,10 +189,10 @@ var modes = map[rules.Body]rules.ElectionMode{
 // whether it was accepted.
 func (ch *checker) checkMeeting() {
 	if !ch.Body.Known() {
-		ch.Block("form.required", "body", "请选择由哪个会议审议（%s第二十一条）", electing.LawCommittee)
+		ch.Block("form.required", "body", "请选择审议会议（%s第二十一条）", electing.LawCommittee)
 	}
 	if ch.Held.IsZero() || ch.Held.After(ch.Today) || ch.Held.Before(ch.Day) {
-		ch.Block("departure.held", "held", "请填写会议日期：在提出辞职以后，不能晚于今天")
+		ch.Block("departure.held", "held", "请填写会议日期，须在提出辞职之后且不晚于今天")
 	}
 
 	// More residents may attend an assembly than have registered to vote.
@@ -208,15 +208,15 @@ func (ch *checker) checkMeeting() {
 	valid := !slices.ContainsFunc(ch.Findings, func(f procedure.Finding) bool { return f.Level == procedure.Block })
 	switch {
 	case ch.Eligible < 1 || ch.Present < 0 || ch.Present > ch.Eligible || ch.Yes < 0 || ch.Yes > ch.Present:
-		ch.Block("departure.meeting", "present", "请核对人数：到会的不能多于应到的，同意的不能多于到会的")
+		ch.Block("departure.meeting", "present", "请核对人数：到会人数不得多于应到人数，同意人数不得多于到会人数")
 	case !ch.Valid():
-		ch.Warn("departure.quorum", "present", "到会人数不够，会议无效：至少要有 %d 人。登记后须重新召开",
+		ch.Warn("departure.quorum", "present", "到会人数不足，会议无效：须至少到会 %d 人。登记后须重新召开",
 			ch.Quorum().Least(ch.Eligible))
 	case !ch.Adopted():
-		ch.Warn("departure.result", "yes", "会议有效，没有通过：同意的至少要有 %d 人。本人继续任职",
+		ch.Warn("departure.result", "yes", "会议有效，辞职未获通过：须至少 %d 人同意。该成员继续任职",
 			rules.MoreThanHalf.Least(ch.Present))
 	case valid:
-		ch.Fine("departure.adopted", "yes", "会议有效，通过：%s。本人的职务终止", ch.Result())
+		ch.Fine("departure.adopted", "yes", "会议有效，辞职获得通过：%s。该成员职务终止", ch.Result())
 	}
 }
 
@@ -227,7 +227,7 @@ func (ch *checker) deemedDoubt() string {
 		!day.Before(ch.Today) {
 		return ""
 	}
-	return fmt.Sprintf("书面辞职是%s提出的，登记时已满 %d 个月，不经会议即视为辞职：请街道核实书面辞职和日期",
+	return fmt.Sprintf("书面辞职于%s提出，登记时已满 %d 个月，不经会议即视为辞职：请街道核实书面辞职和日期",
 		ch.Day.Long(), ch.Figures["resignation"])
 }
 
@@ -237,7 +237,7 @@ func (ch *checker) meetingSizeDoubt() string {
 	switch roll, widest := ch.Rolls.LowerBound(mode), ch.Rolls.LowerBound(rules.AllVoters); {
 	case !ch.Body.Known() || ch.Eligible < 1 || widest.Voters == 0:
 	case roll.Voters == 0:
-		return fmt.Sprintf("本平台没有%s的名单，无法核对应到 %d 人（%s 的选民名单上有 %d 人）：请街道核实",
+		return fmt.Sprintf("本平台无%s的名单，无法核对应到 %d 人（%s 的选民名单共 %d 人）：请街道核实",
 			mode.Label(), ch.Eligible, widest.Case, widest.Voters)
 	case ch.Eligible < roll.Voters:
 		return fmt.Sprintf("会议应到 %d 人，少于 %s 的选民名单上的 %d 人：请街道核实变动的原因",

@@ -179,7 +179,7 @@ func (i intake) membersLeft(ctx context.Context, number string, raw []byte) (ele
 func (intake) Parties(_ context.Context, raw []byte) ([]procedure.Party, error) {
 	f, err := Parse(raw)
 	return []procedure.Party{
-		{Kind: committee.Concerned, Name: f.Name, Unit: f.Community, Why: "是辞职或者职务终止的本人"},
+		{Kind: committee.Concerned, Name: f.Name, Unit: f.Community, Why: "是辞职或职务终止的当事人"},
 	}, err
 }
 

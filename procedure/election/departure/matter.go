@@ -14,7 +14,7 @@ func describeMatter(_ context.Context, in procedure.MatterSource) (procedure.Mat
 		in.Field("成员", "name"),
 		in.Field("原因", "cause"),
 		in.Field("日期", "day"),
-		in.Field("审议的会议", "body"),
+		in.Field("审议会议", "body"),
 		in.Field("会议日期", "held"),
 	), nil
 }

@@ -75,13 +75,13 @@ const (
 func (e VoidEffect) Text() string {
 	switch e {
 	case VoidHarmless:
-		return "作废的选票无论投给谁，都不改变结果"
+		return "作废选票的投向不影响结果"
 	case VoidMayChange:
 		return "作废的选票数足以改变结果"
 	case VoidChanges:
-		return "按已经录入的计票单，计入与不计入作废的票箱，结果不同"
+		return "按已录入的计票单，计入与不计入作废的票箱，结果不同"
 	case VoidTooFew:
-		return "不计作废的票箱，参加投票的人数达不到规定"
+		return "不计作废的票箱，参加投票的人数未达到规定人数"
 	}
-	return "其他票箱还没有计完票，不能排除作废会改变结果"
+	return "其他票箱尚未完成计票，不能排除作废会改变结果"
 }

@@ -28,12 +28,12 @@ func (s State) Brief(mode rules.ElectionMode) procedure.Brief {
 // listRecountedVotes returns the votes in which a count differs from the first that was announced of its ballot.
 func (s State) listRecountedVotes(now Count) procedure.BriefTable {
 	table := procedure.BriefTable{
-		Title: fmt.Sprintf("第 %d 次投票公布以后改过的得票", now.Ballot),
+		Title: fmt.Sprintf("第 %d 次投票公布后更正的得票", now.Ballot),
 		Columns: []procedure.BriefColumn{
 			{Title: "职务"},
 			{Title: "姓名", Main: true},
-			{Title: "原来", Numeric: true},
-			{Title: "现在", Numeric: true},
+			{Title: "更正前", Numeric: true},
+			{Title: "更正后", Numeric: true},
 		},
 	}
 
@@ -65,7 +65,7 @@ func BriefOfTallies(tallies []Tally, mode rules.ElectionMode) (b procedure.Brief
 	slices.SortStableFunc(others, func(a, b personVotes) int { return cmp.Compare(b.bar.Value, a.bar.Value) })
 	won, lost := "当选人", "未当选"
 	if isRecall(last) {
-		won, lost = "被罢免的人", "没有被罢免"
+		won, lost = "被罢免人员", "未被罢免"
 	}
 
 	b.AddTable(newVotesTable(won, winners))
@@ -161,15 +161,15 @@ func describeResult(t Tally, winners int) string {
 	open := slicex.Sum(t.Result.Offices, func(o rules.OfficeResult) int64 { return o.Open })
 	switch {
 	case t.Result.State == rules.ElectionVoid:
-		return "收回的选票多于发出的，这次投票无效"
+		return "收回的选票多于发出的，本次投票无效"
 	case t.Result.State == rules.ElectionTooFew:
-		return "参加投票的人数不够，这次投票不成立"
+		return "参加投票的人数不足，本次投票不成立"
 	case isRecall(t):
 		return fmt.Sprintf("投票有效，%d 人被罢免", winners)
 	case t.Result.Revote != nil:
 		return strings.Join(t.Result.Revote.Names, "、") + "得票相同，须再次投票"
 	case open > 0:
-		return fmt.Sprintf("选举有效，当选 %d 人，还缺 %d 人", winners, open)
+		return fmt.Sprintf("选举有效，当选 %d 人，缺额 %d 人", winners, open)
 	}
 	return fmt.Sprintf("选举有效，%d 个名额已选满", winners)
 }
@@ -197,18 +197,18 @@ func describeSeatDoubts(t Tally) (said []string) {
 		}
 	}
 
-	add(t.Unlisted, "当选了，但在选民名单上对不上，请核实被选举权。")
-	add(t.Organisers, "是选举委员会成员，又被另选当选，请查明有没有影响投票和计票。")
-	add(t.Strangers, "得了票，但不在选民名单上，请核对姓名。")
+	add(t.Unlisted, "已当选，但与选民名单不符，请核实其被选举权。")
+	add(t.Organisers, "是选举委员会成员，经另选当选，请查明是否影响投票和计票。")
+	add(t.Strangers, "有得票，但不在选民名单上，请核对姓名。")
 
 	for _, o := range t.Result.Offices {
 		if reason := o.DescribeWomanFirst(); reason != "" {
 			said = append(said, reason)
 		}
-		add(o.WriteIns, "不是候选人，是另选他人当选的。")
-		add(o.Related, "得票够了，因为有近亲属当选而不能任职。")
-		add(o.Voided, "得票够了，但当选无效。")
-		add(o.Retired, "得票够了，但已经退出、去世或者取消资格。")
+		add(o.WriteIns, "不是候选人，经另选当选。")
+		add(o.Related, "达到当选票数，但因近亲属当选而不得任职。")
+		add(o.Voided, "达到当选票数，但当选无效。")
+		add(o.Retired, "达到当选票数，但已退出、去世或被取消资格。")
 	}
 
 	return said

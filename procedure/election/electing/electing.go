@@ -119,7 +119,7 @@ const ReviewStage = "review"
 const CorrectRollStage = "correct_roll"
 
 // OwnCorrectionAdvice tells the user how to correct a typing error in a result that the street has already filed.
-const OwnCorrectionAdvice = "请街道发起「选举结果申诉」，类别选“自己发现登记有误”，在那里更正当选人、名单人数或者其他内容"
+const OwnCorrectionAdvice = "请街道发起「选举结果申诉」，类别选择“自查发现登记有误”，在申诉办件中更正当选人、名单人数或其他内容"
 
 // LawCommittee is the title under which legal bases cite the law on residents' committees.
 const LawCommittee = "城市居民委员会组织法（2025年修订）"

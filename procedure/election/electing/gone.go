@@ -23,11 +23,11 @@ func MergedStage(segment string) procedure.Stage {
 		Name:         mergedStage,
 		Title:        "社区合并以后",
 		Segment:      segment,
-		Does:         "决定已经合并的社区是否继续办理",
-		Basis:        procedure.Basis{Text: "本平台设定：社区合并时没有办完的选举和罢免，由街道决定是否继续", Tag: "D"},
+		Does:         "决定已合并的社区是否继续办理",
+		Basis:        procedure.Basis{Text: "系统默认：社区合并时未办结的选举和罢免，由街道决定是否继续", Tag: "D"},
 		Seat:         procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets},
 		EscalateTo:   procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict},
-		Undated:      "其他环节都在等这个决定",
+		Undated:      "其他环节须待本决定作出后办理",
 		Interrupts:   true,
 		Binding:      true,
 		NoEarlierDay: true,
@@ -46,7 +46,7 @@ func GoOnOptions(label string) []procedure.Option {
 			Said:    "继续办理",
 			Effect:  procedure.Forward,
 			Opinion: true,
-			After:   "办件照原样继续办理",
+			After:   "办件按原流程继续办理",
 		},
 		{
 			Answer:  procedure.Object,
@@ -55,7 +55,7 @@ func GoOnOptions(label string) []procedure.Option {
 			Effect:  procedure.Stop,
 			Opinion: true,
 			Danger:  true,
-			After:   "办件结束；已经公告的，发布终止公告",
+			After:   "办件结束；已公告的，发布终止公告",
 		},
 	}
 }
@@ -90,7 +90,7 @@ func FindMerged(ctx context.Context, r MergeReads, number, accepting string) (*p
 		return nil, err
 	}
 
-	return &procedure.Gone{Stage: mergedStage, Why: fmt.Sprintf("%s已经并入%s", names[0], names[1])}, nil
+	return &procedure.Gone{Stage: mergedStage, Why: fmt.Sprintf("%s已并入%s", names[0], names[1])}, nil
 }
 
 // ElectingCommunity returns the community that a form names, or else filer, the unit that has filed it.
@@ -101,9 +101,9 @@ func ElectingCommunity(form []byte, filer string) string {
 // EndedNotice returns the notice that the case with this title has ended early with the outcome o.
 // signed is its issuer.
 func EndedNotice(title, signed string, o procedure.Outcome) procedure.Posted {
-	ended := "已经终止（" + o.Result + "）"
+	ended := "已终止（" + o.Result + "）"
 	if o.State == procedure.Withdrawn {
-		ended = "已经撤销"
+		ended = "已撤销"
 	}
 	return procedure.Posted{
 		What:   NoticeEnded,

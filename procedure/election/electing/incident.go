@@ -51,7 +51,7 @@ type Incident struct {
 // DescribeVoidVoters returns a Chinese clause on whether a void box's voters count as turnout (takePart).
 // voters is 0 if unknown.
 func DescribeVoidVoters(voters int64, takePart bool) string {
-	who := "在该票箱投票的人"
+	who := "在该票箱投票的选民"
 	if voters > 0 {
 		who = fmt.Sprintf("在该票箱投票的 %d 人", voters)
 	}

@@ -30,16 +30,16 @@ func WarnOfProxies(all []Proxy, mode rules.ElectionMode, isStruck StruckTest) (t
 		case isStruck(p.Voter, p.VoterNo):
 			text += fmt.Sprintf("%s对%s的委托随除名失效。", p.Voter, p.Agent)
 		case p.hasLapsed(mode, isStruck):
-			text += fmt.Sprintf("%s对%s的委托随除名失效，请通知%[1]s本人投票，或者在截止以前另行委托。",
+			text += fmt.Sprintf("%s对%s的委托随除名失效，请通知%[1]s本人投票，或在截止前另行委托。",
 				p.Voter, p.Agent)
 		case isStruck(p.Agent, p.AgentNo):
-			text += fmt.Sprintf("%s委托了%s投票，请核对%[2]s还是不是本社区的选民；不是的，委托失效。", p.Voter, p.Agent)
+			text += fmt.Sprintf("%s已委托%s投票，请核对%[2]s是否仍为本社区选民；如已不是，委托失效。", p.Voter, p.Agent)
 		}
 	}
 	if text == "" {
 		return ""
 	}
-	return text + "失效的委托，请收回委托投票证，并在「委托投票」里删去、重新公布；已经截止的，请点「更正」。"
+	return text + "失效的委托，请收回委托投票证，并在「委托投票」中删除后重新公布；已截止的，请点击「更正」。"
 }
 
 // ListProxyNames returns the names of the voters and the agents.

@@ -155,27 +155,27 @@ func (r Ruling) sentence() string {
 	on := calendar.DateOf(r.At).Long()
 	switch {
 	case r.Scope == Whole:
-		return "这次选举已于" + on + "认定无效，不产生当选人，须重新选举。"
+		return "本次选举已于" + on + "认定无效，不产生当选人，须重新选举。"
 	case r.Scope != "":
 		return strings.Join(r.Unseated, "、") + "的当选已于" + on + "认定无效，缺额重新选举；其他人的当选有效。"
 	case r.ChangesResult():
 		return "选举结果已于" + on + "更正：" + r.describeCorrections()
 	case !r.Until.IsZero():
-		return "换届经批准延期，现任居民委员会的任期延长到" + r.Until.Long() + "。"
+		return "换届经批准延期，现任居民委员会的任期延长至" + r.Until.Long() + "。"
 	case !r.At.IsZero():
 		return "对选举结果的申诉已于" + on + "作出处理决定。"
 	case !r.Pending:
 		return ""
 	case !r.Recount.IsZero():
-		return "申诉的处理机关要求重新清点选票；清点以后，还须由它在申诉的办件里登记结果，申诉才办结。"
+		return "申诉处理机关要求重新清点选票；清点后，须由该机关在申诉办件中登记结果，申诉方可办结。"
 	case r.Own:
-		return "正在核实已经备案的结果；更正以前结果仍然有效。"
+		return "正在核实已备案的结果；更正前结果仍然有效。"
 	case r.Kind == Complaint:
-		return "有人对选举结果提出申诉，还没有处理决定；处理期间结果仍然有效。"
+		return "已收到对选举结果的申诉，尚未作出处理决定；处理期间结果仍然有效。"
 	case r.Kind == Annulment:
-		return "正在认定这次选举是否有效；认定以前结果仍然有效。"
+		return "正在认定本次选举是否有效；认定前结果仍然有效。"
 	}
-	return "已请示延期换届，还没有批复；批复以前按原定日期进行。"
+	return "已请示延期换届，尚未批复；批复前按原定日期进行。"
 }
 
 // ChangesResult reports whether the ruling has voided or corrected an announced result.
@@ -185,9 +185,9 @@ func (r Ruling) ChangesResult() bool {
 
 // describeCorrections says in Chinese what the ruling has corrected in a filed result.
 func (r Ruling) describeCorrections() string {
-	said := slicex.Map(r.Reseated, func(s Reseat) string { return s.Winner + "当选，" + s.Announced + "没有当选" })
+	said := slicex.Map(r.Reseated, func(s Reseat) string { return s.Winner + "当选，" + s.Announced + "未当选" })
 	if r.Voters > 0 {
-		said = append(said, fmt.Sprintf("名单人数是 %d 人", r.Voters))
+		said = append(said, fmt.Sprintf("名单人数为 %d 人", r.Voters))
 	}
 	if r.Erratum != "" {
 		said = append(said, r.Erratum)

@@ -64,11 +64,11 @@ type Announcement struct {
 // StationRemarks returns the sentences of a notice or report about over-full boxes and implausible sheets.
 func (t Tally) StationRemarks() (remarks []string) {
 	if len(t.Void) > 0 {
-		remarks = append(remarks, strings.Join(t.Void, "、")+"收回的选票多于公布的流动投票人数，没有计入。")
+		remarks = append(remarks, strings.Join(t.Void, "、")+"收回的选票多于公布的流动投票人数，未计入。")
 	}
 	if len(t.Excess) > 0 && t.Result.State != rules.ElectionVoid {
 		remarks = append(remarks,
-			strings.Join(t.Excess, "、")+"收回的选票多于本站发出的；各站合计没有多于发出的，已经计入。")
+			strings.Join(t.Excess, "、")+"收回的选票多于本站发出的；各站合计未多于发出的，已计入。")
 	}
 	for _, doubt := range t.Doubts {
 		remarks = append(remarks, doubt.String())

@@ -89,9 +89,9 @@ func Intake(r electing.Reads) procedure.Intake {
 						"parts", "communities", "term", "day", "chooser", "party_term", "party_day", "party_seats",
 					},
 				},
-				Why:     "各社区的选举已经分别立案",
-				Basis:   election.PlatformBasis("部署以后，以各社区的办件为准"),
-				Instead: "请到各社区的办件里点「更正」；漏掉的选举另行发起，多部署的在它的办件里撤销",
+				Why:     "各社区的选举已分别立案",
+				Basis:   election.PlatformBasis("部署后，以各社区的办件为准"),
+				Instead: "请在各社区的办件中点击「更正」；遗漏的选举另行发起，多部署的在相应办件中撤销",
 			}},
 		},
 		Matter: describeMatter,
@@ -121,7 +121,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 				Level:   procedure.Block,
 				Code:    "election.community",
 				Field:   "communities",
-				Message: "有社区选了两次，请删去重复的",
+				Message: "所选社区重复，请删除重复项",
 			}},
 		}, nil
 	}
@@ -216,7 +216,7 @@ func (i intake) checkOwnCommunities(
 		Level:   procedure.Block,
 		Code:    "election.community",
 		Field:   "communities",
-		Message: which + "不归本街道管或者已经停用，请去掉；其他街道的社区由它所在的街道部署",
+		Message: which + "不在本街道管辖范围内或已停用，请移除；其他街道的社区由其所在街道部署",
 	}}, nil
 }
 
@@ -264,7 +264,7 @@ func (f Form) checkPartyFirst(r procedure.Rules, plan []procedure.PlanStep) ([]p
 		Level:   procedure.Warn,
 		Code:    "election.party_first",
 		Field:   "party_day",
-		Message: fmt.Sprintf("党员大会宜早于%s（%s）：一般先换党组织，再换居民委员会", plan[i].Title, plan[i].DueDay),
+		Message: fmt.Sprintf("党员大会宜早于%s（%s）：党组织一般先于居民委员会换届", plan[i].Title, plan[i].DueDay),
 	}}, nil
 }
 

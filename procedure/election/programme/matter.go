@@ -15,7 +15,7 @@ func describeMatter(_ context.Context, in procedure.MatterSource) (procedure.Mat
 	return procedure.NewMatter(
 		line,
 		in.Field("社区", "communities"),
-		in.Field("换哪些班子", "parts"),
+		in.Field("换届范围", "parts"),
 		in.Field("党员大会", "party_day"),
 		in.Field("居委会选举日", "day"),
 	), nil

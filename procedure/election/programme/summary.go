@@ -70,9 +70,9 @@ func (s summaries) summarizeElection(ctx context.Context, filed procedure.Filed)
 	if err != nil {
 		return row, err
 	}
-	row = electing.SummaryRow{Community: names[0], Case: filed.Number, State: "还在办理"}
+	row = electing.SummaryRow{Community: names[0], Case: filed.Number, State: "办理中"}
 	if !filed.State.Open() {
-		row.State = "没有选出"
+		row.State = "未选出"
 	}
 	if filed.Kind == Party {
 		err = s.addPartyResult(ctx, filed, &row)

@@ -58,7 +58,7 @@ func (f Form) briefOfPetition() (b procedure.Brief) {
 	table := procedure.NewTestTable()
 	table.AddTest(bar, fmt.Sprintf("联名 %s/%s", rules.Thousands(bar.Value), rules.Thousands(bar.Total)),
 		rules.Thousands(bar.Need))
-	b.Headline, b.Note = fmt.Sprintf("联名要求罢免 %d 人", len(f.People)), "联名的是："+f.By.Label()
+	b.Headline, b.Note = fmt.Sprintf("联名要求罢免 %d 人", len(f.People)), "联名主体："+f.By.Label()
 	b.AddTable(table)
 	return b
 }

@@ -81,9 +81,9 @@ func (ch *checker) checkRepeatedVote() {
 func (ch *checker) checkFiling() {
 	switch {
 	case ch.Received.IsZero() || ch.Received.After(ch.Today):
-		ch.Block("recall.received", "received", "请填写收到罢免要求的日期，不能晚于今天")
+		ch.Block("recall.received", "received", "请填写收到罢免要求的日期，不得晚于今天")
 	case ch.lastVotingDay(ch.Figures).Before(ch.Today):
-		ch.Warn("recall.late", "received", "收到罢免要求已超过 %d 个月，本应在%s以前投票：请尽快办理（%s）",
+		ch.Warn("recall.late", "received", "收到罢免要求已超过 %d 个月，本应在%s前投票：请尽快办理（%s）",
 			ch.Figures["recall_vote"], ch.lastVotingDay(ch.Figures).Long(), ch.Sources.Cite("recall_vote"))
 	}
 
@@ -115,7 +115,7 @@ func (ch *checker) warnIfUnverified() {
 	if ch.Verified == 0 && ch.By == ch.Committee.Mode && roll.Voters > 0 && ch.All != roll.Voters &&
 		strings.TrimSpace(ch.RollNote) != "" {
 		ch.Doubt("recall.verified", "verified",
-			"联名时填写的全体人数是 %d 人，%s 的选民名单上是 %d 人，街道没有填写核定的人数。过半数按有权投票的人数计算（%s第二十条）",
+			"联名时填写的全体人数为 %d 人，%s 的选民名单上为 %d 人，街道未填写核定的人数。过半数按有权投票的人数计算（%s第二十条）",
 			ch.All, roll.Case, roll.Voters, electing.LawCommittee)
 	}
 }
@@ -130,14 +130,14 @@ func (ch *checker) checkVoters() {
 		ch.Block("election.voters", "voters", "请填写有权投票的人数")
 	case voters > 0 && ch.Voters != voters && ch.Verified == 0:
 		ch.Doubt("recall.voters", "voters",
-			"有权投票的人数，%s是 %d 人，现在填的是 %d 人，没有经过街道核定。过半数按它计算（%s第二十条），请核对",
+			"有权投票的人数，%s为 %d 人，当前填写为 %d 人，未经街道核定。过半数按该人数计算（%s第二十条），请核对",
 			source, voters, ch.Voters, electing.LawCommittee)
 	case voters > 0 && ch.Voters != voters:
 		ch.Block("recall.voters", "voters",
-			"有权投票的人数，%s是 %d 人，这里填写的是 %d 人：过半数按它计算（%s第二十条），请填写 %d",
+			"有权投票的人数，%s为 %d 人，当前填写为 %d 人：过半数按该人数计算（%s第二十条），请填写 %d",
 			source, voters, ch.Voters, electing.LawCommittee, voters)
 	case voters == 0 && ch.By == ch.Mode && ch.Voters != ch.All:
-		ch.Warn("recall.voters", "voters", "联名时的全体人数是 %d 人，这里填写的是 %d 人：请核对", ch.All, ch.Voters)
+		ch.Warn("recall.voters", "voters", "联名时的全体人数为 %d 人，当前填写为 %d 人：请核对", ch.All, ch.Voters)
 	}
 }
 
@@ -145,7 +145,7 @@ func (ch *checker) checkVoters() {
 // the group's size.
 func (ch *checker) checkPetition() {
 	if ch.By.Label() == "" {
-		ch.Block("form.required", "by", "请选择由谁联名")
+		ch.Block("form.required", "by", "请选择联名主体")
 		return
 	}
 
@@ -156,13 +156,13 @@ func (ch *checker) checkPetition() {
 	t, err := rules.RecallPetition(ch.By, ch.Signed, ch.All)
 	switch roll := ch.Rolls.LowerBound(rules.AllVoters); {
 	case err != nil:
-		ch.Block("recall.petition", "signed", "请填写联名人数和全体人数，联名的不能多于全体")
+		ch.Block("recall.petition", "signed", "请填写联名人数和全体人数，联名人数不得多于全体人数")
 	case !t.Pass:
-		ch.Block("recall.petition", "signed", "联名 %d 人，全体 %d 人，须%s：至少要有 %d 人（%s）",
+		ch.Block("recall.petition", "signed", "联名 %d 人，全体 %d 人，须%s：至少需 %d 人（%s）",
 			ch.Signed, ch.All, t.Ratio, t.Least(ch.All), t.Article)
 	case roll.Voters > 0 && ch.Rolls.LowerBound(ch.By).Voters == 0:
 		ch.Warn("recall.base", "all",
-			"本平台没有%s的名单，无法核对全体人数 %d 人（%s 的选民名单上有 %d 人）：请街道核实",
+			"本平台无%s的名单，无法核对全体人数 %d 人（%s 的选民名单共 %d 人）：请街道核实",
 			ch.By.Label(), ch.All, roll.Case, roll.Voters)
 	}
 }
@@ -177,14 +177,14 @@ func (ch *checker) checkPeople() {
 	for i, p := range ch.People {
 		switch {
 		case strings.TrimSpace(p.Name) == "" || electing.HasName(names[:i], p.Name):
-			ch.Block("election.name", "people", "第 %d 位没有写姓名，或者写了两次", i+1)
+			ch.Block("election.name", "people", "第 %d 位成员的姓名未填写或重复", i+1)
 			continue
 		case !slices.Contains([]rules.Office{rules.Chair, rules.ViceChair, rules.Member}, p.Office):
 			ch.Block("form.required", "people", "请选择%s的职务", p.Name)
 		}
 		committee.CheckMember(&ch.Findings, ch.Committee, "people", p.Name)
 		if m, sits := ch.Committee.Find(p.Name); sits && m.Office != p.Office {
-			ch.Block("committee.office", "people", "%s的职务是%s", p.Name, m.Office.Label())
+			ch.Block("committee.office", "people", "%s的职务应为%s", p.Name, m.Office.Label())
 		}
 		ch.checkEarlierRecalls(p.Name)
 	}
@@ -199,14 +199,14 @@ func (ch *checker) checkEarlierRecalls(name string) {
 		}
 		switch {
 		case e.Again.IsZero():
-			ch.Block("recall.running", "people", "对%s的罢免 %s 还没有办结", name, e.Number)
+			ch.Block("recall.running", "people", "对%s的罢免 %s 尚未办结", name, e.Number)
 		case ch.Today.After(e.Again):
 		case strings.TrimSpace(ch.Fresh) == "":
 			ch.Block("recall.again", "fresh",
-				"对%s的罢免 %s 没有通过，%s以前（含当日）不能以同一事实再次提出（%s）。有新的事实的，请在这里写明",
+				"对%s的罢免 %s 未通过，%s前（含当日）不得以同一事实再次提出（%s）。有新的事实的，请在此写明",
 				name, e.Number, e.Again.Long(), ch.Sources.Cite("recall_again"))
 		default:
-			ch.Warn("recall.again", "fresh", "对%s的罢免 %s 没有通过：请核实这次提出的是新的事实", name, e.Number)
+			ch.Warn("recall.again", "fresh", "对%s的罢免 %s 未通过：请核实本次提出的是否为新的事实", name, e.Number)
 		}
 	}
 }
@@ -227,10 +227,10 @@ func (ch *checker) checkCall() {
 	case !ch.Day.After(ch.Today):
 		ch.Block("election.day", "day", "请选择投票日，须晚于今天")
 	case ch.Day.After(latest) && ch.Today.AddDays(notice).After(latest):
-		ch.Warn("recall.late", "day", "本应在%s以前投票：请尽快安排（%s）",
+		ch.Warn("recall.late", "day", "本应在%s前投票：请尽快安排（%s）",
 			latest.Long(), ch.Sources.Cite("recall_vote"))
 	case ch.Day.After(latest):
-		ch.Block("recall.late", "day", "最迟%s投票：收到罢免要求后 %d 个月内（%s）",
+		ch.Block("recall.late", "day", "最迟于%s投票：收到罢免要求后 %d 个月内（%s）",
 			latest.Long(), ch.Figures["recall_vote"], ch.Sources.Cite("recall_vote"))
 	case ch.Today.AddDays(notice).After(ch.Day):
 		ch.Warn("recall.notice", "day", "投票一般提前 %d 日通知，特殊情况除外（%s第二十六条）",

@@ -14,37 +14,37 @@ import (
 // section, which is a part of the workflow that can run again after a correction.
 func corrections(hooks electing.Hooks) procedure.CorrectionRules {
 	basis := procedure.Basis{Text: electing.LawCommittee + "第二十条", Tag: "T"}
-	const wrongDay = "当天不应投票的，请办理「中止投票」，由街道另定日期；已经公布结果的，日期以实际投票的为准"
+	const wrongDay = "当天不应投票的，请办理「中止投票」，由街道另定日期；已公布结果的，以实际投票日期为准"
 	own := []procedure.Final{
 		{
 			Trigger: procedure.Trigger{Fields: []string{"community"}},
-			Why:     "办件已经记在这个社区名下",
-			Basis:   election.PlatformBasis("一件罢免只属于一个社区"),
+			Why:     "本办件已登记在该社区名下",
+			Basis:   election.PlatformBasis("每个罢免办件仅对应一个社区"),
 			Instead: election.WrongCase,
 		},
 		{
 			Trigger: procedure.Trigger{Fields: []string{"people", "mode"}, Once: procedure.OnceEntered(Count.Name)},
-			Why:     "居民已经按公布的成员和方式投票",
+			Why:     "居民已按公布的成员和方式投票",
 			Basis:   basis,
-			Instead: "还没有公布结果的，请运行监控终止这件办件；再按正确的内容登记罢免要求",
+			Instead: "尚未公布结果的，请联系运行监控人员终止本办件，再按正确内容重新登记罢免要求",
 		},
 		{
 			Trigger: procedure.Trigger{Fields: []string{"day"}, Once: procedure.OnceEntered(Count.Name)},
-			Why:     "投票已经在公布的日期开始",
+			Why:     "投票已在公布的日期开始",
 			Basis:   basis,
 			Instead: wrongDay,
 		},
 		{
 			Trigger: procedure.Trigger{Fields: []string{"next"}, Once: isRepeatedVoteOpen},
-			Why:     "投票已经在公布的日期开始",
+			Why:     "投票已在公布的日期开始",
 			Basis:   basis,
 			Instead: wrongDay,
 		},
 		{
 			Trigger: procedure.Trigger{Fields: []string{"day", "next"}, Once: shortensNotice},
-			Why:     "提前到这一天，居民来不及知道",
+			Why:     "提前至该日期将无法及时通知居民",
 			Basis:   procedure.Basis{Text: electing.LawCommittee + "第二十六条", Tag: "T"},
-			Instead: "请在公布的日期投票，或者更正为留足通知期限的一天",
+			Instead: "请在公布的日期投票，或更正为满足通知期限的日期",
 		},
 	}
 
@@ -60,7 +60,7 @@ func corrections(hooks electing.Hooks) procedure.CorrectionRules {
 		},
 		Superseded: election.ListSupersededNotices,
 		Finals:     slices.Concat(own, election.BallotFinals(hooks)),
-		Instead:    "还没有公布结果的，请运行监控终止这件办件；再按正确的内容登记罢免要求",
+		Instead:    "尚未公布结果的，请联系运行监控人员终止本办件，再按正确内容重新登记罢免要求",
 	}
 }
 

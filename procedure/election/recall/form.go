@@ -169,13 +169,13 @@ func (f Facts) ResultText(c procedure.Counted) string {
 	if !f.Reworded {
 		return c.Text() + "。"
 	}
-	text := fmt.Sprintf("罢免%s居民委员会成员的投票结果公布如下。名单上有 %d 人，发出选票 %d 张，收回 %d 张",
+	text := fmt.Sprintf("罢免%s居民委员会成员的投票结果公布如下。名单共 %d 人，发出选票 %d 张，收回 %d 张",
 		f.Name, c.Voters, c.Issued, c.Returned)
 	switch c.State {
 	case rules.ElectionVoid:
-		return text + "，收回多于发出，投票无效。"
+		return text + "，收回的选票多于发出的选票，投票无效。"
 	case rules.ElectionTooFew:
-		return text + "，参加投票的人数没有达到规定，罢免没有通过。"
+		return text + "，参加投票的人数未达到规定，罢免未通过。"
 	}
 	return text + fmt.Sprintf("，投票有效。提出罢免 %d 人，通过 %d 人。", c.Seats, c.Filled)
 }
@@ -195,7 +195,7 @@ func WaitingPeriodClause(state rules.ElectionState, on calendar.Date, figures ma
 	if state == rules.ElectionTooFew && figures["recall_again_few"] == 0 {
 		return ""
 	}
-	return "，" + on.AddMonths(int(figures["recall_again"])).Long() + "以前（含当日）不能以同一事实再次提出"
+	return "，" + on.AddMonths(int(figures["recall_again"])).Long() + "前（含当日）不得以同一事实再次提出"
 }
 
 // The codes of its notices (procedure.Posted.What).
@@ -216,7 +216,7 @@ func (f Facts) Notice(what, result string, street bool) procedure.Posted {
 	switch what {
 	case NoticeVote:
 		p.Title = "罢免投票公告"
-		p.Text = fmt.Sprintf("居民联名要求罢免%s居民委员会成员，已经核实。定于%s投票表决，由%s投票，方式与选举时相同：参加投票的达到法定人数，并且投票的过半数同意，罢免通过。",
+		p.Text = fmt.Sprintf("居民联名要求罢免%s居民委员会成员，已经核实。定于%s投票表决，由%s投票，方式与选举时相同：参加投票的达到法定人数，且投票人员过半数同意，罢免通过。",
 			f.Name, f.Day.Long(), f.Mode.Label())
 	case NoticeMoved:
 		p.Title, p.Text = "罢免投票改期公告", fmt.Sprintf("罢免投票改在%s进行。", f.Day.Long())

@@ -27,8 +27,8 @@ var Vacated = procedure.Stage{
 	Does:         "决定对其余成员的罢免是否继续",
 	Seat:         street,
 	EscalateTo:   district,
-	Basis:        procedure.Basis{Text: "本平台设定：已经离任的成员不再罢免", Tag: "D"},
-	Undated:      "其他环节都在等这个决定",
+	Basis:        procedure.Basis{Text: "系统默认：已离任的成员不再罢免", Tag: "D"},
+	Undated:      "其他环节须待本决定作出后办理",
 	Interrupts:   true,
 	Binding:      true,
 	NoEarlierDay: true,
@@ -51,13 +51,13 @@ func (i intake) findGone(ctx context.Context, number string) (*procedure.Gone, e
 			return nil, err
 		case s.IsUnfinished(Change.Name): // the residents have recalled them first
 		case all:
-			return &procedure.Gone{Why: "被提出罢免的成员已经不再任职"}, nil
+			return &procedure.Gone{Why: "被提出罢免的成员已不再任职"}, nil
 		case s.IsUnfinished(Vacated.Name):
 		case !s.HasEntered(Vacated.Name), !s.HasEntered(Count.Name):
 			// before the vote, the street goes on only without leavers
 			return &procedure.Gone{
 				Stage: Vacated.Name,
-				Why:   fmt.Sprintf("被提出罢免的成员里有 %d 人已经不再任职", len(leavers)),
+				Why:   fmt.Sprintf("被提出罢免的成员中有 %d 人已不再任职", len(leavers)),
 			}, nil
 		}
 	}
@@ -107,7 +107,7 @@ func (i intake) refuseWithLeavers(
 	}
 
 	why := procedure.Conflictf("recall.left",
-		"%s已经不再任职。请登记罢免要求的岗位先点「更正」，把他从被提出罢免的成员里去掉。", strings.Join(leavers, "、"))
+		"%s已不再任职。请先由登记罢免要求的岗位点击「更正」，将其从被提出罢免的成员中移除。", strings.Join(leavers, "、"))
 	return map[procedure.Answer]*procedure.Error{answer: why}, nil
 }
 
@@ -116,7 +116,7 @@ func (i intake) warnOfLeavers(ctx context.Context, b *procedure.Brief, number st
 	leavers, _, err := i.listLeavers(ctx, number)
 	for _, name := range leavers {
 		b.Findings.Warn("recall.left", "",
-			"%s已经因别的原因不再任职，那次变动已经公告。罢免票照记，他的任职以那次公告为准。", name)
+			"%s已因其他原因不再任职，该变动已公告。罢免票照常记录，其任职情况以该公告为准。", name)
 	}
 	return err
 }

@@ -13,12 +13,12 @@ var flowchart = graph.New(
 	graph.Step(Defence),
 
 	graph.Step(Call),
-	graph.Wait(election.WaitPolling, "等投票日"),
+	graph.Wait(election.WaitPolling, "等待投票日"),
 	graph.Step(Count).With(election.WaitStationPoll),
 	graph.Step(Witnesses).
 		On(procedure.Object, Count.Name).
 		If("投票无效", Again.Name).
-		EndsIf(procedure.Rejected, "没有通过"),
+		EndsIf(procedure.Rejected, "未通过"),
 	graph.Step(Again).Exception().Then(graph.WaitID(election.WaitPolling)),
 	graph.Optional(MoveDay, Vacated, Merged),
 	graph.Optional(election.IncidentStages()...),

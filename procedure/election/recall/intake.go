@@ -314,7 +314,7 @@ func (f Form) noticeBody(notice procedure.Posted, s State) blocks.Body {
 	case NoticeVote:
 		said := f.Defence
 		if strings.TrimSpace(said) == "" {
-			said = "没有提出"
+			said = "未提出"
 		}
 		voters := fmt.Sprintf("%d 人", f.Voters)
 		if note := strings.TrimSpace(f.RollNote); note != "" {
@@ -364,7 +364,7 @@ func (intake) PlanDays(in procedure.Planning) (procedure.DayPlan, error) {
 	if f.Day.IsZero() {
 		vote.Day = vote.Latest
 		vote.Chosen = false
-		vote.Title = "投票表决的最后一天"
+		vote.Title = "投票表决截止日"
 	}
 	if !f.Next.IsZero() {
 		vote.Day = f.Next
@@ -375,7 +375,7 @@ func (intake) PlanDays(in procedure.Planning) (procedure.DayPlan, error) {
 
 	findings := procedure.Findings{}
 	if vote.Day.After(vote.Latest) && f.Next.IsZero() {
-		findings.Warn("recall.late", vote.Key, "应在%s以前投票（%s）。",
+		findings.Warn("recall.late", vote.Key, "应在%s前投票（%s）。",
 			vote.Latest.Long(), in.Filed.Sources.Cite("recall_vote"))
 	}
 

@@ -15,8 +15,8 @@ var MoveDay = procedure.Stage{
 	Title:       "投票改期",
 	Segment:     "投票",
 	Does:        "写明理由，另定罢免投票的日期",
-	Undated:     "需要改期才办理，到投票日的前一天为止",
-	Basis:       procedure.Basis{Text: "本平台设定：公布以后的投票日由街道变更并公告", Tag: "D"},
+	Undated:     "需改期时办理，截至投票日前一天",
+	Basis:       procedure.Basis{Text: "系统默认：已公布的投票日由街道变更并公告", Tag: "D"},
 	Seat:        street,
 	Editing:     procedure.Editing{EditsForm: true, Writes: []string{"day"}},
 	Optional:    true,
@@ -25,7 +25,7 @@ var MoveDay = procedure.Stage{
 	Options:     procedure.AmendmentOptions("写明理由，公布新的投票日"),
 	Amends: &procedure.Amendment{
 		During: []string{election.WaitPolling},
-		Closed: "投票日公布以后、投票开始以前才能改期。当天不能投票的，请办理「中止投票」",
+		Closed: "仅可在投票日公布后、投票开始前改期。当天无法投票的，请办理「中止投票」",
 	},
 }
 
@@ -35,11 +35,11 @@ func (ch *checker) checkNewDay() {
 	notice, latest := int(ch.Figures["meeting_notice"]), ch.lastVotingDay(ch.Figures)
 	switch {
 	case !ch.Next.IsZero():
-		ch.Block("election.day", "day", "现在等的是重新投票，它的日期请由选举委员会点「更正」来改")
+		ch.Block("election.day", "day", "当前正在等待重新投票，其日期请由选举委员会通过「更正」修改")
 	case !ch.Day.After(ch.Today):
 		ch.Block("election.day", "day", "请选择投票日，须晚于今天")
 	case ch.Day.After(latest):
-		ch.Doubt("recall.late", "day", "本应在%s以前投票（%s）", latest.Long(), ch.Sources.Cite("recall_vote"))
+		ch.Doubt("recall.late", "day", "本应在%s前投票（%s）", latest.Long(), ch.Sources.Cite("recall_vote"))
 	case ch.Today.AddDays(notice).After(ch.Day):
 		ch.Warn("recall.notice", "day", "投票一般提前 %d 日通知，特殊情况除外（%s第二十六条）",
 			notice, electing.LawCommittee)

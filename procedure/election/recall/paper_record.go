@@ -28,7 +28,7 @@ func documentRecord(raw []byte, events []procedure.Event) (r electing.Record, er
 		Hours:     f.Hours,
 		Places:    election.PlacesOf(f.Stations),
 		Counts:    s.Confirmed(Call.Name, Again.Name),
-		Arranged:  s.Fact(Call.Name, procedure.Submit, "公布投票的日期以后"),
+		Arranged:  s.Fact(Call.Name, procedure.Submit, "公布投票的日期后"),
 	}
 
 	r.People = slicex.Map(f.People, func(p Person) electing.Person {
@@ -39,7 +39,7 @@ func documentRecord(raw []byte, events []procedure.Event) (r electing.Record, er
 		r.Coming = electing.Coming{Fact: r.Arranged, Day: f.Day}
 	case r.Counts[n-1].Next == rules.NextAnew:
 		r.Coming = electing.Coming{
-			Fact: s.SinceCount().Fact(Again.Name, procedure.Submit, "公布重新投票的日期以后"),
+			Fact: s.SinceCount().Fact(Again.Name, procedure.Submit, "公布重新投票的日期后"),
 			Day:  f.Next,
 		}
 	}

@@ -42,7 +42,7 @@ var (
 		Seat:       street,
 		EscalateTo: district,
 		Basis: procedure.Basis{
-			Text: electing.LawCommittee + "第二十条：联名达到法定人数，写明理由；期限为本平台设定",
+			Text: electing.LawCommittee + "第二十条：联名达到法定人数，写明理由；期限为系统默认",
 			Tag:  "D",
 		},
 		Within:      procedure.Workdays("recall_check"),
@@ -58,7 +58,7 @@ var (
 			},
 			{
 				Answer:  procedure.Refuse,
-				Label:   "联名不足，或者没有写明理由，不予受理",
+				Label:   "联名不足或未写明理由，不予受理",
 				Effect:  procedure.Stop,
 				Opinion: true,
 				Danger:  true,
@@ -69,11 +69,11 @@ var (
 		Name:       "defence",
 		Title:      "申辩",
 		Segment:    "提出",
-		Does:       "听取被提出罢免的成员申辩，登记下来",
+		Does:       "听取并登记被提出罢免成员的申辩意见",
 		Seat:       street,
 		EscalateTo: district,
 		Basis: procedure.Basis{
-			Text: electing.LawCommittee + "第二十条：被提出罢免的成员有权提出申辩意见；期限为本平台设定",
+			Text: electing.LawCommittee + "第二十条：被提出罢免的成员有权提出申辩意见；期限为系统默认",
 			Tag:  "D",
 		},
 		Within:      procedure.Days("recall_defence"),
@@ -98,11 +98,11 @@ var (
 		Name:       "call",
 		Title:      "召集投票",
 		Segment:    "投票",
-		Does:       "定下并公布投票的日期、时间和地点",
+		Does:       "确定并公布投票的日期、时间和地点",
 		Seat:       director,
 		EscalateTo: street,
 		Basis: procedure.Basis{
-			Text:   electing.LawCommittee + "第二十条；期限为本平台设定的 3 个月",
+			Text:   electing.LawCommittee + "第二十条；期限为系统默认的 3 个月",
 			Tag:    "D",
 			Figure: "recall_vote",
 		},
@@ -124,12 +124,12 @@ var (
 		Name:         "again",
 		Title:        "重新投票",
 		Segment:      "投票",
-		Does:         "定下并公布重新投票的日期",
+		Does:         "确定并公布重新投票的日期",
 		Seat:         organisers,
 		EscalateTo:   street,
 		NoEarlierDay: true,
 		Basis:        procedure.DefaultBasis(election.ProvisionVoid, "收回的选票多于发出的，投票无效"),
-		Undated:      "法律没有规定期限",
+		Undated:      "法律未规定期限",
 		Editing:      procedure.Editing{EditsForm: true, Asks: []string{"next"}, Writes: []string{"hours"}},
 		RecusalRule:  concerned,
 		Options: []procedure.Option{{
@@ -156,7 +156,7 @@ func ByStreet(s procedure.Stage) procedure.Stage {
 	s.EscalateTo = district
 	s.Silence = procedure.Duty
 	s.Basis = procedure.Basis{
-		Text: "本平台设定：居民委员会逾期没有召集，或者被提出罢免的是主任的，由街道办事处召集",
+		Text: "系统默认：居民委员会逾期未召集，或主任被提出罢免的，由街道办事处召集",
 		Tag:  "D",
 	}
 	return s
@@ -186,7 +186,7 @@ func declareToday() procedure.Procedure {
 
 		Pauses:     procedure.StreetOffice,
 		Start:      "登记罢免要求",
-		Withdrawal: procedure.Withdrawal{Sealed: Count.Name, SealedWhy: "居民已经投票，罢免要求不能撤回。"},
+		Withdrawal: procedure.Withdrawal{Sealed: Count.Name, SealedWhy: "居民已投票，罢免要求不得撤回。"},
 		Stages: slices.Concat([]procedure.Stage{
 			Check, Defence, Call, MoveDay, Vacated, Merged, Count,
 		}, incidentStages(), []procedure.Stage{Witnesses, Again, Change}),

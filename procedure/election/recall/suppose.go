@@ -15,5 +15,5 @@ func (intake) Suppose(s procedure.Supposing) (procedure.Supposed, error) {
 	}
 	var f Facts
 	err := json.Unmarshal(s.Facts, &f)
-	return procedure.Supposed{Facts: map[string]any{"day": f.Latest}, Text: "在允许的最后一天投票"}, err
+	return procedure.Supposed{Facts: map[string]any{"day": f.Latest}, Text: "在期限届满当日投票"}, err
 }

@@ -107,14 +107,14 @@ func New(deps Deps) (module.Module, polling.Votes) {
 	}
 
 	m.Jobs = []jobs.Job{
-		{Name: "checkpoints", Title: "给表决的检查点签名", Every: ballot.SignEvery, Run: checkpointer.SignOpenPolls},
+		{Name: "checkpoints", Title: "签署表决检查点", Every: ballot.SignEvery, Run: checkpointer.SignOpenPolls},
 	}
 
 	if len(deps.Witnesses) > 0 {
 		courier := ballot.Courier{Store: store, Witnesses: deps.Witnesses, Now: deps.Clock.Wall}
 		m.Jobs = append(m.Jobs, jobs.Job{
 			Name:    "witnesses",
-			Title:   "给见证人发检查点",
+			Title:   "向见证人发送检查点",
 			Every:   courierInterval,
 			AtStart: true,
 			Run:     courier.SendDue,

@@ -19,7 +19,7 @@ const (
 	folderInterval  = 10 * time.Minute
 	webhookInterval = time.Hour
 	mailInterval    = 24 * time.Hour
-	mailPreamble    = "请保存这封邮件。它签下了到这时为止收到的全部票：以后谁改动其中任何一张，都会与它对不上。核对的办法见表决公示页。\n\n"
+	mailPreamble    = "请保存本邮件。邮件含对截至目前全部表决票的签名，此后任何一张被改动，均可据此发现。核对方法见表决公示页。\n\n"
 	checkpointKind  = notify.Kind("checkpoint")
 )
 

@@ -67,7 +67,7 @@ var (
 		Does:        "审查申请是否受理",
 		CanTakeBack: true,
 		Many:        true,
-		Basis:       procedure.Basis{Text: "本平台设定：收到申请后 3 个工作日内受理、要求补正或不予受理", Tag: "D"},
+		Basis:       procedure.Basis{Text: "系统默认：收到申请后 3 个工作日内受理、要求补正或不予受理", Tag: "D"},
 		Seat:        office,
 		Clock:       AcceptanceClock,
 		Within:      procedure.Workdays(AcceptancePeriod),
@@ -90,7 +90,7 @@ var (
 			{
 				Answer:  procedure.Refuse,
 				Label:   "不予受理",
-				After:   "办件结束，申请单位可以看到理由",
+				After:   "办件结束，申请单位可查看理由",
 				Effect:  procedure.Stop,
 				Opinion: true,
 				Danger:  true,
@@ -108,7 +108,7 @@ var (
 		Basis:       procedure.Basis{Text: "补正期间不计入审查期限", Tag: "D"},
 		Seat:        applicant,
 		EscalateTo:  head,
-		Undated:     "补正没有法定期限，审查期限在此期间暂停计时；过了事项的结束日期还不补正的，申请失效",
+		Undated:     "补正无法定期限，审查期限在此期间暂停计时；超过事项结束日期仍未补正的，申请失效",
 		Options: []procedure.Option{
 			{
 				Answer:  procedure.Submit,
@@ -132,7 +132,7 @@ var (
 		Title:      "听取街道意见",
 		Segment:    "听取意见",
 		Does:       "填报意见",
-		Basis:      procedure.Basis{Text: "本平台设定：审定以前听取街道意见，5 个工作日", Tag: "D"},
+		Basis:      procedure.Basis{Text: "系统默认：审定前听取街道意见，期限为 5 个工作日", Tag: "D"},
 		Seat:       street,
 		Sign:       procedure.Collect,
 		Many:       true,
@@ -147,7 +147,7 @@ var (
 		Title:      "听取社区意见",
 		Segment:    "听取意见",
 		Does:       "填报意见",
-		Basis:      procedure.Basis{Text: "本平台设定：审定以前听取社区意见，5 个工作日", Tag: "D"},
+		Basis:      procedure.Basis{Text: "系统默认：审定前听取社区意见，期限为 5 个工作日", Tag: "D"},
 		Seat:       procedure.Seat{Role: procedure.CommunityDirector, Where: procedure.AtCommunities},
 		Sign:       procedure.Collect,
 		Many:       true,
@@ -166,7 +166,7 @@ var (
 		Does:        "会签评估意见",
 		CanTakeBack: true,
 		Basis: procedure.Basis{
-			Text:   "本平台设定：会审在审批时限届满前 3 个工作日结束；没有答复不算同意",
+			Text:   "系统默认：会审在审批时限届满前 3 个工作日结束；未答复不视为同意",
 			Tag:    "D",
 			Figure: MeetingPeriod,
 		},
@@ -174,7 +174,7 @@ var (
 		Sign:       procedure.All,
 		Advises:    true,
 		Reviews:    AssessedFields,
-		Undated:    "在审批时限届满以前结束，给联席会议留出时间",
+		Undated:    "在审批时限届满前结束，为联席会议预留时间",
 		RemindDays: 5,
 		EscalateTo: government,
 		Silence:    procedure.Noted,
@@ -215,7 +215,7 @@ var (
 			},
 		},
 		Basis: procedure.Basis{
-			Text:   "本平台设定：自受理起 15 个工作日内由联席会议审定",
+			Text:   "系统默认：自受理起 15 个工作日内由联席会议审定",
 			Tag:    "D",
 			Figure: DecisionPeriod,
 		},
@@ -241,7 +241,7 @@ var (
 			{
 				Answer:  procedure.Object,
 				Label:   "不予准入",
-				After:   "办件结束，这项工作不得交给社区",
+				After:   "办件结束，该项工作不得交由社区承担",
 				Effect:  procedure.Stop,
 				Opinion: true,
 				Danger:  true,
@@ -255,7 +255,7 @@ var (
 		Segment:    "公布",
 		Does:       "公布清单变更并下达任务书",
 		Binding:    true,
-		Basis:      procedure.Basis{Text: "本平台设定：审定后 5 个工作日内公布并下达", Tag: "D"},
+		Basis:      procedure.Basis{Text: "系统默认：审定后 5 个工作日内公布并下达", Tag: "D"},
 		Seat:       office,
 		Within:     procedure.Workdays(PublicationPeriod),
 		RemindDays: 2,
@@ -298,7 +298,7 @@ var (
 		Binding:     true,
 		Basis:       procedure.Basis{Text: "城市居民委员会组织法第四十三条：须提供经费和条件", Tag: "T"},
 		Seat:        community,
-		Undated:     "没有法定期限；最迟在事项开始时答复，经费没有到的答复「费未到」",
+		Undated:     "无法定期限；最迟在事项开始时答复，经费未到位的答复「费未到」",
 		NoLaterThan: "funding",
 		Options: []procedure.Option{
 			{
@@ -324,7 +324,7 @@ var (
 		Segment:    "执行",
 		Does:       "报送本期进展",
 		Binding:    true,
-		Basis:      procedure.Basis{Text: "本平台设定：每月报送进展", Tag: "D", Figure: ProgressInterval},
+		Basis:      procedure.Basis{Text: "系统默认：每月报送进展", Tag: "D", Figure: ProgressInterval},
 		Seat:       community,
 		RemindDays: 3,
 		EscalateTo: procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets},
@@ -340,10 +340,10 @@ var (
 		Segment:    "执行",
 		Does:       "核查社区反映的加码要求",
 		Binding:    true,
-		Basis:      procedure.Basis{Text: "本平台设定：查实要求超出准入内容的，责令停止或者撤销准入", Tag: "D"},
+		Basis:      procedure.Basis{Text: "系统默认：查实要求超出准入内容的，责令停止或撤销准入", Tag: "D"},
 		Seat:       office,
 		EscalateTo: supervisor,
-		Undated:    "核查没有法定期限；督查可见",
+		Undated:    "核查无法定期限；督查人员可查看",
 		Reviews:    []string{},
 
 		AgainstApplicant: true,
@@ -357,8 +357,8 @@ var (
 			},
 			{
 				Answer:  Rectified,
-				Label:   "查实加码，已经纠正，继续执行",
-				Said:    "查实加码，已经纠正，继续执行",
+				Label:   "查实加码，已纠正，继续执行",
+				Said:    "查实加码，已纠正，继续执行",
 				Effect:  procedure.Forward,
 				Opinion: true,
 				Gained:  true,
@@ -367,7 +367,7 @@ var (
 				Answer:  procedure.Revoke,
 				Label:   "查实加码，撤销准入",
 				Said:    "撤销准入",
-				After:   "办件结束，这项工作移出清单",
+				After:   "办件结束，该项工作移出清单",
 				Effect:  procedure.Stop,
 				Opinion: true,
 				Danger:  true,
@@ -401,7 +401,7 @@ var Execution = procedure.Basis{Text: "临时事项到期自动退出；长期�
 // figures allow that.
 func Rejection(figures map[string]int64) procedure.Outcome {
 	const rejected = "联席会议不予准入"
-	advice := "；有新的事实可以再申请"
+	advice := "；如有新的事实，可再申请"
 	switch figures[Reapplications] {
 	case 0:
 		advice = ""
@@ -431,12 +431,12 @@ func declareToday() procedure.Procedure {
 		Kind:     Kind,
 		Version:  1,
 		Name:     "社区工作准入",
-		Summary:  "清单以外的工作，部门须先申请准入、备足经费，经联席会议审定后才能交给社区。",
+		Summary:  "清单以外的工作，部门须先申请准入、备足经费，经联席会议审定后方可交由社区承担。",
 		Duration: "自受理起 15 个工作日内审定；一般在开始前 30 个工作日申请",
 		Prepare: []string{
 			"法定或政策依据", "每个社区的工作量和经费", "开始与结束日期、退出条件", "培训、物资和系统安排",
 		},
-		WaitTexts:  procedure.WaitTexts{Beginnings: map[string]string{"start": "社区开始这项工作"}},
+		WaitTexts:  procedure.WaitTexts{Beginnings: map[string]string{"start": "社区开始执行"}},
 		Prefix:     "ZR",
 		Pack:       PackID,
 		Initiator:  procedure.DepartmentClerk,

@@ -131,7 +131,7 @@ func brief(_ context.Context, in procedure.Briefing) (b procedure.Brief, err err
 	}
 
 	if decided == procedure.AgreeIf && !h.IsUnfinished(Decision.Name) {
-		b.Headline, b.Note = "联席会议定了准入条件", h.LastOpinion(Decision)
+		b.Headline, b.Note = "联席会议议定的准入条件", h.LastOpinion(Decision)
 	}
 	if in.Stage == Decision.Name {
 		if err := warnOfSilence(&b, h, in.Events); err != nil {
@@ -171,7 +171,7 @@ func warnOfSilence(b *procedure.Brief, h procedure.History, events []procedure.E
 	}
 
 	if len(names) > 0 {
-		b.Findings.Warn("admission.silent", "", "评估会审中，%s逾期未反馈，不算同意", strings.Join(names, "、"))
+		b.Findings.Warn("admission.silent", "", "评估会审中，%s逾期未反馈，不视为同意", strings.Join(names, "、"))
 	}
 	return nil
 }
@@ -201,10 +201,10 @@ func warnOfLapse(b *procedure.Brief, events []procedure.Event) error {
 		runs = e.Type != procedure.ClockPaused && e.Type != procedure.ClockStopped
 		switch {
 		case runs:
-			warning = "最迟 " + k.Deadline.Day.Long() +
-				"审定并公布，否则这件紧急事项失效。未准入但有经费的，结清后办件才结束"
+			warning = "最迟须于" + k.Deadline.Day.Long() +
+				"审定并公布，否则本紧急事项失效。未获准入但涉及经费的，结清后方可办结"
 		case hasRunOut:
-			warning = "这件紧急事项逾期未补办手续，已经失效；已经做了的，申请单位仍须拨付申请的经费"
+			warning = "本紧急事项逾期未补办手续，已失效；社区已开展工作的，申请单位仍须拨付所申请的经费"
 		default:
 			warning = ""
 		}

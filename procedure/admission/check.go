@@ -71,7 +71,7 @@ func (ch *checker) checkTextFields(f Form) {
 		{field: "title", label: "事项", text: f.Title, limit: maxTitle, need: true},
 		{field: "legal", label: "依据", text: f.Legal, limit: maxText, need: true},
 		{field: "need", label: "必要性", text: f.Need, limit: maxText, need: true},
-		{field: "content", label: "社区做什么", text: f.Content, limit: maxText, need: true},
+		{field: "content", label: "社区工作内容", text: f.Content, limit: maxText, need: true},
 		{field: "payer", label: "经费承担", text: f.Payer, limit: maxTitle, need: true},
 		{field: "training", label: "培训与物资", text: f.Training, limit: maxText, need: false},
 		{field: "systems", label: "台账与系统", text: f.Systems, limit: maxText, need: false},
@@ -91,9 +91,9 @@ func (ch *checker) checkText(field, label, text string, limit int, need bool) {
 	case need && strings.TrimSpace(text) == "":
 		ch.Block("form.required", field, "请填写%s", label)
 	case limit == maxTitle && strings.ContainsAny(text, "\r\n\u2028\u2029"):
-		ch.Block("form.one_line", field, "%s只能写一行", label)
+		ch.Block("form.one_line", field, "%s不得换行", label)
 	case n > limit:
-		ch.Block("form.too_long", field, "%s最多 %d 字，现在 %d 字", label, limit, n)
+		ch.Block("form.too_long", field, "%s最多 %d 字，当前 %d 字", label, limit, n)
 	}
 }
 
@@ -106,7 +106,7 @@ func (ch *checker) checkTerm(f Form) {
 	case f.Term == Temporary && f.End.IsZero():
 		ch.Block("form.end_missing", "end", "临时事项须有结束日期")
 	case f.Term == LongTerm && !f.End.IsZero():
-		ch.Block("form.end_of_long_term", "end", "长期事项不填结束日期")
+		ch.Block("form.end_of_long_term", "end", "长期事项无需填写结束日期")
 	}
 
 	needsTwoDays := f.Has(StrictDates) && !f.Urgent
@@ -117,7 +117,7 @@ func (ch *checker) checkTerm(f Form) {
 	case needsTwoDays && !f.Start.Before(f.End):
 		ch.Block("form.end_before_start", "end", "结束日期须在开始日期之后")
 	case f.End.Before(f.Start):
-		ch.Block("form.end_before_start", "end", "结束日期不能早于开始日期")
+		ch.Block("form.end_before_start", "end", "结束日期不得早于开始日期")
 	}
 }
 
@@ -125,11 +125,11 @@ func (ch *checker) checkTerm(f Form) {
 func (ch *checker) blockFarDates(f Form, today calendar.Date) bool {
 	switch lastStart, lastEnd := today.Year+5, today.Year+10; {
 	case f.Start.Year > lastStart:
-		ch.Block("form.date_far", "start", "开始日期太远，最迟 %d 年 12 月 31 日，请核对年份", lastStart)
+		ch.Block("form.date_far", "start", "开始日期过晚，最迟为 %d 年 12 月 31 日，请核对年份", lastStart)
 	case f.Urgent && f.Start.Year < today.Year-1:
-		ch.Block("form.date_far", "start", "开始日期太早，请核对年份")
+		ch.Block("form.date_far", "start", "开始日期过早，请核对年份")
 	case f.End.Year > lastEnd:
-		ch.Block("form.date_far", "end", "结束日期太远，最迟 %d 年 12 月 31 日；没有止期的请选长期", lastEnd)
+		ch.Block("form.date_far", "end", "结束日期过晚，最迟为 %d 年 12 月 31 日；无结束日期的请选择长期", lastEnd)
 	default:
 		return false
 	}
@@ -144,7 +144,7 @@ func (ch *checker) checkDates(f Form, c Context) {
 		return
 	}
 	if f.Start.Before(c.Today) && !f.Urgent {
-		ch.Block("form.start_past", "start", "开始日期 %s 已经过去", f.Start.Long())
+		ch.Block("form.start_past", "start", "开始日期 %s 已过", f.Start.Long())
 		return
 	}
 	if ch.blockFarDates(f, c.Today) {
@@ -156,9 +156,9 @@ func (ch *checker) checkDates(f Form, c Context) {
 			ch.Block("form.declaration", "declaration", "紧急通道须填写政府宣布突发事件的文号")
 		}
 		if f.Start.Before(cmp.Or(c.Filed, c.Today)) {
-			ch.Warn("admission.begun", "start", "这项工作在申请以前，已于 %s开始", f.Start.Long())
+			ch.Warn("admission.begun", "start", "该项工作在申请前已于 %s开始", f.Start.Long())
 		}
-		ch.Warn("admission.urgent", "urgent", "紧急事项先行进入并登记，须在 %d 个工作日内补办手续，逾期失效%s",
+		ch.Warn("admission.urgent", "urgent", "紧急事项先行开展并登记，须在 %d 个工作日内补办手续，逾期失效%s",
 			c.Figures[Regularisation], c.Sources.Note(Regularisation))
 		return
 	}
@@ -177,7 +177,7 @@ func (ch *checker) checkLeadTime(f Form, c Context) {
 	switch {
 	case f.Start.Before(usual):
 		ch.Warn("admission.short_lead", "start",
-			"申请距开始日期不足 %d 个工作日%s，审批可能晚于开始日期。准入并公布前，社区不开始这项工作",
+			"申请距开始日期不足 %d 个工作日%s，审批可能晚于开始日期。准入并公布前，社区不开展该项工作",
 			lead, c.Sources.Note(FilingLead))
 	case provisional:
 		ch.Warn("admission.lead_provisional", "start", "已提前 %d 个工作日申请（暂定：跨入的年份尚未公布放假安排）", lead)
@@ -192,13 +192,13 @@ func (ch *checker) requireLeadTime(f Form, c Context) {
 	earliest, provisional := c.earliestStart()
 	switch {
 	case f.Start.Before(earliest):
-		const remedy = "。联席会议可以定得更早：请把需要的日子填在「希望提前到」"
+		const remedy = "。如需提前，请填写「期望开始日期」，由联席会议决定"
 		ch.Block("admission.lead", "start", "须在开始前 %d 个工作日申请：今天申请，最早可从 %s 开始%s"+remedy, lead,
 			earliest.Long(), c.Sources.Note(FilingLead))
 	case provisional:
-		ch.Warn("admission.lead_provisional", "start", "早于开始 %d 个工作日（暂定：跨入的年份尚未公布放假安排）", lead)
+		ch.Warn("admission.lead_provisional", "start", "已提前 %d 个工作日申请（暂定：跨入的年份尚未公布放假安排）", lead)
 	default:
-		ch.Fine("admission.lead", "start", "早于开始 %d 个工作日：最早可从 %s 开始", lead, earliest.Long())
+		ch.Fine("admission.lead", "start", "已提前 %d 个工作日申请：最早可从 %s 开始", lead, earliest.Long())
 	}
 }
 
@@ -209,11 +209,11 @@ func (ch *checker) checkNeededStart(f Form, c Context) {
 	switch {
 	case f.NeededStart.IsZero() || f.Start.IsZero():
 	case f.NeededStart.Before(cmp.Or(c.Filed, c.Today)):
-		ch.Block(code, field, "希望提前到的 %s已经过去", f.NeededStart.Long())
+		ch.Block(code, field, "期望开始日期 %s已过", f.NeededStart.Long())
 	case f.NeededStart.After(f.Start):
-		ch.Block(code, field, "「希望提前到」不能晚于开始日期；不用提前的请不填")
+		ch.Block(code, field, "「期望开始日期」不得晚于开始日期；无需提前的请留空")
 	case f.NeededStart.Before(f.Start):
-		ch.Warn(code, field, "申请单位希望提前到 %s开始。联席会议同意的，选「附条件准入」重定起止日期",
+		ch.Warn(code, field, "申请单位希望提前至 %s开始。联席会议同意的，请选择「附条件准入」并重新确定起止日期",
 			f.NeededStart.Long())
 	}
 }
@@ -248,9 +248,9 @@ func (ch *checker) checkFundsAndWorkload(f Form) {
 	case f.Fen < 0 || f.Fen > maxFen:
 		ch.Block("form.money", "fen", "每社区经费须在 0 至 1 亿元之间")
 	case f.Fen == 0 && f.Has(AsksToPayNothing):
-		ch.Warn("admission.unfunded", "fen", "没有经费：费随事转，社区可以拒收")
+		ch.Warn("admission.unfunded", "fen", "本事项无经费：按费随事转的要求，社区可拒绝接收")
 	case f.Fen == 0:
-		ch.Warn("admission.unfunded", "fen", "本事项没有经费，不设拨付环节。请核对是否符合费随事转的要求")
+		ch.Warn("admission.unfunded", "fen", "本事项无经费，不设拨付环节。请核对是否符合费随事转的要求")
 	default:
 		ch.Fine("admission.money", "fen", "每社区 %s 元，合计 %s 元", rules.Yuan(f.Fen), rules.Yuan(f.Money()))
 	}
@@ -264,7 +264,7 @@ func (ch *checker) checkCommunities(f Form, c Context) {
 		ch.Block("form.communities", "communities", "请选择涉及的社区")
 	}
 	if len(f.Communities) > maxCommunities {
-		ch.Block("form.communities_many", "communities", "一次最多 %d 个社区", maxCommunities)
+		ch.Block("form.communities_many", "communities", "一次最多选择 %d 个社区", maxCommunities)
 		return
 	}
 
@@ -272,9 +272,9 @@ func (ch *checker) checkCommunities(f Form, c Context) {
 	for _, code := range f.Communities {
 		switch {
 		case seen[code]:
-			ch.Block("form.community_twice", "communities", "社区 %s 填了两次", code)
+			ch.Block("form.community_twice", "communities", "社区 %s 重复", code)
 		case !slices.Contains(c.Communities, code):
-			ch.Block("form.community_unknown", "communities", "本区没有社区 %s", code)
+			ch.Block("form.community_unknown", "communities", "本区未找到社区 %s", code)
 		}
 		seen[code] = true
 	}
@@ -314,9 +314,9 @@ func (ch *checker) checkRenewal(f Form, c Context) {
 	}
 	switch e, known := c.Earlier[f.Renews]; {
 	case !known:
-		ch.Block("admission.renews_unknown", "renews", "本单位没有办件 %s", f.Renews)
+		ch.Block("admission.renews_unknown", "renews", "未找到本单位的办件 %s", f.Renews)
 	case e.State != procedure.Executing && e.State != procedure.Completed:
-		ch.Block("admission.renews_state", "renews", "办件 %s 没有在执行，不能续期", f.Renews)
+		ch.Block("admission.renews_state", "renews", "办件 %s 不在执行中，无法续期", f.Renews)
 	}
 }
 
@@ -324,14 +324,14 @@ func (ch *checker) checkRenewal(f Form, c Context) {
 const RefusalText = "该事项属于负面清单第 %s 项「%s」，不得交由社区办理，不予受理。社区可以拒绝，并可一键报送准入办和督查。"
 
 // NoList is the message for a district that has no lists yet.
-const NoList = "本区还没有清单"
+const NoList = "本区暂无清单"
 
 // checkLists blocks work on the district's negative list (but see checkNegativeMention), and warns of other matches or
 // of missing lists.
 func (ch *checker) checkLists(f Form, c Context) {
 	if c.NoList {
 		ch.Warn("admission.no_list", "title",
-			NoList+"，无法核对这件事是否已在清单上、是否属于负面清单；由准入办审查时判断")
+			NoList+"，无法核对该事项是否已列入清单、是否属于负面清单；由准入办审查时判断")
 		return
 	}
 
@@ -350,7 +350,7 @@ func (ch *checker) checkLists(f Form, c Context) {
 			ch.Findings[len(ch.Findings)-1].Stops = true
 		case len(c.Uncovered[hit.Item.No]) > 0:
 			ch.Warn("admission.other_communities", "communities",
-				"清单第 %s 项「%s」只对当时申请的社区准入。所选的社区有 %d 个不在其中，须为它们申请准入",
+				"清单第 %s 项「%s」仅对当时申请的社区准入。所选的社区有 %d 个不在其中，须另行申请准入",
 				hit.Item.No, hit.Item.Title, len(c.Uncovered[hit.Item.No]))
 		case hit.Item.ValidUntil != nil && (f.End.IsZero() || f.End.String() > *hit.Item.ValidUntil):
 			ch.Warn("admission.other_days", "title", "清单第 %s 项「%s」%s到期：如属同一事项，此后的工作须申请准入",
@@ -374,7 +374,7 @@ func (ch *checker) checkLists(f Form, c Context) {
 		Neutral: true,
 		Code:    "admission.lists",
 		Field:   "title",
-		Message: "按字面没有在清单中找到相同事项。说法不同的查不出来，以准入办的审查为准",
+		Message: "按文字比对，清单中未找到相同事项。系统无法识别表述不同的事项，以准入办审查为准",
 	})
 }
 
@@ -383,14 +383,14 @@ func (ch *checker) checkLists(f Form, c Context) {
 // communities before any review.
 func (ch *checker) checkNegativeMention(f Form, hit rules.Hit) {
 	words := strings.Join(hit.Words, "」「")
-	const found = RefusalText + "查到的是「社区做什么」里的「%s」："
+	const found = RefusalText + "匹配内容为「社区工作内容」中的「%s」："
 	switch {
 	case f.Urgent:
 		ch.Block(
 			"admission.negative_list",
 			"content",
 			found+
-				"紧急事项不经审查就交给社区，不是要社区做的事请不要写在这一栏；也可以不走紧急通道，填写「不属于负面清单的理由」。",
+				"紧急事项不经审查即交由社区执行，请勿在此填写无需社区承担的内容；也可不使用紧急通道，并填写「不属于负面清单的理由」。",
 			hit.Item.No,
 			hit.Item.Title,
 			words,
@@ -399,14 +399,14 @@ func (ch *checker) checkNegativeMention(f Form, hit rules.Hit) {
 		ch.Block(
 			"admission.negative_list",
 			"content",
-			found+"如果只是提到，并不要社区做，请在下面填写「不属于负面清单的理由」，由准入办审查。",
+			found+"如仅为提及而无需社区承担，请在下方填写「不属于负面清单的理由」，由准入办审查。",
 			hit.Item.No,
 			hit.Item.Title,
 			words,
 		)
 	default:
 		ch.Warn("admission.negative_mentioned", "not_negative",
-			"「社区做什么」里的「%s」涉及负面清单第 %s 项「%s」。理由随申请送审，不成立的不予受理",
+			"「社区工作内容」中的「%s」涉及负面清单第 %s 项「%s」。理由随申请送审，不成立的不予受理",
 			words, hit.Item.No, hit.Item.Title)
 	}
 }
@@ -415,7 +415,7 @@ func (ch *checker) checkNegativeMention(f Form, hit rules.Hit) {
 func (ch *checker) warnOfDuplicates(f Form, c Context) {
 	for _, r := range c.Running {
 		if r.Number != f.Renews && r.Number != f.Reapplies && f.IsSameWork(r.Form) {
-			ch.Warn("admission.running", "title", "%s已申请相同的工作：%s（%s）。请先核对那一件，不要让社区重复做",
+			ch.Warn("admission.running", "title", "%s已申请相同的工作：%s（%s）。请先核对该办件，避免社区重复承担",
 				r.Department, r.Number, r.Stage())
 		}
 	}

@@ -27,13 +27,13 @@ func CheckDecision(decided Form, applied Facts, today calendar.Date) []procedure
 
 	if decided.PersonDays > applied.PersonDays {
 		ch.Block("admission.more_work", "person_days",
-			"工作量不能超过申请的 %d 人·天，社区没有就更多的工作量发表过意见。要增加，请退回形式审查，让申请单位补正",
+			"工作量不得超过申请的 %d 人·天，超出部分未听取社区意见。如需增加，请退回形式审查，由申请单位补正",
 			applied.PersonDays)
 	}
 
 	ch.checkReports(decided)
-	ch.warnOfDemands(decided, "仍然要求社区%s。不准许的，请去掉这一项，并核对「社区做什么」")
-	ch.checkText("content", "社区做什么", decided.Content, maxText, true)
+	ch.warnOfDemands(decided, "本事项仍要求社区%s。如不予准许，请取消该项，并核对「社区工作内容」")
+	ch.checkText("content", "社区工作内容", decided.Content, maxText, true)
 	ch.checkText("systems", "台账与系统", decided.Systems, maxText, false)
 	ch.checkText("payer", "经费承担", decided.Payer, maxTitle, true)
 	return ch.Findings
@@ -47,16 +47,16 @@ func (ch *checker) checkDecidedDates(f Form, applied Facts, today calendar.Date)
 		return
 	}
 	if !f.End.IsZero() && today.After(f.End) && !applied.Urgent {
-		ch.Block("admission.expired", "end", "结束日期%s已经过去。仍要开展的，请重定起止日期", f.End.Long())
+		ch.Block("admission.expired", "end", "结束日期%s已过。仍需开展的，请重新确定起止日期", f.End.Long())
 		return
 	}
 
 	if f.Start.Before(today) && !applied.Urgent {
-		ch.Warn("admission.start_past", "start", "开始日期%s已过：公布后，各社区接收任务才开始", f.Start.Long())
+		ch.Warn("admission.start_past", "start", "开始日期%s已过：各社区在事项公布并接收任务后开始执行", f.Start.Long())
 	}
 	heardStart := cmp.Or(applied.NeededStart, applied.Start)
 	if f.Start.Before(heardStart) || (!applied.End.IsZero() && (f.End.IsZero() || f.End.After(applied.End))) {
-		ch.Warn("admission.longer", "end", "起止日期超出了申请的范围，街道和社区没有就超出的部分发表过意见")
+		ch.Warn("admission.longer", "end", "起止日期超出申请范围，超出部分未听取街道和社区意见")
 	}
 }
 
@@ -67,23 +67,23 @@ func (ch *checker) checkDecidedCommunities(f Form, applied Facts) {
 	for i, code := range f.Communities {
 		switch {
 		case slices.Contains(f.Communities[:i], code):
-			ch.Block("form.community_twice", "communities", "社区 %s 填了两次", code)
+			ch.Block("form.community_twice", "communities", "社区 %s 重复", code)
 			return
 		case !slices.Contains(applied.Communities, code):
 			ch.Block("admission.not_heard", "communities",
-				"只能从申请的社区里选，别的社区没有听取过意见。要增加社区，请退回形式审查，让申请单位补正")
+				"仅可选择申请中的社区，其他社区的意见尚未听取。如需增加社区，请退回形式审查，由申请单位补正")
 			return
 		}
 		left--
 	}
 	switch {
 	case len(f.Communities) == 0:
-		ch.Block("form.communities", "communities", "请至少保留一个社区；一个也不准入的，请选「不予准入」")
+		ch.Block("form.communities", "communities", "请至少保留一个社区；均不准入的，请选择「不予准入」")
 	case left > 0 && applied.Urgent && f.Fen > 0:
-		ch.Fine("admission.fewer", "communities", "去掉的 %d 个社区会马上接到通知；已经做了的，申请单位仍须拨付经费",
+		ch.Fine("admission.fewer", "communities", "被移除的 %d 个社区将立即收到通知；已开展工作的，申请单位仍须拨付经费",
 			left)
 	case left > 0:
-		ch.Fine("admission.fewer", "communities", "准入 %d 个社区。申请里的另外 %d 个不在其中，公布时会告知它们",
+		ch.Fine("admission.fewer", "communities", "准入 %d 个社区。申请中的其余 %d 个社区未获准入，将在公布时告知",
 			len(f.Communities), left)
 	}
 }
@@ -153,7 +153,7 @@ func checkRemovedDemands(decided, reviewed Form) []procedure.Finding {
 	var ch checker
 	if len(struck) > 0 && decided.Content == reviewed.Content {
 		ch.Warn("admission.struck_demand", "content",
-			"已去掉%s，但「社区做什么」没有改，会照原样公布。里面还写着这些要求的，请一并删去",
+			"已取消%s，但「社区工作内容」未修改，将按原文公布。其中仍含上述要求的，请一并删除",
 			strings.Join(struck, "、"))
 	}
 	return ch.Findings
@@ -177,7 +177,7 @@ func (i intake) checkAddedNegativeWork(
 	for _, hit := range rules.Match(list.ItemsOn(today), decided.Text()) {
 		if hit.Item.Kind == rules.Negative && len(rules.Match([]rules.Item{hit.Item}, reviewed.Text())) == 0 {
 			ch.Block("admission.negative_list", "content",
-				"改写的内容涉及负面清单第 %s 项「%s」。不许社区做的事，请写在意见里", hit.Item.No, hit.Item.Title)
+				"修改后的内容涉及负面清单第 %s 项「%s」。禁止社区承担的事项，请在意见中写明", hit.Item.No, hit.Item.Title)
 		}
 	}
 

@@ -17,7 +17,7 @@ import (
 const EmergencyClock = "紧急事项补办时限"
 
 // Emergency is the justification that is shown for that period.
-var Emergency = procedure.Basis{Text: "本平台设定：紧急先行的，10 个工作日内补办，逾期失效", Tag: "D"}
+var Emergency = procedure.Basis{Text: "系统默认：紧急先行的，10 个工作日内补办，逾期失效", Tag: "D"}
 
 func (f Form) isFinishedEmergency(today calendar.Date) bool {
 	return f.Urgent && !f.End.IsZero() && today.After(f.End)
@@ -28,7 +28,7 @@ func (f Form) isFinishedEmergency(today calendar.Date) bool {
 func InArrears(s procedure.Stage) procedure.Stage {
 	if s.Name == Funding.Name {
 		s.Does = "向社区拨付先行工作的经费并上传凭证"
-		s.Basis.Text += "；本平台设定：紧急先行的，拨付的天数与「公布与下达」相同"
+		s.Basis.Text += "；系统默认：紧急先行的，拨付的天数与「公布与下达」相同"
 		return s
 	}
 	s.Does = "确认先行工作的经费到位"
@@ -49,15 +49,15 @@ func AfterWork(s procedure.Stage) procedure.Stage {
 	s = InArrears(s)
 	nothing := procedure.Option{
 		Answer:  NotBegun,
-		Label:   "社区没有开展，请社区确认",
-		Said:    "没有开展",
+		Label:   "社区未开展，请社区确认",
+		Said:    "未开展",
 		Effect:  procedure.Forward,
 		Opinion: true,
 		Then:    []string{Handover.Name},
 	}
 
 	if s.Name == Handover.Name {
-		nothing.Label = "没有开展，不用拨付"
+		nothing.Label = "未开展，无需拨付"
 		nothing.Then = nil
 		nothing.After = "申请单位不再向本社区拨付"
 		s.Options[0].After = "本社区的经费结清"
@@ -87,7 +87,7 @@ func (i intake) FindDebt(ctx context.Context, end procedure.Interruption) (*proc
 
 	return &procedure.Debt{
 		Title:       "结清先行工作的经费",
-		Note:        "申请的是每社区 " + rules.Yuan(form.Fen) + " 元；做了而没有收到的，据实拨付",
+		Note:        "申请经费为每社区" + rules.Yuan(form.Fen) + "元；已开展工作但未收到经费的，据实拨付",
 		Role:        Funding.Seat.Role,
 		Workdays:    int(s.Pinned.Figures[PublicationPeriod]),
 		Stages:      []string{Funding.Name},

@@ -22,7 +22,7 @@ func (i intake) RefusedAnswers(
 		return nil, err
 	}
 	refusal := procedure.Errorf(procedure.Conflict, "admission.expired",
-		"申请的结束日期%s已经过去，不能照原样准入。仍要开展的，请选「附条件准入」重定起止日期；不再开展的，请选「不予准入」。",
+		"申请的结束日期%s已过，无法按原申请准入。仍需开展的，请选择「附条件准入」并重新确定起止日期；不再开展的，请选择「不予准入」。",
 		form.End.Long())
 	return map[procedure.Answer]*procedure.Error{procedure.Agree: refusal}, nil
 }

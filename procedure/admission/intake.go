@@ -103,7 +103,7 @@ func (f Form) listPassedDays(today calendar.Date) (fields []string) {
 // proposeExit proposes the condition on which temporary work ends (退出条件), and takes that back if the work becomes
 // long-term.
 func proposeExit(f Form) map[string]any {
-	const atEnd = "到结束日期自动退出"
+	const atEnd = "至结束日期自动退出"
 	switch {
 	case f.Term == Temporary && !f.End.IsZero():
 		return map[string]any{"exit": atEnd}
@@ -166,7 +166,7 @@ func withMissingFundsWarning(found procedure.Findings, raw []byte) []procedure.F
 	if json.Unmarshal(raw, &given) != nil || given.Fen != nil {
 		return found
 	}
-	found.Doubt("admission.funds_missing", "fen", "没有填写每社区经费，按 0 元办理")
+	found.Doubt("admission.funds_missing", "fen", "未填写每社区经费，按 0 元办理")
 	return found
 }
 

@@ -20,7 +20,7 @@ func (f Facts) SkipsPayment() bool { return f.NoMoney && !f.Has(AsksToPayNothing
 
 // WithoutMoney rewords the stage Funding or Handover for work that comes without money. It keeps their answers.
 func WithoutMoney(s procedure.Stage) procedure.Stage {
-	s.Basis = procedure.Basis{Text: "本平台设定：没有经费的事项，社区接收后开始", Tag: "D"}
+	s.Basis = procedure.Basis{Text: "系统默认：无经费的事项，社区接收后开始", Tag: "D"}
 	labels := map[procedure.Answer]string{
 		procedure.Paid:     "通知社区接收",
 		procedure.Received: "接收任务",
@@ -30,13 +30,13 @@ func WithoutMoney(s procedure.Stage) procedure.Stage {
 	_, isOver := s.Option(NotBegun)
 	switch {
 	case s.Name == Funding.Name:
-		s.Title, s.Does = fundingWithoutMoney, "通知社区接收任务（本事项没有经费）"
+		s.Title, s.Does = fundingWithoutMoney, "通知社区接收任务（本事项无经费）"
 	case isOver:
-		s.Title, s.Does = "确认先行工作", "确认是否开展了先行工作（本事项没有经费）"
-		labels[procedure.Received], labels[NotBegun] = "已开展", "没有开展"
+		s.Title, s.Does = "确认先行工作", "确认是否开展了先行工作（本事项无经费）"
+		labels[procedure.Received], labels[NotBegun] = "已开展", "未开展"
 	default:
-		s.Title, s.Does = handoverWithoutMoney, "接收任务（本事项没有经费）"
-		s.Undated = "没有法定期限；请在事项开始前答复"
+		s.Title, s.Does = handoverWithoutMoney, "接收任务（本事项无经费）"
+		s.Undated = "无法定期限；请在事项开始前答复"
 	}
 
 	for i, o := range s.Options {

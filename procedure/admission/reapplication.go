@@ -85,7 +85,7 @@ func (ch *checker) checkReapplication(f Form, c Context) {
 		if r.Number != f.Reapplies && named < namedRejections && (r.Own || f.sharesCommunity(r.Form)) {
 			named++
 			ch.Warn("admission.rejected_alike", "title",
-				"%s申请过相近的工作，联席会议不予准入：%s。请核对是不是同一件事", r.Department, r.Number)
+				"%s曾申请相近的工作，联席会议不予准入：%s。请核对是否为同一事项", r.Department, r.Number)
 		}
 	}
 
@@ -93,7 +93,7 @@ func (ch *checker) checkReapplication(f Form, c Context) {
 		return
 	}
 	e, known := c.Earlier[f.Reapplies]
-	rejected := "这件事申请过（" + f.Reapplies + "），联席会议不予准入"
+	rejected := "该事项曾提出申请（" + f.Reapplies + "），联席会议不予准入"
 
 	// The reason for the rejection goes only into blocking findings, which only the applicant sees. Warnings are also
 	// shown to people who may not open the earlier case.
@@ -102,19 +102,19 @@ func (ch *checker) checkReapplication(f Form, c Context) {
 		explained += "，理由：" + e.Reason
 	}
 
-	const otherwise = "。如果是另一件事，请在事项名称里写明区别"
+	const otherwise = "。如属不同事项，请在事项名称中写明区别"
 	switch {
 	case !known:
-		ch.Block("admission.reapplies_unknown", "reapplies", "本单位没有办件 %s", f.Reapplies)
+		ch.Block("admission.reapplies_unknown", "reapplies", "未找到本单位的办件 %s", f.Reapplies)
 	case e.State != procedure.Rejected:
-		ch.Block("admission.reapplies_state", "reapplies", "办件 %s 不是未通过，无须再次申请", f.Reapplies)
+		ch.Block("admission.reapplies_state", "reapplies", "办件 %s 不属于未通过的办件，无须再次申请", f.Reapplies)
 	case int64(e.Reapplied) >= c.Figures[Reapplications]:
-		ch.Block("admission.reapplies_again", "reapplies", "%s。未通过的事项只能再申请 %d 次%s，不能再申请了"+otherwise,
+		ch.Block("admission.reapplies_again", "reapplies", "%s。未通过的事项仅可再申请 %d 次%s，次数已达上限"+otherwise,
 			explained, c.Figures[Reapplications], c.Sources.Note(Reapplications))
 	case strings.TrimSpace(f.NewFacts) == "":
 		ch.Block("admission.new_facts", "new_facts", "%s。再次申请须写明新的事实"+otherwise, explained)
 	default:
-		ch.Warn("admission.reapplies", "reapplies", "%s。本件是再次申请", rejected)
+		ch.Warn("admission.reapplies", "reapplies", "%s。本办件为再次申请", rejected)
 	}
 }
 

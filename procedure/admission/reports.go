@@ -20,8 +20,8 @@ const (
 // Sentence returns the words in which the communities are told of the choice, or "" if it is none of the three.
 func (r Reports) Sentence() string {
 	return map[Reports]string{
-		NoReports:      "不用报送进展",
-		FinalReport:    "进展只在结束时报送一次",
+		NoReports:      "无需报送进展",
+		FinalReport:    "进展仅在结束时报送一次",
 		MonthlyReports: "进展按期报送",
 	}[r]
 }
@@ -29,13 +29,13 @@ func (r Reports) Sentence() string {
 // ChosenProgress edits Progress for a report that the joint meeting has ordered. Its task stays open after the due day.
 func ChosenProgress(s procedure.Stage) procedure.Stage {
 	s.Silence = procedure.Duty
-	s.Basis = procedure.Basis{Text: "本平台设定：按联席会议的决定报送进展，办结以前可以补报", Tag: "D"}
+	s.Basis = procedure.Basis{Text: "系统默认：按联席会议的决定报送进展，办结前可补报", Tag: "D"}
 	return s
 }
 
 // LastProgress edits Progress for the one report of a community whose money arrives after the last day of an emergency.
 func LastProgress(s procedure.Stage) procedure.Stage {
-	s.Basis = procedure.Basis{Text: "本平台设定：紧急事项结束以后才确认经费的，按联席会议的决定补报一次", Tag: "D"}
+	s.Basis = procedure.Basis{Text: "系统默认：紧急事项结束后确认经费的，按联席会议的决定补报一次", Tag: "D"}
 	return s
 }
 
@@ -51,8 +51,8 @@ func proposeReports(f Form, today calendar.Date) Reports {
 func (ch *checker) checkReports(f Form) {
 	switch {
 	case f.Reports != "" && f.Reports.Sentence() == "":
-		ch.Block("form.reports", "reports", "请选择不用报送、结束时报送一次或者每月报送")
+		ch.Block("form.reports", "reports", "请选择无需报送、结束时报送一次或每月报送")
 	case f.Reports == FinalReport && f.Term == LongTerm:
-		ch.Block("admission.no_end", "reports", "长期事项没有结束日期，请选择不用报送或者每月报送")
+		ch.Block("admission.no_end", "reports", "长期事项没有结束日期，请选择无需报送或每月报送")
 	}
 }

@@ -33,7 +33,7 @@ func declareVersion(p *procedure.Procedure) {
 
 // awaitEverybody changes JointReview into the stage with ReviewAwaitsEverybody.
 func awaitEverybody(s *procedure.Stage) {
-	s.Basis = procedure.Basis{Text: "本平台设定：自受理起 15 个工作日内完成审批", Tag: "D", Figure: DecisionPeriod}
+	s.Basis = procedure.Basis{Text: "系统默认：自受理起 15 个工作日内完成审批", Tag: "D", Figure: DecisionPeriod}
 	s.Clock = DecisionClock
 	s.Within = procedure.Workdays(DecisionPeriod)
 	s.Undated = ""

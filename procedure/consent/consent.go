@@ -72,7 +72,7 @@ var (
 		Does:    "研究提议并提出意见",
 		Binding: true,
 		Basis: procedure.Basis{
-			Text: "城市居民委员会组织法（2025年修订）第十条第七项：指导业主大会；期限为本平台设定的 5 日",
+			Text: "城市居民委员会组织法（2025年修订）第十条第七项：指导业主大会；期限为系统默认的 5 日",
 			Tag:  "D",
 		},
 		Seat:       secretary,
@@ -96,7 +96,7 @@ var (
 		Does:    "对提议提出意见",
 		Binding: true,
 		Basis: procedure.Basis{
-			Text: "城市居民委员会组织法（2025年修订）第十条第七项：指导业主大会；期限为本平台设定的 5 日",
+			Text: "城市居民委员会组织法（2025年修订）第十条第七项：指导业主大会；期限为系统默认的 5 日",
 			Tag:  "D",
 		},
 		Seat:       committee,
@@ -106,7 +106,7 @@ var (
 		Silence:    procedure.Noted,
 		Reviews:    []string{},
 		Options: []procedure.Option{
-			{Answer: procedure.Agree, Label: "没有不同意见", Effect: procedure.Forward, Then: []string{"roll"}},
+			{Answer: procedure.Agree, Label: "无不同意见", Effect: procedure.Forward, Then: []string{"roll"}},
 			{
 				Answer:  procedure.Object,
 				Label:   "有不同意见，供社区党组织和业主参考",
@@ -128,7 +128,7 @@ var (
 		},
 		Seat:       organiser,
 		EscalateTo: street,
-		Undated:    "协商会开几次、何时开由组织者定，法律没有规定期限",
+		Undated:    "协商会的次数和时间由组织者确定，法律未规定期限",
 		Options: []procedure.Option{
 			{
 				Answer:     procedure.Submit,
@@ -159,7 +159,7 @@ var (
 		},
 		Seat:       organiser,
 		EscalateTo: street,
-		Undated:    "清册须在表决前核定并公示，核定本身没有期限",
+		Undated:    "清册须在表决前核定并公示，核定环节不设期限",
 		Options: []procedure.Option{{
 			Answer:   procedure.Publish,
 			Label:    "清册已导入，开始公示",
@@ -181,12 +181,12 @@ var (
 		},
 		Seat:             organiser,
 		EscalateTo:       street,
-		Undated:          "公示期满即可办理；异议未全部答复不能确定清册",
+		Undated:          "公示期满即可办理；异议全部答复后方可确定清册",
 		AwaitsCorrection: true,
 		Options: []procedure.Option{
 			{
 				Answer:   procedure.Submit,
-				Label:    "没有异议或者已答复，确定清册",
+				Label:    "无异议或已答复，确定清册",
 				Requires: procedure.OnShownRoll,
 				Effect:   procedure.Forward,
 				Then:     []string{"scheme"},
@@ -221,12 +221,12 @@ var (
 		Does:    "提交改造方案、预算和费用分摊",
 		Binding: true,
 		Basis: procedure.Basis{
-			Text: "本平台设定：方案、预算、费用分摊和补偿随议题公示，没有公示的不表决",
+			Text: "系统默认：方案、预算、费用分摊和补偿随议题公示，未经公示不得表决",
 			Tag:  "D",
 		},
 		Seat:             organiser,
 		EscalateTo:       street,
-		Undated:          "方案由提议人准备，没有期限",
+		Undated:          "方案由提议人准备，不设期限",
 		AwaitsCorrection: true,
 		Options: []procedure.Option{{
 			Answer:     procedure.Submit,
@@ -238,16 +238,16 @@ var (
 	}
 	SecondEntry = procedure.Stage{
 		Name:       procedure.SecondEntryStage,
-		Title:      "录第二遍",
+		Title:      "表决票复录",
 		Segment:    "表决",
-		Does:       "把只录了一遍的表决票再录一遍",
+		Does:       "复录已初录的表决票",
 		Binding:    true,
-		Basis:      procedure.Basis{Text: "本平台设定：纸质票和入户票由两人各录一遍才计票", Tag: "D"},
+		Basis:      procedure.Basis{Text: "系统默认：纸质票和入户票由两人分别录入后方可计票", Tag: "D"},
 		Seat:       organiser,
 		EscalateTo: street,
-		Undated:    "开票以前录完即可，没有录完不能开票",
+		Undated:    "开票前完成录入即可，未完成录入不得开票",
 		Options: []procedure.Option{
-			{Answer: procedure.Submit, Label: "已经录完", Requires: procedure.OnSheets, Effect: procedure.Forward},
+			{Answer: procedure.Submit, Label: "录入完毕", Requires: procedure.OnSheets, Effect: procedure.Forward},
 		},
 	}
 	Count = procedure.Stage{
@@ -257,7 +257,7 @@ var (
 		Segment:    "表决",
 		Does:       "核对计票表",
 		Binding:    true,
-		Basis:      procedure.Basis{Text: "计票由组织者办理、监票人监督；期限为本平台设定的 3 日", Tag: "D"},
+		Basis:      procedure.Basis{Text: "计票由组织者办理、监票人监督；期限为系统默认的 3 日", Tag: "D"},
 		Seat:       organiser,
 		Within:     procedure.Days(CountingPeriod),
 		RemindDays: 1,
@@ -277,13 +277,13 @@ var (
 		Segment:    "表决",
 		Does:       "录入官方平台认证的表决结果",
 		Binding:    true,
-		Basis:      procedure.Basis{Text: "本平台设定：在官方平台表决的，以该平台认证的结果为准", Tag: "D"},
+		Basis:      procedure.Basis{Text: "系统默认：在官方平台表决的，以该平台认证的结果为准", Tag: "D"},
 		Seat:       organiser,
 		EscalateTo: street,
 		Undated:    "以官方平台出具结果的时间为准",
 		Options: []procedure.Option{{
 			Answer:   procedure.Submit,
-			Label:    "认证结果已录入，去核对计票表",
+			Label:    "认证结果已录入，核对计票表",
 			Requires: procedure.OnResult,
 			Effect:   procedure.Forward,
 			Then:     []string{"witness"},
@@ -297,7 +297,7 @@ var (
 		Does:    "监督计票并签字",
 		Binding: true,
 		Basis: procedure.Basis{
-			Text: "城市居民委员会组织法（2025年修订）：居务监督委员会监督；计票期限为本平台设定的 3 日",
+			Text: "城市居民委员会组织法（2025年修订）：居务监督委员会监督；计票期限为系统默认的 3 日",
 			Tag:  "D",
 		},
 		Seat:       witness,
@@ -313,7 +313,7 @@ var (
 			},
 			{
 				Answer:  Recount,
-				Label:   "要求重新核对（已计入的票不能改）",
+				Label:   "要求重新核对（已计入的票不可更改）",
 				Said:    "要求重新核对",
 				Effect:  procedure.Forward,
 				Opinion: true,
@@ -329,7 +329,7 @@ var (
 		Segment:    "结果",
 		Does:       "答复对初步结果的异议并确认结果",
 		Binding:    true,
-		Basis:      procedure.Basis{Text: "本平台设定：自决定作出之日起 3 日内公布", Tag: "D"},
+		Basis:      procedure.Basis{Text: "系统默认：自决定作出之日起 3 日内公布", Tag: "D"},
 		Seat:       organiser,
 		Within:     procedure.Days(ResultPublication),
 		RemindDays: 1,
@@ -337,7 +337,7 @@ var (
 		Options: []procedure.Option{
 			{
 				Answer:   procedure.Submit,
-				Label:    "没有异议或者已答复，公布最终结果",
+				Label:    "无异议或已答复，公布最终结果",
 				Requires: procedure.OnObjections,
 				Effect:   procedure.Forward,
 			},
@@ -352,7 +352,7 @@ var (
 			},
 			{
 				Answer:   Recount,
-				Label:    "重新核对计票表（已计入的票不能改）",
+				Label:    "重新核对计票表（已计入的票不可更改）",
 				Said:     "要求重新核对",
 				Effect:   procedure.Forward,
 				Opinion:  true,
@@ -369,7 +369,7 @@ var (
 		Does:    "确认票数之外的条件",
 		Binding: true,
 		Basis: procedure.Basis{
-			Text: "本平台设定：规则另有条件的（如被占用专有部分的业主同意、无未解决的书面异议），由街道确认",
+			Text: "系统默认：规则另有条件的（如被占用专有部分的业主同意、无未解决的书面异议），由街道确认",
 			Tag:  "D",
 		},
 		Seat:    street,
@@ -391,7 +391,7 @@ var (
 		Name:    "meeting",
 		Title:   "居民会议决定",
 		Segment: "结果",
-		Does:    "召集居民会议或者居民代表会议，登记决定",
+		Does:    "召集居民会议或居民代表会议，登记决定",
 		Binding: true,
 		Basis: procedure.Basis{
 			Text: "城市居民委员会组织法（2025年修订）第三十二条：需要的，提请居民会议或者居民代表会议讨论决定",
@@ -399,7 +399,7 @@ var (
 		},
 		Seat:       committee,
 		EscalateTo: street,
-		Undated:    "居民会议须提前 10 日通知（第二十六条），何时召开没有统一的期限",
+		Undated:    "居民会议须提前 10 日通知（第二十六条），召开时间无统一期限",
 		Lengthy:    true,
 		Reviews:    []string{},
 		Options: procedure.DoneElsewhere([]procedure.Option{
@@ -413,7 +413,7 @@ var (
 		Segment:    "实施",
 		Does:       "办理报建或施工许可并开工",
 		Binding:    true,
-		Basis:      procedure.Basis{Text: "本平台设定：表决通过后才报建施工；许可由主管部门办理", Tag: "D"},
+		Basis:      procedure.Basis{Text: "系统默认：表决通过后方可报建施工；许可由主管部门办理", Tag: "D"},
 		Seat:       organiser,
 		EscalateTo: street,
 		Undated:    "以主管部门的许可时间为准",
@@ -443,7 +443,7 @@ var (
 		Options: []procedure.Option{
 			{
 				Answer:    Disclose,
-				Label:     "公开一次进展和资金使用，继续施工",
+				Label:     "公开进展和资金使用，继续施工",
 				Said:      "已公开进展",
 				Effect:    procedure.Forward,
 				Opinion:   true,
@@ -490,7 +490,7 @@ var (
 		Segment:    "实施",
 		Does:       "组织居民评议，登记结果",
 		Binding:    true,
-		Basis:      procedure.Basis{Text: "本平台设定：实施完成后 30 日内由居民、居务监督委员会评议", Tag: "D"},
+		Basis:      procedure.Basis{Text: "系统默认：实施完成后 30 日内由居民、居务监督委员会评议", Tag: "D"},
 		Seat:       witness,
 		Within:     procedure.Days(AppraisalPeriod),
 		RemindDays: 3,
@@ -515,10 +515,10 @@ var (
 		Segment:    "实施",
 		Does:       "按评议意见整改",
 		Binding:    true,
-		Basis:      procedure.Basis{Text: "本平台设定：评议结果不好的，整改", Tag: "D"},
+		Basis:      procedure.Basis{Text: "系统默认：评议结果不满意的，须整改", Tag: "D"},
 		Seat:       organiser,
 		EscalateTo: street,
-		Undated:    "整改没有统一的期限，以评议意见为准",
+		Undated:    "整改无统一期限，以评议意见为准",
 		Options: []procedure.Option{{
 			Answer:     procedure.Submit,
 			Label:      "已整改，办结",
@@ -532,9 +532,9 @@ var (
 // SealedCount changes the texts of the stage Count for the time in which paper ballots can still be entered. Answering
 // the stage then ends the entry of ballots, and reveals the totals.
 func SealedCount(s procedure.Stage) procedure.Stage {
-	s.Does = "录完截止前收到的表决票，再开票计票"
+	s.Does = "录入截止前收到的全部表决票后开票计票"
 	s.Options = slices.Clone(s.Options)
-	s.Options[0].Label = "票已全部录完，开票并送监票"
+	s.Options[0].Label = "录入完毕，开票并送监票"
 	return s
 }
 
@@ -549,7 +549,7 @@ func declareToday() procedure.Procedure {
 		Kind:     Kind,
 		Version:  1,
 		Name:     "改造事项表决",
-		Summary:  "业主、居民（户）对加装电梯、充电桩、老旧小区改造等事项的表决：清册、公告、三种渠道投票、计票、异议期、公布，通过后才能启动；居民表决先协商，实施后评议。",
+		Summary:  "业主、居民（户）对加装电梯、充电桩、老旧小区改造等事项的表决：清册、公告、三种渠道投票、计票、异议期、公布，通过后方可启动；居民表决先协商，实施后评议。",
 		Duration: "清册公示不少于 15 日，会议通知不少于 15 日，表决期 30 日；居民表决的结果居务公开不少于 15 日",
 		Prepare: []string{
 			"业主或居民（户）清册（可下载模板）",
@@ -561,7 +561,7 @@ func declareToday() procedure.Procedure {
 			"社区党组织、居委会提出意见",
 			"业主或居民表决",
 			"居务监督委员会监票",
-			"居民会议或者居民代表会议决定（居民表决的事项涉及全体居民时）",
+			"居民会议或居民代表会议决定（居民表决的事项涉及全体居民时）",
 		},
 		Voting: procedure.Voting{
 			Voters: "业主或居民",
@@ -573,7 +573,7 @@ func declareToday() procedure.Procedure {
 		},
 		Withdrawal: procedure.Withdrawal{
 			Sealed:    Scheme.Name,
-			SealedWhy: "表决公告发布后不能撤销，只能由有权的机关终止。",
+			SealedWhy: "表决公告发布后不得撤销，仅可由有权机关终止。",
 		},
 		Pauses:    procedure.AdmissionOffice,
 		Prefix:    "BJ",
@@ -606,7 +606,7 @@ func declareToday() procedure.Procedure {
 				Title:  "表决结果公告",
 				Before: []string{Conditions.Name, Meeting.Name, Permit.Name},
 				Basis: procedure.Basis{
-					Text:   "城市居民委员会组织法（2025年修订）第三十四条：居民表决的结果居务公开；业主表决的结果公示由本平台设定",
+					Text:   "城市居民委员会组织法（2025年修订）第三十四条：居民表决的结果居务公开；业主表决的结果公示为系统默认",
 					Tag:    "D",
 					Figure: ResultDisplay,
 				},

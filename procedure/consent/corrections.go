@@ -41,12 +41,12 @@ func corrections() procedure.CorrectionRules {
 			{
 				Trigger: procedure.Trigger{Fields: costFields, Once: procedure.OncePassed(Scheme.Name)},
 				Rework:  &procedure.Rework{Notices: []string{NoticeVote}},
-				Warning: "原表决公告作废，公告期重新计算，表决日期以新公告为准。已打印的信和表决票须重新打印、送达。",
+				Warning: "原表决公告作废，公告期重新计算，表决日期以新公告为准。已打印的通知信和表决票须重新打印、送达。",
 			},
 			{
 				Trigger: procedure.Trigger{Fields: []string{"animal"}, Once: hasFollowedLegalKind},
 				Rework:  &procedure.Rework{},
-				Steps: "按更正后的表决种类，补办或者不再办理「" + CommitteeAdvice.Title + "」「" +
+				Steps: "按更正后的表决类型，补办或不再办理「" + CommitteeAdvice.Title + "」「" +
 					Deliberation.Title + "」",
 			},
 			{
@@ -57,30 +57,30 @@ func corrections() procedure.CorrectionRules {
 		Finals: []procedure.Final{
 			{
 				Trigger: procedure.Trigger{Fields: costFields, Once: isNoticePeriodOver},
-				Why:     "表决公告期已经结束",
+				Why:     "表决公告期已结束",
 				Basis:   procedure.Basis{Text: "系统默认：按公告的内容表决", Tag: "D"},
-				Instead: "请按正确的内容重新发起表决；本次表决尚未办结的，先请运行监控终止",
+				Instead: "请按正确的内容重新发起表决；本次表决尚未办结的，请先联系运行监控人员终止",
 			},
 			{
 				Trigger: procedure.Trigger{Fields: ballotFields, Once: procedure.OncePassed(Scheme.Name)},
-				Why:     "表决公告已经发布",
+				Why:     "表决公告已发布",
 				Basis: procedure.Basis{
-					Text: "本平台设定：按公告的内容表决；业主表决须提前 15 日通知，见物业管理条例第十四条",
+					Text: "系统默认：按公告的内容表决；业主表决须提前 15 日通知，见物业管理条例第十四条",
 					Tag:  "D",
 				},
-				Instead: "请按正确的内容重新发起表决；这一次还没有办结的，先请运行监控终止",
+				Instead: "请按正确的内容重新发起表决；本次表决尚未办结的，请先联系运行监控人员终止",
 			},
 			{
 				Trigger: procedure.Trigger{Fields: rollFields, Once: procedure.OnceEntered(Scheme.Name)},
 				Why:     "清册已按此确定",
-				Basis:   procedure.Basis{Text: "本平台设定：已确定的清册不再改变", Tag: "D"},
-				Instead: "请撤销这件办件，按正确的内容重新发起",
+				Basis:   procedure.Basis{Text: "系统默认：已确定的清册不再改变", Tag: "D"},
+				Instead: "请撤销本办件，按正确的内容重新发起",
 			},
 			{
 				Trigger: procedure.Trigger{Fields: []string{"vote_only"}, Once: procedure.OnceEntered(Works.Name)},
-				Why:     "已经登记开工",
-				Basis:   procedure.Basis{Text: "本平台设定：开工以后须公开进展和决算", Tag: "D"},
-				Instead: "没有施工的，请在「施工」待办里选「工程中止，不再实施」，写明原因",
+				Why:     "已登记开工",
+				Basis:   procedure.Basis{Text: "系统默认：开工后须公开进展和决算", Tag: "D"},
+				Instead: "实际未施工的，请在「施工」待办中选择「工程中止，不再实施」，并注明原因",
 			},
 		},
 	}

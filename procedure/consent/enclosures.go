@@ -51,7 +51,7 @@ func writeEnclosure(notice procedure.Posted, _ []byte, before []procedure.Event)
 
 	body := blocks.Text(enclosed.Text)
 	if len(enclosed.Files) > 0 {
-		where := fmt.Sprintf("%s（%d 个文件）在本次表决的公示页上，扫描本公告的二维码可以打开。",
+		where := fmt.Sprintf("%s（%d 个文件）见本次表决的公示页，扫描本公告的二维码即可查看。",
 			enclosure.files, len(enclosed.Files))
 		body = blocks.Join(body, blocks.Text(where))
 	}

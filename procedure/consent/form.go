@@ -160,32 +160,32 @@ func Check(form Form, context Context) []procedure.Finding {
 		out.Block("consent.effect", "effect", "通过后的实施内容最多 %d 字。", MaxEffect)
 	}
 	if utf8.RuneCountInString(form.Cost) > MaxCost {
-		out.Block("consent.cost", "cost", "花多少、谁出最多 %d 字。", MaxCost)
+		out.Block("consent.cost", "cost", "费用及资金来源最多 %d 字。", MaxCost)
 	}
 	if strings.TrimSpace(form.Effect+form.Cost) == "" {
-		out.Warn("consent.effect", "effect", "没有填写通过后做什么、多少钱、谁出；公告上只能写「见张贴的方案」。")
+		out.Warn("consent.effect", "effect", "未填写实施内容、费用及资金来源，公告中将仅注明「见张贴的方案」。")
 	}
 	if form.Extension < 0 || form.Extension > MaxExtension {
 		out.Block("consent.extension", "extension", "延长的天数为 0 至 %d 日。", MaxExtension)
 	}
 
 	if form.AffectsAll && form.LegalKind != Resident {
-		out.Block("consent.affects_all", "affects_all", "只有居民（户）表决的事项须由居民会议或者居民代表会议决定。")
+		out.Block("consent.affects_all", "affects_all", "仅居民（户）表决的事项须由居民会议或居民代表会议决定。")
 	}
 
 	switch {
 	case form.Areas != "" && form.Areas != AreasExact && form.Areas != AreasThresholds:
-		out.Block("consent.areas", "areas", "请选择各选项的面积怎样公布。")
+		out.Block("consent.areas", "areas", "请选择各选项面积的公布方式。")
 	case form.Areas == AreasThresholds && form.Counting == rules.ByOwner && form.Platform != "":
-		out.Warn("consent.areas", "areas", "在官方平台表决的，结果照该平台认证的公布，各选项的面积也公布。")
+		out.Warn("consent.areas", "areas", "在官方平台表决的，按该平台认证的结果公布，各选项的面积一并公布。")
 	case form.Areas == AreasExact && form.Counting == rules.ByOwner:
 		out.Warn("consent.areas", "areas",
-			"各户面积不全相同时，别人可能从面积合计算出谁选了什么；公告和表决票上会写明这一点。")
+			"各户面积不完全相同时，他人可能依据面积合计推算出各户的表决意见；公告和表决票将载明该风险。")
 	}
 
 	if form.LateEntry && form.Hidden != nil && !*form.Hidden && form.Platform == "" {
 		out.Warn("consent.late_entry", "hidden",
-			"截止前看得到票数的，截止后录入纸质票的人就知道还差几票。建议截止前不公开票数；监票人会看到这一提示。")
+			"如截止前可查看票数，截止后录入纸质票的人员将知悉票数差距。建议截止前不公开票数；本提示也将向监票人显示。")
 	}
 
 	out = append(out, form.checkProposer(context.Either)...)
@@ -196,13 +196,13 @@ func Check(form Form, context Context) []procedure.Finding {
 	case err != nil:
 		out.Block("consent.rule", "rule", "请选择适用规则和未交表决票的处理方式。")
 	case !strings.HasPrefix(form.Rule, usual.prefix):
-		out.Block("consent.rule", "rule", "所选规则不适用于这种表决，请选%s；也可以改选表决类型（animal）。", usual.choices)
+		out.Block("consent.rule", "rule", "所选规则不适用于该表决类型，请选择%s；也可改选表决类型（animal）。", usual.choices)
 	case !rule.Admits(form.Counting):
 		admitted := slicex.Map(rule.Counting, func(c rules.Counting) string {
 			return c.Label() + "（" + string(c) + "）"
 		})
-		out.Block("consent.counting", "counting", "规则「%s」不能按%s计票，请选%s。",
-			rule.Title, form.Counting.Label(), strings.Join(admitted, "或者"))
+		out.Block("consent.counting", "counting", "规则「%s」不支持按%s计票，请选择%s。",
+			rule.Title, form.Counting.Label(), strings.Join(admitted, "或"))
 	default:
 		if notice, err := rule.Notice(form.Counting); err == nil {
 			out.Fine("consent.notice", "rule", "公告将写明：%s", notice)
@@ -220,7 +220,7 @@ func (f Form) checkCoolOff(today calendar.Date, failed []Earlier) (out procedure
 	for _, e := range failed {
 		if f.repeats(e) && !f.revises(e) && today.Before(e.Again) {
 			out.Block("consent.cool_off", "title",
-				"同一方案在 %s 中未通过，%s起才可以再次表决；方案修改过的，请写明修改后做什么、花多少。",
+				"同一方案在 %s 中未通过，自%s起方可再次表决；方案已修改的，请写明修改后的实施内容和费用。",
 				e.Number, e.Again.Long())
 		}
 	}

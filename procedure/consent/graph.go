@@ -43,14 +43,14 @@ var flowchart = graph.New(
 	graph.Step(SecondEntry).WhenNeeded().Only(votedHere),
 
 	graph.Wait("opinions", "异议期").In(Settle.Segment),
-	graph.Step(Settle).By(organiserTitle).On(Recount, Count.Name).As("重新核对").EndsIf(procedure.Rejected, "没有通过"),
+	graph.Step(Settle).By(organiserTitle).On(Recount, Count.Name).As("重新核对").EndsIf(procedure.Rejected, "未通过"),
 	graph.Step(Ruling).When("异议成立的", nil).
 		Ends(Annul, VoidState, "表决无效").
-		EndsIf(procedure.Rejected, "没有通过"),
+		EndsIf(procedure.Rejected, "未通过"),
 	graph.Step(Conditions).In(Settle.Segment).
 		When("规则另有条件的", withConditions).
-		Ends(procedure.Object, procedure.Rejected, "没有通过"),
-	graph.Step(Meeting).When("涉及全体居民的", withMeeting).Ends(procedure.Object, procedure.Rejected, "没有通过"),
+		Ends(procedure.Object, procedure.Rejected, "未通过"),
+	graph.Step(Meeting).When("涉及全体居民的", withMeeting).Ends(procedure.Object, procedure.Rejected, "未通过"),
 	graph.Wait("display", "居务公开").When("居民表决的", byResidents),
 
 	graph.Step(Permit).By(organiserTitle).

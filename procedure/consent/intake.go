@@ -136,9 +136,9 @@ func (i intake) RefusedAnswers(
 func describeHost(f Form) (out procedure.Findings) {
 	name := f.HostName("", procedure.OwnersCommittee)
 	if name == ownersCommittee {
-		out.Warn("consent.host", "host", "看不出是哪个小区的业主委员会。请在小区名称里写上小区，或者填写公告的落款。")
+		out.Warn("consent.host", "host", "无法确定业主委员会所属的小区。请补全小区名称，或填写公告落款。")
 	} else {
-		out.Fine("consent.host", "host", "公告和给每户的信落款「%s」。", name)
+		out.Fine("consent.host", "host", "公告和表决通知信的落款为「%s」。", name)
 	}
 	return out
 }

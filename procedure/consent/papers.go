@@ -67,12 +67,12 @@ func (f Facts) RollNotice(r procedure.RollHead, until calendar.Date) procedure.P
 		Objections: until.String(),
 	}.WithBody(numberChapters(
 		chapter{
-			"公示什么",
+			"公示内容",
 			fmt.Sprintf("清册第 %d 版已核定，现予公示：共 %d 张表决票，%s。按楼栋排列的名单随本公告张贴，姓名、证件号码和电话已隐去。",
 				r.Version, r.Voters, r.Total.Text(f.Options.Counting)),
 		},
-		chapter{"公示到哪天", "公示到" + until.Long() + " 24:00为止。" + f.describeRollChanges()},
-		chapter{"有异议怎么办", "对" + subjects + "有异议的，请在公示期内向组织者提出，由组织者在表决前复核并答复。"},
+		chapter{"公示期限", "公示至" + until.Long() + "24:00截止。" + f.describeRollChanges()},
+		chapter{"异议提出方式", "对" + subjects + "有异议的，请在公示期内向组织者提出，由组织者在表决前复核并答复。"},
 		chapter{"核对", "清册核对码（供监督核查用，居民无需记录）：" + r.Fingerprint + "。"},
 	))
 }
@@ -86,10 +86,10 @@ func (f Facts) VoteNotice(d procedure.Dates, frozen calendar.Date, reveals strin
 	}
 
 	effect := cmp.Or(strings.TrimSpace(f.Effect+"\n"+f.Cost),
-		"做什么、多少钱、谁出，见随本公告张贴的方案、预算和费用分摊。")
-	after := f.describeChoiceReaders(reveals) + "先公布初步统计结果，听取意见、答复异议以后，再公布最终结果。"
+		"实施内容、费用及资金来源，见随本公告张贴的方案、预算和费用分摊。")
+	after := f.describeChoiceReaders(reveals) + "先公布初步统计结果，听取意见、答复异议后，再公布最终结果。"
 	if f.Meeting {
-		after += "事项涉及全体居民，表决通过以后由居民会议或者居民代表会议决定。"
+		after += "事项涉及全体居民，表决通过后由居民会议或居民代表会议决定。"
 	}
 
 	return procedure.Posted{
@@ -98,17 +98,17 @@ func (f Facts) VoteNotice(d procedure.Dates, frozen calendar.Date, reveals strin
 		Signed: f.Host,
 		Until:  d.Notice.Day.String(),
 	}.WithBody(numberChapters(
-		chapter{"表决什么", f.Question + "\n提议人：" + f.ProposedBy() + "。"},
-		chapter{"通过后做什么、多少钱、谁出", effect},
-		chapter{"什么时候表决", f.describeVotingPeriod(d)},
-		chapter{"怎样表决", f.describeVoters(frozen) + "\n" + f.describeVotingMethods()},
-		chapter{"怎样计票", rule},
-		chapter{"怎样公布", after})), nil
+		chapter{"表决事项", f.Question + "\n提议人：" + f.ProposedBy() + "。"},
+		chapter{"实施内容、费用及资金来源", effect},
+		chapter{"表决时间", f.describeVotingPeriod(d)},
+		chapter{"表决方式", f.describeVoters(frozen) + "\n" + f.describeVotingMethods()},
+		chapter{"计票方式", rule},
+		chapter{"结果公布方式", after})), nil
 }
 
 func (f Facts) describeVotingPeriod(d procedure.Dates) string {
 	if d.Voting == nil {
-		return "本公告到" + d.Notice.Day.Long() + "期满，此后在" + f.Platform + "表决，起止时间以该平台公布的为准。"
+		return "本公告于" + d.Notice.Day.Long() + "期满，此后在" + f.Platform + "表决，起止时间以该平台公布的为准。"
 	}
 	text := calendar.DateOf(d.Notice.Due).Long() + " 00:00 至 " + d.Voting.Day.Long() + " 24:00。"
 	if f.Extension > 0 {
@@ -120,9 +120,9 @@ func (f Facts) describeVotingPeriod(d procedure.Dates) string {
 // describeVoters says whose votes count: those of the people who were on the roll on the day on which it was frozen.
 func (f Facts) describeVoters(frozen calendar.Date) string {
 	if f.IsResidentsVote() {
-		return "由" + frozen.Long() + "清册确定时在册的居民（户）表决，此后迁入、迁出的，清册不再改动。"
+		return "由" + frozen.Long() + "清册确定时在册的居民（户）表决，此后迁入、迁出的，清册不再变更。"
 	}
-	return "由" + frozen.Long() + "清册确定时在册的业主表决，此后房屋转让的，清册不再改动。"
+	return "由" + frozen.Long() + "清册确定时在册的业主表决，此后房屋转让的，清册不再变更。"
 }
 
 // These sentences tell voters which ballot counts if they vote both on the web and on paper.
@@ -137,15 +137,15 @@ func (f Facts) describeVotingMethods() string {
 	}
 
 	lines := []string{
-		"印有投票码的表决通知信将送到住处，请任选一种方式表决：",
+		"印有投票码的表决通知信将送达住处，请任选一种方式表决：",
 		"1. 用手机扫描信上的二维码，或打开信上的网址并输入投票码；",
 		"2. 填写纸质表决票，交给组织者；",
-		"3. 不方便的，请工作人员带表决票上门。",
+		"3. 不便自行表决的，可请工作人员携表决票上门。",
 	}
 
 	if f.EntryDays > 0 {
 		entry := fmt.Sprintf(
-			"纸质票和入户票须在截止以前交到。按时交到的，由两名工作人员至迟在截止次日起 %d 日内录入（次日当天不计），录完才开票；"+
+			"纸质票和入户票须在截止前交回。按时交回的，由两名工作人员至迟在截止次日起 %d 日内录入（次日当天不计），录入完毕后开票；"+
 				"截止后录入的张数随结果公布。",
 			f.EntryDays,
 		)
@@ -156,15 +156,15 @@ func (f Facts) describeVotingMethods() string {
 	}
 
 	if f.Revisable {
-		lines = append(lines, "网上表决截止前可以更改，以最后一次为准。")
+		lines = append(lines, "网上表决截止前可更改，以最后一次为准。")
 	} else {
-		lines = append(lines, "网上表决提交后不能更改。")
+		lines = append(lines, "网上表决提交后不可更改。")
 	}
 	if !f.Has(polling.CodeIsEnough) {
 		lines = append(lines, paperBeforeWeb)
 	}
 	if f.Proxies > 0 {
-		lines = append(lines, fmt.Sprintf("可以书面委托他人表决，一人最多代 %d 票。", f.Proxies))
+		lines = append(lines, fmt.Sprintf("可书面委托他人表决，一人最多代 %d 票。", f.Proxies))
 	} else {
 		lines = append(lines, "本次表决不接受委托。")
 	}
@@ -186,19 +186,19 @@ func (f Facts) describeChoiceReaders(reveals string) string {
 		return reveals
 	}
 
-	before := "表决截止以前，不公布各选项的票数，组织者和其他工作人员也查不到每户选了什么；纸质票和入户票，只有经手录入的人看得到。"
+	before := "表决截止前，不公布各选项的票数，组织者和其他工作人员也无法查询各户的表决意见；纸质票和入户票仅经手录入的人员可见。"
 	switch {
 	case reveals == "" && f.Hidden:
 		return before + formerReadBy
 	case reveals == "":
 		return formerReadEarly + formerReadBy
 	case f.Hidden && f.EntryDays > 0:
-		return before + "开票以后，" + ChoiceReaders + "可以查看每户的选择，用来核对。\n" + reveals + "\n"
+		return before + "开票后，" + ChoiceReaders + "可查看各户的表决意见，用于核对。\n" + reveals + "\n"
 	case f.Hidden:
-		return before + "截止以后，" + ChoiceReaders + "可以查看每户的选择，用来核对。\n" + reveals + "\n"
+		return before + "截止后，" + ChoiceReaders + "可查看各户的表决意见，用于核对。\n" + reveals + "\n"
 	}
 
-	return "表决期间和截止以后，" + ChoiceReaders + "都可以随时查看各选项的票数和每户选了什么。\n" + reveals + "\n"
+	return "表决期间及截止后，" + ChoiceReaders + "均可随时查看各选项的票数和各户的表决意见。\n" + reveals + "\n"
 }
 
 // ProvisionalResultNotice returns the notice of the provisional result (初步统计结果). until is the last

@@ -97,10 +97,10 @@ func (f Form) checkProposer(either bool) []procedure.Finding {
 	case allowed != nil && !slices.Contains(allowed, f.Proposer):
 		names := slicex.Map(allowed, func(by string) string { return proposers[by] })
 		return say(procedure.Block, "consent.proposer", "proposer",
-			"这种表决的提议人可以是："+strings.Join(names, "；")+"。")
+			"该表决类型可选的提议人："+strings.Join(names, "；")+"。")
 	case f.Proposer != ByPetition &&
 		(f.PetitionHeads != 0 || f.PetitionAllHeads != 0 || f.PetitionArea != "" || f.PetitionAllArea != ""):
-		return say(procedure.Block, "consent.petition", "proposer", "联名的人数和面积只在业主联名提议时填写。")
+		return say(procedure.Block, "consent.petition", "proposer", "联名的人数和面积仅在业主联名提议时填写。")
 	case f.Proposer != ByPetition:
 		return nil
 	}

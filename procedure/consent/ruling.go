@@ -25,15 +25,15 @@ var Ruling = procedure.Stage{
 	Name:    polling.RulingStage,
 	Title:   "认定表决效力",
 	Segment: "结果",
-	Does:    "决定结果有效还是表决无效",
+	Does:    "认定表决结果是否有效",
 	Binding: true,
 	Basis: procedure.Basis{
-		Text: "本平台设定：对结果的异议成立的，由街道决定结果是否有效，组织者不得自行决定",
+		Text: "系统默认：对结果的异议成立的，由街道决定结果是否有效，组织者不得自行决定",
 		Tag:  "D",
 	},
 	Seat:       street,
 	EscalateTo: procedure.Seat{Role: procedure.StreetHead, Where: procedure.AtStreets},
-	Undated:    "没有统一的期限；决定以前不公布最终结果，项目不得启动",
+	Undated:    "无统一期限；作出决定前不公布最终结果，项目不得启动",
 	Reviews:    []string{},
 	RecusalRule: procedure.RecusalRule{
 		Confirms: []string{Roll.Name, RollObjections.Name, Scheme.Name, Count.Name, Certify.Name, Settle.Name},

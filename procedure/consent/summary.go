@@ -10,7 +10,7 @@ import (
 func describeMatter(_ context.Context, in procedure.MatterSource) (procedure.Matter, error) {
 	return procedure.NewMatter(
 		in.Field("", "question"),
-		in.Field("花多少", "cost"),
+		in.Field("费用", "cost"),
 		in.Field("范围", "estate"),
 		in.Field("计票单位", "counting"),
 		in.Field("通过条件", "rule"),

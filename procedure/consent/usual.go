@@ -18,13 +18,13 @@ var usualCounts = map[string]struct {
 		prefix:   "cc278.",
 		rule:     "cc278.special",
 		counting: rules.ByOwner,
-		choices:  "「民法典特别事项」（cc278.special）或者「民法典一般事项」（cc278.ordinary）",
+		choices:  "「民法典特别事项」（cc278.special）或「民法典一般事项」（cc278.ordinary）",
 	},
 	Resident: {
 		prefix:   "seed75.",
 		rule:     "seed75.of_all",
 		counting: rules.ByHousehold,
-		choices:  "「全体户（人）数 75% 同意」（seed75.of_all）或者「参与户（人）数 75% 同意」（seed75.of_participating）",
+		choices:  "「全体户（人）数 75% 同意」（seed75.of_all）或「参与户（人）数 75% 同意」（seed75.of_participating）",
 	},
 	UnitLift: {
 		prefix:   "lift.",

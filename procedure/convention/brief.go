@@ -29,11 +29,11 @@ func brief(_ context.Context, in procedure.Briefing) (procedure.Brief, error) {
 
 	b := procedure.MeetingBrief(f.Meeting, f.Held)
 	if in.Stage == Rejection.Name {
-		b.Findings.Warn("convention.rejected", "", "请对照会议记录核对人数。登记有误的，请在办件页点「更正」，无需重新开会。")
+		b.Findings.Warn("convention.rejected", "", "请对照会议记录核对人数。登记有误的，请在办件页点击「更正」，无需重新开会。")
 	}
 	if in.Stage == Draft.Name && b.Headline == "" {
-		b.Headline = "居民的意见不在系统里"
-		b.Note = "公示请居民直接向居民委员会提意见。请在「意见」里写明收到了哪些、是否采纳；没有收到的，写「没有收到意见」。"
+		b.Headline = "居民意见在线下收集"
+		b.Note = "公示期间，居民直接向居民委员会提出意见。请在「意见」中写明收到的意见及采纳情况；未收到的，请填写「未收到意见」。"
 	}
 	return b, nil
 }

@@ -51,15 +51,15 @@ func checkConvening(f Form, stage string, today calendar.Date, noticeDays int) (
 	case stage != Draft.Name:
 		return nil
 	case strings.TrimSpace(f.MeetingPlace) == "":
-		out.Warn("convention.meeting_place", "meeting_place", "会议地点未填写，会议通知将写「另行通知」。")
+		out.Warn("convention.meeting_place", "meeting_place", "会议地点未填写，会议通知将注明「另行通知」。")
 	}
 
 	earliest := today.AddDays(noticeDays)
 	switch {
 	case !day.After(today):
-		out.Warn("convention.meeting_day", field, "请填写今天之后的开会日期，否则会议通知将写「另行通知」。")
+		out.Warn("convention.meeting_day", field, "请填写今天之后的开会日期，否则会议通知将注明「另行通知」。")
 	case day.Before(earliest):
-		out.Warn("convention.meeting_day", field, "会议须提前 %d 日通知，特殊情况除外。请选%s或之后的日期。",
+		out.Warn("convention.meeting_day", field, "会议须提前 %d 日通知，特殊情况除外。请选择%s或之后的日期。",
 			noticeDays, earliest.Long())
 	}
 	return out

@@ -59,7 +59,7 @@ var (
 		Does:    "研究公约草案",
 		Binding: true,
 		Basis: procedure.Basis{
-			Text: "城市居民委员会组织法（2025年修订）第三十条：重要事项先经社区党组织研究；期限为本平台设定的 5 个工作日",
+			Text: "城市居民委员会组织法（2025年修订）第三十条：重要事项先经社区党组织研究；期限为系统默认的 5 个工作日",
 			Tag:  "D",
 		},
 		Seat:       secretary,
@@ -80,17 +80,17 @@ var (
 		Name:    "draft",
 		Title:   "定稿",
 		Segment: "起草",
-		Does:    "汇总意见，写定公约文本",
+		Does:    "汇总意见，确定公约文本",
 		Binding: true,
 		Editing: procedure.Editing{
 			EditsForm: true,
 			Asks:      []string{"body", "meeting_day", "meeting_time", "meeting_place"},
 			Writes:    []string{procedure.Application},
 		},
-		Basis:      procedure.Basis{Text: "本平台设定：汇总居民的意见，写定文本，再通知会议", Tag: "D"},
+		Basis:      procedure.Basis{Text: "系统默认：汇总居民的意见，确定文本，再发出会议通知", Tag: "D"},
 		Seat:       committee,
 		EscalateTo: street,
-		Undated:    "意见多少不一，定稿没有统一的期限",
+		Undated:    "定稿时间视意见数量而定，无统一期限",
 		Options: []procedure.Option{
 			{
 				Answer:  procedure.Submit,
@@ -128,7 +128,7 @@ var (
 		},
 		Seat:       committee,
 		EscalateTo: street,
-		Undated:    "通知期满后召开，哪一天由居民委员会定",
+		Undated:    "通知期满后召开，日期由居民委员会确定",
 		PlannedIn:  []string{"meeting_day", "next_meeting_day"},
 		Options: []procedure.Option{
 			{
@@ -152,7 +152,7 @@ var (
 		Basis:      procedure.Basis{Text: "系统默认：会议未通过的，由居民委员会决定是否继续修订", Tag: "D"},
 		Seat:       committee,
 		EscalateTo: street,
-		Undated:    "是否继续修订由居民委员会决定，没有统一的期限",
+		Undated:    "是否继续修订由居民委员会决定，无统一期限",
 		Options: []procedure.Option{
 			{
 				Answer: Redraft,
@@ -175,10 +175,10 @@ var (
 		Name:    "report",
 		Title:   "报送备案",
 		Segment: "备案",
-		Does:    "把通过的公约报送街道备案",
+		Does:    "将通过的公约报送街道备案",
 		Binding: true,
 		Basis: procedure.Basis{
-			Text: "城市居民委员会组织法（2025年修订）第三十条、第三十一条：居民公约报街道备案；期限为本平台设定的 10 日",
+			Text: "城市居民委员会组织法（2025年修订）第三十条、第三十一条：居民公约报街道备案；期限为系统默认的 10 日",
 			Tag:  "D",
 		},
 		Seat:       committee,
@@ -203,7 +203,7 @@ var (
 		Does:    "审查公约是否合法并备案",
 		Binding: true,
 		Basis: procedure.Basis{
-			Text: "城市居民委员会组织法（2025年修订）第三十一条：违反法律、法规的，区、街道可以责令改正；期限为本平台设定的 10 个工作日",
+			Text: "城市居民委员会组织法（2025年修订）第三十一条：违反法律、法规的，区、街道可以责令改正；期限为系统默认的 10 个工作日",
 			Tag:  "D",
 		},
 		Seat:       street,
@@ -236,7 +236,7 @@ var (
 		Segment:    "公布",
 		Does:       "公布居民公约",
 		Binding:    true,
-		Basis:      procedure.Basis{Text: "本平台设定：备案后 5 个工作日内公布", Tag: "D"},
+		Basis:      procedure.Basis{Text: "系统默认：备案后 5 个工作日内公布", Tag: "D"},
 		Seat:       committee,
 		Within:     procedure.Workdays("publication"),
 		RemindDays: 2,
@@ -249,7 +249,7 @@ var (
 
 // The legal bases of the display periods.
 var (
-	Opinions = procedure.Basis{Text: "本平台设定：草案公示 7 日征求意见", Tag: "D"}
+	Opinions = procedure.Basis{Text: "系统默认：草案公示 7 日征求意见", Tag: "D"}
 	Notice   = procedure.Basis{
 		Text: "城市居民委员会组织法（2025年修订）第二十六条：居民会议提前 10 日通知；居民代表会议照此办理",
 		Tag:  "T",
@@ -272,8 +272,8 @@ func declareToday() procedure.Procedure {
 		Duration: "草案公示 7 日；居民会议提前 10 日通知；备案后公布，公示不少于 15 日",
 		Prepare: []string{
 			"公约草案全文",
-			"为什么修订、改了什么",
-			"由谁表决：全体居民、户代表，或者受居民会议授权的居民代表",
+			"修订原因及内容",
+			"表决主体：全体居民、户代表，或受居民会议授权的居民代表",
 		},
 		Decides:    []string{"社区党组织先行研究", "居民会议或居民代表会议决定", "街道备案"},
 		Voting:     procedure.Voting{Voters: "居民会议"},

@@ -29,13 +29,13 @@ func corrections() procedure.CorrectionRules {
 			},
 			{
 				Trigger: procedure.Trigger{Facts: []string{"carried"}, Once: procedure.OnceClosed},
-				Warning: "按更正后的人数，会议的结论不同，但办件已经结束，不会重办。公约其实通过了的，请持会议记录和这次更正直接报街道备案，再自行张贴；" +
-					"其实没有通过的，请报告街道，重新发起修订。",
+				Warning: "人数更正后会议结论发生变化，但办件已结束，不再重新办理。公约实际已通过的，请持会议记录和本次更正记录直接报街道备案，再自行张贴；" +
+					"实际未通过的，请报告街道，重新发起修订。",
 			},
 			{
 				Trigger:   procedure.Trigger{Fields: []string{"text"}, Once: procedure.OncePassed(Assembly.Name)},
 				Confirmer: street,
-				Why:       "会议已经表决过公约，须核对更正后的就是表决的文本",
+				Why:       "公约已经会议表决，须核实更正后的文本与表决文本一致",
 			},
 		},
 	}

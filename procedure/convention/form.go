@@ -40,7 +40,7 @@ const (
 
 // attendanceRules are the notice's sentences on who may attend each body, and on its quorum.
 var attendanceRules = map[Body]string{
-	Residents:       "本社区年满 18 周岁的居民都可以参加，过半数到会，会议有效",
+	Residents:       "本社区年满 18 周岁的居民均可参加，过半数到会，会议有效",
 	Households:      "每户派一名代表参加，过半数到会，会议有效",
 	Representatives: "受居民会议授权，由居民代表会议的组成人员参加，三分之二以上到会，会议有效",
 }
@@ -48,7 +48,7 @@ var attendanceRules = map[Body]string{
 // MeetingNoticeText returns the text of the notice that convenes the meeting.
 func (f Facts) MeetingNoticeText() string {
 	return "居民委员会将召开" + f.Body.Name() + "，表决《" + f.Title + "》。" + attendanceRules[f.Body] +
-		"；到会的过半数同意，公约通过。"
+		"；到会人员过半数同意，公约通过。"
 }
 
 // Facts holds what the workflow decides on.
@@ -72,13 +72,13 @@ func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
 func Check(f Form, stage string, today calendar.Date) []procedure.Finding {
 	var out procedure.Findings
 	out.RequireText("title", "公约名称", f.Title, 60)
-	out.RequireText("why", "为什么修订、改了什么", f.Why, 1000)
+	out.RequireText("why", "修订原因及内容", f.Why, 1000)
 	out.RequireText("text", "公约全文", f.Text, 10_000)
 	if strings.ContainsAny(f.Title, "\r\n") {
-		out.Block("form.one_line", "title", "公约名称只能写一行")
+		out.Block("form.one_line", "title", "公约名称不得换行")
 	}
 	if stage != "" && attendanceRules[f.Body] == "" {
-		out.Block("convention.body", "body", "请选择由谁表决")
+		out.Block("convention.body", "body", "请选择表决主体")
 	}
 
 	if stage != Assembly.Name {
@@ -89,7 +89,7 @@ func Check(f Form, stage string, today calendar.Date) []procedure.Finding {
 	case f.Held.IsZero():
 		out.Block("convention.held", "held", "请填写会议日期")
 	case f.Held.After(today):
-		out.Block("convention.held", "held", "会议日期不能晚于今天")
+		out.Block("convention.held", "held", "会议日期不得晚于今天")
 	}
 
 	switch {
@@ -113,7 +113,7 @@ func outcomeFinding(f Form) procedure.Finding {
 	m := f.Meeting
 	advice := "请核对人数"
 	if f.Has(RejectionEndsCase) {
-		advice = "登记后办件就结束，不能恢复，请核对人数"
+		advice = "登记后办件即结束且无法恢复，请核对人数"
 	}
 
 	switch {
@@ -122,7 +122,7 @@ func outcomeFinding(f Form) procedure.Finding {
 			Level: procedure.Warn,
 			Code:  "convention.quorum",
 			Field: "present",
-			Message: fmt.Sprintf("到会人数不够，会议无效：至少要有 %d 人。登记后须重新通知召开",
+			Message: fmt.Sprintf("到会人数不足，会议无效：至少须 %d 人到会。登记后须重新通知召开",
 				m.Quorum().Least(m.Eligible)),
 		}
 	case !m.Adopted():
@@ -130,7 +130,7 @@ func outcomeFinding(f Form) procedure.Finding {
 			Level: procedure.Warn,
 			Code:  "convention.result",
 			Field: "yes",
-			Message: fmt.Sprintf("会议有效，公约没有通过：同意的至少要有 %d 人。%s",
+			Message: fmt.Sprintf("会议有效，公约未通过：至少须 %d 人同意。%s",
 				rules.MoreThanHalf.Least(m.Present), advice),
 		}
 	}
@@ -148,7 +148,7 @@ func describeAfterMeeting(f Form) string {
 	case !f.Valid():
 		return "下一步：重新发出会议通知，再次开会。"
 	case !f.Adopted() && f.Has(RejectionEndsCase):
-		return "这样登记以后，公约没有通过，这件事到此为止。"
+		return "登记后，公约未通过，本办件结束。"
 	case !f.Adopted():
 		return "下一步：公约未通过，由居民委员会决定是否继续修订。"
 	}

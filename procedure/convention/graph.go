@@ -9,17 +9,17 @@ import (
 
 // drawFlowchart returns the flowchart of the version with these differences.
 func drawFlowchart(differences procedure.Differences) *procedure.Graph {
-	assembly := graph.Step(Assembly).If("人数不够", graph.WaitID(NoticeMeeting))
+	assembly := graph.Step(Assembly).If("人数不足", graph.WaitID(NoticeMeeting))
 	if differences.Has(RejectionEndsCase) {
 		// The picture of version 1 also counts the open cases of later versions.
 		isLater := graph.Facts(func(f Facts) bool { return !f.Has(RejectionEndsCase) })
 		rejection := graph.Step(Rejection).WhenNeeded().Only(isLater)
-		assembly = graph.Sequence(assembly.EndsIf(procedure.Rejected, "没有通过"), rejection)
+		assembly = graph.Sequence(assembly.EndsIf(procedure.Rejected, "未通过"), rejection)
 	} else {
 		rejection := graph.Step(Rejection).Exception().
 			On(Redraft, Draft.Name).
-			Ends(procedure.Abandon, procedure.Rejected, "没有通过")
-		assembly = graph.Sequence(assembly.If("没有通过", Rejection.Name), rejection)
+			Ends(procedure.Abandon, procedure.Rejected, "未通过")
+		assembly = graph.Sequence(assembly.If("未通过", Rejection.Name), rejection)
 	}
 
 	return graph.New(

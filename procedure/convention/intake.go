@@ -70,7 +70,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 				Level:   procedure.Block,
 				Code:    "convention.running",
 				Field:   "title",
-				Message: fmt.Sprintf("本社区的公约修订 %s 还没有办结，不能同时再修订", r.Number),
+				Message: fmt.Sprintf("本社区的公约修订 %s 尚未办结，不得重复发起", r.Number),
 			})
 		}
 	}

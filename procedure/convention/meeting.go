@@ -26,7 +26,7 @@ func checkNoticePeriod(held calendar.Date, s State) []procedure.Finding {
 			Code:  "convention.held",
 			Field: "held",
 			Message: fmt.Sprintf(
-				"会议通知是%s发出的，会议不能在这以前召开（%s）：请核对日期；确实是以前开的，请按通知重新开会",
+				"会议通知于%s发出，会议不得在此之前召开（%s）。请核对日期；确已提前召开的，请按通知重新召开",
 				s.Called.Long(), law,
 			),
 		}}
@@ -35,7 +35,7 @@ func checkNoticePeriod(held calendar.Date, s State) []procedure.Finding {
 			Level: procedure.Warn,
 			Code:  "convention.short_notice",
 			Field: "held",
-			Message: fmt.Sprintf("会议通知是%s发出的，到开会不足 %d 日，只有特殊情况才可以（%s）：请核对日期",
+			Message: fmt.Sprintf("会议通知于%s发出，距会议召开不足 %d 日，仅限特殊情况（%s）。请核对日期",
 				s.Called.Long(), s.NoticeDays, law),
 		}}
 	}

@@ -88,7 +88,7 @@ func Check(f Form, today calendar.Date, departments []string, items []rules.Item
 	chosen := f.Reason
 	f = f.Normalized(items, today)
 	if n := utf8.RuneCountInString(f.Matter); strings.TrimSpace(f.Matter) == "" || n > 200 {
-		out.Block("form.required", "matter", "请写明被要求做什么，最多 200 字")
+		out.Block("form.required", "matter", "请填写被布置的工作，最多 200 字")
 	}
 	if !slices.Contains(departments, f.Department) {
 		out.Block("refusal.department", "department", "请选择布置工作的部门")
@@ -96,29 +96,29 @@ func Check(f Form, today calendar.Date, departments []string, items []rules.Item
 
 	switch {
 	case chosen == OffList && f.Reason == "":
-		out.Block("refusal.listed", "reason", "这件事就在清单上，不能以「不在清单」为由，请另选理由")
+		out.Block("refusal.listed", "reason", "该事项已列入清单，不得以「不在清单」为由，请另选理由")
 	case chosen == Negative && f.Reason == "" && strings.TrimSpace(f.Matter) != "":
-		out.Block("refusal.not_found", "reason", "负面清单中没有这件事，请另选理由")
+		out.Block("refusal.not_found", "reason", "负面清单中未找到该事项，请另选理由")
 	case f.Reason.Text() == "" && strings.TrimSpace(f.Matter) != "":
 		out.Block("refusal.reason", "reason", "请选择拒绝理由")
 	case f.Reason == Negative && items == nil:
-		out.Block("refusal.no_list", "reason", "本区还没有清单，不能以「属于负面清单」为由，请另选理由")
+		out.Block("refusal.no_list", "reason", "本区暂无清单，无法以「属于负面清单」为由，请另选理由")
 	case chosen == Negative && f.Reason != Negative:
-		out.Warn("refusal.not_found", "reason", "负面清单中没有找到这件事，回执将写「%s」", f.Reason.Text())
+		out.Warn("refusal.not_found", "reason", "负面清单中未找到该事项，回执将注明「%s」", f.Reason.Text())
 	}
 
 	switch day, err := calendar.ParseDate(f.Demanded); {
 	case err != nil:
-		out.Block("form.date", "demanded", "日期不存在或格式不对")
+		out.Block("form.date", "demanded", "日期不存在或格式有误")
 	case day.After(today):
-		out.Block("refusal.future", "demanded", "布置日期不能晚于今天")
+		out.Block("refusal.future", "demanded", "布置日期不得晚于今天")
 	}
 
 	if utf8.RuneCountInString(f.Remark) > 1000 {
 		out.Block("form.too_long", "remark", "说明最多 1000 字")
 	}
 	if items == nil {
-		out.Warn("refusal.list", "matter", "本区还没有清单，无法核对；未经准入的工作仍可以拒绝")
+		out.Warn("refusal.list", "matter", "本区暂无清单，无法核对；未经准入的工作仍可以拒绝")
 	}
 
 	for _, hit := range rules.Match(items, f.Matter) {
@@ -126,7 +126,7 @@ func Check(f Form, today calendar.Date, departments []string, items []rules.Item
 			out.Fine("refusal.list", "matter", "属于负面清单第 %s 项「%s」", hit.Item.No, hit.Item.Title)
 		} else if first := futureStartText(hit.Item, today); first != "" {
 			out.Fine("refusal.not_begun", "matter",
-				"清单第 %s 项「%s」自 %s起才开始，此前可以选「不在清单，也未经准入」拒绝",
+				"清单第 %s 项「%s」自 %s起执行，此前可选择「不在清单，也未经准入」拒绝",
 				hit.Item.No, hit.Item.Title, first)
 		} else {
 			out.Warn("refusal.list", "matter",
@@ -150,7 +150,7 @@ func Receipt(
 	case f.Reason == OffList && items == nil:
 		reason = "未经准入"
 	case f.Reason == OffList && len(elsewhere) > 0:
-		reason = fmt.Sprintf("只对其他社区准入（清单第 %s 项），对本社区未经准入", elsewhere[0].No)
+		reason = fmt.Sprintf("仅对其他社区准入（清单第 %s 项），对本社区未经准入", elsewhere[0].No)
 	case f.Reason == OffList:
 		// If a similar item is on the list, the receipt names it. That the two are different work is only the
 		// community's own statement.
@@ -158,7 +158,7 @@ func Receipt(
 			reason = fmt.Sprintf("与清单第 %s 项「%s」相近，但不是同一事项，未经准入",
 				like[0].Item.No, like[0].Item.Title)
 			if first := futureStartText(like[0].Item, on); first != "" {
-				reason = fmt.Sprintf("现在未经准入（清单第 %s 项「%s」自 %s起才开始）",
+				reason = fmt.Sprintf("目前未经准入（清单第 %s 项「%s」自 %s起执行）",
 					like[0].Item.No, like[0].Item.Title, first)
 			}
 		}

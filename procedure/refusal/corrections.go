@@ -9,9 +9,9 @@ func corrections() procedure.CorrectionRules {
 		Clerical: []string{"remark"},
 		Finals: []procedure.Final{{
 			Trigger: procedure.Trigger{Fields: []string{"department"}, Once: procedure.OnceClosed},
-			Why:     "办件已经结束，回执不能再送达别的部门",
-			Basis:   procedure.Basis{Text: "本平台设定：回执须送达布置部门", Tag: "D"},
-			Instead: "请写明正确的部门，再拒绝一次，回执当场生效",
+			Why:     "办件已结束，回执无法再送达其他部门",
+			Basis:   procedure.Basis{Text: "系统默认：回执须送达布置部门", Tag: "D"},
+			Instead: "请选择正确的部门后重新发起拒绝，回执即时生效",
 		}},
 	}
 }

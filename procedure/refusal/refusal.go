@@ -24,7 +24,7 @@ var ui []byte
 
 var known = []procedure.Option{{Answer: procedure.Known, Label: "已阅", Effect: procedure.Forward}}
 
-const undated = "回执自发起时生效；已阅只作送达记录，没有期限"
+const undated = "回执自发起时生效；已阅仅作送达记录，不设期限"
 
 var basis = procedure.Basis{
 	Text: "城市居民委员会组织法第四十三条：部门交办的工作须符合法律法规，由该部门提供经费和条件",
@@ -71,10 +71,10 @@ func Procedure() procedure.Procedure {
 		Kind:      Kind,
 		Version:   1,
 		Name:      "拒绝未准入的工作",
-		Summary:   "没有准入的工作，社区可以一键拒绝：回执当场生效，抄送准入办和督查。",
-		Duration:  "当场生效",
-		Prepare:   []string{"谁布置的、布置了什么", "通知、截图等证据（如有）"},
-		Decides:   []string{"社区自行决定，不需审批", "准入办、督查、布置部门收到回执"},
+		Summary:   "未经准入的工作，社区可以一键拒绝：回执即时生效，抄送准入办和督查。",
+		Duration:  "即时生效",
+		Prepare:   []string{"布置部门和工作内容", "通知、截图等证据（如有）"},
+		Decides:   []string{"社区自行决定，无需审批", "准入办、督查、布置部门收到回执"},
 		Prefix:    "JJ",
 		Pack:      "local.xw.admission",
 		Initiator: procedure.CommunityDirector,

@@ -52,7 +52,7 @@ func Check(f Form, list []procedure.ListItem) []procedure.Finding {
 	var out procedure.Findings
 	if strings.TrimSpace(f.Title) == "" || strings.ContainsAny(f.Title, "\r\n") ||
 		utf8.RuneCountInString(f.Title) > 80 {
-		out.Block("form.required", "title", "请填写标题，一行，最多 80 字")
+		out.Block("form.required", "title", "请填写标题，不得换行，最多 80 字")
 	}
 
 	out.RequireText("why", "调整理由", f.Why, 1000)
@@ -66,15 +66,15 @@ func Check(f Form, list []procedure.ListItem) []procedure.Finding {
 		place := slices.IndexFunc(list, func(o procedure.ListItem) bool { return o.No == c.Item.No })
 		switch {
 		case c.Op != "add" && c.Op != "change" && c.Op != "remove":
-			out.Block("revision.op", field+".op", "方式只能是增加、修改或删除")
+			out.Block("revision.op", field+".op", "方式须为增加、修改或删除")
 		case c.Op == "add" && c.Item.No != "":
-			out.Block("revision.number", field+".item.no", "增加的事项不填序号，由系统编号")
+			out.Block("revision.number", field+".item.no", "增加的事项无需填写序号，由系统编号")
 		case c.Op != "add" && c.Item.No == "":
 			out.Block("revision.unknown", field+".item.no", "修改或删除事项时，请填写其在现行清单中的序号")
 		case c.Op != "add" && place < 0:
-			out.Block("revision.unknown", field+".item.no", "现行清单没有第 %s 项", c.Item.No)
+			out.Block("revision.unknown", field+".item.no", "现行清单中未找到第 %s 项", c.Item.No)
 		case c.Op != "add" && touched[c.Item.No]:
-			out.Block("revision.twice", field+".item.no", "第 %s 项调整了两次", c.Item.No)
+			out.Block("revision.twice", field+".item.no", "第 %s 项重复调整", c.Item.No)
 		case c.Op == "remove" && list[place].Case != "":
 			out.Warn("revision.ends_work", field+".item.no", "「%s」是经准入的事项。新版清单公布后，该事项停止执行，办件 %s 随之结束",
 				list[place].Title, list[place].Case)
@@ -83,7 +83,7 @@ func Check(f Form, list []procedure.ListItem) []procedure.Finding {
 		touched[c.Item.No] = true
 		out.RequireText(field+".item.title", "事项名称", c.Item.Title, 80)
 		if !slices.Contains([]string{"duty", "assist", "negative"}, c.Item.Kind) {
-			out.Block("revision.kind", field+".item.kind", "类别只能是职责、协助或负面")
+			out.Block("revision.kind", field+".item.kind", "类别须为职责、协助或负面")
 		}
 		if len(c.Item.Keywords) > maxWords || slices.ContainsFunc(c.Item.Keywords, isInvalidKeyword) {
 			out.Block("revision.keywords", field+".item.keywords", "检索词最多 %d 个，每个一行，最多 40 字", maxWords)

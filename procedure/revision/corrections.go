@@ -9,9 +9,9 @@ func corrections() procedure.CorrectionRules {
 		Sections: [][]string{{Hearing.Name, Decision.Name, Publication.Name}},
 		Finals: []procedure.Final{{
 			Trigger: procedure.Trigger{Fields: []string{"changes"}, Once: procedure.OncePassed(Publication.Name)},
-			Why:     "新版清单已经公布",
-			Basis:   procedure.Basis{Text: "本平台设定：公布过的清单只能由下一版改正", Tag: "D"},
-			Instead: "请在「清单」页点「修改清单」，改正以后公布新版",
+			Why:     "新版清单已公布",
+			Basis:   procedure.Basis{Text: "系统默认：已公布的清单仅可通过新版本更正", Tag: "D"},
+			Instead: "请在「清单」页点击「修改清单」，更正后公布新版",
 		}},
 	}
 }

@@ -121,7 +121,7 @@ func (c admissionCase) publishAndFund(decision procedure.Answer) *procedure.Outc
 	if c.hasExpired(gate.AdmissionExpiresUnpublished) {
 		return &procedure.Outcome{
 			State:  procedure.Lapsed,
-			Result: "公布时已经过了事项的结束日期，没有列入清单；仍要开展的，请重新申请",
+			Result: "公布时已超过事项结束日期，未列入清单；仍需开展的，请重新申请",
 		}
 	}
 
@@ -136,7 +136,7 @@ func (c admissionCase) publishAndFund(decision procedure.Answer) *procedure.Outc
 	if c.hasExpired(gate.AdmissionExpiresUnfunded) {
 		c.EarlyEnd().CleanUp(removeFromList, "到期自动退出")
 		late := c.byMoney("拨付经费时", "交办任务时")
-		return &procedure.Outcome{State: procedure.Lapsed, Result: late + "已经过了事项的结束日期，没有交给社区执行"}
+		return &procedure.Outcome{State: procedure.Lapsed, Result: late + "已超过事项结束日期，未交由社区执行"}
 	}
 	return nil
 }
@@ -233,9 +233,9 @@ func (c admissionCase) notifyLeftOutCommunities() {
 			continue
 		}
 
-		consequence := "，不用承担这项工作"
+		consequence := "，无需承担该项工作"
 		if slices.Contains(c.removedPayees(), unit) {
-			consequence = "，不用再做；已经做了的，经费拨付以后请确认"
+			consequence = "，无需继续开展；已开展的，请在经费拨付后确认"
 		}
 		for _, holder := range c.Seats().Holders(admission.Target(), unit) {
 			isMergedIntoAdmitted := slices.Contains(c.matter.Communities, holder.Unit)
@@ -252,12 +252,12 @@ func (c admissionCase) notifyAdmittedCommunities(decision procedure.Answer) {
 		return
 	}
 
-	why := "这项工作已经准入；" + c.byMoney("经费拨付以后请确认，经费到位以前不用开始", "请在待办中接收，接收前不用开始")
+	why := "该项工作已准入；" + c.byMoney("请在经费拨付后确认，经费到位前无需开展", "请在待办中接收，接收前无需开展")
 	if c.matter.Urgent {
-		why = "这项紧急工作已经补办准入；" + c.byMoney("经费拨付以后请确认", "请在待办中确认")
+		why = "该项紧急工作已补办准入；" + c.byMoney("请在经费拨付后确认", "请在待办中确认")
 	}
 	if decision == procedure.AgreeIf {
-		why += "；准入附有条件，工作量和条件以清单上的为准"
+		why += "；准入附有条件，工作量和条件以清单为准"
 	}
 	if c.matter.Reports != "" && !c.isPastLastDay() {
 		why += "；" + c.matter.Reports.Sentence()

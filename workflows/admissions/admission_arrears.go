@@ -64,7 +64,7 @@ func (c admissionCase) fundUnadmittedEmergency() {
 // announceUnadmitted tells the communities, their streets, the admission office and the applicant's head that the
 // emergency has ended, and that the work done must be paid.
 func (c admissionCase) announceUnadmitted() {
-	news := reasonOf(*c.run.unadmitted) + "；已经做了的，申请单位仍须拨付经费"
+	news := reasonOf(*c.run.unadmitted) + "；已开展工作的，申请单位仍须拨付经费"
 	c.orderStop(news)
 	if !c.run.stopped {
 		c.CopyTo(news, admission.CommunityHearing.Seat, "")
@@ -183,7 +183,7 @@ func (c admissionCase) closeFinishedEmergency() (procedure.Outcome, error) {
 
 	return c.closeNamingIdle(procedure.Outcome{
 		State:  procedure.Completed,
-		Result: "紧急事项已经结束，手续已经补办，各社区已经确认",
+		Result: "紧急事项已结束，手续已补办，各社区已确认",
 	})
 }
 
@@ -191,7 +191,7 @@ func (c admissionCase) closeFinishedEmergency() (procedure.Outcome, error) {
 func (c admissionCase) closeUnadmitted() (procedure.Outcome, error) {
 	end := *c.run.unadmitted
 	if len(c.run.idle) == 0 && !c.matter.NoMoney {
-		end.Result += "；先行工作的经费已经结清"
+		end.Result += "；先行工作的经费已结清"
 	}
 	return c.closeNamingIdle(end)
 }
@@ -201,7 +201,7 @@ func (c admissionCase) closeUnadmitted() (procedure.Outcome, error) {
 func (c admissionCase) closeNamingIdle(end procedure.Outcome) (procedure.Outcome, error) {
 	if len(c.run.idle) > 0 {
 		end.Brief = reasonOf(end)
-		end.Result += "；" + listCommunities(c.run.idle) + "没有开展" + c.byMoney("，如果已经拨给经费，请申请单位核对收回", "")
+		end.Result += "；" + listCommunities(c.run.idle) + "未开展" + c.byMoney("，如已拨付经费，请申请单位核对收回", "")
 	}
 	return c.CloseWith(end)
 }
@@ -213,8 +213,8 @@ func (c admissionCase) followEarlyEnd(end procedure.Outcome) {
 	if end.State == procedure.Lapsed || !c.isInDebt() {
 		return
 	}
-	debt := "办件结束时，先行工作的经费还没有结清（每社区 " + c.matter.Total(1) +
-		" 元）。社区已经做了的，请申请单位据实拨付"
+	debt := "办件结束时，先行工作的经费尚未结清（每社区 " + c.matter.Total(1) +
+		" 元）。社区已开展工作的，请申请单位据实拨付"
 	c.Order(debt, admission.Funding.Seat, "")
 	c.CopyTo(debt, admission.Office(), "")
 }

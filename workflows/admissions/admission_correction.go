@@ -36,17 +36,17 @@ func (c admissionCase) followCorrection(lane caserun.Case, made procedure.Correc
 
 	days := ""
 	if changes("start", "end") && !c.matter.End.IsZero() {
-		days = "；现在是 " + c.matter.Start.Long() + "至 " + c.matter.End.Long()
+		days = "；现起止日期为" + c.matter.Start.Long() + "至 " + c.matter.End.Long()
 	}
 	told := c.run.listed && (changesItem || changes("fen", "reports"))
 	if told {
-		side.CopyTo("这项工作的「"+strings.Join(made.Titles, "」「")+"」已经更正，请按更正后的办理"+days,
+		side.CopyTo("该项工作的「"+strings.Join(made.Titles, "」「")+"」已更正，请按更正后的内容办理"+days,
 			admission.CommunityHearing.Seat, "")
 	}
 
 	wasHeard := c.Rounds(admission.CommunityHearing) > 0
 	if wasHeard && changes(admission.AssessedFields...) && side.UsesNewPath(gate.HeardCommunitiesAreTold) {
-		why := "征求过意见的这项工作，" + procedure.QuoteTitles(made.Titles) + "已经更正" + days
+		why := "此前征求意见的工作中，" + procedure.QuoteTitles(made.Titles) + "已更正" + days
 		side.CopyTo(why, admission.StreetHearing.Seat, "")
 		if !told {
 			side.CopyTo(why, admission.CommunityHearing.Seat, "")
@@ -92,7 +92,7 @@ func (c admissionCase) undoAdmission() {
 	if c.run.listed {
 		c.run.listed = false
 		c.Corrections().StopCatchingUp()
-		why := "更正以后重新办理，暂时移出"
+		why := "更正后重新办理，暂时移出"
 		if end := c.run.unadmitted; end != nil {
 			why = reasonOf(*end)
 		}

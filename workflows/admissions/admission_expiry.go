@@ -65,14 +65,14 @@ func (c admissionCase) endUnexecuted() {
 		return
 	}
 
-	result := "到结束日期还没有公布，没有列入清单，没有社区执行"
+	result := "截至结束日期仍未公布，未列入清单，无社区执行"
 	switch {
 	case c.run.accepted:
-		result = "到结束日期还没有进入执行，没有社区报送进展"
+		result = "截至结束日期仍未进入执行，无社区报送进展"
 	case c.run.funded:
-		result = "到结束日期没有一个社区" + c.byMoney("确认经费到位", "接收任务") + "，没有社区执行"
+		result = "截至结束日期尚无社区" + c.byMoney("确认经费到位", "接收任务") + "，事项未执行"
 	case c.run.listed:
-		result = "到结束日期还" + c.byMoney("没有拨付经费，", "") + "没有交给社区执行"
+		result = "截至结束日期仍" + c.byMoney("未拨付经费，", "") + "未交由社区执行"
 	}
 
 	if !c.IsOver() {
@@ -118,15 +118,15 @@ func (c admissionCase) lapseUnless(isMoot func() bool) {
 		return
 	}
 
-	c.CopyTo("申请还在等补正；过了 "+last.Long()+"还没有提交的，申请失效", admission.Supplement.Seat, "")
+	c.CopyTo("申请尚待补正；超过"+last.Long()+"仍未提交的，申请失效", admission.Supplement.Seat, "")
 	if c.WaitUntil(new(last.End()), "补正到期", isMoot) || c.IsOver() || c.isPaidAfterwards() {
 		return
 	}
-	const why = "过了事项的结束日期还没有补正"
+	const why = "超过事项结束日期仍未补正"
 
 	c.End(procedure.Outcome{
 		State:  procedure.Lapsed,
-		Result: why + "；仍要开展的，请重新申请",
+		Result: why + "；仍需开展的，请重新申请",
 		Brief:  why,
 	}, procedure.SystemSchedule)
 }

@@ -215,7 +215,7 @@ func (c admissionCase) startText() string {
 		return "已有社区确认经费到位，紧急事项继续执行"
 	}
 	if len(c.unconfirmedCommunities()) > 0 {
-		return "已有社区确认经费到位，进入执行；其余社区确认以后各自开始"
+		return "已有社区确认经费到位，进入执行；其余社区确认后分别开始"
 	}
 	return "经费到位，社区已接收，进入执行"
 }
@@ -229,10 +229,10 @@ func (c admissionCase) fundingSubject() string {
 	n := len(c.matter.Communities)
 	subject := fmt.Sprintf("%d 个社区，合计 %s 元", n, c.matter.Total(n))
 	if removed := len(c.removedPayees()); removed > 0 {
-		subject += fmt.Sprintf("；另有 %d 个社区先行以后被去掉，做了的据实拨付", removed)
+		subject += fmt.Sprintf("；另有 %d 个社区在先行开展后被移除，已开展工作的据实拨付", removed)
 	}
 	if end := c.run.unadmitted; end != nil {
-		return reasonOf(*end) + "，已经做了的仍须拨付：申请的是 " + subject
+		return reasonOf(*end) + "，已开展工作的仍须拨付经费：申请范围为" + subject
 	}
 	return subject
 }
@@ -248,9 +248,9 @@ func (c admissionCase) notifyOfUnconfirmed() {
 	if haveTime && c.UsesNewPath(gate.CommunitiesHaveTimeToConfirm) {
 		return
 	}
-	why := "事项已经开始；" + listCommunities(names) + c.byMoney("还没有确认经费到位", "尚未接收任务")
+	why := "事项已开始；" + listCommunities(names) + c.byMoney("尚未确认经费到位", "尚未接收任务")
 	if !c.matter.Urgent {
-		why += "，没有开始执行"
+		why += "，未开始执行"
 	}
 	c.CopyTo(why, admission.Funding.Seat, "")
 	c.CopyTo(why, admission.Office(), "")
@@ -264,9 +264,9 @@ func (c admissionCase) exitOutcome() procedure.Outcome {
 	if len(names) == 0 {
 		return exit
 	}
-	exit.Result += "；" + listCommunities(names) + c.byMoney("没有确认经费到位", "未接收任务")
+	exit.Result += "；" + listCommunities(names) + c.byMoney("未确认经费到位", "未接收任务")
 	if !c.matter.Urgent {
-		exit.Result += "，没有执行"
+		exit.Result += "，未执行"
 	}
 	if c.matter.Fen > 0 {
 		exit.Brief = exit.Result

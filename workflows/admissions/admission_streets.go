@@ -22,7 +22,7 @@ func (c admissionCase) notifyStreetsOfOrder(told []string, hasNewDays bool) {
 	case c.isPastLastDay():
 		return
 	case hasNewCommunity || hasNewDays:
-		news = c.matter.Department + "已按紧急事项通知本街道有关社区，自 " + order.start.Long() + "起先行开展这项工作"
+		news = c.matter.Department + "已按紧急事项通知本街道有关社区，自 " + order.start.Long() + "起先行开展该项工作"
 		if !order.end.IsZero() {
 			news += "，至 " + order.end.Long() + "结束"
 		}

@@ -68,7 +68,7 @@ func (c admissionCase) orderStop(why string) {
 	isUnderWay := c.matter.Urgent && !c.run.stopped && !c.isPastLastDay()
 	if isUnderWay && c.UsesNewPath(gate.EmergencyIsPaid.At(c.Today())) {
 		c.run.stopped = true
-		c.Order("请停止这项工作。"+why, admission.CommunityHearing.Seat, "")
+		c.Order("请停止该项工作。"+why, admission.CommunityHearing.Seat, "")
 	}
 }
 
@@ -77,17 +77,17 @@ func (c admissionCase) startOrder() string {
 	m := c.matter
 	work := m.Department + "交办的「" + m.Title + "」"
 	if c.isPastLastDay() {
-		return work + "已经结束，正在按紧急事项补办手续，不用再做"
+		return work + "已结束，正在按紧急事项补办手续，无需再次开展"
 	}
-	when := "今天就"
+	when := "自今日起"
 	if m.Start.After(c.Today()) {
-		when = "从 " + m.Start.Long() + "起"
+		when = "自" + m.Start.Long() + "起"
 	}
-	order := "请" + when + "开始做" + work
+	order := "请" + when + "开展" + work
 	if !m.End.IsZero() {
-		order += "，到 " + m.End.Long() + "为止"
+		order += "，至" + m.End.Long() + "结束"
 	}
-	return order + "，具体内容见办件。紧急事项先行进入，不用等准入和经费"
+	return order + "，具体内容见办件。紧急事项先行开展，无需等待准入和经费"
 }
 
 // notifyOfUrgency tells each community that must start before the approval, or no longer must, unless it has been told
@@ -109,16 +109,16 @@ func (c admissionCase) notifyOfUrgency(hasNewDays bool) {
 		case !slices.Contains(told, unit):
 			tell(c.startOrder(), admission.Target(), unit)
 		case hasNewDays:
-			tell("起止日期改了："+c.startOrder(), admission.Target(), unit)
+			tell("起止日期已变更："+c.startOrder(), admission.Target(), unit)
 		}
 	}
 
 	for _, unit := range told {
 		switch {
 		case slices.Contains(c.removedPayees(), unit):
-			tell("事项已经改动，本社区不用再做这项工作；已经做了的，申请单位仍须拨付经费", admission.Target(), unit)
+			tell("事项已变更，本社区无需继续开展该项工作；已开展的，申请单位仍须拨付经费", admission.Target(), unit)
 		case !slices.Contains(c.run.ordered.communities, unit):
-			tell("事项已经改动，不用按紧急事项先行承担这项工作", admission.Target(), unit)
+			tell("事项已变更，无需按紧急事项先行承担该项工作", admission.Target(), unit)
 		}
 	}
 	c.notifyStreetsOfOrder(told, hasNewDays)

@@ -44,7 +44,7 @@ func (s *secondEntry) ask(c caserun.Case) {
 		s.tasks++
 		first := caserun.InSeries(strconv.Itoa(s.tasks)) // each task is a first round: the vote is not held again
 		c.Decide(consent.SecondEntry, atEnterer(asked), first, caserun.Until(changed),
-			caserun.WithCloseReason("这个岗位没有要录第二遍的票了"), requirePollReady(nil))
+			caserun.WithCloseReason("该岗位已无待复录的表决票"), requirePollReady(nil))
 		if !changed() {
 			s.holder = procedure.Holder{}
 		}

@@ -114,5 +114,5 @@ func (c consentCase) closeAsNotPassed(t ballot.Tally) (procedure.Outcome, error)
 	if c.matter.IsResidentsVote() {
 		back = "退回协商；"
 	}
-	return c.Close(procedure.Rejected, fmt.Sprintf("%s。%s同一方案在%s之后才可以再次表决", t.Short, back, last))
+	return c.Close(procedure.Rejected, fmt.Sprintf("%s。%s同一方案在%s之后方可再次表决", t.Short, back, last))
 }

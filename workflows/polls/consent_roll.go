@@ -81,7 +81,7 @@ func (c consentCase) showRoll(corrected func() bool) {
 // returns the reason.
 func (c consentCase) freezeRoll() string {
 	var f ballot.Frozen
-	c.Write("冻结清册", pollActivities.FreezeRoll, &f, c.Filing().Case)
+	c.Write("确定清册", pollActivities.FreezeRoll, &f, c.Filing().Case)
 	if c.IsOver() || f.Why != "" {
 		return f.Why
 	}

@@ -76,7 +76,7 @@ func (c consentCase) collectBallots(dates *announcedDates) *ballot.Tally {
 func (c consentCase) fixVoteDates() (d ballot.Dated) {
 	schedule, err := c.matter.Schedule(c.Filing().Figures)
 	c.Fail(err)
-	c.Write("定下表决时间", pollActivities.DatePoll, &d, ballot.Dating{
+	c.Write("确定表决时间", pollActivities.DatePoll, &d, ballot.Dating{
 		Number:    c.Filing().Case,
 		Published: c.Now(),
 		Schedule:  schedule,
@@ -87,7 +87,7 @@ func (c consentCase) fixVoteDates() (d ballot.Dated) {
 // voteSettings returns the settings of the vote. dates are those of its notice.
 func (c consentCase) voteSettings(dates *announcedDates) voteOptions {
 	basis := procedure.Basis{
-		Text:   "本平台设定：表决期 30 日，本地另有规定的从其规定",
+		Text:   "系统默认：表决期 30 日，本地另有规定的从其规定",
 		Tag:    "D",
 		Figure: consent.VotingPeriod,
 	}

@@ -50,7 +50,7 @@ func (c conventionCase) revise() procedure.Outcome {
 			}
 			return procedure.Outcome{
 				State:  procedure.Rejected,
-				Result: c.matter.Body.Name() + "没有通过：" + c.matter.Result(),
+				Result: c.matter.Body.Name() + "未通过：" + c.matter.Result(),
 			}
 		}
 		c.Decide(convention.Report)

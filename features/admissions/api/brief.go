@@ -80,7 +80,7 @@ func loadTable(loads []burden.Load, units record.Tree) procedure.BriefTable {
 		Columns: []procedure.BriefColumn{
 			{Title: "社区", Main: true},
 			{Title: "同期事项", Numeric: true},
-			{Title: "其全期工作量", Numeric: true},
+			{Title: "同期事项总工作量", Numeric: true},
 		},
 	}
 

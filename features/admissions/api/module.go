@@ -62,9 +62,9 @@ func (s *Service) Module() module.Module {
 func (s *Service) routes() []rest.Route {
 	return []rest.Route{
 		rest.Get("/reports/burden", "burden", access.Sees, "减负台账", rest.Bind(s.getLedger)).
-			Described("一个年度的准入事项，按社区和按部门汇总。只统计调用者可查看的办件：coverage 说明范围，notes 说明口径。"),
-		rest.Get("/reports/burden/cases", "burdenCases", access.Sees, "减负台账一行的办件", rest.Bind(s.listCases)).
-			Described("各办件的 figures 相加，等于 GET /reports/burden 中的这一行。不带 row 时是合计行。"),
+			Described("一个年度的准入事项，按社区和按部门汇总。仅统计调用者可查看的办件：coverage 说明范围，notes 说明口径。"),
+		rest.Get("/reports/burden/cases", "burdenCases", access.Sees, "减负台账办件明细", rest.Bind(s.listCases)).
+			Described("各办件的 figures 相加，等于 GET /reports/burden 中的对应行。未指定 row 时为合计行。"),
 		rest.Get("/reports/burden.xlsx", "burdenXLSX", access.Sees, "下载减负台账", rest.Bind(s.exportLedger)),
 	}
 }

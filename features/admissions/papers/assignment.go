@@ -24,7 +24,7 @@ type Assignment struct {
 	Letter
 	Terms
 	Community string `doc:"社区,required" help:"接收任务的社区"`
-	Beginning string `doc:"开始要求" help:"社区什么时候开始，可能是空的"`
+	Beginning string `doc:"开始要求" help:"对社区开始时间的要求，可为空"`
 	Contact   string `doc:"联系人" help:"申请单位的联系人"`
 }
 
@@ -44,7 +44,7 @@ func listAssignments(f caseFile) (all []document.Document[Assignment]) {
 	seesAll := slices.ContainsFunc(f.readerPosts, f.isOfDistrict)
 	isDraft := f.Admission != nil && f.Publication == nil && f.End == nil
 	if f.isUndecided() || (isDraft && !seesAll) {
-		return []document.Document[Assignment]{{WaitsFor: "准入并公布以后"}}
+		return []document.Document[Assignment]{{WaitsFor: "准入并公布后"}}
 	}
 
 	act := f.Publication

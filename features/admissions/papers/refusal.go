@@ -14,7 +14,7 @@ var refusalText string
 type Refusal struct {
 	Letter
 	Reasons   string `doc:"理由,required" help:"形式审查时填写的意见"`
-	EarlyWork string `doc:"先行工作" help:"紧急事项先行的工作和经费怎样处理；平常是空的"`
+	EarlyWork string `doc:"先行工作" help:"紧急事项先行工作及其经费的处理方式；通常为空"`
 }
 
 func (s Source) defineRefusal() document.Kind {

@@ -21,16 +21,16 @@ var replyText string
 type Reply struct {
 	Letter
 	Terms
-	Verdict     string `doc:"结论,required" help:"同意准入、同意附条件准入或者不予准入"`
-	IsAdmitted  bool   `doc:"准入" help:"是不是准入了；不予准入的，工作内容、经费等都是空的"`
-	Count       int    `doc:"社区数" help:"准入了几个社区"`
+	Verdict     string `doc:"结论,required" help:"同意准入、同意附条件准入或不予准入"`
+	IsAdmitted  bool   `doc:"准入" help:"是否准入；不予准入时，工作内容、经费等均为空"`
+	Count       int    `doc:"社区数" help:"准入的社区数量"`
 	Communities string `doc:"社区" help:"准入的各个社区"`
-	LeftOut     string `doc:"未准入的社区" help:"申请了而没有准入的社区，可能是空的"`
-	Total       string `doc:"经费合计" help:"各社区合计多少元；没有经费的是空的"`
-	Payment     string `doc:"拨付要求" help:"什么时候拨付，一句话；没有经费的是空的"`
+	LeftOut     string `doc:"未准入的社区" help:"已申请但未获准入的社区，可为空"`
+	Total       string `doc:"经费合计" help:"各社区经费合计（元）；无经费时为空"`
+	Payment     string `doc:"拨付要求" help:"拨付时间的说明；无经费时为空"`
 	Reasons     string `doc:"理由" help:"不予准入的理由"`
-	EarlyWork   string `doc:"先行工作" help:"紧急事项不予准入的，先行的工作和经费怎样处理"`
-	MayReapply  bool   `doc:"可再申请" help:"不予准入以后，是不是还能再次申请"`
+	EarlyWork   string `doc:"先行工作" help:"紧急事项不予准入时，先行工作及其经费的处理方式"`
+	MayReapply  bool   `doc:"可再申请" help:"不予准入后是否可再次申请"`
 }
 
 func (s Source) defineReply() document.Kind {
@@ -45,7 +45,7 @@ func (s Source) defineReply() document.Kind {
 // listReplies returns the reply to the decision that stands, or says that the case waits for one.
 func listReplies(f caseFile) []document.Document[Reply] {
 	if f.isUndecided() {
-		return []document.Document[Reply]{{WaitsFor: "联席会议审定以后"}}
+		return []document.Document[Reply]{{WaitsFor: "联席会议审定后"}}
 	}
 	act := cmp.Or(f.Admission, f.Rejection)
 	if act == nil {

@@ -10,21 +10,21 @@ import (
 
 // Terms holds the placeholders that describe admitted work, to the applicant and to the communities alike.
 type Terms struct {
-	Decided    string `doc:"审定日期" help:"联席会议作出决定的那一天，不是录入的那一天"`
-	Conditions string `doc:"准入条件" help:"联席会议定的条件；没有附条件的是空的"`
-	Content    string `doc:"工作内容" help:"社区做什么"`
+	Decided    string `doc:"审定日期" help:"联席会议作出决定的日期（非录入日期）"`
+	Conditions string `doc:"准入条件" help:"联席会议定的条件；未附条件时为空"`
+	Content    string `doc:"工作内容" help:"社区工作内容"`
 	Legal      string `doc:"依据" help:"申请写明的法律或政策依据"`
-	Period     string `doc:"工作时间" help:"起止日期；当天完成的只有一个日期，长期事项没有结束日期"`
+	Period     string `doc:"工作时间" help:"起止日期；当天完成的仅有一个日期，长期事项无结束日期"`
 	Exit       string `doc:"退出条件" help:"申请写明的退出条件"`
-	PersonDays int64  `doc:"工作量" help:"每个社区多少人·天"`
-	Sum        string `doc:"经费" help:"每个社区多少元；没有经费的是空的"`
-	Payer      string `doc:"经费承担" help:"经费由谁承担；没有经费的是空的"`
-	Training   string `doc:"培训与物资" help:"申请单位提供的培训和物资，可能是空的"`
-	Systems    string `doc:"台账与系统" help:"要用的台账和系统，可能是空的"`
-	Allowed    string `doc:"准许的要求" help:"挂牌、考核排名等要求中已经准入的，可能是空的"`
-	Forbidden  string `doc:"不准的要求" help:"这些要求中的其余各项，可能是空的"`
-	Reports    string `doc:"进展报送" help:"社区怎样报送进展，一句话"`
-	Emergency  string `doc:"紧急事项" help:"说明本事项按紧急事项办理的一句话；平常是空的"`
+	PersonDays int64  `doc:"工作量" help:"每个社区的工作量（人·天）"`
+	Sum        string `doc:"经费" help:"每个社区的经费（元）；无经费时为空"`
+	Payer      string `doc:"经费承担" help:"经费承担方；无经费时为空"`
+	Training   string `doc:"培训与物资" help:"申请单位提供的培训和物资，可为空"`
+	Systems    string `doc:"台账与系统" help:"需使用的台账和系统，可为空"`
+	Allowed    string `doc:"准许的要求" help:"挂牌、考核排名等要求中已获准入的部分，可为空"`
+	Forbidden  string `doc:"不准的要求" help:"挂牌、考核排名等要求中未获准入的部分，可为空"`
+	Reports    string `doc:"进展报送" help:"社区报送进展的要求"`
+	Emergency  string `doc:"紧急事项" help:"本事项按紧急事项办理的说明；通常为空"`
 }
 
 // terms returns the placeholders of work that is admitted.

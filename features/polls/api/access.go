@@ -64,7 +64,7 @@ func refuseWithoutRole(roles []procedure.Role) error {
 		titles = record.AppendOnce(titles, r.Title())
 	}
 	return procedure.Errorf(procedure.Forbidden, "poll.forbidden",
-		"只有组织本次表决的单位或者所在街道的这些岗位可以这样做：%s。请交给他们办理。", strings.Join(titles, "、"))
+		"此操作仅限本次表决的组织单位或所在街道的以下岗位办理：%s。请联系相应人员。", strings.Join(titles, "、"))
 }
 
 // loadAsOrganiser loads a poll, and refuses a caller who does not organise it.
@@ -134,12 +134,12 @@ func (h *Handlers) loadForRollAccess(ctx context.Context, number string) (loaded
 		return m, errErased
 	case !m.canReadRoll():
 		return m, procedure.Errorf(procedure.Forbidden, "poll.persons",
-			"名册和表决票涉及个人信息，只有组织本次表决的单位和审计可以查看。")
+			"清册和表决票涉及个人信息，仅限本次表决的组织单位和审计人员查看。")
 	}
 	return m, nil
 }
 
-var errErased = procedure.Errorf(procedure.NotFound, "roll.erased", "保存期满，名单上的个人信息已经删除。")
+var errErased = procedure.Errorf(procedure.NotFound, "roll.erased", "保存期满，名单上的个人信息已删除。")
 
 func (m loadedPoll) canReadRoll() bool { return m.canEnter || m.who.Has(rollReaderRoles...) }
 
@@ -150,7 +150,7 @@ func (h *Handlers) CheckBallotFileAccess(ctx context.Context, number string) err
 	m, err := h.loadForRollAccess(ctx, number)
 	if err == nil && hidesChoices(m.poll) {
 		err = procedure.Errorf(procedure.NotFound, "attachment.not_found",
-			"开票以前不公开各户的选择，票的照片到开票以后才能查看。")
+			"开票前不公开各户的表决意见，表决票照片在开票后方可查看。")
 	}
 	return err
 }

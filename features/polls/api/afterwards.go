@@ -19,9 +19,9 @@ func describeAfterwards(p ballot.Poll, published polling.Published) string {
 	case published.End.State == procedure.Withdrawn:
 		return "表决通过，但不再实施。"
 	case published.End.State == procedure.Terminated:
-		return "表决通过以后，办理已经终止，详情请问组织单位。"
+		return "表决通过后办理已终止，详情请咨询组织单位。"
 	case p.Meeting && published.Meeting == "":
-		return "还须居民会议或者居民代表会议决定。"
+		return "尚须经居民会议或居民代表会议决定。"
 	}
 	return published.Meeting
 }

@@ -41,7 +41,7 @@ func (p BarPart) Fill() string { return fills[p.Part] }
 
 // BarTest is one test of the rule with the position of its threshold line.
 type BarTest struct {
-	Words  string `json:"words" doc:"同意 45/59 人，至少要 45 人"`
+	Words  string `json:"words" doc:"同意 45/59 人，至少需 45 人"`
 	Quorum bool   `json:"quorum" doc:"asks who takes part, not who agrees"`
 	Met    bool   `json:"met"`
 	At     string `json:"at,omitempty" doc:"empty: nothing would have been enough"`
@@ -145,7 +145,7 @@ func newBar(v rules.Verdict, m rules.Measure) ResultBar {
 func newBarTest(test rules.TestResult, t rules.Totals) BarTest {
 	line := BarTest{Words: test.Fraction(t.Counting), Quorum: test.Quorum(), Met: test.Met}
 	if needed := test.Needed(t.Counting); needed != "" {
-		line.Words += "，至少要 " + needed
+		line.Words += "，至少需 " + needed
 		line.At = formatBarShare(test.Ratio.Least(test.Right), test.Measure.In(t.All))
 	}
 	return line

@@ -55,7 +55,7 @@ func firstStepFor(number string, on procedure.Precondition, code string) *cases.
 	case ballot.CodeUncorrected:
 		return &cases.FirstStep{Label: "更正清册", Link: board + "?tab=roll"}
 	case ballot.CodeWaiting:
-		return &cases.FirstStep{Label: "查看没录完的票", Link: board + "?tab=ballots"}
+		return &cases.FirstStep{Label: "查看待录入的表决票", Link: board + "?tab=ballots"}
 	case ballot.CodeResult:
 		return &cases.FirstStep{Label: "登记认证结果", Link: board + "?enter=result"}
 	case ballot.CodeObjection:

@@ -41,7 +41,7 @@ func (h *Handlers) completeBrief(ctx context.Context, kase record.Case, stage st
 		addResult(b, *result)
 	}
 	if m.poll.IsCountVoid() {
-		b.Headline = voidOutcome + "，原计票结果不作数"
+		b.Headline = voidOutcome + "，原计票结果无效"
 	}
 	if stage == polling.RulingStage {
 		warnOfPublishedGround(b)
@@ -163,6 +163,6 @@ func addResult(b *procedure.Brief, r ballot.Result) {
 	}
 
 	for _, condition := range r.Verdict.Conditions {
-		b.Findings.Warn("poll.condition", "", "票数以外还须具备：%s", condition)
+		b.Findings.Warn("poll.condition", "", "除票数达标外，还须具备以下条件：%s", condition)
 	}
 }

@@ -98,13 +98,13 @@ func (h *Handlers) ChooseDays(ctx context.Context, in *rest.CaseBody[DaysInput])
 	switch {
 	case now == nil:
 		return nil, procedure.Errorf(procedure.Conflict, ballot.CodeTerms,
-			"表决公告已经发布，或者在官方平台表决，不能在这里选定日期。")
+			"表决公告已发布或表决在官方平台进行，无法在此选定日期。")
 	case days.First.Before(now.Earliest):
-		return nil, procedure.Invalidf("poll.days", "公告期满才能表决：今天发布公告，最早%s开始。", now.Earliest.Long())
+		return nil, procedure.Invalidf("poll.days", "公告期满后方可表决：如今日发布公告，最早于%s开始。", now.Earliest.Long())
 	case days.Last.Before(days.First):
-		return nil, procedure.Invalidf("poll.days", "最后一天不能早于第一天。")
+		return nil, procedure.Invalidf("poll.days", "截止日期不得早于开始日期。")
 	case calendar.DateOf(h.Clock.Now()).DaysUntil(days.Last) > maxDaysAhead:
-		return nil, procedure.Invalidf("poll.days", "最后一天在一年以后，请核对年份。")
+		return nil, procedure.Invalidf("poll.days", "截止日期距今超过一年，请核对年份。")
 	}
 
 	return &rest.Done{}, h.Store.ChooseDays(ctx, in.Number, days)

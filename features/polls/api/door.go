@@ -203,7 +203,7 @@ func (h *Handlers) findWitness(ctx context.Context, m loadedPoll, in DoorInput) 
 		return u.ID == in.WitnessUser || (in.WitnessUser == "" && u.Name == in.Witness)
 	}
 	if named(access.From(ctx).User) {
-		return procedure.Actor{}, procedure.Invalidf("poll.witness", "见证人不能是录入人自己。")
+		return procedure.Actor{}, procedure.Invalidf("poll.witness", "见证人不得为录入人本人。")
 	}
 
 	users, err := h.loadPostsAndNamed(ctx, m, m.poll.Canvassers)
@@ -215,7 +215,7 @@ func (h *Handlers) findWitness(ctx context.Context, m loadedPoll, in DoorInput) 
 	switch len(users) {
 	case 0:
 		return procedure.Actor{}, procedure.Invalidf("poll.witness",
-			"「%s」不能做见证人。见证人须是本社区或街道能录入表决票的同事，或者组织者指定的入户人员。",
+			"「%s」不得担任见证人。见证人须为本社区或街道有表决票录入权限的人员，或组织者指定的入户人员。",
 			cmp.Or(in.WitnessUser, in.Witness))
 	case 1:
 		return procedure.Actor{User: users[0].ID, Name: users[0].Name}, nil
@@ -233,7 +233,7 @@ func (h *Handlers) notifyWitness(ctx context.Context, m loadedPoll, witness proc
 	message := h.newMessage(m.kase, "witness."+witness.User+"."+h.Clock.Today(), to)
 	message.Subject = "请确认入户票"
 	message.Remark = m.actor.Name + "录入了由您见证的 " + voter +
-		" 号入户票。请对照原票再录一遍，才能计票。今天再有的，列在同一页上。"
+		"号入户票。请对照原票复录，复录后方可计票。今日新增的入户票将在同一页面列出。"
 	message.Page = doorPage(m.poll.Number)
 	if err := h.Messages.QueueMessages(ctx, []notify.Message{message}); err != nil {
 		h.Logger.WarnContext(ctx, "the witness of a door ballot was not told", "case", m.poll.Number, "error", err)

@@ -106,9 +106,9 @@ func (h *Handlers) listLetterDuties(ctx context.Context, kase record.Case, p bal
 	}
 
 	first := calendar.DateOf(*p.Opens)
-	note := fmt.Sprintf("还有 %d 封没有打印。表决从%s起，没有信不能在网上表决", unprinted, first.Long())
+	note := fmt.Sprintf("尚有 %d 封通知信未打印。表决自%s开始，网上表决须凭通知信", unprinted, first.Long())
 	if !validSince.IsZero() {
-		note = fmt.Sprintf("表决公告已重新发布，有 %d 封信须按新公告打印。表决从%s起，已发出的投票码仍然有效",
+		note = fmt.Sprintf("表决公告已重新发布，有 %d 封通知信须按新公告打印。表决自%s开始，已发出的投票码仍然有效",
 			unprinted, first.Long())
 	}
 
@@ -175,7 +175,7 @@ func (h *Handlers) listResumptionDuties(ctx context.Context, kase record.Case, p
 	return []awaited.Duty{{
 		Key:      "poll/" + p.Number + "/gap/" + found.UTC().Format(time.RFC3339),
 		Title:    "决定是否继续收票",
-		Note:     "表决缺少记录，现在不收票",
+		Note:     "投票记录缺失，已暂停收票",
 		Case:     kase,
 		Page:     boardPage(p.Number),
 		Holders:  admins,
@@ -213,7 +213,7 @@ func (h *Handlers) listEntryDuties(
 		since := slices.MinFunc(slicex.Map(r.sheets, lastEntryTime), time.Time.Compare)
 		d := awaited.Duty{
 			Key:       fmt.Sprintf("poll/%s/second/%s/%s", p.Number, r.of.ID, calendar.DateOf(since)),
-			Title:     "录第二遍",
+			Title:     "复录表决票",
 			Matter:    kase.Title,
 			Note:      formatSheetNumbers(r.sheets),
 			Page:      r.page(p.Number),
@@ -226,7 +226,7 @@ func (h *Handlers) listEntryDuties(
 
 		d.Unreported = len(tasks) > 0 && d.Task == "" // the delay is reported once, as that of the task
 		if slices.ContainsFunc(r.sheets, func(s ballot.Sheet) bool { return s.State == ballot.SheetDifferent }) {
-			d.Title = "核对两遍不一致的票，再录一遍"
+			d.Title = "核对并重录不一致的表决票"
 		}
 		if len(r.of.posts) > 0 { // a helper without such a post may not open the case
 			d.Case = kase
@@ -274,7 +274,7 @@ func (h *Handlers) listCertificateDuties(ctx context.Context, kase record.Case, 
 	task := slicex.First(tasks, record.Task.Unfinished)
 	d := awaited.Duty{
 		Key:    "poll/" + p.Number + "/certified",
-		Title:  "第二人录入认证结果",
+		Title:  "复录认证结果",
 		Case:   kase,
 		Page:   boardPage(p.Number),
 		Except: []string{p.Imported.By},
@@ -319,7 +319,7 @@ func listHelperDuties(kase record.Case, p ballot.Poll, entries []awaited.Duty) (
 		}
 
 		if !p.TakesSheets() {
-			d.Note = "表决还没有开始"
+			d.Note = "表决尚未开始"
 		}
 
 		for _, person := range people {

@@ -136,7 +136,7 @@ func (h *Handlers) DownloadPublicFile(ctx context.Context, in *publicFilePath) (
 		}
 	}
 
-	return nil, procedure.Errorf(procedure.NotFound, "attachment.not_found", "本次表决没有公开这个文件。")
+	return nil, procedure.Errorf(procedure.NotFound, "attachment.not_found", "该文件未在本次表决中公开。")
 }
 
 // streamFile sends an attachment. A PDF is shown in the browser.

@@ -39,8 +39,8 @@ func (h *Handlers) notifyLateEntry(ctx context.Context, kase record.Case, p ball
 	compose := func(occasion string, to procedure.Holder, page string) notify.Message {
 		message := h.newMessage(kase, occasion, to)
 		message.Subject = "已收到的票还可以录入"
-		message.Remark = "表决已经截止，不再收票。截止以前收到的纸质票和入户票，可以录到" +
-			formatLastDay(*p.EntryUntil) + " 24:00。" + "提前开票的，开票以后不能再录，请尽快录完。"
+		message.Remark = "表决已截止，不再收票。截止前收到的纸质票和入户票，录入期限为" +
+			formatLastDay(*p.EntryUntil) + " 24:00。" + "如提前开票，开票后将无法录入，请尽快完成录入。"
 		message.Page = page
 		return message
 	}

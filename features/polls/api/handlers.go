@@ -51,7 +51,7 @@ func (h *Handlers) Module() module.Module {
 			return module.MenuEntry("votes", h.Access.FollowsBoard(role, procedure.Polls))
 		},
 		Checks: []module.Check{
-			module.NewCheck("表决记录的情况", func(ctx context.Context) ([]string, error) {
+			module.NewCheck("投票记录状态", func(ctx context.Context) ([]string, error) {
 				return h.Store.HeldPolls(ctx)
 			}, reportHeldPolls),
 			module.NewCheck("见证人收到的检查点", func(ctx context.Context) (map[string][]ballot.Sent, error) {

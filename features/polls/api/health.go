@@ -18,7 +18,7 @@ func reportHeldPolls(numbers []string) (all []module.Condition) {
 	for _, number := range numbers {
 		all = append(all, module.Condition{
 			Level: module.LevelDown,
-			Text:  "表决 " + number + " 缺少签过名的记录，已停止收票，等系统管理员在表决板上决定",
+			Text:  "表决 " + number + "缺少已签名的记录，已停止收票，待系统管理员在表决看板中处理",
 		})
 	}
 	return all
@@ -31,7 +31,7 @@ func reportFailedSendings(failed map[string][]ballot.Sent) (all []module.Conditi
 		for _, s := range failed[number] {
 			all = append(all, module.Condition{
 				Level: module.LevelDegraded,
-				Text: fmt.Sprintf("表决 %s 的检查点送不到见证人 %s：%s（试了 %d 次，还在重试）",
+				Text: fmt.Sprintf("表决 %s 的检查点无法送达见证人 %s：%s（已尝试 %d 次，仍在重试）",
 					number, s.Witness, s.Reason, s.Failures),
 			})
 		}

@@ -35,7 +35,7 @@ func (h *Handlers) NameCanvassers(ctx context.Context, in *rest.CaseBody[Canvass
 		subject:  "请您入户收票",
 		page:     doorPage(in.Number),
 		save:     h.Store.NameCanvassers,
-		remark:   "指定您上门收票。表决期间两人同去，拍下签名的表决票，各录一遍。",
+		remark:   "指定您入户收票。请在表决期间两人同行，拍摄已签名的表决票并分别录入。",
 	})
 }
 
@@ -46,7 +46,7 @@ func (h *Handlers) NameEnterers(ctx context.Context, in *rest.CaseBody[Canvasser
 		subject:  "请您录入纸质票",
 		page:     paperPage(in.Number),
 		save:     h.Store.NameEnterers,
-		remark:   "指定您录入纸质票。每张票由两个人对照原票各录一遍，一致才计票。",
+		remark:   "指定您录入纸质票。每张票须由两人对照原票分别录入，一致后方可计票。",
 	})
 }
 
@@ -73,7 +73,7 @@ func (h *Handlers) namePeople(
 			return nil, err
 		}
 		if id == "" || len(users) == 0 || !h.holdsPost(users[0], inDistrict) {
-			return nil, procedure.Invalidf("poll.canvasser", "本区没有在用的账号「%.64s」。", id)
+			return nil, procedure.Invalidf("poll.canvasser", "未找到本区的有效账号「%.64s」。", id)
 		}
 		people = append(people, ballot.Canvasser{User: id, Name: users[0].Name})
 		message := h.newMessage(m.kase, list.occasion+id, procedure.Holder{

@@ -47,8 +47,8 @@ var (
 
 var errNoPoll = htmlpage.Message{
 	Status: http.StatusNotFound,
-	Title:  "没有这个表决",
-	Text:   "请核对网址，或向组织单位询问。",
+	Title:  "未找到该表决",
+	Text:   "请核对网址，或向组织单位咨询。",
 }
 
 // noticePage is the data of the template of a vote's main public page.
@@ -81,10 +81,10 @@ type receiptCheck struct {
 var pollStates = map[ballot.PollState]string{
 	ballot.Preparing: "表决尚未开始。",
 	ballot.Open:      "正在表决。",
-	ballot.Closed:    "表决已经结束，正在计票。",
+	ballot.Closed:    "表决已结束，正在计票。",
 	ballot.Counted:   "初步统计结果正在公示，可提出异议。",
-	ballot.Final:     "结果已经确定。",
-	ballot.Void:      "本次表决已经作废，没有结果。",
+	ballot.Final:     "结果已确定。",
+	ballot.Void:      "本次表决已作废，无表决结果。",
 }
 
 // Page serves the public pages of a vote: its notice and, under that path, its roll and its list of ballots.
@@ -122,7 +122,7 @@ func (h *Handlers) sendList(
 		defer func() { <-h.exports }()
 	default:
 		g.Header("Retry-After", "30")
-		return htmlpage.Message{Status: http.StatusTooManyRequests, Title: "查看的人较多", Text: "请半分钟后再打开。"}
+		return htmlpage.Message{Status: http.StatusTooManyRequests, Title: "当前访问人数较多", Text: "请半分钟后重试。"}
 	}
 
 	poll, err := h.Store.Poll(g.Request.Context(), number)
@@ -200,7 +200,7 @@ func listCorrections(notices []record.Notice, enclosures []PublicEnclosure) []re
 		if slices.ContainsFunc(enclosures, func(e PublicEnclosure) bool {
 			return e.Notice == n.Corrects && e.Text != ""
 		}) {
-			corrections[i].Text = "本页所列是更正以后的内容。"
+			corrections[i].Text = "本页所列为更正后的内容。"
 		}
 	}
 	return corrections

@@ -76,7 +76,7 @@ func buildTimeline(poll ballot.Poll, deadlines []record.Deadline, imported *time
 		{PathStep: scheme, begun: poll.Frozen, done: notice.From != "" || opened},
 		{PathStep: notice, begun: notice.From != "", done: noticed == "stopped" || opened},
 		// The voters' letters are printed while the notice is on display.
-		{PathStep: PathStep{Key: "letters", Title: "信"}, begun: poll.Opens != nil, done: letters || voted},
+		{PathStep: PathStep{Key: "letters", Title: "通知信"}, begun: poll.Opens != nil, done: letters || voted},
 		{PathStep: vote, begun: opened || noticed == "stopped", done: voted},
 		{PathStep: result, begun: voted, done: poll.State == ballot.Final},
 	}
@@ -113,8 +113,8 @@ func findNextStep(p ballot.Poll, tasks []cases.OpenTask, may PollRights, letters
 			Link:  "/cases/" + url.PathEscape(p.Number) + "?act=" + url.QueryEscape(t.ID),
 		}
 		if p.Entering {
-			step.Label = "票已录完，开票计票"
-			step.Why = "截止前收到、还没有录入的纸质票，请先在「票」里录入。开票以后不能再录。"
+			step.Label = "完成录入并开票"
+			step.Why = "截止前收到但尚未录入的纸质票，请先在「表决票」页签录入。开票后无法录入。"
 		}
 
 		for _, lack := range t.Refused {
@@ -131,13 +131,13 @@ func findNextStep(p ballot.Poll, tasks []cases.OpenTask, may PollRights, letters
 
 	switch {
 	case may.Letters && !letters:
-		return &NextStep{Label: "打印每户的表决通知信", Link: page + "/letters", Why: "每户一封，表决开始以前送到。"}
+		return &NextStep{Label: "打印表决通知信", Link: page + "/letters", Why: "每户一封，须在表决开始前送达。"}
 	case may.Enter && p.Entering:
-		return &NextStep{Label: "录入截止前收到的票", Link: page + "?tab=ballots"}
+		return &NextStep{Label: "录入截止前收到的表决票", Link: page + "?tab=ballots"}
 	case may.Door && !may.Enter:
 		return &NextStep{Label: "录入入户票", Link: doorPage(p.Number)}
 	case may.Remind:
-		return &NextStep{Label: "走访还没有表决的人家", Link: page + "?tab=visits"}
+		return &NextStep{Label: "走访未表决住户", Link: page + "?tab=visits"}
 	}
 
 	return nil

@@ -38,47 +38,47 @@ var (
 
 type printedPoll struct {
 	Project   string `doc:"项目" help:"小区和表决的名称"`
-	Question  string `doc:"表决事项" help:"请表决人回答的问题"`
-	Effect    string `doc:"通过以后" help:"做什么、多少钱、谁出"`
+	Question  string `doc:"表决事项" help:"提请表决的问题"`
+	Effect    string `doc:"通过以后" help:"实施内容、费用及资金来源"`
 	Organiser string `doc:"组织单位" help:"如：听雨花园业主委员会"`
 	Place     string `doc:"联系地点" help:"交回表决票、提出异议的地点"`
 	Phone     string `doc:"联系电话" help:"组织单位的电话"`
 	Opens     string `doc:"开始时间" help:"表决开始的日期和时刻"`
 	Closes    string `doc:"截止时间" help:"表决截止的日期和时刻"`
 	Rule      string `doc:"怎样算通过" help:"计票单位和各项比例"`
-	Revisable bool   `doc:"可以更改" help:"网上的票在截止以前可以改"`
+	Revisable bool   `doc:"可以更改" help:"网上票在截止前可更改"`
 	ByReceipt bool   `doc:"须凭回执" help:"查看、更改网上票须凭回执"`
-	ByProxy   bool   `doc:"可以委托" help:"可以书面委托他人表决"`
-	Personal  string `doc:"个人信息告知" help:"收集哪些个人信息，保存多久"`
+	ByProxy   bool   `doc:"可以委托" help:"可书面委托他人表决"`
+	Personal  string `doc:"个人信息告知" help:"个人信息的收集范围和保存期限"`
 	Link      string `doc:"公示网址" help:"公告和结果的网页"`
 }
 
 type printedVoter struct {
 	No      string   `doc:"票号,required" help:"如：0001"`
-	Names   []string `doc:"姓名" help:"共有的列出各人"`
-	Speaker string   `doc:"代表人" help:"替共有人或者未成年人表决的人；只有本人的是空的"`
+	Names   []string `doc:"姓名" help:"房屋共有的，列出全部共有人"`
+	Speaker string   `doc:"代表人" help:"代表共有人或未成年人表决的人员；仅有本人时为空"`
 	Address string   `doc:"地址" help:"如：1号楼1单元101室"`
-	Units   string   `doc:"合计各处" help:"名下几处合计一票的，各处的编号；只有一处的是空的"`
-	Area    string   `doc:"面积" help:"专有部分面积，平方米；不按面积计票的是空的"`
+	Units   string   `doc:"合计各处" help:"名下多处房产合计一票时，各处房产的编号；仅有一处时为空"`
+	Area    string   `doc:"面积" help:"专有部分面积（平方米）；不按面积计票时为空"`
 }
 
 // printout is the data of a document for many voters, with one T for each voter or building.
 type printout[T any] struct {
 	printedPoll
-	ReadBy string `doc:"谁看得到选择,required" help:"表决人在选择以前须知道的话"`
-	Items  []T    `doc:"各项,required" help:"信和表决票每户一项，走访单每栋楼一项"`
+	ReadBy string `doc:"谁看得到选择,required" help:"表决前须告知表决人的保密范围"`
+	Items  []T    `doc:"各项,required" help:"通知信和表决票每户一项，走访单每栋楼一项"`
 }
 
 type printedLetter struct {
 	printedVoter
-	Code string         `doc:"投票口令,required" help:"16 位投票码，凭它可为这一户表决"`
+	Code string         `doc:"投票口令,required" help:"16 位投票码，是该户网上表决的凭证"`
 	Page string         `doc:"投票网址" help:"输入投票码的网页"`
-	QR   document.Image `doc:"二维码" help:"扫码直接打开这一户的票，四周要留白"`
+	QR   document.Image `doc:"二维码" help:"扫码可打开该户的表决票，四周须留白"`
 }
 
 type printedSheet struct {
 	printedVoter
-	QR document.Image `doc:"二维码" help:"录入时扫码得到票号，四周要留白"`
+	QR document.Image `doc:"二维码" help:"录入时扫码可获取票号，四周须留白"`
 }
 
 type printedVisit struct {
@@ -88,7 +88,7 @@ type printedVisit struct {
 
 type printedBuilding struct {
 	Name   string         `doc:"楼栋" help:"如：3 号楼"`
-	Count  int            `doc:"票数" help:"这栋楼列出的表决人数"`
+	Count  int            `doc:"票数" help:"本楼栋所列的表决人数"`
 	Voters []printedVisit `doc:"表决人,required" help:"按票号排列"`
 }
 
@@ -104,8 +104,8 @@ var samplePoll = printedPoll{
 	Revisable: true,
 	ByReceipt: true,
 	ByProxy:   true,
-	Rule:      "参与和同意的人数、面积都须达到规定的比例。",
-	Personal:  "清册上的个人信息只用于本次表决。",
+	Rule:      "参与和同意的人数、面积均须达到规定的比例。",
+	Personal:  "清册上的个人信息仅用于本次表决。",
 	Link:      "https://vote.example.cn/gs/XW-0001",
 }
 
@@ -153,7 +153,7 @@ func definePrintout[T any](
 			return out, err
 		}
 		if len(voters) == 0 {
-			return out, procedure.Conflictf("poll.nobody", "没有符合条件、需要打印%s的住户。", title)
+			return out, procedure.Conflictf("poll.nobody", "暂无符合条件且需打印%s的住户。", title)
 		}
 		out.printedPoll, err = handlers.describePoll(ctx, m.poll)
 		if err != nil {
@@ -194,7 +194,7 @@ func definePrintout[T any](
 			case err != nil, !p.Frozen:
 				return append(docs, document.Document[printout[T]]{
 					ID:       "1",
-					WaitsFor: "清册确定、表决公告发布以后",
+					WaitsFor: "清册确定且表决公告发布后",
 					Used:     p.Frozen && !isPrintable(p),
 				}), nil
 			}

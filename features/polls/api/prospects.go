@@ -60,7 +60,7 @@ func (h *Handlers) assessProspects(ctx context.Context, v pollStanding) (Prospec
 		return prospectsWhenDecided(o, *f, end), nil
 	}
 
-	o.Text = "在" + end + "截止之前都还可以通过，截止时没有达到比例的，不能通过。"
+	o.Text = "在" + end + "截止前仍有可能通过；截止时未达到规定比例的，表决不通过。"
 	more, err := p.Rule.MayLackTurnout(v.totals)
 	if err != nil || !more || p.Extension == 0 || p.Extended > 0 {
 		return o, err
@@ -77,7 +77,7 @@ func (h *Handlers) assessProspects(ctx context.Context, v pollStanding) (Prospec
 
 	o.Latest = &d.Due
 	o.Text = fmt.Sprintf(
-		"在%s截止之前都还可以通过；截止时参与不足规定比例的，按公告延长一次 %d 日，到%s为止，此后不能再通过。",
+		"在%s截止前仍有可能通过；截止时参与不足规定比例的，按公告延长一次，共 %d 日，至%s最终截止。",
 		end, p.Extension, formatLastDay(d.Due),
 	)
 	return o, nil
@@ -87,26 +87,26 @@ func prospectsWhenNotOpen(p ballot.Poll) Prospects {
 	o := Prospects{Chance: "over", Certain: true}
 	switch p.State {
 	case ballot.Preparing:
-		o = Prospects{Chance: "waiting", Text: "表决还没有开始，时间以表决公告为准。"}
+		o = Prospects{Chance: "waiting", Text: "表决尚未开始，时间以表决公告为准。"}
 		if p.Opens != nil && p.Closes != nil {
-			o.Text = "表决还没有开始，" + calendar.DateOf(*p.Opens).Long() + "开始，" + formatLastDay(*p.Closes) +
+			o.Text = "表决尚未开始，" + calendar.DateOf(*p.Opens).Long() + "开始，" + formatLastDay(*p.Closes) +
 				"截止。"
 		}
 		if p.Platform != "" {
-			o.Text = "在" + p.Platform + "表决，结果以该平台认证的为准。"
+			o.Text = "在" + p.Platform + "表决，结果以该平台认证为准。"
 		}
 	case ballot.Closed:
-		o.Text = "表决已经截止，票不再变动，能否通过以计票为准。"
+		o.Text = "表决已截止，表决票不再变动，是否通过以计票结果为准。"
 		if p.Entering {
-			o.Text = "表决已经截止，纸质票录完才开票，开票以前不显示票数。"
+			o.Text = "表决已截止，纸质票录入完毕后开票，开票前不显示票数。"
 		}
 	case ballot.Counted:
 		o.Certain = false // until 异议期 is over the vote may be voided
-		o.Text = "初步统计结果是" + outcomeLabel(p) + "，异议期结束后确定。"
+		o.Text = "初步统计结果为" + outcomeLabel(p) + "，异议期结束后确定。"
 	case ballot.Final:
-		o.Text = "结果是" + outcomeLabel(p) + "，已经确定。"
+		o.Text = "表决结果为" + outcomeLabel(p) + "，已确定。"
 	default:
-		o.Text = "表决已作废，没有结果。"
+		o.Text = "表决已作废，无表决结果。"
 	}
 	return o
 }
@@ -117,13 +117,13 @@ func prospectsWhenDecided(o Prospects, f rules.Forecast, end string) Prospects {
 	o.Certain = f.Certain
 	switch {
 	case f.Prospect == rules.WillFail && f.Certain:
-		o.Chance, o.Text = "fails", "已经确定不能通过：已投的票不能再改，其余全部同意也达不到比例，延长也改变不了。"
+		o.Chance, o.Text = "fails", "已确定无法通过：已投表决票不可更改，即使其余表决人全部同意或延长表决期，也无法达到规定比例。"
 	case f.Prospect == rules.WillFail:
-		o.Chance, o.Text = "fails", "按已投的票已不能通过；票还可以改，到"+end+"截止时才能确定。"
+		o.Chance, o.Text = "fails", "按当前票数无法通过；表决票仍可更改，结果于"+end+"截止时确定。"
 	case f.Certain:
-		o.Chance, o.Text = "passes", "票数已经确定达到比例，此后的票改变不了。"
+		o.Chance, o.Text = "passes", "票数已确定达到规定比例，后续投票不影响结果。"
 	default:
-		o.Chance, o.Text = "passes", "按已投的票将会通过；票还可以改，到"+end+"截止时才能确定。"
+		o.Chance, o.Text = "passes", "按当前票数预计通过；表决票仍可更改，结果于"+end+"截止时确定。"
 	}
 	return o
 }

@@ -93,7 +93,7 @@ func (h *Handlers) loadPublicView(ctx context.Context, number string) (PublicPol
 	if poll.IsCountVoid() {
 		publicPoll.Headline = voidOutcome
 		publicPoll.Bars = nil
-		publicPoll.ResultTitle = "原计票结果（不作数）"
+		publicPoll.ResultTitle = "原计票结果（无效）"
 	}
 
 	if c := poll.Imported; c != nil && poll.Result != nil {
@@ -145,7 +145,7 @@ func (h *Handlers) streamExport(ctx context.Context, p ballot.Poll, name string,
 ) (*rest.Stream, error) {
 	if !isExportable(p) {
 		return nil, procedure.Errorf(procedure.Conflict, ballot.CodeNotOpen,
-			"表决结束并完成计票以后，才能下载表决数据。")
+			"表决结束并完成计票后，方可下载表决数据。")
 	}
 
 	secret, err := h.Secret.Of(ctx, p.Number)
@@ -155,7 +155,7 @@ func (h *Handlers) streamExport(ctx context.Context, p ballot.Poll, name string,
 	select {
 	case h.exports <- struct{}{}:
 	default:
-		return nil, rest.NewProblem(http.StatusTooManyRequests, "export.busy", "正在有人下载，请稍后再试。").RetryIn(30)
+		return nil, rest.NewProblem(http.StatusTooManyRequests, "export.busy", "其他用户正在下载，请稍后重试。").RetryIn(30)
 	}
 
 	return &rest.Stream{

@@ -74,7 +74,7 @@ func (h *Handlers) rateLimitKey(r *http.Request) netip.Prefix {
 
 // errCode is the single response to every invalid code, so that it reveals nothing about valid ones.
 var errCode = rest.NewProblem(http.StatusNotFound, ballot.CodeCode,
-	"没有这个投票码。请对照信上的 16 位字符核对后再输；字母大小写、空格和横线没有关系。")
+	"未找到该投票码。请核对通知信上的 16 位字符后重新输入，字母大小写、空格和横线不影响识别。")
 
 // refuseWrongCode counts a wrong code, and returns errCode or, over the limit, a 429 error.
 func (h *Handlers) refuseWrongCode(ctx context.Context) error {
@@ -83,6 +83,6 @@ func (h *Handlers) refuseWrongCode(ctx context.Context) error {
 		return errCode
 	}
 	return rest.NewProblem(http.StatusTooManyRequests, "vote.too_many",
-		"这个投票码还是不对，已经输错很多次。请对照信上的 16 位字符慢慢输，输对了随时可以打开；也可以扫信上的二维码，或者改用纸质表决票。").
+		"投票码已多次输入错误。请仔细核对通知信上的 16 位字符，输入正确即可打开；也可扫描信上的二维码，或改用纸质表决票。").
 		RetryIn(int(wait.Seconds()) + 1)
 }

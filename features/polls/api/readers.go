@@ -24,8 +24,8 @@ func describeReaders(p ballot.Poll) string {
 		return ""
 	}
 	if !p.Hidden {
-		return "表决期间和截止以后，" + choiceReaders + "随时查得到您选了什么。"
+		return "表决期间及截止后，" + choiceReaders + "可随时查看您的表决意见。"
 	}
-	return "开票以前，除了经手、录入或者复核纸质票的人，谁都查不到您选了什么。开票以后，" + choiceReaders +
-		"可以查，用来核对。"
+	return "开票前，除经手、录入或复核纸质票的人员外，任何人均无法查看您的表决意见。开票后，" + choiceReaders +
+		"可查看，用于核对。"
 }

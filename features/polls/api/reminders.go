@@ -24,7 +24,7 @@ func (h *Handlers) Remind(ctx context.Context, in *rest.CaseBody[ReminderInput])
 		return nil, err
 	}
 	if m.poll.State != ballot.Open {
-		return nil, procedure.Errorf(procedure.Conflict, ballot.CodeNotOpen, "只有表决期内才能提醒。")
+		return nil, procedure.Errorf(procedure.Conflict, ballot.CodeNotOpen, "仅可在表决期内发送提醒。")
 	}
 
 	cells, err := h.Store.Cells(ctx, in.Number)
@@ -51,7 +51,7 @@ func (h *Handlers) Remind(ctx context.Context, in *rest.CaseBody[ReminderInput])
 	}
 
 	if !found {
-		return nil, procedure.Invalidf("poll.building", "清册里没有这栋楼。")
+		return nil, procedure.Invalidf("poll.building", "清册中未找到该楼栋。")
 	}
 	if r.Silent > 0 {
 		r.Told, err = h.notifyVisitors(ctx, m, in.Body.Building, r.Silent)

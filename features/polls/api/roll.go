@@ -149,8 +149,8 @@ func (h *Handlers) ImportRoll(ctx context.Context, in *rollImportInput) (*rest.R
 		return nil, procedure.Errorf(
 			procedure.Conflict,
 			ballot.CodeRoll,
-			"清册已经确定，不能再改。"+ballot.WhoVotesAfterSale+
-				"清册差错影响表决的，须重新发起：表决公告发布前请撤销办件，发布后请运行监控终止。",
+			"清册已确定，不得修改。"+ballot.WhoVotesAfterSale+
+				"清册差错影响表决的，须重新发起：表决公告发布前请撤销办件，发布后请联系运行监控人员终止。",
 		)
 	}
 
@@ -166,7 +166,7 @@ func (h *Handlers) ImportRoll(ctx context.Context, in *rollImportInput) (*rest.R
 		return nil, err
 	}
 	if len(file.Lines) == file.Kept {
-		return nil, procedure.Invalidf("roll.empty", "文件里没有可用的行，没有导入。")
+		return nil, procedure.Invalidf("roll.empty", "文件中无有效数据行，未导入。")
 	}
 
 	count, err := ballot.CountVoters(file.Lines, loaded.poll.Options)
@@ -305,7 +305,7 @@ func (h *Handlers) loadObjections(ctx context.Context, m loadedPoll, about strin
 	return list, nil
 }
 
-const withheldText = "（可能写有本人的选择，不显示）"
+const withheldText = "（可能含有个人表决意见，不予显示）"
 
 // Objections lists the objections to a vote's roll, its result, or both.
 func (h *Handlers) Objections(

@@ -18,7 +18,7 @@ const voidOutcome = "表决无效"
 // warnOfPublishedGround tells whoever rules on an upheld objection that the reason becomes part of a public notice.
 func warnOfPublishedGround(b *procedure.Brief) {
 	b.Findings.Warn("poll.ground", "",
-		"您填写的意见就是理由，将照原文写进公告。请不要写姓名、房号、票号、谁选了什么，也不要抄录异议的内容。")
+		"您填写的意见将作为理由，按原文载入公告。请勿填写姓名、房号、票号和个人表决意见，也请勿抄录异议内容。")
 }
 
 // rulesAsStreetHead reports whether the caller is the street's head and holds the open ruling, as when the street

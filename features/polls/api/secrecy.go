@@ -69,7 +69,7 @@ func (h *Handlers) FullExport(ctx context.Context, in *PollPath) (*rest.Stream, 
 	}
 	if !m.canReadRoll() {
 		return nil, procedure.Errorf(procedure.Forbidden, "poll.persons",
-			"完整的表决数据只有%s可以下载。公开的数据在表决的公开页面上。", choiceReaders)
+			"完整的表决数据仅限%s下载。公开数据见表决公示页。", choiceReaders)
 	}
 	if isExportable(m.poll) {
 		if err := h.Readings.Read(ctx, m.kase); err != nil {

@@ -44,7 +44,7 @@ type CallInput struct {
 var (
 	errNotWitness = procedure.Errorf(procedure.Forbidden, "poll.forbidden", "网上票抽查须由监票人办理。")
 	errHadCodes   = procedure.Errorf(procedure.Forbidden, "poll.had_codes",
-		"您打印过本次表决的投票码，不能办理抽查。请回避，或交其他监票人办理。")
+		"您曾打印本次表决的投票码，不得办理抽查。请回避，或交其他监票人办理。")
 )
 
 // SpotCheck returns the figures about a poll's web ballots and, to the witness and auditors, the drawn voters. It
@@ -151,7 +151,7 @@ func warnOfSpotCheck(p ballot.Poll, stage string, b *procedure.Brief) {
 	}
 	if denied := p.SpotCheck.CountCalls().Denied; denied > 0 {
 		b.Findings.Warn("poll.denied", "",
-			"有 %d 名网上投票人否认投过票，已记为成立的异议。初步统计结果将写明此事，结果是否有效由街道决定。", denied)
+			"有 %d 名网上投票人否认曾投票，已记为成立的异议。初步统计结果将写明此事，结果是否有效由街道决定。", denied)
 	}
 }
 

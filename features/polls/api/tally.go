@@ -29,14 +29,14 @@ type tallySheet struct {
 	printedPoll
 	LegalKind string      `doc:"性质" help:"如：业主共同决定"`
 	RuleTitle string      `doc:"规则" help:"表决规则的名称"`
-	Extended  int         `doc:"延期次数" help:"没有延期的是 0"`
+	Extended  int         `doc:"延期次数" help:"未延期时为 0"`
 	Counted   string      `doc:"计票时间" help:"日期和时刻"`
-	Internal  bool        `doc:"不得张贴,required" help:"表上有不对外公布的面积"`
-	Heads     string      `doc:"计数名称" help:"人数或者户数"`
+	Internal  bool        `doc:"不得张贴,required" help:"表中含有不对外公布的面积"`
+	Heads     string      `doc:"计数名称" help:"人数或户数"`
 	ByArea    bool        `doc:"按面积" help:"同时按专有部分面积计票"`
 	Rows      []countRow  `doc:"票数,required" help:"清册总数、收回的票和各选项"`
-	Channels  string      `doc:"途径" help:"网上、纸质、入户各有几张；官方平台的结果没有"`
-	Marks     string      `doc:"补录和不计入" help:"截止后录入的、写明原因不计入的各有几张"`
+	Channels  string      `doc:"途径" help:"网上、纸质、入户表决票的张数；官方平台的结果无此项"`
+	Marks     string      `doc:"补录和不计入" help:"截止后录入的票数，以及注明原因不计入的票数"`
 	Tests     []tallyTest `doc:"比例" help:"规则要求的各项比例"`
 	Outcome   string      `doc:"结论,required" help:"如：通过"`
 	Remarks   []string    `doc:"附注" help:"另须满足的条件、提示和官方平台的证书"`
@@ -45,18 +45,18 @@ type tallySheet struct {
 }
 
 type tallyTest struct {
-	Title     string `doc:"名称" help:"比较的是什么"`
+	Title     string `doc:"名称" help:"比例的名称"`
 	Shown     string `doc:"数值" help:"百分比和分数"`
 	Threshold string `doc:"要求" help:"如：不少于 2/3"`
 	Decides   bool   `doc:"作为依据" help:"参与不足时，同意的比例不作依据"`
-	Met       bool   `doc:"达到" help:"达到了要求"`
+	Met       bool   `doc:"达到" help:"已达到要求"`
 }
 
 // countRow is one line of the count, on the tally sheet and on the public page.
 type countRow struct {
 	Name  string `doc:"类别" help:"如：同意"`
-	Heads string `doc:"数量" help:"人数或者户数"`
-	Area  string `doc:"面积" help:"平方米，或者“不公布”"`
+	Heads string `doc:"数量" help:"人数或户数"`
+	Area  string `doc:"面积" help:"平方米，或“不公布”"`
 	Share string `doc:"占清册" help:"数量和面积的百分比，向下取整"`
 }
 
@@ -126,7 +126,7 @@ func (h *Handlers) defineTallySheet() document.Kind {
 			case err != nil, p.Result == nil && p.State == ballot.Void:
 				return nil, err
 			case p.Result == nil:
-				return []document.Document[tallySheet]{{WaitsFor: "表决截止并计票以后"}}, nil
+				return []document.Document[tallySheet]{{WaitsFor: "表决截止并计票后"}}, nil
 			}
 			read := func(ctx context.Context) (tallySheet, error) { return h.buildTallySheet(ctx, c.Number) }
 			return []document.Document[tallySheet]{{At: p.Result.At, Data: read}}, nil
@@ -146,7 +146,7 @@ func (h *Handlers) buildTallySheet(ctx context.Context, number string) (tallyShe
 	poll := board.Body.Poll
 	r := board.Body.Poll.Result
 	if r == nil {
-		return tallySheet{}, procedure.Conflictf(ballot.CodeResult, "还没有计票。")
+		return tallySheet{}, procedure.Conflictf(ballot.CodeResult, "尚未计票。")
 	}
 
 	t, verdict := r.Totals, r.Verdict

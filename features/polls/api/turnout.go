@@ -72,7 +72,7 @@ func (h *Handlers) notifyTurnout(ctx context.Context, kase record.Case, p ballot
 		return err
 	}
 
-	occasion, subject := "half", "还需要走访"
+	occasion, subject := "half", "仍需走访住户"
 	text += "。" + formatLastDay(*p.Closes) + " 24:00 截止。"
 	switch {
 	case enough:
@@ -87,13 +87,13 @@ func (h *Handlers) notifyTurnout(ctx context.Context, kase record.Case, p ballot
 	message.Subject, message.Remark = subject, text
 	message.Page = "/polls/" + p.Number
 	if !enough {
-		message.Remark += "请走访还没有表决的人家；已收到的纸质票，录完两遍才算参与。"
+		message.Remark += "请走访尚未表决的住户；已收到的纸质票，经两人录入后方计为参与。"
 		message.Page += "?tab=visits"
 		if noLetters {
-			message.Remark += "表决通知信还没有打印，居民不能在网上表决。"
+			message.Remark += "表决通知信尚未打印，居民无法在网上表决。"
 		}
 		if p.Extension > 0 && p.Extended == 0 {
-			message.Remark += "是否延长，按截止时已经录完的票判断。"
+			message.Remark += "是否延长表决期，以截止时已完成录入的表决票为准。"
 		}
 	}
 
@@ -142,7 +142,7 @@ func describeTurnout(p ballot.Poll, totals rules.Totals) (text string, enough bo
 			enough = false
 		}
 		if present < least {
-			part += fmt.Sprintf("，参与还差 %s %s", amount(least-present), unit)
+			part += fmt.Sprintf("，参与尚差 %s %s", amount(least-present), unit)
 			enough = false
 		}
 

@@ -217,14 +217,14 @@ func (h *Handlers) loadForPrinting(ctx context.Context, number string) (loadedPo
 	}
 	if !isPrintable(m.poll) {
 		return m, procedure.Errorf(procedure.Conflict, ballot.CodeRoll,
-			"在本平台表决的，清册确定以后、表决结束以前才能打印表决通知信和表决票。")
+			"表决通知信和表决票仅适用于在本平台进行的表决，须在清册确定后、表决结束前打印。")
 	}
 	if m.poll, err = h.withVotingWindow(ctx, m.kase.Kind, m.poll); err != nil {
 		return m, err
 	}
 	if m.poll.Opens == nil {
 		return m, procedure.Errorf(procedure.Conflict, ballot.CodeTerms,
-			"表决通知信和表决票上要写明什么时候表决，表决公告发布以后才能打印。")
+			"表决通知信和表决票须载明表决时间，表决公告发布后方可打印。")
 	}
 
 	return m, nil

@@ -45,8 +45,8 @@ func (h *Handlers) buildWallPage(ctx context.Context, poll ballot.Poll) (any, er
 	if poll.Anonymous {
 		return nil, htmlpage.Message{
 			Status: http.StatusGone,
-			Title:  "清册已经删除",
-			Text:   "保存期满，清册上的个人信息已经删除。表决结果和回执照常可以核对。",
+			Title:  "清册已删除",
+			Text:   "保存期满，清册上的个人信息已删除。表决结果和回执仍可核对。",
 		}
 	}
 

@@ -273,7 +273,7 @@ type RollVersion struct {
 }
 
 // WhoVotesAfterSale is part of every refusal to change a frozen roll.
-const WhoVotesAfterSale = "本次表决以已确定的清册为准，此后房屋转让、居民迁入迁出的，仍由清册上的人表决。"
+const WhoVotesAfterSale = "本次表决以已确定的清册为准，此后房屋转让、居民迁入迁出的，仍由在册人员表决。"
 
 // Voter is one entry of the frozen roll, entitled to one ballot.
 type Voter struct {

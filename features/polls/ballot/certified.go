@@ -21,9 +21,9 @@ func (p Poll) Certify(c *Certified) error {
 	case p.Platform == "":
 		return refuse(procedure.Conflict, CodeResult, "本次表决在本系统进行，不接受其他平台的结果")
 	case !p.Frozen:
-		return refuse(procedure.Conflict, CodeResult, "清册尚未确定，不能录入表决结果")
+		return refuse(procedure.Conflict, CodeResult, "清册尚未确定，无法录入表决结果")
 	case !sameText(c.Platform, p.Platform):
-		return refuse(procedure.Invalid, CodeResult, "表决公告写明在“%s”表决，不能录入“%.60s”的结果",
+		return refuse(procedure.Invalid, CodeResult, "表决公告写明在“%s”表决，无法录入“%.60s”的结果",
 			p.Platform, c.Platform)
 	}
 

@@ -99,10 +99,10 @@ func VerifyProof(p Proof, verifierKey string) error {
 
 	lines := strings.SplitN(p.Leaf, "\n", 3)
 	if len(lines) < 3 || lines[1] != "poll "+strings.TrimPrefix(origin, "gongzhi/") {
-		return refuse(procedure.Invalid, CodeReceipt, "检查点不是这次表决的")
+		return refuse(procedure.Invalid, CodeReceipt, "该检查点不属于本次表决")
 	}
 	if p.Index < 0 || p.Index >= tree.N {
-		return refuse(procedure.Invalid, CodeReceipt, "检查点签名时，投票记录还没有第 %d 条", p.Index+1)
+		return refuse(procedure.Invalid, CodeReceipt, "检查点签名时，投票记录中尚无第 %d 条", p.Index+1)
 	}
 
 	proof := make(tlog.RecordProof, len(p.Hashes))
@@ -115,7 +115,7 @@ func VerifyProof(p Proof, verifierKey string) error {
 	}
 
 	if tlog.CheckRecord(proof, tree.N, tree.Hash, p.Index, tlog.RecordHash([]byte(p.Leaf))) != nil {
-		return refuse(procedure.Invalid, CodeReceipt, "这张票不在检查点所签的投票记录里")
+		return refuse(procedure.Invalid, CodeReceipt, "该表决票不在检查点所签名的投票记录中")
 	}
 	return nil
 }

@@ -199,7 +199,7 @@ func (k *Checkpointer) checkpointCovering(ctx context.Context, poll Poll, index 
 		}
 		if k.Now().Sub(last.At) < minCheckpointAge {
 			return Checkpoint{}, refuse(procedure.Conflict, CodeReceipt,
-				"这张票刚刚收到，一分钟内写入签名检查点，请稍后再查")
+				"该表决票已收到，将在一分钟内写入签名检查点，请稍后查询")
 		}
 	}
 	return k.Checkpoint(ctx, poll.Number)

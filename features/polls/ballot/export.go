@@ -176,10 +176,10 @@ func writeExport(ctx context.Context, w io.Writer, r Reader, s Secret, poll Poll
 	number := poll.Number
 	switch {
 	case poll.Imported != nil:
-		return refuse(procedure.Conflict, CodeResult, "本次表决的结果由%s认证后导入，本平台没有表决票可以导出",
+		return refuse(procedure.Conflict, CodeResult, "本次表决的结果由%s认证后导入，本平台无可导出的表决票",
 			poll.Imported.Platform)
 	case poll.Result == nil || poll.Opens == nil || poll.Closes == nil:
-		return refuse(procedure.Conflict, CodeResult, "计票完成后才能导出")
+		return refuse(procedure.Conflict, CodeResult, "计票完成后方可导出")
 	}
 
 	checkpoints, err := r.Checkpoints(ctx, number)
@@ -187,7 +187,7 @@ func writeExport(ctx context.Context, w io.Writer, r Reader, s Secret, poll Poll
 		return fmt.Errorf("checkpoints of %s: %w", number, err)
 	}
 	if len(checkpoints) == 0 || checkpoints[len(checkpoints)-1].Size != poll.Leaves {
-		return refuse(procedure.Conflict, CodeResult, "投票记录的最后一个检查点还没有签名，请稍后再导出")
+		return refuse(procedure.Conflict, CodeResult, "投票记录的最后一个检查点尚未签名，请稍后再导出")
 	}
 
 	header, err := newExportHeader(poll, len(checkpoints), s)

@@ -45,20 +45,20 @@ func (p Poll) Reveals() bool {
 
 // Risk explains to the organiser what exact area totals would reveal on this roll.
 func (p Poll) Risk() string {
-	const several = "两三户选同一项时，面积之和少见的，同样算得出；户数再多也不保险。"
+	const several = "两三户选择同一选项且面积之和较特殊的，同样可被推算；户数更多时也无法排除该风险。"
 	switch e := p.Exposure; {
 	case p.Options.Counting != rules.ByOwner:
-		return "本次表决不按面积计票，没有面积合计可以用来推算各户的选择。"
+		return "本次表决不按面积计票，不存在依据面积合计推算各户表决意见的风险。"
 	case !p.Reveals():
-		return "清册上每位业主的面积都相同，从面积合计推算不出各户的选择。"
+		return "清册中各业主的面积均相同，无法依据面积合计推算各户的表决意见。"
 	case e == nil:
-		return "只要各户面积不全相同，公布各选项的面积合计，别人就可能算出谁选了什么。" + several
+		return "各户面积不完全相同时，他人可能依据公布的各选项面积合计推算出各户的表决意见。" + several
 	case e.Unique > 0:
-		return fmt.Sprintf("清册上有 %d 种面积，%d 位业主的面积与谁都不同。公布各选项的面积合计，其中一位单独选了某一项，别人就能算出是谁。",
+		return fmt.Sprintf("清册中有 %d 种面积，%d 位业主的面积与其他业主均不相同。如其中一位单独选择某一选项，他人可依据公布的面积合计推算出该业主。",
 			e.Areas, e.Unique) +
 			several
 	default:
-		return fmt.Sprintf("清册上有 %d 种面积，最少见的一种有 %d 位业主。公布各选项的面积合计，别人能算出选某一项的是哪种面积的人家；面积相同的都选了这一项，就能算出是谁。",
+		return fmt.Sprintf("清册中有 %d 种面积，人数最少的一种有 %d 位业主。他人可依据公布的面积合计推算出各选项对应的房屋面积；面积相同的业主均选择同一选项时，可推算出具体业主。",
 			e.Areas, e.Rarest) +
 			several
 	}
@@ -87,21 +87,21 @@ func (p Poll) DisclosureAtDoor() string {
 func (p Poll) describeTotals() string {
 	running := ""
 	if !p.Hidden && !p.WithholdAreas {
-		running = "表决期间，看得到本办件的工作人员都看得到各选项的合计，对比前后两次，能推知刚投票的人选了什么。"
+		running = "表决期间，有权查看本办件的工作人员均可查看各选项的合计，并可通过前后对比推知最新投票人的表决意见。"
 	}
 	return running + p.describePublishedData()
 }
 
 // describeCode tells voters what somebody else can do with their voting code.
 func (p Poll) describeCode() string {
-	const forged = "未投票却显示已表决的，请告知监票人，并交签名的纸质票替代。监票人将抽查是否投过票，不问选择。"
+	const forged = "未投票却显示已表决的，请告知监票人，并交签名的纸质票替代。监票人将抽查是否曾投票，不询问表决意见。"
 	switch {
 	case p.NeedsReceipt() && p.Revisable:
-		return "投票码只显示是否已表决，查看、更改网上票须凭回执。" + forged
+		return "凭投票码仅可查询是否已表决，查看、更改网上票须凭回执。" + forged
 	case p.NeedsReceipt():
-		return "投票码只显示是否已表决，查看网上票须凭回执。" + forged
+		return "凭投票码仅可查询是否已表决，查看网上票须凭回执。" + forged
 	case p.Hidden:
-		return "例外：凭投票码随时看得到这一户的选择，打印信的工作人员也拿得到投票码，打印有记录。"
+		return "例外：凭投票码可随时查看本户的表决意见；打印通知信的工作人员也可获取投票码，打印操作均有记录。"
 	}
 	return ""
 }
@@ -110,34 +110,34 @@ func (p Poll) describeCode() string {
 func (p Poll) Caution() string {
 	switch {
 	case !p.Sealed:
-		return "这是记名表决：计票以后会公布每户的选择。"
+		return "本次为记名表决：计票后将公布每户的表决意见。"
 	case p.Reveals():
-		return "这是记名表决：公布结果以后，别人可能推算出您选了什么。"
+		return "本次为记名表决：结果公布后，他人可能推算出您的表决意见。"
 	}
-	return "这是记名表决：经办的人查得到您选了什么，公布的结果里不写。"
+	return "本次为记名表决：经办人员可查看您的表决意见，公布的结果中不予列出。"
 }
 
 // describePublishedData returns the Chinese text that tells voters what is published after the count,
 // and what it reveals.
 func (p Poll) describePublishedData() string {
-	const unanimous = "投票的人都选得一样时，每个人的选择也就公开了。"
+	const unanimous = "如所有投票人意见一致，各人的表决意见将随结果公开。"
 	switch {
 	case p.Platform != "" && p.Reveals():
-		return "请注意：结果公布各选项的面积合计，知道各户面积的人可能由此算出您选了什么。" + unanimous
+		return "请注意：结果将公布各选项的面积合计，了解各户面积的人可能据此推算出您的表决意见。" + unanimous
 	case p.Platform != "":
 		return unanimous
 	case !p.Sealed:
-		return "计票以后公布全部表决数据，每户写明选择和面积，姓名和房号遮住一部分。"
+		return "计票后公布全部表决数据，列明每户的表决意见和面积，姓名和房号部分隐去。"
 	case p.WithholdAreas && !p.Reveals():
-		return "对外公布谁投了票和各选项的人数，不写谁选了什么。" + unanimous
+		return "对外公布投票人名单和各选项的人数，不公布个人表决意见。" + unanimous
 	case p.WithholdAreas:
-		return "对外公布谁投了票和各选项的人数；各选项的面积不公布，只公布是否达到比例。" + unanimous +
-			"面积是否达到比例取决于少数几户（如面积特别大的一户）时，别人也能推知这几户的选择。"
+		return "对外公布投票人名单和各选项的人数；各选项的面积不公布，仅公布是否达到比例。" + unanimous +
+			"面积是否达到比例取决于少数几户（如面积特别大的一户）时，他人也可推知相关住户的表决意见。"
 	case p.Reveals():
-		return "请注意：对外公布谁投了票、每户的面积和各选项的面积合计，别人可能由此算出您选了什么，选同一项的人越少越容易算出。" +
+		return "请注意：投票人名单、每户面积和各选项的面积合计将对外公布，他人可能据此推算出您的表决意见，选择同一选项的人数越少越容易推算。" +
 			unanimous
 	}
-	return "对外公布谁投了票和各选项的票数，不写谁选了什么。" + unanimous
+	return "对外公布投票人名单和各选项的票数，不公布个人表决意见。" + unanimous
 }
 
 // CheckWithhold returns a refusal unless the poll can still be made to withhold areas.
@@ -145,13 +145,13 @@ func (p Poll) CheckWithhold() error {
 	why := ""
 	switch {
 	case p.Options.Counting != rules.ByOwner:
-		why = "本次表决不按面积计票，本来就不公布面积。"
+		why = "本次表决不按面积计票，不涉及面积公布。"
 	case p.Platform != "":
-		why = "本次表决在官方平台进行，结果照该平台认证的公布。"
+		why = "本次表决在官方平台进行，按该平台认证的结果公布。"
 	case p.State != Preparing || p.Opens != nil:
-		why = "表决公告已经发布，或者表决已经终止，怎样公布结果不能再改。"
+		why = "表决公告已发布或表决已终止，无法修改结果公布方式。"
 	case !p.Sealed:
-		why = "本次表决发起时定的是公布每户的选择，不能再改。要改，请撤销以后重新发起。"
+		why = "本次表决发起时已设定公布每户的表决意见，无法修改。如需变更，请撤销后重新发起。"
 	default:
 		return nil
 	}

@@ -49,7 +49,7 @@ type Copies interface {
 // HeldError returns the error that refuses additions to a ledger with a gap.
 func HeldError() error {
 	return refuse(procedure.Conflict, CodeHeld,
-		"这次表决的数据是从较早的备份恢复的，工作人员核对以后才能继续收票，请稍后再来")
+		"本次表决的数据已从较早的备份恢复，经工作人员核对后方可继续收票，请稍后重试")
 }
 
 // DetectRollbacks compares every externally stored checkpoint with the database, and suspends each poll whose signed
@@ -122,7 +122,7 @@ func (k *Checkpointer) loadVerifiedPoll(ctx context.Context, number string) (Pol
 			return poll, nil, fmt.Errorf("hold %s: %w", number, err)
 		}
 		if held {
-			return poll, nil, refuse(procedure.Conflict, CodeHeld, "打开的是较早的备份：%s。工作人员核对以前不收票",
+			return poll, nil, refuse(procedure.Conflict, CodeHeld, "当前数据来自较早的备份：%s。工作人员完成核对前暂停收票",
 				gap.Text())
 		}
 	}

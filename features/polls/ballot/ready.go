@@ -36,7 +36,7 @@ func CheckPrecondition(ctx context.Context, r Reader, number string, on procedur
 	case polling.OnUncorrectedRoll:
 		uncorrected, err := countUncorrected(ctx, r, number, shown)
 		if err == nil && uncorrected.all == 0 {
-			return refuse(procedure.Conflict, CodeNotUpheld, "没有已采纳而未更正的异议，无需公布理由")
+			return refuse(procedure.Conflict, CodeNotUpheld, "无已采纳而未更正的异议，无需公布理由")
 		}
 		return err
 	case procedure.OnResult:
@@ -81,7 +81,7 @@ func countUncorrected(ctx context.Context, r Reader, number string, shown time.T
 		return n, err
 	}
 	if v.At.After(shown) && v.Version != p.SmallChange {
-		return n, refuse(procedure.Conflict, CodeShown, "清册第 %d 版是公示开始以后导入的，须重新公示，期满才能确定清册",
+		return n, refuse(procedure.Conflict, CodeShown, "清册第 %d 版在公示开始后导入，须重新公示，期满后方可确定清册",
 			v.Version)
 	}
 
@@ -103,7 +103,7 @@ func newestRoll(ctx context.Context, r Reader, number string) (RollVersion, erro
 		return RollVersion{}, err
 	}
 	if len(versions) == 0 {
-		return RollVersion{}, refuse(procedure.Conflict, CodeRoll, "清册还没有导入")
+		return RollVersion{}, refuse(procedure.Conflict, CodeRoll, "清册尚未导入")
 	}
 	return versions[0], nil
 }
@@ -116,7 +116,7 @@ func loadUsableRoll(ctx context.Context, r Reader, number string) (RollVersion, 
 	}
 	p, err := r.Poll(ctx, number)
 	if err == nil && v.Version <= p.OutdatedRoll {
-		err = refuse(procedure.Conflict, CodeRoll, "怎样计票已经更正，清册第 %d 版是按原来的办法算的，请重新导入",
+		err = refuse(procedure.Conflict, CodeRoll, "计票方式已更正，清册第 %d 版系按原方式统计，请重新导入",
 			v.Version)
 	}
 	return v, err
@@ -126,9 +126,9 @@ func loadUsableRoll(ctx context.Context, r Reader, number string) (RollVersion, 
 func checkCertified(p Poll) error {
 	switch {
 	case p.Imported == nil:
-		return refuse(procedure.Conflict, CodeResult, "官方平台的认证结果还没有录入")
+		return refuse(procedure.Conflict, CodeResult, "官方平台的认证结果尚未录入")
 	case p.Imported.Second == "":
-		return refuse(procedure.Conflict, CodeResult, "官方平台的认证结果须由第二人核对后才能采用")
+		return refuse(procedure.Conflict, CodeResult, "官方平台的认证结果须由第二人核对后方可采用")
 	}
 	return nil
 }
@@ -142,7 +142,7 @@ func loadAnsweredObjections(ctx context.Context, r Reader, number, about, to str
 	}
 	open := slicex.Count(objections, func(o Objection) bool { return o.Answered == nil })
 	if open > 0 {
-		return nil, refuse(procedure.Conflict, CodeObjection, "还有 %d 件对%s的异议未答复", open, to)
+		return nil, refuse(procedure.Conflict, CodeObjection, "尚有 %d 件对%s的异议未答复", open, to)
 	}
 	return objections, nil
 }

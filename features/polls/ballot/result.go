@@ -56,10 +56,10 @@ func (r Result) describeOutcome() string {
 func (r Result) Marks() string {
 	var marks []string
 	if r.Late > 0 {
-		marks = append(marks, fmt.Sprintf("计入的票中有 %d 张是截止前收到、截止后录入的", r.Late))
+		marks = append(marks, fmt.Sprintf("计入的表决票中有 %d 张于截止前收到、截止后录入", r.Late))
 	}
 	if r.SetAside > 0 {
-		marks = append(marks, fmt.Sprintf("另有 %d 张纸质票写明原因，没有计入", r.SetAside))
+		marks = append(marks, fmt.Sprintf("另有 %d 张纸质票未计入，均已注明原因", r.SetAside))
 	}
 	if r.Calls.Drawn > 0 {
 		marks = append(marks, r.Calls.Text())

@@ -117,7 +117,7 @@ func (ch *checker) doubtHugeHomes() {
 	slices.Sort(areas)
 	for _, d := range homes {
 		if median := areas[(len(areas)-1)/2]; d.line.Area > 10*median {
-			d.row.Doubt(ch.at[fieldArea], "是一般住宅的十倍以上，请核对小数点")
+			d.row.Doubt(ch.at[fieldArea], "面积为一般住宅的十倍以上，请核对小数点")
 		}
 	}
 }
@@ -143,7 +143,7 @@ func (ch *checker) buildReport() (report Report) {
 	if ch.Counting == rules.ByOwner {
 		total, _ := ch.Total(ch.at[fieldArea])
 		if stated, why := parseArea(stripAreaFormatting(total.Rounded()), total.Number); why == "" && stated != read {
-			ch.Note("", 0, "文件里写的合计是 %s 平方米，读到的各行加起来是 %s 平方米，请核对",
+			ch.Note("", 0, "文件所列合计为 %s 平方米，已读取各行之和为 %s 平方米，请核对",
 				formatArea(stated), formatArea(read))
 		}
 	}
@@ -217,7 +217,7 @@ func (r rowReader) readRow() {
 
 	r.sayWhoVotes()
 	if r.fieldText(fieldIDs) != "" && r.needsNumbers(*l) && !hasAllOwnerIDs(*l) {
-		r.draft.row.Doubt(r.at[fieldIDs], "没有能区分同名人的号码")
+		r.draft.row.Doubt(r.at[fieldIDs], "缺少可区分同名人员的证件号码")
 	}
 }
 
@@ -226,10 +226,10 @@ func (r rowReader) sayWhoVotes() {
 	l, row := &r.draft.line, r.draft.row
 	switch {
 	case l.Developer:
-		row.Result = []string{"还没有售出，由建设单位投票"}
+		row.Result = []string{"尚未售出，由建设单位投票"}
 	case r.Counting == rules.ByOwner && !l.Delivered:
-		row.Result = []string{"还没有交付，由建设单位投票"}
-		r.Note("", 0, "有的房屋还没有交付，由建设单位投票，写在这些行的结果里")
+		row.Result = []string{"尚未交付，由建设单位投票"}
+		r.Note("", 0, "部分房屋尚未交付，由建设单位投票，详见相应行的结果")
 	case l.Guardian != "":
 		row.Result = []string{"由监护人" + l.Guardian + "投票"}
 	case l.Voter != "" && len(l.Owners) == 1 && l.Voter != l.Owners[0].Name:
@@ -252,7 +252,7 @@ func (r rowReader) readArea() {
 	cell := r.cell(fieldArea)
 	text := cell.Rounded()
 	if text != cell.Text {
-		r.Note("", 0, "面积有两位以上小数的，四舍五入到两位")
+		r.Note("", 0, "面积超过两位小数的，四舍五入保留两位")
 	}
 
 	area, why := parseArea(stripAreaFormatting(text), cell.Number)
@@ -291,7 +291,7 @@ func (r rowReader) readAddress() {
 	case r.HasIn(r.draft.row, r.at[fieldCode]) && !r.Corrected:
 		r.require(fieldCode)
 	case l.Room == "":
-		r.reject(fieldRoom, "没有填写，文件里又没有“编号”一列，无法与别处区分")
+		r.reject(fieldRoom, "未填写，且文件中无“编号”列，无法与其他房屋区分")
 	default:
 		l.Code = r.generateCode(*l)
 	}
@@ -370,7 +370,7 @@ func (r rowReader) readDelivered() bool {
 	case text != "":
 		first, last, why := r.cell(fieldHandover).Span()
 		if why == "" && !r.Day.IsZero() && last.After(r.Day) && !first.After(r.Day) {
-			why = "到今天交付了没有，要看是哪一天：请写成 2026-03-02"
+			why = "须依据具体日期判断目前是否已交付，格式如 2026-03-02"
 		}
 		if why != "" {
 			r.reject(fieldHandover, "%s", why)
@@ -383,11 +383,11 @@ func (r rowReader) readDelivered() bool {
 			Row:    row.Number,
 			Column: r.heading(fieldHandover),
 			About:  "handover",
-			Text: fmt.Sprintf("%s没有“%s”。没有这个日期的房屋，都还没有交付吗？",
+			Text: fmt.Sprintf("%s未填写“%s”。请确认未填写该日期的房屋是否均未交付。",
 				row.At(), r.heading(fieldHandover)),
 			Choices: []table.Choice{
-				{Value: answerNo, Label: "还没有交付，由建设单位投票"},
-				{Value: answerYes, Label: "已经交付，由业主投票"},
+				{Value: answerNo, Label: "尚未交付，由建设单位投票"},
+				{Value: answerYes, Label: "已交付，由业主投票"},
 			},
 		})
 		word = yesOrNo(answer != answerNo)

@@ -135,10 +135,10 @@ func newLayout(counting rules.Counting, limits Limits) (layout, error) {
 	if counting == rules.ByOwner {
 		l.spec.Standing = []string{"业主", "业主本人", "产权人", "权利人", "房主", householdHead}
 		l.spec.Unfit = isTenant
-		l.spec.Caution = "房屋不列入，总人数和总面积就少算这一处；业主换了人的，请改写成现在的业主。"
+		l.spec.Caution = "房屋不列入的，不计入总人数和总面积；业主已变更的，请改为现业主。"
 		l.spec.Outcomes = []table.Outcome{
-			{Label: "还没有交付，由建设单位投票", Column: l.at[fieldDelivered], Text: table.No},
-			{Label: "还没有售出，由建设单位投票", Column: l.at[fieldDeveloper], Text: table.Yes},
+			{Label: "尚未交付，由建设单位投票", Column: l.at[fieldDelivered], Text: table.No},
+			{Label: "尚未售出，由建设单位投票", Column: l.at[fieldDeveloper], Text: table.Yes},
 		}
 	}
 
@@ -244,10 +244,10 @@ func addOwnerColumns(all *[fields]table.Column) {
 		// A cellar that is registered with its home has no vote, one with a title of its own has
 		// (最高法建筑物区分所有权解释第二条).
 		Labels: map[string]string{
-			"住宅":  "是住宅，计票",
-			"非住宅": "有自己的产权登记，算非住宅，计票",
-			"车位":  "同车位一样对待",
-			"":    "没有自己的产权登记，不列入清册",
+			"住宅":  "住宅，参与计票",
+			"非住宅": "有独立产权登记，按非住宅计票",
+			"车位":  "按车位处理",
+			"":    "无独立产权登记，不列入清册",
 		},
 	}
 
@@ -276,7 +276,7 @@ func addOwnerColumns(all *[fields]table.Column) {
 		Example:  "登记簿",
 		Also:     []string{"面积依据", "面积出处", "建筑面积来源"},
 		Assume:   table.Absent,
-		Waiver:   "没有写明，不影响计票",
+		Waiver:   "未注明，不影响计票",
 		Means: table.Synonyms(map[string]string{
 			"登记簿": "不动产登记簿 不动产权证书 不动产权证 房屋所有权证 房产证 产权证 登记 登记薄 房屋登记簿 产权登记 不动产登记",
 			"实测":  "测绘 测绘成果 实测绘 实测面积 实测报告 测绘报告",
@@ -354,7 +354,7 @@ func addOwnerColumns(all *[fields]table.Column) {
 				"是否建设单位所有", "开发商所有", "是否开发商所有", "是否未售", "未售", "建设单位持有", "销售状态",
 				"销售情况", "售出情况",
 			},
-			Labels: map[string]string{table.Yes: "还没有售出，是建设单位的", table.No: "已经售出"},
+			Labels: map[string]string{table.Yes: "尚未售出，属建设单位所有", table.No: "已售出"},
 		},
 		"未售 未售出 未出售 尚未出售 未销售 待售 在售",
 		"已售 已售出 已出售 已销售 售出",
@@ -371,7 +371,7 @@ func addOwnerColumns(all *[fields]table.Column) {
 				"是否交付", "是否已交付", "交付", "交付情况", "交付状态", "是否交房", "已交房", "交房情况", "是否收房",
 				"收房情况", "是否交楼", "交楼情况", "交房状态", "交楼状态",
 			},
-			Labels: map[string]string{table.Yes: "已经交付，由业主投票", table.No: "还没有交付，由建设单位投票"},
+			Labels: map[string]string{table.Yes: "已交付，由业主投票", table.No: "尚未交付，由建设单位投票"},
 		},
 		"已交 已收房 已交楼 已交付 已交房 已入住",
 		"未交 尚未交付 未收房 未交楼 未交付 未交房",

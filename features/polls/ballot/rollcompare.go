@@ -73,7 +73,7 @@ func (ch *checker) rejectDuplicateHomes() {
 	homes := roll.Homes{
 		Table:  ch.Table,
 		Places: ch.addressColumns(),
-		Twice:  func(first *roll.Home) string { return "与" + first.Row.At() + "是同一处" },
+		Twice:  func(first *roll.Home) string { return "与" + first.Row.At() + "为同一处房屋" },
 	}
 
 	placed := slices.DeleteFunc(slices.Clone(ch.drafts), func(d *draft) bool { return d.line.Building == "" })
@@ -107,7 +107,7 @@ func (ch *checker) rejectDuplicateResidents() {
 			continue
 		}
 		if first := people.add(ownerSetKey(d.line), i); first >= 0 {
-			ch.rejectDraft(d, fieldNames, "与%s是同一人", ch.drafts[first].row.At())
+			ch.rejectDraft(d, fieldNames, "与%s为同一人", ch.drafts[first].row.At())
 		}
 	}
 }
@@ -146,17 +146,17 @@ func (ch *checker) checkBuyerKeys() {
 		switch stray := keyed < keyless; { // the few are mistaken, not the many
 		case stray && l.Buyer != "":
 			ch.rejectDraft(d, fieldBuyer,
-				"另有 %d 行没有填写买受人标识：请把这一格清空，填写证件号码；或者每行都填买受人标识", keyless)
+				"另有 %d 行未填写买受人标识：请清空本单元格并填写证件号码，或为每行填写买受人标识", keyless)
 			continue
 		case stray:
 			continue
 		case l.Buyer == "":
-			ch.rejectDraft(d, fieldBuyer, "%s填写了买受人标识，这一行没有填写", ch.drafts[first].row.At())
+			ch.rejectDraft(d, fieldBuyer, "%s已填写买受人标识，本行未填写", ch.drafts[first].row.At())
 			continue
 		}
 
 		if first := keys.add(l.Buyer, i); first >= 0 && !sameOwners(ch.drafts[first].line, l) {
-			ch.rejectDraft(d, fieldBuyer, "与%s的买受人标识相同，业主却不同", ch.drafts[first].row.At())
+			ch.rejectDraft(d, fieldBuyer, "与%s的买受人标识相同，但业主不同", ch.drafts[first].row.At())
 			continue
 		}
 		if !hasAllOwnerIDs(l) {
@@ -164,7 +164,7 @@ func (ch *checker) checkBuyerKeys() {
 		}
 
 		if first := owners.add(ownerSetKey(l), i); first >= 0 && ch.drafts[first].line.Buyer != l.Buyer {
-			ch.rejectDraft(d, fieldBuyer, "与%s的业主相同，买受人标识却不同", ch.drafts[first].row.At())
+			ch.rejectDraft(d, fieldBuyer, "与%s的业主相同，但买受人标识不同", ch.drafts[first].row.At())
 		}
 	}
 }

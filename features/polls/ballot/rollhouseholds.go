@@ -28,7 +28,7 @@ func (ch *checker) leaveOutVacantHomes() {
 			vacant = append(vacant, row)
 		}
 	}
-	ch.AssumeLeftOut(vacant, "vacant", fmt.Sprintf("有 %d 处房屋没有写姓名，注明没有人住。", len(vacant)), "没有人住")
+	ch.AssumeLeftOut(vacant, "vacant", fmt.Sprintf("有 %d 处房屋未填写姓名，且注明无人居住。", len(vacant)), "无人居住")
 	ch.Compact()
 }
 
@@ -69,6 +69,6 @@ func (ch *checker) leaveOutRelatives() {
 		relatives = append(relatives, members[h]...)
 	}
 	ch.AssumeLeftOut(relatives, "relatives",
-		fmt.Sprintf("每户由户主代表。另有 %d 行是同一户的其他成员。", len(relatives)), "这一户由户主代表")
+		fmt.Sprintf("每户由户主代表。另有 %d 行为同一户的其他成员。", len(relatives)), "该户由户主代表")
 	ch.Compact()
 }

@@ -25,10 +25,10 @@ func (r rowReader) readOwners() {
 	case r.draft.line.Developer && (text == "" || text == unsoldName):
 		return
 	case text == unsoldName:
-		r.reject(fieldNames, "不是姓名；没有卖出的，请在“建设单位所有”一列填“是”")
+		r.reject(fieldNames, "不是有效姓名；尚未售出的，请在“建设单位所有”列填写“是”")
 		return
 	case shareInName.MatchString(text):
-		r.reject(fieldNames, "里面有份额，请把份额填在“份额”一列")
+		r.reject(fieldNames, "含有份额，请将份额填入“份额”列")
 		return
 	case r.require(fieldNames) == "":
 		return
@@ -49,7 +49,7 @@ func (r rowReader) readOwners() {
 		shares = slices.Repeat(shares, min(len(names), maxOwners))
 	}
 	if slices.Contains(names, "") {
-		r.reject(fieldNames, "分号之间没有姓名")
+		r.reject(fieldNames, "分号之间缺少姓名")
 		return
 	}
 	if len(names) > maxOwners {
@@ -71,7 +71,7 @@ func (r rowReader) readOwners() {
 			owners[i].ID, r.draft.numbers[i] = n.Shown(), n
 		}
 	case len(numbers) > 0:
-		r.reject(fieldIDs, "有 %d 个，与 %d 名业主不对应；几个人之间请用分号隔开", len(numbers), len(names))
+		r.reject(fieldIDs, "有 %d 个，与 %d 名业主不对应；多人之间请用分号隔开", len(numbers), len(names))
 	}
 
 	r.readAges()
@@ -127,11 +127,11 @@ func (r rowReader) checkOwnership() {
 	switch r.fieldText(fieldHolding) {
 	case "单独":
 		if joint {
-			r.reject(fieldHolding, "单独所有却有 %d 名业主", len(l.Owners))
+			r.reject(fieldHolding, "持有方式为单独所有，但有 %d 名业主", len(l.Owners))
 		}
 	case "共同":
 		if !joint {
-			r.reject(fieldHolding, "共同共有却只有一名业主")
+			r.reject(fieldHolding, "持有方式为共同共有，但仅有一名业主")
 		}
 	case "按份":
 		if !joint || l.Owners[0].Den == 0 {
@@ -141,7 +141,7 @@ func (r rowReader) checkOwnership() {
 
 	named := func(o Owner) bool { return identity.SameName(o.Name, l.Voter) }
 	if len(l.Owners) > 1 && l.Voter != "" && !slices.ContainsFunc(l.Owners, named) {
-		r.reject(fieldVoter, "不是这个单元的业主")
+		r.reject(fieldVoter, "不是该房屋的业主")
 	}
 }
 

@@ -31,7 +31,7 @@ func (ch *checker) identifyPeople() {
 	mentions, places := ch.collectMentions()
 	for _, i := range findFilledDownNumbers(mentions) {
 		ch.rejectDraft(ch.drafts[places[i].draft], fieldIDs,
-			"许多姓名不同的人都是这一个号码，可能是向下填充造成的，请核对")
+			"多名姓名不同的人员使用同一号码，可能由向下填充造成，请核对")
 		mentions[i].Number, mentions[i].Known = identity.Number{}, ""
 	}
 
@@ -273,16 +273,16 @@ func (ch *checker) askSamePerson(a, b *draft, i, j int, doubt identity.Doubt) bo
 		return namesakes.AreOneResident(a.namesake(i), b.namesake(j))
 	}
 
-	text := fmt.Sprintf("%s和%s都有“%s”，证件号码是 %s 和 %s，看不出是否相同。是同一人吗？",
+	text := fmt.Sprintf("%s和%s均有“%s”，证件号码分别为 %s 和 %s，无法判断是否相同。请确认是否为同一人。",
 		a.row.At(), b.row.At(), table.Shorten(x.Name), x.ID, y.ID)
 	if oneNumber {
-		text = fmt.Sprintf("%s的“%s”和%s的“%s”证件号码相同，姓名不同。是同一人吗？",
+		text = fmt.Sprintf("%s的“%s”和%s的“%s”证件号码相同，姓名不同。请确认是否为同一人。",
 			a.row.At(), table.Shorten(x.Name), b.row.At(), table.Shorten(y.Name))
 	}
 
 	whole := func(n identity.Number) bool { return n.Complete() || n.Hidden() != "" }
 	if oneNumber && !(whole(a.number(i)) && whole(b.number(j))) {
-		text = fmt.Sprintf("%s的“%s”和%s的“%s”姓名相近，证件号码看得见的数位相同。是同一人吗？",
+		text = fmt.Sprintf("%s的“%s”和%s的“%s”姓名相近，证件号码的可见数位相同。请确认是否为同一人。",
 			a.row.At(), table.Shorten(x.Name), b.row.At(), table.Shorten(y.Name))
 	}
 
@@ -318,8 +318,8 @@ func (d *draft) namesake(owner int) roll.Namesake {
 // turns 18 within a year.
 func (ch *checker) checkAges() {
 	for _, d := range ch.drafts {
-		const minor = "未满十八周岁：表决日还没有定，按今天 %s计算是 %d 周岁"
-		switch age, young := ch.isMinor(d, 0, "满，列入清册", "不满，不列入"); {
+		const minor = "未满十八周岁：表决日期尚未确定，按今日 %s计算为 %d 周岁"
+		switch age, young := ch.isMinor(d, 0, "已满，列入清册", "未满，不列入"); {
 		case young && ch.Counting == rules.ByResident:
 			d.row.LeaveOut(minor, ch.Day.Long(), age)
 		case young:
@@ -349,7 +349,7 @@ func (ch *checker) isMinor(d *draft, owner int, yes, no string) (age int, young 
 		Row:    d.row.Number,
 		Column: ch.heading(fieldNames),
 		About:  "age\n" + d.line.Code + "\n" + name,
-		Text: fmt.Sprintf("%s的“%s”到%s才满十八周岁。表决从哪天开始还没有定：到那天满十八周岁吗？",
+		Text: fmt.Sprintf("%s的“%s”将于%s年满十八周岁。表决开始日期尚未确定，请确认届时是否年满十八周岁。",
 			d.row.At(), table.Shorten(name), from.Long()),
 		Choices: []table.Choice{{Value: answerYes, Label: yes}, {Value: answerNo, Label: no}},
 	})
@@ -375,7 +375,7 @@ func (ch *checker) checkGuardians() {
 		children := 0
 		for j, o := range l.Owners {
 			if slices.Contains(voters, o) {
-				if _, young := ch.isMinor(d, j, "满，由本人投票", "不满，由监护人投票"); !young {
+				if _, young := ch.isMinor(d, j, "已满，由本人投票", "未满，由监护人投票"); !young {
 					break
 				}
 				children++

@@ -54,7 +54,7 @@ func (ch *checker) mergeOwnerRows() {
 			origin = row
 		case c.Joined && origin != nil && origin.Cell(area).Text == c.Text:
 			for _, r := range []*table.Row{origin, row} {
-				r.Reject(area, "是合并单元格，无法判断是每一处的面积还是合计，请拆开后逐行填写")
+				r.Reject(area, "为合并单元格，无法区分单处面积与合计面积，请拆分后逐行填写")
 			}
 		}
 
@@ -109,11 +109,11 @@ func (ch *checker) askAboutCoOwners(home string, before, row *table.Row) (answer
 		Row:    row.Number,
 		Column: ch.heading(fieldNames),
 		About:  "owners in rows",
-		Text: fmt.Sprintf("%s和%s是同一处房屋，业主分别是“%s”和“%s”。这样的几行，写的是同一处的共有人吗？",
+		Text: fmt.Sprintf("%s和%s为同一处房屋，业主分别为“%s”和“%s”。请确认此类各行所列人员是否为共有人。",
 			before.At(), row.At(), table.Shorten(first[0]), table.Shorten(next[0])),
 		Choices: []table.Choice{
 			{Value: answerYes, Label: "是共有人，合为一处"},
-			{Value: answerNo, Label: "不是，逐行指出来"},
+			{Value: answerNo, Label: "不是共有人，逐行提示"},
 		},
 	}
 	q = q.WithFurtherChoices(ch.addressParts...)
@@ -171,9 +171,9 @@ func (ch *checker) splitParking() {
 	})
 
 	if split > 0 {
-		ch.Note("", 0, "有 %d 行另写着车位面积，各另列为一处车位，业主相同；车位计不计票，按这次表决的规定", split)
+		ch.Note("", 0, "有 %d 行另填有车位面积，已分别单列为同一业主的车位；车位是否计票，按本次表决的规定执行", split)
 	}
 	if bare > 0 {
-		ch.Note("", 0, "有 %d 行只有车位号，没有车位面积，这些车位没有列入", bare)
+		ch.Note("", 0, "有 %d 行仅有车位号而无车位面积，相应车位未列入", bare)
 	}
 }

@@ -64,7 +64,7 @@ func (r rowReader) readShareTexts() []string {
 	}
 	cell := r.cell(fieldShares)
 	if (cell.Number && !storedShares.MatchString(text)) || (!cell.Number && cell.Mangled() != "") {
-		r.reject(fieldShares, "分数可能被当作了日期，请将这一列设为文本后重新填写")
+		r.reject(fieldShares, "分数可能被识别为日期，请将该列设为文本后重新填写")
 		return nil
 	}
 	return identity.Parts(text)
@@ -79,7 +79,7 @@ func (r rowReader) readShares(owners []Owner, shares []string) {
 		d, errDen := strconv.ParseUint(den, 10, 63)
 		switch {
 		case errNum != nil || errDen != nil || d > maxDenominator:
-			r.reject(fieldShares, "“%s”不是分数，如 1/2", table.Shorten(share))
+			r.reject(fieldShares, "“%s”不是分数，格式如 1/2", table.Shorten(share))
 			return
 		case d == 0:
 			r.reject(fieldShares, "“%s”的分母为零", share)
@@ -90,12 +90,12 @@ func (r rowReader) readShares(owners []Owner, shares []string) {
 		}
 
 		if strings.ContainsAny(share, ".%") {
-			hint = "；除不尽的请写分数，如 1/3"
+			hint = "；无法整除的请填写分数，如 1/3"
 		}
 		owners[i].Num, owners[i].Den = int64(n), int64(d)
 		sum.Add(sum, big.NewRat(int64(n), int64(d)))
 	}
 	if sum.Cmp(big.NewRat(1, 1)) != 0 {
-		r.reject(fieldShares, "合计是 %s，不等于 1%s", sum.RatString(), hint)
+		r.reject(fieldShares, "合计为 %s，不等于 1%s", sum.RatString(), hint)
 	}
 }

@@ -52,14 +52,14 @@ func (ch *checker) checkAssumedHomes() {
 		why := ""
 		switch address := strings.Join([]string{p.Building, p.Stair, p.Floor, p.Room, ch.text(row, fieldCode)}, " "); {
 		case parkingPlace.MatchString(address):
-			use, why = "车位", "地址像是车位，先按车位算"
+			use, why = "车位", "地址疑似车位，暂按车位处理"
 		case otherPlace.MatchString(address):
-			why = "地址里写着“" + strings.TrimSpace(otherPlace.FindString(address)) + "”，不像住宅"
+			why = "地址中含有“" + strings.TrimSpace(otherPlace.FindString(address)) + "”，疑似非住宅"
 		case areas[n] > 0 && areas[n] < min(sorted[3*len(sorted)/4]*2/5, 45_00):
 			// not the median: spaces may be as many as homes
-			why = "面积比一般住宅小得多"
+			why = "面积明显小于一般住宅"
 		case 2*numbered > len(rows) && !isNumberedRoom(p.Room):
-			why = "房号的写法和别的不一样"
+			why = "房号格式与其他行不一致"
 		default:
 			continue
 		}
@@ -68,7 +68,7 @@ func (ch *checker) checkAssumedHomes() {
 			Column:  ch.heading(fieldUse),
 			About:   "use\n" + why,
 			Default: use,
-			Text:    why + "。这样的各行算哪一种？",
+			Text:    why + "。请选择此类房屋的用途。",
 		}
 
 		for _, word := range append(slices.Clone(ch.spec.Columns[column].Words), "") {
@@ -114,15 +114,15 @@ func (ch *checker) doubtOtherEstates() {
 			Column:  ch.heading(fieldEstate),
 			About:   "estate\n" + estate,
 			Default: answerYes,
-			Text: fmt.Sprintf("“%s”的 %d 行和多数房屋不在一个小区。它们参加这次表决吗？",
+			Text: fmt.Sprintf("“%s”的 %d 行与多数房屋不属于同一小区。请确认是否参加本次表决。",
 				table.Shorten(estate), counts[estate]),
 			Choices: []table.Choice{
-				{Value: answerYes, Label: "参加，照样列入"},
-				{Value: table.NotImported, Label: "是别的小区的，不列入"},
+				{Value: answerYes, Label: "参加，列入清册"},
+				{Value: table.NotImported, Label: "属于其他小区，不列入"},
 			},
 		})
 		if answer == table.NotImported {
-			ch.Rows[n].LeaveOut("是“%s”的房屋", table.Shorten(estate))
+			ch.Rows[n].LeaveOut("属于“%s”的房屋", table.Shorten(estate))
 		}
 	}
 }

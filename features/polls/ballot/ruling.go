@@ -31,7 +31,7 @@ func checkResultUncontested(ctx context.Context, r Reader, number string) error 
 	upheld, err := hasUpheldObjection(ctx, r, number)
 	if upheld {
 		return refuse(procedure.Conflict, CodeUpheld,
-			"有对结果的异议已经成立，不能自行公布最终结果。请报街道决定结果是否有效")
+			"存在已成立的结果异议，不得自行公布最终结果。请报街道决定结果是否有效")
 	}
 	return err
 }
@@ -41,7 +41,7 @@ func checkObjectionUpheld(ctx context.Context, r Reader, number string) error {
 	upheld, err := hasUpheldObjection(ctx, r, number)
 	if err == nil && !upheld {
 		return refuse(procedure.Conflict, CodeNotUpheld,
-			"没有成立的异议。计票有误的，请先登记为对结果的异议，并答复为成立")
+			"暂无已成立的异议。计票有误的，请先登记为对结果的异议，并答复为成立")
 	}
 	return err
 }

@@ -137,5 +137,5 @@ func CheckNoSheetsWaiting(n int64) error {
 		return nil
 	}
 	return refuse(procedure.Conflict, CodeWaiting,
-		"还有 %d 张表决票只录了一遍，或者两遍不一致。请另一个人录第二遍；不能计入或者见证人不能确认的，登记为不计入", n)
+		"尚有 %d 张表决票未复录或两次录入不一致。请由另一人复录；无法计入或见证人无法确认的，请登记为不计入", n)
 }

@@ -188,9 +188,9 @@ func (p *pollBallots) checkReplacement(v *voterRow, c ballot.Cast) error {
 	case !isOnline && counts != ballot.Web && c.Again != "":
 		return nil
 	case counts != ballot.Web:
-		return db.Conflict(ballot.CodeVoted, "第 %s 号已有%s表决票计入，不能再投。"+remedyOfMiscount, v.No, counts.Label())
+		return db.Conflict(ballot.CodeVoted, "第 %s 号已有%s表决票计入，不得重复投票。"+remedyOfMiscount, v.No, counts.Label())
 	case isOnline:
-		return db.Conflict(ballot.CodeVoted, "第 %s 号已有网上表决票计入，不能再投", v.No)
+		return db.Conflict(ballot.CodeVoted, "第 %s 号已有网上表决票计入，不得重复投票", v.No)
 	case c.Signed == "" && !p.terms.NeedsReceipt():
 		return db.Conflict(ballot.CodeVoted, "第 %s 号已在网上表决；以纸质票更正须附签字清单", v.No)
 	}
@@ -217,14 +217,14 @@ func (p *pollBallots) checkProxy(c ballot.Cast) error {
 	case p.terms.Proxies == 0:
 		return db.Conflict(ballot.CodeProxy, "本次表决不允许委托他人代投")
 	case agent == c.Voter:
-		return db.Invalid(ballot.CodeProxy, "受托人不能是本人")
+		return db.Invalid(ballot.CodeProxy, "受托人不得为表决人本人")
 	case isEmptyOrDigits(agent) && p.voters[agent] == nil:
-		return db.Invalid(ballot.CodeProxy, "受托人：清册上没有第 %.20s 号", agent)
+		return db.Invalid(ballot.CodeProxy, "受托人：清册中未找到第 %.20s 号", agent)
 	}
 
 	represented := p.representedBy(agent)
 	if !represented[c.Voter] && int64(len(represented)) >= p.terms.Proxies {
-		return db.Conflict(ballot.CodeProxy, "一人最多代 %d 户表决，该受托人已满。同名的另一个人，请在姓名后面加上住址",
+		return db.Conflict(ballot.CodeProxy, "每人最多代 %d 户表决，该受托人已达上限。如为同名的其他人员，请在姓名后注明住址",
 			p.terms.Proxies)
 	}
 
@@ -392,7 +392,7 @@ func (w *Writer) MarkSigned(ctx context.Context, number, voter string, clock fun
 }
 
 // remedyOfMiscount says what to do about a paper ballot that two people have entered wrongly.
-const remedyOfMiscount = "计入的与原票不符的，开票前可写明原因重新录入；开票后" + remedyByObjection
+const remedyOfMiscount = "计入内容与原票不符的，开票前可写明原因重新录入；开票后" + remedyByObjection
 
 // remedyByObjection is the only remedy after the count.
-const remedyByObjection = "请在异议期内登记为对结果的异议；异议成立的，票数不改，由街道决定结果有效还是表决无效"
+const remedyByObjection = "请在异议期内登记为对结果的异议；异议成立的，票数不作更改，由街道决定结果有效或表决无效"

@@ -49,7 +49,7 @@ func (w *Writer) SaveCertified(ctx context.Context, number string, certified bal
 			return err
 		}
 		if terms.Platform == "" {
-			return db.Conflict(ballot.CodeResult, "表决 %s 在本系统进行，不能以外来的结果代替表决票", number)
+			return db.Conflict(ballot.CodeResult, "表决 %s 在本系统进行，不得以外部平台的结果代替表决票", number)
 		}
 
 		audit := func(what string) error {
@@ -79,16 +79,16 @@ func (w *Writer) SaveCertified(ctx context.Context, number string, certified bal
 			case same && (old.Second != "" || (certified.By == old.By && certified.File == old.File)):
 				return nil
 			case old.Second != "":
-				return db.Conflict(ballot.CodeResult, "表决 %s 已有经复核的平台结果，不可更改。两人都录错了的，"+
-					"请运行监控在结果确定以前终止办件，重新发起以后再录", number)
+				return db.Conflict(ballot.CodeResult, "表决 %s 已有经复核的平台结果，不可更改。如两人均录入有误，"+
+					"请联系运行监控人员在结果确定前终止办件，重新发起后再录入", number)
 			case certified.By == old.By:
 				what = "改正认证结果"
 			case !same:
 				differs = procedure.Errorf(
 					procedure.Conflict,
 					ballot.CodeResult,
-					"您录入的与第一人录入的不同。请两人一起核对认证文件；由第一人改正后，您再录入一次。"+
-						"第一人不在的，请第三个人再录一遍：有两人一致即有效。",
+					"您录入的内容与第一人不一致。请共同核对认证文件，待第一人改正后重新录入。"+
+						"第一人不在岗的，可由第三人复录，任意两人一致即有效。",
 				)
 				old.Differing = &certified
 				if row.Certified, err = db.Encode(old); err != nil {
@@ -111,7 +111,7 @@ func (w *Writer) SaveCertified(ctx context.Context, number string, certified bal
 		}
 
 		if row.Result != "" || row.State == string(ballot.Void) {
-			return db.Conflict(ballot.CodeResult, "表决 %s 已有结果或已作废，不能导入平台结果", number)
+			return db.Conflict(ballot.CodeResult, "表决 %s 已有结果或已作废，无法导入平台结果", number)
 		}
 		if err := core.Attach(tx, number, []string{certified.File}); err != nil {
 			return err

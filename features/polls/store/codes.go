@@ -90,7 +90,7 @@ func (r *Reader) VoterByCode(ctx context.Context, hash ballot.Digest) (number, n
 		return "", "", err
 	}
 	if l.no == "" {
-		return "", "", db.NotFound(ballot.CodeCode, "这个表决码无效，请核对后重新输入")
+		return "", "", db.NotFound(ballot.CodeCode, "投票码无效，请核对后重新输入")
 	}
 	return l.poll, l.no, nil
 }

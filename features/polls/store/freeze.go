@@ -153,7 +153,7 @@ func (f *rollFreezer) flush() error {
 func (f *rollFreezer) write(b *voterBatch) error {
 	err := b.voters.Write()
 	if db.IsDuplicateKey(err) {
-		return db.Invalid(ballot.CodeRoll, "清册中有编号出现两次，在第 %s 号至第 %s 号之间", b.first, b.last)
+		return db.Invalid(ballot.CodeRoll, "清册中存在重复编号，位于第 %s 号至第 %s 号之间", b.first, b.last)
 	}
 	if err != nil {
 		return fmt.Errorf("store the voters: %w", err)

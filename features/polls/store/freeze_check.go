@@ -42,9 +42,9 @@ func (c *rollCheck) add(v ballot.Voter) {
 func (c *rollCheck) verify() error {
 	switch v := c.version; {
 	case hasDuplicates(c.pseudonyms):
-		return db.Invalid(ballot.CodeRoll, "清册中有代号出现两次")
+		return db.Invalid(ballot.CodeRoll, "清册中存在重复代号")
 	case hasDuplicates(c.units):
-		return db.Invalid(ballot.CodeRoll, "清册中有户号出现两次")
+		return db.Invalid(ballot.CodeRoll, "清册中存在重复户号")
 	case v.Voters == 0, len(c.pseudonyms) != v.Voters, len(c.units)+v.Excluded != v.Lines,
 		c.total != rules.Weight{Heads: v.Heads, Area: v.Area}:
 		return errRollMismatch(v)
@@ -59,6 +59,6 @@ func hasDuplicates(list []uint64) bool {
 }
 
 func errRollMismatch(v pollRollRow) error {
-	return db.Conflict(ballot.CodeRoll, "计票清册与表决 %s 的清册第 %d 版不符：清册可能刚被更正，请重新核对",
+	return db.Conflict(ballot.CodeRoll, "计票清册与表决 %s 的清册第 %d 版不符：清册可能已被更正，请重新核对",
 		v.Poll, v.Version)
 }

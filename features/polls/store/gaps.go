@@ -83,12 +83,12 @@ func (w *Writer) ResumePoll(ctx context.Context, number, reason string, by proce
 		return err
 	}
 	if reason == "" {
-		return db.Invalid(ballot.CodeHeld, "请写明理由，会公布在表决公示页上")
+		return db.Invalid(ballot.CodeHeld, "请填写理由，该理由将在表决公示页公布")
 	}
 
 	return w.changePoll(ctx, number, func(tx *gorm.DB, p *pollRow) error {
 		if !p.Held {
-			return db.Conflict(ballot.CodeHeld, "表决 %s 没有停止收票", number)
+			return db.Conflict(ballot.CodeHeld, "表决 %s 未停止收票", number)
 		}
 		p.Held = false
 		result := tx.Model(&gapRow{}).Where("poll = ? AND decided = 0", number).

@@ -68,7 +68,7 @@ func (w *Writer) AddLetters(ctx context.Context, number, after string, l ballot.
 
 	return w.changePoll(ctx, number, func(tx *gorm.DB, p *pollRow) error {
 		if !p.Frozen || (p.State != string(ballot.Preparing) && p.State != string(ballot.Open)) {
-			return procedure.Errorf(procedure.Conflict, ballot.CodeRoll, "清册确定以后、表决结束以前才能打印表决通知信")
+			return procedure.Errorf(procedure.Conflict, ballot.CodeRoll, "表决通知信仅可在清册确定后、表决结束前打印")
 		}
 		last, found, err := db.Optional[letterRow](tx.Where("poll = ?", number).Order("n DESC"), "the runs of letters")
 		switch {

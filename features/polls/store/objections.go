@@ -41,7 +41,7 @@ func (w *Writer) AddObjection(ctx context.Context, number string, o ballot.Objec
 		return o, err
 	}
 	if (o.About != aboutRoll && o.About != aboutResult) || o.Who == "" || o.Text == "" {
-		return o, db.Invalid(ballot.CodeObjection, "异议须写明对清册还是对结果、异议人和内容")
+		return o, db.Invalid(ballot.CodeObjection, "请填写异议对象（清册或结果）、异议人和异议内容")
 	}
 
 	err := w.changePoll(ctx, number, func(tx *gorm.DB, p *pollRow) error {
@@ -82,7 +82,7 @@ func (w *Writer) AddObjection(ctx context.Context, number string, o ballot.Objec
 // replayObjection sets o to the objection stored under the same id, or refuses if their contents differ.
 func replayObjection(old ballot.Objection, o *ballot.Objection) error {
 	if old.About != o.About || old.Who != o.Who || old.Line != o.Line || old.Text != o.Text {
-		return db.Conflict(ballot.CodeAgain, "编号为 %.40q 的异议已有不同的内容", o.ID)
+		return db.Conflict(ballot.CodeAgain, "编号为 %.40q 的异议已存在，且内容不同", o.ID)
 	}
 	*o = old
 	return nil
@@ -127,7 +127,7 @@ func (w *Writer) AnswerObjection(ctx context.Context, number string, o ballot.Ob
 		case err != nil:
 			return err
 		case !found:
-			return db.NotFound(ballot.CodeObjection, "没有编号为 %.40q 的异议", o.ID)
+			return db.NotFound(ballot.CodeObjection, "未找到编号为 %.40q 的异议", o.ID)
 		case old.Answered != nil:
 			first := roll.ObjectionAnswer{Answer: old.Answer, Upheld: old.Upheld}
 			return first.Repeat(roll.ObjectionAnswer{Answer: o.Answer, Upheld: o.Upheld}, ballot.CodeObjection, "异议")

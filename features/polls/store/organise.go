@@ -25,7 +25,7 @@ func (w *Writer) ChooseDays(ctx context.Context, number string, days procedure.V
 		case p.Days == text:
 			return nil
 		case p.State != string(ballot.Preparing) || p.Opens != db.Never:
-			return db.Conflict(ballot.CodeTerms, "表决 %s 的投票时间已经定下，不能更改", number)
+			return db.Conflict(ballot.CodeTerms, "表决 %s 的投票时间已确定，不得更改", number)
 		}
 		p.Days = text
 		return p.writeAuditEntry(tx, "选定表决日期", record.AuditChange{
@@ -59,7 +59,7 @@ func (w *Writer) namePeople(
 			return nil
 		}
 		if p.State != string(ballot.Preparing) && !p.acceptsPaperBallots() {
-			return db.Conflict(ballot.CodeOver, "表决 %s 已经结束", number)
+			return db.Conflict(ballot.CodeOver, "表决 %s 已结束", number)
 		}
 		var before []ballot.Canvasser
 		if err := decodeOptional(*column(p), &before); err != nil {

@@ -106,7 +106,7 @@ func decodeOptional[T any](text string, to *T) (err error) {
 }
 
 func errNoPoll(number string) error {
-	return db.NotFound(ballot.CodePoll, "没有编号为 %.40q 的表决", number)
+	return db.NotFound(ballot.CodePoll, "未找到编号为 %.40q 的表决", number)
 }
 
 // PreparePoll creates the poll of a case. It is idempotent, and refuses if the poll exists with other terms.
@@ -147,7 +147,7 @@ func (w *Writer) PreparePoll(ctx context.Context, t ballot.Terms) error {
 			return err
 		}
 		if old.Terms != terms {
-			return db.Conflict(ballot.CodeTerms, "表决 %s 的设定已经公布，不能更改", t.Number)
+			return db.Conflict(ballot.CodeTerms, "表决 %s 的设定已公布，不得更改", t.Number)
 		}
 		return nil
 	})
@@ -227,9 +227,9 @@ func (w *Writer) AnnouncePoll(ctx context.Context, number string, opens, closes 
 		case p.Opens == from && (p.Closes == to || p.Extended > 0):
 			return nil
 		case p.State != string(ballot.Preparing):
-			return db.Conflict(ballot.CodeTerms, "表决 %s 的投票时间已经定下，不能更改", number)
+			return db.Conflict(ballot.CodeTerms, "表决 %s 的投票时间已确定，不得更改", number)
 		case !p.Frozen:
-			return db.Conflict(ballot.CodeRoll, "表决 %s 的清册尚未确定，不能公布投票时间", number)
+			return db.Conflict(ballot.CodeRoll, "表决 %s 的清册尚未确定，无法公布投票时间", number)
 		case to <= from:
 			return db.Invalid(ballot.CodeTerms, "投票的截止时间须晚于开始时间")
 		}
@@ -246,9 +246,9 @@ func (w *Writer) OpenPoll(ctx context.Context, number string, opens, closes time
 		case p.State != string(ballot.Preparing) && p.Opens == from && (p.Closes == to || p.Extended > 0):
 			return nil
 		case p.State != string(ballot.Preparing):
-			return db.Conflict(ballot.CodeTerms, "表决 %s 的投票时间已经定下，不能更改", number)
+			return db.Conflict(ballot.CodeTerms, "表决 %s 的投票时间已确定，不得更改", number)
 		case !p.Frozen:
-			return db.Conflict(ballot.CodeRoll, "表决 %s 的清册尚未确定，不能开始投票", number)
+			return db.Conflict(ballot.CodeRoll, "表决 %s 的清册尚未确定，无法开始投票", number)
 		case to <= from:
 			return db.Invalid(ballot.CodeTerms, "投票的截止时间须晚于开始时间")
 		}
@@ -267,11 +267,11 @@ func (w *Writer) ExtendPoll(ctx context.Context, number string, n int, closes ti
 		case n >= 1 && n <= p.Extended:
 			return nil
 		case p.State == string(ballot.Preparing):
-			return db.Conflict(ballot.CodeNotOpen, "表决 %s 尚未开始，不能延期", number)
+			return db.Conflict(ballot.CodeNotOpen, "表决 %s 尚未开始，无法延期", number)
 		case p.State != string(ballot.Open):
-			return db.Conflict(ballot.CodeOver, "表决 %s 已经截止，不能延期", number)
+			return db.Conflict(ballot.CodeOver, "表决 %s 已截止，不得延期", number)
 		case n != p.Extended+1:
-			return db.Invalid(ballot.CodeTerms, "表决 %s 已延期 %d 次，不能作第 %d 次延期", number, p.Extended, n)
+			return db.Invalid(ballot.CodeTerms, "表决 %s 已延期 %d 次，无法作第 %d 次延期", number, p.Extended, n)
 		case to <= p.Closes:
 			return db.Invalid(ballot.CodeTerms, "延期后的截止时间须晚于原截止时间")
 		}
@@ -284,7 +284,7 @@ func (w *Writer) ExtendPoll(ctx context.Context, number string, n int, closes ti
 func (w *Writer) VoidPoll(ctx context.Context, number string) error {
 	return w.changePoll(ctx, number, func(_ *gorm.DB, p *pollRow) error {
 		if p.State == string(ballot.Final) {
-			return db.Conflict(ballot.CodeResult, "表决 %s 的结果已经确定，不能作废", number)
+			return db.Conflict(ballot.CodeResult, "表决 %s 的结果已确定，不得作废", number)
 		}
 		p.State = string(ballot.Void)
 		return nil
@@ -309,9 +309,9 @@ func (w *Writer) SaveResult(ctx context.Context, number string, r ballot.Result)
 		case p.Result != "":
 			return db.Conflict(ballot.CodeResult, "表决 %s 已有不同的结果，结果不可更改", number)
 		case p.Entering, p.State != string(ballot.Closed) && !(imported && p.State == string(ballot.Preparing)):
-			return db.Conflict(ballot.CodeResult, "表决 %s 尚未截止，不能公布结果", number)
+			return db.Conflict(ballot.CodeResult, "表决 %s 尚未截止，无法公布结果", number)
 		case !imported && (r.Roll != p.Roll || r.Leaves != p.Leaves):
-			return db.Conflict(ballot.CodeResult, "结果所依据的清册（第 %d 版）或票据（%d 条）与表决 %s 的不符",
+			return db.Conflict(ballot.CodeResult, "结果所依据的清册（第 %d 版）或投票记录（%d 条）与表决 %s 不符",
 				r.Roll, r.Leaves, number)
 		}
 		p.Result, p.State = body, string(ballot.Counted)
@@ -323,7 +323,7 @@ func (w *Writer) SaveResult(ctx context.Context, number string, r ballot.Result)
 func (w *Writer) FinishPoll(ctx context.Context, number string) error {
 	return w.changePoll(ctx, number, func(_ *gorm.DB, p *pollRow) error {
 		if p.State != string(ballot.Counted) && p.State != string(ballot.Final) {
-			return db.Conflict(ballot.CodeResult, "表决 %s 还没有结果", number)
+			return db.Conflict(ballot.CodeResult, "表决 %s 尚无结果", number)
 		}
 		p.State = string(ballot.Final)
 		return nil
@@ -367,13 +367,13 @@ func (r pollRow) acceptsPaperBallots() bool {
 func (r pollRow) checkEntryWindow(at time.Time, begun bool) error {
 	switch {
 	case r.isLedgerClosed():
-		return db.Conflict(ballot.CodeOver, "已经开票，不能再录入。截止以前收到的票，%s", remedyByObjection)
+		return db.Conflict(ballot.CodeOver, "已开票，无法继续录入。如有截止前收到的表决票，%s", remedyByObjection)
 	case !r.Entering || !r.acceptsPaperBallots():
 		return r.checkVotingWindow(at)
 	case r.Held:
 		return ballot.HeldError()
 	case !begun && db.Micros(at) >= r.EntryUntil:
-		return db.Conflict(ballot.CodeOver, "截止后录入的期限已过，这张票不能计入。请登记为不计入，写明原因")
+		return db.Conflict(ballot.CodeOver, "截止后的录入期限已过，该表决票无法计入。请登记为不计入并注明原因")
 	}
 	return nil
 }
@@ -381,7 +381,7 @@ func (r pollRow) checkEntryWindow(at time.Time, begun bool) error {
 func errNotOpen() error { return db.Conflict(ballot.CodeNotOpen, "投票尚未开始") }
 
 func errPollOver() error {
-	return db.Conflict(ballot.CodeOver, "投票已经截止，这张票不能计入")
+	return db.Conflict(ballot.CodeOver, "投票已截止，该表决票无法计入")
 }
 
 // terms decodes the poll's terms. They are not cached, because a process may serve many polls.

@@ -91,7 +91,7 @@ func (r *Reader) Overruled(ctx context.Context, number string) (bool, error) {
 // LeafByTracker finds a ledger entry by the tracker on its receipt.
 func (r *Reader) LeafByTracker(ctx context.Context, number, tracker string) (ballot.LeafRow, error) {
 	q := r.db.Read(ctx).Where("poll = ? AND tracker = ?", number, strings.ToUpper(tracker)).Order("idx")
-	row, err := db.One[leafRow](q, "the ledger", db.NotFound(ballot.CodeReceipt, "没有编号为 %.40q 的回执", tracker))
+	row, err := db.One[leafRow](q, "the ledger", db.NotFound(ballot.CodeReceipt, "未找到编号为 %.40q 的回执", tracker))
 	return ballot.LeafRow{Index: row.Idx, Text: row.Text}, err
 }
 

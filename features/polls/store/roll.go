@@ -67,7 +67,7 @@ func (r pollLineRow) encryptionLabel() string {
 const rollBatch = 500
 
 func errRollFrozen(number string) error {
-	return db.Conflict(ballot.CodeRoll, "表决 %s 的清册已经确定，不能更改。%s", number, ballot.WhoVotesAfterSale)
+	return db.Conflict(ballot.CodeRoll, "表决 %s 的清册已确定，不得更改。%s", number, ballot.WhoVotesAfterSale)
 }
 
 // AddRoll stores and returns a new version of the roll, or returns the newest one if that has the same
@@ -77,7 +77,7 @@ func (w *Writer) AddRoll(
 	ctx context.Context, number string, lines []ballot.Line, version ballot.RollVersion,
 ) (ballot.RollVersion, error) {
 	if len(lines) == 0 || version.Fingerprint == "" {
-		return version, db.Invalid(ballot.CodeRoll, "清册是空的")
+		return version, db.Invalid(ballot.CodeRoll, "清册为空")
 	}
 
 	version.At = db.Clean(version.At)
@@ -101,7 +101,7 @@ func (w *Writer) AddRoll(
 
 		p.Roll++
 		if version.Version != 0 && version.Version != p.Roll {
-			return db.Conflict(ballot.CodeRoll, "清册刚刚有了新的一版，没有导入。请重新选择文件核对")
+			return db.Conflict(ballot.CodeRoll, "清册已有新版本，本次未导入。请重新选择文件核对")
 		}
 		if p.Exposure, err = db.Encode(version.Exposure); err != nil {
 			return err
@@ -199,7 +199,7 @@ func (w *Writer) FreezeRoll(
 		case p.State != string(ballot.Preparing):
 			return errRollFrozen(number)
 		case p.Roll == 0:
-			return db.Conflict(ballot.CodeRoll, "表决 %s 还没有清册", number)
+			return db.Conflict(ballot.CodeRoll, "表决 %s 尚未导入清册", number)
 		}
 
 		if err := checkRollObjectionsAnswered(tx, number); err != nil {
@@ -241,7 +241,7 @@ func checkRollObjectionsAnswered(tx *gorm.DB, number string) error {
 		return fmt.Errorf("count objections: %w", err)
 	}
 	if open > 0 {
-		return db.Conflict(ballot.CodeObjection, "对清册的异议还有 %d 件没有答复，答复后才能确定清册", open)
+		return db.Conflict(ballot.CodeObjection, "尚有 %d 件清册异议未答复，答复后方可确定清册", open)
 	}
 	return nil
 }

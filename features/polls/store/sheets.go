@@ -92,7 +92,7 @@ func (w *Writer) EnterSheet(
 		}
 
 		if !doc.isOpenTo(cast) {
-			return procedure.Errorf(procedure.Forbidden, ballot.CodeSheet, "第 %s 号已有别人经手的票，请交给组织者",
+			return procedure.Errorf(procedure.Forbidden, ballot.CodeSheet, "第 %s 号已有他人经手的表决票，请交组织者处理",
 				cast.Voter)
 		}
 
@@ -222,18 +222,18 @@ func (p *pollBallots) applyEntry(doc *sheetDoc, cast ballot.Cast) (*ballot.Recei
 	entry := ballot.Entry{Choice: cast.Choice, Proxy: cast.Proxy, By: cast.By.User, Name: cast.By.Name, At: p.at}
 	if doc.State == ballot.SheetOnce && doc.First.By == entry.By {
 		return nil, db.Conflict(ballot.CodeSheet,
-			"第 %s 号的纸质票须由另一人作第二次录入。录错了的，请他照原票录，两遍不一致以后可以重录", cast.Voter)
+			"第 %s 号纸质票须由另一人复录。如您录入有误，请复录人按原票录入，系统提示不一致后即可重新录入", cast.Voter)
 	}
 	if doc.State == ballot.SheetOnce && !doc.Admits(entry.By, entry.Name) {
 		return nil, db.Conflict(ballot.CodeSheet,
-			"第 %s 号是入户票，须由见证人%s用自己的账号确认。他不能确认的，请%s在「入户表决」里重录，改写见证人",
+			"第 %s 号为入户票，须由见证人%s使用本人账号确认。见证人无法确认的，请%s在「入户表决」中重新录入并更换见证人",
 			cast.Voter, doc.Witness, doc.oldestEntry().Name)
 	}
 
 	doc.Signed, doc.Files = cast.Signed, cast.Files
 	doc.Readings[cast.Request] = entry
 	if cast.Channel == ballot.Door && doc.Witness == "" {
-		return nil, db.Invalid(ballot.CodeSheet, "第 %s 号没有等待确认的入户票；第一次录入须附照片并写明见证人",
+		return nil, db.Invalid(ballot.CodeSheet, "第 %s 号无待确认的入户票；首次录入须附照片并写明见证人",
 			cast.Voter)
 	}
 	if cast.Channel == ballot.Door && cast.Proxy != "" && len(cast.Files) < 2 {
@@ -278,7 +278,7 @@ func (p *pollBallots) setReceivedTime(doc *sheetDoc, stated time.Time) error {
 	closes := db.Moment(p.row.Closes)
 	switch {
 	case !stated.IsZero() && !stated.Before(closes):
-		return db.Conflict(ballot.CodeOver, "截止以后收到的票不能计入")
+		return db.Conflict(ballot.CodeOver, "截止后收到的表决票不得计入")
 	case !doc.Received.IsZero():
 	case !stated.IsZero() && stated.Before(p.at):
 		doc.Received = db.Clean(stated)

@@ -87,9 +87,9 @@ func (w *Writer) RecordCall(ctx context.Context, number string, call ballot.Call
 		case check.Calls[i].Answer == call.Answer:
 			return nil
 		case p.State != string(ballot.Counted):
-			return db.Conflict(ballot.CodeCall, "询问结果只能在开票后、结果确定前登记")
+			return db.Conflict(ballot.CodeCall, "询问结果仅可在开票后、结果确定前登记")
 		case check.Calls[i].Answer == ballot.CallDenied:
-			return db.Conflict(ballot.CodeCall, "第 %s 号已登记为否认投过，不能更改。登记有误的，请向街道说明", call.Voter)
+			return db.Conflict(ballot.CodeCall, "第 %s 号已登记为否认曾投票，不得更改。登记有误的，请向街道说明", call.Voter)
 		}
 
 		change := record.AuditChange{Name: "询问结果", Before: check.Calls[i].Answer.Label(), After: call.Answer.Label()}
@@ -116,9 +116,9 @@ func (w *Writer) addDenial(tx *gorm.DB, number string, call ballot.Call) error {
 		ID:       cryptorand.Text(), // everybody who sees the case can list the ids, so they name no voter
 		About:    aboutResult,
 		Who:      "第 " + call.Voter + " 号表决人",
-		Text:     "第 " + call.Voter + " 号有网上票计入，本人否认投过。",
+		Text:     "第 " + call.Voter + " 号有网上票计入，本人否认曾投票。",
 		At:       call.At,
-		Answer:   "监票人抽查时询问所得，须报街道决定结果是否有效。",
+		Answer:   "经监票人抽查询问发现，须报街道决定结果是否有效。",
 		Upheld:   true,
 		Answered: &call.At,
 		By:       call.Name,

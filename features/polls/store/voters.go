@@ -101,7 +101,7 @@ func (r voterWithPerson) voter(people rolls.Roll) (ballot.Voter, error) {
 func (r voterRow) weight() rules.Weight { return rules.Weight{Heads: r.Heads, Area: r.Area} }
 
 func errNoVoter(no string) error {
-	return db.NotFound(ballot.CodeVoter, "清册上没有第 %.20s 号", no)
+	return db.NotFound(ballot.CodeVoter, "清册中未找到第 %.20s 号", no)
 }
 
 func limitOrDefault(limit int) int {

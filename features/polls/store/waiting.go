@@ -21,7 +21,7 @@ import (
 // ballot.
 
 // overtakenReason is recorded for a sheet that is still overtaken when the ledger closes.
-const overtakenReason = "本人已在网上表决，以网上的为准"
+const overtakenReason = "本人已在网上表决，以网上表决为准"
 
 // selectUnfinishedSheets selects the sheets that are neither counted nor set aside, of voters with a ballot
 // (voted) or without one.
@@ -122,13 +122,13 @@ func (w *Writer) setAside(
 		return ballot.Sheet{}, err
 	}
 	if reason == "" {
-		return ballot.Sheet{}, db.Invalid(ballot.CodeSheet, "请写明不计入的原因，监票人要核对")
+		return ballot.Sheet{}, db.Invalid(ballot.CodeSheet, "请填写不计入的原因，供监票人核对")
 	}
 
 	var doc sheetDoc
 	err := w.changePoll(ctx, number, func(tx *gorm.DB, p *pollRow) error {
 		if !p.acceptsPaperBallots() {
-			return db.Conflict(ballot.CodeOver, "表决还没有开始，或者已经开票，不能再登记")
+			return db.Conflict(ballot.CodeOver, "表决尚未开始或已开票，无法登记")
 		}
 		if _, err := loadVoterRow[voterRow](tx, number, voter); err != nil {
 			return err
@@ -150,11 +150,11 @@ func (w *Writer) setAside(
 			return nil
 		}
 		if why.Mistyped && !doc.WasEntered() {
-			return db.Conflict(ballot.CodeSheet, "第 %s 号没有录入记录，无需撤回。请核对票号", voter)
+			return db.Conflict(ballot.CodeSheet, "第 %s 号无录入记录，无需撤回。请核对票号", voter)
 		}
 		if doc.State == ballot.SheetCounted {
 			return db.Conflict(ballot.CodeVoted,
-				"第 %s 号的票两遍一致，已经计票，不能再改为不计入。"+remedyOfMiscount, voter)
+				"第 %s 号表决票两次录入一致，已计票，不得改为不计入。"+remedyOfMiscount, voter)
 		}
 
 		now, err := w.db.Clock(tx, clock)

@@ -161,7 +161,7 @@ func setKind(i *procedure.ListItem, text string) string { // the result is why t
 			return ""
 		}
 	}
-	return "只能填职责、协助或负面"
+	return "须填写职责、协助或负面"
 }
 
 func setKeywords(i *procedure.ListItem, text string) string {
@@ -178,7 +178,7 @@ func setValidUntil(i *procedure.ListItem, text string) string {
 	}
 	day, why := table.Cell{Text: text}.Day()
 	if why != "" {
-		return "不是日期，写作 2026-12-31；长期有效的不填"
+		return "日期无效，格式如 2026-12-31；长期有效的无需填写"
 	}
 	i.ValidUntil = day.String()
 	return ""

@@ -26,7 +26,7 @@ type ListEntry struct {
 // the items in force.
 func Edit(entries []ListEntry, current []procedure.ListItem) ([]procedure.ListItem, error) {
 	if len(entries) == 0 {
-		return nil, procedure.Errorf(procedure.Invalid, "list.empty", "清单至少要有一项。")
+		return nil, procedure.Errorf(procedure.Invalid, "list.empty", "清单须至少包含一个事项。")
 	}
 
 	own := map[string]procedure.ListItem{}
@@ -42,14 +42,14 @@ func Edit(entries []ListEntry, current []procedure.ListItem) ([]procedure.ListIt
 		switch {
 		case why != "":
 		case e.No != "" && !known:
-			why = "现行清单里没有可以修改的第 " + table.Shorten(e.No) + " 项。新增的不填序号；经准入列入的随办件进出"
+			why = "现行清单中未找到可修改的第" + table.Shorten(e.No) + "项。新增事项无需填写序号；经准入的事项随办件列入或移出"
 		case e.No != "" && numbers[e.No]:
-			why = "第 " + e.No + " 项写了两次"
+			why = "第 " + e.No + "项重复"
 		case titles[[2]string{item.Kind, item.Title}]:
-			why = "同一张清单里已有同名的事项"
+			why = "该清单中已有同名事项"
 		}
 		if why != "" {
-			return nil, procedure.Errorf(procedure.Invalid, "list.item", "事项「%s」：%s。清单没有改动。",
+			return nil, procedure.Errorf(procedure.Invalid, "list.item", "事项「%s」：%s。清单未作修改。",
 				table.Shorten(e.Title), why)
 		}
 		numbers[e.No], titles[[2]string{item.Kind, item.Title}] = true, true
@@ -79,7 +79,7 @@ func (e ListEntry) toItem(was procedure.ListItem) (item procedure.ListItem, why 
 		text := strings.TrimSpace(c.text(given))
 		switch {
 		case text == "" && c.required:
-			why = "没有填写"
+			why = "未填写"
 		case text == strings.TrimSpace(c.text(was)):
 			continue
 		default:

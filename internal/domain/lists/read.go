@@ -85,9 +85,9 @@ var spec = func() table.Spec {
 	kind.Sparse = true
 
 	kind.Labels = map[string]string{
-		"职责": "职责：社区依法要做的",
-		"协助": "协助：社区协助政府做的",
-		"负面": "负面：不得要求社区做的",
+		"职责": "职责：社区依法履行的事项",
+		"协助": "协助：社区协助政府办理的事项",
+		"负面": "负面：不得要求社区承担的事项",
 	}
 
 	kind.Guess = guessKind
@@ -130,7 +130,7 @@ func Read(
 		r.readRow(row)
 	}
 	if len(r.report.Items) > maxItems {
-		return r.report, procedure.Errorf(procedure.Invalid, "list.too_large", "清单最多 %d 项，表里有 %d 项。",
+		return r.report, procedure.Errorf(procedure.Invalid, "list.too_large", "清单最多 %d 项，表中有 %d 项。",
 			maxItems, len(r.report.Items))
 	}
 
@@ -218,7 +218,7 @@ func (r *reader) readRow(row *table.Row) {
 	}
 
 	if item.Kind == "negative" && len(item.Keywords) == 0 {
-		r.table.Note(row.Sheet, row.Number, "「%s」名称太笼统，只有写得几乎一样的申请会被拦下，请填写检索词",
+		r.table.Note(row.Sheet, row.Number, "「%s」名称过于笼统，系统仅能拦截表述基本相同的申请，请填写检索词",
 			item.Title)
 	}
 	r.report.Items = append(r.report.Items, item)
@@ -260,7 +260,7 @@ func checkKeywords(words []string) string {
 	}
 	for _, w := range words {
 		if utf8.RuneCountInString(w) < 2 {
-			return "「" + w + "」太短，每个词至少两个字"
+			return "「" + w + "」过短，每个词至少两个字"
 		}
 	}
 	return table.Cell{Text: strings.Join(words, "、")}.WhyUnusable(columns[wordsColumn].limit)
@@ -300,8 +300,8 @@ func (r *reader) askAboutOtherKinds() {
 		Column:  columns[kindColumn].head,
 		About:   "other kinds",
 		Default: remove,
-		Text:    fmt.Sprintf("表里没有%s事项。现行清单里的这 %d 项怎么办？", strings.Join(lacking, "、"), len(others)),
-		Choices: []table.Choice{{Value: keep, Label: "照旧保留"}, {Value: remove, Label: "都移出"}},
+		Text:    fmt.Sprintf("表中无%s事项。请选择现行清单中相应 %d 项的处理方式。", strings.Join(lacking, "、"), len(others)),
+		Choices: []table.Choice{{Value: keep, Label: "全部保留"}, {Value: remove, Label: "全部移出"}},
 	}
 
 	if r.answers[byKindAnswer] == "yes" {
@@ -309,7 +309,7 @@ func (r *reader) askAboutOtherKinds() {
 	}
 	if unread != "" {
 		q.Default = keep
-		q.Text = fmt.Sprintf("有的工作表没有读。现行清单里有 %d 项%s事项不在读到的表里，怎么办？",
+		q.Text = fmt.Sprintf("部分工作表未读取。现行清单中有 %d 项%s事项不在已读取的工作表中，请选择处理方式。",
 			len(others), strings.Join(lacking, "、"))
 	}
 	if answer, _ := r.table.Ask(q); answer == keep {
@@ -341,7 +341,7 @@ func (r *reader) whyNumbersUnusable() string {
 
 	if different > max(same, 1) ||
 		slices.ContainsFunc(r.report.others, func(c procedure.ListItem) bool { return used[c.No] }) {
-		return "表里的序号和现行清单对不上，已按事项的名称对照"
+		return "表中序号与现行清单不一致，已按事项名称匹配"
 	}
 	return ""
 }

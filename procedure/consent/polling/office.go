@@ -61,10 +61,10 @@ func CheckOffice(
 ) error {
 	var found procedure.Findings
 	if strings.TrimSpace(typed.OfficeAddress) == "" {
-		found.Warn(CodeNoOffice, "office_address", "联系地点未填写，居民将无法从公告得知到哪里反映意见。")
+		found.Warn(CodeNoOffice, "office_address", "联系地点未填写，居民将无法从公告得知反映意见的地点。")
 	}
 	if strings.TrimSpace(typed.OfficePhone) == "" {
-		found.Warn(CodeNoOffice, "office_phone", "联系电话未填写，居民将无法从公告得知向谁咨询。")
+		found.Warn(CodeNoOffice, "office_phone", "联系电话未填写，居民将无法从公告得知咨询方式。")
 	}
 	check.Findings = append(check.Findings, found...)
 

@@ -12,11 +12,11 @@ export function DiffView({ district, from, to }: { district: string; from: strin
     <Loaded query={query} rows={5}>
       {(diff) =>
         diff.changes.length === 0 ? (
-          <EmptyState title={`${from} 与 ${to} 没有差别`} hint="可以换一个版本对比。" />
+          <EmptyState title={`${from} 与 ${to} 无差异`} hint="请选择其他版本对比。" />
         ) : (
           <div className="diff">
             <p className="muted">
-              {from} 版是原来的，{to} 版是现在的。
+              {from} 版为变更前版本，{to} 版为变更后版本。
             </p>
             <Changes changes={diff.changes} />
           </div>
@@ -67,11 +67,11 @@ function Change({ change: { old, new: now } }: { change: ItemChange }) {
             <div key={f.label}>
               <dt>{f.label}</dt>
               <dd>
-                <span className="visually-hidden">原来：</span>
+                <span className="visually-hidden">变更前：</span>
                 <del>{f.old}</del>
               </dd>
               <dd>
-                <span className="visually-hidden">现在：</span>
+                <span className="visually-hidden">变更后：</span>
                 <ins>{f.new}</ins>
               </dd>
             </div>

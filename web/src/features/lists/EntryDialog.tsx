@@ -45,18 +45,18 @@ export function EntryDialog({ entry, others, onSave, onClose }: Props) {
           dependencies={["kind"]}
           rules={[
             { required: true, whitespace: true, message: "请填写事项" },
-            { validator: (_, title?: string) => refuse(taken(title) ? "这张清单里已有同名的事项" : "") },
+            { validator: (_, title?: string) => refuse(taken(title) ? "该清单中已有同名事项" : "") },
           ]}
         >
           <Input maxLength={200} />
         </Form.Item>
-        <Form.Item name="part" label="社区做什么">
+        <Form.Item name="part" label="社区工作内容">
           <Input.TextArea maxLength={1000} autoSize={{ minRows: 2 }} />
         </Form.Item>
         <Form.Item
           name="keywords"
           label="检索词"
-          extra="部门常用的说法，用「、」隔开；不填就按名称取词。申请里写到负面事项的检索词就会被拦下。"
+          extra="请填写部门的常用表述，以「、」分隔；留空则按名称提取。含负面事项检索词的申请将被拦截。"
           rules={[{ validator: (_, text: string) => refuse(text === keywords ? "" : keywordFault(text)) }]}
         >
           <Input maxLength={1000} />
@@ -70,7 +70,7 @@ export function EntryDialog({ entry, others, onSave, onClose }: Props) {
         <Form.Item name="basis" label="依据">
           <Input maxLength={1000} />
         </Form.Item>
-        <Form.Item name="valid_until" label="有效期至" extra="长期有效的不填">
+        <Form.Item name="valid_until" label="有效期至" extra="长期有效的无需填写">
           <DayInput />
         </Form.Item>
       </Form>

@@ -32,7 +32,7 @@ export function ItemTable({ items, kind, onKind }: { items: ListItem[]; kind: st
           pagination={false}
           sticky={{ offsetHeader: 56 }}
           size="middle"
-          locale={{ emptyText: <EmptyState title="这张清单没有条目" /> }}
+          locale={{ emptyText: <EmptyState title="该清单暂无事项" /> }}
         />
       </div>
       <ul className="only-narrow list-cards">
@@ -57,7 +57,7 @@ const columns: TableColumnsType<ListItem> = [
   { title: "序号", dataIndex: "no", width: 96, className: "num" },
   { title: "事项", dataIndex: "title", render: (t: string) => <strong>{t}</strong> },
   { title: "牵头部门", dataIndex: "department", width: 120, render: (v: string) => v || "无" },
-  { title: "社区做什么", key: "part", render: (_, i) => <Part item={i} /> },
+  { title: "社区工作内容", key: "part", render: (_, i) => <Part item={i} /> },
   { title: "频次", dataIndex: "frequency", width: 96 },
   { title: "依据", dataIndex: "basis", width: 150 },
   { title: "准入与有效期", key: "admitted", width: 170, render: (_, i) => <Admitted item={i} /> },

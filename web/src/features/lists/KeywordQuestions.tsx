@@ -41,8 +41,8 @@ export function KeywordQuestions({ items, words, onChange }: Props) {
   const others = items.filter((i) => i.kind !== "negative");
   return (
     <section className="stack" aria-labelledby="keywords-title">
-      <h3 id="keywords-title">有 {items.length} 项没有填检索词</h3>
-      <p className="muted">补上部门常用的说法，用「、」隔开。写到负面事项检索词的申请会被拦下。</p>
+      <h3 id="keywords-title">有 {items.length} 项未填写检索词</h3>
+      <p className="muted">请补充部门的常用表述，以「、」分隔。含负面事项检索词的申请将被拦截。</p>
       {negative.map(ask)}
       {others.length > 0 && (
         <details open={negative.length === 0}>

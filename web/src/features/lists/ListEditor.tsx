@@ -70,7 +70,7 @@ function Draft({ district, first, start, onDone }: Props & { first: Base; start:
   const [draft, setDraft] = useState(start);
   const [editing, setEditing] = useState<ListEntry>();
   const starter = base.entries.length === 0;
-  const [why, setWhy] = useState(starter ? "首版社区工作清单，以起步清单为基础，将根据本区情况调整" : "");
+  const [why, setWhy] = useState(starter ? "首版社区工作清单，以参考清单为基础，将根据本区情况调整" : "");
   const changes = draftChanges(base.entries, draft);
   const { header } = useIdempotencyKey();
   const publish = useMutation({
@@ -100,20 +100,20 @@ function Draft({ district, first, start, onDone }: Props & { first: Base; start:
   };
   const leave = () =>
     dirty
-      ? modal.confirm({ title: "放弃刚才的修改？", okText: "放弃", cancelText: "继续修改", onOk: onDone })
+      ? modal.confirm({ title: "是否放弃本次修改？", okText: "放弃", cancelText: "继续修改", onOk: onDone })
       : onDone();
   return (
     <section className="panel panel-pad stack" aria-labelledby="editor-title">
-      <h2 id="editor-title">{starter ? "起步清单" : `修改清单（现行 ${base.version} 版）`}</h2>
+      <h2 id="editor-title">{starter ? "参考清单" : `修改清单（现行 ${base.version} 版）`}</h2>
       {starter ? (
         <Alert
           type="info"
           showIcon
-          title="这只是起点，不是本区的文件"
-          description="负面事项是各地常见的做法，国家没有统一的目录。请按本区的情况修改，补上牵头部门和文号。"
+          title="本清单仅供参考，非本区正式文件"
+          description="负面事项参照各地常见做法整理，国家无统一目录。请结合本区实际修改，并补充牵头部门和文号。"
         />
       ) : (
-        <p className="muted">公布以前什么都不会保存。经准入列入的事项随办件进出，不在这里修改。</p>
+        <p className="muted">公布前，系统不保存任何修改。经准入的事项随办件列入或移出，不在此处修改。</p>
       )}
       {(["duty", "assist", "negative"] as const).map((kind) => (
         <Entries
@@ -132,13 +132,13 @@ function Draft({ district, first, start, onDone }: Props & { first: Base; start:
           <Changes changes={changes} />
         </div>
       )}
-      <InputField label="改了什么（写进公告，可以不填）" value={why} maxLength={200} onChange={setWhy} />
+      <InputField label="修改说明（载入公告，选填）" value={why} maxLength={200} onChange={setWhy} />
       {publish.error && (
         <Alert
           type="warning"
           showIcon
           title={errorMessage(publish.error)}
-          description={hasMoved(publish.error) && "您的修改还在，已经合到新的一版上。"}
+          description={hasMoved(publish.error) && "您的修改已保留，并已合并至最新版本。"}
         />
       )}
       <div className="row">
@@ -148,9 +148,9 @@ function Draft({ district, first, start, onDone }: Props & { first: Base; start:
           loading={publish.isPending}
           onClick={() => publish.mutate()}
         >
-          {starter ? `采用这 ${draft.length} 项，公布清单` : "公布新版清单"}
+          {starter ? `采用以上 ${draft.length} 项，公布清单` : "公布新版清单"}
         </Button>
-        <Button onClick={leave}>{starter ? "不采用" : "不修改"}</Button>
+        <Button onClick={leave}>{starter ? "不采用" : "取消修改"}</Button>
       </div>
       {editing && (
         <EntryDialog

@@ -20,8 +20,8 @@ import "./lists.css";
 export function ListImport({ district, first }: { district: string; first: boolean }) {
   return (
     <FileImport
-      title={first ? "导入本区的第一份清单" : "导入新版清单"}
-      hint={`${first ? "下载表格，填好后选择文件。" : "下载现行清单的表格，改好后选择文件。"}您确认以前什么都不保存。`}
+      title={first ? "导入本区首版清单" : "导入新版清单"}
+      hint={`${first ? "请下载表格，填写后上传。" : "请下载现行清单，修改后上传。"}确认导入前，系统不保存任何数据。`}
       label="清单文件"
       tables={<DownloadLink href={tableUrl(district)}>{first ? "下载空表" : "下载现行清单"}</DownloadLink>}
       check={(file, answers) => checkList(district, file, answers)}
@@ -52,9 +52,9 @@ function Report({ district, file, answers, report, onDone }: CheckedFile<ListRep
   if (report.bad.length > 0) {
     return (
       <>
-        <p>这些行改好以前，整张表都不导入。</p>
+        <p>上述各行更正前，整张表格均无法导入。</p>
         <div className="row">
-          <Button onClick={onDone}>不导入</Button>
+          <Button onClick={onDone}>取消导入</Button>
         </div>
       </>
     );
@@ -63,13 +63,13 @@ function Report({ district, file, answers, report, onDone }: CheckedFile<ListRep
   return (
     <>
       <p>
-        表里有 <strong>{report.items}</strong> 项。
+        表中共有 <strong>{report.items}</strong> 项。
         {none
-          ? "与现行清单没有差别，不用导入。"
+          ? "与现行清单无差异，无需导入。"
           : report.base
             ? `与现行 ${report.base} 版相比，${formatCounts(report.changes)}。`
-            : "本区还没有清单，全部是新增。"}
-        {report.kept > 0 && `另有 ${report.kept} 项经准入列入，照旧保留。`}
+            : "本区暂无清单，全部为新增事项。"}
+        {report.kept > 0 && `另有 ${report.kept} 项经准入列入，予以保留。`}
       </p>
       {!none && (
         <>
@@ -77,7 +77,7 @@ function Report({ district, file, answers, report, onDone }: CheckedFile<ListRep
             <Changes changes={report.changes} />
           </div>
           <KeywordQuestions items={report.wordless} words={words} onChange={setWords} />
-          <InputField label="改了什么（写进公告，可以不填）" value={why} maxLength={200} onChange={setWhy} />
+          <InputField label="修改说明（载入公告，选填）" value={why} maxLength={200} onChange={setWhy} />
         </>
       )}
       {store.error && <Alert type="warning" showIcon title={errorMessage(store.error)} />}
@@ -89,10 +89,10 @@ function Report({ district, file, answers, report, onDone }: CheckedFile<ListRep
             loading={store.isPending}
             onClick={() => store.mutate()}
           >
-            确认差别，公布新版清单
+            确认差异，公布新版清单
           </Button>
         )}
-        <Button onClick={onDone}>不导入</Button>
+        <Button onClick={onDone}>取消导入</Button>
       </div>
     </>
   );

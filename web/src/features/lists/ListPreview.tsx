@@ -17,8 +17,8 @@ function Preview({ number }: { number: string }) {
     <Loaded query={query} rows={3}>
       {(preview) =>
         preview.title ? (
-          <section className="list-preview" aria-label="公布后的样子">
-            <h3>公布后清单和公告是这样</h3>
+          <section className="list-preview" aria-label="公布预览">
+            <h3>清单和公告预览</h3>
             <Changes changes={preview.changes} />
             <div className="list-notice">
               <p>

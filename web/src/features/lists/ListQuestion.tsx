@@ -23,12 +23,12 @@ export function ListQuestion({ district, q, onAsk }: Props) {
   const refusal = useProcedures().data?.find((p) => p.refuses && p.may_start);
   return (
     <section className="panel panel-pad list-question" aria-labelledby="question-title">
-      <h2 id="question-title">这件事可以要求社区做吗？</h2>
+      <h2 id="question-title">社区工作事项查询</h2>
       <SearchField
         value={q}
         onSearch={onAsk}
-        placeholder="用几个字描述这件工作，例如：统计商户扫码率"
-        label="描述这件工作"
+        placeholder="请简述工作内容，例如：统计商户扫码率"
+        label="工作描述"
         width="100%"
         size="large"
       />
@@ -36,10 +36,10 @@ export function ListQuestion({ district, q, onAsk }: Props) {
         {q && unlisted ? (
           <div className="verdict verdict-ask">
             <p>
-              <strong>本区还没有清单</strong>
+              <strong>本区暂无清单</strong>
             </p>
             <p>
-              经准入的工作里没有找到，别的现在无法回答。准入办导入清单或者采用起步清单以后再查；未经准入的工作，社区仍可以拒绝。
+              已准入的工作中未找到该事项，其他情形暂无法判断。请在准入办导入清单或采用参考清单后查询；未经准入的工作，社区仍可拒绝。
             </p>
           </div>
         ) : null}
@@ -49,7 +49,7 @@ export function ListQuestion({ district, q, onAsk }: Props) {
       {refusal && (
         <p className="row">
           <LinkButton to={`/launch/refusal${q ? `?title=${encodeURIComponent(q)}` : ""}`} type="primary" danger>
-            拒绝这项工作并出具回执
+            拒绝并出具回执
           </LinkButton>
           <span className="muted">未经准入的工作，社区可以拒绝；回执同时抄送准入办和督查。</span>
         </p>

@@ -23,7 +23,7 @@ export function Component() {
   const versions = useVersions();
   return (
     <div className="page">
-      <PageHead title="清单" help="清单以外的工作须先申请准入，负面清单的工作不得交给社区。" />
+      <PageHead title="清单" help="清单以外的工作须先申请准入，负面清单的工作不得交由社区承担。" />
       <Loaded query={versions} rows={8}>
         {(all) => <Lists versions={all} />}
       </Loaded>
@@ -59,10 +59,10 @@ function Lists({ versions }: { versions: ListVersion[] }) {
       <ListQuestion district={district} q={search.get("q") ?? ""} onAsk={(q) => set({ q })} />
       {keeps && (own.length === 0 || onlyAdmitted) && (
         <section className="panel panel-pad stack" aria-labelledby="starter-title">
-          <h2 id="starter-title">本区还没有现成的清单？</h2>
-          <p className="muted">可以从一份按《城市居民委员会组织法》整理的起步清单开始，增删修改以后再公布。</p>
+          <h2 id="starter-title">使用参考清单</h2>
+          <p className="muted">本区如尚无清单，可采用依据《城市居民委员会组织法》整理的参考清单，修改后公布。</p>
           <div className="row">
-            <Button onClick={() => setEditing(true)}>从起步清单开始</Button>
+            <Button onClick={() => setEditing(true)}>编辑参考清单</Button>
           </div>
         </section>
       )}
@@ -71,8 +71,8 @@ function Lists({ versions }: { versions: ListVersion[] }) {
         !keeps && (
           <div className="panel">
             <EmptyState
-              title="本区还没有清单"
-              hint="由准入办导入，或者采用起步清单；有了清单才能核对一件事能不能要求社区做。"
+              title="本区暂无清单"
+              hint="请由准入办导入清单或采用参考清单，之后方可核对事项能否交由社区承担。"
             />
           </div>
         )
@@ -102,7 +102,7 @@ function Lists({ versions }: { versions: ListVersion[] }) {
               />
             </span>
             <span className="field-inline">
-              <label htmlFor="list-base">与版本对比</label>
+              <label htmlFor="list-base">对比版本</label>
               <Select
                 id="list-base"
                 allowClear
@@ -111,7 +111,7 @@ function Lists({ versions }: { versions: ListVersion[] }) {
                 onChange={(v?: string) => set({ base: v })}
                 options={own.filter((v) => v.version !== version).map((v) => ({ value: v.version, label: v.version }))}
                 style={{ minWidth: 120 }}
-                notFoundContent="只有一个版本"
+                notFoundContent="暂无其他版本"
               />
             </span>
             {keeps && <Button onClick={() => setEditing(true)}>修改清单</Button>}

@@ -19,7 +19,7 @@ export function SimilarCases({ detail }: { detail: CaseDetail }) {
     <Alert
       type="warning"
       showIcon
-      title={detail.filing.ui.counts ? "同一人另有办件，请先核对" : "相同的工作另有申请，请先核对，不要让社区重复做"}
+      title={detail.filing.ui.counts ? "同一人另有办件，请先核对" : "相同的工作另有申请，请先核对，避免社区重复承担"}
       description={
         <ul>
           {alike.slice(0, all ? alike.length : few).map((a) => (
@@ -36,7 +36,7 @@ export function SimilarCases({ detail }: { detail: CaseDetail }) {
           {!all && alike.length > few && (
             <li>
               <Button type="link" size="small" onClick={() => setAll(true)}>
-                还有 {alike.length - few} 件
+                另有 {alike.length - few} 件
               </Button>
             </li>
           )}

@@ -13,7 +13,7 @@ const fields: [string, (i: ListItem) => string | undefined][] = [
   ["事项", (i) => i.title],
   ["清单", (i) => listKinds[i.kind] ?? i.kind],
   ["牵头部门", (i) => i.department],
-  ["社区做什么", (i) => i.part],
+  ["社区工作内容", (i) => i.part],
   ["条件", (i) => i.conditions],
   ["涉及社区", (i) => (i.communities ?? []).join("、")],
   ["频次", (i) => i.frequency],

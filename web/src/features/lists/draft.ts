@@ -11,7 +11,7 @@ export function keywordFault(text: string): string {
   const words = splitKeywords(text);
   const short = words.find((w) => [...w].length < 2);
   if (short) {
-    return `「${short}」太短，每个词至少两个字`;
+    return `「${short}」过短，每个词至少两个字`;
   }
   return words.length > 20 ? "最多 20 个" : "";
 }

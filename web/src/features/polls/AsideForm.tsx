@@ -7,9 +7,9 @@ import { PlainForm } from "../../components/PlainForm";
 import { voterNumber } from "../../lib/votes";
 import { setAside, usePollWrite } from "./api";
 
-const reasons = ["没有签名", "看不清选了什么", "截止以后才收到"];
+const reasons = ["未签名", "表决意见无法辨认", "截止后收到"];
 
-const mistypedReason = "票号录错了，没有这张票";
+const mistypedReason = "票号录入有误，无此表决票";
 
 /** Records a paper ballot that does not count, with the reason, or withdraws an entry under a wrong number. */
 export function AsideForm({ number }: { number: string }) {
@@ -34,12 +34,12 @@ export function AsideForm({ number }: { number: string }) {
   };
   return (
     <details className="panel panel-pad">
-      <summary>有票不能计入</summary>
+      <summary>登记不计入的表决票</summary>
       <PlainForm className="stack details-body" onSubmit={() => save.mutate(undefined, { onSuccess: clear })}>
-        <p className="muted">收到而不能计入的票，写明原因。监票人看得到，张数随结果公布。</p>
-        <InputField label="不计入的是几号" value={no} inputMode="numeric" maxLength={20} onChange={changeNumber} />
+        <p className="muted">已收到但无法计入的表决票，请注明原因。监票人可查看，张数随结果公布。</p>
+        <InputField label="不计入的票号" value={no} inputMode="numeric" maxLength={20} onChange={changeNumber} />
         <Checkbox checked={mistyped} onChange={(e) => setMistyped(e.target.checked)}>
-          票号录错，没有这张票（撤回录入，不计入公布的张数）
+          票号录入有误，无此表决票（撤回录入，不计入公布的张数）
         </Checkbox>
         {!mistyped && (
           <Field label="原因">

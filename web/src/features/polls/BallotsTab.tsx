@@ -64,10 +64,10 @@ function Door({ number }: { number: string }) {
 
 function whyNot({ poll }: Board): string {
   if (poll.state === "preparing") {
-    return poll.opens ? `表决还没有开始，${moment(poll.opens)} 起可以录入。` : "表决还没有开始，不能录入。";
+    return poll.opens ? `表决尚未开始，${moment(poll.opens)} 起可录入。` : "表决尚未开始，无法录入。";
   }
   if (poll.state === "open") {
-    return "录入由组织表决的单位和它指定的录票人员办理，您的岗位可以查看总览。";
+    return "表决票由组织单位及其指定的录票人员录入，您的岗位可查看总览。";
   }
   return poll.closes ? `表决已于 ${endMoment(poll.closes)} 结束，不再收票。` : "表决已结束，不再收票。";
 }

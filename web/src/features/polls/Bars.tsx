@@ -52,7 +52,7 @@ export function Bar({ board, of }: { board: Board; of: Measure }) {
           <TestLine key={t.key} of={t} over={Boolean(board.poll.result)} />
         ))}
       </ul>
-      {!totals && <p className="muted">{all === 0 ? "还没有确定的清册。" : covered(board)}</p>}
+      {!totals && <p className="muted">{all === 0 ? "清册尚未确定。" : covered(board)}</p>}
     </section>
   );
 }
@@ -60,7 +60,7 @@ export function Bar({ board, of }: { board: Board; of: Measure }) {
 /** Says why the totals of the choices are not shown. */
 function covered({ poll, secrecy }: Board): string {
   if (secrecy.restricted) {
-    return "本次表决不公布各选项的面积，这里只显示参与情况。";
+    return "本次表决不公布各选项的面积，此处仅显示参与情况。";
   }
   return whySealed(poll);
 }
@@ -78,7 +78,7 @@ function TestLine({ of: t, over }: { of: Test; over: boolean }) {
         {t.title} <strong className="num">{t.shown}</strong>
         <span className="muted">
           （需 {t.ratio}
-          {t.needed ? `，即至少 ${t.needed}` : "，还没有人参与"}）
+          {t.needed ? `，即至少 ${t.needed}` : "，暂无人参与"}）
         </span>{" "}
         {t.met ? (over ? "达到" : "现已达到") : over ? "未达到" : "尚未达到"}
       </span>

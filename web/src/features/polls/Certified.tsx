@@ -32,7 +32,7 @@ export function Certified({ board }: { board: Board }) {
         <>
           <p>
             {c.platform}，证书 {c.document}。
-            {waiting ? "已录一遍，等另一人再录一遍，一致才生效。" : "两人录入一致，已生效。"}
+            {waiting ? "已初录，待另一人复录，一致后生效。" : "两人录入一致，已生效。"}
           </p>
           {!waiting && (
             <p className="num">
@@ -52,9 +52,9 @@ export function Certified({ board }: { board: Board }) {
         ) : (
           <div className="row">
             <Button onClick={() => set({ enter: "result" })}>
-              {waiting ? (c.by === me.user.id ? "更正我录入的" : "录第二遍") : "登记认证结果"}
+              {waiting ? (c.by === me.user.id ? "更正录入内容" : "复录结果") : "登记认证结果"}
             </Button>
-            <span className="muted">本地要求使用官方表决系统的，在这里登记它认证的结果，代替本平台计票。</span>
+            <span className="muted">本地要求使用官方表决系统的，请在此登记该系统认证的结果，代替本平台计票。</span>
           </div>
         ))}
     </section>
@@ -86,11 +86,11 @@ function CertifiedForm({ board: { poll, turnout }, onDone }: { board: Board; onD
     const [yes, no, abstain] = choices.map(read);
     const file = second ? poll.imported?.file : files[0]?.id;
     if (!platform.trim() || !document.trim() || !file) {
-      setProblem(second ? "请写明平台、证书编号。" : "请写明平台、证书编号，并上传认证文件。");
+      setProblem(second ? "请填写平台、证书编号。" : "请填写平台、证书编号，并上传认证文件。");
       return;
     }
     if (!yes || !no || !abstain) {
-      setProblem(owner ? "人数写整数，面积写平方米，最多两位小数；没有的写 0。" : "请写整数；没有的写 0。");
+      setProblem(owner ? "人数须为整数；面积以平方米计，最多两位小数。无则填 0。" : "请填写整数，无则填 0。");
       return;
     }
     setProblem(undefined);
@@ -122,7 +122,7 @@ function CertifiedForm({ board: { poll, turnout }, onDone }: { board: Board; onD
       <PlainTable
         className="plain-table certified-table"
         caption="认证的票数"
-        titles={["选择", `${headUnit(poll.options.counting)}数`, owner && "面积（平方米）"]}
+        titles={["表决意见", `${headUnit(poll.options.counting)}数`, owner && "面积（平方米）"]}
       >
         {choices.map((k) => (
           <tr key={k}>

@@ -30,7 +30,7 @@ export function ChoiceKeys({ name, value, onChange, ref }: Props) {
         }
       }}
     >
-      <legend>选择（键 1、2、3）</legend>
+      <legend>表决意见（快捷键 1、2、3）</legend>
       {order.map((c, i) => (
         <label key={c} className={value === c ? "choice-key choice-key-on" : "choice-key"}>
           <input

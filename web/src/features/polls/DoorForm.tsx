@@ -19,8 +19,8 @@ export function DoorForm({ door, ref }: { door: DoorView; ref?: Ref<EntryFormHan
       poll={door}
       name="door"
       title="入户表决"
-      hint="两人上门，拍下签名的表决票，当场录入。见证人会收到消息，用自己的账号再录一遍，才计票。"
-      action="录入，等见证人确认"
+      hint="须两人上门，拍摄已签名的表决票并当场录入。见证人收到消息后使用本人账号复录，复录后方可计票。"
+      action="提交见证人确认"
       needsPhoto
       describeVoter={(voter) => <HomeAddress number={door.number} voter={voter} />}
       missing={witness ? [] : ["见证人"]}
@@ -30,12 +30,12 @@ export function DoorForm({ door, ref }: { door: DoorView; ref?: Ref<EntryFormHan
         return {
           text: tracker
             ? `${what}已计票，回执 ${groupedCode(tracker)}`
-            : `${what}已录入，等${sheet.witness ?? "见证人"}确认后计票`,
+            : `${what}已录入，待${sheet.witness ?? "见证人"}确认后计票`,
           good: true,
         };
       }}
     >
-      <p>请在本人选择前告知：{door.told}</p>
+      <p>请在表决人投票前告知：{door.told}</p>
       <ChoiceField
         label="见证人"
         value={witness ?? null}
@@ -43,7 +43,7 @@ export function DoorForm({ door, ref }: { door: DoorView; ref?: Ref<EntryFormHan
         options={options}
         virtual={false}
         showSearch={{ optionFilterProp: "label" }}
-        notFoundContent="未找到此人。请组织者将其指定为入户人员"
+        notFoundContent="未找到该人员。请组织者将其指定为入户人员"
         style={{ width: "100%" }}
       />
     </EntryForm>

@@ -53,7 +53,7 @@ export function DoorHomes({ number, take }: { number: string; take: (voter: stri
                   {home.waiting ? (
                     "已收票，待确认"
                   ) : (
-                    <Button aria-label={`收取 ${home.address} 的票`} onClick={() => take(home.no)}>
+                    <Button aria-label={`收取 ${home.address} 的表决票`} onClick={() => take(home.no)}>
                       收票
                     </Button>
                   )}
@@ -77,7 +77,7 @@ export function HomeAddress({ number, voter }: { number: string; voter: string }
   return (
     <p aria-live="polite">
       {home && `${home.no} 号：${home.address}${home.voted ? "（已表决）" : ""}`}
-      {page && !home && `清册上没有 ${voter} 号。`}
+      {page && !home && `清册中未找到 ${voter} 号。`}
     </p>
   );
 }

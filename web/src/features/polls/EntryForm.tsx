@@ -24,7 +24,7 @@ import {
 } from "./paperEntry";
 import { type EntryFeedback, type Refusal, refusalTitle, useEntryQueue } from "./useEntryQueue";
 
-const formInUse = "表单里还有一张票，请先提交它，或者清空票号。";
+const formInUse = "表单中有未提交的表决票，请先提交或清空票号。";
 
 /** What the form needs to know of a vote. */
 export type EntryPoll = Pick<Poll, "number" | "proxies" | "entering" | "needs_receipt">;
@@ -102,7 +102,7 @@ export function EntryForm<R>(props: Props<R>) {
     setPaper(next);
     if (next.id !== paper.id) {
       const losesExtras = hasExtras(paper) || uploading;
-      setProblem(losesExtras ? `票号改了，为 ${paper.owner} 号填的内容和附件已清空。` : undefined);
+      setProblem(losesExtras ? `票号已更改，为 ${paper.owner} 号填写的内容和附件已清空。` : undefined);
     }
   };
 
@@ -110,9 +110,9 @@ export function EntryForm<R>(props: Props<R>) {
     const voter = voterNumber(paper.number);
     const { choice } = paper;
     const lacksPhoto = needsPhoto && paper.photos.length === 0;
-    const wanting = [!voter && "票号", !choice && "选择（按 1、2 或 3）", lacksPhoto && "签名表决票的照片", ...missing];
+    const wanting = [!voter && "票号", !choice && "表决意见（按 1、2 或 3）", lacksPhoto && "签名表决票的照片", ...missing];
     if (wanting.some(Boolean) || !choice) {
-      setProblem(`还缺：${wanting.filter(Boolean).join("、")}。`);
+      setProblem(`请补充：${wanting.filter(Boolean).join("、")}。`);
       if (!voter) {
         number.current?.focus();
       } else if (!choice) {
@@ -183,11 +183,11 @@ export function EntryForm<R>(props: Props<R>) {
         </Button>
         {uploading && <p className="file-problem">{unfinishedUpload}。</p>}
       </PlainForm>
-      <ul className="said" aria-live="polite" aria-label="刚才录入的">
+      <ul className="said" aria-live="polite" aria-label="最近录入记录">
         {queue.waiting > 0 && (
           <li className={queue.isOffline ? "said-bad" : undefined}>
             {queue.isOffline
-              ? `没有网络，${queue.waiting} 张还没有提交。网络恢复以后自动提交，请不要关闭页面`
+              ? `网络已断开，${queue.waiting} 张表决票尚未提交。网络恢复后将自动提交，请勿关闭页面`
               : `正在提交 ${queue.waiting} 张…`}
           </li>
         )}
@@ -224,13 +224,13 @@ function RefusalAlert({ refusal, isInForm, isFormFree, onTakeBack, onDismiss }: 
             <div className="row">
               {paper ? (
                 <Button size="small" disabled={!isFormFree} onClick={() => onTakeBack(paper)}>
-                  取回这张票
+                  取回该表决票
                 </Button>
               ) : (
-                <span>请找出原票核对，需要的重新录入。</span>
+                <span>请核对原票，必要时重新录入。</span>
               )}
               <Button size="small" onClick={onDismiss}>
-                知道了
+                关闭提示
               </Button>
               {paper && !isFormFree && <span className="muted">{formInUse}</span>}
             </div>

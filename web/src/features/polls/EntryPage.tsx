@@ -30,7 +30,7 @@ export function Component() {
             {view.open ? (
               <Forms view={view} channel={channel} />
             ) : (
-              <Alert type="info" showIcon title="现在不在表决期内，不能录入。" />
+              <Alert type="info" showIcon title="当前不在表决期内，无法录入。" />
             )}
           </div>
         )}
@@ -44,7 +44,7 @@ function Forms({ view, channel }: { view: DoorView; channel: "door" | "paper" })
   const doorEntry = useRef<EntryFormHandle>(null);
   return (
     <>
-      {view.entering && <Alert type="warning" showIcon title="表决已截止，只能录入截止前收到的票。" />}
+      {view.entering && <Alert type="warning" showIcon title="表决已截止，仅可录入截止前收到的表决票。" />}
       {view.waiting.length > 0 && (
         <SheetButtons
           sheets={view.waiting.map((voter) => ({ voter }))}
@@ -63,8 +63,8 @@ function Forms({ view, channel }: { view: DoorView; channel: "door" | "paper" })
             ref={secondEntry}
             poll={view}
             name="confirmation"
-            title="确认我见证的票"
-            hint="对照原票再录一遍，一致才计票。"
+            title="确认本人见证的表决票"
+            hint="请对照原票复录，一致后方可计票。"
             action="确认"
             describeVoter={(voter) => <HomeAddress number={view.number} voter={voter} />}
             send={(entry, header) => enterDoor(view.number, entry, header)}

@@ -11,17 +11,17 @@ export function EntryStatus({ board: { poll, sheets, may }, linked = true }: { b
   if (sheets.waiting === 0 && !entering) {
     return null;
   }
-  const consequence = poll.state === "open" || entering ? "录完或者登记为不计入以后才能开票。" : "没有计入。";
+  const consequence = poll.state === "open" || entering ? "完成录入或登记为不计入后方可开票。" : "上述表决票未计入。";
   return (
     <Alert
       type="warning"
       showIcon
-      title={sheets.waiting > 0 ? `${sheets.waiting} 张票只录了一遍，或者两遍不一致` : "还没有开票"}
+      title={sheets.waiting > 0 ? `${sheets.waiting} 张表决票未复录或两次录入不一致` : "尚未开票"}
       description={
         <>
           {sheets.waiting > 0 && consequence}
           {entering && entryPeriod(poll, now)}
-          {linked && may.enter && <Link to={`/polls/${encodeURIComponent(poll.number)}?tab=ballots`}>去录入</Link>}
+          {linked && may.enter && <Link to={`/polls/${encodeURIComponent(poll.number)}?tab=ballots`}>录入表决票</Link>}
         </>
       }
     />

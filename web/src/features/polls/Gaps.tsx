@@ -29,8 +29,8 @@ export function Gaps({ board }: { board: Board }) {
             description={
               <div className="stack">
                 <p>
-                  打开的是较早的备份：{moment(gap.signed)} 签过名的记录，现在没有了，这些票的回执也查不到。
-                  先找较新的备份恢复；确实找不回来，再决定继续收票。
+                  当前数据来自较早的备份：{moment(gap.signed)} 签名的记录已缺失，相应回执无法查询。
+                  请先尝试从较新的备份恢复；确实无法恢复的，再决定是否继续收票。
                 </p>
                 {board.may.resume ? <Resume number={board.poll.number} /> : <p>由系统管理员决定。</p>}
               </div>
@@ -51,10 +51,10 @@ function Resume({ number }: { number: string }) {
       className="stack"
       value={reason}
       onChange={setReason}
-      placeholder="会写在表决公示页上，例如：服务器硬盘损坏，10 月 8 日以后的备份都读不出来；已逐户通知重新投票"
-      missing={reason.trim() ? [] : ["请写明理由"]}
+      placeholder="理由将在表决公示页公布，例如：服务器硬盘损坏，10 月 8 日后的备份均无法读取；已逐户通知重新投票"
+      missing={reason.trim() ? [] : ["请填写理由"]}
       mutation={write}
-      submit="不等缺少的记录，继续收票"
+      submit="确认缺失并继续收票"
       danger
       onSend={() => write.mutateAsync(reason.trim())}
     />

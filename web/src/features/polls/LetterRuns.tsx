@@ -8,14 +8,14 @@ export function LetterRuns({ runs }: { runs: LetterRun[] }) {
     <section className="panel panel-pad stack" aria-labelledby="letters-title">
       <h2 id="letters-title">表决通知信的打印记录</h2>
       {runs.length === 0 ? (
-        <p className="muted">还没有打印过。</p>
+        <p className="muted">暂无打印记录。</p>
       ) : (
         <ul className="versions">
           {runs.map((r) => (
             <li key={r.n} className="version">
               <p>
                 {moment(r.at)} · {r.name} · {r.building ? formatBuilding(r.building) : "全部楼栋"}
-                {r.silent ? "未表决的" : ""} · <strong className="num">{grouped(r.letters)}</strong> 封
+                {r.silent ? "未表决住户" : ""} · <strong className="num">{grouped(r.letters)}</strong> 封
                 <span className="muted num">
                   （{r.first}
                   {r.last === r.first ? "" : ` 至 ${r.last}`} 号）

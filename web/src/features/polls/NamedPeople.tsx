@@ -8,14 +8,14 @@ import { nameCanvassers, nameEnterers, usePollWrite } from "./api";
 const lists = {
   canvassers: {
     title: "入户人员",
-    hint: "网格员等上门收票的人。他们会收到消息，只能录入、见证入户票，看不到清册和别的票。",
-    label: "指定谁上门",
+    hint: "指网格员等上门收票人员。被指定人员将收到消息，仅可录入、见证入户票，无法查看清册和其他表决票。",
+    label: "指定入户人员",
     name: nameCanvassers,
   },
   enterers: {
     title: "录票人员",
-    hint: "社工、副主任等帮助录入纸质票的人。他们会收到消息，只能录票，看不到清册和别人录的内容。",
-    label: "指定谁录票",
+    hint: "指社工、副主任等协助录入纸质票的人员。被指定人员将收到消息，仅可录票，无法查看清册和他人录入的内容。",
+    label: "指定录票人员",
     name: nameEnterers,
   },
 };

@@ -10,16 +10,16 @@ type Worded = "title" | "empty" | "hint" | "results" | "answerHint";
 const words: Record<About, Pick<ComponentProps<typeof ObjectionList>, Worded>> = {
   roll: {
     title: "对清册的异议",
-    empty: "没有对清册的异议",
-    hint: "公示期间有人提出异议，登记后列在这里；全部答复后才能确定清册。",
-    answerHint: "异议人凭查询码可查看答复。采纳异议不会改动清册。清册有错的，请另外导入更正后的一版。",
+    empty: "暂无对清册的异议",
+    hint: "公示期间收到的异议，登记后在此列出；全部答复后方可确定清册。",
+    answerHint: "异议人凭查询码可查看答复。采纳异议不会改动清册。清册有误的，请另行导入更正后的版本。",
   },
   result: {
     title: "对结果的异议",
-    empty: "没有对结果的异议",
-    hint: "初步统计结果公布后有人询问或提出异议，登记后列在这里。",
+    empty: "暂无对结果的异议",
+    hint: "初步统计结果公布后收到的询问或异议，登记后在此列出。",
     results: ["成立", "不成立"],
-    answerHint: "异议人凭查询码可查看答复，答复后不能更改。异议成立的，票数不改，须报街道决定结果有效还是表决无效。",
+    answerHint: "异议人凭查询码可查看答复，答复后不可更改。异议成立的，票数不作更改，须报街道决定结果有效或表决无效。",
   },
 };
 

@@ -51,7 +51,7 @@ function Ballots({ board }: { board: Board }) {
       <section className="panel panel-pad stack" aria-labelledby="turnout-title">
         <h2 id="turnout-title">各楼参与情况</h2>
         {board.cells.length === 0 ? (
-          <EmptyState title="还没有可以分楼统计的清册" hint="清册确定、表决开始后，这里按楼列出参与情况。" />
+          <EmptyState title="暂无可按楼栋统计的清册" hint="清册确定、表决开始后，此处按楼栋列出参与情况。" />
         ) : (
           <Turnout board={board} />
         )}
@@ -72,15 +72,15 @@ function Terms({ board: { poll, notice } }: { board: Board }) {
       <h2 id="terms-title">表决事项和规则</h2>
       <dl className="pairs">
         <Pair label="表决事项">{poll.question}</Pair>
-        <Pair label="性质">{pollKindLabels[poll.animal] ?? poll.animal}</Pair>
+        <Pair label="表决类型">{pollKindLabels[poll.animal] ?? poll.animal}</Pair>
         <Pair label="规则">{poll.rule.title}</Pair>
         <Pair label="公告用语">{notice}</Pair>
         {!poll.platform && (
           <>
-            <Pair label="改票">{poll.revisable ? "网上表决截止前可以更改，以最后一次为准" : "提交后不能更改"}</Pair>
+            <Pair label="改票">{poll.revisable ? "网上表决截止前可更改，以最后一次为准" : "提交后不可更改"}</Pair>
             <Pair label="委托">{poll.proxies > 0 ? `一人最多代 ${poll.proxies} 票` : "不允许委托"}</Pair>
             <Pair label="延长">{poll.extension ? `参与不足规定比例的，延长一次 ${poll.extension} 日` : "不延长"}</Pair>
-            <Pair label="过程结果">{poll.hidden ? "截止前不公开，不能放宽" : "组织者随时可看，公告上写明"}</Pair>
+            <Pair label="实时票数">{poll.hidden ? "截止前不公开，且不得放宽" : "组织者可随时查看，并在公告中载明"}</Pair>
           </>
         )}
       </dl>
@@ -93,7 +93,7 @@ function Turnout({ board }: { board: Board }) {
   const area = measures.some((m) => m.measure === "area");
   return (
     <>
-      <p className="muted">不足 10 个表决人的楼合并显示，不足 10 票的不显示意见。</p>
+      <p className="muted">表决人不足 10 个的楼栋合并显示，不足 10 票的不显示表决意见。</p>
       <Suspense fallback={<Skeleton active title={false} paragraph={{ rows: 4 }} />}>
         <TurnoutChart cells={cells} open={Boolean(totals)} />
       </Suspense>
@@ -103,7 +103,7 @@ function Turnout({ board }: { board: Board }) {
           <PlainTable
             className="plain-table wide-table"
             caption="各楼参与情况"
-            titles={["楼", "已表决／应表决", "参与率", area && "面积（平方米）", totals && "同意／不同意／弃权"]}
+            titles={["楼栋", "已表决／应表决", "参与率", area && "面积（平方米）", totals && "同意／不同意／弃权"]}
           >
             {cells.map((c) => (
               <tr key={c.building}>
@@ -134,7 +134,7 @@ function Turnout({ board }: { board: Board }) {
 function Channels({ board: { channels, turnout } }: { board: Board }) {
   return (
     <section className="panel panel-pad stack" aria-labelledby="channels-title">
-      <h2 id="channels-title">计入的票从哪里来</h2>
+      <h2 id="channels-title">投票途径</h2>
       <ul className="channels">
         {channels.map((c) => (
           <li key={c.channel}>
@@ -147,7 +147,7 @@ function Channels({ board: { channels, turnout } }: { board: Board }) {
           <strong className="num">{grouped(turnout.ballots)}</strong>
         </li>
       </ul>
-      <p className="muted">同一个人从几种途径投票只计一次。</p>
+      <p className="muted">同一人通过多种途径投票的，仅计一次。</p>
     </section>
   );
 }
@@ -169,16 +169,16 @@ function Ledger({ board: { checkpoint, poll, witnesses } }: { board: Board }) {
           </details>
         </>
       ) : (
-        <p className="muted">还没有签名的投票记录；收到第一张票后一分钟内签名。</p>
+        <p className="muted">暂无已签名的投票记录；系统将在收到首张表决票后一分钟内签名。</p>
       )}
       {witnesses.length > 0 && (
         <ul>
           {witnesses.map((w) => (
             <li key={w.witness}>
-              见证 {w.witness}：{w.at ? `${moment(w.at)} 收到，到第 ${grouped(w.size)} 条` : "还没有收到"}
+              见证 {w.witness}：{w.at ? `${moment(w.at)} 收到，截至第 ${grouped(w.size)} 条` : "尚未收到"}
               {w.failures ? (
                 <strong>
-                  ；后来 {w.failures} 次没有送到，还在重试：{w.reason}
+                  ；此后 {w.failures} 次未送达，仍在重试：{w.reason}
                 </strong>
               ) : null}
             </li>

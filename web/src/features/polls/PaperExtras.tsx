@@ -62,7 +62,7 @@ export function PaperExtras({ name, poll, paper, needsPhoto, hasVoted, onChange,
         <details open={hasVoted || paper.signedList.length > 0 ? true : undefined}>
           <summary>以纸质票替代网上票</summary>
           <div className="details-body">
-            <p id={`${name}-list`}>签字清单：本人签字确认以纸质票为准的，上传一份</p>
+            <p id={`${name}-list`}>签字清单：本人签字确认以纸质票为准的，请上传</p>
             <Uploads
               value={paper.signedList}
               onChange={(files) => onChange({ signedList: files.slice(-1) })}
@@ -74,10 +74,10 @@ export function PaperExtras({ name, poll, paper, needsPhoto, hasVoted, onChange,
       )}
       {poll.entering && (
         <details>
-          <summary>收到的时间：{paper.received ? paper.received.replace("T", " ") : "截止以前"}</summary>
+          <summary>收票时间：{paper.received ? paper.received.replace("T", " ") : "截止前"}</summary>
           <div className="details-body">
             <InputField
-              label="票上记有收到时间的，可以填上"
+              label="票面记载的收票时间（选填）"
               type="datetime-local"
               value={paper.received}
               onChange={(received) => onChange({ received })}

@@ -14,7 +14,7 @@ export function PaperForm({ poll, ref }: { poll: EntryPoll; ref?: Ref<EntryFormH
       poll={poll}
       name="paper"
       title="录入纸质票"
-      hint="票号、回车、选择、回车。每张票由两个人各录一遍，一致才计票。"
+      hint="请依次输入票号和表决意见，每项按回车键确认。每张票须由两人分别录入，一致后方可计票。"
       action="录入"
       send={(entry, header) => enterSheet(poll.number, entry, header)}
       done={(entry, { sheet, receipt }) => describeEntry(entry, sheet, receipt?.tracker)}
@@ -26,12 +26,12 @@ export function PaperForm({ poll, ref }: { poll: EntryPoll; ref?: Ref<EntryFormH
 export function describeEntry({ voter, choice }: Entry, sheet: VoteSheet, tracker?: string): EntryFeedback {
   if (tracker) {
     return {
-      text: `${voter} 号两遍一致：${choiceLabels[choice]}，已计票，回执 ${groupedCode(tracker)}`,
+      text: `${voter} 号两次录入一致：${choiceLabels[choice]}，已计票，回执 ${groupedCode(tracker)}`,
       good: true,
     };
   }
   if (sheet.state === "different") {
-    return { text: `${voter} 号两遍不一致，没有计票：请两人对照原票的选择和受托人，各自重新录入`, good: false };
+    return { text: `${voter} 号两次录入不一致，未计票：请两人对照原票的表决意见和受托人，各自重新录入`, good: false };
   }
-  return { text: `${voter} 号已录第一遍（${choiceLabels[choice]}），等另一人录第二遍`, good: true };
+  return { text: `${voter} 号已初录（${choiceLabels[choice]}），待另一人复录`, good: true };
 }

@@ -27,7 +27,7 @@ function headline({ poll, forecast, prospects }: Board): string {
       if (poll.platform) {
         return prospects.text;
       }
-      return poll.roll > 0 ? "清册已导入，表决还没有开始。" : "还没有清册，导入清册并公示后才能表决。";
+      return poll.roll > 0 ? "清册已导入，表决尚未开始。" : "暂无清册，导入清册并公示后方可表决。";
     case "open":
       return forecast ? forecast.text : "表决进行中，各选项票数在截止前不公开。";
     case "closed":
@@ -36,7 +36,7 @@ function headline({ poll, forecast, prospects }: Board): string {
     case "final":
       return `${poll.state === "counted" ? "初步统计结果" : "结果"}：${outcomeLabels[poll.result?.verdict.outcome ?? ""] ?? "未定"}。`;
     default:
-      return "这次表决已作废。";
+      return "本次表决已作废。";
   }
 }
 
@@ -68,15 +68,15 @@ function Needs({ board: { measures, forecast } }: { board: Board }) {
         const say = (v: number) => `${amount(n.measure, v)} ${m?.unit}`;
         return (
           <li key={n.measure}>
-            {m?.title}：还有 {say(n.left)}未表决
-            {n.participants > 0 ? `；参与还差 ${say(n.participants)}` : ""}
+            {m?.title}：尚有 {say(n.left)}未表决
+            {n.participants > 0 ? `；参与尚差 ${say(n.participants)}` : ""}
             {unreachable(n.yes)
-              ? "；其余全部同意也达不到"
+              ? "；即使其余全部同意，也无法达到比例"
               : n.yes > 0
                 ? `；再有 ${say(n.yes)}同意即达到比例`
-                : "；按已投的票已达到比例"}
+                : "；按当前票数已达到比例"}
             {!unreachable(n.yes_for_certainty) && n.yes_for_certainty > n.yes
-              ? `，要无论其余如何表决都达到，须再有 ${say(n.yes_for_certainty)}同意`
+              ? `，如需确保最终达到比例，须再有 ${say(n.yes_for_certainty)}同意`
               : ""}
             。
           </li>

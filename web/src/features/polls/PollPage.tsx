@@ -43,7 +43,7 @@ function BoardView({ board }: { board: Board }) {
   return (
     <>
       <PageHead
-        trail={<Trail links={{ [casePath]: `办件 ${poll.number}` }} here="表决板" />}
+        trail={<Trail links={{ [casePath]: `办件 ${poll.number}` }} here="表决看板" />}
         title={poll.title}
         help={
           <span className="row case-meta">
@@ -66,7 +66,7 @@ function BoardView({ board }: { board: Board }) {
         items={[
           { key: "overview", label: "总览", children: <Overview board={board} /> },
           { key: "roll", label: "清册", children: <RollTab board={board} /> },
-          { key: "ballots", label: "票", children: <BallotsTab board={board} /> },
+          { key: "ballots", label: "表决票", children: <BallotsTab board={board} /> },
           { key: "visits", label: "走访", children: <VisitsTab board={board} /> },
           {
             key: "objections",
@@ -82,14 +82,14 @@ function BoardView({ board }: { board: Board }) {
 /** What goes on paper. What cannot be printed yet stays visible and says why. */
 function Printing({ board: { poll, may } }: { board: Board }) {
   const base = `/polls/${encodeURIComponent(poll.number)}`;
-  const dated = "表决公告写明时间以后、表决结束以前，由组织单位打印";
+  const dated = "由组织单位在表决公告载明时间后、表决结束前打印";
   const forVoters = [
     { to: "letters", label: "表决通知信", ok: may.letters, why: dated },
     { to: "sheets", label: "表决票", ok: may.letters, why: dated },
   ];
   // Only the organiser has the right `objections`.
   const printsForVoters = may.letters || (may.objections && !poll.result);
-  const tally = { to: "tally", label: "计票表", ok: Boolean(poll.result), why: "计票以后才能打印" };
+  const tally = { to: "tally", label: "计票表", ok: Boolean(poll.result), why: "计票后方可打印" };
   const things = printsForVoters ? [...forVoters, tally] : [tally];
   return (
     <div className="row">
@@ -104,7 +104,7 @@ function Printing({ board: { poll, may } }: { board: Board }) {
             className="button-off"
             aria-disabled
             title={t.why}
-            aria-label={`打印${t.label}，不能使用：${t.why}`}
+            aria-label={`打印${t.label}，不可用：${t.why}`}
           >
             打印{t.label}
           </Button>

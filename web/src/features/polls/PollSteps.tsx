@@ -3,12 +3,12 @@ import type { Board } from "../../api/types";
 import { LinkButton } from "../../components/LinkButton";
 import { shortDay } from "../../lib/dates";
 
-const stateWords = { done: "已完成", now: "现在", todo: "还没有到" };
+const stateWords = { done: "已完成", now: "进行中", todo: "未开始" };
 
 /** Shows the steps of a vote with their dates, and the next action as the primary button. */
 export function PollSteps({ board: { path, next } }: { board: Board }) {
   return (
-    <section className="panel panel-pad path" aria-label="表决的进程">
+    <section className="panel panel-pad path" aria-label="表决进度">
       <ol className="path-steps">
         {path.map((s) => (
           <li key={s.key} className={`path-step path-${s.state}`} aria-current={s.state === "now" ? "step" : undefined}>

@@ -26,11 +26,11 @@ export function Component() {
   return (
     <ListPage
       title="表决"
-      hint="每次表决投了多少、什么时候截止、结果怎样。"
+      hint="查看各项表决的参与情况、截止时间和结果。"
       actions={<ExportButton name="表决" request={() => requestWorkbook(filter)} />}
       pages={pages}
-      empty="社区或业委会发起「改造事项表决」后，您的岗位可以查看的表决会列在这里。"
-      widen="编号要写完整，小区或事项写其中几个字即可。"
+      empty="社区或业委会发起「改造事项表决」后，您的岗位可查看的表决将在此列出。"
+      widen="编号须完整输入，小区或事项可按关键字查询。"
       filters={
         <>
           <TextFilter placeholder="编号、小区、事项" width={212} />
@@ -72,7 +72,7 @@ const columns: TableColumnsType<PollRow> = [
   { title: "状态", key: "state", width: 112, render: (_, p) => <State of={p} /> },
   { title: "表决期", key: "window", width: 152, render: (_, p) => <Window of={p} /> },
   { title: "参与", key: "turnout", width: 100, render: (_, p) => <TurnoutOf of={p} /> },
-  { title: "还能通过吗", key: "chance", width: 228, render: (_, p) => <Chance of={p} /> },
+  { title: "通过可能性", key: "chance", width: 228, render: (_, p) => <Chance of={p} /> },
   { title: "下一步", key: "next", width: 156, render: (_, p) => <Next of={p} /> },
 ];
 
@@ -137,7 +137,7 @@ function Window({ of: p }: { of: PollRow }) {
 function TurnoutOf({ of: p }: { of: PollRow }) {
   const { turnout: t } = p;
   if (p.platform) {
-    return <span className="muted">在官方平台</span>;
+    return <span className="muted">官方平台表决</span>;
   }
   if (t.voters === 0) {
     return <span className="muted">清册未确定</span>;

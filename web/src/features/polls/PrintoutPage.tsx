@@ -22,7 +22,7 @@ export function Component() {
       cases={[number]}
       id={kind === "poll.tally" ? undefined : batch}
       filter={filter}
-      back={<Link to={`/polls/${encodeURIComponent(number)}`}>回到表决板</Link>}
+      back={<Link to={`/polls/${encodeURIComponent(number)}`}>返回表决看板</Link>}
     >
       {kind === "poll.letters" && <AddressWarning address={address} />}
       {batches.length > 1 && !narrowed && (

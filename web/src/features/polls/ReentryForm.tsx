@@ -39,10 +39,10 @@ export function ReentryForm({ poll }: { poll: Pick<Poll, "number" | "proxies"> }
       <summary>已计入的票录入有误</summary>
       <PlainForm className="stack details-body" onSubmit={submit}>
         <p className="muted">
-          开票前可对照原票重新录入，再由另一人录第二遍。两遍一致前，原录入仍然有效；如需撤回，请在「有票不能计入」中登记该票号。
+          开票前可对照原票重新录入，再由另一人复录。两次录入一致前，原录入仍然有效；如需撤回，请在「登记不计入的表决票」中登记该票号。
         </p>
         <InputField
-          label="重新录入的是几号"
+          label="重新录入的票号"
           value={typed.number}
           inputMode="numeric"
           maxLength={20}
@@ -51,7 +51,7 @@ export function ReentryForm({ poll }: { poll: Pick<Poll, "number" | "proxies"> }
         <ChoiceKeys name="reentry" value={typed.choice} onChange={(choice) => setTyped({ ...typed, choice })} />
         {poll.proxies > 0 && (
           <InputField
-            label="原票的代投人（本人表决的不填）"
+            label="原票的代投人（本人表决的无需填写）"
             value={typed.proxy}
             maxLength={50}
             onChange={(proxy) => setTyped({ ...typed, proxy })}

@@ -26,7 +26,7 @@ export function Reissues({ board: { poll, may, reissues = [] } }: { board: Board
             <p>
               {moment(r.at)} · {r.name} · <strong className="num">{r.voter} 号</strong>已补发{" "}
               {may.letters && (
-                <Link to={`/polls/${encodeURIComponent(poll.number)}/letters?text=${r.voter}`}>打印新信</Link>
+                <Link to={`/polls/${encodeURIComponent(poll.number)}/letters?text=${r.voter}`}>打印新通知信</Link>
               )}
             </p>
           </li>
@@ -51,9 +51,9 @@ function ReissueForm({ number }: { number: string }) {
 
   return (
     <PlainForm className="stack" onSubmit={() => text.trim() && find.mutate()}>
-      <p className="muted">信丢失或被他人看到的，可补发。原投票码立即作废，已投的票不变，监票人可查看补发记录。</p>
+      <p className="muted">通知信丢失或内容泄露的，可补发。原投票码立即作废，已投表决票不变，监票人可查看补发记录。</p>
       <InputField label="补发的票号" value={text} inputMode="numeric" maxLength={20} onChange={change} />
-      {voter === null && <Alert type="warning" showIcon role="alert" title="清册中没有此票号，请核对。" />}
+      {voter === null && <Alert type="warning" showIcon role="alert" title="清册中未找到该票号，请核对。" />}
       {error && <Alert type="warning" showIcon role="alert" title={errorMessage(error)} />}
       {voter ? (
         <div className="row">

@@ -24,12 +24,12 @@ export function RollTab({ board }: { board: Board }) {
         <RollImport board={board} first={poll.roll === 0} />
       ) : (
         <p className="panel panel-pad muted">
-          {poll.frozen ? `清册第 ${poll.roll} 版已经确定，不能再改。` : "清册由组织表决的单位导入。"}
+          {poll.frozen ? `清册第 ${poll.roll} 版已确定，不得修改。` : "清册由组织表决的单位导入。"}
         </p>
       )}
       {poll.roll > 0 && (
         <section className="panel" aria-labelledby="versions-title">
-          <h2 id="versions-title">各版清册</h2>
+          <h2 id="versions-title">清册版本</h2>
           <Loaded query={query} rows={3}>
             {({ versions }) => (
               <ul className="versions">

@@ -17,18 +17,18 @@ export function AreaAdvice({ board: { poll, secrecy } }: { board: Board }) {
     <Alert
       type="warning"
       showIcon
-      title="从公布的面积可能算出谁选了什么"
+      title="公布面积可能泄露各户的表决意见"
       description={
         <div className="stack">
           <p>{secrecy.risk}</p>
           <p>
-            建议不公布各选项的面积，只公布是否达到比例；组织单位、街道、监票人和审计照样看得到。本地规定或者议事规则要求公布面积的，不用改，公告和表决票上会提醒业主。公告发布以后不能再改。
+            建议不公布各选项的面积，仅公布是否达到比例；组织单位、街道、监票人和审计人员仍可查看。本地规定或议事规则要求公布面积的，无需修改，公告和表决票将提示业主。公告发布后不可修改。
           </p>
           <div>
             <Popconfirm
-              title="改了以后不能改回"
+              title="修改后无法恢复"
               okText="确定不公布"
-              cancelText="再想想"
+              cancelText="取消"
               onConfirm={() => write.mutate(undefined)}
             >
               <Button loading={write.isPending}>不公布各选项的面积</Button>
@@ -46,23 +46,23 @@ export function Secrecy({ board: { poll, secrecy } }: { board: Board }) {
   const exportable = poll.state === "counted" || poll.state === "final";
   return (
     <section className="panel panel-pad stack" aria-labelledby="secrecy-title">
-      <h2 id="secrecy-title">别人能不能知道谁选了什么</h2>
+      <h2 id="secrecy-title">表决意见保密情况</h2>
       <dl className="pairs">
         {poll.options.counting === "owner" && (
           <>
-            <Pair label="各选项的面积">{poll.withhold_areas ? "不公布，只公布是否达到比例" : "公布面积合计"}</Pair>
-            <Pair label="如果公布面积">{secrecy.risk}</Pair>
+            <Pair label="各选项的面积">{poll.withhold_areas ? "不公布，仅公布是否达到比例" : "公布面积合计"}</Pair>
+            <Pair label="公布面积的风险">{secrecy.risk}</Pair>
           </>
         )}
-        <Pair label="告诉表决人的话">{secrecy.told}</Pair>
+        <Pair label="表决人告知内容">{secrecy.told}</Pair>
       </dl>
       {poll.opens && (poll.state === "preparing" || poll.state === "open") && (
-        <p className="muted">已经贴出的公告、发出的信和表决票上没有这段话的，请把它贴在公告旁边，收票以前告诉本人。</p>
+        <p className="muted">已张贴的公告、已发出的通知信和表决票未载明上述内容的，请在公告旁补充张贴，并在收票前告知表决人。</p>
       )}
       {poll.withhold_areas && exportable && !secrecy.restricted && (
         <p>
           <a href={withBase(`/api/v1/polls/${encodeURIComponent(poll.number)}/export`)}>下载完整的表决数据</a>
-          ：有各选项的面积，用来重新计票，不要公开。
+          ：含各选项的面积，用于重新计票，请勿公开。
         </p>
       )}
     </section>

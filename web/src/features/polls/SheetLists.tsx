@@ -29,7 +29,7 @@ export function SheetButtons({ sheets, take }: ButtonsProps) {
     <Alert
       type="info"
       showIcon
-      title="等您录第二遍"
+      title="待您复录"
       description={
         <div className="row">
           {sheets.slice(0, shown).map((s) => (
@@ -37,7 +37,7 @@ export function SheetButtons({ sheets, take }: ButtonsProps) {
               {s.voter} 号{s.channel === "door" && "（入户）"}
             </Button>
           ))}
-          {sheets.length > shown && <span className="muted">还有更多，录完这几张再列出</span>}
+          {sheets.length > shown && <span className="muted">其余表决票将在以上各票录入后列出</span>}
         </div>
       }
     />
@@ -48,8 +48,8 @@ export function SheetButtons({ sheets, take }: ButtonsProps) {
 export function SheetLists({ poll }: { poll: Poll }) {
   return (
     <>
-      <List poll={poll} state="different" title="两遍不一致" hint="这些票不计票，直到两人对照原票各自重新录入。" />
-      <List poll={poll} state="once" title="等第二遍" hint="由另一个人再录一遍才计票；入户的票由见证人录。" />
+      <List poll={poll} state="different" title="两次录入不一致" hint="以下表决票暂不计票，须由两人对照原票分别重新录入。" />
+      <List poll={poll} state="once" title="待复录" hint="经另一人复录后方可计票；入户票由见证人复录。" />
     </>
   );
 }
@@ -62,11 +62,11 @@ export function MarkedSheets({ poll }: { poll: Poll }) {
         <Alert
           type="warning"
           showIcon
-          title="这次表决截止前看得到票数，录入的人可能知道还差几票。请监票人逐张核对原票。"
+          title="本次表决截止前可查看票数，录入人可能知悉票数差距。请监票人逐张核对原票。"
         />
       )}
-      <List poll={poll} state="late" title="截止后录入" hint="录入人说是截止以前收到的，已经计票。请监票人对照原票。" />
-      <List poll={poll} state="aside" title="登记过不计入或重新录入" hint={asideHint(poll)} />
+      <List poll={poll} state="late" title="截止后录入" hint="以下表决票由录入人登记为截止前收到，已计票。请监票人核对原票。" />
+      <List poll={poll} state="aside" title="不计入及重新录入记录" hint={asideHint(poll)} />
     </>
   );
 }
@@ -100,7 +100,7 @@ function List({ poll, state, title, hint }: Props) {
                   {s.channel === "door" &&
                     (s.files ?? []).map((id, i) => (
                       <a key={id} href={attachmentUrl(id)} target="_blank" rel="noreferrer">
-                        {` 看照片${i > 0 ? i + 1 : ""}`}
+                        {` 查看照片${i > 0 ? i + 1 : ""}`}
                       </a>
                     ))}
                 </span>
@@ -118,15 +118,15 @@ function List({ poll, state, title, hint }: Props) {
 function readings({ first, second, past, aside, late, received, former, state }: VoteSheet): string {
   return [
     ...(former ?? []).flatMap((f) => [
-      ...(f.entries ?? []).map((e) => `${e.name} ${moment(e.at)} 录过`),
+      ...(f.entries ?? []).map((e) => `${e.name} ${moment(e.at)} 录入`),
       f.counted
         ? `${f.aside.name} ${moment(f.aside.at)} 对已计入的票发起重新录入（${f.aside.reason}）`
-        : `${f.aside.name} ${moment(f.aside.at)} 曾登记不计入（${f.aside.reason}），后来重新录入`,
+        : `${f.aside.name} ${moment(f.aside.at)} 曾登记不计入（${f.aside.reason}），此后已重新录入`,
     ]),
-    late && received && `${moment(received)} 以前收到`,
-    ...(past ?? []).map((e) => `${e.name} ${moment(e.at)} 录过（已重录）`),
-    first && `${first.name} ${moment(first.at)} 录第一遍`,
-    second && `${second.name} ${moment(second.at)} 录第二遍`,
+    late && received && `${moment(received)} 前收到`,
+    ...(past ?? []).map((e) => `${e.name} ${moment(e.at)} 录入（已重录）`),
+    first && `${first.name} ${moment(first.at)} 初录`,
+    second && `${second.name} ${moment(second.at)} 复录`,
     former?.length && state === "counted" && "现已计票",
     aside && `${aside.name ?? "开票时"} ${moment(aside.at)} 登记不计入：${aside.reason}`,
   ]

@@ -11,7 +11,7 @@ import { recordCall, useSpotCheck } from "./checks";
 
 type Answer = Schemas["CallInput"]["answer"];
 
-const answerLabels: Record<Answer, string> = { voted: "确认投过", denied: "否认投过", unreached: "未联系上" };
+const answerLabels: Record<Answer, string> = { voted: "确认曾投票", denied: "否认曾投票", unreached: "未能联系" };
 
 /** Shows how the web ballots of a counted vote were cast, and the voters whom the witness asks whether they voted. */
 export function SpotCheck({ board }: { board: Board }) {
@@ -31,7 +31,7 @@ function Panel({ board }: { board: Board }) {
             {check.barred && <Alert type="warning" showIcon title={check.barred} />}
             {check.may_record && check.calls.length > 0 && (
               <p>
-                请逐户询问：“您或家人是否在网上投过票？”不要问选了什么，也不要请组织者代问。电话取自组织者导入的清册，存疑的请上门。
+                请逐户询问：“您或家人是否在网上投过票？”请勿询问表决意见，也请勿由组织者代问。电话取自组织者导入的清册，存疑的请上门核实。
               </p>
             )}
             <ul className="versions">
@@ -51,7 +51,7 @@ function Figures({ check, reissues }: { check: Schemas["SpotCheckView"]; reissue
   return (
     <ul>
       <li>
-        计入网上票 {grouped(check.web)} 张：最后一天投出 {grouped(check.last_day)} 张，更改过 {grouped(check.changed)}{" "}
+        计入网上票 {grouped(check.web)} 张：最后一天投出 {grouped(check.last_day)} 张，曾更改 {grouped(check.changed)}{" "}
         张，用补发的投票码投出 {grouped(check.new_code)} 张（共补发 {grouped(reissues)} 次）。
       </li>
       <li>
@@ -60,7 +60,7 @@ function Figures({ check, reissues }: { check: Schemas["SpotCheckView"]; reissue
       </li>
       {counts.drawn > 0 && (
         <li>
-          系统随机抽取 {counts.drawn} 名网上投票人，监票人已询问 {counts.asked} 名，其中 {counts.denied} 名否认投过票。
+          系统随机抽取 {counts.drawn} 名网上投票人，监票人已询问 {counts.asked} 名，其中 {counts.denied} 名否认曾投票。
         </li>
       )}
     </ul>
@@ -98,8 +98,8 @@ function Call({ number, call, mayRecord }: { number: string; call: Schemas["Call
         <div className="row">
           {button("voted")}
           <Popconfirm
-            title={`${call.voter} 号否认投过票？`}
-            description="登记后不能更改，结果是否有效须由街道决定。"
+            title={`${call.voter} 号是否否认曾投票？`}
+            description="登记后不可更改，结果是否有效须由街道决定。"
             okText="登记否认"
             onConfirm={() => save.mutate("denied")}
           >

@@ -11,7 +11,7 @@ export function Verdict({ result, isVoid, lawNote }: { result: Result; isVoid: b
   return (
     <section className="panel panel-pad stack" aria-labelledby="verdict-title">
       <h2 id="verdict-title">
-        {isVoid ? "表决无效，原计票结果不作数" : `计票结果：${outcomeLabels[verdict.outcome] ?? verdict.outcome}`}
+        {isVoid ? "表决无效，原计票结果作废" : `计票结果：${outcomeLabels[verdict.outcome] ?? verdict.outcome}`}
       </h2>
       <ul className="standings">
         {verdict.tests.map((t) => (
@@ -22,7 +22,7 @@ export function Verdict({ result, isVoid, lawNote }: { result: Result; isVoid: b
               <span className="muted">
                 （需{t.ratio.strict ? "超过" : "不少于"} {t.ratio.num}/{t.ratio.den}）
               </span>{" "}
-              {t.decides ? (t.met ? "达到" : "没有达到") : "不作为依据"}
+              {t.decides ? (t.met ? "达到" : "未达到") : "不作为依据"}
             </span>
           </li>
         ))}

@@ -23,7 +23,7 @@ export function VisitsTab({ board }: { board: Board }) {
     silent: !all,
   });
   if (!may.people) {
-    return <Alert type="info" showIcon title="名单涉及个人信息，只有组织本次表决的单位和审计可以查看。" />;
+    return <Alert type="info" showIcon title="名单涉及个人信息，仅限本次表决的组织单位和审计人员查看。" />;
   }
   const query = new URLSearchParams(Object.entries(filter).map(([k, v]) => [k, String(v)]));
   return (
@@ -32,7 +32,7 @@ export function VisitsTab({ board }: { board: Board }) {
         <Input
           key={filter.building ?? ""}
           defaultValue={filter.building}
-          placeholder="楼号，回车"
+          placeholder="按楼号筛选"
           aria-label="楼号"
           maxLength={50}
           allowClear
@@ -42,7 +42,7 @@ export function VisitsTab({ board }: { board: Board }) {
         />
         <TextFilter placeholder="地址、姓名、房号" width={200} />
         <Checkbox checked={all} onChange={(e) => set({ all: e.target.checked ? "1" : undefined })}>
-          也显示已表决的
+          显示已表决住户
         </Checkbox>
         <LinkButton to={`/polls/${encodeURIComponent(poll.number)}/visits?${query}`}>打印走访单</LinkButton>
       </search>
@@ -56,10 +56,10 @@ function Remind({ number, building, counting }: { number: string; building?: str
   const send = usePollWrite(number, () => remind(number, building));
   const r = send.data;
   return (
-    <section className="panel panel-pad stack" aria-label="提醒未表决的">
+    <section className="panel panel-pad stack" aria-label="提醒未表决住户">
       <div className="row">
         <Button loading={send.isPending} onClick={() => send.mutate(undefined)}>
-          提醒{building ? ` ${building} 楼` : "全部"}未表决的
+          提醒{building ? ` ${building} 楼` : "全部"}未表决住户
         </Button>
         <span className="muted">为尚未表决的住户准备提醒信，信上印有各自的投票码。</span>
       </div>
@@ -88,13 +88,13 @@ function List({ board, filter }: { board: Board; filter: { building?: string; te
         rows={6}
         empty={
           <EmptyState
-            title={narrowed ? "没有符合条件的住户" : poll.frozen ? "各户均已表决" : "清册尚未确定"}
+            title={narrowed ? "暂无符合条件的住户" : poll.frozen ? "各户均已表决" : "清册尚未确定"}
             hint={
               narrowed
-                ? "可以清除楼号和文字后再看。"
+                ? "请清除楼号和关键字后重新查询。"
                 : poll.frozen
-                  ? "没有需要走访的住户。"
-                  : "清册确定后，尚未表决的住户按楼列在这里。"
+                  ? "暂无需要走访的住户。"
+                  : "清册确定后，尚未表决的住户将按楼栋在此列出。"
             }
           />
         }
@@ -104,7 +104,7 @@ function List({ board, filter }: { board: Board; filter: { building?: string; te
             <PlainTable
               className="plain-table card-table visits"
               caption="走访名单"
-              titles={["票号", "地址", "姓名", "联系电话", poll.options.counting === "owner" && "面积", "情况"]}
+              titles={["票号", "地址", "姓名", "联系电话", poll.options.counting === "owner" && "面积", "表决情况"]}
             >
               {voters.map((v) => (
                 <Row

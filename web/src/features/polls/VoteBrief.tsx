@@ -36,7 +36,7 @@ function Brief({ board, stage, answer }: { board: Board; stage: string; answer: 
       {stage === "scheme" && board.days && <VotingDays number={poll.number} days={board.days} />}
       {paper && paper.answer === answer && (
         <details className="paper-preview" open={stage !== "witness" && stage !== "settle"}>
-          <summary>公告将这样张贴</summary>
+          <summary>公告预览</summary>
           <article className="notice-paper notice-preview">
             <h3>{paper.title}</h3>
             <NoticeBody body={paper.body} />
@@ -59,6 +59,6 @@ function Channels({ board: { poll, channels } }: { board: Board }) {
       由 {poll.imported.platform} 认证，证书 {poll.imported.document}。
     </p>
   ) : (
-    <p>票从哪里来：{channels.map((c) => `${c.label} ${amount("heads", c.ballots)} 张`).join("，")}。</p>
+    <p>投票途径：{channels.map((c) => `${c.label} ${amount("heads", c.ballots)} 张`).join("，")}。</p>
   );
 }

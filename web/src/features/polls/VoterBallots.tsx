@@ -15,11 +15,11 @@ export function VoterBallots({ poll }: { poll: Poll }) {
   const query = useBallotsOf(poll.number, no);
   return (
     <section className="panel panel-pad stack" aria-labelledby="versions-of">
-      <h2 id="versions-of">查一个票号的各次表决</h2>
+      <h2 id="versions-of">按票号查询历次表决</h2>
       <PlainForm className="row" onSubmit={() => setNo(voterNumber(text) || undefined)}>
         <Input
           value={text}
-          aria-label="要查的票号"
+          aria-label="查询票号"
           placeholder="票号，例如 0012"
           maxLength={60}
           style={{ width: 180 }}
@@ -31,7 +31,7 @@ export function VoterBallots({ poll }: { poll: Poll }) {
         <Loaded query={query} rows={2}>
           {({ items }) =>
             items.length === 0 ? (
-              <EmptyState title={`${no} 号还没有表决`} hint="收到票后，每一次的时间、途径和回执号列在这里。" />
+              <EmptyState title={`${no} 号尚未表决`} hint="收到表决票后，此处将列出历次投票的时间、途径和回执号。" />
             ) : (
               <ol className="versions">
                 {items.map((b) => (
@@ -46,7 +46,7 @@ export function VoterBallots({ poll }: { poll: Poll }) {
                       {b.choice ? (
                         <strong>{choiceLabels[b.choice]}</strong>
                       ) : (
-                        <span className="muted">选择在截止前不公开</span>
+                        <span className="muted">表决意见在截止前不公开</span>
                       )}
                       {b.tracker && <span className="num"> 回执 {groupedCode(b.tracker)}</span>}
                     </p>

@@ -27,25 +27,25 @@ export function VotingDays({ number, days }: { number: string; days: Days }) {
   return (
     <details>
       <summary>
-        表决日期：{longDay(days.first)}至{longDay(days.last)}（可以改）
+        表决日期：{longDay(days.first)}至{longDay(days.last)}（可修改）
       </summary>
       <div className="stack details-body">
-        <p className="muted">最早{longDay(days.earliest)}开始。本地规定或者议事规则对天数有要求的，从其规定。</p>
+        <p className="muted">最早{longDay(days.earliest)}开始。本地规定或议事规则对天数有要求的，从其规定。</p>
         <InputField
-          label="第一天"
+          label="开始日期"
           type="date"
           min={days.earliest}
           value={first}
           onChange={(day) => setTyped({ first: day, last })}
         />
         <InputField
-          label="最后一天"
+          label="截止日期"
           type="date"
           min={first}
           value={last}
           onChange={(day) => setTyped({ first, last: day })}
         />
-        {save.error && <p role="alert">{errorMessage(save.error)}公告仍用上面的日期。</p>}
+        {save.error && <p role="alert">{errorMessage(save.error)}公告仍采用上述日期。</p>}
       </div>
     </details>
   );

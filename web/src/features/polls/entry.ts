@@ -24,15 +24,15 @@ export function entryPeriod({ closes, entry_until }: Pick<Poll, "closes" | "entr
     return "";
   }
   return now.getTime() < Date.parse(entry_until)
-    ? `截止以前收到的纸质票，可以录到 ${endMoment(entry_until)}。开票以后不能再录，请先清点票箱。`
-    : `录入期限（${endMoment(entry_until)}）已过，不能再录新的票；录过一遍的票，开票以前还可以录完。`;
+    ? `截止前收到的纸质票，录入期限为 ${endMoment(entry_until)}。开票后无法录入，请先清点票箱。`
+    : `录入期限（${endMoment(entry_until)}）已过，无法录入新的表决票；已初录的，开票前仍可复录。`;
 }
 
 /** Says what the witness of the count can do about the ballots that were set aside. */
 export function asideHint({ state, entering }: Pick<Poll, "state" | "entering">): string {
   return state === "open" || entering
-    ? "请监票人核对原因。登记错了的，在录入期限内可以重新录入，原来的登记仍列在这里。"
-    : "请监票人核对原因。现在已不能重新录入；登记错了的，请在异议期内登记为对结果的异议。";
+    ? "请监票人核对原因。登记有误的，可在录入期限内重新录入，原登记记录仍予保留。"
+    : "请监票人核对原因。当前已无法重新录入；登记有误的，请在异议期内登记为对结果的异议。";
 }
 
 /** Says why the share of agreement is not shown. */
@@ -40,5 +40,5 @@ export function whySealed({ state }: Pick<Poll, "state">): string {
   if (state === "void") {
     return "表决在截止前已作废，各选项的票数不再公开。";
   }
-  return state === "closed" ? "表决已经截止，同意的比例开票以后公布。" : "同意的比例在截止前不公开，到期一并公布。";
+  return state === "closed" ? "表决已截止，同意比例将在开票后公布。" : "同意的比例在截止前不公开，到期一并公布。";
 }

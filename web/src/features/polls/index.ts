@@ -21,7 +21,7 @@ export const polls: Feature = {
   })),
   menu: [{ key: "votes", to: "/polls", label: "表决" }],
   caseLinks: (detail) =>
-    hasPoll(detail) ? [{ to: `/polls/${encodeURIComponent(detail.case.number)}`, label: "表决板" }] : [],
+    hasPoll(detail) ? [{ to: `/polls/${encodeURIComponent(detail.case.number)}`, label: "表决看板" }] : [],
   previewsNotices: hasPoll,
   slots: {
     answerBrief: {

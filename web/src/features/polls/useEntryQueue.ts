@@ -23,11 +23,11 @@ export interface Refusal extends RefusalNote {
 
 const linesShown = 6;
 
-const unknownOutcome = "还不知道是否录上";
+const unknownOutcome = "录入结果未知";
 
 /** What is shown of a ballot if the page is loaded again before the server has answered. */
 function noteOfUnanswered(voter: string): RefusalNote {
-  return { voter, outcome: unknownOutcome, why: "离开或者刷新页面的时候，这张票还没有提交完。" };
+  return { voter, outcome: unknownOutcome, why: "离开或刷新页面时，该表决票尚未提交完成。" };
 }
 
 function refusalOf(paper: Paper, error: unknown): Refusal {
@@ -35,7 +35,7 @@ function refusalOf(paper: Paper, error: unknown): Refusal {
   return {
     paper,
     voter: paper.owner,
-    outcome: failure?.unknown ? unknownOutcome : "没有录上",
+    outcome: failure?.unknown ? unknownOutcome : "录入失败",
     why: errorMessage(error),
     hasVoted: failure?.code === "poll.voted",
   };

@@ -243,7 +243,7 @@ func (a *App) startServer(
 	})
 	a.startJobs(jobs.Job{
 		Name:    "feed",
-		Title:   "给新的事件编号",
+		Title:   "生成新事件编号",
 		Every:   updateFeedEvery,
 		AtStart: true,
 		Run:     s.UpdateFeed,

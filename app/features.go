@@ -105,7 +105,7 @@ func (a *App) startModules(ctx context.Context, c *services, list []feature) err
 
 func errMissingFeature() *procedure.Error {
 	return procedure.Errorf(procedure.Conflict, "feature.missing",
-		"本系统没有安装办理这类事项所需的功能，请联系系统管理员")
+		"本系统未安装办理此类事项所需的功能，请联系系统管理员")
 }
 
 // blockAllAnswers blocks every answer of a task with the error that its feature is missing.

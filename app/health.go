@@ -38,7 +38,7 @@ const reportJobsEvery = 10 * time.Second
 func (r *jobReporter) job() jobs.Job {
 	return jobs.Job{
 		Name:    "job-faults",
-		Title:   "报告后台任务的情况",
+		Title:   "报告后台任务状态",
 		Every:   reportJobsEvery,
 		AtStart: true,
 		Run:     r.report,

@@ -59,7 +59,7 @@ func (a *App) latenessJob(s *stores.Store) jobs.Job {
 	derive := func(ctx context.Context) error { return s.DeriveLateness(ctx, a.log) }
 	return jobs.Job{
 		Name:         "lateness",
-		Title:        "认定以前办件的超期",
+		Title:        "认定历史办件超期情况",
 		Every:        time.Hour,
 		AtStart:      true,
 		StalledAfter: 6 * time.Hour,

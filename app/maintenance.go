@@ -131,7 +131,7 @@ func (a *App) watchRestores(ctx context.Context, s *stores.Store) {
 	}
 	a.startJobs(jobs.Job{
 		Name:  "restores",
-		Title: "检查数据库是否恢复过",
+		Title: "检查数据库恢复情况",
 		Every: restoreCheckEvery,
 		Run: func(ctx context.Context) error {
 			_ = check(ctx) // with such a PostgreSQL it always fails; 系统健康 reports a database that is away

@@ -66,7 +66,7 @@ func newNotifying(cfg config.Config, s *stores.Store, log *slog.Logger) (notifya
 			err := activities.SendToRobot(ctx, s, robots, []notify.Parcel{p}, time.Now)[0]
 			// a message of this kind is not queued for a retry
 			if _, postponed := errors.AsType[*retry.Postponed](err); postponed {
-				return errors.New("机器人这一分钟收到的消息已经够多，请过一分钟再试")
+				return errors.New("机器人消息发送过于频繁，请一分钟后重试")
 			}
 			return err
 		}

@@ -22,8 +22,8 @@ type vitals struct {
 // Queues describes the two task queues: cases and housekeeping.
 func (vitals) Queues() []opsapi.Queue {
 	return []opsapi.Queue{
-		{Name: engine.TaskQueue, Title: "办件", Stops: "办件停在原处，新的操作存着，等有程序时再办", HasDetector: true},
-		{Name: worker.Sweeps, Title: "例行", Stops: "提醒不发送，批量处置不前进，没有确认的操作不重送"},
+		{Name: engine.TaskQueue, Title: "办件", Stops: "办件暂停流转，新提交的操作已保存，待程序恢复后继续办理", HasDetector: true},
+		{Name: worker.Sweeps, Title: "例行", Stops: "提醒发送、批量处置和未确认操作的重发均已暂停"},
 	}
 }
 

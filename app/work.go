@@ -132,7 +132,7 @@ func (c *services) workerJobs(sweeps client.Client) []jobs.Job {
 		{Name: "messages", Title: "发送提醒", Every: notifyEvery, Run: messages.Prompt},
 		// apart, so that a long run delays no other message
 		{Name: "digests", Title: "每日、每周汇总", Every: notifyEvery, Run: c.queueDigests},
-		{Name: "duties", Title: "提醒待办以外的事", Every: time.Minute, Run: c.remindOfDuties},
+		{Name: "duties", Title: "提醒待办以外的工作", Every: time.Minute, Run: c.remindOfDuties},
 		{Name: "housekeeping", Title: "例行事务", Every: notifyEvery, Run: chores.Prompt},
 	}
 }

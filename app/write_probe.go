@@ -33,7 +33,7 @@ func (p *writeProbe) job(s *stores.Store) jobs.Job {
 		p.note(err)
 		return err
 	}
-	return jobs.Job{Name: "write-probe", Title: "试写数据库", Every: writeProbeEvery, Run: run}
+	return jobs.Job{Name: "write-probe", Title: "检测数据库写入", Every: writeProbeEvery, Run: run}
 }
 
 // note takes the result of a probe. A failure that may pass by itself, such as a lost connection, counts from
@@ -58,13 +58,13 @@ func describeWriteFailure(err error) string {
 	case err == nil:
 		return ""
 	case dberror.IsDiskFull(err):
-		return "它所在的磁盘满了"
+		return "所在磁盘已满"
 	case dberror.IsReadOnly(err):
-		return "它被设成了只读，或者连到了备库"
+		return "数据库被设为只读，或当前连接的是备库"
 	case dberror.IsDiskFailure(err):
-		return "写磁盘时出错，可能是磁盘坏了、变成了只读，或者超过了限额"
+		return "磁盘写入出错，可能因磁盘损坏、变为只读或超出配额"
 	case errors.Is(err, context.DeadlineExceeded):
-		return "写入迟迟没有完成"
+		return "写入超时"
 	}
 	return "原因已写入日志"
 }

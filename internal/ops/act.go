@@ -51,12 +51,12 @@ const (
 func (i Incident) Act(a Act, last Entry) (Change, error) {
 	switch {
 	case a.Version != i.Version:
-		return Change{}, procedure.Errorf(procedure.Conflict, CodeStale, "%s，您的操作没有生效。请刷新后再办",
+		return Change{}, procedure.Errorf(procedure.Conflict, CodeStale, "%s，您的操作未生效。请刷新后重试",
 			last.describeConflict(a.At))
 	case i.State == Resolved && !slices.Contains([]string{Comment, RemedyResult}, a.What):
-		return Change{}, procedure.Errorf(procedure.Conflict, CodeOver, "这件事已经解决（%s），不必再办", i.How)
+		return Change{}, procedure.Errorf(procedure.Conflict, CodeOver, "该问题已解决（%s），无需处置", i.How)
 	case a.What == Acknowledge && i.State != Open:
-		return Change{}, procedure.Errorf(procedure.Conflict, CodeKnown, "这件事已有人知悉，不必重复登记")
+		return Change{}, procedure.Errorf(procedure.Conflict, CodeKnown, "该问题已登记知悉，无需重复登记")
 	}
 
 	text := procedure.FullStop(a.Text)
@@ -68,7 +68,7 @@ func (i Incident) Act(a Act, last Entry) (Change, error) {
 		i.State = Assigned
 		i.Assignee = a.To
 		i.Named = a.ToName
-		text = "指派给" + a.ToName + "。" + text
+		text = "指定跟进人：" + a.ToName + "。" + text
 	case Ended:
 		i.State = Resolved
 		i.Ended = &a.At
@@ -81,7 +81,7 @@ func (i Incident) Act(a Act, last Entry) (Change, error) {
 		}
 	case Comment, ActRemedy:
 	default:
-		return Change{}, procedure.Errorf(procedure.Invalid, "incident.act", "没有「%.20s」这种操作", a.What)
+		return Change{}, procedure.Errorf(procedure.Invalid, "incident.act", "不支持「%.20s」操作", a.What)
 	}
 
 	i.Version++
@@ -91,16 +91,16 @@ func (i Incident) Act(a Act, last Entry) (Change, error) {
 // describeConflict describes the entry to a user whose action conflicts with it.
 func (e Entry) describeConflict(now time.Time) string {
 	what, known := map[string]string{
-		Acknowledge:  "登记了知悉",
+		Acknowledge:  "登记知悉",
 		Assign:       e.Text,
-		Comment:      "写了备注",
-		Ended:        "关闭了它",
-		Reopened:     "重新打开了它",
-		ActRemedy:    "做了处置",
-		RemedyResult: "记下了处置结果",
+		Comment:      "添加备注",
+		Ended:        "关闭该问题",
+		Reopened:     "重新打开该问题",
+		ActRemedy:    "执行处置",
+		RemedyResult: "记录处置结果",
 	}[e.What]
 	if !known {
-		what = "更新了它"
+		what = "更新该问题"
 	}
 	return e.formatConflict(trimFullStop(what), now)
 }
@@ -112,7 +112,7 @@ func (e Entry) formatConflict(what string, now time.Time) string {
 	if e.By == "" {
 		who = "系统"
 	}
-	return who + "已先一步在" + formatDayAndTime(e.At, now) + what
+	return who + "已于" + formatDayAndTime(e.At, now) + what
 }
 
 func trimFullStop(text string) string { return strings.TrimSuffix(text, "。") }

@@ -30,7 +30,7 @@ type BackgroundDetector struct {
 const backgroundFailsFor = 5 * time.Minute
 
 var choreTitles = map[string]string{
-	"RelayCommands":  "重送没有确认的操作",
+	"RelayCommands":  "重发未确认的操作",
 	"ReviveBatches":  "继续中断的批量处置",
 	"ClearLeftovers": "清理过期的数据",
 	"RemindTerms":    "提醒任期届满",
@@ -42,8 +42,8 @@ var choreTitles = map[string]string{
 }
 
 const (
-	failingRemedy = "按「运行监控」里的错误信息更正出错的那一项；看不懂的，把它交给运维人员"
-	stalledRemedy = "通知管服务器的人重启程序"
+	failingRemedy = "请根据「运行监控」中的错误信息更正出错项；无法判断的，请联系运维人员"
+	stalledRemedy = "通知运维人员重启程序"
 )
 
 // Kind returns Background.
@@ -78,13 +78,13 @@ func (d BackgroundDetector) Detect(ctx context.Context, _ time.Time) ([]Finding,
 // newBackgroundFinding keeps the error out of the sentence, which is sent in messages: an error may hold anything.
 func newBackgroundFinding(fault record.Fault) Finding {
 	name := "后台任务「" + cmp.Or(choreTitles[fault.Activity], fault.Type) + "」"
-	text := name + "一直没有成功，要按错误信息排除原因。程序还在重试，成功一次就解除。"
+	text := name + "持续失败，请根据错误信息排除故障。系统仍在重试，成功后自动解除。"
 	facts := map[string]string{"error": fault.Error, FactRemedy: failingRemedy}
 	if isOfDamagedCase(fault.Error) {
 		facts[FactRemedy] = rebuildRemedy
 	}
 	if fault.Error == "" {
-		text = name + "很久没有做完，重启程序以前不会再运行。"
+		text = name + "长时间未完成，须重启程序后方可再次运行。"
 		facts = map[string]string{FactRemedy: stalledRemedy}
 	}
 

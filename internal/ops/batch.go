@@ -143,7 +143,7 @@ const (
 // user's stale version.
 func (b Batch) Act(a BatchAct) (Batch, error) {
 	if a.By != "" && a.Version != b.Version {
-		return b, procedure.Errorf(procedure.Conflict, CodeBatchStale, "%s，您的操作没有生效。请刷新后再办",
+		return b, procedure.Errorf(procedure.Conflict, CodeBatchStale, "%s，您的操作未生效。请刷新后重试",
 			b.describeConflict(a.At))
 	}
 
@@ -165,7 +165,7 @@ func (b Batch) Act(a BatchAct) (Batch, error) {
 			b.State = BatchDone
 		}
 	default:
-		err = procedure.Errorf(procedure.Invalid, "batch.act", "没有「%.20s」这种操作", a.What)
+		err = procedure.Errorf(procedure.Invalid, "batch.act", "不支持「%.20s」操作", a.What)
 	}
 
 	if err != nil {
@@ -181,11 +181,11 @@ func (b Batch) Act(a BatchAct) (Batch, error) {
 func (b *Batch) confirm(a BatchAct) error {
 	switch {
 	case !b.Second:
-		return procedure.Errorf(procedure.Conflict, CodeBatchState, "「%s」不需要复核", b.Label)
+		return procedure.Errorf(procedure.Conflict, CodeBatchState, "「%s」无需复核", b.Label)
 	case b.Confirmer != "":
-		return procedure.Errorf(procedure.Conflict, CodeBatchState, "%s已先一步作了复核", b.ConfirmerName)
+		return procedure.Errorf(procedure.Conflict, CodeBatchState, "%s已完成复核", b.ConfirmerName)
 	case a.By == b.By:
-		return procedure.Errorf(procedure.Conflict, CodeBatchSame, "提出人不能复核自己提出的处置，请另一位同事确认")
+		return procedure.Errorf(procedure.Conflict, CodeBatchSame, "提出人不得复核本人提出的处置，请由其他人员复核")
 	}
 	b.Confirmer, b.ConfirmerName = a.By, a.ByName
 	return b.requireState(BatchDraft)
@@ -205,11 +205,11 @@ func (b *Batch) start(a BatchAct) error {
 	switch {
 	case b.Second && b.Confirmer == "":
 		return procedure.Errorf(procedure.Conflict, CodeBatchUnconfirmed,
-			"「%s」不能挽回，要由另一位同事复核以后才能开始", b.Label)
+			"「%s」不可撤销，须经他人复核后方可执行", b.Label)
 	case b.Second && b.Confirmer == a.By:
-		return procedure.Errorf(procedure.Conflict, CodeBatchSame, "复核人不能自己执行，请提出人或另一位同事执行")
+		return procedure.Errorf(procedure.Conflict, CodeBatchSame, "复核人不得执行，请由提出人或其他人员执行")
 	case b.Counts.Planned+b.Counts.Sent == 0:
-		return procedure.Errorf(procedure.Conflict, CodeBatchNothing, "没有一件可以处置")
+		return procedure.Errorf(procedure.Conflict, CodeBatchNothing, "无可处置的办件")
 	}
 
 	b.State = BatchRunning
@@ -221,32 +221,32 @@ func (b *Batch) start(a BatchAct) error {
 }
 
 var batchStates = map[BatchState]string{
-	BatchDraft:   "还没有开始",
+	BatchDraft:   "尚未开始",
 	BatchRunning: "正在执行",
-	BatchStopped: "已经停止",
-	BatchDone:    "已经执行完",
+	BatchStopped: "已停止",
+	BatchDone:    "已执行完毕",
 }
 
 func (b *Batch) requireState(state BatchState) error {
 	if b.State == state {
 		return nil
 	}
-	return procedure.Errorf(procedure.Conflict, CodeBatchState, "这一批%s，不能这样操作", batchStates[b.State])
+	return procedure.Errorf(procedure.Conflict, CodeBatchState, "本批次%s，无法执行此操作", batchStates[b.State])
 }
 
 // describeConflict describes the newest history entry to a user whose action conflicts with it.
 func (b Batch) describeConflict(now time.Time) string {
 	if len(b.History) == 0 {
-		return "这一批已有变化"
+		return "本批次已发生变更"
 	}
 	e := b.History[len(b.History)-1]
 	what := map[string]string{
-		BatchMade:    "建立了这一批",
-		BatchConfirm: "作了复核",
+		BatchMade:    "创建本批次",
+		BatchConfirm: "完成复核",
 		BatchRun:     "开始执行",
-		BatchStop:    "停止了执行",
+		BatchStop:    "停止执行",
 		BatchResume:  "继续执行",
-		BatchEnd:     "记下了执行完毕",
+		BatchEnd:     "登记执行完毕",
 	}[e.What]
 	return e.formatConflict(what, now)
 }

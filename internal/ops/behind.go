@@ -20,9 +20,9 @@ const (
 )
 
 var driftTexts = map[record.Drift]string{
-	record.Behind:  "进度比记录旧",
-	record.Ahead:   "进度比记录新",
-	record.Damaged: "它的历史读不出来（已损坏，或者密钥已经放弃）",
+	record.Behind:  "进度落后于记录",
+	record.Ahead:   "进度超前于记录",
+	record.Damaged: "历史无法读取（已损坏或密钥已弃用）",
 }
 
 // sampleTime is how long a sweep compares cases while all of them agree. An engine that works off thousands of
@@ -120,7 +120,7 @@ func (d Differing) newSharedFinding(
 	if listed > 0 {
 		text += fmt.Sprintf("，其中 %d 件另列", listed)
 	}
-	text += "。多半是引擎的数据丢了、恢复过较早的备份，或者放弃过引擎密钥：请运维执行 recover 命令，或者成批「校正」。"
+	text += "。常见原因为引擎数据丢失、恢复了较早的备份或引擎密钥已弃用。请运维人员执行 recover 命令，或批量「校正」。"
 	return Finding{
 		Cause:    causeRest,
 		Since:    since,
@@ -165,7 +165,7 @@ func (d Differing) extractEngineOnly(
 	}
 
 	if len(waiting) > 0 {
-		text := fmt.Sprintf("除了另列的，还有 %d 件办件只在引擎里、记录里没有：数据库比引擎旧。先找更新的数据库备份；没有的，把另列的成批「放弃并终止」，这些随后列出。",
+		text := fmt.Sprintf("除另列的办件外，另有 %d 件办件仅存在于引擎中，表明数据库落后于引擎。请先查找较新的数据库备份；如无备份，请对另列的办件批量「放弃并终止」，其余办件将随后列出。",
 			len(waiting))
 		found = append(found, Finding{
 			Cause:    causeEngineOnly,

@@ -46,7 +46,7 @@ func (d ChildDetector) Detect(ctx context.Context, _ time.Time) ([]Finding, erro
 		first := same[0]
 		what := procedure.FullStop(first.Subject)
 		if len(same) > 1 {
-			what = fmt.Sprintf("%d 件子办件没有办成，其中一件：%s", len(same), what)
+			what = fmt.Sprintf("%d 件子办件未成功办结，其中一件：%s", len(same), what)
 		}
 
 		f := Finding{
@@ -54,8 +54,8 @@ func (d ChildDetector) Detect(ctx context.Context, _ time.Time) ([]Finding, erro
 			Since: first.OpenedAt,
 			Court: describeHolder(first.Holder),
 			Unit:  first.Holder.Unit,
-			Sentence: emphasisedSentence(procedure.ToneRed, what+"等 ", describeHolder(first.Holder),
-				" 重新发起或者终止本件。"),
+			Sentence: emphasisedSentence(procedure.ToneRed, what+"待", describeHolder(first.Holder),
+				"重新发起或终止本办件。"),
 			Facts: map[string]string{"task": first.ID},
 		}
 

@@ -203,6 +203,6 @@ func (b Begun) newMissingNoticeFinding(d procedure.Display, caseTitle string) Fi
 		Cases: []Affected{{Number: b.Case, Title: caseTitle}},
 		Facts: map[string]string{FactNotice: d.What, FactTitle: d.Title},
 		Sentence: emphasisedSentence(procedure.ToneRed, "「"+caseTitle+"」的", d.Title,
-			fmt.Sprintf("未按时公布，「%s」已经开始（依据：%s）。", b.Title, d.Basis.Text)),
+			fmt.Sprintf("未按时公布，「%s」已开始（依据：%s）。", b.Title, d.Basis.Text)),
 	}
 }

@@ -27,7 +27,7 @@ func (Failing) Kind() Kind { return Code }
 var causeTitles = map[string]string{
 	"NonDeterministicError":          "新版程序与办件的历史不一致",
 	"WorkflowWorkerUnhandledFailure": "程序出错",
-	"GrpcMessageTooLarge":            "一步的数据过大",
+	"GrpcMessageTooLarge":            "单步数据量过大",
 }
 
 // maxDescribed bounds for how many failing cases a sweep reads the error text, which costs two calls to the engine
@@ -85,7 +85,7 @@ func (d Failing) Detect(ctx context.Context, _ time.Time) ([]Finding, error) {
 // describeHalted returns the phrase that n cases have stopped.
 func describeHalted(n int) string {
 	if n == 1 {
-		return "办件已停住"
+		return "办件办理受阻"
 	}
-	return fmt.Sprintf("%d 件办件已停住", n)
+	return fmt.Sprintf("%d 件办件办理受阻", n)
 }

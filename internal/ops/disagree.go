@@ -186,7 +186,7 @@ var endingTexts = map[string]string{
 	"Completed":  "正常",
 	"Failed":     "因出错",
 	"Canceled":   "被取消而",
-	"Terminated": "被强行",
+	"Terminated": "被强制",
 	"TimedOut":   "因超时",
 }
 
@@ -219,7 +219,7 @@ func (d Differing) compareCase(ctx context.Context, number string, since time.Ti
 		return nil, agreed, err
 	}
 
-	says := "没有这件办件"
+	says := "无此办件"
 	does := "办理中"
 	who := onlyEngine
 	switch {
@@ -237,10 +237,10 @@ func (d Differing) compareCase(ctx context.Context, number string, since time.Ti
 		does = "已" + endingTexts[in.Status] + "结束"
 		who = onlyRecord
 		if !known {
-			does = "没有这件办件"
+			does = "无此办件"
 		}
 	case state != "":
-		says = "已经办结"
+		says = "已办结"
 	}
 
 	cases, err := loadAffected(ctx, d.Titles, []string{number})

@@ -30,7 +30,7 @@ func (s *Sweep) readDuties(ctx context.Context, now time.Time) (duties awaited.D
 	duties, err := runGuarded(ctx, s.Duties)
 	if err != nil {
 		s.Logger.ErrorContext(ctx, "some duties are not watched", "error", err)
-		failed = append(failed, newFailureFinding(FactDuty, "待办以外要办的事", err, now))
+		failed = append(failed, newFailureFinding(FactDuty, "待办以外的工作", err, now))
 	}
 	return duties, failed
 }
@@ -100,10 +100,10 @@ func newDutyFinding(d awaited.Duty, kind Kind, now time.Time) Finding {
 		f.Facts["role"] = string(holder.Role)
 		why := "空缺。"
 		if len(d.Except) > 0 {
-			why = "没有第二个人。"
+			why = "无其他人员可办理。"
 		}
 		if d.HasDeadline {
-			why += "这件事应于" + d.Day.Seen(now) + "前办完。"
+			why += "该项工作应于" + d.Day.Seen(now) + "前完成。"
 		}
 		f.Sentence = emphasisedSentence(procedure.ToneRed, what+"无人可办：",
 			holder.UnitName+"的「"+holder.PostTitle()+"」岗位", why)
@@ -117,7 +117,7 @@ func newDutyFinding(d awaited.Duty, kind Kind, now time.Time) Finding {
 		}
 	default:
 		f.Since = d.Since
-		f.Sentence = emphasisedSentence(procedure.ToneYellow, "等 ", f.Court,
+		f.Sentence = emphasisedSentence(procedure.ToneYellow, "待", f.Court,
 			fmt.Sprintf(" 办理%s（原预计%s前）。", what, d.Day.Seen(now)))
 	}
 

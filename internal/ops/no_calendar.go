@@ -27,12 +27,12 @@ func (d CalendarDetector) Detect(ctx context.Context, now time.Time) ([]Finding,
 		return nil, err
 	}
 
-	text := fmt.Sprintf("还没有载入 %d 年的放假安排。期限都是暂定的，没有算上调休和补班，可能在假期里届满。", year)
+	text := fmt.Sprintf("尚未载入 %d 年的放假安排。各期限均为暂定，未计入调休和补班，可能在假期内届满。", year)
 	return []Finding{{
 		Cause:    strconv.Itoa(year),
 		Court:    procedure.Admin.Title(),
 		Since:    calendar.Date{Year: year, Month: time.January, Day: 1}.Start(),
-		Sentence: plainSentence(text+"系统管理员可以在「工作日历」里载入。", procedure.ToneRed),
+		Sentence: plainSentence(text+"请系统管理员在「工作日历」中载入。", procedure.ToneRed),
 		Facts:    map[string]string{FactRemedy: "系统管理员对照国务院办公厅的通知办理"},
 	}}, nil
 }

@@ -31,7 +31,7 @@ func (u Unreachable) Detect(ctx context.Context, _ time.Time) ([]Finding, error)
 		Cause: "engine",
 		Court: technicians,
 		Facts: map[string]string{"error": err.Error()},
-		Sentence: plainSentence("流程引擎不通。办件停在原处，新的操作存着，引擎恢复以后自动接着办。",
+		Sentence: plainSentence("流程引擎无法连接，办件暂停流转。新提交的操作已保存，引擎恢复后将自动继续办理。",
 			procedure.ToneRed),
 	}}, nil
 }

@@ -64,7 +64,7 @@ type kindSpec struct {
 // kindSpecs registers the kinds in display order, the most harmful first. Stored incidents hold their kind's distance
 // from Code, so a new kind goes first or last, or at least before Code.
 var kindSpecs = []kindSpec{
-	{kind: NoEngine, title: "流程引擎不通", concern: ofWorkflow},
+	{kind: NoEngine, title: "流程引擎无法连接", concern: ofWorkflow},
 	{kind: Timing, title: "时钟或定时有误", concern: ofWorkflow},
 	{kind: Storage, title: "备份和磁盘", concern: ofSystem},
 	{kind: Component, title: "系统运行异常", concern: ofSystem},
@@ -76,11 +76,11 @@ var kindSpecs = []kindSpec{
 	{kind: Sweeping, title: "检测出错", concern: ofWorkflow},
 	{kind: Retrying, title: "反复重试", concern: ofWorkflow},
 	{kind: Unmanned, title: "无人可办", concern: ofPeople},
-	{kind: ChildFailed, title: "子办件没有办成", concern: ofPeople},
+	{kind: ChildFailed, title: "子办件未成功办结", concern: ofPeople},
 	{kind: Clock, title: "法定时限有误", concern: ofPeople},
 	{kind: Lost, title: "表决已不可能通过", concern: ofPeople},
 	{kind: Overdue, title: "超期未办", concern: ofPeople},
-	{kind: Silent, title: "久无回音", concern: ofPeople},
+	{kind: Silent, title: "长期未办", concern: ofPeople},
 	{kind: Circling, title: "反复退回", concern: ofPeople},
 	{kind: Undelivered, title: "提醒未送达", concern: ofSystem},
 	{kind: Workplace, title: "企业微信或钉钉", concern: ofSystem},

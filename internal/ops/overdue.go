@@ -94,8 +94,8 @@ func (d OverdueDetector) Detect(ctx context.Context, now time.Time) ([]Finding, 
 // describeEarlierDelay returns the sentence for work that reached its holder only after its last day, at
 // the moment since.
 func describeEarlierDelay(delay, holder string, day calendar.Date, since, now time.Time) procedure.Sentence {
-	before := fmt.Sprintf("%s（应于%s前），%s轮到", delay, day.Seen(now), calendar.DateOf(since).Seen(now))
-	return emphasisedSentence(procedure.ToneRed, before, holder, "时已经超期。")
+	before := fmt.Sprintf("%s（应于%s前），%s流转至", delay, day.Seen(now), calendar.DateOf(since).Seen(now))
+	return emphasisedSentence(procedure.ToneRed, before, holder, "时已超期。")
 }
 
 // FactRow is the key of Finding.Facts that names a task's case and stage. The page shows the incidents of one kind that
@@ -123,7 +123,7 @@ func newItemFinding(item awaited.Item) Finding {
 // describeLastRead returns a clause that says when an item was last opened, or that it never was.
 func describeLastRead(item awaited.Item, now time.Time) string {
 	if item.ReadAt == nil {
-		return "还没有查看过"
+		return "尚未查看"
 	}
 	return "最近一次查看：" + formatDayAndTime(*item.ReadAt, now)
 }

@@ -38,8 +38,8 @@ type ReportedDetector struct {
 }
 
 var reportedRemedies = map[Kind]string{
-	Storage:   "通知管服务器的人处理",
-	Component: "按写明的原因处理；不清楚的，请管服务器的人执行 doctor 命令并查看日志",
+	Storage:   "通知运维人员处理",
+	Component: "按所列原因处理；原因不明的，请运维人员执行 doctor 命令并查看日志",
 }
 
 // Kind returns d.Of.

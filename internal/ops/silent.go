@@ -50,25 +50,25 @@ func newSilenceFinding(item awaited.Item, days int, now time.Time) Finding {
 	f := newItemFinding(item)
 	f.Since = item.Since
 	lasted := fmt.Sprintf("已 %d 个工作日", days)
-	before, after := "等 ", ""
+	before, after := "待", ""
 	switch item.Reason {
 	case awaited.Task:
 		after = fmt.Sprintf(" 办理「%s」%s（原预计%s前），%s。",
 			item.Title, lasted, item.Day.Seen(now), describeLastRead(item, now))
 	case awaited.Lapses:
 		before = ""
-		after = fmt.Sprintf("的「%s」已连续 %d 次%s，这一次也还没有办。", item.Title, item.Lapsed, procedure.WhySilent)
+		after = fmt.Sprintf("的「%s」已连续 %d 次%s，本次仍未办理。", item.Title, item.Lapsed, procedure.WhySilent)
 	case awaited.Wait:
 		f.Court = item.Party
 		f.Facts = map[string]string{"wait": item.Stage}
 		after = fmt.Sprintf(" 回复「%s」%s。", item.Title, lasted)
 	case awaited.Pause:
 		f.Facts = map[string]string{"clock": item.Stage, "ground": item.Ground}
-		before = fmt.Sprintf("「%s」因%s暂停计时%s，等 ", item.Title, procedure.GroundTitle(item.Ground), lasted)
+		before = fmt.Sprintf("「%s」因%s暂停计时%s，待 ", item.Title, procedure.GroundTitle(item.Ground), lasted)
 		after = " 跟进。"
 	case awaited.Suspension:
 		f.Facts = nil
-		before = "办件挂起" + lasted + "，等 "
+		before = "办件挂起" + lasted + "，待 "
 		after = " 解除挂起。"
 	}
 	if item.Reason != awaited.Wait { // an outside party has no post here

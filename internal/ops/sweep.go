@@ -188,7 +188,7 @@ func newFailureFinding(cause, title string, err error, now time.Time) Finding {
 		facts[FactRemedy] = rebuildRemedy
 	}
 
-	text := "的检测未能完成，该类问题暂时看不到新情况。"
+	text := "的检测未能完成，该类问题的状态暂无法更新。"
 	if hasOnlyDamagedCases(err) {
 		text = "的检测跳过了页面数据损坏的办件，其余办件照常检测。请" + rebuildRemedy + "。"
 	}

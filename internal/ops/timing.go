@@ -29,17 +29,17 @@ const (
 )
 
 // timingHandbook refers to the handbook's remedy for both causes.
-const timingHandbook = "照手册「流程引擎的数据丢了」一页的「机器的时间错了」换一个空的引擎，再执行 recover。已经办的事不会丢。"
+const timingHandbook = "请按手册「流程引擎的数据丢了」页的「机器的时间错了」一节更换为空引擎，再执行 recover。已办理的内容不会丢失。"
 
 // timingRemedy is what those who are told of either cause should do.
-const timingRemedy = "通知管服务器的人照手册的「机器的时间错了」处理"
+const timingRemedy = "通知运维人员按手册的「机器的时间错了」处理"
 
 // DescribeFutureTime returns the fault of an engine that has run at latest, a time that has not come yet, with its
 // remedy.
 func DescribeFutureTime(latest time.Time) string {
-	return "流程引擎里记着还没有到的时间 " + latest.In(calendar.Zone).Format("2006-01-02 15:04") +
-		"：机器的时间曾经调快，或者现在慢了。到那时以前，期限到了不会提醒，也不会截止。" +
-		"请先把机器的时间调对；调对以后还有这一条的，" + timingHandbook
+	return "流程引擎中存在未来的时间记录" + latest.In(calendar.Zone).Format("2006-01-02 15:04") +
+		"：服务器时间曾被调快，或当前时间偏慢。在该时刻前，期限届满时不会触发提醒或截止。" +
+		"请先校准服务器时间；如校准后本提示仍未消除，" + timingHandbook
 }
 
 // PassedDeadlines reads what TimingDetector needs of the record.
@@ -114,8 +114,8 @@ func (d TimingDetector) findLateTimers(ctx context.Context, now time.Time) ([]Fi
 		return nil, err
 	}
 
-	text := fmt.Sprintf("至少有 %d 件办件的期限已经过了，流程引擎却没有提醒，也没有截止。", len(cases)) +
-		"请先排除「系统健康」里别的故障，再重启程序和流程引擎；仍然这样的，" + timingHandbook
+	text := fmt.Sprintf("至少有 %d 件办件的期限已过，但流程引擎未触发提醒或截止。", len(cases)) +
+		"请先排除「系统健康」中的其他故障，再重启程序和流程引擎；如仍未恢复，" + timingHandbook
 	return []Finding{{
 		Cause:    causeTimers,
 		Court:    technicians,

@@ -82,7 +82,7 @@ func (d UndeliveredDetector) Detect(ctx context.Context, _ time.Time) ([]Finding
 					"person":   f.Person,
 					"channel":  f.Channel,
 					"delivery": f.ID,
-					FactRemedy: "让他更正接收消息的地址，再在「运行监控」里重新发送",
+					FactRemedy: "请接收人更正消息接收地址，再在「运行监控」中重新发送",
 				},
 			})
 		}
@@ -97,7 +97,7 @@ func (d UndeliveredDetector) Detect(ctx context.Context, _ time.Time) ([]Finding
 			more = fmt.Sprintf("，共 %d 条", n)
 		}
 
-		one.Sentence = emphasisedSentence(procedure.ToneYellow, "给 ", f.Person,
+		one.Sentence = emphasisedSentence(procedure.ToneYellow, "发送给", f.Person,
 			" 的提醒未送达："+f.Channel+"，"+trimFullStop(f.Why)+more+"。")
 	}
 
@@ -112,7 +112,7 @@ func deadChannelFinding(channel, why string, list []FailedDelivery) Finding {
 		Court: "运维人员",
 		Facts: map[string]string{
 			"channel":  channel,
-			FactRemedy: "通知管服务器的人执行 doctor 命令（查邮件须加 --mail-to 地址），按它的提示更正",
+			FactRemedy: "通知运维人员执行 doctor 命令（检查邮件须加 --mail-to 地址），并按提示更正",
 		},
 	}
 
@@ -132,10 +132,10 @@ func deadChannelFinding(channel, why string, list []FailedDelivery) Finding {
 
 	text := "：" + trimFullStop(why) + "。"
 	if lost > 0 {
-		text += fmt.Sprintf("%d 条没有送达，修好以后请重新发送。", lost)
+		text += fmt.Sprintf("%d 条消息未送达，请在修复后重新发送。", lost)
 	}
-	text += "站内消息照常。运维人员排除原因以后，再发出一条就解除。"
-	finding.Sentence = emphasisedSentence(procedure.ToneRed, "", channel+"发不出去", text)
+	text += "站内消息不受影响。运维人员排除故障后，成功发送一条消息即自动解除。"
+	finding.Sentence = emphasisedSentence(procedure.ToneRed, "", channel+"发送失败", text)
 	return finding
 }
 
@@ -158,7 +158,7 @@ func channelFindings(list []FailedDelivery) []Finding {
 				Facts: map[string]string{
 					"channel":  f.Channel,
 					"delivery": f.ID,
-					FactRemedy: "在原因排除以后，到「运行监控」里重新发送",
+					FactRemedy: "排除故障后，在「运行监控」中重新发送",
 				},
 			})
 		}
@@ -172,8 +172,8 @@ func channelFindings(list []FailedDelivery) []Finding {
 			one.Cases = append(one.Cases, Affected{Number: f.Case, Title: f.Title})
 		}
 
-		one.Sentence = emphasisedSentence(procedure.ToneYellow, "", f.Channel+"发不出去",
-			fmt.Sprintf("：%s。%d 条没有送达。", trimFullStop(f.Why), counts[cause]))
+		one.Sentence = emphasisedSentence(procedure.ToneYellow, "", f.Channel+"发送失败",
+			fmt.Sprintf("：%s。%d 条消息未送达。", trimFullStop(f.Why), counts[cause]))
 	}
 
 	return found

@@ -106,13 +106,13 @@ func newUnmannedFinding(cause string, tasks []UnmannedTask) Finding {
 	who, why := first.Holder.UnitName+"的「"+first.Holder.PostTitle()+"」岗位", "空缺"
 	switch {
 	case first.AllRecused:
-		who, why = first.Holder.Post(), "应当回避，上级也没有人能接办"
+		who, why = first.Holder.Post(), "应当回避，且上级无人可接办"
 	case first.Holder.IsMissing():
-		who, why = "「"+first.Holder.PostTitle()+"」岗位", "还没有任何单位设立，请系统管理员任命"
+		who, why = "「"+first.Holder.PostTitle()+"」岗位", "尚无单位设立，请系统管理员任命"
 	case first.Disabled != "":
 		who, why = first.Disabled, "已停用"
 	case first.Holder.User != "" && first.Holder.Role == procedure.Service:
-		who, why = first.Holder.Title(), "已停用或者没有答复的权限"
+		who, why = first.Holder.Title(), "已停用或无答复权限"
 	case first.Holder.User != "":
 		who, why = first.Holder.Title(), "已不在原岗位"
 	case len(units) > 1:
@@ -125,7 +125,7 @@ func newUnmannedFinding(cause string, tasks []UnmannedTask) Finding {
 
 	after := why
 	if len(tasks) > 1 {
-		after += fmt.Sprintf("，%d 项待办在等", len(tasks))
+		after += fmt.Sprintf("，涉及 %d 项待办", len(tasks))
 	}
 	f.Sentence = emphasisedSentence(procedure.ToneRed, what+"无人可办：", who, after+"。")
 	return f

@@ -43,9 +43,9 @@ func (d Differing) findUnrecorded(ctx context.Context) ([]Finding, error) {
 			Cause: o.Case,
 			Since: d.Case(o.Since),
 			Court: technicians,
-			Facts: map[string]string{FactCase: o.Case, "record": "没有这件办件", "engine": does},
+			Facts: map[string]string{FactCase: o.Case, "record": "无此办件", "engine": does},
 			Sentence: plainSentence(
-				fmt.Sprintf("办件 %s：申请已收下，引擎显示%s，记录里没有。排除原因以后「校正」，按原申请重新发起。",
+				fmt.Sprintf("办件 %s：申请已接收，引擎显示%s，但无相应记录。请排除故障后执行「校正」，按原申请重新发起。",
 					o.Case, does),
 				procedure.ToneRed,
 			),

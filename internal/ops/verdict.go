@@ -51,7 +51,7 @@ func (l Look) Judge() Verdict {
 	case l.Other != nil && (l.After.State == Resolved || l.After.Missing != nil):
 		return Verdict{
 			Outcome: Stands,
-			Text: l.doneClause() + "这个原因已检测不到，但办件还因别的原因停住：" +
+			Text: l.doneClause() + "该问题已不再检出，但办件仍因其他原因受阻：" +
 				procedure.FullStop(l.Other.Sentence.Text),
 		}
 	case l.After.State == Resolved:
@@ -59,19 +59,19 @@ func (l Look) Judge() Verdict {
 	case !l.Swept:
 		return Verdict{
 			Outcome: Unknown,
-			Text:    l.doneClause() + "检测还没有完成，不知道原因是否消除；检测完成后清单会自己更新。",
+			Text:    l.doneClause() + "检测尚未完成，暂无法确认原因是否消除；检测完成后清单将自动更新。",
 		}
 	case l.Run.Error != "":
 		return Verdict{
 			Outcome: Unknown,
 			Text: l.doneClause() + "「" + l.After.Kind.Title() +
-				"」的检测出错，不知道原因是否消除；检测恢复后清单会自己更新。",
+				"」的检测出错，暂无法确认原因是否消除；检测恢复后清单将自动更新。",
 		}
 	case l.After.Missing != nil:
 		return l.judgeMissing()
 	}
 
-	text := l.doneClause() + "原因尚在：" + procedure.FullStop(l.After.Sentence.Text)
+	text := l.doneClause() + "原因尚未消除：" + procedure.FullStop(l.After.Sentence.Text)
 	if l.After.Count < l.Before.Count {
 		text += fmt.Sprintf("受影响的办件由 %d 件减为 %d 件。", l.Before.Count, l.After.Count)
 	}
@@ -87,18 +87,18 @@ func (l Look) Judge() Verdict {
 func (l Look) judgeResolved() Verdict {
 	switch {
 	case l.After.Quiet:
-		return Verdict{Outcome: Closed, Text: l.doneClause() + "这件事已有人人工关闭，原因是否消除没有再检测。"}
+		return Verdict{Outcome: Closed, Text: l.doneClause() + "该问题已人工关闭，未再检测原因是否消除。"}
 	case l.Done == 0:
-		return Verdict{Outcome: Gone, Text: l.doneClause() + "原因已经不在，不是这次处置的结果。"}
+		return Verdict{Outcome: Gone, Text: l.doneClause() + "原因已消除，但与本次处置无关。"}
 	case l.Before.Missing != nil:
 		return Verdict{
 			Outcome: Gone,
-			Text:    "原因已消除：处置以前，从 " + formatTimeOfDay(*l.Before.Missing) + " 起就已检测不到。",
+			Text:    "原因已在处置前消除：自" + formatTimeOfDay(*l.Before.Missing) + "起未再检出。",
 		}
 	}
 	return Verdict{
 		Outcome: Mended,
-		Text:    "原因已消除：" + formatTimeOfDay(l.Before.Seen) + " 的检测还看得到，处置后的检测已看不到。",
+		Text:    "原因已消除：" + formatTimeOfDay(l.Before.Seen) + "检测时仍存在，处置后未再检出。",
 	}
 }
 
@@ -106,14 +106,14 @@ func (l Look) judgeResolved() Verdict {
 func (l Look) judgeMissing() Verdict {
 	since := *l.After.Missing
 	until := since.Add(debounces[l.After.Kind].after)
-	text := l.doneClause() + "原因从 " + formatTimeOfDay(since) + " 起检测不到"
+	text := l.doneClause() + "该问题自" + formatTimeOfDay(since) + "起未再检出"
 	if l.Before.Missing != nil {
-		text += "（在这次处置以前）"
+		text += "（早于本次处置）"
 	}
 	return Verdict{
 		Outcome: Waiting,
 		Until:   &until,
-		Text:    text + "；可能再来，" + formatTimeOfDay(until) + " 以后的检测（每分钟一次）仍看不到，才算消除。",
+		Text:    text + "；因可能再次出现，" + formatTimeOfDay(until) + "后的检测（每分钟一次）仍未检出的，方视为消除。",
 	}
 }
 
@@ -123,13 +123,13 @@ func (l Look) doneClause() string {
 	recovered := l.Other == nil && !l.After.Quiet && (l.After.State == Resolved || l.After.Missing != nil)
 	switch {
 	case l.Done == 0 && retry && recovered:
-		return "办件已经恢复，不用重试；"
+		return "办件已恢复，无需重试；"
 	case l.Done == 0:
-		return "没有一件办成；"
+		return "均未处置成功；"
 	case l.Remedy == Rewind:
 		return fmt.Sprintf("已重试 %d 件；", l.Done)
 	}
-	return fmt.Sprintf("已办 %d 件；", l.Done)
+	return fmt.Sprintf("已处置 %d 件；", l.Done)
 }
 
 func formatTimeOfDay(t time.Time) string { return t.In(calendar.Zone).Format("15:04:05") }

@@ -24,9 +24,9 @@ func DescribeIdleVersions(v record.Versions, now time.Time) string {
 	}
 	slices.Sort(idle)
 	return fmt.Sprintf(
-		"工作只交给%s的办理程序，正在运行的%s的领不到。请启动前者；要改用后者，用它执行 gongzhi-worker take-over。",
+		"任务仅分配给%s的办理程序，正在运行的%s程序无法领取。请启动前者；如需改用后者，请使用后者执行 gongzhi-worker take-over。",
 		quoteVersion(v.Current), strings.Join(idle, "、"),
 	)
 }
 
-func quoteVersion(version string) string { return "「" + cmp.Or(version, "不带版本") + "」" }
+func quoteVersion(version string) string { return "「" + cmp.Or(version, "无版本号") + "」" }

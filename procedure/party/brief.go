@@ -62,7 +62,7 @@ func brief(_ context.Context, in procedure.Briefing) (b procedure.Brief, err err
 		b.AddLink("查看社区上传的报告单", "/cases/%s?tab=files", in.Number)
 	case Handover.Name:
 		b, err = f.briefOfResult(in)
-		b.Note += "。交接由新一届的书记" + f.Secretary + "登记；岗位还没有调整的，系统管理员调整以后，待办自动转给他"
+		b.Note += "。交接由新一届的书记" + f.Secretary + "登记；岗位尚未调整的，待办将在系统管理员调整后自动转交"
 	case Base.Name, Runoff.Name, Refill.Name, Session.Name, Unseat.Name, Approval.Name, "":
 		return f.briefOfResult(in)
 	}
@@ -114,9 +114,9 @@ func (f Form) briefOfResult(in procedure.Briefing) (b procedure.Brief, err error
 		votes []Vote
 	}{
 		{"", f.Votes},
-		{"没有选满的再次投票", f.More},
+		{"未选满名额的再次投票", f.More},
 		{"得票相同的再次投票", f.Again},
-		{"认定以后对缺额的再次投票", f.Refill},
+		{"认定后对缺额的再次投票", f.Refill},
 		{"缺额得票相同的再次投票", f.RefillAgain},
 	} {
 		table := f.listVotes(vote.votes, need, elected, withOffices)
@@ -125,12 +125,12 @@ func (f Form) briefOfResult(in procedure.Briefing) (b procedure.Brief, err error
 	}
 
 	if waiting := f.countVotes(s.Pinned.Figures, f.Due).confirm; in.Stage == Base.Name && len(waiting) > 0 {
-		b.Findings.Warn("party.base", "", "%s的得票超过实到会人数的一半，没有超过应到会人数的一半。",
+		b.Findings.Warn("party.base", "", "%s的得票超过实到会人数的一半，未超过应到会人数的一半。",
 			strings.Join(waiting, "、"))
 	}
 	open := f.Seats - int64(len(f.listWinners(s.Pinned.Figures, ruling)))
 	if in.Stage == Approval.Name && open > 0 && !f.hasConsentToFewer() && !f.refillMeeting(nil).hasConsentToFewer() {
-		b.Findings.Warn("party.open", "", "有 %d 个名额没有选出，没有登记党员同意减少名额。", open)
+		b.Findings.Warn("party.open", "", "有 %d 个名额未选出，且未登记党员同意减少名额的情况。", open)
 	}
 
 	return b, nil

@@ -47,24 +47,24 @@ func corrections() procedure.CorrectionRules {
 		Finals: []procedure.Final{
 			{
 				Trigger: procedure.Trigger{Fields: []string{"community"}},
-				Why:     "办件已经记在这个社区名下",
-				Basis:   newBasis("本平台设定：一件换届只属于一个党组织", "D"),
-				Instead: "请为正确的社区重新发起。这一件还没有办结的，请撤销它；不能撤销的，请运行监控终止",
+				Why:     "本办件已登记在该社区名下",
+				Basis:   newBasis("系统默认：每个换届办件仅对应一个党组织", "D"),
+				Instead: "请为正确的社区重新发起。本办件尚未办结的，请撤销；无法撤销的，请联系运行监控人员终止",
 			},
 			{
 				Trigger: procedure.Trigger{Facts: []string{"departments"}, Once: procedure.OncePassed(Assembly.Name)},
-				Why:     "党员大会已经选举",
-				Basis:   newBasis(law+"：候选人的资格在选举以前审查", "X"),
-				Instead: "请街道党工委向漏掉的部门查询。有人不合格而还没有批准的，办理「当选人变动」；已经批准的，由街道党工委在本平台以外处理",
+				Why:     "党员大会已选举",
+				Basis:   newBasis(law+"：候选人的资格在选举前审查", "X"),
+				Instead: "请街道党工委向遗漏的部门查询。发现人选不合格且尚未批准的，办理「当选人变动」；已批准的，由街道党工委线下处理",
 			},
 			{
 				Trigger: procedure.Trigger{
 					Fields: []string{"unfit", "withdrawn", "deceased"},
 					Once:   isLeaverUnknownToVoters,
 				},
-				Why:     "党员大会已经按公布的候选人选举",
-				Basis:   newBasis(law+"：候选人的资格在选举以前审查", "X"),
-				Instead: "当选的人不应当选的，请在批准以前办理「当选人变动」",
+				Why:     "党员大会已按公布的候选人选举",
+				Basis:   newBasis(law+"：候选人的资格在选举前审查", "X"),
+				Instead: "当选人不应当选的，请在批准前办理「当选人变动」",
 			},
 		},
 	}

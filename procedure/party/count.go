@@ -151,17 +151,17 @@ func (c *counter) countVote(field string, votes []Vote) bool {
 	case !ok:
 		return false
 	case r.State == rules.ElectionTooFew:
-		c.failure = "到会人数不到应到会的五分之四，会议无效，须重新召开"
+		c.failure = "到会人数不足应到会人数的五分之四，会议无效，须重新召开"
 		return false
 	case r.State == rules.ElectionVoid:
-		c.failure = "收回的选票多于发出的，选举无效，须重新投票"
+		c.failure = "收回的选票多于发出的选票，选举无效，须重新投票"
 		return false
 	}
 
 	c.countable, c.elected = true, append(c.elected, r.Elected...)
 	if r.Revote != nil {
 		c.revote = r.Revote.Names
-		c.pending, c.field = strings.Join(r.Revote.Names, "、")+"得票相同：当场在他们之间再投一次，填写结果", "again"
+		c.pending, c.field = strings.Join(r.Revote.Names, "、")+"得票相同：请当场对上述人员再次投票，并填写结果", "again"
 		return false
 	}
 	if int64(len(r.Confirm)) <= r.Open {
@@ -210,7 +210,7 @@ func (c *counter) countWithTieBreaks(e rules.PartyElection, sheet rules.CountShe
 func (c *counter) countSecondVote() bool {
 	for _, v := range c.More {
 		if indexOfName(slices.Concat(c.elected, c.confirm), v.Name) >= 0 {
-			return c.refuse("more", v.Name+"已经有名额，不能再次投票")
+			return c.refuse("more", v.Name+"已获得名额，不得列入再次投票")
 		}
 	}
 	return c.countVote("more", c.More)
@@ -222,12 +222,12 @@ func (c *counter) finish() {
 	fewer := c.hasConsentToFewer()
 	switch open := c.openSeats(); {
 	case open == c.Seats && (fewer || len(c.More) > 0):
-		c.failure = "没有人得到过半数的赞成票，委员会没有产生，须重新召开"
+		c.failure = "无人获得过半数的赞成票，委员会未能产生，须重新召开会议"
 	case open == 0 || fewer:
 		c.valid = true
 	case len(c.More) == 0:
-		c.pending, c.field = "还有名额没有选出：当场对其余候选人再投一次，或者经到会的半数以上同意减少名额", "more"
+		c.pending, c.field = "尚有名额未选出：请当场对其余候选人再次投票，或经半数以上到会党员同意减少名额", "more"
 	default:
-		c.pending, c.field = "再次投票以后仍有名额没有选出：经到会的半数以上同意减少名额，填写同意的人数", "fewer"
+		c.pending, c.field = "再次投票后仍有名额未选出：请经半数以上到会党员同意减少名额，并填写同意人数", "fewer"
 	}
 }

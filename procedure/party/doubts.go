@@ -12,10 +12,10 @@ import (
 // than members present.
 func (m Meeting) findDoubts() (found []string) {
 	if m.Issued < m.Present {
-		found = append(found, fmt.Sprintf("实到会 %d 人，发出选票只有 %d 张", m.Present, m.Issued))
+		found = append(found, fmt.Sprintf("实到会 %d 人，发出选票仅 %d 张", m.Present, m.Issued))
 	}
 	if m.Issued > 0 && 2*m.Returned <= m.Issued {
-		found = append(found, fmt.Sprintf("发出选票 %d 张，只收回 %d 张", m.Issued, m.Returned))
+		found = append(found, fmt.Sprintf("发出选票 %d 张，仅收回 %d 张", m.Issued, m.Returned))
 	}
 
 	var marks int64
@@ -26,7 +26,7 @@ func (m Meeting) findDoubts() (found []string) {
 	}
 
 	if marks < m.Returned {
-		found = append(found, fmt.Sprintf("收回选票 %d 张，赞成票合计只有 %d 票，至少 %d 张没有选任何人",
+		found = append(found, fmt.Sprintf("收回选票 %d 张，赞成票合计仅 %d 票，至少 %d 张未选任何人",
 			m.Returned, marks, m.Returned-marks))
 	}
 	return found
@@ -39,8 +39,8 @@ func (ch *checker) checkDoubts() {
 	switch {
 	case found == "":
 	case strings.TrimSpace(ch.form.Explanation) == "":
-		ch.Doubt("party.doubtful", "explanation", "%s，「计票说明」里没有写原因。请对照计票结果报告单核对", found)
+		ch.Doubt("party.doubtful", "explanation", "%s，「计票说明」中未注明原因。请对照计票结果报告单核对", found)
 	default:
-		ch.Warn("party.doubtful", "explanation", "%s。街道党工委批准时会看到这一点和您的说明", found)
+		ch.Warn("party.doubtful", "explanation", "%s。街道党工委批准时可查看该疑点和您的说明", found)
 	}
 }

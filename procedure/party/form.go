@@ -182,7 +182,7 @@ func Check(f Form, stage string, figures map[string]int64, today calendar.Date, 
 func (ch *checker) checkTermDayAndSeats() {
 	f := ch.form
 	if f.Term < 1 || f.Term > 99 {
-		ch.Block("form.required", "term", "请填写本届是第几届")
+		ch.Block("form.required", "term", "请填写届次")
 	}
 	if f.Day.IsZero() {
 		ch.Block("party.day", "day", "请填写党员大会的日期")
@@ -206,7 +206,7 @@ func (ch *checker) checkRequest() {
 		ch.checkCandidates()
 	case !ch.form.Has(CandidatesByTask):
 		ch.Warn("party.no_people", "people",
-			"人选已经推荐出来的，请现在填写，街道党工委可以接着批准；不填的，批复以后另办「%s」", Recommend.Title)
+			"已推荐出人选的，请一并填写，供街道党工委随后批准；未填写的，批复后另行办理「%s」", Recommend.Title)
 	}
 }
 
@@ -214,7 +214,7 @@ func (ch *checker) checkDepartments() {
 	switch {
 	case len(ch.form.Departments) > 0:
 	case !ch.form.Has(NoVettingOnPaper):
-		ch.Fine("party.on_paper", "departments", "不选部门就是线下联审：打印联审表送各部门盖章，批准候选人时上传")
+		ch.Fine("party.on_paper", "departments", "未选择部门的，按线下联审办理：请打印联审表送各部门盖章，批准候选人时上传")
 	default:
 		ch.Block("form.required", "departments", "请选择参加联审的部门")
 	}
@@ -223,7 +223,7 @@ func (ch *checker) checkDepartments() {
 func (ch *checker) blockBlankOrRepeatedNames(field, what string, names []string) {
 	for i, name := range names {
 		if strings.TrimSpace(name) == "" || indexOfName(names[:i], name) >= 0 {
-			ch.Block("party.name", field, "%s第 %d 位没有写姓名，或者写了两次：同名的请加以区别，如“王芳（大）”",
+			ch.Block("party.name", field, "%s第 %d 位姓名为空或重复：同名的请加以区别，如“王芳（大）”",
 				what, i+1)
 		}
 	}
@@ -241,7 +241,7 @@ func (ch *checker) checkCandidates() {
 	}
 
 	if left := without(ch.form.People, ch.form.standing()); len(left) > 0 {
-		ch.Warn("party.leaver", "people", "%s已经不再是候选人，不算在人数里", strings.Join(left, "、"))
+		ch.Warn("party.leaver", "people", "%s已不再是候选人，不计入人数", strings.Join(left, "、"))
 	}
 	if !ch.form.Has(NoParticulars) {
 		ch.checkParticulars()

@@ -20,7 +20,7 @@ var flowchart = graph.New(
 	graph.Step(Request).When("街道部署或退回的", nil),
 	graph.Step(Reply).By(superior).On(Amend, Request.Name).Ends(procedure.Object, procedure.Rejected, "暂不换届"),
 
-	graph.Step(Recommend).When("还没有人选的", nil),
+	graph.Step(Recommend).When("尚无人选的", nil),
 	graph.Step(Vetting).When("在平台上联审的", nil).On(procedure.Object, Recommend.Name),
 	graph.Step(Approve).By(superior).On(procedure.Object, Recommend.Name),
 	graph.Wait(NoticeCandidates, "人选公示"),
@@ -39,7 +39,7 @@ var flowchart = graph.New(
 		Exception().On(procedure.Object, Runoff.Name).
 		If("缺额的计票有误", Refill.Name).
 		For(enteredTwice),
-	graph.Step(Session).When("还没有登记书记的", nil),
+	graph.Step(Session).When("尚未登记书记的", nil),
 	graph.Step(MoveDay).By(superior).WhenNeeded(),
 
 	graph.Step(Approval).By(superior).On(procedure.Object, Session.Name),

@@ -133,7 +133,7 @@ func (i intake) checkMayStart(
 				Level:   procedure.Block,
 				Code:    "party.community",
 				Field:   "community",
-				Message: "这个社区不归本街道管，请由它所在的街道部署",
+				Message: "该社区不属于本街道管辖，请由其所在街道部署",
 			}}, nil
 		}
 	}
@@ -160,10 +160,10 @@ func (i intake) checkMayStart(
 		switch other, err := Parse(r.Form); {
 		case err != nil || len(found) > 0:
 		case other.electingCommunity(r.Unit) == home:
-			found.Block("party.running", field, "本社区党组织的换届 %s 还没有办结", r.Number)
+			found.Block("party.running", field, "本社区党组织的换届 %s 尚未办结", r.Number)
 		case slices.Contains(merged, other.electingCommunity(r.Unit)):
 			found.Block("party.running", field,
-				"并入本社区的原社区还有党组织换届 %s 在办：请先终止它，再办合并后的换届", r.Number)
+				"并入本社区的原社区尚有党组织换届 %s 在办：请先终止该办件，再办理合并后的换届", r.Number)
 		}
 	}
 
@@ -307,7 +307,7 @@ func (intake) WriteNotice(notice procedure.Posted, raw []byte, before []procedur
 			text += "；副书记：" + strings.Join(deputies, "、")
 		}
 		if len(f.Unseated) > 0 {
-			text += "；当选以后不列入委员会，名额空缺：" + strings.Join(f.describeUnseated(s), "、")
+			text += "；当选后不列入委员会，名额空缺：" + strings.Join(f.describeUnseated(s), "、")
 		}
 		return procedure.Content{Body: blocks.Join(blocks.Text(text), f.describeMeetings())}, nil
 	}

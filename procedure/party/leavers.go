@@ -23,9 +23,9 @@ var Disqualify = procedure.Stage{
 	Name:        "disqualify",
 	Title:       "候选人变动",
 	Segment:     "候选人",
-	Does:        "登记不宜作为候选人、退出或者去世的人",
-	Undated:     "有变动才办理，从公示到开会为止",
-	Basis:       newBasis("本平台设定：批准以后的候选人变动，由街道党工委决定并公布", "D"),
+	Does:        "登记不宜作为候选人、退出或去世的人员",
+	Undated:     "公示后至会议召开前，有变动时办理",
+	Basis:       newBasis("系统默认：批准后的候选人变动，由街道党工委决定并公布", "D"),
 	Seat:        partyOffice,
 	Fallback:    street.Role,
 	Editing:     procedure.Editing{EditsForm: true, Asks: []string{"unfit", "withdrawn", "deceased"}},
@@ -35,7 +35,7 @@ var Disqualify = procedure.Stage{
 	Options:     procedure.AmendmentOptions("写明理由，公布变动"),
 	Amends: &procedure.Amendment{
 		During: []string{NoticeCandidates, Assembly.Name},
-		Closed: "候选人公示以后、开会以前才办理。公示以前的，在「批准候选人」里选「更换人选」；选出以后的，请办理「当选人变动」",
+		Closed: "仅在候选人公示后、会议召开前办理。公示前，请在「批准候选人」中选择「更换人选」；选举后，请办理「当选人变动」",
 	},
 }
 
@@ -45,9 +45,9 @@ var Unseat = procedure.Stage{
 	Name:        "unseat",
 	Title:       "当选人变动",
 	Segment:     "批准",
-	Does:        "登记当选以后查出不合格、辞去或者去世的人",
-	Undated:     "有变动才办理，到批准为止",
-	Basis:       newBasis("本平台设定：批准以前的当选人变动，由街道党工委决定，名额空缺", "D"),
+	Does:        "登记当选后查出不合格、辞去或去世的人员",
+	Undated:     "批准前有变动时办理",
+	Basis:       newBasis("系统默认：批准前的当选人变动，由街道党工委决定，名额空缺", "D"),
 	Seat:        partyOffice,
 	Fallback:    street.Role,
 	Editing:     procedure.Editing{EditsForm: true, Asks: []string{"unseated"}},
@@ -57,7 +57,7 @@ var Unseat = procedure.Stage{
 	Options:     procedure.AmendmentOptions("写明理由（随结果公布），不列入新一届委员会"),
 	Amends: &procedure.Amendment{
 		During: []string{Session.Name, Approval.Name},
-		Closed: "委员选出以后、批准以前才办理。开会以前的，请办理「候选人变动」",
+		Closed: "仅在委员选出后、批准前办理。会议召开前，请办理「候选人变动」",
 	},
 }
 
@@ -90,12 +90,12 @@ func without(names, others []string) []string {
 func (ch *checker) checkDisqualification() {
 	if ch.state.awaitsSignerOfMeeting() {
 		ch.Block("party.leaver", "unfit",
-			"党员大会的结果已经登记。当选的人有变动的，请在加签办完以后办理「当选人变动」")
+			"党员大会的结果已登记。当选人有变动的，请在加签完成后办理「当选人变动」")
 		return
 	}
 	if ch.state.isCountReturned() {
 		ch.Block("party.leaver", "unfit",
-			"党员大会已经投票，计票正在重新登记。当选的人有变动的，请在复核计票以后办理「当选人变动」")
+			"党员大会已投票，计票正在重新登记。当选人有变动的，请在复核计票后办理「当选人变动」")
 		return
 	}
 
@@ -112,16 +112,16 @@ func (ch *checker) checkDisqualification() {
 	all := f.droppedOut()
 	for i, name := range all {
 		if indexOfName(all[:i], name) >= 0 {
-			ch.Block("party.leaver", "unfit", "%s选了两种原因，请只留一种", name)
+			ch.Block("party.leaver", "unfit", "%s已选择两种原因，请仅保留一种", name)
 		}
 	}
 
 	if slices.Equal(f.Unfit, before.Unfit) && slices.Equal(f.Withdrawn, before.Withdrawn) &&
 		slices.Equal(f.Deceased, before.Deceased) {
-		ch.Block("amend.unchanged", "unfit", "请勾选有变动的人。不需要变更的，请选择不再变更")
+		ch.Block("amend.unchanged", "unfit", "请勾选有变动的人员。无需变更的，请选择不再变更")
 	}
 	if !f.hasEnoughCandidates() {
-		ch.Warn("party.short", "unfit", "候选人只剩 %d 人，至少须 %d 人：提交以后书记补充人选，重新联审、批准和公示",
+		ch.Warn("party.short", "unfit", "候选人仅剩 %d 人，至少须 %d 人：提交后由书记补充人选，重新联审、批准和公示",
 			len(f.standing()), rules.PartyCandidates(f.Seats))
 	}
 }
@@ -130,15 +130,15 @@ func (ch *checker) checkDisqualification() {
 func (ch *checker) checkUnseating() {
 	f := ch.form
 	for _, name := range without(f.Unseated, f.listWinners(ch.figures, ch.state.Ruling)) {
-		ch.Block("party.leaver", "unseated", "%s没有当选，请核对姓名", name)
+		ch.Block("party.leaver", "unseated", "%s未当选，请核对姓名", name)
 	}
 	switch {
 	case slices.Equal(f.Unseated, ch.state.Leavers.Unseated):
-		ch.Block("amend.unchanged", "unseated", "请勾选有变动的人。不需要变更的，请选择不再变更")
+		ch.Block("amend.unchanged", "unseated", "请勾选有变动的人员。无需变更的，请选择不再变更")
 	case len(f.electedMembers(ch.figures, ch.state.Ruling)) == 0:
-		ch.Block("party.leaver", "unseated", "这样就一个委员也没有了。请运行监控终止这件换届，再重新发起")
+		ch.Block("party.leaver", "unseated", "变动后将无任何委员。请联系运行监控人员终止本办件，再重新发起")
 	case f.hasUnseatedLeader():
-		ch.Warn("party.leader", "unseated", "其中有书记或者副书记：提交以后，委员会重新选举书记、副书记")
+		ch.Warn("party.leader", "unseated", "变动人员中含书记或副书记：提交后，委员会须重新选举书记、副书记")
 	}
 }
 
@@ -154,7 +154,7 @@ func (ch *checker) refuseVotesForLeavers() bool {
 	for _, v := range slices.Concat(ch.form.Votes, ch.form.More) {
 		if indexOfName(ch.form.droppedOut(), v.Name) >= 0 {
 			ch.Block("party.leaver", "votes",
-				"%s已经不再是候选人，得票不计，请删去这一行。变动登记错了的，请街道党工委在「候选人变动」里去掉",
+				"%s已不再是候选人，得票不计，请删除该行。变动登记有误的，请街道党工委在「候选人变动」中取消",
 				v.Name)
 			return true
 		}
@@ -174,7 +174,7 @@ func (f Form) describeLeavers() (body blocks.Body) {
 	add("去世", f.Deceased)
 	add("现有候选人", f.standing())
 	if !f.hasEnoughCandidates() {
-		body = blocks.Join(body, blocks.Text("候选人不足，补充以后另行公示。"))
+		body = blocks.Join(body, blocks.Text("候选人不足，补充后另行公示。"))
 	}
 	return body
 }

@@ -30,7 +30,7 @@ func (ch *checker) requireAllVotes() bool {
 				return false
 			}
 			if v.For == nil {
-				ch.Block("form.required", list.field, "请填写%s的赞成票，没有人赞成的填 0", v.Name)
+				ch.Block("form.required", list.field, "请填写%s的赞成票，无人赞成的填 0", v.Name)
 				return false
 			}
 		}
@@ -80,7 +80,7 @@ func (ch *checker) checkMeeting() {
 		return
 	}
 	if ch.form.Fewer < 0 || ch.form.Fewer > ch.form.Present {
-		ch.Block("party.fewer", "fewer", "同意减少名额的 %d 人，到会的只有 %d 人：请核对",
+		ch.Block("party.fewer", "fewer", "同意减少名额的人数（%d 人）多于到会人数（%d 人），请核对",
 			ch.form.Fewer, ch.form.Present)
 		return
 	}
@@ -109,12 +109,12 @@ func (ch *checker) checkMeeting() {
 		ch.blockUnresolvedTie(t)
 	case len(t.tied) > 0:
 		ch.Warn("party.tied", "again",
-			"%s只过实到会的半数，得票相同，名额不够：请当场在他们之间再投一次，填在这里。没有再投的，街道党工委认定当选以后须再次开会投票",
+			"%s的得票仅超过实到会人数的一半，且票数相同、名额不足，请当场对上述人员再次投票并在此填写。未再次投票的，经街道党工委认定当选后须再次开会投票",
 			strings.Join(t.tied, "、"))
 	}
 
 	if t.valid && len(t.confirm) > 0 {
-		ch.Warn("party.confirm", "votes", "%s只过实到会的半数，是否当选由街道党工委认定，不要当场宣布",
+		ch.Warn("party.confirm", "votes", "%s的得票仅超过实到会人数的一半，是否当选由街道党工委认定，请勿当场宣布",
 			strings.Join(t.confirm, "、"))
 	}
 	if t.valid && len(t.elected) > 0 {
@@ -136,10 +136,10 @@ func (ch *checker) nameEmptyFigures() {
 		ch.Block("form.required", "present", "请填写实到会人数")
 	}
 	if ch.form.Issued == 0 {
-		ch.Block("form.required", "issued", "请填写发出的选票")
+		ch.Block("form.required", "issued", "请填写发出的选票数")
 	}
 	if ch.form.Returned == 0 {
-		ch.Block("form.required", "returned", "请填写收回的选票")
+		ch.Block("form.required", "returned", "请填写收回的选票数")
 	}
 	if len(ch.form.Votes) == 0 {
 		ch.Block("form.required", "votes", "请填写每位候选人的得票")
@@ -215,7 +215,7 @@ func (ch *checker) checkLeadersOfMeeting(t tally) {
 	case t.isClear():
 		ch.checkSecretaryAndDeputies()
 	case t.valid:
-		ch.Warn("party.leader", "secretary", "委员还要等街道党工委认定，书记、副书记在认定以后另行登记")
+		ch.Warn("party.leader", "secretary", "委员尚待街道党工委认定，书记、副书记在认定后另行登记")
 	}
 }
 
@@ -226,13 +226,13 @@ func (ch *checker) checkMeetingDate() {
 	case held.IsZero():
 		ch.Block("form.required", "held", "请填写开会日期")
 	case held.After(ch.today):
-		ch.Block("party.held", "held", "开会日期不能晚于今天")
+		ch.Block("party.held", "held", "开会日期不得晚于今天")
 	case !s.DisplayEnd.IsZero() && !held.After(s.DisplayEnd):
 		ch.Block("party.held", "held",
-			"候选人公示到%s止，党员大会须在公示期满后召开（%s）。日期写错的请改正；提前开的会不算数，请重新召开后登记",
+			"候选人公示至%s止，党员大会须在公示期满后召开（%s）。日期有误的请改正；提前召开的会议无效，请重新召开后登记",
 			s.DisplayEnd.Long(), Display.Text)
 	case held.Before(s.LastMeeting):
-		ch.Block("party.held", "held", "上一次会议在%s，重新召开的会议不能比它早：请核对日期", s.LastMeeting.Long())
+		ch.Block("party.held", "held", "上次会议日期为%s，重新召开的日期不得早于该日，请核对", s.LastMeeting.Long())
 	}
 }
 
@@ -243,13 +243,13 @@ func (ch *checker) checkSheetNames(t tally) {
 	for _, name := range without(ch.form.People, ch.form.droppedOut()) {
 		if indexOfName(named, name) < 0 {
 			ch.Doubt("party.candidate", "votes",
-				"%s是批准的候选人，得票里没有，按 0 票计算：请核对是不是漏填，或者写错了姓名", name)
+				"%s为已批准的候选人，但未填写得票，按 0 票计算。请核对是否漏填或姓名有误", name)
 		}
 	}
 	for _, name := range slices.Concat(t.elected, t.confirm, t.tied) {
 		if indexOfName(ch.form.People, name) < 0 {
 			ch.Warn("party.write_in", "votes",
-				"%s不是候选人，按另选他人计票，没有经过联审：请核对姓名，报告结果时向街道党工委说明", name)
+				"%s不是候选人，按另选他人计票，未经联审：请核对姓名，报告结果时向街道党工委说明", name)
 		}
 	}
 }
@@ -289,16 +289,16 @@ func (ch *checker) checkRunoffMeeting() bool {
 	case f.RunoffHeld.IsZero():
 		ch.Block("form.required", "runoff_held", "请填写再次开会的日期")
 	case f.RunoffHeld.After(ch.today) || f.RunoffHeld.Before(f.Held):
-		ch.Block("party.held", "runoff_held", "再次开会的日期不能晚于今天，也不能早于上一次会议（%s）", f.Held.Long())
+		ch.Block("party.held", "runoff_held", "再次开会的日期不得晚于今天，也不得早于上一次会议（%s）", f.Held.Long())
 	case f.RunoffPresent < 1 || f.RunoffIssued < 1 || f.RunoffReturned < 1:
-		ch.Block("form.required", "runoff_present", "请填写再次开会的实到会人数、发出和收回的选票")
+		ch.Block("form.required", "runoff_present", "请填写再次开会的实到会人数、发出和收回的选票数")
 	case err != nil:
 		ch.Block("party.votes", "runoff_present", "%v", err)
 	case r.State == rules.ElectionTooFew:
 		ch.Block("party.invalid", "runoff_present",
-			"到会 %d 人，不到应到会 %d 人的五分之四，会议无效（%s）：请重新召开以后登记", f.RunoffPresent, f.Due, law)
+			"到会 %d 人，不足应到会 %d 人的五分之四，会议无效（%s）：请重新召开后登记", f.RunoffPresent, f.Due, law)
 	case r.State == rules.ElectionVoid:
-		ch.Block("party.invalid", "runoff_returned", "收回的选票多于发出的，选举无效（%s）：请重新投票以后登记", law)
+		ch.Block("party.invalid", "runoff_returned", "收回的选票多于发出的选票，选举无效（%s）：请重新投票后登记", law)
 	case excess >= 0:
 		ch.Block("party.votes", "again", "%s的赞成票多于收回的 %d 张选票：请核对",
 			f.Again[excess].Name, f.RunoffReturned)
@@ -310,10 +310,10 @@ func (ch *checker) checkRunoffMeeting() bool {
 }
 
 func (ch *checker) blockUnresolvedTie(t tally) {
-	ch.Block("party.open", "again", "%s得票相同：在他们之间再投一次，加行填写结果（%s）",
+	ch.Block("party.open", "again", "%s得票相同：请对上述人员再次投票，并添加行填写结果（%s）",
 		strings.Join(t.tied, "、"), law)
 }
 
 func (ch *checker) blockUnneededVotingRound(field string) {
-	ch.Block("party.votes", field, "多填了一次投票：按前面的得票，不需要这一次。请核对得票，或者删去多填的行")
+	ch.Block("party.votes", field, "根据此前的得票，无需进行本轮投票。请核对得票，或删除多填的行")
 }

@@ -12,8 +12,8 @@ var MoveDay = procedure.Stage{
 	Title:       "党员大会改期",
 	Segment:     "选举",
 	Does:        "写明理由，另定党员大会的日期",
-	Undated:     "需要改期才办理，到开会为止",
-	Basis:       newBasis("本平台设定：党员大会改期由街道党工委同意", "D"),
+	Undated:     "会议召开前需改期时办理",
+	Basis:       newBasis("系统默认：党员大会改期由街道党工委同意", "D"),
 	Seat:        partyOffice,
 	Fallback:    street.Role,
 	Editing:     procedure.Editing{EditsForm: true, Writes: []string{"day"}},
@@ -25,7 +25,7 @@ var MoveDay = procedure.Stage{
 		During: []string{
 			Request.Name, Reply.Name, Recommend.Name, Vetting.Name, Approve.Name, NoticeCandidates, Assembly.Name,
 		},
-		Closed: "党员大会已经选举，不能再改期。请接着办理后面的环节",
+		Closed: "党员大会已完成选举，无法改期。请继续办理后续环节",
 	},
 }
 

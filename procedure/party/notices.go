@@ -19,7 +19,7 @@ func (f Facts) Notice(what string) procedure.Posted {
 		What:   what,
 		Title:  f.Title + "：选举结果",
 		Signed: f.Host,
-		Text:   "经党员大会选举、街道党工委批准，新一届党组织已经产生。",
+		Text:   "经党员大会选举、街道党工委批准，新一届党组织已产生。",
 	}
 
 	if what == NoticeCandidates {

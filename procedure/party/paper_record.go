@@ -42,8 +42,8 @@ func buildRecord(raw []byte, events []procedure.Event) (record electing.PartyRec
 		Seats:        form.Seats,
 		Candidates:   form.standing(),
 		Superior:     s.DecidingUnit(Approve.Name, procedure.Agree),
-		Approved:     s.Fact(Approve.Name, procedure.Agree, "街道党工委批准候选人以后"),
-		Elected:      electing.Fact{WaitsFor: "党员大会选出委员以后"},
+		Approved:     s.Fact(Approve.Name, procedure.Agree, "街道党工委批准候选人后"),
+		Elected:      electing.Fact{WaitsFor: "党员大会选出委员后"},
 	}
 	if err := form.addCorrespondence(&record, s); err != nil {
 		return record, err
@@ -77,9 +77,9 @@ func buildRecord(raw []byte, events []procedure.Event) (record electing.PartyRec
 	switch doubtful := strings.Join(slices.Concat(t.confirm, t.tied), "、"); {
 	case doubtful == "":
 	case s.Ruling == procedure.Agree:
-		record.Ruling = doubtful + "的赞成票超过实到会人数的一半、没有超过应到会人数的一半，经街道党工委认定当选。"
+		record.Ruling = doubtful + "的赞成票超过实到会人数的一半、未超过应到会人数的一半，经街道党工委认定当选。"
 	case s.Ruling == procedure.Object:
-		record.Ruling = doubtful + "的赞成票超过实到会人数的一半、没有超过应到会人数的一半，经街道党工委认定没有当选。"
+		record.Ruling = doubtful + "的赞成票超过实到会人数的一半、未超过应到会人数的一半，经街道党工委认定未当选。"
 	}
 
 	// While the stage Session is open, the form may name a secretary whom the street has not approved.
@@ -99,17 +99,17 @@ func (f Form) addCorrespondence(r *electing.PartyRecord, s State) error {
 	r.Requested = electing.Fact{At: s.Started}
 	r.HandoverDays = s.Pinned.Figures["handover"]
 	if s.HasEntered(Request.Name) {
-		r.Requested = s.Fact(Request.Name, procedure.Submit, "书记请示以后")
+		r.Requested = s.Fact(Request.Name, procedure.Submit, "书记请示后")
 	}
 
-	r.Reply = s.findReply(Reply, "街道党工委批复以后", procedure.Agree, procedure.Object)
-	r.Result = s.findReply(Approval, "街道党工委批准选举结果以后", procedure.Agree)
+	r.Reply = s.findReply(Reply, "街道党工委批复后", procedure.Agree, procedure.Object)
+	r.Result = s.findReply(Approval, "街道党工委批准选举结果后", procedure.Agree)
 	r.Profiles, r.Listed = f.describeCandidates(), electing.Fact{At: s.LastPassed(Request.Name, Recommend.Name)}
 	if len(f.People) == 0 || s.IsUnfinished(Recommend.Name) {
-		r.Listed = electing.Fact{WaitsFor: "书记提出人选以后"}
+		r.Listed = electing.Fact{WaitsFor: "书记提出人选后"}
 	}
 	if s.IsAnyUnfinished(Recommend.Name, Vetting.Name) { // candidates have dropped out, and others are being found
-		r.Approved = electing.Fact{WaitsFor: "街道党工委批准候选人以后"}
+		r.Approved = electing.Fact{WaitsFor: "街道党工委批准候选人后"}
 	}
 
 	// the meeting may have been moved since

@@ -47,7 +47,7 @@ func (ch *checker) checkParticulars() {
 		}
 	}
 	if len(unknown) > 0 {
-		ch.Warn("party.particulars", particularsField, "%s没有填身份证号，联审部门只凭姓名不好查",
+		ch.Warn("party.particulars", particularsField, "%s未填写身份证号，联审部门仅凭姓名难以核查",
 			strings.Join(unknown, "、"))
 	}
 }

@@ -87,10 +87,10 @@ var (
 		Title:      "请示",
 		Segment:    "请示",
 		Seat:       secretary,
-		Does:       "核对党组织名称、届次、名额和大会日期，请示换届；已经推荐出人选的，一并填写",
+		Does:       "核对党组织名称、届次、名额和大会日期，请示换届；已推荐出人选的，一并填写",
 		EscalateTo: street,
 		Basis:      newBasis(law+"：换届选举先报上级党组织同意", "X"),
-		Undated:    "没有统一的期限，为批复、推荐和联审留足时间",
+		Undated:    "无统一期限，请为批复、推荐和联审留足时间",
 		Editing: procedure.Editing{
 			EditsForm:    true,
 			Asks:         Recommend.Asks,
@@ -109,7 +109,7 @@ var (
 		Seat:       partyOffice,
 		Fallback:   street.Role,
 		EscalateTo: district,
-		Basis:      newBasis(law+"：换届选举先报上级党组织同意；期限为本平台设定", "D"),
+		Basis:      newBasis(law+"：换届选举先报上级党组织同意；期限为系统默认", "D"),
 		Within:     procedure.Workdays("reply"),
 		RemindDays: 3,
 		Editing:    procedure.Editing{EditsForm: true, Asks: []string{"departments"}},
@@ -141,7 +141,7 @@ var (
 		Does:       "组织党员推荐和群众推荐，提出人选",
 		Seat:       secretary,
 		EscalateTo: street,
-		Basis:      newBasis("各地普遍做法：两推一选；期限为本平台设定", "D"),
+		Basis:      newBasis("各地普遍做法：两推一选；期限为系统默认", "D"),
 		Within:     procedure.Days("recommend"),
 		RemindDays: 3,
 		Editing:    procedure.Editing{EditsForm: true, Asks: []string{"people", particularsField, "contact"}},
@@ -155,15 +155,15 @@ var (
 		Seat:        members,
 		EscalateTo:  district,
 		RecusalRule: interested,
-		Basis:       newBasis("本平台设定：各部门同时审查，有一家不同意就更换人选", "D"),
+		Basis:       newBasis("系统默认：各部门同时审查，任一部门不同意即更换人选", "D"),
 		Within:      procedure.Workdays("vetting"),
 		RemindDays:  3,
 		Options: []procedure.Option{
-			{Answer: procedure.Agree, Label: "没有问题", Effect: procedure.Forward},
+			{Answer: procedure.Agree, Label: "未发现问题", Effect: procedure.Forward},
 			{
 				Answer:  procedure.Object,
-				Label:   "有人不宜作为候选人",
-				Said:    "有人不宜",
+				Label:   "有人选不宜作为候选人",
+				Said:    "有不宜人选",
 				Effect:  procedure.Forward,
 				Opinion: true,
 				Danger:  true,
@@ -179,7 +179,7 @@ var (
 		Fallback:    street.Role,
 		EscalateTo:  district,
 		RecusalRule: interested,
-		Basis:       newBasis(law+"：候选人预备人选报上级党组织批准；期限为本平台设定", "D"),
+		Basis:       newBasis(law+"：候选人预备人选报上级党组织批准；期限为系统默认", "D"),
 		Within:      procedure.Workdays("approve"),
 		RemindDays:  2,
 		Options: []procedure.Option{
@@ -197,12 +197,12 @@ var (
 		Name:             "meeting",
 		Title:            "党员大会",
 		Segment:          "选举",
-		Does:             "召开党员大会选举，登记计票结果；委员会已经选出书记的，一并填写",
+		Does:             "召开党员大会选举，登记计票结果；委员会已选出书记的，一并填写",
 		Seat:             secretary,
 		EscalateTo:       street,
 		AwaitsCorrection: true,
-		Basis:            newBasis(law+"：应到会的五分之四以上到会，无记名投票，差额选举", "X"),
-		Undated:          "公示期满后召开，哪一天由党组织定",
+		Basis:            newBasis(law+"：应到会人数的五分之四以上到会，无记名投票，差额选举", "X"),
+		Undated:          "公示期满后召开，日期由党组织确定",
 		PlannedIn:        []string{"day"},
 		Editing: procedure.Editing{
 			EditsForm: true,
@@ -232,12 +232,12 @@ var (
 		Name:        "base",
 		Title:       "认定",
 		Segment:     "选举",
-		Does:        "认定只过实到会半数的人是否当选",
+		Does:        "认定得票仅超过实到会人数一半者是否当选",
 		Seat:        partyOffice,
 		Fallback:    street.Role,
 		EscalateTo:  district,
 		RecusalRule: interested,
-		Basis:       newBasis(law+"的转述不一致：过半数是应到会还是实到会的半数，由上级党组织认定", "D"),
+		Basis:       newBasis(law+"的转述不一致：过半数以应到会或实到会人数为基数，由上级党组织认定", "D"),
 		Undated:     "须查对正式文本",
 		Options: []procedure.Option{
 			{
@@ -249,8 +249,8 @@ var (
 			},
 			{
 				Answer:  procedure.Object,
-				Label:   "以应到会计算，没有当选",
-				Said:    "没有当选",
+				Label:   "以应到会计算，未当选",
+				Said:    "未当选",
 				Effect:  procedure.Forward,
 				Opinion: true,
 				Then:    []string{"session"},
@@ -263,11 +263,11 @@ var (
 		Name:       "runoff",
 		Title:      "再次投票",
 		Segment:    "选举",
-		Does:       "组织党员在得票相同的人之间再次投票，登记结果",
+		Does:       "组织党员对得票相同者再次投票，登记结果",
 		Seat:       secretary,
 		EscalateTo: street,
 		Basis:      newBasis(law+"：得票相同、不能确定当选人的，就得票相同的人重新投票", "X"),
-		Undated:    "认定以后尽快召开，哪一天由党组织定",
+		Undated:    "认定后尽快召开，日期由党组织确定",
 		Editing: procedure.Editing{
 			EditsForm: true,
 			Asks:      []string{"runoff_held", "runoff_present", "runoff_issued", "runoff_returned", "again"},
@@ -288,7 +288,7 @@ var (
 		Does:       "召开新委员会第一次会议，选举书记、副书记，报告结果",
 		Seat:       secretary,
 		EscalateTo: street,
-		Basis:      newBasis(law+"：书记、副书记由委员会等额选举；期限为本平台设定", "D"),
+		Basis:      newBasis(law+"：书记、副书记由委员会等额选举；期限为系统默认", "D"),
 		Within:     procedure.Workdays("report"),
 		RemindDays: 1,
 		Editing:    procedure.Editing{EditsForm: true, Asks: []string{"secretary", "deputies"}},
@@ -309,7 +309,7 @@ var (
 		Fallback:    street.Role,
 		EscalateTo:  district,
 		RecusalRule: interested,
-		Basis:       newBasis("党章第三十一条：书记、副书记选举产生后报上级党组织批准；期限为本平台设定", "D"),
+		Basis:       newBasis("党章第三十一条：书记、副书记选举产生后报上级党组织批准；期限为系统默认", "D"),
 		Within:      procedure.Workdays("approval"),
 		RemindDays:  3,
 		Options: []procedure.Option{
@@ -336,7 +336,7 @@ func newMergedStage() procedure.Stage {
 }
 
 // Display is the basis for displaying the names before the meeting.
-var Display = newBasis("本平台设定：候选人预备人选公示 5 个工作日", "D")
+var Display = newBasis("系统默认：候选人预备人选公示 5 个工作日", "D")
 
 // Procedure returns the procedure's definition for the catalogue.
 func Procedure() procedure.Procedure { return declaration }
@@ -355,7 +355,7 @@ func declareToday() procedure.Procedure {
 		Name:      "社区党组织换届选举",
 		Summary:   "从请示、推荐、联审到党员大会选举和批准。到会、差额、过半数由系统按规则判定。",
 		Duration:  "约两个月：批复、推荐、联审、公示 5 个工作日、开会、批准",
-		Prepare:   []string{"本届是第几届", "委员名额", "大会日期"},
+		Prepare:   []string{"届次", "委员名额", "大会日期"},
 		Decides:   []string{"街道党工委批复", "各部门联审", "党员大会选举", "街道党工委复核计票并批准"},
 		Voting:    procedure.Voting{Voters: "党员"},
 		Prefix:    "DZ",
@@ -365,7 +365,7 @@ func declareToday() procedure.Procedure {
 		ExOfficio: []procedure.Role{procedure.StreetOffice},
 
 		Pauses:         procedure.StreetOffice,
-		Withdrawal:     procedure.Withdrawal{Sealed: Assembly.Name, SealedWhy: "党员大会以后，选举不能撤销。"},
+		Withdrawal:     procedure.Withdrawal{Sealed: Assembly.Name, SealedWhy: "党员大会召开后，选举不得撤销。"},
 		Stages:         stages,
 		NoAddedSigners: true,
 		Displays: []procedure.Display{

@@ -24,12 +24,12 @@ func newRecheck(name string, counting procedure.Stage) procedure.Stage {
 		Name:         name,
 		Title:        "复核计票",
 		Segment:      "选举",
-		Does:         "照签了字的计票结果报告单，把数字再录入一遍",
+		Does:         "对照已签字的计票结果报告单复录数据",
 		Seat:         partyOffice,
 		Fallback:     street.Role,
 		EscalateTo:   district,
-		Basis:        newBasis("本平台设定：计票结果由两个人分别录入", "D"),
-		Undated:      "收到计票结果以后尽快办理",
+		Basis:        newBasis("系统默认：计票结果由两人分别录入", "D"),
+		Undated:      "收到计票结果后尽快办理",
 		NoEarlierDay: true,
 		RecusalRule: procedure.RecusalRule{
 			Excludes: interested.Excludes,
@@ -41,7 +41,7 @@ func newRecheck(name string, counting procedure.Stage) procedure.Stage {
 			{Answer: procedure.Agree, Label: "两次录入一致，确认计票", Said: "两次录入一致", Effect: procedure.Forward},
 			{
 				Answer:    procedure.Object,
-				Label:     "社区登记的与报告单不符，退回重新登记",
+				Label:     "社区登记内容与报告单不符，退回重新登记",
 				Said:      "退回重新登记",
 				Effect:    procedure.Forward,
 				Opinion:   true,
@@ -113,14 +113,14 @@ func (ch *checker) checkSecondEntry() {
 	}
 	if !slices.EqualFunc(first, second, isSameRow) {
 		ch.Block("form.required", secondEntryField,
-			"请照计票结果报告单填写每一行。报告单上的人与这里不同的，请退回重新登记")
+			"请对照计票结果报告单逐行填写。报告单所列人员与本页不一致的，请退回重新登记")
 		return
 	}
 
 	for i, n := range second {
 		if *n.Count != *first[i].Count {
 			ch.Block("party.differs", fmt.Sprintf("%s.%d", secondEntryField, i),
-				"%s与社区登记的不一致。请再对一遍报告单；是社区登错了的，请退回重新登记", n.title())
+				"%s与社区登记的不一致。请再次核对报告单；属社区登记有误的，请退回重新登记", n.title())
 		}
 	}
 }

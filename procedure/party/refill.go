@@ -16,11 +16,11 @@ var Refill = procedure.Stage{
 	Name:       "refill",
 	Title:      "缺额再次投票",
 	Segment:    "选举",
-	Does:       "再次开会：对缺额投票，或者经到会的半数以上同意减少名额",
+	Does:       "再次开会：对缺额投票，或经半数以上到会党员同意减少名额",
 	Seat:       secretary,
 	EscalateTo: street,
 	Basis:      newBasis(law+"：当选人少于应选名额的，对不足的名额重新选举，或者经同意减少名额", "X"),
-	Undated:    "认定以后尽快召开，哪一天由党组织定",
+	Undated:    "认定后尽快召开，日期由党组织确定",
 	Editing: procedure.Editing{
 		EditsForm: true,
 		Asks: []string{
@@ -100,7 +100,7 @@ func (ch *checker) checkRefill() {
 		ch.blockUnneededVotingRound("refill_again")
 	case open > 0 && !later.hasConsentToFewer():
 		ch.Block("party.open", "refill_fewer",
-			"还有 %d 个名额没有选出：请填写再次投票的得票（超过应到会人数的一半当选），或者经到会的半数以上同意减少名额",
+			"尚有 %d 个名额未选出：请填写再次投票的得票（超过应到会人数的一半当选），或经半数以上到会党员同意减少名额",
 			open)
 	case len(t.elected) > 0:
 		ch.Fine("party.elected", "refill", "%s当选", strings.Join(t.elected, "、"))
@@ -115,13 +115,13 @@ func (ch *checker) checkRefillEntries(later Form, elected []string) bool {
 	case later.Held.IsZero():
 		ch.Block("form.required", "runoff_held", "请填写再次开会的日期")
 	case later.Held.After(ch.today) || later.Held.Before(ch.form.Held):
-		ch.Block("party.held", "runoff_held", "再次开会的日期不能晚于今天，也不能早于上一次会议（%s）",
+		ch.Block("party.held", "runoff_held", "再次开会的日期不得晚于今天，也不得早于上一次会议（%s）",
 			ch.form.Held.Long())
 	case later.Fewer > later.Present:
-		ch.Block("party.fewer", "refill_fewer", "同意减少名额的 %d 人，到会的只有 %d 人：请核对",
+		ch.Block("party.fewer", "refill_fewer", "同意减少名额的人数（%d 人）多于到会人数（%d 人），请核对",
 			later.Fewer, later.Present)
 	case len(barred) > 0:
-		ch.Block("party.votes", "refill", "%s已经当选，或者不再是候选人，请删去这一行", barred[0])
+		ch.Block("party.votes", "refill", "%s已当选或不再是候选人，请删除该行", barred[0])
 	default:
 		return ch.requireAllVotes()
 	}

@@ -55,7 +55,7 @@ var Handover = procedure.Stage{
 	Does:       "新老班子交接，归档",
 	Seat:       secretary,
 	EscalateTo: street,
-	Basis:      newBasis("本平台设定：批准后 10 日内交接", "D"),
+	Basis:      newBasis("系统默认：批准后 10 日内交接", "D"),
 	Within:     procedure.Days("handover"),
 	RemindDays: 3,
 	Options:    submitOnlyOptions("已交接，清单随附"),

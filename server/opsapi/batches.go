@@ -70,11 +70,11 @@ func (s *Service) validateBatch(ctx context.Context, in BatchOrder, order Remedy
 	action, _ := order.Remedy.Action()
 	switch {
 	case (in.Cases == nil) == (in.Incidents == nil):
-		return "", procedure.Invalidf("batch.choice", "请按办件，或按卡住的事选定范围，两者取一。")
+		return "", procedure.Invalidf("batch.choice", "请按办件或按卡点选定范围，二者选其一。")
 	case in.Incidents != nil && !slices.Contains(batchableRepairs(in.Incidents.Kind), order.Remedy):
-		return "", procedure.Invalidf("remedy.kind", "「%s」类的问题没有这种成批的处置。", in.Incidents.Kind.Title())
+		return "", procedure.Invalidf("remedy.kind", "「%s」类问题不支持该批量处置方式。", in.Incidents.Kind.Title())
 	case in.Cases != nil && !slices.Contains(batchableRepairs(""), order.Remedy):
-		return "", procedure.Invalidf("remedy.machine", "「%s」不能按办件成批处置，请从卡住的事选定范围。",
+		return "", procedure.Invalidf("remedy.machine", "「%s」不支持按办件批量处置，请按卡点选定范围。",
 			order.Remedy.Label())
 	}
 
@@ -94,7 +94,7 @@ func (s *Service) validateBatch(ctx context.Context, in BatchOrder, order Remedy
 	}
 	var parts []string
 	if target != nil {
-		parts = append(parts, "交给 "+target.Title()+target.RoleName)
+		parts = append(parts, "转交 "+target.Title()+target.RoleName)
 	}
 	if order.Days > 0 {
 		parts = append(parts, fmt.Sprintf("%d 天，单位与各件的原期限相同", order.Days))

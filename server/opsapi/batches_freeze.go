@@ -41,7 +41,7 @@ func (f *caseSelection) add(a ops.Affected) error {
 		return nil
 	}
 	if len(f.cases) == maxBatched {
-		return procedure.Invalidf("batch.many", "一批至多 %d 件，符合条件的更多，请缩小范围，分几批处置。", maxBatched)
+		return procedure.Invalidf("batch.many", "每批最多 %d 件，符合条件的办件已超出上限。请缩小范围，分批处置。", maxBatched)
 	}
 	f.seen[key] = true
 	f.cases = append(f.cases, a)
@@ -58,7 +58,7 @@ func (s *Service) selectBatchCases(ctx context.Context, in BatchOrder) (*caseSel
 		err = s.selectByIncidentFilter(ctx, *in.Incidents, f)
 	}
 	if err == nil && len(f.cases) == 0 {
-		err = procedure.Conflictf("batch.empty", "没有符合条件的办件。")
+		err = procedure.Conflictf("batch.empty", "暂无符合条件的办件。")
 	}
 	return f, err
 }
@@ -88,7 +88,7 @@ func (s *Service) selectByCaseFilter(ctx context.Context, in BatchCases, f *case
 		}
 		n += len(page.Items)
 		if n > maxFiltered {
-			return procedure.Invalidf("batch.many", "一批至多 %d 件，符合条件的更多，请缩小范围，分几批处置。",
+			return procedure.Invalidf("batch.many", "每批最多 %d 件，符合条件的办件已超出上限。请缩小范围，分批处置。",
 				maxFiltered)
 		}
 		for _, kase := range page.Items {
@@ -142,7 +142,7 @@ func (s *Service) selectByIncidentFilter(ctx context.Context, in BatchIncidents,
 			return err
 		}
 		if i.Kind != in.Kind {
-			return procedure.Invalidf("batch.kind", "这件事属于「%s」，不是「%s」。", i.Kind.Title(), in.Kind.Title())
+			return procedure.Invalidf("batch.kind", "该问题属于「%s」，不属于「%s」。", i.Kind.Title(), in.Kind.Title())
 		}
 		return s.selectIncidentCases(ctx, i, f)
 	}
@@ -184,7 +184,7 @@ func (s *Service) selectByIncidentFilter(ctx context.Context, in BatchIncidents,
 // resolved incident.
 func (s *Service) selectIncidentCases(ctx context.Context, i ops.Incident, f *caseSelection) error {
 	if i.State == ops.Resolved {
-		return procedure.Conflictf(ops.CodeOver, "这件事已经解决，没有可以处置的办件。")
+		return procedure.Conflictf(ops.CodeOver, "该问题已解决，无可处置的办件。")
 	}
 
 	n := 0
@@ -236,20 +236,20 @@ func (s *Service) stageTitle(kind procedure.Kind, name string) string {
 
 func describeIncidentFilter(ctx context.Context, in BatchIncidents) string {
 	parts := []string{
-		"卡住的事：" + in.Kind.Title(),
-		map[ops.State]string{ops.Open: "待处置", ops.Acknowledged: "已知悉", ops.Assigned: "已指派"}[in.State],
+		"卡点：" + in.Kind.Title(),
+		map[ops.State]string{ops.Open: "待处置", ops.Acknowledged: "已知悉", ops.Assigned: "已指定跟进人"}[in.State],
 	}
 	if in.ID != "" {
-		parts = append(parts, "其中一件事的办件")
+		parts = append(parts, "指定卡点涉及的办件")
 	}
 	if in.Case != "" {
 		parts = append(parts, "办件 "+in.Case)
 	}
 	if in.Stage != "" {
-		parts = append(parts, "其中一个环节")
+		parts = append(parts, "指定环节")
 	}
 	if in.Assignee != "" {
-		parts = append(parts, "有指派人")
+		parts = append(parts, "已指定跟进人")
 	}
 
 	return joinFilterDescription(ctx, parts, in.Unit, in.Text)

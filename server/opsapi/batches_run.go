@@ -46,7 +46,7 @@ func (s *Service) planEngineRepair(ctx context.Context, remedy ops.Remedy, numbe
 		if err := s.requireImpartial(ctx, number); err != nil {
 			return "", err
 		}
-		return "不能按记录重建。办件立即终止，不能恢复；进行中的表决作废。", s.Inspector.MayAbandon(ctx, number)
+		return "无法按记录重建。办件立即终止，不可恢复；进行中的表决作废。", s.Inspector.MayAbandon(ctx, number)
 	}
 
 	if _, err := s.Access.VisibleCase(ctx, number); err != nil {
@@ -57,7 +57,7 @@ func (s *Service) planEngineRepair(ctx context.Context, remedy ops.Remedy, numbe
 	}
 
 	failed, err := s.listFailedDeliveries(ctx, number)
-	return fmt.Sprintf("%s：没有送达的通知 %d 条。", remedy.Label(), len(failed)), err
+	return fmt.Sprintf("%s：未送达的通知 %d 条。", remedy.Label(), len(failed)), err
 }
 
 // requireRepairable refuses ops.Rewind unless the case's workflow is failing, and any other remedy unless an
@@ -68,9 +68,9 @@ func (s *Service) requireRepairable(ctx context.Context, remedy ops.Remedy, numb
 	case err != nil:
 		return err
 	case remedy == ops.Rewind && (!known || in.Attempt == 0):
-		return procedure.Conflictf("machine.sound", "这件办件的程序没有出错，不需要重做。")
+		return procedure.Conflictf("machine.sound", "本办件未发生程序错误，无需重试。")
 	case remedy != ops.Rewind && (!known || len(in.Pending) == 0):
-		return procedure.Conflictf("machine.idle", "引擎里没有这件办件正在重试的动作，可能已经恢复。")
+		return procedure.Conflictf("machine.idle", "引擎中未找到本办件正在重试的动作，办件可能已恢复。")
 	}
 	return nil
 }
@@ -142,7 +142,7 @@ func (s *Service) dryRunItem(
 func describePlan(a cases.Prepared, order RemedyOrder) string {
 	text := order.Remedy.Label()
 	if a.Command.Target != nil {
-		text += "，交给 " + a.Command.Target.Title() + a.Command.Target.RoleName
+		text += "，转交 " + a.Command.Target.Title() + a.Command.Target.RoleName
 	}
 	if a.Command.Days > 0 {
 		text += fmt.Sprintf(" %d 天", a.Command.Days)
@@ -176,7 +176,7 @@ func (s *Service) RunItems(
 			return false, 0, err
 		}
 		if !found {
-			return false, 0, s.endBatch(ctx, id, ops.BatchAct{What: ops.BatchEnd, Text: "每一件都有了结果。"})
+			return false, 0, s.endBatch(ctx, id, ops.BatchAct{What: ops.BatchEnd, Text: "全部办件均已有处置结果。"})
 		}
 
 		acting, why, err := s.runnerContext(ctx, b, item)
@@ -224,7 +224,7 @@ func (s *Service) runnerContext(
 		return ctx, "", err
 	}
 	if who == nil || !slices.Contains(access.Operators, who.Active.Role) {
-		return ctx, "执行人" + b.RunnerName + "已不在原岗位，请另一位同事继续执行。", nil
+		return ctx, "执行人" + b.RunnerName + "已不在原岗位，请其他人员继续执行。", nil
 	}
 	return access.NewContext(rest.WithCall(ctx, idempotency.Call{
 		User: b.Runner,
@@ -241,7 +241,7 @@ func itemIdempotencyKey(batch string, item ops.BatchItem) string {
 func (s *Service) runItem(ctx context.Context, b ops.Batch, item ops.BatchItem) (ops.ItemState, string, error) {
 	var order RemedyOrder
 	if err := json.Unmarshal(b.Order, &order); err != nil {
-		return ops.ItemFailed, "这一批的内容无法读取。", nil
+		return ops.ItemFailed, "本批次的内容无法读取。", nil
 	}
 	if err := s.requireImpartialConfirmer(ctx, b, item.Number); err != nil {
 		return s.itemOutcome(ctx, order, item, err)
@@ -261,7 +261,7 @@ func (s *Service) runItem(ctx context.Context, b ops.Batch, item ops.BatchItem) 
 	}
 	err = s.Cases.SendAndSettle(ctx, *stored)
 	if errors.Is(err, cases.ErrUnconfirmed) {
-		return ops.ItemSent, "已提交，办件还没有答复；会继续询问。", nil
+		return ops.ItemSent, "已提交，尚未返回结果，系统将继续查询。", nil
 	}
 	if err != nil && procedure.AsError(err) == nil {
 		return "", "", err
@@ -295,7 +295,7 @@ func (s *Service) loadOrStoreItemCommand(
 		return nil, err
 	}
 	if item.Task == "" && a.Place != item.Place {
-		return nil, procedure.Conflictf("batch.moved", "选定以后这件办件有了新的进展，没有处置。")
+		return nil, procedure.Conflictf("batch.moved", "本办件在选定后已有新进展，未予处置。")
 	}
 
 	a.Command.Head = a.Case.Seq
@@ -320,7 +320,7 @@ func (s *Service) itemOutcome(
 	case err != nil:
 		s.Logger.ErrorContext(ctx, "a case of a batch failed", "remedy", order.Remedy, "case", item.Number,
 			"error", err)
-		return ops.ItemFailed, "没有办成，系统出错；请稍后单独处置或联系运维。", nil
+		return ops.ItemFailed, "系统出错，处置失败。请稍后单独处置或联系运维人员。", nil
 	}
 	return ops.ItemDone, "已" + order.Remedy.Label() + "。", nil
 }

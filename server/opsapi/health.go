@@ -211,9 +211,9 @@ func queryComponent[T any](
 	case refused:
 		return nil, procedure.FullStop(refusal.Message)
 	case bounded.Err() != nil:
-		return nil, fmt.Sprintf("%s在 %g 秒内没有回答。", what, s.componentTimeout.Seconds())
+		return nil, fmt.Sprintf("%s在 %g 秒内未响应。", what, s.componentTimeout.Seconds())
 	}
-	return nil, what + "答不上来，原因已写入日志。"
+	return nil, what + "响应异常，原因已写入日志。"
 }
 
 var laneTitles = map[string]string{"workflow": "流程", "activity": "动作"}

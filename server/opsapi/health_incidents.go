@@ -117,7 +117,7 @@ func countCondition(count ops.KindCount) module.Condition {
 
 	text := fmt.Sprintf("%s：%d 件未解决", count.Title, count.Count)
 	if count.Kind == ops.Disagree { // one incident may hold all cases
-		text = count.Title + "：有办件不能办理，件数见运行监控"
+		text = count.Title + "：部分办件无法办理，件数见运行监控"
 	}
 	return module.Condition{Level: level, Text: text}
 }

@@ -62,7 +62,7 @@ func (s *Service) queryStorage(ctx context.Context) *StorageView {
 	v := &StorageView{Disks: []Disk{}}
 	var parts sync.WaitGroup
 	parts.Go(func() { v.Files, v.filesError = queryComponent(ctx, s, "附件存储", s.Storage.Files) })
-	parts.Go(func() { v.Backup, v.backupError = queryComponent(ctx, s, "备份的情况", s.Storage.Backup) })
+	parts.Go(func() { v.Backup, v.backupError = queryComponent(ctx, s, "备份状态", s.Storage.Backup) })
 	var disks *[]Disk
 	if disks, v.disksError = queryComponent(ctx, s, "磁盘", s.Storage.Disks); disks != nil {
 		v.Disks = append(v.Disks, *disks...)
@@ -89,7 +89,7 @@ func (v *StorageView) troubles(databaseDown bool) (found []module.Condition) {
 		if d.isFull() {
 			found = append(found, module.Condition{
 				Level: module.LevelDown,
-				Text:  d.Title + "所在的磁盘满了，什么也存不进去。请先腾出空间。",
+				Text:  d.Title + "所在磁盘已满，无法写入数据。请先释放空间。",
 			})
 		}
 	}
@@ -134,33 +134,33 @@ func (v *StorageView) fileTroubles() []module.Condition {
 	}
 	return []module.Condition{{
 		Level: module.LevelDown,
-		Text:  v.filesError + "附件不能上传，也可能下载不了；不带附件的事照常办理。",
+		Text:  v.filesError + "附件无法上传，下载也可能失败；不涉及附件的业务可正常办理。",
 	}}
 }
 
-const backupFailed = "上一次备份没有成功，原因在日志或者备份命令的输出里。"
+const backupFailed = "上次备份失败，原因见日志或备份命令的输出。"
 
-const backupMisdated = "最近一份备份的日期尚未到来，请重新备份。"
+const backupMisdated = "最近一份备份的日期晚于当前时间，请重新备份。"
 
 func (b BackupFigures) describeOverdue() string {
 	if b.Age == nil {
-		return "还没有做过通过核验的备份。"
+		return "暂无通过核验的备份。"
 	}
-	return "最近一份通过核验的备份是 " + ops.FormatDuration(time.Duration(*b.Age)*time.Second) + "以前的。"
+	return "最近一份通过核验的备份生成于" + ops.FormatDuration(time.Duration(*b.Age)*time.Second) + "前。"
 }
 
 func (d Disk) describeLow() string {
-	return fmt.Sprintf("%s所在的磁盘快满了：只剩 %d MB。", d.Title, d.Free>>20)
+	return fmt.Sprintf("%s所在磁盘空间不足，仅剩 %d MB。", d.Title, d.Free>>20)
 }
 
 // StorageIncidents returns the problems of backups and disks that open an incident, each with its remedy.
 func StorageIncidents(backup BackupFigures, disks []Disk) ops.Troubles {
 	troubles := ops.Troubles{}
 	if backup.Failed {
-		troubles["backup.failed"] = backupFailed + "请排除原因，再手工备份一次。"
+		troubles["backup.failed"] = backupFailed + "请排除故障后手动备份。"
 	}
 	if backup.Overdue {
-		troubles["backup.overdue"] = backup.describeOverdue() + "请手工备份一次，再查定时备份有没有设好。"
+		troubles["backup.overdue"] = backup.describeOverdue() + "请手动备份，并检查定时备份设置。"
 	}
 	if backup.IsMisdated {
 		troubles["backup.misdated"] = backupMisdated
@@ -176,7 +176,7 @@ func StorageIncidents(backup BackupFigures, disks []Disk) ops.Troubles {
 			d.Title = first.Title + "、" + d.Title
 		}
 		lowByDevice[d.Device] = d
-		troubles["disk."+d.Place] = d.describeLow() + "请清理或者扩容。"
+		troubles["disk."+d.Place] = d.describeLow() + "请清理磁盘或扩容。"
 	}
 
 	return troubles

@@ -48,7 +48,7 @@ func (s *Service) requireImpartialConfirmer(ctx context.Context, b ops.Batch, nu
 	parties, err := s.Cases.FindParties(ctx, number, b.Confirmer)
 	if len(parties) > 0 {
 		return procedure.Errorf(procedure.Forbidden, "case.recused",
-			"复核人%s是这件办件的当事人，应当回避。请单独提出，由别的同事复核。", b.ConfirmerName)
+			"复核人%s是本办件的当事人，应当回避。请单独提出，由其他人员复核。", b.ConfirmerName)
 	}
 	return err
 }

@@ -33,7 +33,7 @@ func withDecidingPost(ctx context.Context, p ops.Proposal) context.Context {
 // not the proposer.
 func (s *Service) checkDecider(ctx context.Context, p ops.Proposal) (*procedure.Error, error) {
 	who := access.From(withDecidingPost(ctx, p))
-	no := procedure.Errorf(procedure.Forbidden, "auth.forbidden", "您当前的岗位「%s」不能复核这一项。",
+	no := procedure.Errorf(procedure.Forbidden, "auth.forbidden", "您当前的岗位「%s」无权复核该事项。",
 		who.Active.Role.Title())
 
 	if p.IsRepair() {
@@ -59,10 +59,10 @@ func (s *Service) checkDecider(ctx context.Context, p ops.Proposal) (*procedure.
 	switch {
 	case who.User.ID == w.Subject():
 		no = procedure.Errorf(procedure.Forbidden, "auth.forbidden",
-			"这一项涉及您本人，要由系统管理、运行监控、审计中的另一位同事复核，不能是提出人同岗位的人。")
+			"该事项涉及您本人，须由系统管理、运行监控或审计岗位的其他人员复核，且复核人不得与提出人同岗位。")
 	case !slices.Contains(procedure.SeparatedRoles(), who.Active.Role):
 	case who.Active.Role == by.Role:
-		no = procedure.Errorf(procedure.Forbidden, "auth.forbidden", "您和提出人都是%s，这一项要由另一岗位的人复核。",
+		no = procedure.Errorf(procedure.Forbidden, "auth.forbidden", "您与提出人同为%s，该事项须由其他岗位的人员复核。",
 			by.Role.Title())
 	default:
 		return nil, nil
@@ -137,20 +137,20 @@ func (s *Service) proposalView(ctx context.Context, p ops.Proposal) (ProposalVie
 			return v, err
 		}
 		if chain := controllers[p.By]; len(chain) > 0 {
-			v.Details += "。" + access.DescribeControls(chain) + "：同意以前请先向本人核实"
+			v.Details += "。" + access.DescribeControls(chain) + "：同意前请先向本人核实"
 		}
 	}
 
 	if !p.IsRepair() && w.Rules == nil {
 		if exists, err := s.hasDecider(ctx, p, w); err != nil || !exists {
-			v.WhyNot = "现在没有人能复核这一项：提出人、同岗位的人和涉及的本人都不能复核。请运维人员用 gongzhi user add 补任另一岗位的人，再由他复核。"
+			v.WhyNot = "该事项暂无可复核人员：提出人、同岗位人员及当事人均不得复核。请运维人员使用 gongzhi user add 补任其他岗位的人员进行复核。"
 			return v, err
 		}
 	}
 
 	own := p.By == access.From(ctx).User.ID
 	if own && !p.IsRepair() {
-		v.WhyNot = "您提出的这一项要由系统管理、运行监控、审计中的另一位同事复核；任命和重置密码，须是另一岗位的人。"
+		v.WhyNot = "您提出的事项须由系统管理、运行监控或审计岗位的其他人员复核；任命和重置密码须由不同岗位的人员复核。"
 		return v, nil
 	}
 
@@ -164,11 +164,11 @@ func (s *Service) proposalView(ctx context.Context, p ops.Proposal) (ProposalVie
 
 	v.MayDecide = !own
 	if own {
-		v.WhyNot = "您提出的处置要由另一位同事（运行监控或督查岗位）复核。"
+		v.WhyNot = "您提出的处置须由其他人员（运行监控或督查岗位）复核。"
 	}
 	hasLapsed, err := s.hasLapsed(ctx, p)
 	if hasLapsed {
-		v.WhyNot = "这一项已经失效：提出以后，办件已经结束或者办到了别的环节。复核人点「不同意」就能把它去掉。"
+		v.WhyNot = "该事项已失效：提出后办件已结束或已流转至其他环节。复核人点击「不同意」即可移除。"
 	}
 
 	return v, err
@@ -268,7 +268,7 @@ func (s *Service) requireApplicable(ctx context.Context, order RemedyOrder, case
 	if err != nil || slices.ContainsFunc(items, func(i ops.BatchItem) bool { return i.State == ops.ItemPlanned }) {
 		return err
 	}
-	return procedure.Conflictf("remedy.impossible", "现在不能「%s」：%s", order.Remedy.Label(), items[0].Plan)
+	return procedure.Conflictf("remedy.impossible", "当前无法「%s」：%s", order.Remedy.Label(), items[0].Plan)
 }
 
 // loadProposer returns the principal who made a proposal, in the post held then. It refuses if that user
@@ -276,7 +276,7 @@ func (s *Service) requireApplicable(ctx context.Context, order RemedyOrder, case
 func (s *Service) loadProposer(ctx context.Context, p ops.Proposal) (*access.Principal, error) {
 	who, err := s.Access.Principal(ctx, p.By, access.PostID(p.Post))
 	if who == nil && err == nil {
-		return nil, procedure.Conflictf("remedy.proposer", "提出人%s已不在原岗位，这项处置不能执行。", p.ByName)
+		return nil, procedure.Conflictf("remedy.proposer", "提出人%s已不在原岗位，该处置无法执行。", p.ByName)
 	}
 	return who.InActivePost(), err
 }

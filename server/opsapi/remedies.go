@@ -64,11 +64,11 @@ func (s *Service) repairActions(ctx context.Context, i ops.Incident, affected []
 
 		switch {
 		case !access.From(ctx).Has(access.Operators...):
-			o.WhyNot = "只有运行监控岗位可以处置。"
+			o.WhyNot = "仅运行监控岗位可处置。"
 		case i.State == ops.Resolved:
-			o.WhyNot = "这件事已经解决。"
+			o.WhyNot = "该问题已解决。"
 		case onCase && isDamaged:
-			o.WhyNot = "这件办件的" + awaited.ErrDamagedCase.Error() + "。"
+			o.WhyNot = "本办件的" + awaited.ErrDamagedCase.Error() + "。"
 		}
 
 		o.Allowed = o.WhyNot == ""
@@ -87,7 +87,7 @@ func (o *RemedyAction) restrictToCase(loaded cases.Loaded, task *record.Task, ac
 	}
 	found, err := cases.FindAction(offers, action, "")
 	if err != nil {
-		o.WhyNot = "这件办件目前没有可以「" + o.Label + "」的待办。"
+		o.WhyNot = "本办件暂无可「" + o.Label + "」的待办。"
 		return
 	}
 	o.Needs, o.WhyNot = found.Needs, found.WhyNot
@@ -106,7 +106,7 @@ func (o *RemedyAction) restrictToIncidentNotices(facts map[string]string, notice
 	o.Needs.Least, _ = strconv.Atoi(facts[ops.FactLeast]) // without one, any number of days will do
 	if len(o.Needs.Notice) == 0 {
 		o.WhyNot = "「" + facts[ops.FactTitle] +
-			"」没有公示过，没有正文可以补。请召集协调，由组织者纠正；不能纠正的，终止后重新发起。"
+			"」未曾公示，无正文可供补充公示。请召集协调，由组织者纠正；无法纠正的，终止后重新发起。"
 	}
 }
 
@@ -121,7 +121,7 @@ func errUnknownRemedy(i ops.Incident) error {
 	for _, remedy := range i.Remedies() {
 		choices = append(choices, cases.Choice{Code: string(remedy), Title: remedy.Label()})
 	}
-	return cases.WithChoices(procedure.Invalidf("remedy.kind", "「%s」类的问题没有这种处置。", i.Kind.Title()), choices)
+	return cases.WithChoices(procedure.Invalidf("remedy.kind", "「%s」类问题不支持该处置方式。", i.Kind.Title()), choices)
 }
 
 // repairIncident applies a repair to the cases of an incident, or stores it for a second person's approval. The action
@@ -162,7 +162,7 @@ func (s *Service) repairIncident(ctx context.Context, in *rest.IDBody[RemedyOrde
 	}
 
 	if order.Remedy.NeedsApproval() {
-		act.Text = "提出" + act.Text + "，等另一位同事复核"
+		act.Text = "提出" + act.Text + "，待他人复核"
 	}
 	if _, err := s.Incidents.ActOnIncident(ctx, area, i.ID, act); err != nil {
 		return nil, err
@@ -206,7 +206,7 @@ func (s *Service) proposeRepair(
 	return rest.Answer(RemedyResult{
 		Results: []CaseRemedied{},
 		Pending: p.ID,
-		Text:    "已提出，等另一位同事复核后执行。",
+		Text:    "已提出，待他人复核后执行。",
 	}), s.Proposals.Propose(ctx, p)
 }
 
@@ -223,9 +223,9 @@ func describeOrder(order RemedyOrder, offers []RemedyAction) string {
 				}
 			}
 		}
-		how := "其后各环节重走"
+		how := "其后各环节逐级重审"
 		if order.Mode == procedure.Straight {
-			how = "补办后直达"
+			how = "补办后直达本环节"
 		}
 		parts = append(parts, "退回到「"+title+"」，"+how)
 	}
@@ -234,7 +234,7 @@ func describeOrder(order RemedyOrder, offers []RemedyAction) string {
 		parts = append(parts, order.Remedy.Next())
 	}
 	if order.Target != nil {
-		parts = append(parts, "交给 "+order.Target.Unit+" "+order.Target.User+order.Target.Role.Title())
+		parts = append(parts, "转交 "+order.Target.Unit+" "+order.Target.User+order.Target.Role.Title())
 	}
 
 	return strings.Join(parts, "；")
@@ -259,9 +259,9 @@ func (s *Service) selectRepairCases(ctx context.Context, i ops.Incident, numbers
 
 	switch {
 	case len(cases) == 0:
-		return nil, procedure.Conflictf("remedy.none", "这件事没有可以处置的办件，可能已经恢复。")
+		return nil, procedure.Conflictf("remedy.none", "该问题无可处置的办件，可能已恢复。")
 	case len(cases) > maxRepairedCases:
-		return nil, procedure.Invalidf("remedy.many", "一次至多处置 %d 件，请选择其中的办件。", maxRepairedCases)
+		return nil, procedure.Invalidf("remedy.many", "一次最多处置 %d 件，请选择部分办件。", maxRepairedCases)
 	}
 
 	return cases, nil

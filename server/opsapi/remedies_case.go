@@ -45,7 +45,7 @@ func (s *Service) proposeCaseRepair(ctx context.Context, in *caseRemedyInput) (*
 		}
 		task = &loaded.Tasks[i]
 	} else if b.Task != "" || b.ReturnTo != "" || b.Mode != "" {
-		return nil, procedure.Invalidf("return.unexpected", "只有退回才需要选择待办、环节和方式。")
+		return nil, procedure.Invalidf("return.unexpected", "仅退回操作需选择待办、环节和方式。")
 	}
 
 	order := RemedyOrder{Remedy: b.Remedy, Reason: b.Reason, ReturnTo: b.ReturnTo, Mode: b.Mode}
@@ -86,7 +86,7 @@ func (s *Service) requireNotProposed(ctx context.Context, id string, remedy ops.
 	for _, p := range pending {
 		if p.ID != id && p.Remedy == remedy && slices.ContainsFunc(p.Cases, isSame) {
 			return procedure.Conflictf("remedy.proposed",
-				"%s已经提出「%s」，正在「运行监控」的「待复核的事项」里等另一位同事复核。", p.ByName, p.Label)
+				"%s已提出「%s」，正待他人复核，详见「运行监控」的「待复核的事项」。", p.ByName, p.Label)
 		}
 	}
 	return nil
@@ -99,7 +99,7 @@ func (s *Service) applyCaseRepair(ctx context.Context, order RemedyOrder, a ops.
 		return RemedyResult{
 			Results: []CaseRemedied{result},
 			Outcome: ops.Stands,
-			Text:    "已复核，但没有办成。还要办的，请重新提出。",
+			Text:    "已复核，但执行失败。如仍需处置，请重新提出。",
 		}
 	}
 	return RemedyResult{Results: []CaseRemedied{result}, Mended: true, Outcome: ops.Mended, Text: "已复核并执行。"}

@@ -62,7 +62,7 @@ func (s *Service) repairAndDescribe(ctx context.Context, order RemedyOrder, a op
 		result.Text = refusal
 	case err != nil:
 		s.Logger.ErrorContext(ctx, "remedy failed", "remedy", order.Remedy, "case", a.Number, "error", err)
-		result.Text = "没有办成，系统出错；请稍后再试或联系运维。"
+		result.Text = "系统出错，处置失败。请稍后重试或联系运维人员。"
 	case order.Remedy == ops.Rewind:
 		result.Text = "已重试，是否恢复以检测为准。"
 	}
@@ -203,7 +203,7 @@ func (order RemedyOrder) asAction(
 			SecondPerson: order.secondPerson,
 		}, nil
 	case a.Task == "":
-		return nil, nil, procedure.Conflictf("remedy.no_task", "这件办件没有正在等待的待办，不能「%s」。",
+		return nil, nil, procedure.Conflictf("remedy.no_task", "本办件当前无待办，无法「%s」。",
 			order.Remedy.Label())
 	}
 	return &cases.TaskAction{

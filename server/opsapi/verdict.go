@@ -34,7 +34,7 @@ func (s *Service) overallHealth(ctx context.Context, h HealthView) HealthVerdict
 		return verdictOf(all)
 	}
 
-	all = append(all, s.runCheck(ctx, module.NewCheck("检测的情况", s.detectorRuns, RunsView.conditions))...)
+	all = append(all, s.runCheck(ctx, module.NewCheck("检测状态", s.detectorRuns, RunsView.conditions))...)
 	seen := h.seenCauses()
 	for _, check := range s.Checks {
 		found := s.runCheck(ctx, check)
@@ -43,14 +43,14 @@ func (s *Service) overallHealth(ctx context.Context, h HealthView) HealthVerdict
 	}
 
 	incidents := func(ctx context.Context) ([]module.Condition, error) { return s.incidentConditions(ctx, seen) }
-	return verdictOf(append(all, s.runCheck(ctx, module.Check{What: "卡住的事", Run: incidents})...))
+	return verdictOf(append(all, s.runCheck(ctx, module.Check{What: "卡点", Run: incidents})...))
 }
 
 // runCheck returns the conditions that a check finds, or one that says that it has failed.
 func (s *Service) runCheck(ctx context.Context, check module.Check) []module.Condition {
 	found, _ := queryComponent(ctx, s, check.What, check.Run)
 	if found == nil {
-		return []module.Condition{{Level: module.LevelDegraded, Text: "没有取到" + check.What + "，原因已写入日志"}}
+		return []module.Condition{{Level: module.LevelDegraded, Text: "未能获取" + check.What + "，原因已写入日志"}}
 	}
 	return *found
 }
@@ -89,7 +89,7 @@ func (v RunsView) freshness() module.Condition {
 	lag := time.Duration(v.Lag) * time.Second
 	switch {
 	case len(v.Runs) == 0:
-		return module.Condition{Level: module.LevelDown, Text: "还没有检测过"}
+		return module.Condition{Level: module.LevelDown, Text: "尚未检测"}
 	case len(never) > 0:
 		return module.Condition{Level: module.LevelDown, Text: strings.Join(never, "、") + "的检测从未成功，清单不完整"}
 	case lag > ops.LostAfter:
@@ -152,13 +152,13 @@ func (q QueueView) troubles() []module.Condition {
 			deserted = append(deserted, l)
 			found = append(found, module.Condition{
 				Level: module.LevelDown,
-				Text:  "没有程序在取" + name + describeBacklog(l) + "：这类事项不会前进。" + l.handover,
+				Text:  "无程序领取" + name + describeBacklog(l) + "：此类事项将暂停流转。" + l.handover,
 			})
 		case "slow":
 			found = append(found, module.Condition{
 				Level: module.LevelDegraded,
-				Text: name + "没有及时取走" + describeBacklog(l) + "：" +
-					cmp.Or(l.handover, "程序可能太少、太慢，或刚刚停了。"),
+				Text: name + "未被及时领取" + describeBacklog(l) + "：" +
+					cmp.Or(l.handover, "可能因程序数量不足、处理过慢或刚停止运行。"),
 			})
 		}
 	}
@@ -166,7 +166,7 @@ func (q QueueView) troubles() []module.Condition {
 	if len(deserted) > 0 && len(deserted) == len(q.Lanes) {
 		return []module.Condition{{
 			Level: module.LevelDown,
-			Text: "没有程序在取「" + q.Title + "」的任务" + describeBacklog(deserted...) + "：" + q.Stops + "。" +
+			Text: "无程序领取「" + q.Title + "」的任务" + describeBacklog(deserted...) + "：" + q.Stops + "。" +
 				deserted[0].handover,
 		}}
 	}
@@ -183,7 +183,7 @@ func describeBacklog(lanes ...LaneView) string {
 	if n == 0 {
 		return ""
 	}
-	return fmt.Sprintf("，积压 %d 项，最早的已等 %s", n, ops.FormatDuration(time.Duration(oldest)*time.Second))
+	return fmt.Sprintf("，积压 %d 项，最长已等待 %s", n, ops.FormatDuration(time.Duration(oldest)*time.Second))
 }
 
 // troubles returns the problems of the database: no answer or a slow one, no writes, lagging commands or messages, too
@@ -196,7 +196,7 @@ func (v DatabaseView) troubles() []module.Condition {
 
 	var found []module.Condition
 	if f.Unwritable != "" {
-		text := "数据库不能写入：" + f.Unwritable + "。已经登录的人还能查看；不能登录和办理，提醒也发不出。"
+		text := "数据库无法写入：" + f.Unwritable + "。已登录用户仍可查看；登录、办理和发送提醒暂不可用。"
 		found = append(found, module.Condition{Level: module.LevelDown, Text: text})
 	}
 
@@ -207,7 +207,7 @@ func (v DatabaseView) troubles() []module.Condition {
 		}
 		found = append(found, module.Condition{
 			Level: level,
-			Text: fmt.Sprintf("数据滞后 %s：%d 项操作已存下，还没有办成；办理人看到的可能不是最新的。",
+			Text: fmt.Sprintf("数据滞后 %s：%d 项操作已保存但尚未生效，办理人查看的数据可能不是最新状态。",
 				ops.FormatDuration(lag), f.Pending),
 		})
 	}
@@ -215,21 +215,21 @@ func (v DatabaseView) troubles() []module.Condition {
 	if lag := time.Duration(f.OutboxLag) * time.Second; lag > ops.LateAfter {
 		found = append(found, module.Condition{
 			Level: module.LevelDegraded,
-			Text:  fmt.Sprintf("提醒滞后 %s：%d 条还没有分到人。", ops.FormatDuration(lag), f.Outbox),
+			Text:  fmt.Sprintf("提醒滞后 %s：%d 条尚未分发。", ops.FormatDuration(lag), f.Outbox),
 		})
 	}
 
 	if isSlow(f.TookMS) {
 		found = append(found, module.Condition{
 			Level: module.LevelDegraded,
-			Text:  fmt.Sprintf("数据库答得慢：最简单的一问用了 %d 毫秒。", f.TookMS),
+			Text:  fmt.Sprintf("数据库响应缓慢：基础查询耗时 %d 毫秒。", f.TookMS),
 		})
 	}
 
 	if f.MaxClients > 0 && f.Clients*100 >= f.MaxClients*ops.FullServer {
 		found = append(found, module.Condition{
 			Level: module.LevelDegraded,
-			Text:  fmt.Sprintf("数据库的连接快用完了：已有 %d 个，上限 %d 个。", f.Clients, f.MaxClients),
+			Text:  fmt.Sprintf("数据库连接数接近上限：当前 %d 个，上限 %d 个。", f.Clients, f.MaxClients),
 		})
 	}
 
@@ -241,12 +241,12 @@ func (v EngineView) troubles() []module.Condition {
 	switch {
 	case v.Figures == nil:
 		return []module.Condition{
-			{Level: module.LevelDown, Text: v.Error + "查询照常；新的操作存着，恢复后办成；期限不丢。"},
+			{Level: module.LevelDown, Text: v.Error + "查询不受影响；新提交的操作已保存，恢复后生效；期限数据不会丢失。"},
 		}
 	case isSlow(v.Figures.TookMS):
 		return []module.Condition{{
 			Level: module.LevelDegraded,
-			Text:  fmt.Sprintf("流程引擎答得慢：最简单的一问用了 %d 毫秒。", v.Figures.TookMS),
+			Text:  fmt.Sprintf("流程引擎响应缓慢：基础查询耗时 %d 毫秒。", v.Figures.TookMS),
 		}}
 	}
 	return nil

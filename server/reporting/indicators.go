@@ -92,7 +92,7 @@ func (s *Service) resolveIndicatorQuery(
 	// A city has no sheet: each of its districts measures in its own way.
 	if q.District = access.DistrictOf(q.Unit, units); q.District == "" || !oversees(who, units[q.Unit]) {
 		return q, indicators.Sheet{}, procedure.Errorf(procedure.NotFound, "unit.not_found",
-			"指标按区、街道、社区查看。没有这个单位，或者它不在您的查看范围内。")
+			"指标按区、街道、社区查看。未找到该单位，或该单位不在您的查看范围内。")
 	}
 	var err error
 	if q.Period, err = indicators.ReadPeriod(in.From, in.To, calendar.DateOf(q.Now)); err != nil {
@@ -186,7 +186,7 @@ func (s *Service) listIndicatorItems(
 	one, known := sheet.Find(in.Indicator)
 	if !known {
 		return nil, procedure.Errorf(procedure.NotFound, "indicator.not_found",
-			"没有这项指标，可能刚刚改过名称。请刷新页面。")
+			"未找到该指标，其名称可能已修改。请刷新页面。")
 	}
 	if isUnpublished(one.Source, s.Cases.Catalog()) {
 		return rest.Answer(record.Page[indicators.Item]{}), nil

@@ -47,7 +47,7 @@ type IndicatorStage struct {
 func (s *Service) findGovernedDistrict(ctx context.Context, code string) (record.Unit, error) {
 	u, err := s.Access.GovernedUnit(ctx, code)
 	if err == nil && !u.IsDistrict() {
-		err = procedure.Errorf(procedure.NotFound, "district.not_found", "%s不是区：指标由各区统一设定。", u.Name)
+		err = procedure.Errorf(procedure.NotFound, "district.not_found", "%s不是区级单位：指标由各区统一设定。", u.Name)
 	}
 	return u, err
 }

@@ -91,7 +91,7 @@ func (s *Service) getOverview(ctx context.Context, in *overviewInput) (*rest.Rep
 	units := access.From(ctx).Units()
 	covered := coveredUnits(scope, units, in.Area)
 	if _, ok := covered[in.Area]; in.Area != "" && !ok {
-		return nil, procedure.Errorf(procedure.NotFound, "overview.area", "没有这个单位，或者它不在您的查看范围内。")
+		return nil, procedure.Errorf(procedure.NotFound, "overview.area", "未找到该单位，或该单位不在您的查看范围内。")
 	}
 
 	v := OverviewView{Now: s.Clock.Now()}

@@ -120,7 +120,7 @@ func (c DistrictChoice) resolve(districts []string) (string, error) {
 	case slices.Contains(districts, c.District):
 		return c.District, nil
 	}
-	return "", procedure.Errorf(procedure.NotFound, "district.not_found", "没有这个区，或者它不在您的查看范围内。")
+	return "", procedure.Errorf(procedure.NotFound, "district.not_found", "未找到该区，或该区不在您的查看范围内。")
 }
 
 func (s *Service) listRegisters(ctx context.Context, in *DistrictChoice) (*rest.Reply[RegisterList], error) {

@@ -78,7 +78,7 @@ type registerWithdrawalInput struct {
 }
 
 var errRegisterTooLarge = rest.NewProblem(http.StatusRequestEntityTooLarge, "file.too_large",
-	"文件超过 10 MB。请只保留台账的栏目，或者分成几个文件。")
+	"文件超过 10 MB。请仅保留台账所需字段，或拆分为多个文件。")
 
 // listTargets lists the registers into which the session may import: those written by a defined procedure that one of
 // its posts may file.
@@ -146,7 +146,7 @@ func (s *Service) findTarget(ctx context.Context, in RegisterTargetChoice) (Regi
 	})
 	if i < 0 {
 		return RegisterTarget{}, registers.Register{}, procedure.Errorf(procedure.Forbidden, "register.import",
-			"您不能导入这本台账：能发起记入它的事项的岗位，才能为本单位导入。")
+			"您无权导入该台账。仅有权发起该台账关联事项的岗位可为本单位导入。")
 	}
 
 	t, units := list[i], access.From(ctx).Units()
@@ -259,13 +259,13 @@ func (s *Service) importRegister(
 	case err != nil:
 		return nil, err
 	case open > 0:
-		return nil, procedure.Invalidf("register.questions", "核对报告里还有 %d 个问题没有回答，没有导入。请先回答。",
+		return nil, procedure.Invalidf("register.questions", "核对报告中尚有 %d 个问题待确认，请确认后再导入。",
 			open)
 	case report.BadRows > 0 && !form.SkipBad:
 		return nil, procedure.Invalidf("register.bad_rows",
-			"有 %d 行不能使用，没有导入。请改好后重新上传，或选择略过这些行。", report.BadRows)
+			"有 %d 行数据有误，本次未导入。请更正后重新上传，或选择跳过这些行。", report.BadRows)
 	case len(report.Rows) == 0:
-		return nil, procedure.Invalidf("register.empty", "文件里没有要新增或者更新的行，没有导入。")
+		return nil, procedure.Invalidf("register.empty", "文件中无需要新增或更新的行，未导入。")
 	}
 
 	ctx = access.Prefer(ctx, access.PostID(t.post.ID))
@@ -316,7 +316,7 @@ func (s *Service) withdrawRegisterImport(ctx context.Context, in *registerWithdr
 	}
 	if !slices.ContainsFunc(list, func(i record.RegisterImport) bool { return i.ID == in.ID }) {
 		return nil, procedure.Errorf(procedure.NotFound, "register.import_not_found",
-			"没有这一次导入，或者它不是本单位导入的。")
+			"未找到该导入记录，或该记录不属于本单位。")
 	}
 	ctx = access.Prefer(ctx, access.PostID(t.post.ID))
 	return &rest.Done{}, s.Registers.WithdrawRegisterImport(ctx, in.ID, callerNameOrID(ctx), s.Clock.Now())

@@ -36,7 +36,7 @@ func (s *Service) registerXLSX(ctx context.Context, in *registerExportInput) (*r
 	i := slices.IndexFunc(all, func(r record.Register) bool { return r.Title == f.Register })
 	if i < 0 {
 		return nil, procedure.Errorf(procedure.NotFound, "register.not_found",
-			"没有这本台账：还没有记入或者导入过，或者它不在您的查看范围内。")
+			"未找到该台账：台账暂无记录，或不在您的查看范围内。")
 	}
 
 	columns := all[i].Columns

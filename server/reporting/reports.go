@@ -262,7 +262,7 @@ func parseReportPeriod(from, to string, today calendar.Date) (a, b calendar.Date
 		b, err = calendar.ParseDate(to)
 	}
 	if err != nil {
-		return a, b, procedure.Invalidf("report.period", "期间的起止日期应写作 2026-01-31，并且都要写。")
+		return a, b, procedure.Invalidf("report.period", "请填写起止日期，格式如 2026-01-31。")
 	}
 	return a, b, nil
 }

@@ -66,6 +66,6 @@ func requirePollReady(shown *time.Time) caserun.Option {
 		if shown != nil {
 			r.Shown = *shown
 		}
-		return c.CheckReady("核对能否办理", pollActivities.ReadyPoll, r)
+		return c.CheckReady("核对办理条件", pollActivities.ReadyPoll, r)
 	})
 }

@@ -62,7 +62,7 @@ func (c coverage) describe() string {
 	case c.isLocal():
 		return "已送达" + names + "的准入事项，不含其他社区承担的部分"
 	case c.isDepartmental():
-		return names + "申请或参与办理的准入事项，非全区合计"
+		return names + "申请或参与办理的准入事项，不是全区合计"
 	}
 	return names + "的全部准入事项"
 }

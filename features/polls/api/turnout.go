@@ -72,7 +72,7 @@ func (h *Handlers) notifyTurnout(ctx context.Context, kase record.Case, p ballot
 		return err
 	}
 
-	occasion, subject := "half", "仍需走访住户"
+	occasion, subject := "half", "还需要走访"
 	text += "。" + formatLastDay(*p.Closes) + " 24:00 截止。"
 	switch {
 	case enough:

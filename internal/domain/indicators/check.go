@@ -34,9 +34,9 @@ func (s Sheet) Normalize(catalog []procedure.Procedure) (Sheet, error) {
 		kept := System{Title: strings.TrimSpace(system.Title)}
 		switch {
 		case kept.Title == "":
-			return s, newSheetError("第 %d 个体系还没有名称。", n+1)
+			return s, newSheetError("第 %d 个体系未填写名称。", n+1)
 		case systems[kept.Title]:
-			return s, newSheetError("有两个体系都叫「%s」，请改掉一个。", kept.Title)
+			return s, newSheetError("体系名称「%s」重复，请修改。", kept.Title)
 		}
 
 		systems[kept.Title] = true
@@ -44,9 +44,9 @@ func (s Sheet) Normalize(catalog []procedure.Procedure) (Sheet, error) {
 			one.Title = strings.TrimSpace(one.Title)
 			switch {
 			case one.Title == "":
-				return s, newSheetError("「%s」的第 %d 项指标还没有名称。", kept.Title, m+1)
+				return s, newSheetError("「%s」的第 %d 项指标未填写名称。", kept.Title, m+1)
 			case titles[one.Title]:
-				return s, newSheetError("有两项指标都叫「%s」，请改掉一个。", one.Title)
+				return s, newSheetError("指标名称「%s」重复，请修改。", one.Title)
 			}
 			titles[one.Title] = true
 			one.Source = one.Source.withoutUnusedFields(catalog)
@@ -61,7 +61,7 @@ func (s Sheet) Normalize(catalog []procedure.Procedure) (Sheet, error) {
 	}
 
 	if len(titles) > MaxIndicators {
-		return s, newSheetError("指标最多 %d 项，现在有 %d 项。", MaxIndicators, len(titles))
+		return s, newSheetError("指标最多 %d 项，当前为 %d 项。", MaxIndicators, len(titles))
 	}
 	return clean, nil
 }
@@ -89,17 +89,17 @@ func (i Indicator) validate(catalog []procedure.Procedure) string {
 	s := i.Source
 	switch {
 	case s.Way.Share() && i.Target > 100:
-		return "的目标是百分比，不能超过 100"
+		return "的目标为百分比，不得超过 100"
 	case s.Way.OfRegister() && s.Register == "":
-		return "还没有选台账"
+		return "尚未选择台账"
 	case s.Way == States && s.State == "":
-		return "还没有选状态"
+		return "尚未选择状态"
 	case !s.Way.OfRegister() && s.Kind == "":
-		return "还没有选事项"
+		return "尚未选择事项"
 	case s.Way == Answers && (s.Stage == "" || len(s.Answers) == 0):
-		return "还没有选环节和计入的答复"
+		return "尚未选择环节和计入的答复"
 	case slices.ContainsFunc(s.Except, func(a procedure.Answer) bool { return slices.Contains(s.Answers, a) }):
-		return "里同一个答复不能既计入又剔除"
+		return "中同一答复不得同时计入和剔除"
 	}
 
 	p, known := s.Procedure(catalog)
@@ -111,7 +111,7 @@ func (i Indicator) validate(catalog []procedure.Procedure) string {
 	stage, _ := p.Stage(s.Stage)
 	for _, answer := range slices.Concat(s.Answers, s.Except) {
 		if !slices.ContainsFunc(stage.Options, func(o procedure.Option) bool { return o.Answer == answer }) {
-			return "所选的环节或答复在「" + p.Name + "」里已经没有，请重新选择"
+			return "所选的环节或答复在「" + p.Name + "」中已不存在，请重新选择"
 		}
 	}
 

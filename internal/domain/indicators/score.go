@@ -27,7 +27,7 @@ func ReadPeriod(from, to string, today calendar.Date) (Period, error) {
 	months := (last.Year-first.Year)*12 + int(last.Month-first.Month) + 1
 	if err != nil || other != nil || months < 1 || months > 12 {
 		return Period{}, procedure.Errorf(procedure.Invalid, "indicators.period",
-			"期间的起止月份应写作 2026-01，都要写，最长 12 个月。")
+			"请填写起止月份，格式如 2026-01，期间最长 12 个月。")
 	}
 	return Period{First: first, Months: months}, nil
 }

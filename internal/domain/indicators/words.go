@@ -31,11 +31,11 @@ func (s Source) Text(catalog []procedure.Procedure) string {
 		}
 		return text
 	case States:
-		return "台账「" + s.Register + "」里" + s.State + "的比例"
+		return "台账「" + s.Register + "」中" + s.State + "的比例"
 	}
 
 	if s.State != "" {
-		return "台账「" + s.Register + "」里" + s.State + "的条数"
+		return "台账「" + s.Register + "」中" + s.State + "的条数"
 	}
 	return "台账「" + s.Register + "」的条数"
 }

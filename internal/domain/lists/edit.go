@@ -88,7 +88,7 @@ func (e ListEntry) toItem(was procedure.ListItem) (item procedure.ListItem, why 
 			}
 		}
 		if why != "" {
-			return item, c.head + "一栏" + why
+			return item, c.head + "字段" + why
 		}
 	}
 

@@ -87,7 +87,7 @@ func allMilestoneRules(again bool) []milestoneRule {
 		},
 		{
 			key:   "meeting_notice",
-			title: "通知居民会议（由居民会议推选选举委员会时）",
+			title: "通知居民会议（由居民会议推选选举委员会的）",
 			act:   true,
 			limit: "meeting_notice",
 			of:    "committee",
@@ -104,13 +104,13 @@ func allMilestoneRules(again bool) []milestoneRule {
 		},
 		{
 			key:     "registration_from",
-			title:   "选民登记开始日",
+			title:   "选民登记第一天",
 			plan:    "plan_registration_from",
 			through: "registration_to",
 			next:    "registration_to",
 			same:    true,
 		},
-		{key: "registration_to", title: "选民登记截止日", plan: "plan_registration_to", next: rollKey},
+		{key: "registration_to", title: "选民登记最后一天", plan: "plan_registration_to", next: rollKey},
 		{
 			key:   rollKey,
 			title: "公布选民名单",
@@ -134,22 +134,22 @@ func allMilestoneRules(again bool) []milestoneRule {
 	}
 
 	return append(all,
-		milestoneRule{key: "objection", title: "选民名单申诉截止日", after: roll, within: "roll_objection"},
+		milestoneRule{key: "objection", title: "对选民名单提出申诉的最后一天", after: roll, within: "roll_objection"},
 		milestoneRule{
 			key:    "decision",
-			title:  "申诉处理决定截止日",
+			title:  "对申诉作出处理决定的最后一天",
 			after:  "objection",
 			within: "objection_decision",
 		},
 		milestoneRule{
 			key:     "nomination_from",
-			title:   "提名候选人开始日",
+			title:   "提名候选人第一天",
 			plan:    "plan_nomination_from",
 			through: "nomination_to",
 			next:    "nomination_to",
 			same:    true,
 		},
-		milestoneRule{key: "nomination_to", title: "提名候选人截止日", plan: "plan_nomination_to", next: "vetting"},
+		milestoneRule{key: "nomination_to", title: "提名候选人最后一天", plan: "plan_nomination_to", next: "vetting"},
 		milestoneRule{
 			key:   "vetting",
 			title: "资格审查结束",
@@ -168,7 +168,7 @@ func allMilestoneRules(again bool) []milestoneRule {
 		},
 		milestoneRule{
 			key:       "preselection",
-			title:     "预选（被提名人过多时）",
+			title:     "预选（被提名人过多的）",
 			act:       true,
 			plan:      "plan_preselection",
 			next:      "final",
@@ -209,15 +209,15 @@ func allMilestoneRules(again bool) []milestoneRule {
 		milestoneRule{key: Vote, title: "投票、计票，当场公布结果", basis: electing.LawCommittee + "第十九条"},
 		milestoneRule{
 			key:    electing.SecondBallotMilestone,
-			title:  "另行选举截止日",
+			title:  "另行选举的最后一天",
 			after:  Vote,
 			within: "second_ballot",
 			fixed:  true,
 		},
-		milestoneRule{key: "handover", title: "移交工作和选举档案截止日", after: Vote, within: "handover"},
+		milestoneRule{key: "handover", title: "移交工作和选举档案的最后一天", after: Vote, within: "handover"},
 		milestoneRule{
 			key:    "leaders",
-			title:  "推选居民小组长、居务监督委员会截止日",
+			title:  "推选居民小组长、居务监督委员会的最后一天",
 			after:  Vote,
 			within: "leaders",
 		},

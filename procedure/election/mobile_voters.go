@@ -101,7 +101,7 @@ func (ch *checker) checkMobileProxies(ctx context.Context, r Records, _ *history
 			field = rowField("proxies", i)
 		}
 		if box := electing.MobileBoxOf(places, voter); box != "" {
-			ch.Block(codeMobileVoter, field, "%s既在%s投票，又委托了%s：每位选民仅有一张选票，请仅保留一种方式",
+			ch.Block(codeMobileVoter, field, "%s既在%s投票，又委托%s：每位选民仅有一张选票，请仅保留一种方式",
 				p.Voter, box, p.Agent)
 		}
 	}

@@ -274,16 +274,16 @@ func (f Facts) RepeatNotice() procedure.Posted {
 	case electing.FromCommittee:
 		notice.Text += "。居民选举委员会重新推选，选民重新登记。"
 	case electing.FromCandidates:
-		notice.Text += fmt.Sprintf("。候选人重新提名，时间是%s至%s。",
+		notice.Text += fmt.Sprintf("。候选人重新提名，时间为%s至%s。",
 			f.Days[nominations.from].Long(), f.Days[nominations.to].Long())
 	default:
-		notice.Text += "。候选人从原来审查合格的人中确定，另行公布。"
+		notice.Text += "。候选人从原审查合格的人员中确定，另行公布。"
 	}
 
 	if _, renewed := f.Days[RollAgain]; renewed {
-		notice.Text += "选民名单重新核实以后公布。"
+		notice.Text += "选民名单重新核实后公布。"
 	} else if !r.RollFor.IsZero() {
-		notice.Text += "原来公布的选民名单继续有效。"
+		notice.Text += "原公布的选民名单继续有效。"
 	}
 
 	return notice

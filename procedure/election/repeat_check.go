@@ -64,7 +64,7 @@ func (f Form) CheckRepeat(
 		return nil, err
 	case g == nil || g.Partial() != f.Partial:
 		ch.Block("election.repeats", "repeats",
-			"这个办件没有认定本社区的这种选举无效：整个换届选举无效的重新换届，部分无效的补选")
+			"该办件未认定本社区的此类选举无效。换届选举全部无效的应重新换届，部分无效的应补选")
 		return ch.Findings, nil
 	case !f.Day.After(ch.today):
 		ch.Block("election.day", "day", "请选择重新选举的日期，须晚于今天")
@@ -107,9 +107,9 @@ func (ch *checker) checkRepeatedOnce(ctx context.Context, r Records, g Repeating
 		switch {
 		case json.Unmarshal(o.Form, &other) != nil || other.Community != ch.form.Community || o.Number == g.Void.Number:
 		case other.Repeats == g.Case && (o.State.Open() || o.State == procedure.Completed):
-			ch.Block("election.repeated", "day", "重新选举已经发起：%s", o.Number)
+			ch.Block("election.repeated", "day", "重新选举已发起：%s", o.Number)
 		case o.State.Open():
-			ch.Block("election.running", "day", "这个社区的选举 %s 还没有办结：请等它办结，或者先撤销它", o.Number)
+			ch.Block("election.running", "day", "该社区的选举 %s 尚未办结，请待其办结或先行撤销", o.Number)
 		}
 	}
 
@@ -145,18 +145,18 @@ func (ch *checker) checkRepeatDay(g Repeating, try func(calendar.Date) (progress
 
 	switch {
 	case len(tooSoon) > 0:
-		ch.Block(codeLate, "day", "%s。选举日可以定在%s", strings.Join(slices.Compact(tooSoon), "；"), first.Long())
+		ch.Block(codeLate, "day", "%s。选举日可定为%s", strings.Join(slices.Compact(tooSoon), "；"), first.Long())
 	case ch.form.Day.After(last):
 		report := ch.Block
 		if first.After(last) {
 			report = ch.Warn
 		}
-		report("election.new_election", "day", "选举无效的，须在认定后 %d 日内重新选举，最迟%s（%s）",
+		report("election.new_election", "day", "选举无效的，须在认定后 %d 日内重新选举，不得晚于%s（%s）",
 			ch.figures[figure], last.Long(), ch.sources.Cite(figure))
 	}
 
 	if p.draft.Renewed {
-		ch.Warn("election.roll_again", "day", "比原来的选举日晚 %d 日以上，选民名单须重新核实并公布（%s）",
+		ch.Warn("election.roll_again", "day", "比原选举日晚 %d 日以上，选民名单须重新核实并公布（%s）",
 			ch.figures["postponement"], ch.sources.Cite("postponement"))
 	}
 	return nil

@@ -30,7 +30,7 @@ func (ch *checker) checkMeeting(about procedure.Stage) {
 		votesFit := m.Yes >= 0 && m.Yes <= m.Present
 		if !m.Body.Known() || !wasHeld || !attendanceFits || !votesFit {
 			ch.Block("election.meeting", "meetings",
-				"第 %d 次会议请核对：日期不能晚于今天，到会的不能多于应到的，同意的不能多于到会的", i+1)
+				"请核对第 %d 次会议：日期不得晚于今天，到会人数不得多于应到人数，同意人数不得多于到会人数", i+1)
 		}
 		if !m.Body.Known() || !attendanceFits || !votesFit { // a wrong day does not hide a missing quorum
 			return
@@ -43,10 +43,10 @@ func (ch *checker) checkMeeting(about procedure.Stage) {
 	case last == nil:
 	case !last.Valid():
 		ch.Block("election.quorum", "meetings",
-			"%s：应到 %d 人，到会 %d 人，会议无效，至少要有 %d 人到会（%s第二十七条、第二十九条）",
+			"%s：应到 %d 人，到会 %d 人，会议无效，须至少 %d 人到会（%s第二十七条、第二十九条）",
 			about.Title, last.Eligible, last.Present, last.Quorum().Least(last.Eligible), electing.LawCommittee)
 	case about.Name == Method.Name && !last.Adopted():
-		ch.Block("election.adopted", "meetings", "%s：%s，没有通过，至少要有 %d 人同意（%s第二十七条、第二十九条）",
+		ch.Block("election.adopted", "meetings", "%s：%s，未通过，须至少 %d 人同意（%s第二十七条、第二十九条）",
 			about.Title, last.Result(), rules.MoreThanHalf.Least(last.Present), electing.LawCommittee)
 	}
 }

@@ -30,8 +30,8 @@ func (h *history) leaverNames() (names []string) {
 func (ch *checker) restoreLeavers(h *history) {
 	ch.derive("reinstated", nil)
 	if wrong := except(ch.form.Reinstated, h.leaverNames()); len(wrong) > 0 {
-		ch.Block("election.reinstated", "reinstated", "%s的登记不能在这里撤销。可以撤销的：%s",
-			strings.Join(wrong, "、"), cmp.Or(strings.Join(h.leaverNames(), "、"), "没有"))
+		ch.Block("election.reinstated", "reinstated", "%s的登记无法在此撤销。可撤销的人员：%s",
+			strings.Join(wrong, "、"), cmp.Or(strings.Join(h.leaverNames(), "、"), "无"))
 		return
 	}
 
@@ -65,7 +65,7 @@ func (ch *checker) restoreLeavers(h *history) {
 			then = "，递补的" + out.Name + "不再是候选人"
 		}
 
-		ch.Warn("election.reinstated", "reinstated", "%s的登记撤销以后，他仍是候选人%s", l.Name, then)
+		ch.Warn("election.reinstated", "reinstated", "%s的登记撤销后，仍为候选人%s", l.Name, then)
 	}
 
 	for _, name := range h.offList {
@@ -98,7 +98,7 @@ func (h *history) restoreHint() string {
 		return ""
 	}
 	return strings.Join(names, "、") +
-		"已经登记退出或者去世，写在名单里也不算候选人；登记错了的，请在“登记错了，撤销”里选他"
+		"已登记退出或去世，即使列入名单也不作为候选人；登记有误的，请在“撤销误登记”中选择"
 }
 
 // restoredAndLeftRows returns a notice's rows for the people whom the latest change of candidates has put back, and for
@@ -108,8 +108,8 @@ func (f Form) restoredAndLeftRows(c candidateChanges) blocks.Body {
 	return blocks.Join(
 		blocks.NamesRow("退出", withdrew),
 		blocks.NamesRow("去世", except(c.leftMeanwhile, withdrew)),
-		blocks.NamesRow("此前登记退出或者去世有误，现予撤销，仍是候选人", c.restored),
-		blocks.NamesRow("此前登记退出或者去世有误，现予撤销", c.restoredOffList))
+		blocks.NamesRow("此前登记退出或去世有误，现予撤销，仍是候选人", c.restored),
+		blocks.NamesRow("此前登记退出或去世有误，现予撤销", c.restoredOffList))
 }
 
 // notStanding returns the names that match nobody in f.People.

@@ -23,9 +23,9 @@ func (h Heading) ReopeningNotice(ballot int, ordered, used bool) procedure.Poste
 		subject = "重新清点公告"
 		text = fmt.Sprintf("按申诉的处理要求，第 %d 次投票的选票重新清点，计票单由两人重新录入，", ballot)
 	}
-	text += "经监票人确认以后重新公布结果。已经公布而还没有开始的再次投票暂不举行，仍然需要的另行公告。"
+	text += "经监票人确认后重新公布结果。已公布但尚未开始的再次投票暂不举行，仍需举行的另行公告。"
 	if used {
-		text += "此后已经进行的投票暂时封存：结果不变的仍然有效，结果改变的作废。"
+		text += "此后已进行的投票暂时封存：结果不变的仍然有效，结果改变的作废。"
 	}
 	return h.streetNotice(electing.NoticeReopened, subject, text)
 }
@@ -41,7 +41,7 @@ func ReopeningBody(what string, s electing.State) blocks.Body {
 	if what != electing.NoticeSetAside || void == nil {
 		return nil
 	}
-	return blocks.NamesRow("按作废的投票公布当选，现在不再当选",
+	return blocks.NamesRow("因投票作废而不再当选的人员",
 		except((*tally)(void).winners(), (*tally)(last.Tally).winners()))
 }
 
@@ -74,9 +74,9 @@ func resultChanges(s electing.State) blocks.Body {
 		note := fmt.Sprintf("本公告代替此前公布的第 %d 次投票的结果，以本公告为准。", last.Ballot)
 		switch {
 		case last.Reopening.Ordered:
-			note = "按申诉的处理要求，选票已经重新清点。" + note
+			note = "按申诉的处理要求，选票已重新清点。" + note
 		case last.Reopening.Reason != "":
-			note = "计票单已经更正，理由：" + procedure.FullStop(last.Reopening.Reason) + note
+			note = "计票单已更正，理由：" + procedure.FullStop(last.Reopening.Reason) + note
 		}
 		body = blocks.Join(blocks.Text(note), changedFigureRows(*replaced, *last.Tally))
 	}
@@ -132,12 +132,12 @@ func changedSeatRows(f Form, before *electing.Tally, last electing.Count, replac
 	was, is := (*tally)(before).winners(), (*tally)(last.Tally).winners()
 	for _, name := range except(was, is) {
 		rows = blocks.Join(rows,
-			blocks.Pair(name, "原来公布当选，现在不再当选："+f.explainLostSeat(name, before, last)))
+			blocks.Pair(name, "原公布当选，现不再当选："+f.explainLostSeat(name, before, last)))
 	}
 	for _, s := range last.Tally.Result.Seated {
 		if replaces && electing.HasName(is, s.Name) && !electing.HasName(was, s.Name) {
 			rows = blocks.Join(rows,
-				blocks.Pair(s.Name, "原来没有当选，现在当选"+SeatedMember(last.Tally, s).Office.Label()))
+				blocks.Pair(s.Name, "原未当选，现当选"+SeatedMember(last.Tally, s).Office.Label()))
 		}
 	}
 	return rows
@@ -168,18 +168,18 @@ func (f Form) explainLostSeat(name string, before *electing.Tally, last electing
 	case electing.HasName(f.Died, name):
 		return "去世"
 	case gaveWay(func(o rules.OfficeResult) []string { return o.Retired }):
-		return "已经不是候选人"
+		return "已不是候选人"
 	case gaveWay(func(o rules.OfficeResult) []string { return o.Related }):
 		return "有近亲属当选，须回避（" + electing.LawCommittee + "第八条）"
 	case last.Reopening != electing.Reopening{}:
-		return "按更正以后的计票单没有当选"
+		return "按更正后的计票单未当选"
 	case slices.ContainsFunc(now.Result.Left, func(s rules.Seated) bool { return s.Name == name }):
-		return "本人已经退出、去世，或者有近亲属当选更高的职务"
+		return "本人已退出、去世，或有近亲属当选更高的职务"
 	case slices.ContainsFunc(now.Barred, isVoidWoman), slices.ContainsFunc(now.Result.Offices, hasLostWoman):
-		return "妇女的当选无效以后，须留出一个妇女名额（" + electing.LawCommittee + "第八条）"
+		return "妇女的当选无效后，须留出一个妇女名额（" + electing.LawCommittee + "第八条）"
 	}
 
-	return "此前的退出、去世或者当选无效有误，撤销以后按得票重新确定"
+	return "此前的退出、去世或当选无效有误，撤销后按得票重新确定"
 }
 
 // warnOfQuotaSeat warns, naming the member who is affected, if voiding a winner's election leaves no woman and so
@@ -197,7 +197,7 @@ func (ch *checker) warnOfQuotaSeat(h *history, field, name string) {
 			return int(findVotesFor(votes, a) - findVotesFor(votes, b))
 		})
 		ch.Warn("election.woman", field,
-			"%s是唯一当选的妇女。她的当选无效以后，委员里须留出一个妇女名额（%s第八条）：得票最少的%s不再当选，结果公告里写明",
+			"%s是唯一当选的妇女。其当选无效后，委员中须留出一个妇女名额（%s第八条）：得票最少的%s不再当选，并在结果公告中载明",
 			name, electing.LawCommittee, last)
 	}
 }

@@ -125,7 +125,7 @@ func (ch *checker) warnIfNominationsOpen(h *history) {
 	if last, announced := h.progress.draft.Chosen[nominations.to]; announced && !ch.today.After(last) {
 		ch.nominating = true
 		ch.Warn("election.nominations_open", "people",
-			"提名到%s截止，截止以后才交街道审查；在此以前收到的提名可以继续登记", last.Long())
+			"提名于%s截止，截止后提交街道审查；截止前收到的提名可继续登记", last.Long())
 	}
 }
 

@@ -35,10 +35,10 @@ var CorrectRoll = procedure.Stage{
 	Name:    electing.CorrectRollStage,
 	Title:   "更正选民名单",
 	Segment: "登记",
-	Does:    "写明除名、补登或者恢复的人，公布更正",
-	Undated: "有更正才办理，到投票日为止",
+	Does:    "填写除名、补登或恢复登记的人员，公布更正",
+	Undated: "需更正时办理，截至投票日",
 	Basis: procedure.Basis{
-		Text: "本平台设定：选民名单公布以后到投票日以前，核实有误的可以更正并公布",
+		Text: "系统默认：选民名单公布后至投票日前，核实有误的可以更正并公布",
 		Tag:  string(rules.Default),
 	},
 	Seat:        organisers,
@@ -56,7 +56,7 @@ var CorrectRoll = procedure.Stage{
 		During: fromRollToPoll,
 		Unless: []string{Roll.Name, WaitNextBallot},
 		Also:   []procedure.Seat{street},
-		Closed: "选民名单公布以后、投票日以前才能更正。人数填错了的，请点「更正」；投票以后有异议的，请发起「选举结果申诉」",
+		Closed: "仅可在选民名单公布后、投票日前更正。人数填写有误的，请点击「更正」；投票后有异议的，请发起「选举结果申诉」",
 	},
 }
 
@@ -102,10 +102,10 @@ func (ch *checker) correctRoll(ctx context.Context, r Records, h *history) error
 	if imported > 0 {
 		if len(except(f.struckVoterNames(), before.struckVoterNames()))+
 			len(except(f.AddedVoters, before.AddedVoters)) > 0 {
-			ch.Block("election.voters", "struck_voters", "名单已经导入：请在「选民名单」页除名、补登或者恢复")
+			ch.Block("election.voters", "struck_voters", "名单已导入：请在「选民名单」页除名、补登或恢复")
 		}
 		ch.Fine("election.voters", "",
-			"名单已经导入，现在有 %d 人。除名、补登和恢复在「选民名单」页办理，这里只公布人数", imported)
+			"名单已导入，现有 %d 人。除名、补登和恢复在「选民名单」页办理，此处仅公布人数", imported)
 		deriveList(ch, "struck_voters", before.StruckVoters)
 		deriveList(ch, "added_voters", before.AddedVoters)
 		ch.derive("voters", imported)
@@ -115,18 +115,18 @@ func (ch *checker) correctRoll(ctx context.Context, r Records, h *history) error
 	hasSameRepresentatives := slices.Equal(f.Representatives, before.Representatives) && f.Women == before.Women
 	if hasSameRepresentatives && slices.Equal(f.StruckVoters, before.StruckVoters) &&
 		slices.Equal(f.AddedVoters, before.AddedVoters) {
-		ch.Block("amend.unchanged", "struck_voters", "请写明除名或者补登的人。除名错了、申诉成立的，删去那一行")
+		ch.Block("amend.unchanged", "struck_voters", "请填写除名或补登人员。除名有误、申诉成立的，请删除相应行")
 	}
 
-	ch.checkNames("struck_voters", "除名的人", f.struckVoterNames(), 0, maxVoters)
-	ch.checkNames("added_voters", "补登的人", f.AddedVoters, 0, maxVoters)
+	ch.checkNames("struck_voters", "除名人员", f.struckVoterNames(), 0, maxVoters)
+	ch.checkNames("added_voters", "补登人员", f.AddedVoters, 0, maxVoters)
 	for i, v := range f.StruckVoters {
 		if v.groundLabel() == "" {
 			ch.Block("form.required", rowField("struck_voters", i), "请选择%s除名的原因", v.Name)
 		}
 		if f.Mode == rules.AllVoters && f.isNominee(v.Name, v.No) {
 			ch.Doubt("election.struck", rowField("struck_voters", i),
-				"除名的%s是被提名人。去世的请登记去世；没有被选举权的，请街道办理「%s」", v.Name, Disqualify.Title)
+				"除名的%s是被提名人。去世的请登记去世；无被选举权的，请街道办理「%s」", v.Name, Disqualify.Title)
 		}
 	}
 
@@ -136,7 +136,7 @@ func (ch *checker) correctRoll(ctx context.Context, r Records, h *history) error
 	was := cmp.Or(before.Voters, h.roll.Voters)
 	ch.form.Voters = was + f.namedRollChange() - before.namedRollChange()
 	if ch.form.Voters < 1 {
-		ch.Block("election.voters", "struck_voters", "名单上只有 %d 人，这样就没有选民了", was)
+		ch.Block("election.voters", "struck_voters", "名单仅有 %d 人，不得全部除名", was)
 	}
 
 	ch.derive("voters", ch.form.Voters)
@@ -179,9 +179,9 @@ func (f Form) rollCorrectionBody(s State) (body blocks.Body) {
 // rollCorrectionNote returns the end of a notice that corrects the roll: its published size, and how those
 // concerned can object.
 func (s State) rollCorrectionNote() blocks.Body {
-	note := "变动的人随名单一并张贴；本人有异议的，投票日以前可以向选举委员会申诉。"
+	note := "变动人员随名单一并张贴；本人有异议的，投票日前可以向选举委员会申诉。"
 	if n := len(s.rollSizes); n > 0 {
-		note = fmt.Sprintf("名单公布时是 %d 人。", s.rollSizes[n-1]) + note
+		note = fmt.Sprintf("名单公布时为 %d 人。", s.rollSizes[n-1]) + note
 	}
 	return blocks.Text(note)
 }
@@ -190,7 +190,7 @@ func (s State) rollCorrectionNote() blocks.Body {
 // with the counted one.
 func (s State) addRollChanges(b *procedure.Brief, f Form) {
 	table := procedure.BriefTable{
-		Title:   fmt.Sprintf("选民名单公布以后除名 %d 人", len(f.StruckVoters)),
+		Title:   fmt.Sprintf("选民名单公布后除名 %d 人", len(f.StruckVoters)),
 		Folded:  true,
 		Columns: []procedure.BriefColumn{{Title: "姓名", Main: true}, {Title: "原因"}},
 	}
@@ -203,7 +203,7 @@ func (s State) addRollChanges(b *procedure.Brief, f Form) {
 	switch text, missesQuorum := s.describeRollChange(f); {
 	case missesQuorum:
 		b.Findings.Warn("election.voters", "",
-			"%s请逐人核实除名的依据，再决定是否备案；除名没有依据的，请发起「认定选举无效」。", text)
+			"%s请逐人核实除名的依据，再决定是否备案；除名无依据的，请发起「认定选举无效」。", text)
 	case text != "":
 		b.Findings.Warn("election.voters", "", "%s", text)
 	case s.firstValidCount() != nil && len(s.rollSizes) > 0:
@@ -229,13 +229,13 @@ func (s State) describeRollChange(f Form) (text string, missesQuorum bool) {
 		return "", false
 	}
 	published := s.rollSizes[0]
-	text = fmt.Sprintf("选民名单公布时是 %d 人，计票时是 %d 人。", published, count.Voters)
+	text = fmt.Sprintf("选民名单公布时为 %d 人，计票时为 %d 人。", published, count.Voters)
 	if note := strings.TrimSpace(f.RollNote); note != "" {
-		text += "选举委员会写的原因：" + procedure.FullStop(note)
+		text += "选举委员会填写的原因：" + procedure.FullStop(note)
 	}
 	if t, tested := count.Tally.Result.Turnout(); tested && !t.OK(t.Part, published) {
 		return text +
-			fmt.Sprintf("按公布的人数须有 %d 人投票，实有 %d 人，选举就不成立。", t.Least(published), t.Part), true
+			fmt.Sprintf("按公布的人数计算，须有 %d 人投票，实有 %d 人，选举将不成立。", t.Least(published), t.Part), true
 	}
 	return text, false
 }

@@ -21,20 +21,20 @@ func (ch *checker) checkRollSize(h *history, imported int64) {
 	switch f := ch.form; {
 	case !h.isRollResized(f), imported > 0 && f.Voters == imported:
 	case imported > 0:
-		ch.Block("election.voters", "voters", "选民名单上有 %d 人，这里填写的是 %d 人", imported, f.Voters)
+		ch.Block("election.voters", "voters", "选民名单共 %d 人，当前填写为 %d 人", imported, f.Voters)
 	case f.Voters < 1 || f.Voters > maxVoters:
 		ch.checkVoterCount()
 	case !h.corrected && strings.TrimSpace(f.RollNote) == "":
 		ch.Doubt("election.voters", "voters",
-			"公布的名单是 %d 人，现在填的是 %d 人，没有写「人数变动的原因」。更正公告随即公布，选举是否有效按 %[2]d 人计算（%[3]s第十七条、第十九条）",
+			"公布的名单为 %d 人，当前填写为 %d 人，且未填写「人数变动的原因」。更正公告随即公布，选举是否有效按 %[2]d 人计算（%[3]s第十七条、第十九条）",
 			h.roll.Voters, f.Voters, electing.LawCommittee)
 	case f.Voters < h.roll.Voters:
 		ch.Doubt("election.voters", "voters",
-			"名单人数由 %d 人减为 %d 人，没有写明除名的是谁。选举是否有效按 %[2]d 人计算；除名的人应当在「%[3]s」里逐人写明",
+			"名单人数由 %d 人减为 %d 人，未写明除名人员。选举是否有效按 %[2]d 人计算；除名人员应当在「%[3]s」中逐人写明",
 			h.roll.Voters, f.Voters, CorrectRoll.Title)
 	default:
 		ch.Warn("election.voters", "voters",
-			"名单人数由 %d 人改为 %d 人：提交以后公布更正公告，选举是否有效按 %[2]d 人计算", h.roll.Voters, f.Voters)
+			"名单人数由 %d 人改为 %d 人：提交后公布更正公告，选举是否有效按 %[2]d 人计算", h.roll.Voters, f.Voters)
 	}
 }
 
@@ -60,18 +60,18 @@ func (ch *checker) reportStruckNominees(h *history, mentions []mention, roll, st
 		switch name := electing.WithRollNumber(m.name, *m.no); {
 		case ch.form.Mode == rules.AllVoters && ch.stage == Final.Name:
 			ch.Block(code, "people",
-				"%s已经从选民名单上除名，不能列为候选人（%s第十六条）。请从候选人里去掉；人数不够的，点「补充提名」",
+				"%s已从选民名单上除名，不得列为候选人（%s第十六条）。请将其从候选人中移除；人数不足的，请点击「补充提名」",
 				name, electing.LawCommittee)
 		case ch.form.Mode == rules.AllVoters && (ch.stage == StandDown.Name || ch.stage == EarlyLeave.Name):
 			ch.Block(code, "people",
-				"%s已经从选民名单上除名，不能列为候选人（%s第十六条）。请街道办理「%s」；本人退出或者去世的，请勾选他",
+				"%s已从选民名单上除名，不得列为候选人（%s第十六条）。请街道办理「%s」；本人退出或去世的，请勾选该人员",
 				name, electing.LawCommittee, Disqualify.Title)
 		case ch.form.Mode == rules.AllVoters && ch.stage == Renomination.Name &&
 			!(Form{People: h.standing}).isNominee(m.name, *m.no):
-			ch.Block(code, "people", "%s已经从选民名单上除名，不能列为候选人（%s第十六条）。请提名别的人",
+			ch.Block(code, "people", "%s已从选民名单上除名，不得列为候选人（%s第十六条）。请提名其他人选",
 				name, electing.LawCommittee)
 		default:
-			ch.Warn(code, "people", "%s已经从名单上除名，请核对是否还有被选举权", name)
+			ch.Warn(code, "people", "%s已从名单上除名，请核对是否仍有被选举权", name)
 		}
 
 		return true

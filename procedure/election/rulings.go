@@ -109,7 +109,7 @@ func (i Shared) listRefusedReviewAnswers(
 		return nil, err
 	}
 
-	why := "计票单录错了的，请在计票页点「更正计票单」。收到书面申诉的，请发起「选举结果申诉」。"
+	why := "计票单录入有误的，请在计票页点击「更正计票单」。收到书面申诉的，请发起「选举结果申诉」。"
 	for _, r := range rulings {
 		if r.Recount.IsZero() {
 			continue
@@ -123,7 +123,7 @@ func (i Shared) listRefusedReviewAnswers(
 		if ballot := s.OrderedBallot(r); !s.wasRecounted(ballot, r.Recount) {
 			refused := map[procedure.Answer]*procedure.Error{
 				procedure.Agree: procedure.Errorf(procedure.Conflict, "election.recount_ordered",
-					"申诉 %s 的处理机关要求重新清点第 %d 次投票。请先在计票页点「更正计票单」，或者在那个办件里登记清点的结果，再备案。",
+					"申诉 %s 的处理机关要求重新清点第 %d 次投票。请先在计票页点击「更正计票单」，或在申诉办件中登记清点的结果，再备案。",
 					r.Case, ballot),
 			}
 			if ballot != s.LastCount().Ballot {
@@ -131,13 +131,13 @@ func (i Shared) listRefusedReviewAnswers(
 			}
 			if void := annulmentNumber(rulings); void != "" {
 				refused[Recount] = procedure.Errorf(procedure.Conflict, codeAnnulled,
-					"%s 已经认定部分当选无效，缺额由重新选举补足，这里不再重新计票。请当众清点，把结果登记在申诉 %s 里。",
+					"%s 已认定部分当选无效，缺额由重新选举补足，本办件不再重新计票。请当众清点，并将结果登记在申诉 %s 中。",
 					void, r.Case)
 			}
 			return refused, nil
 		}
 
-		why = "申诉 " + r.Case + " 要求的重新清点已经办完，可以备案。请到那个办件里登记清点的结果。"
+		why = "申诉 " + r.Case + " 要求的重新清点已完成，可以备案。请在申诉办件中登记清点的结果。"
 	}
 
 	return map[procedure.Answer]*procedure.Error{
@@ -181,14 +181,14 @@ func (ch *checker) checkAnnulledSeats(ctx context.Context, r Records, h *history
 	for _, name := range names {
 		if rulings.Unseats(name) {
 			ch.Block(codeAnnulled, field,
-				"%s的当选已经认定无效，缺额由重新选举补足，这里不用再登记。他又是重新选举的候选人的，请到那个办件里办理",
+				"%s的当选已认定无效，缺额由重新选举补足，无需在此登记。如其同时为重新选举的候选人，请在重新选举的办件中办理",
 				name)
 		}
 	}
 
 	if void := annulmentNumber(rulings); void != "" && ch.stage == LateLeave.Name && len(ch.form.Reinstated) > 0 {
 		ch.Block(codeAnnulled, "reinstated",
-			"%s 已经按现在的结果认定部分当选无效，登记不能再撤销。对结果有异议的，请发起「选举结果申诉」", void)
+			"%s 已按当前结果认定部分当选无效，登记无法撤销。对结果有异议的，请发起「选举结果申诉」", void)
 	}
 	return err
 }
@@ -220,7 +220,7 @@ func (ch *checker) checkWithinTerm(ctx context.Context, r Records, _ *history) e
 	}
 
 	report("election.after_term", "day",
-		"现任居民委员会的任期到%s届满，选举日晚于这一天就是延期换届，须先由街道发起「换届延期」，经区政府批准（%s）。届满日期不对的，请在「各社区任期」里更正",
+		"现任居民委员会的任期至%s届满，选举日晚于该日即属于延期换届，须先由街道发起「换届延期」，经区政府批准（%s）。届满日期有误的，请在「各社区任期」中更正",
 		ends.Long(), ch.sources.Cite(LateFigure))
 	return nil
 }

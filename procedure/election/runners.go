@@ -52,7 +52,7 @@ func (ch *checker) applyDeclines(h *history) {
 		switch {
 		case !slices.ContainsFunc(runners, func(o Runner) bool { return electing.HasName([]string{o.Name}, r.Name) }) &&
 			!electing.HasName(left, r.Name):
-			ch.Block("election.runner", "runners", "%.30s不在上一次投票没有当选的人里。要增加人选的，请补充提名",
+			ch.Block("election.runner", "runners", "%.30s不属于上次投票的未当选人员。如需增加人选，请补充提名",
 				r.Name)
 		case r.Declines:
 			declined = union(declined, r.Name)
@@ -64,7 +64,7 @@ func (ch *checker) applyDeclines(h *history) {
 	}
 	next := h.last.nextContests(ch.form)
 	for _, c := range next {
-		ch.Fine("election.runners", "runners", "这次投票：%s", contestRows([]rules.Contest{c}).String())
+		ch.Fine("election.runners", "runners", "本次投票：%s", contestRows([]rules.Contest{c}).String())
 	}
 
 	isWomanIn := func(c rules.Contest) bool {
@@ -73,11 +73,11 @@ func (ch *checker) applyDeclines(h *history) {
 		})
 	}
 	if note := h.last.missingWomanNote(); note != "" && !slices.ContainsFunc(next, isWomanIn) {
-		ch.Warn("election.woman", "runners", "%s这次的候选人里也没有妇女，宜先补充提名", note)
+		ch.Warn("election.woman", "runners", "%s本次候选人中也无妇女，宜先补充提名", note)
 	}
 	if names := ch.form.staffAmong(next); len(names) > 0 {
 		ch.Warn("election.staff", "runners",
-			"%s已经公布为选举工作人员，不能同时是候选人（%s）。参选的，这次投票不能再担任工作人员；不参选的，请勾选不再参选",
+			"%s已公布为选举工作人员，不得同时作为候选人（%s）。参选的，本次投票不得再担任工作人员；不参选的，请勾选不再参选",
 			strings.Join(names, "、"), ch.sources.Cite(provisionStaff))
 	}
 
@@ -86,9 +86,9 @@ func (ch *checker) applyDeclines(h *history) {
 		if len(declined) > 0 {
 			cause = strings.Join(declined, "、") + "不再参选"
 		}
-		ch.Warn("election.renomination", "runners", "%s以后候选人不够：提交以后先补充提名，街道审查以后再公布日期",
+		ch.Warn("election.renomination", "runners", "%s后候选人不足：提交后先补充提名，街道审查后再公布日期",
 			cause)
-		ch.next = "下一步：补充提名，街道审查以后再公布日期。"
+		ch.next = "下一步：补充提名，街道审查后再公布日期。"
 	}
 }
 

@@ -109,7 +109,7 @@ func (ch *checker) warnIfNoWoman(h *history) {
 	woman := slices.ContainsFunc(ch.form.People, func(p Person) bool { return p.Sex == female })
 	if !woman && len(ch.form.People) > 0 && !h.decided && (!ch.form.Partial || ch.form.needsWoman()) {
 		ch.Warn("election.no_woman", "people",
-			"名单里没有妇女：居民委员会成员中至少要有 1 名妇女（%s第八条），没有妇女当选的，须留出一个名额另行选举。宜提名妇女",
+			"名单中无妇女：居民委员会成员中须至少有 1 名妇女（%s第八条），无妇女当选的，须留出一个名额另行选举。宜提名妇女",
 			electing.LawCommittee)
 	}
 }

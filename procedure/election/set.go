@@ -61,18 +61,18 @@ var noticeConditions = map[string]condition{
 	"delegates_list": {"同时推选居民代表时", func(f Facts) bool { return f.Chosen > 0 }},
 	"households":     {"每户派代表选举时", func(f Facts) bool { return f.Mode == rules.HouseholdReps }},
 	"corrected":      {label: "选民名单有更正时"},
-	"enrolled":       {"补选有自己的选民名单时", func(f Facts) bool { return !f.Days["registration_from"].IsZero() }},
+	"enrolled":       {"补选另行编制选民名单时", func(f Facts) bool { return !f.Days["registration_from"].IsZero() }},
 	"replaced":       {"选举委员会成员被提名时", func(f Facts) bool { return f.Replace > 0 }},
 	"crowded":        {"被提名人过多、须预选时", func(f Facts) bool { return f.Crowded }},
 	"preselected":    {label: "被提名人过多、须预选时"},
-	"stood_down":     {label: "有候选人退出或者去世时"},
-	"reprinted":      {label: "投票日发票以前有候选人退出或者去世时"},
-	"retired":        {label: "发票以后有人退出或者去世时"},
+	"stood_down":     {label: "有候选人退出或去世时"},
+	"reprinted":      {label: "投票日发放选票前有候选人退出或去世时"},
+	"retired":        {label: "发放选票后有人退出或去世时"},
 	"renominated":    {label: "补充提名时"},
-	"shifted":        {"选民名单晚于提名的第一天公布时", func(f Facts) bool { return f.Shifted }},
-	"staff":          {"登记了工作人员时", func(f Facts) bool { return f.Staff > 0 }},
+	"shifted":        {"选民名单晚于提名开始日公布时", func(f Facts) bool { return f.Shifted }},
+	"staff":          {"已登记工作人员时", func(f Facts) bool { return f.Staff > 0 }},
 	"mobile":         {"设流动票箱时", func(f Facts) bool { return f.Mobile > 0 }},
-	"writers":        {"登记了代写人员时", func(f Facts) bool { return f.Writers > 0 }},
+	"writers":        {"已登记代写人员时", func(f Facts) bool { return f.Writers > 0 }},
 	"proxies":        {label: "可以委托投票时"},
 	"again":          {label: "须再次投票时"},
 	"new_day":        {label: "另定选举日时"},
@@ -252,7 +252,7 @@ func ReadNumbers(text string) (map[string]string, error) {
 		what, no = strings.TrimSpace(what), strings.TrimSpace(no)
 		if _, known := templatesByCode()[what]; !known || !ok || len(no) > 20 {
 			return nil, procedure.Errorf(procedure.Invalid, "election.notices",
-				"公告编号“%.40s”无法识别：应写作 名称=编号，名称是 %s 之一",
+				"公告编号“%.40s”无法识别：格式应为“名称=编号”，名称须为 %s 之一",
 				part, strings.Join(slices.Sorted(maps.Keys(templatesByCode())), "、"))
 		}
 		numbers[what] = no

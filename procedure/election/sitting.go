@@ -23,9 +23,9 @@ func (f Form) isOnlySeatForWoman() bool { return f.needsWoman() && f.Chairs+f.Vi
 func (f Form) quotaNote() string {
 	switch {
 	case f.isOnlySeatForWoman():
-		return "现任成员里没有妇女，这个名额是妇女名额，只有妇女能够当选。"
+		return "现任成员中无妇女，该名额为妇女名额，仅限妇女当选。"
 	case f.needsWoman():
-		return "现任成员里没有妇女，补选的成员中至少要有 1 名妇女。"
+		return "现任成员中无妇女，补选的成员中须至少有 1 名妇女。"
 	}
 	return ""
 }
@@ -34,31 +34,31 @@ func (f Form) quotaNote() string {
 func (ch *checker) checkAgainstSitting(p Person) {
 	if ch.form.isOnlySeatForWoman() && p.Sex == "male" {
 		ch.Block("election.woman", "people",
-			"%s不能被提名：现任成员里没有妇女，这个名额只有妇女能够当选（%s第八条）。请提名妇女",
+			"%s不得被提名：现任成员中无妇女，该名额仅限妇女当选（%s第八条）。请提名妇女",
 			p.Name, electing.LawCommittee)
 	}
 
-	const namesake = "是另一位同名居民的，请在姓名后面用括号写明名单编号或者住址"
+	const namesake = "如为同名居民，请在姓名后用括号写明名单编号或住址"
 	if p.isAmong(ch.form.Deceased) {
 		mistake := ""
 		if ch.form.Repeats != "" {
-			mistake = "原来的选举里登记错了的，请在“登记错了，撤销”里选他。"
+			mistake = "原选举中登记有误的，请在“撤销误登记”中选择该人员。"
 		}
-		ch.Block("election.deceased", "people", "%s已经登记去世，不能被提名。%s%s", p.Name, mistake, namesake)
+		ch.Block("election.deceased", "people", "%s已登记去世，不得被提名。%s%s", p.Name, mistake, namesake)
 	}
 
 	offices := rules.CommitteeOffices()
 	for _, m := range ch.form.Sitting {
 		switch {
 		case ch.form.declaredRelativeOf(p) == m.Name:
-			ch.Block("election.sitting", "people", "%s是现任成员%s的近亲属，不能当选（%s第八条）：请提名别的人",
+			ch.Block("election.sitting", "people", "%s是现任成员%s的近亲属，不得当选（%s第八条）：请提名其他人选",
 				p.Name, m.Name, electing.LawCommittee)
 		case !p.isAmong([]string{m.Name}):
 		case slices.Index(offices, p.Office) < slices.Index(offices, m.Office):
-			ch.Warn("election.sitting", "people", "%s是现任%s：当选%s的，原来的职务出缺，成员不足 %d 人时须再次补选",
+			ch.Warn("election.sitting", "people", "%s是现任%s：当选%s的，原职务出缺，成员不足 %d 人时须再次补选",
 				p.Name, m.Office.Label(), p.Office.Label(), ch.figures["committee_least"])
 		default:
-			ch.Block("election.sitting", "people", "%s是现任%s，不能补选为%s（%s第二十四条）：请提名别的人。%s",
+			ch.Block("election.sitting", "people", "%s是现任%s，不得补选为%s（%s第二十四条）：请提名其他人选。%s",
 				p.Name, m.Office.Label(), p.Office.Label(), electing.LawCommittee, namesake)
 		}
 	}

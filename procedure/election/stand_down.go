@@ -21,11 +21,11 @@ var StandDown = procedure.Stage{
 	Name:     "stand_down",
 	Title:    "候选人退出",
 	Segment:  "投票",
-	Does:     "登记书面退出或者去世的候选人和递补的人",
+	Does:     "登记书面退出或去世的候选人及递补人员",
 	Optional: true,
-	Undated:  "有人退出才办理，到投票日自动结束",
+	Undated:  "有候选人退出时办理，至投票日自动结束",
 	Basis: procedure.Basis{
-		Text: "本平台设定：候选人书面退出，得票次多的递补，不够的补充提名；候选人仍须多于应选名额（" +
+		Text: "系统默认：候选人书面退出的，由得票次多者递补，人数不足的补充提名；候选人仍须多于应选名额（" +
 			electing.LawCommittee + "第十八条）",
 		Tag: string(rules.Default),
 	},
@@ -42,8 +42,8 @@ var StandDown = procedure.Stage{
 	Amends: &procedure.Amendment{
 		During: []string{Place.Name, Proxies.Name, Meeting.Name, WaitPolling, WaitNextBallot},
 		Unless: []string{Renomination.Name, Revetting.Name, Preselection.Name, Final.Name},
-		Closed: "正式候选人公布以后、投票日以前才办理。还没有公布的、正在补充提名的，请在那个待办里勾选；已经到投票日的，请办理「" +
-			EarlyLeave.Title + "」或者「" + LateLeave.Title + "」",
+		Closed: "仅可在正式候选人公布后、投票日前办理。尚未公布或正在补充提名的，请在相应待办中勾选；已到投票日的，请办理「" +
+			EarlyLeave.Title + "」或「" + LateLeave.Title + "」",
 	},
 }
 
@@ -56,7 +56,7 @@ func withoutOpinion(options []procedure.Option) []procedure.Option {
 // refuseDuringTieBreak blocks a withdrawal before a ballot among those with equal votes, where nobody can step in.
 func (ch *checker) refuseDuringTieBreak(h *history) {
 	if !ch.form.Has(WithdrawalsByTask) && h.voting && h.last != nil && h.last.Result.Next == rules.NextRevote {
-		ch.Block("election.withdrawn", "withdrawn", "这次只在得票相同的人之间投票，不再递补：请办理「%s」",
+		ch.Block("election.withdrawn", "withdrawn", "本次仅对得票相同的人员投票，不再递补：请办理「%s」",
 			LateLeave.Title)
 	}
 }
@@ -66,7 +66,7 @@ func (ch *checker) refuseDuringTieBreak(h *history) {
 func (ch *checker) checkRemainingCandidates() {
 	ch.checkNames("withdrawn", "退出的候选人", ch.form.Withdrawn, 0, 60)
 	if len(ch.form.Withdrawn)+len(ch.form.Reinstated) == 0 {
-		ch.Block("election.count", "withdrawn", "请写明是谁退出或者去世。没有的，不用办理")
+		ch.Block("election.count", "withdrawn", "请填写退出或去世的人员。如无，无需办理")
 	}
 	ch.checkContests(anyFewer)
 }
@@ -80,10 +80,10 @@ func (ch *checker) checkWithdrawals(history *history) {
 		switch {
 		case !p.isAmong(form.Withdrawn):
 			if indexOfPerson(form.People, p) < 0 {
-				ch.Block("election.withdrawn", "people", "%s还是候选人：本人书面退出的，写在“退出的候选人”里", p.Name)
+				ch.Block("election.withdrawn", "people", "%s仍为候选人。本人书面退出的，请列入“退出的候选人”", p.Name)
 			}
 		case electing.HasName(history.last.winners(), p.Name):
-			ch.Block("election.withdrawn", "withdrawn", "%s已经当选：去世或者不愿任职的，请办理「%s」",
+			ch.Block("election.withdrawn", "withdrawn", "%s已当选：去世或不愿任职的，请办理「%s」",
 				p.Name, LateLeave.Title)
 			return
 		default:
@@ -111,20 +111,20 @@ func (ch *checker) checkWithdrawals(history *history) {
 		!slices.ContainsFunc(form.Withdrawn, writtenIn) {
 		if unknown = except(form.Withdrawn, history.withdrawn); len(unknown) == 0 && len(form.Withdrawn) > 0 {
 			ch.Block("election.withdrawn", "withdrawn",
-				"没有新的变动：%s此前已经登记。又有人退出或者去世的，请勾选他；没有的，不用办理",
+				"无新增变动：%s此前已登记。另有人员退出或去世的，请勾选；如无，无需办理",
 				strings.Join(form.Withdrawn, "、"))
 		}
 	}
 
 	if len(unknown) > 0 {
-		ch.Block("election.withdrawn", "withdrawn", "%s现在不是候选人，请照候选人名单填写：%s",
+		ch.Block("election.withdrawn", "withdrawn", "%s当前不是候选人，请按候选人名单填写：%s",
 			strings.Join(unknown, "、"),
 			strings.TrimSuffix(joinNames(history.standing)+"。"+history.restoreHint(), "。"))
 	}
 
 	for _, p := range form.People {
 		if at := indexOfPerson(history.standing, p); at >= 0 {
-			ch.checkUnchanged(p, history.standing[at], "这里不能更改")
+			ch.checkUnchanged(p, history.standing[at], "此处不可更改")
 			continue
 		}
 		free[p.Office]--
@@ -134,7 +134,7 @@ func (ch *checker) checkWithdrawals(history *history) {
 	ch.checkShortage(history)
 	if ch.stage == EarlyLeave.Name {
 		ch.Warn("election.reprint", "withdrawn",
-			"提交以后选票和计票单随即更改：须重印，或者在每张选票上划去姓名、补上递补的人，再发票")
+			"提交后选票和计票单随即更改：须重印，或在每张选票上划去姓名、补填递补人员后再发放")
 		return
 	}
 
@@ -143,7 +143,7 @@ func (ch *checker) checkWithdrawals(history *history) {
 		poll, move = form.Next, MoveNext.Title
 	}
 	if days := ch.figures[StandDownFigure]; int64(ch.today.DaysUntil(poll)) < days {
-		ch.Warn("election.reprint", "withdrawn", "离投票日不足 %d 日：选票已经印好的须重印，来不及的请办理「%s」",
+		ch.Warn("election.reprint", "withdrawn", "距投票日不足 %d 日：选票已印制的须重印，无法按期重印的请办理「%s」",
 			days, move)
 	}
 }
@@ -154,20 +154,20 @@ func (ch *checker) checkSuccessor(h *history, p Person, free bool) {
 	switch at := indexOfPerson(h.vetted, p); {
 	case at < 0 || h.vetted[at].Office != p.Office:
 		ch.Block("election.successor", "people",
-			"%s没有被提名为%s并通过资格审查，不能递补（%s第十八条）。没有人递补的照常提交，随后补充提名",
+			"%s未被提名为%s并通过资格审查，不得递补（%s第十八条）。无人递补的照常提交，随后补充提名",
 			p.Name, p.Office.Label(), electing.LawCommittee)
 	case p.isAmong(h.withdrawn):
-		ch.Block("election.successor", "people", "%s已经退出，不能递补。登记错了的，请在“登记错了，撤销”里选他", p.Name)
+		ch.Block("election.successor", "people", "%s已退出，不得递补。登记有误的，请在“撤销误登记”中选择该人员", p.Name)
 	case !free:
-		ch.Block("election.successor", "people", "%s候选人退出几人，最多递补几人", p.Office.Label())
+		ch.Block("election.successor", "people", "%s候选人的递补人数不得多于退出人数", p.Office.Label())
 	case !ch.form.isOnNextBallot(h.last, p):
 		ch.Block("election.successor", "people",
-			"再次投票沿用上一次的候选人，人数不够才递补：%s不会列入选票，请从候选人里去掉他", p.Name)
+			"再次投票沿用上一次的候选人，仅在人数不足时递补：%s不会列入选票，请将其从候选人中移除", p.Name)
 	default:
-		ch.checkUnchanged(p, h.vetted[at], "这里不能更改")
-		ch.checkNotStaffOrProxy(p, "请把他也写进“退出的候选人”，由下一位递补或者补充提名")
+		ch.checkUnchanged(p, h.vetted[at], "此处不可更改")
+		ch.checkNotStaffOrProxy(p, "请将其一并列入“退出的候选人”，由下一位递补或补充提名")
 		if _, ranked := ch.form.rankOf(p); !ranked {
-			ch.Warn("election.successor", "people", "%s递补：请核对是预选时得票次多的人", p.Name)
+			ch.Warn("election.successor", "people", "由%s递补，请核对其是否为预选得票次多者", p.Name)
 		}
 	}
 }
@@ -183,13 +183,13 @@ func (f Form) isOnNextBallot(last *tally, p Person) bool {
 func (ch *checker) checkShortage(h *history) {
 	limit := ""
 	if choice, set := h.figures[ShortageFigure]; set && choice != SameDay { // elections of earlier releases lack it
-		limit = "。投票日以前没有办完的，那天不投票，另定日期"
+		limit = "。投票日前未办结的，当日不举行投票，另定日期"
 	}
 
 	if h.decided {
 		ch.warnOfFewCandidates(h)
 		if h.leavesTooFew(ch.form) {
-			ch.Warn("election.renomination", "withdrawn", "提交以后随即补充提名；没有人可以提名的，那一步照原样提交%s",
+			ch.Warn("election.renomination", "withdrawn", "提交后随即补充提名；无可提名人选的，在该环节直接提交%s",
 				limit)
 		}
 		return
@@ -201,12 +201,12 @@ func (ch *checker) checkShortage(h *history) {
 		}
 		if next := ch.reserves(h, c.Office); len(next) > 0 {
 			ch.Block(rules.CodeElection, "people",
-				"%s应选 %d 人，候选人只剩 %d 人：候选人须多于应选名额（%s第十八条）。请由%s按得票递补；本人不愿递补的，也写进“退出的候选人”",
+				"%s应选 %d 人，候选人仅剩 %d 人：候选人须多于应选名额（%s第十八条）。请由%s按得票递补；本人不愿递补的，请一并列入“退出的候选人”",
 				c.Office.Label(), c.Seats, len(c.Candidates), electing.LawCommittee, joinNames(next))
 			continue
 		}
 		ch.Warn("election.renomination", "people",
-			"%s应选 %d 人，候选人只剩 %d 人，没有人可以递补：提交以后须补充提名，经街道审查才能投票（%s）%s",
+			"%s应选 %d 人，候选人仅剩 %d 人，且无可递补人员：提交后须补充提名，经街道审查后方可投票（%s）%s",
 			c.Office.Label(), c.Seats, len(c.Candidates), ch.sources.Cite(provisionRenomination), limit)
 	}
 }

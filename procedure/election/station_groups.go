@@ -30,25 +30,25 @@ func (ch *checker) checkStationGroups(ctx context.Context, r Records, _ *history
 	if len(named) == 0 {
 		if len(groups) > 1 {
 			ch.Warn(codeStationGroups, "stations",
-				"没有选各投票站的居民小组：每个站的登记册都要印全部选民，也查不出谁在两个站领票")
+				"未选择各投票站的居民小组：各站登记册均须列出全部选民，且无法核查跨站重复领票")
 		}
 		return nil
 	}
 
 	if unknown := except(named, groups); len(groups) > 0 && len(unknown) > 0 {
-		ch.Block(codeStationGroups, "stations", "选民名单上没有“%.60s”，只有：%s",
+		ch.Block(codeStationGroups, "stations", "选民名单中未找到“%.60s”，现有小组：%s",
 			strings.Join(unknown, "、"), strings.Join(groups, "、"))
 	}
 
 	unnamed := slicex.FilterMap(fixed, func(p electing.Place) (string, bool) { return p.Name, len(p.Groups) == 0 })
 	switch rest := except(groups, named); {
 	case len(unnamed) > 1:
-		ch.Block(codeStationGroups, "stations", "请为%s选居民小组：只能留一个站给其余的小组",
+		ch.Block(codeStationGroups, "stations", "请为%s选择居民小组，最多保留一个投票站供其余小组投票",
 			strings.Join(unnamed, "、"))
 	case len(unnamed) == 0 && len(rest) > 0:
-		ch.Block(codeStationGroups, "stations", "%s还没有投票站，请在一个站里选上", strings.Join(rest, "、"))
+		ch.Block(codeStationGroups, "stations", "%s尚未分配投票站，请在其中一个投票站选择", strings.Join(rest, "、"))
 	case len(unnamed) == 1 && len(rest) == 0 && len(groups) > 0:
-		ch.Warn(codeStationGroups, "stations", "各小组都在别的站投票，%s没有选民", unnamed[0])
+		ch.Warn(codeStationGroups, "stations", "各小组均已分配至其他投票站，%s无选民", unnamed[0])
 	}
 
 	return nil
@@ -59,12 +59,12 @@ func (ch *checker) checkStationGroups(ctx context.Context, r Records, _ *history
 func (ch *checker) collectNamedGroups(places []electing.Place) (named []string) {
 	for _, p := range places {
 		if p.Mobile > 0 && len(p.Groups) > 0 {
-			ch.Block(codeStationGroups, "stations", "“%.30s”是流动票箱，不用选居民小组", p.Name)
+			ch.Block(codeStationGroups, "stations", "“%.30s”是流动票箱，无需选择居民小组", p.Name)
 			continue
 		}
 		for _, group := range p.Groups {
 			if electing.HasName(named, group) {
-				ch.Block(codeStationGroups, "stations", "“%.30s”选了两次：一个小组只在一个站投票", group)
+				ch.Block(codeStationGroups, "stations", "“%.30s”重复选择，每个小组只能在一个投票站投票", group)
 			}
 			named = append(named, group)
 		}

@@ -10,7 +10,7 @@ import (
 // checkSupervisorsIndependent refuses the winners and their declared close relatives as members of the supervisory
 // committee (居务监督委员会), which oversees the elected committee (art. 36).
 func (ch *checker) checkSupervisorsIndependent(h *history) {
-	const remedy = "请另行推选；是另一位同名居民的，请在姓名后面用括号写明名单编号或者住址"
+	const remedy = "请另行推选；如为同名居民，请在姓名后用括号写明名单编号或住址"
 	elected := h.last.winners()
 	list, _ := ch.form.Election(ch.figures) // the rule plays no part
 	for _, typed := range ch.form.Supervisors {
@@ -26,16 +26,16 @@ func (ch *checker) checkSupervisorsIndependent(h *history) {
 		switch {
 		case electing.HasName(elected, name):
 			ch.Block("election.supervisor", "supervisors",
-				"%s已经当选居民委员会成员，不能担任监督委员会成员（%s第三十六条）。%s",
+				"%s已当选居民委员会成员，不得担任监督委员会成员（%s第三十六条）。%s",
 				typed, electing.LawCommittee, remedy)
 		case related:
 			ch.Block("election.supervisor", "supervisors",
-				"%s是居民委员会成员的近亲属，不能担任监督委员会成员（%s第三十六条）。%s",
+				"%s是居民委员会成员的近亲属，不得担任监督委员会成员（%s第三十六条）。%s",
 				typed, electing.LawCommittee, remedy)
 		case slices.ContainsFunc(elected, func(e string) bool {
 			return identity.BareName(e) == identity.BareName(name)
 		}):
-			ch.Warn("election.supervisor", "supervisors", "%s与一位当选的成员同名：请核对不是同一人（%s第三十六条）",
+			ch.Warn("election.supervisor", "supervisors", "%s与一位当选的成员同名：请确认两者并非同一人（%s第三十六条）",
 				typed, electing.LawCommittee)
 		}
 	}

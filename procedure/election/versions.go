@@ -132,7 +132,7 @@ func declareVersion(p *procedure.Procedure) {
 	})
 
 	p.EditStage(WithdrawalsByTask, StandDown, func(s *procedure.Stage) {
-		s.Does += "（没有的，不用办理）"
+		s.Does += "（如无，无需办理）"
 		s.Amends, s.Binding, s.Options = nil, false, singleSubmitOption(s.Options[0].Label)
 	})
 	p.EditStage(CountEndsByAnswer, Count, func(s *procedure.Stage) { s.EndsWhenReady = false })

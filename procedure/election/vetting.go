@@ -45,8 +45,8 @@ var WriteInVetting = asVettingStage(procedure.Stage{
 	Name:        "write_in_vetting",
 	Title:       "另选人资格复核",
 	Segment:     "交接",
-	Does:        "审查不是候选人而当选的人的资格",
-	Undated:     "须在备案以前办完",
+	Does:        "审查经另选当选人员的资格",
+	Undated:     "须在备案前办结",
 	Basis:       legalBasis(electing.LawCommittee+"第十八条", "T"),
 	Seat:        street,
 	RecusalRule: communityRecuses,
@@ -88,7 +88,7 @@ var negativeList = []struct{ key, text, article string }{
 	{key: "convicted", text: "受过刑事处罚", article: "第十八条"},
 	{key: "gang", text: "利用黑恶势力从事非法活动", article: "第十八条"},
 	{key: "cult", text: "组织或者参加非法宗教活动、邪教活动", article: "第十八条"},
-	{key: "no_right", text: "没有被选举权", article: "第十六条"},
+	{key: "no_right", text: "无被选举权", article: "第十六条"},
 	{key: "bully", text: "欺压群众的“村霸”", article: ""},
 	{key: "defaulter", text: "失信被执行人", article: ""},
 	{key: "building", text: "有违法建设", article: ""},
@@ -137,7 +137,7 @@ func (p Person) numberedName() string { return electing.WithRollNumber(p.typedNa
 func (ch *checker) recordVetting(h *history, pending []Person) (failed []Person) {
 	sources, list := ch.applicableGrounds()
 	ch.Fine("election.negative_list", "checks",
-		"有下列情形之一的不合格：%s。情形和理由只有审查的岗位和督查、审计能看，请不要写进办理意见", list)
+		"有下列情形之一的不合格：%s。情形和理由仅审查、督查和审计岗位可查看，请勿写入办理意见", list)
 
 	var rows, stored []Decision
 	var undecided []Person
@@ -155,12 +155,12 @@ func (ch *checker) recordVetting(h *history, pending []Person) (failed []Person)
 		case d.Result != fit && d.Result != unfit:
 			undecided = append(undecided, p)
 		case d.Result == unfit && sources[d.Ground] == "":
-			ch.Block("election.ground", "checks", "请选择%s不合格的情形，须是法律或者本区规则包里有的：%s",
+			ch.Block("election.ground", "checks", "请选择%s不合格的情形，须为法律或本区规则配置所列情形：%s",
 				p.Name, list)
 		case d.Result == unfit && d.Reason == "":
-			ch.Block("election.reason", "checks", "请写明%s不合格的理由：哪个单位查到的，依据哪份文书", p.Name)
+			ch.Block("election.reason", "checks", "请写明%s不合格的理由，包括核查单位和所依据的文书", p.Name)
 		case d.Result == fit && d.Ground != "":
-			ch.Block("election.ground", "checks", "%s的结论是合格，又选了不合格的情形，请核对", p.Name)
+			ch.Block("election.ground", "checks", "%s的结论为合格，但已选择不合格的情形，请核对", p.Name)
 		case d.Result == fit && again && (d.Reason == "" || d.Reason == earlier.Reason):
 			ch.Block("election.reason", "checks", "%s此前审查不合格：改为合格的，请写明理由", p.Name)
 		case d.Result == unfit:
@@ -202,7 +202,7 @@ func (ch *checker) newVettingDecisions(h *history, pending []Person) []Decision 
 			return false
 		}
 		if d.Result != fit {
-			ch.Block("election.check", "checks", "%.30s不在这次审查的人里。要审查的是：%s", d.Name, joinNames(pending))
+			ch.Block("election.check", "checks", "%.30s不在本次审查范围内。待审查人员：%s", d.Name, joinNames(pending))
 		}
 		return true
 	})
@@ -219,7 +219,7 @@ func (ch *checker) proposeVettingRow(h *history, p Person) Decision {
 		ch.Warn("election.unfit", "checks", "%s在%s的资格审查中不合格", p.Name, earlier.Day.Long())
 	}
 	if p.isAmong(h.unseated) {
-		ch.Warn("election.unseated", "checks", "%s上一次的当选被认定无效：请对照认定的理由，审查他是否还能参选", p.Name)
+		ch.Warn("election.unseated", "checks", "%s上一次的当选被认定无效：请对照认定的理由，审查其是否仍可参选", p.Name)
 	}
 	return row
 }
@@ -232,7 +232,7 @@ func (ch *checker) findVettingDecision(checks []Decision, p Person) Decision {
 			continue
 		}
 		if found.Name != "" {
-			ch.Block("election.check", "checks", "%s写了两次", p.Name)
+			ch.Block("election.check", "checks", "%s重复填写", p.Name)
 		}
 		found = d
 	}
@@ -252,13 +252,13 @@ func (ch *checker) vetNominees(h *history) {
 	}
 
 	ch.filterPeople(func(p Person) bool { return indexOfPerson(failed, p) < 0 })
-	then := "其余的人继续"
+	then := "其余人员继续参选"
 	if !h.decided && slices.ContainsFunc(ch.form.contests(), rules.Contest.Short) {
-		then = "剩下的人不多于应选名额，选举委员会随即补充提名"
+		then = "剩余人数不多于应选名额，选举委员会随即补充提名"
 		ch.next = "下一步：选举委员会补充提名，再交街道审查。"
 	}
 
-	ch.Warn("election.unfit", "checks", "%s不合格，提交以后从名单里去掉；%s", joinNames(failed), then)
+	ch.Warn("election.unfit", "checks", "%s不合格，提交后将从名单中移除；%s", joinNames(failed), then)
 	ch.warnIfNoWoman(h)
 }
 
@@ -267,7 +267,7 @@ func (ch *checker) vetNominees(h *history) {
 func (ch *checker) warnOfEarlierFailures(h *history) {
 	for _, p := range ch.form.People {
 		if _, again := ch.form.findVettingFailure(p.numberedName()); again && indexOfPerson(h.vetted, p) < 0 {
-			ch.Warn("election.unfit", "people", "%s此前资格审查不合格：再次提名的，街道须写明理由才能改为合格", p.Name)
+			ch.Warn("election.unfit", "people", "%s此前资格审查不合格：再次提名的，街道须写明理由方可改为合格", p.Name)
 		}
 	}
 }
@@ -300,7 +300,7 @@ func (ch *checker) vetWriteIns(h *history) {
 	}
 	if len(void) > 0 {
 		ch.derive("barred", union(ch.form.Barred, void...))
-		ch.Warn("election.unfit", "checks", "%s不合格：提交以后公告当选无效，重新确定结果。公告不写情形和理由",
+		ch.Warn("election.unfit", "checks", "%s不合格：提交后公告当选无效，重新确定结果。公告不载明情形和理由",
 			strings.Join(void, "、"))
 	}
 }

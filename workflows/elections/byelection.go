@@ -43,7 +43,7 @@ func ByElection(ctx workflow.Context, filing procedure.Filing) (procedure.Outcom
 		}
 	}
 	return c.Close(procedure.Completed,
-		fmt.Sprintf("补选完成：居民委员会现有成员 %d 人，补选的任期到本届届满", members)+follows)
+		fmt.Sprintf("补选完成：居民委员会现有成员 %d 人，补选成员的任期至本届届满", members)+follows)
 }
 
 // prepareByElection runs a by-election from its scheme to the final list of candidates, with a roll of its own if
@@ -100,7 +100,7 @@ func openByElection(c caserun.Case, community string, since calendar.Date) strin
 	case child == nil: // the case is over
 		return ""
 	case child.Case == "":
-		return "；补选没有自动发起，请街道办理：" + child.Refused
+		return "；补选未自动发起，请街道办理：" + child.Refused
 	}
 	return "；已发起补选 " + child.Case
 }

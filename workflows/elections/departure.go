@@ -53,7 +53,7 @@ func decideDeparture(c caserun.Case, matter *departure.Facts) procedure.Outcome 
 		case answer == procedure.Submit && !matter.Adopted():
 			return procedure.Outcome{
 				State:  procedure.Rejected,
-				Result: matter.Body.Name() + "没有通过辞职，继续任职：" + matter.Result(),
+				Result: matter.Body.Name() + "未通过辞职，继续任职：" + matter.Result(),
 			}
 		}
 	}

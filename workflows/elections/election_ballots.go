@@ -107,16 +107,16 @@ func (c electionCase) reviewResult() procedure.Answer {
 	var doubts []string
 	for _, n := range c.doubts.closedTooEarly {
 		how = append(how, caserun.WithReason(procedure.Agree, "疑点已经查明，写明理由，予以备案"))
-		doubts = append(doubts, fmt.Sprintf("第 %d 次投票还有人没有投票就登记了投票结束，请查明是否影响结果", n))
+		doubts = append(doubts, fmt.Sprintf("第 %d 次投票登记结束时尚有选民未投票，请查明是否影响结果", n))
 	}
 
 	if n := c.doubts.unlistedWinners; n > 0 {
 		how = append(how, caserun.WithReason(procedure.Agree, "经核实有被选举权，写明理由，予以备案"))
 		doubts = append(doubts,
-			fmt.Sprintf("当选的人里有 %d 人不在选民名单上（姓名见计票结果），请认定有没有被选举权", n))
+			fmt.Sprintf("当选人中有 %d 人不在选民名单上（姓名见计票结果），请认定是否具有被选举权", n))
 	}
 	if c.doubts.noMeeting {
-		doubts = append(doubts, "候选人见面会没有登记，请核实是否召开")
+		doubts = append(doubts, "候选人见面会未登记，请核实是否召开")
 	}
 
 	return c.Decide(election.Review,

@@ -117,7 +117,7 @@ func (c paperVote) lastVotingDay() calendar.Date {
 // ruleOnSuspension asks the post that decides on ballot boxes to rule on the suspended stations.
 func (c paperVote) ruleOnSuspension() {
 	decider := caserun.AtSeat(election.VoidBox.Decider(c.Filing().Figures))
-	about := strings.Join(c.boxes.ballot.SuspendedStations(), "、") + "已经中止投票，原因和封存情况见公告"
+	about := strings.Join(c.boxes.ballot.SuspendedStations(), "、") + "已中止投票，原因和封存情况见公告"
 	how := []caserun.Option{decider, caserun.About(about), caserun.Until(c.boxes.watchDecisions())}
 	if c.UsesNewPath(gate.PollRulingIsDated.At(c.Today())) { // voters are waiting
 		how = append(how, caserun.DueOn(c.Today()))

@@ -149,12 +149,12 @@ func (c electionCase) keepOpen(stage procedure.Stage, outdated func() bool) {
 		return
 	}
 
-	does := "补充或者更改已经公布的" + stage.Title + "（没有的，不用办理）"
-	about := caserun.About("已经公布。到" + last.Long() + "为止可以再提交，没有变化的不用办理")
+	does := "补充或更改已公布的" + stage.Title + "（如无，无需办理）"
+	about := caserun.About("已公布。截至" + last.Long() + "可再次提交，无变化的无需办理")
 	// It is possible that no list of proxies has been published yet, so the texts must not refer to one.
 	if !c.matter.Has(election.ArrangementsByTask) && stage.Name == election.Proxies.Name {
-		does = "登记并公布又收到的委托（没有的，不用办理）"
-		about = caserun.About("到" + last.Long() + "为止可以登记委托，没有的不用办理")
+		does = "登记并公布新收到的委托（如无，无需办理）"
+		about = caserun.About("截至" + last.Long() + "可登记委托，无委托的无需办理")
 	}
 
 	c.Together(

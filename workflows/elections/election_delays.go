@@ -55,13 +55,13 @@ func (c electionCase) announceWithdrawal(stage procedure.Stage) {
 		return
 	}
 
-	why := "选举委员会办理了「" + stage.Title + "」，变动见公告"
+	why := "选举委员会已办理「" + stage.Title + "」，变动见公告"
 	switch {
 	case !c.matter.TooFewCandidates:
 	case stage.Name == election.StandDown.Name:
-		why += "。候选人不够了：补充提名和街道的审查须在投票日的前一天办完，来不及的请在这以前改期"
+		why += "。候选人不足，补充提名和街道审查须在投票日前一天办结；无法按期完成的，请在此之前改期"
 	case stage.Name == election.EarlyLeave.Name:
-		why += "。候选人不够了，投票不能开始：请督促补充提名，并尽快审查"
+		why += "。候选人不足，投票无法开始：请督促补充提名，并尽快审查"
 	}
 
 	c.arrangements.pendingChanges++ // the poll must not open while the copy is being sent
@@ -82,8 +82,8 @@ func (c electionCase) reportHeldUpPoll(day calendar.Date) {
 		return
 	}
 	if c.UsesNewPath(gate.HeldUpPollIsReported.At(c.Today())) {
-		why := lacking + "还没有确定，" + day.Long() +
-			"的投票不能开始。请通知投票站和居民，并督促办完；当天不能投票的，办完以后另定日期"
+		why := lacking + "尚未确定，" + day.Long() +
+			"的投票无法开始。请通知投票站和居民，并督促办理；当天无法投票的，办结后另定日期"
 		c.CopyTo(why, election.Review.Seat, "")
 	}
 }

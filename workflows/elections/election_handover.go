@@ -54,7 +54,7 @@ func (c electionCase) isVersionWithLateHandover() bool {
 }
 
 // whyResultInDoubt is the reason with which the tasks that follow a result are closed when it may change.
-const whyResultInDoubt = "选举结果须重新确定，确定以后再办"
+const whyResultInDoubt = "选举结果须重新确定，待确定后办理"
 
 // listWorkOfNewChair returns the work of listHandoverWork. Unless the chair's post already agrees with the result,
 // the work follows a task in which the street has that post changed. Versions 1 and 2 of the steps lack that task.
@@ -124,7 +124,7 @@ func (c electionCase) listHandoverWork(moot func() bool) (work []func(caserun.Ca
 	optionsOf := func(figure string, remarks ...string) []caserun.Option {
 		last := c.lastDayFrom(created, figure)
 		if last.Before(c.Today()) {
-			remarks = append(remarks, "规定的期限到"+last.Long()+"，已经过去，请今天补办")
+			remarks = append(remarks, "规定的期限截至"+last.Long()+"，现已超过，请于今日补办")
 		}
 		return []caserun.Option{
 			c.Deadlines().DueBy(last),
@@ -136,7 +136,7 @@ func (c electionCase) listHandoverWork(moot func() bool) (work []func(caserun.Ca
 
 	var again []string
 	if _, wasPublished := c.announced[election.Leaders.Name]; wasPublished {
-		again = []string{"选举结果重新公布过，请核对监督委员会名单，再公布一次"}
+		again = []string{"选举结果已重新公布，请核对监督委员会名单后再次公布"}
 	}
 
 	handover, leaders := optionsOf("handover"), optionsOf("leaders", again...)

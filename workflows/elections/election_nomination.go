@@ -31,7 +31,7 @@ func (c electionCase) nominate() {
 		about := c.awaitPartyElection()
 		step := election.Nomination.Name
 		if round > 1 {
-			about = "街道审查以后，须更换或者补足被提名人"
+			about = "街道审查后，须更换或补足被提名人"
 			step = election.Vetting.Name // a replacement has as long as the vetting
 		}
 
@@ -46,7 +46,7 @@ func (c electionCase) nominate() {
 			c.Decide(
 				election.Nomination,
 				caserun.DueOn(c.matter.Due(election.Vetting.Name)),
-				caserun.About("被提名人还不够，补足以后才交街道审查"),
+				caserun.About("被提名人不足，补足后方可提交街道审查"),
 				c.untilEnoughAreNominated(),
 			)
 		}
@@ -75,7 +75,7 @@ func (c electionCase) aboutNominees() caserun.Option {
 	if c.matter.Unlisted == 0 {
 		return caserun.About("")
 	}
-	return caserun.About(fmt.Sprintf("有 %d 位被提名人不在选民名单上，请核实有没有被选举权", c.matter.Unlisted))
+	return caserun.About(fmt.Sprintf("有 %d 位被提名人不在选民名单上，请核实是否具有被选举权", c.matter.Unlisted))
 }
 
 // awaitNominations waits until the announced last day for nominations has ended, and meanwhile keeps a task open for
@@ -91,8 +91,8 @@ func (c electionCase) awaitNominations() {
 			closed = true
 		},
 		func(c caserun.Case) {
-			does := caserun.Worded("登记又收到的提名（没有的，不用办理）")
-			about := caserun.About("已经登记。" + last.Long() + "截止以前又收到提名的再提交，没有的不用办理")
+			does := caserun.Worded("登记新收到的提名（如无，无需办理）")
+			about := caserun.About("已登记。" + last.Long() + "截止前收到新提名的，请再次提交；如无，无需办理")
 			for more := true; more && !closed; {
 				more = c.Decide(election.Nomination, does, about,
 					caserun.Until(func() bool { return closed })) == procedure.Submit
@@ -170,7 +170,7 @@ func (c electionCase) awaitPartyElection() string {
 			Outside: true,
 			Until:   &last,
 			Basis: procedure.Basis{
-				Text:   "各地普遍做法：先换党组织，再换居民委员会",
+				Text:   "各地普遍做法：党组织先于居民委员会换届",
 				Tag:    "M",
 				Figure: election.OrderFigure,
 			},
@@ -179,10 +179,10 @@ func (c electionCase) awaitPartyElection() string {
 
 	switch o := c.Links().Predecessor(); {
 	case o == nil:
-		return "这项待办发出时，社区党组织换届 " + number + " 还没有办结"
+		return "本待办发出时，社区党组织换届 " + number + " 尚未办结"
 	case o.State == procedure.Completed || o.State == "":
 		return ""
 	default:
-		return "社区党组织换届 " + number + " 没有选出：" + o.Result
+		return "社区党组织换届 " + number + " 未选出：" + o.Result
 	}
 }

@@ -62,16 +62,16 @@ func summarizeElections(c caserun.Case, matter programme.Facts, opened []*proced
 		}
 	}
 
-	result := fmt.Sprintf("%d 个社区选出了新一届居民委员会，共 %d 个",
+	result := fmt.Sprintf("%d 个社区已选出新一届居民委员会，共 %d 个",
 		held[programme.Committee]+repeated, len(matter.Communities))
 	if matter.Parts == programme.Both {
-		result = fmt.Sprintf("%d 个社区选出了新一届党组织，", held[programme.Party]) + result
+		result = fmt.Sprintf("%d 个社区已选出新一届党组织，", held[programme.Party]) + result
 	}
 	if repeated > 0 {
-		result += fmt.Sprintf("；%d 个是重新选举选出的", repeated)
+		result += fmt.Sprintf("；%d 个经重新选举产生", repeated)
 	}
 	if waiting := len(annulled) - repeated; waiting > 0 {
-		result += fmt.Sprintf("；%d 个选举无效，重新选举还没有办结", waiting)
+		result += fmt.Sprintf("；%d 个选举无效，重新选举尚未办结", waiting)
 	}
 
 	return result

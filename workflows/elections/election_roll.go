@@ -195,7 +195,7 @@ func (c electionCase) isRollUnchallenged() (unchallenged bool) {
 		return false
 	}
 	at := electorate.Place{District: c.Filing().District, Community: c.matter.Community, Day: c.matter.Day.String()}
-	c.Read("核对有没有申诉", electorateActivities.IsElectorateUnchallenged, &unchallenged,
+	c.Read("核对有无申诉", electorateActivities.IsElectorateUnchallenged, &unchallenged,
 		c.Filing().Case, at, c.roll.published, c.matter.Voters)
 	return unchallenged
 }
@@ -205,7 +205,7 @@ func (c electionCase) reportCutOfRoll() {
 	if c.matter.CutFrom == 0 || !c.UsesNewPath(gate.CutOfRollIsReported) {
 		return
 	}
-	why := fmt.Sprintf("选举委员会公布正式候选人时，把选民人数由 %d 人减为 %d 人，没有写明除名的是谁。选举是否有效按 %[2]d 人计算，请在投票以前核实",
+	why := fmt.Sprintf("选举委员会公布正式候选人时，将选民人数由 %d 人减为 %d 人，未写明除名人员。选举是否有效按 %[2]d 人计算，请在投票前核实",
 		c.matter.CutFrom, c.matter.Voters)
 	c.CopyTo(why, election.Review.Seat, "")
 }

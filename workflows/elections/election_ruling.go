@@ -67,7 +67,7 @@ func ElectionComplaint(ctx workflow.Context, filing procedure.Filing) (procedure
 
 	var notes []string
 	if rulingCase.matter.Above {
-		notes = append(notes, "原决定是区里作出的：请报上一级机关复核，在这里登记它的决定")
+		notes = append(notes, "原决定由区级机关作出，请报上一级机关复核，并在此登记复核决定")
 	}
 	if rulingCase.matter.AfterAnnulment {
 		notes = append(notes, ruling.Irreversible)
@@ -128,7 +128,7 @@ func (c rulingCase) correctFiledResult() (procedure.Outcome, error) {
 	return c.Close(procedure.Completed, c.matter.Outcome(stage.Name, procedure.Submit))
 }
 
-const recountAdvice = "选举还没有备案的，在它的计票页重新录入计票单（还没有退回的，点「更正计票单」）；已经备案的，当众清点，把记录附在这里"
+const recountAdvice = "选举尚未备案的，请在计票页重新录入计票单（尚未退回的，点击「更正计票单」）；已备案的，请当众清点，并在此附上记录"
 
 // orderRecount reopens the ballot that the complaint is about in the name of by, if its election has not been filed.
 func (c rulingCase) orderRecount(by procedure.Actor) {
@@ -179,7 +179,7 @@ func (c rulingCase) carryOutAnnulment() string {
 			return c.matter.Finding() + "；已发起重新选举 " + child.Case
 		}
 
-		why = "没有发起成功：" + child.Refused
+		why = "发起失败：" + child.Refused
 	}
 }
 
@@ -198,7 +198,7 @@ func ElectionPostponement(ctx workflow.Context, filing procedure.Filing) (proced
 
 	c.MakeIrrevocable()
 	c.Post(matter.Notice())
-	c.CopyTo("换届已经批准延期", election.Outgoing, "")
+	c.CopyTo("换届已批准延期", election.Outgoing, "")
 	c.AwaitStoredEvents() // the new days are checked against the new end of the term
 	var refused []string
 	c.Write("变更各社区的选举日", postponementActivities.MoveElections, &refused, filing.Case, filing.Initiator)
@@ -206,5 +206,5 @@ func ElectionPostponement(ctx workflow.Context, filing procedure.Filing) (proced
 		c.Decide(ruling.Follow, caserun.About(strings.Join(refused, "；")))
 	}
 
-	return c.Close(procedure.Completed, "批准延期到"+matter.Until.Long())
+	return c.Close(procedure.Completed, "批准延期至"+matter.Until.Long())
 }

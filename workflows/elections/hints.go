@@ -26,11 +26,11 @@ func describeAfterCount(j count.Judged) string {
 	case j.Next == rules.NextAnew:
 		return "公布结果，另定日期重新投票"
 	case j.Next == rules.NextRevote || j.Next == rules.NextSecond:
-		return "公布结果，选举委员会定下再次投票的日期"
+		return "公布结果，选举委员会确定再次投票的日期"
 	case j.State != rules.ElectionValid || (j.Recall && j.Filled == 0):
 		return "公布结果"
 	case j.Unvetted > 0:
-		return "公布结果，街道审查另选当选的人，然后备案"
+		return "公布结果，街道审查另选当选人员后备案"
 	}
 	return "公布结果，街道备案"
 }
@@ -41,13 +41,13 @@ func (c electionCase) describeAfterVetting() string {
 	if c.matter.Crowded || c.matter.Has(election.NomineesByTask) {
 		return ""
 	}
-	return "选举委员会公布正式候选人；合格的人不够的，先补足"
+	return "选举委员会公布正式候选人；合格人数不足的，先补足"
 }
 
 // describeAfterReply says what follows the street's consent to a Party election.
 func (c partyCase) describeAfterReply() string {
 	if c.matter.Listed {
-		return "联审已经提出的人选，然后街道批准候选人"
+		return "联审已提出的人选，再由街道批准候选人"
 	}
 	return "书记组织推荐，提出人选"
 }
@@ -55,9 +55,9 @@ func (c partyCase) describeAfterReply() string {
 // describeAfterRecommending says what follows a list of Party candidates.
 func (c partyCase) describeAfterRecommending() string {
 	if c.matter.IsVettedOnPaper() {
-		return "街道组织线下联审，然后批准候选人"
+		return "街道组织线下联审后批准候选人"
 	}
-	return "各部门联审，然后街道批准候选人"
+	return "各部门联审后，由街道批准候选人"
 }
 
 // describeAfterRecheck says what follows the second entry of a Party count if the secretary is known and nothing is in

@@ -89,7 +89,7 @@ func (c paperVote) recountReopenedBallot() procedure.Counted {
 	}
 
 	var stand bool
-	c.Write("核对以后的投票", countActivities.RestoreLaterBallots, &stand, c.Filing().Case, l.number(n))
+	c.Write("核对后续投票", countActivities.RestoreLaterBallots, &stand, c.Filing().Case, l.number(n))
 	if !stand {
 		var numbers []int
 		for i := range later {

@@ -195,7 +195,7 @@ func (c partyCase) vetCandidates() (fit, replaced bool) {
 	fit = true
 	c.Each(c.matter.Departments, func(lane caserun.Case, unit string) {
 		answer := lane.Decide(party.Vetting, caserun.For(unit), caserun.Until(func() bool { return replaced }),
-			caserun.WithCloseReason("人选已经更换，按新名单重新联审"))
+			caserun.WithCloseReason("人选已更换，按新名单重新联审"))
 		if answer == procedure.Agree || !fit {
 			return
 		}

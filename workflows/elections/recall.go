@@ -46,7 +46,7 @@ func Recall(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, e
 	t := c.holdVote()
 	if t.Filled == 0 {
 		return c.Close(procedure.Rejected,
-			"罢免没有通过"+recall.WaitingPeriodClause(t.State, c.lastVotingDay(), filing.Figures))
+			"罢免未通过"+recall.WaitingPeriodClause(t.State, c.lastVotingDay(), filing.Figures))
 	}
 	follows := announceVacancy(c.Case, matter.Community, c.lastVotingDay(), matter.Serving-t.Filled,
 		func(follows string) procedure.Posted {
@@ -103,8 +103,8 @@ func (c *recallCase) verifyPetition() procedure.Answer {
 	if c.matter.Unconfirmed == 0 {
 		return c.Decide(recall.Check)
 	}
-	return c.Decide(recall.Check, caserun.WithReason(procedure.Accept, "全体人数和联名都属实，写明依据，请本人申辩"),
-		caserun.About(fmt.Sprintf("联名的全体人数 %d 人没有选民名单可以印证，请核实", c.matter.Unconfirmed)))
+	return c.Decide(recall.Check, caserun.WithReason(procedure.Accept, "全体人数和联名均属实，写明依据，请本人申辩"),
+		caserun.About(fmt.Sprintf("联名的全体人数 %d 人无选民名单可供印证，请核实", c.matter.Unconfirmed)))
 }
 
 // callVote asks the committee to call the recall vote. It asks the street instead if the committee does not call the

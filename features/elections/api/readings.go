@@ -123,7 +123,7 @@ func holdsAnyRole(who *access.Principal, roles []procedure.Role) bool {
 
 // describeReading says in Chinese how an entry compared with the other person's entry.
 func describeReading(r count.Reading) string {
-	text := "首先录入"
+	text := "先录入"
 	switch {
 	case r.Agreed:
 		text = "与另一人一致"
@@ -144,7 +144,7 @@ func warnOfRepeatedEntries(readings []CountReading) (notes []string) {
 			return o.Round == r.Round && o.Station == r.Station && o.user == r.user
 		})
 		if last && r.Attempt > 2 {
-			notes = append(notes, fmt.Sprintf("%s的计票单，%s录入了 %d 次。", r.Station, r.Name, r.Attempt))
+			notes = append(notes, fmt.Sprintf("%s的计票单已由%s录入 %d 次。", r.Station, r.Name, r.Attempt))
 		}
 	}
 	return notes

@@ -129,7 +129,7 @@ func (b Ballot) WhyLeftOut(s Sheet) string {
 	}
 	box := b.station(s.Station)
 	if box.Mobile > 0 && s.Agreed() && len(rules.CheckMobileBox(s.First.Count, box.MobileVoters())) > 0 {
-		return fmt.Sprintf("收回的选票多于公布的流动投票人数 %s，该票箱不予计票", describeVoters(box))
+		return fmt.Sprintf("收回的选票多于公布的流动投票人数 %s，这个票箱不计票", describeVoters(box))
 	}
 	return ""
 }
@@ -209,7 +209,7 @@ func (d *doubts) checkOffice(c rules.Contest, o rules.OfficeCount, returned int6
 
 	if marks < marked { // each of these ballots has at least one mark
 		d.add("是否遗漏得票、反对票、无效票或弃权票",
-			"%s收回的 %d 张选票中，有 %d 张既未计入得票，也不属于无效票、弃权票", label, returned, marked-marks)
+			"%s收回的 %d 张选票里，有 %d 张既没有计入得票，也不是无效票、弃权票", label, returned, marked-marks)
 		return
 	}
 
@@ -228,7 +228,7 @@ func (d *doubts) checkOffice(c rules.Contest, o rules.OfficeCount, returned int6
 	opposed := len(candidates) > 1 &&
 		!slices.ContainsFunc(candidates, func(v rules.Votes) bool { return v.For >= v.Against })
 	if opposed && !recall && against <= c.Seats*marked {
-		d.add("赞成和反对两栏是否填写颠倒", "%s每位候选人的反对票均多于赞成票", label)
+		d.add("赞成和反对两栏是否填写颠倒", "%s每位候选人的反对票都多于赞成票", label)
 	}
 }
 

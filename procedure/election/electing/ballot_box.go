@@ -79,7 +79,7 @@ func (e VoidEffect) Text() string {
 	case VoidMayChange:
 		return "作废的选票数足以改变结果"
 	case VoidChanges:
-		return "按已录入的计票单，计入与不计入作废的票箱，结果不同"
+		return "按已经录入的计票单，计入与不计入作废的票箱，结果不同"
 	case VoidTooFew:
 		return "不计作废的票箱，参加投票的人数未达到规定人数"
 	}

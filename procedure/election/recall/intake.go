@@ -364,7 +364,7 @@ func (intake) PlanDays(in procedure.Planning) (procedure.DayPlan, error) {
 	if f.Day.IsZero() {
 		vote.Day = vote.Latest
 		vote.Chosen = false
-		vote.Title = "投票表决截止日"
+		vote.Title = "投票表决的最后一天"
 	}
 	if !f.Next.IsZero() {
 		vote.Day = f.Next

@@ -56,7 +56,7 @@ func (ch *checker) checkFiling(ctx context.Context, complains bool) error {
 		return nil
 	}
 	if own, err := governs(ctx, ch.reads, ch.who, ch.Community); err != nil || !own {
-		ch.Block("election.community", "community", "这个社区不归您的单位管，请由它所在的街道或者区办理")
+		ch.Block("election.community", "community", "该社区不在本单位管理范围内，请由其所在街道或区办理")
 		return err
 	}
 
@@ -66,7 +66,7 @@ func (ch *checker) checkFiling(ctx context.Context, complains bool) error {
 	}
 	if rulings.Void() && ch.Round != Appeal {
 		ch.Block("ruling.void", "election",
-			"这次选举已经认定无效，认定不能撤销。对申诉的处理决定不服的，由区政府办登记复核；对重新选举有异议的，请填写重新选举的办件编号")
+			"本次选举已认定无效，认定不可撤销。对申诉的处理决定不服的，由区政府办登记复核；对重新选举有异议的，请填写重新选举的办件编号")
 	}
 
 	if !complains {
@@ -75,7 +75,7 @@ func (ch *checker) checkFiling(ctx context.Context, complains bool) error {
 	ch.checkBallot(*held)
 
 	if ch.Received.IsZero() || ch.Received.After(ch.today) || ch.Received.Before(held.Announced) {
-		ch.Block("ruling.received", "received", "请填写哪天收到或者发现：不早于公布结果的%s，不晚于今天",
+		ch.Block("ruling.received", "received", "请填写收到或发现日期，不得早于结果公布日（%s），且不得晚于今天",
 			held.Announced.Long())
 		return nil
 	}
@@ -83,7 +83,7 @@ func (ch *checker) checkFiling(ctx context.Context, complains bool) error {
 	if ch.Round == Own {
 		if !held.State().IsOnFile() {
 			ch.Block("ruling.not_filed", "round",
-				"选举还没有备案，不必另外发起：票数录错的，在它的计票页点「更正计票单」；别的内容，在它的办件里点「更正」")
+				"选举尚未备案，无需另行发起。票数录入有误的，请在计票页点击「更正计票单」；其他内容请在选举办件中点击「更正」")
 		}
 		return nil
 	}
@@ -99,10 +99,10 @@ func (ch *checker) checkFiling(ctx context.Context, complains bool) error {
 		ch.Block("form.required", "by", "请填写申诉人的姓名")
 	}
 	if slices.ContainsFunc(ch.Accused, isBlank) {
-		ch.Block("election.name", "accused", "被申诉的人没有写姓名")
+		ch.Block("election.name", "accused", "请填写被申诉人的姓名")
 	}
 	if ch.AgainstStreet && ch.who.Actor.Role != procedure.GovernmentOffice {
-		ch.Fine("ruling.district", "against_street", "申诉涉及街道，登记以后由区政府办处理")
+		ch.Fine("ruling.district", "against_street", "申诉涉及街道，登记后由区政府办处理")
 	}
 
 	return nil
@@ -145,11 +145,11 @@ func (ch *checker) findElection(ctx context.Context) (*election.Held, electing.R
 			continue
 		case ch.Election == "":
 			ch.proposed["election"] = f.Number
-			ch.Block("form.required", "election", "请填写选举的办件编号：最近一次是 %s", f.Number)
+			ch.Block("form.required", "election", "请填写选举的办件编号：最近一次为 %s", f.Number)
 			return nil, nil, nil
 		case held.Announced.IsZero():
 			ch.Block("ruling.no_result", "election",
-				"这次选举还没有公布结果。投票以前的问题，请在选举的办件里纠正；对选民名单的申诉，在「选民名单」里登记")
+				"本次选举尚未公布结果。投票前的问题，请在选举办件中纠正；对选民名单的申诉，请在「选民名单」中登记")
 			return nil, nil, nil
 		}
 
@@ -158,7 +158,7 @@ func (ch *checker) findElection(ctx context.Context) (*election.Held, electing.R
 	}
 
 	ch.Block("ruling.election", "election",
-		"这个社区在本平台没有这次选举，或者还没有公布过选举结果。请核对社区和办件编号")
+		"未找到该社区的此次选举，或选举结果尚未公布。请核对社区和办件编号")
 	return nil, nil, nil
 }
 
@@ -180,7 +180,7 @@ func (ch *checker) checkAppeal(ctx context.Context, rulings electing.Rulings) er
 		case err != nil:
 			return err
 		case f.Round == Appeal && f.Appeals == ch.Appeals:
-			ch.Block("ruling.appealed", "appeals", "这件申诉已经申请过复核：%s", r.Case)
+			ch.Block("ruling.appealed", "appeals", "该申诉已申请复核：%s", r.Case)
 			return nil
 		case f.Round != Appeal && !r.Pending:
 			decided = append(decided, r.Case)
@@ -191,8 +191,8 @@ func (ch *checker) checkAppeal(ctx context.Context, rulings electing.Rulings) er
 		if len(decided) == 1 && ch.Appeals == "" {
 			ch.proposed["appeals"] = decided[0]
 		}
-		ch.Block("ruling.appeals", "appeals", "请填写原申诉的办件编号。这次选举已有处理决定的申诉：%s",
-			cmp.Or(strings.Join(decided, "、"), "没有"))
+		ch.Block("ruling.appeals", "appeals", "请填写原申诉的办件编号。本次选举已有处理决定的申诉：%s",
+			cmp.Or(strings.Join(decided, "、"), "无"))
 		return nil
 	}
 
@@ -207,7 +207,7 @@ func (ch *checker) checkAppeal(ctx context.Context, rulings electing.Rulings) er
 	switch {
 	case err != nil:
 	case ch.Received.Before(calendar.DateOf(at)):
-		ch.Block("ruling.received", "received", "处理决定是%s作出的，复核申请不能早于这一天",
+		ch.Block("ruling.received", "received", "处理决定于%s作出，复核申请日期不得早于该日",
 			calendar.DateOf(at).Long())
 	case ch.Received.After(last.Day):
 		ch.Block("ruling.appeal_late", "received",
@@ -227,7 +227,7 @@ func (ch *checker) checkAnnulment(ctx context.Context) error {
 		return err
 	}
 	if rulings.Void() {
-		ch.Block("ruling.void", "scope", "这次选举已经认定无效，不必再认定。请点「不认定无效」")
+		ch.Block("ruling.void", "scope", "本次选举已认定无效，无需重复认定。请点击「不认定无效」")
 		return nil
 	}
 	if err := ch.checkNotSuperseded(ctx); err != nil {
@@ -243,29 +243,29 @@ func (ch *checker) checkAnnulment(ctx context.Context) error {
 
 	switch {
 	case isBlank(ch.Reason):
-		ch.Block("form.required", "reason", "请写明理由，它随公告公布")
+		ch.Block("form.required", "reason", "请写明理由，理由将随公告公布")
 	case ch.Phone != "" && strings.Contains(ch.Reason, ch.Phone):
 		ch.Block("ruling.private", "reason", "理由随公告公布，请删去申诉人的电话")
 	case ch.By != "" && strings.Contains(ch.Reason, ch.By):
-		ch.Warn("ruling.private", "reason", "理由随公告公布，请不要写出是谁申诉的")
+		ch.Warn("ruling.private", "reason", "理由随公告公布，请勿透露申诉人身份")
 	}
 
 	if ch.Scope != electing.Whole && ch.Scope != electing.Offices && ch.Scope != electing.Winners {
-		ch.Block("form.required", "scope", "请选择哪些无效")
+		ch.Block("form.required", "scope", "请选择无效范围")
 		return nil
 	}
 
 	_, known := grounds[ch.Ground]
 	switch from := ch.restartStep(); {
 	case ch.Scope != electing.Winners && !known:
-		ch.Block("form.required", "ground", "请选择属于哪种情形")
+		ch.Block("form.required", "ground", "请选择无效情形")
 	case !slices.Contains([]electing.Step{electing.FromCommittee, electing.FromCandidates, electing.FromVote}, from):
-		ch.Block("form.required", "from", "请选择从哪一步重新开始")
+		ch.Block("form.required", "from", "请选择重新选举的起始环节")
 	case from == electing.FromCommittee && ch.Scope != electing.Whole:
 		ch.Block("ruling.scope", "scope", "选举委员会须重新推选的，整个选举无效")
 	case ch.Scope != electing.Whole && !held.Final:
 		ch.Block("ruling.unfinished", "scope",
-			"这次选举还要再次投票，或者正在重新清点。只有部分无效的，请等结果公布以后再认定")
+			"本次选举尚须再次投票或正在重新清点。仅部分无效的，请在结果公布后认定")
 	}
 
 	ch.derived = map[string]any{"winners": ch.resolveUnseated(seated), "from": ch.restartStep()}
@@ -279,7 +279,7 @@ func (ch *checker) checkNotSuperseded(ctx context.Context) error {
 	for _, f := range filed[at+1:] {
 		if f.Kind == election.Kind && (f.State.Open() || f.State == procedure.Completed) {
 			ch.Block("ruling.superseded", "scope",
-				"这个社区已经再次换届（%s），原来的选举不再认定无效。请点「不认定无效」，写明处理意见", f.Number)
+				"该社区已再次换届（%s），原选举不再认定无效。请点击「不认定无效」，写明处理意见", f.Number)
 		}
 	}
 	return err
@@ -319,23 +319,23 @@ func (ch *checker) resolveUnseated(seated []election.Member) []string {
 	switch ch.Scope {
 	case electing.Offices:
 		if len(ch.Offices) == 0 {
-			ch.Block("form.required", "offices", "请选择哪些职务的选举无效")
+			ch.Block("form.required", "offices", "请选择选举无效的职务")
 		}
 		for _, o := range ch.Offices {
 			if !slices.ContainsFunc(seated, func(m election.Member) bool { return m.Office == o }) {
-				ch.Block("ruling.offices", "offices", "这次选举没有人当选%s，或者已经认定无效",
-					cmp.Or(o.Label(), "这个职务"))
+				ch.Block("ruling.offices", "offices", "本次选举无人当选%s，或已认定无效",
+					cmp.Or(o.Label(), "该职务"))
 			}
 		}
 		lose := namesWhere(seated, func(m election.Member) bool { return slices.Contains(ch.Offices, m.Office) })
 		if len(lose) > 0 && len(lose) == len(everybody) {
-			ch.Block("ruling.scope", "scope", "全部职务的选举都无效的，请选择整个选举无效")
+			ch.Block("ruling.scope", "scope", "全部职务的选举均无效的，请选择整个选举无效")
 		}
 		return lose
 	case electing.Winners:
 		if len(ch.Winners) == 0 ||
 			slices.ContainsFunc(ch.Winners, func(name string) bool { return !electing.HasName(everybody, name) }) {
-			ch.Block("ruling.winners", "winners", "请照选举结果写明谁当选无效。当选的是：%s",
+			ch.Block("ruling.winners", "winners", "请按选举结果填写当选无效的人员。当选人为：%s",
 				strings.Join(everybody, "、"))
 		}
 		return namesWhere(seated, func(m election.Member) bool { return electing.HasName(ch.Winners, m.Name) })

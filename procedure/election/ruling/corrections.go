@@ -11,7 +11,7 @@ import (
 // corrections returns the rules for correcting a mistyped value in a complaint or an annulment. No correction changes
 // which stages they go through.
 func corrections() procedure.CorrectionRules {
-	const irreversible = "漏掉的，请另行发起「认定选举无效」；不应认定的，原当选人可以在重新选举中再参选"
+	const irreversible = "认定有遗漏的，请另行发起「认定选举无效」；不应认定的，原当选人可以在重新选举中再次参选"
 	return procedure.CorrectionRules{
 		Clerical: []string{"by", "phone"},
 		Finals: []procedure.Final{
@@ -19,38 +19,38 @@ func corrections() procedure.CorrectionRules {
 				Trigger: procedure.Trigger{
 					Fields: []string{"community", "election", "round", "appeals", "against_street"},
 				},
-				Why:     "办件已经记在这次选举名下，交给了处理的机关",
-				Basis:   election.PlatformBasis("登记时确定对象和处理的机关"),
-				Instead: "请按正确的内容重新登记。这一件还没有办结的，在待办里写明登记有误，点「申诉人撤回申诉」或者「不认定无效」",
+				Why:     "本办件已关联该次选举，并已交处理机关办理",
+				Basis:   election.PlatformBasis("处理对象和处理机关在登记时确定"),
+				Instead: "请按正确的内容重新登记。本办件尚未办结的，请在待办中写明登记有误，并点击「申诉人撤回申诉」或「不认定无效」",
 			},
 			{
 				Trigger: procedure.Trigger{
 					Fields: []string{"ballot"},
 					Once:   procedure.OnceEntered(Street.Recount.Name, District.Recount.Name),
 				},
-				Why:     "已经决定重新清点",
-				Basis:   election.PlatformBasis("决定只能由新的决定改变"),
-				Instead: "还没有备案的，请在选举的计票页对正确的那次投票点「更正计票单」；已经备案的，当众清点那次投票的选票",
+				Why:     "已决定重新清点",
+				Basis:   election.PlatformBasis("已作出的决定仅可通过新的决定变更"),
+				Instead: "尚未备案的，请在选举计票页选择正确的投票轮次，点击「更正计票单」；已备案的，请当众清点该次投票的选票",
 			},
 			{
 				Trigger: procedure.Trigger{Fields: []string{"day"}, Once: procedure.OncePassed(Repeat.Name)},
-				Why:     "重新选举已经按这个日期公告",
+				Why:     "重新选举已按该日期公告",
 				Basis:   election.MoveDay.Basis,
-				Instead: "请在重新选举的办件里办理「" + election.MoveDay.Title + "」",
+				Instead: "请在重新选举的办件中办理「" + election.MoveDay.Title + "」",
 			},
 			{
 				Trigger: procedure.Trigger{
 					Fields: []string{"scope", "offices", "winners", "from"},
 					Once:   procedure.OncePassed(Repeat.Name),
 				},
-				Why:     "重新选举已经按这个认定发起",
-				Basis:   election.PlatformBasis("已经公布的无效认定不能撤销"),
+				Why:     "重新选举已按该认定发起",
+				Basis:   election.PlatformBasis("已公布的无效认定不可撤销"),
 				Instead: irreversible,
 			},
 			{
 				Trigger: procedure.Trigger{Fields: []string{"scope"}, Once: changesWholeAnnulment},
-				Why:     "整个选举是否无效，公布时已经生效",
-				Basis:   election.PlatformBasis("已经公布的无效认定不能撤销"),
+				Why:     "关于整个选举是否无效的认定已于公布时生效",
+				Basis:   election.PlatformBasis("已公布的无效认定不可撤销"),
 				Instead: irreversible,
 			},
 		},
@@ -89,15 +89,15 @@ func postponementCorrections() procedure.CorrectionRules {
 		Finals: []procedure.Final{
 			{
 				Trigger: procedure.Trigger{Fields: []string{"day", "party_day"}, Once: approved},
-				Why:     "各社区的选举已经改到这个日期并公告",
+				Why:     "各社区的选举已改至该日期并公告",
 				Basis:   election.MoveDay.Basis,
-				Instead: "请在各社区的办件里办理「" + election.MoveDay.Title + "」或者「党员大会改期」",
+				Instead: "请在各社区的办件中办理「" + election.MoveDay.Title + "」或「党员大会改期」",
 			},
 			{
 				Trigger: procedure.Trigger{Fields: []string{"communities"}, Once: approved},
-				Why:     "延期已经对这些社区生效",
+				Why:     "延期已对所列社区生效",
 				Basis:   Approve.Basis,
-				Instead: "漏掉的社区请另行请示；不必延期的社区照常部署，或者在它的办件里「" + election.MoveDay.Title +
+				Instead: "遗漏的社区请另行请示；无需延期的社区照常部署，或在其办件中办理「" + election.MoveDay.Title +
 					"」",
 			},
 		},

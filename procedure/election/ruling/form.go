@@ -54,8 +54,8 @@ const Appeal = "appeal"
 const Own = "own"
 
 // Irreversible is the advice to the reviewer of a published annulment, which cannot be lifted.
-const Irreversible = "已经公布的无效认定，本平台不能撤销，也不能恢复原来的当选。复核认为认定不当的，请选“反映的问题属实”，在意见里写明；重新选举照常举行，原当选人可以再参选。" +
-	"上级机关决定恢复原结果的，把决定附在这个办件里，在平台以外公告"
+const Irreversible = "已公布的无效认定，本平台无法撤销，也无法恢复原当选结果。复核认为认定不当的，请选择“反映的问题属实”，并在意见中写明；重新选举照常举行，原当选人可以再次参选。" +
+	"上级机关决定恢复原结果的，请将决定附入本办件，并在平台以外公告"
 
 // Parse decodes a form strictly.
 func Parse(raw []byte) (Form, error) { return procedure.Decode[Form](raw) }
@@ -69,13 +69,13 @@ type ground struct {
 
 // grounds are those of Chongqing's (重庆) rules, art. 34.
 var grounds = map[string]ground{
-	"committee":  {"居民选举委员会没有依法产生", electing.FromCommittee},
-	"candidates": {"候选人没有依法产生", electing.FromCandidates},
-	"margin":     {"没有实行差额选举", electing.FromCandidates},
-	"turnout":    {"参加投票的人数没有达到法定人数", electing.FromVote},
+	"committee":  {"居民选举委员会未依法产生", electing.FromCommittee},
+	"candidates": {"候选人未依法产生", electing.FromCandidates},
+	"margin":     {"未实行差额选举", electing.FromCandidates},
+	"turnout":    {"参加投票的人数未达到法定人数", electing.FromVote},
 	"excess":     {"收回的选票多于发出的选票", electing.FromVote},
-	"count":      {"没有公开唱票、计票", electing.FromVote},
-	"result":     {"没有当场公布选举结果", electing.FromVote},
+	"count":      {"未公开唱票、计票", electing.FromVote},
+	"result":     {"未当场公布选举结果", electing.FromVote},
 	"other":      {"有其他违反选举程序的情形", ""},
 }
 
@@ -215,17 +215,17 @@ func (f Facts) Outcome(stage string, a procedure.Answer) string {
 	case stage == l.Decide.Name && a == procedure.Object:
 		return "申诉不成立，维持选举结果"
 	case stage == l.Decide.Name && a == procedure.Keep && f.AfterAnnulment:
-		return "复核申请反映的问题属实；已经公布的无效认定不撤销，以重新选举的结果为准"
+		return "复核申请反映的问题属实；已公布的无效认定不撤销，以重新选举的结果为准"
 	case stage == l.Decide.Name && a == procedure.Keep:
 		return "反映的问题属实，不影响选举结果"
 	case stage == l.Recount.Name && a == procedure.Keep:
-		return "选票已经重新清点，以最后公布的选举结果为准"
+		return "选票已重新清点，以最后公布的选举结果为准"
 	case stage == l.Reseat.Name && a == procedure.Submit && f.Own:
-		return "选举结果已经更正"
+		return "选举结果已更正"
 	case stage == l.Reseat.Name && a == procedure.Submit && f.SameWinners:
-		return "申诉成立，选举结果已经更正，当选人不变"
+		return "申诉成立，选举结果已更正，当选人不变"
 	case stage == l.Reseat.Name && a == procedure.Submit:
-		return "申诉成立，当选人已经按重新清点的结果更正"
+		return "申诉成立，当选人已按重新清点的结果更正"
 	case stage == l.Annul.Name && a == procedure.Submit:
 		return "申诉成立，" + f.Finding()
 	}

@@ -11,7 +11,7 @@ import (
 // of both.
 
 // authority names the post that decides: see Level.
-const authority = "街道或者区级机关"
+const authority = "街道或区级机关"
 
 // A case begins either with a complaint, or with the authority correcting a result on its own initiative.
 var (
@@ -64,6 +64,6 @@ var annulmentFlowchart = graph.New(
 // known before the approval.
 var postponementFlowchart = graph.New(
 	graph.Step(Approve).Ends(procedure.Object, procedure.Rejected, "不批准"),
-	graph.Step(Follow).When("有选举没有改成的", nil),
+	graph.Step(Follow).When("有选举改期失败时", nil),
 	graph.End(),
 )

@@ -213,11 +213,11 @@ func (i intake) Parties(ctx context.Context, raw []byte) ([]procedure.Party, err
 	}
 	named := slicex.Filter(held.Asked.Parties(), func(p procedure.Party) bool { return p.Kind == election.Candidate })
 	for _, m := range held.Winners {
-		named = append(named, procedure.Party{Kind: election.Candidate, Name: m.Name, Why: "在这次选举中当选"})
+		named = append(named, procedure.Party{Kind: election.Candidate, Name: m.Name, Why: "在本次选举中当选"})
 	}
 
 	for _, name := range f.Accused {
-		named = append(named, procedure.Party{Kind: Accused, Name: name, Why: "是被申诉的人"})
+		named = append(named, procedure.Party{Kind: Accused, Name: name, Why: "是被申诉人"})
 	}
 
 	parties := procedure.ElectingIn(f.Community)

@@ -25,7 +25,7 @@ func describePostponement(_ context.Context, in procedure.MatterSource) (procedu
 	return procedure.NewMatter(
 		in.Field("", "reason"),
 		in.Field("社区", "communities"),
-		in.Field("延期到", "until"),
+		in.Field("延期至", "until"),
 		in.Field("新的选举日", "day"),
 		in.Filer("请示单位"),
 	), nil

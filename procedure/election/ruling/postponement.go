@@ -50,7 +50,7 @@ var (
 				Said:    "批准",
 				Effect:  procedure.Forward,
 				Opinion: true,
-				After:   "任期随即延长，正在办的选举改到新的日期",
+				After:   "任期随即延长，在办选举改至新的日期",
 			},
 			{
 				Answer:  procedure.Object,
@@ -66,13 +66,13 @@ var (
 		Name:    "follow",
 		Title:   "另定日期",
 		Segment: "批复",
-		Does:    "到没有改成日期的选举里另定日期",
-		Undated: "在原定的投票日以前办理",
+		Does:    "在改期失败的选举办件中另定日期",
+		Undated: "在原定的投票日前办理",
 		Seat:    procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtInitiator},
 		Basis:   election.MoveDay.Basis,
 		Options: []procedure.Option{{
 			Answer:  procedure.Submit,
-			Label:   "都已处理，写明情况",
+			Label:   "均已处理，写明情况",
 			Said:    "已处理",
 			Effect:  procedure.Forward,
 			Opinion: true,
@@ -90,15 +90,15 @@ func Postponements() procedure.Procedure {
 		Prefix:    "YQ",
 		Start:     "请示延期",
 		Pack:      election.PackID,
-		Summary:   "一个或者几个社区不能在任期届满前换届的，街道请示，区政府批准。任期以内改日子的，在选举的办件里变更选举日。",
+		Summary:   "一个或多个社区无法在任期届满前换届的，由街道请示，区政府批准。在任期内改期的，在选举办件中变更选举日。",
 		Duration:  "区政府 10 个工作日内批复",
-		Prepare:   []string{"哪些社区，为什么", "延期到哪一天", "正在办的选举改到哪一天"},
+		Prepare:   []string{"延期的社区及理由", "延期截止日期", "在办选举的新选举日"},
 		Decides:   []string{"区政府批准"},
 		Initiator: procedure.StreetOffice,
 		Pauses:    procedure.GovernmentOffice,
 		Withdrawal: procedure.Withdrawal{
 			Sealed:    Approve.Name,
-			SealedWhy: "延期已经批复，不能撤销。可以提前换届的，照常部署或者变更选举日。",
+			SealedWhy: "延期已批复，无法撤销。可以提前换届的，照常部署或变更选举日。",
 		},
 		Stages: []procedure.Stage{Approve, Follow},
 		Graph:  postponementFlowchart,
@@ -133,7 +133,7 @@ func (p Postponing) Notice() procedure.Posted {
 		Title:  p.Title + "公告",
 		Signed: p.Host,
 		Text: fmt.Sprintf(
-			"经批准，%s的居民委员会延期换届，最迟于%s举行选举。新一届居民委员会产生以前，现任居民委员会继续履行职责。",
+			"经批准，%s的居民委员会延期换届，最迟于%s举行选举。新一届居民委员会产生前，现任居民委员会继续履行职责。",
 			strings.Join(p.Names, "、"), p.Until.Long(),
 		),
 	}
@@ -175,10 +175,10 @@ func (i postponer) Check(ctx context.Context, f Request, who procedure.Filer, no
 	var found procedure.Findings
 	today := calendar.DateOf(now)
 	if isBlank(f.Reason) {
-		found.Block("form.required", "reason", "请写明延期的理由，它随公告公布")
+		found.Block("form.required", "reason", "请写明延期的理由，理由将随公告公布")
 	}
 	if !f.Until.After(today) {
-		found.Block("postponement.until", "until", "请选择延期到哪一天，须晚于今天")
+		found.Block("postponement.until", "until", "请选择延期截止日期，须晚于今天")
 	}
 
 	for _, d := range []struct {
@@ -186,7 +186,7 @@ func (i postponer) Check(ctx context.Context, f Request, who procedure.Filer, no
 		day   calendar.Date
 	}{{"day", f.Day}, {"party_day", f.PartyDay}} {
 		if !d.day.IsZero() && (!d.day.After(today) || d.day.After(f.Until)) {
-			found.Block("postponement.day", d.field, "新的日期须晚于今天，不晚于延期到的那一天")
+			found.Block("postponement.day", d.field, "新的日期须晚于今天，且不晚于延期截止日期")
 		}
 	}
 
@@ -198,7 +198,7 @@ func (i postponer) Check(ctx context.Context, f Request, who procedure.Filer, no
 	n := len(f.Communities)
 	if n == 0 || len(slices.Compact(slices.Sorted(slices.Values(f.Communities)))) < n ||
 		slices.ContainsFunc(f.Communities, func(c string) bool { return !slices.Contains(own, c) }) {
-		found.Block("election.community", "communities", "请选择本街道的社区，每个只选一次")
+		found.Block("election.community", "communities", "请选择本街道的社区，且不得重复")
 		return procedure.Check{Findings: found}, nil
 	}
 
@@ -231,13 +231,13 @@ func (i postponer) checkCommunity(ctx context.Context, found *procedure.Findings
 
 	if !f.Until.IsZero() && !ends.IsZero() && !f.Until.After(ends) {
 		found.Block("postponement.within_term", "until",
-			"%s的任期到%s才届满，不必延期。任期以内改日子的，请在选举的办件里办理「变更选举日」", name, ends.Long())
+			"%s的任期至%s届满，无需延期。在任期内改期的，请在选举办件中办理「变更选举日」", name, ends.Long())
 	}
 
 	rulings, err := election.RulingsIn(ctx, i, code)
 	for _, r := range rulings {
 		if r.Kind == electing.Postponement && r.Pending {
-			found.Block("postponement.pending", "communities", "%s的延期请示 %s 还没有批复：请等批复，或者先撤销它",
+			found.Block("postponement.pending", "communities", "%s的延期请示 %s 尚未批复，请等待批复或先行撤销",
 				name, r.Case)
 		}
 	}
@@ -251,17 +251,17 @@ func (i postponer) checkCommunity(ctx context.Context, found *procedure.Findings
 		switch {
 		case r.kind == partyKind && f.PartyDay.IsZero():
 			found.Warn("postponement.party_day", "party_day",
-				"%s的党组织换届 %s 正在办理；不填写新的日期，它照原定日期进行", name, r.number)
+				"%s的党组织换届 %s 正在办理；如不填写新日期，将按原定日期进行", name, r.number)
 		case r.kind == partyKind:
 		case r.whyTooLate() != "":
 			found.Block("postponement.voted", "communities", "%s的%s", name, r.whyTooLate())
 		case f.Day.IsZero():
 			found.Block("form.required", "day", "%s的选举 %s 正在办理，请填写新的选举日", name, r.number)
 		case !f.Day.After(r.day):
-			found.Warn("postponement.day", "day", "%s的选举日是%s，不早于这里填写的日期，不会改动", name, r.day.Long())
+			found.Warn("postponement.day", "day", "%s的选举日为%s，不早于所填日期，不作变更", name, r.day.Long())
 		case r.repeats:
 			found.Warn("postponement.repeat", "day",
-				"%s的 %s 是选举无效以后的重新选举，本应在认定后的期限内举行：批准以后它也改到新的日期，请在理由里写明为什么不能按期",
+				"%s的 %s 是选举无效后的重新选举，本应在认定后的期限内举行：批准后将一并改至新的日期，请在理由中写明无法按期举行的原因",
 				name, r.number)
 		}
 	}
@@ -283,10 +283,10 @@ type runningElection struct {
 func (r runningElection) whyTooLate() string {
 	switch {
 	case r.voted:
-		return "选举 " + r.number + " 已经有人当选，不能再延期"
+		return "选举 " + r.number + " 已产生当选人，无法延期"
 	case r.polling:
-		return "选举 " + r.number + " 已经到投票日，不能再延期：当天不能投票的，请在选举的办件里办理「" +
-			election.SuspendPoll.Title + "」，再定重新投票的日期"
+		return "选举 " + r.number + " 已到投票日，无法延期。当天无法投票的，请在选举办件中办理「" +
+			election.SuspendPoll.Title + "」，再确定重新投票的日期"
 	}
 	return ""
 }
@@ -314,7 +314,7 @@ func (i postponer) RefusedAnswers(
 			if why := r.whyTooLate(); why != "" {
 				return map[procedure.Answer]*procedure.Error{
 					procedure.Agree: procedure.Errorf(procedure.Conflict, "postponement.voted",
-						"%s。其他社区仍要延期的，请街道撤销这件请示，去掉这个社区再请示。", why),
+						"%s。其他社区仍需延期的，请街道撤销本请示，移除该社区后重新请示。", why),
 				}, nil
 			}
 		}

@@ -30,12 +30,12 @@ func newReseatStage(seat procedure.Seat, suffix, prefix string) procedure.Stage 
 		Name:        "reseat" + suffix,
 		Title:       prefix + "更正结果",
 		Segment:     "处理",
-		Does:        "写明更正的当选人、名单人数或者其他内容，公布",
+		Does:        "写明更正的当选人、名单人数或其他内容并公布",
 		Seat:        seat,
 		EscalateTo:  district,
-		Undated:     "在处理申诉的期限内办完",
+		Undated:     "在处理申诉的期限内办结",
 		RecusalRule: interestedRecuse,
-		Basis:       procedure.Basis{Text: "本平台设定：备案以后查明结果有误的，由街道或者区级机关更正", Tag: "D"},
+		Basis:       procedure.Basis{Text: "系统默认：备案后查明结果有误的，由街道或区级机关更正", Tag: "D"},
 		Editing: procedure.Editing{
 			EditsForm:   true,
 			Asks:        []string{"reseated", "voters", "erratum"},
@@ -49,7 +49,7 @@ func newReseatStage(seat procedure.Seat, suffix, prefix string) procedure.Stage 
 				Effect:     procedure.Forward,
 				Attachment: true,
 				Last:       true,
-				After:      "立即生效；备案表重新打印；当选人有变的，重新打印当选证书，收回原来的",
+				After:      "立即生效，须重新打印备案表；当选人有变更的，须重新打印当选证书并收回原证书",
 			},
 			{
 				Answer:  procedure.Abandon,
@@ -57,7 +57,7 @@ func newReseatStage(seat procedure.Seat, suffix, prefix string) procedure.Stage 
 				Said:    "不更正",
 				Effect:  procedure.Stop,
 				Opinion: true,
-				After:   "结果不变；有申诉的，回到处理申诉",
+				After:   "结果不变；有申诉的，返回处理申诉环节",
 			},
 		},
 	}
@@ -72,7 +72,7 @@ func (ch *checker) checkBallot(held election.Held) {
 		ch.proposed["ballot"] = s.LastCount().Ballot
 	case ch.Ballot != s.Reopened &&
 		!slices.ContainsFunc(s.Standing(), func(c electing.Count) bool { return c.Ballot == ch.Ballot }):
-		ch.Block("ruling.ballot", "ballot", "第 %d 次投票没有公布过结果，或者已经作废", ch.Ballot)
+		ch.Block("ruling.ballot", "ballot", "第 %d 次投票未公布结果或已作废", ch.Ballot)
 	}
 }
 
@@ -86,10 +86,10 @@ func (ch *checker) checkReseating(ctx context.Context) error {
 	switch {
 	case !held.State().IsOnFile():
 		ch.Block("ruling.not_filed", "reseated",
-			"选举还没有备案：请点「不更正」，在选举的计票页点「更正计票单」，由系统重新判定当选")
+			"选举尚未备案：请点击「不更正」，在选举的计票页点击「更正计票单」，由系统重新判定当选")
 		return nil
 	case len(ch.Reseated) == 0 && ch.Voters == 0 && isBlank(ch.Erratum):
-		ch.Block("form.required", "reseated", "请写明谁没有当选、谁当选；当选人不变的，填写名单人数或者其他更正")
+		ch.Block("form.required", "reseated", "请填写更正前后的当选人；当选人不变的，请填写名单人数或其他更正")
 	}
 
 	ch.checkRollSize(*held)
@@ -103,9 +103,9 @@ func (ch *checker) checkReseating(ctx context.Context) error {
 		at := slices.IndexFunc(seated, func(m election.Member) bool { return m.Name == row.Announced })
 		switch {
 		case electing.HasName(named, row.Announced) || electing.HasName(named, row.Winner):
-			ch.Block("ruling.reseated", "reseated", "%.30s或者%.30s写了两次", row.Announced, row.Winner)
+			ch.Block("ruling.reseated", "reseated", "%.30s或%.30s重复填写", row.Announced, row.Winner)
 		case at < 0:
-			ch.Block("ruling.reseated", "reseated", "%.30s不是现在的当选人。当选的是：%s",
+			ch.Block("ruling.reseated", "reseated", "%.30s不是当前的当选人。当选人为：%s",
 				row.Announced, strings.Join(everybody, "、"))
 		default:
 			ch.checkTrueWinner(*held, row, seated[at].Office, everybody)
@@ -125,10 +125,10 @@ func (ch *checker) checkRollSize(held election.Held) {
 		}
 		switch t, tested := c.Tally.Result.Turnout(); {
 		case ch.Voters < c.Issued:
-			ch.Block("ruling.voters", "voters", "第 %d 次投票发出了 %d 张选票，名单上的人不会更少", c.Ballot, c.Issued)
+			ch.Block("ruling.voters", "voters", "第 %d 次投票发出 %d 张选票，名单人数不得少于该数量", c.Ballot, c.Issued)
 		case tested && !t.OK(t.Part, ch.Voters):
 			ch.Block("ruling.voters", "voters",
-				"名单上有 %d 人的，须有 %d 人投票，而第 %d 次投票只有 %d 人，选举不成立。请点「不更正」，改为「认定选举无效」",
+				"名单为 %d 人时，须有 %d 人投票，而第 %d 次投票仅有 %d 人，选举不成立。请点击「不更正」，改为「认定选举无效」",
 				ch.Voters, t.Least(ch.Voters), c.Ballot, t.Part)
 		}
 	}
@@ -152,16 +152,16 @@ func (ch *checker) checkTrueWinner(held election.Held, row electing.Reseat, offi
 		}
 
 		if electing.HasName(barred, row.Winner) {
-			ch.Block("ruling.reseated", "reseated", "%s已经当选，或者不能当选", row.Winner)
+			ch.Block("ruling.reseated", "reseated", "%s已当选或不符合当选条件", row.Winner)
 		} else if row.Votes < need || row.Votes > c.Returned {
 			ch.Block("ruling.reseated", "reseated",
-				"%s得 %d 票：当选至少要 %d 票，收回的选票是 %d 张。没有人当选的，请改为认定无效",
+				"%s得 %d 票：当选至少须 %d 票，收回的选票为 %d 张。无人当选的，请改为认定无效",
 				row.Winner, row.Votes, need, c.Returned)
 		}
 
 		return
 	}
-	ch.Block("ruling.reseated", "reseated", "计票单上%s一栏没有%.30s，请照选举结果公告填写姓名",
+	ch.Block("ruling.reseated", "reseated", "计票单上%s一栏未找到%.30s，请按选举结果公告填写姓名",
 		office.Label(), row.Winner)
 }
 
@@ -180,13 +180,13 @@ func (ch *checker) checkReseatedCommittee(held election.Held, everybody []string
 	for _, pair := range terms.Relatives {
 		if electing.HasName(after, pair[0]) && electing.HasName(after, pair[1]) {
 			ch.Block("ruling.reseated", "reseated",
-				"%s和%s是近亲属，不能同时任职（居民委员会组织法第八条）。请改为认定无效", pair[0], pair[1])
+				"%s和%s是近亲属，不得同时任职（居民委员会组织法第八条）。请改为认定无效", pair[0], pair[1])
 		}
 	}
 	isWoman := func(name string) bool { return electing.HasName(terms.Women, name) }
 	if !held.Asked.Partial && slices.ContainsFunc(everybody, isWoman) && !slices.ContainsFunc(after, isWoman) {
 		ch.Warn("ruling.woman", "reseated",
-			"更正以后，当选的候选人里没有妇女（居民委员会组织法第八条）。另选的人里也没有的，请改为认定无效")
+			"更正后，当选的候选人中无妇女（居民委员会组织法第八条）。另选当选人中也无妇女的，请改为认定无效")
 	}
 }
 
@@ -199,7 +199,7 @@ func (f Facts) reseatingNotice() procedure.Posted {
 	switch {
 	case f.SameWinners:
 		notice.Title, notice.Text = f.Name+"：选举结果更正公告",
-			"经核实，已经公布的结果有误，现予更正，当选人不变。"+notice.Text
+			"经核实，已公布的结果有误，现予更正，当选人不变。"+notice.Text
 	case f.Own:
 		notice.Text += "经核实，" + f.Name + "的当选人更正如下，其他人的当选有效："
 	default:
@@ -212,7 +212,7 @@ func (f Facts) reseatingNotice() procedure.Posted {
 func (f Form) reseatingRows() (body blocks.Body) {
 	for _, row := range f.Reseated {
 		body = blocks.Join(body,
-			blocks.Text(fmt.Sprintf("%s得 %d 票，当选；原来公布的%s没有当选。", row.Winner, row.Votes, row.Announced)))
+			blocks.Text(fmt.Sprintf("%s得 %d 票，当选；原公布的%s未当选。", row.Winner, row.Votes, row.Announced)))
 	}
 	if f.Round == Own { // a complaint's points are the complainant's words, and its decision has a notice of its own
 		body = blocks.Join(body, blocks.Pair("理由", f.Points))

@@ -65,7 +65,7 @@ func newLevel(seat procedure.Seat, suffix, prefix string) Level {
 		}
 	}
 
-	const answered = "公布处理结果；意见写进给申诉人的书面答复"
+	const answered = "公布处理结果；意见载入给申诉人的书面答复"
 	decide := procedure.Stage{
 		Name:        "decide" + suffix,
 		Title:       prefix + "处理申诉",
@@ -80,13 +80,13 @@ func newLevel(seat procedure.Seat, suffix, prefix string) Level {
 		Options: []procedure.Option{
 			forward(procedure.Object, "申诉不成立，维持选举结果", "不成立", answered),
 			forward(procedure.Keep, "反映的问题属实，不影响选举结果", "属实，不影响结果", answered),
-			forward(election.Recount, "计票有疑问，重新清点", "重新清点", "清点以后登记结果，再答复申诉人"),
-			forward(election.Annul, "申诉成立，认定选举或者当选无效", "成立", "接着写明哪些无效，公布以后才生效"),
+			forward(election.Recount, "计票有疑问，重新清点", "重新清点", "清点后登记结果，再答复申诉人"),
+			forward(election.Annul, "申诉成立，认定选举或者当选无效", "成立", "随后填写无效范围，公布后生效"),
 			{Answer: procedure.Abandon, Label: "申诉人撤回申诉", Said: "已撤回", Effect: procedure.Stop, Opinion: true},
 		},
 	}
 
-	unchanged := forward(procedure.Keep, "已经清点，以现在公布的结果为准", "已重新清点", answered)
+	unchanged := forward(procedure.Keep, "已清点，以当前公布的结果为准", "已重新清点", answered)
 	unchanged.Attachment = true
 	recount := procedure.Stage{
 		Name:        electing.RecountStage + suffix,
@@ -95,14 +95,14 @@ func newLevel(seat procedure.Seat, suffix, prefix string) Level {
 		Seat:        seat,
 		EscalateTo:  district,
 		Does:        "组织重新清点封存的选票，登记结果",
-		Undated:     "在处理申诉的期限内办完",
+		Undated:     "在处理申诉的期限内办结",
 		RecusalRule: interestedRecuse,
 		Basis:       procedure.DefaultBasis(DecisionFigure, "申诉涉及计票的，重新清点封存的选票"),
 		Options: []procedure.Option{
 			unchanged,
-			forward(Reseat, "已经备案的结果有误，按清点的结果更正", "更正结果",
-				"接着写明更正的当选人或者数字，公布以后才生效"),
-			forward(election.Annul, "公布的当选人有误，认定无效", "当选人有误", "接着写明哪些无效，公布以后才生效"),
+			forward(Reseat, "已备案的结果有误，按清点的结果更正", "更正结果",
+				"随后填写更正的当选人或数据，公布后生效"),
+			forward(election.Annul, "公布的当选人有误，认定无效", "当选人有误", "随后填写无效范围，公布后生效"),
 		},
 	}
 
@@ -110,12 +110,12 @@ func newLevel(seat procedure.Seat, suffix, prefix string) Level {
 		Name:         "annul" + suffix,
 		Title:        prefix + "认定无效",
 		Segment:      "处理",
-		Does:         "写明哪些无效和理由，公布",
+		Does:         "填写无效范围和理由并公布",
 		Seat:         seat,
 		EscalateTo:   district,
 		NoEarlierDay: true,
-		Basis:        procedure.Basis{Text: "本平台设定：选举违反程序的，由街道或者区级机关认定无效", Tag: "D"},
-		Undated:      "查清以后及时认定",
+		Basis:        procedure.Basis{Text: "系统默认：选举违反程序的，由街道或区级机关认定无效", Tag: "D"},
+		Undated:      "查清后及时认定",
 		RecusalRule:  interestedRecuse,
 		Editing: procedure.Editing{
 			EditsForm:   true,
@@ -128,7 +128,7 @@ func newLevel(seat procedure.Seat, suffix, prefix string) Level {
 				Label:  "公布无效的认定",
 				Said:   "认定无效",
 				Effect: procedure.Forward,
-				After:  "立即生效，不能撤回，复核也不能撤销；街道随后定下重新选举的日期",
+				After:  "立即生效，不可撤回，复核也不可撤销；街道随后确定重新选举的日期",
 			},
 			{
 				Answer:  procedure.Abandon,
@@ -149,7 +149,7 @@ var Repeat = procedure.Stage{
 	Name:             "repeat",
 	Title:            "重新选举",
 	Segment:          "重新选举",
-	Does:             "登记居民代表会议定下的日期，发起重新选举",
+	Does:             "登记居民代表会议确定的日期，发起重新选举",
 	Seat:             street,
 	EscalateTo:       district,
 	AwaitsCorrection: true,
@@ -178,11 +178,11 @@ func Complaints() procedure.Procedure {
 	p.Name = "选举结果申诉"
 	p.Prefix = "XS"
 	p.Start = "登记申诉"
-	p.Summary = "居民对换届选举或者补选的结果有异议，书面向街道或者区里申诉；选举办结以后也可以。处理期间结果仍然有效。备案以后自己发现登记有误的，也在这里更正。"
+	p.Summary = "居民对换届选举或补选结果有异议的，可向街道或区级机关书面申诉，选举办结后仍可提出。处理期间结果仍然有效。备案后自查发现登记有误的，也通过本事项更正。"
 	p.Duration = "收到后 30 日内作出处理决定；不服的，15 日内向上一级申请复核"
-	p.Prepare = []string{"书面申诉，哪天收到", "申诉人的姓名和电话"}
-	p.Decides = []string{"收到申诉的街道或者区级机关处理", "不服的，上一级复核"}
-	p.Bound, p.SealedWhy = true, "申诉只能由申诉人撤回：在办理时登记。"
+	p.Prepare = []string{"书面申诉及收到日期", "申诉人的姓名和电话"}
+	p.Decides = []string{"收到申诉的街道或区级机关处理", "对处理决定不服的，由上一级机关复核"}
+	p.Bound, p.SealedWhy = true, "申诉只能由申诉人撤回，由办理人在办理时登记。"
 	p.Stages = []procedure.Stage{
 		Street.Decide, District.Decide, Street.Recount, District.Recount, Street.Reseat, District.Reseat, Street.Annul,
 		District.Annul, Repeat,
@@ -199,11 +199,11 @@ func Annulments() procedure.Procedure {
 	p.Name = "认定选举无效"
 	p.Prefix = "WX"
 	p.Start = "提出认定"
-	p.Summary = "街道或者区里发现选举违反程序，认定整个选举、部分职务的选举或者某人的当选无效；备案、办结以后也可以。"
+	p.Summary = "街道或区级机关发现选举违反程序的，认定整个选举、部分职务的选举或个别人员的当选无效；备案、办结后仍可认定。"
 	p.Duration = "认定无效后 30 日内重新选举"
-	p.Prepare = []string{"哪个社区的选举", "查明的事实"}
-	p.Decides = []string{"街道或者区级机关认定", "街道发起重新选举"}
-	p.Bound, p.SealedWhy = true, "不再认定的，请在待办里点「不认定无效」。已经公布的认定不能撤销。"
+	p.Prepare = []string{"涉及的社区和选举", "查明的事实"}
+	p.Decides = []string{"街道或区级机关认定", "街道发起重新选举"}
+	p.Bound, p.SealedWhy = true, "不再认定的，请在待办中点击「不认定无效」。已公布的认定不可撤销。"
 	p.Stages = []procedure.Stage{Street.Annul, District.Annul, Repeat}
 	p.Graph = annulmentFlowchart
 	p.Schema, p.UI = annulmentSchema, annulmentUI

@@ -46,10 +46,10 @@ export function BallotResult({ result: r }: { result: CountedBallot }) {
                     {o.need && !v.missing && !v.elected ? (
                       <span className="muted">
                         {o.woman_first
-                          ? `得票过线，未当选；妇女成员${o.woman_first}优先当选`
+                          ? `达到当选票数，未当选；妇女成员${o.woman_first}优先当选`
                           : isTiedForOpenSeat(o, v.for)
-                            ? "得票过线，票数相同，本次未能确定当选"
-                            : "得票过线，不在这次的当选名单里"}
+                            ? "达到当选票数，票数相同，本次未能确定当选"
+                            : "达到当选票数，未列入本次当选名单"}
                       </span>
                     ) : null}
                     {v.elected && !r.confirmed && <span className="tag tag-yellow">待监票人确认</span>}

@@ -14,7 +14,7 @@ export function ClosePolls({ number, ballot }: { number: string; ballot: Electio
   return (
     <div className="row">
       <span className="muted">
-        名单上的 {ballot.voters} 人都已经投票的（居民代表会议：到会的代表都已经投票的），不必等到这个时间：
+        名单所列 {ballot.voters} 人均已投票的（居民代表会议为到会代表均已投票），可提前结束：
       </span>
       <Button onClick={() => setOpen(true)}>登记投票结束</Button>
       {open && <CloseDialog number={number} ballot={ballot.n} onCancel={() => setOpen(false)} />}
@@ -36,13 +36,13 @@ function CloseDialog({ number, ballot, onCancel }: { number: string; ballot: num
     <Modal
       open
       title="登记投票结束"
-      okText="都已投票，开始计票"
+      okText="均已投票，开始计票"
       confirmLoading={close.isPending}
       onOk={() => form.submit()}
       onCancel={onCancel}
     >
       <Form form={form} layout="vertical" onFinish={(body) => close.mutate(body)}>
-        <Form.Item name="issued" label="各投票站一共发出的选票" rules={[{ required: true, message: "请填写张数" }]}>
+        <Form.Item name="issued" label="各投票站发出的选票总数" rules={[{ required: true, message: "请填写张数" }]}>
           <NumberInput min={1} />
         </Form.Item>
       </Form>
@@ -69,7 +69,7 @@ export function EarlyClose({ number, ballot }: { number: string; ballot: Electio
         </span>
         {ballot.may_reopen && (
           <Popconfirm
-            title="已经录入的计票单作废，投票结束以后重新录入。"
+            title="已录入的计票单将作废，须在投票结束后重新录入。"
             okText="继续投票"
             onConfirm={() => reopen.mutate()}
           >

@@ -58,10 +58,10 @@ export default function ConfirmPosts({ due }: { due: DuePost[] }) {
               <div className="due-change">
                 {c.due.eligible && c.due.eligible.length > 1 && (
                   <div>
-                    <p>请向社区问明由谁担任。不选的，岗位先空着。</p>
+                    <p>请向社区核实任职人员。未选择的，该岗位暂时空缺。</p>
                     <Radio.Group
                       name={keyOf(c)}
-                      aria-label="由谁担任"
+                      aria-label="任职人员"
                       options={c.due.eligible}
                       value={c.due.elected}
                       onChange={(e) => setChoices({ ...choices, [keyOf(c)]: e.target.value })}
@@ -70,18 +70,18 @@ export default function ConfirmPosts({ due }: { due: DuePost[] }) {
                 )}
                 {c.account && (
                   <p>
-                    今天起由{c.account.name}担任（账号 {c.account.user}）
+                    即日起由{c.account.name}担任（账号 {c.account.user}）
                   </p>
                 )}
-                {lacksAccount(c) && c.hasNamesakes && <p>已有同名的账号。是本人的，请先在账号列表里给他任职。</p>}
+                {lacksAccount(c) && c.hasNamesakes && <p>已存在同名账号。如确为本人，请先在账号列表中为其办理任职。</p>}
                 {lacksAccount(c) && (
                   <Button size="small" onClick={() => setNewcomer(c.name)}>
-                    给{c.name}新建账号
+                    为{c.name}新建账号
                   </Button>
                 )}
                 {c.ends.map(({ name, post, otherDuties }) => (
                   <p key={post.id}>
-                    免去{name}的「{postName(post)}」{otherDuties && "。这个自设岗位还有别的职责，会一起免去"}
+                    免去{name}的「{postName(post)}」{otherDuties && "。该自设岗位的其他职责将一并免去"}
                   </p>
                 ))}
               </div>

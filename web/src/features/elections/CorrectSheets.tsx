@@ -24,7 +24,7 @@ function ReasonDialog({ number, ballot, onDone }: { number: string; ballot: numb
 
   const onSuccess = () => {
     onDone();
-    void message.success("已经提出，等街道确认。");
+    void message.success("更正申请已提交，待街道确认。");
   };
   const send = ({ reason }: { reason: string }) => propose.mutate({ ballot, reason }, { onSuccess });
 
@@ -38,9 +38,9 @@ function ReasonDialog({ number, ballot, onDone }: { number: string; ballot: numb
       onCancel={onDone}
     >
       <p>
-        街道确认以后，各投票站的计票单由两个人重新录入，监票人确认，结果重新公布，写明原为多少、现为多少。原来的录入记录保留。
+        街道确认后，各投票站的计票单由两人重新录入，经监票人确认后重新公布结果，并注明更正前后的数据。原录入记录予以保留。
       </p>
-      <p className="muted">此后还没有使用的投票随即取消；已经使用的，结果不变就仍然有效，结果改变就公告作废。</p>
+      <p className="muted">后续投票尚未进行的，随即取消；已进行的，结果不变则仍然有效，结果改变则公告作废。</p>
       <Form form={form} layout="vertical" onFinish={send}>
         <Form.Item
           name="reason"

@@ -14,15 +14,15 @@ export function CountReadings({ ballot }: { ballot: ElectionBallot }) {
         <Alert
           type="warning"
           showIcon
-          title="有人反复录入，请监票人对照纸质计票单核实"
+          title="存在反复录入的情况，请监票人对照纸质计票单核实"
           description={ballot.repeated.join("")}
         />
       )}
       <details>
         <summary>录入记录（{readings.length} 次）</summary>
-        <p className="muted">每一次录入都保留。数字给监票人、街道和审计看；计票单定下来以前，能录入的人都看不到。</p>
+        <p className="muted">历次录入均予保留，数据供监票人、街道和审计人员查看；计票单确定前，有录入权限的人员均无法查看。</p>
         {ballot.votes_withheld && (
-          <p className="muted">为保护流动票箱选民的投票秘密，各计票单只显示选票张数，得票只公布合计。</p>
+          <p className="muted">为保护流动票箱选民的投票秘密，各计票单仅显示选票张数，得票仅公布合计。</p>
         )}
         <ol className="stack">
           {readings.map((r, i) => (

@@ -35,7 +35,7 @@ export function CountSheets({ number, ballot, may: allowed }: Props) {
           {ballot.recount.name}要求重新清点{ballot.recount.stations.join("、")}，其余投票站的计票单保留。
         </p>
       )}
-      <p className="muted">每个投票站的计票单由两个人分别录入，一致才能计票；互相看不到对方的数字。</p>
+      <p className="muted">每个投票站的计票单由两人分别录入，一致后方可计票；双方均无法查看对方的数据。</p>
       <ul className="count-sheets">
         {ballot.sheets.map((s) => (
           <li key={s.station} className="count-sheet">
@@ -74,10 +74,10 @@ interface SheetProps {
 function Standing({ of: s, host }: SheetProps) {
   const names = s.entered.map((e) => e.name).join("、");
   if (s.state === "void" || s.state === "suspended") {
-    return <span className="tag tag-red">{s.state === "void" ? "不用录入" : "投票中止"}</span>;
+    return <span className="tag tag-red">{s.state === "void" ? "无需录入" : "投票中止"}</span>;
   }
   if (s.no_sheet) {
-    return <span className="tag tag-yellow">投票结束以后录入</span>;
+    return <span className="tag tag-yellow">投票结束后录入</span>;
   }
   if (host) {
     return <span className="tag tag-grey">随{host}的计票单录入</span>;
@@ -86,12 +86,12 @@ function Standing({ of: s, host }: SheetProps) {
     return <span className="tag tag-accent">{names}已核对一致</span>;
   }
   if (s.entered.length === 2) {
-    return <span className="tag tag-red">{names}录入的不一致</span>;
+    return <span className="tag tag-red">{names}录入不一致</span>;
   }
   return s.entered.length === 1 ? (
-    <span className="tag tag-yellow">{names}已录，等另一个人</span>
+    <span className="tag tag-yellow">{names}已录入，待第二人录入</span>
   ) : (
-    <span className="tag tag-grey">还没有录入</span>
+    <span className="tag tag-grey">尚未录入</span>
   );
 }
 
@@ -107,7 +107,7 @@ function Enter({ of: s, host, onClick }: SheetProps & { onClick: () => void }) {
   if (s.entered.length === 2 && !s.mine) {
     return (
       <>
-        <span className="muted">请他们两人对照纸质计票单改正。他们不能来的：</span>
+        <span className="muted">请两位录入人对照纸质计票单更正。如其无法到场：</span>
         <Button size="small" onClick={onClick} aria-label={`${s.station}：作为第三人录入（${me.user.name}）`}>
           作为第三人录入
         </Button>
@@ -128,8 +128,8 @@ function Enter({ of: s, host, onClick }: SheetProps & { onClick: () => void }) {
 function Differences({ of: s }: { of: CountSheetView }) {
   return (
     <div>
-      <p className="muted">这几项不一致，请各自对照纸质计票单核对：</p>
-      <ul aria-label={`${s.station}不一致的项`}>
+      <p className="muted">以下项目不一致，请各自对照纸质计票单核对：</p>
+      <ul aria-label={`${s.station}不一致的项目`}>
         {s.differences?.map((d) => (
           <li key={d.what}>{d.what}</li>
         ))}

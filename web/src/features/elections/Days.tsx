@@ -19,15 +19,15 @@ export function Days({ board }: { board: ElectionBoard }) {
         {board.left > 0 && (
           <>
             <DatePicker
-              aria-label="推算另一个选举日"
-              placeholder="推算另一个选举日"
+              aria-label="推算其他选举日"
+              placeholder="推算其他选举日"
               value={day ? dayjs(day) : null}
               defaultPickerValue={dayjs(board.day)}
               format={dayFormats}
               showNow={false}
               onChange={(d) => setDay(d ? d.format("YYYY-MM-DD") : undefined)}
             />
-            {day && <Button onClick={() => setDay(undefined)}>回到现在的安排</Button>}
+            {day && <Button onClick={() => setDay(undefined)}>返回当前日程</Button>}
           </>
         )}
       </div>
@@ -48,7 +48,7 @@ function Trial({ of: t }: { of: ElectionTrial }) {
     <>
       <FindingsAlert
         type={against.length > 0 ? "error" : "info"}
-        title={`日程推算：选举日改为${shortDay(t.day)}，${t.moves.length} 项日期要变。办件没有改动。`}
+        title={`日程推算：选举日改为${shortDay(t.day)}，${t.moves.length} 项日期将随之变更。本次推算不修改办件。`}
         findings={against}
       />
       <DayLine line={t.line} moved={new Map(t.moves.map((m) => [m.key, m.from]))} />

@@ -13,7 +13,7 @@ export default function DuePosts() {
   }
   return (
     <section className="panel panel-pad stack" aria-labelledby="due-posts-title">
-      <h2 id="due-posts-title">换届以后要调整的岗位</h2>
+      <h2 id="due-posts-title">换届后待调整岗位</h2>
       <Suspense>
         <ConfirmPosts due={due} />
       </Suspense>

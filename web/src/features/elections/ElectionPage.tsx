@@ -61,7 +61,7 @@ function BoardView({ board }: { board: ElectionBoard }) {
         <Button onClick={() => document.getElementById("papers")?.scrollIntoView()}>票证和表格</Button>
       </PageHead>
       <Rulings board={board} />
-      {findings.length > 0 && <FindingsAlert title="日期需要留意" findings={findings} />}
+      {findings.length > 0 && <FindingsAlert title="日期提醒" findings={findings} />}
       {[...board.ballots].reverse().map((b) => (
         <Ballot key={b.n} board={board} ballot={b} />
       ))}
@@ -80,7 +80,7 @@ function BoardView({ board }: { board: ElectionBoard }) {
 
 function Contests({ of }: { of: Contest[] }) {
   if (of.length === 0) {
-    return <p className="muted">选举办法通过以后，这里列出职务和名额。</p>;
+    return <p className="muted">选举办法通过后，此处显示职务和名额。</p>;
   }
   return (
     <dl className="pairs">
@@ -89,7 +89,7 @@ function Contests({ of }: { of: Contest[] }) {
           <dt>
             {c.label} <span className="muted">{c.seats} 名</span>
           </dt>
-          <dd>{c.candidates?.join("、") || <span className="muted">还没有提名</span>}</dd>
+          <dd>{c.candidates?.join("、") || <span className="muted">尚未提名</span>}</dd>
         </div>
       ))}
     </dl>
@@ -99,7 +99,7 @@ function Contests({ of }: { of: Contest[] }) {
 /** Why the sheets were set aside and must be entered again: the open task of the count says so. */
 function Recount({ number }: { number: string }) {
   const why = useCase(number).data?.tasks.find((t) => t.stage === "count" && isOpen(t))?.subject;
-  return why ? <Alert type="error" showIcon title="上一次没有计成票，请核对计票单" description={why} /> : null;
+  return why ? <Alert type="error" showIcon title="上次计票未成功，请核对计票单" description={why} /> : null;
 }
 
 /** Leads the witness, who may just have entered the last sheet, to the confirmation of the result. */
@@ -111,7 +111,7 @@ function Confirm({ number }: { number: string }) {
       type="primary"
       tabIndex={-1}
     >
-      去确认计票结果
+      前往确认计票结果
     </LinkButton>
   ) : null;
 }
@@ -136,7 +136,7 @@ function Ballot({ board, ballot: b }: { board: ElectionBoard; ballot: ElectionBa
       )}
       {b.result && !b.result.confirmed && (
         <p className="muted">
-          发现录错了的，请告诉监票人：由他在待办「监票」里点「数字有疑问，重新清点」，勾选那个投票站，就可以重新录入。结果还没有公布，不发更正公告。
+          如发现录入有误，请告知监票人，由其在「监票」待办中点击「数字有疑问，重新清点」并勾选相应投票站后重新录入。因结果尚未公布，不发布更正公告。
         </p>
       )}
       {b.may_correct && <CorrectSheets number={board.case.number} ballot={b} />}

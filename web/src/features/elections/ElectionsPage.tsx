@@ -25,7 +25,7 @@ export function Component() {
   return (
     <ListPage
       title="换届选举"
-      hint="各社区的换届到了哪一步，有问题的在前。党组织换届列在下面。"
+      hint="各社区换届进度，存在问题的优先显示。党组织换届见下方。"
       actions={
         <div className="row">
           <LinkButton to="/elections/terms">各社区任期</LinkButton>
@@ -34,9 +34,9 @@ export function Component() {
         </div>
       }
       pages={useElections(filter)}
-      emptyTitle="没有正在办的居委会换届"
-      empty="街道在「发起事项」里选「换届工作」。已选出的社区列在下方「两委班子」。"
-      widen="可以选上一级的单位。"
+      emptyTitle="暂无在办的居委会换届"
+      empty="街道可在「发起事项」中选择「换届工作」。已完成选举的社区列在下方「两委班子」。"
+      widen="可选择上一级单位查看。"
       filters={<UnitFilter label="街道或社区" />}
       above={
         <>
@@ -68,7 +68,7 @@ const partWords: Partial<Record<ElectionPart["state"], string>> = {
   done: "已办",
   late: "已过期",
   today: "今天",
-  failed: "没有成立",
+  failed: "不成立",
 };
 
 /** A day of another year has its year on a line of its own: a part is too narrow for both. */
@@ -109,7 +109,7 @@ function Row({ of: r }: { of: ElectionRow }) {
             {next.title} <span className="muted num election-when">{shortDay(next.day)}</span>
           </span>
         ) : (
-          <span className="muted">{r.case.next_title || (undecided ? "" : "各项都已办理")}</span>
+          <span className="muted">{r.case.next_title || (undecided ? "" : "各项均已办理")}</span>
         )}
       </div>
       {r.outcome && r.quorum && r.turnout && (

@@ -18,7 +18,7 @@ export function ExpiringTerms({ filter }: { filter: { unit?: string } }) {
     <section className="panel panel-pad stack" aria-labelledby="ending-title">
       <div className="row">
         <h2 id="ending-title" className="grow">
-          任期将满，还没有部署换届 <span className="muted num">{soon.length} 个社区</span>
+          任期将满，尚未部署换届 <span className="muted num">{soon.length} 个社区</span>
         </h2>
         {mine.length > 0 && (
           <LinkButton to={renewalLink(mine)} type="primary">

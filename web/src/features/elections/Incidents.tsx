@@ -27,12 +27,12 @@ export function Incidents({ board }: { board: ElectionBoard }) {
   }
   return (
     <section className="panel panel-pad stack" aria-labelledby="incidents-title">
-      <h2 id="incidents-title">投票站有情况</h2>
+      <h2 id="incidents-title">投票站异常情况</h2>
       {ruling && (
         <Alert
           type="warning"
           showIcon
-          title={`${ruling.subject}。等${ruling.holder.unit_name}作出处理决定。`}
+          title={`${ruling.subject}。待${ruling.holder.unit_name}作出处理决定。`}
           action={
             ruling.my && (
               <LinkButton to={taskLink(detail, ruling.id)} type="primary">
@@ -48,7 +48,7 @@ export function Incidents({ board }: { board: ElectionBoard }) {
         ))}
       </div>
       <p className="muted">
-        每项决定都须写明理由，随即公告。由谁决定、几日内重新投票是本平台设定的，见
+        每项决定均须写明理由，随即公告。决定人和重新投票期限为系统默认，详见
         <HandbookLink page="counting#哪些是本平台设定的" />。
       </p>
     </section>

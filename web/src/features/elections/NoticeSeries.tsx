@@ -21,9 +21,9 @@ export default function NoticeSeries({ detail }: CaseProps) {
   return (
     <Fold
       title="全套公告"
-      summary={`已公布 ${set.filter((n) => n.notice).length} 份，还有 ${set.filter((n) => !n.notice).length} 份`}
+      summary={`已公布 ${set.filter((n) => n.notice).length} 份，未公布 ${set.filter((n) => !n.notice).length} 份`}
     >
-      <PlainTable titles={["号", "公告", "什么时候"]}>
+      <PlainTable titles={["编号", "公告", "公布时间"]}>
         {set.map((n) => (
           <tr key={n.what}>
             <td className="num">{n.no}</td>
@@ -42,5 +42,5 @@ function whenOf(n: SeriesNotice): string {
   if (n.notice) {
     return "已公布";
   }
-  return [n.day && shortDay(n.day), n.if && `${n.if}才有`].filter(Boolean).join("，");
+  return [n.day && shortDay(n.day), n.if && `${n.if}公布`].filter(Boolean).join("，");
 }

@@ -17,11 +17,11 @@ export function OutcomeTag({ of }: { of: BallotOutcome }) {
 /** The turnout against the threshold. Until all stations are counted, it is that of the counted ones. */
 export function QuorumLine({ of: q, counted, stations }: { of: Quorum; counted: number; stations: number }) {
   const whole = counted >= stations;
-  const rule = q.rule ? `须${q.rule}，至少 ${grouped(q.need)} 人` : "这次投票不要求参加的人数";
+  const rule = q.rule ? `须${q.rule}，至少 ${grouped(q.need)} 人` : "本次投票无参加人数要求";
   if (counted === 0) {
     return (
       <span className="num">
-        名单 {grouped(q.voters)} 人；{q.rule && "参加投票的"}
+        名单 {grouped(q.voters)} 人；{q.rule && "参加投票人数"}
         {rule}
       </span>
     );
@@ -33,7 +33,7 @@ export function QuorumLine({ of: q, counted, stations }: { of: Quorum; counted: 
       {q.rule && "，"}
       {q.missing > 0 ? (
         <strong className={whole ? "quorum-short" : undefined}>
-          {whole ? "差" : "还差"} {grouped(q.missing)} 人
+          {whole ? "差" : "尚差"} {grouped(q.missing)} 人
         </strong>
       ) : (
         q.rule && "已达到"

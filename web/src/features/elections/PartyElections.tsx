@@ -14,7 +14,7 @@ export function PartyElections({ filter }: { filter: { unit?: string } }) {
   return (
     <section className="panel panel-pad stack" aria-labelledby="party-title">
       <h2 id="party-title">党组织换届</h2>
-      <PlainTable className="plain-table card-table" titles={["选举", "状态", "到哪一步，或者结果"]}>
+      <PlainTable className="plain-table card-table" titles={["选举", "状态", "当前环节或结果"]}>
         {cases.map((c) => (
           <tr key={c.number}>
             <th scope="row" className="card-title">
@@ -24,7 +24,7 @@ export function PartyElections({ filter }: { filter: { unit?: string } }) {
               <StateTag state={c.state} name={c.state_name} />
             </td>
             <td>
-              {c.result ?? [c.next_title ?? c.segment, c.next_who].filter(Boolean).join("，等")}{" "}
+              {c.result ?? [c.next_title ?? c.segment, c.next_who].filter(Boolean).join("，当前办理人：")}{" "}
               {c.next_day && <span className="muted num">{shortDay(c.next_day)}前</span>}
               {c.card === "red" && <span className="tag tag-red">已超期</span>}
             </td>
@@ -33,7 +33,7 @@ export function PartyElections({ filter }: { filter: { unit?: string } }) {
       </PlainTable>
       {hasNextPage && (
         <div>
-          <Button onClick={() => void fetchNextPage()}>更早的</Button>
+          <Button onClick={() => void fetchNextPage()}>加载更多</Button>
         </div>
       )}
     </section>

@@ -16,10 +16,10 @@ export function PollsOpen({ closes }: { closes: string }) {
     <Alert
       type="info"
       showIcon
-      title={`投票到 ${moment(closes)} 结束`}
+      title={`投票于 ${moment(closes)} 结束`}
       description={
         <div className="stack">
-          <p>结束以后各票箱集中当众开箱，才能录入计票单。</p>
+          <p>投票结束后，各票箱集中当众开箱，此后方可录入计票单。</p>
           {virtual && (
             <div>
               <Button loading={jump.isPending} onClick={() => jump.mutate()}>

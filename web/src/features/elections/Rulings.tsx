@@ -23,7 +23,7 @@ export function Rulings({ board }: Props) {
       ))}
       {contestable && (
         <p className="muted">
-          对结果有异议的，由街道或者区里<Link to="/launch/election-complaint">登记申诉</Link>；查明选举违反程序的，
+          对结果有异议的，由街道或区级机关<Link to="/launch/election-complaint">登记申诉</Link>；查明选举违反程序的，
           <Link to="/launch/election-void">认定选举无效</Link>。
         </p>
       )}

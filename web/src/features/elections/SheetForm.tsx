@@ -88,7 +88,7 @@ export function SheetForm({ number, ballot, sheet, onDone }: Props) {
       e.preventDefault();
       const { cells, unplaced } = pasted(lines, ballot.contests, key, block);
       write(cells);
-      setProblem(unplaced.length > 0 ? `粘贴的这几行没有对上，请核对后手工填写：${unplaced.join("；")}` : undefined);
+      setProblem(unplaced.length > 0 ? `以下粘贴内容未能匹配，请核对后手工填写：${unplaced.join("；")}` : undefined);
     }
   };
   const cell = ({ key, label, kind }: Cell) => {
@@ -104,7 +104,7 @@ export function SheetForm({ number, ballot, sheet, onDone }: Props) {
         enterKeyHint="next"
         autoComplete="off"
         maxLength={30}
-        placeholder={known[key] ? `按 ${known[key]} 计` : kind && { name: "另选他人", optional: "可不填" }[kind]}
+        placeholder={known[key] ? `按 ${known[key]} 计` : kind && { name: "另选他人", optional: "选填" }[kind]}
         value={text}
         onChange={(e) => write({ [key]: e.target.value })}
         onFocus={(e) => e.target.select()}
@@ -150,7 +150,7 @@ export function SheetForm({ number, ballot, sheet, onDone }: Props) {
     >
       <h3>{sheet.station}的计票单</h3>
       <p className="muted">
-        没有的填 0；没有统计的，写着「可不填」的格可以空着。回车到下一格，方向键移动；可以粘贴从 Excel 复制的一块数字。
+        无票数的填 0；标注「选填」的项目未统计时可留空。按回车键进入下一格，按方向键移动；支持粘贴从 Excel 复制的数据区域。
       </p>
       {Boolean(sheet.mobile) && (
         <Alert
@@ -159,14 +159,14 @@ export function SheetForm({ number, ballot, sheet, onDone }: Props) {
           title="流动票箱单独唱票会暴露选民的选择。能够混合计票的，请在投票站的计票单上录入。"
         />
       )}
-      {Boolean(sheet.came) && <p className="muted">发出选票不填的，按领票登记的人数计。</p>}
+      {Boolean(sheet.came) && <p className="muted">未填写发出选票数的，按领票登记人数计算。</p>}
       <PapersGrid layout={ballot} draft={filled} cell={cell} />
       <MixedBoxes ballot={ballot} host={sheet} draft={filled} cell={cell} onChange={(boxes) => change({ boxes })} />
       {layout.withoutVotes && (
         <Alert
           type="info"
           showIcon
-          title={`参加投票的不足 ${ballot.quorum.need} 人，本次投票不成立，无需录入得票。`}
+          title={`参加投票人数不足 ${ballot.quorum.need} 人，本次投票不成立，无需录入得票。`}
           action={<Button onClick={() => setWantsVotes(true)}>录入得票</Button>}
         />
       )}
@@ -189,7 +189,7 @@ export function SheetForm({ number, ballot, sheet, onDone }: Props) {
           name="explanation"
           rows={2}
           maxLength={200}
-          placeholder="数字有疑点的才填：写明原因。监票人会看到，并随结果公布"
+          placeholder="数据有疑点时请写明原因，供监票人查看，并随结果公布"
           value={draft.explanation}
           onChange={(e) => change({ explanation: e.target.value })}
         />
@@ -198,7 +198,7 @@ export function SheetForm({ number, ballot, sheet, onDone }: Props) {
         <Button type="primary" loading={count.isPending} onClick={() => void submit()}>
           提交计票单
         </Button>
-        <Button onClick={onDone}>收起，稍后再录</Button>
+        <Button onClick={onDone}>收起，稍后录入</Button>
       </div>
     </form>
   );

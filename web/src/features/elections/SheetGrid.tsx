@@ -43,8 +43,8 @@ export function PapersGrid({ layout, draft, cell }: Props) {
     <div>
       <Labelled line={papersLine(layout)} cell={cell} />
       <p className="count-sums num">
-        {lost > 0 && `有 ${lost} 张没有收回`}
-        {lost < 0 && <strong>收回的比发出的多 {-lost} 张</strong>}
+        {lost > 0 && `有 ${lost} 张未收回`}
+        {lost < 0 && <strong>收回选票比发出选票多 {-lost} 张</strong>}
       </p>
     </div>
   );
@@ -98,7 +98,7 @@ export function OfficeGrid({ layout, contest: c, draft, cell, papers, onOthers }
       <Sums contest={c} draft={draft} papers={papers} />
       {c.office !== "recalled" && (
         <div>
-          <Button onClick={() => onOthers([...women, false])}>加一位另选他人</Button>
+          <Button onClick={() => onOthers([...women, false])}>添加另选他人</Button>
         </div>
       )}
     </fieldset>
@@ -119,9 +119,9 @@ function Sums({ contest, draft, papers }: Pick<OfficeProps, "contest" | "draft" 
   }
   return (
     <p className="count-sums num">
-      赞成合计 {votes} 票；除去无效票、弃权票，有 {marked} 张。
-      {unexplained > 0 && <strong>还有 {unexplained} 张没有着落</strong>}
-      {excess > 0 && <strong>赞成票多了 {excess} 票</strong>}
+      赞成合计 {votes} 票；扣除无效票、弃权票后共 {marked} 张。
+      {unexplained > 0 && <strong>尚有 {unexplained} 张未计入</strong>}
+      {excess > 0 && <strong>赞成票超出 {excess} 票</strong>}
     </p>
   );
 }

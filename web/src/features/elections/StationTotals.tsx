@@ -33,10 +33,10 @@ export function StationTotals({ of: b }: { of: ElectionBallot }) {
           <dd className="num">
             收回 {returned} 张 <span className="muted">占名单的 {share(returned, b.voters)}</span>
             {leftOut.length > 0 && <span className="day-why">不含不计票的{leftOut.join("、")}</span>}
-            {waiting.length > 0 && <span className="day-why">不含还没有核对一致的{waiting.join("、")}</span>}
+            {waiting.length > 0 && <span className="day-why">不含尚未核对一致的{waiting.join("、")}</span>}
             {b.result && b.result.returned > returned && (
               <span className="day-why">
-                结果按 {b.result.returned} 张计算：作废票箱的 {b.result.returned - returned} 张算作参加投票，按无效票计
+                结果按 {b.result.returned} 张计算：作废票箱的 {b.result.returned - returned} 张计入参加投票人数，按无效票计
               </span>
             )}
           </dd>

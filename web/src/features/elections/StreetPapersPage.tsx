@@ -29,7 +29,7 @@ export function Component() {
       <PageHead
         trail={<Link to="/elections">换届选举</Link>}
         title="批量打印"
-        help="一次打印各社区的同一种票证，每个社区另起一页。"
+        help="批量打印各社区的同一种票证，每个社区另起一页。"
       />
       <search className="filters" aria-label="筛选社区">
         <UnitFilter label="街道或社区" />
@@ -39,12 +39,12 @@ export function Component() {
           {(rows) => {
             const cases = rows.map((r) => r.case).filter((c) => c.kind !== "recall");
             if (tooMany) {
-              return <Alert type="info" showIcon title={`一次最多打印 ${mostCases} 个社区，请先选一个街道。`} />;
+              return <Alert type="info" showIcon title={`一次最多打印 ${mostCases} 个社区，请先选择一个街道。`} />;
             }
             if (hasNextPage) {
-              return <p className="muted">正在读取各社区…</p>;
+              return <p className="muted">正在加载社区数据…</p>;
             }
-            return cases.length === 0 ? <EmptyState title="没有正在办的选举" /> : <StreetPapers cases={cases} />;
+            return cases.length === 0 ? <EmptyState title="暂无在办的选举" /> : <StreetPapers cases={cases} />;
           }}
         </Loaded>
       </div>

@@ -8,7 +8,7 @@ const columns: [title: string, cell: (t: StreetTotal) => string | number][] = [
   ["已选出", (t) => t.decided],
   ["须再次投票", (t) => t.open],
   ["不成立或无效", (t) => t.failed],
-  ["还没有结果", (t) => t.waiting],
+  ["暂无结果", (t) => t.waiting],
   ["参加投票", (t) => `${grouped(t.took)} / ${grouped(t.voters)}`],
   ["投票率", (t) => t.share],
 ];
@@ -38,7 +38,7 @@ export function StreetTotals({ filter }: { filter: { unit?: string } }) {
           </tr>
         ))}
       </PlainTable>
-      <p className="muted">每个社区按最近一次换届，含已经办结的。投票率只算监票人确认过的结果，不含另行选举。</p>
+      <p className="muted">各社区按最近一次换届统计，含已办结的选举。投票率仅统计经监票人确认的结果，不含另行选举。</p>
     </section>
   );
 }

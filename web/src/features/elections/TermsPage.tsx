@@ -23,13 +23,13 @@ export function Component() {
       <PageHead
         trail={<Trail links={{ "/elections": "换届选举" }} here="各社区任期" />}
         title="各社区任期"
-        help="填上届满日期，届满以前系统会提醒街道。"
+        help="填写届满日期后，系统将在届满前提醒街道。"
       />
       <Loaded query={query} rows={8}>
         {(list) =>
           list.items.length === 0 ? (
             <div className="panel">
-              <EmptyState title="还没有社区" hint="社区由系统管理员在「管理」里登记。" />
+              <EmptyState title="暂无社区" hint="社区由系统管理员在「管理」中登记。" />
             </div>
           ) : (
             <Terms list={list} />
@@ -64,12 +64,12 @@ function Terms({ list }: { list: TermList }) {
     <PlainForm className="panel" onSubmit={() => save.mutate()}>
       {empty.length > 1 && (
         <div className="row panel-pad">
-          <DayInput label="一起填写的届满日期" value={common} onChange={setCommon} />
+          <DayInput label="批量填写的届满日期" value={common} onChange={setCommon} />
           <Button
             disabled={!common}
             onClick={() => setChanged({ ...changed, ...Object.fromEntries(empty.map((t) => [t.community, common])) })}
           >
-            填入还没有日期的 {empty.length} 个社区
+            填入未填日期的 {empty.length} 个社区
           </Button>
         </div>
       )}
@@ -87,11 +87,11 @@ function Terms({ list }: { list: TermList }) {
                   onChange={(day) => setChanged({ ...changed, [t.community]: day })}
                 />
               ) : (
-                <span className="num">{t.ends || "还没有填写"}</span>
+                <span className="num">{t.ends || "尚未填写"}</span>
               )}
             </td>
             <td className="muted">
-              {t.community in changed ? "还没有保存" : sourceOf(t, list.years)}
+              {t.community in changed ? "尚未保存" : sourceOf(t, list.years)}
               {t.case && (
                 <>
                   ，<Link to={`/elections/${encodeURIComponent(t.case)}`}>正在换届</Link>

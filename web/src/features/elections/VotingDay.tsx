@@ -16,6 +16,6 @@ export function VotingDay({ of: { day, left, turnout } }: { of: Pick<ElectionRow
       投票日 {shortDay(day)}，<strong>{countdown(left)}</strong>
     </>
   ) : (
-    <>还没有定投票日</>
+    <>投票日尚未确定</>
   );
 }

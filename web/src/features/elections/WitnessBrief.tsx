@@ -31,14 +31,14 @@ function RecountChoice({ number, ballot }: { number: string; ballot: ElectionBal
   const stored = ballot.recount?.stations ?? [];
   return (
     <fieldset className="stack">
-      <legend>重新清点哪些投票站</legend>
+      <legend>需重新清点的投票站</legend>
       <Checkbox.Group
         options={ballot.sheets.filter((s) => s.state !== "void" && !s.entered_on).map((s) => s.station)}
         value={choose.isPending ? choose.variables : stored}
         onChange={(stations) => choose.mutate(stations)}
       />
       <p className="muted" role="status">
-        {stored.length > 0 ? `只重新录入${stored.join("、")}，其余的保留。` : "没有勾选：全部投票站都重新录入。"}
+        {stored.length > 0 ? `仅重新录入${stored.join("、")}，其余计票单保留。` : "未勾选时，全部投票站均重新录入。"}
       </p>
       {choose.error && <Alert type="error" showIcon title={errorMessage(choose.error)} />}
     </fieldset>

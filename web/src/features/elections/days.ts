@@ -3,7 +3,7 @@ import { percentFloor } from "../../lib/votes";
 /** Formats the days left until election day. */
 export function countdown(left: number): string {
   if (left > 0) {
-    return `还有 ${left} 天`;
+    return `剩余 ${left} 天`;
   }
   return left === 0 ? "今天投票" : `已过 ${-left} 天`;
 }

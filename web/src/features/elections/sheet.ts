@@ -181,10 +181,10 @@ export function faultIn(layout: SheetLayout, d: Draft): { key: string; message: 
     for (const c of line.cells) {
       const what = line.kind === "rest" ? `${line.name}的${c.label}` : c.label;
       if (text(c) && c.kind !== "name" && readCount(text(c)) === undefined) {
-        return { key: c.key, message: `${what}写的是“${text(c)}”，请填写整数。` };
+        return { key: c.key, message: `${what}当前为“${text(c)}”，请填写整数。` };
       }
       if (!text(c) && c.kind !== "optional" && !isUnused) {
-        const zero = c.kind === "name" ? "" : "，没有的填 0";
+        const zero = c.kind === "name" ? "" : "，如无请填 0";
         const papers = `请填写${line.kind === "box" ? line.name : ""}发出和收回的选票数。`;
         return { key: c.key, message: paperKeys.includes(c.key) ? papers : `请填写${what}${zero}。` };
       }

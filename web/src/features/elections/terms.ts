@@ -9,5 +9,5 @@ export function sourceOf(t: Term, years: number): string {
   if (t.entered_by) {
     return `${t.entered_by}填写`;
   }
-  return t.elected ? `${shortDay(t.elected)}选举，任期 ${years} 年` : "还没有填写";
+  return t.elected ? `${shortDay(t.elected)}选举，任期 ${years} 年` : "尚未填写";
 }

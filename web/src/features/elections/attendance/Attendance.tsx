@@ -21,7 +21,7 @@ export function Attendance({ board, ballot, came }: Props) {
           已领票 <strong className="num came-sum">{grouped(came.came)}</strong>{" "}
           <span className="muted num">
             / {grouped(came.voters)} 人，{share(came.came, came.voters)}
-            {voided > 0 && `；其中 ${grouped(voided)} 人的票箱已经作废`}
+            {voided > 0 && `；其中 ${grouped(voided)} 人的票箱已作废`}
           </span>
         </p>
         {board.may.enter && !ballot.result && (
@@ -31,7 +31,7 @@ export function Attendance({ board, ballot, came }: Props) {
         )}
       </div>
       {came.came > 0 && (
-        <ul className="came-groups" aria-label="各居民小组领票，比例低的在前">
+        <ul className="came-groups" aria-label="各居民小组领票情况，按比例升序排列">
           {came.groups.map((g) => (
             <li key={g.name}>
               <span>{g.name}</span>

@@ -25,15 +25,15 @@ export function Component() {
             <Table key={`${b.case.number}/${held.n}`} board={b} ballot={held} />
           ) : (
             <EmptyState
-              title="现在不能登记领票"
-              hint="投票日当天，由选举委员会、监票人和街道按选民名单登记；计票以后不能再改。"
+              title="当前无法登记领票"
+              hint="投票日当天，由选举委员会、监票人和街道按选民名单登记；计票后不可修改。"
               action={
                 current && b.may.enter ? (
                   <Link to={`/elections/${encodeURIComponent(number)}/ballots/${current.n}/voters`}>
                     登记{current.title}的领票
                   </Link>
                 ) : (
-                  <Link to={`/elections/${encodeURIComponent(number)}`}>回到选举</Link>
+                  <Link to={`/elections/${encodeURIComponent(number)}`}>返回选举</Link>
                 )
               }
             />
@@ -97,7 +97,7 @@ function Table({ board, ballot }: { board: ElectionBoard; ballot: ElectionBallot
         <h1>登记领票</h1>
         <p className="muted">
           第 {ballot.n} 次投票（{ballot.title}）{station && ` · ${station}`}
-          {ballot.n > 1 && "。上一次领过票的选民，这一次重新领票。"}
+          {ballot.n > 1 && "。上次已领票的选民，本次须重新领票。"}
         </p>
       </div>
       {choices.length > 1 && (
@@ -113,7 +113,7 @@ function Table({ board, ballot }: { board: ElectionBoard; ballot: ElectionBallot
       {closed ? (
         <Alert type="warning" showIcon title={closed} />
       ) : !station ? (
-        <p className="muted">先选您所在的投票站。</p>
+        <p className="muted">请先选择您所在的投票站。</p>
       ) : (
         <>
           {note && <Alert type="info" showIcon title={note} />}
@@ -121,11 +121,11 @@ function Table({ board, ballot }: { board: ElectionBoard; ballot: ElectionBallot
             <Alert
               type="warning"
               showIcon
-              title={`这个票箱的选民是 ${sheet.mobile - (sheet.struck ?? 0)} 人，已经登记 ${sheet.came} 人。请不要再发票：收回的选票多于这个人数的，整个票箱不计票。`}
+              title={`该票箱的选民共 ${sheet.mobile - (sheet.struck ?? 0)} 人，已登记 ${sheet.came} 人。请停止发放选票：收回的选票多于该人数的，整个票箱不计票。`}
             />
           )}
           {ballot.closes && !ballot.polling && !note && (
-            <Alert type="warning" showIcon title="公布的投票时间已经结束：不再发票，只补登此前已经领票的选民。" />
+            <Alert type="warning" showIcon title="公布的投票时间已结束，停止发放选票，仅可补登此前已领票的选民。" />
           )}
           <Input
             ref={field}
@@ -133,8 +133,8 @@ function Table({ board, ballot }: { board: ElectionBoard; ballot: ElectionBallot
             allowClear
             size="large"
             maxLength={50}
-            aria-label="找选民"
-            placeholder="编号或者姓名，也可以写住址"
+            aria-label="查找选民"
+            placeholder="编号、姓名或住址"
             value={text}
             onChange={(e) => find(e.target.value)}
           />
@@ -146,7 +146,7 @@ function Table({ board, ballot }: { board: ElectionBoard; ballot: ElectionBallot
               query={found}
               rows={3}
               empty={
-                <EmptyState title="名单上没有找到" hint="换编号或者姓名里的一个字再找。不在名单上的人不能领票。" />
+                <EmptyState title="未找到该选民" hint="请改用编号或姓名中的单字查找。未列入名单的人员不得领票。" />
               }
             >
               {(list) => (
@@ -196,7 +196,7 @@ function Summary({ station, ballot, last, onTakeBack, busy }: SummaryProps) {
       )}
       <p className="muted">
         {station}已登记 <strong className="num">{here}</strong> 人。
-        投票结束后，这个数应当等于发出的选票；不相等的，在录入计票单以前更正。
+        投票结束后，登记人数应与发出的选票数一致；不一致的，请在录入计票单前更正。
       </p>
     </div>
   );
@@ -223,7 +223,7 @@ function Row({ of: v, isVisitor, busy, onGive, onTakeBack }: RowProps) {
         {isVisitor && !h && <span className="tag tag-yellow">应在{v.station}领票</span>}
         {v.agent && <div>已委托 {v.agent} 投票</div>}
         {v.for && <div>受 {v.for.join("、")} 委托：选票分别登记在委托人名下</div>}
-        {v.again && !h && <div>原来在{v.again}领票，可以在该站重新领票</div>}
+        {v.again && !h && <div>原在{v.again}领票，可以在该站重新领票</div>}
         {h && (
           <div>
             {clockTime(h.at)} 在{h.station}领票，{h.name}登记
@@ -236,9 +236,9 @@ function Row({ of: v, isVisitor, busy, onGive, onTakeBack }: RowProps) {
         </Button>
       ) : isVisitor ? (
         <Popconfirm
-          title={`已向${v.station}核实他没有领过票？`}
-          okText="已核实，在本站发票"
-          cancelText="不发票"
+          title={`是否已向${v.station}核实该选民未领票？`}
+          okText="已核实，在本站发放"
+          cancelText="暂不发放"
           onConfirm={() => onGive(v, true)}
         >
           <Button disabled={busy} aria-label={`${v.name} 在本站领票`}>

@@ -22,7 +22,7 @@ export function VotingNow({ filter }: { filter: { unit?: string } }) {
         <span className="muted num">
           / {grouped(now.voters)} 人，{share(now.came, now.voters)}
         </span>
-        {silent > 0 && <span className="muted">；{silent} 个社区还没有登记领票</span>}
+        {silent > 0 && <span className="muted">；{silent} 个社区尚未登记领票</span>}
       </p>
       <ul className="came-groups">
         {now.communities.map((c) => (

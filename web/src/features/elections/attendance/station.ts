@@ -19,9 +19,9 @@ export function tableAt(stations: Station[], chosen: string | null): Table {
   const here = stations.length === 1 ? stations[0] : stations.find((s) => s.station === chosen);
   if (!here) {
     const over = stations.every((s) => s.agreed);
-    return { choices, ...(over && { closed: "各投票站的计票单都已核对，领票登记已经结束。" }) };
+    return { choices, ...(over && { closed: "各投票站的计票单均已核对，领票登记已结束。" }) };
   }
-  const closed = here.no_handouts ?? (here.agreed ? `${here.station}的计票单已经核对，领票登记已经结束。` : undefined);
+  const closed = here.no_handouts ?? (here.agreed ? `${here.station}的计票单已核对，领票登记已结束。` : undefined);
   return { choices, station: here.station, ...(closed && { closed }) };
 }
 

@@ -18,7 +18,7 @@ export default function AmongWidget(props: FormWidgetProps) {
   const recorded = useChoices(number);
   const choices = choicesOf(option, form, recorded.data?.lists ?? {});
   if (recorded.isLoading) {
-    return <p className="muted">正在打开…</p>;
+    return <p className="muted">正在加载…</p>;
   }
   if (schema.type !== "array") {
     const names = choices.map((c) => c.name);
@@ -52,7 +52,7 @@ function Names({ id, value, onChange, choices }: Props) {
           {name}
         </Checkbox>
       ))}
-      {names.length === 0 && <p className="muted">现在没有可选的。</p>}
+      {names.length === 0 && <p className="muted">暂无可选项。</p>}
     </div>
   );
 }
@@ -69,7 +69,7 @@ function Rows(props: Props) {
     <>
       <PeopleTable {...props} rows={rows} roll={searchable ? number : undefined} fixed />
       <div id={id} className="picker-names">
-        {rest.length > 0 && <span className="muted">可以加入：</span>}
+        {rest.length > 0 && <span className="muted">可加入：</span>}
         {rest.map((c) => (
           <Button key={c.name} aria-label={`加入 ${c.name}`} onClick={() => onChange([...rows, rowOf(c)])}>
             {c.name} <span className="muted">{officeOf(c)}</span>

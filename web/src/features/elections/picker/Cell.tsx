@@ -43,7 +43,7 @@ export function Cell({ id, label, schema, names, value, onChange }: Props) {
         allowClear
         showSearch={Boolean(names)}
         popupMatchSelectWidth={false}
-        notFoundContent="没有可选的"
+        notFoundContent="暂无可选项"
         onChange={(v?: string) => onChange(v)}
       />
     );

@@ -22,7 +22,7 @@ export function NameList({ id, schema, value, onChange, roll }: Props) {
         has={(p) => names.includes(listedName(p))}
         onAdd={(rows) => onChange([...new Set([...names, ...rows.flat().map(listedName)])])}
       />
-      <ul className="picker-names" aria-label={`已经加入的${schema.title}`}>
+      <ul className="picker-names" aria-label={`已加入的${schema.title}`}>
         {[...new Set(names)].map((name) => (
           <li key={name}>
             <Tag>

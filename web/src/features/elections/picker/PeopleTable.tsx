@@ -89,7 +89,7 @@ export function PeopleTable(props: Props) {
         <span className="muted num">共 {rows.length} 项</span>
         {shown.length < rows.length && (
           <button type="button" className="link-button" onClick={() => setWhole(true)}>
-            显示前面的 {rows.length - shown.length} 项
+            显示前 {rows.length - shown.length} 项
           </button>
         )}
         {details.length > 0 && (

@@ -29,7 +29,7 @@ export function PersonInput({ label, number, value, onChange }: Props) {
         <Input
           aria-label={`${label}的名单编号`}
           placeholder="编号"
-          title="名单上有同名的才填"
+          title="仅在名单中有同名人员时填写"
           value={value.no}
           maxLength={10}
           onChange={(e) => onChange({ name: value.name, no: e.target.value })}

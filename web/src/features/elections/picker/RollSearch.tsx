@@ -52,19 +52,19 @@ function interpret(text: string, pairs: boolean, found: RollFound[] | undefined)
     const [term = ""] = terms;
     const f = byTerm.get(term);
     if (found && terms.some((t) => !byTerm.has(t))) {
-      return { text: key, times, hint: `一次最多查 ${mostTerms} 人，请先加入前面的`, offers: [] };
+      return { text: key, times, hint: `一次最多查询 ${mostTerms} 人，请先加入已查到的人员`, offers: [] };
     }
     if (terms.length > 1 || !f) {
       const people = terms.map((t): Person => meant(byTerm.get(t)) ?? (pairs ? personOf(t) : { name: t }));
       return people.every((p) => isName(p.name))
         ? { text: key, times, offers: [{ key, people, sure: true }] }
-        : { text: key, times, hint: found ? `选民名单上找不到“${key}”` : `“${key}”不是姓名`, offers: [] };
+        : { text: key, times, hint: found ? `选民名单中未找到“${key}”` : `“${key}”不是有效的姓名`, offers: [] };
     }
     const one = meant(f);
     const listed = entries.length === 1 || f.exact.length === 0 ? [...f.exact, ...f.similar] : f.exact;
     const offers: Offer[] = listed.map((p) => ({ key: p.no, people: [p], sure: p === one }));
     if (f.exact.length === 0 && isName(term)) {
-      offers.push({ key, people: [{ name: term }], sure: false, note: "不在名单上，照写" });
+      offers.push({ key, people: [{ name: term }], sure: false, note: "不在名单中，按输入填写" });
     }
     return { text: key, times, hint: hintOf(f), offers };
   });
@@ -78,8 +78,8 @@ function hintOf({ term, exact, similar, more }: RollFound): string | undefined {
     return undefined;
   }
   return similar.length === 0
-    ? `选民名单上没有“${term}”`
-    : `与“${term}”相近的${more ? `（另有 ${more} 人，请多输入几个字）` : ""}`;
+    ? `选民名单中未找到“${term}”`
+    : `与“${term}”相近的人员${more ? `（另有 ${more} 人，请补充关键字）` : ""}`;
 }
 
 /** Moves the focus between the text and the matches with the arrow keys. */
@@ -171,7 +171,7 @@ export function RollSearch({ id, title, number, pair, has, onAdd, addsOnLeave, c
           id={id}
           aria-label={`加入${title}`}
           aria-describedby={`${id}__how`}
-          data-pending={text.trim() ? `${title}里还有没有加入的人：请加入，或者从输入框里删去。` : undefined}
+          data-pending={text.trim() ? `${title}中尚有未加入的人员，请加入或从输入框中删除。` : undefined}
           value={text}
           autoSize={{ minRows: 1, maxRows: 6 }}
           placeholder={pair ? `${pair[0]}的姓名${number ? "或编号" : ""}` : number ? "姓名、编号、小组或房号" : "姓名"}
@@ -182,16 +182,16 @@ export function RollSearch({ id, title, number, pair, has, onAdd, addsOnLeave, c
         </Button>
       </div>
       <p className="muted picker-how" id={`${id}__how`}>
-        {number ? "从选民名单里找，" : "这里不能查找选民名单，请输入姓名，"}
-        按回车加入。几个人用顿号隔开，也可以从表格里粘贴。
-        {pair && `一行写两个人、用空格隔开的，前一位是${pair[0]}，后一位是${pair[1]}。`}
+        {number ? "从选民名单中查找，" : "此处无法查找选民名单，请输入姓名，"}
+        按回车键加入。多人以顿号分隔，也可从表格中粘贴。
+        {pair && `每行填写两人时以空格分隔，前一位为${pair[0]}，后一位为${pair[1]}。`}
       </p>
       {search.error && <p className="field-errors">{errorMessage(search.error)}</p>}
       {entries.length > 0 && (
-        <ul className="picker-matches" aria-label={`找到的${title}`}>
+        <ul className="picker-matches" aria-label={`匹配的${title}`}>
           {entries.map((entry) => (
             <li key={entry.text}>
-              {entry.times > 1 && <p className="field-errors">{`“${entry.text}”写了 ${entry.times} 次，请核对`}</p>}
+              {entry.times > 1 && <p className="field-errors">{`“${entry.text}”出现 ${entry.times} 次，请核对`}</p>}
               {entry.hint && <p className="field-errors">{entry.hint}</p>}
               {entry.offers.map((o) => (
                 <Checkbox
@@ -206,7 +206,7 @@ export function RollSearch({ id, title, number, pair, has, onAdd, addsOnLeave, c
                       {p.name} <span className="muted num">{describe(p)}</span>
                     </span>
                   ))}
-                  <span className="muted">{listed(o) ? " 已经加入" : o.note}</span>
+                  <span className="muted">{listed(o) ? " 已加入" : o.note}</span>
                 </Checkbox>
               ))}
             </li>

@@ -16,7 +16,7 @@ type Props = FormWidgetProps & { roll?: string };
 export default function RollWidget(props: FormWidgetProps) {
   const searchable = useSearchable(props.number);
   if (searchable === undefined) {
-    return <p className="muted">正在打开…</p>;
+    return <p className="muted">正在加载…</p>;
   }
   const List = props.schema.items?.properties ? Rows : NameList;
   return (

@@ -47,7 +47,7 @@ export default function RowsWidget({ id, name, schema, value, onChange, option, 
   if (rows.length === 0 && !isOpen) {
     return (
       <p id={id} className="muted">
-        现在没有要填写的人。
+        暂无待填写的人员。
       </p>
     );
   }
@@ -130,20 +130,20 @@ export default function RowsWidget({ id, name, schema, value, onChange, option, 
       </table>
       {pasteFault && (
         <div role="alert" className="field-errors">
-          {pasteFault}，没有填入。请核对后重新粘贴。
+          {pasteFault}，未填入。请核对后重新粘贴。
         </div>
       )}
       {isOpen && (
         <div>
-          <Button aria-label={`${schema.title}：加一行`} onClick={add}>
-            加一行
+          <Button aria-label={`${schema.title}：添加一行`} onClick={add}>
+            添加一行
           </Button>
         </div>
       )}
       {verdict && rows.some((row) => !row.result) && (
         <div>
           <Button onClick={() => onChange(rows.map((row) => ({ ...row, result: row.result ?? verdict.const })))}>
-            还没有结论的都填{verdict.title}
+            未填结论的均设为{verdict.title}
           </Button>
         </div>
       )}

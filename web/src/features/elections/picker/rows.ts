@@ -56,7 +56,7 @@ export function rowsOfNames(names: unknown, entered: Row[]): Row[] {
 /** Why a pasted column cannot be entered into `room` rows; undefined if it can. */
 export function faultInColumn(cells: string[], room: number): string | undefined {
   if (cells.length > room) {
-    return `粘贴的有 ${cells.length} 行，从这一格往下只有 ${room} 行`;
+    return `粘贴内容共 ${cells.length} 行，自当前单元格起仅有 ${room} 行`;
   }
 
   const at = cells.findIndex((cell) => cell.trim() && readCount(cell) === undefined);

@@ -11,10 +11,10 @@ export function ElectorateImport({ number, first }: { number: string; first: boo
   return (
     <FileImport
       title={first ? "导入选民名单" : "重新导入整份名单"}
-      hint="可以直接用户籍或者登记的表。您确认以前什么都不保存。"
+      hint="可直接使用户籍表或登记表。确认导入前不会保存任何数据。"
       label="选民名单文件"
       tables={<DownloadLink href={withBase("/api/v1/elections/roll-template?format=xlsx")}>Excel 模板</DownloadLink>}
-      adding={first ? undefined : "文件里只有要补充的人，现有名单不变"}
+      adding={first ? undefined : "文件仅含需补充的人员，现有名单不变"}
       check={(...upload) => checkElectorate(number, ...upload)}
     >
       {(brought) => <Report number={number} first={first} {...brought} />}
@@ -26,7 +26,7 @@ function Report({ number, first, ...brought }: CheckedFile<ElectorateReport> & {
   const store = useRollWrite(number, (v: Import) => importElectorate(number, v));
   const { report } = brought;
   return (
-    <ImportReport {...brought} first={first} unit="人" skipped="略过的人不能投票" store={store}>
+    <ImportReport {...brought} first={first} unit="人" skipped="跳过的人员无法投票" store={store}>
       {report.rows > 0 && (
         <p>
           共 {grouped(report.rows)} 行，可以列入 <strong>{grouped(report.good)}</strong> 人
@@ -35,8 +35,8 @@ function Report({ number, first, ...brought }: CheckedFile<ElectorateReport> & {
         </p>
       )}
       <People
-        title="同时在别的社区的名单上，请核对在哪里参选"
-        of={report.twice.map((t) => ({ key: `${t.no}:${t.community}`, text: `${t.name}，也在${t.community}` }))}
+        title="以下人员同时列入其他社区的名单，请核对其参选社区"
+        of={report.twice.map((t) => ({ key: `${t.no}:${t.community}`, text: `${t.name}，同时登记于${t.community}` }))}
       />
     </ImportReport>
   );

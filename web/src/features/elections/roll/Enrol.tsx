@@ -24,7 +24,7 @@ export function Enrol(props: Props) {
   }
   return (
     <div>
-      <Button onClick={() => setOpen(true)}>补登一人</Button>
+      <Button onClick={() => setOpen(true)}>补登选民</Button>
     </div>
   );
 }
@@ -38,7 +38,7 @@ function EnrolForm({ number, groups, onDone }: Props & { onDone: () => void }) {
   const ready = who.name.trim() && who.id.trim() && who.group.trim() && why.trim();
   return (
     <section className="panel panel-pad stack" aria-labelledby="enrol-title">
-      <h2 id="enrol-title">补登一人</h2>
+      <h2 id="enrol-title">补登选民</h2>
       <PlainForm
         className="stack"
         onSubmit={() => {
@@ -49,7 +49,7 @@ function EnrolForm({ number, groups, onDone }: Props & { onDone: () => void }) {
               onSuccess: (v) => {
                 message.success(`已更正为第 ${v.version} 版`);
                 if (v.warnings?.length) {
-                  modal.warning({ title: "补登以后还要办理", content: v.warnings.join(""), okText: "知道了" });
+                  modal.warning({ title: "补登后需办理的事项", content: v.warnings.join(""), okText: "确定" });
                 }
                 onDone();
               },
@@ -79,7 +79,7 @@ function EnrolForm({ number, groups, onDone }: Props & { onDone: () => void }) {
           />
           {who.kind === "worker" && (
             <InputField
-              label="从哪天起在本社区工作"
+              label="在本社区工作的起始日期"
               value={who.since ?? ""}
               maxLength={10}
               placeholder="2025-03-01"
@@ -88,7 +88,7 @@ function EnrolForm({ number, groups, onDone }: Props & { onDone: () => void }) {
           )}
         </div>
         <InputField
-          label="为什么（写进名单的经过）"
+          label="原因（记入名单变更记录）"
           value={why}
           maxLength={200}
           placeholder="例如：本人申诉，核对属实"

@@ -50,7 +50,7 @@ function Roll({ board: { case: c, day }, roll }: { board: ElectionBoard; roll: E
         help={
           <span className="row case-meta">
             <span className={`tag tag-${settled ? "accent" : "grey"}`}>
-              {settled ? "已确定" : version > 0 ? "可以更正" : "还没有导入"}
+              {settled ? "已确定" : version > 0 ? "可以更正" : "尚未导入"}
             </span>
             {version > 0 && (
               <span>
@@ -85,7 +85,7 @@ function TakeOver({ number, previous }: { number: string; previous: NonNullable<
       <h2 id="previous-title">沿用上次的名单</h2>
       <p>
         {shortDay(previous.day)}投票时的选民名单有 <strong className="num">{grouped(previous.voters)}</strong>{" "}
-        人。沿用以后照常核对：新满 18 周岁、新搬来的补登，已经搬走、去世的除名。
+        人。沿用后仍须核对：新满 18 周岁或新迁入的予以补登，已迁出或去世的予以除名。
       </p>
       {take.error && <Alert type="warning" showIcon title={errorMessage(take.error)} />}
       <div>
@@ -102,12 +102,12 @@ function Twice({ of }: { of: Electorate["twice"] }) {
     <Alert
       type="warning"
       showIcon
-      title={`有 ${of.length} 人同时在别的社区的名单上：一人只能在一个社区登记，核对以前名单不能确定`}
+      title={`有 ${of.length} 人同时列入其他社区的名单。每人只能在一个社区登记，核对后方可确定名单`}
       description={
         <ul>
           {of.slice(0, 20).map((t) => (
             <li key={`${t.no}:${t.community}`}>
-              第 {t.no} 号 {t.name}，也在{t.community}
+              第 {t.no} 号 {t.name}，同时登记于{t.community}
             </li>
           ))}
         </ul>
@@ -125,11 +125,11 @@ function Objections({ number, roll }: { number: string; roll: Electorate }) {
     <ObjectionList
       id="electorate"
       title="对选民名单的申诉"
-      empty="没有申诉"
-      hint="自名单公布之日起 5 日内可以申诉，登记后列在这里；3 日内答复，全部答复后名单才能确定。被除名的人，投票日以前都可以申诉。"
-      example="例如 00012；漏登的人不用填"
+      empty="暂无申诉"
+      hint="自名单公布之日起 5 日内可以申诉，登记后在此显示；3 日内答复，全部答复后名单方可确定。被除名人员在投票日前均可申诉。"
+      example="例如 00012；漏登人员无需填写"
       lineLength={10}
-      answerHint="对除名的申诉，采纳以后随即恢复登记，请核对他已经不在「除名的人」里。其他申诉采纳以后，请在名单里除名或者补登。"
+      answerHint="对除名的申诉，采纳后随即恢复登记，请确认该选民已不在「除名人员」中。其他申诉采纳后，请在名单中除名或补登。"
       items={roll.objections.map(({ voter, due, ...o }) => ({
         ...o,
         due: shortDay(due),
@@ -146,7 +146,7 @@ function Objections({ number, roll }: { number: string; roll: Electorate }) {
 function Versions({ roll }: { roll: Electorate }) {
   return (
     <section className="panel" aria-labelledby="editions-title">
-      <h2 id="editions-title">各版名单</h2>
+      <h2 id="editions-title">名单版本</h2>
       <ul className="versions">
         {roll.versions.map((v) => (
           <li key={v.version} className="version">

@@ -22,7 +22,7 @@ export function Component() {
   return (
     <div className="print-page">
       <div className="print-bar">
-        <Link to={`/elections/${encodeURIComponent(number)}/roll`}>回到选民名单</Link>
+        <Link to={`/elections/${encodeURIComponent(number)}/roll`}>返回选民名单</Link>
         <span className="grow" />
         <Button
           type="primary"
@@ -33,12 +33,12 @@ export function Component() {
           打印
         </Button>
       </div>
-      <LoadedList query={voters} rows={12} empty={<EmptyState title="名单上没有人" hint="导入选民名单以后再打印。" />}>
+      <LoadedList query={voters} rows={12} empty={<EmptyState title="名单暂无人员" hint="请先导入选民名单再打印。" />}>
         {(all) => (
           <main className="sheet">
             <h1>{onlyStruck ? "选民名单的更正" : "选民名单"}</h1>
             <p className="roll-print-about">
-              {board.data?.case.title}，共 {all.length} 人。对名单有异议的，请在公告写明的日期以前向选举委员会提出。
+              {board.data?.case.title}，共 {all.length} 人。对名单有异议的，请在公告写明的日期前向选举委员会提出。
             </p>
             {groupBy(onlyStruck ? [] : all, (v) => v.group).map(([name, people]) => (
               <section key={name} className="roll-print-group">

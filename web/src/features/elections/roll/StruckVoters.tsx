@@ -20,13 +20,13 @@ export function StruckVoters({ number, roll }: { number: string; roll: Electorat
   return (
     <section className="panel" aria-labelledby="struck-title">
       <div className="row panel-bar">
-        <h2 id="struck-title">公布以后除名的 {struck.length} 人</h2>
+        <h2 id="struck-title">公布后除名的 {struck.length} 人</h2>
         <LinkButton to={`/elections/${encodeURIComponent(number)}/roll/print?only=struck`}>打印除名名单</LinkButton>
       </div>
       <div className="table-scroll">
         <PlainTable
           className="plain-table card-table"
-          caption="除名的人"
+          caption="除名人员"
           titles={["编号", "姓名", "小组和住址", "原因", "经办", may.restore && "更正"]}
         >
           {struck.map((v) => (
@@ -63,9 +63,9 @@ function Restore({ number, voter, onDone }: { number: string; voter: Struck; onD
   const [why, setWhy] = useState("申诉成立");
   const save = useRollWrite(number, async () => {
     const made = await correctElectorate(number, { restore: [voter.key], why: why.trim() });
-    message.success(`已恢复${voter.name}，名单现在有 ${made.voters} 人`);
+    message.success(`已恢复${voter.name}，名单现有 ${made.voters} 人`);
     if (made.warnings?.length) {
-      modal.warning({ title: "恢复以后还要办理", content: made.warnings.join(""), okText: "知道了" });
+      modal.warning({ title: "恢复后需办理的事项", content: made.warnings.join(""), okText: "确定" });
     }
     onDone();
   });
@@ -78,7 +78,7 @@ function Restore({ number, voter, onDone }: { number: string; voter: Struck; onD
       onCancel={onDone}
       onOk={() => save.mutate(undefined)}
     >
-      <InputField label="为什么（写进名单的经过）" value={why} maxLength={200} onChange={setWhy} />
+      <InputField label="原因（记入名单变更记录）" value={why} maxLength={200} onChange={setWhy} />
       {save.error && <p role="alert">{errorMessage(save.error)}</p>}
     </Modal>
   );
@@ -91,8 +91,8 @@ export function StruckSheet({ struck = [] }: { struck: Electorate["struck"] }) {
   }
   return (
     <section className="roll-print-group">
-      <h2>名单公布以后除名（{struck.length} 人）</h2>
-      <p>除名的原因，本人可以向选举委员会查询；有异议的，请在投票日以前申诉。</p>
+      <h2>名单公布后除名（{struck.length} 人）</h2>
+      <p>除名的原因，本人可以向选举委员会查询；有异议的，请在投票日前申诉。</p>
       <ul>
         {struck.map((v) => (
           <li key={v.key}>

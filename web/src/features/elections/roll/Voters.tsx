@@ -38,12 +38,12 @@ export function Voters({ number, groups, change }: Props) {
           onChange={(v?: string) => setGroup(v)}
           options={groups.map((g) => ({ value: g.name, label: `${g.name}（${grouped(g.voters)} 人）` }))}
         />
-        <SearchField value={text ?? ""} onSearch={setText} label="找人" placeholder="姓名、住址或编号" />
+        <SearchField value={text ?? ""} onSearch={setText} label="查找选民" placeholder="姓名、住址或编号" />
       </div>
       <LoadedList
         query={pages}
         rows={6}
-        empty={<EmptyState title="没有找到" hint="换一个小组，或者只写姓名的一部分。" />}
+        empty={<EmptyState title="未找到选民" hint="请更换小组，或输入部分姓名查找。" />}
       >
         {(voters) => (
           <div className="table-scroll">
@@ -89,7 +89,7 @@ function Strike({ number, voter, onDone }: { number: string; voter: Elector; onD
   return (
     <Modal
       open
-      title={`把${voter.name}从选民名单上除名`}
+      title={`将${voter.name}从选民名单上除名`}
       okText="除名"
       okButtonProps={{ danger: true, disabled: !why.trim(), loading: save.isPending }}
       onCancel={onDone}
@@ -98,20 +98,20 @@ function Strike({ number, voter, onDone }: { number: string; voter: Elector; onD
           onSuccess: (v) => {
             message.success(`已更正为第 ${v.version} 版`);
             if (v.warnings?.length)
-              modal.warning({ title: "除名以后还要办理", content: v.warnings.join(""), okText: "知道了" });
+              modal.warning({ title: "除名后需办理的事项", content: v.warnings.join(""), okText: "确定" });
             onDone();
           },
         })
       }
     >
       <InputField
-        label="为什么（写进名单的经过）"
+        label="原因（记入名单变更记录）"
         value={why}
         maxLength={200}
         onChange={setWhy}
         placeholder="例如：已在潮声社区登记"
       />
-      <p className="muted">名单公布以后除名的，姓名须随名单张贴；原因不张贴，街道备案时会看到。</p>
+      <p className="muted">名单公布后除名的，姓名须随名单张贴；原因不张贴，供街道备案时查看。</p>
       {save.error && <p role="alert">{errorMessage(save.error)}</p>}
     </Modal>
   );

@@ -42,7 +42,7 @@ var choreTitles = map[string]string{
 }
 
 const (
-	failingRemedy = "请根据「运行监控」中的错误信息更正出错项；无法判断的，请联系运维人员"
+	failingRemedy = "根据「运行监控」中的错误信息更正出错项；无法判断的，请联系运维人员"
 	stalledRemedy = "通知运维人员重启程序"
 )
 

@@ -64,7 +64,7 @@ type kindSpec struct {
 // kindSpecs registers the kinds in display order, the most harmful first. Stored incidents hold their kind's distance
 // from Code, so a new kind goes first or last, or at least before Code.
 var kindSpecs = []kindSpec{
-	{kind: NoEngine, title: "流程引擎无法连接", concern: ofWorkflow},
+	{kind: NoEngine, title: "流程引擎不通", concern: ofWorkflow},
 	{kind: Timing, title: "时钟或定时有误", concern: ofWorkflow},
 	{kind: Storage, title: "备份和磁盘", concern: ofSystem},
 	{kind: Component, title: "系统运行异常", concern: ofSystem},

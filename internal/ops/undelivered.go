@@ -82,7 +82,7 @@ func (d UndeliveredDetector) Detect(ctx context.Context, _ time.Time) ([]Finding
 					"person":   f.Person,
 					"channel":  f.Channel,
 					"delivery": f.ID,
-					FactRemedy: "请接收人更正消息接收地址，再在「运行监控」中重新发送",
+					FactRemedy: "通知接收人更正消息接收地址，再在「运行监控」中重新发送",
 				},
 			})
 		}
@@ -158,7 +158,7 @@ func channelFindings(list []FailedDelivery) []Finding {
 				Facts: map[string]string{
 					"channel":  f.Channel,
 					"delivery": f.ID,
-					FactRemedy: "排除故障后，在「运行监控」中重新发送",
+					FactRemedy: "在排除故障后，前往「运行监控」重新发送",
 				},
 			})
 		}

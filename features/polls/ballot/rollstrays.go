@@ -49,24 +49,25 @@ func (ch *checker) checkAssumedHomes() {
 	for n, row := range rows {
 		p := ch.addressColumns().Of(row)
 		use := "住宅"
-		why := ""
+		var why, about string // about goes into the question's ID, by which clients answer, so its words must stay
 		switch address := strings.Join([]string{p.Building, p.Stair, p.Floor, p.Room, ch.text(row, fieldCode)}, " "); {
 		case parkingPlace.MatchString(address):
-			use, why = "车位", "地址疑似车位，暂按车位处理"
+			use, why, about = "车位", "地址疑似车位，暂按车位处理", "地址像是车位，先按车位算"
 		case otherPlace.MatchString(address):
-			why = "地址中含有“" + strings.TrimSpace(otherPlace.FindString(address)) + "”，疑似非住宅"
+			place := strings.TrimSpace(otherPlace.FindString(address))
+			why, about = "地址中含有“"+place+"”，疑似非住宅", "地址里写着“"+place+"”，不像住宅"
 		case areas[n] > 0 && areas[n] < min(sorted[3*len(sorted)/4]*2/5, 45_00):
 			// not the median: spaces may be as many as homes
-			why = "面积明显小于一般住宅"
+			why, about = "面积明显小于一般住宅", "面积比一般住宅小得多"
 		case 2*numbered > len(rows) && !isNumberedRoom(p.Room):
-			why = "房号格式与其他行不一致"
+			why, about = "房号格式与其他行不一致", "房号的写法和别的不一样"
 		default:
 			continue
 		}
 
 		q := table.Question{
 			Column:  ch.heading(fieldUse),
-			About:   "use\n" + why,
+			About:   "use\n" + about,
 			Default: use,
 			Text:    why + "。请选择此类房屋的用途。",
 		}

@@ -97,10 +97,10 @@ func (ch *checker) checkAgency(own func(*checker)) {
 	a := ch.form.Agency
 	switch {
 	case ch.ByAgent && a != ch.Stored.Agency:
-		ch.Block("purchase.agency", "agency", "委托的内容和代理费由采购单位填写，代理机构不能修改")
+		ch.Block("purchase.agency", "agency", "委托内容和代理费由采购单位填写，代理机构不得修改")
 	case a == (Agency{}):
 	case ch.ByAgent && a.Until.Before(ch.Today):
-		ch.Block("purchase.agency", "", "委托已于%s到期，这一步请采购单位自己办理", a.Until.Long())
+		ch.Block("purchase.agency", "", "委托已于%s到期，本环节请采购单位自行办理", a.Until.Long())
 	case own != nil:
 		own(ch)
 	}
@@ -120,7 +120,7 @@ func (ch *checker) blockAgencyAsQualifiedBidder() {
 	if slices.ContainsFunc(ch.form.Bidders, func(b Bidder) bool {
 		return b.Passed && a.isPartOfBidder(ch.withOnlineOffer(b))
 	}) {
-		ch.Block("purchase.agency", "bidders", "%s是本项目的代理机构，不能同时是供应商：它的资格审查不能通过", a.Name)
+		ch.Block("purchase.agency", "bidders", "%s是本项目的代理机构，不得同时作为供应商，其资格审查不得通过", a.Name)
 	}
 }
 
@@ -135,7 +135,7 @@ func (ch *checker) checkAgencyTerms() {
 	ch.checkCreditCode("agency", a.firm())
 	for _, field := range [][2]string{{a.Name, "名称"}, {a.Address, "地址"}, {a.Phone, "电话"}} {
 		if strings.TrimSpace(field[0]) == "" {
-			ch.Block("form.required", "agency", "请填写代理机构的%s，公告里要写明；不委托代理的，把这一栏全部清空",
+			ch.Block("form.required", "agency", "请填写代理机构的%s，该项须在公告中写明；不委托代理的，请清空代理机构信息",
 				field[1])
 		}
 	}
@@ -146,15 +146,15 @@ func (ch *checker) checkAgencyTerms() {
 		ch.Block("purchase.agency", "agency", "委托代理须有书面协议：请写明委托的范围、权限和截止日期（%s第十六条）",
 			lawDetail)
 	case a.Until.Before(ch.Today) && !coversPastNotice:
-		ch.Block("purchase.agency", "agency", "委托已于%s到期：续签了的请改截止日期，不再委托的把这一栏全部清空",
+		ch.Block("purchase.agency", "agency", "委托已于%s到期。已续签的请修改截止日期，不再委托的请清空代理机构信息",
 			a.Until.Long())
 	case a.Until.Before(ch.form.Start) || a.Until.Before(ch.form.Open):
-		ch.Warn("purchase.agency", "agency", "委托在%s到期，那时还没有开标；此后的环节由采购单位自己办理",
+		ch.Warn("purchase.agency", "agency", "委托将于%s到期，届时尚未开标；此后的环节由采购单位自行办理",
 			a.Until.Long())
 	}
 
 	if a.Fee < 0 || (a.Fee > 0 && a.Fee >= ch.form.Budget) {
-		ch.Block("purchase.agency", "agency", "代理费不能是负数，也不能达到预算金额，请核对")
+		ch.Block("purchase.agency", "agency", "代理费不得为负数，且须低于预算金额，请核对")
 	}
 }
 
@@ -167,17 +167,17 @@ func (ch *checker) checkAgentAccount() {
 	case a.Agent == "":
 		if len(names) > 0 {
 			ch.Warn("purchase.agent", "agency",
-				"没有填经办人，公告、开标和评审报告由街道自己在系统里办理。本街道的采购代理账号有：%s",
+				"未填写经办人，公告、开标和评审报告由街道自行在系统中办理。本街道的采购代理账号有：%s",
 				strings.Join(names, "、"))
 		}
 	case len(names) == 0:
 		ch.Block("purchase.agent", "agency",
-			"本街道还没有「采购代理」岗位的账号：请系统管理员为%s开设，或者不填经办人，由街道自己办理", a.Agent)
+			"本街道暂无「采购代理」岗位的账号：请系统管理员为%s开设，或不填写经办人，由街道自行办理", a.Agent)
 	case found == 0:
-		ch.Block("purchase.agent", "agency", "%s不是本街道的采购代理。可以填：%s；也可以不填，由街道自己办理",
+		ch.Block("purchase.agent", "agency", "%s不是本街道的采购代理。可填写：%s；也可留空，由街道自行办理",
 			a.Agent, strings.Join(names, "、"))
 	case found > 1:
-		ch.Block("purchase.agent", "agency", "本街道有 %d 个采购代理账号叫%s：请系统管理员在姓名后面注明机构",
+		ch.Block("purchase.agent", "agency", "本街道有 %d 个采购代理账号的姓名均为%s，请系统管理员在姓名后注明机构",
 			found, a.Agent)
 	}
 }
@@ -187,7 +187,7 @@ func (ch *checker) checkNoAgencyStaffOnCommittee() {
 	for _, judge := range ch.form.Judges {
 		tied := slices.ContainsFunc(judge.Ties, func(firm string) bool { return identity.SameName(firm, a.Name) })
 		if tied || (a.Agent != "" && identity.SameName(judge.Name, a.Agent)) {
-			ch.Block("purchase.agency", "judges", "%s是代理机构的人员，不能参加本项目的评审，须更换（%s第四十七条）",
+			ch.Block("purchase.agency", "judges", "%s是代理机构的人员，不得参加本项目的评审，须更换（%s第四十七条）",
 				judge.Name, lawTender)
 		}
 	}

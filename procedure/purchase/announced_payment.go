@@ -61,21 +61,21 @@ func (ch *checker) checkPaymentAsAnnounced(price int64) {
 		case max(fen-announced, announced-fen) < 100:
 		case rate > 0:
 			ch.Doubt("purchase."+field, field,
-				"采购文件写的%s是%s，即 %s 元，合同里是 %s 元：请核对，不得改变实质性内容（%s第四十六条）",
+				"采购文件规定的%s为%s，即 %s 元，合同中为 %s 元：请核对，不得改变实质性内容（%s第四十六条）",
 				what, rateText(rate), rules.Yuan(announced), rules.Yuan(fen), lawBuy)
 		case !f.Has(UnannouncedPayments):
 			ch.Doubt("purchase."+field, field,
-				"采购文件没有写%s，合同里却有 %s 元：请核对，不得改变实质性内容（%s第四十六条）",
+				"采购文件未规定%s，但合同约定为 %s 元：请核对，不得改变实质性内容（%s第四十六条）",
 				what, rules.Yuan(fen), lawBuy)
 		case field == "performance_bond":
-			ch.Warn("purchase."+field, field, "履约保证金须是采购文件或者更正公告里要求过的，请核对（%s第四十八条）",
+			ch.Warn("purchase."+field, field, "履约保证金须已在采购文件或更正公告中规定，请核对（%s第四十八条）",
 				lawDetail)
 		}
 	}
 
 	if ends, _ := f.Rhythm.Periods(f.From, f.Until); f.Rhythm != "" && len(ends) != len(f.Parts) {
 		ch.Doubt("purchase.rhythm", "parts",
-			"采购文件写的是%s，合同里却分 %d 期：请核对，不得改变实质性内容（%s第四十六条）",
+			"采购文件规定为%s，但合同分为 %d 期：请核对，不得改变实质性内容（%s第四十六条）",
 			f.Rhythm.Title(), len(f.Parts), lawBuy)
 	}
 
@@ -98,7 +98,7 @@ func (ch *checker) doubtEarlyInstalments(price int64) {
 		earned := purchasing.DayEarned(f.From, f.Until, due, price)
 		if i+1 < len(f.Parts) && purchasing.IsFarAhead(p.Day, earned, f.From, f.Until) {
 			ch.Doubt("purchase.early_part", "parts",
-				"到第 %d 期，服务只有 %d 天（共 %d 天），却要付合同金额的 %d%%：请对照合同核对，先付的应当填作预付款。按此登记的，%s",
+				"截至第 %d 期，服务仅 %d 天（共 %d 天），付款已达合同金额的 %d%%：请对照合同核对，提前支付的款项应当登记为预付款。按此登记的，%s",
 				i+1, f.From.DaysUntil(p.Day)+1, days, due*100/price, purchasing.DescribeConsequence(f))
 			return
 		}

@@ -66,9 +66,9 @@ func (i intake) NameSubject(ctx context.Context, number, stage, _ string) (strin
 func (r Refund) doubleRefundWarning(stage string) string {
 	switch {
 	case stage == Winner.Name && r.Replaced:
-		return "它当时没有成交，保证金已于" + r.Day.Long() + "登记退还：没有再交的，不要重复退还，直接确认"
+		return "该供应商当时未成交，保证金已于" + r.Day.Long() + "登记退还。未再次交纳的，请直接确认，勿重复退还"
 	case stage == Losers.Name && !r.Day.IsZero():
-		return "原成交供应商" + r.Winner + "以外各家的，已于" + r.Day.Long() + "登记退还：只退还没有退过的"
+		return "原成交供应商" + r.Winner + "以外各供应商的保证金已于" + r.Day.Long() + "登记退还，本次仅退还尚未退还的部分"
 	}
 	return ""
 }

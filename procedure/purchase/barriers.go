@@ -38,7 +38,7 @@ var barriers = []struct {
 			clause + `{0,8}(?:项目|业绩|合同|` + firmKind + `)`),
 	},
 	{
-		"以与采购人合作过为条件",
+		"以与采购人的合作经历为条件",
 		regexp.MustCompile(`[与和同]` + clause + `{0,6}(?:街道|采购人|[本我]单位)` + clause +
 			`{0,3}合作(?:过|的?(?:经历|经验|业绩|年限|记录))`),
 	},
@@ -65,7 +65,7 @@ func (f Form) findBarriers() (found procedure.Findings) {
 		for _, b := range barriers {
 			if words := b.wording.FindString(strings.ReplaceAll(text, " ", "")); words != "" {
 				found.Warn("purchase.barrier", field,
-					"%s里的“%s”可能是%s，会排斥别的供应商：与履行合同无关的，请删去（%s第二十条）",
+					"%s中的“%s”可能属于%s，会排斥其他供应商。与履行合同无关的，请删除（%s第二十条）",
 					where, words, b.what, lawDetail)
 			}
 		}

@@ -161,7 +161,7 @@ func (ch *checker) deriveOpening() map[string]any {
 func (ch *checker) checkOpening() {
 	form := ch.form
 	if ch.Today.Before(form.Open) {
-		ch.Block("purchase.open_early", "bidders", "%s才截止，在此以前不得开启响应文件（%s）",
+		ch.Block("purchase.open_early", "bidders", "截止时间为%s，此前不得开启响应文件（%s）",
 			form.Open.Long(), procedure.BasisOf(ch.Pack.Figures[planning.WindowFigure(form.Channel)].Source).Text)
 	}
 	ch.doubtOpenChallenges()
@@ -179,14 +179,14 @@ func (ch *checker) checkOpening() {
 	for i, firm := range onlineFirms(ch.Offered) {
 		if !listed[i] {
 			ch.Block("purchase.bidder_left_out", "bidders",
-				"%s递交了响应文件，须登记；不合格的，不勾选「通过资格审查」", nameWithCode(firm))
+				"%s已递交响应文件，须登记；不合格的，请勿勾选「通过资格审查」", nameWithCode(firm))
 		}
 	}
 
-	ch.checkSoleSupplier("bidders", form.countQualified(), "只给公示的那一家勾选「通过资格审查」")
+	ch.checkSoleSupplier("bidders", form.countQualified(), "仅为已公示的供应商勾选「通过资格审查」")
 	ch.checkNumberOfBidders(isUnexamined)
 	if ch.areOffersWithheld() && !form.hasTooFewToOpen(ch.rule) {
-		ch.Warn(codeUnopened, "bidders", "网上递交的文件还没有开启。要先看文件再审查资格的，请先在办件页办理「%s」",
+		ch.Warn(codeUnopened, "bidders", "网上递交的文件尚未开启。需查阅文件后再审查资格的，请先在办件页办理「%s」",
 			Count.Title)
 	}
 	ch.checkPublishedSupplier()
@@ -207,13 +207,13 @@ func (ch *checker) checkOpenedBidder(i int, isUnexamined bool) {
 	}
 	if !bidder.Passed && strings.TrimSpace(bidder.Why) == "" && !isUnexamined {
 		ch.demand("purchase.why_unqualified", "bidders",
-			"%s合格的，请勾选「通过资格审查」；不合格的，请写明原因：评审报告要记载，也要告知这家供应商", bidder.Name)
+			"%s合格的，请勾选「通过资格审查」；不合格的，请写明原因。原因须载入评审报告，并告知该供应商", bidder.Name)
 	}
 
 	isKept := slices.ContainsFunc(ch.Stored.Bidders, func(old Bidder) bool { return reflect.DeepEqual(old, bidder) })
 	if isKept && bidder.Price > 0 && !ch.IsRecheck && !ch.hasOnlineOffer(bidder) {
 		ch.Doubt("purchase.bidder_kept", "bidders",
-			"第 %d 项与上一次开标登记的完全相同，这一次网上没有它的文件：没有递交纸质文件的，请移除", i+1)
+			"第 %d 项与上次开标的登记内容完全相同，且本次未在网上递交文件。如也未递交纸质文件，请移除", i+1)
 	}
 	ch.checkConsortium(bidder)
 	ch.checkQualification(i)
@@ -223,7 +223,7 @@ func (ch *checker) checkOpenedBidder(i int, isUnexamined bool) {
 		return o.firm().Same(bidder.firm()) && sameMembers(o.Members, bidder.Members)
 	})
 	if strings.TrimSpace(bidder.Name) == "" || twice {
-		ch.Block("purchase.name", "bidders", "第 %d 项没有写名称，或者写了两次；同名的两家，请都填上统一社会信用代码",
+		ch.Block("purchase.name", "bidders", "第 %d 项的名称未填写或重复；同名的供应商，请分别填写统一社会信用代码",
 			i+1)
 	}
 }
@@ -234,7 +234,7 @@ func (ch *checker) compareWithOnlineOffer(bidder Bidder) (at int, found bool) {
 	if at, found = ch.findOnlineOffer("bidders", bidder.firm()); found {
 		sealed := ch.Offered[at].Fen
 		if bidder.Price != 0 && bidder.Price != sealed && !ch.isSecondBid(bidder, ch.Offered[at]) {
-			ch.Block("purchase.price", "bidders", "%s在网上递交的报价是 %s 元，请照此登记（%s第四十一条）",
+			ch.Block("purchase.price", "bidders", "%s在网上递交的报价为 %s 元，请据此登记（%s第四十一条）",
 				bidder.Name, rules.Yuan(sealed), lawTender)
 		}
 		return at, true
@@ -245,7 +245,7 @@ func (ch *checker) compareWithOnlineOffer(bidder Bidder) (at int, found bool) {
 	})
 	if similar >= 0 && bidder.Code == "" {
 		ch.Warn("purchase.similar", "bidders",
-			"“%s”与网上递交的%s名称相近：是同一家的，只登记一次；不是的，请填上统一社会信用代码",
+			"“%s”与网上递交的%s名称相近。属同一供应商的，仅登记一次；否则请填写统一社会信用代码",
 			bidder.Name, ch.Offered[similar].Name)
 	}
 	return 0, false
@@ -258,16 +258,16 @@ func (ch *checker) checkNumberOfBidders(isUnexamined bool) {
 	case len(form.Bidders) == 0 && len(ch.Offered) > 0: // checkOpening reports each online offer as left out
 	case len(form.Bidders) == 0:
 		ch.Warn(rules.CodeSuppliers, "bidders",
-			"还没有登记供应商。收到了纸质文件的，请逐家登记；确实没有人递交的，登记以后随即发布终止公告")
+			"尚未登记供应商。已收到纸质文件的，请逐家登记；确无供应商递交的，登记后即发布终止公告")
 	case form.hasTooFewToOpen(ch.rule) && len(ch.Offered) > 0 && !ch.areOffersWithheld(): // a count has opened them
 		ch.Block("purchase.bidder_left_out", "bidders",
-			"投标文件已经开启，请列出全部供应商；清点错了的也列出，在没有通过的原因里写明")
+			"投标文件已开启，请列出全部供应商；清点有误的也须列出，并在未通过原因中写明")
 	case form.hasTooFewToOpen(ch.rule):
 		ch.Warn(
 			codeUnopened,
 			"bidders",
-			"投标人只有 %d 家，不足 %d 家，不得开标（%s第四十一条）：文件不拆封，报价不登记，资格不审查，登记以后随即发布终止公告。"+
-				"还有纸质文件的，请先在办件页办理「%s」",
+			"投标人仅 %d 家，不足 %d 家，不得开标（%s第四十一条）：文件不拆封，报价不登记，资格不审查，登记后即发布终止公告。"+
+				"另有纸质文件的，请先在办件页办理「%s」",
 			len(form.Bidders),
 			ch.rule.Suppliers,
 			lawTender,
@@ -275,7 +275,7 @@ func (ch *checker) checkNumberOfBidders(isUnexamined bool) {
 		)
 	case isUnexamined:
 		ch.demand(rules.CodeSuppliers, "bidders",
-			"请逐家登记：合格的勾选「通过资格审查」，不合格的写明原因。一家合格的也没有的，登记以后重新采购")
+			"请逐家登记：合格的勾选「通过资格审查」，不合格的写明原因。无合格供应商的，登记后重新采购")
 	case err != nil:
 		ch.Warn(rules.CodeSuppliers, "bidders", "%s", errorMessage(err))
 	}
@@ -288,7 +288,7 @@ func (ch *checker) checkPublishedSupplier() {
 		if b.Passed && f.Channel == rules.SoleSource && f.Sole.Supplier != "" &&
 			!f.Sole.firm().Same(ch.withOnlineOffer(b).firm()) {
 			ch.Block("purchase.sole_source", "bidders",
-				"公示的唯一供应商是%s，不是%s：是同一家的，请照公示的名称填写；改向别家采购的，不勾选「通过资格审查」，重新采购时另行公示",
+				"公示的唯一供应商为%s，与%s不符。属同一供应商的，请按公示的名称填写；改向其他供应商采购的，请勿勾选「通过资格审查」，重新采购时另行公示",
 				f.Sole.Supplier, b.Name)
 		}
 	}
@@ -298,14 +298,14 @@ func (ch *checker) checkPublishedSupplier() {
 func (ch *checker) checkSoleSupplier(field string, n int64, instead string) {
 	if ch.form.Channel == rules.SoleSource && n > 1 {
 		ch.Block("purchase.sole_source", field,
-			"单一来源只能向一家供应商采购，这里有 %d 家（%s第三十一条）：请%s。确有几家能够承接的，一家也不选，终止后改用其他方式",
+			"单一来源只能向一家供应商采购，当前有 %d 家（%s第三十一条）：请%s。确有多家能够承接的，均不选择，终止后改用其他方式",
 			n, lawBuy, instead)
 	}
 }
 
 func (ch *checker) checkCreditCode(field string, firm identity.Firm) {
 	if _, valid := identity.CreditCode(firm.Code); firm.Code != "" && !valid {
-		ch.Block("purchase.code", field, "%s的统一社会信用代码有误，请对照营业执照或者登记证书核对", firm.Name)
+		ch.Block("purchase.code", field, "%s的统一社会信用代码有误，请对照营业执照或登记证书核对", firm.Name)
 	}
 }
 
@@ -325,12 +325,12 @@ func (ch *checker) requireSingleMatch(
 	case len(matches) == 0:
 		return 0, false
 	case len(matches) > 1:
-		ch.Block("purchase.ambiguous", field, "有 %d 家供应商都叫“%s”，请填写统一社会信用代码，每家一项",
+		ch.Block("purchase.ambiguous", field, "有 %d 家供应商的名称均为“%s”，请逐家填写统一社会信用代码",
 			len(matches), firm.Name)
 		return 0, false
 	}
 	if known := among[matches[0]]; !identity.SameName(known.Name, firm.Name) {
-		ch.Block("purchase.code", field, "统一社会信用代码 %s 是%s的，不是%s的", known.Code, known.Name, firm.Name)
+		ch.Block("purchase.code", field, "统一社会信用代码 %s 属于%s，与%s不符", known.Code, known.Name, firm.Name)
 	}
 	return matches[0], true
 }

@@ -238,14 +238,14 @@ func briefOfOpening(channel rules.Channel) procedure.Brief {
 	switch {
 	case channel == rules.Tender:
 		return procedure.Brief{
-			Note: "先清点，后拆封：纸质的连同网上递交的不足 3 家的，一份也不拆封，只登记名称。加上纸质的才够数的，先在办件页办理「清点纸质文件」。",
+			Note: "请先清点、后拆封：纸质与网上递交的合计不足 3 家的，均不拆封，仅登记名称。计入纸质文件方达到规定家数的，请先在办件页办理「清点纸质文件」。",
 		}
 	case channel == rules.Talks:
 		return procedure.Brief{Basis: lawTalks}
 	case UnderProcurementLaw(channel):
 		return procedure.Brief{Basis: lawOtherways}
 	}
-	return procedure.Brief{Basis: "本平台设定：低于采购限额的，照样登记报价的供应商"}
+	return procedure.Brief{Basis: "系统默认：低于采购限额的，同样登记报价的供应商"}
 }
 
 // compareWithBudget returns the method and the budget, and by how much a price stays below that.
@@ -284,10 +284,10 @@ func BriefOfStandings(s purchasing.Standings, signs []purchasing.Sign, who, pric
 		cells := []string{strconv.Itoa(row.Rank), row.Label, rules.Yuan(row.FinalPrice), row.Total}
 		table.AddRow(cells[:len(table.Columns)]...)
 		if row.Tied {
-			b.Findings.Warn("purchase.tied", "", "%s与别家并列，名次是另行排定的。", row.Label)
+			b.Findings.Warn("purchase.tied", "", "%s与其他供应商并列，名次系另行排定。", row.Label)
 		}
 		if row.Low != "" {
-			b.Findings.Warn("purchase.low", "", "%s的报价过低，请看评审报告里的说明。", row.Label)
+			b.Findings.Warn("purchase.low", "", "%s的报价过低，请查阅评审报告中的说明。", row.Label)
 		}
 	}
 
@@ -303,7 +303,7 @@ func BriefOfStandings(s purchasing.Standings, signs []purchasing.Sign, who, pric
 		}
 	}
 
-	out.Title = fmt.Sprintf("没有参加排名的 %d 家", len(out.Rows))
+	out.Title = fmt.Sprintf("未参加排名的单位（%d 家）", len(out.Rows))
 	b.AddTable(out)
 	for _, sign := range signs {
 		b.Findings.Warn(CodeSign, "", "%s", describeSign(sign))

@@ -26,11 +26,11 @@ func (f Form) overLimitReason(price int64) string {
 func (ch *checker) checkCeilingAgainstBudget() {
 	switch f := ch.form; {
 	case f.Ceiling > f.Budget:
-		ch.Block("purchase.ceiling", "ceiling", "最高限价 %s 元不能高于预算 %s 元；不另设的不填（%s第十二条）",
+		ch.Block("purchase.ceiling", "ceiling", "最高限价 %s 元不得高于预算 %s 元；不另设限价的无需填写（%s第十二条）",
 			rules.Yuan(f.Ceiling), rules.Yuan(f.Budget), lawTender)
 	case f.Ceiling > 0 && f.Ceiling <= f.Budget/10:
 		ch.Warn("purchase.ceiling", "ceiling",
-			"最高限价 %s 元远低于预算 %s 元，高于它的报价都无效：请核对位数。这里填的是总价，不是单价",
+			"最高限价 %s 元远低于预算 %s 元，高于限价的报价均无效。请核对金额，此处应填写总价而非单价",
 			rules.Yuan(f.Ceiling), rules.Yuan(f.Budget))
 	}
 }
@@ -45,7 +45,7 @@ func (ch *checker) warnOfPriceOverLimit(b Bidder) {
 		ch.Warn("purchase.over_limit", "bidders", "%s的%s：照常登记，评审时按响应无效处理（%s第六十三条）",
 			b.Label(), over, lawTender)
 	default:
-		ch.Warn("purchase.over_limit", "bidders", "%s的首次%s：照常登记，以最后报价为准，仍然高于的响应无效",
+		ch.Warn("purchase.over_limit", "bidders", "%s的首次%s：照常登记，以最后报价为准，最后报价仍超出的，响应无效",
 			b.Label(), over)
 	}
 }

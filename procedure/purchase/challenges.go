@@ -125,7 +125,7 @@ func (ch *checker) doubtOpenChallenges() {
 		if (child.Kind == Challenge || child.Kind == Complaint) && !isDecided && !slices.Contains(seen, child.Case) {
 			seen = append(seen, child.Case)
 			ch.Doubt("purchase.challenged", "bidders",
-				"%s 还没有办结：开标以后采购文件不能再改，它成立又影响结果的，只能重新采购", child.Case)
+				"%s 尚未办结。开标后采购文件不得再修改，该事项成立且影响结果的，只能重新采购", child.Case)
 		}
 	}
 }
@@ -134,13 +134,13 @@ func (ch *checker) doubtOpenChallenges() {
 // releases allowed it.
 func (f Form) refuseUnlawfulAward(s State) *procedure.Error {
 	rule, pack := s.rule, s.pack
-	const wayOn = "请选择「供应商拒绝签订」，在意见里写明实际原因；没有可以成交的供应商，就转入重新采购。"
+	const wayOn = "请选择「供应商拒绝签订」，在意见中写明实际原因；无可成交供应商的，转入重新采购。"
 	switch won, found := f.winningOffer(rule, s.Result()); {
 	case !found || won.Void:
 		return procedure.Errorf(procedure.Conflict, "purchase.award",
-			"公告的成交供应商没有有效的响应，不能签订合同（%s第六十三条）。%s", lawTender, wayOn)
+			"公告的成交供应商无有效响应，不得签订合同（%s第六十三条）。%s", lawTender, wayOn)
 	case f.hasFailed(rule, pack):
-		return procedure.Errorf(procedure.Conflict, rules.CodeSuppliers, "有效的响应不足，不能签订合同：%s。%s",
+		return procedure.Errorf(procedure.Conflict, rules.CodeSuppliers, "有效响应不足，不得签订合同：%s。%s",
 			errorMessage(f.checkEnoughSuppliers(rule, pack, f.countValid())), wayOn)
 	}
 	return nil
@@ -161,7 +161,7 @@ func (i intake) refuseIfChallenged(
 		return nil, err
 	}
 	letters = slices.DeleteFunc(letters, func(l purchasing.Letter) bool { return l.About == purchasing.AboutQuestion })
-	wayOn := slices.Repeat([]string{"请在「供应商的来函」里登记，答复以后再签订"}, len(letters))
+	wayOn := slices.Repeat([]string{"请在「供应商的来函」中登记，答复后再签订"}, len(letters))
 	running, err := i.Running(ctx, filed.District, Challenge)
 	if err != nil {
 		return nil, err
@@ -194,7 +194,7 @@ func (i intake) refuseIfChallenged(
 	for n, l := range letters {
 		if !l.Received.After(f.ChallengeDeadline(l.About, s, cal, pack)) {
 			return procedure.Errorf(procedure.Conflict, "purchase.challenged",
-				"%s在%s提出的质疑还没有答复，不能签订合同（%s第五十四条）。%s。",
+				"%s在%s提出的质疑尚未答复，不得签订合同（%s第五十四条）。%s。",
 				l.By, l.Received.Long(), lawDetail, wayOn[n]), nil
 		}
 	}
@@ -208,9 +208,9 @@ func (f Form) refuseUnderMethod(stage string) map[procedure.Answer]*procedure.Er
 	switch {
 	case stage == FinalCall.Name && !isNegotiated(f.Channel):
 		no = procedure.Invalidf("purchase.final_channel",
-			"只有竞争性磋商和竞争性谈判征集最后报价。请在评审报告里登记价格。")
+			"仅竞争性磋商和竞争性谈判征集最后报价。请在评审报告中登记价格。")
 	case stage == Count.Name && f.Channel != rules.Tender:
-		no = procedure.Invalidf("purchase.count_channel", "只有公开招标须先清点。纸质文件请在「%s」里登记。",
+		no = procedure.Invalidf("purchase.count_channel", "仅公开招标须先清点。纸质文件请在「%s」中登记。",
 			Opening.Title)
 	default:
 		return nil

@@ -295,18 +295,18 @@ func (ch *checker) checkInitialForm() {
 
 func (ch *checker) checkCommunities() {
 	if len(ch.form.Communities) == 0 {
-		ch.Block("form.required", "communities", "请选择服务哪些社区")
+		ch.Block("form.required", "communities", "请选择服务社区")
 	}
 	i := slices.IndexFunc(ch.form.Communities, func(code string) bool { return !slices.Contains(ch.Communities, code) })
 	if i >= 0 {
 		ch.Block("purchase.community", "communities",
-			"所选的第 %d 个社区不属于本街道。请只选本街道的社区，其他社区由它所在的街道采购", i+1)
+			"所选的第 %d 个社区不属于本街道。请仅选择本街道的社区，其他社区由其所属街道采购", i+1)
 	}
 }
 
 func (ch *checker) requireBudgetLine() {
 	if strings.TrimSpace(ch.form.BudgetLine) == "" {
-		ch.Block("purchase.unbudgeted", "budget_line", "没有列入预算的，不得采购：请填写预算项目（%s第三十三条）",
+		ch.Block("purchase.unbudgeted", "budget_line", "未列入预算的，不得采购：请填写预算项目（%s第三十三条）",
 			lawBuy)
 	}
 }
@@ -332,7 +332,7 @@ func (ch *checker) checkRefiledFields() {
 		ch.blockOnRuleError("budget", err)
 	case was.IsLot() && f.Budget > was.Budget:
 		ch.Block("purchase.lots_sum", "budget",
-			"采购包的预算是整个项目预算的一部分，不能在这里增加。不够的，请选择「不再采购」，另行发起采购")
+			"采购包的预算是整个项目预算的一部分，不得在此增加。预算不足的，请选择「不再采购」，另行发起采购")
 	default:
 		ch.blockOnRuleError("deposit", ch.rule.CheckBidBond(f.Deposit, f.Budget))
 	}
@@ -347,7 +347,7 @@ func (ch *checker) checkCommonTerms() {
 	ch.checkLength("qualifications", "特定资格要求", ch.form.Qualifications, 2000)
 	ch.Findings = append(ch.Findings, ch.form.findBarriers()...)
 	if ch.form.IntentOn.After(ch.Today) {
-		ch.Block("purchase.intent_on", "intent_on", "这里只填已经公开的日期，不能晚于今天；还没有公开的不填")
+		ch.Block("purchase.intent_on", "intent_on", "请填写实际公开的日期，不得晚于今日；尚未公开的无需填写")
 	}
 }
 
@@ -370,7 +370,7 @@ func (ch *checker) checkNature() {
 			Message: fmt.Sprintf("%s不得纳入政府购买服务（%s第十条）", what, lawService),
 		})
 	case ch.form.Nature != "service":
-		ch.Block("form.required", "nature", "请选择买的是什么")
+		ch.Block("form.required", "nature", "请选择购买内容类别")
 	}
 }
 
@@ -401,7 +401,7 @@ func (ch *checker) allowedChannels() (rules.ChannelChoice, error) {
 
 func (ch *checker) checkProcurementMethod() {
 	if rules.CheckApproval(ch.form.Approval) != nil {
-		ch.Doubt(rules.CodePurchaseChannel, "approval", "“%.40s”不是批准文号，按没有批准办理", ch.form.Approval)
+		ch.Doubt(rules.CodePurchaseChannel, "approval", "“%.40s”不是批准文号，按未经批准办理", ch.form.Approval)
 	}
 	if ch.form.Channel == "" {
 		ch.Block("form.required", "channel", "请选择采购方式")
@@ -423,7 +423,7 @@ func (ch *checker) warnOfSimilarItems() {
 	merged := *ch
 	merged.Earlier = purchasing.MergeSimilar(ch.Earlier, ch.form.Item)
 	if choice, err := merged.allowedChannels(); err == nil && choice.Check(ch.form.Channel) != nil {
-		ch.Warn(rules.CodePurchaseSplit, "item", "本年度的采购 %s 品目相近。如果是同一品目，%s",
+		ch.Warn(rules.CodePurchaseSplit, "item", "本年度的采购 %s 品目相近。如属同一品目，%s",
 			strings.Join(choice.With, "、"), errorMessage(choice.Check(ch.form.Channel)))
 	}
 }
@@ -443,14 +443,14 @@ func (ch *checker) checkStartDay() {
 	}, ch.Pack)
 	switch {
 	case err != nil:
-		ch.Block("purchase.start", "start", "请填写哪天发布采购公告")
+		ch.Block("purchase.start", "start", "请填写采购公告发布日期")
 	case ch.isFiledAfterInvitation():
 		ch.doubtFilingAfterInvitation()
 	case f.Start.Before(ch.Today):
-		ch.Block("purchase.start", "start", "采购公告的日期不能早于今天。代理机构已发布公告的，请填写「采购代理机构」")
+		ch.Block("purchase.start", "start", "采购公告的日期不得早于今日。代理机构已发布公告的，请填写「采购代理机构」")
 	case f.needsIntent():
 		if s, _ := p.Step(Intent); s.Latest.Before(ch.Today) {
-			ch.Block("purchase.intent", "start", "采购意向最迟须在%s公开，已经过去：公开后满 %d 日才能采购（%s）",
+			ch.Block("purchase.intent", "start", "采购意向最迟须在%s公开，该日期已过。公开后满 %d 日方可采购（%s）",
 				s.Latest.Long(), ch.figure("intent"), ch.legalArticleOfFigure("intent"))
 		}
 	}

@@ -42,11 +42,11 @@ func (ch *checker) checkEvaluation() {
 	if len(form.Offers) == 0 {
 		// otherwise the report is not begun, and is blocked for its committee
 		if len(form.Judges) > 0 || !form.isCompetitive() {
-			ch.Warn("purchase.nobody", "offers", "没有有效的响应：登记后废标")
+			ch.Warn("purchase.nobody", "offers", "无有效响应，登记后将废标")
 		}
 		if form.Channel == rules.Tender {
 			ch.demand("purchase.offer_left_out", "offers",
-				"请列出通过资格审查的各家；投标无效的，勾选「响应无效」并写明理由（%s第五十八条）", lawTender)
+				"请列出通过资格审查的全部供应商；投标无效的，勾选「响应无效」并写明理由（%s第五十八条）", lawTender)
 		}
 		return
 	}
@@ -54,17 +54,17 @@ func (ch *checker) checkEvaluation() {
 	if !ch.requirePrices() {
 		return
 	}
-	ch.checkSoleSupplier("offers", form.countValid(), "只列出公示的那一家")
+	ch.checkSoleSupplier("offers", form.countValid(), "仅列出已公示的供应商")
 	if !ch.checkOffers() || !ch.checkLowOffers() {
 		return
 	}
 
 	if err := form.checkEnoughSuppliers(ch.rule, ch.Pack, form.countValid()); err != nil {
 		if form.hasFailed(ch.rule, ch.Pack) {
-			ch.Warn(rules.CodeSuppliers, "offers", "有效的响应不足，送交后本次采购废标。%s", errorMessage(err))
+			ch.Warn(rules.CodeSuppliers, "offers", "有效响应不足，送交后本次采购废标。%s", errorMessage(err))
 			return
 		}
-		ch.Warn(rules.CodeSuppliers, "offers", "有效的报价只有 %d 家，比选不充分；需要重新询价的，把报价全部移除",
+		ch.Warn(rules.CodeSuppliers, "offers", "有效报价仅 %d 家，比选不充分；需要重新询价的，请移除全部报价",
 			form.countValid())
 	}
 
@@ -73,7 +73,7 @@ func (ch *checker) checkEvaluation() {
 		return
 	}
 	if len(form.Criteria) > 0 && len(form.Sheets) == 0 && isScored(form.Channel) {
-		ch.Block(rules.CodeScoreSheet, "sheets", "请录入每个人给每家供应商的评分表")
+		ch.Block(rules.CodeScoreSheet, "sheets", "请录入每位评审人员对各供应商的评分表")
 		return
 	}
 	if _, err := ReadSheets(form.Sheets); err != nil {
@@ -98,7 +98,7 @@ func (ch *checker) checkEvaluation() {
 	for i := 1; i < len(ranked) && isScored(form.Channel); i++ {
 		if a, b := ranked[i-1], ranked[i]; a.TotalShown == b.TotalShown && a.Fen != b.Fen {
 			ch.Fine("purchase.close_scores", "ranking",
-				"%s和%s都显示为 %s 分：排名按没有四舍五入的得分，仍相同的报价低的在前",
+				"%s和%s均显示为 %s 分，按四舍五入前的得分排名；得分仍相同的，报价低者在前",
 				a.Bidder, b.Bidder, a.TotalShown)
 		}
 	}
@@ -138,7 +138,7 @@ func (ch *checker) checkCommittee() {
 				ch.Block(rules.CodeConflict, "judges", "%s与%s有利害关系，须回避并更换（%s第九条）",
 					judge.Name, codes[code], lawDetail)
 			case valid && codes[""] != "":
-				ch.Warn(rules.CodeConflict, "judges", "%s没有登记统一社会信用代码，请核对它是不是与%s有利害关系的 %s",
+				ch.Warn(rules.CodeConflict, "judges", "%s未登记统一社会信用代码，请核对其是否为与%s有利害关系的 %s",
 					codes[""], judge.Name, code)
 			}
 		}
@@ -146,7 +146,7 @@ func (ch *checker) checkCommittee() {
 			return identity.SameName(o.Contact, judge.Name)
 		})
 		if at >= 0 {
-			ch.Warn(rules.CodeConflict, "judges", "%s与%s的联系人同名：是同一个人的，须回避并更换（%s第九条）",
+			ch.Warn(rules.CodeConflict, "judges", "%s与%s的联系人同名，如为同一人，须回避并更换（%s第九条）",
 				judge.Name, ch.Offered[at].Name, lawDetail)
 		}
 	}
@@ -169,7 +169,7 @@ func (ch *checker) warnOfCommitteeOfLot() {
 	forWhole, article := ch.rule.CommitteeSize(ch.committeeFor(ch.WholeBudget))
 	if forLot <= members && members < forWhole {
 		ch.Warn(rules.CodeCommittee, "judges",
-			"按整个项目的预算 %s 元，评审人员应为 %d 人以上单数，现在是 %d 人（%s）。能不能按本包的预算算，请向财政部门确认",
+			"按整个项目的预算 %s 元，评审人员应为 %d 人以上单数，当前为 %d 人（%s）。能否按本包预算计算，请向财政部门确认",
 			rules.Yuan(ch.WholeBudget), forWhole, members, article)
 	}
 }
@@ -203,9 +203,9 @@ func (ch *checker) requirePrices() bool {
 		return true
 	}
 
-	way := "请照开标记录填写"
+	way := "请按开标记录填写"
 	if isNegotiated(ch.form.Channel) {
-		way = "先「" + FinalCall.Title + "」，由供应商自己在网上提交；当场交了书面报价的，照报价单填写"
+		way = "请先「" + FinalCall.Title + "」，由供应商自行在网上提交；当场提交书面报价的，按报价单填写"
 	} else if !priceIsFinal(ch.form.Channel) {
 		way = "请填写商定的价格"
 	}
@@ -216,7 +216,7 @@ func (ch *checker) requirePrices() bool {
 		level = procedure.Fine
 	}
 
-	ch.Add(level, rules.CodeMoney, "offers", "%s还没有报价：%s", strings.Join(missing, "、"), way)
+	ch.Add(level, rules.CodeMoney, "offers", "%s尚未报价：%s", strings.Join(missing, "、"), way)
 	return false
 }
 
@@ -235,7 +235,7 @@ func (ch *checker) checkOffers() bool {
 		case len(matches) > 1:
 		case !found || !f.Bidders[at].Passed:
 			ch.Block("purchase.unqualified", "offers",
-				"%s没有通过资格审查，不能作为候选供应商：请从开标时登记合格的供应商中选择", o.Name)
+				"%s未通过资格审查，不得作为候选供应商：请从开标时登记合格的供应商中选择", o.Name)
 		default:
 			listed[at] = true
 			ch.checkOffer(o, f.Bidders[at])
@@ -262,24 +262,24 @@ func (ch *checker) warnOfOmittedBidder(b Bidder) {
 	f, name := ch.form, ch.form.offerLabel(Offer{Name: b.Name, Code: b.Code})
 	price, basis := ch.withOnlineOffer(b).Price, lawTender+"第五十八条"
 	if f.Channel == rules.BelowLimit {
-		basis = "本平台设定"
+		basis = "系统默认"
 	}
 
 	lowest := price > 0 && !slices.ContainsFunc(f.Offers, func(o Offer) bool { return !o.Void && o.Price < price })
 	switch {
 	case !priceIsFinal(f.Channel):
 		ch.Warn(code, "offers",
-			"%s通过了资格审查，这里没有列出：按没有提交最后报价、自行退出处理。提交了而被认定无效的，请列出，勾选「响应无效」并写明理由",
+			"%s已通过资格审查但未列出，按未提交最后报价、自行退出处理。已提交但被认定无效的，请列出，勾选「响应无效」并写明理由",
 			name)
 	case f.Channel == rules.Tender && !f.Has(OptionalDetails):
-		ch.Block(code, "offers", "%s通过了资格审查，请列出它的报价；投标无效的，勾选「响应无效」并写明理由（%s）",
+		ch.Block(code, "offers", "%s已通过资格审查，请列出其报价；投标无效的，勾选「响应无效」并写明理由（%s）",
 			name, basis)
 	case price > f.Limit(), f.hasFailed(ch.rule, ch.Pack), f.Channel == rules.BelowLimit && !lowest:
-		ch.Warn(code, "offers", "%s通过了资格审查，这里没有列出：按响应无效处理，请在评审报告里写明理由", name)
+		ch.Warn(code, "offers", "%s已通过资格审查但未列出，按响应无效处理，请在评审报告中写明理由", name)
 	default:
-		ch.demand(code, "offers", "%s通过了资格审查，请列出它的报价；响应无效的，勾选「响应无效」并写明理由", name)
+		ch.demand(code, "offers", "%s已通过资格审查，请列出其报价；响应无效的，勾选「响应无效」并写明理由", name)
 		ch.Doubt(code, "offers",
-			"有通过资格审查的供应商没有列入评审，按响应无效处理，可能影响排名：请核对无效的理由（%s）", basis)
+			"部分通过资格审查的供应商未列入评审，按响应无效处理，可能影响排名：请核对无效的理由（%s）", basis)
 	}
 }
 
@@ -292,14 +292,14 @@ func (ch *checker) checkOffer(o Offer, b Bidder) {
 	if at, found := ch.findOnlineOffer("offers", f.firmOf(o)); found {
 		submitted = ch.Offered[at].Fen
 	} else if sealed := ch.withOnlineOffer(b); b.Code == "" && sealed.Code != "" {
-		ch.Block("purchase.code", "offers", "%s的统一社会信用代码是 %s，请照此填写，或者不填", name, sealed.Code)
+		ch.Block("purchase.code", "offers", "%s的统一社会信用代码为 %s，请据此填写或留空", name, sealed.Code)
 	}
 
 	switch {
 	case o.Void && strings.TrimSpace(o.Proof) == "":
-		ch.demand(rules.CodeLowReview, "offers", "请写明%s的响应为什么无效；认为报价过低的，先听取说明，写明审查意见",
+		ch.demand(rules.CodeLowReview, "offers", "请写明%s响应无效的理由；认为报价过低的，请先听取说明，并写明审查意见",
 			name)
-		ch.Doubt(rules.CodeLowReview, "offers", "有响应被认定无效，没有写明理由")
+		ch.Doubt(rules.CodeLowReview, "offers", "部分响应被认定无效，但未写明理由")
 	case !o.Void && o.Price > f.Limit():
 		ch.Block(rules.CodeOffer, "offers", "%s的%s：请勾选「响应无效」并写明理由（%s第六十三条）",
 			name, f.overLimitReason(o.Price), lawTender)
@@ -307,17 +307,17 @@ func (ch *checker) checkOffer(o Offer, b Bidder) {
 
 	switch corrected := correctionGrounds[o.Correction] != ""; {
 	case corrected && submitted == o.Price:
-		ch.Block("purchase.price", "offers", "%s的报价与递交的相同：请填写修正以后的报价，或者选择「没有修正」", name)
+		ch.Block("purchase.price", "offers", "%s的报价与递交的相同：请填写修正后的报价，或选择「未修正」", name)
 	case submitted == 0 && priceIsFinal(f.Channel):
-		ch.Warn("purchase.price_unrecorded", "offers", "开标时没有登记%s的报价，系统无法核对：请对照开标记录填写", name)
+		ch.Warn("purchase.price_unrecorded", "offers", "开标时未登记%s的报价，系统无法核对：请对照开标记录填写", name)
 	case submitted == 0 || submitted == o.Price:
 	case !priceIsFinal(f.Channel) && o.Price < submitted: // that is what a final price is for
 	case !priceIsFinal(f.Channel):
-		ch.Warn("purchase.final_price", "offers", "%s的最后报价是 %s 元，首次报价是 %s 元",
+		ch.Warn("purchase.final_price", "offers", "%s的最后报价为 %s 元，首次报价为 %s 元",
 			name, rules.Yuan(o.Price), rules.Yuan(submitted))
 	case !corrected || strings.TrimSpace(o.CorrectionNote) == "":
 		ch.Block("purchase.price", "offers",
-			"%s递交的报价是 %s 元，不能改为 %s 元。文件里前后不一致的，请选择修正的依据，写明怎样修正、供应商怎样确认（%s第五十九条）",
+			"%s递交的报价为 %s 元，不得改为 %s 元。文件内容前后不一致的，请选择修正的依据，写明修正方式及供应商确认情况（%s第五十九条）",
 			name, rules.Yuan(submitted), rules.Yuan(o.Price), lawTender)
 	default:
 		ch.Warn("purchase.price_corrected", "offers", "%s的报价由 %s 元修正为 %s 元：%s",

@@ -41,13 +41,13 @@ func (ch *checker) checkTermAfterNotice(notice calendar.Date, chosen map[string]
 	switch forecast := ch.forecastSigning(); {
 	case !f.From.After(notice):
 		ch.Block("purchase.term_early", "from",
-			"服务不能在采购以前开始（%s）。按日程%s签订合同，请把服务期限改到那以后", lawContractFirst, signing.Long())
+			"服务不得在采购前开始（%s）。按日程将于%s签订合同，请将服务期限调整至签订之后", lawContractFirst, signing.Long())
 	case f.From.Before(forecast) && signing.Before(forecast):
 		ch.Warn("purchase.term_early", "from",
-			"每一步都用足期限的话，%s才签订合同，晚于服务开始的日期：届时服务期限须顺延（%s）",
+			"如各环节均在期限届满时完成，合同将于%s签订，晚于服务开始日期，届时服务期限须顺延（%s）",
 			forecast.Long(), lawContractFirst)
 	case f.From.Before(signing):
-		ch.Warn("purchase.term_early", "from", "按日程%s才签订合同，晚于服务开始的日期：届时服务期限须顺延（%s）",
+		ch.Warn("purchase.term_early", "from", "按日程将于%s签订合同，晚于服务开始日期，届时服务期限须顺延（%s）",
 			signing.Long(), lawContractFirst)
 	}
 }
@@ -75,11 +75,11 @@ func (ch *checker) checkResultNotice() {
 	case !found:
 	case f.isCompetitive() && f.lacksDeclaration(won):
 		ch.demand("purchase.declaration", "awardee",
-			"%s的《中小企业声明函》须随结果公布，评审报告里还没有填：请先在办件页点「更正」，在它的报价里补填（%s第十三条）",
+			"%s的《中小企业声明函》须随结果公布，但评审报告中尚未填写。请先在办件页点击「更正」，在其报价中补填（%s第十三条）",
 			f.offerLabel(won), lawSmall)
 	case strings.TrimSpace(won.Declared) != "":
 		ch.Fine("purchase.declaration_file", "awardee",
-			"%s的《中小企业声明函》按登记的内容写进公告。原件可以一并上传：文件名里有“%s”的附件任何人都能下载，其他附件不公开",
+			"%s的《中小企业声明函》按登记的内容载入公告。原件可一并上传：文件名含“%s”的附件可供公众下载，其他附件不公开",
 			f.offerLabel(won), declarationWord)
 	}
 }
@@ -135,7 +135,7 @@ func (ch *checker) checkSignature() {
 
 	if len(f.Parts) > 0 && last.Before(f.Until) {
 		ch.Doubt("purchase.last_part", "parts",
-			"最后一期到%s，服务期限却到%s：此后的服务没有验收就已付清，请对照合同核对（%s第四十五条）",
+			"最后一期截至%s，但服务期限截至%s，其间的服务将未经验收即付清，请对照合同核对（%s第四十五条）",
 			last.Long(), f.Until.Long(), lawDetail)
 	}
 
@@ -143,10 +143,10 @@ func (ch *checker) checkSignature() {
 	ch.Findings = append(ch.Findings, CheckProviderCode(f.ProviderCode, f.firmOf(won).Code, f)...)
 	switch {
 	case !found:
-		ch.Block("purchase.award", "parts", "还没有确定供应商")
+		ch.Block("purchase.award", "parts", "尚未确定供应商")
 	case f.IsRenewal() && len(f.Parts) == 0:
 		ch.Block("purchase.contract", "parts",
-			"请填写各期的日期和金额：合计不能超过 %s 元（成交价和本年度预算中较低的）",
+			"请填写各期的日期和金额：合计不得超过 %s 元（成交价和本年度预算中的较低者）",
 			rules.Yuan(min(won.Price, f.Budget)))
 	case sum != won.Price:
 		ch.Block("purchase.contract", "parts",
@@ -162,14 +162,14 @@ func (ch *checker) checkSignature() {
 func (ch *checker) checkSigningDay() {
 	f, day := ch.form, cmp.Or(ch.form.SignedOn, ch.Today)
 	if day.After(ch.Today) {
-		ch.Block("purchase.signed_on", "signed_on", "签订日期不能晚于今天：请在双方签字盖章以后再登记")
+		ch.Block("purchase.signed_on", "signed_on", "签订日期不得晚于今日，请在双方签字盖章后登记")
 		return
 	}
 
 	// The workflow has waited, but a corrected day of the result may have moved the end since the task opened.
 	if end := ch.lastUnsignableDay(); !day.After(end) {
 		ch.Block("purchase.signed_on", "signed_on",
-			"对采购结果提出异议的期限到%s，%s起才能签订合同（%s）。日期写错的请改正；提前签了的，请双方重新签署",
+			"对采购结果提出异议的期限截至%s，%s起方可签订合同（%s）。日期有误的请改正；已提前签订的，请双方重新签署",
 			end.Long(), end.AddDays(1).Long(), Protests.Text)
 		return
 	}
@@ -177,7 +177,7 @@ func (ch *checker) checkSigningDay() {
 	for _, hold := range ch.Holds {
 		if day.After(hold.From) && day.Before(hold.Until) {
 			ch.Block("purchase.signed_on", "signed_on",
-				"%s至%s因质疑、投诉暂停签订合同（%s第五十四条）。日期写错的请改正；在此期间签了的，请双方重新签署",
+				"%s至%s因质疑、投诉暂停签订合同（%s第五十四条）。日期有误的请改正；在此期间签订的，请双方重新签署",
 				hold.From.Long(), hold.Until.Long(), lawDetail)
 			return
 		}
@@ -185,7 +185,7 @@ func (ch *checker) checkSigningDay() {
 
 	if !f.From.IsZero() && f.From.Before(day) {
 		ch.Block("purchase.term_early", "from",
-			"服务开始的日期早于签订日期%s（%s）。请顺延服务期限，如%s至%s；合同是早些时候签的，请填写合同上的签订日期，没有填的按今天算",
+			"服务开始日期早于签订日期%s（%s）。请顺延服务期限，如%s至%s；合同此前已签订的，请填写合同上的签订日期，未填写的按今日计算",
 			day.Long(), lawContractFirst, day.Long(), ch.Stored.termEndFrom(day).Long())
 	}
 }
@@ -201,28 +201,28 @@ func (ch *checker) checkChangedTerm() {
 	earliest := calendar.Later(cmp.Or(f.SignedOn, ch.Today), announced.From)
 	if !f.From.Before(earliest.AddMonths(12)) { // a whole budget year later: not what was announced and priced
 		ch.Block("purchase.term_late", "from",
-			"服务%s就可以开始，现在填的是%s，晚了一年以上：不得改变实质性内容（%s第四十六条）。年份写错的请改正；确实推迟这么久的，须按那一年的预算重新采购",
+			"服务自%s起即可开始，当前填写为%s，推迟一年以上：不得改变实质性内容（%s第四十六条）。年份有误的请改正；确需推迟的，须按相应年度的预算重新采购",
 			earliest.Long(), f.From.Long(), lawBuy)
 		return
 	}
 
 	if f.From.Year > earliest.Year {
 		ch.Warn("purchase.term_late", "from",
-			"公告的服务从 %d 年开始，现在填的是 %d 年：请核对年份，并确认那一年的预算已经安排（%s第三十三条）",
+			"公告的服务从 %d 年开始，当前填写为 %d 年：请核对年份，并确认该年度的预算已安排（%s第三十三条）",
 			announced.From.Year, f.From.Year, lawBuy)
 	}
 
 	end := announced.termEndFrom(f.From)
 	switch sameDays := f.From.AddDays(announced.From.DaysUntil(announced.Until)); {
 	case f.Until.After(end) && f.Until.After(sameDays):
-		ch.Block("purchase.term_longer", "until", "服务期限可以顺延，不能比公告的长：从%s起，最晚到%s（%s第四十六条）",
+		ch.Block("purchase.term_longer", "until", "服务期限可以顺延，但不得长于公告的期限：自%s起，最迟至%s（%s第四十六条）",
 			f.From.Long(), end.Long(), lawBuy)
 	case f.Until.Before(end) && f.Until.Before(sameDays):
 		ch.Warn("purchase.term_shorter", "until",
-			"服务期限比公告的短，成交价不变：请确认服务的数量没有减少，否则顺延到%s。不顺延的，%s",
+			"服务期限短于公告的期限，但成交价不变：请确认服务数量未减少，否则请顺延至%s。不顺延的，%s",
 			end.Long(), purchasing.DescribeConsequence(f))
 	default:
-		ch.Fine("purchase.term_moved", "from", "服务期限原定%s至%s，长短不变",
+		ch.Fine("purchase.term_moved", "from", "服务期限原定%s至%s，时长不变",
 			announced.From.Long(), announced.Until.Long())
 	}
 }

@@ -35,7 +35,7 @@ func (ch *checker) needProposals() map[string]any {
 	})
 	asksMore := func(a procedure.TaskAnswer) bool { return a.Answer != procedure.Agree || a.Note != "" }
 	if len(voices) > 0 && !slices.ContainsFunc(voices, asksMore) {
-		proposed["heard"] = "答复的社区都表示需要这项服务，没有提出修改意见。"
+		proposed["heard"] = "已答复的社区均表示需要该项服务，未提出修改意见。"
 	}
 	return proposed
 }
@@ -66,12 +66,12 @@ func (ch *checker) checkNeed() {
 	case f.Survey.IsZero():
 		ch.Block("form.required", "survey", "请填写需求调查的日期（%s）", ch.legalArticleOfFigure("survey_asked"))
 	case f.Survey.Before(first):
-		ch.Block("purchase.survey", "survey", "%s以前的需求调查不能再用（%s）",
+		ch.Block("purchase.survey", "survey", "%s以前的需求调查结果不得继续使用（%s）",
 			first.Long(), ch.legalArticleOfFigure("survey"))
 	}
 
 	if n := int64(len(f.Asked)); n < ch.figure("survey_asked") {
-		ch.Block("purchase.asked", "asked", "至少调查 %d 家供应商，现在 %d 家（%s）",
+		ch.Block("purchase.asked", "asked", "须至少调查 %d 家供应商，当前为 %d 家（%s）",
 			ch.figure("survey_asked"), n, ch.legalArticleOfFigure("survey_asked"))
 	}
 	ch.checkCommonTerms()
@@ -79,7 +79,7 @@ func (ch *checker) checkNeed() {
 
 func (ch *checker) checkSurveyIsPast() {
 	if ch.form.Survey.After(ch.Today) {
-		ch.Block("purchase.survey", "survey", "需求调查的日期不能晚于今天")
+		ch.Block("purchase.survey", "survey", "需求调查的日期不得晚于今日")
 	}
 }
 
@@ -215,7 +215,7 @@ func (ch *checker) checkLateChange() {
 	for !fits(day) || !ch.Calendar.IsWorkday(day) {
 		day = day.AddDays(1)
 	}
-	ch.Block("purchase.late_change", "open", "离响应截止太近：截止日期至少顺延到%s（%s）",
+	ch.Block("purchase.late_change", "open", "距响应截止时间过近，截止日期须至少顺延至%s（%s）",
 		day.Long(), ch.legalArticleOfFigure(planning.ChangeFigure(ch.form.Channel)))
 }
 
@@ -231,7 +231,7 @@ func (ch *checker) checkUniqueNames(field string, n int, name func(int) string) 
 	seen := map[string]bool{}
 	for i := range n {
 		if at := strings.TrimSpace(name(i)); at == "" || seen[at] {
-			ch.Block("purchase.name", field, "第 %d 项没有写名称，或者写了两次", i+1)
+			ch.Block("purchase.name", field, "第 %d 项的名称未填写或重复", i+1)
 		} else {
 			seen[at] = true
 		}
@@ -245,7 +245,7 @@ func (ch *checker) restartProposals() (proposed map[string]any) {
 		proposed = ch.scoringToReview()
 	}
 	if f := ch.form; f.Reserve == KeptOpen && strings.TrimSpace(f.KeptWhy) == "" && f.hadTooFewForReserve(ch.rule) {
-		proposed = withValue(proposed, "kept_why", "上一次采购符合要求的供应商太少")
+		proposed = withValue(proposed, "kept_why", "上次采购符合要求的供应商不足")
 	}
 	return withValue(proposed, "start", ch.Today)
 }
@@ -256,7 +256,7 @@ func (ch *checker) checkNewRoundForm() {
 		ch.blockOnRuleError("reserve", ch.rule.CheckReserved(ch.Stored.countQualified()))
 	}
 	if ch.form.Start.Before(ch.Today) {
-		ch.Block("purchase.start", "start", "重新发布采购公告的日期不能早于今天")
+		ch.Block("purchase.start", "start", "重新发布采购公告的日期不得早于今日")
 	}
 	ch.checkCommonTerms()
 	ch.checkLateBarriers()
@@ -301,7 +301,7 @@ func (ch *checker) checkAcceptanceItems() {
 	}
 	ch.checkUniqueNames("checked", len(ch.form.Checked), func(i int) string { return ch.form.Checked[i].Item })
 	if len(ch.Accepted) > 0 && !slices.Equal(ch.form.Checked, ch.Accepted) {
-		ch.Block("purchase.booked", "checked", "验收结果以合同里登记的为准，这里不能另外填写：%s",
+		ch.Block("purchase.booked", "checked", "验收结果以合同台账中登记的为准，此处不得另行填写：%s",
 			verdictText(ch.Accepted))
 	}
 	if n := CountRefused(ch.form.Checked); n > 0 {
@@ -311,7 +311,7 @@ func (ch *checker) checkAcceptanceItems() {
 	for _, o := range purchasing.ListUnheard(ch.Opinions[ch.Paid+1], ch.form.milestonesOfPart(ch.Book, ch.Paid+1)) {
 		if o.Objects && len(ch.Accepted) > 0 {
 			ch.Warn("purchase.unheard", "checked",
-				"合同里的验收没有记下社区的意见“%s”：支付以前请核对，须改的先冲销那次验收", o.Text)
+				"合同台账的验收记录未载明社区的意见“%s”。请在支付前核对，须修改的请先冲销该次验收", o.Text)
 		}
 	}
 }
@@ -328,7 +328,7 @@ func (ch *checker) terminationDayFromLedger() map[string]any {
 // checkTermination blocks a termination day that differs from the contract ledger's.
 func (ch *checker) checkTermination() {
 	if day := ch.form.TerminatedOn; !day.IsZero() && !ch.TerminatedOn.IsZero() && day != ch.TerminatedOn {
-		ch.Block("purchase.terminated_on", "terminated_on", "合同里登记的解除日期是%s：请填写这一天，或者留空",
+		ch.Block("purchase.terminated_on", "terminated_on", "合同台账登记的解除日期为%s，请填写该日期或留空",
 			ch.TerminatedOn.Long())
 	}
 }

@@ -43,15 +43,15 @@ func (ch *checker) checkClarification() {
 		where = "各采购包的办件页"
 	}
 
-	remedy := "需求、资格要求、评审办法或者付款条件要改的，请在" + where +
-		"点「更正」：审查小组确认以后，系统发布更正公告，采购文件和评分表随之改正（" + lawNeed + "第三十四条）"
+	remedy := "需求、资格要求、评审办法或付款条件需修改的，请在" + where +
+		"点击「更正」：审查小组确认后，系统发布更正公告，采购文件和评分表随之改正（" + lawNeed + "第三十四条）"
 	switch {
 	case barred != "":
 		ch.Block("purchase.change_reviewed", "change",
-			"“%s”涉及审查过的内容，不能在这里直接公布。%s。只是顺延时间、改地点的，请删去这几个字", barred, remedy)
+			"“%s”涉及已审查的内容，不得在此直接公布。%s。仅顺延时间、变更地点的，请删除上述文字", barred, remedy)
 	case mentioned != "":
 		ch.Doubt("purchase.change_mentions", "change",
-			"“%s”可能涉及审查过的内容，请核对：这里只能解释，不能改变它们。%s", mentioned, remedy)
+			"“%s”可能涉及已审查的内容，请核对：此处仅可作出解释，不得变更相关内容。%s", mentioned, remedy)
 	}
 }
 

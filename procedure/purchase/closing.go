@@ -64,9 +64,9 @@ func (ch *checker) checkHour(field, typed string) bool {
 	hour, ok := parseHour(typed)
 	switch {
 	case !ok:
-		ch.Block("purchase.hour", field, "请按 24 小时制填写几点几分，如 09:30、14:00")
+		ch.Block("purchase.hour", field, "请按 24 小时制填写时间，如 09:30、14:00")
 	case hour < "07:00":
-		ch.Warn("purchase.hour", field, "%s 是凌晨。下午的时间请按 24 小时制填写，如 14:00", hour)
+		ch.Warn("purchase.hour", field, "%s 为凌晨时间。下午的时间请按 24 小时制填写，如 14:00", hour)
 	}
 	return ok
 }
@@ -77,7 +77,7 @@ func (ch *checker) checkClosingHour(earliest calendar.Date) {
 	f := ch.form
 	if f.OpenAt != "" && ch.checkHour("open_at", f.OpenAt) && f.Open == earliest && f.isCompetitive() {
 		ch.Fine("purchase.last_day", "open_at",
-			"%s 截止，正好在法定期限的最后一天。这一天是否须满一整天没有定论，稳妥的是再晚一天", f.ClosingText())
+			"%s 截止，恰为法定期限的最后一天。该日是否须满全天尚无定论，建议顺延一天", f.ClosingText())
 	}
 }
 
@@ -105,5 +105,5 @@ func (ch *checker) checkClosingNotEarlier() {
 	if f.Open == was.Open {
 		field = "open_at"
 	}
-	ch.Block("purchase.closing_earlier", field, "已经公告 %s 截止，更正只能推迟，不能提前", was.ClosingText())
+	ch.Block("purchase.closing_earlier", field, "已公告的截止时间为 %s，更正时仅可推迟，不得提前", was.ClosingText())
 }

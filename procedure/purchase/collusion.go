@@ -14,7 +14,7 @@ import (
 
 const (
 	codeColluded    = "purchase.colluded"
-	colludedEarlier = "在本项目以前的采购中被评审人员认定串通：请向财政部门核对它是否已被禁止参加政府采购"
+	colludedEarlier = "在本项目此前的采购中被评审人员认定串通：请向财政部门核对其是否已被禁止参加政府采购"
 )
 
 func isCollusion(sign purchasing.Sign) bool { return sign.Decision == purchasing.Colluded }
@@ -63,7 +63,7 @@ func (f Form) warnOfColluders(s State) (found procedure.Findings) {
 // read in the case.
 func (f Form) askToReportCollusion() (found procedure.Findings) {
 	if f.hasCollusion() {
-		found.Warn("purchase.collusion_report", "", "评审人员认定有供应商串通：请把评审报告书面报送财政部门。")
+		found.Warn("purchase.collusion_report", "", "评审人员认定有供应商串通，请将评审报告书面报送财政部门。")
 	}
 	return found
 }

@@ -78,7 +78,7 @@ func (ch *checker) checkConsortiumDeduction() {
 		}))
 	case f.ConsortiumDeduction != 0 && f.isCompetitive():
 		ch.Warn(rules.CodeScoring, "consortium_deduction",
-			"不接受联合体或者已经预留份额的，没有联合体的价格扣除：填写的比例不会公布，也不会使用")
+			"不接受联合体或已预留份额的，不适用联合体价格扣除，所填比例不予公布和使用")
 	}
 }
 
@@ -223,28 +223,28 @@ func (ch *checker) checkConsortium(b Bidder) {
 		switch sealed := ch.Offered[at[0]].Members; {
 		case len(sealed) == 0 && len(b.Members) > 0:
 			ch.Block(code, "bidders",
-				"%s在网上是单独递交的，请移除联合体成员；它另外递交了联合体的纸质文件的，另登记一项", b.Name)
+				"%s在网上单独递交了文件，请移除联合体成员；其另以联合体名义递交纸质文件的，请另行登记", b.Name)
 			return
 		case !sameMembers(b.Members, sealed):
-			ch.Block(code, "bidders", "%s的成员和份额须与网上递交的一致：请把成员全部移除，由系统填写",
+			ch.Block(code, "bidders", "%s的成员和份额须与网上递交的一致：请移除全部成员，由系统填写",
 				purchasing.BidderName(b.Name, sealed))
 			return
 		case smallShare(b.Members) != smallShare(sealed):
-			ch.Warn(code, "bidders", "%s在网上声明的小微企业份额是 %d%%，这里登记为 %d%%：请以《中小企业声明函》为准",
+			ch.Warn(code, "bidders", "%s在网上声明的小微企业份额为 %d%%，此处登记为 %d%%：请以《中小企业声明函》为准",
 				b.Label(), smallShare(sealed), smallShare(b.Members))
 		}
 	}
 	switch err := purchasing.CheckMembers(b.Members); {
 	case len(b.Members) == 0:
 		if strings.Contains(b.Name, "联合体") && b.Passed {
-			ch.Warn(code, "bidders", "“%s”是联合体的，请在「联合体成员」里逐家登记，否则无法核对回避和重复参加", b.Name)
+			ch.Warn(code, "bidders", "“%s”如为联合体，请在「联合体成员」中逐家登记，否则无法核对回避和重复参加情形", b.Name)
 		}
 	case slices.Contains(memberNames(b.Members), ""):
-		ch.Block(code, "bidders", "%s的联合体成员没有写名称", b.Name)
+		ch.Block(code, "bidders", "%s的联合体成员未填写名称", b.Name)
 	case !purchasing.MemberFirm(b.Members[0]).Same(b.firm()):
-		ch.Block(code, "bidders", "%s是牵头方，也须列在「联合体成员」里，写明它的份额", b.Name)
+		ch.Block(code, "bidders", "%s是牵头方，也须列入「联合体成员」，并写明其份额", b.Name)
 	case err != nil && b.Passed:
-		ch.Block(code, "bidders", "%s：%s响应文件本身有误的，不勾选「通过资格审查」", b.Label(), errorMessage(err))
+		ch.Block(code, "bidders", "%s：%s响应文件本身有误的，请勿勾选「通过资格审查」", b.Label(), errorMessage(err))
 	}
 }
 
@@ -255,14 +255,14 @@ func (ch *checker) exclusionReason(row int) string {
 	case len(b.Members) > 0 && !f.AdmitsConsortia():
 		return "本次采购不接受联合体（" + lawTender + "第十九条）"
 	case slices.ContainsFunc(b.Members, func(m purchasing.ConsortiumMember) bool { return m.Unsigned }):
-		return "联合协议没有经全体成员签署（" + lawBuy + "第二十四条）"
+		return "联合协议未经全体成员签署（" + lawBuy + "第二十四条）"
 	}
 
 	for _, firm := range b.firmAndMembers() {
 		for i, other := range f.Bidders {
 			if i != row && len(b.Members)+len(other.Members) > 0 &&
 				slices.ContainsFunc(ch.withOnlineOffer(other).consentingFirms(), firm.Same) {
-				return firm.Name + "参加了联合体，又单独或者在另一个联合体里参加本次采购，相关的响应都无效（" +
+				return firm.Name + "已参加联合体，又单独或以其他联合体成员身份参加本次采购，相关响应均无效（" +
 					lawDetail + "第二十二条）"
 			}
 		}
@@ -277,7 +277,7 @@ func (ch *checker) checkQualification(row int) {
 	b := ch.withOnlineOffer(ch.form.Bidders[row])
 	if r, found := ch.findRefusal(b); found && b.Passed && !r.isBarred() {
 		ch.Doubt("purchase.declined", "bidders",
-			"第 %d 家供应商在本项目以前的采购中拒绝签订合同：请核对它是否已被禁止参加政府采购", row+1)
+			"第 %d 家供应商在本项目此前的采购中拒绝签订合同：请核对其是否已被禁止参加政府采购", row+1)
 	}
 	if b.Passed && ch.hasColluded(b) {
 		ch.Doubt(codeColluded, "bidders", "第 %d 家供应商%s", row+1, colludedEarlier)
@@ -288,11 +288,11 @@ func (ch *checker) checkQualification(row int) {
 	case why != "":
 		wayOn := ""
 		if len(b.Members) == 0 && ch.form.reserveExclusion(b) == "" && ch.refusalExclusion(b) == "" {
-			wayOn = "；它没有在联合协议上签字盖章的，在那个联合体的成员里给它勾选「未签署联合协议」"
+			wayOn = "；该供应商未在联合协议上签字盖章的，请在相应联合体的成员中为其勾选「未签署联合协议」"
 		}
-		ch.Block("purchase.excluded", "bidders", "%s。请不要给%s勾选「通过资格审查」%s", why, b.Label(), wayOn)
+		ch.Block("purchase.excluded", "bidders", "%s。请勿为%s勾选「通过资格审查」%s", why, b.Label(), wayOn)
 	case ch.form.isForSmallFirmsOnly() && b.Code == "":
 		ch.Doubt("purchase.small_code", "bidders",
-			"本次采购专门面向中小企业，第 %d 家供应商没有填写统一社会信用代码，系统无法核对它是不是企业", row+1)
+			"本次采购专门面向中小企业，第 %d 家供应商未填写统一社会信用代码，系统无法核对其是否为企业", row+1)
 	}
 }

@@ -83,12 +83,12 @@ func CheckProviderCode(typed, known string, v purchasing.Versioned) (found proce
 	switch {
 	case code != "" && !valid:
 		found.Block("purchase.provider_code", field,
-			"统一社会信用代码应为 18 位数字和大写字母，末位是校验码。请对照营业执照或者登记证书")
+			"统一社会信用代码应为 18 位数字和大写字母，末位为校验码。请对照营业执照或登记证书核对")
 	case code != "" && isKnown && code != own:
-		found.Warn("purchase.provider_code", field, "开标时登记的代码是 %s，合同按它登记。它写错了的，请更正开标记录",
+		found.Warn("purchase.provider_code", field, "开标时登记的代码为 %s，合同将据此登记。代码有误的，请更正开标记录",
 			own)
 	case code == "" && !isKnown && !v.Has(purchasing.LedgerByHand):
-		found.Warn("purchase.provider_code", field, "没有填写供应商的统一社会信用代码：合同照样登记到台账，这一项留空")
+		found.Warn("purchase.provider_code", field, "未填写供应商的统一社会信用代码，合同仍将登记至台账，该项留空")
 	}
 	return found
 }

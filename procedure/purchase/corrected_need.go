@@ -24,10 +24,10 @@ func (f Form) correctedNeed(today calendar.Date) (need, whyNot string) {
 		// That lot corrects its own requirements.
 		return "", ""
 	case !f.changeQuotes(f.Need):
-		return "", "需求里没有这段原文，这次更正不会写进以后的公告和合同的服务内容。更正的是需求的，请照抄需求里的原文"
+		return "", "需求中未找到该段原文，本次更正不会载入后续公告和合同的服务内容。如需更正需求，请准确引用需求原文"
 	case utf8.RuneCountInString(need) > needLength:
 		return "",
-			"需求加上这次更正就超过了字数，更正不会写进以后的公告和合同的服务内容：请写得短一些，或者签订合同时附上更正公告"
+			"计入本次更正后需求将超出字数上限，更正不会载入后续公告和合同的服务内容。请精简内容，或在签订合同时附上更正公告"
 	}
 
 	return need, ""

@@ -74,7 +74,7 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 					Once:   changesNeedOfIntent,
 				},
 				Rework: &procedure.Rework{},
-				Steps:  "补办或者不再办理「" + Publicity.Title + "」",
+				Steps:  "补办或不再办理「" + Publicity.Title + "」",
 			},
 			{
 				Trigger: procedure.Trigger{Facts: []string{"lapse"}, Once: isReviewedAgainAfter(Again)},
@@ -89,12 +89,12 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 			{
 				Trigger:   procedure.Trigger{Fields: reviewedTerms, Once: isTakingOffers},
 				Confirmer: reviewers,
-				Why:       "需求、资格要求和评审办法须经审查才能公布",
+				Why:       "需求、资格要求和评审办法须经审查方可公布",
 			},
 			{
 				Trigger:   procedure.Trigger{Fields: []string{"final_paper"}},
 				Confirmer: head,
-				Why:       "书面的最后报价登记以后，其他报价可能已经开启",
+				Why:       "书面最后报价登记后，其他报价可能已开启",
 			},
 		},
 		Finals: slices.Concat(termFinals(), recordFinals()),
@@ -103,7 +103,7 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 		})...),
 		Retracted:  listOutcomeNotices,
 		Superseded: listNoticesOfEndedRounds,
-		Instead:    "合同还没有签订的，可以在「确定供应商」时改由下一名，或者撤销后重新采购；已经签订的，请向财政部门报告",
+		Instead:    "合同尚未签订的，可在「确定供应商」时改由下一名成交，或撤销后重新采购；已签订的，请向财政部门报告",
 	}
 	for _, change := range resultChanges() {
 		rules.Consequences = append(
@@ -111,19 +111,19 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 			procedure.Consequence{
 				Trigger:  change,
 				Rework:   &procedure.Rework{Stages: []string{Award.Name}},
-				Evidence: "签了字的评分表或者开标记录",
+				Evidence: "经签字的评分表或开标记录",
 			},
 			procedure.Consequence{
 				Trigger:   onlyWhen(change, isLetterOut),
 				Confirmer: finance,
-				Why:       "通知书已经发出，更正会改变采购结果",
+				Why:       "通知书已发出，更正会改变采购结果",
 			},
 		)
 		rules.Finals = append(rules.Finals, procedure.Final{
 			Trigger: onlyWhen(change, isSigned),
-			Why:     "这样更正会改变采购结果，而合同已经签订",
+			Why:     "合同已签订，该更正将改变采购结果",
 			Basis:   newBasis(lawBuy+"第四十六条、第五十条", "T"),
-			Instead: "请书面报告财政部门。合同不能继续履行的，在合同里点「解除合同」，再另行采购；供应商在法定期限内可以质疑、投诉",
+			Instead: "请书面报告财政部门。合同无法继续履行的，请在合同页面点击「解除合同」，再另行采购；供应商在法定期限内可以质疑、投诉",
 		})
 	}
 	return rules
@@ -143,10 +143,10 @@ func (i intake) findWarnings(ctx context.Context, number string) ([]procedure.Co
 // value, and keeps it.
 func warnOfCopies(history procedure.History) (warnings []procedure.Consequence) {
 	for _, child := range history.Children {
-		fields, warning := []string{"title"}, child.Title()+"的标题和公告用的是原来的项目名称，不随更正改变。"
+		fields, warning := []string{"title"}, child.Title()+"的标题和公告沿用原项目名称，不随更正改变。"
 		if child.Kind == Kind {
 			fields = append(inheritedFields(), "awardee")
-			warning = "办件 " + child.Case + " 已经沿用原来的内容，不随更正改变。请到那个办件里一并更正。"
+			warning = "办件 " + child.Case + " 已沿用原内容，不随更正改变。请在该办件中一并更正。"
 		}
 		if lotOf(child.Key) > 0 {
 			fields = append(inheritedFields(), Invitation.Asks...)
@@ -174,10 +174,10 @@ func resultChanges() []procedure.Trigger {
 
 // termFinals returns the rules that refuse a correction of the terms which an invitation has published.
 func termFinals() []procedure.Final {
-	basis := newBasis(lawDetail+"第三十一条：采购文件发出以后，用澄清、修改的办法改变", "T")
-	const why = "采购公告已经发布，供应商按它作了准备"
+	basis := newBasis(lawDetail+"第三十一条：采购文件发出后，通过澄清、修改的方式变更", "T")
+	const why = "采购公告已发布，供应商已据此准备"
 	published := procedure.Trigger{Fields: slices.Concat(termFields, noticeFields, openTerms), Once: areTermsPublished}
-	const start = "请撤销这次采购，按正确的内容重新发起"
+	const start = "请撤销本次采购，按正确的内容重新发起"
 	days := procedure.Trigger{
 		Fields: serviceDays,
 		Once:   func(p procedure.Progress) bool { return areTermsPublished(p) && !isSigned(p) },
@@ -189,33 +189,33 @@ func termFinals() []procedure.Final {
 	return []procedure.Final{
 		{
 			Trigger: procedure.Trigger{Fields: renewed, Once: onceForm(Form.IsRenewal)},
-			Why:     "续签沿用原来采购的内容",
+			Why:     "续签沿用原采购的内容",
 			Basis:   newBasis(lawRenewal, "T"),
-			Instead: "内容要改的，请不再续签，另行采购",
+			Instead: "需变更内容的，请停止续签并另行采购",
 		},
 		{
 			Trigger: onlyWhen(published, hasRoundEnded),
 			Why:     why,
 			Basis:   basis,
-			Instead: "这一次没有成交，请在「重新采购」和新的采购公告里填写正确的内容",
+			Instead: "本次采购未成交，请在「重新采购」和新的采购公告中填写正确的内容",
 		},
 		{
 			Trigger: onlyWhen(published, procedure.OncePassed(Notice.Name)),
 			Why:     why,
 			Basis:   basis,
-			Instead: "请按公告的内容签订和履行合同。确实不能履行的，请书面报告财政部门；已经签订的在合同里解除，再另行采购",
+			Instead: "请按公告的内容签订和履行合同。确实无法履行的，请书面报告财政部门；已签订的，请在合同页面解除后另行采购",
 		},
 		{
 			Trigger: onlyWhen(published, func(p procedure.Progress) bool { return !isTakingOffers(p) }),
-			Why:     "响应已经截止",
+			Why:     "响应已截止",
 			Basis:   basis,
 			Instead: start,
 		},
 		{
 			Trigger: procedure.Trigger{Fields: Change.Asks, Once: areTermsPublished},
-			Why:     "更正公告已经发布",
+			Why:     "更正公告已发布",
 			Basis:   basis,
-			Instead: "请再办理一次「" + Change.Title + "」，写明正确的内容",
+			Instead: "请重新办理「" + Change.Title + "」，写明正确的内容",
 		},
 		{
 			Trigger: procedure.Trigger{
@@ -225,19 +225,19 @@ func termFinals() []procedure.Final {
 			},
 			Why:     why,
 			Basis:   basis,
-			Instead: "截止时间可以在「澄清和修改」里改；其他情况，包括改变收不收保证金，" + start,
+			Instead: "截止时间可在「澄清和修改」中修改；其他情况（含变更是否收取保证金），" + start,
 		},
 		{
 			Trigger: procedure.Trigger{Fields: []string{"budget"}, Once: hasPublishedLots},
-			Why:     "各采购包的预算已经公布，合计须等于项目的预算",
+			Why:     "各采购包的预算已公布，合计须等于项目的预算",
 			Basis:   basis,
-			Instead: "多写了的，请在采购包的办件里用「澄清和修改」设定最高限价；其他情况" + start,
+			Instead: "预算填写过高的，请在采购包的办件中通过「澄清和修改」设定最高限价；其他情况" + start,
 		},
 		{
 			Trigger: days,
 			Why:     why,
 			Basis:   basis,
-			Instead: "服务期限可以在「签订合同」时顺延或者缩短，没有成交的在「重新采购」时改",
+			Instead: "服务期限可在「签订合同」时顺延或缩短；未成交的，可在「重新采购」时修改",
 		},
 		{
 			Trigger: procedure.Trigger{
@@ -246,9 +246,9 @@ func termFinals() []procedure.Final {
 				}, openTerms...),
 				Once: areLotsOpened,
 			},
-			Why:     "各采购包已经另立办件",
-			Basis:   newBasis("本平台设定：采购包各有自己的申请表", "D"),
-			Instead: "请到各采购包的办件里更正；联系人和开标地点也可以在「澄清和修改」里一次改完",
+			Why:     "各采购包已另立办件",
+			Basis:   newBasis("系统默认：各采购包使用独立的申请表", "D"),
+			Instead: "请在各采购包的办件中更正；联系人和开标地点也可在「澄清和修改」中统一修改",
 		},
 	}
 }
@@ -261,7 +261,7 @@ func recordFinals() []procedure.Final {
 		}
 		return procedure.Final{
 			Trigger: procedure.Trigger{Fields: fields, Once: isEnded},
-			Why:     "那一次采购已经终止",
+			Why:     "该次采购已终止",
 			Basis:   newBasis(lawBuy+"第三十七条：废标后重新组织采购", "T"),
 			Instead: "请重新采购，供应商可以再次参加",
 		}
@@ -271,15 +271,15 @@ func recordFinals() []procedure.Final {
 		ended(Evaluation, Evaluation.Asks...),
 		{
 			Trigger: procedure.Trigger{Fields: []string{"final_day", "final_at"}},
-			Why:     "供应商已经按这个时间得到通知",
-			Basis:   newBasis("本平台设定：报价按通知的时间开启", "D"),
-			Instead: "送交评审报告以前，再办理一次「" + FinalCall.Title + "」就可以改时间；以后的以实际通知的为准",
+			Why:     "该时间已通知供应商",
+			Basis:   newBasis("系统默认：报价按通知的时间开启", "D"),
+			Instead: "送交评审报告前，重新办理「" + FinalCall.Title + "」即可修改时间；送交后以实际通知的时间为准",
 		},
 		{
 			Trigger: procedure.Trigger{Fields: Count.Asks},
-			Why:     "投标文件可能已经据此开启",
+			Why:     "投标文件可能已据此开启",
 			Basis:   Count.Basis,
-			Instead: "请在「" + Opening.Title + "」里照实登记",
+			Instead: "请在「" + Opening.Title + "」中如实登记",
 		},
 		purchasing.FinalAsBooked("checked", "terminated_on"),
 	}
@@ -314,7 +314,7 @@ func changesNeedOfIntent(p procedure.Progress) bool {
 	return isPreparing(p) && p.HasEntered(Need.Name) && needsIntent(p.Form) != needsIntent(p.Corrected)
 }
 
-const stepsOfLapse = "只重新审查更正以后仍与原来不同的内容"
+const stepsOfLapse = "仅重新审查更正后仍有变动的内容"
 
 // isReviewedAgainAfter returns the condition that a review is open again because of an answer to stage. That holds if
 // stage, which is Again or Invitation, is the one of those two that ended last.

@@ -59,7 +59,7 @@ func (i intake) refuseLateTerms(ctx context.Context, _ string, p procedure.Progr
 	}
 
 	return procedure.Conflictf("purchase.late_change",
-		"离响应截止太近，这样的更正最迟须在%s公布（%s第三十一条）。请先在「%s」里顺延截止时间，再更正或者确认。",
+		"距响应截止时间过近，此类更正最迟须在%s公布（%s第三十一条）。请先在「%s」中顺延截止时间，再更正或确认。",
 		last.Long(), lawDetail, Change.Title)
 }
 
@@ -70,11 +70,11 @@ func (i intake) warnOfClosing(ctx context.Context, r *Record) ([]procedure.Conse
 	}
 
 	last, err := i.lastDayToAmend(ctx, r.Form, r.State.History)
-	soon := "响应在 " + r.Form.ClosingText() + " 截止。请确认的人在此以前办理，供应商才来得及看到更正公告。"
+	soon := "响应将于 " + r.Form.ClosingText() + " 截止。请确认人在此之前办理，以便供应商及时获知更正公告。"
 	inTime := soon
 	if !last.IsZero() {
-		inTime = last.Long() + "当天或者以前确认并公布的，响应截止时间不变；再晚就要先在「" + Change.Title +
-			"」里顺延。"
+		inTime = last.Long() + "当日及之前确认并公布的，响应截止时间不变；晚于该日的，须先在「" + Change.Title +
+			"」中顺延。"
 	}
 
 	return []procedure.Consequence{

@@ -20,9 +20,9 @@ var Count = procedure.Stage{
 	Segment:    "采购",
 	Seat:       buyer,
 	EscalateTo: head,
-	Does:       "登记截止以前递交了纸质投标文件的供应商，先不拆封；意见里写谁在场清点",
+	Does:       "登记截止前递交纸质投标文件的供应商，暂不拆封；在意见中写明在场清点人员",
 	Basis:      newBasis(lawTender+"第四十一条：投标人不足 3 家的，不得开标", "T"),
-	Undated:    "网上递交的不够数时，在开标以前办理",
+	Undated:    "网上递交的家数不足时，在开标前办理",
 	Editing:    procedure.Editing{EditsForm: true, Asks: []string{"on_paper"}, Anew: true},
 	Optional:   true,
 	Binding:    true,
@@ -33,20 +33,20 @@ var Count = procedure.Stage{
 			Said:    "已清点",
 			Effect:  procedure.Forward,
 			Opinion: true,
-			After:   "连同网上递交的够数了，网上的文件随即开启，不能再封上",
+			After:   "与网上递交的合计达到规定家数后，网上文件随即开启，且无法重新密封",
 		},
 		{
 			Answer: procedure.Abandon,
 			Label:  "暂不办理",
 			Said:   "暂不办理",
 			Effect: procedure.Stop,
-			After:  "办件照原样继续办理",
+			After:  "办件按原流程继续办理",
 		},
 	},
 	Amends: &procedure.Amendment{
 		During:  []string{Open},
 		ByAgent: true,
-		Closed:  "纸质文件在响应截止以后、登记开标结果以前清点",
+		Closed:  "纸质文件在响应截止后、登记开标结果前清点",
 	},
 }
 
@@ -58,14 +58,14 @@ func (ch *checker) checkCount() {
 	for _, name := range ch.form.OnPaper {
 		firm := identity.Firm{Name: name}
 		if oneLine(name) == "" || len(firm.Find(counted)) > 0 {
-			ch.Block("purchase.name", "on_paper", "“%s”已经计入，每家只算一次；同名的两家，请直接在「%s」里登记",
+			ch.Block("purchase.name", "on_paper", "“%s”已计入，每家仅计一次；同名的供应商，请直接在「%s」中登记",
 				name, Opening.Title)
 		}
 		counted = append(counted, firm)
 	}
 	if ch.areOffersWithheld() && int64(len(counted)) >= ch.rule.Suppliers {
 		ch.Doubt("purchase.count_opens", "on_paper",
-			"靠清点的纸质文件才够数，网上的文件开启以后不能再封上：纸质文件确实在截止以前收到了吗？")
+			"计入纸质文件后方达到规定家数，网上文件开启后无法重新密封。请确认纸质文件已在截止前收到。")
 	}
 }
 

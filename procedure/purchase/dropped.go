@@ -61,7 +61,7 @@ func (ch *checker) refusalExclusion(b Bidder) string {
 	if !found || !r.isBarred() {
 		return ""
 	}
-	return "在本项目以前的采购中成交后拒绝签订合同，不得参加重新开展的采购（" + citeOtherways(r.channel, "第二十二条") +
+	return "在本项目此前的采购中成交后拒绝签订合同，不得参加重新开展的采购（" + citeOtherways(r.channel, "第二十二条") +
 		"）"
 }
 
@@ -89,11 +89,11 @@ func (s State) countUnfit() int64 {
 // another supplier is ranked, and the qualified ones still reach the legal number (财政部令第94号 art. 16).
 func (f Form) WhyNoNextCandidate(s State) string {
 	if _, found := f.candidateAt(s.rule, s.Candidate+1); !found || s.Candidate == 0 || f.hasFailed(s.rule, s.pack) {
-		return "现在没有下一名候选供应商"
+		return "当前无下一名候选供应商"
 	}
 	if UnderProcurementLaw(f.Channel) &&
 		f.checkEnoughSuppliers(s.rule, s.pack, f.countValid()-s.countUnfit()-1) != nil {
-		return "去掉这一家以后，合格的供应商不够法定的家数，不能由下一名成交"
+		return "排除该供应商后，合格供应商不足法定数量，不得由下一名成交"
 	}
 	return ""
 }
@@ -111,7 +111,7 @@ func (f Form) warnOfDropouts(s State) (found procedure.Findings) {
 	if len(f.Offers) > 0 && s.countUnfit() > 0 && UnderProcurementLaw(f.Channel) &&
 		f.checkEnoughSuppliers(s.rule, s.pack, left) != nil {
 		found.Warn(rules.CodeSuppliers, "",
-			"排在前面的如果是不合格，合格的就只剩 %d 家，不够法定的家数，应当重新采购。", left)
+			"排名在前的供应商如不合格，合格供应商仅余 %d 家，不足法定数量，应当重新采购。", left)
 	}
 	return found
 }
@@ -120,7 +120,7 @@ func (f Form) warnOfDropouts(s State) (found procedure.Findings) {
 func (f Form) briefOfDeposits(s State) procedure.Brief {
 	b := procedure.Brief{
 		Note: "不予退还的情形：" + purchasing.ForfeitGrounds + "（" + citeOtherways(f.Channel, "第二十条") +
-			"）。有不予退还的，请在意见里写明。",
+			"）。有不予退还的，请在意见中写明。",
 	}
 	last := len(s.Rounds)
 	if s.currentRound().Invitation == nil {
@@ -129,7 +129,7 @@ func (f Form) briefOfDeposits(s State) procedure.Brief {
 
 	for _, r := range s.listRefusals() {
 		if r.Round == last && r.Winner != nil {
-			b.Findings.Warn("purchase.forfeit", "", "%s成交后拒绝签订合同：除因不可抗力以外，它的保证金不予退还。",
+			b.Findings.Warn("purchase.forfeit", "", "%s成交后拒绝签订合同：除因不可抗力外，其保证金不予退还。",
 				cmp.Or(r.Winner.Supplier, r.Winner.Name))
 		}
 	}

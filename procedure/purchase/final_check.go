@@ -50,20 +50,20 @@ func (ch *checker) checkFinalCall() {
 	f, finals := ch.form, ch.Finals
 	switch readable := ch.checkHour("final_at", f.FinalAt); {
 	case f.FinalDay.IsZero():
-		ch.Block("form.required", "final_day", "请填写最后报价哪天截止")
+		ch.Block("form.required", "final_day", "请填写最后报价截止日期")
 	case !readable:
 	case !f.finalUntil().After(finals.Now):
-		ch.Block("purchase.final_time", "final_at", "%s 已经过去，请填写以后的时间",
+		ch.Block("purchase.final_time", "final_at", "%s 已过，请填写晚于当前的时间",
 			formatBeijingMinute(f.finalUntil()))
 	case finals.Sealed && f.finalUntil().Before(ch.Stored.finalUntil()):
 		ch.Warn("purchase.final_earlier", "final_at",
-			"原来通知的是 %s 截止。提前的，请在意见里写明原因，并逐一告知供应商",
+			"原通知的截止时间为 %s。如需提前，请在意见中写明原因，并逐一告知供应商",
 			formatBeijingMinute(ch.Stored.finalUntil()))
 	}
 
 	if !finals.Sealed && len(finals.Prices) > 0 {
 		ch.Warn("purchase.final_again", "final_day",
-			"上一轮的报价已经开启。再征集一轮会记入评审报告，请在意见里写明原因；不再提交的供应商，上一轮的报价仍然有效")
+			"上一轮的报价已开启。再次征集将记入评审报告，请在意见中写明原因；不再提交的供应商，上一轮的报价仍然有效")
 	}
 
 	firms, listed := f.bidderFirms(), map[int]bool{}
@@ -74,13 +74,13 @@ func (ch *checker) checkFinalCall() {
 		switch {
 		case len(matches) > 1:
 		case !found || !f.Bidders[at].Passed:
-			ch.Block("purchase.unqualified", "final_paper", "%s不是通过资格审查的供应商，请照开标时登记的名称填写",
+			ch.Block("purchase.unqualified", "final_paper", "%s不是通过资格审查的供应商，请按开标时登记的名称填写",
 				p.Name)
 		case ch.hasOnlineOffer(f.Bidders[at]):
 			ch.Block("purchase.final_online", "final_paper",
-				"%s在网上递交了响应文件，最后报价由它自己在网上提交：请移除这一项", p.Name)
+				"%s已在网上递交响应文件，最后报价须由其自行在网上提交，请移除该项", p.Name)
 		case listed[at]:
-			ch.Block("purchase.name", "final_paper", "%s写了两次", p.Name)
+			ch.Block("purchase.name", "final_paper", "%s重复填写", p.Name)
 		case p.Price != 0:
 			ch.blockOnRuleError("final_paper", rules.CheckMoney(p.Name+"的最后报价", p.Price))
 		}
@@ -162,7 +162,7 @@ func (ch *checker) checkFinalPrices() bool {
 
 	if ch.Finals.Sealed {
 		ch.Block("purchase.final_sealed", "offers",
-			"最后报价 %s 截止，到时间或者各家都提交以后才能送交。时间写错了的，再办理一次「%s」",
+			"最后报价于 %s 截止，截止或各供应商均已提交后方可送交。时间有误的，请重新办理「%s」",
 			formatBeijingMinute(ch.Stored.finalUntil()), FinalCall.Title)
 		return false
 	}
@@ -175,17 +175,17 @@ func (ch *checker) checkFinalPrices() bool {
 		switch {
 		case !b.Passed:
 		case online && p.Fen == 0 && listed:
-			ch.Block(code, "offers", "%s已经在网上退出，请移除它的报价", b.Name)
+			ch.Block(code, "offers", "%s已在网上退出，请移除其报价", b.Name)
 		case online && p.Fen > 0 && !listed, !online && paper > 0 && !listed:
 			ch.Block("purchase.offer_left_out", "offers",
-				"%s提交了最后报价 %s 元，须列出；响应无效的，勾选「响应无效」并写明理由",
+				"%s已提交最后报价 %s 元，须列出；响应无效的，勾选「响应无效」并写明理由",
 				b.Name, rules.Yuan(max(p.Fen, paper)))
 		case online && listed && o.Price != p.Fen:
-			ch.Block(code, "offers", "%s在网上提交的最后报价是 %s 元，不能改为 %s 元",
+			ch.Block(code, "offers", "%s在网上提交的最后报价为 %s 元，不得改为 %s 元",
 				b.Name, rules.Yuan(p.Fen), rules.Yuan(o.Price))
 		case !online && listed && o.Price != paper && len(ch.Finals.Prices) > 0:
 			ch.Warn("purchase.final_late", "offers",
-				"%s的最后报价是在网上的报价开启以后录入的，评审报告会写明：请附上它签字的报价单", b.Name)
+				"%s的最后报价在网上报价开启后录入，评审报告将予以注明。请附上经其签字的报价单", b.Name)
 		}
 	}
 
@@ -237,17 +237,17 @@ func (ch *checker) describeSubmissions(bidder int) (steps []string) {
 	}
 	paper, round := ch.paperFinalPrice(b)
 	if paper > 0 {
-		steps = append(steps, fmt.Sprintf("书面报价 %s 元，经办人在第 %d 轮开启以前录入", rules.Yuan(paper), round))
+		steps = append(steps, fmt.Sprintf("书面报价 %s 元，经办人在第 %d 轮开启前录入", rules.Yuan(paper), round))
 	}
 
 	switch o, listed := ch.offerInReport(bidder); {
 	case !listed, o.Price == 0 && paper == 0:
-		steps = append(steps, "没有提交最后报价")
+		steps = append(steps, "未提交最后报价")
 	case o.Price == paper:
 	case len(ch.Finals.Prices) > 0:
-		steps = append(steps, "书面报价 "+rules.Yuan(o.Price)+" 元，经办人在看到网上的最后报价以后录入")
+		steps = append(steps, "书面报价 "+rules.Yuan(o.Price)+" 元，经办人在获知网上最后报价后录入")
 	default:
-		steps = append(steps, "书面报价 "+rules.Yuan(o.Price)+" 元，经办人在截止以后录入")
+		steps = append(steps, "书面报价 "+rules.Yuan(o.Price)+" 元，经办人在截止后录入")
 	}
 
 	return steps

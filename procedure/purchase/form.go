@@ -285,9 +285,9 @@ func (f Form) hasFailed(rule rules.PurchaseRule, pack rules.Pack) bool {
 func (f Form) checkEnoughSuppliers(rule rules.PurchaseRule, pack rules.Pack, passed int64) error {
 	switch {
 	case passed == 0:
-		return procedure.Errorf(procedure.Conflict, rules.CodeSuppliers, "没有合格的供应商：终止采购，重新开始")
+		return procedure.Errorf(procedure.Conflict, rules.CodeSuppliers, "无合格供应商，须终止采购并重新组织")
 	case f.Channel == rules.BelowLimit && passed < pack.Figures["quotes_least"].Value:
-		return procedure.Errorf(procedure.Conflict, rules.CodeSuppliers, "至少要有 %d 家报价：重新询价（%s）",
+		return procedure.Errorf(procedure.Conflict, rules.CodeSuppliers, "须至少有 %d 家供应商报价，请重新询价（%s）",
 			pack.Figures["quotes_least"].Value, pack.Local.Cite("quotes_least"))
 	case f.isForSmallFirmsOnly():
 		return rule.CheckReserved(passed)

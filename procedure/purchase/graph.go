@@ -44,23 +44,23 @@ var flowchart = graph.New(
 	graph.Step(Voices).With(NoticeNeed),
 	graph.Step(Need).Ends(procedure.Abandon, procedure.Withdrawn, "不再采购"),
 
-	graph.Step(Funding).On(procedure.Return, Need.Name).Ends(procedure.Refuse, procedure.Rejected, "没有预算"),
+	graph.Step(Funding).On(procedure.Return, Need.Name).Ends(procedure.Refuse, procedure.Rejected, "无预算"),
 	graph.Step(Counsel).On(procedure.Return, Need.Name),
 	graph.Optional(Publicity).Only(withIntentTask),
 	graph.Step(Review, General, Focused).On(procedure.Return, Need.Name).Also("", Review.Name).For(withTwoReviews),
 	graph.Step(RenewalTerms).Exception().Entry().Then(RenewalFunding.Name).
 		Ends(procedure.Abandon, procedure.Rejected, "不再续签"),
 	graph.Step(RenewalFunding).Exception().Then(Signature.Name).On(procedure.Return, RenewalTerms.Name).
-		Ends(procedure.Refuse, procedure.Rejected, "没有预算"),
+		Ends(procedure.Refuse, procedure.Rejected, "无预算"),
 
 	graph.Wait("start", "公告前的等待期").In(Invitation.Segment).Maybe().Entry(), // a lot begins here
-	graph.Step(Invitation).If("内容改了，重新审查", Funding.Name),
+	graph.Step(Invitation).If("内容变更，重新审查", Funding.Name),
 	graph.Wait("single", "单一来源公示").When("单一来源的", fromSoleSource),
 	graph.Step(Objections).When("单一来源的", fromSoleSource).On(Hold, Again.Name).For(withoutLots).
 		On(Hold, graph.WaitID(procedure.WaitChild)).For(withLots),
 	graph.Wait("offers", "递交响应文件").
 		By("供应商").
-		Maybe().Also("分包的", graph.WaitID(procedure.WaitChild)).
+		Maybe().Also("划分采购包的", graph.WaitID(procedure.WaitChild)).
 		For(withLots),
 	graph.Wait(procedure.WaitChild, "各采购包办理").Exception().Maybe().Then(graph.Finish),
 	graph.Step(Opening).Only(withoutLots).If("家数不足", Again.Name),
@@ -80,9 +80,9 @@ var flowchart = graph.New(
 	graph.Step(Signature).On(Declined, Award.Name).As("拒绝签订").EndsIf(procedure.Rejected, "不再续签").For(asRenewal),
 	graph.Together(
 		graph.Step(Contract),
-		graph.Step(Winner).When("收了保证金的", withDeposit),
+		graph.Step(Winner).When("收取保证金的", withDeposit),
 		graph.Step(Copy).When("依法采购的", filedByHand),
-		graph.Wait(WaitBegin, "等服务开始").Maybe()),
+		graph.Wait(WaitBegin, "等待服务开始").Maybe()),
 	graph.Optional(Losers).Only(withDeposit),
 	graph.Optional(Forfeit).Only(mayForfeit),
 

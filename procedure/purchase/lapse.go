@@ -77,7 +77,7 @@ func (i intake) loadLapse(ctx context.Context, f Form, who procedure.Filer) (Lap
 func (ch *checker) warnOfLapse(stage procedure.Stage) {
 	if ch.Case != "" && ch.form.findLapse(stage.Name, ch.Stored).Reviews {
 		ch.Warn("purchase.review_again", "need",
-			"需求、预算或者采购的条件与审查过的不同：提交以后先重新审查，通过以后再发布采购公告（%s第三十四条）",
+			"需求、预算或采购条件与已审查的内容不一致，提交后须重新审查，通过后再发布采购公告（%s第三十四条）",
 			lawNeed)
 	}
 }

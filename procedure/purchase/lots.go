@@ -33,13 +33,13 @@ var Retry = procedure.Stage{
 	Name:       "lots_retry",
 	Title:      "同步到采购包",
 	Segment:    "采购",
-	Does:       "把公告同步到还没有收到的采购包",
+	Does:       "将公告同步至尚未收到公告的采购包",
 	Seat:       buyer,
 	EscalateTo: head,
-	Basis:      newBasis("本平台设定：采购公告和更正公告对每个采购包都有效", "D"),
-	Undated:    "供应商正在等候，越早越好",
+	Basis:      newBasis("系统默认：采购公告和更正公告对各采购包均有效", "D"),
+	Undated:    "供应商正在等候，请尽快办理",
 	Options: []procedure.Option{
-		{Answer: procedure.Submit, Label: "再试一次", Said: "再试一次", Effect: procedure.Forward},
+		{Answer: procedure.Submit, Label: "重试", Said: "重试", Effect: procedure.Forward},
 		{
 			Answer:  procedure.Abandon,
 			Label:   "不再同步",
@@ -47,7 +47,7 @@ var Retry = procedure.Stage{
 			Effect:  procedure.Stop,
 			Opinion: true,
 			Danger:  true,
-			After:   "已经有办件的采购包，请到它自己的办件里发布；还没有办件的，不再采购",
+			After:   "已生成办件的采购包，请在其办件中发布；尚未生成办件的，不再采购",
 		},
 	},
 }
@@ -135,16 +135,16 @@ func (ch *checker) checkLots() {
 	case len(f.Lots) == 0:
 		return
 	case f.Origin != nil:
-		ch.Block("purchase.lots", "lots", "本件已经是「%s」的一部分，不能再分包", f.Origin.Title)
+		ch.Block("purchase.lots", "lots", "本办件已是「%s」的一部分，不得再划分采购包", f.Origin.Title)
 		return
 	case len(f.Lots) == 1:
-		ch.Block("purchase.lots", "lots", "分包至少要有两个采购包：不分包的，请移除这一个")
+		ch.Block("purchase.lots", "lots", "采购包须至少有两个；不划分采购包的，请移除该采购包")
 		return
 	case f.Channel == rules.SoleSource:
-		ch.Block("purchase.lots", "lots", "单一来源只有一家供应商，不分包：请移除采购包，或者改用其他采购方式")
+		ch.Block("purchase.lots", "lots", "单一来源仅有一家供应商，不划分采购包。请移除采购包，或改用其他采购方式")
 		return
 	case f.Ceiling > 0:
-		ch.Block("purchase.lots", "ceiling", "分包的项目，最高限价在各个采购包里填写，这里请留空")
+		ch.Block("purchase.lots", "ceiling", "划分采购包的项目，最高限价在各采购包中填写，此处请留空")
 	}
 
 	ch.checkUniqueNames("lots", len(f.Lots), func(i int) string { return f.Lots[i].Title })
@@ -165,7 +165,7 @@ func (ch *checker) checkLots() {
 			rules.Yuan(sum), rules.Yuan(f.Budget))
 	}
 	if len(unserved) > 0 {
-		ch.Block("purchase.lot_community", "lots", "有 %d 个社区不在任何一个采购包里：请把它加到一个包里",
+		ch.Block("purchase.lot_community", "lots", "有 %d 个社区未纳入任何采购包，请将其加入采购包",
 			len(unserved))
 	}
 }
@@ -176,12 +176,12 @@ func (ch *checker) checkLot(n int, lot Lot) bool {
 	ch.RequireText("lots", fmt.Sprintf("第 %d 包的需求", n), lot.Need, lotNeedLength)
 	if len([]rune(ch.form.LotForm(n).Need)) > needLength {
 		ch.Block("purchase.lots", "lots",
-			"第 %d 包的需求和整个项目的需求合计不能超过 %d 字：详细的内容请写在采购文件里", n, needLength)
+			"第 %d 包的需求和整个项目的需求合计不得超过 %d 字，详细内容请在采购文件中载明", n, needLength)
 	}
 
 	for i, code := range lot.Communities {
 		if !slices.Contains(ch.form.Communities, code) || slices.Index(lot.Communities, code) < i {
-			ch.Block("purchase.lot_community", "lots", "第 %d 包的第 %d 个社区不在「服务哪些社区」里，或者选了两次",
+			ch.Block("purchase.lot_community", "lots", "第 %d 包的第 %d 个社区不在「服务社区」范围内，或重复选择",
 				n, i+1)
 		}
 	}
@@ -191,7 +191,7 @@ func (ch *checker) checkLot(n int, lot Lot) bool {
 		return false
 	}
 	if lot.Ceiling < 0 || lot.Ceiling > lot.Budget {
-		ch.Block("purchase.lot_ceiling", "lots", "第 %d 包的最高限价须大于 0，不能高于它的预算 %s 元（%s第十二条）",
+		ch.Block("purchase.lot_ceiling", "lots", "第 %d 包的最高限价须大于 0，且不得高于本包预算 %s 元（%s第十二条）",
 			n, rules.Yuan(lot.Budget), lawTender)
 	}
 
@@ -203,7 +203,7 @@ func (ch *checker) checkLot(n int, lot Lot) bool {
 func (f Form) trimSteps(steps []procedure.DayStep, done map[string]calendar.Date) []procedure.DayStep {
 	last := slices.IndexFunc(steps, func(s procedure.DayStep) bool { return s.Key == Open })
 	if len(f.Lots) > 0 && last >= 0 {
-		steps[last].Stage, steps[last].Title = "", steps[last].Title+"（以后的日程见各采购包）"
+		steps[last].Stage, steps[last].Title = "", steps[last].Title+"（后续日程见各采购包）"
 		return steps[:last+1]
 	}
 	_, published := done[Intent]
@@ -218,13 +218,13 @@ func LotsOutcome(lots []*procedure.Outcome) (procedure.CaseState, string) {
 	var states []procedure.CaseState
 	var results []string
 	for i, o := range lots {
-		result := "没有开始采购"
+		result := "未开始采购"
 		if o != nil {
 			states = append(states, o.State)
 			result = map[procedure.CaseState]string{
 				procedure.Completed: "服务已完成",
 				procedure.Revoked:   "合同提前解除",
-				procedure.Rejected:  "没有成交",
+				procedure.Rejected:  "未成交",
 			}[o.State]
 			if result == "" {
 				result = o.State.Ending()
@@ -240,5 +240,5 @@ func LotsOutcome(lots []*procedure.Outcome) (procedure.CaseState, string) {
 		}
 	}
 
-	return state, "各采购包都已结束：" + strings.Join(results, "；")
+	return state, "各采购包均已结束：" + strings.Join(results, "；")
 }

@@ -14,9 +14,9 @@ func (ch *checker) checkMeetingDay() {
 	switch day := ch.form.Meeting.Day; {
 	case day.IsZero():
 	case day.After(ch.Today):
-		ch.Block("purchase.meeting_day", "meeting.day", "评审日期不能晚于今天")
+		ch.Block("purchase.meeting_day", "meeting.day", "评审日期不得晚于今日")
 	case day.Before(ch.form.Open):
-		ch.Block("purchase.meeting_day", "meeting.day", "评审日期不能早于响应截止的%s", ch.form.Open.Long())
+		ch.Block("purchase.meeting_day", "meeting.day", "评审日期不得早于响应截止日期（%s）", ch.form.Open.Long())
 	}
 }
 

@@ -15,7 +15,7 @@ var ContractChange = procedure.Stage{
 	Name:       purchasing.ChangeStage,
 	Title:      "合同变更公告",
 	Segment:    "履约",
-	Does:       "公告补充合同或者合同的变更",
+	Does:       "公告补充合同或合同变更",
 	Seat:       buyer,
 	EscalateTo: head,
 	Basis:      newBasis("财办库〔2023〕243号：合同变更之日起 2 个工作日内公告", "X"),
@@ -31,14 +31,14 @@ var ContractChange = procedure.Stage{
 			Said:    "已公告",
 			Effect:  procedure.Forward,
 			Opinion: true,
-			After:   "合同里登记的变更和您写的说明随公告公开",
+			After:   "合同台账登记的变更和您填写的说明将随公告公开",
 		},
 		{
 			Answer: procedure.Abandon,
 			Label:  "暂不公告",
 			Said:   "暂不公告",
 			Effect: procedure.Stop,
-			After:  "办件照原样继续办理",
+			After:  "办件按原流程继续办理",
 		},
 	},
 	Amends: &procedure.Amendment{
@@ -46,7 +46,7 @@ var ContractChange = procedure.Stage{
 			procedure.WaitRemedy, TerminationNotice.Name, TerminationFiling.Name, FinalAccount.Name, Performance.Name,
 			Archive.Name,
 		}),
-		Closed: "合同签订以后、归档以前才能公告合同变更",
+		Closed: "合同变更公告仅可在合同签订后、归档前发布",
 	},
 }
 

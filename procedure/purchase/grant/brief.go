@@ -105,7 +105,7 @@ func (f Form) briefOfGrants() (b procedure.Brief) {
 			total += g.Fen
 		}
 		if g.Why != "" && g.Fen == 0 {
-			b.Findings.Warn("grant.why", "", "%s：%s（不资助，也不候补）", g.Name, g.Why)
+			b.Findings.Warn("grant.why", "", "%s：%s（不予资助，不列入候补）", g.Name, g.Why)
 		} else if g.Why != "" {
 			b.Findings.Warn("grant.why", "", "%s：%s", g.Name, g.Why)
 		}

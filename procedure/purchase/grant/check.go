@@ -128,9 +128,9 @@ func (ch *checker) postponeProjects(result *procedure.Check, closing calendar.Da
 func (f Form) describeAfterScreening() string {
 	switch passed := f.Facts("", nil).Passed; {
 	case passed == 0:
-		return "下一步：没有合格的申报，由街道负责人决定延长征集，还是不再征集。"
+		return "下一步：无合格申报，由街道负责人决定延长征集或终止征集。"
 	case passed < f.Expected:
-		return "下一步：合格的申报少于预计资助的项目数，由街道负责人决定延长征集，还是按现有申报评审。"
+		return "下一步：合格的申报少于预计资助的项目数，由街道负责人决定延长征集或按现有申报评审。"
 	}
 	return ""
 }
@@ -156,9 +156,9 @@ func (ch *checker) checkFiling() {
 	ch.RequireText("source", "资金来源", f.Source, 80)
 	ch.RequireText("conditions", "申报条件", f.Conditions, 2000)
 	ch.blockOnRuleError("budget", rules.CheckMoney("总预算", f.Budget))
-	ch.blockOnRuleError("ceiling", rules.CheckMoney("每个项目的上限", f.Ceiling))
+	ch.blockOnRuleError("ceiling", rules.CheckMoney("单个项目资助上限", f.Ceiling))
 	if f.Ceiling > f.Budget {
-		ch.Block("grant.ceiling", "ceiling", "每个项目最多 %s 元，超过了总预算 %s 元",
+		ch.Block("grant.ceiling", "ceiling", "单个项目资助上限 %s 元超过总预算 %s 元",
 			rules.Yuan(f.Ceiling), rules.Yuan(f.Budget))
 	}
 	if f.Expected < 1 || f.Expected > 200 {
@@ -177,7 +177,7 @@ func (ch *checker) checkNeeds() {
 	for i, n := range ch.form.Needs {
 		if !slices.Contains(ch.Communities, n.Community) {
 			ch.Block("grant.community", purchase.CellPath("needs", i, "community"),
-				"第 %d 项：请选择本街道的社区，其他社区由它所在的街道征集", i+1)
+				"第 %d 项：请选择本街道的社区，其他社区由其所属街道征集", i+1)
 		}
 		for _, t := range []struct {
 			name, text string
@@ -188,7 +188,7 @@ func (ch *checker) checkNeeds() {
 			}
 		}
 		if seen[n] {
-			ch.Block("grant.twice", "needs", "第 %d 项写了两次", i+1)
+			ch.Block("grant.twice", "needs", "第 %d 项重复填写", i+1)
 		}
 		seen[n] = true
 	}
@@ -198,7 +198,7 @@ func (ch *checker) checkNeeds() {
 // call published today.
 func (ch *checker) checkTerm() {
 	if first := ch.earliestClosing(ch.Today); ch.checkProjectDates() && !ch.form.From.After(first) {
-		ch.Block("grant.term", "from", "今天发布公告，申报也要到%s才截止，项目须在这以后开始", first.Long())
+		ch.Block("grant.term", "from", "即使今日发布公告，申报最早也于%s截止，项目须在此后开始", first.Long())
 	}
 }
 
@@ -210,12 +210,12 @@ func (ch *checker) checkProjectDates() bool {
 	case f.From.IsZero() || f.Until.IsZero():
 		purchasing.RequireTerm(&ch.Findings, "项目", f.From, f.Until)
 	case f.Until.Before(f.From):
-		ch.Block("grant.term", "until", "项目结束的日期早于开始的日期")
+		ch.Block("grant.term", "until", "项目结束日期不得早于开始日期")
 	case !f.Until.Before(f.From.AddMonths(most)):
 		ch.Block("grant.term", "until", "项目最长 %d 个月，最迟%s结束（%s）",
 			most, f.From.AddMonths(most).AddDays(-1).Long(), ch.Pack.Local.Cite("project_term"))
 	case f.From.After(ch.Today.AddMonths(2 * most)):
-		ch.Block("grant.term", "from", "项目开始的日期太远，最迟%s", ch.Today.AddMonths(2*most).Long())
+		ch.Block("grant.term", "from", "项目开始日期过晚，不得晚于%s", ch.Today.AddMonths(2*most).Long())
 	default:
 		return true
 	}
@@ -257,7 +257,7 @@ func (ch *checker) checkNotice() {
 	case last.IsZero():
 		ch.Block("form.required", "last", "请填写申报截止日")
 	case last.Before(first):
-		ch.Block("grant.window", "last", "申报至少 %d 日：最早%s截止（%s）",
+		ch.Block("grant.window", "last", "申报期不得少于 %d 日，最早于%s截止（%s）",
 			ch.packFigure("window"), first.Long(), ch.Pack.Local.Cite("window"))
 	default:
 		ch.checkClosingBeforeProjects(last)
@@ -270,7 +270,7 @@ func (ch *checker) checkNotice() {
 // the projects' dates.
 func (ch *checker) checkClosingBeforeProjects(last calendar.Date) {
 	if !last.Before(ch.form.From) {
-		ch.Block("grant.window", "last", "申报截止日须早于项目开始的%s：请把项目时间顺延", ch.form.From.Long())
+		ch.Block("grant.window", "last", "申报截止日须早于项目开始日期（%s），请顺延项目时间", ch.form.From.Long())
 	}
 	ch.checkProjectDates()
 }
@@ -280,7 +280,7 @@ func (ch *checker) checkClosingBeforeProjects(last calendar.Date) {
 func (ch *checker) checkChange() {
 	ch.RequireText("change", "更正的内容", ch.form.Change, 2000)
 	if first := ch.earliestClosingAfterChange(); ch.form.Last.Before(first) {
-		ch.Block("grant.late_change", "last", "离截止太近：申报截止日至少顺延到%s（%s）",
+		ch.Block("grant.late_change", "last", "距截止时间过近，申报截止日须至少顺延至%s（%s）",
 			first.Long(), ch.Pack.Local.Cite("change"))
 		return
 	}

@@ -32,18 +32,18 @@ func (ch *checker) checkScreening() {
 		switch {
 		case name == "" || slices.ContainsFunc(firms[:i], p.firm().Same):
 			ch.Block("grant.name", "proposals",
-				"第 %d 份没有写社会组织的名称，或者写了两次；两家同名的，请都填写统一社会信用代码", i+1)
+				"第 %d 份申报书的社会组织名称未填写或重复；同名的，请分别填写统一社会信用代码", i+1)
 		case p.Code != "" && !valid:
-			ch.Block("grant.name", "proposals", "%s的统一社会信用代码不对，请对照登记证书", name)
+			ch.Block("grant.name", "proposals", "%s的统一社会信用代码有误，请对照登记证书核对", name)
 		case strings.TrimSpace(p.Title) == "":
-			ch.Block("form.required", "proposals", "第 %d 份没有写项目名称", i+1)
+			ch.Block("form.required", "proposals", "第 %d 份申报书未填写项目名称", i+1)
 		case rules.CheckMoney("", p.Price) != nil:
-			ch.Block(rules.CodeMoney, "proposals", "第 %d 份没有写申请金额", i+1)
+			ch.Block(rules.CodeMoney, "proposals", "第 %d 份申报书未填写申请金额", i+1)
 		case p.Passed && p.Price > ch.form.Ceiling:
-			ch.Block("grant.ceiling", "proposals", "%s申请 %s 元，超过上限 %s 元，不能通过初审",
+			ch.Block("grant.ceiling", "proposals", "%s申请 %s 元，超过上限 %s 元，不得通过初审",
 				name, rules.Yuan(p.Price), rules.Yuan(ch.form.Ceiling))
 		case !p.Passed && strings.TrimSpace(p.Why) == "":
-			ch.Block("grant.why", "proposals", "%s没有通过初审，请写明原因", name)
+			ch.Block("grant.why", "proposals", "%s未通过初审，请写明原因", name)
 		}
 	}
 
@@ -53,10 +53,10 @@ func (ch *checker) checkScreening() {
 		switch {
 		case i < 0 || taken[i]:
 			ch.Block("grant.left_out", "proposals",
-				"%s递交了申报书，须登记，统一社会信用代码是 %s；不合格的，不勾选「通过初审」", o.Name, o.Code)
+				"%s已递交申报书，须登记，统一社会信用代码为 %s；不合格的，请勿勾选「通过初审」", o.Name, o.Code)
 		case !ch.form.Proposals[i].matchesOffer(o): // it was resubmitted or mistyped
 			ch.Block("grant.differs", "proposals",
-				"%s网上递交的是《%s》，申请 %s 元：请照此登记。资助少于申请的，在拟定资助名单时核减",
+				"%s网上递交的项目为《%s》，申请 %s 元，请据此登记。资助金额少于申请金额的，在拟定资助名单时核减",
 				o.Name, o.Project, rules.Yuan(o.Fen))
 		}
 		taken[i] = true
@@ -80,7 +80,7 @@ func (ch *checker) checkReview() {
 	ch.checkUnchangedSinceScreening()
 	f := ch.form
 	if n := int64(len(f.Judges)); n < ch.packFigure("judges") || n%2 == 0 {
-		ch.Block(rules.CodeCommittee, "judges", "评审人员须为 %d 人以上单数，现在 %d 人（%s）",
+		ch.Block(rules.CodeCommittee, "judges", "评审人员须为 %d 人以上单数，当前为 %d 人（%s）",
 			ch.packFigure("judges"), n, ch.Pack.Local.Cite("judges"))
 	}
 
@@ -88,7 +88,7 @@ func (ch *checker) checkReview() {
 	seen := map[string]bool{}
 	for i, j := range f.Judges {
 		if strings.TrimSpace(j.Name) == "" || seen[identity.FoldName(j.Name)] {
-			ch.Block(rules.CodeCommittee, "judges", "第 %d 名评审人员没有姓名，或者写了两次", i+1)
+			ch.Block(rules.CodeCommittee, "judges", "第 %d 名评审人员的姓名未填写或重复", i+1)
 		}
 		seen[identity.FoldName(j.Name)] = true
 		for _, tie := range j.Ties {
@@ -105,9 +105,9 @@ func (ch *checker) checkReview() {
 		return
 	}
 	ch.Findings = append(ch.Findings,
-		purchase.CheckSigns(f.Signs, f.Standings(), procedure.Warn, "不勾选「通过初审」")...)
+		purchase.CheckSigns(f.Signs, f.Standings(), procedure.Warn, "取消勾选「通过初审」")...)
 	if len(f.Sheets) == 0 && len(names) > 0 {
-		ch.Block(rules.CodeScoreSheet, "sheets", "请录入每个人给每个项目的评分表")
+		ch.Block(rules.CodeScoreSheet, "sheets", "请录入每位评审人员对各项目的评分表")
 		return
 	}
 
@@ -135,7 +135,7 @@ func (ch *checker) checkSelection() {
 		return
 	}
 	if len(form.Grants) != len(ranked) {
-		ch.Block("grant.ranking", "grants", "名单须有全部 %d 个合格的项目，不资助的填 0 元", len(ranked))
+		ch.Block("grant.ranking", "grants", "名单须包含全部 %d 个合格的项目，不予资助的填 0 元", len(ranked))
 		return
 	}
 
@@ -156,7 +156,7 @@ func (ch *checker) checkSelection() {
 			ch.blockWrongRank(i, "points", scored)
 			return
 		case grant.Fen < 0 || grant.Fen > scored.Fen:
-			ch.Block("grant.sum", "grants", "%s申请 %s 元，资助不能超过申请", grant.Name, rules.Yuan(scored.Fen))
+			ch.Block("grant.sum", "grants", "%s申请 %s 元，资助金额不得超过申请金额", grant.Name, rules.Yuan(scored.Fen))
 			return
 		case grant.Fen > 0:
 			ch.checkFundedProposal(ranked, i, followsReserve)
@@ -174,7 +174,7 @@ func (ch *checker) checkSelection() {
 
 // blockWrongRank blocks a cell of the grants that differs from the ranking.
 func (ch *checker) blockWrongRank(row int, cell string, scored rules.Scored) {
-	ch.Block("grant.ranking", purchase.CellPath("grants", row, cell), "第 %d 名应为%s，%s 分：按得分排列",
+	ch.Block("grant.ranking", purchase.CellPath("grants", row, cell), "第 %d 名应为%s，%s 分，请按得分排列",
 		row+1, scored.Bidder, scored.TotalShown)
 }
 
@@ -188,15 +188,15 @@ func (ch *checker) checkFundedProposal(ranked []rules.Scored, i int, followsRese
 
 	switch {
 	case !scored.Reaches(ch.packFigure("pass_score")):
-		ch.Block("grant.score", "grants", "%s得 %s 分，低于 %d 分，不能资助（%s）",
+		ch.Block("grant.score", "grants", "%s得 %s 分，低于 %d 分，不得资助（%s）",
 			grant.Name, grant.Points, ch.packFigure("pass_score"), ch.Pack.Local.Cite("pass_score"))
 	case followsReserve:
-		ch.Block("grant.order", "grants", "%s不能越过前面的项目。前面的不资助，须写明原因", grant.Name)
+		ch.Block("grant.order", "grants", "%s不得先于排名在前的项目获得资助。排名在前的项目不予资助的，须写明原因", grant.Name)
 	case grant.Fen < scored.Fen && why == "":
 		ch.Block("grant.why", "grants", "%s的资助少于申请的 %s 元，请写明原因", grant.Name, rules.Yuan(scored.Fen))
 	case why == "" && winsTie && grants[i+1].Why == "":
 		ch.Doubt("grant.tie", "grants",
-			"第 %d 名与下一名得分、申请金额都相同，只资助一家，原因里没有写明先后是怎样定的（抽签，或者评审人员议定）",
+			"第 %d 名与下一名的得分、申请金额均相同且仅资助一家，但原因中未写明排序方式（抽签或评审人员议定）",
 			i+1)
 	}
 }
@@ -206,11 +206,11 @@ func (ch *checker) checkFundedProposal(ranked []rules.Scored, i int, followsRese
 func (ch *checker) checkUnfundedProposal(grant Grant, scored rules.Scored) {
 	switch why := strings.TrimSpace(grant.Why); {
 	case why == "" && !scored.Reaches(ch.packFigure("pass_score")):
-		ch.Block("grant.why", "grants", "%s得 %s 分，低于 %d 分，不能候补：请写明原因",
+		ch.Block("grant.why", "grants", "%s得 %s 分，低于 %d 分，不得列入候补，请写明原因",
 			grant.Name, grant.Points, ch.packFigure("pass_score"))
 	case why != "" && scored.Reaches(ch.packFigure("pass_score")):
 		ch.Warn("grant.no_reserve", "grants",
-			"%s写了不资助的原因，就不是候补，有人放弃时不会递补。只是预算不够的，请把原因删去", grant.Name)
+			"%s已填写不予资助的原因，不列入候补，其他项目放弃时不予递补。仅因预算不足的，请删除原因", grant.Name)
 	}
 }
 
@@ -271,7 +271,7 @@ func (ch *checker) checkUnchangedSinceScreening() {
 	f := ch.form
 	if len(ch.Screened) > 0 && len(ch.Screened) != len(f.Proposals) {
 		ch.Block("grant.screened", "proposals",
-			"初审登记了 %d 份申报书，这里不能增减；不再合格的，不勾选「通过初审」并写明原因", len(ch.Screened))
+			"初审已登记 %d 份申报书，此处不得增减；不再合格的，请取消勾选「通过初审」并写明原因", len(ch.Screened))
 		return
 	}
 	for i, was := range ch.Screened {
@@ -279,7 +279,7 @@ func (ch *checker) checkUnchangedSinceScreening() {
 		online := slices.ContainsFunc(ch.Offered, func(o purchasing.OpenedOffer) bool { return f.rowOf(o) == i })
 		if !p.firm().Same(was.firm()) || (!online && (p.Price != was.Price || p.Title != was.Title)) {
 			ch.Block("grant.screened", "proposals",
-				"初审登记的第 %d 份是%s的《%s》，申请 %s 元：这里只能更改是否通过初审",
+				"初审登记的第 %d 份为%s的《%s》，申请 %s 元，此处仅可更改初审结论",
 				i+1, was.Name, was.Title, rules.Yuan(was.Price))
 		}
 	}

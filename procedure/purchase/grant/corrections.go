@@ -21,8 +21,8 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 		Fields: []string{"needs", "budget", "ceiling", "social", "conditions", "criteria", "last", "change"},
 		Once:   procedure.OncePosted(NoticeCall),
 	}
-	const callIsOut = "征集公告已经发布，社会组织按它申报"
-	basis := PlatformBasis("公布的条件对所有申报者一样，不能事后改变")
+	const callIsOut = "征集公告已发布，社会组织据此申报"
+	basis := PlatformBasis("公布的条件对所有申报者同等适用，不得事后变更")
 
 	return procedure.CorrectionRules{
 		Clerical: []string{"contact"},
@@ -37,7 +37,7 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 			{
 				Trigger: procedure.Trigger{Facts: []string{"passed", "expected"}, Once: isScreened},
 				Rework:  &procedure.Rework{},
-				Steps:   "按更正后合格申报的数量，转入「" + Review.Title + "」，或者决定是否延长征集",
+				Steps:   "按更正后合格申报的数量，转入「" + Review.Title + "」，或决定是否延长征集",
 			},
 			{
 				Trigger: procedure.Trigger{Facts: []string{"ranking"}, Once: procedure.OncePassed(Decision.Name)},
@@ -49,20 +49,20 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 				Trigger: procedure.Trigger{Fields: terms.Fields, Once: published},
 				Why:     callIsOut,
 				Basis:   basis,
-				Instead: "请按公告的条件办理；项目不能继续的，在它的办件里办理「终止项目」",
+				Instead: "请按公告的条件办理；项目无法继续的，在该项目的办件中办理「终止项目」",
 			},
 			{
 				Trigger: terms,
 				Why:     callIsOut,
 				Basis:   basis,
-				Instead: "截止以前，可以在「" + Change.Title +
-					"」里说明，或者改截止日期；其他情况请撤销这次征集，按正确的内容重新发起",
+				Instead: "截止前，可在「" + Change.Title +
+					"」中说明或修改截止日期；其他情况请撤销本次征集，按正确的内容重新发起",
 			},
 			{
 				Trigger: procedure.Trigger{Facts: []string{"passed", "scores", "ranking"}, Once: published},
-				Why:     "这样更正会改变得分或者资助，而资助名单已经公布",
-				Basis:   PlatformBasis("名单经公示、公布以后，各项目已经立项"),
-				Instead: "不应资助的项目，在它的办件里登记放弃资助，或者办理「终止项目」；还没有签订协议就放弃的，由下一名递补",
+				Why:     "资助名单已公布，该更正将改变得分或资助结果",
+				Basis:   PlatformBasis("名单经公示、公布后，各项目已立项"),
+				Instead: "不应资助的项目，在其办件中登记放弃资助，或办理「终止项目」；签订协议前放弃的，由下一名递补",
 			},
 		},
 		FindFinals: i.findProjectFinals,
@@ -98,9 +98,9 @@ func (i intake) findProjectFinals(ctx context.Context, number string) (finals []
 		}) {
 			finals = append(finals, procedure.Final{
 				Trigger: renamed,
-				Why:     "项目 " + project.Case + " 已经按这个名称办结",
+				Why:     "项目 " + project.Case + " 已按该名称办结",
 				Basis:   PlatformBasis("征集办件须与项目的档案一致"),
-				Instead: "请写书面说明，与两个办件的档案一同保存",
+				Instead: "请出具书面说明，与两个办件的档案一同保存",
 			})
 		}
 

@@ -35,7 +35,7 @@ var (
 
 // PlatformBasis returns the basis of a stage that is a product default: no law requires it.
 func PlatformBasis(why string) procedure.Basis {
-	return procedure.Basis{Text: "本平台设定：" + why, Tag: "D"}
+	return procedure.Basis{Text: "系统默认：" + why, Tag: "D"}
 }
 
 // Display is the period for which the proposed list of grants is on public display, and Shown is the justification of
@@ -70,7 +70,7 @@ var (
 		Does:       "审定征集方案",
 		Seat:       head,
 		EscalateTo: district,
-		Basis:      PlatformBasis("动用街道经费以前，由街道负责人审定"),
+		Basis:      PlatformBasis("使用街道经费前，由街道负责人审定"),
 		Within:     procedure.Workdays("approval"),
 		RemindDays: 2,
 		Options: []procedure.Option{
@@ -89,7 +89,7 @@ var (
 				Opinion: true,
 				Then:    []string{"revision"},
 			},
-			stopOption(procedure.Object, "不开展这次征集", "不开展"),
+			stopOption(procedure.Object, "不开展本次征集", "不开展"),
 		},
 	}
 	Revision = procedure.Stage{
@@ -100,8 +100,8 @@ var (
 		Seat:       office,
 		EscalateTo: head,
 		Editing:    procedure.Editing{EditsForm: true, Writes: filingFields},
-		Basis:      PlatformBasis("改好以后再次审定"),
-		Undated:    "改好为止",
+		Basis:      PlatformBasis("修改后再次审定"),
+		Undated:    "至修改完成为止",
 		Options: []procedure.Option{
 			{
 				Answer: procedure.Submit,
@@ -142,8 +142,8 @@ var (
 		Next:           "公布更正公告",
 		Seat:           office,
 		OptionalDuring: "proposals",
-		Basis:          PlatformBasis("临近截止才更正的，顺延截止日"),
-		Undated:        "截止以前都可以更正",
+		Basis:          PlatformBasis("临近截止时更正的，顺延截止日"),
+		Undated:        "截止前均可更正",
 		Editing: procedure.Editing{
 			EditsForm: true,
 			Asks:      []string{"change"},
@@ -205,8 +205,8 @@ var (
 			},
 			{
 				Answer: procedure.Missing,
-				Label:  "期满没有补正",
-				Said:   "没有补正",
+				Label:  "期满未补正",
+				Said:   "未补正",
 				Effect: procedure.Forward,
 				Then:   []string{"screening"},
 			},
@@ -214,12 +214,12 @@ var (
 	}
 	None = procedure.Stage{
 		Name:       "none",
-		Title:      "没有合格申报",
+		Title:      "无合格申报",
 		Segment:    "评审",
-		Does:       "决定延长征集，还是不再征集",
+		Does:       "决定延长或终止征集",
 		Seat:       head,
 		EscalateTo: district,
-		Basis:      PlatformBasis("没有合格的申报，不能评审"),
+		Basis:      PlatformBasis("无合格申报的，不予评审"),
 		Within:     procedure.Workdays("gathering"),
 		RemindDays: 1,
 		Options: []procedure.Option{
@@ -237,7 +237,7 @@ var (
 		Name:       "few",
 		Title:      "申报不足",
 		Segment:    "评审",
-		Does:       "决定延长征集，还是按现有申报评审",
+		Does:       "决定延长征集或按现有申报评审",
 		Seat:       head,
 		EscalateTo: district,
 		Basis:      PlatformBasis("合格的申报少于预计资助的项目"),
@@ -272,7 +272,7 @@ var (
 		Does:       "组织专家评审，录入评分表",
 		Seat:       office,
 		EscalateTo: head,
-		Basis:      PlatformBasis("评审人员为单数，按评分表打分"),
+		Basis:      PlatformBasis("评审人员为单数，按评分表评分"),
 		Within:     procedure.Workdays("review"),
 		RemindDays: 3,
 		Editing: procedure.Editing{
@@ -295,7 +295,7 @@ var (
 		Does:       "按得分拟定资助名单和金额",
 		Seat:       office,
 		EscalateTo: head,
-		Basis:      PlatformBasis("得分高的在前，同分的申请金额低的在前；总额不超过预算"),
+		Basis:      PlatformBasis("按得分由高到低排序，得分相同的，申请金额低者在前；总额不超过预算"),
 		Within:     procedure.Workdays("decision"),
 		RemindDays: 1,
 		Editing:    procedure.Editing{EditsForm: true, Asks: []string{"grants"}, Anew: true},
@@ -326,7 +326,7 @@ var (
 				Then:   []string{"objections"},
 			},
 			{Answer: procedure.Return, Label: "名单须调整，退回", Effect: procedure.Back, Opinion: true},
-			stopOption(procedure.Object, "本次不资助任何项目", "都不资助"),
+			stopOption(procedure.Object, "本次不资助任何项目", "均不资助"),
 		},
 	}
 	Objections = procedure.Stage{
@@ -343,7 +343,7 @@ var (
 		Options: []procedure.Option{
 			{
 				Answer: procedure.Agree,
-				Label:  "没有异议，或者异议不成立",
+				Label:  "无异议或异议不成立",
 				Said:   "名单不变",
 				Effect: procedure.Forward,
 				Then:   []string{"result"},
@@ -367,7 +367,7 @@ var (
 		Seat:             office,
 		EscalateTo:       head,
 		AwaitsCorrection: true,
-		Basis:            PlatformBasis("异议处理完后 3 个工作日内"),
+		Basis:            PlatformBasis("异议处理完毕后 3 个工作日内"),
 		Within:           procedure.Workdays("result"),
 		RemindDays:       1,
 		Options: []procedure.Option{
@@ -378,14 +378,14 @@ var (
 		Name:       "opening",
 		Title:      "补立项",
 		Segment:    "实施",
-		Does:       "处理没有自动立项的项目",
+		Does:       "处理未自动立项的项目",
 		Seat:       office,
 		EscalateTo: head,
-		Basis:      PlatformBasis("原因消除以后再次立项"),
-		Undated:    "原因不同，没有统一的期限",
+		Basis:      PlatformBasis("原因消除后再次立项"),
+		Undated:    "视具体原因而定，无统一期限",
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "原因已消除，再次立项", Said: "再次立项", Effect: procedure.Forward},
-			stopOption(procedure.Abandon, "不再资助这个项目", "不再资助"),
+			stopOption(procedure.Abandon, "不再资助该项目", "不再资助"),
 		},
 	}
 	Succession = procedure.Stage{
@@ -434,21 +434,21 @@ func declareToday() procedure.Procedure {
 		Kind:      Kind,
 		Version:   1,
 		Name:      "公益创投",
-		Summary:   "街道向社会组织征集社区公益项目：网上申报，专家评审，公示后资助几个项目，逐个签订协议、评估和验收。",
-		Duration:  "没有法定期限：征集至少 15 日，公示 5 个工作日，项目不超过 12 个月",
-		Prepare:   []string{"各社区需要什么", "总预算，每个项目最多资助多少", "谁可以申报，怎样评分"},
-		Decides:   []string{"街道负责人审定方案和资助名单", "评审人员打分"},
+		Summary:   "街道向社会组织征集社区公益项目：网上申报，专家评审，公示后资助若干项目，逐个签订协议、评估和验收。",
+		Duration:  "无法定期限：征集至少 15 日，公示 5 个工作日，项目不超过 12 个月",
+		Prepare:   []string{"各社区的需求", "总预算和单个项目资助上限", "申报条件和评分办法"},
+		Decides:   []string{"街道负责人审定方案和资助名单", "评审人员评分"},
 		Prefix:    "CT",
 		Pack:      PackID,
 		Initiator: procedure.StreetOffice,
 		Readers:   procedure.FinanceRoles(),
 		Pauses:    procedure.StreetOffice,
 		Start:     "征集公益项目",
-		Ends:      map[procedure.CaseState]string{procedure.Rejected: "没有资助"},
+		Ends:      map[procedure.CaseState]string{procedure.Rejected: "未予资助"},
 		Withdrawal: procedure.Withdrawal{
 			Sealed:    Result.Name,
-			SealedWhy: "资助名单已经公布，不能撤销征集。",
-			AbortHint: "已经发布征集公告、还没有公布资助名单的，随即发布终止公告，您写的理由在公告里公开。",
+			SealedWhy: "资助名单已公布，不得撤销征集。",
+			AbortHint: "已发布征集公告、尚未公布资助名单的，随即发布终止公告，您填写的理由将在公告中公开。",
 		},
 		Displays: []procedure.Display{
 			{What: NoticeList, Title: "拟资助名单", Basis: Shown, Before: []string{Objections.Name}},

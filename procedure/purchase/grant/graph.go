@@ -23,10 +23,10 @@ var flowchart = graph.New(
 		Ends(procedure.Abandon, procedure.Rejected, "不再征集"),
 	graph.Step(Review),
 	graph.Step(Selection),
-	graph.Step(Decision).On(procedure.Return, Review.Name).Ends(procedure.Object, procedure.Rejected, "都不资助"),
+	graph.Step(Decision).On(procedure.Return, Review.Name).Ends(procedure.Object, procedure.Rejected, "均不资助"),
 
 	graph.Wait(NoticeList, "名单公示").In(Objections.Segment),
-	graph.Step(Objections).On(purchase.Hold, Review.Name).EndsIf(procedure.Rejected, "都不资助"),
+	graph.Step(Objections).On(purchase.Hold, Review.Name).EndsIf(procedure.Rejected, "均不资助"),
 	graph.Step(Result),
 
 	graph.Wait(procedure.WaitChild, "各项目实施").In(Succession.Segment).By("社会组织").Maybe(),

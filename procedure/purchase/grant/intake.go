@@ -102,7 +102,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 			Level:   procedure.Warn,
 			Code:    "grant.early",
 			Field:   "from",
-			Message: "每一步都用足期限的话，项目开始时还没有公布资助名单",
+			Message: "如各环节均在期限届满时完成，项目开始时资助名单尚未公布",
 		})
 	}
 

@@ -15,7 +15,7 @@ func describeMatter(_ context.Context, in procedure.MatterSource) (procedure.Mat
 	return procedure.NewMatter(
 		line,
 		in.Field("总预算", "budget"),
-		in.Field("每个项目最多", "ceiling"),
+		in.Field("单项资助上限", "ceiling"),
 		in.Period("项目时间", "from", "until"),
 		in.Field("申报截止", "last"),
 		in.Count("预计资助", "expected", "个"),

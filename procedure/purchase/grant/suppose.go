@@ -12,11 +12,11 @@ func (intake) Suppose(s procedure.Supposing) (procedure.Supposed, error) {
 	err := json.Unmarshal(s.Facts, &f)
 	switch s.Stage {
 	case Screening.Name:
-		return procedure.Supposed{Facts: map[string]any{"passed": max(f.Expected, 1)}, Text: "合格的申报够数"}, err
+		return procedure.Supposed{Facts: map[string]any{"passed": max(f.Expected, 1)}, Text: "合格申报达到预计数量"}, err
 	case Selection.Name:
 		return procedure.Supposed{
 			Facts: map[string]any{"ranking": []Ranked{{Asked: f.Budget, Fen: f.Budget}}},
-			Text:  "有项目得到资助",
+			Text:  "有项目获得资助",
 		}, err
 	}
 	return procedure.Supposed{Unused: s.Stage == Change.Name, Unknown: s.Stage == Notice.Name}, err

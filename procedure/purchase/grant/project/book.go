@@ -57,7 +57,7 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 	}
 	if book == nil {
 		return purchasing.BlockStage("", "project.unregistered",
-			"资助协议还没有登记。拨款、验收和结算登记在合同里，这里直接读取。"), nil
+			"资助协议尚未登记。拨款、验收和结算在合同台账中登记，本环节直接读取。"), nil
 	}
 	r, err := i.readRecord(ctx, number)
 	if err != nil || r == nil {
@@ -80,7 +80,7 @@ func (f Form) blockBySettlement(state State, book *purchasing.ContractBook, stag
 	hasMilestones := stage == First.Name || stage == Second.Name || stage == Acceptance.Name
 	if hasMilestones && slices.ContainsFunc(f.milestonesOfStage(book, stage), isDropped) {
 		return purchasing.BlockStage("", "project.settled",
-			"协议已经在合同里结算，这一期不再履行：请在本办件里办理「%s」。", Termination.Title)
+			"协议已在合同台账中结算，本期不再履行，请在本办件中办理「%s」。", Termination.Title)
 	}
 
 	followsSettlement := stage == Rest.Name || stage == Refund.Name || stage == Closing.Name
@@ -111,7 +111,7 @@ func (f Form) settleFromBook(state State, book *purchasing.ContractBook, stage s
 	case Settlement.Name: // its answer makes the entry
 	case Refund.Name:
 		if book.Back > 0 {
-			return purchasing.BlockStage("", "project.unreturned", "还有结余 %s 元没有退回：收到后在合同里登记。%s",
+			return purchasing.BlockStage("", "project.unreturned", "尚有结余 %s 元未退回，请在收到后于合同台账中登记。%s",
 				rules.Yuan(book.Back), book.AdviceOnDebt())
 		}
 		s := &purchasing.Settlement{Says: strings.Join(book.Returns, ""), Answer: procedure.Received, Closes: closes}
@@ -121,7 +121,7 @@ func (f Form) settleFromBook(state State, book *purchasing.ContractBook, stage s
 		return s
 	case Closing.Name:
 		if len(book.Left) > 0 {
-			return purchasing.BlockStage("", "project.left", "合同还有没办完的事，不能归档：%s。",
+			return purchasing.BlockStage("", "project.left", "合同尚有未完成事项，无法归档：%s。",
 				strings.Join(book.Left, "；"))
 		}
 	default:
@@ -137,7 +137,7 @@ func (f Form) settleAcceptance(state State, book *purchasing.ContractBook) *purc
 	for _, m := range milestones {
 		bad := slices.ContainsFunc(m.Items, func(item purchasing.AcceptedItem) bool { return !item.Passed })
 		if m.Unjudged || (bad && !m.Judged.After(state.Accepted)) {
-			return purchasing.BlockStage("", "project.unjudged", "请先在合同里逐项验收“%s”，结论自动带到这里。", m.Name)
+			return purchasing.BlockStage("", "project.unjudged", "请先在合同台账中逐项验收“%s”，结论将自动填入本环节。", m.Name)
 		}
 	}
 	closes := !f.Has(purchasing.LedgerByHand) && !purchasing.NeedsSecondLook(f, state.opinions(), milestones)
@@ -158,12 +158,12 @@ func (f Form) settleRework(state State, book *purchasing.ContractBook) *purchasi
 	if !s.Closes || isSettled || f.Has(purchasing.EarlyEntriesByHand) {
 		return nil
 	}
-	s.Says = "整改以后已经再次验收。"
+	s.Says = "整改后已再次验收。"
 	return s
 }
 
 func blockUnsettled() *purchasing.Settlement {
-	return purchasing.BlockStage("", "project.unsettled", "请先在合同里登记结算，认定的支出自动带到这里。")
+	return purchasing.BlockStage("", "project.unsettled", "请先在合同台账中登记结算，认定的支出将自动填入本环节。")
 }
 
 // CaseEntries returns the ledger entries that the project's case makes itself. A passed midterm review accepts the
@@ -208,7 +208,7 @@ func (i intake) CheckSettlement(ctx context.Context, number string, today calend
 		return err
 	}
 	return procedure.Errorf(procedure.Conflict, "project.running",
-		"项目到%s才期满，还不能结算。提前结束的，先在办件 %s 里办理「%s」。",
+		"项目于%s期满，暂无法结算。提前结束的，请先在办件 %s 中办理「%s」。",
 		r.Form.Until.Long(), number, Termination.Title)
 }
 
@@ -219,9 +219,9 @@ func instalmentSettlement(milestones []purchasing.BookedMilestone, closes bool) 
 	for _, m := range milestones {
 		switch {
 		case m.Unjudged:
-			return purchasing.BlockStage("", "project.unjudged", "请先在合同里逐项验收“%s”，验收后才能拨付。", m.Name)
+			return purchasing.BlockStage("", "project.unjudged", "请先在合同台账中逐项验收“%s”，验收后方可拨付。", m.Name)
 		case m.Owed > 0:
-			return purchasing.BlockStage("", "project.unpaid", "“%s”的 %s 元还没有拨付：请先在合同里登记支付。",
+			return purchasing.BlockStage("", "project.unpaid", "“%s”的 %s 元尚未拨付，请先在合同台账中登记支付。",
 				m.Name, rules.Yuan(m.Owed))
 		}
 		s.Says += strings.Join(m.Payments, "")

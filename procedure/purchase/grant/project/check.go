@@ -66,7 +66,7 @@ func Check(f Form, stage string, c Context) (result procedure.Check) {
 		result.Proposed = at.propose(&ch)
 	}
 	if stage == Acceptance.Name && purchase.CountRefused(f.Checked) > 0 {
-		result.Next = "下一步：验收整改；不能整改的，结算时核减。"
+		result.Next = "下一步：验收整改；无法整改的，结算时核减。"
 	}
 	result.Findings, result.Derived = ch.Findings, ch.derived
 	return result
@@ -76,11 +76,11 @@ func Check(f Form, stage string, c Context) (result procedure.Check) {
 // amount asked for.
 func (ch *checker) checkFiling() {
 	if ch.Call == nil {
-		ch.Block("project.call", "call", "没有找到这个编号的公益创投")
+		ch.Block("project.call", "call", "未找到该编号的公益创投办件")
 		return
 	}
 	if p, there := ch.Call.ProposalAt(ch.form.Place); !there || ch.form.Fen < 1 || ch.form.Fen > p.Price {
-		ch.Block("project.place", "place", "资助名单里没有第 %d 名，或者金额不符", ch.form.Place)
+		ch.Block("project.place", "place", "资助名单中无第 %d 名，或金额不符", ch.form.Place)
 	}
 }
 
@@ -116,32 +116,32 @@ func (ch *checker) checkAgreement() {
 		(ch.Call != nil && slices.ContainsFunc(f.Communities, func(c string) bool {
 			return !slices.Contains(ch.Call.Communities(), c)
 		})) {
-		ch.Block("project.communities", "communities", "请选择项目服务哪些社区：须是征集公告里的社区")
+		ch.Block("project.communities", "communities", "请从征集公告所列社区中选择项目的服务社区")
 	}
 
 	signed := cmp.Or(f.SignedOn, ch.Today)
 	if signed.Before(ch.Granted) || signed.After(ch.Today) {
-		ch.Block("project.signed", "signed_on", "签订日期须在确定资助的%s和今天之间", ch.Granted.Long())
+		ch.Block("project.signed", "signed_on", "签订日期须在确定资助之日（%s）至今日之间", ch.Granted.Long())
 	}
 
 	switch most := int(ch.Pack.Figures["project_term"].Value); {
 	case f.From.IsZero() || f.Until.IsZero():
 		purchasing.RequireTerm(&ch.Findings, "项目", f.From, f.Until)
 	case f.Until.Before(f.From) || f.Until.Before(ch.Today):
-		ch.Block("grant.term", "until", "项目结束的日期不能早于开始的日期，也不能早于今天")
+		ch.Block("grant.term", "until", "项目结束日期不得早于开始日期，且不得早于今日")
 	case f.From.Before(signed):
-		ch.Block("grant.term", "from", "项目不能在签订协议的%s以前开始：请把开始日期改到这一天或者以后（本平台设定）",
+		ch.Block("grant.term", "from", "项目开始日期不得早于协议签订日期%s，请调整至当日或之后（系统默认）",
 			signed.Long())
 	case !f.Until.Before(f.From.AddMonths(most)):
 		ch.Block("grant.term", "until", "项目最长 %d 个月，最迟%s结束（%s）",
 			most, f.From.AddMonths(most).AddDays(-1).Long(), ch.Pack.Local.Cite("project_term"))
 	case f.From.After(ch.Today.AddMonths(most)):
-		ch.Block("grant.term", "from", "项目开始的日期太远，最迟%s", ch.Today.AddMonths(most).Long())
+		ch.Block("grant.term", "from", "项目开始日期过晚，不得晚于%s", ch.Today.AddMonths(most).Long())
 	case !f.Mid.After(f.From) || !f.Mid.Before(f.Until):
-		ch.Block("project.mid", "mid", "中期评估须在项目开始以后、结束以前")
+		ch.Block("project.mid", "mid", "中期评估须在项目开始后、结束前进行")
 	case ch.Call != nil && f.Until.After(ch.Call.Until):
 		ch.Warn("project.term_later", "until",
-			"征集公告里项目到%s结束，现在填的晚于这一天：请核对协议，并确认经费届时还能使用", ch.Call.Until.Long())
+			"征集公告规定项目于%s结束，所填日期晚于该日。请核对协议，并确认经费届时仍可使用", ch.Call.Until.Long())
 	}
 
 	switch sum := f.First + f.Second + f.Rest; {
@@ -150,7 +150,7 @@ func (ch *checker) checkAgreement() {
 			ch.Block("project.sum", field, "首期款、中期款和尾款合计须等于资助金额 %s 元", rules.Yuan(f.Fen))
 		}
 	case f.Rest == 0:
-		ch.Block("project.sum", "rest", "须留出尾款，验收以后再付")
+		ch.Block("project.sum", "rest", "须预留尾款，在验收后支付")
 	}
 }
 
@@ -191,7 +191,7 @@ func (ch *checker) checkAcceptance() {
 		name := strings.TrimSpace(c.Item)
 		switch {
 		case name == "" || seen[name]:
-			ch.Block("project.item", "checked", "第 %d 项没有写名称，或者写了两次", i+1)
+			ch.Block("project.item", "checked", "第 %d 项的名称未填写或重复", i+1)
 		case !c.Passed && strings.TrimSpace(c.Note) == "":
 			ch.Block("project.item", "checked", "“%s”不合格，请写明原因", name)
 		}
@@ -200,20 +200,20 @@ func (ch *checker) checkAcceptance() {
 
 	if f.Heard < 1 || f.Heard > 1_000_000 || f.Satisfied < 0 || f.Satisfied > f.Heard {
 		ch.Block("project.heard", "heard",
-			"验收须有服务对象参加：请填写听取了多少人的意见、其中多少人满意（本平台设定）")
+			"验收须有服务对象参加，请填写听取意见的人数和其中满意的人数（系统默认）")
 	}
 	if len(ch.Accepted) > 0 && !slices.Equal(f.Checked, ch.Accepted) {
-		ch.Block("project.booked", "checked", "验收结果以合同里登记的为准，这里不能另外填写：%s",
+		ch.Block("project.booked", "checked", "验收结果以合同台账中登记的为准，此处不得另行填写：%s",
 			strings.Join(purchase.Verdicts(ch.Accepted), "；"))
 	}
 
 	isSum := f.Heard == ch.HeardInAll && f.Satisfied == ch.SatisfiedInAll
 	if ch.Heard > 0 && !isSum && (f.Heard != ch.Heard || f.Satisfied != ch.Satisfied) {
 		ch.Block("project.booked", "heard",
-			"合同里登记的验收有 %d 名服务对象参加、%d 人满意：以合同里的为准，这里不能另外填写", ch.Heard, ch.Satisfied)
+			"合同台账登记的验收有 %d 名服务对象参加、%d 人满意。人数以台账为准，此处不得另行填写", ch.Heard, ch.Satisfied)
 	}
 	if refused := purchase.CountRefused(f.Checked); refused > 0 {
-		ch.Warn("project.refused", "checked", "%d 项不合格：整改后再次验收，或者结算时核减", refused)
+		ch.Warn("project.refused", "checked", "%d 项不合格：整改后再次验收，或结算时核减", refused)
 	}
 }
 
@@ -231,11 +231,11 @@ func (ch *checker) checkSettlement() {
 	f := ch.form
 	switch {
 	case f.Spent == nil:
-		ch.Block("form.required", "spent", "请填写认定的支出，没有支出的填 0")
+		ch.Block("form.required", "spent", "请填写认定的支出，无支出的填 0")
 	case *f.Spent < 0 || *f.Spent > f.Fen:
 		ch.Block("project.spent", "spent", "认定的支出须在 0 至资助金额 %s 元之间", rules.Yuan(f.Fen))
 	case ch.Spent != nil && *ch.Spent != *f.Spent:
-		ch.Block("project.spent", "spent", "合同里登记的结算认定支出 %s 元，两处须相同", rules.Yuan(*ch.Spent))
+		ch.Block("project.spent", "spent", "合同台账登记的结算认定支出为 %s 元，此处须与其一致", rules.Yuan(*ch.Spent))
 	case *f.Spent > ch.Paid:
 		ch.Fine("project.rest", "spent", "已拨付 %s 元，还须拨付尾款 %s 元",
 			rules.Yuan(ch.Paid), rules.Yuan(*f.Spent-ch.Paid))
@@ -243,6 +243,6 @@ func (ch *checker) checkSettlement() {
 		ch.Warn("project.refund", "spent", "已拨付 %s 元，社会组织须退回结余 %s 元",
 			rules.Yuan(ch.Paid), rules.Yuan(ch.Paid-*f.Spent))
 	default:
-		ch.Fine("project.even", "spent", "已拨付的正好等于支出，不用再付，也不用退回")
+		ch.Fine("project.even", "spent", "已拨付金额与支出相等，无需补付或退回")
 	}
 }

@@ -18,20 +18,20 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 			{
 				Trigger: procedure.Trigger{Facts: []string{"first", "second", "mid", "until"}},
 				Rework:  &procedure.Rework{},
-				Steps:   "拨款、中期评估和验收按更正后的金额和日期安排，已经办过的不重办",
+				Steps:   "拨款、中期评估和验收按更正后的金额和日期安排，已办环节不再重新办理",
 			},
 		},
 		Finals: []procedure.Final{
 			{
 				Trigger: procedure.Trigger{Fields: []string{"call", "place", "fen"}},
-				Why:     "这些内容取自已经公布的资助名单",
+				Why:     "这些内容取自已公布的资助名单",
 				Basis:   grant.PlatformBasis("项目按资助名单立项"),
-				Instead: "不应资助的，在「" + Agreement.Title + "」里登记放弃；已经签订的，办理「" + Termination.Title +
+				Instead: "不应资助的，在「" + Agreement.Title + "」中登记放弃；已签订的，办理「" + Termination.Title +
 					"」",
 			},
 			purchasing.FinalAsBooked("checked", "heard", "satisfied", "spent"),
 		},
 		FindFinals: purchasing.FinalOnceRegistered(i, Agreement.Asks...),
-		Instead:    "项目已经转入结算，请按实际的支出结算",
+		Instead:    "项目已转入结算，请按实际的支出结算",
 	}
 }

@@ -24,7 +24,7 @@ var flowchart = graph.New(
 	graph.Step(Rework).Exception().On(procedure.Submit, Acceptance.Name),
 
 	graph.Step(Settlement),
-	graph.Step(Rest).When("还有应付的", nil),
+	graph.Step(Rest).When("尚有应付款的", nil),
 	graph.Step(Refund).When("有结余的", nil).If("更正结算", Rest.Name),
 	graph.Step(Closing).If("更正结算", Rest.Name),
 	graph.End(procedure.Revoked),

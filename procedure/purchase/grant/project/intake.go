@@ -88,7 +88,7 @@ func (i intake) File(
 	}
 	if call == nil {
 		return procedure.Filing{}, "", procedure.Errorf(procedure.Invalid, "project.call",
-			"没有找到这个编号的公益创投。")
+			"未找到该编号的公益创投办件。")
 	}
 
 	names, err := i.UnitNames(ctx, who.Actor.Unit)

@@ -34,7 +34,7 @@ func (intake) WriteNotice(_ procedure.Posted, raw []byte, before []procedure.Eve
 	if s.Stopped != nil {
 		ended = map[string]string{
 			Termination.Name: "项目提前终止",
-			Midterm.Name:     "项目没有通过中期评估，提前终止",
+			Midterm.Name:     "项目未通过中期评估，提前终止",
 		}[s.Stopped.Stage]
 	}
 

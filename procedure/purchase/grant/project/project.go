@@ -95,7 +95,7 @@ var (
 		Does:       "检查项目进度、服务记录和支出",
 		Seat:       office,
 		EscalateTo: head,
-		Basis:      grant.PlatformBasis("到协议约定的日期后 10 个工作日内"),
+		Basis:      grant.PlatformBasis("协议约定日期后 10 个工作日内"),
 		Within:     procedure.Workdays("midterm"),
 		RemindDays: 2,
 		Options: []procedure.Option{
@@ -110,7 +110,7 @@ var (
 			},
 			{
 				Answer:      procedure.Supplement,
-				Label:       "没有通过，须整改",
+				Label:       "未通过，须整改",
 				Said:        "须整改",
 				Effect:      procedure.Forward,
 				Opinion:     true,
@@ -153,7 +153,7 @@ var (
 		Name:       "opinion",
 		Title:      "社区意见",
 		Segment:    "验收",
-		Does:       "听取服务对象的意见，评价项目；意见照原话随项目结果公布",
+		Does:       "听取服务对象的意见，评价项目；意见按原文随项目结果公布",
 		Seat:       communityDirectors,
 		Sign:       procedure.Collect,
 		EscalateTo: office,
@@ -221,7 +221,7 @@ var (
 			},
 			{
 				Answer:  procedure.Keep,
-				Label:   "不能整改，结算时核减",
+				Label:   "无法整改，结算时核减",
 				Said:    "不再整改",
 				Effect:  procedure.Forward,
 				Opinion: true,
@@ -237,7 +237,7 @@ var (
 		Does:       "提前终止项目，转入结算",
 		Seat:       office,
 		EscalateTo: head,
-		Basis:      grant.PlatformBasis("社会组织退出或者项目不能继续的，终止并结算"),
+		Basis:      grant.PlatformBasis("社会组织退出或项目无法继续的，终止并结算"),
 		Undated:    "终止的事由发生时办理",
 		Editing:    procedure.Editing{EditsForm: true},
 		Optional:   true,
@@ -257,7 +257,7 @@ var (
 				Label:  "不再终止",
 				Said:   "不再终止",
 				Effect: procedure.Stop,
-				After:  "项目照原样继续",
+				After:  "项目继续实施",
 			},
 		},
 		Amends: &procedure.Amendment{
@@ -265,7 +265,7 @@ var (
 				First.Name, Midterm.Name, Mending.Name, Second.Name, WaitEnd, Opinion.Name, Acceptance.Name,
 				Rework.Name,
 			},
-			Closed: "只有签订了协议、还没有转入结算的项目可以终止。社会组织放弃资助的，在「签订资助协议」里登记",
+			Closed: "仅已签订协议且尚未转入结算的项目可以终止。社会组织放弃资助的，在「签订资助协议」中登记",
 		},
 	}
 	Settlement = procedure.Stage{
@@ -275,7 +275,7 @@ var (
 		Does:       "核对票据，认定项目支出",
 		Seat:       office,
 		EscalateTo: head,
-		Basis:      grant.PlatformBasis("验收后 10 个工作日内；没有用完的退回"),
+		Basis:      grant.PlatformBasis("验收后 10 个工作日内；结余款项须退回"),
 		Within:     procedure.Workdays("settlement"),
 		RemindDays: 2,
 		Editing:    procedure.Editing{EditsForm: true, Asks: []string{"spent"}, Anew: true},
@@ -286,7 +286,7 @@ var (
 			Effect:     procedure.Forward,
 			Attachment: true,
 			Then:       []string{"closing"},
-			After:      "拨付尾款或者收回结余；两样都没有的，公布结果和归档",
+			After:      "拨付尾款或收回结余；均不涉及的，公布结果和归档",
 		}},
 	}
 	Rest   = newPaymentStage("rest", "拨付尾款", "结清", "结算后 10 个工作日内")
@@ -294,7 +294,7 @@ var (
 		Name:          purchasing.RefundStage,
 		Title:         "收回结余",
 		Segment:       "结清",
-		Does:          "收回没有用完的资助款",
+		Does:          "收回未使用的资助款",
 		Seat:          office,
 		EscalateTo:    head,
 		Basis:         grant.PlatformBasis("结算后 10 个工作日内"),
@@ -311,8 +311,8 @@ var (
 			},
 			{
 				Answer: WrittenOff,
-				Label:  "收不回，已核销或者转追偿",
-				Said:   "已核销或者转追偿",
+				Label:  "无法收回，已核销或转追偿",
+				Said:   "已核销或转追偿",
 				Effect: procedure.Forward,
 				Then:   []string{"closing"},
 				Gained: true,
@@ -347,8 +347,8 @@ func declareToday() procedure.Procedure {
 		Version:   1,
 		Name:      "创投项目",
 		Summary:   "公益创投资助的一个项目：签订协议、分期拨款、中期评估、验收、结算和公布结果。",
-		Duration:  "没有法定期限：不超过 12 个月，期满后约 2 个月结清",
-		Prepare:   []string{"征集办件公布资助名单以后自动发起"},
+		Duration:  "无法定期限：不超过 12 个月，期满后约 2 个月结清",
+		Prepare:   []string{"征集办件公布资助名单后自动发起"},
 		Decides:   []string{"街道评估和验收，社区和服务对象参加"},
 		Prefix:    "XM",
 		Pack:      grant.PackID,
@@ -358,7 +358,7 @@ func declareToday() procedure.Procedure {
 		Readers:   procedure.FinanceRoles(),
 		Withdrawal: procedure.Withdrawal{
 			Bound:     true,
-			SealedWhy: "资助名单已经公布，项目不能撤销。社会组织放弃的，在「签订资助协议」里登记；要停止的，办理「终止项目」。",
+			SealedWhy: "资助名单已公布，项目不得撤销。社会组织放弃的，在「签订资助协议」中登记；需终止的，办理「终止项目」。",
 		},
 		Ends: map[procedure.CaseState]string{procedure.Revoked: "终止资助", procedure.Rejected: "放弃资助"},
 		Stages: []procedure.Stage{

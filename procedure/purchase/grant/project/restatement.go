@@ -16,7 +16,7 @@ import (
 var Restatement = purchase.NewRestatementStage(
 	"实施",
 	[]string{"checked", "heard", "satisfied"},
-	"改动记入经过，项目结果按更正以后的公布",
+	"改动记入办理记录，项目结果按更正后的内容公布",
 	Midterm.Name,
 	Mending.Name,
 	Second.Name,
@@ -77,7 +77,7 @@ func (f Form) settleRestatement(s State, book *purchasing.ContractBook) *purchas
 			return c.Acceptance && c.Milestone == m.Name
 		}) {
 			return purchasing.BlockStage("", "project.unjudged",
-				"“%s”的验收已经冲销：请先在合同里重新逐项验收，结论自动带到这里。", m.Name)
+				"“%s”的验收已冲销，请先在合同台账中重新逐项验收，结论将自动填入本环节。", m.Name)
 		}
 	}
 	return purchase.SettleRestatements(s.History, Restatement.Name, book)

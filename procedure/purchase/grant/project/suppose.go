@@ -16,7 +16,7 @@ func (intake) Suppose(s procedure.Supposing) (procedure.Supposed, error) {
 		err := json.Unmarshal(s.Facts, &f)
 		return procedure.Supposed{
 			Facts: map[string]any{"spent": f.First + f.Second + 1},
-			Text:  "没有结余，还要付尾款",
+			Text:  "无结余，尚须支付尾款",
 		}, err
 	}
 	return procedure.Supposed{Unknown: s.Stage == Agreement.Name}, nil

@@ -13,7 +13,7 @@ export default function CaseTodos({ detail }: CaseProps) {
   return (
     <>
       {detail.contract && !detail.contract.id && (
-        <Todo title="登记合同" note="登记以后，在合同里验收、付款">
+        <Todo title="登记合同" note="登记后，在合同页面办理验收、付款">
           <LinkButton to={`/contracts/new?case=${encodeURIComponent(number)}`} tabIndex={-1} aria-label="登记合同">
             登记
           </LinkButton>
@@ -32,7 +32,7 @@ function LackingPlacements({ number }: { number: string }) {
     return null;
   }
   return (
-    <Todo title="登记公告的发布情况" note={`${lacking.length} 份公告还没有登记`}>
+    <Todo title="登记公告的发布情况" note={`${lacking.length} 份公告尚未登记`}>
       <Link to="?tab=notices" replace preventScrollReset>
         <Button tabIndex={-1} aria-label="登记公告的发布情况">
           登记

@@ -10,8 +10,8 @@ export function ContractEntries({ of: c, onDo }: { of: Contract; onDo: (d: Entry
   const titles = new Map<string, string>(c.accounts.map((a) => [a.account, a.title]));
   return (
     <section className="panel panel-pad stack" aria-labelledby="book-title">
-      <h2 id="book-title">经过</h2>
-      {!c.broken && <p className="hash">全部记录没有被改动。核对码 {c.head}</p>}
+      <h2 id="book-title">办理记录</h2>
+      {!c.broken && <p className="hash">全部记录未被改动。核对码 {c.head}</p>}
       <ol className="versions">
         {c.lines.map((l) => (
           <li key={l.seq} className="version">
@@ -34,8 +34,8 @@ export function ContractEntries({ of: c, onDo }: { of: Contract; onDo: (d: Entry
         ))}
       </ol>
       <details>
-        <summary>账簿</summary>
-        <p className="muted">每一笔从一个账户转到另一个账户，各账户合计总是零。</p>
+        <summary>资金明细</summary>
+        <p className="muted">每笔资金均从一个账户转入另一账户，各账户余额合计为零。</p>
         <PlainTable titles={["序号", "转出", "转入", "金额（元）"]}>
           {c.lines.flatMap((l) =>
             l.moves.map((m, i) => (

@@ -76,7 +76,7 @@ function View({ of: c }: { of: Contract }) {
         <Alert
           type="error"
           showIcon
-          title={`第 ${c.broken} 笔起的记录在数据库里被改动过，这里没有列出，也不能再登记。请联系系统管理员，用备份核对。`}
+          title={`第 ${c.broken} 笔起的记录已在数据库中被改动，本页不予显示，且无法继续登记。请联系系统管理员对照备份核对。`}
         />
       )}
       <Ended of={c} />
@@ -100,33 +100,33 @@ function View({ of: c }: { of: Contract }) {
 function Notes({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) => void }) {
   return (
     <>
-      {c.closed && <Alert type="info" showIcon title="办件已经归档，台账随档案封存，不能再登记或者冲销。" />}
+      {c.closed && <Alert type="info" showIcon title="办件已归档，台账随档案封存，无法再登记或冲销。" />}
       {c.small && !c.closes_tasks && c.finished && !c.closed && !c.void && !c.termination && (
         <Alert
           type="success"
           showIcon
           title={
             <>
-              请回到 <Link to={`/cases/${encodeURIComponent(c.terms.case ?? "")}`}>办件</Link>{" "}
-              点「已验收并付清，办结」。
+              请返回 <Link to={`/cases/${encodeURIComponent(c.terms.case ?? "")}`}>办件</Link>{" "}
+              点击「已验收并付清，办结」。
             </>
           }
         />
       )}
       {c.follows_case && c.may.buy && (
         <p className="muted">
-          合同随签订自动登记。写错的，在办件里点「更正」，这里随之改变；要细分服务内容的，「作废登记」以后重新登记。
+          合同签订后已自动登记。内容有误的，请在办件中点击「更正」，本页同步更新；需细分服务内容的，请「作废登记」后重新登记。
         </p>
       )}
       {c.unrecorded && (
         <Alert
           type="warning"
           showIcon
-          title="办件记下的验收或者支付在这里改动过"
+          title="办件记录的验收或支付信息已在台账中变更"
           description={
             <>
-              重新登记以后，请到 <Link to={`/cases/${encodeURIComponent(c.terms.case ?? "")}`}>办件</Link>{" "}
-              里办理「更正验收和支付」。
+              重新登记后，请在 <Link to={`/cases/${encodeURIComponent(c.terms.case ?? "")}`}>办件</Link>{" "}
+              中办理「更正验收和支付」。
             </>
           }
         />
@@ -152,13 +152,13 @@ function Notes({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) => void }
                   {reviewTitle(c, l.seq)}
                 </Button>
               ) : onlyPostpones(l) ? (
-                "等街道负责人或者区政府办复核。支付不用等复核。"
+                "待街道负责人或区政府办复核，复核期间不影响支付。"
               ) : l.write_off ? (
-                "等街道负责人或者区政府办复核。"
+                "待街道负责人或区政府办复核。"
               ) : isAgreement(c, l.seq) ? (
-                "等街道负责人或者区政府办复核，同意后才能支付这部分款项。"
+                "待街道负责人或区政府办复核，同意后方可支付该部分款项。"
               ) : (
-                "等街道负责人或者社区办的另一位同事复核。"
+                "待街道负责人或社区办其他人员复核。"
               )
             }
           />
@@ -175,7 +175,7 @@ function Confirmation({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) =>
       <Alert
         type="warning"
         showIcon
-        title="复核没有通过，不能支付。请「作废登记」，改正以后重新登记，或者先办理采购。"
+        title="复核未通过，不得支付。请「作废登记」并在改正后重新登记，或先办理采购。"
       />
     );
   }
@@ -186,7 +186,7 @@ function Confirmation({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) =>
     <Alert
       type="info"
       showIcon
-      title={`${line.by}${c.terms.case ? "登记的合同与审批不一致" : "直接登记了这份合同"}，复核同意以后才能支付`}
+      title={`${line.by}${c.terms.case ? "登记的合同与审批不一致" : "直接登记本合同"}，经复核同意后方可支付`}
       description={
         <>
           <p>{line.demands}</p>
@@ -198,7 +198,7 @@ function Confirmation({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) =>
               复核合同
             </Button>
           ) : (
-            "等街道负责人或者区政府办复核。负责人空缺或者就是登记人的，社区办的另一位同事也可以复核。"
+            "待街道负责人或区政府办复核。负责人空缺或为登记人本人的，也可由社区办其他人员复核。"
           )}
         </>
       }
@@ -216,7 +216,7 @@ function Warnings({ of: c }: { of: Contract }) {
     <Alert
       type="warning"
       showIcon
-      title="登记时系统提示过，请留意"
+      title="请留意登记时的系统提示"
       description={
         <ul>
           {doubted.map((l) => (
@@ -247,9 +247,9 @@ function Ended({ of: c }: { of: Contract }) {
         !(c.small && c.closes_tasks) &&
         t.ground !== "annulled" && (
           <>
-            {c.small ? "结清以后，请到" : `${c.terms.channel === "below_limit" ? "" : "公告、备案和"}归档在`}{" "}
+            {c.small ? "结清后，请在" : `${c.terms.channel === "below_limit" ? "" : "公告、备案和"}归档在`}{" "}
             <Link to={`/cases/${encodeURIComponent(c.terms.case)}`}>采购办件</Link>{" "}
-            {c.small ? "里办结。" : "里办理，期限从解除日期起算。"}
+            {c.small ? "中办结。" : "中办理，期限从解除日期起算。"}
           </>
         )
       }
@@ -262,16 +262,16 @@ const isSettled = (c: Contract) => c.terms.channel === "grant" && !c.settles;
 
 function finishedText(c: Contract): string {
   if (c.written_off) {
-    return `没有收回的 ${formatYuan(c.written_off)} 元已经核销或者转追偿，其余款项已经结清。`;
+    return `未收回的 ${formatYuan(c.written_off)} 元已核销或转追偿，其余款项已结清。`;
   }
   if (c.termination) {
-    return "款项已经结清。";
+    return "款项已结清。";
   }
   if (isSettled(c)) {
     const stopped = c.stages.some((s) => s.items.some((i) => i.verdict === "stopped"));
-    return stopped ? "资助已经结算，款项已经结清；没有通过验收的部分不再履行。" : "资助已经结算，款项已经结清。";
+    return stopped ? "资助已结算，款项已结清；未通过验收的部分不再履行。" : "资助已结算，款项已结清。";
   }
-  return c.bonds.length > 0 ? "全部验收、付清，保证金已经结清。" : "全部验收、付清。";
+  return c.bonds.length > 0 ? "全部验收、付清，保证金已结清。" : "全部验收、付清。";
 }
 
 /** What must be done next, the latest first. */
@@ -279,7 +279,7 @@ function Dues({ of: c }: { of: Contract }) {
   const dues = [...c.dues].sort((a, b) => a.day.localeCompare(b.day));
   const late = dues.some((d) => d.late);
   if (c.void) {
-    return <p className="sentence-large tone-done">这份合同登记错了，已经作废。</p>;
+    return <p className="sentence-large tone-done">本合同登记有误，已作废。</p>;
   }
   if (c.finished) {
     return <p className="sentence-large tone-done">{finishedText(c)}</p>;
@@ -318,7 +318,7 @@ function Money({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) => void }
         {c.termination && (
           <Pair label="解除后释放的预算">
             {formatYuan(c.freed ?? 0)} 元{" "}
-            {c.back ? <span className="muted">另有 {formatYuan(c.back)} 元，退回以后释放</span> : null}
+            {c.back ? <span className="muted">另有 {formatYuan(c.back)} 元，退回后释放</span> : null}
           </Pair>
         )}
         {c.bonds.map((b) => (
@@ -328,11 +328,11 @@ function Money({ of: c, onDo }: { of: Contract; onDo: (d: EntryTarget) => void }
       {c.may.buy && c.settles && !c.settles_in_case && (
         <Button onClick={() => onDo({ kind: "settlement" })}>登记结算</Button>
       )}
-      {c.settles && c.settles_in_case && <p className="muted">结算在办件里办理，这里随之登记；尾款在结算以后拨付。</p>}
+      {c.settles && c.settles_in_case && <p className="muted">结算在办件中办理，台账同步登记；尾款在结算后拨付。</p>}
       {c.may.pay && (c.back || c.written_off) && (
         <Button onClick={() => onDo({ kind: "return" })}>登记退回{surplusOf(c)}</Button>
       )}
-      {c.may.buy && c.back && <Button onClick={() => onDo({ kind: "write_off" })}>核销或者转追偿</Button>}
+      {c.may.buy && c.back && <Button onClick={() => onDo({ kind: "write_off" })}>核销或转追偿</Button>}
       {c.may.buy && !c.finished && (
         <div className="row">
           <Button onClick={() => onDo({ kind: "fund" })}>增加年度预算</Button>
@@ -397,14 +397,14 @@ function Terms({ of: c }: { of: Contract }) {
   const t = c.terms;
   return (
     <section className="panel panel-pad stack" aria-labelledby="terms-title">
-      <h2 id="terms-title">约定</h2>
+      <h2 id="terms-title">合同约定</h2>
       <dl className="pairs">
         <Pair label="品目">{t.item}</Pair>
         <Pair label="采购方式">
-          {c.channel} {!t.case && <span className="tag">直接登记，没有办件</span>}
+          {c.channel} {!t.case && <span className="tag">直接登记，无关联办件</span>}
         </Pair>
         <Pair label={t.provider.members?.length ? "联合体成员" : "统一社会信用代码"} className="num">
-          {t.provider.members?.length ? <MemberList of={t.provider.members} /> : t.provider.code || "没有填写"}
+          {t.provider.members?.length ? <MemberList of={t.provider.members} /> : t.provider.code || "未填写"}
         </Pair>
         <Pair label="签订">{shortDay(t.signed)}</Pair>
         <Pair label="期限">{daySpan(t.term.from, t.term.until)}</Pair>

@@ -21,7 +21,7 @@ export function Component() {
   return (
     <ListPage
       title="政府购买服务合同"
-      hint="每份合同付了多少、还欠多少、下一项什么时候到期。"
+      hint="查看各合同的已付金额、待付金额和最近到期事项。"
       actions={
         <div className="row">
           <WorkbookButton href={registerLink(filter)} />
@@ -35,8 +35,8 @@ export function Component() {
         </div>
       }
       pages={useContracts(filter)}
-      empty="街道签订购买服务的合同以后，在这里登记，再逐项记录服务、验收和支付。"
-      widen="可以选上一级的单位。"
+      empty="街道签订购买服务合同后，在此登记，并逐项记录服务、验收和支付情况。"
+      widen="可选择上级单位查询。"
       above={me.may.buy && <Awaited />}
       filters={<UnitFilter label="街道或社区" />}
     >
@@ -62,14 +62,14 @@ function Awaited() {
   }
   return (
     <section className="panel panel-pad stack" aria-labelledby="awaited-title">
-      <h2 id="awaited-title">已经签订，还没有登记</h2>
+      <h2 id="awaited-title">已签订、待登记的合同</h2>
       <ul className="stack">
         {list.map((a) => (
           <li key={a.case} className="row">
             <span>
               {a.terms.title} <span className="muted num">{formatYuan(a.terms.price)} 元</span>
             </span>
-            <LinkButton to={`/contracts/new?case=${encodeURIComponent(a.case)}`}>登记这份合同</LinkButton>
+            <LinkButton to={`/contracts/new?case=${encodeURIComponent(a.case)}`}>登记该合同</LinkButton>
           </li>
         ))}
       </ul>
@@ -101,8 +101,8 @@ function Row({ of: c }: { of: ContractRow }) {
       </div>
       <div>
         {c.review && <span className="tag">待复核</span>}{" "}
-        {c.was_late && !c.late && <span className="tag tag-red">曾经逾期</span>}{" "}
-        {c.rejected && <span className="tag tag-red">复核没有通过</span>}{" "}
+        {c.was_late && !c.late && <span className="tag tag-red">曾逾期</span>}{" "}
+        {c.rejected && <span className="tag tag-red">复核未通过</span>}{" "}
         {c.finished ? (
           <span className="tag tag-grey">{c.void ? "已作废" : c.terminated ? "已解除" : "已办结"}</span>
         ) : (

@@ -80,7 +80,7 @@ const titles: Record<EntryTarget["kind"], string> = {
   return: "登记退回",
   termination: "解除合同",
   reduction: "协议核减",
-  write_off: "核销或者转追偿",
+  write_off: "核销或转追偿",
 };
 
 /** The counts of those who were heard. A blank one is left out, so that it never arrives as 0. */
@@ -275,9 +275,9 @@ export function EntryFields({ of: c, target }: { of: Contract; target: EntryTarg
           <Place places={c.places} />
           <Day name="day" label="日期" />
           <People name="people" label="服务人次" />
-          <Long name="text" label="做了什么" />
-          <HeardFields label="听取了几位服务对象的意见" free />
-          <Long name="opinion" label="他们说了什么" free />
+          <Long name="text" label="服务情况" />
+          <HeardFields label="听取意见的服务对象人数" free />
+          <Long name="opinion" label="服务对象意见" free />
         </>
       );
     case "acceptance":
@@ -292,17 +292,17 @@ export function EntryFields({ of: c, target }: { of: Contract; target: EntryTarg
       return (
         <>
           <p className="muted">
-            项目结束以后登记一次。没有验收、没有支付的不再按协议付：认定的支出比已付的多，付差额；比已付的少，退回结余。
+            项目结束后登记一次。未验收、未支付的部分不再按协议支付：认定支出高于已付金额的，补付差额；低于已付金额的，退回结余。
           </p>
           <Money name="fen" label="认定的支出" />
           <Day name="day" label="结算日期" />
-          <Long name="text" label="谁核对了票据，核减了什么" />
+          <Long name="text" label="票据核对人及核减内容" />
         </>
       );
     case "return":
       return (
         <>
-          <p className="muted">多付以后退给街道的款项。退回的钱不再用于这份合同。</p>
+          <p className="muted">登记因多付而退回街道的款项。退回款项不再用于本合同。</p>
           <Money name="fen" label="退回金额" />
           <Day name="day" label="收到日期" />
           <Short name="voucher" label="收款凭证号" />
@@ -321,8 +321,8 @@ export function EntryFields({ of: c, target }: { of: Contract; target: EntryTarg
       return (
         <>
           <p className="pre">{target.text}</p>
-          <p className="muted">这一笔仍然留在「经过」里，但不再算数。冲销以后，再登记正确的。</p>
-          <Long name="text" label="为什么冲销" />
+          <p className="muted">该笔记录仍保留在「办理记录」中，但不再有效。冲销后，请重新登记正确内容。</p>
+          <Long name="text" label="冲销原因" />
         </>
       );
     case "review":
@@ -330,8 +330,8 @@ export function EntryFields({ of: c, target }: { of: Contract; target: EntryTarg
     case "void":
       return (
         <>
-          <p className="muted">只用于登记错了的合同。作废以后可以用同一个编号重新登记。</p>
-          <Long name="text" label="为什么作废" />
+          <p className="muted">仅适用于登记有误的合同。作废后可使用同一编号重新登记。</p>
+          <Long name="text" label="作废原因" />
         </>
       );
     case "refund":
@@ -339,7 +339,7 @@ export function EntryFields({ of: c, target }: { of: Contract; target: EntryTarg
     case "fund":
       return (
         <>
-          <p className="muted">只填批复里属于这份合同的部分。街道负责人或者另一位同事复核以后生效。</p>
+          <p className="muted">仅填写批复中属于本合同的金额，经街道负责人或其他同事复核后生效。</p>
           <People name="year" label="年度" />
           <Money name="fen" label="增加的金额" />
           <Short name="basis" label="批复文件（文号）" />

@@ -44,7 +44,7 @@ export function PartnersEditor({ partners, onChange }: { partners: Member[]; onC
       ))}
       <div className="row">
         <Button onClick={() => onChange([...partners, { name: "", code: "" }])}>添加联合体成员</Button>
-        {partners.length > 0 && <Button onClick={() => onChange(partners.slice(0, -1))}>去掉最后一个成员</Button>}
+        {partners.length > 0 && <Button onClick={() => onChange(partners.slice(0, -1))}>移除末位成员</Button>}
       </div>
     </>
   );

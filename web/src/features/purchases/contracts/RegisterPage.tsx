@@ -95,11 +95,11 @@ function Register({ known, dated = false }: { known?: ContractTerms | undefined;
       <PageHead
         trail={<Trail links={{ "/contracts": "政府购买服务合同" }} here="登记" />}
         title="登记合同"
-        help="照签好的合同填写。登记以后不能改；写错的，付款以前可以作废重新登记。"
+        help="请按已签订的合同填写，登记后不可修改。登记有误的，可在付款前作废并重新登记。"
       />
       <TermsFields f={f} set={set} known={known} dated={dated} />
       {tried && !f.channel && <Alert type="warning" showIcon role="alert" title="请选择采购方式。" />}
-      {tried && !f.year && <Alert type="warning" showIcon role="alert" title="请填写已批复哪一年的预算。" />}
+      {tried && !f.year && <Alert type="warning" showIcon role="alert" title="请填写已批复预算的年度。" />}
       {save.error && <Alert type="warning" showIcon role="alert" title={errorMessage(save.error)} />}
       <div className="row">
         <Button type="primary" htmlType="submit" loading={save.isPending}>
@@ -169,12 +169,12 @@ function What({ f, set, known }: Part) {
           disabled={Boolean(known?.provider.code)}
         />
         <Text
-          label="更名情况（与以前的合同不同时填写）"
+          label="更名情况（与以往合同不同时填写）"
           value={f.renamed}
           onChange={(renamed) => set({ renamed })}
           long
         />
-        <Field label="为哪些社区服务" needed>
+        <Field label="服务社区" needed>
           {(id) => (
             <UnitsSelect
               id={id}
@@ -186,7 +186,7 @@ function What({ f, set, known }: Part) {
           )}
         </Field>
         <Text
-          label="采购办件编号（没有可不填）"
+          label="采购办件编号（选填）"
           value={f.case}
           onChange={(text) => set({ case: text })}
           disabled={fixed}
@@ -199,7 +199,7 @@ function What({ f, set, known }: Part) {
           />
         )}
         {shown.distinct && (
-          <Text label="与相近品目的区别（没有可不填）" value={f.distinct} onChange={(distinct) => set({ distinct })} />
+          <Text label="与相近品目的区别（选填）" value={f.distinct} onChange={(distinct) => set({ distinct })} />
         )}
       </div>
       {!f.case && f.channel === "below_limit" && (
@@ -208,7 +208,7 @@ function What({ f, set, known }: Part) {
           showIcon
           title={
             <>
-              这里只登记已经在别处批准的合同，街道负责人复核以后才能支付。还没有批准的，请办{" "}
+              本页仅登记已通过其他途径批准的合同，经街道负责人复核后方可支付。尚未批准的，请办理{" "}
               <Link to="/launch/small-purchase">小额采购</Link>。
             </>
           }
@@ -229,26 +229,26 @@ function Money({ f, set, known, dated }: Part & { dated: boolean }) {
       <div className="form-pair">
         <DayField label="签订日期" needed value={f.signed} onChange={(signed) => set({ signed })} disabled={dated} />
         <DayField
-          label="履行第一天"
+          label="履行开始日期"
           needed
           value={term.from}
           onChange={(from) => set({ term: { ...term, from } })}
           disabled={fixed}
         />
         <DayField
-          label="履行最后一天"
+          label="履行截止日期"
           needed
           value={term.until}
           onChange={(until) => set({ term: { ...term, until } })}
           disabled={fixed}
         />
-        <Field label="验收后几日内付款" needed>
+        <Field label="验收后付款期限（日）" needed>
           {(id) => (
             <NumberInput id={id} min={1} max={60} value={f.within} onChange={(n) => set({ within: n ?? undefined })} />
           )}
         </Field>
         <MoneyField label="采购预算" needed value={f.budget} onChange={(budget) => set({ budget })} disabled={fixed} />
-        <Field label="已批复哪一年的预算" needed>
+        <Field label="已批复预算的年度" needed>
           {(id) => (
             <NumberInput
               id={id}
@@ -259,18 +259,18 @@ function Money({ f, set, known, dated }: Part & { dated: boolean }) {
             />
           )}
         </Field>
-        <MoneyField label="这一年的预算" needed value={f.granted} onChange={(granted) => set({ granted })} />
+        <MoneyField label="该年度预算" needed value={f.granted} onChange={(granted) => set({ granted })} />
         <Text label="预算批复文件" needed value={f.basis} onChange={(basis) => set({ basis })} long />
         {shownFields(f).bid && (
-          <MoneyField label="投标保证金（没有可不填）" value={f.bid} onChange={(bid) => set({ bid })} />
+          <MoneyField label="投标保证金（选填）" value={f.bid} onChange={(bid) => set({ bid })} />
         )}
         <MoneyField
-          label="履约保证金（没有可不填）"
+          label="履约保证金（选填）"
           value={f.performance}
           onChange={(performance) => set({ performance })}
         />
         {Boolean(f.performance) && (
-          <DayField label="履约保证金最迟哪天退还" needed value={f.back} onChange={(back) => set({ back })} />
+          <DayField label="履约保证金退还截止日期" needed value={f.back} onChange={(back) => set({ back })} />
         )}
       </div>
       <fieldset className="contract-item">

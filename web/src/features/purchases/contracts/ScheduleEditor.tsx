@@ -21,9 +21,9 @@ export function ScheduleEditor({ lines, onChange }: Props) {
     <>
       <FileImport
         title="节点和服务内容"
-        hint="一期验收、付款一次的是一个节点，节点里的服务内容逐项验收。可以在下面填写，也可以从表格读入。"
+        hint="每期验收、付款为一个节点，节点内的服务内容逐项验收。可在下方填写，也可从表格导入。"
         label="节点表"
-        tables={<DownloadLink href={templateLink}>下载空表</DownloadLink>}
+        tables={<DownloadLink href={templateLink}>下载模板</DownloadLink>}
         check={readSchedule}
       >
         {(brought) => <Report {...brought} onTake={onChange} />}
@@ -63,10 +63,10 @@ export function ScheduleEditor({ lines, onChange }: Props) {
                 disabled={!isFirst(l)}
                 onChange={(e) => set(i, { advance: e.target.checked })}
               >
-                预付，不经验收
+                预付，无需验收
               </Checkbox>
               {lines.length > 1 && (
-                <Button onClick={() => onChange(lines.filter((_, n) => n !== i))}>删去第 {i + 1} 项</Button>
+                <Button onClick={() => onChange(lines.filter((_, n) => n !== i))}>删除第 {i + 1} 项</Button>
               )}
             </div>
           </fieldset>
@@ -77,7 +77,7 @@ export function ScheduleEditor({ lines, onChange }: Props) {
               onChange([...lines, { ...emptyLine, name: lines.at(-1)?.name ?? "", due: lines.at(-1)?.due ?? "" }])
             }
           >
-            加一项
+            添加一项
           </Button>
           <span className="num">合计 {formatYuan(sumOf(lines))} 元</span>
         </div>
@@ -88,12 +88,12 @@ export function ScheduleEditor({ lines, onChange }: Props) {
 
 function Report({ report, onDone, onTake }: CheckedFile<ContractSchedule> & { onTake: Props["onChange"] }) {
   if (report.bad.length > 0) {
-    return <p>这些行改好以前，整张表都不读入。</p>;
+    return <p>请先修改有误的行，否则整张表格无法导入。</p>;
   }
   return (
     <div className="row">
       <p className="num">
-        读到 {report.milestones.length} 个节点，合计 {formatYuan(report.sum)} 元。
+        已读取 {report.milestones.length} 个节点，合计 {formatYuan(report.sum)} 元。
       </p>
       <Button
         type="primary"
@@ -102,7 +102,7 @@ function Report({ report, onDone, onTake }: CheckedFile<ContractSchedule> & { on
           onDone();
         }}
       >
-        用这张表
+        使用该表格
       </Button>
     </div>
   );

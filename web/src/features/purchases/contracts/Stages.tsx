@@ -55,7 +55,7 @@ function Stage({
                 {item.set_off ? <span className="muted">（含预付款 {formatYuan(item.set_off)} 元）</span> : null}
               </td>
               <td>
-                {s.advance ? "预付，不经验收" : formatVerdict(item)}
+                {s.advance ? "预付，无需验收" : formatVerdict(item)}
                 {item.why && <span className="muted">（{item.why}）</span>}
               </td>
             </tr>
@@ -70,7 +70,7 @@ function Stage({
           {open && may.serve && <Button onClick={() => onDo({ kind: "work", place })}>记录服务</Button>}
           {open && may.buy && !inCase && <Button onClick={() => onDo({ kind: "acceptance", place })}>逐项验收</Button>}
           {open && may.buy && <Button onClick={() => onDo({ kind: "change", place })}>变更完成日期</Button>}
-          {open && inCase && <span className="muted">在办件里通过中期评估以后，这一期就可以拨付。</span>}
+          {open && inCase && <span className="muted">办件中的中期评估通过后，即可拨付本期款项。</span>}
           {owed > 0 && may.pay && !s.refused && (
             <Button type="primary" onClick={() => onDo({ kind: "payment", place })}>
               登记支付

@@ -56,7 +56,7 @@ export const HeardFields = ({ label, free }: Omit<Named, "name">) => (
     {({ getFieldValue }) => (
       <>
         <People name="asked" label={label} free={free && !isCounted(getFieldValue)} />
-        <People name="satisfied" label="其中满意的（人）" free={free && !isCounted(getFieldValue)} />
+        <People name="satisfied" label="其中满意人数" free={free && !isCounted(getFieldValue)} />
       </>
     )}
   </Form.Item>
@@ -74,12 +74,12 @@ export const RefundFields = ({ of: bond }: { of: Contract["bonds"][number] }) =>
     <Day name="day" label={`${bond.title}退还日期`} />
     {bond.kind === "performance" && (
       <>
-        <Form.Item name="kept" label="因违约扣留（没有可不填）">
+        <Form.Item name="kept" label="因违约扣留（选填）">
           <MoneyInput />
         </Form.Item>
         <Form.Item noStyle dependencies={["kept"]}>
           {({ getFieldValue }) =>
-            getFieldValue("kept") > 0 && <Long name="text" label="违约的事实，合同怎样约定扣留" />
+            getFieldValue("kept") > 0 && <Long name="text" label="违约事实及合同约定的扣留条款" />
           }
         </Form.Item>
       </>
@@ -104,7 +104,7 @@ export const ReviewFields = ({ text, against }: { text: string; against: string 
       />
     </Form.Item>
     <Form.Item noStyle dependencies={["approved"]}>
-      {({ getFieldValue }) => getFieldValue("approved") === false && <Long name="text" label="为什么不同意" />}
+      {({ getFieldValue }) => getFieldValue("approved") === false && <Long name="text" label="不同意的理由" />}
     </Form.Item>
   </>
 );
@@ -116,18 +116,18 @@ export function TerminationFields({ of: c }: { of: Contract }) {
   const paid = c.stages.reduce((sum, s) => sum + s.paid, 0);
   return (
     <>
-      <p className="muted">解除以后，没有验收的服务不再履行、不再付款。已经做了一部分的，先「逐项验收」，减价接收。</p>
+      <p className="muted">合同解除后，未验收的服务不再履行、不再付款。已部分履行的，请先通过「逐项验收」减价接收。</p>
       <Form.Item name="ground" label="解除事由" rules={needed("解除事由")}>
         <Select options={[...grounds]} />
       </Form.Item>
       <Day name="day" label="解除日期" />
-      <Long name="text" label="事实和依据的文书" />
+      <Long name="text" label="事实及所依据的文书" />
       {advances.length > 0 && accepted > 0 && c.earned_open && (
         <Form.Item
           name="earned"
-          label="预付款里属于已验收服务的价款"
+          label="预付款中属于已验收服务的价款"
           initialValue={c.earned}
-          extra={`按比例算是 ${formatYuan(c.earned ?? 0)} 元，不填就按这个数。合同另有约定的，照合同填写，没有的填 0`}
+          extra={`按比例计算为 ${formatYuan(c.earned ?? 0)} 元，未填写时以此为准。合同另有约定的，按合同填写；无此项价款的填 0`}
         >
           <MoneyInput />
         </Form.Item>
@@ -138,7 +138,7 @@ export function TerminationFields({ of: c }: { of: Contract }) {
           return (
             <p className="num">
               结算 {formatYuan(total)} 元，已支付 {formatYuan(paid)} 元
-              {total > paid && `，还须支付 ${formatYuan(total - paid)} 元`}
+              {total > paid && `，尚须支付 ${formatYuan(total - paid)} 元`}
               {total < paid && `，须收回 ${formatYuan(paid - total)} 元`}。
             </p>
           );
@@ -159,7 +159,7 @@ export function AcceptanceFields({ of: stage, contract: c }: { of: ContractStage
   return (
     <>
       {c.closes_tasks && !c.small && c.terms.channel !== "grant" && (
-        <p className="muted">办件正在等这次验收的，登记以后随即公布验收结果；还在等社区意见的，之后再公布。</p>
+        <p className="muted">办件正在等待本次验收的，登记后即公布验收结果；仍在征求社区意见的，待征求结束后公布。</p>
       )}
       <Day name="day" label="验收日期" />
       <Form.Item noStyle dependencies={["day"]}>
@@ -170,7 +170,7 @@ export function AcceptanceFields({ of: stage, contract: c }: { of: ContractStage
               <Alert
                 type="info"
                 showIcon
-                title={`这个节点到${shortDay(stage.due)}才期满：只有已经做完的才能验收合格。`}
+                title={`该节点于${shortDay(stage.due)}期满，仅已完成的服务可认定为验收合格。`}
               />
             </Form.Item>
           )
@@ -179,7 +179,7 @@ export function AcceptanceFields({ of: stage, contract: c }: { of: ContractStage
       <Form.Item
         name="group"
         label="验收小组成员"
-        extra={`姓名之间用顿号隔开，${belowLimit ? "印在验收书上" : "随验收结果公布"}`}
+        extra={`姓名之间用顿号分隔，${belowLimit ? "将列入验收书" : "随验收结果公布"}`}
       >
         <Input.TextArea autoSize maxLength={400} />
       </Form.Item>
@@ -198,9 +198,9 @@ export function AcceptanceFields({ of: stage, contract: c }: { of: ContractStage
                   {verdict === "reduced" && (
                     <Form.Item
                       name={["items", i, "fen"]}
-                      label="减价后值多少"
+                      label="减价后金额"
                       rules={needed("金额")}
-                      extra={`原来是 ${formatYuan(priceOf(item))} 元${item.set_off ? "。填全额，预付款由系统扣回" : ""}`}
+                      extra={`原金额 ${formatYuan(priceOf(item))} 元${item.set_off ? "。请填写全额，预付款由系统扣回" : ""}`}
                     >
                       <MoneyInput />
                     </Form.Item>
@@ -224,16 +224,16 @@ export function AcceptanceFields({ of: stage, contract: c }: { of: ContractStage
             <Long
               name="early"
               label="提前完成的情况"
-              extra="不写的，合同上会一直提示：支付以前请核对是不是已经做完"
+              extra="未填写的，合同页面将持续提示在支付前核实完成情况"
               free
             />
           )
         }
       </Form.Item>
-      {belowLimit && <p className="muted">买的是物品，或者没有服务对象的，下面三项不用填。</p>}
+      {belowLimit && <p className="muted">采购物品或无服务对象的，以下三项无需填写。</p>}
       <HeardFields label="参加验收的服务对象（人）" free={belowLimit} />
       {said.length > 0 && (
-        <Form.Item label="社区的意见" extra="照原话写进验收书，不能改动">
+        <Form.Item label="社区的意见" extra="按原文载入验收书，不可修改">
           <p className="pre">{said.join("\n")}</p>
         </Form.Item>
       )}
@@ -257,7 +257,7 @@ export const PaymentFields = ({ of: c }: { of: Contract }) => (
     <Form.Item name="payee" label="收款单位" initialValue={c.terms.provider.name}>
       <Input maxLength={120} />
     </Form.Item>
-    <Form.Item name="account" label="收款账号" extra="请照合同核对。平台只能和上一次登记的账号比对">
+    <Form.Item name="account" label="收款账号" extra="请对照合同核对。系统仅与上次登记的账号比对">
       <Input maxLength={60} />
     </Form.Item>
   </>
@@ -268,7 +268,7 @@ const countOpenItems = (c: Contract) => c.stages.flatMap((s) => s.items.filter(i
 /** The fields for a reduction by agreement: how much comes off each item that is not accepted yet. */
 export const ReductionFields = ({ of: c }: { of: Contract }) => (
   <>
-    <p className="muted">双方同意少做一部分的，填写各项核减多少，不变的不填。剩下的都不做了，请解除合同。</p>
+    <p className="muted">双方同意减少部分服务的，请填写各项核减金额，未变动的无需填写。剩余服务均不再履行的，请解除合同。</p>
     {c.stages.flatMap((s, i) =>
       s.items.map(
         (item, j) =>
@@ -278,7 +278,7 @@ export const ReductionFields = ({ of: c }: { of: Contract }) => (
               name={["cuts", `${i + 1}.${j + 1}`]}
               label={`${s.name}：${item.name}，核减`}
               rules={countOpenItems(c) === 1 ? needed("核减的金额") : []}
-              extra={`现在是 ${formatYuan(priceOf(item))} 元`}
+              extra={`当前金额 ${formatYuan(priceOf(item))} 元`}
             >
               <MoneyInput />
             </Form.Item>
@@ -286,17 +286,17 @@ export const ReductionFields = ({ of: c }: { of: Contract }) => (
       ),
     )}
     <Day name="day" label="协议签订日期" />
-    <Long name="text" label="少做什么，依据哪份协议" />
+    <Long name="text" label="核减内容及所依据的协议" />
   </>
 );
 
 /** The fields for giving up an overpayment that does not come back, or for passing it on. */
 export const WriteOffFields = ({ of: c }: { of: Contract }) => (
   <>
-    <p className="muted">街道负责人复核同意以后，这笔{surplusOf(c)}不再等待退回，办件可以往下办。</p>
-    <Money name="fen" label="收不回的金额" />
-    <Day name="day" label="决定的日期" />
-    <Short name="name" label="转由谁追偿（核销的不填）" free />
-    <Long name="text" label="怎样催收过，依据什么会议或者文件" />
+    <p className="muted">街道负责人复核同意后，该笔{surplusOf(c)}不再等待退回，办件可继续办理。</p>
+    <Money name="fen" label="无法收回的金额" />
+    <Day name="day" label="决定日期" />
+    <Short name="name" label="追偿方（核销的无需填写）" free />
+    <Long name="text" label="催收情况及所依据的会议或文件" />
   </>
 );

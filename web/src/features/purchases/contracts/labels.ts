@@ -58,7 +58,7 @@ export const grounds = [
   { value: "breach", label: "违约致使不能实现合同目的" },
   { value: "force_majeure", label: "因不可抗力不能实现合同目的" },
   { value: "public_interest", label: "继续履行将损害国家利益和社会公共利益" },
-  { value: "annulled", label: "质疑或者投诉成立，合同被撤销" },
+  { value: "annulled", label: "质疑或投诉成立，合同被撤销" },
 ] as const;
 
 export type Ground = (typeof grounds)[number]["value"];
@@ -80,7 +80,7 @@ export function formatVerdict(item: ItemState): string {
     case "stopped":
       return "不再履行";
     default:
-      return "还没有验收";
+      return "尚未验收";
   }
 }
 
@@ -94,7 +94,7 @@ export function formatPayments(
   return [
     (s.paid > 0 || setOff <= 0) && `已付 ${formatYuan(s.paid)} 元`,
     setOff > 0 && `以预付款抵 ${formatYuan(setOff)} 元`,
-    owed > 0 && (s.refused ? `${formatYuan(owed)} 元复核没有通过，不能支付` : `待付 ${formatYuan(owed)} 元`),
+    owed > 0 && (s.refused ? `${formatYuan(owed)} 元复核未通过，不得支付` : `待付 ${formatYuan(owed)} 元`),
   ]
     .filter(Boolean)
     .join("，");

@@ -28,12 +28,12 @@ export default function TaskDocuments({ detail, stage = "", answer, opinion, for
     }
   };
   return (
-    <section className="field" aria-label="这一步的文书">
-      <p className="field-label">这一步的文书</p>
+    <section className="field" aria-label="本环节文书">
+      <p className="field-label">本环节文书</p>
       {recorded && <DocumentList number={number} kinds={recorded} />}
       {drafts && (
         <>
-          <p className="muted">按现在填写的内容生成，不用上传。</p>
+          <p className="muted">文书按当前填写的内容生成，无需上传。</p>
           <span className="document-buttons">
             {drafts.map(([kind, name]) => (
               <Button

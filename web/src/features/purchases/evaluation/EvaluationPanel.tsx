@@ -20,11 +20,11 @@ export default function EvaluationPanel({ detail }: CaseProps) {
     ),
   );
   const notes = members.flatMap((m) => [
-    ...(m.replaced ? [`${m.name}已更换，打的分不算：${m.replaced}`] : []),
-    ...(m.reissued ? [`${m.name}打分以后，经办人重新发出过链接：${m.reissued}`] : []),
+    ...(m.replaced ? [`${m.name}已更换，其评分不计入结果：${m.replaced}`] : []),
+    ...(m.reissued ? [`${m.name}评分后，经办人曾重新发送链接：${m.reissued}`] : []),
   ]);
   const first = standings.bidders.filter((b) => b.rank === 1).map((b) => b.label);
-  const summary = `${standings.bidders.length} 家参加，${first.length > 0 ? `第一名 ${first.join("、")}` : "没有排名"}`;
+  const summary = `${standings.bidders.length} 家参加，${first.length > 0 ? `第一名 ${first.join("、")}` : "无排名"}`;
   return (
     <Fold title="评审结果" summary={summary}>
       <div className="eval">
@@ -41,10 +41,10 @@ export default function EvaluationPanel({ detail }: CaseProps) {
         ))}
         {rows.length > 0 && (
           <details>
-            <summary>各人打的分</summary>
+            <summary>个人评分明细</summary>
             <MarksGrid criteria={standings.criteria} rows={rows} />
             <p className="muted">
-              分数录错了？
+              分数录入有误时可更正：
               <CorrectLink number={detail.case.number} field="sheets" title="评分表" />
             </p>
           </details>

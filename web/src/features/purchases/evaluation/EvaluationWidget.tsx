@@ -70,7 +70,7 @@ export default function EvaluationWidget(props: FormWidgetProps) {
     />
   );
   if (!standings) {
-    return failure || <p className="muted">正在打开…</p>;
+    return failure || <p className="muted">正在加载…</p>;
   }
   const due = judges.length > 0 ? findings.filter((f) => f.level === "block") : errors; // nothing is wrong before it is begun
   const part = (field: string, title: string, help: string, children: ReactNode, also = field) => (
@@ -96,7 +96,7 @@ export default function EvaluationWidget(props: FormWidgetProps) {
       {part(
         "judges",
         "评审人员",
-        "每人可以用手机自己打分；用纸质评分表的，在下面录入。",
+        "评审人员可使用手机自行评分；使用纸质评分表的，请在下方录入。",
         <>
           <Judges
             number={number}
@@ -113,12 +113,12 @@ export default function EvaluationWidget(props: FormWidgetProps) {
       {signs.length > 0 &&
         part(
           "signs",
-          "串通的迹象",
-          "这些是系统比对出来的，不是结论。请评审人员逐项认定。",
+          "疑似串通情形",
+          "以下为系统比对结果，不作为结论，请评审人员逐项认定。",
           <Signs
             found={signs}
             decided={report.signs ?? []}
-            strike={call ? "在上面取消「通过初审」" : "在下面勾选「响应无效」"}
+            strike={call ? "在上方取消「通过初审」" : "在下方勾选「响应无效」"}
             onChange={(decided) => onFields({ signs: decided })}
           />,
         )}
@@ -137,8 +137,8 @@ export default function EvaluationWidget(props: FormWidgetProps) {
       {criteria.length > 0 &&
         part(
           "sheets",
-          "打分",
-          rows.length > 0 ? "回车到下一格，可以从 Excel 整块粘贴。客观分只填一次。" : "添加评审人员以后，在这里打分。",
+          "评分",
+          rows.length > 0 ? "按回车键跳至下一格，支持从 Excel 批量粘贴。客观分仅需填写一次。" : "请先添加评审人员，再录入评分。",
           rows.length > 0 && (
             <MarksGrid
               criteria={criteria}
@@ -156,20 +156,20 @@ export default function EvaluationWidget(props: FormWidgetProps) {
         (bidders.some((b) => b.tied) || report.tie_by || report.tie_note) &&
         part(
           "tie_by",
-          "并列的怎样排序",
+          "并列时的排序方式",
           "",
           <>
             <Select
               allowClear
-              aria-label="并列的怎样排序"
+              aria-label="并列时的排序方式"
               options={choicesOf(fields.tie_by)}
               value={report.tie_by}
               onChange={(tie_by?: string) => onFields({ tie_by })}
             />
             <Input
               id="f_tie_note"
-              aria-label="排序的经过和理由"
-              placeholder="排序的经过和理由"
+              aria-label="排序过程和理由"
+              placeholder="排序过程和理由"
               maxLength={500}
               value={report.tie_note}
               onChange={(e) => onFields({ tie_note: e.target.value })}

@@ -11,7 +11,7 @@ export function History({ members }: { members: Member[] }) {
   }
   return (
     <details>
-      <summary>打分和更换的经过</summary>
+      <summary>评分及人员更换记录</summary>
       <ul>
         {entries.map((e) => (
           <li key={e.key} className="pre">

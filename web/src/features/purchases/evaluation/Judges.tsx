@@ -19,8 +19,8 @@ interface Props {
 const maxName = 30;
 
 function stateOf(m: Member): string {
-  const link = { none: "", sent: "链接已发出，还没有声明", used: "已声明没有利害关系", expired: "链接已过期" }[m.link];
-  return [link, m.sheets.length > 0 && `已打 ${m.sheets.length} 家`, m.asked && "等本人复核"]
+  const link = { none: "", sent: "链接已发出，尚未声明", used: "已声明无利害关系", expired: "链接已过期" }[m.link];
+  return [link, m.sheets.length > 0 && `已评 ${m.sheets.length} 家`, m.asked && "待本人复核"]
     .filter(Boolean)
     .join("，");
 }
@@ -34,13 +34,13 @@ export function Judges({ number, report, members, bidders, call, onChange }: Pro
   const [refusal, setRefusal] = useState("");
   const whyNot = (name: string, among: Judge[]) => {
     if (name.length > maxName) {
-      return `姓名最多 ${maxName} 个字；几个人的，请用顿号隔开。`;
+      return `姓名最多 ${maxName} 个字；多个姓名请用顿号分隔。`;
     }
     if (members.some((m) => m.replaced && sameName(m.name, name))) {
-      return `${name}已经更换。更换错了的，请点「撤销更换」。`;
+      return `${name}已被更换。如更换有误，请点击「撤销更换」。`;
     }
     return among.some((j) => sameName(j.name, name))
-      ? `已经有${name}了。同名的两个人，请在姓名后面用括号注明单位。`
+      ? `${name}已在名单中。如有同名人员，请在姓名后用括号注明单位。`
       : "";
   };
   const add = (names: string[]) => {
@@ -90,9 +90,9 @@ export function Judges({ number, report, members, bidders, call, onChange }: Pro
         <Input
           className="eval-text"
           aria-label="评审人员的姓名"
-          placeholder="姓名，几个人用顿号隔开"
+          placeholder="姓名，多人用顿号分隔"
           value={typed}
-          data-pending={typed.trim() ? "还有姓名没有添加：请点「添加」，或者删掉。" : undefined}
+          data-pending={typed.trim() ? "已输入的姓名尚未添加，请点击「添加」或将其删除。" : undefined}
           onChange={(e) => setTyped(e.target.value)}
           onPaste={pasteNames}
           onPressEnter={(e) => e.nativeEvent.isComposing || addTyped()}
@@ -127,7 +127,7 @@ export function Judges({ number, report, members, bidders, call, onChange }: Pro
                     checked={j.advised}
                     onChange={(e) => onChange({ judges: set(j, { advised: e.target.checked }) })}
                   >
-                    参与过需求编制
+                    曾参与需求编制
                   </Checkbox>
                 </>
               )}
@@ -135,8 +135,8 @@ export function Judges({ number, report, members, bidders, call, onChange }: Pro
                 className="eval-ties"
                 mode="tags"
                 size="small"
-                aria-label={`${j.name}与谁有利害关系`}
-                placeholder="与谁有利害关系"
+                aria-label={`${j.name}的利害关系方`}
+                placeholder="利害关系方"
                 options={bidders.map((value) => ({ value }))}
                 value={j.ties}
                 onChange={(ties: string[]) => onChange({ judges: set(j, { ties }) })}
@@ -157,7 +157,7 @@ export function Judges({ number, report, members, bidders, call, onChange }: Pro
           .map((m) => (
             <li key={`replaced:${m.name}`} className="row eval-item">
               <span className="muted pre">
-                {m.name}已更换，打的分不算：{m.replaced}
+                {m.name}已更换，其评分不计入结果：{m.replaced}
               </span>
               <MemberActions number={number} name={m.name} member={m} form={report} />
             </li>

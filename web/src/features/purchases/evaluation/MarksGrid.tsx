@@ -71,7 +71,7 @@ export function MarksGrid({ criteria, rows, onChange }: Props) {
               <th key={c.name} scope="col" title={c.standard}>
                 {c.name}
                 <small>
-                  {c.most} 分{c.objective && "，客观"}
+                  {c.most} 分{c.objective && "，客观分"}
                 </small>
               </th>
             ))}
@@ -109,7 +109,7 @@ export function MarksGrid({ criteria, rows, onChange }: Props) {
 
 function Source({ online }: { online: boolean }) {
   return online ? (
-    <span className="tag tag-accent">本人在线打分</span>
+    <span className="tag tag-accent">本人在线评分</span>
   ) : (
     <span className="tag tag-grey">按纸质表录入</span>
   );

@@ -19,7 +19,7 @@ export default function MarksWidget({ id, value, onChange, number = "" }: FormWi
               onChange={(rows) => onChange(withCorrectedMarks(sheets, standings.criteria, rows))}
             />
           ) : (
-            <p className="muted">评审结果还没有提交，请在评审的待办里修改。</p>
+            <p className="muted">评审结果尚未提交，请在评审待办中修改。</p>
           )
         }
       </Loaded>

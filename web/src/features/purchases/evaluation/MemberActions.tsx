@@ -17,10 +17,10 @@ interface Props {
 type Action = MemberAction | "invite";
 
 const questions: Record<string, string> = {
-  invite: "已经打过分，为什么重新发出链接",
-  ask: "请本人复核什么",
-  replace: "更换的原因（这个人打的分不再算）",
-  reinstate: "为什么撤销更换",
+  invite: "评分后重发链接的原因",
+  ask: "需本人复核的内容",
+  replace: "更换原因（其评分不再计入）",
+  reinstate: "撤销更换的原因",
 };
 
 /**
@@ -65,7 +65,7 @@ export function MemberActions({ number, name, member, form, onRemove }: Props) {
         button("撤销更换", () => start("reinstate"))
       ) : (
         <span className="row eval-buttons">
-          {button(alive || scored ? "重发链接" : "发打分链接", () => (scored ? start("invite") : act("invite")))}
+          {button(alive || scored ? "重发链接" : "发送评分链接", () => (scored ? start("invite") : act("invite")))}
           {member && member.link !== "none" && button("收回链接", () => act("revoke"))}
           {alive && scored && button("请本人复核", () => start("ask"))}
           {button("更换", () => start("replace"))}
@@ -93,15 +93,15 @@ export function MemberActions({ number, name, member, form, onRemove }: Props) {
       {error && <Alert className="eval-line" type="warning" showIcon title={errorMessage(error)} />}
       {invitation.data && member?.link === "sent" && (
         <div className="row eval-line eval-link">
-          <Qr text={invitation.data.url} label={`${name}的打分链接`} />
+          <Qr text={invitation.data.url} label={`${name}的评分链接`} />
           <div className="eval-text">
             <p>
-              请{name}本人用手机扫码，或者把链接单独发给本人。只显示这一次，{invitation.data.hours} 小时内有效。
+              请{name}本人用手机扫码，或将链接单独发送给本人。链接仅显示一次，{invitation.data.hours} 小时内有效。
             </p>
             <Input.TextArea
               readOnly
               autoSize
-              aria-label={`${name}的打分网址`}
+              aria-label={`${name}的评分网址`}
               value={invitation.data.url}
               onFocus={(e) => e.target.select()}
             />

@@ -52,7 +52,7 @@ export function OfferRows({ report, bidders, fields, onChange }: Props) {
       const fresh = { name: b.name, code: b.code || undefined, price: b.on_record || undefined };
       return (
         <>
-          <span className="muted">{negotiated ? "已退出，没有最后报价" : "没有列出"}</span>
+          <span className="muted">{negotiated ? "已退出，无最后报价" : "未列出"}</span>
           <Button size="small" onClick={() => onChange([...offers, removed.current.get(b.label) ?? fresh])}>
             登记报价
           </Button>
@@ -96,10 +96,10 @@ export function OfferRows({ report, bidders, fields, onChange }: Props) {
         />
         {b.first_price > 0 && offer.price !== b.first_price && (
           <span className="muted">
-            {negotiated ? "首次报价" : "递交的是"} {formatYuan(b.first_price)} 元
+            {negotiated ? "首次报价" : "递交的报价"} {formatYuan(b.first_price)} 元
           </span>
         )}
-        {b.non_enterprise && <span className="muted">{b.non_enterprise}，不是企业，没有价格扣除</span>}
+        {b.non_enterprise && <span className="muted">{b.non_enterprise}，不属于企业，不享受价格扣除</span>}
         {(!(consortium || b.non_enterprise) || offer.small) && (
           <Checkbox checked={offer.small} onChange={(e) => set({ small: e.target.checked })}>
             小微企业
@@ -132,9 +132,9 @@ export function OfferRows({ report, bidders, fields, onChange }: Props) {
         {offer.points && text("points")}
         {b.tied && (
           <span className="row eval-line">
-            并列时的先后
+            并列时的排序
             <NumberInput
-              aria-label={`${b.label}并列时的先后`}
+              aria-label={`${b.label}并列时的排序`}
               min={1}
               max={100}
               value={offer.tie}

@@ -40,7 +40,7 @@ export function Signs({ found, decided, strike, onChange }: Props) {
               value={own?.reason}
               onChange={(e) => set({ reason: e.target.value })}
             />
-            {own?.decision === "colluded" && <p className="eval-line muted">参与串通的各家，请{strike}。</p>}
+            {own?.decision === "colluded" && <p className="eval-line muted">对参与串通的各方，请{strike}。</p>}
           </li>
         );
       })}

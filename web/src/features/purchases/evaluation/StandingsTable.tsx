@@ -39,7 +39,7 @@ export function StandingsTable({ of, call }: { of: Standings; call: boolean }) {
           </tr>
         ))}
       </PlainTable>
-      {of.failed && <p className="eval-wrong">有效的响应不足，不排名。</p>}
+      {of.failed && <p className="eval-wrong">有效响应数量不足，不予排名。</p>}
     </div>
   );
 }

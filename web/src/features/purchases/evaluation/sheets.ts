@@ -153,7 +153,7 @@ export function problemAt(rows: GridRow[], criteria: Criterion[], row: GridRow, 
   }
   const n = hundredths(mark);
   if (n === undefined) {
-    return "填数字，最多两位小数";
+    return "请填写数字，最多两位小数";
   }
   if (n > criterion.most * 100) {
     return `最多 ${criterion.most} 分`;

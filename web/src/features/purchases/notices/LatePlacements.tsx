@@ -9,7 +9,7 @@ export function LatePlacements({ number }: { number: string }) {
     return null;
   }
   return (
-    <Fold title="公告发布晚了" summary={short.map((n) => n.label).join("、")} open={short.length === 1}>
+    <Fold title="公告延迟发布" summary={short.map((n) => n.label).join("、")} open={short.length === 1}>
       {short.map((n) => (
         <Alert key={n.id} type="warning" showIcon title={n.late} />
       ))}

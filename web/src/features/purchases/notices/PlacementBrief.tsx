@@ -22,13 +22,13 @@ export default function PlacementBrief({ detail, stage, answer }: SlotProps["ans
   return (
     <div className="placement-alerts">
       {short.map((n) => (
-        <Alert key={n.id} type="warning" showIcon title={`${n.label}发布晚了`} description={n.late} />
+        <Alert key={n.id} type="warning" showIcon title={`${n.label}延迟发布`} description={n.late} />
       ))}
       {unplaced.length > 0 && (
         <Alert
           type="warning"
           showIcon
-          title="这些公告在指定媒体发布了吗？请在「文件 › 对外发布」里登记以后再归档。"
+          title="请确认以下公告已在指定媒体发布，并在「文件 › 对外发布」中登记后归档。"
           description={unplaced.map((n) => n.label).join("；")}
         />
       )}
@@ -37,14 +37,14 @@ export default function PlacementBrief({ detail, stage, answer }: SlotProps["ans
         <Alert
           type="info"
           showIcon
-          title="本系统的网页不能代替财政部门指定的媒体。请当天在「文件 › 对外发布」里复制、发布到那里，再登记网址。"
+          title="本系统的网页不能代替财政部门指定的媒体。请于当日在「文件 › 对外发布」中复制公告，发布至指定媒体后登记网址。"
         />
       )}
       {stage === "contract_notice" && (
         <Alert
           type="warning"
           showIcon
-          title="请附上删去国家秘密、商业秘密以后的合同文本。这里附的文件任何人都能下载。"
+          title="请上传已删除国家秘密、商业秘密内容的合同文本。此处上传的文件可供公众下载。"
         />
       )}
     </div>

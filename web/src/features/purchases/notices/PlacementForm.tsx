@@ -53,15 +53,15 @@ export function PlacementForm({ number, notice, medium, onClose }: Props) {
       >
         {old && (
           <Form.Item name="retract" valuePropName="checked">
-            <Checkbox>这份公告其实还没有发布，撤回登记</Checkbox>
+            <Checkbox>该公告实际尚未发布，撤回登记</Checkbox>
           </Form.Item>
         )}
         {!retracts && (
           <>
-            <Form.Item name="medium" label="发布的媒体" rules={needed("发布的媒体")}>
+            <Form.Item name="medium" label="发布媒体" rules={needed("发布媒体")}>
               <Input maxLength={60} />
             </Form.Item>
-            <Form.Item name="where" label="网址或者公告编号" rules={needed("网址或者公告编号")}>
+            <Form.Item name="where" label="网址或公告编号" rules={needed("网址或公告编号")}>
               <Input maxLength={500} />
             </Form.Item>
             <Form.Item name="day" label="发布日期" rules={needed("发布日期")}>
@@ -70,7 +70,7 @@ export function PlacementForm({ number, notice, medium, onClose }: Props) {
           </>
         )}
         {old && (
-          <Form.Item name="why" label="更正的原因" rules={needed("更正的原因")}>
+          <Form.Item name="why" label="更正原因" rules={needed("更正原因")}>
             <Input maxLength={200} />
           </Form.Item>
         )}

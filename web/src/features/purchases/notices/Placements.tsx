@@ -24,13 +24,13 @@ export default function Placements({ detail }: CaseProps) {
   }
   const lacking = data.notices.filter(lacksPlacement).length;
   const placed = data.notices.filter((n) => n.current).length;
-  const summary = `已登记 ${placed} 份${lacking > 0 ? `，${lacking} 份还没有登记` : ""}`;
+  const summary = `已登记 ${placed} 份${lacking > 0 ? `，${lacking} 份尚未登记` : ""}`;
   return (
     <Fold title="对外发布" summary={summary} open={search.get("tab") === "notices"}>
       <p className="muted">
         公告已在<a href={withBase(`/gys/cg/${encodeURIComponent(number)}`)}>供应商网页</a>上公开。
         {data.notices.some((n) => n.required) &&
-          "它不能代替财政部门指定的媒体：请复制到政府采购网发布，再登记网址和日期。"}
+          "该网页不能代替财政部门指定的媒体，请将公告复制到政府采购网发布，再登记网址和日期。"}
       </p>
       {data.no_address && data.notices.some((n) => n.copy.includes("/gys/cg/")) && <NoAddressAlert />}
       <ul className="placements">
@@ -56,14 +56,14 @@ function Row({ notice: n, onEdit }: { notice: PlacedNotice; onEdit: (() => void)
     if (await copied(n.copy)) {
       message.success("已复制");
     } else {
-      message.error("浏览器不让复制，请在下面的正文里选中后复制");
+      message.error("浏览器不允许自动复制，请选中下方正文后手动复制");
     }
   };
   const placed = n.current;
   return (
     <li>
       <p>
-        <strong>{n.label}</strong> {n.required && !placed && <span className="tag tag-yellow">还没有登记</span>}
+        <strong>{n.label}</strong> {n.required && !placed && <span className="tag tag-yellow">尚未登记</span>}
       </p>
       {placed && (
         <p>

@@ -14,9 +14,9 @@ const stage = "final_prices";
 
 const ways: Record<FinalPriceEntry["how"], string> = {
   online: "网上提交",
-  left: "已经退出",
-  paper: "书面报价，开启以前录入",
-  none: "这一轮没有在网上提交",
+  left: "已退出",
+  paper: "书面报价，开启前录入",
+  none: "本轮未在网上提交",
 };
 
 /**
@@ -31,23 +31,23 @@ export function FinalPrices({ detail }: { detail: CaseDetail }) {
     return null;
   }
   const last = rounds.at(-1);
-  const again = last?.state === "sealed" ? "更改时间或录入书面报价" : "再征集一轮";
-  const summary = last ? `第 ${last.round} 轮${last.state === "sealed" ? "还没有开启" : "已经开启"}` : "还没有征集";
+  const again = last?.state === "sealed" ? "更改时间或录入书面报价" : "发起新一轮报价";
+  const summary = last ? `第 ${last.round} 轮${last.state === "sealed" ? "尚未开启" : "已开启"}` : "尚未征集";
   return (
     <Fold title="最后报价" summary={summary} open={!last}>
-      {!last && <p>磋商、谈判结束以后，请合格的供应商自己在网上提交，报价会带到评审报告。</p>}
+      {!last && <p>磋商、谈判结束后，请通知合格供应商自行在网上提交最后报价，报价将自动填入评审报告。</p>}
       {rounds.map((r) => (
         <div key={r.round}>
           <p>
             第 {r.round} 轮，{endMoment(r.until)} 截止。
-            {r.state === "sealed" ? "到时间或者各家都提交以后才开启，在此以前谁也看不到。" : "已经开启。"}
+            {r.state === "sealed" ? "报价在截止或各供应商均已提交后开启，开启前任何人均无法查看。" : "已开启。"}
           </p>
           <ul className="offers">
             {r.prices.map((p) => (
               <li key={`${p.supplier} ${p.code}`}>
                 <p className="row">
                   <strong className="grow">
-                    {p.supplier} {p.after_reset && <span className="tag tag-yellow">重设密码以后提交</span>}
+                    {p.supplier} {p.after_reset && <span className="tag tag-yellow">重设密码后提交</span>}
                   </strong>
                   {p.fen ? <strong className="num">{formatYuan(p.fen)} 元</strong> : null}
                 </p>

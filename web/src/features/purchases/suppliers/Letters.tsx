@@ -24,7 +24,7 @@ export function Letters({ number, round }: { number: string; round?: number }) {
   const counts = [
     questions > 0 && `询问 ${questions} 件`,
     letters.length > questions && `质疑 ${letters.length - questions} 件`,
-    unfiled > 0 && `${unfiled} 件还没有登记`,
+    unfiled > 0 && `${unfiled} 件尚未登记`,
   ];
   return (
     <Fold title="供应商的来函" summary={counts.filter(Boolean).join("，")} open={Boolean(round)}>
@@ -44,7 +44,7 @@ export function UnfiledLetters({ number }: { number: string }) {
   const { data = [] } = useLetters(number);
   const submit = (letter: string) =>
     register.mutateAsync(letter).then(
-      () => message.success("已登记，期限从收到的第二天起算"),
+      () => message.success("已登记，期限自收到次日起算"),
       (error) => message.error(errorMessage(error)),
     );
   return data
@@ -72,13 +72,13 @@ function Letter({ of: l }: { of: SupplierLetter }) {
         <Alert key={note} type="warning" showIcon title={note} />
       ))}
       {l.here ? (
-        <p className="muted">在本件里一并处理，不用登记。</p>
+        <p className="muted">在本办件中一并处理，无需登记。</p>
       ) : l.case ? (
         <p>
           办件：<Link to={`/cases/${encodeURIComponent(l.case)}`}>{l.case}</Link>
         </p>
       ) : (
-        <p className="muted">还没有登记</p>
+        <p className="muted">尚未登记</p>
       )}
     </li>
   );

@@ -22,7 +22,7 @@ export function Lots({ number }: { number: string }) {
   return (
     <Fold title="采购包" summary={`${lots.length} 个包：${lots.map((lot) => lot.title).join("、")}`}>
       <p className="muted">
-        {begun ? "开标、评审、签约和验收在各包自己的办件里办理。" : "发布采购公告以后，每个包另立一个办件。"}
+        {begun ? "开标、评审、签约和验收在各采购包的办件中办理。" : "采购公告发布后，各采购包单独生成办件。"}
       </p>
       <PlainTable className="lots" titles={["采购包", "预算", begun && "进展"]}>
         {lots.map((lot) => {

@@ -18,9 +18,9 @@ export function Offers({ number, round }: { number: string; round?: number }) {
   const here = `/cases/${encodeURIComponent(number)}`;
   if (data.state === "none") {
     return round ? (
-      <p className="muted">没有开启就终止了，递交的内容仍然加密。</p>
+      <p className="muted">征集在文件开启前已终止，递交的内容仍处于加密状态。</p>
     ) : (
-      <Fold title="以前的征集" summary={<Rounds here={here} of={data.rounds} />} />
+      <Fold title="历次征集" summary={<Rounds here={here} of={data.rounds} />} />
     );
   }
   if (data.state === "sealed" && data.rounds === 1 && !data.withheld) {
@@ -35,7 +35,7 @@ export function Offers({ number, round }: { number: string; round?: number }) {
               <strong className="grow">
                 {o.members ? `联合体（${o.members.map((m) => m.name).join("、")}）` : o.supplier}{" "}
                 {o.trust !== "confirmed" && <TrustTag of={o.trust} />}{" "}
-                {o.after_reset && <span className="tag tag-yellow">重设密码以后递交</span>}
+                {o.after_reset && <span className="tag tag-yellow">重设密码后递交</span>}
               </strong>
               <strong className="num">{formatYuan(o.fen)} 元</strong>
             </p>
@@ -86,12 +86,12 @@ export function Offers({ number, round }: { number: string; round?: number }) {
       </ul>
       {data.resets && (
         <div>
-          <strong>截止以前重设过密码的</strong>
+          <strong>截止前曾重设密码的供应商</strong>
           <ul>
             {data.resets.map((r) => (
               <li key={r.code + r.at}>
                 {r.supplier}：{moment(r.at)} {r.what}。
-                {r.since.length > 0 ? `此后：${r.since.join("；")}。` : "此后没有递交或者撤回。"}
+                {r.since.length > 0 ? `此后：${r.since.join("；")}。` : "此后无递交或撤回记录。"}
               </li>
             ))}
           </ul>
@@ -99,13 +99,13 @@ export function Offers({ number, round }: { number: string; round?: number }) {
       )}
       {data.former && (
         <details>
-          <summary>截止以前被代替、撤回的 {data.former.length} 份</summary>
+          <summary>截止前已替换或撤回的文件（{data.former.length} 份）</summary>
           <ul>
             {data.former.map((f) => (
               <li key={f.print} className="muted">
-                {moment(f.at)} 递交，{moment(f.ended)} {f.replaced ? "由新的一份代替" : "撤回"} · 核对码{" "}
+                {moment(f.at)} 递交，{moment(f.ended)} {f.replaced ? "被新文件替换" : "撤回"} · 核对码{" "}
                 <span className="num">{f.print.slice(0, 8)}</span>
-                {f.after_reset && " · 在重设密码以后"}
+                {f.after_reset && " · 在重设密码后"}
               </li>
             ))}
           </ul>
@@ -123,13 +123,13 @@ export function Offers({ number, round }: { number: string; round?: number }) {
 
 function sumUp({ state, offers, withheld }: NonNullable<ReturnType<typeof useOffers>["data"]>): string {
   if (withheld) {
-    return `${withheld.length} 份，投标人不足，没有开启：${withheld.join("、")}`;
+    return `${withheld.length} 份，投标人不足，未开启：${withheld.join("、")}`;
   }
   if (state === "sealed") {
-    return "截止以后才能开启，现在谁也看不到有哪些供应商、多少份";
+    return "文件截止后方可开启，目前任何人均无法查看供应商名单和文件份数";
   }
   const prices = offers.map((o) => `${o.supplier} ${formatYuan(o.fen)} 元`);
-  return offers.length > 0 ? `${offers.length} 份：${prices.join("，")}` : "没有人在网上递交";
+  return offers.length > 0 ? `${offers.length} 份：${prices.join("，")}` : "无网上递交的文件";
 }
 
 /** Leads to what was handed in before the purchase began anew. */

@@ -9,7 +9,7 @@ import { useResetCode, useResetDecision, useResets } from "./api";
 
 const states: Record<SupplierReset["state"], [string, string]> = {
   pending: ["yellow", "等待复核"],
-  confirmed: ["accent", "已同意，等对方设置密码"],
+  confirmed: ["accent", "已同意，待供应商设置密码"],
   declined: ["red", "不同意"],
   used: ["grey", "已设置新密码"],
   expired: ["grey", "已失效"],
@@ -24,7 +24,7 @@ export function Resets({ quiet }: { quiet: boolean }) {
   return (
     <section className="panel" aria-labelledby="resets">
       <h2 id="resets">重设密码的申请</h2>
-      <LoadedList query={query} rows={2} empty={<p className="offers-note">没有申请。</p>}>
+      <LoadedList query={query} rows={2} empty={<p className="offers-note">暂无申请。</p>}>
         {(all) => (
           <ul className="offers">
             {all.map((r) => (
@@ -61,7 +61,7 @@ function Request({ of: r }: { of: SupplierReset }) {
             注册时填写的联系人：{r.contact} <span className="num">{r.phone}</span>
           </p>
         )}
-        {r.may_decide && <p>请先向这家单位核实。同意以后，原来的密码立即失效，开启响应文件时会写明这次重设。</p>}
+        {r.may_decide && <p>请先向该单位核实。同意后原密码立即失效，开启响应文件时将注明本次重设。</p>}
       </div>
       {r.may_decide && (
         <div className="row">
@@ -79,7 +79,7 @@ function Request({ of: r }: { of: SupplierReset }) {
           className="stack"
           value={why}
           onChange={setWhy}
-          placeholder="申请人会看到"
+          placeholder="该理由将告知申请人"
           missing={why.trim() ? [] : ["请写明理由"]}
           mutation={decision}
           submit="不同意"
@@ -90,7 +90,7 @@ function Request({ of: r }: { of: SupplierReset }) {
           }}
           onCancel={() => setDeclining(false)}
         >
-          <p className="muted">重设码作废，原来的密码不变。</p>
+          <p className="muted">重设码作废，原密码不变。</p>
         </ReasonForm>
       </Modal>
     </li>
@@ -114,8 +114,8 @@ export function RequestReset({ of: s }: { of?: KnownSupplier }) {
         {request.data ? (
           <div className="stack">
             <p>
-              把重设码交给本人，它只显示这一次。{s ? "街道负责人" : "区里运行监控或者督查岗位的同事"}
-              同意以后，在供应商网页的「忘记密码」里使用，{moment(request.data.until)} 以前有效。
+              请将重设码交给本人，重设码仅显示一次。{s ? "街道负责人" : "区运行监控或督查岗位人员"}
+              同意后，可在供应商网页的「忘记密码」中使用，{moment(request.data.until)} 前有效。
             </p>
             <p>
               <strong className="num">{request.data.code}</strong>
@@ -123,8 +123,8 @@ export function RequestReset({ of: s }: { of?: KnownSupplier }) {
           </div>
         ) : (
           <div className="stack">
-            <p>先核对：加盖公章的授权委托书，和本人的身份证件。申请须经另一位同事复核，供应商也看得到。</p>
-            <p className="muted">本街道为这家单位申请过、还没有复核的，再申请一次，上一个重设码就作废。</p>
+            <p>请先核对加盖公章的授权委托书和本人身份证件。申请须经其他人员复核，供应商也可查看申请记录。</p>
+            <p className="muted">本街道已为该单位提出申请且尚未复核的，再次申请后，原重设码作废。</p>
             {!s && (
               <label htmlFor="reset-code">
                 统一社会信用代码
@@ -138,7 +138,7 @@ export function RequestReset({ of: s }: { of?: KnownSupplier }) {
                 loading={request.isPending}
                 onClick={() => request.mutate(s ? { id: s.id } : { code })}
               >
-                已经核对，提出申请
+                已核对，提出申请
               </Button>
             </div>
           </div>

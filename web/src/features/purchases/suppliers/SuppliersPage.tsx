@@ -24,10 +24,10 @@ export function Component() {
       <PageHead
         trail={<Link to="/contracts">合同</Link>}
         title="供应商"
-        help={buy && "响应文件已经开启的，和给本单位来过函的。等待核实的在前。"}
+        help={buy && "本页列出响应文件已开启或曾向本单位来函的供应商，待核实的排在前列。"}
       >
         {buy && (
-          <SearchField value={text ?? ""} onSearch={setText} label="找供应商" placeholder="名称、信用代码或联系人" />
+          <SearchField value={text ?? ""} onSearch={setText} label="搜索供应商" placeholder="名称、信用代码或联系人" />
         )}
         {buy && <RequestReset />}
       </PageHead>
@@ -49,8 +49,8 @@ function Suppliers({ text }: { text: string | undefined }) {
         rows={6}
         empty={
           <EmptyState
-            title="还没有往来过的供应商"
-            hint="响应文件开启以后，递交的单位才列在这里。把供应商网页的地址 /gys 写进采购文件。"
+            title="暂无往来供应商"
+            hint="响应文件开启后，递交单位将在此列出。请在采购文件中注明供应商网页的地址 /gys。"
           />
         }
       >
@@ -119,7 +119,7 @@ function Judge({ of: s, mandate }: { of: KnownSupplier; mandate: string }) {
           className="stack"
           value={why}
           onChange={setWhy}
-          placeholder="供应商会看到，例如：公章不清楚"
+          placeholder="该理由将告知供应商，如：公章不清晰"
           missing={why.trim() ? [] : ["请写明理由"]}
           mutation={verdict}
           submit="不予通过"
@@ -130,7 +130,7 @@ function Judge({ of: s, mandate }: { of: KnownSupplier; mandate: string }) {
           }}
           onCancel={() => setRefusing(false)}
         >
-          <p className="muted">重新上传以前，不能参加此后开始的征集；已经收到的仍然有效，由评审时认定。</p>
+          <p className="muted">该供应商重新上传前，不得参加此后开始的征集；已收到的文件仍然有效，在评审时认定。</p>
         </ReasonForm>
       </Modal>
     </>

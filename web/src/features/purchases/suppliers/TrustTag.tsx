@@ -1,10 +1,10 @@
 import type { KnownSupplier } from "../../../api/types";
 
 const words: Record<KnownSupplier["trust"], [string, string]> = {
-  unproven: ["grey", "没有授权委托书"],
+  unproven: ["grey", "未上传授权委托书"],
   waiting: ["yellow", "等待核实"],
   confirmed: ["accent", "已核实"],
-  refused: ["red", "没有通过核实"],
+  refused: ["red", "核实未通过"],
 };
 
 /** Shows the verification status of a supplier. */

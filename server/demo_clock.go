@@ -60,15 +60,15 @@ func (s *Server) jumpClock(ctx context.Context, in *rest.Body[JumpInput]) (*rest
 			return nil, err
 		}
 		if !ok {
-			return nil, procedure.Conflictf("clock.nothing", "没有未到的期限，不必快进。")
+			return nil, procedure.Conflictf("clock.nothing", "暂无未届满的期限，无需快进。")
 		}
 	}
 
 	switch {
 	case err != nil:
-		return nil, procedure.Invalidf("clock.time", "时间应写作 2026-09-28T09:00:00+08:00，或写 next。")
+		return nil, procedure.Invalidf("clock.time", "时间格式如 2026-09-28T09:00:00+08:00，也可填写 next。")
 	case !to.After(now):
-		return nil, procedure.Invalidf("clock.past", "只能向前快进：现在已是 %s。", cases.ClockTime(now, now))
+		return nil, procedure.Invalidf("clock.past", "快进时间须晚于当前时间 %s。", cases.ClockTime(now, now))
 	case to.Sub(now) > longestJump:
 		return nil, procedure.Invalidf("clock.far", "一次最多快进 400 天。")
 	}

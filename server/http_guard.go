@@ -80,7 +80,7 @@ func (s *Server) authenticate(r *http.Request, p policy.Policy) (*access.Princip
 
 	if s.Auth.MayHaveSession(r) != nil {
 		return nil, rest.NewProblem(http.StatusForbidden, "auth.insecure",
-			"当前连接未加密，不能使用令牌。请改用 https:// 开头的地址，并更换这个令牌。")
+			"当前连接未加密，无法使用令牌。请改用 https:// 开头的地址，并更换该令牌。")
 	}
 	who, err := s.Access.PrincipalByToken(r.Context(), token, s.Proxies.Client(r))
 	if limited, ok := errors.AsType[access.RateLimitError](err); ok {

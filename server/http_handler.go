@@ -21,7 +21,7 @@ import (
 func (s *Server) buildHandler() http.Handler {
 	s.gin.NoRoute(s.serveConsoleOr404)
 	s.gin.NoMethod(func(g *gin.Context) {
-		rest.NewProblem(http.StatusMethodNotAllowed, "route.method", "此地址不支持这种操作。").Write(g.Writer)
+		rest.NewProblem(http.StatusMethodNotAllowed, "route.method", "此地址不支持该操作。").Write(g.Writer)
 	})
 	csrf := http.NewCrossOriginProtection()
 	csrf.SetDenyHandler(http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) {
@@ -218,7 +218,7 @@ func (c *recordingWriter) Flush() {
 // there is no console.
 func (s *Server) serveConsoleOr404(g *gin.Context) {
 	if s.Console == nil || isAPIPath(g.Request.URL.Path) {
-		rest.NewProblem(http.StatusNotFound, "route.not_found", "没有这个地址。").Write(g.Writer)
+		rest.NewProblem(http.StatusNotFound, "route.not_found", "未找到该地址。").Write(g.Writer)
 		return
 	}
 	g.Status(http.StatusOK) // Gin has set 404 for the console's routes, which it does not know

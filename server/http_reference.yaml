@@ -27,7 +27,7 @@ introduction: |
   Money is in fen (0.01 yuan), and areas are in 0.01 m². An error has a stable `code` and a Chinese `detail`.
   Operations outside these steps are described in Chinese.
 
-  长周期基层治理事项的办理接口。写操作除注明的以外，都要带 Idempotency-Key。
+  长周期基层治理事项的办理接口。写操作除另有注明外，均须携带 Idempotency-Key。
 
 # In the order of the page. A path covers those below it, unless another tag has a longer one.
 tags:

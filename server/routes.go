@@ -14,7 +14,7 @@ func (s *Server) routes() []rest.Route {
 	return []rest.Route{
 		rest.Get("/demo/faults", "demoFaults", demoOperate, "演示故障", rest.Bind(s.listFaults)),
 		rest.Put("/demo/faults/{fault}", "setDemoFault", demoOperate, "制造或排除演示故障", rest.Once(s.setFault)).
-			Described("各种故障见 docs/handbook/demo.md。重新启动后都没有了。"),
+			Described("各种故障见 docs/handbook/demo.md。重新启动后全部清除。"),
 
 		rest.Get("/clock", "clock", access.SignedIn, "平台时间", rest.Bind(s.getClock)),
 		rest.Post("/clock/jump", "jump", policy.Policy{

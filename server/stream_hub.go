@@ -50,7 +50,7 @@ type subscription struct {
 }
 
 var errTooManyStreams = rest.NewProblem(http.StatusTooManyRequests, "stream.too_many",
-	"打开的页面过多，实时更新已停止。请关闭一些页面。")
+	"打开的页面过多，实时更新已停止。请关闭部分页面。")
 
 // subscribe adds a stream for a user, which receives everything recorded afterwards, and starts the poller if it is the
 // first. It refuses when the hub is closed, or when maxStreams or maxStreamsPerUser is reached.

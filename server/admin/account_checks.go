@@ -124,13 +124,13 @@ func (s *Service) setWhyNotVerifiable(ctx context.Context, accounts []AccountChe
 			}
 			switch _, one := verifier.SharedWith(makers[act]); {
 			case a.User == who.User.ID:
-				why = "自己的账号要由另一位同事核实。"
+				why = "本人的账号须由他人核实。"
 			case c.By == who.User.ID:
-				why = "是您经手的，要由另一位同事核实。"
+				why = "该账号由您经手，须由他人核实。"
 			case one:
-				why = "您的账号同经手人" + c.ByName + "的还不能算作两个人，要由另一位同事核实。"
+				why = "您的账号与经手人" + c.ByName + "的账号尚未确认分属两人，须由他人核实。"
 			case c.Claimed.IsZero() && why == "":
-				why = "本人还没有修改密码。"
+				why = "该用户尚未修改密码。"
 			}
 		}
 		accounts[i].WhyNot = why
@@ -144,7 +144,7 @@ func (s *Service) setWhyNotVerifiable(ctx context.Context, accounts []AccountChe
 func (s *Service) verifyAccounts(ctx context.Context, in *rest.Body[AccountVerification]) (*rest.Done, error) {
 	reason := strings.TrimSpace(in.Body.Reason)
 	if reason == "" {
-		return nil, procedure.Invalidf("reason.required", "请写明是怎样向本人核实的。")
+		return nil, procedure.Invalidf("reason.required", "请填写身份核实方式。")
 	}
 
 	accounts, err := s.listUnverifiedAccounts(ctx)
@@ -158,16 +158,16 @@ func (s *Service) verifyAccounts(ctx context.Context, in *rest.Body[AccountVerif
 		switch {
 		case !slices.ContainsFunc(a.controls, func(c record.Control) bool { return chosen[c.ID] }):
 		case slices.ContainsFunc(a.controls, func(c record.Control) bool { return !chosen[c.ID] }):
-			return nil, procedure.Conflictf("account.moved", "%s的账号又有变动。请刷新页面，重新向本人核实。", a.Name)
+			return nil, procedure.Conflictf("account.moved", "%s的账号有新的变动。请刷新页面，重新向本人核实。", a.Name)
 		case a.WhyNot != "":
-			return nil, procedure.Conflictf("account.unverifiable", "不能核实%s的账号：%s", a.Name, a.WhyNot)
+			return nil, procedure.Conflictf("account.unverifiable", "无法核实%s的账号：%s", a.Name, a.WhyNot)
 		default:
 			controls = append(controls, a.controls...)
 		}
 	}
 
 	if len(controls) != len(chosen) {
-		return nil, procedure.Conflictf("account.moved", "所选的账号有的已经核实过，或者不归您管。请刷新页面。")
+		return nil, procedure.Conflictf("account.moved", "部分所选账号已核实或不在您的管理范围内，请刷新页面。")
 	}
 	if err := s.Auth.RequireProof(ctx); err != nil {
 		return nil, err

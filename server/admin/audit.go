@@ -97,7 +97,7 @@ func (s *Service) exportAuditLog(ctx context.Context, in *auditExportInput) (*re
 		return nil, err
 	}
 	if page.Next != "" {
-		return nil, procedure.Invalidf("deeds.many", "超过 %d 条，请按日期分几次下载。", maxExported)
+		return nil, procedure.Invalidf("deeds.many", "记录超过 %d 条，请按日期分批下载。", maxExported)
 	}
 
 	lines := table.Sheet{

@@ -102,7 +102,7 @@ func prepareYearTable(now *calendar.Calendar, in *yearInput) error {
 		return err
 	}
 	if in.Body.Year != in.Year {
-		return procedure.Invalidf("calendar.year", "数据是 %d 年的，与地址中的 %d 年不一致。", in.Body.Year, in.Year)
+		return procedure.Invalidf("calendar.year", "数据所属年份为 %d 年，与地址中的 %d 年不一致。", in.Body.Year, in.Year)
 	}
 	return nil
 }
@@ -188,7 +188,7 @@ const (
 // after redateBudget.
 func (s *Service) redate(ctx context.Context, in *rest.Body[RedateOrder]) (*rest.Reply[Redating], error) {
 	if strings.TrimSpace(in.Body.Reason) == "" {
-		return nil, procedure.Invalidf("opinion.required", "请写明重算的理由，它会记入每件办件。")
+		return nil, procedure.Invalidf("opinion.required", "请填写重算理由，理由将记入各办件。")
 	}
 
 	cal, err := s.Reader.Calendar(ctx, "")

@@ -41,7 +41,7 @@ func (s *Service) listCalendarDuties(ctx context.Context, _ awaited.DutyFilter) 
 			Key:         fmt.Sprintf("calendar/%d", year),
 			Title:       "载入放假安排",
 			Matter:      fmt.Sprintf("%d 年的工作日历", year),
-			Note:        "粘贴国务院办公厅的通知即可。载入以前，这一年的期限都是暂定的",
+			Note:        "粘贴国务院办公厅的通知即可。载入前，该年度的期限均为暂定",
 			Page:        "/admin/calendars",
 			Holders:     holders,
 			Since:       calendar.Date{Year: year - 1, Month: time.December, Day: 1}.Start(),

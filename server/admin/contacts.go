@@ -29,7 +29,7 @@ type ContactInput struct {
 	OfficePhone *string `json:"office_phone,omitempty" maxLength:"40"`
 }
 
-const ownWorkplaceRefusal = "自己的企业微信或钉钉账号不能自己改，请另一位系统管理员填写，或者请运维人员用 gongzhi staff import 导入"
+const ownWorkplaceRefusal = "不得修改本人的企业微信或钉钉账号，请另一位系统管理员填写，或请运维人员使用 gongzhi staff import 导入"
 
 // parse validates the input and returns it in its stored form.
 func (in ContactInput) parse() (c record.ContactChange, _ error) {
@@ -45,14 +45,14 @@ func (in ContactInput) parse() (c record.ContactChange, _ error) {
 			into:    &c.Phone,
 			read:    parseOneMobile,
 			code:    "contact.phone",
-			refusal: "请写一个 11 位的手机号；座机收不到短信。",
+			refusal: "请填写 11 位手机号，座机无法接收短信。",
 		},
 		{
 			typed:   in.Mail,
 			into:    &c.Mail,
 			read:    record.ParseMail,
 			code:    "contact.mail",
-			refusal: "邮箱应写成 name@example.cn 这样，只写一个。",
+			refusal: "请填写一个邮箱地址，格式如 name@example.cn。",
 		},
 		{
 			typed:   in.Workplace,
@@ -155,10 +155,10 @@ func (s *Service) checkWorkplace(ctx context.Context, u record.User, account str
 
 	if other != "" {
 		if holder, err := s.findUserInArea(ctx, other); err == nil {
-			return nil, procedure.Conflictf("workplace.taken", "%s 已经填在%s的账号 %s 上，请先在那里清除。",
+			return nil, procedure.Conflictf("workplace.taken", "%s 已用于%s的账号 %s，请先在该账号中清除。",
 				account, holder.Name, holder.ID)
 		}
-		return nil, procedure.Conflictf("workplace.taken", "%s 已经填在一个不归您管的账号上。", account)
+		return nil, procedure.Conflictf("workplace.taken", "%s 已用于您管理范围以外的账号。", account)
 	}
 
 	post, allowed, err := s.findWorkplaceApprovalPost(ctx, u)
@@ -190,7 +190,7 @@ func (s *Service) findWorkplaceApprovalPost(
 func (s *Service) proposeWorkplace(ctx context.Context, u record.User, post record.Post, account string) error {
 	label := "清除企业微信或钉钉账号"
 	if account != "" {
-		label = "把企业微信或钉钉账号设为 " + account
+		label = "将企业微信或钉钉账号设为 " + account
 	}
 	return s.proposeAccountChange(ctx, label, u, post, record.Watched{Workplace: &account})
 }
@@ -228,7 +228,7 @@ func (s *Service) holdBackWorkplaces(
 			case !allowed:
 				v.Note, v.After.Workplace, c.Workplace = ownWorkplaceRefusal, "", ""
 			case post != nil:
-				v.Note = "企业微信或钉钉账号要另一岗位的人复核以后才生效"
+				v.Note = "企业微信或钉钉账号须经另一岗位的人员复核后生效"
 				v.post = post
 				c.Workplace = ""
 			}
@@ -254,12 +254,12 @@ func (v StaffReport) setsWorkplaceOfExistingUser(change record.Staffing) bool {
 func (s *Service) settleWorkplaces(ctx context.Context, list []StaffContact) {
 	for i, c := range list {
 		var err error
-		note := "企业微信或钉钉账号没有提交复核，请再导入一次"
+		note := "企业微信或钉钉账号未提交复核，请重新导入"
 		switch {
 		case c.post != nil:
 			err = s.proposeWorkplace(ctx, record.User{ID: c.User, Name: c.Name}, *c.post, c.After.Workplace)
 		case c.After.Workplace != "" && c.Before.Workplace != "":
-			err, note = s.Auth.EndAllSessions(ctx, c.User), "已经改好，但原来的登录没有退出"
+			err, note = s.Auth.EndAllSessions(ctx, c.User), "已修改，但此前登录的设备未退出"
 		}
 		if err != nil {
 			s.Logger.ErrorContext(ctx, "an imported workplace account has not been settled", "error", err)

@@ -62,8 +62,8 @@ func (s *Service) requireMaySetLevel(ctx context.Context, c record.CustomPost) e
 	if err != nil || !separated {
 		return err
 	}
-	return procedure.Conflictf("custom_post.watched", "您自己担任「%s」，不能给它定层级：有了层级就能发起、审批。"+
-		"请另一位系统管理员来定；或者先免去自己，定好以后重新任职，由第二个人复核。", c.Title)
+	return procedure.Conflictf("custom_post.watched", "您本人担任「%s」，不得为其设置层级（设置后即有发起、审批权限）。"+
+		"请由另一位系统管理员设置；或先免去本人任职，设置后重新任职并经他人复核。", c.Title)
 }
 
 // confirmLevels gives custom posts their proposed levels, all or none.
@@ -83,7 +83,7 @@ func (s *Service) confirmLevels(ctx context.Context, in *rest.Body[LevelOrder]) 
 		i := slices.IndexFunc(posts, func(c CustomPostView) bool { return c.ID == id && len(c.ProposedLevels) > 0 })
 		if i < 0 {
 			return nil, procedure.Conflictf("custom_post.stale",
-				"有的岗位已经有了层级，或者不能由您确认。请刷新页面后再试。")
+				"部分岗位已设置层级，或您无权确认。请刷新页面后重试。")
 		}
 		known.AddLevels(&change, posts[i].CustomPost, calendar.DateOf(s.Clock.Now()))
 	}

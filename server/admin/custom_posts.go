@@ -78,7 +78,7 @@ func (s *Service) findCustomPost(ctx context.Context, id string) (CustomPostView
 	i := slices.IndexFunc(all, func(c CustomPostView) bool { return c.ID == id })
 	if i < 0 {
 		return CustomPostView{}, procedure.Errorf(procedure.NotFound, "custom_post.not_found",
-			"没有这个自设岗位，或者它不归您管。")
+			"该自设岗位不存在或不在您的管理范围内。")
 	}
 	return all[i], nil
 }
@@ -87,7 +87,7 @@ func (s *Service) findCustomPost(ctx context.Context, id string) (CustomPostView
 func (s *Service) findChangeableCustomPost(ctx context.Context, id string) (record.CustomPost, error) {
 	c, err := s.findCustomPost(ctx, id)
 	if err == nil && !c.MayChange {
-		err = procedure.Errorf(procedure.Forbidden, "admin.city", "「%s」是%s设的岗位，由那里的系统管理员修改。",
+		err = procedure.Errorf(procedure.Forbidden, "admin.city", "「%s」是%s设立的岗位，须由该单位的系统管理员修改。",
 			c.Title, c.OwnerName)
 	}
 	return c.CustomPost, err
@@ -146,7 +146,7 @@ func (s *Service) validateCustomPost(ctx context.Context, c record.CustomPost) (
 	for _, o := range others {
 		taken = append(taken, o.Role)
 		if o.ID != c.ID && identity.SameName(o.Title, c.Title) && (o.Owner == c.Owner || !o.MayChange) {
-			return c, procedure.Conflictf("custom_post.exists", "已经有「%s」这个岗位，请换一个名称，或者修改原来的。",
+			return c, procedure.Conflictf("custom_post.exists", "岗位「%s」已存在，请更换名称或修改原岗位。",
 				o.Title)
 		}
 	}
@@ -188,7 +188,7 @@ func (s *Service) changeCustomPost(
 	c.Level = cmp.Or(in.Body.Level, old.Level)
 	if old.Level != "" && c.Level != old.Level {
 		return nil, procedure.Conflictf("custom_post.level",
-			"「%s」是%s的岗位，事项按这一级找人，不能改。别的层级请另设一个岗位。", old.Title, old.Level.Title())
+			"「%s」是%s的岗位，事项按该层级确定办理人，层级不可修改。其他层级请另设岗位。", old.Title, old.Level.Title())
 	}
 
 	if c.Level != old.Level {
@@ -238,7 +238,7 @@ func (s *Service) customPostRows(
 	}
 	if !c.AppliesTo(unit) {
 		return nil, procedure.Invalidf("custom_post.elsewhere",
-			"「%s」是%s设的岗位，不能在%s任职。请在「岗位设置」里另设一个。", c.Title, c.OwnerName, unit.Name)
+			"「%s」是%s设立的岗位，无法在%s任职。请在「岗位设置」中另设岗位。", c.Title, c.OwnerName, unit.Name)
 	}
 
 	u, err := s.findUserInArea(ctx, p.User)
@@ -252,7 +252,7 @@ func (s *Service) customPostRows(
 			(o.To == "" || o.To >= max(p.From, s.Clock.Today())) &&
 			(p.To == "" || o.From <= p.To)
 	}) {
-		return nil, procedure.Conflictf("post.held", "%s在这段时间已经是%s的%s。要改任期，请先免去原来的。",
+		return nil, procedure.Conflictf("post.held", "%s在该期间已担任%s的%s。如需修改任期，请先免去原任职。",
 			u.Title(), unit.Name, c.Title)
 	}
 

@@ -111,7 +111,7 @@ func (s *Service) checkFoundingSecret(ctx context.Context, given string) error {
 	}
 	if subtle.ConstantTimeCompare([]byte(strings.ToUpper(strings.TrimSpace(given))), []byte(secret)) != 1 {
 		return procedure.Errorf(procedure.Forbidden, "founding.secret",
-			"启用码不对。它是程序启动时印出的网址里 # 后面的部分。")
+			"启用码不正确。请填写程序启动时显示的网址中 # 之后的部分。")
 	}
 
 	return nil

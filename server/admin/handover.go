@@ -116,11 +116,11 @@ func (s *Service) handOver(ctx context.Context, in *rest.IDBody[Handover]) (*res
 	})
 	switch {
 	case reason == "":
-		return nil, procedure.Invalidf("opinion.required", "请写明交接的原因。")
+		return nil, procedure.Invalidf("opinion.required", "请填写交接原因。")
 	case to.ID == in.ID || to.ID == access.From(ctx).User.ID:
-		return nil, procedure.Invalidf("target.self", "不能交给本人，也不能交给您自己。")
+		return nil, procedure.Invalidf("target.self", "接任人不得为移交人或您本人。")
 	case to.Disabled || len(seats) == 0:
-		return nil, procedure.Invalidf("target.unfit", "%s的账号已停用，或者没有岗位，不能接手。", to.Title())
+		return nil, procedure.Invalidf("target.unfit", "%s的账号已停用或暂无岗位，无法接任。", to.Title())
 	}
 
 	known, err := staff.LoadKnown(ctx, s.Reader, access.From(ctx).Area, today)
@@ -169,13 +169,13 @@ func (s *Service) transferTasks(
 
 		seat, acts := chooseReceivingPost(seats, t.Unit)
 		if !acts {
-			tasks[i].Refused = to.Title() + "的岗位只查阅，不办理。请交给别人，或者请运行监控改派。"
+			tasks[i].Refused = to.Title() + "的岗位仅有查阅权限。请移交他人，或联系运行监控人员改派。"
 			continue
 		}
 
 		target := procedure.Holder{Unit: seat.Unit, UnitName: seat.UnitName, User: to.ID, UserName: to.TitleInUnit()}
 		if err := s.Cases.CheckSuccessor(ctx, t, target); rest.Refusal(err) != "" {
-			tasks[i].Refused = rest.Refusal(err) + "这件待办请运行监控改派。"
+			tasks[i].Refused = rest.Refusal(err) + "请联系运行监控人员改派该待办。"
 			continue
 		} else if err != nil {
 			return err

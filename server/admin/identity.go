@@ -90,15 +90,15 @@ func (s *Service) bindIdentity(ctx context.Context, in *rest.IDBody[IdentityBind
 func (s *Service) checkBinding(ctx context.Context, u record.User, login string) error {
 	switch {
 	case s.Auth.SSO == nil:
-		return procedure.Conflictf("sso.off", "本系统没有接入统一身份认证。")
+		return procedure.Conflictf("sso.off", "本系统未接入统一身份认证。")
 	case u.Disabled:
-		return procedure.Conflictf("identity.disabled", "%s的账号已经停用，请先恢复使用。", u.Title())
+		return procedure.Conflictf("identity.disabled", "%s的账号已停用，请先恢复使用。", u.Title())
 	case strings.ContainsFunc(login, func(r rune) bool { return !unicode.IsPrint(r) }):
-		return procedure.Invalidf("identity.login", "登录名里有换行或者看不见的字符，请重新输入。")
+		return procedure.Invalidf("identity.login", "登录名含有换行或不可见字符，请重新输入。")
 	case login == "":
 		bound, signedIn, err := s.Auth.Logins.AssignedLogin(ctx, u.ID)
 		if err == nil && bound == "" && !signedIn {
-			err = procedure.Conflictf("identity.none", "%s的账号没有绑定统一身份认证。", u.Title())
+			err = procedure.Conflictf("identity.none", "%s的账号未绑定统一身份认证。", u.Title())
 		}
 		return err
 	}
@@ -114,10 +114,10 @@ func (s *Service) checkLoginFree(ctx context.Context, u record.User, login strin
 		return err
 	case other != "":
 		if holder, err := s.findUserInArea(ctx, other); err == nil {
-			return procedure.Conflictf("identity.taken", "%s 已经绑定在%s的账号 %s 上，请先在那里解除。",
+			return procedure.Conflictf("identity.taken", "%s 已绑定%s的账号 %s，请先在该账号中解除绑定。",
 				login, holder.Name, holder.ID)
 		}
-		return procedure.Conflictf("identity.taken", "%s 已经绑定在一个不归您管的账号上，请区里的系统管理员先解除。",
+		return procedure.Conflictf("identity.taken", "%s 已绑定您管理范围以外的账号，请先联系区级系统管理员解除绑定。",
 			login)
 	case login == u.ID:
 		return nil
@@ -131,7 +131,7 @@ func (s *Service) checkLoginFree(ctx context.Context, u record.User, login strin
 	bound, _, err := s.Auth.Logins.AssignedLogin(ctx, login)
 	if err == nil && bound == "" {
 		err = procedure.Conflictf("identity.taken",
-			"登录名 %s 现在对应的是同名的账号 %[1]s。确实要给%s用的，请先给那个账号绑定它自己的登录名，或者停用它。",
+			"登录名 %s 当前对应同名账号 %[1]s。如确需供%s使用，请先为同名账号另行绑定登录名，或将其停用。",
 			login, u.Title())
 	}
 

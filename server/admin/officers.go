@@ -21,11 +21,11 @@ type Officers struct {
 }
 
 // singleOfficeWarning describes the safeguards that an area without its three officers lacks.
-const singleOfficeWarning = "现在任命、停用和重置密码马上生效，没有第二个人复核：管理员一个人就能任自己为督查、看到投诉人的电话，也能重置两个账号、独自完成计票和会签。" +
-	"系统不拦，只记入管理记录。"
+const singleOfficeWarning = "当前任命、停用和重置密码均立即生效，无人复核：管理员可自行担任督查并查看投诉人电话，也可重置两个账号后独自完成计票和会签。" +
+	"系统不作限制，仅记入操作日志。"
 
 // verificationAdvice says which steps wait until accounts are verified.
-const verificationAdvice = "计票、监票、录入表决票和各种复核，要先核实本人：请审计或者运行监控在「运行监控」里确认。"
+const verificationAdvice = "参与计票、监票、录入表决票和各类复核前须完成身份核实，请审计或运行监控人员在「运行监控」中确认。"
 
 // savePost stores a post that needs no approval. If p makes its user the first administrator, operator or auditor
 // of area, the account is also marked as trusted there, unless the area contains a district that already has its
@@ -74,14 +74,14 @@ func (s *Service) getOfficers(ctx context.Context, _ *rest.None) (*rest.Reply[Of
 		return nil, err
 	}
 	if !officers.Apart {
-		officers.Notes = append(officers.Notes, "系统管理、运行监控、审计还没有分别任命。"+singleOfficeWarning+
-			"三个岗位都有人以后，这些都要第二个人，不能再退回。")
+		officers.Notes = append(officers.Notes, "系统管理、运行监控、审计岗位尚未分别任命。"+singleOfficeWarning+
+			"三个岗位均任命后，上述操作均须他人复核，且不可恢复为单人操作。")
 	}
 
 	for _, role := range procedure.SeparatedRoles() {
 		if officers.Apart && !slices.ContainsFunc(posts, access.InRole(role)) {
 			officers.Notes = append(officers.Notes, role.Title()+
-				"岗位空缺，或者账号已停用。请任命一位；没有人能复核的，请运维人员用 gongzhi user add 补任。")
+				"岗位空缺或账号已停用，请任命人员。如无人可复核，请运维人员使用 gongzhi user add 补任。")
 		}
 	}
 
@@ -91,7 +91,7 @@ func (s *Service) getOfficers(ctx context.Context, _ *rest.None) (*rest.Reply[Of
 	}
 	if officers.Apart && len(unverified) > 0 {
 		officers.Notes = append(officers.Notes,
-			fmt.Sprintf("%d 个新建或者重置的账号还没有核实本人。%s", len(unverified), verificationAdvice))
+			fmt.Sprintf("%d 个新建或重置的账号尚未完成身份核实。%s", len(unverified), verificationAdvice))
 	}
 
 	var urgent []string
@@ -103,8 +103,8 @@ func (s *Service) getOfficers(ctx context.Context, _ *rest.None) (*rest.Reply[Of
 
 	if officers.Apart && len(urgent) > 0 {
 		officers.Notes = append(officers.Notes, "请先核实"+strings.Join(urgent, "、")+
-			"：这些账号担任督查、区城运中心、系统管理、运行监控或者审计，"+
-			"经手的人可能还能登录，看到全区的办件或者保密栏目。")
+			"：上述账号担任督查、区城运中心、系统管理、运行监控或审计，"+
+			"经手人可能仍可登录，并查看全区办件或保密字段。")
 	}
 
 	held := map[string][]record.Post{}
@@ -127,7 +127,7 @@ func (s *Service) getOfficers(ctx context.Context, _ *rest.None) (*rest.Reply[Of
 		}
 		if today.DaysUntil(last) <= warnDays {
 			officers.Notes = append(officers.Notes,
-				"最后一位系统管理员的任期到 "+last.Long()+"为止，之后没有人能管理账号。请先任命下一位。")
+				"最后一位系统管理员的任期至 "+last.Long()+"止，此后将无人管理账号。请先任命继任人员。")
 		}
 	}
 
@@ -138,7 +138,7 @@ func (s *Service) getOfficers(ctx context.Context, _ *rest.None) (*rest.Reply[Of
 				return nil, err
 			}
 			officers.Notes = append(officers.Notes, fmt.Sprintf(
-				"%s（%s）同时担任%s和%s。这些岗位应由不同的人担任，请免去其中的一个。",
+				"%s（%s）同时担任%s和%s。上述岗位应由不同人员担任，请免去其中之一。",
 				u.Name, u.ID, all[0].Role.Title(), all[1].Role.Title(),
 			))
 			delete(held, p.User)

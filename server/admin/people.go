@@ -63,7 +63,7 @@ func (s *Service) findUserInArea(ctx context.Context, login string) (record.User
 		return record.User{}, err
 	}
 	if len(users) == 0 {
-		return record.User{}, procedure.Errorf(procedure.NotFound, "user.not_found", "没有账号 %.40s，或者它不归您管。",
+		return record.User{}, procedure.Errorf(procedure.NotFound, "user.not_found", "账号 %.40s 不存在或不在您的管理范围内。",
 			login)
 	}
 	return users[0], nil
@@ -76,7 +76,7 @@ func (s *Service) findChangeableUser(ctx context.Context, login string) (record.
 	u, err := s.findUserInArea(ctx, login)
 	for _, p := range u.Posts {
 		if !p.Ended(s.Clock.Today()) && !access.InArea(who.Units()[p.Unit], who.Area) {
-			return u, procedure.Conflictf("user.elsewhere", "%s在%s也有岗位，账号要由市级的系统管理员修改。",
+			return u, procedure.Conflictf("user.elsewhere", "%s在%s也有岗位，账号须由市级系统管理员修改。",
 				u.Title(), p.UnitName)
 		}
 	}
@@ -114,7 +114,7 @@ func (s *Service) changeUser(ctx context.Context, in *rest.IDBody[UserChange]) (
 		return nil, err
 	}
 	if in.Body.Disabled != nil && *in.Body.Disabled && user.ID == access.From(ctx).User.ID {
-		return nil, procedure.Invalidf("user.self", "不能停用自己的账号。")
+		return nil, procedure.Invalidf("user.self", "不得停用本人的账号。")
 	}
 
 	if in.Body.Name != nil {
@@ -136,7 +136,7 @@ func (s *Service) changeUser(ctx context.Context, in *rest.IDBody[UserChange]) (
 		case post == nil:
 		case in.Body.Name != nil || in.Body.Password != nil:
 			return nil, procedure.Invalidf("user.watched",
-				"%s是%s，%s要另一岗位的人复核。请单独提出，不和姓名、密码一起改。", user.Title(), post.RoleName, label)
+				"%s是%s，%s须经另一岗位的人员复核。请单独提交，勿同时修改姓名、密码。", user.Title(), post.RoleName, label)
 		default:
 			v := personView(user)
 			v.Waits = true
@@ -169,7 +169,7 @@ func (s *Service) changeUser(ctx context.Context, in *rest.IDBody[UserChange]) (
 		if post != nil {
 			if in.Body.Name != nil || in.Body.Disabled != nil {
 				return nil, procedure.Invalidf("user.watched",
-					"%s是%s，重置密码要另一岗位的人复核。请单独提出，不和姓名、停用一起改。",
+					"%s是%s，重置密码须经另一岗位的人员复核。请单独提交，勿同时修改姓名或停用账号。",
 					user.Title(), post.RoleName)
 			}
 			v := personView(user)
@@ -190,10 +190,10 @@ func (s *Service) changeUser(ctx context.Context, in *rest.IDBody[UserChange]) (
 // createPost appoints a user to a built-in or custom post, or proposes the appointment if it needs a second person.
 func (s *Service) createPost(ctx context.Context, in *rest.Body[NewPost]) (*rest.Reply[record.Post], error) {
 	if (in.Body.Role == "") == (in.Body.Custom == "") {
-		return nil, procedure.Invalidf("post.role", "请选择一个岗位：内置的，或者自设的。")
+		return nil, procedure.Invalidf("post.role", "请选择一个内置岗位或自设岗位。")
 	}
 	if in.Body.Custom == "" && !slices.Contains(procedure.GrantableRoles(), in.Body.Role) {
-		return nil, procedure.Invalidf("post.role", "没有「%s」这种岗位。", in.Body.Role)
+		return nil, procedure.Invalidf("post.role", "未找到岗位「%s」。", in.Body.Role)
 	}
 
 	if in.Body.To == "9999-12-31" {
@@ -256,7 +256,7 @@ func (s *Service) findGovernedPost(ctx context.Context, id string) (record.Post,
 		return p, err
 	}
 	if _, err := s.Access.GovernedUnit(ctx, p.Unit); err != nil {
-		return p, procedure.Errorf(procedure.NotFound, "post.not_found", "没有这个岗位，或者它不归您管。")
+		return p, procedure.Errorf(procedure.NotFound, "post.not_found", "该岗位不存在或不在您的管理范围内。")
 	}
 	return p, nil
 }
@@ -327,7 +327,7 @@ func (s *Service) resetFactor(ctx context.Context, in *rest.IDPath) (*rest.Reply
 			return nil, err
 		}
 		if !f.On() {
-			return nil, procedure.Errorf(procedure.NotFound, "factor.none", "%s没有设置动态口令。", u.Title())
+			return nil, procedure.Errorf(procedure.NotFound, "factor.none", "%s未设置动态口令。", u.Title())
 		}
 		v.Waits = true
 		return rest.Answer(v), s.proposeAccountChange(ctx, "清除动态口令", u, *post, record.Watched{Factor: true})

@@ -40,12 +40,12 @@ func (s *Service) placePost(ctx context.Context, in *rest.IDBody[record.Placemen
 
 	switch {
 	case p.User == "" || p.Ended(s.Clock.Today()):
-		return nil, procedure.Conflictf("post.ended", "这个岗位已经免去，不能再改科室和上级。")
+		return nil, procedure.Conflictf("post.ended", "该岗位已免去，无法修改科室和上级。")
 	case p.HeadsOffice && p.Office == "":
-		return nil, procedure.Invalidf("post.office", "请写明他是哪个科室的负责人。")
+		return nil, procedure.Invalidf("post.office", "请填写其负责的科室。")
 	case p.Superior != "" && p.Superior != old.Superior && !slices.ContainsFunc(known.Ranks(), canLead):
 		return nil, procedure.Invalidf("post.superior",
-			"上级要在本单位或者上一级单位有能办理的岗位。只能查阅的岗位，请先在「岗位设置」里确认层级。")
+			"上级须在本单位或上一级单位担任有办理权限的岗位。如其岗位仅有查阅权限，请先在「岗位设置」中确认层级。")
 	case p.Placement == old:
 		return rest.Answer(p), nil
 	}
@@ -146,7 +146,7 @@ func (s *Service) proposePlacement(ctx context.Context, p record.Post) error {
 	proposal := ops.Proposal{
 		ID:       rand.Text(),
 		Label:    "修改科室和上级",
-		Details:  cmp.Or(details, "不写科室和上级") + "。这会改变提出人能审批谁的申请，或者谁审批他的",
+		Details:  cmp.Or(details, "不设置科室和上级") + "。此修改将改变提交人的审批范围或其申请的审批人",
 		Sentence: u.Name + "（" + u.ID + "），" + p.UnitName + "的" + p.RoleName,
 	}
 	return s.propose(ctx, p, proposal, record.Watched{

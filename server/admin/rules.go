@@ -125,7 +125,7 @@ func figureChanges(old, next rules.Pack) (changes []FigureChange) {
 
 func formatFigure(f rules.Figure) string {
 	if f.Unit == "" {
-		return "没有这一项"
+		return "无此项"
 	}
 	return f.Text()
 }

@@ -55,12 +55,12 @@ func (s *Service) findDistrictRules(ctx context.Context, code string) (d adminis
 	slices.SortFunc(d.all, func(a, b RuleDistrict) int { return cmp.Compare(a.Code, b.Code) })
 	if len(d.all) == 0 {
 		return d, procedure.Errorf(procedure.NotFound, "rules.no_district",
-			"还没有建立区。规则是每个区自己的：请先在「单位」里新建。")
+			"尚未创建区。规则按区设置，请先在「单位」中新建区。")
 	}
 
 	i := slices.IndexFunc(d.all, func(own RuleDistrict) bool { return code == "" || own.Code == code })
 	if i < 0 {
-		return d, procedure.Errorf(procedure.NotFound, "rules.no_district", "您管理的范围里没有这个区。")
+		return d, procedure.Errorf(procedure.NotFound, "rules.no_district", "该区不在您的管理范围内。")
 	}
 	d.Unit = units[d.all[i].Code]
 	d.versions, err = s.Rules.RuleVersions(ctx, d.Code, shownVersions+1)
@@ -296,12 +296,12 @@ func (s *Service) attemptRuleProposal(
 	case err != nil:
 		return nil, err
 	case pending != nil && pending.State == ops.Pending:
-		return nil, procedure.Conflictf("rules.pending", "%s提出的修改还在等复核：请等复核以后再提出，或者先撤回它。",
+		return nil, procedure.Conflictf("rules.pending", "%s提交的修改尚待复核，请在复核后再提交，或先撤回该修改。",
 			pending.ByName)
 	case len(changes) == 0:
-		return nil, procedure.Invalidf("rules.unchanged", "各项都和现行的一样，不用提交。")
+		return nil, procedure.Invalidf("rules.unchanged", "各项均与现行规则一致，无需提交。")
 	case strings.TrimSpace(in.Body.Reason) == "":
-		return nil, procedure.Invalidf(rules.CodeOverrideReason, "请写明修改的理由。")
+		return nil, procedure.Invalidf(rules.CodeOverrideReason, "请填写修改理由。")
 	}
 
 	lines := slicex.Map(changes, RuleChange.String)
@@ -348,7 +348,7 @@ func (s *Service) withdrawRuleProposal(ctx context.Context, in *rulesInput) (*re
 		return nil, err
 	}
 	if p == nil {
-		return nil, procedure.Errorf(procedure.NotFound, "rules.no_proposal", "没有等复核的修改，可能已经复核过了。")
+		return nil, procedure.Errorf(procedure.NotFound, "rules.no_proposal", "暂无待复核的修改，该修改可能已复核。")
 	}
 	return &rest.Done{}, s.Rules.WithdrawProposal(ctx, p.ID, access.From(ctx).User.Name)
 }
@@ -372,7 +372,7 @@ func (s *Service) exportRules(ctx context.Context, in *ruleFileInput) (*rest.Str
 		return in.Version == 0 || v.Version == in.Version
 	})
 	if i < 0 {
-		return nil, procedure.Errorf(procedure.NotFound, "rules.no_version", "最近的 %d 版里没有第 %d 版。",
+		return nil, procedure.Errorf(procedure.NotFound, "rules.no_version", "最近的 %d 版中未找到第 %d 版。",
 			shownVersions, in.Version)
 	}
 
@@ -393,7 +393,7 @@ func (s *Service) importRules(_ context.Context, in *rest.Body[RuleImport]) (*re
 	}
 	i := slices.IndexFunc(objections, func(o rules.Objection) bool { return o.Code != rules.CodeOverrideReason })
 	if i >= 0 {
-		return nil, procedure.Invalidf(objections[i].Code, "文件没有导入：%s", procedure.FullStop(objections[i].Text))
+		return nil, procedure.Invalidf(objections[i].Code, "文件未导入：%s", procedure.FullStop(objections[i].Text))
 	}
 	return rest.Answer(choicesOf(next)), nil
 }

@@ -246,8 +246,8 @@ func changesBetween(old, next rules.District) ([]RuleChange, error) {
 	if old.Province != next.Province {
 		changes = append(changes, RuleChange{
 			Title: "省份",
-			Was:   cmp.Or(old.Province, "不选"),
-			Is:    cmp.Or(next.Province, "不选"),
+			Was:   cmp.Or(old.Province, "未选择"),
+			Is:    cmp.Or(next.Province, "未选择"),
 		})
 	}
 
@@ -291,7 +291,7 @@ func (c RuleChange) String() string {
 	case c.Pack == "":
 		return c.Title + "：" + c.Was + " → " + c.Is
 	case c.Was == c.Is:
-		return c.Pack + "·" + c.Title + "：仍是 " + c.Is + "，依据改为" + c.Source
+		return c.Pack + "·" + c.Title + "：仍为 " + c.Is + "，依据改为" + c.Source
 	}
 	return c.Pack + "·" + c.Title + "：" + c.Was + " → " + c.Is + "，依据" + c.Source
 }

@@ -64,7 +64,7 @@ func findDistrict(districts []record.Unit, code string) (record.Unit, error) {
 	i := slices.IndexFunc(districts, func(u record.Unit) bool { return code == "" || u.Code == code })
 	if i < 0 {
 		return record.Unit{}, procedure.Errorf(procedure.NotFound, "unit.not_found",
-			"没有代码为 %s 的区，或者它不归您管。", code)
+			"代码为 %s 的区不存在或不在您的管理范围内。", code)
 	}
 	return districts[i], nil
 }
@@ -77,7 +77,7 @@ func (s *Service) getSetup(ctx context.Context, in *setupInput) (*rest.Reply[Set
 			Key:   "units",
 			Title: "单位",
 			State: setupMissing,
-			Text:  "还没有区。请先建区，再建它的部门、街道和社区；一张表可以一次建齐。",
+			Text:  "尚未创建区。请先创建区，再创建所属部门、街道和社区，也可通过表格一次导入。",
 			Link:  linkImport,
 		}}
 		return rest.Answer(currentSetup), nil

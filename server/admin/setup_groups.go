@@ -30,7 +30,7 @@ type SetupChange struct {
 // groupsOf returns the groups, each with whether setup uses it. Their keys are the values of cases.Service.Groups.
 func groupsOf(setup record.DistrictSetup) []ProcedureGroup {
 	groups := []ProcedureGroup{
-		{Key: "admission", Title: "社区工作准入", Summary: "部门请社区协助，先申请"},
+		{Key: "admission", Title: "社区工作准入", Summary: "部门需社区协助的工作须先申请"},
 		{Key: "polls", Title: "居民表决", Summary: "改造事项、居民公约"},
 		{Key: "elections", Title: "两委换届", Summary: "选举、补选、罢免"},
 		{Key: "purchases", Title: "购买服务", Summary: "采购、合同、公益创投"},
@@ -51,7 +51,7 @@ func newDistrictSetup() record.DistrictSetup {
 // describeGroupsInUse lists the titles of the groups that setup uses.
 func describeGroupsInUse(setup record.DistrictSetup) string {
 	titles := slicex.FilterMap(groupsOf(setup), func(g ProcedureGroup) (string, bool) { return g.Title, g.InUse })
-	return cmp.Or(strings.Join(titles, "、"), "只有本区设计的事项")
+	return cmp.Or(strings.Join(titles, "、"), "仅本区自定义事项")
 }
 
 // proceduresInUse returns the procedures that a district can file and has not switched off.
@@ -84,7 +84,7 @@ func (s *Service) changeSetup(ctx context.Context, in *rest.Body[SetupChange]) (
 
 	entry := record.AuditEntry{
 		Kind:  record.AuditUnit,
-		What:  "开通或者关闭事项",
+		What:  "开通或关闭事项",
 		Thing: district.Code,
 		Name:  district.Name,
 		Area:  district.Path,
@@ -101,7 +101,7 @@ func groupsOtherThan(keys []string) ([]string, error) {
 	all := slicex.Map(groupsOf(record.DistrictSetup{}), func(g ProcedureGroup) string { return g.Key })
 	for _, key := range keys {
 		if !slices.Contains(all, key) {
-			return nil, procedure.Invalidf("setup.group", "没有「%.40s」这一类事项。", key)
+			return nil, procedure.Invalidf("setup.group", "未找到事项类别「%.40s」。", key)
 		}
 	}
 	return slices.DeleteFunc(all, func(key string) bool { return slices.Contains(keys, key) }), nil

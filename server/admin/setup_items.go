@@ -103,14 +103,14 @@ func unitsItem(district record.Unit, r *vacancy.Roster) SetupItem {
 	if communities == 0 {
 		item.State = setupMissing
 		item.Link = linkImport
-		item.Text = "还没有社区。一张表可以把部门、街道、社区连同人员一次建齐。"
+		item.Text = "暂无社区。可通过表格一次导入部门、街道、社区及人员。"
 		return item
 	}
 
 	if len(departments) == 0 {
 		item.State = setupAdvised
-		item.Text += "还没有部门：社区拒绝一项工作时要选布置的部门。请把常来布置工作的部门建在" + district.Name +
-			"下面。"
+		item.Text += "暂无部门，社区拒绝工作时须选择布置部门。请将经常布置工作的部门设为" + district.Name +
+			"的下级单位。"
 	}
 
 	var misplaced []string
@@ -124,8 +124,8 @@ func unitsItem(district record.Unit, r *vacancy.Roster) SetupItem {
 
 	if len(misplaced) > 0 {
 		item.State = setupAdvised
-		item.Text += "街道单独使用时建的部门还在街道下面：" + strings.Join(misplaced, "、") +
-			"。区里也有的，请合并；没有的，请划转到区。"
+		item.Text += "街道单独使用时创建的部门仍隶属于街道：" + strings.Join(misplaced, "、") +
+			"。请与区级对应部门合并；如无对应部门，请划转至区。"
 	}
 
 	return item
@@ -138,7 +138,7 @@ func accountsItem(users []record.User) SetupItem {
 		Title: "账号",
 		State: setupDone,
 		Link:  SetupLink{"查看账号", "/admin/users"},
-		Text:  fmt.Sprintf("%d 个在用的账号。", len(users)),
+		Text:  fmt.Sprintf("在用账号 %d 个。", len(users)),
 	}
 
 	idle := slicex.FilterMap(users, func(u record.User) (string, bool) { return u.Name, len(u.Posts) == 0 })
@@ -146,10 +146,10 @@ func accountsItem(users []record.User) SetupItem {
 	case !slices.ContainsFunc(users, worksOnCases):
 		item.State = setupMissing
 		item.Link = linkImport
-		item.Text = "还没有办理业务的人。"
+		item.Text = "暂无业务办理人员。"
 	case len(idle) > 0:
 		item.State = setupAdvised
-		item.Text += fmt.Sprintf("其中 %d 个没有岗位（如%s），不能登录。请任职或者停用。",
+		item.Text += fmt.Sprintf("其中 %d 个暂无岗位（如%s），无法登录。请安排任职或停用。",
 			len(idle), strings.Join(idle[:min(3, len(idle))], "、"))
 	}
 
@@ -170,17 +170,17 @@ func officersItem(posts []record.Post, separated bool) SetupItem {
 		people[p.Role] = record.AppendOnce(people[p.Role], p.User)
 	}
 	if len(people[procedure.Operator]) == 0 {
-		item.State, item.Text = setupMissing, "还没有运行监控：停滞的办件没有人处置，要第二个人复核的事没有人复核。"
+		item.State, item.Text = setupMissing, "尚未任命运行监控人员，停滞的办件无人处置，待复核的事项无人复核。"
 	}
 	if len(people[procedure.Auditor]) == 0 {
-		item.State, item.Text = setupMissing, item.Text+"还没有审计：没有人查看管理记录。"
+		item.State, item.Text = setupMissing, item.Text+"尚未任命审计人员，操作日志无人查看。"
 	}
 	if !separated {
 		item.Text += singleOfficeWarning
 	}
 
 	if len(people[procedure.Admin]) < 2 {
-		item.Text += "只有一位系统管理员，他不在时没有人能管理账号，建议再任命一位。"
+		item.Text += "当前仅有一位系统管理员，其不在岗时无人管理账号，建议增任一位。"
 		if item.State == setupDone {
 			item.State = setupAdvised
 		}
@@ -192,7 +192,7 @@ func officersItem(posts []record.Post, separated bool) SetupItem {
 			len(people[procedure.Admin]), len(people[procedure.Operator]), len(people[procedure.Auditor]))
 	}
 	if !separated {
-		item.Text += "三个岗位任命齐以后："
+		item.Text += "三个岗位均任命后："
 	}
 
 	item.Text += verificationAdvice
@@ -211,12 +211,12 @@ func calendarItem(cal *calendar.Calendar, today calendar.Date) SetupItem {
 	}
 	switch {
 	case !cal.Loaded(today.Year):
-		item.State, item.Text = setupMissing, fmt.Sprintf("还没有 %d 年的放假安排，期限都是暂定的。", today.Year)
+		item.State, item.Text = setupMissing, fmt.Sprintf("尚未载入 %d 年的放假安排，期限均为暂定。", today.Year)
 	case cal.Loaded(today.Year + 1):
 		item.Text = fmt.Sprintf("已有 %d 年和 %d 年的放假安排。", today.Year, today.Year+1)
 	case today.Month >= time.November:
 		item.State = setupAdvised
-		item.Text += fmt.Sprintf("%d 年的公布以后请载入，在那以前跨年的期限是暂定的。", today.Year+1)
+		item.Text += fmt.Sprintf("%d 年的放假安排公布后请及时载入，载入前跨年的期限为暂定。", today.Year+1)
 	}
 	return item
 }
@@ -228,13 +228,13 @@ func taskListItem(versions []record.ListVersion, r *vacancy.Roster) SetupItem {
 		Title: "社区工作清单",
 		State: setupMissing,
 		Link:  SetupLink{"清单", "/lists"},
-		Text:  "还没有清单：准入照样可以申请，只是无从对照。请准入办登录，在「清单和台账」里采用起步清单，或者导入本区的。",
+		Text:  "暂无清单，准入申请仍可提交，但无法对照清单。请准入办在「清单和台账」中采用起步清单，或导入本区清单。",
 	}
 	switch {
 	case len(versions) > 0:
-		item.State, item.Text = setupDone, "现行清单是 "+versions[0].Version+" 版。"
+		item.State, item.Text = setupDone, "现行清单为 "+versions[0].Version+" 版。"
 	case !r.Held(procedure.AdmissionOffice):
-		item.Text += "本区还没有人担任准入办，请先任命。"
+		item.Text += "本区准入办岗位空缺，请先任命。"
 	}
 	return item
 }
@@ -243,10 +243,10 @@ func taskListItem(versions []record.ListVersion, r *vacancy.Roster) SetupItem {
 func (s *Service) rulesItem(ctx context.Context, district record.Unit) (SetupItem, error) {
 	item := SetupItem{
 		Key:   "rules",
-		Title: "规则包",
+		Title: "规则配置",
 		State: setupAdvised,
-		Link:  SetupLink{"规则包", "/admin/rules"},
-		Text:  "还没有选省份，也没有填本区的规定：现在用的是国家规定和平台的默认值。请对照本地文件核对各项期限和限额。",
+		Link:  SetupLink{"规则配置", "/admin/rules"},
+		Text:  "尚未选择省份或填写本区规定，当前适用国家规定和系统默认值。请对照本地文件核对各项期限和限额。",
 	}
 
 	newest, err := s.Rules.RuleVersions(ctx, district.Code, 1)
@@ -257,9 +257,9 @@ func (s *Service) rulesItem(ctx context.Context, district record.Unit) (SetupIte
 	switch own := newest[0].Rules; {
 	case own.Province != "":
 		item.State = setupDone
-		item.Text = fmt.Sprintf("适用%s的规定，本区另定了 %d 项。", own.Province, len(own.Settings))
+		item.Text = fmt.Sprintf("适用%s的规定，本区另行设定 %d 项。", own.Province, len(own.Settings))
 	case len(own.Settings) > 0:
-		item.State, item.Text = setupDone, fmt.Sprintf("没有选省份，本区定了 %d 项。", len(own.Settings))
+		item.State, item.Text = setupDone, fmt.Sprintf("未选择省份，本区已设定 %d 项。", len(own.Settings))
 	}
 
 	return item, nil
@@ -269,13 +269,13 @@ func (s *Service) rulesItem(ctx context.Context, district record.Unit) (SetupIte
 func addressItem(public string) SetupItem {
 	item := SetupItem{
 		Key:   "address",
-		Title: "居民访问的地址",
+		Title: "居民访问地址",
 		State: setupAdvised,
-		Link:  SetupLink{Label: "怎么设置"},
-		Text:  "还没有设置。二维码会用打印的人浏览器里的地址，居民的手机不一定打得开。",
+		Link:  SetupLink{Label: "设置方法"},
+		Text:  "尚未设置。二维码将使用打印人浏览器中的地址，居民手机可能无法访问。",
 		Steps: []string{
-			"请运维人员把 GONGZHI_PUBLIC_URL 设成居民在手机上能打开的地址，再重启服务。",
-			"印发二维码以前，用一部不连单位网络的手机扫一次。",
+			"请运维人员将 GONGZHI_PUBLIC_URL 设为居民手机可访问的地址，再重启服务。",
+			"印发二维码前，请使用未连接单位网络的手机扫码测试。",
 		},
 	}
 
@@ -285,11 +285,11 @@ func addressItem(public string) SetupItem {
 	}
 	ip, _ := netip.ParseAddr(u.Hostname())
 	if u.Hostname() == "localhost" || ip.IsLoopback() || ip.IsPrivate() || ip.IsUnspecified() {
-		item.Text = public + " 只在本机或者内网打得开，居民的手机打不开。"
+		item.Text = public + " 仅限本机或内网访问，居民手机无法访问。"
 		return item
 	}
 
-	item.State, item.Text = setupDone, "二维码和公告用 "+public+"。"
+	item.State, item.Text = setupDone, "二维码和公告使用 "+public+"。"
 	return item
 }
 
@@ -317,7 +317,7 @@ func leftoverItems(r *vacancy.Roster, units map[string]record.Unit) []SetupItem 
 		Title: "街道代行的区级岗位",
 		State: setupAdvised,
 		Link:  SetupLink{"查看账号", "/admin/users"},
-		Text: "区里已有人担任，办完手上的办件后请免去：" + strings.Join(leftover, "、") +
-			"。免去部门经办人以后，街道就不再缺部门负责人。",
+		Text: "区级已有人员担任，请在现有办件办结后免去：" + strings.Join(leftover, "、") +
+			"。免去部门经办人后，街道无需再任命部门负责人。",
 	}}
 }

@@ -73,7 +73,7 @@ func (s *Service) reissuePasswords(
 	for _, login := range in.Body.Users {
 		if !slices.ContainsFunc(people, func(p StaffPerson) bool { return p.User == login }) {
 			return nil, procedure.Conflictf("password.claimed",
-				"账号 %.64s 已经在用，还没有岗位，或者不是您建的。忘了密码的，请到「账号与岗位」里重置。", login)
+				"账号 %.64s 已在使用、暂无岗位或非您创建。如忘记密码，请在「账号与岗位」中重置。", login)
 		}
 	}
 

@@ -24,11 +24,11 @@ func (s *Service) channelsItem(ctx context.Context, district record.Unit, users 
 		Key:   "channels",
 		Title: "通知渠道",
 		State: setupAdvised,
-		Link:  SetupLink{Label: "怎么设置"},
-		Text:  "只有站内消息：不登录的人收不到提醒。",
+		Link:  SetupLink{Label: "设置方法"},
+		Text:  "当前仅有站内消息，未登录的人员无法收到提醒。",
 		Steps: []string{
-			"请运维人员在服务器上设置企业微信、钉钉、邮件或者短信，再重启服务。",
-			"在人员表里填上手机、邮箱、企业微信或钉钉账号，到「批量导入」再导入一次。提醒就会发到本人，不用每个人自己设置。",
+			"请运维人员在服务器上设置企业微信、钉钉、邮件或短信，再重启服务。",
+			"在人员表中填写手机、邮箱、企业微信或钉钉账号，并在「批量导入」中重新导入。提醒将发送至本人，无需逐人设置。",
 		},
 	}
 
@@ -65,22 +65,22 @@ func (s *Service) channelsItem(ctx context.Context, district record.Unit, users 
 				User: u.ID,
 				Name: u.Name,
 				Unit: units[u.ID],
-				Why:  c.UnknownAccount() + "；提醒走别的渠道",
+				Why:  c.UnknownAccount() + "；提醒改由其他渠道发送",
 			})
 		}
 	}
 
-	item.Text = "站内消息以外，还可以发" + notify.Titles(s.Channels) + "。"
+	item.Text = "除站内消息外，可用渠道还有" + notify.Titles(s.Channels) + "。"
 	item.Link = SetupLink{"通知渠道", "/admin/channels"}
 	item.Steps = nil
 	if n := len(item.Unreached); n > 0 {
-		item.Text += fmt.Sprintf("在任的 %d 人里，有 %d 人不登录就不知道有新待办。", len(logins), n)
+		item.Text += fmt.Sprintf("在任的 %d 人中，有 %d 人须登录后才能获知新待办。", len(logins), n)
 	} else {
-		item.State, item.Text = setupDone, item.Text+fmt.Sprintf("在任的 %d 人都有收提醒的地址。", len(logins))
+		item.State, item.Text = setupDone, item.Text+fmt.Sprintf("在任的 %d 人均已设置接收提醒的地址。", len(logins))
 	}
 	if len(mistyped) > 0 {
 		item.State, item.Unreached = setupAdvised, append(item.Unreached, mistyped...)
-		item.Text += fmt.Sprintf("另有 %d 人的企业微信或钉钉账号要核对。", len(mistyped))
+		item.Text += fmt.Sprintf("另有 %d 人的企业微信或钉钉账号需核对。", len(mistyped))
 	}
 
 	return item, nil

@@ -27,7 +27,7 @@ func (v Setup) item(key string) SetupItem {
 
 // staffStep is done once there are communities, and people who work on cases.
 func staffStep(v Setup, roster *vacancy.Roster, users []record.User) SetupStep {
-	step := SetupStep{Key: "staff", Title: "导入单位和人员", Text: "用现成的人员表，一次建齐部门、街道、社区和账号。"}
+	step := SetupStep{Key: "staff", Title: "导入单位和人员", Text: "使用现有人员表，一次创建部门、街道、社区和账号。"}
 	if v.item("units").State != setupMissing && v.item("accounts").State != setupMissing {
 		step.Done = true
 		step.Text = fmt.Sprintf("已有 %s，共 %d 人。", countUnits(roster), len(users))
@@ -38,7 +38,7 @@ func staffStep(v Setup, roster *vacancy.Roster, users []record.User) SetupStep {
 // proceduresStep is done once the district has chosen its procedures, and somebody holds each of their posts. It also
 // names the posts that are vacant only in some units, as is normal between two elections.
 func proceduresStep(v Setup, roster *vacancy.Roster, setup record.DistrictSetup) SetupStep {
-	step := SetupStep{Key: "procedures", Title: "选事项，补岗位", Text: "先办哪些事？其余的随时可以开通。"}
+	step := SetupStep{Key: "procedures", Title: "开通事项并补齐岗位", Text: "请选择首批开通的事项，其余事项可随时开通。"}
 	if setup.Unconfirmed {
 		return step
 	}
@@ -85,20 +85,20 @@ func describeDepartmentsWithoutClerk(roster *vacancy.Roster) string {
 		list += fmt.Sprintf("等 %d 个部门", len(names))
 	}
 
-	return list + "还没有部门经办人，要申请准入时再到「账号与岗位」里任命。"
+	return list + "暂无部门经办人，需申请准入时可在「账号与岗位」中任命。"
 }
 
 // rulesStep is done once the district has rules of its own or has accepted the defaults, unless this year's
 // holidays are missing.
 func rulesStep(v Setup, setup record.DistrictSetup) SetupStep {
-	step := SetupStep{Key: "rules", Title: "核对本地规定", Text: "选省份，核对期限和限额。不改也可以先办起来。"}
+	step := SetupStep{Key: "rules", Title: "核对本地规定", Text: "选择省份，核对期限和限额。暂不修改也可开始办理。"}
 	switch rules, calendar := v.item("rules"), v.item("calendar"); {
 	case calendar.State == setupMissing:
 		step.Text = calendar.Text
 	case rules.State == setupDone:
 		step.Done, step.Text = true, rules.Text
 	case setup.RulesChecked:
-		step.Done, step.Text = true, "先按国家规定和平台的默认值办。"
+		step.Done, step.Text = true, "暂按国家规定和系统默认值办理。"
 	}
 	return step
 }
@@ -106,7 +106,7 @@ func rulesStep(v Setup, setup record.DistrictSetup) SetupStep {
 // peopleStep is done once somebody who works on cases has a password of their own. An administrator counts only if
 // nobody else waits for one. Until then it names who can file the first case of catalog.
 func peopleStep(v Setup, users []record.User, catalog []procedure.Procedure) SetupStep {
-	step := SetupStep{Key: "people", Title: "通知大家登录", Text: "把网址、账号和初始密码交给本人。"}
+	step := SetupStep{Key: "people", Title: "通知人员登录", Text: "将网址、账号和初始密码交给本人。"}
 	step.Done = slices.ContainsFunc(users, func(u record.User) bool {
 		administers := slices.ContainsFunc(u.Posts, access.InRole(procedure.Admin))
 		waits := u.PasswordGiven || slices.ContainsFunc(v.Unclaimed, func(p StaffPerson) bool { return p.User == u.ID })
@@ -115,16 +115,16 @@ func peopleStep(v Setup, users []record.User, catalog []procedure.Procedure) Set
 
 	switch {
 	case step.Done && len(v.Unclaimed) > 0:
-		step.Text = fmt.Sprintf("已经有人登录，还有 %d 人没有改掉初始密码。", len(v.Unclaimed))
+		step.Text = fmt.Sprintf("已有人员登录，另有 %d 人尚未修改初始密码。", len(v.Unclaimed))
 	case step.Done:
-		step.Text = "办事的人已经可以登录。"
+		step.Text = "办理人员已可登录。"
 	case len(catalog) > 0:
 		first := catalog[0]
 		i := slices.IndexFunc(users, func(u record.User) bool {
 			return slices.ContainsFunc(u.Posts, access.InRole(first.Initiator))
 		})
 		if i >= 0 {
-			step.Text += fmt.Sprintf("%s（如%s）登录以后，就可以发起%s。",
+			step.Text += fmt.Sprintf("%s（如%s）登录后即可发起%s。",
 				first.Initiator.Title(), users[i].Name, first.Name)
 		}
 	}

@@ -110,10 +110,10 @@ func (s *Service) importStaff(ctx context.Context, in *staffInput) (*rest.Reply[
 	case err != nil:
 		return nil, err
 	case len(v.Bad) > 0 || table.CountUnanswered(v.Questions) > 0:
-		return nil, procedure.Invalidf("staff.bad_lines", "表里还有须先改好或者说明的地方，没有导入。")
+		return nil, procedure.Invalidf("staff.bad_lines", "表中仍有内容须更正或确认，未导入。")
 	case v.Fingerprint != in.RawBody.Data().Fingerprint:
 		return nil, procedure.Conflictf("staff.moved",
-			"要导入的内容和核对时不一样了，可能已经导入过。请重新选择文件核对。")
+			"待导入内容与核对时不一致，可能已导入。请重新选择文件核对。")
 	}
 
 	if v.setsWorkplaceOfExistingUser(change) {
@@ -150,14 +150,14 @@ func (s *Service) importStaff(ctx context.Context, in *staffInput) (*rest.Reply[
 		// proposes what is missing.
 		if err := s.proposePost(ctx, rows); err != nil {
 			s.Logger.ErrorContext(ctx, "an imported post has not been proposed", "error", err)
-			v.Waiting = append(v.Waiting, rows[0].UnitName+"的"+rows[0].RoleName+"没有提交复核，请再导入一次")
+			v.Waiting = append(v.Waiting, rows[0].UnitName+"的"+rows[0].RoleName+"未提交复核，请重新导入")
 		}
 	}
 
 	for _, p := range v.waitingPlacements {
 		if err := s.proposePlacement(ctx, p); err != nil {
 			s.Logger.ErrorContext(ctx, "an imported placement has not been proposed", "error", err)
-			v.Waiting = append(v.Waiting, p.UnitName+"的"+p.RoleName+"的科室和上级没有提交复核，请再导入一次")
+			v.Waiting = append(v.Waiting, p.UnitName+"的"+p.RoleName+"的科室和上级未提交复核，请重新导入")
 		}
 	}
 

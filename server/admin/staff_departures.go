@@ -40,7 +40,7 @@ func selectDepartures(all []staff.Departure, keep string) ([]staff.Departure, er
 	kept := strings.Fields(strings.ReplaceAll(keep, ",", " "))
 	for _, id := range kept {
 		if !slices.ContainsFunc(all, func(d staff.Departure) bool { return d.ID == id }) {
-			return nil, procedure.Conflictf("staff.moved", "要保留的岗位不在核对的名单里。请重新选择文件核对。")
+			return nil, procedure.Conflictf("staff.moved", "拟保留的岗位不在核对名单中。请重新选择文件核对。")
 		}
 	}
 	return slices.DeleteFunc(slices.Clone(all), func(d staff.Departure) bool {
@@ -106,11 +106,11 @@ func (s *Service) handOverDepartures(ctx context.Context, v StaffReport) (left [
 		tasks, err := s.handOverDeparture(ctx, call, d)
 		if err != nil {
 			s.Logger.ErrorContext(ctx, "the work of an ended post has not been handed over", "error", err)
-			left = append(left, d.Name+"的待办没有交完，请在他的账号里「交接工作」")
+			left = append(left, d.Name+"的待办未全部移交，请在其账号中「交接工作」")
 		}
 		for _, t := range tasks {
 			if t.Refused != "" {
-				left = append(left, fmt.Sprintf("%s的待办 %s「%s」没有交出：%s", d.Name, t.Case, t.Title, t.Refused))
+				left = append(left, fmt.Sprintf("%s的待办 %s「%s」未移交：%s", d.Name, t.Case, t.Title, t.Refused))
 			}
 		}
 	}
@@ -156,7 +156,7 @@ func (s *Service) handOverDeparture(
 
 	tasks = byReceiver[""]
 	for i := range tasks {
-		tasks[i].Refused = "表里看不出谁接任，请在他的账号里「交接工作」。"
+		tasks[i].Refused = "无法根据人员表确定接任人，请在其账号中「交接工作」。"
 	}
 	delete(byReceiver, "")
 
@@ -165,7 +165,7 @@ func (s *Service) handOverDeparture(
 		if err != nil {
 			return tasks, err
 		}
-		err = s.transferTasks(ctx, call, received, d.User, to, to.Posts, "人员表里已不任"+d.UnitName+"的"+d.Post)
+		err = s.transferTasks(ctx, call, received, d.User, to, to.Posts, "人员表中已不再担任"+d.UnitName+"的"+d.Post)
 		if err != nil {
 			return tasks, err
 		}

@@ -60,7 +60,7 @@ func (s *Service) createUnit(ctx context.Context, in *rest.Body[NewUnit]) (*rest
 // outside any district.
 func Place(in NewUnit, units map[string]record.Unit) (record.Unit, error) {
 	if _, taken := units[in.Code]; taken {
-		return record.Unit{}, procedure.Conflictf("unit.exists", "单位代码 %s 已被使用，请换一个。", in.Code)
+		return record.Unit{}, procedure.Conflictf("unit.exists", "单位代码 %s 已被使用，请更换。", in.Code)
 	}
 
 	name, err := rest.RequireName(in.Name)
@@ -76,13 +76,13 @@ func Place(in NewUnit, units map[string]record.Unit) (record.Unit, error) {
 	}
 	if parent.District != "" && (in.Level == procedure.District || in.Level == procedure.City) {
 		return record.Unit{}, procedure.Invalidf("unit.parent",
-			"%s不能设在「%s」下面。请改选层级；要新设一个区的，请市级的系统管理员办理。", in.Level.Title(), parent.Name)
+			"%s不得设在「%s」之下，请重新选择层级。如需新设区，请联系市级系统管理员。", in.Level.Title(), parent.Name)
 	}
 
 	u := record.Unit{Code: in.Code, Name: name, Level: in.Level}.PlacedUnder(parent)
 	if u.Level == procedure.Community && u.District == "" {
 		return record.Unit{}, procedure.Invalidf("unit.parent",
-			"社区的上级应是街道。请先建立街道，再把它写作上级单位。")
+			"社区的上级应为街道。请先创建街道，再将其设为上级单位。")
 	}
 
 	return u, nil
@@ -100,7 +100,7 @@ func (s *Service) changeUnit(ctx context.Context, in *unitChangeInput) (*rest.Re
 		return u.Code == in.Code && access.InArea(u, access.From(ctx).Area)
 	})
 	if i < 0 {
-		return nil, procedure.Errorf(procedure.NotFound, "unit.not_found", "没有代码为 %s 的单位，或者它不归您管。",
+		return nil, procedure.Errorf(procedure.NotFound, "unit.not_found", "代码为 %s 的单位不存在或不在您的管理范围内。",
 			in.Code)
 	}
 

@@ -126,7 +126,7 @@ func (g hasher) matches(ctx context.Context, password, hash string) (bool, error
 }
 
 var errLogin = rest.NewProblem(http.StatusUnauthorized, "login.failed",
-	"账号、手机号或密码不正确。连续输错 5 次（账号和手机号合并计算），15 分钟内不能从此处登录。")
+	"账号、手机号或密码不正确。连续输错 5 次（账号和手机号合并计算），15 分钟内无法从当前地址登录。")
 
 // login checks an official's password and second factor, and starts a session. A failed attempt is counted and written
 // to the audit log.
@@ -184,7 +184,7 @@ func (s *Service) signIn(
 	}
 	if who == nil {
 		return nil, procedure.Errorf(procedure.Forbidden, "login.no_post",
-			"您的账号目前没有岗位，不能办理事项。请联系系统管理员。")
+			"您的账号暂无岗位，无法办理事项。请联系系统管理员。")
 	}
 	if err := s.auditSignIn(ctx, who); err != nil {
 		return nil, err
@@ -325,7 +325,7 @@ func (s *Service) changePassword(ctx context.Context, in *rest.Body[PasswordInpu
 	case err != nil:
 		return nil, err
 	case was:
-		return nil, procedure.Invalidf("password.former", "这个密码以前用过。新密码不能与以前用过的最近 %d 个相同。", n)
+		return nil, procedure.Invalidf("password.former", "该密码曾被使用。新密码不得与最近 %d 个历史密码相同。", n)
 	}
 
 	return s.setPassword(ctx, who, in.Body.New)

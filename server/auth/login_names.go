@@ -25,7 +25,7 @@ const refusalStep = 500 * time.Millisecond
 const numbersPerMinute = 120
 
 var errTooManyNumbers = rest.NewProblem(http.StatusTooManyRequests, "login.busy",
-	"当前用手机号登录的人数较多，请 1 分钟后再试，或改用账号登录。").RetryIn(60)
+	"当前使用手机号登录的人数较多，请 1 分钟后再试，或改用账号登录。").RetryIn(60)
 
 // claimant is the account that somebody tries to sign in to.
 type claimant struct {

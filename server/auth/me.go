@@ -130,7 +130,7 @@ func (s *Service) switchPost(ctx context.Context, in *rest.Body[PostInput]) (*re
 		return nil, err
 	}
 	if who == nil {
-		return nil, procedure.Errorf(procedure.NotFound, "post.not_found", "您没有这个岗位，或任期已结束。")
+		return nil, procedure.Errorf(procedure.NotFound, "post.not_found", "您未担任该岗位，或任期已结束。")
 	}
 	sessionManager(ctx).Put(ctx, keyPost, who.Active.ID)
 	return s.describeSession(ctx, who)

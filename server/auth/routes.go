@@ -10,15 +10,15 @@ func (s *Service) routes() []rest.Route {
 	return []rest.Route{
 		rest.Post("/session", "login", access.Public, "登录", rest.Bind(s.login)).WithoutKey(),
 		rest.Delete("/session", "logout", access.OwnsBeforeSetup, "退出", rest.Bind(s.logout)).WithoutKey(),
-		rest.Get("/sso", "offerSSO", access.Public, "有没有统一身份认证", rest.Bind(s.offerSSO)),
+		rest.Get("/sso", "offerSSO", access.Public, "统一身份认证接入状态", rest.Bind(s.offerSSO)),
 		rest.Post("/sso/attempts", "beginSSO", access.Public, "前往统一身份认证", rest.Bind(s.beginSSO)).WithoutKey(),
-		rest.Post("/sso/session", "finishSSO", access.Public, "用统一身份认证登录", rest.Bind(s.finishSSO)).
+		rest.Post("/sso/session", "finishSSO", access.Public, "使用统一身份认证登录", rest.Bind(s.finishSSO)).
 			WithoutKey(),
-		rest.Delete("/sso/session", "leaveSSO", access.OwnsBeforeSetup, "退出，连同统一身份认证",
+		rest.Delete("/sso/session", "leaveSSO", access.OwnsBeforeSetup, "同时退出本系统和统一身份认证",
 			rest.Bind(s.leaveSSO)).WithoutKey(),
-		rest.Post("/workplace/attempts", "beginWorkplace", access.Public, "开始在企业微信或钉钉里登录",
+		rest.Post("/workplace/attempts", "beginWorkplace", access.Public, "发起企业微信或钉钉登录",
 			rest.Bind(s.beginWorkplace)).WithoutKey(),
-		rest.Post("/workplace/session", "finishWorkplace", access.Public, "用企业微信或钉钉登录",
+		rest.Post("/workplace/session", "finishWorkplace", access.Public, "使用企业微信或钉钉登录",
 			rest.Bind(s.finishWorkplace)).WithoutKey(),
 		rest.Get("/session/notice", "signInNotice", access.Public, "登录前的个人信息告知", rest.Bind(s.signInNotice)),
 		rest.Get("/session", "me", access.OwnsBeforeSetup, "当前用户", rest.Bind(s.getMe)),

@@ -148,7 +148,7 @@ func (s *Service) MayHaveSession(r *http.Request) error {
 		return nil
 	}
 	return procedure.Errorf(procedure.Forbidden, "auth.insecure",
-		"当前连接未加密，不能登录。请改用 https:// 开头的地址。")
+		"当前连接未加密，无法登录。请改用 https:// 开头的地址。")
 }
 
 func sessionManager(ctx context.Context) *scs.SessionManager {

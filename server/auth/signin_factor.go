@@ -18,9 +18,9 @@ const maxCodes = 100
 var (
 	errCodeNeeded = rest.NewProblem(http.StatusUnauthorized, "login.code", "请输入手机上的动态口令。")
 	errCodeWrong  = rest.NewProblem(http.StatusUnauthorized, "login.code_wrong",
-		"动态口令不正确，或者已经用过。请等手机上换了新的 6 位数字再输入。")
+		"动态口令不正确或已使用。请待手机上的 6 位数字更新后重新输入。")
 	errFactorLost = procedure.Conflictf("factor.lost",
-		"系统更换过密钥，您的动态口令已经失效。请联系系统管理员清除后重新设置。")
+		"系统已更换密钥，您的动态口令已失效。请联系系统管理员清除后重新设置。")
 )
 
 // checkSecondFactor verifies and consumes the code of a user who has a second factor, and refuses an empty code.
@@ -118,7 +118,7 @@ func (s *Service) startFactor(ctx context.Context, in *rest.Body[FactorCode]) (*
 	}
 	if !ok {
 		return nil, procedure.Invalidf("factor.code",
-			"动态口令不正确。请核对手机的时间是否准确，再输入手机上现在的 6 位数字。")
+			"动态口令不正确。请核对手机的时间是否准确，再输入手机上当前显示的 6 位数字。")
 	}
 
 	return rest.Answer(Recoveries{Codes: codes}), s.updatePendingSetup(ctx)
@@ -134,7 +134,7 @@ func (s *Service) renewRecoveryCodes(ctx context.Context, _ *rest.None) (*rest.R
 		return nil, err
 	}
 	if !f.On() {
-		return nil, procedure.Errorf(procedure.NotFound, "factor.none", "您没有设置动态口令。")
+		return nil, procedure.Errorf(procedure.NotFound, "factor.none", "您尚未设置动态口令。")
 	}
 	codes := newRecoveryCodes()
 	return rest.Answer(Recoveries{Codes: codes}), s.Logins.SetRecoveryCodes(ctx, access.From(ctx).User.ID, codes)
@@ -149,7 +149,7 @@ func (s *Service) dropFactor(ctx context.Context, _ *rest.None) (*rest.Done, err
 		return nil, err
 	}
 	if needed {
-		return nil, procedure.Conflictf("factor.needed", "您的岗位必须使用动态口令，不能停用。换了手机请重新设置。")
+		return nil, procedure.Conflictf("factor.needed", "您的岗位必须使用动态口令，不得停用。如更换手机，请重新设置。")
 	}
 	if err := s.RequireProof(ctx); err != nil {
 		return nil, err

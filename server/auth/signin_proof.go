@@ -34,17 +34,17 @@ func (s *Service) RequireProof(ctx context.Context) error {
 		return nil
 	}
 	if f.On() {
-		return rest.NewProblem(http.StatusForbidden, "proof.code", "为了确认是您本人，请输入动态口令。")
+		return rest.NewProblem(http.StatusForbidden, "proof.code", "为验证您的身份，请输入动态口令。")
 	}
 	if r, err := s.SignInRules(ctx); err != nil || !r.Again {
 		return err
 	}
 	if isSSOSession(ctx) { // the user may have no password
 		return rest.NewProblem(http.StatusForbidden, "proof.signin",
-			"为了确认是您本人，请退出后重新登录，再做一次。设置了动态口令就不用退出。")
+			"为验证您的身份，请重新登录后再次操作。设置动态口令后可免去重新登录。")
 	}
 
-	return rest.NewProblem(http.StatusForbidden, "proof.password", "为了确认是您本人，请输入密码。")
+	return rest.NewProblem(http.StatusForbidden, "proof.password", "为验证您的身份，请输入密码。")
 }
 
 // RequireProofForPost is RequireProof for a change to one of the three separated posts (三员). Other roles pass.

@@ -67,7 +67,7 @@ func (s *Service) saveSignInRules(ctx context.Context, in *rest.Body[SignInRules
 
 	yes := map[bool]string{true: "是", false: "否"}
 	said := fmt.Sprintf(
-		"必须使用动态口令：%s；密码有效 %d 天；不能再用最近 %d 个；新账号先改密码：%s；重要操作再输密码：%s",
+		"必须使用动态口令：%s；密码有效 %d 天；不得使用最近 %d 个历史密码；新账号须修改密码：%s；重要操作须验证密码：%s",
 		yes[r.Factor], r.Days, r.Previous, yes[r.Initial], yes[r.Again],
 	)
 

@@ -55,9 +55,9 @@ const (
 
 var (
 	errSSOFailed = rest.NewProblem(http.StatusUnauthorized, "sso.failed",
-		"统一身份认证没有通过，或者已经过时。请重新登录。")
+		"统一身份认证未通过或已超时，请重新登录。")
 	errSSODown = procedure.Conflictf("sso.down",
-		"统一身份认证现在连不上。请用本系统的账号和密码登录；没有密码的，请系统管理员重置。")
+		"暂时无法连接统一身份认证。请使用本系统的账号和密码登录；如无密码，请联系系统管理员重置。")
 	loginName = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._-]{1,63}$`)
 )
 
@@ -208,7 +208,7 @@ func (s *Service) findOrBindAccount(ctx context.Context, who sso.Identity) (stri
 		u.Name, err = rest.RequireName(who.Name)
 	case missing || u.Disabled:
 		err = procedure.Errorf(procedure.Forbidden, "sso.no_account",
-			"本系统没有您的账号（%s），或者已经停用。请联系系统管理员。", login)
+			"您的账号（%s）在本系统中不存在或已停用，请联系系统管理员。", login)
 	}
 
 	if err != nil {

@@ -28,17 +28,17 @@ func (s *Service) accountIDForLogin(ctx context.Context, login string) (string, 
 	}
 	if login == "" {
 		return "", procedure.Errorf(procedure.Forbidden, "sso.login",
-			"统一身份认证没有给出登录名。请运维人员核对 GONGZHI_OIDC_LOGIN_CLAIM。")
+			"统一身份认证未提供登录名。请运维人员核对 GONGZHI_OIDC_LOGIN_CLAIM。")
 	}
 	if !loginName.MatchString(login) {
 		return "", procedure.Errorf(procedure.Forbidden, "sso.login",
-			"统一身份认证的登录名「%.254s」还没有绑定本系统的账号。请把它告诉系统管理员。", login)
+			"统一身份认证的登录名「%.254s」尚未绑定本系统的账号。请将该登录名告知系统管理员。", login)
 	}
 
 	other, _, err := s.Logins.AssignedLogin(ctx, folded)
 	if err == nil && other != "" {
 		err = procedure.Conflictf("sso.taken",
-			"账号 %s 绑定的是统一身份认证里的另一个登录名。确实是您的，请系统管理员重新绑定。", folded)
+			"账号 %s 已绑定统一身份认证的其他登录名。如确为您的账号，请联系系统管理员重新绑定。", folded)
 	}
 
 	return folded, err

@@ -58,7 +58,7 @@ func workplaceState(secret string) string {
 func (s *Service) workplaceEntry(ctx context.Context, secret string) (workplace.Entry, error) {
 	if s.Workplace == nil {
 		return workplace.Entry{}, procedure.Conflictf("workplace.off",
-			"本系统没有接入企业微信或者钉钉。请用账号和密码登录。")
+			"本系统未接入企业微信或钉钉，请使用账号和密码登录。")
 	}
 	return s.Workplace.Entry(s.Proxies.Origin(ctx, "")+"/login/workplace", workplaceState(secret)),
 		s.MayHaveSession(rest.RequestOf(ctx))
@@ -77,7 +77,7 @@ func (s *Service) finishWorkplace(ctx context.Context, in *rest.Body[SSOInput]) 
 }
 
 var errWorkplaceFailed = rest.NewProblem(http.StatusUnauthorized, "workplace.failed",
-	"这次登录已经过时，或者不是在这个页面上发起的。请再试一次。")
+	"本次登录已超时或并非从本页面发起，请重试。")
 
 // authenticateWorkplace redeems the app's authorisation code and starts a pending session. It limits the
 // attempts per address.
@@ -96,7 +96,7 @@ func (s *Service) authenticateWorkplace(ctx context.Context, in SSOInput) error 
 	allowed, err := s.Throttle(ctx, minute, s.Proxies.Client(rest.RequestOf(ctx)), LockFor, workplaceAttempts)
 	if err != nil || !allowed {
 		return cmp.Or(err, error(rest.NewProblem(http.StatusTooManyRequests, "workplace.busy",
-			"这一分钟登录的人太多。请过一分钟再试，或者用账号和密码登录。").RetryIn(60)))
+			"当前登录人数过多，请 1 分钟后重试，或使用账号和密码登录。").RetryIn(60)))
 	}
 
 	user, err := s.findWorkplaceUser(ctx, in.Grant)
@@ -131,22 +131,22 @@ func (s *Service) findWorkplaceUser(ctx context.Context, code string) (u record.
 	case err == nil:
 	case class == workplace.Outsider:
 		return forbid("workplace.outsider",
-			"您不是本单位%s的成员，上下游或者互联企业的账号也不能登录。请在%[1]s里切换到本单位再打开，或者用账号和密码登录。",
+			"您不是本单位%s的成员，上下游或互联企业的账号也无法登录。请在%[1]s中切换至本单位后打开，或使用账号和密码登录。",
 			vendor)
 	case class == workplace.NoMember:
 		return forbid("workplace.no_member",
-			"您的%s账号已经停用，或者不在这个应用的可见范围里。请联系本单位的%[1]s管理员，或者用账号和密码登录。",
+			"您的%s账号已停用或不在本应用的可见范围内。请联系本单位的%[1]s管理员，或使用账号和密码登录。",
 			vendor)
 	case class == workplace.BadCode:
 		return u, errWorkplaceFailed
 	default:
 		s.Logger.WarnContext(ctx, "workplace app", "error", err)
-		reason := vendor + "没有回答"
+		reason := vendor + "未响应"
 		if failure := (*workplace.Error)(nil); errors.As(err, &failure) {
 			reason = failure.Reason
 		}
 		return u, procedure.Conflictf("workplace.down",
-			"现在不能用%s登录（%s）。请先用账号和密码登录，并把这句话告诉运维人员。", vendor, reason)
+			"暂时无法使用%s登录（%s）。请使用账号和密码登录，并将本提示告知运维人员。", vendor, reason)
 	}
 
 	login, err := s.WorkplaceAccounts.WorkplaceUser(ctx, account)
@@ -155,11 +155,11 @@ func (s *Service) findWorkplaceUser(ctx context.Context, code string) (u record.
 	}
 	if login == "" {
 		return forbid("workplace.no_account",
-			"您的%s账号「%.64s」还没有填在本系统的账号上。请把它告诉系统管理员；他已经填了的，可能还在等复核。已经有账号和密码的，可以先用它登录。",
+			"您的%s账号「%.64s」尚未关联本系统账号，请告知系统管理员；如管理员已填写，可能尚待复核。您也可使用已有的账号和密码登录。",
 			vendor, account)
 	}
 	if u, _, err = s.Reader.UserByLogin(ctx, login); err == nil && u.Disabled {
-		return forbid("workplace.disabled", "您在本系统的账号 %s 已经停用。还要使用的，请联系系统管理员。", login)
+		return forbid("workplace.disabled", "您在本系统的账号 %s 已停用。如需继续使用，请联系系统管理员。", login)
 	}
 
 	return u, err

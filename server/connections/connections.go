@@ -57,11 +57,11 @@ func (s *Service) listConnections(ctx context.Context, _ *rest.None) (*rest.Repl
 func (s *Service) describeProblem(c record.Connection, accounts []ConnectionAccount) string {
 	switch refused := s.Caller.Check(c.URL); {
 	case c.Lost:
-		return "地址和密钥已不能解密，请重新填写。"
+		return "地址和密钥已无法解密，请重新填写。"
 	case c.URL != "" && refused != nil:
-		return fmt.Sprintf("接收地址不能使用：%s。", refused)
+		return fmt.Sprintf("接收地址无法使用：%s。", refused)
 	case c.Account != "" && !hasAccount(accounts, c.Account):
-		return "答复用的账号已经停用，或者不能办理待办。等它答复的环节只交给跟进的岗位。"
+		return "答复账号已停用或无权办理待办，待其答复的环节仅交由跟进岗位办理。"
 	}
 	return ""
 }
@@ -146,14 +146,14 @@ func (s *Service) createConnection(
 	case err != nil:
 		return nil, err
 	case c.District == "":
-		return nil, procedure.Conflictf("connection.district", "外部系统由各区自己登记，请用区里的系统管理岗位。")
+		return nil, procedure.Conflictf("connection.district", "外部系统由各区自行登记，请使用区级系统管理岗位。")
 	case c.Name == "" || utf8.RuneCountInString(c.Name) > maxName ||
 		strings.ContainsFunc(c.Name, func(r rune) bool { return !unicode.IsGraphic(r) }):
 		return nil, procedure.Invalidf("connection.name", "请填写名称，最多 %d 字。", maxName)
 	case slices.ContainsFunc(all, func(o record.Connection) bool { return strings.EqualFold(o.Name, c.Name) }):
-		return nil, procedure.Conflictf("connection.twice", "已经登记过「%s」，请换一个名称，或者修改原来的。", c.Name)
+		return nil, procedure.Conflictf("connection.twice", "「%s」已登记，请更换名称或修改原登记信息。", c.Name)
 	case len(all) >= maxConnections:
-		return nil, procedure.Conflictf("connection.many", "一个区最多登记 %d 个外部系统，请先删除不用的。",
+		return nil, procedure.Conflictf("connection.many", "每个区最多登记 %d 个外部系统，请先删除不再使用的系统。",
 			maxConnections)
 	}
 
@@ -202,7 +202,7 @@ func (s *Service) deleteConnection(ctx context.Context, in *rest.IDPath) (*rest.
 	}
 	if names := procedureNamesUsing(inUse, c.Name); len(names) > 0 {
 		return nil, procedure.Conflictf("connection.used",
-			"「%s」或者它在办的办件还用着「%s」，不能删除。不想再发送的，可以停用。",
+			"「%s」或其在办件仍在使用「%s」，无法删除。如需停止发送，可将其停用。",
 			strings.Join(names, "」「"), c.Name)
 	}
 	return &rest.Done{}, s.Store.DeleteConnection(ctx, c, auditEntry("删除外部系统", c, c))

@@ -54,19 +54,19 @@ func (s *Service) Module() module.Module {
 			rest.Post("/connections", "createConnection", access.Administers, "登记外部系统",
 				rest.Once(s.createConnection)).WithSecretBody().
 				Described(
-					"有接收地址的，回答里的 secret 是签名密钥，只给这一次。地址的主机须在 GONGZHI_WEBHOOK_HOSTS 里。",
+					"填写接收地址时，响应中的 secret 为签名密钥，仅返回一次。地址的主机须列入 GONGZHI_WEBHOOK_HOSTS。",
 				),
 			rest.Put("/connections/{id}", "saveConnection", access.Administers, "修改外部系统",
 				rest.Once(s.changeConnection)).WithSecretBody().
 				Described(
-					"名称不能改。token 不写就不变，从不读出；换了主机须重新给。正在重发的办件下一次就用新的设置。",
+					"名称不可修改。token 未提供时不变，且不可读取；更换主机后须重新提供。正在重发的办件下次发送时使用新设置。",
 				),
 			rest.Delete("/connections/{id}", "deleteConnection", access.Administers, "删除外部系统",
 				rest.Once(s.deleteConnection)).
-				Described("现行的事项或者在办的办件还用着的，409 connection.used。"),
-			rest.Post("/connections/{id}/trial", "tryConnection", access.Administers, "给外部系统发一条测试消息",
+				Described("现行事项或在办件仍在使用时，返回 409 connection.used。"),
+			rest.Post("/connections/{id}/trial", "tryConnection", access.Administers, "向外部系统发送测试消息",
 				rest.Once(s.sendTestMessage)).
-				Described("发一条 type 为 connection.test 的消息，最多等 15 秒，当场回答收到没有。"),
+				Described("发送一条 type 为 connection.test 的消息，最多等待 15 秒，同步返回送达结果。"),
 		},
 	}
 }

@@ -36,17 +36,17 @@ func (s *Service) changedConnection(
 
 	switch {
 	case c.URL == "" && c.Account == "":
-		return c, procedure.Invalidf("connection.empty", "接收地址和答复用的账号至少要有一个。")
+		return c, procedure.Invalidf("connection.empty", "接收地址和答复账号须至少填写一项。")
 	case c.Account != "" && c.Account != old.Account && !hasAccount(accounts, c.Account):
 		return c, procedure.Invalidf("connection.account",
-			"本区「系统对接 › 接入」里没有这个账号，或者它已经停用、不能办理待办。")
+			"本区「系统对接 › 接入」中无此账号，或该账号已停用、无权办理待办。")
 	case strings.ContainsFunc(c.Token, func(r rune) bool { return r <= ' ' || r > '~' }):
-		return c, procedure.Invalidf("connection.token", "令牌只能有英文字母、数字和半角符号，中间不能有空格。")
+		return c, procedure.Invalidf("connection.token", "令牌仅可包含英文字母、数字和半角符号，不得含有空格。")
 	case c.URL == "":
 		c.Endpoint = record.Endpoint{}
 	case c.Token != "" && change.Token == nil && origin(c.URL) != origin(old.URL):
 		return c, procedure.Invalidf("connection.token",
-			"换了主机，原来的令牌不会发给它。请重新填写令牌，或者不再使用令牌。")
+			"主机已更换，原令牌不会发送至新主机。请重新填写令牌，或勾选「不再使用令牌」。")
 	case c.Secret == "" || change.NewSecret:
 		c.Secret = webhook.NewSecret()
 	}
@@ -68,13 +68,13 @@ func (s *Service) checkAddress(address string) error {
 	switch {
 	case err != nil || u.Host == "" || strings.ContainsAny(address, " \u3000#"):
 		return procedure.Invalidf("connection.url",
-			"接收地址须是完整的网址，如 https://12345.example.cn/orders，用半角符号，不带空格和 #。")
+			"接收地址须为完整的网址，如 https://12345.example.cn/orders，使用半角符号，不含空格和 #。")
 	case u.User != nil:
-		return procedure.Invalidf("connection.url", "接收地址里不能写用户名和密码。对方要凭据的，请填在令牌里。")
+		return procedure.Invalidf("connection.url", "接收地址不得包含用户名和密码。如对方要求凭据，请填入令牌。")
 	}
 	if err := s.Caller.Check(address); err != nil {
 		return procedure.Invalidf("connection.url",
-			"接收地址不能使用：%s。请运维人员把 %s 列入 GONGZHI_WEBHOOK_HOSTS。", err, origin(address))
+			"接收地址无法使用：%s。请运维人员将 %s 列入 GONGZHI_WEBHOOK_HOSTS。", err, origin(address))
 	}
 	return nil
 }
@@ -98,10 +98,10 @@ func auditEntry(what string, old, c record.Connection) record.AuditEntry {
 	}
 	secret := map[bool]string{true: "已更换", false: "已清除"}
 	state := map[bool]string{true: "停用", false: "启用"}
-	note(c.URL != old.URL, "接收地址（只记主机）", origin(old.URL), origin(c.URL))
+	note(c.URL != old.URL, "接收地址（仅记录主机）", origin(old.URL), origin(c.URL))
 	note(c.Secret != old.Secret, "签名密钥", "", secret[c.Secret != ""])
 	note(c.Token != old.Token, "令牌", "", secret[c.Token != ""])
-	note(c.Account != old.Account, "答复用的账号", old.Account, c.Account)
+	note(c.Account != old.Account, "答复账号", old.Account, c.Account)
 	note(c.Disabled != old.Disabled, "状态", state[old.Disabled], state[c.Disabled])
 	return e
 }

@@ -54,7 +54,7 @@ func (s *Service) Module() module.Module {
 		Object: policy.Visible,
 	}
 
-	sweep := jobs.Job{Name: "feedback", Title: "投诉建议的到期删除", Every: sweepEvery, AtStart: true, Run: s.Sweep}
+	sweep := jobs.Job{Name: "feedback", Title: "删除到期的投诉建议", Every: sweepEvery, AtStart: true, Run: s.Sweep}
 	schemas := rest.Schemas{Aliases: []rest.Alias{rest.EnumOf[record.FeedbackDesk]()}}
 	duties := []awaited.DutySource{{Roles: answers.Roles, List: s.listDuties}}
 
@@ -65,19 +65,19 @@ func (s *Service) Module() module.Module {
 		Jobs:    []jobs.Job{sweep},
 		Routes: []rest.Route{
 			rest.Get("/me/feedback", "ownFeedback", access.Owns, "我的投诉建议", rest.Bind(s.listOwn)),
-			rest.Get("/me/feedback/desks", "feedbackDesks", access.Owns, "投诉建议可以交给谁", rest.Bind(s.listDesks)),
+			rest.Get("/me/feedback/desks", "feedbackDesks", access.Owns, "投诉建议的受理方", rest.Bind(s.listDesks)),
 			rest.Post("/me/feedback", "writeFeedback", access.Owns, "提交投诉建议", rest.Once(s.createFeedback)).
 				Creating().
-				Described("没有人能答复 409 feedback.nobody；24 小时内超过 5 条 409 feedback.daily；同一方已有 10 条没有答复 409 feedback.waiting。"),
+				Described("无人可答复时返回 409 feedback.nobody；24 小时内超过 5 条返回 409 feedback.daily；同一受理方已有 10 条未答复返回 409 feedback.waiting。"),
 			rest.Delete("/me/feedback/{id}", "withdrawFeedback", access.Owns, "撤回投诉建议",
 				rest.Once(s.withdrawFeedback)).
-				Described("只对还没有答复的。内容随即删除。"),
+				Described("仅限尚未答复的投诉建议，撤回后内容随即删除。"),
 			rest.Get("/feedback", "receivedFeedback", answers, "收到的投诉建议", rest.Bind(s.listReceived)).
-				Described("不含本人写的和要求本人回避的。待答复的，等得最久的在前。"),
-			rest.Get("/feedback/count", "feedbackCount", answers, "待答复的投诉建议有几条",
+				Described("不含本人提交或要求本人回避的投诉建议。待答复的按等待时长降序排列。"),
+			rest.Get("/feedback/count", "feedbackCount", answers, "待答复的投诉建议数量",
 				rest.Bind(s.countUnansweredReceived)),
 			rest.Post("/feedback/{id}/answer", "answerFeedback", answers, "答复投诉建议", rest.Once(s.answerFeedback)).
-				Described("只答复一次，不能修改（409 feedback.closed）。"),
+				Described("仅可答复一次，不可修改（409 feedback.closed）。"),
 		},
 	}
 }

@@ -73,7 +73,7 @@ type listReply = rest.Reply[record.Page[FeedbackView]]
 // cleanText trims a text, and refuses one without a letter or digit.
 func cleanText(text string) (string, error) {
 	if !strings.ContainsFunc(text, func(r rune) bool { return unicode.IsLetter(r) || unicode.IsDigit(r) }) {
-		return "", procedure.Invalidf("feedback.blank", "请写明内容，不能只有空格或者标点。")
+		return "", procedure.Invalidf("feedback.blank", "请填写内容，不得仅含空格或标点。")
 	}
 	return strings.TrimSpace(text), nil
 }
@@ -213,7 +213,7 @@ func (s *Service) createFeedback(ctx context.Context, in *rest.Body[FeedbackInpu
 		}
 		i := slices.IndexFunc(people, func(p FeedbackReader) bool { return p.User == f.About })
 		if i < 0 {
-			return nil, procedure.Invalidf("feedback.about", "要求回避的人不是答复人，请刷新页面重新选择。")
+			return nil, procedure.Invalidf("feedback.about", "要求回避的人员不是答复人，请刷新页面重新选择。")
 		}
 		f.AboutName = people[i].Name
 	}
@@ -221,7 +221,7 @@ func (s *Service) createFeedback(ctx context.Context, in *rest.Body[FeedbackInpu
 	readers := r.readers(f)
 	if len(readers) == 0 {
 		return nil, procedure.Conflictf("feedback.nobody",
-			"除了您自己和要求回避的人，这一方没有人能答复，没有提交。请交给另一方；两方都没有人的，请直接向上级单位反映。")
+			"除您本人和回避人员外，该受理方无人可答复，未能提交。请改选另一受理方；如均无人可答复，请直接向上级单位反映。")
 	}
 
 	tell := addressToHolders(notify.Message{

@@ -62,7 +62,7 @@ func (s *Service) saveChannelPlan(
 	routes := notify.Plan{}
 	for _, r := range in.Body.Routes {
 		if _, twice := routes[r.Kind]; twice || !slices.Contains(notify.Kinds(), r.Kind) {
-			return nil, procedure.Invalidf("notify.route", "「%s」写了两次，或者不能单独设置渠道。", r.Kind.Title())
+			return nil, procedure.Invalidf("notify.route", "「%s」重复填写，或不支持单独设置渠道。", r.Kind.Title())
 		}
 		routes[r.Kind] = r.Route
 	}

@@ -123,14 +123,14 @@ func (s *Service) savePreferences(ctx context.Context, in *rest.Body[ChoiceInput
 
 	for _, ch := range c.Channels {
 		if !slices.Contains(s.Notifying.Channels, ch) {
-			return nil, procedure.Invalidf("notify.unconfigured", "%s，不能选择。请联系系统管理员。",
+			return nil, procedure.Invalidf("notify.unconfigured", "%s，无法选择。请联系系统管理员。",
 				notify.Unconfigured(ch))
 		}
 	}
 
 	if c.Wants(notify.Webhook) {
 		if err := s.Notifying.Webhook(c.URL); err != nil {
-			return nil, procedure.Invalidf(notify.CodeChoice, "机器人地址不能使用：%s。请联系系统管理员。", err.Error())
+			return nil, procedure.Invalidf(notify.CodeChoice, "机器人地址无法使用：%s。请联系系统管理员。", err.Error())
 		}
 	}
 
@@ -148,7 +148,7 @@ func (s *Service) tryRobot(ctx context.Context, _ *rest.None) (*rest.Reply[Robot
 		return nil, err
 	}
 	if !c.Wants(notify.Webhook) || s.Notifying.Robot == nil {
-		return nil, procedure.Conflictf("notify.no_robot", "还没有设置机器人，请先填写并保存。")
+		return nil, procedure.Conflictf("notify.no_robot", "尚未设置机器人，请先填写并保存。")
 	}
 
 	err = s.Notifying.Robot(ctx, notify.Parcel{
@@ -159,8 +159,8 @@ func (s *Service) tryRobot(ctx context.Context, _ *rest.None) (*rest.Reply[Robot
 		Choice: c,
 		Letter: notify.Letter{
 			Subject: "测试消息",
-			Text: "这是共治发出的测试消息。收到它，说明机器人已经设置好：" + who.User.Name +
-				"的待办、催办和到期提醒会发到这里。",
+			Text: "这是共治发出的测试消息。机器人已设置成功：" + who.User.Name +
+				"的待办、催办和到期提醒将发送至此处。",
 		},
 	})
 	if err != nil {
@@ -209,7 +209,7 @@ func templateView(k notify.Kind, edits []notify.Edit) TemplateView {
 // whose text is fixed.
 func (s *Service) getTemplate(ctx context.Context, in *MessageKindPath) (*rest.Reply[TemplateView], error) {
 	if !in.Kind.Known() {
-		return nil, procedure.Invalidf(notify.CodeTemplate, "给居民的短信文字是固定的，没有模板。")
+		return nil, procedure.Invalidf(notify.CodeTemplate, "发给居民的短信内容固定，不提供模板。")
 	}
 	edits, err := s.Notifying.Messages.NotifyTemplates(ctx)
 	return rest.Answer(templateView(in.Kind, edits)), err

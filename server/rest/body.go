@@ -34,7 +34,7 @@ func ReadBody(g *gin.Context, op *huma.Operation, now time.Time) (canonical []by
 				"请以表单文件（multipart/form-data）的方式上传。")
 		}
 		return nil, NewProblem(http.StatusUnsupportedMediaType, "input.media_type",
-			"只接受 JSON 格式（application/json）。")
+			"仅支持 JSON 格式（application/json）。")
 	}
 
 	if media == "multipart/form-data" {
@@ -49,7 +49,7 @@ func ReadBody(g *gin.Context, op *huma.Operation, now time.Time) (canonical []by
 			"提交的内容超过 256 KiB，请精简文字，或改用附件。")
 	}
 	if err != nil {
-		return nil, NewProblem(http.StatusBadRequest, "input.incomplete", "请求没有传完，请检查网络后重试。")
+		return nil, NewProblem(http.StatusBadRequest, "input.incomplete", "请求传输不完整，请检查网络后重试。")
 	}
 
 	g.Request.Body = io.NopCloser(bytes.NewReader(raw))

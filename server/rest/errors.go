@@ -128,22 +128,22 @@ func Explain(ctx context.Context, log *slog.Logger, err error) *Problem {
 	case errors.As(err, new(FileStoreError)) && !dberror.IsDiskFull(err):
 		log.ErrorContext(ctx, "the file store fails", "error", err)
 		return NewProblem(http.StatusServiceUnavailable, "files.unavailable",
-			"附件存储暂时不能用，本次操作未确认完成。请通知运维人员，以后用同一内容重试，不会重复办理。")
+			"附件存储暂不可用，本次操作未确认完成。请通知运维人员，恢复后以相同内容重试，不会重复办理。")
 	case errors.Is(err, context.DeadlineExceeded):
 		return NewProblem(http.StatusServiceUnavailable, "server.timeout",
-			"系统繁忙，未能及时完成。请稍后用同一内容重试，不会重复办理。")
+			"系统繁忙，未能及时完成。请稍后以相同内容重试，不会重复办理。")
 	case dberror.IsDiskFull(err):
 		log.ErrorContext(ctx, "the disk is full", "error", err)
 		return NewProblem(http.StatusServiceUnavailable, "server.disk_full",
-			"服务器的磁盘已满，本次操作未确认完成。请通知运维人员，以后用同一内容重试，不会重复办理。")
+			"服务器的磁盘已满，本次操作未确认完成。请通知运维人员，恢复后以相同内容重试，不会重复办理。")
 	case dberror.IsUnwritable(err):
 		log.ErrorContext(ctx, "the database cannot be written", "error", err)
 		return NewProblem(http.StatusServiceUnavailable, "server.read_only",
-			"数据库现在不能写入，本次操作未确认完成。请通知运维人员，以后用同一内容重试，不会重复办理。")
+			"数据库暂时无法写入，本次操作未确认完成。请通知运维人员，恢复后以相同内容重试，不会重复办理。")
 	case isDatabaseUnreachable(err):
 		log.WarnContext(ctx, "the database is not there", "error", err)
 		return NewProblem(http.StatusServiceUnavailable, "server.unavailable",
-			"数据库暂时连接不上，本次操作未确认完成。请稍后用同一内容重试，不会重复办理。")
+			"数据库暂时无法连接，本次操作未确认完成。请稍后以相同内容重试，不会重复办理。")
 	}
 
 	return Fault(ctx, log, err)

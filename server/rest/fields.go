@@ -11,7 +11,7 @@ import (
 const maxFields = 1 << 20
 
 var errFieldsTooLarge = NewProblem(http.StatusRequestEntityTooLarge, "input.too_large",
-	"填写的内容过长，请缩短以后重新提交。")
+	"填写的内容过长，请精简后重新提交。")
 
 // parseUpload is ParseMultipartForm with a limit on the text fields, which it normalises. Files beyond the first MiB go
 // to temporary files.

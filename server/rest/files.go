@@ -8,7 +8,7 @@ import (
 	"gongzhi/procedure"
 )
 
-var errFileName = procedure.Invalidf("file.name", "文件名无效，请改名后重新上传。")
+var errFileName = procedure.Invalidf("file.name", "文件名无效，请重命名后重新上传。")
 
 // FileName strips the folders from a file name sent by a browser. It refuses a name that is empty, hidden, too long or
 // contains control characters.
@@ -19,7 +19,7 @@ func FileName(raw string) (string, error) {
 	case name == "" || name == "/" || strings.HasPrefix(name, ".") || checkControlCharacters("", name, false) != nil:
 		return "", errFileName
 	case len([]rune(name)) > longest:
-		return "", procedure.Invalidf("file.name", "文件名过长，至多 %d 个字。", longest)
+		return "", procedure.Invalidf("file.name", "文件名过长，最多 %d 个字。", longest)
 	}
 	return name, nil
 }

@@ -164,22 +164,22 @@ func refuseFile(name string, found *mimetype.MIME) error {
 		code = "file.mismatch"
 	}
 
-	remedy := "请打开它，另存为 PDF、Word（.docx）、Excel（.xlsx）或者图片再上传；打不开的，请重新要一份。"
+	remedy := "请将文件另存为 PDF、Word（.docx）、Excel（.xlsx）或图片后上传；如无法打开，请重新获取文件。"
 	family, _, _ := strings.Cut(found.String(), "/")
 	switch {
 	case slices.Contains([]string{".zip", ".rar", ".7z", ".gz", ".tar"}, found.Extension()):
-		remedy = "压缩包请先解压，再上传里面的文件。"
+		remedy = "压缩包请先解压，再上传其中的文件。"
 	case family == "image":
-		remedy = "请把图片另存为 JPG、PNG 或者 PDF 再上传。"
+		remedy = "请将图片另存为 JPG、PNG 或 PDF 后上传。"
 	case family == "audio" || family == "video":
-		remedy = "录音、录像请另行保存，这里上传截图或者文字记录。"
+		remedy = "录音、录像请另行保存，此处请上传截图或文字记录。"
 	case found.Is(typeOLE):
-		remedy = "有打开密码的请去掉密码，或者另存为 PDF 再上传。"
+		remedy = "如文件设有打开密码，请取消密码或另存为 PDF 后上传。"
 	case extension == ".csv":
-		remedy = "请用 Excel 或 WPS 打开，另存为 .xlsx 再上传。"
+		remedy = "请用 Excel 或 WPS 打开，另存为 .xlsx 后上传。"
 	}
 
-	return procedure.Invalidf(code, "不接受这种文件：「%s」。%s", name, remedy)
+	return procedure.Invalidf(code, "不支持该文件类型：「%s」。%s", name, remedy)
 }
 
 // isText reports whether content is plain text of any kind, such as CSV or JSON. HTML and SVG are not, because browsers

@@ -50,13 +50,13 @@ func ReadForm(g *gin.Context, now time.Time, files int64) (f Form, err error) {
 		_, _ = io.Copy(io.Discard, io.LimitReader(body, maxDrained)) // the client may have disconnected
 		if files == 0 {
 			return f, NewProblem(http.StatusRequestEntityTooLarge, "input.too_large",
-				"填写的内容过长，请缩短以后重新提交。")
+				"填写的内容过长，请精简后重新提交。")
 		}
 		return f, NewProblem(http.StatusRequestEntityTooLarge, "file.too_large",
-			"上传的文件超过 20 MB，没有收下。请压缩以后重新上传；有几个文件的，要一次传齐。")
+			"文件超过 20 MB，上传失败。请压缩后重新上传；多个文件须一并上传。")
 	}
 
-	return f, NewProblem(http.StatusBadRequest, "input.malformed", "内容没有传完整，请检查网络后重试。")
+	return f, NewProblem(http.StatusBadRequest, "input.malformed", "内容传输不完整，请检查网络后重试。")
 }
 
 // readForm parses a URL-encoded or multipart form and normalises its texts.

@@ -43,7 +43,7 @@ func KeyParam() *huma.Param {
 		Name:        KeyHeader,
 		In:          "header",
 		Required:    true,
-		Description: "UUID，或 16–64 个字母、数字、下划线、连字符。同一请求重试时用同一个值。",
+		Description: "UUID，或 16–64 个字母、数字、下划线、连字符。同一请求重试时须使用相同的值。",
 		Schema:      &huma.Schema{Type: huma.TypeString, Pattern: keyPattern.String()},
 	}
 }

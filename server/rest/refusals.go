@@ -10,7 +10,7 @@ import (
 // RequireName trims the name of a unit or a person and refuses a blank one.
 func RequireName(name string) (string, error) {
 	if name = strings.TrimSpace(name); name == "" {
-		return "", procedure.Invalidf("name.blank", "请填写名称，不能只有空格。")
+		return "", procedure.Invalidf("name.blank", "请填写名称，不得仅含空格。")
 	}
 	return name, nil
 }

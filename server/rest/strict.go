@@ -146,7 +146,7 @@ func (p *parser) parse(data []byte) (any, error) {
 
 func (p *parser) parseValue(path string, depth int) (any, error) {
 	if depth > maxDepth {
-		return nil, &strictError{code: "input.depth", path: "", text: fmt.Sprintf("层级过深，至多 %d 层", maxDepth)}
+		return nil, &strictError{code: "input.depth", path: "", text: fmt.Sprintf("层级过深，最多 %d 层", maxDepth)}
 	}
 
 	t, err := p.d.Token()
@@ -250,7 +250,7 @@ func checkControlCharacters(path, s string, lines bool) error {
 		switch {
 		case lines && (r == '\n' || r == '\t'):
 		case r == '\n':
-			return &strictError{code: "input.control", path: path, text: "只能写一行，请删去换行"}
+			return &strictError{code: "input.control", path: path, text: "仅限一行，请删除换行"}
 		case r < 0x20 || (r >= 0x7f && r < 0xa0), // C0, DEL, C1
 			r == 0x2028 || r == 0x2029,                             // line and paragraph separators
 			r >= 0x202a && r <= 0x202e, r >= 0x2066 && r <= 0x2069, // direction overrides
@@ -308,7 +308,7 @@ func checkShape(tree any, t reflect.Type, path string, tag reflect.StructTag) er
 			}
 		}
 		if tag.Get("blank") == "no" && procedure.IsBlank(v) {
-			return &strictError{code: "input.short", path: path, text: "不能是空的"}
+			return &strictError{code: "input.short", path: path, text: "不能为空"}
 		}
 		if t.Kind() == reflect.String && tag.Get("text") != "file" {
 			return checkControlCharacters(path, v, tag.Get("text") == "lines")
@@ -332,7 +332,7 @@ func checkShape(tree any, t reflect.Type, path string, tag reflect.StructTag) er
 				return &strictError{
 					code: "input.unknown",
 					path: childPath(path, name),
-					text: "不认识的字段（字段名区分大小写）",
+					text: "无法识别的字段（字段名区分大小写）",
 				}
 			}
 			if err := checkShape(v[name], f.Type, childPath(path, name), f.Tag); err != nil {

@@ -22,42 +22,42 @@ var missingProperty = regexp.MustCompile(`^expected required property \S+ to be 
 
 // phrases are all messages that our schemas can cause.
 var phrases = []phrase{
-	{english: regexp.MustCompile(`^unexpected property$`), code: "input.unknown", chinese: "不认识的字段"},
-	{english: regexp.MustCompile(`^unknown query parameter$`), code: "input.unknown", chinese: "不认识的查询参数"},
-	{english: missingProperty, code: "input.required", chinese: "没有填写"},
-	{english: regexp.MustCompile(`^required \w+ parameter is missing$`), code: "input.required", chinese: "没有填写"},
+	{english: regexp.MustCompile(`^unexpected property$`), code: "input.unknown", chinese: "无法识别的字段"},
+	{english: regexp.MustCompile(`^unknown query parameter$`), code: "input.unknown", chinese: "无法识别的查询参数"},
+	{english: missingProperty, code: "input.required", chinese: "未填写"},
+	{english: regexp.MustCompile(`^required \w+ parameter is missing$`), code: "input.required", chinese: "未填写"},
 	{
 		english: regexp.MustCompile(`^(?:File required|At least one file is required)$`),
 		code:    "input.required",
-		chinese: "没有上传",
+		chinese: "未上传",
 	},
 	{english: regexp.MustCompile(`^request body is required$`), code: "input.required", chinese: "缺少内容"},
-	{english: regexp.MustCompile(`^expected length >= 1$`), code: "input.short", chinese: "不能是空的"},
+	{english: regexp.MustCompile(`^expected length >= 1$`), code: "input.short", chinese: "不能为空"},
 	{english: regexp.MustCompile(`^expected length >= (\d+)$`), code: "input.short", chinese: "至少 %s 个字"},
-	{english: regexp.MustCompile(`^expected length <= (\d+)$`), code: "input.long", chinese: "至多 %s 个字"},
+	{english: regexp.MustCompile(`^expected length <= (\d+)$`), code: "input.long", chinese: "最多 %s 个字"},
 	{english: regexp.MustCompile(`^expected array length >= (\d+)$`), code: "input.few", chinese: "至少 %s 项"},
-	{english: regexp.MustCompile(`^expected array length <= (\d+)$`), code: "input.many", chinese: "至多 %s 项"},
+	{english: regexp.MustCompile(`^expected array length <= (\d+)$`), code: "input.many", chinese: "最多 %s 项"},
 	{english: regexp.MustCompile(`^expected number >= (\S+)$`), code: "input.small", chinese: "不得小于 %s"},
 	{english: regexp.MustCompile(`^expected number <= (\S+)$`), code: "input.large", chinese: "不得大于 %s"},
 	{
 		english: regexp.MustCompile(`^expected value to be one of "(.*)"$`),
 		code:    "input.choice",
-		chinese: "只能是以下之一：%s",
+		chinese: "须为以下之一：%s",
 	},
 	{
 		english: regexp.MustCompile(`^expected string to match pattern`),
 		code:    "input.pattern",
-		chinese: "写法不符合要求",
+		chinese: "格式不符合要求",
 	},
 	{
 		english: regexp.MustCompile(`^expected string to be RFC 3339 date$`),
 		code:    "input.date",
-		chinese: "应为日期，写作 2026-09-28",
+		chinese: "应为日期，格式如 2026-09-28",
 	},
 	{
 		english: regexp.MustCompile(`^expected string to be RFC 3339 date-time$`),
 		code:    "input.time",
-		chinese: "应为时间，写作 2026-09-28T09:00:00+08:00",
+		chinese: "应为时间，格式如 2026-09-28T09:00:00+08:00",
 	},
 	{english: regexp.MustCompile(`^expected string`), code: "input.type", chinese: "应为文字"},
 	{english: regexp.MustCompile(`^(?:expected integer|invalid integer)$`), code: "input.type", chinese: "应为整数"},
@@ -102,7 +102,7 @@ func translateErrors(hc huma.Context, _ string, v any) (any, error) {
 	p := NewProblem(model.Status, "input.invalid", "填写内容有误，请按提示修改后重试。")
 	switch model.Status {
 	case http.StatusUnsupportedMediaType:
-		p = NewProblem(model.Status, "input.media_type", "只接受 JSON 格式（application/json）。")
+		p = NewProblem(model.Status, "input.media_type", "仅支持 JSON 格式（application/json）。")
 	case http.StatusInternalServerError:
 		p = NewProblem(model.Status, "server.fault", "系统出现故障，本次操作未确认完成，请稍后重试。")
 	case http.StatusRequestEntityTooLarge:

@@ -31,7 +31,7 @@ func (f FormFile) CheckSize(limit int, tooLarge error) error {
 	case len(f.Content) > limit:
 		return tooLarge
 	case len(f.Content) == 0:
-		return procedure.Invalidf("file.empty", "文件「%s」是空的。", f.Name)
+		return procedure.Invalidf("file.empty", "文件「%s」内容为空。", f.Name)
 	}
 	return nil
 }

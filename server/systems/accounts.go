@@ -19,7 +19,7 @@ import (
 
 const defaultPerMinute = 300
 
-var errNoAccount = procedure.Errorf(procedure.NotFound, "service.not_found", "没有这个对接系统。")
+var errNoAccount = procedure.Errorf(procedure.NotFound, "service.not_found", "未找到该对接系统。")
 
 // findOfficerPost returns the first post of who that has one of the roles, and whose area contains the
 // service account a.
@@ -91,9 +91,9 @@ type right struct {
 var (
 	toSee       = right{func(ServiceRights) bool { return true }, ""}
 	toChange    = right{func(r ServiceRights) bool { return r.Change }, "系统管理员"}
-	toIssue     = right{func(r ServiceRights) bool { return r.Issue }, "它的负责人"}
-	toSubscribe = right{func(r ServiceRights) bool { return r.Subscribe }, "它的负责人或者系统管理员"}
-	toOperate   = right{func(r ServiceRights) bool { return r.Operate }, "它的负责人、系统管理员或者运行监控"}
+	toIssue     = right{func(r ServiceRights) bool { return r.Issue }, "其负责人"}
+	toSubscribe = right{func(r ServiceRights) bool { return r.Subscribe }, "其负责人或系统管理员"}
+	toOperate   = right{func(r ServiceRights) bool { return r.Operate }, "其负责人、系统管理员或运行监控"}
 )
 
 // authorizeAccount loads a service account and refuses a session without the right need; an invisible account is not
@@ -113,7 +113,7 @@ func (s *Service) authorizeAccount(
 	case !sees:
 		return ctx, a, errNoAccount
 	case !need.isGranted(may):
-		return ctx, a, procedure.Errorf(procedure.Forbidden, "auth.forbidden", "「%s」的这项操作只能由%s办理。",
+		return ctx, a, procedure.Errorf(procedure.Forbidden, "auth.forbidden", "「%s」的此项操作仅限由%s办理。",
 			a.Name, need.who)
 	}
 
@@ -173,7 +173,7 @@ func (s *Service) createAccount(
 	code := strings.TrimSpace(in.Body.Code)
 	if !procedure.ValidServiceCode(code) {
 		return nil, procedure.Invalidf("service.code",
-			"代码用 2 至 32 个小写字母、数字或连字符，以字母开头，如 hotline。")
+			"代码须为 2 至 32 个小写字母、数字或连字符，以字母开头，如 hotline。")
 	}
 	a := in.Body.applyTo(record.ServiceAccount{Code: code})
 	if err := s.checkGrant(ctx, record.ServiceAccount{}, a); err != nil {
@@ -259,10 +259,10 @@ func (s *Service) checkGrant(ctx context.Context, old, a record.ServiceAccount) 
 	case len(a.Scopes) == 0:
 		return procedure.Invalidf("service.scopes", "请至少选择一项权限。")
 	case a.Has(record.ScopeStart) != (len(a.Kinds) > 0):
-		return procedure.Invalidf("service.kinds", "「发起办件」的权限和可以发起的事项要一起选择。")
+		return procedure.Invalidf("service.kinds", "「发起办件」权限和可发起的事项须同时选择。")
 	case a.Has(record.ScopeStart) && a.District == "":
 		return procedure.Invalidf("service.unit",
-			"办件要在一个区里发起，而%s不属于任何一个区。请给每个区各建一个对接系统。", unit.Name)
+			"办件须在区内发起，%s不属于任何区。请为各区分别新建对接系统。", unit.Name)
 	}
 
 	for _, kind := range a.Kinds {
@@ -271,7 +271,7 @@ func (s *Service) checkGrant(ctx context.Context, old, a record.ServiceAccount) 
 		}
 		p, known := s.Cases.Procedure(kind)
 		if !known || p.Retired || (p.District != "" && p.District != a.District) {
-			return procedure.Invalidf("service.kinds", "本区没有代码为 %.64s 的事项，或者它已经停用。", kind)
+			return procedure.Invalidf("service.kinds", "本区代码为 %.64s 的事项不存在或已停用。", kind)
 		}
 		if no := cases.CheckSystemUnit(p, unit); no != nil {
 			return procedure.Invalidf("service.kinds", "%s", no.Message)
@@ -280,7 +280,7 @@ func (s *Service) checkGrant(ctx context.Context, old, a record.ServiceAccount) 
 
 	if serves, err := s.isInOffice(ctx, a.Responsible, a); err != nil || !serves {
 		return cmp.Or[error](err,
-			procedure.Invalidf("service.responsible", "负责人须是本区在任的工作人员，账号没有停用。"))
+			procedure.Invalidf("service.responsible", "负责人须为本区在任工作人员，且账号未停用。"))
 	}
 	if err := s.requireSeparateTokenHolder(ctx, old, a); err != nil {
 		return err
@@ -297,7 +297,7 @@ func (s *Service) requireUniqueNameInDistrict(ctx context.Context, a record.Serv
 	if slices.ContainsFunc(all, func(o record.ServiceAccount) bool {
 		return o.Code != a.Code && o.District == a.District && strings.EqualFold(o.Name, a.Name)
 	}) {
-		return procedure.Conflictf("service.name_taken", "已经有一个对接系统叫「%s」。办件的经过里只写名称，请换一个。",
+		return procedure.Conflictf("service.name_taken", "对接系统「%s」已存在。办理记录仅以名称区分对接系统，请更换名称。",
 			a.Name)
 	}
 	return err
@@ -313,12 +313,12 @@ func (s *Service) requireSeparateTokenHolder(ctx context.Context, old, a record.
 	me, now := access.From(ctx).User.ID, s.Clock.Engine()
 	if a.Responsible == me {
 		return procedure.Conflictf("service.own",
-			"定权限的人不能同时掌握令牌，负责人不能是您本人。请指定使用这个系统的单位的同事。")
+			"权限设置人不得同时持有令牌，您本人不得担任负责人。请指定该系统使用单位的人员。")
 	}
 	tokens, err := s.Store.ServiceTokens(ctx, old.Code)
 	if slices.ContainsFunc(tokens, func(t record.ServiceToken) bool { return t.Issuer == me && t.ValidAt(now) }) {
 		return procedure.Conflictf("service.own",
-			"定权限的人不能同时掌握令牌。您签发的令牌还有效，请先吊销它，或者请另一位系统管理员修改。")
+			"权限设置人不得同时持有令牌。您签发的令牌仍有效，请先吊销，或由另一位系统管理员修改。")
 	}
 	return err
 }

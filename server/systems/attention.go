@@ -72,7 +72,7 @@ func (s *Service) inspect(ctx context.Context, a record.ServiceAccount) (Service
 		concerns = append(concerns, concern{
 			cause:    "responsible",
 			incident: true,
-			text:     "的负责人" + a.ResponsibleName + "已离任或者账号已停用，请系统管理员另行指定",
+			text:     "的负责人" + a.ResponsibleName + "已离任或账号已停用，请系统管理员另行指定",
 		})
 	}
 
@@ -80,7 +80,7 @@ func (s *Service) inspect(ctx context.Context, a record.ServiceAccount) (Service
 		concerns = append(concerns, concern{
 			cause:    "overdue",
 			occasion: s.Clock.Today(),
-			text:     fmt.Sprintf("有 %d 件办件超过期限还没有答复，请联系对方", tasks.Red),
+			text:     fmt.Sprintf("有 %d 件办件超期未答复，请联系对方", tasks.Red),
 		})
 	}
 
@@ -123,25 +123,25 @@ func tokenConcerns(a record.ServiceAccount, tokens []record.ServiceToken, now ti
 	case len(valid) == 0 && len(tokens) > 0 && tokens[0].Revoked == nil:
 		return []concern{{
 			cause:    "token",
-			text:     "的令牌已经到期，它调用不了本系统，请负责人签发新的",
+			text:     "的令牌已到期，无法调用本系统，请负责人重新签发",
 			incident: true,
 			occasion: "expired." + tokens[0].ID,
 		}}
 	case len(valid) == 0 && len(tokens) > 0:
 		return []concern{{
 			cause:    "token",
-			text:     "的令牌已经吊销，它调用不了本系统。请负责人签发新的；不再对接的，请系统管理员停用",
+			text:     "的令牌已吊销，无法调用本系统。请负责人重新签发；如不再对接，请系统管理员停用",
 			incident: true,
 			occasion: "revoked." + tokens[0].ID,
 		}}
 	case len(valid) == 0:
-		return []concern{{cause: "token", text: "还没有可用的令牌，要调用本系统的，请负责人签发", occasion: "none"}}
+		return []concern{{cause: "token", text: "暂无可用令牌，如需调用本系统，请负责人签发", occasion: "none"}}
 	}
 
 	if i := slices.IndexFunc(valid, func(t record.ServiceToken) bool { return t.Issuer != a.Responsible }); i >= 0 {
 		found = append(found, concern{
 			cause:    "issuer",
-			text:     "有一个令牌是原来的负责人" + valid[i].IssuerName + "签发的，请换用新的，再吊销它",
+			text:     "有一个令牌由原负责人" + valid[i].IssuerName + "签发，请更换新令牌后将其吊销",
 			occasion: valid[i].ID,
 		})
 	}
@@ -158,9 +158,9 @@ func tokenConcerns(a record.ServiceAccount, tokens []record.ServiceToken, now ti
 	if left > min(firstWarning, lifetime/3) {
 		return found
 	}
-	advice := "请负责人签发新的，交给对方换用"
+	advice := "请负责人签发新令牌，交对方更换"
 	if current.ID != valid[0].ID {
-		advice = "对方还没有换用新的，请催对方更换"
+		advice = "对方尚未使用新令牌，请提醒对方更换"
 	}
 
 	return append(found, concern{
@@ -182,14 +182,14 @@ func pushConcerns(v SubscriptionView, now time.Time) []concern {
 	c := concern{cause: "push." + v.ID, incident: true, occasion: calendar.DateOf(now).String()}
 	switch {
 	case v.State == record.SubscriptionGone:
-		c.text, c.occasion = "的订阅已停止："+host+" 回答 410，不再接收。还要推送的请恢复，不要的请删除", "gone"
+		c.text, c.occasion = "的订阅已停止："+host+" 返回 410，不再接收。如需继续推送，请恢复订阅，否则请删除", "gone"
 	case v.State == record.SubscriptionPaused:
 		return nil
 	case v.Failed > 0:
-		c.text = fmt.Sprintf("有 %d 个事件多次推送到 %s 都不成功（%s），已经放弃。排除原因以后请重发",
+		c.text = fmt.Sprintf("有 %d 个事件多次推送至 %s 均失败（%s），已放弃。请排除故障后重发",
 			v.Failed, host, v.Cause)
 	case v.Failing > 0:
-		c.text = fmt.Sprintf("有 %d 个事件推送不到 %s（%s），正在重试", max(v.Failing, v.Waiting), host, v.Cause)
+		c.text = fmt.Sprintf("有 %d 个事件无法推送至 %s（%s），正在重试", max(v.Failing, v.Waiting), host, v.Cause)
 	default:
 		return nil
 	}

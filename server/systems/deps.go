@@ -129,28 +129,28 @@ func (s *Service) routes() []rest.Route {
 	const account, subscription = "/service-accounts/{code}", "/service-accounts/{code}/subscriptions/{id}"
 	return []rest.Route{
 		rest.Get("/events", "events", access.Sees, "办件事件", rest.Bind(s.readFeed)).ForSystems(record.Scopes()...).
-			Described("先发生的在前。把 next 作为下一次的 after，就不会遗漏；more 为真时马上再读，否则过几秒再读。"),
+			Described("按发生顺序排列。将 next 作为下次请求的 after 可避免遗漏；more 为真时立即继续读取，否则间隔数秒后读取。"),
 
 		rest.Get("/service-accounts", "serviceAccounts", access.Sees, "对接系统", rest.Bind(s.listAccounts)).
-			Described("系统管理、运行监控、审计看到本区的，其他人看到自己负责的。"),
+			Described("系统管理、运行监控、审计可查看本区的对接系统，其他人员可查看本人负责的系统。"),
 		rest.Post("/service-accounts", "createServiceAccount", access.Administers, "新建对接系统",
 			rest.Once(s.createAccount)).
-			Described("三员分立以后，负责人不能是操作的系统管理员本人，409 service.own。"),
+			Described("三员分立后，负责人不得为执行操作的系统管理员本人，否则返回 409 service.own。"),
 		rest.Put(account, "changeServiceAccount", access.Administers, "修改、停用对接系统", rest.Once(s.changeAccount)),
 		rest.Post(account+"/tokens", "issueToken", access.Sees, "签发令牌", rest.Bind(s.issueToken)).WithoutKey().
-			Described("只有负责人能签发。令牌只在这个回答里出现一次。"),
+			Described("仅负责人可签发。令牌仅在本次响应中返回。"),
 		rest.Delete(account+"/tokens/{id}", "revokeToken", access.Sees, "吊销令牌", rest.Once(s.revokeToken)),
 
 		rest.Post(account+"/subscriptions", "subscribe", access.Sees, "订阅办件事件", rest.Bind(s.subscribe)).
 			WithoutKey().
-			Described("从现在起推送。签名密钥只在这个回答里出现一次。"),
+			Described("订阅后即开始推送。签名密钥仅在本次响应中返回。"),
 		rest.Put(subscription, "changeSubscription", access.Sees, "修改、暂停订阅", rest.Once(s.changeSubscription)).
 			WithSecretBody().
-			Described("没写的不变。暂停期间的事件在恢复以后补发。"),
+			Described("未提供的字段不变。暂停期间的事件在恢复后补发。"),
 		rest.Delete(subscription, "unsubscribe", access.Sees, "删除订阅", rest.Once(s.unsubscribe)),
 		rest.Post(subscription+"/secret", "rotateSecret", access.Sees, "更换签名密钥", rest.Bind(s.rotateSecret)).
 			WithoutKey().
-			Described("此后 24 小时，每次推送带新旧两个签名。"),
+			Described("此后 24 小时内，每次推送均附带新旧两个签名。"),
 		rest.Post(subscription+"/ping", "pingSubscription", access.Sees, "发送测试事件", rest.Once(s.queueTestEvent)),
 		rest.Get(subscription+"/deliveries", "pushes", access.Sees, "推送记录", rest.Bind(s.listPushes)),
 		rest.Post(subscription+"/resend", "resendPushes", access.Sees, "重发事件", rest.Once(s.resendPushes)),

@@ -39,7 +39,7 @@ func (s *Service) parseCursor(ctx context.Context, cursor string) (int64, error)
 	}
 	n, err := strconv.ParseInt(cmp.Or(cursor, "0"), 10, 64)
 	if err != nil || n < 0 {
-		return 0, procedure.Invalidf("cursor.invalid", "after 应是上一次回答里的 next，或者 now。")
+		return 0, procedure.Invalidf("cursor.invalid", "after 应为上次响应中的 next，或 now。")
 	}
 	return n, nil
 }
@@ -48,7 +48,7 @@ func checkEventTypes(types []procedure.EventType) error {
 	for _, t := range types {
 		if !events.IsKnownType(t) {
 			known := slicex.Map(events.Kinds(), func(k events.EventKind) string { return string(k.Type) })
-			return procedure.Invalidf("event.type", "%.40s 不是可以选择的事件。可以选：%s。",
+			return procedure.Invalidf("event.type", "%.40s 不是可选事件。可选事件：%s。",
 				t, strings.Join(known, "、"))
 		}
 	}
@@ -62,13 +62,13 @@ func (s *Service) checkReceiver(address string) error {
 	switch {
 	case err != nil || u.Hostname() == "" || (u.Scheme != "https" && u.Scheme != "http") ||
 		strings.ContainsAny(address, " \u3000#"):
-		return procedure.Invalidf("subscription.url", "接收地址应是以 https:// 开头的完整网址，不带空格和 #。")
+		return procedure.Invalidf("subscription.url", "接收地址应为以 https:// 开头的完整网址，不含空格和 #。")
 	case u.User != nil:
-		return procedure.Invalidf("subscription.url", "接收地址里不要写账号和密码：对方凭签名确认推送来自本系统。")
+		return procedure.Invalidf("subscription.url", "接收地址不得包含账号和密码，对方凭签名确认推送来自本系统。")
 	}
 	if err := s.Hosts.Check(address); err != nil {
 		return procedure.Invalidf("subscription.host",
-			"不能推送到 %s：%s。允许的主机由运维人员写在 GONGZHI_WEBHOOK_HOSTS 里。", u.Host, err.Error())
+			"无法推送至 %s：%s。允许的主机由运维人员在 GONGZHI_WEBHOOK_HOSTS 中配置。", u.Host, err.Error())
 	}
 	return nil
 }
@@ -183,7 +183,7 @@ func (s *Service) authorizeSending(ctx context.Context, in PartPath) (context.Co
 	case a.Disabled:
 		return ctx, procedure.Conflictf("service.disabled", "「%s」已停用，不推送事件。", a.Name)
 	case sub.State != record.SubscriptionActive:
-		return ctx, procedure.Conflictf("subscription.paused", "这个订阅没有在推送，请先恢复。")
+		return ctx, procedure.Conflictf("subscription.paused", "该订阅已停止推送，请先恢复。")
 	}
 	return ctx, nil
 }

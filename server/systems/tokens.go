@@ -24,11 +24,11 @@ func (s *Service) issueToken(ctx context.Context, in *accountInput[NewToken]) (*
 		return nil, err
 	}
 	if a.Disabled {
-		return nil, procedure.Conflictf("service.disabled", "「%s」已停用，不能签发令牌。", a.Name)
+		return nil, procedure.Conflictf("service.disabled", "「%s」已停用，无法签发令牌。", a.Name)
 	}
 
 	if a.Granted.User != "" { // that administrator may have created or reset the account of the responsible person
-		err := s.Access.RequireTwoPeople(ctx, access.Step{Title: "给对接系统定权限和签发令牌", Unit: a.Unit}, a.Granted)
+		err := s.Access.RequireTwoPeople(ctx, access.Step{Title: "为对接系统设置权限和签发令牌", Unit: a.Unit}, a.Granted)
 		if err != nil {
 			return nil, err
 		}

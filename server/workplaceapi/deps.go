@@ -54,10 +54,10 @@ func (s *Service) Module() module.Module {
 			}, "企业微信或钉钉的用量和故障", rest.Bind(s.getStatus)),
 			rest.Post("/workplace/directory", "readDirectory", access.Administers, "读取企业微信或钉钉的通讯录",
 				rest.Bind(s.readDirectory)).WithoutKey().
-				Described("每次读一部分。把回答里的 pending 再发来，直到它是空的。"),
-			rest.Post("/workplace/staff", "directoryTable", access.Administers, "把通讯录整理成人员表",
+				Described("分批读取。请将响应中的 pending 再次提交，直至其为空。"),
+			rest.Post("/workplace/staff", "directoryTable", access.Administers, "根据通讯录生成人员表",
 				rest.Bind(s.convertDirectoryToTable)).WithoutKey().
-				Described("file 是读到的全部 members，JSON 数组。什么都不保存：得到的表交给 /staff/check。"),
+				Described("file 为已读取的全部 members（JSON 数组）。不保存数据，生成的表格须提交至 /staff/check。"),
 		},
 	}
 

@@ -25,7 +25,7 @@ const (
 	parallelReads      = 4
 )
 
-var errOff = procedure.Conflictf("workplace.off", "本系统没有接入企业微信或者钉钉。")
+var errOff = procedure.Conflictf("workplace.off", "本系统未接入企业微信或钉钉。")
 
 // DirectoryStep names the departments that are still to be read.
 type DirectoryStep struct {
@@ -73,7 +73,7 @@ func (s *Service) readDirectory(ctx context.Context, in *rest.Body[DirectoryStep
 }
 
 func errDirectoryUnread(err error) error {
-	return procedure.Conflictf("workplace.directory", "通讯录没有读完，什么都没有改动：%s。", err)
+	return procedure.Conflictf("workplace.directory", "通讯录读取未完成，数据未作改动：%s。", err)
 }
 
 type tableInput struct {
@@ -97,7 +97,7 @@ func (s *Service) convertDirectoryToTable(
 	}
 	var members []workplace.Member
 	if json.Unmarshal(content, &members) != nil {
-		return nil, procedure.Invalidf("workplace.members", "这不是从通讯录读到的内容，请重新读取。")
+		return nil, procedure.Invalidf("workplace.members", "提交的内容并非来自通讯录，请重新读取。")
 	}
 
 	known, err := staff.LoadKnown(ctx, s.Reader, access.From(ctx).Area, s.Clock.Today())

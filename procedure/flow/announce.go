@@ -123,7 +123,7 @@ func (d *Definition) VoidingLetter(grant procedure.IssuedLetter, end Line, value
 		Title:     "撤销{" + title + "}的通知",
 		Signed:    variableFor(CaseRefuser),
 		Applicant: grant.Applicant,
-		Text: "本件最终没有通过，此前出具的《{" + title + "}》予以撤销，自即日起不再有效。\n理由：" + reason +
+		Text: "本办件最终未获通过，此前出具的《{" + title + "}》予以撤销，自即日起不再有效。\n理由：" + reason +
 			textIf(d.Public, "\n{case.appeal}"),
 	}
 

@@ -132,12 +132,12 @@ func (c *checker) reportUnboundUnit(u NamedUnit, departments []NamedUnit) {
 	switch found := u.matchingDepartments(departments); len(found) {
 	case 0:
 		c.addFlaw("seat.unbound",
-			"模板写的是%s，本区没有名称里带「%s」的部门。请改选本区负责这件事的单位；还没有的，先在「单位」里添加",
+			"模板指定的单位为%s，但本区无名称含「%s」的部门。请改选本区主管单位；尚未登记的，请先在「单位」中添加",
 			u.Name, u.keywords()[0])
 	case 1:
-		c.addFlaw("seat.unbound", "模板写的是%s。请改选本区的单位，如%s", u.Name, names(found[0]))
+		c.addFlaw("seat.unbound", "模板指定的单位为%s。请改选本区单位，如%s", u.Name, names(found[0]))
 	default:
-		c.addFlaw("seat.unbound", "模板写的是%s，本区的%s都像。请改选其中负责这件事的一个",
+		c.addFlaw("seat.unbound", "模板指定的单位为%s，本区的%s名称均与之相近。请从中选择主管单位",
 			u.Name, joinWords(found, names))
 	}
 }

@@ -46,21 +46,21 @@ func (d *Definition) CallFailedStage(line string) procedure.Stage {
 	c := d.Line(line).Call
 	s := procedure.Stage{
 		Name:       line + procedure.CallFailedSuffix,
-		Title:      "没有送到" + c.Connection,
-		Does:       "处理没有送到「" + c.Connection + "」的内容",
+		Title:      "未送达" + c.Connection,
+		Does:       "处理未送达「" + c.Connection + "」的内容",
 		Segment:    d.segmentNear(line),
-		Basis:      procedure.Basis{Text: "产品默认：没有送到的由系统继续重发，送到以后自动往下办", Tag: "D"},
+		Basis:      procedure.Basis{Text: "系统默认：未送达的内容由系统持续重发，送达后自动流转", Tag: "D"},
 		Seat:       d.Seat(c.Who),
 		EscalateTo: d.Seat(d.Above),
-		Undated:    "送到以后自动结束",
+		Undated:    "送达后自动结束",
 		Binding:    true,
 		Options: []procedure.Option{
 			{
 				Answer: Retry,
-				Label:  "马上再发一次",
+				Label:  "立即重发",
 				Said:   "重新发送",
 				Effect: procedure.Forward,
-				After:  "送到以后自动往下办",
+				After:  "送达后自动流转",
 			},
 			{
 				Answer:  SkipCall,
@@ -68,7 +68,7 @@ func (d *Definition) CallFailedStage(line string) procedure.Stage {
 				Said:    "不再发送",
 				Effect:  procedure.Forward,
 				Opinion: true,
-				After:   "系统不再发送，本件往下办",
+				After:   "系统不再发送，本办件继续流转",
 			},
 		},
 	}
@@ -82,24 +82,24 @@ func (d *Definition) CallFailedStage(line string) procedure.Stage {
 // checkCall adds flaws if a `call` line lacks a title, system or post, lies in a per-unit list, or names fields
 // that cannot be sent.
 func (c *checker) checkCall(call Call, in listContext) {
-	c.requireText(call.Title, "这一步的名称", 20)
+	c.requireText(call.Title, "步骤名称", 20)
 	c.checkConnectionName(call.Connection)
 	c.checkPlacedWho(call.Who)
 	if in.each != nil {
-		c.addFlaw("call.each", "逐个单位办理的步骤里不能发给外部系统。请把这一步移到外面")
+		c.addFlaw("call.each", "分单位办理的步骤内不得向外部系统发送数据。请将本步骤移出")
 	}
 
 	sent := call.sentFields()
 	for i, name := range sent {
 		switch f := c.d.Field(name); {
 		case f == nil || slices.Contains(sent[:i], name):
-			c.addFlaw("call.field", "要发送的栏目不存在，或者选了两次")
+			c.addFlaw("call.field", "待发送的字段不存在或重复选择")
 		case f.Type == procedure.FieldFile:
-			c.addFlaw("call.field", "「%s」是上传的材料，不能发给外部系统", f.Title)
+			c.addFlaw("call.field", "「%s」是上传的材料，无法发送至外部系统", f.Title)
 		case c.d.isPerSet(*f):
-			c.addFlaw("call.field", "「%s」是%s，不能发给外部系统", f.Title, c.d.describeSets(f.At))
+			c.addFlaw("call.field", "「%s」是%s，无法发送至外部系统", f.Title, c.d.describeSets(f.At))
 		case len(f.Only) > 0 && i < len(call.Fields):
-			c.addFlaw("call.private", "「%s」是保密的。确实要发给对方的，请改在「保密栏目」里选（private）", f.Title)
+			c.addFlaw("call.private", "「%s」为保密字段。确需发送的，请在「保密字段」（private）中选择", f.Title)
 		}
 	}
 }
@@ -116,16 +116,16 @@ func (c *checker) checkConnectionName(name string) {
 // warnAboutCall warns of private fields that leave the platform, and of fields that are still empty when they are sent.
 func (c *checker) warnAboutCall(l Line) {
 	if len(l.Call.Private) > 0 {
-		c.addWarning("call.private", "保密的%s会发给「%s」。请确认对方有权得到，并且已经告知填写的人",
+		c.addWarning("call.private", "保密字段%s将发送至「%s」。请确认对方有权获取，且已告知填写人",
 			joinWords(l.Call.Private, c.d.fieldDisplayName), l.Call.Connection)
 	}
 	if len(l.Call.Private) > 0 && c.d.isCorrectable() {
-		c.addWarning("call.corrected", "补正只改了保密的%s的，不会重新发送，要由经办人另行告知「%s」",
+		c.addWarning("call.corrected", "补正仅修改保密字段%s时，系统不会重新发送，须由经办人另行告知「%s」",
 			joinWords(l.Call.Private, c.d.fieldDisplayName), l.Call.Connection)
 	}
 	for _, name := range l.Call.sentFields() {
 		if f := c.d.Field(name); c.d.isLater(f.At, l.Name) {
-			c.addWarning("call.empty", "「%s」在后面的环节才填，发送时还是空的", f.Title)
+			c.addWarning("call.empty", "「%s」在后续环节填写，发送时尚无内容", f.Title)
 		}
 	}
 }
@@ -133,7 +133,7 @@ func (c *checker) warnAboutCall(l Line) {
 func (d *Definition) describeCall(c Call) string {
 	sent := "办件编号" + textIf(len(c.Fields) > 0, "和"+joinWords(c.Fields, d.fieldDisplayName)) +
 		textIf(len(c.Private) > 0, "，连同保密的"+joinWords(c.Private, d.fieldDisplayName))
-	return c.Title + "：把" + sent + "发给「" + cmp.Or(c.Connection, "？") + "」"
+	return c.Title + "：将" + sent + "发送至「" + cmp.Or(c.Connection, "？") + "」"
 }
 
 // Connection is what the checker knows of a system that a district has registered.
@@ -176,14 +176,14 @@ func (d *Definition) CheckConnections(registered []Connection) []Flaw {
 		c.locateAtLine(*l)
 		switch k := findFirst(registered, func(k Connection) bool { return k.Name == name }); {
 		case k == nil:
-			c.addFlaw("connection.unknown", "本区没有登记「%s」。请在「管理 › 系统对接 › 发出」里登记，或者另选一个",
+			c.addFlaw("connection.unknown", "本区未登记「%s」。请在「管理 › 系统对接 › 发出」中登记，或改选其他系统",
 				name)
 		case k.Disabled:
-			c.addFlaw("connection.disabled", "「%s」已经停用。请在「管理 › 系统对接 › 发出」里启用，或者另选一个", name)
+			c.addFlaw("connection.disabled", "「%s」已停用。请在「管理 › 系统对接 › 发出」中启用，或改选其他系统", name)
 		case l.Call != nil && !k.Sends:
-			c.addFlaw("connection.address", "「%s」还没有接收地址。请在「管理 › 系统对接 › 发出」里填写", name)
+			c.addFlaw("connection.address", "「%s」尚未设置接收地址。请在「管理 › 系统对接 › 发出」中填写", name)
 		case l.Ask != nil && !k.Answers:
-			c.addFlaw("connection.account", "「%s」还没有答复用的账号。请在「管理 › 系统对接 › 发出」里选择", name)
+			c.addFlaw("connection.account", "「%s」尚未指定答复账号。请在「管理 › 系统对接 › 发出」中选择", name)
 		}
 	}
 	return c.flaws

@@ -82,7 +82,7 @@ func (r *formReader) checkHead(f Field, table Value) {
 		})
 	}
 	if !slices.ContainsFunc(table.Rows, isHead) {
-		r.addError(CodeUnlisted, f, "%s须和「%s」里的一个人相同。原来的人去世或者迁出的，请改填新的户主",
+		r.addError(CodeUnlisted, f, "%s须与「%s」中的一名成员一致。原户主去世或迁出的，请填写新户主",
 			joinWords(fields, r.Definition.displayName), f.Title)
 	}
 }
@@ -171,14 +171,14 @@ func (d *Definition) compileChange(l Line, out *procedure.Stage) {
 		out.Amends = &procedure.Amendment{
 			Executing: true,
 			Also:      slicex.Map(s.Also, d.Seat),
-			Closed:    "批准以后、办结以前才能办理「" + s.Title + "」",
+			Closed:    "仅可在批准后、办结前办理「" + s.Title + "」",
 		}
 		out.Options = append(out.Options, procedure.Option{
 			Answer: procedure.Abandon,
-			Label:  "点错了，不办理",
-			Said:   "没有办理",
+			Label:  "取消办理",
+			Said:   "未办理",
 			Effect: procedure.Stop,
-			After:  "办件照原样继续办理",
+			After:  "办件按原内容继续办理",
 		})
 	}
 
@@ -209,7 +209,7 @@ func (c *checker) checkAnytime(l Line, in listContext) {
 	s := l.Ask
 	if !s.Anytime {
 		if len(s.Also) > 0 {
-			c.addFlaw("change", "随时发起的环节才能另选几个岗位")
+			c.addFlaw("change", "仅随时发起的环节可另选其他岗位")
 		}
 		return
 	}
@@ -218,12 +218,12 @@ func (c *checker) checkAnytime(l Line, in listContext) {
 	needsOtherLines := s.Corrects || s.hasDetour() || len(s.Back) > 0 || s.On != ""
 	switch {
 	case in.depth > 0 || len(l.When) > 0:
-		c.addFlaw("change", "随时发起的环节不能放在分支里，也不能带条件")
+		c.addFlaw("change", "随时发起的环节不得置于分支内，也不得设置条件")
 	case !isAnsweredByOnePerson || needsOtherLines:
-		c.addFlaw("change", "随时发起的环节由发起它的人自己填写：不能会签、补正、退回、跟随时限，也不能到期自动往下走")
+		c.addFlaw("change", "随时发起的环节由其发起人填写，不得设置会签、补正、退回、跟随时限或到期自动流转")
 	case s.Answer(procedure.Abandon) != nil ||
 		slices.ContainsFunc(s.Answers, func(a Answer) bool { return a.Resident != "" }):
-		c.addFlaw("change", "随时发起的环节不能由居民答复，答复的代号也不能用 %s", procedure.Abandon)
+		c.addFlaw("change", "随时发起的环节不得由居民答复，答复代码也不得使用 %s", procedure.Abandon)
 	}
 
 	for i, w := range s.starters() {
@@ -231,7 +231,7 @@ func (c *checker) checkAnytime(l Line, in listContext) {
 		switch {
 		case w.isFiler() && i == 0:
 		case w.Person != nil || w.Everyone || len(w.Leaders) > 0 || slices.ContainsFunc(s.starters()[:i], isSame):
-			c.addFlaw("change", "随时发起的环节按岗位选，一个岗位只选一次")
+			c.addFlaw("change", "随时发起的环节须按岗位指定办理人，且岗位不得重复")
 		default:
 			c.checkPlacedWho(w)
 		}
@@ -244,7 +244,7 @@ func (c *checker) checkUpdates(l Line) {
 	d := c.d
 	if len(l.Ask.Updates) > 0 &&
 		(d.inLane(l.Name) || l.Ask.Corrects || l.Ask.System != "" || len(l.Ask.RevisedFields()) > 0) {
-		c.addFlaw("change.updates", "同时办理或者每期各填一份的环节、补正和外部系统答复的环节，不能更新栏目")
+		c.addFlaw("change.updates", "同时办理、每期各填一份、补正及由外部系统答复的环节，均不得更新字段")
 	}
 	for _, name := range l.Ask.Updates {
 		f := d.Field(name)
@@ -252,16 +252,16 @@ func (c *checker) checkUpdates(l Line) {
 		isHead := func(table Field) bool { return table.Lists == name && l.Ask.replacesHead(table) }
 		switch {
 		case f == nil || !d.isLater(l.Name, f.At) || d.inLane(f.At):
-			c.addFlaw("change.updates", "只能更新前面填过的栏目，不能是分支里填的")
+			c.addFlaw("change.updates", "仅可更新此前已填写的字段，分支内填写的字段除外")
 		case f.Computed != nil && f.op() != OpAge && !f.isConstant():
-			c.addFlaw("change.updates", "「%s」是算出来的，请选算它要用的栏目，它会跟着变", f.Title)
+			c.addFlaw("change.updates", "「%s」为计算字段，将自动更新。请改选其引用的字段", f.Title)
 		case f.Type == procedure.FieldID && !slices.ContainsFunc(d.Form, isHead):
 			c.addFlaw("change.updates",
-				"「%s」决定本件是谁的，不能单独更新。要换户主，请同时更新列有他的家庭成员表；填错了的，在办件页更正",
+				"「%s」用于确定办件当事人，不得单独更新。变更户主须同时更新其所在的家庭成员表；填写有误的，请在办件页更正",
 				f.Title)
 		case f.Level != "" || slices.Contains(namesIn(slices.Concat(d.Discreet, d.Urgent)...), name) ||
 			slices.ContainsFunc(d.Form, shapesForm):
-			c.addFlaw("change.updates", "「%s」决定本件由谁办或者表里填什么，不能更新。填错了的，在办件页更正", f.Title)
+			c.addFlaw("change.updates", "「%s」用于确定办理人或表单内容，不得更新。填写有误的，请在办件页更正", f.Title)
 		}
 	}
 }
@@ -297,7 +297,7 @@ func (e *explorer) checkUpdatedAmount(l Line) {
 	isResidents := func(a Answer) bool { return a.Resident != "" && !a.SkipsForm }
 	if slices.ContainsFunc(l.Ask.starters(), mayBeFiler) || slices.ContainsFunc(l.Ask.Answers, isResidents) {
 		e.addFlaw("change.amount",
-			"批准以后，发起人自己就能在这里改「%s」。请让这一步只报告变化，在它后面加一个环节，由别人更新",
+			"批准后，发起人可在此自行修改「%s」。请将本环节改为仅报告变更，并在其后添加由他人更新的环节",
 			amount.Title)
 	}
 }
@@ -322,7 +322,7 @@ func (e *explorer) explorePhase(t trail, after func(trail, Result)) {
 		for _, change := range e.exploreFrom(e.d.Order, []trail{{state: begin}}, false) {
 			if change.end == "" && change.Out != Back {
 				e.locateAtLine(l)
-				e.addFlaw("order.open_end", "这之后既没有办结，也没有回到原来的办理")
+				e.addFlaw("order.open_end", "本步骤之后既未办结，也未返回原流程")
 			}
 			if change.end == "" {
 				e.checkRefusedUpdate(change.verdict)
@@ -363,13 +363,13 @@ func (e *explorer) mayCarryOut(l Line, values Values) bool {
 	isBrief := l.writesOrSends() || l.Go != "" || l.End != nil || l.showsWithoutPeriod()
 	switch {
 	case !isChange && (l.isAnytime() || l.Go == Back):
-		e.addFlaw("change", "平常的办理不能走到这一步，它只在执行期间有人发起变化时才办。请把它移到办结的后面")
+		e.addFlaw("change", "本环节仅在执行期间发起变更时办理，常规流程不得经过。请将其移至办结步骤之后")
 	case isChange && l.isAnytime() && l.Name != values.Get(changing).Is:
-		e.addFlaw("change", "前一项变化还没有办结，也没有回到原来的办理，就走到了这一步")
+		e.addFlaw("change", "流程到达本步骤时，前一项变更尚未办结，也未返回原流程")
 	case isChange && !isBrief && !e.d.isPlainStageOfChange(l):
-		e.addFlaw("change", "变化不能走到这一步：它只能有自己的环节、文书、台账、抄送和公告，不能补正、等待或者动时限")
+		e.addFlaw("change", "变更流程不得进入本步骤：变更仅可包含自身的环节、文书、台账、抄送和公告，不得补正、等待或调整时限")
 	case l.Ask != nil && len(l.Ask.Updates) > 0 && values.Get(executing).Is == "":
-		e.addFlaw("change.updates", "转入执行以后才能更新栏目。批准以前要改的，请用补正")
+		e.addFlaw("change.updates", "转入执行后方可更新字段。批准前如需修改，请使用补正")
 	default:
 		return true
 	}

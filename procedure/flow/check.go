@@ -140,11 +140,11 @@ func isReservedName(name string) bool {
 func (c *checker) checkName(name string) {
 	switch {
 	case !namePattern.MatchString(name):
-		c.addFlaw("name.invalid", "代号 %.40q 须是小写字母开头的字母、数字和下划线，最多 30 个", name)
+		c.addFlaw("name.invalid", "代码 %.40q 须以小写字母开头，由字母、数字和下划线组成，最多 30 个字符", name)
 	case isReservedName(name):
-		c.addFlaw("name.reserved", "代号 %s 另有用处，请换一个", name)
+		c.addFlaw("name.reserved", "代码 %s 为系统保留，请更换", name)
 	case slices.Contains(c.names, name):
-		c.addFlaw("name.twice", "代号 %s 用了两次", name)
+		c.addFlaw("name.twice", "代码 %s 重复", name)
 	}
 	c.names = append(c.names, name)
 }
@@ -165,7 +165,7 @@ func (c *checker) checkLength(text, what string, most int) {
 	case utf8.RuneCountInString(text) > most:
 		c.addFlaw("text.long", "%s最多 %d 字", what, most)
 	case strings.ContainsFunc(text, func(r rune) bool { return unicode.IsControl(r) && (r != '\n' || most < 500) }):
-		c.addFlaw("text.long", "%s只能写一行", what)
+		c.addFlaw("text.long", "%s不得换行", what)
 	}
 }
 
@@ -173,7 +173,7 @@ func (c *checker) checkLength(text, what string, most int) {
 func (c *checker) checkBasis(b procedure.Basis) {
 	c.requireText(b.Text, "依据", 300)
 	if !slices.Contains([]string{"T", "X", "M", "P", "D"}, b.Tag) {
-		c.addFlaw("basis.tag", "请注明依据有多可靠")
+		c.addFlaw("basis.tag", "请注明依据的核实程度")
 	}
 }
 
@@ -194,13 +194,13 @@ func (d *Definition) CheckSize() string {
 		unit       string
 	}{
 		{size: len(d.Lines()), most: maxLines, unit: "步"},
-		{size: len(d.Form), most: maxFields, unit: "个栏目"},
+		{size: len(d.Form), most: maxFields, unit: "个字段"},
 		{size: len(d.Clocks), most: 10, unit: "个时限"},
-		{size: len(d.Prepare), most: 10, unit: "项准备"},
+		{size: len(d.Prepare), most: 10, unit: "项所需材料"},
 		{size: (len(d.Text()) + kilobyte - 1) / kilobyte, most: MaxBytes / kilobyte, unit: "KB"},
 	} {
 		if limit.size > limit.most {
-			return fmt.Sprintf("一个事项最多 %d %s，现在有 %d %s。请删减，或者分成几个事项",
+			return fmt.Sprintf("每个事项最多 %d %s，当前有 %d %s。请删减或拆分为多个事项",
 				limit.most, limit.unit, limit.size, limit.unit)
 		}
 	}
@@ -220,23 +220,23 @@ func (c *checker) checkStructure() {
 		c.addFlaw("format", "格式应为 1 至 %d", Format)
 	}
 	c.requireText(d.Name, "事项名称", 20)
-	c.checkLength(d.Summary, "一句话的说明", 120)
-	c.requireText(d.Title, "办件的标题", 80)
+	c.checkLength(d.Summary, "简要说明", 120)
+	c.requireText(d.Title, "办件标题", 80)
 	c.checkLength(d.Duration, "办理时长", 120)
-	c.checkLength(d.Retained, "保密栏目长期保存的依据", 120)
+	c.checkLength(d.Retained, "保密字段长期保存的依据", 120)
 	c.checkLength(d.Appeal, "救济途径", 200)
 	if strings.ContainsAny(d.Appeal, "{}") {
-		c.addFlaw("text.unknown", "救济途径是一句固定的话，不能有花括号")
+		c.addFlaw("text.unknown", "救济途径须为固定文本，不得包含花括号")
 	}
 
 	for _, thing := range d.Prepare {
-		c.requireText(thing, "要准备的东西", 80)
+		c.requireText(thing, "所需材料", 80)
 	}
 	if !prefixPattern.MatchString(d.Prefix) {
-		c.addFlaw("prefix", "编号前缀是 2 至 4 个大写字母")
+		c.addFlaw("prefix", "编号前缀须为 2 至 4 个大写字母")
 	}
 	if len(d.Starts) == 0 {
-		c.addFlaw("seat.role", "请选择谁可以发起")
+		c.addFlaw("seat.role", "请选择发起岗位")
 	}
 
 	for _, r := range d.Starts {
@@ -253,7 +253,7 @@ func (c *checker) checkStructure() {
 	c.checkUrgentAndReopen()
 	c.checkTriage()
 	c.checkSchedule()
-	c.at = Flaw{Message: "超期报给谁"}
+	c.at = Flaw{Message: "超期上报"}
 	c.checkSuperior(d.Above)
 	for _, clock := range d.Clocks {
 		c.at = Flaw{Clock: clock.Name, Message: "时限「" + clock.Title + "」"}
@@ -263,35 +263,35 @@ func (c *checker) checkStructure() {
 	c.checkList(d.Order, listContext{tasks: 1})
 	c.at = Flaw{}
 	if !d.hasLine(func(l *Line) bool { return l.Ask != nil }) {
-		c.addFlaw("order.empty", "至少要有一个环节")
+		c.addFlaw("order.empty", "请至少设置一个环节")
 	}
 }
 
 // checkClock checks a clock's name, texts, legal basis, periods and the post that is told when it is overdue.
 func (c *checker) checkClock(clock Clock) {
 	c.checkName(clock.Name)
-	c.requireText(clock.Title, "时限的名称", 20)
+	c.requireText(clock.Title, "时限名称", 20)
 	c.checkBasis(clock.Basis)
 	c.checkPeriods(clock.Within)
 
 	switch from := c.d.Field(clock.From); {
 	case clock.From == "":
 	case !c.isDateField(clock.From) || len(from.Only) > 0 || c.d.inLane(from.At):
-		c.addFlaw("clock.from", "起算的日期须是不保密的日期栏目，不能在同时办理或者按期办理的环节里填")
+		c.addFlaw("clock.from", "起算日期须为非保密的日期字段，且不得在同时办理或定期办理的环节中填写")
 	case slices.ContainsFunc(clock.Within, func(p Period) bool { return p.Unit == calendar.Hour }):
-		c.addFlaw("clock.from", "按小时算的时限不能从一个日期起算")
+		c.addFlaw("clock.from", "按小时计算的时限不得从指定日期起算")
 	}
 
 	until := c.d.Field(clock.Until)
 	if clock.Until != "" &&
 		(clock.From != "" || !c.isDateField(clock.Until) || until.At != "" || !until.Optional || len(until.Only) > 0) {
-		c.addFlaw("clock.until", "最迟的日期须是发起时选填、不保密的日期栏目；从一个日期起算的时限不能再有它")
+		c.addFlaw("clock.until", "截止日期须为发起时选填的非保密日期字段，且不得与起算日期同时设置")
 	}
 
-	c.checkLength(clock.Lapses, "失效的说明", 200)
+	c.checkLength(clock.Lapses, "失效说明", 200)
 	if clock.Late != nil {
 		c.checkPlacedWho(clock.Late.Who)
-		c.requireText(clock.Late.Why, "督办的说明", 200)
+		c.requireText(clock.Late.Why, "督办说明", 200)
 	}
 }
 
@@ -299,7 +299,7 @@ func (c *checker) checkClock(clock Clock) {
 // have no condition.
 func (c *checker) checkPeriods(all []Period) {
 	if len(all) == 0 || len(all[len(all)-1].When) > 0 {
-		c.addFlaw("wait.undated", "要有一个不带条件的期限，放在最后")
+		c.addFlaw("wait.undated", "须在最后设置一个不带条件的期限")
 	}
 	for i, p := range all {
 		if p.N < 1 || p.Length().Validate() != nil ||
@@ -310,10 +310,10 @@ func (c *checker) checkPeriods(all []Period) {
 				calendar.Month:   60,
 				calendar.Year:    5,
 			}[p.Unit] {
-			c.addFlaw("period", "期限至少是 1，最长 720 小时、500 个工作日或 5 年")
+			c.addFlaw("period", "期限最小为 1，最长 720 小时、500 个工作日或 5 年")
 		}
 		if len(p.When) == 0 && i < len(all)-1 {
-			c.addFlaw("period", "不带条件的期限只能放在最后")
+			c.addFlaw("period", "不带条件的期限须排在最后")
 		}
 		c.checkTests(p.When)
 	}
@@ -362,7 +362,7 @@ func (c *checker) checkPlacedWho(w Who) {
 func (c *checker) checkWho(w Who, in listContext) {
 	c.checkNamedHolders(w)
 	if w.Leader != "" {
-		c.addFlaw("seat.leader", "只有按顺序办理的环节能交给发起人的科室负责人或者分管领导，这里请选一个岗位")
+		c.addFlaw("seat.leader", "仅按顺序办理的环节可交由发起人的科室负责人或分管领导办理，此处请选择岗位")
 		return
 	}
 	if w.isFiler() {
@@ -405,7 +405,7 @@ func (c *checker) checkWho(w Who, in listContext) {
 	}
 
 	if !there {
-		c.addFlaw("seat.nobody", "找不到%s：%s是%s的岗位", c.d.describeWho(w), c.d.postTitle(w.Role), level.Title())
+		c.addFlaw("seat.nobody", "未找到%s：%s是%s的岗位", c.d.describeWho(w), c.d.postTitle(w.Role), level.Title())
 	}
 }
 
@@ -423,7 +423,7 @@ func (d *Definition) CheckVacancies(held func(procedure.Role) bool) []Flaw {
 		headActs := l.Ask != nil && l.Ask.fallsToDirector() && held(procedure.CommunityDirector)
 		if !held(role) && !headActs {
 			c.locateAtLine(*l)
-			c.addVacancy(&c.flaws, "seat.vacant", "%s还没有人担任%s，请先任职，或者换一个岗位",
+			c.addVacancy(&c.flaws, "seat.vacant", "%s尚无人担任%s，请先设置任职或更换岗位",
 				where, d.postTitle(role))
 			lacksFiler = lacksFiler && !slices.Contains(d.Starts, role) // one appointment solves both
 		}
@@ -431,7 +431,7 @@ func (d *Definition) CheckVacancies(held func(procedure.Role) bool) []Flaw {
 
 	if lacksFiler {
 		c.at = Flaw{}
-		c.addFlaw("seat.vacant", "%s还没有人担任可以发起的岗位，请先任职", where)
+		c.addFlaw("seat.vacant", "%s尚无人担任发起岗位，请先设置任职", where)
 	}
 	return c.flaws
 }

@@ -41,21 +41,21 @@ func (c *checker) checkComputedSources(f Field) {
 	for i, name := range f.sources() {
 		switch source := c.d.Field(name); {
 		case source == nil:
-			c.addFlaw("computed.source", "算它要用的栏目不存在。分档也只能看栏目，不能看环节的答复")
+			c.addFlaw("computed.source", "计算所引用的字段不存在。分档条件也仅可引用字段，不得引用环节的答复")
 		case c.d.isLater(source.At, f.At):
-			c.addFlaw("computed.source", "算它要用%s，可那个栏目到%s才填。请把它也放到那一步",
+			c.addFlaw("computed.source", "计算所引用的%s在%s填写。请将本字段也设在该环节",
 				c.d.displayName(name), c.d.displayName(source.At))
 		case !c.isEarlierField(name, f, source.Type):
-			c.addFlaw("computed.source", "算它要用%s，那个栏目须排在它前面：不能用自己，也不能互相算",
+			c.addFlaw("computed.source", "计算所引用的%s须排在本字段之前，且不得引用自身或循环引用",
 				c.d.displayName(name))
 		case i < len(how.Of) && slices.Contains(how.Of[:i], name):
-			c.addFlaw("computed.source", "%s用了两次", c.d.displayName(name))
+			c.addFlaw("computed.source", "%s被重复引用", c.d.displayName(name))
 		case source.ForStaff() && c.d.Public:
-			c.addFlaw("computed.private", "%s不能让居民知道，不能用它再算别的栏目", c.d.displayName(name))
+			c.addFlaw("computed.private", "%s不得向居民显示，不可用于计算其他字段", c.d.displayName(name))
 		case c.d.hasLine(func(l *Line) bool {
 			return slices.Contains(l.Ask.RevisedFields(), name)
 		}):
-			c.addFlaw("computed.source", "%s可以在答复时更正，不能用它来算。要改它，请用补正", c.d.displayName(name))
+			c.addFlaw("computed.source", "%s可在答复时更正，不得用于计算。如需修改该字段，请使用补正", c.d.displayName(name))
 		}
 	}
 }
@@ -69,19 +69,19 @@ func (c *checker) checkComputedSettings(f Field) {
 
 	switch {
 	case f.hasUnusedSetting():
-		c.addFlaw("computed.kind", "有这种算法用不到的设置，请重新选一次算法")
+		c.addFlaw("computed.kind", "存在不适用于当前计算方式的设置，请重新选择计算方式")
 	case f.isCapped() && !mayBeCapped:
 		c.addFlaw("computed.kind",
-			"栏目的加、减、乘、除才能封顶。别的算法，请再加一个栏目，选「几个栏目相加」，只加这一个")
+			"仅加、减、乘、除运算可设置封顶值。其他计算方式如需封顶，请另加字段，选择「多个字段相加」并仅引用本字段")
 	case f.isCapped() && (how.AtMost < f.Least || how.AtMost > f.limit()):
-		c.addFlaw("computed.kind", "封顶的数不在这个栏目的上下限之内")
+		c.addFlaw("computed.kind", "封顶值超出本字段的上下限")
 	case how.Period != nil &&
 		(how.Period.N < 1 || how.Period.N > maxGap[how.Period.Unit] || len(how.Period.When) > 0 || how.SameYear):
-		c.addFlaw("computed.kind", "期间按日、月或年算，至少 1 日，最长 150 年；和「同一自然年度」只能选一个")
+		c.addFlaw("computed.kind", "期间须按日、月或年计算，至少 1 日，最长 150 年，且不得与「同一自然年度」同时选择")
 	case c.d.hasUnmodelledSource(f) && slices.ContainsFunc(how.Of, isAtOtherStage):
-		c.addFlaw("computed.source", "它须和%s在同一步", joinWords(how.Of, c.d.displayName))
+		c.addFlaw("computed.source", "本字段须与%s设在同一环节", joinWords(how.Of, c.d.displayName))
 	case c.d.hasUnmodelledSource(f) && findFirst(c.d.Form, isComputedAlike).Name != f.Name:
-		c.addFlaw("computed.kind", "前面已经有一个栏目是这样算的，请直接用它")
+		c.addFlaw("computed.kind", "已有计算方式相同的字段，请直接引用")
 	}
 }
 
@@ -110,26 +110,26 @@ func (d *Definition) typeMismatch(f Field) string {
 		return d.arithmeticMismatch(f)
 	case OpCount:
 		fits := isWhole && hasOneSource(procedure.FieldRows, procedure.FieldChoices)
-		return textIf(!fits, "请选择数哪个表格的行数，或者哪个多选的项数；它自己须是整数")
+		return textIf(!fits, "请选择需计数的表格或多选字段；本字段须为整数")
 	case OpDays:
 		fits := isWhole && len(how.Of) == 2 &&
 			d.isSourceOfType(f, 0, procedure.FieldDate) && d.isSourceOfType(f, 1, procedure.FieldDate)
-		return textIf(!fits, "请选择从哪个日期到哪个日期；它自己须是整数")
+		return textIf(!fits, "请选择起止日期字段；本字段须为整数")
 	case OpAge:
 		fits := isWhole && hasOneSource(procedure.FieldDate, procedure.FieldID)
-		return textIf(!fits, "请选择按哪个日期或身份证号算周岁；它自己须是整数")
+		return textIf(!fits, "请选择用于计算周岁的日期或身份证号码字段；本字段须为整数")
 	case OpAfter:
 		fits := f.Type == procedure.FieldDate && hasOneSource(procedure.FieldDate) && how.Period != nil
-		return textIf(!fits, "请选择从哪个日期起、过多久；它自己须是日期")
+		return textIf(!fits, "请选择起始日期和间隔时长；本字段须为日期")
 	case OpBands:
 		fits := f.isNumeric() && len(how.Of) == 0 && len(how.Bands) > 0 && len(how.Bands) <= maxBands
-		return textIf(!fits, "分档须有 1 至 12 档；它自己须是金额或数字")
+		return textIf(!fits, "分档须有 1 至 12 档；本字段须为金额或数字")
 	case OpCases:
 		isNoChoice := func(name string) bool { return d.Field(name).Type != procedure.FieldChoice }
 		fits := isWhole && d.isSourceOfType(f, 0, procedure.FieldID) && !slices.ContainsFunc(how.Of[1:], isNoChoice)
-		return textIf(!fits, "请选择按哪个身份证号认定同一人，另外只能加单选的栏目；它自己须是整数")
+		return textIf(!fits, "请选择用于认定同一人的身份证号码字段，其他匹配字段限单选；本字段须为整数")
 	}
-	return "请选择怎样算"
+	return "请选择计算方式"
 }
 
 // arithmeticMismatch is typeMismatch for a sum, a difference, a product or a quotient.
@@ -148,21 +148,21 @@ func (d *Definition) arithmeticMismatch(f Field) string {
 	switch how.Op {
 	case OpDifference:
 		return textIf(!hasTwoNumbers || !areAllAlike,
-			"请选择相减的两个栏目：须和它同是金额，或者同是小数位数相同的数字")
+			"请选择相减的两个字段：须与本字段同为金额，或同为小数位数相同的数字")
 	case OpProduct:
 		return textIf(!hasTwoNumbers || left+right != result,
-			"请选择相乘的两个栏目：金额乘数字得金额，数字乘数字得数字")
+			"请选择相乘的两个字段：金额乘以数字结果为金额，数字乘以数字结果为数字")
 	case OpQuotient:
 		return textIf(!hasTwoNumbers || left-right != result,
-			"请选择相除的两个栏目：金额除以数字得金额，同类的相除得数字")
+			"请选择相除的两个字段：金额除以数字结果为金额，同类字段相除结果为数字")
 	}
 
 	if sumsColumn := how.Column != "" || d.isSourceOfType(f, 0, procedure.FieldRows); sumsColumn {
 		return textIf(!f.isNumeric() || !isAlike(d.summedColumn(how)),
-			"请选择合计表格的哪一列：那一列须和它同是金额，或者同是小数位数相同的数字")
+			"请选择求和列：该列须与本字段同为金额，或同为小数位数相同的数字")
 	}
 	return textIf(!f.isNumeric() || len(how.Of) == 0 || !areAllAlike,
-		"请选择相加的栏目：须和它同是金额，或者同是小数位数相同的数字")
+		"请选择相加的字段：须与本字段同为金额，或同为小数位数相同的数字")
 }
 
 // isSourceOfType reports whether the computed field f has a source with the index i, and of one of the types.
@@ -176,7 +176,7 @@ func (c *checker) checkBands(f Field) {
 	for i, b := range f.Computed.Bands {
 		c.checkTests(b.When)
 		if least, most := f.valueRange(); b.Value < least || b.Value > most {
-			c.addFlaw("computed.band", "第 %d 档的数不在这个栏目的上下限之内", i+1)
+			c.addFlaw("computed.band", "第 %d 档的数值超出本字段的上下限", i+1)
 		}
 	}
 }
@@ -194,18 +194,18 @@ func (c *checker) checkStaffOnly(f Field) {
 			texts = append(texts, l.texts()...)
 		}
 		if l.Open != nil && slices.Contains(slices.Collect(maps.Values(l.Open.Take)), f.Name) {
-			c.addFlaw("computed.private", "它不能让居民知道，不能带到另一个事项里")
+			c.addFlaw("computed.private", "本字段不得向居民显示，不可带入其他事项")
 		}
 	}
 
 	if f.Least > 0 || f.Most > 0 || f.Within != "" ||
 		slices.ContainsFunc(c.d.Form, func(o Field) bool { return o.Within == f.Name }) {
 		c.addFlaw("computed.private",
-			"居民提交的事项不能用它作上下限：谁都可以借此试出别人申请过没有。请在办理步骤里加条件，交工作人员核实")
+			"居民提交的事项不得以本字段设置上下限，否则可能泄露他人的申请情况。请在办理步骤中添加条件，交工作人员核实")
 	}
 	if slices.ContainsFunc(texts, func(text string) bool { return slices.Contains(variablesIn(text), f.Name) }) ||
 		slices.Contains(namesIn(slices.Concat(c.d.Urgent, c.d.Discreet)...), f.Name) {
-		c.addFlaw("computed.private", "它不能让居民知道，不能用在标题、公告和办结的说明里")
+		c.addFlaw("computed.private", "本字段不得向居民显示，不可用于标题、公告和办结说明")
 	}
 }
 
@@ -233,10 +233,10 @@ func (d *Definition) canBlockStage(f Field) bool {
 // refusal that reveals earlier cases to a resident.
 func (c *checker) warnAboutComputed() {
 	for _, f := range c.d.Form {
-		c.at = Flaw{Field: f.Name, Message: "栏目「" + f.Title + "」"}
+		c.at = Flaw{Field: f.Name, Message: "字段「" + f.Title + "」"}
 		if c.d.canBlockStage(f) {
 			c.addWarning("computed.stuck",
-				"按前面填的内容，它可能算不出或者超出上下限，那时%s就没有能用的答复。请给那一步加一个「不用填表」的答复",
+				"本字段可能无法计算或超出上下限，导致%s无可用答复。请为该环节添加「无需填表」的答复",
 				c.d.displayName(f.At))
 		}
 
@@ -244,7 +244,7 @@ func (c *checker) warnAboutComputed() {
 			return t.Of == f.Name && (t.MoreThan != nil || (t.Share != nil && t.Share.Strict))
 		}) {
 			c.addWarning("computed.rounded",
-				"它的零头舍去了，只多出一点零头的会算作「不超过」。用「达到」或「不到」来比，不受零头影响")
+				"本字段的尾数已舍去，略高于限值时会被判定为「不超过」。改用「达到」或「低于」可避免该误差")
 		}
 
 		for _, l := range c.d.Order {
@@ -253,7 +253,7 @@ func (c *checker) warnAboutComputed() {
 			}
 			if l.Ask == nil && slices.Contains(namesIn(l.When...), f.Name) {
 				c.addWarning("computed.private",
-					"还没有人办理就按它分路：填别人的身份证号提交，从结果就能看出那人申请过没有。请先让工作人员核对本人")
+					"人工办理前即按本字段分流，冒用他人身份证号码者可据此推知其申请情况。请先由工作人员核实身份")
 			}
 		}
 	}

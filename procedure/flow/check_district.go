@@ -40,7 +40,7 @@ func (d *Definition) CheckIn(district District) (flaws, warnings []Flaw) {
 	if d.Street != nil {
 		u, found := district.Unit(d.Street.Code)
 		if !found || u.Level != procedure.Street || !slices.Contains(u.Known, d.Street.Name) {
-			c.addFlaw("seat.unknown", "本区没有「%s」这个街道，请在「适用范围」里重新选择", d.Street.Name)
+			c.addFlaw("seat.unknown", "本区未找到街道「%s」，请在「适用范围」中重新选择", d.Street.Name)
 		}
 	}
 
@@ -48,7 +48,7 @@ func (d *Definition) CheckIn(district District) (flaws, warnings []Flaw) {
 		c.at = w.at
 		if w.Role.Own() && d.PostTitles[w.Role] == "" {
 			c.addVacancy(&c.flaws, "seat.unknown",
-				"本区没有%s的「%s」这个岗位。请在「岗位设置」里确认它的层级，或者新设，也可以换一个岗位",
+				"本区未找到%s的「%s」岗位。请在「岗位设置」中核对层级或新设岗位，也可改选其他岗位",
 				w.Role.Level().Title(), w.Role.Title())
 		}
 	}
@@ -80,22 +80,22 @@ func (c *checker) checkUnitsIn(district District, w Who) {
 		case named.keywords() != nil:
 			c.reportUnboundUnit(named, district.Departments())
 		case !found:
-			c.addFlaw("seat.unknown", "本区没有「%s」（代码 %.32s）这个单位。别的区的文件，请重新选择本区的单位",
+			c.addFlaw("seat.unknown", "本区未找到单位「%s」（代码 %.32s）。文件来自其他区的，请重新选择本区单位",
 				name, named.Code)
 		case !slices.Contains(u.Known, named.Name):
-			c.addFlaw("seat.unknown", "代码 %s 在本区是「%s」，这里写的是「%s」。请重新选择单位",
+			c.addFlaw("seat.unknown", "代码 %s 在本区对应「%s」，与此处的「%s」不一致。请重新选择单位",
 				named.Code, u.Known[0], named.Name)
 		case u.Disabled:
-			c.addFlaw("seat.unknown", "「%s」已经停用，请换一个单位", name)
+			c.addFlaw("seat.unknown", "「%s」已停用，请更换单位", name)
 		case w.Role.IsOffice() && w.Role != procedure.OfficeRole(u.Level, post):
-			c.addFlaw("seat.office", "%s是%s的科室，请重新选择%s的科室或者岗位", post, w.Role.Level().Title(), u.Name)
+			c.addFlaw("seat.office", "%s是%s的科室，请重新选择%s的科室或岗位", post, w.Role.Level().Title(), u.Name)
 		case len(holders) == 0 && !w.Role.IsOffice():
-			c.addVacancy(&c.flaws, "seat.vacant", "%s还没有%s，请先任职，或者换一个单位、岗位", u.Name, post)
+			c.addVacancy(&c.flaws, "seat.vacant", "%s尚无%s，请先设置任职，或更换单位、岗位", u.Name, post)
 		case w.Person != nil && !slices.Contains(holders, w.Person.Login):
-			c.addVacancy(&c.flaws, "seat.unknown", "%s（%.64s）现在不是%s的%s，请重新选择人员",
+			c.addVacancy(&c.flaws, "seat.unknown", "%s（%.64s）当前未担任%s的%s，请重新选择人员",
 				w.Person.Name, w.Person.Login, u.Name, post)
 		case u.Code != named.Code:
-			c.addWarning("seat.merged", "「%s」已经并入「%s」，由它办理。请改选它", name, u.Name)
+			c.addWarning("seat.merged", "「%s」已并入「%s」，由后者办理。请改选合并后的单位", name, u.Name)
 		}
 	}
 }
@@ -104,7 +104,7 @@ func (c *checker) checkUnitsIn(district District, w Who) {
 func (c *checker) checkLeadersIn(district District, w Who) {
 	for _, l := range w.Leaders {
 		if !district.Holds(l.Person.Login, w.Role) {
-			c.addVacancy(&c.flaws, "seat.unknown", "%s（%.64s）现在不是%s，请重新选择人员",
+			c.addVacancy(&c.flaws, "seat.unknown", "%s（%.64s）当前未担任%s，请重新选择人员",
 				l.Person.Name, l.Person.Login, c.d.postTitle(w.Role))
 		}
 	}
@@ -119,10 +119,10 @@ func (c *checker) checkQuorumIn(district District, s *Stage) {
 	}
 	switch most, least := district.Votes(seat); {
 	case s.Quorum.Count > int64(most):
-		c.addFlaw("sign.quorum", "%s现在最多 %d 票，达不到 %d 票同意。请先任职，或者减少票数",
+		c.addFlaw("sign.quorum", "%s当前最多 %d 票，无法达到 %d 票同意。请先设置任职或减少票数",
 			c.d.describeWho(s.Who), most, s.Quorum.Count)
 	case s.Quorum.Count > int64(least):
-		c.addWarning("seat.few", "有的单位只有 %d 位%s，不够 %d 票，那里的办件到这一步要等任职",
+		c.addWarning("seat.few", "部分单位仅有 %d 位%s，不足 %d 票，其办件在本环节须待人员补齐后办理",
 			least, c.d.postTitle(seat.Role), s.Quorum.Count)
 	}
 }

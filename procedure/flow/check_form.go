@@ -13,46 +13,46 @@ import (
 func (c *checker) checkForm() {
 	d := c.d
 	if !slices.ContainsFunc(d.Form, func(f Field) bool { return f.At == "" }) {
-		c.addFlaw("form.empty", "发起时至少要填一个栏目")
+		c.addFlaw("form.empty", "须至少设置一个发起时填写的字段")
 	}
 	for _, name := range variablesIn(d.Title) {
 		if name != CaseFiler && (!c.isAlwaysFiled(name) || len(d.Field(name).Only) > 0) {
-			c.addFlaw("text.unknown", "办件的标题只能用发起时必填、不保密的栏目")
+			c.addFlaw("text.unknown", "办件标题仅可引用发起时必填的非保密字段")
 		}
 	}
 
 	concerned := d.Field(d.Concerned)
 	isLocal := d.ConcernedLevel() == procedure.Community || d.ConcernedLevel() == procedure.Street
 	if d.Concerned != "" && (!c.isAlwaysFiled(d.Concerned) || !isLocal || len(concerned.Only) > 0) {
-		c.addFlaw("form.concerned", "涉及的社区须是发起时必填、不保密的社区栏目，或者街道栏目%s",
-			textIf(d.Street != nil, "。不用选社区的，请删去那一栏"))
+		c.addFlaw("form.concerned", "涉及的社区须为发起时必填且不保密的社区或街道字段%s",
+			textIf(d.Street != nil, "。无需选择社区的，请删除该字段"))
 	}
 	if d.Public &&
 		((concerned == nil && d.Street == nil) || (concerned != nil && concerned.Type != procedure.FieldUnit)) {
 		c.addFlaw("form.concerned",
-			"居民提交的事项须让居民选一个社区或者街道，作为涉及的社区；一个街道自己的事项可以不选")
+			"居民提交的事项须由居民选择一个社区或街道，作为涉及的社区；仅适用于单个街道的事项除外")
 	}
 	if len(d.Discreet) > 0 && d.Public && d.ConcernedLevel() != procedure.Community {
-		c.addFlaw("form.concerned", "不让社区看到的，须让居民选一个社区")
+		c.addFlaw("form.concerned", "设置回避社区的事项，须由居民选择社区")
 	}
 
 	c.checkFormTests(d.Discreet)
 	if slices.ContainsFunc(d.Discreet, func(t Test) bool {
 		return !d.Public || d.Field(t.Of) == nil || d.Field(t.Of).At != ""
 	}) {
-		c.addFlaw("when.value", "不让社区看到的条件，只能用居民提交时填的栏目")
+		c.addFlaw("when.value", "回避社区的条件仅可引用居民提交时填写的字段")
 	}
 
 	for i, f := range d.Form {
-		c.at = Flaw{Field: f.Name, Message: "栏目「" + f.Title + "」"}
+		c.at = Flaw{Field: f.Name, Message: "字段「" + f.Title + "」"}
 		if slices.ContainsFunc(d.Form[:i], func(o Field) bool { return o.Title == f.Title }) {
-			c.addFlaw("name.twice", "有两个栏目叫这个名字")
+			c.addFlaw("name.twice", "字段名称重复")
 		}
 		if f.Unique {
-			c.addFlaw("form.columns", "表格里的一列才能要求各行不同")
+			c.addFlaw("form.columns", "仅表格列可设为各行不得重复")
 		}
 		if f.Unprinted {
-			c.addFlaw("form.columns", "表格里的一列才能设为不印在文书上")
+			c.addFlaw("form.columns", "仅表格列可设为不在文书中打印")
 		}
 		c.checkField(f)
 		c.checkPrivacy(f)
@@ -77,7 +77,7 @@ func (c *checker) isEarlierField(name string, than Field, types ...procedure.Fie
 // checkField checks a field's name, texts, type, limits, choices, stage and the conditions under which it is asked for.
 func (c *checker) checkField(f Field) {
 	c.checkName(f.Name)
-	c.requireText(f.Title, "栏目的名称", 30)
+	c.requireText(f.Title, "字段名称", 30)
 	c.checkLength(f.Help, "填写说明", 200)
 
 	c.checkFieldType(f)
@@ -86,13 +86,13 @@ func (c *checker) checkField(f Field) {
 	c.checkColumns(f)
 	hasNumbers := slices.ContainsFunc(f.Columns, func(column Field) bool { return column.Type == procedure.FieldID })
 	if f.Lists != "" && (!hasNumbers || !c.isEarlierField(f.Lists, f, procedure.FieldID)) {
-		c.addFlaw("form.lists", "有身份证号码一列的表格，才能要求含有排在它前面的一个身份证号码")
+		c.addFlaw("form.lists", "仅含身份证号码列的表格可要求包含指定号码，且该号码字段须排在表格之前")
 	}
 	c.checkFieldChoices(f)
 	c.checkFieldBounds(f)
 
 	if f.At != "" && c.d.Stage(f.At) == nil {
-		c.addFlaw("form.stage", "填写它的环节不存在")
+		c.addFlaw("form.stage", "本字段的填写环节不存在")
 	}
 	c.checkFieldConditions(f)
 }
@@ -102,18 +102,18 @@ func (c *checker) checkFieldType(f Field) {
 	units := f.Type == procedure.FieldUnit || f.Type == procedure.FieldUnits
 	switch {
 	case typeWords[f.Type] == "":
-		c.addFlaw("form.type", "请选择栏目的类型")
+		c.addFlaw("form.type", "请选择字段类型")
 	case f.Most < 0 || f.Most > f.maxLimit():
-		c.addFlaw("form.most", "这种栏目的上限最大是 %s", f.formatNumber(f.maxLimit()))
+		c.addFlaw("form.most", "该类型字段的上限最大为 %s", f.formatNumber(f.maxLimit()))
 	case units != slices.Contains([]procedure.Level{
 		procedure.Department, procedure.Street, procedure.Community,
 	}, f.Level):
-		c.addFlaw("form.type", "选单位的栏目，也只有它，要写明选部门、街道还是社区")
+		c.addFlaw("form.type", "单位字段须指定层级（部门、街道或社区），其他字段不得指定")
 	case f.hasChoices() != (len(f.Choices) > 0) || len(f.Choices) > maxChoices:
-		c.addFlaw("form.choices", "单选和多选的栏目，也只有它们，要有 1 至 %d 个选项", maxChoices)
+		c.addFlaw("form.choices", "单选和多选字段须有 1 至 %d 个选项，其他字段不得设置选项", maxChoices)
 	case c.d.isResidentField(f) && units && f.Name != c.d.Concerned:
 		c.addFlaw("form.type",
-			"居民只选一个单位，就是「涉及的社区」，须必填。不用居民选的，请删去这一栏，或者改由办理的环节填写")
+			"居民仅可填写「涉及的社区」一个单位字段，且须为必填。其他单位字段请删除，或改在办理环节填写")
 	}
 }
 
@@ -124,7 +124,7 @@ func (c *checker) checkFieldChoices(f Field) {
 		c.checkLength(choice.Group, "选项的类别", 20)
 		if choice.Title != strings.TrimSpace(choice.Title) ||
 			slices.ContainsFunc(f.Choices[:i], func(o Choice) bool { return o.Title == choice.Title }) {
-			c.addFlaw("form.choices", "选项「%s」重复了，或者前后有空格", choice.Title)
+			c.addFlaw("form.choices", "选项「%s」重复或首尾含有空格", choice.Title)
 		}
 	}
 }
@@ -133,12 +133,12 @@ func (c *checker) checkFieldChoices(f Field) {
 func (c *checker) checkFieldBounds(f Field) {
 	bounded := f.Type == procedure.FieldNumber || f.Type == procedure.FieldMoney || f.Type == procedure.FieldDate
 	if f.Within != "" && (!bounded || !c.isEarlierField(f.Within, f, f.Type)) {
-		c.addFlaw("form.within", "数字、金额和日期才能以另一个栏目为限，那个栏目须同类、排在前面")
+		c.addFlaw("form.within", "仅数字、金额和日期字段可以其他字段为限值，所引用的字段须类型相同且排序在前")
 	}
 	if f.Ahead != nil {
 		c.checkPeriod(*f.Ahead)
 		if f.Type != procedure.FieldDate || f.Ahead.Unit == calendar.Hour {
-			c.addFlaw("form.ahead", "日期才能要求提前，不按小时算")
+			c.addFlaw("form.ahead", "仅日期字段可设置提前时长，且不得按小时计算")
 		}
 	}
 }
@@ -152,7 +152,7 @@ func (c *checker) checkFieldConditions(f Field) {
 		readsFitField := c.isEarlierField(t.Of, f, procedure.FieldChoice) ||
 			(!t.Not && c.isEarlierField(t.Of, f, procedure.FieldYes, procedure.FieldChoices))
 		if isRepeated || !readsFitField || (t.Not && c.d.Field(t.Of).Optional) {
-			c.addFlaw("when.value", "填不填它，只能看排在前面的必填单选选了什么、多选含有哪一项，或者勾选是否勾了")
+			c.addFlaw("when.value", "填写条件仅可引用排序在前的必填单选、多选或勾选字段")
 		}
 	}
 }
@@ -162,39 +162,39 @@ func (c *checker) checkFieldConditions(f Field) {
 func (c *checker) checkPrivacy(f Field) {
 	if len(f.Only) == 0 {
 		if f.Type == procedure.FieldPhone && c.d.isResidentField(f) {
-			c.addFlaw("form.private", "居民的电话须保密：请选择哪些环节能看")
+			c.addFlaw("form.private", "居民的电话须保密，请选择可查看的环节")
 		}
 		if f.isIdentifying() {
-			c.addFlaw("form.private", "身份证号码，和有身份证号码或电话的表格，须保密：请选择哪些环节能看")
+			c.addFlaw("form.private", "身份证号码及含身份证号码或电话的表格须保密，请选择可查看的环节")
 		}
 		if f.Shared != "" {
-			c.addFlaw("form.private", "不保密的栏目不用再征得同意")
+			c.addFlaw("form.private", "非保密字段无需征得本人同意")
 		}
 		return
 	}
 
 	if slices.ContainsFunc(f.Only, func(stage string) bool { return c.d.Stage(stage) == nil }) {
-		c.addFlaw("form.stage", "能看它的环节不存在")
+		c.addFlaw("form.stage", "查看范围中的环节不存在")
 	}
 	tick := c.d.Field(f.Shared)
 	if f.Shared != "" && (tick == nil || tick.Type != procedure.FieldYes || tick.At != f.At) {
-		c.addFlaw("form.private", "同意告知须是同时填写的一个勾选栏目")
+		c.addFlaw("form.private", "本人同意须为同一环节填写的勾选字段")
 	}
 
 	for _, l := range c.d.Lines() {
 		taken := l.Open != nil && slices.Contains(slices.Collect(maps.Values(l.Open.Take)), f.Name)
 		switch {
 		case l.Enter != nil && slices.Contains(l.neededNames(), f.Name):
-			c.addFlaw("form.private", "它是保密的，不能作台账里一行的名称。请另选一个栏目作名称，把它放在「还记」里")
+			c.addFlaw("form.private", "保密字段不得用作台账的记录名称。请另选名称字段，并将本字段列入「其他字段」")
 		case slices.Contains(namesIn(c.d.testsOf(*l)...), f.Name):
 			c.addFlaw("form.private",
-				"它是保密的，%s不能用它。要按它分路，请加一个数字栏目，按它分档算出，再用那个栏目作条件",
+				"本字段为保密字段，%s不得引用。如需据此分流，请添加按本字段分档计算的数字字段，并以其作为条件",
 				c.d.displayName(l.Name))
 		case taken || slices.Contains(c.d.namesRead(*l), f.Name):
-			c.addFlaw("form.private", "它是保密的，%s不能用它", c.d.displayName(l.Name))
+			c.addFlaw("form.private", "本字段为保密字段，%s不得引用", c.d.displayName(l.Name))
 		case c.d.submitsForm(*l) && !c.d.inLane(l.Name) && !slices.Contains(f.Only, l.Name):
-			c.addFlaw("form.private", "%s要填表，会看到整张表，也就看到了它。请把这个环节加到「谁能看」里%s",
-				c.d.displayName(l.Name), textIf(l.connectionName() != "", "：看得到的是跟进的岗位，外部系统仍然看不到"))
+			c.addFlaw("form.private", "%s需填表，可查看包括本字段在内的整张表单。请将该环节加入「查看范围」%s",
+				c.d.displayName(l.Name), textIf(l.connectionName() != "", "：仅跟进岗位可查看，外部系统仍无法查看"))
 		}
 	}
 }

@@ -41,7 +41,7 @@ func (d *Definition) formDependencies(stage string) (names []string) {
 func (c *checker) checkLaneFields(l Line, in listContext) {
 	c.checkFieldsReadInLane(l)
 	if l.Enter != nil && l.Enter.Otherwise != "" && c.d.Scope(l.Name) != (procedure.Scope{}) {
-		c.addFlaw("side.sets", "每个单位或每期各记一条的台账，不能设没有办完时的状态")
+		c.addFlaw("side.sets", "按单位或按期分别登记的台账，不得设置中途结束时的状态")
 	}
 	if l.Ask != nil {
 		c.checkFieldsAskedInLane(l, in)
@@ -56,26 +56,26 @@ func (c *checker) checkFieldsReadInLane(l Line) {
 		switch f := d.Field(name); {
 		case f == nil:
 		case d.areParallel(l.Name, f.At):
-			c.addFlaw("side.shared", "它和%s同时办理，不能用对方填的「%s」。请把这一步放到几路都办完以后",
+			c.addFlaw("side.shared", "本步骤与%s同时办理，无法引用对方填写的「%s」。请将本步骤移至各分支结束之后",
 				d.displayName(f.At), f.Title)
 		case len(f.Only) > 0 && d.isCorrectable() && slices.Contains(d.laneSourceFields(l.Name), name):
-			c.addFlaw("side.shared", "「%s」是保密的，补正时又可能更改，不能在这一步用它算别的栏目。请在发起时先算好",
+			c.addFlaw("side.shared", "「%s」为保密字段且可能在补正时变更，不得在本环节用于计算。请改为发起时计算",
 				f.Title)
 		case d.inLane(l.Name) && len(f.Only) > 0 && f.At != l.Name && !slices.Contains(f.Only, l.Name) &&
 			d.controlsStageFields(l.Name, name):
-			c.addFlaw("form.private", "它填不填有的栏目，要看保密的「%s」。请把这个环节加到那个栏目的「谁能看」里",
+			c.addFlaw("form.private", "本环节部分字段的填写条件引用了保密字段「%s」。请将本环节加入该字段的「查看范围」",
 				f.Title)
 		case !d.isPerSet(*f):
 		case l.Enter != nil && len(f.Only) > 0 && slices.Contains(l.Enter.Fields, name):
-			c.addFlaw("form.private", "「%s」是保密的，又是%s，不能记入台账", f.Title, d.describeSets(f.At))
+			c.addFlaw("form.private", "「%s」为保密字段，且是%s，不得记入台账", f.Title, d.describeSets(f.At))
 		case l.Open != nil && slices.Contains(whole, name):
-			c.addFlaw("side.sets", "「%s」是%s，不能带到别的事项", f.Title, d.describeSets(f.At))
+			c.addFlaw("side.sets", "「%s」是%s，无法带入其他事项", f.Title, d.describeSets(f.At))
 		case !d.isTotal(*f, l.Name):
 		case !f.isNumeric():
-			c.addFlaw("side.sets", "「%s」是%s，在这里不知道用哪一份。请把这一步移到里面；数字和金额才能在外面用合计",
+			c.addFlaw("side.sets", "「%s」是%s，此处无法确定引用对象。请将本步骤移入相应分支；分支外仅可引用数字和金额的合计",
 				f.Title, d.describeSets(f.At))
 		case slices.Contains(whole, name):
-			c.addFlaw("side.sets", "「%s」在这里是合计，不能算比例，不能作别的栏目的上限，也不能用来算别的栏目",
+			c.addFlaw("side.sets", "「%s」在此处为合计值，不得用于计算比例、计算其他字段或作为其他字段的上限",
 				f.Title)
 		}
 	}
@@ -109,13 +109,13 @@ func (c *checker) checkFieldsAskedInLane(l Line, in listContext) {
 
 	switch {
 	case d.submitsForm(l) && l.Ask.Sign != procedure.Single && l.Ask.Sign != procedure.Any:
-		c.addFlaw("side.shared", "几家都要答复的环节不能填表。要各填各的，请改用几路同时办理，或者逐个单位办理")
+		c.addFlaw("side.shared", "须多方答复的环节不得填表。如需分别填写，请改用同时办理或分单位办理")
 	case l.Ask.Corrects && (in.parallel || (len(asks) > 0 && d.inLane(l.Name))):
-		c.addFlaw("side.shared", "申请表只有一张：补正不能和别的环节同时办理，也不能每期各填一份")
+		c.addFlaw("side.shared", "补正环节不得与其他环节同时办理，也不得设为每期各填一份")
 	case slices.ContainsFunc(asks, isSharedPerSet):
-		c.addFlaw("form.private", "%s的保密栏目，不能设成经同意后告知", d.describeSets(l.Name))
+		c.addFlaw("form.private", "%s的保密字段不得设为经同意后告知", d.describeSets(l.Name))
 	case d.Scope(l.Name).Units != "" && slices.ContainsFunc(asks, isConfidentialFile):
-		c.addFlaw("form.private", "每个单位各传一份的材料，单位之间互相能看，不能设成保密")
+		c.addFlaw("form.private", "各单位分别上传的材料可相互查看，不得设为保密")
 	}
 }
 

@@ -81,18 +81,18 @@ func (d *Definition) CheckOpen(l Line, child procedure.Procedure) (flaws, warnin
 	fields := childFields(child)
 	c.locateAtLine(l)
 	if r := findFirst(d.Openers(*o), func(r procedure.Role) bool { return !child.CanBeOpenedFor(r) }); r != nil {
-		c.addFlaw("order.open", "%s不能发起「%s」", r.Title(), child.Name)
+		c.addFlaw("order.open", "%s无权发起「%s」", r.Title(), child.Name)
 	}
 	if d.Confined && !child.Confined {
 		c.addWarning("open.unconfined",
-			"本事项只给参与办理的人看，「%s」却不是：带过去的内容，同单位和上级单位的其他人也看得到", child.Name)
+			"本事项仅限参与办理的人员查看，但「%s」无此限制，同单位及上级单位的其他人员也可查看带入的内容", child.Name)
 	}
 
 	_, required := child.Fields()
 	for _, name := range required {
 		typed := o.Who != nil && !slices.Contains(UntypableFields(child), name)
 		if !typed && !o.Gives(name) {
-			c.addFlaw("order.open", "「%s」必填的「%s」没有带过去：请选一个栏目，或者填一个固定值",
+			c.addFlaw("order.open", "「%s」的必填字段「%s」未带入，请选择来源字段或填写固定值",
 				child.Name, fields[name].Title)
 		}
 	}
@@ -103,21 +103,21 @@ func (d *Definition) CheckOpen(l Line, child procedure.Procedure) (flaws, warnin
 		theirs, known := fields[name]
 		switch {
 		case !known:
-			c.addFlaw("order.open", "带过去的栏目，「%s」发起时的表里没有", child.Name)
+			c.addFlaw("order.open", "「%s」的发起表单中不存在需带入的字段", child.Name)
 		case o.Who != nil && slices.Contains(UntypableFields(child), name):
-			c.addFlaw("order.open", "它的「%s」是保密栏目或者材料，由岗位发起时不能带过去", theirs.Title)
+			c.addFlaw("order.open", "子办件的「%s」为保密字段或材料，由岗位发起时不得带入", theirs.Title)
 		case o.Write[name] != "" && (o.Take[name] != "" || o.Set[name] != nil):
-			c.addFlaw("order.open", "它的「%s」不能既写成一句话，又取自栏目或者填固定值", theirs.Title)
+			c.addFlaw("order.open", "子办件的「%s」已设置自定义文本，不得同时设置来源字段或固定值", theirs.Title)
 		case o.Write[name] != "":
 			c.checkWrittenText(o.Write[name], theirs)
 		case o.Take[name] == "":
 			c.checkConstant(o.Set[name], theirs)
 		case o.Set[name] != nil:
-			c.addFlaw("order.open", "它的「%s」不能既取自栏目，又填固定值", theirs.Title)
+			c.addFlaw("order.open", "子办件的「%s」不得同时设置来源字段和固定值", theirs.Title)
 		default:
 			c.checkCopiedField(*d.Field(o.Take[name]), theirs, o.Who != nil)
 			if o.Who == nil && slices.Contains(required, name) && d.canBeEmptyAt(l.Name, o.Take[name]) {
-				c.addFlaw("order.open", "它的「%s」必填，可是到这里时%s可能没有填",
+				c.addFlaw("order.open", "子办件的「%s」为必填，但到达本步骤时%s可能未填写",
 					theirs.Title, d.displayName(o.Take[name]))
 			}
 		}
@@ -137,7 +137,7 @@ func (c *checker) checkCopiedField(ours Field, theirs childField, byPost bool) {
 		fits = plain
 		for _, choice := range ours.Choices {
 			if plain && !theirs.accepts(choice.Title) {
-				c.addFlaw("order.open", "它的「%s」不能是「%s」：两边的选项须一样，或者改填固定值",
+				c.addFlaw("order.open", "子办件的「%s」无「%s」选项，请统一双方选项或改填固定值",
 					theirs.Title, choice.Title)
 			}
 		}
@@ -149,7 +149,7 @@ func (c *checker) checkCopiedField(ours Field, theirs childField, byPost bool) {
 		fits = theirs.Type == "integer" && (ours.Type == procedure.FieldMoney) == (theirs.widget == "money")
 		limit = theirs.Maximum
 		if fits && ours.Places != theirs.Places {
-			c.addFlaw("order.open", "它的「%s」不能取自%s：小数位数须一样", theirs.Title, c.d.displayName(ours.Name))
+			c.addFlaw("order.open", "子办件的「%s」无法取自%s：小数位数须一致", theirs.Title, c.d.displayName(ours.Name))
 		}
 	case procedure.FieldDate:
 		fits = theirs.Format == "date" || theirs.widget == "date"
@@ -164,10 +164,10 @@ func (c *checker) checkCopiedField(ours Field, theirs childField, byPost bool) {
 
 	switch {
 	case !fits:
-		c.addFlaw("order.open", "它的「%s」不能取自%s：类型不同。请换一个栏目，或者改填固定值",
+		c.addFlaw("order.open", "子办件的「%s」无法取自%s：类型不同。请更换字段或改填固定值",
 			theirs.Title, c.d.displayName(ours.Name))
 	case limit != nil && ours.limit() > *limit && !(byPost && plain):
-		c.addWarning("open.limit", "%s的上限比它的「%s」大，超出的发起不了。请把上限改成一样",
+		c.addWarning("open.limit", "%s的上限高于子办件的「%s」，超出时将无法发起。请统一两者的上限",
 			c.d.displayName(ours.Name), theirs.Title)
 	}
 }
@@ -185,7 +185,7 @@ func (f childField) selectsUnitsAt(level procedure.Level) bool { return unitWidg
 // checkConstant adds a flaw if a field of the child case does not accept a constant.
 func (c *checker) checkConstant(value any, theirs childField) {
 	if !theirs.accepts(value) {
-		c.addFlaw("order.open", "它的「%s」不能是固定值 %.40s：类型、选项或者大小不对",
+		c.addFlaw("order.open", "子办件的「%s」无法使用固定值 %.40s：类型、选项或取值范围不符",
 			theirs.Title, formatAsJSON(value))
 	}
 }

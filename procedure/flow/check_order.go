@@ -24,7 +24,7 @@ type listContext struct {
 // checkList checks each line of a list, including nested lists, and adds a flaw if the list is empty.
 func (c *checker) checkList(list []Line, in listContext) {
 	if len(list) == 0 {
-		c.addFlaw("order.empty", "里面还没有步骤")
+		c.addFlaw("order.empty", "尚未添加内部步骤")
 	}
 	in.around = slices.Concat(list, in.around)
 	for i, l := range list {
@@ -37,7 +37,7 @@ func (c *checker) checkList(list []Line, in listContext) {
 			l.Wait != nil, l.Clock != nil, l.Enter != nil, l.Open != nil, l.Call != nil, l.Issue != nil, l.Phase != "",
 			l.Go != "", l.End != nil)
 		if verbs != 1 {
-			c.addFlaw("order.verb", "一步要做、也只能做一件事")
+			c.addFlaw("order.verb", "每个步骤须有且仅有一项操作")
 			continue
 		}
 
@@ -46,7 +46,7 @@ func (c *checker) checkList(list []Line, in listContext) {
 		c.checkObjections(list, l, in)
 		if skipsIntoObjections(list, i) {
 			c.addMeaningFinding("objections.skipped",
-				"不用公示的办件也会走到核查异议的环节。请在公示后面加一个跳转，越过那个环节")
+				"无需公示的办件也会进入异议核查环节。请在公示之后添加跳转，跳过该环节")
 		}
 
 		switch {
@@ -76,14 +76,14 @@ func (c *checker) checkVariable(name string, in listContext) {
 	isOfList := (name == Unit && in.each != nil) || (name == Round && in.repeated)
 	known := isDeclared || isResult || isOfList || name == CaseFiler
 	if !known {
-		c.addFlaw("text.unknown", "文字里的 {%.30s} 不是栏目，也不是环节", name)
+		c.addFlaw("text.unknown", "文本中的 {%.30s} 无对应的字段或环节", name)
 	}
 }
 
 // checkTarget adds a flaw if a jump leads to a line that is in neither this list nor an enclosing one.
 func (c *checker) checkTarget(to string, in listContext) {
 	if to != "" && lineIndex(in.around, to) < 0 {
-		c.addFlaw("then.nowhere", "要去的那一步不存在，或者在别的分支里面")
+		c.addFlaw("then.nowhere", "目标步骤不存在或位于其他分支内")
 	}
 }
 
@@ -93,12 +93,12 @@ func (c *checker) checkNestedLists(l Line, in listContext) {
 	in.depth++
 	switch {
 	case in.depth > maxDepth:
-		c.addFlaw("size", "最多套 %d 层", maxDepth)
+		c.addFlaw("size", "最多嵌套 %d 层", maxDepth)
 		return
 	case l.Each != nil:
 		f := c.d.Field(l.Each.Of)
 		if f == nil || f.Type != procedure.FieldUnits || in.each != nil {
-			c.addFlaw("order.each", "逐个单位办理，要用一个多选单位的栏目，并且不能再套一层")
+			c.addFlaw("order.each", "分单位办理须指定「多个单位」类型的字段，且不得嵌套")
 			return
 		}
 		in.each, in.parallel, in.tasks = f, true, in.tasks*max(1, min(f.limit(), maxTasks))
@@ -107,7 +107,7 @@ func (c *checker) checkNestedLists(l Line, in listContext) {
 		c.checkBasis(l.Every.Basis)
 		unit := l.Every.Period.Unit
 		if l.Every.Times < 1 || l.Every.Times > 60 || in.repeated || unit == calendar.Hour || unit == calendar.Workday {
-			c.addFlaw("order.every", "定期办理按日、月或年算，1 至 60 次，不能再套一层")
+			c.addFlaw("order.every", "定期办理须以日、月或年为周期，次数为 1 至 60 次，且不得嵌套")
 			return
 		}
 		in.repeated, in.tasks = true, in.tasks*int64(l.Every.Times)
@@ -132,7 +132,7 @@ func (c *checker) checkLanesIndependent(lanes []Lane) {
 					if i != j && slices.ContainsFunc(o.namesWritten(), func(name string) bool {
 						return slices.Contains(touched, name)
 					}) {
-						c.addFlaw("side.shared", "%s和%s同时办理，不能用对方的答复",
+						c.addFlaw("side.shared", "%s和%s同时办理，无法引用对方的答复",
 							c.d.displayName(l.Name), c.d.displayName(o.Name))
 					}
 				}
@@ -158,16 +158,16 @@ func (c *checker) checkAutomaticLine(l Line, in listContext) {
 		}
 	case l.Copy != nil:
 		c.checkWho(l.Copy.Who, in)
-		c.requireText(l.Copy.Why, "为什么抄送", 200)
+		c.requireText(l.Copy.Why, "抄送说明", 200)
 	case l.Wait != nil:
-		c.requireText(l.Wait.Title, "等什么", 30)
+		c.requireText(l.Wait.Title, "等待事由", 30)
 		c.checkBasis(l.Wait.Basis)
 		if l.Wait.For != nil {
 			c.checkPeriod(*l.Wait.For)
 		}
 		if countTrue(l.Wait.For != nil, l.Wait.Until != "") != 1 ||
 			(l.Wait.Until != "" && !c.isDateField(l.Wait.Until)) {
-			c.addFlaw("wait.undated", "请写明等多久，或者等到哪个日期栏目")
+			c.addFlaw("wait.undated", "请填写等待时长，或选择截止日期字段")
 		}
 	case l.Clock != nil:
 		c.checkClockAct(*l.Clock, in, false)
@@ -178,16 +178,16 @@ func (c *checker) checkAutomaticLine(l Line, in listContext) {
 	case l.Open != nil:
 		c.checkOpenLine(*l.Open, in)
 		if l.Open.Who == nil && c.d.firstStarter().IsAllStaff() {
-			c.addFlaw("order.open", "工作人员都能发起的事项，请选择由哪个岗位发起另一个事项")
+			c.addFlaw("order.open", "本事项可由全体工作人员发起，请指定子办件的发起岗位")
 		}
 	case l.Call != nil:
 		c.checkCall(*l.Call, in)
 	case l.End != nil:
-		c.requireText(l.End.Text, "办结的说明", 200)
+		c.requireText(l.End.Text, "办结说明", 200)
 		if !slices.Contains([]procedure.CaseState{
 			procedure.Completed, procedure.Rejected, procedure.Refused, procedure.Withdrawn,
 		}, l.End.State) {
-			c.addFlaw("order.end", "请选择怎样办结")
+			c.addFlaw("order.end", "请选择办结方式")
 		}
 	}
 }
@@ -201,25 +201,25 @@ func (c *checker) isDateField(field string) bool {
 func (c *checker) checkClockAct(a Act, in listContext, aside bool) {
 	switch {
 	case a.Clock == OwnClock && (!aside || a.Do == Start || a.Do == Stop):
-		c.addFlaw("clock.unknown", "原环节的期限只能在它先去办别的环节时暂停、恢复或延长")
+		c.addFlaw("clock.unknown", "原环节的期限仅可在「办后返回」期间暂停、恢复或延长")
 	case a.Clock == OwnClock:
 	case c.d.Clock(a.Clock) == nil:
-		c.addFlaw("clock.unknown", "没有这个时限")
+		c.addFlaw("clock.unknown", "未找到该时限")
 	case in.parallel:
-		c.addFlaw("side.shared", "同时办理的分支里不能动时限")
+		c.addFlaw("side.shared", "同时办理的分支内不得调整时限")
 	}
 	switch a.Do {
 	case Start, Stop, Resume:
 	case Pause:
-		c.requireText(a.Why, "暂停的事由", 30)
+		c.requireText(a.Why, "暂停事由", 30)
 	case Extend:
 		if a.By == nil {
-			c.addFlaw("period", "请写明延长多久")
+			c.addFlaw("period", "请填写延长时长")
 		} else {
 			c.checkPeriod(*a.By)
 		}
 	default:
-		c.addFlaw("clock.unknown", "请选择对时限做什么")
+		c.addFlaw("clock.unknown", "请选择时限操作")
 	}
 }
 
@@ -227,10 +227,10 @@ func (c *checker) checkClockAct(a Act, in listContext, aside bool) {
 // handling of silence.
 func (c *checker) checkStage(list []Line, i int, in listContext) {
 	l, s := list[i], list[i].Ask
-	c.requireText(s.Title, "环节的名称", 20)
-	c.requireText(s.Does, "要办什么", 60)
+	c.requireText(s.Title, "环节名称", 20)
+	c.requireText(s.Does, "办理内容", 60)
 	c.checkLength(s.Segment, "所属阶段", 20)
-	c.checkLength(s.Undated, "没有期限的原因", 100)
+	c.checkLength(s.Undated, "不设期限的原因", 100)
 	c.checkBasis(s.Basis)
 	c.checkStageHolder(s, in)
 	c.checkAnytime(l, in)
@@ -243,29 +243,29 @@ func (c *checker) checkStage(list []Line, i int, in listContext) {
 
 	switch {
 	case countTrue(len(s.Within) > 0, s.On != "", s.Due != "", strings.TrimSpace(s.Undated) != "") != 1:
-		c.addFlaw("wait.undated", "请写明期限，或者为什么没有期限")
+		c.addFlaw("wait.undated", "请设置期限，或写明不设期限的原因")
 	case len(s.Within) > 0:
 		c.checkPeriods(s.Within)
 	case s.On != "" && (c.d.Clock(s.On) == nil || in.parallel):
-		c.addFlaw("clock.unknown", "没有这个时限；同时办理的分支里也不能用它")
+		c.addFlaw("clock.unknown", "该时限不存在，或不可用于同时办理的分支")
 	case s.Due != "" && !c.isDateField(s.Due):
-		c.addFlaw("wait.undated", "期限须是一个日期栏目")
+		c.addFlaw("wait.undated", "期限须是一个日期字段")
 	}
 
 	if in.tasks > maxTasks && slices.ContainsFunc(c.d.Form, func(f Field) bool { return f.At == l.Name }) {
 		c.addFlaw("order.long",
-			"要填栏目的环节，一件办件最多办它 %d 次：请减少单位的上限或定期的次数，或者不设栏目，改为写意见、传附件",
+			"需填表的环节在每个办件中最多办理 %d 次。请降低单位数量上限或定期办理次数，或将字段改为意见和附件",
 			maxTasks)
 	}
 
 	for _, back := range s.Back {
 		if at := lineIndex(list, back); at < 0 || at >= i || list[at].Ask == nil {
-			c.addFlaw("then.nowhere", "只能退回同一层里排在前面的环节")
+			c.addFlaw("then.nowhere", "仅可退回至同一层级中排序在前的环节")
 		}
 	}
 
 	if len(s.Answers) == 0 || len(s.Answers) > maxAnswers {
-		c.addFlaw("answer.none", "要有 1 至 %d 个答复", maxAnswers)
+		c.addFlaw("answer.none", "须设置 1 至 %d 个答复", maxAnswers)
 		return
 	}
 	for n := range s.Answers {
@@ -287,18 +287,18 @@ func (c *checker) checkAnswer(list []Line, i, n int, in listContext) {
 		slices.ContainsFunc(l.Ask.Answers[:n], func(o Answer) bool {
 			return o.Answer == a.Answer || o.Label == a.Label
 		}) {
-		c.addFlaw("then.answer", "答复「%s」重复了，或者代号不能用", a.Label)
+		c.addFlaw("then.answer", "答复「%s」重复或代码无效", a.Label)
 	}
 
 	c.requireText(a.Label, "每个答复的按钮文字", 30)
-	c.checkLength(a.Said, "记入经过的说法", 20)
-	c.checkLength(a.Resident, "居民看到的按钮文字", 20)
+	c.checkLength(a.Said, "办理记录用语", 20)
+	c.checkLength(a.Resident, "居民答复按钮的文字", 20)
 	c.checkTests(a.When)
 	if a.Danger && !a.Opinion && a.Means != MeansRefusal {
-		c.addFlaw("answer.reason", "红色的答复「%s」须写明理由", a.Label)
+		c.addFlaw("answer.reason", "使用红色按钮的答复「%s」须要求填写理由", a.Label)
 	}
 	if a.Pays && (a.Resident != "" || (l.Ask.Sign != procedure.Single && l.Ask.Sign != procedure.Any)) {
-		c.addFlaw("answer.pays", "表示已经付款的答复「%s」须由一位工作人员作出，不能会签，也不能由居民答复", a.Label)
+		c.addFlaw("answer.pays", "表示已付款的答复「%s」须由一位工作人员作出，不得会签或由居民答复", a.Label)
 	}
 
 	c.checkMeaning(list, i, a)
@@ -322,10 +322,10 @@ func (c *checker) checkAnswer(list []Line, i, n int, in listContext) {
 	mayStepAside := hasPeriod && !returns && in.each == nil
 	switch {
 	case a.Aside && !(leadsToStage && mayStepAside):
-		c.addFlaw("then.aside", "「%s」：有期限的环节才能先去办同一层的另一个环节，那个环节不能带条件，也不能再转出去",
+		c.addFlaw("then.aside", "「%s」：仅设有期限的环节可使用「办后返回」；目标环节须位于同一层级，且不得设置条件或再次转出",
 			a.Label)
 	case a.Then == Back && !returns:
-		c.addFlaw("then.aside", "「%s」要回到原环节，可是没有环节会先来办这一步", a.Label)
+		c.addFlaw("then.aside", "「%s」设为返回原环节，但无任何环节通过「办后返回」转入本环节", a.Label)
 	case a.Then != Back:
 		c.checkTarget(a.Then, in)
 	}
@@ -337,11 +337,11 @@ func (c *checker) checkNaming(n Naming) {
 	c.checkRole(n.Role)
 	c.checkChosenPeople(n)
 	if !namePattern.MatchString(n.As) || isReservedName(n.As) || c.d.Field(n.As) != nil || c.d.Line(n.As) != nil {
-		c.addFlaw("name.invalid", "被派单位的代号 %.40q 不能用", n.As)
+		c.addFlaw("name.invalid", "承办单位代码 %.40q 无效", n.As)
 	}
 	if slices.ContainsFunc(n.Levels, func(l procedure.Level) bool { return l.Title() == "" }) ||
 		(len(n.Levels) > 0 && !slices.Contains(n.Levels, n.Role.Level())) {
-		c.addFlaw("seat.nobody", "可派的那一级没有%s", n.Role.Title())
+		c.addFlaw("seat.nobody", "所选承办单位层级未设%s", n.Role.Title())
 	}
 }
 
@@ -354,14 +354,14 @@ func (c *checker) checkSigning(s *Stage) {
 		return
 	case procedure.All, procedure.InTurn, procedure.Collect, procedure.ByQuorum:
 	default:
-		c.addFlaw("sign", "请选择几家怎样办理")
+		c.addFlaw("sign", "请选择多方办理方式")
 	}
 	ordinary := slices.DeleteFunc(slices.Clone(s.Answers), func(a Answer) bool {
 		return a.Answer == procedure.Object && s.Sign != procedure.Collect
 	})
 	for _, a := range ordinary {
 		if a.Then != ordinary[0].Then || a.Names != nil || a.Aside || len(a.Clocks) > 0 {
-			c.addFlaw("sign", "几家都要答复时，答复不能派单或动时限，也只有会签里的「不同意」能去别处")
+			c.addFlaw("sign", "须多方答复时，答复不得派单或调整时限，且仅会签中的「不同意」可跳转")
 		}
 	}
 }
@@ -378,6 +378,6 @@ func (c *checker) checkSilence(s *Stage, in listContext) {
 	// The period must be the stage's own. A shared clock could run out before anybody is asked.
 	if s.Undated != "" || s.On != "" || (s.hasDetour() && len(s.SilenceWhen) == 0) || s.Sign == procedure.All ||
 		s.Sign == procedure.InTurn {
-		c.addFlaw("silence", "到期自动往下走的环节须有只属于自己的期限，也不能是会签")
+		c.addFlaw("silence", "到期自动流转的环节须单独设置期限，且不得为会签")
 	}
 }

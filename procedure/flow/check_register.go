@@ -13,18 +13,18 @@ import (
 // checkRegisterEntry checks the name, fields, readers and key of a register entry, and that the register's other
 // entries agree with it.
 func (c *checker) checkRegisterEntry(e Entry) {
-	c.requireText(e.Register, "台账的名称", 20)
-	c.checkLength(e.State, "台账里的状态", 10)
-	c.checkLength(e.Otherwise, "没有办完时的状态", 10)
+	c.requireText(e.Register, "台账名称", 20)
+	c.checkLength(e.State, "台账状态", 10)
+	c.checkLength(e.Otherwise, "中途结束时的状态", 10)
 	if strings.ContainsAny(e.Register, ":/") || e.Register != strings.TrimSpace(e.Register) {
-		c.addFlaw("order.enter", "台账的名称不能有冒号、斜线，前后不能有空格")
+		c.addFlaw("order.enter", "台账名称不得包含冒号、斜线，首尾不得有空格")
 	}
 
 	if !c.d.hasColumns(e) ||
 		!slices.Contains([]procedure.FieldType{
 			procedure.FieldText, procedure.FieldChoice,
 		}, c.d.Field(e.Fields[0]).Type) {
-		c.addFlaw("order.enter", "请选择记入台账的栏目；第一个是这一行的名称，须是单行文字或者单选")
+		c.addFlaw("order.enter", "请选择记入台账的字段；首个字段为记录名称，须为单行文字或单选")
 		return
 	}
 
@@ -35,7 +35,7 @@ func (c *checker) checkRegisterEntry(e Entry) {
 			(o.Readers != e.Readers || !slices.Equal(o.Posts, e.Posts) || o.Key != e.Key || o.KeyField != e.KeyField)
 	}
 	if slices.ContainsFunc(c.d.registerEntries(), differs) {
-		c.addFlaw("register.differs", "记入「%s」的几步，「谁能看」和「怎样算一条」须选得一样", e.Register)
+		c.addFlaw("register.differs", "记入「%s」的各步骤，「查看范围」和「合并规则」须一致", e.Register)
 	}
 }
 
@@ -64,20 +64,20 @@ func (d *Definition) recordsResidentData(e Entry) bool {
 func (c *checker) checkRegisterReaders(e Entry) {
 	switch {
 	case e.Readers != "" && readersWords[e.Readers] == "":
-		c.addFlaw("register.readers", "请选择谁能看这本台账")
+		c.addFlaw("register.readers", "请选择台账的查看范围")
 	case c.d.recordsResidentData(e) && e.Readers != "" && e.Readers != procedure.ReadersCase:
 		c.addFlaw("register.readers",
-			"这里记了居民填写、又不公示的栏目，居民得到的告知是只有能看办件的人看得到。「谁能看」请选「%s」",
+			"本台账含居民填写且不公示的字段，已告知居民仅限可查看办件的人员查看。「查看范围」请选择「%s」",
 			readersWords[procedure.ReadersCase])
 	case (e.Readers == procedure.ReadersPosts) != (len(e.Posts) > 0):
-		c.addFlaw("register.readers", "给指定的岗位看的台账，也只有它，要选岗位")
+		c.addFlaw("register.readers", "向指定岗位开放的台账须选择岗位，其他台账不得选择")
 	}
 	for _, post := range e.Posts {
 		c.checkRole(post)
 	}
 	for _, column := range c.d.Row(e).Columns[1:] {
 		if column.Private && e.Readers == procedure.ReadersDistrict {
-			c.addFlaw("register.private", "「%s」是保密的，不能记入全区都能看的台账。请改「谁能看」，或者不记这一栏",
+			c.addFlaw("register.private", "「%s」为保密字段，不得记入全区可查看的台账。请修改「查看范围」或移除该字段",
 				column.Title)
 		}
 	}
@@ -88,12 +88,12 @@ func (c *checker) checkRegisterKey(e Entry) {
 	f := c.d.Field(e.KeyField)
 	switch {
 	case e.Key != "" && keyWords[e.Key] == "":
-		c.addFlaw("register.key", "请选择怎样算一条")
+		c.addFlaw("register.key", "请选择合并规则")
 	case e.Key != procedure.KeyField && e.KeyField != "":
-		c.addFlaw("register.key", "按证件号码合并的台账才要选号码栏目")
+		c.addFlaw("register.key", "仅按证件号码合并的台账需选择号码字段")
 	case e.Key == procedure.KeyField &&
 		(f == nil || (f.Type != procedure.FieldText && f.Type != procedure.FieldID) || c.d.isLater(f.At, c.at.Line)):
-		c.addFlaw("register.key", "请选择填证件号码的栏目：须是身份证号码或单行文字，在这一步以前填写")
+		c.addFlaw("register.key", "请选择证件号码字段：类型须为身份证号码或单行文字，且在本步骤之前填写")
 	}
 }
 
@@ -103,14 +103,14 @@ func (c *checker) warnAboutRegister(e Entry) {
 	row := c.d.Row(e).WithDefaults()
 	if c.d.Confined && row.Readers != procedure.ReadersCase {
 		c.addWarning("register.unconfined",
-			"本事项只给参与办理的人看，这本台账却还有别人能看。不是这个意思的，「谁能看」请选「%s」",
+			"本事项仅限参与办理的人员查看，但本台账还向其他人员开放。如需限制，「查看范围」请选择「%s」",
 			readersWords[procedure.ReadersCase])
 	}
 
 	for i, column := range row.Columns {
 		if row.Readers == procedure.ReadersDistrict && (column.LooksPersonal() || (i == 0 && column.NamesPerson())) {
 			c.addWarning("register.personal",
-				"「%s」像是个人信息，记入以后全区的工作人员都能看、能导出。请改「谁能看」，或者不记这一栏",
+				"「%s」可能属于个人信息，登记后全区工作人员均可查看、导出。请修改「查看范围」或移除该字段",
 				column.Title)
 		}
 	}
@@ -119,24 +119,24 @@ func (c *checker) warnAboutRegister(e Entry) {
 	switch name := row.Columns[0]; {
 	case row.Key == procedure.KeyName && name.NamesPerson():
 		c.addWarning("register.namesakes",
-			"按「%s」合并，同名的两个人会成为一条。「怎样算一条」请选「%s」，或者按证件号码",
+			"按「%s」合并会将同名人员合为一条记录。「合并规则」请选择「%s」或按证件号码合并",
 			name.Title, keyWords[procedure.KeyCase])
 	case money != nil && row.Key != procedure.KeyCase && (e.Key != "" || row.Readers != procedure.ReadersDistrict):
 		c.addWarning("register.amount",
-			"几件办件合为一条时，「%s」只显示最后一次的，不相加。每一笔都要列出的，「怎样算一条」请选「%s」",
+			"多个办件合为一条记录时，「%s」仅显示最新值，不作累加。如需逐笔列明，「合并规则」请选择「%s」",
 			money.Title, keyWords[procedure.KeyCase])
 	}
 }
 
 var (
 	readersWords = map[procedure.RegisterReaders]string{
-		procedure.ReadersCase:     "能看来源办件的人",
-		procedure.ReadersPosts:    "能看来源办件的人，和指定的岗位",
-		procedure.ReadersDistrict: "全区的工作人员",
+		procedure.ReadersCase:     "可查看来源办件的人员",
+		procedure.ReadersPosts:    "可查看来源办件的人员及指定岗位",
+		procedure.ReadersDistrict: "全区工作人员",
 	}
 	keyWords = map[procedure.RegisterKey]string{
-		procedure.KeyCase:  "每件办件各一条",
-		procedure.KeyField: "证件号码相同的合为一条",
-		procedure.KeyName:  "名称相同的合为一条",
+		procedure.KeyCase:  "每个办件单独登记",
+		procedure.KeyField: "按证件号码合并",
+		procedure.KeyName:  "按名称合并",
 	}
 )

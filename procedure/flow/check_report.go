@@ -30,7 +30,7 @@ func (c *checker) checkUrgentConditions() {
 		return !c.d.isFiledField(test.Of) || len(c.d.Field(test.Of).Only) > 0
 	}
 	if slices.ContainsFunc(c.d.Urgent, readsUnfitField) {
-		c.addFlaw("when.value", "条件只能用发起时填的、不保密的栏目")
+		c.addFlaw("when.value", "条件仅可引用发起时填写的非保密字段")
 	}
 }
 
@@ -42,12 +42,12 @@ func (c *checker) checkReopenSettings(reopening Reopening) {
 
 	switch {
 	case !c.d.Public:
-		c.addFlaw("reopen", "居民提交的事项才能由居民要求重办")
+		c.addFlaw("reopen", "仅居民提交的事项可由居民要求重办")
 	case !c.d.hasFitReopenMark(reopening):
-		c.addFlaw("reopen", "请选择一个发起时总是可以勾的、不保密的勾选栏目，用来标明重办")
+		c.addFlaw("reopen", "请选择重办标记字段：须为发起时始终可填的非保密勾选字段")
 	case !c.d.hasFitReopenReason(reopening):
 		mark := c.d.Field(reopening.Mark)
-		c.addFlaw("reopen", "请选择一个多行文字栏目来写情况：它只在勾了「%s」时才填，至少能写 %d 字",
+		c.addFlaw("reopen", "请选择情况说明字段：须为仅在勾选「%s」时填写的多行文字，字数上限不低于 %d 字",
 			mark.Title, minReason)
 	}
 }
@@ -93,7 +93,7 @@ func (c *checker) checkRevisionsAndJoins(line Line, in listContext) {
 			revisingAnswers++
 		}
 		if revisingAnswers > 1 {
-			c.addFlaw("answer.report", "一个环节只能有一个更正栏目的答复")
+			c.addFlaw("answer.report", "每个环节仅可设置一个用于更正字段的答复")
 		}
 		for _, name := range answer.Revises {
 			c.checkRevisedField(line, answer, name)
@@ -106,7 +106,7 @@ func (c *checker) checkRevisionsAndJoins(line Line, in listContext) {
 func (c *checker) checkSilenceConditions(stage *Stage) {
 	c.checkTests(stage.SilenceWhen)
 	if len(stage.SilenceWhen) > 0 && stage.Silence == "" {
-		c.addFlaw("silence", "写了到期不再等的条件，请选择到期以后去哪一步")
+		c.addFlaw("silence", "已设置到期不再等待的条件，请选择到期后转入的步骤")
 	}
 }
 
@@ -119,19 +119,19 @@ func (c *checker) checkRevisingOrJoiningAnswer(line Line, in listContext, answer
 
 	switch {
 	case !c.d.Public || isNested || !endsWithOneAnswer || c.d.submitsForm(line):
-		c.addFlaw("answer.report", "「%s」：居民提交的事项才能更正或者并案；不能用在会签、要填表的环节和分支里",
+		c.addFlaw("answer.report", "「%s」：更正和并案仅适用于居民提交的事项，且不得用于会签、需填表的环节或分支",
 			answer.Label)
 	case effects > 1:
-		c.addFlaw("answer.report", "「%s」：更正、并案、派单、先去后回和居民自己答复，一个答复只能做一样", answer.Label)
+		c.addFlaw("answer.report", "「%s」：更正、并案、派单、办后返回和居民答复，每个答复仅可设置其中一项", answer.Label)
 	case answer.Joins && answer.Then != line.Name:
-		c.addFlaw("answer.report", "「%s」：撤销并案以后要回到本环节，「然后」请选本环节", answer.Label)
+		c.addFlaw("answer.report", "「%s」：撤销并案后须返回本环节，「后续流转」请选择本环节", answer.Label)
 	}
 }
 
 // checkRevisedField checks that an answer may revise the named field, and where the case goes afterwards.
 func (c *checker) checkRevisedField(line Line, answer Answer, name string) {
 	if !c.mayReviseField(name) {
-		c.addFlaw("answer.report", "「%s」只能更正发起时必填、不保密的单选栏目和涉及的社区", answer.Label)
+		c.addFlaw("answer.report", "「%s」仅可更正发起时必填、不保密的单选字段和涉及的社区", answer.Label)
 		return
 	}
 
@@ -139,7 +139,7 @@ func (c *checker) checkRevisedField(line Line, answer Answer, name string) {
 	goesToNextStep := answer.Then == ""
 	goesToLaterStage := c.d.isLater(answer.Then, line.Name) && c.d.Stage(answer.Then) != nil
 	if goesToNextStep || goesToLaterStage {
-		c.addFlaw("answer.report", "「%s」：更正以后还没有办理，「然后」不能是下一步或者后面的环节", answer.Label)
+		c.addFlaw("answer.report", "「%s」：更正后本环节仍需办理，「后续流转」不得选择下一步或后续环节", answer.Label)
 	}
 
 	// The new value may call for an earlier stage, so the case must go back at least as far as that stage.
@@ -147,7 +147,7 @@ func (c *checker) checkRevisedField(line Line, answer Answer, name string) {
 	for _, other := range c.d.Lines() {
 		dependsOnField := other.Ask != nil && slices.ContainsFunc(flattenTests(other.When), readsField)
 		if dependsOnField && c.d.isLater(line.Name, other.Name) && c.d.isLater(answer.Then, other.Name) {
-			c.addFlaw("answer.report", "「%s」：%s办不办要看「%s」，更正以后须回到它或者它的前面",
+			c.addFlaw("answer.report", "「%s」：%s是否办理取决于「%s」，更正后须返回该步骤或其之前的步骤",
 				answer.Label, c.d.displayName(other.Name), c.d.Field(name).Title)
 		}
 	}

@@ -12,22 +12,22 @@ import (
 func (c *checker) checkNamedHolders(w Who) {
 	switch {
 	case len(w.Units) > 0 && procedure.Where(w.At) != procedure.AtDistrict:
-		c.addFlaw("seat.named", "指定了单位，就不能再按别的办法找单位（at 应为 district）")
+		c.addFlaw("seat.named", "已指定单位，不得再按其他方式确定单位（at 应为 district）")
 	case len(w.Units) > maxNamedUnits:
 		c.addFlaw("seat.named", "最多指定 %d 个单位", maxNamedUnits)
 	case w.Person != nil && (w.Person.Login == "" || len(w.Units) != 1 || w.Everyone):
-		c.addFlaw("seat.named", "请选择一位人员，连同他任职的一个单位")
+		c.addFlaw("seat.named", "请选择一位人员及其任职单位")
 	case w.Everyone && !isBuiltInPlace(w.At):
-		c.addFlaw("seat.named", "岗位上的每个人都办理的，请选择发起单位、所在社区、所在街道、全区或指定的单位")
+		c.addFlaw("seat.named", "岗位内每人分别办理时，请选择发起单位、所在社区、所在街道、全区或指定的单位")
 	}
 	for i, u := range w.Units {
 		switch {
 		case u.Code == "":
 			c.addFlaw("seat.named", "请选择单位")
 		case slices.ContainsFunc(w.Units[:i], func(o NamedUnit) bool { return o.Code == u.Code }):
-			c.addFlaw("seat.named", "「%s」选了两次", u.Name)
+			c.addFlaw("seat.named", "「%s」重复选择", u.Name)
 		}
-		c.checkLength(u.Name, "单位的名称", 100)
+		c.checkLength(u.Name, "单位名称", 100)
 	}
 	if w.Person != nil {
 		c.checkLength(w.Person.Name, "姓名", 100)
@@ -38,22 +38,22 @@ func (c *checker) checkNamedHolders(w Who) {
 func (c *checker) checkSuperior(w Who) {
 	c.checkPlacedWho(w)
 	if len(w.Units) > 1 || w.Everyone || w.Role.IsOffice() {
-		c.addFlaw("seat.named", "超期只报给一个单位的岗位，或者一个人")
+		c.addFlaw("seat.named", "超期上报对象仅限一个单位的岗位或一名人员")
 	}
 }
 
 // checkChosenPeople checks how many people an answer may choose by name, and that n.As never means both
 // people and a unit.
 func (c *checker) checkChosenPeople(n Naming) {
-	c.checkLength(n.Title, "选定的人的称呼", 20)
+	c.checkLength(n.Title, "所选人员的称谓", 20)
 	if n.People < 0 || n.People > maxChosen {
-		c.addFlaw("seat.chosen", "一次可以选 1 至 %d 位", maxChosen)
+		c.addFlaw("seat.chosen", "每次可选择 1 至 %d 人", maxChosen)
 	}
 	if n.Least < 0 || n.Least > n.People {
-		c.addFlaw("seat.chosen", "至少选的人数不能多于至多选的人数")
+		c.addFlaw("seat.chosen", "最少人数不得大于最多人数")
 	}
 	if other := c.d.findNaming(n.As); other.People != n.People && (other.People == 0 || n.People == 0) {
-		c.addFlaw("seat.chosen", "同一个称呼不能有时是单位、有时是人员，请另用一个")
+		c.addFlaw("seat.chosen", "同一称谓不得同时用于单位和人员，请更换")
 	}
 }
 
@@ -63,20 +63,20 @@ func (c *checker) checkQuorum(s *Stage) {
 	q, most := s.Quorum, c.d.maxSeats(s.Who)
 	switch {
 	case s.Sign != procedure.ByQuorum && q != nil:
-		c.addFlaw("sign.quorum", "写了几票同意才通过，办法就要选按票数会签（sign 应为 quorum）")
+		c.addFlaw("sign.quorum", "已设置通过票数，办理方式须为按票数会签（sign 应为 quorum）")
 	case s.Sign != procedure.ByQuorum:
 	case q == nil || (q.Count != 0) == (q.Share != nil):
-		c.addFlaw("sign.quorum", "请写明几票同意，或者多大比例同意才通过")
+		c.addFlaw("sign.quorum", "请填写通过所需的票数或比例")
 	case q.Share == nil && (q.Count < 1 || q.Count > maxQuorum):
-		c.addFlaw("sign.quorum", "同意的票数是 1 至 %d", maxQuorum)
+		c.addFlaw("sign.quorum", "同意票数须为 1 至 %d", maxQuorum)
 	case q.Share != nil && (q.Share.Num < 1 || q.Share.Den > 1000 || !q.Share.OK(1, 1)):
-		c.addFlaw("sign.quorum", "比例须是全体同意时能达到的分数，如 1/2、2/3")
+		c.addFlaw("sign.quorum", "比例须为全体同意时可达到的分数，如 1/2、2/3")
 	case most == 1:
-		c.addFlaw("sign.quorum", "%s只有一票，不能按票数会签。请指定几个单位，或者让岗位上的每个人都办理",
+		c.addFlaw("sign.quorum", "%s仅有一票，无法按票数会签。请指定多个单位，或设为岗位内每人分别办理",
 			c.d.describeWho(s.Who))
 	case most > 0 && q.Count > int64(most):
-		c.addFlaw("sign.quorum", "最多只有 %d 票，达不到 %d 票同意", most, q.Count)
+		c.addFlaw("sign.quorum", "总票数最多为 %d 票，无法达到 %d 票同意", most, q.Count)
 	case len(s.Answers) != 2 || s.Answer(procedure.Object) == nil:
-		c.addFlaw("sign.quorum", "按票数会签只有两个答复：一个算同意，一个算不同意")
+		c.addFlaw("sign.quorum", "按票数会签仅可设置同意和不同意两个答复")
 	}
 }

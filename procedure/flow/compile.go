@@ -32,7 +32,7 @@ func (d *Definition) Procedure() procedure.Procedure {
 	}
 	d.compileList(&p, nil, d.Order)
 	p.Beginnings = d.describeRepetitions()
-	p.SealedWhy = textIf(d.recordsPayment(), "款项已经发放，不能撤回，请联系办理单位。")
+	p.SealedWhy = textIf(d.recordsPayment(), "款项已发放，无法撤回，请联系办理单位。")
 	p.ExecutionName = d.executionName()
 	p.Tables = d.compileTables()
 	d.compileMoney(&p)
@@ -212,7 +212,7 @@ func (d *Definition) compileOption(
 	var to *Line
 	switch {
 	case a.Then == Back:
-		option.After = "回到申请的环节，接着办理"
+		option.After = "返回提出申请的环节继续办理"
 	case index < 0:
 		to = findFirst(around, func(l Line) bool { return l.Name == a.Then })
 	case index < len(list):

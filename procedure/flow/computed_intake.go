@@ -60,7 +60,7 @@ func (r *formReader) computeField(ctx context.Context, f Field, form map[string]
 	r.derived[f.Name] = nil
 	if o.n == missing {
 		if o.why != "" && !f.Optional {
-			r.addError("form.computed", f, "算不出「%s」：%s", f.Title, o.why)
+			r.addError("form.computed", f, "无法计算「%s」：%s", f.Title, o.why)
 		}
 		return nil
 	}
@@ -85,7 +85,7 @@ func (r *formReader) checkComputedValue(f Field, o computedValue) {
 		return
 	}
 	if o.n >= overflow {
-		r.addError("computed.range", f, "「%s」不能超过 %s，按所填的内容会超过", f.Title, f.formatValue(f.limit()))
+		r.addError("computed.range", f, "「%s」不得超过 %s，按所填内容计算已超出", f.Title, f.formatValue(f.limit()))
 		return
 	}
 
@@ -94,7 +94,7 @@ func (r *formReader) checkComputedValue(f Field, o computedValue) {
 		Code:    "computed",
 		Field:   f.Name,
 		Value:   shown,
-		Message: fmt.Sprintf("「%s」是 %s%s", f.Title, shown, textIf(o.rounded, "（有零头，已经舍去）")),
+		Message: fmt.Sprintf("「%s」为 %s%s", f.Title, shown, textIf(o.rounded, "（尾数已舍去）")),
 	}
 
 	if f.ForStaff() && o.n > 0 {
@@ -106,9 +106,9 @@ func (r *formReader) checkComputedValue(f Field, o computedValue) {
 	switch bound := r.values.Get(f.Within).number(); {
 	case f.Type == procedure.FieldDate:
 	case o.n < least:
-		r.addError("computed.range", f, "「%s」须达到 %s，按所填的内容是 %s", f.Title, f.formatValue(least), shown)
+		r.addError("computed.range", f, "「%s」须达到 %s，按所填内容计算为 %s", f.Title, f.formatValue(least), shown)
 	case o.n > most && f.ForStaff():
-		r.addError("computed.range", f, "同一人已经办过或正在办理，不能再申请：「%s」是 %s", f.Title, shown)
+		r.addError("computed.range", f, "同一人已办理或正在办理，不得重复申请：「%s」为 %s", f.Title, shown)
 	case o.n > most && f.op() == OpAge && r.Definition.isUpdatedAt(f.Name, r.Definition.Stage(r.who.Stage)):
 		// The person has grown past the age limit since the filing. This only warns, because nobody
 		// can enter another age.
@@ -116,13 +116,13 @@ func (r *formReader) checkComputedValue(f Field, o computedValue) {
 			Level: procedure.Warn,
 			Code:  "computed.outgrown",
 			Field: f.Name,
-			Message: fmt.Sprintf("「%s」现在是 %s，已经超过申请时的上限 %s，请核对是否还符合条件",
+			Message: fmt.Sprintf("「%s」当前为 %s，已超过申请时的上限 %s，请核对是否仍符合条件",
 				f.Title, shown, f.formatValue(most)),
 		})
 	case o.n > most:
-		r.addError("computed.range", f, "「%s」不能超过 %s，按所填的内容是 %s", f.Title, f.formatValue(most), shown)
+		r.addError("computed.range", f, "「%s」不得超过 %s，按所填内容计算为 %s", f.Title, f.formatValue(most), shown)
 	case bound != missing && o.n > bound:
-		r.addError("computed.range", f, "「%s」不能多于%s，按所填的内容是 %s",
+		r.addError("computed.range", f, "「%s」不得多于%s，按所填内容计算为 %s",
 			f.Title, r.Definition.displayName(f.Within), shown)
 	}
 }
@@ -179,7 +179,7 @@ func (r *formReader) evaluate(ctx context.Context, f Field, form map[string]json
 	case c.Op == OpDays:
 		return computedValue{n: countDays(of[0], of[1])}, nil
 	case c.Op == OpQuotient && of[1] == 0:
-		return computedValue{n: missing, why: d.displayName(c.Of[1]) + "是 0"}, nil
+		return computedValue{n: missing, why: d.displayName(c.Of[1]) + "为 0"}, nil
 	}
 
 	n, exact := d.arithmeticFunc(f)(of)

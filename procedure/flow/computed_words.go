@@ -38,41 +38,41 @@ func (d *Definition) describeComputed(field Field) string {
 		return d.fieldDisplayName(c.Of[i])
 	}
 
-	const rounding = "，零头舍去，不进位"
-	capped := textIf(field.isCapped(), "，最多算 "+field.formatValue(c.AtMost))
+	const rounding = "，尾数舍去，不进位"
+	capped := textIf(field.isCapped(), "，封顶值为 "+field.formatValue(c.AtMost))
 	switch c.Op {
 	case OpSum:
 		if column := d.summedColumn(c); column != nil {
-			return of(0) + "里各行「" + column.Title + "」的合计"
+			return of(0) + "中各行「" + column.Title + "」的合计"
 		}
 		return strings.ReplaceAll(joinWords(c.Of, d.fieldDisplayName), "」、「", "」加「") + capped
 	case OpCount:
 		if d.countsChoices(field) {
-			return of(0) + "选了几项"
+			return of(0) + "的已选项数"
 		}
 		return of(0) + "的行数"
 	case OpDays:
-		return "从" + of(0) + "到" + of(1) + "的天数，首尾两天和休息日都算"
+		return "从" + of(0) + "到" + of(1) + "的天数，含起止当日及休息日"
 	case OpDifference:
-		return of(0) + "减" + of(1) + "，不够减的算 0" + capped
+		return of(0) + "减" + of(1) + "，差为负数时按 0 计算" + capped
 	case OpProduct:
 		return of(0) + "乘以" + of(1) + textIf(d.mayRound(field), rounding) + capped
 	case OpQuotient:
 		return of(0) + "除以" + of(1) + rounding + capped
 	case OpAge:
-		return "按" + of(0) + "算到发起当天的周岁" + textIf(d.isUpdatable(field.Name), "，更新时算到那一天")
+		return "按" + of(0) + "计算至发起当天的周岁" + textIf(d.isUpdatable(field.Name), "，更新时计算至更新当日")
 	case OpAfter:
-		return of(0) + "之后满 " + cmp.Or(c.Period, &Period{}).Length().String() + "的那一天"
+		return of(0) + "之后满 " + cmp.Or(c.Period, &Period{}).Length().String() + "的日期"
 	case OpCases:
-		words := "同一" + of(0) + textIf(d.isListedInTable(c.Of), "（连同表里同户的人）") +
-			"在全区在办和已办成的其他办件" + textIf(d.recordsPayment(), "（付过款的，怎样结束都算）")
+		words := "同一" + of(0) + textIf(d.isListedInTable(c.Of), "（含表中同户人员）") +
+			"在全区在办和已通过的其他办件" + textIf(d.recordsPayment(), "（已付款的，不论结果均计入）")
 		if len(c.Of) > 1 {
-			words += "，只算" + joinWords(c.Of[1:], d.fieldDisplayName) + "相同的"
+			words += "，仅统计" + joinWords(c.Of[1:], d.fieldDisplayName) + "相同的"
 		}
 		if c.Period != nil {
-			words += "，只算 " + c.Period.Length().String() + "内发起的"
+			words += "，仅统计 " + c.Period.Length().String() + "内发起的"
 		}
-		return words + textIf(c.SameYear, "，只算同一自然年度发起的") + "；撤回的和未通过的不算"
+		return words + textIf(c.SameYear, "，仅统计同一自然年度发起的") + "；不含已撤回和未通过的办件"
 	}
 
 	var bands []string

@@ -137,7 +137,7 @@ func (vs Values) determines(t Test, known func(name string) bool) bool {
 func (c *checker) checkTests(all []Test) {
 	for _, t := range all {
 		if slices.ContainsFunc(t.Or, func(o Test) bool { return len(o.Or) > 0 }) {
-			c.addFlaw("when.value", "「或者」里不能再套「或者」，请并排写")
+			c.addFlaw("when.value", "「或者」条件不得嵌套，请并列设置")
 		}
 	}
 
@@ -149,7 +149,7 @@ func (c *checker) checkTests(all []Test) {
 		c.checkComparison(t)
 		for _, is := range t.Is {
 			if !slices.Contains(c.d.possibleValues(t.Of), is) {
-				c.addFlaw("when.value", "%s不会是 %.40q", c.d.displayName(t.Of), is)
+				c.addFlaw("when.value", "%s的取值不包含 %.40q", c.d.displayName(t.Of), is)
 			}
 		}
 	}
@@ -163,21 +163,21 @@ func (c *checker) checkComparison(t Test) {
 
 	switch {
 	case f == nil && (l == nil || (l.Ask == nil && l.Open == nil)):
-		c.addFlaw("when.value", "条件用到的栏目或环节不存在")
+		c.addFlaw("when.value", "条件引用的字段或环节不存在")
 	case countTrue(
 		len(t.Is) > 0, t.AtLeast != nil, t.MoreThan != nil, t.Share != nil, t.Before != nil, t.After != nil,
 	) != 1:
-		c.addFlaw("when.value", "请写明对%s的条件", c.d.displayName(t.Of))
+		c.addFlaw("when.value", "请设置%s的判断条件", c.d.displayName(t.Of))
 	case gap != nil:
 		c.checkDateComparison(t, gap)
 	case len(t.Is) == 0 && !numeric:
-		c.addFlaw("when.value", "%s不是数字，不能比大小", c.d.displayName(t.Of))
+		c.addFlaw("when.value", "%s不是数字，无法比较大小", c.d.displayName(t.Of))
 	case t.MoreThan != nil && (*t.MoreThan < 0 || *t.MoreThan > f.maxLimit()):
-		c.addFlaw("when.value", "和%s比的数不在它能填的范围里", c.d.displayName(t.Of))
+		c.addFlaw("when.value", "与%s比较的数值超出其取值范围", c.d.displayName(t.Of))
 	case t.Share != nil && !c.isValidShare(t, f):
-		c.addFlaw("when.value", "比例的分子和分母是 1 至 1000，并且以表里排在前面的同类栏目为基数")
+		c.addFlaw("when.value", "比例的分子和分母须为 1 至 1000，且须以排序在前的同类字段为基数")
 	case t.Share != nil && !c.d.hasSamePlaces(*f, t.Share.Of):
-		c.addFlaw("when.value", "%s和%s的小数位数须一样，才能算比例",
+		c.addFlaw("when.value", "计算比例时，%s和%s的小数位数须一致",
 			c.d.displayName(t.Of), c.d.displayName(t.Share.Of))
 	}
 }
@@ -186,11 +186,11 @@ func (c *checker) checkComparison(t Test) {
 func (c *checker) checkDateComparison(t Test, gap *Gap) {
 	switch {
 	case !c.isDateField(t.Of):
-		c.addFlaw("when.value", "%s不是日期，不能比早晚", c.d.displayName(t.Of))
+		c.addFlaw("when.value", "%s不是日期，无法比较先后", c.d.displayName(t.Of))
 	case gap.Of != "" && (gap.Of == t.Of || !c.isDateField(gap.Of)):
-		c.addFlaw("when.value", "%s只能和发起当天或者另一个日期栏目比", c.d.displayName(t.Of))
+		c.addFlaw("when.value", "%s仅可与发起当天或其他日期字段比较", c.d.displayName(t.Of))
 	case gap.N < 1 || gap.N > maxGap[gap.Unit]:
-		c.addFlaw("when.value", "两个日期相隔多久按日、月或年算，至少 1 日，最长 150 年")
+		c.addFlaw("when.value", "日期间隔须按日、月或年计算，至少 1 日，最长 150 年")
 	}
 }
 
@@ -206,7 +206,7 @@ func (c *checker) isValidShare(t Test, f *Field) bool {
 func (c *checker) checkFormTests(all []Test) {
 	c.checkTests(all)
 	if slices.ContainsFunc(all, func(t Test) bool { return len(t.Or) > 0 || t.Before != nil || t.After != nil }) {
-		c.addFlaw("when.value", "这里的条件不能用「或者」和日期；同一个单选可以选几项")
+		c.addFlaw("when.value", "此处的条件不支持「或者」和日期；同一单选字段可选择多个选项")
 	}
 }
 
@@ -238,7 +238,7 @@ func describeThreshold(t Test, f Field) string {
 	case exceeds:
 		return "超过 " + figure
 	case t.Not:
-		return "不到 " + figure
+		return "低于 " + figure
 	}
 
 	return "达到 " + figure

@@ -45,9 +45,9 @@ func finalConsent(checkbox string) procedure.Final {
 	}
 	return procedure.Final{
 		Trigger: procedure.Trigger{Fields: []string{checkbox}, Once: isTicked},
-		Why:     "本人当时没有表示同意",
-		Basis:   procedure.Basis{Text: "本平台设定：同意只能由本人作出", Tag: "D"},
-		Instead: "需要这些信息的，请能查看的岗位联系本人，由本人告知",
+		Why:     "本人当时未表示同意",
+		Basis:   procedure.Basis{Text: "系统默认：同意只能由本人作出", Tag: "D"},
+		Instead: "如需相关信息，请由有权查看的岗位联系本人提供",
 	}
 }
 
@@ -122,7 +122,7 @@ func (i intake) traceCorrection(ctx context.Context, in procedure.Comparison) (s
 		return a.stage == b.stage && a.set == b.set
 	}) {
 		return s, procedure.Conflictf("correction.not_entered",
-			"各单位、各期填写的内容只能更正其中的值，不能增删一行，也不能改它属于哪个单位、哪一期。")
+			"各单位、各期填写的内容仅可更正数据，不得增删行或变更所属单位、期次。")
 	}
 
 	if err := tr.compareRouting(ctx); err != nil {
@@ -182,7 +182,7 @@ func (tr *tracer) describeLapse() string {
 		}
 		if differIn(was, is, clock.From) || differIn(was, is, clock.Until) ||
 			was.Period(clock.Within).Length() != is.Period(clock.Within).Length() {
-			return "「" + clock.Title + "」要重新计算；算下来已经超期的，办件随即失效"
+			return "「" + clock.Title + "」将重新计算；计算后已超期的，办件随即失效"
 		}
 	}
 	return ""

@@ -159,14 +159,14 @@ func (tr *tracer) traceLine(l Line, known Values, s stretch) (stretch, Result) {
 	case l.Copy != nil:
 		tr.traceCopy(l, was, is, &s)
 	case l.Call != nil:
-		tr.refuseIfChanged(l.Call.Fields, was, is, "已经发给「"+l.Call.Connection+"」", "发出的内容不能收回",
-			"请直接告知对方更正；影响本件结果的，"+tr.describeFilingAnew())
-		tr.passNoReturn(&s, "内容已经发给「"+l.Call.Connection+"」")
+		tr.refuseIfChanged(l.Call.Fields, was, is, "已发送至「"+l.Call.Connection+"」", "已发出的内容无法撤回",
+			"请直接告知对方更正；影响本办件结果的，"+tr.describeFilingAnew())
+		tr.passNoReturn(&s, "内容已发送至「"+l.Call.Connection+"」")
 		s.stopped = slices.Contains(tr.waits, procedure.WaitCall) || tr.IsUnfinished(l.Name+procedure.CallFailedSuffix)
 	case l.Open != nil:
 		r = tr.traceChild(l, was, is, &s)
 	case l.Phase != "":
-		tr.passNoReturn(&s, "本件已经批准，转入执行")
+		tr.passNoReturn(&s, "本办件已批准并转入执行")
 		tr.was, tr.is = tr.latest[0], tr.latest[1]
 	case l.End != nil:
 		s.stopped = true
@@ -198,7 +198,7 @@ func (tr *tracer) noteChange(s *stretch, list *[]string, l Line) {
 // correction with the reason why.
 func (tr *tracer) passNoReturn(s *stretch, why string) {
 	if s.changed != "" && tr.Closing == nil {
-		tr.refuse("这样更正会改变"+s.changed+"这一步，而"+why, "此前的步骤不能重办", tr.describeFilingAnew())
+		tr.refuse("本次更正将影响"+s.changed+"步骤，但"+why, "此前的步骤不得重新办理", tr.describeFilingAnew())
 	}
 	*s = stretch{cut: true}
 }
@@ -217,7 +217,7 @@ func (tr *tracer) refuse(why, rule, instead string) {
 	if tr.refusal == nil {
 		tr.refusal = procedure.Final{
 			Why:     why,
-			Basis:   procedure.Basis{Text: "本平台设定：" + rule, Tag: "D"},
+			Basis:   procedure.Basis{Text: "系统默认：" + rule, Tag: "D"},
 			Instead: instead,
 		}.Refusal()
 	}
@@ -267,11 +267,11 @@ func (tr *tracer) traceStage(l Line, was, is Values, s *stretch) Result {
 			slicex.Map(amounts, func(f Field) string { return f.Name }),
 			was,
 			is,
-			"是发放的依据，款项已经发放",
-			"发放以后金额不再改动",
-			"少发的请另行申请补发，多发的请按财务制度追回；以后不应照此发放的，"+askOperator,
+			"是发放的依据，款项已发放",
+			"发放后金额不得变更",
+			"少发的请另行申请补发，多发的请按财务制度追回；今后不应照此发放的，"+askOperator,
 		)
-		tr.passNoReturn(s, "款项已经发放")
+		tr.passNoReturn(s, "款项已发放")
 	}
 
 	return r
@@ -374,7 +374,7 @@ func (tr *tracer) traceChild(l Line, was, is Values, s *stretch) Result {
 	}
 
 	tr.refuseIfTaken(l, child, was, is)
-	tr.passNoReturn(s, child.Title()+"已经发起")
+	tr.passNoReturn(s, child.Title()+"已发起")
 	s.stopped = !slices.ContainsFunc(tr.Outcomes, func(o procedure.ChildNews) bool { return o.Key == child.Key })
 	return Result{Answer: procedure.Answer(was.Get(l.Name).Is)}
 }
@@ -387,8 +387,8 @@ func (l Line) takenNames() []string {
 
 // refuseIfTaken refuses the correction if it changes a value that the linked case of a line has taken over.
 func (tr *tracer) refuseIfTaken(l Line, child procedure.Child, was, is Values) {
-	tr.refuseIfChanged(l.takenNames(), was, is, "已经带入"+child.Title(), "带入另一件办件的内容在那一件里更正",
-		"请在 "+child.Case+" 里更正；影响本件结果的，"+tr.describeFilingAnew())
+	tr.refuseIfChanged(l.takenNames(), was, is, "已带入"+child.Title(), "已带入其他办件的内容须在该办件中更正",
+		"请在 "+child.Case+" 中更正；影响本办件结果的，"+tr.describeFilingAnew())
 }
 
 // checkEarlierChildren applies refuseIfTaken to all cases that were opened since the slip, also in earlier
@@ -448,7 +448,7 @@ func UnitValue(h procedure.Holder) Value {
 // tracePeriods follows the periods of an `every` that have their own fields, or else the last one. Only the current
 // period can be repeated.
 func (tr *tracer) tracePeriods(l Line, known Values, s stretch) stretch {
-	tr.passNoReturn(&s, "本件已经开始按期办理")
+	tr.passNoReturn(&s, "本办件已开始按期办理")
 	isWaiting := slices.Contains(tr.waits, l.Name)
 	periods := countTrue(slices.Contains(tr.waited, l.Name))
 	for _, t := range tr.Tasks {
@@ -463,7 +463,7 @@ func (tr *tracer) tracePeriods(l Line, known Values, s stretch) stretch {
 		if n == periods && !isWaiting && (period.stopped || period.out != "") {
 			return period
 		}
-		tr.passNoReturn(&period, "那一期已经办完")
+		tr.passNoReturn(&period, "该期已办理完毕")
 	}
 
 	s.stopped = isWaiting

@@ -21,7 +21,7 @@ const (
 )
 
 // defaultAppeal names no remedy and no period, because these depend on the law of each procedure.
-const defaultAppeal = "有不同意见的，可以向作出决定的单位或者它的上级反映。"
+const defaultAppeal = "如有异议，可向作出决定的单位或其上级单位反映。"
 
 func variableFor(name string) string   { return "{" + name + "}" }
 func unitVariable(stage string) string { return variableFor(stage + "." + procedure.PartUnit) }

@@ -92,27 +92,27 @@ func (d *Definition) listStatements() []statement {
 	var all statements
 	all.add("1", "名称", d.Name)
 	all.add("2", "说明", d.Summary, d.Duration, strings.Join(d.Prepare, "、"))
-	all.add("12", "保密栏目长期保存的依据", d.Retained)
+	all.add("12", "保密字段长期保存的依据", d.Retained)
 	all.add("12a", "救济途径", d.Appeal)
 	all.add("3", "编号前缀", d.Prefix)
 
 	all.add(
 		"4",
-		"谁可以发起",
+		"发起岗位",
 		joinWords(d.Starts, procedure.Role.Title),
 		textIf(d.Public, "居民"),
-		textIf(len(d.Discreet) > 0, d.describeTests(d.Discreet)+"的不让社区看到"),
+		textIf(len(d.Discreet) > 0, d.describeTests(d.Discreet)+"的办件回避社区"),
 	)
 
 	all.add("4a", "适用范围", cmp.Or(d.Street, &NamedUnit{Name: "全区"}).Name)
-	all.add("4b", "谁能看办件", textIf(d.Confined, "只有参与办理的人"))
-	all.add("5", "办件的标题", d.describeText(d.Title))
+	all.add("4b", "办件查看范围", textIf(d.Confined, "仅限参与办理的人员"))
+	all.add("5", "办件标题", d.describeText(d.Title))
 	all.add("6", "涉及的社区", textIf(d.Concerned != "", d.fieldDisplayName(d.Concerned)))
-	all.add("7", "超期报给谁", d.describeWho(d.Above))
-	all.add("8", "谁可以暂停计时", d.Pauses.Title())
+	all.add("7", "超期上报", d.describeWho(d.Above))
+	all.add("8", "可暂停计时的岗位", d.Pauses.Title())
 	d.addReportingStatements(&all)
 	all.add("9", "按期发起", d.describeSchedule())
-	all.add("9a", "批准以前就能登记的变化", slicex.Map(d.Order, func(l Line) string {
+	all.add("9a", "批准前可登记的变更", slicex.Map(d.Order, func(l Line) string {
 		return textIf(d.startsEarly(l), d.displayName(l.Name))
 	})...)
 
@@ -120,21 +120,21 @@ func (d *Definition) listStatements() []statement {
 		ahead := cmp.Or(f.Ahead, &Period{})
 		all.add(
 			"field "+f.Name,
-			"栏目「"+f.Title+"」",
+			"字段「"+f.Title+"」",
 			f.Title,
 			f.describeType(),
 			f.Level.Title(),
 			f.describeChoices(),
-			textIf(f.Optional, "可以不填"),
+			textIf(f.Optional, "选填"),
 			f.Help,
-			textIf(f.Computed != nil, "自动算出："+d.describeComputed(f)),
+			textIf(f.Computed != nil, "自动计算："+d.describeComputed(f)),
 			textIf(f.Most > 0, "上限 "+f.formatNumber(f.Most)),
 			textIf(f.Within != "", "以"+d.fieldDisplayName(f.Within)+"为限"),
 			textIf(f.Ahead != nil, "提前 "+ahead.Length().String()),
 			textIf(f.At != "", "在"+d.displayName(f.At)+"填写"),
-			textIf(len(f.When) > 0, d.describeTests(f.When)+"时才填"),
-			textIf(len(f.Only) > 0, "只有"+joinWords(f.Only, d.displayName)+"能看"),
-			textIf(f.Shared != "", "勾了"+d.fieldDisplayName(f.Shared)+"的不保密"),
+			textIf(len(f.When) > 0, d.describeTests(f.When)+"时填写"),
+			textIf(len(f.Only) > 0, "仅"+joinWords(f.Only, d.displayName)+"可查看"),
+			textIf(f.Shared != "", "勾选"+d.fieldDisplayName(f.Shared)+"后不再保密"),
 		)
 		f.addColumnStatements(&all)
 	}
@@ -148,7 +148,7 @@ func (d *Definition) listStatements() []statement {
 			d.describePeriods(clock.Within),
 			describeBasis(clock.Basis),
 			textIf(clock.From != "", "从"+d.fieldDisplayName(clock.From)+"起算"),
-			textIf(clock.Until != "", "最迟到"+d.fieldDisplayName(clock.Until)),
+			textIf(clock.Until != "", "截止日期为"+d.fieldDisplayName(clock.Until)),
 			textIf(clock.Late != nil, "超期告知"+d.describeWho(late.Who)+"："+late.Why),
 			textIf(clock.Lapses != "", "超期失效："+clock.Lapses),
 		)
@@ -165,8 +165,8 @@ func (d *Definition) addLineStatements(all *statements, l Line) {
 	what := d.displayName(l.Name)
 	all.add(l.Name, what, d.describeCondition(l.When)+d.describeLine(l))
 	more := func(key, part string, says ...string) { all.add(l.Name+"/"+key, what+"的"+part, says...) }
-	more("!nonbinding", "不同意也可以办成的原因", l.Nonbinding)
-	more("!unapproved", "不用任何人同意的原因", l.Unapproved)
+	more("!nonbinding", "意见仅供参考的原因", l.Nonbinding)
+	more("!unapproved", "无需审批的原因", l.Unapproved)
 
 	switch letter := d.closingIssue(l.End); {
 	case letter != nil:
@@ -182,7 +182,7 @@ func (d *Definition) addLineStatements(all *statements, l Line) {
 			d.describeText(l.Issue.To),
 			d.describeText(l.Issue.Text),
 			d.describeText(l.Issue.Signed),
-			textIf(l.Issue.Applicant, "居民凭查询码可以看"),
+			textIf(l.Issue.Applicant, "居民可凭查询码查看"),
 			textIf(len(l.Issue.Encloses) > 0, "附"+joinWords(l.Issue.Encloses, d.fieldDisplayName)),
 		)
 	case l.Every != nil:
@@ -190,54 +190,54 @@ func (d *Definition) addLineStatements(all *statements, l Line) {
 	case l.Enter != nil:
 		more(
 			"!fields",
-			"栏目",
+			"字段",
 			joinWords(l.Enter.Fields, d.fieldDisplayName),
 			textIf(l.Enter.Filer, "发起人"),
 			textIf(l.Enter.Approver, "审批人"),
 		)
-		more("otherwise", "没有办完时的状态", l.Enter.Otherwise)
+		more("otherwise", "中途结束时的状态", l.Enter.Otherwise)
 		more("!readers", "查看范围", readersWords[l.Enter.Readers], joinWords(l.Enter.Posts, procedure.Role.Title))
-		more("!key", "合并办法", keyWords[l.Enter.Key],
+		more("!key", "合并规则", keyWords[l.Enter.Key],
 			textIf(l.Enter.KeyField != "", d.fieldDisplayName(l.Enter.KeyField)))
 	case l.Clock != nil:
 		more("why", "事由", l.Clock.Why)
 	case l.Call != nil:
-		more("who", "没有送到时的办理人", d.describeWho(l.Call.Who))
+		more("who", "发送失败时的办理人", d.describeWho(l.Call.Who))
 	case l.Open != nil:
 		more(linkedKindKey, "事项", d.describeChildInputs(*l.Open)...)
 	case l.Ask != nil:
 		s, answers := l.Ask, d.describeAnswers(l)
 		more(
 			"does",
-			"办法",
+			"办理方式",
 			s.Does,
 			s.Segment,
 			s.Undated,
-			textIf(s.Corrects, "可以改申请表"),
-			textIf(s.Binding, "不能撤回"),
-			textIf(s.Internal, "居民看不到"),
-			textIf(s.Above != nil, "超期报给"+d.describeWho(*cmp.Or(s.Above, &d.Above))),
+			textIf(s.Corrects, "可修改申请表"),
+			textIf(s.Binding, "不可撤回"),
+			textIf(s.Internal, "不向居民显示"),
+			textIf(s.Above != nil, "超期上报"+d.describeWho(*cmp.Or(s.Above, &d.Above))),
 		)
 
 		more("basis", "依据", describeBasis(s.Basis))
 		more("!money", "资金职责", d.describeMoneyRole(s)...)
-		more("!else", "退回和沉默", answers[len(s.Answers):]...)
+		more("!else", "退回及逾期处理", answers[len(s.Answers):]...)
 		for i, a := range s.Answers {
 			names := cmp.Or(a.Names, &Naming{})
 			more(
 				"!"+string(a.Answer)+" ",
 				"答复",
 				answers[i],
-				textIf(a.Means != "", "含义是"+a.Means.Title()),
-				textIf(a.Overrules, "推翻此前的不同意"),
-				textIf(a.Said != "", "记作"+a.Said),
-				textIf(a.Opinion, "须写意见"),
-				textIf(a.Attachment, "须有附件"),
+				textIf(a.Means != "", "含义为"+a.Means.Title()),
+				textIf(a.Overrules, "推翻此前的否决意见"),
+				textIf(a.Said != "", "记录为"+a.Said),
+				textIf(a.Opinion, "须填写意见"),
+				textIf(a.Attachment, "须上传附件"),
 				textIf(a.Danger, "红色"),
-				textIf(a.Pays, "已经付款，办件不能再撤回"),
+				textIf(a.Pays, "已付款，办件不可撤回"),
 				textIf(a.Names != nil, d.describeNaming(*names)),
 				textIf(a.Told, "意见告知居民"),
-				textIf(a.Resident != "", "居民可以自己答复："+a.Resident),
+				textIf(a.Resident != "", "居民可自行答复："+a.Resident),
 			)
 		}
 	}

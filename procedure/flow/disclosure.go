@@ -74,22 +74,22 @@ func QuoteTitles(fields []Field) (titles string) {
 func (c *checker) warnOfDisclosures() {
 	for _, x := range c.d.Disclosures() {
 		f := x.Field
-		c.at = Flaw{Field: f.Name, Message: "栏目「" + f.Title + "」"}
-		relation, readers := "要看", "能看办件的人都看得到"
+		c.at = Flaw{Field: f.Name, Message: "字段「" + f.Title + "」"}
+		relation, readers := "的填写条件引用了", "可查看办件的人员均可查看"
 		if f.Computed != nil {
-			relation = "算的时候用了"
+			relation = "的计算引用了"
 		}
 		if len(f.Only) > 0 {
-			readers = "能看它的环节却更多"
+			readers = "但可查看本字段的环节更多"
 		}
 		c.addWarning("private.derived",
-			"它%s保密的%s，%s%s，别人可能由此推算出保密的内容。不必让人看到的，请给它选同样的「谁能看」；必须让人看到的，请告知填写的人",
+			"本字段%s保密的%s，%s%s，他人可能据此推知保密内容。无需公开的，请设置相同的「查看范围」；确需公开的，请告知填写人",
 			relation, QuoteTitles(x.Private), readers, c.d.describeOutlets(f))
 	}
-	c.at = Flaw{Message: "紧急事项和不让社区看到的条件"}
+	c.at = Flaw{Message: "紧急事项和回避社区的条件"}
 	for _, name := range namesIn(slices.Concat(c.d.Urgent, c.d.Discreet)...) {
 		if f := c.d.Field(name); f != nil && len(f.Only) > 0 {
-			c.addWarning("private.derived", "用了保密的「%s」，从办件的标题和去向看得出它填了什么", f.Title)
+			c.addWarning("private.derived", "引用了保密字段「%s」，他人可从办件标题和流向推知其内容", f.Title)
 		}
 	}
 }
@@ -107,18 +107,18 @@ func (d *Definition) describeOutlets(f Field) (words string) {
 		}
 	}
 
-	add(slices.Contains(variablesIn(d.Title), f.Name), "会写进办件的标题")
-	add(d.PublishesField(f.Name), "会公示")
-	add(slices.Contains(namesIn(d.allTests()...), f.Name), "会决定办件怎样往下办")
+	add(slices.Contains(variablesIn(d.Title), f.Name), "将写入办件标题")
+	add(d.PublishesField(f.Name), "将予以公示")
+	add(slices.Contains(namesIn(d.allTests()...), f.Name), "将决定办件流向")
 
 	for _, l := range d.Lines() {
 		switch {
 		case l.Enter != nil:
-			add(slices.Contains(l.Enter.Fields, f.Name), "会记入台账「"+l.Enter.Register+"」")
+			add(slices.Contains(l.Enter.Fields, f.Name), "将记入台账「"+l.Enter.Register+"」")
 		case l.Call != nil:
-			add(slices.Contains(l.Call.sentFields(), f.Name), "会发给「"+l.Call.Connection+"」")
+			add(slices.Contains(l.Call.sentFields(), f.Name), "将发送至「"+l.Call.Connection+"」")
 		case l.Open != nil:
-			add(slices.Contains(slices.AppendSeq(l.neededNames(), maps.Values(l.Open.Take)), f.Name), "会带到子办件里")
+			add(slices.Contains(slices.AppendSeq(l.neededNames(), maps.Values(l.Open.Take)), f.Name), "将带入子办件")
 		}
 	}
 

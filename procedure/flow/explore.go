@@ -230,7 +230,7 @@ func (e *explorer) exploreAllFilings() (all []trail) {
 
 	if len(filings) == 0 {
 		e.at = Flaw{}
-		e.addFlaw("form.impossible", "发起时的表怎样填都通不过：请检查算出的栏目的上下限和分档")
+		e.addFlaw("form.impossible", "发起表单始终无法通过校验，请检查计算字段的上下限和分档")
 	}
 
 	all = e.exploreEarlyChanges(filings)
@@ -264,7 +264,7 @@ func (c *checker) explore() Proof {
 
 	if e.states > maxStates {
 		return Proof{
-			Flaws:  []Flaw{{Code: "size", Message: "条件和分支的组合太多，走不完：请减少条件，或者拆成两个事项"}},
+			Flaws:  []Flaw{{Code: "size", Message: "条件和分支的组合过多，无法完成检查。请减少条件或拆分为两个事项"}},
 			States: e.states,
 		}
 	}
@@ -333,7 +333,7 @@ func (e *explorer) exploreFrom(list []Line, beginnings []trail, top bool) []trai
 			n.ends = true
 			if top && n.end == "" {
 				e.locateAtLine(list[n.from.At])
-				e.addFlaw("order.open_end", "这之后没有下一步，也没有办结")
+				e.addFlaw("order.open_end", "本步骤之后缺少后续步骤或办结步骤")
 			}
 			continue
 		}
@@ -397,7 +397,7 @@ func (e *explorer) checkDeadEnds(list []Line, nodes []*node) {
 			if len(n.edges) > 0 &&
 				!slices.ContainsFunc(nodes, func(o *node) bool { return !o.ends && len(o.edges) == 0 }) {
 				e.locateAtLine(list[n.At])
-				e.addFlaw("order.dead_end", "到了这里，怎样答复都走不到办结%s", e.describeExample(n.form))
+				e.addFlaw("order.dead_end", "到达本步骤后，任何答复均无法使办件办结%s", e.describeExample(n.form))
 			}
 			return
 		}
@@ -409,7 +409,7 @@ func (e *explorer) checkIdleLoops(list []Line, n *node) {
 	const open, done = 1, 2
 	if n.cycleMark == open {
 		e.locateAtLine(list[n.At])
-		e.addFlaw("order.spin", "这里会空转：绕一圈回来，中间没有人办理，也不用等")
+		e.addFlaw("order.spin", "此处形成死循环：循环中既无人工办理，也无等待步骤")
 	}
 
 	if n.cycleMark != 0 {
@@ -506,14 +506,14 @@ func (e *explorer) reportUnreachable(list []Line) {
 		switch {
 		case l.belongsToSupplement():
 		case !e.reached[l.Name] && l.isAnytime():
-			e.addFlaw("order.unreachable", "转入执行以后才能发起它。请在批准的后面加一步「转入执行」")
+			e.addFlaw("order.unreachable", "本环节须在转入执行后发起。请在批准之后添加「转入执行」步骤")
 		case !e.reached[l.Name] && (i == 0 || e.reached[list[i-1].Name]):
-			e.addFlaw("order.unreachable", "没有哪条路会走到这一步")
+			e.addFlaw("order.unreachable", "任何路径均无法到达本步骤")
 		case !e.reached[l.Name]:
 		case l.Ask != nil:
 			for n, a := range l.Ask.Answers {
 				if !e.reached[answerMark(l, n, string(a.Answer))] {
-					e.addFlaw("order.unreachable", "答复「%s」的条件永远不会满足", a.Label)
+					e.addFlaw("order.unreachable", "答复「%s」的条件始终无法满足", a.Label)
 				}
 			}
 		default:

@@ -61,10 +61,10 @@ func (e *explorer) reportLostClocks() {
 			switch {
 			case e.lost[clockAt{stage: l.Name, clock: clock.Name, is: clockStopped}]:
 				e.at.Clock = clock.Name
-				e.addFlaw("clock.lost", "回到这里时，「%s」已经不走了：须在回来之前重新起算", clock.Title)
+				e.addFlaw("clock.lost", "返回本步骤时「%s」已停止计时，须在返回前重新起算", clock.Title)
 			case e.lost[clockAt{stage: l.Name, clock: clock.Name, is: clockPaused}]:
 				e.at.Clock = clock.Name
-				e.addFlaw("clock.held", "回到这里时，「%s」还停着：须在回来之前恢复", clock.Title)
+				e.addFlaw("clock.held", "返回本步骤时「%s」仍处于暂停状态，须在返回前恢复", clock.Title)
 			}
 		}
 	}
@@ -81,9 +81,9 @@ func (e *explorer) applyClockActs(s state, acts ...Act) state {
 		case a.Do == Stop:
 			is = clockStopped
 		case was == clockPaused && (a.Do == Start || a.Do == Extend):
-			e.addFlaw("clock.held", "%s还停着，须先恢复", e.d.clockDisplayName(a.Clock))
+			e.addFlaw("clock.held", "%s仍处于暂停状态，须先恢复", e.d.clockDisplayName(a.Clock))
 		case a.Do != Start && was != clockRunning && was != clockPaused:
-			e.addFlaw("clock.lost", "到这里时，%s可能还没有起算，或者已经结束", e.d.clockDisplayName(a.Clock))
+			e.addFlaw("clock.lost", "到达本步骤时，%s可能尚未起算或已结束", e.d.clockDisplayName(a.Clock))
 		case a.Do == Pause:
 			is = clockPaused
 		}

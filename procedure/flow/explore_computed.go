@@ -467,10 +467,10 @@ func (e *explorer) reportUnreachableBands() {
 		if f.op() != OpBands || (f.At != "" && !e.reached[f.At]) {
 			continue
 		}
-		e.at = Flaw{Field: f.Name, Message: "栏目「" + f.Title + "」"}
+		e.at = Flaw{Field: f.Name, Message: "字段「" + f.Title + "」"}
 		for i, b := range f.Computed.Bands {
 			if !e.reached[bandMark(f, i)] {
-				e.addFlaw("computed.band", "第 %d 档（%s）永远用不上：它的条件不会满足，或者总是先符合前面的一档",
+				e.addFlaw("computed.band", "第 %d 档（%s）始终不会适用：其条件无法满足，或已被前面的档次覆盖",
 					i+1, f.formatValue(b.Value))
 			}
 		}

@@ -26,7 +26,7 @@ type effects struct {
 	seconded  bool                  // a post that does not pay has consented
 }
 
-const waiverAdvice = "；本来就这样办的，请在这一步的「不用审批的办件」里写明原因"
+const waiverAdvice = "；确需如此办理的，请在本步骤的「无需审批的办件」中写明原因"
 
 // warnOnPath warns of a fault of the line called name, once. Its example is the path to the state s,
 // which stands at e.at.
@@ -41,18 +41,18 @@ func (e *explorer) warnOnPath(name string, s state, code, fault, remedy string) 
 	for _, v := range s.Known {
 		path += textIf(e.d.Line(v.Name) != nil && v.Name != e.at.Line, " → "+e.d.displayName(v.Name)+v.Text)
 	}
-	message := e.d.displayName(name) + "：" + fault + "。比如这条路：" + path + " → " + e.at.Message + "。" + remedy
+	message := e.d.displayName(name) + "：" + fault + "。示例路径：" + path + " → " + e.at.Message + "。" + remedy
 	e.warnings = append(e.warnings, Flaw{Code: code, Line: name, Message: message})
 }
 
 // warnOfEarlyEffect warns that the line called name pays or grants too early. but says in Chinese how the case stands.
 func (e *explorer) warnOfEarlyEffect(name string, s state, but string) {
 	if e.d.Stage(name) != nil {
-		e.warnOnPath(name, s, "pays.early", "款已经付了，"+but, "请把付款移到最后一个审批的后面"+waiverAdvice)
+		e.warnOnPath(name, s, "pays.early", "款项已支付，"+but, "请将付款移至最后一个审批环节之后"+waiverAdvice)
 		return
 	}
-	e.warnOnPath(name, s, "grant.early", "它会被当成批准，"+but,
-		"请把它移到最后一个审批的后面，只让批准的办件经过，或者写明它还不是决定"+waiverAdvice)
+	e.warnOnPath(name, s, "grant.early", "本步骤的内容会被理解为批准，"+but,
+		"请将本步骤移至最后一个审批环节之后并仅用于已批准的办件，或写明其并非最终决定"+waiverAdvice)
 }
 
 // followLine warns of what the line l does in the state s, and returns the effects after it.
@@ -67,7 +67,7 @@ func (e *explorer) followLine(l Line, s state) effects {
 	isApproved := v.consent != "" && len(v.refusals)+len(v.returns) == 0 && !v.mayDeny && !v.executing
 	switch says := e.says[l.Name]; {
 	case says == MeansConsent && len(v.refusals) > 0 && l.Unapproved == "":
-		e.warnOfEarlyEffect(l.Name, s, "可是前面已经有人不同意")
+		e.warnOfEarlyEffect(l.Name, s, "但此前已有环节不同意")
 	case says == MeansConsent && (v.consent == "" || !isInterim), says == mayGrant && isApproved:
 		v.given = e.noteGiven(l, s)
 	case says == MeansRefusal && !v.mayDeny && !isInterim:
@@ -76,10 +76,10 @@ func (e *explorer) followLine(l Line, s state) effects {
 
 	switch {
 	case l.TurnsDown() && v.given != "":
-		e.warnOfEarlyEffect(v.given, s, "办件却还可能不通过")
+		e.warnOfEarlyEffect(v.given, s, "但办件仍可能不通过")
 	case isApproval(&l) && v.denied != "":
-		e.warnOnPath(v.denied, s, "denial.approved", "它是给不批准的办件的，批准的办件却也经过这里",
-			"请给批准和不批准各写一份；不批准的那份只让不同意的答复转到，紧接着未通过的办结")
+		e.warnOnPath(v.denied, s, "denial.approved", "本步骤适用于不予批准的办件，但已批准的办件也会经过",
+			"请为批准和不予批准分别设置内容；后者仅由不同意的答复转入，其后紧接「未通过」的办结步骤")
 	case isApproval(&l) && v.consent == "": // the line says why nobody consents
 		v.given, v.raised = "", nil
 	}
@@ -114,7 +114,7 @@ func (e *explorer) noteGiven(l Line, s state) string {
 		mayRefuse := o.Nonbinding == "" && !v.executing &&
 			(o.Open != nil || slices.Contains(e.d.meaningsOf(*o), MeansRefusal))
 		if canConsent(o) && (undecided || mayRefuse) && e.d.areParallel(o.Name, l.Name) {
-			e.warnOfEarlyEffect(l.Name, s, "同时办理的"+e.d.displayName(o.Name)+"却可能还没有同意")
+			e.warnOfEarlyEffect(l.Name, s, "但同时办理的"+e.d.displayName(o.Name)+"可能尚未同意")
 		}
 	}
 	return cmp.Or(v.given, l.Name)
@@ -139,7 +139,7 @@ func (e *explorer) followResult(l Line, code procedure.Answer, s state) effects 
 		v.ofUnits = v.ofUnits.With(Value{Name: l.Name, Is: string(code)})
 	}
 	if consents && v.consent == "" && v.given != "" {
-		e.warnOfEarlyEffect(v.given, s, "却还没有任何人同意")
+		e.warnOfEarlyEffect(v.given, s, "但办件尚未经任何人同意")
 	}
 
 	// A consent after a payment allows a further instalment. A payment with a condition is taken to be one of several
@@ -194,8 +194,8 @@ func (e *explorer) warnOfLapse(l Line, s state) {
 		}
 		if l.Ask.recordsPayment() ||
 			(v.timed[clock.Name] != 0 && (v.executing || !e.d.hasLine(isAhead))) {
-			e.warnOnPath(l.Name, s, "clock.lapses", "办件已经批准，时限「"+clock.Title+"」却还在走，到期会让它失效",
-				"请在这一步的前面加一步，结束这个时限；批准以后另有有效期的，请另设一个时限，从批准以后起算")
+			e.warnOnPath(l.Name, s, "clock.lapses", "办件已批准，但时限「"+clock.Title+"」仍在计时，到期将导致办件失效",
+				"请在本步骤之前添加结束该时限的步骤；批准后另有有效期的，请另设时限，自批准后起算")
 		}
 	}
 }
@@ -203,7 +203,7 @@ func (e *explorer) warnOfLapse(l Line, s state) {
 // warnOfMissingSigner warns of a letter that its addressee signs. After several bodies have consented side by side, it
 // also warns if the author has written no signature, or that of an earlier stage in a body which has decided nothing.
 func (e *explorer) warnOfMissingSigner(l Line, s state) {
-	const remedy = "请用「出具文书」一步写明落款：由牵头单位落款的，选它作出同意的那个环节的办理单位；一起落款的，选「同意的单位」"
+	const remedy = "请在「出具文书」步骤中指定落款：由牵头单位落款的，选择其审批环节的办理单位；联合落款的，选择「同意的单位」"
 	if l.Issue == nil {
 		return
 	}
@@ -214,14 +214,14 @@ func (e *explorer) warnOfMissingSigner(l Line, s state) {
 	coversSigner := func(name string) bool { return !e.d.isLater(name, signer) || e.d.isSameBody(name, signer) }
 	switch {
 	case l.Issue.Signed != "" && l.Issue.Signed == l.Issue.To:
-		e.warnOnPath(l.Name, s, "issue.signer", "落款的就是收文的",
-			"请把落款改成「同意的单位」或者作出决定的那个环节的办理单位")
+		e.warnOnPath(l.Name, s, "issue.signer", "落款单位与收文单位相同",
+			"请将落款改为「同意的单位」或作出决定环节的办理单位")
 	case (len(approvers) < 2 && !slices.ContainsFunc(approvers, isOfUnits)) || e.d.isSignedByChooser(l, s.Known):
 	case (written == nil || written.isUnsigned()) && slices.Contains(l.Issue.variables(), CaseApprover):
-		e.warnOnPath(l.Name, s, "issue.signer", "几家同时同意，文书却没有写由谁落款，这几家会一起落款", remedy)
+		e.warnOnPath(l.Name, s, "issue.signer", "多个单位同时同意，但文书未指定落款，将由各单位联合落款", remedy)
 	case signer != "" && !asksConsent(e.d.Line(signer)) && !slices.ContainsFunc(approvers, coversSigner):
 		e.warnOnPath(l.Name, s, "issue.signer",
-			"几家同时同意，落款的却是"+e.d.displayName(signer)+"的办理单位，它没有作过决定", remedy)
+			"多个单位同时同意，但落款为"+e.d.displayName(signer)+"的办理单位，该单位未作出决定", remedy)
 	}
 }
 
@@ -243,14 +243,14 @@ func (e *explorer) warnOfEmptyField(l Line, s state, values Values) {
 	if name := findFirst(namesIn(tests...), isEmpty); name != nil {
 		e.at = Flaw{
 			Line:    l.Name,
-			Message: e.d.displayName(*name) + "空着，" + textIf(!values.Hold(l.When), "跳过") + e.d.displayName(l.Name),
+			Message: e.d.displayName(*name) + "未填写，" + textIf(!values.Hold(l.When), "跳过") + e.d.displayName(l.Name),
 		}
 		e.warnOnPath(
 			l.Name,
 			s,
 			"when.empty",
-			"条件要看"+e.d.displayName(*name)+"，它却可以空着，空着就可能绕过本该有的审批",
-			"请让它必填；它是算出来的，请让算它要用的栏目必填",
+			"条件引用的"+e.d.displayName(*name)+"允许留空，留空时可能绕过应有的审批",
+			"请将该字段设为必填；属于计算字段的，请将其引用的字段设为必填",
 		)
 	}
 }
@@ -290,16 +290,16 @@ func (e *explorer) warnOfSkippedTier(l Line, s state, values Values) {
 			l.Name,
 			s,
 			"tier.limit",
-			e.d.displayName(t.Of)+"超过这一档的上限以后没有别的一档接着审批，数目大的反而少了审批",
-			"请去掉上限，或者紧接着上限再加一档",
+			e.d.displayName(t.Of)+"超过本档上限后无对应的审批档次，数额较大的办件反而缺少审批",
+			"请取消上限，或在上限之上增设一档",
 		)
 	case !t.Not && total != nil && !slices.Contains(namesIn(e.conditions...), total.Name):
 		e.warnOnPath(
 			l.Name,
 			s,
 			"tier.part",
-			"条件只看"+e.d.displayName(t.Of)+"，要付的却是"+e.d.displayName(total.Name)+"，它再大也可能不经过这里",
-			"请让条件看"+e.d.displayName(total.Name),
+			"条件仅依据"+e.d.displayName(t.Of)+"，但实际支付的是"+e.d.displayName(total.Name)+"，大额付款也可能不经过本环节",
+			"请将条件改为依据"+e.d.displayName(total.Name),
 		)
 	}
 }

@@ -120,10 +120,10 @@ func (e *explorer) exploreLine(list []Line, state state, values Values) (all []*
 
 func (e *explorer) reportMissingValue(l Line, name string) {
 	if l.Wait != nil || (l.Ask != nil && l.Ask.Due == name) {
-		e.addFlaw("wait.undated", "到这里时，%s可能没有填，也就没有日期", e.d.displayName(name))
+		e.addFlaw("wait.undated", "到达本步骤时，%s可能未填写，无法确定日期", e.d.displayName(name))
 		return
 	}
-	e.addFlaw("text.unknown", "到这里时，%s可能还没有", e.d.displayName(name))
+	e.addFlaw("text.unknown", "到达本步骤时，%s可能尚无内容", e.d.displayName(name))
 }
 
 // exploreStage calls the function after for each way in which a stage can end: each answer with each form, each return,
@@ -147,11 +147,11 @@ func (e *explorer) exploreStage(line Line, currentTrail trail, values Values, af
 			fmt.Sprint(line.Name, values.Period(currentStage.Within).Length()))
 	}
 	if !currentStage.offersAnswer(values) {
-		e.addFlaw("answer.none", "有时一个答复也不能选%s", e.describeExample(currentTrail.form))
+		e.addFlaw("answer.none", "部分情形下无可选的答复%s", e.describeExample(currentTrail.form))
 	}
 	if currentStage.System != "" {
 		if why := e.d.whySystemDecides(e.d.Line(line.Name), values); why != "" {
-			e.addFlaw("system.decides", "外部系统只报告事实和结果，不能替人决定：%s。请让答复转到由人决定的环节", why)
+			e.addFlaw("system.decides", "外部系统仅反馈事实和结果，不得代替人工决定：%s。请将答复转至人工决定的环节", why)
 		}
 	}
 
@@ -200,19 +200,19 @@ func (e *explorer) exploreStage(line Line, currentTrail trail, values Values, af
 	if currentStage.Lapses(values) {
 		if slices.ContainsFunc(currentStage.OfferedAnswers(values), func(a Answer) bool { return a.Aside }) {
 			e.locateAtLine(line)
-			e.addFlaw("silence", "到期不再等的情形下，不能有先去后回的答复：请给那个答复加上条件")
+			e.addFlaw("silence", "到期不再等待的情形下，不得使用「办后返回」的答复，请为该答复添加条件")
 		}
 		if a := e.d.SilenceConsents(line.Name, values); a != nil {
 			e.locateAtLine(line)
 			e.addFlaw("silence",
-				"到期没有答复，不能算作「%s」：沉默不是同意。请让它到期后继续等、交给别人决定，或者不予办理", a.Label)
+				"到期未答复不等于同意，不得视为「%s」。请设为到期后继续等待、交他人决定或不予办理", a.Label)
 		}
 		say(Result{Answer: procedure.Silent}, answerMark(line, 1, string(procedure.Silent)), nil)
 	}
 
 	if !said && currentStage.offersAnswer(values) {
 		e.locateAtLine(line)
-		e.addFlaw("form.impossible", "有时这一步的表怎样填都通不过，也就不能答复%s",
+		e.addFlaw("form.impossible", "部分情形下本环节的表单始终无法通过校验，导致无法答复%s",
 			e.describeExample(currentTrail.form))
 	}
 }
@@ -374,7 +374,7 @@ func (e *explorer) describeExample(form Values) string {
 		return v.Name == FiledOn || v.number() == missing || !slices.Contains(e.tested, v.Name)
 	})
 	words := joinWords(tested, func(v Value) string {
-		return e.d.displayName(v.Name) + "是 " + form.Fill("{"+v.Name+"}")
+		return e.d.displayName(v.Name) + "为 " + form.Fill("{"+v.Name+"}")
 	})
 	if filed := form.Get(FiledOn); words != "" && filed.Is != "" {
 		words = filed.Text + "发起，" + words

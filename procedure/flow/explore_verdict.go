@@ -157,7 +157,7 @@ func (e *explorer) judgeAnswer(l Line, a Answer, v verdict) verdict {
 		if slices.Contains(v.payments, l.Name) {
 			e.locateAtLine(l)
 			e.addMeaningFinding("pays.twice",
-				"付款以后还能回到这里，同一笔款会再付一次。请去掉付款以后的退回和补正；分几次付的，请用「定期办理」")
+				"付款后仍可返回本环节，将造成重复付款。请删除付款后的退回和补正；分期付款请使用「定期办理」")
 		}
 		v.payments = withName(v.payments, l.Name)
 	}
@@ -184,7 +184,7 @@ func (e *explorer) judgeLine(l Line, s state) verdict {
 	e.locateAtLine(l)
 	if v.consent == "" && l.Unapproved == "" && (e.isStrict() || e.d.hasLine(asksConsent)) {
 		e.addMeaningFinding("consent.missing",
-			"有的办件没有经过发起人以外的任何人同意，就走到这里%s。请检查各审批环节的条件和答复的含义；本来就不用审批的，请在这一步写明原因",
+			"部分办件未经发起人以外的人员同意即可到达本步骤%s。请检查各审批环节的条件和答复含义；确实无需审批的，请在本步骤写明原因",
 			e.describeExample(s.form))
 	}
 
@@ -200,22 +200,22 @@ func asksConsent(l *Line) bool {
 
 // reportStanding adds a flaw for each refusal and each return that is still in force when the case is approved or paid.
 func (e *explorer) reportStanding(v verdict) {
-	outcome := textIf(e.d.recordsPayment(), "付款、") + "办成"
+	outcome := textIf(e.d.recordsPayment(), "付款、") + "获得批准"
 	for _, name := range v.refusals {
 		e.locateAtLine(*e.d.Line(name))
 		if e.d.Line(name).Open != nil {
 			e.addMeaningFinding("refusal.ignored",
-				"它没有通过，本件仍然可能%s。请加一个条件跳转；它的结果只供参考的，请在这一步写明原因", outcome)
+				"子办件未通过时，本办件仍可能%s。请添加条件跳转；其结果仅供参考的，请在本步骤写明原因", outcome)
 			continue
 		}
 		e.addMeaningFinding("refusal.ignored",
-			"这里答复不同意以后，办件仍然可能%s。请让它转到未通过的办结，或者交给能推翻它的环节；它只供参考的，请在这一步写明原因",
+			"本环节不同意后，办件仍可能%s。请转至「未通过」的办结步骤或有权推翻该意见的环节；意见仅供参考的，请在本环节写明原因",
 			outcome)
 	}
 	for _, name := range v.returns {
 		e.locateAtLine(*e.d.Line(name))
 		e.addMeaningFinding("return.ignored",
-			"这里退回以后，不再回到这一步，也没有别人同意，办件就可能%s。请让它转到前面的环节", outcome)
+			"本环节退回后，办件未经本环节重审或他人同意即可能%s。请将该答复转至此前的环节", outcome)
 	}
 }
 
@@ -232,7 +232,7 @@ func (e *explorer) checkQuotedReason(l Line, s state) {
 	for _, name := range e.d.quotedStages(l) {
 		a := e.d.Stage(name).Answer(procedure.Answer(s.Known.Get(name).Is))
 		if a != nil && quotesOpinion(name) && e.d.meaningOf(*e.d.Line(name), *a) == MeansConsent {
-			e.addMeaningFinding("text.reason", "%s不同意时，文书写的却是%s同意的意见。请改用「%s」",
+			e.addMeaningFinding("text.reason", "%s不同意时，文书引用的却是%s同意的意见。请改用「%s」",
 				e.d.displayName(s.verdict.refusals[0]), e.d.displayName(name), caseWords[CaseReason])
 		}
 	}
@@ -247,7 +247,7 @@ func (e *explorer) checkQuotedRefusal(l Line, v verdict) {
 		}
 		if end := e.d.endAfterDocuments(l); end == nil || !end.turnsDown() {
 			e.addFlaw("text.refusal",
-				"到这里时，可能没有人不同意，也就没有「%s」。请改用「%s」或者某个环节的意见；不予批准的文书，请紧挨着放在未通过的办结前面",
+				"到达本步骤时可能无人表示不同意，「%s」将无内容。请改用「%s」或某一环节的意见；不予批准的文书之后须紧接「未通过」的办结步骤",
 				caseWords[name], caseWords[CaseApprover])
 		}
 	}
@@ -262,7 +262,7 @@ func (e *explorer) checkRefusedUpdate(v verdict) {
 	for _, name := range slices.Concat(v.refusals, v.returns) {
 		e.locateAtLine(*e.d.Line(name))
 		e.addFlaw("change.refused",
-			"这里不同意或者退回以后，%s更新的栏目仍然生效。请把「更新栏目」设在最后审批这项变化的环节上，前面的环节只报告变化",
+			"本环节不同意或退回后，%s更新的字段仍然生效。请将「更新字段」设在该变更的最终审批环节，此前的环节仅报告变更",
 			e.d.displayName(v.update))
 	}
 }

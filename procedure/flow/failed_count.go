@@ -20,11 +20,11 @@ func (d *Definition) ExplainFailedCount(l Line, values Values) string {
 		if !t.Not || !mayBeShown || n == missing || of == missing {
 			continue
 		}
-		verb := "不到"
+		verb := "未达到"
 		if t.Share.Strict {
-			verb = "没有超过"
+			verb = "未超过"
 		}
-		reasons = append(reasons, fmt.Sprintf("「%s」是 %s，%s「%s」%s%s",
+		reasons = append(reasons, fmt.Sprintf("「%s」为 %s，%s「%s」%s%s",
 			part.Title, part.formatNumber(n), verb, whole.Title, whole.formatNumber(of),
 			textIf(t.Share.Num != t.Share.Den, fmt.Sprintf(" 的 %d/%d", t.Share.Num, t.Share.Den))))
 	}

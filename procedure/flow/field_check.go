@@ -63,22 +63,22 @@ func (c *checker) checkNumberSettings(f Field) {
 	}
 	switch bound := c.d.Field(f.Within); {
 	case f.Type != procedure.FieldNumber && (f.Places != 0 || f.Unit != ""):
-		c.addFlaw("form.places", "数字栏目才有小数位数和计量单位")
+		c.addFlaw("form.places", "仅数字字段可设置小数位数和计量单位")
 	case f.Places < 0 || f.Places > maxPlaces:
 		c.addFlaw("form.places", "小数最多 %d 位", maxPlaces)
 	case f.Unit != strings.TrimSpace(f.Unit) || strings.IndexAny(f.Unit, "0123456789.") == 0:
-		c.addFlaw("form.places", "计量单位不能以数字开头，前后不能有空格")
+		c.addFlaw("form.places", "计量单位不得以数字开头，首尾不得有空格")
 	case !c.d.hasSamePlaces(f, f.Within):
-		c.addFlaw("form.within", "它以%s为限，两个栏目的小数位数须一样", c.d.displayName(f.Within))
+		c.addFlaw("form.within", "本字段以%s为限，两者的小数位数须一致", c.d.displayName(f.Within))
 	case f.Least == 0:
 	case !slices.Contains(counted, f.Type):
-		c.addFlaw("form.least", "数字、金额、多选和表格才有下限")
+		c.addFlaw("form.least", "仅数字、金额、多选和表格字段可设置下限")
 	case f.Least < 0 || f.Least > f.limit():
-		c.addFlaw("form.least", "下限不能是负数，也不能大于上限 %s", f.formatNumber(f.limit()))
+		c.addFlaw("form.least", "下限不得为负数，也不得大于上限 %s", f.formatNumber(f.limit()))
 	case f.Type == procedure.FieldChoices && f.Least > int64(len(f.Choices)):
-		c.addFlaw("form.least", "至少要选 %d 项，可是只有 %d 个选项", f.Least, len(f.Choices))
+		c.addFlaw("form.least", "要求至少选择 %d 项，但仅有 %d 个选项", f.Least, len(f.Choices))
 	case bound != nil && bound.Least < f.Least:
-		c.addFlaw("form.least", "%s填得小于 %s 时，这一栏怎么填都不对。请给它也设上不低于这个数的下限",
+		c.addFlaw("form.least", "%s小于 %s 时，本字段无法通过校验。请为前者设置不低于该值的下限",
 			c.d.displayName(f.Within), f.formatNumber(f.Least))
 	}
 }
@@ -86,7 +86,7 @@ func (c *checker) checkNumberSettings(f Field) {
 // checkColumns checks the columns of a table. Column names have their own namespace.
 func (c *checker) checkColumns(f Field) {
 	if (f.Type == procedure.FieldRows) != (len(f.Columns) > 0) || len(f.Columns) > maxColumns {
-		c.addFlaw("form.columns", "表格栏目，也只有它，要有 1 至 %d 列", maxColumns)
+		c.addFlaw("form.columns", "表格字段须有 1 至 %d 列，其他字段不得设置列", maxColumns)
 		return
 	}
 
@@ -111,16 +111,16 @@ func (c *checker) checkColumns(f Field) {
 		}
 		switch {
 		case column.Unique && column.Type != procedure.FieldText:
-			c.addFlaw("form.columns", "单行文字的列才能要求各行不同")
+			c.addFlaw("form.columns", "仅单行文字列可设为各行不得重复")
 		case !slices.Contains(columnTypes, column.Type):
-			c.addFlaw("form.columns", "一列只能是%s", joinWords(columnTypes, func(t procedure.FieldType) string {
+			c.addFlaw("form.columns", "列的类型仅限%s", joinWords(columnTypes, func(t procedure.FieldType) string {
 				return typeWords[t]
 			}))
 		case !equalJSON(plain, column):
 			c.addFlaw("form.columns",
-				"一列只能设名称、类型、说明、选项、上下限和是否必填；谁来填、何时填、谁能看，请设在整个表格上")
+				"列仅可设置名称、类型、说明、选项、上下限和是否必填；填写人、填写条件和查看范围请在表格字段上统一设置")
 		case slices.ContainsFunc(f.Columns[:i], func(o Field) bool { return o.Title == column.Title }):
-			c.addFlaw("name.twice", "有两列叫这个名字")
+			c.addFlaw("name.twice", "列名称重复")
 		default:
 			c.checkField(column)
 		}
@@ -141,14 +141,14 @@ func (f Field) describeType() string {
 		details = append(details, f.Happened.Title())
 	}
 	if f.Lists != "" {
-		details = append(details, "应含有本人")
+		details = append(details, "应包含本人")
 	}
 	if f.Unique {
-		details = append(details, "各行不能相同")
+		details = append(details, "各行不得重复")
 	}
 
 	if f.Unprinted {
-		details = append(details, "不印在文书上")
+		details = append(details, "不在文书中打印")
 	}
 	if f.Least > 0 {
 		details = append(details, "下限 "+f.formatNumber(f.Least))
@@ -164,7 +164,7 @@ func (f Field) describeChoices() string {
 // addColumnStatements adds to all a description of each column of the table f and of their order, for
 // comparing two versions.
 func (f Field) addColumnStatements(all *statements) {
-	key, what := "field "+f.Name, "栏目「"+f.Title+"」"
+	key, what := "field "+f.Name, "字段「"+f.Title+"」"
 	all.add(key+"/columns", what+"的各列", joinWords(f.Columns, func(c Field) string { return c.Title }))
 	for _, c := range f.Columns {
 		all.add(
@@ -173,7 +173,7 @@ func (f Field) addColumnStatements(all *statements) {
 			c.Title,
 			c.describeType(),
 			c.describeChoices(),
-			textIf(c.Optional, "可以不填"),
+			textIf(c.Optional, "选填"),
 			c.Help,
 			textIf(c.Most > 0, "上限 "+c.formatNumber(c.Most)),
 		)

@@ -130,15 +130,15 @@ func (f Field) parseRows(raw json.RawMessage) (Value, error) {
 func (r *formReader) checkChoices(f Field, v Value) {
 	for i, c := range v.Chosen {
 		if f.findChoice(c.Title) == nil || slices.Contains(v.Chosen[:i], c) {
-			r.addError("form.choice", f, "「%s」只能选列出的选项，每项一次", f.Title)
+			r.addError("form.choice", f, "「%s」仅可选择所列选项，且不得重复", f.Title)
 			return
 		}
 	}
 	switch n := int64(len(v.Chosen)); {
 	case n < f.Least:
-		r.addError("form.range", f, "「%s」至少选 %d 项", f.Title, f.Least)
+		r.addError("form.range", f, "「%s」至少选择 %d 项", f.Title, f.Least)
 	case n > f.limit():
-		r.addError("form.range", f, "「%s」最多选 %d 项", f.Title, f.limit())
+		r.addError("form.range", f, "「%s」最多选择 %d 项", f.Title, f.limit())
 	}
 }
 
@@ -147,7 +147,7 @@ func (r *formReader) checkIdentityNumber(f Field, text string) {
 	case why != "":
 		r.addError("form.id", f, "「%s」%s", f.Title, why)
 	case card.Born.After(r.today):
-		r.addError("form.id", f, "「%s」里的出生日期还没有到，请核对第 7 至 14 位", f.Title)
+		r.addError("form.id", f, "「%s」中的出生日期晚于今天，请核对第 7 至 14 位", f.Title)
 	}
 }
 
@@ -159,9 +159,9 @@ func (r *formReader) checkRows(ctx context.Context, f Field, v Value) error {
 		r.addError("form.rows", f, "「%s」最多 %d 行", f.Title, f.limit())
 		return nil
 	case n < f.Least:
-		r.addError("form.rows", f, "「%s」至少填 %d 行", f.Title, f.Least)
+		r.addError("form.rows", f, "「%s」至少填写 %d 行", f.Title, f.Least)
 	case utf8.RuneCountInString(v.Text) > maxRowsText:
-		r.addError("form.long", f, "「%s」合起来最多 %d 字", f.Title, maxRowsText)
+		r.addError("form.long", f, "「%s」合计最多 %d 字", f.Title, maxRowsText)
 	}
 	for i, row := range v.Rows {
 		found, err := r.checkRow(ctx, f, row, v.Rows[:i])
@@ -191,7 +191,7 @@ func (r *formReader) checkListed(f Field, v Value) {
 			Level: procedure.Warn,
 			Code:  CodeUnlisted,
 			Field: f.Name,
-			Message: fmt.Sprintf("「%s」里没有%s是这个号码的人：本人也要填一行，否则人数会少算",
+			Message: fmt.Sprintf("「%s」中无%s与此号码一致的人员。请将本人一并填入，以免少计人数",
 				f.Title, r.Definition.displayName(f.Lists)),
 		})
 	}
@@ -202,7 +202,7 @@ func (r *formReader) checkListed(f Field, v Value) {
 func (r *formReader) checkRow(ctx context.Context, f Field, row Values, above []Values) ([]procedure.Finding, error) {
 	cells := &formReader{intake: r.intake, who: r.who, today: r.today}
 	if len(row) == 0 {
-		cells.addError("form.required", f.Columns[0], "这一行是空的，请填写或者删除")
+		cells.addError("form.required", f.Columns[0], "本行为空，请填写或删除")
 		return cells.findings, nil
 	}
 
@@ -220,9 +220,9 @@ func (r *formReader) checkRow(ctx context.Context, f Field, row Values, above []
 		switch same := slices.IndexFunc(above, func(o Values) bool { return o.Get(column.Name).Is == cell.Is }); {
 		case same < 0:
 		case column.Type == procedure.FieldID:
-			cells.addError("form.id_twice", column, "「%s」和第 %d 行的相同，一个人只填一行", column.Title, same+1)
+			cells.addError("form.id_twice", column, "「%s」与第 %d 行重复，每人限填一行", column.Title, same+1)
 		case column.Unique:
-			cells.addError("form.twice", column, "「%s」和第 %d 行的相同，请核对是不是填重了", column.Title, same+1)
+			cells.addError("form.twice", column, "「%s」与第 %d 行相同，请核对是否重复填写", column.Title, same+1)
 		}
 	}
 

@@ -45,11 +45,11 @@ func Read(file []byte) (*Definition, error) {
 	case err != nil:
 		return nil, syntaxError(lines, err)
 	case len(roots) == 0:
-		return nil, unreadableError("文件是空的，不是事项定义。")
+		return nil, unreadableError("文件为空，请选择事项定义文件。")
 	case len(roots) > 1:
-		return nil, lineError(roots[1].Line, "一个文件只能有一个事项定义")
+		return nil, lineError(roots[1].Line, "每个文件仅可包含一个事项定义")
 	case roots[0].Kind != yaml.MappingNode:
-		return nil, r.errorAt(roots[0], "这不是事项定义的文件，开头应有 format: 1")
+		return nil, r.errorAt(roots[0], "该文件不是事项定义文件，开头应有 format: 1")
 	}
 
 	top, err := r.readMembers(roots[0], 0)
@@ -57,7 +57,7 @@ func Read(file []byte) (*Definition, error) {
 		return nil, err
 	}
 	if format, _ := strconv.Atoi(foldText(memberText(top, "format"))); format > Format {
-		return nil, unreadableError("文件是更新的程序写的（格式 %d），请先升级。", format)
+		return nil, unreadableError("该文件由更高版本的系统生成（格式 %d），请先升级。", format)
 	}
 
 	r.collectNames(roots[0])
@@ -70,17 +70,17 @@ func Read(file []byte) (*Definition, error) {
 	text, err := json.Marshal(tree)
 	var d Definition
 	if err != nil || json.Unmarshal(text, &d) != nil {
-		return nil, unreadableError("这不是事项定义的文件。")
+		return nil, unreadableError("该文件不是事项定义文件。")
 	}
 	if !IsReadableFormat(d.Format) {
-		return nil, unreadableError("文件开头应有 format: 1 或者 format: %d。", Format)
+		return nil, unreadableError("文件开头应有 format: 1 或 format: %d。", Format)
 	}
 	if err := d.findUndeclared(); err != nil {
 		return nil, err
 	}
 
 	if d.Format >= format9 && !d.declaresMoney() && d.hasLine(func(l *Line) bool { return l.Ask.canPay() }) {
-		return nil, unreadableError("付款的环节未写 payment。请写明付款金额（amount）、收款人（payees）和账号（accounts）的字段。")
+		return nil, unreadableError("付款环节缺少 payment。请写明付款金额（amount）、收款人（payees）和账号（accounts）的字段。")
 	}
 
 	d.NameLines()

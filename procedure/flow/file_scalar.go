@@ -23,16 +23,16 @@ var textUnmarshaler = reflect.TypeFor[encoding.TextUnmarshaler]()
 func (r *fileReader) readScalar(n *yaml.Node, t reflect.Type, at valueSlot) (any, error) {
 	switch zero := reflect.Zero(t); {
 	case n.Kind != yaml.ScalarNode && t.Kind() == reflect.String:
-		return nil, lineError(n.Line, "%s 只能写一段文字；以 { 或 [ 开头的、里面有半角冒号的，请加上半角引号", at.key)
+		return nil, lineError(n.Line, "%s 须为一段文本；以 { 或 [ 开头或含半角冒号的文本，请加半角引号", at.key)
 	case n.Kind != yaml.ScalarNode:
-		return nil, lineError(n.Line, "%s 只能写一个值", at.key)
+		return nil, lineError(n.Line, "%s 仅可填写一个值", at.key)
 	case t.Kind() == reflect.Interface:
 		return r.readConstant(n, at)
 	case t.Kind() == reflect.Bool:
 		if is, known := truthWords[foldText(n.Value)]; known {
 			return is, nil
 		}
-		return nil, r.errorAt(n, "%s 应写 true（是）或者 false（否），不能写 %.20q", at.key, n.Value)
+		return nil, r.errorAt(n, "%s 须为 true（是）或 false（否），不得为 %.20q", at.key, n.Value)
 	case zero.CanInt() || zero.CanUint():
 		return r.readInteger(n, at)
 	}
@@ -43,7 +43,7 @@ func (r *fileReader) readScalar(n *yaml.Node, t reflect.Type, at valueSlot) (any
 	}
 	parser, ok := reflect.New(t).Interface().(encoding.TextUnmarshaler)
 	if ok && parser.UnmarshalText([]byte(text)) != nil {
-		return nil, lineError(n.Line, "%s 不能写 %.20q", at.key, text)
+		return nil, lineError(n.Line, "%s 不得为 %.20q", at.key, text)
 	}
 
 	return r.readEnum(n, text, t, at)
@@ -84,7 +84,7 @@ func (r *fileReader) readInteger(n *yaml.Node, at valueSlot) (any, error) {
 
 	parts, number := numberPattern.FindStringSubmatch(strings.TrimPrefix(text, "¥")), new(big.Rat)
 	if parts == nil {
-		return nil, r.errorAt(n, "%s 应写整数，只用阿拉伯数字，不能写 %.20q", at.key, n.Value)
+		return nil, r.errorAt(n, "%s 须为以阿拉伯数字表示的整数，不得为 %.20q", at.key, n.Value)
 	}
 	number.SetString(strings.NewReplacer(",", "", "_", "").Replace(parts[1])) // the pattern admits only numbers
 	if strings.HasPrefix(parts[2], "万") {
@@ -95,25 +95,25 @@ func (r *fileReader) readInteger(n *yaml.Node, at valueSlot) (any, error) {
 	fen := new(big.Rat).Mul(number, big.NewRat(100, 1))
 	switch {
 	case at.money && (yuan || strings.Contains(text, ".")):
-		return nil, lineError(n.Line, "金额以分为单位，只写整数：%s 元请写成 %s",
+		return nil, lineError(n.Line, "金额以分为单位，须为整数：%s 元应填写为 %s",
 			number.FloatString(2), fen.FloatString(0))
 	case at.places > 0 && !yuan && strings.Contains(text, "."):
 		stored := new(big.Rat).Mul(number, big.NewRat(Field{Places: at.places}.scale(), 1))
-		return nil, lineError(n.Line, "有 %d 位小数的栏目，数字按最后一位写成整数：%s 请写成 %s",
+		return nil, lineError(n.Line, "含 %d 位小数的字段须按最小单位填写整数：%s 应填写为 %s",
 			at.places, number.FloatString(at.places), stored.FloatString(0))
 	case yuan || !number.IsInt():
-		return nil, lineError(n.Line, "%s 应写整数，不带小数和单位，不能写 %.20q", at.key, n.Value)
+		return nil, lineError(n.Line, "%s 须为整数，不带小数和单位，不得为 %.20q", at.key, n.Value)
 	case number.Num().CmpAbs(big.NewInt(maxInteger)) > 0:
-		return nil, lineError(n.Line, "%s 的数字太大", at.key)
+		return nil, lineError(n.Line, "%s 的数值过大", at.key)
 	}
 
 	value := number.Num().Int64()
 	least, err := strconv.ParseInt(at.tag.Get("minimum"), 10, 64)
 	if err == nil && value < least && (value != 0 || !isOmittable(at.tag)) {
-		return nil, lineError(n.Line, "%s 至少是 %d", at.key, least)
+		return nil, lineError(n.Line, "%s 不得小于 %d", at.key, least)
 	}
 	if most, err := strconv.ParseInt(at.tag.Get("maximum"), 10, 64); err == nil && value > most {
-		return nil, lineError(n.Line, "%s 最大是 %d", at.key, most)
+		return nil, lineError(n.Line, "%s 不得大于 %d", at.key, most)
 	}
 
 	return value, nil
@@ -129,7 +129,7 @@ func (r *fileReader) readConstant(n *yaml.Node, at valueSlot) (any, error) {
 		at.tag = `text:"lines"`
 		return r.readText(n, at)
 	case (len(n.Value) > 1 && n.Value[0] == '0') || len(n.Value) > 15 || tag == "!!float":
-		return nil, lineError(n.Line, "%.40s 是数字的，请写整数，前面不加 0，金额以分为单位；是文字的，请加上半角引号",
+		return nil, lineError(n.Line, "%.40s 如为数字，请填写不以 0 开头的整数，金额以分为单位；如为文本，请加半角引号",
 			at.key)
 	}
 	return r.readInteger(n, at)
@@ -146,9 +146,9 @@ func (r *fileReader) readText(n *yaml.Node, at valueSlot) (string, error) {
 
 	switch {
 	case strings.ContainsFunc(text, isInvisible):
-		return "", lineError(n.Line, "%s 里有看不见的控制字符，请删除", at.key)
+		return "", lineError(n.Line, "%s 含有不可见的控制字符，请删除", at.key)
 	case oneLine && strings.ContainsAny(text, "\n\t"):
-		return "", lineError(n.Line, "%s 只能写一行，里面不能有换行和制表符（Tab）", at.key)
+		return "", lineError(n.Line, "%s 限一行，不得包含换行符和制表符（Tab）", at.key)
 	case n.Style == 0:
 		if err := r.checkUnquoted(n, at); err != nil {
 			return "", err
@@ -156,7 +156,7 @@ func (r *fileReader) readText(n *yaml.Node, at valueSlot) (string, error) {
 	}
 
 	if open := openVariable.FindStringSubmatch(text); open != nil && slices.Contains(r.names, open[1]) {
-		return "", lineError(n.Line, "括号不成对：{%s 后面少了 }", open[1])
+		return "", lineError(n.Line, "括号不成对：{%s 之后缺少 }", open[1])
 	}
 
 	return wideVariable.ReplaceAllStringFunc(text, func(written string) string {
@@ -177,7 +177,7 @@ func (r *fileReader) readText(n *yaml.Node, at valueSlot) (string, error) {
 func (r *fileReader) checkUnquoted(n *yaml.Node, at valueSlot) error {
 	if numberSign.MatchString(n.LineComment) {
 		return lineError(n.Line,
-			"空格和 # 后面的字会被当作注释：是文字的，请给整段加上半角引号；是注释的，请在 # 后面空一格")
+			"空格和 # 之后的内容将视为注释。如为文本，请为整段加半角引号；如为注释，请在 # 后加一个空格")
 	}
 	if at.owner == nil {
 		return nil
@@ -192,13 +192,13 @@ func (r *fileReader) checkUnquoted(n *yaml.Node, at valueSlot) error {
 		own.Type == reflect.TypeFor[string]() &&
 		isOmittable(at.tag)
 	if (switched || n.ShortTag() == "!!bool") && !slices.Contains(r.names, n.Value) {
-		return lineError(n.Line, "%s 应写文字，不是开关，不需要的请删除；文字就是 %s 的，请加上半角引号",
+		return lineError(n.Line, "%s 须为文本而非开关值，如不需要请删除；文本确为 %s 的，请加半角引号",
 			at.key, n.Value)
 	}
 
 	for _, match := range embeddedKey.FindAllStringSubmatch(n.Value, -1) {
 		if slices.ContainsFunc(fields, func(f reflect.StructField) bool { return f.Name == match[1] }) {
-			return lineError(n.Line, "%s 被读成了 %s 的文字：请检查它前后的全角逗号、全角冒号和缩进，冒号后面要空一格",
+			return lineError(n.Line, "%s 被识别为 %s 的文本。请检查其前后的全角逗号、全角冒号和缩进，冒号后须加空格",
 				match[1], at.key)
 		}
 	}
@@ -232,7 +232,7 @@ func (r *fileReader) readEnum(n *yaml.Node, text string, t reflect.Type, at valu
 		return text, nil
 	}
 
-	return "", r.errorAt(n, "%s 不能写 %.20q，可以写：%s", at.key, text, joinWords(codes, func(code string) string {
+	return "", r.errorAt(n, "%s 不得为 %.20q，可选值：%s", at.key, text, joinWords(codes, func(code string) string {
 		if all := words(code); len(all) > 0 && all[0] != "" {
 			return code + "（" + all[0] + "）"
 		}
@@ -271,6 +271,18 @@ var codeWords = map[any][]string{
 	procedure.AtDistrict:    {"全区"},
 	procedure.AtStreets:     {"所在街道"},
 	procedure.AtCommunities: {"所在社区"},
+
+	// Files that were written for earlier releases use these former titles.
+	MeansDone:                 {"办完"},
+	DuringStage:               {"在这一步开始到填写当天之间"},
+	procedure.FieldUnit:       {"一个单位"},
+	procedure.FieldUnits:      {"几个单位"},
+	procedure.ReadersCase:     {"能看来源办件的人"},
+	procedure.ReadersPosts:    {"能看来源办件的人，和指定的岗位"},
+	procedure.ReadersDistrict: {"全区的工作人员"},
+	procedure.KeyCase:         {"每件办件各一条"},
+	procedure.KeyField:        {"证件号码相同的合为一条"},
+	procedure.KeyName:         {"名称相同的合为一条"},
 }
 
 // chineseWordsFor returns the Chinese words that a file may use for a value of an enumeration, the usual one first.

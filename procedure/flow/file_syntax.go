@@ -29,42 +29,42 @@ type typo struct {
 const keyPattern = `((?:^[\s-]*|[{,，]\s*)[A-Za-z_]+)`
 
 var typos = []typo{
-	{pattern: regexp.MustCompile(`^([ -]*)\t+`), repair: "$1  ", says: "缩进用了制表符（Tab），请改用空格"},
+	{pattern: regexp.MustCompile(`^([ -]*)\t+`), repair: "$1  ", says: "缩进使用了制表符（Tab），请改用空格"},
 	{
 		pattern: regexp.MustCompile(`^([ -]*|.*[a-z]:|.*, ?)[\x{3000}\x{a0}]+`),
 		repair:  "$1 ",
-		says:    "有全角空格或者从网页复制来的空格，请改用半角空格",
+		says:    "含有全角空格或从网页复制的特殊空格，请改用半角空格",
 	},
 	{
 		pattern: regexp.MustCompile(keyPattern + `\s*：`),
 		repair:  "$1: ",
-		says:    "用了全角冒号“：”，请改成半角冒号，后面空一格",
+		says:    "使用了全角冒号“：”，请改为半角冒号并在其后加空格",
 	},
 	{
 		pattern: regexp.MustCompile(`[，、；](\s*(?:[A-Za-z_]+\s*[:：]|[{"]))|([}\]"])[，、]\s*$`),
 		repair:  "$2, $1",
-		says:    "用了全角的逗号、顿号或分号来分隔，请改成半角逗号“,”",
+		says:    "分隔符使用了全角逗号、顿号或分号，请改为半角逗号“,”",
 	},
-	{pattern: regexp.MustCompile(keyPattern + `:(\S)`), repair: "$1: $2", says: "冒号后面少了一个空格"},
+	{pattern: regexp.MustCompile(keyPattern + `:(\S)`), repair: "$1: $2", says: "冒号后缺少空格"},
 	{
 		pattern: regexp.MustCompile(`^(\s*)(?:-([^\s-])|[－—–])`),
 		repair:  "$1- $2",
-		says:    "列表的每一项以半角的“-”开头，后面要空一格",
+		says:    "列表各项须以半角“-”开头，其后加空格",
 	},
-	{pattern: regexp.MustCompile(`([:,\[-]\s*)｛`), repair: "$1{", says: "用了全角括号“｛”，请改成半角的 { }"},
-	{pattern: regexp.MustCompile(`｝(\s*(?:[,\]}]|$))`), repair: "}$1", says: "用了全角括号“｝”，请改成半角的 { }"},
-	{pattern: regexp.MustCompile(`(:\s*)[［【]`), repair: "$1[", says: "用了全角的方括号，请改成半角的 [ ]"},
-	{pattern: regexp.MustCompile(`[］】](\s*(?:[,}]|$))`), repair: "]$1", says: "用了全角的方括号，请改成半角的 [ ]"},
-	{pattern: regexp.MustCompile(`^([^"]*)"([^"]*)$`), repair: "$1$2", says: "引号不成对，前后都要用半角引号"},
+	{pattern: regexp.MustCompile(`([:,\[-]\s*)｛`), repair: "$1{", says: "使用了全角括号“｛”，请改为半角的 { }"},
+	{pattern: regexp.MustCompile(`｝(\s*(?:[,\]}]|$))`), repair: "}$1", says: "使用了全角括号“｝”，请改为半角的 { }"},
+	{pattern: regexp.MustCompile(`(:\s*)[［【]`), repair: "$1[", says: "使用了全角的方括号，请改为半角的 [ ]"},
+	{pattern: regexp.MustCompile(`[］】](\s*(?:[,}]|$))`), repair: "]$1", says: "使用了全角的方括号，请改为半角的 [ ]"},
+	{pattern: regexp.MustCompile(`^([^"]*)"([^"]*)$`), repair: "$1$2", says: "引号不成对，前后均须使用半角引号"},
 	{
 		pattern: regexp.MustCompile(`(: [^"'{\[,]*)\{\w+\}`),
 		repair:  "${1}x",
-		says:    "文字里有 { }，请给整段文字加上半角引号",
+		says:    "文本含有 { }，请为整段文本加半角引号",
 	},
 	{
 		pattern: regexp.MustCompile(`^([\s-]*\w+: [^"'{\[]*): `),
 		repair:  "$1",
-		says:    "文字里有半角冒号，请给整段文字加上半角引号；是两项的，请分成两行",
+		says:    "文本含有半角冒号，请为整段文本加半角引号；如为两项内容，请分行填写",
 	},
 }
 
@@ -96,10 +96,10 @@ func sourceLines(file []byte) ([]string, error) {
 			lines[i] = ""
 		}
 		if strings.ContainsRune(line, utf8.RuneError) {
-			return nil, lineError(i+1, "有乱码，请改正后用 UTF-8 编码保存")
+			return nil, lineError(i+1, "存在乱码，请改正后以 UTF-8 编码保存")
 		}
 		if at := strings.IndexFunc(line, isInvisible); at >= 0 {
-			return nil, lineError(i+1, "第 %d 个字是看不见的控制字符，请删除", utf8.RuneCountInString(line[:at])+1)
+			return nil, lineError(i+1, "第 %d 个字符为不可见的控制字符，请删除", utf8.RuneCountInString(line[:at])+1)
 		}
 	}
 	return lines, nil
@@ -147,16 +147,16 @@ func syntaxError(lines []string, failure error) error {
 		}
 	}
 
-	says := "缩进不对，或者少了冒号：同一层的各项要对齐，写成“名称: 内容”"
+	says := "缩进有误或缺少冒号：同一层级的各项须对齐，格式如“名称: 内容”"
 	switch text := failure.Error(); {
 	case strings.Contains(text, "','"), strings.Contains(text, "node content"):
-		says = "括号不成对，或者括号里少了逗号；文字里有 , : [ ] { } 的，请加上半角引号"
+		says = "括号不成对或括号内缺少逗号；文本含有 , : [ ] { } 的，请加半角引号"
 	case strings.Contains(text, "anchor"), strings.Contains(text, "alphabetic"):
-		says = "* 引用的内容须先用 & 定义；是文字的，请加上半角引号"
+		says = "* 引用的内容须先用 & 定义；如为文本，请加半角引号"
 	case strings.Contains(text, "escape"), strings.Contains(text, "hexdecimal"):
-		says = `双引号里的 \ 要写成 \\`
+		says = `双引号内的 \ 须写作 \\`
 	case strings.Contains(text, "end of stream"):
-		says = "引号不成对，前后都要用半角引号"
+		says = "引号不成对，前后均须使用半角引号"
 	case strings.Contains(text, "cannot start any token"):
 		says = "以符号开头的文字，请加上半角引号"
 	}

@@ -63,7 +63,7 @@ func (r *fileReader) checkLimits(n *yaml.Node, depth int) error {
 		return errTooLarge
 	}
 	if depth > maxNesting {
-		return lineError(n.Line, "套的层数太多")
+		return lineError(n.Line, "嵌套层数过多")
 	}
 	return nil
 }
@@ -79,7 +79,7 @@ func (r *fileReader) readMembers(n *yaml.Node, depth int) (all []member, err err
 			return nil, err
 		}
 		if line, twice := seen[foldText(key.Value)]; twice {
-			return nil, lineError(key.Line, "%.40s 在第 %d 行已经写过，请只留一个；是列表里新的一项的，前面要有“- ”",
+			return nil, lineError(key.Line, "%.40s 与第 %d 行重复，请仅保留一处；如为新的列表项，须以“- ”开头",
 				key.Value, line)
 		}
 		seen[foldText(key.Value)] = key.Line
@@ -95,7 +95,7 @@ func (r *fileReader) readMembers(n *yaml.Node, depth int) (all []member, err err
 
 	for _, other := range merged {
 		if other = resolveAlias(other); other.Kind != yaml.MappingNode {
-			return nil, lineError(other.Line, "<< 只能引用写成“名称: 内容”的一段")
+			return nil, lineError(other.Line, "<< 仅可引用“名称: 内容”格式的段落")
 		}
 		more, err := r.readMembers(other, depth+1)
 		if err != nil {
@@ -167,7 +167,7 @@ func (r *fileReader) readValue(n *yaml.Node, t reflect.Type, at valueSlot) (any,
 	case (kind != reflect.Struct && kind != reflect.Map) || reflect.PointerTo(t).Implements(textUnmarshaler):
 		return r.readScalar(n, t, at)
 	case n.Kind != yaml.MappingNode:
-		return nil, r.errorAt(n, "%s 的内容应写成“名称: 内容”%s", at.key, describeKeys(t))
+		return nil, r.errorAt(n, "%s 的格式应为“名称: 内容”%s", at.key, describeKeys(t))
 	}
 
 	return r.readObject(n, t, at)
@@ -177,16 +177,16 @@ var joinedNames = regexp.MustCompile(`^[a-z][a-z0-9_.]*(\s*[，、；]\s*[a-z][a
 
 func (r *fileReader) readList(n *yaml.Node, of reflect.Type, at valueSlot) (any, error) {
 	if n.Kind != yaml.SequenceNode {
-		return nil, r.errorAt(n, "%s 是列表：请写在 [ ] 里，或者每项一行、以“- ”开头", at.key)
+		return nil, r.errorAt(n, "%s 须为列表：请置于 [ ] 内，或每项一行并以“- ”开头", at.key)
 	}
 
 	all := []any{}
 	for _, item := range n.Content {
 		switch item = resolveAlias(item); {
 		case isNull(item):
-			return nil, lineError(item.Line, "%s 里有一项是空的，请写上内容或者删除", at.key)
+			return nil, lineError(item.Line, "%s 中存在空项，请填写或删除", at.key)
 		case item.Style == 0 && joinedNames.MatchString(item.Value):
-			return nil, lineError(item.Line, "用了全角的逗号、顿号或分号来分隔，请改成半角逗号“,”")
+			return nil, lineError(item.Line, "分隔符使用了全角逗号、顿号或分号，请改为半角逗号“,”")
 		}
 		v, err := r.readValue(item, of, at)
 		if err != nil {
@@ -219,13 +219,13 @@ func (r *fileReader) readObject(n *yaml.Node, t reflect.Type, at valueSlot) (any
 		bare := n.Style == yaml.FlowStyle && isNull(m.value) && m.value.Value == ""
 		switch {
 		case bare && !known:
-			return nil, r.errorAt(m.key, "半角逗号把“%.20s”分成了另一项：数字里不要写逗号，有逗号的文字请加上半角引号",
+			return nil, r.errorAt(m.key, "“%.20s”被半角逗号拆分为另一项。数字不得含逗号，含逗号的文本请加半角引号",
 				m.key.Value)
 		case !known ||
 			strings.ContainsFunc(inner.key, func(c rune) bool { return isInvisible(c) || c == '\n' || c == '\t' }):
-			return nil, r.errorAt(m.key, "不认识 %.40q，请核对拼写和缩进%s", m.key.Value, describeKeys(t))
+			return nil, r.errorAt(m.key, "无法识别 %.40q，请核对拼写和缩进%s", m.key.Value, describeKeys(t))
 		case bare && (typ.Kind() == reflect.Bool || t.Kind() == reflect.Map):
-			return nil, r.errorAt(m.key, "%.40s 后面没有写内容", inner.key)
+			return nil, r.errorAt(m.key, "%.40s 缺少内容", inner.key)
 		case isNull(m.value):
 			continue
 		}
@@ -237,7 +237,7 @@ func (r *fileReader) readObject(n *yaml.Node, t reflect.Type, at valueSlot) (any
 
 	for _, f := range fields {
 		if _, given := out[f.Name]; !given && isRequired(f) {
-			return nil, r.errorAt(n, "%s 里少了 %s", at.key, f.Name)
+			return nil, r.errorAt(n, "%s 中缺少 %s", at.key, f.Name)
 		}
 	}
 	return out, nil
@@ -305,5 +305,5 @@ func describeKeys(t reflect.Type) string {
 	if t.Kind() != reflect.Struct {
 		return ""
 	}
-	return "。这里可以写：" + joinWords(jsonFields(t), func(f reflect.StructField) string { return f.Name })
+	return "。此处可填写：" + joinWords(jsonFields(t), func(f reflect.StructField) string { return f.Name })
 }

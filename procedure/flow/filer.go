@@ -127,11 +127,11 @@ func (d *Definition) testedFilers() (posts []procedure.Role) {
 // checkFilerTest checks that a condition on CaseFiler names posts in which a case can be filed.
 func (c *checker) checkFilerTest(t Test) {
 	if len(t.Is) == 0 || t.AtLeast != nil || t.MoreThan != nil || t.Share != nil || t.Before != nil || t.After != nil {
-		c.addFlaw("when.value", "请选择发起人是哪个岗位")
+		c.addFlaw("when.value", "请选择发起人的岗位")
 	}
 	for _, is := range t.Is {
 		if post := procedure.Role(is); !c.d.isFiledIn(post) {
-			c.addFlaw("when.value", "%s不能发起这个事项", c.d.postTitle(post))
+			c.addFlaw("when.value", "%s无权发起本事项", c.d.postTitle(post))
 		}
 	}
 }
@@ -143,7 +143,7 @@ func (c *checker) checkFilerAsHolder(in listContext) {
 	case !c.d.Public && c.d.Schedule == nil:
 	case first.IsAllStaff():
 		c.addFlaw("seat.nobody",
-			"居民提交或者按期发起的，这一步由「谁发起」里的第一个岗位代办，请把一个具体的岗位排在最前面")
+			"居民提交或按期发起的办件，本环节由「发起岗位」中的首个岗位代办，请将具体岗位排在首位")
 	default:
 		c.checkWho(Who{Role: first, At: string(procedure.AtInitiator)}, in)
 	}
@@ -153,21 +153,21 @@ func (c *checker) checkFilerAsHolder(in listContext) {
 // that no post has two.
 func (c *checker) checkLeaders(w Who) {
 	if len(w.Leaders) > maxLeaders || (len(w.Leaders) > 0 && (!isBuiltInPlace(w.At) || w.Person != nil || w.Everyone)) {
-		c.addFlaw("seat.leaders", "由一个岗位办理的环节才能按分工找人，最多 %d 位", maxLeaders)
+		c.addFlaw("seat.leaders", "仅由单个岗位办理的环节可按分工指定人员，最多 %d 位", maxLeaders)
 		return
 	}
 	var led []procedure.Role
 	for _, l := range w.Leaders {
 		c.checkLength(l.Person.Name, "姓名", 100)
 		if l.Person.Login == "" || len(l.Posts) == 0 {
-			c.addFlaw("seat.leaders", "请选择每一位领导，和他分管的岗位")
+			c.addFlaw("seat.leaders", "请选择各位领导及其分管的岗位")
 		}
 		for _, post := range l.Posts {
 			switch {
 			case !c.d.isFiledIn(post):
-				c.addFlaw("seat.leaders", "%s不能发起这个事项", c.d.postTitle(post))
+				c.addFlaw("seat.leaders", "%s无权发起本事项", c.d.postTitle(post))
 			case slices.Contains(led, post):
-				c.addFlaw("seat.leaders", "%s有两位分管的领导，请只留一位", c.d.postTitle(post))
+				c.addFlaw("seat.leaders", "%s设有两位分管领导，请仅保留一位", c.d.postTitle(post))
 			}
 			led = append(led, post)
 		}
@@ -225,10 +225,10 @@ func (c *checker) checkStreet() {
 	if c.d.Street == nil {
 		return
 	}
-	c.checkLength(c.d.Street.Name, "街道的名称", 100)
+	c.checkLength(c.d.Street.Name, "街道名称", 100)
 	for _, r := range c.d.Starts {
 		if r.Level() == procedure.Department {
-			c.addFlaw("street", "一个街道自己的事项，由街道或者社区的岗位发起，%s不是", c.d.postTitle(r))
+			c.addFlaw("street", "仅适用于单个街道的事项须由街道或社区岗位发起，%s不符合要求", c.d.postTitle(r))
 		}
 	}
 }

@@ -286,7 +286,7 @@ func (c *graphBuilder) describeStep(l Line) procedure.GraphStep {
 	case l.Wait != nil:
 		s.Title, s.Waits = l.Wait.Title, []string{l.Name}
 	case l.Every != nil:
-		s.Title, s.Waits = "每过 "+l.Every.Period.Length().String(), []string{l.Name}
+		s.Title, s.Waits = "每隔 "+l.Every.Period.Length().String(), []string{l.Name}
 	case l.Phase != "":
 		s.Kind = stepAuto
 		s.Title = d.describeLine(l)

@@ -55,7 +55,7 @@ func (d *Definition) Picture() *Picture {
 			s.Kind = procedure.StepTask
 		}
 		if s.ID == unfinishedStep {
-			s.Title = "还没有办结"
+			s.Title = "缺少办结步骤"
 		}
 		s.Group, s.Line = "", d.LocateInSource([]Flaw{{Line: s.Line}})[0].Line
 		c.g.Steps[i] = s

@@ -21,7 +21,7 @@ const (
 
 // Title returns a Chinese phrase for the range of days that h allows, or "" if h is unknown.
 func (h Happened) Title() string {
-	return map[Happened]string{ByToday: "不晚于填写当天", DuringStage: "在这一步开始到填写当天之间"}[h]
+	return map[Happened]string{ByToday: "不晚于填写当天", DuringStage: "本环节开始之日至填写当天"}[h]
 }
 
 // checkPastDateSetting checks that Field.Happened is set only on a date that a user enters, and
@@ -30,11 +30,11 @@ func (c *checker) checkPastDateSetting(f Field) {
 	switch bound := c.d.Field(f.Within); {
 	case f.Happened == "":
 	case f.Happened.Title() == "" || f.Type != procedure.FieldDate || f.Computed != nil || f.Ahead != nil:
-		c.addFlaw("form.happened", "由人填写的日期才能限定为已经发生，也不能同时要求提前")
+		c.addFlaw("form.happened", "仅手工填写的日期可限定为已发生，且不得同时要求提前")
 	case f.Happened == DuringStage && f.At == "":
-		c.addFlaw("form.happened", "发起时填的日期和表格里的日期，只能限定为不晚于填写当天")
+		c.addFlaw("form.happened", "发起时填写的日期和表格中的日期，仅可限定为不晚于填写当天")
 	case bound != nil && bound.At == f.At && bound.Ahead != nil:
-		c.addFlaw("form.happened", "它不能早于%s，而那一天在填写时还没有到，怎么填都不对", c.d.displayName(f.Within))
+		c.addFlaw("form.happened", "本字段不得早于%s，但该日期晚于填写当天，无法通过校验", c.d.displayName(f.Within))
 	}
 }
 
@@ -45,12 +45,12 @@ func (r *formReader) checkPastDate(f Field, day calendar.Date) {
 	switch {
 	case f.Happened == "":
 	case day.After(r.today):
-		r.addError("form.future", f, "「%s」还没有到：这里填已经发生的日期，最晚是今天 %s", f.Title, r.today.Long())
+		r.addError("form.future", f, "「%s」须为已发生的日期，不得晚于今天 %s", f.Title, r.today.Long())
 	case f.At == "" && filed != missing && solver.DayNumber(day) > filed:
 		// not in a row: a correction may add one about something later
-		r.addError("form.future", f, "「%s」不能晚于发起当天 %s", f.Title, solver.DayOf(filed).Long())
+		r.addError("form.future", f, "「%s」不得晚于发起当天 %s", f.Title, solver.DayOf(filed).Long())
 	case f.Happened == DuringStage && !r.who.Opened.IsZero() && day.Before(opened):
-		r.addError("form.early", f, "「%s」不能早于 %s：办件那一天才到%s这一步",
+		r.addError("form.early", f, "「%s」不得早于 %s，即办件到达%s环节的日期",
 			f.Title, opened.Long(), r.Definition.displayName(f.At))
 	}
 }

@@ -83,7 +83,7 @@ func (i intake) readForm(ctx context.Context, raw []byte, who procedure.Filer, n
 	}
 	for _, name := range slices.Sorted(maps.Keys(form)) {
 		if d.isUnknownMember(name) {
-			return nil, procedure.Errorf(procedure.Invalid, errMalformed.Code, "表格格式不对：没有栏目 %.40q", name)
+			return nil, procedure.Errorf(procedure.Invalid, errMalformed.Code, "表单格式有误：不存在字段 %.40q", name)
 		}
 	}
 
@@ -115,7 +115,7 @@ func (i intake) readForm(ctx context.Context, raw []byte, who procedure.Filer, n
 func (r *formReader) readEnteredField(ctx context.Context, f Field, raw json.RawMessage) error {
 	v, err := f.parseValue(raw)
 	if errors.Is(err, errMalformed) {
-		return procedure.Errorf(procedure.Invalid, errMalformed.Code, "表格格式不对：「%s」（%s）的内容类型不符",
+		return procedure.Errorf(procedure.Invalid, errMalformed.Code, "表单格式有误：「%s」（%s）的内容类型不符",
 			f.Title, f.Name)
 	}
 	if err != nil {
@@ -130,10 +130,10 @@ func (r *formReader) readEnteredField(ctx context.Context, f Field, raw json.Raw
 
 	switch {
 	case !asked && v.Is != "" && (judged || later): // an earlier stage's value may outlive a correction
-		r.addError("form.unasked", f, "这里不用填写「%s」", f.Title)
+		r.addError("form.unasked", f, "此处无需填写「%s」", f.Title)
 	case !asked, v.Is == "" && r.leavesToTriage(f):
 	case v.Is != "" && isFilingResident && f.Name != d.Triage && d.IsOfHotline(f.Name):
-		r.addError("form.unasked", f, "这里不用填写「%s」", f.Title)
+		r.addError("form.unasked", f, "此处无需填写「%s」", f.Title)
 	case v.Is != "":
 		return r.addValue(ctx, f, v, judged)
 	case judged && !f.Optional && f.Type == procedure.FieldFile:
@@ -152,7 +152,7 @@ func (d *Definition) validatesFieldAt(f Field, stage string) bool {
 	return f.At == stage || corrects || s.rewrites(f.Name)
 }
 
-var errMalformed = procedure.Errorf(procedure.Invalid, "form.malformed", "表格格式不对：有不认识的栏目，或内容类型不符")
+var errMalformed = procedure.Errorf(procedure.Invalid, "form.malformed", "表单格式有误：含有无法识别的字段，或内容类型不符")
 
 // parseValue decodes a field's JSON. An empty field gives a Value whose Is is empty.
 func (f Field) parseValue(raw json.RawMessage) (Value, error) {
@@ -226,7 +226,7 @@ func (r *formReader) addValue(ctx context.Context, f Field, v Value, judged bool
 		if c := f.findChoice(v.Is); c != nil {
 			v.Group = c.Group
 		} else {
-			r.addError("form.choice", f, "「%s」没有这个选项", f.Title)
+			r.addError("form.choice", f, "「%s」无此选项", f.Title)
 		}
 	case procedure.FieldFile:
 		r.checkAttachmentCount(f, v)
@@ -259,9 +259,9 @@ func (r *formReader) checkText(f Field, text string) {
 	case int64(utf8.RuneCountInString(text)) > f.limit():
 		r.addError("form.long", f, "「%s」最多 %d 字", f.Title, f.limit())
 	case f.Type != procedure.FieldLong && strings.ContainsFunc(text, unicode.IsControl):
-		r.addError("form.one_line", f, "「%s」只能写一行", f.Title)
+		r.addError("form.one_line", f, "「%s」不得换行", f.Title)
 	case f.Type == procedure.FieldPhone && !isPhoneNumber(text):
-		r.addError("form.phone", f, "「%s」不像电话号码：请写 11 位手机号，或者座机号", f.Title)
+		r.addError("form.phone", f, "「%s」格式有误，请填写 11 位手机号或固定电话号码", f.Title)
 	}
 }
 
@@ -285,7 +285,7 @@ func (r *formReader) checkNumber(f Field, text string) {
 	bound, none := strconv.ParseInt(r.values.Get(f.Within).Is, 10, 64)
 	switch {
 	case n < f.Least && f.Least > 0:
-		r.addError("form.range", f, "「%s」不能少于 %s", f.Title, f.formatNumber(f.Least))
+		r.addError("form.range", f, "「%s」不得少于 %s", f.Title, f.formatNumber(f.Least))
 	case n < 0 || n > f.limit():
 		r.addError("form.range", f, "「%s」应在 %s 至 %s 之间",
 			f.Title, cmp.Or(textIf(f.Least > 0, f.formatNumber(f.Least)), "0"), f.formatNumber(f.limit()))
@@ -293,7 +293,7 @@ func (r *formReader) checkNumber(f Field, text string) {
 		limit := r.Definition.Field(f.Within)
 		// The message omits the value of a private field, which this stage may not be allowed to read.
 		figure := textIf(len(limit.Only) == 0, "（"+limit.formatNumber(bound)+"）")
-		r.addError("form.within", f, "「%s」不能多于「%s」%s", f.Title, limit.Title, figure)
+		r.addError("form.within", f, "「%s」不得多于「%s」%s", f.Title, limit.Title, figure)
 	}
 }
 
@@ -301,7 +301,7 @@ func (r *formReader) checkNumber(f Field, text string) {
 func (r *formReader) checkDate(ctx context.Context, f Field, v *Value) error {
 	day, err := calendar.ParseDate(v.Is)
 	if err != nil {
-		r.addError("form.date", f, "「%s」不存在或格式不对，请写成 2026-10-26 的样子", f.Title)
+		r.addError("form.date", f, "「%s」不是有效日期，格式如 2026-10-26", f.Title)
 		return nil
 	}
 
@@ -310,7 +310,7 @@ func (r *formReader) checkDate(ctx context.Context, f Field, v *Value) error {
 		limit := r.Definition.Field(f.Within)
 		// The message omits the value of a private field, which this stage may not be allowed to read.
 		shown := textIf(len(limit.Only) == 0, "（"+procedure.WithoutWeekdays(r.values.Get(f.Within).Text)+"）")
-		r.addError("form.within", f, "「%s」不能早于「%s」%s", f.Title, limit.Title, shown)
+		r.addError("form.within", f, "「%s」不得早于「%s」%s", f.Title, limit.Title, shown)
 	} else {
 		r.checkPastDate(f, day)
 	}
@@ -332,7 +332,7 @@ func (r *formReader) checkDate(ctx context.Context, f Field, v *Value) error {
 
 	least, err := cal.Deadline(from.Start(), rule, nil)
 	if err == nil && day.Before(least.Day) {
-		r.addError("form.ahead", f, "「%s」须提前 %s，最早是 %s", f.Title, f.Ahead.Length(), least.Day.Long())
+		r.addError("form.ahead", f, "「%s」须提前 %s，最早为 %s", f.Title, f.Ahead.Length(), least.Day.Long())
 		r.findings[len(r.findings)-1].Earliest = least.Day.String()
 	}
 
@@ -355,13 +355,13 @@ func (r *formReader) checkUnits(ctx context.Context, f Field, v *Value) error {
 	var codes []string
 	for _, h := range v.Holders {
 		if !slices.Contains(known, h.Unit) || slices.Contains(codes, h.Unit) {
-			r.addError("form.unit", f, "「%s」只能选本区在用的%s，每个一次", f.Title, f.Level.Title())
+			r.addError("form.unit", f, "「%s」仅可选择本区在用的%s，且不得重复", f.Title, f.Level.Title())
 		}
 		codes = append(codes, h.Unit)
 	}
 
 	if own := r.ownCommunity(); own != "" && f.Name == r.Definition.Concerned && v.Is != own {
-		r.addError("form.unit", f, "社区只能为自己发起")
+		r.addError("form.unit", f, "社区仅可发起本社区的办件")
 	}
 
 	if f.Name == r.Definition.Concerned {
@@ -405,9 +405,9 @@ func (r *formReader) checkWithinStreet(ctx context.Context, f Field, codes []str
 		return code != streets[0] && !slices.Contains(own, code)
 	}):
 	case f.Level == procedure.Street:
-		r.addError("form.unit", f, "「%s」只能选本街道，其他街道的由那个街道办理", f.Title)
+		r.addError("form.unit", f, "「%s」仅可选择本街道，其他街道的事务由相应街道办理", f.Title)
 	default:
-		r.addError("form.unit", f, "「%s」只能选本街道的社区，其他社区由它所在的街道办理", f.Title)
+		r.addError("form.unit", f, "「%s」仅可选择本街道的社区，其他社区的事务由其所在街道办理", f.Title)
 	}
 
 	return err
@@ -477,7 +477,7 @@ func (r *formReader) proposeValues(ctx context.Context) (map[string]any, error) 
 					Level: procedure.Fine,
 					Code:  "form.known",
 					Field: e.Fields[0],
-					Message: fmt.Sprintf("「%s」已在台账「%s」里（%s），没有填的照那里带入",
+					Message: fmt.Sprintf("「%s」已在台账「%s」中（%s），未填写的内容将从台账带入",
 						name, e.Register, row.Case),
 				})
 			}

@@ -36,7 +36,7 @@ var (
 		CaseNumber:   "办件编号",
 		CaseToday:    "出具日期",
 		CaseFiled:    "申请日期",
-		CaseHost:     "发起的单位",
+		CaseHost:     "发起单位",
 		CaseRefuser:  "不同意的单位",
 		CaseReason:   "不同意的理由",
 		CaseAppeal:   "救济途径",
@@ -168,7 +168,7 @@ func (d *Definition) describeIssuing(l *Line) string {
 	quotes := slices.ContainsFunc(l.Issue.variables(), func(name string) bool {
 		return name == CaseReason || strings.HasSuffix(name, "."+procedure.PartOpinion)
 	})
-	return "出具《" + d.describeText(l.Issue.Title) + "》" + textIf(quotes, "，意见会写在上面")
+	return "出具《" + d.describeText(l.Issue.Title) + "》" + textIf(quotes, "，意见将载入文书")
 }
 
 func (d *Definition) issuesDocuments() bool {
@@ -179,9 +179,9 @@ func (d *Definition) issuesDocuments() bool {
 // answer that it uses.
 func (c *checker) checkIssue(l Line, in listContext) {
 	i := l.Issue
-	c.requireText(i.Title, "文书的标题", 60)
-	c.checkLength(i.To, "致谁", 100)
-	c.requireText(i.Text, "文书的正文", 4000)
+	c.requireText(i.Title, "文书标题", 60)
+	c.checkLength(i.To, "主送对象", 100)
+	c.requireText(i.Text, "文书正文", 4000)
 	c.requireText(i.Signed, "落款", 100)
 
 	for _, name := range i.variables() {
@@ -191,20 +191,20 @@ func (c *checker) checkIssue(l Line, in listContext) {
 		switch f := c.d.Field(name); {
 		case f == nil:
 		case f.ForStaff() && i.Applicant:
-			c.addFlaw("computed.private", "%s不能让居民知道，不能写进给居民的文书", c.d.displayName(name))
+			c.addFlaw("computed.private", "%s不得向居民显示，不可写入送达居民的文书", c.d.displayName(name))
 		case len(f.Only) > 0 && c.d.isPerSet(*f):
-			c.addFlaw("form.private", "「%s」是保密的，又是%s，不能写进文书", f.Title, c.d.describeSets(f.At))
+			c.addFlaw("form.private", "「%s」为保密字段，且是%s，不得写入文书", f.Title, c.d.describeSets(f.At))
 		case f.Type == procedure.FieldRows && c.d.isPerSet(*f):
-			c.addFlaw("side.sets", "表格「%s」是%s，不能写进文书", f.Title, c.d.describeSets(f.At))
+			c.addFlaw("side.sets", "表格「%s」是%s，无法写入文书", f.Title, c.d.describeSets(f.At))
 		case len(f.Only) > 0 && c.d.areParallel(l.Name, f.At):
-			c.addFlaw("side.shared", "它和%s同时办理，不能用对方填的「%s」", c.d.displayName(f.At), f.Title)
+			c.addFlaw("side.shared", "本步骤与%s同时办理，无法引用对方填写的「%s」", c.d.displayName(f.At), f.Title)
 		}
 	}
 
 	c.checkEnclosures(*i)
 	for _, stage := range c.d.quotedStages(l) {
 		if c.d.eachAround(stage) != nil {
-			c.addFlaw("text.unknown", "%s由每个单位各办一份，文书不能引用它的意见和办理单位", c.d.displayName(stage))
+			c.addFlaw("text.unknown", "%s由各单位分别办理，文书无法引用其意见和办理单位", c.d.displayName(stage))
 		}
 	}
 }
@@ -219,13 +219,13 @@ func (e *explorer) checkQuotedAnswers(l Line, values Values) {
 		switch {
 		case stage == "":
 		case answer == procedure.Silent:
-			e.addFlaw("text.unknown", "到这里时，%s可能到期没有答复，也就没有「%s」",
+			e.addFlaw("text.unknown", "到达本步骤时，%s可能到期未答复，「%s」将无内容",
 				e.d.displayName(stage), e.d.describeDottedName(name))
 		case slices.ContainsFunc(e.flaws, func(f Flaw) bool { return f.Code == "text.reason" && f.Line == l.Name }):
 			// The flaw "text.reason" is already reported for this line, and gives better advice.
 		case part == procedure.PartOpinion && o != nil && !o.Opinion:
 			e.addFlaw("text.unknown",
-				"文书要写上%s的意见，可是答复「%s」不用写意见。要写不予批准的理由的，请改用「%s」；否则请让这个答复须写意见",
+				"文书引用了%s的意见，但答复「%s」未要求填写意见。如需载明不予批准的理由，请改用「%s」；否则请将该答复设为须填写意见",
 				e.d.displayName(stage), o.Label, caseWords[CaseReason])
 		}
 	}

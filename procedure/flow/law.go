@@ -44,7 +44,7 @@ func CheckLaw(d *Definition) (flaws []Flaw) {
 	for _, l := range applicableRules(d) {
 		for _, f := range l.violations(d) {
 			if l.template.Template != d.Template {
-				f.Message += "（本事项的环节或栏目大多和模板「" + l.template.Name + "」相同，按它的法定要求检查）"
+				f.Message += "（本事项的环节或字段大多与模板「" + l.template.Name + "」相同，按该模板的法定要求检查）"
 			}
 			flaws = append(flaws, f)
 		}
@@ -148,7 +148,7 @@ func (w *legalRules) violations(d *Definition) []Flaw {
 	for _, name := range w.lines {
 		if mine := d.Line(c.names[name]); mine != nil && mine.Ask != nil && !isHumanStage(mine) {
 			c.locateAtLine(*mine)
-			c.addFlaw("fixed", "这是法律规定的环节，须由人办理，不能交给外部系统答复")
+			c.addFlaw("fixed", "本环节为法定环节，须人工办理，不得由外部系统答复")
 		}
 	}
 
@@ -162,14 +162,14 @@ func (w *legalRules) violations(d *Definition) []Flaw {
 // more than its texts.
 func (c *comparison) checkFieldKept(f Field) {
 	mine := c.d.Field(c.names[f.Name])
-	c.at = Flaw{Field: c.names[f.Name], Message: "栏目「" + f.Title + "」"}
+	c.at = Flaw{Field: c.names[f.Name], Message: "字段「" + f.Title + "」"}
 	if mine == nil {
-		c.addFlaw("fixed", "法律规定的人数或期限要看它，不能去掉")
+		c.addFlaw("fixed", "本字段用于计算法定人数或期限，不得删除")
 		return
 	}
 
 	if f.Ahead != nil && (mine.Ahead == nil || !isNeverShorter(*mine.Ahead, *f.Ahead)) {
-		c.addFlaw("fixed", "法律规定至少提前 %s，不能缩短", f.Ahead.Length())
+		c.addFlaw("fixed", "法律规定至少提前 %s，不得缩短", f.Ahead.Length())
 	}
 
 	// All other settings are compared together, so that any setting added to the format later is protected too.
@@ -190,7 +190,7 @@ func (c *comparison) checkFieldKept(f Field) {
 	want.Only = mine.Only // the checker refuses a private field that a line reads
 	if !equalJSON(want, *mine) || !sameTests(c.names.translateTests(f.When), mine.When) {
 		c.addFlaw("fixed",
-			"法律规定的人数或期限要看它。它的类型、上限、以哪个栏目为限、谁来填、何时填、是否必填，须和模板一样")
+			"本字段用于计算法定人数或期限，其类型、上限、限值字段、填写人、填写条件及是否必填须与模板一致")
 	}
 	if f.Type == procedure.FieldChoice {
 		c.checkChoicesHaveQuorum(f, *mine)
@@ -215,7 +215,7 @@ func (c *comparison) checkChoicesHaveQuorum(f, mine Field) {
 		}
 		if len(named) == len(f.Choices) ||
 			slices.ContainsFunc(named, func(title string) bool { return strings.Contains(choice.Title, title) }) {
-			c.addFlaw("fixed", "不能加「%s」：法律规定的是%s", choice.Title, strings.Join(named, "、"))
+			c.addFlaw("fixed", "不得添加「%s」：法定选项为%s", choice.Title, strings.Join(named, "、"))
 			continue
 		}
 
@@ -233,7 +233,7 @@ func (c *comparison) checkChoicesHaveQuorum(f, mine Field) {
 			return sameTests(want, l.When)
 		})
 		if own == nil {
-			c.addFlaw("fixed", "「%s」没有到会人数的要求。请照%s的那一步，给它也加一个条件跳转，或者去掉这个选项",
+			c.addFlaw("fixed", "「%s」未设置到会人数要求。请参照%s的相应步骤添加条件跳转，或删除该选项",
 				choice.Title, named[0])
 			continue
 		}
@@ -249,12 +249,12 @@ func (c *comparison) checkLineKept(l Line) {
 	c.at = Flaw{Line: c.names[l.Name], Message: t.displayName(l.Name)}
 	if mine == nil || !sameTests(c.names.translateTests(l.When), mine.When) || !c.keepsPeriods(l, *mine) ||
 		!l.Open.isKeptBy(mine.Open) || (l.Wait != nil && mine.Wait.Until != c.names[l.Wait.Until]) {
-		c.addFlaw("fixed", "这是法律规定的，不能改，也不能去掉：%s", t.describeCondition(l.When)+t.describeLine(l))
+		c.addFlaw("fixed", "法定步骤不得修改或删除：%s", t.describeCondition(l.When)+t.describeLine(l))
 		return
 	}
 
 	if lineIndex(t.Order, l.Name) >= 0 && lineIndex(c.d.Order, mine.Name) < 0 {
-		c.addFlaw("fixed", "这是法律规定的，不能放进同时办理、逐个单位或定期办理里面")
+		c.addFlaw("fixed", "法定步骤不得置于同时办理、分单位办理或定期办理之内")
 	}
 
 	// The checker proves that a notice's required fields have values, so keeping them also rules out a path on which
@@ -265,9 +265,9 @@ func (c *comparison) checkLineKept(l Line) {
 		switch {
 		case l.Show == nil || (!figure && !slices.Contains(c.fields, name)) || ours == "":
 		case !slices.Contains(mine.neededNames(), ours):
-			c.addFlaw("fixed", "这是法律规定要公布的，正文里须写上%s", c.d.displayName(ours))
+			c.addFlaw("fixed", "正文须载明依法应公布的%s", c.d.displayName(ours))
 		case c.d.Field(ours) != nil && c.d.Field(ours).emptyText() != "" && f.emptyText() == "":
-			c.addFlaw("fixed", "这是法律规定要公布的，%s须是必填的", c.d.displayName(ours))
+			c.addFlaw("fixed", "%s依法应予公布，须设为必填", c.d.displayName(ours))
 		}
 	}
 }

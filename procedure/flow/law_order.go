@@ -202,8 +202,8 @@ func (o orderCheck) reportBypass(path []arc, to *Line, guard []string, failed bo
 		}
 	}
 
-	o.addFlaw("fixed", "%s不经过%s就能走到%s。这是法律规定的，不能绕过",
-		textIf(failed, "到会人数不够或者表决没有通过以后，"), words, o.d.displayName(to.Name))
+	o.addFlaw("fixed", "%s未经%s即可到达%s。法定步骤不得绕过",
+		textIf(failed, "到会人数不足或表决未通过后，"), words, o.d.displayName(to.Name))
 }
 
 // checkOwnQuorums adds a flaw if a vote can succeed without passing a quorum test that the district has added, or if
@@ -255,7 +255,7 @@ func (o orderCheck) checkNoticeIsImmediate(s meetingCall) {
 		if takesTime && l.Name != stage && l.Name != notice &&
 			o.ours.searchAvoiding(l.Name, []string{stage}, true).find(notice) != nil {
 			o.locateAtLine(*l)
-			o.addFlaw("fixed", "它排在%s和会议通知之间，通知就可能不够法定的天数。请把它移到%[1]s之前，或者通知之后",
+			o.addFlaw("fixed", "本步骤位于%s和会议通知之间，可能导致通知期不足法定天数。请将其移至%[1]s之前或通知之后",
 				o.d.displayName(stage))
 		}
 	}
@@ -311,7 +311,7 @@ func (o orderCheck) checkNoFalseSuccess() {
 			l := v.line
 			if l.Show != nil && before.find(l.Name) == nil && successWords.MatchString(l.Show.Title+"\n"+l.Show.Text) {
 				o.locateAtLine(*l)
-				o.addFlaw("fixed", "到会人数不够或者表决没有通过时会发出这份公告，不能写“%s”",
+				o.addFlaw("fixed", "本公告在到会人数不足或表决未通过时也会发布，不得含有“%s”",
 					successWords.FindString(l.Show.Title+"\n"+l.Show.Text))
 			}
 		}

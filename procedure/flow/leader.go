@@ -38,12 +38,12 @@ func (c *checker) checkStageHolder(s *Stage, in listContext) {
 	case w.Leader == "":
 		c.checkWho(w, in)
 	case w.Leader.Title() == "":
-		c.addFlaw("seat.leader", "请选择发起人的科室负责人（office）或者分管领导（superior）")
+		c.addFlaw("seat.leader", "请选择发起人的科室负责人（office）或分管领导（superior）")
 	case w.Role.IsOffice():
-		c.addFlaw("seat.office", "没有%s时由谁办理，请选一个岗位，不能选科室", w.Leader.Title())
+		c.addFlaw("seat.office", "%s空缺时的办理人须为岗位，不得为科室", w.Leader.Title())
 	case (where != procedure.AtInitiator && where != procedure.AtStreets) || w.Everyone || w.Person != nil ||
 		len(w.Units) > 0:
-		c.addFlaw("seat.leader", "%s是一个人，只能在发起单位或者所在街道里找", w.Leader.Title())
+		c.addFlaw("seat.leader", "%s为单名人员，仅可在发起单位或所在街道中确定", w.Leader.Title())
 	case w.Role != "" || where == procedure.AtStreets || c.d.Public: // the filer's own unit has a head at every level
 		c.checkWho(c.d.postOf(w), in)
 	}
@@ -55,8 +55,8 @@ func (d *Definition) describeLeader(w Who) string {
 	if w.Role != "" {
 		post = d.postTitle(w.Role)
 	}
-	inStreet := textIf(procedure.Where(w.At) == procedure.AtStreets, "街道里")
-	return inStreet + w.Leader.Title() + "〔没有的由" + post + "〕" + d.describeLeaders(w.Leaders)
+	inStreet := textIf(procedure.Where(w.At) == procedure.AtStreets, "街道内")
+	return inStreet + w.Leader.Title() + "〔空缺时为" + post + "〕" + d.describeLeaders(w.Leaders)
 }
 
 // keepsLeadersRequests reports whether the other leader of the filer's unit stands in for him at a stage. A community's

@@ -31,7 +31,7 @@ var meaningTitles = map[Meaning]string{
 	MeansConsent: "同意",
 	MeansRefusal: "不同意",
 	MeansReturn:  "退回",
-	MeansDone:    "办完",
+	MeansDone:    "完成",
 }
 
 // Title returns the Chinese word for the meaning, or "" for an unknown one.
@@ -69,6 +69,13 @@ func (d *Definition) borrowMeanings() {
 	if template == nil {
 		return
 	}
+
+	// Unless the template is frozen at format 6, its labels may have been reworded since d was copied.
+	released := template
+	if format6JSON()[d.Template] == nil {
+		released = TemplateFor(d.Template, 0)
+	}
+
 	for _, l := range d.Lines() {
 		model := template.Line(l.Name)
 		if model == nil {
@@ -79,11 +86,17 @@ func (d *Definition) borrowMeanings() {
 			continue
 		}
 		for i, a := range l.Ask.Answers {
-			if same := model.Ask.Answer(a.Answer); a.Means == "" && same != nil && same.Label == a.Label {
+			isKept := model.Ask.offersSame(a) || released.Stage(l.Name).offersSame(a)
+			if same := model.Ask.Answer(a.Answer); a.Means == "" && same != nil && isKept {
 				l.Ask.Answers[i].Means, l.Ask.Answers[i].Overrules = same.Means, a.Overrules || same.Overrules
 			}
 		}
 	}
+}
+
+// offersSame reports whether s, which may be nil, has an answer with the code and the label of a.
+func (s *Stage) offersSame(a Answer) bool {
+	return s != nil && s.Answer(a.Answer) != nil && s.Answer(a.Answer).Label == a.Label
 }
 
 // findUndeclared returns an error for the first answer without a meaning in a file whose format requires one, or nil.
@@ -96,7 +109,7 @@ func (d *Definition) findUndeclared() error {
 			continue
 		}
 		if a := findFirst(l.Ask.Answers, func(a Answer) bool { return a.Means == "" }); a != nil {
-			return unreadableError("「%.20s」的答复「%.30s」没有写 means。请写明它的含义：consent（同意）、refusal（不同意）、return（退回）或者 done（办完）。",
+			return unreadableError("「%.20s」的答复「%.30s」缺少 means。请写明其含义：consent（同意）、refusal（不同意）、return（退回）或 done（完成）。",
 				l.Ask.Title, a.Label)
 		}
 	}
@@ -219,28 +232,28 @@ func (c *checker) checkMeaning(list []Line, i int, a Answer) {
 	case means.Title() == "":
 		c.addFlaw("answer.means", "请选择答复「%s」的含义", a.Label)
 	case a.Overrules && means == MeansRefusal:
-		c.addFlaw("answer.means", "「%s」本身是不同意，不能推翻别人的不同意", a.Label)
+		c.addFlaw("answer.means", "「%s」的含义为不同意，不得用于推翻他人的否决意见", a.Label)
 	case a.Resident != "" && (means == MeansConsent || a.Overrules):
-		c.addMeaningFinding("consent.own", "「%s」是审批，不能由居民自己答复。请去掉居民自己答复的按钮", a.Label)
+		c.addMeaningFinding("consent.own", "「%s」属于审批，不得由居民答复。请删除居民答复按钮", a.Label)
 	case means == MeansConsent && decides && to >= 0 && isRefusal(list, to) &&
 		list[skipDocuments(list, to)].End.turnsDown():
 		c.addMeaningFinding("consent.rejected",
-			"「%s」的含义是同意，却直接办成没有通过。请改它的「然后」，或者改它的含义", a.Label)
+			"「%s」的含义为同意，但办件随即以未通过办结。请修改其「后续流转」或含义", a.Label)
 	case cosigned && decides && a.Answer != procedure.Object && means == MeansRefusal:
 		c.addMeaningFinding("refusal.uncounted",
-			"会签里「%s」没有算作不同意，会被别家的答复盖过。请在它的「设置」里勾上会签一项", a.Label)
+			"会签中「%s」未计为不同意，将被其他答复覆盖。请在其「设置」中勾选「会签」项", a.Label)
 	case cosigned && decides && a.Answer == procedure.Object && means != MeansRefusal && means != MeansReturn:
-		c.addMeaningFinding("answer.means", "会签里「%s」算作不同意，它的含义须是不同意或者退回", a.Label)
+		c.addMeaningFinding("answer.means", "会签中「%s」计为不同意，其含义须为不同意或退回", a.Label)
 	}
 }
 
 // checkWaivers checks the words with which a line departs from the rules on consent and refusal.
 func (c *checker) checkWaivers(l Line) {
 	if l.Nonbinding != "" {
-		c.requireText(l.Nonbinding, "为什么这一步不同意也可以办成", 120)
+		c.requireText(l.Nonbinding, "意见仅供参考的原因", 120)
 	}
 	if l.Unapproved != "" {
-		c.requireText(l.Unapproved, "为什么不用任何人同意", 120)
+		c.requireText(l.Unapproved, "无需审批的原因", 120)
 	}
 }
 
@@ -249,7 +262,7 @@ func (c *checker) warnAboutMisleadingLabels(l Line) {
 	for _, a := range l.Ask.Answers {
 		goesOn := a.Means == MeansConsent || (a.Means == MeansDone && a.Then == "")
 		if goesOn && a.readsAsRefusal() && l.Ask.decidesCase(a) {
-			c.addWarning("answer.label", "「%s」读起来是不同意，它的含义却是「%s」，办件会照常往下办。请核对",
+			c.addWarning("answer.label", "「%s」字面表示不同意，但含义设为「%s」，办件将继续流转。请核对",
 				a.Label, a.Means.Title())
 		}
 	}

@@ -92,35 +92,35 @@ func (m *migrator) addNote(format string, args ...any) {
 func (m *migrator) checkCase(form Refit) {
 	switch at := m.at; {
 	case at.Track == nil:
-		m.refuse("本件正在流转，请稍后再试")
+		m.refuse("本办件正在流转，请稍后重试")
 	case at.Suspended:
-		m.refuse("本件已挂起，解除挂起以后才能改")
+		m.refuse("本办件已挂起，解除挂起后方可调整")
 	case at.Paused:
-		m.refuse("本件已暂停计时，恢复计时以后才能改")
+		m.refuse("本办件已暂停计时，恢复计时后方可调整")
 	case at.Joined:
-		m.refuse("本件已并入别的办件，随那一件办结")
+		m.refuse("本办件已并入其他办件，随其一并办结")
 	case at.Changing:
-		m.refuse("本件正在办理一项变化，办完以后才能改")
+		m.refuse("本办件正在办理变更，完成后方可调整")
 	case form.Refusal != "":
 		m.refuse("%s", form.Refusal)
 	case at.Filer == procedure.Resident && !m.next.Public:
-		m.refuse("新版不再受理居民提交的")
+		m.refuse("新版不再受理居民提交的申请")
 	case m.old.isFiledIn(at.Filer) && !m.next.isFiledIn(at.Filer):
 		m.refuse("新版不再由%s发起", at.Filer.Title())
 	case !slices.Equal(at.Facts.Communities, form.Facts.Communities):
-		m.refuse("按新版，本件涉及的社区不一样")
+		m.refuse("按新版，本办件涉及的社区将发生变化")
 	}
 
 	for _, reader := range form.Readers {
 		m.addNote("%s", reader)
 	}
 	if m.old.Confined != m.next.Confined {
-		m.addNote("新版改了谁能看办件，只管以后发起的，本件不变")
+		m.addNote("新版修改了查看范围，仅适用于此后发起的办件，本办件不变")
 	}
 
 	for _, e := range m.at.Entered {
 		if slices.ContainsFunc(e.Fields, func(name string) bool { return m.next.Field(name) == nil }) {
-			m.refuse("本件已记入台账「%s」，新版去掉了其中的栏目", e.Register)
+			m.refuse("本办件已记入台账「%s」，新版删除了其中的字段", e.Register)
 		}
 	}
 
@@ -134,11 +134,11 @@ func (m *migrator) requireFields(stage string) {
 		switch missing := slices.Contains(m.missing, f.Name); {
 		case f.At != stage || (!missing && m.old.Field(f.Name) != nil) || !m.next.mentions(f.Name):
 		case !missing:
-			m.addNote("新增的「%s」本件没有填，按没有填办理", f.Title)
+			m.addNote("本办件未填写新增的「%s」，按空值办理", f.Title)
 		case f.Computed != nil:
-			m.refuse("新版要用到自动算出的「%s」，本件已经过了算它的环节", f.Title)
+			m.refuse("新版需使用自动计算的「%s」，但本办件已过其计算环节", f.Title)
 		default:
-			m.refuse("新版要用到必填的「%s」，本件已经过了填它的环节", f.Title)
+			m.refuse("新版需使用必填的「%s」，但本办件已过其填写环节", f.Title)
 		}
 	}
 }
@@ -164,26 +164,26 @@ func (m *migrator) planClockChanges(before map[string]Verb) {
 		case running == nil:
 		case next == nil:
 			m.Clocks = append(m.Clocks, Act{Do: Stop, Clock: old.Name})
-			m.addNote("新版没有「%s」，停止计时", old.Title)
+			m.addNote("新版已删除「%s」，停止计时", old.Title)
 		case before[old.Name] != m.clocks[old.Name]:
-			m.refuse("「%s」正在计时，新版改了它在哪里起算、暂停或结束", old.Title)
+			m.refuse("「%s」正在计时，新版修改了其起算、暂停或结束的位置", old.Title)
 		default:
 			m.extendClock(running, next.Title, m.was.With(known...).Period(old.Within),
 				m.is.With(known...).Period(next.Within))
 			if old.From != next.From {
-				m.addNote("「%s」新版改了起算的日期，本件已经起算，期限不变", next.Title)
+				m.addNote("新版修改了「%s」的起算日期，本办件已起算，期限不变", next.Title)
 			}
 			if old.Until != next.Until {
-				m.addNote("「%s」新版改了最迟的日期，本件已经起算，期限不变", next.Title)
+				m.addNote("新版修改了「%s」的截止日期，本办件已起算，期限不变", next.Title)
 			}
 			if old.Lapses == "" && next.Lapses != "" && !m.at.isOverdue(running) {
-				m.addNote("「%s」到期没有办完，本件失效", next.Title)
+				m.addNote("「%s」到期仍未完成的，本办件失效", next.Title)
 			}
 		}
 	}
 	for _, clock := range m.next.Clocks {
 		if m.old.Clock(clock.Name) == nil && m.clocks[clock.Name] == Start {
-			m.addNote("新增的「%s」不从以前的环节起算", clock.Title)
+			m.addNote("新增的「%s」不从此前的环节起算", clock.Title)
 		}
 	}
 }
@@ -196,7 +196,7 @@ func (m *migrator) extendClock(k *RunningClock, title string, old, next Period) 
 	}
 	has := k.Deadline.Rule.Period
 	if next.Unit != has.Unit || next.N <= has.N || m.at.isOverdue(k) {
-		m.addNote("「%s」新版是 %s，本件已经起算，期限不变", title, next.Length())
+		m.addNote("「%s」在新版中为 %s，本办件已起算，期限不变", title, next.Length())
 		return
 	}
 	m.Clocks = append(m.Clocks, Act{Do: Extend, Clock: k.Name, By: &Period{N: next.N - has.N, Unit: next.Unit}})

@@ -54,7 +54,7 @@ func (p *Published) Refit(
 		return Refit{Refusal: changedLanes}, nil
 	}
 	if from.Classify(raw).Discreet != to.Classify(raw).Discreet {
-		return Refit{Refusal: "新版改了哪些办件不让社区看到"}, nil
+		return Refit{Refusal: "新版修改了回避社区的条件"}, nil
 	}
 
 	is, err := p.readAllFields(ctx, reads, form, who, now)
@@ -121,17 +121,17 @@ func (p *Published) readAllFields(
 }
 
 func fieldChangedText(f Field) string {
-	return "新版改了栏目「" + f.Title + "」的类型、选项或范围，已填的内容不能沿用"
+	return "新版修改了字段「" + f.Title + "」的类型、选项或范围，已填内容无法沿用"
 }
 
 // otherBandsText says why the cases of the version from cannot be put into the bands of f, and what to do instead.
 func otherBandsText(from, to *Definition, f Field) string {
 	source := to.findUnusableSource(f, from)
 	if source == "" {
-		return "新版改了「" + f.Title + "」的分档条件，在办件不能重新计算。请按原版本办完，或办结后按新版重新申请"
+		return "新版修改了「" + f.Title + "」的分档条件，在办件无法重新计算。请按原版本办理，或办结后按新版重新申请"
 	}
-	return "新版「" + f.Title + "」的分档要用到" + to.fieldDisplayName(source) + "，在办件没有该项或该项保密。" +
-		"请发布分档时不用该项的版本，或办结后按新版重新申请"
+	return "新版「" + f.Title + "」的分档需引用" + to.fieldDisplayName(source) + "，在办件缺少该字段或该字段保密。" +
+		"请发布分档不引用该字段的版本，或办结后按新版重新申请"
 }
 
 // fieldRefusal returns why a field of the old version prevents the migration of a case, or "". For a private field the
@@ -140,15 +140,15 @@ func fieldRefusal(from, to *Definition, f Field, v Value, stored bool) string {
 	next, private := to.Field(f.Name), len(f.Only) > 0
 	switch {
 	case next == nil && (private || v.Is != ""):
-		return "新版去掉了栏目「" + f.Title + "」，已填的内容会看不到"
+		return "新版删除了字段「" + f.Title + "」，已填内容将无法查看"
 	case next == nil:
 		return ""
 	case !private && len(next.Only) > 0:
-		return "新版把「" + f.Title + "」改成了保密栏目，在办的没有按保密保存"
+		return "新版将「" + f.Title + "」改为保密字段，但在办件未按保密方式保存"
 	case private && (len(next.Only) == 0 || (next.Shared != "" && next.Shared != f.Shared)):
-		return "按新版，保密栏目「" + f.Title + "」会让更多的人看到"
+		return "按新版，保密字段「" + f.Title + "」的查看范围将扩大"
 	case private && (strings.TrimSpace(from.Retained) == "") != (strings.TrimSpace(to.Retained) == ""):
-		return "新版改了保密栏目是否长期保存"
+		return "新版修改了保密字段的长期保存设置"
 	case stored && !private && next.hasOtherBands(f):
 		return otherBandsText(from, to, *next)
 	case (stored || private) && !equalJSON(f.comparablePart(), next.comparablePart()), private && f.isNarrowedBy(*next):
@@ -185,7 +185,7 @@ func describeNewReaders(from, to *Definition) (all []string) {
 		})
 		if len(fields) > 0 {
 			all = append(all,
-				joinWords(l.Ask.starters(), to.describeWho)+"在「"+l.Ask.Title+"」能看到保密的"+QuoteTitles(fields))
+				joinWords(l.Ask.starters(), to.describeWho)+"在「"+l.Ask.Title+"」可查看保密的"+QuoteTitles(fields))
 		}
 	}
 	return all

@@ -48,7 +48,7 @@ func (m *migrator) migrateList(from, to []Line, t *Track, known Values) (*Track,
 	if t.ID != 0 {
 		current = &from[min(t.Walk.At, len(from)-1)]
 		if t.Walk.IsOver(from) || t.findDone(current.Name) == nil {
-			m.refuse("本件正在流转，请稍后再试")
+			m.refuse("本办件正在流转，请稍后重试")
 		}
 		target = slices.IndexFunc(to, func(l Line) bool { return counterpartIndex(from, to, l) == t.Walk.At })
 		if target < 0 {
@@ -63,11 +63,11 @@ func (m *migrator) migrateList(from, to []Line, t *Track, known Values) (*Track,
 	switch {
 	case m.Refusal != "":
 	case current == nil && r.walk.Out != t.Walk.Out:
-		m.refuse("按新版，已经办过的几步通向别处")
+		m.refuse("按新版，已办理步骤的流向将发生变化")
 	case current == nil:
 		r.checkRepeats(to, len(to)-1)
 	case r.walk.IsOver(to) || !r.stillHolds(current.When, to[target].When, true):
-		m.refuse("按新版，本件不经过现在的%s", m.old.displayName(current.Name))
+		m.refuse("按新版，本办件不经过当前的%s", m.old.displayName(current.Name))
 	default:
 		r.checkRepeats(to, target)
 		r.migrateCurrentLine(*current, to[target], out)
@@ -77,7 +77,7 @@ func (m *migrator) migrateList(from, to []Line, t *Track, known Values) (*Track,
 	out.Walk.Known = t.Walk.Known
 	for _, v := range t.Walk.Known {
 		if m.next.Field(v.Name) != nil && m.old.Field(v.Name) == nil {
-			m.refuse("新版的栏目%s用了一个办过的环节的代号", m.next.displayName(v.Name))
+			m.refuse("新版字段%s的代码与已办理的环节重复", m.next.displayName(v.Name))
 		}
 	}
 
@@ -99,11 +99,11 @@ func (r *migrationWalk) findNextStage(removed Line, to []Line) int {
 		if line.Ask == nil {
 			break
 		}
-		r.addNote("新版没有「%s」，本件改从「%s」接着办", removed.Ask.Title, line.Ask.Title)
+		r.addNote("新版已删除「%s」，本办件改从「%s」继续办理", removed.Ask.Title, line.Ask.Title)
 		return r.walk.At
 	}
 
-	r.refuse("本件现在在%s，新版没有这一步，后面也没有可以接着办的环节", r.old.displayName(removed.Name))
+	r.refuse("本办件当前处于%s，新版已删除该步骤，且无可继续办理的后续环节", r.old.displayName(removed.Name))
 	return -1
 }
 
@@ -136,21 +136,21 @@ func (r *migrationWalk) replayLine(to []Line) {
 	switch {
 	case !required:
 	case line.End != nil:
-		r.refuse("按新版，本件在前面就该%s", line.End.State.Ending())
+		r.refuse("按新版，本办件此前即应结束，结果为%s", line.End.State.Ending())
 	case line.Go != "":
 		result.Go = line.Go
 	case line.isIncidental():
 		if done == nil && line.Clock == nil {
-			r.addNote("新版在前面有%s，不补做", r.next.displayName(line.Name))
+			r.addNote("新版在此前设有%s，不再补办", r.next.displayName(line.Name))
 		}
 	case len(line.Lists()) > 0 && done != nil && equalJSON(old.comparablePart(), line.comparablePart()):
 		inner, result = r.migrateLanes(*old, line, done.Inner)
 	case done == nil:
-		r.refuse("按新版须先经过%s，本件没有经过", r.next.displayName(line.Name))
+		r.refuse("按新版须先经过%s，但本办件未经过", r.next.displayName(line.Name))
 	case line.Ask != nil:
 		result = r.pastAnswer(*old, line)
 	case !equalJSON(old.comparablePart(), line.comparablePart()):
-		r.refuse("本件已经过了%s，新版改了这一步", r.old.displayName(old.Name))
+		r.refuse("本办件已经过%s，新版修改了该步骤", r.old.displayName(old.Name))
 	default:
 		r.noteUnchangedWait(*old, line)
 		result = r.pastResult(*old)
@@ -175,7 +175,7 @@ func (r *migrationWalk) replayLine(to []Line) {
 	if next.Out == "" {
 		next.Path = append(slices.Clip(r.walk.Path), Visit{r.walk.At, r.next.changeableInputs(to, r.walk, r.after)})
 		if indexOnPath(next.Path, next.At) >= 0 {
-			r.refuse("按新版，本件要回到%s重新办理", r.next.displayName(to[next.At].Name))
+			r.refuse("按新版，本办件须返回%s重新办理", r.next.displayName(to[next.At].Name))
 		}
 	}
 
@@ -199,7 +199,7 @@ func (r *migrationWalk) pastResult(old Line) Result {
 		if unread := v.Name == "" || (f.Name == old.Name+figureWinners && !r.old.ReadsWinners(old.Name)); !unread {
 			result.Learnt = append(result.Learnt, v)
 		} else if slices.Contains(r.next.usedNames(), f.Name) {
-			r.refuse("新版要用到「%s」，本件当时没有记下", f.Title)
+			r.refuse("新版需使用「%s」，但本办件当时未记录", f.Title)
 		}
 	}
 
@@ -229,7 +229,7 @@ func (r *migrationWalk) pastAnswer(old, line Line) Result {
 		result.ReturnTo = r.from[min(way[slices.Index(way, lineIndex(r.from, old.Name))+1], len(r.from)-1)].Name
 	case procedure.Silent:
 		if line.Ask.Silence == "" || !r.stillHolds(old.Ask.SilenceWhen, line.Ask.SilenceWhen, true) {
-			r.refuse("「%s」当时没有答复，按新版必须答复", line.Ask.Title)
+			r.refuse("「%s」当时未答复，按新版必须答复", line.Ask.Title)
 		}
 	default:
 		r.checkAnswer(old, line, result.Answer)
@@ -238,9 +238,9 @@ func (r *migrationWalk) pastAnswer(old, line Line) Result {
 	switch {
 	case sameHolders(r.old, r.next, old.Ask, line.Ask):
 	case old.Ask.Title != line.Ask.Title: // another stage under the same name
-		r.refuse("按新版须先经过%s，本件没有经过", r.next.displayName(line.Name))
+		r.refuse("按新版须先经过%s，但本办件未经过", r.next.displayName(line.Name))
 	default:
-		r.addNote("「%s」新版换了办理人，已有的答复仍然有效", line.Ask.Title)
+		r.addNote("新版更换了「%s」的办理人，已有答复仍然有效", line.Ask.Title)
 	}
 
 	return result
@@ -261,9 +261,9 @@ func (r *migrationWalk) checkAnswer(old, line Line, code procedure.Answer) {
 
 	switch {
 	case is == nil || !r.stillHolds(was.When, is.When, true):
-		r.refuse("「%s」已有的答复，按新版不能这样答复", line.Ask.Title)
+		r.refuse("「%s」的已有答复在新版中不可用", line.Ask.Title)
 	case is.Names != nil && !equalJSON(naming(was), naming(is)):
-		r.refuse("按新版，「%s」答复时要指定办理人，本件没有指定", line.Ask.Title)
+		r.refuse("按新版，「%s」答复时须指定办理人，但本办件未指定", line.Ask.Title)
 	case !is.SkipsForm:
 		r.requireFields(line.Name)
 	}
@@ -272,7 +272,7 @@ func (r *migrationWalk) checkAnswer(old, line Line, code procedure.Answer) {
 // noteUnchangedWait adds a note that a begun display or wait keeps its dates, if the new version changes its period.
 func (r *migrationWalk) noteUnchangedWait(old, line Line) {
 	if !equalJSON(r.old.periodsOf(old), r.next.periodsOf(line)) {
-		r.addNote("%s已经开始或者结束，起止日期不变", r.old.displayName(old.Name))
+		r.addNote("%s已开始或已结束，起止日期不变", r.old.displayName(old.Name))
 	}
 }
 
@@ -313,7 +313,7 @@ func (r *migrationWalk) checkRepeats(to []Line, upTo int) {
 		}
 		if !slices.ContainsFunc(r.carried, func(d Done) bool { return d.Line == name }) &&
 			r.next.isLater(name, to[upTo].Name) {
-			r.refuse("本件已经过了%s，按新版还要再来一次", r.old.displayName(old.Name))
+			r.refuse("本办件已经过%s，按新版须再次办理", r.old.displayName(old.Name))
 		}
 	}
 }
@@ -323,22 +323,22 @@ func (r *migrationWalk) checkRepeats(to []Line, upTo int) {
 func (r *migrationWalk) migrateCurrentLine(old, line Line, out *Track) {
 	w, done := r.track.Walk, Done{Line: line.Name}
 	if slices.ContainsFunc(w.Path, func(v Visit) bool { return r.old.hasChangedInputs(v, r.before) }) {
-		r.refuse("表格刚刚更正过，这一步办完以后才能改")
+		r.refuse("表单已更正，须待本环节办理完成后调整")
 	}
 	if w.Aside != r.walk.Aside {
-		r.refuse("本件正在%s，新版改了它的来去", r.old.displayName(old.Name))
+		r.refuse("本办件当前处于%s，新版修改了其流转关系", r.old.displayName(old.Name))
 	}
 
 	r.walk.Straight = ""
 	if w.Straight != "" {
-		r.addNote("退回时选的「直达」不再适用，逐个环节重走")
+		r.addNote("退回时选择的「直达本环节」不再适用，改为逐级重审")
 	}
 
 	switch {
 	case line.Ask != nil:
 		out.Again = r.migrateOpenStage(old, line)
 	case !equalJSON(old.comparablePart(), line.comparablePart()):
-		r.refuse("本件正在%s，新版改了这一步", r.old.displayName(old.Name))
+		r.refuse("本办件当前处于%s，新版修改了该步骤", r.old.displayName(old.Name))
 	case len(line.Lists()) > 0:
 		tracks := r.track.findDone(old.Name).Inner
 		if line.Every != nil && (len(tracks) == 0 || tracks[0].ID == 0) { // a period that is over is not repeated
@@ -365,7 +365,7 @@ func (r *migrationWalk) migrateOpenStage(old, line Line) (again bool) {
 	}
 
 	if len(s.OfferedAnswers(r.after)) == 0 {
-		r.refuse("按新版，「%s」对本件没有可用的答复", s.Title)
+		r.refuse("按新版，「%s」对本办件无可用的答复", s.Title)
 	}
 	stand := Stand{Title: s.Title, Who: r.next.describeWho(s.Who) + s.describeSigning(), Clock: asking.Clock}
 
@@ -395,16 +395,16 @@ func (r *migrationWalk) migrateOpenStage(old, line Line) (again bool) {
 
 	switch {
 	case asking.Signers:
-		r.refuse("新版改了「%s」，而加签或委派的人还没有答复", s.Title)
+		r.refuse("新版修改了「%s」，但加签或受委派的人员尚未答复", s.Title)
 	case missed && (s.Lapses(r.after) || s.On != old.Ask.On || s.Due != old.Ask.Due):
-		r.refuse("按新版，「%s」的期限已经过了", s.Title)
+		r.refuse("按新版，「%s」的期限已届满", s.Title)
 	case !r.after.Hold(line.When) ||
 		slices.ContainsFunc(line.neededNames(), func(name string) bool { return r.after.Get(name).Is == "" }):
-		r.refuse("按新版，「%s」不能重新交办", s.Title)
+		r.refuse("按新版，「%s」无法重新交办", s.Title)
 	}
 
 	r.addNote("「%s」按新版重新交给%s%s%s", s.Title, stand.Who, textIf(stand.Period != nil, "，期限重新起算"),
-		textIf(len(asking.Given) > 0, "；已经答复的不用再答"))
+		textIf(len(asking.Given) > 0, "；已答复的人员无需再次答复"))
 	r.Stands = append(r.Stands, stand)
 	return true
 }

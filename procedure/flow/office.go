@@ -20,14 +20,14 @@ func (d *Definition) namesOffices() bool {
 // checkOffice checks a Who whose role is an office, apart from its level.
 func (c *checker) checkOffice(w Who) {
 	name := w.Role.Title()
-	c.checkLength(name, "科室的名称", maxOfficeName)
+	c.checkLength(name, "科室名称", maxOfficeName)
 	switch usual := procedure.OfficeRole(w.Role.Level(), name); {
 	case usual != w.Role:
 		c.addFlaw("seat.office", "科室「%s」请写作「%s」", name, usual.Title())
 	case w.Everyone || w.Person != nil || len(w.Leaders) > 0:
-		c.addFlaw("seat.office", "交给%s的，由科室里任何一个人办理，不能再指定人员、分工或者每人各办一份", name)
+		c.addFlaw("seat.office", "交由%s的环节，科室人员均可办理，不得再指定人员、分工或设为每人分别办理", name)
 	case procedure.Where(w.At) == procedure.AtDistrict && len(w.Units) == 0:
-		c.addFlaw("seat.office", "请指定是哪个单位的%s", name)
+		c.addFlaw("seat.office", "请指定%s所属的单位", name)
 	}
 }
 
@@ -51,9 +51,9 @@ func (c *checker) warnAboutEmptyOffices(staff Staffing) {
 		head := procedure.HeadAt(level).Title()
 		switch all, empty := staff(seat); {
 		case empty == all:
-			c.addWarning("seat.office", "%s现在没有人，由%s办理。请核对人员表里科室的名称", office, head)
+			c.addWarning("seat.office", "%s暂无人员，改由%s办理。请核对人员表中的科室名称", office, head)
 		case empty > 0:
-			c.addWarning("seat.office", "%d 个%s里有 %d 个没有%s的人，那里由%s办理",
+			c.addWarning("seat.office", "%d 个%s中有 %d 个无%s人员，其办件由%s办理",
 				all, level.Title(), empty, office, head)
 		}
 	}

@@ -27,11 +27,11 @@ func (d *Definition) FailureStage(line string) procedure.Stage {
 	o := d.Line(line).Open
 	s := procedure.Stage{
 		Name:       line + procedure.ChildFailedSuffix,
-		Title:      o.Name() + "没有办成",
+		Title:      o.Name() + "未完成",
 		Does:       "决定是否重新发起" + o.Name(),
-		Basis:      procedure.Basis{Text: "产品默认：子办件没有发起或者中途结束，不算通过，也不算没有通过", Tag: "D"},
+		Basis:      procedure.Basis{Text: "系统默认：子办件未发起或中途结束的，既不视为通过，也不视为未通过", Tag: "D"},
 		EscalateTo: d.Seat(d.Above),
-		Undated:    "原因消除以后随时办理",
+		Undated:    "原因消除后可随时办理",
 		Binding:    true,
 		Options: []procedure.Option{
 			{
@@ -39,15 +39,15 @@ func (d *Definition) FailureStage(line string) procedure.Stage {
 				Label:  "原因已消除，重新发起",
 				Said:   "重新发起",
 				Effect: procedure.Forward,
-				After:  "以您的名义再发起一次，等它办结",
+				After:  "以您的名义重新发起，并等待子办件办结",
 			},
 			{
 				Answer: GiveUp,
-				Label:  "不再发起，终止本件",
+				Label:  "不再发起，终止本办件",
 				Said:   "不再发起",
 				Effect: procedure.Stop,
 				Danger: true,
-				After:  "本件终止，没有结论；需要的可以重新申请",
+				After:  "本办件终止，不作结论；如有需要可重新申请",
 			},
 		},
 	}
@@ -120,10 +120,10 @@ func CheckNesting(kind procedure.Kind, all map[procedure.Kind]*Definition) []Fla
 			for _, k := range cycle {
 				names = append(names, all[k].Name)
 			}
-			c.addFlaw("order.cycle", "事项互相发起，永远办不完：「%s」。请去掉其中一处发起",
+			c.addFlaw("order.cycle", "事项之间循环发起，无法办结：「%s」。请删除其中一处发起步骤",
 				strings.Join(names, "」→「"))
 		} else if above+1+chainDepth(opens, l.Open.Kind) > MaxNesting {
-			c.addFlaw("order.deep", "连同发起本事项的和它再发起的，子办件最多 %d 层。请把其中一层改成环节", MaxNesting)
+			c.addFlaw("order.deep", "子办件最多嵌套 %d 层（含本事项的上层和下层）。请将其中一层改为环节", MaxNesting)
 		}
 	}
 

@@ -42,19 +42,19 @@ func (d *Definition) StartStage(line string) procedure.Stage {
 			{Answer: FileChild, Label: "发起" + o.Name(), Said: "已发起" + o.Name(), Effect: procedure.Forward},
 			{
 				Answer:  GiveUp,
-				Label:   "不能发起，终止本件",
+				Label:   "无法发起，终止本办件",
 				Said:    "不再发起",
 				Effect:  procedure.Stop,
 				Opinion: true,
 				Danger:  true,
 				Told:    true,
-				After:   "本件终止，没有结论；需要的可以重新申请",
+				After:   "本办件终止，不作结论；如有需要可重新申请",
 			},
 		},
 	}
 
 	if o.Within == nil {
-		s.Undated = "本事项没有规定发起的期限"
+		s.Undated = "本事项未规定发起期限"
 	} else {
 		s.Within = &procedure.Span{Figure: s.Name, Unit: o.Within.Unit}
 	}
@@ -71,7 +71,7 @@ func (d *Definition) assignToFilingPost(s procedure.Stage, o Open) procedure.Sta
 		s.Sign = procedure.Any
 	}
 	s.Options[0].Opens, s.Options[0].After =
-		&procedure.Prefill{Kind: o.Kind}, "以您的名义发起，由您的岗位组织；本件等它的结果"
+		&procedure.Prefill{Kind: o.Kind}, "以您的名义发起，由您的岗位组织；本办件等待其结果"
 	return s
 }
 
@@ -115,19 +115,19 @@ func (o Open) writtenTexts() []string {
 
 // checkOpenLine checks a line that opens a case, apart from the child's form: see CheckOpen.
 func (c *checker) checkOpenLine(o Open, in listContext) {
-	c.checkLength(o.Title, "这一步的名称", 12)
+	c.checkLength(o.Title, "步骤名称", 12)
 	if o.Kind == "" ||
 		slices.ContainsFunc(slices.Collect(maps.Values(o.Take)), func(name string) bool {
 			return c.d.Field(name) == nil
 		}) {
-		c.addFlaw("order.open", "请选择要发起的事项和带过去的栏目")
+		c.addFlaw("order.open", "请选择需发起的事项和带入字段")
 	}
 
 	if in.each != nil {
-		c.addFlaw("order.open", "逐个单位办理的步骤里不能发起别的事项")
+		c.addFlaw("order.open", "分单位办理的步骤内不得发起其他事项")
 	}
 	for _, text := range o.writtenTexts() {
-		c.requireText(text, "带过去的文字", 500)
+		c.requireText(text, "带入的文本", 500)
 	}
 
 	if o.Within != nil {
@@ -138,9 +138,9 @@ func (c *checker) checkOpenLine(o Open, in listContext) {
 	case o.Who != nil:
 		c.checkPlacedWho(*o.Who)
 	case c.d.Public || c.d.Schedule != nil:
-		c.addFlaw("order.open", "居民提交的和按期自动发起的办件没有经办的发起人，请选择由哪个岗位发起")
+		c.addFlaw("order.open", "居民提交或按期自动发起的办件无经办人，请指定子办件的发起岗位")
 	case o.Within != nil:
-		c.addFlaw("order.open", "由岗位发起的才有发起的期限")
+		c.addFlaw("order.open", "仅由岗位发起时可设置发起期限")
 	}
 }
 
@@ -157,9 +157,9 @@ func (d *Definition) Openers(o Open) []procedure.Role {
 func (c *checker) checkWrittenText(text string, theirs childField) {
 	if theirs.Type != "string" || len(theirs.OneOf) > 0 || theirs.Format != "" ||
 		(theirs.widget != "" && theirs.widget != "textarea") {
-		c.addFlaw("order.open", "它的「%s」不是文字栏目，不能写成一句话带过去", theirs.Title)
+		c.addFlaw("order.open", "子办件的「%s」不是文字字段，无法带入自定义文本", theirs.Title)
 	} else if least := replaceVariables(text, func(string) string { return "某" }); !theirs.accepts(least) {
-		c.addFlaw("order.open", "带给它的「%s」的文字太长", theirs.Title)
+		c.addFlaw("order.open", "带入子办件「%s」的文本过长", theirs.Title)
 	}
 }
 
@@ -231,13 +231,13 @@ func (f childField) formatValue(value any, unitName func(string) string) string 
 func (d *Definition) describeOpenLine(o Open) string {
 	switch {
 	case o.Who != nil && o.Within != nil:
-		return o.Name() + "（" + d.describeWho(*o.Who) + "在 " + o.Within.Length().String() + "内发起，等它的结果）"
+		return o.Name() + "（" + d.describeWho(*o.Who) + "在 " + o.Within.Length().String() + "内发起，等待其结果）"
 	case o.Who != nil:
-		return o.Name() + "（" + d.describeWho(*o.Who) + "发起，等它的结果）"
+		return o.Name() + "（" + d.describeWho(*o.Who) + "发起，等待其结果）"
 	case o.Title != "":
-		return o.Title + "（自动发起，等它的结果）"
+		return o.Title + "（自动发起，等待其结果）"
 	}
-	return "发起另一个事项，等它办结"
+	return "发起其他事项并等待其办结"
 }
 
 // describeChildInputs describes a line's linked case and the values passed to it, with the child's titles if

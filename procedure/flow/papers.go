@@ -41,7 +41,7 @@ func (r *formReader) checkAttachmentCount(f Field, v Value) {
 func (c *checker) checkAttachmentField(f Field) {
 	entered := func(e Entry) bool { return slices.Contains(e.Fields, f.Name) }
 	if f.Type == procedure.FieldFile && slices.ContainsFunc(c.d.registerEntries(), entered) {
-		c.addFlaw("order.enter", "上传的材料不能记入台账：它留在办件里，从台账可以打开办件")
+		c.addFlaw("order.enter", "上传的材料保存在办件中，无法记入台账；可从台账打开办件查看")
 	}
 }
 
@@ -54,9 +54,9 @@ func (c *checker) checkEnclosures(i Issue) {
 	for _, name := range i.Encloses {
 		switch f := c.d.Field(name); {
 		case f == nil || f.Type != procedure.FieldFile || c.d.isPerSet(*f):
-			c.addFlaw("issue.encloses", "附件须是一个上传材料的栏目，不能是各单位、各期各填一份的")
+			c.addFlaw("issue.encloses", "附件须为上传材料字段，且不得按单位或期次分别填写")
 		case !i.Applicant:
-			c.addFlaw("issue.encloses", "给居民的文书才带附件；工作人员在办件里就能打开材料")
+			c.addFlaw("issue.encloses", "仅送达居民的文书可附材料；工作人员可在办件中直接查看")
 		}
 	}
 }
@@ -65,9 +65,9 @@ func (c *checker) checkEnclosures(i Issue) {
 func (c *checker) warnAboutOpenPapers() {
 	for _, f := range c.d.Form {
 		if f.Type == procedure.FieldFile && f.At == "" && len(f.Only) == 0 && !c.d.Confined {
-			c.at = Flaw{Field: f.Name, Message: "栏目「" + f.Title + "」"}
+			c.at = Flaw{Field: f.Name, Message: "字段「" + f.Title + "」"}
 			c.addWarning("papers.open",
-				"它不保密，同单位和上级单位的其他人也能下载。有证件、病历等个人信息的，请选择哪些环节能看")
+				"本字段未设为保密，同单位及上级单位的其他人员也可下载。含证件、病历等个人信息的，请选择可查看的环节")
 		}
 	}
 }

@@ -59,9 +59,9 @@ func (c *checker) checkPayment(l Line) {
 		}
 		return
 	case !s.recordsPayment():
-		c.addFlaw("payment.answer", "付款环节须有表示已付款的答复。请在该答复的「设置」中勾选「已经付款」")
+		c.addFlaw("payment.answer", "付款环节须有表示已付款的答复。请在该答复的「设置」中勾选「已付款」")
 	case s.Advises:
-		c.addFlaw("payment.advises", "付款环节不能同时设为仅提供意见")
+		c.addFlaw("payment.advises", "付款环节不得同时设为仅提供意见")
 	}
 
 	for _, name := range []string{s.Payment.Amount, s.Payment.Limit} {
@@ -70,7 +70,7 @@ func (c *checker) checkPayment(l Line) {
 		}
 		f := c.checkPaidField(l, name, "付款金额和批准金额须为金额字段", procedure.FieldMoney)
 		if f != nil && len(f.Only) > 0 && !slices.Contains(f.Only, l.Name) && f.At != l.Name {
-			c.addFlaw("payment.field", "付款人无权查看「%s」。请在该字段的「谁能看」中加入本环节", f.Title)
+			c.addFlaw("payment.field", "付款人无权查看「%s」。请在该字段的「查看范围」中加入本环节", f.Title)
 		}
 	}
 

@@ -112,8 +112,8 @@ func (e *explorer) warnOfSecondPayment(l Line, s state) {
 		isSameAmount = first.Amount == second.Amount
 	}
 	if isSameAmount {
-		e.warnOnPath(l.Name, s, "pays.again", e.d.displayName(paid)+"已经付过，同一笔款在这里会再付一次",
-			"只该付一次的，请给两步加上互不重叠的条件，或者让前一步付完就办结；分几次付的，请给每一次各设一个金额栏目")
+		e.warnOnPath(l.Name, s, "pays.again", e.d.displayName(paid)+"已付款，本环节将重复支付同一笔款项",
+			"一次性付款的，请为两个环节设置互斥条件，或在前一环节付款后办结；分次付款的，请分别设置金额字段")
 	}
 }
 
@@ -132,8 +132,8 @@ func (e *explorer) warnOfRaisedAmount(l Line, s state) {
 				l.Name,
 				s,
 				"pays.amount",
-				"要付的"+e.d.displayName(name)+"没有人批准过：最后一次同意以后它还能填、能改，或者审批的人看不到它",
-				"请在它定下来以后加一个看得到它的审批，或者让它不超过已经批准的金额；分几次付的，合计也不能超过"+
+				"待支付的"+e.d.displayName(name)+"未经批准：该金额在最终审批后仍可填写或修改，或审批人无权查看",
+				"请在金额确定后添加可查看该金额的审批环节，或限定其不超过已批准的金额；分次付款的，合计也不得超过"+
 					waiverAdvice,
 			)
 		}
@@ -186,8 +186,8 @@ func (e *explorer) warnOfRequestedAmount(l Line, s state) {
 				l.Name,
 				s,
 				"issue.amount",
-				"它写的是"+e.d.displayName(f.Within)+"，批准的却是可能更少的"+e.d.displayName(f.Name),
-				"请改写批准的数目",
+				"本步骤引用的是"+e.d.displayName(f.Within)+"，但实际批准的是可能更低的"+e.d.displayName(f.Name),
+				"请改为引用批准的数额",
 			)
 		}
 	}
@@ -247,7 +247,7 @@ func (e *explorer) warnOfApprovingPayer(l Line, s state) {
 		l.Name,
 		s,
 		"pays.approver",
-		"只有付款的这个岗位在"+e.d.displayName(approval.Name)+"同意过，一个人就能既批准又付款",
-		"请把付款交给别的岗位，或者在前面加一个别的岗位的审批",
+		"仅付款岗位在"+e.d.displayName(approval.Name)+"表示同意，审批和付款可能由同一人完成",
+		"请将付款交由其他岗位办理，或在此前添加其他岗位的审批环节",
 	)
 }

@@ -78,14 +78,14 @@ func (c *checker) warnAboutOpenPersonalData() {
 		if isProtected || kind == "" {
 			continue
 		}
-		c.at = Flaw{Field: f.Name, Message: "栏目「" + f.Title + "」"}
+		c.at = Flaw{Field: f.Name, Message: "字段「" + f.Title + "」"}
 		c.addWarning(
 			"private.open",
-			"它像是填个人的%s，却不保密，能看办件的人都看得到%s。请在「谁能看」里选择环节%s",
+			"本字段可能涉及个人%s但未设为保密，可查看办件的人员均可查看%s。请在「查看范围」中选择环节%s",
 			kind,
 			c.d.describeOutlets(f),
 			textIf(accountTitle.MatchString(f.Title) || telephoneTitle.MatchString(f.Title),
-				"；是单位的，请在名称里写明，如“办公电话”“对公账户”"),
+				"；属于单位信息的，请在名称中写明，如“办公电话”“对公账户”"),
 		)
 	}
 }

@@ -189,7 +189,7 @@ func (d *Definition) layoutHints() map[string]any {
 		"when":     when,
 		"brief":    brief,
 		"submit":   "提交",
-		"files":    "有关的材料或照片，没有可以不传。",
+		"files":    "相关材料或照片（选填）。",
 	}
 
 	if retained := strings.TrimSpace(d.Retained); retained != "" {

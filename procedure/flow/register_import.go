@@ -58,9 +58,9 @@ func (d *Definition) CheckPast(values map[string]json.RawMessage, today calendar
 			r.checkIdentityNumber(f, v.Is)
 		case procedure.FieldDate:
 			if v.Is < r.values.Get(f.Within).Is {
-				r.addError("form.within", f, "「%s」不能早于「%s」", f.Title, d.Field(f.Within).Title)
+				r.addError("form.within", f, "「%s」不得早于「%s」", f.Title, d.Field(f.Within).Title)
 			} else if f.Happened != "" && v.Is > today.String() {
-				r.addError("form.date", f, "「%s」不能晚于今天", f.Title)
+				r.addError("form.date", f, "「%s」不得晚于今天", f.Title)
 			}
 		}
 

@@ -136,14 +136,14 @@ func (s *Stage) compileReporting(out *procedure.Stage) {
 		case len(a.Revises) > 0:
 			o.Revises = true
 			o.Then = nil
-			o.After = "按更正后的内容重新确定由谁办理、何时办完"
+			o.After = "按更正后的内容重新确定办理人和期限"
 			out.EditsForm = true
 			out.Writes = a.Revises
 			out.CanTakeBack = false
 		case a.Joins:
 			o.Joins = true
 			o.Then = nil
-			o.After = "本件不再单独办理，随所选的那一件答复居民、办结；并错了可以撤销"
+			o.After = "本办件不再单独办理，随所选办件一并答复居民并办结；并案有误的可撤销"
 			out.CanTakeBack = false
 		}
 	}
@@ -154,12 +154,12 @@ func (d *Definition) addReportingStatements(all *statements) {
 	all.add("10", "紧急事项", d.describeTests(d.Urgent))
 	words := ""
 	if r := d.Reopen; r != nil {
-		words = "办结后 " + r.Within.Length().String() + "内，勾上" + d.fieldDisplayName(r.Mark) + "，情况写在" +
+		words = "办结后 " + r.Within.Length().String() + "内，勾选" + d.fieldDisplayName(r.Mark) + "，情况说明填入" +
 			d.fieldDisplayName(r.Reason)
 	}
 	all.add("11", "居民要求重办", words)
 	all.add("13", "待分派",
-		textIf(d.Triage != "", "对接系统没有写明的栏目由第一个环节补上，勾上"+d.fieldDisplayName(d.Triage)))
+		textIf(d.Triage != "", "对接系统未提供的字段由首个环节补填，并勾选"+d.fieldDisplayName(d.Triage)))
 }
 
 func (d *Definition) describeRevisionOrJoin(a Answer) []string {
@@ -167,7 +167,7 @@ func (d *Definition) describeRevisionOrJoin(a Answer) []string {
 	case len(a.Revises) > 0:
 		return []string{"更正" + joinWords(a.Revises, d.fieldDisplayName)}
 	case a.Joins:
-		return []string{"随另一件办结；撤销并案的"}
+		return []string{"随所并入的办件办结；撤销并案时"}
 	}
 	return nil
 }

@@ -70,7 +70,7 @@ func (d *Definition) ResidentFields() []Field {
 func (d *Definition) DescribeExecution() string {
 	phases := slices.DeleteFunc(d.Lines(), func(l *Line) bool { return l.Phase == "" })
 	if !d.DeclaresMeanings() || len(phases) != 1 || len(variablesIn(phases[0].Phase)) > 0 {
-		return "已经批准，正在执行。"
+		return "已批准，正在执行。"
 	}
 	return procedure.FullStop(phases[0].Phase)
 }
@@ -112,17 +112,17 @@ func (c *checker) checkObjections(list []Line, l Line, in listContext) {
 	at := lineIndex(list, l.objectionStage())
 	switch {
 	case l.Show.For == nil || l.Show.For.Unit == calendar.Hour:
-		c.addFlaw("objections", "有公示期的公告才能收异议，公示期不能按小时算")
+		c.addFlaw("objections", "仅设有公示期的公告可受理异议，且公示期不得按小时计算")
 	case in.parallel:
-		c.addFlaw("objections", "同时办理的分支里的公示不能收异议：请把它移到分支外面")
+		c.addFlaw("objections", "同时办理分支内的公示无法受理异议，请将其移出分支")
 	case at < 0 || list[at].Ask == nil:
-		c.addFlaw("objections", "请选择有异议时交给哪个环节核查，它须和公示在同一层")
+		c.addFlaw("objections", "请选择异议核查环节，该环节须与公示位于同一层级")
 	case len(list[at].When) > 0 || list[at].Ask.Silence != "" || len(list[at].Ask.Back) > 0:
-		c.addFlaw("objections", "%s要答复每一条异议，不能带条件、退回，也不能到期自动往下走",
+		c.addFlaw("objections", "%s须逐条答复异议，不得设置条件、退回或到期自动流转",
 			c.d.displayName(list[at].Name))
 	case list[at].Ask.isCorrectedByResident() ||
 		(list[at].Ask.Sign != procedure.Single && list[at].Ask.Sign != procedure.Any):
-		c.addFlaw("objections", "%s核查异议，须由一个岗位办理：不能是会签，也不能由申请人自己办",
+		c.addFlaw("objections", "%s负责核查异议，须由单个岗位办理，不得会签或由申请人本人办理",
 			c.d.displayName(list[at].Name))
 	}
 }
@@ -138,14 +138,14 @@ func (c *checker) checkResidentAnswer(list []Line, i int, a Answer) {
 	tellsWhy := a.Told && a.Opinion
 	switch {
 	case (a.Told || a.Resident != "") && !c.d.Public:
-		c.addFlaw("answer.resident", "「%s」：居民提交的事项才能告知居民，或者由居民答复", a.Label)
+		c.addFlaw("answer.resident", "「%s」：仅居民提交的事项可告知居民或由居民答复", a.Label)
 	case a.Resident != "" && (a.Names != nil || a.Attachment || l.Ask.Sign != procedure.Single):
-		c.addFlaw("answer.resident", "「%s」：由居民作的答复不能派单、会签或要附件；要他补材料，请用申请表里的材料栏目",
+		c.addFlaw("answer.resident", "「%s」：居民作出的答复不得派单、会签或要求附件；如需补充材料，请使用申请表的材料字段",
 			a.Label)
 	case a.Resident != "" && len(c.d.fieldsAskedAt(l.Name)) > 0:
-		c.addFlaw("answer.resident", "「%s」：居民只能改他自己的申请表，这个环节不能另有栏目", a.Label)
+		c.addFlaw("answer.resident", "「%s」：居民仅可修改本人的申请表，本环节不得另设字段", a.Label)
 	case leadsToOtherStage && to.Ask.isCorrectedByResident() && !tellsWhy:
-		c.addFlaw("answer.resident", "「%s」以后要居民补正，须写意见并告知居民：否则他不知道补什么", a.Label)
+		c.addFlaw("answer.resident", "「%s」之后由居民补正，须填写意见并告知居民补正内容", a.Label)
 	}
 }
 
@@ -173,5 +173,5 @@ func (d *Definition) describeObjections(l Line) string {
 	if s := d.Stage(l.objectionStage()); s != nil {
 		return "；有异议的，期满后交「" + s.Title + "」"
 	}
-	return "；收异议"
+	return "；受理异议"
 }

@@ -137,17 +137,17 @@ func (c *checker) checkSchedule() {
 
 	switch {
 	case !s.Valid():
-		c.addFlaw("schedule", "请选择每月、每季度或每年，在其中的第几个月、1 至 31 日")
+		c.addFlaw("schedule", "请选择发起周期（每月、每季度或每年）、月份及日期（1 至 31 日）")
 	case post.Role.IsAllStaff():
-		c.addFlaw("schedule", "按期发起的办件记在「谁发起」里的第一个岗位名下，请把一个具体的岗位排在最前面")
+		c.addFlaw("schedule", "按期发起的办件登记在「发起岗位」中的首个岗位名下，请将具体岗位排在首位")
 	case d.Public:
-		c.addFlaw("schedule", "居民提交的事项不能按期自动发起")
+		c.addFlaw("schedule", "居民提交的事项不得按期自动发起")
 	case level != procedure.Community && level != procedure.Street && len(s.Units) == 0:
-		c.addFlaw("schedule", "%s不是社区或街道的岗位，请指定为哪些单位发起", d.postTitle(post.Role))
+		c.addFlaw("schedule", "%s不是社区或街道的岗位，请指定发起范围", d.postTitle(post.Role))
 	case !plain(period, procedure.FieldText) || period.limit() < maxPeriodLength:
-		c.addFlaw("schedule", "哪一期，要记在一个发起时必填、不保密、至少能写 %d 个字的单行文字栏目里", maxPeriodLength)
+		c.addFlaw("schedule", "期次字段须为发起时必填的非保密单行文字，字数上限不低于 %d 字", maxPeriodLength)
 	case !plain(unit, procedure.FieldUnit) || unit.Level != level:
-		c.addFlaw("schedule", "哪个单位，要记在一个发起时必填、不保密、选一个%s的栏目里：办件记在%s名下",
+		c.addFlaw("schedule", "单位字段须为发起时必填、选择单个%s的非保密字段；办件登记在%s名下",
 			level.Title(), d.postTitle(post.Role))
 	default:
 		c.checkScheduledForm(s)
@@ -159,7 +159,7 @@ func (c *checker) checkSchedule() {
 func (c *checker) checkScheduledForm(s *Schedule) {
 	isSound := len(c.flaws) == 0 // only then can the fields be computed
 	if names := variablesIn(c.d.Title); !slices.Contains(names, s.PeriodField) || !slices.Contains(names, s.UnitField) {
-		c.addFlaw("schedule", "办件的标题里要有%s和%s，各期、各单位的办件才分得清",
+		c.addFlaw("schedule", "办件标题须包含%s和%s，以区分各期、各单位的办件",
 			c.d.displayName(s.UnitField), c.d.displayName(s.PeriodField))
 	}
 
@@ -176,10 +176,10 @@ func (c *checker) checkScheduledForm(s *Schedule) {
 			continue
 		}
 
-		c.at = Flaw{Field: f.Name, Message: "栏目「" + f.Title + "」"}
+		c.at = Flaw{Field: f.Name, Message: "字段「" + f.Title + "」"}
 		switch {
 		case reader.values.Hold(f.When) && !f.Optional && f.Type != procedure.FieldYes:
-			c.addFlaw("schedule", "按期自动发起时没有人填表。请改到某个环节填写，或者改成可以不填")
+			c.addFlaw("schedule", "按期自动发起时无人填表。请改在办理环节填写，或设为选填")
 		case f.Computed != nil && isSound:
 			c.checkComputedFromNothing(reader, f)
 		}
@@ -192,7 +192,7 @@ func (c *checker) checkComputedFromNothing(reader *formReader, f Field) {
 	_ = reader.computeField(context.Background(), f, nil) // it reads nothing unless the form names a person
 	for _, found := range reader.findings[before:] {
 		if found.Level == procedure.Block {
-			c.addFlaw("schedule", "按期自动发起时没有人填表，发起不了：%s。请改到某个环节计算，或者去掉这个限制", found.Message)
+			c.addFlaw("schedule", "按期自动发起时无人填表，将无法发起：%s。请改在办理环节计算，或取消该限制", found.Message)
 		}
 	}
 }
@@ -212,7 +212,7 @@ func (d *Definition) describeSchedule() string {
 		units = joinWords(s.Units, func(u NamedUnit) string { return u.Name })
 	}
 
-	return fmt.Sprintf("%s%s %d 日，为%s各发起一件；%s记%s，%s记单位",
+	return fmt.Sprintf("%s%s %d 日，为%s各发起一件；%s填入%s，%s填入单位",
 		s.Every.Title(), month, s.Day, units, d.fieldDisplayName(s.PeriodField),
 		map[bool]string{true: "上一期", false: "本期"}[s.Previous], d.fieldDisplayName(s.UnitField))
 }

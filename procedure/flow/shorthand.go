@@ -76,7 +76,7 @@ func (c *checker) checkShorthands() {
 	for _, l := range c.d.Lines() {
 		c.locateAtLine(*l)
 		if l.Show != nil && l.Show.Hearing != nil && l.Show.Objections != "" {
-			c.addFlaw("objections", "异议只能交给一个环节：hearing 和 objections 请只写一个")
+			c.addFlaw("objections", "异议仅可由一个环节核查，hearing 和 objections 请仅保留一项")
 		}
 		if l.Ask == nil || l.Ask.Supplement == nil {
 			continue
@@ -84,15 +84,15 @@ func (c *checker) checkShorthands() {
 
 		switch s := l.Ask; {
 		case (s.Sign != procedure.Single && s.Sign != procedure.Any) || s.System != "" || c.d.isInRepetition(l.Name):
-			c.addFlaw("supplement", "会签、外部系统和定期办理里的环节不能退回申请人补正")
+			c.addFlaw("supplement", "会签、外部系统和定期办理中的环节不得退回申请人补正")
 		case s.Supplement.Then != "" &&
 			(lineIndex(c.d.Order, s.Supplement.Then) < 0 || c.d.isLater(s.Supplement.Then, l.Name)):
-			c.addFlaw("supplement", "补正以后只能回到本环节，或者排在它前面的一步")
+			c.addFlaw("supplement", "补正后仅可返回本环节或此前的步骤")
 		}
 
 		if last := c.d.Order[len(c.d.Order)-1]; last.canFallThrough() { // the lines for the correction come after it
 			c.locateAtLine(last)
-			c.addFlaw("order.open_end", "这之后没有下一步，也没有办结")
+			c.addFlaw("order.open_end", "本步骤之后缺少后续步骤或办结步骤")
 		}
 	}
 }
@@ -118,5 +118,5 @@ func (d *Definition) describeSupplement(l Line) string {
 // describeHearing returns the clause on a Hearing that follows the description of its display.
 func (d *Definition) describeHearing(h *Hearing) string {
 	return "；有异议的，期满后由" + d.describeWho(h.Who) + "在 " + d.describePeriods(h.periods()) + "内核查" +
-		textIf(h.Then != "", "，成立的退回"+d.displayName(h.Then)) + textIf(h.Refuses != "", "，也可以不予批准")
+		textIf(h.Then != "", "，成立的退回"+d.displayName(h.Then)) + textIf(h.Refuses != "", "，也可不予批准")
 }

@@ -183,7 +183,7 @@ func (c *checker) checkCoauthor(s *Stage) {
 	isShort := func(p Period) bool { return p.Unit != calendar.Workday || p.N < coauthorDays }
 	if s.Coauthor && (s.Silence == "" || len(s.Within) == 0 || slices.ContainsFunc(s.Within, isShort)) {
 		c.addFlaw("silence",
-			"共同制作信息的机关 %d 个工作日内不提意见，才视为同意（政府信息公开条例第三十四条）：请给足期限，并选择到期不再等",
+			"共同制作信息的机关 %d 个工作日内未提出意见的，方可视为同意（政府信息公开条例第三十四条）：请设置足够的期限，并选择到期不再等待",
 			coauthorDays)
 	}
 }
@@ -193,6 +193,6 @@ func (c *checker) checkCoauthor(s *Stage) {
 func (c *checker) warnAboutCoauthor(s *Stage) {
 	if s.Coauthor && (!c.d.Public || c.d.recordsPayment()) {
 		c.addWarning("silence.coauthor",
-			"到期视为同意，只适用于政府信息公开申请征求共同制作机关的意见。本事项不像是这种申请，请核对")
+			"到期视为同意仅适用于政府信息公开申请征求共同制作机关的意见。本事项可能不属于此类申请，请核对")
 	}
 }

@@ -19,7 +19,7 @@ func (c *checker) warnAboutNeedlessFields() {
 			if (a.Danger || a.Aside || extends) && stage.Options[i].TakesForm() {
 				c.locateAtLine(*l)
 				c.addWarning("answer.form",
-					"答复「%s」也须先填「%s」。不需要的，请在这个答复的「设置」里勾上「不用填表」", a.Label, f.Title)
+					"答复「%s」也须先填写「%s」。如无必要，请在该答复的「设置」中勾选「无需填表」", a.Label, f.Title)
 			}
 		}
 	}

@@ -198,7 +198,7 @@ func (s *NewStandard) Apply(
 			return out, err
 		}
 		if value.n == missing || value.n < f.Least || value.n > f.limit() {
-			return out, procedure.Conflictf("standard.range", "按新标准，本件的「%s」算不出来，或者超出了它的范围",
+			return out, procedure.Conflictf("standard.range", "按新标准，本办件的「%s」无法计算或超出取值范围",
 				f.Title)
 		}
 		if value.n != was.Get(f.Name).number() {

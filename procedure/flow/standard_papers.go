@@ -55,7 +55,7 @@ func (s *NewStandard) Letter(
 			Subject:   applied.From.String(),
 			Title:     d.Name + "标准调整告知书",
 			To:        told.To,
-			Text:      s.describeToBeneficiary(applied, events) + "不用再申请。\n" + d.Appeal,
+			Text:      s.describeToBeneficiary(applied, events) + "无需重新申请。\n" + d.Appeal,
 			Signed:    signer,
 			Applicant: told.Applicant,
 			Values:    map[string]string{},
@@ -115,7 +115,7 @@ func (s *NewStandard) describeToBeneficiary(applied procedure.Standard, events [
 		text += "，" + c.Title + "为 " + rules.Yuan(c.Is) + " 元"
 	}
 
-	return text + "。" + owed + textIf(owed != "", "已经结清的差额计算在内。") +
+	return text + "。" + owed + textIf(owed != "", "以上金额含已结清的差额。") +
 		"此前告知的金额与此不同的，以本告知书为准。"
 }
 

@@ -20,10 +20,10 @@ func (s *NewStandard) WarningAt(stage string) string {
 	if line == nil || line.Ask == nil {
 		return ""
 	}
-	warning := "已经发布新标准：" + strings.Join(s.Describe(), "；") + "。本件还没有调整，是否符合条件请按新标准判断。"
+	warning := "已发布新标准：" + strings.Join(s.Describe(), "；") + "。本办件尚未调整，是否符合条件请按新标准判断。"
 	if len(s.listTested(line.When)) > 0 {
 		if again := s.findReassessment(line.Ask); again != nil {
-			return warning + "按新标准结果不同的，请选「" + again.Label + "」。"
+			return warning + "按新标准结果不同的，请选择「" + again.Label + "」。"
 		}
 		return warning
 	}
@@ -59,7 +59,7 @@ func (s *NewStandard) CheckRefusal(
 	if err != nil || !slices.ContainsFunc(line.When, isLifted) {
 		return err
 	}
-	return procedure.Conflictf("standard.replaced", "本件是按原来的标准算的。按已经确认的新标准结果不同，请选「%s」。",
+	return procedure.Conflictf("standard.replaced", "本办件按原标准计算，与按已确认的新标准计算的结果不同，请选择「%s」。",
 		again.Label)
 }
 

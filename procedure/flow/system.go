@@ -32,10 +32,10 @@ func (m *migrator) checkSystem(reached Line) {
 		switch {
 		case old.connectionName() != system || next == nil || (old.Call != nil && old.Name != reached.Name):
 		case next.connectionName() != system && next.connectionName() != "":
-			m.refuse("本件已经交给「%s」，新版换成了「%s」", system, next.connectionName())
+			m.refuse("本办件已交「%s」处理，新版已改为「%s」", system, next.connectionName())
 		case old.Ask != nil && next.Ask != nil && next.connectionName() == system &&
 			!m.next.compileAwaited(*next).Accepts(m.old.compileAwaited(*old)):
-			m.refuse("本件已经交给「%s」，新版改了它答复「%s」要用的代号", system, old.Ask.Title)
+			m.refuse("本办件已交「%s」处理，新版修改了其答复「%s」所用的代码", system, old.Ask.Title)
 		}
 	}
 }
@@ -50,29 +50,29 @@ func (c *checker) checkSystemStage(l Line, in listContext) {
 	c.checkConnectionName(s.System)
 	switch {
 	case in.each != nil:
-		c.addFlaw("system.stage", "逐个单位办理的步骤里不能等外部系统。请把这一步移到外面")
+		c.addFlaw("system.stage", "分单位办理的步骤内不得等待外部系统答复。请将本步骤移出")
 	case s.Undated != "":
-		c.addFlaw("system.stage", "等外部系统答复须有期限，到期才有人过问")
+		c.addFlaw("system.stage", "等待外部系统答复须设置期限，以便到期跟进")
 	case (s.Sign != procedure.Single && s.Sign != procedure.Any) || s.Corrects || len(s.Back) > 0:
-		c.addFlaw("system.stage", "外部系统不能会签、改申请表或者退回。请让它的答复转到由人办理的环节")
+		c.addFlaw("system.stage", "外部系统不得会签、修改申请表或退回。请将其答复转至人工办理的环节")
 	}
 
 	for _, a := range s.Answers {
 		switch {
 		case a.isConsent():
 			c.addFlaw("system.decides",
-				"外部系统不能审批，答复不能是「%s」。请改成它报告的事实或结果，如「已办结」「查有记录」，再由人决定",
+				"外部系统无权审批，答复不得为「%s」。请改为其反馈的事实或结果，如「已办结」「查有记录」，再由人工决定",
 				a.Label)
 		case a.Names != nil || a.Pays || a.Joins || a.Attachment || a.Resident != "" ||
 			len(a.Revises)+len(a.Clocks) > 0:
 			c.addFlaw("system.stage",
-				"外部系统的答复「%s」不能派单、付款、并案、更正或动时限，不能要求附件，也不能由居民作出", a.Label)
+				"外部系统的答复「%s」不得派单、付款、并案、更正、调整时限或要求附件，也不得由居民作出", a.Label)
 		}
 	}
 
 	for _, name := range c.d.fieldsAskedAt(l.Name) {
 		if f := c.d.Field(name); f.Type == procedure.FieldFile && !f.Optional {
-			c.addFlaw("system.stage", "外部系统不能上传材料，「%s」不能必填", f.Title)
+			c.addFlaw("system.stage", "外部系统无法上传材料，「%s」不得设为必填", f.Title)
 		}
 	}
 }
@@ -91,7 +91,7 @@ func (d *Definition) whySystemDecides(own *Line, values Values) string {
 
 	undecided, unattended := after(isDecision), after(isHumanStage)
 	if slices.ContainsFunc(undecided, func(l *Line) bool { return l.End != nil && !isApproval(l) }) {
-		return "它的答复直接让申请办不成"
+		return "其答复将直接导致申请不获批准"
 	}
 
 	for _, approval := range undecided {
@@ -106,7 +106,7 @@ func (d *Definition) whySystemDecides(own *Line, values Values) string {
 				return l != approval && (isApproval(l) || isDecision(l)) && slices.Contains(undecided, l)
 			}
 			if a.isConsent() && slices.ContainsFunc(next, skipped) {
-				return "凭它的答复就能跳过「" + approval.Ask.Title + "」"
+				return "仅凭其答复即可跳过「" + approval.Ask.Title + "」"
 			}
 		}
 	}
@@ -119,7 +119,7 @@ func (d *Definition) whySystemDecides(own *Line, values Values) string {
 		return l.Phase != "" || (chooses && isApproval(l))
 	})
 	if granted && slices.Contains(g.reachableAfter(Answer{Then: d.Order[0].Name}, isHumanStage), own) {
-		return "没有任何人经手，凭它的答复申请就办成了"
+		return "申请未经人工办理，仅凭其答复即获批准"
 	}
 
 	return ""

@@ -174,8 +174,8 @@ func (e *explorer) warnOfUntieredAmount(l Line, s state) {
 					l.Name,
 					s,
 					"tier.amount",
-					"审批按"+read+"分档，要付的却是另填的"+paid+"，它再大也不经过更高的一档",
-					"请让"+paid+"不超过"+read+"，或者在它填好以后按它再分一次档",
+					"审批按"+read+"分档，但实际支付的是另行填写的"+paid+"，该金额超过档次上限时不会提级审批",
+					"请限定"+paid+"不超过"+read+"，或在该金额填写后据此再次分档审批",
 				)
 			}
 		}

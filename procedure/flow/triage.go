@@ -80,13 +80,13 @@ func (c *checker) checkTriage() {
 	c.at = Flaw{Message: "待分派"}
 	mark, l := d.Field(d.Triage), d.triageLine()
 	if !d.isFiledField(d.Triage) || mark.Type != procedure.FieldYes || len(mark.When) > 0 || len(mark.Only) > 0 {
-		c.addFlaw("triage", "请选择一个发起时的、不带条件、不保密的勾选栏目，用来标明待分派")
+		c.addFlaw("triage", "请选择待分派标记字段：须为发起时填写、不带条件的非保密勾选字段")
 		return
 	}
 
 	isTicked := func(t Test) bool { return t.Of == d.Triage && !t.Not && len(t.Or) == 0 }
 	if len(d.TriagedFields()) == 0 || len(l.When) != 1 || !isTicked(l.When[0]) {
-		c.addFlaw("triage", "第一个环节须只在勾了「%s」时办理，并有一个更正栏目的答复", mark.Title)
+		c.addFlaw("triage", "首个环节须仅在勾选「%s」时办理，并设有更正字段的答复", mark.Title)
 		return
 	}
 
@@ -97,7 +97,7 @@ func (c *checker) checkTriage() {
 	isLocal := func(w Who) bool { return procedure.Where(w.At) != procedure.AtDistrict }
 	tellsLocally := func(clock Clock) bool { return clock.Late != nil && isLocal(clock.Late.Who) }
 	if isLocal(l.Ask.Who) || isLocal(above) || slices.ContainsFunc(d.Clocks, tellsLocally) {
-		c.addFlaw("triage", "分派以前还不知道是哪个社区：「%s」的办理人、上级和时限的督办都须是全区的岗位", l.Ask.Title)
+		c.addFlaw("triage", "分派前尚未确定社区，「%s」的办理人、上级及时限督办对象均须为区级岗位", l.Ask.Title)
 	}
 
 	leavesEmpty := func(a Answer) bool {
@@ -106,6 +106,6 @@ func (c *checker) checkTriage() {
 			(to == nil || to.End == nil || len(to.When) > 0 || to.End.State == procedure.Completed)
 	}
 	if l.Ask.Silence != "" || slices.ContainsFunc(l.Ask.Answers, leavesEmpty) {
-		c.addFlaw("triage", "「%s」要么补上栏目，要么不予受理，不能空着往下走", l.Ask.Title)
+		c.addFlaw("triage", "「%s」须补填字段或不予受理，不得留空流转", l.Ask.Title)
 	}
 }

@@ -31,7 +31,7 @@ func (d *Definition) Warnings(staff Staffing) []Flaw {
 		case l.Enter != nil:
 			c.warnAboutRegister(*l.Enter)
 		case l.Open != nil && !d.DeclaresMeanings() && !slices.Contains(namesIn(d.allTests()...), l.Name):
-			c.addWarning("open.ignored", "后面没有哪一步看它的结果：它没有通过，本件也照常往下办。请加一个条件跳转")
+			c.addWarning("open.ignored", "后续步骤均未引用子办件的结果，其未通过时本办件仍将继续流转。请添加条件跳转")
 		}
 	}
 
@@ -39,7 +39,7 @@ func (d *Definition) Warnings(staff Staffing) []Flaw {
 		starts := func(a Act) bool { return a.Do == Start && a.Clock == clock.Name }
 		if !slices.ContainsFunc(lines, func(l *Line) bool { return slices.ContainsFunc(l.clockActs(), starts) }) {
 			c.at = Flaw{Clock: clock.Name, Message: "时限「" + clock.Title + "」"}
-			c.addWarning("clock.unstarted", "没有哪一步让它起算，%s。请在办理步骤里加一步「起算」",
+			c.addWarning("clock.unstarted", "本时限缺少起算步骤，%s。请在办理步骤中添加「起算」步骤",
 				describeUnstartedClock(clock))
 		}
 	}
@@ -77,18 +77,18 @@ func (d *Definition) WarnOfUnapprovedChild(l Line, child *Definition) []Flaw {
 	c := &checker{d: d}
 	c.locateAtLine(l)
 	c.addWarning("open.unapproved",
-		"「%s」不经任何人同意也能办结，本事项又没有自己的审批。需要有人同意的，请加一个审批环节", child.Name)
+		"「%s」未经任何人同意即可办结，且本事项未设审批。如需审批，请添加审批环节", child.Name)
 	return c.warnings
 }
 
 func describeUnstartedClock(clock Clock) string {
 	switch {
 	case clock.Lapses != "":
-		return "办件永远不会因它失效"
+		return "办件不会因超期而失效"
 	case clock.Late != nil:
-		return "超期也不会督办"
+		return "超期后不会触发督办"
 	}
-	return "它不起作用"
+	return "因此不会生效"
 }
 
 // warnAboutOwnApproval warns of an approval that is held by a post which may also file the case.
@@ -100,13 +100,13 @@ func (c *checker) warnAboutOwnApproval(l Line, p procedure.Procedure) {
 	case p.ExcludesApplicant(s, role) && !slices.Contains(c.d.Starts, role):
 		// If all staff may file, every approver may too. That needs no warning.
 	case p.ExcludesApplicant(s, role):
-		c.addWarning("seat.own", "%s既能发起，又在这里审批。发起人本人须回避，岗位上没有别人时交上一级办理。%s",
+		c.addWarning("seat.own", "%s既可发起，又负责本环节审批。发起人本人须回避，岗位无其他人员时交上一级办理。%s",
 			c.d.postTitle(role),
-			"这一步只是受理或者核实、要由他本人办的，请在后面加一个别人的审批环节，或者把答复的含义从「同意」改为「办完」")
+			"本环节仅为受理或核实且须由本人办理的，请在其后添加他人审批的环节，或将答复含义由「同意」改为「完成或转交」")
 	case approves:
 		c.addWarning("seat.own",
-			"%s既能发起，又在这里审批：他自己发起的，这一步也由他办%s。不是这个意思的，请换一个岗位",
-			c.d.postTitle(role), textIf(c.d.DeclaresMeanings(), "，另外还须别人同意"))
+			"%s既可发起，又负责本环节审批，其发起的办件将由本人审批%s。如需避免，请更换岗位",
+			c.d.postTitle(role), textIf(c.d.DeclaresMeanings(), "，另须经他人同意"))
 	}
 }
 
@@ -123,7 +123,7 @@ func (c *checker) warnAboutBlockedPeriods(l Line) {
 	inEach := slices.ContainsFunc(frames[every:], func(f enclosingList) bool { return f.line.Each != nil })
 	if inEach || (l.Ask.Sign == procedure.Collect && c.d.mayAskSeveral(l.Ask.Who)) {
 		c.addWarning("every.waits",
-			"有一个单位不办，其他单位的下一期也不会开始。请改成每个单位各自按期办理，或者让这一步到期自动往下走")
+			"任一单位未办理时，其他单位均无法进入下一期。请改为各单位分别定期办理，或将本环节设为到期自动流转")
 	}
 }
 
@@ -136,7 +136,7 @@ func (c *checker) warnAboutRarePost(w Who, staff Staffing) {
 	all, lacking := staff(c.d.Seat(w))
 	if lacking > 0 && 2*lacking >= all && !w.Role.IsOffice() {
 		c.addVacancy(&c.warnings, "seat.rare",
-			"%d 个%s里有 %d 个没有%s，那里的办件到这一步无人可办。请先任职，或者换一个岗位",
+			"%d 个%s中有 %d 个无%s，其办件在本环节将无人办理。请先设置任职或更换岗位",
 			all, w.Role.Level().Title(), lacking, c.d.postTitle(w.Role))
 	}
 }

@@ -76,7 +76,7 @@ type locatedWho struct {
 // allWhos returns every Who in the definition (holders, superiors, recipients of copies), each with its
 // location for flaws.
 func (d *Definition) allWhos() []locatedWho {
-	all := []locatedWho{{d.Above, Flaw{Message: "超期报给谁"}}}
+	all := []locatedWho{{d.Above, Flaw{Message: "超期上报"}}}
 	if d.Schedule != nil && len(d.Schedule.Units) > 0 {
 		all = append(all, locatedWho{d.scheduledPost(), Flaw{Message: "按期发起"}})
 	}
@@ -120,9 +120,9 @@ func (d *Definition) allPosts() (all []locatedWho) {
 		}
 	}
 
-	add(Flaw{Message: "谁可以发起"}, d.Starts...)
-	add(Flaw{Message: "对发起人的条件"}, d.testedFilers()...)
-	add(Flaw{Message: "谁可以暂停计时"}, d.Pauses)
+	add(Flaw{Message: "发起岗位"}, d.Starts...)
+	add(Flaw{Message: "发起人条件"}, d.testedFilers()...)
+	add(Flaw{Message: "可暂停计时的岗位"}, d.Pauses)
 
 	for _, w := range d.allWhos() {
 		add(w.at, w.Role)
@@ -169,20 +169,20 @@ func (d *Definition) postTitle(r procedure.Role) string { return cmp.Or(d.PostTi
 // assigneeTitle returns the Chinese name for the unit or people that an answer assigns.
 func (n *Naming) assigneeTitle() string {
 	if n.People > 0 {
-		return cmp.Or(n.Title, "选定的人")
+		return cmp.Or(n.Title, "选定人员")
 	}
-	return "被派的单位"
+	return "承办单位"
 }
 
 func (d *Definition) describeNaming(n Naming) string {
 	post := joinWords(n.Levels, procedure.Level.Title) + d.postTitle(n.Role)
 	if n.Least > 1 {
-		return fmt.Sprintf("从%s里选至少 %d 位、至多 %d 位作为%s", post, n.Least, n.People, n.assigneeTitle())
+		return fmt.Sprintf("从%s中选择至少 %d 位、最多 %d 位作为%s", post, n.Least, n.People, n.assigneeTitle())
 	}
 	if n.People > 0 {
-		return fmt.Sprintf("从%s里选至多 %d 位作为%s", post, n.People, n.assigneeTitle())
+		return fmt.Sprintf("从%s中选择最多 %d 位作为%s", post, n.People, n.assigneeTitle())
 	}
-	return "派给" + post
+	return "派单至" + post
 }
 
 func (d *Definition) describeWho(w Who) string {
@@ -201,7 +201,7 @@ func (d *Definition) describeWho(w Who) string {
 		"district":    "全区",
 		"streets":     "所在街道",
 		"communities": "所在社区",
-		Unit:          "这个单位",
+		Unit:          "当前单位",
 	}[w.At]
 
 	switch {

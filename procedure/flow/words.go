@@ -65,7 +65,7 @@ func (d *Definition) displayName(name string) string {
 	case name == CaseFiler:
 		return "发起人"
 	case name == Back:
-		return "原来的办理"
+		return "原流程"
 	case l == nil && d.findNaming(name) != nil:
 		return d.findNaming(name).assigneeTitle()
 	case l == nil:
@@ -77,7 +77,7 @@ func (d *Definition) displayName(name string) string {
 	case l.Call != nil:
 		return "「" + l.Call.Title + "」"
 	case l.Go != "":
-		return "「转到别处」"
+		return "「跳转」"
 	}
 
 	words := []rune(d.describeLine(*l))
@@ -95,7 +95,7 @@ func (d *Definition) describeLine(l Line) string {
 		return l.Ask.Title + "（" + textIf(!d.startsEarly(l), "执行期间") + "随时由" +
 			joinWords(l.Ask.starters(), d.describeWho) + "发起" + d.describeUpdates(l.Ask) + "）"
 	case l.Ask != nil && l.Ask.System != "":
-		return l.Ask.Title + "（等「" + l.Ask.System + "」答复，" + d.describeDeadline(l.Ask) + "，由" +
+		return l.Ask.Title + "（等待「" + l.Ask.System + "」答复，" + d.describeDeadline(l.Ask) + "，由" +
 			d.describeWho(l.Ask.Who) + "跟进）"
 	case l.Ask != nil:
 		return l.Ask.Title + "（" + d.describeWho(l.Ask.Who) + l.Ask.describeSigning() + "，" +
@@ -103,12 +103,12 @@ func (d *Definition) describeLine(l Line) string {
 			textIf(len(d.fieldsAskedAt(l.Name)) > 0 && d.describeSets(l.Name) != "", "，"+d.describeSets(l.Name)) +
 			d.describeUpdates(l.Ask) + "）"
 	case len(l.Side) > 0:
-		return fmt.Sprintf("%d 路同时办理", len(l.Side))
+		return fmt.Sprintf("%d 个分支同时办理", len(l.Side))
 	case l.Each != nil:
-		return d.fieldDisplayName(l.Each.Of) + "里的每个单位同时办理"
+		return d.fieldDisplayName(l.Each.Of) + "中的各单位同时办理"
 	case l.Every != nil:
-		return fmt.Sprintf("每过 %s办一次，共 %d 次", l.Every.Period.Length(), l.Every.Times) +
-			textIf(l.Every.Separate, "，每期各留一份")
+		return fmt.Sprintf("每隔 %s办理一次，共 %d 次", l.Every.Period.Length(), l.Every.Times) +
+			textIf(l.Every.Separate, "，各期分别保存")
 	case l.Show != nil && l.Show.For != nil:
 		return fmt.Sprintf("公示 %s：%s", l.Show.For.Length(), d.describeText(l.Show.Title)) + d.describeObjections(l)
 	case l.Show != nil:
@@ -116,9 +116,9 @@ func (d *Definition) describeLine(l Line) string {
 	case l.Copy != nil:
 		return "抄送" + d.describeWho(l.Copy.Who) + "：" + d.describeText(l.Copy.Why)
 	case l.Wait != nil && l.Wait.For != nil:
-		return fmt.Sprintf("等 %s：%s", l.Wait.For.Length(), l.Wait.Title)
+		return fmt.Sprintf("等待 %s：%s", l.Wait.For.Length(), l.Wait.Title)
 	case l.Wait != nil:
-		return "等到" + d.fieldDisplayName(l.Wait.Until) + textIf(l.Wait.Through, "过完") + "：" + l.Wait.Title
+		return "等待至" + d.fieldDisplayName(l.Wait.Until) + textIf(l.Wait.Through, "当日结束") + "：" + l.Wait.Title
 	case l.Clock != nil:
 		return d.describeClockAct(*l.Clock)
 	case l.Issue != nil:
@@ -130,20 +130,20 @@ func (d *Definition) describeLine(l Line) string {
 	case l.Phase != "":
 		return "转入执行：" + d.describeText(l.Phase)
 	case l.Go == Back:
-		return "变化办完，本件照常执行"
+		return "变更完成，本办件继续执行"
 	case l.Go != "":
 		return "转到" + d.displayName(l.Go)
 	case l.End != nil:
 		return l.End.State.Ending() + "：" + d.describeText(l.End.Text) + textIf(l.End.Letter != nil, "（书面告知）")
 	}
-	return "还没有写"
+	return "尚未设置"
 }
 
 var signWords = map[procedure.Sign]string{
 	procedure.All:     "会签",
-	procedure.Any:     "中的一家",
+	procedure.Any:     "中的任一方",
 	procedure.InTurn:  "依次",
-	procedure.Collect: "各自提意见",
+	procedure.Collect: "分别提出意见",
 }
 
 var typeWords = map[procedure.FieldType]string{
@@ -155,8 +155,8 @@ var typeWords = map[procedure.FieldType]string{
 	procedure.FieldDate:    "日期",
 	procedure.FieldChoice:  "单选",
 	procedure.FieldYes:     "勾选",
-	procedure.FieldUnit:    "一个单位",
-	procedure.FieldUnits:   "几个单位",
+	procedure.FieldUnit:    "单个单位",
+	procedure.FieldUnits:   "多个单位",
 	procedure.FieldChoices: "多选",
 	procedure.FieldID:      "身份证号码",
 	procedure.FieldRows:    "表格",
@@ -179,7 +179,7 @@ func (d *Definition) describeDeadline(s *Stage) string {
 	case len(s.Within) > 0:
 		return d.describePeriods(s.Within) + "内"
 	}
-	return "没有期限"
+	return "不设期限"
 }
 
 func (d *Definition) describePeriods(periods []Period) string {
@@ -226,13 +226,13 @@ func (d *Definition) describeText(text string) string {
 		case d.Line(name) != nil && d.Line(name).Open != nil:
 			name = d.Line(name).Open.Name() + "的结果"
 		case name == Unit:
-			name = "这个单位"
+			name = "当前单位"
 		case name == CaseFiler:
 			name = "发起人"
 		case d.describeDottedName(name) != "":
 			name = d.describeDottedName(name)
 		case name == Round:
-			name = "第几期"
+			name = "期数"
 		}
 		return "〔" + name + "〕"
 	})
@@ -268,13 +268,13 @@ func (d *Definition) describeTest(t Test) string {
 		base := d.fieldDisplayName(t.Share.Of) +
 			textIf(t.Share.Num != t.Share.Den, fmt.Sprintf("的 %d/%d", t.Share.Num, t.Share.Den))
 		if t.Share.Strict {
-			return either("超过", "没有超过") + base
+			return either("超过", "未超过") + base
 		}
-		return either("达到", "不到") + base
+		return either("达到", "未达到") + base
 	case f != nil && f.Type == procedure.FieldYes:
-		return either("勾了", "没有勾")
+		return either("已勾选", "未勾选")
 	case f != nil && f.Type == procedure.FieldChoices:
-		return either("含有"+strings.Join(t.Is, "或"), "不含"+strings.Join(t.Is, "、"))
+		return either("包含"+strings.Join(t.Is, "或"), "不含"+strings.Join(t.Is, "、"))
 	}
 
 	is := slices.Clone(t.Is)
@@ -306,7 +306,7 @@ func (d *Definition) describeAnswers(l Line) []string {
 		case "", Onward:
 			return "下一步"
 		case Back:
-			return "回到原环节"
+			return "返回原环节"
 		}
 		return d.displayName(name)
 	}
@@ -317,7 +317,7 @@ func (d *Definition) describeAnswers(l Line) []string {
 			parts = append(parts, d.describeClockAct(act))
 		}
 		words := strings.Join(append(parts, to(a.Then)), " → ")
-		all = append(all, words+textIf(a.Aside, "，本环节的期限照走")+textIf(a.SkipsForm, "，不用填表"))
+		all = append(all, words+textIf(a.Aside, "，本环节继续计时")+textIf(a.SkipsForm, "，无需填表"))
 	}
 
 	if s.Supplement != nil {
@@ -329,7 +329,7 @@ func (d *Definition) describeAnswers(l Line) []string {
 
 	if s.Silence != "" {
 		all = append(all,
-			d.describeCondition(s.SilenceWhen)+"到期没有答复"+textIf(s.Coauthor, "，视为同意公开")+" → "+to(s.Silence))
+			d.describeCondition(s.SilenceWhen)+"到期未答复"+textIf(s.Coauthor, "，视为同意公开")+" → "+to(s.Silence))
 	}
 	return all
 }
@@ -339,7 +339,7 @@ func (d *Definition) describeAnswers(l Line) []string {
 func (d *Definition) Summarize(w Way) string {
 	d = d.Expand()
 	if clock := d.Clock(w.Overdue); clock != nil {
-		return "拖到「" + clock.Title + "」过了还没有办"
+		return "超过「" + clock.Title + "」仍未办理"
 	}
 
 	var parts []string
@@ -363,23 +363,23 @@ func (d *Definition) Summarize(w Way) string {
 		chosen(step.Form, step.Line)
 		switch s := d.Stage(step.Line); {
 		case step.CutOff:
-			parts = append(parts, "到了最后期限还有没办的")
+			parts = append(parts, "最后期限届满时仍有环节未办理")
 		case step.Answer == procedure.NoAnswer, s == nil && step.Answer == Unopposed:
 		case s == nil && step.Answer == Opposed:
 			parts = append(parts, "公示有异议")
 		case s == nil:
-			parts = append(parts, "另一个事项"+procedure.CaseState(step.Answer).Ending())
+			parts = append(parts, "子办件"+procedure.CaseState(step.Answer).Ending())
 		case step.Answer == procedure.Return:
 			parts = append(parts, s.Title+"退回"+d.displayName(step.ReturnTo))
 		case step.Answer == procedure.Silent:
-			parts = append(parts, s.Title+"没有答复")
+			parts = append(parts, s.Title+"未答复")
 		case step.Answer != s.Answers[0].Answer || s.Anytime:
 			parts = append(parts, s.Title+"「"+strings.TrimSuffix(s.Answer(step.Answer).Label, "…")+"」")
 		}
 	}
 
 	if len(parts) == 0 {
-		parts = []string{"一路顺利"}
+		parts = []string{"正常办理"}
 	}
 	return strings.Join(slices.Compact(parts), "，") + " → " + d.Line(w.End).End.State.Ending()
 }

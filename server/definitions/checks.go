@@ -39,7 +39,7 @@ func checkDefinition(d *flow.Definition, digest string) *checkResult {
 		c.flaws = []flow.Flaw{{
 			Code: "size",
 			Message: fmt.Sprintf(
-				"各条路加起来要办 %d 次，最多能预演 %d 次：请减少答复或定期办理的次数，或者拆成两个事项",
+				"各路径合计需办理 %d 次，超过预演上限 %d 次。请减少答复或定期办理的次数，或拆分为两个事项",
 				c.steps, maxSteps,
 			),
 		}}

@@ -134,11 +134,11 @@ type definitionFileInput struct {
 	Version int `query:"version" minimum:"0" doc:"absent: the draft, or else the version in force"`
 }
 
-var errNoDefinition = procedure.Errorf(procedure.NotFound, "definition.not_found", "本区没有这个事项。")
+var errNoDefinition = procedure.Errorf(procedure.NotFound, "definition.not_found", "本区未找到该事项。")
 
 // errDroppedKeys refuses a draft from a client that has sent it back without the keys which it does not know.
 var errDroppedKeys = procedure.Invalidf("definition.format",
-	"这个事项用了新的格式，这样保存会丢掉答复的含义、补正和文书等设置。请刷新页面再改；用程序保存的，请保留不认识的键。")
+	"本事项采用新格式，本次保存将丢失答复含义、补正和文书等设置。请刷新页面后修改；通过程序保存的，请保留无法识别的键。")
 
 // loadedDefinition is a stored definition with its current text: the draft, or else the version in force.
 type loadedDefinition struct {
@@ -247,7 +247,7 @@ func (s *Service) listDefinitions(ctx context.Context, in *definitionListInput) 
 		list.Templates = append(list.Templates, TemplateRow{
 			Template: name,
 			Name:     t.Name,
-			Summary:  cmp.Or(t.Summary, "从这里开始设计自己的事项。"),
+			Summary:  cmp.Or(t.Summary, "以此为基础设计自定义事项。"),
 			Stages:   t.Procedure().Decides,
 		})
 	}
@@ -348,7 +348,7 @@ func (s *Service) createDefinition(
 ) (*rest.Reply[DefinitionView], error) {
 	district := access.From(ctx).District
 	if district == "" {
-		return nil, procedure.Conflictf("definition.no_district", "事项是一个区的：请由那个区的系统管理员来设计。")
+		return nil, procedure.Conflictf("definition.no_district", "事项按区管理，请由所属区的系统管理员设计。")
 	}
 
 	text, err := s.chooseTemplate(ctx, district, in.Body.Template, in.Body.Format)
@@ -362,7 +362,7 @@ func (s *Service) createDefinition(
 	}
 
 	if text == nil {
-		return nil, procedure.Invalidf("definition.template", "请选择一个模板，或者一个文件。")
+		return nil, procedure.Invalidf("definition.template", "请选择模板或文件。")
 	}
 	if flow.Template(text.Template) == nil {
 		text.Template = ""
@@ -373,7 +373,7 @@ func (s *Service) createDefinition(
 		return nil, err
 	}
 	if len(all) >= maxDefinitions {
-		return nil, procedure.Conflictf("definition.many", "一个区最多 %d 个自己设计的事项。", maxDefinitions)
+		return nil, procedure.Conflictf("definition.many", "每个区最多可设置 %d 个自定义事项。", maxDefinitions)
 	}
 
 	if in.Body.File == "" && in.Body.Bytes == nil { // a file creates no posts

@@ -15,11 +15,11 @@ func parseDefinitionFile(text string, saved []byte) (*flow.Definition, error) {
 		return flow.Read([]byte(text))
 	}
 	if text != "" {
-		return nil, procedure.Invalidf("definition.unreadable", "file 和 bytes 只能给一个。")
+		return nil, procedure.Invalidf("definition.unreadable", "file 和 bytes 仅可提供一项。")
 	}
 	if bytes.HasPrefix(saved, []byte("PK\x03\x04")) || bytes.HasPrefix(saved, []byte("\xd0\xcf\x11\xe0")) {
 		return nil, procedure.Invalidf("definition.unreadable",
-			"这是 Word、Excel 或者压缩文件。请选择从「事项设计」导出的文件，或者另存为纯文本。")
+			"不支持 Word、Excel 或压缩文件。请选择从「事项设计」导出的文件，或另存为纯文本。")
 	}
 	text, _ = table.Decode(saved) // Read names the line of what could not be decoded
 	return flow.Read([]byte(text))

@@ -43,7 +43,7 @@ func (s *Service) checkLinkedProcedures(
 			flaws = append(flaws, flow.Flaw{
 				Code:    "order.open",
 				Line:    l.Name,
-				Message: "要发起的事项须是本区在用的另一个事项",
+				Message: "所发起的事项须为本区在用的其他事项",
 			})
 			continue
 		}
@@ -106,7 +106,7 @@ func (s *Service) findBrokenParents(
 				flaws = append(flaws, flow.Flaw{
 					Code: "open.parent",
 					Message: fmt.Sprintf(
-						"「%[1]s」会发起本事项，这样改了就发起不了（%[2]s）。请先发布一个新旧都能用的版本（新栏目可以不填，旧栏目和选项留着），改好「%[1]s」再改这里；或者先停用「%[1]s」",
+						"修改后，「%[1]s」将无法发起本事项（%[2]s）。请先发布兼容版本（新字段设为选填，保留原字段和选项），待「%[1]s」调整后再修改本事项；或先停用「%[1]s」",
 						parent.inForce.Name, found[1][i].Message),
 				})
 			}
@@ -174,13 +174,13 @@ func (s *Service) checkChildStep(
 		flaws = append(flaws, flow.Flaw{
 			Code:    "order.open",
 			Line:    l.Name,
-			Message: fmt.Sprintf("这样带过去，「%s」不会受理：%s", child.Name, refusals[0]),
+			Message: fmt.Sprintf("按当前带入设置，「%s」将无法受理：%s", child.Name, refusals[0]),
 		})
 	default:
 		warnings = append(warnings, flow.Flaw{
 			Code:    "open.choices",
 			Line:    l.Name,
-			Message: fmt.Sprintf("选了某些选项时，「%s」不会受理：%s", child.Name, refusals[0]),
+			Message: fmt.Sprintf("选择部分选项时，「%s」将无法受理：%s", child.Name, refusals[0]),
 		})
 	}
 

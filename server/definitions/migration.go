@@ -105,7 +105,7 @@ func (s *Service) getMigration(ctx context.Context, in *rest.KindPath) (*rest.Re
 // codeDeferred is the code of a refusal whose reason will pass.
 const codeDeferred = "migrate.deferred"
 
-var errNewerVersion = procedure.Conflictf("migrate.version", "这个事项又发布了新的版本，请刷新以后重新选择。")
+var errNewerVersion = procedure.Conflictf("migrate.version", "本事项已发布新版本，请刷新后重新选择。")
 
 // orderMigration stores an order to move running cases to the version in force; continueMigration moves them. Where an
 // administrator, an operator and an auditor have been appointed, the order is only proposed to a second person.
@@ -135,11 +135,11 @@ func (s *Service) orderMigration(
 
 	switch {
 	case migration.Reason == "":
-		return nil, procedure.Invalidf("reason.required", "请写明为什么要改按新版办理。")
+		return nil, procedure.Invalidf("reason.required", "请写明改按新版办理的理由。")
 	case in.Body.Version != definition.Version:
 		return nil, errNewerVersion
 	case last.State == record.MigrationProposed || last.State == record.MigrationRunning:
-		return nil, procedure.Conflictf("migrate.busy", "上一批还在等复核或者还没有改完，请先处理那一批。")
+		return nil, procedure.Conflictf("migrate.busy", "上一批尚待复核或未调整完毕，请先处理。")
 	}
 
 	running, err := s.Definitions.RunningCases(ctx, definition.Kind)
@@ -151,10 +151,10 @@ func (s *Service) orderMigration(
 	for _, number := range numbers {
 		c := record.MigrationCase{Case: number}
 		if len(number) > 60 || strings.ContainsRune(number, 0) {
-			return nil, procedure.Invalidf("migrate.case", "办件编号不对。")
+			return nil, procedure.Invalidf("migrate.case", "办件编号有误。")
 		}
 		if !slices.ContainsFunc(running, func(o record.Case) bool { return o.Number == number }) {
-			c.Refusal = "不是这个事项在办的办件，可能已经结束"
+			c.Refusal = "该办件不是本事项的在办件，可能已结束"
 		}
 		migration.Cases = append(migration.Cases, c)
 	}
@@ -168,7 +168,7 @@ func (s *Service) orderMigration(
 		return nil, err
 	}
 
-	what := "在办的改按第 %d 版办理"
+	what := "在办件改按第 %d 版办理"
 	if second && !isOnlyStandard { // the approving posts are the second person of a new standard
 		migration.State, what = record.MigrationProposed, "提请"+what
 	}
@@ -186,7 +186,7 @@ func (s *Service) orderMigration(
 	}
 
 	if migration.NewReaders {
-		entry.Changes = append(entry.Changes, record.AuditChange{Name: "保密栏目", After: "同意新的办理人查看"})
+		entry.Changes = append(entry.Changes, record.AuditChange{Name: "保密字段", After: "同意新的办理人查看"})
 	}
 	return s.migrationView(ctx, migration), s.Definitions.SaveMigration(ctx, migration, entry)
 }
@@ -205,16 +205,16 @@ func (s *Service) reviewMigration(
 	withdraws := s.isWaiting(m) && !in.Body.Agree
 	switch {
 	case m.ID != in.Body.ID || (m.State != record.MigrationProposed && !withdraws):
-		return nil, procedure.Conflictf("definition.unproposed", "这一批已经不在等复核，请刷新以后再看。")
+		return nil, procedure.Conflictf("definition.unproposed", "本批次已不处于待复核状态，请刷新后查看。")
 	case !in.Body.Agree:
 		m.State, m.Declined = record.MigrationDeclined, strings.TrimSpace(in.Body.Reason)
 		if m.Declined == "" {
-			return nil, procedure.Invalidf("reason.required", "请写明为什么不同意。")
+			return nil, procedure.Invalidf("reason.required", "请写明不同意的理由。")
 		}
 		if withdraws {
-			m.Refuse("已经撤回："+m.Declined, func(record.MigrationCase) bool { return true })
+			m.Refuse("已撤回："+m.Declined, func(record.MigrationCase) bool { return true })
 		}
-		entry := d.auditEntry(fmt.Sprintf("不同意在办的改按第 %d 版办理", m.Version))
+		entry := d.auditEntry(fmt.Sprintf("不同意在办件改按第 %d 版办理", m.Version))
 		entry.Changes = []record.AuditChange{{Name: "理由", After: m.Declined}}
 		return s.migrationView(ctx, m), s.Definitions.SaveMigration(ctx, m, entry)
 	case m.By.User == who.User.ID:
@@ -230,7 +230,7 @@ func (s *Service) reviewMigration(
 	}
 	m.State, m.Confirmed = record.MigrationRunning, who.User.Name
 	return s.migrationView(ctx, m), s.Definitions.SaveMigration(ctx, m,
-		d.auditEntry(fmt.Sprintf("同意在办的改按第 %d 版办理", m.Version)))
+		d.auditEntry(fmt.Sprintf("同意在办件改按第 %d 版办理", m.Version)))
 }
 
 // continueMigration moves the next casesPerRequest cases of a running migration and saves the progress. No
@@ -337,14 +337,14 @@ func (s *Service) submitMigration(
 		return cmd, procedure.Conflictf(codeDeferred, "%s", t.Refusal)
 	case t.Refusal != "":
 	case len(t.readers) > 0 && !m.NewReaders:
-		t.Refusal = "按新版，保密栏目会让更多的人看到，这一批没有同意：" + strings.Join(t.readers, "；")
+		t.Refusal = "新版扩大了保密字段的查看范围，本批次未对此确认：" + strings.Join(t.readers, "；")
 	case t.standard != nil && approval != nil:
 		cmd.Fields = t.rerated.Form
 		if err := s.addStandard(ctx, &t, *approval, m.From); err != nil {
 			return cmd, err
 		}
 	case t.rerated.IsAffected():
-		t.Refusal = "新版调整了标准，这一批没有写明从哪一天起执行"
+		t.Refusal = "新版调整了标准，但本批次未填写执行日期"
 	}
 
 	if t.Refusal != "" {

@@ -182,10 +182,10 @@ func (s *Service) refitCase(ctx context.Context, number string, version int) (t 
 
 	switch {
 	case t.kase.ClosedAt != nil:
-		t.Refusal = "本件已经结束"
+		t.Refusal = "本办件已结束"
 		return t, nil
 	case t.kase.Version >= version:
-		t.Refusal = fmt.Sprintf("本件已经按第 %d 版办理", t.kase.Version)
+		t.Refusal = fmt.Sprintf("本办件已按第 %d 版办理", t.kase.Version)
 		return t, nil
 	}
 
@@ -213,7 +213,7 @@ func (s *Service) refitCase(ctx context.Context, number string, version int) (t 
 	t.fit, err = next.Refit(ctx, s.Cases.FormReads, old, form, t.filer(), s.Clock.Now())
 	t.Refusal = t.fit.Refusal
 	if procedure.AsError(err) != nil {
-		t.Refusal = "已填的表格和新版的栏目对不上"
+		t.Refusal = "已填表单与新版字段不匹配"
 		return t, nil
 	}
 
@@ -228,7 +228,7 @@ func (s *Service) dryRunMigration(ctx context.Context, number string, version in
 	}
 
 	if t.standard != nil && t.kase.Correction != nil {
-		t.Refusal = "本件有一项更正在等确认，办完以后才能改"
+		t.Refusal = "本办件有一项更正待确认，处理后方可调整"
 		t.isBusy = true
 		return t, nil
 	}
@@ -240,7 +240,7 @@ func (s *Service) dryRunMigration(ctx context.Context, number string, version in
 	defer cancel()
 
 	if t.at, err = s.Cases.Engine.Position(asking, number); err != nil || t.at.Version != t.kase.Version {
-		t.Refusal = "流程引擎没有答复本件办到了哪里，请稍后再试"
+		t.Refusal = "流程引擎未返回本办件的进度，请稍后重试"
 		t.isUnanswered = true
 		return t, ctx.Err()
 	}

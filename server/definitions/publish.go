@@ -171,10 +171,10 @@ func (s *Service) collectFindings(ctx context.Context, d loadedDefinition) (find
 		case p.Name == d.text.Name && !isApart:
 			found.flaws = append(found.flaws, flow.Flaw{
 				Code:    "name.taken",
-				Message: fmt.Sprintf("已经有一个事项叫「%s」，请换一个名称", p.Name),
+				Message: fmt.Sprintf("已存在名为「%s」的事项，请更换名称", p.Name),
 			})
 		case p.Prefix == d.text.Prefix:
-			advice := fmt.Sprintf("编号前缀 %s 本区的「%s」已经在用，请换一个，比如 %s",
+			advice := fmt.Sprintf("编号前缀 %s 已被本区的「%s」使用，请更换，如 %s",
 				p.Prefix, p.Name, s.findFreePrefix(d.District, p.Prefix))
 			found.flaws = append(found.flaws, flow.Flaw{Code: "name.taken", Message: advice})
 		}
@@ -198,7 +198,7 @@ func (s *Service) rehearseDraft(
 	ctx context.Context, d loadedDefinition, within time.Duration,
 ) (RehearsalProgress, error) {
 	if d.Draft == nil {
-		return RehearsalProgress{}, procedure.Conflictf("definition.unchanged", "没有要发布的修改。")
+		return RehearsalProgress{}, procedure.Conflictf("definition.unchanged", "暂无待发布的修改。")
 	}
 
 	found, err := s.collectFindings(ctx, d)
@@ -206,7 +206,7 @@ func (s *Service) rehearseDraft(
 		return RehearsalProgress{}, err
 	}
 	if flaws := found.flaws; len(flaws) > 0 {
-		return RehearsalProgress{}, procedure.Invalidf("definition.flawed", "还有 %d 处问题，不能发布。%s",
+		return RehearsalProgress{}, procedure.Invalidf("definition.flawed", "尚有 %d 处问题，无法发布。%s",
 			len(flaws), procedure.FullStop(flaws[0].Message))
 	}
 
@@ -246,7 +246,7 @@ func (s *Service) requireRehearsedDraft(ctx context.Context, d loadedDefinition)
 	progress, err := s.rehearseDraft(ctx, d, rest.RequestTimeout)
 	if err == nil && !progress.Finished {
 		return procedure.Conflictf("definition.rehearsing",
-			"还在预演：共 %d 条路，已走完 %d 条。预演不会中断，请稍后再提交一次。", progress.Total, progress.Done)
+			"正在预演：共 %d 条路径，已完成 %d 条。预演将继续进行，请稍后重新提交。", progress.Total, progress.Done)
 	}
 	return err
 }
@@ -304,7 +304,7 @@ func (s *Service) putInForce(
 func (d loadedDefinition) checkConfirmer(who *access.Principal) error {
 	switch {
 	case d.Proposer == "":
-		return procedure.Conflictf("definition.unproposed", "没有等待复核的修改。")
+		return procedure.Conflictf("definition.unproposed", "暂无待复核的修改。")
 	case d.Proposer == who.User.ID || !who.Has(access.Reviewers...):
 		return procedure.Errorf(procedure.Forbidden, "definition.same_person", "须由另一位系统管理员或运行监控复核。")
 	}
@@ -337,7 +337,7 @@ func (s *Service) reviewDefinition(
 	d.ProposerName = ""
 	d.Declined = strings.TrimSpace(in.Body.Reason)
 	if d.Declined == "" {
-		return nil, procedure.Invalidf("reason.required", "请写明为什么不同意。")
+		return nil, procedure.Invalidf("reason.required", "请写明不同意的理由。")
 	}
 
 	entry := d.auditEntry("不同意发布事项")
@@ -354,7 +354,7 @@ func (s *Service) retireDefinition(
 		return nil, err
 	}
 	if d.Version == 0 {
-		return nil, procedure.Conflictf("definition.unpublished", "这个事项还没有发布。")
+		return nil, procedure.Conflictf("definition.unpublished", "本事项尚未发布。")
 	}
 	what := "恢复事项"
 	if d.Retired = in.Body.Retired; d.Retired {

@@ -185,12 +185,12 @@ func (s *Service) confirmStandard(
 	own := acting.findOwnApprovals(access.From(ctx), m)
 	if m.ID != in.Body.ID || len(own) == 0 {
 		return nil, procedure.Errorf(procedure.NotFound, "standard.unasked",
-			"没有等您确认的新标准，可能已经有人办了或者撤回了。请刷新以后再看。")
+			"暂无待您确认的新标准，可能已由他人处理或已撤回。请刷新后查看。")
 	}
 
 	reason := strings.TrimSpace(in.Body.Reason)
 	if !in.Body.Agree && reason == "" {
-		return nil, procedure.Invalidf("reason.required", "请写明为什么不同意。")
+		return nil, procedure.Invalidf("reason.required", "请写明不同意的理由。")
 	}
 	entry := s.standardAuditEntry(m, procedure.StandardStep, record.AuditChange{
 		Name:  "标准",
@@ -232,7 +232,7 @@ func (s *Service) requireOtherThanAuthor(ctx context.Context, m record.Migration
 	isOwn := func(v record.DefinitionVersion) bool { return v.Version == m.Version && v.By == by.Name }
 	hasPublished := access.From(ctx).Has(procedure.Admin) && slices.ContainsFunc(versions, isOwn)
 	if hasPublished || by.User == m.By.User || by.For == m.By.User {
-		return procedure.Errorf(procedure.Forbidden, "standard.author", "新标准是您填的，须由这个岗位的另一个人确认。")
+		return procedure.Errorf(procedure.Forbidden, "standard.author", "新标准由您填写，须由本岗位的其他人员确认。")
 	}
 	step := access.Step{Title: procedure.StandardStep, Unit: by.Unit, Strictness: access.RefuseNever}
 	return s.Access.RequireTwoPeople(ctx, step, record.Act{User: m.By.User})
@@ -250,14 +250,14 @@ func (s *Service) settleArrears(
 	isNamed := func(a record.OpenArrear) bool { return slices.Contains(in.Body.Arrears, arrearID(a)) }
 	settled := slicex.Filter(acting.listOwnArrears(access.From(ctx), m), isNamed)
 	if len(settled) != len(in.Body.Arrears) {
-		return nil, procedure.Errorf(procedure.NotFound, "standard.arrears", "补发清单已经有变化，请刷新以后再看。")
+		return nil, procedure.Errorf(procedure.NotFound, "standard.arrears", "补发清单已变更，请刷新后查看。")
 	}
 
 	note := strings.TrimSpace(in.Body.Note)
 	if note == "" {
-		return nil, procedure.Invalidf("settlement.note", "请写明付款的日期和凭证号；不用付的，写明原因。")
+		return nil, procedure.Invalidf("settlement.note", "请写明付款日期和凭证号；无需付款的，请写明原因。")
 	}
-	entry := s.standardAuditEntry(m, "登记差额已经结清", record.AuditChange{Name: "办理情况", After: note})
+	entry := s.standardAuditEntry(m, "登记差额已结清", record.AuditChange{Name: "办理情况", After: note})
 	for _, a := range settled {
 		entry.Changes = append(entry.Changes, record.AuditChange{Name: a.Case, After: a.Describe()})
 	}

@@ -93,9 +93,9 @@ func (s *Service) findOldStandardDuty(ctx context.Context, p procedure.Procedure
 
 	d := awaited.Duty{
 		Key:        fmt.Sprintf("old-standard/%s/%d/%s", p.Kind, slices.Max(old), m.ID),
-		Title:      "让在办的按新标准执行",
+		Title:      "在办件按新标准执行",
 		Matter:     p.Name,
-		Note:       fmt.Sprintf("%d 件仍按原来的标准", len(left)),
+		Note:       fmt.Sprintf("%d 件仍按原标准执行", len(left)),
 		Page:       "/definitions/" + string(p.Kind),
 		Since:      versions[slices.Max(old)].At,
 		Unreported: true, // only its holders hear of it: it is neither escalated nor listed as an incident

@@ -29,7 +29,7 @@ func (s *Service) addEndedCases(ctx context.Context, m *record.Migration) error 
 		entry := record.MigrationCase{Case: c.Number}
 		switch {
 		case procedure.AsError(err) != nil:
-			entry.Refusal = "本件已经结束，差额算不出来，请发放的岗位自己核对"
+			entry.Refusal = "本办件已结束，无法计算差额，请发放岗位自行核对"
 		case err != nil:
 			return err
 		case len(arrears) == 0:
@@ -115,5 +115,5 @@ func describeEnd(c record.Case) string {
 	if c.ClosedAt == nil {
 		return ""
 	}
-	return "。本件已于" + procedure.WithoutWeekdays(calendar.DateOf(*c.ClosedAt).Long()) + "结束，请核实由谁领取"
+	return "。本办件已于" + procedure.WithoutWeekdays(calendar.DateOf(*c.ClosedAt).Long()) + "结束，请核实领取人"
 }

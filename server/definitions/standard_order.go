@@ -27,7 +27,7 @@ func (s *Service) askApprovers(ctx context.Context, m *record.Migration) (isOnly
 	}
 	if m.From.Before(s.today().AddMonths(-60)) || m.From.After(s.today().AddMonths(12)) {
 		return false, procedure.Invalidf("standard.day",
-			"新标准的执行日期最早是 5 年以前，最晚是 1 年以后，请核对年份。")
+			"新标准的执行日期须在过去 5 年至未来 1 年之间，请核对年份。")
 	}
 
 	isOnlyStandard = true
@@ -181,7 +181,7 @@ func (s *Service) applyStandard(
 		c.TriedAt = 0
 		arrears, err := s.findEndedArrears(ctx, m, &migrationTrial{kase: kase}, m.ApprovalOf(c.Case).Post)
 		if err == nil {
-			*c = record.MigrationCase{Case: c.Case, Ended: true, Refusal: "本件已经结束，有差额的已列入补发清单"}
+			*c = record.MigrationCase{Case: c.Case, Ended: true, Refusal: "本办件已结束，有差额的已列入补发清单"}
 		}
 		return arrears, err
 	}

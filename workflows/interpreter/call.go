@@ -22,7 +22,7 @@ func (c flowCase) callSystem(line flow.Line) {
 		first := c.StartSystemCall(request, reached)
 		c.Await(procedure.Waiting{
 			What:    procedure.WaitCall,
-			For:     "发给「" + request.Connection + "」的结果",
+			For:     "发送至「" + request.Connection + "」的结果",
 			Court:   procedure.Time,
 			Outside: true,
 		}, func() bool { return first.Ended || c.isLaneCancelled() })

@@ -41,7 +41,7 @@ func (c flowCase) followCorrection(made procedure.Correction) {
 	isCorrected := func(name string) bool { return slices.Contains(made.Fields, name) }
 	rerouted := slices.ContainsFunc(c.flow.RoutingFields(), isCorrected)
 	if rerouted || made.Rework != nil {
-		c.LeaveLead("本件作了更正")
+		c.LeaveLead("本办件已更正")
 	}
 
 	var before flow.Facts

@@ -134,7 +134,7 @@ func (c flowCase) limitClock(clock *caserun.Clock, until flow.Value) {
 	}
 	rule := calendar.Within(calendar.Period{N: calendar.DateOf(anchor).DaysUntil(day), Unit: calendar.Day})
 	rule.Roll = calendar.None
-	c.Deadlines().RedateFrom(clock, "最迟的日期", anchor, rule)
+	c.Deadlines().RedateFrom(clock, "截止日期", anchor, rule)
 }
 
 // watchClock has a clock's consequences applied when it expires: a copy to a supervisor (督办), or the

@@ -27,7 +27,7 @@ func (c flowCase) runChildCase(line flow.Line, values flow.Values) flow.Result {
 		if o.Within != nil {
 			stage.Within = new(c.RegisterSpan(*o.Within))
 		}
-		if !c.askToFile(stage, &sub, c.period, o.Name()+"没有发起，本件没有结论") {
+		if !c.askToFile(stage, &sub, c.period, o.Name()+"未发起，本办件未形成结论") {
 			return over
 		}
 	}
@@ -54,9 +54,9 @@ func (c flowCase) runChildCase(line flow.Line, values flow.Values) flow.Result {
 			if answer, decided := flow.Decision(*child.Outcome); decided {
 				return flow.Result{Answer: procedure.Answer(answer), Learnt: c.voteFigures(line, child)}
 			}
-			failure = child.Title() + "没有结论就结束了：" + child.Outcome.Ending()
+			failure = child.Title() + "已结束，未形成结论：" + child.Outcome.Ending()
 			if v := child.Outcome.Vote; v != nil && v.Void {
-				failure = child.Title() + "没有结论就结束了：" + child.Outcome.Result
+				failure = child.Title() + "已结束，未形成结论：" + child.Outcome.Result
 			}
 		}
 
@@ -64,7 +64,7 @@ func (c flowCase) runChildCase(line flow.Line, values flow.Values) flow.Result {
 			return over
 		}
 
-		stage, givesUp := c.flow.FailureStage(name), "不再发起，本件没有结论"
+		stage, givesUp := c.flow.FailureStage(name), "不再发起，本办件未形成结论"
 		if o.Who == nil {
 			givesUp = c.Filing().ApplicantWord() + givesUp
 			// If a service account filed the case, the stage keeps its seat, the first post that may start the

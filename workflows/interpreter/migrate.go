@@ -48,7 +48,7 @@ func (c flowCase) migrateTo(cmd procedure.Command) error {
 	to := cmd.Migrating
 	if json.Unmarshal(to.Text, &next) != nil || !flow.IsReadableFormat(next.Format) ||
 		json.Unmarshal(to.Form, &form) != nil {
-		return procedure.Errorf(procedure.Conflict, "migrate.format", "流程引擎还读不了第 %d 版，请升级完成以后再试。",
+		return procedure.Errorf(procedure.Conflict, "migrate.format", "流程引擎暂无法读取第 %d 版，请在升级完成后重试。",
 			to.To)
 	}
 

@@ -24,7 +24,7 @@ func (c flowCase) followSupplement(line flow.Line, values flow.Values) {
 		case isHeldForSupplement(clock):
 			c.Deadlines().Resume(def.Name)
 			if c.flow.WasIncomplete(values) {
-				c.Deadlines().RedateFrom(clock, "补正以后重新起算", c.Now(), clock.Deadline().Rule)
+				c.Deadlines().RedateFrom(clock, "补正后重新起算", c.Now(), clock.Deadline().Rule)
 			}
 		}
 	}

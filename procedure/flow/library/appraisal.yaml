@@ -3,7 +3,7 @@
 format: 6
 name: 述职评议
 summary: 社区党组织书记每年就抓基层党建述职，接受街道和党员群众两方面评议，按问题清单整改。
-duration: 到反馈约 1 个半月，整改不超过 6 个月
+duration: 发起至反馈约 1 个半月，整改不超过 6 个月
 prepare: [述职的重点, 街道述职会的日期, 测评表和各方面的权重]
 prefix: SZ
 starts: [street.party]
@@ -15,7 +15,7 @@ form:
   - {name: year, title: 评议年度, type: text, most: 10, help: 如：2026年度}
   - {name: places, title: 哪些社区的书记述职, type: units, level: community}
   - {name: topics, title: 述职重点, type: long, help: 如：上年的问题是否整改、承诺是否兑现、三个清单的进展}
-  - {name: day, title: 述职会日期, type: date, ahead: {n: 15, unit: day}, help: 本区设定：提前 15 日，留出写报告和审阅的时间}
+  - {name: day, title: 述职会日期, type: date, ahead: {n: 15, unit: day}, help: 本区设定：提前 15 日，预留撰写报告和审阅的时间}
   - {name: place, title: 述职会的钟点和地点, type: text}
 order:
   - name: preparation # the meeting goes on when all have reported, or at the cut-off
@@ -42,13 +42,13 @@ order:
                     who: &party {role: street.party, at: initiator}
                     within: [{n: 3, unit: workday}]
                     basis: {text: 本区设定：3 个工作日, tag: D}
-                    answers: [{answer: agree, label: 报告可用，安排述职, means: consent, said: 审阅通过}]
+                    answers: [{answer: agree, label: 审阅通过，安排述职, means: consent, said: 审阅通过}]
                     back: [write]
                 - name: home
                   ask:
                     title: 向党员群众述职
                     segment: 述职
-                    does: 向党员和居民代表述职，把无记名测评表封好交街道
+                    does: 向党员和居民代表述职，将无记名测评表密封报送街道
                     who: *secretary
                     due: day
                     basis: {text: 本区设定：既向上级述职，也向党员群众述职, tag: D}
@@ -56,7 +56,7 @@ order:
           - {name: all_reported, go: until_meeting}
       - do:
           - {name: until_day, wait: {title: 街道述职会, until: day, basis: &notified {text: 本区设定：按通知的日期, tag: D}}}
-          - {name: cut_off, wait: {title: 各社区述职的最后期限, for: {n: 1, unit: workday}, basis: {text: 本区设定：会后 1 个工作日仍没有述职的不再等, tag: D}}}
+          - {name: cut_off, wait: {title: 各社区述职的最后期限, for: {n: 1, unit: workday}, basis: {text: 本区设定：会后 1 个工作日仍未述职的，不再等待, tag: D}}}
           - {name: too_late, go: until_meeting}
   - {name: until_meeting, wait: {title: 街道述职会, until: day, basis: *notified}}
   - name: meeting
@@ -69,7 +69,7 @@ order:
       basis: {text: 本区设定：会后 3 个工作日；测评无记名，权重和最少票数由本区规定, tag: D}
       answers:
         - {answer: done, label: 测评有效，上传会议记录，提请定等次, means: done, said: 测评有效, attachment: true}
-        - {answer: few, label: 测评票不够，组织补测, means: done, said: 补测, opinion: true, then: meeting}
+        - {answer: few, label: 测评票不足，组织补测, means: done, said: 补测, opinion: true, then: meeting}
   - name: after
     each:
       of: places
@@ -92,7 +92,7 @@ order:
           ask:
             title: 区级备案
             segment: 评议
-            does: 备案，需要时抽查
+            does: 予以备案，必要时抽查
             who: *organisation
             within: [{n: 5, unit: workday}]
             basis: {text: 本区设定：5 个工作日内备案和抽查, tag: D}
@@ -134,7 +134,7 @@ order:
           ask:
             title: 继续整改
             segment: 整改
-            does: 改好核实时指出的问题
+            does: 整改核实中指出的问题
             who: *secretary
             within: [{n: 30, unit: day}]
             basis: {text: 本区设定：30 日, tag: D}
@@ -150,12 +150,12 @@ order:
             answers:
               - {answer: agree, label: 整改到位, means: consent, said: 整改到位}
               - {answer: carry, label: 属于长期问题，列入下年述职, means: done, said: 列入下年述职, opinion: true}
-              - {answer: object, label: 没有到位，继续整改, means: return, said: 继续整改, opinion: true, danger: true, then: mend_again}
+              - {answer: object, label: 整改不到位，继续整改, means: return, said: 继续整改, opinion: true, danger: true, then: mend_again}
   - name: archive
     ask:
       title: 归档
       segment: 整改
-      does: 把报告、测评汇总和整改材料归档
+      does: 将报告、测评汇总和整改材料归档
       who: *party
       within: [{n: 10, unit: workday}]
       basis: *ten

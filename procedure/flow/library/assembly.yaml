@@ -2,8 +2,8 @@
 format: 6
 name: 首次业主大会
 summary: 小区成立业主大会：街道组建筹备组，公告筹备事项，业主表决规约、选举业委会，再备案。
-duration: 筹备组成立后 6 个月内开会
-prepare: [业主或者建设单位的书面申请, 房屋交付情况和业主清册, 筹备组人选须先有账号，并任“筹备组成员”]
+duration: 筹备组成立后 6 个月内召开会议
+prepare: [业主或建设单位的书面申请, 房屋交付情况和业主清册, 筹备组人选须已开通账号，并担任“筹备组成员”]
 prefix: YZ
 starts: [community.director]
 title: "首次业主大会：{estate}"
@@ -15,15 +15,15 @@ form:
   - {name: built, title: 建筑物总面积, type: number, places: 2, unit: 平方米, least: 1}
   - {name: delivered, title: 已交付的专有部分面积, type: number, places: 2, unit: 平方米, least: 1, within: built}
   - {name: petition, title: 书面申请, type: file, only: [constitute, draft]}
-  - {name: arrangement, title: 会议的地点和形式, type: text, most: 200, at: draft, help: 会公开。不要写日期：投票的起止日期由随后的表决公告写明}
-  - {name: slate, title: 业委会候选人, type: long, most: 200, at: draft, help: 会公开，也印在表决票上。只写姓名和楼栋}
+  - {name: arrangement, title: 会议的地点和形式, type: text, most: 200, at: draft, help: 此项将公开。请勿填写日期，投票起止日期由后续表决公告载明}
+  - {name: slate, title: 业委会候选人, type: long, most: 200, at: draft, help: 此项将公开并印于表决票，仅填写姓名和楼栋}
   - {name: drafts, title: 管理规约、议事规则和选举办法的草案, type: file, at: draft}
 clocks:
   - name: preparation
     title: 筹备期限
     within: [{n: 6, unit: month}]
     basis: &six {text: 地方物业管理规定（78911.com.cn 所载）：筹备组成立后 6 个月内开会。各地不同，请按本地规定调整, tag: X}
-    late: {who: {role: street.head, at: streets}, why: 筹备期满，首次业主大会还没有开成}
+    late: {who: {role: street.head, at: streets}, why: 筹备期满，首次业主大会尚未召开}
 order:
   - name: constitute
     ask:
@@ -40,7 +40,7 @@ order:
           said: 筹备组已成立
           names: {as: group, role: own.community.筹备组成员, least: 2, people: 9, title: 筹备组}
           clocks: [{do: start, clock: preparation}]
-        - {answer: refuse, label: 还不符合成立条件, means: refusal, opinion: true, danger: true, then: refused}
+        - {answer: refuse, label: 尚不符合成立条件, means: refusal, opinion: true, danger: true, then: refused}
   - {name: announced, show: {title: "{estate}业主大会筹备组成立公告", text: "{estate}首次业主大会会议筹备组已经成立，成员：{group}。", signed: "{case.handler}"}}
   - name: draft
     ask:
@@ -53,12 +53,12 @@ order:
       basis: *six
       answers:
         - {answer: submit, label: 交筹备组表决, means: done, said: 已起草}
-        - {answer: drop, label: 筹备不下去，报街道, means: done, said: 报街道, opinion: true, skips_form: true, then: setback}
+        - {answer: drop, label: 无法继续筹备，报街道, means: done, said: 报街道, opinion: true, skips_form: true, then: setback}
   - name: adopt
     ask:
       title: 筹备组表决
       segment: 筹备
-      does: 对草案和候选人名单表态
+      does: 对草案和候选人名单进行表决
       who: *group
       sign: quorum
       quorum: {share: {num: 1, den: 2, strict: true}}
@@ -70,7 +70,7 @@ order:
   - name: posted
     show:
       title: "{estate}首次业主大会会议公告"
-      text: "会议的地点和形式：{arrangement}。投票的起止日期见随后发布的表决公告。会议表决管理规约和议事规则，选举业主委员会。候选人：{slate}。草案和业主清册在小区内张贴，有不同意见的，请在公告期内提出。"
+      text: "会议的地点和形式：{arrangement}。投票的起止日期见随后发布的表决公告。会议表决管理规约和议事规则，选举业主委员会。候选人：{slate}。草案和业主清册在小区内张贴，如有异议，请在公告期内提出。"
       for: {n: 15, unit: day, fixed: true}
       basis: {text: 业主大会和业主委员会指导规则、物业管理条例第十四条：会议召开 15 日以前公告, tag: T}
       signed: 业主大会筹备组
@@ -130,12 +130,12 @@ order:
     ask:
       title: 街道研究下一步
       segment: 筹备
-      does: 就没有开成或者未获通过的会议，决定是否继续筹备
+      does: 就未能召开或未获通过的会议，决定是否继续筹备
       who: *office
       within: [{n: 10, unit: workday}]
       basis: {text: 模板建议：10 个工作日, tag: D}
       answers:
         - {answer: again, label: 继续筹备, means: done, opinion: true, then: draft}
         - {answer: dissolve, label: 解散筹备组, means: refusal, opinion: true, danger: true}
-  - {name: dissolved, end: {state: rejected, text: 业主大会没有成立，筹备组已解散}}
-  - {name: refused, end: {state: refused, text: 还不符合成立业主大会的条件}}
+  - {name: dissolved, end: {state: rejected, text: 业主大会未成立，筹备组已解散}}
+  - {name: refused, end: {state: refused, text: 尚不符合成立业主大会的条件}}

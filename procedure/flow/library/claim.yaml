@@ -3,7 +3,7 @@ format: 9
 name: 街道经费报销
 summary: 街道的工作人员凭票据报销。
 duration: 约 2 周
-prepare: [每张票据的日期、用途和金额, 票据的照片或者扫描件, 收款人的账号]
+prepare: [每张票据的日期、用途和金额, 票据的照片或扫描件, 收款人的账号]
 prefix: BX
 starts: [staff.street]
 title: "经费报销：{purpose}"

@@ -2,8 +2,8 @@
 # the street. The quorum and the periods are defaults.
 format: 6
 name: 联席会议
-summary: 街道召集部门、社区和驻区单位共商一批事，会签纪要，分解任务，办完公开。
-duration: 到纪要会签约 1 个月；任务按纪要的日期
+summary: 街道召集部门、社区和驻区单位共商议题，会签纪要，分解任务，完成后公开结果。
+duration: 发起至纪要会签约 1 个月；任务期限以纪要为准
 prepare: [会议的主题, 参加的部门、社区和其他单位]
 prefix: LX
 starts: [street.party, street.office]
@@ -22,13 +22,13 @@ form:
   - {name: place, title: 开会的钟点和地点, type: text, at: settle}
   - {name: members, title: 应到单位数, type: number, at: meeting}
   - {name: present, title: 实到单位数, type: number, at: meeting, within: members}
-  - {name: tasks, title: 任务分解, type: long, at: minutes, help: 每项写明由谁、办什么；驻区单位等的任务由街道跟踪}
+  - {name: tasks, title: 任务分解, type: long, at: minutes, help: 逐项写明承办单位和任务内容；驻区单位等的任务由街道跟踪}
   - {name: finish, title: 计划完成日期, type: date, at: minutes, within: day}
   - {name: for_departments, title: 有部门承办的任务, type: "yes", at: minutes}
   - {name: doing_departments, title: 承办的部门, type: units, level: department, most: 30, at: minutes, when: [{of: for_departments, is: ["yes"]}]}
-  - {name: for_places, title: 有社区承办的任务, type: "yes", at: minutes, help: 社区工作清单以外的事，须先办准入}
+  - {name: for_places, title: 有社区承办的任务, type: "yes", at: minutes, help: 社区工作清单以外的事项，须先办理准入}
   - {name: doing_places, title: 承办的社区, type: units, level: community, at: minutes, when: [{of: for_places, is: ["yes"]}]}
-  - {name: outcome, title: 落实情况, type: long, most: 1500, at: account, help: 会公开。逐项写明办成了什么，没有办成的写明原因}
+  - {name: outcome, title: 落实情况, type: long, most: 1500, at: account, help: 此项将公开。请逐项写明完成情况，未完成的写明原因}
 order:
   - name: gather
     side:
@@ -37,14 +37,14 @@ order:
             ask: &topics
               title: 社区提议题
               segment: 议题
-              does: 提出想在会上商量的事
+              does: 提出拟提交会议商议的议题
               who: {role: party.secretary, at: communities}
               sign: collect
               within: [{n: 10, unit: day}]
               basis: {text: 本区设定：会前征集议题 10 日, tag: D}
               answers:
                 - {answer: propose, label: 提出议题, means: done, said: 有议题, opinion: true}
-                - {answer: none, label: 没有议题, means: done, said: 没有议题}
+                - {answer: none, label: 无议题, means: done, said: 无议题}
               silence: next
       - do:
           - name: ask_departments
@@ -57,17 +57,17 @@ order:
     ask:
       title: 审定议题
       segment: 议题
-      does: 审定议题，确定开会日期
+      does: 审定议题，确定会议日期
       who: &head {role: street.head, at: initiator}
       above: &organisation {role: organisation, at: district}
       within: [{n: 3, unit: workday}]
       basis: &three {text: 本区设定：3 个工作日, tag: D}
       answers:
-        - {answer: agree, label: 定下议题，通知成员单位, means: consent, said: 已通知}
-        - &cancel {answer: cancel, label: 这次不开会, means: refusal, said: 不开会, opinion: true, danger: true, then: cancelled}
-  - {name: call_places, copy: {who: {role: party.secretary, at: communities}, why: &call "请于{day}参加{sort}。钟点和地点：{place}"}}
+        - {answer: agree, label: 确定议题，通知成员单位, means: consent, said: 已通知}
+        - &cancel {answer: cancel, label: 取消本次会议, means: refusal, said: 取消会议, opinion: true, danger: true, then: cancelled}
+  - {name: call_places, copy: {who: {role: party.secretary, at: communities}, why: &call "请于{day}参加{sort}。时间和地点：{place}"}}
   - {name: call_departments, each: {of: departments, do: [{name: call_department, copy: {who: *department, why: *call}}]}}
-  - {name: until_meeting, wait: {title: 开会的日子, until: day, basis: {text: 本区设定：提前 3 个工作日通知, tag: D}}}
+  - {name: until_meeting, wait: {title: 会议日期, until: day, basis: {text: 本区设定：提前 3 个工作日通知, tag: D}}}
   - name: meeting
     ask:
       title: 会议签到
@@ -75,8 +75,8 @@ order:
       does: 登记到会的单位，上传签到表
       who: &party {role: street.party, at: initiator}
       within: [{n: 1, unit: workday}]
-      basis: {text: 本区设定：成员单位过半数到会才能议事，1 个工作日内登记, tag: D}
-      answers: [{answer: submit, label: 登记到会数，过半数的接着写纪要, means: done, said: 已登记, attachment: true}]
+      basis: {text: 本区设定：成员单位过半数到会方可议事，1 个工作日内登记, tag: D}
+      answers: [{answer: submit, label: 登记到会数，过半数后起草纪要, means: done, said: 已登记, attachment: true}]
   - {name: few, when: [{of: present, share: {num: 1, den: 2, strict: true, of: members}, not: true}], go: inquorate}
   - name: minutes
     ask:
@@ -120,10 +120,10 @@ order:
                             does: 完成纪要交办的任务
                             who: *department
                             due: finish
-                            basis: {text: 本区设定：按纪要的日期, tag: D}
+                            basis: {text: 本区设定：以纪要确定的日期为准, tag: D}
                             answers:
                               - {answer: done, label: 已完成，报告结果, means: done, said: 已完成, opinion: true}
-                              - {answer: stuck, label: 完不成，说明困难, means: done, said: 没有完成, opinion: true, danger: true}
+                              - {answer: stuck, label: 无法完成，说明困难, means: done, said: 未完成, opinion: true, danger: true}
               - do:
                   - name: places_work
                     when: [{of: for_places, is: ["yes"]}]
@@ -132,14 +132,14 @@ order:
                   - {name: street_task, ask: {<<: *task, title: 街道落实任务, does: 完成街道的任务，跟踪驻区单位等的任务, who: *party}}
           - {name: all_reported, go: account}
       - do:
-          - {name: until_finish, wait: {title: 任务完成期限, until: finish, basis: {text: 本区设定：按纪要的日期, tag: D}}}
-          - {name: cut_off, wait: {title: 各单位报告的最后期限, for: {n: 10, unit: workday}, basis: {text: 本区设定：到期后 10 个工作日仍不报告的，由街道核实汇总, tag: D}}}
+          - {name: until_finish, wait: {title: 任务完成期限, until: finish, basis: {text: 本区设定：以纪要确定的日期为准, tag: D}}}
+          - {name: cut_off, wait: {title: 各单位报告的最后期限, for: {n: 10, unit: workday}, basis: {text: 本区设定：到期后 10 个工作日仍未报告的，由街道核实汇总, tag: D}}}
           - {name: too_late, go: account}
   - name: account
     ask:
       title: 核实汇总
       segment: 反馈
-      does: 逐项核实任务，写出落实情况
+      does: 逐项核实任务，填写落实情况
       who: *party
       within: [{n: 5, unit: workday}]
       basis: &five {text: 本区设定：5 个工作日, tag: D}
@@ -154,7 +154,7 @@ order:
       within: [{n: 5, unit: workday}]
       basis: *five
       answers:
-        - {answer: complete, label: 都已落实，公开结果, means: done, said: 任务都已落实, opinion: true}
+        - {answer: complete, label: 均已落实，公开结果, means: done, said: 任务均已落实, opinion: true}
         - {answer: partly, label: 未落实的转下次会议，公开结果, means: done, said: 未落实的任务转下次会议, opinion: true}
       back: [account]
   - {name: results, show: {title: "{sort}落实情况：{theme}", text: "{day}的会议议定的事项，落实情况如下：{outcome}"}}
@@ -164,10 +164,10 @@ order:
     ask:
       title: 到会单位不够
       segment: 会议
-      does: 决定是否改期：到会的单位没有过半数
+      does: 决定是否改期（到会单位未过半数）
       who: *head
       above: *organisation
       within: [{n: 3, unit: workday}]
       basis: *three
-      answers: [{answer: again, label: 改期再开, means: done, said: 改期, then: settle}, *cancel]
-  - {name: cancelled, end: {state: rejected, text: 这次会议不再召开}}
+      answers: [{answer: again, label: 改期召开, means: done, said: 改期, then: settle}, *cancel]
+  - {name: cancelled, end: {state: rejected, text: 本次会议不再召开}}

@@ -3,7 +3,7 @@ format: 9
 name: 居委会经费报销
 summary: 社区的工作人员凭票据报销居委会的经费。
 duration: 约 3 周
-prepare: [每张票据的日期、用途和金额, 票据的照片或者扫描件, 收款人的账号]
+prepare: [每张票据的日期、用途和金额, 票据的照片或扫描件, 收款人的账号]
 prefix: JF
 starts: [staff.community]
 title: "经费报销：{purpose}"
@@ -51,7 +51,7 @@ order:
       does: 核对支出是否属实
       who: {at: initiator, leader: superior}
       within: *two
-      basis: {text: 模板建议：书记、主任本人报销的由另一位签字，2 个工作日, tag: D}
+      basis: {text: 模板建议：书记、主任本人报销的由另一位负责人签字，2 个工作日, tag: D}
       answers: *decide
       supplement: *amend
   - name: deputy_approves

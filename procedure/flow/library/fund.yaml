@@ -2,9 +2,9 @@
 # the residents' meetings, and 15 days of display for their decisions and for public money. The sum itself is no figure of this file.
 format: 9
 name: 惠民资金
-summary: 社区用惠民资金（党组织服务群众经费）办一个项目：征集意见、民主议定、审核公示、验收报销、公开账目。
-duration: 到区级备案约 2 个月；实施按计划
-prepare: [打算办什么、为什么]
+summary: 社区使用惠民资金（党组织服务群众经费）实施项目：征集意见、民主议定、审核公示、验收报销、公开账目。
+duration: 发起至区级备案约 2 个月；实施时间以计划为准
+prepare: [拟实施的项目及理由]
 prefix: HM
 starts: [party.secretary, community.director]
 title: "{matter}"
@@ -12,23 +12,23 @@ concerned: community
 above: {role: street.head, at: streets}
 pauses: street.party
 form:
-  - {name: matter, title: 事项名称, type: text, most: 40, help: 会公开。如：楼道加装扶手}
+  - {name: matter, title: 事项名称, type: text, most: 40, help: 此项将公开。如：楼道加装扶手}
   - {name: community, title: 所在社区, type: unit, level: community}
   - name: purpose
     title: 初步打算
     type: long
     most: 1000
-    help: 会公开。不能用于办公开支、人员报酬、还债、改善办公条件，以及应由居民承担或者已有经费的事
-  - {name: quota, title: 本年还可使用的额度, type: money, at: allot, help: 区里下达的额度，减去已安排的项目}
-  - {name: scheme, title: 项目内容, type: long, most: 1000, at: shortlist, help: 会公开。写明吸收了哪些意见}
+    help: 此项将公开。资金不得用于办公开支、人员报酬、偿还债务、改善办公条件，以及应由居民承担或已有经费的事项
+  - {name: quota, title: 本年还可使用的额度, type: money, at: allot, help: 区级下达额度扣除已安排项目后的余额}
+  - {name: scheme, title: 项目内容, type: long, most: 1000, at: shortlist, help: 此项将公开。请写明意见采纳情况}
   - {name: budget, title: 预算金额, type: money, at: shortlist, within: quota}
-  - {name: owner, title: 负责人, type: text, at: shortlist, help: 由哪个单位、哪个岗位负责}
+  - {name: owner, title: 负责人, type: text, at: shortlist, help: 填写负责的单位和岗位}
   - name: body
     title: 由哪个会议表决
     type: choice
     at: convene
     choices: [{title: 居民代表会议}, {title: 居民会议}, {title: 党员和居民代表议事会}]
-    help: 涉及全体居民利益的重要事项，须由居民会议或者经它授权的居民代表会议决定
+    help: 涉及全体居民利益的重要事项，须由居民会议或者经其授权的居民代表会议决定
   - name: vote_day
     title: 表决日期
     type: date
@@ -38,16 +38,16 @@ form:
   - {name: vote_place, title: 表决的钟点和地点, type: text, at: convene}
   - {name: members, title: 表决应到人数, type: number, at: count}
   - {name: present, title: 表决实到人数, type: number, at: count, within: members}
-  - {name: ayes, title: 赞成人数, type: number, at: count, within: present, help: 人数不够、没有表决的，填 0}
+  - {name: ayes, title: 赞成人数, type: number, at: count, within: present, help: 因人数不足未表决的，填写 0}
   - {name: finish, title: 计划完成日期, type: date, at: plan, ahead: {n: 1, unit: day}}
   - {name: spent, title: 实际支出, type: money, at: claim}
-  - {name: items, title: 支出明细, type: long, most: 1000, at: claim, help: 会公开。不写个人的账号}
+  - {name: items, title: 支出明细, type: long, most: 1000, at: claim, help: 此项将公开，请勿填写个人账号}
 order:
   - name: allot
     ask:
       title: 核定额度
       segment: 议定
-      does: 核对用途，告知社区还可使用的额度
+      does: 核对用途，告知社区剩余可用额度
       who: &party {role: street.party, at: streets}
       within: [{n: 5, unit: workday}]
       basis: &five {text: 本区设定：5 个工作日, tag: D}
@@ -58,7 +58,7 @@ order:
     show:
       title: "惠民资金项目征集意见：{matter}"
       signed: &host "{case.host}"
-      text: "{community}本年还可使用惠民资金 {quota}。对下面的打算有意见，或者另有建议的，请告诉居委会或者网格员。初步打算：{purpose}"
+      text: "{community}本年尚可使用惠民资金 {quota}。如对以下设想有意见或建议，请向居委会或网格员反映。初步设想：{purpose}"
       for: {n: 15, unit: day}
       basis: {text: 本区设定：征集不少于 15 日, tag: D}
   - name: shortlist
@@ -70,21 +70,21 @@ order:
       within: [{n: 5, unit: workday}]
       basis: {text: 城市居民委员会组织法（2025年修订）第三十条：重要事项先经社区党组织研究讨论；期限为本区设定, tag: D}
       answers:
-        - {answer: submit, label: 定下方案，提交会议表决, means: done, said: 提交表决}
-        - {answer: drop, label: 不办这个项目, means: refusal, said: 不再办理, opinion: true, danger: true, then: dropped}
+        - {answer: submit, label: 确定方案，提交会议表决, means: done, said: 提交表决}
+        - {answer: drop, label: 不实施该项目, means: refusal, said: 不再办理, opinion: true, danger: true, then: dropped}
   - name: convene
     ask:
       title: 召集会议
       segment: 议定
-      does: 确定表决的会议和日期
+      does: 确定表决的会议形式和日期
       who: &director {role: community.director, at: communities}
       within: [{n: 5, unit: workday}]
       basis: *five
       answers: [{answer: publish, label: 发出会议通知, means: done, said: 已通知}]
   - name: summons
-    show: {title: "{body}通知：{matter}", text: "定于{vote_day}召开{body}。钟点和地点：{vote_place}。预算 {budget}，提请表决的方案：{scheme}"}
+    show: {title: "{body}通知：{matter}", text: "定于{vote_day}召开{body}。时间和地点：{vote_place}。预算 {budget}，提请表决的方案：{scheme}"}
   - name: until_vote
-    wait: {title: 表决的日子, until: vote_day, basis: {text: 城市居民委员会组织法（2025年修订）第二十六条：居民会议提前 10 日通知；其他会议照此办理, tag: T}}
+    wait: {title: 表决日期, until: vote_day, basis: {text: 城市居民委员会组织法（2025年修订）第二十六条：居民会议提前 10 日通知；其他会议照此办理, tag: T}}
   - name: count
     ask:
       title: 会议表决
@@ -127,7 +127,7 @@ order:
     ask:
       title: 区级备案
       segment: 审核
-      does: 为项目备案
+      does: 办理项目备案
       who: {role: organisation, at: district}
       above: &office {role: government.office, at: district}
       within: [{n: 5, unit: workday}]
@@ -158,11 +158,11 @@ order:
               does: 按议定的方案实施
               who: *director
               due: finish
-              basis: {text: 本区设定：按计划的日期, tag: D}
+              basis: {text: 本区设定：以计划日期为准, tag: D}
               answers:
                 - {answer: done, label: 已完工，申请验收, means: done, said: 已完工, attachment: true, then: inspect}
-                - {answer: slip, label: 不能按期完工，重定日期, means: done, said: 改期, opinion: true, then: plan}
-                - {answer: change, label: 要超预算或者办不下去，重新议定, means: done, said: 重新议定, opinion: true, danger: true, then: shortlist}
+                - {answer: slip, label: 无法按期完工，调整日期, means: done, said: 改期, opinion: true, then: plan}
+                - {answer: change, label: 将超预算或无法实施，重新议定, means: done, said: 重新议定, opinion: true, danger: true, then: shortlist}
       - do:
           - name: quarters
             every:
@@ -244,14 +244,14 @@ order:
       within: [{n: 10, unit: workday}]
       basis: *ten
       answers:
-        - {answer: sound, label: 没有发现问题，办结, means: done, said: 没有发现问题}
+        - {answer: sound, label: 未发现问题，办结, means: done, said: 未发现问题}
         - {answer: referred, label: 发现问题，已移交审计，办结, means: done, said: 发现问题，已移交审计, opinion: true, danger: true}
   - {name: done, end: {state: completed, text: "已支付 {spent}并公开；绩效评价：{audit}"}}
   - name: inquorate
     ask:
       title: 到会人数不够
       segment: 议定
-      does: 另行召集会议：到会人数不够，不能作决定
+      does: 另行召集会议（到会人数不足，不得作出决定）
       who: *director
       within: [{n: 5, unit: workday}]
       basis: *five
@@ -261,7 +261,7 @@ order:
   - name: defeat
     show:
       title: "{body}表决结果：{matter}"
-      text: "{vote_day}的{body}应到 {members} 人，实到 {present} 人，{ayes} 人赞成，没有超过到会人数的一半，方案未通过。"
+      text: "{vote_day}的{body}应到 {members} 人，实到 {present} 人，{ayes} 人赞成，未超过到会人数的一半，方案未通过。"
       for: *fifteen
       basis: *open
   - {name: rethink, go: shortlist}
@@ -269,12 +269,12 @@ order:
     ask:
       title: 支出超过预算
       segment: 验收报销
-      does: 处理超支：没有重新议定的不能报销
+      does: 处理超支（未经重新议定不得报销）
       who: *party
       within: [{n: 5, unit: workday}]
       basis: *five
       answers:
         - {answer: cut, label: 请社区在预算内重报, means: return, said: 在预算内重报, opinion: true, then: claim}
         - {answer: decide, label: 请社区重新议定预算, means: return, said: 重新议定, opinion: true, then: shortlist}
-  - {name: dropped, end: {state: rejected, text: 社区不再办这个项目}}
-  - {name: refused, end: {state: refused, text: 额度已用完，或者不属于惠民资金的用途}}
+  - {name: dropped, end: {state: rejected, text: 社区不再实施该项目}}
+  - {name: refused, end: {state: refused, text: 额度已用完，或不属于惠民资金的用途}}

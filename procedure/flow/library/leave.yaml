@@ -1,7 +1,7 @@
 # 请假. No national rule says who approves how many days: the limit of one day and the periods are suggestions.
 format: 7
 name: 请假
-summary: 街道和社区的工作人员请假，也可以事后补假。
+summary: 街道和社区的工作人员请假，可事后补办手续。
 duration: 1 至 2 个工作日
 prefix: QJ
 starts: [staff.street, staff.community]
@@ -20,10 +20,10 @@ form:
     type: choice
     optional: true
     choices: [{title: 上午}, {title: 下午}]
-    help: 请整天的不用选。连请几天的，上午指最后一天只请上午，下午指第一天只请下午
+    help: 全天请假无需选择。连续多日请假的，「上午」指末日仅上午请假，「下午」指首日仅下午请假
   - {name: days, title: 天数（含休息日）, type: number, computed: {op: days, of: [first, last]}}
   - {name: reason, title: 事由, type: long, most: 500, optional: true, only: &readers [deputy, head, early]}
-  - {name: certificate, title: 诊断书或者就诊记录, type: file, optional: true, when: [{of: sort, is: [病假]}], only: *readers, help: 还没有的可以先请假，以后在办件页点「更正」补上}
+  - {name: certificate, title: 诊断书或者就诊记录, type: file, optional: true, when: [{of: sort, is: [病假]}], only: *readers, help: 暂无材料的可先请假，事后在办件页点击「更正」补交}
   - {name: resumed, title: 回岗日期, type: date, at: early, within: first}
 order:
   - name: deputy
@@ -38,7 +38,7 @@ order:
       answers: &decide
         - {answer: agree, label: 同意, means: consent}
         - {answer: object, label: 不同意, means: refusal, opinion: true, danger: true, then: rejected}
-      supplement: &amend {label: 请本人补充或者修改, within: [{n: 2, unit: workday}], then: deputy}
+      supplement: &amend {label: 请本人补充或修改, within: [{n: 2, unit: workday}], then: deputy}
   - name: head
     when: [{of: days, at_least: 2, or: [{of: case.filer, is: *leaders}]}]
     ask:
@@ -48,7 +48,7 @@ order:
       who: {role: street.head, at: streets}
       above: {role: government.office, at: district}
       within: *one
-      basis: {text: 模板建议：超过一天的由街道负责人审批，他本人的由书记审批，1 个工作日。请按本单位的制度调整, tag: D}
+      basis: {text: 模板建议：超过一天的由街道负责人审批，其本人的申请由书记审批，1 个工作日。请按本单位的制度调整, tag: D}
       answers: *decide
       supplement: *amend
   - name: attendance
@@ -67,22 +67,22 @@ order:
     when: [{of: half, is: [下午]}, *several]
     copy: {who: *keeper, why: "请记入考勤：{case.filer}请{sort}，{first}下午至{last}"}
   - {name: granted, phase: 已准假}
-  - {name: away, wait: {title: 假期结束, until: last, through: true, basis: &own {text: 按请假的日期, tag: D}}}
+  - {name: away, wait: {title: 假期结束, until: last, through: true, basis: &own {text: 以请假日期为准, tag: D}}}
   - {name: done, end: {state: completed, text: 已准假，假期已满}}
-  - {name: rejected, end: {state: rejected, text: 没有准假}}
+  - {name: rejected, end: {state: rejected, text: 未予准假}}
   - name: early
     ask:
       title: 提前销假
       segment: 执行
-      does: 写明哪一天回岗，或者不休了
+      does: 填写回岗日期，或取消请假
       anytime: true
       who: {at: case.filer}
-      undated: 提前回岗或者不休了，随时办理
+      undated: 提前回岗或取消请假时随时办理
       basis: *own
       answers:
         - {answer: done, label: 提前回岗, means: done, said: 已提前销假}
-        - {answer: unused, label: 不休了，取消请假, means: done, said: 已取消请假, skips_form: true, then: unused_attendance}
-  - {name: early_attendance, copy: {who: *keeper, why: "请更正考勤：{case.filer}的{sort}原定到{last}，改为{resumed}回岗"}}
+        - {answer: unused, label: 取消请假, means: done, said: 已取消请假, skips_form: true, then: unused_attendance}
+  - {name: early_attendance, copy: {who: *keeper, why: "请更正考勤：{case.filer}的{sort}原定至{last}，改为{resumed}回岗"}}
   - {name: cut_short, end: {state: completed, text: "已销假，{resumed}回岗"}}
-  - {name: unused_attendance, copy: {who: *keeper, why: "请更正考勤：{case.filer}{first}起的{sort}已取消，没有休假"}}
-  - {name: cancelled, end: {state: completed, text: 已取消，没有休假}}
+  - {name: unused_attendance, copy: {who: *keeper, why: "请更正考勤：{case.filer}{first}起的{sort}已取消，未休假"}}
+  - {name: cancelled, end: {state: completed, text: 已取消，未休假}}

@@ -2,7 +2,7 @@
 format: 6
 name: 既有住宅加装电梯
 summary: 业主申请加装电梯：本单元业主表决，方案公示，三个部门联合审查，施工后验收、登记。
-duration: 到联合审查约 3 个月；施工按进度
+duration: 发起至联合审查约 3 个月；施工时间视进度而定
 prepare: [加装方案和图纸, 费用分摊和维护保养的协议草案]
 prefix: DT
 starts: [community.director]
@@ -12,7 +12,7 @@ concerned: community
 above: {role: street.head, at: streets}
 appeal: 不服本决定的，可以自收到本文书之日起 60 日内向本区人民政府申请行政复议，或者 6 个月内依法向人民法院提起行政诉讼。
 form:
-  - {name: building, title: 小区、楼栋和单元, type: text, most: 40, help: 会公开。如：听雨花园 3 号楼 2 单元}
+  - {name: building, title: 小区、楼栋和单元, type: text, most: 40, help: 此项将公开。如：听雨花园 3 号楼 2 单元}
   - {name: community, title: 所在社区, type: unit, level: community}
   - name: proposer
     title: 业主代表的姓名和房号
@@ -21,12 +21,12 @@ form:
   - {name: phone, title: 联系电话, type: phone, only: *staff}
   - {name: footprint, title: 新增建筑面积, type: number, places: 2, unit: 平方米, least: 1, most: 100000}
   - {name: cost, title: 工程预算, type: money, least: 1}
-  - {name: design, title: 加装方案和费用分摊办法, type: long, most: 400, help: 会公开，也印在表决公告上。不写姓名和电话}
+  - {name: design, title: 加装方案和费用分摊办法, type: long, most: 400, help: 此项将公开并载入表决公告，请勿填写姓名和电话}
   - {name: drawings, title: 方案图纸, type: file, only: *staff}
   - {name: agreement, title: 费用分摊和维护保养协议, type: file, only: *staff}
-  - {name: structure_terms, title: 结构和消防方面的要求, type: long, most: 500, at: structure, help: 会印在审查意见书上。没有的写“无”}
-  - {name: equipment_terms, title: 电梯设备方面的要求, type: long, most: 500, at: equipment, help: 会印在审查意见书上。没有的写“无”}
-  - {name: site_terms, title: 占道、绿化和管线方面的要求, type: long, most: 500, at: site, help: 会印在审查意见书上。没有的写“无”}
+  - {name: structure_terms, title: 结构和消防方面的要求, type: long, most: 500, at: structure, help: 此项将载入审查意见书，如无要求请填写“无”}
+  - {name: equipment_terms, title: 电梯设备方面的要求, type: long, most: 500, at: equipment, help: 此项将载入审查意见书，如无要求请填写“无”}
+  - {name: site_terms, title: 占道、绿化和管线方面的要求, type: long, most: 500, at: site, help: 此项将载入审查意见书，如无要求请填写“无”}
   - {name: licence_no, title: 使用登记证编号, type: text, most: 40, at: licence}
 order:
   - name: screen
@@ -56,13 +56,13 @@ order:
       title: "加装电梯方案公示：{building}"
       text: "业主共 {vote.all} 人，{vote.cast} 人参与表决，{vote.agreed} 人同意。新增建筑面积 {footprint}，预算 {cost}。利害关系人有不同意见的，请在公示期内提出。方案：{design}"
       for: {n: 10, unit: day}
-      basis: {text: 成都等地的做法：方案公示 10 日，也有 15 日、20 日的。请按本地规定调整, tag: X}
+      basis: {text: 成都等地的做法：方案公示 10 日，部分地区为 15 日或 20 日。请按本地规定调整, tag: X}
       objections: mediate
   - name: mediate
     ask:
       title: 街道调解
       segment: 公示
-      does: 组织协商调解，答复每一条异议
+      does: 组织协商调解，逐条答复异议
       who: {role: street.office, at: streets}
       within: &ten [{n: 10, unit: workday}]
       basis: &later {text: 模板建议：10 个工作日, tag: D}
@@ -134,7 +134,7 @@ order:
       basis: *later
       answers:
         - {answer: agree, label: 验收合格, means: consent, attachment: true}
-        - {answer: object, label: 不合格，整改后再验, means: return, said: 验收不合格, opinion: true, danger: true, told: true, then: works}
+        - {answer: object, label: 不合格，整改后复验, means: return, said: 验收不合格, opinion: true, danger: true, told: true, then: works}
   - name: licence
     ask:
       title: 使用登记
@@ -148,6 +148,6 @@ order:
   - {name: listed, enter: {register: 加装电梯, fields: [building, community, footprint, cost, licence_no], state: 已投用, readers: case, key: case}}
   - {name: done, end: {state: completed, text: 电梯已验收并办理使用登记}}
   - {name: dropped, end: {state: withdrawn, text: 业主不再加装}}
-  - {name: lost, end: {state: rejected, text: 业主表决没有达到民法典第二百七十八条的比例}}
+  - {name: lost, end: {state: rejected, text: 业主表决未达到民法典第二百七十八条规定的比例}}
   - {name: unsettled, end: {state: rejected, text: 异议调解不成；可以继续协商或者依法起诉}}
   - {name: rejected, end: {state: rejected, text: 联合审查认为不具备加装条件, letter: {to: "{building}业主"}}}

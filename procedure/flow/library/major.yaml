@@ -2,9 +2,9 @@
 # by those who decide; nothing is published. No law fixes the kinds or the periods.
 format: 6
 name: 重大事项报告
-summary: 社区党组织书记向街道党工委报告重大事项：计划中的事先请示，突发的立即报告，办完报告结果。
+summary: 社区党组织书记向街道党工委报告重大事项：计划事项事前请示，突发事件立即报告，办理后报告结果。
 duration: 街道 2 个工作日内批示，突发事件 2 小时内
-prepare: [事情的经过或者打算, 突发事件先在 1 小时内口头报告，24 小时内在这里书面报告]
+prepare: [事件经过或工作计划, 突发事件须在 1 小时内口头报告，24 小时内通过本平台书面报告]
 prefix: ZD
 starts: [party.secretary]
 title: "重大事项报告：{kind}"
@@ -14,7 +14,7 @@ form:
   - name: kind
     title: 哪一类事
     type: choice
-    help: 外出几天、多大金额须报告，以本区的规定为准
+    help: 须报告的外出天数和金额标准，以本区规定为准
     choices:
       - {title: 大额支出, group: 事前请示}
       - {title: 重大项目、合同、资产处置, group: 事前请示}
@@ -24,14 +24,14 @@ form:
       - {title: 个人和家庭有关事项, group: 个人事项}
       - {title: 纪律方面的情况, group: 个人事项}
       - {title: 应报未报，事后补报, group: 补报}
-  - {name: detail, title: 具体情况, type: long, only: [review, supplement, result, archive, inspect, remind], help: 只有批示、归档和抽查的人看得到，请不要在意见里复述}
+  - {name: detail, title: 具体情况, type: long, only: [review, supplement, result, archive, inspect, remind], help: 仅批示、归档和抽查人员可查看，请勿在意见中复述}
   - {name: day, title: 打算哪天办, type: date, when: [{of: kind, is: [事前请示]}], ahead: {n: 3, unit: workday}, help: 本区设定：提前 3 个工作日}
   - name: power
     title: 对应小微权力清单的哪一项
     type: text
     optional: true
     when: [{of: kind, is: [大额支出, 重大项目、合同、资产处置]}]
-    help: 写明由谁决定、怎样公开；街道同意不能代替这些程序
+    help: 写明决策主体和公开方式；街道同意不能代替上述程序
   - {name: oral, title: 何时发生、何时向谁口头报告, type: text, most: 200, when: [{of: kind, is: [突发事件]}], help: 本区设定：1 小时内口头报告，24 小时内书面报告}
   - {name: outcome, title: 办理结果, type: long, at: result, only: [review, supplement, result, archive, inspect, remind]}
 order:
@@ -44,7 +44,7 @@ order:
       within: [{n: 2, unit: hour, when: [{of: kind, is: [突发事件]}]}, {n: 2, unit: workday}]
       basis: {text: 本区设定：2 个工作日，突发事件 2 小时, tag: D}
       answers:
-        - {answer: agree, label: 同意，办完报告结果, means: consent, said: 同意, when: &planned [{of: kind, is: [事前请示]}]}
+        - {answer: agree, label: 同意，办理后报告结果, means: consent, said: 同意, when: &planned [{of: kind, is: [事前请示]}]}
         - {answer: instruct, label: 作出批示，处置后报告结果, means: done, said: 已批示, opinion: true, when: [{of: kind, is: [突发事件, 个人事项]}]}
         - {answer: known, label: 已阅，交党建办归档, means: done, said: 已阅, when: [{of: kind, is: [个人事项]}], then: archive}
         - {answer: late, label: 已阅，对漏报作出处理, means: done, said: 漏报待处理, when: [{of: kind, is: [补报]}], then: remind}
@@ -54,13 +54,13 @@ order:
     ask:
       title: 办理或处置
       segment: 办理
-      does: 按批示办理；属于小微权力清单的，走完议决和公开程序
+      does: 按批示办理；属于小微权力清单的，履行议决和公开程序
       who: &secretary {role: party.secretary, at: initiator}
       above: *head
-      undated: 办多久取决于事情本身
+      undated: 办理时长视具体情况而定
       basis: {text: 本区设定：按批示和小微权力清单办理, tag: D}
       answers:
-        - {answer: done, label: 已办完，接着报告结果, means: done, said: 已办完}
+        - {answer: done, label: 已完成，报告结果, means: done, said: 已完成}
         - {answer: abandon, label: 不再办理，说明原因, means: done, said: 不再办理, opinion: true, when: *planned, then: abandoned}
   - name: result
     ask:
@@ -70,13 +70,13 @@ order:
       who: *secretary
       above: *head
       within: [{n: 5, unit: workday}]
-      basis: {text: 本区设定：办完后 5 个工作日, tag: D}
+      basis: {text: 本区设定：完成后 5 个工作日, tag: D}
       answers: [{answer: report, label: 报告结果，交街道归档, means: done, said: 已报告结果}]
   - name: archive
     ask:
       title: 核对归档
       segment: 归档
-      does: 核对报告是否及时、属实，归档或者提请抽查
+      does: 核对报告是否及时、属实，归档或提请抽查
       who: {role: street.party, at: streets}
       above: *head
       within: [{n: 5, unit: workday}]
@@ -86,7 +86,7 @@ order:
         - {answer: inspect, label: 提请抽查, means: done, said: 提请抽查, opinion: true, then: inspect}
         - {answer: late, label: 有迟报、漏报，请街道处理, means: done, said: 有迟报漏报, opinion: true, then: remind}
   - {name: carried_out, when: *planned, end: {state: completed, text: 已报告并归档}}
-  - {name: done, unapproved: &reported 突发事件、个人事项和补报只须批示或者阅知, end: {state: completed, text: 已报告并归档}}
+  - {name: done, unapproved: &reported 突发事件、个人事项和补报仅需批示或阅知, end: {state: completed, text: 已报告并归档}}
   - name: supplement # not the usual 补正: a report is no application, so it cannot be given up
     ask:
       title: 补充报告
@@ -113,7 +113,7 @@ order:
     ask:
       title: 处理迟报漏报
       segment: 归档
-      does: 对迟报、漏报或者报告不实作出处理
+      does: 对迟报、漏报或报告不实作出处理
       who: *head
       within: [{n: 5, unit: workday}]
       basis: *five
@@ -121,7 +121,7 @@ order:
         - {answer: reminded, label: 已提醒，办结, means: done, said: 提醒, opinion: true}
         - {answer: interviewed, label: 已约谈，办结, means: done, said: 约谈, opinion: true}
         - {answer: referred, label: 已移送纪检部门，办结, means: done, said: 移送纪检部门, opinion: true, danger: true}
-  - {name: noted, unapproved: *reported, end: {state: completed, text: "报告已存档；迟报、漏报或者不实的处理：{remind}"}}
+  - {name: noted, unapproved: *reported, end: {state: completed, text: "报告已存档；迟报、漏报或不实的处理：{remind}"}}
   - {name: abandoned, copy: {who: *head, why: 已同意的事项不再办理，原因见书记的说明}}
   - {name: undone, end: {state: completed, text: 事项不再办理，已向街道说明}}
-  - {name: rejected, end: {state: rejected, text: 街道党工委没有同意}}
+  - {name: rejected, end: {state: rejected, text: 街道党工委未同意}}

@@ -21,4 +21,4 @@ order:
         - {answer: agree, label: 同意, means: consent}
         - {answer: object, label: 不同意, means: refusal, opinion: true, danger: true, then: rejected}
   - {name: done, end: {state: completed, text: 已同意}}
-  - {name: rejected, end: {state: rejected, text: 申请没有获得同意}}
+  - {name: rejected, end: {state: rejected, text: 申请未获同意}}

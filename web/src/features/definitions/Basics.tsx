@@ -86,7 +86,7 @@ export function Basics() {
               label="救济途径"
               value={d.appeal}
               maxLength={200}
-              placeholder="有不同意见的，可以向作出决定的单位或者它的上级反映。"
+              placeholder="如有异议，可向作出决定的单位或其上级单位反映。"
               onChange={(appeal) => put({ appeal })}
             />
           </FormRow>

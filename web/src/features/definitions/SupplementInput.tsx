@@ -37,7 +37,7 @@ export function SupplementInput({ value: s, onChange, at }: Editing<Stage> & { a
               label="要求补正的按钮文字"
               value={supplement.label}
               maxLength={30}
-              placeholder="一次性告知补正内容"
+              placeholder="一次告知要补正的内容"
               onChange={(label) => put({ ...supplement, label })}
             />
           </FormRow>

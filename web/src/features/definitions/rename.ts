@@ -17,6 +17,7 @@ const leavePhrases: Record<string, string> = {
   销假: "结束",
   不休了: "不再需要",
   "，没有休假": "",
+  "，未休假": "",
 };
 
 const withoutLeavePhrases = (text: string) =>

@@ -25,15 +25,15 @@ type Acceptance struct {
 	Provider       string   `doc:"承接单位" help:"合同的乙方"`
 	Term           string   `doc:"合同期限" help:"起止日期"`
 	Places         string   `doc:"服务地点" help:"服务的社区"`
-	Part           string   `doc:"验收节点" help:"哪一期，第几次验收"`
-	Items          []Item   `doc:"验收项目,required" help:"这一次验收的各项"`
+	Part           string   `doc:"验收节点" help:"期次及验收次数"`
+	Items          []Item   `doc:"验收项目,required" help:"本次验收的各项内容"`
 	Agreed         string   `doc:"约定合计" help:"元"`
 	Taken          string   `doc:"认定合计" help:"元；空白表为空"`
 	Verdict        string   `doc:"验收结论" help:"空白表留空"`
-	Asked          string   `doc:"参加人数" help:"听取了多少位服务对象的意见；没有服务对象的为空"`
-	Satisfied      string   `doc:"满意人数" help:"其中满意的"`
+	Asked          string   `doc:"参加人数" help:"听取意见的服务对象人数；无服务对象时为空"`
+	Satisfied      string   `doc:"满意人数" help:"其中表示满意的人数"`
 	Opinion        string   `doc:"服务对象意见,required" help:"空白表留空"`
-	Group          []string `doc:"验收小组" help:"成员的姓名；没有登记的留空"`
+	Group          []string `doc:"验收小组" help:"成员的姓名；未登记时留空"`
 }
 
 // Item is a requirement with its verdict.
@@ -65,7 +65,7 @@ func (s Source) defineAcceptance() document.Kind {
 				return f.acceptances(books)
 			}), func(f caseFile) (string, string) {
 				// most small purchases have no contract
-				return "", textIf(!registered && !f.Divided && f.Kind != purchasing.Small, "登记合同以后")
+				return "", textIf(!registered && !f.Divided && f.Kind != purchasing.Small, "登记合同后")
 			})(ctx, c)
 		},
 	})
@@ -79,8 +79,8 @@ func (f caseFile) acceptances(books []book) (all []actDocument[Acceptance]) {
 			if a := e.Acceptance; a != nil {
 				act := purchasing.Act{
 					At: e.At,
-					Void: cmp.Or(textIf(b.Undone(e.Seq), "这次验收的登记已经冲销"),
-						textIf(b.Void, "合同的登记已经作废")),
+					Void: cmp.Or(textIf(b.Undone(e.Seq), "本次验收登记已冲销"),
+						textIf(b.Void, "合同登记已作废")),
 				}
 				p := f.newCertificate(b, act, a.Milestone, times[a.Milestone]+1)
 				p.id = fmt.Sprintf("%s-%d", b.id, e.Seq)
@@ -160,9 +160,9 @@ func (d *Acceptance) fillVerdicts(stage contracts.Stage, e contracts.Entry) {
 		d.Verdict += textIf(count[v] > 0, fmt.Sprintf("，%s %d 项", v.Title(), count[v]))
 	}
 	d.Verdict += "。" + stage.DescribeEarlyAcceptance(a) +
-		textIf(count[contracts.Rework] > 0, "须整改的项目，整改以后再次验收。")
-	d.Verdict += textIf(advanced > 0, "付款时从认定的金额里扣回预付款 "+rules.Yuan(advanced)+" 元"+
-		textIf(advanced > taken, "，不够扣的从其他各期里扣回或者退回")+"。")
+		textIf(count[contracts.Rework] > 0, "须整改的项目，整改后再次验收。")
+	d.Verdict += textIf(advanced > 0, "付款时从认定的金额中扣回预付款 "+rules.Yuan(advanced)+" 元"+
+		textIf(advanced > taken, "，不足部分从其他各期扣回或退回")+"。")
 	d.Day, d.Agreed, d.Taken = formatDay(a.Day), yuan(agreed), rules.Yuan(taken)
 	d.Asked, d.Satisfied, d.Opinion = textIf(a.Asked > 0, fmt.Sprint(a.Asked)),
 		textIf(a.Asked > 0, fmt.Sprint(a.Satisfied)), a.Opinion

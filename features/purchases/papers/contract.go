@@ -17,22 +17,22 @@ const contractKey = "purchase.contract"
 
 // Clauses holds the placeholders of a contract's terms, which the procurement documents carry as a draft.
 type Clauses struct {
-	Need      []string `doc:"需求" help:"服务对象、内容和标准，一行一段"`
+	Need      []string `doc:"需求" help:"服务对象、内容和标准，每行为一段"`
 	Places    string   `doc:"服务地点" help:"服务的社区"`
 	Term      string   `doc:"服务期限" help:"起止日期"`
-	Renewal   string   `doc:"续签" help:"可以续签几次，或者本合同是第几年；不续签的为空"`
+	Renewal   string   `doc:"续签" help:"可续签次数或本合同所属年次；不续签时为空"`
 	Sum       string   `doc:"合同金额" help:"小写和大写；合同草案留空"`
-	Parts     []Part   `doc:"分期" help:"还没有填写的是空行"`
-	PayWithin string   `doc:"付款期限" help:"验收合格后多少日"`
-	Advance   string   `doc:"预付款" help:"金额和支付期限；没有的为空"`
-	Bond      string   `doc:"履约保证金" help:"没有的为空"`
-	Reserved  bool     `doc:"预留合同" help:"是面向中小企业预留的合同"`
+	Parts     []Part   `doc:"分期" help:"未填写时为空行"`
+	PayWithin string   `doc:"付款期限" help:"验收合格后的付款天数"`
+	Advance   string   `doc:"预付款" help:"金额和支付期限；无预付款时为空"`
+	Bond      string   `doc:"履约保证金" help:"不收取时为空"`
+	Reserved  bool     `doc:"预留合同" help:"是否为面向中小企业预留的合同"`
 }
 
 // Part is a part of a contract that is accepted and paid by itself.
 type Part struct {
 	Name string `doc:"期次" help:"如：第 1 期、首期款"`
-	Due  string `doc:"日期" help:"本期服务到哪天；资助协议是拨付的条件"`
+	Due  string `doc:"日期" help:"本期服务截止日期；资助协议中为拨付条件"`
 	Sum  string `doc:"本期金额" help:"元"`
 }
 
@@ -60,22 +60,22 @@ type Contract struct {
 
 // Parties holds the placeholders of those who sign.
 type Parties struct {
-	ContractNumber string   `doc:"合同编号" help:"还没有的留空"`
+	ContractNumber string   `doc:"合同编号" help:"尚未编号时留空"`
 	Provider       string   `doc:"乙方,required" help:"联合体写明各方"`
-	Consortium     bool     `doc:"联合体" help:"乙方是联合体"`
-	Signers        []Signer `doc:"乙方各方,required" help:"联合体的每一方都签字盖章"`
-	Address        string   `doc:"甲方地址" help:"没有填写的留空"`
-	Phone          string   `doc:"甲方电话" help:"没有填写的留空"`
+	Consortium     bool     `doc:"联合体" help:"乙方是否为联合体"`
+	Signers        []Signer `doc:"乙方各方,required" help:"联合体各方均须签字盖章"`
+	Address        string   `doc:"甲方地址" help:"未填写时留空"`
+	Phone          string   `doc:"甲方电话" help:"未填写时留空"`
 }
 
 // Signer is a firm that signs as the provider.
 type Signer struct {
 	Role    string `doc:"身份" help:"乙方，或者联合体的牵头方、成员"`
 	Name    string `doc:"名称" help:"单位名称"`
-	Code    string `doc:"信用代码" help:"没有登记的留空"`
-	Share   string `doc:"份额" help:"在联合体中的合同份额；不是联合体的为空"`
-	Address string `doc:"地址" help:"没有登记的留空"`
-	Phone   string `doc:"电话" help:"没有登记的留空"`
+	Code    string `doc:"信用代码" help:"未登记时留空"`
+	Share   string `doc:"份额" help:"在联合体中的合同份额；非联合体时为空"`
+	Address string `doc:"地址" help:"未登记时留空"`
+	Phone   string `doc:"电话" help:"未登记时留空"`
 }
 
 func newParties(c purchasing.Contract, book *contracts.Book) Parties {
@@ -157,7 +157,7 @@ func withBooks[T any](
 // signedHead returns the common placeholders of a contract or grant agreement. ended is the status if terminated,
 // with %s for the day.
 func (f caseFile) signedHead(c purchasing.Contract, ended string) Head {
-	h := f.commonPlaceholders(c.Act, c.Project, "待签文本，双方签字盖章以后生效")
+	h := f.commonPlaceholders(c.Act, c.Project, "待签文本，双方签字盖章后生效")
 	h.Day = formatDay(c.SignedOn)
 	if !c.TerminatedOn.IsZero() && h.Status == "" {
 		h.Status = fmt.Sprintf(ended, formatDay(c.TerminatedOn)) + "。以下是签订时的文本"
@@ -175,7 +175,7 @@ func (s Source) defineContract() document.Kind {
 		Sample:     sample.contracts(nil)[0].data,
 		List: newListFunc(s, withBooks(s, caseFile.contracts), func(f caseFile) (string, string) {
 			return "", textIf(!f.Divided && !f.OwnContract,
-				cmp.Or(textIf(f.Renewal, "续签的预算落实以后"), "公告结果以后"))
+				cmp.Or(textIf(f.Renewal, "续签的预算落实后"), "公告结果后"))
 		}),
 	})
 }
@@ -220,13 +220,13 @@ func (f caseFile) contracts(books []book) (all []actDocument[Contract]) {
 type Agreement struct {
 	Head
 	Parties
-	Call    string `doc:"公益创投" help:"征集的名称"`
-	Source  string `doc:"资金来源" help:"征集时写明的"`
+	Call    string `doc:"公益创投" help:"征集活动名称"`
+	Source  string `doc:"资金来源" help:"征集时载明的资金来源"`
 	Places  string `doc:"服务地点" help:"服务的社区"`
 	Term    string `doc:"项目期限" help:"起止日期"`
-	Midterm string `doc:"中期评估日期" help:"还没有填写的留空"`
+	Midterm string `doc:"中期评估日期" help:"未填写时留空"`
 	Sum     string `doc:"资助金额,required" help:"小写和大写"`
-	Asked   string `doc:"申请金额" help:"元；全额资助的没有"`
+	Asked   string `doc:"申请金额" help:"元；全额资助时为空"`
 	Parts   []Part `doc:"分期,required" help:"首期款、中期款、尾款"`
 	Payment int64  `doc:"拨付期限" help:"工作日"`
 	Refund  int64  `doc:"退回期限" help:"工作日"`

@@ -20,9 +20,9 @@ import (
 // Bidder is a row of the opening or of the qualification review.
 type Bidder struct {
 	Name   string `doc:"供应商" help:"联合体写明各方"`
-	Code   string `doc:"信用代码" help:"联合体是牵头方的"`
+	Code   string `doc:"信用代码" help:"联合体为牵头方的代码"`
 	First  string `doc:"首次报价" help:"开启时的报价，元"`
-	Review string `doc:"资格审查" help:"通过，或者未通过和理由；还没有审查的为空"`
+	Review string `doc:"资格审查" help:"审查结果及未通过的理由；尚未审查时为空"`
 }
 
 func bidderRows(bids []purchasing.Bid) (all []Bidder) {
@@ -43,13 +43,13 @@ func bidderRows(bids []purchasing.Bid) (all []Bidder) {
 // Opening holds the placeholders of the record of the opening.
 type Opening struct {
 	Head
-	Closes     string   `doc:"截止时间" help:"日期和钟点"`
-	Place      string   `doc:"开启地点" help:"没有填写的留空"`
-	Ceiling    string   `doc:"最高限价" help:"元；没有另设的是预算"`
-	Count      string   `doc:"家数" help:"递交的供应商有几家；草稿留空"`
-	Bidders    []Bidder `doc:"供应商名单,required" help:"草稿另有空行，供填写现场递交的"`
+	Closes     string   `doc:"截止时间" help:"日期和时间"`
+	Place      string   `doc:"开启地点" help:"未填写时留空"`
+	Ceiling    string   `doc:"最高限价" help:"元；未另行设置时为预算金额"`
+	Count      string   `doc:"家数" help:"递交文件的供应商数量；草稿留空"`
+	Bidders    []Bidder `doc:"供应商名单,required" help:"草稿另设空行，供填写现场递交的供应商"`
 	Negotiated bool     `doc:"有最后报价" help:"磋商、谈判或者单一来源"`
-	Unopened   bool     `doc:"不得开标" help:"公开招标的投标人不够数"`
+	Unopened   bool     `doc:"不得开标" help:"公开招标的投标人不足法定数量"`
 }
 
 // spareRows are added to a draft for what is written in by hand.
@@ -68,7 +68,7 @@ func (s Source) defineOpening() document.Kind {
 		List: newListFunc(s, func(_ context.Context, f caseFile) ([]actDocument[Opening], error) {
 			return f.openings(), nil
 		}, func(f caseFile) (string, string) {
-			return "", textIf(f.takesOffers(), "响应截止以后")
+			return "", textIf(f.takesOffers(), "响应截止后")
 		}),
 	})
 }
@@ -105,22 +105,22 @@ func (f caseFile) openings() (all []actDocument[Opening]) {
 type ScoreSheet struct {
 	Head
 	Member string       `doc:"评审人员" help:"空白表留空"`
-	Online bool         `doc:"本人录入" help:"评审人员自己在网上打的分"`
+	Online bool         `doc:"本人录入" help:"是否由评审人员本人在线评分"`
 	Tables []ScoreTable `doc:"评分表,required" help:"每张表最多五家供应商"`
 }
 
 // ScoreTable has a column for each of some bidders.
 type ScoreTable struct {
-	Bidders []string   `doc:"供应商" help:"一家一列"`
-	Rows    []ScoreRow `doc:"各项" help:"一个评审因素一行"`
-	Totals  []string   `doc:"合计" help:"一家一列"`
+	Bidders []string   `doc:"供应商" help:"每家供应商一列"`
+	Rows    []ScoreRow `doc:"各项" help:"每个评审因素一行"`
+	Totals  []string   `doc:"合计" help:"每家供应商一列"`
 	Most    int64      `doc:"满分" help:"各项分值之和"`
 }
 
 // ScoreRow is a factor with a mark for each bidder.
 type ScoreRow struct {
 	Factor
-	Marks []string `doc:"得分" help:"一家一列"`
+	Marks []string `doc:"得分" help:"每家供应商一列"`
 }
 
 const biddersInTable = 5
@@ -137,7 +137,7 @@ func (s Source) defineScoreSheet() document.Kind {
 		List: newListFunc(s, func(_ context.Context, f caseFile) ([]actDocument[ScoreSheet], error) {
 			return f.scoreSheets(), nil
 		}, func(f caseFile) (string, string) {
-			return "", textIf(f.takesOffers() && isScored(f.Channel) && len(f.Evaluations) == 0, "开始评审以后")
+			return "", textIf(f.takesOffers() && isScored(f.Channel) && len(f.Evaluations) == 0, "开始评审后")
 		}),
 	})
 }
@@ -215,11 +215,11 @@ func (f caseFile) scoreSheetData(e purchasing.Evaluation, member int) ScoreSheet
 
 // Result is a qualified bidder's row in the summary and in the report.
 type Result struct {
-	Rank       string   `doc:"名次" help:"没有排名的为空"`
+	Rank       string   `doc:"名次" help:"未排名时为空"`
 	Name       string   `doc:"供应商" help:"联合体写明各方"`
 	First      string   `doc:"首次报价" help:"元"`
-	Final      string   `doc:"最后报价" help:"元；不能谈判的是修正后的报价"`
-	Evaluated  string   `doc:"评审价" help:"扣除以后的报价，元"`
+	Final      string   `doc:"最后报价" help:"元；不进行谈判的为修正后的报价"`
+	Evaluated  string   `doc:"评审价" help:"扣除后的报价，元"`
 	ByMember   []string `doc:"各人打分" help:"每位评审人员的合计，一人一列"`
 	OtherScore string   `doc:"平均分" help:"价格以外的得分"`
 	PriceScore string   `doc:"价格得分" help:"按评审价计算"`
@@ -263,8 +263,8 @@ func resultRows(e purchasing.Evaluation, members int) (all []Result) {
 type Summary struct {
 	Head
 	Members []string `doc:"评审人员" help:"姓名，一人一列"`
-	Priced  bool     `doc:"有价格分" help:"公益创投没有"`
-	Weight  int64    `doc:"价格分" help:"满分 100 分中价格占几分"`
+	Priced  bool     `doc:"有价格分" help:"公益创投不设价格分"`
+	Weight  int64    `doc:"价格分" help:"满分 100 分中的价格分值"`
 	Results []Result `doc:"结果,required" help:"按名次排列"`
 }
 
@@ -281,7 +281,7 @@ func (s Source) defineScoreSummary() document.Kind {
 		List: newListFunc(s, func(_ context.Context, f caseFile) ([]actDocument[Summary], error) {
 			return f.summaries(), nil
 		}, func(f caseFile) (string, string) {
-			return "", textIf(f.takesOffers() && isScored(f.Channel) && len(f.Evaluations) == 0, "开始评审以后")
+			return "", textIf(f.takesOffers() && isScored(f.Channel) && len(f.Evaluations) == 0, "开始评审后")
 		}),
 	})
 }

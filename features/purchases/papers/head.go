@@ -47,12 +47,12 @@ func methodTerms(c rules.Channel) Words {
 // Head holds the placeholders that all documents of a purchase have.
 type Head struct {
 	Words
-	Status  string `doc:"状态,required" help:"草稿、已作废等说明；正式有效的没有"`
-	Project string `doc:"项目名称" help:"采购包写明是第几包"`
+	Status  string `doc:"状态,required" help:"草稿、已作废等说明；正式有效时为空"`
+	Project string `doc:"项目名称" help:"划分采购包的，注明包号"`
 	Number  string `doc:"项目编号" help:"采购的办件编号"`
 	Method  string `doc:"采购方式" help:"如：竞争性磋商"`
 	Buyer   string `doc:"采购人" help:"成文时的单位名称"`
-	Agency  string `doc:"代理机构" help:"没有委托的为空"`
+	Agency  string `doc:"代理机构" help:"未委托时为空"`
 	Day     string `doc:"落款日期" help:"草稿留空，手工填写"`
 	Lawful  bool   `doc:"适用政府采购法" help:"限额以下的采购和公益创投不适用"`
 }

@@ -20,14 +20,14 @@ const (
 type AwardLetter struct {
 	Head
 	Winner     string `doc:"供应商,required" help:"联合体写明各方"`
-	Consortium bool   `doc:"联合体" help:"成交的是联合体"`
+	Consortium bool   `doc:"联合体" help:"成交供应商是否为联合体"`
 	Sum        string `doc:"金额,required" help:"小写和大写"`
 	Term       string `doc:"服务期限" help:"起止日期"`
 	Places     string `doc:"服务地点" help:"服务的社区"`
-	Signing    int64  `doc:"签约期限" help:"通知书发出后多少日"`
+	Signing    int64  `doc:"签约期限" help:"通知书发出后的签约天数"`
 	SignBy     string `doc:"最迟签约日" help:"草稿留空"`
 	Contact    string `doc:"联系方式" help:"采购人的联系人和电话"`
-	Fee        string `doc:"代理费" help:"由成交供应商支付的，元"`
+	Fee        string `doc:"代理费" help:"由成交供应商支付的代理费（元）"`
 }
 
 // defineAwardLetter defines the letter to the winner (成交通知书): its template, sample and loader.
@@ -42,7 +42,7 @@ func (s Source) defineAwardLetter() document.Kind {
 		List: newListFunc(s, func(_ context.Context, f caseFile) ([]actDocument[AwardLetter], error) {
 			return f.awardLetters(), nil
 		}, func(f caseFile) (string, string) {
-			return methodTerms(f.Channel).Win + "通知书", textIf(f.takesOffers(), "公告结果以后")
+			return methodTerms(f.Channel).Win + "通知书", textIf(f.takesOffers(), "公告结果后")
 		}),
 	})
 }
@@ -95,12 +95,12 @@ type Reply struct {
 	By         string   `doc:"质疑供应商,required" help:"名称"`
 	Received   string   `doc:"收到日期" help:"收到质疑函的日期"`
 	About      string   `doc:"质疑对象" help:"如：质疑采购结果"`
-	Points     []string `doc:"质疑事项" help:"质疑函的内容，一行一段"`
-	Reasons    []string `doc:"答复,required" help:"办理意见：事实和法律依据，一行一段"`
-	Ruling     string   `doc:"结论,required" help:"是否成立，采购怎样继续"`
+	Points     []string `doc:"质疑事项" help:"质疑函的内容，每行为一段"`
+	Reasons    []string `doc:"答复,required" help:"办理意见：事实和法律依据，每行为一段"`
+	Ruling     string   `doc:"结论,required" help:"质疑是否成立及采购的后续处理"`
 	Authority  string   `doc:"投诉机关,required" help:"本级财政部门"`
-	Complaint  int64    `doc:"投诉期限" help:"答复期满后多少个工作日"`
-	ComplainBy string   `doc:"最迟投诉日" help:"还没有那一年的放假安排时为空"`
+	Complaint  int64    `doc:"投诉期限" help:"答复期满后可投诉的工作日数"`
+	ComplainBy string   `doc:"最迟投诉日" help:"该年度放假安排尚未载入时为空"`
 }
 
 // defineReply defines the reply to a supplier's challenge (质疑答复函): its template, sample and loader.
@@ -114,7 +114,7 @@ func (s Source) defineReply() document.Kind {
 		OnePage:    true,
 		List: newListFunc(s, func(_ context.Context, f caseFile) ([]actDocument[Reply], error) {
 			return f.replies(), nil
-		}, func(caseFile) (string, string) { return "", "登记质疑以后" }),
+		}, func(caseFile) (string, string) { return "", "登记质疑后" }),
 	})
 }
 
@@ -130,7 +130,7 @@ func (f caseFile) replies() []actDocument[Reply] {
 			Number:  r.Number,
 			Title:   r.Project,
 			Channel: f.Channel,
-		}, "尚未答复，签发以前不得送出"),
+		}, "尚未答复，签发前不得发出"),
 		By:         r.By,
 		Received:   formatDay(r.Received),
 		About:      r.About,

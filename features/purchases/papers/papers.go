@@ -176,7 +176,7 @@ func checkReadsEvaluation(_ context.Context, c document.Case) error {
 		return nil
 	}
 	return procedure.Errorf(procedure.Forbidden, "document.private",
-		"开标和评审的文书，只有办理评审、定标的岗位和督查、审计能看。")
+		"开标和评审文书仅限评审、定标岗位及督查、审计岗位查看。")
 }
 
 // takesOffers reports whether the case itself takes and evaluates offers: it is neither divided into

@@ -18,23 +18,23 @@ import (
 type Report struct {
 	Head
 	Scoring
-	Announced  string   `doc:"公告日期" help:"在登记的媒体发布的日期；没有登记的是在本系统发布的日期"`
-	Medium     string   `doc:"公告媒体" help:"登记的媒体和网址；没有登记的留空"`
-	Closes     string   `doc:"截止时间" help:"日期和钟点"`
-	Place      string   `doc:"开启地点" help:"没有填写的留空"`
-	Met        string   `doc:"评审日期" help:"没有填写的留空"`
-	Ceiling    string   `doc:"最高限价" help:"元；没有另设的是预算"`
+	Announced  string   `doc:"公告日期" help:"在登记的媒体发布的日期；未登记时为在本系统发布的日期"`
+	Medium     string   `doc:"公告媒体" help:"登记的媒体和网址；未登记时留空"`
+	Closes     string   `doc:"截止时间" help:"日期和时间"`
+	Place      string   `doc:"开启地点" help:"未填写时留空"`
+	Met        string   `doc:"评审日期" help:"未填写时留空"`
+	Ceiling    string   `doc:"最高限价" help:"元；未另行设置时为预算金额"`
 	Deductions []string `doc:"中小企业政策" help:"预留份额、价格扣除"`
-	Members    []Member `doc:"成员,required" help:"每人签字；还没有填写的是空行"`
+	Members    []Member `doc:"成员,required" help:"每人签字；未填写时为空行"`
 	Replaced   []string `doc:"更换的成员" help:"姓名和原因"`
-	Bidders    []Bidder `doc:"供应商名单" help:"递交了响应文件的"`
+	Bidders    []Bidder `doc:"供应商名单" help:"已递交响应文件的供应商"`
 	Negotiated bool     `doc:"有最后报价" help:"磋商、谈判或者单一来源"`
-	Talks      []string `doc:"澄清和磋商" help:"一行一段；没有填写的留空"`
-	Finals     []string `doc:"最后报价经过" help:"各家怎样、何时提交"`
+	Talks      []string `doc:"澄清和磋商" help:"每行为一段；未填写时留空"`
+	Finals     []string `doc:"最后报价经过" help:"各供应商的提交方式和时间"`
 	Collusion  []string `doc:"串通迹象" help:"迹象和评审组织的认定"`
 	Results    []Result `doc:"结果,required" help:"按名次排列"`
 	Conclusion []string `doc:"结论,required" help:"推荐的候选供应商和理由，或者有效响应不足"`
-	Dissent    []string `doc:"不同意见" help:"没有记录的为空"`
+	Dissent    []string `doc:"不同意见" help:"无记录时为空"`
 }
 
 // Member is a member of the committee.
@@ -53,7 +53,7 @@ func (s Source) defineReport() document.Kind {
 		Template:   readTemplates("report"),
 		Sample:     sample.reports()[0].data,
 		List: newListFunc(s, s.loadReports, func(f caseFile) (string, string) {
-			return methodTerms(f.Channel).Report, textIf(f.takesOffers(), "开始评审以后")
+			return methodTerms(f.Channel).Report, textIf(f.takesOffers(), "开始评审后")
 		}),
 	})
 }
@@ -148,7 +148,7 @@ func conclusion(e purchasing.Evaluation) []string {
 	}
 
 	if e.Tie != "" {
-		all = append(all, "并列的供应商怎样排序："+procedure.FullStop(e.Tie))
+		all = append(all, "并列供应商的排序办法："+procedure.FullStop(e.Tie))
 	}
 	return all
 }

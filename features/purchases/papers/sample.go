@@ -91,7 +91,7 @@ func sampleCases() (purchase, grant caseFile) {
 			Name:      "示例-青松餐饮公司",
 			Qualified: &no,
 			Invalid:   "未通过资格审查",
-			Why:       "没有食品经营许可证",
+			Why:       "未取得食品经营许可证",
 			First:     880_000_00,
 		},
 	}
@@ -120,7 +120,7 @@ func sampleCases() (purchase, grant caseFile) {
 			Announced: act(3, 3).At,
 			Day:       sampleDay(3, 15),
 			Bids:      bids,
-			Talks:     "与两家供应商分别磋商，服务要求没有变动。",
+			Talks:     "与两家供应商分别磋商，服务要求无变动。",
 			Members: []rules.Assessor{
 				{Name: "示例-赵一", Expert: true},
 				{Name: "示例-钱二", Expert: true},
@@ -209,10 +209,10 @@ func sampleContractBooks() []book {
 		Day:       sampleDay(9, 6),
 		Asked:     20,
 		Satisfied: 18,
-		Opinion:   "饭菜可口，探访有时没有来。",
+		Opinion:   "饭菜可口，探访偶有遗漏。",
 		Items: []contracts.Judged{
 			{Item: 1, Verdict: contracts.Passed},
-			{Item: 2, Verdict: contracts.Reduced, Fen: 120_000_00, Why: "少探访五分之一"},
+			{Item: 2, Verdict: contracts.Reduced, Fen: 120_000_00, Why: "探访次数缺少五分之一"},
 		},
 	}
 

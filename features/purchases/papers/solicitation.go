@@ -20,60 +20,60 @@ type Solicitation struct {
 	Head
 	Scoring
 	Clauses
-	Corrections  []Correction `doc:"更正,required" help:"到这一版为止的各次更正"`
+	Corrections  []Correction `doc:"更正,required" help:"截至本版的历次更正"`
 	Budget       string       `doc:"预算" help:"元"`
-	Ceiling      string       `doc:"最高限价,required" help:"元；没有另设的是预算。分包的见各包"`
-	Lots         []Lot        `doc:"采购包,required" help:"不分包的没有"`
+	Ceiling      string       `doc:"最高限价,required" help:"元；未另行设置时为预算金额。划分采购包的见各包"`
+	Lots         []Lot        `doc:"采购包,required" help:"未划分采购包时为空"`
 	Deposit      string       `doc:"保证金" help:"元；不收取的为空"`
-	Account      string       `doc:"保证金账户" help:"户名、开户行和账号；没有填写的为空"`
-	Forfeits     string       `doc:"不予退还的情形" help:"保证金在哪些情形下不退还"`
-	RefundLosers int64        `doc:"未成交退还期限" help:"通知书发出后多少个工作日内退还保证金"`
-	RefundWinner int64        `doc:"成交退还期限" help:"合同签订后多少个工作日内退还保证金"`
-	Closes       string       `doc:"截止时间,required" help:"日期和钟点，也是开启的时间"`
-	Place        string       `doc:"开启地点" help:"没有填写的留空"`
-	Page         string       `doc:"供应商网页" help:"本项目网页的网址；没有设置本系统网址的，前一半留空"`
-	Contact      string       `doc:"联系方式" help:"采购人的联系人、电话和地址，也用来接收质疑"`
+	Account      string       `doc:"保证金账户" help:"户名、开户行和账号；未填写时为空"`
+	Forfeits     string       `doc:"不予退还的情形" help:"保证金不予退还的情形"`
+	RefundLosers int64        `doc:"未成交退还期限" help:"通知书发出后退还保证金的期限（工作日）"`
+	RefundWinner int64        `doc:"成交退还期限" help:"合同签订后退还保证金的期限（工作日）"`
+	Closes       string       `doc:"截止时间,required" help:"日期和时间，同时为开启时间"`
+	Place        string       `doc:"开启地点" help:"未填写时留空"`
+	Page         string       `doc:"供应商网页" help:"本项目网页的网址；未设置本系统网址时，域名部分留空"`
+	Contact      string       `doc:"联系方式" help:"采购人的联系人、电话和地址，也用于接收质疑"`
 	AgencyTerms  string       `doc:"代理事项" help:"代理机构的地址、电话和代理费"`
-	Special      []string     `doc:"特定资格要求" help:"法定条件以外的，一行一项"`
+	Special      []string     `doc:"特定资格要求" help:"法定条件以外的资格要求，每行一项"`
 	Consortia    bool         `doc:"接受联合体" help:"是否接受联合体"`
 	SmallFirms   []string     `doc:"中小企业政策" help:"预留份额、价格扣除，一项一段"`
-	Industry     string       `doc:"所属行业" help:"中小企业划分标准所属行业；没有填写的为空"`
-	Rhythm       string       `doc:"付款方式" help:"多久验收、支付一次；没有填写的为空"`
+	Industry     string       `doc:"所属行业" help:"中小企业划分标准所属行业；未填写时为空"`
+	Rhythm       string       `doc:"付款方式" help:"验收和支付周期；未填写时为空"`
 	Competes     bool         `doc:"有竞争" help:"招标、磋商或者谈判"`
 	Negotiated   bool         `doc:"有最后报价" help:"磋商、谈判或者单一来源"`
 	Challenge    int64        `doc:"质疑期限" help:"工作日"`
-	Signing      int64        `doc:"签约期限" help:"通知书发出后多少日"`
+	Signing      int64        `doc:"签约期限" help:"通知书发出后的签约天数"`
 }
 
 // Correction is a change of the documents.
 type Correction struct {
 	Day  string `doc:"更正日期" help:"公布的日期"`
-	Text string `doc:"更正内容" help:"澄清、修改了什么"`
+	Text string `doc:"更正内容" help:"澄清或修改的内容"`
 }
 
 // Lot is a lot in the documents.
 type Lot struct {
 	Title   string   `doc:"包名称" help:"采购包的名称"`
-	Need    []string `doc:"包需求" help:"一行一段"`
+	Need    []string `doc:"包需求" help:"每行为一段"`
 	Places  string   `doc:"包服务地点" help:"服务的社区"`
 	Budget  string   `doc:"包预算" help:"元"`
 	Deposit string   `doc:"包保证金" help:"元；不收取的为空"`
-	Ceiling string   `doc:"包最高限价" help:"元；没有另设的是预算"`
+	Ceiling string   `doc:"包最高限价" help:"元；未另行设置时为预算金额"`
 }
 
 // Scoring holds the placeholders of the scoring rules.
 type Scoring struct {
-	Scored  bool     `doc:"综合评分" help:"否则报价最低的成交"`
-	Weight  int64    `doc:"价格分" help:"满分 100 分中价格占几分"`
-	Factors []Factor `doc:"评审因素" help:"价格以外的"`
-	TieRule string   `doc:"并列办法" help:"得分和报价都相同时怎样排序"`
+	Scored  bool     `doc:"综合评分" help:"是否采用综合评分法；不采用时由报价最低者成交"`
+	Weight  int64    `doc:"价格分" help:"满分 100 分中的价格分值"`
+	Factors []Factor `doc:"评审因素" help:"价格以外的评审因素"`
+	TieRule string   `doc:"并列办法" help:"得分和报价均相同时的排序办法"`
 }
 
 // Factor is a scored factor beside the price.
 type Factor struct {
 	Name string `doc:"因素" help:"名称"`
-	Most int64  `doc:"分值" help:"最高几分"`
-	Kind string `doc:"评分方式" help:"评分标准，以及是客观分还是由评审人员独立打分"`
+	Most int64  `doc:"分值" help:"该项最高分值"`
+	Kind string `doc:"评分方式" help:"评分标准及评分方式（客观分或评审人员独立打分）"`
 }
 
 // scoredFactors returns p's scoring factors other than price. If a scored method has none, one factor gets all the
@@ -175,9 +175,9 @@ func (f caseFile) solicitationData(solicitation purchasing.Solicitation) Solicit
 
 	switch {
 	case solicitation.Replaced && currentSolicitation.Status == "":
-		currentSolicitation.Status = "本文件已经更正，以更正后的文件为准"
+		currentSolicitation.Status = "本文件已更正，以更正后的文件为准"
 	case solicitation.Draft && solicitation.DefaultScoring && isScored(solicitation.Channel):
-		currentSolicitation.Status += "。评审办法还没有填写，这里是默认办法"
+		currentSolicitation.Status += "。评审办法尚未填写，此处为默认办法"
 	}
 
 	for _, c := range solicitation.Corrections {

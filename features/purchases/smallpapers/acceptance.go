@@ -18,21 +18,21 @@ var acceptanceTemplate string
 
 type acceptance struct {
 	Purchase
-	Approved string    `doc:"批准金额" help:"购买以前批准的金额，单位是元"`
-	Failures []failure `doc:"不合格记录" help:"以前各次验收不合格的情况"`
-	Passed   bool      `doc:"合格" help:"已经验收合格；否则是带到现场填写的空白验收单"`
-	Failed   bool      `doc:"不合格" help:"验收不合格，办件已经结束"`
-	Day      time.Time `doc:"验收日期" help:"验收合格的那一天"`
-	Final    string    `doc:"实际金额,required" help:"单位是元"`
+	Approved string    `doc:"批准金额" help:"采购前批准的金额（元）"`
+	Failures []failure `doc:"不合格记录" help:"此前各次验收不合格的情况"`
+	Passed   bool      `doc:"合格" help:"是否验收合格；尚未验收时为供现场填写的空白验收单"`
+	Failed   bool      `doc:"不合格" help:"验收不合格，办件已结束"`
+	Day      time.Time `doc:"验收日期" help:"验收合格的日期"`
+	Final    string    `doc:"实际金额,required" help:"单位为元"`
 	Capital  string    `doc:"实际金额大写" help:"如“人民币叁仟元整”"`
-	Overrun  string    `doc:"超支" help:"实际金额超过批准金额的，超出多少，为什么，是否已经批准"`
-	Opinion  string    `doc:"验收意见" help:"验收时填写的意见；可能没有"`
-	Clerk    string    `doc:"登记人" help:"登记验收结果的人"`
+	Overrun  string    `doc:"超支" help:"超出批准金额的数额、原因及审批情况"`
+	Opinion  string    `doc:"验收意见" help:"验收时填写的意见；可为空"`
+	Clerk    string    `doc:"登记人" help:"登记验收结果的人员"`
 }
 
 type failure struct {
-	Day     time.Time `doc:"日期" help:"登记不合格的那一天"`
-	Problem string    `doc:"问题" help:"要求整改什么"`
+	Day     time.Time `doc:"日期" help:"登记不合格的日期"`
+	Problem string    `doc:"问题" help:"整改要求"`
 }
 
 func defineAcceptance() document.Kind {
@@ -92,12 +92,12 @@ func listAcceptance(_ context.Context, c document.Case) ([]document.Document[acc
 		data.Final, data.Capital, data.Overrun =
 			rules.Yuan(f.Final), rules.CapitalYuan(f.Final), describeOverrun(c, f, *passed)
 	case c.State.Open():
-		return []document.Document[acceptance]{{WaitsFor: "批准购买以后；须签合同的，验收登记在合同里"}}, nil
+		return []document.Document[acceptance]{{WaitsFor: "批准购买后；须签订合同的，在合同中登记验收"}}, nil
 	case last != nil && f.Final > 0: // accepted, and given up afterwards
 		doc.Title, doc.At, data.Passed, data.Day, data.Clerk =
 			"验收单（已作废）", *last.ClosedAt, true, f.AcceptedOn.Start(), last.ActorName
 		data.Final, data.Capital = rules.Yuan(f.Final), rules.CapitalYuan(f.Final)
-		data.Opinion = "本单已作废，不得据以付款。验收以后不再购买：" + procedure.FullStop(since[len(since)-1].Opinion)
+		data.Opinion = "本单已作废，不得据以付款。验收后不再购买：" + procedure.FullStop(since[len(since)-1].Opinion)
 	case len(data.Failures) > 0:
 		doc.Title = "验收单（不合格）"
 		doc.At = data.Failures[len(data.Failures)-1].Day
@@ -116,11 +116,11 @@ func describeOverrun(c document.Case, f purchasing.SmallForm, accepted record.Ta
 	if f.Final <= f.Amount {
 		return ""
 	}
-	text := "比批准的多 " + rules.Yuan(f.Final-f.Amount) + " 元。原因：" + procedure.FullStop(f.WhyOver)
+	text := "超出批准金额 " + rules.Yuan(f.Final-f.Amount) + " 元。原因：" + procedure.FullStop(f.WhyOver)
 	if slices.ContainsFunc(c.Tasks, func(t record.Task) bool {
 		return t.Stage == purchasing.SmallPayment && t.Seq > accepted.Seq
 	}) {
-		return text + "已经重新批准。"
+		return text + "已重新批准。"
 	}
-	return text + "重新审批办完以前不得支付。"
+	return text + "重新审批完成前不得支付。"
 }

@@ -21,15 +21,15 @@ var contractTemplate string
 
 type contract struct {
 	Purchase
-	Places    string    `doc:"地点" help:"选定的社区；没有选的是全街道"`
-	From      time.Time `doc:"开始日期" help:"哪天购买或者开始服务"`
-	Until     time.Time `doc:"完成日期" help:"哪天完成"`
-	Amount    string    `doc:"合同金额,required" help:"单位是元"`
+	Places    string    `doc:"地点" help:"选定的社区；未选择时为全街道"`
+	From      time.Time `doc:"开始日期" help:"购买或开始服务的日期"`
+	Until     time.Time `doc:"完成日期" help:"约定的完成日期"`
+	Amount    string    `doc:"合同金额,required" help:"单位为元"`
 	Capital   string    `doc:"合同金额大写" help:"如“人民币肆万元整”"`
-	Signed    time.Time `doc:"签订日期" help:"还没有签订的为空"`
-	Number    string    `doc:"合同编号" help:"登记合同以前为空"`
-	Advance   string    `doc:"预付款" help:"单位是元；没有的为空"`
-	PayWithin string    `doc:"付款天数" help:"验收后几日内付款；登记合同以前为空"`
+	Signed    time.Time `doc:"签订日期" help:"尚未签订时为空"`
+	Number    string    `doc:"合同编号" help:"登记合同前为空"`
+	Advance   string    `doc:"预付款" help:"单位为元；无预付款时为空"`
+	PayWithin string    `doc:"付款天数" help:"验收后的付款天数；登记合同前为空"`
 }
 
 func defineContract(ledger contracts.Reader) document.Kind {

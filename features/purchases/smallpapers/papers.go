@@ -23,9 +23,9 @@ func Kinds(ledger contracts.Reader) []document.Kind {
 // Purchase holds the placeholders that all documents have.
 type Purchase struct {
 	Street   string `doc:"采购单位" help:"街道的名称"`
-	Title    string `doc:"名称,required" help:"买的是什么"`
-	Item     string `doc:"品目" help:"属于哪一类"`
-	Need     string `doc:"用途和要求" help:"申请时写的数量、标准；可能没有"`
+	Title    string `doc:"名称,required" help:"采购内容的名称"`
+	Item     string `doc:"品目" help:"所属品目"`
+	Need     string `doc:"用途和要求" help:"申请时填写的数量、标准；可为空"`
 	Supplier string `doc:"供应商,required" help:"选定的供应商"`
 }
 

@@ -18,17 +18,17 @@ var quotesTemplate string
 
 type comparison struct {
 	Purchase
-	Quotes     []quote `doc:"报价,required" help:"各家的报价，从低到高"`
-	Amount     string  `doc:"金额" help:"选定的报价，单位是元"`
-	WhyChosen  string  `doc:"不选最低报价的理由" help:"选了最低报价的没有"`
-	WhyFew     string  `doc:"报价不足的理由" help:"没有填写的没有"`
-	Assessment string  `doc:"核对结果" help:"金额属于哪一档，这一档有什么要求"`
-	Clerk      string  `doc:"经办人" help:"填写报价的人"`
+	Quotes     []quote `doc:"报价,required" help:"各供应商的报价，由低到高排列"`
+	Amount     string  `doc:"金额" help:"选定的报价，单位为元"`
+	WhyChosen  string  `doc:"不选最低报价的理由" help:"选定最低报价时为空"`
+	WhyFew     string  `doc:"报价不足的理由" help:"未填写时为空"`
+	Assessment string  `doc:"核对结果" help:"金额所属档次及相应要求"`
+	Clerk      string  `doc:"经办人" help:"填写报价的人员"`
 }
 
 type quote struct {
 	Name  string `doc:"报价单位,required" help:"供应商的名称"`
-	Price string `doc:"价格,required" help:"单位是元"`
+	Price string `doc:"价格,required" help:"单位为元"`
 	Note  string `doc:"备注" help:"“最低”“选定”"`
 }
 
@@ -43,7 +43,7 @@ func defineQuotes() document.Kind {
 		Sample: comparison{
 			Purchase:   samplePurchase,
 			Amount:     "5,200.00",
-			WhyChosen:  "报价最低的一家当天不能送货。",
+			WhyChosen:  "报价最低的供应商当天无法送货。",
 			Assessment: "本次 5,200.00 元，属于第二档。",
 			Clerk:      "丁一",
 			Quotes: []quote{

@@ -17,10 +17,10 @@ import (
 // explains it to the administrator.
 type Head struct {
 	Number string    `doc:"办件编号" help:"办件的编号"`
-	Day    time.Time `doc:"成文日期" help:"文书所记的事办成的那一天，不是打印的那一天"`
+	Day    time.Time `doc:"成文日期" help:"文书所载事项的完成日期，而非打印日期"`
 	Issuer string    `doc:"发文机关" help:"出具文书的单位"`
-	Serial string    `doc:"发文字号,word" help:"如“望潮街道〔2026〕3号”，每份文书一个号，重印不变。用本单位的代字，写成 {{发文字号：望办函}}"`
-	Signer string    `doc:"签发人" help:"办成这件事的工作人员；没有的是空的"`
+	Serial string    `doc:"发文字号,word" help:"如“望潮街道〔2026〕3号”，每份文书单独编号，重印不变。如需使用本单位代字，格式如 {{发文字号：望办函}}"`
+	Signer string    `doc:"签发人" help:"办结该事项的工作人员；无则为空"`
 }
 
 // Signed is implemented by the data of a document that names the body which issues it.

@@ -22,13 +22,13 @@ var template string
 
 // Sheet holds the placeholders of a notice.
 type Sheet struct {
-	Series string         `doc:"文头" help:"红线上面的红字，如“潮声社区第7届居民委员会换届选举公告”；不成系列的公告没有"`
-	No     string         `doc:"期号" help:"在系列里是第几号，如 2-1"`
+	Series string         `doc:"文头" help:"红线上方的红色文字，如“潮声社区第7届居民委员会换届选举公告”；非系列公告为空"`
+	No     string         `doc:"期号" help:"系列公告中的序号，如 2-1"`
 	Title  string         `doc:"标题,required" help:"公告的标题"`
-	Body   []Part         `doc:"正文,required" help:"正文的各个部分，每个部分只有下面的一种内容"`
+	Body   []Part         `doc:"正文,required" help:"正文的各个部分，每部分仅含下列一种内容"`
 	Signed string         `doc:"落款,required" help:"发布公告的单位"`
-	Code   document.Image `doc:"二维码" help:"居民用手机看公告的二维码；没有公开页的公告没有"`
-	Scan   string         `doc:"二维码说明" help:"扫码能做什么：看全部公告，或者提异议"`
+	Code   document.Image `doc:"二维码" help:"供居民用手机查看公告的二维码；无公开页时为空"`
+	Scan   string         `doc:"二维码说明" help:"二维码的用途：查看全部公告或提出异议"`
 }
 
 // IssuerName returns the body that has published the notice.
@@ -36,17 +36,17 @@ func (s Sheet) IssuerName() string { return s.Signed }
 
 // Part is a block as a template sees it: exactly one field is set.
 type Part struct {
-	Heading   string   `doc:"小标题,required" help:"“一、……”这样的小标题"`
+	Heading   string   `doc:"小标题,required" help:"小标题，如“一、……”"`
 	Text      string   `doc:"段落,required" help:"一段文字"`
-	Names     []string `doc:"名单,required" help:"一串姓名"`
-	LongNames []string `doc:"长名单,required" help:"一串名称，其中有超过六个字的"`
-	Rows      []Line   `doc:"表格,required" help:"连续几行“项目：内容”"`
+	Names     []string `doc:"名单,required" help:"姓名列表"`
+	LongNames []string `doc:"长名单,required" help:"含有超过六个字的名称的列表"`
+	Rows      []Line   `doc:"表格,required" help:"连续多行“项目：内容”"`
 }
 
 // Line is a row as a template sees it.
 type Line struct {
-	Head string `doc:"项目,required" help:"冒号前面的字"`
-	Text string `doc:"内容,required" help:"冒号后面的字"`
+	Head string `doc:"项目,required" help:"冒号前的文字"`
+	Text string `doc:"内容,required" help:"冒号后的文字"`
 }
 
 // Kind returns the document kind that prints a case's notices. link returns the public page of a notice, or "" if it
@@ -121,9 +121,9 @@ func SheetOf(n record.Notice, units record.Tree, link string) (s Sheet, err erro
 	}
 
 	if link != "" {
-		s.Scan = "扫码看全部公告"
+		s.Scan = "扫码查看全部公告"
 		if n.Objections != "" && strings.HasSuffix(link, n.ID) {
-			s.Scan = "有异议，请扫码提出"
+			s.Scan = "如有异议，请扫码提出"
 		}
 		s.Code, err = document.QRCode(link, 22)
 	}

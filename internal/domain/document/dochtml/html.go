@@ -64,7 +64,7 @@ func Write(out io.Writer, title string, file *docx.File, limits []string, hasFoo
 	w.write(`<!doctype html><html lang="zh-CN"><head><meta charset="utf-8"><title>`, docx.Escape(title),
 		`</title></head><body><div class="`, class, `">`)
 	if len(limits) > 0 {
-		w.write(`<div class="limits">请下载 Word 文件打印。网页显示不准模板里的这些内容：`,
+		w.write(`<div class="limits">请下载 Word 文件打印。网页无法准确显示模板中的以下内容：`,
 			docx.Escape(strings.Join(limits, "；")), "。</div>")
 	}
 

@@ -51,7 +51,7 @@ func (l *limits) checkPages(s docx.Section, first bool) {
 	l.addIf(strings.HasPrefix(s.Props.Val("w:textDirection"), "tb"), "竖排的页面")
 	l.addIf(s.Props.Child("w:vAlign") != nil && s.Props.Val("w:vAlign") != "top", "页面的垂直对齐")
 	l.addIf(!first && marginBoxes(s, docx.FirstPage) != marginBoxes(s, docx.OtherPages),
-		"后面各节或者各份文书首页的页眉页脚")
+		"后续各节或各份文书首页的页眉页脚")
 	numbering := s.Props.Child("w:pgNumType")
 
 	restarts := numbering.Attr("w:start") != "" && (!first || numbering.Int("w:start") != 1)
@@ -59,7 +59,7 @@ func (l *limits) checkPages(s docx.Section, first bool) {
 		for n := range m.Root.All {
 			if n.Name == "w:fldSimple" {
 				_, known := pageCounter(n, s)
-				l.addIf(!known, "这种格式的页码")
+				l.addIf(!known, "特殊格式的页码")
 				l.addIf(restarts, "另行起算的页码")
 			}
 		}
@@ -74,15 +74,15 @@ func (l *limits) checkMargin(root *docx.Node) {
 	for n := range root.All {
 		switch g := findGraphic(n); {
 		case n.Name == "w:tbl":
-			l.addIf(true, "页眉页脚里的表格")
+			l.addIf(true, "页眉页脚中的表格")
 		case n.Name == "w:p" && strings.TrimSpace(docx.Text(n)) != "" && n.Find("w:txbxContent") == nil:
 			lines++
-			l.addIf(lines > maxLines || docx.FontSize(n) > maxSize, "页眉页脚里的大字或多行文字")
+			l.addIf(lines > maxLines || docx.FontSize(n) > maxSize, "页眉页脚中的大字或多行文字")
 		case n.Name == "w:pBdr":
-			l.addIf(slices.ContainsFunc(n.Kids, isColouredLine), "页眉页脚里的彩色线条")
+			l.addIf(slices.ContainsFunc(n.Kids, isColouredLine), "页眉页脚中的彩色线条")
 		case n.Name == "w:r" && g != nil:
 			// WPS puts page numbers into a text box
-			l.addIf(g.Find("w:fldSimple") == nil, "页眉页脚里的图片、图形或水印")
+			l.addIf(g.Find("w:fldSimple") == nil, "页眉页脚中的图片、图形或水印")
 		case n.Name == "w:r":
 			l.checkRun(n)
 		}
@@ -100,7 +100,7 @@ var unshownElements = map[string]string{
 	"w:framePr":   "图文框",
 	"w:ruby":      "拼音指南",
 	"w:hMerge":    "旧式的合并单元格",
-	"w:fldSimple": "正文里的页码",
+	"w:fldSimple": "正文中的页码",
 }
 
 func (l *limits) checkBody(body *docx.Node) {
@@ -117,9 +117,9 @@ func (l *limits) checkBody(body *docx.Node) {
 			l.checkRun(n)
 		case "w:tbl":
 			l.addIf(n.Child("w:tblPr", "w:tblpPr") != nil && (n != body.Kids[end] || !isFootTable(n)), "浮动的表格")
-			l.addIf(l.bandedStyles[n.Child("w:tblPr").Val("w:tblStyle")], "表格样式里标题行和间隔行的格式")
+			l.addIf(l.bandedStyles[n.Child("w:tblPr").Val("w:tblStyle")], "表格样式中标题行和间隔行的格式")
 		case "w:tl2br", "w:tr2bl":
-			l.addIf(borderStyle(n) != "none", "表格里的斜线")
+			l.addIf(borderStyle(n) != "none", "表格中的斜线")
 		case "w:textDirection":
 			l.addIf(n.Attr("w:val") == "btLr", "旋转的文字")
 		case "w:pict":
@@ -144,7 +144,7 @@ func (l *limits) checkParagraph(p *docx.Node) {
 	if def := l.lists[id].Levels[level]; def != nil {
 		_, numeral := formatNumeral(1, def.Val("w:numFmt"))
 		_, bullet := translateSymbols(def.Val("w:lvlText"), latinFont(def.Child("w:rPr")))
-		l.addIf(!numeral || !bullet, "这种样式的编号或项目符号")
+		l.addIf(!numeral || !bullet, "特殊样式的编号或项目符号")
 	}
 }
 
@@ -160,7 +160,7 @@ func (l *limits) checkRun(r *docx.Node) {
 			text, known := characters(k, props)
 			l.addIf(!known, "特殊符号")
 			if strings.TrimSpace(text) != "" {
-				l.addIf(widthPercent(props) != 100 || props.Child("w:fitText") != nil, "压扁、拉宽的文字")
+				l.addIf(widthPercent(props) != 100 || props.Child("w:fitText") != nil, "缩放宽度的文字")
 				l.addIf(props.Child("w:eastAsianLayout") != nil, "双行合一或纵横混排")
 				l.addIf(props.On("w:outline") || props.On("w:shadow") || props.On("w:emboss") || props.On("w:imprint"),
 					"空心或带阴影的文字")

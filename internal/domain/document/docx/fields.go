@@ -85,14 +85,14 @@ func (s *sanitiser) endField() []*Node {
 	runs := f.replacement()
 	switch {
 	case runs != nil && f.isDate():
-		s.note("自动更新的日期“%s”已换成 {{成文日期}}。不该是成文日期的，请改成普通的文字再上传。", f.shown)
+		s.note("自动更新的日期“%s”已替换为 {{成文日期}}。如并非成文日期，请改为普通文字后重新上传。", f.shown)
 	case runs != nil, isConstant.MatchString(f.code), f.name() == "FORMTEXT":
 	case f.name() == "HYPERLINK":
 		s.note(noteLinks)
 	case f.shown == "":
-		s.note("没有显示内容的域（%.20s）已去掉。", f.name())
+		s.note("无显示内容的域（%.20s）已移除。", f.name())
 	default:
-		s.note("“%s”是自动更新的域（%.20s），已变成固定的文字，每份文书都一样。要随办件变的，请写成占位符。",
+		s.note("“%s”是自动更新的域（%.20s），已转换为固定文字。如需随办件变化，请改用占位符。",
 			f.shown, f.name())
 	}
 

@@ -20,18 +20,18 @@ const (
 	maxSections = 50
 )
 
-const saveAsHint = "请在 Word 或 WPS 里「另存为」Word 文档（.docx），再上传。"
+const saveAsHint = "请在 Word 或 WPS 中「另存为」Word 文档（.docx）后重新上传。"
 
 func templateError(code, format string, args ...any) error {
 	return procedure.Errorf(procedure.Invalid, "template."+code, format, args...)
 }
 
 var (
-	errDamaged  = templateError("damaged", "文件已损坏，读不出来。"+saveAsHint)
-	errComplex  = templateError("complex", "文件的内容太多或者嵌套太深，不像一份模板。请删去用不着的内容。")
-	errUnpacked = templateError("unpacked", "文件解压以后超过 %d MB。请删去用不着的内容，或者压缩图片。",
+	errDamaged  = templateError("damaged", "文件已损坏，无法读取。"+saveAsHint)
+	errComplex  = templateError("complex", "文件内容过多或嵌套过深，无法用作模板。请删除多余内容。")
+	errUnpacked = templateError("unpacked", "文件解压后超过 %d MB。请删除多余内容或压缩图片。",
 		maxUnpacked>>20)
-	errMacro = templateError("macro", "文件带有宏。"+saveAsHint)
+	errMacro = templateError("macro", "文件含有宏。"+saveAsHint)
 )
 
 // Open parses a .docx file and drops whatever could run or fetch something. Every error has a message for the user.
@@ -51,7 +51,7 @@ func (r *reader) readFile() (*File, error) {
 
 	name := top.entryNameByType("officeDocument")
 	if !strings.HasPrefix(name, "word/") {
-		return nil, templateError("format", "这不是 Word 文档，或者是 Strict 格式的。"+saveAsHint)
+		return nil, templateError("format", "该文件不是 Word 文档，或采用了不支持的 Strict 格式。"+saveAsHint)
 	}
 	root, rels, err := r.readPart(name)
 	if err != nil {
@@ -85,7 +85,7 @@ func (r *reader) readSettings(name string) (*Node, error) {
 		return nil, err
 	}
 	if root.Child("w:documentProtection").Attr("w:enforcement") == "1" {
-		r.note("“限制编辑”已去掉。")
+		r.note("“限制编辑”已移除。")
 	}
 	kept := Merge(root)
 	return kept, (&sanitiser{reader: r}).cleanChildren(kept)
@@ -128,18 +128,18 @@ func (r *reader) note(format string, args ...any) {
 func newReader(content []byte, maxXML int) (*reader, error) {
 	switch {
 	case len(content) == 0:
-		return nil, templateError("empty", "文件是空的。")
+		return nil, templateError("empty", "文件为空。")
 	case len(content) > MaxBytes:
-		return nil, templateError("size", "模板至多 %d MB。请压缩其中的图片。", MaxBytes>>20)
+		return nil, templateError("size", "模板不得超过 %d MB。请压缩其中的图片。", MaxBytes>>20)
 	case bytes.HasPrefix(content, []byte("%PDF")):
-		return nil, templateError("format", "这是 PDF 文件，不能填写。请上传 Word 文档（.docx）。")
+		return nil, templateError("format", "PDF 文件无法用作模板。请上传 Word 文档（.docx）。")
 	case bytes.HasPrefix(content, []byte("\xD0\xCF\x11\xE0")):
 		if bytes.Contains(content, []byte("E\x00n\x00c\x00r\x00y\x00p\x00t\x00e\x00d\x00P\x00a\x00c\x00k")) {
-			return nil, templateError("encrypted", "文件设了打开密码。请去掉密码，再上传。")
+			return nil, templateError("encrypted", "文件设有打开密码，请取消密码后重新上传。")
 		}
-		return nil, templateError("format", "这是 .doc 或 .wps 格式的文件，只改扩展名不行。"+saveAsHint)
+		return nil, templateError("format", "该文件为 .doc 或 .wps 格式，仅修改扩展名无效。"+saveAsHint)
 	case !bytes.HasPrefix(content, []byte("PK")):
-		return nil, templateError("format", "这不是 Word 文档。"+saveAsHint)
+		return nil, templateError("format", "该文件不是 Word 文档。"+saveAsHint)
 	}
 
 	z, err := zip.NewReader(bytes.NewReader(content), int64(len(content)))

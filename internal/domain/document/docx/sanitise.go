@@ -24,7 +24,7 @@ var droppedElements = strings.Fields(
 )
 
 const (
-	noteLinks     = "超链接已去掉，文字还在。"
+	noteLinks     = "超链接已移除，文字予以保留。"
 	noteRevisions = "修订已按全部接受处理。"
 )
 
@@ -32,9 +32,9 @@ const (
 var removalNotes = map[string]string{
 	"w:hyperlink": noteLinks, "a:hlinkClick": noteLinks,
 	"w:ins": noteRevisions, "w:del": noteRevisions, "w:moveTo": noteRevisions,
-	"w:commentReference": "批注已去掉。",
-	"w:background":       "页面颜色已去掉。",
-	"w:lvlPicBulletId":   "用图片做的项目符号已换成普通的符号。",
+	"w:commentReference": "批注已移除。",
+	"w:background":       "页面颜色已移除。",
+	"w:lvlPicBulletId":   "图片项目符号已替换为普通符号。",
 }
 
 // unsupportedContent returns a Chinese name for n if it is content that a preview cannot show, such as a
@@ -107,7 +107,7 @@ func joinParagraph(blocks []*Node, p, next *Node) []*Node {
 // unsupported content.
 func (s *sanitiser) cleanElement(n *Node) ([]*Node, error) {
 	if what := unsupportedContent(n); what != "" {
-		return nil, templateError("unsupported", "模板里有%s，不能用。请删去，或者改成普通的文字、表格、图片。", what)
+		return nil, templateError("unsupported", "模板含有不支持的%s。请删除，或改为普通文字、表格、图片。", what)
 	}
 
 	if text := removalNotes[n.Name]; text != "" {
@@ -139,7 +139,7 @@ func (s *sanitiser) cleanElement(n *Node) ([]*Node, error) {
 	case !unwrap && !isHeaderOrFooterReference(n) &&
 		slices.ContainsFunc(n.Attrs, func(a Attr) bool { return strings.HasPrefix(a.Name, "r:") }):
 		if n.Name == "v:fill" || n.Name == "w:contentPart" {
-			s.note("图形里的图案填充和手写的墨迹已去掉。")
+			s.note("图形中的图案填充和手写墨迹已移除。")
 		}
 		return nil, nil
 	}
@@ -191,7 +191,7 @@ func (s *sanitiser) loadPicture(n *Node) (bool, error) {
 
 	name := s.rels.entryNameByID(id)
 	if name == "" {
-		return false, templateError("linked_image", "模板里有链接到别处的图片。请删去，用「插入图片」把它放进文件里。")
+		return false, templateError("linked_image", "模板含有外部链接图片。请删除后通过「插入图片」将其嵌入文件。")
 	}
 
 	if s.images[name] == nil {
@@ -208,7 +208,7 @@ func (s *sanitiser) loadPicture(n *Node) (bool, error) {
 
 	n.Attrs, n.Image = nil, s.images[name]
 	if n.Image == nil {
-		return false, templateError("image", "模板里的图片只能是 PNG、JPG 或 GIF 格式的。请换一张。")
+		return false, templateError("image", "模板中的图片仅支持 PNG、JPG 或 GIF 格式，请更换。")
 	}
 	return true, nil
 }

@@ -12,7 +12,7 @@ const (
 	maxProperties = 100 // in one set, such as w:rPr
 )
 
-var errExpands = templateError("complex", "文件展开以后内容太多，不像一份模板。请删去用不着的内容和格式。")
+var errExpands = templateError("complex", "文件展开后内容过多，无法用作模板。请删除多余的内容和格式。")
 
 // Clean checks an uploaded template against the size limits, and returns it sanitised for storage. notes and errors are
 // for the user: the notes say what was removed or changed.
@@ -59,9 +59,9 @@ func (f *File) checkSize() error {
 		switch {
 		case paragraphs > maxParagraphs:
 			return templateError("complex",
-				"模板至多 %d 段，表格的每一格算一段。重复的内容请写成列表占位符，只写一遍。", maxParagraphs)
+				"模板最多 %d 段，每个单元格计为一段。重复内容请使用列表占位符。", maxParagraphs)
 		case characters > maxCharacters:
-			return templateError("complex", "模板至多 %d 万字。请删去用不着的内容。", maxCharacters/10_000)
+			return templateError("complex", "模板最多 %d 万字。请删除多余内容。", maxCharacters/10_000)
 		case size > maxExpanded, runs > maxRuns, propertyOrder[n.Name] != "" && len(n.Kids) > maxProperties:
 			return errExpands
 		}

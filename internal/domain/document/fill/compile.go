@@ -74,11 +74,11 @@ func Compile(file *docx.File, scopes ...[]*Field) (*Template, error) {
 	}
 
 	if len(c.unknown) > 0 {
-		return nil, templateError("unknown", "不认识的占位符：%s。请对照「可用的占位符」改正。",
+		return nil, templateError("unknown", "无法识别的占位符：%s。请对照「可用的占位符」改正。",
 			strings.Join(c.unknown[:min(len(c.unknown), 20)], "、"))
 	}
 	if missing := c.missingFields(slices.Concat(scopes...), ""); len(missing) > 0 {
-		return nil, templateError("missing", "这种文书不能没有：%s。请补上。", strings.Join(missing, "、"))
+		return nil, templateError("missing", "模板缺少必需的占位符：%s。请补充。", strings.Join(missing, "、"))
 	}
 
 	t.Notes = c.notes
@@ -128,12 +128,12 @@ func (c *compiler) compileElement(n *docx.Node) (s *step, err error) {
 			return nil, err
 		}
 		if m := fixedSerial.FindStringSubmatch(docx.Text(n)); m != nil {
-			c.note("“" + m[1] + "”会印在每一份文书上。要一份一个号，请改成 {{发文字号}}。")
+			c.note("“" + m[1] + "”将原样印在每份文书上。如需逐份编号，请改为 {{发文字号}}。")
 		}
 	case n.Name == wordArt:
 		return c.compileWordArt(n), nil
 	case n.Name == "w:instrText" && strings.ContainsAny(n.Text, "{｛"):
-		c.note("带圈字符、合并字符里的占位符不会填写，会原样印出来。请把它写在外面。")
+		c.note("带圈字符、合并字符中的占位符无法填充，将原样打印。请将其移出。")
 	}
 
 	s = &step{node: n}
@@ -165,7 +165,7 @@ func (c *compiler) compileWordArt(n *docx.Node) *step {
 	for _, m := range tagPattern.FindAllStringSubmatchIndex(text, maxTags) {
 		value := c.findInScopes(parseTag(text[m[2]:m[3]]))
 		if value.field == nil || value.field.Type != Text || value.tag.sign != "" {
-			c.note("艺术字里有不能填写的占位符，会原样印出来。艺术字里只能写「可用的占位符」中的单项文字。")
+			c.note("艺术字中含有无法填充的占位符，将原样打印。艺术字仅支持「可用的占位符」中的单项文字。")
 			continue
 		}
 		c.used[value.field] = true
@@ -196,7 +196,7 @@ func (c *compiler) compileNodes(nodes []*docx.Node) (steps []*step, err error) {
 			end := slices.Index(nodes[i:], t.partner)
 			if end < 0 {
 				return nil, templateError("overlap",
-					"%s 同别的开始、结束标记挤在一段或者一行里，分不清各管到哪里。请让它单独占一段或者一行。", t)
+					"%s 与其他开始、结束标记位于同一段或同一行，无法确定作用范围。请将其单独成段或成行。", t)
 			}
 			s, err = c.compileBlock(t, nodes[i+1:i+end])
 			i += end
@@ -231,7 +231,7 @@ func (c *compiler) resolve(t *tag) *step {
 	}
 	name := t.String()
 	if list := findEnclosingField(slices.Concat(c.scopes...), t.name); list != nil {
-		name += "（只能写在 {{#" + list.Name + "}} 和 {{/" + list.Name + "}} 之间）"
+		name += "（仅可用于 {{#" + list.Name + "}} 和 {{/" + list.Name + "}} 之间）"
 	}
 	if !slices.Contains(c.unknown, name) {
 		c.unknown = append(c.unknown, name)
@@ -257,7 +257,7 @@ func findEnclosingField(fields []*Field, name string) *Field {
 func (c *compiler) compilePlaceholder(t *tag) (*step, error) {
 	s := c.resolve(t)
 	if s.field != nil && (s.field.Type == List || s.field.Type == Group) {
-		return nil, templateError("list", "%s 有多项内容，不能直接写。请写成 {{#%s}}…{{/%s}}，中间写其中的占位符。",
+		return nil, templateError("list", "%s 为列表，无法直接引用。请改为 {{#%s}}…{{/%s}}，并在中间填入其下级占位符。",
 			t, t.name, t.name)
 	}
 	if !t.props.On("w:vanish") {
@@ -281,12 +281,12 @@ func (c *compiler) compileBlock(t *tag, nodes []*docx.Node) (s *step, err error)
 
 	switch {
 	case t.layout != "" && (t.sign == "^" || !f.isList()):
-		return nil, templateError("layout", "%s：只有重复的列表才能写“%s”。", t, t.layout)
+		return nil, templateError("layout", "%s：仅重复的列表可使用“%s”。", t, t.layout)
 	case t.layout == layoutFlow && (len(nodes) != 1 || nodes[0].Child("w:tc") == nil):
-		return nil, templateError("layout", "%s 和它的结束要写在一行的第一个单元格里，其余的单元格留空。", t)
+		return nil, templateError("layout", "%s 及其结束标记须位于一行的首个单元格，其余单元格留空。", t)
 	case t.sign == "^":
 	case slices.Contains(open, f):
-		return nil, templateError("nested", "%s 不能套在它自己里面。", t)
+		return nil, templateError("nested", "%s 不得嵌套自身。", t)
 	case f.Type == Texts:
 		c.scopes, c.open = append(slices.Clip(scopes), []*Field{itemField, positionField}), append(open, f)
 	case f.Type == List:
@@ -296,7 +296,7 @@ func (c *compiler) compileBlock(t *tag, nodes []*docx.Node) (s *step, err error)
 	}
 
 	if t.layout != "" && (&docx.Node{Kids: nodes}).Find("w:numPr") != nil {
-		c.note(t.String() + " 里的自动编号会一直往下编。每一项都要从头编号的，请把编号打成文字。")
+		c.note(t.String() + "中的自动编号将连续递增。如需每项重新编号，请手工输入编号。")
 	}
 	s.kids, err = c.compileNodes(nodes)
 
@@ -318,7 +318,7 @@ func (c *compiler) missingFields(fields []*Field, within string) (names []string
 	for _, f := range fields {
 		switch {
 		case c.used[f]:
-			names = append(names, c.missingFields(f.Fields, "{{#"+f.Name+"}} 里的 ")...)
+			names = append(names, c.missingFields(f.Fields, "{{#"+f.Name+"}} 中的 ")...)
 		case f.Required:
 			names = append(names, within+f.tagText())
 		case f.Either:
@@ -338,7 +338,7 @@ func (c *compiler) checkSingleBraces(p *docx.Node) error {
 	fields := slices.Concat(c.scopes...)
 	for _, m := range singlePattern.FindAllStringSubmatch(runText(p), -1) {
 		if t := parseTag(m[1]); findField(fields, t.name) != nil || findEnclosingField(fields, t.name) != nil {
-			return templateError("braces", "“%s”只有一层大括号，会原样印出来。请写成 %s。", m[0], t)
+			return templateError("braces", "“%s”仅有一层大括号，将原样打印。请改为 %s。", m[0], t)
 		}
 	}
 	return nil

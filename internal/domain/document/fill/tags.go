@@ -85,12 +85,12 @@ func (all tags) extractTags(n *docx.Node) error {
 	}
 	whole := runText(n)
 	if half := halfPattern.FindString(tagPattern.ReplaceAllString(whole, " ")); half != "" {
-		return templateError("braces", "“%s”的大括号没有配对。占位符前后各要两个大括号，写在同一段里。", half)
+		return templateError("braces", "“%s”的大括号不成对。占位符前后须各有两个大括号，且位于同一段。", half)
 	}
 
 	found := tagPattern.FindAllStringSubmatchIndex(whole, maxTags+1)
 	if len(all)+len(found) > maxTags {
-		return templateError("complex", "占位符至多 %d 个。", maxTags)
+		return templateError("complex", "占位符最多 %d 个。", maxTags)
 	}
 	kids := n.Kids
 
@@ -144,7 +144,7 @@ func (all tags) pairBlocks(root *docx.Node) (starts []*docx.Node, err error) {
 		case t.sign != "/":
 			open, starts = append(open, n), append(starts, n)
 		case !slices.ContainsFunc(open, func(o *docx.Node) bool { return all[o].name == t.name }):
-			return nil, templateError("unopened", "%s 前面没有对应的 {{#%s}}。", t, excerpt(t.name))
+			return nil, templateError("unopened", "%s 之前缺少对应的 {{#%s}}。", t, excerpt(t.name))
 		case all[open[len(open)-1]].name != t.name:
 			return nil, unclosedError(all[open[len(open)-1]])
 		default:
@@ -160,7 +160,7 @@ func (all tags) pairBlocks(root *docx.Node) (starts []*docx.Node, err error) {
 }
 
 func unclosedError(t *tag) error {
-	return templateError("unclosed", "%s 没有结束：请在它管到的内容后面写 {{/%s}}，中间不能有分节符。",
+	return templateError("unclosed", "%s 缺少结束标记：请在其作用范围末尾添加 {{/%s}}，中间不得有分节符。",
 		t, excerpt(t.name))
 }
 
@@ -225,12 +225,12 @@ func (all tags) hoistBlockTags(root *docx.Node, starts []*docx.Node) error {
 				level = parents[level]
 			}
 			if level == nil || below(level, start) != below(level, t.partner) {
-				return templateError("layout", "%s 和它的结束要写在表格的同一个单元格里。", t)
+				return templateError("layout", "%s 及其结束标记须位于同一单元格。", t)
 			}
 		}
 
 		if t.layout == layoutNewPage && level.Name != "w:body" {
-			return templateError("layout", "%s 和它的结束要各占一段，写在表格外面。", t)
+			return templateError("layout", "%s 及其结束标记须各占一段，且位于表格之外。", t)
 		}
 
 		for after, n := range []*docx.Node{start, t.partner} {

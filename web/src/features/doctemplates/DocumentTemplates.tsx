@@ -32,7 +32,7 @@ export function DocumentTemplates() {
                   onChange={(key) => set({ kind: key ?? undefined })}
                   options={kinds.map((k) => ({
                     value: k.key,
-                    label: k.versions[0]?.name ? `${k.title}（本区的）` : k.title,
+                    label: k.versions[0]?.name ? `${k.title}（本区模板）` : k.title,
                   }))}
                 />
                 {kind && kind.procedures.length > 0 && <span className="muted">用于{kind.procedures.join("、")}</span>}

@@ -21,7 +21,7 @@ export function TemplateFiles({ district, kind }: { district: string; kind: Docu
     mutationFn: (file?: File) => (file ? saveTemplate(path, file) : resetTemplate(path)),
     onSuccess: (version) => {
       check.reset();
-      message.success(version.name ? "已换成新模板" : "已恢复内置模板");
+      message.success(version.name ? "已启用新模板" : "已恢复内置模板");
     },
     onSettled: () => client.invalidateQueries({ queryKey: keys.documentTemplates() }),
   });
@@ -36,7 +36,7 @@ export function TemplateFiles({ district, kind }: { district: string; kind: Docu
   return (
     <div className="stack">
       <p>
-        现在用的是<strong>{now?.name ? `“${now.name}”` : "内置模板"}</strong>
+        当前使用：<strong>{now?.name ? `“${now.name}”` : "内置模板"}</strong>
       </p>
       <div className="document-buttons">
         <Button href={templateLink(path, now?.version ?? 0)} download>
@@ -56,26 +56,26 @@ export function TemplateFiles({ district, kind }: { district: string; kind: Docu
           </Popconfirm>
         )}
       </div>
-      {error && <Alert type="error" showIcon title="模板没有换" description={errorMessage(error)} />}
+      {error && <Alert type="error" showIcon title="模板更换失败" description={errorMessage(error)} />}
       {check.data && (
         <Alert
           type={check.data.word_only || check.data.notes ? "warning" : "info"}
           showIcon
-          title={`“${check.variables.name}”可以用，还没有保存。请看下面的预览。`}
+          title={`“${check.variables.name}”校验通过，尚未保存。请查看下方预览。`}
           description={
             <>
               <Review of={check.data} />
               <span className="document-buttons">
                 <Button type="primary" loading={change.isPending} onClick={() => change.mutate(check.variables)}>
-                  启用这份模板
+                  启用该模板
                 </Button>
-                <Button onClick={() => check.reset()}>不用</Button>
+                <Button onClick={() => check.reset()}>取消</Button>
               </span>
             </>
           }
         />
       )}
-      <h2>用示例数据预览</h2>
+      <h2>示例数据预览</h2>
       {check.data ? (
         <DocumentView html={check.data.html} small />
       ) : (
@@ -109,9 +109,9 @@ function Review({ of: { word_only, notes } }: { of: Awaited<ReturnType<typeof ch
     return null;
   }
   return (
-    <ul aria-label="须留意的地方">
+    <ul aria-label="注意事项">
       {word_only && (
-        <li>这种文书将只能下载 Word 文件打印，Word 文件保持原样。网页显示不准：{word_only.join("；")}。</li>
+        <li>此类文书将仅可下载 Word 文件打印，Word 文件保持原样。网页无法准确显示：{word_only.join("；")}。</li>
       )}
       {notes?.map((note) => (
         <li key={note}>{note}</li>

@@ -1,4 +1,4 @@
-# A cluster on one machine, for Compose 2.24 or later. See docs/handbook/compose.md.
+# A cluster on one machine, for Compose 2.24 or later. See docs/handbook/cluster.md.
 #
 #   deploy/new-secrets        writes .env with random passwords, once
 #   docker compose up -d --build
@@ -258,7 +258,7 @@ services:
       retries: 12
       start_period: 30s
 
-  # Runs only when it is asked for: docs/handbook/compose.md.
+  # Runs only when it is asked for: docs/handbook/cluster.md.
   backup:
     profiles: [backup]
     image: gongzhi-backup:${VERSION:-local}

@@ -182,7 +182,7 @@ func TestDotEnvNamesImagesPortsAndVolumes(t *testing.T) {
 // The handbook's restore copies the checkpoints from the former project's volume to where the server reads them.
 func TestRestoreKeepsTheCheckpoints(t *testing.T) {
 	t.Parallel()
-	page, err := os.ReadFile("../docs/handbook/compose.md")
+	page, err := os.ReadFile("../docs/handbook/cluster.md")
 	require.NoError(t, err)
 	m := regexp.MustCompile(`run --rm --no-deps -v (\S+):/former:ro (\S+) cp -a /former/\. (\S+)/\n`).
 		FindStringSubmatch(string(page))

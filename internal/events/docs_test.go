@@ -31,7 +31,7 @@ func readDoc(t *testing.T, page string) string {
 
 func TestTheDocsListExactlyTheTypesOfTheFeed(t *testing.T) {
 	t.Parallel()
-	for _, page := range []string{"api.md", "handbook/systems-api.md"} {
+	for _, page := range []string{"api.md", "handbook/systems.md"} {
 		_, table, found := strings.Cut(readDoc(t, page), "\n| `type` |")
 		require.True(t, found, page)
 		table, _, _ = strings.Cut(table, "\n\n")
@@ -48,14 +48,12 @@ func TestTheDocsListExactlyTheTypesOfTheFeed(t *testing.T) {
 // announcement matches the names that follow the word for "event" or "receive".
 var announcement = regexp.MustCompile("(?:事件|接收|收到)(?:[ 、和]*`[a-z_]+\\.[a-z_]+`)+")
 
-func TestTheReleasePagesAnnounceOnlyTypesOfTheFeed(t *testing.T) {
+func TestTheCompatibilityPageAnnouncesOnlyTypesOfTheFeed(t *testing.T) {
 	t.Parallel()
 	var announced []string
-	for _, page := range []string{"releases.md", "release-3.md", "release-4.md", "upgrade.md", "upgrade-older.md"} {
-		for _, phrase := range announcement.FindAllString(readDoc(t, "handbook/"+page), -1) {
-			for _, m := range dottedName.FindAllStringSubmatch(phrase, -1) {
-				announced = append(announced, m[1])
-			}
+	for _, phrase := range announcement.FindAllString(readDoc(t, "handbook/compatibility.md"), -1) {
+		for _, m := range dottedName.FindAllStringSubmatch(phrase, -1) {
+			announced = append(announced, m[1])
 		}
 	}
 	require.NotEmpty(t, announced)

@@ -55,7 +55,7 @@ type composeHost struct {
 func newComposeHost(t *testing.T) *composeHost {
 	t.Helper()
 	h := &composeHost{
-		handbook: readHandbook(t, "compose.md", "upgrade.md"),
+		handbook: readHandbook(t, "cluster.md", "upgrade.md"),
 		root:     t.TempDir(),
 		images:   map[string]composeImage{},
 	}

@@ -20,34 +20,34 @@ const composeLimit = 10 * time.Minute
 
 // notRunWithoutDocker lists the printed lines on Compose that the drill does not run.
 var notRunWithoutDocker = []exemption{
-	{section: "compose.md#完全不能上网的机器", prefix: "", reason: "it builds, saves and loads images"},
+	{section: "cluster.md#Compose 离线安装", prefix: "", reason: "it builds, saves and loads images"},
 	{
-		section: "compose.md#升级",
+		section: "upgrade.md#Compose 不停机升级",
 		prefix:  "docker compose ",
 		reason:  "it needs two images, and Compose's own scaling and replacement of containers",
 	},
 	{
-		section: "compose.md#别的命令",
+		section: "cluster.md#Compose 维护命令",
 		prefix:  "docker compose up -d --no-deps --force-recreate ",
 		reason:  "it relies on Compose to replace containers",
 	},
 	{
-		section: "compose.md#别的命令",
+		section: "cluster.md#Compose 维护命令",
 		prefix:  "docker compose run --rm server gongzhi-server key retire ",
 		reason:  "it needs those replaced containers",
 	},
 	{
-		section: "compose.md#别的命令",
+		section: "cluster.md#Compose 维护命令",
 		prefix:  "docker compose -f ",
 		reason:  "it needs the images of Prometheus and of Temporal's UI",
 	},
-	{section: "compose.md#清空流程引擎", prefix: "", reason: "it needs a shell in the container of PostgreSQL"},
+	{section: "cluster.md#Compose 清空流程引擎", prefix: "", reason: "it needs a shell in the container of PostgreSQL"},
 	{section: "upgrade.md#Compose", prefix: "docker compose --profile backup build", reason: "it builds images"},
 }
 
-// TestDrillCompose follows the handbook's page on Compose without a Docker engine. Each service is a process with the
-// command, environment, secrets and health check that `docker compose config` gives, and no word of these is changed.
-// The drill substitutes:
+// TestDrillCompose follows the handbook's sections on Compose without a Docker engine. Each service is a process with
+// the command, environment, secrets and health check that `docker compose config` gives, and no word of these is
+// changed. The drill substitutes:
 //
 //   - Docker's commands: composeHost.compose lists those of the handbook, and starts or stops processes in
 //     a fixed order.
@@ -64,7 +64,7 @@ func TestDrillCompose(t *testing.T) {
 		return
 	}
 	host := newComposeHost(t)
-	address := host.follow(t, "compose.md#启动", "new-secrets")
+	address := host.follow(t, "cluster.md#Compose 部署", "new-secrets")
 	w := foundDistrict(t, strings.TrimSpace(address))
 	approved := w.fileAtLength(t, "办到批准的")
 	w.approve(t, approved, "sq0101.tao", "sq0102.jiang", "sq0103.qi", "sq0201.xie", "sq0202.zou")
@@ -72,16 +72,16 @@ func TestDrillCompose(t *testing.T) {
 
 	host.typeLine(t, "docker compose --profile temporal-ui down")
 	host.typeLine(t, "docker compose up -d")
-	host.follow(t, "compose.md#备份", "install -d")
+	host.follow(t, "cluster.md#Compose 备份", "install -d")
 	attachment := w.attach(t, "office.qian")
 	w.answer(t, "office.qian", running, "formal-review", procedure.Accept, "", attachment)
 
-	host.follow(t, "compose.md#备份", "/etc/cron.d")
+	host.follow(t, "cluster.md#Compose 备份", "/etc/cron.d")
 	host.runCronJob(t) // Only this backup has the attachment.
 	host.typeLine(t, "echo an older backup that was copied here last >/backup/gongzhi-2020-01-01-023000.zip")
-	host.follow(t, "compose.md#备份", "backup restore")
+	host.follow(t, "cluster.md#Compose 备份", "backup restore")
 	lost := w.fileAtLength(t, "备份以后的")
-	host.follow(t, "compose.md#恢复", "backup restore")
+	host.follow(t, "cluster.md#Compose 恢复", "backup restore")
 	host.upgrade(t)
 
 	office := w.as(t, "office.qian")
@@ -96,10 +96,10 @@ func TestDrillCompose(t *testing.T) {
 	w.requireWhole(t, running)
 	require.NotContains(t, []string{approved, running, lost}, w.fileAtLength(t, "恢复以后的"))
 
-	host.follow(t, "compose.md#设置", "doctor")
-	host.follow(t, "compose.md#别的命令", "recover")
+	host.follow(t, "cluster.md#Compose 设置", "doctor")
+	host.follow(t, "cluster.md#Compose 维护命令", "recover")
 	onCompose := slices.DeleteFunc(host.blocks, func(block printedBlock) bool {
-		return strings.HasPrefix(block[0].section, "upgrade.md") && block[0].section != "upgrade.md#Compose"
+		return !block.isOnCompose()
 	})
 	require.Empty(t, unaccounted(onCompose, notRunWithoutDocker))
 }
@@ -108,12 +108,12 @@ func TestDrillCompose(t *testing.T) {
 func (h *composeHost) upgrade(t *testing.T) {
 	t.Helper()
 	h.typeLine(t, h.inline(t, "upgrade.md", "docker compose stop server worker"))
-	h.follow(t, "compose.md#备份", "install -d")
+	h.follow(t, "cluster.md#Compose 备份", "install -d")
 	h.typeLine(t, "chmod -R go= deploy") // A new checkout under a strict umask has these permissions.
 	said := h.typeLine(t, "! "+h.inline(t, "upgrade.md", "deploy/new-secrets"))
 	require.Contains(t, said, h.inline(t, "upgrade.md", "has passwords or keys and is left as it is"))
 	h.follow(t, "upgrade.md#Compose", "up -d")
-	h.follow(t, "compose.md#备份", "install -d")
+	h.follow(t, "cluster.md#Compose 备份", "install -d")
 }
 
 // follow runs the first block of a section that contains a text, without its exempt lines. It returns what the

@@ -28,7 +28,7 @@ func followCluster(t *testing.T, r *handbookReader) {
 	kept := w.fileAtLength(t, "备份以前的")
 	w.answer(t, "office.qian", kept, "formal-review", procedure.Accept, "", w.attach(t, "office.qian"))
 
-	c.follow(t, "cluster.md#备份", "install -d")
+	c.follow(t, "cluster.md#集群备份", "install -d")
 	later := w.fileAtLength(t, "只在定时备份里的")
 	c.backUpWithCron(t)
 	w.fileAtLength(t, "备份以后的")
@@ -44,7 +44,7 @@ func followCluster(t *testing.T, r *handbookReader) {
 
 func (c ownCluster) install(t *testing.T) {
 	c.installWith(t, "tar -C")
-	c.follow(t, "install.md#装上程序", "useradd")
+	c.follow(t, "install.md#安装程序", "useradd")
 	c.await(t, "pg_isready")
 	c.run(t, `runuser -u postgres -- psql -c "CREATE USER gongzhi PASSWORD 'drill'"`)
 	c.prepareStorage(t, "first", "/etc/gongzhi/env")
@@ -54,7 +54,7 @@ func (c ownCluster) install(t *testing.T) {
 	c.startTemporal(t, "first")
 	// unlike a new Temporal, the tests' engine comes with it
 	c.await(t, "temporal operator namespace delete --yes --namespace gongzhi")
-	c.follow(t, "cluster.md#自己装", "namespace create")
+	c.follow(t, "cluster.md#集群安装", "namespace create")
 	// Temporal takes some seconds to serve a new namespace
 	c.await(t, "temporal workflow count --namespace gongzhi-sweeps")
 
@@ -113,7 +113,7 @@ func (c ownCluster) startTemporal(t *testing.T, name string) {
 // backUpWithCron lets cron run the printed job. Only its minute and hour are changed, so that it is due at once.
 func (c ownCluster) backUpWithCron(t *testing.T) {
 	const table = "/etc/cron.d/gongzhi"
-	c.follow(t, "cluster.md#备份", table)
+	c.follow(t, "cluster.md#集群备份", table)
 	c.run(t, `sed -i -E 's/^[0-9]+ [0-9]+ /* * /' `+table)
 	c.await(t, "journalctl -t CRON | grep 'CMD.*gongzhi-server'")
 	c.run(t, "rm "+table)
@@ -127,7 +127,7 @@ func (c ownCluster) backUpWithCron(t *testing.T) {
 func (c ownCluster) restore(t *testing.T) {
 	c.prepareStorage(t, "second", "/etc/gongzhi/drill.env")
 	c.write(t, "/backup/gongzhi-2020-01-01-023000.zip", "an older backup that was copied here last")
-	c.follow(t, "cluster.md#演练和恢复", "gongzhi-server restore")
+	c.follow(t, "cluster.md#集群恢复", "gongzhi-server restore")
 	c.run(t, stopCluster)
 	c.run(t, "systemctl stop temporal-first; mv /etc/gongzhi/drill.env /etc/gongzhi/env")
 	c.startTemporal(t, "second")
@@ -137,12 +137,12 @@ func (c ownCluster) restore(t *testing.T) {
 // upgrade follows the checklist for an upgrade with a stop, which asks for a backup before and another one after it.
 func (c ownCluster) upgrade(t *testing.T) {
 	c.run(t, stopCluster)
-	c.follow(t, "cluster.md#备份", "install -d")
+	c.follow(t, "cluster.md#集群备份", "install -d")
 	c.installWith(t, "tar -C")
 	c.followAsService(t, "upgrade.md", "gongzhi-server migrate")
 	c.followAsService(t, "upgrade.md", "gongzhi-server doctor")
 	c.start(t)
-	c.follow(t, "cluster.md#备份", "install -d")
-	c.followAsService(t, "cluster.md", "gongzhi-server rebuild")
-	c.followAsService(t, "cluster.md", "gongzhi-worker version")
+	c.follow(t, "cluster.md#集群备份", "install -d")
+	c.followAsService(t, "upgrade.md", "gongzhi-server rebuild")
+	c.followAsService(t, "upgrade.md", "gongzhi-worker version")
 }

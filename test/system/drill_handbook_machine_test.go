@@ -25,22 +25,22 @@ func followOneMachine(t *testing.T, r *handbookReader) {
 	m.town(t).fileAtLength(t, "备份以后的")
 	m.follow(t, "install.md#恢复", "gongzhi restore")
 	m.town(t).requireOpenCases(t, kept)
-	require.Contains(t, m.follow(t, "backup.md#接着原来的号编", "last-numbers"), kept)
+	require.Contains(t, m.follow(t, "backup.md#编号接续", "last-numbers"), kept)
 
 	later := m.town(t).fileAtLength(t, "升级以前的")
 	m.bringNewerPackage(t)
-	m.upgrade(t, "install.md#升级")
+	m.upgrade(t)
 	m.town(t).fileAtLength(t, "升级以后的")
 	m.goBack(t)
 	m.town(t).requireOpenCases(t, kept, later)
-	m.upgrade(t, "upgrade.md#一台机器")
+	m.upgrade(t)
 	m.checkAfterUpgrade(t)
 
-	m.follow(t, "backup.md#只备份记录", "--record-only")
+	m.follow(t, "backup.md#仅备份记录", "--record-only")
 	m.run(t, "systemctl stop gongzhi; rm /var/lib/gongzhi/data/temporal.db*")
 	m.follow(t, "install.md#按记录重建", "gongzhi recover")
 	m.town(t).requireOpenCases(t, kept, later)
-	m.follow(t, "install.md#机器的时间调快过", "gongzhi recover")
+	m.follow(t, "install.md#服务器时间错误", "gongzhi recover")
 	w := m.town(t)
 	w.requireOpenCases(t, kept, later)
 	goOn(t, w)
@@ -61,7 +61,7 @@ func (m oneMachine) town(t *testing.T) *town {
 func (m oneMachine) install(t *testing.T) {
 	m.installWith(t, "apt install")
 	m.follow(t, "install.md#设置", "gongzhi doctor")
-	m.follow(t, "install.md#第一次启动", "systemctl enable")
+	m.follow(t, "install.md#首次启动", "systemctl enable")
 	m.await(t, m.inline(t, "install.md", "journalctl -u gongzhi | grep /start"))
 
 	m.followInline(t, "install.md", "systemctl stop gongzhi")
@@ -91,9 +91,9 @@ func (m oneMachine) bringNewerPackage(t *testing.T) {
 		dpkg-deb -Znone --build newer .`)
 }
 
-func (m oneMachine) upgrade(t *testing.T, section string) {
+func (m oneMachine) upgrade(t *testing.T) {
 	m.run(t, "rm -f /backup/before-*.zip") // the drill upgrades twice on one day
-	m.follow(t, section, "apt install")
+	m.follow(t, "upgrade.md#单机", "apt install")
 	require.Contains(t, m.run(t, "dpkg-query --show gongzhi"), "+newer")
 	m.awaitService(t)
 }
@@ -119,15 +119,15 @@ func (m oneMachine) checkAfterUpgrade(t *testing.T) {
 		"gongzhi backup /backup/after-$(date +%F).zip",
 		"gongzhi verify all",
 		"gongzhi doctor",
+		"gongzhi rebuild",
 	} {
 		m.run(t, prefix+" "+m.inline(t, "upgrade.md", line)+" "+suffix)
 	}
-	m.run(t, prefix+" "+m.inline(t, "upgrade-older.md", "gongzhi rebuild")+" "+suffix)
 }
 
 // encryptBackups rehearses a restore from an encrypted daily backup, and opens that backup with the program age.
 func (m oneMachine) encryptBackups(t *testing.T) {
-	m.follow(t, "backup.md#加密", "GONGZHI_BACKUP_PASSPHRASE_FILE")
+	m.follow(t, "backup.md#备份加密", "GONGZHI_BACKUP_PASSPHRASE_FILE")
 	m.run(t, "systemctl stop gongzhi; rm /backup/gongzhi-auto-*; systemctl start gongzhi") // so that a backup is due
 	m.await(t, "ls /backup/gongzhi-auto-*[0-9].zip.age")
 	require.Contains(t, m.follow(t, "install.md#备份", "gongzhi restore"), "2 件在办的办件")

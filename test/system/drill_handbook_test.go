@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"slices"
 	"strings"
 	"testing"
 
@@ -22,27 +23,35 @@ var (
 		"the folder of the .deb and the .tar.gz that Handbook installs (default: it packs the programs under test)")
 )
 
-var drilledPages = []string{"install.md", "backup.md", "recovery.md", "cluster.md", "upgrade.md", "upgrade-older.md"}
+var drilledPages = []string{"install.md", "backup.md", "cluster.md", "upgrade.md"}
 
 // notRun lists the lines of those pages that the drill does not run.
 var notRun = []exemption{
 	{
-		section: "install.md#装上程序",
+		section: "install.md#安装程序",
 		prefix:  "make install ",
 		reason:  "it compiles everything anew; the script that it then calls also fills both packages",
 	},
-	{section: "install.md#连不上外网", prefix: "GOPROXY=", reason: "a setting with a placeholder"},
-	{section: "install.md#连不上外网", prefix: "NPM_CONFIG_REGISTRY=", reason: "a setting with a placeholder"},
+	{section: "install.md#镜像源和离线安装", prefix: "GOPROXY=", reason: "a setting with a placeholder"},
+	{section: "install.md#镜像源和离线安装", prefix: "NPM_CONFIG_REGISTRY=", reason: "a setting with a placeholder"},
 	{
-		section: "cluster.md#用 Kubernetes",
+		section: "cluster.md#Kubernetes",
 		prefix:  "kubectl ",
 		reason:  "it needs a Kubernetes cluster; the page says that it was not run",
 	},
-	{section: "upgrade.md#Compose", prefix: "docker compose ", reason: "TestDrillCompose follows this section"},
+	{section: "cluster.md#从单机迁移到集群", prefix: "", reason: "it needs one machine and an empty cluster at once"},
+	{section: "backup.md#密钥更换", prefix: "gongzhi key retire ", reason: "it needs a second key"},
+	{section: "backup.md#密钥丢失", prefix: "gongzhi key give-up ", reason: "it needs a lost key"},
+}
+
+// isOnCompose reports whether the block's heading begins with "Compose". TestDrillCompose follows those sections.
+func (b printedBlock) isOnCompose() bool {
+	return strings.Contains(b[0].section, "#Compose")
 }
 
 // TestDrillHandbook installs, backs up, restores and upgrades one machine and a cluster, each in a fresh Debian, with
-// the commands that the handbook prints. Every line of a fenced block must be run, or be listed in notRun.
+// the commands that the handbook prints. Every line of a fenced block must be run, be listed in notRun, or be
+// left to TestDrillCompose.
 //
 // The upgrades install the same programs again. TestDrillUpgrade and TestReleasedData start from earlier releases.
 func TestDrillHandbook(t *testing.T) {
@@ -67,7 +76,7 @@ func TestDrillHandbook(t *testing.T) {
 	}
 
 	if finished == len(parts) { // otherwise a part has failed, or -run has left it out
-		require.Empty(t, unaccounted(book.blocks, notRun))
+		require.Empty(t, unaccounted(slices.DeleteFunc(book.blocks, printedBlock.isOnCompose), notRun))
 	}
 }
 
@@ -153,7 +162,7 @@ func (r *handbookReader) followInline(t *testing.T, page, line string) string {
 // installWith runs one of the ways to install that the handbook offers.
 func (r *handbookReader) installWith(t *testing.T, tool string) {
 	t.Helper()
-	r.followLines(t, r.block(t, "install.md#装上程序", tool).linesWith(tool))
+	r.followLines(t, r.block(t, "install.md#安装程序", tool).linesWith(tool))
 }
 
 // awaitService waits until the product serves requests.

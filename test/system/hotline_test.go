@@ -30,7 +30,7 @@ func TestAHotlineFilesAReportAndReceivesItsResult(t *testing.T) {
 	issued := w.connectHotline(t, receiver)
 	require.NoError(t, os.WriteFile(filepath.Join(dir, "hotline.token"), []byte(issued.Token+"\n"), 0o600))
 
-	page := filetest.Read(t, "../../docs/handbook/systems-api.md")
+	page := filetest.Read(t, "../../docs/handbook/systems.md")
 	example := strings.ReplaceAll(shellBlock.FindStringSubmatch(string(page))[1], "http://127.0.0.1:8080", p.url)
 	hotline := launch(t, []string{"PATH=" + binaries + ":" + os.Getenv("PATH")}, "/bin/sh", "-ec",
 		"cd \"$0\"\n"+example, dir)

@@ -42,18 +42,18 @@ func page(r personaltest.Register) string {
 	for _, s := range r.Sets {
 		fmt.Fprintf(&b, "\n### %s\n\n| | |\n| --- | --- |\n", s.Name)
 		for _, line := range [][2]string{
-			{"谁的", s.Whose},
-			{"什么信息", s.What},
-			{"用来做什么", s.Purpose},
-			{"谁能看", s.Readers},
-			{"保存多久", s.Kept},
-			{"怎样保护", s.Protected},
+			{"信息主体", s.Whose},
+			{"信息内容", s.What},
+			{"用途", s.Purpose},
+			{"查看范围", s.Readers},
+			{"保存期限", s.Kept},
+			{"保护措施", s.Protected},
 		} {
 			fmt.Fprintf(&b, "| %s | %s |\n", line[0], line[1])
 		}
 	}
 
-	b.WriteString("\n## 告知\n\n居民选择和报事以前、供应商注册以前、工作人员登录以前看到的话。居民填写的栏目要公示的，告知后面逐个写明。看到的是第几版，和票、办件、账号一起保存。改动时加一版，旧的留着。\n")
+	b.WriteString("\n## 告知\n\n系统在居民投票和报事前、供应商注册前、工作人员登录前显示以下告知，并列出将要公示的填写项。本人所见的版本号随表决票、办件或账号保存，因此各版原文均予保留。\n")
 	for _, a := range []struct {
 		of   personal.Audience
 		name string

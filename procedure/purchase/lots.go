@@ -91,7 +91,7 @@ func (f Form) LotsText() string {
 	}
 
 	lines := []string{
-		fmt.Sprintf("本项目分为 %d 个采购包，供应商可以响应其中一个或者几个，各包分别评审、成交和签订合同。",
+		fmt.Sprintf("本项目分为 %d 个采购包，供应商可以响应其中一个或多个，各包分别评审、成交和签订合同。",
 			len(f.Lots)),
 	}
 
@@ -111,7 +111,7 @@ func (f Form) LotsText() string {
 
 // AsExcerpt marks a lot's notice as an excerpt of its parent's notice.
 func AsExcerpt(notice procedure.Posted, parent string) procedure.Posted {
-	notice.Text = fmt.Sprintf("本文摘自整个项目的公告（%s），只列出本包的内容。\n%s", parent, notice.Text)
+	notice.Text = fmt.Sprintf("本文摘自整个项目的公告（%s），仅列出本包的内容。\n%s", parent, notice.Text)
 	return notice
 }
 

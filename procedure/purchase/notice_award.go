@@ -61,7 +61,7 @@ func (n *notice) writeResult(place int) {
 
 	won, found := form.candidateAt(n.state.rule, place)
 	if !found { // an earlier release counted an invalid offer among the candidates
-		n.Section(award+"信息", blocks.Text("没有可以"+award+"的供应商"))
+		n.Section(award+"信息", blocks.Text("无可"+award+"的供应商"))
 		return
 	}
 
@@ -72,7 +72,7 @@ func (n *notice) writeResult(place int) {
 	row, _ := standings.RowOf(firm)
 	score := Field("评审总得分", row.Total)
 	if !standings.Scored && form.isCompetitive() && row.Evaluated != "" {
-		score = Field("评审报价（价格扣除以后）", row.Evaluated+" 元")
+		score = Field("评审报价（价格扣除后）", row.Evaluated+" 元")
 	}
 
 	n.Section(
@@ -108,7 +108,7 @@ func (n *notice) writeResult(place int) {
 
 	var notes []string
 	if place > 1 {
-		notes = append(notes, fmt.Sprintf("排在前面的不能%s，由第 %d 名候选供应商%[1]s。", award, place))
+		notes = append(notes, fmt.Sprintf("排名在前的供应商不能%s，由第 %d 名候选供应商%[1]s。", award, place))
 	}
 
 	last, voided := n.state.Result(), n.state.voidResultText()

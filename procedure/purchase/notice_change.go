@@ -60,8 +60,8 @@ func settleChange(book *purchasing.ContractBook, h procedure.History) *purchasin
 		lines, keys = append(lines, c.Text), append(keys, c.Key)
 	}
 	if len(lines) == 0 {
-		return purchasing.BlockStage("到合同里登记变更", "purchase.unchanged",
-			"合同里没有还未公告的变更：请先在合同里登记补充合同或者变更，内容自动带到这里。")
+		return purchasing.BlockStage("前往合同登记变更", "purchase.unchanged",
+			"合同台账中无待公告的变更。请先登记补充合同或变更，内容将自动填入本环节。")
 	}
 	return &purchasing.Settlement{Says: strings.Join(lines, "\n"), Covers: keys}
 }

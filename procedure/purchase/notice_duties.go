@@ -61,7 +61,7 @@ func (intake) NoticeDuties(
 				return nil, err
 			}
 			if recount != "" {
-				d.Late = fmt.Sprintf("本系统从%s起算期限，而指定媒体%s才发布。%s", own.Long(), day.Long(), recount)
+				d.Late = fmt.Sprintf("本系统自%s起算期限，但指定媒体的发布日期为%s。%s", own.Long(), day.Long(), recount)
 				d.Short = short
 			}
 		}
@@ -89,17 +89,17 @@ func (s State) nextInvitation(after Publication, placed map[string]calendar.Date
 func (n *notice) recountPeriod(
 	cal *calendar.Calendar, publication Publication, placed map[string]calendar.Date,
 ) (text string, short bool, err error) {
-	const kept, report = "期限仍然足够。", "期限不足，请向财政部门报告。"
+	const kept, report = "期限仍符合要求。", "期限不足，请向财政部门报告。"
 	form, state := n.form, n.state
 	what, day := publication.What, placed[publication.Notice]
 
 	figure := func(key string) int { return int(n.state.pack.Figures[key].Value) }
 	if what == NoticeIntent {
 		first, began := day.AddDays(figure("intent")), state.nextInvitation(publication, placed)
-		text = fmt.Sprintf("从那天算起，最早%s才能发布采购公告：", first.Long())
+		text = fmt.Sprintf("自该日起算，最早可于%s发布采购公告：", first.Long())
 		switch {
 		case began.IsZero():
-			return text + "请等到那一天。", true, nil
+			return text + "请届时再发布。", true, nil
 		case began.Before(first):
 			return text + report, true, nil
 		}
@@ -111,17 +111,17 @@ func (n *notice) recountPeriod(
 		return "", false, nil
 	}
 	if publication.Round < len(state.Rounds) || (place > 0 && place != state.Result().Place) {
-		return "这次采购或者这个结果已经作废。", false, nil
+		return "本次采购或该结果已作废。", false, nil
 	}
 
 	if place > 0 {
 		last, _ := cal.AddWorkdays(day, figure("result_notice")+figure("challenge"))
-		text = fmt.Sprintf("从那天算起，供应商到%s都可以质疑：", last.Long())
+		text = fmt.Sprintf("自该日起算，供应商的质疑期截至%s：", last.Long())
 		switch signed := form.signingDay(state.Days[Signed]); {
 		case !state.Contracted:
-			return text + "此前的质疑须受理，请过了那一天再签订合同。", true, nil
+			return text + "此前的质疑须受理，请在期满后签订合同。", true, nil
 		case !signed.After(last):
-			return text + "合同签订时质疑期还没有满，此前的质疑须受理。", true, nil
+			return text + "合同签订时质疑期尚未届满，此前的质疑须受理。", true, nil
 		}
 		return text + kept, false, nil
 	}
@@ -134,14 +134,14 @@ func (n *notice) recountPeriod(
 
 	if what == NoticeChange {
 		clarify, _ := plan.Step("clarify")
-		text, short = "从那天算起，更正离响应截止", day.After(clarify.Day)
+		text, short = "自该日起算，更正距响应截止", day.After(clarify.Day)
 		if !short {
 			return text + "的" + kept, false, nil
 		}
-		text += "太近："
+		text += "过近："
 	} else {
 		open, _ := plan.Step(Open)
-		text = fmt.Sprintf("从那天算起，最早%s才能%s：",
+		text = fmt.Sprintf("自该日起算，最早可于%s%s：",
 			open.Earliest.Long(), map[bool]string{true: "协商", false: "截止"}[form.Channel == rules.SoleSource])
 		if !form.Open.Before(open.Earliest) {
 			return text + kept, false, nil
@@ -150,7 +150,7 @@ func (n *notice) recountPeriod(
 
 	switch {
 	case form.Channel == rules.SoleSource && state.currentRound().Opening == nil:
-		return text + "此前的异议须受理，请等到那一天。", true, nil
+		return text + "此前的异议须受理，请届时再办理。", true, nil
 	case slices.ContainsFunc(state.Entries, func(e procedure.StageEntry) bool {
 		return e.Index > publication.Index && e.Stage == Open
 	}):

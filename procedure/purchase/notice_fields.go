@@ -45,7 +45,7 @@ func (ch *checker) checkNoticeFields() {
 	f := ch.form
 	ch.demandContact(f.Contact, "contact", "采购单位")
 	ch.checkLength("place", "地点", f.Place, 100)
-	ch.checkLength("change_was", "原来的内容", f.ChangeWas, 2000)
+	ch.checkLength("change_was", "修改前的内容", f.ChangeWas, 2000)
 	if oneLine(f.Place) == "" && f.isCompetitive() {
 		ch.demand("purchase.notice_incomplete", "place", "请填写递交和开启响应文件的地点，公告须写明（%s第十三条）",
 			lawTender)
@@ -64,7 +64,7 @@ func (ch *checker) checkLength(field, title, text string, most int) {
 // Check validates the contact in a form's field. whose names the organisation in the messages.
 func (c Contact) Check(field, whose string) (found procedure.Findings) {
 	if c == (Contact{}) {
-		found.Warn("purchase.notice_incomplete", field, "请填写%s的联系人、电话和地址：不填的，公告里没有联系方式",
+		found.Warn("purchase.notice_incomplete", field, "请填写%s的联系人、电话和地址，否则公告中将缺少联系方式",
 			whose)
 		return found
 	}
@@ -72,7 +72,7 @@ func (c Contact) Check(field, whose string) (found procedure.Findings) {
 	found.RequireText(field+".phone", whose+"的电话", c.Phone, 40)
 	found.RequireText(field+".address", whose+"的地址", c.Address, 100)
 	if oneLine(c.Phone) != "" && !strings.ContainsAny(c.Phone, "0123456789０１２３４５６７８９") {
-		found.Block("purchase.phone", field+".phone", "%s的电话里没有号码", whose)
+		found.Block("purchase.phone", field+".phone", "%s的电话须包含号码", whose)
 	}
 	return found
 }
@@ -96,7 +96,7 @@ func (ch *checker) checkSoleSourceNotice() {
 			"只能从唯一供应商处采购的，请填写专业人员的论证意见（%s）", law)
 	case cmp.Or(ch.WholeBudget, f.Budget) < ch.Pack.Limits().Tender*100:
 		ch.Warn("purchase.notice_incomplete", "sole_experts",
-			"没有达到公开招标数额，可以不填专业人员的论证意见（%s）；本地另有要求的请填写", law)
+			"未达到公开招标数额，可不填写专业人员的论证意见（%s）；本地另有要求的请填写", law)
 	default:
 		ch.demand("purchase.notice_incomplete", "sole_experts", "请填写专业人员的论证意见，公示须写明（%s）", law)
 	}

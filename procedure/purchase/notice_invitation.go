@@ -33,7 +33,7 @@ func (n *notice) writeNeed() {
 	}
 
 	n.Section("征求意见期限", blocks.Text(until))
-	n.Section("怎样提出意见", blocks.Text("任何单位和个人都可以来电、来信或者当面提出，请写明项目编号。"),
+	n.Section("意见反馈方式", blocks.Text("任何单位和个人均可来电、来信或当面提出，请写明项目编号。"),
 		Field("采购人", n.posted.Signed), f.Contact.Lines())
 }
 
@@ -83,7 +83,7 @@ func (n *notice) writeInvitation() {
 	title, again := n.projectTitle(), ""
 	if round := len(n.state.Rounds); round > 1 {
 		title += fmt.Sprintf("（第 %d 次）", round)
-		again = "本项目上一次采购已于 " + n.state.Rounds[round-2].Ended.Long() + "公告终止，本次是重新采购。"
+		again = "本项目上一次采购已于 " + n.state.Rounds[round-2].Ended.Long() + "公告终止，本次为重新采购。"
 	}
 	if slices.ContainsFunc(n.state.listRefusals(), refusal.isBarred) {
 		again += "此前成交后拒绝签订合同的供应商不得参加。"
@@ -124,7 +124,7 @@ func (n *notice) writeInvitation() {
 	}
 
 	n.Section("获取"+documents, Field("时间", "自本公告发布之时起至截止时间"), Field("地点", page),
-		Field("方式", "网上下载，不用登录"), Field("售价", "0 元"))
+		Field("方式", "网上下载，无需登录"), Field("售价", "0 元"))
 	submit := "在" + page + " 注册、登录后网上递交"
 	if len(form.Lots) > 0 {
 		submit += "，每个采购包分别递交"
@@ -202,7 +202,7 @@ func (f Form) reserveText() string {
 	}
 	switch f.Reserve {
 	case KeptWhole:
-		return "本项目专门面向中小企业采购" + small + "，须提供《中小企业声明函》。社会组织、事业单位不是中小企业。"
+		return "本项目专门面向中小企业采购" + small + "，须提供《中小企业声明函》。社会组织、事业单位不属于中小企业。"
 	case KeptPart:
 		return "本项目预留 " + inYuan(f.Kept) + "给中小企业" + small + "，须提供《中小企业声明函》。"
 	case KeptOpen:
@@ -322,7 +322,7 @@ func (n *notice) writeCancellation() {
 	deposits := ""
 	if n.form.Deposit > 0 {
 		n.facts.Refund = true
-		deposits = fmt.Sprintf("应当退还的保证金，自本公告发布之日起 %d 个工作日内退还，请按下面的联系方式办理。",
+		deposits = fmt.Sprintf("应当退还的保证金，自本公告发布之日起 %d 个工作日内退还，请按下列联系方式办理。",
 			n.state.pack.Figures[Losers.Within.Figure].Value)
 	}
 	n.Section("其他补充事宜", blocks.Text(n.state.voidResultText(), deposits))

@@ -38,7 +38,7 @@ func (f Facts) Notice(what string) procedure.Posted {
 	title, text := "", ""
 	switch kind, _, _ := strings.Cut(what, "-"); kind {
 	case NoticeNeed:
-		title, text = "需求征求意见", "街道拟购买这项服务。对服务对象、内容和标准有意见的，请在公示期内向街道提出。"
+		title, text = "需求征求意见", "街道拟购买本项服务。对服务对象、内容和标准有意见的，请在公示期内向街道提出。"
 	case NoticeIntent:
 		title, text = "采购意向", "为便于供应商及时了解政府采购信息，现将采购意向公开如下。"
 	case NoticeStart:
@@ -49,7 +49,7 @@ func (f Facts) Notice(what string) procedure.Posted {
 	case NoticeChange:
 		title, text = "更正公告", "现将更正事项公告如下。"
 	case NoticeVoid:
-		title, text = "终止公告", "本次采购没有成交，现予终止。重新采购的，另行公告。"
+		title, text = "终止公告", "本次采购未成交，现予终止。重新采购的，另行公告。"
 		if f.Channel == rules.Tender {
 			text = "本次招标现予终止。重新采购的，另行公告。"
 		}
@@ -62,15 +62,15 @@ func (f Facts) Notice(what string) procedure.Posted {
 			text = "拟定供应商如下，公示期满后签订合同。"
 		}
 	case NoticeContract:
-		title, text = "合同公告", "合同已经签订，主要内容如下。"
+		title, text = "合同公告", "合同已签订，主要内容如下。"
 	case NoticeContractChange:
-		title, text = "合同变更公告", "合同有变更，内容如下。"
+		title, text = "合同变更公告", "现将合同变更内容公告如下。"
 	case NoticeTerminated:
-		title, text = "合同解除公告", "合同已经提前解除。还需要这项服务的，另行采购。"
+		title, text = "合同解除公告", "合同已提前解除。仍需该项服务的，另行采购。"
 	case NoticeCorrected:
 		title, text = "验收结果更正公告", "验收结果更正如下。"
 	case NoticeAccepted:
-		title, text = "验收结果", "服务已经验收，结果如下。"
+		title, text = "验收结果", "服务已验收，结果如下。"
 	}
 	return procedure.Posted{What: what, Title: f.Title + "：" + title, Text: text, Signed: f.Host}
 }
@@ -88,7 +88,7 @@ func (f Form) needsIntent() bool {
 func (f Facts) draftNotice(published procedure.Posted) procedure.Posted {
 	notice := f.Notice(published.What)
 	if notice.What == NoticeIntent && !f.NeedsIntent() && f.IntentOn.IsZero() {
-		notice.Text = "本项目不须公开采购意向，采购可能早于原来预计的时间开始。"
+		notice.Text = "本项目无需公开采购意向，采购可能早于原预计的时间开始。"
 	}
 	return notice
 }
@@ -137,15 +137,15 @@ func (f Form) voidReason(s State) string {
 		return AbortReason("采购", *s.Closing)
 	}
 	if s.Setback == TooFewQualified && f.isUnopened(s.rule) {
-		return fmt.Sprintf("投标人只有 %d 家，不足 %d 家，没有开标。", len(f.Bidders), s.rule.Suppliers)
+		return fmt.Sprintf("投标人仅 %d 家，不足 %d 家，未开标。", len(f.Bidders), s.rule.Suppliers)
 	}
 	return map[Setback]string{
 		ObjectionUpheld: "对单一来源的异议成立。",
-		TooFewQualified: fmt.Sprintf("合格的供应商不足，有 %d 家。", f.countQualified()),
-		TooFewValid:     fmt.Sprintf("有效的%s不足，有 %d 家。", f.offerWord(), f.countValid()),
-		NoCandidateLeft: "候选供应商都不能" + f.awardWord() + "。",
-		RemedyUpheld:    "质疑或者投诉成立。",
-		BuyerRestarts:   "排在前面的候选供应商拒绝签订合同或者不能" + f.awardWord() + "，采购人决定重新采购。",
+		TooFewQualified: fmt.Sprintf("合格的供应商不足，仅 %d 家。", f.countQualified()),
+		TooFewValid:     fmt.Sprintf("有效的%s不足，仅 %d 家。", f.offerWord(), f.countValid()),
+		NoCandidateLeft: "候选供应商均不能" + f.awardWord() + "。",
+		RemedyUpheld:    "质疑或投诉成立。",
+		BuyerRestarts:   "排名在前的候选供应商拒绝签订合同或不能" + f.awardWord() + "，采购人决定重新采购。",
 	}[s.Setback]
 }
 
@@ -154,7 +154,7 @@ func (f Form) voidReason(s State) string {
 func AbortReason(what string, c procedure.Closing) string {
 	switch o := c.Outcome; {
 	case o.State == procedure.Withdrawn || o.State == procedure.Cancelled:
-		return procedure.FullStop(cmp.Or(strings.TrimSpace(c.Note), "本次"+what+"已经撤销"))
+		return procedure.FullStop(cmp.Or(strings.TrimSpace(c.Note), "本次"+what+"已撤销"))
 	case o.State == procedure.Terminated && c.Note != "": // the public needs the reason, and not the operator's post
 		return procedure.FullStop(c.Note)
 	case c.Note != "":
@@ -169,7 +169,7 @@ func (s State) voidResultText() string {
 	case s.Announced.IsZero():
 		return ""
 	case s.Contracted:
-		return s.Announced.Long() + "公告的采购结果作废，据此签订的合同已经撤销。"
+		return s.Announced.Long() + "公告的采购结果作废，据此签订的合同已撤销。"
 	}
 	return s.Announced.Long() + "公告的采购结果作废。"
 }

@@ -107,7 +107,7 @@ func (i intake) RepeatedForm(ctx context.Context, rep procedure.Repetition) (jso
 		}
 		before.Change, before.ChangeWas = lot.Form.Change, lot.Form.ChangeWas
 		if parent.Form.correctsOtherLot(lot.Form.Origin.Lot) {
-			after.ChangeWas, after.Change = "", "更正的是其他采购包的需求，本包的需求不变。"
+			after.ChangeWas, after.Change = "", "本次更正仅涉及其他采购包的需求，本包需求不变。"
 		}
 	}
 

@@ -35,10 +35,10 @@ func (intake) Outcomes(events []procedure.Event, firm identity.Firm) (map[int]*p
 		case own == nil, voided[p.Round] && !own.Won:
 			continue
 		case own.Won && p.Void != Voiding{}:
-			own.Won, own.Verdict = false, "贵单位的成交结果已经作废，通知书不再有效"
+			own.Won, own.Verdict = false, "贵单位的成交结果已作废，通知书不再有效"
 			voided[p.Round] = true
 		case own.Won && s.HasPassed(Termination.Name):
-			own.Won, own.Verdict = false, "与贵单位的合同已经解除"
+			own.Won, own.Verdict = false, "与贵单位的合同已解除"
 		}
 
 		all[round.Tenders] = own
@@ -59,9 +59,9 @@ func (s State) outcomeAt(p Publication, firm identity.Firm, reported bool) (*pur
 	if !bid {
 		return nil, nil
 	}
-	own := &purchasing.Outcome{Verdict: "本次采购已经终止，没有供应商成交"}
+	own := &purchasing.Outcome{Verdict: "本次采购已终止，无供应商成交"}
 	if f.isUnopened(s.rule) {
-		own.Verdict = "投标人不足，没有开标：贵单位的文件没有开启"
+		own.Verdict = "投标人不足，未予开标，贵单位的文件未开启"
 		return own, nil
 	}
 	if row.Status == purchasing.BidUnqualified || (reported && row.Status != purchasing.BidValid) {
@@ -82,7 +82,7 @@ func (s State) outcomeAt(p Publication, firm identity.Firm, reported bool) (*pur
 	}
 
 	won, found := f.winningOffer(s.rule, p.Result)
-	own.Verdict = "贵单位没有成交"
+	own.Verdict = "贵单位未成交"
 	own.Won = found && f.offerLabel(won) == row.Label
 	if own.Won {
 		own.Verdict = "贵单位成交"

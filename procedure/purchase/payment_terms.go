@@ -55,7 +55,7 @@ func (ch *checker) checkPaymentTerms(price int64) {
 	if f.Advance < 0 ||
 		slices.ContainsFunc(f.contractParts(f.SignedOn), func(p purchasing.ContractPart) bool { return p.Fen <= 0 }) {
 		ch.Block("purchase.advance", "advance",
-			"预付款须少于合同金额：每一期都须留有验收以后支付的款项（%s第四十五条）", lawDetail)
+			"预付款须少于合同金额，每期均须留有验收后支付的款项（%s第四十五条）", lawDetail)
 	}
 	if most := int(ch.Pack.Figures["payment_longest"].Value); f.PayWithin < 0 || f.PayWithin > most {
 		ch.Block("purchase.pay_within", "pay_within", "付款期限须在 1 至 %d 日之间（保障中小企业款项支付条例第九条）",

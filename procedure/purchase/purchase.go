@@ -97,7 +97,7 @@ var counselledFields = []string{
 }
 
 // afterVoices says what follows a community's opinion. The public comments on the need at the same time.
-const afterVoices = "各社区的意见收齐或者到期，并且需求征求意见期满以后，办理需求调查和定稿"
+const afterVoices = "各社区意见收齐或到期，且需求征求意见期满后，办理需求调查和定稿"
 
 // The stages up to the notice of the purchase.
 var (
@@ -105,10 +105,10 @@ var (
 		Name:       "voices",
 		Title:      "社区意见",
 		Segment:    "需求",
-		Does:       "说明居民对这项服务的需要",
+		Does:       "说明居民对本项服务的需求",
 		Seat:       communityDirectors,
 		Sign:       procedure.Collect,
-		Basis:      newBasis(lawDetail+"第十五条：公共服务项目征求社会公众的意见；期限为本平台设定的 7 日", "D"),
+		Basis:      newBasis(lawDetail+"第十五条：公共服务项目征求社会公众的意见；期限为系统默认的 7 日", "D"),
 		Within:     procedure.Days("opinions"),
 		RemindDays: 2,
 		EscalateTo: buyer,
@@ -148,11 +148,11 @@ var (
 		Name:         "need",
 		Title:        "需求调查和定稿",
 		Segment:      "需求",
-		Does:         "完成需求调查，写定采购需求",
+		Does:         "完成需求调查，确定采购需求",
 		Seat:         buyer,
 		EscalateTo:   head,
 		NoEarlierDay: true,
-		Basis: newBasis(lawNeed+"第十条、第十一条：面向公众的服务须做需求调查；期限为本平台设定的 20 个工作日",
+		Basis: newBasis(lawNeed+"第十条、第十一条：面向公众的服务须开展需求调查；期限为系统默认的 20 个工作日",
 			"D"),
 		Within:     procedure.Workdays("needing"),
 		RemindDays: 3,
@@ -160,8 +160,8 @@ var (
 		Options: []procedure.Option{
 			{
 				Answer: procedure.Submit,
-				Label:  "需求已写定，落实预算",
-				Said:   "需求已写定",
+				Label:  "需求已定稿，落实预算",
+				Said:   "需求已定稿",
 				Effect: procedure.Forward,
 				Then:   []string{"funding"},
 			},
@@ -179,11 +179,11 @@ var (
 		Name:    "funding",
 		Title:   "预算和实施计划",
 		Segment: "审查",
-		Does:    "核对预算，把采购实施计划备案",
+		Does:    "核对预算，办理采购实施计划备案",
 		Seat:    finance,
 		Basis: newBasis(
 			lawBuy+"第三十三条、"+lawDetail+
-				"第二十九条：按批准的预算编制实施计划并备案；期限为本平台设定的 10 个工作日",
+				"第二十九条：按批准的预算编制实施计划并备案；期限为系统默认的 10 个工作日",
 			"D",
 		),
 		Within:     procedure.Workdays("planning"),
@@ -201,8 +201,8 @@ var (
 			sendBackOption("计划须修改，退回"),
 			{
 				Answer:  procedure.Refuse,
-				Label:   "没有预算，不得采购",
-				Said:    "没有预算",
+				Label:   "无预算，不得采购",
+				Said:    "无预算",
 				Effect:  procedure.Stop,
 				Opinion: true,
 				Danger:  true,
@@ -216,7 +216,7 @@ var (
 		Does:       "审定合同文本和风险处置措施",
 		Seat:       counsel,
 		EscalateTo: head,
-		Basis: newBasis(lawNeed+"第二十三条、第二十五条：合同文本经法律顾问审定；期限为本平台设定的 5 个工作日",
+		Basis: newBasis(lawNeed+"第二十三条、第二十五条：合同文本经法律顾问审定；期限为系统默认的 5 个工作日",
 			"D"),
 		Within:     procedure.Workdays("counsel"),
 		RemindDays: 2,
@@ -240,9 +240,9 @@ var (
 		Segment:    "审查",
 		Seat:       reviewers,
 		EscalateTo: head,
-		Does:       "审查需求和评审办法；一般性审查看内容是否完整、程序是否合规，重点审查看有没有歧视、是否充分竞争、政策是否落实、履约风险",
+		Does:       "审查需求和评审办法：一般性审查针对内容完整性和程序合规性，重点审查针对非歧视性、竞争性、政策落实和履约风险",
 		Basis: newBasis(
-			lawNeed+"第二十九条至第三十一条：面向公众的服务须做一般性审查和重点审查；期限为本平台设定的 5 个工作日",
+			lawNeed+"第二十九条至第三十一条：面向公众的服务须开展一般性审查和重点审查；期限为系统默认的 5 个工作日",
 			"D",
 		),
 		Within:     procedure.Workdays("review"),
@@ -250,13 +250,13 @@ var (
 		Options: []procedure.Option{
 			{
 				Answer:  procedure.Agree,
-				Label:   "一般性审查、重点审查都通过",
+				Label:   "一般性审查、重点审查均通过",
 				Said:    "通过",
 				Effect:  procedure.Forward,
 				Opinion: true,
 				After:   "须公开采购意向的随即公开，期满后街道发布采购公告",
 			},
-			sendBackOption("没有通过，修改后再审"),
+			sendBackOption("未通过，修改后再审"),
 		},
 	}
 )
@@ -272,9 +272,9 @@ func declareToday() procedure.Procedure {
 		Kind:      Kind,
 		Version:   1,
 		Name:      "政府购买服务",
-		Summary:   "金额达到采购限额的服务，用这一项：招标、磋商、谈判或者单一来源，从需求到归档，每个法定期限自动计算。低于限额的请用小额采购。",
-		Duration:  "公开意向满 30 日才能采购；磋商文件发出后至少 10 日、招标文件至少 20 日；通知书发出后 30 日内签约",
-		Prepare:   []string{"服务对象、内容和标准", "预算项目和金额", "打算什么时候开始采购"},
+		Summary:   "适用于金额达到采购限额的服务，采用招标、磋商、谈判或单一来源方式，自动计算从需求到归档的各项法定期限。低于限额的请办理小额采购。",
+		Duration:  "公开意向满 30 日方可采购；磋商文件发出后至少 10 日、招标文件至少 20 日；通知书发出后 30 日内签约",
+		Prepare:   []string{"服务对象、内容和标准", "预算项目和金额", "计划开始采购的时间"},
 		Decides:   []string{"区财政局核对预算", "法律顾问和采购审查小组审查", "评审小组评审，街道负责人确定供应商"},
 		Prefix:    "CG",
 		Pack:      PackID,
@@ -287,9 +287,9 @@ func declareToday() procedure.Procedure {
 			Sealed:    Result,
 			SealedToo: Signed,
 			Unsealed:  []string{Award.Name, Again.Name},
-			SealedWhy: "通知书已经发出，采购不能撤销（" + lawBuy +
-				"第四十六条）。结果作废的，回到「确定供应商」或者「重新采购」以后可以撤销；已经签订的，在合同里解除。",
-			AbortHint: "已经发布采购公告、还没有签订合同的，随即发布终止公告，您写的理由在公告里公开；收了保证金的请退还。",
+			SealedWhy: "通知书已发出，采购不得撤销（" + lawBuy +
+				"第四十六条）。结果作废的，返回「确定供应商」或「重新采购」后可撤销；已签订的，请在合同页面解除。",
+			AbortHint: "已发布采购公告、尚未签订合同的，随即发布终止公告，您填写的理由将在公告中公开；已收取保证金的请退还。",
 		},
 		Displays: []procedure.Display{
 			{What: NoticeNeed, Title: "需求征求意见", Basis: Hearing, Before: []string{Need.Name}},

@@ -68,7 +68,7 @@ func (ch *checker) doubtFilingAfterInvitation() {
 		ch.form.Start.Long())
 	if ch.form.needsIntent() {
 		ch.Warn("purchase.intent", "intent_on",
-			"采购意向已公开的，请填写公开日期。未填写的，系统在审查通过后公开，满 %d 日才能登记采购公告", ch.figure("intent"))
+			"采购意向已公开的，请填写公开日期。未填写的，系统在审查通过后公开，满 %d 日方可登记采购公告", ch.figure("intent"))
 	}
 }
 

@@ -96,7 +96,7 @@ func RecheckTotal(
 	finding := procedure.Finding{
 		Level: procedure.Warn,
 		Code:  "purchase.total",
-		Message: fmt.Sprintf("现在重新核算：本次 %s 元，连同同一年度的“%s”（%s）合计 %s 元",
+		Message: fmt.Sprintf("经重新核算：本次 %s 元，连同同一年度的“%s”（%s）合计 %s 元",
 			rules.Yuan(own.Budget), own.Item, ListNumbers(all.With), rules.Yuan(all.Total)),
 	}
 
@@ -111,7 +111,7 @@ func RecheckTotal(
 
 	if !slices.Contains(addUp(before).Open, rules.BelowLimit) {
 		finding.Level, finding.Code = procedure.Block, rules.CodePurchaseSplit
-		finding.Message += "，不能同意自行采购。请退回或者不同意，改按政府采购办理"
+		finding.Message += "，不得同意自行采购。请退回或不同意，改按政府采购办理"
 	}
 	return procedure.Findings{finding}, nil
 }

@@ -45,7 +45,7 @@ func referToSmall(f Form, c Context) []procedure.Finding {
 		Level: procedure.Warn,
 		Code:  "purchase.small",
 		Field: "budget",
-		Message: fmt.Sprintf("%s 元低于采购限额 %s，请改办「小额采购」：街道自己审批，不经区财政局、法律顾问和采购审查小组。在这里办也可以，但每个环节都不能少",
+		Message: fmt.Sprintf("%s 元低于采购限额 %s，请改办「小额采购」：由街道自行审批，不经区财政局、法律顾问和采购审查小组。也可继续按本事项办理，但各环节均不得省略",
 			rules.Yuan(f.Budget), c.Pack.Figures[rules.PurchaseLimit].Text()),
 		Instead: Refer(purchasing.Small, "改办小额采购", map[string]any{
 			"title":       f.Title,

@@ -31,7 +31,7 @@ var (
 		Does:       "考核本年度的服务，决定是否续签",
 		Seat:       buyer,
 		EscalateTo: head,
-		Basis:      newBasis("本平台设定：公告载明可以续签的，考核合格、预算落实以后一年一签；期限为 10 个工作日", "D"),
+		Basis:      newBasis("系统默认：公告载明可以续签的，考核合格、预算落实后一年一签；期限为 10 个工作日", "D"),
 		Within:     procedure.Workdays("acceptance"),
 		RemindDays: 2,
 		Options: []procedure.Option{
@@ -41,7 +41,7 @@ var (
 				Said:    "考核合格，续签",
 				Effect:  procedure.Forward,
 				Opinion: true,
-				After:   "下一年度另立一个办件：落实预算以后签订合同",
+				After:   "下一年度另立办件，落实预算后签订合同",
 			},
 			{
 				Answer:  procedure.Abandon,
@@ -50,7 +50,7 @@ var (
 				Effect:  procedure.Stop,
 				Opinion: true,
 				Danger:  true,
-				After:   "本年度的合同照常履行到期满；还需要这项服务的，另行采购",
+				After:   "本年度的合同照常履行至期满；仍需该项服务的，另行采购",
 			},
 		},
 	}
@@ -61,7 +61,7 @@ var (
 		Does:       "核对下一年度的服务期限，填写预算",
 		Seat:       buyer,
 		EscalateTo: head,
-		Basis:      newBasis(lawBuy+"第三十三条：按批准的预算执行；期限为本平台设定的 5 个工作日", "D"),
+		Basis:      newBasis(lawBuy+"第三十三条：按批准的预算执行；期限为系统默认的 5 个工作日", "D"),
 		Within:     procedure.Workdays("review"),
 		RemindDays: 2,
 		Editing:    procedure.Editing{EditsForm: true, Writes: []string{"from", "until", "budget", "budget_line"}},
@@ -89,7 +89,7 @@ var (
 		Segment:    "审查",
 		Does:       "核对下一年度的预算",
 		Seat:       finance,
-		Basis:      newBasis(lawBuy+"第三十三条：按批准的预算执行；期限为本平台设定的 10 个工作日", "D"),
+		Basis:      newBasis(lawBuy+"第三十三条：按批准的预算执行；期限为系统默认的 10 个工作日", "D"),
 		Within:     Funding.Within,
 		RemindDays: 3,
 		EscalateTo: Funding.EscalateTo,
@@ -104,8 +104,8 @@ var (
 			sendBackOption("须修改，退回"),
 			{
 				Answer:  procedure.Refuse,
-				Label:   "没有预算，不得续签",
-				Said:    "没有预算",
+				Label:   "无预算，不得续签",
+				Said:    "无预算",
 				Effect:  procedure.Stop,
 				Opinion: true,
 				Danger:  true,
@@ -116,7 +116,7 @@ var (
 
 // RenewalSignature edits the stage Signature for a renewal: it has no deadline, and declining to sign ends the case.
 func RenewalSignature(s procedure.Stage) procedure.Stage {
-	s.Basis = newBasis("本平台设定：在下一年度的服务开始以前签订", "D")
+	s.Basis = newBasis("系统默认：在下一年度的服务开始前签订", "D")
 	s.Within = nil
 	s.Clock = ""
 
@@ -124,12 +124,12 @@ func RenewalSignature(s procedure.Stage) procedure.Stage {
 		s.Options[0],
 		{
 			Answer:  Declined,
-			Label:   "没有签成，不再续签",
-			Said:    "没有签成",
+			Label:   "未能签订，不再续签",
+			Said:    "未能签订",
 			Effect:  procedure.Stop,
 			Opinion: true,
 			Danger:  true,
-			After:   "本件结束；还需要这项服务的，另行采购",
+			After:   "本办件结束；仍需该项服务的，另行采购",
 		},
 	}
 
@@ -168,10 +168,10 @@ func (f Form) RenewalText() string {
 	left := f.Renewals - f.serviceYear() + 1
 	switch {
 	case f.IsRenewal() && left > 0:
-		return fmt.Sprintf("本合同是 %s 成交以后第 %d 年的续签合同。%s，还可以续签 %d 次。",
+		return fmt.Sprintf("本合同是 %s 成交后第 %d 年的续签合同。%s，还可以续签 %d 次。",
 			f.Origin.Awarded, f.serviceYear(), terms, left)
 	case f.IsRenewal():
-		return fmt.Sprintf("本合同是 %s 成交以后第 %d 年的续签合同，期满以后不再续签。",
+		return fmt.Sprintf("本合同是 %s 成交后第 %d 年的续签合同，期满后不再续签。",
 			f.Origin.Awarded, f.serviceYear())
 	case left > 0:
 		return fmt.Sprintf("%s，最多续签 %d 次。", terms, left)
@@ -186,14 +186,14 @@ func (ch *checker) checkRenewals() {
 	switch {
 	case f.Renewals == 0:
 	case f.Renewals < 0 || f.Renewals > most:
-		ch.Block("purchase.renewals", "renewals", "连同第一年，服务期限合计不能超过 %d 个月：最多续签 %d 次（%s）",
+		ch.Block("purchase.renewals", "renewals", "连同第一年，服务期限合计不得超过 %d 个月：最多续签 %d 次（%s）",
 			longest, max(most, 0), ch.Pack.Local.Cite("term_long"))
 	case !f.Steady:
 		ch.Block("purchase.renewals", "renewals",
-			"只有内容固定、连续性强、经费来源稳定、价格变化幅度小的服务可以续签（%s）：符合的请在「服务期限」里勾选，否则不填续签次数",
+			"仅内容固定、连续性强、经费来源稳定、价格变化幅度小的服务可以续签（%s）。符合的请在「服务期限」中勾选，否则请勿填写续签次数",
 			lawRenewal)
 	case !f.From.IsZero() && !f.Until.Before(f.From.AddMonths(monthsInYear)):
-		ch.Block("purchase.renewals", "until", "续签的项目一年一签：服务期限和预算只填第一年的，最晚到%s",
+		ch.Block("purchase.renewals", "until", "续签的项目一年一签：服务期限和预算仅填写第一年，期限最迟至%s",
 			f.From.AddMonths(monthsInYear).AddDays(-1).Long())
 	default:
 		ch.checkChannelForAllYears()
@@ -209,7 +209,7 @@ func (ch *checker) checkChannelForAllYears() {
 	years, errYears := all.allowedChannels()
 	if errOne == nil && errYears == nil && one.Check(ch.form.Channel) == nil && years.Check(ch.form.Channel) != nil {
 		ch.Warn("purchase.renewals_sum", "renewals",
-			"采购方式是按一年的预算定的。%d 年合计 %s 元，按合计计算就不能用这种方式：请向财政部门确认本地按哪个数计算",
+			"采购方式按一年的预算确定。%d 年合计 %s 元，如按合计金额计算则不得采用该方式，请向财政部门确认本地的计算口径",
 			ch.form.Renewals+1, rules.Yuan(all.WholeBudget))
 	}
 }
@@ -220,7 +220,7 @@ func (i intake) renewalForm(ctx context.Context, r *Record) (Form, error) {
 	pack := r.State.pack
 	won, found := f.winningOffer(r.State.rule, r.State.Result())
 	if !found || !r.State.Contracted || !f.canRenew(pack) {
-		return f, procedure.Errorf(procedure.Conflict, "purchase.renewal", "这份合同不能续签。")
+		return f, procedure.Errorf(procedure.Conflict, "purchase.renewal", "本合同不得续签。")
 	}
 
 	sealed, err := i.OpenedOffers(ctx, r.Filed.Number, f.tender(r.State.Tenders))
@@ -279,13 +279,13 @@ func (ch *checker) checkRenewalTerms() {
 	ch.checkServiceTerm()
 	ch.checkRenewalPeriod()
 	if f.From.Before(ch.Today) {
-		ch.Block("purchase.term_early", "from", "服务不能在签订合同以前开始（%s）：请把服务开始改到今天以后",
+		ch.Block("purchase.term_early", "from", "服务不得在签订合同前开始（%s），请将服务开始日期调整至今日以后",
 			lawContractFirst)
 	}
 	ch.RequireText("budget_line", "预算项目", f.BudgetLine, 80)
 	ch.blockOnRuleError("budget", rules.CheckMoney("预算金额", f.Budget))
 	if len(f.Offers) > 0 && f.Budget < f.Offers[0].Price {
-		ch.Warn("purchase.renewal_budget", "budget", "预算低于成交价 %s 元：续签的价格不能超过预算，须先与供应商商定",
+		ch.Warn("purchase.renewal_budget", "budget", "预算低于成交价 %s 元：续签的价格不得超过预算，须先与供应商商定",
 			rules.Yuan(f.Offers[0].Price))
 	}
 }
@@ -296,13 +296,13 @@ func (ch *checker) checkRenewalPeriod() {
 	switch last := f.lastRenewableDay(ch.Pack); {
 	case f.From.IsZero() || f.Until.IsZero():
 	case !f.From.After(ch.PreviousUntil):
-		ch.Block("purchase.renewal_term", "from", "上一年度的合同到%s才期满，续签的服务最早从第二天开始",
+		ch.Block("purchase.renewal_term", "from", "上一年度的合同于%s期满，续签的服务最早自次日开始",
 			ch.PreviousUntil.Long())
 	case !f.Until.Before(f.From.AddMonths(monthsInYear)):
-		ch.Block("purchase.renewal_term", "until", "续签一次最多一年，最晚到%s",
+		ch.Block("purchase.renewal_term", "until", "每次续签不得超过一年，最迟至%s",
 			f.From.AddMonths(monthsInYear).AddDays(-1).Long())
 	case f.Until.After(last):
-		ch.Block("purchase.renewal_term", "until", "连同以前的年度，服务期限合计不能超过 %d 个月，最晚到%s（%s）",
+		ch.Block("purchase.renewal_term", "until", "连同此前年度，服务期限合计不得超过 %d 个月，最迟至%s（%s）",
 			ch.figure("term_long"), last.Long(), ch.Pack.Local.Cite("term_long"))
 	}
 }
@@ -319,14 +319,14 @@ func (ch *checker) checkRenewalContract() {
 	ch.checkRenewalPeriod()
 	if funded := ch.Days[RenewalFunding.Name]; !f.SignedOn.IsZero() && f.SignedOn.Before(funded) {
 		ch.Block("purchase.signed_on", "signed_on",
-			"预算在%s才落实，合同不能在此以前签订。日期写错的请改正；提前签了的，请双方重新签署", funded.Long())
+			"预算于%s落实，合同不得在此前签订。日期有误的请改正；已提前签订的，请双方重新签署", funded.Long())
 	}
 
 	switch awarded := f.Offers[0].Price; {
 	case len(f.Parts) == 0:
 	case o.Price > awarded:
 		ch.Block("purchase.renewal_price", "parts",
-			"各期合计 %s 元，高于成交价 %s 元：续签不能涨价，供应商不同意的，另行采购",
+			"各期合计 %s 元，高于成交价 %s 元。续签不得提高价格；供应商不同意的，另行采购",
 			rules.Yuan(o.Price), rules.Yuan(awarded))
 	case o.Price > f.Budget:
 		ch.Block("purchase.renewal_price", "parts", "各期合计 %s 元，超过本年度的预算 %s 元（%s第三十三条）",
@@ -364,9 +364,9 @@ func (i intake) refuseRenewal(
 	case err != nil:
 		return nil, err
 	case !r.Form.TerminatedOn.IsZero() || (book != nil && book.Termination != ""):
-		why = fmt.Sprintf("%s 的合同已经提前解除，不能续签：请选择「%s」，另行采购。", number, wayOn)
+		why = fmt.Sprintf("%s 的合同已提前解除，不得续签。请选择「%s」，另行采购。", number, wayOn)
 	case CountRefused(r.Form.Checked) > 0:
-		why = fmt.Sprintf("%s 最近一次验收有 %d 项不合格：整改、验收合格以后才能续签，否则请选择「%s」。",
+		why = fmt.Sprintf("%s 最近一次验收有 %d 项不合格，整改并验收合格后方可续签，否则请选择「%s」。",
 			number, CountRefused(r.Form.Checked), wayOn)
 	default:
 		return nil, nil

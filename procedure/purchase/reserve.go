@@ -51,19 +51,19 @@ func (ch *checker) checkReserve() {
 	switch f.Reserve {
 	case KeptWhole:
 		ch.Warn("purchase.reserve_excludes", "reserve",
-			"专门面向中小企业的，社会组织、事业单位不能参加，也不能加入联合体。希望它们参加的，请选择不预留并写明理由（%s第二条、第六条）",
+			"专门面向中小企业的，社会组织、事业单位不得参加，也不得加入联合体。如需允许其参加，请选择不预留并写明理由（%s第二条、第六条）",
 			lawSmall)
 		ch.blockOnRuleError("reserve", ch.rule.CheckReserve(f.Budget, f.Budget, f.KeptSmall, "", choice.Limits),
 			"reserve_share")
 	case KeptPart:
 		ch.Warn("purchase.reserve_excludes", "reserve",
-			"社会组织、事业单位不是中小企业，不能承接预留的部分（%s第二条）", lawSmall)
+			"社会组织、事业单位不属于中小企业，不得承接预留的部分（%s第二条）", lawSmall)
 		ch.blockOnRuleError("kept", ch.rule.CheckReserve(f.Budget, f.Kept, f.KeptSmall, "", choice.Limits),
 			"reserve_share")
 	case KeptOpen:
 		ch.blockOnRuleError("kept_why", ch.rule.CheckReserve(f.Budget, 0, 0, f.KeptWhy, choice.Limits), "reserve_share")
 	default:
-		ch.Block("form.required", "reserve", "请选择是否给中小企业预留份额（%s第七条、第八条）", lawSmall)
+		ch.Block("form.required", "reserve", "请选择是否为中小企业预留份额（%s第七条、第八条）", lawSmall)
 	}
 }
 
@@ -90,24 +90,24 @@ func (ch *checker) checkSizeClaim(o Offer, b Bidder) {
 	share := smallShare(b.Members)
 	switch why, kind := f.reserveExclusion(b), identity.NonEnterpriseKind(b.Code); {
 	case why != "":
-		ch.Block(code, "offers", "%s。请给%s勾选「响应无效」并写明理由", why, name)
+		ch.Block(code, "offers", "%s。请为%s勾选「响应无效」并写明理由", why, name)
 	case len(b.Members) > 0 && o.Small && share < 100:
 		ch.Block(code, "offers",
-			"%s不是各方都是小微企业，不能勾选「小微企业」（%s第四条）。它的价格扣除由系统按开标时登记的份额计算",
+			"%s的成员并非均为小微企业，不得勾选「小微企业」（%s第四条）。其价格扣除由系统按开标时登记的份额计算",
 			name, lawSmall)
 	case len(b.Members) > 0 && share >= minSmallShare() && !f.isReserved() && strings.TrimSpace(o.Declared) == "":
 		ch.Warn("purchase.declaration", "offers",
-			"%s的小微企业份额是 %d%%，但没有填写《中小企业声明函》，不给价格扣除；提交了的，请填写", name, share)
+			"%s的小微企业份额为 %d%%，但未填写《中小企业声明函》，不予价格扣除；已提交的，请填写", name, share)
 	case len(b.Members) > 0 || (!o.Small && !f.isForSmallFirmsOnly()):
 	case b.Code == "":
-		ch.Warn("purchase.small_code", "offers", "%s声明是中小企业：请填写它的统一社会信用代码", name)
-		ch.Doubt("purchase.small_code", "offers", "有按中小企业对待的供应商没有信用代码，系统无法核对它是不是企业")
+		ch.Warn("purchase.small_code", "offers", "%s声明为中小企业，请填写其统一社会信用代码", name)
+		ch.Doubt("purchase.small_code", "offers", "部分按中小企业对待的供应商未填写信用代码，系统无法核对其是否为企业")
 	case kind != "":
-		ch.Block(code, "offers", "%s是%s，不是企业，不享受价格扣除：请不要勾选「小微企业」（%s第二条）",
+		ch.Block(code, "offers", "%s是%s，不属于企业，不享受价格扣除，请勿勾选「小微企业」（%s第二条）",
 			name, kind, lawSmall)
 	case !identity.IsEnterprise(b.Code):
 		ch.Warn(code, "offers",
-			"%s的统一社会信用代码不是企业或者个体工商户的：请按采购文件核对它能不能算作中小企业（%s第二条）",
+			"%s的统一社会信用代码不属于企业或个体工商户，请按采购文件核对其能否认定为中小企业（%s第二条）",
 			name, lawSmall)
 	}
 }

@@ -17,7 +17,7 @@ import (
 var Restatement = NewRestatementStage(
 	"履约",
 	[]string{"checked"},
-	"改动记入经过；改动了验收的，同时公布验收结果更正公告",
+	"改动记入办理记录；涉及验收的，同时公布验收结果更正公告",
 	WaitService,
 	procedure.WaitRemedy,
 	Opinion.Name,
@@ -39,11 +39,11 @@ func NewRestatementStage(segment string, asks []string, after string, during ...
 		Name:       purchasing.RestatementStage,
 		Title:      "更正验收和支付",
 		Segment:    segment,
-		Does:       "把合同里冲销、重新登记的验收和支付记入办件",
+		Does:       "将合同台账中冲销、重新登记的验收和支付记入办件",
 		Seat:       buyer,
 		EscalateTo: head,
-		Basis:      newBasis("本平台设定：办件和公告须与合同台账一致", "D"),
-		Undated:    "合同里冲销以后办理，办完才能归档",
+		Basis:      newBasis("系统默认：办件和公告须与合同台账一致", "D"),
+		Undated:    "在合同台账冲销后办理，完成后方可归档",
 		Editing:    procedure.Editing{EditsForm: true, Asks: asks, Anew: true},
 		Optional:   true,
 		Binding:    true,
@@ -61,13 +61,13 @@ func NewRestatementStage(segment string, asks []string, after string, during ...
 				Label:  "暂不办理",
 				Said:   "暂不办理",
 				Effect: procedure.Stop,
-				After:  "办件照原样继续办理；合同里有改动的，归档以前仍须更正",
+				After:  "办件按原流程继续办理；合同台账有改动的，归档前仍须更正",
 			},
 		},
 		Amends: &procedure.Amendment{
 			During: during,
 			Also:   []procedure.Seat{Cashier()}, // the cashier reverses payments
-			Closed: "办件还没有记下验收或者支付，不用更正：写错的，在合同的「经过」里冲销",
+			Closed: "办件尚无验收或支付记录，无需更正。登记有误的，请在合同的「办理记录」中冲销",
 		},
 	}
 }
@@ -85,13 +85,13 @@ func SettleRestatements(h procedure.History, stage string, book *purchasing.Cont
 
 	switch restating := stage == purchasing.RestatementStage; {
 	case restating && len(texts) == 0:
-		return purchasing.BlockStage("到合同里冲销", "purchase.uncorrected",
-			"合同里没有须记入办件的改动。验收、支付、结算写错的，先在合同的「经过」里点「冲销」，再重新登记。")
+		return purchasing.BlockStage("前往合同冲销", "purchase.uncorrected",
+			"合同台账中无待记入办件的改动。验收、支付、结算登记有误的，请先在合同的「办理记录」中点击「冲销」，再重新登记。")
 	case restating:
 		return &purchasing.Settlement{Says: strings.Join(texts, "\n"), Covers: keys, Accepts: accepts}
 	case len(texts) > 0:
 		return purchasing.BlockStage("", "purchase.correction_due",
-			"办件记下的验收或者支付已在合同里改动：请先在本办件里办理「%s」。", Restatement.Title)
+			"办件记录的验收或支付已在合同台账中变更，请先在本办件中办理「%s」。", Restatement.Title)
 	}
 
 	return nil

@@ -59,7 +59,7 @@ func (f Form) scoringText() string {
 		text += fmt.Sprintf("；小微企业的报价扣除 %d%% 后参加评审", f.Deduction)
 	}
 	if rate := f.consortiumRate(); rate > 0 {
-		text += fmt.Sprintf("；联合体各方都是小微企业的视同小微企业，其他联合体中小微企业的合同份额占 %d%% 以上的，报价扣除 %d%% 后参加评审",
+		text += fmt.Sprintf("；联合体各方均为小微企业的视同小微企业，其他联合体中小微企业的合同份额占 %d%% 以上的，报价扣除 %d%% 后参加评审",
 			minSmallShare(), rate)
 	}
 
@@ -74,7 +74,7 @@ func (f Form) publishedScoringText(s State) string {
 	case f.hasOwnScoring():
 		return f.scoringText() + "。" + f.standardsText()
 	}
-	return "见采购文件。采购文件没有写明的：" + f.withDefaultScoring(s.rule, s.pack).scoringText() + "。"
+	return "见采购文件。采购文件未写明的：" + f.withDefaultScoring(s.rule, s.pack).scoringText() + "。"
 }
 
 // scoringParagraph returns publishedScoringText under its heading.
@@ -94,10 +94,10 @@ func (ch *checker) checkScoringToPublish() {
 		ch.checkScoringIsLawful()
 		ch.requireStandards()
 	case f.isCompetitive() && !f.Has(LateScoring):
-		ch.Block("form.required", ch.scoringField(), "请填写评审办法，它须和需求一起审查（%s第三十一条）", lawNeed)
+		ch.Block("form.required", ch.scoringField(), "请填写评审办法，评审办法须与需求一并审查（%s第三十一条）", lawNeed)
 	case f.isCompetitive():
 		ch.Warn("purchase.scoring_default", ch.scoringField(),
-			"请按采购文件填写评审办法，开标以后不能再改。不填的，公告按本平台的默认办法公布：%s",
+			"请按采购文件填写评审办法，开标后不得更改。未填写的，公告按系统默认办法公布：%s",
 			f.withDefaultScoring(ch.rule, ch.Pack).scoringText())
 	}
 }
@@ -149,7 +149,7 @@ func (ch *checker) checkScoringAsPublished() bool {
 	}
 
 	ch.Block("purchase.scoring_fixed", field,
-		"评审办法已经随公告公布，开标以后不能更改（%s）。请按公布的办法评审：%s。公布的办法有误的，把报价全部移除，废标后重新采购",
+		"评审办法已随公告公布，开标后不得更改（%s）。请按公布的办法评审：%s。公布的办法有误的，请移除全部报价，废标后重新采购",
 		scoringLaw, published.scoringText())
 	return false
 }
@@ -188,7 +188,7 @@ func (ch *checker) checkLateScoring() {
 		return
 	case !ch.ScoringPublished:
 		ch.Warn("purchase.scoring_late", ch.scoringField(),
-			"本次采购的公告里没有评审办法，系统无法核对：填写的须与采购文件一致（%s）", scoringLaw)
+			"本次采购的公告未载明评审办法，系统无法核对，所填内容须与采购文件一致（%s）", scoringLaw)
 		return
 	}
 
@@ -211,14 +211,14 @@ func (ch *checker) checkLateScoring() {
 		order := slicex.Map(published, func(r rules.Scored) string { return fmt.Sprintf("%d. %s", r.Rank, r.Bidder) })
 		ranking := strings.Join(order, "，")
 		if isScored(f.Channel) && f.Weight != fallback.Weight {
-			ranking = fmt.Sprintf("把价格以外的得分由满分 %d 分折算为 %d 分以后：%s",
+			ranking = fmt.Sprintf("将价格以外的得分由满分 %d 分折算为 %d 分后：%s",
 				100-f.Weight, 100-fallback.Weight, ranking)
 		}
 		ch.Block(
 			"purchase.scoring_late",
 			ch.scoringField(),
-			"发布公告时没有填写评审办法，现在填写的会改变排名，不能采用（%s）。请按公告里的办法评审：%s（%s）；"+
-				"或者把报价全部移除，废标后重新采购，发布公告时填写评审办法",
+			"发布公告时未填写评审办法，当前填写的办法将改变排名，不得采用（%s）。请按公告中的办法评审：%s（%s）；"+
+				"或移除全部报价，废标后重新采购，发布公告时填写评审办法",
 			scoringLaw,
 			fallback.scoringText(),
 			ranking,

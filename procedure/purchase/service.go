@@ -118,7 +118,7 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 	}
 	if book == nil {
 		return purchasing.BlockStage("", "purchase.unregistered",
-			"合同还没有登记。验收、支付和解除登记在合同里，这里直接读取。"), nil
+			"合同尚未登记。验收、支付和解除在合同台账中登记，本环节直接读取。"), nil
 	}
 
 	if stage == Restatement.Name || stage == Payment.Name || stage == Archive.Name {
@@ -135,18 +135,18 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 	switch {
 	case signed != nil && book.Signed.Before(signed.Earliest):
 		return purchasing.BlockStage("", "purchase.cancelled",
-			"登记的是已被撤销的那份合同：请先作废它（已经付款的，登记解除），再登记与%s签订的合同。",
+			"台账登记的合同已被撤销，请先将其作废（已付款的，登记解除），再登记与%s签订的合同。",
 			signed.Provider), nil
 	case ending && book.Termination == "":
-		return purchasing.BlockStage("到合同里登记解除", "purchase.unterminated",
-			"请先在合同里点「解除合同」，登记事由、日期和结算，结果自动带到这里。"), nil
+		return purchasing.BlockStage("前往合同登记解除", "purchase.unterminated",
+			"请先在合同页面点击「解除合同」，登记事由、日期和结算，结果将自动填入本环节。"), nil
 	case stage == FinalAccount.Name && (book.Owed > 0 || book.Back > 0):
-		return purchasing.BlockStage("到合同里结清", "purchase.unpaid", "款项还没有结清：%s。%s",
+		return purchasing.BlockStage("前往合同结清", "purchase.unpaid", "款项尚未结清：%s。%s",
 			strings.Join(book.Left, "；"), book.AdviceOnDebt()), nil
 	case stage == FinalAccount.Name:
-		says := "合同台账里没有应付的款项。"
+		says := "合同台账中无应付款项。"
 		if *book.Spent > 0 && !book.WrittenOff {
-			says = "结算的 " + rules.Yuan(*book.Spent) + " 元已经结清。"
+			says = "结算的 " + rules.Yuan(*book.Spent) + " 元已结清。"
 		}
 		return &purchasing.Settlement{
 			Says:   says + strings.Join(book.Returns, ""),
@@ -162,7 +162,7 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 	case ending:
 		return &purchasing.Settlement{Says: book.Termination}, nil
 	case stage == Archive.Name && len(book.Left) > 0:
-		return purchasing.BlockStage("", "purchase.unsettled", "合同还有没办完的事，不能归档：%s。%s",
+		return purchasing.BlockStage("", "purchase.unsettled", "合同尚有未完成事项，无法归档：%s。%s",
 			strings.Join(book.Left, "；"), book.AdviceOnDebt()), nil
 	case stage == Archive.Name:
 		return &purchasing.Settlement{}, nil
@@ -181,30 +181,30 @@ func (f Form) settlePart(state State, stage string, book *purchasing.ContractBoo
 		case m.Stopped:
 			ending, _ := Procedure().InVersion(f.Version).Stage(Termination.Name)
 			return purchasing.BlockStage("", "purchase.terminated",
-				"合同已经解除，“%s”不再履行：请在本办件里办理「%s」。", m.Name, ending.Title)
+				"合同已解除，“%s”不再履行，请在本办件中办理「%s」。", m.Name, ending.Title)
 		case stage == Payment.Name && (m.Unjudged || bad): // its acceptance was reversed
-			return purchasing.BlockStage("到合同里逐项验收", "purchase.unjudged",
-				"“%s”在合同里还没有通过验收：请先逐项验收，再登记支付。", m.Name)
+			return purchasing.BlockStage("前往合同逐项验收", "purchase.unjudged",
+				"“%s”在合同台账中尚未通过验收，请先逐项验收，再登记支付。", m.Name)
 		case stage == Payment.Name:
 			owed += m.Owed
 			s.Says += strings.Join(m.Payments, "")
 		case m.Unjudged || (bad && !m.Judged.After(state.Checked)):
-			return purchasing.BlockStage("到合同里逐项验收", "purchase.unjudged",
-				"请先在合同里逐项验收“%s”，结论自动带到这里。", m.Name)
+			return purchasing.BlockStage("前往合同逐项验收", "purchase.unjudged",
+				"请先在合同台账中逐项验收“%s”，结论将自动填入本环节。", m.Name)
 		}
 	}
 
 	if owed > 0 {
-		return purchasing.BlockStage("到合同里登记支付", "purchase.unpaid",
-			"第 %d 期已经验收的 %s 元还没有支付：请先在合同里登记支付。", state.Paid+1, rules.Yuan(owed))
+		return purchasing.BlockStage("前往合同登记支付", "purchase.unpaid",
+			"第 %d 期已验收的 %s 元尚未支付，请先在合同台账中登记支付。", state.Paid+1, rules.Yuan(owed))
 	}
 	if stage == Payment.Name && f.isPartCancelled(book, state.Paid+1) {
-		s.Says += "本期已经双方协议取消，没有应付的款项。"
+		s.Says += "本期已经双方协议取消，无应付款项。"
 	}
 
 	milestones := f.milestonesOfPart(book, state.Paid+1)
 	if stage == Payment.Name {
-		s.Answer, s.Says = procedure.Paid, cmp.Or(s.Says, "按验收结果，本期没有应付的款项。")
+		s.Answer, s.Says = procedure.Paid, cmp.Or(s.Says, "按验收结果，本期无应付款项。")
 		s.DoneOn = purchasing.LastPaymentDay(milestones)
 		return s
 	}
@@ -225,6 +225,6 @@ func (f Form) settleRework(state State, book *purchasing.ContractBook) *purchasi
 	if !s.Closes {
 		return nil
 	}
-	s.Says = "整改以后已经再次验收。"
+	s.Says = "整改后已再次验收。"
 	return s
 }

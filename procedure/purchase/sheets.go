@@ -52,14 +52,14 @@ func ReadSheets(sheets []purchasing.Sheet) ([]rules.ScoreSheet, error) {
 		if strings.Contains(s.Marks, emptyMark) {
 			return nil, &rules.Error{
 				Code: rules.CodeScoreSheet,
-				Text: fmt.Sprintf("%s给%s的分还没有填完", s.Expert, s.Bidder),
+				Text: fmt.Sprintf("%s对%s的评分尚未填写完整", s.Expert, s.Bidder),
 			}
 		}
 
 		if all[i].Total < 0 || slices.Contains(all[i].Marks, -1) {
 			return nil, &rules.Error{
 				Code: rules.CodeScoreSheet,
-				Text: fmt.Sprintf("%s给%s的评分表：分数须是最多两位小数的数，各项用空格隔开", s.Expert, s.Bidder),
+				Text: fmt.Sprintf("%s对%s的评分表：分数最多保留两位小数，各项用空格分隔", s.Expert, s.Bidder),
 			}
 		}
 	}
@@ -90,7 +90,7 @@ func (ch *checker) warnOfOutlyingMarks() {
 				}
 			}
 			if len(others) >= 2 && slices.Min(others) > 3*mark && slices.Min(others)-mark >= gap {
-				ch.Warn("purchase.mark_apart", "sheets", "%s给%s的第 %d 项分远低于其他人：请对照评分表，核对有没有抄错",
+				ch.Warn("purchase.mark_apart", "sheets", "%s对%s的第 %d 项评分明显低于其他评审人员，请对照评分表核对录入是否有误",
 					own.Expert, own.Bidder, i+1)
 			}
 		}

@@ -27,12 +27,12 @@ func CheckSigns(
 		})
 		switch {
 		case sign.Decision == purchasing.Colluded && out < 2:
-			found.Block(CodeSign, "signs", "认定串通的不能参加排名：%s当中参与串通的各家，请%s并写明理由",
+			found.Block(CodeSign, "signs", "认定串通的不得参加排名：%s中参与串通的各方，请%s并写明理由",
 				strings.Join(sign.Bidders, "、"), strike)
 		case sign.Decision.Title() == "" || strings.TrimSpace(sign.Reason) == "":
 			found.Add(undecided, CodeSign, "signs", "%s。请评审人员认定是否构成串通，并写明理由", sign.Text)
 			if undecided != procedure.Block {
-				found.Doubt(CodeSign, "signs", "有串通的迹象，评审人员没有写明认定和理由：请先核实")
+				found.Doubt(CodeSign, "signs", "存在疑似串通情形，评审人员未写明认定结论和理由，请先核实")
 			}
 		}
 	}

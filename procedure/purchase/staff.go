@@ -53,11 +53,11 @@ func (ch *checker) checkExpertsAreOutsiders() {
 		case !judge.Expert:
 		case slices.ContainsFunc(ch.Staff, isJudge):
 			ch.Block("purchase.own_expert", "judges",
-				"%s是本街道的人员，只能作为采购人代表，不能算抽取的专家（%s）。是同名的另一个人的，请在姓名后面注明单位",
+				"%s是本街道的人员，只能作为采购人代表，不得作为抽取的专家（%s）。如为同名人员，请在姓名后注明单位",
 				judge.Name, article)
 		case slices.ContainsFunc(ch.Counsels, isJudge):
 			ch.Doubt("purchase.own_expert", "judges",
-				"第 %d 位评审专家与本街道的法律顾问同名：是同一个人的，审定过合同文本，不宜再作为专家评审", i+1)
+				"第 %d 位评审专家与本街道的法律顾问同名。如为同一人，因其已审定合同文本，不宜再作为专家评审", i+1)
 		}
 	}
 }

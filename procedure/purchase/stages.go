@@ -50,7 +50,7 @@ var (
 		Options: procedure.DoneElsewhere([]procedure.Option{
 			{
 				Answer:  procedure.Agree,
-				Label:   "没有异议，或者论证后异议不成立",
+				Label:   "无异议，或论证后异议不成立",
 				Said:    "异议不成立",
 				Effect:  procedure.Forward,
 				Opinion: true,
@@ -73,9 +73,9 @@ var (
 		Segment: "采购",
 		Next:    "公布更正公告",
 		Seat:    buyer,
-		Does:    "接收响应文件；须澄清或者改时间、地点的，公布更正公告。改需求、资格要求、评审办法的，在办件页点「更正」",
-		Basis:   newBasis(lawDetail+"第三十一条：临近截止才更正的，顺延截止时间", "T"),
-		Undated: "截止以前都可以更正",
+		Does:    "接收响应文件；须澄清或变更时间、地点的，公布更正公告。修改需求、资格要求、评审办法的，在办件页点击「更正」",
+		Basis:   newBasis(lawDetail+"第三十一条：临近截止时更正的，顺延截止时间", "T"),
+		Undated: "截止前均可更正",
 		Editing: procedure.Editing{
 			EditsForm: true,
 			Asks:      []string{"change_was", "change"},
@@ -140,7 +140,7 @@ var (
 		Segment:    "采购",
 		Does:       "按评审报告的顺序确定供应商",
 		Seat:       head,
-		Basis:      newBasis(lawDetail+"第四十三条：逾期未确定又没有理由的，视为确定排名第一的供应商", "T"),
+		Basis:      newBasis(lawDetail+"第四十三条：逾期未确定且无理由的，视为确定排名第一的供应商", "T"),
 		Within:     procedure.Workdays("decision"),
 		RemindDays: 2,
 		EscalateTo: procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict},
@@ -149,7 +149,7 @@ var (
 		Options: procedure.DoneElsewhere([]procedure.Option{
 			{
 				Answer: procedure.Agree,
-				Label:  "确定这名供应商",
+				Label:  "确定该供应商",
 				Said:   "已确定",
 				Effect: procedure.Forward,
 				Then:   []string{Result},
@@ -191,11 +191,11 @@ var (
 		Name:       "again",
 		Title:      "重新采购",
 		Segment:    "采购",
-		Does:       "决定重新采购、改用其他方式，还是不再采购",
+		Does:       "决定重新采购、改用其他方式或不再采购",
 		Seat:       buyer,
 		EscalateTo: head,
 		Basis:      newBasis(lawBuy+"第三十六条、第三十七条：废标后重新组织招标，须改用其他方式的先经批准", "T"),
-		Undated:    "法律没有规定期限",
+		Undated:    "法律未规定期限",
 		Editing:    procedure.Editing{EditsForm: true, Writes: slices.Concat(needFields, planFields)},
 		Options: procedure.DoneElsewhere([]procedure.Option{
 			{
@@ -231,21 +231,21 @@ var (
 		Name:       "bond_declined",
 		Title:      "拒签供应商的保证金",
 		Segment:    "签约",
-		Does:       "决定拒绝签订合同的供应商的保证金退不退",
+		Does:       "决定是否退还拒签合同供应商的保证金",
 		Seat:       buyer,
 		EscalateTo: head,
 		Within:     procedure.Workdays("bond_losers"),
 		RemindDays: 1,
 		Basis: newBasis(
 			"按采购文件写明的情形，参照"+lawOtherways+
-				"第二十条：除因不可抗力或者采购文件认可的情形以外不予退还；期限为本平台设定",
+				"第二十条：除因不可抗力或者采购文件认可的情形以外不予退还；期限为系统默认",
 			"D",
 		),
 		Options: []procedure.Option{
-			{Answer: procedure.Keep, Label: "没有正当理由，不予退还", Said: "不予退还", Effect: procedure.Forward},
+			{Answer: procedure.Keep, Label: "无正当理由，不予退还", Said: "不予退还", Effect: procedure.Forward},
 			{
 				Answer:  procedure.Submit,
-				Label:   "已经退还，写明理由",
+				Label:   "已退还，写明理由",
 				Said:    "已退还",
 				Effect:  procedure.Forward,
 				Opinion: true,
@@ -288,7 +288,7 @@ var (
 				Opinion: true,
 				Danger:  true,
 				Then:    []string{Decided},
-				After:   "街道负责人确定下一名候选供应商，或者决定重新采购；没有下一名的，转入重新采购",
+				After:   "街道负责人确定下一名候选供应商，或决定重新采购；无下一名的，转入重新采购",
 			},
 		},
 	}
@@ -324,12 +324,12 @@ const SigningClock = "signing"
 
 // The legal bases of displaying the need, and of the waits before the signing.
 var (
-	Hearing = newBasis("本平台设定：需求草案公示 7 日征求意见；公共服务征求社会公众的意见见"+lawDetail+"第十五条",
+	Hearing = newBasis("系统默认：需求草案公示 7 日征求意见；公共服务征求社会公众的意见见"+lawDetail+"第十五条",
 		"D").WithFigure("opinions")
-	Protests = newBasis("政府采购质疑和投诉办法（财政部令第94号）第十条；本平台设定：质疑期满后签订合同", "D")
-	Shown    = newBasis("本平台设定：拟定供应商公示 3 个工作日", "D")
+	Protests = newBasis("政府采购质疑和投诉办法（财政部令第94号）第十条；系统默认：质疑期满后签订合同", "D")
+	Shown    = newBasis("系统默认：拟定供应商公示 3 个工作日", "D")
 	Held     = newBasis(lawDetail+"第五十四条：质疑、投诉可能影响采购结果的，暂停签订合同或者履行合同", "T")
 )
 
 // ChosenStart is the basis of a wait for the day that the buyer has chosen for the notice.
-var ChosenStart = newBasis("本平台设定：到采购人填写的日期再发布采购公告", "D")
+var ChosenStart = newBasis("系统默认：在采购人填写的日期发布采购公告", "D")

@@ -45,13 +45,13 @@ func (ch *checker) requireStandards() {
 	if f.Has(LateScoring) {
 		level = procedure.Warn
 	} else if len(f.Criteria) == 0 && f.Weight < 100 {
-		ch.Block("purchase.standard", "criteria", "请填写价格以外的 %d 分怎样评：评审因素、分值和评分标准",
+		ch.Block("purchase.standard", "criteria", "请填写价格以外的 %d 分对应的评审因素、分值和评分标准",
 			100-f.Weight)
 	}
 
 	for _, c := range f.Criteria {
 		if lacksStandard(c) {
-			ch.Add(level, "purchase.standard", "criteria", "请填写“%s”的评分标准：采购文件没有写明的标准，评审时不能用",
+			ch.Add(level, "purchase.standard", "criteria", "请填写“%s”的评分标准。采购文件未写明的标准不得用于评审",
 				c.Name)
 		}
 	}
@@ -159,7 +159,7 @@ func (ch *checker) keepReviewedScoring(derived map[string]any) map[string]any {
 func (ch *checker) checkScoringAsReviewed() {
 	if !ch.form.Has(LateScoring) && ch.form.scoringTerms(ch.Stored) != ch.Stored.scoringTerms(ch.Stored) {
 		ch.Block("purchase.scoring_reviewed", ch.scoringField(),
-			"评审办法已经审查过。要改的，请在办件页点「更正」：审查小组确认以后，系统发布更正公告（%s第三十四条）",
+			"评审办法已通过审查。如需修改，请在办件页点击「更正」，经审查小组确认后，系统发布更正公告（%s第三十四条）",
 			lawNeed)
 	}
 }
@@ -182,7 +182,7 @@ func (f Form) briefOfReview() procedure.Brief {
 
 	table.AddRow("价格", fmt.Sprint(f.Weight), "按公式计算，评审价最低的得满分")
 	for _, c := range f.Criteria {
-		table.AddRow(c.Name, fmt.Sprint(c.Most), cmp.Or(c.Standard, "没有写"))
+		table.AddRow(c.Name, fmt.Sprint(c.Most), cmp.Or(c.Standard, "未填写"))
 	}
 	b.AddTable(table)
 	return b

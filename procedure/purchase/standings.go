@@ -125,9 +125,9 @@ func (ch *checker) standingRow(b Bidder) purchasing.Standing {
 	case !b.Passed:
 		row.Status, row.Why = purchasing.BidUnqualified, b.Why
 	case at < 0 && priceIsFinal(f.Channel):
-		row.Status, row.Why = purchasing.BidInvalid, "评审报告没有列出它的报价"
+		row.Status, row.Why = purchasing.BidInvalid, "评审报告未列出其报价"
 	case at < 0:
-		row.Status, row.Why = purchasing.BidLeft, "没有提交最后报价"
+		row.Status, row.Why = purchasing.BidLeft, "未提交最后报价"
 	default:
 		o := f.Offers[at]
 		row.FinalPrice = o.Price

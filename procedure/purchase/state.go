@@ -126,10 +126,10 @@ type Voiding struct {
 
 // The causes of a Voiding.
 const (
-	winnerDeclined  = "供应商没有签订合同"
-	remedyUpheld    = "质疑或者投诉成立"
+	winnerDeclined  = "供应商未签订合同"
+	remedyUpheld    = "质疑或投诉成立"
 	roundEnded      = "本次采购终止"
-	recordCorrected = "开标或者评审的记录经更正"
+	recordCorrected = "开标或评审的记录经更正"
 )
 
 // String states the cause and the day in Chinese; empty if the result is in force.

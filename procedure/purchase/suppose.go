@@ -17,9 +17,9 @@ func (intake) Suppose(s procedure.Supposing) (procedure.Supposed, error) {
 	case Invitation.Name:
 		return supposeOpening(s)
 	case Opening.Name:
-		return procedure.Supposed{Facts: map[string]any{"enough": true}, Text: "合格的供应商够数"}, nil
+		return procedure.Supposed{Facts: map[string]any{"enough": true}, Text: "合格供应商达到规定数量"}, nil
 	case Evaluation.Name:
-		return procedure.Supposed{Facts: map[string]any{"ranked": 1}, Text: "第一名成交，没有新的质疑和投诉"}, nil
+		return procedure.Supposed{Facts: map[string]any{"ranked": 1}, Text: "第一名成交，无新的质疑和投诉"}, nil
 	case Signature.Name:
 		f, err := Parse(s.Form)
 		return procedure.Supposed{
@@ -50,7 +50,7 @@ func supposeOpening(s procedure.Supposing) (procedure.Supposed, error) {
 	if step, ok := plan.Step(Open); ok {
 		return procedure.Supposed{
 			Facts: map[string]any{"open": step.Day, "lapse": nil},
-			Text:  "在日程排出的那一天开标",
+			Text:  "按日程确定的日期开标",
 		}, err
 	}
 

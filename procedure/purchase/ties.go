@@ -31,14 +31,14 @@ var tieBreakTitles = map[TieBreak]string{
 func tieRule(c rules.Channel) (allowed []TieBreak, text string) {
 	switch c {
 	case rules.Tender:
-		return []TieBreak{ByDocuments, ByLot}, "公开招标按招标文件规定的办法确定，没有规定的随机抽取（" + lawTender +
+		return []TieBreak{ByDocuments, ByLot}, "公开招标按招标文件规定的办法确定，未规定的随机抽取（" + lawTender +
 			"第五十七条、第六十八条）"
 	case rules.Talks:
 		return []TieBreak{ByMerit, ByMeritLot}, "竞争性磋商按技术指标优劣排序（" + lawTalks + "第二十五条）"
 	}
 	return []TieBreak{
 		ByDocuments, ByLot, ByMerit, ByMeritLot,
-	}, "按采购文件规定的办法确定，没有规定的由评审人员商定办法（本平台设定）"
+	}, "按采购文件规定的办法确定，未规定的由评审人员商定办法（系统默认）"
 }
 
 // breakTies orders each group of equal offers by the places entered for them. A group without distinct
@@ -76,15 +76,15 @@ func (ch *checker) checkTies(ranked []rules.Scored) {
 
 	allowed, rule := tieRule(f.Channel)
 	for _, group := range rules.Tied(ranked) {
-		ch.Block("purchase.tie", "offers", "%s并列。%s。确定以后，请在这几家的「并列时的先后」里填 1、2……",
+		ch.Block("purchase.tie", "offers", "%s并列。%s。确定后，请在相应供应商的「并列时的排序」中填写 1、2……",
 			strings.Join(group, "、"), rule)
 	}
 
 	switch {
 	case !slices.Contains(allowed, f.TieBy):
-		ch.Block("purchase.tie", "tie_by", "请选择并列的怎样排序：%s", rule)
+		ch.Block("purchase.tie", "tie_by", "请选择并列时的排序方式：%s", rule)
 	case strings.TrimSpace(f.TieNote) == "":
-		ch.Block("purchase.tie", "tie_note", "请写明并列的供应商排序的经过和理由")
+		ch.Block("purchase.tie", "tie_note", "请写明并列供应商的排序过程和理由")
 	default:
 		ch.Fine("purchase.tie", "offers", "%s并列，%s排序", strings.Join(tied, "、"), tieBreakTitles[f.TieBy])
 	}

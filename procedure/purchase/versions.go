@@ -68,7 +68,7 @@ var (
 		Seat:       buyer,
 		EscalateTo: head,
 		Basis:      newBasis("财库〔2020〕10号：原则上不得晚于采购活动开始前 30 日", "X").WithFigure("intent"),
-		Undated:    "公开满 30 日才能开始采购，越早越好",
+		Undated:    "公开满 30 日方可开始采购，请尽早办理",
 		Options:    publishOnlyOptions("公开采购意向"),
 	}
 	General = procedure.Stage{
@@ -78,7 +78,7 @@ var (
 		Does:       "审查需求和实施计划是否完整、程序是否合规",
 		Seat:       reviewers,
 		EscalateTo: head,
-		Basis:      newBasis(lawNeed+"第二十九条、第三十条；期限为本平台设定的 5 个工作日", "D"),
+		Basis:      newBasis(lawNeed+"第二十九条、第三十条；期限为系统默认的 5 个工作日", "D"),
 		Within:     procedure.Workdays("review"),
 		RemindDays: 2,
 		Options: []procedure.Option{
@@ -89,17 +89,17 @@ var (
 				Effect: procedure.Forward,
 				Then:   []string{"focused"},
 			},
-			sendBackOption("没有通过，修改后再审"),
+			sendBackOption("未通过，修改后再审"),
 		},
 	}
 	Focused = procedure.Stage{
 		Name:       "focused",
 		Title:      "重点审查",
 		Segment:    "审查",
-		Does:       "审查有没有歧视、是否充分竞争、政策是否落实、履约风险",
+		Does:       "审查非歧视性、竞争性、政策落实情况和履约风险",
 		Seat:       reviewers,
 		EscalateTo: head,
-		Basis:      newBasis(lawNeed+"第三十一条：面向公众的服务须做重点审查；期限为本平台设定的 5 个工作日", "D"),
+		Basis:      newBasis(lawNeed+"第三十一条：面向公众的服务须开展重点审查；期限为系统默认的 5 个工作日", "D"),
 		Within:     procedure.Workdays("review"),
 		RemindDays: 2,
 		Options: []procedure.Option{
@@ -111,14 +111,14 @@ var (
 				Attachment: true,
 				Then:       []string{Start},
 			},
-			sendBackOption("没有通过，修改后再审"),
+			sendBackOption("未通过，修改后再审"),
 		},
 	}
 	Copy = procedure.Stage{
 		Name:       "contract_filing",
 		Title:      "合同备案",
 		Segment:    "签约",
-		Does:       "把合同副本报财政部门备案",
+		Does:       "将合同副本报财政部门备案",
 		Seat:       buyer,
 		EscalateTo: head,
 		Basis:      newBasis(lawBuy+"第四十七条", "T"),
@@ -130,7 +130,7 @@ var (
 		Name:       "termination_notice",
 		Title:      "解除公告",
 		Segment:    "履约",
-		Does:       "公告合同已经解除",
+		Does:       "公告合同已解除",
 		Seat:       buyer,
 		EscalateTo: head,
 		Basis:      Termination.Basis,
@@ -142,10 +142,10 @@ var (
 		Name:       "performance",
 		Title:      "绩效评价",
 		Segment:    "归档",
-		Does:       "评价这次购买服务的绩效",
+		Does:       "评价本次购买服务的绩效",
 		Seat:       buyer,
 		EscalateTo: head,
-		Basis:      newBasis("本平台设定：全部验收后 20 个工作日内；结果作为以后年度预算和选择供应商的依据", "D"),
+		Basis:      newBasis("系统默认：全部验收后 20 个工作日内；结果作为以后年度预算和选择供应商的依据", "D"),
 		Within:     procedure.Workdays("performance"),
 		RemindDays: 3,
 		Options: []procedure.Option{{
@@ -175,7 +175,7 @@ func declareVersion(p *procedure.Procedure) {
 	p.EditStage(purchasing.EarlyEntriesByHand, FinalAccount, func(s *procedure.Stage) { s.EndsOnlyIfPrompted = true })
 	p.EditStage(purchasing.LedgerByHand, FinalAccount, func(s *procedure.Stage) { s.EndsWhenReady = false })
 	p.EditStage(TerminationNoticeApart, Termination, func(s *procedure.Stage) {
-		s.Title, s.Does = "解除合同", "确认合同已经解除，停止后续履行"
+		s.Title, s.Does = "解除合同", "确认合同已解除，停止后续履行"
 		s.Basis = newBasis(lawBuy+"第五十条，民法典第五百六十二条、第五百六十三条", "T")
 		s.Within, s.RemindDays = nil, 0
 		s.Optional, s.Undated = true, "解除的事由发生时办理"
@@ -192,7 +192,7 @@ func declareVersion(p *procedure.Procedure) {
 
 	p.EditStage(PerformanceApart, Archive, func(s *procedure.Stage) {
 		s.Title, s.Does = "归档", "整理采购文件并归档，至少保存 15 年"
-		s.Basis = newBasis(lawBuy+"第四十二条；期限为本平台设定的 10 个工作日", "D")
+		s.Basis = newBasis(lawBuy+"第四十二条；期限为系统默认的 10 个工作日", "D")
 		s.Within, s.Options = procedure.Workdays("archiving"), submitOptions("已归档", "已归档")
 	})
 }

@@ -33,9 +33,9 @@ func Grant(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, er
 	})
 
 	if !c.approveScheme() {
-		return c.Close(procedure.Rejected, "街道不开展这次征集")
+		return c.Close(procedure.Rejected, "街道不开展本次征集")
 	}
-	c.EarlyEnd().SetWithdrawalResult("方案批准以后，街道不再开展这次征集")
+	c.EarlyEnd().SetWithdrawalResult("方案批准后，街道不再开展本次征集")
 	answer := procedure.Submit
 	for answer == procedure.Submit {
 		c.collectProposals()
@@ -43,11 +43,11 @@ func Grant(ctx workflow.Context, filing procedure.Filing) (procedure.Outcome, er
 	}
 	if answer == procedure.Object {
 		c.postNotice(grant.NoticeNobody)
-		return c.Close(procedure.Rejected, "没有资助任何项目")
+		return c.Close(procedure.Rejected, "未资助任何项目")
 	}
 	if answer != procedure.Publish {
 		c.postNotice(grant.NoticeNobody)
-		return c.Close(procedure.Rejected, "没有足够的合格申报，不再征集")
+		return c.Close(procedure.Rejected, "合格申报不足，不再征集")
 	}
 	c.MakeIrrevocable() // the organisations have been told
 	c.postNotice(grant.NoticeResult)

@@ -47,13 +47,13 @@ func GrantProject(ctx workflow.Context, filing procedure.Filing) (procedure.Outc
 	case back > 0 && returned:
 		result += "，退回结余 " + rules.Yuan(back) + " 元"
 	case back > 0:
-		result += "，结余 " + rules.Yuan(back) + " 元里收不回的已经核销或者转追偿"
+		result += "，结余 " + rules.Yuan(back) + " 元中无法收回的部分已核销或转追偿"
 	}
 	if c.isTerminated() {
 		return c.Close(procedure.Revoked, "项目提前终止，"+result)
 	}
 	if !passed {
-		return c.Close(procedure.Revoked, "没有通过中期评估，项目终止，"+result)
+		return c.Close(procedure.Revoked, "未通过中期评估，项目终止，"+result)
 	}
 	return c.Close(procedure.Completed, "项目完成，"+result)
 }
@@ -99,7 +99,7 @@ func (c projectCase) awaitUnlessTerminated(what, title string, until time.Time, 
 
 // runMidtermReview checks the project at half time, and again after each correction. It reports whether it passed.
 func (c projectCase) runMidtermReview() bool {
-	c.awaitUnlessTerminated(project.Midterm.Name, "到中期评估的日期", c.matter.Mid.Start(), project.Midterm)
+	c.awaitUnlessTerminated(project.Midterm.Name, "中期评估日期", c.matter.Mid.Start(), project.Midterm)
 	answer := c.decideUnlessTerminated(project.Midterm)
 	for answer == procedure.Supplement && c.decideUnlessTerminated(project.Mending) == procedure.Submit {
 		answer = c.decideUnlessTerminated(project.Midterm)

@@ -20,7 +20,7 @@ import (
 // The results of a purchase that the buyer ends, by an answer or by a withdrawal.
 const (
 	givenUp             = "街道不再采购"
-	givenUpAfterFailure = "采购没有成交，街道不再采购"
+	givenUpAfterFailure = "采购未成交，街道不再采购"
 	notRenewed          = "街道不再续签"
 )
 
@@ -164,7 +164,7 @@ func endsPurchase(review procedure.Answer) bool {
 // closeAfterReview closes a purchase whose funding was refused, or that the buyer has given up during its reviews.
 func (c purchaseCase) closeAfterReview(review procedure.Answer) (procedure.Outcome, error) {
 	if review == procedure.Refuse {
-		return c.Close(procedure.Rejected, "没有列入预算，不得采购")
+		return c.Close(procedure.Rejected, "未列入预算，不得采购")
 	}
 	return c.Close(procedure.Withdrawn, givenUp)
 }
@@ -219,7 +219,7 @@ func (c purchaseCase) copyLateScoring() {
 	isUnseen := c.matter.Has(purchase.LateScoring) && c.matter.Scoring != "" && c.matter.Scoring != c.seenScoring
 	c.seenScoring = c.matter.Scoring
 	if isUnseen && !c.isRepeatingParent() && c.UsesNewPath(gate.ReviewersGetLateScoring) {
-		c.CopyTo("评审办法可能是审查以后才填写或者修改的：请打开办件查看，有歧视性条件的告知经办人更正",
+		c.CopyTo("评审办法可能在审查后填写或修改，请打开办件查看；存在歧视性条件的，请告知经办人更正",
 			purchase.Review.Seat, "")
 	}
 }
@@ -444,7 +444,7 @@ func (c purchaseCase) publishIntent(moot func() bool) {
 	case !c.matter.Has(purchase.IntentByTask):
 		c.postNotice(purchase.NoticeIntent)
 		c.intentDay = c.Today()
-		c.CopyTo("审查已经通过，采购意向已经公开。请把它登到政府采购网，再到「文件」里登记发布情况",
+		c.CopyTo("审查已通过，采购意向已公开。请将其发布至政府采购网，并在「文件」中登记发布情况",
 			purchase.Invitation.Seat, "")
 	case c.UsesNewPath(gate.IntentAfterChangeOfChannel) &&
 		c.decideUnless(moot, purchase.Publicity) == procedure.Publish:

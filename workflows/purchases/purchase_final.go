@@ -12,7 +12,7 @@ func (c purchaseCase) awaitFinalPrices() {
 	c.Await(
 		procedure.Waiting{
 			What:    purchase.WaitFinal,
-			For:     "最后报价的最迟时间（各家都提交了就提前开启）",
+			For:     "最后报价截止（各供应商均已提交的，提前开启）",
 			Court:   procedure.Time,
 			Outside: true,
 			Until:   &until,

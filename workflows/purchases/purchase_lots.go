@@ -98,7 +98,7 @@ func (c purchaseCase) passToLots(stage procedure.Stage, by procedure.Actor) {
 		left = slices.DeleteFunc(left, func(n int) bool {
 			why := c.passToLot(n, stage, by)
 			if why != "" {
-				reasons = append(reasons, fmt.Sprintf("第 %d 包没有收到：%s", n, procedure.FullStop(why)))
+				reasons = append(reasons, fmt.Sprintf("第 %d 包未收到：%s", n, procedure.FullStop(why)))
 			}
 			return why == ""
 		})

@@ -45,7 +45,7 @@ func (c purchaseCase) reportCancellation() {
 	if !isPublished || !c.UsesNewPath(gate.FinanceIsToldOfCancellation) {
 		return
 	}
-	const cancelled = "已经公告的采购终止了"
+	const cancelled = "已公告的采购已终止"
 	if c.matter.Colluded {
 		reportToFinance(c.Case, cancelled+"，"+collusionFound, collusionDetails)
 		return
@@ -56,7 +56,7 @@ func (c purchaseCase) reportCancellation() {
 // The words that report collusion. They name no supplier, because all who see the case can read a copy.
 const (
 	collusionFound   = "评审人员认定有供应商串通"
-	collusionDetails = "是哪几家和认定的理由，见街道另行报送的评审报告"
+	collusionDetails = "涉及的供应商及认定理由见街道另行报送的评审报告"
 )
 
 // reportCollusion tells the finance department once that the committee has found collusion. In a round without a
@@ -78,7 +78,7 @@ func reportToFinance(c caserun.Case, what, more string) {
 		return
 	}
 	for _, seat := range []procedure.Seat{purchase.Again.Seat, purchase.Again.EscalateTo} {
-		c.CopyTo("区财政局没有人在系统里接收报告："+what+"，请另行书面报告", seat, "")
+		c.CopyTo("区财政局无人在系统中接收报告："+what+"，请另行书面报告", seat, "")
 	}
 }
 
@@ -96,7 +96,7 @@ func (c purchaseCase) remindOfDeposits() {
 	c.Fail(err)
 	due := c.DeadlineFrom(c.Now(), purchase.Losers.Title, period).Day
 	for _, seat := range []procedure.Seat{purchase.Losers.Seat, purchase.Losers.EscalateTo} {
-		c.CopyTo("采购已经终止，收到的保证金请在"+due.Long()+"以前全部退还", seat, "")
+		c.CopyTo("采购已终止，收取的保证金请在"+due.Long()+"以前全部退还", seat, "")
 	}
 }
 
@@ -106,9 +106,9 @@ func (c purchaseCase) remindOfUnreturnedDeposits() {
 	if !c.UsesNewPath(gate.DepositsRecalledBetweenRounds) {
 		return
 	}
-	text := "采购已经终止，保证金还没有登记退还：应当退还的，请按原来的期限退还"
+	text := "采购已终止，保证金尚未登记退还。应当退还的，请按原期限退还"
 	if r := c.depositsRound; r != nil && !r.LastDay().IsZero() {
-		text += "，最迟是" + r.LastDay().Long()
+		text += "，最迟为" + r.LastDay().Long()
 	}
 	for _, seat := range []procedure.Seat{purchase.Losers.Seat, purchase.Losers.EscalateTo} {
 		c.CopyTo(text, seat, "")

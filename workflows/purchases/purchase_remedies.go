@@ -97,9 +97,9 @@ func PurchaseChallenge(ctx workflow.Context, filing procedure.Filing) (procedure
 		c.decideFirst(remedy.Dismissal)
 		if c.matter.Early {
 			return c.Close(procedure.Refused,
-				"质疑的环节还没有结束，不予受理；它结束或者结果公告以后，可以在法定期限内再提出")
+				"所质疑的环节尚未结束，不予受理；可在该环节结束或结果公告后，于法定期限内重新提出")
 		}
-		return c.Close(procedure.Refused, "质疑不在法定期限内提出，不予受理")
+		return c.Close(procedure.Refused, "质疑未在法定期限内提出，不予受理")
 	}
 
 	c.Links().HoldFrom(c.matter.Received)
@@ -113,7 +113,7 @@ func PurchaseChallenge(ctx workflow.Context, filing procedure.Filing) (procedure
 	c.Links().ReportDecisionDay(answeredOn)
 	changesResult := answer == purchase.Next || answer == purchase.Anew
 	if changesResult && !c.matter.BelowLimit && c.UsesNewPath(gate.FinanceIsToldOfChangedResult) {
-		reportToFinance(c.Case, "质疑成立，采购结果改变", "答复在本办件的「文件」里") // 财政部令第94号 art. 16
+		reportToFinance(c.Case, "质疑成立，采购结果改变", "答复在本办件的「文件」中") // 财政部令第94号 art. 16
 	}
 
 	return c.closeWithRuling("质疑", answer)
@@ -128,7 +128,7 @@ func (c remedyCase) closeWithRuling(what string, a procedure.Answer) (procedure.
 	case procedure.Keep:
 		return c.Close(procedure.Completed, what+"成立，不影响采购结果")
 	case remedy.Compensate:
-		return c.Close(procedure.Completed, what+"成立，合同已经履行或者解除，造成损失的由责任人赔偿")
+		return c.Close(procedure.Completed, what+"成立，合同已履行或解除，造成损失的由责任人赔偿")
 	case purchase.Next:
 		c.Links().DemandAtEnd(a)
 		return c.Close(procedure.Completed, what+"成立，由下一名候选供应商成交")
@@ -156,7 +156,7 @@ func PurchaseComplaint(ctx workflow.Context, filing procedure.Filing) (procedure
 	for answer == procedure.Supplement {
 		c.Deadlines().Pause(remedy.DecisionClock, "supplement", "投诉人")
 		if c.Decide(remedy.Correction, caserun.NotingDay(&completedOn)) == procedure.Abandon {
-			return c.closeAsRefused("投诉人逾期没有补正")
+			return c.closeAsRefused("投诉人逾期未补正")
 		}
 		c.Deadlines().Resume(remedy.DecisionClock)
 		c.Deadlines().DateLastPause(remedy.DecisionClock, reviewedOn, completedOn)

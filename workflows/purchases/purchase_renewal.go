@@ -64,7 +64,7 @@ func (c purchaseCase) offerRenewal(served func() bool) {
 			return
 		}
 		if next.Case == "" {
-			subject = "续签的办件没有发起：" + next.Refused
+			subject = "续签办件未能发起：" + next.Refused
 			continue
 		}
 
@@ -79,7 +79,7 @@ func (c purchaseCase) offerRenewal(served func() bool) {
 		if next.Outcome == nil || next.Outcome.State != procedure.Withdrawn {
 			return
 		}
-		subject = next.Case + " 已经撤销"
+		subject = next.Case + " 已撤销"
 	}
 }
 
@@ -91,14 +91,14 @@ func (c purchaseCase) runRenewal() (procedure.Outcome, error) {
 		if !c.IsIrrevocable() {
 			c.End(procedure.Outcome{
 				State:  procedure.Terminated,
-				Result: "上一年度的合同（" + previous + "）已经提前解除，不再续签",
+				Result: "上一年度的合同（" + previous + "）已提前解除，不再续签",
 			}, procedure.SystemEngine)
 		}
 	})
 
 	switch c.Chain(caserun.One(purchase.RenewalTerms), caserun.One(purchase.RenewalFunding)) {
 	case procedure.Refuse:
-		return c.Close(procedure.Rejected, "没有列入预算，不得续签")
+		return c.Close(procedure.Rejected, "未列入预算，不得续签")
 	case procedure.Abandon:
 		return c.Close(procedure.Rejected, notRenewed)
 	}
@@ -108,7 +108,7 @@ func (c purchaseCase) runRenewal() (procedure.Outcome, error) {
 		caserun.Edited(purchase.RenewalSignature),
 		caserun.DueOn(c.LaterOfTodayAnd(c.matter.From.AddDays(-1))),
 	) != procedure.Submit {
-		return c.Close(procedure.Rejected, "续签的合同没有签成")
+		return c.Close(procedure.Rejected, "续签的合同未能签订")
 	}
 
 	c.MakeIrrevocable()

@@ -29,7 +29,7 @@ func (c purchaseCase) performContract() bool {
 		duties = append(duties, purchase.Winner)
 	}
 	if c.matter.Advance && c.Seats().IsManned(purchase.Cashier()) {
-		c.CopyTo("合同已经签订，有预付款待支付：请打开合同，付款以后登记", purchase.Cashier(), "")
+		c.CopyTo("合同已签订，有预付款待支付，请在付款后打开合同登记", purchase.Cashier(), "")
 	}
 
 	stands := func() bool { return !c.IsOver() && (c.isTerminated() || c.pendingRuling() == nil) }
@@ -70,14 +70,14 @@ func (c purchaseCase) performContract() bool {
 // buyer and the head by when they must file the contract themselves.
 func (c purchaseCase) fileContract() {
 	if c.Seats().IsManned(purchase.FiledWith()) {
-		c.CopyTo("合同备案：合同已经签订、公告，文本在本办件的「文件」里", purchase.FiledWith(), "")
+		c.CopyTo("合同备案：合同已签订、公告，文本在本办件的「文件」中", purchase.FiledWith(), "")
 		return
 	}
 	period, err := purchase.Copy.Within.Period(c.Filing().Figures)
 	c.Fail(err)
 	due := c.DeadlineFrom(cmp.Or(c.matter.SignedOn, c.Today()).Start(), purchase.Copy.Title, period).Day
 	for _, seat := range []procedure.Seat{purchase.Copy.Seat, purchase.Copy.EscalateTo} {
-		c.CopyTo("区财政局没有人在系统里接收合同备案：请在"+due.Long()+"以前另行报送合同副本", seat, "")
+		c.CopyTo("区财政局无人在系统中接收合同备案：请在"+due.Long()+"以前另行报送合同副本", seat, "")
 	}
 }
 
@@ -110,7 +110,7 @@ func (c purchaseCase) archiveAndClose() (procedure.Outcome, error) {
 	}
 	c.Decide(purchase.Archive)
 	if c.isTerminated() {
-		return c.Close(procedure.Revoked, "合同提前解除，没有履行的部分不再履行，款项已结清，档案已归档")
+		return c.Close(procedure.Revoked, "合同提前解除，未履行的部分不再履行，款项已结清，档案已归档")
 	}
 	return c.Close(procedure.Completed, fmt.Sprintf("服务已完成，分 %d 期验收并支付，档案已归档", len(c.matter.Parts)))
 }

@@ -42,7 +42,7 @@ func SmallPurchase(ctx workflow.Context, filing procedure.Filing) (procedure.Out
 	}
 	switch answer {
 	case procedure.Object:
-		return c.Close(procedure.Rejected, "没有批准购买")
+		return c.Close(procedure.Rejected, "未批准购买")
 	case procedure.Abandon:
 		return c.Close(procedure.Withdrawn, "街道不再购买")
 	case small.Ended:
@@ -64,7 +64,7 @@ func SmallPurchase(ctx workflow.Context, filing procedure.Filing) (procedure.Out
 	return c.Close(procedure.Completed, "验收合格，已支付 "+rules.Yuan(matter.Fen)+" 元")
 }
 
-const overpaymentSettled = "多付的款项已经收回、核销或者转追偿，见合同台账"
+const overpaymentSettled = "多付的款项已收回、核销或转追偿，见合同台账"
 
 type smallCase struct {
 	caserun.Case

@@ -22,7 +22,7 @@ func (f Form) callText(filing procedure.Filing) (blocks.Body, error) {
 
 	conditions := f.Conditions
 	if f.Social {
-		conditions = "只限民政部门登记的社会组织。" + conditions
+		conditions = "仅限民政部门登记的社会组织。" + conditions
 	}
 	budget := fmt.Sprintf("%s 元，每个项目最多 %s 元，预计资助 %d 个项目",
 		rules.Yuan(f.Budget), rules.Yuan(f.Ceiling), f.Expected)
@@ -62,7 +62,7 @@ func (f Form) scoringLine(pass int64) blocks.Body {
 	})
 	line := strings.Join(criteria, "，") + "。按评审人员的平均分从高到低排序"
 	if pass > 0 {
-		line += fmt.Sprintf("，低于 %d 分的不资助", pass)
+		line += fmt.Sprintf("，低于 %d 分的不予资助", pass)
 	}
 	return blocks.Pair("评分表", line+"。")
 }

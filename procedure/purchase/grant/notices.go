@@ -37,7 +37,7 @@ func (f Facts) Notice(what string) procedure.Posted {
 		text = "面向社会组织征集社区公益项目，服务" + strings.Join(f.Places, "、") + "。申报截止：" + f.Last.Long() +
 			" 24 时。"
 	case NoticeChange:
-		title, text = "更正公告", "征集公告有更正。申报截止："+f.Last.Long()+" 24 时。"
+		title, text = "更正公告", "现对征集公告作出更正。申报截止："+f.Last.Long()+" 24 时。"
 	case NoticeList:
 		title, text = "拟资助名单公示", "评审结果和拟资助的项目如下。有异议的，请在公示期内向街道提出。"
 	case NoticeResult:
@@ -45,7 +45,7 @@ func (f Facts) Notice(what string) procedure.Posted {
 	case NoticeNext:
 		title, text = "递补公告", "有社会组织放弃资助，由下一名递补。"
 	case NoticeNobody:
-		title, text = "征集结果公告", "本次征集没有资助任何项目。"
+		title, text = "征集结果公告", "本次征集未资助任何项目。"
 	case NoticeVoid:
 		title, text = "终止公告", "本次征集现予终止。重新征集的，另行公告。"
 	case NoticeSummary:

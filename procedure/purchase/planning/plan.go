@@ -27,12 +27,12 @@ type Draft struct {
 // and a pack without the figures.
 func MakePlan(cal *calendar.Calendar, d Draft, pack rules.Pack) (procedure.DayPlan, error) {
 	if d.Channel.Label() == "" {
-		return procedure.DayPlan{}, procedure.Errorf(procedure.Invalid, "purchase.channel", "没有这种采购方式：%.40s。",
+		return procedure.DayPlan{}, procedure.Errorf(procedure.Invalid, "purchase.channel", "未找到该采购方式：%.40s。",
 			string(d.Channel))
 	}
 	if !IsPlannable(d.Start) {
 		return procedure.DayPlan{}, procedure.Errorf(procedure.Invalid, "purchase.start",
-			"采购开始的日期无效：请选择一个真实存在的日期。")
+			"采购开始日期无效，请重新选择。")
 	}
 
 	k := planner{
@@ -78,7 +78,7 @@ func (k *planner) checkChosenDays() error {
 		free := key != Start &&
 			slices.ContainsFunc(k.rows, func(r stepRule) bool { return r.key == key && (r.choosable || r.event) })
 		if !free || !IsPlannable(day) {
-			return procedure.Errorf(procedure.Invalid, "purchase.step", "“%.40s”这一天不能选择，或者日期无效。", key)
+			return procedure.Errorf(procedure.Invalid, "purchase.step", "“%.40s”的日期不可自行选择，或所选日期无效。", key)
 		}
 	}
 	return nil
@@ -220,25 +220,25 @@ func (k *planner) checkStep(r stepRule, s procedure.DayStep) {
 			f, err := k.pack.Figure(documentFigures[k.draft.Channel])
 			k.recordFirstError(err)
 			if first, _ := k.cal.AddWorkdays(offered, -1); s.Day.Before(first) {
-				k.findings.Block("purchase.documents", r.key, "%s至少提供到%s（%s）。",
+				k.findings.Block("purchase.documents", r.key, "%s须至少提供至%s（%s）。",
 					titlesByChannel[k.draft.Channel].Documents, said(offered), f.Source.Article)
 			} else {
 				k.findings.Warn("purchase.documents", r.key,
-					"%s提供不足 %d 个工作日：发出当天不计入。有的地方计入当天，稳妥的是%s以后。",
+					"%s的提供期限不足 %d 个工作日（发出当日不计入）。部分地区计入当日，建议选择%s以后的日期。",
 					titlesByChannel[k.draft.Channel].Documents, f.Value, said(offered))
 			}
 		}
 	}
 	switch {
 	case !s.Latest.IsZero() && s.Day.After(s.Latest):
-		k.findings.Block("purchase.late", r.key, "%s最迟%s（%s）。", s.Title, said(s.Latest), s.Basis.Text)
+		k.findings.Block("purchase.late", r.key, "%s不得晚于%s（%s）。", s.Title, said(s.Latest), s.Basis.Text)
 	case len(r.after) > 0 && s.Day.Before(s.Earliest):
-		k.findings.Block("purchase.early", r.key, "%s最早%s：在此以前的期限还没有满（%s）。",
+		k.findings.Block("purchase.early", r.key, "%s不得早于%s，此前相关期限尚未届满（%s）。",
 			s.Title, said(s.Earliest), k.earliestBasis[r.key].Text)
 	case r.choosable && s.Chosen && s.Off != "":
-		k.findings.Warn("purchase.day_off", r.key, "%s选在%s，是休息日（%s）。", s.Title, said(s.Day), s.Off)
+		k.findings.Warn("purchase.day_off", r.key, "%s的所选日期%s为休息日（%s）。", s.Title, said(s.Day), s.Off)
 	case r.choosable && !s.Chosen && !s.Latest.IsZero() && s.Latest.Before(k.draft.Today):
-		k.findings.Block("purchase.passed", r.key, "%s最迟%s，已经过去（%s）。", s.Title, said(s.Latest), s.Basis.Text)
+		k.findings.Block("purchase.passed", r.key, "%s不得晚于%s，该日期已过（%s）。", s.Title, said(s.Latest), s.Basis.Text)
 	}
 }
 

@@ -143,19 +143,19 @@ func stepRules(channel rules.Channel) []stepRule {
 		},
 		{
 			key:      "prequalification",
-			title:    "提交资格预审申请文件的最后一天（有资格预审的）",
+			title:    "提交资格预审申请文件的截止日（有资格预审的）",
 			channels: tenderChannels,
 			deadline: legalPeriod{figure: "prequalification", from: Start, counting: countAtLeast},
 		},
 		{
 			key:      Documents,
-			title:    titles.Documents + "至少提供到这一天",
+			title:    titles.Documents + "最短提供期限届满",
 			channels: scoredChannels,
 			deadline: legalPeriod{figure: documentFigures[channel], from: Start, counting: countAtLeast},
 		},
 		{
 			key:      "notice_objection",
-			title:    "对单一来源公示提出异议的最后一天",
+			title:    "对单一来源公示提出异议的截止日",
 			channels: []rules.Channel{rules.SoleSource},
 			deadline: legalPeriod{figure: "single_notice", from: Start, counting: countWithin},
 		},
@@ -164,11 +164,11 @@ func stepRules(channel rules.Channel) []stepRule {
 			title:    "收到对单一来源公示的异议",
 			channels: []rules.Channel{rules.SoleSource},
 			event:    true,
-			basis:    "供应商、单位或者个人提出",
+			basis:    "供应商、单位或个人提出",
 		},
 		{
 			key:      "argument",
-			title:    "组织补充论证的最后一天",
+			title:    "组织补充论证的截止日",
 			channels: []rules.Channel{rules.SoleSource},
 			deadline: legalPeriod{
 				figure:   "single_argument",
@@ -179,14 +179,14 @@ func stepRules(channel rules.Channel) []stepRule {
 		},
 		{
 			key:      "clarify",
-			title:    "澄清、修改" + titles.Documents + "而不推迟的最后一天",
+			title:    "澄清、修改" + titles.Documents + "且无需顺延的截止日",
 			channels: competitiveChannels,
 			deadline: legalPeriod{figure: changeFigures[channel], from: Open, counting: countBackward},
 		},
 		{key: Open, title: titles.Open, choosable: true, after: periodsBeforeOpening(channel), basis: "采购人确定"},
 		{
 			key:      "documents_challenge",
-			title:    "对" + titles.Documents + "提出质疑的最后一天",
+			title:    "对" + titles.Documents + "提出质疑的截止日",
 			channels: competitiveChannels,
 			deadline: legalPeriod{figure: "challenge", from: Open, counting: countWithin},
 		},
@@ -226,7 +226,7 @@ func stepRules(channel rules.Channel) []stepRule {
 		},
 		{
 			key:      Protest,
-			title:    "对采购结果提出质疑的最后一天",
+			title:    "对采购结果提出质疑的截止日",
 			channels: regulatedChannels,
 			deadline: legalPeriod{figure: "challenge", from: "result_end", counting: countWithin},
 		},
@@ -245,7 +245,7 @@ func stepRules(channel rules.Channel) []stepRule {
 		},
 		{
 			key:      "complaint",
-			title:    "提起投诉的最后一天",
+			title:    "提起投诉的截止日",
 			channels: regulatedChannels,
 			deadline: legalPeriod{figure: "complaint", from: "answer", counting: countWithin},
 		},
@@ -258,7 +258,7 @@ func stepRules(channel rules.Channel) []stepRule {
 		},
 		{
 			key:      "complaint_copies",
-			title:    "把投诉书副本发给有关当事人",
+			title:    "向有关当事人发送投诉书副本",
 			channels: regulatedChannels,
 			deadline: legalPeriod{figure: "complaint_copies", from: Complained, counting: countWithin},
 		},
@@ -271,7 +271,7 @@ func stepRules(channel rules.Channel) []stepRule {
 		},
 		{
 			key:      "suspension",
-			title:    "暂停采购最长到这一天",
+			title:    "暂停采购最长期限届满",
 			channels: regulatedChannels,
 			deadline: legalPeriod{figure: "suspension", from: Suspended, counting: countLongest},
 		},
@@ -293,7 +293,7 @@ func stepRules(channel rules.Channel) []stepRule {
 
 	if channel == rules.BelowLimit {
 		signed.deadline = legalPeriod{}
-		signed.basis = "本平台设定：公示期满后签订"
+		signed.basis = "系统默认：公示期满后签订"
 		signed.after = []legalPeriod{{figure: "display", from: Evaluated}}
 	}
 
@@ -329,7 +329,7 @@ func stepRules(channel rules.Channel) []stepRule {
 		},
 		stepRule{
 			key:      "kept",
-			title:    "采购档案至少保存到这一天",
+			title:    "采购档案最短保存期限届满",
 			deadline: legalPeriod{figure: "archive", from: Accepted, counting: countLongest},
 		},
 	)

@@ -42,7 +42,7 @@ func DescribeConsequence(v Versioned) string {
 	if v.Has(UnreviewedDepartures) {
 		return "付款将列为有疑点的付款"
 	}
-	return "须经街道负责人复核才能支付"
+	return "须经街道负责人复核后方可支付"
 }
 
 // MovedEnd returns the last day of the term from first to last, if it begins on from instead and keeps its length.

@@ -117,5 +117,5 @@ func (b *ContractBook) AdviceOnDebt() string {
 	if b.Back == 0 {
 		return ""
 	}
-	return "确实收不回的，在合同里点「核销或者转追偿」。"
+	return "确实无法收回的，请在合同页面点击「核销或转追偿」。"
 }

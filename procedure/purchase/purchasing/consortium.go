@@ -48,7 +48,7 @@ func CheckMembers(members []ConsortiumMember) error {
 		return procedure.Errorf(procedure.Invalid, CodeConsortium, format, args...)
 	}
 	if len(members) < 2 || len(members) > MaxMembers {
-		return invalid("联合体连同牵头方须有 2 至 %d 家成员；单独参加的，不填联合体。", MaxMembers)
+		return invalid("联合体连同牵头方须有 2 至 %d 家成员；单独参加的，无需填写联合体。", MaxMembers)
 	}
 
 	sum := int64(0)
@@ -59,15 +59,15 @@ func CheckMembers(members []ConsortiumMember) error {
 			!utf8.ValidString(m.Name) || strings.ContainsFunc(m.Name, unicode.IsControl):
 			return invalid("请填写联合体第 %d 家成员的名称，最多 %d 个字。", i+1, maxMemberName)
 		case !valid:
-			return invalid("联合体成员%s的统一社会信用代码没有填写或者有误，请对照营业执照或者登记证书核对。", m.Name)
+			return invalid("联合体成员%s的统一社会信用代码未填写或有误，请对照营业执照或登记证书核对。", m.Name)
 		case slices.ContainsFunc(members[:i], func(o ConsortiumMember) bool {
 			return MemberFirm(o).Same(MemberFirm(m))
 		}):
-			return invalid("联合体成员%s的统一社会信用代码与前面的成员相同，每家只写一次。", m.Name)
+			return invalid("联合体成员%s的统一社会信用代码与其他成员重复，每家仅填写一次。", m.Name)
 		case m.Share < 1 || m.Share > 99:
-			return invalid("请按联合协议填写%s的合同份额：1 至 99 的整数，单位是 %%。", m.Name)
+			return invalid("请按联合协议填写%s的合同份额：1 至 99 的整数，单位为 %%。", m.Name)
 		case m.Small && kind != "":
-			return invalid("%s是%s，不是企业，不能算作小微企业。", m.Name, kind)
+			return invalid("%s是%s，不属于企业，不得认定为小微企业。", m.Name, kind)
 		}
 		sum += m.Share
 	}
@@ -97,7 +97,7 @@ func ReserveExclusion(firms []identity.Firm) string {
 	for _, firm := range firms {
 		if kind := identity.NonEnterpriseKind(firm.Code); kind != "" {
 			return "本次采购专门面向中小企业，" + firm.Name + "是" + kind +
-				"，不是企业，不能参加（政府采购促进中小企业发展管理办法第二条）"
+				"，不属于企业，不得参加（政府采购促进中小企业发展管理办法第二条）"
 		}
 	}
 	return ""

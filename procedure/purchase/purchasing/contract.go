@@ -204,10 +204,10 @@ func listNumbers(reference string) []string {
 func DoubtPayee(code, payee, account, provider string, firms ...string) (found procedure.Findings) {
 	isPayee := func(firm string) bool { return identity.SameName(firm, payee) }
 	if strings.TrimSpace(payee) == "" && strings.TrimSpace(account) != "" {
-		found.Doubt(code, "payee", "填了收款账号，没有填收款单位：请核对这是不是%s的账号", provider)
+		found.Doubt(code, "payee", "已填写收款账号但未填写收款单位，请核对该账号是否属于%s", provider)
 	}
 	if strings.TrimSpace(payee) != "" && !slices.ContainsFunc(firms, isPayee) {
-		found.Doubt(code, "payee", "收款单位是%s，供应商是%s：请核对有没有垫付、委托收款或者更名的凭据",
+		found.Doubt(code, "payee", "收款单位为%s，供应商为%s，请核对是否有垫付、委托收款或更名的凭据",
 			payee, provider)
 	}
 	return found
@@ -215,6 +215,6 @@ func DoubtPayee(code, payee, account, provider string, firms ...string) (found p
 
 // DoubtInvoice returns the doubt about an invoice that has been paid before; where names the case or the contract.
 func DoubtInvoice(code, invoice, where string) (found procedure.Findings) {
-	found.Doubt(code, "invoice", "发票 %s 已经在%s 里付过款：请核对是不是重复报销", invoice, where)
+	found.Doubt(code, "invoice", "发票 %s 已在%s 中付款，请核对是否重复报销", invoice, where)
 	return found
 }

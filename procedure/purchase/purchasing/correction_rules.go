@@ -25,9 +25,9 @@ func FinalOnceRegistered(books Books, fields ...string) func(context.Context, st
 		}
 		return []procedure.Final{{
 			Trigger: procedure.Trigger{Fields: fields},
-			Why:     "合同已经按这些内容登记在合同台账里",
-			Basis:   procedure.Basis{Text: "本平台设定：办件须与合同台账一致", Tag: "D"},
-			Instead: "请先在合同里点「作废登记」，更正以后重新登记。已经验收、付款而不能作废的，以台账为准，请写书面说明与档案一同保存",
+			Why:     "合同已按上述内容登记至合同台账",
+			Basis:   procedure.Basis{Text: "系统默认：办件须与合同台账一致", Tag: "D"},
+			Instead: "请先在合同页面点击「作废登记」，更正后重新登记。已验收、付款而无法作废的，以台账为准，请出具书面说明，与档案一同保存",
 		}}, nil
 	}
 }
@@ -37,8 +37,8 @@ func FinalAsBooked(fields ...string) procedure.Final {
 	return procedure.Final{
 		Trigger: procedure.Trigger{Fields: fields},
 		Why:     "这些内容取自合同台账",
-		Basis:   procedure.Basis{Text: "本平台设定：办件和公告须与合同台账一致", Tag: "D"},
-		Instead: "请在合同的「经过」里冲销、重新登记，再办理「更正验收和支付」。已经不能冲销的，请写书面说明与档案一同保存",
+		Basis:   procedure.Basis{Text: "系统默认：办件和公告须与合同台账一致", Tag: "D"},
+		Instead: "请在合同的「办理记录」中冲销并重新登记，再办理「更正验收和支付」。已无法冲销的，请出具书面说明，与档案一同保存",
 	}
 }
 

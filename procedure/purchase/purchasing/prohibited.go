@@ -24,8 +24,8 @@ func ProhibitedWarning(title, item string) string {
 	for _, p := range prohibited {
 		for _, word := range p.words {
 			if strings.Contains(text, word) {
-				return "名称或者品目里有“" + word + "”。" + p.what +
-					"不论金额都不得纳入政府购买服务（政府购买服务管理办法第十条），请核对买的是不是这一类"
+				return "名称或品目中含有“" + word + "”。" + p.what +
+					"不论金额大小均不得纳入政府购买服务（政府购买服务管理办法第十条），请核对购买内容是否属于此类"
 			}
 		}
 	}

@@ -45,7 +45,7 @@ func RequireRecord[F, S any](
 ) (*Record[F, S], error) {
 	r, err := ReadRecord[F](ctx, cases, number, fold)
 	if r == nil && err == nil {
-		return nil, procedure.Errorf(procedure.NotFound, "case.not_found", "没有这个办件。")
+		return nil, procedure.Errorf(procedure.NotFound, "case.not_found", "未找到该办件。")
 	}
 	return r, err
 }

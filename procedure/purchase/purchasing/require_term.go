@@ -9,9 +9,9 @@ import (
 // "until" and "from" that is empty. what names the period in the message, for example 服务 (service).
 func RequireTerm(found *procedure.Findings, what string, from, until calendar.Date) {
 	if until.IsZero() {
-		found.Block("form.required", "until", "请填写%s结束的日期", what)
+		found.Block("form.required", "until", "请填写%s结束日期", what)
 	}
 	if from.IsZero() {
-		found.Block("form.required", "from", "请填写%s开始的日期", what)
+		found.Block("form.required", "from", "请填写%s开始日期", what)
 	}
 }

@@ -59,11 +59,11 @@ func (i intake) brief(ctx context.Context, in procedure.Briefing) (b procedure.B
 	b.Note = fmt.Sprintf("%s：%s\n%s", challenge.About.Title(), challenge.Points, s.describeRuling())
 	answerBy, complainBy := complaintPeriod(challenge.Received, pack, cal)
 
-	period := fmt.Sprintf("质疑的答复期到%s，投诉最迟在%s提起", answerBy.Long(), complainBy.Long())
+	period := fmt.Sprintf("质疑的答复期截至%s，投诉最迟在%s提起", answerBy.Long(), complainBy.Long())
 	if f.raisedOn().After(complainBy) {
 		b.Findings.Warn("remedy.late", "received", "投诉已过期限：%s", period)
 	} else {
-		b.Findings.Fine("remedy.in_time", "received", "投诉没有过期限：%s", period)
+		b.Findings.Fine("remedy.in_time", "received", "投诉未超过期限：%s", period)
 	}
 
 	return b, nil
@@ -72,7 +72,7 @@ func (i intake) brief(ctx context.Context, in procedure.Briefing) (b procedure.B
 // describeRuling returns the answer to a challenge with its day and its reasons, or says that there is none.
 func (s State) describeRuling() string {
 	if s.Ruling == nil {
-		return "质疑还没有答复。"
+		return "质疑尚未答复。"
 	}
 	return strings.TrimSpace(calendar.DateOf(s.Ruling.At).Long() + "答复：" + replyTexts[s.Ruling.Answer] + s.Reasons)
 }

@@ -18,15 +18,15 @@ func correctionRules(kind procedure.Kind) procedure.CorrectionRules {
 		Finals: []procedure.Final{
 			{
 				Trigger: procedure.Trigger{Fields: written, Once: isOnline},
-				Why:     "来函是供应商自己在网上提交的",
-				Basis:   procedure.Basis{Text: "本平台设定：别人不能改写供应商的来函", Tag: "D"},
-				Instead: "请在答复里说明，或者请供应商在自己的网页上另行来函",
+				Why:     "来函由供应商自行在网上提交",
+				Basis:   procedure.Basis{Text: "系统默认：他人不得修改供应商的来函", Tag: "D"},
+				Instead: "请在答复中说明，或请供应商通过供应商网页另行来函",
 			},
 			{
 				Trigger: procedure.Trigger{Fields: []string{"purchase"}},
-				Why:     "来函已经记在这次采购名下",
-				Basis:   procedure.Basis{Text: "本平台设定：一件来函只属于一次采购", Tag: "D"},
-				Instead: "请为正确的采购另行登记；这一件在意见里写明登记有误，予以办结",
+				Why:     "来函已登记在本次采购项下",
+				Basis:   procedure.Basis{Text: "系统默认：每件来函仅对应一次采购", Tag: "D"},
+				Instead: "请为正确的采购另行登记；本办件请在意见中写明登记有误，予以办结",
 			},
 		},
 	}

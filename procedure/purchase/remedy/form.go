@@ -71,16 +71,16 @@ type checker struct {
 
 func (ch *checker) checkLetterFields() {
 	if _, valid := identity.CreditCode(ch.form.Code); ch.form.Code != "" && !valid {
-		ch.Block("remedy.code", "code", "统一社会信用代码有误，请对照来函核对；不知道的可以不填")
+		ch.Block("remedy.code", "code", "统一社会信用代码有误，请对照来函核对；代码不详的可留空")
 	}
 	ch.RequireText("by", "供应商", ch.form.By, 60)
 	ch.RequireText("points", "事项和理由", ch.form.Points, 5000)
 	switch {
 	case ch.form.Received.IsZero():
-		ch.Block("form.required", "received", "请填写收到的日期")
+		ch.Block("form.required", "received", "请填写收到日期")
 	case ch.form.Received.After(ch.today), ch.form.Received.Before(ch.today.AddMonths(-maxLetterAge)):
-		ch.Block("remedy.received", "received", "收到的日期不能晚于今天，也不能早于一年以前")
+		ch.Block("remedy.received", "received", "收到日期不得晚于今日，且不得早于一年前")
 	case ch.form.raisedOn().After(ch.form.Received), ch.form.raisedOn().Before(ch.today.AddMonths(-maxLetterAge)):
-		ch.Block("remedy.posted", "posted", "交邮日期不能晚于收到的日期，也不能早于一年前。请对照邮戳或寄件凭证填写")
+		ch.Block("remedy.posted", "posted", "交邮日期不得晚于收到日期，且不得早于一年前。请对照邮戳或寄件凭证填写")
 	}
 }

@@ -129,11 +129,11 @@ func (i intake) checkAgainstPurchase(ctx context.Context, ch *checker, who proce
 		return err
 	}
 	if bought == nil || bought.Kind != purchase.Kind || !i.isResponsible(*bought, who, merged) {
-		ch.Block("remedy.purchase", "purchase", "没有找到这个编号的采购")
+		ch.Block("remedy.purchase", "purchase", "未找到该编号的采购办件")
 		return nil
 	}
 	if !bought.State.Open() {
-		ch.Block("remedy.ended", "purchase", "这次采购已经结束")
+		ch.Block("remedy.ended", "purchase", "本次采购已结束")
 		return nil
 	}
 
@@ -188,7 +188,7 @@ func (i intake) warnOfUnfoundedComplaints(ctx context.Context, ch *checker, who 
 func (i intake) checkChallengeAdmissible(ctx context.Context, ch *checker, r *purchase.Record) error {
 	f := ch.form
 	if f.About != purchasing.AboutDocuments && f.About != purchasing.AboutSteps && f.About != purchasing.AboutOutcome {
-		ch.Block("form.required", "about", "请选择质疑什么")
+		ch.Block("form.required", "about", "请选择质疑对象")
 		return nil
 	}
 
@@ -200,7 +200,7 @@ func (i intake) checkChallengeAdmissible(ctx context.Context, ch *checker, r *pu
 
 	if len(of.Bidders) > 0 && f.About != purchasing.AboutDocuments && f.By != "" && !of.TookPart(f.supplier()) {
 		ch.Warn("remedy.outsider", "by",
-			"开标时登记的供应商里没有%s。只有参加了本次采购的供应商才能质疑采购过程和结果：请核对名称，确实没有参加的，在答复里说明（%s第十一条）",
+			"开标时登记的供应商中无%s。仅参加本次采购的供应商可质疑采购过程和结果，请核对名称；确未参加的，请在答复中说明（%s第十一条）",
 			f.By, lawProtests)
 	}
 
@@ -209,16 +209,16 @@ func (i intake) checkChallengeAdmissible(ctx context.Context, ch *checker, r *pu
 	article := pack.Figures["challenge"].Source.Article
 	switch signed := cmp.Or(of.SignedOn, s.Days[purchase.Signed]); {
 	case end.IsZero():
-		ch.Block("remedy.early", "about", "这一环节还没有结束，供应商可以先询问")
+		ch.Block("remedy.early", "about", "所质疑的环节尚未结束，供应商可先提出询问")
 	case f.raisedOn().After(end):
 		ch.Block("remedy.late", "received", "质疑最迟须在%s提出（%s）%s", end.Long(), article, f.postingHint())
 	case s.Contracted && !signed.Before(f.Received):
 		ch.Warn("remedy.signed_meanwhile", "received",
-			"合同在%s签订，当时这件质疑已经收到、还没有答复，本应暂停签订（%s第五十四条）。仍须登记和答复，并请向负责人和财政部门说明",
+			"合同于%s签订，当时该质疑已收到但尚未答复，本应暂停签订（%s第五十四条）。仍须登记和答复，并请向负责人和财政部门说明",
 			signed.Long(), lawDetail)
 	case f.About == purchasing.AboutDocuments && f.raisedOn().After(surely):
 		ch.Fine("remedy.from_receipt", "received",
-			"期限从供应商获取采购文件那天起算，文件到截止都可以下载，所以照常登记。查明它早已获取的，可以在答复里说明（%s第五十三条）",
+			"期限自供应商获取采购文件之日起算；因文件在截止前均可下载，应照常登记。查明其此前已获取的，可在答复中说明（%s第五十三条）",
 			lawDetail)
 	}
 
@@ -234,21 +234,21 @@ func (i intake) checkComplaintFollowsChallenge(ctx context.Context, ch *checker,
 		return err
 	}
 	if first == nil || first.Kind != purchase.Challenge {
-		ch.Block("remedy.unchallenged", "challenge", "投诉以前须先提出质疑：请填写质疑的办件编号（%s第五十五条）",
+		ch.Block("remedy.unchallenged", "challenge", "投诉前须先提出质疑，请填写质疑的办件编号（%s第五十五条）",
 			lawBuy)
 		return nil
 	}
 
 	old, err := Parse(first.Form)
 	if err != nil || old.Purchase != f.Purchase {
-		ch.Block("remedy.unchallenged", "challenge", "这件质疑不是针对这次采购的%s",
+		ch.Block("remedy.unchallenged", "challenge", "该质疑并非针对本次采购%s",
 			i.sameProjectHint(ctx, old.Purchase, f.Purchase))
 		return nil
 	}
 
 	if f.By != "" && !old.supplier().Same(f.supplier()) {
 		ch.Warn("remedy.other_supplier", "by",
-			"这件质疑是%s提出的，不是%s。投诉人须自己先依法质疑：请核对名称和编号，确实没有质疑过的，登记后不予受理（%s第十九条）",
+			"该质疑的提出人为%s，与%s不符。投诉人本人须先依法质疑，请核对名称和编号；确未提出质疑的，登记后不予受理（%s第十九条）",
 			old.By, f.By, lawProtests)
 	}
 
@@ -260,7 +260,7 @@ func (i intake) checkComplaintFollowsChallenge(ctx context.Context, ch *checker,
 	answered, end := complaintPeriod(old.Received, pack, cal)
 	switch {
 	case first.State.Open() && !f.Received.After(answered):
-		ch.Block("remedy.unanswered", "received", "质疑的答复期到%s才满，还没有答复", answered.Long())
+		ch.Block("remedy.unanswered", "received", "质疑尚未答复，答复期至%s届满", answered.Long())
 	case f.raisedOn().After(end):
 		ch.Block("remedy.late", "received", "投诉最迟须在%s提起：答复期满后 %d 个工作日内（%s）%s",
 			end.Long(), pack.Figures["complaint"].Value, pack.Figures["complaint"].Source.Article, f.postingHint())

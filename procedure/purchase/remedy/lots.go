@@ -29,22 +29,22 @@ func (i intake) checkChallengedCase(ctx context.Context, ch *checker, r *purchas
 	var numbers []string
 	for n, lot := range lots {
 		if lot != nil {
-			numbers = append(numbers, fmt.Sprintf("第 %d 包（%s）是 %s", n+1, r.Form.Lots[n].Title, lot.Filed.Number))
+			numbers = append(numbers, fmt.Sprintf("第 %d 包（%s）为 %s", n+1, r.Form.Lots[n].Title, lot.Filed.Number))
 		}
 	}
 
 	switch about := ch.form.About; {
 	case r.Form.IsRenewal():
 		ch.Block("remedy.renewal", "purchase",
-			"这是续签的办件，没有采购文件和评审。质疑当初的采购的，请填写 %s；询问续签情况的，请登记为询问",
+			"该办件为续签办件，不涉及采购文件和评审。质疑原采购的，请填写 %s；询问续签情况的，请登记为询问",
 			r.Form.Origin.Awarded)
 	case len(numbers) > 0 && (about == purchasing.AboutSteps || about == purchasing.AboutOutcome):
 		ch.Block("remedy.lot", "purchase",
-			"各采购包分别评审和成交，请改填被质疑的那个包的编号：%s。涉及几个包的，每个包登记一件",
+			"各采购包分别评审和成交，请改填被质疑采购包的编号：%s。涉及多个采购包的，请分别登记",
 			strings.Join(numbers, "，"))
 	case r.Form.IsLot() && about == purchasing.AboutDocuments && who.Actor.Role != procedure.Supplier:
 		ch.Fine("remedy.lot", "purchase",
-			"只针对第 %d 包。涉及整个项目的采购文件的，请改填 %s：登记一次，对每个包都有效",
+			"本件仅针对第 %d 包。涉及整个项目的采购文件的，请改填 %s，登记一次即对各包均有效",
 			r.Form.Origin.Lot, r.Form.Origin.Case)
 	}
 
@@ -64,7 +64,7 @@ func (i intake) sameProjectHint(ctx context.Context, challenged, named string) s
 	if project(challenged) != project(named) {
 		return ""
 	}
-	return "：它登记在同一项目的 " + challenged + " 下，请改填这个编号"
+	return "：该质疑登记在同一项目的 " + challenged + " 下，请改填该编号"
 }
 
 // lotsInService reports whether some lot's contract is being performed or has ended, and whether that holds for all

@@ -11,7 +11,7 @@ func describeMatter(_ context.Context, in procedure.MatterSource) (procedure.Mat
 	return procedure.NewMatter(
 		in.Field("", "points"),
 		in.Field("供应商", "by"),
-		in.Field("针对", "about"),
+		in.Field("质疑对象", "about"),
 		in.Field("收到日期", "received"),
 		in.Field("涉及的采购", "purchase"),
 	), nil

@@ -20,7 +20,7 @@ var decisionTexts = map[procedure.Answer]string{
 	procedure.Keep:   "投诉事项成立，不影响采购结果，采购活动继续进行。",
 	purchase.Next:    "投诉事项成立，采购结果无效，由下一名候选供应商成交。",
 	purchase.Anew:    "投诉事项成立，影响或者可能影响采购结果，重新开展采购活动。",
-	Compensate:       "投诉事项成立。合同已经履行或者解除，给他人造成损失的，由责任人承担赔偿责任。",
+	Compensate:       "投诉事项成立。合同已履行或解除，给他人造成损失的，由责任人承担赔偿责任。",
 }
 
 // Notice returns the public notice of the decision on a complaint. a is the answer that decided it.

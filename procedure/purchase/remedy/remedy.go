@@ -72,10 +72,10 @@ func rulingOptions(what, withdrawn string, uploaded bool) []procedure.Option {
 		say(procedure.Keep, what+"成立，不影响采购结果，继续采购", "成立，不影响结果", goesOn,
 			procedure.Forward, false),
 		say(purchase.Next, what+"成立，影响结果，由下一名候选供应商成交", "成立，改由下一名",
-			"街道负责人确定下一名；已经签订的合同撤销", procedure.Forward, true),
-		say(purchase.Anew, what+"成立，影响结果，重新采购", "成立，重新采购", "本次采购终止；已经签订的合同撤销",
+			"街道负责人确定下一名；已签订的合同撤销", procedure.Forward, true),
+		say(purchase.Anew, what+"成立，影响结果，重新采购", "成立，重新采购", "本次采购终止；已签订的合同撤销",
 			procedure.Forward, true),
-		say(Compensate, what+"成立，合同已经履行或者解除，造成损失的由责任人赔偿", "成立，合同已经履行或者解除",
+		say(Compensate, what+"成立，合同已履行或解除，造成损失的由责任人赔偿", "成立，合同已履行或解除",
 			"合同不撤销，赔偿另行办理", procedure.Forward, true),
 		say(procedure.Abandon, withdrawn, "已撤回", goesOn, procedure.Stop, false),
 	}
@@ -87,7 +87,7 @@ var (
 		Name:       purchasing.LetterReply,
 		Title:      "答复询问",
 		Segment:    "答复",
-		Does:       "答复供应商的询问；网上来函的供应商看得到您的意见和附件",
+		Does:       "答复供应商的询问；网上来函的供应商可查看您的意见和附件",
 		Seat:       buyer,
 		EscalateTo: head,
 		Basis:      legalBasis(lawDetail + "第五十二条"),
@@ -105,7 +105,7 @@ var (
 		Seat:       buyer,
 		EscalateTo: head,
 		Basis: procedure.Basis{
-			Text: lawProtests + "第十三条：不得拒收质疑期内的质疑函；期限为本平台设定的 1 个工作日",
+			Text: lawProtests + "第十三条：不得拒收质疑期内的质疑函；期限为系统默认的 1 个工作日",
 			Tag:  "D",
 		},
 		Within: procedure.Workdays("challenge_receipt"),
@@ -121,7 +121,7 @@ var (
 		Name:       purchasing.LetterDismissal,
 		Title:      "答复不在质疑期内的来函",
 		Segment:    "答复",
-		Does:       "告知供应商质疑不在法定期限内；供应商在自己的网页上看到这段意见",
+		Does:       "告知供应商质疑不在法定期限内；供应商可在供应商网页查看本意见",
 		Seat:       buyer,
 		EscalateTo: head,
 		Basis:      legalBasis(lawProtests + "第十条、第十三条"),
@@ -129,7 +129,7 @@ var (
 		RemindDays: 2,
 		Options: procedure.DoneElsewhere([]procedure.Option{{
 			Answer:  procedure.Refuse,
-			Label:   "不予受理，把意见告知供应商",
+			Label:   "不予受理，将意见告知供应商",
 			Said:    "不予受理",
 			Effect:  procedure.Forward,
 			Opinion: true,
@@ -141,7 +141,7 @@ var (
 		Name:       purchasing.LetterRuling,
 		Title:      "答复质疑",
 		Segment:    "答复",
-		Does:       "书面答复质疑，告知有关供应商；网上来函的供应商看得到您的意见和附件",
+		Does:       "书面答复质疑，告知有关供应商；网上来函的供应商可查看您的意见和附件",
 		Seat:       head,
 		EscalateTo: district,
 		Basis:      legalBasis(lawBuy + "第五十三条、" + lawProtests + "第十三条、第十六条"),
@@ -203,7 +203,7 @@ var (
 		Segment: "受理",
 		Does:    "登记投诉人补正的材料",
 		Seat:    finance,
-		Undated: "补正的期限由财政部门在通知里写明",
+		Undated: "补正期限由财政部门在通知中写明",
 		Basis:   legalBasis(lawProtests + "第二十一条"),
 		Options: procedure.DoneElsewhere([]procedure.Option{
 			{
@@ -216,8 +216,8 @@ var (
 			},
 			{
 				Answer:  procedure.Abandon,
-				Label:   "逾期没有补正，不予受理",
-				Said:    "没有补正",
+				Label:   "逾期未补正，不予受理",
+				Said:    "未补正",
 				Effect:  procedure.Forward,
 				Opinion: true,
 				Danger:  true,
@@ -229,7 +229,7 @@ var (
 		Name:       "refusal",
 		Title:      "告知不予受理",
 		Segment:    "受理",
-		Does:       "书面告知投诉人不予受理和理由；不属于本机关管辖的，告知向哪里投诉",
+		Does:       "书面告知投诉人不予受理及其理由；不属于本机关管辖的，告知有管辖权的部门",
 		Seat:       finance,
 		EscalateTo: district,
 		Basis:      legalBasis(lawProtests + "第二十一条"),
@@ -247,7 +247,7 @@ var (
 		Name:       "copies",
 		Title:      "发送副本",
 		Segment:    "处理",
-		Does:       "把投诉书副本和答复通知书发给有关当事人",
+		Does:       "向有关当事人发送投诉书副本和答复通知书",
 		Seat:       finance,
 		EscalateTo: district,
 		Basis:      legalBasis(lawProtests + "第二十一条"),
@@ -305,7 +305,7 @@ const (
 // Suspension is how long a purchase may be suspended at most.
 var Suspension = legalBasis(lawBuy + "第五十七条、" + lawProtests + "第二十八条：最长不超过 30 日")
 
-const noWithdrawalText = "供应商提出以后，只能由供应商撤回：在办理时登记。"
+const noWithdrawalText = "提出后仅可由供应商撤回，请在办理时登记撤回情况。"
 
 // Inquiries returns the procedure for a supplier's inquiry (询问).
 func Inquiries() procedure.Procedure {
@@ -315,7 +315,7 @@ func Inquiries() procedure.Procedure {
 		Name:       "采购询问",
 		Summary:    "供应商询问采购事项，3 个工作日内答复。",
 		Duration:   "收到后 3 个工作日内答复",
-		Prepare:    []string{"采购的办件编号", "供应商问了什么，哪天收到"},
+		Prepare:    []string{"采购的办件编号", "询问内容及收到日期"},
 		Decides:    []string{"街道答复"},
 		Prefix:     "XN",
 		Pack:       purchase.PackID,
@@ -336,9 +336,9 @@ func Challenges() procedure.Procedure {
 		Kind:       purchase.Challenge,
 		Version:    1,
 		Name:       "采购质疑",
-		Summary:    "供应商认为采购损害自己的权益，书面提出质疑；答复以前暂停签约。",
+		Summary:    "供应商认为采购损害其权益，书面提出质疑；答复前暂停签约。",
 		Duration:   "收到后 7 个工作日内答复",
-		Prepare:    []string{"采购的办件编号", "质疑函，哪天收到"},
+		Prepare:    []string{"采购的办件编号", "质疑函及收到日期"},
 		Decides:    []string{"街道负责人书面答复"},
 		Prefix:     "ZY",
 		Pack:       purchase.PackID,
@@ -362,7 +362,7 @@ func Complaints() procedure.Procedure {
 		Name:       "采购投诉",
 		Summary:    "供应商对质疑答复不满意，向财政部门投诉；财政部门可以暂停采购，并决定采购是否继续。",
 		Duration:   "收到后 5 个工作日内审查，30 个工作日内决定",
-		Prepare:    []string{"采购和质疑的办件编号", "投诉书，哪天收到"},
+		Prepare:    []string{"采购和质疑的办件编号", "投诉书及收到日期"},
 		Decides:    []string{"区财政局处理"},
 		Prefix:     "TS",
 		Pack:       purchase.PackID,

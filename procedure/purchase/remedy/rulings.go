@@ -36,8 +36,8 @@ func (i intake) NameSubject(ctx context.Context, number, stage, _ string) (strin
 		return "", err
 	}
 	hints := map[string]string{
-		"remedy.outsider":         "开标时登记的供应商里没有" + form.By,
-		"remedy.signed_meanwhile": "合同是在收到质疑以后签订的",
+		"remedy.outsider":         "开标时登记的供应商中无" + form.By,
+		"remedy.signed_meanwhile": "合同签订于收到质疑之后",
 	}
 
 	var said []string
@@ -75,17 +75,17 @@ func (i intake) RefusedAnswers(
 
 	// Once the contract is being performed or has been terminated, the purchase cannot go back to its candidates.
 	if r.State.Serving || !r.Form.TerminatedOn.IsZero() {
-		performed := refuse("合同已经履行或者解除，不能再改由下一名成交或者重新采购：请选择「合同已经履行或者解除」一项；没有这一项的，选择「继续采购」，在意见里写明赔偿责任")
+		performed := refuse("合同已履行或解除，不得改由下一名成交或重新采购。请选择「合同已履行或解除」；无该选项的，请选择「继续采购」，并在意见中写明赔偿责任")
 		return map[procedure.Answer]*procedure.Error{purchase.Next: performed, purchase.Anew: performed}, nil
 	}
 	refused := map[procedure.Answer]*procedure.Error{
-		Compensate: refuse("合同还没有开始履行：影响结果的，请选择由下一名成交，或者重新采购"),
+		Compensate: refuse("合同尚未开始履行：影响结果的，请选择由下一名成交或重新采购"),
 	}
 	if someServed { // the other lots can still start anew
 		delete(refused, Compensate)
 	}
 	if why := r.Form.WhyNoNextCandidate(r.State); why != "" || !r.Filed.State.Open() {
-		refused[purchase.Next] = refuse(cmp.Or(why, "现在没有下一名候选供应商") + "：影响结果的，请选择重新采购")
+		refused[purchase.Next] = refuse(cmp.Or(why, "当前无下一名候选供应商") + "：影响结果的，请选择重新采购")
 	}
 
 	isUnamended := r.State.IsStageOpen(purchase.Change.Name) && r.State.Amended.Before(form.Received)
@@ -96,7 +96,7 @@ func (i intake) RefusedAnswers(
 
 	if about == purchasing.AboutDocuments && isUnamended {
 		refused[procedure.Keep] = refuse(
-			"对采购文件的质疑、投诉成立的，须修改采购文件才能继续采购：请社区办先在采购的办件里公布更正公告，再作答复",
+			"对采购文件的质疑、投诉成立的，须修改采购文件后方可继续采购。请社区办先在采购办件中公布更正公告，再作答复",
 		)
 	}
 

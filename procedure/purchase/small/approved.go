@@ -24,7 +24,7 @@ func (ch *checker) warnOfShorterTerm() {
 	}
 
 	consequence := purchasing.DescribeConsequence(differencesOf(f))
-	ch.Warn("small.term_shorter", "until", "合同期限比批准的短，金额不变，%s", consequence)
+	ch.Warn("small.term_shorter", "until", "合同期限短于批准的期限且金额不变，%s", consequence)
 }
 
 // doubtEarlyPayment raises a doubt if a purchase without a contract is paid long before its service can have earned
@@ -33,7 +33,7 @@ func (ch *checker) doubtEarlyPayment() {
 	f := ch.form
 	earned := purchasing.DayEarned(f.From, f.LastDay(), f.Final, f.Amount)
 	if !f.PaidOn.IsZero() && purchasing.IsFarAhead(f.PaidOn, earned, f.From, f.LastDay()) {
-		ch.Doubt("small.ahead", "paid_on", "批准的完成日期是%s，支付早于批准的进度 %d 日：请核对服务是否已经完成",
+		ch.Doubt("small.ahead", "paid_on", "批准的完成日期为%s，支付早于批准的进度 %d 日，请核对服务是否已完成",
 			f.LastDay().Long(), f.PaidOn.DaysUntil(earned))
 	}
 }

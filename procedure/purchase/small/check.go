@@ -112,7 +112,7 @@ func (ch *checker) applicationDefaults() map[string]any {
 // assessment for approvers.
 func (ch *checker) checkApplication() {
 	f := ch.form
-	ch.RequireText("title", "买什么", f.Title, 60)
+	ch.RequireText("title", "采购内容", f.Title, 60)
 	ch.RequireText("item", "品目", f.Item, 60)
 	ch.checkSupplierName("supplier", f.Supplier)
 	ch.RequireText("budget_line", "经费来源", f.BudgetLine, 80)
@@ -123,7 +123,7 @@ func (ch *checker) checkApplication() {
 	for i, code := range f.Communities {
 		if !slices.Contains(ch.Communities, code) || slices.Contains(f.Communities[:i], code) {
 			ch.Block("purchase.community", "communities",
-				"所选的第 %d 个社区不属于本街道，或者选了两次。请只选本街道的社区", i+1)
+				"所选的第 %d 个社区不属于本街道，或重复选择。请仅选择本街道的社区", i+1)
 			break
 		}
 	}
@@ -178,7 +178,7 @@ func (ch *checker) checkRevision() {
 		ch.derived[field] = nil
 	}
 	if ch.Stored.Variance != "" {
-		ch.derived["variance"] = "申请已经修改，原来的验收不再算数。"
+		ch.derived["variance"] = "申请已修改，原验收结果不再有效。"
 	}
 }
 
@@ -192,7 +192,7 @@ func (ch *checker) checkSupplierName(field, name string) {
 	ch.RequireText(field, "供应商的名称", name, 60)
 	length := utf8.RuneCountInString(strings.TrimSpace(name))
 	if length == 1 || (length > 1 && identity.IsPlaceholderName(name)) {
-		ch.Block("small.supplier", field, "“%.60s”不是供应商的名称，请照发票或者报价单填写", name)
+		ch.Block("small.supplier", field, "“%.60s”不是有效的供应商名称，请按发票或报价单填写", name)
 	}
 }
 
@@ -217,14 +217,14 @@ func (ch *checker) checkDates() {
 	rule := rules.PurchaseRule{Term: int64(months), TermLong: int64(months)}
 	switch {
 	case f.From.IsZero():
-		ch.Block("form.required", "from", "请填写哪天购买或者开始服务")
+		ch.Block("form.required", "from", "请填写购买或开始服务的日期")
 	case f.From.Before(ch.Filed.AddMonths(-months)) || f.From.After(ch.Today.AddMonths(months)):
-		ch.Block("small.day", "from", "%s离现在超过 %d 个月，请核对年份", f.From.Long(), months)
+		ch.Block("small.day", "from", "%s距今超过 %d 个月，请核对年份", f.From.Long(), months)
 	case f.LastDay().Before(f.From):
-		ch.Block("small.day", "until", "完成的日期不能早于开始的日期")
+		ch.Block("small.day", "until", "完成日期不得早于开始日期")
 	case rule.CheckTerm(deliveryPeriodOf(f)) != nil:
 		ch.Block(rules.CodeTerm, "until",
-			"小额采购的期限不超过 %d 个月。更长的请每年申请一次，或者办理「政府购买服务」", months)
+			"小额采购的期限不得超过 %d 个月。期限更长的，请每年申请一次，或办理「政府购买服务」", months)
 	}
 }
 
@@ -234,12 +234,12 @@ func (ch *checker) checkStartAfterFiling(t Tier) {
 	f := ch.form
 	switch {
 	case t.Contract && f.From.Before(ch.Filed):
-		ch.Block("small.early", "from", "%s须先签订合同再开始：开始的日期不能早于申请的那天。请填写合同签订以后的日期",
+		ch.Block("small.early", "from", "%s须先签订合同，开始日期不得早于申请日期。请填写合同签订后的日期",
 			t.name())
 	case f.From.Before(ch.Filed):
-		ch.Warn("small.early", "from", "%s已经购买或者开始服务，早于申请的那天，是事后补办审批", f.From.Long())
+		ch.Warn("small.early", "from", "购买或开始服务的日期（%s）早于申请日期，属事后补办审批", f.From.Long())
 	case t.Contract && f.Until.IsZero():
-		ch.Block("form.required", "until", "%s须签订合同，请填写哪天完成", t.name())
+		ch.Block("form.required", "until", "%s须签订合同，请填写完成日期", t.name())
 	}
 }
 
@@ -251,7 +251,7 @@ func (ch *checker) referToPurchase(t total) {
 		Code:  "small.limit",
 		Field: "amount",
 		Message: fmt.Sprintf(
-			"%s，达到采购限额 %s（%s），不能按小额采购办理。服务请办理「政府购买服务」；货物请按政府采购的规定另行办理",
+			"%s，达到采购限额 %s（%s），不得按小额采购办理。服务请办理「政府购买服务」；货物请按政府采购的规定另行办理",
 			t, limit.Text(), limit.Source.Article,
 		),
 	}
@@ -283,7 +283,7 @@ func (ch *checker) warnOfSimilarItems(own total) {
 		result = "达到采购限额"
 	}
 	similar := slices.DeleteFunc(t.with, func(number string) bool { return slices.Contains(own.with, number) })
-	ch.Warn(rules.CodePurchaseSplit, "item", "同一年度的 %s 品目相近。如果是同一品目，合计 %s 元，%s，品目须写成一样的",
+	ch.Warn(rules.CodePurchaseSplit, "item", "同一年度的 %s 品目相近。如属同一品目，合计 %s 元，%s，品目名称须保持一致",
 		purchase.ListNumbers(similar), rules.Yuan(t.fen), result)
 }
 
@@ -311,14 +311,14 @@ func (ch *checker) warnOfSameSupplier(own total) {
 	}
 
 	if len(twice) > 0 {
-		ch.Warn("small.twice", "supplier", "%s 也是同一天向%s购买，名称或者金额相同，请核对是不是重复申请",
+		ch.Warn("small.twice", "supplier", "%s 也于同日向%s购买，且名称或金额相同，请核对是否重复申请",
 			purchase.ListNumbers(twice), f.Supplier)
 	}
 
 	if !differencesOf(f).Has(TierOfYear) && len(twice) == 0 && len(sameDay) > 0 &&
 		TierOf(ch.Pack, dayFen).No > own.tier.No {
 		ch.Warn(rules.CodePurchaseSplit, "supplier",
-			"连同同一天向%s购买的 %s，合计 %s 元，属于%s：请核对是不是把一次采购拆开了",
+			"加上同日向%s购买的 %s，合计 %s 元，属于%s，请核对是否存在拆分采购",
 			f.Supplier, purchase.ListNumbers(sameDay), rules.Yuan(dayFen), TierOf(ch.Pack, dayFen).name())
 	}
 
@@ -335,7 +335,7 @@ func (ch *checker) warnOfSameSupplier(own total) {
 	}
 
 	ch.Warn("small.same_supplier", "supplier",
-		"同一年度的 %s 也是向%s购买，品目不同。如果是同一类东西，合计 %s 元，%s，品目须写成一样的",
+		"同一年度的 %s 也向%s购买，品目不同。如属同一类别，合计 %s 元，%s，品目名称须保持一致",
 		purchase.ListNumbers(others), f.Supplier, rules.Yuan(fen), result)
 }
 
@@ -361,17 +361,17 @@ func (ch *checker) checkOtherQuotes() {
 		switch {
 		case strings.TrimSpace(q.Name) == "":
 		case same >= 0:
-			ch.Block("small.quote_twice", field+"name", "%s写了两次。一家只算一个报价，选定的一家不用再写在这里",
+			ch.Block("small.quote_twice", field+"name", "%s重复填写。每家供应商仅计一个报价，选定的供应商无需在此填写",
 				q.Name)
 		case similar >= 0:
-			ch.Warn("small.quote_similar", field+"name", "%s与%s名称相近，请核对是不是同一家", q.Name, names[similar])
+			ch.Warn("small.quote_similar", field+"name", "%s与%s名称相近，请核对是否为同一供应商", q.Name, names[similar])
 		}
 		names = append(names, q.Name)
 	}
 
 	if lowest < f.Amount {
 		ch.requireReason("small.not_lowest", "why_chosen", f.WhyChosen,
-			fmt.Sprintf("选定的报价比最低的高 %s 元", rules.Yuan(f.Amount-lowest)), "请写明为什么选这一家")
+			fmt.Sprintf("选定的报价比最低报价高 %s 元", rules.Yuan(f.Amount-lowest)), "请写明选定该供应商的理由")
 	}
 }
 
@@ -381,8 +381,8 @@ func (ch *checker) requireQuotesOrReason(t Tier) {
 			"small.few_quotes",
 			"why_few",
 			ch.form.WhyFew,
-			fmt.Sprintf("%s须有 %d 家报价，现在连同选定的只有 %d 家", t.name(), t.Quotes, have),
-			"请添加其他供应商的报价，或者写明理由",
+			fmt.Sprintf("%s须有 %d 家报价，当前含选定的供应商仅 %d 家", t.name(), t.Quotes, have),
+			"请添加其他供应商的报价，或写明理由",
 		)
 	}
 }
@@ -399,7 +399,7 @@ func isReason(text string) bool {
 // describes the deviation, and ask is the advice to the user.
 func (ch *checker) requireReason(code, field, reason, departure, ask string) {
 	if !isReason(reason) {
-		ch.Block(code, field, "%s：%s（理由至少 %d 个字），审批的人会看到", departure, ask, shortestReason)
+		ch.Block(code, field, "%s：%s（理由至少 %d 个字），供审批人查阅", departure, ask, shortestReason)
 		return
 	}
 	ch.Warn(code, field, "%s，已写明理由", departure)

@@ -23,7 +23,7 @@ func (ch *checker) checkPastDay(field, name string, day calendar.Date) bool {
 	case day.IsZero():
 		ch.Block("form.required", field, "请填写%s", name)
 	case day.After(ch.Today):
-		ch.Block("small.day", field, "%s不能晚于今天", name)
+		ch.Block("small.day", field, "%s不得晚于今日", name)
 	default:
 		return true
 	}
@@ -54,17 +54,17 @@ func (ch *checker) checkSigning() {
 
 	ch.Findings = append(ch.Findings, purchase.CheckProviderCode(f.ProviderCode, "", differencesOf(f))...)
 	if f.Advance < 0 || f.Advance >= f.Amount {
-		ch.Block("purchase.advance", "advance", "预付款须少于合同金额 %s 元，留出验收以后支付的款项",
+		ch.Block("purchase.advance", "advance", "预付款须少于合同金额 %s 元，并预留验收后支付的款项",
 			rules.Yuan(f.Amount))
 	}
 
 	switch {
 	case !ch.checkPastDay("signed_on", "签订日期", f.SignedOn):
 	case f.SignedOn.Before(ch.SignableFrom):
-		ch.Block("small.day", "signed_on", "审批的各个环节%s才办完，合同不能在这以前签订。请核对合同上的日期",
+		ch.Block("small.day", "signed_on", "审批于%s全部完成，合同不得在此前签订。请核对合同日期",
 			ch.SignableFrom.Long())
 	case !f.From.IsZero() && f.From.Before(f.SignedOn):
-		ch.Block("small.early", "from", "%s才签订，不能从%s开始。请照合同修改开始和完成的日期",
+		ch.Block("small.early", "from", "合同于%s签订，不得自%s开始履行。请按合同修改开始和完成日期",
 			f.SignedOn.Long(), f.From.Long())
 	}
 
@@ -75,7 +75,7 @@ func (ch *checker) checkSigning() {
 
 	approved, _ := ch.totalOf(ch.Stored, f.Amount) // it was valid when it was stored
 	if err == nil && (moved.overLimit || moved.tier.No > approved.tier.No) {
-		ch.Block(rules.CodePurchaseSplit, "from", "改到 %d 年开始，%s，超出了批准的一档。请选择「%s」",
+		ch.Block(rules.CodePurchaseSplit, "from", "改为 %d 年开始，%s，超出批准的档次。请选择「%s」",
 			f.From.Year, moved, revise.Label)
 	}
 }
@@ -113,20 +113,20 @@ func (ch *checker) checkAcceptance() {
 	switch {
 	case !ch.checkPastDay("accepted_on", "验收日期", f.AcceptedOn):
 	case f.AcceptedOn.Before(f.From):
-		ch.Block("small.day", "accepted_on", "申请的是%s购买或者开始，不能在这以前验收。日期提前了的，请选择「%s」",
+		ch.Block("small.day", "accepted_on", "申请的购买或开始日期为%s，不得在此前验收。日期已提前的，请选择「%s」",
 			f.From.Long(), revise.Label)
 	case f.AcceptedOn.Before(f.LastDay()):
-		ch.Warn("small.unfinished", "accepted_on", "申请的是%s完成，验收早于这一天：须已经全部完成", f.LastDay().Long())
+		ch.Warn("small.unfinished", "accepted_on", "申请的完成日期为%s，提前验收的，须已全部完成", f.LastDay().Long())
 	}
 
 	if !ch.checkAmount("final", "实际金额", f.Final) {
 		return
 	}
 
-	summary := "实际金额与批准的相同"
+	summary := "实际金额与批准金额相同"
 	switch {
 	case f.Final < f.Amount:
-		summary = fmt.Sprintf("实际金额比批准的 %s 元少 %s 元，不必重新审批",
+		summary = fmt.Sprintf("实际金额比批准的 %s 元少 %s 元，无需重新审批",
 			rules.Yuan(f.Amount), rules.Yuan(f.Amount-f.Final))
 	case f.Final > f.Amount:
 		summary = ch.checkOverrun()
@@ -140,7 +140,7 @@ func (ch *checker) checkAcceptance() {
 		ch.Fine("small.variance", "final", "%s", summary)
 	}
 	if f.Final*farFactor <= f.Amount || f.Final >= f.Amount*farFactor {
-		ch.Doubt("small.final_far", "final", "实际金额与批准的金额相差很大，请对照发票核对有没有多写、少写一位")
+		ch.Doubt("small.final_far", "final", "实际金额与批准金额相差较大，请对照发票核对金额位数")
 	}
 }
 
@@ -151,7 +151,7 @@ func (ch *checker) checkOverrun() string {
 	t, _ := ch.totalOf(f, f.Final) // item and day were valid when they were stored
 	if t.overLimit {
 		ch.Block("small.limit", "final",
-			"%s，达到采购限额 %s，不能按小额采购支付。请按批准的 %s 元结算，其余的另行办理「政府购买服务」",
+			"%s，达到采购限额 %s，不得按小额采购支付。请按批准的 %s 元结算，其余部分另行办理「政府购买服务」",
 			t, ch.Pack.Figures[rules.PurchaseLimit].Text(), rules.Yuan(f.Amount))
 		return ""
 	}
@@ -159,7 +159,7 @@ func (ch *checker) checkOverrun() string {
 	ch.checkMaxLength("why_over", "超支的原因", f.WhyOver, 500)
 	if !isReason(f.WhyOver) {
 		ch.Block("small.why_over", "why_over",
-			"实际金额比批准的多 %s 元：请写明超支的原因（至少 %d 个字），审批的人会看到",
+			"实际金额超出批准金额 %s 元，请写明超支的原因（至少 %d 个字），供审批人查阅",
 			rules.Yuan(f.Final-f.Amount), shortestReason)
 	}
 
@@ -175,7 +175,7 @@ func (ch *checker) checkOverrun() string {
 }
 
 // noContract is the message for a final amount that reaches a tier which requires a written contract.
-const noContract = "须事先签订书面合同，这次没有签订"
+const noContract = "须事先签订书面合同，本次未签订"
 
 // checkUnmetTier requires why_unmet if the purchase lacks the quotes or contract of t, its final amount's tier,
 // and else clears it.
@@ -183,14 +183,14 @@ func (ch *checker) checkUnmetTier(t Tier) {
 	f := ch.form
 	var lacks []string
 	if have := int64(len(f.Quotes)) + 1; have < t.Quotes && !isReason(f.WhyFew) {
-		lacks = append(lacks, fmt.Sprintf("须有 %d 家报价，这次只有 %d 家", t.Quotes, have))
+		lacks = append(lacks, fmt.Sprintf("须有 %d 家报价，本次仅 %d 家", t.Quotes, have))
 	}
 	if t.Contract {
 		lacks = append(lacks, noContract)
 	}
 
 	departure := t.name() + strings.Join(lacks, "；")
-	ch.checkMaxLength("why_unmet", "没有比价、签合同的理由", f.WhyUnmet, 500)
+	ch.checkMaxLength("why_unmet", "未比价或未签订合同的理由", f.WhyUnmet, 500)
 	switch {
 	case len(lacks) == 0:
 		ch.derived["why_unmet"] = nil
@@ -198,7 +198,7 @@ func (ch *checker) checkUnmetTier(t Tier) {
 		ch.Warn("small.unmet", "why_unmet", "%s。理由：%s", departure, f.WhyUnmet)
 	default:
 		ch.Block("small.unmet", "why_unmet",
-			"%s：请写明为什么没有先重新报批、照这一档办理（至少 %d 个字），审批的人会看到。多出的部分还没有买的，请选择「%s」",
+			"%s：请写明未事先重新报批并按本档要求办理的理由（至少 %d 个字），供审批人查阅。超出部分尚未购买的，请选择「%s」",
 			departure, shortestReason, revise.Label)
 	}
 }
@@ -232,18 +232,18 @@ func (ch *checker) checkPaymentDayAndVoucher() {
 	switch {
 	case !ch.checkPastDay("paid_on", "支付日期", f.PaidOn):
 	case f.PaidOn.Before(f.From) && f.PaidOn.Before(ch.Filed):
-		ch.Block("small.day", "paid_on", "支付日期早于申请，也早于购买的那天，请照凭证核对")
+		ch.Block("small.day", "paid_on", "支付日期早于申请日期和购买日期，请对照凭证核对")
 	case f.PaidOn.Before(f.AcceptedOn):
-		ch.Warn("small.prepaid", "paid_on", "支付早于%s的验收。确实是先付款的，照实登记", f.AcceptedOn.Long())
+		ch.Warn("small.prepaid", "paid_on", "支付日期早于验收日期（%s）。确属先行付款的，请如实登记", f.AcceptedOn.Long())
 	}
 
 	ch.RequireText("voucher", "凭证号", f.Voucher, 60)
 	switch {
 	case strings.TrimSpace(f.Voucher) != "" && !strings.ContainsFunc(f.Voucher, unicode.IsDigit):
-		ch.Block("small.voucher", "voucher", "“%.60s”里没有编号，请照支付凭证填写", f.Voucher)
+		ch.Block("small.voucher", "voucher", "“%.60s”中不含编号，请按支付凭证填写", f.Voucher)
 	case ch.VoucherIn != "":
 		ch.Block("small.voucher_twice", "voucher",
-			"凭证 %s 已经登记在%s 里，不能重复登记。一张凭证确有几笔的，在凭证号后写明第几笔", f.Voucher, ch.VoucherIn)
+			"凭证 %s 已登记在%s 中，不得重复登记。同一凭证确含多笔款项的，请在凭证号后注明笔次", f.Voucher, ch.VoucherIn)
 	}
 
 	ch.checkPayee()

@@ -78,7 +78,7 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 		return nil, err
 	case book == nil:
 		return purchasing.BlockStage("", "purchase.unregistered",
-			"合同还没有登记。验收、支付和解除登记在合同里，这里直接读取。"), nil
+			"合同尚未登记。验收、支付和解除在合同台账中登记，本环节直接读取。"), nil
 	}
 
 	f, err := purchasing.ReadForm[Form](ctx, i, number, Kind)
@@ -89,16 +89,16 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 	closes := f != nil && !differencesOf(*f).Has(purchasing.LedgerByHand)
 	if len(book.Left) > 0 {
 		left := strings.Join(book.Left, "；")
-		s := purchasing.BlockStage("", "purchase.unsettled", "合同还有没办完的事：%s。%s", left, book.AdviceOnDebt())
+		s := purchasing.BlockStage("", "purchase.unsettled", "合同尚有未完成事项：%s。%s", left, book.AdviceOnDebt())
 		if book.SettleStep == purchasing.StepReview {
-			s = purchasing.BlockStage("到合同里复核", "purchase.unsettled",
-				"合同还没有复核。请街道负责人在合同里点「复核合同」，同意以后才能支付。")
+			s = purchasing.BlockStage("前往合同复核", "purchase.unsettled",
+				"合同尚未复核。请街道负责人在合同页面点击「复核合同」，同意后方可支付。")
 		}
 
 		if closes && (book.SettleBy != f.PayBy || book.SettleStep != f.PayStep) {
 			s.Answer = Booked
 			s.Closes = true
-			s.Says = "按合同里的登记，接下来：" + left + "。"
+			s.Says = "根据合同台账，后续事项为：" + left + "。"
 		}
 		return s, nil
 	}
@@ -136,15 +136,15 @@ func (i intake) RefusedAnswers(
 	}
 	refused := map[procedure.Answer]*procedure.Error{
 		Redo: procedure.Conflictf("small.registered",
-			"合同已经登记。登记有误的，请先在合同里作废登记；不再履行的，请在合同里解除。"),
+			"合同已登记。登记有误的，请先在合同页面作废登记；不再履行的，请在合同页面解除。"),
 	}
 
 	if book.Termination == "" {
 		refused[Ended] = procedure.Conflictf("purchase.unterminated",
-			"合同没有解除。不再履行的，请先在合同里点「解除合同」。")
+			"合同未解除。不再履行的，请先在合同页面点击「解除合同」。")
 	} else {
 		refused[procedure.Paid] = procedure.Conflictf("purchase.terminated",
-			"合同已经解除，请在结清以后选择「合同已解除并结清，办结」。")
+			"合同已解除，请在结清后选择「合同已解除并结清，办结」。")
 	}
 
 	return refused, nil

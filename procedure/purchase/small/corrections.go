@@ -31,18 +31,18 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 			{
 				Trigger: procedure.Trigger{Facts: []string{"requested", "overrun_tier"}, Once: isSubmitted},
 				Rework:  &procedure.Rework{},
-				Steps:   "按更正后的金额所在的一档，补办或者不再办理审批、会议研究和公示",
+				Steps:   "按更正后金额所属的档次，补办或不再办理审批、会议研究和公示",
 			},
 			{
 				Trigger:   procedure.Trigger{Fields: []string{"accepted_on"}, Once: isPaymentRepeated},
 				Confirmer: head,
-				Why:       "本件重新验收过，更正以后付款期限改从更正后的验收日期算起",
+				Why:       "本办件曾重新验收，更正后付款期限改自更正后的验收日期起算",
 			},
 		},
 		FindConsequences: i.warnOfLaterPurchases,
 		FindFinals: purchasing.FinalOnceRegistered(i, "title", "item", "need", "communities", "supplier", "amount",
 			"budget_line", "signed_on", "contract_no", "provider_code", "advance", "from", "until"),
-		Instead: "请在「" + Revision.Title + "」里填写正确的内容",
+		Instead: "请在「" + Revision.Title + "」中填写正确的内容",
 	}
 }
 
@@ -61,8 +61,8 @@ func (i intake) warnOfLaterPurchases(ctx context.Context, number string) (warnin
 				Fields: []string{"title", "item", "supplier", "amount", "final", "from"},
 				Once:   changesAssessment,
 			},
-			Warning: "后来的采购 " + other.Number +
-				" 的年度合计和给审批人的提示，是按这件原来的内容算的，不随更正改变。请核对它是否需要重新报批。",
+			Warning: "后续采购 " + other.Number +
+				" 的年度合计和审批提示按本办件原内容计算，不随更正改变。请核对其是否需要重新报批。",
 		})
 	}
 	return warnings, err

@@ -207,7 +207,7 @@ func (intake) Suppose(s procedure.Supposing) (procedure.Supposed, error) {
 	}
 	return procedure.Supposed{
 		Facts: map[string]any{"accepted_on": s.Day, "overrun": false},
-		Text:  "验收合格，实际金额不超过批准的",
+		Text:  "验收合格，实际金额不超过批准金额",
 	}, nil
 }
 

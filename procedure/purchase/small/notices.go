@@ -27,9 +27,9 @@ const DisplayTitle = "采购公示"
 // DisplayNotice returns the notice of an approved purchase or overrun. what is its code, and until the last day of its
 // display. WriteNotice adds the supplier and sums when it is recorded.
 func (f Facts) DisplayNotice(what, until string) procedure.Posted {
-	text := "下列小额采购已经批准，公示期满后购买。"
+	text := "下列小额采购已批准，公示期满后购买。"
 	if what == NoticeOverrun {
-		text = "下列小额采购的实际金额超过原来批准的金额，已经重新批准，公示期满后支付。"
+		text = "下列小额采购的实际金额超过原批准金额，已重新批准，公示期满后支付。"
 	}
 	return procedure.Posted{
 		What:   what,
@@ -45,7 +45,7 @@ func (f Facts) TerminationNotice() procedure.Posted {
 	return procedure.Posted{
 		What:   purchase.NoticeVoid,
 		Title:  f.Title + "：终止公告",
-		Text:   "下列小额采购已经终止，此前的公示不再有效。",
+		Text:   "下列小额采购已终止，此前的公示不再有效。",
 		Signed: f.Host,
 	}
 }
@@ -66,7 +66,7 @@ func (intake) WriteNotice(notice procedure.Posted, raw []byte, before []procedur
 	row("品目", f.Item)
 	row("供应商", f.Supplier)
 	if notice.What == NoticeOverrun {
-		row("原来批准的金额", rules.Yuan(f.Amount)+" 元")
+		row("原批准金额", rules.Yuan(f.Amount)+" 元")
 		row("实际金额", rules.Yuan(f.Final)+" 元")
 		row("超支的原因", f.WhyOver)
 	} else {
@@ -89,7 +89,7 @@ func (intake) WriteNotice(notice procedure.Posted, raw []byte, before []procedur
 		if strings.Contains(f.Variance, noContract) {
 			body = blocks.Join(body, blocks.Text("按实际金额"+noContract))
 		}
-		row("没有比价、签合同的理由", f.WhyUnmet)
+		row("未比价或未签订合同的理由", f.WhyUnmet)
 	}
 
 	return procedure.Content{Body: blocks.Join(body, purchase.DisplayRow(notice))}, nil
@@ -106,7 +106,7 @@ func endReason(s State) string {
 		case procedure.Abandon:
 			return procedure.FullStop(cmp.Or(strings.TrimSpace(last.Note), "不再购买"))
 		case procedure.Object:
-			return "重新报批没有获得批准。"
+			return "重新报批未获批准。"
 		}
 	}
 	return "不再购买。"

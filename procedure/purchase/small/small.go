@@ -47,7 +47,7 @@ var requesters = []procedure.Role{
 	procedure.Member,
 }
 
-const reasonIsPublic = "已经公示的，随即发布终止公告，您写的理由在公告里公开"
+const reasonIsPublic = "已公示的，随即发布终止公告，您填写的理由将在公告中公开"
 
 const revision = purchasing.SmallRevision
 
@@ -58,7 +58,7 @@ var (
 			Label:  "同意购买",
 			Said:   "同意",
 			Effect: procedure.Forward,
-			After:  "按「核对结果」里这一档的要求往下办，办齐以后购买",
+			After:  "按「核对结果」所列档次的要求继续办理，手续齐全后购买",
 		},
 		{
 			Answer:  procedure.Supplement,
@@ -83,7 +83,7 @@ var (
 			Label:  "同意按实际金额支付",
 			Said:   "同意",
 			Effect: procedure.Forward,
-			After:  "按「金额核对」里这一档的要求往下办，办齐以后支付",
+			After:  "按「金额核对」所列档次的要求继续办理，手续齐全后支付",
 		},
 		{
 			Answer:  procedure.Object,
@@ -133,7 +133,7 @@ var (
 		Name:        "approval",
 		Title:       "负责人审批",
 		Segment:     "审批",
-		Does:        "审批这次购买",
+		Does:        "审批本次购买",
 		Seat:        head,
 		EscalateTo:  district,
 		Basis:       procedure.DefaultBasis("tier_approval", "3 个工作日内审批"),
@@ -146,7 +146,7 @@ var (
 		Name:        "meeting",
 		Title:       "会议研究",
 		Segment:     "审批",
-		Does:        "提交主任办公会或者党工委会研究，在意见里写明哪天的什么会议、怎样决定",
+		Does:        "提交主任办公会或党工委会研究，在意见中写明会议日期、名称和决定",
 		Next:        "登记会议的决定",
 		Seat:        head,
 		EscalateTo:  district,
@@ -174,7 +174,7 @@ var (
 				Label:  "已修改，重新报批",
 				Said:   "已修改",
 				Effect: procedure.Forward,
-				After:  "按修改后的金额所在的一档重新审批",
+				After:  "按修改后金额所属的档次重新审批",
 			},
 			abandon,
 		},
@@ -224,10 +224,10 @@ var (
 		Name:               "performance",
 		Title:              "履行合同",
 		Segment:            "购买和验收",
-		Does:               "在合同台账里验收和支付",
+		Does:               "在合同台账中验收和支付",
 		Seat:               buyer,
 		EscalateTo:         head,
-		Basis:              procedure.DefaultBasis("tier_contract", "签订书面合同的，验收和支付登记在合同台账里"),
+		Basis:              procedure.DefaultBasis("tier_contract", "签订书面合同的，验收和支付登记在合同台账中"),
 		Undated:            "按合同的期限",
 		Binding:            true,
 		Lengthy:            true,
@@ -260,10 +260,10 @@ var (
 			},
 			{
 				Answer: Booked,
-				Label:  "已在合同里登记，继续办理",
+				Label:  "已在合同中登记，继续办理",
 				Said:   "已登记",
 				Effect: procedure.Forward,
-				After:  "按合同里的登记继续办理",
+				After:  "按合同台账的登记内容继续办理",
 				Gained: true,
 			},
 		},
@@ -274,7 +274,7 @@ var (
 // clients find the task.
 func (f Facts) AdaptPayment(s procedure.Stage) procedure.Stage {
 	s.Title = Payment.Title
-	s.Does = "按合同付款，在合同里登记"
+	s.Does = "按合同付款，在合同台账中登记"
 	s.Basis = Payment.Basis
 	s.Undated = ""
 	switch f.PayStep {
@@ -283,10 +283,10 @@ func (f Facts) AdaptPayment(s procedure.Stage) procedure.Stage {
 		if f.Has(purchasing.UnreviewedDepartures) {
 			s.Title = "复核预付款"
 		}
-		s.Does = "复核与审批不一致的内容；街道负责人在合同里点「复核合同」，同意后才能支付"
+		s.Does = "复核与审批不一致的内容；街道负责人在合同页面点击「复核合同」，同意后方可支付"
 		s.EscalateTo = district
 	case purchasing.StepRecover:
-		s.Title, s.Does = "收回款项", "收回多付的款项，在合同里登记退回"
+		s.Title, s.Does = "收回款项", "收回多付的款项，在合同台账中登记退回"
 	}
 	return s
 }
@@ -297,7 +297,7 @@ var (
 		Name:         purchasing.SmallAcceptance,
 		Title:        "验收",
 		Segment:      "购买和验收",
-		Does:         "购买，办完以后验收",
+		Does:         "实施采购，完成后验收",
 		Next:         "验收",
 		Seat:         buyer,
 		ForRequester: true,
@@ -319,7 +319,7 @@ var (
 				Label:  "验收合格",
 				Said:   "合格",
 				Effect: procedure.Forward,
-				After:  "支付；实际金额超过批准的，先重新审批",
+				After:  "支付；实际金额超过批准金额的，先重新审批",
 			},
 			{
 				Answer:  Rework,
@@ -327,7 +327,7 @@ var (
 				Said:    "不合格",
 				Effect:  procedure.Stop,
 				Opinion: true,
-				After:   "供应商整改以后再次验收，合格以前不付款",
+				After:   "供应商整改后再次验收，合格前不予付款",
 			},
 			revise,
 			{
@@ -337,14 +337,14 @@ var (
 				Effect:  abandon.Effect,
 				Opinion: true,
 				Danger:  true,
-				After: "不付款，验收单作废。已经收到东西或者接受了服务的，请在意见里写明怎样退还、了结；留用的不要选这一项，请按批准的金额验收、支付。" +
+				After: "不予付款，验收单作废。已收货或已接受服务的，请在意见中写明退还、处理方式；留用的请勿选择本项，应按批准的金额验收、支付。" +
 					reasonIsPublic,
 			},
 		},
 	}
 	OverrunReview   = overrunStage(Review, "超支审核", "审核超出批准金额的部分", overrunOptions)
 	OverrunApproval = overrunStage(Approval, "超支审批", "审批超出批准金额的部分", overrunOptions)
-	OverrunMeeting  = overrunStage(Meeting, "超支研究", "把超支提交会议研究，在意见里写明哪天的什么会议、怎样决定",
+	OverrunMeeting  = overrunStage(Meeting, "超支研究", "将超支事项提交会议研究，在意见中写明会议日期、名称和决定",
 		meetingOptions(overrunOptions))
 
 	Payment = procedure.Stage{
@@ -415,11 +415,11 @@ func declareToday() procedure.Procedure {
 		Kind:     Kind,
 		Version:  1,
 		Name:     "小额采购",
-		Summary:  "金额低于采购限额的，用这一项：街道各科室和社区都可以申请，街道自己审批。金额最小的一档只有申请、审批、验收、支付四步。",
-		Duration: "金额小的当天可以办完；金额较大的还要比价、会议研究、公示和签订合同",
-		Prepare:  []string{"买什么，向谁买，多少钱", "经费从哪里出", "金额较大的，其他供应商的报价"},
+		Summary:  "适用于金额低于采购限额的采购，街道各科室和社区均可申请，由街道自行审批。最低档仅有申请、审批、验收、支付四个环节。",
+		Duration: "金额较小的可当日办结；金额较大的还须比价、会议研究、公示和签订合同",
+		Prepare:  []string{"采购内容、供应商和金额", "经费来源", "其他供应商的报价（金额较大时）"},
 		Decides: []string{
-			"按金额所在的一档，由街道负责人或者社区办的另一位同志审批",
+			"按金额所属档次，由街道负责人或社区办其他人员审批",
 			"金额较大的，再经会议集体研究",
 		},
 		Prefix:     purchasing.SmallPrefix,
@@ -432,7 +432,7 @@ func declareToday() procedure.Procedure {
 		Withdrawal: procedure.Withdrawal{
 			Sealed:    Acceptance.Name,
 			SealedToo: Signing.Name,
-			SealedWhy: "已经办过验收或者签订合同，不能撤销。不再购买的，请在待办里选择「不再购买」；合同已经登记的，请在合同里解除。",
+			SealedWhy: "已验收或已签订合同，不得撤销。不再购买的，请在待办中选择「不再购买」；合同已登记的，请在合同页面解除。",
 			AbortHint: reasonIsPublic + "。",
 		},
 		Stages: []procedure.Stage{

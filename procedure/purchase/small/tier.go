@@ -80,7 +80,7 @@ func (t Tier) amountRangeText(pack rules.Pack) string {
 
 // requirementsText lists in Chinese what the tier requires; quotes and a contract only if beforePurchase.
 func (t Tier) requirementsText(beforePurchase bool) string {
-	quotes := "不必比价"
+	quotes := "无需比价"
 	if t.Quotes > 1 {
 		quotes = fmt.Sprintf("%d 家报价", t.Quotes)
 	}
@@ -91,7 +91,7 @@ func (t Tier) requirementsText(beforePurchase bool) string {
 		text     string
 	}{
 		{beforePurchase, quotes},
-		{t.Review, "社区办的另一位同志审核"},
+		{t.Review, "社区办其他人员审核"},
 		{t.Head, "街道负责人审批"},
 		{t.Meeting, "会议集体研究"},
 		{t.Display, "公示"},
@@ -123,9 +123,9 @@ func (t Tier) citeSources(pack rules.Pack) string {
 		{applies: t.No > 1, key: "tier3_from", name: "第三档的起点"},
 		{applies: true, key: fmt.Sprintf("tier%d_quotes", t.No), name: "报价家数"},
 		{applies: true, key: fmt.Sprintf("tier%d_approver", t.No), name: "审批人"},
-		{applies: true, key: "tier_meeting", name: "是否上会"},
+		{applies: true, key: "tier_meeting", name: "是否经会议研究"},
 		{applies: true, key: "tier_display", name: "是否公示"},
-		{applies: true, key: "tier_contract", name: "是否签合同"},
+		{applies: true, key: "tier_contract", name: "是否签订合同"},
 	} {
 		if !figure.applies {
 			continue

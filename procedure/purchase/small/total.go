@@ -72,7 +72,7 @@ func (t total) String() string {
 // the tier depends on this purchase's amount alone.
 func (t total) beforeTier() string {
 	if t.isAlone && len(t.with) > 0 {
-		return t.String() + "，没有达到采购限额。按本次的金额"
+		return t.String() + "，未达到采购限额。按本次的金额"
 	}
 	return t.String() + "，"
 }

@@ -18,7 +18,7 @@ func (f Facts) Notice() procedure.Posted {
 	return procedure.Posted{
 		What:   NoticeResult,
 		Title:  f.Title + "：项目结果公告",
-		Text:   "资助的项目已经结清，结果如下。",
+		Text:   "资助的项目已结清，结果如下。",
 		Signed: f.Host,
 	}
 }
@@ -50,10 +50,10 @@ func (intake) WriteNotice(_ procedure.Posted, raw []byte, before []procedure.Eve
 		lines = append(lines, fmt.Sprintf("资助 %s 元，认定支出 %s 元", rules.Yuan(f.Fen), rules.Yuan(*f.Spent)))
 	}
 	if s.Refunded {
-		lines = append(lines, "已拨付而没有用完的资助款已经退回")
+		lines = append(lines, "已拨付但未使用的资助款已退回")
 	}
 	if s.WrittenOff {
-		lines = append(lines, "已拨付而没有用完的资助款没有全部收回，已经核销或者转追偿")
+		lines = append(lines, "已拨付但未使用的资助款未全部收回，已核销或转追偿")
 	}
 
 	for i, c := range f.Checked {

@@ -23,11 +23,11 @@ func (a Addressee) CheckAssignee(h *Holder, level Level) *Error {
 	case h == nil && a.People > 0:
 		return Errorf(Invalid, "target.choice", "请选择人员。")
 	case h == nil || h.Unit == "":
-		return Errorf(Invalid, "target.choice", "请选择交给哪个单位。")
+		return Errorf(Invalid, "target.choice", "请选择接收单位。")
 	case a.People > 0 && h.User == "":
 		return Errorf(Invalid, "target.person", "请选择人员，不能只选岗位。")
 	case h.Role != a.Role:
-		return Errorf(Invalid, "target.post", "只能交给%s，%s不是。", a.Role.Title(), h.Title())
+		return Errorf(Invalid, "target.post", "仅可交给%s，%s不属于该岗位。", a.Role.Title(), h.Title())
 	case len(a.Levels) > 0 && !slices.Contains(a.Levels, level):
 		titles := slicex.Map(a.Levels, Level.Title)
 		return Errorf(Invalid, "target.level", "只能交给%s，%s是%s。",
@@ -39,11 +39,11 @@ func (a Addressee) CheckAssignee(h *Holder, level Level) *Error {
 // checkFurtherAssignees refuses more assignees than a.People, counting the first, and a person who is named twice.
 func (a Addressee) checkFurtherAssignees(first Holder, more []Holder) *Error {
 	if len(more) >= max(a.People, 1) {
-		return Errorf(Invalid, "target.many", "最多选 %d 位。", max(a.People, 1))
+		return Errorf(Invalid, "target.many", "最多选择 %d 人。", max(a.People, 1))
 	}
 	for i, h := range more {
 		if h.User == first.User || slices.ContainsFunc(more[:i], func(o Holder) bool { return o.User == h.User }) {
-			return Errorf(Invalid, "target.twice", "%s选了两次。", h.UserName)
+			return Errorf(Invalid, "target.twice", "%s被重复选择。", h.UserName)
 		}
 	}
 	return nil

@@ -38,8 +38,8 @@ type Amendment struct {
 // label), or abandon it.
 func AmendmentOptions(label string) []Option {
 	return []Option{
-		{Answer: Submit, Label: label, Said: "已变更", Effect: Forward, Opinion: true, After: "变更立即生效，记入经过"},
-		{Answer: Abandon, Label: "不再变更", Said: "不再变更", Effect: Stop, After: "办件照原样继续办理"},
+		{Answer: Submit, Label: label, Said: "已变更", Effect: Forward, Opinion: true, After: "变更立即生效，记入办理记录"},
+		{Answer: Abandon, Label: "不再变更", Said: "不再变更", Effect: Stop, After: "办件按原内容继续办理"},
 	}
 }
 
@@ -102,7 +102,7 @@ func (a Amendment) errClosed() *Error {
 
 // NoAmendment returns the refusal for an amendment that the procedure does not have.
 func NoAmendment(p Procedure) *Error {
-	return Errorf(Invalid, "amend.unknown", "「%s」没有这项变更。", p.Name)
+	return Errorf(Invalid, "amend.unknown", "「%s」不支持该项变更。", p.Name)
 }
 
 // NotDecider returns the refusal for an actor who does not decide on the amendment.
@@ -131,7 +131,7 @@ func (d Snapshot) checkAmend(c Command) *Error {
 	case !d.holdsSeat(c.Actor, seat) && !d.isDecidersAgent(c.Actor, *s.Amends):
 		return NotDecider(s, seat)
 	case slices.Contains(d.Open, s.Name):
-		return Errorf(Conflict, "amend.open", "「%s」已经提出，请在它的待办里办理。", s.Title)
+		return Errorf(Conflict, "amend.open", "「%s」已提出，请在相应待办中办理。", s.Title)
 	case !s.Amends.IsPossible(d.State, d.Open):
 		return s.Amends.errClosed()
 	}
@@ -163,7 +163,7 @@ func (d Snapshot) isDecidersAgent(by Actor, a Amendment) bool {
 // NoSignerAfter returns the refusal to add a signer after the holder (后加签) at a stage whose answer
 // takes effect at once.
 func NoSignerAfter(s Stage) *Error {
-	return Errorf(Conflict, "amend.add_after", "「%s」一经提交即生效，不能后加签。需要他人把关的，请用前加签。",
+	return Errorf(Conflict, "amend.add_after", "「%s」一经提交即生效，不能后加签。需要他人把关的，请使用前加签。",
 		s.Title)
 }
 

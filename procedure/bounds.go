@@ -100,5 +100,5 @@ func (f formField) checkChoice(text string) error {
 	if len(choices) == 0 {
 		return nil
 	}
-	return fmt.Errorf("没有“%.30s”这个选项，请从 %s 中选择", text, strings.Join(choices, "、"))
+	return fmt.Errorf("选项“%.30s”不存在，请从 %s 中选择", text, strings.Join(choices, "、"))
 }

@@ -121,15 +121,15 @@ func MeetingBrief(m rules.Meeting, held calendar.Date) (b Brief) {
 	case m.Eligible == 0 || m.Present == 0:
 		return b
 	case m.Adopted():
-		b.Headline = m.Body.Name() + "已经通过"
+		b.Headline = m.Body.Name() + "已通过"
 	case m.Valid():
-		b.Headline = m.Body.Name() + "没有通过"
+		b.Headline = m.Body.Name() + "未通过"
 	default:
-		b.Headline = "到会人数不够，" + m.Body.Name() + "不成立"
+		b.Headline = "到会人数不足，" + m.Body.Name() + "不成立"
 	}
 
 	if !held.IsZero() {
-		b.Note = held.Long() + "开会"
+		b.Note = held.Long() + "召开"
 	}
 	table := NewTestTable()
 

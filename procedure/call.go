@@ -70,7 +70,7 @@ type Called struct {
 
 func describeCall(_ Event, p Called) string {
 	if p.Failure != "" {
-		return fmt.Sprintf("%s：没有送到「%s」，%s。系统会继续重发。", p.Title, p.Connection, p.Failure)
+		return fmt.Sprintf("%s：未送达「%s」，%s。系统将继续重发。", p.Title, p.Connection, p.Failure)
 	}
 	sent := "办件编号"
 	for _, title := range p.Fields {

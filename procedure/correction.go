@@ -212,8 +212,8 @@ func (p Procedure) confirmation() Stage {
 		Title:      "确认更正",
 		Does:       "核对并确认更正",
 		Binding:    true,
-		Undated:    "没有法定期限，请尽快办理",
-		Basis:      Basis{Text: "本平台设定：别人已经用过或者已经公开的内容，更正须经第二个人确认", Tag: "D"},
+		Undated:    "无法定期限，请尽快办理",
+		Basis:      Basis{Text: "系统默认：他人已使用或已公开的内容，更正须经另一人确认", Tag: "D"},
 		Seat:       Seat{Where: AtTarget},
 		EscalateTo: Seat{Role: GovernmentOffice, Where: AtDistrict},
 		Editing:    Editing{Irrevocable: true},
@@ -223,14 +223,14 @@ func (p Procedure) confirmation() Stage {
 				Label:  "同意更正",
 				Said:   "同意更正",
 				Effect: Forward,
-				After:  "该确认的都同意以后，更正生效",
+				After:  "各确认人均同意后，更正生效",
 			},
 			{
 				Answer: Reconsider,
-				Label:  "同意更正，我要重新决定",
+				Label:  "同意更正，重新决定",
 				Said:   "同意更正，重新决定",
 				Effect: Forward,
-				After:  "更正生效以后，办件回到您办过的环节",
+				After:  "更正生效后，办件返回您已办理的环节",
 			},
 			{
 				Answer:  Object,
@@ -238,7 +238,7 @@ func (p Procedure) confirmation() Stage {
 				Said:    "不予更正",
 				Effect:  Stop,
 				Opinion: true,
-				After:   "内容不改，办件照原样办理",
+				After:   "内容不变，办件按原内容办理",
 			},
 		},
 	}
@@ -271,7 +271,7 @@ func (d Snapshot) errCorrectionPending() *Error {
 	}
 	p := d.Correction
 	return Conflictf("correction.pending",
-		"%s提出的更正（%s）还在等%s确认。须经确认的更正一次只能办一项：请等它有了结果，或者先撤回它。",
+		"%s提出的更正（%s）尚待%s确认。须经确认的更正每次限办一项，请等待确认结果或先行撤回。",
 		p.By.Name, QuoteTitles(p.Titles), strings.Join(awaited, "、"))
 }
 
@@ -282,7 +282,7 @@ func (d Snapshot) checkDropCorrection(by Actor) *Error {
 	p := d.Correction
 	switch {
 	case p == nil:
-		return Conflictf("correction.none", "没有等待确认的更正。")
+		return Conflictf("correction.none", "暂无待确认的更正。")
 	case by.User != p.By.User && (by.Unit != p.By.Unit || by.Role != p.By.Role):
 		return p.ErrNotYours()
 	}
@@ -291,38 +291,38 @@ func (d Snapshot) checkDropCorrection(by Actor) *Error {
 
 // ErrNotYours returns the refusal of a withdrawal by somebody who does not hold the proposer's post.
 func (p *PendingCorrection) ErrNotYours() *Error {
-	return Errorf(Forbidden, "correction.not_yours", "这次更正是%s提出的，只能由现在在这个岗位上的人撤回。", p.By.Name)
+	return Errorf(Forbidden, "correction.not_yours", "本次更正由%s提出，仅该岗位的现任人员可撤回。", p.By.Name)
 }
 
 // checkNotHeld refuses to answer t while a pending correction holds its stage (see IsHolding), or while a backdated
 // answer to t awaits confirmation.
 func (d Snapshot) checkNotHeld(t TaskSnapshot) *Error {
 	if p := d.Correction; p.HasAnswerTo(t.Task) {
-		return Conflictf("correction.holds", "%s已经提交，正在等上级确认办理日期。要改的，请先撤回。", p.By.Name)
+		return Conflictf("correction.holds", "%s已提交，待上级确认办理日期。如需修改，请先撤回。", p.By.Name)
 	}
 	if p := d.Correction; p.IsHolding(t.Stage) {
-		return Conflictf("correction.holds", "%s正在更正%s，会影响这一步。请等更正有了结果再办理。",
+		return Conflictf("correction.holds", "%s正在更正%s，将影响本环节。请在更正处理完毕后办理。",
 			p.By.Name, QuoteTitles(p.Titles))
 	}
 	return nil
 }
 
 // WhyNotConfirmed is the reason with which the open confirmations of a refused or withdrawn correction are closed.
-const WhyNotConfirmed = "这次更正不再办理"
+const WhyNotConfirmed = "本次更正不再办理"
 
 // AssessmentOutdated returns the refusal of a correction, or of its confirmation, if the case has moved on
 // since it was assessed.
 func AssessmentOutdated() *Error {
-	return Conflictf("form.stale", "办件刚刚有了变化，请核对后再提交一次。")
+	return Conflictf("form.stale", "办件已发生变化，请核对后重新提交。")
 }
 
 // CannotGoBack returns the refusal of a correction that changes a part of the path which cannot be repeated. instead
 // names the remedy.
 func CannotGoBack(instead string) *Error {
 	if instead == "" {
-		instead = "请撤销这件办件（不能撤销的，请运行监控终止），按正确的内容重新发起"
+		instead = "请撤销本办件（无法撤销的，请运行监控终止），按正确的内容重新发起"
 	}
-	return Conflictf("correction.final", "这样更正会改变已经办过、不能重办的环节。%s", FullStop(instead))
+	return Conflictf("correction.final", "本次更正将影响已办理且无法重办的环节。%s", FullStop(instead))
 }
 
 // QuoteTitles returns titles of fields, each in corner brackets.
@@ -331,7 +331,7 @@ func QuoteTitles(titles []string) string { return "「" + strings.Join(titles, "
 func describeProposal(e Event, p Proposal) string {
 	if p.Happened != nil {
 		return actorPrefix(e) + "请上级确认" + QuoteTitles(p.Titles) + p.Happened.remark() +
-			"。确认以后这一步才算办完。"
+			"。确认后本环节即办理完成。"
 	}
 	text := actorPrefix(e) + "提出更正" + QuoteTitles(p.Titles) + "，等待确认。"
 	if p.Holds {
@@ -352,7 +352,7 @@ func describeCorrection(e Event, p Corrected) string {
 		text += "此后按更正后的内容办理。"
 	}
 	if p.AffectsResult {
-		text += "按更正后的内容，当时的办理可能不同；办件已经结束，结果不变。"
+		text += "按更正后的内容，当时的办理可能不同；办件已结束，结果不变。"
 	}
 	return text
 }
@@ -365,25 +365,25 @@ func describeCorrectedOpinion(_ Event, p CorrectedOpinion) string {
 	}
 	switch {
 	case len(p.WrongFiles) > 0:
-		parts = append(parts, fmt.Sprintf("有 %d 份附件传错了，以更正时上传的为准", len(p.WrongFiles)))
+		parts = append(parts, fmt.Sprintf("有 %d 份附件上传有误，以更正时上传的为准", len(p.WrongFiles)))
 	case p.ChangesWords():
 		parts = append(parts, "的意见更正如下")
 	}
-	return "「" + p.Title + "」" + strings.Join(parts, "；这一步") + "，办理结果不变。"
+	return "「" + p.Title + "」" + strings.Join(parts, "；本环节") + "，办理结果不变。"
 }
 
 func describeAbandoned(e Event, p Abandoned) string {
 	switch {
 	case p.CaseEnded:
-		return "办件结束，等待确认的更正没有生效。仍须更正的，可以重新提出。"
+		return "办件结束，待确认的更正未生效。仍须更正的，可以重新提出。"
 	case p.Outdated:
-		return "等待确认期间办件有了变化，这一步没有登记。仍须办理的，请重新提交。"
+		return "等待确认期间办件发生变化，本环节未登记。仍须办理的，请重新提交。"
 	case p.Task != "" && p.Refused:
-		return "办理日期没有得到确认，这一步没有登记，仍由原办理人办理。"
+		return "办理日期未获确认，本环节未登记，仍由原办理人办理。"
 	case p.Task != "":
-		return actorPrefix(e) + "撤回了等待确认的答复，这一步没有登记。"
+		return actorPrefix(e) + "撤回待确认的答复，本环节未登记。"
 	case p.Refused:
-		return "更正没有得到确认，内容不变。"
+		return "更正未获确认，内容不变。"
 	}
 	return actorPrefix(e) + "撤回更正，内容不变。"
 }

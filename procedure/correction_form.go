@@ -25,7 +25,7 @@ func (p Procedure) WithValues(form, values json.RawMessage) (json.RawMessage, []
 	var found []Finding
 	for _, field := range slices.Sorted(maps.Keys(given)) {
 		if _, known := schema.Properties[field]; !known {
-			return nil, nil, Invalidf(errMalformed.Code, "表格里没有栏目 %.40q。", field)
+			return nil, nil, Invalidf(errMalformed.Code, "表格中不存在字段 %.40q。", field)
 		}
 		if p.findTable(field) != nil {
 			given[field] = withOtherRows(given[field], edited[field])

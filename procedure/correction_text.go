@@ -130,7 +130,7 @@ func (w valueWriter) text(f formField, path string, value any) string {
 	return notFilled
 }
 
-const notFilled = "（没有填）"
+const notFilled = "（未填写）"
 
 // CorrectionNotice returns the notice that corrects the notice, for the same readers. The recorder adds
 // its ListDifferences.
@@ -156,7 +156,7 @@ func ListDifferences(before, after string) (body blocks.Body) {
 	}
 	for i := range was {
 		if was[i] != is[i] {
-			body = blocks.Join(body, blocks.Pair("原为", cmp.Or(was[i], "（没有这一项）")),
+			body = blocks.Join(body, blocks.Pair("原为", cmp.Or(was[i], "（无此项）")),
 				blocks.Pair("现为", cmp.Or(is[i], "（删去）")))
 		}
 	}

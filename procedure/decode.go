@@ -20,13 +20,13 @@ func Decode[T any](raw []byte) (T, error) {
 
 	if err := d.Decode(&form); err != nil {
 		if _, ok := errors.AsType[*calendar.Error](err); ok {
-			return form, Errorf(Invalid, "form.date", "日期不存在或格式不对，请写成 2026-10-26 的样子")
+			return form, Errorf(Invalid, "form.date", "日期不存在或格式有误，格式如 2026-10-26")
 		}
 		return form, errMalformed
 	}
 
 	if _, err := d.Token(); err != io.EOF {
-		return form, Errorf(Invalid, "form.malformed", "表格格式不对：结尾有多余内容")
+		return form, Errorf(Invalid, "form.malformed", "表格格式有误：结尾有多余内容")
 	}
 	var tree any
 	if err := json.Unmarshal(raw, &tree); err != nil || !hasExactNames(tree, reflect.TypeFor[T]()) {
@@ -36,7 +36,7 @@ func Decode[T any](raw []byte) (T, error) {
 	return form, nil
 }
 
-var errMalformed = Errorf(Invalid, "form.malformed", "表格格式不对：有不认识的栏目，或内容类型不符")
+var errMalformed = Errorf(Invalid, "form.malformed", "表格格式有误：含有无法识别的字段，或内容类型不符")
 
 // hasExactNames reports whether every key in v is spelt with the letter case that type t declares. encoding/json
 // accepts Title for title.

@@ -39,13 +39,13 @@ func (c Counted) Text() string {
 		return text + "，收回多于发出，投票无效"
 	case rules.ElectionTooFew:
 		if c.Recall {
-			return text + "，参加投票的人数没有达到规定，罢免没有通过"
+			return text + "，参加投票的人数未达到规定，罢免未通过"
 		}
 		if c.Sitting > 0 {
 			return text +
-				fmt.Sprintf("，参加投票的人数没有达到规定，这次另行选举不成立；已有的 %d 名成员不受影响", c.Sitting)
+				fmt.Sprintf("，参加投票的人数未达到规定，本次另行选举不成立；已有的 %d 名成员不受影响", c.Sitting)
 		}
-		return text + "，参加投票的人数没有达到规定，选举不成立"
+		return text + "，参加投票的人数未达到规定，选举不成立"
 	}
 
 	if c.Recall {

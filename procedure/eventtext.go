@@ -33,9 +33,9 @@ func PauseGrounds() []string { return []string{"review", "inspection", "hearing"
 
 var rungTexts = map[Rung]string{
 	RungEarly:  "提醒办理人：即将到期",
-	RungYellow: "亮黄牌：临近到期，还没有办理",
+	RungYellow: "亮黄牌：临近到期，尚未办理",
 	RungDue:    "提醒办理人：今天到期",
-	RungRed:    "亮红牌：已过期限，还没有办理",
+	RungRed:    "亮红牌：已过期限，尚未办理",
 }
 
 var actionTitles = map[Action]string{
@@ -152,7 +152,7 @@ var describers = map[EventType]describer{
 	CaseMigrated: newDescriber("phase", describeMigration),
 	CaseJoined:   newDescriber("phase", describeJoin),
 	CaseComplained: newDescriber("complain", func(e Event, _ Complained) string {
-		return actorPrefix(e) + "反映这项工作被加码。"
+		return actorPrefix(e) + "反映该项工作被加码。"
 	}),
 	NoticePlaced: newDescriber("notice", func(e Event, _ Placed) string {
 		return actorPrefix(e) + "登记公告的发布情况。"
@@ -166,7 +166,7 @@ var describers = map[EventType]describer{
 	StageEntered: newDescriber("stage", func(_ Event, p Entered) string {
 		text := "进入「" + p.Title + "」" + RoundNote(p.Stage, p.Round)
 		if p.Why != "" {
-			text += "，因为" + p.Why
+			text += "，原因：" + p.Why
 		}
 		return text + "。"
 	}),
@@ -253,7 +253,7 @@ var describers = map[EventType]describer{
 			text += "：" + cmp.Or(p.ToldTitle(e), "上级即办理人本人，未发送")
 		}
 		if p.Late != nil {
-			text += "。超期时在 " + p.Late.Title() + " 手上"
+			text += "。超期时由 " + p.Late.Title() + " 承办"
 		}
 		return text + "。"
 	}),
@@ -262,7 +262,7 @@ var describers = map[EventType]describer{
 	}),
 	TaskMoved: newDescriber("move", describeTaskMove),
 	TaskBlocked: newDescriber("pause", func(_ Event, p Tasked) string {
-		return cmp.Or(p.Text, "等加签或受委派人先办。")
+		return cmp.Or(p.Text, "待加签人或受委派人先行办理。")
 	}),
 	TaskUnblocked: newDescriber("resume", func(_ Event, p Tasked) string { return cmp.Or(p.Text, "可以继续办理。") }),
 	TaskRedated: newDescriber("clock", func(e Event, p Redated) string {
@@ -276,9 +276,9 @@ var describers = map[EventType]describer{
 			p.Words()
 		switch p.Mode {
 		case Rerun:
-			text += "（重走）"
+			text += "（逐级重审）"
 		case Straight:
-			text += "（直达）"
+			text += "（直达本环节）"
 		}
 		if p.Amends != nil && !p.Amends.Filled {
 			text += fmt.Sprintf("，申请表已更正（第 %d 版）", p.Amends.Version)
@@ -290,7 +290,7 @@ var describers = map[EventType]describer{
 		return text + "。"
 	}),
 	TaskReopened: newDescriber("undo", func(e Event, p Tasked) string {
-		return cmp.Or(p.Text, actorPrefix(e)+"撤回了自己的决定。")
+		return cmp.Or(p.Text, actorPrefix(e)+"撤回本人的决定。")
 	}),
 	TaskClosed: newDescriber("end", func(e Event, p Dropped) string {
 		if e.Actor.User != "" {
@@ -315,7 +315,7 @@ var describers = map[EventType]describer{
 			text += "，公示至 " + formatDay(last.Start(), e.At)
 		}
 		if len(p.Missing) > 0 {
-			text += "。公告不完整：没有「" + strings.Join(p.Missing, "」「") + "」，有关语句没有刊出，请核实后另行公告"
+			text += "。公告不完整：缺少「" + strings.Join(p.Missing, "」「") + "」，有关语句未刊出，请核实后另行公告"
 		}
 		return text + "。"
 	}),
@@ -353,9 +353,9 @@ func describeTaskMove(e Event, p Moved) string {
 	case p.Recused != nil:
 		text = p.Recused.Text() + "，改交 " + p.Holder.Title()
 	case p.EmptyOffice != "":
-		text = p.EmptyOffice.Title() + "现在没有人，改交 " + p.Holder.Post()
+		text = p.EmptyOffice.Title() + "当前无人在岗，改交 " + p.Holder.Post()
 	case p.How == ActReseat:
-		text = p.Holder.Post() + "有人到岗，待办送达"
+		text = p.Holder.Post() + "已有人员到岗，待办送达"
 	case p.How == ActAnswer:
 		text = actorPrefix(e) + "已协办，交回 " + p.Holder.Title()
 	case p.How == ActTransfer && e.Actor.Role == Operator:

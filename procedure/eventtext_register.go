@@ -6,7 +6,7 @@ import "encoding/json"
 // column in e.Fields. If that column was not filled in, the sentence says that no row was written.
 func describeRegisterEntry(e Event, p Registered) string {
 	if p.Withdrawn {
-		return "撤回此前记入台账「" + p.Register + "」的一笔：按更正后的内容不应记入。"
+		return "撤回此前记入台账「" + p.Register + "」的一条记录：按更正后的内容不应记入。"
 	}
 
 	text := "记入台账「" + p.Register + "」"
@@ -15,7 +15,7 @@ func describeRegisterEntry(e Event, p Registered) string {
 		first := p.Columns[0]
 		value, filled := values[first.Field]
 		if !filled {
-			return "没有" + text + "：没有填写「" + first.Title + "」。"
+			return "未" + text + "：未填写「" + first.Title + "」。"
 		}
 		var name string
 		if first.Type != FieldUnit && json.Unmarshal(value, &name) == nil { // the code of a unit says nothing to people

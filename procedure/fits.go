@@ -13,10 +13,10 @@ func (d Snapshot) CheckArguments(c Command) *Error {
 	switch c.Action {
 	case ActAnswer:
 		if c.Amended != nil && c.Correction == nil && !t.EditsForm {
-			return Errorf(Invalid, "form.unexpected", "只有申请单位在补正时才能更改申请表。")
+			return Errorf(Invalid, "form.unexpected", "仅申请单位可在补正时更改申请表。")
 		}
 		if c.Amended != nil && 0 < c.Amended.Base && c.Amended.Base < d.Amended {
-			return Errorf(Conflict, "form.stale", "表格刚刚由别的环节更改过，请核对后再提交一次。")
+			return Errorf(Conflict, "form.stale", "表格已由其他环节更改，请核对后重新提交。")
 		}
 		if t.Owner == nil && t.Parent == "" { // the answer of a helper or an added signer has no target
 			return t.checkAnswerArguments(c)
@@ -58,7 +58,7 @@ func (d Snapshot) CheckArguments(c Command) *Error {
 }
 
 func errNoTarget() *Error {
-	return Errorf(Invalid, "target.choice", "请选择一个岗位，或一位人员。")
+	return Errorf(Invalid, "target.choice", "请选择岗位或人员。")
 }
 
 func (t TaskSnapshot) checkAnswerArguments(c Command) *Error {
@@ -80,7 +80,7 @@ func (t TaskSnapshot) checkReturnArguments(c Command) *Error {
 	case !slices.Contains(t.Back, c.ReturnTo):
 		return Errorf(Invalid, "return.stage", "请选择要退回的环节。")
 	case c.Mode != Rerun && c.Mode != Straight:
-		return Errorf(Invalid, "return.mode", "请选择退回后「重走」还是「直达」。")
+		return Errorf(Invalid, "return.mode", "请选择退回后的流转方式：「逐级重审」或「直达本环节」。")
 	}
 	return nil
 }
@@ -92,7 +92,7 @@ func (t TaskSnapshot) checkTarget(c Command) *Error {
 	case h == nil || h.Unit == "" || (h.User == "" && h.Role == ""):
 		return errNoTarget()
 	case *h == t.Holder || (h.User != "" && h.User == c.Actor.User):
-		return Errorf(Invalid, "target.self", "不能交给自己。")
+		return Errorf(Invalid, "target.self", "接收人不得为本人。")
 	}
 	return nil
 }

@@ -86,7 +86,7 @@ type Supposed struct {
 
 // SupposeAdopted returns the assumption that a meeting has its quorum and agrees: see rules.Meeting.
 func SupposeAdopted() Supposed {
-	return Supposed{Facts: map[string]any{"eligible": 1, "present": 1, "yes": 1}, Text: "会议人数够，表决通过"}
+	return Supposed{Facts: map[string]any{"eligible": 1, "present": 1, "yes": 1}, Text: "到会人数符合规定，表决通过"}
 }
 
 // DiaryLine is one line of the transcript of a dry run (预演).

@@ -131,7 +131,7 @@ func (s Stage) AsConfirmationOfDay() Stage {
 			Label:  "情况属实",
 			Said:   "日期属实",
 			Effect: Forward,
-			After:  "这一步按实际办理的日期登记，办件接着办理",
+			After:  "本环节按实际办理日期登记，办件继续办理",
 		},
 		{
 			Answer:  Object,
@@ -139,7 +139,7 @@ func (s Stage) AsConfirmationOfDay() Stage {
 			Said:    "不予确认",
 			Effect:  Stop,
 			Opinion: true,
-			After:   "这一步不登记，待办仍由原办理人办理",
+			After:   "本环节不予登记，待办仍由原办理人办理",
 		},
 	}
 	return s

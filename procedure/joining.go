@@ -41,7 +41,7 @@ func describeJoin(e Event, p Joined) string {
 	case p.Case != "" && p.Undone:
 		return p.Case + " 不再与本件一并办理。"
 	case p.Case != "":
-		return p.Case + " 并入本件，给居民的答复也会告知那一件的居民。"
+		return p.Case + " 并入本件，答复将同时告知该办件的反映人。"
 	case p.Why != "":
 		return p.Why + "，本件恢复单独办理。"
 	case p.Undone:

@@ -17,7 +17,7 @@ type TimeLeft struct {
 // FormatTimeLeft returns the text and colour of the time left or overdue, such as 还剩 3 个工作日 ("3 working days
 // left"). card is the task's warning level: CardYellow, CardRed or "".
 func FormatTimeLeft(l calendar.Left, card string) TimeLeft {
-	said := TimeLeft{Text: "还剩 " + formatPeriod(l.N, l.Unit), Tone: ToneNormal}
+	said := TimeLeft{Text: "剩余 " + formatPeriod(l.N, l.Unit), Tone: ToneNormal}
 	switch {
 	case l.Late && l.Overdue == 0:
 		said = TimeLeft{Text: "已超期", Tone: ToneRed, Late: true}

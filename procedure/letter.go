@@ -68,7 +68,7 @@ func (l IssuedLetter) Salutation() string {
 func describeLetter(_ Event, p IssuedLetter) string {
 	text := "出具《" + p.Title + "》"
 	if len(p.Private) > 0 {
-		text += "，其中有保密栏目，能看这些栏目的人才能打开"
+		text += "，其中含保密字段，仅有权查看的人员可打开"
 	}
 	return text + "。"
 }

@@ -22,7 +22,7 @@ type fieldLimits struct {
 
 func (l fieldLimits) checkLength(text string) error {
 	if n := utf8.RuneCountInString(strings.TrimSpace(text)); l.MaxLength > 0 && n > l.MaxLength {
-		return fmt.Errorf("最多 %d 字，现在有 %d 字", l.MaxLength, n)
+		return fmt.Errorf("最多 %d 字，当前为 %d 字", l.MaxLength, n)
 	}
 	return nil
 }
@@ -30,7 +30,7 @@ func (l fieldLimits) checkLength(text string) error {
 // checkItems refuses a list with too many items, or with a repeated item if the items must be unique.
 func (l fieldLimits) checkItems(items []any) error {
 	if l.MaxItems > 0 && len(items) > l.MaxItems {
-		return fmt.Errorf("最多 %d 项，现在有 %d 项", l.MaxItems, len(items))
+		return fmt.Errorf("最多 %d 项，当前为 %d 项", l.MaxItems, len(items))
 	}
 	if !l.UniqueItems {
 		return nil
@@ -40,7 +40,7 @@ func (l fieldLimits) checkItems(items []any) error {
 	for i, item := range items {
 		key, _ := json.Marshal(item) // it was decoded from JSON
 		if earlier, seen := first[string(key)]; seen && item != nil {
-			return fmt.Errorf("第 %d 项和第 %d 项重复了", i+1, earlier+1)
+			return fmt.Errorf("第 %d 项和第 %d 项重复", i+1, earlier+1)
 		}
 		first[string(key)] = i
 	}

@@ -93,7 +93,7 @@ func (d Snapshot) checkPost(c Command) *Error {
 	case len(posts) == 0 || (slices.Contains(posts, c.Actor.Role) && c.Actor.Role != ""):
 		return nil
 	case posts[0] == "":
-		return Errorf(Forbidden, "auth.forbidden", "「%s」没有「%s」这项操作。", d.Procedure.Name, c.Action.Title())
+		return Errorf(Forbidden, "auth.forbidden", "「%s」不支持「%s」操作。", d.Procedure.Name, c.Action.Title())
 	}
 	return NotInPost(c.Action, posts[0], c.Actor.Role)
 }
@@ -118,27 +118,27 @@ func (d Snapshot) checkCaseAction(c Command) *Error {
 		return d.checkPause()
 	case ActResume:
 		if !slices.ContainsFunc(d.Clocks, func(k ClockSnapshot) bool { return k.ByHand && !k.Stopped }) {
-			return Errorf(Conflict, "clock.running", "没有需要恢复的计时。因补正而暂停的，补正以后自动恢复。")
+			return Errorf(Conflict, "clock.running", "暂无需要恢复的计时。因补正而暂停的，补正后自动恢复。")
 		}
 	case ActObject:
 		return d.Objections.checkRaise(c)
 	case ActSeparate:
 		if !d.Joined {
-			return Errorf(Conflict, "join.none", "本件没有并入别的办件。")
+			return Errorf(Conflict, "join.none", "本件未并入其他办件。")
 		}
 	case ActContinue:
 		if d.Suspended == nil {
-			return Errorf(Conflict, "case.not_suspended", "办件没有挂起。")
+			return Errorf(Conflict, "case.not_suspended", "办件未挂起。")
 		}
 	case ActComplain:
 		switch {
 		case slices.Contains(d.Bearers, c.Actor.Unit):
 		case d.State != Executing:
 			return Errorf(Conflict, "complain.early",
-				"接收任务后才能反映加码。在这以前多出来的要求，请在「清单」里点「拒绝这项工作并出具回执」，准入办和督查都会收到。")
+				"接收任务后方可反映加码。对此前额外提出的要求，请在「清单」中点击「拒绝并出具回执」，准入办和督查均将收到回执。")
 		default:
 			return Errorf(Forbidden, "complain.not_concerned",
-				"您的社区没有接收这件事项，不能反映加码；没有接收的工作可以拒绝。")
+				"您的社区未接收该事项，无法反映加码；未接收的工作可以拒绝。")
 		}
 	default:
 		return errUnknownAction(c.Action)
@@ -153,7 +153,7 @@ func (d Snapshot) checkCaseAction(c Command) *Error {
 func (d Snapshot) checkWithdraw(by Actor) *Error {
 	i := d.Initiator
 	if i.IsSystem() && i.Name == SystemSchedule.Name {
-		return Errorf(Forbidden, "case.not_initiator", "按期自动发起的办件不能撤销；确实不用办的，请运行监控终止。")
+		return Errorf(Forbidden, "case.not_initiator", "按期自动发起的办件不能撤销；确无需办理的，请运行监控终止。")
 	}
 
 	person := i.User != "" && (by.User == i.User || by.For == i.User)
@@ -164,16 +164,16 @@ func (d Snapshot) checkWithdraw(by Actor) *Error {
 	post = post && !(d.Procedure.Confined && i.IsStaff()) // such a case is the person's own
 	switch {
 	case by.Role == Resident && d.State != Running:
-		return Errorf(Conflict, "case.sealed", "申请已经批准，不能在这里撤回，请联系办理单位。")
+		return Errorf(Conflict, "case.sealed", "申请已批准，无法在此撤回，请联系办理单位。")
 	case i.Role == Resident && by.Role != Resident:
-		return Errorf(Forbidden, "case.not_initiator", "居民提交的事不能撤销，要办到答复为止。")
+		return Errorf(Forbidden, "case.not_initiator", "居民提交的事项不得撤销，须办理至答复。")
 	case !person && !post && by.Role != Resident:
 		return NotInitiator(d.Applicant, i.FilesPersonally(d.Procedure.Confined))
 	case d.Withdrawn:
 		return Errorf(Conflict, "withdraw.repeated", "本件已撤销，不能重复撤销。经费结清后办件结束。")
 	case d.Sealed || d.Procedure.Bound:
 		return Errorf(Conflict, "case.sealed", "%s",
-			cmp.Or(d.Procedure.SealedWhy, "这件办件已不能撤销，只能由有权的机关终止。"))
+			cmp.Or(d.Procedure.SealedWhy, "本办件已无法撤销，只能由有权机关终止。"))
 	}
 
 	return nil
@@ -187,32 +187,32 @@ func (d Snapshot) checkPause() *Error {
 	case slices.ContainsFunc(d.Clocks, running):
 		return nil
 	case slices.ContainsFunc(d.Clocks, paused):
-		return Errorf(Conflict, "clock.paused", "已经暂停计时。")
+		return Errorf(Conflict, "clock.paused", "已暂停计时。")
 	}
-	return Errorf(Conflict, "clock.none", "没有正在计算的期限。")
+	return Errorf(Conflict, "clock.none", "暂无计时中的期限。")
 }
 
 // CheckUseful returns why an allowed action would be pointless, such as urging oneself, or nil. The workflow would
 // accept the action; its button shows the reason beforehand.
 func (d Snapshot) CheckUseful(c Command) *Error {
 	if c.Action == ActRepublish && !d.Displayed {
-		return Errorf(Conflict, "notice.none", "这件办件没有公示过的公告，不能补公示。")
+		return Errorf(Conflict, "notice.none", "本办件无已公示的公告，无法补公示。")
 	}
 
 	t := d.findTask(c.Task)
 	switch {
 	case t == nil:
 	case c.Action == ActUrge && t.Holder.IsHeldBy(c.Actor):
-		return Errorf(Conflict, "urge.self", "这件待办就在您手上，不必催办。")
+		return Errorf(Conflict, "urge.self", "本待办由您本人办理，无需催办。")
 	case c.Action == ActUrge && t.Holder.Role == Service:
-		return Errorf(Conflict, "urge.system", "「%s」是对接系统，收不到催办。请催办跟进这一步的岗位。",
+		return Errorf(Conflict, "urge.system", "「%s」为对接系统，无法接收催办。请催办本环节的跟进岗位。",
 			t.Holder.UserName)
 	case c.Action == ActUrge && t.Unmanned:
-		return Errorf(Conflict, "urge.unmanned", "岗位空缺，无人可催。请先补岗或改派。")
+		return Errorf(Conflict, "urge.unmanned", "岗位空缺，无法催办。请先补岗或改派。")
 	case c.Action == ActRead && !t.Holder.IsHeldBy(c.Actor): // the task is delegated, so the helper reads it
 		return NotHolder(t.Holder)
 	case c.Action == ActRead && t.Reader != "":
-		return Errorf(Conflict, "task.read", "%s已阅过。", t.Reader)
+		return Errorf(Conflict, "task.read", "%s已阅。", t.Reader)
 	}
 
 	return nil

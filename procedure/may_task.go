@@ -58,7 +58,7 @@ func (d Snapshot) checkTaskAction(c Command) *Error {
 		// the assessment would be outdated when the signer answers
 		if c.Action == ActAddAfter && t.Stage.Name == ConfirmationStage {
 			return Errorf(Conflict, "correction.add_after",
-				"更正按确认时的情况生效，不能后加签。要先听别人的意见，请用「前加签」。")
+				"更正按确认时的情况生效，不能后加签。如需先听取他人意见，请使用「前加签」。")
 		}
 	}
 
@@ -120,7 +120,7 @@ func (d Snapshot) checkAnswer(t TaskSnapshot, c Command) *Error {
 		return err
 	}
 	if !slices.ContainsFunc(t.Answers(), func(o Option) bool { return o.Answer == c.Answer }) {
-		return Errorf(Invalid, "answer.unknown", "这件待办没有这个选项。")
+		return Errorf(Invalid, "answer.unknown", "本待办无此选项。")
 	}
 	if t.Owner != nil || t.Parent != "" { // advice decides nothing
 		return nil
@@ -139,7 +139,7 @@ func (d Snapshot) checkAnswer(t TaskSnapshot, c Command) *Error {
 		}
 		if i := slices.IndexFunc(d.Tasks, same); i >= 0 {
 			return Errorf(Forbidden, "answer.same_person",
-				"会签须由不同的人办理，您已代表%s签过。请由这个岗位的其他人办理，或者转办给还没有签过的人。",
+				"会签须由不同人员办理，您已代表%s签署。请由该岗位的其他人员办理，或转办给尚未签署的人员。",
 				d.Tasks[i].Holder.UnitName)
 		}
 	}
@@ -163,7 +163,7 @@ func (t TaskSnapshot) isSignedBy(a Actor) bool {
 
 func (t TaskSnapshot) checkReturnPossible() *Error {
 	if len(t.Back) == 0 {
-		return Errorf(Conflict, "return.nowhere", "此前没有可以退回的环节。")
+		return Errorf(Conflict, "return.nowhere", "无可退回的前序环节。")
 	}
 	return nil
 }
@@ -179,9 +179,9 @@ func (t TaskSnapshot) checkUrge(now time.Time) *Error {
 	switch {
 	case t.Urged.IsZero():
 	case now.Sub(t.Urged) < urgeInterval:
-		return Errorf(Conflict, "urge.interval", "刚刚催办过，两次催办须间隔 %d 小时。", int(urgeInterval.Hours()))
+		return Errorf(Conflict, "urge.interval", "催办过于频繁，两次催办须间隔 %d 小时。", int(urgeInterval.Hours()))
 	case calendar.DateOf(t.Urged) == calendar.DateOf(now) && t.Nudges >= urgeDaily:
-		return Errorf(Conflict, "urge.daily", "今天已催办 %d 次，请明天再催或上报上级。", urgeDaily)
+		return Errorf(Conflict, "urge.daily", "今日已催办 %d 次，请次日再催办或上报上级。", urgeDaily)
 	}
 	return nil
 }
@@ -195,9 +195,9 @@ func (d Snapshot) checkOperatorAction(t TaskSnapshot, c Command) *Error {
 	case ActEscalate:
 		switch {
 		case t.Alone && c.Target == nil: // the server names one in every command that it sends
-			return Errorf(Conflict, "escalate.none", "这个环节没有可以上报的上级。")
+			return Errorf(Conflict, "escalate.none", "本环节无可上报的上级。")
 		case !t.Told.IsZero() && calendar.DateOf(t.Told) == calendar.DateOf(d.Now):
-			return Errorf(Conflict, "escalate.told", "今天已经上报过，请明天再报。")
+			return Errorf(Conflict, "escalate.told", "今日已上报，请次日再上报。")
 		}
 		return nil
 	}
@@ -205,11 +205,11 @@ func (d Snapshot) checkOperatorAction(t TaskSnapshot, c Command) *Error {
 	// whether the law allows it. A fixed day and a paused clock cannot be extended.
 	switch k := t.Clock; {
 	case k == nil || k.Fixed:
-		return Errorf(Conflict, "extend.none", "这件待办没有可以延长的期限。")
+		return Errorf(Conflict, "extend.none", "本待办无可延长的期限。")
 	case k.Stands:
-		return Errorf(Conflict, "extend.paused", "已暂停计时，恢复后才能延期。")
+		return Errorf(Conflict, "extend.paused", "已暂停计时，恢复后方可延期。")
 	case k.Extended:
-		return Errorf(Conflict, "extend.once", "「%s」已延长过一次，不能再延。", k.Title)
+		return Errorf(Conflict, "extend.once", "「%s」已延长一次，不得再次延长。", k.Title)
 	}
 	return nil
 }
@@ -242,7 +242,7 @@ func (d Snapshot) checkTakeBack(t TaskSnapshot, by Actor) *Error {
 	case !t.Done:
 		return Errorf(Conflict, "task.not_answered", "尚未作出决定，无须撤回。")
 	case !given:
-		return Errorf(Forbidden, "take_back.other", "这是%s作出的决定，只能由本人撤回。", t.Name)
+		return Errorf(Forbidden, "take_back.other", "该决定由%s作出，仅其本人可撤回。", t.Name)
 	case t.Parent != "":
 		return Errorf(Conflict, "take_back.added", "加签意见不能撤回。")
 	case t.Stage.Binding:
@@ -273,16 +273,16 @@ func (d Snapshot) checkTakeBack(t TaskSnapshot, by Actor) *Error {
 	switch {
 	case !t.Stage.CanTakeBack:
 		return Errorf(Conflict, "take_back.binding",
-			"「%s」已经结束，答复已经生效，不能撤回。要重办的，请现在的办理人退回，或者联系运行监控。", t.Stage.Title)
+			"「%s」已结束，答复已生效，无法撤回。如需重办，请当前办理人退回，或联系运行监控。", t.Stage.Title)
 	case d.Passed(t):
-		return Errorf(Conflict, "take_back.late", "办件已经走到后面的环节，不能撤回。")
+		return Errorf(Conflict, "take_back.late", "办件已流转至后续环节，无法撤回。")
 	}
 
 	return nil
 }
 
 func errLaterHolderActed(o TaskSnapshot) *Error {
-	return Errorf(Conflict, "take_back.late", "后面的%s已经办理，不能撤回。", o.Name)
+	return Errorf(Conflict, "take_back.late", "后续办理人%s已办理，无法撤回。", o.Name)
 }
 
 // MayRead checks a command c on a copy (抄送) whose recipient is to. It refuses c unless it is that recipient's
@@ -292,9 +292,9 @@ func (d Snapshot) MayRead(to Holder, c Command) *Error {
 	case !d.State.Open():
 		return CaseOver()
 	case c.Action != ActRead:
-		return Errorf(Invalid, "action.unknown", "抄送件只能已阅。")
+		return Errorf(Invalid, "action.unknown", "抄送件仅可标为已阅。")
 	case !to.IsHeldBy(c.Actor):
-		return Errorf(Forbidden, "copy.holder", "这份抄送给%s。", to.Title())
+		return Errorf(Forbidden, "copy.holder", "该抄送的接收人为%s。", to.Title())
 	}
 	return nil
 }

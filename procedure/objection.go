@@ -59,12 +59,12 @@ type Objections struct {
 // ObjectionsClosed returns the refusal for an objection after the display has ended. It says what to do instead.
 func ObjectionsClosed() *Error {
 	return Errorf(Conflict, "objection.closed",
-		"公示已经结束，这里不再收异议。还有情况要反映，请直接找发布公示的单位或者街道，也可以拨 12345。")
+		"公示已结束，不再接收异议。如仍需反映情况，请联系公示单位或街道，也可拨打 12345。")
 }
 
 // ObjectionsUnanswered returns the refusal to leave a stage while n objections await their reply.
 func ObjectionsUnanswered(n int) *Error {
-	return Errorf(Conflict, "objection.unanswered", "还有 %d 条异议没有答复。请先在办件的「异议」里逐条答复。", n)
+	return Errorf(Conflict, "objection.unanswered", "尚有 %d 条异议未答复。请先在办件的「异议」中逐条答复。", n)
 }
 
 // awaitsReplies reports whether an answer must wait until all objections have their replies. An amendment need not wait
@@ -83,10 +83,10 @@ func (o Objections) checkRaise(c Command) *Error {
 		return ObjectionsClosed()
 	case o.Raised >= MaxObjections:
 		return Errorf(Conflict, "objection.many",
-			"这件事已经收到 %d 条异议，不能再登记。请写成书面材料，交给发布公示的单位。", o.Raised)
+			"本办件已收到 %d 条异议，无法继续登记。请向公示单位提交书面材料。", o.Raised)
 	case o.Raised >= MaxObjectionsOnline && c.Actor.Role == Resident:
 		return Errorf(Conflict, "objection.many",
-			"网上收到的异议太多了。请在公示期内到社区或者街道当面提出，由工作人员登记。")
+			"网上异议数量已达上限。请在公示期内到社区或街道当面提出，由工作人员登记。")
 	}
 	return nil
 }
@@ -95,14 +95,14 @@ func (o Objections) checkRaise(c Command) *Error {
 func (o Objections) checkReply(c Command) *Error {
 	if len(c.Objections) == 0 ||
 		slices.ContainsFunc(c.Objections, func(no int) bool { return !slices.Contains(o.Unanswered, no) }) {
-		return Errorf(Conflict, "objection.answered", "所选的异议已经答复过，或者不存在。请刷新再看。")
+		return Errorf(Conflict, "objection.answered", "所选异议已答复或不存在，请刷新后查看。")
 	}
 	return nil
 }
 
 func describeObjection(e Event, p Objected) string {
 	if e.Actor.Role == Resident {
-		return fmt.Sprintf("有人在网上对公示提出异议（第 %d 条）。", p.No)
+		return fmt.Sprintf("收到网上提出的公示异议（第 %d 条）。", p.No)
 	}
 	return fmt.Sprintf("%s登记了对公示的异议（第 %d 条）。", actorPrefix(e), p.No)
 }

@@ -24,9 +24,9 @@ func (o *Overdue) remark() string {
 	case o == nil:
 		return ""
 	case o.By == nil:
-		return "。本环节此前已超期，不计在接手人名下"
+		return "。本环节此前已超期，不计为接办人超期"
 	}
-	return "。本环节已在 " + o.By.Title() + " 手上超期，不计在接手人名下"
+	return "。本环节已在 " + o.By.Title() + " 承办期间超期，不计为接办人超期"
 }
 
 // Delay is an Overdue in the form that Situation.Say needs.
@@ -42,9 +42,9 @@ func (d *Delay) describe(w sentenceBuilder) sentenceBuilder {
 		w = w.addPlain(" " + formatPeriod(d.Left.Overdue, d.Left.Unit))
 	}
 	if d.By == nil {
-		return w.addPlain("，超期发生在接手以前")
+		return w.addPlain("，超期发生在接办前")
 	}
-	return w.addPlain("，超期时在 ").addStrong(d.By.Title()).addPlain(" 手上")
+	return w.addPlain("，超期时由 ").addStrong(d.By.Title()).addPlain(" 承办")
 }
 
 // describeUnmanned appends to a status sentence why no user can act on the task, and who can fix that.
@@ -54,18 +54,18 @@ func (p Pending) describeUnmanned(w sentenceBuilder) sentenceBuilder {
 	switch {
 	case p.Recused:
 		return w.addStrong(p.Holder.Post()).addPlain(
-			" 应当回避，上级也没有人能接办，请系统管理员为这个岗位另任一人，或由运行监控改派",
+			" 应当回避，上级也无人可接办，请系统管理员为该岗位另行任命，或由运行监控改派",
 		)
 	case p.Holder.IsMissing():
-		return w.addPlain("还没有任何单位设有").addStrong(role).
+		return w.addPlain("尚无单位设有").addStrong(role).
 			addPlain("岗位，请系统管理员任命，任命后待办自动送达每个任职的单位")
 	case p.Holder.Role == Service:
-		return w.addStrong(p.Holder.Title()).addPlain(" 已停用或者没有答复的权限，请跟进的岗位代为登记")
+		return w.addStrong(p.Holder.Title()).addPlain(" 已停用或无答复权限，请跟进岗位代为登记")
 	case p.Holder.User != "" && p.Disabled:
 		return w.addStrong(p.Holder.Title()).addPlain(" 的账号已停用，请系统管理员办理交接，或由运行监控改派")
 	case p.Holder.User != "":
 		return w.addStrong(p.Holder.Title()).addPlain(
-			" 已不在原岗位，请运行监控改派；他已没有任何岗位的，也可由系统管理员办理交接",
+			" 已不在原岗位，请运行监控改派；该人员已无任何岗位的，也可由系统管理员办理交接",
 		)
 	case p.Disabled:
 		return w.addStrong(p.Holder.Title()).addPlain(

@@ -140,14 +140,14 @@ func (r Recusal) Reason(who Person, postUnit string) string {
 // from Recusal.Reason.
 func MustRecuse(subject, why, stage string) *Error {
 	return Errorf(Forbidden, "task.recused",
-		"%s%s，应当回避，不能办理「%s」。请由这个岗位的其他人办理；没有其他人的，待办自动改交上一级。",
+		"%s%s，应当回避，不得办理「%s」。请由该岗位的其他人员办理；无其他人员的，待办自动改交上一级。",
 		subject, why, stage)
 }
 
 // TargetRecused returns the refusal to assign a task to a party.
 func TargetRecused(h Holder, why, stage string) *Error {
 	return Errorf(Invalid, "target.recused",
-		"%s%s，应当回避，不能办理「%s」。请另选一位与本件无关的人；需要听取对方说明的，可以把说明作为附件上传。",
+		"%s%s，应当回避，不得办理「%s」。请另选与本件无关的人员；需要听取对方说明的，可将说明作为附件上传。",
 		h.Post(), why, stage)
 }
 

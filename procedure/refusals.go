@@ -8,26 +8,26 @@ import "cmp"
 // answer; listener is the actor who is refused, possibly the same user in another window.
 func AnsweredBefore(user, name, label string, listener Actor) *Error {
 	if user != "" && user == listener.User {
-		return Errorf(Conflict, "task.closed", "您已办理这件待办：「%s」。", label)
+		return Errorf(Conflict, "task.closed", "您已办理本待办：「%s」。", label)
 	}
-	return Errorf(Conflict, "task.closed", "两位同事同时处理了这件待办，%s已先一步「%s」。",
+	return Errorf(Conflict, "task.closed", "本待办被同时处理，%s已先行「%s」。",
 		cmp.Or(name, "同事"), label)
 }
 
 // TaskClosedUnanswered is the refusal for a task that was closed without an answer.
 func TaskClosedUnanswered(why string) *Error {
-	return Errorf(Conflict, "task.closed", "这件待办已关闭：%s。", why)
+	return Errorf(Conflict, "task.closed", "本待办已关闭：%s。", why)
 }
 
 // CaseOver is the refusal for a case that has ended.
 func CaseOver() *Error {
-	return Errorf(Conflict, "case.closed", "办件已结束，不能再操作。")
+	return Errorf(Conflict, "case.closed", "办件已结束，无法继续操作。")
 }
 
 // CaseIsSuspended is the refusal for a suspended case. by names who suspended it; if by is empty, the message
 // names an operator.
 func CaseIsSuspended(by string) *Error {
-	return Errorf(Conflict, "case.suspended", "办件已由%s挂起，解除后才能办理。", cmp.Or(by, Operator.Title()+"人员"))
+	return Errorf(Conflict, "case.suspended", "办件已由%s挂起，解除后方可办理。", cmp.Or(by, Operator.Title()+"人员"))
 }
 
 // NotHolder is the refusal for somebody who does not hold the task. It names the holder.
@@ -36,12 +36,12 @@ func NotHolder(h Holder) *Error {
 	if h.RoleName != "" {
 		who += "的" + h.RoleName
 	}
-	return Errorf(Forbidden, "task.not_holder", "这件待办由%s办理，您不是办理人。", who)
+	return Errorf(Forbidden, "task.not_holder", "本待办由%s办理，您不是办理人。", who)
 }
 
 // TaskWaits is the refusal for a task that waits for an extra signer or a helper.
 func TaskWaits() *Error {
-	return Errorf(Conflict, "task.blocked", "要等加签人或受委派人办完，才能办理。")
+	return Errorf(Conflict, "task.blocked", "加签人或受委派人办理完成后，方可办理。")
 }
 
 // NotInPost is the refusal for an action that requires the role needs, from a user who acts in the role has.
@@ -68,13 +68,13 @@ func NotInitiator(unit string, isPersonal bool) *Error {
 }
 
 // NoSigner is the refusal to remove an extra signer when none is left.
-func NoSigner() *Error { return Errorf(Conflict, "signer.none", "没有尚未签署的加签人。") }
+func NoSigner() *Error { return Errorf(Conflict, "signer.none", "暂无未签署的加签人。") }
 
 // NoTask is the refusal for a task that does not exist or that the caller may not see.
 func NoTask() *Error {
-	return Errorf(NotFound, "task.not_found", "没有这项待办，或您无权查看。")
+	return Errorf(NotFound, "task.not_found", "未找到该待办，或您无权查看。")
 }
 
 func errUnknownAction(a Action) *Error {
-	return Errorf(Invalid, "action.unknown", "没有这个操作：%s。", a)
+	return Errorf(Invalid, "action.unknown", "不支持该操作：%s。", a)
 }

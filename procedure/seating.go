@@ -60,11 +60,11 @@ func Unmanned(task string, h Holder, recused *Recused) Tasked {
 	p := Tasked{Task: task, Recused: recused != nil}
 	switch {
 	case recused != nil:
-		p.Text = recused.Text() + "，上级也没有人能接办"
+		p.Text = recused.Text() + "，上级也无人可接办"
 	case h.IsMissing():
-		p.Text = fmt.Sprintf("没有任何单位设有%s岗位", h.Role.Title())
+		p.Text = fmt.Sprintf("尚无单位设有%s岗位", h.Role.Title())
 	case h.User != "":
-		p.Text = h.Title() + "的账号已停用或已没有岗位"
+		p.Text = h.Title() + "的账号已停用或已无岗位"
 	default:
 		p.Text = fmt.Sprintf("%s的%s岗位空缺或账号停用", h.UnitName, h.RoleName)
 	}

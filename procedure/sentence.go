@@ -69,7 +69,7 @@ type Suspension struct {
 
 func (s *Suspension) describe(now time.Time) Sentence {
 	w := sentenceBuilder{}.addPlain("已挂起：").addStrong(s.By).
-		addPlain(" 自" + formatDay(s.Since, now) + "起暂停办理，解除以后才能办理")
+		addPlain(" 自" + formatDay(s.Since, now) + "起暂停办理，解除后方可办理")
 	if s.Why != "" {
 		w = w.addPlain("。理由：" + strings.TrimSuffix(s.Why, "。"))
 	}
@@ -128,7 +128,7 @@ func (s Situation) Say() Sentence {
 	case len(s.Open) > 0:
 		return s.describeOpenTasks()
 	case len(s.Waits) > 0:
-		return sentenceBuilder{}.addPlain("现在等 ").addWait(s.Waits[0], s.Now).addPlain("。").build(ToneNormal)
+		return sentenceBuilder{}.addPlain("当前等待 ").addWait(s.Waits[0], s.Now).addPlain("。").build(ToneNormal)
 	}
 	return sentenceBuilder{}.addPlain("正在流转，暂无待办。").build(ToneNormal)
 }
@@ -137,7 +137,7 @@ func (s Situation) Say() Sentence {
 func (p Pending) Say(now time.Time) Sentence {
 	if p.Optional && p.Suspended == nil {
 		return sentenceBuilder{}.addStrong(p.Holder.Title()).
-			addPlain(" 需要时可以办理「" + p.Title + "」，不办不影响办件。").build(ToneNormal)
+			addPlain(" 可按需办理「" + p.Title + "」，未办理不影响办件流转。").build(ToneNormal)
 	}
 	said := Situation{Now: now, State: Running, Open: []Pending{p}, Pause: p.Pause, Suspended: p.Suspended}.Say()
 	if said.Tone == ToneRed && !p.Unmanned && !p.isLate() { // the stage is late, but not this holder
@@ -207,22 +207,22 @@ func (s Situation) describePause() Sentence {
 	switch {
 	case p.Who != "" && slices.ContainsFunc(PauseGrounds(), func(g string) bool { return GroundTitle(g) == p.For }):
 		// Here p.Who is the person who paused the clock, not the awaited party.
-		w = w.addPlain("等" + p.For + "的结果，由 ").addStrong(p.Who).addPlain(" 登记")
+		w = w.addPlain("等待" + p.For + "的结果，由 ").addStrong(p.Who).addPlain(" 登记")
 	case p.Who != "" && p.For != "":
-		w = w.addPlain("等 ").addStrong(p.Who).addPlain(" " + p.For)
+		w = w.addPlain("等待 ").addStrong(p.Who).addPlain(" " + p.For)
 		i := slices.IndexFunc(s.Open, func(o Pending) bool { return o.Holder.Title() == p.Who && !o.Expected.IsZero() })
 		if i >= 0 {
 			w = w.addExpectedDay(s.Open[i].Expected, now)
 		}
 	case p.Who != "":
-		w = w.addPlain("等 ").addStrong(p.Who)
+		w = w.addPlain("等待 ").addStrong(p.Who)
 	default:
 		w = w.addPlain(p.For)
 	}
 
 	w = w.addPlain("，自" + formatDay(p.Since, now) + "起不计入期限")
 	if p.Left.N > 0 {
-		w = w.addPlain("，恢复后还剩 " + formatPeriod(p.Left.N, p.Left.Unit))
+		w = w.addPlain("，恢复后剩余 " + formatPeriod(p.Left.N, p.Left.Unit))
 	}
 	return w.addPlain("。" + citeBasis(Basis{Text: p.Basis})).build(TonePaused)
 }
@@ -268,9 +268,9 @@ func (s Situation) describeOpenTasks() Sentence {
 		w, tone = s.describeLate(first, same), ToneRed
 	default:
 		if first.Card == CardYellow {
-			w, tone = w.addPlain("已黄牌："), ToneYellow
+			w, tone = w.addPlain("已亮黄牌："), ToneYellow
 		}
-		w = s.describeDue(w.addPlain("现在等 "), first, same)
+		w = s.describeDue(w.addPlain("当前等待 "), first, same)
 	}
 
 	if d := first.Delay; d != nil && !(first.isLate() && d.By != nil && *d.By == first.Holder) {
@@ -278,7 +278,7 @@ func (s Situation) describeOpenTasks() Sentence {
 	}
 	w = w.addPlain(describeOtherTasks(first, rest))
 	if i := slices.IndexFunc(s.Waits, Waiting.namesParty); i >= 0 {
-		w = w.addPlain("；同时等 ").addWait(s.Waits[i], s.Now)
+		w = w.addPlain("；同时等待 ").addWait(s.Waits[i], s.Now)
 	}
 
 	return w.addPlain("。").build(tone)
@@ -297,7 +297,7 @@ func describeOtherTasks(first Pending, rest []Pending) string {
 	case n == 0:
 		return ""
 	case n > 1 && n == len(units):
-		return fmt.Sprintf("；「%s」还在等 %d 家", rest[0].Title, n)
+		return fmt.Sprintf("；「%s」尚有 %d 家未办理", rest[0].Title, n)
 	}
 	return fmt.Sprintf("；另有 %d 项待办", len(rest))
 }
@@ -307,9 +307,9 @@ func describeOtherTasks(first Pending, rest []Pending) string {
 func (s Situation) describeLate(first Pending, all []Pending) sentenceBuilder {
 	w := sentenceBuilder{}.addPlain("已超期：")
 	if first.Card == CardRed {
-		w = sentenceBuilder{}.addPlain("已红牌：")
+		w = sentenceBuilder{}.addPlain("已亮红牌：")
 	}
-	w = w.addHolders(all).addPlain(" 还没有办理「" + first.Title + "」")
+	w = w.addHolders(all).addPlain(" 尚未办理「" + first.Title + "」")
 	if l := first.Left; l != nil && l.Overdue > 0 {
 		w = w.addPlain("，超期 " + formatPeriod(l.Overdue, l.Unit))
 	}
@@ -333,7 +333,7 @@ func (s Situation) describeDue(w sentenceBuilder, first Pending, all []Pending) 
 	duty, _, _ := strings.Cut(first.Does, "；") // what follows is advice to the holder
 	w = w.addHolders(all).addPlain(" " + duty)
 	if first.Blocked {
-		return w.addPlain("，须等加签或者受委派的人先办")
+		return w.addPlain("，须待加签人或受委派人先行办理")
 	}
 	if first.Due == nil || first.Left == nil {
 		return w.addExpectedDay(first.Expected, s.Now)
@@ -354,7 +354,7 @@ func (s Situation) describeDue(w sentenceBuilder, first Pending, all []Pending) 
 		w = w.addPlain("暂定 ")
 	}
 
-	return w.addStrong(day).addPlain(" 前，还剩 ").addStrong(formatPeriod(first.Left.N, first.Left.Unit))
+	return w.addStrong(day).addPlain(" 前，剩余 ").addStrong(formatPeriod(first.Left.N, first.Left.Unit))
 }
 
 // namesParty reports whether the wait is for somebody, and not for time alone.
@@ -387,7 +387,7 @@ func (w sentenceBuilder) addWait(x Waiting, now time.Time) sentenceBuilder {
 		w = w.addPlain("，至 ").addStrong(last.Seen(now))
 	}
 	if days := calendar.DateOf(now).DaysUntil(last); days > 0 {
-		w = w.addPlain("，还剩 ").addStrong(formatPeriod(days, calendar.Day))
+		w = w.addPlain("，剩余 ").addStrong(formatPeriod(days, calendar.Day))
 	}
 
 	return w
@@ -428,9 +428,9 @@ func (w sentenceBuilder) addDueDay(p Pending, now time.Time) sentenceBuilder {
 	case p.Due == nil:
 		return w
 	case !now.Before(*p.Due):
-		return w.addPlain("。已经超期")
+		return w.addPlain("。已超期")
 	}
-	return w.addPlain("。期限是 ").addStrong(formatDay(p.Due.Add(-time.Nanosecond), now))
+	return w.addPlain("。期限为 ").addStrong(formatDay(p.Due.Add(-time.Nanosecond), now))
 }
 
 // addExpectedDay appends the day by which a task without a deadline is or was expected, or 未设期限 if day is zero.

@@ -55,14 +55,14 @@ func (a Arrear) IsOfSamePayment(o Arrear) bool {
 func (a Arrear) Describe() string {
 	payment := WithoutWeekdays(a.Day.Long()) + "发放的"
 	if a.Payment == 0 {
-		payment = WithoutWeekdays(a.Day.Long()) + "起已按原标准发放的，每一期"
+		payment = WithoutWeekdays(a.Day.Long()) + "起已按原标准发放的，每期"
 	}
 	if !a.Until.IsZero() {
 		payment = WithoutWeekdays(a.Day.Long()) + "至" + WithoutWeekdays(a.Until.AddDays(-1).Long()) +
-			"发放的，每一期还"
+			"发放的，每期另"
 	}
 	if a.Is < a.Was {
-		return payment + "多发了 " + rules.Yuan(a.Was-a.Is) + " 元"
+		return payment + "多发 " + rules.Yuan(a.Was-a.Is) + " 元"
 	}
 	return payment + "应补发 " + rules.Yuan(a.Is-a.Was) + " 元"
 }
@@ -70,7 +70,7 @@ func (a Arrear) Describe() string {
 // DescribeChanges gives the old and the new figure of each amount.
 func DescribeChanges(changes []AmountChange) string {
 	if len(changes) == 0 {
-		return "本件现在的金额不变"
+		return "本件当前金额不变"
 	}
 	return strings.Join(slicex.Map(changes, func(c AmountChange) string {
 		return c.Title + "由 " + rules.Yuan(c.Was) + " 元调整为 " + rules.Yuan(c.Is) + " 元"

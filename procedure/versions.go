@@ -55,7 +55,7 @@ type versioned struct {
 // The result is version 1, because that is what a filing gets unless it names another. ForFiling gives a case's own.
 func (p Procedure) WithVersions(list Versions, declare func(*Procedure)) Procedure {
 	const described = `"type": "integer", "minimum": 1, "maximum": %[1]d, "default": %[1]d, ` +
-		`"description": "不填的按第 1 版的步骤办理，不会自动取默认值。要按现在的步骤办理，请填 %[1]d", `
+		`"description": "未填写时按第 1 版的步骤办理，不会自动取默认值。如需按现行步骤办理，请填写 %[1]d", `
 	field := `"` + VersionField + `": {`
 
 	p.Schema = bytes.Replace(p.Schema, []byte(field), fmt.Appendf([]byte(field), described, list.Latest()), 1)
@@ -120,7 +120,7 @@ func (f Filing) StepsVersion() StepsVersion {
 func (p Procedure) CheckVersionNamed(form json.RawMessage) (found Findings) {
 	if len(p.Versions()) > 0 && (Filing{Facts: form}).StepsVersion() == 0 {
 		found.Fine("form.version_missing", VersionField,
-			"没有填写 version，按第 1 版的步骤办理。要按现在的步骤办理，请在 form 里填 \"version\": %d",
+			"未填写 version，按第 1 版的步骤办理。如需按现行步骤办理，请在 form 中填写 \"version\": %d",
 			p.Versions().Latest())
 	}
 	return found

@@ -26,7 +26,7 @@ func (p Procedure) Write(stage string, old, sent json.RawMessage) (Written, erro
 		return Written{}, fmt.Errorf("the form in force: %w", err)
 	}
 	if json.Unmarshal(p.Normalized(sent), &form) != nil || form == nil {
-		return Written{}, Errorf(Invalid, "form.malformed", "申请表格式不对。")
+		return Written{}, Errorf(Invalid, "form.malformed", "申请表格式有误。")
 	}
 
 	schema := p.schema()
@@ -184,17 +184,17 @@ func (p Procedure) readOnlyFinding(schema formSchema, field string, later bool) 
 	})
 	switch {
 	case slices.Contains(p.Computed, field):
-		f.Message = fmt.Sprintf("「%s」由系统记录，不能填写或者更改。", title)
+		f.Message = fmt.Sprintf("「%s」由系统记录，不得填写或更改。", title)
 	case later:
 		f.Code = "form.later"
-		f.Message = fmt.Sprintf("「%s」到「%s」环节才填写，这里请留空。",
+		f.Message = fmt.Sprintf("「%s」在「%s」环节填写，此处请留空。",
 			title, p.Stages[p.firstAskingStage(field)].Title)
 	case i >= 0:
-		f.Message = fmt.Sprintf("「%s」已经确定，这里不能更改。需要更改的，请办理「%s」。", title, amendments[i].Title)
+		f.Message = fmt.Sprintf("「%s」已确定，此处不得更改。需要更改的，请办理「%s」。", title, amendments[i].Title)
 	case slices.Contains(p.Fixed, field):
-		f.Message = fmt.Sprintf("「%s」从申请时起已经生效，补正不能更改。填错了的，请在办件页点「更正」。", title)
+		f.Message = fmt.Sprintf("「%s」自申请时起已生效，补正时不得更改。填写有误的，请在办件页点击「更正」。", title)
 	default:
-		f.Message = fmt.Sprintf("「%s」在前面的环节已经确定，这里不能更改。", title)
+		f.Message = fmt.Sprintf("「%s」已在前序环节确定，此处不得更改。", title)
 	}
 
 	return f

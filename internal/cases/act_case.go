@@ -53,7 +53,7 @@ func (loaded Loaded) findCaseAction(sent CaseAction) (Action, error) {
 	case sent.Action == procedure.ActAmend:
 		return loaded.findAmendmentAction(sent.Stage)
 	case sent.Stage != "":
-		return Action{}, procedure.Invalidf("stage.unexpected", "只有提出变更才需要选择变更事项。")
+		return Action{}, procedure.Invalidf("stage.unexpected", "仅提出变更时需选择变更事项。")
 	default:
 		return FindAction(loaded.CaseActions(), sent.Action, "")
 	}
@@ -113,7 +113,7 @@ func (s *Service) addCaseArguments(
 func (loaded Loaded) noticeToRepublish(action Action, id string, days int) (*procedure.Posted, int, error) {
 	if len(action.Needs.Notice) == 0 {
 		if id != "" || days != 0 {
-			return nil, 0, procedure.Invalidf("notice.unexpected", "只有补公示才需要选择公告和天数。")
+			return nil, 0, procedure.Invalidf("notice.unexpected", "仅补公示时需选择公告和天数。")
 		}
 		return nil, 0, nil
 	}

@@ -50,7 +50,7 @@ func (s *Service) ReadCopy(ctx context.Context, call idempotency.Call, id string
 	}
 
 	if received.ReadAt != nil {
-		alreadyRead := procedure.Conflictf("copy.read", "%s已阅过。", cmp.Or(received.ReadBy, "同事"))
+		alreadyRead := procedure.Conflictf("copy.read", "%s已阅。", cmp.Or(received.ReadBy, "同事"))
 		return s.refuseOrReplay(ctx, call, Prepared{}, alreadyRead)
 	}
 

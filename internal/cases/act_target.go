@@ -19,7 +19,7 @@ import (
 func (s *Service) Target(ctx context.Context, action Action, target *Target) (*procedure.Holder, error) {
 	if !action.Needs.Target {
 		if target != nil {
-			return nil, procedure.Invalidf("target.unexpected", "这项操作不需要选择对象。")
+			return nil, procedure.Invalidf("target.unexpected", "该操作无需选择对象。")
 		}
 		return nil, nil
 	}
@@ -30,7 +30,7 @@ func (s *Service) Target(ctx context.Context, action Action, target *Target) (*p
 	}
 	namesPostOrPerson := target != nil && (target.Role == "") != (target.User == "")
 	if !namesPostOrPerson {
-		return nil, procedure.Invalidf("target.choice", "请选择一个岗位，或一位人员。")
+		return nil, procedure.Invalidf("target.choice", "请选择岗位或人员。")
 	}
 
 	unit, err := s.findTargetUnit(ctx, target.Unit)
@@ -61,7 +61,7 @@ func (s *Service) findTargetUnit(ctx context.Context, code string) (record.Unit,
 
 	unit, ok := units[code]
 	if !ok {
-		return record.Unit{}, procedure.Invalidf("target.unit", "没有代码为 %s 的单位。", code)
+		return record.Unit{}, procedure.Invalidf("target.unit", "未找到代码为 %s 的单位。", code)
 	}
 	if err := access.RequireInUse(unit); err != nil && unit.Code != access.From(ctx).Active.Unit {
 		return record.Unit{}, err
@@ -100,7 +100,7 @@ func (s *Service) findTargetPerson(
 	mayAct := slices.ContainsFunc(postsInUnit, func(post record.Post) bool { return !post.Role.IsReadOnly() })
 	if action.Action != procedure.ActCopy && !mayAct {
 		return procedure.Holder{}, procedure.Invalidf(
-			"target.read_only", "%s的岗位只查阅，不办理。请另选一位；要让他知道的，可以抄送。", user.Title())
+			"target.read_only", "%s的岗位仅有查阅权限，请另选办理人；如需告知，可使用抄送。", user.Title())
 	}
 
 	holder := procedure.Holder{Unit: unit.Code, UnitName: unit.Name, User: user.ID, UserName: user.TitleInUnit()}
@@ -126,7 +126,7 @@ func requireOtherHolder(who *access.Principal, action Action, to procedure.Holde
 
 	isOperatorsTransfer := action.Action == procedure.ActTransfer && slices.Contains(access.Operators, who.Active.Role)
 	if isOperatorsTransfer && slices.ContainsFunc(who.Posts, isRecipient) {
-		return procedure.Invalidf("target.self", "改派须交给别人，不能交给自己任职的岗位。")
+		return procedure.Invalidf("target.self", "改派须交给他人，不得交给本人任职的岗位。")
 	}
 	return nil
 }

@@ -278,17 +278,17 @@ func (r *taskRequest) finishCommand(ctx context.Context) error {
 func CheckUnusedParameters(action Action, sent TaskAction) error {
 	switch {
 	case len(action.Needs.ReturnTo) == 0 && (sent.ReturnTo != "" || sent.Mode != ""):
-		return procedure.Invalidf("return.unexpected", "只有退回才需要选择环节和方式。")
+		return procedure.Invalidf("return.unexpected", "仅退回时需选择环节和方式。")
 	case action.Action != procedure.ActRemoveSigner && sent.Removed != "":
-		return procedure.Invalidf("signer.unexpected", "只有减签才需要选择加签人。")
+		return procedure.Invalidf("signer.unexpected", "仅减签时需选择加签人。")
 	case action.Action != procedure.ActAnswer && sent.Happened != nil:
-		return errHappened("day", "只有办理才能填写实际办理日期。")
+		return errHappened("day", "仅办理时可填写实际办理日期。")
 	case action.Action != procedure.ActUrge && sent.All:
-		return procedure.Invalidf("all.unexpected", "只有催办可以一次发给整个环节。")
+		return procedure.Invalidf("all.unexpected", "仅催办可一次发送给本环节全部办理人。")
 	case action.Needs.Public == "" && sent.Public:
-		return procedure.Invalidf("public.unexpected", "这一步不能选择是否公开。")
+		return procedure.Invalidf("public.unexpected", "本环节不能选择是否公开。")
 	case action.Action != procedure.ActExtend && sent.Days != 0:
-		return procedure.Invalidf("extend.unexpected", "只有延期才需要填写天数。")
+		return procedure.Invalidf("extend.unexpected", "仅延期时需填写天数。")
 	}
 	return nil
 }
@@ -304,7 +304,7 @@ func encodeDisputedFields(loaded Loaded, o Action, fields []string) (json.RawMes
 	}
 	unknown := func(f string) bool { return schema.Properties[f] == nil }
 	if !o.Needs.Disputed || slices.ContainsFunc(fields, unknown) {
-		return nil, procedure.Invalidf("disputed.unexpected", "只有要求补正时才能指出栏目，而且须是申请表里有的栏目。")
+		return nil, procedure.Invalidf("disputed.unexpected", "仅要求补正时可指定字段，且须为申请表中的字段。")
 	}
 	return json.Marshal(map[string][]string{"disputed": fields})
 }

@@ -41,7 +41,7 @@ func (loaded Loaded) authorize(o Action, by procedure.Actor) Action {
 	c.Actor = loaded.chooseActor(c)
 	// all other actions need a task or a role
 	if (o.Action == procedure.ActUrge || o.Action == procedure.ActCopy) && loaded.who.ReadsOnly() {
-		o = o.withRefusal(procedure.Errorf(procedure.Forbidden, "post.read_only", "您的岗位只查阅，不办理。"))
+		o = o.withRefusal(procedure.Errorf(procedure.Forbidden, "post.read_only", "您的岗位仅有查阅权限，无法办理。"))
 	}
 	return o.withRefusal(loaded.checkSystemAction(c)).
 		withRefusal(loaded.snapshot.May(c)).
@@ -220,7 +220,7 @@ func (loaded Loaded) answerAction(task record.Task, option procedure.Option) Act
 		o.covers = lacks.Covers
 		o = loaded.withBlocker(o, lacks)
 		if o.defaultOpinion != "" {
-			o.Next, o.Needs.Opinion = o.Next+"记入经过："+o.defaultOpinion, false // the reason is not typed twice
+			o.Next, o.Needs.Opinion = o.Next+"记入办理记录："+o.defaultOpinion, false // the reason is not typed twice
 		}
 	}
 
@@ -251,7 +251,7 @@ func FindAction(actions []Action, action procedure.Action, answer procedure.Answ
 		return o.Action == action && (action != procedure.ActAnswer || o.Answer == answer)
 	})
 	if i < 0 {
-		return Action{}, procedure.Invalidf("answer.unknown", "这件待办没有这个选项。")
+		return Action{}, procedure.Invalidf("answer.unknown", "本待办无此选项。")
 	}
 	return actions[i], nil
 }

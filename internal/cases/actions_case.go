@@ -39,18 +39,18 @@ func (loaded Loaded) caseAction(action procedure.Action, needs Needs, next strin
 
 func (loaded Loaded) suspendAction() Action {
 	o := loaded.caseAction(procedure.ActSuspend, Needs{Opinion: true},
-		"下一步：解除前谁也不能办理，也不再提醒；法定期限照常计算。")
+		"下一步：解除前暂停办理和提醒；法定期限照常计算。")
 	o.Danger = true
 	return o
 }
 
 func (loaded Loaded) endSuspensionAction() Action {
 	return loaded.caseAction(procedure.ActContinue, Needs{Opinion: true},
-		"下一步：可以继续办理；提醒和征求意见的截止按挂起的时长顺延。")
+		"下一步：可以继续办理；提醒和征求意见的截止时间按挂起的时长顺延。")
 }
 
 func (loaded Loaded) republishAction() Action {
-	o := loaded.caseAction(procedure.ActRepublish, Needs{Opinion: true}, "下一步：公告从今天起重新公示，公示当日不计。")
+	o := loaded.caseAction(procedure.ActRepublish, Needs{Opinion: true}, "下一步：公告自今日起重新公示，公示当日不计。")
 	for _, n := range loaded.Notices {
 		if hasDisplayPeriod(n) {
 			o.Needs.Notice = append(o.Needs.Notice, NoticeRef{Notice: n.ID, Title: n.Title, Until: n.Until})
@@ -131,7 +131,7 @@ func (loaded Loaded) withdrawAction() Action {
 
 func (loaded Loaded) terminateAction() Action {
 	o := loaded.caseAction(procedure.ActTerminate, Needs{Opinion: true},
-		"下一步：办件立即结束，理由记入经过。"+loaded.proc.AbortHint)
+		"下一步：办件立即结束，理由记入办理记录。"+loaded.proc.AbortHint)
 	o.Label, o.Danger = "终止办件", true
 	return o.withRefusal(loaded.checkImpartial())
 }
@@ -140,7 +140,7 @@ func (loaded Loaded) sendCopyAction() Action {
 	if loaded.who.Service != nil {
 		return loaded.addRemarkAction()
 	}
-	return loaded.caseAction(procedure.ActCopy, Needs{Target: true}, "下一步：对方收到抄送，打开时间记入经过。")
+	return loaded.caseAction(procedure.ActCopy, Needs{Target: true}, "下一步：对方收到抄送，打开时间记入办理记录。")
 }
 
 func (loaded Loaded) pauseClockAction() Action {
@@ -152,12 +152,12 @@ func (loaded Loaded) pauseClockAction() Action {
 }
 
 func (loaded Loaded) resumeClockAction() Action {
-	return loaded.caseAction(procedure.ActResume, Needs{}, "下一步：期限从今天起接着计算。")
+	return loaded.caseAction(procedure.ActResume, Needs{}, "下一步：期限自今日起继续计算。")
 }
 
 func (loaded Loaded) complainAction() Action {
 	o := loaded.caseAction(procedure.ActComplain, Needs{Opinion: true},
-		"下一步：交准入办核查，抄送督查。申请单位只知道有社区反映，不能查看反映人、内容和附件。")
+		"下一步：交准入办核查，抄送督查。申请单位仅获知有社区反映，无法查看反映人、内容和附件。")
 	o.Danger = true
 	return o
 }

@@ -14,25 +14,25 @@ import (
 func (loaded Loaded) describeNextStep(option procedure.Option, task record.Task) string {
 	switch {
 	case option.Effect == procedure.Back:
-		return "下一步：回到所选环节。「重走」则其后各环节重新办理，「直达」则办完直接回到您这里；其间改了申请表的，中间的环节可能要重新办理。"
+		return "下一步：退回所选环节。选择「逐级重审」，其后各环节重新办理；选择「直达本环节」，补办后直接返回本环节。其间修改申请表的，中间环节可能需重新办理。"
 	case !isDecidingTask(task):
 		return "下一步：交回原办理人决定。"
 	case task.Sign == procedure.ByQuorum:
 		stage, _ := loaded.proc.Stage(task.Stage)
-		return "下一步：记下您这一票。" + cmp.Or(stage.Quorum, &procedure.Quorum{}).String() +
-			"才通过，结果一确定就往下办。"
+		return "下一步：记录您的表决意见。" + cmp.Or(stage.Quorum, &procedure.Quorum{}).String() +
+			"方可通过，结果确定后即继续流转。"
 	case option.After != "":
 		return "下一步：" + option.After + "。"
 	case option.Effect == procedure.Stop && len(option.Then) == 0:
-		return "这样答复以后，这件事到此为止，不再往下办。"
+		return "提交该答复后，本办件结束，不再流转。"
 	}
 
 	when := ""
 	switch {
 	case task.Sign == procedure.All && option.Answer != procedure.Object:
-		when = "各家都同意后，"
+		when = "各单位均同意后，"
 	case task.Sign == procedure.Collect:
-		when = "各家意见收齐或到期后，"
+		when = "各单位意见收齐或到期后，"
 	}
 
 	declared := loaded.proc.Graph
@@ -55,7 +55,7 @@ func (loaded Loaded) describeNextStep(option procedure.Option, task record.Task)
 	remarks := ""
 	stage, _ := loaded.proc.Stage(task.Stage)
 	if loaded.proc.Definition != "" && slices.Contains(stage.Writes, procedure.Application) {
-		remarks = "改了金额或者前面的环节用到的栏目，则从用到它的环节起重新办理。"
+		remarks = "如修改金额或前序环节使用的字段，将从相关环节起重新办理。"
 	}
 
 	if option.Last {
@@ -66,7 +66,7 @@ func (loaded Loaded) describeNextStep(option procedure.Option, task record.Task)
 
 	isReferral := func(stage string) bool { return slices.Contains(referrals, stage) }
 	if loaded.hasDetour(task) && !slices.ContainsFunc(option.Then, isReferral) {
-		usually = "一般是"
+		usually = "通常为"
 		remarks += loaded.describeDetours(option, task)
 	}
 
@@ -98,14 +98,14 @@ func (loaded Loaded) describeDetours(option procedure.Option, t record.Task) str
 		}
 		switch to := loaded.proc.Graph.Step(e.To); {
 		case to.Kind == procedure.StepEnd:
-			ways = append(ways, "到此结束（"+to.Title+"）")
+			ways = append(ways, "办件结束（"+to.Title+"）")
 		case e.Label != "":
 			ways = append(ways, to.Title+"（"+e.Label+"）")
 		default:
 			ways = append(ways, to.Title)
 		}
 	}
-	return "也可能是" + strings.Join(ways, "，或者") + "。"
+	return "也可能为" + strings.Join(ways, "，或") + "。"
 }
 
 // describeHolder names who will answer a stage.
@@ -159,13 +159,13 @@ func (loaded Loaded) describeRemaining(t record.Task, steps []procedure.GraphSte
 		return o.Unfinished() && !o.Optional && !endsWithOwn && o.Stage != procedure.ConfirmationStage
 	}
 	if slices.ContainsFunc(loaded.Tasks, isAwaited) {
-		remaining = append(remaining, "其他待办都办完")
+		remaining = append(remaining, "其他待办全部完成")
 	}
 
 	if len(remaining) == 0 {
 		return ""
 	}
-	return "等" + strings.Join(remaining, "、") + "以后，"
+	return "待" + strings.Join(remaining, "、") + "后，"
 }
 
 // describeTasksBeside returns a clause on the open tasks beside t for which the step next waits too, or ""
@@ -188,7 +188,7 @@ func (loaded Loaded) describeTasksBeside(t record.Task, next procedure.GraphStep
 	if len(titles) == 0 {
 		return ""
 	}
-	return "等" + strings.Join(titles, "") + "也办完以后，"
+	return "待" + strings.Join(titles, "") + "办理完成后，"
 }
 
 // joinWithPeriods lists steps with the clauses on their periods. A period that all of them have is named once.
@@ -232,9 +232,9 @@ func (loaded Loaded) describePeriod(stage procedure.Stage) string {
 	case i < 0:
 		return "，" + period.String() + "内"
 	case loaded.deadlines[i].State == "running":
-		return "，期限仍是" + loaded.deadlines[i].Deadline.Day.Seen(loaded.now)
+		return "，期限仍为" + loaded.deadlines[i].Deadline.Day.Seen(loaded.now)
 	case loaded.deadlines[i].State == "paused":
-		return "，接着暂停以前的期限计时"
+		return "，按暂停前的期限继续计时"
 	}
 
 	return ""
@@ -245,7 +245,7 @@ func (loaded Loaded) describePeriod(stage procedure.Stage) string {
 func (loaded Loaded) describeFollowing(when, usually string, steps []procedure.GraphStep) string {
 	const named = 3
 	if len(steps) == 0 {
-		return "记入经过，办件的其他环节照常办理。"
+		return "记入办理记录，办件的其他环节照常办理。"
 	}
 
 	onlyWaits := len(steps) == 2 &&
@@ -253,12 +253,12 @@ func (loaded Loaded) describeFollowing(when, usually string, steps []procedure.G
 		steps[1].Kind == procedure.StepEnd &&
 		!steps[1].Exception
 	if onlyWaits && loaded.proc.ExecutionName != "" {
-		return "下一步：" + when + usually + "不用再审批，" + steps[0].Title + "以后自动办结。"
+		return "下一步：" + when + usually + "无需再审批，" + steps[0].Title + "后自动办结。"
 	}
 
 	var text strings.Builder
 	if certain := slices.IndexFunc(steps, loaded.cannotBeSkipped); certain > 1 {
-		text.WriteString("视情况先经过" + steps[0].Title + "等环节，然后是")
+		text.WriteString("视情况先经过" + steps[0].Title + "等环节，随后为")
 		steps = steps[certain:]
 	} else {
 		text.WriteString(usually)
@@ -270,7 +270,7 @@ func (loaded Loaded) describeFollowing(when, usually string, steps []procedure.G
 		}
 		switch {
 		case step.Kind == procedure.StepEnd && !slices.Contains(step.States, procedure.Completed):
-			text.WriteString("到此结束（" + step.Title + "）")
+			text.WriteString("办件结束（" + step.Title + "）")
 		case step.When != "" && loaded.proc.Definition == "": // a definition's conditions are worded for its designer
 			text.WriteString(step.Title + "（" + step.When + "）")
 		case step.When != "" && len(steps) > 1:
@@ -304,9 +304,9 @@ func (loaded Loaded) conjunction(first, second procedure.GraphStep) string {
 	case first.Group != "" && first.Group == second.Group:
 		return "、"
 	case (first.When != "" && (follows || second.When == "")) || first.Kind == procedure.StepWait:
-		return "，然后是"
+		return "，随后为"
 	}
-	return "，或者"
+	return "，或"
 }
 
 // hasDetour reports whether the facts of a case may lead from a task to another step, whatever its answer.

@@ -28,12 +28,12 @@ func (loaded Loaded) operatorAction(t record.Task, action procedure.Action, next
 }
 
 func (loaded Loaded) escalateAction(t record.Task) Action {
-	o := loaded.operatorAction(t, procedure.ActEscalate, "下一步：上级收到报告，能看到这件办件。")
+	o := loaded.operatorAction(t, procedure.ActEscalate, "下一步：上级收到报告，并可查看本办件。")
 	if h, read := loaded.superiors[t.ID]; read && h.Unit == "" {
 		stage, _ := loaded.proc.Stage(t.Stage)
 		role := cmp.Or(stage.EscalateTo.Role, procedure.GovernmentOffice)
 		return o.withRefusal(procedure.Conflictf("escalate.none",
-			"本区「%s」岗位没有人，无处上报。请管理员任职以后再上报。", role.Title()))
+			"本区「%s」岗位空缺，无法上报。请在管理员任命后上报。", role.Title()))
 	}
 	return o
 }
@@ -60,7 +60,7 @@ func (loaded Loaded) extendAction(t record.Task) Action {
 }
 
 func (loaded Loaded) sendBackAction(t record.Task) Action {
-	o := loaded.operatorAction(t, procedure.ActSendBack, "下一步：从选定的环节重新办理，已有的意见保留在经过里。")
+	o := loaded.operatorAction(t, procedure.ActSendBack, "下一步：从选定的环节重新办理，已有意见保留在办理记录中。")
 	o.Danger, o.Needs.ReturnTo = true, loaded.returnTargets(t)
 	return o.withRefusal(loaded.checkImpartial())
 }
@@ -68,8 +68,8 @@ func (loaded Loaded) sendBackAction(t record.Task) Action {
 var reassignHints = map[procedure.Action]string{
 	procedure.ActTransfer:  "下一步：责任转给对方，您不再办理。",
 	procedure.ActDelegate:  "下一步：对方协办后交回，仍由您决定。",
-	procedure.ActAddBefore: "下一步：对方先签，签完再由您决定。",
-	procedure.ActAddAfter:  "下一步：您决定后，再由对方签。",
+	procedure.ActAddBefore: "下一步：对方签署后，再由您决定。",
+	procedure.ActAddAfter:  "下一步：您决定后，再由对方签署。",
 }
 
 // reassignAction returns the action that transfers or delegates a task or adds a signer. note is appended to
@@ -105,7 +105,7 @@ func (loaded Loaded) takeBackAction(t record.Task) Action {
 			Action: procedure.ActTakeBack,
 			Task:   t.ID,
 			Label:  procedure.ActTakeBack.Title(),
-			Next:   "下一步：待办回到您这里，重新决定。",
+			Next:   "下一步：待办返回，由您重新决定。",
 		},
 	}
 	return loaded.authorize(o, loaded.actorForTask(t))

@@ -27,7 +27,7 @@ func ReadAllForExport[T any](
 		}
 		if len(all) > MaxExported {
 			return nil, procedure.Invalidf("export.many",
-				"一次至多导出 %d 行，符合条件的更多。请缩小范围，例如按单位分几次导出。", MaxExported)
+				"符合条件的记录超过单次导出上限（%d 行）。请缩小范围，如按单位分批导出。", MaxExported)
 		}
 		if after = page.Next; after == "" {
 			return all, nil

@@ -28,7 +28,7 @@ func WithChoices(refusal *procedure.Error, choices []Choice) *procedure.Error {
 	}
 
 	longer := *refusal
-	longer.Message = procedure.FullStop(refusal.Message) + "可以用的代码：" + strings.Join(listed, "、") + "。"
+	longer.Message = procedure.FullStop(refusal.Message) + "可用代码：" + strings.Join(listed, "、") + "。"
 	return &longer
 }
 
@@ -67,7 +67,7 @@ var choicesByRefusal = map[string]func(ActionView) []Choice{
 		return slicex.Map(action.Needs.ReturnTo, func(to StageRef) Choice { return Choice{to.Stage, to.Title} })
 	},
 	"return.mode": func(ActionView) []Choice {
-		return []Choice{{string(procedure.Rerun), "重走"}, {string(procedure.Straight), "直达"}}
+		return []Choice{{string(procedure.Rerun), "逐级重审"}, {string(procedure.Straight), "直达本环节"}}
 	},
 	"ground.choice": func(action ActionView) []Choice {
 		return slicex.Map(action.Needs.Ground, func(g Ground) Choice { return Choice{g.Ground, g.Title} })

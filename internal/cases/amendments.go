@@ -133,7 +133,7 @@ func (loaded Loaded) amendmentActions() (actions []Action) {
 		street := loaded.amendState.street.Name
 		if no != nil && no.Code == procedure.NotDecider(stage, seat).Code && seat.Where == procedure.AtStreets &&
 			street != "" {
-			no = procedure.Errorf(no.Kind, no.Code, "「%s」由社区现在所在的%s决定，请找它的%s。",
+			no = procedure.Errorf(no.Kind, no.Code, "「%s」由社区当前所属的%s决定，请联系其%s。",
 				stage.Title, street, seat.Role.Title())
 		}
 

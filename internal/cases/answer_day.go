@@ -26,7 +26,7 @@ type HappenedInput struct {
 }
 
 // earlierDayHint is added to a refusal that an earlier day would avoid.
-const earlierDayHint = "这一步已经按时办过、只是没有及时登记的，请填写「实际办理日期」，由上级确认。"
+const earlierDayHint = "本环节已按时办理但未及时登记的，请填写「实际办理日期」，由上级确认。"
 
 // actTime returns the time for which an answer is checked: its earlier day, or else now.
 func (loaded Loaded) actTime() time.Time {
@@ -70,16 +70,16 @@ func (loaded Loaded) withEarlierDay(t record.Task, answer procedure.Answer, in *
 	today, earliest := calendar.DateOf(loaded.now), loaded.earliestDayOfTask(t, answer)
 	switch {
 	case err != nil:
-		return loaded, errHappened("day", "「实际办理日期」请写成 2026-10-26 的样子。")
+		return loaded, errHappened("day", "「实际办理日期」格式有误，格式如 2026-10-26。")
 	case day == today:
 		return loaded, nil
 	case day.After(today):
 		return loaded, errHappened("day", "「实际办理日期」不能晚于今天。")
 	case in.isRepeated:
 	case earliest.IsZero():
-		return loaded, errHappened("day", "这一步不能填写更早的日期：它是在平台上办理的，或者今天才到这一步。")
+		return loaded, errHappened("day", "本环节在平台上办理或今日刚到达，不得填写更早的日期。")
 	case day.Before(earliest):
-		return loaded, errHappened("day", "「实际办理日期」不能早于"+earliest.Long()+"：办件那一天才到这一步。")
+		return loaded, errHappened("day", "「实际办理日期」不能早于"+earliest.Long()+"：办件于该日到达本环节。")
 	}
 
 	loaded.happened = &procedure.Happened{Day: day}
@@ -148,7 +148,7 @@ func (s *Service) addEarlierDay(ctx context.Context, loaded Loaded, t record.Tas
 	a.Command.Happened, a.Input.lateReason =
 		loaded.happened, procedure.NormalizeText(strings.TrimSpace(b.Happened.Reason))
 	if a.Input.lateReason == "" {
-		return errHappened("reason", "请写明没有及时登记的原因。")
+		return errHappened("reason", "请写明未及时登记的原因。")
 	}
 	if b.Happened.isRepeated {
 		return nil
@@ -170,8 +170,8 @@ func (s *Service) addEarlierDay(ctx context.Context, loaded Loaded, t record.Tas
 	by := a.Command.Actor
 	search := assessment{Service: s, casePast: casePast{Loaded: loaded}, impact: impact{by: by}}
 	superior, err := search.findSuperior(ctx, t.Stage)
-	why := "「" + t.Title + "」登记时已过期限，办理人说明是" + procedure.WithoutWeekdays(loaded.happened.Day.Long()) +
-		"办的"
+	why := "「" + t.Title + "」登记时已过期限，办理人说明已于" + procedure.WithoutWeekdays(loaded.happened.Day.Long()) +
+		"办理"
 	a.Command.Confirmer = &procedure.Confirmer{Holder: superior, Why: why}
 	if no := loaded.snapshot.May(a.Command); no != nil { // a case has one confirmation at a time
 		return no

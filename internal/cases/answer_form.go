@@ -84,7 +84,7 @@ func (s *Service) loadTaskForCheck(ctx context.Context, task string, form json.R
 	return checkedTask{loaded: loaded, task: t, form: form, hidden: hidden}, nil
 }
 
-var errUnexpectedForm = procedure.Invalidf("form.unexpected", "只有申请单位在补正时才能更改申请表。")
+var errUnexpectedForm = procedure.Invalidf("form.unexpected", "仅申请单位可在补正时更改申请表。")
 
 // takesForm reports whether the holder of a task answers it by filling in or editing the case's form.
 func (loaded Loaded) takesForm(t record.Task) bool {
@@ -240,7 +240,7 @@ func (s *Service) validateEdit(ctx context.Context, editing formEditing, sent js
 			Level:   procedure.Block,
 			Code:    "amend.unchanged",
 			Field:   loaded.proc.Writable(stage.Name)[0],
-			Message: "还没有更改任何内容。不需要变更的，请选择不再变更。",
+			Message: "尚未更改任何内容。无需变更的，请选择不再变更。",
 		})
 	}
 

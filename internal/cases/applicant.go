@@ -48,7 +48,7 @@ func (s *Service) SendAsResident(ctx context.Context, c record.Command) error {
 // and reads every field may. Officials cannot replace the code of a resident who filed online.
 func (s *Service) MayIssueSlip(ctx context.Context, loaded Loaded) error {
 	if !loaded.proc.Public || loaded.Case.InitiatorRole == procedure.Resident || loaded.Case.Initiator == "" {
-		return procedure.Conflictf("slip.none", "替居民登记的办件才有查询单。")
+		return procedure.Conflictf("slip.none", "仅代居民登记的办件可生成查询单。")
 	}
 
 	_, may := loaded.applicantActor()
@@ -61,7 +61,7 @@ func (s *Service) MayIssueSlip(ctx context.Context, loaded Loaded) error {
 
 	if !may || loaded.isPartyToCase() {
 		return procedure.Errorf(procedure.Forbidden, "slip.not_filer",
-			"查询单由登记这件事的岗位打印；那里已经没有人能打印的，由看得到全部栏目的办理岗位打印。")
+			"查询单由本办件的登记岗位打印；该岗位无人可打印时，由有权查看全部字段的办理岗位打印。")
 	}
 	return nil
 }

@@ -22,7 +22,7 @@ func (s *Service) warnOfNewStandard(ctx context.Context, c record.Case, stage st
 		return nil, err
 	}
 	if due != nil && due.IsComputedAt(stage) {
-		text := "这一步按已经确认的新标准计算：" + strings.Join(due.Describe(), "；") + "。"
+		text := "本环节按已确认的新标准计算：" + strings.Join(due.Describe(), "；") + "。"
 		return procedure.Findings{{Level: procedure.Warn, Code: "standard.outdated", Message: text}}, nil
 	}
 

@@ -64,7 +64,7 @@ func (s *Service) IntakeOf(ctx context.Context, p procedure.Procedure) (procedur
 
 // ErrRetired returns the error for filing under a retired procedure.
 func ErrRetired(p procedure.Procedure) *procedure.Error {
-	return procedure.Conflictf("procedure.retired", "「%s」已经停用，不再受理新的办件。", p.Name)
+	return procedure.Conflictf("procedure.retired", "「%s」已停用，不再受理新的办件。", p.Name)
 }
 
 // MayStartKind returns the reason why who may not start p in the active post, or nil. posts reports whether a
@@ -80,12 +80,12 @@ func MayStartKind(who *access.Principal, p procedure.Procedure, posts func(proce
 	case p.Retired:
 		return ErrRetired(p)
 	case p.Child && !posts(who.Active.Role):
-		return procedure.Errorf(procedure.Forbidden, "case.child_only", "「%s」由其他办件自动发起，不用自己发起。",
+		return procedure.Errorf(procedure.Forbidden, "case.child_only", "「%s」由其他办件自动发起，无需手动发起。",
 			p.Name)
 	case who.Active.Role == procedure.UnitReader && who.Active.Custom != "" &&
 		isAmongStaff(p, who.Units()[who.Active.Unit]):
 		return procedure.Errorf(procedure.Forbidden, "case.not_initiator",
-			"您的岗位「%s」只能查阅，不能发起「%s」。请系统管理员在「岗位设置」里确认这个岗位的「层级」，就可以发起了。",
+			"您的岗位「%s」仅可查阅，无法发起「%s」。请系统管理员在「岗位设置」中确认该岗位的「层级」后再发起。",
 			who.Active.Title(), p.Name)
 	case !posts(who.Active.Role), who.Active.Role == procedure.Member && !isAmongStaff(p, who.Units()[who.Active.Unit]):
 		return procedure.Errorf(procedure.Forbidden, "case.not_initiator", "「%s」只能由%s发起，您当前的岗位是%s。",
@@ -121,7 +121,7 @@ func isAmongStaff(p procedure.Procedure, unit record.Unit) bool {
 }
 
 // ErrNoProcedure is returned for a procedure that does not exist or belongs to another district.
-var ErrNoProcedure = procedure.Errorf(procedure.NotFound, "procedure.not_found", "没有这个事项。")
+var ErrNoProcedure = procedure.Errorf(procedure.NotFound, "procedure.not_found", "未找到该事项。")
 
 // CheckFiling validates a form without writing anything, and returns the findings, warnings about vacant posts
 // and the timetable.
@@ -212,7 +212,7 @@ func (s *Service) runBlockingCheck(
 
 // blockedFilingError returns the refusal that lists the blocking findings of a check as field errors.
 func blockedFilingError(c procedure.Check) error {
-	p := procedure.Invalidf("case.blocked", "申请未通过校核，尚不能提交。请按提示修改。")
+	p := procedure.Invalidf("case.blocked", "申请未通过校验，暂无法提交。请按提示修改。")
 	for _, f := range c.Findings {
 		if !IsBlocking(f) {
 			continue

@@ -17,10 +17,10 @@ func (s *Service) resolveExtraTargets(
 	ctx context.Context, loaded Loaded, t record.Task, c procedure.Command, o Action, more []Target,
 ) ([]procedure.Holder, error) {
 	if len(more) > 0 && (o.Needs.To == nil || o.Needs.To.People < 2) {
-		return nil, procedure.Invalidf("target.many", "这项操作不能选几位。")
+		return nil, procedure.Invalidf("target.many", "该操作不支持选择多人。")
 	}
 	if to := o.Needs.To; to != nil && len(more)+1 < to.Least {
-		return nil, procedure.Invalidf("target.few", "至少要选 %d 位。没有足够的人可选的，请系统管理员先给他们任职。",
+		return nil, procedure.Invalidf("target.few", "须至少选择 %d 人。可选人员不足的，请系统管理员先行任命。",
 			to.Least)
 	}
 
@@ -60,7 +60,7 @@ func (s *Service) postTitle(ctx context.Context, unit record.Unit, role procedur
 	}
 
 	if !role.Own() {
-		return "", procedure.Invalidf("target.role", "没有「%s」这种岗位。", role)
+		return "", procedure.Invalidf("target.role", "未找到岗位「%s」。", role)
 	}
 	held, err := s.People.Officers(ctx, s.Clock.Today(), role)
 	if err != nil {
@@ -70,7 +70,7 @@ func (s *Service) postTitle(ctx context.Context, unit record.Unit, role procedur
 		return held[i].Title(), nil
 	}
 
-	return "", procedure.Invalidf("target.role", "%s没有人担任%s，请另选一个单位。", unit.Name, role.Title())
+	return "", procedure.Invalidf("target.role", "%s无人担任%s，请另选单位。", unit.Name, role.Title())
 }
 
 // concernedCommunities returns the communities that the case's form names, or else the unit that filed the case.

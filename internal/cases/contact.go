@@ -14,10 +14,10 @@ import (
 // step that contradict whether the resident has left a telephone number.
 
 var errNoContact = procedure.Invalidf("answer.no_contact",
-	"居民没有留电话，不能替他这样答复。请等他凭查询码自己答复，或者选别的答复、写明核实的情况。")
+	"居民未留电话，不得代其作此答复。请等待居民凭查询码答复，或选择其他答复并写明核实情况。")
 
 var errHasContact = procedure.Invalidf("answer.has_contact",
-	"这件事留了居民的电话，办好以后要回访。请选答复居民的那一项。")
+	"本办件留有居民电话，办理后须回访。请选择答复居民的选项。")
 
 // unreported is the answer that closes a case without a call-back, because no resident has reported it. It belongs to
 // the procedure template 我要报事 (report a problem). The telephone number is a private field, so the template's own

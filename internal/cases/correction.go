@@ -57,7 +57,7 @@ func (s *Service) prepareCorrection(ctx context.Context, number string, in Corre
 		missing := procedure.FieldError{
 			Path:    "files",
 			Code:    "attachment.required",
-			Message: "这样更正须附上" + impact.evidence + "。",
+			Message: "本次更正须附" + impact.evidence + "。",
 		}
 		return a, &procedure.Error{
 			Kind:    procedure.Invalid,
@@ -144,7 +144,7 @@ func (s *Service) assessValuesRequest(ctx context.Context, past casePast, in Cor
 		return impact{}, err
 	}
 	if len(slips) == 0 {
-		return impact{}, procedure.Invalidf("correction.unchanged", "还没有更改任何内容。")
+		return impact{}, procedure.Invalidf("correction.unchanged", "尚未更改任何内容。")
 	}
 
 	var by procedure.Actor
@@ -167,7 +167,7 @@ func (s *Service) assessValuesRequest(ctx context.Context, past casePast, in Cor
 	return made, err
 }
 
-var errErased = procedure.Conflictf("correction.final", "保密栏目保存期满，已经删除，不能再更正。")
+var errErased = procedure.Conflictf("correction.final", "保密字段保存期满已删除，无法更正。")
 
 // requireReadable refuses values for fields and rows that are hidden from the user, whatever they are, so that no guess
 // is confirmed. It also refuses values for private fields that have been erased: the store would drop them.
@@ -185,7 +185,7 @@ func (p casePast) requireReadable(values json.RawMessage) error {
 	switch {
 	case slices.ContainsFunc(p.hidden, isUnreadable):
 		return procedure.Errorf(procedure.Forbidden, "correction.not_yours",
-			"其中有您不能查看的保密栏目，请由负责那个环节的岗位更正。")
+			"其中含有您无权查看的保密字段，请由相应环节的岗位更正。")
 	case slices.ContainsFunc(p.erased, isGiven):
 		return errErased
 	}
@@ -216,7 +216,7 @@ func (s *Service) addReassessment(ctx context.Context, loaded Loaded, t record.T
 	canDecideAgain := func(c procedure.Confirmer) bool { return c.Review != "" && t.WasOpenedFor(c.Holder) }
 	if a.Command.Answer == procedure.Reconsider && !slices.ContainsFunc(impact.Confirmers, canDecideAgain) {
 		return procedure.Conflictf("correction.passed",
-			"办件已经有了进展，不能从这里回到您办过的环节。请选择「同意更正」或者「不予更正」。")
+			"办件已有新进展，无法返回您已办理的环节。请选择「同意更正」或者「不予更正」。")
 	}
 
 	impact.addTo(a)
@@ -265,7 +265,7 @@ func (s *Service) reassess(
 	}
 	if len(slips) == 0 {
 		return impact{}, procedure.Conflictf("correction.outdated",
-			"这些内容后来已经改过，不必再更正。请选择「不予更正」。")
+			"相关内容此后已修改，无需更正。请选择「不予更正」。")
 	}
 
 	past.proposal = proposal.Seq
@@ -332,7 +332,7 @@ func (loaded Loaded) proposalAsAct(t record.Task) twoPersonStep {
 func proposersAsParties(by procedure.Actor) (parties []procedure.Party) {
 	for _, user := range []string{by.User, by.For} {
 		if user != "" {
-			parties = append(parties, procedure.Party{User: user, Why: "提出了这次更正"})
+			parties = append(parties, procedure.Party{User: user, Why: "提出了本次更正"})
 		}
 	}
 	return parties

@@ -123,7 +123,7 @@ func (a *assessment) findApprovers(
 	}
 	for _, of := range approvals {
 		for _, t := range slices.DeleteFunc(slices.Clone(a.selectApprovers(of.reviews)), a.isAskedAgain) {
-			approver := procedure.Confirmer{Holder: t.Post(), Why: "在「" + t.Title + "」时审核过这些内容"}
+			approver := procedure.Confirmer{Holder: t.Post(), Why: "在「" + t.Title + "」环节审核过相关内容"}
 			if slices.Contains(a.section, t.Stage) {
 				approver.Review = t.Stage
 			}
@@ -148,7 +148,7 @@ func (a *assessment) findApprovers(
 // them chairs it (see chairs), it is that signer's post. Otherwise it is the superior.
 func (a *assessment) findSpokesman(ctx context.Context, signers []record.Task) (procedure.Confirmer, error) {
 	first := signers[0]
-	spokesman := procedure.Confirmer{Why: "「" + first.Title + "」会签时审核过这些内容，由一人代为确认"}
+	spokesman := procedure.Confirmer{Why: "「" + first.Title + "」会签时审核过相关内容，由一人代为确认"}
 	isElsewhere := func(t record.Task) bool { return t.Holder.Unit != first.Holder.Unit }
 	for _, t := range signers {
 		posts, err := a.People.PostsOf(ctx, t.ActorUser, a.Clock.Today())
@@ -195,7 +195,7 @@ func (a *assessment) copyToAffected(approvals []approval) {
 		if !confirms && !isCopied && !post.IsHeldBy(a.by) {
 			a.Copies = append(a.Copies, procedure.Copied{
 				To:  post,
-				Why: "您经手过的" + procedure.QuoteTitles(a.Titles) + "已经更正，请以更正后的为准",
+				Why: "您经办的" + procedure.QuoteTitles(a.Titles) + "已更正，请以更正后的内容为准",
 			})
 		}
 	}

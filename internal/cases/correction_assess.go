@@ -260,7 +260,7 @@ func (a *assessment) findDaysAfterEntry(e entry) (found procedure.Findings) {
 		was, is := edit.Days()
 		if !was.IsZero() && is.After(calendar.Later(was, typed)) && !is.After(a.progress.Today) {
 			found.Block("correction.after_entry", edit.Field(),
-				"「%s」在%s就已经登记，不能改到这一天以后：登记的是当时已经发生的事",
+				"「%s」已于%s登记，不得改为该日之后的日期：登记内容须为当时已发生的事实",
 				a.fieldTitle(edit.Field()), procedure.WithoutWeekdays(typed.Long()))
 		}
 	}
@@ -490,8 +490,8 @@ func (a *assessment) planRework(consequences []procedure.Consequence) error {
 	isOutside := func(stage string) bool { return a.progress.HasEntered(stage) && !slices.Contains(a.section, stage) }
 	if i := slices.IndexFunc(a.failures, func(f failure) bool { return isOutside(f.entry.task.Stage) }); i >= 0 {
 		no := procedure.CannotGoBack(rules.Instead)
-		no.Message = "更正以后，「" + a.failures[i].entry.title() + "」登记的内容就不成立了：" +
-			procedure.FullStop(a.failures[i].finding.Message) + "那里也填错了的，请一并更正。" + no.Message
+		no.Message = "更正后，「" + a.failures[i].entry.title() + "」登记的内容将不再成立：" +
+			procedure.FullStop(a.failures[i].finding.Message) + "该处同样有误的，请一并更正。" + no.Message
 		return no
 	}
 

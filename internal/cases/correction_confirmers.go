@@ -122,7 +122,7 @@ func (a *assessment) findHoldersOfRemoved(
 		}
 		holder, err := a.keepPrivate(ctx, procedure.Confirmer{
 			Holder: post,
-			Why:    "更正以后，正在办的「" + t.Title + "」不再办理",
+			Why:    "更正后，正在办理的「" + t.Title + "」不再办理",
 		}, t)
 		if err != nil {
 			return nil, err
@@ -161,13 +161,13 @@ func (a *assessment) findNamed(
 func (a *assessment) whySuperiorConfirms(moved []string, isKnown bool) string {
 	switch {
 	case !a.Case.State.Open():
-		return "办件已经结束"
+		return "办件已结束"
 	case len(moved) > 0:
-		return procedure.QuoteTitles(record.AppendOnce(nil, moved...)) + "已经超期，更正以后期限重新计算"
+		return procedure.QuoteTitles(record.AppendOnce(nil, moved...)) + "已超期，更正后期限重新计算"
 	case slices.ContainsFunc(a.slips, a.decidesLateness):
-		return "改动的办理日期关系到这一步是否按时"
+		return "更改办理日期将影响本环节是否超期的认定"
 	case !isKnown:
-		return "更正可能改变正在办的待办或者已经过去的期限"
+		return "更正可能影响当前待办或已届满的期限"
 	}
 	return ""
 }
@@ -200,7 +200,7 @@ func (a *assessment) keepPrivate(
 	above, err := a.findAbove(ctx, reviewer.Holder, t.Stage)
 	return procedure.Confirmer{
 		Holder: above,
-		Why:    "更正涉及保密栏目，办理「" + t.Title + "」的岗位不能查看，由上级确认",
+		Why:    "更正涉及保密字段，办理「" + t.Title + "」的岗位无权查看，由上级确认",
 	}, err
 }
 
@@ -211,25 +211,25 @@ func (a *assessment) describeReliance() string {
 	case a.risk != "":
 		return a.risk
 	case a.Rework != nil && (len(a.Rework.Stages) > 0 || a.hasMovedOn()):
-		return "更正以后有的环节要重新办理"
+		return "更正后部分环节需重新办理"
 	case len(a.Correction.Notices) > 0:
-		return "改动了已经公布的内容"
+		return "更正涉及已公布的内容"
 	case len(a.Letters) > 0:
-		return "改动了已经出具的文书"
+		return "更正涉及已出具的文书"
 	case slices.ContainsFunc(slips, slip.replacesRequiredFile):
-		return "换掉了办理时必须上传的文件"
+		return "更正将替换办理时必须上传的文件"
 	case slices.ContainsFunc(slips, a.changesApprovedPayee):
-		return "本件已经批准，改动的内容关系到付款"
+		return "本件已批准，更正内容涉及付款"
 	case slices.ContainsFunc(slips, a.changesSettledAmount):
-		return "改动了已经批准或者已经支付的金额"
+		return "更正涉及已批准或已支付的金额"
 	case slices.ContainsFunc(slips, a.isToldToResident):
-		return "改动了已经告知居民的意见"
+		return "更正涉及已告知居民的意见"
 	case slices.ContainsFunc(slips, func(s slip) bool { return !s.entry.Actor.IsStaff() }):
-		return "改动的不是本岗位自己填写的内容"
+		return "更正内容非本岗位填写"
 	case slices.ContainsFunc(slips, func(s slip) bool {
 		return slices.ContainsFunc(a.tasksAnsweredAfter(s.entry), a.isRelianceOfOthers)
 	}):
-		return "别的岗位已经按原来的内容办理过"
+		return "其他岗位已按原内容办理"
 	}
 	return ""
 }

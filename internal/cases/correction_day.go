@@ -69,14 +69,14 @@ func (p casePast) correctDay(t record.Task, typed string) (*procedure.CorrectedD
 	day, err := calendar.ParseDate(typed)
 	switch {
 	case bounds == nil:
-		return nil, procedure.Conflictf("correction.not_entered", "「%s」没有填过实际办理日期。", t.Title)
+		return nil, procedure.Conflictf("correction.not_entered", "「%s」未填写实际办理日期。", t.Title)
 	case err != nil:
-		return nil, errHappened("day", "「实际办理日期」请写成 2026-10-26 的样子。")
+		return nil, errHappened("day", "「实际办理日期」格式有误，格式如 2026-10-26。")
 	case day.Before(bounds.Earliest):
-		return nil, errHappened("day", "「实际办理日期」不能早于"+bounds.Earliest.Long()+"：办件那一天才到这一步。")
+		return nil, errHappened("day", "「实际办理日期」不能早于"+bounds.Earliest.Long()+"：办件于该日到达本环节。")
 	case day.After(bounds.Latest):
 		return nil, errHappened("day",
-			"「实际办理日期」不能晚于"+bounds.Latest.Long()+"：那一天这一步已经登记，或者下一步已经办理。")
+			"「实际办理日期」不能晚于"+bounds.Latest.Long()+"：该日本环节已登记，或下一环节已办理。")
 	}
 
 	due := t.Due

@@ -278,7 +278,7 @@ func (p casePast) isInherited(field string) bool {
 // errNotEntered returns the refusal to correct a field that the system derives, or that a later stage fills in.
 func (loaded Loaded) errNotEntered(field string) *procedure.Error {
 	return procedure.Conflictf("correction.not_entered",
-		"「%s」不是已经填过的栏目：它由系统记录，或者到后面的环节才填。请更正它所依据的内容。",
+		"「%s」由系统记录或在后续环节填写，不属于已填写字段。请更正其依据的内容。",
 		loaded.fieldTitle(field))
 }
 
@@ -371,10 +371,10 @@ func (p casePast) correctorOf(e entry, title string) (procedure.Actor, *procedur
 		}
 	}
 
-	who := "别的岗位"
+	who := "其他岗位"
 	if len(owners) > 0 {
 		who = owners[0].Post()
 	}
 	return procedure.Actor{}, procedure.Errorf(procedure.Forbidden, "correction.not_yours",
-		"「%s」是在「%s」时填写的，须由%s更正。可以把正确的内容告诉对方。", title, e.title(), who)
+		"「%s」在「%s」环节填写，须由%s更正。您可将正确内容告知对方。", title, e.title(), who)
 }

@@ -99,7 +99,7 @@ func (p casePast) findOpinionSlips(right []RightOpinion) (slips []slip, _ error)
 		i := slices.IndexFunc(answers, func(e entry) bool { return e.task.ID == opinion.Task })
 		if i < 0 {
 			return nil, procedure.Conflictf("correction.not_entered",
-				"只能更正本件里已经办完、写过意见、传过附件或者填过实际办理日期的待办。")
+				"仅可更正本办件中已办理且有意见、附件或实际办理日期的待办。")
 		}
 
 		answer, text := answers[i], strings.TrimSpace(opinion.Text)
@@ -114,13 +114,13 @@ func (p casePast) findOpinionSlips(right []RightOpinion) (slips []slip, _ error)
 		case slices.ContainsFunc(opinion.WrongFiles, func(id string) bool {
 			return !slices.Contains(answer.Files, id)
 		}):
-			return nil, procedure.Invalidf("attachment.unknown", "要更正的附件不是「%s」时上传的，或者已经更正过。",
+			return nil, procedure.Invalidf("attachment.unknown", "所选附件非「%s」环节上传，或已更正。",
 				answer.title())
 		case text == "" && answer.Note != "":
-			return nil, procedure.Invalidf("opinion.required", "「%s」不能改成空白，请写上正确的内容。",
+			return nil, procedure.Invalidf("opinion.required", "「%s」不得为空，请填写正确内容。",
 				answer.opinionTitle())
 		case slices.ContainsFunc(slips, func(s slip) bool { return s.entry.task.ID == opinion.Task }):
-			return nil, procedure.Invalidf("correction.twice", "「%s」写了两遍，请只留一项。", answer.opinionTitle())
+			return nil, procedure.Invalidf("correction.twice", "「%s」重复，请仅保留一项。", answer.opinionTitle())
 		case day != nil:
 			day.SameText = text == answer.Note
 		case text == answer.Note && len(opinion.WrongFiles) == 0:
@@ -209,7 +209,7 @@ func describeOpinions(
 			changes = append(changes, describeDay(o.Task, o.Title+"的办理日期", o.Day.Was, o.Day.Is))
 		}
 		if len(o.WrongFiles) > 0 {
-			was := fmt.Sprintf("%d 份传错的文件", len(o.WrongFiles))
+			was := fmt.Sprintf("%d 份误传的文件", len(o.WrongFiles))
 			changes = append(changes, procedure.ChangedValue{
 				Field: o.Task,
 				Title: o.Title + "的附件",
@@ -237,7 +237,7 @@ func (s *Service) markWrongFiles(ctx context.Context, number string, files []rec
 		opinion, _ := e.AsCorrectedOpinion()
 		for i, f := range files {
 			if slices.Contains(opinion.WrongFiles, f.ID) {
-				files[i].Name = "（传错了）" + f.Name
+				files[i].Name = "（误传）" + f.Name
 			}
 		}
 	}

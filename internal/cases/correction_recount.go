@@ -29,7 +29,7 @@ func (s *Service) assessRecountRequest(ctx context.Context, past casePast, in Co
 	recounts := s.extension(past.proc).Recounts
 	if recounts == nil || len(in.Values) > 0 || len(in.Opinions) > 0 {
 		return impact{}, procedure.Invalidf("correction.ballot",
-			"只有选举和罢免的计票单可以这样更正，并且不能同时更正别的栏目。")
+			"该方式仅适用于选举和罢免的计票单，且不得同时更正其他字段。")
 	}
 	by, err := recounts.RecountProposer(ctx, past.Case)
 	if err != nil {
@@ -56,7 +56,7 @@ func (s *Service) assessRecount(ctx context.Context, past casePast, ballot int, 
 	a.Base = past.Case.Seq
 	a.Since = past.Case.Seq
 	a.Rework = &procedure.Rework{}
-	a.steps = []string{"两人重新录入计票单，监票人确认以后重新公布结果"}
+	a.steps = []string{"两人重新录入计票单，监票人确认后重新公布结果"}
 	confirmer.Holder, err = a.findAvailable(ctx, confirmer.Holder)
 	a.Confirmers = []procedure.Confirmer{confirmer}
 	return a.impact, err
@@ -121,6 +121,6 @@ func describeRecount(c procedure.CorrectedFields) []procedure.ChangedValue {
 		return nil
 	}
 	return []procedure.ChangedValue{
-		{Field: "ballot", Title: c.Titles[0], Was: "已经公布的数字", Now: "由两人重新录入，监票人确认"},
+		{Field: "ballot", Title: c.Titles[0], Was: "已公布的票数", Now: "由两人重新录入，监票人确认"},
 	}
 }

@@ -296,7 +296,7 @@ func (s *Service) previewImpact(
 	for _, row := range impact.Entries {
 		title := "台账「" + row.Register + "」"
 		if row.Withdrawn {
-			title += "（撤回一笔）"
+			title += "（撤回一条记录）"
 		}
 		preview.Reissued = record.AppendOnce(preview.Reissued, title)
 	}

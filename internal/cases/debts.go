@@ -154,7 +154,7 @@ func (s *Service) SettleDebt(ctx context.Context, number, note string) (settled 
 		return settled, err
 	}
 	if len(owed) == 0 {
-		return settled, procedure.Conflictf("settlement.nothing_owed", "这件办件没有要另行结清的款项。")
+		return settled, procedure.Conflictf("settlement.nothing_owed", "本办件无需要另行结清的款项。")
 	}
 
 	who := access.From(ctx)
@@ -169,7 +169,7 @@ func (s *Service) SettleDebt(ctx context.Context, number, note string) (settled 
 
 	note = strings.TrimSpace(note)
 	if note == "" {
-		return settled, procedure.Invalidf("settlement.note", "请写明付款的日期和凭证号；不用付的，写明原因。")
+		return settled, procedure.Invalidf("settlement.note", "请写明付款的日期和凭证号；无需付款的，写明原因。")
 	}
 	settled = record.Settlement{Title: owed[0].Title, Note: note, By: by, At: s.Clock.Now()}
 	return settled, s.Commands.AddSettlement(ctx, c.Number, settled)

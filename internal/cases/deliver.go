@@ -82,7 +82,7 @@ func (s *Service) storedCommand(ctx context.Context, call idempotency.Call) (*re
 
 // ErrKeyReused is returned when an idempotency key is reused for a different request.
 var ErrKeyReused = procedure.Conflictf("idempotency.conflict",
-	"这个 Idempotency-Key 已用于另一个请求，请刷新页面后重试。")
+	"该 Idempotency-Key 已用于另一个请求，请刷新页面后重试。")
 
 // Store stores a command as pending under the call's key. If the same call has stored one before, it returns that one.
 func (s *Service) Store(ctx context.Context, call idempotency.Call, c record.Command) (*record.Command, error) {

@@ -36,7 +36,7 @@ func (s *Service) DocumentKind(key string) (document.Kind, error) {
 	i := slices.IndexFunc(s.DocumentKinds, func(k document.Kind) bool { return k.Key == key })
 	if i < 0 {
 		known := slicex.Map(s.DocumentKinds, func(k document.Kind) Choice { return Choice{k.Key, k.Title} })
-		return document.Kind{}, WithChoices(procedure.Errorf(procedure.NotFound, "document.kind", "没有这种文书。"), known)
+		return document.Kind{}, WithChoices(procedure.Errorf(procedure.NotFound, "document.kind", "未找到该类文书。"), known)
 	}
 	return s.DocumentKinds[i], nil
 }
@@ -184,7 +184,7 @@ func (s *Service) FillDocuments(ctx context.Context, key string, choice Document
 
 	var all []chosen
 	var missing error = procedure.Errorf(procedure.NotFound, "document.not_found",
-		"没有这份%s。请到办件的「文件」里重新选。", k.Title)
+		"未找到该%s，请在办件的「文件」中重新选择。", k.Title)
 	for _, number := range choice.Cases {
 		loaded, err := s.loadForReading(ctx, number)
 		if err != nil {
@@ -199,11 +199,11 @@ func (s *Service) FillDocuments(ctx context.Context, key string, choice Document
 		for _, d := range found {
 			switch {
 			case d.Used && !d.Exists():
-				missing = procedure.Conflictf("document.used", "%s已经用过，不再打印。填过、签过字的请随纸质档案保存。",
+				missing = procedure.Conflictf("document.used", "%s已使用，不再打印。已填写或签字的文书请随纸质档案保存。",
 					d.Title)
 			case len(choice.IDs) > 0 && !slices.Contains(choice.IDs, d.ID):
 			case !d.Exists():
-				missing = procedure.Conflictf("document.not_yet", "还没有%s，要等到：%s。", d.Title, d.WaitsFor)
+				missing = procedure.Conflictf("document.not_yet", "%s尚未生成，生成条件：%s。", d.Title, d.WaitsFor)
 			default:
 				all = append(all, chosen{loaded, d})
 			}

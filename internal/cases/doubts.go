@@ -40,7 +40,7 @@ func (loaded Loaded) waiveOpinionForDoubt(t record.Task, a *Prepared) {
 	}
 	a.action.Needs.Opinion = false
 	found := procedure.Findings(a.Input.warnings)
-	found.Doubt("opinion.missing", "", "这一步有需要核实的疑点，办理时没有写明核实的情况")
+	found.Doubt("opinion.missing", "", "本环节存在需核实的疑点，办理时未写明核实情况")
 	a.Input.warnings = found
 }
 

@@ -20,7 +20,7 @@ type KeptAnswer struct {
 	Attachments []record.Attachment `json:"attachments"`
 }
 
-const formSavedMessage = "已填内容已保存为草稿，再次打开这件待办时还在。"
+const formSavedMessage = "已填内容已保存为草稿，再次打开本待办时可继续填写。"
 
 // saveAnswerDraft stores the user's input as a draft, replacing an earlier draft for the same task.
 func (s *Service) saveAnswerDraft(ctx context.Context, number string, t *record.Task, w input) error {

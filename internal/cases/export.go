@@ -47,7 +47,7 @@ func (s *Service) Exportable(ctx context.Context, number string) (Export, error)
 	for _, field := range x.hidden {
 		if !slices.Contains(loaded.proc.Computed, field) {
 			return Export{}, procedure.Errorf(procedure.Forbidden, "archive.hidden",
-				"这件办件有您的岗位不能看的保密栏目，即使已经到期删除，您也不能导出。档案请%s导出。",
+				"本办件含有您的岗位无权查看的保密字段（包括已到期删除的），您无法导出。请由%s导出档案。",
 				strings.Join(loaded.exporterNames(), "、"))
 		}
 		x.Omitted = append(x.Omitted, cmp.Or(titles[field], field))
@@ -120,5 +120,5 @@ func (loaded Loaded) exporterNames() (names []string) {
 			names = append(names, name)
 		}
 	}
-	return append(names, "督查或者审计")
+	return append(names, "督查或审计")
 }

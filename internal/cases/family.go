@@ -163,7 +163,7 @@ func (s *Service) addEndingChildrenToHints(actions []ActionView, children []reco
 		if slices.ContainsFunc(children, func(c record.Case) bool { return c.Number == child.Case && c.State.Open() }) {
 			titles = append(titles, child.Title())
 			if p, _ := s.Procedure(child.Kind); p.Sealed != "" && p.Board != "" {
-				sealable = "其中已经不能撤销的表决、选举照常办完。"
+				sealable = "其中已无法撤销的表决、选举照常办理至结束。"
 			}
 		}
 	}
@@ -202,7 +202,7 @@ func describeChildCounts(children []record.Case) string {
 	if counts == "" {
 		return ""
 	}
-	return "子办件办完（" + counts + "）"
+	return "子办件办结（" + counts + "）"
 }
 
 // countChildren says how many children are still running and how many of them need attention. It is empty unless
@@ -224,7 +224,7 @@ func countChildren(children []record.Case) string {
 	if running < 2 {
 		return ""
 	}
-	text := fmt.Sprintf("共 %d 件，还差 %d 件", len(children), running)
+	text := fmt.Sprintf("共 %d 件，未办结 %d 件", len(children), running)
 	if unmanned > 0 {
 		text += fmt.Sprintf("，%d 件无人可办", unmanned)
 	}

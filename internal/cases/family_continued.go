@@ -56,7 +56,7 @@ func (s *Service) submitRepeatedAnswer(ctx context.Context, r procedure.Repetiti
 		return err
 	}
 	if task == "" {
-		return procedure.Conflictf("case.repeat", "%s 现在不在这个环节。", r.Child)
+		return procedure.Conflictf("case.repeat", "%s 当前不在该环节。", r.Child)
 	}
 
 	files, err := s.copyAttachments(ctx, answer.Files)

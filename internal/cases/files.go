@@ -50,7 +50,7 @@ func (s *Service) UsableFiles(ctx context.Context, ids []string) ([]record.Attac
 		return nil, nil
 	}
 
-	unknown := procedure.Invalidf("attachment.unknown", "有一个附件不存在，或不是您上传的，请重新上传。")
+	unknown := procedure.Invalidf("attachment.unknown", "部分附件不存在或非您本人上传，请重新上传。")
 	files, err := s.Reader.Attachments(ctx, ids)
 	if err != nil {
 		return nil, err

@@ -41,7 +41,7 @@ func withUnitFindings(
 				own.Block("unit.merged", field, "「%s」已并入「%s」，请改选", u.Name, units[u.MergedInto].Name)
 			case isNew && joined && by.Role == procedure.DepartmentClerk && field == "communities" && len(own) == 0 &&
 				!strings.HasPrefix(u.Path, street.Path):
-				own.Block("form.unit", field, "「%s」不属于%s。您的岗位设在街道，其他街道的社区请由区里的部门申请",
+				own.Block("form.unit", field, "「%s」不属于%s。您的岗位设在街道，其他街道的社区请由区级部门申请",
 					u.Name, street.Name)
 			}
 		}

@@ -120,7 +120,7 @@ func (loaded Loaded) describeReplacement(
 
 	if layout.Widgets[field] == string(procedure.FieldFile) {
 		return []procedure.ChangedValue{
-			{Field: field, Title: title, Was: countFiles(was), Now: countFiles(now) + "（换了文件）"},
+			{Field: field, Title: title, Was: countFiles(was), Now: countFiles(now) + "（已更换文件）"},
 		}
 	}
 
@@ -141,7 +141,7 @@ func (loaded Loaded) describeReplacement(
 	case len(removed) == 0:
 		change.Now = "增加 " + change.Now
 	case len(added) == 0:
-		change.Now = "删去"
+		change.Now = "删除"
 	}
 
 	if kept := len(old) - len(removed); kept > 0 {

@@ -64,7 +64,7 @@ func blockIfInterrupted(
 	if i < 0 || stage.Interrupts || stage.Amends != nil || t.Stage == procedure.ConfirmationStage {
 		return
 	}
-	why := procedure.Conflictf("case.interrupted", "%s。请等%s决定是否继续办理。",
+	why := procedure.Conflictf("case.interrupted", "%s。请等待%s决定是否继续办理。",
 		tasks[i].Subject, tasks[i].Holder.Post())
 	for _, o := range t.Options {
 		blockers[o.Answer] = Blocker{Why: why}

@@ -20,9 +20,9 @@ func (s *Service) describeHalt(ctx context.Context, c record.Case) (procedure.Se
 	if err != nil || since == nil {
 		return procedure.Sentence{}, err
 	}
-	what := "系统故障，办件已停住"
+	what := "系统故障，办理受阻"
 	rest := "，原因不在办理人。故障已于" + calendar.DateOf(*since).Seen(s.Clock.Now()) +
-		"列入运行监控，修复以后接着办；急用请联系运行监控岗位。"
+		"列入运行监控，修复后继续办理；如有急需，请联系运行监控岗位。"
 
 	return procedure.Sentence{
 		Text:  what + rest,

@@ -18,7 +18,7 @@ func (loaded Loaded) checkImpartial() *procedure.Error {
 		return nil
 	}
 	return procedure.Errorf(procedure.Forbidden, "case.recused",
-		"您%s，应当回避。终止、退回 %s 要由别的同事提出和复核；这个岗位没有别人的，请系统管理员再任命一位。",
+		"您%s，应当回避。终止、退回 %s 须由其他人员提出和复核；该岗位无其他人员的，请系统管理员增加任命。",
 		why, loaded.Case.Number)
 }
 

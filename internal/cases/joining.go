@@ -153,9 +153,9 @@ func (s *Service) checkJoin(ctx context.Context, loaded Loaded, o Action, lead s
 	case !o.Needs.Join && lead == "":
 		return nil
 	case !o.Needs.Join:
-		return procedure.Invalidf("join.unexpected", "只有并案才需要选择另一件。")
+		return procedure.Invalidf("join.unexpected", "仅并案时需选择其他办件。")
 	case lead == "":
-		return procedure.Invalidf("join.choice", "请选择并入哪一件。")
+		return procedure.Invalidf("join.choice", "请选择并入的办件。")
 	}
 	own, err := s.classifyCase(ctx, loaded.Case)
 	if err != nil {
@@ -177,13 +177,13 @@ func (s *Service) checkLeadCase(ctx context.Context, loaded Loaded, own flow.Cla
 	}
 	switch {
 	case err != nil || lead.Kind != loaded.Case.Kind:
-		return procedure.Invalidf("join.choice", "您看得到的「%s」里没有这一件，请重新选择。", loaded.proc.Name)
+		return procedure.Invalidf("join.choice", "您可查看的「%s」中未找到该办件，请重新选择。", loaded.proc.Name)
 	case !isFiledBefore(lead, loaded.Case):
-		return procedure.Invalidf("join.later", "只能并入先登记的那一件。请打开后登记的那一件，把它并入本件。")
+		return procedure.Invalidf("join.later", "仅可并入登记在先的办件。请打开登记在后的办件，将其并入本件。")
 	case !lead.State.Open() || slices.ContainsFunc(desk.Tasks, asksResident):
-		return procedure.Conflictf("join.answered", "%s 已经答复居民或者已经结束，本件请单独办理。", number)
+		return procedure.Conflictf("join.answered", "%s 已答复居民或已结束，本件请单独办理。", number)
 	case lead.JoinedTo != "":
-		return procedure.Conflictf("join.joined", "%s 已经并入 %s，请改选那一件。", number, lead.JoinedTo)
+		return procedure.Conflictf("join.joined", "%s 已并入 %s，请改选后者。", number, lead.JoinedTo)
 	}
 
 	d, err := s.loadDefinition(ctx, lead)
@@ -196,14 +196,14 @@ func (s *Service) checkLeadCase(ctx context.Context, loaded Loaded, own flow.Cla
 	case err != nil:
 		return err
 	case !d.Joins():
-		return procedure.Conflictf("join.version", "%s 是按不能并案的旧版办理的，本件请单独办理。", number)
+		return procedure.Conflictf("join.version", "%s 按旧版办理，不支持并案，本件请单独办理。", number)
 	case own.Discreet || theirs.Discreet:
-		return procedure.Conflictf("join.complaint", "投诉要一件一件办理，不能并案。")
+		return procedure.Conflictf("join.complaint", "投诉须逐件办理，不得并案。")
 	case own.Community != theirs.Community:
-		return procedure.Conflictf("join.community", "%s 在另一个社区。社区选错了的，请先更正。", number)
+		return procedure.Conflictf("join.community", "%s 属于其他社区。社区选择有误的，请先更正。", number)
 	case own.Urgent && !theirs.Urgent:
 		return procedure.Conflictf("join.urgent",
-			"本件是紧急的，不能并入不紧急的 %s。请单独办理，或者先更正那一件的类别。", number)
+			"本件为紧急件，不得并入非紧急件 %s。请单独办理，或先更正该办件的类别。", number)
 	}
 
 	return nil
@@ -216,11 +216,11 @@ func (loaded Loaded) separateActions() []Action {
 	if loaded.Case.JoinedTo == "" || !loaded.Case.State.Open() {
 		return nil
 	}
-	o := loaded.caseAction(procedure.ActSeparate, Needs{Opinion: true}, "下一步：本件回到并案以前的环节，单独办理。")
+	o := loaded.caseAction(procedure.ActSeparate, Needs{Opinion: true}, "下一步：本件返回并案前的环节，单独办理。")
 	if !slices.ContainsFunc(loaded.Tasks, loaded.holdsTask) &&
 		!loaded.who.Has(procedure.Operator, cmp.Or(loaded.proc.Pauses, procedure.Operator)) {
 		o = o.withRefusal(procedure.Errorf(procedure.Forbidden, "join.not_handler",
-			"办理过本件的岗位和%s才能撤销并案。", cmp.Or(loaded.proc.Pauses, procedure.Operator).Title()))
+			"仅本件的经办岗位和%s可撤销并案。", cmp.Or(loaded.proc.Pauses, procedure.Operator).Title()))
 	}
 	return []Action{o}
 }

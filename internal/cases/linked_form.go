@@ -87,7 +87,7 @@ func mergeGivenFields(
 ) (json.RawMessage, procedure.Findings, error) {
 	var own map[string]json.RawMessage
 	if len(typed) > 0 && json.Unmarshal(typed, &own) != nil {
-		return nil, nil, procedure.Invalidf("form.malformed", "表格格式不对。")
+		return nil, nil, procedure.Invalidf("form.malformed", "表格格式有误。")
 	}
 
 	form := maps.Clone(fromParent)
@@ -97,7 +97,7 @@ func mergeGivenFields(
 		var is, wanted any
 		_, _ = json.Unmarshal(form[g.Field], &is), json.Unmarshal(g.Value, &wanted) // what is absent stays nil
 		if !reflect.DeepEqual(is, wanted) && own[g.Field] != nil {
-			changed.Block("form.given", g.Field, "「%s」由主办件确定，不能在这里填写或更改", g.Title)
+			changed.Block("form.given", g.Field, "「%s」由主办件确定，不得在此填写或更改", g.Title)
 		}
 		form[g.Field] = g.Value
 		if g.Value == nil {

@@ -162,7 +162,7 @@ func (s *Service) objectionView(ctx context.Context, o Objection, texts, names b
 	}
 
 	if !texts {
-		v.Withheld = "内容和提出的人保密。公示期满后，办理核查的人才能看；督查、审计也能看。"
+		v.Withheld = "异议内容和异议人保密，仅督查、审计可查看；公示期满后，核查人员也可查看。"
 		return v, nil
 	}
 	raised, err := s.Reader.Command(ctx, o.Raised.Command)
@@ -174,11 +174,11 @@ func (s *Service) objectionView(ctx context.Context, o Objection, texts, names b
 	v.Text = words.Text
 	switch {
 	case words.Text == "":
-		v.Withheld = "内容已过保存期限，已经删除。"
+		v.Withheld = "内容已过保存期限，已删除。"
 	case names:
 		v.Who, v.Phone = words.Who, words.Phone
 	default:
-		v.Withheld = "提出的人保密。"
+		v.Withheld = "异议人信息保密。"
 	}
 
 	v.Answer, err = s.LoadReplyText(ctx, o)
@@ -203,7 +203,7 @@ func (s *Service) ObjectionTaker(ctx context.Context, number string) (record.Cas
 	}
 	if loaded.who.ReadsOnly() {
 		return loaded.Case, procedure.Actor{}, procedure.Errorf(procedure.Forbidden, "post.read_only",
-			"您的岗位只查阅，不办理。")
+			"您的岗位仅有查阅权限，无法办理。")
 	}
 	return loaded.Case, loaded.who.Actor(), nil
 }
@@ -223,7 +223,7 @@ func (s *Service) ReplyToObjections(
 		switch {
 		case !holds:
 			return nil, procedure.Errorf(procedure.Forbidden, "objection.not_investigator",
-				"异议要等公示期满，由正在办理核查的人答复。")
+				"异议须在公示期满后由当前核查人员答复。")
 		case strings.TrimSpace(text) == "":
 			return nil, procedure.Invalidf("objection.text", "请写明核查的情况和结论。")
 		}

@@ -27,7 +27,7 @@ func (s *Service) NewFormAttachments(
 
 	ids := record.AppendAttachmentIDs(nil, papers)
 	if len(ids) < len(papers) {
-		return nil, procedure.Invalidf("paper.twice", "同一个文件出现了两次。两份材料用同一个文件的，请分别上传。")
+		return nil, procedure.Invalidf("paper.twice", "文件重复。两份材料使用同一文件的，请分别上传。")
 	}
 
 	if number != "" {
@@ -54,12 +54,12 @@ func (s *Service) NewFormAttachments(
 		}
 		if _, err := s.UsableFiles(ctx, []string{paper.ID}); procedure.AsError(err) != nil {
 			return nil, procedure.Invalidf("attachment.unknown",
-				"「%s」里有一个文件不存在，或不是您上传的，请删除以后重新上传。", fieldTitle(p, paper.Field))
+				"「%s」中部分文件不存在或非您本人上传，请删除后重新上传。", fieldTitle(p, paper.Field))
 		} else if err != nil {
 			return nil, err
 		}
 		if a.Case != "" {
-			return nil, procedure.Invalidf("attachment.used", "「%s」里的「%s」已用在别处，请删除以后重新上传。",
+			return nil, procedure.Invalidf("attachment.used", "「%s」中的「%s」已被使用，请删除后重新上传。",
 				fieldTitle(p, paper.Field), a.Name)
 		}
 	}

@@ -41,10 +41,10 @@ type PreparationDesk struct {
 }
 
 var errNoPreparation = procedure.Errorf(procedure.NotFound, "preparation.not_found",
-	"没有这份代拟稿：它可能已经撤回或者退回。请回到工作台查看。")
+	"未找到该代拟稿，可能已被撤回或退回。请返回工作台查看。")
 
 var errPreparationChanged = procedure.Conflictf("preparation.stale",
-	"这份代拟稿刚被修改或者处理过，请刷新页面，看过再办。")
+	"该代拟稿已被修改或处理，请刷新页面，核对后办理。")
 
 // unitPreparations returns the preparations (代拟稿) of the user's own and represented units, except those
 // submitted over 7 days ago.
@@ -166,7 +166,7 @@ func (s *Service) WithdrawPreparation(ctx context.Context, id string) error {
 	case err != nil:
 		return err
 	case p.By != access.From(ctx).User.ID:
-		return procedure.Errorf(procedure.Forbidden, "preparation.not_own", "只有代拟的人能撤回。不同意的，请退回。")
+		return procedure.Errorf(procedure.Forbidden, "preparation.not_own", "仅代拟人可撤回。如不同意，请退回。")
 	case p.State == record.PreparationSubmitted:
 		return errSubmitted(p)
 	}
@@ -175,7 +175,7 @@ func (s *Service) WithdrawPreparation(ctx context.Context, id string) error {
 
 // errSubmitted returns the conflict which says that p has already been submitted, by whom and as which case.
 func errSubmitted(p record.Preparation) error {
-	return procedure.Conflictf("preparation.submitted", "这份代拟稿已经由%s签发，办件编号 %s。", p.Signer, p.Case)
+	return procedure.Conflictf("preparation.submitted", "该代拟稿已由%s签发，办件编号 %s。", p.Signer, p.Case)
 }
 
 // ReturnPreparation sends a waiting preparation back to its author. It refuses an empty reason, and a user who
@@ -188,10 +188,10 @@ func (s *Service) ReturnPreparation(ctx context.Context, id, reason string) erro
 	case err != nil:
 		return err
 	case !canSubmitPreparation(who, p) || p.State != record.PreparationWaiting:
-		return procedure.Errorf(procedure.Forbidden, "preparation.not_signer", "只有等着签发它的%s能退回。",
+		return procedure.Errorf(procedure.Forbidden, "preparation.not_signer", "仅负责签发的%s可退回。",
 			p.Role.Title())
 	case reason == "":
-		return procedure.Invalidf("opinion.required", "请写明要改什么。")
+		return procedure.Invalidf("opinion.required", "请填写修改要求。")
 	}
 
 	p.State = record.PreparationReturned

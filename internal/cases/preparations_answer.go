@@ -16,7 +16,7 @@ import (
 // superior who submits it is the signer (see preparations.go).
 
 var errNotAssistant = procedure.Errorf(procedure.Forbidden, "preparation.not_assistant",
-	"这件待办不能由您代拟：它已经办完，不在本单位负责人的岗位上，或者要填写只有办理岗位能看的栏目。")
+	"您无法代拟本待办：待办已办理、不属于本单位负责人岗位，或需填写仅办理岗位可查看的字段。")
 
 // preparationID returns the id of a task's preparation. A task has at most one.
 func preparationID(task string) string { return idempotency.SubKey("preparation", task) }
@@ -166,7 +166,7 @@ func (s *Service) PrepareAnswer(ctx context.Context, task string, b TaskAction) 
 	case signer == nil:
 		return nil, errNotAssistant
 	case b.Action != procedure.ActAnswer || len(b.Fields) > 0:
-		return nil, procedure.Invalidf("preparation.action", "只能代拟办理结果和意见。转办、加签由办理人自己操作。")
+		return nil, procedure.Invalidf("preparation.action", "仅可代拟办理结果和意见。转办、加签由办理人本人操作。")
 	}
 
 	p := record.Preparation{
@@ -214,7 +214,7 @@ func (s *Service) PrepareAnswer(ctx context.Context, task string, b TaskAction) 
 
 	if i := slices.IndexFunc(all, func(old record.Preparation) bool { return old.ID == p.ID }); i >= 0 {
 		if old := all[i]; old.State == record.PreparationWaiting && old.By != loaded.who.User.ID {
-			return nil, procedure.Conflictf("preparation.taken", "%s已经代拟了这件待办，正等%s签发。",
+			return nil, procedure.Conflictf("preparation.taken", "%s已代拟本待办，待%s签发。",
 				old.ByName, old.Role.Title())
 		}
 		p.Version = all[i].Version

@@ -82,7 +82,7 @@ func (s *Service) signerIntake(ctx context.Context, kind procedure.Kind) (proced
 	}
 	if signers = StartingSigners(signers, p); len(signers) == 0 {
 		return procedure.Intake{}, procedure.Filer{}, procedure.Errorf(procedure.Forbidden, "preparation.no_signer",
-			"不能代拟「%s」：您的岗位要有「代拟」的职责，本单位还要有能发起它的%s。请联系系统管理员。",
+			"无法代拟「%s」：您的岗位须有「代拟」职责，且本单位须有可发起该事项的%s。请联系系统管理员。",
 			p.Name, p.Initiator.Title())
 	}
 	return s.IntakeFor(access.NewContext(ctx, signers[0]), kind, procedure.Procedure.CanBeStartedBy)

@@ -68,7 +68,7 @@ func maskFindings(found []procedure.Finding, hidden []string) (masked procedure.
 		case !slices.Contains(hidden, field):
 			masked = append(masked, f)
 		case IsBlocking(f):
-			masked.Block(f.Code, field, "与您不能查看的保密栏目不符，请与填写它的岗位核对")
+			masked.Block(f.Code, field, "与您无权查看的保密字段不符，请与填写岗位核对")
 		}
 	}
 	return masked
@@ -148,7 +148,7 @@ func (loaded Loaded) privateFieldNotes(t record.Task) (transferred, shared strin
 		return "", ""
 	}
 	if t.Stage == procedure.ConfirmationStage {
-		return "这次更正改动的保密内容，接手的人也能看到。", "保密栏目的改动不随待办交给对方。"
+		return "接收人也可查看本次更正涉及的保密内容。", "保密字段的改动不随待办交给对方。"
 	}
 
 	named, _ := loaded.proc.Fields()
@@ -162,7 +162,7 @@ func (loaded Loaded) privateFieldNotes(t record.Task) (transferred, shared strin
 		if len(titles) == 0 {
 			return ""
 		}
-		return "「" + strings.Join(titles, "」「") + "」只有本环节的岗位能看，不随待办交给对方。"
+		return "「" + strings.Join(titles, "」「") + "」仅本环节的岗位可查看，不随待办交给对方。"
 	}
 
 	hidden, _ := loaded.proc.Hidden([]string{t.Stage})

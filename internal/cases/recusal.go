@@ -89,7 +89,7 @@ func (loaded Loaded) stageRecusal(name string) procedure.Recusal {
 	for _, c := range loaded.correctors {
 		isApplicant := r.Applicant != nil && r.Applicant.User == c.User
 		if !isApplicant && loaded.proc.ExcludesCorrector(stage, c) {
-			r.Parties = append(r.Parties, procedure.Party{User: c.User, Why: "更正过这一步要审批的内容"})
+			r.Parties = append(r.Parties, procedure.Party{User: c.User, Why: "更正过本环节需审批的内容"})
 		}
 	}
 
@@ -174,7 +174,7 @@ func (loaded Loaded) checkStageRecusal(by procedure.Actor, stage, postUnit strin
 	}
 	for _, h := range loaded.who.TokenHolders {
 		if why := r.Reason(newPerson(h.User.ID, h.User.Name, h.Posts), postUnit); why != "" {
-			return procedure.MustRecuse("掌握这个令牌的人", why, s.Title)
+			return procedure.MustRecuse("该令牌的持有人", why, s.Title)
 		}
 	}
 
@@ -210,7 +210,7 @@ func (loaded Loaded) checkServerRules(c procedure.Command) *procedure.Error {
 	if c.Action == procedure.ActTransfer && t.Holder.IsMissing() && t.Sign != procedure.Single &&
 		t.Sign != procedure.Any {
 		return procedure.Conflictf("transfer.cosigned",
-			"「%s」须由每个设有「%s」岗位的单位分别办理，不能改派给一家。请系统管理员任命，任命后待办自动送达每个任职的单位。",
+			"「%s」须由每个设有「%s」岗位的单位分别办理，不得改派给单个单位。请系统管理员任命，任命后待办自动送达每个任职的单位。",
 			t.Title, t.Holder.Role.Title())
 	}
 
@@ -267,7 +267,7 @@ func checkTargetLevel(to *procedure.Addressee, c procedure.Command) error {
 		(want == procedure.Department && c.Level != procedure.Street && c.Level != procedure.Community) {
 		return nil
 	}
-	return procedure.Invalidf("target.level", "%s是%s，不设%s。请选择一个%s；要交给%s的，请选择相应的答复。",
+	return procedure.Invalidf("target.level", "%s是%s，不设%s。请选择一个%s；需交给%s的，请选择相应的答复。",
 		c.Target.UnitName, c.Level.Title(), to.Role.Title(), want.Title(), c.Level.Title())
 }
 

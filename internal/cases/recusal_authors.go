@@ -59,7 +59,7 @@ func (loaded Loaded) authorsAsParties(stage procedure.Stage, applicant *procedur
 		}
 		for _, user := range author.Users() {
 			if applicant == nil || applicant.User != user {
-				why := verb + "这一步要审批的「" + money.TitleOf(loaded.proc, author.Field) + "」"
+				why := verb + "本环节需审批的「" + money.TitleOf(loaded.proc, author.Field) + "」"
 				parties = append(parties, procedure.Party{Kind: procedure.Authoring, User: user, Why: why})
 			}
 		}

@@ -12,7 +12,7 @@ import (
 func checkRevised(o Action, c answerForm) error {
 	if o.Needs.Revises && c.amended == nil {
 		return procedure.Invalidf("form.unchanged",
-			"还没有更改任何内容。请先改正选错的栏目；不需要更正的，请选别的答复。")
+			"尚未更改任何内容。请先更正有误的字段；无需更正的，请选择其他答复。")
 	}
 	return nil
 }
@@ -26,7 +26,7 @@ func (s *Service) checkStaffed(ctx context.Context, loaded Loaded, o Action, to 
 	users, err := s.holdersOn(ctx, *to, s.Clock.Today())
 	if err == nil && !slices.ContainsFunc(users, func(u record.User) bool { return !u.Disabled }) {
 		return procedure.Invalidf("target.vacant",
-			"%s现在没有%s，派过去没有人办。请改派别的单位，或者请系统管理员先安排人员。", to.UnitName, to.Role.Title())
+			"%s暂无%s，派单后将无人办理。请改派其他单位，或请系统管理员先安排人员。", to.UnitName, to.Role.Title())
 	}
 	return err
 }

@@ -189,7 +189,7 @@ func (p *seatingPass) compareList(ctx context.Context, list caseList, position s
 			return position, err
 		}
 		if err != nil {
-			p.faults.Add("读不出来的办件", err)
+			p.faults.Add("无法读取的办件", err)
 		}
 
 		for _, desk := range desks {

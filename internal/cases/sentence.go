@@ -111,14 +111,14 @@ func describePlannedStart(p procedure.Procedure, waits []record.Wait, now time.T
 
 	w := waits[i]
 	if w.What == "execution" && w.Outside && w.Until == nil {
-		const text = "长期执行，没有结束日期。"
+		const text = "长期执行，无结束日期。"
 		return procedure.Sentence{Text: text, Parts: []procedure.Phrase{{Text: text}}, Tone: procedure.ToneNormal}, true
 	}
 	if w.Until == nil || p.Beginnings[w.What] == "" {
 		return procedure.Sentence{}, false
 	}
 
-	lead := "现在等到 "
+	lead := "当前等待至 "
 	day := calendar.DateOf(*w.Until).Seen(now)
 	rest := " " + p.Beginnings[w.What] + "。"
 	parts := []procedure.Phrase{{Text: lead}, {Text: day, Strong: true}, {Text: rest}}
@@ -208,7 +208,7 @@ func (s *Service) describeAwaitedChild(
 	said, err := s.describeCase(ctx, child, waits)
 	lead := "子办件「" + first.Title + "」"
 	if counts := countChildren(all); counts != "" {
-		lead = "分头办理，" + counts + "。其中「" + first.Title + "」"
+		lead = "分别办理，" + counts + "。其中「" + first.Title + "」"
 	}
 
 	said.Text = lead + said.Text

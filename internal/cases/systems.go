@@ -75,10 +75,10 @@ func (loaded Loaded) currentHolder() (latest *procedure.Holder) {
 // requires a text and goes to whoever handles the case.
 func (loaded Loaded) addRemarkAction() Action {
 	o := loaded.caseAction(procedure.ActCopy, Needs{Opinion: true},
-		"下一步：正在办理的人收到提醒，补充的内容记入经过。")
+		"下一步：当前办理人收到提醒，补充的内容记入办理记录。")
 	o.Label = "补充"
 	if loaded.currentHolder() == nil {
-		return o.withRefusal(procedure.Conflictf("copy.nobody", "还没有人办理这件事，请稍后再补充。"))
+		return o.withRefusal(procedure.Conflictf("copy.nobody", "本办件暂无办理人，请稍后补充。"))
 	}
 	return o
 }
@@ -112,7 +112,7 @@ func (s *Service) loadAdditions(ctx context.Context, loaded Loaded) ([]procedure
 		return nil, nil
 	}
 	if runes := []rune(text); len(runes) > longest {
-		text = string(runes[:longest]) + "……（全文见「流程和经过」）"
+		text = string(runes[:longest]) + "……（全文见「流程和记录」）"
 	}
 
 	return []procedure.MatterFact{{Title: "补充", Text: text}}, nil
@@ -139,7 +139,7 @@ func (loaded Loaded) checkSystemAction(c procedure.Command) *procedure.Error {
 	}
 
 	return procedure.Errorf(procedure.Forbidden, "service.action",
-		"对接系统只能答复交给它的环节，催办、补充和撤销它自己发起的办件。")
+		"对接系统仅可答复交其办理的环节，以及催办、补充和撤销其发起的办件。")
 }
 
 // startReferenced files and starts a case for which a service account sends its own reference number. The number
@@ -147,10 +147,10 @@ func (loaded Loaded) checkSystemAction(c procedure.Command) *procedure.Error {
 // number already used with other content.
 func (s *Service) startReferenced(ctx context.Context, call idempotency.Call, in CaseInput) (*FilingResult, error) {
 	if access.From(ctx).Service == nil {
-		return nil, procedure.Invalidf("reference.unexpected", "只有对接系统发起的办件才有对方编号。")
+		return nil, procedure.Invalidf("reference.unexpected", "仅对接系统发起的办件可填写对方编号。")
 	}
 	if in.Reference = strings.TrimSpace(in.Reference); in.Reference == "" {
-		return nil, procedure.Invalidf("reference.empty", "对方编号不能是空白；没有编号的，请不要写 reference。")
+		return nil, procedure.Invalidf("reference.empty", "对方编号不得为空；无编号时请省略 reference。")
 	}
 
 	call.Key = "s-" + idempotency.Digest("reference", call.User, in.Reference)[:40]
@@ -175,7 +175,7 @@ func (s *Service) startReferenced(ctx context.Context, call idempotency.Call, in
 	stored, err := s.fileOnce(ctx, call, in)
 	if errors.Is(err, ErrKeyReused) {
 		if first, err := s.Reader.Command(ctx, call.Key); err == nil {
-			return nil, procedure.Conflictf("reference.used", "编号 %s 已经用于办件 %s，内容和这一次不同。",
+			return nil, procedure.Conflictf("reference.used", "编号 %s 已用于办件 %s，且内容与本次不一致。",
 				in.Reference, first.Case)
 		}
 	}

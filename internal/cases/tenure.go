@@ -35,7 +35,7 @@ func (loaded Loaded) requirePost(c procedure.Command) *procedure.Error {
 			return t.Unfinished() && loaded.holdsTask(t)
 		}) {
 			return procedure.Errorf(procedure.Forbidden, "amend.not_decider",
-				"您已不在%s的原岗位，不能再代理这件采购。", loaded.Case.UnitName)
+				"您已不在%s的原岗位，无法继续代理本次采购。", loaded.Case.UnitName)
 		}
 		return nil
 	}
@@ -56,7 +56,7 @@ func (loaded Loaded) requirePost(c procedure.Command) *procedure.Error {
 	}
 
 	no := procedure.NotHolder(t.Holder)
-	no.Message = "您已不在" + t.Holder.UnitName + "的原岗位，不能再办理这件待办。请运行监控改派。"
+	no.Message = "您已不在" + t.Holder.UnitName + "的原岗位，无法继续办理本待办。请运行监控改派。"
 	return no
 }
 

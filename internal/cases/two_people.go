@@ -115,7 +115,7 @@ func (s *Service) accountNotes(ctx context.Context, loaded Loaded) ([]AccountNot
 	}
 	slices.Sort(steps)
 	text := "办理「" + strings.Join(slices.Compact(steps), "」「") +
-		"」的账号和另一位经办人的账号，当时可能在同一个人手里：" + strings.Join(slices.Compact(controls), "；") + "。"
+		"」的账号和另一位经办人的账号，当时可能由同一人掌握：" + strings.Join(slices.Compact(controls), "；") + "。"
 	return append(notes, AccountNote{Text: text, Warning: true}), nil
 }
 
@@ -188,7 +188,7 @@ func (s *Service) ballotEntryNotes(ctx context.Context, loaded Loaded) ([]Accoun
 	for _, c := range access.DistinctControls(shared) {
 		names = record.AppendOnce(names, c.Name)
 	}
-	text := "录入和监票须由两个人办理。" + strings.Join(names, "、") +
-		"的账号是同一个人经手的，还不能算作两个人：请在计票以前，请审计或者运行监控「核实本人」。"
+	text := "录入和监票须由两人办理。" + strings.Join(names, "、") +
+		"的账号由同一人经办，暂视为同一人。请在计票前联系审计或运行监控完成「身份核实」。"
 	return []AccountNote{{Text: text, Warning: true, Blocks: true}}, nil
 }

@@ -29,7 +29,7 @@ func (s *Service) TypedForm(ctx context.Context, number, stage string, typed jso
 	})
 	if at < 0 {
 		named, _ := loaded.proc.Stage(stage)
-		return TypedForm{}, procedure.Conflictf("task.not_open", "这个办件现在不在「%s」环节，请刷新页面。",
+		return TypedForm{}, procedure.Conflictf("task.not_open", "本办件当前不在「%s」环节，请刷新页面。",
 			named.Title)
 	}
 

@@ -69,7 +69,7 @@ func (s *Service) specifyUnmannedCause(
 		disabled := "账号已停用"
 		if h.User != "" {
 			who = h.Title()
-			either = "的账号已停用或已没有岗位"
+			either = "的账号已停用或已无岗位"
 			vacant = "已不在原岗位"
 			disabled = "的账号已停用"
 		}

@@ -47,5 +47,5 @@ func (loaded Loaded) findTaskToUrge() (id string, refusal *procedure.Error) {
 		}
 		refusal = cmp.Or(refusal, o.refusal)
 	}
-	return "", cmp.Or(refusal, procedure.Conflictf("urge.nobody", "这件办件现在没有待办，无人可催。"))
+	return "", cmp.Or(refusal, procedure.Conflictf("urge.nobody", "本办件当前无待办，无法催办。"))
 }

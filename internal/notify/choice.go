@@ -162,12 +162,12 @@ var (
 func (c Choice) Check() error {
 	for _, ch := range c.Channels {
 		if !slices.Contains(ExternalChannels(), ch) {
-			return invalidChoice("没有「%.20s」这种渠道。", ch)
+			return invalidChoice("不支持渠道「%.20s」。", ch)
 		}
 	}
 
 	if !clockPattern.MatchString(c.From) || !clockPattern.MatchString(c.To) {
-		return invalidChoice("免打扰时段应写作 21:00 至 08:00。")
+		return invalidChoice("免打扰时段有误，格式如 21:00 至 08:00。")
 	}
 
 	if c.Address != "" {
@@ -179,7 +179,7 @@ func (c Choice) Check() error {
 	}
 
 	if c.Phone != "" && !phonePattern.MatchString(c.Phone) {
-		return invalidChoice("手机号「%.30s」无效：只写数字，可以 + 开头。", c.Phone)
+		return invalidChoice("手机号「%.30s」无效：仅限数字，允许以 + 开头。", c.Phone)
 	}
 
 	if c.URL != "" {
@@ -193,7 +193,7 @@ func (c Choice) Check() error {
 	switch c.Form {
 	case "", Plain, WeCom, DingTalk, Feishu:
 	default:
-		return invalidChoice("没有「%.20s」这种机器人。", c.Form)
+		return invalidChoice("不支持机器人种类「%.20s」。", c.Form)
 	}
 
 	for ch, missing := range map[Channel]bool{
@@ -202,12 +202,12 @@ func (c Choice) Check() error {
 		SMS:     c.Phone == "",
 	} {
 		if missing && c.Wants(ch) {
-			return invalidChoice("选择了%s，但没有写地址。", ch.Title())
+			return invalidChoice("已选择%s，但未填写地址。", ch.Title())
 		}
 	}
 
 	if c.Wants(Workplace) && c.Workplace == "" {
-		return invalidChoice("您的账号上还没有企业微信或钉钉账号，请系统管理员填写。")
+		return invalidChoice("您的账号尚未登记企业微信或钉钉账号，请系统管理员填写。")
 	}
 	if c.Wants(Webhook) && c.Form == Plain && c.Secret == "" {
 		return invalidChoice("通用机器人须有签名密钥。")

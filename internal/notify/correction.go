@@ -28,7 +28,7 @@ func (s CaseState) reportCorrection(e procedure.Event) ([]Message, error) {
 	// This source sorts after those of the correction's copies, which say more.
 	m.Source = fmt.Sprintf("%s.corrected.%d", e.Case, e.Seq)
 	opinions := s.findCorrectedOpinions(p)
-	m.Remark = procedure.QuoteTitles(p.Titles) + "已经更正"
+	m.Remark = procedure.QuoteTitles(p.Titles) + "已更正"
 	if len(opinions) > 0 {
 		m.Remark = opinions[0].Holder.Title() + "的" + m.Remark
 	}
@@ -94,9 +94,9 @@ func (s CaseState) reportDroppedCorrection(e procedure.Event) ([]Message, error)
 	why := "已由" + e.Actor.Title() + "撤回"
 	switch {
 	case p.Refused:
-		why = "没有得到确认，详见办件"
+		why = "未获确认，详见办件"
 	case p.CaseEnded:
-		why = "因办件结束而没有生效。仍须更正的，请重新提出"
+		why = "因办件结束而未生效。仍须更正的，请重新提出"
 	}
 
 	m := newMessage(e, s.Case)

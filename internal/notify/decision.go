@@ -180,7 +180,7 @@ func (s CaseState) reportStage(e procedure.Event) ([]Message, error) {
 	}
 
 	m.Kind = Update
-	m.Remark = "已通过「" + t.Title + "」（" + word + "）。有了结果会再告诉您"
+	m.Remark = "已通过「" + t.Title + "」（" + word + "）。办理结果将另行通知"
 	return toApplicant(m, s.Case), nil
 }
 
@@ -188,7 +188,7 @@ func (s CaseState) reportStage(e procedure.Event) ([]Message, error) {
 // does not say which.
 func (s CaseState) reportComplaint(e procedure.Event) []Message {
 	m := newMessage(e, s.Case)
-	m.Kind, m.Remark = Update, "有社区反映加码，正在核查。请不要向社区提出准入内容以外的要求"
+	m.Kind, m.Remark = Update, "有社区反映加码，正在核查。请勿向社区提出准入内容以外的要求"
 	return append(toApplicant(m, s.Case), s.toDepartmentHead(m)...)
 }
 
@@ -206,7 +206,7 @@ func (s CaseState) reportInquiry(m Message, round int, chosen procedure.Option) 
 	}
 	by := complaints[round-1].Actor
 	m.To = procedure.Holder{Unit: by.Unit, Role: by.Role}
-	m.Subject = "您反映过加码"
+	m.Subject = "您曾反映加码"
 	return append(list, m), nil
 }
 
@@ -290,7 +290,7 @@ func (s CaseState) toObjectors(m Message) []Message {
 		seen[key] = true
 		if (t.Answer == procedure.Object || t.Answer == procedure.AgreeIf) && isOpinion(t) {
 			m.To = t.Holder
-			m.Subject = "您在「" + t.Title + "」提过意见"
+			m.Subject = "您在「" + t.Title + "」提出过意见"
 			list = append(list, m)
 		}
 	}

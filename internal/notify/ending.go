@@ -38,9 +38,9 @@ func (s CaseState) reportEnd(e procedure.Event) ([]Message, error) {
 		}
 	}
 	if s.Case.State == procedure.Completed {
-		add(result+"。这件事的待办不用再办", instructed...)
+		add(result+"。本办件的待办无需继续办理", instructed...)
 	} else {
-		add(result+"。此前交给您的工作和待办不用再办", instructed...)
+		add(result+"。此前交给您的工作和待办无需继续办理", instructed...)
 	}
 	if slices.ContainsFunc(s.Tasks, s.handsOutWork) {
 		add(result+s.describeLapses(), s.findAccepter()...)
@@ -190,5 +190,5 @@ func (s CaseState) describeLapses() string {
 	if len(silent) == 0 {
 		return ""
 	}
-	return "。执行中，" + listNames(silent) + "有过逾期未反馈"
+	return "。执行中，" + listNames(silent) + "曾逾期未反馈"
 }

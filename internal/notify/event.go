@@ -102,7 +102,7 @@ func MessageOf(event procedure.Event, c record.Case, task func(id string) (recor
 			// the delay is not the present holder's
 			if o := t.Overdue; o != nil && o.By != nil && t.Card != procedure.CardRed {
 				message.Day, message.Remark =
-					"", fmt.Sprintf("这件已于 %s 在%s手上超期", formatDay(o.Day), o.By.Title())
+					"", fmt.Sprintf("本件已于 %s 在%s承办期间超期", formatDay(o.Day), o.By.Title())
 			} else if t.Due != nil && event.At.Before(*t.Due) { // reported by hand, and its holder is not late
 				message.Day = ""
 			} else if t.CanPay() && t.Due != nil && !t.OpenedAt.Before(*t.Due) {
@@ -158,7 +158,7 @@ func (s CaseState) OwnMessage(e procedure.Event, task func(id string) (record.Ta
 		m, err = s.exceptOpener(m)
 	}
 	if m.Kind == Opened && stage.MayBeOptional() {
-		m.Remark = "这一项需要时再办"
+		m.Remark = "本项可按需办理"
 	}
 
 	return m, err
@@ -267,7 +267,7 @@ func copyRemark(e procedure.Event, p procedure.Copied) string {
 	case e.Actor.User == "":
 		return strings.TrimSuffix(p.Remark(), "。")
 	case e.Note != "":
-		return "附有留言，见办件的经过"
+		return "附有留言，详见办理记录"
 	}
 	return ""
 }

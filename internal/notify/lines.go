@@ -179,7 +179,7 @@ func (l Line) describeDay() string {
 	case DueSoon:
 		return "将于 " + formatDay(l.Day) + " 到期"
 	}
-	return "预计 " + formatDay(l.Day) + " 前办完"
+	return "预计 " + formatDay(l.Day) + " 前完成"
 }
 
 func (l Line) holderNames() string {
@@ -208,7 +208,7 @@ func (l Line) sentence(k Kind) string {
 	if k == Daily {
 		text += "，请" + l.Does
 	} else {
-		text += "，还在等" + l.holderNames() + l.Does
+		text += "，仍待" + l.holderNames() + l.Does
 	}
 	if l.Subject != "" {
 		text += "。" + strings.TrimSuffix(l.Subject, "。")

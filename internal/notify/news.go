@@ -82,7 +82,7 @@ func (s CaseState) News(e procedure.Event) ([]Message, error) {
 	case procedure.CaseSuspended:
 		m := newMessage(e, s.Case)
 		m.Kind, m.Except = Delayed, []string{e.Actor.User}
-		m.Remark = "已被运行监控挂起，解除以前不能办理。原因请打开办件查看"
+		m.Remark = "已被运行监控挂起，解除前无法办理。原因请打开办件查看"
 		return toApplicant(m, s.Case), nil
 	}
 
@@ -140,7 +140,7 @@ func (s CaseState) reportTakenAway(e procedure.Event, t record.Task, why string)
 	m := newMessage(e, s.Case)
 	m.Kind, m.To = Update, t.Holder
 	m.Subject = "此前交给您"
-	m.Remark = fmt.Sprintf("原来的待办「%s」不用再办（%s）。还需要您办的，会有新的待办", t.Title, why)
+	m.Remark = fmt.Sprintf("原待办「%s」无需继续办理（%s）。如仍需您办理，将另发待办", t.Title, why)
 	return []Message{m}
 }
 
@@ -181,7 +181,7 @@ func (s CaseState) reportLapse(e procedure.Event, lapsed record.Task) []Message 
 	m := newMessage(e, s.Case)
 	m.Source += ".applicant"
 	m.Kind = Update
-	m.Remark = fmt.Sprintf("%s已于 %s 到期，%s没有答复，记为逾期未反馈",
+	m.Remark = fmt.Sprintf("%s已于 %s 到期，%s未答复，记为逾期未反馈",
 		strings.Join(steps, ""), formatDay(own.Day), listNames(silent))
 	return append(toApplicant(m, s.Case), own)
 }
@@ -204,12 +204,12 @@ func (s CaseState) reportClock(e procedure.Event) ([]Message, error) {
 	day := p.Deadline.Day.String()
 	switch {
 	case e.Type == procedure.ClockPaused && p.Wait != procedure.Applicant && (p.Wait != "" || !e.Actor.IsSystem()):
-		m.Remark = fmt.Sprintf("「%s」暂停计时（%s），恢复以后期限顺延。详情请打开办件查看",
+		m.Remark = fmt.Sprintf("「%s」暂停计时（%s），恢复后期限顺延。详情请打开办件查看",
 			p.Title, procedure.GroundTitle(p.Ground))
 	case e.Type == procedure.ClockRedated && p.Clock == procedure.VotingClock && e.Actor == procedure.SystemEngine &&
 		day > p.Was:
 		m.Kind, m.Subject = VoteNews, "表决期延长"
-		m.Remark = fmt.Sprintf("%s，延至 %s。请继续走访还没有表决的人家。", p.Basis.Text, formatDay(day))
+		m.Remark = fmt.Sprintf("%s，延至 %s。请继续走访尚未表决的住户。", p.Basis.Text, formatDay(day))
 		return toApplicant(m, s.Case), nil
 	case e.Type == procedure.ClockRedated && p.Was != "" && day > p.Was && e.Actor != procedure.SystemSchedule:
 		m.Remark = fmt.Sprintf("「%s」的期限由 %s 延至 %s。详情请打开办件查看",

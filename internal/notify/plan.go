@@ -90,7 +90,7 @@ func (c Choice) isReachableBy(ch Channel) bool { return ch != Workplace || !c.Un
 
 // UnknownAccount returns the Chinese message that the workplace app does not know the user's account.
 func (c Choice) UnknownAccount() string {
-	return "企业微信或钉钉里没有账号 " + c.Workplace + "，或者它已停用、不在应用的可见范围"
+	return "企业微信或钉钉中未找到账号 " + c.Workplace + "，或该账号已停用、不在应用的可见范围内"
 }
 
 // UnreachableReason returns in Chinese why no external channel tells the user of new tasks, or "". ready lists the
@@ -108,9 +108,9 @@ func (c Choice) UnreachableReason(p Plan, ready []Channel) string {
 	case c.Unknown && slices.Contains(ways, Workplace):
 		return c.UnknownAccount()
 	case !c.Follow && len(c.Channels) == 0:
-		return "本人在通知设置里只留了站内消息"
+		return "本人在通知设置中仅保留站内消息"
 	case !c.Follow:
-		return "本人在通知设置里选的渠道没有配置，或者没有地址"
+		return "本人在通知设置中所选的渠道未配置或未填写地址"
 	}
 
 	var missing []string
@@ -122,7 +122,7 @@ func (c Choice) UnreachableReason(p Plan, ready []Channel) string {
 	}
 
 	if len(missing) == 0 {
-		return "本区的新待办没有选已经配置的渠道"
+		return "本区未为新待办选择已配置的渠道"
 	}
-	return "没有填" + strings.Join(missing, "、")
+	return "未填写" + strings.Join(missing, "、")
 }

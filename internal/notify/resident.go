@@ -110,7 +110,7 @@ func ResidentDelivery(m Message, sent int, t Tick) Delivery {
 	}
 
 	if sent >= m.Kind.PerDay() {
-		d.State, d.Reason = Dropped, fmt.Sprintf("这个号码今天已有 %d 条这样的短信，不再发送", m.Kind.PerDay())
+		d.State, d.Reason = Dropped, fmt.Sprintf("该号码今日已发送 %d 条同类短信，不再发送", m.Kind.PerDay())
 	}
 	return d
 }

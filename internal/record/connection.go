@@ -29,7 +29,7 @@ func FindConnection(all []Connection, name string) (Connection, bool) {
 // ErrConnectionChanged returns the refusal of a change to a connection that somebody else has changed meanwhile.
 func ErrConnectionChanged() *procedure.Error {
 	return procedure.Errorf(procedure.Conflict, "connection.moved",
-		"别人刚刚改过这个外部系统，您的没有保存。请刷新页面再看。")
+		"该外部系统已被他人修改，您的修改未保存。请刷新页面后查看。")
 }
 
 // Endpoint is where and how a system is called. It is stored encrypted.

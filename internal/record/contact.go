@@ -104,7 +104,7 @@ func ParseMail(text string) (string, bool) {
 var workplaceAccount = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9_@.-]{0,63}$`)
 
 // WorkplaceRule says in Chinese what ParseWorkplace accepts.
-const WorkplaceRule = "应是通讯录里的账号（UserID），不是姓名或者昵称：字母、数字和 _ - @ .，至多 64 个"
+const WorkplaceRule = "应为通讯录中的账号（UserID），而非姓名或昵称；仅限字母、数字和 _ - @ .，最多 64 个字符"
 
 // ParseWorkplace trims a user id of 企业微信 or 钉钉, converts it to half width, and reports whether it is valid.
 func ParseWorkplace(text string) (string, bool) {

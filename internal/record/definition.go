@@ -42,5 +42,5 @@ type DefinitionVersion struct {
 
 // StaleDefinition returns the error for a change based on an outdated revision.
 func StaleDefinition() error {
-	return procedure.Errorf(procedure.Conflict, "definition.stale", "这个事项刚刚在别处改过，请刷新以后再看。")
+	return procedure.Errorf(procedure.Conflict, "definition.stale", "该事项已在其他页面修改，请刷新后查看。")
 }

@@ -55,7 +55,7 @@ func (n Notice) CorrectionNote() string {
 	if len(n.CorrectedBy) == 0 {
 		return ""
 	}
-	return "本公告已经更正，更正的内容以《更正公告》为准。"
+	return "本公告已更正，更正的内容以《更正公告》为准。"
 }
 
 // MayObject reports whether objections are still taken on a day.

@@ -40,19 +40,28 @@ var focusTitles = map[Focus]string{
 	FocusLate:        "已超期",
 	FocusSoon:        "7 天内到期",
 	FocusEnded:       "今年已结束",
-	FocusStuck:       "卡住了",
+	FocusStuck:       "办理受阻",
 	FocusUnmanned:    "无人可办",
 	FocusFault:       "系统故障",
-	FocusChildFailed: "子办件没有办成",
+	FocusChildFailed: "子办件未办成",
 	FocusClock:       "法定时限有误",
 	FocusLost:        "表决已不可能通过",
-	FocusSilent:      "久无回音",
+	FocusSilent:      "长期未办",
 	FocusCircling:    "反复退回",
 	FocusSuspended:   "已挂起",
 }
 
 // Title returns the display name.
 func (f Focus) Title() string { return focusTitles[f] }
+
+// ExportTitle returns the name in exported files. Programs read those, so they keep the released words.
+func (f Focus) ExportTitle() string {
+	released := map[Focus]string{FocusStuck: "卡住了", FocusChildFailed: "子办件没有办成", FocusSilent: "久无回音"}
+	if title, ok := released[f]; ok {
+		return title
+	}
+	return f.Title()
+}
 
 // OverviewFilter says what an overview covers.
 type OverviewFilter struct {

@@ -23,7 +23,7 @@ func ScopeTitle(scope string) string {
 	return map[string]string{
 		ScopeStart:  "发起办件",
 		ScopeRead:   "查阅本单位的办件",
-		ScopeAnswer: "答复交给它的环节",
+		ScopeAnswer: "答复交办的环节",
 	}[scope]
 }
 

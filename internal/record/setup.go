@@ -28,5 +28,5 @@ type Founding struct {
 
 // ErrFounded returns the refusal of a Founding in an installation that is already in use.
 func ErrFounded() error {
-	return procedure.Conflictf("founding.done", "本系统已经启用，这个网址不能再用。请用账号登录。")
+	return procedure.Conflictf("founding.done", "本系统已启用，该网址已失效。请使用账号登录。")
 }

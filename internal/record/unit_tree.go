@@ -148,23 +148,23 @@ func (t Tree) checkReorganisation(r Reorganisation) error {
 	case to.MergedInto != "":
 		return t.ErrMerged(to)
 	case strings.HasPrefix(to.Path, u.Path):
-		return invalid("unit.below_itself", "「%s」不能划到或并入它自己和它的下级。请另选一个单位。", u.Name)
+		return invalid("unit.below_itself", "「%s」不得划转至或并入自身及其下级，请另选单位。", u.Name)
 	case to.Disabled:
-		return procedure.Errorf(procedure.Conflict, "unit.disabled", "「%s」已停用。请先恢复它，或者另选一个单位。",
+		return procedure.Errorf(procedure.Conflict, "unit.disabled", "「%s」已停用。请先恢复该单位，或另选单位。",
 			to.Name)
 	case !r.Merge && u.Level == procedure.City:
-		return invalid("unit.level", "市没有上级单位，不能划转。")
+		return invalid("unit.level", "市无上级单位，无法划转。")
 	case !r.Merge && to.Level != parentLevel(u.Level):
-		return invalid("unit.level", "%s的上级应是%s，「%s」是%s。请另选一个单位。",
+		return invalid("unit.level", "%s的上级应为%s，「%s」为%s。请另选单位。",
 			u.Level.Title(), parentLevel(u.Level).Title(), to.Name, to.Level.Title())
 	case !r.Merge && u.Parent == to.Code:
-		return procedure.Errorf(procedure.Conflict, "unit.unmoved", "「%s」的上级已经是「%s」，不用划转。",
+		return procedure.Errorf(procedure.Conflict, "unit.unmoved", "「%s」的上级已是「%s」，无需划转。",
 			u.Name, to.Name)
 	case !r.Merge:
 	case u.Level == procedure.City || u.Level == procedure.District:
-		return invalid("unit.level", "市和区不能合并。请把它的下级单位逐个划转过去，再停用它。")
+		return invalid("unit.level", "市和区不得合并。请将其下级单位逐个划转后再停用。")
 	case u.Level != to.Level:
-		return invalid("unit.level", "%s只能并入%s，「%s」是%s。要改变上级的，请用划转。",
+		return invalid("unit.level", "%s只能并入%s，「%s」是%s。如需变更上级，请使用划转。",
 			u.Level.Title(), u.Level.Title(), to.Name, to.Level.Title())
 	case u.District != to.District:
 		return invalid("unit.district", "「%s」和「%s」不在同一个区。请先划转到同一个区，再合并。", u.Name, to.Name)
@@ -176,7 +176,7 @@ func (t Tree) checkReorganisation(r Reorganisation) error {
 // ErrMerged returns the refusal to change a unit that has been merged into another.
 func (t Tree) ErrMerged(u Unit) error {
 	return procedure.Errorf(procedure.Conflict, "unit.merged",
-		"「%s」已并入「%s」，不能再变动。请改用并入后的单位，或者新建一个。", u.Name, t[u.MergedInto].Name)
+		"「%s」已并入「%s」，不能再变动。请改用并入后的单位，或新建单位。", u.Name, t[u.MergedInto].Name)
 }
 
 // CommunityName returns the name of the unit with this code if it is a community, and else "".

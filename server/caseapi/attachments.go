@@ -103,5 +103,5 @@ func refusalAsNoAttachment(err error) error {
 // errNoAttachment returns the one refusal for a missing attachment and for a forbidden one, so that the caller cannot
 // tell which exist.
 func errNoAttachment() error {
-	return procedure.Errorf(procedure.NotFound, "attachment.not_found", "没有这个附件，或您无权查看。")
+	return procedure.Errorf(procedure.NotFound, "attachment.not_found", "未找到该附件，或您无权查看。")
 }

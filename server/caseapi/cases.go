@@ -38,7 +38,7 @@ func (s *Service) caseFilter(ctx context.Context, in CaseQuery) (record.CaseFilt
 	err := cmp.Or(f.Altered.From.UnmarshalText([]byte(in.AlteredFrom)),
 		f.Altered.To.UnmarshalText([]byte(in.AlteredTo)))
 	if err != nil || (in.Altered == "" && in.AlteredFrom+in.AlteredTo != "") {
-		return f, procedure.Invalidf("cases.altered", "按改动的日期筛选，要先选一种事后改动，日期写作 2026-01-31。")
+		return f, procedure.Invalidf("cases.altered", "按改动日期筛选时，须先选择事后改动的种类；日期格式如 2026-01-31。")
 	}
 	if in.Step == "" {
 		return f, nil
@@ -83,7 +83,7 @@ func (s *Service) caseDeadline(ctx context.Context, in *ClockPath) (*rest.Reply[
 	}
 	i := slices.IndexFunc(deadlines, func(d record.Deadline) bool { return d.Clock == in.Clock })
 	if i < 0 {
-		return nil, procedure.Errorf(procedure.NotFound, "deadline.not_found", "这个办件没有名为「%s」的期限。",
+		return nil, procedure.Errorf(procedure.NotFound, "deadline.not_found", "本办件中未找到名为「%s」的期限。",
 			in.Clock)
 	}
 
@@ -116,7 +116,7 @@ func (s *Service) getCommand(ctx context.Context, in *rest.IDPath) (*rest.Reply[
 		return nil, err
 	}
 	if c.Actor.User != access.From(ctx).User.ID {
-		return nil, procedure.Errorf(procedure.NotFound, "command.not_found", "没有这条操作记录。")
+		return nil, procedure.Errorf(procedure.NotFound, "command.not_found", "未找到该操作记录。")
 	}
 
 	return rest.Answer(CommandView{

@@ -108,7 +108,7 @@ func (s *Service) casesXLSX(ctx context.Context, in *casesExportInput) (*rest.St
 		about.Rows = append(about.Rows, []any{line})
 	}
 	title := "办件 " + calendar.DateOf(filter.Now).String()
-	if focus := filter.Focus.Title(); focus != "" {
+	if focus := filter.Focus.ExportTitle(); focus != "" {
 		title += " " + focus
 	}
 
@@ -171,8 +171,8 @@ func describeFilter(f record.CaseFilter, kind procedure.Procedure, units map[str
 	add("牌", cardTitles[f.Card])
 	add("发起单位（含下级）", cmp.Or(units[f.Unit].Name, f.Unit))
 	add("涉及单位（含下级）", cmp.Or(units[f.Area].Name, f.Area))
-	add("只看", f.Focus.Title())
-	add("事后改动", f.Altered.How.Title())
+	add("只看", f.Focus.ExportTitle())
+	add("事后改动", f.Altered.How.ExportTitle())
 	add("改动不早于", f.Altered.From.String())
 	add("改动不晚于", f.Altered.To.String())
 	if f.Mine {

@@ -22,14 +22,14 @@ type CorrectionDraft struct {
 // a task.
 func (s *Service) correctionRoutes() []rest.Route {
 	return []rest.Route{
-		rest.Get("/cases/{number}/corrections", "caseCorrections", access.Sees, "可以更正的栏目和已有的更正",
+		rest.Get("/cases/{number}/corrections", "caseCorrections", access.Sees, "可更正的字段和更正记录",
 			rest.Bind(s.listCorrections)),
-		rest.Post("/cases/{number}/corrections/preview", "previewCorrection", access.Acts, "更正以后会怎样",
+		rest.Post("/cases/{number}/corrections/preview", "previewCorrection", access.Acts, "预览更正的影响",
 			rest.Bind(s.previewCorrection)).WithoutKey(),
 		rest.Post("/cases/{number}/corrections", "correctCase", access.Acts, "更正",
 			rest.BindCommand(http.StatusOK, s.correctCase)).MayBePending().
-			Described("没有别人用过的内容立即生效；否则办件带上 correction，确认的人收到待办。"),
-		rest.Post("/cases/{number}/corrections/withdraw", "withdrawCorrection", access.Acts, "撤回还没有确认的更正",
+			Described("未经他人使用的内容，更正立即生效；否则办件附带 correction，确认人收到待办。"),
+		rest.Post("/cases/{number}/corrections/withdraw", "withdrawCorrection", access.Acts, "撤回尚未确认的更正",
 			rest.BindCommand(http.StatusOK, s.withdrawCorrection)).MayBePending(),
 	}
 }

@@ -26,7 +26,7 @@ func (s *Service) caseDays(ctx context.Context, in *rest.CasePath) (*rest.Reply[
 		return nil, err
 	}
 	if s.Cases.Intakes[kase.Kind].PlanDays == nil {
-		return nil, procedure.Errorf(procedure.NotFound, "case.unplanned", "这个办件没有按日期排定的计划。")
+		return nil, procedure.Errorf(procedure.NotFound, "case.unplanned", "本办件无按日期排定的计划。")
 	}
 
 	cal, err := s.Reader.Calendar(ctx, "")
@@ -105,7 +105,7 @@ func markProgress(
 		}
 		m.Title = w.For + "前暂停办理"
 		if w.Closed != nil {
-			m.Title += "，到" + calendar.DateOf(*w.Closed).Long()
+			m.Title += "，至" + calendar.DateOf(*w.Closed).Long()
 		}
 		line, held = append(line, m), held || w.Closed == nil
 	}
@@ -127,7 +127,7 @@ func markProgress(
 				m.Day = due
 			}
 			if tasks[at].Card == procedure.CardYellow {
-				m.Risk = "快要到期"
+				m.Risk = "即将到期"
 			}
 			if m.Day.Before(today) {
 				m.State = "late"

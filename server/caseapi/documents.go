@@ -22,13 +22,13 @@ import (
 // can be previewed as HTML or downloaded as Word files.
 
 func (s *Service) documentRoutes() []rest.Route {
-	const choice = "case 可以写几件，用逗号隔开，每份文书另起一页，还没有这种文书的办件跳过；一份也没有时 409 document.not_yet。" +
-		"用的是文书所记的事办成时的模板。"
+	const choice = "case 可填写多个办件，以逗号分隔。每份文书另起一页，尚无此类文书的办件跳过；均无文书时返回 409 document.not_yet。" +
+		"使用文书所载事项完成时的模板。"
 	const templates = "/districts/{district}/document-templates"
 	return []rest.Route{
 		rest.Get("/cases/{number}/documents", "caseDocuments", access.Sees, "办件的文书",
 			rest.Bind(s.listCaseDocuments)),
-		rest.Get("/documents", "documents", access.Sees, "几件办件的文书", rest.Bind(s.listDocuments)),
+		rest.Get("/documents", "documents", access.Sees, "多个办件的文书", rest.Bind(s.listDocuments)),
 		rest.Get("/documents/{kind}/html", "documentPage", access.Sees, "预览、打印文书",
 			rest.Bind(s.previewDocuments)).Described(choice),
 		rest.Get("/documents/{kind}/docx", "documentFile", access.Sees, "下载文书的 Word 文件",
@@ -42,10 +42,10 @@ func (s *Service) documentRoutes() []rest.Route {
 			rest.Bind(s.previewTemplate)),
 		rest.Post(templates+"/{kind}/check", "checkDocumentTemplate", access.Administers, "文书模板上传前核对",
 			rest.Bind(s.checkTemplate)).WithoutKey().
-			Described("什么也不保存。不能用的 422，写明原因；能用的返回用示例数据填好的预览，写明网页显示不了的和改动过的内容。"),
+			Described("不保存任何内容。模板不可用时返回 422 及原因；可用时返回示例数据预览，并注明网页无法显示及已调整的内容。"),
 		rest.Post(templates+"/{kind}", "uploadDocumentTemplate", access.Administers, "更换文书模板",
 			rest.Once(s.uploadTemplate)).
-			Described("用于此后成文的文书。保存的文件去掉了链接、批注、作者和会取别处内容的域。"),
+			Described("用于此后成文的文书。保存时移除文件中的链接、批注、作者和引用外部内容的域。"),
 		rest.Delete(templates+"/{kind}", "resetDocumentTemplate", access.Administers, "恢复内置的文书模板",
 			rest.Once(s.resetTemplate)),
 	}

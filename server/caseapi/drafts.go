@@ -116,7 +116,7 @@ func (s *Service) saveDraft(ctx context.Context, request *rest.IDBody[DraftSave]
 func (s *Service) errStaleDraft(stored record.Draft) error {
 	changedAt := cases.ClockTime(stored.Saved, s.Clock.Now())
 	return procedure.Conflictf("draft.stale",
-		"这份草稿已在别处修改过（%s），本次未保存。请刷新后再改，以免覆盖。", changedAt)
+		"该草稿已在其他页面修改（%s），本次未保存。请刷新后再修改，以免覆盖。", changedAt)
 }
 
 // deleteDraft deletes one of the caller's drafts, even one written in a post that the caller has left.
@@ -141,7 +141,7 @@ func (s *Service) findReadableDraft(ctx context.Context, id string) (record.Draf
 	}
 	if !mayRead {
 		return record.Draft{}, procedure.Errorf(procedure.NotFound, "draft.not_found",
-			"这份草稿是您在原来的岗位上写的，离开岗位以后不能再打开。")
+			"该草稿由您在原岗位填写，离岗后无法打开。")
 	}
 
 	return draft, nil

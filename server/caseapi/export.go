@@ -105,7 +105,7 @@ func (s *Service) buildSignedArchive(
 		return nil, err
 	}
 	if !checked.IsIntact() {
-		return nil, procedure.Conflictf("archive.broken", "这件办件的记录被改动过，不能签名导出。请联系审计。")
+		return nil, procedure.Conflictf("archive.broken", "本办件的记录已被改动，无法签名导出。请联系审计。")
 	}
 
 	files, err := s.buildFormAndEventFiles(ctx, export, checked)

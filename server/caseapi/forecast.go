@@ -91,7 +91,7 @@ func (s *Service) runForecast(
 	forecast, err := s.Forecaster.Forecast(ctx, filing, form, assumed)
 	ranOutOfTime := err != nil && ctx.Err() != nil
 	if ranOutOfTime {
-		return nil, procedure.Conflictf("forecast.long", "这件事的步骤太多，或者系统正忙，没有算完。请稍后再试。")
+		return nil, procedure.Conflictf("forecast.long", "环节过多或系统繁忙，推算未完成。请稍后重试。")
 	}
 	if err != nil {
 		return nil, err

@@ -150,12 +150,12 @@ func withStartDay(a ListAnswer, hits []procedure.ListHit, today calendar.Date) L
 	if err != nil {
 		return a
 	}
-	text := "这项工作自 " + first.Long() + "起才开始，此前不能要求社区办理。"
+	text := "该项工作自 " + first.Long() + "起开始，此前不得要求社区办理。"
 	if a.Is != "yes" {
 		a.Text += text
 		return a
 	}
-	return ListAnswer{Is: "ask", Title: "已经准入，还没有开始", Text: text}
+	return ListAnswer{Is: "ask", Title: "已准入，尚未开始", Text: text}
 }
 
 // restrictToCommunities returns the answer yes unchanged, unless the work of hits was admitted only for other
@@ -179,7 +179,7 @@ func (s *Service) restrictToCommunities(
 	}
 	const named = 5
 	names := slicex.Map(bound[:min(len(bound), named)], func(code string) string { return units[code].Name })
-	only := "只对" + strings.Join(names, "、")
+	only := "仅对" + strings.Join(names, "、")
 	if len(bound) > named {
 		only += fmt.Sprintf("等 %d 个社区", len(bound))
 	}
@@ -190,8 +190,8 @@ func (s *Service) restrictToCommunities(
 		}
 		return ListAnswer{
 			Is:    "ask",
-			Title: "没有对本社区准入",
-			Text:  "这项工作" + only + "准入。" + own.Name + "不在其中，部门另行申请获准以前可以拒绝。",
+			Title: "未对本社区准入",
+			Text:  "该项工作" + only + "准入。" + own.Name + "不在其中，部门另行申请获准前可以拒绝。",
 		}, nil
 	}
 
@@ -200,8 +200,8 @@ func (s *Service) restrictToCommunities(
 			!slices.Contains(bound, u.Code) {
 			return ListAnswer{
 				Is:    "ask",
-				Title: "只对部分社区准入",
-				Text:  "这项工作" + only + "准入。要交给其他社区的，须另行申请准入，获准以前它们可以拒绝。",
+				Title: "仅对部分社区准入",
+				Text:  "该项工作" + only + "准入。如需交由其他社区办理，须另行申请准入，获准前相关社区可以拒绝。",
 			}, nil
 		}
 	}
@@ -224,38 +224,38 @@ func listAnswer(question string, hits []procedure.ListHit) ListAnswer {
 	case on("negative"):
 		return ListAnswer{
 			Is:    "no",
-			Title: "不可以",
+			Title: "不得交由社区办理",
 			Text:  "属于负面清单，不得交由社区办理，也不能申请准入。社区可以拒绝。",
 		}
 	case nearNegative:
 		return ListAnswer{
 			Is:    "ask",
 			Title: "与负面清单的事项相近，请核对",
-			Text:  "如属同一事项，不得交由社区办理；拿不准的，请问准入办。",
+			Text:  "如属同一事项，不得交由社区办理；无法确定的，请咨询准入办。",
 		}
 	case on("duty"):
 		return ListAnswer{Is: "yes", Title: "已在职责清单中", Text: "属于社区的法定职责，无需申请准入。"}
 	case on("assist"):
 		text := "社区按清单写明的方式和频次协助，无需申请准入；超出的部分须另行申请。"
 		if slices.ContainsFunc(hits, func(h procedure.ListHit) bool { return h.Item.Case != "" && !h.Near }) {
-			text += "经准入的事项，社区接收任务后才开始。"
+			text += "经准入的事项，自社区接收任务后开始执行。"
 		}
 		return ListAnswer{Is: "yes", Title: "已在协助清单中", Text: text}
 	case len(hits) > 0:
 		return ListAnswer{
 			Is:    "ask",
 			Title: "清单中有相近的事项，请核对",
-			Text:  "如属同一事项，按清单办理；如果不是，部门须先申请准入，获准以前社区可以拒绝。",
+			Text:  "如属同一事项，按清单办理；否则，部门须先申请准入，获准前社区可以拒绝。",
 		}
 	}
 
 	return ListAnswer{
 		Is:    "ask",
-		Title: "按字面没有找到相同或相近的事项",
-		Text:  "说法不同的查不出来，请再对照下面的清单。确实不在清单上的，部门须先申请准入并备足经费，获准以前社区可以拒绝。",
+		Title: "按文字检索未找到相同或相近的事项",
+		Text:  "表述不同的事项无法检出，请对照下方清单。确实不在清单上的，部门须先申请准入并备足经费，获准前社区可以拒绝。",
 	}
 }
 
 // errNoList is the response in a district without a list, unless admitted work matches. An empty result would
 // read as permission.
-var errNoList = procedure.Errorf(procedure.NotFound, "list.not_found", "本区还没有清单。请准入办先导入社区工作清单。")
+var errNoList = procedure.Errorf(procedure.NotFound, "list.not_found", "本区暂无清单。请准入办先导入社区工作清单。")

@@ -75,7 +75,7 @@ func (s *Service) requireListKeeper(ctx context.Context, district, verb string) 
 	holders, err := s.Access.Reader.Officers(ctx, s.Clock.Today(), who.Active.Role)
 	if err == nil && slices.ContainsFunc(holders, ofDistrict) {
 		return procedure.Errorf(procedure.Forbidden, "list.district",
-			"街道已经加入%s，全区的清单由区里的%s%s。请把要改的地方告诉他们。",
+			"街道已加入%s，全区的清单由区级%s%s。请向其反馈修改意见。",
 			units[district].Name, who.Active.Role.Title(), verb)
 	}
 

@@ -148,10 +148,10 @@ func (s *Service) importList(ctx context.Context, in *listImportInput) (*rest.Re
 	case err != nil:
 		return nil, err
 	case table.CountUnanswered(r.Questions) > 0:
-		return nil, procedure.Invalidf("list.questions", "核对报告里还有 %d 个问题没有回答，没有导入。请先回答。",
+		return nil, procedure.Invalidf("list.questions", "核对报告中尚有 %d 个问题未确认，无法导入。请先逐项确认。",
 			table.CountUnanswered(r.Questions))
 	case len(r.Bad) > 0:
-		return nil, procedure.Invalidf("list.bad_lines", "表里有 %d 处须先改好，没有导入。", len(r.Bad))
+		return nil, procedure.Invalidf("list.bad_lines", "表中有 %d 处须先修改，本次未导入。", len(r.Bad))
 	case form.Base != current.Version:
 		return nil, errListChanged(current)
 	}
@@ -170,7 +170,7 @@ func (s *Service) publishList(
 ) (*rest.Reply[record.ListVersion], error) {
 	next := lists.MergeAdmitted(own, current.Items)
 	if len(lists.Diff(current.Items, next)) == 0 {
-		return nil, procedure.Invalidf("list.same", "与现行清单没有差别，不用公布新版。")
+		return nil, procedure.Invalidf("list.same", "与现行清单一致，无需公布新版。")
 	}
 	v, err := s.Lists.ImportNextList(ctx, record.ListVersion{
 		District:  current.District,
@@ -185,6 +185,6 @@ func (s *Service) publishList(
 }
 
 func errListChanged(current record.ListVersion) error {
-	return procedure.Conflictf("list.moved", "清单在核对以后变了，现在是 %s 版。请重新核对差别再确认。",
+	return procedure.Conflictf("list.moved", "清单在核对后已变更，当前为 %s 版。请重新核对差异后确认。",
 		current.Version)
 }

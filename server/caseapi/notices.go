@@ -47,7 +47,7 @@ func (s *Service) getNotice(ctx context.Context, in *rest.IDPath) (*rest.Reply[c
 	}
 	if !readable {
 		return nil, procedure.Errorf(procedure.NotFound, "notice.not_found",
-			"这份公示已经结束，只有能看这件办件的人可以再看。")
+			"该公示已结束，仅有权查看本办件的人员可查阅。")
 	}
 	if n, err = s.Cases.MarkedNotice(ctx, n); err != nil {
 		return nil, err

@@ -102,7 +102,7 @@ func (s *Service) findAdministeredDistricts(
 	i := slices.IndexFunc(all, func(d TemplateDistrict) bool { return code == "" || d.Code == code })
 	if i < 0 {
 		return nil, found, procedure.Errorf(procedure.NotFound, "template.no_district",
-			"您管理的范围里没有这个区。文书模板是每个区自己的，还没有区的请先在「单位」里新建。")
+			"该区不在您的管理范围内。文书模板按区设置，尚未建区的请先在「单位」中新建。")
 	}
 	return all, units[all[i].Code], nil
 }
@@ -201,7 +201,7 @@ func (s *Service) loadTemplateVersion(ctx context.Context, in *templateVersionIn
 	case in.RedHead && t.kind.RedHeadText != "":
 		content, err = t.kind.RedHead()
 	case in.RedHead, i < 0 && in.Version > 0:
-		err = procedure.Errorf(procedure.NotFound, "template.version", "没有这一版模板。")
+		err = procedure.Errorf(procedure.NotFound, "template.version", "未找到该版本的模板。")
 	case i < 0 || t.versions[i].Builtin():
 		content, err = t.kind.Builtin()
 	default:
@@ -289,7 +289,7 @@ func (s *Service) resetTemplate(ctx context.Context, in *TemplatePath) (*rest.Re
 		return nil, err
 	}
 	if t.versions.InForce(t.kind.Key, time.Time{}).Builtin() {
-		return nil, procedure.Conflictf("template.builtin", "现在用的就是内置模板。")
+		return nil, procedure.Conflictf("template.builtin", "当前已是内置模板。")
 	}
 	return s.addVersion(ctx, t, "恢复内置的文书模板", rest.FormFile{})
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 
 	"gongzhi/internal/domain/table"
+	"gongzhi/internal/record"
 	"gongzhi/server/rest"
 )
 
@@ -125,7 +126,7 @@ func reportSheets(view PerformanceView) []table.Sheet {
 	}
 	altered := table.Sheet{Name: "事后改动", Texts: []float64{28}, Heads: []any{"期内的改动", "办件（件）"}}
 	for _, a := range view.Altered {
-		altered.Rows = append(altered.Rows, []any{a.Title, a.Cases})
+		altered.Rows = append(altered.Rows, []any{record.Alteration(a.How).ExportTitle(), a.Cases})
 	}
 
 	return []table.Sheet{stages, months, units, waits, altered, about, warnedPaymentsSheet(view.WarnedPayments)}

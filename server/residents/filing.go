@@ -175,10 +175,10 @@ func (s *Service) privacyNotice(d *flow.Definition, a personal.Audience) persona
 	}
 
 	if s.smsField(d) != "" {
-		notice.Text += "发短信时，手机号、编号和结果会交给短信服务商。"
+		notice.Text += "发送短信时，手机号、编号和结果将提供给短信服务商。"
 	}
 	if posted != "" {
-		notice.Text += "办理中要公示的，" + posted + "会公开。"
+		notice.Text += "办理中需要公示的，" + posted + "将予以公开。"
 	}
 
 	notice.Text += describeDisclosures(d)
@@ -198,7 +198,7 @@ func describeDisclosures(d *flow.Definition) string {
 	if len(open) == 0 {
 		return ""
 	}
-	return flow.QuoteTitles(open) + "不保密，别人可能由此推算出" + flow.QuoteTitles(private) + "的部分或者全部内容。"
+	return flow.QuoteTitles(open) + "不保密，他人可能据此推算出" + flow.QuoteTitles(private) + "的部分或全部内容。"
 }
 
 // maxReports is how many filings one address may make before it must pause. It is high because carriers put many phones
@@ -344,7 +344,7 @@ func (s *Service) rateLimit(ctx context.Context, what string, limit int) error {
 	allowed, err := s.Auth.Throttle(ctx, "resident "+what, from.Address, residentPause, limit)
 	if err == nil && !allowed {
 		return rest.NewProblem(http.StatusTooManyRequests, "resident.paced",
-			"这个网络上的请求太多了，请过 5 分钟再试；急事请拨 12345。")
+			"当前网络的请求过于频繁，请 5 分钟后重试；如有急事，请拨打 12345。")
 	}
 	return err
 }

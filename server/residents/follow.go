@@ -78,7 +78,7 @@ const (
 	residentPause = 5 * time.Minute
 )
 
-var errWrongCode = procedure.Errorf(procedure.NotFound, "resident.code", "没有这个查询码。请核对 16 位数字。")
+var errWrongCode = procedure.Errorf(procedure.NotFound, "resident.code", "未找到该查询码，请核对 16 位数字。")
 
 // normalizeCode removes spaces and dashes from a typed tracking code, and folds full-width digits.
 func normalizeCode(typed string) string {
@@ -134,13 +134,13 @@ func (s *Service) buildResidentView(ctx context.Context, filed record.Command) (
 		Name:     kind.Name,
 		Open:     true,
 		Sentence: "已收到，正在登记。",
-		Steps:    []FollowedStep{{At: filed.At, Text: "您提交了这件事"}},
+		Steps:    []FollowedStep{{At: filed.At, Text: "您已提交本事项"}},
 	}
 
 	if earlier := filed.Filing.Follows; earlier != "" {
-		out.Steps[0].Text = "您要求重办，原来的编号是 " + earlier
+		out.Steps[0].Text = "您要求重办，原编号为 " + earlier
 	} else if filed.Actor.Role != procedure.Resident {
-		out.Steps[0].Text = "工作人员替您登记了这件事"
+		out.Steps[0].Text = "工作人员已为您登记本事项"
 	}
 
 	desk, err := s.Cases.Reader.CaseDesk(ctx, access.Everything, filed.Case)
@@ -214,7 +214,7 @@ func (s *Service) buildResidentView(ctx context.Context, filed record.Command) (
 		case k.Deadline.Due.After(s.Clock.Now()):
 			out.Due = "最迟 " + s.formatDeadline(k.Deadline) + "答复您。"
 		default:
-			out.Due = "本应在 " + s.formatDeadline(k.Deadline) + "答复您，已经超期。"
+			out.Due = "本应在 " + s.formatDeadline(k.Deadline) + "答复您，现已超期。"
 		}
 	}
 
@@ -247,7 +247,7 @@ func (f *Followed) addTask(t record.Task, d *flow.Definition) {
 		who += t.Holder.Role.Title()
 	}
 	if t.Unfinished() {
-		f.Sentence = "现在由" + who + withoutRepeatedLevel(who, t.Does) + "。"
+		f.Sentence = "当前由" + who + withoutRepeatedLevel(who, t.Does) + "。"
 	}
 
 	for _, o := range t.Options {
@@ -271,7 +271,7 @@ func (f *Followed) addTask(t record.Task, d *flow.Definition) {
 				Note: t.Opinion,
 			})
 		case o.IsCallBack():
-			f.Steps = append(f.Steps, FollowedStep{At: *t.ClosedAt, Text: who + "记下您的答复：" + o.Resident})
+			f.Steps = append(f.Steps, FollowedStep{At: *t.ClosedAt, Text: who + "已记录您的答复：" + o.Resident})
 		default:
 			f.Steps = append(f.Steps, FollowedStep{At: *t.ClosedAt, Text: who + "：" + o.Word()})
 		}
@@ -287,11 +287,11 @@ func (f *Followed) addTask(t record.Task, d *flow.Definition) {
 func describeSilence(options []procedure.Option, who string) string {
 	switch {
 	case slices.ContainsFunc(options, isSupplement):
-		return "到期没有收到您的补正"
+		return "到期未收到您的补正"
 	case slices.ContainsFunc(options, func(o procedure.Option) bool { return o.Resident != "" }):
-		return "到期没有收到您的答复"
+		return "到期未收到您的答复"
 	}
-	return who + "到期没有答复，已转下一步"
+	return who + "到期未答复，已转下一环节"
 }
 
 // answerAsResident carries out a resident's answer, withdrawal, or request to separate or reopen a case, and returns
@@ -335,7 +335,7 @@ func (s *Service) sendOnce(
 	return s.buildResidentView(ctx, filed)
 }
 
-var errNotAsked = procedure.Conflictf("resident.not_asked", "这件事现在不用您答复了，请刷新看看进展。")
+var errNotAsked = procedure.Conflictf("resident.not_asked", "本事项当前无需您答复，请刷新查看进展。")
 
 // checkAnswerAllowed refuses an answer that the resident is not offered now, or that lacks a required opinion.
 func (s *Service) checkAnswerAllowed(ctx context.Context, filed record.Command, b ResidentAnswer) error {
@@ -359,7 +359,7 @@ func checkAnswerIn(asks []FollowedAsk, b ResidentAnswer) error {
 	case i < 0:
 		return errNotAsked
 	case asks[i].Opinion && strings.TrimSpace(b.Opinion) == "":
-		return procedure.Invalidf("opinion.required", "请写一句：现在是什么情况。")
+		return procedure.Invalidf("opinion.required", "请简要说明目前的情况。")
 	}
 	return nil
 }

@@ -47,7 +47,7 @@ func (s *Service) addChildCases(ctx context.Context, f *Followed, desk record.De
 			})
 		case slices.ContainsFunc(desk.Tasks, record.Task.Unfinished):
 		case child.Segment != "":
-			f.Sentence = "正在进行" + name + "，现在到「" + child.Segment + "」。"
+			f.Sentence = "正在进行" + name + "，当前阶段为「" + child.Segment + "」。"
 		default:
 			f.Sentence = "正在进行" + name + "。"
 		}

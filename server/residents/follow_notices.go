@@ -27,7 +27,7 @@ func (s *Service) addNotices(ctx context.Context, f *Followed, desk record.Desk)
 	last := notices[len(notices)-1]
 	if f.Open && f.Steps[len(f.Steps)-1].At.Equal(last.From) &&
 		!slices.ContainsFunc(desk.Tasks, record.Task.Unfinished) {
-		f.Sentence = "已公布「" + last.Title + "」，内容见下面的经过。"
+		f.Sentence = "已公布「" + last.Title + "」，内容见下方办理记录。"
 	}
 
 	return nil

@@ -53,7 +53,7 @@ type Enclosure struct {
 	Content []byte `json:"content,omitempty" doc:"of the one that was asked for"`
 }
 
-var errNoLetter = procedure.Errorf(procedure.NotFound, "document.not_found", "没有这份文书，请刷新进展。")
+var errNoLetter = procedure.Errorf(procedure.NotFound, "document.not_found", "未找到该文书，请刷新进展。")
 
 // loadLetters returns the letters of a case that are addressed to its applicant. No form field is hidden in them.
 func (s *Service) loadLetters(

@@ -22,15 +22,15 @@ import (
 
 func (s *Service) objectionRoutes() []rest.Route {
 	return []rest.Route{
-		rest.Get("/public/notices/{id}", "publicNotice", access.Public, "收异议的公示", rest.Bind(s.getPublicNotice)),
+		rest.Get("/public/notices/{id}", "publicNotice", access.Public, "接受异议的公示", rest.Bind(s.getPublicNotice)),
 		rest.Post("/public/notices/{id}/objections", "objectPublicly", access.Public, "对公示提出异议",
 			rest.Bind(s.objectPublicly)).
-			Described("查询码由 Idempotency-Key 得出，所以它须是随机的，并且保密。同一地址连续提交 20 条以后停 5 分钟，429 resident.paced。"),
+			Described("查询码由 Idempotency-Key 生成，该值须随机且保密。同一地址连续提交 20 条后暂停 5 分钟，返回 429 resident.paced。"),
 		rest.Get("/cases/{number}/objections", "caseObjections", access.Sees, "对公示的异议",
 			rest.Bind(s.listCaseObjections)),
 		rest.Post("/cases/{number}/objections", "takeObjection", access.Acts, "登记当面提出的异议",
 			rest.Bind(s.takeObjection)).
-			Described("查询码由 Idempotency-Key 得出，交给提异议的人。"),
+			Described("查询码由 Idempotency-Key 生成，交给异议人。"),
 		rest.Post("/cases/{number}/objections/replies", "replyToObjections", access.Acts, "答复异议",
 			rest.Bind(s.replyToObjections)),
 	}
@@ -72,7 +72,7 @@ type ObjectionReply struct {
 }
 
 var errNoDisplay = procedure.Errorf(procedure.NotFound, "notice.not_found",
-	"没有这份公示。请重新扫一次公示上的二维码。")
+	"未找到该公示，请重新扫描公示上的二维码。")
 
 // findObjectableNotice finds a notice that takes objections or has taken them. The id of a notice names its
 // case: «number.nseq».
@@ -197,7 +197,7 @@ func (s *Service) raiseObjection(
 		case !s.Cases.TakesObjections(c, n):
 			return nil, procedure.ObjectionsClosed()
 		case strings.TrimSpace(o.Text) == "":
-			return nil, procedure.Invalidf("objection.text", "请写明对公示的哪一点有异议。")
+			return nil, procedure.Invalidf("objection.text", "请写明异议的具体内容。")
 		case by.Role == procedure.Resident:
 			if err := s.rateLimit(ctx, "objection", maxObjections); err != nil {
 				return nil, err
@@ -251,7 +251,7 @@ func (s *Service) replyToObjections(
 
 // errObjectorsCode refuses an objector's code wherever an applicant's is needed.
 var errObjectorsCode = procedure.Errorf(procedure.NotFound, "resident.objector",
-	"这是异议的查询码，只能用来看异议的答复。")
+	"该查询码仅用于查看异议的答复。")
 
 // followObjection returns an objection and its reply to the objector, and nothing else of the case.
 func (s *Service) followObjection(ctx context.Context, command record.Command) (*rest.Reply[Followed], error) {
@@ -278,7 +278,7 @@ func (s *Service) followObjection(ctx context.Context, command record.Command) (
 
 	switch i := slices.IndexFunc(all, func(o cases.Objection) bool { return o.Raised.Command == command.ID }); {
 	case command.State == record.CommandRefused:
-		out.Open, out.Sentence = false, "这条异议没有登记上。"+procedure.FullStop(command.Reason)
+		out.Open, out.Sentence = false, "该异议未能登记。"+procedure.FullStop(command.Reason)
 	case i >= 0 && all[i].Answered != nil:
 		o := all[i]
 		reply, err := s.Cases.LoadReplyText(ctx, o)
@@ -289,16 +289,16 @@ func (s *Service) followObjection(ctx context.Context, command record.Command) (
 		if err != nil {
 			return nil, err
 		}
-		out.Open, out.Sentence = false, "已经答复："+o.Reply.Result()+"。答复见下面的经过。"
+		out.Open, out.Sentence = false, "已答复："+o.Reply.Result()+"。答复内容见下方办理记录。"
 		out.Steps = append(out.Steps, FollowedStep{
 			At:   o.Answered.At,
 			Text: units[o.Answered.Actor.Unit].Name + "答复：" + o.Reply.Result(),
 			Note: reply,
 		})
 	case !c.State.Open():
-		out.Open, out.Sentence = false, "公示的这件事已经不再办理，异议不再核查。"
+		out.Open, out.Sentence = false, "公示事项已停止办理，异议不再核查。"
 	case s.Cases.TakesObjections(c, n):
-		out.Sentence = "异议已收到。公示期满后核查，答复写在这里。"
+		out.Sentence = "异议已收到，将在公示期满后核查，答复在本页显示。"
 	}
 
 	return rest.Answer(out), nil

@@ -41,8 +41,8 @@ func (s *Service) availableObjection(
 ) (*ResidentObjection, error) {
 	if c.State.Open() && c.JoinedTo != "" && c.Suspended == nil {
 		return &ResidentObjection{
-			FollowedAsk{Task: c.Number, Answer: separate, Label: "不是同一件事，或者还没有解决", Opinion: true},
-			"提交以后，您报的事单独办理。",
+			FollowedAsk{Task: c.Number, Answer: separate, Label: "不是同一问题，或尚未解决", Opinion: true},
+			"提交后，您反映的问题将单独办理。",
 		}, nil
 	}
 
@@ -60,7 +60,7 @@ func (s *Service) availableObjection(
 		return nil, err
 	}
 	return &ResidentObjection{
-		FollowedAsk{Task: c.Number, Answer: reopen, Label: "没有解决，要求重办", Opinion: true},
+		FollowedAsk{Task: c.Number, Answer: reopen, Label: "未解决，要求重办", Opinion: true},
 		"最迟 " + s.formatDeadline(last) + "可以要求重办，查询码不变。",
 	}, nil
 }
@@ -146,7 +146,7 @@ func (s *Service) storeReopening(ctx context.Context, filed record.Command, b Re
 		return nil, err
 	}
 	if i := slices.IndexFunc(check.Findings, cases.IsBlocking); i >= 0 { // its community may have been merged since
-		return nil, procedure.Conflictf("resident.reopen", "原来填的内容已经不能用（%s）。请回到首页，重新报一次。",
+		return nil, procedure.Conflictf("resident.reopen", "原填写内容已不适用（%s）。请返回首页重新提交。",
 			check.Findings[i].Message)
 	}
 
@@ -178,7 +178,7 @@ func refuseReopeningFields(d *flow.Definition, form []byte) error {
 	_ = json.Unmarshal(form, &fields) // the intake refuses one that cannot be read
 	for name := range fields {
 		if d.SetOnReopening(name) {
-			return procedure.Invalidf("resident.reopen", "要求重办，请用原来的查询码打开那一件。")
+			return procedure.Invalidf("resident.reopen", "如需重办，请凭原查询码打开原办件。")
 		}
 	}
 	return nil
@@ -202,13 +202,13 @@ func (s *Service) addLeadCaseSteps(ctx context.Context, out *Followed, c record.
 			callBack := slices.ContainsFunc(t.Options, func(o procedure.Option) bool { return o.Resident != "" })
 			switch {
 			case callBack && t.Unfinished():
-				out.Sentence = "已经答复您，请看下面的经过。"
+				out.Sentence = "已答复您，请查看下方办理记录。"
 			case !callBack && t.Added == "":
 				out.addTask(t, version.Definition)
 			}
 		}
 	}
 
-	out.Sentence = "这件事已经有人报过，一并办理。" + out.Sentence
+	out.Sentence = "该问题已有人反映，将合并办理。" + out.Sentence
 	return leads[len(leads)-1].Case.Number, nil
 }

@@ -36,7 +36,7 @@ type sentAttachment struct {
 	picture picture.Picture // unless it is a PDF
 }
 
-var errUnmatched = procedure.Invalidf("paper.unmatched", "上传的材料和表里的对不上，请刷新页面，重新上传。")
+var errUnmatched = procedure.Invalidf("paper.unmatched", "上传的材料与表单不一致，请刷新页面后重新上传。")
 
 // attachmentLists returns a form's fields, and the ids in each file field. It ignores malformed JSON, which
 // the intake refuses.
@@ -62,7 +62,7 @@ func readAttachments(
 		defer f.Close()
 	}
 	if len(files) > maxAttachments {
-		return nil, procedure.Invalidf("paper.many", "一次最多上传 %d 个文件。页数多的，请合成一个 PDF。",
+		return nil, procedure.Invalidf("paper.many", "一次最多上传 %d 个文件。页数较多的，请合并为一个 PDF。",
 			maxAttachments)
 	}
 
@@ -95,7 +95,7 @@ func readAttachments(
 
 // read loads an uploaded file into p. It refuses a file that is too large, or is neither a PDF nor a picture.
 func (p *sentAttachment) read(f huma.FormFile) (err error) {
-	large := procedure.Invalidf("paper.large", "「%s」的第 %d 个文件太大：照片最多 5 MB、1600 万像素，PDF 最多 10 MB。",
+	large := procedure.Invalidf("paper.large", "「%s」的第 %d 个文件过大：照片最多 5 MB、1600 万像素，PDF 最多 10 MB。",
 		p.field.Title, p.at+1)
 	if f.Size > maxPDFBytes {
 		return large
@@ -120,7 +120,7 @@ func (p *sentAttachment) read(f huma.FormFile) (err error) {
 
 func (p *sentAttachment) errUnreadable() error {
 	return procedure.Invalidf("paper.unreadable",
-		"「%s」的第 %d 个文件打不开，只收照片（JPEG、PNG）和 PDF；请重新拍一张。", p.field.Title, p.at+1)
+		"「%s」的第 %d 个文件无法打开，仅支持照片（JPEG、PNG）和 PDF；请重新拍摄。", p.field.Title, p.at+1)
 }
 
 // storeAttachments stores attachments, and returns the form with their ids in place of the placeholders. The names of

@@ -20,8 +20,8 @@ const (
 
 var (
 	errPicture = procedure.Invalidf("picture.unreadable",
-		"有一张照片打不开，只收 JPEG 和 PNG；请重新拍一张，或者不带照片提交。")
-	errPictureLarge = procedure.Invalidf("picture.large", "一张照片最多 5 MB、1600 万像素。")
+		"有一张照片无法打开，仅支持 JPEG 和 PNG 格式；请重新拍摄，或不附照片提交。")
+	errPictureLarge = procedure.Invalidf("picture.large", "每张照片不得超过 5 MB、1600 万像素。")
 )
 
 // readPictures reads uploaded pictures and checks their format and size without decoding the pixels.

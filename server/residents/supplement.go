@@ -93,9 +93,9 @@ func (s *Service) addApplicantActions(
 
 	switch {
 	case slices.ContainsFunc(followed.Asks, callsBack) && d.Reopen != nil: // a reported problem
-		followed.Sentence = "已经答复您。解决了吗？"
+		followed.Sentence = "已答复您，请确认问题是否解决。"
 	case slices.ContainsFunc(followed.Asks, callsBack):
-		followed.Sentence = "请您看过下面的经过，再作答复。"
+		followed.Sentence = "请查看下方办理记录后答复。"
 	case len(followed.Asks) > 0:
 		followed.Sentence = "请您答复。"
 	}
@@ -134,7 +134,7 @@ func (s *Service) addApplicantActions(
 	}
 
 	residentSupplement.addRequestedChanges(desk.Tasks, t)
-	followed.Supplement, followed.Sentence = residentSupplement, "请您补正：材料不全，或者有的内容要改。"
+	followed.Supplement, followed.Sentence = residentSupplement, "请您补正：材料不全或部分内容需修改。"
 	return nil
 }
 
@@ -180,9 +180,9 @@ func (s *Service) supplementDue(t record.Task, d *flow.Definition) string {
 	last := s.formatDeadline(calendar.Deadline{Day: day, Due: *t.Due})
 	switch stage := d.Stage(t.Stage); {
 	case !t.Due.After(s.Clock.Now()):
-		return "本应在 " + last + "补正，已经过期，请尽快提交。"
+		return "本应在 " + last + "补正，现已逾期，请尽快提交。"
 	case stage != nil && stage.Silence != "":
-		return "请最迟 " + last + "补正，过期不再等候。"
+		return "请最迟 " + last + "补正，逾期不再等候。"
 	}
 
 	return "请最迟 " + last + "补正。"
@@ -270,7 +270,7 @@ func (s *Service) storeSupplement(
 	}
 	if c.Amended == nil && answer.Opinion == "" {
 		return nil, procedure.Invalidf("correction.unchanged",
-			"还没有改动。请补上材料或者改正内容；认为不用补的，请写明原因。")
+			"您尚未作任何修改。请补充材料或更正内容；认为无需补正的，请写明原因。")
 	}
 	if c.Papers, err = s.Cases.NewFormAttachments(ctx, version.Procedure, filed.Case, c.Fields); err != nil {
 		return nil, err
@@ -315,7 +315,7 @@ func (c *ResidentSupplement) hideStaffFindings(err error) error {
 		return !c.hasField(field)
 	})
 	if len(p.Fields) == 0 {
-		return procedure.Invalidf("correction.counter", "这样改，和已经审核的内容对不上。请带上材料，到%s办理。",
+		return procedure.Invalidf("correction.counter", "修改后的内容与已审核的内容不一致。请携带材料到%s办理。",
 			c.Unit)
 	}
 	return p

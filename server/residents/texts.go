@@ -23,7 +23,7 @@ func (s *Service) residentFields(d *flow.Definition) []flow.Field {
 	for i, f := range fields {
 		if f.Name == s.smsField(d) {
 			fields[i].Help = strings.TrimPrefix(
-				strings.TrimSuffix(f.Help, "。")+"。留手机号的，编号和结果会发短信告诉您", "。",
+				strings.TrimSuffix(f.Help, "。")+"。填写手机号后，编号和结果将以短信通知您", "。",
 			)
 		}
 	}

@@ -3,7 +3,7 @@ const keyHeader = "Idempotency-Key";
 
 const realServerWarning =
   "**This server is not a demo. A request that you try here takes real effect, in the name of whoever is signed in.** " +
-  "**这不是演示系统：在这里试发的请求，会以当前登录人的名义真正办理。**";
+  "**当前不是演示系统：在此发送的请求将以当前登录人的名义实际办理。**";
 
 /**
  * Reads the document as OpenAPI 3.0. For 3.1, the viewer walks all schemas whenever it opens an operation, which takes

@@ -32,7 +32,7 @@ function draw(root: HTMLElement) {
       <ConfigProvider
         locale={zhCN}
         theme={theme}
-        renderEmpty={() => <EmptyState title="没有内容" />}
+        renderEmpty={() => <EmptyState title="暂无内容" />}
         button={{ autoInsertSpace: false }}
         wave={{ disabled: !theme.token?.motion }}
       >

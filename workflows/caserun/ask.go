@@ -194,7 +194,7 @@ func (c Case) finishRound(r *Round, ask askOptions) *Round {
 	isCutShort := stage.Sign.IsCosigned() && !r.isSettled() && r.answer != procedure.NoAnswer
 	if isCutShort && c.UsesNewPath(gate.CosigningCutShort) {
 		left.Answer = procedure.NoAnswer
-		left.Text = "会签没有完成，不形成结论（已有的答复：" + r.text + "）"
+		left.Text = "会签未完成，不形成结论（已有的答复：" + r.text + "）"
 	}
 
 	c.dropRemainingTasks(r)

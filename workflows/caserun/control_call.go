@@ -68,7 +68,7 @@ func (c Control) StartSystemCall(request procedure.SystemCall, reached time.Time
 		c.emit(ctx, procedure.CallEnded, procedure.SystemEngine, "", called)
 		s.Ended = true
 		if s.Round != nil {
-			s.Round.overtaken = "已经送到"
+			s.Round.overtaken = "已送达"
 		}
 
 		c.markBusy(c.lane)

@@ -142,7 +142,7 @@ func (state *caseState) isIdle() bool {
 func (c Case) checkCommand(cmd procedure.Command) error {
 	if cmd.Action == procedure.ActStart {
 		if cmd.ID != c.filing.Command {
-			return procedure.Errorf(procedure.Conflict, "case.started", "该办件已经发起。")
+			return procedure.Errorf(procedure.Conflict, "case.started", "该办件已发起。")
 		}
 		return nil
 	}
@@ -181,13 +181,13 @@ func (c Case) applyCommand(cmd procedure.Command) error {
 		applicant := c.filing.ApplicantWord()
 		o := procedure.Outcome{State: procedure.Withdrawn, Result: applicant + "在批准前撤销申请"}
 		if title := c.findLastConsent(); title != "" {
-			o.Result = applicant + "在「" + title + "」同意以后撤销申请"
+			o.Result = applicant + "在「" + title + "」同意后撤销申请"
 		}
 		if c.withdrawal != "" {
 			o.Result = c.withdrawal
 		}
 		if c.abortNotice != nil {
-			o.Result = applicant + "在公告以后撤销，已发布终止公告"
+			o.Result = applicant + "在公告后撤销，已发布终止公告"
 		}
 		if cmd.Actor.Role == procedure.Resident {
 			o.Result = "申请人撤回了申请"

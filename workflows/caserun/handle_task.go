@@ -174,7 +174,7 @@ func (c Case) blockTask(t *task) {
 		procedure.Tasked{Task: t.id, Text: blockedText[kind]})
 }
 
-var blockedText = map[string]string{addedBefore: "等加签人先办理", addedAfter: "等主办人先办理"}
+var blockedText = map[string]string{addedBefore: "待加签人先行办理", addedAfter: "待主办人先行办理"}
 
 // takeBack undoes an answer (撤回). If its round is still open the task reopens; otherwise the next step ends, and the
 // answer's stage is asked again.

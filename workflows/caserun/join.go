@@ -33,7 +33,7 @@ func (c Control) AwaitLead(lead string, clocks []string) {
 	}
 
 	if c.signalJoin(lead, procedure.JoinAdded) != nil && c.lead != "" && !c.IsOver() {
-		c.undoJoin(procedure.SystemEngine, "", lead+" 已经结束")
+		c.undoJoin(procedure.SystemEngine, "", lead+" 已结束")
 	}
 
 	c.Await(procedure.Waiting{
@@ -108,10 +108,10 @@ func (c Case) applyJoinSignals() {
 		case n.Event == procedure.JoinCompleted:
 			c.setOutcome(procedure.Outcome{
 				State:  procedure.Completed,
-				Result: "已与同一件事一并答复、办结",
+				Result: "已与同一事项的办件一并答复、办结",
 			}, procedure.SystemEngine, "")
 		case n.Event == procedure.JoinReleased:
-			c.undoJoin(procedure.SystemEngine, "", n.Case+" 作了更正，或者没有办成就结束了")
+			c.undoJoin(procedure.SystemEngine, "", n.Case+" 已更正，或未办成即结束")
 		}
 	}
 }

@@ -128,7 +128,7 @@ func (c Case) checkExtension(r *Round, d calendar.Deadline) error {
 		return nil
 	}
 	return procedure.Errorf(procedure.Conflict, "extend.limit",
-		"「%s」到 %s为止，过了就失效，不能延到这一天以后。请催办或者改派。", c.limit.title, c.limit.deadline.Day.Long())
+		"「%s」有效期至 %s，逾期失效，不得延至该日之后。请催办或改派。", c.limit.title, c.limit.deadline.Day.Long())
 }
 
 // LapseSection ends the current pass of the open section from another lane, and closes its tasks with the reason

@@ -98,7 +98,7 @@ func (c WorkList) postList(n activities.ListNumber, why string, changes []proced
 		changes = slices.DeleteFunc(slices.Clone(changes), func(change procedure.ListChange) bool {
 			return slices.Contains(n.Gone, change.Item.No)
 		})
-		why += "（第 " + strings.Join(n.Gone, "、") + " 项已经退出清单，不再修改）"
+		why += "（第 " + strings.Join(n.Gone, "、") + " 项已退出清单，不再修改）"
 	}
 
 	p := procedure.Published{

@@ -19,13 +19,13 @@ func (c Case) checkMigrate(cmd procedure.Command) error {
 	case cmd.Actor.Role != procedure.Admin:
 		return procedure.NotInPost(cmd.Action, procedure.Admin, cmd.Actor.Role)
 	case m == nil || c.interpreter == nil:
-		return procedure.Errorf(procedure.Invalid, "migrate.none", "「%s」没有别的版本。", c.def.Name)
+		return procedure.Errorf(procedure.Invalid, "migrate.none", "「%s」无其他版本。", c.def.Name)
 	case m.From != c.filing.Version || m.To <= m.From:
-		return procedure.Errorf(procedure.Conflict, "migrate.version", "本件已经按第 %d 版办理。", c.filing.Version)
+		return procedure.Errorf(procedure.Conflict, "migrate.version", "本件已按第 %d 版办理。", c.filing.Version)
 	case 0 < m.Base && m.Base < c.amended:
-		return procedure.Errorf(procedure.Conflict, "migrate.stale", "本件的表格刚刚更改过，请再试一次。")
+		return procedure.Errorf(procedure.Conflict, "migrate.stale", "本件的表格已被更改，请重试。")
 	case m.Standard != nil && 0 < m.Base && m.Base < c.seq: // its form and its arrears were computed from the record
-		return procedure.Errorf(procedure.Conflict, "migrate.stale", "本件刚刚有人办理过，请再试一次。")
+		return procedure.Errorf(procedure.Conflict, "migrate.stale", "本件已有新的办理操作，请重试。")
 	}
 	return nil
 }

@@ -119,7 +119,7 @@ func (c Case) redateAll(cmd procedure.Command) error {
 	}
 
 	if !moved {
-		return procedure.Errorf(procedure.Conflict, "redate.same", "各项期限都与现行工作日历一致，不必重算")
+		return procedure.Errorf(procedure.Conflict, "redate.same", "各项期限均与现行工作日历一致，无需重算")
 	}
 	return nil
 }

@@ -103,7 +103,7 @@ func (c Case) openSeatTask(r *Round, s assignment, command string) {
 func (c Case) markUnmanned(t *task, recused *procedure.Recused, command string) {
 	p := procedure.Unmanned(t.id, t.holder, recused)
 	if recused == nil && t.holder.IsMissing() && (t.round.hasQuorumRule() || t.round.stage.Seat.Everyone) {
-		p.Text = fmt.Sprintf("担任%s的人不够，任命以后待办自动送达", t.holder.Role.Title())
+		p.Text = fmt.Sprintf("担任%s的人员不足，任命后待办自动送达", t.holder.Role.Title())
 	}
 	t.unmanned = true
 	c.emit(c.ctx, procedure.TaskUnmanned, procedure.SystemEngine, command, p)
@@ -139,7 +139,7 @@ func (c Case) checkReseat(cmd procedure.Command) error {
 		// Holders are compared without their names, because the unit may have been renamed.
 		return nil
 	}
-	return procedure.Errorf(procedure.Conflict, "seat.stale", "这件待办已经有了变化，不必调整办理人。")
+	return procedure.Errorf(procedure.Conflict, "seat.stale", "本待办已发生变化，无需调整办理人。")
 }
 
 // reseat applies a change of staff to a task: its post was filled or vacated, or its holders became

@@ -313,7 +313,7 @@ func (r *Round) dropReason() (procedure.DropCause, string) {
 	}
 
 	if r.hasQuorumRule() && r.isResultCertain() {
-		return procedure.DropUnneeded, r.stage.Title + "的结果已经确定"
+		return procedure.DropUnneeded, r.stage.Title + "的结果已确定"
 	}
 	for _, t := range r.tasks {
 		if t.state == taskDone && t.added == "" {

@@ -24,47 +24,47 @@ import (
 var approvalTemplate string
 
 type approval struct {
-	Name          string        `doc:"表名" help:"事项的名称加“审批表”；居民反映的是“办理单”"`
+	Name          string        `doc:"表名" help:"事项名称加“审批表”；居民反映的事项为“办理单”"`
 	Title         string        `doc:"标题" help:"办件的标题"`
-	ShortTitle    string        `doc:"简短标题" help:"标题的前 30 个字，用在页眉"`
-	Resident      bool          `doc:"居民反映" help:"是不是居民反映的"`
-	Unit          string        `doc:"单位" help:"申请单位，或者居民所在的社区"`
-	Clerk         string        `doc:"经办人" help:"发起的人"`
-	Filed         string        `doc:"申请日期" help:"发起的那一天"`
-	Closed        bool          `doc:"已办结" help:"是不是已经办结"`
-	Standing      string        `doc:"办理情况,required" help:"办理结果；没有办结的是现在到了哪一步"`
-	Result        string        `doc:"结果" help:"选举、表决或者评审的结果，一句话；没有的是空的"`
-	Tables        []resultTable `doc:"结果表" help:"当选人和得票、表决的各项比例或者评审的排名"`
-	Findings      []string      `doc:"提示" help:"结果里须留意的地方，一处一句"`
-	Objections    []line        `doc:"不同意见" help:"不同意或者拒绝的答复，一条一行；同一单位后来改了答复的不算"`
-	MainLines     []line        `doc:"主要栏目,either" help:"申请表里与审批有关的各栏，不含打印的人不能看的保密栏目"`
-	Lines         []line        `doc:"栏目,either" help:"申请表里填了的各栏，不含打印的人不能看的保密栏目"`
+	ShortTitle    string        `doc:"简短标题" help:"标题的前 30 个字，用于页眉"`
+	Resident      bool          `doc:"居民反映" help:"是否为居民反映的事项"`
+	Unit          string        `doc:"单位" help:"申请单位或居民所在社区"`
+	Clerk         string        `doc:"经办人" help:"发起人"`
+	Filed         string        `doc:"申请日期" help:"发起日期"`
+	Closed        bool          `doc:"已办结" help:"是否已办结"`
+	Standing      string        `doc:"办理情况,required" help:"办理结果；未办结时为当前环节"`
+	Result        string        `doc:"结果" help:"选举、表决或评审结果的概述；无结果时为空"`
+	Tables        []resultTable `doc:"结果表" help:"当选人和得票、表决的各项比例或评审的排名"`
+	Findings      []string      `doc:"提示" help:"结果中须注意的事项，每项一句"`
+	Objections    []line        `doc:"不同意见" help:"不同意或拒绝的答复，每条一行；不含同一单位此后已更改的答复"`
+	MainLines     []line        `doc:"主要栏目,either" help:"申请表中与审批有关的字段，不含打印人无权查看的保密字段"`
+	Lines         []line        `doc:"栏目,either" help:"申请表中已填写的字段，不含打印人无权查看的保密字段"`
 	Attachments   []string      `doc:"附件" help:"附件的文件名"`
 	Corrections   []changeRow   `doc:"更改" help:"申请表的历次更改"`
-	Tallies       []string      `doc:"汇总" help:"听取意见的和人多的环节，各种意见有几家，一个环节一句"`
-	Opinions      []opinion     `doc:"意见,required" help:"各环节已经办理的意见"`
-	WithDeadlines bool          `doc:"附期限表" help:"打印的人是不是勾选了“附期限表”"`
+	Tallies       []string      `doc:"汇总" help:"听取意见环节及多人办理环节的意见统计，每个环节一句"`
+	Opinions      []opinion     `doc:"意见,required" help:"各环节的办理意见"`
+	WithDeadlines bool          `doc:"附期限表" help:"打印时是否勾选“附期限表”"`
 	Deadlines     []deadline    `doc:"期限" help:"各项期限"`
-	Seals         []string      `doc:"盖章单位" help:"要盖章的各方"`
-	AsOf          string        `doc:"截至" help:"办结的时间；没有办结的是最近一次变动的时间"`
-	Events        int64         `doc:"记录条数" help:"办件经过有几条"`
-	Hash          string        `doc:"末条摘要" help:"最后一条记录的摘要，用来核验；不能看保密栏目的人没有"`
+	Seals         []string      `doc:"盖章单位" help:"需盖章的单位"`
+	AsOf          string        `doc:"截至" help:"办结时间；未办结时为最近变动时间"`
+	Events        int64         `doc:"记录条数" help:"办理记录的条数"`
+	Hash          string        `doc:"末条摘要" help:"记录核对码，用于核验；打印人无权查看保密字段时为空"`
 }
 
 type opinion struct {
 	Stage string `doc:"环节" help:"环节的名称和轮次"`
-	Unit  string `doc:"单位" help:"办理的单位"`
+	Unit  string `doc:"单位" help:"办理单位"`
 	Text  string `doc:"内容,required" help:"办理结果和意见"`
-	By    string `doc:"办理人" help:"办理的人"`
+	By    string `doc:"办理人" help:"办理人姓名"`
 	At    string `doc:"时间" help:"办理的时间"`
 }
 
 type deadline struct {
-	Title  string `doc:"名称" help:"什么期限"`
+	Title  string `doc:"名称" help:"期限名称"`
 	From   string `doc:"起算" help:"起算的时间"`
 	Length string `doc:"长度" help:"如“5 个工作日”"`
-	Due    string `doc:"到期" help:"最后一天"`
-	State  string `doc:"状态" help:"计时中、已超期、已暂停、按期结束、到期后结束、已届满或者中途停止"`
+	Due    string `doc:"到期" help:"到期日期"`
+	State  string `doc:"状态" help:"计时中、已超期、已暂停、按期结束、到期后结束、已届满或中途停止"`
 	Basis  string `doc:"依据" help:"期限的依据"`
 }
 
@@ -236,14 +236,14 @@ func sampleApproval() approval {
 		Filed:      day,
 		Closed:     true,
 		Standing:   "准入",
-		Result:     "会议已经通过",
-		Findings:   []string{"到会的人比上一次少。"},
+		Result:     "会议已通过",
+		Findings:   []string{"到会人数少于上次。"},
 		Tables: []resultTable{{
 			Title: "表决",
 			Heads: []resultRow{newResultRow("计得", "须达到", "结论")},
 			Rows:  []resultRow{newResultRow("同意 45/59 人", "30 人", "达到")},
 		}},
-		Objections:  []line{{"不同意见", "东湖街道（听取街道意见）：不同意\n人手不够。"}},
+		Objections:  []line{{"不同意见", "东湖街道（听取街道意见）：不同意\n人员不足。"}},
 		Lines:       lines,
 		MainLines:   lines,
 		Attachments: []string{"依据.pdf"},
@@ -251,7 +251,7 @@ func sampleApproval() approval {
 			Version: 2,
 			By:      "丁一",
 			At:      day + " 11:00",
-			Why:     "经费算错了。",
+			Why:     "经费计算有误。",
 			Changes: []change{{Title: "经费", Before: "8,000.00 元", After: "9,600.00 元"}},
 		}},
 		Tallies:  []string{"联审：同意 3"},

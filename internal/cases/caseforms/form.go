@@ -21,7 +21,7 @@ import (
 // form's JSON Schema.
 
 type line struct {
-	Title string `doc:"名称" help:"栏目的名称"`
+	Title string `doc:"名称" help:"字段名称"`
 	Text  string `doc:"内容,required" help:"填写的内容"`
 }
 

@@ -33,11 +33,11 @@ const letterRedHead = `[center bold red] {{#效力说明}}{{效力说明}}{{/效
 // which a district has defined as data.
 type LetterText struct {
 	Title      string   `doc:"标题,required" help:"文书的标题"`
-	No         string   `doc:"文书编号" help:"办件编号，加上这是它的第几份文书"`
-	To         string   `doc:"致" help:"写给谁，带冒号"`
+	No         string   `doc:"文书编号" help:"办件编号加文书序号"`
+	To         string   `doc:"致" help:"收文对象，含冒号"`
 	Paragraphs []string `doc:"正文,required" help:"正文的各段"`
 	Signed     string   `doc:"落款,required" help:"出具的单位"`
-	Standing   string   `doc:"效力说明,required" help:"已被替换、替换了哪一份，或者保密内容已经删除；平常是空的"`
+	Standing   string   `doc:"效力说明,required" help:"文书替换情况或保密内容已删除的说明；通常为空"`
 
 	// Enclosures are the ids of the attachments that go with it. A letter that has been replaced has none.
 	Enclosures []string
@@ -61,7 +61,7 @@ func Letters(filings Filings) document.Kind {
 			Title:      "受理回执",
 			No:         "XW-SQ-2026-001-1",
 			To:         "丁一：",
-			Paragraphs: []string{"您的申请已经受理。", "特此告知。"},
+			Paragraphs: []string{"您的申请已受理。", "特此告知。"},
 			Signed:     "示例街道办事处",
 		},
 		List: func(_ context.Context, c document.Case) (all []document.Document[LetterText], _ error) {
@@ -250,7 +250,7 @@ func (l *Letter) validityNote(erased bool) (text string) {
 		text = "本文书" + replacingVerbs[l.Withdraws] + " " + named(l.replaces) + "。"
 	}
 	if erased && len(l.Private) > 0 {
-		text += "其中的保密内容保存期满，已经删除，与原件不同。"
+		text += "其中的保密内容保存期满，已删除，与原件不同。"
 	}
 	return text
 }

@@ -41,7 +41,7 @@ func isOwnTask(p procedure.Procedure, t cases.TaskView) bool {
 func markLapsed(tasks []cases.TaskView, hasLapsed func(task string) bool) []cases.TaskView {
 	return slicex.Map(tasks, func(t cases.TaskView) cases.TaskView {
 		if t.State == record.TaskDone && hasLapsed(t.ID) {
-			t.Label = describeOutcome(t) + "（此后有退回或者更正，已不作数）"
+			t.Label = describeOutcome(t) + "（此后经退回或更正，已失效）"
 		}
 		return t
 	})
@@ -166,7 +166,7 @@ func describeOutcome(t cases.TaskView) string {
 		return answerLabel(t) + "：" + t.WhyClosed
 	}
 	if t.State == record.TaskClosed && t.Unmanned {
-		return answerLabel(t) + "：到期时这个岗位没有人能办理"
+		return answerLabel(t) + "：到期时该岗位无人可办"
 	}
 	return cmp.Or(t.Label, t.WhyClosed)
 }
@@ -220,13 +220,13 @@ func listObjections(tasks []cases.TaskView) (all []line) {
 func answerLabel(t cases.TaskView) string {
 	switch {
 	case t.Unfinished():
-		return "未答"
+		return "未反馈"
 	case t.State == record.TaskClosed && t.Unmanned:
 		return "无人可办"
 	case t.ClosedFor() == procedure.DropUnneeded && !t.Late:
-		return "不用再答复"
+		return "无需答复"
 	case t.State != record.TaskDone:
-		return "没有答复"
+		return "未答复"
 	}
 	return t.Label
 }

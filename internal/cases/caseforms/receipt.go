@@ -21,13 +21,13 @@ const receiptRedHead = `# [after=29] 拒绝回执（{{回执编号}}）
 
 type receipt struct {
 	No        string `doc:"回执编号,required" help:"回执的编号"`
-	To        string `doc:"主送机关" help:"布置这项工作的单位"`
-	Text      string `doc:"正文,required" help:"拒绝的是什么工作，依据是什么"`
+	To        string `doc:"主送机关" help:"布置该项工作的单位"`
+	Text      string `doc:"正文,required" help:"拒绝的工作及依据"`
 	Remark    string `doc:"说明" help:"社区填写的说明"`
 	Community string `doc:"社区,required" help:"出具回执的社区"`
-	Clerk     string `doc:"经办人" help:"出具回执的人"`
-	Seq       int64  `doc:"记录序号" help:"记在办件经过的第几条"`
-	Hash      string `doc:"记录摘要" help:"那一条记录的摘要，用来核验"`
+	Clerk     string `doc:"经办人" help:"回执出具人"`
+	Seq       int64  `doc:"记录序号" help:"在办理记录中的序号"`
+	Hash      string `doc:"记录摘要" help:"该条记录的核对码，用于核验"`
 }
 
 // IssuerName returns the community's committee.

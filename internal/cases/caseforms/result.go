@@ -14,14 +14,14 @@ import (
 // form.
 
 type resultTable struct {
-	Title string      `doc:"表题" help:"表的标题，可能是空的"`
-	Heads []resultRow `doc:"表头" help:"各列的名称，只有一行"`
+	Title string      `doc:"表题" help:"表格标题，可为空"`
+	Heads []resultRow `doc:"表头" help:"各列名称，仅一行"`
 	Rows  []resultRow `doc:"各行" help:"表的各行"`
 }
 
 // resultRow is a row of a result table. The single cells serve templates with a fixed number of columns.
 type resultRow struct {
-	Cells  []string `doc:"各列" help:"这一行的各格；写成“分列”，有几格就印几列"`
+	Cells  []string `doc:"各列" help:"本行的各单元格；标注“分列”时，每个单元格打印为一列"`
 	First  string   `doc:"第一列" help:"第一列的内容"`
 	Second string   `doc:"第二列" help:"第二列的内容"`
 	Third  string   `doc:"第三列" help:"第三列的内容"`
@@ -29,17 +29,17 @@ type resultRow struct {
 }
 
 type changeRow struct {
-	Version int      `doc:"版次" help:"改成了第几版"`
-	By      string   `doc:"修改人" help:"更改的人"`
+	Version int      `doc:"版次" help:"更改后的版次"`
+	By      string   `doc:"修改人" help:"更改人"`
 	At      string   `doc:"时间" help:"更改的时间"`
-	Why     string   `doc:"原因" help:"更改时写的意见或者理由"`
-	Changes []change `doc:"改动" help:"改了的各栏"`
+	Why     string   `doc:"原因" help:"更改时填写的意见或理由"`
+	Changes []change `doc:"改动" help:"已更改的字段"`
 }
 
 type change struct {
-	Title  string `doc:"名称" help:"栏目的名称"`
-	Before string `doc:"原来" help:"改以前的内容"`
-	After  string `doc:"改为" help:"改以后的内容"`
+	Title  string `doc:"名称" help:"字段名称"`
+	Before string `doc:"原来" help:"更改前的内容"`
+	After  string `doc:"改为" help:"更改后的内容"`
 }
 
 // addResult sets the result, its tables and its warnings from the brief of the whole case.

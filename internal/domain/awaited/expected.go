@@ -112,7 +112,7 @@ func (p Planner) PauseItem(c record.Case, d record.Deadline) Item {
 	item.Stage = d.Clock
 	item.Title = d.Title
 	item.Ground = d.Ground
-	item.Does = "跟进" + procedure.GroundTitle(d.Ground) + "，有了结果就恢复计时"
+	item.Does = "跟进" + procedure.GroundTitle(d.Ground) + "，取得结果后恢复计时"
 	return p.withDefaultPeriod(item, PeriodFigure)
 }
 

@@ -146,7 +146,7 @@ func LapsesItem(t record.Task) Item {
 	item.Due = t.OpenedAt
 	item.Day = lastDay(t.OpenedAt)
 	item.Basis = procedure.Basis{
-		Text: fmt.Sprintf("本平台设定：连续 %d 次%s的，列入运行监控", MinLapses, procedure.WhySilent),
+		Text: fmt.Sprintf("系统默认：连续 %d 次%s的，列入运行监控", MinLapses, procedure.WhySilent),
 		Tag:  "D",
 	}
 	return item

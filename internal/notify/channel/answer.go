@@ -19,7 +19,7 @@ import (
 const (
 	wrongRules   = "关键词、加签或 IP 设置不符"
 	wrongAddress = "地址无效，或机器人已停用、已移出群"
-	wrongContent = "消息里的链接或者内容没有通过对方的检查"
+	wrongContent = "消息中的链接或内容未通过对方检查"
 )
 
 // permanentRefusals maps the vendors' codes of such refusals to their reasons. Other codes, such as rate
@@ -54,7 +54,7 @@ func checkRobotResponse(form notify.Form, text []byte) error {
 		Message string `json:"StatusMessage"`
 	}
 	if err := json.Unmarshal(text, &said); err != nil {
-		return errors.New("机器人的回答读不懂")
+		return errors.New("无法解析机器人的响应")
 	}
 
 	for _, a := range []struct {
@@ -69,15 +69,15 @@ func checkRobotResponse(form notify.Form, text []byte) error {
 		}
 		words := fmt.Sprintf("代码 %d", *a.code)
 		if w := cleanVendorText(a.words); w != "" {
-			words += "，原话「" + w + "」"
+			words += "，返回信息「" + w + "」"
 		}
 		if why := permanentRefusals[form][*a.code]; why != "" {
-			return &retry.PermanentError{Reason: "机器人拒绝了：" + why + "（" + words + "）"}
+			return &retry.PermanentError{Reason: "机器人拒绝接收：" + why + "（" + words + "）"}
 		}
-		return errors.New("机器人拒绝了（" + words + "）")
+		return errors.New("机器人拒绝接收（" + words + "）")
 	}
 
-	return errors.New("机器人的回答读不懂")
+	return errors.New("无法解析机器人的响应")
 }
 
 // maxVendorText is how many characters of a vendor's error text are stored.

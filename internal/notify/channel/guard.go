@@ -77,9 +77,9 @@ func (a Allowed) check(u *url.URL) error {
 	listed := a.hosts[host] || (hasDefaultPort && a.hosts[name])
 	switch {
 	case !listed:
-		return errors.New("主机不在允许之列")
+		return errors.New("主机不在允许范围内")
 	case u.Scheme == "http" && !a.plain[host], u.Scheme != "http" && u.Scheme != "https":
-		return errors.New("须用 https")
+		return errors.New("须使用 https")
 	}
 	return nil
 }

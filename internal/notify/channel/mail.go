@@ -53,7 +53,7 @@ func NewMail(c MailConfig, now func() time.Time) (*Mail, error) {
 	host, text, err := net.SplitHostPort(c.Address)
 	port, err2 := strconv.Atoi(text)
 	if err := errors.Join(err, err2); err != nil || host == "" {
-		return nil, fmt.Errorf("邮件服务器「%s」应写作 主机:端口", c.Address)
+		return nil, fmt.Errorf("邮件服务器「%s」的格式应为 主机:端口", c.Address)
 	}
 
 	from, err := stdmail.ParseAddress(c.From)
@@ -222,7 +222,7 @@ func (m *Mail) sendOne(ctx context.Context, l *session, p notify.Parcel) (err er
 		l.disconnect()
 	}
 	if isDeadMailbox {
-		return replied(&retry.PermanentError{Reason: fmt.Sprintf("收件邮箱不存在或者不能收信（%d）", code)}), false
+		return replied(&retry.PermanentError{Reason: fmt.Sprintf("收件邮箱不存在或无法收信（%d）", code)}), false
 	}
 	if code >= 500 {
 		return replied(&retry.PermanentError{Reason: fmt.Sprintf("%s（%d）", notify.MailRefusedPrefix, code)}), false

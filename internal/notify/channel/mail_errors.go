@@ -64,7 +64,7 @@ func isLasting(err error) bool {
 func senderRefused(code int, err error) *MailError {
 	return &MailError{
 		Reason:  fmt.Sprintf("邮件服务器不接受发件人（%d）", code),
-		Advice:  "GONGZHI_SMTP_FROM 是不是这个账号可以用的发件人；对方要求登录的，GONGZHI_SMTP_USER",
+		Advice:  "GONGZHI_SMTP_FROM 是否为该账号可用的发件人，以及 GONGZHI_SMTP_USER（如对方要求登录）",
 		Err:     err,
 		lasting: true,
 	}
@@ -78,29 +78,29 @@ func mailReason(err error) (reason, advice string) {
 	replied, login := errors.As(err, &reply), strings.HasPrefix(err.Error(), "SMTP AUTH failed")
 	switch cause := netfault.Of(err); {
 	case cause == netfault.Timeout:
-		return "邮件服务器没有回答", address + "：" + cause.Advice() + "；465 端口一般要写 tls"
+		return "邮件服务器无响应", address + "：" + cause.Advice() + "；465 端口通常须设为 tls"
 	case cause == netfault.Handshake:
-		return "邮件服务器连接不上：" + string(cause), address + "：" + cause.Advice() +
-			"；只支持 RSA 密钥交换的旧服务器，要给程序设置环境变量 GODEBUG=tlsrsakex=1"
+		return "邮件服务器连接失败：" + string(cause), address + "：" + cause.Advice() +
+			"；仅支持 RSA 密钥交换的旧服务器，须为程序设置环境变量 GODEBUG=tlsrsakex=1"
 	case cause != "":
-		return "邮件服务器连接不上：" + string(cause), address + "：" + cause.Advice()
+		return "邮件服务器连接失败：" + string(cause), address + "：" + cause.Advice()
 	case replied && reply.Code < 500:
 		return fmt.Sprintf("邮件服务器暂不接收（%d）", reply.Code), "邮件服务器的日志"
 	case replied && (reply.Code == 530 || reply.Code == 538): // RFC 3207 and RFC 4954
 		return fmt.Sprintf("邮件服务器要求加密（%d）", reply.Code), address
 	case replied && login:
-		return "邮件服务器不认账号", account + "；有的邮箱要用授权码"
+		return "邮件服务器账号认证失败", account + "；部分邮箱须使用授权码"
 	case replied:
 		return fmt.Sprintf("邮件服务器拒绝连接（%d）", reply.Code), "GONGZHI_SMTP_HELO，以及对方是否允许本机的地址"
 	case strings.HasPrefix(err.Error(), "STARTTLS mode set to"):
 		return "邮件服务器不支持 STARTTLS", address
 	case strings.HasPrefix(err.Error(), "server does not support SMTP AUTH"),
 		errors.Is(err, mail.ErrNoSupportedAuthDiscovered):
-		return "邮件服务器没有提供可用的登录方式",
-			"GONGZHI_SMTP_TLS：有的服务器加密以后才让登录；不用登录的，去掉 GONGZHI_SMTP_USER"
+		return "邮件服务器未提供可用的登录方式",
+			"GONGZHI_SMTP_TLS：部分服务器须加密后登录；无需登录的，请删除 GONGZHI_SMTP_USER"
 	}
 
-	return "邮件服务器连接不上", address
+	return "邮件服务器连接失败", address
 }
 
 // Try tests the settings: it connects to the SMTP server, signs in and names the sender. It names no recipient, and

@@ -47,12 +47,12 @@ func (s *FileSMS) Send(_ context.Context, parcels []notify.Parcel) []error {
 		return slices.Repeat([]error{missingFolderError{}}, len(parcels))
 	}
 	if err != nil {
-		return slices.Repeat([]error{errors.New("短信文件打不开")}, len(parcels))
+		return slices.Repeat([]error{errors.New("短信文件无法打开")}, len(parcels))
 	}
 
 	_, err = f.Write(text)
 	if err := errors.Join(err, f.Sync(), f.Close()); err != nil {
-		return slices.Repeat([]error{errors.New("短信文件写不进去")}, len(parcels))
+		return slices.Repeat([]error{errors.New("短信文件无法写入")}, len(parcels))
 	}
 	return make([]error, len(parcels))
 }
@@ -61,7 +61,7 @@ func encodeSMSLines(parcels []notify.Parcel, now time.Time) (text []byte, _ erro
 	for _, p := range parcels {
 		one, err := json.Marshal(smsLine{ID: p.ID, At: now, Phone: p.Choice.Phone, Text: p.Short()})
 		if err != nil {
-			return nil, errors.New("短信写不出来")
+			return nil, errors.New("短信生成失败")
 		}
 		text = append(append(text, one...), '\n')
 	}

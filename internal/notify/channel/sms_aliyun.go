@@ -26,25 +26,25 @@ type aliyun struct {
 }
 
 const (
-	wrongAccount  = "账号或者密钥不对，请核对 GONGZHI_SMS_ACCOUNT、GONGZHI_SMS_SECRET"
-	wrongSign     = "签名不对或者没有通过审核，请核对 GONGZHI_SMS_SIGN"
-	wrongTemplate = "模板不对或者没有通过审核，请对照手册核对三个模板的编号和变量"
-	notSubscribed = "账号没有开通短信服务，或者没有发短信的权限"
+	wrongAccount  = "账号或密钥有误，请核对 GONGZHI_SMS_ACCOUNT、GONGZHI_SMS_SECRET"
+	wrongSign     = "签名有误或未通过审核，请核对 GONGZHI_SMS_SIGN"
+	wrongTemplate = "模板有误或未通过审核，请对照手册核对三个模板的编号和变量"
+	notSubscribed = "账号未开通短信服务，或无发送权限"
 )
 
 var aliyunRefusals = map[string]refusal{
 	"isv.MOBILE_NUMBER_ILLEGAL":  {thisNumber, "手机号无效"},
-	"isv.BUSINESS_LIMIT_CONTROL": {thisNumber, "发给这个号码的短信超过了频率限制"},
+	"isv.BUSINESS_LIMIT_CONTROL": {thisNumber, "向该号码发送短信的频率超过限制"},
 
 	"isv.SMS_TEMPLATE_ILLEGAL":        {thisText, wrongTemplate},
 	"isv.TEMPLATE_MISSING_PARAMETERS": {thisText, wrongTemplate},
 	"isv.TEMPLATE_PARAMS_ILLEGAL":     {thisText, wrongTemplate},
 	"isv.PARAM_LENGTH_LIMIT":          {thisText, wrongTemplate},
 
-	"isv.AMOUNT_NOT_ENOUGH":       {everything, "余额不足，请充值以后重发"},
-	"isv.OUT_OF_SERVICE":          {everything, "已经停机，请充值以后重发"},
-	"isv.DAY_LIMIT_CONTROL":       {everything, "今天的发送额度已用完，请调高限额或者明天重发"},
-	"isv.MONTH_LIMIT_CONTROL":     {everything, "本月的发送额度已用完，请调高限额以后重发"},
+	"isv.AMOUNT_NOT_ENOUGH":       {everything, "余额不足，请充值后重发"},
+	"isv.OUT_OF_SERVICE":          {everything, "已停机，请充值后重发"},
+	"isv.DAY_LIMIT_CONTROL":       {everything, "今日发送额度已用完，请调高限额或次日重发"},
+	"isv.MONTH_LIMIT_CONTROL":     {everything, "本月的发送额度已用完，请调高限额后重发"},
 	"isv.SMS_SIGNATURE_ILLEGAL":   {everything, wrongSign},
 	"isv.PRODUCT_UN_SUBSCRIPT":    {everything, notSubscribed},
 	"isv.PRODUCT_UNSUBSCRIBE":     {everything, notSubscribed},
@@ -54,12 +54,12 @@ var aliyunRefusals = map[string]refusal{
 	"InvalidAccessKeyId.NotFound": {everything, wrongAccount},
 	"InvalidAccessKeyId.Inactive": {everything, wrongAccount},
 	"SignatureDoesNotMatch":       {everything, wrongAccount},
-	"InvalidTimeStamp.Expired":    {everything, "服务器的时钟不准，请校时以后重发"},
+	"InvalidTimeStamp.Expired":    {everything, "服务器时钟有偏差，请校时后重发"},
 
 	"isp.SYSTEM_ERROR": {thisMoment, "对方系统出错"},
-	"Throttling":       {thisMoment, "请求太快"},
-	"Throttling.User":  {thisMoment, "请求太快"},
-	"Throttling.Api":   {thisMoment, "请求太快"},
+	"Throttling":       {thisMoment, "请求过于频繁"},
+	"Throttling.User":  {thisMoment, "请求过于频繁"},
+	"Throttling.Api":   {thisMoment, "请求过于频繁"},
 }
 
 // newRequest returns the signed request that sends a parcel to a mobile number with its approved template.

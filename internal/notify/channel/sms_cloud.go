@@ -107,7 +107,7 @@ func NewCloudSMS(c CloudSMSConfig, allowed Allowed, now func() time.Time) (*Clou
 	}
 
 	if len(missing) > 0 {
-		return nil, fmt.Errorf("用%s发短信，还要设置 %s", s.title, strings.Join(missing, "、"))
+		return nil, fmt.Errorf("使用%s发送短信，还须设置 %s", s.title, strings.Join(missing, "、"))
 	}
 
 	u, err := url.Parse(c.URL)
@@ -116,7 +116,7 @@ func NewCloudSMS(c CloudSMSConfig, allowed Allowed, now func() time.Time) (*Clou
 		u.RawQuery+u.Fragment != "":
 		return nil, errors.New("GONGZHI_SMS_URL 应以 https:// 开头，不带账号和参数")
 	case c.Provider == "mas" && strings.Trim(u.Path, "/") == "":
-		return nil, errors.New("GONGZHI_SMS_URL 要写完整的接口地址，以 /sms/submit 或 /sms/norsubmit 结尾")
+		return nil, errors.New("GONGZHI_SMS_URL 须为完整的接口地址，以 /sms/submit 或 /sms/norsubmit 结尾")
 	}
 
 	pinned, err := pinCertificate(c.Fingerprint)
@@ -165,7 +165,7 @@ func (s *CloudSMS) Send(ctx context.Context, parcels []notify.Parcel) []error {
 		deadline, limited := ctx.Deadline()
 		//gongzhi:wallclock a context's deadline is real time
 		if rest == nil && (ctx.Err() != nil || (i > 0 && limited && time.Until(deadline) < s.client.Timeout)) {
-			rest = &retry.Postponed{Reason: "这一批短信太多，稍后接着发"}
+			rest = &retry.Postponed{Reason: "本批短信过多，稍后继续发送"}
 		}
 		errs[i] = rest
 		if rest == nil {
@@ -184,7 +184,7 @@ var providerCode = regexp.MustCompile(`^[A-Za-z0-9_.:-]{1,64}$`)
 func (s *CloudSMS) sendOne(ctx context.Context, p notify.Parcel) (own, rest error) {
 	mobiles := record.Mobiles(p.Choice.Phone)
 	if len(mobiles) == 0 {
-		return &retry.PermanentError{Reason: "不是中国大陆的手机号，" + s.title + "不能发"}, nil
+		return &retry.PermanentError{Reason: "非中国大陆手机号，" + s.title + "无法发送"}, nil
 	}
 
 	var connected atomic.Bool
@@ -192,7 +192,7 @@ func (s *CloudSMS) sendOne(ctx context.Context, p notify.Parcel) (own, rest erro
 		GotConn: func(httptrace.GotConnInfo) { connected.Store(true) },
 	}), mobiles[0], p)
 	if err != nil {
-		return &retry.PermanentError{Reason: "短信写不出来"}, nil
+		return &retry.PermanentError{Reason: "短信生成失败"}, nil
 	}
 
 	answer, err := s.client.Do(r)
@@ -205,7 +205,7 @@ func (s *CloudSMS) sendOne(ctx context.Context, p notify.Parcel) (own, rest erro
 	}
 
 	if err != nil {
-		return s.unknownOutcome("没有回答")
+		return s.unknownOutcome("无响应")
 	}
 	defer func() { _ = answer.Body.Close() }()
 	body, _ := io.ReadAll(io.LimitReader(answer.Body, maxAnswer)) // a part has no code
@@ -217,16 +217,16 @@ func (s *CloudSMS) sendOne(ctx context.Context, p notify.Parcel) (own, rest erro
 		return nil, nil
 	case known.why != "":
 	case status == http.StatusTooManyRequests:
-		code, known = "429", refusal{thisMoment, "请求太快"}
+		code, known = "429", refusal{thisMoment, "请求过于频繁"}
 	case providerCode.MatchString(code) && status < 500:
 		known.why = "原因请按代码向对方查询"
 	case status >= 300 && status < 500:
-		code, known = fmt.Sprint(status), refusal{everything, "接口地址不对，请核对 GONGZHI_SMS_URL"}
+		code, known = fmt.Sprint(status), refusal{everything, "接口地址有误，请核对 GONGZHI_SMS_URL"}
 	default:
-		return s.unknownOutcome("的回答读不懂")
+		return s.unknownOutcome("的响应无法解析")
 	}
 
-	reason := fmt.Sprintf("%s拒绝了：%s（%s）", s.title, known.why, code)
+	reason := fmt.Sprintf("%s拒绝发送：%s（%s）", s.title, known.why, code)
 	own = &retry.PermanentError{Reason: reason, Channel: known.scope != thisNumber}
 	switch known.scope {
 	case thisMoment:
@@ -243,7 +243,7 @@ func (s *CloudSMS) sendOne(ctx context.Context, p notify.Parcel) (own, rest erro
 // the provider's name.
 func (s *CloudSMS) unknownOutcome(what string) (own, rest error) {
 	return &retry.PermanentError{
-		Reason:  s.title + what + "，不知道短信发出没有；为免重复，不自动重发",
+		Reason:  s.title + what + "，无法确认短信是否发出；为避免重复，不自动重发",
 		Channel: true,
 	}, &retry.Postponed{Reason: s.title + what}
 }
@@ -252,16 +252,16 @@ func (s *CloudSMS) unknownOutcome(what string) (own, rest error) {
 func (s *CloudSMS) connectionError(err error) error {
 	if errors.Is(err, errInternalAddress) {
 		return &retry.PermanentError{
-			Reason:  s.title + "的地址属于内部网络，请把它的网段写进 GONGZHI_WEBHOOK_HOSTS",
+			Reason:  s.title + "的地址属于内部网络，请将其网段加入 GONGZHI_WEBHOOK_HOSTS",
 			Channel: true,
 		}
 	}
 	if seen := refusedFingerprint(err); seen != "" {
-		return fmt.Errorf("连不上%s：%s。它的 SHA-256 指纹是 %s，向对方核实以后可以写进 GONGZHI_SMS_CERT_SHA256",
+		return fmt.Errorf("无法连接%s：%s。证书的 SHA-256 指纹为 %s，向对方核实后可填入 GONGZHI_SMS_CERT_SHA256",
 			s.title, netfault.Of(err), seen)
 	}
 	if cause := netfault.Of(err); cause != "" {
-		return fmt.Errorf("连不上%s：%s", s.title, cause)
+		return fmt.Errorf("无法连接%s：%s", s.title, cause)
 	}
-	return errors.New("连不上" + s.title)
+	return errors.New("无法连接" + s.title)
 }

@@ -20,7 +20,7 @@ var masRefusals = map[string]refusal{
 	"InvalidUsrOrPwd": {everything, wrongAccount + "、GONGZHI_SMS_COMPANY"},
 	"IllegalSignId":   {everything, wrongSign},
 	"NoSignId":        {everything, wrongSign},
-	"InvalidMessage":  {thisText, "对方读不懂请求，请核对 GONGZHI_SMS_URL 是不是普通短信的接口"},
+	"InvalidMessage":  {thisText, "对方无法解析请求，请核对 GONGZHI_SMS_URL 是否为普通短信的接口"},
 }
 
 // masMAC returns the mac field of a 移动云MAS request with an empty addSerial: the MD5, as prescribed, of account

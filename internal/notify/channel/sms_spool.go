@@ -43,7 +43,7 @@ func (s *SpoolSMS) write(text []byte, now time.Time) error {
 	case errors.Is(err, os.ErrNotExist):
 		return missingFolderError{}
 	case err != nil:
-		return errors.New("短信目录写不进去")
+		return errors.New("短信目录无法写入")
 	}
 
 	_, err = f.Write(text)
@@ -52,12 +52,12 @@ func (s *SpoolSMS) write(text []byte, now time.Time) error {
 	}
 	if err != nil {
 		_ = os.Remove(f.Name()) // no gateway reads it
-		return errors.New("短信文件写不进去")
+		return errors.New("短信文件无法写入")
 	}
 
 	dir, err := os.Open(s.dir)
 	if err != nil || errors.Join(dir.Sync(), dir.Close()) != nil {
-		return errors.New("短信目录写不进去")
+		return errors.New("短信目录无法写入")
 	}
 	return nil
 }

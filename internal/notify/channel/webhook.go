@@ -87,7 +87,7 @@ func (w *Webhook) Send(ctx context.Context, parcels []notify.Parcel) []error {
 // retry cannot help.
 func (w *Webhook) post(ctx context.Context, p notify.Parcel) error {
 	if p.Choice.Lost {
-		return &retry.PermanentError{Reason: "机器人的地址和密钥已不能读取，请本人在「通知设置」里重新填写"}
+		return &retry.PermanentError{Reason: "机器人的地址和密钥已无法读取，请本人在「通知设置」中重新填写"}
 	}
 
 	u, err := url.Parse(p.Choice.URL)
@@ -111,14 +111,14 @@ func (w *Webhook) post(ctx context.Context, p notify.Parcel) error {
 	text, err := io.ReadAll(io.LimitReader(answer.Body, maxAnswer))
 	switch code := answer.StatusCode; {
 	case code >= 300 && code < 400:
-		return &retry.PermanentError{Reason: fmt.Sprintf("机器人要求转到别处（%d），已拒绝", code)}
+		return &retry.PermanentError{Reason: fmt.Sprintf("机器人要求重定向（%d），已拒绝", code)}
 	case code == http.StatusRequestTimeout || code == http.StatusTooManyRequests || code >= 500:
-		return fmt.Errorf("机器人回答 %d", code)
+		return fmt.Errorf("机器人返回状态码 %d", code)
 	case code >= 400:
 		if err := checkRobotResponse(p.Choice.Form, text); errors.As(err, new(*retry.PermanentError)) {
 			return err // it says more than the status
 		}
-		return &retry.PermanentError{Reason: fmt.Sprintf("机器人回答 %d", code)}
+		return &retry.PermanentError{Reason: fmt.Sprintf("机器人返回状态码 %d", code)}
 	case err != nil:
 		return explainRequestError(err)
 	}
@@ -234,13 +234,13 @@ func explainRequestError(err error) error {
 	case errors.Is(err, errInternalAddress):
 		return &retry.PermanentError{Reason: "机器人" + errInternalAddress.Error()}
 	case netfault.Of(err).IsOfProxy():
-		return errors.New("机器人连接不上：" + string(netfault.Of(err)))
+		return errors.New("机器人连接失败：" + string(netfault.Of(err)))
 	case errors.As(err, &timeout) && timeout.Timeout():
-		return errors.New("机器人在 5 秒内没有回答")
+		return errors.New("机器人在 5 秒内未响应")
 	case errors.As(err, new(*net.DNSError)):
-		return errors.New("机器人的主机名查不到")
+		return errors.New("机器人的主机名无法解析")
 	case errors.As(err, new(*tls.CertificateVerificationError)):
 		return errors.New("机器人的证书无效")
 	}
-	return errors.New("机器人连接不上")
+	return errors.New("机器人连接失败")
 }

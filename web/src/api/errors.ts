@@ -35,11 +35,11 @@ export class ApiError extends Error {
 const general: Record<number, string> = {
   400: "请求的内容无法识别，请刷新页面后重试。",
   401: "登录已失效，请重新登录。",
-  403: "网关或者防火墙拦下了这次请求，操作没有完成。请联系管理员。", // ours have a detail
-  404: "没有找到，或者不在您的查看范围内。",
-  409: "情况已经变化，请刷新后再试。",
+  403: "请求被网关或防火墙拦截，操作未完成。请联系管理员。", // ours have a detail
+  404: "该内容不存在，或不在您的查看范围内。",
+  409: "状态已变化，请刷新后重试。",
   413: "提交的内容过大。",
-  422: "填写的内容有问题，请检查后再提交。",
+  422: "填写内容有误，请检查后重新提交。",
   429: "操作过于频繁，请稍后再试。",
 };
 
@@ -56,7 +56,7 @@ export async function errorOf(response: Response): Promise<ApiError> {
   const message =
     problem.detail ||
     general[response.status] ||
-    "服务暂时不可用，您的操作没有完成，请稍后再试；如果持续出现，请联系管理员。";
+    "服务暂时不可用，操作未完成，请稍后重试；如持续出现，请联系管理员。";
   const fields = (problem.errors ?? []).map((e) => ({
     path: e.path ?? e.location ?? "",
     code: e.code ?? "",
@@ -66,7 +66,7 @@ export async function errorOf(response: Response): Promise<ApiError> {
 }
 
 export function networkError(): ApiError {
-  return new ApiError(0, "network", "网络不通，还不知道操作是否已经送达。填写的内容仍在，请稍后重试，不会重复提交。");
+  return new ApiError(0, "network", "网络异常，无法确认操作是否成功。填写内容已保留，请稍后重试，不会重复提交。");
 }
 
 /** The Chinese message to show for any thrown value. */

@@ -17,7 +17,7 @@ export function DemoClock() {
     return null;
   }
   const next = clock.next;
-  const why = next ? `下一个：${moment(next.at)} ${next.title ?? ""} ${next.case ?? ""}` : "没有等待到期的期限";
+  const why = next ? `下一期限：${moment(next.at)} ${next.title ?? ""} ${next.case ?? ""}` : "暂无未到期的期限";
   const label = next ? "快进到下一个期限" : "快进一天";
   const choose = (day: Day) => {
     setChoosing(false);
@@ -27,13 +27,13 @@ export function DemoClock() {
     <section className="demo-clock" aria-label="演练时间">
       <Popover
         trigger="click"
-        title="快进到哪一天"
+        title="快进目标日期"
         content={<DayForm now={now} onChoose={choose} />}
         open={choosing}
         onOpenChange={setChoosing}
         destroyOnHidden
       >
-        <button type="button" className="demo-time" title="选一天快进" disabled={forward.running}>
+        <button type="button" className="demo-time" title="选择快进日期" disabled={forward.running}>
           <b>演练</b> {moment(now)}
         </button>
       </Popover>
@@ -68,14 +68,14 @@ function DayForm({ now, onChoose }: { now: Date; onChoose: (day: Day) => void })
     <PlainForm className="demo-day" onSubmit={() => onChoose(day)}>
       <Input
         type="date"
-        aria-label="快进到哪一天"
+        aria-label="快进目标日期"
         required
         min={first}
         max={addDays(first, 400)}
         value={day}
         onChange={(event) => setDay(event.target.value)}
       />
-      <span className="muted">所有人的时间一起到这天上午，不能退回。</span>
+      <span className="muted">所有用户的时间将快进至该日上午，且无法回退。</span>
       <Button type="primary" htmlType="submit">
         {days > 0 ? `快进 ${days} 天` : "快进"}
       </Button>

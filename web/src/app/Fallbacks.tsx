@@ -11,17 +11,17 @@ export function Starting() {
 
 const toDesk = (
   <Link to="/desk">
-    <Button type="primary">回到工作台</Button>
+    <Button type="primary">返回工作台</Button>
   </Link>
 );
 
 export function NotFoundPage() {
-  return <Result status="info" title="没有这个页面" subTitle="地址可能写错了，或者页面已经移走。" extra={toDesk} />;
+  return <Result status="info" title="页面不存在" subTitle="网址可能有误，或页面已迁移。" extra={toDesk} />;
 }
 
 /** Shown instead of a page that the user's role may not open. */
 export function ForbiddenPage() {
-  return <Result status="info" title="您现在的岗位不能看这一页。" extra={toDesk} />;
+  return <Result status="info" title="您当前的岗位无权查看本页。" extra={toDesk} />;
 }
 
 /** Shown when a page throws. After an upgrade, an open tab may request chunks that no longer exist; a reload fixes that. */
@@ -31,8 +31,8 @@ export function CrashPage() {
   return (
     <Result
       status="warning"
-      title="这个页面出了问题"
-      subTitle="已提交的内容都在服务器上。请刷新页面；如果仍然这样，请联系管理员。"
+      title="页面出现异常"
+      subTitle="已提交的内容均已保存。请刷新页面；如仍未恢复，请联系管理员。"
       extra={
         <Button type="primary" onClick={() => window.location.reload()}>
           刷新页面

@@ -20,7 +20,7 @@ export default function ReauthDialog({ proof, onClose }: { proof: ReauthMethod; 
   return (
     <Modal
       open
-      title="确认是您本人"
+      title="身份验证"
       okText="确认"
       width={400}
       confirmLoading={show.isPending}
@@ -28,7 +28,7 @@ export default function ReauthDialog({ proof, onClose }: { proof: ReauthMethod; 
       onCancel={() => onClose(false)}
     >
       <Form form={form} layout="vertical" requiredMark={false} onFinish={(v) => show.mutate(v)}>
-        <p style={{ marginBottom: 12 }}>这项操作影响较大。确认以后 10 分钟内不再询问。</p>
+        <p style={{ marginBottom: 12 }}>该操作影响较大，请验证身份。验证后 10 分钟内无需再次验证。</p>
         {proof === "code" ? (
           <CodeInput name="code" autoFocus />
         ) : (

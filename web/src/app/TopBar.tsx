@@ -18,7 +18,7 @@ import { useMe, useSignOut, useSwitchPost } from "./session";
 export function TopBar() {
   return (
     <header className="top">
-      <Link to="/desk" className="brand" aria-label="共治，回到工作台">
+      <Link to="/desk" className="brand" aria-label="共治，返回工作台">
         <span className="brand-mark" aria-hidden>
           共
         </span>
@@ -56,7 +56,7 @@ function SearchBox() {
       <PlainForm onSubmit={() => navigate(text.trim() ? `/cases?text=${encodeURIComponent(text.trim())}` : "/cases")}>
         <Input
           ref={field}
-          title="按 / 键到这里"
+          title="按 / 键快速查找"
           value={text}
           onChange={(e) => setText(e.target.value)}
           prefix={<SearchOutlined aria-hidden />}
@@ -103,7 +103,7 @@ function PostMenu() {
     {
       type: "group",
       key: "posts",
-      label: posts.length > 1 ? "我的岗位（不用切换）" : "我的岗位",
+      label: posts.length > 1 ? "我的岗位（无需切换）" : "我的岗位",
       children: posts.map((p) => ({
         key: `post:${p.id}`,
         label: `${p.unit_name} · ${p.role_name}${isActive(p) && posts.length > 1 ? "（常用）" : ""}`,

@@ -35,7 +35,7 @@ const adminViews: MenuView[] = [
   { key: "admin", when: administers, group: "人员和单位", to: "/admin/posts", label: "岗位设置" },
   { key: "admin", when: administers, group: "人员和单位", to: "/admin/units", label: "单位" },
   { key: "definitions", group: "事项和规则", to: "/definitions", label: "事项设计" },
-  { key: "admin", when: administers, group: "事项和规则", to: "/admin/rules", label: "规则包" },
+  { key: "admin", when: administers, group: "事项和规则", to: "/admin/rules", label: "规则配置" },
   { key: "admin", when: administers, group: "事项和规则", to: "/admin/calendars", label: "工作日历" },
   { key: "admin", when: administers, group: "事项和规则", to: "/admin/documents", label: "文书模板" },
   { key: "admin", when: administers, group: "系统", to: "/admin/channels", also: "/admin/templates", label: "通知" },
@@ -48,7 +48,7 @@ const adminViews: MenuView[] = [
     label: "系统对接",
   },
   { key: "admin", when: administers, group: "系统", to: "/admin/sign-in", label: "登录规则" },
-  { key: "admin", when: (me) => me.may.audit, group: "系统", to: "/admin/deeds", label: "管理记录" },
+  { key: "admin", when: (me) => me.may.audit, group: "系统", to: "/admin/deeds", label: "操作日志" },
 ];
 
 const entries: MenuEntry[] = [

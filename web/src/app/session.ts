@@ -50,8 +50,8 @@ export function useSignOut() {
         return;
       }
       modal.error({
-        title: "没有退出，您仍在登录状态",
-        content: "请再试一次。仍然不行的，请清除浏览器的 Cookie 以后再离开这台电脑，并告诉运维人员。",
+        title: "退出失败，您仍处于登录状态",
+        content: "请重试。如仍无法退出，请在离开前清除浏览器的 Cookie，并告知运维人员。",
       });
     }
   };

@@ -19,7 +19,7 @@ export function Abridged({ detail, tab, inTask }: Props) {
   const query = inTask ? "tab=events&whole=1" : withFilter(search, { ...(tab && { tab }), whole: "1" });
   return (
     <p className="muted">
-      这件事的记录很多，较早的待办、期限、经过和材料没有列全。
+      本办件记录较多，较早的待办、期限、办理记录和材料未全部列出。
       <Link to={`/cases/${encodeURIComponent(detail.case.number)}?${query}`} target={inTask ? "_blank" : undefined}>
         查看全部
       </Link>

@@ -7,8 +7,8 @@ const shown = 8;
 export function AccessLog({ of }: { of: Reading[] }) {
   return (
     <section className="panel panel-pad stack" aria-labelledby="readings-title">
-      <h2 id="readings-title">谁看过名单</h2>
-      {of.length === 0 ? <p className="muted">还没有人看过。</p> : <Lines of={of.slice(0, shown)} />}
+      <h2 id="readings-title">名单查阅记录</h2>
+      {of.length === 0 ? <p className="muted">暂无查阅记录。</p> : <Lines of={of.slice(0, shown)} />}
       {of.length > shown && (
         <details>
           <summary>更早的 {of.length - shown} 次</summary>

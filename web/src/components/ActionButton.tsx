@@ -13,7 +13,7 @@ interface Props extends Pick<ButtonProps, "type" | "loading" | "aria-expanded"> 
  */
 export function ActionButton({ offer, onClick, ...button }: Props) {
   const id = useId();
-  const why = offer.allowed ? undefined : offer.why_not || "现在不能进行这项操作";
+  const why = offer.allowed ? undefined : offer.why_not || "当前无法执行该操作";
   return (
     <>
       <Tooltip title={why ?? offer.next}>
@@ -30,7 +30,7 @@ export function ActionButton({ offer, onClick, ...button }: Props) {
       </Tooltip>
       {why && (
         <span id={id} className="visually-hidden">
-          不能使用：{why}
+          不可用：{why}
         </span>
       )}
     </>

@@ -51,7 +51,7 @@ export function AnswerDots({ of: h }: { of: StageAnswers }) {
       ))}
       {!few && (
         <details>
-          <summary>{each === "人" ? "是哪些人" : "是哪几家"}</summary>
+          <summary>{each === "人" ? "人员名单" : "单位名单"}</summary>
           {counts.map(([mark]) => names(mark))}
         </details>
       )}

@@ -14,7 +14,7 @@ export function CodeInput({ name, autoFocus, size, recovery = true }: Props) {
     <Form.Item
       name={name}
       label="动态口令"
-      extra={recovery ? "手机上的 6 位数字。手机不在身边，可以用一个恢复码。" : undefined}
+      extra={recovery ? "请输入手机上显示的 6 位数字。无法使用手机时，可输入恢复码。" : undefined}
       rules={[{ required: true, message: "请填写动态口令" }]}
     >
       <Input autoComplete="one-time-code" autoFocus={autoFocus} maxLength={32} size={size} />

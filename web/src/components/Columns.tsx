@@ -17,7 +17,7 @@ export function Columns({ title, unit, of, chosen, onChoose }: Props) {
       <figcaption>
         <strong>{title}</strong>
         <span className="muted">
-          <i className="column-late" /> 其中超期的
+          <i className="column-late" /> 其中超期
         </span>
       </figcaption>
       <ol>

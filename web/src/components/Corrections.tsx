@@ -57,9 +57,9 @@ export function Corrections({ filing, closedAt }: Props) {
 
 function headingOf(changes: Change[], isCorrection?: boolean): string {
   if (isCorrection) {
-    return `更正了 ${changes.length} 处`;
+    return `已更正 ${changes.length} 处`;
   }
-  return changes.some((c) => c.before) ? `更改了 ${changes.length} 处` : `填写了 ${changes.length} 项`;
+  return changes.some((c) => c.before) ? `已更改 ${changes.length} 处` : `已填写 ${changes.length} 项`;
 }
 
 /** Marks a value if a correction has changed one of its fields. */

@@ -51,7 +51,7 @@ export function DecimalInput(props: Props) {
     report(typed, now.ok ? now.value : undefined);
   };
 
-  const kept = keepsValue && shownValue ? `。没有改，仍是 ${shownValue}` : "";
+  const kept = keepsValue && shownValue ? `。修改未生效，仍为 ${shownValue}` : "";
   return (
     <>
       <Input

@@ -23,7 +23,7 @@ export function ExportButton({ name, request }: Props) {
   return (
     <Button
       icon={<DownloadOutlined aria-hidden />}
-      title="按现在的筛选条件导出全部，一次至多 20000 行"
+      title="按当前筛选条件导出，每次最多 20000 行"
       loading={download.isPending}
       onClick={() => download.mutate()}
     >

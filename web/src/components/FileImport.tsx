@@ -96,7 +96,7 @@ export function FileImport<R extends Summary>({
     <section className="panel panel-pad stack" aria-labelledby="import-title">
       <h2 id="import-title">{title}</h2>
       <p className="muted">
-        {read ? "各列的含义已经选好。不对的列或者格子，点一下就能改。确认以前什么都不保存。" : hint}
+        {read ? "系统已识别各列含义，如有误可点击列或单元格修改。确认前不保存任何内容。" : hint}
       </p>
       <div className="row">
         <FileButton
@@ -141,7 +141,7 @@ export function FileImport<R extends Summary>({
             <Alert
               type="warning"
               showIcon
-              title={`文件变了，您先前的 ${lost.length} 处修改不再适用（行号是原来的），还需要的请重新改`}
+              title={`文件已变更，您先前的 ${lost.length} 处修改不再适用（按原行号列出），如有需要请重新修改`}
               description={lost.map(([id, text]) => <div key={id}>{text}</div>)}
             />
           )}
@@ -154,14 +154,14 @@ export function FileImport<R extends Summary>({
             <Alert
               type="warning"
               showIcon
-              title={`${unread}没有读，不会导入。要导入，请在它的页签里选好各列的含义`}
+              title={`${unread}未读取，不会导入。如需导入，请在对应页签中选择各列的含义`}
               description={
                 replaces && (
                   <Checkbox
                     checked={doneWithout === unread}
                     onChange={(e) => setDoneWithout(e.target.checked ? unread : "")}
                   >
-                    不要这些行，照样整份替换：现有的人里只写在这些行上的，不再列入
+                    忽略这些行并整体替换：仅出现在这些行中的现有人员不再列入
                   </Checkbox>
                 )
               }
@@ -178,7 +178,7 @@ export function FileImport<R extends Summary>({
             </fieldset>
           )}
           {Object.keys(answers).length > 0 && (
-            <p className="muted">{isReading ? "正在按您的修改重新核对…" : "已按您的修改重新核对，确认以后才保存。"}</p>
+            <p className="muted">{isReading ? "正在按您的修改重新核对…" : "已按您的修改重新核对，确认后保存。"}</p>
           )}
         </Fragment>
       )}

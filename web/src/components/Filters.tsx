@@ -16,7 +16,7 @@ interface Props {
 /** Searches for a text, in the parameter `text` unless another is named. */
 export function TextFilter({
   name = "text",
-  label = "按文字查找",
+  label = "按关键字查找",
   ...rest
 }: Partial<Props> & Pick<Props, "placeholder">) {
   const [search, set] = useFilters();

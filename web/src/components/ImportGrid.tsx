@@ -76,12 +76,12 @@ export function ImportGrid({ grid, assumed, answers, onAnswer }: Props) {
             checked={answers[sheet.id] !== notImported}
             onChange={(e) => onAnswer(sheet.id, e.target.checked ? undefined : notImported)}
           >
-            导入这张表
+            导入本表
           </Checkbox>
         )}
         {(marked > 0 || onlyMarked) && (
           <Checkbox checked={onlyMarked} onChange={(e) => setOnlyMarked(e.target.checked)}>
-            只看要核对的 <span className="import-count">{marked} 行</span>
+            仅显示待核对行 <span className="import-count">{marked} 行</span>
           </Checkbox>
         )}
       </div>
@@ -107,7 +107,7 @@ export function ImportGrid({ grid, assumed, answers, onAnswer }: Props) {
                       onChange={(value) => onAnswer(id, value)}
                     />
                   ) : (
-                    <span className="import-as">文件里没有，可以补填</span>
+                    <span className="import-as">文件中无此列，可补填</span>
                   )}
                 </th>
               ))}
@@ -135,7 +135,7 @@ export function ImportGrid({ grid, assumed, answers, onAnswer }: Props) {
         <div className="import-grid-bar">
           <p className="muted">
             {sheet.rows.length < sheet.total &&
-              `共 ${sheet.total} 行，这里列出前面的和要核对的 ${sheet.rows.length} 行。`}
+              `共 ${sheet.total} 行，此处仅列出靠前及待核对的 ${sheet.rows.length} 行。`}
           </p>
           <Pagination
             simple
@@ -157,7 +157,7 @@ function SheetName({ sheet, fallback, out }: { sheet: Sheet; fallback: string; o
   return (
     <>
       {sheet.name || fallback} <span className="muted">{out ? "不导入" : `${sheet.total} 行`}</span>{" "}
-      {marked > 0 && <span className="import-count">{marked} 行要核对</span>}
+      {marked > 0 && <span className="import-count">{marked} 行待核对</span>}
     </>
   );
 }

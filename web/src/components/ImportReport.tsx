@@ -84,17 +84,17 @@ export function ImportReport(p: Props) {
           title={
             report.kept > 0
               ? `现有的 ${report.kept} ${unit}不变，再补充 ${good} ${unit}。`
-              : `现有的一版整份换成这个文件里的 ${good} ${unit}；文件里没有的，不再列入。`
+              : `现有版本将整体替换为本文件中的 ${good} ${unit}；文件未包含的不再列入。`
           }
         />
       )}
       {report.bad_rows > 0 && good > 0 && (
         <Checkbox checked={skipBad} onChange={(e) => setSkipBad(e.target.checked)}>
-          略过这 {report.bad_rows} 行，只导入其余 {good} {unit}（{p.skipped}，请先下载待改的表，改好后补充）
+          跳过这 {report.bad_rows} 行，仅导入其余 {good} {unit}（{p.skipped}，请先下载待修改表格，修改后补充导入）
         </Checkbox>
       )}
       {!first && (
-        <InputField label="更正了什么" value={why} maxLength={200} onChange={setWhy} placeholder={p.example ?? ""} />
+        <InputField label="更正说明" value={why} maxLength={200} onChange={setWhy} placeholder={p.example ?? ""} />
       )}
       {store.error && <Alert type="warning" showIcon title={errorMessage(store.error)} />}
       <div className="row">
@@ -111,10 +111,10 @@ export function ImportReport(p: Props) {
 /** Why it cannot be stored yet; undefined when it can. */
 function missing(v: { good: number; bad: boolean; why: boolean }): string | undefined {
   if (v.good === 0) {
-    return "没有可以导入的行。";
+    return "无可导入的行。";
   }
   if (v.bad) {
-    return "请在表里改好不能使用的行，或者勾选略过。";
+    return "请在表中修改有误的行，或勾选跳过。";
   }
-  return v.why ? "请写明更正了什么。" : undefined;
+  return v.why ? "请填写更正说明。" : undefined;
 }

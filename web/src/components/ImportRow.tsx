@@ -59,7 +59,7 @@ export function ImportRow({ row, sheet, first, questions, answers, onAnswer }: P
       <td className="import-result">
         {row.marks?.map((m) => (
           <p key={`${m.column}:${m.text}`} className="import-mark">
-            <WarningOutlined aria-hidden /> {row.state === "bad" && <strong>不能导入 </strong>}
+            <WarningOutlined aria-hidden /> {row.state === "bad" && <strong>无法导入 </strong>}
             {m.text}
           </p>
         ))}
@@ -91,7 +91,7 @@ function RowChoice(p: { question: Question; sheet: S["GridSheet"]; onChoose: (va
       popupRender={(menu) => (
         <>
           {menu}
-          {alike() > 1 && <p className="import-alike muted">这样的 {alike()} 行一起改</p>}
+          {alike() > 1 && <p className="import-alike muted">同类的 {alike()} 行将一并修改</p>}
         </>
       )}
     />
@@ -128,7 +128,7 @@ function Cell(p: { label: string; text: string; tabStop: boolean; onChange: (tex
           autoFocus
           autoSize={{ maxRows: 6 }}
           aria-label={label}
-          placeholder={isIncomplete(text) ? "请重新填写整格" : undefined}
+          placeholder={isIncomplete(text) ? "请重新填写完整内容" : undefined}
           value={typed}
           onFocus={(e) => e.target.select()}
           onChange={(e) => setTyped(e.target.value)}

@@ -20,7 +20,7 @@ export function ListHits({ hits }: { hits: ListAnswer["hits"] }) {
             {h.near && "相近，请核对："}
             {h.why}
           </p>
-          {h.item.communities && <p className="muted">只对这些社区准入：{h.item.communities.join("、")}</p>}
+          {h.item.communities && <p className="muted">仅对以下社区准入：{h.item.communities.join("、")}</p>}
         </li>
       ))}
     </ul>

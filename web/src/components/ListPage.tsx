@@ -47,7 +47,7 @@ export function ListPage<T>(props: Props<T>) {
           rows={8}
           empty={
             <EmptyState
-              title={filtered ? `没有符合条件的${title}` : (emptyTitle ?? `还没有${title}`)}
+              title={filtered ? `暂无符合条件的${title}` : (emptyTitle ?? `暂无${title}`)}
               hint={filtered ? `可以放宽筛选条件；${widen}` : empty}
               action={
                 filtered && (

@@ -23,8 +23,8 @@ function unreachable(error: unknown): boolean {
 export function Failure({ error, onRetry }: { error: unknown; onRetry?: () => void }) {
   return (
     <div className="empty" role="alert">
-      <p className="empty-title">没有取到内容</p>
-      <p className="empty-hint">{unreachable(error) ? "连不上服务器，请检查网络，稍后重试。" : errorMessage(error)}</p>
+      <p className="empty-title">内容加载失败</p>
+      <p className="empty-hint">{unreachable(error) ? "无法连接服务器，请检查网络后重试。" : errorMessage(error)}</p>
       {onRetry && (
         <Button icon={<ReloadOutlined aria-hidden />} onClick={onRetry}>
           重试

@@ -80,7 +80,7 @@ export function MoneyInput({ value, onChange, onBlur, unread = "", keepsValue, .
           {problem}
           {parsed.readings.map((fen) => (
             <Button key={fen} size="small" onClick={() => type(formatYuan(fen))}>
-              是 {formatYuan(fen)} 元
+              确认为 {formatYuan(fen)} 元
             </Button>
           ))}
         </p>

@@ -7,22 +7,22 @@ export function NewPasswordFields({ label }: { label: string }) {
       <Form.Item
         name="new"
         label={label}
-        extra="至少 12 位，大写字母、小写字母、数字、符号要有三种。"
+        extra="至少 12 位，须包含大写字母、小写字母、数字、符号中的三种。"
         rules={[{ required: true, message: `请填写${label}` }]}
       >
         <Input.Password autoComplete="new-password" maxLength={256} />
       </Form.Item>
       <Form.Item
         name="again"
-        label={`再填一次${label}`}
+        label={`确认${label}`}
         dependencies={["new"]}
         rules={[
-          { required: true, message: "请再填一次" },
+          { required: true, message: "请再次输入" },
           ({ getFieldValue }) => ({
             validator: (_, v) =>
               !v || v === getFieldValue("new")
                 ? Promise.resolve()
-                : Promise.reject(new Error(`两次填写的${label}不一样`)),
+                : Promise.reject(new Error(`两次填写的${label}不一致`)),
           }),
         ]}
       >

@@ -88,7 +88,7 @@ export function ObjectionList(props: Props): ReactNode {
 const taken: [string, string] = ["采纳", "不采纳"];
 
 function Item({ of: o, list }: { of: ObjectionItem; list: Props }) {
-  const { may: mayAnswer, results = taken, waiting = "等组织单位答复。" } = list;
+  const { may: mayAnswer, results = taken, waiting = "待组织单位答复。" } = list;
   const [answering, setAnswering] = useState(false);
   return (
     <li className="version">
@@ -103,7 +103,7 @@ function Item({ of: o, list }: { of: ObjectionItem; list: Props }) {
       </h3>
       <p className="pre">{o.text}</p>
       <p className="muted">
-        {moment(o.at)} 提出{!o.answered && o.due ? `，${o.due}以前答复` : ""}
+        {moment(o.at)} 提出{!o.answered && o.due ? `，${o.due}前答复` : ""}
       </p>
       {o.code && (
         <p>
@@ -124,7 +124,7 @@ function Item({ of: o, list }: { of: ObjectionItem; list: Props }) {
       ) : mayAnswer ? (
         <Button onClick={() => setAnswering(true)}>答复</Button>
       ) : (
-        <p className="muted">{o.isMoot ? "办件已经结束。" : waiting}</p>
+        <p className="muted">{o.isMoot ? "办件已结束。" : waiting}</p>
       )}
     </li>
   );
@@ -133,7 +133,7 @@ function Item({ of: o, list }: { of: ObjectionItem; list: Props }) {
 function NewObjection({
   example,
   lineLength = 64,
-  lineLabel = "涉及哪一行（可不填）",
+  lineLabel = "涉及的行（选填）",
   whoExample,
   add,
   onDone,
@@ -147,7 +147,7 @@ function NewObjection({
   return (
     <PlainForm className="panel-form" onSubmit={() => save.mutate(undefined, { onSuccess: onDone })}>
       <div className="form-pair">
-        <InputField label="谁提出的" value={who} maxLength={50} placeholder={whoExample} required onChange={setWho} />
+        <InputField label="异议人" value={who} maxLength={50} placeholder={whoExample} required onChange={setWho} />
         <InputField label={lineLabel} value={line} maxLength={lineLength} placeholder={example} onChange={setLine} />
       </div>
       <Field label="内容">
@@ -206,7 +206,7 @@ function Answer({ id, list, onDone }: { id: string; list: Props; onDone: () => v
       {answerHint && <p className="muted">{answerHint}</p>}
       {rest > 0 && (
         <Checkbox checked={others} onChange={(e) => setOthers(e.target.checked)}>
-          其余 {rest} 条说的是同一件事，也这样答复
+          其余 {rest} 条属同一问题，一并答复
         </Checkbox>
       )}
       {save.error && <Alert type="warning" showIcon title={errorMessage(save.error)} />}

@@ -9,7 +9,7 @@ export function Payment({ of }: { of: Duty["payment"] }) {
   return (
     <span>
       {of.label} <strong className="num">{formatYuan(of.fen)} 元</strong>
-      {of.payee && ` 付给 ${of.payee}`}
+      {of.payee && ` 支付给 ${of.payee}`}
     </span>
   );
 }

@@ -17,7 +17,7 @@ export function PreparationNote({ of: p, onReturned }: { of: Preparation; onRetu
     <Alert
       type="info"
       showIcon
-      title={`这是${p.by_name}代拟的。请您看过再提交，可以直接改；记录里写两个人的名字。`}
+      title={`本件由${p.by_name}代拟，请审阅或修改后提交。办理记录将同时记载代拟人和签发人。`}
       action={<ReturnButton of={p} onReturned={onReturned} />}
     />
   );
@@ -56,8 +56,8 @@ function ReturnButton({ of: p, onReturned }: { of: Preparation; onReturned: () =
       >
         <div className="stack">
           <Input.TextArea
-            aria-label="要改什么"
-            placeholder="要改什么"
+            aria-label="修改要求"
+            placeholder="修改要求"
             maxLength={500}
             autoSize={{ minRows: 3 }}
             value={reason}

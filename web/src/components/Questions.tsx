@@ -21,8 +21,8 @@ export function Questions({ questions, answers, onAnswer }: Props) {
   }
   const open = questions.filter((q) => !q.answer).length;
   return (
-    <section className="questions stack" aria-label="需要您回答的问题">
-      {open > 0 && <Alert type="info" showIcon title={`有 ${open} 处需要您说明，答完才能导入。`} />}
+    <section className="questions stack" aria-label="待确认问题">
+      {open > 0 && <Alert type="info" showIcon title={`有 ${open} 处待您确认，全部确认后方可导入。`} />}
       {questions.map((q) => (
         <Ask key={q.id} question={q} folded={q.choices.length > shown} answers={answers} onAnswer={onAnswer} />
       ))}
@@ -37,7 +37,7 @@ export function Assumptions({ questions, answers, onAnswer }: Props) {
   }
   return (
     <details className="assumptions" open={questions.length <= shown}>
-      <summary>文件没有写明的，先这样算（{questions.length}）</summary>
+      <summary>默认处理方式（{questions.length}）</summary>
       {questions.map((q) => (
         <Ask key={q.id} question={q} folded answers={answers} onAnswer={onAnswer} />
       ))}

@@ -28,7 +28,7 @@ export function Retention({ number, folded }: { number: string; folded?: boolean
   if (!kept?.parts.length) {
     return null;
   }
-  const label = kept.hold ? "不再暂缓" : "暂缓删除";
+  const label = kept.hold ? "取消暂缓" : "暂缓删除";
   const content = (
     <>
       {kept.parts.map((p) => (

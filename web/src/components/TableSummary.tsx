@@ -36,14 +36,14 @@ export function TableSummary({ name, of }: { name: string; of: Summary }) {
         <Alert
           type="warning"
           showIcon
-          title="这次导入会移出现有的大部分内容，请核对文件有没有选错、是不是完整"
+          title="本次导入将移除大部分现有内容，请核对文件是否正确、完整"
           description={of.removals.map((text) => <div key={text}>{text}。</div>)}
         />
       )}
       {of.subtotals && of.subtotals.groups.length > 1 && <Subtotals {...of.subtotals} />}
       {notes.length > 0 && (
         <details open={notes.length <= 3}>
-          <summary>文件是怎样读的（{notes.length}）</summary>
+          <summary>文件读取说明（{notes.length}）</summary>
           <ul className="roll-notes">
             {notes.map((text) => (
               <li key={text}>{text}。</li>
@@ -68,22 +68,22 @@ export function TableSummary({ name, of }: { name: string; of: Summary }) {
         </details>
       )}
       {of.doubt_rows > 0 && (
-        <Alert type="warning" showIcon title={`有 ${of.doubt_rows} 行请您核对，已在表里标出；不改就照样导入`} />
+        <Alert type="warning" showIcon title={`有 ${of.doubt_rows} 行待核对，已在表中标出；如不修改，将按原内容导入`} />
       )}
       {of.bad_rows > 0 && (
         <Alert
           type="warning"
           showIcon
-          title={`有 ${of.bad_rows} 行不能使用`}
+          title={`有 ${of.bad_rows} 行无法导入`}
           description={
             <>
-              点表里的格子改好，或者去掉这一行前面的勾。
+              请点击单元格修改，或取消勾选该行。
               {of.corrections && (
                 <DownloadLink
                   download={`${name.replace(/(（待改）)?\.[^.]*$/, "")}（待改）.xlsx`}
                   href={`data:${xlsx};base64,${of.corrections}`}
                 >
-                  下载待改的表
+                  下载待修改表格
                 </DownloadLink>
               )}
             </>
@@ -102,14 +102,14 @@ function Subtotals({ by, unit, groups }: S["Subtotals"]) {
   return (
     <details open={groups.length <= 60 || groups.some((g) => isSmall(g.count))}>
       <summary>
-        按{by}合计（{groups.length}），请看有没有不该列入的
+        按{by}合计（{groups.length}），请核对是否有误列的内容
       </summary>
       <ul className="import-subtotals">
         {sorted.map(({ name, count, area }) => (
           <li key={name}>
-            <strong>{name || `没有${by}`}</strong>：{grouped(count)} {unit}
+            <strong>{name || `未填写${by}`}</strong>：{grouped(count)} {unit}
             {area ? `，${squareMetres(area)} m²` : ""}
-            {isSmall(count) && <strong className="import-count">（特别少，请核对）</strong>}
+            {isSmall(count) && <strong className="import-count">（数量偏少，请核对）</strong>}
           </li>
         ))}
       </ul>
@@ -127,7 +127,7 @@ function placeOf({ sheet, row }: { sheet?: string; row?: number }): string {
 export function BadCells({ caption, cells }: { caption: string; cells: Summary["bad"] }) {
   return (
     <div className="table-scroll">
-      <PlainTable caption={caption} titles={["行", "栏目", "填的是", "原因"]}>
+      <PlainTable caption={caption} titles={["行", "字段", "填写内容", "原因"]}>
         {cells.map((b) => (
           <tr key={`${b.sheet}:${b.row}:${b.column}:${b.why}`}>
             <th scope="row" className="num">

@@ -33,10 +33,10 @@ export function DueTag({ day, due, left, card, paused, expected, optional }: Due
   const year = today.slice(0, 4);
   const limit = dueToday(day, due, today) ? "当天" : "前";
   if (paused) {
-    return <span className="due due-paused">{card === "red" ? "超期以后暂停计时" : "已暂停计时"}</span>;
+    return <span className="due due-paused">{card === "red" ? "超期后暂停计时" : "已暂停计时"}</span>;
   }
   if (optional) {
-    return <span className="due due-none">需要时再办</span>;
+    return <span className="due due-none">按需办理</span>;
   }
   if (expected) {
     return (

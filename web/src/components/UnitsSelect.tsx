@@ -28,9 +28,9 @@ export function UnitsSelect({ offered, value, onChange, more, ...select }: Props
         loading={units.isPending}
         showSearch={{ optionFilterProp: "label" }}
         placeholder="可以多选，输入名称查找"
-        notFoundContent="没有可选的单位"
+        notFoundContent="暂无可选的单位"
         maxTagCount={30}
-        maxTagPlaceholder={(hidden) => `还有 ${hidden.length} 个`}
+        maxTagPlaceholder={(hidden) => `另有 ${hidden.length} 个`}
         labelRender={({ value: code }) => unitName(String(code))}
         style={{ width: "100%" }}
         options={groups.map(({ label, options }) => ({ label, title: label, options }))}

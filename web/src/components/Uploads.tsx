@@ -22,7 +22,7 @@ interface Props {
 }
 
 /** Why a form cannot be sent while `Uploads` is busy. */
-export const unfinishedUpload = "还有附件没有传完。传不上的，点它旁边的「不传这个」才能提交";
+export const unfinishedUpload = "部分附件尚未上传完毕。如无法上传，请点击该附件旁的「取消上传」后提交";
 
 let serial = 0;
 
@@ -96,7 +96,7 @@ export function Uploads({ value, onChange, onBusy, labelledBy }: Props) {
           选择文件
         </Button>
         <span className="muted" id={hint}>
-          PDF、OFD、Word、Excel 或图片，每个不超过 20 MB，也可以拖到这里
+          PDF、OFD、Word、Excel 或图片，每个不超过 20 MB，可拖放至此处
         </span>
       </div>
       <ul className="files" aria-live="polite">
@@ -122,7 +122,7 @@ export function Uploads({ value, onChange, onBusy, labelledBy }: Props) {
               <>
                 <span className="file-problem">{r.problem}</span>
                 <Button size="small" onClick={() => drop(r.key)}>
-                  不传这个
+                  取消上传
                 </Button>
               </>
             ) : (

@@ -27,7 +27,7 @@ export function UserForm({ onCreated, name, ...props }: Props) {
       initial={{ name }}
       create={create}
       list={["users"]}
-      onCreated={() => message.success("账号已建立，请接着任职")}
+      onCreated={() => message.success("账号已创建，请继续设置任职岗位")}
       {...props}
     >
       <Form.Item

@@ -17,10 +17,10 @@ export function useLeaveGuard(dirty: boolean, save?: () => Promise<unknown>) {
     let asking: { destroy: () => void } | undefined;
     const ask = () => {
       asking = modal.confirm({
-        title: save ? "最后的修改没有存上" : "修改还没有保存",
-        content: "离开以后，刚才的修改就没有了。",
-        okText: "离开，不保存",
-        cancelText: "留下",
+        title: save ? "最近的修改保存失败" : "修改尚未保存",
+        content: "离开后，未保存的修改将丢失。",
+        okText: "不保存并离开",
+        cancelText: "继续编辑",
         autoFocusButton: "cancel",
         onOk: () => blocker.proceed(),
         onCancel: () => blocker.reset(),

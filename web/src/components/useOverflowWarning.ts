@@ -8,7 +8,7 @@ export function useOverflowWarning() {
   useEffect(
     () =>
       watchOverflow((limit, lost) => {
-        const content = `这一栏最多 ${limit} 个字，最后 ${lost} 个字没有填进去。请删减以后再填。`;
+        const content = `本字段最多 ${limit} 个字，最后 ${lost} 个字未录入。请删减后重新填写。`;
         message.open({ key: "overflow", type: "warning", content, duration: 15 });
       }),
     [message],

@@ -51,7 +51,7 @@ export function usePeople(only?: Partial<ActionOffer["needs"]["to"]>, near?: str
     loading: isFetching,
     virtual: false, // a virtual list gives screen readers the values instead of the labels
     placeholder: "输入姓名、单位或岗位",
-    notFoundContent: isFetching ? "正在查找" : "没有找到，请换一个词",
+    notFoundContent: isFetching ? "正在查找" : "未找到结果，请更换关键字",
     optionRender: ({ data: { name, beside } }) => (
       <>
         {name}
@@ -63,7 +63,7 @@ export function usePeople(only?: Partial<ActionOffer["needs"]["to"]>, near?: str
         {list}
         {found && found.more > 0 && (
           <p className="found-more muted" role="status">
-            还有 {found.more} 人没有列出，请再输入几个字，用空格隔开
+            另有 {found.more} 人未列出，请补充关键字，以空格分隔
           </p>
         )}
       </>

@@ -7,11 +7,11 @@ import { confirmationStage } from "./stages";
 export const marks = {
   against: ["✕", "不同意"],
   unless: ["!", "附条件"],
-  agreed: ["✓", "已答"],
-  silent: ["–", "没有答复"],
-  late: ["超", "超期未答"],
+  agreed: ["✓", "已反馈"],
+  silent: ["–", "未答复"],
+  late: ["超", "超期未反馈"],
   vacant: ["空", "无人可办"],
-  open: ["…", "未答"],
+  open: ["…", "未反馈"],
 } as const;
 
 export type Mark = keyof typeof marks;
@@ -28,7 +28,7 @@ export function markLabel(mark: Mark, tasks: Task[]): string {
   }
   const wasReleased = (t: Task) => t.drop_cause === "unneeded" && !t.late;
   if (mark === "silent" && marked.length > 0 && marked.every(wasReleased)) {
-    return "不用再答复";
+    return "无需答复";
   }
   return mark === "agreed" && marked.every((t) => t.answer === "agree") ? "同意" : marks[mark][1];
 }

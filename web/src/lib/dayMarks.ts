@@ -3,12 +3,12 @@ import type { DayMark } from "../api/types";
 /** The label of each state of a planned day. */
 export const markLabels = {
   done: "已办",
-  late: "已过期，还没有办",
+  late: "已逾期，尚未办理",
   today: "今天",
-  coming: "还没有到",
+  coming: "未开始",
   running: "办理中",
   held: "暂停",
-  failed: "没有成立",
+  failed: "未成立",
   skipped: "不需要",
 } satisfies Record<DayMark["state"], string>;
 

@@ -23,18 +23,18 @@ export function parseDecimal(typed: string, places: number, unit = ""): ParsedDe
     const example = places > 0 ? "，小数点用“.”，如 86.5" : "";
     return {
       ok: false,
-      message: /^[-−]\d/.test(number) ? "不能是负数" : `请只写数字${unit && `，单位是${unit}`}${example}`,
+      message: /^[-−]\d/.test(number) ? "不得为负数" : `请仅填写数字${unit && `，单位为${unit}`}${example}`,
     };
   }
   const decimals = (match[2] ?? "").replace(/0+$/, "");
   if (decimals.length > places) {
     return {
       ok: false,
-      message: places > 0 ? `最多 ${places} 位小数，现在写了 ${decimals.length} 位` : "请写整数，不带小数",
+      message: places > 0 ? `最多 ${places} 位小数，已输入 ${decimals.length} 位` : "请填写整数",
     };
   }
   const value = Number((match[1] ?? "").replace(/,/g, "") + decimals.padEnd(places, "0"));
-  return Number.isSafeInteger(value) ? { ok: true, value } : { ok: false, message: "数字太大" };
+  return Number.isSafeInteger(value) ? { ok: true, value } : { ok: false, message: "数值过大" };
 }
 
 /** What a field takes. min and max are integers of the last decimal place. */

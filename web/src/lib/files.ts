@@ -3,10 +3,10 @@ const maxFileBytes = 20 * 1024 * 1024;
 /** Spares the upload of a file that the server would refuse for its size. Only the server judges the type, by the content. */
 export function fileProblem(size: number): string | undefined {
   if (size > maxFileBytes) {
-    return `文件 ${formatBytes(size)}，超过 20 MB 的上限。请缩小或者分成几个文件再上传。`;
+    return `文件 ${formatBytes(size)}，超过 20 MB 的上限。请压缩或拆分后上传。`;
   }
   if (size === 0) {
-    return "文件是空的。请重新保存或者下载，再上传。";
+    return "文件内容为空，请重新保存或下载后上传。";
   }
   return undefined;
 }

@@ -265,7 +265,7 @@ export function changesOf(
   const old = linesOf(fields, schema, hints, withDefaults(schema, withoutSameRows(before, after)), unitName);
   return linesOf(fields, schema, hints, withDefaults(schema, withoutSameRows(after, before)), unitName)
     .map((l, i) => ({ field: l.field, title: l.title, before: old[i]?.text ?? "", after: l.text }))
-    .map((c) => (c.before === c.after && otherFiles(c.field) ? { ...c, after: `${c.after}（换了文件）` } : c))
+    .map((c) => (c.before === c.after && otherFiles(c.field) ? { ...c, after: `${c.after}（已更换文件）` } : c))
     .filter((c) => !(schema.properties?.[c.field]?.uniqueItems && isSameSet(before[c.field], after[c.field])))
     .filter((c) => c.before !== c.after && (c.before || !isSetTable(c.field))) // a new row is in the table already
     .map((c) =>

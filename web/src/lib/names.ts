@@ -56,7 +56,7 @@ export const tags: Record<string, string> = {
   X: "见于摘录",
   M: "待本地确认",
   P: "实务做法",
-  D: "平台默认，可由本地调整",
+  D: "系统默认，可由本地调整",
 };
 
 export const listKinds: Labels<Schemas["ListHit"]["kind"]> = {
@@ -86,7 +86,7 @@ export const auditKinds: Record<AuditEntry["kind"], string> = {
   register: "台账",
   definition: "事项设计",
   feedback: "投诉建议",
-  record: "管理记录",
+  record: "操作日志",
 };
 
 export const levels: Labels<Schemas["NewUnit"]["level"]> = {

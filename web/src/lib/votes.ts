@@ -26,13 +26,13 @@ export const outcomeLabels: Record<string, string> = {
 
 /** The labels for whether a vote can still pass; «!» marks a certain outcome. */
 export const chanceLabels: Record<string, [string, string]> = {
-  waiting: ["还没有开始", "grey"],
-  open: ["还可以通过", "accent"],
-  passes: ["照现在会通过", "accent"],
+  waiting: ["尚未开始", "grey"],
+  open: ["仍可能通过", "accent"],
+  passes: ["按当前票数可通过", "accent"],
   "passes!": ["已确定达到比例", "accent"],
-  fails: ["照现在通不过", "yellow"],
-  "fails!": ["已确定通不过", "yellow"],
-  over: ["等结果", "grey"],
+  fails: ["按当前票数无法通过", "yellow"],
+  "fails!": ["已确定无法通过", "yellow"],
+  over: ["等待结果", "grey"],
   "over!": ["不再变动", "grey"],
 };
 
@@ -114,10 +114,10 @@ export function codeProblem(text: string): string | undefined {
   }
   const strange = /[^0-9A-HJKMNP-TV-Z]/.exec(code);
   if (strange) {
-    return `投票码里没有「${strange[0]}」，请对照信上的再看一遍。`;
+    return `投票码不含「${strange[0]}」，请对照信件核对。`;
   }
   if (code.length !== codeLength) {
-    return `投票码共 ${codeLength} 位，现在是 ${code.length} 位，请对照信上的再看一遍。`;
+    return `投票码共 ${codeLength} 位，已输入 ${code.length} 位，请对照信件核对。`;
   }
   return undefined;
 }
@@ -141,7 +141,7 @@ export function parseArea(input: string): number | undefined {
 export function sheetMarks({ late, set_aside }: { late?: number; set_aside?: number }): string {
   return (
     (late ? `计入的票中有 ${late} 张是截止前收到、截止后录入的。` : "") +
-    (set_aside ? `另有 ${set_aside} 张纸质票写明原因，没有计入。` : "")
+    (set_aside ? `另有 ${set_aside} 张纸质票未计入，已注明原因。` : "")
   );
 }
 

@@ -31,7 +31,7 @@ export function BallotScreen({ vote, code, onReceipt, onLeave, onOpen, onDone }:
   const [confirming, setConfirming] = useState(Boolean(pending.current));
   const [busy, setBusy] = useState(false);
   const [problem, setProblem] = useState<ApiError | string | undefined>(
-    pending.current ? "上一次提交还不知道是否送达，请再提交一次，不会重复计票。" : undefined,
+    pending.current ? "无法确认上次提交是否成功，请重新提交，不会重复计票。" : undefined,
   );
   const notice = poll.personal.version;
   const changed = vote.ballots[0]?.tracker;
@@ -97,7 +97,7 @@ export function BallotScreen({ vote, code, onReceipt, onLeave, onOpen, onDone }:
         </p>
         {trouble}
         <button type="button" className="r-button r-main-button" disabled={busy} onClick={() => void send()}>
-          {busy ? "正在提交，请稍候…" : unknown || pending.current ? "再提交一次" : `确认${choiceLabels[choice]}，提交`}
+          {busy ? "正在提交，请稍候…" : unknown || pending.current ? "重新提交" : `确认${choiceLabels[choice]}，提交`}
         </button>
         <button type="button" className="r-button" disabled={busy} onClick={() => setConfirming(false)}>
           返回重选
@@ -110,7 +110,7 @@ export function BallotScreen({ vote, code, onReceipt, onLeave, onOpen, onDone }:
       onSubmit={(e) => {
         e.preventDefault();
         if (!choice) {
-          setProblem("请先选择同意、不同意或者弃权。");
+          setProblem("请先选择同意、不同意或弃权。");
           return;
         }
         setProblem(undefined);
@@ -153,7 +153,7 @@ export function BallotScreen({ vote, code, onReceipt, onLeave, onOpen, onDone }:
   );
   return (
     <Screen title={poll.question} key="choose">
-      {vote.training && <p className="r-problem">演练环境：只供练习，不作数。</p>}
+      {vote.training && <p className="r-problem">演练环境：仅供练习，不具效力。</p>}
       <Standing vote={vote} onReceipt={onReceipt} />
       {vote.locked && <ReceiptForm code={code} onOpen={onOpen} />}
       <Essentials poll={poll} />
@@ -164,7 +164,7 @@ export function BallotScreen({ vote, code, onReceipt, onLeave, onOpen, onDone }:
           {voter.units && voter.units.length > 1 && "，合计一票"}
         </span>
         <button type="button" className="r-link" onClick={onLeave}>
-          {vote.may_vote && vote.ballots.length === 0 ? "不是我" : "退出"}
+          {vote.may_vote && vote.ballots.length === 0 ? "不是本人" : "退出"}
         </button>
       </p>
       {vote.may_vote && form}
@@ -176,7 +176,7 @@ export function BallotScreen({ vote, code, onReceipt, onLeave, onOpen, onDone }:
 
 function describeRevision({ revisable, needs_receipt }: OpenedVote["poll"]): string {
   if (!revisable) {
-    return "提交以后不能改。";
+    return "提交后不能更改。";
   }
-  return needs_receipt ? "截止前可凭回执更改。" : "截止前可以改。";
+  return needs_receipt ? "截止前可凭回执更改。" : "截止前可以更改。";
 }

@@ -36,7 +36,7 @@ export function Check({ receipt, verifier, now }: Props) {
       setProof(await proven(receipt, () => setEarly(true), gone));
     } catch (error) {
       const unknown = error instanceof ApiError && error.unknown;
-      setProblem(unknown ? "网络不通，还没有查到。您的票已经收到，稍后可以再查。" : errorMessage(error));
+      setProblem(unknown ? "网络异常，暂时无法查验。您的票已收到，请稍后重试。" : errorMessage(error));
     } finally {
       setBusy(false);
       setEarly(false);
@@ -47,18 +47,18 @@ export function Check({ receipt, verifier, now }: Props) {
     return (
       <>
         <p className="r-hidden" role="status">
-          {early ? "等待签名" : ""}
+          {early ? "等待系统确认" : ""}
         </p>
-        {early && <p className="r-ok">投票记录每分钟签名一次，签好以后这里自动显示，不用再按。</p>}
+        {early && <p className="r-ok">系统每分钟确认一次投票记录，确认后自动显示结果，请稍候。</p>}
         {problem && <Problem>{problem}</Problem>}
         <button type="button" className="r-button" disabled={busy} onClick={() => void look()}>
-          {early ? "等待签名…" : busy ? "正在查验…" : "查验这一票"}
+          {early ? "等待系统确认…" : busy ? "正在查验…" : "查验表决票"}
         </button>
       </>
     );
   }
   if (proof.leaf !== receipt.leaf) {
-    return <Problem>投票记录里的内容与您的回执不一致。请保存回执，并告诉组织单位。</Problem>;
+    return <Problem>投票记录与您的回执不一致。请保存回执，并告知组织单位。</Problem>;
   }
   return (
     <section className="r-check" aria-labelledby="check">
@@ -66,7 +66,7 @@ export function Check({ receipt, verifier, now }: Props) {
       <p role="status">
         <strong>{`您的票：${choiceLabels[receipt.choice]}，${plainMoment(receipt.at, now)} 收到`}</strong>
       </p>
-      <p>{`在投票记录里是第 ${proof.index + 1} 条，与您的回执一致。`}</p>
+      <p>{`该票为投票记录第 ${proof.index + 1} 条，与您的回执一致。`}</p>
       <details>
         <summary className="r-summary">记录原文和核验文件</summary>
         <pre>{proof.leaf}</pre>
@@ -79,7 +79,7 @@ export function Check({ receipt, verifier, now }: Props) {
         >
           保存核验文件
         </button>
-        <p className="r-quiet">文件给懂电脑的人用：不连本系统，也能证明这一票在记录里。</p>
+        <p className="r-quiet">该文件供技术人员使用，无需连接本系统即可证明该票已记录。</p>
       </details>
     </section>
   );

@@ -21,7 +21,7 @@ export function CodeScreen({ code, busy, problem, onOpen }: Props) {
   }, [problem]);
   return (
     <Screen title="输入投票码">
-      <p id="code-hint">投票码印在给您的信上，共 16 位，四位一组。扫描信上的二维码就不用输入。</p>
+      <p id="code-hint">投票码印在发给您的信上，共 16 位，四位一组。也可直接扫描信上的二维码。</p>
       <form
         noValidate
         onSubmit={(e) => {
@@ -52,7 +52,7 @@ export function CodeScreen({ code, busy, problem, onOpen }: Props) {
           {busy ? "正在打开…" : "下一步"}
         </button>
       </form>
-      <p className="r-quiet">没有收到信，或者投票码不能用，请联系本社区或者业主委员会，也可以改用纸质表决票。</p>
+      <p className="r-quiet">如未收到信或投票码无法使用，请联系本社区或业主委员会，也可改用纸质表决票。</p>
     </Screen>
   );
 }

@@ -33,7 +33,7 @@ export function ReceiptScreen({ receipt, earlier, fresh, vote, onBack, onLeave }
       saveBlob(`表决回执-${receipt.tracker}.png`, drawn);
       setPicture(URL.createObjectURL(drawn));
     } catch {
-      setProblem("这部手机存不了图片。请记下回执号，或者把屏幕拍下来。");
+      setProblem("本机无法保存图片，请记下回执号或拍照留存。");
     }
   };
 
@@ -46,7 +46,7 @@ export function ReceiptScreen({ receipt, earlier, fresh, vote, onBack, onLeave }
           <strong>{choiceLabels[receipt.choice]}</strong>（{channelLabels[receipt.channel]}）
         </p>
         <p>{`${longMoment(receipt.at)} 收到，投票记录第 ${receipt.index + 1} 条。`}</p>
-        {fresh && receipt.replaces && <p>您先前的那一票不再计入，以这一票为准。</p>}
+        {fresh && receipt.replaces && <p>您此前的表决票不再计入，以本次为准。</p>}
         <p>
           回执号
           <br />
@@ -54,7 +54,7 @@ export function ReceiptScreen({ receipt, earlier, fresh, vote, onBack, onLeave }
         </p>
         <Qr text={receipt.link} label={`查验回执 ${groupedCode(receipt.tracker)} 的二维码`} className="r-qr" />
         <p className="r-quiet">
-          用回执号随时可以查到这一票是否在投票记录中。回执不写姓名，但写明您的选择，请自己保管，不要发给别人。
+          凭回执号可随时查验该票是否已记录。回执不含姓名，但载有您的选择，请妥善保管，不要转发他人。
         </p>
       </div>
       {vote.poll.needs_receipt && <Kept vote={vote} tracker={receipt.tracker} />}
@@ -65,7 +65,7 @@ export function ReceiptScreen({ receipt, earlier, fresh, vote, onBack, onLeave }
       <div aria-live="polite">
         {picture && (
           <>
-            <p className="r-ok">回执已保存为图片。相册或下载里没有的，长按下面的图片也可以保存。</p>
+            <p className="r-ok">回执已保存为图片。如在相册或下载中未找到，可长按下方图片保存。</p>
             <img
               className="r-picture"
               src={picture}
@@ -80,7 +80,7 @@ export function ReceiptScreen({ receipt, earlier, fresh, vote, onBack, onLeave }
         {fresh && vote.poll.revisable ? "返回，更改选择" : "返回"}
       </button>
       <button type="button" className="r-button" onClick={onLeave}>
-        完成，退出
+        完成并退出
       </button>
     </Screen>
   );
@@ -91,7 +91,7 @@ function Kept({ vote, tracker }: { vote: OpenedVote; tracker: string }) {
   const [isKept, setKept] = useState(() => loadReceipt(vote) === tracker);
   const use = vote.poll.revisable ? "查看或更改" : "查看";
   if (!isKept) {
-    return <p role="status">{`这部手机未留存回执。${use}这一票须凭回执号，请抄下或保存。`}</p>;
+    return <p role="status">{`本机未留存回执。${use}该票须凭回执号，请抄下或保存。`}</p>;
   }
   const drop = () => {
     dropReceipt(vote);
@@ -99,9 +99,9 @@ function Kept({ vote, tracker }: { vote: OpenedVote; tracker: string }) {
   };
   return (
     <>
-      <p>{`这部手机已记住回执，再次扫码即可${use}。换手机须输入回执号。`}</p>
+      <p>{`本机已保存回执，再次扫码即可${use}。更换手机后须输入回执号。`}</p>
       <button type="button" className="r-button" onClick={drop}>
-        借用的手机，清除回执
+        借用他人手机，清除回执
       </button>
     </>
   );
@@ -112,7 +112,7 @@ function Earlier({ receipts }: { receipts: VoteReceipt[] }) {
   const left = (receipts[receipts.length - 1]?.n ?? 1) - 1;
   return (
     <section aria-labelledby="earlier">
-      <h2 id="earlier">先前的票</h2>
+      <h2 id="earlier">此前的表决票</h2>
       <ul className="r-lines">
         {receipts.map((r) => (
           <li key={r.n}>
@@ -120,11 +120,11 @@ function Earlier({ receipts }: { receipts: VoteReceipt[] }) {
             <br />
             回执号 <span className="r-code">{groupedCode(r.tracker)}</span>
             <br />
-            被后来的票取代，不计票
+            已被新票取代，不计票
           </li>
         ))}
       </ul>
-      {left > 0 && <p className="r-quiet">{`更早的 ${left} 次没有列出，也不计票。`}</p>}
+      {left > 0 && <p className="r-quiet">{`更早的 ${left} 次表决未列出，均不计票。`}</p>}
     </section>
   );
 }

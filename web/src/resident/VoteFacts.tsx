@@ -13,13 +13,13 @@ export function Essentials({ poll }: { poll: Poll }) {
     <dl className="r-essentials">
       {poll.work && (
         <div>
-          <dt>做什么</dt>
+          <dt>表决事项</dt>
           <dd className="r-pre">{poll.work}</dd>
         </div>
       )}
       {poll.cost && (
         <div>
-          <dt>花多少</dt>
+          <dt>费用</dt>
           <dd>
             <strong>{poll.cost}</strong>
           </dd>
@@ -95,11 +95,11 @@ function HiddenBallot({ vote: { poll, locked, replaced, ballots } }: { vote: Ope
         <strong>
           本户已表决。
           {replaced && "网上票已由签名的纸质票替代，以纸质票为准。"}
-          {locked && ballots.length > 0 && "此票后来又在网上更改过。"}
+          {locked && ballots.length > 0 && "该票此后已在网上更改。"}
         </strong>
       </p>
       {locked && <p>{`${poll.revisable && poll.state === "open" ? "查看或更改" : "查看"}选择，请输入回执号。`}</p>}
-      <p>{`不是您或家人投的，请告知监票人（居务监督委员会）或街道${remedy}。`}</p>
+      <p>{`如非您或家人所投，请告知监票人（居务监督委员会）或街道${remedy}。`}</p>
       {locked && poll.state === "open" && <p>回执丢失的，原票仍然有效，也可交纸质票替代。</p>}
     </>
   );
@@ -139,12 +139,12 @@ export function Particulars({ vote: { poll, voter } }: { vote: OpenedVote }) {
             {poll.title}。{poll.opens && `${longMoment(poll.opens)}起表决。`}
             {voter.weight.area > 0 && `您的专有部分面积是 ${squareMetres(voter.weight.area)} 平方米。`}
           </p>
-          <h2>怎样算通过</h2>
+          <h2>通过条件</h2>
           <Lines of={poll.plain} />
           <p className="r-pre r-quiet">{poll.notice}</p>
-          <h2>通过以后</h2>
+          <h2>通过后的安排</h2>
           <Lines of={poll.passes.filter((line) => line !== poll.effect)} />
-          <h2>没有通过</h2>
+          <h2>未通过的处理</h2>
           <Lines of={poll.fails} />
           <p>
             <a className="r-link" href={withBase(`/gs/${encodeURIComponent(poll.number)}`)}>
@@ -154,7 +154,7 @@ export function Particulars({ vote: { poll, voter } }: { vote: OpenedVote }) {
         </div>
       </details>
       <details>
-        <summary className="r-summary">谁看得到我的选择和信息</summary>
+        <summary className="r-summary">个人信息与表决保密说明</summary>
         <div className="r-screen">
           <p>{poll.read_by}</p>
           <p>{poll.personal.text}</p>
@@ -182,23 +182,23 @@ function describeState({ poll, ballots, voted, may_vote }: OpenedVote): string {
   switch (poll.state) {
     case "preparing":
       return poll.opens
-        ? `表决还没有开始，${longMoment(poll.opens)}起可以表决。`
-        : "表决还没有开始，开始时间另行公布。";
+        ? `表决尚未开始，${longMoment(poll.opens)}起可以表决。`
+        : "表决尚未开始，开始时间另行公布。";
     case "open":
       if (!ballot) {
-        return "现在不能在网上表决。有疑问请联系组织者。";
+        return "当前无法在网上表决。如有疑问，请联系组织者。";
       }
       if (may_vote) {
-        return "要更改，请在下面重新选择，以最后一次为准。";
+        return "如需更改，请在下方重新选择，以最后一次为准。";
       }
       if (ballot.channel !== "web") {
-        return `此票已由${ballot.channel === "paper" ? "纸质票" : "入户票"}表决，不能再在网上表决。有疑问请联系组织者。`;
+        return `您已通过${ballot.channel === "paper" ? "纸质票" : "入户票"}表决，不能再在网上表决。如有疑问，请联系组织者。`;
       }
-      return poll.revisable ? "表决已经截止，不能再更改。" : "这次表决提交后不能更改。";
+      return poll.revisable ? "表决已截止，不能更改。" : "本次表决提交后不能更改。";
     case "void":
-      return "这次表决已作废。";
+      return "本次表决已作废。";
     default:
-      return `表决已于 ${endMoment(poll.closes)} 结束，不再收票。${voted ? "" : "没有收到您的票。"}${describeResult(poll)}`;
+      return `表决已于 ${endMoment(poll.closes)} 结束，不再收票。${voted ? "" : "未收到您的表决票。"}${describeResult(poll)}`;
   }
 }
 
@@ -207,5 +207,5 @@ function describeResult({ result, state }: Poll): string {
   if (!result) {
     return "";
   }
-  return state === "final" ? `结果：${result}。` : `初步统计结果：${result}。结果还没有最后确定。`;
+  return state === "final" ? `结果：${result}。` : `初步统计结果：${result}。最终结果尚未确定。`;
 }

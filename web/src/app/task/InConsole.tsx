@@ -56,8 +56,8 @@ export default function InConsole() {
     <div className="ant-alert ant-alert-info stack" role="status">
       <p>
         {answering
-          ? "这样办理还要看材料或者填表，请到完整页面里办。写好的意见会带过去。"
-          : "这件待办要看材料或者填表，正在打开完整页面…"}
+          ? "该操作需查看材料或填写表单，请在完整页面中办理。已填写的意见将保留。"
+          : "本待办需查看材料或填写表单，正在打开完整页面…"}
       </p>
       <a ref={link} className="ant-btn ant-btn-primary" href={consoleUrl()} data-pending="正在打开完整页面…">
         打开完整页面

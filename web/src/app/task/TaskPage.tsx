@@ -52,11 +52,11 @@ function Task({ detail, task, loading }: { detail: CaseDetail; task: string; loa
     <>
       {next && (
         <Link className="ant-btn ant-btn-primary" to={`?act=${encodeURIComponent(next.id)}`}>
-          接着办：{[next.title, next.subject].filter(Boolean).join(" · ")}
+          继续办理：{[next.title, next.subject].filter(Boolean).join(" · ")}
         </Link>
       )}
       <Button type={next ? "default" : "primary"} href={desk}>
-        去工作台
+        前往工作台
       </Button>
     </>
   );
@@ -64,7 +64,7 @@ function Task({ detail, task, loading }: { detail: CaseDetail; task: string; loa
     <>
       <div>
         <h1>{title}</h1>
-        <a href={withBase(`/cases/${encodeURIComponent(number)}`)}>{number} 的经过和材料</a>
+        <a href={withBase(`/cases/${encodeURIComponent(number)}`)}>{number} 的办理记录和材料</a>
       </div>
       {done ? (
         <div className="stack" role="status">

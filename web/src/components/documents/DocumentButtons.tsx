@@ -11,7 +11,7 @@ export function DocumentButtons({ wordOnly, ...choice }: DocumentChoice & { word
   if (wordOnly) {
     return (
       <span className="document-buttons">
-        <span className="muted">本区的式样要用 Word 打印</span>
+        <span className="muted">本区模板须使用 Word 打印</span>
         <DownloadButton {...choice} />
       </span>
     );

@@ -11,7 +11,7 @@ function standing(d: { at?: string; used?: boolean; waits_for?: string }) {
   if (d.at) {
     return paperDay(dayOf(d.at));
   }
-  return d.used ? "已经用过，不再打印" : `还没有，要等到：${d.waits_for}`;
+  return d.used ? "已使用，不再打印" : `尚未生成，生成条件：${d.waits_for}`;
 }
 
 /** The documents of a case, with what the missing ones wait for. `kinds` limits the list. */
@@ -21,7 +21,7 @@ export function DocumentList({ number, kinds }: { number: string; kinds?: string
       {(all) => {
         const shown = all.filter((d) => !kinds || kinds.includes(d.kind)).sort((a, b) => last(a) - last(b));
         return shown.length === 0 ? (
-          <EmptyState title="还没有文书" />
+          <EmptyState title="暂无文书" />
         ) : (
           <ul className="documents" aria-label="文书">
             {shown.map((d) => (
@@ -52,7 +52,7 @@ export function BatchDocuments({ names, kinds }: BatchProps) {
   const cases = Object.keys(names);
   const query = useDocuments(cases);
   if (cases.length === 0) {
-    return <EmptyState title="还没有办件" />;
+    return <EmptyState title="暂无办件" />;
   }
   return (
     <Loaded query={query}>
@@ -73,12 +73,12 @@ export function BatchDocuments({ names, kinds }: BatchProps) {
                     {[...new Set(waiting.map((d) => d.waits_for))].map((what) => (
                       <span key={what} className="muted">
                         {waiting.flatMap((d) => (d.waits_for === what ? (names[d.case] ?? d.case) : [])).join("、")}
-                        还没有，要等到：{what}
+                        尚未生成，生成条件：{what}
                       </span>
                     ))}
-                    {done.length > 0 && <span className="muted">{done.map((n) => names[n]).join("、")}已经用过</span>}
+                    {done.length > 0 && <span className="muted">{done.map((n) => names[n]).join("、")}已使用</span>}
                     {without.length > 0 && (
-                      <span className="muted">{without.map((n) => names[n]).join("、")}没有这一种要打印</span>
+                      <span className="muted">{without.map((n) => names[n]).join("、")}无此类文书需打印</span>
                     )}
                   </span>
                   {ready.length > 0 && (

@@ -44,7 +44,7 @@ export function Documents({ kind, cases, id, filter, back, children }: Props) {
       <div className="print-bar">
         {back ??
           (only && !second ? (
-            <Link to={`/cases/${encodeURIComponent(only)}?tab=documents`}>回到办件</Link>
+            <Link to={`/cases/${encodeURIComponent(only)}?tab=documents`}>返回办件</Link>
           ) : (
             <Button type="link" onClick={() => window.history.back()}>
               返回
@@ -73,7 +73,7 @@ export function Documents({ kind, cases, id, filter, back, children }: Props) {
         <Alert
           className="document-note"
           type="info"
-          title={current ? "这是按现行模板重排的，内容和日期不变。" : "本区后来换了模板。这是按成文时的模板排的。"}
+          title={current ? "本文书已按现行模板重新排版，内容和日期不变。" : "本区模板已更新，本文书仍按成文时的模板排版。"}
           action={
             <Button size="small" onClick={() => set({ current: current ? undefined : "1" })}>
               {current ? "按成文时的模板" : "按现行模板"}

@@ -205,11 +205,11 @@ export function ActForm({
       edited.forget();
       linked.forget();
       const waits = happened && result?.case?.correction?.task === task?.id;
-      const done = waits ? "已提交，等上级确认办理日期" : `已办理：${chosen.label.replace(/…$/, "")}`;
+      const done = waits ? "已提交，待上级确认办理日期" : `已办理：${chosen.label.replace(/…$/, "")}`;
       if (further.count > 0) {
         await further.send(opinion.trim());
       } else if (isProposed) {
-        message.success("已提出，等另一位同事复核后执行");
+        message.success("已提交，待另一名工作人员复核后执行");
       } else {
         message.success(preparing ? `已交${task?.holder.role_name}签发` : done);
       }
@@ -303,7 +303,7 @@ export function ActForm({
         )}
         {atStage && !preparing && <CaseObjections detail={detail} inTask repeated={(task?.round ?? 1) > 1} />}
         {editsForm && edited.prefilled && (
-          <Alert type="info" showIcon title="下面是上一次填写的内容，请核对，有变化的改过来。" />
+          <Alert type="info" showIcon title="以下为上次填写的内容，请核对，如有变化请修改。" />
         )}
         {!decides && form}
         {opens && (
@@ -387,7 +387,7 @@ export function ActForm({
           <div className="field">
             <p className="field-label" id="act-files">
               附件{needs?.attachment && <span className="must">必须上传</span>}
-              {isAttachmentOptional(chosen ? [chosen] : offers) && <span className="muted">可不上传</span>}
+              {isAttachmentOptional(chosen ? [chosen] : offers) && <span className="muted">选填</span>}
             </p>
             <Uploads value={files} onChange={setFiles} onBusy={setUploading} labelledBy="act-files" />
             {needs?.public && (
@@ -397,7 +397,7 @@ export function ActForm({
         )}
         {needs?.public && !preparing && (
           <Checkbox checked={isPublic} onChange={(e) => setPublic(e.target.checked)}>
-            {needs.public}随公告公开，任何人都能看到。里面不要有住户的姓名、电话和证件号码
+            {needs.public}随公告公开，任何人均可查看。请勿包含住户的姓名、电话和证件号码
           </Checkbox>
         )}
         {isProposed && (
@@ -412,7 +412,7 @@ export function ActForm({
       <div className="act-foot">
         <div role="alert">
           {act.isPaused && (
-            <Alert type="warning" showIcon title="没有网络，还没有提交。网络恢复以后会自动提交，请不要关闭页面。" />
+            <Alert type="warning" showIcon title="网络已断开，尚未提交。网络恢复后将自动提交，请勿关闭页面。" />
           )}
           {outcome && !further.isPending && <Alert type="warning" showIcon title={outcome} />}
           <Trouble
@@ -483,7 +483,7 @@ function Trouble({ missing, error, kept }: { missing: string[]; error: Error | n
       type="warning"
       showIcon
       title={errorMessage(error)}
-      description={kept && !saved ? "您填写的意见仍在上方，没有丢失。" : undefined}
+      description={kept && !saved ? "您填写的意见已保留在上方。" : undefined}
     />
   );
 }

@@ -61,7 +61,7 @@ export function ActTask({ detail: latest, offers, onDone, onClose, onward }: Pro
       : [];
   const handOver = !ended && ways.length > 0 && (
     <details className="hand-over">
-      <summary>交给别人</summary>
+      <summary>转交他人</summary>
       <div>
         {ways.map((a) => (
           <Button key={a.action} type="text" title={a.next} onClick={() => setOther(a)}>

@@ -13,7 +13,7 @@ interface Props {
 
 /** The heading of a drawer: what one is about to do in which case, and in whose name. */
 export function ActTitle({ detail: { case: c }, task, label, note }: Props) {
-  const arrived = task && `${shortDay(dayOf(task.opened_at))}到这一步`;
+  const arrived = task && `${shortDay(dayOf(task.opened_at))}到达本环节`;
   return (
     <>
       <span className="act-title">

@@ -41,14 +41,14 @@ export function ActionFields<T extends Chosen>({ needs, value, onChange, ...hint
           <RequiredSelect
             id="return-to"
             label="退回到"
-            placeholder="选择前面的环节"
+            placeholder="选择前序环节"
             value={value.return_to}
             onChange={(return_to) => onChange({ ...value, return_to })}
             options={needs.return_to.map((s) => ({ value: s.stage, label: s.title }))}
           />
           <div className="field">
             <p className="field-label" id="return-mode">
-              退回之后 <span className="must">必须选择</span>
+              退回后流转方式 <span className="must">必须选择</span>
             </p>
             <Radio.Group
               aria-labelledby="return-mode"
@@ -56,8 +56,8 @@ export function ActionFields<T extends Chosen>({ needs, value, onChange, ...hint
               onChange={(e) => onChange({ ...value, mode: e.target.value })}
               vertical
               options={[
-                { value: "rerun", label: "重走：其后的每个环节重新办理一遍" },
-                { value: "straight", label: "直达：补办后直接回到这个环节" },
+                { value: "rerun", label: "逐级重审：其后各环节均重新办理" },
+                { value: "straight", label: "直达本环节：补办后直接返回本环节" },
               ]}
             />
           </div>
@@ -104,7 +104,7 @@ export function ActionFields<T extends Chosen>({ needs, value, onChange, ...hint
       {needs.removable && needs.removable.length > 0 && (
         <RequiredSelect
           id="removed"
-          label="减去"
+          label="减签人员"
           placeholder="选择尚未办理的加签人"
           value={value.removed}
           onChange={(removed) => onChange({ ...value, removed })}
@@ -132,11 +132,11 @@ function Display({ needs: { least, period }, days }: { needs: ActionOffer["needs
   return (
     <>
       {days && <strong>公示至 {shortDay(addDays(today, days))}。</strong>}
-      从今天起，公示当日不计，{least && `规则规定至少 ${least} 日，`}最多 {period}。
+      自今日起，公示当日不计，{least && `规则规定至少 ${least} 日，`}最多 {period}。
     </>
   );
 }
 
 function extension(period: string | undefined): string {
-  return `${period ? `原期限 ${period}，最多再加一倍，` : "单位与各件的原期限相同，"}只能延长一次。`;
+  return `${period ? `原期限 ${period}，最多延长一倍，` : "计时单位与各办件的原期限相同，"}只能延长一次。`;
 }

@@ -14,7 +14,7 @@ export function AnswerChoice({ offers, chosen, nextByForm, onChoose }: Props) {
   const next = chosen?.main && nextByForm !== undefined ? nextByForm : chosen?.next;
   return (
     <fieldset className={offers.length === 1 && chosen ? "answers answers-one" : "answers"} id="answers">
-      <legend className="field-label">您的决定</legend>
+      <legend className="field-label">办理结果</legend>
       {offers.map((offer, i) => {
         const id = `answer-${i}`;
         return (
@@ -35,7 +35,7 @@ export function AnswerChoice({ offers, chosen, nextByForm, onChoose }: Props) {
             <span>
               <span className="answer-label">{offer.label}</span>
               <span className="answer-next" id={id} aria-live="polite">
-                {offer.allowed ? chosen === offer && next : `不能使用：${offer.why_not}`}
+                {offer.allowed ? chosen === offer && next : `不可用：${offer.why_not}`}
               </span>
               {offer.first && <Link to={offer.first.link}>{offer.first.label}</Link>}
             </span>

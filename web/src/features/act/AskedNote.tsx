@@ -7,7 +7,7 @@ import type { CaseDetail, Task } from "../../api/types";
 export function AskedNote({ asked, detail }: { asked: NonNullable<Task["asked"]>; detail: CaseDetail }) {
   const titles = (asked.disputed ?? []).map((f) => detail.filing.schema.properties?.[f]?.title ?? f);
   return (
-    <section className="asked" aria-label="为什么交给您">
+    <section className="asked" aria-label="交办原因">
       <p className="muted">
         {asked.by}：{asked.how}
       </p>

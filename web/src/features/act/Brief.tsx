@@ -103,7 +103,7 @@ export function BriefFindings({ brief: { findings = [] } }: { brief: Brief }) {
   if (findings.length === 0) {
     return null;
   }
-  const title = doubts.length > 0 ? "请留意" : "系统核对过";
+  const title = doubts.length > 0 ? "请留意" : "系统已核对";
   return (
     <section className="said" aria-label={title}>
       <h3>{title}</h3>

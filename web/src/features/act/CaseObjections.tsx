@@ -60,7 +60,7 @@ function Objections({ number, isClosed, inTask, repeated }: Place & { number: st
   const path = { number };
   const query = useObjections(number);
   if (!query.data) {
-    return query.error && <Alert type="warning" showIcon title={`异议没有打开：${errorMessage(query.error)}`} />;
+    return query.error && <Alert type="warning" showIcon title={`异议加载失败：${errorMessage(query.error)}`} />;
   }
   const { notice = "", may_reply } = query.data;
   const items = (query.data.items ?? []).filter((o) => !inTask || may_reply || (repeated && o.upheld));
@@ -91,7 +91,7 @@ function Objections({ number, isClosed, inTask, repeated }: Place & { number: st
         <Alert
           type="warning"
           showIcon
-          title={`第 ${upheld.join("、")} 条异议成立。公示的内容还没有据此改正的，请不要选照旧往下办。`}
+          title={`第 ${upheld.join("、")} 条异议成立。公示内容据此更正前，请勿按原内容继续办理。`}
         />
       )}
       {code && (
@@ -101,7 +101,7 @@ function Objections({ number, isClosed, inTask, repeated }: Place & { number: st
           title={`异议已登记。查询码：${grouped(code)}`}
           description={
             <>
-              <p>请让提异议的人抄下查询码，或者扫这个码，以后凭它看答复。查询码只显示这一次，不要交给别人。</p>
+              <p>请提示异议人抄写查询码或扫描二维码，以便查看答复。查询码仅显示一次，请勿提供给他人。</p>
               <div style={{ width: 140 }}>
                 <Suspense>
                   <Qr text={linkOf(code)} label="查看答复的二维码" />
@@ -114,15 +114,15 @@ function Objections({ number, isClosed, inTask, repeated }: Place & { number: st
       <ObjectionList
         id={inTask ? "task" : "case"}
         title="异议"
-        empty="还没有异议"
-        hint="居民扫公示上的二维码提出；当面、来电、来信提出的，请在这里登记。"
-        whoExample="不愿留名的写“匿名”"
-        lineLabel="电话（可不填）"
+        empty="暂无异议"
+        hint="居民可扫描公示上的二维码提出异议；当面、来电、来信提出的，请在此登记。"
+        whoExample="不愿留名的填写“匿名”"
+        lineLabel="电话（选填）"
         example=""
         lineLength={40}
         results={["异议成立", "异议不成立"]}
-        waiting="公示期满后，由办理核查的人答复。"
-        answerHint="提异议的人会看到这段答复，请不要写被公示人的隐私。"
+        waiting="公示期满后，由核查人员答复。"
+        answerHint="异议人可查看此答复，请勿涉及被公示人的隐私。"
         several
         items={items.map((o) => ({ ...itemOf(o), isMoot: isClosed }))}
         may={may_reply}

@@ -32,7 +32,7 @@ export function ChildResults({ detail }: { detail: CaseDetail }) {
       <ul className="said">{ended.slice(0, listed).map(item)}</ul>
       {ended.length > listed && (
         <details>
-          <summary>还有 {ended.length - listed} 件</summary>
+          <summary>另有 {ended.length - listed} 件</summary>
           <ul className="said">{ended.slice(listed).map(item)}</ul>
         </details>
       )}

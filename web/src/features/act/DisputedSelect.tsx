@@ -13,14 +13,14 @@ export function DisputedSelect({ filing, value, onChange }: Props) {
   return (
     <div className="field">
       <label className="field-label" htmlFor="disputed">
-        须更正的栏目 <span className="muted">可不选择</span>
+        须更正的字段 <span className="muted">选填</span>
       </label>
       <Select
         id="disputed"
         mode="multiple"
         allowClear
         optionFilterProp="label"
-        placeholder="选中的栏目会在申请表里标出"
+        placeholder="所选字段将在申请表中标出"
         value={value ?? []}
         onChange={onChange}
         options={sectionsOf(filing.schema, filing.ui).map((s) => ({

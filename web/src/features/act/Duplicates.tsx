@@ -27,21 +27,21 @@ export default function Duplicates({ task, joining, value, onChange }: Props) {
   const all = found.data ?? [];
   if (!joining) {
     const [first, ...others] = all.filter((d) => d.likely);
-    const more = others.length > 0 ? `，另有 ${others.length} 件相近的` : "";
+    const more = others.length > 0 ? `，另有 ${others.length} 件相似办件` : "";
     return first ? (
-      <Alert type="info" showIcon title={`可能是同一件事：${first.number} ${first.title}${more}`} />
+      <Alert type="info" showIcon title={`疑似重复办件：${first.number} ${first.title}${more}`} />
     ) : null;
   }
   return (
     <div className="field" id="join" tabIndex={-1}>
       <p className="field-label" id="join-label">
-        并入哪一件 <span className="must">必须选择</span>
+        并入的办件 <span className="must">必须选择</span>
       </p>
       {found.isPending && <p className="muted">正在查找…</p>}
       {found.error && <Alert type="error" showIcon title={errorMessage(found.error)} />}
       {found.isSuccess && all.length === 0 && (
         <p className="muted">
-          没有可以并入的。只能并入同一个社区先登记、还没有答复的；紧急的只能并入紧急的。本件登记得早的，请到另一件里并案。
+          暂无可并入的办件。仅可并入同一社区登记在先且尚未答复的办件，紧急件仅可并入紧急件。如本件登记在先，请在另一办件中并案。
         </p>
       )}
       <Radio.Group aria-labelledby="join-label" value={value} onChange={(e) => onChange(e.target.value)}>

@@ -24,7 +24,7 @@ export function EarlierDay({ offer, value, onChange }: Props) {
     return (
       <p>
         <Button type="link" size="small" onClick={() => onChange({ day, reason })}>
-          不是今天办的？填写实际办理日期
+          补填实际办理日期
         </Button>
       </p>
     );
@@ -34,7 +34,7 @@ export function EarlierDay({ offer, value, onChange }: Props) {
       {isNeeded && <Alert type="warning" showIcon title={offer.why_not} />}
       <div className="field">
         <label className="field-label" htmlFor="happened-day">
-          实际办理日期{isNeeded ? <span className="must">必须填写</span> : <span className="muted">不填就是今天</span>}
+          实际办理日期{isNeeded ? <span className="must">必须填写</span> : <span className="muted">默认为今日</span>}
         </label>
         {/* The browser's own control, because the phone's task page has no other. */}
         <Input
@@ -45,7 +45,7 @@ export function EarlierDay({ offer, value, onChange }: Props) {
           value={day}
           onChange={(e) => onChange({ day: e.target.value, reason })}
         />
-        <p className="muted">最早 {shortDay(earliest)}。登记时已经过了期限的，须由上级确认。</p>
+        <p className="muted">最早 {shortDay(earliest)}。登记时已超过期限的，须由上级确认。</p>
       </div>
       {day && day < today && <LateReason day={day} reason={reason} onChange={onChange} />}
     </>
@@ -64,7 +64,7 @@ export function DayFromForm({ value, onChange }: Omit<Props, "offer">) {
   }
   return (
     <>
-      <Alert type="warning" showIcon title={`${title}登记时已过期限，该日期须经上级确认；确认后不算超期。`} />
+      <Alert type="warning" showIcon title={`${title}登记时已过期限，该日期须经上级确认；确认后不计为超期。`} />
       <LateReason {...value} onChange={onChange} />
     </>
   );
@@ -74,7 +74,7 @@ function LateReason({ day, reason, onChange }: ReasonProps) {
   return (
     <div className="field">
       <label className="field-label" htmlFor="happened-reason">
-        没有及时登记的原因<span className="must">必须填写</span>
+        未及时登记的原因<span className="must">必须填写</span>
       </label>
       <Input
         id="happened-reason"

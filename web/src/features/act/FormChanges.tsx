@@ -15,12 +15,12 @@ export function FormChanges({ changes }: { changes: Change[] }) {
     return null;
   }
   return (
-    <section className="said form-changes" aria-label="改过的内容">
-      {news.length > 0 && <h3>改过的内容</h3>}
+    <section className="said form-changes" aria-label="修改内容">
+      {news.length > 0 && <h3>修改内容</h3>}
       {list(news)}
       {earlier.length > 0 && (
         <details>
-          <summary>以前改过 {earlier.length} 次</summary>
+          <summary>此前已修改 {earlier.length} 次</summary>
           <div className="said">{list(earlier)}</div>
         </details>
       )}
@@ -34,7 +34,7 @@ function OneChange({ change: { values, at, by, how, why } }: { change: Change })
       <Values of={values.slice(0, shownValues)} />
       {values.length > shownValues && (
         <details>
-          <summary>还改了 {values.length - shownValues} 处</summary>
+          <summary>另修改 {values.length - shownValues} 处</summary>
           <Values of={values.slice(shownValues)} />
         </details>
       )}

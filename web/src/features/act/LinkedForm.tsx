@@ -35,7 +35,7 @@ export default function LinkedForm({ linked, refused, tried }: Props) {
       <h3>{procedure.name}</h3>
       {given.length > 0 && (
         <>
-          <p className="muted">下面这些由本件带过去，不能更改：</p>
+          <p className="muted">以下内容由本办件带入，不可更改：</p>
           <dl className="pairs">
             {given.map((g) => (
               <Fragment key={g.field}>

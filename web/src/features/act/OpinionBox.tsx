@@ -16,15 +16,15 @@ interface Props {
 
 function placeholderFor(needs: ActionOffer["needs"]): string {
   if (needs.told) {
-    return "写给居民：办了什么、结果怎样";
+    return "请向居民说明办理情况和结果";
   }
   if (needs.opinion_title) {
-    return `写明${needs.opinion_title}，不要写个人情况`;
+    return `写明${needs.opinion_title}，请勿涉及个人情况`;
   }
   if (needs.private) {
-    return "写明意见和理由。只有发起、审查这件事的岗位和督查、审计看得到";
+    return "请写明意见和理由。仅本办件的发起、审查岗位及督查、审计可查看";
   }
-  return "写明意见和理由。能看这件的人都看得到，不要写病情、收入等个人情况";
+  return "请写明意见和理由。有权查看本办件的人员均可见，请勿涉及病情、收入等个人情况";
 }
 
 export function OpinionBox({ offer, kind, value, onChange, onPhrase, required }: Props) {
@@ -40,8 +40,8 @@ export function OpinionBox({ offer, kind, value, onChange, onPhrase, required }:
       <label className="field-label" htmlFor="opinion">
         {endsWork ? "情况说明" : (offer.needs.opinion_title ?? opinionLabels[offer.action] ?? "说明")}
         {required && <span className="must">必须填写</span>}
-        {required === false && <span className="muted">可不填写</span>}
-        {told && <span className="muted">居民会看到这段话</span>}
+        {required === false && <span className="muted">选填</span>}
+        {told && <span className="muted">此内容对居民可见</span>}
         {offer.needs.private && <span className="muted">意见和附件保密</span>}
       </label>
       <Input.TextArea

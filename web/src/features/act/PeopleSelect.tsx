@@ -31,7 +31,7 @@ export function PeopleSelect({ value, onChange, to, near }: Props) {
   return (
     <div className="field">
       <label className="field-label" htmlFor="target">
-        选定人员，{to.least ? `至少 ${to.least} 位，` : ""}至多 {to.people} 位 <span className="must">必须选择</span>
+        选定人员，{to.least ? `至少 ${to.least} 位，` : ""}最多 {to.people} 位 <span className="must">必须选择</span>
       </label>
       <Select<string[], Choice>
         {...field}

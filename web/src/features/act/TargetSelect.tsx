@@ -29,7 +29,7 @@ export function TargetSelect({ value, onChange, only, near, without }: Props) {
   return (
     <div className="field">
       <label className="field-label" htmlFor="target">
-        交给 <span className="must">必须选择</span>
+        接收人 <span className="must">必须选择</span>
       </label>
       <Select<string, Choice>
         {...field}

@@ -16,19 +16,19 @@ import { postFor } from "../../lib/posts";
 export function TaskRequest({ task }: { task: Task }) {
   const late = !task.paused && (task.card === "red" || task.left?.tone === "red");
   const due = task.day && `${shortDay(task.day)}${hourOf(task.due)}`;
-  const when = dueToday(task.day, task.due, useToday()) ? "今天" : due && `在${due}以前`;
+  const when = dueToday(task.day, task.due, useToday()) ? "今天" : due && `在${due}前`;
   return (
-    <section className="act-request" aria-label="请您办什么">
-      {task.optional ? "需要时可以" : `请您${late ? "尽快" : (when ?? "")}`}
-      {task.does}。{!due && !task.optional && task.expected && `预计在${shortDay(task.expected)}以前办完。`}
+    <section className="act-request" aria-label="办理要求">
+      {task.optional ? "您可按需" : `请您${late ? "尽快" : (when ?? "")}`}
+      {task.does}。{!due && !task.optional && task.expected && `预计在${shortDay(task.expected)}前完成。`}
       {late && (
         <span className="act-late">
           {task.left?.late ? task.left.text : "已超期"}
-          {due && `：期限是${due}`}。
+          {due && `：期限为${due}`}。
         </span>
       )}
       {!late && task.missed && !task.overdue && (
-        <span className="act-late">原来的期限是{shortDay(task.missed.day)}，已经记为超期。</span>
+        <span className="act-late">原期限为{shortDay(task.missed.day)}，已记为超期。</span>
       )}
     </section>
   );
@@ -46,13 +46,13 @@ export function TaskHelp({ detail, task }: { detail: CaseDetail; task: Task }) {
     <div className="act-help muted">
       {sendsBack && (
         <p>
-          只是写错了的，不必退回。
+          仅属填写错误的，无需退回。
           <CorrectLink number={detail.case.number} />
         </p>
       )}
       {basis && (
         <details>
-          <summary>这一步的依据</summary>
+          <summary>本环节依据</summary>
           {basis}
         </details>
       )}
@@ -104,7 +104,7 @@ export function OtherAnswers({ detail, task }: AnswersProps) {
   const [open, folded] = [remarks.slice(0, first), [...remarks.slice(first), ...earlier]];
   const rest = folded.length > 0 && (
     <details>
-      <summary>{open.length > 0 ? `还有 ${folded.length} 条` : `前面环节的意见 ${folded.length} 条`}</summary>
+      <summary>{open.length > 0 ? `另有 ${folded.length} 条` : `前序环节意见 ${folded.length} 条`}</summary>
       <Voices of={folded} />
     </details>
   );
@@ -112,8 +112,8 @@ export function OtherAnswers({ detail, task }: AnswersProps) {
     return rest;
   }
   return (
-    <section className="said" aria-label="别人怎么说">
-      <h3>别人怎么说</h3>
+    <section className="said" aria-label="各方意见">
+      <h3>各方意见</h3>
       {counted.map((h) => (
         <AnswerDots key={h.stage} of={h} />
       ))}

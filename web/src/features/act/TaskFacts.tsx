@@ -55,7 +55,7 @@ export function TaskFacts({ detail: { filing, matter, procedure }, named, edited
       </dl>
       {rest.length > 0 && (
         <details onToggle={(e) => setUnfolded(e.currentTarget.open)}>
-          <summary>其余已经填写的 {rest.length} 项</summary>
+          <summary>其余已填写的 {rest.length} 项</summary>
           <dl className="fact-lines">{isUnfolded && <FieldLines filing={filing} fields={rest} />}</dl>
         </details>
       )}

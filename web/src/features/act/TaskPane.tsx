@@ -41,7 +41,7 @@ export function TaskPane({ detail, task, onDone, onClose, onward, untitled }: Pr
   if (!first) {
     return (
       <div className="empty">
-        <p className="empty-title">这件待办不需要您办理</p>
+        <p className="empty-title">本待办无需您办理</p>
         {outcome && <p>{outcome}</p>}
         {!latest && <Abridged detail={detail} inTask />}
         <p className="empty-hint">{detail.sentence.text}</p>

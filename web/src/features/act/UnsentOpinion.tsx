@@ -6,8 +6,8 @@ import { unsentOpinions } from "./opinionDraft";
 export function UnsentOpinion({ draft, open }: { draft: string; open?: string }) {
   const texts = unsentOpinions(draft, open);
   return texts.length > 0 ? (
-    <section className="asked" aria-label="没有提交的意见">
-      <p className="muted">您先前写的意见没有提交。还有用的，请复制：</p>
+    <section className="asked" aria-label="未提交的意见">
+      <p className="muted">您此前填写的意见未提交，如需保留请复制：</p>
       <p className="pre">{texts.join("\n\n")}</p>
     </section>
   ) : null;

@@ -163,7 +163,7 @@ export function describeObstacle(offers: ActionOffer[]): string | undefined {
     return undefined;
   }
   const [reason] = (offers[0]?.why_not ?? "").split(/[，。；：]/);
-  return reason ? `还不能办：${reason}` : "还不能办";
+  return reason ? `暂无法办理：${reason}` : "暂无法办理";
 }
 
 /** The ids of the tasks that the user reads by opening a page: all of theirs in the case, or only the one shown. */

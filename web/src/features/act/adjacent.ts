@@ -170,13 +170,13 @@ export function findAnswer(
   const task = now.tasks.find((t) => t.stage === s.stage && t.my && t.state === "open" && isInPost(t));
   const offer = task && answersOf(now.actions, task.id).find((o) => o.answer === s.answer && o.label === s.label);
   if (!task || !offer) {
-    return "它现在不由您办理。";
+    return "该环节当前不由您办理。";
   }
   if (offer.why_not) {
     return offer.why_not;
   }
   const hasChanged = JSON.stringify(now.filing.form) !== JSON.stringify(seen.filing.form);
   return hasChanged || !isOwn(task) || !isPlain(offer) || showsMore(task, first)
-    ? "它有新的内容要看，请打开这件待办办理。"
+    ? "该环节有新内容需审阅，请打开待办后办理。"
     : offer;
 }

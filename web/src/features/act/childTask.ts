@@ -28,7 +28,7 @@ export function planChildSignatures(task: Task, child: Procedure | undefined, me
 /** Returns what findAnswer does for a child case, of which the user has seen the form and the findings shown. */
 export function findChildAnswer(s: Signature, child: CaseDetail | undefined, shown: Finding[]): ActionOffer | string {
   if (!child) {
-    return "暂时没有找到它，请稍后到工作台查看。";
+    return "暂未找到该待办，请稍后到工作台查看。";
   }
   // The form decides which stage follows the consent, and its label names that stage.
   const label = child.actions.find((o) => o.answer === s.answer)?.label ?? s.label;

@@ -51,11 +51,11 @@ export function earlierDayToSend(
 export function missingInDay(needs: Needs, typed: Happened | undefined, today: Day): Missing[] {
   const sent = earlierDayToSend(needs, typed, today);
   if (sent) {
-    return sent.reason.trim() ? [] : [{ field: "happened-reason", text: "请写明没有及时登记的原因" }];
+    return sent.reason.trim() ? [] : [{ field: "happened-reason", text: "请写明未及时登记的原因" }];
   }
   const isToday = !typed?.day || typed.day === today;
   if (!needs.earliest_day || (isToday && !needs.earlier_only)) {
     return [];
   }
-  return [{ field: "happened-day", text: `请填写实际办理日期：今天以前，最早 ${shortDay(needs.earliest_day)}` }];
+  return [{ field: "happened-day", text: `请填写实际办理日期：须早于今日，最早 ${shortDay(needs.earliest_day)}` }];
 }

@@ -12,16 +12,16 @@ export function missingIn({ needs }: Pick<ActionOffer, "needs">, input: ActInput
   const missing: Missing[] = [];
   const miss = (field: string, text: string) => missing.push({ field, text });
   if (needs.target && !(input.target?.unit && (input.target.role || input.target.user))) {
-    miss("target", "请选择交给谁");
+    miss("target", "请选择接收人");
   }
   if (needs.return_to?.length && !input.return_to) {
-    miss("return-to", "请选择退回到哪个环节");
+    miss("return-to", "请选择退回的环节");
   }
   if (needs.return_to?.length && !input.mode) {
-    miss("return-mode", "请选择退回后重走还是直达");
+    miss("return-mode", "请选择退回后的流转方式");
   }
   if (needs.join && !input.join) {
-    miss("join", "请选择并入哪一件");
+    miss("join", "请选择并入的办件");
   }
   if (needs.ground?.length && !input.ground) {
     miss("ground", "请选择事由");
@@ -34,7 +34,7 @@ export function missingIn({ needs }: Pick<ActionOffer, "needs">, input: ActInput
     miss("days", `请填写${needs.notice ? "公示" : "延长"}的天数（${least} 至 ${needs.days}）`);
   }
   if (needs.removable?.length && !input.removed) {
-    miss("removed", "请选择减去哪一位");
+    miss("removed", "请选择减签人员");
   }
   if (needs.opinion && !input.opinion?.trim()) {
     miss("opinion", "请填写意见或理由");

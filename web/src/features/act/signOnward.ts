@@ -32,13 +32,13 @@ export async function signInTurn(
     try {
       const offer = await find(signature);
       if (typeof offer === "string") {
-        return { signed, stopped: `「${signature.title}」没有一并办理：${offer}` };
+        return { signed, stopped: `「${signature.title}」未能一并办理：${offer}` };
       }
       await send(offer);
       signed.push(signature.title);
     } catch (error) {
       const isRefused = error instanceof ApiError && !error.unknown;
-      const outcome = isRefused ? `没有一并办理：${errorMessage(error)}` : "是否办成还不清楚，请到工作台查看。";
+      const outcome = isRefused ? `未能一并办理：${errorMessage(error)}` : "办理结果尚未确认，请到工作台查看。";
       return { signed, stopped: `「${signature.title}」${outcome}` };
     }
   }

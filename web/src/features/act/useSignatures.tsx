@@ -78,7 +78,7 @@ export function useSignatures(
     choice: plan.length > 0 && (
       <div className="act-adjacent">
         <Checkbox checked={isWanted} onChange={(e) => setWanted(e.target.checked)}>
-          这几个环节都由您办理，一并签署
+          以下环节均由您办理，一并签署
         </Checkbox>
         <ul>
           <li>
@@ -90,7 +90,7 @@ export function useSignatures(
             </li>
           ))}
         </ul>
-        <p className="muted">每一步分别记入经过，都带上您写的意见。</p>
+        <p className="muted">各环节分别记入办理记录，均附您填写的意见。</p>
       </div>
     ),
   };

@@ -16,7 +16,7 @@ export function BatchItems({ batch }: { batch: Batch }) {
   return (
     <section className="panel" aria-labelledby="batch-items">
       <div className="batch-items-head">
-        <h2 id="batch-items">逐件</h2>
+        <h2 id="batch-items">办件明细</h2>
         <Select
           aria-label="按结果筛选"
           value={state ?? ""}
@@ -28,7 +28,7 @@ export function BatchItems({ batch }: { batch: Batch }) {
           ]}
         />
       </div>
-      <LoadedPages pages={pages} rows={6} empty={<EmptyState title="没有这种结果的办件" />}>
+      <LoadedPages pages={pages} rows={6} empty={<EmptyState title="暂无此类结果的办件" />}>
         {(rows) => (
           <ul>
             {rows.map((it) => (

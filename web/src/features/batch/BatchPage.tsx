@@ -48,7 +48,7 @@ function Head({ of: b }: { of: Batch }) {
         {b.state === "draft" ? "预演" : "执行"} <span className={`tag tag-${tone}`}>{word}</span>
       </h2>
       <dl className="pairs">
-        <Pair label="范围">{b.chosen}，选定以后不增不减</Pair>
+        <Pair label="范围">{b.chosen}，选定后不再增减</Pair>
         {b.details && <Pair label="内容">{b.details}</Pair>}
         <Pair label="理由" className="pre">
           {b.reason}
@@ -65,11 +65,11 @@ function Head({ of: b }: { of: Batch }) {
       )}
       <p className="num" role="status">
         {formatCounts(b.counts)}
-        {b.state === "draft" && "。还没有做任何事。"}
+        {b.state === "draft" && "。尚未执行任何操作。"}
       </p>
       {b.why && <Alert type="warning" showIcon title={`已自动停止：${b.why}`} />}
       {b.second && !b.confirmer && b.state === "draft" && (
-        <Alert type="info" showIcon title="不能撤销，要由另一位同事（运行监控或督查岗位）复核以后才能开始。" />
+        <Alert type="info" showIcon title="该操作不可撤销，须经另一名运行监控或督查人员复核后执行。" />
       )}
       <Buttons of={b} />
     </section>
@@ -89,10 +89,10 @@ function Buttons({ of: b }: { of: Batch }) {
   const run = () =>
     modal.confirm({
       title: `${b.label} ${b.counts.planned} 件？`,
-      content: b.second ? "执行以后不能恢复。" : "每一件都记入经过，操作人是您。可以随时停止。",
+      content: b.second ? "执行后无法恢复。" : "处置将以您的名义记入各办件的办理记录，可随时停止。",
       okText: "开始执行",
       okButtonProps: { danger: b.second },
-      cancelText: "再看看",
+      cancelText: "暂不执行",
       onOk: () => go("run"),
     });
   const { may } = b;
@@ -137,7 +137,7 @@ function ConfirmForm({ of: b, action }: { of: Batch; action: ReturnType<typeof u
       onSend={() => action.mutateAsync({ what: "confirm", reason: reason.trim() })}
     >
       <p>
-        {b.by_name}提出对 {b.counts.planned} 件办件「{b.label}」。您同意以后，由提出人或另一位同事开始执行。
+        {b.by_name}提出对 {b.counts.planned} 件办件「{b.label}」。您同意后，由提出人或其他工作人员开始执行。
       </p>
     </ReasonForm>
   );
@@ -146,7 +146,7 @@ function ConfirmForm({ of: b, action }: { of: Batch; action: ReturnType<typeof u
 function History({ of: b }: { of: Batch }) {
   return (
     <section className="panel panel-pad stack" aria-labelledby="batch-history">
-      <h2 id="batch-history">经过</h2>
+      <h2 id="batch-history">处置记录</h2>
       <ol className="incident-history">
         {[...b.history].reverse().map((e, i) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: lines of a history have no other name

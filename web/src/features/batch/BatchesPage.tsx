@@ -17,7 +17,7 @@ export function Component() {
   const operates = useOperates();
   const start = (
     <LinkButton to="/ops/batches/new?from=cases" type="primary">
-      新建一批
+      新建批量处置
     </LinkButton>
   );
   return (
@@ -31,8 +31,8 @@ export function Component() {
           rows={6}
           empty={
             <EmptyState
-              title="还没有批量处置"
-              hint="几十件办件因同一原因停住时，选定范围、看过预演，再一次办完。"
+              title="暂无批量处置"
+              hint="多个办件因同一原因受阻时，可选定范围，预演后批量处置。"
               action={operates ? start : undefined}
             />
           }

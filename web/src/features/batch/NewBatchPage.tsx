@@ -28,26 +28,26 @@ export function Component() {
   const kind = kindOf(source);
   return (
     <div className="page">
-      <PageHead trail={<Trail links={{ "/ops": "运行监控", "/ops/batches": "批量处置" }} />} title="新建一批" />
+      <PageHead trail={<Trail links={{ "/ops": "运行监控", "/ops/batches": "批量处置" }} />} title="新建批量处置" />
       {operates ? (
         <>
           <section className="panel panel-pad stack" aria-labelledby="batch-source">
-            <h2 id="batch-source">对哪些办件</h2>
+            <h2 id="batch-source">办件范围</h2>
             <SourceFields search={search} set={set} />
-            <p className="muted">只选未办结的，一批至多 1000 件。选定以后不增不减。</p>
+            <p className="muted">仅限未办结的办件，每批最多 1000 件，选定后不再增减。</p>
           </section>
           <section className="panel panel-pad stack" aria-labelledby="batch-order">
-            <h2 id="batch-order">怎样处置</h2>
+            <h2 id="batch-order">处置方式</h2>
             {source.cases || source.incidents ? (
               <OrderForm key={kind ?? "cases"} source={source} />
             ) : (
-              <p className="muted">先选择卡住的事的种类：种类不同，处置的办法不同。</p>
+              <p className="muted">请先选择卡点种类，不同种类的处置方式不同。</p>
             )}
           </section>
         </>
       ) : (
         <div className="panel">
-          <EmptyState title="只有运行监控岗位可以处置" hint="您可以查看已有的各批和它们的结果。" />
+          <EmptyState title="仅运行监控岗位可处置" hint="您可查看已有批次及其结果。" />
         </div>
       )}
     </div>
@@ -60,7 +60,7 @@ function OrderForm({ source }: { source: Source }) {
     <LoadedList
       query={remedies}
       rows={4}
-      empty={<p className="muted">这一种类没有成批的处置，请在运行监控里逐件处置。</p>}
+      empty={<p className="muted">该种类不支持批量处置，请在运行监控中逐件处置。</p>}
     >
       {(offers) => <Order source={source} offers={offers} />}
     </LoadedList>
@@ -90,17 +90,17 @@ function Order({ source, offers }: { source: Source; offers: Remedy[] }) {
     <ReasonForm
       className="batch-form"
       id="batch-reason"
-      placeholder="会和结果一起记录在案"
+      placeholder="将与处置结果一并记录"
       value={input.reason}
       onChange={(reason) => setInput({ ...input, reason })}
-      missing={remedy ? missingInOrder(remedy, input) : ["请选择处置的办法"]}
+      missing={remedy ? missingInOrder(remedy, input) : ["请选择处置方式"]}
       mutation={make}
       submit="选定并预演"
       onSend={send}
-      note={<span className="muted">预演不做任何事，只说明每一件将怎样。</span>}
+      note={<span className="muted">预演仅显示各办件的预计结果，不实际执行。</span>}
     >
       <Radio.Group
-        aria-label="处置的办法"
+        aria-label="处置方式"
         value={name}
         onChange={(e) => {
           setName(e.target.value);
@@ -117,7 +117,7 @@ function Order({ source, offers }: { source: Source; offers: Remedy[] }) {
         }))}
       />
       {remedy?.second && (
-        <Alert type="info" showIcon title="不能撤销，要由另一位同事（运行监控或督查岗位）复核以后才能开始。" />
+        <Alert type="info" showIcon title="该操作不可撤销，须经另一名运行监控或督查人员复核后执行。" />
       )}
       {remedy && <ActionFields key={remedy.remedy} needs={remedy.needs} value={input} onChange={setInput} />}
     </ReasonForm>

@@ -18,20 +18,20 @@ export function SourceFields({ search, set }: Props) {
     <div className="stack">
       <Segmented
         className="batch-from"
-        aria-label="按什么选定"
+        aria-label="选定方式"
         value={incidents ? "incidents" : "cases"}
         onChange={(from: string) => set({ ...Object.fromEntries(fields.map((f) => [f, undefined])), from })}
         options={[
           { value: "cases", label: "按办件" },
-          { value: "incidents", label: "按卡住的事" },
+          { value: "incidents", label: "按卡点" },
         ]}
       />
       <search className="filters" aria-label="选定范围">
         {incidents ? <IncidentFields search={search} set={set} /> : <CaseFields search={search} set={set} />}
-        <UnitFilter label={incidents ? "在哪个单位" : "发起单位"} width={170} />
+        <UnitFilter label={incidents ? "所在单位" : "发起单位"} width={170} />
         <TextFilter
-          label="按文字缩小"
-          placeholder={incidents ? "问题的内容、单位、指派给谁" : "编号、标题、人员、单位"}
+          label="按关键字筛选"
+          placeholder={incidents ? "问题内容、单位、跟进人" : "编号、标题、人员、单位"}
           width={212}
         />
       </search>
@@ -58,7 +58,7 @@ function CaseFields({ search, set }: Props) {
         <SelectFilter
           name="stage"
           label="环节"
-          placeholder="在哪个环节"
+          placeholder="所在环节"
           width={150}
           loading={procedure.isFetching}
           options={procedure.data?.stages.map((s) => ({ value: s.name, label: s.title }))}
@@ -74,7 +74,7 @@ function CaseFields({ search, set }: Props) {
           { value: "executing", label: "执行中" },
         ]}
       />
-      <SelectFilter name="card" label="牌" placeholder="黄牌、红牌" width={120} options={cardOptions} />
+      <SelectFilter name="card" label="红黄牌" placeholder="黄牌、红牌" width={120} options={cardOptions} />
     </>
   );
 }
@@ -103,10 +103,10 @@ function IncidentFields({ search, set }: Props) {
           label: incidentStates[s][0],
         }))}
       />
-      {assignee && <FilterTag name="assignee">指派给{assignee === "me" ? "我" : ` ${assignee}`}</FilterTag>}
+      {assignee && <FilterTag name="assignee">跟进人：{assignee === "me" ? "我" : ` ${assignee}`}</FilterTag>}
       {search.get("case") && <FilterTag name="case">办件 {search.get("case")}</FilterTag>}
-      {search.get("stage") && <FilterTag name="stage">只限这一个环节</FilterTag>}
-      {search.get("id") && <FilterTag name="id">只限这一件卡住的事</FilterTag>}
+      {search.get("stage") && <FilterTag name="stage">仅限该环节</FilterTag>}
+      {search.get("id") && <FilterTag name="id">仅限该卡点</FilterTag>}
     </>
   );
 }

@@ -8,15 +8,15 @@ export const batchStates: Record<Batch["state"], [string, string]> = {
   draft: ["未开始", "yellow"],
   running: ["执行中", "accent"],
   stopped: ["已停止", "yellow"],
-  done: ["已执行完", "grey"],
+  done: ["执行完毕", "grey"],
 };
 
 export const itemStates: Record<BatchItem["state"], [string, string]> = {
   planned: ["将处置", "accent"],
-  sent: ["等答复", "yellow"],
+  sent: ["待答复", "yellow"],
   done: ["已办", "accent"],
-  skipped: ["略过", "grey"],
-  failed: ["未办成", "red"],
+  skipped: ["跳过", "grey"],
+  failed: ["失败", "red"],
 };
 
 export const itemStateNames = Object.keys(itemStates) as BatchItem["state"][];
@@ -89,5 +89,5 @@ export const historyLabels: Record<string, string> = {
   run: "开始执行",
   stopped: "停止",
   resumed: "继续执行",
-  done: "执行完",
+  done: "执行完毕",
 };

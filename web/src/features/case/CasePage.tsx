@@ -77,7 +77,7 @@ function CaseView({ detail }: { detail: CaseDetail }) {
   );
   const tabs = [
     { key: "details", label: "详情", children: <DetailsTab detail={detail} unfolded={part === "materials"} /> },
-    { key: "flow", label: "流程和经过", children: flow },
+    { key: "flow", label: "流程和记录", children: flow },
     { key: "files", label: "文件", children: <FilesTab detail={detail} part={part} /> },
     ...(watches ? [{ key: "inside", label: "运行", children: <RuntimeTab detail={detail} /> }] : []),
   ];

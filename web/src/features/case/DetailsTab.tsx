@@ -57,8 +57,8 @@ function Objections({ detail }: CaseProps) {
     return null;
   }
   const counts = [
-    items.length > 0 ? `${items.length} 条` : "还没有",
-    items.some((o) => !o.answered) && `${items.filter((o) => !o.answered).length} 条没有答复`,
+    items.length > 0 ? `${items.length} 条` : "暂无",
+    items.some((o) => !o.answered) && `${items.filter((o) => !o.answered).length} 条未答复`,
     items.some((o) => o.upheld) && `${items.filter((o) => o.upheld).length} 条成立`,
     found?.notice && `${shortDay(lastDay)}前可以提出、登记`,
   ];

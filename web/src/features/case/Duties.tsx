@@ -12,10 +12,10 @@ export function Duties({ duties = [] }: { duties?: Duty[] }) {
     return null;
   }
   return (
-    <ul className="case-duties" aria-label="还没有办的事">
+    <ul className="case-duties" aria-label="未办事项">
       {duties.map((duty) => (
         <li key={duty.id}>
-          <strong>还没有办：{duty.title}</strong>
+          <strong>尚未办理：{duty.title}</strong>
           <Payment of={duty.payment} />
           <HolderTag holder={duty.holder} mine={duty.my} />
           {duty.vacant && <span className="tag tag-red">无人可办</span>}

@@ -32,12 +32,12 @@ export function ExportArchive({ number }: { number: string }) {
       {black && (
         <div>
           <label htmlFor="black-words">
-            经办人、保密栏目、手机号、证件号会涂黑，附件会抽走。还要涂黑的姓名或者词：
+            导出时将涂黑经办人、保密字段、手机号、证件号，并移除附件。其他需涂黑的姓名或词语：
           </label>
           <Input
             id="black-words"
             value={typed}
-            placeholder="用顿号或者空格分开"
+            placeholder="以顿号或空格分隔"
             onChange={(e) => setTyped(e.target.value)}
           />
         </div>
@@ -45,7 +45,7 @@ export function ExportArchive({ number }: { number: string }) {
       {save.error && <Alert type="warning" showIcon title={errorMessage(save.error)} />}
       {save.data && (
         <p role="status" style={{ overflowWrap: "anywhere" }}>
-          已导出，交出去以前请读一遍。核验用的公钥请另行告诉对方：<code>{save.data.key}</code>
+          已导出，对外提供前请通读核对。请将核验公钥另行告知接收方：<code>{save.data.key}</code>
         </p>
       )}
     </section>

@@ -83,19 +83,19 @@ export function FilesTab({ detail, part }: { detail: CaseDetail; part: string | 
       </Loaded>
       <Slot name="caseNotices" props={{ detail }} />
       {coming.length > 0 && (
-        <Fold title="还没有的文书" summary={coming.map((d) => d.title).join("、")}>
+        <Fold title="尚未生成的文书" summary={coming.map((d) => d.title).join("、")}>
           <ul>
             {coming.map((d) => (
               <Row
                 key={`${d.kind} ${d.title}`}
                 name={d.title}
-                note={d.used ? "已经用过，不再打印" : `要等到：${d.waits_for}`}
+                note={d.used ? "已使用，不再打印" : `生成条件：${d.waits_for}`}
               />
             ))}
           </ul>
         </Fold>
       )}
-      <Fold title="整份档案" summary="导出为一个带签名的文件，不联网也能核验" open={part === "archive"}>
+      <Fold title="完整档案" summary="导出为带签名的文件，可离线核验" open={part === "archive"}>
         <ExportArchive number={number} />
       </Fold>
     </div>

@@ -49,7 +49,7 @@ export function FormDetails({ detail, unfolded }: { detail: CaseDetail; unfolded
         </Fold>
       )}
       {changed > 0 && (
-        <Fold title="改过的" summary={`改过 ${changed} 次，原来的内容都保留着`} open={unfolded}>
+        <Fold title="修改记录" summary={`已修改 ${changed} 次，原内容均已保留`} open={unfolded}>
           <Corrections filing={filing} closedAt={c.closed_at} />
         </Fold>
       )}
@@ -74,7 +74,7 @@ function Values({ detail, lines }: { detail: CaseDetail; lines: Line[] }) {
             {correctable.some((f) => f.field === l.field) && (
               <CorrectLink number={c.number} field={l.field} title={l.title} />
             )}
-            {filing.ui.computed?.[l.field] && <p className="muted">自动算出：{filing.ui.computed[l.field]}</p>}
+            {filing.ui.computed?.[l.field] && <p className="muted">自动计算：{filing.ui.computed[l.field]}</p>}
           </dd>
         </div>
       ))}

@@ -28,8 +28,8 @@ export function RecentHistory({ detail }: CaseProps) {
   return (
     <section className="panel panel-pad recent" aria-labelledby="recent-title">
       <div className="history-bar">
-        <h2 id="recent-title">最近经过</h2>
-        <Link to={`?tab=flow${whole}`} replace preventScrollReset aria-label="全部经过">
+        <h2 id="recent-title">最近记录</h2>
+        <Link to={`?tab=flow${whole}`} replace preventScrollReset aria-label="全部办理记录">
           全部
         </Link>
       </div>
@@ -79,13 +79,13 @@ export function History({ detail, step, part, onEveryStep }: Props) {
   return (
     <section className="case-history" aria-labelledby="history-title">
       <div className="history-bar">
-        <h2 id="history-title">经过</h2>
+        <h2 id="history-title">办理记录</h2>
         {step ? (
           <button type="button" className="link-button" onClick={onEveryStep}>
-            只列了所选的环节，看全部
+            仅显示所选环节，查看全部
           </button>
         ) : (
-          <span className="muted only-wide">点图上的环节，只看它的意见、期限和依据</span>
+          <span className="muted only-wide">点击图中环节，可查看其意见、期限和依据</span>
         )}
         <Checkbox checked={routine} onChange={(e) => setRoutine(e.target.checked)}>
           显示提醒和系统记录
@@ -105,7 +105,7 @@ export function History({ detail, step, part, onEveryStep }: Props) {
                 <Particulars event={line.event} open={part === "opinions" || Boolean(step)} />
               </Item>
             ))}
-            {lines.length === 0 && !detail.abridged && <li className="muted">这个环节还没有人办理过。</li>}
+            {lines.length === 0 && !detail.abridged && <li className="muted">该环节暂无办理记录。</li>}
           </ol>
         )}
       </Loaded>
@@ -115,7 +115,7 @@ export function History({ detail, step, part, onEveryStep }: Props) {
         </button>
       )}
       <Abridged detail={detail} />
-      {routine && detail.filing.form_hash && <p className="num hash">申请表摘要 {detail.filing.form_hash}</p>}
+      {routine && detail.filing.form_hash && <p className="num hash">申请表核对码 {detail.filing.form_hash}</p>}
     </section>
   );
 }
@@ -202,7 +202,7 @@ function Particulars({ event, open }: { event: EventView; open: boolean }) {
   if (text.length <= 50 && !text.includes("\n") && files.length <= 1) {
     return whole;
   }
-  const parts = [changes.length > 0 && `改了 ${changes.length} 处`, files.length > 0 && `${files.length} 个附件`, note];
+  const parts = [changes.length > 0 && `修改 ${changes.length} 处`, files.length > 0 && `${files.length} 个附件`, note];
   return (
     <details open={open}>
       <summary>{parts.filter(Boolean).join("，")}</summary>

@@ -20,7 +20,7 @@ export function LinkedCases({ detail }: CaseProps) {
   const groups: [string, Relatives["children"]][] = [
     ["子办件", children],
     ["同批的办件", siblings],
-    ["重新提出的", later],
+    ["重新提出的办件", later],
   ];
   return (
     <>

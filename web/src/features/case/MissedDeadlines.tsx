@@ -13,12 +13,12 @@ export function MissedDeadlines({ detail }: { detail: Pick<CaseDetail, "tasks" |
   }
   return (
     <details className="panel panel-pad" open={lines.length <= 3}>
-      <summary>曾经超期 {lines.length} 项</summary>
+      <summary>曾超期 {lines.length} 项</summary>
       <ul>
         {lines.map((l) => (
           <li key={l.id}>
             {l.title}：{shortDay(l.day)}
-            {hourOf(l.due)}到期{l.by && `，当时在 ${l.by} 手上`}
+            {hourOf(l.due)}到期{l.by && `，当时由 ${l.by} 承办`}
           </li>
         ))}
       </ul>

@@ -103,7 +103,7 @@ function Actions({ detail, run }: ListProps) {
         <div className="action-buttons">
           {detail.procedure.slip && (
             <Link to={`/cases/${encodeURIComponent(number)}/slip`}>
-              <Button tabIndex={-1}>给居民的查询单</Button>
+              <Button tabIndex={-1}>居民查询单</Button>
             </Link>
           )}
           <Verification number={number} />
@@ -111,7 +111,7 @@ function Actions({ detail, run }: ListProps) {
       </section>
       {refused && (
         <button type="button" className="link-button" aria-expanded={all} onClick={() => setAll(!all)}>
-          {all ? "收起现在不能使用的操作" : "查看现在不能使用的操作"}
+          {all ? "收起当前不可用的操作" : "查看当前不可用的操作"}
         </button>
       )}
     </div>
@@ -131,24 +131,24 @@ function Stage({ row, detail, run, all }: ListProps & { row: StageRow; all: bool
     <>
       <section className="action-group" aria-label={row.title}>
         <h3>
-          {row.title} · {row.groups.length} {each}未答
+          {row.title} · {row.groups.length} {each}未反馈
         </h3>
         {urge && (
           <Button block onClick={() => run(urge, { all: true }, `已催办 ${row.urges.length} ${each}`)}>
-            催办未答的 {row.urges.length} {each}
+            催办未反馈的 {row.urges.length} {each}
           </Button>
         )}
         {why && (
           <p className="muted">
-            {urge && `另有 ${skipped} ${each}现在不能催办，例如：`}
+            {urge && `另有 ${skipped} ${each}当前无法催办，例如：`}
             {why}
           </p>
         )}
         <Select
           allowClear
           showSearch={{ optionFilterProp: "label" }}
-          placeholder="只处理其中一家"
-          aria-label={`${row.title}：只处理其中一家`}
+          placeholder="选择单个单位处理"
+          aria-label={`${row.title}：选择单个单位处理`}
           value={one?.key}
           onChange={setChosen}
           options={row.groups.map((g) => ({ value: g.key, label: holders.get(g.key) }))}
@@ -162,7 +162,7 @@ function Stage({ row, detail, run, all }: ListProps & { row: StageRow; all: bool
 /** The actions on one task, or on the whole case. With `all`, also those that are not possible now. */
 function Group({ group, detail, run, all }: ListProps & { group: ActionGroup; all: boolean }) {
   const task = detail.tasks.find((t) => t.id === group.task);
-  const title = task ? `${task.title} · ${task.holder.user_name || task.holder.unit_name}` : "整件事";
+  const title = task ? `${task.title} · ${task.holder.user_name || task.holder.unit_name}` : "本办件";
   const offers = group.others.filter((o) => all || o.allowed);
   // The user's own tasks are answered under 您要办的.
   const answers = task?.my ? [] : group.answers.filter((a) => a.allowed);

@@ -27,7 +27,7 @@ export function MyTasks({ detail, onAct }: Props) {
   const due = [...mine.filter((t) => !isOffer(t)), ...inChildren];
   return (
     <section className="panel panel-pad actions" aria-labelledby="actions-title">
-      <h2 id="actions-title">您要办的</h2>
+      <h2 id="actions-title">我的待办</h2>
       <ul>
         {(all ? due : due.slice(0, listed)).map((task, i) =>
           task.case === detail.case.number ? (
@@ -39,14 +39,14 @@ export function MyTasks({ detail, onAct }: Props) {
         {!all && due.length > listed && (
           <li className="todo">
             <button type="button" className="link-button" onClick={() => setAll(true)}>
-              还有 {due.length - listed} 项
+              另有 {due.length - listed} 项
             </button>
           </li>
         )}
         <Slot name="caseTodos" props={{ detail }} />
         {optional.length > 0 && (
           <li className="todo todo-optional">
-            <span className="muted">需要时</span>
+            <span className="muted">按需办理</span>
             {optional.map((task) => (
               <button
                 key={task.id}

@@ -13,7 +13,7 @@ export function NextSteps({ detail }: CaseProps) {
   }
   return (
     <section className="case-part" aria-labelledby="next-title">
-      <h2 id="next-title">接下来</h2>
+      <h2 id="next-title">后续事项</h2>
       <ol className="next-steps">
         {steps.map(({ id, title, note }) => (
           <li key={id}>

@@ -24,7 +24,7 @@ export function Reports({ detail }: CaseProps) {
     return null;
   }
   const given = latest.filter((t) => t.state === "done").length;
-  const counts = [given > 0 && `报送过 ${given} 家`, given < latest.length && `没有报送过 ${latest.length - given} 家`];
+  const counts = [given > 0 && `已报送 ${given} 家`, given < latest.length && `未报送 ${latest.length - given} 家`];
   return (
     <Fold title="执行进展" summary={counts.filter(Boolean).join("，")}>
       <ul className="waiting">
@@ -34,7 +34,7 @@ export function Reports({ detail }: CaseProps) {
               <strong>{t.holder.unit_name}</strong>
               {t.state === "done" && <p className="muted">{t.subject}</p>}
             </div>
-            <p>{t.state === "done" ? t.opinion : "没有报送过"}</p>
+            <p>{t.state === "done" ? t.opinion : "未报送"}</p>
             {t.state === "done" && t.closed_at && <p className="muted">{moment(t.closed_at)}</p>}
           </li>
         ))}

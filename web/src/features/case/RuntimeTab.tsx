@@ -23,7 +23,7 @@ export function RuntimeTab({ detail }: { detail: CaseDetail }) {
           {(i) => <Engine of={i} />}
         </Loaded>
         <p>
-          <Link to={`/ops?case=${encodeURIComponent(number)}&state=all`}>这件办件的卡点</Link>
+          <Link to={`/ops?case=${encodeURIComponent(number)}&state=all`}>本办件的卡点</Link>
         </p>
       </section>
       <Waits detail={detail} />
@@ -38,13 +38,13 @@ function Waits({ detail }: { detail: CaseDetail }) {
     return null;
   }
   return (
-    <Fold title="等候" summary={waits.map((w) => w.for).join("、")}>
+    <Fold title="等待事项" summary={waits.map((w) => w.for).join("、")}>
       <ul className="inside-lines">
         {waits.map((w) => (
           <li key={w.wait}>
             <strong>{w.for}</strong>
             <span className="muted">
-              在 {w.court}，自 {moment(w.since)}
+              当前办理方：{w.court}，自 {moment(w.since)}
               {w.until && `，至 ${moment(w.until)}`}
               {w.basis.text && `；依据：${w.basis.text}`}
             </span>
@@ -90,7 +90,7 @@ function Engine({ of }: { of: CaseRuntime }) {
         )}
       </dl>
       {of.pending.length === 0 ? (
-        <p className="muted">没有进行中的动作。</p>
+        <p className="muted">无进行中的动作。</p>
       ) : (
         <ul className="inside-lines">
           {of.pending.map((a) => (
@@ -119,9 +119,9 @@ function Told({ number }: { number: string }) {
     <Loaded query={pages} rows={3}>
       {(rows) => {
         const failed = rows.filter((d) => d.state === "failed").length;
-        const summary = `最近 ${rows.length} 条，${failed > 0 ? `${failed} 条没有送达` : "没有发送失败的"}`;
+        const summary = `最近 ${rows.length} 条，${failed > 0 ? `${failed} 条未送达` : "无发送失败记录"}`;
         return rows.length === 0 ? (
-          <Fold title="通知送达" summary="还没有发出通知" />
+          <Fold title="通知送达" summary="尚未发出通知" />
         ) : (
           <Fold title="通知送达" summary={summary} open>
             <ul className="inside-lines">
@@ -166,10 +166,10 @@ function DeliveryLine({ of, number }: { of: Delivery; number: string }) {
       </span>
       <span className="muted">
         {moment(of.at)}
-        {of.held && `，等到 ${moment(of.held)} 再发`}
+        {of.held && `，延至 ${moment(of.held)} 发送`}
         {of.sent_at && `，${handedOver ? "提交" : "送达"} ${moment(of.sent_at)}`}
         {of.read_at && `，已读 ${moment(of.read_at)}`}
-        {of.attempts > 1 && `，共试 ${of.attempts} 次`}
+        {of.attempts > 1 && `，共尝试 ${of.attempts} 次`}
         {of.reason && `；${of.reason}`}
       </span>
       {operates && of.state === "failed" && (

@@ -41,13 +41,13 @@ function SettlementForm({ number, hint }: { number: string; hint?: string }) {
       id="settlement-note"
       className="stack"
       label="办理情况"
-      placeholder="付款的日期和凭证号；不用付的，写明原因"
+      placeholder="付款日期和凭证号；无需付款的，写明原因"
       value={note}
       onChange={setNote}
       missing={note.trim() ? [] : ["请填写办理情况"]}
       mutation={save}
       submit="已全部结清"
-      note={<span className="muted">看得到办件的人都看得到，登记以后不能修改</span>}
+      note={<span className="muted">有权查看本办件的人员均可见，登记后不可修改</span>}
       onSend={() => save.mutateAsync()}
     >
       <p>{hint}。</p>

@@ -20,7 +20,7 @@ export function UrgeCases({ cases }: { cases: { number: string }[] }) {
         message.success(`已催办 ${done} 件`);
       } else {
         message.warning(
-          `${done > 0 ? `已催办 ${done} 件，另有 ` : ""}${refusals.length} 件没有催办，例如：${refusals[0]}`,
+          `${done > 0 ? `已催办 ${done} 件，另有 ` : ""}${refusals.length} 件未能催办，例如：${refusals[0]}`,
           8,
         );
       }

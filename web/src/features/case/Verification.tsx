@@ -12,8 +12,8 @@ export function Verification({ number }: { number: string }) {
       </Button>
       <div className="verification" role="status">
         {error && errorMessage(error)}
-        {data?.ok && <p>已核验：{data.events} 条记录完整，没有改动、缺失和插入。</p>}
-        {data?.ok && data.head && <p className="num hash">末条摘要 {data.head}</p>}
+        {data?.ok && <p>已核验：{data.events} 条记录完整，无改动、缺失和插入。</p>}
+        {data?.ok && data.head && <p className="num hash">记录核对码 {data.head}</p>}
         {data && !data.ok && <p>核验未通过：{data.broken.length} 处</p>}
         {data?.broken.map((b) => (
           <p key={b.seq}>

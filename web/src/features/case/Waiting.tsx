@@ -57,7 +57,7 @@ function sumUp(open: Task[]): string {
   }
   const read = open.filter((t) => t.read_at).length;
   const urged = open.filter((t) => t.urged).length;
-  return `${open.length} 项待办，${read} 项已查看${urged > 0 ? `，${urged} 项催办过` : ""}`;
+  return `${open.length} 项待办，${read} 项已查看${urged > 0 ? `，${urged} 项已催办` : ""}`;
 }
 
 function describeAttention(t: Task): string {
@@ -76,7 +76,7 @@ function Holder({ task: t, detail }: { task: Task; detail: CaseDetail }) {
           {t.sign && signs[t.sign] ? ` · ${signs[t.sign]}` : ""}
           {t.added && added[t.added] ? ` · ${added[t.added]}` : ""}
           {t.owner ? ` · 受 ${t.owner.user_name || t.owner.unit_name} 委派` : ""}
-          {t.state === "blocked" ? " · 等加签或受委派人先办" : ""}
+          {t.state === "blocked" ? " · 待加签人或受委派人办理" : ""}
         </p>
         {t.subject && <p>{t.subject}</p>}
       </div>

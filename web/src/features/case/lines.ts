@@ -192,9 +192,9 @@ export function textOf({ event, count }: Line): string {
   const by = isSystem(event.actor) ? "系统" : `${actorTitle(event.actor)} `;
   switch (event.type) {
     case "task.urged":
-      return `${by}催办了 ${count} 家。`;
+      return `${by}已催办 ${count} 家。`;
     case "child.opened":
-      return `${by}发起了 ${count} 件子办件。`;
+      return `${by}已发起 ${count} 件子办件。`;
     default:
       return `${event.text} 共 ${count} 处`;
   }

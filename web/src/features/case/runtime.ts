@@ -8,13 +8,13 @@ export const runStates: Record<string, string> = {
   Failed: "失败",
   Canceled: "已取消",
   Terminated: "已终止",
-  ContinuedAsNew: "已接续到下一段",
+  ContinuedAsNew: "已接续运行",
   TimedOut: "超时",
 };
 
 /** The labels of the states of an unfinished Temporal activity. */
 export const unfinishedStates: Record<string, string> = {
-  scheduled: "排队或等重试",
+  scheduled: "排队或等待重试",
   started: "执行中",
   paused: "已暂停",
   pauserequested: "正在暂停",

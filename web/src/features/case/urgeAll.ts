@@ -29,7 +29,7 @@ export async function urgeAll(
       if (byStage.size > 0) {
         result.done++;
       } else {
-        result.refusals.push(offers[0]?.why_not ?? "没有您可以催办的待办。");
+        result.refusals.push(offers[0]?.why_not ?? "暂无您可催办的待办。");
       }
     } catch (error) {
       result.refusals.push(errorMessage(error));

@@ -23,11 +23,11 @@ export function CaseCards({ rows }: { rows: Case[] }) {
           </p>
           <div className="case-card-two">
             <div>
-              <span className="task-label">等谁</span>
+              <span className="task-label">当前办理人</span>
               <HolderCell of={c} />
             </div>
             <div>
-              <span className="task-label">还剩</span>
+              <span className="task-label">剩余时间</span>
               <TimeLeftCell of={c} />
             </div>
           </div>

@@ -34,10 +34,10 @@ export function CaseDrawer({ of: c, onClose }: { of?: Case; onClose: () => void 
             <StateTag state={c.state} name={c.end_name ?? c.state_name} /> {c.result} {c.result_note}
           </Pair>
           <Pair label="所在环节">{c.next_title || c.segment || "无"}</Pair>
-          <Pair label="等谁">
+          <Pair label="当前办理人">
             <HolderCell of={c} />
           </Pair>
-          <Pair label="还剩">
+          <Pair label="剩余时间">
             <TimeLeftCell of={c} />
           </Pair>
           <Pair label="发起">

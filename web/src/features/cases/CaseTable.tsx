@@ -35,8 +35,8 @@ export function CaseTable({ rows }: { rows: Case[] }) {
         </div>
       ),
     },
-    { title: "等谁", key: "who", width: 168, render: (_, c) => <HolderCell of={c} /> },
-    { title: "还剩", key: "due", width: 148, render: (_, c) => <TimeLeftCell of={c} /> },
+    { title: "当前办理人", key: "who", width: 168, render: (_, c) => <HolderCell of={c} /> },
+    { title: "剩余时间", key: "due", width: 148, render: (_, c) => <TimeLeftCell of={c} /> },
     { title: "发起单位", key: "unit", width: 128, render: (_, c) => c.unit_name },
     {
       title: "最近变动",

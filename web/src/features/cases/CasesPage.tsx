@@ -53,17 +53,17 @@ export function Component() {
   const narrowed = Boolean(filter.area || filter.focus || filter.altered);
   const chosen = {
     area: filter.area && `涉及：${unitName(filter.area)}`,
-    focus: filter.focus && `只看：${focusTitles[filter.focus]}`,
+    focus: filter.focus && `仅看：${focusTitles[filter.focus]}`,
     altered_from: filter.altered_from && `改动不早于：${filter.altered_from}`,
     altered_to: filter.altered_to && `改动不晚于：${filter.altered_to}`,
-    segment: filter.segment && `到哪一步：${filter.segment}`,
+    segment: filter.segment && `当前阶段：${filter.segment}`,
   };
   const state = filter.state ?? (filter.open === "true" ? "open" : filter.open === "false" ? "closed" : undefined);
 
   return (
     <ListPage
       title="办件"
-      hint="选一个事项，可以看到各件到了哪一步。"
+      hint="选择事项后，可查看各办件所处的阶段。"
       actions={
         <>
           {/* A batch does not choose by stage: it would take more than the list shows. */}
@@ -90,8 +90,8 @@ export function Component() {
         )
       }
       pages={pages}
-      empty="有人发起事项后，您的岗位可以查看的办件会列在这里。"
-      widen="可以写几个词，用空格隔开，每个词都出现的才算。"
+      empty="事项发起后，本岗位可查看的办件将在此列出。"
+      widen="多个关键字以空格分隔，须全部匹配。"
       filters={
         <>
           <TextFilter placeholder="编号、标题、单位、表内文字" />
@@ -127,7 +127,7 @@ export function Component() {
           />
           <SelectFilter
             name="card"
-            label="牌"
+            label="红黄牌"
             placeholder="黄牌、红牌"
             width={112}
             value={filter.card}
@@ -158,7 +158,7 @@ export function Component() {
             ]}
           />
           <Checkbox checked={filter.mine === true} onChange={(e) => set({ mine: e.target.checked ? "1" : undefined })}>
-            只看我发起的
+            仅看我发起的
           </Checkbox>
           {Object.entries(chosen).map(
             ([name, label]) =>

@@ -20,9 +20,9 @@ export function StageCounts({ kind, chosen, onChoose }: Props) {
   return (
     <div className="panel panel-pad">
       <Columns
-        title="在办的各到哪一步"
+        title="在办件阶段分布"
         unit="件"
-        of={all.map((s) => ({ key: s.segment, label: s.segment || "刚发起", all: s.cases, late: s.red }))}
+        of={all.map((s) => ({ key: s.segment, label: s.segment || "新发起", all: s.cases, late: s.red }))}
         chosen={chosen}
         onChoose={(segment) => onChoose(segment === chosen ? undefined : segment)}
       />

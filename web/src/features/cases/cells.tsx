@@ -26,7 +26,7 @@ export function HolderCell({ of: c }: { of: Case }) {
 
 /** Marks a case that has missed a deadline, unless it is already marked as overdue. */
 export function WasLateTag({ of: c }: { of: Case }) {
-  return c.was_late && c.card !== "red" ? <span className="tag tag-red">曾经超期</span> : null;
+  return c.was_late && c.card !== "red" ? <span className="tag tag-red">曾超期</span> : null;
 }
 
 /** Shows the time left until a case's nearest deadline, or when the case ended. */

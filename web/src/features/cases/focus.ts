@@ -3,13 +3,13 @@ export const focusTitles = {
   late: "已超期",
   soon: "7 天内到期",
   ended: "今年已结束",
-  stuck: "卡住了",
+  stuck: "办理受阻",
   unmanned: "无人可办",
   fault: "系统故障",
-  child_failed: "子办件没有办成",
+  child_failed: "子办件未办成",
   clock: "法定时限有误",
   lost: "表决已不可能通过",
-  silent: "久无回音",
+  silent: "长期未办",
   circling: "反复退回",
   suspended: "已挂起",
 } as const;
@@ -18,11 +18,11 @@ export const focuses = Object.keys(focusTitles) as (keyof typeof focusTitles)[];
 
 /** The ways in which a case is changed after the fact. */
 export const alterationTitles = {
-  corrected: "有过更正",
-  earlier_day: "补填过实际办理日期",
-  deadline_moved: "超期以后改过期限",
+  corrected: "曾更正",
+  earlier_day: "曾补填实际办理日期",
+  deadline_moved: "超期后变更期限",
   warned_payment: "付款有疑点",
-  own_deadline: "自己推后过期限",
+  own_deadline: "自行推迟期限",
 } as const;
 
 export const alterations = Object.keys(alterationTitles) as (keyof typeof alterationTitles)[];

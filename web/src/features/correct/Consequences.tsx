@@ -36,7 +36,7 @@ export function Consequences({ preview, unchosen, onChoose }: Props) {
   if (!preview.ok) {
     return (
       <>
-        <h3>还不能这样更正</h3>
+        <h3>暂无法更正</h3>
         {said}
       </>
     );
@@ -44,8 +44,8 @@ export function Consequences({ preview, unchosen, onChoose }: Props) {
   const again = [preview.again.map((s) => s.title).join("、"), ...(preview.steps ?? [])].filter(Boolean).join("；");
   return (
     <>
-      <h3>谁来确认</h3>
-      {preview.confirmers.length === 0 && <p>不用别人确认，立即生效。</p>}
+      <h3>确认人</h3>
+      {preview.confirmers.length === 0 && <p>无需他人确认，立即生效。</p>}
       {preview.confirmers.map(({ holder, people, why }) => (
         <div key={`${holder.unit} ${holder.role} ${holder.user}`}>
           {people && !holder.user && <strong>{people.join("、")} </strong>}
@@ -54,18 +54,18 @@ export function Consequences({ preview, unchosen, onChoose }: Props) {
         </div>
       ))}
       {said}
-      <h3>更正以后</h3>
+      <h3>更正的影响</h3>
       <ChangedValues changes={preview.changes} />
       {preview.goes_back ? (
         <Effect tag="yellow" word={again ? "重办" : "调整"}>
-          {again || "以后的环节和期限按更正后的内容重新确定"}
-          <p className="muted">其余已经办过的环节仍然有效。确认以前，其他待办暂不能办理。</p>
+          {again || "后续环节和期限按更正后的内容重新确定"}
+          <p className="muted">其余已办环节仍然有效。确认前，其他待办暂不能办理。</p>
         </Effect>
       ) : (
         <Effect tag="grey" word="不变">
           {preview.affects_result
-            ? "办件的结果。按更正后的内容，当时的办理可能不同，这一点会记入经过。"
-            : "已经办过的环节不用重办"}
+            ? "办件结果不变。按更正后的内容，当时的办理可能有所不同，该情况将记入办理记录。"
+            : "已办环节无需重办"}
         </Effect>
       )}
       {preview.reissued.length > 0 && (

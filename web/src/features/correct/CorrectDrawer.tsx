@@ -33,7 +33,7 @@ export default function CorrectDrawer({ detail, field, onClose }: Props) {
       title={
         <>
           更正：{detail.case.title}
-          <p className="muted correct-about">{detail.case.number} · 原来的内容和更正原因都会留在经过里</p>
+          <p className="muted correct-about">{detail.case.number} · 原内容和更正原因均保留在办理记录中</p>
         </>
       }
     >

@@ -35,8 +35,8 @@ interface Props {
 }
 
 const nothing = JSON.stringify({ values: {}, opinions: [] });
-const usualReason = "录入时写错了。";
-const reasons = [usualReason, "录入时漏填了。", "与原始材料不符，以原始材料为准。"];
+const usualReason = "录入错误。";
+const reasons = [usualReason, "录入遗漏。", "与原始材料不符，以原始材料为准。"];
 
 /**
  * The form that corrects wrongly entered values of a case. It takes the new values and a reason, and previews the
@@ -90,20 +90,20 @@ export function CorrectForm({ detail, view, first, keptAt, onClose }: Props) {
       return untaken.dataset.pending;
     }
     if (!isChanged) {
-      return "还没有更改任何内容。";
+      return "尚未更改任何内容。";
     }
     if (!reason.trim()) {
       document.getElementById("correct-reason")?.focus();
-      return "请写明为什么改。";
+      return "请填写更正原因。";
     }
     const assessed = await client.fetchQuery(previewQuery(number, filing.schema, text));
     const isUnseen = !isCurrent || JSON.stringify(assessed) !== JSON.stringify(preview);
     if (!assessed.ok || (isUnseen && hasConsequences(assessed))) {
       aside.current?.scrollIntoView({ block: "nearest" });
-      return assessed.ok ? "请看过更正以后会怎样，再提交。" : assessed.findings[0]?.message;
+      return assessed.ok ? "请查看更正的影响后提交。" : assessed.findings[0]?.message;
     }
     await correct.mutateAsync({ values, opinions, reason: reason.trim(), files: files.map((f) => f.id) });
-    message.success(assessed.confirmers.length > 0 ? "已提交更正，确认以后生效" : "已更正");
+    message.success(assessed.confirmers.length > 0 ? "已提交更正，确认后生效" : "已更正");
     onClose();
   };
   const attempt = useMutation({ mutationFn: trySending });
@@ -159,11 +159,11 @@ export function CorrectForm({ detail, view, first, keptAt, onClose }: Props) {
     ) : (
       <div className="stack">
         <PendingCorrection detail={detail} />
-        <h3>哪一项写错了</h3>
+        <h3>选择更正项</h3>
         {view.has_sheets && (
           <p>
-            票数录错了的，到<Link to={`/elections/${encodeURIComponent(number)}`}>计票页面</Link>
-            更正计票单；监票人还没有确认的，请他在待办里点「数字有疑问，重新清点」。
+            票数录入有误的，请到<Link to={`/elections/${encodeURIComponent(number)}`}>计票页面</Link>
+            更正计票单；监票人尚未确认的，由其在待办中选择「数字有疑问，重新清点」。
           </p>
         )}
         {picker(wanted && !wanted.allowed ? wanted.title : undefined)}
@@ -173,7 +173,7 @@ export function CorrectForm({ detail, view, first, keptAt, onClose }: Props) {
   return (
     <div className="correct" ref={root}>
       <div className="correct-main">
-        <h3>改什么</h3>
+        <h3>更正内容</h3>
         {chosen.map((field) => (
           <FieldEditor
             key={field}
@@ -205,13 +205,13 @@ export function CorrectForm({ detail, view, first, keptAt, onClose }: Props) {
             aria-expanded={adding}
             onClick={() => setAdding(!adding)}
           >
-            再改一项
+            添加更正项
           </Button>
         </div>
         {adding && picker()}
         <div className="field">
           <label className="field-label" htmlFor="correct-reason">
-            为什么改
+            更正原因
           </label>
           <Input.TextArea
             id="correct-reason"
@@ -219,9 +219,9 @@ export function CorrectForm({ detail, view, first, keptAt, onClose }: Props) {
             onChange={(e) => setReason(e.target.value)}
             autoSize={{ minRows: 2, maxRows: 8 }}
             maxLength={2000}
-            placeholder="能看这件的人都看得到，不要写个人情况"
+            placeholder="有权查看本办件的人员均可见，请勿涉及个人情况"
           />
-          <fieldset className="phrases" aria-label="常用的原因">
+          <fieldset className="phrases" aria-label="常用原因">
             {reasons.map((phrase) => (
               <Button key={phrase} size="small" onClick={() => setReason(phrase)}>
                 {phrase}
@@ -235,7 +235,7 @@ export function CorrectForm({ detail, view, first, keptAt, onClose }: Props) {
             {preview?.evidence ? (
               <span className="must">必须上传{preview.evidence}</span>
             ) : (
-              <span className="muted">可不上传</span>
+              <span className="muted">选填</span>
             )}
           </p>
           <Uploads value={files} onChange={setFiles} onBusy={setAttaching} labelledBy="correct-files" />
@@ -244,7 +244,7 @@ export function CorrectForm({ detail, view, first, keptAt, onClose }: Props) {
       <aside
         className="correct-aside"
         ref={aside}
-        aria-label="更正以后"
+        aria-label="更正的影响"
         aria-live="polite"
         aria-busy={isChanged && !isCurrent}
       >
@@ -254,8 +254,8 @@ export function CorrectForm({ detail, view, first, keptAt, onClose }: Props) {
           <Consequences preview={preview} unchosen={unchosen.filter((f) => f.allowed)} onChoose={choose} />
         ) : (
           <>
-            <h3>更正以后</h3>
-            <p className="muted">填上正确的内容，这里就会显示有什么变化、要谁确认。</p>
+            <h3>更正的影响</h3>
+            <p className="muted">填写正确内容后，此处将显示更正的影响和确认人。</p>
           </>
         )}
       </aside>
@@ -263,7 +263,7 @@ export function CorrectForm({ detail, view, first, keptAt, onClose }: Props) {
         <div role="alert">{trouble && <Alert type="warning" showIcon title={trouble} />}</div>
         {uploading && <p className="file-problem">{unfinishedUpload}。</p>}
         <div className="act-buttons">
-          {preview?.ok && preview.confirmers.length > 0 && <p className="muted">确认以后生效，此前您可以撤回。</p>}
+          {preview?.ok && preview.confirmers.length > 0 && <p className="muted">确认后生效，此前您可以撤回。</p>}
           <Button onClick={onClose}>取消</Button>
           <Button
             type="primary"

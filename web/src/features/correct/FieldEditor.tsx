@@ -53,23 +53,23 @@ export function FieldEditor({ detail, field, form, findings, required, refused, 
         <h4>
           {line.title} {required?.includes(field) && <span className="must">必填</span>}
         </h4>
-        <Button type="link" size="small" aria-label={`不改${line.title}`} onClick={onRemove}>
-          不改这一项
+        <Button type="link" size="small" aria-label={`取消更正${line.title}`} onClick={onRemove}>
+          取消此项
         </Button>
       </div>
       {isGroup && line.long ? (
         <details>
-          <summary className="muted">原来的内容</summary>
+          <summary className="muted">原内容</summary>
           <div className="pre">{old}</div>
         </details>
       ) : (
         <div>
-          <p className="muted">原来</p>
+          <p className="muted">原内容</p>
           <div className="pre correct-old">{old}</div>
         </div>
       )}
       <div ref={input}>
-        <p className="muted">{isGroup && line.long ? "在下面直接改，对的不用动" : "改为"}</p>
+        <p className="muted">{isGroup && line.long ? "请在下方直接修改有误的内容" : "改为"}</p>
         <FormFields
           procedure={procedure}
           only={field}

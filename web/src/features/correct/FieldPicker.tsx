@@ -36,13 +36,13 @@ export function FieldPicker({ detail, fields, opinions, form, searched = "", onC
       <Input
         allowClear
         aria-label="查找要更正的内容"
-        placeholder="输入栏目的名称，或者写错的内容"
+        placeholder="输入字段名称或有误的内容"
         value={search}
         onChange={(e) => setSearch(e.target.value)}
       />
       {groups.map(({ step, choices }) => (
-        <section key={step} aria-label={`「${step}」时填写的`}>
-          <h4 className="correct-step">「{step}」时填写的</h4>
+        <section key={step} aria-label={`「${step}」环节填写的内容`}>
+          <h4 className="correct-step">「{step}」环节填写的内容</h4>
           <ul>
             {choices.map((choice) => (
               <li key={choice.field} className="correct-choice">
@@ -60,8 +60,8 @@ export function FieldPicker({ detail, fields, opinions, form, searched = "", onC
         </section>
       ))}
       {refusals.length > 0 && (
-        <section aria-label="已经不能更正的">
-          <h4 className="correct-step">已经不能更正的</h4>
+        <section aria-label="已无法更正的内容">
+          <h4 className="correct-step">已无法更正的内容</h4>
           <ul>
             {refusals.map(({ why, titles }) => (
               <li key={why} className="correct-choice">
@@ -74,7 +74,7 @@ export function FieldPicker({ detail, fields, opinions, form, searched = "", onC
       )}
       {found.length === 0 && (
         <p className="muted">
-          没有找到。这里只列出已经填过、您能查看的栏目，以及本岗位写的意见。办理结果不在这里改，请在办件页「撤回」或者「退回」。
+          未找到结果。此处仅列出已填写且您可查看的字段，以及本岗位的意见。如需更改办理结果，请在办件页「撤回」或「退回」。
         </p>
       )}
     </div>
@@ -144,8 +144,8 @@ function Request({ number, copy, owner, title, onDone }: RequestProps) {
     <div className="stack correct-request">
       <Input.TextArea
         autoFocus
-        aria-label={`${title}错在哪里`}
-        placeholder="错在哪里，应当是什么。能看这件的人都看得到，不要写个人情况"
+        aria-label={`${title}的错误说明`}
+        placeholder="请说明错误之处及正确内容。有权查看本办件的人员均可见，请勿涉及个人情况"
         autoSize={{ minRows: 2, maxRows: 6 }}
         maxLength={1000}
         value={text}
@@ -161,7 +161,7 @@ function Request({ number, copy, owner, title, onDone }: RequestProps) {
           发给{postTitle(owner)}
         </Button>
         <Button type="text" onClick={onDone}>
-          不发了
+          取消发送
         </Button>
       </p>
     </div>

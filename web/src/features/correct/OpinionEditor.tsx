@@ -16,18 +16,18 @@ export function OpinionEditor({ opinion, right, onChange, onRemove }: Props) {
     <section className="correct-field" aria-label={`更正${opinion.title}`}>
       <div className="row correct-head">
         <h4>{opinion.title}</h4>
-        <Button type="link" size="small" aria-label={`不改${opinion.title}`} onClick={onRemove}>
-          不改这一项
+        <Button type="link" size="small" aria-label={`取消更正${opinion.title}`} onClick={onRemove}>
+          取消此项
         </Button>
       </div>
       {opinion.text && (
         <>
           <div>
-            <p className="muted">原来</p>
+            <p className="muted">原内容</p>
             <div className="pre correct-old">{opinion.text}</div>
           </div>
           <div>
-            <p className="muted">改为（只改文字，办理结果不变）</p>
+            <p className="muted">改为（仅修改文字，办理结果不变）</p>
             <Input.TextArea
               autoFocus
               aria-label={opinion.title}
@@ -41,7 +41,7 @@ export function OpinionEditor({ opinion, right, onChange, onRemove }: Props) {
       )}
       {opinion.day && (
         <div>
-          <p className="muted">实际办理日期（原来是 {shortDay(opinion.day.is)}）</p>
+          <p className="muted">实际办理日期（原为 {shortDay(opinion.day.is)}）</p>
           <Input
             type="date"
             aria-label={`${opinion.step}的实际办理日期`}
@@ -54,9 +54,9 @@ export function OpinionEditor({ opinion, right, onChange, onRemove }: Props) {
       )}
       {opinion.files && (
         <div>
-          <p className="muted">勾选传错的文件，把正确的传到下面的「附件」里</p>
+          <p className="muted">请勾选误传的文件，并在下方「附件」中上传正确文件</p>
           <Checkbox.Group
-            aria-label="传错的文件"
+            aria-label="误传的文件"
             options={opinion.files.map((f) => ({ value: f.id, label: f.name }))}
             value={right.wrong_files}
             onChange={(ids) => onChange({ ...right, wrong_files: ids })}

@@ -26,7 +26,7 @@ function Proposal({ detail }: { detail: CaseDetail }) {
     .map((t) => postTitle(t.holder));
   const isDay = Boolean(correction?.task); // an answer waits for the confirmation of its earlier day
   const title = isDay ? "等待确认的办理日期" : "等待确认的更正";
-  const meanwhile = correction?.holds ? "确认以前，内容不变，其他待办暂不能办理。" : "确认以前，内容不变。";
+  const meanwhile = correction?.holds ? "确认前，内容不变，其他待办暂不能办理。" : "确认前，内容不变。";
   const withdraw = (proposal: number) =>
     withdrawal.mutateAsync(proposal).then(
       () => message.success("已撤回，内容不变"),
@@ -41,12 +41,12 @@ function Proposal({ detail }: { detail: CaseDetail }) {
             <>
               {!pending.follows?.ok && <ChangedValues changes={pending.changes} />}
               {pending.follows && <Consequences preview={pending.follows} unchosen={[]} onChoose={() => {}} />}
-              {pending.changes.length === 0 && <p>更正的是保密栏目：{correction?.titles.join("、")}。</p>}
+              {pending.changes.length === 0 && <p>更正涉及保密字段：{correction?.titles.join("、")}。</p>}
               <p className="pre">原因：{pending.reason}</p>
               {pending.attachments && <FileList files={pending.attachments} />}
               <p className="muted">
-                {pending.by} {moment(pending.at)} 提出{awaited.length > 0 && `，等${awaited.join("、")}确认`}。
-                {isDay ? "确认以后，这一步才算办完。" : meanwhile}
+                {pending.by} {moment(pending.at)} 提出{awaited.length > 0 && `，待${awaited.join("、")}确认`}。
+                {isDay ? "确认后，本环节即办理完成。" : meanwhile}
               </p>
               {pending.may_withdraw && (
                 <p>

@@ -32,7 +32,7 @@ export function CellDrawer({ filter, cell, name, onClose }: Props) {
     >
       <LoadedPages
         pages={pages}
-        empty={<EmptyState title="这一格现在没有待办" hint="可能刚刚办了，或者期限改了。关上再看看板。" />}
+        empty={<EmptyState title="该范围内暂无待办" hint="待办可能已办理或期限已变更，请关闭后重新查看看板。" />}
       >
         {(rows) => (
           <ul className="due-tasks">
@@ -60,10 +60,10 @@ function TaskLine({ of: t }: { of: DueTask }) {
           {t.title}
           {t.subject ? ` · ${t.subject}` : ""}
         </Pair>
-        <Pair label="等谁">
+        <Pair label="当前办理人">
           <HolderTag holder={t.holder} /> {t.unmanned && <span className="tag tag-yellow">无人可办</span>}
         </Pair>
-        <Pair label="还剩">
+        <Pair label="剩余时间">
           <DueTag day={t.day} left={t.left} card={t.card} paused={t.paused} />
         </Pair>
         {t.basis.text && <Pair label="依据">{t.basis.text}</Pair>}

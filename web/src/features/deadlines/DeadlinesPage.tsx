@@ -25,13 +25,13 @@ export function Component() {
   const holder = search.get("holder") ?? undefined;
   return (
     <div className="page">
-      <PageHead title="期限看板" help="各单位的待办哪天到期。点数字看是哪几件。">
+      <PageHead title="期限看板" help="各单位待办的到期日期。点击数字可查看明细。">
         <PrintButton />
         <ExportButton name="期限看板" request={() => requestWorkbook(filter)} />
       </PageHead>
       <search className="filters" aria-label="筛选期限">
         <Segmented
-          aria-label="看多少天"
+          aria-label="显示天数"
           value={days}
           onChange={(n) => set({ days: n === "14" ? undefined : n })}
           options={spans.map((n) => ({ value: n, label: `${n} 天` }))}
@@ -74,11 +74,11 @@ function Board({ of: b, open, clear }: BoardProps) {
       {b.units.length === 0 ? (
         <div className="panel">
           <EmptyState
-            title="没有在办的待办"
-            hint="可以换一个单位。"
+            title="暂无未办理的待办"
+            hint="可选择其他单位。"
             action={
               <button type="button" className="link-button" onClick={clear}>
-                看全部单位
+                查看全部单位
               </button>
             }
           />

@@ -55,7 +55,7 @@ export function formatColumn(column: string): string {
     case "paused":
       return "暂停计时";
     case "undated":
-      return "没有期限";
+      return "无期限";
   }
   return `${shortDay(column)}到期`;
 }
@@ -74,7 +74,7 @@ export function formatCell(c: DueCell): string {
 export function formatBoard(board: DueBoard): string {
   const n = (column: string) => cellOf(board.total, column)?.count ?? 0;
   const days = board.days.reduce((sum, d) => sum + n(d.day), 0);
-  const late = n("overdue") > 0 ? `已超期未办 ${n("overdue")} 件` : "没有超期未办的";
+  const late = n("overdue") > 0 ? `已超期未办 ${n("overdue")} 件` : "无超期未办的待办";
   const rest = [
     n("paused") > 0 ? `暂停计时 ${n("paused")} 件` : "",
     n("later") > 0 ? `更晚到期 ${n("later")} 件` : "",

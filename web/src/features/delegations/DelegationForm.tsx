@@ -30,22 +30,22 @@ export function DelegationForm(props: { open: boolean; onClose: () => void }) {
   const procedures = useProcedures().data ?? [];
   return (
     <CreateModal title="新建委托" submit="委托代办" create={create} list={keys.delegations} {...props}>
-      <Form.Item name="to" label="委托给" rules={[{ required: true, message: "请选择受托人" }]}>
+      <Form.Item name="to" label="受托人" rules={[{ required: true, message: "请选择受托人" }]}>
         <UserSelect without={me.user.id} />
       </Form.Item>
-      <Form.Item name="begin" label="第一天" rules={[{ required: true, message: "请选择第一天" }]}>
+      <Form.Item name="begin" label="开始日期" rules={[{ required: true, message: "请选择开始日期" }]}>
         <DatePicker {...fromToday} />
       </Form.Item>
       <Form.Item
         name="end"
-        label="最后一天"
+        label="结束日期"
         dependencies={["begin"]}
         rules={[
-          { required: true, message: "请选择最后一天" },
+          { required: true, message: "请选择结束日期" },
           ({ getFieldValue }) => ({
             validator: (_, v?: Dayjs) =>
               v?.isBefore(getFieldValue("begin"), "day")
-                ? Promise.reject(new Error("最后一天不能早于第一天"))
+                ? Promise.reject(new Error("结束日期不得早于开始日期"))
                 : Promise.resolve(),
           }),
         ]}

@@ -30,8 +30,8 @@ export function Component() {
       <Loaded query={query}>
         {(d) => (
           <>
-            <List title="我委托的" items={d.given} mine empty="您没有委托他人代办。外出前可以新建委托。" />
-            <List title="委托给我的" items={d.received} empty="没有人委托您代办。" />
+            <List title="我委托的" items={d.given} mine empty="您尚未委托他人代办。外出前可新建委托。" />
+            <List title="委托给我的" items={d.received} empty="暂无他人委托您代办。" />
           </>
         )}
       </Loaded>

@@ -44,10 +44,10 @@ function Bar({ ticked, chosen, alike, onChoose, onAnswer }: Props & { onAnswer: 
   const answers = sharedAnswers(chosen);
   const gone = ticked.length - chosen.length;
   return (
-    <section className="many" aria-label="一起办理">
+    <section className="many" aria-label="批量办理">
       <strong className="num">已选 {chosen.length} 件</strong>
-      {gone > 0 && <span className="muted">另有 {gone} 件已办理或已转走</span>}
-      {answers.length === 0 && chosen.length > 0 && <span className="muted">环节不同，不能一起办理</span>}
+      {gone > 0 && <span className="muted">另有 {gone} 件已办理或已转出</span>}
+      {answers.length === 0 && chosen.length > 0 && <span className="muted">环节不同，无法批量办理</span>}
       {answers.map((a) => (
         <Button key={a.answer} type="primary" size="small" onClick={() => onAnswer(a)}>
           {a.label}
@@ -137,10 +137,10 @@ function Confirm({ answer, rows: all, onClose, onLeft }: ConfirmProps) {
       <div className="act">
         <Refusals
           type="info"
-          title={`跳过 ${skipped.length} 件，它们已不需要您办理，您的意见没有记入。`}
+          title={`已跳过 ${skipped.length} 件，相关待办已无需您办理，意见未记录。`}
           of={skipped}
         />
-        <Refusals type="warning" title={`${failed.length} 件没有办成。`} of={failed} />
+        <Refusals type="warning" title={`${failed.length} 件办理失败。`} of={failed} />
         {rows.length > 0 && (
           <>
             <ol className="many-list">
@@ -152,7 +152,7 @@ function Confirm({ answer, rows: all, onClose, onLeft }: ConfirmProps) {
               ))}
             </ol>
             <OpinionBox offer={answer} value={opinion} onChange={setOpinion} required={false} />
-            <p className="muted">每件分别记入经过，意见相同。{answer.next}</p>
+            <p className="muted">各办件分别记入办理记录，意见相同。{answer.next}</p>
           </>
         )}
       </div>

@@ -16,14 +16,14 @@ export function CopyList({ unread, onUnread }: { unread: boolean; onUnread: (on:
   return (
     <>
       <div className="row desk-bar">
-        <Switch size="small" checked={unread} onChange={onUnread} aria-label="只看未阅" /> 只看未阅
+        <Switch size="small" checked={unread} onChange={onUnread} aria-label="仅看未阅" /> 仅看未阅
       </div>
       <LoadedPages
         pages={pages}
         empty={
           <EmptyState
-            title={unread ? "没有未阅的抄送" : "还没有抄送给您的办件"}
-            hint="供您知晓、不需要您办理的办件会列在这里。"
+            title={unread ? "暂无未阅的抄送" : "暂无抄送给您的办件"}
+            hint="仅供知悉、无需您办理的办件将在此列出。"
           />
         }
       >

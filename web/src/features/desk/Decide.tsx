@@ -37,7 +37,7 @@ export function Decide({ rows, total, isLast, task, onTask }: Props) {
   const done = () => {
     const next = after ?? before;
     if (!next && left === 0 && isLast) {
-      message.success("待办已全部办完");
+      message.success("待办已全部办理完毕");
     }
     onTask(next);
   };
@@ -84,7 +84,7 @@ function Title({ task, left }: { task: string; left: number }) {
     return "办理";
   }
   const opened = detail.tasks.find((t) => t.id === task);
-  return <ActTitle detail={detail} task={opened} label="办理" note={left > 0 ? `还有 ${left} 件` : undefined} />;
+  return <ActTitle detail={detail} task={opened} label="办理" note={left > 0 ? `剩余 ${left} 件` : undefined} />;
 }
 
 interface OneProps {

@@ -93,7 +93,7 @@ export function Component() {
               ]}
             />
           )}
-          <TextFilter placeholder="在这里查找" label="在工作台查找" width={170} />
+          <TextFilter placeholder="输入关键字" label="在工作台查找" width={170} />
         </search>
         <Tabs
           activeKey={tab}
@@ -124,7 +124,7 @@ export function Component() {
             },
             {
               key: "overdue",
-              label: label("相关超期", counts.overdue),
+              label: label("他人超期", counts.overdue),
               children: <TaskList filter={{ box: "overdue", text, kind, sort }} counts={counts} />,
             },
           ].map((item) => ({ ...item, destroyOnHidden: true }))}

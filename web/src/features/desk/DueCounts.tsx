@@ -3,7 +3,7 @@ import type { Counts } from "../../api/types";
 type Due = "today" | "yellow" | "red";
 
 const boxes: { key: Due; label: string; hint: string; of: (c: Counts) => number }[] = [
-  { key: "today", label: "今天到期", hint: "今天 24 时以前须办完", of: (c) => c.today },
+  { key: "today", label: "今天到期", hint: "须在今日 24 时前完成", of: (c) => c.today },
   { key: "yellow", label: "黄牌", hint: "距期限不足 1 个工作日", of: (c) => c.yellow },
   { key: "red", label: "红牌", hint: "已超过期限", of: (c) => c.red },
 ];
@@ -28,7 +28,7 @@ export function DueCounts({
               type="button"
               className={`due-count due-count-${n > 0 ? b.key : "none"}`}
               aria-pressed={chosen === b.key}
-              title={chosen === b.key ? "已筛选，再按一次取消" : b.hint}
+              title={chosen === b.key ? "已筛选，再次点击可取消" : b.hint}
               onClick={() => onChoose(chosen === b.key ? undefined : b.key)}
             >
               {b.label} <span className="due-count-n num">{n}</span>

@@ -64,7 +64,7 @@ export function Preparations() {
 
 function stateOf(p: Preparation): string {
   if (p.state === "waiting") {
-    return `等${p.role_name}签发`;
+    return `待${p.role_name}签发`;
   }
   return p.state === "returned" ? `${p.signer}退回：${p.reason}` : `${p.signer}已签发`;
 }
@@ -87,7 +87,7 @@ function Item({ of: p, onOpen }: { of: Preparation; onOpen: () => void }) {
         <div className="row">
           <Button onClick={onOpen}>修改</Button>
           <Popconfirm
-            title="撤回这份代拟稿"
+            title="撤回该代拟稿"
             description="填写的内容随之删除。"
             okText="撤回"
             cancelText="保留"
@@ -131,7 +131,7 @@ function Answer({ task, onClose }: { task: string; onClose: () => void }) {
         return offers.length > 0 ? (
           <ActForm detail={detail} offers={offers} preparing onDone={onClose} onClose={onClose} />
         ) : (
-          <p>这件待办已经办完。</p>
+          <p>本待办已办理完毕。</p>
         );
       }}
     </Loaded>

@@ -17,8 +17,8 @@ export function StartedList({ text }: { text?: string }) {
       pages={pages}
       empty={
         <EmptyState
-          title={text ? `没有找到「${text}」` : "您还没有发起过办件"}
-          hint="您和本岗位发起的办件会列在这里，可以看到现在等谁、还剩多久。"
+          title={text ? `未找到「${text}」` : "您尚未发起办件"}
+          hint="您和本岗位发起的办件将在此列出，可查看当前办理人和剩余时间。"
           action={me.menu.includes("launch") ? <LinkButton to="/launch">去发起</LinkButton> : undefined}
         />
       }
@@ -39,7 +39,7 @@ export function StartedList({ text }: { text?: string }) {
                 </p>
               </div>
               <div className="task-who">
-                <span className="task-label">等谁</span>
+                <span className="task-label">当前办理人</span>
                 <span className="task-name">{c.next_who || (c.closed_at ? "无需等待" : "流程推进中")}</span>
               </div>
               <div className="task-due">

@@ -64,12 +64,12 @@ function Item({ row, preparedBy, onDecide, ticked, onTick }: Props) {
           </span>
           <Payment of={row.payment} />
           <span className="num">{task.case}</span>
-          {preparedBy && <span className="tag tag-accent">{preparedBy}已代拟，等您签发</span>}
+          {preparedBy && <span className="tag tag-accent">{preparedBy}已代拟，待您签发</span>}
           {post && <span className="tag tag-grey">{unit + post.role_name}</span>}
           {task.sign && signs[task.sign] ? <span>{signs[task.sign]}</span> : null}
           {task.added && added[task.added] ? <span className="tag tag-grey">{added[task.added]}</span> : null}
           {row.halted ? <span className="tag tag-yellow">系统故障，原因不在办理人</span> : null}
-          {task.late && <span className="tag tag-red">曾经超期</span>}
+          {task.late && <span className="tag tag-red">曾超期</span>}
           {task.urged ? <span className="tag tag-yellow">被催办 {task.urged} 次</span> : null}
           {open && task.for ? <ActingTag who={task.for} /> : null}
         </p>
@@ -118,7 +118,7 @@ function Who({ row: { task } }: { row: TaskRow }) {
       ? ["办理人", task.actor_name || task.holder.unit_name]
       : task.my
         ? ["来自", task.applicant]
-        : [task.optional ? "可办理" : "等谁", holderTitle(task.holder)];
+        : [task.optional ? "可办理" : "当前办理人", holderTitle(task.holder)];
   return (
     <div className="task-who">
       <span className={task.my ? "visually-hidden" : "task-label"}>{label}</span>

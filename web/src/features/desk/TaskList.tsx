@@ -98,22 +98,22 @@ export function TaskList({ filter, counts }: { filter: TaskFilter; counts: Count
 
 function Nothing({ filter }: { filter: TaskFilter }) {
   if (filter.text) {
-    return <EmptyState title={`没有找到「${filter.text}」`} hint="可以换一个词，或者到「办件」里按单位、状态查找。" />;
+    return <EmptyState title={`未找到「${filter.text}」`} hint="请更换关键字，或在「办件」中按单位、状态查找。" />;
   }
   if (filter.due || filter.kind) {
     return (
       <EmptyState
-        title="没有这样的待办"
-        hint={filter.due ? "再按一次上方的数字即可取消筛选。" : "可以把「事项」改回全部。"}
+        title="暂无符合条件的待办"
+        hint={filter.due ? "再次点击上方的数字即可取消筛选。" : "可将「事项」改为全部事项。"}
       />
     );
   }
   const texts = {
-    todo: ["现在没有等您办理的办件", "轮到您的岗位办理时，会出现在这里，最近到期的排在最前面。"],
-    done: ["还没有办结的待办", "您办理过的待办会留在这里，可以随时查看当时的意见。"],
+    todo: ["暂无待您办理的办件", "流转至本岗位的待办将在此列出，最近到期的排在最前。"],
+    done: ["暂无已办记录", "您已办理的待办将保留在此，可随时查看办理意见。"],
     overdue: [
-      "没有超期的待办",
-      "您可以查看的办件里，谁超过期限仍未办理，会列在这里。您自己超期的，在「待办」里按「红牌」筛选。",
+      "暂无超期的待办",
+      "此处列出您可查看的办件中他人超期未办的待办。本人的超期待办请在「待办」中按「红牌」筛选。",
     ],
   } as const;
   const [title, hint] = texts[filter.box];

@@ -53,7 +53,7 @@ export async function answerEach(
   for (const [i, row] of rows.entries()) {
     const offer = bulkAnswersOf(row).find((a) => a.answer === answer);
     if (!offer) {
-      result.skipped.push({ row, why: "这件待办没有这个办理结果。" });
+      result.skipped.push({ row, why: "该待办不支持此办理结果。" });
       continue;
     }
     try {

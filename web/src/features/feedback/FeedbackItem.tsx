@@ -10,7 +10,7 @@ function StateTag({ of }: { of: Feedback }) {
   if (of.state === "waiting") {
     return (
       <span className={`tag ${of.days >= 7 ? "tag-red" : "tag-yellow"}`}>
-        待答复，{of.days > 0 ? `已等 ${of.days} 天` : "今天提交"}
+        待答复，{of.days > 0 ? `已等待 ${of.days} 天` : "今天提交"}
       </span>
     );
   }
@@ -31,7 +31,7 @@ export function FeedbackItem({ of, own, onAnswer }: { of: Feedback; own: boolean
       </p>
       <p className="muted">
         {own ? "" : `${of.user_name}（${of.unit_name}） `}
-        {moment(of.at)} 交给{deskNames[of.desk]}
+        {moment(of.at)} 提交至{deskNames[of.desk]}
         {of.about_name && `，${of.about_name}回避`}
       </p>
       {of.state === "withdrawn" ? <p className="muted">内容已删除。</p> : <p className="pre">{of.text}</p>}
@@ -44,7 +44,7 @@ export function FeedbackItem({ of, own, onAnswer }: { of: Feedback; own: boolean
         </div>
       )}
       {of.stranded && (
-        <Alert type="warning" showIcon title="这一方现在没有人能答复。可以等有人接任，或者另写一条交给另一方。" />
+        <Alert type="warning" showIcon title="该受理方暂无人员可答复。可等待人员到任，或另行提交至另一受理方。" />
       )}
       {of.state === "waiting" && (
         <div>
@@ -67,7 +67,7 @@ function Withdraw({ id }: { id: string }) {
   );
   return (
     <ConfirmRemoval
-      title="撤回这一条"
+      title="撤回本条"
       description="内容随即删除，不再答复。"
       okText="撤回"
       onConfirm={() => withdraw.mutate()}

@@ -11,9 +11,9 @@ import { AnswerForm, WriteForm } from "./forms";
 import "./feedback.css";
 
 const empty: Record<Tab, string> = {
-  own: "您还没有提过投诉或者建议",
-  waiting: "没有等您答复的投诉建议",
-  answered: "还没有答复过的投诉建议",
+  own: "您尚未提交投诉或建议",
+  waiting: "暂无待您答复的投诉建议",
+  answered: "暂无已答复的投诉建议",
 };
 
 /** Complaints and suggestions (投诉建议): the user's own, and those that the user's post answers. */
@@ -28,14 +28,14 @@ export function Component() {
   // Kept here, so that a colleague's answer does not take away the dialog with what has been typed.
   const [answering, setAnswering] = useState<Feedback>();
   const written = () => {
-    message.success("已提交，答复以后会通知您");
+    message.success("已提交，答复后将通知您");
     set({ tab: "own" });
   };
   return (
     <div className="page">
-      <PageHead title="投诉建议" help="系统不好用、事情办得不对，都可以写在这里。">
+      <PageHead title="投诉建议" help="对系统使用或事项办理有意见的，可在此提出。">
         <Button type="primary" onClick={() => setWriting(true)}>
-          写投诉或建议
+          填写投诉建议
         </Button>
       </PageHead>
       <div className="panel feedback">
@@ -46,7 +46,7 @@ export function Component() {
             items={[
               { key: "waiting", label: waiting > 0 ? `待答复 ${waiting}` : "待答复" },
               { key: "answered", label: "已答复" },
-              { key: "own", label: "我提的" },
+              { key: "own", label: "我提交的" },
             ]}
           />
         )}

@@ -30,7 +30,7 @@ export function WriteForm({ open, onClose, onWritten }: { open: boolean; onClose
     <CreateModal<FeedbackInput>
       open={open}
       onClose={onClose}
-      title="写投诉或建议"
+      title="填写投诉建议"
       submit="提交"
       create={(body) => api.POST("/api/v1/me/feedback", { params: { header: key.header(body) }, body })}
       list={keys.feedback()}
@@ -39,10 +39,10 @@ export function WriteForm({ open, onClose, onWritten }: { open: boolean; onClose
         onWritten();
       }}
     >
-      <Form.Item label="类别" name="kind" rules={[{ required: true, message: "请选择投诉还是建议" }]}>
+      <Form.Item label="类别" name="kind" rules={[{ required: true, message: "请选择类别" }]}>
         <Radio.Group options={Object.entries(kindNames).map(([value, label]) => ({ value, label }))} />
       </Form.Item>
-      <TextField label="内容" extra={`最多 ${maxText} 字。涉及办件的请写上编号；不要写居民的身份证号和电话。`} />
+      <TextField label="内容" extra={`最多 ${maxText} 字。涉及办件的请注明编号；请勿填写居民的身份证号和电话。`} />
       <Readers />
     </CreateModal>
   );
@@ -57,35 +57,35 @@ function Readers() {
       {({ readers, keep_days }) => (
         <>
           <Form.Item
-            label="交给谁"
+            label="受理方"
             name="desk"
-            extra="投诉系统管理员的，请交给督查、审计：系统管理员看不到。"
-            rules={[{ required: true, message: "请选择交给谁" }]}
+            extra="投诉系统管理员的，请提交至督查、审计，系统管理员无法查看。"
+            rules={[{ required: true, message: "请选择受理方" }]}
           >
             <Radio.Group className="feedback-desks">
               {Object.entries(deskNames).map(([desk, name]) => {
                 const names = readers.filter((r) => r.desk === desk && r.user !== about).map((r) => r.name);
                 return (
                   <Radio key={desk} value={desk} disabled={names.length === 0}>
-                    {name}（{names.join("、") || "没有别人能答复"}）
+                    {name}（{names.join("、") || "暂无其他人员可答复"}）
                   </Radio>
                 );
               })}
             </Radio.Group>
           </Form.Item>
           <Form.Item
-            label="要求回避的人"
+            label="申请回避的人员"
             name="about"
-            extra="事情涉及上面某一位的，选上他：他看不到这一条，也不能答复。"
+            extra="如涉及上述人员，请选择该人员，其将无法查看和答复本条。"
           >
             <Select
               allowClear
-              placeholder="不用回避"
+              placeholder="无需回避"
               options={readers.map((r) => ({ value: r.user, label: `${r.name}（${r.post}）` }))}
             />
           </Form.Item>
           <p className="muted">
-            答复的人看得到您的姓名和单位。内容加密存放，{keep_days > 0 ? `答复以后保存 ${keep_days} 天` : "长期保存"}。
+            答复人可查看您的姓名和单位。内容加密存放，{keep_days > 0 ? `答复后保存 ${keep_days} 天` : "长期保存"}。
           </p>
         </>
       )}
@@ -107,7 +107,7 @@ export function AnswerForm({ of, onClose }: { of: Feedback; onClose: () => void 
       list={keys.feedback()}
     >
       <p className="pre feedback-quote">{of.text}</p>
-      <TextField label="答复" extra="只答复一次，发出以后不能修改。" />
+      <TextField label="答复" extra="仅可答复一次，发出后不可修改。" />
     </CreateModal>
   );
 }

@@ -13,7 +13,7 @@ export function Below({ label, onClose, children }: { label: string; onClose?: (
         <h2 ref={heading}>{label}</h2>
         {onClose && (
           <Button type="link" size="small" onClick={onClose}>
-            回到图上
+            返回流程图
           </Button>
         )}
       </div>

@@ -29,7 +29,7 @@ function partsOf(detail: CaseDetail) {
   return [
     { key: "days", label: "全部日程", exists: procedure.planned, content: <Days number={number} /> },
     { key: "deadlines", label: "全部期限", exists: deadlines.length > 0, content: clocks },
-    { key: "forecast", label: "试算", exists: !closed_at, content: <CaseForecast number={number} /> },
+    { key: "forecast", label: "日程推算", exists: !closed_at, content: <CaseForecast number={number} /> },
   ].filter((part) => part.exists);
 }
 

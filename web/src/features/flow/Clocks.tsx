@@ -51,12 +51,12 @@ function Clock({ of: d, number, first }: { of: Deadline; number: string; first: 
             依据：{d.basis.text}
             {tags[d.basis.tag] ? `（${tags[d.basis.tag]}）` : ""}
           </p>
-          {d.missed && <p>曾经超期：{shortDay(d.missed.day)}到期时没有办完</p>}
+          {d.missed && <p>曾超期：{shortDay(d.missed.day)}到期时未完成</p>}
           {d.state === "paused" && (
             <p>
               自 {moment(paused?.from)} 起暂停：{paused?.ground}
-              {d.wait_for ? `，等 ${d.wait_for}` : ""}
-              {d.deadline.remaining ? `，恢复后还剩 ${d.deadline.remaining} ${units[period.unit] ?? ""}` : ""}
+              {d.wait_for ? `，等待 ${d.wait_for}` : ""}
+              {d.deadline.remaining ? `，恢复后剩余 ${d.deadline.remaining} ${units[period.unit] ?? ""}` : ""}
             </p>
           )}
           {(d.deadline.pauses ?? [])

@@ -11,7 +11,7 @@ export function Days({ number }: { number: string }) {
         const against = findings.filter((f) => f.level === "block");
         return (
           <div className="stack">
-            {against.length > 0 && <FindingsAlert title="有的日期不符合规定" findings={against} />}
+            {against.length > 0 && <FindingsAlert title="部分日期不符合规定" findings={against} />}
             <DayLine line={line} />
           </div>
         );

@@ -57,7 +57,7 @@ export function FlowPicture({ graph, selected, onSelect, children }: Props) {
               key={id}
               placed={placed}
               lines={layout.lines}
-              listLead={graph.listLead ?? "需要时"}
+              listLead={graph.listLead ?? "按需办理"}
               fold={fold}
               selected={selected}
               onSelect={onSelect}
@@ -70,7 +70,7 @@ export function FlowPicture({ graph, selected, onSelect, children }: Props) {
         <Legend graph={graph} />
         {further.length > 0 && (
           <Checkbox checked={complete} onChange={(e) => setComplete(e.target.checked)}>
-            画出其余 {further.length} 条线
+            显示其余 {further.length} 条连线
           </Checkbox>
         )}
         {children}
@@ -242,10 +242,10 @@ function Pluses({ lines, from }: { lines: Line[]; from: string }) {
 function Legend({ graph }: { graph: Graph }) {
   const walked = graph.steps.some((s) => s.state === "done") || graph.edges.some((e) => e.taken);
   const signs = [
-    { shown: walked, className: "flow-sign-taken", text: "走过的" },
-    { shown: true, className: "flow-sign-ahead", text: walked ? "没走的" : "往下办" },
-    { shown: graph.edges.some((e) => e.back), className: "flow-sign-back", text: "退回、重来" },
-    { shown: graph.steps.some((s) => s.aside), className: "flow-sign-aside", text: "遇到情况才办" },
+    { shown: walked, className: "flow-sign-taken", text: "已流转" },
+    { shown: true, className: "flow-sign-ahead", text: walked ? "未流转" : "正常流转" },
+    { shown: graph.edges.some((e) => e.back), className: "flow-sign-back", text: "退回、重办" },
+    { shown: graph.steps.some((s) => s.aside), className: "flow-sign-aside", text: "特定情形下办理" },
   ];
   return signs
     .filter((sign) => sign.shown)

@@ -14,7 +14,7 @@ interface Props {
 export function LedgerTable({ ledger, title, version }: Props) {
   const today = useToday();
   if (ledger.length === 0) {
-    return <p className="muted">这个期限没有逐日台账（以小时计、直接指定日期，或尚未开始）。</p>;
+    return <p className="muted">该期限无逐日台账（以小时计、直接指定日期，或尚未开始）。</p>;
   }
   return (
     <div className="ledger-wrap">

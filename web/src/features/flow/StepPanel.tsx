@@ -33,9 +33,9 @@ export function StepPanel({ detail, graph, step, forecast, onClose }: Props) {
   );
   const basis = stage?.basis.text ?? wait?.basis?.text;
   const facts = [
-    ["情况", stateOf(step, expected)],
-    ["谁办", mark?.by ?? step.who],
-    ["何时办", step.when],
+    ["状态", stateOf(step, expected)],
+    ["办理人", mark?.by ?? step.who],
+    ["办理条件", step.when],
     ["下一步", ways.join("；")],
     // A deadline names its own basis.
     ["依据", clocks.some((d) => d.basis.text === basis) ? undefined : basis],
@@ -56,7 +56,7 @@ export function StepPanel({ detail, graph, step, forecast, onClose }: Props) {
       {open && (
         <p>
           <Button aria-expanded={trying} onClick={() => setTrying(!trying)}>
-            试算：这一步换一天办会怎样
+            按其他办理日期推算日程
           </Button>
         </p>
       )}
@@ -74,13 +74,13 @@ function stateOf({ mark, optional }: ServerStep, expected?: string): string {
     case "done":
       return `${shortDay(mark.day)}完成`;
     case "stopped":
-      return mark.unneeded ? "不再需要：办件改走了不经过这一步的路" : `没有办完，${shortDay(mark.day)}结束`;
+      return mark.unneeded ? "不再需要：办件已转入其他分支" : `未完成，${shortDay(mark.day)}结束`;
     case "current":
-      return `${mark.late ? "已超期" : "进行中"}，${shortDay(mark.from)}起${mark.day ? `，到${shortDay(mark.day)}止` : ""}`;
+      return `${mark.late ? "已超期" : "进行中"}，${shortDay(mark.from)}起${mark.day ? `，至${shortDay(mark.day)}止` : ""}`;
     default:
       if (optional || mark?.state === "offered") {
-        return "需要时再办";
+        return "按需办理";
       }
-      return expected ? `还没有到，预计${shortDay(expected)}完成` : "还没有到";
+      return expected ? `未开始，预计${shortDay(expected)}完成` : "未开始";
   }
 }

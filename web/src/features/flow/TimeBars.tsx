@@ -34,15 +34,15 @@ export function TimeBars({ of }: { of: Deadline[] }) {
               {today && <i className="time-today" style={{ left: today }} />}
             </span>
             <span className="time-words muted">
-              {b.allowed ? `限 ${shortDay(b.of.deadline.day)}` : "计时停着"}
-              {b.over ? "，已过" : ""}
-              {b.allowed && b.pauses.length > 0 ? "，停过" : ""}
+              {b.allowed ? `限 ${shortDay(b.of.deadline.day)}` : "计时暂停"}
+              {b.over ? "，已过期限" : ""}
+              {b.allowed && b.pauses.length > 0 ? "，曾暂停" : ""}
             </span>
           </li>
         ))}
       </ul>
       <figcaption className="muted">
-        {Object.entries({ used: "已用", allowed: "到期限", pause: "不计时", over: "过了期限", today: "今天" }).map(
+        {Object.entries({ used: "已用", allowed: "期限内", pause: "不计时", over: "超过期限", today: "今天" }).map(
           ([what, words]) => (
             <span key={what}>
               <i className={`time-${what}`} /> {words}

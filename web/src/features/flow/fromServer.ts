@@ -74,7 +74,7 @@ function toPhase({ name, state, from, to }: ServerGraph["phases"][number]): Phas
     case "unneeded":
       return { ...phase, note: "不再需要" };
     case "unfinished":
-      return { ...phase, note: "没有办完" };
+      return { ...phase, note: "未完成" };
     default:
       return phase;
   }
@@ -96,7 +96,7 @@ function noteOf(step: ServerStep, forecast?: Forecast): string | undefined {
     case "current":
       return mark.day ? `${plainDay(mark.day)}截止` : "进行中";
     case "stopped":
-      return mark.unneeded ? "不再需要" : "没有办完";
+      return mark.unneeded ? "不再需要" : "未完成";
     default: {
       const day = expectedDay(step, forecast);
       return day ? `预计${narrowDay(day)}` : branchOf(step) ? who : (when ?? who);

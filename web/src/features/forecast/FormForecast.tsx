@@ -11,8 +11,8 @@ export function FormForecast({ kind, form }: { kind: string; form: FormData }) {
   const wide = Grid.useBreakpoint().md;
   return (
     <>
-      <Button onClick={() => setOpen(true)}>试算哪天办结</Button>
-      <Drawer open={open} onClose={() => setOpen(false)} title="试算" size={wide ? 740 : "100%"} destroyOnHidden>
+      <Button onClick={() => setOpen(true)}>推算办结日期</Button>
+      <Drawer open={open} onClose={() => setOpen(false)} title="日程推算" size={wide ? 740 : "100%"} destroyOnHidden>
         <Suspense>
           <WhatIf
             of={["forecast", kind, form]}

@@ -36,9 +36,9 @@ export function WhatIf({ of, ask, step }: Props) {
               <Alert type="warning" showIcon title={errorMessage(tried.error)} />
             ) : (
               <p className="forecast-end" role="status">
-                {assumed.length > 0 ? "照这样，" : "各家用足期限的话，"}
+                {assumed.length > 0 ? "按以上假设，" : "如各单位均用满期限，"}
                 {f.sentence}
-                {late > 0 && `有 ${late} 步超期。`} <Shift from={base.end} to={f.end} />
+                {late > 0 && `有 ${late} 个环节超期。`} <Shift from={base.end} to={f.end} />
               </p>
             )}
             <ol className="forecast-steps">
@@ -47,9 +47,9 @@ export function WhatIf({ of, ask, step }: Props) {
               ))}
             </ol>
             <p className="muted">
-              只是试算，不改动办件。其余各步按同意、用足期限算。
-              {f.supposed.length > 0 && `还假定：${f.supposed.join("；")}。`}
-              {f.provisional && "有的日期跨入尚未公布放假安排的年份，是暂定的。"}
+              推算不改变办件。其余环节按同意且用满期限计算。
+              {f.supposed.length > 0 && `其他假设：${f.supposed.join("；")}。`}
+              {f.provisional && "部分日期所在年份的放假安排尚未公布，为暂定日期。"}
             </p>
           </div>
         );
@@ -71,7 +71,7 @@ function Assume({ first, steps, assumed, onChange }: AssumeProps) {
   const today = useToday();
   const [picked, setPicked] = useState<string>();
   const choices = steps.flatMap(({ step, title, bodies, from }) =>
-    [...(bodies.length > 1 ? [{ unit: undefined, name: "各家" }] : []), ...bodies].map(({ unit, name }) => ({
+    [...(bodies.length > 1 ? [{ unit: undefined, name: "各单位" }] : []), ...bodies].map(({ unit, name }) => ({
       value: keyOf({ step, unit }),
       label: `${name} · ${title}${step.endsWith("#1") ? "" : `（第 ${step.split("#")[1]} 次）`}`,
       of: { step, unit },
@@ -86,7 +86,7 @@ function Assume({ first, steps, assumed, onChange }: AssumeProps) {
         <div className="row">
           如果
           <Select
-            aria-label="哪一家"
+            aria-label="办理单位"
             className="forecast-who"
             showSearch={{ optionFilterProp: "label" }}
             value={who.value}
@@ -97,7 +97,7 @@ function Assume({ first, steps, assumed, onChange }: AssumeProps) {
             在
             <DayInput
               key={who.value}
-              label="哪一天办理"
+              label="办理日期"
               min={who.from > today ? who.from : today}
               value={assumed.find((a) => keyOf(a) === who.value)?.day}
               onChange={(day) => onChange([...without(who.value), ...(day ? [{ ...who.of, day }] : [])])}
@@ -108,9 +108,9 @@ function Assume({ first, steps, assumed, onChange }: AssumeProps) {
       )}
       {assumed.map((a) => (
         <p key={keyOf(a)} className="muted">
-          已假设：{choices.find((c) => c.value === keyOf(a))?.label ?? "用不着的一步"}，{shortDay(a.day)}
+          已假设：{choices.find((c) => c.value === keyOf(a))?.label ?? "无需办理的环节"}，{shortDay(a.day)}
           <Button type="link" size="small" onClick={() => onChange(without(keyOf(a)))}>
-            去掉
+            移除
           </Button>
         </p>
       ))}
@@ -122,7 +122,7 @@ function Step({ of: s, was }: { of: ForecastStep; was?: string }) {
   const names = s.bodies.map((b) => b.name);
   return (
     <li>
-      <span className="num">{s.to ? shortDay(s.to) : "还不知道"}</span>
+      <span className="num">{s.to ? shortDay(s.to) : "待定"}</span>
       <span>
         {names.length > 0 ? <strong>{s.title}</strong> : s.title}{" "}
         <span className="muted">{names.length > 2 ? `${names[0]}等 ${names.length} 家` : names.join("、")}</span>
@@ -130,8 +130,8 @@ function Step({ of: s, was }: { of: ForecastStep; was?: string }) {
       <span className="row">
         <Shift from={was} to={s.to} />
         {s.late && <span className="tag tag-red">超期，限 {shortDay(s.due)}</span>}
-        {s.silent && <span className="tag tag-grey">到期不再等，记为未反馈</span>}
-        {names.length > 0 && !s.due && <span className="muted">没有期限</span>}
+        {s.silent && <span className="tag tag-grey">到期后记为未反馈</span>}
+        {names.length > 0 && !s.due && <span className="muted">无期限</span>}
       </span>
     </li>
   );

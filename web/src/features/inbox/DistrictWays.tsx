@@ -8,12 +8,12 @@ export function DistrictWays({ choice, form }: { choice: NotifyChoice; form: Cho
     <div className="notify-more">
       {groups.map(({ ways, kinds }) => (
         <p key={ways}>
-          <strong>{ways || "只有站内消息"}</strong>：
-          <span className="muted">{groups.length === 1 ? "各种消息" : kinds.join("、")}</span>
+          <strong>{ways || "仅站内消息"}</strong>：
+          <span className="muted">{groups.length === 1 ? "各类消息" : kinds.join("、")}</span>
         </p>
       ))}
       {groups.some(({ hasSms }) => hasSms) && (
-        <p className="muted">别的渠道没有送到的待办，可能补发短信。</p>
+        <p className="muted">其他渠道未送达的待办，可能以短信补发。</p>
       )}
     </div>
   );

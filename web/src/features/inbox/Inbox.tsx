@@ -59,7 +59,7 @@ function Messages({ unread, copied, onClose }: { unread: number; copied: number;
     <div className="stack">
       <div className="row inbox-bar">
         <span className="row">
-          <Switch size="small" checked={only} onChange={setOnly} aria-label="只看未读" /> 只看未读
+          <Switch size="small" checked={only} onChange={setOnly} aria-label="仅看未读" /> 仅看未读
         </span>
         <Button
           size="small"
@@ -79,8 +79,8 @@ function Messages({ unread, copied, onClose }: { unread: number; copied: number;
         pages={pages}
         empty={
           <EmptyState
-            title={only ? "没有未读的消息" : "还没有消息"}
-            hint="有新的待办、快到期、被催办、被抄送的时候，消息会到这里。"
+            title={only ? "暂无未读的消息" : "暂无消息"}
+            hint="新待办、到期提醒、催办和抄送消息将在此显示。"
           />
         }
       >

@@ -63,20 +63,20 @@ function ChoiceEditor({ choice }: { choice: NotifyChoice }) {
   return (
     <PlainForm className="notify-form" noValidate onSubmit={send}>
       {choice.lost && (
-        <Alert type="warning" showIcon title="原来的机器人地址和签名密钥已不能读取，消息发不到机器人。请重新填写。" />
+        <Alert type="warning" showIcon title="原机器人地址和签名密钥已无法读取，消息无法发送至机器人，请重新填写。" />
       )}
       {choice.unreached && choice.available.some((c) => c.ready) && (
-        <Alert type="info" showIcon title={`您现在不登录就不知道有新待办：${choice.unreached}。`} />
+        <Alert type="info" showIcon title={`您目前仅在登录后才能获知新待办：${choice.unreached}。`} />
       )}
       <fieldset>
         <legend>渠道</legend>
-        <p>站内消息始终开启，在右上角的铃铛里。</p>
+        <p>站内消息始终开启，可点击右上角的铃铛图标查看。</p>
         <Radio name="follow" checked={form.follow} onChange={() => change(withFollow(choice, form, true))}>
-          按本区的设置
+          使用本区设置
         </Radio>
         {form.follow && <DistrictWays choice={choice} form={form} />}
         <Radio name="follow" checked={!form.follow} onChange={() => change(withFollow(choice, form, false))}>
-          我自己选：各种消息都走勾选的渠道
+          自定义：各类消息均通过所选渠道发送
         </Radio>
         {choice.available.map((c) => {
           const on = form.channels.includes(c.channel);
@@ -91,9 +91,9 @@ function ChoiceEditor({ choice }: { choice: NotifyChoice }) {
                 disabled={(!c.ready || unbound) && !on}
                 onChange={(e) => change({ channels: withChannel(form.channels, c.channel, e.target.checked, order) })}
               >
-                {form.follow ? `另外发到${c.title}` : c.title}
-                {c.ready && unbound && <span className="muted">（您的账号上还没有填）</span>}
-                {!c.ready && <span className="muted">（{c.why || "没有配置"}）</span>}
+                {form.follow ? `同时发送至${c.title}` : c.title}
+                {c.ready && unbound && <span className="muted">（您的账号尚未登记）</span>}
+                {!c.ready && <span className="muted">（{c.why || "未配置"}）</span>}
               </Checkbox>
               {on && c.channel === "webhook" && <Robot form={form} kept={choice.has_secret} change={change} />}
             </div>
@@ -104,7 +104,7 @@ function ChoiceEditor({ choice }: { choice: NotifyChoice }) {
       <fieldset>
         <legend>时段</legend>
         <Checkbox checked={form.quiet} onChange={(e) => change({ quiet: e.target.checked })}>
-          免打扰：这段时间里站内以外的消息先不发，到点再发
+          免打扰：站外消息延至该时段结束后发送
         </Checkbox>
         {form.quiet && (
           <div className="row notify-more">
@@ -123,18 +123,18 @@ function ChoiceEditor({ choice }: { choice: NotifyChoice }) {
           </div>
         )}
         <Checkbox checked={form.digest} onChange={(e) => change({ digest: e.target.checked })}>
-          提前提醒不单独发，并入工作日 08:30 的每日汇总
+          提前提醒不单独发送，并入工作日 08:30 的每日汇总
         </Checkbox>
       </fieldset>
       {refusal && (
         <Alert
           type="warning"
           showIcon
-          title="机器人没有收下最近一条消息"
-          description={`${refusal}。请核对地址和签名密钥；机器人的安全设置请选「加签」，或把本系统的 IP 加进去。`}
+          title="机器人未接收最近一条消息"
+          description={`${refusal}。请核对地址和签名密钥；机器人的安全设置请选择「加签」，或将本系统的 IP 加入白名单。`}
         />
       )}
-      {trial.data?.sent && <Alert type="success" showIcon title="机器人收下了测试消息，请到群里看一看。" />}
+      {trial.data?.sent && <Alert type="success" showIcon title="机器人已接收测试消息，请在群内查看。" />}
       {trial.error && <Alert type="warning" showIcon title={errorMessage(trial.error)} />}
       {save.error && <Alert type="warning" showIcon title={errorMessage(save.error)} />}
       {tried && missing.length > 0 && <Alert type="warning" showIcon title={missing.join("；")} />}
@@ -144,7 +144,7 @@ function ChoiceEditor({ choice }: { choice: NotifyChoice }) {
         </Button>
         {form.channels.includes("webhook") && (
           <Button onClick={() => void send(true)} loading={trial.isPending}>
-            保存，并给机器人发一条测试消息
+            保存并测试机器人
           </Button>
         )}
       </div>
@@ -163,14 +163,14 @@ function Addresses({ choice: { available, contact }, form, change }: PartProps &
   if (shown.every((c) => c === "webhook")) {
     return null;
   }
-  const usual = (address: string) => (address ? `不填就用 ${address}` : "还没有登记");
+  const usual = (address: string) => (address ? `默认使用 ${address}` : "尚未登记");
   return (
     <fieldset>
-      <legend>发到哪里</legend>
+      <legend>接收地址</legend>
       {shown.includes("workplace") && (
         <p>
-          企业微信或钉钉账号：{contact.workplace || "还没有登记"}
-          <span className="muted">（要改请找系统管理员）</span>
+          企业微信或钉钉账号：{contact.workplace || "尚未登记"}
+          <span className="muted">（如需修改，请联系系统管理员）</span>
         </p>
       )}
       {shown.includes("mail") && (
@@ -202,7 +202,7 @@ function Robot({ form, kept, change }: PartProps & { kept: boolean }) {
   return (
     <div className="notify-more">
       <ChoiceField
-        label="机器人的种类"
+        label="机器人种类"
         placeholder="选择种类"
         value={form.form || undefined}
         onChange={(v: ChoiceForm["form"]) => change({ form: v })}
@@ -216,7 +216,7 @@ function Robot({ form, kept, change }: PartProps & { kept: boolean }) {
         value={form.url}
         onChange={(url) => change({ url })}
       />
-      <Field label={kept ? "签名密钥（已保存，不显示；要更换再填写）" : "签名密钥（可不填写）"}>
+      <Field label={kept ? "签名密钥（已保存，不显示；更换时填写）" : "签名密钥（选填）"}>
         {(id) => (
           <Input.Password
             id={id}

@@ -35,7 +35,7 @@ export function Component() {
     <div className="page">
       <PageHead
         title="修改指标"
-        help={<>{editing.data?.name}的各街道、社区共用这一份。保存以后立即生效，并记入管理记录。</>}
+        help={<>{editing.data?.name}的各街道、社区共用本套指标。保存后立即生效，并记入操作日志。</>}
       />
       <Loaded query={editing} rows={8}>
         {(of) => <Editor key={district} district={district} of={of} />}
@@ -80,7 +80,7 @@ function Editor({ district, of }: { district: string; of: Editing }) {
         >
           添加体系
         </Button>
-        <Button onClick={() => setDrafts(of.default.map(draftOf))}>填回平台默认的指标</Button>
+        <Button onClick={() => setDrafts(of.default.map(draftOf))}>填入默认指标</Button>
       </div>
       <div className="panel panel-pad stack indicator-save">
         {save.error && <Alert type="warning" showIcon title={errorMessage(save.error)} />}

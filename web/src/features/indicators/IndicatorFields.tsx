@@ -7,11 +7,11 @@ import type { Editing, Indicator, Source, Way } from "./api";
 import { isShare, ofRegister } from "./format";
 
 const ways: { value: Way; label: string }[] = [
-  { value: "cases", label: "办结的件数" },
+  { value: "cases", label: "办结件数" },
   { value: "timely", label: "按期办理的比例" },
-  { value: "answers", label: "某些答复的比例" },
-  { value: "rows", label: "台账的条数" },
-  { value: "states", label: "台账某状态的比例" },
+  { value: "answers", label: "指定答复的比例" },
+  { value: "rows", label: "台账条数" },
+  { value: "states", label: "台账指定状态的比例" },
 ];
 
 interface Props {
@@ -58,7 +58,7 @@ export function IndicatorFields({ of: i, choices, onChange, onRemove }: Props) {
         </Button>
         {!share && (
           <Checkbox checked={i.each} onChange={(e) => onChange({ ...i, each: e.target.checked })}>
-            这是每个社区的目标
+            目标按每个社区计
           </Checkbox>
         )}
       </div>
@@ -77,7 +77,7 @@ function ProcedureFields({ of: s, choices, onChange }: SourceProps) {
   const absent = Boolean(s.kind) && !chosen;
   const kinds = choices.procedures.map((p) => ({ value: p.kind, label: p.name }));
   const stages = chosen?.stages ?? [];
-  const later = absent ? "事项发布以后可以改" : undefined;
+  const later = absent ? "事项发布后可修改" : undefined;
   const answers = (key: "answers" | "except") => (id: string) => (
     <Select
       id={id}
@@ -108,11 +108,11 @@ function ProcedureFields({ of: s, choices, onChange }: SourceProps) {
             placeholder={later}
             value={chosen && s.stage}
             options={stages.map((o) => ({ value: o.name, label: o.title }))}
-            notFoundContent="这个事项没有可以选答复的环节"
+            notFoundContent="该事项无可选择答复的环节"
             onChange={(stage) => onChange({ ...s, stage, answers: undefined, except: undefined })}
           />
           <Field label="计入的答复">{answers("answers")}</Field>
-          <Field label="剔除的答复（不算在总数里）">{answers("except")}</Field>
+          <Field label="剔除的答复（不计入总数）">{answers("except")}</Field>
         </>
       )}
     </>

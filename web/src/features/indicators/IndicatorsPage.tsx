@@ -28,7 +28,7 @@ export function Component() {
         title="指标"
         help={
           <>
-            从办件和台账里算出，不用填报。<HandbookLink page="overview#指标">怎么算的</HandbookLink>
+            根据办件和台账自动计算，无需填报。<HandbookLink page="overview#指标">计算方法</HandbookLink>
           </>
         }
       >
@@ -91,7 +91,7 @@ function SystemScores({ of, onOpen }: { of: Scores["systems"][number]; onOpen: (
       <h2>
         {of.title}
         <span className={of.sum.of > 0 ? "num" : "indicator-sub"}>
-          {of.sum.of > 0 ? `${points(of.sum.tenths)} / ${of.sum.of} 分` : "没有数据"}
+          {of.sum.of > 0 ? `${points(of.sum.tenths)} / ${of.sum.of} 分` : "暂无数据"}
         </span>
       </h2>
       <PlainTable className="plain-table num" titles={["指标和来源", "实际", "目标", "得分"]}>
@@ -123,7 +123,7 @@ function Line({ of: i, onOpen }: { of: Scored; onOpen: () => void }) {
           </button>
         ) : (
           <>
-            <span className="muted">没有数据</span>
+            <span className="muted">暂无数据</span>
             <span className="indicator-sub">{noDataReason(i)}</span>
           </>
         )}

@@ -34,10 +34,10 @@ export function SourceDrawer({ scores, of: i, onClose }: Props) {
       <div className="stack">
         <p className="num">
           {scores.name}，{i.from}：
-          {i.score.counted ? `${fraction(i)}，目标 ${target(i)}，得 ${points(tenths)} 分。` : "没有数据。"}
+          {i.score.counted ? `${fraction(i)}，目标 ${target(i)}，得 ${points(tenths)} 分。` : "暂无数据。"}
         </p>
         <Radio.Group
-          aria-label="列出哪些"
+          aria-label="显示范围"
           optionType="button"
           value={shown}
           onChange={(e) => setShown(e.target.value as Shown)}
@@ -47,7 +47,7 @@ export function SourceDrawer({ scores, of: i, onClose }: Props) {
             { value: "no", label: `未计入 ${whole - part}` },
           ]}
         />
-        <LoadedList query={pages} empty={<EmptyState title={shown === "no" ? "没有未计入的" : "没有计入的"} />}>
+        <LoadedList query={pages} empty={<EmptyState title={shown === "no" ? "暂无未计入的记录" : "暂无已计入的记录"} />}>
           {(items) => (
             <div>
               <ul className="indicator-items">

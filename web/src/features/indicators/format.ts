@@ -31,19 +31,19 @@ export function targetAsSet(i: Scored): string {
 /** Why an indicator has no data. */
 export function noDataReason(i: Scored): string {
   if (i.absent) {
-    return "本区还没有这个事项";
+    return "本区暂无该事项";
   }
-  return ofRegister(i.source.way) ? "台账里还没有记录" : "期内没有可计的办件";
+  return ofRegister(i.source.way) ? "台账暂无记录" : "本期无可统计的办件";
 }
 
 /** Summarises a unit's scores in one sentence. */
 export function summary(name: string, sum: Sum): string {
   if (sum.of === 0) {
-    return `${name}在这段时间还没有可计的数据，不计分。`;
+    return `${name}本期暂无可统计的数据，不计分。`;
   }
   if (sum.without === 0) {
     return `${name}得 ${points(sum.tenths)} 分，满分 ${sum.weight} 分。`;
   }
-  const without = `另有 ${sum.without} 项（${sum.weight - sum.of} 分）没有数据，不计分，也不算零分。`;
+  const without = `另有 ${sum.without} 项（${sum.weight - sum.of} 分）无数据，不计分，也不按零分计。`;
   return `${name}得 ${points(sum.tenths)} 分，有数据的指标满分 ${sum.of} 分。${without}`;
 }

@@ -33,14 +33,14 @@ interface Props {
  */
 export function CheckPanel({ check, elsewhere, above, below }: Props) {
   return (
-    <aside className="check" aria-label="校核结果" aria-busy={check.isFetching}>
+    <aside className="check" aria-label="校验结果" aria-busy={check.isFetching}>
       {above}
       <Loaded query={check} rows={6}>
         {(result) => (
           <>
             <section className="panel panel-pad stack">
-              <h2>校核</h2>
-              {result.findings.length === 0 && <p className="muted">没有发现问题。</p>}
+              <h2>校验</h2>
+              {result.findings.length === 0 && <p className="muted">未发现问题。</p>}
               <FindingList findings={result.findings} />
             </section>
             {result.hits.length > 0 && <Hits hits={result.hits} />}
@@ -83,7 +83,7 @@ export function FindingList({ findings }: { findings: Finding[] }) {
       </ul>
       {unfilled.length > 0 && (
         <details>
-          <summary>还有 {unfilled.length} 处没有填</summary>
+          <summary>尚有 {unfilled.length} 处未填写</summary>
           <ul className="findings">{items(unfilled)}</ul>
         </details>
       )}
@@ -97,7 +97,7 @@ const rank = (f: Finding) => (f.stops ? -1 : order[f.level]);
 function Elsewhere({ examples }: { examples: string[] }) {
   return (
     <details className="panel panel-pad">
-      <summary>其他地方怎么做（供参考，不是本区的依据）</summary>
+      <summary>其他地区的做法（仅供参考，不作为本区依据）</summary>
       <ul className="stack">
         {examples.map((e) => (
           <li key={e}>{e}</li>
@@ -150,8 +150,8 @@ function Plan({ plan }: { plan: Check["plan"] }) {
   const shown = isWhole || main.length === 0 ? plan : main;
   return (
     <section className="panel panel-pad stack">
-      <h2>如果现在提交</h2>
-      <p className="muted">按每一步用足期限推算，实际可能更早。</p>
+      <h2>预计办理日程</h2>
+      <p className="muted">按现在提交且各环节用满期限推算，实际可能提前。</p>
       <ol className="plan">
         {shown.map((p, i) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a stage may come twice in a plan, its place is what it is
@@ -171,7 +171,7 @@ function Plan({ plan }: { plan: Check["plan"] }) {
       </ol>
       {main.length > 0 && (
         <Button size="small" aria-expanded={isWhole} onClick={() => setWhole(!isWhole)}>
-          {isWhole ? "只看主要日期" : `展开全部 ${plan.length} 步`}
+          {isWhole ? "仅看主要日期" : `展开全部 ${plan.length} 个环节`}
         </Button>
       )}
     </section>

@@ -20,13 +20,13 @@ export function ComputedField({ id, label, how, help, findings, errors }: Props)
       <div className="form-control">
         <label className="field-label" htmlFor={id}>
           {label}
-          <span className="tag tag-grey">自动算出</span>
+          <span className="tag tag-grey">自动计算</span>
         </label>
         <output id={id} aria-describedby={`${id}__how`}>
           {result ? (
             <strong className={result.level === "warn" ? "num finding-warn" : "num"}>{result.value}</strong>
           ) : (
-            <span className="muted">{wrong.length > 0 ? "算不出" : "填好用到的栏目后显示"}</span>
+            <span className="muted">{wrong.length > 0 ? "无法计算" : "填写相关字段后显示"}</span>
           )}
         </output>
         <p className="muted" id={`${id}__how`}>

@@ -48,7 +48,7 @@ function DraftItem({ draft, name }: { draft: Draft; name: string }) {
       <div>
         <Link to={to}>{title}</Link>
         <p className="muted">
-          {opinion ? "没有办成的意见" : name} · {moment(draft.saved)} 保存
+          {opinion ? "未提交成功的意见" : name} · {moment(draft.saved)} 保存
           {draft.attachments.length > 0 && ` · 附件 ${draft.attachments.length} 个`}
         </p>
         {opinion?.text && <p className="draft-opinion">{opinion.text}</p>}
@@ -58,7 +58,7 @@ function DraftItem({ draft, name }: { draft: Draft; name: string }) {
           <Button size="small">{opinion ? "打开办件" : "继续填写"}</Button>
         </Link>
         <ConfirmRemoval
-          title="删除这份草稿"
+          title="删除该草稿"
           description="删除后不能恢复。"
           okText="删除"
           onConfirm={() => remove.mutate()}

@@ -16,13 +16,13 @@ export function DraftStatus({ state, onRetry, onResolve }: Props) {
         type="warning"
         showIcon
         className="draft-stale"
-        title="这份草稿在别处有了更新的内容"
+        title="本草稿已在其他页面更新"
         description={
           <>
-            <p>另一处于 {moment(state.newer.saved)} 保存过。您在这里填写的内容还在页面上，没有覆盖对方，也没有丢失。</p>
+            <p>其他页面已于 {moment(state.newer.saved)} 保存本草稿。您在本页填写的内容仍保留，尚未覆盖该版本。</p>
             <span className="row">
               <Button size="small" onClick={() => onResolve(true)}>
-                用我这里的内容覆盖
+                以本页内容覆盖
               </Button>
               <Button size="small" onClick={() => onResolve(false)}>
                 改用较新的内容
@@ -40,9 +40,9 @@ export function DraftStatus({ state, onRetry, onResolve }: Props) {
       {state.is === "saved" && `已保存 ${clockTime(state.at)}`}
       {state.is === "failed" && (
         <>
-          <span className="must">没有保存成功：{state.why}</span>{" "}
+          <span className="must">保存失败：{state.why}</span>{" "}
           <Button size="small" onClick={onRetry}>
-            再保存一次
+            重新保存
           </Button>
         </>
       )}

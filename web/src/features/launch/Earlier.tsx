@@ -40,17 +40,17 @@ function Offer({ procedure: { schema, ui, fixed }, form, onTake, number }: Props
   }
   const take = (some: string[]) => onTake(Object.fromEntries(some.map((f) => [f, given[f]])));
   return (
-    <section className="panel panel-pad stack earlier" aria-label="以前填过的">
-      <h2>这件事以前填过</h2>
+    <section className="panel panel-pad stack earlier" aria-label="历史填写内容">
+      <h2>本事项有历史填写内容</h2>
       <p className="muted">
         出自{earlier.case.unit_name} {shortDay(dayOf(earlier.case.started_at))}的
         <Link to={`/cases/${encodeURIComponent(number)}?tab=materials`} target="_blank">
           {earlier.case.title}（{number}）
         </Link>
       </p>
-      <Button onClick={() => take(fields)}>填入还空着的 {fields.length} 项</Button>
+      <Button onClick={() => take(fields)}>填入 {fields.length} 个空白项</Button>
       <details>
-        <summary>逐项挑选</summary>
+        <summary>逐项选择</summary>
         <ul className="stack">
           {linesOf(fields, schema, ui, given, unitName).map((l) => (
             <li key={l.field}>

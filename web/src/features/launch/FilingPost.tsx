@@ -37,7 +37,7 @@ export function FilingPost({ kind }: { kind: string }) {
   };
   return (
     <p className="row">
-      <label htmlFor="filing-post">以哪个岗位发起</label>
+      <label htmlFor="filing-post">发起岗位</label>
       <Select
         id="filing-post"
         popupMatchSelectWidth={false}

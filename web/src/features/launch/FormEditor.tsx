@@ -190,7 +190,7 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
         )}
       </header>
       {preparation && <PreparationNote of={preparation} onReturned={() => navigate("/desk", { replace: true })} />}
-      {preparing && <Alert type="info" showIcon title={`您在替${signer}代拟。填好以后交他签发，他提交了才算发起。`} />}
+      {preparing && <Alert type="info" showIcon title={`您正在为${signer}代拟。填写后请交其签发，签发提交后正式发起。`} />}
       <div className="form-columns">
         <PlainForm
           className="stack"
@@ -247,18 +247,18 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
             </Button>
             <div id="submit-why" aria-live="polite">
               {uploading && <p>{unfinishedUpload}。</p>}
-              {!judgement && !check.error && <p className="muted">正在校核…</p>}
+              {!judgement && !check.error && <p className="muted">正在校验…</p>}
               {blocks.length > 0 && listed.length === 0 && (
-                <p className="muted">还有 {blocks.length} 处要填写或修改。</p>
+                <p className="muted">尚有 {blocks.length} 处需填写或修改。</p>
               )}
               {listed.length > 0 && (
                 <>
-                  <p>{stops.length > 0 ? "这件事不能申请：" : `还不能提交，有 ${blocks.length} 处需要填写或修改。`}</p>
+                  <p>{stops.length > 0 ? "本事项无法申请：" : `暂无法提交，有 ${blocks.length} 处需要填写或修改。`}</p>
                   <ul className={stops.length > 0 ? "why-list why-stop" : "why-list"}>
                     {listed.slice(0, 6).map((f) => (
                       <li key={f.code + (f.field ?? "")}>{f.message}</li>
                     ))}
-                    {listed.length > 6 && <li>另有 {listed.length - 6} 处，见校核结果</li>}
+                    {listed.length > 6 && <li>另有 {listed.length - 6} 处，见校验结果</li>}
                   </ul>
                 </>
               )}

@@ -25,7 +25,7 @@ export function Component() {
           <EmptyState
             title={`您不能发起「${card.name}」`}
             hint={card.why_not}
-            action={<Link to="/launch">回到发起</Link>}
+            action={<Link to="/launch">返回发起页</Link>}
           />
         </div>
       </div>
@@ -66,7 +66,7 @@ function Prepared({ procedure, id }: { procedure: Procedure; id: string }) {
       <Loaded query={query} rows={10}>
         {(p) =>
           p.state === "submitted" ? (
-            <EmptyState title={`${p.signer}已经签发`} action={<Link to={`/cases/${p.case}`}>{p.case}</Link>} />
+            <EmptyState title={`${p.signer}已签发`} action={<Link to={`/cases/${p.case}`}>{p.case}</Link>} />
           ) : (
             <FormEditor procedure={procedure} preparation={p} communities={[]} />
           )

@@ -31,8 +31,8 @@ export function Component() {
           className="launch-search"
           maxLength={100}
           prefix={<SearchOutlined aria-hidden />}
-          placeholder="找事项，如：表决"
-          aria-label="找事项"
+          placeholder="查找事项，如：表决"
+          aria-label="查找事项"
           value={text}
           onChange={(e) => setText(e.target.value)}
         />
@@ -45,7 +45,7 @@ export function Component() {
 
 /** A procedure that the district has switched off is not offered. Its form still opens from a draft or a running case. */
 function closeIfUnused(card: ProcedureCard): ProcedureCard {
-  const why = "本区还没有开通。要用的，请系统管理员在「开始使用」里开通。";
+  const why = "本区尚未开通。如需使用，请联系系统管理员在「开始使用」中开通。";
   return card.unused ? { ...card, may_start: false, why_not: why } : card;
 }
 
@@ -72,11 +72,11 @@ function Catalogue({ cards, search }: { cards: ProcedureCard[]; search: string }
       {groups.length === 0 && (
         <div className="panel">
           {search ? (
-            <EmptyState title={`您能发起的事项里没有「${search}」`} hint="请换一个词，或者清空搜索看全部事项。" />
+            <EmptyState title={`可发起的事项中未找到「${search}」`} hint="请更换关键字，或清空搜索条件查看全部事项。" />
           ) : (
             <EmptyState
-              title="您的岗位没有可以发起的事项"
-              hint="需要发起的，请系统管理员开通事项，或者为您任命相应的岗位。"
+              title="本岗位暂无可发起的事项"
+              hint="如需发起，请联系系统管理员开通事项或任命相应岗位。"
             />
           )}
         </div>
@@ -119,10 +119,10 @@ function ProcedureItem({ card }: { card: ProcedureCard }) {
         </summary>
         <dl>
           {card.duration && <Pair label="办理时限">{card.duration}</Pair>}
-          <Pair label="准备好这些">{card.prepare.length > 0 ? card.prepare.join("、") : "无需准备"}</Pair>
-          <Pair label="由谁决定">
+          <Pair label="所需材料">{card.prepare.length > 0 ? card.prepare.join("、") : "无需准备"}</Pair>
+          <Pair label="审批方">
             {card.who_decides_depends
-              ? `${card.who_decides.join("、")}（按条件，不是每件都经过）`
+              ? `${card.who_decides.join("、")}（视具体条件确定）`
               : card.who_decides.join(" → ") || "无需审批"}
           </Pair>
         </dl>
@@ -139,7 +139,7 @@ function Closed({ cards, open }: { cards: ProcedureCard[]; open: boolean }) {
   }
   return (
     <details className="panel procedures-closed" open={open}>
-      <summary>您的岗位不能发起的（{cards.length} 项）</summary>
+      <summary>本岗位无法发起的事项（{cards.length} 项）</summary>
       <ul>
         {cards.map((card) => (
           <li key={card.kind}>

@@ -45,12 +45,12 @@ export function PaperWidget(props: WidgetProps<FormData, RJSFSchema>) {
   return (
     <div id={id} tabIndex={-1}>
       <Uploads value={files} onChange={change} onBusy={setBusy} labelledBy={`${id}-label`} />
-      {schema.maxItems !== undefined && <p className="muted">最多 {schema.maxItems} 个文件，一页一张照片也可以</p>}
+      {schema.maxItems !== undefined && <p className="muted">最多 {schema.maxItems} 个文件，可逐页拍照上传</p>}
     </div>
   );
 }
 
 function standIn(id: string, failed?: boolean): Attachment {
-  const name = failed ? "打不开的文件，请移除以后重新上传" : "正在读取…";
+  const name = failed ? "文件无法打开，请移除后重新上传" : "正在读取…";
   return { id, name, type: "image/", size: 0, sha256: "", by: "", by_name: "", unit: "", at: "" };
 }

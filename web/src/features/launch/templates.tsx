@@ -143,7 +143,7 @@ export function ObjectTemplate(props: ObjectFieldTemplateProps<FormData, RJSFSch
       })}
       {earlier.length > 0 && (
         <Section
-          title="前面填过的，需要时再改"
+          title="此前已填内容，可按需修改"
           line={earlier.map((s) => s.title).join("、")}
           wrong={isWrong(earlier.flatMap((s) => s.fields))}
           collapsed

@@ -24,7 +24,7 @@ export function useHandOver(kind: string, files: string[], draft: ReturnType<typ
     },
     onSuccess: (p) => {
       client.invalidateQueries({ queryKey: keys.drafts, exact: true });
-      message.success(`已交${p.role_name}签发，他在工作台上能看到`);
+      message.success(`已交${p.role_name}签发，对方可在工作台查看`);
       navigate("/desk", { replace: true });
     },
   });

@@ -22,7 +22,7 @@ export function useSubmitWhenChecked({ content, judged, failed, ready, send }: S
   const pressedFor = useRef<string>(undefined);
   useEffect(() => {
     if (pressedFor.current && pressedFor.current !== now) {
-      message.warning("表里的内容有变化，请核对以后再提交。");
+      message.warning("表单内容已变化，请核对后提交。");
     }
 
     const isPressed = pressedFor.current === now && !failed;

@@ -199,7 +199,7 @@ function DateWidget(props: Props) {
       ))}
       {value && !day && (
         <p className="field-errors">
-          「{String(value)}」不是日期，请写成 {today} 的样子
+          「{String(value)}」不是有效日期，格式如 {today}
         </p>
       )}
       {earliest && earliest !== value && (
@@ -259,7 +259,7 @@ function UnitWidget(props: Props) {
         allowClear
         showSearch={{ optionFilterProp: "label" }}
         placeholder="输入名称查找"
-        notFoundContent="没有可选的单位"
+        notFoundContent="暂无可选的单位"
         labelRender={({ value: code }) => unitName(String(code))}
         style={{ width: "100%" }}
         options={unitGroups(offered, all).map(({ label, options }) => ({ label, title: label, options }))}
@@ -305,7 +305,7 @@ function WordsWidget(props: Props) {
       aria-labelledby={`${id}-label`}
       autoSize={{ minRows: 1, maxRows: 8 }}
       value={textOfWords((Array.isArray(value) ? value : []) as string[], typed, split)}
-      placeholder="有几个的，用顿号隔开"
+      placeholder="多项以顿号分隔"
       onChange={(e) => {
         setTyped(e.target.value);
         onChange(split(e.target.value));

@@ -27,9 +27,9 @@ export function NoticeLinks({ notice: n }: { notice: Notice }) {
           rel="noreferrer"
         >
           {n.series
-            ? "居民看到的公告页"
+            ? "居民公告页"
             : n.public_page.startsWith("/bs")
-              ? "居民提异议的页面"
+              ? "居民异议页"
               : (pages[n.what ?? ""] ?? "表决公示（可打印）")}
         </a>
       )}

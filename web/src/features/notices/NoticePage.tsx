@@ -24,7 +24,7 @@ export function Component() {
     <div className="page notice-page">
       <div className="page-head">
         <p className="muted grow">
-          <Trail links={{ "/notices": "公告" }} here={query.data?.title ?? "一份公告"} />
+          <Trail links={{ "/notices": "公告" }} here={query.data?.title ?? "公告详情"} />
         </p>
         {query.data && (
           <>

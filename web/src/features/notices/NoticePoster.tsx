@@ -22,7 +22,7 @@ export function NoticePoster({ notice: n }: { notice: Notice }) {
           {n.public_link && (
             <p className="notice-qr">
               <Qr text={n.public_link} label="全部公告的二维码" />
-              扫码看全部公告
+              扫码查看全部公告
             </p>
           )}
           <p className="notice-sign" style={{ marginRight: `${signPlace(signed, day)}em` }}>

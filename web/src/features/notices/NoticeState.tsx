@@ -22,12 +22,12 @@ export function NoticeState({ notice: n }: { notice: Shown }) {
         <Said tag="yellow" word="已更正">
           {n.corrected_by.map((id, i, all) => (
             <Link key={id} to={`/notices/${encodeURIComponent(id)}`}>
-              {all.length > 1 ? `看第 ${i + 1} 份更正公告 ` : "看更正公告"}
+              {all.length > 1 ? `查看第 ${i + 1} 份更正公告 ` : "查看更正公告"}
             </Link>
           ))}
         </Said>
       )}
-      {n.corrects && <Link to={`/notices/${encodeURIComponent(n.corrects)}`}>看原公告</Link>}
+      {n.corrects && <Link to={`/notices/${encodeURIComponent(n.corrects)}`}>查看原公告</Link>}
       {n.objections && (
         <Said tag={n.may_object ? "yellow" : "grey"} word={n.may_object ? "可提异议" : "异议期已过"}>
           {shortDay(n.objections)}止{n.object_left ? `，${n.object_left.text}` : ""}

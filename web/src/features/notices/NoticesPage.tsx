@@ -22,10 +22,10 @@ export function Component() {
   return (
     <ListPage
       title="公告"
-      hint="清单和办件的公告、公示，所有岗位都看得到。"
+      hint="清单和办件的公告、公示，所有岗位均可查看。"
       pages={pages}
-      empty="清单公布、变更或办件发布公告后，会列在这里。"
-      widen="文字写标题或正文中的几个字即可。"
+      empty="清单公布、变更或办件发布公告后，将在此列出。"
+      widen="可输入标题或正文中的关键字。"
       filters={
         <>
           <TextFilter placeholder="标题、正文" width={230} />
@@ -48,7 +48,7 @@ export function Component() {
             />
           )}
           <Checkbox checked={filter.open === true} onChange={(e) => set({ open: e.target.checked ? "1" : undefined })}>
-            只看公示中、现行的
+            仅看公示中或现行公告
           </Checkbox>
         </>
       }

@@ -18,12 +18,12 @@ const columns: TableColumnsType<AccountCheck> = [
     render: (_, a) => (
       <>
         <p>
-          <strong>{a.name}</strong> <span className="num">{a.user}</span> {a.posts.join("、") || "没有岗位"}
+          <strong>{a.name}</strong> <span className="num">{a.user}</span> {a.posts.join("、") || "无岗位"}
         </p>
         {a.changes.map((c) => (
           <p key={c.id} className="muted">
             {c.by} 于 {moment(c.at)} {c.what}
-            {c.claimed && c.claimed !== c.at && `，${moment(c.claimed)} 改了密码`}
+            {c.claimed && c.claimed !== c.at && `，${moment(c.claimed)} 修改密码`}
           </p>
         ))}
         {a.why_not && <p className="muted">{a.why_not}</p>}
@@ -44,7 +44,7 @@ export function AccountChecks() {
     enabled: useMe().posts.some((p) => officers.includes(p.role)),
   });
   if (query.error) {
-    return <Alert type="warning" showIcon title={`没有取到待核实的账号：${errorMessage(query.error)}`} />;
+    return <Alert type="warning" showIcon title={`待核实账号加载失败：${errorMessage(query.error)}`} />;
   }
   if (!query.data?.accounts.length) {
     return null;
@@ -54,7 +54,7 @@ export function AccountChecks() {
     <section className="panel panel-pad stack" aria-labelledby="ops-checks">
       <div className="row">
         <h2 id="ops-checks" className="grow">
-          核实本人 <span className="count">{accounts.length} 个账号</span>
+          身份核实 <span className="count">{accounts.length} 个账号</span>
         </h2>
         <Button aria-expanded={open} onClick={() => setOpen(!open)}>
           {open ? "收起名单" : "查看名单"}
@@ -63,8 +63,8 @@ export function AccountChecks() {
       {open && (
         <>
           <p className="muted">
-            同一个人新建或者重置的账号不算两个人，不能一起计票、会签、复核。请问明本人：现在的密码是他自己设的，能登录。不核实的，本人修改密码满{" "}
-            {days} 天以后自动解除。
+            同一人新建或重置的账号视为同一人，不得共同计票、会签、复核。请向本人核实：当前密码由其自行设置且可正常登录。未经核实的，本人修改密码满{" "}
+            {days} 天后自动解除限制。
           </p>
           <Verify accounts={accounts} />
         </>
@@ -117,7 +117,7 @@ function Verify({ accounts }: { accounts: AccountCheck[] }) {
         columns={columns}
         dataSource={[...ready, ...found.filter((a) => a.why_not)]}
         pagination={{ pageSize: 10, showSizeChanger: false, hideOnSinglePage: true, size: "small" }}
-        locale={{ emptyText: "没有找到这样的账号" }}
+        locale={{ emptyText: "未找到符合条件的账号" }}
         rowSelection={{
           selectedRowKeys: chosen.map((a) => a.user),
           preserveSelectedRowKeys: true,
@@ -126,8 +126,8 @@ function Verify({ accounts }: { accounts: AccountCheck[] }) {
         }}
       />
       <Input
-        aria-label="怎样核实的"
-        placeholder="怎样核实的（必填），如：逐个打电话问过"
+        aria-label="核实方式"
+        placeholder="核实方式（必填），如：逐一电话核实"
         maxLength={200}
         value={reason}
         onChange={(e) => setReason(e.target.value)}
@@ -140,7 +140,7 @@ function Verify({ accounts }: { accounts: AccountCheck[] }) {
           loading={verify.isPending}
           onClick={() => verify.mutate()}
         >
-          确认 {chosen.length} 个账号在本人手里
+          确认 {chosen.length} 个账号由本人使用
         </Button>
       </div>
     </>

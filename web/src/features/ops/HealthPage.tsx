@@ -25,7 +25,7 @@ const icons: Record<HealthVerdict["level"], ReactNode> = {
 const unreached: HealthVerdict = {
   level: "degraded",
   word: "降级",
-  why: ["没有取到程序、数据库和流程引擎此刻的情况，下面是上一次的。"],
+  why: ["未能获取程序、数据库和流程引擎的当前状态，以下为上次结果。"],
 };
 
 /** Shows the health of the programs, the database, the engine and the notifications. */
@@ -50,8 +50,8 @@ export function Component() {
       </Loaded>
       {machine.data?.proxy && (
         <p className="panel panel-pad">
-          <WarningOutlined aria-hidden /> 本机的代理 {machine.data.proxy} 没有写进
-          GONGZHI_TRUSTED_PROXIES：所有人被当作来自同一处，别人输错密码也会把本人锁住。请写上后重新启动。
+          <WarningOutlined aria-hidden /> 本机的代理 {machine.data.proxy} 未列入
+          GONGZHI_TRUSTED_PROXIES：所有用户将被视为同一来源，他人输错密码也会导致本人被锁定。请配置后重启。
         </p>
       )}
       <HealthPanels machine={machine} />
@@ -79,7 +79,7 @@ function Verdict({ of }: { of: HealthVerdict }) {
         {icons[of.level]} {of.word}
       </p>
       {of.why.length === 0 ? (
-        <p>检测按时进行，程序、队列、数据库、流程引擎、存储和提醒发送都没有发现问题。</p>
+        <p>检测按时进行，程序、队列、数据库、流程引擎、存储和提醒发送均未发现问题。</p>
       ) : (
         <ul>
           {of.why.map((w) => (
@@ -109,7 +109,7 @@ function RunTable({ runs, now }: { runs: Run[]; now: Date }) {
     },
     { title: "最近一次", key: "at", responsive: ["md"], render: (_, r) => <span className="num">{moment(r.at)}</span> },
     {
-      title: "成功于",
+      title: "最近成功",
       key: "ok",
       render: (_, r) =>
         r.last_ok ? (
@@ -135,7 +135,7 @@ function RunTable({ runs, now }: { runs: Run[]; now: Date }) {
       dataSource={runs}
       pagination={false}
       locale={{
-        emptyText: <EmptyState title="还没有检测过" hint="检测每分钟进行一次，也可以在运行监控里点「立即检测」。" />,
+        emptyText: <EmptyState title="暂无检测记录" hint="检测每分钟进行一次，也可在运行监控中点击「立即检测」。" />,
       }}
     />
   );
@@ -153,17 +153,17 @@ function RunState({ of }: { of: Run }) {
 
 function Sending({ of }: { of: NotifyHealth }) {
   const lines: Figure[] = [
-    ["待分发", of.outbox, "还没有分到人和渠道的提醒"],
-    ["待发送", of.queued, "现在就该发的"],
-    ["等时段", of.held, "免打扰时段"],
-    ["重试中", of.retrying, "失败过，仍在重试"],
+    ["待分发", of.outbox, "尚未分配接收人和渠道的提醒"],
+    ["待发送", of.queued, "已到发送时间"],
+    ["延后发送", of.held, "免打扰时段"],
+    ["重试中", of.retrying, "发送失败，正在重试"],
     ["未送达", of.failed, "不再重试"],
-    ["无人可收", of.nobody, "岗位空缺"],
+    ["无接收人", of.nobody, "岗位空缺"],
   ];
   return (
     <>
       <Figures of={lines} />
-      {of.oldest && <p>最早一条等到现在的提醒：{moment(of.oldest)}。</p>}
+      {of.oldest && <p>最早的未发送提醒：{moment(of.oldest)}。</p>}
       <p className="row">
         {of.channels.map((c) => (
           <span key={c.channel}>

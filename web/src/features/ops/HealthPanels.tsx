@@ -70,7 +70,7 @@ function Troubles({ of, part }: { of: SystemHealth; part: Trouble["part"] }) {
       ))}
       {unasked && (
         <li className="ops-trouble-degraded">
-          <WarningOutlined aria-hidden /> 流程引擎没有回答，有没有程序在取任务无从得知。
+          <WarningOutlined aria-hidden /> 流程引擎无响应，无法确认是否有程序在领取任务。
         </li>
       )}
     </ul>
@@ -83,7 +83,7 @@ interface Row {
   lane: Lane;
 }
 
-const ago = (seconds: number | undefined) => (seconds === undefined ? "近来没有" : `${formatDuration(seconds)}前`);
+const ago = (seconds: number | undefined) => (seconds === undefined ? "近期无记录" : `${formatDuration(seconds)}前`);
 const oldest = (l: Lane) => (l.backlog === 0 ? "—" : formatDuration(l.oldest));
 
 const columns: TableColumnsType<Row> = [
@@ -98,25 +98,25 @@ const columns: TableColumnsType<Row> = [
   },
   { title: "任务", key: "kind", responsive: ["md"], render: (_, r) => r.lane.title },
   {
-    title: "在取的程序",
+    title: "工作进程",
     key: "workers",
     render: (_, r) => (
       <>
         <span className={r.lane.workers.length === 0 ? "ops-late" : "num"}>
-          {r.lane.workers.length === 0 ? "没有" : `${r.lane.workers.length} 个`}
+          {r.lane.workers.length === 0 ? "无" : `${r.lane.workers.length} 个`}
         </span>
         <span className="only-narrow muted num">{ago(r.lane.asked)}</span>
       </>
     ),
   },
   {
-    title: "上次来取",
+    title: "上次领取",
     key: "asked",
     responsive: ["md"],
     render: (_, r) => <span className="num">{ago(r.lane.asked)}</span>,
   },
   {
-    title: "在等",
+    title: "排队任务",
     key: "backlog",
     render: (_, r) => (
       <>
@@ -126,13 +126,13 @@ const columns: TableColumnsType<Row> = [
     ),
   },
   {
-    title: "最早的等了",
+    title: "最长等待",
     key: "oldest",
     responsive: ["md"],
     render: (_, r) => <span className="num">{oldest(r.lane)}</span>,
   },
   {
-    title: "加入／取走（每秒）",
+    title: "入队／出队（每秒）",
     key: "rates",
     responsive: ["md"],
     render: (_, r) => (
@@ -154,7 +154,7 @@ function Queues({ of }: { of: SystemHealth }) {
         columns={columns}
         dataSource={rows}
         pagination={false}
-        locale={{ emptyText: <EmptyState title="没有队列" hint="引擎里还没有本系统的队列，启动一次程序就有了。" /> }}
+        locale={{ emptyText: <EmptyState title="暂无队列" hint="引擎中暂无本系统的队列，程序启动后将自动创建。" /> }}
       />
       {programs.length > 0 && <Programs of={programs} />}
     </>
@@ -168,7 +168,7 @@ function Programs({ of }: { of: Program[] }) {
         <li key={p.key}>
           <span className="ops-program">{p.name}</span>
           <span className="muted">
-            取「{p.queues.join("」「")}」，{formatDuration(p.asked)}前来取过
+            负责队列「{p.queues.join("」「")}」，{formatDuration(p.asked)}前曾领取任务
             {p.build && <>，版本标识 {p.build.slice(0, 8)}</>}
           </span>
         </li>
@@ -199,17 +199,17 @@ const kinds: Record<DatabaseFigures["kind"], string> = { sqlite: "SQLite", postg
 
 function Database({ of: f }: { of: DatabaseFigures }) {
   const server: Figure[] =
-    f.max_clients > 0 ? [["数据库连接", `${f.clients}/${f.max_clients}`, "所有程序的／数据库的上限"]] : [];
+    f.max_clients > 0 ? [["数据库连接", `${f.clients}/${f.max_clients}`, "连接总数／数据库上限"]] : [];
   return (
     <Figures
       of={[
-        ["数据滞后", formatDuration(f.lag), f.pending > 0 ? `${f.pending} 项操作还没有办成` : "操作都已办成"],
-        ["提醒滞后", formatDuration(f.outbox_lag), f.outbox > 0 ? `${f.outbox} 条还没有分到人` : "提醒都已分到人"],
-        ["答复", tookWords(f.took_ms), `${kinds[f.kind]} ${f.version}`],
-        ["本程序的连接", `${f.in_use}/${f.limit}`, "正在用的／上限"],
+        ["数据滞后", formatDuration(f.lag), f.pending > 0 ? `${f.pending} 项操作尚未完成` : "操作均已完成"],
+        ["提醒滞后", formatDuration(f.outbox_lag), f.outbox > 0 ? `${f.outbox} 条尚未分发` : "提醒均已分发"],
+        ["响应时间", tookWords(f.took_ms), `${kinds[f.kind]} ${f.version}`],
+        ["本程序的连接", `${f.in_use}/${f.limit}`, "使用中／上限"],
         ...server,
         ["大小", formatBytes(f.size), "不含附件"],
-        ["在办", `${f.open_cases} 件`, "没有办结的办件"],
+        ["在办", `${f.open_cases} 件`, "未办结的办件"],
       ]}
     />
   );
@@ -219,23 +219,23 @@ function Engine({ of: f }: { of: EngineFigures }) {
   return (
     <Figures
       of={[
-        ["答复", tookWords(f.took_ms), "最简单的一问"],
+        ["响应时间", tookWords(f.took_ms), "基本请求的用时"],
         ["版本", f.version, "Temporal"],
-        ["命名空间", f.namespace, "办件所在的"],
-        ["保留", formatDuration(f.retention), "办结后引擎里还看得到的时间"],
+        ["命名空间", f.namespace, "办件所在的命名空间"],
+        ["保留", formatDuration(f.retention), "办结后在引擎中的保留时长"],
       ]}
     />
   );
 }
 
 function Storage({ of: { files, disks, backup } }: { of: NonNullable<SystemHealth["storage"]> }) {
-  const figures: Figure[] = [["附件存储", files ? tookWords(files.took_ms) : "不通", "写、读、删一个小文件"]];
+  const figures: Figure[] = [["附件存储", files ? tookWords(files.took_ms) : "无法连接", "测试文件的写入、读取和删除"]];
   for (const d of disks) {
     figures.push([`${d.title}空闲`, formatBytes(d.free), `所在的磁盘共 ${formatBytes(d.size)}`]);
   }
   if (backup) {
-    const age = backup.age === undefined ? "还没有" : `${formatDuration(backup.age)}前`;
-    figures.push(["最近的备份", age, "通过核验的"]);
+    const age = backup.age === undefined ? "暂无" : `${formatDuration(backup.age)}前`;
+    figures.push(["最近的备份", age, "已通过核验的备份"]);
   }
   return <Figures of={figures} />;
 }

@@ -9,8 +9,8 @@ type What = IncidentAction["what"];
 
 const words: Record<What, { label: string; field: string; done: string }> = {
   acknowledge: { label: "知悉", field: "说明", done: "已登记知悉" },
-  assign: { label: "指派", field: "说明", done: "已指派" },
-  comment: { label: "备注", field: "备注", done: "备注已记下" },
+  assign: { label: "指定跟进人", field: "说明", done: "已指定跟进人" },
+  comment: { label: "备注", field: "备注", done: "备注已保存" },
   resolve: { label: "人工关闭", field: "关闭的理由", done: "已关闭" },
 };
 
@@ -57,7 +57,7 @@ function IncidentActionForm({ what, incident, onDone }: { what: What; incident: 
   const [user, setUser] = useState<string>();
   const must = what === "comment" || what === "resolve";
   const missing = [
-    ...(what === "assign" && !user ? ["请选择指派给谁"] : []),
+    ...(what === "assign" && !user ? ["请选择跟进人"] : []),
     ...(must && !text.trim() ? [`请填写${words[what].field}`] : []),
   ];
   const send = async () => {
@@ -84,13 +84,13 @@ function IncidentActionForm({ what, incident, onDone }: { what: What; incident: 
       {what === "assign" && (
         <div className="field">
           <label className="field-label" htmlFor="incident-action-user">
-            指派给 <span className="must">必须选择</span>
+            跟进人 <span className="must">必须选择</span>
           </label>
           <UserSelect id="incident-action-user" value={user} onChange={setUser} />
         </div>
       )}
       {what === "resolve" && (
-        <p className="muted">原因还在时，关闭后不再提醒，直到它影响更多办件，或者消失后再次出现。</p>
+        <p className="muted">原因未消除的，关闭后不再提醒；影响更多办件或消除后再次出现时，恢复提醒。</p>
       )}
     </ReasonForm>
   );

@@ -66,26 +66,26 @@ function Facts({ of }: { of: Incident }) {
       <Pair label="状态">
         <IncidentTag of={of} />{" "}
         {of.missing && of.state !== "resolved" && (
-          <span className="muted">{moment(of.missing)} 起已检测不到；持续看不到才算解决</span>
+          <span className="muted">{moment(of.missing)} 起未再检出；持续未检出后视为已解决</span>
         )}
       </Pair>
-      <Pair label="从何时起">{moment(of.since)}</Pair>
-      <Pair label="在谁处">{of.court || of.unit_name || "系统"}</Pair>
+      <Pair label="开始时间">{moment(of.since)}</Pair>
+      <Pair label="承办单位">{of.court || of.unit_name || "系统"}</Pair>
       {of.people && (
         <Pair label="当前办理人">
           <IncidentPeople people={of.people} />
         </Pair>
       )}
       {of.basis?.text && <Pair label="依据">{of.basis.text}</Pair>}
-      {of.facts?.process && <Pair label="哪个程序">{of.facts.process}</Pair>}
+      {of.facts?.process && <Pair label="相关程序">{of.facts.process}</Pair>}
       {of.facts?.units && <Pair label="空缺的单位">{of.facts.units}</Pair>}
       {of.kind === "unmanned" && of.state !== "resolved" && (
-        <Pair label="怎么解决">
-          岗位空缺的，请系统管理员在「账号与岗位」里任命，人多的用「批量导入」。任命以后，等这个岗位的待办全部自动送到，不用逐件改派。
+        <Pair label="解决方法">
+          岗位空缺的，请系统管理员在「账号与岗位」中任命，人数较多时可使用「批量导入」。任命后，该岗位的待办将自动送达，无需逐件改派。
         </Pair>
       )}
       <Pair label="最近检测到">{moment(of.seen)}</Pair>
-      {of.ended && <Pair label="解决于">{moment(of.ended)}</Pair>}
+      {of.ended && <Pair label="解决时间">{moment(of.ended)}</Pair>}
     </dl>
   );
 }
@@ -126,7 +126,7 @@ function Affected({ incident }: { incident: Incident }) {
 function History({ detail }: { detail: IncidentDetail }) {
   return (
     <section className="stack" aria-labelledby="incident-history">
-      <h2 id="incident-history">经过</h2>
+      <h2 id="incident-history">处置记录</h2>
       <ol className="incident-history">
         {[...detail.history].reverse().map((e, i) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: lines of a history have no other name

@@ -71,7 +71,7 @@ export function IncidentItem({ of, search, basisSaid, inStage }: ItemProps<Incid
         <p className="task-meta">
           <IncidentTag of={of} />
           {proposed && <span className="tag tag-accent">已提交复核</span>}
-          {of.missing && of.state !== "resolved" && <span className="tag tag-grey">已检测不到，正在确认</span>}
+          {of.missing && of.state !== "resolved" && <span className="tag tag-grey">未再检出，正在确认</span>}
           {of.times > 1 && <span className="tag tag-grey">第 {of.times} 次出现</span>}
           {!inStage && <Cases of={of} />}
           {of.facts?.system && <Link to="/systems">打开对接系统</Link>}
@@ -79,12 +79,12 @@ export function IncidentItem({ of, search, basisSaid, inStage }: ItemProps<Incid
         </p>
       </div>
       <div>
-        <span className="task-label">在谁处</span>
+        <span className="task-label">承办单位</span>
         <span>{of.court || of.unit_name || "系统"}</span>
         <IncidentPeople people={of.people} most={peopleInRow} />
       </div>
       <div>
-        <span className="task-label">从何时起</span>
+        <span className="task-label">开始时间</span>
         <span className="num">{moment(of.since)}</span>
       </div>
       <div className="task-button">
@@ -119,11 +119,11 @@ export function StageItem({
           </p>
         </div>
         <div>
-          <span className="task-label">在谁处</span>
+          <span className="task-label">承办单位</span>
           <span>{first.court}等</span>
         </div>
         <div>
-          <span className="task-label">从何时起</span>
+          <span className="task-label">开始时间</span>
           <span className="num">{moment(first.since)}</span>
         </div>
         {act && (

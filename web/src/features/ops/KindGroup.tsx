@@ -30,7 +30,7 @@ export function KindGroup({ group: { kind, title, rows: incidents }, filter, sea
         <h2 id={`kind-${kind}`}>
           {title} <span className="count">{rows.length} 个问题</span>
         </h2>
-        {together && <Link to={batchLink("incidents", { ...filter, kind })}>一起处置…</Link>}
+        {together && <Link to={batchLink("incidents", { ...filter, kind })}>批量处置…</Link>}
       </div>
       {basis && <p className="ops-basis">依据：{basis}</p>}
       <ul>

@@ -42,7 +42,7 @@ export function OpsFilters({ filter, set }: { filter: IncidentFilter; set: Set }
   const other = filter.assignee && filter.assignee !== "me" ? filter.assignee : undefined;
   return (
     <search className="filters" aria-label="筛选卡点">
-      <TextFilter placeholder="问题的内容、单位、指派给谁" width={212} />
+      <TextFilter placeholder="问题内容、单位、跟进人" width={212} />
       <Select
         aria-label="状态"
         value={filter.state ?? ""}
@@ -54,14 +54,14 @@ export function OpsFilters({ filter, set }: { filter: IncidentFilter; set: Set }
           { value: "all", label: "全部状态" },
         ]}
       />
-      <UnitFilter label="在哪个单位" width={180} />
+      <UnitFilter label="所在单位" width={180} />
       <Checkbox
         checked={filter.assignee === "me"}
         onChange={(e) => set({ assignee: e.target.checked ? "me" : undefined })}
       >
-        指派给我的
+        由我跟进
       </Checkbox>
-      {other && <FilterTag name="assignee">指派给 {other}</FilterTag>}
+      {other && <FilterTag name="assignee">跟进人：{other}</FilterTag>}
       {filter.case && <FilterTag name="case">办件 {filter.case}</FilterTag>}
     </search>
   );

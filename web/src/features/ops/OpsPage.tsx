@@ -145,17 +145,17 @@ function Nothing({ filtered, clear }: { filtered: boolean; clear: () => void }) 
     .at(-1);
   return filtered ? (
     <EmptyState
-      title="没有符合条件的卡点"
-      hint="可以放宽筛选条件；默认只列没有解决的。"
+      title="暂无符合条件的卡点"
+      hint="可放宽筛选条件；默认仅显示未解决的卡点。"
       action={<Button onClick={clear}>清除筛选</Button>}
     />
   ) : (
     <EmptyState
-      title="没有卡住的办件"
+      title="暂无受阻的办件"
       hint={
         at
-          ? `最近一次检测：${moment(at)}。办件停住时，原因和处置办法会列在这里。`
-          : "还没有检测过，可以点「立即检测」。"
+          ? `最近一次检测：${moment(at)}。办件受阻时，原因和处置方式将在此列出。`
+          : "尚未检测，可点击「立即检测」。"
       }
     />
   );
@@ -165,7 +165,7 @@ function Nothing({ filtered, clear }: { filtered: boolean; clear: () => void }) 
 function Checked() {
   const { data, error } = useRuns();
   if (error || !data) {
-    return error ? <span className="ops-late">没有取到检测情况</span> : "正在读取检测情况";
+    return error ? <span className="ops-late">检测情况加载失败</span> : "正在读取检测情况";
   }
   return (
     <span className={data.fresh.level === "normal" ? undefined : "ops-late"} role="status">
@@ -183,7 +183,7 @@ function SweepButton() {
   const go = async () => {
     try {
       const { done } = await sweep.mutateAsync();
-      message.info(done ? "检测完成" : "检测还在进行，结果会自动出现");
+      message.info(done ? "检测完成" : "检测进行中，结果将自动显示");
     } catch (error) {
       message.warning(errorMessage(error));
     }
@@ -230,7 +230,7 @@ function Aside({ counts, unit, onUnit }: AsideProps) {
 
 function Units({ counts, unit, onUnit }: { counts: IncidentCounts } & Omit<AsideProps, "counts">) {
   if (counts.units.length === 0) {
-    return <p className="muted">没有未解决的卡点。</p>;
+    return <p className="muted">暂无未解决的卡点。</p>;
   }
   return (
     <ul className="ops-units">

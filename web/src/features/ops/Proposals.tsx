@@ -14,7 +14,7 @@ export function Proposals() {
   const [result, setResult] = useState<RemedyResult>();
   const list = query.data ?? [];
   if (query.error) {
-    return <Alert type="warning" showIcon title={`没有取到待确认的处置：${errorMessage(query.error)}`} />;
+    return <Alert type="warning" showIcon title={`待确认的处置加载失败：${errorMessage(query.error)}`} />;
   }
   if (list.length === 0 && !result) {
     return null;
@@ -46,7 +46,7 @@ function ProposalLine({ of, onDone }: { of: Proposal; onDone: (result: RemedyRes
           {of.by_name} 于 {moment(of.at)} 提出
         </span>
         {of.reason && <span>理由：{of.reason}</span>}
-        {of.incident && <Link to={`/ops/${encodeURIComponent(of.incident)}`}>查看原因和经过</Link>}
+        {of.incident && <Link to={`/ops/${encodeURIComponent(of.incident)}`}>查看原因和处置记录</Link>}
         <span hidden={of.cases.length === 0}>
           办件：
           {of.cases.map((c, i) => (

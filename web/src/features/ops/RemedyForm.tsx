@@ -41,7 +41,7 @@ export function RemedyForm({ remedy, incident, cases, onCancel, onDone }: Props)
   return (
     <ReasonForm
       id="remedy-reason"
-      placeholder="会和结果一起记录在案"
+      placeholder="将与处置结果一并记录"
       value={order.reason}
       onChange={(reason) => change({ reason })}
       missing={[...missingInOrder(remedy, order), ...(uploading ? [unfinishedUpload] : [])]}
@@ -53,7 +53,7 @@ export function RemedyForm({ remedy, incident, cases, onCancel, onDone }: Props)
     >
       {remedy.next && <p className="act-next">{remedy.next}</p>}
       {remedy.second && (
-        <Alert type="info" showIcon title="不能撤销，要由另一位同事（运行监控或督查岗位）复核以后才执行。" />
+        <Alert type="info" showIcon title="该操作不可撤销，须经另一名运行监控或督查人员复核后执行。" />
       )}
       {/* Cases can be ticked only in a short list. A long one needs a batch. */}
       {cases.length > 1 && cases.length === incident.count && (
@@ -92,7 +92,7 @@ function CaseChoice({ cases, value, onChange }: ChoiceProps) {
   const titles = new Map(cases.map((c) => [c.number, c.title]));
   return (
     <fieldset className="field ops-cases">
-      <legend className="field-label">对哪些办件</legend>
+      <legend className="field-label">办件范围</legend>
       <Checkbox.Group
         value={value ?? numbers}
         onChange={(chosen) => onChange(chosen.length === numbers.length ? undefined : (chosen as string[]))}

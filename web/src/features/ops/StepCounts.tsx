@@ -39,13 +39,13 @@ export default function StepCounts() {
           options={procedures.data?.map((p) => ({ value: p.kind, label: p.name }))}
           onChange={(flow) => set({ flow, step: undefined })}
         />
-        <span className="muted">{isEmpty ? "这个事项没有在办的。" : "点环节，列出停在那里的办件。"}</span>
+        <span className="muted">{isEmpty ? "该事项暂无在办件。" : "点击环节，可查看该环节的在办件。"}</span>
       </div>
       <Loaded query={{ ...graph, data: picture }} rows={8}>
         {(shown) => <FlowPicture key={kind} graph={shown} selected={selected} onSelect={(id) => set({ step: id })} />}
       </Loaded>
       {step && (
-        <Below key={step.id} label={`停在「${step.title}」的办件`} onClose={() => set({ step: undefined })}>
+        <Below key={step.id} label={`处于「${step.title}」的办件`} onClose={() => set({ step: undefined })}>
           <Standing kind={kind} step={step.id} />
         </Below>
       )}
@@ -58,7 +58,7 @@ function Standing(filter: { kind: string; step: string }) {
     data(api.GET("/api/v1/cases", { params: { query: { ...filter, ...compact({ after }), limit: 30 } } })),
   );
   return (
-    <LoadedPages pages={pages} rows={3} empty={<p className="muted">现在没有。</p>}>
+    <LoadedPages pages={pages} rows={3} empty={<p className="muted">暂无办件。</p>}>
       {(rows) => (
         <ul className="ops-standing">
           {rows.map((c) => (
@@ -67,7 +67,7 @@ function Standing(filter: { kind: string; step: string }) {
               <span className="muted num">{c.number}</span>
               <CardTag card={c.card} />
               <span>
-                {[c.next_who && `等 ${c.next_who}`, c.next_day && `${shortDay(c.next_day)}前`]
+                {[c.next_who && `当前办理人：${c.next_who}`, c.next_day && `${shortDay(c.next_day)}前`]
                   .filter(Boolean)
                   .join("，")}
               </span>

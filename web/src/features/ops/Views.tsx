@@ -50,7 +50,7 @@ function ViewList({ query, onClose }: { query: string; onClose: () => void }) {
           value={name}
           onChange={(e) => setName(e.target.value)}
           maxLength={40}
-          placeholder="现在的筛选条件叫什么"
+          placeholder="请输入视图名称"
           aria-label="视图的名称"
           style={{ flex: 1 }}
           disabled={!query}
@@ -59,11 +59,11 @@ function ViewList({ query, onClose }: { query: string; onClose: () => void }) {
           保存
         </Button>
       </PlainForm>
-      {!query && <p className="muted">现在没有筛选条件。先筛选，再保存。</p>}
+      {!query && <p className="muted">当前无筛选条件，请筛选后保存。</p>}
       <LoadedList
         query={views}
         rows={2}
-        empty={<EmptyState title="还没有保存的视图" hint="常用的筛选条件存成视图，一点就开，链接可以发给同事。" />}
+        empty={<EmptyState title="暂无保存的视图" hint="常用筛选条件可保存为视图，便于快速打开或分享链接。" />}
       >
         {(list) => (
           <ul className="ops-views">
@@ -94,7 +94,7 @@ function ViewLine({ of, onClose }: { of: SavedView; onClose: () => void }) {
   const remove = () =>
     modal.confirm({
       title: `删除视图「${of.name}」？`,
-      content: "拿到链接的同事也不能再打开它。",
+      content: "删除后，已分享的链接将失效。",
       okText: "删除",
       okButtonProps: { danger: true },
       cancelText: "不删除",

@@ -13,15 +13,15 @@ export function WorkplacePanel() {
       <h2 id="health-workplace">{app.title}</h2>
       {(app.quota > 0 || app.calls > 0) && (
         <p>
-          本系统这个月调用了 <span className="num">{app.calls}</span> 次
-          {app.quota > 0 && `，本单位的所有应用每月一共可以调用 ${app.quota} 次`}。
+          本系统本月已调用 <span className="num">{app.calls}</span> 次
+          {app.quota > 0 && `，本单位的所有应用每月共可调用 ${app.quota} 次`}。
         </p>
       )}
       {app.troubles.map((text) => (
         <p key={text}>{text}。</p>
       ))}
       {app.troubles.length === 0 && (
-        <p className="muted">最近的调用没有发现问题。发给个别人而没有送达的，在运行监控里。</p>
+        <p className="muted">近期调用未发现问题。个别人员的未送达记录请在运行监控中查看。</p>
       )}
     </section>
   ) : null;

@@ -6,7 +6,7 @@ import { groupBy } from "../../lib/groups";
 export const incidentStates: Record<Incident["state"], [string, string]> = {
   open: ["待处置", "yellow"],
   acknowledged: ["已知悉", "accent"],
-  assigned: ["已指派", "accent"],
+  assigned: ["已指定跟进人", "accent"],
   resolved: ["已解决", "grey"],
 };
 
@@ -19,7 +19,7 @@ export function kindIn(search: URLSearchParams): IncidentKind | undefined {
 export function formatState(i: Pick<Incident, "state" | "assignee_name" | "how">): string {
   const [word] = incidentStates[i.state];
   if (i.state === "assigned" && i.assignee_name) {
-    return `已指派 ${i.assignee_name}`;
+    return `跟进人：${i.assignee_name}`;
   }
   return i.state === "resolved" && i.how ? `${word}：${i.how}` : word;
 }

@@ -9,7 +9,7 @@ export type OrderInput = Omit<RemedyOrder, "remedy" | "version">;
 
 /** Why a remedy cannot be used; undefined when it can. */
 export function whyNot(remedy: Remedy): string | undefined {
-  return remedy.allowed ? undefined : remedy.why_not || "现在不能进行这项处置。";
+  return remedy.allowed ? undefined : remedy.why_not || "当前无法执行该处置。";
 }
 
 /** Disables a retry after repair while the same one waits for a second person. Other remedies may be proposed for further cases. */
@@ -20,7 +20,7 @@ export function withoutProposed(
 ): Remedy[] {
   const waits = (r: Remedy) =>
     r.remedy === "rewind" && pending.some((p) => p.incident === incident && p.remedy === r.remedy);
-  return remedies.map((r) => (waits(r) ? { ...r, allowed: false, why_not: "已经提交复核，等第二个人同意。" } : r));
+  return remedies.map((r) => (waits(r) ? { ...r, allowed: false, why_not: "已提交复核，待复核人同意。" } : r));
 }
 
 /** What is still missing in an order, as sentences; empty when it can be sent. */
@@ -56,9 +56,9 @@ export function settled(
       ...result,
       outcome: "closed",
       until: undefined,
-      text: `后来（${moment(incident.ended)}）有人人工关闭了它。`,
+      text: `该卡点已于 ${moment(incident.ended)} 人工关闭。`,
     };
   }
-  const text = `后来（${moment(incident.ended)}）已确认解决：${incident.how || "原因已消除"}。`;
+  const text = `该卡点已于 ${moment(incident.ended)} 确认解决：${incident.how || "原因已消除"}。`;
   return { ...result, mended: true, outcome: "mended", until: undefined, text };
 }

@@ -46,7 +46,7 @@ function CaseLine({ number, title, note }: { number: string; title: string; note
 export function Attention({ of, area }: { of: Overview; area?: string }) {
   return (
     <div className="overview-grid">
-      <Card title="已超期" focus="late" of={of} area={area} none="没有超期的办件。">
+      <Card title="已超期" focus="late" of={of} area={area} none="暂无超期的办件。">
         {of.late.map((c) => (
           <CaseLine
             key={c.number}
@@ -56,14 +56,14 @@ export function Attention({ of, area }: { of: Overview; area?: string }) {
           />
         ))}
       </Card>
-      <Card title="卡住了" focus="stuck" of={of} area={area} none="没有因岗位空缺、系统故障等停住的办件。">
+      <Card title="办理受阻" focus="stuck" of={of} area={area} none="暂无因岗位空缺、系统故障等受阻的办件。">
         {of.causes.map((c) => (
           <li key={c.focus}>
             <Count of={{ area, focus: c.focus }} n={c.cases} label={c.title} />
           </li>
         ))}
       </Card>
-      <Card title="7 天内到期" focus="soon" of={of} area={area} none="今后 7 天没有到期的待办、公示和投票。">
+      <Card title="7 天内到期" focus="soon" of={of} area={area} none="今后 7 天内无到期的待办、公示和投票。">
         {of.agenda.map((a) => (
           <CaseLine
             key={`${a.case}/${a.day}/${a.what}`}

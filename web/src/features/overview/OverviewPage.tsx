@@ -31,12 +31,12 @@ export function Component() {
           o && (
             <>
               {moment(o.now)}，<Count of={{ area }} n={o.total.open} label="在办" /> 件{o.besides && `，含${o.besides}`}
-              。点数字看是哪几件。
+              。点击数字可查看明细。
             </>
           )
         }
       >
-        {area && <Button onClick={() => set({ area: undefined })}>看全部</Button>}
+        {area && <Button onClick={() => set({ area: undefined })}>查看全部</Button>}
       </PageHead>
       <Loaded query={overview} rows={8}>
         {(of) => (

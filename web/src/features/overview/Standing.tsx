@@ -19,7 +19,7 @@ export function Topics({ of, area }: { of: Overview; area?: string }) {
                 {k.name !== t.title && <h3>{k.name}</h3>}
                 <Count of={{ area, kind }} n={k.open} label="在办" />
                 {k.late > 0 && <Count of={{ area, kind, focus: "late" }} n={k.late} label="超期" />}
-                {k.stuck > 0 && <Count of={{ area, kind, focus: "stuck" }} n={k.stuck} label="卡住" />}
+                {k.stuck > 0 && <Count of={{ area, kind, focus: "stuck" }} n={k.stuck} label="受阻" />}
               </div>
               <p className="overview-row overview-steps">
                 {k.segments.map((s) => (
@@ -38,7 +38,7 @@ export function Topics({ of, area }: { of: Overview; area?: string }) {
 const columns = [
   ["open", "在办"],
   ["late", "超期"],
-  ["stuck", "卡住"],
+  ["stuck", "受阻"],
   ["soon", "7 天内"],
 ] as const;
 

@@ -37,7 +37,7 @@ function Slip({ detail: { case: c } }: { detail: CaseDetail }) {
   return (
     <div className="print-page">
       <div className="print-bar">
-        <Link to={`/cases/${encodeURIComponent(c.number)}`}>回到办件</Link>
+        <Link to={`/cases/${encodeURIComponent(c.number)}`}>返回办件</Link>
         {slip && (
           <Button type="primary" icon={<PrinterOutlined aria-hidden />} onClick={() => window.print()}>
             打印
@@ -58,18 +58,18 @@ function Slip({ detail: { case: c } }: { detail: CaseDetail }) {
             <p className="slip-code">{grouped(slip.code)}</p>
             <Qr className="slip-qr" text={linkOf(slip.code)} label="查询进展的二维码" />
             <p>
-              用手机扫上面的二维码，或者打开 {fullUrl("/bs")} 输入查询码，可以看进展、补材料、取结果。
-              {slip.texted ? "有了结果会发短信到您留的手机号。" : "有了进展不发短信。"}
+              请用手机扫描上方二维码，或打开 {fullUrl("/bs")} 输入查询码，即可查看进展、补交材料、获取结果。
+              {slip.texted ? "办理结果将以短信发送至您的手机。" : "办理进展不另发短信通知。"}
             </p>
             <p>
-              不方便用手机的，带这张单子到{c.unit_name}
-              来问。拿到这张单子的人都能替您办，请收好；丢了请来补打，原来的随即作废。
+              如不便使用手机，请持本单到{c.unit_name}
+              咨询。持本单即可代您办理，请妥善保管；如有遗失，请前来补打，原单随即作废。
             </p>
             <p className="slip-notice">您的个人信息：{slip.notice.text}</p>
           </>
         ) : (
           <div className="stack">
-            <p>查询码只显示这一次，请当场打印或者抄给居民本人。以前给过的，生成以后原来那一张作废。</p>
+            <p>查询码仅显示一次，请当场打印或抄交居民本人。重新生成后，原查询单作废。</p>
             {issue.error && <Alert type="warning" showIcon title={errorMessage(issue.error)} />}
             <Button type="primary" size="large" loading={issue.isPending} onClick={() => issue.mutate()}>
               生成查询单

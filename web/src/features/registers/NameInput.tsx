@@ -33,7 +33,7 @@ export function NameInput({ register, value, onChange, onBlur, ...control }: Pro
       onChange={(name: string) => onChange(name)}
       onFocus={() => setEntered(true)}
       onBlur={onBlur}
-      placeholder={`输入名称，「${register}」里已有的会提示`}
+      placeholder={`输入名称，自动匹配「${register}」中的已有记录`}
       style={{ width: "100%" }}
     />
   );

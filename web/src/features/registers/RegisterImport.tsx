@@ -21,7 +21,7 @@ const queryOf = ({ register, kind, unit }: Target) => ({ register, kind, unit })
 const idOf = (t: Target) => `${t.register}/${t.kind}/${t.unit}`;
 
 const merging = { case: "每一行各记一条", field: "证件号码相同的合为一条", name: "名称相同的合为一条" };
-const readers = { case: "能看本单位办件的人", posts: "能看本单位办件的人和指定的岗位", district: "全区的工作人员" };
+const readers = { case: "有权查看本单位办件的人员", posts: "有权查看本单位办件的人员和指定岗位", district: "全区的工作人员" };
 
 /** The registers into which the session may import. */
 export function useTargets() {
@@ -40,7 +40,7 @@ export function RegisterImport({ targets, shown }: { targets: Target[]; shown: s
   return (
     <div className="stack">
       <Select
-        aria-label="导入哪本台账"
+        aria-label="目标台账"
         value={idOf(target)}
         onChange={setChosen}
         options={targets.map((t) => ({
@@ -52,7 +52,7 @@ export function RegisterImport({ targets, shown }: { targets: Target[]; shown: s
       <FileImport
         key={idOf(target)}
         title={`导入${target.register}`}
-        hint={`先核对，后导入，一次最多 5000 行。${merging[target.key]}；导入以后，${readers[target.readers]}看得到。`}
+        hint={`先核对，后导入，一次最多 5000 行。${merging[target.key]}；导入后，${readers[target.readers]}可查看。`}
         label="台账文件"
         tables={
           <DownloadLink href={withBase(`/api/v1/registers/template?${new URLSearchParams(query)}`)}>
@@ -95,7 +95,7 @@ function Confirm({ target, file, answers, report, onDone }: CheckedFile<Report> 
     },
   });
   if (report.added + report.updated === 0) {
-    return <p>文件里没有要新增或者更新的行。</p>;
+    return <p>文件中无需要新增或更新的行。</p>;
   }
   return (
     <>
@@ -104,7 +104,7 @@ function Confirm({ target, file, answers, report, onDone }: CheckedFile<Report> 
       </p>
       {report.bad_rows > 0 && (
         <Checkbox checked={skipBad} onChange={(e) => setSkipBad(e.target.checked)}>
-          略过不能使用的 {report.bad_rows} 行，先导入其余的
+          跳过有误的 {report.bad_rows} 行，导入其余各行
         </Checkbox>
       )}
       {store.error && <Alert type="warning" showIcon title={errorMessage(store.error)} />}
@@ -151,7 +151,7 @@ function Earlier({ target }: { target: Target }) {
             </span>
           ) : (
             <Popconfirm
-              title={`撤回这次导入的 ${i.rows} 条？办件记入的、别的几次导入的不受影响。`}
+              title={`撤回本次导入的 ${i.rows} 条？办件记入及其他批次导入的记录不受影响。`}
               onConfirm={() => withdraw.mutate(i.id)}
             >
               <Button danger size="small">

@@ -60,7 +60,7 @@ export function Component() {
             />
           ) : (
             <div className="panel">
-              <EmptyState title="还没有您能看的台账" hint="办件办到记入台账的一步，记录就会出现在这里。" />
+              <EmptyState title="暂无您可查看的台账" hint="办件流转至记入台账的环节后，记录将在此显示。" />
             </div>
           );
         }}
@@ -98,8 +98,8 @@ function Rows({ district, of: register }: { district: string; of: Register }) {
           rows={8}
           empty={
             <EmptyState
-              title="没有符合条件的记录"
-              hint="可以少输几个字，或者选上一级的单位。"
+              title="暂无符合条件的记录"
+              hint="可缩短关键字，或选择上级单位。"
               action={<Button onClick={() => set(unfiltered)}>清除筛选</Button>}
             />
           }

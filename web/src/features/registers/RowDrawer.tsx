@@ -31,8 +31,8 @@ export function RowDrawer({ district, of: register, id, onClose }: Props) {
             </div>
           ) : (
             <EmptyState
-              title="这本台账里没有这一条"
-              hint="链接可能不完整，或者它不在您的查看范围内。关上以后可以按名称搜索。"
+              title="本台账中未找到该记录"
+              hint="链接可能不完整，或该记录不在您的查看范围内。可关闭后按名称搜索。"
             />
           )
         }
@@ -65,7 +65,7 @@ function Entries({ of: r }: { of: RegisterRow }) {
           </li>
         ))}
       </ol>
-      <p className="muted">台账不能直接修改，由下一次办件或者导入更新。</p>
+      <p className="muted">台账不能直接修改，由后续办件或导入更新。</p>
     </section>
   );
 }

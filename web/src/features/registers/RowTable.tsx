@@ -78,7 +78,7 @@ export function RowTable({ of: register, rows, onOpen }: Props) {
 export function TextPair({ title, text }: { title: string; text?: string }) {
   return (
     <Pair label={title} className={text ? "pre" : "muted"}>
-      {text || "没有填写"}
+      {text || "未填写"}
     </Pair>
   );
 }
@@ -94,7 +94,7 @@ export function CaseNumber({ of: e }: { of: RegisterRow["entries"][number] }) {
       {e.case}
     </Link>
   ) : (
-    <span title={e.imported_by ? `${e.imported_by}导入` : "这件办件不在您的查看范围内"}>{e.case}</span>
+    <span title={e.imported_by ? `${e.imported_by}导入` : "该办件不在您的查看范围内"}>{e.case}</span>
   );
 }
 

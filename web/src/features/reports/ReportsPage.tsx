@@ -41,7 +41,7 @@ export function Component() {
         title="效能报表"
         help={
           <>
-            各环节、各单位用了多少个工作日。<HandbookLink page="overview#期限看板效能报表">怎么算的</HandbookLink>
+            各环节、各单位的办理用时（工作日）。<HandbookLink page="overview#期限看板效能报表">计算方法</HandbookLink>
           </>
         }
       >
@@ -94,7 +94,7 @@ function Report({ of: r, set }: { of: Performance; set: FiltersProps["set"] }) {
       <WarnedPayments of={r.warned_payments} />
       {kinds.length === 0 && (
         <div className="panel">
-          <EmptyState title="本期无办结记录" hint="换一个期间、事项或单位。" />
+          <EmptyState title="本期无办结记录" hint="请选择其他期间、事项或单位。" />
         </div>
       )}
       {months.length > 0 && (

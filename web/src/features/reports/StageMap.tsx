@@ -23,7 +23,7 @@ export function StageMap({ of: k }: { of: KindFigures }) {
           </li>
         ))}
       </ol>
-      <ul className="heat-legend" aria-label="颜色的意思">
+      <ul className="heat-legend" aria-label="图例">
         {shown
           .filter((h) => used.has(h))
           .map((h) => (

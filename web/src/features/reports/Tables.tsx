@@ -98,7 +98,7 @@ function FigureTable<T extends Row>({ heading, rows, expandable }: Props<T>) {
   );
 }
 
-const overdue = (u: UnitFigures) => (u.overdue_now > 0 ? `此刻超期未办 ${u.overdue_now} 项` : "");
+const overdue = (u: UnitFigures) => (u.overdue_now > 0 ? `当前超期未办 ${u.overdue_now} 项` : "");
 
 function period(s: StageFigures): string {
   const limit = `${formatLimit(s)}${s.limit && s.shared ? "（合并计时）" : ""}`;
@@ -154,7 +154,7 @@ function UnitGroup({ title, rows, open }: { title: string; rows: UnitFigures[]; 
         {formatCounts({ count: sum((u) => u.figures.count), silent: sum((u) => u.figures.silent) })}；超期共{" "}
         {sum((u) => u.figures.late)} 次
       </span>{" "}
-      {now > 0 && <span className="report-late">此刻超期未办 {now} 项</span>}
+      {now > 0 && <span className="report-late">当前超期未办 {now} 项</span>}
     </>
   );
   return (
@@ -189,7 +189,7 @@ export function WaitTable({ rows }: { rows: WaitFigures[] }) {
       pagination={false}
       size="small"
       columns={[
-        { title: "等谁（工作日）", key: "court", render: (_, w) => w.court },
+        { title: "等待对象（工作日）", key: "court", render: (_, w) => w.court },
         { title: "次数", key: "count", width: 64, align: "right", render: (_, w) => w.count },
         { title: "合计", key: "days", width: 68, align: "right", render: (_, w) => w.days },
         { title: "中位数", key: "median", width: 76, align: "right", render: (_, w) => took(w.median) },

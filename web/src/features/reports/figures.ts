@@ -78,9 +78,9 @@ export function heatOf(s: StageFigures): Heat {
 export const heatLabels: Record<Heat, string> = {
   none: "本期无办结记录",
   unlimited: "不与期限比较",
-  cool: "用到期限的一半以内",
-  warm: "用到一半至八成",
-  hot: "用到八成以上",
+  cool: "用时占期限 50% 以内",
+  warm: "用时占期限 50% 至 80%",
+  hot: "用时占期限 80% 以上",
   over: "超过期限",
 };
 
@@ -132,7 +132,7 @@ export function formatLimit(s: StageFigures): string {
 
 /** The answer of the page: whose work it counts, what needs attention, and how fast the work was. */
 export function summary(r: Pick<Performance, "scope" | "kind" | "figures" | "cases">, overdueNow: number): string {
-  const overdue = overdueNow > 0 ? `此刻有 ${overdueNow} 项待办超期未办` : "此刻无超期未办的待办";
+  const overdue = overdueNow > 0 ? `当前有 ${overdueNow} 项待办超期未办` : "当前无超期未办的待办";
   const now = `统计范围：${r.scope}。${overdue}${r.kind ? "（不限于所选事项）" : ""}。`;
   if (!hasTasks(r.figures)) {
     return `${now}本期无办结记录。`;

@@ -18,7 +18,7 @@ export function Preview({ query, stale }: Props) {
     <section className="template-preview" aria-labelledby="template-preview" aria-busy={stale}>
       <h2 id="template-preview">预览</h2>
       <Segmented
-        aria-label="用哪一份示例"
+        aria-label="预览示例"
         value={chosen}
         onChange={setChosen}
         options={sampleNames.map((label, value) => ({ label, value }))}
@@ -26,8 +26,8 @@ export function Preview({ query, stale }: Props) {
       {query.error ? (
         <p className="muted" role="status">
           {Object.keys(refusedParts(query.error)).length > 0
-            ? "改正标出的问题以后显示预览。"
-            : `不能预览：${errorMessage(query.error)}`}
+            ? "改正标出的问题后显示预览。"
+            : `无法预览：${errorMessage(query.error)}`}
         </p>
       ) : (
         sample && (
@@ -41,7 +41,7 @@ export function Preview({ query, stale }: Props) {
               <span className="pre">{sample.text}</span>
               <span className="template-link">打开办件</span>
             </Channel>
-            <Channel name="机器人（Markdown，标记符号换成全角）">
+            <Channel name="机器人（Markdown，标记符号转为全角）">
               <span className="pre">{sample.markdown}</span>
             </Channel>
             <Channel name={`短信（${[...sample.sms].length} 字）`}>

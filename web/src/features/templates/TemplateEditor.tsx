@@ -73,8 +73,8 @@ export function TemplateEditor({ template, fields }: Props) {
           </Button>
           {template.changed && (
             <Popconfirm
-              title="恢复成程序自带的文字？"
-              description="现在的文字不再保留。"
+              title="确定恢复为系统默认内容？"
+              description="当前内容将不再保留。"
               okText="恢复默认"
               onConfirm={() => send(template.default, "已恢复默认")}
             >
@@ -91,10 +91,10 @@ export function TemplateEditor({ template, fields }: Props) {
 
 function whoChanged(t: MessageTemplate): string {
   if (!t.at) {
-    return "用的是程序自带的文字，没有人修改过。";
+    return "当前为系统默认内容，未经修改。";
   }
   const who = `${t.by_name || t.by || "系统管理员"} 于 ${moment(t.at)}`;
-  return t.changed ? `${who} 修改。` : `${who} 恢复默认，现在用的是程序自带的文字。`;
+  return t.changed ? `${who} 修改。` : `${who} 恢复默认，当前为系统默认内容。`;
 }
 
 interface WordsProps {
@@ -153,7 +153,7 @@ function Words({ words, onChange, problems, fields }: WordsProps) {
         {problem("text")}
       </div>
       <fieldset className="template-fields">
-        <legend>可以用的字段（点一下放到光标处）</legend>
+        <legend>可用字段（点击插入光标处）</legend>
         <ul>
           {fields.map((f) => (
             <li key={f.field}>
@@ -164,9 +164,9 @@ function Words({ words, onChange, problems, fields }: WordsProps) {
           ))}
         </ul>
         <p className="muted">
-          〖〗里的字段是空的时候，括起来的话都不出现，如〖，【到期日】到期〗。
+          〖〗内的字段为空时，括号内的文字均不显示，如〖，【到期日】到期〗。
           <Button type="link" size="small" onClick={() => put((chosen) => `〖${chosen}〗`)}>
-            把选中的话括起来
+            为所选文字加括号
           </Button>
         </p>
       </fieldset>

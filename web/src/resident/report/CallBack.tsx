@@ -27,10 +27,10 @@ interface Pending {
 
 const why: Field = {
   name: "opinion",
-  title: "现在是什么情况",
+  title: "目前情况",
   type: "long",
   most: 500,
-  help: "办理的人会看到这段话，请不要写自己的姓名和电话",
+  help: "办理人可查看此内容，请勿填写本人姓名和电话",
 };
 
 /** The form in which a resident answers the follow-up question (回访) on how their report was handled. */
@@ -63,7 +63,7 @@ export function CallBack({ code, asks, onDone }: Props) {
   const send = async () => {
     const opinion = chosen?.opinion ? pending.opinion.trim() : "";
     const slips = chosen?.opinion ? check({ asked: [why], values: opinion ? { opinion } : {} }) : {};
-    setProblems(chosen ? slips : { answer: "请先选一项。" });
+    setProblems(chosen ? slips : { answer: "请选择一项。" });
     if (!chosen || slips.opinion) {
       return showField(chosen ? why.name : which.name);
     }
@@ -72,7 +72,7 @@ export function CallBack({ code, asks, onDone }: Props) {
       done("您的答复已收到。", await answer({ code, task: chosen.task, answer: chosen.answer, opinion }, pending.key));
     } catch (error) {
       if (error instanceof ApiError && error.code === "resident.not_asked") {
-        done("这件事已经有了新的进展，这次的答复没有记入。");
+        done("本事项已有新进展，本次答复未记录。");
       } else {
         setProblems({ all: errorMessage(error) });
       }

@@ -29,7 +29,7 @@ export function CodeScreen({ typed = "", go }: { typed?: string; go: Navigate })
 
   return (
     <Screen title="输入查询码">
-      <p id="code-hint">查询码是提交以后给您的 16 位数字，四位一组。空格可以不输。</p>
+      <p id="code-hint">查询码是提交后获得的 16 位数字，四位一组，无需输入空格。</p>
       <form
         noValidate
         onSubmit={(e) => {
@@ -57,9 +57,9 @@ export function CodeScreen({ typed = "", go }: { typed?: string; go: Navigate })
           {busy ? "正在查询…" : "查看进展"}
         </button>
       </form>
-      <p className="r-quiet">查询码丢了不能补发，事情照样办理。想知道进展，请问社区，或者拨 12345。</p>
+      <p className="r-quiet">查询码丢失后无法补发，但不影响办理。如需了解进展，请联系社区或拨打 12345。</p>
       <button type="button" className="r-button" onClick={() => go({ at: "home" }, "instead")}>
-        回到首页
+        返回首页
       </button>
     </Screen>
   );

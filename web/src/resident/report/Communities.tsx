@@ -42,7 +42,7 @@ export function Communities({ name, all, chosen, level, onChange }: Props) {
         {option(own, `${own.street} ${own.name}`)}
         {all.length > 1 && (
           <button type="button" className="r-button r-minor" onClick={() => setAlone(false)}>
-            换一个{level}
+            更换{level}
           </button>
         )}
       </>
@@ -58,7 +58,7 @@ export function Communities({ name, all, chosen, level, onChange }: Props) {
     <>
       {many && (
         <>
-          <label htmlFor={`search-${name}`}>输入社区或街道名字里的一两个字，或者在下面点街道</label>
+          <label htmlFor={`search-${name}`}>请输入社区或街道名称的关键字，或在下方选择街道</label>
           <input
             id={`search-${name}`}
             className="r-input r-words"
@@ -68,7 +68,7 @@ export function Communities({ name, all, chosen, level, onChange }: Props) {
             onChange={(e) => setSearch(e.target.value)}
           />
           <p role="status" className="r-quiet">
-            {words.length > 0 && (found.length > 0 ? `找到 ${found.length} 个。` : "没有找到，请少写几个字试试。")}
+            {words.length > 0 && (found.length > 0 ? `找到 ${found.length} 个。` : "未找到结果，请缩短关键字后重试。")}
             {own && `已选：${own.street} ${own.name}`}
           </p>
         </>

@@ -34,7 +34,7 @@ export function ConfirmButton({ label, warning, yes, onYes }: Props) {
         {warning}
       </p>
       <button type="button" className="r-button" onClick={() => setAsking(false)}>
-        先留着
+        取消
       </button>
       <button
         type="button"

@@ -9,7 +9,7 @@ export function Danger() {
   return (
     <div className="r-danger">
       <p>
-        <strong>有危险，先打电话</strong>
+        <strong>如遇危险，请先拨打电话</strong>
       </p>
       <div className="r-row">
         {numbers.map(([number, name]) => (

@@ -25,8 +25,7 @@ export function showField(name: string): void {
 
 /** Its help may itself say that a field is optional. */
 function titleOf({ title, optional, type, help }: Field): string {
-  const words = type === "file" ? "可以不放" : "可以不填";
-  return optional && type !== "yes" && !help?.startsWith("可以不") ? `${title}（${words}）` : title;
+  return optional && type !== "yes" && !help?.startsWith("可以不") ? `${title}（选填）` : title;
 }
 
 function describers({ name, help }: Field, problem?: string): string | undefined {
@@ -174,7 +173,7 @@ export function FieldBox({ field, value, problem, communities = [], chosenNote, 
         </div>
       )}
       {most && left !== undefined && left < most / 5 && (
-        <p className="r-quiet">{left < 0 ? `多了 ${-left} 字，请删去一些。` : `还可以写 ${left} 字。`}</p>
+        <p className="r-quiet">{left < 0 ? `已超出 ${-left} 字，请删减。` : `还可输入 ${left} 字。`}</p>
       )}
     </div>
   );

@@ -48,7 +48,7 @@ export function Fields({
       return (
         <Group key={name} field={{ ...field, optional: false }} problem={result ? result.problem : problem}>
           <p className="r-state" role="status">
-            {result?.value ? <strong>{result.value}</strong> : "不用填，按上面填的内容自动算出。"}
+            {result?.value ? <strong>{result.value}</strong> : "根据上方内容自动计算，无需填写。"}
           </p>
         </Group>
       );
@@ -115,7 +115,7 @@ interface ChoicesProps {
 function ChoicesBox({ field, chosen, problem, onChange }: ChoicesProps) {
   return (
     <Group field={field} problem={problem}>
-      <p className="r-quiet">{field.most ? `最多选 ${field.most} 项。` : "可以选几项。"}</p>
+      <p className="r-quiet">{field.most ? `最多选 ${field.most} 项。` : "可多选。"}</p>
       {field.choices?.map(({ title }) => (
         <Option
           key={title}

@@ -67,11 +67,11 @@ export function FollowScreen({ code, supplementing, go }: { code: string; supple
         {problem || <p role="status">正在查询，请稍候…</p>}
         {problem && (
           <button type="button" className="r-button r-main-button" onClick={wrong ? retype : () => void load()}>
-            {wrong ? "核对查询码" : "再试一次"}
+            {wrong ? "核对查询码" : "重试"}
           </button>
         )}
         <button type="button" className="r-button" onClick={() => go({ at: "home" }, "instead")}>
-          回到首页
+          返回首页
         </button>
       </Screen>
     );
@@ -128,7 +128,7 @@ export function FollowScreen({ code, supplementing, go }: { code: string; supple
           className="r-button r-main-button"
           onClick={() => go({ at: "follow", code, correcting: true })}
         >
-          去补正
+          补正申请
         </button>
       )}
       {asks.length > 0 && <CallBack key={asks[0]?.task} code={code} asks={asks} onDone={answered} />}
@@ -139,7 +139,7 @@ export function FollowScreen({ code, supplementing, go }: { code: string; supple
           type="button"
           className="r-button"
           aria-disabled={busy}
-          onClick={() => busy || void load("这是最新的进展。")}
+          onClick={() => busy || void load("已显示最新进展。")}
         >
           {busy ? "正在查询…" : "刷新进展"}
         </button>
@@ -150,7 +150,7 @@ export function FollowScreen({ code, supplementing, go }: { code: string; supple
         </button>
       )}
       <section aria-labelledby="steps">
-        <h2 id="steps">经过</h2>
+        <h2 id="steps">办理记录</h2>
         <ol className="r-steps" reversed>
           {steps.map((step) => (
             <li key={step.n}>
@@ -163,7 +163,7 @@ export function FollowScreen({ code, supplementing, go }: { code: string; supple
       </section>
       {seen.objection && (
         <section aria-labelledby="objection">
-          <h2 id="objection">还没有解决？</h2>
+          <h2 id="objection">问题仍未解决</h2>
           <p>{seen.objection.hint}</p>
           <CallBack
             key={seen.objection.task + seen.objection.answer}

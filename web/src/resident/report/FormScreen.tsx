@@ -24,7 +24,7 @@ interface Props {
   onStale: () => void;
 }
 
-const unsureWords = "还不知道刚才是否送到。您写的都还在，请再点一次「提交」，不会重复登记。";
+const unsureWords = "无法确认是否提交成功。填写内容已保留，请再次点击「提交」，不会重复登记。";
 
 /** The form of a public procedure, with pictures and the notice about personal data. */
 export function FormScreen({ form, community, go, onStale }: Props) {
@@ -91,7 +91,7 @@ export function FormScreen({ form, community, go, onStale }: Props) {
         refused(error);
       } else {
         setProblem(
-          `${error instanceof ApiError && error.status === 0 ? "网络不通" : "系统暂时没有回应"}，${unsureWords}`,
+          `${error instanceof ApiError && error.status === 0 ? "网络异常" : "系统暂无响应"}，${unsureWords}`,
         );
       }
     } finally {
@@ -100,7 +100,7 @@ export function FormScreen({ form, community, go, onStale }: Props) {
   };
   const takenElsewhere = () => {
     save({ key: newKey(), unsure: [] });
-    setProblem("这份表在另一个页面上提交过，请回到首页，看看有没有这一件。这是另一件事的话，请再点一次「提交」。");
+    setProblem("本表已在其他页面提交，请返回首页核对。如属另一事项，请再次点击「提交」。");
   };
   const refused = (error: ApiError) => {
     const found = error.code.startsWith("picture.") ? { [picturesName]: error.message } : problemsOf(error, filled);
@@ -175,15 +175,15 @@ export function FormScreen({ form, community, go, onStale }: Props) {
       {!sending && !shrinking && (
         <>
           <button type="button" className="r-button" onClick={() => go({ at: "home" }, "instead")}>
-            先不提交，回到首页
+            暂不提交，返回首页
           </button>
           {(Object.keys(draft.typed).length > 0 || pictures.length > 0) && (
             <ConfirmButton
               label="清空填写的内容"
               warning={
                 draft.unsure.length > 0
-                  ? "刚才发出的可能已经送到。清空以后就拿不到它的查询码了，最好先再点一次「提交」。"
-                  : "写的字和放的照片都会从这里去掉，相册里的照片不受影响。"
+                  ? "上次提交可能已成功，清空后将无法获取其查询码。建议先再次点击「提交」。"
+                  : "已填写的内容和已添加的照片将被清空，相册中的照片不受影响。"
               }
               yes="清空"
               onYes={() => {

@@ -32,22 +32,22 @@ export function HomeScreen({ forms, problem, go, onRetry }: Props) {
         <>
           <Problem>{problem}</Problem>
           <button type="button" className="r-button r-main-button" onClick={onRetry}>
-            再试一次
+            重试
           </button>
         </>
       )}
-      {forms?.length === 0 && <p className="r-state">这里还没有开通网上报事。请拨 12345，或者找网格员、社区。</p>}
+      {forms?.length === 0 && <p className="r-state">网上报事尚未开通。请拨打 12345，或联系网格员、社区。</p>}
       {only && (
         <>
-          <p>{only.summary}不用注册。</p>
+          <p>{only.summary}无需注册。</p>
           <button type="button" className="r-button r-main-button" onClick={() => go({ at: "form", kind: only.kind })}>
-            {begun[only.kind] ? "接着填写" : "开始填写"}
+            {begun[only.kind] ? "继续填写" : "开始填写"}
           </button>
         </>
       )}
       {forms && forms.length > 1 && (
         <section aria-labelledby="forms">
-          <h2 id="forms">请选一项</h2>
+          <h2 id="forms">请选择事项</h2>
           <div className="r-choices">
             {forms.map((f) => (
               <button
@@ -57,7 +57,7 @@ export function HomeScreen({ forms, problem, go, onRetry }: Props) {
                 onClick={() => go({ at: "form", kind: f.kind })}
               >
                 {f.district} · {f.name}
-                <span>{begun[f.kind] ? "上次没有填完，可以接着填写。" : f.summary}</span>
+                <span>{begun[f.kind] ? "上次未填写完毕，可继续填写。" : f.summary}</span>
               </button>
             ))}
           </div>
@@ -65,7 +65,7 @@ export function HomeScreen({ forms, problem, go, onRetry }: Props) {
       )}
       {kept.length > 0 && (
         <section aria-labelledby="mine">
-          <h2 id="mine">{kept.some((m) => m.application) ? "我提交过的事" : "我报过的事"}</h2>
+          <h2 id="mine">{kept.some((m) => m.application) ? "我的提交记录" : "我的报事记录"}</h2>
           <div className="r-choices">
             {kept.map((m) => (
               <button
@@ -82,7 +82,7 @@ export function HomeScreen({ forms, problem, go, onRetry }: Props) {
         </section>
       )}
       <button type="button" className="r-button" onClick={() => go({ at: "code" })}>
-        用查询码看进展
+        凭查询码查看进展
       </button>
     </Screen>
   );

@@ -16,7 +16,7 @@ export function Letters({ code, letters }: { code: string; letters: Listed[] }) 
   const [open, setOpen] = useState<string>();
   return (
     <section aria-labelledby="letters" className="r-letters">
-      <h2 id="letters">给您的文书</h2>
+      <h2 id="letters">您的文书</h2>
       {letters.map((l) => (
         <div key={`${l.id} ${l.replaced}`}>
           <button
@@ -27,7 +27,7 @@ export function Letters({ code, letters }: { code: string; letters: Listed[] }) 
           >
             {l.title}
             <span>
-              {moment(l.at)}，{open === l.id ? "点这里收起" : "点这里查看"}
+              {moment(l.at)}，{open === l.id ? "点击收起" : "点击查看"}
             </span>
           </button>
           {open === l.id && <OpenLetter code={code} id={l.id} />}
@@ -62,7 +62,7 @@ function OpenLetter({ code, id }: { code: string; id: string }) {
   }, [letter]);
 
   if (!letter) {
-    return error ? <Problem>{whyNotRead(error)}收起以后再点一次，可以重试。</Problem> : <p role="status">正在打开…</p>;
+    return error ? <Problem>{whyNotRead(error)}请收起后重新打开。</Problem> : <p role="status">正在打开…</p>;
   }
   const save = () => saveBlob(`${letter.title}.docx`, blobOf(letter.word));
   const fetchEnclosure = async (file: string) => {
@@ -106,7 +106,7 @@ function OpenLetter({ code, id }: { code: string; id: string }) {
           存为 Word 文件
         </button>
       </div>
-      <p className="r-quiet">手机打印不了，或者要盖章的，请带着编号到办理的单位领取。</p>
+      <p className="r-quiet">如手机无法打印或需要盖章，请凭编号到办理单位领取。</p>
     </>
   );
 }

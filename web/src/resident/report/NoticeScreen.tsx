@@ -35,7 +35,7 @@ export function NoticeScreen({ id, go }: { id: string; go: Navigate }) {
         <>
           <Problem>{problem}</Problem>
           <button type="button" className="r-button r-main-button" onClick={load}>
-            再试一次
+            重试
           </button>
         </>
       )}
@@ -50,14 +50,14 @@ export function NoticeScreen({ id, go }: { id: string; go: Navigate }) {
         </>
       )}
       <button type="button" className="r-button" onClick={() => go({ at: "code" })}>
-        提过异议，用查询码看答复
+        凭查询码查看异议答复
       </button>
     </Screen>
   );
 }
 
 const fields: Field[] = [
-  { name: "text", title: "异议的内容", type: "long", most: 2000, help: "哪一点不属实，您是怎么知道的" },
+  { name: "text", title: "异议内容", type: "long", most: 2000, help: "请说明不属实之处及信息来源" },
   { name: "who", title: "您的姓名", type: "text", most: 50, optional: true },
   { name: "phone", title: "您的电话", type: "phone", most: 40, optional: true },
 ];
@@ -110,7 +110,7 @@ function ObjectionForm({ id, notice, go }: { id: string; notice: Notice; go: Nav
       write("objection", undefined, "sessionStorage");
       go({ at: "objected", report }, "instead");
     } catch (error) {
-      setProblems({ all: error instanceof ApiError ? errorMessage(error) : "网络不通，请再提交一次，不会重复登记。" });
+      setProblems({ all: error instanceof ApiError ? errorMessage(error) : "网络异常，请重新提交，不会重复登记。" });
     } finally {
       setBusy(false);
     }
@@ -125,8 +125,8 @@ function ObjectionForm({ id, notice, go }: { id: string; notice: Notice; go: Nav
         void send();
       }}
     >
-      <h2 id="objection">有异议？</h2>
-      <p>最迟{notice.until}可以在这里提出，也可以到社区或者街道当面提出。</p>
+      <h2 id="objection">提出异议</h2>
+      <p>异议最迟于{notice.until}在本页提出，也可到社区或街道当面提出。</p>
       {fields.map((f) => (
         <FieldBox
           key={f.name}
@@ -154,7 +154,7 @@ export function ObjectedScreen({ report, go }: { report: SavedReport; go: Naviga
     <Screen title="您的异议已收到">
       <p className="r-question">{report.title}</p>
       <Slip report={{ ...report, objector: true }} />
-      <p>公示期满后核查，答复凭查询码查看。请把查询码抄下来，或者截屏，丢了不能补发。</p>
+      <p>异议将在公示期满后核查，答复凭查询码查看。请抄写或截屏保存查询码，丢失后无法补发。</p>
       <button
         type="button"
         className="r-button r-main-button"

@@ -28,7 +28,7 @@ export function PaperBox({ field, names, files, problem, busy, onBusy, onChange 
     onBusy(true);
     for (const file of Array.from(target.files ?? [])) {
       const full = names.length + Object.keys(added).length >= most;
-      const paper = full ? `最多 ${most} 份，多选的没有放进来。` : await paperOf(file);
+      const paper = full ? `最多 ${most} 份，超出部分未添加。` : await paperOf(file);
       if (typeof paper === "string") {
         setRefusal(paper);
       } else {
@@ -55,8 +55,8 @@ export function PaperBox({ field, names, files, problem, busy, onBusy, onChange 
         {busy
           ? "正在处理…"
           : names.length > 0
-            ? `已放 ${names.length} 份，最多 ${most} 份。`
-            : "一页拍一张，字要看得清。"}
+            ? `已添加 ${names.length} 份，最多 ${most} 份。`
+            : "请逐页拍摄，确保字迹清晰。"}
       </p>
       {refusal && <Problem>{refusal}</Problem>}
       {names.map((name, i) => {
@@ -68,17 +68,17 @@ export function PaperBox({ field, names, files, problem, busy, onBusy, onChange 
               <Picture file={file} alt={called} />
             ) : (
               <p className="r-note">
-                第 {i + 1} 份：{isUnsent(name) ? "PDF 文件" : "已经交过"}
+                第 {i + 1} 份：{isUnsent(name) ? "PDF 文件" : "已提交"}
               </p>
             )}
             <button
               type="button"
               className="r-button"
               disabled={busy}
-              aria-label={`去掉${called}`}
+              aria-label={`删除${called}`}
               onClick={() => remove(name)}
             >
-              去掉
+              删除
             </button>
           </div>
         );
@@ -90,11 +90,11 @@ export function PaperBox({ field, names, files, problem, busy, onBusy, onChange 
             <input {...input} accept="image/*" capture="environment" />
           </label>
           <label className="r-button r-file">
-            从相册选
+            从相册选择
             <input {...input} accept="image/*" multiple />
           </label>
           <label className="r-button r-file">
-            选 PDF 文件
+            选择 PDF 文件
             <input {...input} accept="application/pdf,.pdf" multiple />
           </label>
         </div>

@@ -29,7 +29,7 @@ export function PictureBox({ pictures, problem, busy, onBusy, onChange }: Props)
     // One after the other: an old phone has no room for three photographs at their full size.
     for (const file of Array.from(target.files ?? [])) {
       if (all.length === maxPictures) {
-        setSlip(`最多 ${maxPictures} 张，多选的没有放进来。`);
+        setSlip(`最多 ${maxPictures} 张，超出部分未添加。`);
         break;
       }
       try {
@@ -38,7 +38,7 @@ export function PictureBox({ pictures, problem, busy, onBusy, onChange }: Props)
           all.push(picture);
         }
       } catch {
-        setSlip("有一张照片打不开。请重新拍一张，不带照片也可以提交。");
+        setSlip("有一张照片无法打开。请重新拍摄，或不附照片提交。");
       }
     }
     target.value = ""; // the same file can be chosen again
@@ -53,14 +53,14 @@ export function PictureBox({ pictures, problem, busy, onBusy, onChange }: Props)
   return (
     <section id={`box-${picturesName}`} className="r-field" aria-labelledby="pictures">
       <p id="pictures" className="r-question">
-        照片（可以不放）
+        照片（选填）
       </p>
       <p className="r-quiet" role="status">
         {busy
           ? "正在处理照片…"
-          : `最多 ${maxPictures} 张${pictures.length > 0 ? `，已放 ${pictures.length} 张` : ""}。`}
+          : `最多 ${maxPictures} 张${pictures.length > 0 ? `，已添加 ${pictures.length} 张` : ""}。`}
       </p>
-      <p className="r-quiet">办理的人看得到，请不要拍到自己。</p>
+      <p className="r-quiet">办理人可查看照片，请避免拍到本人。</p>
       {(slip ?? problem) && <Problem>{slip ?? problem}</Problem>}
       {pictures.map((picture, i) => (
         <div key={picture} className="r-shot">
@@ -69,10 +69,10 @@ export function PictureBox({ pictures, problem, busy, onBusy, onChange }: Props)
             type="button"
             className="r-button"
             disabled={busy}
-            aria-label={`去掉第 ${i + 1} 张照片`}
+            aria-label={`删除第 ${i + 1} 张照片`}
             onClick={() => remove(picture)}
           >
-            去掉
+            删除
           </button>
         </div>
       ))}
@@ -90,7 +90,7 @@ export function PictureBox({ pictures, problem, busy, onBusy, onChange }: Props)
             />
           </label>
           <label className="r-button r-file">
-            从相册选
+            从相册选择
             <input className="r-hidden" type="file" accept="image/*" multiple disabled={busy} onChange={add} />
           </label>
         </div>

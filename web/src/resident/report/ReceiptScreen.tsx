@@ -18,21 +18,21 @@ interface Props {
 export function ReceiptScreen({ receipt, title, changed, application, go }: Props) {
   const report = { number: receipt.number, code: receipt.code, title, application };
   return (
-    <Screen title={application ? "您的申请已收到" : "您报的事已收到"}>
+    <Screen title={application ? "您的申请已收到" : "您反映的问题已收到"}>
       <p className="r-question">{title}</p>
       {receipt.urgent && <Danger />}
-      {changed && <Problem>先前发出的那一次已经送到，就按那一次办理。后来的改动没有送出，也没有重复登记。</Problem>}
+      {changed && <Problem>您此前已提交成功，将按该次内容办理。此后的修改未提交，也未重复登记。</Problem>}
       <Slip report={report} />
       <p>
         {isKept(receipt.code)
-          ? "这部手机已经记住查询码。最好再抄下来，或者截屏，"
-          : "这部手机没有记住查询码。请抄下来，或者截屏，"}
-        丢了不能补发。
+          ? "本机已保存查询码。建议另行抄写或截屏保存，"
+          : "本机未保存查询码。请抄写或截屏保存，"}
+        丢失后无法补发。
       </p>
-      {receipt.texted && <p>编号和结果会发短信到您留的手机号，夜里不发。短信里没有查询码。</p>}
+      {receipt.texted && <p>编号和结果将以短信发送至您的手机，夜间不发送。短信不含查询码。</p>}
       {application && (
         <p>
-          收到不等于批准。{receipt.texted ? "" : "有了进展不发短信，"}请过几天凭查询码来看：要补的材料和结果都在那里。
+          收到申请不代表已批准。{receipt.texted ? "" : "办理进展不另发短信通知，"}请于几日后凭查询码查看需补正的材料和办理结果。
         </p>
       )}
       <button

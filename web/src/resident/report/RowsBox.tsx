@@ -42,9 +42,9 @@ export function RowsBox({ field, rows, problems, onChange }: Props) {
           })}
           {(shown.length > 1 || field.optional) && (
             <ConfirmButton
-              label={`去掉第 ${i + 1} 行`}
-              warning="这一行填的内容都会去掉。"
-              yes="去掉"
+              label={`删除第 ${i + 1} 行`}
+              warning="本行填写的内容将被删除。"
+              yes="删除"
               onYes={() => put(id, [], field.name)}
             />
           )}
@@ -56,7 +56,7 @@ export function RowsBox({ field, rows, problems, onChange }: Props) {
           className="r-button"
           onClick={() => onChange([...shown, { id: newKey(), cells: {} }], field.name)}
         >
-          {shown.length > 0 ? "再加一行" : "填写一行"}
+          {shown.length > 0 ? "添加一行" : "填写一行"}
         </button>
       )}
     </Group>

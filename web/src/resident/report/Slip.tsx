@@ -8,9 +8,9 @@ import { forget, isKept, keep, type SavedReport } from "./savedReports";
 /** Says what anybody who knows the lookup code can do with it. */
 function powersOf({ application, objector }: SavedReport): string {
   if (objector) {
-    return "看进展和给您的答复";
+    return "查看进展和答复";
   }
-  return application ? "看进展、替您修改或者撤回申请" : "看进展、替您答复";
+  return application ? "查看进展、代您修改或撤回申请" : "查看进展、代您答复";
 }
 
 /** Shows a report's case number, and the secret lookup code with which the resident follows it. */
@@ -27,7 +27,7 @@ export function Slip({ report }: { report: SavedReport }) {
         <br />
         <span className="r-code">{report.number}</span>
       </p>
-      <p className="r-quiet">有查询码就能{powersOf(report)}，只给信得过的人。工作人员问起，说办件编号就行。</p>
+      <p className="r-quiet">持查询码即可{powersOf(report)}，请仅提供给您信任的人。工作人员询问时，提供办件编号即可。</p>
     </div>
   );
 }
@@ -40,13 +40,13 @@ export function SaveOptions({ report, go }: { report: SavedReport; go: Navigate 
   const link = linkOf(report.code);
 
   const copy = async () => {
-    setSaid((await copied(link)) ? "链接已复制。发给自己或者家里人，点开就能看进展。" : "请长按下面的链接，选择复制。");
+    setSaid((await copied(link)) ? "链接已复制，可发送给本人或家人，打开即可查看进展。" : "请长按下方链接，选择复制。");
     setShown(true);
   };
   const remember = () => {
     keep(report);
     setKept(isKept(report.code));
-    setSaid(isKept(report.code) ? "已记住，下次在首页里找。" : "这部手机记不住，请把查询码抄下来。");
+    setSaid(isKept(report.code) ? "已保存，下次可在首页查看。" : "本机无法保存，请抄写查询码。");
   };
 
   return (
@@ -65,12 +65,12 @@ export function SaveOptions({ report, go }: { report: SavedReport; go: Navigate 
         )}
       </div>
       <button type="button" className="r-button" onClick={() => go({ at: "home" }, "instead")}>
-        回到首页
+        返回首页
       </button>
       {kept ? (
         <ConfirmButton
-          label="从这部手机上删除"
-          warning="删除以后，事情照样办理，但要输入查询码才能再看。请先把查询码抄下来。"
+          label="从本机删除"
+          warning="删除不影响办理，但再次查看时须输入查询码。请先抄写查询码。"
           yes="删除查询码"
           onYes={() => {
             forget(report.code);
@@ -79,7 +79,7 @@ export function SaveOptions({ report, go }: { report: SavedReport; go: Navigate 
         />
       ) : (
         <button type="button" className="r-button r-minor" onClick={remember}>
-          记在这部手机上
+          保存到本机
         </button>
       )}
     </>

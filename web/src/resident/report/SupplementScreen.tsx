@@ -20,13 +20,13 @@ interface Props {
 }
 
 /** No field of a form has a hyphen in its name. */
-const remark: Field = { name: "the-remark", title: "要说明的话", type: "long", most: 500, optional: true };
+const remark: Field = { name: "the-remark", title: "补充说明", type: "long", most: 500, optional: true };
 
 /** What the applicant was asked for, and by when. */
 export function Missing({ supplement: c }: { supplement: Supplement }) {
   return (
     <>
-      {c.missing?.length ? <p className="r-pre r-note">{c.missing.join("\n")}</p> : <p>要补什么，请问{c.unit}。</p>}
+      {c.missing?.length ? <p className="r-pre r-note">{c.missing.join("\n")}</p> : <p>需补正的内容请咨询{c.unit}。</p>}
       {c.due && <p>{c.due}</p>}
     </>
   );
@@ -41,7 +41,7 @@ export function SupplementScreen({ code, supplement: c, onDone, onLeave }: Props
   const [draft, setDraft] = useState(() => drafts()[name] ?? newDraft());
   const latest = useRef(draft);
   const fields = (c.fields ?? []).map((f) =>
-    c.disputed?.includes(f.name) ? { ...f, title: `【要补正】${f.title}` } : f,
+    c.disputed?.includes(f.name) ? { ...f, title: `【需补正】${f.title}` } : f,
   );
   const [files, changeFiles] = usePapers(
     name,
@@ -70,7 +70,7 @@ export function SupplementScreen({ code, supplement: c, onDone, onLeave }: Props
     onDone(words, now);
   };
   const send = async ({ task, answer, opinion: needed }: Ask) => {
-    const { value = "", problem: wrong = needed && !value ? "请写一句说明。" : undefined } = parse(remark, said);
+    const { value = "", problem: wrong = needed && !value ? "请填写说明。" : undefined } = parse(remark, said);
     setProblem(filled.tooMuch);
     if (mark({ ...check(filled), ...(wrong && { [remark.name]: wrong }) }) || filled.tooMuch) {
       return;
@@ -81,9 +81,9 @@ export function SupplementScreen({ code, supplement: c, onDone, onLeave }: Props
       done("您的补正已收到。", await sendSupplement(body, filled.papers, draft.key, setPercent));
     } catch (error) {
       if (!(error instanceof ApiError) || error.status === 0 || error.status >= 500) {
-        setProblem("还不知道刚才是否送到。您改的都还在，请再点一次，不会重复提交。");
+        setProblem("无法确认是否提交成功。修改内容已保留，请重试，不会重复提交。");
       } else if (error.code === "resident.not_asked") {
-        onDone("这件事已经有了新的进展，这次的补正没有记入。");
+        onDone("本事项已有新进展，本次补正未记录。");
       } else if (!mark(problemsOf(error, filled, c.fixed ?? []))) {
         setProblem(error.fields.map((f) => f.message).join("；") || errorMessage(error));
       }
@@ -98,7 +98,7 @@ export function SupplementScreen({ code, supplement: c, onDone, onLeave }: Props
       <div className="r-state">
         <Missing supplement={c} />
       </div>
-      <p>下面是您交过的申请，只改要改的。不方便用手机的，请带上材料到{c.unit}办理。</p>
+      <p>以下是您已提交的申请，请修改需补正的内容。如不便使用手机，请携带材料到{c.unit}办理。</p>
       <form noValidate onSubmit={(e) => e.preventDefault()}>
         <fieldset className="r-fields" disabled={sending || !files}>
           <Fields
@@ -139,7 +139,7 @@ export function SupplementScreen({ code, supplement: c, onDone, onLeave }: Props
       </form>
       {!sending && !busy && (
         <button type="button" className="r-button" onClick={onLeave}>
-          先不提交，回到进展
+          暂不提交，返回进展
         </button>
       )}
     </Screen>

@@ -24,7 +24,7 @@ export function Withdrawal({ code, ask, onDone }: Props) {
       onDone("申请已撤回。", await answer({ code, task: ask.task, answer: ask.answer }, key));
     } catch (error) {
       if (error instanceof ApiError && error.code === "resident.not_asked") {
-        onDone("这件事已经有了新的进展，没有撤回。");
+        onDone("本事项已有新进展，未能撤回。");
       } else {
         setProblem(errorMessage(error));
       }
@@ -40,7 +40,7 @@ export function Withdrawal({ code, ask, onDone }: Props) {
       {problem && <Problem>{problem}</Problem>}
       <ConfirmButton
         label={ask.label}
-        warning="撤回以后，这份申请不再办理，也不能恢复。以后还想办的，要重新申请。"
+        warning="撤回后，本申请不再办理且无法恢复。如仍需办理，须重新申请。"
         yes="确定撤回申请"
         onYes={() => void send()}
       />

@@ -44,7 +44,7 @@ export async function compute(body: S["UnsentForm"]): Promise<Computed[]> {
 
 /** Returns the message for a failed read. The client's own message for a network error is worded for writes. */
 export function whyNotRead(error: unknown): string {
-  return error instanceof ApiError && error.status > 0 ? error.message : "网络不通，请稍后再试。";
+  return error instanceof ApiError && error.status > 0 ? error.message : "网络异常，请稍后重试。";
 }
 
 export interface Filing {

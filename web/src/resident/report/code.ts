@@ -12,9 +12,9 @@ export function codeProblem(text: string): string | undefined {
     return "请输入查询码。";
   }
   if (/\D/.test(code)) {
-    return "查询码只有数字，不是带字母的办件编号。请再看一遍。";
+    return "查询码仅含数字，不是带字母的办件编号，请核对。";
   }
-  return code.length === 16 ? undefined : `查询码共 16 位，现在是 ${code.length} 位。请再看一遍。`;
+  return code.length === 16 ? undefined : `查询码共 16 位，已输入 ${code.length} 位，请核对。`;
 }
 
 export function grouped(code: string): string {

@@ -70,7 +70,7 @@ export function fill(form: Form, typed: Values, files: Files = {}): Filled {
 
   const bytes = filled.papers.reduce((sum, file) => sum + file.size, 0);
   if (filled.papers.length > maxPapers || bytes > maxBytes) {
-    filled.tooMuch = `材料太多：一次最多 ${maxPapers} 份、共 19 MB。请去掉一些，或者把大的 PDF 改为拍照。`;
+    filled.tooMuch = `材料过多：一次最多 ${maxPapers} 份、共 19 MB。请删除部分材料，或将较大的 PDF 改为拍照。`;
   }
   if (form.complaint && allHold(form, form.complaint.when, filled.values)) {
     filled.notice = form.complaint.notice;
@@ -117,12 +117,12 @@ function readField(form: Form, field: Field, typed: Typed | undefined, files: Fi
       return form.communities === undefined ? typed : form.communities?.find((c) => c.code === typed)?.code;
     case "choices": {
       const chosen = listOf(typed).filter((title) => field.choices?.some((choice) => choice.title === title));
-      return checkCount(field, chosen, { verb: "选", noun: "项" }, filled);
+      return checkCount(field, chosen, { verb: "选择", noun: "项" }, filled);
     }
     case "file":
-      return checkCount(field, readFiles(field, typed, files, filled), { verb: "放", noun: "份" }, filled);
+      return checkCount(field, readFiles(field, typed, files, filled), { verb: "上传", noun: "份" }, filled);
     case "rows":
-      return checkCount(field, readRows(field, typed, filled), { verb: "填", noun: "行" }, filled);
+      return checkCount(field, readRows(field, typed, filled), { verb: "填写", noun: "行" }, filled);
   }
 
   const { value, problem } = parse(field, typed);

@@ -69,11 +69,11 @@ export async function paperOf(file: File): Promise<Files | string> {
       return { [unsent + newKey()]: blobOf(await shrink(file)) };
     }
     if (file.size > maxPDF) {
-      return "这个 PDF 超过 10 MB。请改为一页一页拍照。";
+      return "该 PDF 超过 10 MB，请改为逐页拍照。";
     }
     // A copy: the phone may take the chosen file back.
     return { [unsent + newKey()]: new Blob([await new Response(file).arrayBuffer()], { type: "application/pdf" }) };
   } catch {
-    return "有一个文件打不开。只收照片和 PDF，请重新拍一张。";
+    return "有一个文件无法打开。仅支持照片和 PDF，请重新拍摄。";
   }
 }

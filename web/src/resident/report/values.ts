@@ -50,7 +50,7 @@ export function parse(field: Field, typed: Typed | undefined): Parsed {
       return { value: field.choices?.find((c) => c.title === text)?.title };
     case "date": {
       const day = dayOf(text);
-      return day ? { value: day } : refuse("不对：年写四位，如 1952，月、日都要填，而且要有这一天");
+      return day ? { value: day } : refuse("有误：请填写完整有效的年、月、日，年份为四位，如 1952");
     }
     case "id": {
       const card = plainCode(text).toUpperCase();
@@ -71,10 +71,10 @@ export function parse(field: Field, typed: Typed | undefined): Parsed {
     }
   }
   if (field.most && lengthOf(text) > field.most) {
-    return refuse(`最多 ${field.most} 字，现在是 ${lengthOf(text)} 字`);
+    return refuse(`最多 ${field.most} 字，已输入 ${lengthOf(text)} 字`);
   }
   if (field.type === "phone" && /^1(\d{0,9}|\d{11,})$/.test(plainCode(text))) {
-    return { value: text, problem: `手机号是 11 位，现在是 ${plainCode(text).length} 位。` };
+    return { value: text, problem: `手机号应为 11 位，已输入 ${plainCode(text).length} 位。` };
   }
   return { value: text };
 }
@@ -104,10 +104,10 @@ function dayOf(text: string): string | undefined {
 /** The check digit is that of GB 11643: ISO 7064, MOD 11-2. */
 function cardProblem(card: string): string | undefined {
   if (card.length !== 18) {
-    return `共 18 位，现在是 ${card.length} 位`;
+    return `共 18 位，已输入 ${card.length} 位`;
   }
   const sum = Array.from(card).reduce((n, c) => (n * 2 + (c === "X" ? 10 : Number(c))) % 11, 0);
-  return /^\d{17}[\dX]$/.test(card) && sum === 1 ? undefined : "有一位不对，请照着身份证再核对一遍";
+  return /^\d{17}[\dX]$/.test(card) && sum === 1 ? undefined : "有误，请对照身份证核对";
 }
 
 /** A filed value as it stands on the screen. */

@@ -80,7 +80,7 @@ function Item({ of: d, mine }: { of: Delegation; mine?: boolean }) {
       </div>
       {mine && !d.revoked && d.end >= today && (
         <ConfirmRemoval
-          title="收回这项委托"
+          title="收回委托"
           description="收回后对方不能再代您办理。"
           okText="收回"
           onConfirm={() => revoke.mutate()}

@@ -51,7 +51,7 @@ func (a *Calls) CallSystem(ctx context.Context, call procedure.SystemCall, at ti
 		return failure.Reason, nil
 	}
 
-	message := fmt.Sprintf("没有送到「%s」，%s", call.Connection, failure.Reason)
+	message := fmt.Sprintf("未送达「%s」，%s", call.Connection, failure.Reason)
 	options := temporal.ApplicationErrorOptions{NextRetryDelay: retryDelay(attempt, failure.RetryAfter)}
 	return "", temporal.NewApplicationErrorWithOptions(message, "", options)
 }

@@ -144,7 +144,7 @@ func (p *Notifier) whyUnsendable(d notify.Delivery) string {
 	case p.senderOf(d) == nil:
 		return notify.Unconfigured(d.Channel)
 	case d.Kind != notify.ToExternal && d.Channel != notify.Webhook && !d.Choice.HasAddress(d.Channel):
-		return "没有" + d.Channel.AddressTitle()
+		return "未填写" + d.Channel.AddressTitle()
 	}
 	return ""
 }

@@ -51,7 +51,7 @@ func (p rateLimit) send(
 
 	granted, free, err := robots.ReserveRobot(ctx, p.address, len(parcels), p.perMinute, now)
 	if err != nil {
-		return slices.Repeat([]error{errors.New("数据库没有回答，没有发出")}, len(parcels))
+		return slices.Repeat([]error{errors.New("数据库未响应，消息未发送")}, len(parcels))
 	}
 	var errs []error
 	if granted > 0 {
@@ -60,7 +60,7 @@ func (p rateLimit) send(
 
 	for i := range parcels[granted:] {
 		errs = append(errs, &retry.Postponed{
-			Reason: fmt.Sprintf("%s每分钟至多收 %d 条，按次序发出", p.title, p.perMinute),
+			Reason: fmt.Sprintf("%s每分钟最多接收 %d 条，将依次发送", p.title, p.perMinute),
 			Until:  free.Add(time.Duration(i/p.perMinute) * time.Minute),
 		})
 	}

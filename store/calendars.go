@@ -142,7 +142,7 @@ func (r *Reader) Calendar(ctx context.Context, version string) (*calendar.Calend
 		return c, nil
 	}
 
-	return nil, db.NotFound(CodeCalendar, "没有版本为 %.40q 的工作日历", version)
+	return nil, db.NotFound(CodeCalendar, "未找到版本为 %.40q 的工作日历", version)
 }
 
 // RunningDeadlines lists the running deadlines of the open cases of a scope, by case. Paused clocks are left out: they

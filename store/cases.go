@@ -41,7 +41,7 @@ const filingUnit = `coalesce((SELECT name FROM units WHERE code = cases.unit), '
 	coalesce((SELECT former FROM units WHERE code = cases.unit), '') AS unit_former`
 
 func errNoCase(number string) error {
-	return db.NotFound(CodeCase, "没有编号为 %.40s 的办件，或您无权查看", number)
+	return db.NotFound(CodeCase, "未找到编号为 %.40s 的办件，或您无权查看", number)
 }
 
 // CaseDesk reads one snapshot of a case with its tasks and stages, each in the order in which they began. It returns

@@ -66,16 +66,16 @@ func (s *Store) MarkCopyRead(ctx context.Context, c record.Command) (stored reco
 func markRead(out *db.Script, c record.Command) error {
 	tx := out.TX
 	kase, err := db.One[caseRow](tx.Where("number = ?", c.Case), "the case",
-		db.NotFound(CodeCase, "没有编号为 %.40s 的办件", c.Case))
+		db.NotFound(CodeCase, "未找到编号为 %.40s 的办件", c.Case))
 	if err != nil {
 		return err
 	}
 	if kase.Open {
-		return db.Conflict(CodeCaseOpen, "办件 %s 尚未办结，已阅由流程记入经过", c.Case)
+		return db.Conflict(CodeCaseOpen, "办件 %s 尚未办结，已阅由流程记入办理记录", c.Case)
 	}
 
 	copied, err := db.One[copyRow](tx.Where("case_number = ? AND id = ?", c.Case, c.Task), "the copy",
-		db.NotFound(CodeCopy, "没有这份抄送"))
+		db.NotFound(CodeCopy, "未找到该抄送"))
 	if err != nil {
 		return err
 	}
@@ -86,7 +86,7 @@ func markRead(out *db.Script, c record.Command) error {
 		return fmt.Errorf("mark the copy: %w", result.Error)
 	}
 	if !copied.Unread || result.RowsAffected == 0 {
-		return db.Conflict(CodeCopyRead, "这份抄送已经阅过")
+		return db.Conflict(CodeCopyRead, "该抄送已阅")
 	}
 	if err := applyLaterReads(tx, db.Where("case_number = ?", c.Case)); err != nil {
 		return err

@@ -73,7 +73,7 @@ func (s *Store) SaveDraft(ctx context.Context, d record.Draft) (record.Draft, er
 			Select("unit", "kind", "title", "form", "files", "saved", "version").Updates(row)
 	}
 
-	err = db.RequireChange(result, "save the draft", db.Conflict(CodeStale, "草稿已在别处保存过，请重新打开后再改"))
+	err = db.RequireChange(result, "save the draft", db.Conflict(CodeStale, "草稿已在其他页面保存，请重新打开后修改"))
 	if err != nil {
 		return record.Draft{}, err
 	}

@@ -59,7 +59,7 @@ func (s *Store) SavePreparation(ctx context.Context, p record.Preparation) (reco
 				Updates(row)
 		}
 		err := db.RequireChange(result, "save the preparation",
-			db.Conflict(CodePreparationStale, "这份代拟稿刚被别人处理过，请刷新页面"))
+			db.Conflict(CodePreparationStale, "该代拟稿已由他人处理，请刷新页面"))
 		if err != nil {
 			return err
 		}

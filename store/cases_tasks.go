@@ -19,7 +19,7 @@ import (
 func (r *Reader) Task(ctx context.Context, s record.Scope, id string) (record.Task, error) {
 	c := visibility.To(s, tasksTable, "case_number")
 	return db.Get(r.db.Read(ctx).Where("id = ?", id).Where(c.SQL(), c.Args()...), "the task",
-		db.NotFound(CodeTask, "没有这项待办，或您无权查看"), r.decodeTaskRow)
+		db.NotFound(CodeTask, "未找到该待办，或您无权查看"), r.decodeTaskRow)
 }
 
 // decodeTask decodes a task and fills in the present name of its procedure.
@@ -220,7 +220,7 @@ func filterTasks(q *gorm.DB, f record.TaskFilter) (*gorm.DB, error) {
 	case "":
 	case "today":
 		if f.Today == "" {
-			return nil, db.Invalid(CodeFilter, "筛选今日到期须给出日期")
+			return nil, db.Invalid(CodeFilter, "筛选今日到期须指定日期")
 		}
 		q = q.Where("day = ?", f.Today)
 	case yellow, red:

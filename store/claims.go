@@ -50,5 +50,5 @@ func LockClaims(tx *gorm.DB, claims []procedure.Claim, command string) error {
 }
 
 func errConcurrent() error {
-	return db.Conflict(procedure.CodeConcurrent, "同时有别人提交了相关的内容，需要重新核对，请再提交一次")
+	return db.Conflict(procedure.CodeConcurrent, "他人同时提交了相关内容，需重新核对，请再次提交")
 }

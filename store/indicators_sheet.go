@@ -54,7 +54,7 @@ func (s *Store) SaveIndicatorSheet(
 		}
 
 		err := db.RequireChange(written, "save the indicator sheet",
-			db.Conflict(indicators.CodeMoved, "别人刚刚改过指标，您的修改没有保存。请刷新页面，在最新的指标上再改。"))
+			db.Conflict(indicators.CodeMoved, "指标已被他人修改，您的修改未保存。请刷新页面后重新修改。"))
 		if err != nil {
 			return err
 		}

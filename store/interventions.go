@@ -153,13 +153,13 @@ func (i intervention) title() string {
 
 // message returns the news for a supervisor. It leaves out the reason, because opinions must not leave the platform.
 func (i intervention) message(kase record.Case, to procedure.Holder) notify.Message {
-	review := "没有经过第二个人复核"
+	review := "未经他人复核"
 	if i.command.SecondPerson != "" {
 		review = "已经" + i.command.SecondPerson + "复核"
 	}
-	deed := "运行监控" + i.event.Actor.Name + "用了「" + i.title() + "」，" + review
+	deed := "运行监控人员" + i.event.Actor.Name + "执行了「" + i.title() + "」，" + review
 	if i.command.Action == procedure.ActWithdraw {
-		deed = i.event.Actor.Name + "撤销了这件替居民登记的投诉"
+		deed = i.event.Actor.Name + "撤销了代居民登记的本件投诉"
 	}
 
 	return notify.Message{
@@ -172,6 +172,6 @@ func (i intervention) message(kase record.Case, to procedure.Holder) notify.Mess
 		Title:     notify.TitleOf(kase),
 		Procedure: kase.Kind,
 		Subject:   cmp.Or(kase.UnitName, "本区"),
-		Remark:    deed + "。理由见办件的经过",
+		Remark:    deed + "。理由见办理记录",
 	}
 }

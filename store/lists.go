@@ -212,7 +212,7 @@ func (r *Reader) List(ctx context.Context, district, version string) (record.Lis
 		rows = rows[:i+1]
 	}
 	if len(rows) == 0 {
-		return record.ListVersion{}, db.NotFound(CodeList, "%.40s 没有这一版清单", district)
+		return record.ListVersion{}, db.NotFound(CodeList, "%.40s 无此版本的清单", district)
 	}
 
 	v, err := rows[len(rows)-1].toListVersion()

@@ -34,10 +34,10 @@ func (s *Store) ImportNextList(ctx context.Context, v record.ListVersion) (recor
 			return fmt.Errorf("read the newest list: %w", err)
 		}
 		if newest.Version != v.Base {
-			return db.Conflict(CodeListMoved, "清单在核对以后变了，现在是 %s 版。请重新核对差别再确认", newest.Version)
+			return db.Conflict(CodeListMoved, "清单在核对后已更新，当前为 %s 版。请重新核对差异后确认", newest.Version)
 		}
 		if newest.Year > year {
-			return db.Conflict(CodeListMoved, "现行清单 %s 版的年份在今年以后，不能再导入今年的", newest.Version)
+			return db.Conflict(CodeListMoved, "现行清单 %s 版的年份晚于本年度，无法再导入本年度清单", newest.Version)
 		}
 
 		v.Version = formatListVersion(year, int(n))

@@ -116,7 +116,7 @@ func (r *Reader) Notices(ctx context.Context, f record.NoticeFilter) (record.Pag
 
 	q = Containing(q, "search", f.Text)
 	if f.Open && f.Today == "" {
-		return page, db.Invalid(CodeFilter, "只看仍有效的公告时须写明日期")
+		return page, db.Invalid(CodeFilter, "筛选有效公告时须指定日期")
 	}
 	if f.Open { // as record.Notice.Open
 		q = q.Where("("+inForce+" AND (until_day = '' OR until_day >= ?) OR objections_day >= ?)", f.Today, f.Today)
@@ -137,7 +137,7 @@ func (r *Reader) Notices(ctx context.Context, f record.NoticeFilter) (record.Pag
 // Notice finds a notice by its id; CodeNotice when there is none.
 func (r *Reader) Notice(ctx context.Context, id string) (record.Notice, error) {
 	row, err := db.One[noticeRow](r.db.Read(ctx).Where("id = ?", id), "the notice",
-		db.NotFound(CodeNotice, "没有这份公告"))
+		db.NotFound(CodeNotice, "未找到该公告"))
 	if err != nil {
 		return record.Notice{}, err
 	}

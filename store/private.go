@@ -131,7 +131,7 @@ func (r *Reader) loadPrivateKey(tx *gorm.DB, number string) (*privateKey, error)
 }
 
 // ErrPrivateLocked says that the store has not been given the key that decrypts a case's private fields.
-var ErrPrivateLocked = errors.New("保密栏目打不开：没有这个数据库的密钥（ballot.key 或 GONGZHI_BALLOT_KEY）")
+var ErrPrivateLocked = errors.New("保密字段无法解密：缺少该数据库的密钥（ballot.key 或 GONGZHI_BALLOT_KEY）")
 
 // encryptForm returns form with its private fields moved into the encrypted member "$private", and sets the column
 // filled of the key's row. If the key was erased, it drops those fields. A nil key returns form unchanged.

@@ -233,7 +233,7 @@ func (r *Reader) PendingCommands(ctx context.Context, olderThan time.Time, limit
 func (r *Reader) Command(ctx context.Context, id string) (record.Command, error) {
 	row, err := findCommand(r.db.Read(ctx), id)
 	if errors.Is(err, sql.ErrNoRows) {
-		return record.Command{}, db.NotFound(CodeCommand, "没有这项操作")
+		return record.Command{}, db.NotFound(CodeCommand, "未找到该操作")
 	}
 	if err != nil {
 		return record.Command{}, fmt.Errorf("read the command: %w", err)

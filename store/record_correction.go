@@ -171,7 +171,7 @@ func foldCaseCorrected(f *fold, e procedure.Event, p procedure.Corrected) error 
 	}
 
 	if !f.c.State.Open() {
-		f.c.ResultNote = "办结以后有过更正：" + cmp.Or(p.Erratum, "结果是办结时的记录，其中的内容以更正后的为准") + "。"
+		f.c.ResultNote = "办结后曾作更正：" + cmp.Or(p.Erratum, "办理结果为办结时的记录，相关内容以更正后的为准") + "。"
 	}
 	return f.applyNewForm(e, p.Amends)
 }

@@ -76,7 +76,7 @@ func (r *Reader) CaseForm(ctx context.Context, number string) (json.RawMessage, 
 // (procedure.AsOf). Without allVersions it reads only the last correction. It returns CodeCase for an unknown case.
 func (r *Reader) readFiling(ctx context.Context, number string, allVersions bool) (record.Filing, error) {
 	row, err := db.One[filingRow](r.db.Read(ctx).Where("case_number = ?", number), "the filing",
-		db.NotFound(CodeCase, "没有编号为 %s 的办件", number))
+		db.NotFound(CodeCase, "未找到编号为 %s 的办件", number))
 	if err != nil {
 		return record.Filing{}, err
 	}

@@ -19,7 +19,7 @@ import (
 
 func foldCaseStarted(f *fold, e procedure.Event, p procedure.Started) error {
 	if f.c.Number != "" {
-		return db.Invalid(CodeEvent, "办件 %s 已经开始，不能再次开始", f.number)
+		return db.Invalid(CodeEvent, "办件 %s 已开始，不能再次开始", f.number)
 	}
 
 	by := p.Filing.Initiator

@@ -53,7 +53,7 @@ func (o *outbox) noteWarnedAnswer(f *fold, e procedure.Event) error {
 	if reason == "" {
 		return nil
 	}
-	return o.addWarnedPayment(f, e, task.value.Task, reason, "疑点见办件的经过", command.ToldOfPayment)
+	return o.addWarnedPayment(f, e, task.value.Task, reason, "疑点见办理记录", command.ToldOfPayment)
 }
 
 // noteUnapprovedAdvance notes a case that has paid before its approval, and ends without it. The head of the
@@ -85,7 +85,7 @@ func (o *outbox) noteUnapprovedAdvance(f *fold, e procedure.Event, appended []pr
 	if advance == nil {
 		return nil
 	}
-	reason := "「" + advance.Title + "」已经付款，办件却没有获得批准就结束了"
+	reason := "「" + advance.Title + "」已付款，但办件未获批准即已结束"
 	post := advance.Post()
 	head := procedure.Holder{Unit: post.Unit, Role: procedure.HeadAt(post.Role.Level())}
 	return o.addWarnedPayment(f, e, *advance, reason, reason, []procedure.Holder{head})

@@ -167,7 +167,7 @@ func checkReapplicationLimit(tx *gorm.DB, f procedure.Filing) error {
 	}
 
 	_, err := db.One[filingRow](db.ForUpdate(tx).Where("case_number = ?", f.Follows), "the filing",
-		db.NotFound(CodeCase, "没有编号为 %.40s 的办件", f.Follows))
+		db.NotFound(CodeCase, "未找到编号为 %.40s 的办件", f.Follows))
 	if err != nil {
 		return err
 	}
@@ -177,7 +177,7 @@ func checkReapplicationLimit(tx *gorm.DB, f procedure.Filing) error {
 		return err
 	}
 	if n >= f.Most {
-		return db.Conflict(CodeReapplied, "办件 %s 已有人再次申请，一件只能再申请 %d 次", f.Follows, f.Most)
+		return db.Conflict(CodeReapplied, "办件 %s 已再次申请，每件最多可再次申请 %d 次", f.Follows, f.Most)
 	}
 
 	return nil

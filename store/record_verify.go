@@ -16,7 +16,7 @@ func (r *Reader) VerifyCase(ctx context.Context, number string) (record.Verifica
 	v := record.Verification{Case: number, Broken: []record.Break{}}
 	err := r.db.Read(ctx).Transaction(func(tx *gorm.DB) error { // one snapshot: the log may grow meanwhile
 		chain, err := db.One[chainRow](tx.Where("case_number = ?", number), "the chain",
-			db.NotFound(CodeCase, "没有编号为 %.40s 的办件", number))
+			db.NotFound(CodeCase, "未找到编号为 %.40s 的办件", number))
 		if err != nil {
 			return err
 		}

@@ -156,7 +156,7 @@ func (s *Store) ImportRegister(
 		if err := db.RequireChange(
 			written,
 			"save the import",
-			db.Conflict("register.moved", "本单位刚刚向这本台账导入过，这一次没有导入。请重新核对文件。"),
+			db.Conflict("register.moved", "本单位已有新数据导入该台账，本次未导入。请重新核对文件。"),
 		); err != nil {
 			return err
 		}

@@ -112,7 +112,7 @@ func (s *Store) HoldRoll(ctx context.Context, number string, held bool, h person
 		}
 
 		if kept == "" {
-			return db.Conflict("roll.erased", "这个办件没有要删除的名单和保密栏目，或者已经删除")
+			return db.Conflict("roll.erased", "本办件无待删除的名单和保密字段，或相关内容已删除")
 		}
 		row := holdRow{Roll: number, ByName: h.By, Why: h.Why, At: db.Micros(h.At)}
 

@@ -86,7 +86,7 @@ func (s *Store) AddSettlement(ctx context.Context, number string, settled record
 			return err
 		}
 		if added.RowsAffected == 0 {
-			return db.Conflict("settlement.exists", "同事已经登记过了，请刷新")
+			return db.Conflict("settlement.exists", "他人已登记，请刷新页面")
 		}
 		return Audit(tx, record.AuditEntry{
 			Kind:    record.AuditOperation,

@@ -127,7 +127,7 @@ func (s *Store) PutUnit(tx *gorm.DB, u record.Unit, once bool) error {
 	if once {
 		put = db.Once
 	}
-	taken := db.Conflict(CodeUnitExists, "单位代码 %.40s 已被使用，请换一个", u.Code)
+	taken := db.Conflict(CodeUnitExists, "单位代码 %.40s 已被使用，请更换", u.Code)
 	if err := db.RequireChange(put(tx, "code").Create(&row), "save the unit", taken); err != nil {
 		return err
 	}

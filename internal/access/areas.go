@@ -58,7 +58,7 @@ func (dir *Directory) RequireCityAdmin(ctx context.Context) error {
 	for _, p := range admins {
 		if DistrictOf(p.Unit, units) == "" && strings.HasPrefix(From(ctx).Area, record.AreaOf(units[p.Unit])) {
 			return procedure.Errorf(procedure.Forbidden, "admin.city",
-				"工作日历、通知模板和登录规则是各区共用的，由%s的系统管理员修改。", p.UnitName)
+				"工作日历、通知模板和登录规则为各区共用，须由%s的系统管理员修改。", p.UnitName)
 		}
 	}
 
@@ -73,7 +73,7 @@ func (dir *Directory) GovernedUnit(ctx context.Context, code string) (record.Uni
 		return u, err
 	}
 	if err != nil || !InArea(u, From(ctx).Area) {
-		return u, procedure.Errorf(procedure.NotFound, "unit.not_found", "没有代码为 %s 的单位，或者它不归您管。", code)
+		return u, procedure.Errorf(procedure.NotFound, "unit.not_found", "代码为 %s 的单位不存在或不在您的管理范围内。", code)
 	}
 	return u, nil
 }

@@ -21,7 +21,7 @@ func Admit(p policy.Policy, who *Principal) error {
 	}
 	if p.Who == policy.InRole && !who.Has(p.Roles...) {
 		return procedure.Errorf(procedure.Forbidden, "auth.forbidden",
-			"您的岗位「%s」无权使用此功能。确有需要的，请联系系统管理员。", who.RoleNames())
+			"您的岗位「%s」无权使用此功能。如确有需要，请联系系统管理员。", who.RoleNames())
 	}
 
 	return nil
@@ -39,7 +39,7 @@ func errSetupFirst(first string) error {
 		return procedure.Errorf(procedure.Forbidden, "first.factor",
 			"您的岗位必须使用动态口令，请先在「我的账号」设置。")
 	}
-	return procedure.Errorf(procedure.Forbidden, "first.password", "密码是别人设置的，或者已经到期。请先修改密码。")
+	return procedure.Errorf(procedure.Forbidden, "first.password", "当前密码由他人设置或已过期，请先修改密码。")
 }
 
 // The policies that several modules use.

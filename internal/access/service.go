@@ -93,7 +93,7 @@ func (dir *Directory) newServicePrincipal(ctx context.Context, code, issuer stri
 func admitService(p policy.Policy, a record.ServiceAccount) error {
 	if len(p.Scopes) == 0 {
 		return procedure.Errorf(procedure.Forbidden, "service.closed",
-			"这项功能只能由工作人员登录后使用，不对对接系统开放。")
+			"此功能仅限工作人员登录后使用，不向对接系统开放。")
 	}
 	if a.Has(p.Scopes...) {
 		return nil
@@ -106,5 +106,5 @@ func admitService(p policy.Policy, a record.ServiceAccount) error {
 func MissingScope(a record.ServiceAccount, scopes ...string) *procedure.Error {
 	titles := slicex.Map(scopes, record.ScopeTitle)
 	return procedure.Errorf(procedure.Forbidden, "service.scope",
-		"「%s」没有「%s」的权限。确有需要的，请联系系统管理员。", a.Name, strings.Join(titles, "」或「"))
+		"「%s」没有「%s」的权限。如确有需要，请联系系统管理员。", a.Name, strings.Join(titles, "」或「"))
 }

@@ -64,7 +64,7 @@ func (dir *Directory) PrincipalByToken(ctx context.Context, text, from string) (
 		return nil, procedure.Errorf(procedure.Unauthenticated, code, "%s", detail)
 	}
 	if !isWellFormedToken(text) {
-		return refuse("token.malformed", "令牌的格式不对，可能没有复制完整。令牌以 gzs_ 开头，共 76 个字符。")
+		return refuse("token.malformed", "令牌格式不正确，可能未复制完整。令牌以 gzs_ 开头，共 76 个字符。")
 	}
 
 	now := dir.Clock.Engine()
@@ -73,12 +73,12 @@ func (dir *Directory) PrincipalByToken(ctx context.Context, text, from string) (
 	case err != nil:
 		return nil, err
 	case t == nil:
-		return refuse("token.unknown", "本系统没有签发过这个令牌。请核对服务器的地址。")
+		return refuse("token.unknown", "该令牌并非本系统签发，请核对服务器地址。")
 	case t.Revoked != nil:
-		return refuse("token.revoked", "令牌已吊销。请这个对接系统的负责人签发新的令牌。")
+		return refuse("token.revoked", "令牌已吊销。请该对接系统的负责人签发新的令牌。")
 	case !t.ValidAt(now):
 		return refuse("token.expired",
-			"令牌已于 "+calendar.DateOf(t.Expires).Long()+"到期。请这个对接系统的负责人签发新的令牌。")
+			"令牌已于 "+calendar.DateOf(t.Expires).Long()+"到期。请该对接系统的负责人签发新的令牌。")
 	}
 
 	who, err := dir.newServicePrincipal(ctx, t.Account, t.Issuer)
@@ -86,7 +86,7 @@ func (dir *Directory) PrincipalByToken(ctx context.Context, text, from string) (
 		return nil, err
 	}
 	if who == nil {
-		return refuse("service.disabled", "这个对接系统已停用。请联系系统管理员。")
+		return refuse("service.disabled", "该对接系统已停用。请联系系统管理员。")
 	}
 	if wait := dir.limits.take(*who.Service, now); wait > 0 {
 		return nil, RateLimitError{PerMinute: who.Service.PerMinute, Seconds: int(math.Ceil(wait.Seconds()))}
@@ -118,7 +118,7 @@ type RateLimitError struct {
 }
 
 func (e RateLimitError) Error() string {
-	return fmt.Sprintf("请求过于频繁：每分钟至多 %d 次。请过 %d 秒再试。", e.PerMinute, e.Seconds)
+	return fmt.Sprintf("请求过于频繁：每分钟最多 %d 次。请 %d 秒后重试。", e.PerMinute, e.Seconds)
 }
 
 // rateLimits has a token bucket for each service account, which holds a minute's requests.

@@ -116,7 +116,7 @@ func (dir *Directory) MarkStep(ctx context.Context, step Step, shared []record.C
 		Thing:   step.Case,
 		Name:    step.Case,
 		Area:    area,
-		Changes: []record.AuditChange{{Name: "还没有核实本人的账号", After: DescribeControls(shared)}},
+		Changes: []record.AuditChange{{Name: "尚未核实身份的账号", After: DescribeControls(shared)}},
 	}
 	if err := dir.Controls.WriteDailyAudit(ctx, entry); err != nil {
 		return err
@@ -190,17 +190,17 @@ func (dir *Directory) refuseStep(ctx context.Context, step Step, area string, sh
 		}
 	}
 
-	way := "请审计或者运行监控在「运行监控」的「核实本人」里确认" + strings.Join(names, "、") +
-		"的账号在本人手里（已经通知他们），再办一次；也可以换一位同事办理。"
+	way := "请审计或运行监控人员在「运行监控」的「身份核实」中确认" + strings.Join(names, "、") +
+		"的账号由本人使用（已通知核实人员）后重试，或改由其他人员办理。"
 	switch {
 	case len(users) == 0:
-		way, officers = "请换一位同事办理。", nil
+		way, officers = "请改由其他人员办理。", nil
 	case len(officers) == 0:
-		way = "现在没有能核实账号的审计或者运行监控，请运维人员用 gongzhi user add 补任；也可以换一位同事办理。"
+		way = "暂无可核实账号的审计或运行监控人员。请运维人员使用 gongzhi user add 补任，或改由其他人员办理。"
 	}
 
 	source := "verify." + dir.Clock.Today() + "." + Fingerprint(strings.Join(users, " "))
 	err = dir.Controls.AskToVerify(ctx, officers, source, step.Title, strings.Join(names, "、"), dir.Clock.Now())
 	return cmp.Or(err, error(procedure.Conflictf(CodeSamePerson,
-		"「%s」须由两个人办理，这两个账号还不能算作两个人：%s。%s", step.Title, DescribeControls(shared), way)))
+		"「%s」须由两人办理，尚未确认两个账号分属不同人员：%s。%s", step.Title, DescribeControls(shared), way)))
 }

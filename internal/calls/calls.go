@@ -77,9 +77,9 @@ func (c *Caller) Call(ctx context.Context, call procedure.SystemCall, at time.Ti
 	to, found := record.FindConnection(all, call.Connection)
 	switch {
 	case !found:
-		return &record.CallFailure{Reason: "本区没有登记这个外部系统"}
+		return &record.CallFailure{Reason: "本区未登记该外部系统"}
 	case to.Disabled:
-		return &record.CallFailure{Reason: "系统管理员已停用这个外部系统"}
+		return &record.CallFailure{Reason: "系统管理员已停用该外部系统"}
 	}
 
 	fields, err := c.loadFields(ctx, call)

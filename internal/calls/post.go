@@ -47,13 +47,13 @@ func (p poster) Check(address string) error { return p.allowed.Check(address) }
 func (p poster) post(ctx context.Context, k record.Connection, id string, m Message) error {
 	switch {
 	case k.Lost:
-		return &record.CallFailure{Reason: "它的地址和密钥已不能解密，请系统管理员重新填写"}
+		return &record.CallFailure{Reason: "该系统的地址和密钥无法解密，请系统管理员重新填写"}
 	case k.URL == "":
-		return &record.CallFailure{Reason: "还没有填写它的接收地址"}
+		return &record.CallFailure{Reason: "尚未填写该系统的接收地址"}
 	}
 
 	if err := p.Check(k.URL); err != nil {
-		return &record.CallFailure{Reason: "接收地址不能使用（" + err.Error() + "）"}
+		return &record.CallFailure{Reason: "接收地址无法使用（" + err.Error() + "）"}
 	}
 	m.Timestamp = cmp.Or(m.Timestamp.UTC(), p.now().UTC()).Truncate(time.Second)
 	r, err := p.newRequest(ctx, k.Endpoint, id, m)
@@ -77,7 +77,7 @@ func (p poster) newRequest(ctx context.Context, to record.Endpoint, id string, m
 	}
 	r, err := webhook.NewRequest(ctx, to.URL, id, string(body), p.now(), to.Secret)
 	if err != nil {
-		return nil, &record.CallFailure{Reason: "接收地址或者签名密钥无效"}
+		return nil, &record.CallFailure{Reason: "接收地址或签名密钥无效"}
 	}
 	if to.Token != "" {
 		r.Header.Set("Authorization", "Bearer "+to.Token)
@@ -87,18 +87,18 @@ func (p poster) newRequest(ctx context.Context, to record.Endpoint, id string, m
 
 func toCallFailure(err error) error {
 	if channel.IsInternalAddress(err) {
-		return &record.CallFailure{Reason: "接收地址属于内部网络，它的网段没有列入 GONGZHI_WEBHOOK_HOSTS"}
+		return &record.CallFailure{Reason: "接收地址属于内部网络，其网段未列入 GONGZHI_WEBHOOK_HOSTS"}
 	}
 	if cause := netfault.Of(err); cause != "" {
 		return &record.CallFailure{Reason: string(cause), Transient: true}
 	}
-	return &record.CallFailure{Reason: "连接不上，或者对方的回答不是 HTTP", Transient: true}
+	return &record.CallFailure{Reason: "连接失败，或对方的响应不符合 HTTP 协议", Transient: true}
 }
 
 // checkResponse returns nil for a 2xx status, unless the body is a web page: gateways respond so with
 // their sign-in page.
 func (p poster) checkResponse(r *http.Response) error {
-	f := &record.CallFailure{Reason: fmt.Sprintf("对方回答 %d", r.StatusCode)}
+	f := &record.CallFailure{Reason: fmt.Sprintf("对方返回 %d", r.StatusCode)}
 	switch code := r.StatusCode; {
 	case code >= 200 && code < 300:
 		head, _ := io.ReadAll(io.LimitReader(r.Body, maxRead)) // the status stands if the body breaks off
@@ -106,18 +106,18 @@ func (p poster) checkResponse(r *http.Response) error {
 		if !bytes.HasPrefix(head, []byte("<!doctype html")) && !bytes.HasPrefix(head, []byte("<html")) {
 			return nil
 		}
-		f.Reason = "对方回答的是一个网页，接收地址可能填错了，或者被网关拦下"
+		f.Reason = "对方返回的是网页，可能是接收地址有误或请求被网关拦截"
 	case code >= 300 && code < 400:
-		f.Reason += "，要求转到别处；接收地址须填最终的地址"
+		f.Reason += "，要求跳转至其他地址；接收地址须填写最终地址"
 	case code == http.StatusUnauthorized || code == http.StatusForbidden:
-		f.Reason += "，不认可签名或令牌"
+		f.Reason += "，签名或令牌未通过验证"
 	case code == http.StatusNotFound || code == http.StatusMethodNotAllowed || code == http.StatusGone:
-		f.Reason += "，这个地址不接收"
+		f.Reason += "，该地址不接收请求"
 	case code == http.StatusRequestTimeout || code == http.StatusTooManyRequests || code >= 500:
 		f.Reason, f.Transient, f.RetryAfter =
-			f.Reason+"，暂时不能处理", true, webhook.RetryAfter(r.Header.Get("Retry-After"), p.now())
+			f.Reason+"，暂时无法处理", true, webhook.RetryAfter(r.Header.Get("Retry-After"), p.now())
 	default:
-		f.Reason += "，不接受发去的内容"
+		f.Reason += "，拒绝接收所发内容"
 	}
 	return f
 }

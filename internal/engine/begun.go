@@ -59,7 +59,7 @@ func (insp *Inspector) Forget(ctx context.Context, number string) error {
 		return err
 	}
 	if in.Running() {
-		return procedure.Errorf(procedure.Conflict, "machine.running", "引擎里这件办件还在办理，不能重新发起")
+		return procedure.Errorf(procedure.Conflict, "machine.running", "本办件在流程引擎中仍在办理，无法重新发起")
 	}
 
 	_, err = insp.client.WorkflowService().DeleteWorkflowExecution(ctx, &workflowservice.DeleteWorkflowExecutionRequest{

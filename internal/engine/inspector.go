@@ -306,7 +306,7 @@ func (insp *Inspector) eachPending(
 		return err
 	}
 	if !ok || len(in.Pending) == 0 {
-		return procedure.Errorf(procedure.Conflict, "machine.idle", "引擎里没有这件办件正在重试的动作，可能已经恢复")
+		return procedure.Errorf(procedure.Conflict, "machine.idle", "本办件在流程引擎中无正在重试的操作，可能已恢复")
 	}
 	at := &commonpb.WorkflowExecution{WorkflowId: in.Workflow, RunId: in.Run}
 	for _, a := range in.Pending {
@@ -326,7 +326,7 @@ func (insp *Inspector) Rewind(ctx context.Context, number string, by record.Repa
 		return err
 	}
 	if !ok || in.Attempt == 0 {
-		return procedure.Errorf(procedure.Conflict, "machine.sound", "这件办件的程序现在没有出错，不用重试")
+		return procedure.Errorf(procedure.Conflict, "machine.sound", "本办件的程序运行正常，无需重试")
 	}
 
 	failed, err := insp.lastEvent(ctx, in.Workflow, in.Run, enumspb.EVENT_TYPE_WORKFLOW_TASK_FAILED,
@@ -335,7 +335,7 @@ func (insp *Inspector) Rewind(ctx context.Context, number string, by record.Repa
 		return err
 	}
 	if failed == nil {
-		return procedure.Errorf(procedure.Conflict, "machine.sound", "引擎没有记下出错的一步，请稍后再试")
+		return procedure.Errorf(procedure.Conflict, "machine.sound", "流程引擎未记录出错的步骤，请稍后重试")
 	}
 
 	_, err = insp.client.ResetWorkflowExecution(ctx, &workflowservice.ResetWorkflowExecutionRequest{

@@ -32,7 +32,7 @@ func Kinds() []EventKind {
 		{procedure.CaseClosed, "办件结束"},
 		{procedure.CaseSuspended, "挂起"},
 		{procedure.CaseContinued, "解除挂起"},
-		{procedure.CaseJoined, "并案或者取消并案"},
+		{procedure.CaseJoined, "并案或取消并案"},
 		{procedure.TaskOpened, "待办开启"},
 		{procedure.TaskMoved, "待办转交"},
 		{procedure.TaskAnswered, "待办办结"},
@@ -130,7 +130,7 @@ func Read(ctx context.Context, r Reader, who *access.Principal, q Query) (Batch,
 	}
 	if q.After > head {
 		return Batch{}, procedure.Errorf(procedure.Conflict, "cursor.ahead",
-			"这个位置超出了本系统已有的事件：它来自别的服务器，或者数据从备份恢复过。请从头重读，按事件的 id 去重。")
+			"该位置超出本系统现有事件的范围，可能来自其他服务器，或数据曾从备份恢复。请从头读取，并按事件的 id 去重。")
 	}
 
 	restore, err := r.NextRestore(ctx, q.After)

@@ -51,10 +51,10 @@ func (a attempt) retryHistory() retry.History { return retry.History{Failures: a
 // the URL is not allowed. The error is shown in the delivery log, so it never quotes the URL, which may hold a secret.
 func (d *Dispatcher) send(ctx context.Context, sub record.Subscription, a *attempt) error {
 	if a.withheld {
-		return errors.New("这个对接系统已经无权查看该办件，没有发送")
+		return errors.New("对接系统已无权查看该办件，未发送")
 	}
 	if sub.URL == "" || sub.Secret == "" {
-		return errors.New("订阅的地址和密钥不能解密。请运维人员核对密钥；密钥确实丢了的，请删除以后重新订阅")
+		return errors.New("订阅的地址和密钥无法解密。请运维人员核对密钥；如密钥确已丢失，请删除后重新订阅")
 	}
 	if err := d.Check(sub.URL); err != nil {
 		return fmt.Errorf("接收地址被拒绝：%w", err)
@@ -62,7 +62,7 @@ func (d *Dispatcher) send(ctx context.Context, sub record.Subscription, a *attem
 
 	r, err := newSignedRequest(ctx, sub, a.push, d.Now())
 	if err != nil {
-		return errors.New("接收地址或者签名密钥无效")
+		return errors.New("接收地址或签名密钥无效")
 	}
 	answer, err := d.Client.Do(r)
 	if err != nil {
@@ -91,9 +91,9 @@ func newSignedRequest(
 // without quoting the URL.
 func explainRequestError(err error) string {
 	if channel.IsInternalAddress(err) {
-		return "接收地址属于内部网络，它的网段也要写进 GONGZHI_WEBHOOK_HOSTS"
+		return "接收地址属于内部网络，其网段须一并列入 GONGZHI_WEBHOOK_HOSTS"
 	}
-	return cmp.Or(string(netfault.Of(err)), "连接不成功，或者对方的回答不是 HTTP")
+	return cmp.Or(string(netfault.Of(err)), "连接失败，或对方的响应不符合 HTTP 协议")
 }
 
 // checkStatus returns nil for a 2xx status, and otherwise an error in Chinese for the delivery log.
@@ -102,11 +102,11 @@ func checkStatus(status int) error {
 	case status/100 == 2:
 		return nil
 	case status/100 == 3:
-		return fmt.Errorf("对方要求转到别的地址（%d）。推送不跟随跳转，请填写最终的地址", status)
+		return fmt.Errorf("对方要求跳转至其他地址（%d）。推送不支持跳转，请填写最终的地址", status)
 	case status == http.StatusGone:
-		return errors.New("对方回答 410，不再接收，订阅已停止")
+		return errors.New("对方返回 410，不再接收，订阅已停止")
 	}
-	return fmt.Errorf("对方回答 %d", status)
+	return fmt.Errorf("对方返回 %d", status)
 }
 
 // jitter returns up to a tenth of wait, which differs from push to push, so that those which failed together are not

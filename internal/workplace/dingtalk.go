@@ -35,10 +35,10 @@ const (
 var (
 	monthUsedUp = meaning{
 		class:  Exhausted,
-		reason: "本月的接口调用量已经用完",
-		advice: "钉钉开发者后台的用量：增购，或者等到下个月",
+		reason: "本月的接口调用量已用尽",
+		advice: "钉钉开发者后台的用量，可增购或待次月恢复",
 	}
-	banned        = meaning{class: Down, reason: "暂时禁止调用接口，过后会自动重试", advice: ""}
+	banned        = meaning{class: Down, reason: "暂时禁止调用接口，稍后将自动重试", advice: ""}
 	dingTalkCodes = map[string]meaning{
 		"-1":                    busy,
 		"90002":                 busy,
@@ -66,10 +66,10 @@ var (
 		"90020":                 monthUsedUp,
 		"invalid.client": {
 			class:  Setup,
-			reason: "不认应用的 Client ID 或者密钥",
+			reason: "提示应用的 Client ID 或密钥无效",
 			advice: " GONGZHI_WORKPLACE_CLIENT_ID、GONGZHI_WORKPLACE_SECRET 和 GONGZHI_WORKPLACE_CORP_ID",
 		},
-		"50004": {class: Setup, reason: "没有让应用读这个部门", advice: "通讯录权限的范围，应是全部员工"},
+		"50004": {class: Setup, reason: "未授权应用读取该部门", advice: "通讯录权限的范围，应为全部员工"},
 		"60011": noPermission,
 		"60020": untrustedIP,
 	}
@@ -267,11 +267,11 @@ func (d *dingTalk) Outcome(ctx context.Context, receipt string) (known bool, dro
 		// every card has its own footer, so this very card has arrived before
 		return true, "", nil
 	case len(r.Causes) > 0 && r.Causes[0].Code == "143105":
-		return true, "钉钉收下以后没有送出：今天发给这个人的消息超过了上限（代码 143105）", nil
+		return true, "钉钉已接收但未送达：今日发给该用户的消息超过上限（代码 143105）", nil
 	case len(r.Causes) > 0:
-		return true, "钉钉收下以后没有送出（代码 " + r.Causes[0].Code.String() + "）", nil
+		return true, "钉钉已接收但未送达（代码 " + r.Causes[0].Code.String() + "）", nil
 	case len(r.Forbidden)+len(r.Failed) > 0:
-		return true, "钉钉收下以后没有送出", nil
+		return true, "钉钉已接收但未送达", nil
 	default:
 		return len(r.Read)+len(r.Unread) > 0, "", nil
 	}
@@ -338,5 +338,5 @@ func (d *dingTalk) Read(ctx context.Context, of Department) (members []Member, b
 		}
 	}
 
-	return nil, nil, &Error{Class: Refused, Reason: "钉钉的一个部门里人太多，没有读完"}
+	return nil, nil, &Error{Class: Refused, Reason: "钉钉中某一部门人数过多，未能全部读取"}
 }

@@ -110,7 +110,7 @@ func (d *dingTalk) updateTodo(ctx context.Context, t Todo, change object) error 
 	case hasVendorMessage(err, "task not exist"): // its owner has deleted it
 		return nil
 	case err == nil && !got.Result:
-		return &Error{Class: Refused, Reason: "钉钉没有修改这条待办"}
+		return &Error{Class: Refused, Reason: "钉钉未更新该待办"}
 	}
 	return err
 }

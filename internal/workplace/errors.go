@@ -68,11 +68,11 @@ func (v Vendor) explainCode(meanings map[string]meaning, code, words string) *Er
 
 // Meanings that both vendors have.
 var (
-	busy         = meaning{class: Busy, reason: "繁忙，或者调用太快", advice: ""}
-	tokenEnded   = meaning{class: expired, reason: "不认刚发的访问凭证", advice: "接口地址的设置"}
-	noMember     = meaning{class: NoMember, reason: "里没有这个账号，或者它已停用、不在应用的可见范围", advice: ""}
-	codeUsed     = meaning{class: BadCode, reason: "的登录凭证已经用过或者过时", advice: ""}
+	busy         = meaning{class: Busy, reason: "繁忙或调用过于频繁", advice: ""}
+	tokenEnded   = meaning{class: expired, reason: "提示新签发的访问凭证无效", advice: "接口地址的设置"}
+	noMember     = meaning{class: NoMember, reason: "中无此账号，或该账号已停用、不在应用的可见范围内", advice: ""}
+	codeUsed     = meaning{class: BadCode, reason: "的登录凭证已使用或已过期", advice: ""}
 	untrustedIP  = meaning{class: Setup, reason: "不接受本机的出口 IP", advice: "应用的可信 IP 名单"}
-	wrongAgent   = meaning{class: Setup, reason: "不认应用的 AgentId", advice: " GONGZHI_WORKPLACE_AGENT_ID"}
-	noPermission = meaning{class: Setup, reason: "没有给应用这项权限", advice: "应用的权限和可见范围"}
+	wrongAgent   = meaning{class: Setup, reason: "提示应用的 AgentId 无效", advice: " GONGZHI_WORKPLACE_AGENT_ID"}
+	noPermission = meaning{class: Setup, reason: "未授予应用该权限", advice: "应用的权限和可见范围"}
 )

@@ -69,7 +69,7 @@ func (l *Link) followReceipts(ctx context.Context, receipts Receipts) error {
 				l.recordPartStatus(ctx, Outcomes, failure)
 			}
 			if !known {
-				return errors.New(l.Vendor().Title() + "收下了，但查不到有没有送达")
+				return errors.New(l.Vendor().Title() + "已接收，但无法查询送达结果")
 			}
 			return nil
 		}),

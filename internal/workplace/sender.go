@@ -26,7 +26,7 @@ type Sent struct {
 	Next     time.Time // when to ask for the outcome next; zero: never
 }
 
-var errStore = errors.New("数据库没有回答，没有发出")
+var errStore = errors.New("数据库未响应，消息未发送")
 
 // Station returns the key that groups messages by destination: always "", because all go to one app. It
 // implements notify.Sender.
@@ -80,7 +80,7 @@ func (l *Link) sendParcel(ctx context.Context, p notify.Parcel) error {
 		if free := times[limit.Most-1].Add(limit.Within); free.After(l.Now()) {
 			return &retry.Postponed{
 				Until: free,
-				Reason: fmt.Sprintf("%s每人每%s至多收 %d 条，多的会被丢掉，所以稍后再发",
+				Reason: fmt.Sprintf("%s每人每%s最多接收 %d 条，为避免消息丢失，将稍后发送",
 					l.Vendor().Title(), limit.Title, limit.Most),
 			}
 		}

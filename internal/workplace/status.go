@@ -24,10 +24,10 @@ const (
 )
 
 var consequences = map[Part]string{
-	SignIn:   "不能从应用里登录",
-	Messages: "消息发不出去",
-	Outcomes: "查不到消息有没有送达",
-	Calls:    "消息和待办都发不出去",
+	SignIn:   "无法从应用内登录",
+	Messages: "消息无法发送",
+	Outcomes: "无法查询消息送达结果",
+	Calls:    "消息和待办均无法发送",
 }
 
 // Fault is the last failure of a part. It is reported until the part works again, or at most until Until.
@@ -99,21 +99,21 @@ func (l *Link) Troubles(ctx context.Context) (list []Trouble, calls int, err err
 	s, err := l.Store.WorkplaceStatus(ctx, formatYearMonth(now), now)
 	exhausted := false
 	for _, f := range s.Faults {
-		list = append(list, Trouble{f.Part, f.Reason + "。现在" + consequences[f.Part]})
+		list = append(list, Trouble{f.Part, f.Reason + "。当前" + consequences[f.Part]})
 		exhausted = exhausted || f.Part == Calls
 	}
 
 	if s.StuckTodos > 0 {
 		list = append(list, Trouble{
 			Todos,
-			fmt.Sprintf("%d 条%s待办还没有建立或者关闭，会自动重试：%s", s.StuckTodos, name, s.StuckReason),
+			fmt.Sprintf("%d 条%s待办尚未创建或关闭，将自动重试：%s", s.StuckTodos, name, s.StuckReason),
 		})
 	}
 
 	if !exhausted && l.Quota > 0 && s.Calls*100 >= l.Quota*quotaWarning {
 		list = append(list, Trouble{
 			Calls,
-			fmt.Sprintf("%s每月可以调用 %d 次，本系统这个月已经用了 %d 次（不含本单位的其他应用）。用完以后消息和待办都发不出去",
+			fmt.Sprintf("%s每月可调用 %d 次，本系统本月已调用 %d 次（不含本单位的其他应用）。额度用尽后，消息和待办均无法发送",
 				name, l.Quota, s.Calls),
 		})
 	}

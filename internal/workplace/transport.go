@@ -206,7 +206,7 @@ func (t *transport) callWithErrcode(ctx context.Context, r request, meanings map
 func (t *transport) errUnreachable(err error) *Error {
 	cause := netfault.Of(err)
 	return &Error{
-		Reason: "连不上" + t.vendor.Title() + "：" + cmp.Or(string(cause), "请求没有完成"),
+		Reason: "无法连接" + t.vendor.Title() + "：" + cmp.Or(string(cause), "请求未完成"),
 		Advice: cause.Advice(),
 	}
 }
@@ -220,7 +220,7 @@ func (t *transport) errBadResponse(status int) *Error {
 		return &Error{Reason: fmt.Sprintf("%s的服务器出错（HTTP %d）", t.vendor.Title(), status)}
 	}
 	return &Error{
-		Reason: fmt.Sprintf("对方的回答不是%s接口的格式（HTTP %d）", t.vendor.Title(), status),
+		Reason: fmt.Sprintf("对方的响应不符合%s接口的格式（HTTP %d）", t.vendor.Title(), status),
 		Advice: " GONGZHI_WORKPLACE_API_URL 等接口地址的设置",
 	}
 }

@@ -28,19 +28,19 @@ const (
 	weComRepeats = 4 * 3600
 )
 
-var appDisabled = meaning{class: Setup, reason: "已停用这个应用，或者禁止它调用接口", advice: "管理后台里应用的状态"}
+var appDisabled = meaning{class: Setup, reason: "已停用该应用或禁止其调用接口", advice: "管理后台中应用的状态"}
 
 var weComCodes = map[string]meaning{
 	"-1": busy, "45009": busy, "45033": busy, "45036": busy,
 	"40014": tokenEnded, "42001": tokenEnded,
 	"40003": noMember, "46004": noMember, "60111": noMember, "60021": noMember, "81013": noMember,
 	"40029": codeUsed, "42003": codeUsed,
-	"40001": {class: Setup, reason: "不认应用的密钥", advice: " GONGZHI_WORKPLACE_SECRET"},
-	"40091": {class: Setup, reason: "不认应用的密钥", advice: " GONGZHI_WORKPLACE_SECRET"},
-	"40013": {class: Setup, reason: "不认企业 ID", advice: " GONGZHI_WORKPLACE_CORP_ID"},
+	"40001": {class: Setup, reason: "提示应用密钥无效", advice: " GONGZHI_WORKPLACE_SECRET"},
+	"40091": {class: Setup, reason: "提示应用密钥无效", advice: " GONGZHI_WORKPLACE_SECRET"},
+	"40013": {class: Setup, reason: "提示企业 ID 无效", advice: " GONGZHI_WORKPLACE_CORP_ID"},
 	"40056": wrongAgent, "301002": wrongAgent,
 	"50003": appDisabled, "60031": appDisabled, "48006": appDisabled,
-	"50001": {class: Setup, reason: "不认本系统的域名", advice: "应用的可信域名，端口也要一致"},
+	"50001": {class: Setup, reason: "未信任本系统的域名", advice: "应用的可信域名，端口也须一致"},
 	"48002": noPermission, "60011": noPermission, "60020": untrustedIP,
 }
 
@@ -54,7 +54,7 @@ func newWeCom(c Config, proxy outbound.Proxy, now func() time.Time) *weCom {
 			url:    c.API + "/cgi-bin/gettoken?" + query.Encode(),
 		}, weComCodes, &got)
 		if e, ok := err.(*Error); ok && e.code == "45009" { // here it is no passing rate limit
-			e.Class, e.Advice = Setup, " GONGZHI_WORKPLACE_SECRET：多次用错密钥，本机的 IP 会被封一个小时"
+			e.Class, e.Advice = Setup, " GONGZHI_WORKPLACE_SECRET：密钥多次错误时，本机 IP 将被封禁一小时"
 		}
 		return got.Token, got.Seconds, err
 	}

@@ -84,7 +84,7 @@ func (s *Service) changeSetup(ctx context.Context, in *rest.Body[SetupChange]) (
 
 	entry := record.AuditEntry{
 		Kind:  record.AuditUnit,
-		What:  "开通或关闭事项",
+		What:  "开通或者关闭事项",
 		Thing: district.Code,
 		Name:  district.Name,
 		Area:  district.Path,

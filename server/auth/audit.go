@@ -30,7 +30,7 @@ func (s *Service) auditFailedSignIn(ctx context.Context, u record.User) error {
 	}
 
 	if u.ID == "" {
-		d.What = "登录失败：账号不存在"
+		d.What = "登录失败：没有这个账号"
 	}
 
 	if len(u.Posts) > 0 {

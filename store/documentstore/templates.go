@@ -70,7 +70,7 @@ func (s *Store) AddDocumentTemplate(
 	}
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		made := db.Once(tx).Create(&row)
-		moved := db.Conflict("template.moved", "别人刚刚换过这份模板，您的没有保存。请刷新页面再看。")
+		moved := db.Conflict("template.moved", "该模板已被他人更换，您的修改未保存。请刷新页面后查看。")
 		if err := db.RequireChange(made, "store the template "+t.Kind+" of "+t.District, moved); err != nil {
 			return err
 		}
@@ -85,7 +85,7 @@ func JoinDocumentTemplates(o *store.Reorganiser) error {
 	err := o.TX.Model(&documentTemplateRow{}).Where("district = ?", o.Unit).Count(&own).Error
 	if own > 0 {
 		o.AddEffect(
-			"以后发起的办件用区里的文书模板，已有的办件不变。街道的模板要全区沿用的，请先下载，划转以后再上传。",
+			"此后发起的办件使用区级文书模板，已有办件不变。如需全区沿用街道的模板，请先下载，划转后再上传。",
 		)
 	}
 	return err

@@ -184,10 +184,10 @@ func (s *Store) AddFeedback(
 		case err != nil:
 			return fmt.Errorf("count the writer's feedback: %w", err)
 		case today >= limits.PerDay:
-			return db.Conflict("feedback.daily", "24 小时内最多提交 %d 条，请明天再提。", limits.PerDay)
+			return db.Conflict("feedback.daily", "24 小时内最多提交 %d 条，请明日再提交。", limits.PerDay)
 		case waiting >= limits.Waiting:
 			return db.Conflict("feedback.waiting",
-				"您已有 %d 条在等他们答复。请等答复，或者先撤回一条，或者交给另一方。", waiting)
+				"您已有 %d 条投诉建议待该受理方答复。请等待答复、撤回一条或改选另一受理方。", waiting)
 		}
 
 		if err := tx.Create(&row).Error; err != nil {
@@ -241,7 +241,7 @@ func (s *Store) closeFeedback(
 	return s.db.Transaction(ctx, func(tx *gorm.DB) error {
 		closed := tx.Model(&feedbackRow{}).Where("id = ? AND closed_at = 0", id).Updates(changes)
 		err := db.RequireChange(closed, "close feedback",
-			db.Conflict("feedback.closed", "这一条已经答复或者撤回了，请刷新页面。"))
+			db.Conflict("feedback.closed", "该投诉建议已答复或已撤回，请刷新页面。"))
 		if err != nil {
 			return err
 		}

@@ -116,7 +116,7 @@ func (r deliveryRow) delivery() (notify.Delivery, error) {
 }
 
 // unreadableMessage is the reason why a delivery with a damaged body fails.
-const unreadableMessage = "这条消息的记录读不出来"
+const unreadableMessage = "该消息的记录无法读取"
 
 // deliveryOrRemains is delivery for lists in which a damaged body must not hide the other rows. It marks such a
 // delivery as unreadable, and leaves it what the columns hold.
@@ -161,8 +161,8 @@ const (
 			AND later.n > deliveries.n AND later.kind = 'progress' AND later.state = 'sent')`
 
 	dropOutdated = `UPDATE deliveries SET state = 'dropped', reason = CASE WHEN ` + taskEnded +
-		` THEN '这一步已经结束，不再发送'
-		WHEN ` + overtaken + ` THEN '已有更新的提醒，不再发送' ELSE '本人已经离任，不再发送' END
+		` THEN '本环节已结束，不再发送'
+		WHEN ` + overtaken + ` THEN '已有更新的提醒，不再发送' ELSE '本人已离任，不再发送' END
 		WHERE ` + dueCondition + ` AND (` + taskEnded + ` OR ` + overtaken + ` OR ` + departed + `)`
 )
 

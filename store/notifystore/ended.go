@@ -82,7 +82,7 @@ func (s *Store) removeEndedLines(
 					Attempts: d.Attempts - 1,
 					Next:     t.Engine,
 					Held:     d.Held,
-					Reason:   "内容已经过时，不再发送",
+					Reason:   "内容已过时，不再发送",
 				})
 				continue
 			}

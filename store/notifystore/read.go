@@ -111,7 +111,7 @@ func (s *Store) MarkMessageRead(ctx context.Context, user, id string, at time.Ti
 		return fmt.Errorf("look for the message: %w", err)
 	}
 	if n == 0 {
-		return db.NotFound(CodeMessage, "没有这条消息")
+		return db.NotFound(CodeMessage, "未找到该消息")
 	}
 
 	return nil
@@ -122,7 +122,7 @@ func (s *Store) MarkMessageRead(ctx context.Context, user, id string, at time.Ti
 func (s *Store) MarkMessagesRead(ctx context.Context, user, through string, at time.Time) error {
 	tx := s.db.Write(ctx)
 	row, err := db.One[deliveryRow](tx.Where("id = ? AND user_id = ? AND channel = 'inapp'", through, user),
-		"the message", db.NotFound(CodeMessage, "没有这条消息"))
+		"the message", db.NotFound(CodeMessage, "未找到该消息"))
 	if err != nil {
 		return err
 	}
@@ -225,5 +225,5 @@ func (s *Store) RetryDelivery(ctx context.Context, number, id string, now time.T
 			"next_at":  db.Micros(now),
 			"reason":   "",
 		})
-	return db.RequireChange(result, "queue the delivery", db.Conflict(CodeDelivery, "这一条没有失败，不需要重发"))
+	return db.RequireChange(result, "queue the delivery", db.Conflict(CodeDelivery, "该通知未发送失败，无需重发"))
 }

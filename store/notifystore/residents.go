@@ -129,7 +129,7 @@ func (s *Store) fillResidentMobiles(ctx context.Context, list []notify.Delivery)
 		number := mobiles[d.Case]
 		list[i].Choice = notify.DefaultQuietHours().WithContact(record.Contact{Phone: number.mobile})
 		if number.err != nil {
-			list[i].Unreadable = "办件里居民的手机号读不出来"
+			list[i].Unreadable = "办件中居民的手机号无法读取"
 		}
 	}
 	return ctx.Err()

@@ -166,7 +166,7 @@ func (r *Reader) Batch(ctx context.Context, area, id string) (ops.Batch, error) 
 
 func readBatch(tx *gorm.DB, area, id string) (ops.Batch, error) {
 	row, err := db.One[batchRow](batchesInArea(tx.Where("id = ?", id), area), "the batch",
-		db.NotFound(CodeBatch, "没有这一批处置，或您无权查看"))
+		db.NotFound(CodeBatch, "未找到该批量处置，或您无权查看"))
 	if err != nil {
 		return ops.Batch{}, err
 	}

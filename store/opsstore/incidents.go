@@ -442,5 +442,5 @@ func lastOK(r runRow) int64 {
 
 func readIncidentRow(tx *gorm.DB, area, id string) (incidentRow, error) {
 	return db.One[incidentRow](incidentsInArea(tx.Where("id = ?", id), area), "the incident",
-		db.NotFound(store.CodeIncident, "没有这件事，或您无权查看"))
+		db.NotFound(store.CodeIncident, "未找到该卡点，或您无权查看"))
 }

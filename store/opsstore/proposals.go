@@ -149,7 +149,7 @@ func proposalsInArea(q *gorm.DB, area string) *gorm.DB {
 
 func readProposalRow(q *gorm.DB, area, id string) (proposalRow, error) {
 	return db.One[proposalRow](proposalsInArea(q, area).Where("id = ?", id), "the proposal",
-		db.NotFound(CodeProposal, "没有这项待复核的处置"))
+		db.NotFound(CodeProposal, "未找到该待复核的处置"))
 }
 
 // DecideProposal records that the user by, called name, confirms or declines a proposal, and applies a confirmed change
@@ -171,9 +171,9 @@ func (s *Store) DecideProposal(
 		case p.State != ops.Pending && p.Second == by && p.State == state: // the same again
 			return nil
 		case p.State != ops.Pending:
-			return db.Conflict(CodeDecided, "%s已先一步作了复核", p.Named)
+			return db.Conflict(CodeDecided, "%s已先行复核", p.Named)
 		case by == row.ByUser:
-			return db.Conflict(CodeSame, "提出人不能复核自己提出的处置，请另一位同事确认")
+			return db.Conflict(CodeSame, "提出人不得复核本人提出的处置，请由他人确认")
 		}
 
 		p.State = state
@@ -287,7 +287,7 @@ func (s *Store) withdraw(tx *gorm.DB, row proposalRow, name string) error {
 		return err
 	}
 	if p.State != ops.Pending {
-		return db.Conflict(CodeDecided, "%s已先一步处理了这一项", p.Named)
+		return db.Conflict(CodeDecided, "%s已先行处理该项", p.Named)
 	}
 
 	p.State = ops.Declined

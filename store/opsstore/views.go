@@ -61,13 +61,13 @@ func (s *Store) SaveView(ctx context.Context, v ops.View) (ops.View, error) {
 			return fmt.Errorf("count views: %w", err)
 		}
 		if n >= maxViews {
-			return db.Conflict(store.CodeViews, "一人至多保存 %d 个视图，请先删除不用的", maxViews)
+			return db.Conflict(store.CodeViews, "每人最多保存 %d 个视图，请先删除不再使用的视图", maxViews)
 		}
 		result := tx.Exec(`INSERT INTO saved_views (id, user_id, user_name, page, name, query, saved) VALUES ?
 			ON CONFLICT (id) DO UPDATE SET user_name = excluded.user_name, page = excluded.page, name = excluded.name,
 				query = excluded.query, saved = excluded.saved WHERE saved_views.user_id = excluded.user_id`,
 			db.Tuples{{row.ID, row.UserID, row.UserName, row.Page, row.Name, row.Query, row.Saved}})
-		return db.RequireChange(result, "save the view", db.NotFound(store.CodeView, "没有这个视图，或它属于别人"))
+		return db.RequireChange(result, "save the view", db.NotFound(store.CodeView, "该视图不存在或属于他人"))
 	})
 	if err != nil {
 		return v, err
@@ -79,7 +79,7 @@ func (s *Store) SaveView(ctx context.Context, v ops.View) (ops.View, error) {
 // DeleteView removes a view of a user; CodeView when there is none.
 func (s *Store) DeleteView(ctx context.Context, user, id string) error {
 	result := s.db.Write(ctx).Where("id = ? AND user_id = ?", id, user).Delete(&viewRow{})
-	return db.RequireChange(result, "delete the view", db.NotFound(store.CodeView, "没有这个视图，或它属于别人"))
+	return db.RequireChange(result, "delete the view", db.NotFound(store.CodeView, "该视图不存在或属于他人"))
 }
 
 // Views lists a user's saved views of one console page, or of all if page is empty, sorted by page and name.
@@ -94,5 +94,5 @@ func (r *Reader) Views(ctx context.Context, user, page string) ([]ops.View, erro
 // View returns any user's saved view by its id; CodeView when there is none.
 func (r *Reader) View(ctx context.Context, id string) (ops.View, error) {
 	return db.Get(r.db.Read(ctx).Where("id = ?", id), "the view",
-		db.NotFound(store.CodeView, "没有这个视图，它可能已被删除"), viewRow.view)
+		db.NotFound(store.CodeView, "未找到该视图，可能已被删除"), viewRow.view)
 }

@@ -69,7 +69,7 @@ func assignLogin(tx *gorm.DB, user, login string) error {
 		return err
 	}
 	if holder.ID == "" || holder.Disabled {
-		return db.Conflict("identity.disabled", "账号 %.64s 已经停用，不能绑定", user)
+		return db.Conflict("identity.disabled", "账号 %.64s 已停用，无法绑定", user)
 	}
 
 	before, _, err := readAssignedLogin(tx, user)
@@ -85,7 +85,7 @@ func assignLogin(tx *gorm.DB, user, login string) error {
 		what = "指定统一身份认证的登录名"
 		bound := db.Once(tx).Create(&identityRow{Issuer: assignedIssuer, Subject: login, UserID: user})
 		err := db.RequireChange(bound, "bind the login",
-			db.Conflict("identity.taken", "%s 已经绑定在另一个账号上，请先解除", login))
+			db.Conflict("identity.taken", "%s 已绑定其他账号，请先解除绑定", login))
 		if err != nil {
 			return err
 		}

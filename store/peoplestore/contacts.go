@@ -138,7 +138,7 @@ func (s *Store) changeContact(tx *gorm.DB, user string, c record.ContactChange) 
 			return false, err
 		}
 		if other != "" {
-			return false, db.Conflict(CodeWorkplaceTaken, "%s 已经填在另一个账号上，请先在那里清除", now.Workplace)
+			return false, db.Conflict(CodeWorkplaceTaken, "%s 已用于其他账号，请先在该账号中清除", now.Workplace)
 		}
 		row.Used = false
 	}

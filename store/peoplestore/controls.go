@@ -227,7 +227,7 @@ func (s *Store) ClearControls(ctx context.Context, controls []record.Control, re
 				return fmt.Errorf("look for a given password: %w", err)
 			}
 			if given > 0 {
-				return db.Conflict("account.unclaimed", "%s还在用别人设置的密码。请本人先修改密码，再核实", names[user])
+				return db.Conflict("account.unclaimed", "%s仍在使用他人设置的密码，请待其修改密码后再核实", names[user])
 			}
 
 			err = tx.Model(&controlRow{}).Where("id IN ? AND cleared = 0", ids[user]).

@@ -61,7 +61,7 @@ func (r *Reader) CustomPosts(ctx context.Context) ([]record.CustomPost, error) {
 
 func readCustomPost(tx *gorm.DB, id string) (record.CustomPost, error) {
 	return db.Get(tx.Where("id = ?", id), "the custom post",
-		db.NotFound(CodeCustomPost, "没有这个自设岗位，可能刚被删除"), customPostRow.customPost)
+		db.NotFound(CodeCustomPost, "未找到该自设岗位，可能已被删除"), customPostRow.customPost)
 }
 
 // checkCustomDuty refuses an appointment whose title or duty no longer matches its custom post, which another user
@@ -78,7 +78,7 @@ func checkCustomDuty(tx *gorm.DB, p record.Post) error {
 }
 
 func errCustomPostStale(c record.CustomPost) error {
-	return db.Conflict(CodeCustomPostStale, "「%s」刚被修改过，请刷新页面后再试", c.Title)
+	return db.Conflict(CodeCustomPostStale, "「%s」已被修改，请刷新页面后重试", c.Title)
 }
 
 // addCustomPost stores a new custom post, under a new id unless it has one.
@@ -98,7 +98,7 @@ func putCustomPost(tx *gorm.DB, c record.CustomPost) error {
 		return fmt.Errorf("look for the title: %w", err)
 	}
 	if twins > 0 {
-		return db.Conflict(CodeCustomPostTitle, "已经有「%s」这个岗位，请换一个名称，或者修改原来的", c.Title)
+		return db.Conflict(CodeCustomPostTitle, "岗位「%s」已存在，请更换名称或修改原岗位", c.Title)
 	}
 
 	duties, err := db.Encode(append([]procedure.Role{}, c.Duties...))
@@ -220,13 +220,13 @@ func requireNoTasks(tx *gorm.DB, c record.CustomPost, duties []procedure.Role, b
 	for _, t := range tasks[:min(3, len(tasks))] {
 		examples = append(examples, t.Name+"的 "+t.CaseNumber)
 	}
-	what := "不能删除"
+	what := "无法删除"
 	if !byName {
-		what = "不能去掉职责「" + dutyTitles(duties) + "」"
+		what = "无法取消职责「" + dutyTitles(duties) + "」"
 	}
 
 	return db.Conflict(CodeCustomPostBusy,
-		"「%s」还有 %d 件待办没有办完（如%s），%s。请等办完再改，或者先在「账号与岗位」里交接、免去这些单位任这个岗位的人",
+		"「%s」尚有 %d 件待办未办结（如%s），%s。请在办结后修改，或先在「账号与岗位」中为相关单位的任职人员办理交接、免职",
 		c.Title, len(tasks), strings.Join(examples, "、"), what)
 }
 

@@ -50,13 +50,13 @@ func requireUnused(tx *gorm.DB, c record.CustomPost) error {
 			continue
 		case v.Version == v.InForce && !v.Retired:
 			return db.Conflict(CodeCustomPostUsed,
-				"事项「%s」用到「%s」，不能删除。请先在「事项设计」里换成别的岗位并发布，或者停用这个事项",
+				"事项「%s」正在使用「%s」，无法删除。请先在「事项设计」中改用其他岗位并发布，或停用该事项",
 				d.Name, c.Title)
 		}
 		if number, err := findRunningCase(tx, v.Kind, v.Version); err != nil {
 			return err
 		} else if number != "" {
-			return db.Conflict(CodeCustomPostUsed, "「%s」还有在办的办件用到「%s」（如 %s），不能删除。请等办完再删",
+			return db.Conflict(CodeCustomPostUsed, "「%s」仍有在办件使用「%s」（如 %s），请在办结后删除",
 				d.Name, c.Title, number)
 		}
 	}

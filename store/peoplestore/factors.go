@@ -161,7 +161,7 @@ func deleteAndAuditFactor(tx *gorm.DB, user string) error {
 		return fmt.Errorf("forget the recovery codes: %w", err)
 	}
 	result := tx.Where("user_id = ?", user).Delete(&factorRow{})
-	err := db.RequireChange(result, "take the second factor away", db.NotFound(store.CodeFactor, "没有设置动态口令"))
+	err := db.RequireChange(result, "take the second factor away", db.NotFound(store.CodeFactor, "尚未设置动态口令"))
 	if err != nil {
 		return err
 	}

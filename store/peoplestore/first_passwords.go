@@ -46,7 +46,7 @@ func (s *Store) ReissueFirstPasswords(ctx context.Context, creator string, hashe
 			}
 			result := unclaimedAccounts(tx, creator).Where("id = ?", login).
 				Updates(map[string]any{"password_hash": hashes[login], "password_given": true})
-			claimed := db.Conflict("password.claimed", "%s的密码刚刚改过，这次一份也没有生成。请再生成一次", user.Name)
+			claimed := db.Conflict("password.claimed", "%s的密码已被修改，本次未生成任何初始密码。请重新生成", user.Name)
 			if err := db.RequireChange(result, "replace the first password", claimed); err != nil {
 				return err
 			}

@@ -41,7 +41,7 @@ func (s *Store) BindIdentity(ctx context.Context, issuer, subject string, u reco
 			bound,
 			"bind the identity",
 			db.Conflict(
-				"sso.taken", "账号 %s 已经属于统一身份认证里的另一个人。确实是您的，请系统管理员重新绑定。", u.ID,
+				"sso.taken", "账号 %s 已绑定统一身份认证中的其他用户。如确为您的账号，请联系系统管理员重新绑定。", u.ID,
 			),
 		); err != nil {
 			return err

@@ -65,7 +65,7 @@ func requireAdmin(tx *gorm.DB, unit, day string) error {
 	if slices.ContainsFunc(left, func(r store.UnitRow) bool { return strings.HasPrefix(area(own), area(r)) }) {
 		return nil
 	}
-	return db.Conflict(store.CodeLastAdmin, "这是最后一位系统管理员，之后没有人能管理账号。请先任命另一位")
+	return db.Conflict(store.CodeLastAdmin, "此人是最后一位系统管理员，操作后将无人管理账号。请先任命另一位系统管理员")
 }
 
 // requireOtherAdmin refuses if a user who has just been disabled was the last administrator of an area.
@@ -101,7 +101,7 @@ func checkSeparationOfDuties(tx *gorm.DB, p postRow) error {
 	if !found {
 		return err
 	}
-	return db.Conflict(store.CodeApart, "一个人不能同时担任%s和%s：请另选一位，或者先免去原来的岗位",
+	return db.Conflict(store.CodeApart, "同一人不得同时担任%s和%s，请另选人员或先免去原岗位",
 		procedure.Role(other.Role).Title(), procedure.Role(p.Role).Title())
 }
 

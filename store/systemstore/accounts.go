@@ -88,7 +88,7 @@ func readService(q *gorm.DB, code string) (record.ServiceAccount, error) {
 		return record.ServiceAccount{}, err
 	}
 	if len(found) == 0 {
-		return record.ServiceAccount{}, db.NotFound("service.not_found", "没有这个对接系统")
+		return record.ServiceAccount{}, db.NotFound("service.not_found", "未找到该对接系统")
 	}
 	return found[0], nil
 }
@@ -124,7 +124,7 @@ func (s *Store) CreateServiceAccount(ctx context.Context, a record.ServiceAccoun
 		}
 		made := db.Once(tx, "code").Create(&row)
 		err = db.RequireChange(made, "create the service account",
-			db.Conflict("service.exists", "代码 %s 已经有对接系统在用，请换一个", a.Code))
+			db.Conflict("service.exists", "代码 %s 已被其他对接系统使用，请更换", a.Code))
 		if err != nil {
 			return err
 		}
@@ -141,7 +141,7 @@ func (s *Store) ChangeServiceAccount(ctx context.Context, a record.ServiceAccoun
 			return err
 		}
 		if old.Revision != a.Revision {
-			return db.Conflict("service.stale", "这个对接系统刚被别人改过，请刷新以后再改")
+			return db.Conflict("service.stale", "该对接系统已被他人修改，请刷新后重试")
 		}
 		row, err := newServiceRow(tx, a)
 		if err != nil {
@@ -277,7 +277,7 @@ func MergeServices(o *store.Reorganiser) error {
 		return fmt.Errorf("move the service accounts: %w", moved.Error)
 	}
 	if moved.RowsAffected > 0 {
-		o.AddEffect("%d 个对接系统转到「%s」，令牌照常有效；能查阅本单位办件的，此后查阅的是它的办件。",
+		o.AddEffect("%d 个对接系统转至「%s」，令牌继续有效；有权查阅本单位办件的系统，此后查阅该单位的办件。",
 			moved.RowsAffected, o.After[o.To].Name)
 	}
 	return nil

@@ -197,7 +197,7 @@ func (s *Store) ResendPushes(
 				return nil, fmt.Errorf("resend: %w", done.Error)
 			}
 			if n = done.RowsAffected; n == 0 && id != "" {
-				return nil, db.NotFound("delivery.not_found", "没有这条推送记录")
+				return nil, db.NotFound("delivery.not_found", "未找到该推送记录")
 			}
 
 			return store.AppendChange(store.AppendChange(nil, "事件", "", id), "条数", "",

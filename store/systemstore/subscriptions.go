@@ -85,7 +85,7 @@ func (r *Reader) readSubscription(q *gorm.DB, account, id string) (record.Subscr
 		return record.Subscription{}, err
 	}
 	if len(found) == 0 {
-		return record.Subscription{}, db.NotFound("subscription.not_found", "没有这个订阅")
+		return record.Subscription{}, db.NotFound("subscription.not_found", "未找到该订阅")
 	}
 	return found[0], nil
 }
@@ -121,12 +121,12 @@ func (s *Store) CreateSubscription(ctx context.Context, sub record.Subscription)
 			return err
 		}
 		if len(others) >= maxSubscriptions {
-			return db.Conflict("subscription.many", "一个对接系统至多有 %d 个订阅，请先删除不用的", maxSubscriptions)
+			return db.Conflict("subscription.many", "每个对接系统最多 %d 个订阅，请先删除不再使用的订阅", maxSubscriptions)
 		}
 
 		for _, other := range others {
 			if other.URL == sub.URL {
-				return db.Conflict("subscription.exists", "这个地址已经订阅了。没有记下签名密钥的，请更换密钥")
+				return db.Conflict("subscription.exists", "该地址已订阅。如未保存签名密钥，请更换密钥")
 			}
 		}
 
@@ -179,7 +179,7 @@ func (s *Store) ChangeSubscription(
 		func(tx *gorm.DB, old record.Subscription) ([]record.AuditChange, error) {
 			if old.URL == "" && old.Secret == "" {
 				return nil, db.Conflict("subscription.unreadable",
-					"这台服务器解不开这个订阅，没有修改。请运维人员核对各台服务器的密钥；密钥确实丢了的，请删除以后重新订阅")
+					"当前服务器无法解密该订阅，未作修改。请运维人员核对各服务器的密钥；如密钥确已丢失，请删除后重新订阅")
 			}
 
 			sub := old

@@ -86,7 +86,7 @@ func (s *Store) AddServiceToken(ctx context.Context, t record.ServiceToken) erro
 			return err
 		}
 		if len(inUse) >= record.MaxTokens {
-			return db.Conflict("token.many", "同时至多有 %d 个有效的令牌，请先吊销不再使用的那个", record.MaxTokens)
+			return db.Conflict("token.many", "最多同时持有 %d 个有效令牌，请先吊销不再使用的令牌", record.MaxTokens)
 		}
 
 		row := tokenRow{
@@ -125,7 +125,7 @@ func (s *Store) RevokeServiceToken(ctx context.Context, account, id string, at t
 		case err != nil:
 			return err
 		case len(found) == 0:
-			return db.NotFound("token.not_found", "没有这个令牌")
+			return db.NotFound("token.not_found", "未找到该令牌")
 		case found[0].Revoked != nil:
 			return nil
 		}

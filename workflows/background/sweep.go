@@ -14,7 +14,7 @@ func Sweep(ctx workflow.Context) error {
 	ctx = workflow.WithActivityOptions(ctx, workflow.ActivityOptions{
 		StartToCloseTimeout: 5 * time.Minute,
 		HeartbeatTimeout:    heartbeat,
-		Summary:             "检测卡住的事",
+		Summary:             "检测卡点",
 		RetryPolicy:         &temporal.RetryPolicy{MaximumAttempts: 1}, // the next sweep is the retry
 	})
 	var watch *activities.Watch

@@ -159,11 +159,11 @@ func (p *simulation) result() procedure.Forecast {
 	f := procedure.Forecast{Steps: p.timeline.steps(), Supposed: p.supposed, Provisional: p.timeline.provisional}
 	switch o := p.timeline.outcome; {
 	case o == nil && p.dependsOn != "":
-		f.Sentence = "哪天办结，现在还算不出：要看「" + p.dependsOn + "」。"
+		f.Sentence = "办结日期暂无法推算，取决于「" + p.dependsOn + "」。"
 	case o == nil && p.beyondHorizon:
-		f.Sentence = fmt.Sprintf("%d 年内不会办结，只算到这里。", maxYears)
+		f.Sentence = fmt.Sprintf("%d 年内不会办结，仅推算至此。", maxYears)
 	case o == nil:
-		f.Sentence = "以后的步骤太多，只算到这里。"
+		f.Sentence = "后续环节过多，仅推算至此。"
 	case o.State != procedure.Lapsed: // the result follows from the assumed answers, so it is not shown
 		f.End, f.Sentence = p.timeline.ended.String(), p.timeline.ended.Seen(p.now)+"办结。"
 	default:

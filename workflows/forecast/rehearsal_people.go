@@ -54,7 +54,7 @@ func (r *rehearsal) findHolder(role procedure.Role) procedure.Holder {
 	holders := r.findHolders(procedure.Seat{Role: role, Where: procedure.AtDistrict}, "")
 	if len(holders) == 0 {
 		r.err = cmp.Or[error](r.err,
-			procedure.Errorf(procedure.Conflict, "rehearsal.vacant", "本区还没有人担任%s，不能预演。", role.Title()))
+			procedure.Errorf(procedure.Conflict, "rehearsal.vacant", "本区尚未任命%s，无法预演。", role.Title()))
 		return procedure.Holder{}
 	}
 

@@ -31,7 +31,7 @@ func withStandIns(def *flow.Definition, plan planner) planner {
 		for n := int64(len(p.Holders)); n < max(s.Quorum.Count, 1); n++ {
 			p.Holders = append(p.Holders, procedure.Holder{
 				Unit:     r.District,
-				UnitName: "还须任命",
+				UnitName: "待任命",
 				User:     fmt.Sprint("rehearsal ", n),
 				UserName: r.Seat.Role.Title(),
 			})
@@ -49,10 +49,10 @@ func nameLeader(r activities.PlanRequest, p *activities.Plan) {
 	isOwn := filer.Role == post.Role && filer.Unit == post.Unit && post.Role == procedure.HeadAt(post.Role.Level())
 	switch {
 	case isOwn && r.Opening.Judges && r.Opening.OtherLeader:
-		leader.UserName = "本单位的书记，没有的由上一级"
+		leader.UserName = "本单位书记，空缺时由上一级办理"
 		p.Recused = []procedure.Recused{{From: post, To: &leader, Why: "是本件的申请人"}}
 	case r.Seat.Leader != "":
-		leader.UserName = r.Seat.Leader.Title() + "，没有的由" + post.PostTitle()
+		leader.UserName = r.Seat.Leader.Title() + "，空缺时为" + post.PostTitle()
 		p.Holders, p.Unmanned = []procedure.Holder{leader}, nil
 	}
 }

@@ -194,7 +194,7 @@ func (p *simulation) openChild(key string) procedure.Child {
 		}
 	}
 
-	return procedure.Child{Key: key, Name: "子办件", Case: "还没有发起"}
+	return procedure.Child{Key: key, Name: "子办件", Case: "尚未发起"}
 }
 
 // nextCount returns the election's next count from the event log, or else notes an assumption and returns a

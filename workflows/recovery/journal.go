@@ -22,7 +22,7 @@ func (out *replayResult) replayJournal(s *search, inputs []record.RecordedInputs
 	if checkpoint := inputs[0].Checkpoint; checkpoint != nil {
 		filing, err := s.Store.WithDefinitionText(s.ctx, *checkpoint)
 		if err != nil {
-			return errUnrecoverable("找不到本件所用的事项定义（第 %d 版）", checkpoint.Version)
+			return errUnrecoverable("未找到本件所用的事项定义（第 %d 版）", checkpoint.Version)
 		}
 		out.filing = filing
 		events = events[inputs[0].Seq-1:]
@@ -72,7 +72,7 @@ func (s *search) decodeMoves(inputs []record.RecordedInputs) ([]caserun.Move, er
 	for _, in := range inputs {
 		var moves []caserun.Move
 		if err := json.Unmarshal(in.Moves, &moves); err != nil {
-			return nil, errors.Join(errUnrecoverable("第 %d 条记录的办理经过读不出来", in.Seq), err)
+			return nil, errors.Join(errUnrecoverable("第 %d 条记录的办理过程无法读取", in.Seq), err)
 		}
 		for _, m := range moves {
 			if m.CommandID != "" {
@@ -94,7 +94,7 @@ func (s *search) decodeMoves(inputs []record.RecordedInputs) ([]caserun.Move, er
 func (s *search) readCommand(id string, seq int64) (procedure.Command, error) {
 	stored, err := s.Store.Command(s.ctx, id)
 	if procedure.AsError(err) != nil {
-		return procedure.Command{}, errUnrecoverable("找不到第 %d 条记录的原始操作", seq)
+		return procedure.Command{}, errUnrecoverable("未找到第 %d 条记录的原始操作", seq)
 	}
 	if err != nil {
 		return procedure.Command{}, fmt.Errorf("read command %s: %w", id, err)

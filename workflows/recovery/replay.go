@@ -137,7 +137,7 @@ func (out *replayResult) findScript(s *search) error {
 		return err
 	}
 	if len(inputs) > 0 && inputs[0].Seq > out.head {
-		return errUnrecoverable("这件办件正在办理，读取记录时又有了进展，请再试一次")
+		return errUnrecoverable("读取记录期间本办件有新进展，请重试")
 	}
 
 	inputs = slices.DeleteFunc(inputs, func(in record.RecordedInputs) bool { return in.Seq > out.head })
@@ -161,7 +161,7 @@ func (out *replayResult) findScript(s *search) error {
 	out.noteMismatch(s, e, best.failure)
 	if s.exhausted {
 		out.why = errUnrecoverable(
-			"这是升级以前发起的办件，没有记下并行环节的先后；推算到第 %d 条（%s）时，限定的时间或者次数用完了",
+			"本办件于升级前发起，未记录并行环节的先后顺序；推算至第 %d 条（%s）时，已达到时间或次数上限",
 			e.Seq, formatEventTime(e),
 		)
 	}
@@ -172,7 +172,7 @@ func (out *replayResult) findScript(s *search) error {
 // noteMismatch records in out that the replay failed at event e because of detail, and adds to out.sent the signals
 // that s.events imply.
 func (out *replayResult) noteMismatch(s *search, e procedure.Event, detail error) {
-	out.why = errUnrecoverable("按记录重演到第 %d 条（%s，%s）时，现在的程序得不出同样的结果",
+	out.why = errUnrecoverable("按记录重演至第 %d 条（%s，%s）时，当前程序无法得出相同结果",
 		e.Seq, formatEventTime(e), e.Type)
 	out.sent = append(out.sent, impliedSignals(s.filing, s.events)...)
 	out.detail = detail
@@ -187,7 +187,7 @@ func formatEventTime(e procedure.Event) string {
 func (out *replayResult) encodeScript(script caserun.Script) (err error) {
 	out.script, err = script.Encode()
 	if len(out.script) > caserun.MaxScript {
-		out.why = errUnrecoverable("办件的经过太长，压缩后有 %d KiB，超过了 %d KiB",
+		out.why = errUnrecoverable("办理记录过长，压缩后为 %d KiB，超过 %d KiB",
 			len(out.script)>>10, caserun.MaxScript>>10)
 	}
 	return err
@@ -204,7 +204,7 @@ func (r *replayer) loadCase(s *search, number string) (err error) {
 		s.events = s.events[:end+1] // no workflow has emitted the later ones
 	}
 	if len(s.events) == 0 || s.events[0].Type != procedure.CaseStarted {
-		return errUnrecoverable("没有这件办件的立案记录")
+		return errUnrecoverable("未找到本办件的立案记录")
 	}
 
 	filing := payload[procedure.Started](s.events[0]).Filing
@@ -216,10 +216,10 @@ func (r *replayer) loadCase(s *search, number string) (err error) {
 	}
 
 	if s.filing, err = r.Store.WithDefinitionText(s.ctx, filing); err != nil {
-		return errUnrecoverable("找不到立案时的事项定义（第 %d 版）", filing.Version)
+		return errUnrecoverable("未找到立案时的事项定义（第 %d 版）", filing.Version)
 	}
 	if s.caseWorkflow = r.Workflow(s.filing); s.caseWorkflow == nil {
-		return errUnrecoverable("本程序没有「%s」这类事项", filing.Kind)
+		return errUnrecoverable("本程序不支持「%s」类事项", filing.Kind)
 	}
 
 	return nil
@@ -254,7 +254,7 @@ func (r *replayer) collectSignals(s *search, out *replayResult, senders []string
 			continue
 		}
 		if sender.why != nil && !sender.closed && hasOpenCaseFiledAbout(s.events) {
-			out.doubt = errUnrecoverable("关联办件 %s 不能重建，不知道本件是否因质疑、投诉暂停；先处理那一件", number)
+			out.doubt = errUnrecoverable("关联办件 %s 无法重建，无法确定本办件是否因质疑、投诉暂停；请先处理该关联办件", number)
 		}
 		all = append(all, slices.DeleteFunc(slices.Clone(sender.sent), toOthers)...)
 		out.missed = append(out.missed, slices.DeleteFunc(currentSignals(sender.sent, sender.closed), toOthers)...)

@@ -19,7 +19,7 @@ var hashes = regexp.MustCompile(`[0-9a-f]{64}`)
 func (a *Archive) BlackOut(words, keep []string) error {
 	for _, name := range keep {
 		if !slices.Contains(a.names(), name) {
-			return fmt.Errorf("档案里没有 %s", name)
+			return fmt.Errorf("档案中未找到 %s", name)
 		}
 	}
 
@@ -39,7 +39,7 @@ func (a *Archive) BlackOut(words, keep []string) error {
 		}
 		p, err := wordPattern(word)
 		if err != nil || !a.hasMatch(p) {
-			return fmt.Errorf("档案的文字里没有「%.60s」，请核对写法", word)
+			return fmt.Errorf("档案文字中未找到「%.60s」，请核对", word)
 		}
 		patterns = append(patterns, p)
 	}
@@ -48,7 +48,7 @@ func (a *Archive) BlackOut(words, keep []string) error {
 	for _, text := range a.privateTexts(private) { // an opinion or another field may repeat them
 		p, err := wordPattern(strings.TrimSpace(text))
 		if err != nil {
-			return fmt.Errorf("保密栏目的内容无法涂黑：%w", err)
+			return fmt.Errorf("保密字段的内容无法涂黑：%w", err)
 		}
 		patterns = append(patterns, p)
 	}

@@ -118,11 +118,11 @@ func (p Payment) findExcessOfSum(parts []instalment, approved map[string]int64, 
 }
 
 func (p Payment) doubtOfUnapproved(toPay map[string]int64) (found procedure.Findings) {
-	found.Doubt(CodeUnapproved, "", "%s，没有经过别人批准", p.describe(toPay, p.proc.Amounts...))
+	found.Doubt(CodeUnapproved, "", "%s，未经他人批准", p.describe(toPay, p.proc.Amounts...))
 	return found
 }
 
 func (p Payment) doubtOfExcess(paid string, approved map[string]int64, limit string) (found procedure.Findings) {
-	found.Doubt(CodeAboveApproval, "", "%s，高于批准的%s，多出的部分没有人批准过", paid, p.describe(approved, limit))
+	found.Doubt(CodeAboveApproval, "", "%s，高于批准的%s，超出部分未经批准", paid, p.describe(approved, limit))
 	return found
 }

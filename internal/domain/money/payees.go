@@ -112,7 +112,7 @@ func (p Payment) findSecondPayees() (found procedure.Findings) {
 			return p.firstWritten[other.field] < p.firstWritten[named.field]
 		})
 		if other, differs := named.findContradicted(earlier); differs {
-			found.Doubt(CodeNewPayee, "", "「%s」与先前填的「%s」不一致，没有经过别人批准",
+			found.Doubt(CodeNewPayee, "", "「%s」与先前填写的「%s」不一致，未经他人批准",
 				TitleOf(p.proc, named.field), TitleOf(p.proc, other.field))
 		}
 	}

@@ -95,7 +95,7 @@ func (p Payment) DescribeApprovals() (found procedure.Findings) {
 		case maps.Equal(a.signed, a.Amounts):
 			found.Fine("payment.approved", "", "%s", procedure.DescribeApproval(a.moment(), a.Title, what))
 		case isLatest:
-			found.Fine("payment.approved", "", "%s，是%s批准以后按标准重新算出的，不用再审批", what, a.Actor.Title())
+			found.Fine("payment.approved", "", "%s，系%s批准后按标准重新计算，无需再次审批", what, a.Actor.Title())
 		}
 	}
 	return found
@@ -109,7 +109,7 @@ func (p Payment) Doubts() procedure.Findings {
 
 	found := p.findUncovered(p.Approvals)
 	if len(found) == 0 && p.restsOnPayer() {
-		found.Doubt(CodeOwnApproval, "", "%s，批准的和付款的是同一个人",
+		found.Doubt(CodeOwnApproval, "", "%s，批准人与付款人为同一人",
 			p.describe(p.amountsToPay(), p.proc.Amounts...))
 	}
 	return slices.Concat(found, p.findHigherTiers(), p.findNewPayees(), p.findSecondPayees())
@@ -144,7 +144,7 @@ func (p Payment) findHigherTiers() (found procedure.Findings) {
 				stage, _ := p.proc.Stage(tier.Stages[0])
 				needed = "「" + stage.Title + "」"
 			}
-			found.Doubt(CodeHigherTier, "", "%s，这个数目应当经过%s，本件是按较低的一档批准的",
+			found.Doubt(CodeHigherTier, "", "%s，该金额应当经过%s，本办件按较低一档批准",
 				p.describe(toPay, field), needed)
 		}
 	}
@@ -170,7 +170,7 @@ func (p Payment) hasSkipped(tier procedure.Tier, paid string) bool {
 func (p Payment) findNewPayees() (found procedure.Findings) {
 	for _, field := range p.proc.Payees {
 		if change := p.replaced[field]; change != nil && !HasOtherThan(change.approvers, p.payer) {
-			found.Doubt(CodeNewPayee, "", "「%s」由%s改过，此后没有经过别人批准",
+			found.Doubt(CodeNewPayee, "", "「%s」由%s修改后，未经他人批准",
 				TitleOf(p.proc, field), change.by.Title())
 		}
 	}

@@ -26,7 +26,7 @@ func (p Part) Title() string {
 	case Phones:
 		return "联系电话"
 	case Private:
-		return "保密栏目"
+		return "保密字段"
 	}
 	return "姓名、住址和证件号码"
 }
@@ -97,20 +97,20 @@ func (p Periods) Sentence(e Erasure, held bool, now time.Time) string {
 	case days == 0:
 		return retentionText(days)
 	case e.Ended.IsZero():
-		return "办结以后" + retentionText(days)
+		return "办结后" + retentionText(days)
 	}
 
 	last := calendar.DateOf(e.Ended).AddDays(days)
 	switch {
 	case !calendar.DateOf(now).After(last):
-		return "保存到" + last.Long()
+		return "保存至" + last.Long()
 	case held:
 		return "保存期满，暂缓删除"
 	case e.Announced.IsZero():
 		e.Announced = now
 	}
 
-	return "保存期满，" + calendar.DateOf(e.Announced).AddDays(Grace).Long() + "以后删除"
+	return "保存期满，" + calendar.DateOf(e.Announced).AddDays(Grace).Long() + "后删除"
 }
 
 // Store keeps the retention state of rolls.

@@ -72,7 +72,7 @@ func Read(
 		}
 		if old, there := stored[l.id]; there {
 			report.Updated++
-			r.table.Note(l.Sheet, l.Row.Number, "台账里已有“%s”，导入后更新它的%s",
+			r.table.Note(l.Sheet, l.Row.Number, "台账中已有“%s”，导入后更新其%s",
 				table.Shorten(cellText(old.Name)), strings.Join(r.changedHeadings(l, old), "、"))
 		} else {
 			report.Added++
@@ -90,20 +90,20 @@ func (r *reader) noteIgnoredColumns() {
 	fields := r.fields()
 	for i, c := range fields {
 		if r.isKeyField(c.Field) && c.Private && r.table.Has[i] {
-			r.table.Note("", 0, "“%s”只用来认出同一条，号码不存入台账", c.Title)
+			r.table.Note("", 0, "“%s”仅用于识别同一条记录，号码不存入台账", c.Title)
 		} else if r.isKeyField(c.Field) && !r.table.Has[i] && len(r.table.Rows) > 0 {
-			r.table.Note("", 0, "文件里没有“%s”：每一行各占一条，以后的办件不会并入", c.Title)
+			r.table.Note("", 0, "文件中无“%s”列，每行单独生成一条记录，后续办件不会并入", c.Title)
 		}
 	}
 	for _, i := range r.layout.ignored {
 		switch {
 		case !r.table.Has[i]:
 		case i >= len(fields):
-			r.table.Note("", 0, "“%s”是别的事项记入的栏目，这一列不导入", r.table.Head(i))
+			r.table.Note("", 0, "“%s”是由其他事项记入的字段，该列不导入", r.table.Head(i))
 		case fields[i].Private:
-			r.table.Note("", 0, "“%s”是保密的栏目，台账里不存，这一列不导入", r.table.Head(i))
+			r.table.Note("", 0, "“%s”为保密字段，不存入台账，该列不导入", r.table.Head(i))
 		default:
-			r.table.Note("", 0, "“%s”是明细表或者附件，这一列不导入", r.table.Head(i))
+			r.table.Note("", 0, "“%s”为明细表或附件，该列不导入", r.table.Head(i))
 		}
 	}
 }
@@ -196,7 +196,7 @@ func (r *reader) checkLine(l *line) {
 
 	own := r.Units[r.Unit]
 	if !Covers(own, r.Units[l.Unit]) {
-		l.Reject(r.layout.unit, "只能导入%s的，别的单位的由它自己导入", areaName(own))
+		l.Reject(r.layout.unit, "仅可导入%s的记录，其他单位的记录由其自行导入", areaName(own))
 	}
 
 	findings := r.Definition.CheckPast(l.Values, r.Today)
@@ -215,7 +215,7 @@ func (r *reader) checkLine(l *line) {
 // areaName names in Chinese the units for which own may import.
 func areaName(own record.Unit) string {
 	if own.Level == procedure.Street {
-		return own.Name + "和它的社区"
+		return own.Name + "及其社区"
 	}
 	return own.Name
 }
@@ -233,7 +233,7 @@ func (r *reader) checkConcerned(l *line, column int) {
 	}
 	outside := slices.ContainsFunc(codes, func(code string) bool { return !Covers(of, r.Units[code]) })
 	if outside && (of.Level == procedure.Street || of.Level == procedure.Community) {
-		l.Reject(column, "这一条记在%s名下，只能填%s", of.Name, strings.Replace(areaName(of), "和它的", "的", 1))
+		l.Reject(column, "该记录属于%s，仅可填写%s", of.Name, strings.Replace(areaName(of), "及其", "的", 1))
 	}
 }
 

@@ -60,7 +60,7 @@ func (r *reader) skipUnchangedLines(lines []*line) map[string]record.RegisterRow
 
 		if l.id != "" {
 			if old, there := byID[l.id]; there && len(r.changedHeadings(l, old)) == 0 {
-				l.LeaveOut("台账里已有，内容相同")
+				l.LeaveOut("台账中已有相同记录")
 			}
 			continue
 		}
@@ -75,10 +75,10 @@ func (r *reader) skipUnchangedLines(lines []*line) map[string]record.RegisterRow
 			return len(r.changedHeadings(l, old)) == 0
 		}); {
 		case i < 0:
-			r.table.Note(l.Sheet, l.Row.Number, "台账里已有“%s”，内容不同；这一行另记一条", table.Shorten(l.Text(0)))
-		case r.table.Has[r.layout.source] || r.confirmDuplicate(l, "stored", "台账里已有的一条"):
+			r.table.Note(l.Sheet, l.Row.Number, "台账中已有“%s”，内容不同；本行另建一条记录", table.Shorten(l.Text(0)))
+		case r.table.Has[r.layout.source] || r.confirmDuplicate(l, "stored", "台账中已有的记录"):
 			// an export has nothing but stored rows
-			l.LeaveOut("台账里已有，内容相同")
+			l.LeaveOut("台账中已有相同记录")
 			alike[i] = alike[0]
 			byName[name] = alike[1:]
 		}
@@ -94,10 +94,10 @@ func (r *reader) confirmDuplicate(l *line, about, other string) bool {
 	answer, _ := r.table.Ask(table.Question{
 		Row:   l.Row.Number,
 		About: "same\n" + about,
-		Text:  l.At() + "的“" + table.Shorten(l.Text(0)) + "”和" + other + "内容相同。这样的各行怎么办？",
+		Text:  l.At() + "的“" + table.Shorten(l.Text(0)) + "”和" + other + "内容相同。请选择此类行的处理方式。",
 		Choices: []table.Choice{
-			{Value: "same", Label: "是同一条，不再导入"},
-			{Value: "other", Label: "是另一条，照样导入"},
+			{Value: "same", Label: "属同一记录，不再导入"},
+			{Value: "other", Label: "属不同记录，照常导入"},
 		},
 	})
 	return answer != "other"
@@ -126,10 +126,10 @@ func (r *reader) handleDuplicates(lines []*line) {
 		case earlier == nil:
 			first[id] = l
 		case r.contentKey(earlier) != r.contentKey(l):
-			earlier.Reject(key, "和%s是同一条，内容却不同，请只留一行", l.At())
-			l.Reject(key, "和%s是同一条，内容却不同，请只留一行", earlier.At())
+			earlier.Reject(key, "与%s属同一记录但内容不同，请仅保留一行", l.At())
+			l.Reject(key, "与%s属同一记录但内容不同，请仅保留一行", earlier.At())
 		case l.id != "" || r.confirmDuplicate(l, "file", earlier.At()):
-			l.LeaveOut("和%s重复", earlier.At())
+			l.LeaveOut("与%s重复", earlier.At())
 		}
 	}
 }

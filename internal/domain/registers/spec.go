@@ -108,7 +108,7 @@ func (r Register) buildLayout() layout {
 		Kind:  table.Label,
 		Extra: len(r.importableUnits()) < 2,
 		Words: dropListNames(r.importableUnits()),
-		Note:  "这一条属于哪个单位；不填就是" + r.Units[r.Unit].Name,
+		Note:  "记录所属单位，默认为" + r.Units[r.Unit].Name,
 	}
 	if !unit.Extra && !strings.Contains(l.Columns[0].Head, "单位") {
 		unit.Also = []string{"单位"}
@@ -192,7 +192,7 @@ func (r Register) tableColumn(of procedure.Column) table.Column {
 		(of.Type == procedure.FieldText && documentTitle.MatchString(of.Title)):
 		c.Kind, c.Also = table.Document, documentHeads
 		if of.Private {
-			c.Note = "只用来认出同一条，号码不存入台账"
+			c.Note = "仅用于识别同一条记录，号码不存入台账"
 		}
 	case of.Type == procedure.FieldChoice && len(titles) > 0:
 		return wordColumn(c, titles)
@@ -203,7 +203,7 @@ func (r Register) tableColumn(of procedure.Column) table.Column {
 	case of.Type == procedure.FieldPhone:
 		c.Kind, c.Also = table.Phone, []string{"电话", "联系电话", "手机", "手机号", "手机号码", "联系方式"}
 	case of.Type == procedure.FieldMoney:
-		c.Kind, c.Note = table.Money, "单位元，最多两位小数"
+		c.Kind, c.Note = table.Money, "单位为元，最多两位小数"
 	case of.Type == procedure.FieldNumber:
 		c.Kind = table.Amount
 		c.Units = []string{of.Unit}
@@ -211,11 +211,11 @@ func (r Register) tableColumn(of procedure.Column) table.Column {
 	case of.Type == procedure.FieldDate:
 		c.Kind, c.Example = table.Day, "2026-03-02"
 	case of.Type == procedure.FieldChoices:
-		c.Note = "几项用顿号隔开：" + strings.Join(titles, "、")
+		c.Note = "多项以顿号分隔：" + strings.Join(titles, "、")
 	case of.Type == procedure.FieldUnit:
 		c.Note = f.Level.Title() + "的名称"
 	case of.Type == procedure.FieldUnits:
-		c.Note = f.Level.Title() + "的名称，几个用顿号隔开"
+		c.Note = f.Level.Title() + "的名称，多个以顿号分隔"
 	}
 
 	return c

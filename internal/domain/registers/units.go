@@ -73,15 +73,15 @@ func (d directory) find(text string, level procedure.Level) (u record.Unit, why 
 		}
 		switch {
 		case len(found) > 1:
-			return u, "有几个单位叫“" + table.Shorten(text) + "”，请写全称或者单位代码"
+			return u, "有多个单位名为“" + table.Shorten(text) + "”，请填写全称或单位代码"
 		case len(found) == 1 && !isInUse(found[0]):
-			return found[0], "“" + found[0].Name + "”已经停用或者合并"
+			return found[0], "“" + found[0].Name + "”已停用或已合并"
 		case len(found) == 1:
 			return found[0], ""
 		}
 	}
 	if level != "" {
-		return u, "本区没有叫“" + table.Shorten(text) + "”的" + level.Title()
+		return u, "本区未找到名为“" + table.Shorten(text) + "”的" + level.Title()
 	}
-	return u, "本区没有叫“" + table.Shorten(text) + "”的单位"
+	return u, "本区未找到名为“" + table.Shorten(text) + "”的单位"
 }

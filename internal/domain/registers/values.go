@@ -82,13 +82,13 @@ func parseNumber(f *flow.Field, cell table.Cell) (n int64, why string) {
 		return 0, "不是数字"
 	}
 	if m == nil {
-		return 0, "不是数字，单位须是" + f.Unit
+		return 0, "不是数字，单位须为" + f.Unit
 	}
 
 	fraction := strings.TrimRight(m[2], "0")
 	switch {
 	case len(fraction) > f.Places && f.Places == 0:
-		return 0, "须是整数"
+		return 0, "须为整数"
 	case len(fraction) > f.Places:
 		return 0, fmt.Sprintf("最多 %d 位小数", f.Places)
 	}
@@ -96,7 +96,7 @@ func parseNumber(f *flow.Field, cell table.Cell) (n int64, why string) {
 	n, err := strconv.ParseInt(strings.ReplaceAll(m[1], ",", "")+fraction+strings.Repeat("0", f.Places-len(fraction)),
 		10, 64)
 	if err != nil {
-		return 0, "数字太大"
+		return 0, "数值过大"
 	}
 
 	return n, ""
@@ -115,7 +115,7 @@ func parseChoices(f *flow.Field, text string) (chosen []string, why string) {
 			}
 		}
 		if length == 0 {
-			return nil, "没有“" + table.Shorten(rest[0]) + "”这个选项"
+			return nil, "未找到“" + table.Shorten(rest[0]) + "”选项"
 		}
 		rest = rest[length:]
 		chosen = record.AppendOnce(chosen, title)
@@ -139,12 +139,12 @@ func (r *reader) pickPhone(row *table.Row, column int, f *flow.Field) string {
 	for _, number := range candidates {
 		if len(r.Definition.CheckPast(map[string]json.RawMessage{f.Name: encodeJSONOrNil(number)}, r.Today)) == 0 {
 			if number != whole {
-				r.table.Note(row.Sheet, row.Number, "%s只能记一个号码，记了 %s", f.Title, number)
+				r.table.Note(row.Sheet, row.Number, "%s仅可保存一个号码，已保存 %s", f.Title, number)
 			}
 			return number
 		}
 	}
 
-	r.table.Note(row.Sheet, row.Number, "%s不像电话号码；这一格没有读", f.Title)
+	r.table.Note(row.Sheet, row.Number, "%s不符合电话号码格式，该单元格未读取", f.Title)
 	return ""
 }

@@ -101,7 +101,7 @@ var (
 )
 
 // NoNumbers is the Column.Waiver of the identity numbers.
-const NoNumbers = "没有号码，按姓名和住址区分"
+const NoNumbers = "无证件号码，按姓名和住址区分"
 
 // TitledBy returns a Column.Guess that finds a building or a group, as the pattern describes it, in a title.
 func TitledBy(pattern string) func(head, text string) string {
@@ -141,7 +141,7 @@ func ReadAdulthood(row *table.Row, n identity.Number, born, age int, day calenda
 		case known.First.IsZero():
 			return written
 		case written.First.After(known.First) || known.First.After(written.Last):
-			row.Reject(born, "与证件号码里的出生日期不同")
+			row.Reject(born, "与证件号码中的出生日期不一致")
 		}
 	}
 

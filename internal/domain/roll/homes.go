@@ -134,7 +134,7 @@ func (h Homes) rejectJoinedDuplicates() {
 			if other, there := joined[at]; !there {
 				joined[at] = part{Home: d, index: i, room: p.Room}
 			} else if mayBeSameHome(d, other.Home) {
-				d.Row.Reject(h.Room, "其中的“%s”，%s的“%s”里已经有了",
+				d.Row.Reject(h.Room, "其中的“%s”已包含在%s的“%s”中",
 					table.Shorten(p.Room), other.Row.At(), table.Shorten(other.Room))
 			}
 		}
@@ -148,9 +148,9 @@ func (h Homes) rejectJoinedDuplicates() {
 		switch larger, there := joined[homeKey{d.Key(), d.Parking}]; {
 		case !there || !mayBeSameHome(d, larger.Home):
 		case larger.index > i:
-			larger.Row.Reject(h.Room, "其中的“%s”，%s已经有了", table.Shorten(larger.room), d.Row.At())
+			larger.Row.Reject(h.Room, "其中的“%s”与%s重复", table.Shorten(larger.room), d.Row.At())
 		default:
-			d.Row.Reject(h.Room, "%s的“%s”里已经有了", larger.Row.At(), table.Shorten(larger.Room))
+			d.Row.Reject(h.Room, "已包含在%s的“%s”中", larger.Row.At(), table.Shorten(larger.Room))
 		}
 	}
 }
@@ -176,14 +176,14 @@ func (h Homes) compareStairs() {
 	}
 
 	for _, d := range lacking {
-		choices := []table.Choice{{Value: no, Label: "另有一处"}}
+		choices := []table.Choice{{Value: no, Label: "不同房屋"}}
 		about := "stair\n" + d.Code
 		others := map[string]*Home{}
 		for _, other := range stairs[without(d)] {
 			if mayBeSameHome(d, other) && other.Code != no {
 				choices = append(choices, table.Choice{
 					Value: other.Code,
-					Label: fmt.Sprintf("就是%s的 %s", other.Row.At(), table.Shorten(other.Code)),
+					Label: fmt.Sprintf("即%s的 %s", other.Row.At(), table.Shorten(other.Code)),
 				})
 				about, others[other.Code] = about+"\n"+other.Code, other
 			}
@@ -198,7 +198,7 @@ func (h Homes) compareStairs() {
 			Column:  h.Head(h.Stair),
 			About:   about,
 			Choices: choices,
-			Text: fmt.Sprintf("%s的 %s 没有写单元，同一幢里别的行写了单元，房号也是“%s”。是同一处吗？",
+			Text: fmt.Sprintf("%s的 %s 未填写单元，同幢另有已填写单元的行，房号同为“%s”。请确认是否为同一房屋。",
 				d.Row.At(), table.Shorten(d.Code), table.Shorten(d.Room)),
 		})
 		if other := others[answer]; other != nil {
@@ -223,10 +223,10 @@ func (h Homes) compareShorter(homes map[homeKey]*Home) {
 				Row:    d.Row.Number,
 				Column: h.Head(h.Room),
 				About:  "shorter\n" + s.Building + "\n" + s.Room,
-				Text: fmt.Sprintf("%s的“%s”和%s的“%s”，只多写了“%s”。是同一处吗？别处这样写的，也照这个回答。",
+				Text: fmt.Sprintf("%s的“%s”与%s的“%s”仅相差“%s”，请确认是否为同一房屋。同类情况均按此处理。",
 					d.Row.At(), table.Shorten(d.String()), other.Row.At(), table.Shorten(other.String()),
 					table.Shorten(s.Building+s.Room)),
-				Choices: []table.Choice{{Value: yes, Label: "同一处"}, {Value: no, Label: "两处"}},
+				Choices: []table.Choice{{Value: yes, Label: "同一房屋"}, {Value: no, Label: "不同房屋"}},
 			})
 			if answer == yes {
 				h.rejectDuplicate(d, other)

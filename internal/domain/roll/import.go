@@ -30,7 +30,7 @@ func (i Import) Reason(given string, current int) (string, error) {
 	case given != "":
 		return given, nil
 	case current > 0:
-		return "", procedure.Errorf(procedure.Invalid, i.NoReason, "%s已有第 %d 版。再次导入是更正，请写明更正了什么。",
+		return "", procedure.Errorf(procedure.Invalid, i.NoReason, "%s已有第 %d 版。再次导入视为更正，请填写更正说明。",
 			i.Name, current)
 	}
 	return "导入", nil
@@ -41,10 +41,10 @@ func (i Import) CheckReport(questions []table.Question, badRows int, skipBad boo
 	switch open := table.CountUnanswered(questions); {
 	case open > 0:
 		return procedure.Errorf(procedure.Invalid, i.Unanswered,
-			"核对报告里还有 %d 个问题没有回答，没有导入。请先回答。", open)
+			"核对报告中尚有 %d 个问题待确认，请确认后再导入。", open)
 	case badRows > 0 && !skipBad:
 		return procedure.Errorf(procedure.Invalid, i.BadRows,
-			"有 %d 行不能使用，没有导入。请改好后重新上传，或选择略过这些行。", badRows)
+			"有 %d 行数据有误，未导入。请更正后重新上传，或选择略过错误行。", badRows)
 	}
 	return nil
 }

@@ -25,8 +25,8 @@ func (n Namesakes) AreOneResident(a, b Namesake) bool {
 	if a.Home == b.Home {
 		return n.askPair(a, b)
 	}
-	a.Row.Doubt(n.Column, "与%s同名，住址不同，按两个人列入", b.Row.At())
-	b.Row.Doubt(n.Column, "与%s同名，住址不同，按两个人列入", a.Row.At())
+	a.Row.Doubt(n.Column, "与%s同名，住址不同，按两人列入", b.Row.At())
+	b.Row.Doubt(n.Column, "与%s同名，住址不同，按两人列入", a.Row.At())
 	return false
 }
 
@@ -38,13 +38,13 @@ func (n Namesakes) AreOneOwner(a, b Namesake) bool {
 		Row:    b.Row.Number,
 		Column: n.Head(n.Column),
 		About:  "namesakes",
-		Text: fmt.Sprintf("%s和%s的业主都叫“%s”，没有能区分的证件号码。同一人名下的几处房屋只算一票人数。这样同名的业主，是同一人吗？",
+		Text: fmt.Sprintf("%s和%s的业主均为“%s”，且无证件号码可供区分。同一人名下有多处房屋时，人数按一人计算。请确认同名业主是否为同一人。",
 			a.Row.At(), b.Row.At(), table.Shorten(a.Name)),
 		Choices: []table.Choice{
-			{Value: no, Label: "都不是同一人"},
-			{Value: yes, Label: "都是同一人"},
-			{Value: byPhone, Label: "电话也相同的是同一人"},
-			{Value: byPair, Label: "逐个回答"},
+			{Value: no, Label: "均非同一人"},
+			{Value: yes, Label: "均为同一人"},
+			{Value: byPhone, Label: "电话相同的视为同一人"},
+			{Value: byPair, Label: "逐一确认"},
 		},
 	})
 	if !answered {
@@ -61,9 +61,9 @@ func (n Namesakes) askPair(a, b Namesake) bool {
 		Row:    b.Row.Number,
 		Column: n.Head(n.Column),
 		About:  "namesakes\n" + a.Name + "\n" + a.Row.At() + "\n" + b.Row.At(),
-		Text: fmt.Sprintf("%s（%s）和%s（%s）都有“%s”，没有能区分的证件号码。是同一人吗？",
+		Text: fmt.Sprintf("%s（%s）和%s（%s）均有“%s”，且无证件号码可供区分。请确认是否为同一人。",
 			a.Row.At(), a.Home, b.Row.At(), b.Home, table.Shorten(a.Name)),
-		Choices: []table.Choice{{Value: yes, Label: "同一人"}, {Value: no, Label: "不是同一人"}},
+		Choices: []table.Choice{{Value: yes, Label: "同一人"}, {Value: no, Label: "非同一人"}},
 	})
 	return answer == yes
 }

@@ -38,7 +38,7 @@ func (p Places) OfferParts(t *table.Table) (choices []table.Choice) {
 			}
 			choices = append(choices, table.Choice{
 				Value: partAnswer + t.Head(part) + ":" + c.Key,
-				Label: fmt.Sprintf("不是同一处，“%s”一列是%s", c.Title, t.Head(part)),
+				Label: fmt.Sprintf("不同房屋，“%s”列为%s", c.Title, t.Head(part)),
 			})
 		}
 	}
@@ -67,8 +67,8 @@ func (p Places) AskAboutParts(t *table.Table) {
 	q := table.Question{
 		Column:  t.Head(p.Room),
 		About:   "repeated addresses",
-		Text:    "有些行的楼栋和房号一样，没有导入的一列却不一样。它们是同一处房屋吗？",
-		Choices: append([]table.Choice{{Value: yes, Label: "是同一处，重复的逐行指出来"}}, parts...),
+		Text:    "部分行的楼栋和房号相同，但某一未导入列的内容不同。请确认是否为同一房屋。",
+		Choices: append([]table.Choice{{Value: yes, Label: "同一房屋，标出重复行"}}, parts...),
 		Default: yes,
 	}
 	answer, _ := t.Ask(q.WithoutPosition())

@@ -77,7 +77,7 @@ func (p Places) splitAddress(t *table.Table, row *table.Row, text string, a iden
 	case !p.Exact && (a.Room == "" || a.Bare > 0 || a.House):
 		row.SetCell(p.Room, table.Cell{Text: text, Joined: from.Joined})
 	case a.Room == "" || !p.askNumbers(t, row, &a):
-		row.Reject(p.Address, "看不出是哪一栋、哪一室，请写成“1号楼1单元101室”")
+		row.Reject(p.Address, "无法识别楼栋和房号，格式如“1号楼1单元101室”")
 		return
 	default:
 		for column, part := range map[int]string{
@@ -98,7 +98,7 @@ func (p Places) splitAddress(t *table.Table, row *table.Row, text string, a iden
 // a.Stair to a.Floor. It returns false only if the user refuses every offered reading.
 func (p Places) askNumbers(t *table.Table, row *table.Row, a *identity.Address) bool {
 	const storey = "floor"
-	choices := []table.Choice{{Value: yes, Label: "楼栋、房号"}, {Value: no, Label: "不是，改好再导入"}}
+	choices := []table.Choice{{Value: yes, Label: "楼栋、房号"}, {Value: no, Label: "否，修改后再导入"}}
 	switch a.Bare {
 	case 0:
 		return true
@@ -116,7 +116,7 @@ func (p Places) askNumbers(t *table.Table, row *table.Row, a *identity.Address) 
 		About:   fmt.Sprintf("numbers\n%d", a.Bare),
 		Choices: choices,
 		Default: yes,
-		Text: fmt.Sprintf("%s的“%s”里，各个数字依次是什么？文件里这样写的，都照这个回答。",
+		Text: fmt.Sprintf("请选择%s的“%s”中各数字依次表示的含义。文件中的同类写法均按此处理。",
 			row.At(), table.Shorten(row.Text(p.Address))),
 	})
 	if answer == storey {

@@ -15,7 +15,7 @@ type ObjectionAnswer struct {
 // nil. Any other is refused with code; noun is what the message calls the objection (异议, 申诉).
 func (a ObjectionAnswer) Repeat(again ObjectionAnswer, code, noun string) error {
 	if again != a {
-		return procedure.Errorf(procedure.Conflict, code, "这件%s已经答复，答复不能更改", noun)
+		return procedure.Errorf(procedure.Conflict, code, "该%s已答复，答复不可更改", noun)
 	}
 	return nil
 }

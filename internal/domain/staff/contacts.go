@@ -47,7 +47,7 @@ func (r *reader) readContact(row *table.Row, u record.User) {
 	if first, seen := r.phones[phone]; !seen {
 		r.phones[phone] = u
 	} else if phone != "" && first.ID != u.ID {
-		r.table.Note(row.Sheet, row.Number, "%s和%s写的是同一个手机号，两人的提醒都会发给它，也不能用它登录，请核对",
+		r.table.Note(row.Sheet, row.Number, "%s与%s的手机号相同，两人的提醒均将发至该号码，且该号码无法用于登录，请核对",
 			u.Name, first.Name)
 	}
 
@@ -69,7 +69,7 @@ func (r *reader) readContact(row *table.Row, u record.User) {
 
 	for _, p := range u.Posts {
 		if (p.To == "" || p.To >= r.known.Today) && !strings.HasPrefix(r.known.Units[p.Unit].Path, r.known.Area) {
-			r.table.Note(row.Sheet, row.Number, "%s在%s也有岗位，联系方式要由市级的系统管理员修改；这一行的没有读",
+			r.table.Note(row.Sheet, row.Number, "%s在%s也有岗位，联系方式须由市级系统管理员修改；本行的联系方式未读取",
 				u.Name, p.UnitName)
 			return
 		}
@@ -90,7 +90,7 @@ func (r *reader) checkConsistent(row *table.Row, u record.User, column int, valu
 	case !seen:
 		r.mentions[personColumn{u.ID, column}] = mention{value, row}
 	case !strings.EqualFold(first.value, value):
-		row.Reject(column, "和%s给%s写的不一样，一个人写一个", first.row.At(), u.Name)
+		row.Reject(column, "与%s为%s填写的内容不一致，每人限填一个", first.row.At(), u.Name)
 	default:
 		return first.value
 	}
@@ -105,10 +105,10 @@ func (r *reader) readPhone(row *table.Row) string {
 	case text == "":
 		return ""
 	case len(numbers) == 0:
-		r.table.Note(row.Sheet, row.Number, "“%s”不是 11 位的手机号，收不到短信；这一格没有读", table.Shorten(text))
+		r.table.Note(row.Sheet, row.Number, "“%s”不是 11 位手机号，无法接收短信；该单元格未读取", table.Shorten(text))
 		return ""
 	case len(numbers) > 1:
-		r.table.Note(row.Sheet, row.Number, "写了 %d 个手机号，短信发给第一个 %s", len(numbers), numbers[0])
+		r.table.Note(row.Sheet, row.Number, "填有 %d 个手机号，短信将发至第一个 %s", len(numbers), numbers[0])
 	}
 	return numbers[0]
 }
@@ -137,11 +137,11 @@ func (r *reader) readMail(row *table.Row) string {
 	parts := strings.FieldsFunc(text, func(c rune) bool { return strings.ContainsRune(";,；，、/ ", c) })
 	if len(parts) > 1 && strings.Count(text, "@") == len(parts) {
 		if address, ok := record.ParseMail(parts[0]); ok {
-			r.table.Note(row.Sheet, row.Number, "写了 %d 个邮箱，邮件发给第一个 %s", len(parts), address)
+			r.table.Note(row.Sheet, row.Number, "填有 %d 个邮箱，邮件将发至第一个 %s", len(parts), address)
 			return address
 		}
 	}
-	r.table.Note(row.Sheet, row.Number, "“%s”不是邮件地址；这一格没有读", table.Shorten(text))
+	r.table.Note(row.Sheet, row.Number, "“%s”不是邮件地址；该单元格未读取", table.Shorten(text))
 	return ""
 }
 
@@ -158,9 +158,9 @@ func (r *reader) readWorkplace(row *table.Row, u record.User) string {
 		r.workplaces[strings.ToLower(account)] = u.ID
 		return account
 	case r.known.Own[other]:
-		row.Reject(personWorkplace, "已经是%s（%s）的，一个只能给一个人用", r.known.Users[other].Name, other)
+		row.Reject(personWorkplace, "已由%s（%s）使用，不得多人共用", r.known.Users[other].Name, other)
 	default:
-		row.Reject(personWorkplace, "已经填在一个不归您管的账号上")
+		row.Reject(personWorkplace, "已用于您管理范围以外的账号")
 	}
 
 	return ""

@@ -47,20 +47,20 @@ func CheckCustomPost(c record.CustomPost) (record.CustomPost, *procedure.Error) 
 	if !strings.ContainsFunc(c.Title, unicode.IsLetter) || utf8.RuneCountInString(c.Title) > maxTitle ||
 		len(identity.Parts(c.Title)) != 1 {
 		return c, procedure.Errorf(procedure.Invalid, "custom_post.title",
-			"请写一个岗位的名称，至多 %d 个字，不要用顿号、逗号隔开几个。", maxTitle)
+			"请填写单个岗位名称，最多 %d 个字，不得以顿号、逗号并列多个名称。", maxTitle)
 	}
 	if role, taken := findBuiltInRole(c.Title); taken {
 		return c, procedure.Errorf(procedure.Invalid, "custom_post.built_in",
-			"「%s」是内置岗位「%s」的名称，可以直接任职。自设岗位请用别的名称。", c.Title, role.Title())
+			"「%s」是内置岗位「%s」的名称，可直接任职。自设岗位请使用其他名称。", c.Title, role.Title())
 	}
 
 	for _, role := range c.Duties {
 		switch {
 		case slices.Contains(procedure.SeparatedRoles(), role):
 			return c, procedure.Errorf(procedure.Invalid, "custom_post.separated",
-				"%s不能作为自设岗位的职责：三员要分开担任，任命要复核。请在账号里单独任命。", role.Title())
+				"%s不得作为自设岗位的职责，三员须分别担任且任命须经复核。请在账号中单独任命。", role.Title())
 		case !slices.Contains(procedure.GrantableRoles(), role):
-			return c, procedure.Errorf(procedure.Invalid, "custom_post.duty", "没有「%.40s」这项职责。", role)
+			return c, procedure.Errorf(procedure.Invalid, "custom_post.duty", "未找到职责「%.40s」。", role)
 		}
 	}
 

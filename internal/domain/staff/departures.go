@@ -97,7 +97,7 @@ func (r *reader) indexRows(rows []*placedRow) {
 			key := unitPost{row.unit.Code, role}
 			r.leaders[key] = record.AppendOnce(r.leaders[key], row.user)
 			if first := r.leaders[key][0]; first != row.user && row.unit.Level == procedure.Community {
-				row.Doubt(postRoles, "%s的%s已经写了%s，导入以后两人都在任",
+				row.Doubt(postRoles, "%s的%s已填写%s，导入后两人同时在任",
 					row.unit.Name, t.text, r.known.Users[first].Name)
 			}
 		}

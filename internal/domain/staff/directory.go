@@ -94,7 +94,7 @@ func FromDirectory(ctx context.Context, listed []Listed, known Known) (Directory
 	for login, rivals := range claims {
 		for _, e := range rivals {
 			if len(rivals) > 1 {
-				e.login, e.whyLeftOut = "", fmt.Sprintf("通讯录里有 %d 个人都像是账号 %s 的本人，请分清后再填",
+				e.login, e.whyLeftOut = "", fmt.Sprintf("通讯录中有 %d 人可能对应账号 %s，请核实后填写",
 					len(rivals), login)
 			}
 		}
@@ -187,15 +187,15 @@ func (d *directory) findMissingAccounts(people []*entry) []DirectoryNote {
 	for _, account := range slices.Sorted(maps.Keys(d.loginByAccount)) {
 		u := d.known.Users[d.loginByAccount[account]]
 		isClosed, listed := closed[account]
-		why := "通讯录里没有"
+		why := "通讯录中无此人"
 		if d.known.Own[u.ID] && !u.Disabled && (isClosed || !listed) {
 			if isClosed {
-				why = "通讯录里已停用或者已退出"
+				why = "通讯录中已停用或已退出"
 			}
 			notes = append(notes, DirectoryNote{
 				Name:    u.Name,
 				Account: d.known.Contacts[u.ID].Workplace,
-				Why:     why + "，本系统的账号 " + u.ID + " 还在用",
+				Why:     why + "，本系统的账号 " + u.ID + " 仍在使用",
 			})
 		}
 	}
@@ -268,13 +268,13 @@ func (d *directory) matchAccount(e *entry) {
 
 	switch {
 	case len(same) == 1 && d.known.Contacts[same[0].ID].Workplace != "":
-		e.whyLeftOut = fmt.Sprintf("同名的账号 %s 已经填了 %s。是同一个人的，请在账号里改",
+		e.whyLeftOut = fmt.Sprintf("同名账号 %s 已填写 %s。如为同一人，请在该账号中修改",
 			same[0].ID, d.known.Contacts[same[0].ID].Workplace)
 	case len(same) == 1:
 		d.useExistingAccount(e, same[0])
-		e.assumption = fmt.Sprintf("按姓名和%s认作已有的账号 %s，导入后可以用它登录", how, same[0].ID)
+		e.assumption = fmt.Sprintf("已按姓名和%s匹配现有账号 %s，导入后可登录该账号", how, same[0].ID)
 	case len(namesakes) > 0:
-		e.whyLeftOut = fmt.Sprintf("本系统有同名的账号 %s，看不出是不是同一个人", namesakes[0].ID)
+		e.whyLeftOut = fmt.Sprintf("本系统已有同名账号 %s，无法确定是否为同一人", namesakes[0].ID)
 	default:
 		d.planNewAccount(e)
 	}
@@ -297,15 +297,15 @@ func (e *entry) sharesUnitWith(u record.User) bool {
 // sets e.whyLeftOut if the administrator does not govern u, or if no unit is known.
 func (d *directory) useExistingAccount(e *entry, u record.User) {
 	if !d.known.Own[u.ID] {
-		e.whyLeftOut = "已经填在一个不归您管的账号上"
+		e.whyLeftOut = "已用于您管理范围以外的账号"
 		return
 	}
 
 	if !identity.SameName(e.Name, u.Name) {
-		e.assumption = "通讯录里叫" + e.Name + "，本系统的账号 " + u.ID + " 叫" + u.Name + "。换了人的，请改账号上填的"
+		e.assumption = "通讯录中姓名为" + e.Name + "，本系统的账号 " + u.ID + " 姓名为" + u.Name + "。如人员已更换，请修改账号信息"
 	} else if len(e.units) > 0 && len(u.Posts) > 0 && !e.sharesUnitWith(u) {
-		e.assumption = "通讯录里在" + e.unit.Name + "，本系统的岗位在" + u.Posts[0].UnitName +
-			"。岗位不会改动，调动了的请另外办"
+		e.assumption = "通讯录中所在单位为" + e.unit.Name + "，本系统的岗位在" + u.Posts[0].UnitName +
+			"。岗位不会自动变更，如已调动请另行办理"
 	}
 
 	e.login, e.Name = u.ID, u.Name
@@ -318,7 +318,7 @@ func (d *directory) useExistingAccount(e *entry, u record.User) {
 	}
 
 	if e.unit.Code == "" {
-		e.whyLeftOut = "账号 " + u.ID + " 现在没有岗位"
+		e.whyLeftOut = "账号 " + u.ID + " 暂无岗位"
 	}
 }
 
@@ -336,11 +336,11 @@ func (d *directory) planNewAccount(e *entry) {
 	d.newLogins[e.login] = true
 	switch {
 	case len(e.units) == 0:
-		e.whyLeftOut = "部门“" + strings.Join(e.departments[0], "/") + "”对不上您管的单位"
+		e.whyLeftOut = "部门“" + strings.Join(e.departments[0], "/") + "”与您管理的单位不匹配"
 	case strings.TrimSpace(e.Title) == "":
-		e.whyLeftOut = "通讯录里没有写职务，不知道是什么岗位"
+		e.whyLeftOut = "通讯录中未填写职务，无法确定岗位"
 	case len(e.units) > 1:
-		e.assumption = "在 " + fmt.Sprint(len(e.units)) + " 个单位里，只在" + e.unit.Name + "给了岗位"
+		e.assumption = "属于 " + fmt.Sprint(len(e.units)) + " 个单位，仅在" + e.unit.Name + "任职"
 	}
 }
 
@@ -351,7 +351,7 @@ func (d *directory) importableRows(ctx context.Context, people []*entry) ([]*ent
 		rows := slices.DeleteFunc(slices.Clone(people), func(e *entry) bool { return e.whyLeftOut != "" })
 		if len(rows) > maxDirectoryRows {
 			for _, e := range rows[maxDirectoryRows:] {
-				e.whyLeftOut = "一张表放不下，请用没有列入的人的表再导入一次"
+				e.whyLeftOut = "人数超出单表上限，请使用未列入人员表再次导入"
 			}
 			rows = rows[:maxDirectoryRows]
 		}

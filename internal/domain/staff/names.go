@@ -22,14 +22,14 @@ func (r *reader) askAboutName(row *placedRow) string {
 		return ""
 	}
 
-	choices := []table.Choice{{Value: successor, Label: "是另一个人，接用了这个手机号，另建账号"}}
+	choices := []table.Choice{{Value: successor, Label: "他人接用该手机号，另建账号"}}
 	var owners []string
 	for _, login := range r.loginsByPhone[phone] {
 		if u := r.known.Users[login]; r.mayBeMisnamed(u, row) {
 			owners = append(owners, u.Name)
 			choices = append(choices, table.Choice{
 				Value: corrects + login,
-				Label: "是同一个人，把" + u.Name + "改为" + name + "，账号不变",
+				Label: "同一人，将" + u.Name + "改为" + name + "，账号不变",
 			})
 		}
 	}
@@ -44,7 +44,7 @@ func (r *reader) askAboutName(row *placedRow) string {
 		Default: successor,
 		Choices: choices,
 		About:   "name\n" + name + "\n" + row.unit.Code,
-		Text:    name + "的手机号和本单位的" + strings.Join(owners, "、") + "相同。是改正了姓名，还是换了人？",
+		Text:    name + "的手机号和本单位的" + strings.Join(owners, "、") + "相同。请确认属于姓名更正还是人员更换。",
 	}
 
 	answer, _ := r.table.AskAbout(row.Row, q.ListedLast())

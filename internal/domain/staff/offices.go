@@ -64,7 +64,7 @@ func (r *reader) readOffices(row *placedRow) {
 		}
 		key := unitOfficeKey{row.unit.Code, record.OfficeKey(p.Office)}
 		if first := r.officeHeads[key]; first != "" && first != row.user {
-			row.Doubt(postRoles, "%s的负责人已经有%s，按他算", p.Office, r.known.Users[first].Name)
+			row.Doubt(postRoles, "%s已有负责人%s，以其为准", p.Office, r.known.Users[first].Name)
 			p.HeadsOffice = false
 			continue
 		}

@@ -52,21 +52,21 @@ func (r *reader) findOrAddPerson(row *placedRow) bool {
 	switch {
 	case name == "" && written == "" && !hasTitle:
 	case name == "" && written == "" && !r.table.HasIn(row.Row, personName):
-		row.LeaveOut("表里没有“姓名”一列，不建账号")
+		row.LeaveOut("表中无“姓名”列，不创建账号")
 	case name == vacant, name == "" && written == "":
-		row.LeaveOut("空缺，不建账号")
+		row.LeaveOut("空缺，不创建账号")
 	case name == "":
-		row.Reject(personName, "请写姓名")
+		row.Reject(personName, "请填写姓名")
 	case written != "" && !loginPattern.MatchString(written):
-		row.Reject(personLogin, "请写账号：2 至 64 个字母、数字、点或者短横；空着就用姓名的拼音")
+		row.Reject(personLogin, "账号须为 2 至 64 个字母、数字、点或连字符；留空则使用姓名拼音")
 	case there && !r.known.Own[login]:
-		row.Reject(personLogin, "这个账号已被使用，请换一个")
+		row.Reject(personLogin, "该账号已被使用，请更换")
 	case there && !identity.SameName(u.Name, name):
-		row.Reject(personLogin, "这个账号是%s的", u.Name)
+		row.Reject(personLogin, "该账号属于%s", u.Name)
 	case u.Disabled && written == "":
 		row.LeaveOut("账号 %s 已停用", login)
 	case u.Disabled:
-		row.Reject(personLogin, "这个账号已停用，请先恢复使用")
+		row.Reject(personLogin, "该账号已停用，请先恢复使用")
 	case hasTitle || updatesContact() || addsWithoutPost:
 		if !there {
 			login = r.addAccount(row, written)
@@ -76,9 +76,9 @@ func (r *reader) findOrAddPerson(row *placedRow) bool {
 		r.rowPhones[login] = cmp.Or(r.rowPhones[login], firstMobile(row.Row))
 		return true
 	case written == "":
-		row.LeaveOut("没有写职务")
+		row.LeaveOut("未填写职务")
 	default:
-		row.Reject(postRoles, "请写岗位")
+		row.Reject(postRoles, "请填写岗位")
 	}
 
 	return false
@@ -149,8 +149,8 @@ func (r *reader) askAboutNamesake(row *placedRow) string {
 		Column:  r.table.Head(personName),
 		Default: assumed,
 		About:   "namesake\n" + login + "\n" + row.unit.Code,
-		Text:    "还有一位" + name + "（" + login + "），是同一个人吗？",
-		Choices: []table.Choice{{Value: other, Label: "不是，另建账号"}, {Value: same, Label: "是，就用账号 " + login}},
+		Text:    "已有同名人员" + name + "（" + login + "），请确认是否为同一人。",
+		Choices: []table.Choice{{Value: other, Label: "否，另建账号"}, {Value: same, Label: "是，使用账号 " + login}},
 	})
 	if answer != same {
 		return ""

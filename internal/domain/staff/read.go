@@ -113,7 +113,7 @@ func Read(ctx context.Context, name string, content []byte, answers map[string]s
 
 	r.listDepartures()
 	if !t.Has[personName] && len(rows) > 0 {
-		t.Note("", 0, "没有“姓名”一列，只建单位。要建账号的，请一人写一行")
+		t.Note("", 0, "表中无“姓名”列，仅创建单位。如需创建账号，请每人填写一行")
 	}
 
 	r.Summary = t.Summary()
@@ -209,7 +209,7 @@ func (r *reader) readPosts(row *placedRow) {
 	splitTerm(row.Row)
 	from, to := cmp.Or(r.readTermDay(row.Row, postFrom), r.known.Today), r.readTermDay(row.Row, postTo)
 	if to != "" && to < max(from, r.known.Today) {
-		row.Reject(postTo, "早于任职日期，或者已经过去")
+		row.Reject(postTo, "早于任职日期或已过期")
 	}
 
 	user, unit := r.known.Users[row.user], row.unit
@@ -250,7 +250,7 @@ func (r *reader) readPosts(row *placedRow) {
 			r.keepPosts(held, placement)
 			row.Result = append(row.Result, DescribePost(rows)+"，岗位不变")
 		case slices.Contains(procedure.SeparatedRoles(), rows[0].Role):
-			row.Reject(postRoles, "%s要在账号里单独任命，由另一人复核", rows[0].RoleName)
+			row.Reject(postRoles, "%s须在账号中单独任命，并经他人复核", rows[0].RoleName)
 		case r.isOutdated(row, rows[0]):
 			row.Result = append(row.Result, "已不任"+rows[0].RoleName+"，不再任命")
 		default:
@@ -284,7 +284,7 @@ func DescribePost(posts []record.Post) string {
 			duties = append(duties, p.Role.Title())
 		}
 	}
-	return posts[0].RoleName + "（" + cmp.Or(strings.Join(duties, "、"), "不带职责") + "）"
+	return posts[0].RoleName + "（" + cmp.Or(strings.Join(duties, "、"), "未配置职责") + "）"
 }
 
 // listMisplaced adds to r.Misplaced those of a title's posts that no procedure looks for in the row's unit.

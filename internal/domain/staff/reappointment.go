@@ -30,9 +30,9 @@ func (r *reader) isOutdated(row *placedRow, p record.Post) bool {
 		Column:  r.table.Head(postRoles),
 		Default: again,
 		About:   "ended\n" + p.User + "\n" + p.Unit + "\n" + p.RoleName + "\n" + ended,
-		Text: r.known.Users[p.User].Name + "任" + p.RoleName + "已经到 " + ended +
-			" 为止。是表没有更新，还是重新任职？",
-		Choices: []table.Choice{{Value: keep, Label: "表没有更新，岗位照现在的"}, {Value: again, Label: "重新任职"}},
+		Text: r.known.Users[p.User].Name + "任" + p.RoleName + "的任期已于 " + ended +
+			" 结束。请确认属于表格未更新还是重新任职。",
+		Choices: []table.Choice{{Value: keep, Label: "表格未更新，保持现有岗位"}, {Value: again, Label: "重新任职"}},
 	}
 
 	if r.known.KeepsEnded {

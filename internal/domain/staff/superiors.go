@@ -27,7 +27,7 @@ func (r *reader) readSuperiors(rows []*placedRow) {
 
 	for row := r.findRowInCycle(rows, given); row != nil; row = r.findRowInCycle(rows, given) {
 		key := personUnit{row.user, row.unit.Code}
-		row.Doubt(personName, "上级绕成了一个圈：他又是%s的上级，所以没有读他的上级", r.known.Users[given[key]].Name)
+		row.Doubt(personName, "上级关系形成循环：此人同时是%s的上级，其上级信息未读取", r.known.Users[given[key]].Name)
 		delete(given, key) // his stored superior counts again
 	}
 
@@ -85,13 +85,13 @@ func (r *reader) findSuperior(row *placedRow, column int) string {
 		case len(near) == 1:
 			return near[0]
 		case len(near) > 1:
-			row.Doubt(column, "有不止一位「%s」，这一格没有读。请改写账号：%s",
+			row.Doubt(column, "有多位「%s」，该单元格未读取。请改填账号：%s",
 				table.Shorten(row.Text(column)), strings.Join(near, "、"))
 			return ""
 		}
 	}
 
-	row.Doubt(column, "本单位和上级单位都没有「%s」，这一格没有读。请写姓名；没有上级的，由单位负责人审批",
+	row.Doubt(column, "本单位和上级单位均无「%s」，该单元格未读取。请填写姓名；未设上级时，由单位负责人审批",
 		table.Shorten(row.Text(column)))
 	return ""
 }

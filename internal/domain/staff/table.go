@@ -65,15 +65,15 @@ func staffTableSpec() table.Spec {
 				Like:     regexp.MustCompile(`^(所[在属]|任职|工作)?(单位|部门|科室|社区|村居?|居委会){1,4}(名称)?$`),
 				Guess:    guessUnit,
 				Assume:   table.Absent,
-				Waiver:   "看表的标题",
-				Note:     "一行写一个人；只建单位的，姓名以后的各栏空着。",
+				Waiver:   "按表格标题确定",
+				Note:     "每行填写一人；仅创建单位时，姓名及其后各列留空。",
 				Example:  "银杏社区",
 			},
 			unitCode: {
 				Head:    "单位代码",
 				Also:    []string{"单位编码", "机构代码"},
 				Max:     80,
-				Note:    "不写就自动编。字母、数字和短横，写一次就够。",
+				Note:    "留空则自动生成。可使用字母、数字和连字符，每个单位填写一次即可。",
 				Example: "0104",
 			},
 			unitLevel: {
@@ -87,7 +87,7 @@ func staffTableSpec() table.Spec {
 					"街道":   "镇 乡 乡镇 镇街 街道办事处",
 					"社区":   "村 行政村 村居",
 				}),
-				Note:    "从名称看不出的才要写。",
+				Note:    "无法根据名称判断层级时填写。",
 				Example: "社区",
 			},
 			unitParent: {
@@ -95,7 +95,7 @@ func staffTableSpec() table.Spec {
 				Also:    []string{"上级", "所属街道"},
 				Kind:    table.Label,
 				Max:     80,
-				Note:    "新社区写它的街道。",
+				Note:    "新社区请填写所属街道。",
 				Example: "梧桐里街道",
 			},
 			unitStreet: {
@@ -134,14 +134,14 @@ func staffTableSpec() table.Spec {
 				Max:     50,
 				Means:   readVacancy,
 				Like:    regexp.MustCompile(`.姓名$|^(网格员|联络员|联系人)$`),
-				Note:    "已有账号的，要和账号上的一样。",
+				Note:    "已有账号时，须与账号的姓名一致。",
 				Example: "示例-林杏",
 			},
 			personLogin: {
 				Head:    "账号",
 				Also:    []string{"帐号", "登录名", "用户名", "登录账号"},
 				Max:     80,
-				Note:    "不写就用姓名的拼音。小写字母、数字、点和短横。初始密码由系统生成。",
+				Note:    "留空则使用姓名拼音。可使用小写字母、数字、点和连字符。初始密码由系统生成。",
 				Example: "sq0104.lin",
 			},
 			postRoles: {
@@ -160,20 +160,20 @@ func staffTableSpec() table.Spec {
 				Example: "社区主任",
 				Heads:   isJobTitle,
 				Like:    regexp.MustCompile(`^[^原前曾拟上否]*(职务|岗位)$`),
-				Note:    "照平时的叫法写，几个岗位用顿号隔开。系统管理、运行监控、审计不能导入。",
+				Note:    "按常用名称填写，多个岗位以顿号分隔。系统管理、运行监控、审计岗位不可导入。",
 			},
 			postFrom: {
 				Head:    "任职日期",
 				Also:    []string{"任期开始", "开始日期", "任职时间", "任期起"},
 				Kind:    table.Day,
-				Note:    "不写就是今天。",
+				Note:    "默认为当天。",
 				Example: "2026-09-01",
 			},
 			postTo: {
 				Head:    "任期至",
 				Also:    []string{"任期结束", "结束日期", "任期截止", "任期止"},
 				Kind:    table.Day,
-				Note:    "不写就是长期。",
+				Note:    "默认为长期。",
 				Example: "2031-08-31",
 			},
 			postTerm: {
@@ -190,7 +190,7 @@ func staffTableSpec() table.Spec {
 				},
 				Kind:    table.Phone,
 				Max:     80,
-				Note:    "收短信提醒用。一个人写一次就够；空着的不改原来的。",
+				Note:    "用于接收短信提醒。每人填写一次即可，留空则不修改。",
 				Example: "13800000000",
 			},
 			personMail: {
@@ -200,7 +200,7 @@ func staffTableSpec() table.Spec {
 				},
 				Kind:    table.Label,
 				Max:     254,
-				Note:    "收邮件提醒用。",
+				Note:    "用于接收邮件提醒。",
 				Example: "lin@example.cn",
 			},
 			personWorkplace: {
@@ -211,7 +211,7 @@ func staffTableSpec() table.Spec {
 					"企业微信账号", "企业微信帐号", "企业微信", "企微账号", "政务微信账号", "钉钉账号", "钉钉帐号",
 					"钉钉", "UserID", "员工UserID", "钉钉UserID", "企业微信UserID",
 				},
-				Note: "通讯录里的账号（UserID），不是姓名或者昵称。用它可以直接登录，请核对。",
+				Note: "通讯录中的账号（UserID），并非姓名或昵称。该账号可用于直接登录，请核对。",
 			},
 			unitAndRoles: {
 				Head:  "单位及职务",
@@ -232,7 +232,7 @@ func staffTableSpec() table.Spec {
 				Max:     80,
 				Several: true,
 				More:    []string{"2级部门", "3级部门", "4级部门", "二级部门", "三级部门", "四级部门"},
-				Note:    "单位里面的科室。岗位写主任、科长、负责人的，就是科室负责人。",
+				Note:    "单位内设科室。岗位为主任、科长、负责人的，视为科室负责人。",
 			},
 			postSuperior: {
 				Head:      "直接上级",
@@ -248,7 +248,7 @@ func staffTableSpec() table.Spec {
 				Head: "分管领导",
 				Kind: table.Label,
 				Max:  80,
-				Note: "写姓名。不写的，由单位负责人审批。",
+				Note: "填写姓名。留空则由单位负责人审批。",
 				Also: []string{
 					"主管领导", "分管负责人", "分管领导姓名", "联系领导", "包联领导", "包片领导", "挂点领导", "分管",
 				},

@@ -17,7 +17,7 @@ func splitTerm(row *table.Row) {
 	switch m := termPattern.FindStringSubmatch(text); {
 	case text == "" || text == "长期" || row.Text(postTo) != "":
 	case m == nil:
-		row.Reject(postTerm, "看不出起止，请写成 2026-09-01至2031-08-31")
+		row.Reject(postTerm, "无法识别起止日期，格式如 2026-09-01至2031-08-31")
 	default:
 		row.SetCell(postFrom, table.Cell{Text: m[1]})
 		row.SetCell(postTo, table.Cell{Text: m[2]})
@@ -38,7 +38,7 @@ func (r *reader) readTermDay(row *table.Row, column int) string {
 		last = day.AddMonths(1).AddDays(-1) // as a text it has lost no zero
 	}
 	if why == "" && day.AddMonths(1).Before(last) {
-		why = "看不出是哪个月，请写成 2026-03-02"
+		why = "无法识别月份，格式如 2026-03-02"
 	}
 
 	if why != "" && column == postFrom && r.isInEarlierYear(row.Cell(column).Text) {
@@ -71,10 +71,10 @@ func (r *reader) hasLeft(row *placedRow) bool {
 	switch {
 	case stillServes.MatchString(cell.Text):
 	case why == "" && last.String() < r.known.Today, r.isInEarlierYear(cell.Text):
-		row.LeaveOut("已经离任。还在任的，请清空这一行的离任时间")
+		row.LeaveOut("已离任。如仍在任，请清空本行的离任时间")
 		return true
 	case why != "":
-		row.Doubt(postLeft, "看不出是哪一天，按在任导入。已经离任的，请去掉这一行")
+		row.Doubt(postLeft, "无法识别日期，按在任导入。如已离任，请删除本行")
 	case row.Text(postTo)+row.Text(postTerm) == "":
 		row.SetCell(postTo, table.Cell{Text: last.String()})
 	}

@@ -80,7 +80,7 @@ func markRivalHeads(t *title) {
 	for _, row := range t.rows {
 		if n := len(people[row.unit.Code]); n > 1 {
 			row.Doubt(postRoles,
-				"%s有 %d 位%s，都会成为街道负责人。是社区或者村的%[3]s的，请把写着社区的那一列改成“社区”",
+				"%s有 %d 位%s，均将成为街道负责人。如实为社区或村的%[3]s，请将社区名称所在列设为“社区”",
 				row.unit.Name, n, t.text)
 		}
 	}
@@ -258,9 +258,9 @@ func (r *reader) titleQuestion(t *title, suggested string) table.Question {
 			})
 	})
 
-	choices := []table.Choice{{Value: asNew, Label: "新设岗位，不带职责：只办本人发起的和点名交给他的事"}}
+	choices := []table.Choice{{Value: asNew, Label: "新设岗位，不配置职责：仅办理本人发起或指定由其办理的事项"}}
 	if len(t.rows) > 0 && r.findFinanceRole(t) != "" {
-		choices[0].Label = "新设为财务岗位：查看本街道的采购和合同，出纳还登记支付"
+		choices[0].Label = "新设为财务岗位：查看本街道的采购和合同，出纳还可登记支付"
 	}
 
 	for _, role := range slices.Backward(duties) { // preparing and reading come first
@@ -273,13 +273,13 @@ func (r *reader) titleQuestion(t *title, suggested string) table.Question {
 	for _, role := range duties {
 		choices = append(choices, table.Choice{
 			Value: asBuiltIn + string(role),
-			Label: "就是内置岗位「" + role.Title() + "」",
+			Label: "对应内置岗位「" + role.Title() + "」",
 		})
 	}
 
 	for _, c := range r.known.Custom {
 		if !slices.ContainsFunc(t.rows, func(row *placedRow) bool { return !c.AppliesTo(row.unit) }) {
-			choices = append(choices, table.Choice{Value: asCustom + c.Title, Label: "就是自设岗位「" + c.Title + "」"})
+			choices = append(choices, table.Choice{Value: asCustom + c.Title, Label: "对应自设岗位「" + c.Title + "」"})
 		}
 	}
 
@@ -293,8 +293,8 @@ func (r *reader) titleQuestion(t *title, suggested string) table.Question {
 
 	if len(t.rows) > 0 {
 		q.Row = t.rows[0].Number
-		q.Text = fmt.Sprintf("%s的 %d 位「%s」任什么岗位？",
-			levelName(t.level), len(t.rows), cmp.Or(t.text, "没有写职务的人"))
+		q.Text = fmt.Sprintf("请选择%s的 %d 位「%s」对应的岗位。",
+			levelName(t.level), len(t.rows), cmp.Or(t.text, "未填写职务的人员"))
 	}
 
 	return q
@@ -302,9 +302,9 @@ func (r *reader) titleQuestion(t *title, suggested string) table.Question {
 
 func dutyChoiceLabel(role procedure.Role) string {
 	return cmp.Or(map[procedure.Role]string{
-		procedure.Assistant:      "代拟：填好以后交负责人签发",
-		procedure.UnitReader:     "本单位查阅：只看不办",
-		procedure.DistrictReader: "全区查阅：只看不办",
+		procedure.Assistant:      "代拟：填写后送负责人签发",
+		procedure.UnitReader:     "本单位查阅：仅可查看",
+		procedure.DistrictReader: "全区查阅：仅可查看",
 	}[role], "承担「"+role.Title()+"」的职责")
 }
 
@@ -329,7 +329,7 @@ func (r *reader) postsForTitle(t *title, unit record.Unit, p record.Post) (rows 
 		return c.Appoint(p), ""
 	}
 	if isOld {
-		return nil, "「" + name + "」是别的区的岗位"
+		return nil, "「" + name + "」是其他区的岗位"
 	}
 	if !isNew {
 		return nil, ""

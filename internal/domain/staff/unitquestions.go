@@ -60,10 +60,10 @@ func (r *reader) askAboutOtherDistricts(rows []*placedRow) {
 
 		answer := r.askAboutUnit(group, table.Question{
 			About: "district\n" + name,
-			Text:  fmt.Sprintf("有 %d 行写的是%s，不是%s。", len(group), name, own[0].Name),
+			Text:  fmt.Sprintf("有 %d 行填写的是%s，与%s不符。", len(group), name, own[0].Name),
 			Choices: []table.Choice{
-				{Value: "none", Label: "不导入这些行"},
-				{Value: "own", Label: "就是" + own[0].Name + "，照样导入"},
+				{Value: "none", Label: "不导入此类行"},
+				{Value: "own", Label: "视为" + own[0].Name + "，照常导入"},
 			},
 		})
 		for _, row := range group {
@@ -71,7 +71,7 @@ func (r *reader) askAboutOtherDistricts(rows []*placedRow) {
 				row.district = own[0].Code
 				continue
 			}
-			row.LeaveOut("是%s的", name)
+			row.LeaveOut("属于%s", name)
 		}
 	}
 }
@@ -88,10 +88,10 @@ func (r *reader) askAboutUnknownNames(rows []*placedRow) {
 
 	var choices []table.Choice
 	for _, level := range []procedure.Level{procedure.Department, procedure.Street, procedure.Community} {
-		choices = append(choices, table.Choice{Value: string(level), Label: "是" + level.Title()})
+		choices = append(choices, table.Choice{Value: string(level), Label: "属于" + level.Title()})
 	}
 	for _, c := range r.streetChoices() {
-		choices = append(choices, table.Choice{Value: c.Value, Label: "是" + c.Label + "的科室"})
+		choices = append(choices, table.Choice{Value: c.Value, Label: "属于" + c.Label + "的科室"})
 	}
 
 	assumed := ""
@@ -103,7 +103,7 @@ func (r *reader) askAboutUnknownNames(rows []*placedRow) {
 
 	answer := r.askAboutUnit(unknown, table.Question{
 		About:   "level",
-		Text:    "「" + listNames(unknown) + "」是什么单位？",
+		Text:    "「" + listNames(unknown) + "」的单位类型无法识别，请选择。",
 		Choices: choices,
 		Default: assumed,
 	})
@@ -127,7 +127,7 @@ func (r *reader) streetChoices() (choices []table.Choice) {
 	if len(r.unitsNamed(unnamedStreet)) == 0 {
 		choices = append(choices, table.Choice{
 			Value: inStreet + unnamedStreet,
-			Label: "一个新街道（先叫" + unnamedStreet + "，以后改名）",
+			Label: "新建街道（暂名" + unnamedStreet + "，可稍后更名）",
 		})
 	}
 	return choices
@@ -159,7 +159,7 @@ func (r *reader) askForStreets(rows []*placedRow) {
 	ask := func(group []*placedRow, about string, choices []table.Choice) string {
 		return r.askAboutUnit(group, table.Question{
 			About:   about,
-			Text:    listNames(group) + "是新社区，表里没有写街道。属于哪个街道？",
+			Text:    listNames(group) + "为新社区，表中未填写街道。请选择所属街道。",
 			Choices: choices,
 		})
 	}
@@ -168,7 +168,7 @@ func (r *reader) askForStreets(rows []*placedRow) {
 	if len(communities) > 1 {
 		common = ask(open, "street", append(slices.Clone(streets), table.Choice{
 			Value: each,
-			Label: "不在一个街道，逐个回答",
+			Label: "分属不同街道，逐一确认",
 		}))
 	}
 
@@ -210,11 +210,11 @@ func (r *reader) askAboutCommunitiesElsewhere(rows []*placedRow) {
 		answer := r.askAboutUnit(elsewhere, table.Question{
 			About:   "elsewhere\n" + street,
 			Default: assumed,
-			Text: fmt.Sprintf("表里写的是%s，而%s已经在别的街道（如%s）。",
+			Text: fmt.Sprintf("表中填写的是%s，但%s已隶属其他街道（如%s）。",
 				street, listNames(elsewhere), other.Name),
 			Choices: []table.Choice{
-				{Value: existing, Label: "就是已有的社区"},
-				{Value: namesake, Label: "只是同名，在" + street + "新建"},
+				{Value: existing, Label: "对应现有社区"},
+				{Value: namesake, Label: "仅同名，在" + street + "新建"},
 			},
 		})
 
@@ -228,7 +228,7 @@ func (r *reader) askAboutCommunitiesElsewhere(rows []*placedRow) {
 
 // askForDistrict asks to which of several districts the new units belong whose district the table does not name.
 func (r *reader) askForDistrict(districts []record.Unit) record.Unit {
-	q := table.Question{Column: r.table.Head(unitParent), About: "district", Text: "表里的新单位属于哪个区？"}
+	q := table.Question{Column: r.table.Head(unitParent), About: "district", Text: "请选择表中新单位所属的区。"}
 	q.Choices = slicex.Map(districts, func(u record.Unit) table.Choice {
 		return table.Choice{Value: u.Code, Label: u.Name}
 	})
@@ -242,11 +242,11 @@ func (r *reader) askWhichNamesake(row *placedRow, namesakes []record.Unit, above
 	describe := func(u record.Unit) string { return r.known.Units[u.Parent].Name + "的" + u.Plain().Name }
 	if slices.ContainsFunc(namesakes, func(u record.Unit) bool { return u.Code == above.Code }) {
 		const same, other = "same", "other"
-		text := fmt.Sprintf("有 %d 个单位叫「%s」。从这一行起连着的几行没有写是哪一个，上一行是%s（%s）。",
+		text := fmt.Sprintf("有 %d 个单位名为「%s」。自本行起的连续多行未注明具体单位，上一行为%s（%s）。",
 			len(namesakes), row.name, describe(above), above.Code)
 		choices := []table.Choice{
-			{Value: same, Label: "都是" + describe(above)},
-			{Value: other, Label: "不都是，逐行回答"},
+			{Value: same, Label: "均为" + describe(above)},
+			{Value: other, Label: "不完全相同，逐行确认"},
 		}
 		if r.askAboutUnit([]*placedRow{row}, table.Question{
 			About:   above.Code,
@@ -260,7 +260,7 @@ func (r *reader) askWhichNamesake(row *placedRow, namesakes []record.Unit, above
 
 	q := table.Question{
 		About: "namesake\n" + row.Sheet + "\n" + row.name + "\n" + row.Text(personName),
-		Text:  fmt.Sprintf("有 %d 个单位叫「%s」。%s写的是哪一个？", len(namesakes), row.name, row.At()),
+		Text:  fmt.Sprintf("有 %d 个单位名为「%s」。请选择%s所指的单位。", len(namesakes), row.name, row.At()),
 	}
 
 	q.Choices = slicex.Map(namesakes, func(u record.Unit) table.Choice {

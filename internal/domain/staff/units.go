@@ -120,7 +120,7 @@ func (r *reader) findUnits(p place, code string) []record.Unit {
 // if it has rejected the row, or if a question is open. above is the unit of the row above.
 func (r *reader) findOrAddUnit(row *placedRow, above record.Unit) record.Unit {
 	if row.name == "" && row.office == "" {
-		row.Reject(unitName, "请写单位")
+		row.Reject(unitName, "请填写单位")
 	}
 	if row.name == "" || !row.Good() {
 		return record.Unit{}
@@ -137,7 +137,7 @@ func (r *reader) findOrAddUnit(row *placedRow, above record.Unit) record.Unit {
 	case found[0].MergedInto != "":
 		row.Reject(row.column, "%s", r.mergedMessage(found[0]))
 	case found[0].Disabled:
-		row.Reject(row.column, "这个单位已停用")
+		row.Reject(row.column, "该单位已停用")
 	case len(found) > 1:
 		return r.askWhichNamesake(row, found, above)
 	default:
@@ -184,12 +184,12 @@ func (r *reader) addUnit(row *placedRow) record.Unit {
 func (r *reader) doubtNewUnit(row *placedRow, u record.Unit) {
 	if u.Level == procedure.Community && row.column == unitName && row.Text(unitLevel) == "" &&
 		levelByName(row.name, false) == "" {
-		row.Doubt(row.column, "「%s」按社区新建；不是社区的，请改写", row.name)
+		row.Doubt(row.column, "「%s」将按社区新建；如非社区，请修改", row.name)
 		return
 	}
 	for _, other := range r.before.Units {
 		if other.Parent == u.Parent && other.Level == u.Level && row.Text(unitCode) == "" {
-			row.Doubt(row.column, "%s原来没有%s，将新建；是已有单位的另一种叫法的，请改写",
+			row.Doubt(row.column, "%s下暂无%s，将新建；如为现有单位的别名，请修改",
 				r.known.Units[u.Parent].Name, u.Name)
 			return
 		}
@@ -213,7 +213,7 @@ func (r *reader) findOrAddParent(row *placedRow) record.Unit {
 		}
 		if street.Rejected() {
 			row.Reject(unitParent, "%s：%s",
-				row.street, cmp.Or(r.explainFormerName(row.street), "请写一个您管辖的、在用的街道"))
+				row.street, cmp.Or(r.explainFormerName(row.street), "请填写您管辖范围内在用的街道"))
 		}
 		return found
 	}
@@ -229,9 +229,9 @@ func (r *reader) findOrAddParent(row *placedRow) record.Unit {
 
 	switch {
 	case len(parents) == 0 && name == "":
-		row.Reject(row.column, "您管辖的单位里没有它。新单位请写上级单位")
+		row.Reject(row.column, "您的管辖范围内无此单位。如为新单位，请填写上级单位")
 	case len(parents) == 0 || parents[0].Disabled:
-		row.Reject(unitParent, "请写一个您管辖的、在用的单位")
+		row.Reject(unitParent, "请填写您管辖范围内在用的单位")
 	case len(parents) > 1:
 		return r.askForDistrict(parents)
 	default:
@@ -258,18 +258,18 @@ func (r *reader) whyInvalid(u, parent record.Unit) (column int, why string) {
 	twins := slices.DeleteFunc(r.unitsNamed(u.Name), func(twin record.Unit) bool { return twin.Parent != parent.Code })
 	switch {
 	case parent.Level != parentLevel[u.Level]:
-		return unitParent, u.Level.Title() + "的上级应是" + parentLevel[u.Level].Title()
+		return unitParent, u.Level.Title() + "的上级应为" + parentLevel[u.Level].Title()
 	case u.Code == "" && u.Level == procedure.District:
-		return unitCode, "新的区请写单位代码，办件编号以它开头"
+		return unitCode, "新建区须填写单位代码，用作办件编号前缀"
 	case u.Code == "":
 		return 0, ""
 	case taken:
-		return unitCode, "这个代码是" + r.known.Units[other.Parent].Name + "的" + other.Plain().Name +
-			"：是它的，请照此改写单位和上级单位；是新单位的，请换一个代码"
+		return unitCode, "该代码属于" + r.known.Units[other.Parent].Name + "的" + other.Plain().Name +
+			"。如为该单位，请据此修改单位和上级单位；如为新单位，请更换代码"
 	case !codePattern.MatchString(u.Code):
-		return unitCode, "只能是字母、数字和短横，至多 32 个"
+		return unitCode, "仅可包含字母、数字和连字符，最多 32 位"
 	case len(twins) > 0: // a spreadsheet makes 101 of 0101
-		return unitCode, parent.Name + "已有这个单位，代码是 " + twins[0].Code
+		return unitCode, parent.Name + "已有该单位，代码为 " + twins[0].Code
 	}
 
 	return 0, ""
@@ -319,7 +319,7 @@ func (r *reader) explainFormerName(name string) string {
 			if u.MergedInto != "" {
 				return r.mergedMessage(u)
 			}
-			return "它已改名为" + u.Name + "，请改写这一栏"
+			return "该单位已更名为" + u.Name + "，请修改此项"
 		}
 	}
 
@@ -328,5 +328,5 @@ func (r *reader) explainFormerName(name string) string {
 
 // mergedMessage returns the error text for a row that names a unit which was merged into another.
 func (r *reader) mergedMessage(u record.Unit) string {
-	return "它已并入" + r.known.Units[u.MergedInto].Name + "，请改写这一栏；写了代码的，代码也要改"
+	return "该单位已并入" + r.known.Units[u.MergedInto].Name + "，请修改此项；已填写的代码须一并修改"
 }

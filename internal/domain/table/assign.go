@@ -44,14 +44,14 @@ func (f *finder) askWhichHeading(b *block, column int, cells []int) []int {
 	case c.Kind == Phone:
 		return cells
 	case c.Several && !slices.Contains(b.unused, cells[0]):
-		choices = append(choices, Choice{Value: together, Label: "都是，合在一起读"})
+		choices = append(choices, Choice{Value: together, Label: "全部合并读取"})
 	}
 
 	q := whichQuestion(b, c)
-	q.Choices, q.Text = choices, fmt.Sprintf("有 %d 列都像是“%s”。哪一列是？", len(cells), c.Head)
+	q.Choices, q.Text = choices, fmt.Sprintf("有 %d 列可能是“%s”，请选择对应的列。", len(cells), c.Head)
 	q.fallback = b.formerChoiceOfColumn(cells)
 	answer := f.askAboutColumns(q)
-	f.markUnanswered([]*block{b}, q, "", func(*block, record) string { return "有几列都像是“" + c.Head + "”" })
+	f.markUnanswered([]*block{b}, q, "", func(*block, record) string { return "有多列可能是“" + c.Head + "”" })
 	if answer == noColumn {
 		return nil
 	}
@@ -130,7 +130,7 @@ func (f *finder) readSections(b *block, column int) {
 		case needed:
 			choices := c.wordsAsChoices()
 			if word != "" {
-				choices = append(choices, Choice{Value: together, Label: "只是小标题，同上一段"})
+				choices = append(choices, Choice{Value: together, Label: "仅为小标题，同上一段"})
 			}
 			answer, _ := f.Ask(Question{
 				Row:       s.row,
@@ -140,7 +140,7 @@ func (f *finder) readSections(b *block, column int) {
 				Default:   b.suggestedBySection(c, s.title, c.guessFromTitle),
 				rank:      listedLast,
 				suggested: b.suggestedBySection(c, s.title, c.readTitle),
-				Text:      fmt.Sprintf("“%s”下面各行的%s是？", Shorten(s.title), c.Head),
+				Text:      fmt.Sprintf("请选择“%s”下方各行的%s。", Shorten(s.title), c.Head),
 			})
 			if answer != together && answer != "" {
 				word = answer

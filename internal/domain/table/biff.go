@@ -51,13 +51,13 @@ func (s Spec) explainBinaryError(err error) error {
 	case errors.Is(err, xls.ErrEncrypted):
 		return s.refuse(
 			"format",
-			"工作簿受保护或者加密了，无法读取。打开时不要密码的，请在“审阅”里撤销保护，另存为 .xlsx 再导入。"+
-				"要密码的，请先清空密码（Excel：“文件”→“信息”→“保护工作簿”→“用密码进行加密”；WPS：“文件”→“文档加密”）",
+			"工作簿受保护或已加密，无法读取。如打开时无需密码，请在“审阅”中撤销保护，另存为 .xlsx 后导入。"+
+				"如需密码，请先清除密码（Excel：“文件”→“信息”→“保护工作簿”→“用密码进行加密”；WPS：“文件”→“文档加密”）",
 		)
 	case errors.Is(err, xls.ErrOlder):
-		return s.errUnsupported("这是 Excel 95 或者更早的格式，不能直接导入")
+		return s.errUnsupported("文件为 Excel 95 或更早的格式，无法直接导入")
 	case errors.Is(err, xls.ErrNoWorkbook):
-		return s.errUnsupported("文件里没有 Excel 格式的表格，可能是 Word 文档，或者早期 WPS 自己的格式")
+		return s.errUnsupported("文件中无 Excel 格式的表格，可能是 Word 文档或早期 WPS 专有格式")
 	case errors.Is(err, xls.ErrTooLarge):
 		return errSize
 	}

@@ -199,8 +199,8 @@ func (f *finder) splitSideBySide(b *block) []*block {
 		answer := f.askAboutColumns(Question{
 			Column:  f.Head(f.spec.Subject),
 			About:   "halves\n" + b.headingsKey(),
-			Text:    fmt.Sprintf("每一行有 %d 组“%s”。各组都要列入吗？", len(subjects), f.Head(f.spec.Subject)),
-			Choices: []Choice{{Value: "yes", Label: "都列入，一组算一行"}, {Value: "no", Label: "只有一组要列入"}},
+			Text:    fmt.Sprintf("每行有 %d 组“%s”，请确认是否全部列入。", len(subjects), f.Head(f.spec.Subject)),
+			Choices: []Choice{{Value: "yes", Label: "全部列入，每组计为一行"}, {Value: "no", Label: "仅列入一组"}},
 		})
 		if answer == "no" {
 			return []*block{b}

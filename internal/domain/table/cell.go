@@ -28,19 +28,19 @@ func (c Cell) WhyUnusable(most int) string {
 	case c.Fault:
 		return "是错误值"
 	case c.Formula && c.Text == "":
-		return "是公式，文件里没有存下它的结果，请用电子表格打开后保存一次，或者改为数值"
+		return "为公式且未保存计算结果，请用电子表格软件打开后重新保存，或改为数值"
 	case strings.ContainsFunc(c.Text, IsInvisible):
-		return "含有换行、制表符或者看不见的字符"
+		return "含有换行、制表符或不可见字符"
 	case utf8.RuneCountInString(c.Text) > most:
-		return fmt.Sprintf("过长，至多 %d 个字", most)
+		return fmt.Sprintf("过长，最多 %d 个字", most)
 	case IsDitto(c.Text):
-		return "写着“" + Shorten(c.Text) + "”，请写出是什么"
+		return "内容为“" + Shorten(c.Text) + "”，请填写具体内容"
 	}
 	return ""
 }
 
 // lostText is the error message for a name or code that has lost characters: see Cell.HasLostCharacters.
-const lostText = "有问号或者空框，可能是保存时丢失了生僻字，请改存为 .xlsx 或“CSV UTF-8”后补上"
+const lostText = "含有问号或空白方框，可能是保存时生僻字丢失，请另存为 .xlsx 或“CSV UTF-8”后补全"
 
 var placeholder = pattern.MustCompile(`(?i)^([-/\\‐–—―_]+|无|暂无|没有|n/a|null)$`)
 

@@ -40,12 +40,12 @@ func (t *Table) copyDittos() {
 				Row:      row.Number,
 				About:    "ditto",
 				fallback: fallback,
-				Text: fmt.Sprintf("%s的“%s”写着“%s”。文件里这样写的，都照上面一行读吗？",
+				Text: fmt.Sprintf("%s的“%s”填写为“%s”。请确认此类单元格是否均沿用上一行的内容。",
 					row.At(), t.Head(i), Shorten(c.Text)),
-				Choices: []Choice{{Value: "yes", Label: "照上面一行读"}, {Value: "no", Label: "不，改好再导入"}},
+				Choices: []Choice{{Value: "yes", Label: "沿用上一行"}, {Value: "no", Label: "否，修改后再导入"}},
 			})
 			if v.answer != "" {
-				row.attach(v, cellError{column: i, why: "写着“" + Shorten(c.Text) + "”，照上面一行读了"})
+				row.attach(v, cellError{column: i, why: "内容为“" + Shorten(c.Text) + "”，已沿用上一行"})
 			}
 			if v.answer != "no" {
 				c, copied = before.Cell(i), append(copied, i)
@@ -165,8 +165,8 @@ func (t *Table) fillDown() {
 			Column:  c.Head,
 			About:   "sparse",
 			Default: "yes",
-			Text:    fmt.Sprintf("%s等 %d 行的“%s”空着。是和上面写了的那一行相同吗？", first.At(), len(empty), c.Head),
-			Choices: []Choice{{Value: "yes", Label: "相同，照上面读"}, {Value: "no", Label: "不是，本来就没有写"}},
+			Text:    fmt.Sprintf("%s等 %d 行的“%s”为空。请确认是否与上方最近填写的内容相同。", first.At(), len(empty), c.Head),
+			Choices: []Choice{{Value: "yes", Label: "是，沿用上方内容"}, {Value: "no", Label: "否，保持为空"}},
 		})
 		for _, n := range empty {
 			if answer != "no" {
@@ -220,7 +220,7 @@ func (t *Table) readWords() {
 
 			switch answer {
 			case pointOut:
-				row.rejectUnusable(i, "只能填"+strings.Join(c.Words, "、"))
+				row.rejectUnusable(i, "仅可填写"+strings.Join(c.Words, "、"))
 			case leaveOut:
 				t.applyAnswer(row, answer, cellError{column: i, why: "是“" + Shorten(text) + "”"})
 			default:
@@ -235,7 +235,7 @@ func (t *Table) readWords() {
 func (t *Table) askWord(row *Row, column int, text string) string {
 	c := t.spec.Columns[column]
 	q := wordQuestion(c, text)
-	q.Row, q.Text = row.Number, fmt.Sprintf("%s的%s是“%s”。这样写的各行，算哪一种？", row.At(), c.Head, Shorten(text))
+	q.Row, q.Text = row.Number, fmt.Sprintf("%s的%s为“%s”。请选择此类行对应的类别。", row.At(), c.Head, Shorten(text))
 	if cells := row.block.columns[column]; len(cells) > 0 {
 		q.Default = c.suggestedBy(row.block.columnKey(cells[0]), text)
 		q.fallback = row.block.formerWord(c, column)
@@ -251,7 +251,7 @@ func (t *Table) askWord(row *Row, column int, text string) string {
 	}
 	v := t.decide(q)
 	if !v.given && !v.assumed {
-		row.Doubt(column, "“%s”算哪一种，还没有回答", Shorten(text))
+		row.Doubt(column, "“%s”对应的类别尚未确认", Shorten(text))
 	}
 
 	return v.answer
@@ -264,8 +264,8 @@ func wordQuestion(c Column, text string) Question {
 		About:  "word\n" + foldWidth(text),
 		Choices: append(c.wordsAsChoices(), Choice{
 			Value: leaveOut,
-			Label: cmp.Or(c.Labels[""], "这些行不列入"),
-		}, Choice{Value: pointOut, Label: "各行不一样，逐行指出来"}),
+			Label: cmp.Or(c.Labels[""], "不列入此类行"),
+		}, Choice{Value: pointOut, Label: "各行不同，逐行标出"}),
 	}
 }
 
@@ -278,7 +278,7 @@ func (t *Table) AskBlank(row *Row, column int) string {
 		Column:  c.Head,
 		About:   "blank",
 		Choices: c.wordsAsChoices(),
-		Text:    fmt.Sprintf("%s的“%s”空着，别的行写了。空着的各行，算哪一种？", row.At(), c.Head),
+		Text:    fmt.Sprintf("%s的“%s”为空，其他行已填写。请选择未填写行对应的类别。", row.At(), c.Head),
 	})
 	return cmp.Or(answer, c.Words[0])
 }
@@ -305,14 +305,14 @@ func (t *Table) checkCells() {
 
 			switch why := c.whyUnusable(cell); {
 			case c.revealsIdentity(cell.Text):
-				row.rejectUnusable(i, "含有证件号码或者出生日期，这里不能填")
+				row.rejectUnusable(i, "不得含有证件号码或出生日期")
 			case why != "" && c.Kind == Phone:
-				t.Note(row.Sheet, row.Number, "%s%s；这一格没有读", c.Head, why)
+				t.Note(row.Sheet, row.Number, "%s%s；该单元格未读取", c.Head, why)
 				row.SetCell(i, Cell{})
 			case why != "":
 				row.rejectUnusable(i, why)
 			case c.Kind == Day && dayOfSerial(cell.Text) != "":
-				row.Doubt(i, "写的是数字，已按电子表格的日期读作 %s", dayOfSerial(cell.Text))
+				row.Doubt(i, "内容为数字，已按电子表格的日期格式识别为 %s", dayOfSerial(cell.Text))
 				row.SetCell(i, Cell{Text: dayOfSerial(cell.Text)})
 			default:
 				row.SetText(i, c.normalize(cell))
@@ -342,7 +342,7 @@ func (c Column) whyUnusable(cell Cell) string {
 		return why
 	case c.Kind == Amount || c.Kind == Money:
 		if cell.Date {
-			return "被当作了日期，请将这一列设为文本后重新填写"
+			return "被识别为日期，请将该列设为文本后重新填写"
 		}
 		return ""
 	case c.Kind == Document && !cell.Number && identity.HasNumber(cell.Text):

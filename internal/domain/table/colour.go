@@ -229,8 +229,8 @@ func (f *finder) askColours(all []*block, legend string) {
 	if legend != "" && len(c.values) == 0 {
 		f.Ask(Question{
 			About:   "footnote\n" + removeSpaces(legend),
-			Choices: []Choice{{Value: keep, Label: "已经核对，照样导入"}},
-			Text: fmt.Sprintf("表里写着“%s”，系统没有读到标了颜色的行。有不该列入的，请在下面的表里去掉。",
+			Choices: []Choice{{Value: keep, Label: "已核对，照常导入"}},
+			Text: fmt.Sprintf("表中注明“%s”，但系统未识别到标色的行。如有不应列入的行，请在下表中删除。",
 				excerpt(legend)),
 		})
 	}
@@ -239,12 +239,12 @@ func (f *finder) askColours(all []*block, legend string) {
 		q := Question{
 			Column:  m.title,
 			About:   "colour\n" + v,
-			Choices: f.rowChoices("照样列入"),
-			Text: fmt.Sprintf("表里写着“%s”，有 %d 行是%s。这些行怎么办？%s",
+			Choices: f.rowChoices("照常列入"),
+			Text: fmt.Sprintf("表中注明“%s”，有 %d 行为%s。请选择处理方式。%s",
 				excerpt(legend), c.count[v], v, f.spec.Caution),
 		}
 		if legend == "" {
-			q.Default, q.Text = keep, fmt.Sprintf("有 %d 行是%s，表里没有说明。这些行怎么办？", c.count[v], v)
+			q.Default, q.Text = keep, fmt.Sprintf("有 %d 行为%s，表中未作说明。请选择处理方式。", c.count[v], v)
 		}
 		if legend != "" || 3*(c.rows-c.blank) <= c.rows {
 			m.verdicts[v] = f.decide(q)

@@ -164,9 +164,9 @@ func (f *finder) askCommunities(all []*block) {
 	v := f.decide(Question{
 		Column: m.title,
 		About:  "community\n" + strings.Join(c.values, "\n"),
-		Text: fmt.Sprintf("这是%s的%s，文件里却写着%s。这些行怎么办？",
+		Text: fmt.Sprintf("当前导入的是%s的%s，但文件中注明%s。请选择相关行的处理方式。",
 			f.spec.Community, f.spec.Name, c.quote(c.values)),
-		Choices: []Choice{{Value: leaveOut, Label: "是别的社区的，不列入"}, {Value: keep, Label: "照样列入"}},
+		Choices: []Choice{{Value: leaveOut, Label: "属于其他社区，不列入"}, {Value: keep, Label: "照常列入"}},
 	})
 
 	for _, name := range c.values {

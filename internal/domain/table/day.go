@@ -31,7 +31,7 @@ func (c Cell) Day() (day calendar.Date, why string) {
 		return last, why
 	}
 	if c.Month && strings.HasSuffix(text, "-01") { // typed as a month
-		return day, "只有年月，看不出是哪一天，请写成 2026-03-02"
+		return day, "仅有年月，请填写完整日期，格式如 2026-03-02"
 	}
 
 	if m := datePattern.FindStringSubmatch(text); m != nil {
@@ -47,12 +47,12 @@ func (c Cell) Day() (day calendar.Date, why string) {
 	case err == nil:
 		return calendar.Date{Year: t.Year(), Month: t.Month(), Day: t.Day()}, ""
 	case dayWithoutYear.MatchString(text):
-		return day, "没有写年份，请写成 2026-03-02"
+		return day, "未填写年份，格式如 2026-03-02"
 	case c.Number:
-		return day, "以数字存放，看不出是哪一天，请把这一列设为日期格式"
+		return day, "为数字格式，无法识别日期，请将该列设为日期格式"
 	}
 
-	return day, "看不出是哪一天，请写成 2026-03-02"
+	return day, "无法识别日期，格式如 2026-03-02"
 }
 
 // dayOfSerial returns the day that a spreadsheet stores as this number, from 1957 to 2099, or "". A lower one may be a

@@ -103,7 +103,7 @@ func (f *finder) detectByContent(b *block, headings map[int][]int) {
 			}
 
 			headings[i] = append(headings[i], at)
-			f.Note(b.sheet, b.headRow(), "“%s”这一列里是%s，按%s读", b.title(at), c.Head, c.Head)
+			f.Note(b.sheet, b.headRow(), "“%s”列的内容为%s，按%s读取", b.title(at), c.Head, c.Head)
 		}
 	}
 }

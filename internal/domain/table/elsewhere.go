@@ -65,8 +65,8 @@ func (f *finder) blankQuestion(c *contents) Question {
 	return Question{
 		Column:  c.title,
 		About:   "remark\n",
-		Choices: f.rowChoices("照样列入"),
+		Choices: f.rowChoices("照常列入"),
 		Default: keep,
-		Text:    fmt.Sprintf("有 %d 行的“%s”空着。这些行怎么办？%s", c.blank, c.title, f.spec.Caution),
+		Text:    fmt.Sprintf("有 %d 行的“%s”为空。请选择处理方式。%s", c.blank, c.title, f.spec.Caution),
 	}
 }

@@ -27,44 +27,44 @@ var (
 )
 
 // saveAs tells how to convert a file that a spreadsheet opens and this package does not.
-const saveAs = "请用 Excel 或 WPS 打开，点“文件”→“另存为”，文件类型选“Excel 工作簿（*.xlsx）”（WPS 里是“Excel 文件（*.xlsx）”），再导入新存的文件。不用重新录入；只改文件名没有用"
+const saveAs = "请用 Excel 或 WPS 打开，点击“文件”→“另存为”，文件类型选择“Excel 工作簿（*.xlsx）”（WPS 中为“Excel 文件（*.xlsx）”），再导入新文件。无需重新录入；仅修改文件名无效"
 
 // saveAsCSV tells how to get the same table in a smaller file.
-const saveAsCSV = "仍然过大的，另存为“CSV UTF-8”，存后不要再用电子表格打开，直接导入"
+const saveAsCSV = "如仍过大，请另存为“CSV UTF-8”后直接导入，勿再用电子表格软件打开"
 
 // errFileTooLarge refuses the file called name for its bytes.
 func (s Spec) errFileTooLarge(name string) error {
-	return s.refuse("too_large", "文件过大：至多 %d MB。%s", s.Limits.File>>20, HowToShrink(name))
+	return s.refuse("too_large", "文件过大：最多 %d MB。%s", s.Limits.File>>20, HowToShrink(name))
 }
 
 // HowToShrink returns in Chinese what to do with the spreadsheet called name if it has too many bytes.
 func HowToShrink(name string) string {
 	if slices.Contains(textExtensions, extension(name)) {
-		return "请删去不用的列"
+		return "请删除多余的列"
 	}
-	return "请删去不用的列、工作表和图片；" + saveAsCSV
+	return "请删除多余的列、工作表和图片；" + saveAsCSV
 }
 
 func (s Spec) errUnpackedTooLarge() error {
-	return s.refuse("too_large", "文件过大：.xlsx 解开后至多 %d MB。请删去不用的列和工作表；%s",
+	return s.refuse("too_large", "文件过大：.xlsx 解压后最多 %d MB。请删除多余的列和工作表；%s",
 		s.Limits.Unpacked>>20, saveAsCSV)
 }
 
 func (s Spec) errTooManyRows() error {
-	return s.refuse("too_large", "行过多：一个文件至多 %d 行。请删去不用导入的行", s.Limits.Rows)
+	return s.refuse("too_large", "行数过多：每个文件最多 %d 行。请删除无需导入的行", s.Limits.Rows)
 }
 
 func (s Spec) errTooManyCells() error {
-	return s.refuse("too_large", "文件过大：单元格过多。请删去不用的列")
+	return s.refuse("too_large", "文件过大：单元格过多。请删除多余的列")
 }
 
 func (s Spec) errTooWide() error {
-	return s.refuse("too_large", "列过多：至多 %d 列", s.Limits.Columns)
+	return s.refuse("too_large", "列数过多：最多 %d 列", s.Limits.Columns)
 }
 
 func (s Spec) errUnreadable() error {
 	return s.refuse("unreadable",
-		"文件损坏或者不是表格文件，无法读取。如果电子表格还能打开它，请另存为 .xlsx 再导入；否则请重新下载或导出")
+		"文件已损坏或不是表格文件，无法读取。如电子表格软件仍可打开，请另存为 .xlsx 后导入；否则请重新下载或导出")
 }
 
 // errUnsupported refuses a format that has to be converted. what says what the file is.
@@ -79,7 +79,7 @@ func (s Spec) explainDecodingError(err error) error {
 		return err
 	case errors.Is(err, errSize):
 		return s.refuse("too_large",
-			"文件过大：里面的格式、合并单元格或者其他内容过多。请只把要导入的表复制到新的工作簿，再导入")
+			"文件过大：格式、合并单元格或其他内容过多。请将需导入的表格单独复制到新工作簿后导入")
 	default:
 		return s.errUnreadable()
 	}
@@ -109,7 +109,7 @@ type line struct {
 }
 
 func hiddenSheetNote(name string) Note {
-	return Note{Text: fmt.Sprintf("工作表“%s”是隐藏的，没有读", Shorten(name))}
+	return Note{Text: fmt.Sprintf("工作表“%s”已隐藏，未读取", Shorten(name))}
 }
 
 var (
@@ -130,7 +130,7 @@ func CheckName(name string) string {
 	if slices.Contains(textExtensions, extension(name)) || slices.Contains(documentExtensions, extension(name)) {
 		return ""
 	}
-	return "只能导入 .xlsx、.xls 或 .csv 这样的表格文件。如果它是别的格式的表格，" + saveAs
+	return "仅支持导入 .xlsx、.xls 或 .csv 等表格文件。如为其他格式的表格，" + saveAs
 }
 
 // readSheets decodes a file into sheets, and returns notes on hidden sheets. It refuses an oversized file and
@@ -146,7 +146,7 @@ func readSheets(name string, content []byte, spec Spec) (sheets []sheet, notes [
 	case why != "":
 		err = spec.refuse("format", "%s", why)
 	case len(content) == 0:
-		err = spec.refuse("empty", "文件是空的，请重新保存或导出")
+		err = spec.refuse("empty", "文件内容为空，请重新保存或导出")
 	case bytes.HasPrefix(content, []byte("PK\x03\x04")):
 		sheets, notes, err = readWorkbook(content, spec)
 	case xls.Detect(content):
@@ -154,7 +154,7 @@ func readSheets(name string, content []byte, spec Spec) (sheets []sheet, notes [
 	case xmlSpreadsheetStart.MatchString(head):
 		sheets, notes, err = readXMLSpreadsheet(content, spec)
 	case webArchiveStart.MatchString(head):
-		err = spec.errUnsupported("这个文件是“单个文件网页”，不能直接导入")
+		err = spec.errUnsupported("文件为“单个文件网页”格式，无法直接导入")
 	case htmlStart.MatchString(head):
 		sheets, err = readHTML(content, spec)
 	case isText || isDelimited(content):

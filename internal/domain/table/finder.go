@@ -64,7 +64,7 @@ func (f *finder) findTable(sheets []sheet) error {
 
 	switch {
 	case len(f.all) == 0 && CountUnanswered(f.Questions) == 0:
-		return f.spec.refuse("empty", "文件中没有%s内容", f.spec.Name)
+		return f.spec.refuse("empty", "文件中无%s内容", f.spec.Name)
 	case len(f.all) > f.spec.Limits.Rows:
 		return f.spec.errTooManyRows()
 	}
@@ -119,7 +119,7 @@ func (f *finder) findAllBlocks(sheets []sheet) ([]*block, error) {
 		switch {
 		case s.name == helpSheet && len(all) > 0: // the instructions of a template are no table
 		case s.isTooWide() && (len(found[i]) > 0 || headless):
-			return nil, f.spec.refuse("too_large", "工作表“%s”的列过多：至多 %d 列",
+			return nil, f.spec.refuse("too_large", "工作表“%s”的列数过多：最多 %d 列",
 				Shorten(s.name), f.spec.Limits.Columns)
 		case len(found[i]) > 0:
 			for _, b := range found[i] {
@@ -167,12 +167,12 @@ func (f *finder) chooseBlocks(all []*block) []*block {
 			Default: f.assumeAboutBlock(b, lacking(b)),
 			rank:    listedLast,
 			About:   "sheet\n" + b.label + "\n" + b.headingsKey(),
-			Text: fmt.Sprintf("%s起的表没有“%s”，和别的表不一样。它也是%s吗？",
+			Text: fmt.Sprintf("%s起的表格缺少“%s”，与其他表格不同。请确认其是否也属于%s。",
 				rowPosition(Shorten(b.label), b.headRow()), f.joinHeadings(b.missing), f.spec.Name),
-			Choices: []Choice{{Value: "no", Label: "不是，不读这一张"}, {Value: "yes", Label: "是，也读"}},
+			Choices: []Choice{{Value: "no", Label: "否，不读取该表"}, {Value: "yes", Label: "是，一并读取"}},
 		})
 		if answer == "no" {
-			f.Note(b.label, b.headRow(), "这张表没有读")
+			f.Note(b.label, b.headRow(), "该表未读取")
 		}
 		return answer != "yes"
 	})
@@ -228,12 +228,12 @@ func (f *finder) dropRepeatedSheets(all []*block) []*block {
 		if again > 0 && 2*again >= len(own) && b.foreign == nil {
 			answer := f.askAboutColumns(Question{
 				About: "again\n" + b.sheet + "\n" + b.headingsKey(),
-				Text: fmt.Sprintf("工作表“%s”的 %d 行里，有 %d 行在前面的工作表里已经有了。要读这一张吗？",
+				Text: fmt.Sprintf("工作表“%s”的 %d 行中，有 %d 行与此前的工作表重复。请确认是否读取该表。",
 					Shorten(b.sheet), len(own), again),
-				Choices: []Choice{{Value: "no", Label: "不读这一张"}, {Value: "yes", Label: "也读"}},
+				Choices: []Choice{{Value: "no", Label: "不读取该表"}, {Value: "yes", Label: "一并读取"}},
 			})
 			if answer == "no" {
-				f.Note(b.sheet, 0, "按您的回答没有读")
+				f.Note(b.sheet, 0, "已按您的选择跳过")
 			}
 			if answer != "yes" {
 				return true
@@ -264,9 +264,9 @@ func (f *finder) errNoHeadings(sheets []sheet) error {
 	}
 
 	if len(looked) == 0 {
-		return f.spec.refuse("empty", "文件中没有%s内容", f.spec.Name)
+		return f.spec.refuse("empty", "文件中无%s内容", f.spec.Name)
 	}
-	return f.spec.refuse("columns", "没有找到表头，缺少必需的列：%s。%s。请下载模板对照",
+	return f.spec.refuse("columns", "未找到表头，缺少必需的列：%s。%s。请下载模板对照",
 		cmp.Or(f.joinHeadings(f.missingColumns(found)), f.joinHeadings(f.missingColumns(nil))),
 		strings.Join(looked[:min(len(looked), 5)], "；"))
 }

@@ -21,7 +21,7 @@ func (c Cell) FormulaRisk() string {
 	if c.Number || !startsWithFormulaSign(c.Text) {
 		return ""
 	}
-	return fmt.Sprintf("以“%s”开头，会被电子表格当作公式", string([]rune(c.Text)[:1]))
+	return fmt.Sprintf("以“%s”开头，将被电子表格识别为公式", string([]rune(c.Text)[:1]))
 }
 
 // SafeCell escapes a text against formula injection by prefixing an apostrophe where needed. Every text cell of a

@@ -79,9 +79,9 @@ func (f *finder) wantsHeadedPeople(b *block, names []int) bool {
 	q := Question{
 		Column: subject.Head,
 		About:  "headed\n" + b.headingsKey(),
-		Text: fmt.Sprintf("表里没有“%s”一列，“%s”下面写着人名，如 %s。要导入这些人吗？",
+		Text: fmt.Sprintf("表中无“%s”列，但“%s”列含有姓名，如 %s。请确认是否导入相关人员。",
 			subject.Head, heads, b.sample(names[0])),
-		Choices: []Choice{{Value: "yes", Label: "导入这些人"}, {Value: "no", Label: "不导入这些人"}},
+		Choices: []Choice{{Value: "yes", Label: "导入相关人员"}, {Value: "no", Label: "不导入相关人员"}},
 		Default: "no",
 		Display: asQuestion,
 	}

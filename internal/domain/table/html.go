@@ -67,12 +67,12 @@ func readHTML(content []byte, spec Spec) ([]sheet, error) {
 	}
 	if h.frames && len(h.ends) == 0 {
 		return nil, spec.errUnsupported(
-			"这个文件是网页的框架，内容在它旁边的同名文件夹（.files 或 _files）里，要在有这个文件夹的电脑上打开",
+			"该文件仅为网页框架，内容位于同目录的同名文件夹（.files 或 _files）中，须在存有该文件夹的电脑上打开",
 		)
 	}
 
 	if len(h.ends) == 0 {
-		return nil, spec.refuse("format", "这是网页，里面没有表格。可能是导出时登录已经过期，请重新导出")
+		return nil, spec.refuse("format", "该文件为网页且不含表格，可能是导出时登录已过期，请重新导出")
 	}
 	rows, err := h.grid.finish()
 	if err != nil {
@@ -94,7 +94,7 @@ func (h *htmlReader) read(text string) error {
 				return errSize
 			}
 			if h.top().table > 0 {
-				return h.grid.spec.refuse("unreadable", "这是网页格式的表格，内容不完整，请重新下载或导出")
+				return h.grid.spec.refuse("unreadable", "该文件为网页格式的表格，内容不完整，请重新下载或导出")
 			}
 			return h.endCell()
 		case html.TextToken:

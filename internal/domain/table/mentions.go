@@ -64,14 +64,14 @@ func (t *Table) markMentionedRows() {
 					About:   "mention\n" + note + "\n" + reference,
 					Default: keep,
 					rank:    rank,
-					Choices: t.rowChoices("照样列入"),
-					Text: fmt.Sprintf("文件里另写着“%s”，说到了“%s”。这些行怎么办？%s",
+					Choices: t.rowChoices("照常列入"),
+					Text: fmt.Sprintf("文件中另注明“%s”，涉及“%s”。请选择相关行的处理方式。%s",
 						excerpt(note), excerpt(reference), t.spec.Caution),
 				}
 				t.applyVerdict(row, t.decideValue(asked, q.About, q), cellError{
 					column: -1,
 					head:   q.Column,
-					why:    "写着“" + excerpt(note) + "”",
+					why:    "内容为“" + excerpt(note) + "”",
 				})
 			}
 		}

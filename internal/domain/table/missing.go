@@ -65,7 +65,7 @@ func (f *finder) askSource(
 		Choices:  choices,
 		Default:  likely[currentBlock],
 		accepted: currentBlock.columnChoices(currentBlock.unused, nil),
-		Text:     fmt.Sprintf("文件里没有“%s”一列。各行的%s是？", column.Head, column.Head),
+		Text:     fmt.Sprintf("文件中无“%s”列，请指定各行的%s。", column.Head, column.Head),
 	}
 
 	question.suggested, question.Display = f.reviseSource(currentBlock, column, likely[currentBlock])
@@ -82,7 +82,7 @@ func (f *finder) askSource(
 	ask := func(q Question) string {
 		isOnly := len(choices) == 1 && likely[currentBlock] == Absent
 		if isOnly {
-			f.Note("", 0, "没有“%s”一列的：%s", column.Head, column.Waiver)
+			f.Note("", 0, "缺少“%s”列时：%s", column.Head, column.Waiver)
 		}
 		isUnimportant := column.Kind == Word && likely[currentBlock] == Absent
 		isAmbiguous := column.Ambiguous != "" && strings.Contains(q.Default, column.Ambiguous)
@@ -108,7 +108,7 @@ func (f *finder) askSource(
 		if slices.ContainsFunc(all, func(o *block) bool {
 			return o.headRow() != currentBlock.headRow() && o.headingsKey() != currentBlock.headingsKey()
 		}) {
-			question.Text = fmt.Sprintf("第 %d 行起的表没有“%s”一列。各行的%s是？",
+			question.Text = fmt.Sprintf("第 %d 行起的表格无“%s”列，请指定各行的%s。",
 				currentBlock.headRow(), column.Head, column.Head)
 		}
 		return ask(question)
@@ -120,8 +120,8 @@ func (f *finder) askSource(
 	if len(others) > 0 {
 		shared := question
 		shared.About += "\nsheets\n" + currentBlock.sheetKind(column)
-		shared.Choices = append(slices.Clone(choices), Choice{Value: separate, Label: "各张工作表不一样，分开回答"})
-		shared.Text = fmt.Sprintf("“%s”等几张工作表没有“%s”一列。各行的%s是？",
+		shared.Choices = append(slices.Clone(choices), Choice{Value: separate, Label: "各工作表不同，分别确认"})
+		shared.Text = fmt.Sprintf("“%s”等工作表无“%s”列，请指定各行的%s。",
 			Shorten(currentBlock.sheet), column.Head, column.Head)
 		if slices.ContainsFunc(others, func(o *block) bool { return likely[o] != likely[currentBlock] }) {
 			shared.Default = separate
@@ -144,7 +144,7 @@ func (f *finder) askSource(
 
 	currentBlock.named = currentBlock.named || (column.PerSheet && column.Kind == Word)
 	question.About += "\nsheet\n" + currentBlock.sheet
-	question.Text = fmt.Sprintf("工作表“%s”没有“%s”一列。这张表里各行的%s是？",
+	question.Text = fmt.Sprintf("工作表“%s”无“%s”列，请指定该表各行的%s。",
 		Shorten(currentBlock.sheet), column.Head, column.Head)
 	return ask(question)
 }
@@ -364,19 +364,19 @@ func (f *finder) sourceChoices(b *block, c Column) (choices []Choice) {
 	if (c.PerSheet || c.Kind == Word) && len(b.sections) > 0 {
 		choices = append(choices, Choice{
 			Value: bySection,
-			Label: fmt.Sprintf("看各段的小标题，如“%s”", Shorten(b.sections[0].title)),
+			Label: fmt.Sprintf("取自各段小标题，如“%s”", Shorten(b.sections[0].title)),
 		})
 	}
 
 	if c.PerSheet && c.Kind != Word && b.sheet != "" {
 		choices = append(choices, Choice{
 			Value: bySheet,
-			Label: fmt.Sprintf("就是工作表的名称，如“%s”", Shorten(b.sheet)),
+			Label: fmt.Sprintf("取自工作表名称，如“%s”", Shorten(b.sheet)),
 		})
 	}
 
 	if part := b.buildingOrGroupInTitle(); c.PerSheet && c.Kind == Text && part != "" {
-		choices = append(choices, Choice{Value: byTitle, Label: "看表的标题，如“" + part + "”"})
+		choices = append(choices, Choice{Value: byTitle, Label: "取自表格标题，如“" + part + "”"})
 	}
 	words := strings.Fields(c.Assume)
 	if c.Kind == Word {
@@ -384,7 +384,7 @@ func (f *finder) sourceChoices(b *block, c Column) (choices []Choice) {
 	}
 
 	for _, w := range words {
-		choices = append(choices, Choice{Value: byWord + w, Label: "每一行都是“" + w + "”"})
+		choices = append(choices, Choice{Value: byWord + w, Label: "各行均为“" + w + "”"})
 	}
 	if c.Waiver != "" {
 		choices = append(choices, Choice{Value: Absent, Label: c.Waiver})
@@ -432,7 +432,7 @@ func (f *finder) substituteChoices(b *block, c Column, fits func(*contents, Colu
 	return slicex.Map(found, func(choice Choice) Choice {
 		return Choice{
 			Value: bySubstitute + strings.TrimPrefix(choice.Value, byHeading),
-			Label: "按地址编，" + f.Head(other) + choice.Label,
+			Label: "按地址生成，" + f.Head(other) + choice.Label,
 		}
 	})
 }
@@ -444,7 +444,7 @@ func (b *block) columnChoices(columns []int, fits func(*contents) bool) (choices
 		if sample := b.sample(at); sample != "" && !b.chosen[at] && (fits == nil || fits(b.contentsOf(at))) {
 			choices = append(choices, Choice{
 				Value: byHeading + b.columnKey(at),
-				Label: "是“" + b.title(at) + "”这一列，如 " + sample,
+				Label: "取自“" + b.title(at) + "”列，如 " + sample,
 			})
 		}
 	}

@@ -48,7 +48,7 @@ func (f *finder) findMoneyUnits(b *block) {
 		}
 		if found != "" && found != "元" {
 			b.units[i] = strings.TrimSuffix(found, "元")
-			f.Note(b.label, 0, "%s的单位是%s元，已经换算成元", c.Head, b.units[i])
+			f.Note(b.label, 0, "%s的单位为%s元，已换算为元", c.Head, b.units[i])
 		}
 	}
 }
@@ -84,7 +84,7 @@ func (f *finder) findStatedMoneyUnit(b *block, c Column) string {
 		Column:  c.Head,
 		About:   "unit\n" + b.label,
 		Choices: Column{Words: units}.wordsAsChoices(),
-		Text:    fmt.Sprintf("表里写着几种单位。“%s”一列的单位是？", c.Head),
+		Text:    fmt.Sprintf("表中有多种金额单位，请选择“%s”列的单位。", c.Head),
 	})
 	return answer
 }
@@ -132,7 +132,7 @@ func (c Cell) Fen() (fen int64, why string) {
 	case err != nil && !c.Number && len(rules.YuanReadings(text)) > 0:
 		return 0, err.Error()
 	case err != nil:
-		return 0, "不是以元为单位、最多两位小数、不超过 10 亿元的数"
+		return 0, "须为以元为单位的金额，最多两位小数，且不超过 10 亿元"
 	}
 	return fen, ""
 }

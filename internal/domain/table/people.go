@@ -69,9 +69,9 @@ func (t *Table) askBracketed(row *Row, column int, asked map[string]bool) {
 		}
 
 		const retain = "retain"
-		choices := t.rowChoices("照样列入，姓名里不带这几个字")
+		choices := t.rowChoices("照常列入，姓名不含该备注")
 		if !isAlarming(note) {
-			choices = slices.Insert(choices, 1, Choice{Value: retain, Label: "是区分同名的，留在姓名里"})
+			choices = slices.Insert(choices, 1, Choice{Value: retain, Label: "用于区分同名，保留在姓名中"})
 		}
 
 		q := Question{
@@ -79,7 +79,7 @@ func (t *Table) askBracketed(row *Row, column int, asked map[string]bool) {
 			Column:  t.Head(column),
 			About:   "behind\n" + note,
 			Choices: choices,
-			Text: fmt.Sprintf("%s的“%s”，姓名后面写着“%s”。这样写的各行怎么办？%s",
+			Text: fmt.Sprintf("%s的“%s”在姓名后注有“%s”。请选择此类行的处理方式。%s",
 				row.At(), Shorten(cell.Text), Shorten(note), t.spec.Caution),
 		}
 
@@ -92,7 +92,7 @@ func (t *Table) askBracketed(row *Row, column int, asked map[string]bool) {
 			v.answer = pointOut // the others of the row stay
 		}
 
-		t.applyVerdict(row, v, cellError{column: column, value: cell.Text, why: "后面写着“" + Shorten(note) + "”"})
+		t.applyVerdict(row, v, cellError{column: column, value: cell.Text, why: "后注有“" + Shorten(note) + "”"})
 		if v.answer != retain && v.answer != pointOut {
 			cell.Text = strings.TrimSpace(bare)
 			row.SetCell(column, cell)
@@ -105,7 +105,7 @@ func (t *Table) askBracketed(row *Row, column int, asked map[string]bool) {
 func (t *Table) checkName(row *Row, column int) bool {
 	c, text := t.spec.Columns[column], row.Cell(column).Text
 	names, more := identity.ReadNames(text, 0)
-	onePerRow := "，一人一行"
+	onePerRow := "，每人一行"
 	if c.Several {
 		onePerRow = ""
 	}
@@ -113,27 +113,27 @@ func (t *Table) checkName(row *Row, column int) bool {
 	for _, name := range names {
 		switch {
 		case IsDitto(name):
-			row.rejectUnusable(column, "有一个姓名写着“"+Shorten(name)+"”，请写出是谁")
+			row.rejectUnusable(column, "其中一个姓名为“"+Shorten(name)+"”，请填写具体姓名")
 		case identity.IsPlaceholderName(name):
-			row.rejectUnusable(column, "“"+Shorten(name)+"”不是姓名，请写出是谁")
+			row.rejectUnusable(column, "“"+Shorten(name)+"”不是姓名，请填写具体姓名")
 		case identity.EndsInAndOthers(name) ||
 			(strings.HasSuffix(name, "等") && len([]rune(name)) > 2 && t.askEndsInAndOthers(row, column, name)):
-			row.rejectUnusable(column, "“"+Shorten(name)+"”没有写出每一个人，请逐一写出"+onePerRow)
+			row.rejectUnusable(column, "“"+Shorten(name)+"”未列明全部人员，请逐一填写"+onePerRow)
 		}
 	}
 
 	if !c.Several && (len(names) > 1 || (more != nil && !isAlarming(text) && t.AskSeveral(row, column, more))) {
-		row.rejectUnusable(column, "只能填一人"+onePerRow)
+		row.rejectUnusable(column, "限填一人"+onePerRow)
 	}
 	if !strings.ContainsFunc(text, func(r rune) bool { return !isPlain(r) }) {
 		return !row.IsCellRejected(column)
 	}
 
 	if strings.ContainsFunc(text, func(r rune) bool { return unicode.Is(unicode.So, r) }) {
-		row.Doubt(column, "里有图形符号，请核对")
+		row.Doubt(column, "含有图形符号，请核对")
 	}
 	if strings.ContainsFunc(text, func(r rune) bool { return unicode.Is(unicode.Co, r) }) {
-		t.Note(row.Sheet, row.Number, "“%s”里有生僻字，照原样导入；没有装这个字的电脑和打印机显示不出来", Shorten(text))
+		t.Note(row.Sheet, row.Number, "“%s”含有生僻字，按原样导入；未安装相应字库的电脑和打印机无法显示", Shorten(text))
 	}
 
 	return !row.IsCellRejected(column)
@@ -146,8 +146,8 @@ func (t *Table) askEndsInAndOthers(row *Row, column int, name string) bool {
 		Row:     row.Number,
 		Column:  t.Head(column),
 		About:   "others\n" + name,
-		Text:    row.At() + "的“" + Shorten(name) + "”，是一个人的姓名，还是另外还有人没有写出？",
-		Choices: []Choice{{Value: "one", Label: "一个人的姓名"}, {Value: "others", Label: "还有人没有写出"}},
+		Text:    row.At() + "的“" + Shorten(name) + "”可能省略了其他人员，请确认。",
+		Choices: []Choice{{Value: "one", Label: "一人的完整姓名"}, {Value: "others", Label: "另有人员未列明"}},
 	})
 	return answer == "others"
 }
@@ -160,8 +160,8 @@ func (t *Table) AskSeveral(row *Row, column int, names []string) bool {
 		Row:     row.Number,
 		Column:  t.Head(column),
 		About:   "people\n" + text,
-		Text:    "“" + Shorten(text) + "”是一个人的姓名，还是几个人的（" + Shorten(strings.Join(names, "、")) + "）？",
-		Choices: []Choice{{Value: "one", Label: "一个人"}, {Value: "several", Label: "几个人"}},
+		Text:    "“" + Shorten(text) + "”为一人的姓名，还是多人的姓名（" + Shorten(strings.Join(names, "、")) + "）？",
+		Choices: []Choice{{Value: "one", Label: "一人"}, {Value: "several", Label: "多人"}},
 	})
 	return answer == "several"
 }
@@ -195,12 +195,12 @@ func (t *Table) askUnlikelyNames(rows []*Row, column int) {
 
 	together := eachValue
 	if len(unusual) > maxListed {
-		choices := []Choice{{Value: keep, Label: "都是姓名"}, {Value: eachValue, Label: "不都是，逐个回答"}}
+		choices := []Choice{{Value: keep, Label: "均为姓名"}, {Value: eachValue, Label: "部分不是姓名，逐一确认"}}
 		together, _ = t.Ask(Question{
 			Column:  t.Head(column),
 			About:   "names\n" + strings.Join(unusual[:maxListed], "\n"),
 			Choices: choices,
-			Text: fmt.Sprintf("“%s”里有 %d 种写法不是常见的姓名，如%s。它们都是姓名吗？",
+			Text: fmt.Sprintf("“%s”中有 %d 项内容不是常见姓名，如%s。请确认是否均为姓名。",
 				t.Head(column), len(unusual), Shorten(strings.Join(unusual[:maxListed], "、"))),
 		})
 	}
@@ -215,9 +215,9 @@ func (t *Table) askUnlikelyNames(rows []*Row, column int) {
 			Row:    of[text][0].Number,
 			Column: t.Head(column),
 			About:  "name\n" + text,
-			Text: fmt.Sprintf("%s的“%s”写着“%s”，不像是姓名。这样写的各行怎么办？%s",
+			Text: fmt.Sprintf("%s的“%s”填写为“%s”，可能不是姓名。请选择此类行的处理方式。%s",
 				of[text][0].At(), t.Head(column), Shorten(text), t.spec.Caution),
-			Choices: slices.DeleteFunc(t.rowChoices("是姓名，照样列入"), func(c Choice) bool {
+			Choices: slices.DeleteFunc(t.rowChoices("确为姓名，照常列入"), func(c Choice) bool {
 				return (c.Value == leaveOut && column != t.spec.Subject) || strings.HasPrefix(c.Value, asOutcome)
 			}),
 		}
@@ -231,7 +231,7 @@ func (t *Table) askUnlikelyNames(rows []*Row, column int) {
 			t.applyVerdict(row, v, cellError{
 				column:   column,
 				value:    row.Cell(column).Text,
-				why:      "写着“" + Shorten(text) + "”，不像是姓名",
+				why:      "内容为“" + Shorten(text) + "”，可能不是姓名",
 				unusable: true,
 			})
 		}
@@ -261,17 +261,17 @@ func (t *Table) checkIdentityNumbers() {
 		answer, _ := t.Ask(Question{
 			Column: c.Head,
 			About:  "check digit",
-			Text: fmt.Sprintf("有 %d 行的证件号码校验不通过，一定有数字写错了：%s。号码错了，年龄和是不是同一个人都可能算错。这些行怎么办？",
+			Text: fmt.Sprintf("有 %d 行的证件号码有误，未通过校验：%s。号码错误可能影响年龄计算和重复人员识别，请选择处理方式。",
 				len(rows), strings.Join(places, "、")),
 			Choices: []Choice{
-				{Value: pointOut, Label: "逐行指出来，改好再导入"},
-				{Value: keep, Label: "已经核对过本人，照原样列入"},
+				{Value: pointOut, Label: "逐行标出，修改后再导入"},
+				{Value: keep, Label: "已向本人核实，按原样列入"},
 			},
 		})
 
 		for _, row := range rows {
 			if answer == pointOut {
-				row.Reject(i, "校验不通过，有数字写错了，请对照证件逐位核对")
+				row.Reject(i, "校验未通过，请对照证件逐位核对")
 			} else if answer == "" {
 				row.Doubt(i, "校验不通过")
 			}

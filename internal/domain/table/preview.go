@@ -136,7 +136,7 @@ func (t *Table) gridSheet(b *block, rows []*Row) GridSheet {
 		}
 
 		if len(own) == 0 && len(t.all) > 0 {
-			v.State, v.Result = stateLeft, []string{"没有读"}
+			v.State, v.Result = stateLeft, []string{"未读取"}
 		}
 		for _, row := range own {
 			t.describeRow(&v, row)

@@ -150,7 +150,7 @@ func (i *Interview) list(q Question, given Choice) {
 	}
 
 	if len(q.Choices) == 1 {
-		q.Choices = []Choice{q.Choices[0], {Value: Stop, Label: "不是这样，改好再导入"}}
+		q.Choices = []Choice{q.Choices[0], {Value: Stop, Label: "否，修改后再导入"}}
 	}
 	if q.suggested != "" {
 		q.Display = asAssumption

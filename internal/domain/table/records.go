@@ -120,7 +120,7 @@ func (f *finder) findRecords(block *block) {
 	}
 
 	if repeated > 0 {
-		block.skipped = append(block.skipped, Note{Text: fmt.Sprintf("表头在后面重复了 %d 行，重复的没有读", repeated)})
+		block.skipped = append(block.skipped, Note{Text: fmt.Sprintf("后续有 %d 行重复表头，未读取", repeated)})
 	}
 
 	headed := map[*section]bool{}
@@ -131,9 +131,9 @@ func (f *finder) findRecords(block *block) {
 	}
 
 	for _, s := range block.sections {
-		text := "“" + Shorten(s.title) + "”是小标题，不算一行"
+		text := "“" + Shorten(s.title) + "”为小标题，不计为数据行"
 		if !headed[s] {
-			text = "“" + Shorten(s.title) + "”不是" + f.spec.Name + "内容，没有读"
+			text = "“" + Shorten(s.title) + "”不是" + f.spec.Name + "内容，未读取"
 			block.footnotes = append(block.footnotes, removeSpaces(s.title))
 		}
 		block.skipped = append(block.skipped, Note{Row: s.row, Text: text})
@@ -190,23 +190,23 @@ func (f *finder) skipReason(b *block, l *line, required []int) (why, title strin
 
 	switch {
 	case lone && ending.MatchString(first):
-		return "“" + Shorten(first) + "”不是" + f.spec.Name + "内容，没有读", ""
+		return "“" + Shorten(first) + "”不是" + f.spec.Name + "内容，未读取", ""
 	case complete && !lone && !sums && !strings.ContainsAny(first, ":："):
 		return "", ""
 	case total.MatchString(first) && (!complete || lone), sums:
 		b.totals = append(b.totals, l)
-		return "是合计，没有读", ""
+		return "合计行，未读取", ""
 	case signature.MatchString(first) && (lone || !complete || signature.MatchString(removeSpaces(own[1].Text))):
-		return "“" + Shorten(first) + "”不是" + f.spec.Name + "内容，没有读", ""
+		return "“" + Shorten(first) + "”不是" + f.spec.Name + "内容，未读取", ""
 	case holdOnlyUnits(own):
-		return "是表头的单位，没有读", ""
+		return "表头的计量单位，未读取", ""
 	case spans || (lone && f.isSection(b, l, own[0], complete)):
 		if repeatsLine(b.above, *l) && !f.looksLikeSectionTitle(first) {
-			return "是重复的标题，没有读", ""
+			return "重复的标题，未读取", ""
 		}
 		return "", own[0].Text
 	case repeatsLine(b.above, *l):
-		return "是重复的标题，没有读", ""
+		return "重复的标题，未读取", ""
 	}
 	return "", ""
 }
@@ -315,9 +315,9 @@ func (f *finder) isSection(b *block, l *line, c placedCell, complete bool) bool 
 	answer, _ := f.Ask(Question{
 		Row:   l.number,
 		About: "section",
-		Text: fmt.Sprintf("%s只写着“%s”。这样只写了一格的行，是小标题吗？",
+		Text: fmt.Sprintf("%s仅填有“%s”。请确认此类仅填写一个单元格的行是否为小标题。",
 			rowPosition(b.label, l.number), Shorten(text)),
-		Choices: []Choice{{Value: "yes", Label: "是小标题"}, {Value: "no", Label: "不是，照样列入"}},
+		Choices: []Choice{{Value: "yes", Label: "是小标题"}, {Value: "no", Label: "否，照常列入"}},
 	})
 	return answer != "no"
 }

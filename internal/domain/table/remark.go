@@ -39,7 +39,7 @@ func (t *Table) rowChoices(kept string) []Choice {
 	}
 	return append(choices, Choice{Value: leaveOut, Label: "不列入"}, Choice{
 		Value: pointOut,
-		Label: "逐行指出来，改好再导入",
+		Label: "逐行标出，修改后再导入",
 	})
 }
 
@@ -87,8 +87,8 @@ func (t *Table) decideValue(asked map[string]bool, value string, q Question) ver
 	return t.decide(Question{
 		Column:    q.Column,
 		About:     "rest\n" + q.Default,
-		Text:      fmt.Sprintf("“%s”里还有别的写法，没有逐一列出。其余这样的各行怎么办？", q.Column),
-		Choices:   t.rowChoices("照样列入"),
+		Text:      fmt.Sprintf("“%s”中另有其他内容，未逐一列出。请选择其余各行的处理方式。", q.Column),
+		Choices:   t.rowChoices("照常列入"),
 		Default:   cmp.Or(q.Default, pointOut),
 		suggested: cmp.Or(q.suggested, q.fallback),
 		rank:      rank,
@@ -105,7 +105,7 @@ type remark struct {
 }
 
 func newRemark(title string, text func(*block, record) string) remark {
-	return remark{title: title, text: text, verb: "写着", verdicts: map[string]verdict{}}
+	return remark{title: title, text: text, verb: "内容为", verdicts: map[string]verdict{}}
 }
 
 // addRemark adds m to the remarks of the blocks, unless nothing follows from it.
@@ -120,7 +120,7 @@ func addRemark(blocks []*block, m remark) {
 // apply reads the remark's text from record r, and applies the user's answer for that text to row,
 // which was made from r.
 func (m remark) apply(t *Table, b *block, r record, row *Row) {
-	text, why := m.text(b, r), "是空的"
+	text, why := m.text(b, r), "为空"
 	v, decided := m.verdicts[text]
 	if !decided || (text == "" && v.assumed && t.Continues(row)) {
 		return
@@ -173,8 +173,8 @@ func (f *finder) askEachValueAs(m *remark, c *contents, wanted func(string) bool
 		q := newQuestion(v)
 		q.Column = c.title
 		q.About = "remark\n" + v
-		q.Choices = f.rowChoices("照样列入")
-		q.Text = fmt.Sprintf("有 %d 行的“%s”写着“%s”。这些行怎么办？%s",
+		q.Choices = f.rowChoices("照常列入")
+		q.Text = fmt.Sprintf("有 %d 行的“%s”填写为“%s”。请选择处理方式。%s",
 			c.count[v], c.title, excerpt(v), f.spec.Caution)
 		m.verdicts[v] = f.decideValue(asked, v, q)
 	}
@@ -211,13 +211,13 @@ func (f *finder) askAllValues(remark *remark, c *contents, open bool) int {
 	q.Choices = c.choices(values, denials)
 	q.accepted = f.headingChoices()
 
-	q.Text = fmt.Sprintf("“%s”里写着%s。这些字关系到列不列入吗？", c.title, c.quote(slices.Concat(values, denials)))
+	q.Text = fmt.Sprintf("“%s”中填有%s。请确认上述内容是否影响列入。", c.title, c.quote(slices.Concat(values, denials)))
 	if c.kind == Document {
-		q.Text = fmt.Sprintf("“%s”这一列里还有证件号码，如 %s，它不导入。这些人也要列入吗？",
+		q.Text = fmt.Sprintf("“%s”列不导入，但其中含有证件号码，如 %s。请确认相关人员是否需要列入。",
 			c.title, excerpt(values[0]))
 		q.Choices = []Choice{
-			{Value: keep, Label: "不用列入"},
-			{Value: pointOut, Label: "要列入，把这些行指出来，改好再导入"},
+			{Value: keep, Label: "无需列入"},
+			{Value: pointOut, Label: "需列入，逐行标出，修改后再导入"},
 		}
 	}
 
@@ -262,12 +262,12 @@ func (f *finder) askAllValues(remark *remark, c *contents, open bool) int {
 // choices returns the choices that askAllValues offers for the undecided values: keep all rows, leave some out, or ask
 // for each. The rows with one of denials can always be left out.
 func (c *contents) choices(values, denials []string) []Choice {
-	choices := []Choice{{Value: keep, Label: "没有关系，都列入"}}
+	choices := []Choice{{Value: keep, Label: "不影响，全部列入"}}
 	offerToLeaveOut := func(values []string) {
 		for _, v := range values {
 			choices = append(choices, Choice{
 				Value: notValue + strconv.Itoa(slices.Index(c.values, v)),
-				Label: "写着“" + excerpt(v) + "”的不列入",
+				Label: "内容为“" + excerpt(v) + "”的行不列入",
 			})
 		}
 	}
@@ -276,25 +276,25 @@ func (c *contents) choices(values, denials []string) []Choice {
 	if len(values) <= 2 {
 		offerToLeaveOut(values)
 		if c.blank > 0 && len(c.values) == 1 {
-			choices = append(choices, Choice{Value: notValue, Label: "空着的不列入"})
+			choices = append(choices, Choice{Value: notValue, Label: "内容为空的行不列入"})
 		}
 	}
 
 	if c.blank > 0 && len(values) > 1 {
-		choices = append(choices, Choice{Value: leaveOut, Label: "写了这些字的都不列入"})
+		choices = append(choices, Choice{Value: leaveOut, Label: "含上述内容的行均不列入"})
 	}
 
 	if i := slices.IndexFunc(c.values, affirmingText.MatchString); i >= 0 && len(values) > 1 {
 		choices = append(choices, Choice{
 			Value: onlyValue + strconv.Itoa(i),
-			Label: "只列入写着“" + c.values[i] + "”的",
+			Label: "仅列入内容为“" + c.values[i] + "”的行",
 		})
 	}
 
 	if len(values) <= maxAsked {
-		return append(choices, Choice{Value: eachValue, Label: "有关系，每种写法分开回答"})
+		return append(choices, Choice{Value: eachValue, Label: "有影响，按内容分别确认"})
 	}
-	return append(choices, Choice{Value: pointOut, Label: "有关系，逐行指出来，改好再导入"})
+	return append(choices, Choice{Value: pointOut, Label: "有影响，逐行标出，修改后再导入"})
 }
 
 // valueOf returns the entry of c.values that an answer such as "not:2" selects, or "" (the empty cells)
@@ -331,12 +331,12 @@ func (f *finder) askFootnote(text string, rows []*Row) {
 	switch {
 	case named || (!isAlarming(text) && !doubtsPart) || isLegend(text):
 	case isRequest && !pointsAtRows:
-		f.Note("", 0, "表里写着“%s”，没有照这句话增减哪一行", excerpt(text))
+		f.Note("", 0, "表中注明“%s”，系统未据此增减任何行", excerpt(text))
 	default:
 		v := f.decide(Question{
 			About:   "footnote\n" + text,
-			Choices: []Choice{{Value: keep, Label: "不用改，照样导入"}},
-			Text: fmt.Sprintf("表里写着“%s”，系统不会照这句话增减或者改动哪一行。要照它改的，请在下面的表里改。",
+			Choices: []Choice{{Value: keep, Label: "无需修改，照常导入"}},
+			Text: fmt.Sprintf("表中注明“%s”，系统不会据此增减或修改任何行。如需调整，请在下表中修改。",
 				excerpt(text)),
 			fallback: keepUnless(wasAlarming(text)),
 		})
@@ -360,8 +360,8 @@ func (f *finder) askMention(text string, row *Row) {
 	v := f.decide(Question{
 		Row:     row.Number,
 		About:   "footnote\n" + text + "\n" + name + "\n" + row.At(),
-		Choices: f.rowChoices("照样列入"),
-		Text: fmt.Sprintf("文件里另写着“%s”，说到了%s的“%s”。这一行怎么办？%s",
+		Choices: f.rowChoices("照常列入"),
+		Text: fmt.Sprintf("文件中另注明“%s”，涉及%s的“%s”。请选择该行的处理方式。%s",
 			excerpt(text), row.At(), excerpt(name), f.spec.Caution),
 		fallback: keepUnless(wasAlarming(text) || !strings.HasPrefix(text, newerFootnote)),
 	})
@@ -372,7 +372,7 @@ func (f *finder) askMention(text string, row *Row) {
 
 // footnoteError returns the reason for a row of which a footnote speaks.
 func footnoteError(text string) cellError {
-	return cellError{column: -1, head: "附注", value: excerpt(text), why: "写着“" + excerpt(text) + "”"}
+	return cellError{column: -1, head: "附注", value: excerpt(text), why: "内容为“" + excerpt(text) + "”"}
 }
 
 // noteMentions stores in f.mentions each line of an unread sheet that matches alarmingText, keyed by the text of each
@@ -413,23 +413,23 @@ func (t *Table) askAnnotations() {
 				Row:     row.Number,
 				Column:  c.Head,
 				About:   "annotation\n" + note,
-				Choices: t.rowChoices("照样列入"),
+				Choices: t.rowChoices("照常列入"),
 				Default: defaultFor(note),
-				Text: fmt.Sprintf("%s的“%s”里写着“%s”。这样写的各行怎么办？%s",
+				Text: fmt.Sprintf("%s的“%s”中注有“%s”。请选择此类行的处理方式。%s",
 					row.At(), c.Head, excerpt(note), t.spec.Caution),
 			}
 
 			q.fallback = t.formerAnswerOnCell(row, i)
 			onlyLacksPhone := c.Kind == Phone && q.Default == keep && !changeText.MatchString(note)
 			if onlyLacksPhone && t.Answers[q.id()] == "" {
-				t.Note("", 0, "有的“%s”写着“%s”，照样列入", c.Head, excerpt(note))
+				t.Note("", 0, "部分“%s”注有“%s”，照常列入", c.Head, excerpt(note))
 				continue
 			}
 
 			t.applyVerdict(row, t.decideValue(asked, note, q), cellError{
 				column: i,
 				value:  row.Cell(i).Text,
-				why:    "里写着“" + excerpt(note) + "”",
+				why:    "注有“" + excerpt(note) + "”",
 			})
 		}
 	}

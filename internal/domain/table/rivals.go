@@ -54,7 +54,7 @@ func (f *finder) askWhichNames(blocks []*block, at int, q Question) (answer stri
 		if other == "" || IsPlaceholder(other) || other == columnText(own)(b, r) {
 			return ""
 		}
-		return "写着“" + excerpt(other) + "”，和“" + b.title(own) + "”不一样"
+		return "内容为“" + excerpt(other) + "”，与“" + b.title(own) + "”不一致"
 	})
 
 	return answer

@@ -145,7 +145,7 @@ func (r *Row) attach(v verdict, doubt cellError) {
 // Require returns the text of a cell, and rejects the row if it is empty.
 func (r *Row) Require(column int) string {
 	if r.Cell(column).Text == "" {
-		r.Reject(column, "没有填写")
+		r.Reject(column, "未填写")
 	}
 	return r.Text(column)
 }

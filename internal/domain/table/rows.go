@@ -23,9 +23,9 @@ func (f *finder) readBlocks(all []*block) {
 	}
 	switch {
 	case slices.ContainsFunc(all, func(b *block) bool { return b.foreign != nil }):
-		f.Note("", 0, "左右并排的几栏都读了：%s", strings.Join(counts, "、"))
+		f.Note("", 0, "已读取左右并排的各栏：%s", strings.Join(counts, "、"))
 	case len(all) > 1 && all[0].label != "":
-		f.Note("", 0, "读了 %d 张工作表：%s", len(all), strings.Join(counts, "、"))
+		f.Note("", 0, "已读取 %d 张工作表：%s", len(all), strings.Join(counts, "、"))
 	}
 }
 
@@ -56,7 +56,7 @@ func (f *finder) readBlock(block *block) {
 		}
 		f.all = append(f.all, row)
 		if r.removed {
-			row.LeaveOut("在预览里去掉了")
+			row.LeaveOut("已在预览中删除")
 			continue
 		}
 
@@ -98,10 +98,10 @@ func (f *finder) readBlock(block *block) {
 	}
 
 	if empty > 0 {
-		f.Note(block.label, 0, "有 %d 行在要读的各列里都是空的，没有读", empty)
+		f.Note(block.label, 0, "有 %d 行的待导入列均为空，未读取", empty)
 	}
 	if hidden > 0 {
-		f.Note(block.label, 0, "有 %d 行在文件里是隐藏的，也读了", hidden)
+		f.Note(block.label, 0, "文件中有 %d 行隐藏行，已一并读取", hidden)
 	}
 
 	f.compareHeadcount(block, len(f.all)-first)
@@ -112,10 +112,10 @@ func (f *finder) markHidden(row *Row) {
 	v := f.decide(Question{
 		About:   "hidden\n" + row.Sheet,
 		Default: keep,
-		Choices: f.rowChoices("照样列入"),
-		Text:    "在文件里隐藏的行怎么办？",
+		Choices: f.rowChoices("照常列入"),
+		Text:    "请选择文件中隐藏行的处理方式。",
 	})
-	f.applyVerdict(row, v, cellError{column: -1, why: "在文件里是隐藏的"})
+	f.applyVerdict(row, v, cellError{column: -1, why: "在文件中为隐藏行"})
 }
 
 var headcount = regexp.MustCompile(`([0-9]+)人`)
@@ -126,7 +126,7 @@ func (f *finder) compareHeadcount(b *block, rows int) {
 		return
 	}
 	if m := headcount.FindStringSubmatch(lineText(*b.totals[0])); m != nil && m[1] != strconv.Itoa(rows) {
-		f.Note(b.label, 0, "文件里写的合计是 %s 人，读到的是 %d 人，请核对", m[1], rows)
+		f.Note(b.label, 0, "文件中的合计为 %s 人，实际读取 %d 人，请核对", m[1], rows)
 	}
 }
 
@@ -165,16 +165,16 @@ func hasOwnValue(c Cell) bool { return c != Cell{} && !c.Joined }
 // and Table.Unused.
 func (f *finder) noteLayout(b *block) {
 	if len(b.above) > 0 {
-		f.Note(b.label, b.headRow(), "是表头，上面 %d 行没有读", len(b.above))
+		f.Note(b.label, b.headRow(), "本行为表头，上方 %d 行未读取", len(b.above))
 	}
 
 	for i, c := range f.spec.Columns {
 		f.Has[i] = f.Has[i] || b.hasColumn(i)
 		if b.columns[i] == nil && b.fixed[i] != "" && len(b.sections) == 0 && c.Meaning(bareTitle(b.sheet)) != "" {
-			f.Note(b.label, 0, "没有“%s”一列，按工作表的名称读作“%s”", c.Head, b.fixed[i])
+			f.Note(b.label, 0, "无“%s”列，已按工作表名称识别为“%s”", c.Head, b.fixed[i])
 		}
 		if cells := b.columns[i]; len(cells) > 1 && c.Kind == Name {
-			f.Note(b.label, 0, "“%s”一列里的人，也按“%s”读了", b.title(cells[1]), c.Head)
+			f.Note(b.label, 0, "“%s”列中的人员已一并按“%s”读取", b.title(cells[1]), c.Head)
 		}
 	}
 
@@ -185,7 +185,7 @@ func (f *finder) noteLayout(b *block) {
 	for _, at := range b.unused {
 		switch {
 		case b.head(at) == nil && b.sample(at) != "":
-			f.Note(b.label, 0, "%s 列没有标题，没有读", columnName(at))
+			f.Note(b.label, 0, "%s 列无标题，未读取", columnName(at))
 		case b.head(at) != nil && !slices.Contains(f.Unused, b.title(at)):
 			f.Unused = append(f.Unused, b.title(at))
 		}
@@ -285,7 +285,7 @@ func (f *finder) compareImplied(b *block, r record, row *Row) {
 			Row:    row.Number,
 			Column: c.Head,
 			About:  "contradicts\n" + implied + "\n" + row.Cell(i).Text,
-			Text: fmt.Sprintf("%s列在“%s”下面，%s却写着“%s”。这样的各行算哪一种？",
+			Text: fmt.Sprintf("%s位于“%s”之下，但%s填写为“%s”。请选择此类行对应的类别。",
 				row.At(), implied, c.Head, Shorten(row.Cell(i).Text)),
 			Choices: []Choice{{Value: implied, Label: implied}, {Value: own, Label: own}},
 		})
@@ -321,8 +321,8 @@ func (f *finder) askEraseStruck(b *block) bool {
 	answer, _ := f.Ask(Question{
 		Row:     first,
 		About:   "struck\n" + b.label,
-		Text:    rowsPosition(b.label, first, count) + "里有划了删除线的字。划掉的还算不算？",
-		Choices: []Choice{{Value: leaveOut, Label: "不算，当作已经删去"}, {Value: keep, Label: "算，照样读"}},
+		Text:    rowsPosition(b.label, first, count) + "含有带删除线的文字，请确认其是否有效。",
+		Choices: []Choice{{Value: leaveOut, Label: "无效，视为已删除"}, {Value: keep, Label: "有效，照常读取"}},
 	})
 	return answer != keep
 }
@@ -338,9 +338,9 @@ func (f *finder) eraseStruckText(row *Row, erased []Cell, continued bool) {
 		ownsShared = ownsShared || (c.Shared && hasOwnValue(erased[i]))
 	}
 	if gone && (continued || !ownsShared) {
-		row.LeaveOut("划了删除线")
+		row.LeaveOut("带有删除线")
 		return
 	}
-	f.Note(row.Sheet, row.Number, "划了删除线的字没有读")
+	f.Note(row.Sheet, row.Number, "带删除线的文字未读取")
 	row.setCells(erased)
 }

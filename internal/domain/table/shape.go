@@ -32,7 +32,7 @@ func (f *finder) markByShape(m *remark, c *contents) {
 	case lacksTicks && (marksAll || isAnswered("remark\n")):
 		m.verdicts[""] = f.decide(f.blankQuestion(c))
 	case lacksTicks && !f.spec.lacksTicksForHere(c):
-		f.Note("", 0, "有 %d 行的“%s”空着，照样列入", c.blank, c.title)
+		f.Note("", 0, "有 %d 行的“%s”为空，照常列入", c.blank, c.title)
 	}
 
 	marked := map[string]bool{}
@@ -61,9 +61,9 @@ func (f *finder) summarizeValues(m *remark, c *contents, values []string) string
 	if c.kind != Text || c.isMostly(identity.IsCommonName) {
 		most = maxListed
 	}
-	text := fmt.Sprintf("有 %d 行的“%s”写着%s", c.countRows(values), c.title, c.quoteUpTo(most, values))
+	text := fmt.Sprintf("有 %d 行的“%s”填写为%s", c.countRows(values), c.title, c.quoteUpTo(most, values))
 	if f.spec.holdsOpinions(c) {
-		f.Note("", 0, "%s，照样列入", text)
+		f.Note("", 0, "%s，照常列入", text)
 		return keep
 	}
 
@@ -79,7 +79,7 @@ func (f *finder) summarizeValues(m *remark, c *contents, values []string) string
 		rank:    listedLater,
 		Text:    text + "。",
 		Display: display,
-		Choices: []Choice{{Value: keep, Label: "不用核对"}, {Value: markRows, Label: "把这些行标出来，逐行核对"}},
+		Choices: []Choice{{Value: keep, Label: "无需核对"}, {Value: markRows, Label: "标出相关行，逐行核对"}},
 	})
 
 	if f.summarized == nil {

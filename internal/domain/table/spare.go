@@ -33,7 +33,7 @@ func (f *finder) takeSpareSheet(s *sheet, n int) []*block {
 	}
 
 	f.unread = append(f.unread, blocks...)
-	f.Note(s.name, 0, "没有认出表头，没有读")
+	f.Note(s.name, 0, "未识别到表头，未读取")
 	f.noteMentions(s)
 	return nil
 }
@@ -75,10 +75,10 @@ func (f *finder) wantsSpareBlock(b *block) bool {
 		Default: "no",
 		rank:    listedLater,
 		Text: fmt.Sprintf(
-			"工作表“%s”有 %d 行，没有认出各列是什么。不读，这些行就不导入；整份替换清册、名单时也不保留。它也是%s吗？",
+			"工作表“%s”有 %d 行，各列含义无法识别。如不读取，相关行将不导入，整份替换清册、名单时也不保留。请确认该表是否也属于%s。",
 			Shorten(b.sheet), len(b.records), f.spec.Name,
 		),
-		Choices: []Choice{{Value: "no", Label: "不是，不读这一张"}, {Value: "yes", Label: "是，我来选各列的含义"}},
+		Choices: []Choice{{Value: "no", Label: "否，不读取该表"}, {Value: "yes", Label: "是，手动指定各列含义"}},
 	})
 
 	return answer == "yes"

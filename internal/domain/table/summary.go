@@ -141,10 +141,10 @@ func (s *Summary) WarnOfRemoval(name, unit string, removed, stored int) {
 	switch {
 	case 2*removed <= stored:
 	case removed == stored:
-		s.Removals = append(s.Removals, fmt.Sprintf("%s现有的 %d %s，导入以后全部移出", name, stored, unit))
+		s.Removals = append(s.Removals, fmt.Sprintf("%s现有的 %d %s，导入后全部移出", name, stored, unit))
 	default:
 		s.Removals = append(s.Removals,
-			fmt.Sprintf("%s现有的 %d %s，导入以后有 %d %[3]s移出", name, stored, unit, removed))
+			fmt.Sprintf("%s现有的 %d %s，导入后有 %d %[3]s移出", name, stored, unit, removed))
 	}
 }
 
@@ -215,13 +215,13 @@ func (s *Summary) OfferCorrections() (err error) {
 	rows := slices.DeleteFunc(slices.Clone(t.all), func(r *Row) bool {
 		return !r.Rejected() && (t.spec.Partial || !r.Good())
 	})
-	help := "这是整张表。第一列写着原因的行要改，改好后导入这个文件；第一列不用删。"
+	help := "本文件包含整张表格。请修改第一列注有原因的行，再导入本文件；第一列无需删除。"
 	if t.spec.Partial {
-		help = "这里只有不能导入的行。先把其余的行导入，再改好这个文件导入，它们就补充进去；不该列入的行删掉，第一列不要删。"
+		help = "本文件仅含无法导入的行。请先导入其余各行，再修改本文件并补充导入；不应列入的行请删除，第一列请保留。"
 	}
 	if len(rows) > maxCorrections {
 		rows = rows[:maxCorrections]
-		s.Notes = append(s.Notes, Note{Text: "不能使用的行太多，下载的文件里只有前 5000 行，请在原来的文件里改"})
+		s.Notes = append(s.Notes, Note{Text: "错误行过多，下载的文件仅含前 5000 行，请在原文件中修改"})
 	}
 
 	form := Form{

@@ -41,7 +41,7 @@ func Template(spec Spec, format string) ([]byte, error) {
 	case "csv":
 		return templateCSV(guides)
 	default:
-		return nil, spec.refuse("format", "模板只有 xlsx 和 csv 两种")
+		return nil, spec.refuse("format", "模板仅支持 xlsx 和 csv 格式")
 	}
 }
 
@@ -65,7 +65,7 @@ func templateXLSX(spec Spec, guides []Guide) ([]byte, error) {
 		help = append(help, []any{g.Head, required, g.Example, g.Note})
 	}
 
-	help = append(help, nil, []any{"列的次序可以变；多出来的列不导入。导入前可以在预览里改每一列的含义。"})
+	help = append(help, nil, []any{"列的顺序可调整，多余的列不导入。导入前可在预览中修改各列的含义。"})
 	return Form{
 		Name:      spec.Name,
 		Columns:   guides,

@@ -77,7 +77,7 @@ func readText(content []byte, spec Spec, known names) ([]sheet, error) {
 }
 
 func (s Spec) errUnknownEncoding() error {
-	return s.refuse("encoding", "文件的编码不是 UTF-8、GB18030 或 UTF-16，请另存为“CSV UTF-8”或 .xlsx 再导入")
+	return s.refuse("encoding", "文件的编码不是 UTF-8、GB18030 或 UTF-16，请另存为“CSV UTF-8”或 .xlsx 后导入")
 }
 
 var charsetDeclaration = regexp.MustCompile(`(?:charset|encoding)\s*=\s*["']?([\w-]+)`)

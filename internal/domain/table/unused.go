@@ -92,11 +92,11 @@ func (f *finder) askMeaning(blocks []*block, at int, c *contents) (answer string
 		Column:   c.title,
 		About:    "candidate\n" + block.headingsKey(),
 		remember: true,
-		accepted: append(f.headingChoices(), Choice{Value: pointOut, Label: "把这些行指出来"},
-			Choice{Value: notRead, Label: "不读这一列"}),
+		accepted: append(f.headingChoices(), Choice{Value: pointOut, Label: "标出相关行"},
+			Choice{Value: notRead, Label: "不读取该列"}),
 	}
 
-	says := fmt.Sprintf("“%s”这一列写着“%s”等", c.title, excerpt(c.values[0]))
+	says := fmt.Sprintf("“%s”列填有“%s”等", c.title, excerpt(c.values[0]))
 	likely := slices.IndexFunc(f.spec.Columns, func(column Column) bool {
 		return f.isLikelyOptional(block, column, at)
 	})
@@ -121,7 +121,7 @@ func (f *finder) askMeaning(blocks []*block, at int, c *contents) (answer string
 		return cmp.Or(f.findAnswer(question).Value, byHeading+f.Head(likely))
 	case rival >= 0:
 		other := block.title(block.columns[rival][0])
-		question.Text = fmt.Sprintf("%s，和“%s”一列不一样。按哪一列算？", says, other)
+		question.Text = fmt.Sprintf("%s，与“%s”列不一致。请选择作为依据的列。", says, other)
 		question.Choices = []Choice{
 			{Value: byHeading + f.Head(rival), Label: "按“" + c.title + "”"},
 			{Value: notRead, Label: "按“" + other + "”"},
@@ -133,21 +133,21 @@ func (f *finder) askMeaning(blocks []*block, at int, c *contents) (answer string
 			return f.askWhichNames(blocks, at, question)
 		}
 	case word >= 0:
-		question.Text = fmt.Sprintf("%s，说的是不是“%s”？", says, f.Head(word))
+		question.Text = fmt.Sprintf("%s，请确认该列是否为“%s”。", says, f.Head(word))
 		question.Choices = []Choice{
 			{Value: byHeading + f.Head(word), Label: "是“" + f.Head(word) + "”"},
-			{Value: notRead, Label: "不是，不读这一列"},
+			{Value: notRead, Label: "否，不读取该列"},
 		}
 	case addsPeople && subject.Several:
-		question.Text = fmt.Sprintf("%s。这些人也是“%s”吗？", says, subject.Head)
+		question.Text = fmt.Sprintf("%s。请确认相关人员是否也属于“%s”。", says, subject.Head)
 		question.Choices = []Choice{
-			{Value: byHeading + subject.Head, Label: "也是，合在一起读"},
-			{Value: pointOut, Label: "换成了这些人，把这些行指出来"},
-			{Value: notRead, Label: "不是，不读这一列"},
+			{Value: byHeading + subject.Head, Label: "是，合并读取"},
+			{Value: pointOut, Label: "已变更为该列人员，标出相关行"},
+			{Value: notRead, Label: "否，不读取该列"},
 		}
 	case addsPeople:
-		question.Text = says + "。这些人也要列入吗？"
-		question.Choices = []Choice{{Value: ownRows, Label: "也列入，一人算一行"}, {Value: notRead, Label: "不列入"}}
+		question.Text = says + "。请确认相关人员是否一并列入。"
+		question.Choices = []Choice{{Value: ownRows, Label: "一并列入，每人计为一行"}, {Value: notRead, Label: "不列入"}}
 		if f.hasNumbers(block) && f.numbersBeside(blocks, at) < 0 { // those who count have a number in this table
 			question.Default, question.rank = notRead, listedLast
 		}

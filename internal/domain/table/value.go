@@ -117,20 +117,20 @@ var (
 // Mangled returns in Chinese how a spreadsheet has mangled a code or a long number, such as into a date or scientific
 // notation, or "" if there is no sign of that. In a .csv only the text shows it.
 func (c Cell) Mangled() string {
-	const mend = "，请将这一列设为文本后重新填写"
+	const mend = "，请将该列设为文本后重新填写"
 	narrow := foldWidth(c.Text)
 	text := strings.ToUpper(narrow)
 	switch {
 	case c.Date, dayText.MatchString(narrow), isDay(text):
-		return "可能被当作了日期" + mend
+		return "可能被识别为日期" + mend
 	case exponent.MatchString(text):
-		return "是科学计数，末尾的数字已经失真" + mend
+		return "为科学计数格式，末尾数字已失真" + mend
 	case c.Number && strings.ContainsAny(c.Whole(), ".E"):
-		return "以数字存放，可能已经失真" + mend
+		return "为数字格式，可能已失真" + mend
 	case c.Number && len(c.Text) > exactDigits:
-		return "以数字存放，末尾的数字可能已经失真" + mend
+		return "为数字格式，末尾的数字可能已失真" + mend
 	case len(text) > exactDigits && isDigits(text) && strings.Trim(text[exactDigits:], "0") == "":
-		return "第 15 位以后都是零，可能是电子表格截断的" + mend
+		return "第 15 位之后均为零，可能已被电子表格截断" + mend
 	}
 
 	return ""

@@ -70,7 +70,7 @@ func openWorkbook(content []byte, spec Spec) (*workbook, error) {
 	}
 
 	if b.parts["mimetype"] != nil && b.parts["xl/workbook.xml"] == nil {
-		return nil, spec.errUnsupported("这是 .ods 一类的文件，不能直接导入")
+		return nil, spec.errUnsupported("文件为 .ods 等格式，无法直接导入")
 	}
 	return b, nil
 }
@@ -84,7 +84,7 @@ func (b *workbook) read() ([]sheet, []Note, error) {
 
 	main := b.findPart(root, "officeDocument", "xl/workbook.xml")
 	if path.Ext(main) == ".bin" {
-		return nil, nil, b.spec.errUnsupported("这是二进制工作簿（.xlsb），不能直接导入")
+		return nil, nil, b.spec.errUnsupported("文件为二进制工作簿（.xlsb），无法直接导入")
 	}
 	entries, notes, err := b.listSheets(main)
 	if err != nil {

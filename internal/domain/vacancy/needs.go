@@ -162,10 +162,10 @@ func (r *Roster) FilingWarnings(
 		switch {
 		case n.Filled:
 		case n.Later:
-			found.Fine("seat.later", "", "选举委员会推选产生以后，请系统管理员任命%s，「%s」由他办理",
+			found.Fine("seat.later", "", "选举委员会推选产生后，请系统管理员任命%s，「%s」由其办理",
 				n.RoleName, n.For[0])
 		default:
-			found.Warn("seat.vacant", "", "%s。可以提交，但办到「%s」会停下，请系统管理员先任命", n.Text, n.For[0])
+			found.Warn("seat.vacant", "", "%s。可以提交，但办件将在「%s」环节受阻，请系统管理员先行任命", n.Text, n.For[0])
 		}
 	}
 
@@ -237,10 +237,10 @@ func (r *Roster) vacancySentence(n PostNeed, in, vacant []record.Unit) string {
 	case n.Filled:
 		return fmt.Sprintf("%d 个%s已任命%s", len(in), kind, n.RoleName)
 	case len(in) == 0:
-		return "本区还没有人担任" + n.RoleName
+		return "本区尚未任命" + n.RoleName
 	case len(vacant) <= 3:
-		return strings.Join(names, "、") + "还没有" + n.RoleName
+		return strings.Join(names, "、") + "尚未任命" + n.RoleName
 	}
 
-	return fmt.Sprintf("%s等 %d 个%s还没有%s", strings.Join(names, "、"), len(vacant), kind, n.RoleName)
+	return fmt.Sprintf("%s等 %d 个%s尚未任命%s", strings.Join(names, "、"), len(vacant), kind, n.RoleName)
 }

@@ -166,6 +166,6 @@ func WhyMisplaced(role procedure.Role, u record.Unit) string {
 	if level == procedure.Department || level == u.Level {
 		return ""
 	}
-	return "事项只在" + level.Title() + "里找" + role.Title() + "，任在「" + u.Name + "」的收不到待办。请到每个需要的" +
+	return "事项仅在" + level.Title() + "范围内查找" + role.Title() + "，在「" + u.Name + "」任职将无法收到待办。请分别在相关" +
 		level.Title() + "任职"
 }

@@ -95,10 +95,10 @@ func (e *Error) Error() string {
 	}
 
 	if unnamed := len(e.Items) - maxNamed; unnamed > 0 {
-		lines = append(lines, fmt.Sprintf("另有 %d 项没有成功", unnamed))
+		lines = append(lines, fmt.Sprintf("另有 %d 项未成功", unnamed))
 	}
 	if e.Stopped != nil {
-		lines = append(lines, fmt.Sprintf("其余各项没有来得及处理：%v", e.Stopped))
+		lines = append(lines, fmt.Sprintf("其余各项未能及时处理：%v", e.Stopped))
 	}
 	return strings.Join(lines, "\n")
 }

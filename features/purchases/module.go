@@ -91,7 +91,7 @@ func New(d Deps) (module.Module, Reads) {
 			AtStart: true,
 			Run:     service.NotifySuppliers,
 		},
-		{Name: "former-offers", Title: "删除换下的响应文件", Every: clearEvery, AtStart: true, Run: clearFiles},
+		{Name: "former-offers", Title: "删除已替换的响应文件", Every: clearEvery, AtStart: true, Run: clearFiles},
 	}
 
 	return m, Reads{Reader: s.Reader, core: d.Store.Reader(), offers: safe}

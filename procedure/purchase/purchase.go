@@ -117,7 +117,7 @@ var (
 		Options: []procedure.Option{
 			{
 				Answer: procedure.Agree,
-				Label:  "需要这项服务",
+				Label:  "需要该项服务",
 				Said:   "需要",
 				Effect: procedure.Forward,
 				Then:   []string{"need"},

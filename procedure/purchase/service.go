@@ -199,7 +199,7 @@ func (f Form) settlePart(state State, stage string, book *purchasing.ContractBoo
 			"第 %d 期已验收的 %s 元尚未支付，请先在合同台账中登记支付。", state.Paid+1, rules.Yuan(owed))
 	}
 	if stage == Payment.Name && f.isPartCancelled(book, state.Paid+1) {
-		s.Says += "本期已经双方协议取消，无应付款项。"
+		s.Says += "本期经双方协议取消，无应付款项。"
 	}
 
 	milestones := f.milestonesOfPart(book, state.Paid+1)

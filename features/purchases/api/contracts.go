@@ -239,7 +239,7 @@ func (s *Service) loadContract(ctx context.Context, id string) (h visibleContrac
 		return h, err
 	}
 	if !s.canSeeAnyUnit(ctx, append([]string{h.book.Unit}, h.book.Communities...), h.units) {
-		return h, procedure.Errorf(procedure.NotFound, contracts.CodeNone, "没有这份合同。")
+		return h, procedure.Errorf(procedure.NotFound, contracts.CodeNone, "未找到该合同。")
 	}
 	if h.kase, err = s.loadContractCase(ctx, h.book); err != nil {
 		return h, err
@@ -406,7 +406,7 @@ func (s *Service) contractView(h visibleContract, l contracts.Limits) ContractVi
 		line.Postpones = book.DescribePostponement(e.Seq)
 		for _, u := range unrecovered {
 			if u.Seq == e.Seq {
-				text := u.Text + "。应当扣回的，请冲销这次验收，按全额重新验收"
+				text := u.Text + "。应当扣回的，请冲销本次验收，按全额重新验收"
 				line.Warnings = append(slices.Clip(line.Warnings), procedure.Finding{
 					Level:   procedure.Warn,
 					Code:    contracts.CodeAbove,

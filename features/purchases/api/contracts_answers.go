@@ -57,7 +57,7 @@ func (s *Service) enterAnswers(ctx context.Context, c record.Case) error {
 		}
 		undo := contracts.Entry{
 			Key:  e.Key + ".undo",
-			Undo: &contracts.Undo{Seq: e.Seq, Why: "办件里的这一步已经更正，以办件为准。"},
+			Undo: &contracts.Undo{Seq: e.Seq, Why: "办件中的相应环节已更正，以办件为准。"},
 		}
 		after, err := s.appendEntry(ctx, id, procedure.SystemEngine, b.Terms, undo)
 		if err == nil {

@@ -92,7 +92,7 @@ func checkEntryAfterClosing(contract visibleContract, e contracts.Entry) error {
 	closed := isClosedSmall(kase, closesTasks) && !book.FollowsCase()
 	if e.Void != nil && (closed || (kase.State == procedure.Completed && closesTasks && !archived)) {
 		return procedure.Errorf(procedure.Conflict, contracts.CodeVoid,
-			"办件 %s 已经办结，登记不能再作废。验收、支付写错的，冲销以后重新登记。", book.Case)
+			"办件 %s 已办结，登记不得作废。验收、支付登记有误的，请冲销后重新登记。", book.Case)
 	}
 
 	replaces := slices.ContainsFunc(book.Entries, func(o contracts.Entry) bool {
@@ -101,18 +101,18 @@ func checkEntryAfterClosing(contract visibleContract, e contracts.Entry) error {
 	changesTerms := e.Supplement != nil || ((e.Reduction != nil || e.Termination != nil) && !replaces)
 	if closed && e.Undo == nil && (book.Finished() || changesTerms) {
 		return procedure.Conflictf(contracts.CodeClosed,
-			"办件 %s 已经办结，不能再登记。验收、支付写错的，请街道负责人冲销以后重新登记。", book.Case)
+			"办件 %s 已办结，不得再登记。验收、支付登记有误的，请街道负责人冲销后重新登记。", book.Case)
 	}
 
 	if archived && kase.Kind == purchasing.Small {
 		return procedure.Errorf(procedure.Conflict, contracts.CodeClosed,
-			"办件 %s 已经办结，台账不能再登记或者冲销。发现有错的，请写书面说明，经街道负责人签字后与档案一同保存。",
+			"办件 %s 已办结，台账不得再登记或冲销。发现错误的，请出具书面说明，经街道负责人签字后与档案一同保存。",
 			book.Case)
 	}
 
 	if archived {
 		return procedure.Errorf(procedure.Conflict, contracts.CodeClosed,
-			"办件 %s 已经归档，台账随档案封存，不能再登记或者冲销（政府采购法第四十二条）。发现有错的，请写书面说明，经街道负责人签字后与档案一同保存。",
+			"办件 %s 已归档，台账随档案封存，不得再登记或冲销（政府采购法第四十二条）。发现错误的，请出具书面说明，经街道负责人签字后与档案一同保存。",
 			book.Case)
 	}
 
@@ -128,7 +128,7 @@ func (s *Service) checkEntryAfterAnnulment(ctx context.Context, book *contracts.
 		return err
 	}
 	return procedure.Errorf(procedure.Conflict, contracts.CodePurchase,
-		"采购 %s 已经登记了新的合同：须先作废它，才能冲销这次解除。", book.Case)
+		"采购 %s 已登记新合同，须先将其作废，方可冲销本次解除。", book.Case)
 }
 
 // requireLastPaymentOpen refuses a termination once the case has taken over the payment of the last milestone.
@@ -139,7 +139,7 @@ func requireLastPaymentOpen(ctx context.Context, book *contracts.Book, hooks pur
 	}
 	if taken.Paid {
 		return procedure.Errorf(procedure.Conflict, contracts.CodePurchase,
-			"办件 %s 已经按验收结果办完最后一期的支付，不能再解除。承接单位中途退出的，请在绩效评价里写明。", book.Case)
+			"办件 %s 已按验收结果完成最后一期的支付，不得再解除。承接单位中途退出的，请在绩效评价中写明。", book.Case)
 	}
 	return nil
 }
@@ -158,17 +158,17 @@ func (s *Service) checkVoid(ctx context.Context, b *contracts.Book, hooks purcha
 		corrects, err := b.Restates(contracts.Entry{Undo: &contracts.Undo{Seq: e.Seq}}, taken)
 		if err != nil || (corrects && e.Settlement != nil) {
 			return procedure.Errorf(procedure.Conflict, contracts.CodeVoid,
-				"办件 %s 已经确认%s，登记不能再作废：请在办件里继续办理。", b.Case, e.What())
+				"办件 %s 已确认%s，登记不得作废。请在办件中继续办理。", b.Case, e.What())
 		} else if corrects {
 			return procedure.Errorf(procedure.Conflict, contracts.CodeVoid,
-				"办件 %s 已经记下第 %d 笔验收：请先冲销它，在办件里更正，再作废。", b.Case, e.Seq)
+				"办件 %s 已记录第 %d 笔验收。请先冲销该笔验收并在办件中更正，再作废登记。", b.Case, e.Seq)
 		}
 	}
 
 	h, err := procedure.ReadState(ctx, s.Reader, b.Case, purchasing.FoldHistory)
 	if err == nil && len(purchasing.UnrecordedRestatements(b.ForCase(), h)) > 0 {
 		return procedure.Errorf(procedure.Conflict, contracts.CodeVoid,
-			"请先在办件 %s 里办理「更正验收和支付」，再作废。", b.Case)
+			"请先在办件 %s 中办理「更正验收和支付」，再作废。", b.Case)
 	}
 
 	return err

@@ -113,7 +113,7 @@ func (s *Service) registerSigned(ctx context.Context, c record.Case) error {
 			if !isOutdated(b, terms) {
 				return nil
 			}
-			err := s.voidForReplacement(ctx, o.ID, b.Terms, "办件里的合同已经更正或者撤销，以办件为准。")
+			err := s.voidForReplacement(ctx, o.ID, b.Terms, "办件中的合同已更正或撤销，以办件为准。")
 			if err != nil {
 				return err
 			}
@@ -213,7 +213,7 @@ func (s *Service) requireCurrentTerms(ctx context.Context, b *contracts.Book, ka
 		return err
 	}
 	return procedure.Conflictf(contracts.CodePurchase,
-		"办件 %s 里的合同已经更正，这份登记不再有效：请从办件里重新打开合同，核对以后再登记。", b.Case)
+		"办件 %s 中的合同已更正，本登记不再有效。请从办件重新打开合同，核对后再登记。", b.Case)
 }
 
 // closeSettledTask answers one of the session's tasks in a case, if the session's own entry has completed it. That

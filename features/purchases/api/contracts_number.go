@@ -33,7 +33,7 @@ func (s *Service) completeForm(
 
 	var found procedure.Findings
 	if other != nil {
-		found.Block("purchase.contract_no", field, "合同台账里已经有编号为 %s 的合同（%s）：请给这份合同另编一个号",
+		found.Block("purchase.contract_no", field, "合同台账中已有编号为 %s 的合同（%s），请使用其他编号",
 			other.Number, other.Title)
 	}
 

@@ -49,7 +49,7 @@ func (s *Service) addCommunityOpinions(ctx context.Context, h visibleContract, e
 	for _, o := range opinions {
 		e.Said = append(e.Said, o.Text)
 		if o.Objects && passes {
-			e.Warnings.Doubt(contracts.CodeOpinion, "items", "验收全部合格，社区的意见却是“%s”：支付以前请核对", o.Text)
+			e.Warnings.Doubt(contracts.CodeOpinion, "items", "验收全部合格，但社区意见为“%s”，请在支付前核对", o.Text)
 		}
 	}
 

@@ -135,7 +135,7 @@ func (s *Service) ledgerBlockers(
 		return nil, err
 	}
 	if t.Stage == purchasing.RestatementStage && found.Accepts && t.Holder.Role == procedure.StreetCashier {
-		found = purchasing.BlockStage("", errNotBuying.Code, "改动里有验收，须由街道社区办更正：请转办给他们。")
+		found = purchasing.BlockStage("", errNotBuying.Code, "改动涉及验收，须由街道社区办更正，请转办。")
 	}
 
 	free := cases.Blocker{Says: found.Says, Covers: found.Covers, DoneOn: found.DoneOn, ByHand: !found.Closes}
@@ -158,7 +158,7 @@ func (s *Service) ledgerBlockers(
 		case option.Answer == found.Answer:
 			blocked[option.Answer] = free
 		case right >= 0 && found.Lacks == nil:
-			why := procedure.Conflictf(contracts.CodePurchase, "与合同里登记的不符，请选择「%s」。",
+			why := procedure.Conflictf(contracts.CodePurchase, "所选结论与合同台账不符，请选择「%s」。",
 				t.Answers()[right].Label)
 			blocked[option.Answer] = cases.Blocker{Why: why}
 		default:
@@ -181,7 +181,7 @@ func (s *Service) openAmendment(ctx context.Context, number, stage string, by pr
 		pass := cases.TaskAction{
 			Action:  procedure.ActTransfer,
 			Target:  &cases.Target{Unit: by.Unit, Role: procedure.StreetOffice},
-			Opinion: "合同里的支付有改动，请记入办件。",
+			Opinion: "合同台账中的支付记录已变更，请记入办件。",
 		}
 		_, err = s.Cases.ActOnTask(ctx, idempotency.ForKey("book."+idempotency.SubKey(opened.Task, "buyer")),
 			opened.Task, pass)

@@ -39,12 +39,12 @@ func (s *Service) checkTermsAgainstCase(ctx context.Context, id, replaced string
 	}
 	if signed == nil && kase.Kind == purchasing.Small {
 		return procedure.Errorf(procedure.Conflict, contracts.CodePurchase,
-			"小额采购 %s 没有签订合同：须签合同的，办理「签订合同」以后才能登记；不须签的，验收和支付在办件里办理。",
+			"小额采购 %s 未签订合同。须签订合同的，办理「签订合同」后方可登记；无需签订的，在办件中办理验收和支付。",
 			terms.Case)
 	}
 	if signed == nil {
 		return procedure.Errorf(procedure.Conflict, contracts.CodePurchase,
-			"采购 %s 还没有签订合同：质疑期满、办理「签订合同」以后才能登记（政府采购质疑和投诉办法（财政部令第94号）第十条、政府采购法第四十六条）。",
+			"采购 %s 尚未签订合同，质疑期满并办理「签订合同」后方可登记（政府采购质疑和投诉办法（财政部令第94号）第十条、政府采购法第四十六条）。",
 			terms.Case)
 	}
 
@@ -53,7 +53,7 @@ func (s *Service) checkTermsAgainstCase(ctx context.Context, id, replaced string
 		return err
 	case other != "" && other != id && other != replaced:
 		return procedure.Errorf(procedure.Conflict, contracts.CodePurchase,
-			"采购 %s 的合同已经登记。撤销后重新签订的，先作废原来的登记；已经付款的，登记解除。", terms.Case)
+			"采购 %s 的合同已登记。撤销后重新签订的，请先作废原登记；已付款的，请登记解除。", terms.Case)
 	}
 
 	if other, err := s.findContractByNumber(ctx, kase, signed.Number); err != nil {
@@ -187,7 +187,7 @@ func (s *Service) warnOfProviderCode(ctx context.Context, e *contracts.Entry) er
 	}
 
 	e.Warnings.Doubt(contracts.CodeProvider, "provider",
-		"%s 在供应商网页上是以另一个名称注册的：请对照%s的登记证书核对", p.Code, p.Name)
+		"%s 在供应商网页注册的名称与此不一致，请对照%s的登记证书核对", p.Code, p.Name)
 	return nil
 }
 
@@ -209,7 +209,7 @@ func (s *Service) checkContractInForce(ctx context.Context, h visibleContract, e
 	case cancelled && !annuls:
 		return procedure.Errorf(procedure.Conflict, contracts.CodePurchase, "%s。", cancelledText(b))
 	case annuls && !cancelled:
-		return procedure.Invalidf(contracts.CodePurchase, "采购 %s 没有撤销这份合同：请选择其他解除事由。", b.Case)
+		return procedure.Invalidf(contracts.CodePurchase, "采购 %s 未撤销本合同，请选择其他解除事由。", b.Case)
 	}
 
 	return nil
@@ -224,7 +224,7 @@ func (s *Service) checkSettlement(ctx context.Context, h visibleContract, e *con
 	}
 	err := checkSettlement(ctx, b.Case, calendar.DateOf(s.Clock.Now()))
 	if running := procedure.AsError(err); running != nil && b.IsAllJudged() {
-		e.Warnings.Doubt(running.Code, "day", "项目还没有期满，已经全部验收并结算：请核对是不是确实提前做完")
+		e.Warnings.Doubt(running.Code, "day", "项目尚未期满即已全部验收并结算，请核实是否确已提前完成")
 		return nil
 	}
 	return err
@@ -232,7 +232,7 @@ func (s *Service) checkSettlement(ctx context.Context, h visibleContract, e *con
 
 // cancelledText says what to do about a contract that a remedy has cancelled.
 func cancelledText(b *contracts.Book) string {
-	return "这份合同已在采购 " + b.Case + " 里被撤销：请作废登记；已经付款的，以「质疑或者投诉成立」为事由登记解除"
+	return "本合同已在采购 " + b.Case + " 中被撤销，请作废登记；已付款的，以「质疑或投诉成立」为事由登记解除"
 }
 
 // isCancelledInCase reports whether a remedy has cancelled a contract. It is false if no case records the signing.

@@ -33,7 +33,7 @@ func (s *Service) requireSecondPerson(ctx context.Context, b *contracts.Book, r 
 		title = "直接登记合同"
 	}
 	if b.Postpones(r.Seq) {
-		title = "推后付款期限"
+		title = "延后付款期限"
 	}
 	if b.Case != "" && first.Demands != "" {
 		title = "登记与审批不一致的内容"
@@ -51,7 +51,7 @@ func (s *Service) describeCaseDemands(
 	ctx context.Context, t contracts.Terms, who procedure.Filer, l contracts.Limits, earlier []rules.Bought,
 ) (string, error) {
 	if t.Channel == rules.Grant {
-		return "公益创投须经征集、评审和公示，这些不在本系统里。", nil
+		return "公益创投须经征集、评审和公示，本系统中无相关记录。", nil
 	}
 
 	total, err := t.YearTotal(l, earlier)
@@ -64,7 +64,7 @@ func (s *Service) describeCaseDemands(
 	}
 
 	if t.Channel != rules.BelowLimit {
-		return text + t.Channel.Label() + "的审批、评审和成交结果不在本系统里。", nil
+		return text + t.Channel.Label() + "的审批、评审和成交结果在本系统中无记录。", nil
 	}
 	if who, err = s.Cases.FilerIn(ctx, who.District, who.Actor); err != nil {
 		return "", err
@@ -74,7 +74,7 @@ func (s *Service) describeCaseDemands(
 	if describe := s.Hooks[purchasing.Small].DescribeTier; describe != nil && err == nil {
 		return text + "按小额采购" + describe(pack, t.Budget) + "。", nil
 	}
-	return text + "审批不在本系统里。", err
+	return text + "本系统中无审批记录。", err
 }
 
 // recheckReview recomputes, from the year's current total, the text of describeCaseDemands for the pending contract or
@@ -119,7 +119,7 @@ func (s *Service) recheckReview(ctx context.Context, h visibleContract, r contra
 	total, err := terms.YearTotal(limits, others)
 	if limit := limits.Thresholds.Limit * 100; err == nil && total >= limit {
 		return "", procedure.Errorf(procedure.Conflict, rules.CodePurchaseSplit,
-			"同一品目全年自行采购合计 %s 元，达到采购限额 %s 元，不能复核同意。请选择不同意，改按政府采购办理。",
+			"同一品目全年自行采购合计 %s 元，达到采购限额 %s 元，不得复核同意。请选择不同意，改按政府采购办理。",
 			rules.Yuan(total), rules.Yuan(limit))
 	}
 
@@ -216,15 +216,15 @@ func describeReviewed(b *contracts.Book, e contracts.Entry) string {
 	case e.DatedBack:
 		return "补登的" + e.What() + "日期"
 	case e.Payment != nil:
-		return "改过的支付日期"
+		return "修改后的支付日期"
 	case b.Postpones(e.Seq):
-		return "推后的付款期限"
+		return "延后的付款期限"
 	case e.Seq != contracts.Registration:
 		return e.What()
 	case b.Case != "":
 		return "与审批不一致的合同"
 	}
-	return "没有办件的合同"
+	return "无关联办件的合同"
 }
 
 // contractsToReview lists the contracts with an entry that the session may review.

@@ -16,7 +16,7 @@ import (
 func (s *Service) checkAgainstSmallPurchases(ctx context.Context, h visibleContract, e *contracts.Entry) error {
 	if e.Supplement != nil && h.kase.Kind == purchasing.Small {
 		return procedure.Errorf(procedure.Conflict, contracts.CodePurchase,
-			"小额采购的合同不能超过批准的金额。追加的部分请另办一件「小额采购」，同一品目合并计算。")
+			"小额采购的合同金额不得超过批准的金额。追加的部分请另行办理「小额采购」，同一品目合并计算。")
 	}
 
 	caseWithVoucher := s.Hooks[purchasing.Small].CaseWithVoucher
@@ -39,6 +39,6 @@ func (s *Service) checkAgainstSmallPurchases(ctx context.Context, h visibleContr
 	}
 
 	return procedure.Errorf(procedure.Conflict, contracts.CodeTwice,
-		"凭证 %.60s 已经登记在办件 %s 里，不能重复登记。一张凭证确有几笔的，在凭证号后写明第几笔。",
+		"凭证 %.60s 已登记在办件 %s 中，不得重复登记。同一凭证确含多笔款项的，请在凭证号后注明笔次。",
 		e.Payment.Voucher, number)
 }

@@ -43,7 +43,7 @@ func (s *Service) doubtApproval(ctx context.Context, h visibleContract, e *contr
 	}
 	approvers = append(approvers, h.book.ListReviewers(e.Payment.Milestone)...)
 	if len(approvers) > 0 && !money.HasOtherThan(approvers, h.payer) {
-		e.Warnings.Doubt(money.CodeOwnApproval, "", "批准的和付款的是同一个人")
+		e.Warnings.Doubt(money.CodeOwnApproval, "", "批准人与付款人为同一人")
 	}
 	return nil
 }

@@ -70,7 +70,7 @@ func (e ContractEntry) countSetFields() (n int) {
 }
 
 var errNotBuying = procedure.Errorf(procedure.Forbidden, "contract.forbidden",
-	"只有购买服务的街道可以登记合同、验收和支付；出纳可以登记支付，社区可以填写服务记录。请切换到相应的岗位。")
+	"仅购买服务的街道可登记合同、验收和支付；出纳可登记支付，社区可填写服务记录。请切换到相应的岗位。")
 
 // periodEnd returns the last day of a period of n units that is counted from day.
 func (s *Service) periodEnd(ctx context.Context, day calendar.Date, n int, unit calendar.Unit) (calendar.Date, error) {
@@ -186,18 +186,18 @@ func (s *Service) attemptRegistration(
 		terms.Milestones[i].SetOff = 0
 	}
 	if units[by.Unit].Disabled && terms.Case == "" { // a case that runs on after a merger still needs its contract
-		return nil, procedure.Invalidf(contracts.CodeTerms, "%s已经停用，不能再登记合同。", units[by.Unit].Name)
+		return nil, procedure.Invalidf(contracts.CodeTerms, "%s已停用，无法登记合同。", units[by.Unit].Name)
 	}
 
 	for i, code := range terms.Communities {
 		u := units[code]
 		if u.Level != procedure.Community || u.District != access.DistrictOf(by.Unit, units) ||
 			slices.Contains(terms.Communities[:i], code) {
-			return nil, procedure.Invalidf(contracts.CodeTerms, "编码为 %.32s 的不是本区的社区，或者写了两次。", code)
+			return nil, procedure.Invalidf(contracts.CodeTerms, "编码 %.32s 不属于本区的社区，或重复填写。", code)
 		}
 		if terms.Case == "" && units[code].Parent != by.Unit { // a case has settled its communities
 			return nil, procedure.Invalidf(contracts.CodeTerms,
-				"%s不属于%s：请只选择本街道的社区，其他社区由它所在的街道登记。", units[code].Name, units[by.Unit].Name)
+				"%s不属于%s。请仅选择本街道的社区，其他社区由其所属街道登记。", units[code].Name, units[by.Unit].Name)
 		}
 	}
 
@@ -275,9 +275,9 @@ func (s *Service) openBook(ctx context.Context, id string, by procedure.Actor, e
 		if err != nil {
 			return err
 		} else if other != nil {
-			return procedure.Conflictf(contracts.CodeNumber, "编号为 %.60s 的合同已经登记。", other.Number)
+			return procedure.Conflictf(contracts.CodeNumber, "编号为 %.60s 的合同已登记。", other.Number)
 		}
-		err = s.voidForReplacement(ctx, replaced, *terms, "经办人补上统一社会信用代码，重新登记了这份合同。")
+		err = s.voidForReplacement(ctx, replaced, *terms, "经办人补填统一社会信用代码后，已重新登记本合同。")
 		if err != nil {
 			return err
 		}
@@ -322,11 +322,11 @@ func (s *Service) attemptEntry(ctx context.Context, in *rest.IDBody[ContractEntr
 		return nil, err
 	}
 	if request.countSetFields() != 1 {
-		return nil, procedure.Invalidf(contracts.CodeEntry, "一次只登记一项。")
+		return nil, procedure.Invalidf(contracts.CodeEntry, "每次仅可登记一项。")
 	}
 	work := contract.book.Subject(entry).Work
 	if work != nil && by == contract.serviceRecorder && !contract.canRecordService(work.Community) {
-		return nil, procedure.Invalidf(contracts.CodeEntry, "只能填写、冲销本社区的服务记录。")
+		return nil, procedure.Invalidf(contracts.CodeEntry, "仅可填写、冲销本社区的服务记录。")
 	}
 	if err := s.checkAndCompleteEntry(ctx, contract, request, &entry); err != nil {
 		return nil, err
@@ -386,7 +386,7 @@ func (s *Service) findEntryActor(
 		}
 		if !may {
 			return by, procedure.Errorf(procedure.Forbidden, contracts.CodeSecond,
-				"办件 %s 已经办结：请街道负责人或者区政府办冲销这一笔，再由经办人重新登记。", contract.kase.Number)
+				"办件 %s 已办结，请街道负责人或区政府办冲销该笔记录，再由经办人重新登记。", contract.kase.Number)
 		}
 	case subject.Work != nil:
 		by, may = contract.serviceRecorder, contract.may.Serve
@@ -397,12 +397,12 @@ func (s *Service) findEntryActor(
 			return by, err
 		}
 		if !may && contract.book.IsAgreement(entry.Review.Seq) {
-			return by, procedure.Errorf(procedure.Forbidden, errNotBuying.Code, "您不能复核这份合同：%s。",
+			return by, procedure.Errorf(procedure.Forbidden, errNotBuying.Code, "您无权复核本合同：%s。",
 				contracts.Confirmers)
 		}
 		if !may && contract.book.NeedsHead(entry.Review.Seq) {
 			return by, procedure.Errorf(procedure.Forbidden, errNotBuying.Code,
-				"核销、转追偿和推后付款期限，由街道负责人或者区政府办复核。")
+				"核销、转追偿和延后付款期限，由街道负责人或区政府办复核。")
 		}
 	default:
 		by, may = contract.buyer, contract.may.Buy

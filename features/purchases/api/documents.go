@@ -50,7 +50,7 @@ func (s *Service) draftDocument(
 	ctx context.Context, in *rest.CaseBody[DocumentDraft],
 ) (*rest.Reply[DraftedDocument], error) {
 	if !slices.ContainsFunc(s.documentSource().Kinds(), func(k document.Kind) bool { return k.Key == in.Body.Kind }) {
-		return nil, procedure.Errorf(procedure.NotFound, "document.kind", "这种文书没有草稿。")
+		return nil, procedure.Errorf(procedure.NotFound, "document.kind", "该类文书不提供草稿。")
 	}
 
 	form, err := s.completeDraft(ctx, in.Number, in.Body.Stage, in.Body.Form)

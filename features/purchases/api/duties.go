@@ -124,7 +124,7 @@ func (s *Service) listPlacementDuties(
 
 	d, err := s.newBuyerDuty(ctx, c, "placements", "登记公告的发布情况")
 	d.Page += "?tab=notices"
-	d.Note = fmt.Sprintf("%d 份公告还没有登记", len(lacking))
+	d.Note = fmt.Sprintf("%d 份公告尚未登记", len(lacking))
 	d.Since = lacking[0].From
 	return []awaited.Duty{d}, err
 }

@@ -100,7 +100,7 @@ func (s *Service) listDutiesUnder(ctx context.Context, c runningContract, remind
 
 	if isCancelled || c.book.Rejected() {
 		d := c.newDuty("void", "作废登记", c.book.Entries[len(c.book.Entries)-1])
-		d.Note = "复核没有通过，不能支付"
+		d.Note = "复核未通过，不得支付"
 		if isCancelled {
 			d.Note = cancelledText(c.book)
 		}

@@ -55,7 +55,7 @@ type meeting struct {
 	hooks  purchasing.Hooks
 }
 
-var errNoEvaluation = procedure.Conflictf("evaluation.none", "这个办件没有评审，或者还没有发布公告。")
+var errNoEvaluation = procedure.Conflictf("evaluation.none", "本办件不涉及评审，或尚未发布公告。")
 
 // loadCurrentEvaluation returns the evaluation of a case's last round of offers, or errNoEvaluation if
 // there can be none.

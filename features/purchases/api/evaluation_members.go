@@ -48,7 +48,7 @@ func (s *Service) inviteMember(
 	name := strings.TrimSpace(in.Body.Name)
 	judge, listed := report.Judge(name)
 	if !listed || name == "" {
-		return nil, procedure.Invalidf(committee.CodeMember, "请先把这个人列为评审人员，再发出链接。")
+		return nil, procedure.Invalidf(committee.CodeMember, "请先将该人员列为评审人员，再发送链接。")
 	}
 
 	link := committee.Link{

@@ -32,9 +32,9 @@ var expertTemplate = htmlpage.Screen(templates, nil, "templates/experts/page.htm
 
 var (
 	errLink = procedure.Errorf(procedure.NotFound, committee.CodeLink,
-		"这个链接不能使用：它不完整、已经过期或者已经收回，或者评审已经结束。还要评审的，请经办人重新发出链接。")
+		"链接无法使用，可能不完整、已过期、已收回，或评审已结束。如需继续评审，请联系经办人重新发送链接。")
 	errOtherBrowser = procedure.Errorf(procedure.Forbidden, committee.CodeLink,
-		"这个链接已经在另一个浏览器里使用，只能在那里继续。换了手机或者浏览器的，请经办人重新发出链接；不是您本人用的，请立即告诉采购单位的负责人。")
+		"该链接已在其他浏览器中使用，仅可在原浏览器继续。更换手机或浏览器的，请联系经办人重新发送链接；如非您本人使用，请立即告知采购单位负责人。")
 )
 
 // expertVisit is a request of a member whose link is valid.
@@ -217,10 +217,10 @@ func (s *Service) declareTies(ctx context.Context, g *gin.Context, form rest.For
 		case tied:
 			return m.Recuse(act, form.Line("tie"))
 		case form.Line("ties") != "none":
-			return procedure.Invalidf(committee.CodeReason, "请选择您与这些单位有没有利害关系。")
+			return procedure.Invalidf(committee.CodeReason, "请选择您与所列单位是否存在利害关系。")
 		case cookie == "":
 			return procedure.Invalidf(committee.CodeLink,
-				"这个浏览器不保存 Cookie，不能打分。请换一个浏览器，重新打开链接。")
+				"当前浏览器未启用 Cookie，无法评分。请更换浏览器后重新打开链接。")
 		}
 		m.Declare(act, cookie)
 		return nil
@@ -285,10 +285,10 @@ func (s *Service) saveMarks(ctx context.Context, g *gin.Context, form rest.Form)
 	var refused error
 	switch {
 	case len(wrong) > 0:
-		refused = procedure.Invalidf(committee.CodeMarks, "有 %d 处要改，下面已经标出。这次填的都还没有保存。",
+		refused = procedure.Invalidf(committee.CodeMarks, "有 %d 处需修改，已在下方标出。本次填写的内容均未保存。",
 			len(wrong))
 	case v.task.Suspended != nil:
-		refused = procedure.Conflictf(committee.CodeMarks, "这个项目已经暂停，恢复以后才能打分。这次填的还没有保存。")
+		refused = procedure.Conflictf(committee.CodeMarks, "本项目已暂停，恢复后方可评分。本次填写的内容尚未保存。")
 	default:
 		refused = s.changeAsExpert(ctx, g, v, matchesBrowser(g), func(m *committee.Member, act committee.Act) error {
 			return m.Score(act, sheets)
@@ -330,7 +330,7 @@ func (s *Service) sendExpertFile(ctx context.Context, g *gin.Context) error {
 	}
 
 	if file < 1 || file > len(o.Files) {
-		return procedure.Errorf(procedure.NotFound, "attachment.not_found", "没有这个文件，请回到前一页。")
+		return procedure.Errorf(procedure.NotFound, "attachment.not_found", "未找到该文件，请返回上一页。")
 	}
 	f := o.Files[file-1]
 	content, err := s.Bidding.File(ctx, o.round, o.Offer, f)

@@ -138,7 +138,7 @@ func describeFinalPrices(rounds []FinalPriceRound, bidder identity.Firm) (lines 
 		if len(at) != 1 {
 			continue
 		}
-		answer := "没有在网上提交"
+		answer := "未在网上提交"
 		if e := r.Prices[at[0]]; e.How == "left" {
 			answer = "已退出"
 		} else if e.Fen > 0 {

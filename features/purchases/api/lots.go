@@ -43,7 +43,7 @@ func (s *Service) listCaseLots(ctx context.Context, in *rest.CasePath) (*rest.Re
 
 	list := []PurchaseLot{}
 	for _, lot := range lots {
-		row := PurchaseLot{Lot: lot, Status: "没有开始采购"}
+		row := PurchaseLot{Lot: lot, Status: "未开始采购"}
 		if lot.Case != "" {
 			own, err := s.Reader.Case(ctx, access.Everything, lot.Case)
 			if err != nil {
@@ -65,7 +65,7 @@ func (s *Service) listCaseLots(ctx context.Context, in *rest.CasePath) (*rest.Re
 func lotStatus(c record.Case, lot purchasing.Lot) string {
 	switch {
 	case c.State == procedure.Rejected:
-		return "没有成交"
+		return "未成交"
 	case c.State == procedure.Revoked || lot.Terminated:
 		return "合同解除"
 	case !c.State.Open():
@@ -73,7 +73,7 @@ func lotStatus(c record.Case, lot purchasing.Lot) string {
 	case c.State == procedure.Executing:
 		return "正在履约"
 	case lot.Winner != "":
-		return "已经成交"
+		return "已成交"
 	}
 	return "正在采购"
 }
@@ -120,7 +120,7 @@ func (s *Service) supplierLots(ctx context.Context, t tenderView, who *bidding.S
 		v := lotView{
 			Lot:    lot,
 			Sums:   "预算 " + rules.Yuan(lot.Budget) + " 元",
-			Status: "还没有开始接收响应文件",
+			Status: "尚未开始接收响应文件",
 			Here:   lot.Case == t.Number,
 		}
 		if lot.Ceiling > 0 {

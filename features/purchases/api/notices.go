@@ -236,7 +236,7 @@ func (s *Service) recordPlacement(
 	}
 	if !may {
 		return nil, procedure.Errorf(procedure.Forbidden, "placement.forbidden",
-			"只有发布公告的单位或者它委托的代理机构可以登记。请切换到相应的岗位。")
+			"仅发布公告的单位或其委托的代理机构可以登记。请切换到相应的岗位。")
 	}
 
 	p, err := s.loadNotices(ctx, c)
@@ -245,7 +245,7 @@ func (s *Service) recordPlacement(
 	}
 	at := slices.IndexFunc(p.notices, func(n record.Notice) bool { return n.ID == in.Body.Notice })
 	if at < 0 {
-		return nil, procedure.Invalidf("placement.notice", "这件办件没有这份公告，请刷新以后重新选择。")
+		return nil, procedure.Invalidf("placement.notice", "本办件中未找到该公告，请刷新后重新选择。")
 	}
 
 	n := p.notices[at]
@@ -274,7 +274,7 @@ func (s *Service) recordPlacement(
 	case old.Same(entry):
 		return s.listCasePlacements(ctx, &in.CasePath)
 	case placed && entry.Why == "":
-		return nil, procedure.Invalidf("placement.why", "这份公告已经登记过：%s要更正的，请写明原因。", old.Text())
+		return nil, procedure.Invalidf("placement.why", "该公告已登记：%s如需更正，请写明原因。", old.Text())
 	}
 
 	if err := s.Placements.AddPlacement(ctx, c.Number, p.label(n), entry); err != nil {

@@ -94,7 +94,7 @@ func (s *Service) casePage(ctx context.Context, v supplierVisit) (supplierPage, 
 
 // sendNoticeFile sends an attachment that is public with a notice.
 func (s *Service) sendNoticeFile(ctx context.Context, g *gin.Context) error {
-	none := procedure.Errorf(procedure.NotFound, "attachment.not_found", "没有这个文件，请回到公告重新下载。")
+	none := procedure.Errorf(procedure.NotFound, "attachment.not_found", "未找到该文件，请返回公告重新下载。")
 	c, err := s.Reader.Case(ctx, access.Everything, g.Param("number"))
 	if procedure.AsError(err) != nil {
 		return none

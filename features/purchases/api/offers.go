@@ -256,7 +256,7 @@ func (s *Service) downloadOfferFile(ctx context.Context, in *offerFileInput) (*r
 
 // openOfferFile decrypts a file of an opened offer. For a user who may not read the offers, the file is not found.
 func (s *Service) openOfferFile(ctx context.Context, in *offerFileInput) (f bidding.File, _ []byte, _ error) {
-	missing := procedure.Errorf(procedure.NotFound, bidding.CodeNone, "没有这份响应文件，或者还没有开启。")
+	missing := procedure.Errorf(procedure.NotFound, bidding.CodeNone, "未找到该响应文件，或文件尚未开启。")
 	opened, err := s.loadVisibleOffers(ctx, in.Number, in.Round)
 	if err != nil {
 		return f, nil, err

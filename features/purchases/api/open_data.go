@@ -25,7 +25,7 @@ const openDataPath = "/api/v1/public/ocds/"
 
 var (
 	errNotPublic = procedure.Errorf(procedure.NotFound, "ocds.none",
-		"没有这个编号的采购，或者它还没有发布过公告。小额采购没有公开的开放数据。")
+		"未找到该编号的采购，或该采购尚未发布公告。小额采购不提供公开的开放数据。")
 	ocidPrefix = regexp.MustCompile(`^ocds-[a-z0-9]{6}$`)
 	// prefixSetterRoles are the roles that set the prefix of their district.
 	prefixSetterRoles = []procedure.Role{procedure.Admin, procedure.GovernmentOffice}
@@ -315,7 +315,7 @@ func (s *Service) setOpenData(
 	}
 	if !ocidPrefix.MatchString(in.Body.Prefix) {
 		return nil, procedure.Invalidf("ocds.prefix",
-			"前缀是“ocds-”加 6 位小写字母或数字，如 ocds-213czf：请照 Open Contracting Partnership 的答复填写。")
+			"前缀格式为“ocds-”加 6 位小写字母或数字，如 ocds-213czf。请按 Open Contracting Partnership 的答复填写。")
 	}
 	if err := s.Contracts.SetOpenDataPrefix(ctx, district, in.Body.Prefix); err != nil {
 		return nil, err

@@ -23,30 +23,30 @@ func (s *Service) routes() []rest.Route {
 		rest.Get("/cases/{number}/offers/{offer}/files/{file}", "offerFile", openOffersPolicy, "下载响应文件",
 			rest.Bind(s.downloadOfferFile)),
 		rest.Get("/cases/{number}/lots", "caseLots", access.Sees, "各采购包的进展", rest.Bind(s.listCaseLots)).
-			Described("不分包的办件没有采购包。每个包是一个办件，金额一律是分。"),
+			Described("未划分采购包的办件不返回采购包。每个采购包对应一个办件，金额单位均为分。"),
 		rest.Get("/cases/{number}/letters", "caseLetters", access.Sees, "供应商的来函", rest.Bind(s.listCaseLetters)),
 		rest.Post("/cases/{number}/letters/{letter}", "registerLetter", openOffersPolicy, "登记供应商的来函",
 			rest.BindCommand(http.StatusCreated, s.registerLetter)),
-		rest.Post("/cases/{number}/document-drafts", "draftDocument", access.Sees, "按还没有提交的内容生成文书草稿",
+		rest.Post("/cases/{number}/document-drafts", "draftDocument", access.Sees, "按尚未提交的内容生成文书草稿",
 			rest.Bind(s.draftDocument)).WithoutKey().
-			Described("什么也不保存。只有正在等待办理的环节有草稿。"),
+			Described("不保存任何数据。仅待办理的环节提供草稿。"),
 		rest.Get("/cases/{number}/evaluation", "caseEvaluation", access.Sees, "评审结果",
 			rest.Bind(s.getCaseEvaluation)),
 		rest.Post("/cases/{number}/evaluation", "computeEvaluation", access.Acts, "按正在填写的评审结果计算得分和排名",
 			rest.Bind(s.computeEvaluation)).WithoutKey().
 			Described(
-				"什么也不保存。signs 是串通的迹象：送交时，表格的 signs 须按 key 写明每一项的 decision 和 reason。",
+				"不保存任何数据。signs 为疑似串通情形：送交时，表单的 signs 须按 key 写明每一项的 decision 和 reason。",
 			),
-		rest.Post("/cases/{number}/evaluation/links", "inviteMember", access.Acts, "给评审人员发出打分链接",
+		rest.Post("/cases/{number}/evaluation/links", "inviteMember", access.Acts, "向评审人员发送评分链接",
 			rest.Bind(s.inviteMember)).WithoutKey().
-			Described("链接只在这个回答里出现一次。再发一次，前一个作废。"),
+			Described("链接仅在本次响应中返回。重新发送后，原链接作废。"),
 		rest.Post("/cases/{number}/evaluation/members", "changeMember", access.Acts,
 			"收回链接、请评审人员复核、更换评审人员", rest.Once(s.changeMember)),
 		rest.Get("/cases/{number}/placements", "casePlacements", access.Sees, "采购公告在指定媒体的发布情况",
 			rest.Bind(s.listCasePlacements)),
 		rest.Post("/cases/{number}/placements", "placeNotice", openOffersPolicy, "登记公告的发布情况",
 			rest.Once(s.recordPlacement)).
-			Described("更正或者撤回须写明原因，原来的登记保留。办结以后也可以登记。"),
+			Described("更正或撤回须写明原因，原登记保留。办结后仍可登记。"),
 		rest.Get("/suppliers", "suppliers", buyerPolicy, "供应商", rest.Bind(s.listSuppliers)),
 		rest.Post("/suppliers/{id}/mandates/{mandate}", "judgeMandate", buyerPolicy, "核实供应商的授权委托书",
 			rest.Once(s.reviewMandate)),
@@ -54,41 +54,41 @@ func (s *Service) routes() []rest.Route {
 			rest.Bind(s.downloadMandate)),
 		rest.Post("/suppliers/{id}/reset", "giveResetCode", buyerPolicy, "申请重设供应商的密码",
 			rest.Bind(s.requestResetByID)).WithoutKey().
-			Described("只限和本单位往来过的供应商。重设码在第二个人同意以后才能用。"),
+			Described("仅限与本单位有往来的供应商。重设码经他人复核同意后方可使用。"),
 		rest.Post("/supplier-resets", "requestSupplierReset", buyerPolicy, "按信用代码申请重设供应商的密码",
 			rest.Bind(s.requestResetByCode)).WithoutKey().
-			Described("不论这个代码有没有注册，回答都一样。"),
+			Described("无论该代码是否已注册，响应均相同。"),
 		rest.Get("/supplier-resets", "supplierResets", listResetsPolicy, "重设供应商密码的申请",
 			rest.Bind(s.listResets)),
 		rest.Post("/supplier-resets/{id}", "decideSupplierReset", decideResetPolicy, "复核重设供应商密码的申请",
 			rest.Once(s.decideReset)),
 
 		rest.Get("/contracts", "contracts", access.Sees, "政府购买服务合同", rest.Bind(s.listContracts)).
-			Described("金额一律是分。本单位购买的、为本单位服务的，最近签订的在前。"),
+			Described("金额单位均为分。列出本单位购买或为本单位服务的合同，按签订日期倒序排列。"),
 		rest.Post("/contracts", "registerContract", writeContractPolicy, "登记合同", rest.Once(s.registerContract)).
-			Described("各节点合计须等于合同金额。超出期限、保证金比例和预算的拒绝，并写明条款。"),
+			Described("各节点合计须等于合同金额。超出期限、保证金比例和预算的不予登记，并注明所依据的条款。"),
 		rest.Get("/contracts.xlsx", "contractsXLSX", access.Sees, "下载合同台账", rest.Bind(s.exportContracts)),
-		rest.Get("/contracts/awaited", "awaitedContracts", access.Owns, "已签订而没有登记的合同",
+		rest.Get("/contracts/awaited", "awaitedContracts", access.Owns, "已签订但未登记的合同",
 			rest.Bind(s.listAwaitedContracts)).
-			Described("本单位办理中的采购里已经签订的，terms 是采购办件知道的部分，其余由登记的人填写。"),
+			Described("列出本单位在办采购中已签订的合同。terms 为采购办件已有的内容，其余由登记人填写。"),
 		rest.Get("/contracts/reviews", "contractsToReview", access.Sees, "可以由本人复核的合同",
 			rest.Bind(s.contractsToReview)),
 		rest.Get("/contracts/schedule", "scheduleTemplate", access.SignedIn, "合同节点表的模板",
 			rest.Bind(s.scheduleTemplate)),
 		rest.Post("/contracts/schedule", "readSchedule", access.SignedIn, "读取合同节点表", rest.Bind(s.readSchedule)).
 			WithoutKey().
-			Described("什么也不保存，读出的 milestones 可以直接用来登记合同。收 2 MiB 以内的 xlsx、csv。"),
-		rest.Get("/contracts/{id}", "contract", access.Sees, "一份合同", rest.Bind(s.getContract)).
-			Described("accounts 各账户合计总是零；lines 是全部登记，只增不改，写错的用 undo 冲销。"),
-		rest.Get("/contracts/{id}/xlsx", "contractXLSX", access.Sees, "下载合同的节点、经过和账簿",
+			Described("不保存任何数据，读取的 milestones 可直接用于登记合同。支持 2 MiB 以内的 xlsx、csv。"),
+		rest.Get("/contracts/{id}", "contract", access.Sees, "合同详情", rest.Bind(s.getContract)).
+			Described("accounts 各账户合计恒为零；lines 为全部登记记录，只增不改，有误的通过 undo 冲销。"),
+		rest.Get("/contracts/{id}/xlsx", "contractXLSX", access.Sees, "下载合同的节点、办理记录和资金明细",
 			rest.Bind(s.exportContract)),
 		rest.Get("/contracts/{id}/release", "contractRelease", access.Sees, "合同的开放数据（OCDS 1.1）",
 			rest.Bind(s.contractRelease)).
-			Described("开放合同数据标准 1.1 的一个 release package，只有最新的一个 release，没有经办人姓名。"),
+			Described("开放合同数据标准 1.1 的一个 release package，仅含最新的一个 release，不含经办人姓名。"),
 		rest.Get("/public/ocds", "publicPurchases", access.Public, "有开放数据的采购", rest.Bind(s.publicPurchases)),
 		rest.Get("/public/ocds/{purchase}", "publicReleases", access.Public, "一项采购的开放数据（OCDS 1.1）",
 			rest.Bind(s.publicReleases)).
-			Described("从第一个公告起的全部 release。失败后重新采购的，每一轮一个 ocid；合同从合同公告起公开，登记合同以后用同一个 id 补上节点、验收和支付。"),
+			Described("自首个公告起的全部 release。失败后重新采购的，每一轮一个 ocid；合同从合同公告起公开，登记合同后以同一个 id 补充节点、验收和支付。"),
 		rest.Get("/open-data", "openData", access.SignedIn, "本区的开放数据前缀", rest.Bind(s.getOpenDataSettings)),
 		rest.Post("/open-data", "setOpenData", policy.Policy{
 			Who:   policy.InRole,
@@ -97,10 +97,10 @@ func (s *Service) routes() []rest.Route {
 		rest.Post("/contracts/{id}/entries", "writeContract", writeContractPolicy, "登记服务、验收、支付、变更和退还",
 			rest.Once(s.writeContract)).
 			Described(
-				"一次一项。acceptance 逐项写结论，rework 的改好后再验收；payment 不能超过已验收未付的数额和当年预算，" +
-					"同一凭证号只能登记一次。fund 经另一个人 review 以后生效；没有办件的合同、办件里没有写而预付款超过一半的合同，经 review（seq 为 1）同意以后才能支付。" +
-					"减价的金额含预付款的份额，由系统扣回。write_off 经街道负责人 review 以后生效。社区只能登记、冲销 work，出纳只能登记、冲销 payment、return 和 refund。" +
-					"办件的 version 是 2 的，等着这一笔的待办随即办结。",
+				"每次登记一项。acceptance 逐项填写结论，rework 的整改后再验收；payment 不得超过已验收未付的数额和当年预算，" +
+					"同一凭证号只能登记一次。fund 经他人 review 后生效；无关联办件的合同、办件中未载明且预付款超过一半的合同，经 review（seq 为 1）同意后方可支付。" +
+					"减价的金额含预付款的份额，由系统扣回。write_off 经街道负责人 review 后生效。社区只能登记、冲销 work，出纳只能登记、冲销 payment、return 和 refund。" +
+					"办件的 version 为 2 的，等待该笔登记的待办随即办结。",
 			),
 	}
 }

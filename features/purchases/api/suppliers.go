@@ -123,7 +123,7 @@ func (s *Service) supplierPages() http.Handler {
 	pages.GET(suppliersPath+"/cg/:number/notices/:file", s.supplierDownload(s.sendNoticeFile))
 	missing := func(g *gin.Context) {
 		s.renderSupplierPage(g, supplierPage{},
-			procedure.Errorf(procedure.NotFound, "route.not_found", "没有这个页面，请核对网址。"))
+			procedure.Errorf(procedure.NotFound, "route.not_found", "未找到该页面，请核对网址。"))
 	}
 	pages.NoRoute(missing)
 	pages.NoMethod(missing)
@@ -171,7 +171,7 @@ func (s *Service) supplierRoute(handle supplierHandler, known, takesFiles bool) 
 		case known && who == nil:
 			page = loginPage(rest.Form{Values: url.Values{"cg": {g.Param("number")}}})
 			err = rest.NewProblem(http.StatusUnauthorized, "supplier.signed_out",
-				"您还没有登录，或者登录已经过期。请登录以后重新递交。")
+				"您尚未登录或登录已过期，请登录后重新递交。")
 		default:
 			page, err = handle(ctx, v)
 		}

@@ -104,7 +104,7 @@ func (s *Service) registerSupplier(ctx context.Context, visit supplierVisit) (su
 	}
 	if !allowed {
 		return page, rest.NewProblem(http.StatusTooManyRequests, "supplier.too_many",
-			"同一个网络地址连续注册不能超过 20 次，请 15 分钟以后再试。").RetryIn(int(auth.LockFor.Seconds()))
+			"同一网络地址连续注册不得超过 20 次，请 15 分钟后重试。").RetryIn(int(auth.LockFor.Seconds()))
 	}
 
 	today := calendar.DateOf(s.Clock.Engine()).String()
@@ -115,7 +115,7 @@ func (s *Service) registerSupplier(ctx context.Context, visit supplierVisit) (su
 	}
 	if !allowed {
 		return page, rest.NewProblem(http.StatusTooManyRequests, "supplier.too_many",
-			"同一个网络地址每天最多注册 50 次。请换一个网络，或者明天再试。")
+			"同一网络地址每日最多注册 50 次。请更换网络，或次日重试。")
 	}
 
 	hash, err := s.Auth.Hash(ctx, password)
@@ -130,7 +130,7 @@ func (s *Service) registerSupplier(ctx context.Context, visit supplierVisit) (su
 }
 
 var errSupplierLogin = rest.NewProblem(http.StatusUnauthorized, "login.failed",
-	"统一社会信用代码或者密码不正确。密码被重设的，原来的密码已经失效，请点「忘记密码」。连续输错 5 次，15 分钟内不能从此处登录。")
+	"统一社会信用代码或密码不正确。密码被重设的，原密码已失效，请点击「忘记密码」。连续输错 5 次，15 分钟内无法从此处登录。")
 
 // supplierLogin checks a supplier's credit code and password, and starts its session.
 func (s *Service) supplierLogin(ctx context.Context, v supplierVisit) (supplierPage, error) {

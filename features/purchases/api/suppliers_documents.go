@@ -156,7 +156,7 @@ func (s *Service) sendSupplierDocument(ctx context.Context, g *gin.Context) erro
 	})
 	if at < 0 {
 		return procedure.Errorf(procedure.NotFound, "document.not_found",
-			"没有这份文书，或者它不是发给您的。发给您的文书，请登录以后在采购的页面里下载。")
+			"未找到该文书，或您不是其收件方。请登录后在采购页面下载发送给您的文书。")
 	}
 
 	file, err := s.Cases.FillIssued(ctx, issued[at].Kind, c, issued[at].Document)

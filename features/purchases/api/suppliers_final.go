@@ -96,7 +96,7 @@ func (s *Service) loadFinalPage(ctx context.Context, v supplierVisit) (page supp
 	}
 	if len(finals) == 0 {
 		return page, f, procedure.Errorf(procedure.Conflict, bidding.CodeOver,
-			"采购单位还没有征集最后报价。征集的时候，这一页上会出现填写的地方。")
+			"采购单位尚未征集最后报价。征集开始后，可在本页填写。")
 	}
 	return page, finals[len(finals)-1], nil
 }
@@ -111,7 +111,7 @@ func (s *Service) previewFinalPrice(ctx context.Context, v supplierVisit) (suppl
 	first, invited := f.Invitation(v.who.ID)
 	if !invited || !page.Finals[0].Taking {
 		return page, procedure.Errorf(procedure.Conflict, bidding.CodeOver,
-			"现在不能提交最后报价：已经截止、已经提交过，或者贵单位不在受邀之列。有疑问的，请马上联系采购单位。")
+			"当前无法提交最后报价：报价已截止、已提交，或贵单位未受邀请。如有疑问，请立即联系采购单位。")
 	}
 
 	c := newConfirmation(v.form.Values)
@@ -125,7 +125,7 @@ func (s *Service) previewFinalPrice(ctx context.Context, v supplierVisit) (suppl
 	}
 
 	page.Show = "confirm-final"
-	page.Title = "还没有提交：请核对最后报价"
+	page.Title = "尚未提交：请核对最后报价"
 	page.Confirm = c
 	return page, nil
 }

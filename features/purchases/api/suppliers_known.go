@@ -122,7 +122,7 @@ func (s *Service) reviewMandate(ctx context.Context, in *verdictInput) (*rest.Re
 		return nil, err
 	}
 	if k.Mandate.ID != in.Mandate {
-		return nil, procedure.Conflictf(bidding.CodeMandate, "供应商已经换了授权委托书，请刷新以后重新核实。")
+		return nil, procedure.Conflictf(bidding.CodeMandate, "供应商已更换授权委托书，请刷新后重新核实。")
 	}
 
 	v := bidding.Verdict{
@@ -144,7 +144,7 @@ func (s *Service) downloadMandate(ctx context.Context, in *mandateInput) (*rest.
 	m := k.Mandate
 	if m.ID == "" || m.ID != in.Mandate {
 		return nil, procedure.Errorf(procedure.NotFound, bidding.CodeSupplier,
-			"没有这份授权委托书，供应商可能已经换了一份。")
+			"未找到该授权委托书，可能已被供应商更换。")
 	}
 	content, err := s.Cases.Blobs.Open(ctx, m.SHA256)
 	if err != nil {

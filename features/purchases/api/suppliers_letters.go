@@ -65,7 +65,7 @@ func (s *Service) ownLetters(ctx context.Context, number string, who *bidding.Su
 			Title:  l.About.Title(),
 			Points: l.Points,
 			At:     preciseTime(l.At),
-			State:  "采购单位还没有登记。",
+			State:  "采购单位尚未登记。",
 			at:     l.At,
 			id:     l.ID,
 			Path:   tenderPath(number),
@@ -75,7 +75,7 @@ func (s *Service) ownLetters(ctx context.Context, number string, who *bidding.Su
 		}
 
 		if l.About == purchasing.AboutCall {
-			v.State = "街道已经收到。对拟资助名单的异议，处理结果写在资助名单公告里。"
+			v.State = "街道已收到。对拟资助名单的异议，处理结果将在资助名单公告中公布。"
 		}
 		as, err := s.letterCaseNumber(ctx, l)
 		if err != nil {
@@ -97,7 +97,7 @@ func (s *Service) ownLetters(ctx context.Context, number string, who *bidding.Su
 // addLetterProgress sets v.State from the case with that number, which was filed for the letter. If it is closed,
 // it adds the answer.
 func (s *Service) addLetterProgress(ctx context.Context, number string, v *ownLetter) error {
-	v.State = "已经登记，编号 " + number + "，正在办理。"
+	v.State = "已登记，编号 " + number + "，正在办理。"
 	desk, err := s.Reader.CaseDesk(ctx, access.Everything, number)
 	if procedure.AsError(err) != nil { // it has not started yet
 		return nil
@@ -105,7 +105,7 @@ func (s *Service) addLetterProgress(ctx context.Context, number string, v *ownLe
 	if err != nil || desk.Case.State.Open() {
 		return err
 	}
-	v.closed, v.State = true, "已经办结，编号 "+number+"："+procedure.FullStop(desk.Case.Result)
+	v.closed, v.State = true, "已办结，编号 "+number+"："+procedure.FullStop(desk.Case.Result)
 	return s.addAnswer(ctx, desk, v)
 }
 
@@ -117,7 +117,7 @@ func (s *Service) sendLetter(ctx context.Context, v supplierVisit) (supplierPage
 		return page, err
 	}
 	if !page.Tender.Running {
-		return page, procedure.Errorf(procedure.Conflict, "letter.ended", "这件事已经结束，不能再询问、质疑。")
+		return page, procedure.Errorf(procedure.Conflict, "letter.ended", "本项目已结束，无法再提出询问或质疑。")
 	}
 
 	earlier, err := s.ownLetters(ctx, page.Tender.Number, v.who)
@@ -140,11 +140,11 @@ func (s *Service) sendLetter(ctx context.Context, v supplierVisit) (supplierPage
 		return page, err
 	}
 	if (l.About == purchasing.AboutCall) != (page.Tender.Call != nil) {
-		return page, procedure.Errorf(procedure.Invalid, bidding.CodeLetter, "请选择是询问，还是质疑什么。")
+		return page, procedure.Errorf(procedure.Invalid, bidding.CodeLetter, "请选择来函类型（询问或质疑对象）。")
 	}
 	if page.Divided() && (l.About == purchasing.AboutSteps || l.About == purchasing.AboutOutcome) {
 		return page, procedure.Errorf(procedure.Invalid, bidding.CodeLetter,
-			"各采购包分别评审和成交：质疑采购过程或者结果的，请打开那个采购包，在它的页面上提出。")
+			"各采购包分别评审和成交。质疑采购过程或结果的，请在相应采购包的页面提出。")
 	}
 
 	for slices.ContainsFunc(earlier, func(o ownLetter) bool {
@@ -162,7 +162,7 @@ func (s *Service) sendLetter(ctx context.Context, v supplierVisit) (supplierPage
 		s.Logger.WarnContext(ctx, "case of a letter is not confirmed yet", "case", l.Case, "error", err)
 		if kept, err := s.letterAttachments(ctx, l); err != nil || len(kept) < len(files) {
 			return page, procedure.Errorf(procedure.Conflict, bidding.CodeLetter,
-				"来函已经收到，附件没有存下。请重新选择同样的附件，再发送一次。")
+				"来函已收到，但附件保存失败。请选择相同的附件重新发送。")
 		}
 	}
 
@@ -284,7 +284,7 @@ func (s *Service) registerLetter(ctx context.Context, in *letterInput) (*cases.F
 	}
 
 	i := slices.IndexFunc(all, func(l bidding.Letter) bool { return l.ID == in.Letter })
-	missing := procedure.Errorf(procedure.NotFound, bidding.CodeNoLetter, "没有这封来函。")
+	missing := procedure.Errorf(procedure.NotFound, bidding.CodeNoLetter, "未找到该来函。")
 	if i < 0 {
 		return nil, missing
 	}

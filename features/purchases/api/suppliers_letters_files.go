@@ -33,7 +33,7 @@ func checkEnclosures(page supplierPage, sent []rest.FormFile, earlier []ownLette
 		return nil, nil
 	}
 	if page.Tender.Call != nil {
-		return nil, procedure.Invalidf(bidding.CodeLetter, "这里只收文字。有材料的，请书面交给街道。")
+		return nil, procedure.Invalidf(bidding.CodeLetter, "此处仅接收文字。如有材料，请以书面形式提交街道。")
 	}
 
 	files, err := checkUploadedFiles(sent)
@@ -52,7 +52,7 @@ func checkEnclosures(page supplierPage, sent []rest.FormFile, earlier []ownLette
 
 	if size > bidding.MaxLetterBytes {
 		return nil, procedure.Errorf(procedure.Conflict, bidding.CodeQuota,
-			"对一个采购的来函，附件累计不超过 %d MB。请去掉附件再发送，材料书面交给采购单位。",
+			"同一采购的来函附件累计不得超过 %d MB。请移除附件后发送，材料以书面形式提交采购单位。",
 			bidding.MaxLetterBytes>>20)
 	}
 
@@ -151,7 +151,7 @@ func (s *Service) sendLetterFile(ctx context.Context, g *gin.Context) error {
 	i := slices.IndexFunc(files, func(a record.Attachment) bool { return a.ID == g.Param("file") })
 	if i < 0 {
 		return procedure.Errorf(procedure.NotFound, "attachment.not_found",
-			"没有这个文件。来函和答复的附件，只有来函的单位登录以后才能下载。")
+			"未找到该文件。来函和答复的附件仅限来函单位登录后下载。")
 	}
 
 	return s.sendAttachment(ctx, g, files[i])

@@ -137,7 +137,7 @@ func (s *Service) refuseUntimely(ctx context.Context, f letterFiling, number str
 		return err
 	}
 
-	p := procedure.Invalidf("case.blocked", "这封质疑函不在法定期限内，不能受理。请在办件 %s 里答复供应商。", number)
+	p := procedure.Invalidf("case.blocked", "该质疑函未在法定期限内提出，无法受理。请在办件 %s 中答复供应商。", number)
 	for _, found := range check.Findings {
 		if cases.IsBlocking(found) {
 			p.Fields = append(p.Fields, procedure.FieldError{

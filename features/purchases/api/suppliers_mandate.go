@@ -49,7 +49,7 @@ func (s *Service) mandatePage(ctx context.Context, v supplierVisit) (supplierPag
 func (s *Service) showMandate(ctx context.Context, v supplierVisit) (supplierPage, error) {
 	page, all, err := s.mandatePage(ctx, v)
 	if v.Query("done") != "" && len(all) > 0 {
-		page.Done = "授权委托书已经上传。"
+		page.Done = "授权委托书已上传。"
 	}
 	return page, err
 }
@@ -68,7 +68,7 @@ func (s *Service) uploadMandate(ctx context.Context, v supplierVisit) (supplierP
 	}
 	if len(files) != 1 {
 		return page, procedure.Invalidf("supplier.mandate_file",
-			"请上传一个文件：加盖公章的授权委托书，扫描件或者照片。")
+			"请上传一份加盖公章的授权委托书（扫描件或照片）。")
 	}
 
 	content := v.form.Files[0].Content

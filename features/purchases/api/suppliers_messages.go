@@ -43,7 +43,7 @@ type messageRef struct {
 	Confirmed bool   `json:"confirmed,omitempty"`
 }
 
-var errOutdated = &retry.PermanentError{Reason: "内容已经过时，不再发送"}
+var errOutdated = &retry.PermanentError{Reason: "内容已失效，不再发送"}
 
 // announcedNotices are the kinds of notice of which participants are notified: corrections, results and terminations.
 var announcedNotices = []string{"change", "void", "result", "list", "nobody", procedure.NoticeOfCorrection}
@@ -223,12 +223,12 @@ func (s *Service) sendResetMessage(ctx context.Context, id string, ref messageRe
 		return err
 	}
 
-	subject, text := "有人申请重设贵单位的密码", r.UnitName+"的"+r.By.Name+"申请重设贵单位的密码，正在等待复核。"
+	subject, text := "贵单位有一项密码重设申请", r.UnitName+"的"+r.By.Name+"申请重设贵单位的密码，正在等待复核。"
 	if ref.Confirmed {
-		subject, text = "贵单位的密码已经重设", describeReset(r)+"。原来的密码已经失效。"
+		subject, text = "贵单位的密码已重设", describeReset(r)+"。原密码已失效。"
 	}
 	return s.sendToSupplier(ctx, id, who, suppliersPath, subject,
-		text+"不是贵单位要求的，请在供应商网页点「忘记密码」重新设置，核对递交的文件，并向区里的督查部门反映。")
+		text+"如非贵单位申请，请在供应商网页点击「忘记密码」重新设置，核对递交的文件，并向区督查部门反映。")
 }
 
 // composeMessage returns the message to suppliers about an event, and its recipients. Most events have no recipient.
@@ -260,10 +260,10 @@ func (s *Service) composeMessage(
 		subjects := map[string]string{
 			"change":                     "有更正",
 			procedure.NoticeOfCorrection: "有更正",
-			"void":                       "已经终止",
-			"nobody":                     "已经终止",
+			"void":                       "已终止",
+			"nobody":                     "已终止",
 		}
-		subject = cmp.Or(subjects[kind], "已经公布结果")
+		subject = cmp.Or(subjects[kind], "已公布结果")
 		return subject, subject + "。", to, err
 	case e.Type == procedure.ChildEnded && p.Case != "":
 		to, err = s.senderOf(ctx, t.Number, p.Case)

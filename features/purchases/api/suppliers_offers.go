@@ -37,7 +37,7 @@ func (s *Service) readOffer(page supplierPage, v supplierVisit) (o bidding.Offer
 	t := page.Tender
 	if !t.last.Taking && s.Clock.Now().Before(t.last.Until) { // it ended before its time
 		return o, procedure.Errorf(procedure.Conflict, bidding.CodeOver,
-			"已经终止，不再接收文件。重新开始的，另行公告。")
+			"本项目已终止，不再接收文件。重新开展的，另行公告。")
 	}
 	if err := page.Mandate.Trust.MayOffer(); err != nil {
 		return o, err
@@ -71,7 +71,7 @@ func offerConfirmationPage(page supplierPage, o bidding.Offer) supplierPage {
 		c.Price = c.Offer.Price
 	}
 	page.Show = "confirm"
-	page.Title = "还没有递交：请核对金额"
+	page.Title = "尚未递交：请核对金额"
 	page.Confirm = c
 	return page
 }
@@ -84,7 +84,7 @@ func (s *Service) previewOffer(ctx context.Context, v supplierVisit) (supplierPa
 	}
 	if !page.Tender.Taking {
 		return page, procedure.Errorf(procedure.Conflict, bidding.CodeLate,
-			"已经过了截止时间，或者已经终止，不能再递交；截止以前递交的仍然有效。")
+			"递交已截止或项目已终止，无法继续递交；截止前递交的文件仍然有效。")
 	}
 	o, err := s.readOffer(page, v)
 	if err != nil && newConfirmation(v.form.Values).Readings == nil {
@@ -127,7 +127,7 @@ func (s *Service) submitOffer(ctx context.Context, v supplierVisit) (supplierPag
 // checkUploadedFiles validates the number, names and types of uploaded files, and returns them without their content.
 func checkUploadedFiles(sent []rest.FormFile) ([]bidding.File, error) {
 	if len(sent) > maxOfferFiles {
-		return nil, procedure.Invalidf("offer.files", "最多上传 %d 个文件，请合并以后重新上传。", maxOfferFiles)
+		return nil, procedure.Invalidf("offer.files", "最多上传 %d 个文件，请合并后重新上传。", maxOfferFiles)
 	}
 
 	files := make([]bidding.File, len(sent))
@@ -137,7 +137,7 @@ func checkUploadedFiles(sent []rest.FormFile) ([]bidding.File, error) {
 			return nil, err
 		}
 		if len(f.Content) == 0 {
-			return nil, procedure.Invalidf("file.empty", "文件「%s」是空的。", name)
+			return nil, procedure.Invalidf("file.empty", "文件「%s」内容为空。", name)
 		}
 		name, kind, err := rest.FileType(name, f.Content)
 		if err != nil {

@@ -52,7 +52,7 @@ func (s *Service) describeCodeChannels() string {
 	if s.canSendOver(notify.SMS) {
 		ways = append(ways, "手机")
 	}
-	return strings.Join(ways, "或者")
+	return strings.Join(ways, "或")
 }
 
 func (s *Service) canSendOver(way notify.Channel) bool {
@@ -76,7 +76,7 @@ func (s *Service) requestResetCode(ctx context.Context, v supplierVisit) (suppli
 	}
 	if !allowed {
 		return page, rest.NewProblem(http.StatusTooManyRequests, "supplier.too_many",
-			"从这里申请得太多，请 15 分钟以后再试。").RetryIn(int(auth.LockFor.Seconds()))
+			"申请过于频繁，请 15 分钟后重试。").RetryIn(int(auth.LockFor.Seconds()))
 	}
 
 	ways := s.describeCodeChannels()
@@ -92,10 +92,10 @@ func (s *Service) requestResetCode(ctx context.Context, v supplierVisit) (suppli
 	}
 
 	next := newPasswordPage(v.form)
-	next.Done = "如果这家单位注册过，重设码已经发到注册时填写的" + ways +
-		"，15 分钟内有效。没有收到的，请联系采购单位。"
+	next.Done = "如该单位已注册，重设码已发送至注册时填写的" + ways +
+		"，15 分钟内有效。未收到的，请联系采购单位。"
 	if ways == "" {
-		next.Done = "请向采购单位领取重设码，填在下面。"
+		next.Done = "请向采购单位领取重设码，并在下方填写。"
 	}
 
 	return next, nil
@@ -137,7 +137,7 @@ func (s *Service) deliverResetCode(ctx context.Context, code string) error {
 		suppliersPath,
 		"设置新密码",
 		"重设码 "+hyphenateCode(secret)+
-			"，15 分钟内有效，用来设置“政府购买服务·供应商”网页的新密码。不是您申请的，请不要告诉任何人。",
+			"，15 分钟内有效，用于设置“政府购买服务·供应商”网页的新密码。如非本人申请，请勿告知他人。",
 	)
 }
 
@@ -160,7 +160,7 @@ func (s *Service) sendToSupplier(
 ) error {
 	way, choice := s.channelTo(who)
 	if way == "" {
-		return &retry.PermanentError{Reason: "没有能用的邮箱或者手机号"}
+		return &retry.PermanentError{Reason: "无可用的邮箱或手机号"}
 	}
 
 	link := ""
@@ -227,7 +227,7 @@ func (s *Service) matchReset(ctx context.Context, who bidding.Supplier, code, ty
 }
 
 var errResetCode = rest.NewProblem(http.StatusUnauthorized, bidding.CodeReset,
-	"统一社会信用代码或者重设码不正确，或者重设码已经过期、还没有通过复核。连续输错 5 次，15 分钟内不能从此处重设。")
+	"统一社会信用代码或重设码不正确，或重设码已过期、尚未通过复核。连续输错 5 次，15 分钟内无法从此处重设。")
 
 // renewPassword sets a new password in exchange for a reset code, and signs the supplier in. Its earlier sessions end.
 func (s *Service) renewPassword(ctx context.Context, v supplierVisit) (supplierPage, error) {
@@ -274,7 +274,7 @@ func readNewPassword(form rest.Form, code string) (string, error) {
 		return "", err
 	}
 	if password != form.Get("again") {
-		return "", procedure.Invalidf("password.differs", "两次输入的密码不一样，请重新输入。")
+		return "", procedure.Invalidf("password.differs", "两次输入的密码不一致，请重新输入。")
 	}
 	return password, nil
 }

@@ -198,10 +198,10 @@ func checkResetDecider(ctx context.Context, r bidding.Recovery, known bool) *pro
 		return nil
 	case !known:
 		return procedure.Errorf(procedure.Forbidden, bidding.CodeSecond,
-			"这家单位还没有和本街道往来过，要由区里运行监控或者督查岗位的另一位同事复核。")
+			"该单位与本街道尚无往来，须由区运行监控或督查岗位的其他人员复核。")
 	case who.Active.Role != procedure.StreetHead || who.User.ID == r.By.User:
 		return procedure.Errorf(procedure.Forbidden, bidding.CodeSecond,
-			"要由申请人以外的街道负责人，或者区里运行监控、督查岗位的同事复核。")
+			"须由申请人以外的街道负责人，或区运行监控、督查岗位人员复核。")
 	}
 	return nil
 }
@@ -288,7 +288,7 @@ func (s *Service) decideReset(
 	r := slicex.First(all, func(r bidding.Recovery) bool { return r.ID == in.ID })
 	ctx, concerned := withResetSeat(ctx, units, r)
 	if !concerned {
-		return nil, procedure.Errorf(procedure.NotFound, bidding.CodeNoRecovery, "没有这项申请。")
+		return nil, procedure.Errorf(procedure.NotFound, bidding.CodeNoRecovery, "未找到该申请。")
 	}
 
 	who, known, err := s.resetSubject(ctx, r)
@@ -349,7 +349,7 @@ func (s *Service) checkResetWithoutDealings(
 	ctx context.Context, units map[string]record.Unit, r bidding.Recovery, who bidding.Supplier,
 ) error {
 	if who.ID == "" {
-		return procedure.Conflictf(bidding.CodeArea, "这个统一社会信用代码没有注册过。请点「不同意」，让对方直接注册。")
+		return procedure.Conflictf(bidding.CodeArea, "该统一社会信用代码尚未注册。请点击「不同意」，并告知对方直接注册。")
 	}
 
 	all, err := s.listTenders(ctx, nil)
@@ -363,7 +363,7 @@ func (s *Service) checkResetWithoutDealings(
 	if len(streets) > 0 {
 		unit := slices.Min(slices.Collect(maps.Keys(streets)))
 		return procedure.Conflictf(bidding.CodeArea,
-			"这家单位和%s往来过，须由往来过的街道申请。请点「不同意」，让对方去那里办理。", units[unit].Name)
+			"该单位与%s有往来，须由有往来的街道申请。请点击「不同意」，并告知对方前往该街道办理。", units[unit].Name)
 	}
 
 	acts, err := s.offerActs(ctx, all, who.ID)
@@ -375,7 +375,7 @@ func (s *Service) checkResetWithoutDealings(
 		return units[a.tender.unit].District == units[r.By.Unit].District
 	}) {
 		return procedure.Conflictf(bidding.CodeArea,
-			"这家单位不归本区办理。请点「不同意」，让对方联系它参加的采购的采购单位。")
+			"该单位不属于本区受理范围。请点击「不同意」，并告知对方联系其所参加项目的采购单位。")
 	}
 
 	return nil

@@ -15,9 +15,9 @@ import (
 // describeReset says who reset a password.
 func describeReset(r bidding.Recovery) string {
 	if r.By.User == "" {
-		return "凭发到注册邮箱或者手机的重设码重设了密码"
+		return "凭发送至注册邮箱或手机的重设码重设密码"
 	}
-	return r.UnitName + "的" + r.By.Name + "申请、" + r.Second.Name + "复核，重设了密码"
+	return r.UnitName + "的" + r.By.Name + "申请、" + r.Second.Name + "复核后重设密码"
 }
 
 // offerAct is a submission or a withdrawal.
@@ -56,7 +56,7 @@ func (s *Service) offerActs(ctx context.Context, tenders []tenderView, supplier 
 		what := "递交"
 		for _, f := range withdrawn[i] {
 			acts = append(acts, offerAct{tender: of[i], round: r.No, at: f.At, what: what, print: f.Fingerprint})
-			what = "重新递交，代替了原来的一份"
+			what = "重新递交，替换原文件"
 			if !f.Replaced {
 				acts, what = append(acts, offerAct{
 					tender: of[i],
@@ -125,7 +125,7 @@ func (s *Service) ownResets(
 	for _, r := range slices.Backward(all) {
 		from := r.Effective()
 		if from.IsZero() {
-			state := "没有生效"
+			state := "未生效"
 			if r.State(s.Clock.Engine()) == bidding.Requested {
 				state = "正在等待复核"
 			}

@@ -40,10 +40,10 @@ func viewWithdrawn(f bidding.Withdrawn, now time.Time) withdrawnView {
 		How:     preciseTime(f.Ended) + " 撤回",
 	}
 	if f.Replaced {
-		v.How = preciseTime(f.Ended) + " 由新的一份代替"
+		v.How = preciseTime(f.Ended) + " 被新文件替换"
 	}
 	if f.Files != nil {
-		v.Files = "文件加密保存到" + rest.EndTime(f.Clears) + "，然后删除"
+		v.Files = "文件加密保存至" + rest.EndTime(f.Clears) + "，到期后删除"
 		if !now.Before(f.Clears) {
 			v.Files = "文件正在删除"
 		}
@@ -64,13 +64,13 @@ func roundAt(t purchasing.Tender, at time.Time) int {
 func describeRoundState(r purchasing.TenderRound) string {
 	switch {
 	case r.IsKnownOpen():
-		return "已经开启"
+		return "已开启"
 	case r.Opened:
-		return "已经截止。投标人够数才开启，否则递交的内容仍然加密"
+		return "已截止。投标人达到规定数量方可开启，否则递交的内容保持加密"
 	case r.Taking:
 		return "正在征集"
 	}
-	return "没有开启就终止了：递交的内容仍然加密，谁也看不到"
+	return "开启前已终止，递交的内容保持加密，任何人均无法查看"
 }
 
 // ownRoundsPage shows everything that a supplier has submitted and written about a purchase, the last round first.

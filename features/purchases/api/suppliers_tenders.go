@@ -230,7 +230,7 @@ func (s *Service) addReceipts(ctx context.Context, views []tenderView, who *bidd
 // invited suppliers.
 func (s *Service) findTender(ctx context.Context, number string) (v tenderView, err error) {
 	none := procedure.Errorf(procedure.NotFound, "tender.not_found",
-		"没有这个采购或者征集，也可能还没有发布公告。请核对网址。")
+		"未找到该采购或征集项目，或其尚未发布公告。请核对网址。")
 	c, err := s.Reader.Case(ctx, access.Everything, number)
 	if procedure.AsError(err) != nil {
 		return v, none
@@ -281,13 +281,13 @@ func (s *Service) tenderPage(ctx context.Context, v supplierVisit) (supplierPage
 
 	switch done := v.Query("done"); {
 	case done == "offer" && page.Tender.Receipt != nil:
-		page.Done = "已经递交。请核对下面的回执，打印或者保存。"
+		page.Done = "已递交。请核对下方回执，并打印或保存。"
 	case done == "final" && len(page.Finals) > 0 && page.Finals[0].Receipt != nil:
-		page.Done = "已经提交。回执在下面。"
+		page.Done = "已提交，回执见下方。"
 	case done == "withdrawn" && page.Tender.Receipt == nil:
-		page.Done = "响应文件已经撤回。截止以前可以重新递交。"
+		page.Done = "响应文件已撤回。截止前可重新递交。"
 	case done == "letter" && len(page.Letters) > 0:
-		page.Done = "已经送达采购单位。收到的时间见下面。"
+		page.Done = "已送达采购单位，收到时间见下方。"
 	}
 
 	return page, nil
@@ -343,7 +343,7 @@ func (s *Service) sendTenderAttachment(ctx context.Context, g *gin.Context) erro
 	i := slices.IndexFunc(t.Papers, func(a record.Attachment) bool { return a.ID == g.Param("file") })
 	if i < 0 {
 		return procedure.Errorf(procedure.NotFound, "attachment.not_found",
-			"没有这个文件，它可能已经更正。请回到前一页重新下载。")
+			"未找到该文件，文件可能已更正。请返回上一页重新下载。")
 	}
 	return s.sendAttachment(ctx, g, t.Papers[i])
 }

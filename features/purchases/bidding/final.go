@@ -115,7 +115,7 @@ func (s Safe) Leave(ctx context.Context, f Final, who Supplier) error {
 func (s Safe) putFinal(ctx context.Context, f Final, o Offer) error {
 	if _, invited := f.Invitation(o.Supplier.ID); !invited {
 		return procedure.Errorf(procedure.Forbidden, CodeNone,
-			"只有在网上递交了响应文件、通过资格审查而且没有退出的供应商，才在这里提交最后报价。在系统外递交的，请书面交给采购单位。")
+			"仅已在网上递交响应文件、通过资格审查且未退出的供应商可在此提交最后报价。在系统外递交的，请以书面形式提交采购单位。")
 	}
 
 	own, err := s.Receipts(ctx, []Round{f.Round}, o.Supplier.ID)
@@ -123,7 +123,7 @@ func (s Safe) putFinal(ctx context.Context, f Final, o Offer) error {
 		return err
 	}
 	if f.Call.Ended {
-		return procedure.Errorf(procedure.Conflict, CodeOver, "评审已经结束，或者采购已经终止，不再接收最后报价。")
+		return procedure.Errorf(procedure.Conflict, CodeOver, "评审已结束或采购已终止，不再接收最后报价。")
 	}
 
 	key, err := s.Key.Of(ctx, f.Round.Case)
@@ -144,7 +144,7 @@ func (s Safe) putFinal(ctx context.Context, f Final, o Offer) error {
 	})
 	if refusal := procedure.AsError(err); refusal != nil && refusal.Code == CodeLate {
 		return procedure.Errorf(procedure.Conflict, CodeLate,
-			"已经过了最后报价的截止时间，这次没有收下。请马上联系采购单位。")
+			"最后报价已截止，本次提交未被接收。请立即联系采购单位。")
 	}
 
 	return err

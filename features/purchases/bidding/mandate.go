@@ -69,7 +69,7 @@ func (m Mandate) Judge(v Verdict) (Mandate, error) {
 	v.Why = strings.TrimSpace(v.Why)
 	if (!v.Confirmed && v.Why == "") || utf8.RuneCountInString(v.Why) > 200 {
 		return m, procedure.Errorf(procedure.Invalid, CodeMandate,
-			"不予通过的，请写明理由，最多 200 个字：供应商会看到。")
+			"不予通过的，请写明理由，最多 200 个字。理由将告知供应商。")
 	}
 	if last := m.Last(); len(m.Verdicts) > 0 && last.Confirmed == v.Confirmed && last.Why == v.Why {
 		return m, nil
@@ -93,10 +93,10 @@ func (m Mandate) TrustFor(from time.Time) Trust {
 func (t Trust) MayOffer() error {
 	switch t {
 	case Unproven:
-		return procedure.Errorf(procedure.Forbidden, CodeMandate, "递交响应文件以前，请先上传加盖公章的授权委托书。")
+		return procedure.Errorf(procedure.Forbidden, CodeMandate, "递交响应文件前，请先上传加盖公章的授权委托书。")
 	case Distrust:
 		return procedure.Errorf(procedure.Forbidden, CodeMandate,
-			"授权委托书没有通过核实，不能递交或者修改响应文件。已经收到的仍然有效。请重新上传授权委托书。")
+			"授权委托书未通过核实，无法递交或修改响应文件，已收到的文件仍然有效。请重新上传授权委托书。")
 	}
 	return nil
 }

@@ -81,11 +81,11 @@ func (o Offer) Check() error {
 		return err
 	}
 	if n := utf8.RuneCountInString(o.Statement); n == 0 && len(o.Files) == 0 {
-		return procedure.Errorf(procedure.Invalid, CodeText, "请写明怎样提供服务，或者上传文件。")
+		return procedure.Errorf(procedure.Invalid, CodeText, "请填写服务方案或上传文件。")
 	} else if n > maxStatement || !utf8.ValidString(o.Statement) ||
 		strings.ContainsFunc(o.Statement, isForbiddenControl) {
 		return procedure.Errorf(procedure.Invalid, CodeText,
-			"说明最多 %d 个字，不能有特殊控制字符；更长的内容请放在文件里。", maxStatement)
+			"说明最多 %d 个字，不得包含特殊控制字符；超出的内容请以文件形式上传。", maxStatement)
 	}
 	return nil
 }

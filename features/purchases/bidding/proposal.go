@@ -36,7 +36,7 @@ func ReadLines(typed string) (all []Line, err error) {
 			return nil, err
 		}
 		if all = append(all, l); len(all) > maxLines {
-			return nil, procedure.Errorf(procedure.Invalid, CodeLines, "预算明细最多 %d 行，更细的请放在文件里。",
+			return nil, procedure.Errorf(procedure.Invalid, CodeLines, "预算明细最多 %d 行，更详细的内容请以文件形式上传。",
 				maxLines)
 		}
 	}
@@ -62,14 +62,14 @@ func readLine(text string) (l Line, err error) {
 	grouped, notGrouped := rules.ReadYuan(rest[strings.LastIndex(rest, " ")+1:] + " " + amount)
 	switch {
 	case err != nil && len(rules.YuanReadings(amount)) > 0:
-		return l, procedure.Errorf(procedure.Invalid, CodeLines, "预算明细里%.60s的金额%s。", name, err)
+		return l, procedure.Errorf(procedure.Invalid, CodeLines, "预算明细中%.60s的金额%s。", name, err)
 	case err != nil || name == "" || utf8.RuneCountInString(name) > maxName || !utf8.ValidString(name) ||
 		strings.ContainsFunc(name, isForbiddenControl):
 		return l, procedure.Errorf(procedure.Invalid, CodeLines,
-			"预算明细每行写一项：先写名称，空一格，再写金额，如：志愿者补贴 12000。请检查“%.60s”。", text)
+			"预算明细每行一项，依次填写名称和金额，以空格分隔，如：志愿者补贴 12000。请检查“%.60s”。", text)
 	case spaced && notGrouped == nil:
 		return l, procedure.Errorf(procedure.Invalid, CodeLines,
-			"预算明细“%.60s”的金额是 %s 元，还是 %s 元？金额里请不要空格，名称末尾的数字请带上单位。",
+			"无法确定预算明细“%.60s”的金额是 %s 元还是 %s 元。金额中请勿使用空格，名称末尾的数字请注明单位。",
 			text, rules.Yuan(l.Fen), rules.Yuan(grouped))
 	}
 
@@ -82,7 +82,7 @@ func readLine(text string) (l Line, err error) {
 func (o Offer) CheckProposal(c purchasing.Call) (Offer, error) {
 	if c.Social && !o.Supplier.Social() {
 		return o, procedure.Errorf(procedure.Forbidden, CodeSocial,
-			"这次征集只限民政部门登记的社会组织，您登记的统一社会信用代码不是社会组织的。")
+			"本次征集仅限民政部门登记的社会组织，您登记的统一社会信用代码不属于社会组织。")
 	}
 
 	var err error
@@ -96,7 +96,7 @@ func (o Offer) CheckProposal(c purchasing.Call) (Offer, error) {
 
 	sum := slicex.Sum(o.Lines, func(l Line) int64 { return l.Fen })
 	if sum != o.Price {
-		return o, procedure.Errorf(procedure.Invalid, CodeLines, "预算明细合计 %s 元，申请金额是 %s 元：两者须相等。",
+		return o, procedure.Errorf(procedure.Invalid, CodeLines, "预算明细合计 %s 元，申请金额为 %s 元，两者须相等。",
 			rules.Yuan(sum), rules.Yuan(o.Price))
 	}
 

@@ -33,18 +33,18 @@ type Usage struct {
 
 // Admit returns CodeQuota unless the supplier may store another offer that adds size bytes of files.
 func (u Usage) Admit(size int64) error {
-	const kept = "这一份没有收下，已经收到的仍然有效。"
+	const kept = "本次递交未被接收，此前已收到的文件仍然有效。"
 	switch {
 	case u.Own >= MaxOffers:
 		return procedure.Errorf(procedure.Conflict, CodeQuota,
-			"每家单位在一次征集里最多递交 %d 次。%s还要修改的，请在截止以前书面交给采购单位。", MaxOffers, kept)
+			"每家单位在同一次征集中最多递交 %d 次。%s如仍需修改，请在截止前以书面形式提交采购单位。", MaxOffers, kept)
 	case u.OwnBytes+size > MaxOfferBytes:
 		return procedure.Errorf(procedure.Conflict, CodeQuota,
-			"每家单位在一次征集里上传的文件累计不超过 %d MB。%s请压缩文件；没有改动的文件不重复计算。",
+			"每家单位在同一次征集中上传的文件累计不得超过 %d MB。%s请压缩文件；未改动的文件不重复计算。",
 			MaxOfferBytes>>20, kept)
 	case u.Own >= ReservedOffers && (u.All >= RoundOffers || u.AllBytes+size > RoundBytes):
 		return procedure.Errorf(procedure.Conflict, CodeQuota,
-			"这次征集的存储空间已满，每家单位只能递交 %d 次。%s还要修改的，请在截止以前书面交给采购单位。",
+			"本次征集的存储空间已满，每家单位仅可递交 %d 次。%s如仍需修改，请在截止前以书面形式提交采购单位。",
 			ReservedOffers, kept)
 	}
 	return nil
@@ -70,12 +70,12 @@ func (all Mandates) Admit(m Mandate) (differs bool, err error) {
 	switch {
 	case same && rejected:
 		return false, procedure.Errorf(procedure.Conflict, CodeMandate,
-			"这就是没有通过核实的那一份。请按写明的理由改正，或者重新拍照以后上传。")
+			"该文件与未通过核实的文件相同。请按告知的理由改正，或重新拍照后上传。")
 	case same:
 		return false, nil
 	case !rejected && len(all) >= MaxMandates && m.At.Sub(all[len(all)-MaxMandates].At) < MandatePeriod:
 		return false, procedure.Errorf(procedure.Conflict, CodeMandates,
-			"30 天内最多上传 %d 份授权委托书。这一份没有收下，上一份仍然有效，可以照常递交。", MaxMandates)
+			"30 天内最多上传 %d 份授权委托书。本次上传未被接收，上一份仍然有效，可以照常递交。", MaxMandates)
 	}
 	return true, nil
 }

@@ -76,7 +76,7 @@ func (r Recovery) Decide(d Decision, now time.Time) (Recovery, error) {
 	switch {
 	case r.State(now) != Requested:
 		return r, procedure.Errorf(procedure.Conflict, CodeRecovery,
-			"这项申请已经复核过，或者已经失效，请刷新。还要重设的，请街道社区办重新申请。")
+			"该申请已复核或已失效，请刷新页面。如仍需重设，请街道社区办重新申请。")
 	case (!d.Confirmed && why == "") || utf8.RuneCountInString(why) > 200:
 		return r, procedure.Errorf(procedure.Invalid, CodeRecovery, "不同意的，请写明理由，最多 200 个字。")
 	}

@@ -63,7 +63,7 @@ func (k Key) decrypt(r Round, owner string, sealed []byte) ([]byte, error) {
 
 func undecryptableError() error {
 	return procedure.Errorf(procedure.Conflict, CodeBroken,
-		"有一份响应文件打不开：它在数据库里被改动过，或者系统换了密钥。请联系系统管理员，用备份核对（政府采购法第四十二条：采购文件不得变造）。")
+		"有一份响应文件无法开启：该文件已在数据库中被改动，或系统密钥已更换。请联系系统管理员对照备份核对（政府采购法第四十二条：采购文件不得变造）。")
 }
 
 // paddingBlock is the block size to which an offer is padded, so that its length does not reveal an extra

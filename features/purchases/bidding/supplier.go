@@ -62,10 +62,10 @@ func ReadCode(typed string) (string, error) {
 	switch {
 	case len(code) != 18:
 		return "", procedure.Errorf(procedure.Invalid, CodeCode,
-			"统一社会信用代码是 18 位数字和大写字母，请对照营业执照或者登记证书填写。")
+			"统一社会信用代码应为 18 位数字和大写字母，请对照营业执照或登记证书填写。")
 	case !valid:
 		return "", procedure.Errorf(procedure.Invalid, CodeCode,
-			"统一社会信用代码有误：最后一位是校验码，和前面的对不上。请对照营业执照或者登记证书核对。")
+			"统一社会信用代码有误，末位校验码不符。请对照营业执照或登记证书核对。")
 	}
 	return code, nil
 }
@@ -93,10 +93,10 @@ func (s Supplier) Check() (Supplier, error) {
 	}
 
 	if s.Mail = strings.TrimSpace(s.Mail); len(s.Mail) > 100 {
-		return s, procedure.Errorf(procedure.Invalid, CodeField, "邮箱地址太长，请换一个；没有的可以不填。")
+		return s, procedure.Errorf(procedure.Invalid, CodeField, "邮箱地址过长，请更换或留空。")
 	}
 	if digits := strings.Count(strings.Map(digitToZero, s.Phone), "0"); digits < 7 {
-		return s, procedure.Errorf(procedure.Invalid, CodeField, "请填写能联系到您的电话号码。")
+		return s, procedure.Errorf(procedure.Invalid, CodeField, "请填写有效的联系电话。")
 	}
 
 	return s, nil

@@ -32,9 +32,9 @@ func (m *Member) ReadMarks(typed func(Cell) string) (sheets []purchasing.Sheet, 
 		for c, criterion := range m.Link.Criteria {
 			switch n := purchasing.ParseHundredths(marks[c]); {
 			case marks[c] == "":
-				wrong[Cell{b, c}] = "这一项还没有打分，不给分的请填 0"
+				wrong[Cell{b, c}] = "该项尚未评分，不得分的请填写 0"
 			case n < 0 || n > criterion.Most*100:
-				wrong[Cell{b, c}] = fmt.Sprintf("请填 0 至 %d 之间的数，最多两位小数", criterion.Most)
+				wrong[Cell{b, c}] = fmt.Sprintf("请填写 0 至 %d 之间的数，最多两位小数", criterion.Most)
 			default:
 				marks[c], total = purchasing.FormatPoints(n), total+n
 			}

@@ -148,14 +148,14 @@ func requireReason(why, ask string) (string, error) {
 // replaced member. A new link allows changing the marks, so why is required if the member has scored.
 func (m *Member) Invite(a Act, link Link, secret, why string) (err error) {
 	if m.Replaced != "" {
-		return procedure.Errorf(procedure.Conflict, CodeMember, "%s已经更换。更换错了的，请先撤销更换。", m.Name)
+		return procedure.Errorf(procedure.Conflict, CodeMember, "%s已被更换。如更换有误，请先撤销更换。", m.Name)
 	}
 	what, text := "发出打分链接", ""
 	if len(m.Sheets) > 0 {
-		if text, err = requireReason(why, m.Name+"已经打过分，请写明为什么重新发出链接"); err != nil {
+		if text, err = requireReason(why, m.Name+"已评分，请写明重新发送链接的原因"); err != nil {
 			return err
 		}
-		what, m.Reissued = "打分以后重新发出链接", text
+		what, m.Reissued = "评分后重新发送链接", text
 	}
 	link.Digest, link.Browser = digest(secret), ""
 	m.Link = &link
@@ -191,9 +191,9 @@ func (m *Member) Revoke(a Act) {
 func (m *Member) AskToReview(a Act, what string) (err error) {
 	if m.Link == nil || len(m.Sheets) == 0 {
 		return procedure.Errorf(procedure.Conflict, CodeMember,
-			"%s还没有在线打分，或者链接已经收回。需要时请重新发出链接。", m.Name)
+			"%s尚未在线评分，或链接已收回。如有需要，请重新发送链接。", m.Name)
 	}
-	if what, err = requireReason(what, "请写明要复核什么"); err != nil {
+	if what, err = requireReason(what, "请写明需复核的内容"); err != nil {
 		return err
 	}
 	m.Asked = what
@@ -215,7 +215,7 @@ func (m *Member) Replace(a Act, why string) (err error) {
 
 // Reinstate takes a mistaken replacement back. The member's marks count again.
 func (m *Member) Reinstate(a Act, why string) (err error) {
-	if why, err = requireReason(why, "请写明为什么撤销更换"); err != nil || m.Replaced == "" {
+	if why, err = requireReason(why, "请写明撤销更换的原因"); err != nil || m.Replaced == "" {
 		return err
 	}
 	m.Replaced = ""
@@ -228,14 +228,14 @@ func (m *Member) Reinstate(a Act, why string) (err error) {
 func (m *Member) Declare(a Act, cookie string) {
 	if !m.Declared() {
 		m.Link.Browser = digest(cookie)
-		m.addHistory(a, "声明没有利害关系", "")
+		m.addHistory(a, "声明无利害关系", "")
 	}
 }
 
 // Recuse removes a member who declares a tie to a bidder, as Replace does. tie describes the
 // relationship, and is required.
 func (m *Member) Recuse(a Act, tie string) (err error) {
-	if tie, err = requireReason(tie, "请写明与哪一家有什么关系"); err != nil {
+	if tie, err = requireReason(tie, "请写明相关单位及关系"); err != nil {
 		return err
 	}
 	m.Replaced = "本人声明有利害关系，回避：" + tie
@@ -252,7 +252,7 @@ func (m *Member) Score(a Act, sheets []purchasing.Sheet) error {
 		return nil
 	}
 	if len(m.History) >= maxSaves {
-		return procedure.Errorf(procedure.Conflict, CodeMarks, "保存的次数太多，不能再改。请联系经办人。")
+		return procedure.Errorf(procedure.Conflict, CodeMarks, "保存次数已达上限，无法再修改。请联系经办人。")
 	}
 
 	var changes []string
@@ -270,7 +270,7 @@ func (m *Member) Score(a Act, sheets []purchasing.Sheet) error {
 
 	what := "打分"
 	if len(changes) == 0 {
-		what = "复核以后维持原来的分"
+		what = "复核后维持原评分"
 	}
 	m.Sheets, m.Asked = sheets, ""
 	m.addHistory(a, what, strings.Join(changes, "；"))

@@ -48,11 +48,11 @@ func (r Report) Complete(members []Member, signs []purchasing.Sign) (done Report
 			done.Replaced = append(done.Replaced, purchasing.Replacement{Name: m.Name, Why: m.Replaced})
 			done.Sheets = slices.DeleteFunc(done.Sheets, typedFor)
 			if listed {
-				found.Block(CodeMember, "judges", "%s已经更换（%s），不能列为评审人员。更换错了的，请撤销更换",
+				found.Block(CodeMember, "judges", "%s已被更换（%s），不得列为评审人员。如更换有误，请撤销更换",
 					m.Name, m.Replaced)
 			}
 		case !listed && len(m.Sheets) > 0:
-			found.Block(CodeOwnMarks, "judges", "%s已经在线打分，须列为评审人员。不能继续评审的，请更换并写明原因",
+			found.Block(CodeOwnMarks, "judges", "%s已在线评分，须列为评审人员。无法继续评审的，请更换并写明原因",
 				m.Name)
 		case !listed && m.Declared():
 			found.Block(CodeMember, "judges", "%s正在通过链接评审，须列为评审人员。不再参加的，请更换并写明原因",
@@ -62,7 +62,7 @@ func (r Report) Complete(members []Member, signs []purchasing.Sign) (done Report
 				done.Sheets = slices.DeleteFunc(done.Sheets, func(s purchasing.Sheet) bool {
 					same := typedFor(s) && identity.SameName(s.Bidder, own.Bidder)
 					if same && !slices.Equal(strings.Fields(s.Marks), strings.Fields(own.Marks)) {
-						found.Block(CodeOwnMarks, "sheets", "%s给%s的分是本人在线打的，不能更改。有疑问的，请本人复核",
+						found.Block(CodeOwnMarks, "sheets", "%s对%s的评分由本人在线填写，不得更改。如有疑问，请本人复核",
 							m.Name, own.Bidder)
 					}
 					return same

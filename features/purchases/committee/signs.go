@@ -54,22 +54,22 @@ type trait struct {
 var traits = []trait{
 	{
 		kind:   "contact",
-		says:   "%s的联系人都是%s",
+		says:   "%s的联系人均为%s",
 		values: func(b Bid, _ Template) [][2]string { return [][2]string{{identity.FoldName(b.Contact), b.Contact}} },
 	},
 	{
 		kind:   "phone",
-		says:   "%s留的%s相同",
+		says:   "%s登记的%s相同",
 		values: func(b Bid, _ Template) [][2]string { return [][2]string{{phoneDigits(b.Phone), "电话"}} },
 	},
 	{
 		kind:   "mail",
-		says:   "%s留的%s相同",
+		says:   "%s登记的%s相同",
 		values: func(b Bid, _ Template) [][2]string { return [][2]string{{strings.ToLower(b.Mail), "邮箱"}} },
 	},
 	{
 		kind: "text",
-		says: "%s写的%s相同",
+		says: "%s填写的%s相同",
 		values: func(b Bid, t Template) [][2]string {
 			text := foldText(b.Statement)
 			if utf8.RuneCountInString(text) < minStatement || strings.Contains(foldText(t.Text), text) {
@@ -92,7 +92,7 @@ var traits = []trait{
 	},
 	{
 		kind: "author",
-		says: "%s的文件属性里有同一个作者：%s",
+		says: "%s的文件属性中作者相同：%s",
 		values: func(b Bid, t Template) (all [][2]string) {
 			for _, f := range b.Files {
 				for _, author := range f.Authors {

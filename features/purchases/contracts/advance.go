@@ -207,12 +207,12 @@ func (b *Book) FindUnrecoveredAdvances() (found []UnrecoveredAdvance) {
 	paid := b.Balances[Paid]
 	payable := "合同最多应付 " + rules.Yuan(most) + " 元"
 	if least < most {
-		payable = fmt.Sprintf("验收写的金额不含预付款的，%s；是全额的，最多应付 %s 元", payable, rules.Yuan(least))
+		payable = fmt.Sprintf("验收登记的金额不含预付款的，%s；为全额的，最多应付 %s 元", payable, rules.Yuan(least))
 	}
 
 	for _, e := range net {
 		a := *e.Acceptance
-		text := fmt.Sprintf("“%s”减价接收，价款里的预付款 %s 元没有随之扣回：%s，已付 %s 元",
+		text := fmt.Sprintf("“%s”减价接收，价款中的预付款 %s 元未相应扣回：%s，已付 %s 元",
 			b.Stages[a.Milestone-1].Name, rules.Yuan(b.sumReducedShares(a, isReduced)), payable, rules.Yuan(paid))
 		overpaid := paid > most && b.sumReducedShares(a, isReducedToNothing) > 0
 		found = append(found, UnrecoveredAdvance{Seq: e.Seq, Overpaid: overpaid, Doubtful: paid > least, Text: text})

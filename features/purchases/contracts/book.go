@@ -126,7 +126,7 @@ func (b *Book) Add(e Entry, l Limits, today calendar.Date) (next *Book, added bo
 	if i := slices.IndexFunc(b.Entries, func(o Entry) bool { return o.Key == e.Key }); i >= 0 {
 		// Earlier releases stored the entry without the conversion of inFullValues, so both forms count as a repeat.
 		if old := b.Entries[i]; !old.hasSameContent(e) && !old.hasSameContent(given) {
-			return b, false, conflictf(CodeMoved, "这个请求已用于另一项登记，请刷新页面后重试。")
+			return b, false, conflictf(CodeMoved, "该请求已用于另一项登记，请刷新页面后重试。")
 		}
 		return b, false, nil
 	}

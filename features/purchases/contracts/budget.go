@@ -68,10 +68,10 @@ func (b *Book) checkFund(f Fund, today calendar.Date) error {
 		return err
 	}
 	if until, _ := calendar.ParseDate(b.Term.Until); f.Year > max(until.Year+1, today.Year) {
-		return invalidf(CodeBudget, "合同 %s 到期，用不到 %d 年的预算：请核对年度。", until, f.Year)
+		return invalidf(CodeBudget, "合同于 %s 到期，不涉及 %d 年的预算，请核对年度。", until, f.Year)
 	}
 	if !strings.ContainsFunc(f.Basis, unicode.IsDigit) {
-		return invalidf(CodeBudget, "“%.40s”不是批复文件：请照预算批复填写文号，如“财预〔2027〕12号”。", f.Basis)
+		return invalidf(CodeBudget, "“%.40s”不是有效的批复文号。请按预算批复填写文号，如“财预〔2027〕12号”。", f.Basis)
 	}
 
 	have := b.FundsOf(f.Year)
@@ -80,7 +80,7 @@ func (b *Book) checkFund(f Fund, today calendar.Date) error {
 			continue
 		}
 		if e.Fund.Fen == f.Fen && identity.SameReference(e.Fund.Basis, f.Basis) {
-			return conflictf(CodeTwice, "%s 批复的这笔预算已经登记在第 %d 笔。", e.Fund.Basis, e.Seq)
+			return conflictf(CodeTwice, "%s 批复的该笔预算已登记在第 %d 笔。", e.Fund.Basis, e.Seq)
 		}
 		if b.AwaitsReview(e.Seq) {
 			have += e.Fund.Fen
@@ -89,7 +89,7 @@ func (b *Book) checkFund(f Fund, today calendar.Date) error {
 
 	if most := max(b.Budget, b.Total()); have+f.Fen > most {
 		return conflictf(CodeBudget,
-			"%d 年已有预算 %s 元（含待复核的），最多再增加 %s 元：一年的预算不超过采购预算或者合同总额 %s 元。批复里还有其他项目的，只填这份合同的部分。",
+			"%d 年已有预算 %s 元（含待复核的），最多再增加 %s 元：一年的预算不超过采购预算或合同总额 %s 元。批复中含其他项目的，仅填写本合同的部分。",
 			f.Year, rules.Yuan(have), rules.Yuan(max(most-have, 0)), rules.Yuan(most))
 	}
 
@@ -101,24 +101,24 @@ func (b *Book) checkFund(f Fund, today calendar.Date) error {
 func (b *Book) checkReview(e Entry) error {
 	r := e.Review
 	if !b.AwaitsReview(r.Seq) {
-		return conflictf(CodeEntry, "第 %d 笔不在等待复核：它不须复核，或者已经复核、冲销。请刷新页面。", r.Seq)
+		return conflictf(CodeEntry, "第 %d 笔记录无需复核，或已复核、已冲销。请刷新页面。", r.Seq)
 	}
 
 	switch debt := b.Entries[r.Seq-1].WriteOff; {
 	case b.IsAgreement(r.Seq) && b.Entries[r.Seq-1].By.User == e.By.User:
-		return conflictf(CodeSecond, "合同和补充合同须由登记人以外的人复核：%s。", Confirmers)
+		return conflictf(CodeSecond, "合同和补充合同须由登记人以外的人员复核：%s。", Confirmers)
 	case b.Postpones(r.Seq) && b.Entries[r.Seq-1].By.User == e.By.User:
-		return conflictf(CodeSecond, "付款期限须由登记人以外的人复核：请街道负责人或者区政府办办理。")
+		return conflictf(CodeSecond, "付款期限须由登记人以外的人员复核，请街道负责人或区政府办办理。")
 	case debt != nil && b.Entries[r.Seq-1].By.User == e.By.User:
-		return conflictf(CodeSecond, "%s须由登记人以外的人复核：请街道负责人或者区政府办办理。", debt.title())
+		return conflictf(CodeSecond, "%s须由登记人以外的人员复核，请街道负责人或区政府办办理。", debt.title())
 	case debt != nil && r.Approved && debt.Fen > b.Overpayment():
-		return conflictf(CodeAbove, "登记以后又收回了款项，现在只差 %s 元：请选择不同意，由经办人重新登记。",
+		return conflictf(CodeAbove, "登记后另有款项收回，当前未收回金额仅 %s 元。请选择不同意，由经办人重新登记。",
 			rules.Yuan(b.Overpayment()))
 	case b.Entries[r.Seq-1].By.User == e.By.User:
 		return conflictf(CodeSecond,
-			"增加的预算须由另一个人复核：请街道负责人或者社区办的另一位同事办理。登记错的，可以自己冲销。")
+			"增加的预算须由他人复核，请街道负责人或社区办其他人员办理。登记有误的，可自行冲销。")
 	case !r.Approved && isBlank(r.Why):
-		return invalidf(CodeEntry, "请写明为什么不同意。")
+		return invalidf(CodeEntry, "请写明不同意的理由。")
 	}
 
 	return nil

@@ -83,7 +83,7 @@ func (b *Book) surplusName() string {
 func (b *Book) checkReturn(r Return, today calendar.Date) error {
 	if b.closing == nil && b.sumExcess() == 0 {
 		return conflictf(CodeEntry,
-			"现在没有须退回的款项：没有抵完的预付款从以后的各期里扣，扣不完的，或者结算、解除以后多付的，才退回。支付写错的，可以冲销。")
+			"当前不存在应退回的款项：未抵扣的预付款从后续各期扣回，仅不足抵扣或结算、解除后多付的部分须退回。支付登记有误的，可冲销。")
 	}
 
 	err := cmp.Or(fromRuleError(rules.CheckMoney("退回金额", r.Fen)), b.checkDaySinceSigning(r.Day, today))
@@ -104,7 +104,7 @@ func (b *Book) checkReturn(r Return, today calendar.Date) error {
 	// the surplus of a grant may come back before it is settled
 	if t := b.Termination(); t != nil && r.Day.Before(t.Day) {
 		return invalidf(CodeDay,
-			"合同%s才解除，退回的日期不能早于这一天（民法典第五百六十六条）。请核对凭证；款项确实先到的，填写解除日期，在凭证号后写明到账日期。",
+			"合同于%s解除，退回日期不得早于该日（民法典第五百六十六条）。请核对凭证；款项确已提前到账的，请填写解除日期，并在凭证号后写明到账日期。",
 			t.Day.Long())
 	}
 
@@ -116,7 +116,7 @@ func (b *Book) checkReturn(r Return, today calendar.Date) error {
 	}
 
 	if r.Fen > paid {
-		return invalidf(CodeDay, "到%s只支付了 %s 元：退回的日期不能早于支付的日期。", r.Day.Long(), rules.Yuan(paid))
+		return invalidf(CodeDay, "截至%s仅支付 %s 元，退回日期不得早于支付日期。", r.Day.Long(), rules.Yuan(paid))
 	}
 	return nil
 }

@@ -17,7 +17,7 @@ import (
 const Registration = 1
 
 // Confirmers says in Chinese who reviews a contract without a case.
-const Confirmers = "请街道负责人或者区政府办在合同页上点「复核合同」；负责人空缺或者就是登记人的，社区办的另一位同事也可以复核"
+const Confirmers = "请街道负责人或区政府办在合同页面点击「复核合同」；负责人空缺或为登记人本人的，也可由社区办其他人员复核"
 
 // Rejected reports whether the reviewer has refused the contract.
 func (b *Book) Rejected() bool { return b.isRefused(Registration) }
@@ -36,13 +36,13 @@ func (t Terms) advanceTotal() (fen int64) {
 // half the price. That of a grant does not.
 func (t Terms) UnagreedAdvance(kind procedure.Kind, c purchasing.SignedContract) string {
 	fen := t.advanceTotal()
-	text := fmt.Sprintf("合同金额 %s 元里有预付款 %s 元，", rules.Yuan(t.Price), rules.Yuan(fen))
+	text := fmt.Sprintf("合同金额 %s 元中含预付款 %s 元，", rules.Yuan(t.Price), rules.Yuan(fen))
 	switch {
 	case t.Channel == rules.Grant || fen == 0:
 	case kind == purchasing.Small:
-		return text + "办件 " + t.Case + " 审批时没有这一项。"
+		return text + "办件 " + t.Case + " 审批时未包含该项。"
 	case fen > FromPurchase(t.Case, c).advanceTotal() && 2*fen > t.Price:
-		return text + "比办件 " + t.Case + " 里写的多。"
+		return text + "高于办件 " + t.Case + " 中填写的金额。"
 	}
 	return ""
 }
@@ -51,12 +51,12 @@ func (t Terms) UnagreedAdvance(kind procedure.Kind, c purchasing.SignedContract)
 func (b *Book) checkConfirmed() error {
 	switch {
 	case b.AwaitsReview(Registration) && b.Case != "":
-		return conflictf(CodeSecond, "合同与审批的内容不一致，复核同意后才能支付（系统默认）：%s。", Confirmers)
+		return conflictf(CodeSecond, "合同与审批的内容不一致，复核同意后方可支付（系统默认）：%s。", Confirmers)
 	case b.AwaitsReview(Registration):
-		return conflictf(CodeSecond, "这份合同没有办件，复核同意以后才能支付（本平台设定）：%s。", Confirmers)
+		return conflictf(CodeSecond, "本合同无关联办件，复核同意后方可支付（系统默认）：%s。", Confirmers)
 	case b.Rejected():
 		return conflictf(CodeSecond,
-			"这份合同复核没有通过，不能支付。请点「作废登记」，改正以后重新登记，或者先办理采购。")
+			"本合同复核未通过，不得支付。请点击「作废登记」并在改正后重新登记，或先办理采购。")
 	}
 	return nil
 }
@@ -93,9 +93,9 @@ func (b *Book) checkGroundsConfirmed(milestone int) error {
 		switch {
 		case e.Seq == Registration || !e.Pending:
 		case b.AwaitsReview(e.Seq):
-			return conflictf(CodeSecond, "%s复核同意以后才能支付（系统默认）：%s。", name, Confirmers)
+			return conflictf(CodeSecond, "%s复核同意后方可支付（系统默认）：%s。", name, Confirmers)
 		case b.isRefused(e.Seq):
-			return conflictf(CodeSecond, "%s复核没有通过，不能支付。请在「经过」里冲销第 %d 笔。", name, e.Seq)
+			return conflictf(CodeSecond, "%s复核未通过，不得支付。请在「办理记录」中冲销第 %d 笔。", name, e.Seq)
 		}
 	}
 	return nil
@@ -112,7 +112,7 @@ func (b *Book) WithSupplement(s Supplement, l Limits, earlier []rules.Bought) (T
 	choice, err := t.chooseChannel(earlier, l)
 	if err == nil && !slices.Contains(choice.Open, rules.BelowLimit) {
 		return t, invalidf(rules.CodePurchaseSplit,
-			"加上这份补充合同，同一品目全年合计 %s 元，达到采购限额 %s 元，不能再自行采购。追加的部分请办理「政府购买服务」。",
+			"计入本补充合同后，同一品目全年合计 %s 元，达到采购限额 %s 元，不得再自行采购。追加的部分请办理「政府购买服务」。",
 			rules.Yuan(choice.Total), rules.Yuan(l.Thresholds.Limit*100))
 	}
 	return t, fromRuleError(err)

@@ -15,14 +15,14 @@ import (
 // checkDaySinceSigning refuses a day before the contract or after today.
 func (b *Book) checkDaySinceSigning(day, today calendar.Date) error {
 	if day.IsZero() || day.Before(b.Signed) || day.After(today) {
-		return invalidf(CodeDay, "日期须在合同签订日 %s和今天 %s之间。", b.Signed.Long(), today.Long())
+		return invalidf(CodeDay, "日期须在合同签订日 %s至今日 %s之间。", b.Signed.Long(), today.Long())
 	}
 	return nil
 }
 
 func (b *Book) checkServiceBegun(day calendar.Date) error {
 	if day.String() < b.Term.From {
-		return invalidf(CodeDay, "服务从 %s 开始，日期不能早于这一天。", b.Term.From)
+		return invalidf(CodeDay, "服务自 %s 开始，所填日期不得早于该日。", b.Term.From)
 	}
 	return nil
 }
@@ -37,9 +37,9 @@ func (b *Book) checkAcceptanceDay(a Acceptance, today calendar.Date) error {
 	for _, e := range b.EntriesInForce() {
 		switch {
 		case e.Supplement != nil && e.Supplement.Number == s.Supplement && a.Day.Before(e.Supplement.Signed):
-			return invalidf(CodeDay, "补充合同 %s 才签订，验收日期不能早于这一天。", e.Supplement.Signed)
+			return invalidf(CodeDay, "补充合同于 %s 签订，验收日期不得早于该日。", e.Supplement.Signed)
 		case e.Acceptance != nil && e.Acceptance.Milestone == a.Milestone && a.Day.Before(e.Acceptance.Day):
-			return invalidf(CodeDay, "上一次验收在 %s，再次验收的日期不能早于这一天。", e.Acceptance.Day)
+			return invalidf(CodeDay, "上次验收日期为 %s，再次验收的日期不得早于该日。", e.Acceptance.Day)
 		}
 	}
 	return nil
@@ -51,21 +51,21 @@ func (b *Book) acceptanceDoubts(a Acceptance) (found procedure.Findings) {
 	s := b.Stages[a.Milestone-1]
 	for _, o := range b.Stages {
 		if s.Supplement == "" && o.Supplement == "" && !o.Advance && o.Due.Before(s.Due) && a.Day.Before(o.Due) {
-			found.Doubt(CodeDay, "day", "前面的节点“%s”到%s才期满，“%s”已经验收：支付以前请核对是不是选错了节点",
+			found.Doubt(CodeDay, "day", "前序节点“%s”于%s期满，但“%s”已验收，请在支付前核对节点是否选择有误",
 				o.Name, o.Due.Long(), s.Name)
 			break
 		}
 	}
 
 	if s.DescribeEarlyAcceptance(a) != "" && !isReason(a.WhyEarly) {
-		found.Doubt(CodeDay, "why_early", "没有写明提前完成的情况：支付以前请核对服务是不是已经做完")
+		found.Doubt(CodeDay, "why_early", "未写明提前完成的情况，请在支付前核实服务是否已完成")
 	}
 	if len(a.Group) == 1 && b.Channel != rules.BelowLimit {
-		found.Doubt(CodeOpinion, "group", "验收小组只有%s一人：支付以前请核对验收书上的签字", a.Group[0])
+		found.Doubt(CodeOpinion, "group", "验收小组仅%s一人，请在支付前核对验收书上的签字", a.Group[0])
 	}
 	if share := b.sumReducedShares(a, isReducedInPart); share > 0 && !a.Gross {
 		found.Doubt(CodeAbove, "items",
-			"减价以后的金额按预付款以外还须支付的登记，预付款里的 %s 元不扣回：支付以前请核对，写的是全部价款的，冲销以后重新登记",
+			"减价后的金额按预付款以外的应付金额登记，预付款中的 %s 元不予扣回。请在支付前核对，所填为全部价款的，请冲销后重新登记",
 			rules.Yuan(share))
 	}
 
@@ -77,7 +77,7 @@ func (b *Book) checkPaymentDay(p Payment) error {
 	s := b.Stages[p.Milestone-1]
 	if b.Channel == rules.Grant && b.closing != nil {
 		if p.Day.Before(b.closing.day) {
-			return invalidf(CodeDay, "%s 才结算，支付日期不能早于这一天。", b.closing.day)
+			return invalidf(CodeDay, "结算日期为 %s，支付日期不得早于该日。", b.closing.day)
 		}
 		return nil
 	}
@@ -95,7 +95,7 @@ func (b *Book) checkPaymentDay(p Payment) error {
 
 	for _, day := range days {
 		if accepted := b.acceptedBy(p.Milestone, day); b.paidBy(p.Milestone, day)+p.Fen > accepted {
-			return invalidf(CodeDay, "到 %s 为止，“%s”只验收了 %s 元：支付日期不能早于验收日期，请核对凭证%s。",
+			return invalidf(CodeDay, "截至 %s，“%s”仅验收 %s 元。支付日期不得早于验收日期，请核对凭证%s。",
 				day, s.Name, rules.Yuan(accepted), b.cite("政府采购法实施条例第四十五条、第五十一条"))
 		}
 	}
@@ -137,7 +137,7 @@ func (b *Book) acceptedValue(e Entry) (fen int64) {
 func (b *Book) checkSettlementDay(day calendar.Date) error {
 	for _, e := range b.EntriesInForce() {
 		if (e.Acceptance != nil && day.Before(e.Acceptance.Day)) || (e.Payment != nil && day.Before(e.Payment.Day)) {
-			return invalidf(CodeDay, "结算日期不能早于第 %d 笔%s的日期。", e.Seq, e.What())
+			return invalidf(CodeDay, "结算日期不得早于第 %d 笔%s的日期。", e.Seq, e.What())
 		}
 	}
 	return nil
@@ -154,8 +154,8 @@ func (b *Book) checkTerminationDay(day calendar.Date) error {
 		if taken := s.sumTaken(); day.Before(s.Due) && taken == s.Sum() && b.acceptedBy(i+1, day) < taken {
 			return invalidf(
 				CodeDay,
-				"“%s”到 %s 期满，已经全额验收：解除以后不再履行，解除日期不能早于这部分服务完成的日期（民法典第五百六十六条）。"+
-					"请核对解除的文书；文书送达以后又继续服务的，填写服务完成的日期，在事实里写明。",
+				"“%s”于 %s 期满，已全额验收。合同解除后不再履行，解除日期不得早于该部分服务完成的日期（民法典第五百六十六条）。"+
+					"请核对解除文书；文书送达后继续提供服务的，请填写服务完成日期，并在事实中写明。",
 				s.Name,
 				s.Due,
 			)
@@ -175,7 +175,7 @@ func (b *Book) checkTerminationDay(day calendar.Date) error {
 		}
 
 		if day.String() < start {
-			return invalidf(CodeDay, "“%s”已经验收，这部分服务 %s 以后才有：解除日期不能早于这一天，请核对解除的文书。",
+			return invalidf(CodeDay, "“%s”已验收，该部分服务发生于 %s 以后，解除日期不得早于该日。请核对解除文书。",
 				s.Name, start)
 		}
 	}

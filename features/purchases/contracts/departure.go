@@ -84,7 +84,7 @@ func (t Terms) findDepartures(approved purchasing.ApprovedTerms) (found procedur
 	switch advance := t.advanceTotal(); {
 	case advance-approved.Advance < roundingFen:
 	case approved.Advance == 0:
-		found.Doubt(CodeAbove, advanceField, "合同有预付款 %s 元，审批时没有这一项", rules.Yuan(advance))
+		found.Doubt(CodeAbove, advanceField, "合同有预付款 %s 元，审批时未包含该项", rules.Yuan(advance))
 	default:
 		found.Doubt(CodeAbove, advanceField, "合同有预付款 %s 元，多于批准的 %s 元",
 			rules.Yuan(advance), rules.Yuan(approved.Advance))
@@ -208,7 +208,7 @@ func describeLead(day, earned calendar.Date) string {
 func (b *Book) earlyRefundDoubts(r Refund) (found procedure.Findings) {
 	isSecured := func(s Stage) bool { return !s.Settled() && b.isFarAhead(r.Day, s.agreedDue) }
 	if r.Kind == PerformanceBond && r.Kept < b.findBond(r.Kind).Fen && slices.ContainsFunc(b.Stages, isSecured) {
-		found.Doubt(CodeBond, "day", "服务尚未完成，履约保证金已经退还")
+		found.Doubt(CodeBond, "day", "服务尚未完成，履约保证金已退还")
 	}
 	return found
 }

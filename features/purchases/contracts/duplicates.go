@@ -50,7 +50,7 @@ func (b *Book) checkVoucher(e Entry) error {
 
 func (b *Book) duplicateVoucherError(old Payment) error {
 	return conflictf(CodeTwice,
-		"凭证 %s 的 %s 元已于 %s 登记在合同 %s 里，不能重复登记。一张凭证确有几笔的，在凭证号后写明第几笔。",
+		"凭证 %s 的 %s 元已于 %s 登记在合同 %s 中，不得重复登记。同一凭证确含多笔款项的，请在凭证号后注明笔次。",
 		old.Voucher, rules.Yuan(old.Fen), old.Day, b.Number)
 }
 
@@ -65,13 +65,13 @@ func (b *Book) CheckUnique(e Entry) (doubts procedure.Findings, err error) {
 	switch {
 	case b.Void || len(b.Entries) == 0:
 	case e.Agreed != nil && identity.SameReference(e.Agreed.Number, b.Number):
-		return nil, conflictf(CodeNumber, "编号为 %.60s 的合同已经登记。", b.Number)
+		return nil, conflictf(CodeNumber, "编号为 %.60s 的合同已登记。", b.Number)
 	case e.asPayment() != nil:
 		for _, old := range b.paymentsWithVoucher(e, e.asPayment().Day.Year) {
 			if old.Fen == e.asPayment().Fen {
 				return nil, b.duplicateVoucherError(old)
 			}
-			doubts.Doubt(CodeTwice, "voucher", "凭证 %s 也登记在合同 %s 里：请核对是不是一张凭证有几笔",
+			doubts.Doubt(CodeTwice, "voucher", "凭证 %s 已在合同 %s 中登记，请核对该凭证是否包含多笔款项",
 				old.Voucher, b.Number)
 		}
 		if invoice := e.asPayment().Invoice; b.hasPaidInvoice(invoice) {

@@ -38,7 +38,7 @@ func (b *Book) EntryFromCase(c purchasing.CaseEntry) (Entry, bool) {
 		for b.checkSettlementDay(day) != nil {
 			day = day.AddDays(1)
 		}
-		e.Settlement = &Settlement{Spent: c.Spent, Day: day, Text: cmp.Or(c.Answer.Note, "票据附在办件的「结算」里。")}
+		e.Settlement = &Settlement{Spent: c.Spent, Day: day, Text: cmp.Or(c.Answer.Note, "票据附在办件的「结算」中。")}
 	case place > 0 && !b.Stages[place-1].Settled():
 		e.Acceptance = &Acceptance{Milestone: place, Day: day}
 		for i, item := range b.Stages[place-1].Items {

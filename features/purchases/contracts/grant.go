@@ -42,13 +42,13 @@ func (b *Book) applySettlement(seq int, s Settlement) {
 func (b *Book) checkSettlement(s Settlement, today calendar.Date) error {
 	switch {
 	case b.Channel != rules.Grant:
-		return conflictf(CodeEntry, "购买服务按成交价支付，不用结算。")
+		return conflictf(CodeEntry, "购买服务按成交价支付，无需结算。")
 	case b.closing != nil:
-		return conflictf(CodeTwice, "资助已经结算。写错的，先冲销那一笔。")
+		return conflictf(CodeTwice, "资助已结算。登记有误的，请先冲销该笔记录。")
 	case s.Spent < 0 || s.Spent > b.Price:
 		return invalidf(CodeAbove, "认定的支出须在 0 至协议金额 %s 元之间。", rules.Yuan(b.Price))
 	case isBlank(s.Text):
-		return invalidf(CodeEntry, "请写明谁核对了票据，核减了什么。")
+		return invalidf(CodeEntry, "请写明票据核对人及核减内容。")
 	}
 	return cmp.Or(b.checkDaySinceSigning(s.Day, today), b.checkSettlementDay(s.Day))
 }

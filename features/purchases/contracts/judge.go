@@ -18,10 +18,10 @@ import (
 func (b *Book) checkEntry(e Entry, l Limits, today calendar.Date) error {
 	switch {
 	case e.Agreed != nil && len(b.Entries) > 0:
-		return conflictf(CodeTwice, "合同已经登记。")
+		return conflictf(CodeTwice, "合同已登记。")
 	case e.Agreed != nil:
 		if e.Agreed.Signed.After(today) {
-			return invalidf(CodeDay, "签订日期不能晚于今天。")
+			return invalidf(CodeDay, "签订日期不得晚于今日。")
 		}
 		err := e.Agreed.Check(l.PurchaseRule, l.PayMost)
 		no, note := procedure.AsError(err), l.Local.Note("term", "term_long")
@@ -30,12 +30,12 @@ func (b *Book) checkEntry(e Entry, l Limits, today calendar.Date) error {
 		}
 		return err
 	case len(b.Entries) == 0:
-		return conflictf(CodeNone, "合同还没有登记。")
+		return conflictf(CodeNone, "合同尚未登记。")
 	case b.Void:
-		return conflictf(CodeVoid, "合同登记已经作废，不能再登记。")
+		return conflictf(CodeVoid, "合同登记已作废，无法继续登记。")
 	case b.Termination() != nil && (e.Work != nil || e.Acceptance != nil || e.IsAmendment()):
 		return conflictf(CodeMilestone,
-			"合同已经解除，只能再登记支付、退回和退还保证金。还需要这项服务的，请重新采购。")
+			"合同已解除，仅可登记支付、退回和退还保证金。仍需该项服务的，请重新采购。")
 	case e.Void != nil:
 		return b.checkVoid(*e.Void)
 	case e.Work != nil:
@@ -67,13 +67,13 @@ func (b *Book) checkEntry(e Entry, l Limits, today calendar.Date) error {
 	case e.Return != nil:
 		return b.checkReturn(*e.Return, today)
 	}
-	return invalidf(CodeEntry, "没有写明要登记什么。")
+	return invalidf(CodeEntry, "未指定登记内容。")
 }
 
 // stageAt returns the milestone at a position, from 1, or an error if there is none or it was reversed.
 func (b *Book) stageAt(milestone int) (Stage, error) {
 	if milestone < 1 || milestone > len(b.Stages) || b.Stages[milestone-1].Reversed {
-		return Stage{}, invalidf(CodeMilestone, "合同没有第 %d 个节点。", milestone)
+		return Stage{}, invalidf(CodeMilestone, "未找到合同的第 %d 个节点。", milestone)
 	}
 	return b.Stages[milestone-1], nil
 }
@@ -87,15 +87,15 @@ func (b *Book) checkServiceRecord(w Work, today calendar.Date) error {
 	const most = 1_000_000 // people in one record
 	switch {
 	case s.Settled():
-		return conflictf(CodeMilestone, "节点“%s”已经验收完毕，不能再补服务记录。", s.Name)
+		return conflictf(CodeMilestone, "节点“%s”已验收完毕，不得补登服务记录。", s.Name)
 	case isBlank(w.Text):
-		return invalidf(CodeEntry, "请写明做了什么。")
+		return invalidf(CodeEntry, "请填写服务情况。")
 	case w.People < 0 || w.People > most:
 		return invalidf(CodeEntry, "服务人次无效。")
 	case w.Satisfied < 0 || w.Satisfied > w.Asked || w.Asked > most:
-		return invalidf(CodeOpinion, "满意的人数须在听取意见的人数之内。")
+		return invalidf(CodeOpinion, "满意人数不得超过听取意见的人数。")
 	case !slices.Contains(b.Communities, w.Community):
-		return invalidf(CodeEntry, "这个社区不在合同的服务范围内。")
+		return invalidf(CodeEntry, "该社区不在合同的服务范围内。")
 	}
 
 	return cmp.Or(b.checkDaySinceSigning(w.Day, today), b.checkServiceBegun(w.Day))
@@ -110,13 +110,13 @@ func (b *Book) checkAcceptance(e Entry, today calendar.Date) error {
 		return err
 	}
 	if s.Settled() {
-		return conflictf(CodeMilestone, "节点“%s”已经验收完毕。写错的，先在「经过」里冲销那次验收。", s.Name)
+		return conflictf(CodeMilestone, "节点“%s”已验收完毕。登记有误的，请先在「办理记录」中冲销该次验收。", s.Name)
 	}
 
 	seen := map[int]bool{}
 	for _, j := range a.Items {
 		if j.Item < 1 || j.Item > len(s.Items) || seen[j.Item] || !s.Items[j.Item-1].awaitsAcceptance() {
-			return invalidf(CodeMilestone, "验收的服务内容无效：没有这一项，或者已经验收。")
+			return invalidf(CodeMilestone, "验收的服务内容无效：该项不存在或已验收。")
 		}
 		seen[j.Item] = true
 		item := s.Items[j.Item-1]
@@ -124,16 +124,16 @@ func (b *Book) checkAcceptance(e Entry, today calendar.Date) error {
 		case !slices.Contains([]Verdict{Passed, Rework, Reduced}, j.Verdict):
 			return invalidf(CodeMilestone, "请选择“%s”的验收结论。", item.Name)
 		case j.Verdict != Passed && isBlank(j.Why):
-			return invalidf(CodeMilestone, "“%s”没有通过验收，请写明原因。", item.Name)
+			return invalidf(CodeMilestone, "“%s”未通过验收，请写明原因。", item.Name)
 		case j.Verdict == Reduced && (j.Fen < 0 || j.Fen >= e.StatedPrice(item)):
-			return invalidf(CodeMilestone, "“%s”减价后的金额须低于原来的 %s 元。",
+			return invalidf(CodeMilestone, "“%s”减价后的金额须低于原金额 %s 元。",
 				item.Name, rules.Yuan(e.StatedPrice(item)))
 		}
 	}
 
 	for i, item := range s.Items {
 		if item.awaitsAcceptance() && !seen[i+1] {
-			return invalidf(CodeMilestone, "“%s”还没有验收结论：须逐项验收%s。",
+			return invalidf(CodeMilestone, "“%s”尚无验收结论，须逐项验收%s。",
 				item.Name, b.cite("政府采购法实施条例第四十五条"))
 		}
 	}
@@ -145,7 +145,7 @@ func (b *Book) checkAcceptance(e Entry, today calendar.Date) error {
 	lacksOpinion := isBlank(a.Opinion) && len(e.Said) == 0
 	if !unheard && (!countsFit || lacksOpinion) {
 		return invalidf(CodeOpinion,
-			"验收公共服务须邀请服务对象参加并出具意见：请填写听取了多少人的意见、其中多少人满意，以及意见内容%s。",
+			"验收公共服务须邀请服务对象参加并出具意见，请填写听取意见的人数、其中满意的人数及意见内容%s。",
 			b.cite("政府采购法实施条例第四十五条"))
 	}
 	if a.PayBy.Before(a.Day) {
@@ -178,7 +178,7 @@ func (b *Book) checkPayment(p Payment, today calendar.Date) error {
 	}
 
 	if due := s.Accepted - s.Paid; p.Fen > due {
-		return conflictf(CodeAbove, "支付 %s 元超过节点“%s”已验收未付的 %s 元：按合同约定和验收结果支付%s。",
+		return conflictf(CodeAbove, "支付 %s 元超过节点“%s”已验收未付的 %s 元，请按合同约定和验收结果支付%s。",
 			rules.Yuan(p.Fen), s.Name, rules.Yuan(due), b.cite("政府采购法实施条例第四十五条、第五十一条"))
 	}
 	if err := b.checkPaymentDay(p); err != nil {
@@ -186,7 +186,7 @@ func (b *Book) checkPayment(p Payment, today calendar.Date) error {
 	}
 	if left := b.availableFunds(p.Day.Year); p.Fen > left {
 		return conflictf(CodeBudget,
-			"支付 %s 元超过 %d 年预算和上年结转剩余的 %s 元%s。这一年另有预算的，先点「增加年度预算」，经另一个人复核后再登记支付。",
+			"支付 %s 元超过 %d 年预算和上年结转剩余的 %s 元%s。该年度另有预算的，请先点击「增加年度预算」，经他人复核后再登记支付。",
 			rules.Yuan(p.Fen), p.Day.Year, rules.Yuan(left), b.cite("政府采购法第六条：严格按照批准的预算执行"))
 	}
 
@@ -197,17 +197,17 @@ func (b *Book) checkPayment(p Payment, today calendar.Date) error {
 func (b *Book) checkVoid(v Void) error {
 	if b.Balances[Paid] > 0 ||
 		slices.ContainsFunc(b.EntriesInForce(), func(e Entry) bool { return e.Refund != nil || e.Return != nil }) {
-		return conflictf(CodeVoid, "已经付款或者退还保证金的合同不能作废。支付、退还写错的，先冲销。")
+		return conflictf(CodeVoid, "已付款或已退还保证金的合同不得作废。支付、退还登记有误的，请先冲销。")
 	}
 	if isBlank(v.Why) {
-		return invalidf(CodeEntry, "请写明为什么作废。")
+		return invalidf(CodeEntry, "请写明作废原因。")
 	}
 	return nil
 }
 
 func (b *Book) checkSupplement(s Supplement, l Limits, today calendar.Date) error {
 	if b.Channel == rules.Grant {
-		return conflictf(CodeAbove, "资助金额在征集时已经确定，不能签补充合同。")
+		return conflictf(CodeAbove, "资助金额在征集时已确定，不得签订补充合同。")
 	}
 	if isBlank(s.Number) || isBlank(s.Why) {
 		return invalidf(CodeTerms, "请填写补充合同的编号和理由。")
@@ -220,7 +220,7 @@ func (b *Book) checkSupplement(s Supplement, l Limits, today calendar.Date) erro
 		}
 		if (stage.Supplement != "" && identity.SameReference(stage.Supplement, s.Number)) ||
 			stage.Name == s.Milestone.Name {
-			return conflictf(CodeTwice, "补充合同 %s 或者节点“%s”已经登记。", s.Number, s.Milestone.Name)
+			return conflictf(CodeTwice, "补充合同 %s 或节点“%s”已登记。", s.Number, s.Milestone.Name)
 		}
 		if stage.Supplement != "" {
 			earlier += stage.Milestone.Sum()
@@ -239,10 +239,10 @@ func (b *Book) checkSupplement(s Supplement, l Limits, today calendar.Date) erro
 		return err
 	}
 	if s.Signed.After(until) {
-		return invalidf(CodeDay, "合同已于 %s 到期，不能再签补充合同（政府采购法第四十九条：在合同履行中）。", until)
+		return invalidf(CodeDay, "合同已于 %s 到期，不得再签订补充合同（政府采购法第四十九条：在合同履行中）。", until)
 	}
 	if s.Milestone.Due.Before(s.Signed) {
-		return invalidf(CodeDay, "补充的服务不能在补充合同签订以前完成：请核对两个日期。")
+		return invalidf(CodeDay, "补充服务的完成日期不得早于补充合同签订日期，请核对。")
 	}
 
 	return fromRuleError(l.CheckSupplement(b.Price, earlier, s.Milestone.Sum()))
@@ -254,10 +254,10 @@ func (b *Book) checkDueDateChange(c Change) error {
 		return err
 	}
 	if s.Settled() {
-		return conflictf(CodeMilestone, "节点“%s”已经验收完毕，不能再变更。", s.Name)
+		return conflictf(CodeMilestone, "节点“%s”已验收完毕，不得再变更。", s.Name)
 	}
 	if isBlank(c.Why) {
-		return invalidf(CodeEntry, "请写明为什么变更。")
+		return invalidf(CodeEntry, "请写明变更理由。")
 	}
 	if c.Due.String() < b.Term.From || c.Due.String() > b.Term.Until {
 		return invalidf(CodeDay, "完成日期须在合同期限 %s 至 %s 之内：不得擅自变更合同期限%s。",
@@ -269,19 +269,19 @@ func (b *Book) checkDueDateChange(c Change) error {
 
 func (b *Book) checkDepositRefund(r Refund, today calendar.Date) error {
 	if b.findBond(r.Kind).Fen == 0 {
-		return invalidf(CodeBond, "合同没有这种保证金。")
+		return invalidf(CodeBond, "合同未约定该类保证金。")
 	}
 	if day := b.Returned(r.Kind); !day.IsZero() {
-		return conflictf(CodeBond, "%s已于 %s 退还。写错的，先冲销那一笔。", r.Kind.Title(), day)
+		return conflictf(CodeBond, "%s已于 %s 退还。登记有误的，请先冲销该笔记录。", r.Kind.Title(), day)
 	}
 
 	switch bond := b.findBond(r.Kind).Fen; {
 	case r.Kept < 0 || r.Kept > bond:
 		return invalidf(CodeBond, "扣留的金额须在 0 至 %s 元之间。", rules.Yuan(bond))
 	case r.Kept > 0 && r.Kind != PerformanceBond:
-		return invalidf(CodeBond, "合同已经签订，投标保证金须全部退还（政府采购法实施条例第三十三条）。")
+		return invalidf(CodeBond, "合同已签订，投标保证金须全部退还（政府采购法实施条例第三十三条）。")
 	case r.Kept > 0 && isBlank(r.Why):
-		return invalidf(CodeBond, "请写明违约的事实，以及合同怎样约定扣留。")
+		return invalidf(CodeBond, "请写明违约事实及合同约定的扣留条款。")
 	}
 
 	return b.checkDaySinceSigning(r.Day, today)

@@ -188,7 +188,7 @@ func (b *Book) earlierAcceptanceDoubts(e Entry) (found procedure.Findings) {
 	}
 	isDatedBack := calendar.DateOf(e.At).After(last) && !a.Day.After(last)
 	if isDatedBack && b.judgesAcceptances() && b.isAwaited(s) && !slices.ContainsFunc(b.Entries, wasEnteredInTime) {
-		found.Doubt(CodeDay, "day", "验收期限%s过了以后才登记，填的验收日期是%s，请对照验收书核对",
+		found.Doubt(CodeDay, "day", "验收期限%s届满后补登，所填验收日期为%s，请对照验收书核对",
 			last.Long(), a.Day.Long())
 	}
 	return found
@@ -207,7 +207,7 @@ func (b *Book) earlierDayDoubts(e Entry) []procedure.Finding {
 		!calendar.DateOf(e.At).After(day) {
 		return nil
 	}
-	text := fmt.Sprintf("付款期限%s过了以后才登记，填的支付日期是%s，请对照付款凭证核对", day.Long(), p.Day.Long())
+	text := fmt.Sprintf("付款期限%s届满后补登，所填支付日期为%s，请对照付款凭证核对", day.Long(), p.Day.Long())
 	return []procedure.Finding{{Level: procedure.Warn, Code: CodeDay, Message: text, Doubt: true}}
 }
 
@@ -329,10 +329,10 @@ func (b *Book) DescribePostponement(seq int) (text string) {
 		isLateAnyway := slices.ContainsFunc(missed, func(m missedDay) bool { return m.paidOn.After(later.day) })
 		switch {
 		case !s.laterDay.IsZero():
-			text += fmt.Sprintf("“%s”的付款期限仍是%s，复核同意以后才改为%s。",
+			text += fmt.Sprintf("“%s”的付款期限仍为%s，复核同意后改为%s。",
 				s.Name, s.PayBy.Long(), s.laterDay.Long())
 		case s.Paid > 0 && len(missed) > 0 && !isLateAnyway:
-			text += fmt.Sprintf("“%s”按原来的付款期限%s算逾期，复核同意以后改按%s算，不再算逾期。",
+			text += fmt.Sprintf("“%s”按原付款期限%s计为逾期；复核同意后期限改为%s，不再计为逾期。",
 				s.Name, missed[0].day.Long(), later.day.Long())
 		}
 	}
@@ -340,10 +340,10 @@ func (b *Book) DescribePostponement(seq int) (text string) {
 		switch {
 		case m.redatedBy != seq || !b.HasEntry(seq):
 		case m.isDatedBack():
-			text += fmt.Sprintf("“%s”的%s在期限%s过后才登记，所填日期在期限内，复核同意后才不算逾期。",
+			text += fmt.Sprintf("“%s”的%s在期限%s届满后补登，所填日期在期限内，复核同意后方不计为逾期。",
 				b.Stages[m.milestone-1].Name, b.Entries[seq-1].What(), m.day.Long())
 		default:
-			text += fmt.Sprintf("“%s”的支付日期由%s改成了%s，复核同意以后才不算逾期。",
+			text += fmt.Sprintf("“%s”的支付日期由%s改为%s，复核同意后方不计为逾期。",
 				b.Stages[m.milestone-1].Name, m.paidOn.Long(), b.Entries[seq-1].Payment.Day.Long())
 		}
 	}
@@ -376,7 +376,7 @@ func (b *Book) DescribeMissed() (list []string) {
 		if m.isDatedBack() {
 			act += "登记"
 		}
-		list = append(list, fmt.Sprintf("“%s”应在%s以前%s，第 %d 笔%s时已经逾期。",
+		list = append(list, fmt.Sprintf("“%s”应在%s以前%s，第 %d 笔%s时已逾期。",
 			b.Stages[m.milestone-1].Name, m.day.Long(), duty, m.seq, act))
 	}
 	return list

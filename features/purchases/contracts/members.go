@@ -27,7 +27,7 @@ func (p Provider) checkMembers() error {
 		return nil
 	}
 	if lead := p.Members[0]; len(p.Members) < 2 || lead.Code != p.Code || !identity.SameName(lead.Name, p.Name) {
-		return invalidf(CodeTerms, "联合体至少有两个成员，第一个是牵头单位，也就是承接单位。")
+		return invalidf(CodeTerms, "联合体须至少有两个成员，首个成员为牵头单位，即承接单位。")
 	}
 
 	var shares int64
@@ -37,7 +37,7 @@ func (p Provider) checkMembers() error {
 		case isBlank(m.Name) || len([]rune(m.Name)) > 120 || !valid || code != m.Code:
 			return invalidf(CodeTerms, "请对照登记证书，填写联合体第 %d 个成员的名称和统一社会信用代码。", i+1)
 		case slices.ContainsFunc(p.Members[:i], func(o purchasing.ConsortiumMember) bool { return o.Code == m.Code }):
-			return invalidf(CodeTerms, "联合体成员的统一社会信用代码 %s 写了两次。", m.Code)
+			return invalidf(CodeTerms, "联合体成员的统一社会信用代码 %s 重复填写。", m.Code)
 		case m.Share < 0 || m.Share > 100:
 			return invalidf(CodeTerms, "%s所占的份额须在 0 至 100%% 之间。", m.Name)
 		}
@@ -45,7 +45,7 @@ func (p Provider) checkMembers() error {
 	}
 
 	if shares > 100 {
-		return invalidf(CodeTerms, "联合体各成员的份额合计 %d%%，不能超过 100%%。", shares)
+		return invalidf(CodeTerms, "联合体各成员的份额合计 %d%%，不得超过 100%%。", shares)
 	}
 	return nil
 }
@@ -57,7 +57,7 @@ func checkGroup(names []string) error {
 		if isBlank(name) || len([]rune(name)) > 40 || strings.ContainsAny(name, "\r\n") ||
 			slices.Contains(names[:i], name) {
 			return invalidf(CodeEntry,
-				"验收小组的第 %d 名成员没有姓名、超过 40 个字或者写了两次。同名的，在姓名后写明单位。", i+1)
+				"验收小组的第 %d 名成员的姓名未填写、超过 40 个字或重复。同名的，请在姓名后写明单位。", i+1)
 		}
 	}
 	return nil

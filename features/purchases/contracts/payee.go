@@ -41,7 +41,7 @@ func (b *Book) payeeDoubts(p Payment) procedure.Findings {
 		return e.Payment != nil && e.Payment.Fen == p.Fen && purchasing.IsSameInvoice(e.Payment.Invoice, p.Invoice)
 	}
 	if slices.ContainsFunc(b.EntriesInForce(), repeats) {
-		found.Doubt(CodeTwice, "invoice", "发票 %s 已经付过同样的金额：请核对是不是重复支付", p.Invoice)
+		found.Doubt(CodeTwice, "invoice", "发票 %s 已有相同金额的支付记录，请核对是否重复支付", p.Invoice)
 	}
 	return found
 }

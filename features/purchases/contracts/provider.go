@@ -47,7 +47,7 @@ func (t Terms) ProviderDoubts(ctx context.Context, r Reader) (found procedure.Fi
 		}
 		if i := slices.IndexFunc(all, func(k known) bool { return k.Code == firm.Code || sameName(k) }); i >= 0 {
 			found.Doubt(CodeProvider, "provider",
-				"合同 %s 登记的是%s（%s），这次是%.120s（%s），没有写明名称或者代码不同的原因：请对照登记证书核对",
+				"合同 %s 登记为%s（%s），本次为%.120s（%s），未写明名称或代码不同的原因，请对照登记证书核对",
 				all[i].contract, all[i].Name, all[i].Code, firm.Name, firm.Code)
 		}
 	}

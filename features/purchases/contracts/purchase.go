@@ -234,7 +234,7 @@ func (b *Book) ForCase() *purchasing.ContractBook {
 	told.Left = slicex.Map(b.Dues(calendar.Date{}, Limits{}), func(d Due) string { return d.What })
 	for _, s := range b.Stages {
 		if s.Refused && s.Accepted > s.Paid {
-			told.Left = append(told.Left, "“"+s.Name+"”复核没有通过，不能支付")
+			told.Left = append(told.Left, "“"+s.Name+"”复核未通过，不得支付")
 		}
 	}
 
@@ -279,7 +279,7 @@ func (b *Book) Restates(e Entry, taken purchasing.Taken) (bool, error) {
 	switch subject := b.Subject(e); {
 	case e.Undo != nil && (subject.Termination != nil || subject.Settlement != nil) && taken.FinalSum:
 		return false, conflictf(CodeEntry,
-			"办件 %s 已经确认这次%s，并按它继续办理，不能再冲销。其中的事实有误的，请在办件后面的环节里写明，随档案保存。",
+			"办件 %s 已确认本次%s并据此继续办理，不得再冲销。其中的事实有误的，请在办件后续环节中写明，随档案保存。",
 			b.Case, subject.What())
 	case subject.Settlement != nil:
 		return taken.Settled, nil

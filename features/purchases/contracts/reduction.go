@@ -38,9 +38,9 @@ func (r Reduction) concerns(milestone int) bool {
 func (b *Book) checkReduction(r Reduction, today calendar.Date) error {
 	switch {
 	case b.Channel == rules.Grant:
-		return conflictf(CodeEntry, "资助的项目少做了的，在结算时核减。")
+		return conflictf(CodeEntry, "资助项目未全部实施的，在结算时核减。")
 	case isBlank(r.Why) || len(r.Cuts) == 0:
-		return invalidf(CodeEntry, "请填写核减的金额，写明少做什么，以及双方签订的协议。")
+		return invalidf(CodeEntry, "请填写核减金额，并写明核减内容及双方签订的协议。")
 	}
 
 	for i, c := range r.Cuts {
@@ -52,16 +52,16 @@ func (b *Book) checkReduction(r Reduction, today calendar.Date) error {
 			return o.Milestone == c.Milestone && o.Item == c.Item
 		})
 		if c.Item < 1 || c.Item > len(s.Items) || repeated || !s.Items[c.Item-1].awaitsAcceptance() {
-			return invalidf(CodeMilestone, "只能核减还没有验收的服务内容，每一项写一次。")
+			return invalidf(CodeMilestone, "仅可核减尚未验收的服务内容，且各项不得重复。")
 		}
 		if item := s.Items[c.Item-1]; c.Fen < 1 || c.Fen > item.Price() {
-			return invalidf(CodeAbove, "“%s”核减的金额须大于 0，不超过它的价款 %s 元。",
+			return invalidf(CodeAbove, "“%s”核减的金额须大于 0，且不得超过其价款 %s 元。",
 				item.Name, rules.Yuan(item.Price()))
 		}
 	}
 
 	if r.Sum() == b.sumOpenPrices() {
-		return conflictf(CodeAbove, "剩下的服务都不再履行的，请点「解除合同」，事由选「双方协商一致」。")
+		return conflictf(CodeAbove, "剩余服务均不再履行的，请点击「解除合同」，事由选择「双方协商一致」。")
 	}
 	return b.checkDaySinceSigning(r.Signed, today)
 }

@@ -26,29 +26,29 @@ func (t Terms) MatchCase(c purchasing.SignedContract) (Terms, error) {
 		same bool
 		is   string
 	}{
-		{identity.SameName(t.Provider.Name, c.Provider), "承接单位是" + c.Provider},
+		{identity.SameName(t.Provider.Name, c.Provider), "承接单位为" + c.Provider},
 		{
 			c.ProviderCode == "" || t.Provider.Code == c.ProviderCode,
-			c.Provider + "的统一社会信用代码是 " + c.ProviderCode,
+			c.Provider + "的统一社会信用代码为 " + c.ProviderCode,
 		},
 		{
 			len(t.Provider.Members) == 0 || slices.Equal(t.Provider.Members, c.Members),
-			"承接单位是" + known.Provider.Label(),
+			"承接单位为" + known.Provider.Label(),
 		},
-		{t.Price == known.Price, "金额是 " + rules.Yuan(known.Price) + " 元"},
+		{t.Price == known.Price, "金额为 " + rules.Yuan(known.Price) + " 元"},
 		{
 			c.Bond == 0 || (&Book{Terms: t}).findBond(PerformanceBond).Fen == c.Bond,
-			"履约保证金是 " + rules.Yuan(c.Bond) + " 元",
+			"履约保证金为 " + rules.Yuan(c.Bond) + " 元",
 		},
-		{t.Channel == c.Channel, "方式是" + c.Channel.Label()},
+		{t.Channel == c.Channel, "采购方式为" + c.Channel.Label()},
 		{
 			slices.Equal(sorted(t.Communities), sorted(c.Communities)),
-			fmt.Sprintf("服务的是选定的 %d 个社区", len(c.Communities)),
+			fmt.Sprintf("服务范围为选定的 %d 个社区", len(c.Communities)),
 		},
-		{isWithinTerm(t.Term, c.Term), "期限是 " + c.Term.From + " 至 " + c.Term.Until},
+		{isWithinTerm(t.Term, c.Term), "期限为 " + c.Term.From + " 至 " + c.Term.Until},
 	} {
 		if !fact.same {
-			return t, invalidf(CodePurchase, "办件 %s 里%s：登记须与办件一致，请从办件里点「登记合同」带入%s。",
+			return t, invalidf(CodePurchase, "办件 %s 中%s：登记须与办件一致，请在办件中点击「登记合同」带入%s。",
 				t.Case, fact.is, known.cite("政府采购法第四十六条"))
 		}
 	}
@@ -60,13 +60,13 @@ func (t Terms) MatchCase(c purchasing.SignedContract) (Terms, error) {
 
 	switch {
 	case c.Earliest == c.Signed && t.Signed != c.Signed:
-		return t, invalidf(CodePurchase, "办件 %s 里的签订日期是%s：登记须与办件一致。", t.Case, c.Signed.Long())
+		return t, invalidf(CodePurchase, "办件 %s 中的签订日期为%s：登记须与办件一致。", t.Case, c.Signed.Long())
 	case t.Signed.Before(c.Earliest) || t.Signed.After(c.Signed):
 		return t, invalidf(CodePurchase,
-			"办件 %s 从%s起才可以签订，%s已经办理了签订：请填写合同上的日期，须在这两天之间。",
+			"办件 %s 自%s起方可签订合同，并已于%s办理签订。请填写合同载明的日期，且须在上述日期之间。",
 			t.Case, c.Earliest.Long(), c.Signed.Long())
 	case slices.ContainsFunc(t.Bonds, func(b Bond) bool { return b.Kind == BidBond }):
-		return t, invalidf(CodePurchase, "投标保证金在采购办件里退还，这里不再登记。")
+		return t, invalidf(CodePurchase, "投标保证金在采购办件中退还，此处不再登记。")
 	}
 
 	t.Provider.Name, t.Provider.Members = c.Provider, c.Members
@@ -100,21 +100,21 @@ func isWithinTerm(term, agreed rules.Term) bool {
 // the payment period.
 func (t Terms) CaseDoubts(c purchasing.SignedContract) (found procedure.Findings) {
 	if c.Number != "" && !identity.SameReference(t.Number, c.Number) {
-		found.Doubt(CodePurchase, "number", "办件里的合同编号是 %s，台账登记的是 %s", c.Number, t.Number)
+		found.Doubt(CodePurchase, "number", "办件中的合同编号为 %s，台账登记为 %s", c.Number, t.Number)
 	}
 	if c.PayWithin != 0 && t.PayWithin != c.PayWithin {
-		found.Doubt(CodePurchase, "pay_within", "办件里约定验收后 %d 日内付款，台账登记的是 %d 日",
+		found.Doubt(CodePurchase, "pay_within", "办件中约定验收后 %d 日内付款，台账登记为 %d 日",
 			c.PayWithin, t.PayWithin)
 	}
 	if t.Term.From != c.Term.From || t.Term.Until != c.Term.Until {
-		found.Doubt(CodePurchase, "term", "办件里的期限是 %s 至 %s，台账登记的是 %s 至 %s",
+		found.Doubt(CodePurchase, "term", "办件中的期限为 %s 至 %s，台账登记为 %s 至 %s",
 			c.Term.From, c.Term.Until, t.Term.From, t.Term.Until)
 	}
 	if !identity.SameItem(t.Item, c.Item) {
-		found.Doubt(CodePurchase, "item", "登记时填的品目是%s，已按办件记为%s", t.Item, c.Item)
+		found.Doubt(CodePurchase, "item", "登记时填写的品目为%s，已按办件记为%s", t.Item, c.Item)
 	}
 	if t.Budget != c.Budget {
-		found.Doubt(CodePurchase, "budget", "登记时填的预算是 %s 元，已按办件记为 %s 元",
+		found.Doubt(CodePurchase, "budget", "登记时填写的预算为 %s 元，已按办件记为 %s 元",
 			rules.Yuan(t.Budget), rules.Yuan(c.Budget))
 	}
 
@@ -142,7 +142,7 @@ func (t Terms) matchParts(parts []Milestone) error {
 		}
 		switch {
 		case m.Advance && t.Channel == rules.Grant && !due.IsZero() && m.Due != due:
-			return invalidf(CodePurchase, "办件 %s 里首期款的拨付期限是%s：登记须与办件一致。", t.Case, due.Long())
+			return invalidf(CodePurchase, "办件 %s 中首期款的拨付期限为%s：登记须与办件一致。", t.Case, due.Long())
 		case m.Advance:
 			advance -= m.Sum()
 		case at >= 0:
@@ -152,13 +152,13 @@ func (t Terms) matchParts(parts []Milestone) error {
 	}
 
 	if t.Channel == rules.Grant && advance != 0 {
-		return invalidf(CodePurchase, "预付的金额与办件 %s 里的首期款不同：登记须与办件一致。", t.Case)
+		return invalidf(CodePurchase, "预付的金额与办件 %s 中的首期款不同：登记须与办件一致。", t.Case)
 	}
 
 	for i, p := range parts {
 		if sums[i] <= 0 || sums[i] > p.Sum() {
 			return invalidf(CodePurchase,
-				"办件 %s 里“%s”到%s为止，金额 %s 元：这一期须有验收后支付的节点，合计不超过这个金额。",
+				"办件 %s 中“%s”截至%s，金额 %s 元。该期须有验收后支付的节点，合计不得超过该金额。",
 				t.Case, p.Name, p.Due.Long(), rules.Yuan(p.Sum()))
 		}
 		amounts := slicex.Map(within[i], (*Milestone).Sum)
@@ -176,11 +176,11 @@ func (t Terms) matchParts(parts []Milestone) error {
 func (t Terms) CheckWithoutCase(l Limits, earlier []rules.Bought) error {
 	from, err := calendar.ParseDate(t.Term.From)
 	if err != nil || !t.Signed.Valid() {
-		return invalidf(CodeDay, "请填写签订日期和履行的第一天。")
+		return invalidf(CodeDay, "请填写签订日期和履行开始日期。")
 	}
 	if from.Before(t.Signed) {
 		return invalidf(CodeDay,
-			"%s才签订，履行不能从%s开始：不得先服务、后补合同。请核对两个日期，履行期限从签订日或者以后算起。",
+			"合同于%s签订，不得自%s开始履行（不得先服务、后补合同）。请核对日期，履行期限应自签订之日或之后起算。",
 			t.Signed.Long(), from.Long())
 	}
 	if t.Channel == rules.Grant {
@@ -194,14 +194,14 @@ func (t Terms) DoubtsWithoutCase(l Limits, earlier []rules.Bought) (found proced
 	if t.Channel == rules.Grant {
 		if limit := l.Thresholds.Limit * 100; t.Price >= limit {
 			found.Doubt(CodeAbove, "price",
-				"这笔资助达到采购限额 %s 元，又没有征集办件：请核对是不是经过征集和评审，是不是实际在购买服务",
+				"该笔资助达到采购限额 %s 元且无征集办件，请核实是否经过征集和评审、是否实为购买服务",
 				rules.Yuan(limit))
 		}
 		return found
 	}
 
 	if rules.CheckApproval(t.Approval) != nil {
-		found.Doubt(rules.CodePurchaseChannel, "approval", "“%.40s”不是批准文号，按没有批准登记", t.Approval)
+		found.Doubt(rules.CodePurchaseChannel, "approval", "“%.40s”不是批准文号，按未经批准登记", t.Approval)
 	}
 
 	similar := slices.Clone(earlier)
@@ -213,7 +213,7 @@ func (t Terms) DoubtsWithoutCase(l Limits, earlier []rules.Bought) (found proced
 
 	if isBlank(t.Distinct) && t.checkChannel(similar, l) != nil {
 		found.Doubt(rules.CodePurchaseSplit, "distinct",
-			"本年度有品目相近的采购，合并计算就不能采用%s，登记时没有写「与相近品目的区别」：请核对是不是化整为零",
+			"本年度有品目相近的采购，合并计算则不得采用%s，且登记时未填写「与相近品目的区别」。请核实是否化整为零",
 			t.Channel.Label())
 	}
 

@@ -61,23 +61,23 @@ func (b *Book) isInFinalSum(e Entry) bool {
 func (b *Book) checkUndo(u Undo) error {
 	if !b.Undoable(u.Seq) {
 		return invalidf(CodeEntry,
-			"第 %d 笔不能冲销：没有这一笔，它已经冲销，或者本身是冲销、复核。合同本身登记错的，点「作废登记」。", u.Seq)
+			"第 %d 笔无法冲销：该记录不存在、已冲销，或属于冲销、复核记录。合同登记有误的，请点击「作废登记」。", u.Seq)
 	}
 	if isBlank(u.Why) {
-		return invalidf(CodeEntry, "请写明为什么冲销。")
+		return invalidf(CodeEntry, "请写明冲销原因。")
 	}
 
 	e := b.Entries[u.Seq-1]
 	if b.isInFinalSum(e) {
 		closing := b.Entries[b.closing.seq-1]
 		return conflictf(CodeEntry,
-			"第 %d 笔%s是按这一笔算的，须先冲销它。办件已经确认解除，或者已经按结算结清的，不能再冲销。",
+			"第 %d 笔%s依据本笔计算，须先予冲销。办件已确认解除或已按结算结清的，不得再冲销。",
 			closing.Seq, closing.What())
 	}
 
 	for _, later := range slices.Backward(b.EntriesInForce()) {
 		if later.Seq > e.Seq && b.dependsOn(later, e) {
-			return conflictf(CodeEntry, "第 %d 笔%s是在这一笔的基础上登记的：请先冲销第 %d 笔，改正以后再重新登记。",
+			return conflictf(CodeEntry, "第 %d 笔%s依据本笔登记。请先冲销第 %d 笔，改正后重新登记。",
 				later.Seq, later.What(), later.Seq)
 		}
 	}
@@ -89,7 +89,7 @@ func (b *Book) checkUndo(u Undo) error {
 	case e.Acceptance != nil:
 		return after.checkPaidWithinAccepted(e.Acceptance.Milestone)
 	case e.Fund != nil && after.isOverdrawn():
-		return conflictf(CodeBudget, "这笔预算已经用于支付：请先登记正确的预算并经复核，或者冲销那些支付。")
+		return conflictf(CodeBudget, "该笔预算已用于支付。请先登记正确的预算并经复核，或冲销相关支付记录。")
 	}
 
 	return nil
@@ -132,7 +132,7 @@ func (b *Book) checkPaidWithinAccepted(milestone int) error {
 		p := e.Payment
 		if p != nil && p.Milestone == milestone && b.paidBy(milestone, p.Day) > b.acceptedBy(milestone, p.Day) {
 			return conflictf(CodeAbove,
-				"这次验收的款项已经支付，冲销以后支付就超过了验收的数额：请先冲销第 %d 笔支付（%s 元），重新验收以后再按凭证登记。",
+				"本次验收的款项已支付，冲销后支付金额将超过验收金额。请先冲销第 %d 笔支付（%s 元），重新验收后再按凭证登记。",
 				e.Seq, rules.Yuan(p.Fen))
 		}
 	}

@@ -39,7 +39,7 @@ var scheduleSpec = table.Spec{
 			Required: true,
 			PerSheet: true,
 			Also:     []string{"里程碑", "阶段", "期次", "分期", "付款节点", "节点名称"},
-			Note:     "分期验收、付款的一期，如 上半年；同一期的各项写同一个名称",
+			Note:     "分期验收、付款的一期，如 上半年；同一期的各项填写同一名称",
 			Example:  "上半年",
 		},
 		colDue: {
@@ -47,7 +47,7 @@ var scheduleSpec = table.Spec{
 			Kind:     table.Day,
 			Required: true,
 			Also:     []string{"截止日期", "完成时间", "期限", "完成时限", "完成期限"},
-			Note:     "这一期最迟哪天完成，如 2027-05-31",
+			Note:     "本期最迟完成日期，如 2027-05-31",
 			Example:  "2027-05-31",
 		},
 		colItem: {
@@ -55,14 +55,14 @@ var scheduleSpec = table.Spec{
 			Kind:     table.Prose,
 			Required: true,
 			Also:     []string{"内容", "服务项目", "项目", "事项"},
-			Note:     "逐项验收，一行写一项",
+			Note:     "逐项验收，每行填写一项",
 			Example:  "上门照护",
 		},
 		colStandard: {
 			Head:    "验收标准",
 			Kind:    table.Prose,
 			Also:    []string{"标准", "服务标准", "要求"},
-			Note:    "按什么判断合格",
+			Note:    "判定合格的依据",
 			Example: "每月 400 人次",
 		},
 		colFen: {
@@ -70,16 +70,16 @@ var scheduleSpec = table.Spec{
 			Kind:     table.Money,
 			Required: true,
 			Also:     []string{"价格", "合价", "小计", "费用", "总价", "付款金额", "支付金额"},
-			Note:     "单位元，最多两位小数",
+			Note:     "单位为元，最多两位小数",
 			Example:  "400000.00",
 		},
 		colAdvance: table.YesNo(table.Column{
 			Head:    "预付",
 			Also:    []string{"预付款", "是否预付"},
-			Note:    "合同约定不经验收先付的填“是”",
+			Note:    "合同约定不经验收预先支付的填“是”",
 			Example: table.No,
 			Assume:  table.No,
-			Labels:  map[string]string{table.Yes: "是预付，不经验收", table.No: "不是预付，验收后付"},
+			Labels:  map[string]string{table.Yes: "预付，无需验收", table.No: "非预付，验收后支付"},
 		}, "预付 预付款", "非预付"),
 	},
 }
@@ -109,7 +109,7 @@ func ReadSchedule(ctx context.Context, name string, content []byte, answers map[
 			row.SetCell(colName, t.Rows[n-1].Cell(colName))
 		}
 		if isSubItem(t, row) {
-			row.LeaveOut("已经算在上面一项里")
+			row.LeaveOut("已计入上一项")
 			continue
 		}
 
@@ -118,10 +118,10 @@ func ReadSchedule(ctx context.Context, name string, content []byte, answers map[
 				Row:    row.Number,
 				Column: t.Head(colAdvance),
 				About:  "advance\n" + row.Text(colName),
-				Text:   "“" + table.Shorten(row.Text(colName)) + "”里写着预付。它是不经验收先付的吗？",
+				Text:   "“" + table.Shorten(row.Text(colName)) + "”含“预付”字样，请确认是否属于不经验收的预付款。",
 				Choices: []table.Choice{
-					{Value: table.Yes, Label: "是预付，不经验收"},
-					{Value: table.No, Label: "不是，验收后付"},
+					{Value: table.Yes, Label: "预付，无需验收"},
+					{Value: table.No, Label: "非预付，验收后支付"},
 				},
 			})
 			row.SetText(colAdvance, advance)
@@ -130,7 +130,7 @@ func ReadSchedule(ctx context.Context, name string, content []byte, answers map[
 		heads = s.addRow(row, heads)
 		if fen := row.Cell(colFen); fen.Joined && n > 0 && t.Rows[n-1].Cell(colFen).Text != "" {
 			for _, r := range t.Rows[n-1 : n+1] {
-				r.Reject(colFen, "是合并单元格，看不出每一项各是多少，请拆开后逐项填写")
+				r.Reject(colFen, "为合并单元格，无法确定各项金额，请拆分后逐项填写")
 			}
 		}
 	}
@@ -139,9 +139,9 @@ func ReadSchedule(ctx context.Context, name string, content []byte, answers map[
 		if stated, why := total.Fen(); why == "" && stated != s.Sum {
 			t.Ask(table.Question{
 				Column:  t.Head(colFen),
-				Choices: []table.Choice{{Value: "items", Label: "各项是对的，按各项算"}},
-				Text: "表里写的合计是 " + rules.Yuan(stated) + " 元，读到的各项加起来是 " + rules.Yuan(s.Sum) +
-					" 元。金额或者单位写错了的，请改好后重新选择文件。",
+				Choices: []table.Choice{{Value: "items", Label: "各项金额无误，以各项为准"}},
+				Text: "表中填写的合计为 " + rules.Yuan(stated) + " 元，读取的各项之和为 " + rules.Yuan(s.Sum) +
+					" 元。金额或单位有误的，请修改后重新选择文件。",
 			})
 		}
 	}
@@ -166,8 +166,8 @@ func isSubItem(t *table.Table, row *table.Row) bool {
 		Column: t.Head(colItem),
 		About:  "part",
 		Text: row.At() + "的“" + table.Shorten(row.Text(colItem)) +
-			"”像是上面一项的明细。这样的各行，金额已经算在上面一项里了吗？",
-		Choices: []table.Choice{{Value: "yes", Label: "已经算在里面，不另列"}, {Value: "no", Label: "是另外一项"}},
+			"”可能是上一项的明细，请确认此类行的金额是否已计入上一项。",
+		Choices: []table.Choice{{Value: "yes", Label: "已计入，不单列"}, {Value: "no", Label: "未计入，单独列项"}},
 	})
 	return answer != "no"
 }
@@ -192,9 +192,9 @@ func (s *Schedule) addRow(row *table.Row, heads []Milestone) []Milestone {
 	case at < 0:
 		heads = append(heads, m)
 	case !m.Due.IsZero() && !heads[at].Due.IsZero() && m.Due != heads[at].Due:
-		row.Reject(colDue, "“%s”前面写的完成日期是 %s", m.Name, heads[at].Due)
+		row.Reject(colDue, "“%s”此前填写的完成日期为 %s", m.Name, heads[at].Due)
 	case row.Text(colAdvance) != "" && m.Advance != heads[at].Advance:
-		row.Reject(colAdvance, "和“%s”前面的一项不一样：预付的请单列一个节点", m.Name)
+		row.Reject(colAdvance, "与“%s”的前一项不一致，预付款请单列节点", m.Name)
 	default:
 		m = heads[at]
 	}

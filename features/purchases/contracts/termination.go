@@ -142,28 +142,28 @@ func (b *Book) checkTermination(t Termination, today calendar.Date) error {
 	case b.Channel == rules.Grant:
 		return conflictf(CodeEntry, "资助协议提前终止的，请登记结算。")
 	case b.Termination() != nil:
-		return conflictf(CodeTwice, "合同已经解除。")
+		return conflictf(CodeTwice, "合同已解除。")
 	case !b.Terminable() && (t.Ground != Annulled || b.Case == ""):
 		// A contract that its case has annulled can be terminated even now, so that the next one can be registered.
-		return conflictf(CodeEntry, "全部服务已经验收，没有可以解除的部分：请按验收结果支付。")
+		return conflictf(CodeEntry, "全部服务已验收，无可解除的部分，请按验收结果支付。")
 	case b.IsAllJudged() && t.Ground != Annulled && t.Day.After(b.Stages[b.LastReducedMilestone()-1].Due):
 		return invalidf(CodeDay,
-			"那一天服务已经期满，也已经验收，没有可以解除的部分。请核对解除的文书；不是提前解除的，按验收结果支付。")
+			"截至该日服务已期满并验收，无可解除的部分。请核对解除文书；不属于提前解除的，按验收结果支付。")
 	case t.Ground.Title() == "" || isBlank(t.Why):
 		return invalidf(CodeEntry, "不得擅自终止合同：请选择解除的事由，并写明事实和依据的文书（政府采购法第五十条）。")
 	case t.earnedFen() < 0 || t.earnedFen() > advances:
 		return invalidf(CodeAbove, "抵作价款的预付款须在 0 至约定的预付款 %s 元之间。", rules.Yuan(advances))
 	case t.earnedFen() < earned && b.statesShares():
 		return invalidf(CodeAbove,
-			"已经验收的各期从预付款里扣回了 %s 元，这是它们价款的一部分：抵作价款的预付款不能少于这个数。",
+			"已验收的各期已从预付款中扣回 %s 元并计入价款，抵作价款的预付款不得少于该金额。",
 			rules.Yuan(earned))
 	case t.earnedFen() > earned && isExact && accepted > 0:
 		return invalidf(CodeAbove,
-			"验收合格的各项价款里只有预付款 %s 元，抵作价款的不能多于这个数。还有做了没有验收的，先逐项验收。",
+			"验收合格的各项价款中仅含预付款 %s 元，抵作价款的金额不得超过该数额。尚有已履行但未验收的，请先逐项验收。",
 			rules.Yuan(earned))
 	case t.earnedFen() > 0 && accepted == 0:
 		return invalidf(CodeAbove,
-			"还没有验收过任何服务，预付款须全部退回。已经做了一部分的，先逐项验收，减价接收（民法典第五百六十六条）。")
+			"尚未验收任何服务，预付款须全部退回。已部分履行的，请先逐项验收，减价接收（民法典第五百六十六条）。")
 	}
 
 	return cmp.Or(b.checkDaySinceSigning(t.Day, today), b.checkTerminationDay(t.Day))
@@ -172,8 +172,8 @@ func (b *Book) checkTermination(t Termination, today calendar.Date) error {
 // terminationDoubts warns if a termination does not state the earned share of the advance, and the book computes one.
 func (b *Book) terminationDoubts(t Termination) (found procedure.Findings) {
 	if computed, _ := b.EarnedAdvance(); t.Earned == nil && computed > 0 {
-		found.Doubt(CodeAbove, "earned", "没有填写预付款里属于已验收服务的价款，按 0 元结算；按比例算是 %s 元。"+
-			"应当照这个数结算的，请冲销这一笔，填上以后重新登记", rules.Yuan(computed))
+		found.Doubt(CodeAbove, "earned", "未填写预付款中属于已验收服务的价款，按 0 元结算；按比例计算为 %s 元。"+
+			"应按该金额结算的，请冲销本笔记录，补填后重新登记", rules.Yuan(computed))
 	}
 	return found
 }

@@ -164,10 +164,10 @@ func (t Terms) Check(r rules.PurchaseRule, maxPayDays int) error {
 
 	isUnknown := t.Provider.Code == "" && t.Case != "" // the signing has left it out
 	if code, valid := identity.CreditCode(t.Provider.Code); !isUnknown && (!valid || code != t.Provider.Code) {
-		return invalidf(CodeTerms, "统一社会信用代码应为 18 位数字和大写字母，末位是校验码。请对照登记证书。")
+		return invalidf(CodeTerms, "统一社会信用代码应为 18 位数字和大写字母，末位为校验码。请对照登记证书核对。")
 	}
 	if t.Channel.Label() == "" || len(t.Communities) == 0 {
-		return invalidf(CodeTerms, "请选择采购方式，以及为哪些社区服务。")
+		return invalidf(CodeTerms, "请选择采购方式和服务社区。")
 	}
 
 	err := cmp.Or(fromRuleError(rules.CheckMoney("合同金额", t.Price)),
@@ -183,24 +183,24 @@ func (t Terms) Check(r rules.PurchaseRule, maxPayDays int) error {
 		return invalidf(CodeBudget, "合同金额 %s 元超过预算 %s 元%s。",
 			rules.Yuan(t.Price), rules.Yuan(t.Budget), t.cite("政府采购法第六条：严格按照批准的预算执行"))
 	case t.Signed.IsZero() || t.Signed.After(until):
-		return invalidf(CodeDay, "签订日期不能晚于合同止日。")
+		return invalidf(CodeDay, "签订日期不得晚于合同止日。")
 	case t.PayWithin < 1 || t.PayWithin > maxPayDays:
 		return invalidf(CodeTerms, "付款期限须在 1 至 %d 日之间%s。",
 			maxPayDays, t.cite("保障中小企业款项支付条例第九条"))
 	case len(t.Funds) == 0:
-		return invalidf(CodeBudget, "请填写已经批复的年度预算%s。", t.cite("政府采购法第六条：没有预算的项目不得采购"))
+		return invalidf(CodeBudget, "请填写已批复的年度预算%s。", t.cite("政府采购法第六条：没有预算的项目不得采购"))
 	}
 
 	for i, f := range t.Funds {
 		if slices.ContainsFunc(t.Funds[:i], func(o Fund) bool { return o.Year == f.Year }) {
-			return invalidf(CodeBudget, "%d 年的预算写了两次。", f.Year)
+			return invalidf(CodeBudget, "%d 年的预算重复填写。", f.Year)
 		}
 		if err := f.check(t); err != nil {
 			return err
 		}
 		if f.Fen > t.Budget {
 			return invalidf(CodeBudget,
-				"%d 年的预算 %s 元超过采购预算 %s 元：批复里还有其他项目的，只填这份合同的部分。",
+				"%d 年的预算 %s 元超过采购预算 %s 元。批复中含其他项目的，仅填写本合同的部分。",
 				f.Year, rules.Yuan(f.Fen), rules.Yuan(t.Budget))
 		}
 	}
@@ -219,7 +219,7 @@ func (t Terms) checkTerm(r rules.PurchaseRule) error {
 	from, err := calendar.ParseDate(t.Term.From)
 	until, err2 := calendar.ParseDate(t.Term.Until)
 	if err != nil || err2 != nil || until.Before(from) {
-		return invalidf(CodeDay, "协议期限须写明起止日期，止日不早于起日。")
+		return invalidf(CodeDay, "协议期限须写明起止日期，截止日期不得早于开始日期。")
 	}
 	return nil
 }
@@ -239,7 +239,7 @@ func (f Fund) check(t Terms) error {
 func (t Terms) checkBonds(r rules.PurchaseRule) error {
 	for i, b := range t.Bonds {
 		if b.Kind.Title() == "" || slices.ContainsFunc(t.Bonds[:i], func(o Bond) bool { return o.Kind == b.Kind }) {
-			return invalidf(CodeBond, "保证金的种类无效，或者写了两次。")
+			return invalidf(CodeBond, "保证金的种类无效或重复。")
 		}
 		err := r.CheckBidBond(b.Fen, t.Budget)
 		if b.Kind == PerformanceBond {
@@ -249,7 +249,7 @@ func (t Terms) checkBonds(r rules.PurchaseRule) error {
 			return err
 		}
 		if b.Due.Before(t.Signed) {
-			return invalidf(CodeDay, "请填写%s最迟哪一天退还。", b.Kind.Title())
+			return invalidf(CodeDay, "请填写%s的退还截止日期。", b.Kind.Title())
 		}
 	}
 	return nil
@@ -264,7 +264,7 @@ func (t Terms) checkMilestones(from, until calendar.Date) error {
 
 	for i, m := range t.Milestones {
 		if slices.ContainsFunc(t.Milestones[:i], func(o Milestone) bool { return o.Name == m.Name }) {
-			return invalidf(CodeMilestone, "节点“%.60s”写了两次。", m.Name)
+			return invalidf(CodeMilestone, "节点“%.60s”重复填写。", m.Name)
 		}
 		earliest := from
 		if m.Advance && t.Signed.Before(from) { // it may be due before the service begins
@@ -277,7 +277,7 @@ func (t Terms) checkMilestones(from, until calendar.Date) error {
 	}
 
 	if sum != t.Price {
-		return invalidf(CodeTerms, "各节点合计 %s 元，合同金额是 %s 元：两者须相等。",
+		return invalidf(CodeTerms, "各节点合计 %s 元，合同金额为 %s 元，两者须相等。",
 			rules.Yuan(sum), rules.Yuan(t.Price))
 	}
 	return nil
@@ -295,7 +295,7 @@ func (m Milestone) check(from, until calendar.Date) error {
 
 	for i, item := range m.Items {
 		if isBlank(item.Name) || slices.ContainsFunc(m.Items[:i], func(o Item) bool { return o.Name == item.Name }) {
-			return invalidf(CodeMilestone, "节点“%s”的服务内容“%.60s”没有名称或者写了两次。", m.Name, item.Name)
+			return invalidf(CodeMilestone, "节点“%s”的服务内容“%.60s”名称为空或重复。", m.Name, item.Name)
 		}
 		if err := rules.CheckMoney("“"+item.Name+"”的金额", item.Fen); err != nil {
 			return fromRuleError(err)

@@ -193,7 +193,7 @@ func (b *Book) Dues(today calendar.Date, l Limits) []Due {
 		}
 		if late := o.Day.DaysUntil(today); late > 0 && o.Kind == ToPay && b.Channel != rules.Grant {
 			due.Note = fmt.Sprintf(
-				"已逾期 %d 日。合同没有约定逾期利率的，每日万分之%d（保障中小企业款项支付条例第十七条）",
+				"已逾期 %d 日。合同未约定逾期利率的，每日万分之%d（保障中小企业款项支付条例第十七条）",
 				late, l.LateInterest,
 			)
 		}

@@ -65,7 +65,7 @@ func (b *Book) overrulingDoubts(e Entry) (found procedure.Findings) {
 		former := b.Subject(undo)
 		isOverruled := undo.Undo != nil && former.By.User != undo.By.User && former.By.User != e.By.User
 		if isOverruled && former.Acceptance != nil && e.Acceptance.grantsMoreThan(*former.Acceptance) {
-			found.Doubt(CodeAbove, "items", "%s登记的验收（第 %d 笔）被冲销，这次验收的金额更高：支付以前请核对",
+			found.Doubt(CodeAbove, "items", "%s登记的验收（第 %d 笔）被冲销，本次验收的金额更高，请在支付前核对",
 				former.By.Name, former.Seq)
 		}
 	}

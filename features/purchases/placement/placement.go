@@ -67,14 +67,14 @@ func (p Placement) Same(o Placement) bool {
 func (p Placement) Check(earliest, today calendar.Date) error {
 	switch {
 	case p.Medium == "" || p.Where == "":
-		return procedure.Errorf(procedure.Invalid, "placement.incomplete", "请填写发布的媒体，以及网址或者公告编号。")
+		return procedure.Errorf(procedure.Invalid, "placement.incomplete", "请填写发布媒体及网址或公告编号。")
 	case !p.Day.Valid():
-		return procedure.Errorf(procedure.Invalid, "placement.day", "请填写发布的日期。")
+		return procedure.Errorf(procedure.Invalid, "placement.day", "请填写发布日期。")
 	case p.Day.After(today):
-		return procedure.Errorf(procedure.Invalid, "placement.day", "发布的日期不能晚于今天：请在发布以后再登记。")
+		return procedure.Errorf(procedure.Invalid, "placement.day", "发布日期不得晚于今日，请在发布后登记。")
 	case p.Day.Before(earliest):
 		return procedure.Errorf(procedure.Invalid, "placement.day",
-			"发布日期不能早于%s，办件当天才办到这份公告。请核对日期和所选公告。", earliest.Long())
+			"发布日期不得早于办件进入该公告环节的日期（%s）。请核对日期和所选公告。", earliest.Long())
 	}
 	return nil
 }

@@ -119,7 +119,7 @@ func (r *Reader) findSupplier(
 	ctx context.Context, where, value string,
 ) (who bidding.Supplier, password string, err error) {
 	row, err := db.One[supplierRow](r.db.Read(ctx).Where(where, value), "a supplier",
-		db.NotFound(bidding.CodeSupplier, "没有这家供应商。"))
+		db.NotFound(bidding.CodeSupplier, "未找到该供应商。"))
 	if err != nil {
 		return who, "", err
 	}
@@ -176,7 +176,7 @@ func (w *Writer) AddSupplier(ctx context.Context, s bidding.Supplier, passwordHa
 		added,
 		"register a supplier",
 		db.Conflict(bidding.CodeRegistered,
-			"这个统一社会信用代码已经注册过。请直接登录；不是您单位注册的，请联系采购单位。"),
+			"该统一社会信用代码已注册，请直接登录；如非贵单位注册，请联系采购单位。"),
 	)
 }
 
@@ -203,7 +203,7 @@ func (w *Writer) withRoundLock(
 
 func lateError() error {
 	return db.Conflict(bidding.CodeLate,
-		"已经过了截止时间，不能再递交、修改或者撤回；截止以前递交的仍然有效（政府采购货物和服务招标投标管理办法第三十三条、第三十四条）。")
+		"已过截止时间，不得再递交、修改或撤回；截止前递交的仍然有效（政府采购货物和服务招标投标管理办法第三十三条、第三十四条）。")
 }
 
 // PutOffer stores the encrypted offer that seal returns for the time of receipt, and moves the bidder's earlier offer
@@ -252,7 +252,7 @@ func (w *Writer) DropOffer(ctx context.Context, h bidding.Handover, clock func(t
 		}
 		was, err := retireOffer(tx, h, now, false)
 		if err == nil && !was {
-			err = db.NotFound(bidding.CodeNone, "您没有递交过响应文件，或者已经撤回。")
+			err = db.NotFound(bidding.CodeNone, "您尚未递交响应文件，或文件已撤回。")
 		}
 		return err
 	})
@@ -266,7 +266,7 @@ func (w *Writer) EndRound(
 	err = w.withRoundLock(ctx, round, clock, func(tx *gorm.DB, now time.Time) error {
 		if now.Before(until) {
 			return db.Conflict(bidding.CodeSealed,
-				"响应文件到截止时间才能开启，在此以前谁也不能查看（招标投标法第二十二条、第三十六条）。")
+				"响应文件至截止时间方可开启，此前任何人不得查看（招标投标法第二十二条、第三十六条）。")
 		}
 		offers, err = db.List(tx.Where("round = ?", round).Order("at, bidder"), "the offers", offerRow.toSealed)
 		return err

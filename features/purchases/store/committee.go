@@ -135,7 +135,7 @@ func lockMember(tx *gorm.DB, of committee.Meeting, id string) (row memberRow, er
 		return row, fmt.Errorf("count a committee: %w", err)
 	}
 	if row.Place >= committee.MaxMembers {
-		return row, db.Conflict(committee.CodeMember, "这次评审已经登记了 %d 人，不能再增加。其他人请用纸质评分表。",
+		return row, db.Conflict(committee.CodeMember, "本次评审已登记 %d 人，无法继续添加。其他人员请使用纸质评分表。",
 			committee.MaxMembers)
 	}
 	if err := db.Once(tx, "id").Create(&row).Error; err != nil {
@@ -152,7 +152,7 @@ func lockMember(tx *gorm.DB, of committee.Meeting, id string) (row memberRow, er
 	}
 	if pending > 0 {
 		return row, db.Conflict(committee.CodeSending,
-			"这个办件有一项操作正在处理，可能是送交评审报告。刚才的内容没有保存，请稍后再试。")
+			"本办件正在处理其他操作（如送交评审报告）。本次填写的内容未保存，请稍后重试。")
 	}
 
 	return row, nil

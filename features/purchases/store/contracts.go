@@ -125,10 +125,10 @@ func (r *Reader) Contract(ctx context.Context, id string) (*contracts.Book, erro
 	return b, err
 }
 
-func noContractError() error { return db.NotFound(contracts.CodeNone, "没有这份合同。") }
+func noContractError() error { return db.NotFound(contracts.CodeNone, "未找到该合同。") }
 
 func alteredContractError() error {
-	return db.Conflict(contracts.CodeBroken, "这份合同的记录在数据库里被改动过。请联系系统管理员，用备份核对。")
+	return db.Conflict(contracts.CodeBroken, "本合同的记录已在数据库中被改动，请联系系统管理员对照备份核对。")
 }
 
 // loadBook builds a contract's book from its entries. It stops where their hash chain breaks, and sets
@@ -192,7 +192,7 @@ func (w *Writer) WriteContract(
 		}
 		missing := noContractError()
 		if e.Agreed != nil {
-			missing = db.Conflict(contracts.CodeNumber, "编号为 %.60s 的合同已经登记。", e.Agreed.Number)
+			missing = db.Conflict(contracts.CodeNumber, "编号为 %.60s 的合同已登记。", e.Agreed.Number)
 		}
 
 		row, err := db.One[contractRow](db.ForUpdate(tx).Where("id = ?", id), "a contract", missing)

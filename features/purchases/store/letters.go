@@ -76,7 +76,7 @@ func (w *Writer) AddLetter(ctx context.Context, l bidding.Letter, clock func(tim
 			return nil
 		}
 		if len(before) >= bidding.MaxLetters {
-			return db.Conflict(bidding.CodeLetters, "您对这次采购已经发了 %d 封来函。还有问题的，请直接联系采购单位。",
+			return db.Conflict(bidding.CodeLetters, "您已就本次采购发送 %d 封来函。如仍有问题，请直接联系采购单位。",
 				len(before))
 		}
 
@@ -86,7 +86,7 @@ func (w *Writer) AddLetter(ctx context.Context, l bidding.Letter, clock func(tim
 		}
 		if all >= bidding.CaseLetters && len(before) >= bidding.ReservedLetters {
 			return db.Conflict(bidding.CodeLetters,
-				"这次采购的来函已有 %d 封，每家单位只能发 %d 封。还有问题的，请书面交给采购单位。",
+				"本次采购的来函已有 %d 封，每家单位仅可发送 %d 封。如仍有问题，请以书面形式提交采购单位。",
 				bidding.CaseLetters, bidding.ReservedLetters)
 		}
 

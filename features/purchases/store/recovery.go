@@ -217,7 +217,7 @@ func (w *Writer) ResetPassword(ctx context.Context, r bidding.Recovery, password
 			return fmt.Errorf("use a code for a new password: %w", err)
 		}
 		if valid == 0 {
-			return db.Conflict(bidding.CodeReset, "这个重设码已经用过，请重新获取。")
+			return db.Conflict(bidding.CodeReset, "该重设码已使用，请重新获取。")
 		}
 
 		used := r

@@ -124,7 +124,7 @@ func (w *Writer) JudgeMandate(
 	}
 	err = w.db.Transaction(ctx, func(tx *gorm.DB) error {
 		row, err := db.One[mandateRow](db.ForUpdate(tx).Where("supplier = ? AND id = ?", supplier, id), "a mandate",
-			db.NotFound(bidding.CodeMandate, "没有这份授权委托书。"))
+			db.NotFound(bidding.CodeMandate, "未找到该授权委托书。"))
 		if err != nil {
 			return err
 		}

@@ -46,13 +46,13 @@ func retireOffer(tx *gorm.DB, h bidding.Handover, now time.Time, replaced bool) 
 		return false, fmt.Errorf("read the withdrawn offer: %w", err)
 	}
 	if h.Once && len(old) > 0 {
-		return false, db.Conflict(bidding.CodeChanged, "贵单位已经提交过，不能再更改。请看下面的回执。")
+		return false, db.Conflict(bidding.CodeChanged, "贵单位已提交，不得更改。请查看下方回执。")
 	}
 
 	if h.Replaces != "" {
 		if len(old) == 0 || bidding.Fingerprint(old[0].Body) != h.Replaces {
 			return false, db.Conflict(bidding.CodeChanged,
-				"贵单位刚刚在别处修改或者撤回过，这一份没有收下。请刷新页面，核对以后重新递交。")
+				"贵单位已在其他页面修改或撤回文件，本次递交未被接收。请刷新页面，核对后重新递交。")
 		}
 		old[0].Files = h.Unshared
 	}

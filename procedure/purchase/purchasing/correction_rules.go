@@ -36,7 +36,7 @@ func FinalOnceRegistered(books Books, fields ...string) func(context.Context, st
 func FinalAsBooked(fields ...string) procedure.Final {
 	return procedure.Final{
 		Trigger: procedure.Trigger{Fields: fields},
-		Why:     "这些内容取自合同台账",
+		Why:     "该部分内容取自合同台账",
 		Basis:   procedure.Basis{Text: "系统默认：办件和公告须与合同台账一致", Tag: "D"},
 		Instead: "请在合同的「办理记录」中冲销并重新登记，再办理「更正验收和支付」。已无法冲销的，请出具书面说明，与档案一同保存",
 	}

@@ -15,7 +15,7 @@ var replyTexts = map[procedure.Answer]string{
 	procedure.Keep:   "质疑成立，但不影响采购结果，采购活动继续进行。",
 	purchase.Next:    "质疑成立，影响采购结果。原采购结果无效，从其他合格的候选供应商中依次另行确定。",
 	purchase.Anew:    "质疑成立，影响或者可能影响采购结果，重新开展采购活动。",
-	Compensate:       "质疑成立。合同已履行或者解除，造成损失的，由责任人承担赔偿责任。",
+	Compensate:       "质疑成立。合同已履行或解除，造成损失的，由责任人承担赔偿责任。",
 	procedure.Refuse: "质疑未在法定期限内提出，不予受理。提前提出的，可以在所质疑的环节结束后再提出。",
 }
 

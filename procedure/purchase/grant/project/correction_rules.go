@@ -24,7 +24,7 @@ func (i intake) correctionRules() procedure.CorrectionRules {
 		Finals: []procedure.Final{
 			{
 				Trigger: procedure.Trigger{Fields: []string{"call", "place", "fen"}},
-				Why:     "这些内容取自已公布的资助名单",
+				Why:     "该部分内容取自已公布的资助名单",
 				Basis:   grant.PlatformBasis("项目按资助名单立项"),
 				Instead: "不应资助的，在「" + Agreement.Title + "」中登记放弃；已签订的，办理「" + Termination.Title +
 					"」",

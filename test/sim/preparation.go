@@ -11,7 +11,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// isPreparedFor tells whether a clerk may prepare for a post (docs/handbook/posts.md). The independent posts write
+// isPreparedFor tells whether a clerk may prepare for a post (docs/handbook/accounts.md). The independent posts write
 // their own, and so do custom posts where a definition names them.
 func isPreparedFor(role procedure.Role) bool {
 	independent := append(procedure.SeparatedRoles(), procedure.Witness, procedure.ElectionCommittee,

@@ -32,7 +32,7 @@ const (
 // admissionFinalReportDays is how many days before its due day the final report is asked for.
 const admissionFinalReportDays = 7
 
-// admissionRules say who acts in each stage, and who hears of his delay (docs/handbook/posts.md).
+// admissionRules say who acts in each stage, and who hears of his delay (docs/handbook/accounts.md).
 func admissionRules() map[string]sim.StageRule {
 	applicant := func(c *sim.Case) []string { return []string{c.Case.Unit} }
 	communities := func(c *sim.Case) []string { return admissionFormOf(c).Communities }

@@ -29,7 +29,7 @@ export function Component() {
         title="减负台账"
         help={
           <>
-            各社区承担的准入事项，点击数字可查看办件。<HandbookLink page="burden">使用说明</HandbookLink>
+            各社区承担的准入事项，点击数字可查看办件。<HandbookLink page="overview#减负台账">使用说明</HandbookLink>
           </>
         }
       >

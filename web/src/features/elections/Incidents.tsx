@@ -49,7 +49,7 @@ export function Incidents({ board }: { board: ElectionBoard }) {
       </div>
       <p className="muted">
         每项决定均须写明理由，随即公告。决定人和重新投票期限为系统默认，详见
-        <HandbookLink page="counting#哪些是本平台设定的" />。
+        <HandbookLink page="counting#系统默认的处理规则" />。
       </p>
     </section>
   );

@@ -1,10 +1,11 @@
 import { useQuery } from "@tanstack/react-query";
 import { Button } from "antd";
 import { useEffect } from "react";
-import { Link, NavLink, useLocation, useParams, useSearchParams } from "react-router";
+import { Link, Navigate, NavLink, useLocation, useParams, useSearchParams } from "react-router";
 import { EmptyState, Loaded } from "../../components/Loaded";
 import { SearchField } from "../../components/SearchField";
 import { Chapter } from "./Chapter";
+import { findMovedPlace } from "./formerPlaces";
 import "./handbook.css";
 import { anchorOf, contentsPage, listParts, readPage, splitSections } from "./pages";
 import { Results } from "./Results";
@@ -12,15 +13,25 @@ import { ToChapter } from "./ToChapter";
 
 const parts = listParts();
 
+/** Decodes the part of an address after #. Unlike decodeURIComponent, it accepts any text. */
+const decodeAnchor = (hash: string) => new URLSearchParams(`id=${hash.slice(1)}`).get("id") ?? "";
+
 /** The handbook. It needs no session, so that it can be read by somebody who cannot sign in. */
 export function Component() {
   const { page = contentsPage } = useParams();
   const [params, setParams] = useSearchParams();
+  const { hash } = useLocation();
   const query = params.get("q") ?? "";
   const screen = params.get("for");
   if (screen) {
     return <ToChapter screen={screen} />;
   }
+
+  const moved = findMovedPlace(page, decodeAnchor(hash));
+  if (moved) {
+    return <Navigate to={`/handbook/${moved}`} replace />;
+  }
+
   return (
     <div className="handbook">
       <header className="handbook-top">
@@ -31,8 +42,8 @@ export function Component() {
           <SearchField
             value={query}
             onSearch={(text) => setParams(text ? { q: text } : {}, { replace: Boolean(query) })}
-            placeholder="在手册里查找"
-            label="在手册里查找"
+            placeholder="搜索手册"
+            label="搜索手册"
             width="100%"
           />
         </search>
@@ -48,7 +59,7 @@ export function Component() {
 /** The list of all pages beside the text, with the part of the current page unfolded. */
 function Contents({ page }: { page: string }) {
   return (
-    <nav className="handbook-contents" aria-label="各章">
+    <nav className="handbook-contents" aria-label="章节目录">
       {parts.map(({ reader, pages }) => (
         <details key={reader} open={pages.some(({ name }) => name === page)}>
           <summary>{reader}</summary>
@@ -69,7 +80,7 @@ function Page({ page }: { page: string }) {
     <Loaded query={text}>
       {(markdown) =>
         markdown === null ? (
-          <EmptyState title="手册里没有这一页" action={<Link to="/handbook">打开目录</Link>} />
+          <EmptyState title="未找到该页" action={<Link to="/handbook">打开目录</Link>} />
         ) : (
           <Text page={page} markdown={markdown} />
         )
@@ -86,7 +97,7 @@ function Text({ page, markdown }: { page: string; markdown: string }) {
   const sections = splitSections(markdown);
   const headings = sections.filter(({ level }) => level === 2).map(({ heading }) => heading);
   useEffect(() => {
-    const heading = document.getElementById(new URLSearchParams(`id=${location.hash.slice(1)}`).get("id") ?? "");
+    const heading = document.getElementById(decodeAnchor(location.hash));
     if (heading) {
       heading.scrollIntoView();
     } else {
@@ -97,7 +108,7 @@ function Text({ page, markdown }: { page: string; markdown: string }) {
     <>
       <title>{`${sections[0]?.heading} · 共治`}</title>
       {headings.length >= manySections && (
-        <nav className="handbook-sections" aria-label="本页各节">
+        <nav className="handbook-sections" aria-label="本页目录">
           {headings.map((heading) => (
             <Link key={heading} to={`#${anchorOf(heading)}`}>
               {heading}

@@ -24,7 +24,7 @@ function Hits({ passages, query }: { passages: Passage[]; query: string }) {
   const hits = search(passages, query);
   const terms = splitTerms(query);
   if (hits.length === 0) {
-    return <EmptyState title="手册里没有找到" hint="请少写几个字，或者照屏幕上的字写。" />;
+    return <EmptyState title="未找到相关内容" hint="请减少关键词，或使用页面上的名称搜索。" />;
   }
   return (
     <ol className="handbook-hits">

@@ -3,6 +3,7 @@ import { MemoryRouter } from "react-router";
 import { describe, expect, it } from "vitest";
 import { Chapter } from "./Chapter";
 import { chapterOfProcedure, chapterOfScreen, procedureChapters, screenChapters } from "./chapters";
+import { findMovedPlace, formerPlaces } from "./formerPlaces";
 import { contentsPage, listParts, pageNames, readPage, splitSections } from "./pages";
 import { listPassages, search, splitMatches, splitTerms } from "./search";
 
@@ -45,7 +46,7 @@ const sources = Object.values(
 
 describe("the handbook", () => {
   it("has the target of every link and picture", () => {
-    expect(pages.length).toBeGreaterThan(40);
+    expect(pages.length).toBeGreaterThan(30);
     expect(pages.flatMap(({ name, html }) => brokenIn(html).map((to) => `${name}: ${to}`))).toEqual([]);
   });
 
@@ -106,12 +107,27 @@ describe("chapters", () => {
   });
 });
 
+describe("an address of an earlier release", () => {
+  it("leads to a place that exists, and hides none", () => {
+    expect(missing([...formerPlaces.values()])).toEqual([]);
+    expect([...formerPlaces.keys()].filter((place) => places.has(place))).toEqual([]);
+  });
+
+  it.each([
+    ["recovery", "机器的时间错了", "backup#机器的时间错了"],
+    ["keys", "其他", "backup#密钥更换"],
+    ["cases", "登录", undefined],
+  ])("%s#%s leads to %s", (page, anchor, place) => {
+    expect(findMovedPlace(page, anchor)).toBe(place);
+  });
+});
+
 describe("search", () => {
   it.each([
     ["怎么更正计票单", "counting#更正已经公布的计票单"],
     ["纸质票 录入", "votes#录入纸质票"],
-    ["出差了待办交给谁", "cases#出差休假"],
-    ["ｇｏｎｇｚｈｉ＿ｎｏｔｉｃｅ＿ｎｕｍｂｅｒｓ", "elections#编号和当地不同"],
+    ["出差了待办交给谁", "cases#出差休假委托"],
+    ["ｇｏｎｇｚｈｉ＿ｎｏｔｉｃｅ＿ｎｕｍｂｅｒｓ", "elections#公告编号"],
   ])("finds %s among its first results", (query, place) => {
     expect(
       search(passages, query)
@@ -124,7 +140,7 @@ describe("search", () => {
     ["怎么改密码", "cases#修改密码忘记密码"],
     ["忘记密码", "cases#修改密码忘记密码"],
     ["密码忘了怎么办", "cases#修改密码忘记密码"],
-    ["请假", "cases#出差休假"],
+    ["请假", "cases#出差休假委托"],
   ])("answers %s first with the page for everybody", (query, place) => {
     expect(search(passages, query)[0]?.place).toBe(place);
   });

@@ -8,7 +8,7 @@ type Item = Setup["items"][number];
 /** The handbook chapters for the settings that are made on the server and have no page. */
 const chapters: Partial<Record<Item["key"], string>> = {
   address: "install#设置",
-  channels: "notifications#让邮件和机器人可用运维",
+  channels: "notifications#全区的通知渠道",
 };
 
 /** Returns the items of the setup checklist that have the given keys, in that order. */

@@ -26,7 +26,7 @@ export function PeopleStep({ setup }: StepProps) {
           title={
             <>
               {address} 仅限本机访问，可先在本机试用。如需从其他电脑登录，请运维人员
-              <HandbookLink page="install#前面的代理">配置代理</HandbookLink>，再通过新网址发送通知。
+              <HandbookLink page="install#https-代理">配置代理</HandbookLink>，再通过新网址发送通知。
             </>
           }
         />

@@ -77,7 +77,7 @@ export function ProceduresStep({ setup, onNext }: StepProps) {
       {staffed && setup.vacant_officers.length > 0 && (
         <p className="muted">
           运行监控、审计岗位空缺不影响办理，但管理员的操作将无人复核。请另选两人担任；全部任命后，重要变更须经
-          <HandbookLink page="accounts#系统管理运行监控审计分开">他人复核</HandbookLink>，且不可恢复为单人操作。
+          <HandbookLink page="accounts#三员分立和任免复核">他人复核</HandbookLink>，且不可恢复为单人操作。
         </p>
       )}
       <Misplaced posts={setup.misplaced} />

@@ -52,7 +52,7 @@ func New(tables ...YearTable) (*Calendar, error) {
 			return nil, err
 		}
 		if c.Loaded(t.Year) {
-			return nil, newError(CodeTableTwice, "%d 年的节假日数据给出了两次", t.Year)
+			return nil, newError(CodeTableTwice, "%d 年的节假日数据重复", t.Year)
 		}
 		c.addTable(t.clone())
 	}

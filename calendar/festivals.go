@@ -102,7 +102,7 @@ func (t YearTable) checkFestivals(off, work map[Date]bool) error {
 	}
 	if t.Year > lastFestivals {
 		return newError(CodeTableYear,
-			"%d 年的春节、清明节、端午节和中秋节无法核对：程序里的节日表到 %d 年为止，请先升级程序",
+			"%d 年的春节、清明节、端午节和中秋节无法核对：内置节日表截至 %d 年，请先升级程序",
 			t.Year, lastFestivals)
 	}
 
@@ -125,5 +125,5 @@ func (t YearTable) checkFestivals(off, work map[Date]bool) error {
 		names[i] = name + " " + strings.Join(missing[name], "、")
 	}
 
-	return newError(CodeTableStatutory, "%d 年的数据里，这些法定休假日没有放假：%s", t.Year, strings.Join(names, "；"))
+	return newError(CodeTableStatutory, "%d 年的数据中，以下法定休假日未列为放假：%s", t.Year, strings.Join(names, "；"))
 }

@@ -32,7 +32,7 @@ func transcribeNotice(text string) (Transcript, error) {
 	year := noticeYear.FindStringSubmatch(text)
 	if year == nil {
 		return Transcript{}, newError(CodeNotice,
-			"没有读出是哪一年：请连同标题「国务院办公厅关于……年部分节假日安排的通知」一起粘贴")
+			"未识别到年份，请连同标题「国务院办公厅关于……年部分节假日安排的通知」一并粘贴")
 	}
 
 	a := noticeParser{}
@@ -41,7 +41,7 @@ func transcribeNotice(text string) (Transcript, error) {
 	if number := noticeNumber.FindString(text); number != "" {
 		source += "（" + number + "）"
 	} else {
-		a.notes = append(a.notes, "没有读出文号，请在来源里补上。")
+		a.notes = append(a.notes, "未识别到文号，请在来源中补充。")
 	}
 
 	for _, p := range splitPassages(text) {
@@ -52,7 +52,7 @@ func transcribeNotice(text string) (Transcript, error) {
 
 	if len(a.sections) == 0 {
 		return Transcript{}, newError(CodeNotice,
-			"没有读出放假安排：请粘贴通知全文，包括「一、元旦：」到「国庆节：」各条")
+			"未识别到放假安排：请粘贴通知全文，包括「一、元旦：」至「国庆节：」各条")
 	}
 
 	for _, s := range a.sections {
@@ -108,13 +108,13 @@ func (a *noticeParser) readPassage(p passage) error {
 	case err != nil:
 		return err
 	case len(a.sections) == maxHolidays:
-		return newError(CodeNotice, "节日超过 %d 个：请只粘贴一年的通知", maxHolidays)
+		return newError(CodeNotice, "节日超过 %d 个：请仅粘贴一年的通知", maxHolidays)
 	}
 
 	a.sections = append(a.sections, s)
 	if s.regional {
 		a.notes = append(a.notes, fmt.Sprintf(
-			"「%s」含有全国统一节日以外的假期，已记为放假：请核对本地是否适用，并在来源里补上本地的通知。", s.name,
+			"「%s」含有全国统一节日以外的假期，已记为放假：请核对本地是否适用，并在来源中补充本地的通知。", s.name,
 		))
 	}
 
@@ -181,7 +181,7 @@ func (a *noticeParser) applyExtension(sentence string) bool {
 	}
 
 	s.off = append(s.off, added...)
-	note := fmt.Sprintf("%s假期已按后面的通知延长至%s", s.name, end.Short())
+	note := fmt.Sprintf("%s假期已按后续通知延长至%s", s.name, end.Short())
 	for _, other := range a.sections {
 		for _, d := range other.work {
 			if slices.Contains(added, d) {
@@ -194,7 +194,7 @@ func (a *noticeParser) applyExtension(sentence string) bool {
 	if len(days.pendingDays) > 1 && isWeekend(days.pendingDays[1]) && !slices.Contains(s.work, days.pendingDays[1]) {
 		s.work = append(s.work, days.pendingDays[1])
 	}
-	a.notes = append(a.notes, note+"。请在来源里补上这份通知。")
+	a.notes = append(a.notes, note+"。请在来源中补充该通知。")
 	return true
 }
 
@@ -214,7 +214,7 @@ type section struct {
 }
 
 func (s *section) errorf(format string, args ...any) error {
-	return newError(CodeNotice, "「%s」一条看不懂：%s。请核对通知原文，或在年历上直接点选",
+	return newError(CodeNotice, "「%s」一条无法识别：%s。请核对通知原文，或在年历上直接点选",
 		s.name, fmt.Sprintf(format, args...))
 }
 
@@ -257,14 +257,14 @@ func (s *section) readSentences(sentences []string, asides *arrangement) (rest [
 
 	switch {
 	case len(s.pendingDays) > 0:
-		return nil, s.errorf("没有说%s放假还是上班", s.pendingDays[0].Short())
+		return nil, s.errorf("未注明%s为放假或上班", s.pendingDays[0].Short())
 	case len(s.off) == 0:
-		return nil, s.errorf("没有放假的日子")
+		return nil, s.errorf("缺少放假日期")
 	}
 
 	for i, d := range s.off {
 		if i > 0 && s.isDistant(d, s.off[:i]) {
-			return nil, s.errorf("%s与其他放假日相隔很远，没有写明是哪个节日", d.Short())
+			return nil, s.errorf("%s与其他放假日相隔过远，且未注明所属节日", d.Short())
 		}
 	}
 
@@ -313,7 +313,7 @@ func (s *section) readDays(body string) error {
 			err = s.addDay(m)
 		case m[5] != "":
 			if n, _ := strconv.Atoi(m[5]); len(s.pendingDays) == 0 && n != s.lastGroupSize && !s.joined {
-				err = s.errorf("写的是共 %s 天，数出来是 %d 天", m[5], s.lastGroupSize)
+				err = s.errorf("原文为共 %s 天，实际为 %d 天", m[5], s.lastGroupSize)
 			}
 		case word == "放假" || word == "补休":
 			s.off = s.takePendingDays(s.off)
@@ -321,11 +321,11 @@ func (s *section) readDays(body string) error {
 			s.maybeOff = len(s.pendingDays)
 		case word == "上班" || word == "补班":
 			if s.maybeOff > 0 && len(s.pendingDays) > s.maybeOff {
-				return s.errorf("没有说%s放假还是上班", s.pendingDays[0].Short())
+				return s.errorf("未注明%s为放假或上班", s.pendingDays[0].Short())
 			}
 			s.work = s.takePendingDays(s.work)
 		case word == "不放假" || word == "不上班":
-			err = s.errorf("有「%s」的字样", word)
+			err = s.errorf("含有「%s」字样", word)
 		default:
 			s.inRange = len(s.pendingDays) > 0
 		}
@@ -334,7 +334,7 @@ func (s *section) readDays(body string) error {
 			return err
 		}
 		if len(s.pendingDays)+len(s.off)+len(s.work) > maxHolidayDays {
-			return s.errorf("日子超过 %d 天", maxHolidayDays)
+			return s.errorf("天数超过 %d 天", maxHolidayDays)
 		}
 	}
 	return nil
@@ -374,11 +374,11 @@ func (s *section) addDay(m []string) error {
 
 	d.Day, _ = strconv.Atoi(m[3])
 	if !d.Valid() {
-		return s.errorf("没有「%s」这一天", m[0])
+		return s.errorf("日期「%s」不存在", m[0])
 	}
 	w := noticeWeekday.FindStringSubmatch(m[4])
 	if w != nil && !strings.HasSuffix(weekdays[d.Weekday()], strings.Replace(w[1], "天", "日", 1)) {
-		return s.errorf("%s写成了%s", d.Short(), w[0])
+		return s.errorf("%s误写为%s", d.Short(), w[0])
 	}
 	if !s.inRange {
 		s.pendingDays = append(s.pendingDays, d)

@@ -125,9 +125,9 @@ func hasUnreadDate(sentence string) bool {
 
 // The notes about text that is left out. Each takes the text.
 const (
-	noteAdvice = "「%s」只是提倡或者建议，没有记为放假。"
-	noteUnread = "「%s」没有读入。如果它改变了放假或者上班的日子，请在年历上点选。"
-	notePartly = "「%s」里有日期没有读入，请对照年历核对。"
+	noteAdvice = "「%s」仅为提倡或建议，未记为放假。"
+	noteUnread = "「%s」未读取。如涉及放假或上班日期的调整，请在年历上点选。"
+	notePartly = "「%s」中有日期未读取，请对照年历核对。"
 )
 
 // noteUnreadText appends a warning to a.notes if text contains a date. note is the warning's format; its %s
@@ -163,7 +163,7 @@ func limitNotes(notes []string) []string {
 		return again
 	})
 	if more := len(notes) - maxNotes; more > 0 {
-		return append(notes[:maxNotes], fmt.Sprintf("另有 %d 条提示没有列出：请只粘贴通知正文，再读取一次。", more))
+		return append(notes[:maxNotes], fmt.Sprintf("另有 %d 条提示未列出，请仅粘贴通知正文后重新读取。", more))
 	}
 	return notes
 }

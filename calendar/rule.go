@@ -64,7 +64,7 @@ func (p Period) Validate() error {
 	case p.N < 0:
 		return newError(CodePeriod, "期限不得为负数：%d", p.N)
 	case p.N > limit:
-		return newError(CodePeriod, "期限过长：%s，至多 %s", p, formatAmount(limit, p.Unit))
+		return newError(CodePeriod, "期限过长：%s，最多 %s", p, formatAmount(limit, p.Unit))
 	}
 	return nil
 }

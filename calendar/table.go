@@ -62,7 +62,7 @@ func ParseYear(data []byte) (YearTable, error) {
 // decodeTable decodes strict JSON without validating the table.
 func decodeTable(data []byte) (YearTable, error) {
 	if len(data) > maxTableBytes {
-		return YearTable{}, newError(CodeTableSyntax, "节假日数据过大：%d 字节，至多 %d 字节", len(data), maxTableBytes)
+		return YearTable{}, newError(CodeTableSyntax, "节假日数据过大：%d 字节，最多 %d 字节", len(data), maxTableBytes)
 	}
 	if err := checkFields(data); err != nil {
 		return YearTable{}, err
@@ -78,7 +78,7 @@ func decodeTable(data []byte) (YearTable, error) {
 		case errors.As(err, &own):
 			return YearTable{}, own
 		case strings.HasPrefix(err.Error(), "json: unknown field"):
-			return YearTable{}, newError(CodeTableUnknown, "节假日数据含有位置不对的字段：%s",
+			return YearTable{}, newError(CodeTableUnknown, "节假日数据含有位置有误的字段：%s",
 				strings.TrimPrefix(err.Error(), "json: unknown field "))
 		}
 		return YearTable{}, newError(CodeTableSyntax, "节假日数据不是有效的 JSON:%v", err)
@@ -178,7 +178,7 @@ func (t YearTable) validateWith(statutory func(off, work map[Date]bool) error) e
 			return newError(CodeTableBoth, "%s 既列为放假又列为上班", d)
 		}
 		if !isWeekend(d) {
-			return newError(CodeTableWork, "%s 是%s，本来就上班，不能列为补班", d, weekdays[d.Weekday()])
+			return newError(CodeTableWork, "%s 是%s，本为工作日，不得列为补班", d, weekdays[d.Weekday()])
 		}
 	}
 
@@ -186,7 +186,7 @@ func (t YearTable) validateWith(statutory func(off, work map[Date]bool) error) e
 		return err
 	}
 	if n := t.countWorkdays(off, work); n < minWorkdays {
-		return newError(CodeTableTooFew, "%d 年只剩 %d 个工作日，少于 %d 个，数据有误", t.Year, n, minWorkdays)
+		return newError(CodeTableTooFew, "%d 年仅有 %d 个工作日，少于 %d 个，数据有误", t.Year, n, minWorkdays)
 	}
 
 	return t.checkHolidays(off)
@@ -220,7 +220,7 @@ func (t YearTable) checkFixedDays(off, work map[Date]bool) error {
 	for _, s := range fixedStatutoryDays {
 		d := Date{Year: t.Year, Month: s.month, Day: s.day}
 		if work[d] || (!off[d] && !isWeekend(d)) {
-			return newError(CodeTableStatutory, "%s（%s）是法定休假日，数据中没有放假。", d, s.name)
+			return newError(CodeTableStatutory, "%s（%s）是法定休假日，数据中未列为放假。", d, s.name)
 		}
 	}
 	return nil
@@ -246,7 +246,7 @@ func (t YearTable) checkHolidays(off map[Date]bool) error {
 		}
 		for d := h.From; !d.After(h.Through); d = d.AddDays(1) {
 			if !off[d] {
-				return newError(CodeTableHoliday, "%s 属于假期“%.40s”，但没有列为放假", d, h.Name)
+				return newError(CodeTableHoliday, "%s 属于假期“%.40s”，但未列为放假", d, h.Name)
 			}
 			if named[d] {
 				return newError(CodeTableHoliday, "%s 属于两个假期", d)

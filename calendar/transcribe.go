@@ -25,12 +25,12 @@ func Transcribe(text []byte) (Transcript, error) {
 	text = bytes.TrimSpace(bytes.TrimPrefix(bytes.TrimSpace(text), []byte("\ufeff")))
 	switch {
 	case len(text) == 0:
-		return Transcript{}, newError(CodeNotice, "没有内容：请粘贴通知全文")
+		return Transcript{}, newError(CodeNotice, "内容为空，请粘贴通知全文")
 	case len(text) > maxTableBytes:
-		return Transcript{}, newError(CodeNotice, "内容过长：%d 字节，至多 %d 字节，请只粘贴通知正文",
+		return Transcript{}, newError(CodeNotice, "内容过长：%d 字节，最多 %d 字节，请仅粘贴通知正文",
 			len(text), maxTableBytes)
 	case !utf8.Valid(text):
-		return Transcript{}, newError(CodeNotice, "文件不是 UTF-8 编码的文字：请打开文件，复制内容，粘贴进来")
+		return Transcript{}, newError(CodeNotice, "文件不是 UTF-8 编码的文本，请打开文件并复制内容后粘贴")
 	case text[0] != '{':
 		return transcribeNotice(string(text))
 	}
@@ -79,7 +79,7 @@ func transcribeList(year int, papers []string, days []listedDay) (Transcript, er
 	off, work := map[string][]Date{}, map[string][]Date{}
 	for _, d := range days {
 		if d.Off == nil || !d.Date.Valid() {
-			return Transcript{}, newError(CodeNotice, "days 里每一天都须有日期（date）和是否放假（isOffDay）")
+			return Transcript{}, newError(CodeNotice, "days 中每项均须包含日期（date）和是否放假（isOffDay）")
 		}
 		if !slices.Contains(names, d.Name) {
 			names = append(names, d.Name)
@@ -100,7 +100,7 @@ func transcribeList(year int, papers []string, days []listedDay) (Transcript, er
 		source = fmt.Sprintf("国务院办公厅关于%d年部分节假日安排的通知（%s）", year, papers[len(papers)-1])
 	} else {
 		a.notes = append(a.notes,
-			"这份数据没有写明出自哪份通知，可能只是预测：请对照国务院办公厅的通知核对每一天，再填写来源。")
+			"该数据未注明所依据的通知，可能仅为预测。请对照国务院办公厅的通知逐日核对后填写来源。")
 	}
 
 	return a.toTranscript(source)

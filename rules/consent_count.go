@@ -129,7 +129,7 @@ func CountRoll(units []RollUnit, o RollOptions) (Roll, error) {
 	}
 
 	if len(counted) == 0 {
-		return Roll{}, newError(CodeRollEmpty, "清册中没有可以计票的单元")
+		return Roll{}, newError(CodeRollEmpty, "清册中无可计票的单元")
 	}
 	if err := roll.addEntries(counted, o); err != nil {
 		return Roll{}, err
@@ -187,7 +187,7 @@ func (u RollUnit) check(c Counting) error {
 		return newError(CodeUnitUse, "单元 %.60q 的用途 %.60q 无效", u.Code, u.Use)
 	}
 	if len(u.Owners) == 0 {
-		return newError(CodeUnitOwner, "单元 %.60q 没有业主", u.Code)
+		return newError(CodeUnitOwner, "单元 %.60q 缺少业主", u.Code)
 	}
 
 	for _, id := range u.Owners {

@@ -192,12 +192,12 @@ func product(a, b int64) *big.Int { return new(big.Int).Mul(big.NewInt(a), big.N
 // still be changed.
 func (f Forecast) describe(final bool) string {
 	text := map[Prospect]string{
-		WillPass: "按已投的票，无论其余如何表决，票数都将达到规定比例。",
-		WillFail: "按已投的票，即使其余全部同意，票数也达不到规定比例。",
+		WillPass: "按现有投票，无论其余人员如何表决，票数均将达到规定比例。",
+		WillFail: "按现有投票，即使其余人员全部同意，票数也无法达到规定比例。",
 		Open:     "结果未定。",
 	}[f.Prospect]
 	if !final && f.Prospect != Open {
-		text += "截止前仍可改票，此为预测，不是定论。"
+		text += "截止前仍可改票，此为预测，并非最终结果。"
 	}
 	return text
 }

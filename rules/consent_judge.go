@@ -168,7 +168,7 @@ func (r ConsentRule) compareWithArt278(t Totals) *Art278 {
 
 	if t.Counting != ByOwner {
 		return &Art278{
-			Text: fmt.Sprintf("本次按%s计票，没有专有部分面积，无法判断是否满足《民法典》第二百七十八条：该条须按业主人数和专有部分面积分别计算。",
+			Text: fmt.Sprintf("本次按%s计票，无专有部分面积，无法判断是否满足《民法典》第二百七十八条：该条须按业主人数和专有部分面积分别计算。",
 				t.Counting.Label()),
 		}
 	}

@@ -31,7 +31,7 @@ func source278(text string) Source {
 // sourceOf75PercentRule returns a Source that attributes text to a policy article's advice, not a law, tagged
 // as product default.
 func sourceOf75PercentRule(text string) Source {
-	return Source{Article: "政策文章的建议，不是法律规定；读法为本平台设定", Text: text, Tag: Default}
+	return Source{Article: "政策文章的建议，并非法律规定；计算口径为系统默认", Text: text, Tag: Default}
 }
 
 // ConsentRules returns the built-in rules by which a poll can be judged, in the order in which screens offer them.
@@ -137,5 +137,5 @@ func FindConsentRule(id string) (ConsentRule, error) {
 			return r, nil
 		}
 	}
-	return ConsentRule{}, newError(CodeConsentRule, "没有表决规则 %.60q", id)
+	return ConsentRule{}, newError(CodeConsentRule, "未找到表决规则 %.60q", id)
 }

@@ -27,12 +27,12 @@ func (r ConsentRule) describeInNumbers(t ConsentTest, c Counting, all Weight) st
 		return line + "）。"
 	}
 
-	line += "都参与时）"
+	line += "均参与时）"
 	// Fewer may take part, down to the quorum.
 	for _, q := range r.Tests {
 		if q.Quorum() && q.Measure == t.Measure {
 			n := q.Ratio.Least(whole)
-			line += "；只有 " + amount(n) + "参与时，至少 " + amount(t.Ratio.Least(n))
+			line += "；仅 " + amount(n) + "参与时，至少 " + amount(t.Ratio.Least(n))
 		}
 	}
 

@@ -22,12 +22,12 @@ func (t Totals) check() error {
 	rest := t.All
 	for _, part := range []Weight{t.Yes, t.No, t.Abstain, t.Signed} {
 		if part.Heads > rest.Heads || part.Area > rest.Area || !part.isPossible(t.Counting) {
-			return newError(CodeConsentImpossible, "票数或面积不可能：各项不得为负数，合计不得超过清册的总数")
+			return newError(CodeConsentImpossible, "票数或面积有误：各项不得为负数，合计不得超过清册的总数")
 		}
 		rest = rest.minus(part)
 	}
 	if !rest.isPossible(t.Counting) {
-		return newError(CodeConsentImpossible, "票数与面积不相符：每个业主都有面积，其他计票单位没有面积")
+		return newError(CodeConsentImpossible, "票数与面积不相符：每位业主均须有面积，其他计票单位不计面积")
 	}
 	return nil
 }

@@ -134,7 +134,7 @@ func (e Election) validate() error {
 		return newError(CodeElection, "有选举权的人数 %d 无效", e.Voters)
 	}
 	if len(e.Contests) == 0 {
-		return newError(CodeElection, "没有要选举的职务")
+		return newError(CodeElection, "未指定选举职务")
 	}
 
 	for i, c := range e.Contests {
@@ -142,7 +142,7 @@ func (e Election) validate() error {
 			return newError(CodeElection, "职务“%.60s”的应选名额 %d 无效", c.Office, c.Seats)
 		}
 		if slices.ContainsFunc(e.Contests[:i], func(d Contest) bool { return d.Office == c.Office }) {
-			return newError(CodeElection, "职务“%s”给出了两次", c.Office.Label())
+			return newError(CodeElection, "职务“%s”重复", c.Office.Label())
 		}
 	}
 
@@ -163,10 +163,10 @@ func (e Election) Faults() []Fault {
 		more, label := int64(len(c.Candidates))-c.Seats, c.Office.Label()
 		most := e.Rule.maxExtraCandidates(c.Office)
 		if more < 1 {
-			f.add(CodeElection, c.Office, "", "%s应选 %d 人，候选人只有 %d 人：候选人须多于应选名额（%s第十八条）",
+			f.add(CodeElection, c.Office, "", "%s应选 %d 人，候选人仅有 %d 人：候选人须多于应选名额（%s第十八条）",
 				label, c.Seats, len(c.Candidates), lawCommittee)
 		} else if more > most && !e.Second {
-			f.add(CodeElection, c.Office, "", "%s候选人比应选名额多 %d 人，最多可以多 %d 人：先预选", label, more, most)
+			f.add(CodeElection, c.Office, "", "%s候选人比应选名额多 %d 人，最多可多 %d 人，须先预选", label, more, most)
 		}
 		for _, name := range c.Candidates {
 			if strings.TrimSpace(name) == "" {

@@ -128,7 +128,7 @@ func (e Election) countByThreshold(elects threshold, s CountSheet, revotes []Cou
 	r := ElectionResult{Next: NextAnew}
 	if r.State, r.Tests = e.checkTurnout(s); r.State != ElectionValid {
 		if len(revotes) > 0 {
-			return ElectionResult{}, newError(CodeRevote, "投票没有成立，不能重新投票")
+			return ElectionResult{}, newError(CodeRevote, "投票未成立，无法重新投票")
 		}
 		return r, nil
 	}

@@ -82,7 +82,7 @@ type figureReader struct {
 func (f *figureReader) value(key string) int64 {
 	n, ok := f.figures[key]
 	if !ok && f.err == nil {
-		f.err = newError(CodeFigureUnknown, "规则包没有数值 %.60q", key)
+		f.err = newError(CodeFigureUnknown, "规则配置中未找到数值 %.60q", key)
 	}
 	return n
 }

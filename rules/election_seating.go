@@ -292,7 +292,7 @@ func (c *seating) takeRevote(o Office, people []Votes, seats int64) (votes []Vot
 // revoteError returns the first error in the re-votes, or an error if one of them was not needed.
 func (c *seating) revoteError() error {
 	if c.err == nil && len(c.revotes) > 0 {
-		return newError(CodeRevote, "多了一次重新投票：没有得票相同而须重新投票的人")
+		return newError(CodeRevote, "重新投票次数有误：无因得票相同而须重新投票的人员")
 	}
 	return c.err
 }
@@ -305,7 +305,7 @@ func (r Revote) readSheet(k sheetCheck, s CountSheet) ([]Votes, error) {
 	}
 	votes := slices.Clone(s.Offices[0].Votes)
 	if !namesExactly(votes, r.Names) {
-		return nil, newError(CodeRevote, "%s得票相同的是%s，重新投票只在他们当中进行",
+		return nil, newError(CodeRevote, "%s得票相同的是%s，重新投票仅在上述人员中进行",
 			r.Office.Label(), joinNames(r.Names))
 	}
 	sortByVotes(votes)

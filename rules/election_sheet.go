@@ -110,20 +110,20 @@ type sheetCheck struct {
 func (k sheetCheck) findFaults(s CountSheet) faults {
 	var f faults
 	if !s.hasCountsInRange() {
-		f.add(CodeSheetNumber, "", "", "计票单上有负数，或者大得不可能的数")
+		f.add(CodeSheetNumber, "", "", "计票单中含有负数或超出合理范围的数值")
 		return f // nothing can be compared with such numbers
 	}
 
 	if s.Issued > k.voters {
-		f.add(CodeSheetIssued, "", "", "发出选票 %s 张，%s只有 %s 人：每人一张（%s）",
+		f.add(CodeSheetIssued, "", "", "发出选票 %s 张，%s仅有 %s 人：每人一张（%s）",
 			Thousands(s.Issued), k.who, Thousands(k.voters), k.roll)
 	}
 	if s.SignedIn > k.voters {
-		f.add(CodeSheetIssued, "", "", "签到 %s 人，%s只有 %s 人（%s）",
+		f.add(CodeSheetIssued, "", "", "签到 %s 人，%s仅有 %s 人（%s）",
 			Thousands(s.SignedIn), k.who, Thousands(k.voters), k.roll)
 	}
 	if s.SignedIn > 0 && s.Issued > s.SignedIn {
-		f.add(CodeSheetIssued, "", "", "发出选票 %s 张，签到只有 %s 人：签到后领票，每人一张（%s）",
+		f.add(CodeSheetIssued, "", "", "发出选票 %s 张，签到仅有 %s 人：签到后领票，每人一张（%s）",
 			Thousands(s.Issued), Thousands(s.SignedIn), k.turnout)
 	}
 	if s.Returned > s.Issued {
@@ -142,7 +142,7 @@ func (k sheetCheck) findFaults(s CountSheet) faults {
 	}
 
 	if len(s.Offices) > len(k.contests) {
-		f.add(CodeSheetOffices, "", "", "计票单上有本次不选举的职务，或者一个职务写了两次（%s）", k.turnout)
+		f.add(CodeSheetOffices, "", "", "计票单上有本次不选举的职务，或同一职务重复填写（%s）", k.turnout)
 	}
 	return f
 }
@@ -163,22 +163,22 @@ func (k sheetCheck) checkOffice(f *faults, c Contest, o OfficeCount, returned in
 		marks += v.For
 		if strings.TrimSpace(v.Name) == "" ||
 			slices.ContainsFunc(o.Votes[:i], func(w Votes) bool { return w.Name == v.Name }) {
-			f.add(CodeSheetNames, c.Office, v.Name, "%s：姓名“%.60s”空白或者写了两次，同名的须加以区别（%s）",
+			f.add(CodeSheetNames, c.Office, v.Name, "%s：姓名“%.60s”为空或重复，同名的须加以区别（%s）",
 				label, v.Name, k.turnout)
 		}
 		if v.For > named {
 			f.add(CodeSheetVotes, c.Office, v.Name,
-				"%s：%s得 %s 票，选了人的有效票只有 %s 张，一张只能给一人计一票（%s）",
+				"%s：%s得 %s 票，已填选的有效票仅有 %s 张，每张选票对同一人仅计一票（%s）",
 				label, v.Name, Thousands(v.For), Thousands(named), k.turnout)
 		} else if all := v.For + v.Against + v.Abstain; all > valid {
 			f.add(CodeSheetVotes, c.Office, v.Name,
-				"%s：%s的赞成、反对、弃权共 %s 票，有效票只有 %s 张，一张只能计一次（%s）",
+				"%s：%s的赞成、反对、弃权共 %s 票，有效票仅有 %s 张，每张选票仅计一次（%s）",
 				label, v.Name, Thousands(all), Thousands(valid), k.turnout)
 		}
 	}
 
 	if marks > c.Seats*named {
-		f.add(CodeSheetMarks, c.Office, "", "%s：共选了 %s 人次，有效票 %s 张、每张至多选 %d 人，只能有 %s 人次（%s）",
+		f.add(CodeSheetMarks, c.Office, "", "%s：合计 %s 人次，有效票 %s 张、每张最多选 %d 人，不得超过 %s 人次（%s）",
 			label, Thousands(marks), Thousands(named), c.Seats, Thousands(c.Seats*named), k.marks)
 	}
 }
@@ -201,7 +201,7 @@ func CheckMobileBox(s CountSheet, voters int64) []Fault {
 	var f faults
 	if s.Returned > voters {
 		f.add(CodeSheetReturned, "", "",
-			"流动票箱收回选票 %s 张，公布的流动投票人只有 %s 人：这个票箱的选票无效（海南的村民委员会选举规则第二十九条）",
+			"流动票箱收回选票 %s 张，公布的流动投票人仅有 %s 人：该票箱的选票无效（海南的村民委员会选举规则第二十九条）",
 			Thousands(s.Returned), Thousands(voters))
 		f[0].Voids = true
 	}

@@ -17,7 +17,7 @@ func (r Revote) String() string {
 func (r OfficeResult) String() string {
 	text := fmt.Sprintf("%s应选 %d 人：", r.Office.Label(), r.Seats)
 	if len(r.Elected) == 0 {
-		text += "没有人当选"
+		text += "无人当选"
 	} else {
 		text += joinNames(r.Elected) + "当选"
 	}
@@ -33,16 +33,16 @@ func (r OfficeResult) String() string {
 
 	text += "。" + r.DescribeWomanFirst()
 	if len(r.Voided) > 0 {
-		text += joinNames(r.Voided) + "得票过线，因当选无效，不能任职。"
+		text += joinNames(r.Voided) + "达到当选票数，因当选无效，不能任职。"
 	}
 	if len(r.Related) > 0 {
-		text += joinNames(r.Related) + "得票过线，因近亲属回避，不能任职。"
+		text += joinNames(r.Related) + "达到当选票数，因近亲属回避，不能任职。"
 	}
 	if len(r.Retired) > 0 {
-		text += joinNames(r.Retired) + "得票过线，已经不是候选人，不计入当选。"
+		text += joinNames(r.Retired) + "达到当选票数，但已不是候选人，不计入当选。"
 	}
 	if len(r.GaveWay) > len(r.Voided)+len(r.Related)+len(r.Retired) {
-		text += joinNames(r.GaveWay) + "得票过线，因近亲属回避或者当选无效，不能任职。"
+		text += joinNames(r.GaveWay) + "达到当选票数，因近亲属回避或者当选无效，不能任职。"
 	}
 	if len(r.WriteIns) > 0 {
 		text += joinNames(r.WriteIns) + "不是候选人，经资格复核后确认。"
@@ -56,7 +56,7 @@ func (r OfficeResult) DescribeWomanFirst() string {
 	if !slices.Contains(r.Elected, r.WomanFirst) {
 		return ""
 	}
-	return "居民委员会应当有妇女成员（" + lawCommittee + "第八条），" + r.WomanFirst + "在得票过线的妇女中得票最多，优先当选。"
+	return "居民委员会应当有妇女成员（" + lawCommittee + "第八条），" + r.WomanFirst + "在达到当选票数的妇女中得票最多，优先当选。"
 }
 
 // voidText describes a ballot in which more ballot papers were returned than issued.
@@ -73,10 +73,10 @@ func (r ElectionResult) String() string {
 		return voidText + r.describeEarlierWinners()
 	case ElectionTooFew:
 		if stays := r.describeEarlierWinners(); stays != "" {
-			return "参加投票的人数没有达到规定，这次另行选举不成立，缺额须再次投票（" + lawCommittee + "第十九条）。" +
+			return "参加投票的人数未达到规定要求，本次另行选举不成立，缺额须再次投票（" + lawCommittee + "第十九条）。" +
 				stays
 		}
-		return "参加投票的人数没有达到规定，选举不成立，须另定选举日（" + lawCommittee + "第十九条）。"
+		return "参加投票的人数未达到规定要求，选举不成立，须另定选举日（" + lawCommittee + "第十九条）。"
 	}
 
 	var b strings.Builder
@@ -90,7 +90,7 @@ func (r ElectionResult) String() string {
 	case NextSecond:
 		b.WriteString("缺额另行选举。")
 	case NextMayRest:
-		b.WriteString("当选人数已够组成居民委员会，缺额可以暂缺。" + r.describeActingChair())
+		b.WriteString("当选人数已达到组成居民委员会所需人数，缺额可以暂缺。" + r.describeActingChair())
 	}
 
 	return b.String()
@@ -107,7 +107,7 @@ func (r ElectionResult) describeEarlierWinners() string {
 	if len(elected) == 0 {
 		return ""
 	}
-	return "已经当选的" + joinNames(elected) + "不受影响。"
+	return "已当选的" + joinNames(elected) + "不受影响。"
 }
 
 // describeActingChair says in Chinese who leads a committee without a chair (四川 art. 36). It returns ""

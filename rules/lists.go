@@ -49,7 +49,7 @@ type List struct {
 func LoadList(id string) (List, error) {
 	raw, err := data.ReadFile("data/lists/" + id + ".json")
 	if err != nil {
-		return List{}, newError(CodeListUnknown, "没有清单 %.60q", id)
+		return List{}, newError(CodeListUnknown, "未找到清单 %.60q", id)
 	}
 	var l List
 	if err := decodeStrict(raw, &l); err != nil {

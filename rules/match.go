@@ -132,12 +132,12 @@ func matchItem(item Item, parts []string, groups map[string]bool) (Hit, bool) {
 	similar := len(shared) >= minSharedBigrams && h.Overlap >= minOverlap
 	switch {
 	case keywords > 0:
-		h.Why = "涉及这一项所列的" + quoteWords(h.Words)
+		h.Why = "涉及该项所列的" + quoteWords(h.Words)
 	case similar:
 		if h.Words = sharedPhrases(tokenize(splitIntoRuns(item.Title)), tokenize(parts)); len(h.Words) == 0 {
 			h.Words = []string{item.Title}
 		}
-		h.Why = "与这一项的名称大体相同，都提到" + quoteWords(h.Words)
+		h.Why = "与该项名称基本相同，均提及" + quoteWords(h.Words)
 	}
 	h.Score = keywordScore*keywords + h.Overlap
 	return h, keywords > 0 || similar

@@ -35,7 +35,7 @@ func Lookup(items []Item, text string) []Hit {
 		}
 		if containsAllTerms(item, terms) {
 			words := strings.Fields(text)
-			found = append(found, Hit{Item: item, Near: true, Words: words, Why: "这一项里写有" + quoteWords(words)})
+			found = append(found, Hit{Item: item, Near: true, Words: words, Why: "该项含有" + quoteWords(words)})
 		} else if h, ok := nearHit(item, given); ok {
 			near = append(near, h)
 		}
@@ -87,7 +87,7 @@ func nearHit(item Item, given []string) (Hit, bool) {
 	}
 	if len(shared) > 0 {
 		h.Words = append(shared, h.Words...)
-		reasons = slices.Insert(reasons, 0, "都提到"+quoteWords(shared))
+		reasons = slices.Insert(reasons, 0, "均提及"+quoteWords(shared))
 	}
 
 	h.Score = min(utf8.RuneCountInString(strings.Join(h.Words, "")), keywordScore-1)

@@ -46,7 +46,7 @@ func ReadYuan(typed string) (fen int64, err error) {
 
 	switch len(asked) {
 	case 0:
-		return 0, newError(CodeMoney, "金额请用数字填写，单位是元，最多两位小数，如 9600.50 或 12万")
+		return 0, newError(CodeMoney, "金额请用数字填写，单位为元，最多两位小数，如 9600.50 或 12万")
 	case 1:
 		asked[0] += "吗"
 	}

@@ -139,7 +139,7 @@ func cloneInt(n *int64) *int64 {
 
 func parseEmbedded(id string) (Pack, error) {
 	if !slices.Contains(IDs(), id) {
-		return Pack{}, newError(CodePackUnknown, "没有规则包 %.60q", id)
+		return Pack{}, newError(CodePackUnknown, "未找到规则配置 %.60q", id)
 	}
 	raw, err := data.ReadFile("data/" + id + ".json")
 	if err != nil {
@@ -180,10 +180,10 @@ func IDs() []string {
 func parsePack(raw []byte) (Pack, error) {
 	var p Pack
 	if err := decodeStrict(raw, &p); err != nil {
-		return Pack{}, newError(CodePackInvalid, "规则包不是有效的 JSON:%v", err)
+		return Pack{}, newError(CodePackInvalid, "规则配置不是有效的 JSON:%v", err)
 	}
 	if p.ID == "" || p.Version == "" || p.Name == "" || len(p.Figures) == 0 {
-		return Pack{}, newError(CodePackInvalid, "规则包 %q 缺少编号、版本、名称或数值", p.ID)
+		return Pack{}, newError(CodePackInvalid, "规则配置 %q 缺少编号、版本、名称或数值", p.ID)
 	}
 
 	for key, f := range p.Figures {
@@ -284,7 +284,7 @@ func (p Pack) mergeOnto(base Pack) (Pack, error) {
 func (p Pack) Figure(key string) (Figure, error) {
 	f, ok := p.Figures[key]
 	if !ok {
-		return Figure{}, newError(CodeFigureUnknown, "规则包 %s 没有数值 %.60q", p.ID, key)
+		return Figure{}, newError(CodeFigureUnknown, "规则配置 %s 中未找到数值 %.60q", p.ID, key)
 	}
 	return f, nil
 }

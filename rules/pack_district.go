@@ -116,20 +116,20 @@ func (d District) checkSetting(f Figure, s Setting) error {
 	least, most := f.Range()
 	switch {
 	case f.Fixed && f.Value == 0 && len(f.Choices) == 0:
-		return newError(CodeFigureFixed, "%s规定：%s。本区不能另加“%s”：请取消这一项设定",
+		return newError(CodeFigureFixed, "%s规定：%s。本区不得另加“%s”：请取消该项设定",
 			f.Source.Article, f.Source.Text, f.Title)
 	case f.Fixed:
-		return newError(CodeFigureFixed, "“%s”由%s规定为%s，本区不得另定：请取消这一项设定",
+		return newError(CodeFigureFixed, "“%s”由%s规定为%s，本区不得另定：请取消该项设定",
 			f.Title, f.Source.Article, prefixSpaceIfDigit(f.Text()))
 	case !f.Editable():
-		return newError(CodeFigureFixed, "“%s”仅供查阅，办件不按它计算，不能设定", f.Title)
+		return newError(CodeFigureFixed, "“%s”仅供查阅，不参与办件计算，无法设定", f.Title)
 	case len(f.Choices) > 0 || f.Unit == UnitFlag:
 		return f.checkValue(s.Value)
 	case s.Value < least:
-		return newError(CodeFigureValue, "“%s”不得少于%s%s，现在填的是 %d",
+		return newError(CodeFigureValue, "“%s”不得少于%s%s，当前为 %d",
 			f.Title, f.boundText(least), d.boundSource(f, s, true), s.Value)
 	case s.Value > most:
-		return newError(CodeFigureValue, "“%s”不得超过%s%s，现在填的是 %d",
+		return newError(CodeFigureValue, "“%s”不得超过%s%s，当前为 %d",
 			f.Title, f.boundText(most), d.boundSource(f, s, false), s.Value)
 	}
 	return nil
@@ -191,7 +191,7 @@ func (d District) Check() ([]Objection, error) {
 			newObjection(
 				"",
 				"",
-				newError(CodePackUnknown, "没有收录“%.20s”的规定：请不选省份，把本省的数值作为本区设定填写",
+				newError(CodePackUnknown, "尚未收录“%.20s”的规定。请勿选择省份，将本省数值作为本区设定填写",
 					d.Province),
 			),
 		}, nil
@@ -199,7 +199,7 @@ func (d District) Check() ([]Objection, error) {
 
 	if !slices.Contains([]Level{"", CountyLevel, CityLevel, ProvinceLevel}, d.Level) {
 		return []Objection{
-			newObjection("", "", newError(CodePackInvalid, "预算级次 %.20q 无效：只能是区县级、市级或者省级", d.Level)),
+			newObjection("", "", newError(CodePackInvalid, "预算级次 %.20q 无效：须为区县级、市级或省级", d.Level)),
 		}, nil
 	}
 
@@ -217,9 +217,9 @@ func (d District) Check() ([]Objection, error) {
 		var refusal error
 		switch {
 		case !known:
-			refusal = newError(CodeFigureUnknown, "规则包 %.60q 没有数值 %.60q", s.Pack, s.Key)
+			refusal = newError(CodeFigureUnknown, "规则配置 %.60q 中未找到数值 %.60q", s.Pack, s.Key)
 		case seen[[2]string{s.Pack, s.Key}]:
-			refusal = newError(CodePackInvalid, "“%s”设定了两次", f.Title)
+			refusal = newError(CodePackInvalid, "“%s”重复设定", f.Title)
 		default:
 			refusal = d.checkSetting(f, s)
 		}
@@ -259,10 +259,10 @@ func (s Setting) checkDocument(title string) error {
 		return newError(CodeOverrideReason, "请写明“%s”依据的本地文件和文号", title)
 	case len([]rune(document)) > maxDocumentLength || len([]rune(number)) > maxNumberLength ||
 		strings.ContainsFunc(document+number, isInvisible):
-		return newError(CodeOverrideReason, "“%s”的文件名称至多 %d 个字，文号至多 %d 个字，各写成一行",
+		return newError(CodeOverrideReason, "“%s”的文件名称最多 %d 个字，文号最多 %d 个字，均不得换行",
 			title, maxDocumentLength, maxNumberLength)
 	case !strings.ContainsAny(number, "0123456789０１２３４５６７８９一二三四五六七八九十"):
-		return newError(CodeOverrideReason, "“%s”的文号“%s”里没有编号：请照文件填写，如“某政办〔2026〕3号”",
+		return newError(CodeOverrideReason, "“%s”的文号“%s”缺少编号，请按文件填写，如“某政办〔2026〕3号”",
 			title, number)
 	}
 	return nil

@@ -41,19 +41,19 @@ func (d District) Import(raw []byte) (District, error) {
 	raw = bytes.TrimPrefix(raw, []byte("\ufeff"))
 	var head struct{ Format, ID string }
 	if err := json.Unmarshal(raw, &head); err != nil || (head.Format == "" && head.ID == "") {
-		return d, newError(CodePackInvalid, "这不是规则包文件：请选择从本页导出的 .json 文件")
+		return d, newError(CodePackInvalid, "所选文件不是规则配置文件，请选择从本页导出的 .json 文件")
 	}
 	if head.Format == "" {
 		return d.importPack(raw)
 	}
 	if head.Format != districtFormat {
-		return d, newError(CodePackVersion, "文件的格式是 %.40q，本程序只能读 %s：请用同一版本的程序导出",
+		return d, newError(CodePackVersion, "文件格式为 %.40q，本程序仅支持 %s：请使用同一版本的程序导出",
 			head.Format, districtFormat)
 	}
 
 	var file districtFile
 	if err := decodeStrict(raw, &file); err != nil {
-		return d, newError(CodePackInvalid, "规则包文件里有认不出的内容，请重新导出：%v", err)
+		return d, newError(CodePackInvalid, "规则配置文件含有无法识别的内容，请重新导出：%v", err)
 	}
 	for _, s := range file.Settings {
 		if _, err := loadVersion(s.Pack, file.Versions[s.Pack]); err != nil {
@@ -69,7 +69,7 @@ func loadVersion(id, version string) (Pack, error) {
 	p, err := Load(id)
 	if err == nil && p.Version != version {
 		err = newError(CodePackVersion,
-			"文件是为“%s”的 %.20q 版写的，本程序的是 %q 版：请用同一版本的程序导出，或者在页面上逐项修改",
+			"文件适用于“%s”的 %.20q 版，本程序为 %q 版。请使用同一版本的程序导出，或在页面上逐项修改",
 			p.Name, version, p.Version)
 	}
 	return p, err
@@ -103,7 +103,7 @@ func (d District) importPack(raw []byte) (District, error) {
 		}
 		f := file.Figures[key]
 		if f.Unit != own.Unit {
-			return d, newError(CodePackInvalid, "“%s”的单位是 %s，文件里写的是 %s：单位不能改变",
+			return d, newError(CodePackInvalid, "“%s”的单位应为 %s，文件中为 %s，单位不得更改",
 				own.Title, own.Unit, f.Unit)
 		}
 		next.Settings = slices.DeleteFunc(next.Settings, func(s Setting) bool {

@@ -126,7 +126,7 @@ func (p Pack) contradictions() (found []Objection) {
 			key = o.large
 		}
 
-		const againstLaw = "“%s”%s%s（%s：%s），现在填的是 %d"
+		const againstLaw = "“%s”%s%s（%s：%s），当前为 %d"
 		switch {
 		case !small.Fixed && !large.Fixed:
 			add(key, "“%s”（%s）%s“%s”（%s）：请调整其中一项",
@@ -147,9 +147,9 @@ func (p Pack) contradictions() (found []Objection) {
 			sum, titles[i] = sum+p.Figures[key].Value, "“"+p.Figures[key].Title+"”"
 		}
 		if t.exact && sum != 100 {
-			add(t.keys[0], "%s合计须为 100，现在是 %d：请一并调整", strings.Join(titles, ""), sum)
+			add(t.keys[0], "%s合计须为 100，当前为 %d：请一并调整", strings.Join(titles, ""), sum)
 		} else if sum > 100 {
-			add(t.keys[0], "%s合计不得超过 100，现在是 %d：请一并调整", strings.Join(titles, ""), sum)
+			add(t.keys[0], "%s合计不得超过 100，当前为 %d：请一并调整", strings.Join(titles, ""), sum)
 		}
 	}
 

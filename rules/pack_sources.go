@@ -13,7 +13,7 @@ import (
 // provision is a rule without one.
 
 // PlatformDefault is cited for a rule that neither national law nor a local document sets.
-const PlatformDefault = "本平台设定"
+const PlatformDefault = "系统默认"
 
 // Sources are the provincial and district rules in force, by the key of a figure or of a provision. A key that is
 // absent follows the embedded pack.

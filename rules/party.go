@@ -156,7 +156,7 @@ func (e PartyElection) Count(s CountSheet, revotes ...CountSheet) (PartyResult, 
 	r := PartyResult{Elected: []string{}, Open: e.Seats, Next: NextAnew}
 	if r.State = e.checkTurnout(s, &r); r.State != ElectionValid {
 		if len(revotes) > 0 {
-			return PartyResult{}, newError(CodeRevote, "投票没有成立，不能重新投票")
+			return PartyResult{}, newError(CodeRevote, "投票未成立，无法重新投票")
 		}
 		return r, nil
 	}

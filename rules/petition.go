@@ -43,9 +43,9 @@ func (p Petition) Judge(either bool) (PetitionVerdict, error) {
 		Area:  AtLeast1of5.OK(p.Signed.Area, p.All.Area),
 	}
 	v.Met = (v.Heads && v.Area) || (either && (v.Heads || v.Area))
-	want := "人数和面积都须达到 20%"
+	want := "人数和面积均须达到 20%"
 	if either {
-		want = "人数或者面积有一项达到 20% 即可"
+		want = "人数或面积任一项达到 20% 即可"
 	}
 
 	v.Text = fmt.Sprintf(

@@ -101,7 +101,7 @@ func ChooseChannel(p Purchase, earlier []Bought, l Limits) (ChannelChoice, error
 		c.Text = fmt.Sprintf("%s，达到采购限额 %s 元，低于公开招标数额标准 %s 元：可以竞争性磋商、竞争性谈判；符合条件的，可以单一来源采购",
 			sum, limit, tender)
 		if c.Total < l.Limit*100 {
-			c.Text = sum + "，品目列入集中采购目录，不论金额都是政府采购"
+			c.Text = sum + "，品目列入集中采购目录，不论金额均属政府采购"
 		}
 	default:
 		c.Open = []Channel{BelowLimit, Talks, Negotiation, Tender}
@@ -140,7 +140,7 @@ func NamesApproval(number string) bool { return strings.ContainsFunc(number, uni
 func CheckApproval(number string) error {
 	if strings.TrimSpace(number) != "" && !NamesApproval(number) {
 		return newError(CodePurchaseChannel,
-			"“%.40s”不是批准文号：请照财政部门的批准文件填写，如“财采〔2026〕3号”；没有批准的请留空（%s第二十七条）",
+			"“%.40s”不是批准文号：请按财政部门的批准文件填写，如“财采〔2026〕3号”；未经批准的请留空（%s第二十七条）",
 			number, lawProcurement)
 	}
 	return nil
@@ -200,7 +200,7 @@ func (r PurchaseRule) Reserve(budget int64, l Limits) Reserve {
 func (r PurchaseRule) CheckReserve(budget, kept, small int64, why string, l Limits) error {
 	want := r.Reserve(budget, l)
 	if kept < 0 || small < 0 || small > kept || kept > budget {
-		return newError(CodeReserve, "预留金额无效：小微企业的份额在中小企业的份额之内，两者都不超过预算")
+		return newError(CodeReserve, "预留金额无效：小微企业的份额须在中小企业的份额之内，两者均不得超过预算")
 	}
 	if strings.TrimSpace(why) != "" || (kept >= want.Least && small >= want.Small) {
 		return nil
@@ -221,7 +221,7 @@ func (r PurchaseRule) CheckReserve(budget, kept, small int64, why string, l Limi
 func (r PurchaseRule) CheckReserved(n int64) error {
 	if n < r.Suppliers {
 		return newError(CodeSuppliers,
-			"专门面向中小企业的采购，符合要求的只有 %d 家，不足 %d 家：终止采购，不再预留，重新开始（%s第十条）",
+			"专门面向中小企业的采购，符合要求的仅有 %d 家，不足 %d 家：终止采购，不再预留，重新开始（%s第十条）",
 			n, r.Suppliers, lawSmall)
 	}
 	return nil
@@ -245,7 +245,7 @@ func (r PurchaseRule) CheckSuppliers(c Channel, n int64, leftOver bool) error {
 	}
 
 	if n < least {
-		return newError(CodeSuppliers, "%s至少要有 %d 家符合要求的供应商，现在只有 %d 家：终止采购，重新开始（%s）",
+		return newError(CodeSuppliers, "%s须至少有 %d 家符合要求的供应商，当前仅有 %d 家：终止采购，重新开始（%s）",
 			c.Label(), least, n, article)
 	}
 	return nil

@@ -55,7 +55,7 @@ func (r PurchaseRule) CheckCommittee(c Committee, suppliers []string) []Fault {
 	for i, m := range c.Members {
 		if strings.TrimSpace(m.Name) == "" ||
 			slices.ContainsFunc(c.Members[:i], func(o Assessor) bool { return identity.SameName(o.Name, m.Name) }) {
-			f.add(CodeCommittee, "", m.Name, "评审人员“%.60s”没有姓名或者写了两次；同名的两个人，请在姓名后面注明单位",
+			f.add(CodeCommittee, "", m.Name, "评审人员“%.60s”姓名为空或重复；如为同名人员，请在姓名后注明单位",
 				m.Name)
 		}
 		if m.Expert {
@@ -74,17 +74,17 @@ func (r PurchaseRule) CheckCommittee(c Committee, suppliers []string) []Fault {
 				return identity.SimilarFirm(s, tie)
 			}); at >= 0 {
 				f.add(CodeConflict, "", m.Name,
-					"%s与“%s”有利害关系。如果就是参加本次采购的%s，须回避并更换（%s第九条）；是另一家的，请改填那一家的统一社会信用代码",
+					"%s与“%s”有利害关系。如该单位即参加本次采购的%s，须回避并更换（%s第九条）；如为其他单位，请改填其统一社会信用代码",
 					m.Name, tie, suppliers[at], lawProcureRule)
 			}
 		}
 	}
 
 	if least > 0 && (n < least || n%2 == 0) {
-		f.add(CodeCommittee, "", "", "评审人员须为 %d 人以上单数，现在是 %d 人（%s）", least, n, article)
+		f.add(CodeCommittee, "", "", "评审人员须为 %d 人以上单数，当前为 %d 人（%s）", least, n, article)
 	}
 	if least > 0 && !AtLeast2of3.OK(experts, n) {
-		f.add(CodeCommittee, "", "", "评审专家须占三分之二以上，现在 %d 人中有 %d 人（%s）", n, experts, article)
+		f.add(CodeCommittee, "", "", "评审专家须占三分之二以上，当前 %d 人中有 %d 人（%s）", n, experts, article)
 	}
 
 	return f

@@ -66,7 +66,7 @@ func (r PurchaseRule) CheckTerm(t Term) error {
 	from, err := time.Parse(time.DateOnly, t.From)
 	until, err2 := time.Parse(time.DateOnly, t.Until)
 	if err != nil || err2 != nil || until.Before(from) {
-		return newError(CodePurchaseDay, "合同期限须写明起止日期，止日不早于起日")
+		return newError(CodePurchaseDay, "合同期限须写明起止日期，结束日期不得早于开始日期")
 	}
 
 	within := func(months int64) bool { return until.Before(from.AddDate(0, int(months), 0)) }

@@ -62,7 +62,7 @@ func FindLimits(all []Limits, province string, level Level, kind PurchaseKind, d
 
 	if found.Tender == 0 {
 		return Limits{}, newError(CodePurchaseLimits,
-			"没有%s%s在 %s 适用的采购限额标准，请先录入本省公布的数额（%s第七条、第八条）",
+			"未找到%s%s在 %s 适用的采购限额标准，请先录入本省公布的数额（%s第七条、第八条）",
 			province, kind.Label(), day, lawProcurement)
 	}
 

@@ -62,7 +62,7 @@ func (l LowRates) Review(offers []Offer, ceiling int64, doubts map[string]string
 
 	for bidder := range doubts {
 		if !slices.ContainsFunc(offers, func(o Offer) bool { return o.Bidder == bidder }) {
-			return nil, newError(CodeLowReview, "%.60s没有通过符合性审查的报价", bidder)
+			return nil, newError(CodeLowReview, "%.60s无通过符合性审查的报价", bidder)
 		}
 	}
 
@@ -132,7 +132,7 @@ func CloseReview(offers []Offer, found []LowOffer, answers []LowAnswer) ([]Offer
 	for i, a := range answers {
 		if !slices.ContainsFunc(found, func(f LowOffer) bool { return f.Bidder == a.Bidder }) ||
 			slices.ContainsFunc(answers[:i], func(b LowAnswer) bool { return b.Bidder == a.Bidder }) {
-			return nil, newError(CodeLowReview, "%.60s不在审查之列，或者审查了两次（%s）", a.Bidder, lawLow)
+			return nil, newError(CodeLowReview, "%.60s不在审查之列，或重复审查（%s）", a.Bidder, lawLow)
 		}
 		if strings.TrimSpace(a.Reason) == "" {
 			return nil, newError(CodeLowReview, "请写明对%s的审查意见和理由（%s）", a.Bidder, lawLow)

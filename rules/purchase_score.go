@@ -45,7 +45,7 @@ func (s Scoring) Rank(offers []Offer, other map[string]*big.Rat) ([]Scored, erro
 	}
 	if s.Price < 0 || s.Price > fullMarks || s.Deduction < 0 || s.Deduction >= 100 || s.ConsortiumDeduction < 0 ||
 		s.ConsortiumDeduction >= 100 {
-		return nil, newError(CodeScoring, "价格分或者价格扣除无效")
+		return nil, newError(CodeScoring, "价格分或价格扣除无效")
 	}
 
 	type entry struct {
@@ -71,7 +71,7 @@ func (s Scoring) Rank(offers []Offer, other map[string]*big.Rat) ([]Scored, erro
 		e := &all[i]
 		rest, ok := other[e.Bidder]
 		if !ok || rest == nil || rest.Sign() < 0 || rest.Cmp(big.NewRat(fullMarks-s.Price, 100)) > 0 {
-			return nil, newError(CodeScoreSheet, "%s没有价格以外的得分，或者得分超出分值", e.Bidder)
+			return nil, newError(CodeScoreSheet, "%s缺少价格以外的得分，或得分超出分值", e.Bidder)
 		}
 		price := new(big.Rat).Quo(lowest, e.evaluated)
 		price.Mul(price, big.NewRat(s.Price, 100))
@@ -135,19 +135,19 @@ func Settle(ranked []Scored, order []string) ([]Scored, error) {
 		}
 		return settled, nil
 	}
-	return nil, newError(CodeOffer, "没有排名相同的供应商可以这样排序：%.200s（%s第六十八条）",
+	return nil, newError(CodeOffer, "所填排序与排名并列的供应商不符：%.200s（%s第六十八条）",
 		joinNames(order), lawTenders)
 }
 
 // checkOffers refuses an empty list of offers, a blank or repeated bidder, and a price that CheckMoney refuses.
 func checkOffers(offers []Offer) error {
 	if len(offers) == 0 {
-		return newError(CodeOffer, "没有可以比较的报价")
+		return newError(CodeOffer, "无可比较的报价")
 	}
 	for i, o := range offers {
 		if strings.TrimSpace(o.Bidder) == "" ||
 			slices.ContainsFunc(offers[:i], func(p Offer) bool { return p.Bidder == o.Bidder }) {
-			return newError(CodeOffer, "供应商“%.60s”没有名称或者报了两次价", o.Bidder)
+			return newError(CodeOffer, "供应商“%.60s”名称为空或重复报价", o.Bidder)
 		}
 		if err := CheckMoney(o.Bidder+"的报价", o.Fen); err != nil {
 			return err

@@ -53,7 +53,7 @@ func (r PurchaseRule) CheckScoring(s Scoring) error {
 		most = r.TalksWeightMost
 		article = lawTalks + "第二十四条"
 	default:
-		return newError(CodeScoring, "%s不打分：公开招标和竞争性磋商才有综合评分", s.Channel.Label())
+		return newError(CodeScoring, "%s不进行评分，综合评分仅适用于公开招标和竞争性磋商", s.Channel.Label())
 	}
 
 	switch {
@@ -72,9 +72,9 @@ func (r PurchaseRule) CheckScoring(s Scoring) error {
 func (r PurchaseRule) CheckDeduction(s Scoring) error {
 	switch {
 	case s.Reserved && (s.Deduction != 0 || s.ConsortiumDeduction != 0):
-		return newError(CodeScoring, "已经给中小企业预留份额的采购，不再给小微企业价格扣除（%s第九条）", lawSmall)
+		return newError(CodeScoring, "已为中小企业预留份额的采购，不再给予小微企业价格扣除（%s第九条）", lawSmall)
 	case !s.Reserved && (s.Deduction < r.SmallLeast || s.Deduction > r.SmallMost):
-		return newError(CodeScoring, "没有预留份额的，小微企业的价格扣除须在 %d%% 至 %d%% 之间（%s第九条）",
+		return newError(CodeScoring, "未预留份额的，小微企业的价格扣除须在 %d%% 至 %d%% 之间（%s第九条）",
 			r.SmallLeast, r.SmallMost, lawSmall)
 	case s.ConsortiumDeduction != 0 &&
 		(s.ConsortiumDeduction < r.ConsortiumLeast || s.ConsortiumDeduction > r.ConsortiumMost):
@@ -100,7 +100,7 @@ func (s Scoring) sumWeights(article string) (int64, error) {
 	for i, c := range s.Criteria {
 		if strings.TrimSpace(c.Name) == "" ||
 			slices.ContainsFunc(s.Criteria[:i], func(d Criterion) bool { return d.Name == c.Name }) {
-			return 0, newError(CodeScoring, "评审因素“%.60s”没有名称或者写了两次%s", c.Name, article)
+			return 0, newError(CodeScoring, "评审因素“%.60s”名称为空或重复%s", c.Name, article)
 		}
 		if c.Most <= 0 || c.Most > fullMarks {
 			return 0, newError(CodeScoring, "“%s”的分值须大于 0，不超过 100 分", c.Name)
@@ -137,14 +137,14 @@ func (s Scoring) CheckSheets(experts, bidders []string, sheets []ScoreSheet) []F
 		switch {
 		case !slices.Contains(experts, sheet.Expert) || !slices.Contains(bidders, sheet.Bidder):
 			f.add(CodeScoreSheet, "", sheet.Bidder,
-				"%.60s给%.60s的评分表无效：不是本次的评委或者供应商。更换了评委的，请把这张表改为新评委的姓名和打分；多余的请移除",
+				"%.60s对%.60s的评分表无效：评委或供应商不属于本次采购。如已更换评委，请改填新评委的姓名和评分；多余的评分表请移除",
 				sheet.Expert, sheet.Bidder)
 			continue
 		case seen[who]:
-			f.add(CodeScoreSheet, "", sheet.Bidder, "%s给%s打了两次分", sheet.Expert, sheet.Bidder)
+			f.add(CodeScoreSheet, "", sheet.Bidder, "%s对%s重复评分", sheet.Expert, sheet.Bidder)
 			continue
 		case len(sheet.Marks) != len(s.Criteria):
-			f.add(CodeScoreSheet, "", sheet.Bidder, "%s给%s打了 %d 项分，评审办法有 %d 项%s",
+			f.add(CodeScoreSheet, "", sheet.Bidder, "%s对%s的评分有 %d 项，评审办法有 %d 项%s",
 				sheet.Expert, sheet.Bidder, len(sheet.Marks), len(s.Criteria), again)
 			continue
 		}
@@ -155,7 +155,7 @@ func (s Scoring) CheckSheets(experts, bidders []string, sheets []ScoreSheet) []F
 	for _, expert := range experts {
 		for _, bidder := range bidders {
 			if !seen[[2]string{expert, bidder}] {
-				f.add(CodeScoreSheet, "", bidder, "缺少%s给%s的评分表", expert, bidder)
+				f.add(CodeScoreSheet, "", bidder, "缺少%s对%s的评分表", expert, bidder)
 			}
 		}
 	}
@@ -173,14 +173,14 @@ func (s Scoring) checkMarks(f *faults, sheet ScoreSheet, again string) {
 	for i, mark := range sheet.Marks {
 		c := s.Criteria[i]
 		if mark < 0 || mark > c.Most {
-			f.add(CodeScoreSheet, "", sheet.Bidder, "%s给%s的“%s”打了 %s 分，须在 0 至 %s 分之间%s",
+			f.add(CodeScoreSheet, "", sheet.Bidder, "%s对%s的“%s”评分为 %s 分，须在 0 至 %s 分之间%s",
 				sheet.Expert, sheet.Bidder, c.Name, formatPoints(mark), formatPoints(c.Most), again)
 			return
 		}
 		sum += mark
 	}
 	if sum != sheet.Total {
-		f.add(CodeScoreSheet, "", sheet.Bidder, "%s给%s的各项相加是 %s 分，合计写的是 %s 分%s",
+		f.add(CodeScoreSheet, "", sheet.Bidder, "%s对%s的各项评分之和为 %s 分，所填合计为 %s 分%s",
 			sheet.Expert, sheet.Bidder, formatPoints(sum), formatPoints(sheet.Total), again)
 	}
 }
@@ -194,7 +194,7 @@ func (s Scoring) checkObjectiveMarks(f *faults, sheets []ScoreSheet, again strin
 			mark, ok := given[sheet.Bidder]
 			if c.Objective && ok && mark != sheet.Marks[i] {
 				f.add(CodeScoreSheet, "", sheet.Bidder,
-					"“%s”是客观评审因素，评委给%s的分须一致：有 %s 分，也有 %s 分%s",
+					"“%s”是客观评审因素，评委对%s的评分须一致：现分别为 %s 分和 %s 分%s",
 					c.Name, sheet.Bidder, formatPoints(mark), formatPoints(sheet.Marks[i]), again)
 			}
 			given[sheet.Bidder] = sheet.Marks[i]
@@ -206,7 +206,7 @@ func (s Scoring) checkObjectiveMarks(f *faults, sheets []ScoreSheet, again strin
 // refuses sheets with a fault.
 func (s Scoring) Average(experts, bidders []string, sheets []ScoreSheet) (map[string]*big.Rat, error) {
 	if len(experts) == 0 || len(bidders) == 0 {
-		return nil, newError(CodeScoreSheet, "没有评委或者没有供应商，不能评分")
+		return nil, newError(CodeScoreSheet, "缺少评委或供应商，无法评分")
 	}
 	if err := faults(s.CheckSheets(experts, bidders, sheets)).firstError(); err != nil {
 		return nil, err

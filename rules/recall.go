@@ -44,7 +44,7 @@ func (e Election) asRecall() (r Recall, ok bool) {
 // mode or members in r.
 func (r Recall) checkSheet(s CountSheet) faults {
 	if r.Mode.Label() == "" || len(r.Members) == 0 {
-		return faults{{Code: CodeElection, Text: "罢免须写明投票方式和被罢免的人"}}
+		return faults{{Code: CodeElection, Text: "罢免须写明投票方式和被罢免人"}}
 	}
 	check := r.Ballot().newSheetCheck()
 	check.turnout = lawCommittee + "第二十条"
@@ -53,7 +53,7 @@ func (r Recall) checkSheet(s CountSheet) faults {
 		return f
 	}
 	if !namesExactly(s.Offices[0].Votes, r.Members) {
-		f.add(CodeSheetNames, Recalled, "", "计票单上的人与被罢免的人不一致：%s", joinNames(r.Members))
+		f.add(CodeSheetNames, Recalled, "", "计票单所列人员与被罢免人不一致：%s", joinNames(r.Members))
 	}
 	return f
 }
@@ -118,7 +118,7 @@ func (r ElectionResult) describeRecall() string {
 	case ElectionVoid:
 		return voidText
 	case ElectionTooFew:
-		return "参加投票的人数没有达到规定，罢免没有通过（" + lawCommittee + "第二十条）。"
+		return "参加投票的人数未达到规定要求，罢免未通过（" + lawCommittee + "第二十条）。"
 	}
 
 	text := ""
@@ -126,7 +126,7 @@ func (r ElectionResult) describeRecall() string {
 		if t.Pass {
 			text += t.About + "被罢免。"
 		} else {
-			text += "对" + t.About + "的罢免没有通过。"
+			text += "对" + t.About + "的罢免未通过。"
 		}
 	}
 
@@ -137,7 +137,7 @@ func (r ElectionResult) describeRecall() string {
 // households, or a third of the residents' representatives (art. 20). It refuses impossible numbers with CodePetition.
 func RecallPetition(by ElectionMode, signed, all int64) (ElectionTest, error) {
 	if by.Label() == "" || all < 1 || signed < 0 || signed > all {
-		return ElectionTest{}, newError(CodePetition, "联名人数 %d 或者全体人数 %d 无效", signed, all)
+		return ElectionTest{}, newError(CodePetition, "联名人数 %d 或全体人数 %d 无效", signed, all)
 	}
 	if by == ResidentReps {
 		return thresholdPetitionReps.evaluate("", signed, all), nil

@@ -37,11 +37,11 @@ func ParseCard(text string) (card Card, why string) {
 	case strings.Contains(number, "*"):
 		return Card{}, "有隐去的数位，请填写完整的 18 位号码"
 	case !cardPattern.MatchString(number):
-		return Card{}, "只能是数字，最后一位可以是 X"
+		return Card{}, "仅可包含数字，末位可为 X"
 	case len(number) == oldPlaces:
-		return Card{}, "是 15 位，一代身份证已经停用，请填写现在身份证上的 18 位号码"
+		return Card{}, "为 15 位，一代身份证已停用，请填写现行身份证的 18 位号码"
 	case len(number) != places:
-		return Card{}, fmt.Sprintf("应是 18 位，现在是 %d 位", len(number))
+		return Card{}, fmt.Sprintf("应为 18 位，当前为 %d 位", len(number))
 	}
 
 	born := parseBirthDate(number[bornFrom:bornTo])
@@ -49,7 +49,7 @@ func ParseCard(text string) (card Card, why string) {
 	case born.IsZero():
 		return Card{}, "第 7 至 14 位不是出生日期，请核对"
 	case checkDigit(number[:places-1]) != number[places-1:]:
-		return Card{}, "校验不通过，有数字填错了，请对照身份证逐位核对"
+		return Card{}, "校验未通过，请对照身份证逐位核对"
 	}
 
 	return Card{Number: number, Born: born}, ""

@@ -131,7 +131,7 @@ func ReadNumber(text string) (n Number, why string) {
 
 const (
 	dateNotNumber = "是日期，不是证件号码"
-	allMasked     = "全部隐去了，无法比较，请留下前 6 位和后 4 位"
+	allMasked     = "已全部隐去，无法比对，请保留前 6 位和后 4 位"
 )
 
 // isBareCard reports whether a text is 18 digits, the last of which may be X, and nothing else.
@@ -150,7 +150,7 @@ func readCard(row string) (Number, string) {
 	// A spreadsheet that takes a number for an amount keeps 15 places of it. One in a thousand ends in
 	// three zeros by itself.
 	if !n.born.IsZero() && strings.HasSuffix(row, "000") && checkDigit(row[:places-1]) != "0" {
-		return Number{}, "末三位都是零，校验码也不对，可能是电子表格截断的，请将这一列设为文本后重新填写"
+		return Number{}, "末三位均为零且校验码有误，可能已被电子表格截断，请将该列设为文本后重新填写"
 	}
 	return n, ""
 }
@@ -161,7 +161,7 @@ func readOldCard(row string) (Number, string) {
 	full := row[:bornFrom] + "19" + row[bornFrom:]
 	born := parseBirthDate(full[bornFrom:bornTo])
 	if born.IsZero() {
-		return Number{}, "有 15 位，第 7 至 12 位却不是出生日期，请核对"
+		return Number{}, "为 15 位，但第 7 至 12 位不是出生日期，请核对"
 	}
 	return Number{
 		text:  full + "*",
@@ -185,7 +185,7 @@ func readMasked(row string) (Number, string) {
 		return n, ""
 	case len(first)+len(last) >= places || len(row) > 2*places ||
 		strings.Count(row, "*") != len(row)-len(first)-len(last):
-		return Number{}, "看不出是哪个号码，请写作 18 位，中间 8 位写星号"
+		return Number{}, "无法识别，请填写 18 位号码，中间 8 位以星号代替"
 	case len(row) == oldPlaces && len(last) <= 3: // an old one: its last places are not those of a new one
 		first = first[:min(len(first), bornFrom)]
 		return Number{
@@ -209,13 +209,13 @@ func readOther(text string) (Number, string) {
 	case digits > openDigits && len(text) == places && isCompanyNumber(text):
 		n.shown = maskBirthDate(text)
 	case digits > openDigits:
-		return Number{}, fmt.Sprintf("有 %d 位数字，身份证号码是 18 位，请核对；其他证件请隐去中间的数位", digits)
+		return Number{}, fmt.Sprintf("有 %d 位数字，身份证号码应为 18 位，请核对；其他证件请隐去中间的数位", digits)
 	case len(text) == bornTo-bornFrom && !parseBirthDate(text).IsZero():
 		return Number{}, dateNotNumber
 	case digits == len(text) && digits == openDigits && !parseBirthDate(text[bornFrom:]+"0101").IsZero():
-		return Number{}, "只有 10 位，像是身份证号码少了后半截，请核对"
+		return Number{}, "仅有 10 位，身份证号码可能不完整，请核对"
 	case len(text) > 2*places:
-		return Number{}, "过长，不是一个证件号码"
+		return Number{}, "过长，不是有效的证件号码"
 	case digits == len(text) && digits == places-bornTo: // the last places of an identity number
 		return Number{text: strings.Repeat("*", bornTo) + text, shown: text, card: true}, ""
 	}

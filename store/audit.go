@@ -243,10 +243,10 @@ func (s *Store) ClearOldAuditEntries(ctx context.Context) error {
 			At:      now,
 			By:      procedure.SystemSchedule,
 			Kind:    record.AuditLog,
-			What:    "删除期满的管理记录",
+			What:    "删除期满的操作日志",
 			Area:    record.Everywhere,
 			Name:    fmt.Sprintf("%s以前的，至第 %d 条", calendar.DateOf(from), last.Seq),
-			Changes: AppendChange(nil, "末条的摘要", last.Hash, ""),
+			Changes: AppendChange(nil, "记录核对码", last.Hash, ""),
 		}
 		if err := AppendAuditEntry(tx, d); err != nil {
 			return err

@@ -243,7 +243,7 @@ func (s *Store) ClearControls(ctx context.Context, controls []record.Control, re
 
 			entries = append(entries, record.AuditEntry{
 				Kind:    record.AuditAccount,
-				What:    "核实本人",
+				What:    "身份核实",
 				Thing:   user,
 				Name:    holder.Name,
 				Area:    area,

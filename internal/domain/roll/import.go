@@ -44,7 +44,7 @@ func (i Import) CheckReport(questions []table.Question, badRows int, skipBad boo
 			"核对报告中尚有 %d 个问题待确认，请确认后再导入。", open)
 	case badRows > 0 && !skipBad:
 		return procedure.Errorf(procedure.Invalid, i.BadRows,
-			"有 %d 行数据有误，未导入。请更正后重新上传，或选择略过错误行。", badRows)
+			"有 %d 行数据有误，未导入。请更正后重新上传，或选择跳过错误行。", badRows)
 	}
 	return nil
 }

@@ -74,7 +74,7 @@ func (r *reader) hasLeft(row *placedRow) bool {
 		row.LeaveOut("已离任。如仍在任，请清空本行的离任时间")
 		return true
 	case why != "":
-		row.Doubt(postLeft, "无法识别日期，按在任导入。如已离任，请删除本行")
+		row.Doubt(postLeft, "无法识别日期，按在任导入。如已离任，请取消勾选本行")
 	case row.Text(postTo)+row.Text(postTerm) == "":
 		row.SetCell(postTo, table.Cell{Text: last.String()})
 	}

@@ -230,7 +230,7 @@ func (f *finder) askColours(all []*block, legend string) {
 		f.Ask(Question{
 			About:   "footnote\n" + removeSpaces(legend),
 			Choices: []Choice{{Value: keep, Label: "已核对，照常导入"}},
-			Text: fmt.Sprintf("表中注明“%s”，但系统未识别到标色的行。如有不应列入的行，请在下表中删除。",
+			Text: fmt.Sprintf("表中注明“%s”，但系统未识别到标色的行。如有不应列入的行，请在下表中取消勾选。",
 				excerpt(legend)),
 		})
 	}

@@ -56,7 +56,7 @@ func (f *finder) readBlock(block *block) {
 		}
 		f.all = append(f.all, row)
 		if r.removed {
-			row.LeaveOut("已在预览中删除")
+			row.LeaveOut("已在预览中取消勾选")
 			continue
 		}
 

@@ -47,7 +47,7 @@ const tasksOfCases = " FROM tasks t JOIN cases ON cases.number = t.case_number W
 // Notes on why an item does not count.
 const (
 	handedOnLate = "超期后转出"
-	caseOverdue  = "超过全程时限，还没有办完"
+	caseOverdue  = "超过全程时限，尚未办结"
 )
 
 // reopenedNote returns SQL that yields a note if a task has an answer for residents and a later filing reapplies for

@@ -29,7 +29,7 @@ const (
 )
 
 // timingHandbook refers to the handbook's remedy for both causes.
-const timingHandbook = "请按手册「流程引擎的数据丢了」页的「机器的时间错了」一节更换为空引擎，再执行 recover。已办理的内容不会丢失。"
+const timingHandbook = "请按手册「备份、恢复和密钥」页的「机器的时间错了」一节更换为空引擎，再执行 recover。已办理的内容不会丢失。"
 
 // timingRemedy is what those who are told of either cause should do.
 const timingRemedy = "通知运维人员按手册的「机器的时间错了」处理"

@@ -22,7 +22,7 @@ it("opens at the procedure of a case, with its pictures", () =>
   at.visit("wide", async (page) => {
     await enter(page, "tjj.sun", `/cases/${await play.file()}`);
     const tab = await follow(page, page.locator("header.top").getByRole("link", { name: "手册" }));
-    await title(tab, "办一次社区工作准入").waitFor();
+    await title(tab, "申请社区工作准入").waitFor();
     await tab
       .locator("main img")
       .first()
@@ -45,8 +45,19 @@ it("has a chapter for every built-in procedure", () =>
           dispatchEvent(new PopStateEvent("popstate"));
         }, `/handbook?for=/launch/${kind}`);
         await page.waitForURL(/\/handbook\/./);
-        assert.doesNotMatch(page.url(), /guide-case$/, kind);
+        assert.doesNotMatch(decodeURI(page.url()), /cases#发起事项$/, kind);
       }
+    },
+    { own: true },
+  ));
+
+it("leads the address of a merged page to its section", () =>
+  at.visit(
+    "wide",
+    async (page) => {
+      await page.goto("/handbook/recovery#机器的时间错了");
+      await title(page, "机器的时间错了").waitFor();
+      assert.match(decodeURI(page.url()), /backup#机器的时间错了$/);
     },
     { own: true },
   ));
@@ -58,7 +69,7 @@ it("is searched without signing in, and prints without its frame", () =>
       await page.goto("/handbook");
       await title(page, "使用手册").waitFor();
       await both(page, "handbook-contents");
-      await page.getByLabel("在手册里查找").fill("怎么更正计票单");
+      await page.getByLabel("搜索手册").fill("怎么更正计票单");
       const hit = page.getByRole("link", { name: "投票和计票 › 更正已经公布的计票单" });
       await hit.waitFor();
       await both(page, "handbook-search");

@@ -3,7 +3,7 @@ import { useLocation } from "react-router";
 import { withBase } from "../lib/base";
 
 interface Props {
-  /** A file of docs/handbook without its extension, with a heading if wanted: "cases#催办". Without it, the chapter of the current screen. */
+  /** A file of docs/handbook without its extension, with a heading if wanted: "cases#登录". Without it, the chapter of the current screen. */
   page?: string;
   /** The path of the screen whose chapter is wanted, if that is not the current one. */
   screen?: string;

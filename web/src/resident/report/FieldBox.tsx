@@ -23,9 +23,8 @@ export function showField(name: string): void {
   box?.scrollIntoView();
 }
 
-/** Its help may itself say that a field is optional. */
-function titleOf({ title, optional, type, help }: Field): string {
-  return optional && type !== "yes" && !help?.startsWith("可以不") ? `${title}（选填）` : title;
+function titleOf({ title, optional, type }: Field): string {
+  return optional && type !== "yes" ? `${title}（选填）` : title;
 }
 
 function describers({ name, help }: Field, problem?: string): string | undefined {

@@ -69,7 +69,7 @@ var (
 		EscalateTo: street,
 		Options: []procedure.Option{{
 			Answer:  procedure.Publish,
-			Label:   "写明开会的时间和地点，公布通知",
+			Label:   "公布会议通知",
 			Effect:  procedure.Forward,
 			Opinion: true,
 		}},
@@ -86,7 +86,7 @@ var (
 		Options: []procedure.Option{
 			{
 				Answer:       procedure.Publish,
-				Label:        "写明审计结果并公布",
+				Label:        "公布审计结果",
 				Effect:       procedure.Forward,
 				Opinion:      true,
 				OpinionTitle: "审计结果",
@@ -422,7 +422,7 @@ var (
 		Options: []procedure.Option{
 			{
 				Answer:  procedure.Submit,
-				Label:   "写明理由，随当选无效一并公布",
+				Label:   "公布当选无效及理由",
 				Effect:  procedure.Forward,
 				Opinion: true,
 				Then:    []string{"review"},

@@ -314,7 +314,7 @@ func (ch *checker) checkNextBallotDay() {
 		ch.Block("election.next", "next", "再次投票的日期不得早于今天")
 	case ch.figures["postponement"] > 0 && ch.form.Next.After(limit):
 		ch.Block("election.next", "next",
-			"另行选举应在%s前举行，并沿用原选民名单（%s）：请尽早安排，不得晚于%s",
+			"另行选举应在%s以前举行，并沿用原选民名单（%s）：请尽早安排，不得晚于%s",
 			last.Seen(ch.today.Start()), ch.sources.Cite("second_ballot"), limit.Seen(ch.today.Start()))
 	case ch.form.Next.After(last):
 		ch.Warn("election.next", "next", "另行选举的最迟日期为%s（%s）",

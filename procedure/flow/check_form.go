@@ -133,7 +133,7 @@ func (c *checker) checkFieldChoices(f Field) {
 func (c *checker) checkFieldBounds(f Field) {
 	bounded := f.Type == procedure.FieldNumber || f.Type == procedure.FieldMoney || f.Type == procedure.FieldDate
 	if f.Within != "" && (!bounded || !c.isEarlierField(f.Within, f, f.Type)) {
-		c.addFlaw("form.within", "仅数字、金额和日期字段可以其他字段为限值，所引用的字段须类型相同且排序在前")
+		c.addFlaw("form.within", "仅数字、金额和日期字段可引用其他字段作为限值，所引用的字段须类型相同且排序在前")
 	}
 	if f.Ahead != nil {
 		c.checkPeriod(*f.Ahead)

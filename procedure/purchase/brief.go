@@ -238,7 +238,7 @@ func briefOfOpening(channel rules.Channel) procedure.Brief {
 	switch {
 	case channel == rules.Tender:
 		return procedure.Brief{
-			Note: "请先清点、后拆封：纸质与网上递交的合计不足 3 家的，均不拆封，仅登记名称。计入纸质文件方达到规定家数的，请先在办件页办理「清点纸质文件」。",
+			Note: "请先清点、后拆封：纸质与网上递交的合计不足 3 家的，均不拆封，仅登记名称。计入纸质文件后方达到规定家数的，请先在办件页办理「清点纸质文件」。",
 		}
 	case channel == rules.Talks:
 		return procedure.Brief{Basis: lawTalks}

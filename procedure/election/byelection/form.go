@@ -112,7 +112,7 @@ func (ch *checker) checkScheme() {
 		if ch.Today.AddDays(int(ch.Figures[first])).After(latest) {
 			report = ch.Warn
 		}
-		report("by_election.late", "day", "居民委员会现有 %d 人，不足 %d 人：应在%s前补选（%s）",
+		report("by_election.late", "day", "居民委员会现有 %d 人，不足 %d 人：应在%s以前补选（%s）",
 			left, ch.Figures["committee_least"], latest.Long(), ch.Sources.Cite("vacancy"))
 	}
 }

@@ -83,7 +83,7 @@ func (ch *checker) checkFiling() {
 	case ch.Received.IsZero() || ch.Received.After(ch.Today):
 		ch.Block("recall.received", "received", "请填写收到罢免要求的日期，不得晚于今天")
 	case ch.lastVotingDay(ch.Figures).Before(ch.Today):
-		ch.Warn("recall.late", "received", "收到罢免要求已超过 %d 个月，本应在%s前投票：请尽快办理（%s）",
+		ch.Warn("recall.late", "received", "收到罢免要求已超过 %d 个月，本应在%s以前投票：请尽快办理（%s）",
 			ch.Figures["recall_vote"], ch.lastVotingDay(ch.Figures).Long(), ch.Sources.Cite("recall_vote"))
 	}
 
@@ -227,7 +227,7 @@ func (ch *checker) checkCall() {
 	case !ch.Day.After(ch.Today):
 		ch.Block("election.day", "day", "请选择投票日，须晚于今天")
 	case ch.Day.After(latest) && ch.Today.AddDays(notice).After(latest):
-		ch.Warn("recall.late", "day", "本应在%s前投票：请尽快安排（%s）",
+		ch.Warn("recall.late", "day", "本应在%s以前投票：请尽快安排（%s）",
 			latest.Long(), ch.Sources.Cite("recall_vote"))
 	case ch.Day.After(latest):
 		ch.Block("recall.late", "day", "最迟于%s投票：收到罢免要求后 %d 个月内（%s）",

@@ -154,7 +154,7 @@ func (s *Service) SettleDebt(ctx context.Context, number, note string) (settled 
 		return settled, err
 	}
 	if len(owed) == 0 {
-		return settled, procedure.Conflictf("settlement.nothing_owed", "本办件无需要另行结清的款项。")
+		return settled, procedure.Conflictf("settlement.nothing_owed", "本办件不存在须另行结清的款项。")
 	}
 
 	who := access.From(ctx)

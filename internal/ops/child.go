@@ -54,8 +54,8 @@ func (d ChildDetector) Detect(ctx context.Context, _ time.Time) ([]Finding, erro
 			Since: first.OpenedAt,
 			Court: describeHolder(first.Holder),
 			Unit:  first.Holder.Unit,
-			Sentence: emphasisedSentence(procedure.ToneRed, what+"待", describeHolder(first.Holder),
-				"重新发起或终止本办件。"),
+			Sentence: emphasisedSentence(procedure.ToneRed, what+"待 ", describeHolder(first.Holder),
+				" 重新发起或终止本办件。"),
 			Facts: map[string]string{"task": first.ID},
 		}
 

@@ -97,7 +97,7 @@ func (d UndeliveredDetector) Detect(ctx context.Context, _ time.Time) ([]Finding
 			more = fmt.Sprintf("，共 %d 条", n)
 		}
 
-		one.Sentence = emphasisedSentence(procedure.ToneYellow, "发送给", f.Person,
+		one.Sentence = emphasisedSentence(procedure.ToneYellow, "发送给 ", f.Person,
 			" 的提醒未送达："+f.Channel+"，"+trimFullStop(f.Why)+more+"。")
 	}
 

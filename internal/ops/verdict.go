@@ -93,12 +93,12 @@ func (l Look) judgeResolved() Verdict {
 	case l.Before.Missing != nil:
 		return Verdict{
 			Outcome: Gone,
-			Text:    "原因已在处置前消除：自" + formatTimeOfDay(*l.Before.Missing) + "起未再检出。",
+			Text:    "原因已在处置前消除：自 " + formatTimeOfDay(*l.Before.Missing) + " 起未再检出。",
 		}
 	}
 	return Verdict{
 		Outcome: Mended,
-		Text:    "原因已消除：" + formatTimeOfDay(l.Before.Seen) + "检测时仍存在，处置后未再检出。",
+		Text:    "原因已消除：" + formatTimeOfDay(l.Before.Seen) + " 检测时仍存在，处置后未再检出。",
 	}
 }
 
@@ -106,14 +106,14 @@ func (l Look) judgeResolved() Verdict {
 func (l Look) judgeMissing() Verdict {
 	since := *l.After.Missing
 	until := since.Add(debounces[l.After.Kind].after)
-	text := l.doneClause() + "该问题自" + formatTimeOfDay(since) + "起未再检出"
+	text := l.doneClause() + "该问题自 " + formatTimeOfDay(since) + " 起未再检出"
 	if l.Before.Missing != nil {
 		text += "（早于本次处置）"
 	}
 	return Verdict{
 		Outcome: Waiting,
 		Until:   &until,
-		Text:    text + "；因可能再次出现，" + formatTimeOfDay(until) + "后的检测（每分钟一次）仍未检出的，方视为消除。",
+		Text:    text + "；因可能再次出现，" + formatTimeOfDay(until) + " 后的检测（每分钟一次）仍未检出的，方视为消除。",
 	}
 }
 

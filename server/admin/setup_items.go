@@ -228,7 +228,7 @@ func taskListItem(versions []record.ListVersion, r *vacancy.Roster) SetupItem {
 		Title: "社区工作清单",
 		State: setupMissing,
 		Link:  SetupLink{"清单", "/lists"},
-		Text:  "暂无清单，准入申请仍可提交，但无法对照清单。请准入办在「清单和台账」中采用起步清单，或导入本区清单。",
+		Text:  "暂无清单，准入申请仍可提交，但无法对照清单。请准入办在「清单和台账」中采用参考清单，或导入本区清单。",
 	}
 	switch {
 	case len(versions) > 0:

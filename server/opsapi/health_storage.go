@@ -146,7 +146,7 @@ func (b BackupFigures) describeOverdue() string {
 	if b.Age == nil {
 		return "暂无通过核验的备份。"
 	}
-	return "最近一份通过核验的备份生成于" + ops.FormatDuration(time.Duration(*b.Age)*time.Second) + "前。"
+	return "最近一份通过核验的备份生成于 " + ops.FormatDuration(time.Duration(*b.Age)*time.Second) + "前。"
 }
 
 func (d Disk) describeLow() string {

@@ -10,7 +10,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-var errDelivered = procedure.Conflictf("remedy.delivered", "本办件无需要重发的通知，可能已由他人重发。")
+var errDelivered = procedure.Conflictf("remedy.delivered", "本办件暂无待重发的通知，可能已由他人重发。")
 
 // listFailedDeliveries returns the failed deliveries of a case, or a refusal if there are none.
 func (s *Service) listFailedDeliveries(ctx context.Context, number string) ([]notify.Delivery, error) {

@@ -265,7 +265,7 @@ func (s *Service) importRegister(
 		return nil, procedure.Invalidf("register.bad_rows",
 			"有 %d 行数据有误，本次未导入。请更正后重新上传，或选择跳过这些行。", report.BadRows)
 	case len(report.Rows) == 0:
-		return nil, procedure.Invalidf("register.empty", "文件中无需要新增或更新的行，未导入。")
+		return nil, procedure.Invalidf("register.empty", "文件中无可新增或更新的行，未导入。")
 	}
 
 	ctx = access.Prefer(ctx, access.PostID(t.post.ID))

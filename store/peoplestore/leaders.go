@@ -134,7 +134,7 @@ func (s *Store) requireNoCycle(tx *gorm.DB, c record.Staffing) error {
 		if record.Ranks(posts).IsAbove(login, login) {
 			u, err := lockUser(tx, login)
 			return cmp.Or(err,
-				db.Conflict("post.cycle", "上级关系形成循环：%s将成为本人的上级。请先清除其中一人的上级", u.Name))
+				db.Conflict("post.cycle", "上级关系形成循环：%s将成为其自身的上级。请先清除其中一人的上级", u.Name))
 		}
 	}
 

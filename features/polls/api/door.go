@@ -233,7 +233,7 @@ func (h *Handlers) notifyWitness(ctx context.Context, m loadedPoll, witness proc
 	message := h.newMessage(m.kase, "witness."+witness.User+"."+h.Clock.Today(), to)
 	message.Subject = "请确认入户票"
 	message.Remark = m.actor.Name + "录入了由您见证的 " + voter +
-		"号入户票。请对照原票复录，复录后方可计票。今日新增的入户票将在同一页面列出。"
+		" 号入户票。请对照原票复录，复录后方可计票。今日新增的入户票将在同一页面列出。"
 	message.Page = doorPage(m.poll.Number)
 	if err := h.Messages.QueueMessages(ctx, []notify.Message{message}); err != nil {
 		h.Logger.WarnContext(ctx, "the witness of a door ballot was not told", "case", m.poll.Number, "error", err)

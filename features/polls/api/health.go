@@ -18,7 +18,7 @@ func reportHeldPolls(numbers []string) (all []module.Condition) {
 	for _, number := range numbers {
 		all = append(all, module.Condition{
 			Level: module.LevelDown,
-			Text:  "表决 " + number + "缺少已签名的记录，已停止收票，待系统管理员在表决看板中处理",
+			Text:  "表决 " + number + " 缺少已签名的记录，已停止收票，待系统管理员在表决看板中处理",
 		})
 	}
 	return all

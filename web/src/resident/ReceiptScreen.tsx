@@ -54,7 +54,7 @@ export function ReceiptScreen({ receipt, earlier, fresh, vote, onBack, onLeave }
         </p>
         <Qr text={receipt.link} label={`查验回执 ${groupedCode(receipt.tracker)} 的二维码`} className="r-qr" />
         <p className="r-quiet">
-          凭回执号可随时查验该票是否已记录。回执不含姓名，但载有您的选择，请妥善保管，不要转发他人。
+          凭回执号可随时查验该票是否已记录。回执不含姓名，但写有您的选择，请妥善保管，不要转发他人。
         </p>
       </div>
       {vote.poll.needs_receipt && <Kept vote={vote} tracker={receipt.tracker} />}

@@ -32,7 +32,7 @@ export function drawReceipt(receipt: VoteReceipt, title: string): Promise<Blob> 
   ]);
   const below = wrapped(pen, [
     { text: "扫描二维码或在表决公示页输入回执号，可随时查验该票。", px: 26 },
-    { text: "回执载有您的选择，请妥善保管。", px: 26, quiet: true },
+    { text: "回执上写有您的选择，请妥善保管。", px: 26, quiet: true },
   ]);
   const height = (rows: Row[]) => rows.reduce((sum, r) => sum + r.px * 1.6, 0);
   const qr = drawQr(receipt.link);

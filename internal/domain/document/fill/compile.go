@@ -296,7 +296,7 @@ func (c *compiler) compileBlock(t *tag, nodes []*docx.Node) (s *step, err error)
 	}
 
 	if t.layout != "" && (&docx.Node{Kids: nodes}).Find("w:numPr") != nil {
-		c.note(t.String() + "中的自动编号将连续递增。如需每项重新编号，请手工输入编号。")
+		c.note(t.String() + " 中的自动编号将连续递增。如需每项重新编号，请手工输入编号。")
 	}
 	s.kids, err = c.compileNodes(nodes)
 

@@ -46,7 +46,7 @@ function Proposal({ detail }: { detail: CaseDetail }) {
               {pending.attachments && <FileList files={pending.attachments} />}
               <p className="muted">
                 {pending.by} {moment(pending.at)} 提出{awaited.length > 0 && `，待${awaited.join("、")}确认`}。
-                {isDay ? "确认后，本环节即办理完成。" : meanwhile}
+                {isDay ? "确认后，本环节方视为办理完成。" : meanwhile}
               </p>
               {pending.may_withdraw && (
                 <p>

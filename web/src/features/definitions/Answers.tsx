@@ -114,7 +114,7 @@ export function Answers({ value: s, onChange, at }: Editing<Stage> & { at: Place
                     label="答复下移"
                     onClick={i < s.answers.length - 1 ? () => rearrange(moved(s.answers, i, i + 1), i + 1) : undefined}
                   />
-                  <span className="muted">第一项为默认答复。</span>
+                  <span className="muted">第一项为常规答复。</span>
                 </FormRow>
               </div>
             ) : (

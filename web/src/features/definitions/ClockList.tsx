@@ -108,7 +108,7 @@ function ClockForm({ value: k, onChange }: Editing<Clock>) {
           </>
         )}
       </FormRow>
-      <FormRow lead="超期失效" hint="填写说明后，办件超期即终止并显示该说明；留空则继续办理。">
+      <FormRow lead="超期失效" hint="填写说明后，办件超期即结束并显示该说明；留空则继续办理。">
         <TextField label="失效说明" value={k.lapses} maxLength={200} onChange={(lapses) => put({ lapses })} />
       </FormRow>
     </>

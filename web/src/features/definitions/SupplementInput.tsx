@@ -19,7 +19,7 @@ export function SupplementInput({ value: s, onChange, at }: Editing<Stage> & { a
   const top = at.within[0] ?? at;
   const earlier = reachOf(d, top).filter((p) => p.index < top.index);
   const who = d.public
-    ? "居民可凭查询码自行补正，也可由发起岗位代办，该岗位因此可查看全部保密字段。逾期未补正的，办件终止。"
+    ? "居民可凭查询码自行补正，也可由发起岗位代办，该岗位因此可查看全部保密字段。逾期未补正的，办件结束。"
     : "发起人可修改申请表或放弃申请。";
   return (
     <>

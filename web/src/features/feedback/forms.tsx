@@ -74,7 +74,7 @@ function Readers() {
             </Radio.Group>
           </Form.Item>
           <Form.Item
-            label="申请回避的人员"
+            label="要求回避的人员"
             name="about"
             extra="如涉及上述人员，请选择该人员，其将无法查看和答复本条。"
           >

@@ -63,7 +63,7 @@ function Slip({ detail: { case: c } }: { detail: CaseDetail }) {
             </p>
             <p>
               如不便使用手机，请持本单到{c.unit_name}
-              咨询。持本单即可代您办理，请妥善保管；如有遗失，请前来补打，原单随即作废。
+              咨询。任何人持本单均可代您办理，请妥善保管；如有遗失，请前来补打，原单随即作废。
             </p>
             <p className="slip-notice">您的个人信息：{slip.notice.text}</p>
           </>

@@ -95,7 +95,7 @@ function Confirm({ target, file, answers, report, onDone }: CheckedFile<Report> 
     },
   });
   if (report.added + report.updated === 0) {
-    return <p>文件中无需要新增或更新的行。</p>;
+    return <p>文件中无可新增或更新的行。</p>;
   }
   return (
     <>

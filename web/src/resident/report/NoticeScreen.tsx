@@ -126,7 +126,7 @@ function ObjectionForm({ id, notice, go }: { id: string; notice: Notice; go: Nav
       }}
     >
       <h2 id="objection">提出异议</h2>
-      <p>异议最迟于{notice.until}在本页提出，也可到社区或街道当面提出。</p>
+      <p>如有异议，最迟可于{notice.until}在本页提出，也可到社区或街道当面提出。</p>
       {fields.map((f) => (
         <FieldBox
           key={f.name}

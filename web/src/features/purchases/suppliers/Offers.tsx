@@ -126,7 +126,7 @@ function sumUp({ state, offers, withheld }: NonNullable<ReturnType<typeof useOff
     return `${withheld.length} 份，投标人不足，未开启：${withheld.join("、")}`;
   }
   if (state === "sealed") {
-    return "文件截止后方可开启，目前任何人均无法查看供应商名单和文件份数";
+    return "截止后方可开启文件，目前任何人均无法查看供应商名单和文件份数";
   }
   const prices = offers.map((o) => `${o.supplier} ${formatYuan(o.fen)} 元`);
   return offers.length > 0 ? `${offers.length} 份：${prices.join("，")}` : "无网上递交的文件";

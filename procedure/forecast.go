@@ -9,7 +9,7 @@ import (
 )
 
 // Forecast is the projected course of a case if everybody agrees, each on the last day of their period or on an
-// assumed day (试算).
+// assumed day (日程推算).
 type Forecast struct {
 	Steps    []ForecastStep `json:"steps" doc:"what is open or still to come, in the order in which it begins"`
 	End      string         `json:"end,omitempty" doc:"civil day; absent: it cannot be known yet"`

@@ -15,7 +15,7 @@ import (
 	"time"
 )
 
-// A rule pack (规则包) is a table of the legal periods, limits and options for a procedure. Each value, called a
+// A rule pack (规则配置) is a table of the legal periods, limits and options for a procedure. Each value, called a
 // figure, has its source and a tag that says how well that source was verified. The packs are embedded JSON files.
 
 // Confidence says how well a figure's source was verified.
@@ -85,7 +85,7 @@ type Override struct {
 	At     time.Time `json:"at"`
 }
 
-// Pack is a rule pack (规则包): the figures of one procedure in one locality. A pack is a value; Override
+// Pack is a rule pack (规则配置): the figures of one procedure in one locality. A pack is a value; Override
 // returns a changed copy.
 type Pack struct {
 	ID      string            `json:"id"`

@@ -14,7 +14,7 @@ import (
 	"gongzhi/store/db"
 )
 
-// auditRow is an entry of the audit log (管理记录), which records actions outside cases.
+// auditRow is an entry of the audit log (操作日志), which records actions outside cases.
 type auditRow struct {
 	Seq     int64 `gorm:"primaryKey;autoIncrement:false"`
 	At      int64
@@ -243,10 +243,10 @@ func (s *Store) ClearOldAuditEntries(ctx context.Context) error {
 			At:      now,
 			By:      procedure.SystemSchedule,
 			Kind:    record.AuditLog,
-			What:    "删除期满的操作日志",
+			What:    "删除期满的管理记录",
 			Area:    record.Everywhere,
 			Name:    fmt.Sprintf("%s以前的，至第 %d 条", calendar.DateOf(from), last.Seq),
-			Changes: AppendChange(nil, "记录核对码", last.Hash, ""),
+			Changes: AppendChange(nil, "末条的摘要", last.Hash, ""),
 		}
 		if err := AppendAuditEntry(tx, d); err != nil {
 			return err

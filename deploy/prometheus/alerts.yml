@@ -150,7 +150,7 @@ groups:
         labels: { severity: warning }
         annotations:
           summary: "查询的 P95 为 {{ $value | humanizeDuration }}"
-          description: 看面板「哪个地址慢」、数据库连接是否用满。
+          description: 看面板「最慢的接口」、数据库连接是否用满。
 
       - alert: 数据库连接用满
         expr: |

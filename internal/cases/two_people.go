@@ -91,7 +91,7 @@ func (loaded Loaded) strictnessTowardsApplicant(t record.Task, stage procedure.S
 
 // accountNotes returns warnings that one person may control two accounts in a case. They concern the accounts that will
 // enter its ballots, and the accounts that took part in a two-person step and whose owners have not been verified
-// (核实本人) since.
+// (身份核实) since.
 func (s *Service) accountNotes(ctx context.Context, loaded Loaded) ([]AccountNote, error) {
 	notes, err := s.ballotEntryNotes(ctx, loaded)
 	if err != nil {

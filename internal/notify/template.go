@@ -56,7 +56,7 @@ type Fields struct {
 func FieldNames() []FieldName {
 	return []FieldName{
 		{"Name", "收信人"},
-		{"For", "代谁办理（没有则空）"},
+		{"For", "委托人（非代办时为空）"},
 		{"Case", "办件编号"},
 		{"Title", "办件标题"},
 		{"Task", "环节"},
@@ -70,7 +70,7 @@ func FieldNames() []FieldName {
 		{"Building", "楼栋"},
 		{"Items", "各条（汇总、届满提醒）"},
 		{"More", "汇总里没有列出的件数"},
-		{"Filed", "“您发起”或者“您的岗位发起”"},
+		{"Filed", "“您发起”或“您的岗位发起”"},
 	}
 }
 

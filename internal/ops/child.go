@@ -46,7 +46,7 @@ func (d ChildDetector) Detect(ctx context.Context, _ time.Time) ([]Finding, erro
 		first := same[0]
 		what := procedure.FullStop(first.Subject)
 		if len(same) > 1 {
-			what = fmt.Sprintf("%d 件子办件未成功办结，其中一件：%s", len(same), what)
+			what = fmt.Sprintf("%d 件子办件未办成，其中一件：%s", len(same), what)
 		}
 
 		f := Finding{

@@ -76,7 +76,7 @@ var kindSpecs = []kindSpec{
 	{kind: Sweeping, title: "检测出错", concern: ofWorkflow},
 	{kind: Retrying, title: "反复重试", concern: ofWorkflow},
 	{kind: Unmanned, title: "无人可办", concern: ofPeople},
-	{kind: ChildFailed, title: "子办件未成功办结", concern: ofPeople},
+	{kind: ChildFailed, title: "子办件未办成", concern: ofPeople},
 	{kind: Clock, title: "法定时限有误", concern: ofPeople},
 	{kind: Lost, title: "表决已不可能通过", concern: ofPeople},
 	{kind: Overdue, title: "超期未办", concern: ofPeople},

@@ -11,7 +11,7 @@ import (
 	"gongzhi/procedure"
 )
 
-// SilentDetector finds work that has no deadline but has taken longer than expected (久无回音). That covers tasks,
+// SilentDetector finds work that has no deadline but has taken longer than expected (长期未办). That covers tasks,
 // waits for an outside body, paused deadlines, suspended cases, and people who repeatedly let a task expire
 // unanswered. It must run after the detectors of failures and vacancies.
 type SilentDetector struct {

@@ -68,7 +68,7 @@ var auditTitles = map[AuditKind]string{
 // Title returns the display name of the kind.
 func (k AuditKind) Title() string { return auditTitles[k] }
 
-// AuditEntry is one entry of the audit log (管理记录), which records what is done outside cases. The log is
+// AuditEntry is one entry of the audit log (操作日志), which records what is done outside cases. The log is
 // append-only and hash-chained.
 type AuditEntry struct {
 	Seq     int64           `json:"seq"`

@@ -48,8 +48,8 @@ func Communities(codes []string) Value {
 
 // Advance returns the walk after its current line has ended with r, and the clock operations to apply. Unlike Walk.Next
 // it allows for changed values. When the applicant corrects the form (补正), the case goes back to the first line that
-// read a corrected field. A case that is to come straight back to the reviewer who returned it (直达) repeats all lines
-// if it would skip one whose inputs have changed. before is the form before the line.
+// read a corrected field. A case that is to come straight back to the reviewer who returned it (直达本环节) repeats all
+// lines if it would skip one whose inputs have changed. before is the form before the line.
 func (d *Definition) Advance(w Walk, list []Line, r Result, before Values, change Change) (Walk, []Act) {
 	allowed := func() bool { return change.Allowed == nil || change.Allowed() }
 	if change.Filled {
@@ -117,9 +117,9 @@ func isRefusal(list []Line, at int) bool {
 	return at < len(list) && len(list[at].When) == 0 && list[at].End != nil && list[at].End.State != procedure.Completed
 }
 
-// canSkip reports whether a direct return (直达) may skip the visits in skipped. The first must be at onward, the index
-// of the normal route's next line, and no visit's inputs may have changed. If the answer came with a form (filled), no
-// visit may ask for fields.
+// canSkip reports whether a direct return (直达本环节) may skip the visits in skipped. The first must be at onward, the
+// index of the normal route's next line, and no visit's inputs may have changed. If the answer came with a form
+// (filled), no visit may ask for fields.
 func (d *Definition) canSkip(list []Line, skipped []Visit, onward int, values valueSource, filled bool) bool {
 	return len(skipped) > 0 && skipped[0].At == onward && !slices.ContainsFunc(skipped, func(v Visit) bool {
 		return d.hasChangedInputs(v, values) ||

@@ -137,7 +137,7 @@ func (vs Values) determines(t Test, known func(name string) bool) bool {
 func (c *checker) checkTests(all []Test) {
 	for _, t := range all {
 		if slices.ContainsFunc(t.Or, func(o Test) bool { return len(o.Or) > 0 }) {
-			c.addFlaw("when.value", "「或者」条件不得嵌套，请并列设置")
+			c.addFlaw("when.value", "「或」条件不得嵌套，请并列设置")
 		}
 	}
 
@@ -206,7 +206,7 @@ func (c *checker) isValidShare(t Test, f *Field) bool {
 func (c *checker) checkFormTests(all []Test) {
 	c.checkTests(all)
 	if slices.ContainsFunc(all, func(t Test) bool { return len(t.Or) > 0 || t.Before != nil || t.After != nil }) {
-		c.addFlaw("when.value", "此处的条件不支持「或者」和日期；同一单选字段可选择多个选项")
+		c.addFlaw("when.value", "此处的条件不支持「或」和日期；同一单选字段可选择多个选项")
 	}
 }
 

@@ -231,9 +231,9 @@ func (e *explorer) checkQuotedAnswers(l Line, values Values) {
 	}
 }
 
-// mustReissue reports whether a direct return (直达) would skip a document that may have changed in a way the workflow
-// cannot compare. Such a document quotes the answer of the stage list[answered], or a private field if that stage has
-// submitted the form (filled).
+// mustReissue reports whether a direct return (直达本环节) would skip a document that may have changed in a way the
+// workflow cannot compare. Such a document quotes the answer of the stage list[answered], or a private field if that
+// stage has submitted the form (filled).
 func (d *Definition) mustReissue(list []Line, skipped []Visit, answered int, filled bool) bool {
 	return slices.ContainsFunc(skipped, func(v Visit) bool {
 		return slices.ContainsFunc(flattenLines(list[v.At:v.At+1]), func(l *Line) bool {

@@ -13,7 +13,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// AccountChecks lists the accounts of an area that a person other than their holder may control (核实本人).
+// AccountChecks lists the accounts of an area that a person other than their holder may control (身份核实).
 type AccountChecks struct {
 	Accounts []AccountCheck `json:"accounts"`
 	Days     int            `json:"days" doc:"an account leaves the list by itself this many days after its holder has set a password"`

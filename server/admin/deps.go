@@ -131,7 +131,7 @@ type People interface {
 	ApplyStaffing(ctx context.Context, c record.Staffing) error
 }
 
-// AuditLog is the audit log (管理记录).
+// AuditLog is the audit log (操作日志).
 type AuditLog interface {
 	AuditEntries(ctx context.Context, f record.AuditFilter) (record.Page[record.AuditEntry], error)
 	// WriteAudit records an event that changes no data. The actor comes from the context.

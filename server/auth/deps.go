@@ -105,7 +105,7 @@ type People interface {
 	SetPassword(ctx context.Context, user, passwordHash string) error
 }
 
-// AuditLog is the audit log (管理记录).
+// AuditLog is the audit log (操作日志).
 type AuditLog interface {
 	// WriteAudit records an event that changes no data, such as a sign-in. The actor comes from the context.
 	WriteAudit(ctx context.Context, d record.AuditEntry) error

@@ -10,7 +10,7 @@ import (
 	"gongzhi/server/rest"
 )
 
-// Forecaster simulates the rest of a case (试算). A filing without a number stands for a case filed now.
+// Forecaster simulates the rest of a case (日程推算). A filing without a number stands for a case filed now.
 type Forecaster interface {
 	Forecast(
 		ctx context.Context, f procedure.Filing, form json.RawMessage, assumed []procedure.Assumption,

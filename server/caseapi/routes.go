@@ -115,7 +115,7 @@ func (s *Service) routes() []rest.Route {
 			Described("尚无清单的区返回 404 list.not_found。"),
 		rest.Get("/lists/{district}/question", "askList", access.SignedIn, "查询事项可否交由社区办理",
 			rest.Bind(s.askList)),
-		rest.Get("/lists/starter", "starterList", access.SignedIn, "起步清单", rest.Bind(s.getStarterList)).
+		rest.Get("/lists/starter", "starterList", access.SignedIn, "参考清单", rest.Bind(s.getStarterList)).
 			Described("按城市居民委员会组织法整理的事项，供尚无清单的区修改后采用。"),
 		rest.Post("/lists/{district}/edits", "editList", access.KeepsLists, "修改清单", rest.Once(s.editList)).
 			Described("items 为修改后的全部事项，经准入列入的无需提交，自动保留。base 为修改所依据的版本，尚无清单时为空；其间清单已变更的，返回 409 list.moved。"),

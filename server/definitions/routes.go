@@ -10,7 +10,7 @@ var review = policy.Policy{Who: policy.InRole, Roles: access.Reviewers, Object: 
 
 func (s *Service) routes() []rest.Route {
 	return []rest.Route{
-		rest.Get("/definitions", "definitions", access.Designs, "本区设计的事项和模板", rest.Bind(s.listDefinitions)),
+		rest.Get("/definitions", "definitions", access.Designs, "本区自定义事项和模板", rest.Bind(s.listDefinitions)),
 		rest.Post("/definitions", "createDefinition", access.Administers, "从模板或文件新建事项",
 			rest.Once(s.createDefinition)),
 		rest.Get("/definitions/{kind}", "definition", access.Designs, "事项的定义和版本",

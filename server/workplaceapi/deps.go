@@ -31,7 +31,7 @@ type Deps struct {
 	Clock        clock.Clock
 }
 
-// AuditLog is the audit log (管理记录).
+// AuditLog is the audit log (操作日志).
 type AuditLog interface {
 	WriteAudit(ctx context.Context, d record.AuditEntry) error
 }

@@ -200,7 +200,7 @@ func (r *Reader) OpenControls(ctx context.Context, at time.Time) ([]record.Contr
 }
 
 // ClearControls ends the controls over some accounts, all or none, because the caller has verified them with their
-// holders (核实本人). They end as of the time when each holder last replaced a password set by another user. It refuses
+// holders (身份核实). They end as of the time when each holder last replaced a password set by another user. It refuses
 // if a holder has not done so.
 func (s *Store) ClearControls(ctx context.Context, controls []record.Control, reason string) error {
 	by, _ := record.AuditActorOf(ctx)
@@ -243,7 +243,7 @@ func (s *Store) ClearControls(ctx context.Context, controls []record.Control, re
 
 			entries = append(entries, record.AuditEntry{
 				Kind:    record.AuditAccount,
-				What:    "身份核实",
+				What:    "核实本人",
 				Thing:   user,
 				Name:    holder.Name,
 				Area:    area,

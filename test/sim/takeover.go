@@ -72,7 +72,7 @@ func (w *World) proposals(without ...string) (ids []string) {
 	return ids
 }
 
-// verifyAccounts has the auditor confirm the accounts that their holders have got back (核实本人).
+// verifyAccounts has the auditor confirm the accounts that their holders have got back (身份核实).
 func (w *World) verifyAccounts() {
 	var list admin.AccountChecks
 	w.Auditor.Get("/account-checks").Into(&list)

@@ -139,10 +139,10 @@ func (s ChainLink) OnlyAfterReturn() ChainLink {
 }
 
 // Chain runs links in sequence, each entry as a new round. An answer may return the case to an earlier link, from which
-// it repeats every link (重走) or comes straight back (直达). An answer may be taken back until the next holder acts
-// (撤回). A form that an answer has changed after a return repeats every link, since their answers were given on
-// another form, unless only clerical fields have changed. Chain returns the answer of the last link, or the first
-// answer that stops it.
+// it repeats every link (逐级重审) or comes straight back (直达本环节). An answer may be taken back until the next
+// holder acts (撤回). A form that an answer has changed after a return repeats every link, since their answers were
+// given on another form, unless only clerical fields have changed. Chain returns the answer of the last link, or the
+// first answer that stops it.
 func (c Case) Chain(links ...ChainLink) procedure.Answer {
 	chain, led := c.lane.chain, c.lane.previous // of a chain around this one
 	defer func() { c.lane.chain, c.lane.previous = chain, led }()

@@ -16,7 +16,7 @@ type pendingCall struct {
 // succeeds at once.
 func (p *simulation) callSystem(ctx workflow.Context, c procedure.SystemCall) workflow.Future {
 	if len(p.Events) == 0 || p.pastReplayed {
-		p.noteAssumption("发给「" + c.Connection + "」的内容当日送达")
+		p.noteAssumption("发送至「" + c.Connection + "」的内容当日送达")
 		return readyFuture{}
 	}
 	future, result := workflow.NewFuture(ctx)

@@ -1,6 +1,6 @@
-// Package forecast answers "if this body answers on the 20th, when does the case end?" (试算) with the code that runs
-// the case. It simulates the workflow in memory, in the time-skipping test environment of Temporal's SDK: first the
-// recorded past, then the assumptions. No activity is registered there, so nothing can be written or sent.
+// Package forecast answers "if this body answers on the 20th, when does the case end?" (日程推算) with the code that
+// runs the case. It simulates the workflow in memory, in the time-skipping test environment of Temporal's SDK: first
+// the recorded past, then the assumptions. No activity is registered there, so nothing can be written or sent.
 package forecast
 
 import (

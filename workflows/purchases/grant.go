@@ -182,7 +182,8 @@ func (c grantCase) selectProjects() bool {
 }
 
 // reviewProposals has the proposals scored and the funding list drawn up and decided, and returns the decision. After a
-// repeated review the list is drawn up again, even if the case was to return straight to the street's head (直达).
+// repeated review the list is drawn up again, even if the case was to return straight to the street's head
+// (直达本环节).
 func (c grantCase) reviewProposals() procedure.Answer {
 	stale := false // the list is older than the review
 	step := func(s procedure.Stage, outdates bool) caserun.ChainLink {

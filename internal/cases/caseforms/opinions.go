@@ -216,7 +216,7 @@ func listObjections(tasks []cases.TaskView) (all []line) {
 	return all
 }
 
-// answerLabel returns the label of t's answer, 未答 if t is open, or a word for why it closed unanswered.
+// answerLabel returns the label of t's answer, 未反馈 if t is open, or a word for why it closed unanswered.
 func answerLabel(t cases.TaskView) string {
 	switch {
 	case t.Unfinished():

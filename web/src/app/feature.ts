@@ -84,7 +84,7 @@ export interface SlotProps {
   dutyForms: { duties: Duty[] };
   /** In a case's tab 详情: lines that open (Fold). */
   casePanels: CaseProps;
-  /** In a case's list 您要办的: work that is no task (Todo). */
+  /** In a case's list 待您办理: work that is no task (Todo). */
   caseTodos: CaseProps;
   /** In a case's tab 文件, below its notices: lines that open (Fold). */
   caseNotices: CaseProps;

@@ -8,7 +8,7 @@ interface Props {
   children?: ReactNode;
 }
 
-/** One item in the list of what the user has to do in a case (您要办的). */
+/** One item in the list of what the user has to do in a case (待您办理). */
 export function Todo({ title, tag, note, children }: Props) {
   return (
     <li className="todo">

@@ -164,7 +164,7 @@ function Group({ group, detail, run, all }: ListProps & { group: ActionGroup; al
   const task = detail.tasks.find((t) => t.id === group.task);
   const title = task ? `${task.title} · ${task.holder.user_name || task.holder.unit_name}` : "本办件";
   const offers = group.others.filter((o) => all || o.allowed);
-  // The user's own tasks are answered under 您要办的.
+  // The user's own tasks are answered under 待您办理.
   const answers = task?.my ? [] : group.answers.filter((a) => a.allowed);
   if (offers.length + answers.length === 0) {
     return null;

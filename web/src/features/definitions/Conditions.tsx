@@ -69,7 +69,7 @@ export function Conditions({
             {alternatives.map((one, n) => (
               // biome-ignore lint/suspicious/noArrayIndexKey: nor has an alternative
               <Part key={n}>
-                <span>{n > 0 ? "或者" : i === 0 ? "如果" : "并且"}</span>
+                <span>{n > 0 ? "或" : i === 0 ? "如果" : "并且"}</span>
                 <Condition
                   value={one}
                   subjects={all}
@@ -80,7 +80,7 @@ export function Conditions({
                   <Tool does="remove" label="删除该条件" onClick={() => put(without(alternatives, n))} />
                 )}
                 {!fixed && either && next && n === alternatives.length - 1 && (
-                  <Add onClick={() => put([...alternatives, newTest(d, next.value)])}>或者</Add>
+                  <Add onClick={() => put([...alternatives, newTest(d, next.value)])}>或</Add>
                 )}
               </Part>
             ))}

@@ -70,7 +70,7 @@ function HearingInput({ at, value: h, onChange }: Editing<Hearing> & { at: Place
             options={[{ value: "", label: "重新公示" }, ...lineOptions(d, earlier)]}
             onChange={(to) => onChange(withTarget(h, to || undefined))}
           />
-          <span>或者</span>
+          <span>或</span>
           <SelectField
             label="异议成立时不予批准"
             value={h.refuses}

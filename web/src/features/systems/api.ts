@@ -18,7 +18,7 @@ export const systemsKey = ["systems"] as const;
 export const scopes: Record<Scope, [title: string, hint: string]> = {
   "cases:start": ["发起办件", "仅可发起下方选定的事项"],
   "cases:read": ["查阅本单位的办件", "含下级单位的办件；所属单位为区时，可查阅全区办件"],
-  "tasks:answer": ["答复指定环节", "事项中指定由该系统答复的环节"],
+  "tasks:answer": ["答复交办的环节", "事项中指定由该系统答复的环节"],
 };
 
 /** The service accounts that the user may see. The counts of pushes change by themselves, so a page may poll. */

@@ -23,7 +23,7 @@ export function ScheduleEditor({ lines, onChange }: Props) {
         title="节点和服务内容"
         hint="每期验收、付款为一个节点，节点内的服务内容逐项验收。可在下方填写，也可从表格导入。"
         label="节点表"
-        tables={<DownloadLink href={templateLink}>下载模板</DownloadLink>}
+        tables={<DownloadLink href={templateLink}>下载空表</DownloadLink>}
         check={readSchedule}
       >
         {(brought) => <Report {...brought} onTake={onChange} />}

@@ -64,7 +64,7 @@ func Unmanned(task string, h Holder, recused *Recused) Tasked {
 	case h.IsMissing():
 		p.Text = fmt.Sprintf("尚无单位设有%s岗位", h.Role.Title())
 	case h.User != "":
-		p.Text = h.Title() + "的账号已停用或已无岗位"
+		p.Text = h.Title() + "的账号已停用或已没有岗位"
 	default:
 		p.Text = fmt.Sprintf("%s的%s岗位空缺或账号停用", h.UnitName, h.RoleName)
 	}

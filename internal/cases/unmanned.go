@@ -69,12 +69,12 @@ func (s *Service) specifyUnmannedCause(
 		disabled := "账号已停用"
 		if h.User != "" {
 			who = h.Title()
-			either = "的账号已停用或已无岗位"
+			either = "的账号已停用或已没有岗位"
 			vacant = "已不在原岗位"
 			disabled = "的账号已停用"
 		}
 
-		if p.Text != who+either {
+		if p.Text != who+either { // Stored events contain these words.
 			continue
 		}
 

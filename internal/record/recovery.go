@@ -61,7 +61,9 @@ func ErrEngineLost() *procedure.Error {
 }
 
 // AwaitsRecovery reports whether a refusal is ErrEngineBehind or ErrEngineLost, which end when the case is rebuilt.
-func AwaitsRecovery(e *procedure.Error) bool { return e.Message == engineLost }
+func AwaitsRecovery(e *procedure.Error) bool {
+	return e.Code == CodeEngineBehind || e.Message == engineLost
+}
 
 // Drift is how the workflow of a case differs from its record.
 type Drift string

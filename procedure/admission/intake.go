@@ -103,7 +103,7 @@ func (f Form) listPassedDays(today calendar.Date) (fields []string) {
 // proposeExit proposes the condition on which temporary work ends (退出条件), and takes that back if the work becomes
 // long-term.
 func proposeExit(f Form) map[string]any {
-	const atEnd = "至结束日期自动退出"
+	const atEnd = "到结束日期自动退出" // Stored forms contain these words.
 	switch {
 	case f.Term == Temporary && !f.End.IsZero():
 		return map[string]any{"exit": atEnd}

@@ -124,7 +124,11 @@ func (f Form) rankingText(rule rules.PurchaseRule, ranked []rules.Scored) string
 			line += "（报价经修正：" + ground + "）"
 		}
 		if slices.Contains(tied, r.Bidder) {
-			line += "（" + strings.TrimSuffix("并列，"+tieBreakTitles[f.TieBy], "，") + "）"
+			note := "并列"
+			if way := tieBreakTitles[f.TieBy]; way != "" {
+				note += "，" + way
+			}
+			line += "（" + note + "）"
 		}
 		lines = append(lines, line)
 	}

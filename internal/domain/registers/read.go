@@ -233,7 +233,11 @@ func (r *reader) checkConcerned(l *line, column int) {
 	}
 	outside := slices.ContainsFunc(codes, func(code string) bool { return !Covers(of, r.Units[code]) })
 	if outside && (of.Level == procedure.Street || of.Level == procedure.Community) {
-		l.Reject(column, "该记录属于%s，仅可填写%s", of.Name, strings.Replace(areaName(of), "及其", "的", 1))
+		allowed := of.Name
+		if of.Level == procedure.Street {
+			allowed += "的社区"
+		}
+		l.Reject(column, "该记录属于%s，仅可填写%s", of.Name, allowed)
 	}
 }
 

@@ -174,8 +174,9 @@ func (ch *checker) checkOverrun() string {
 		rules.Yuan(f.Final-f.Amount), t.beforeTier(), t.tier.name(), t.tier.requirementsText(false))
 }
 
-// noContract is the message for a final amount that reaches a tier which requires a written contract.
-const noContract = "须事先签订书面合同，本次未签订"
+// noContract is the message for a final amount that reaches a tier which requires a written contract. A notice
+// looks for it in the stored variance, so its words must not change.
+const noContract = "须事先签订书面合同，这次没有签订"
 
 // checkUnmetTier requires why_unmet if the purchase lacks the quotes or contract of t, its final amount's tier,
 // and else clears it.

@@ -58,7 +58,7 @@ func childFields(p procedure.Procedure) map[string]childField {
 // findChoice returns the choice with this code or else this title, or nil.
 func (f childField) findChoice(value any) *childChoice {
 	return cmp.Or(findFirst(f.OneOf, func(c childChoice) bool { return c.Const == value }),
-		findFirst(f.OneOf, func(c childChoice) bool { return c.Title == value }))
+		findFirst(f.OneOf, func(c childChoice) bool { return c.Title == value || c.hadTitle(value) }))
 }
 
 // ToChildValue converts a parent's value for a field of the child procedure p: the title of a choice becomes its code.

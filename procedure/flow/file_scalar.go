@@ -271,18 +271,6 @@ var codeWords = map[any][]string{
 	procedure.AtDistrict:    {"全区"},
 	procedure.AtStreets:     {"所在街道"},
 	procedure.AtCommunities: {"所在社区"},
-
-	// Files that were written for earlier releases use these former titles.
-	MeansDone:                 {"办完"},
-	DuringStage:               {"在这一步开始到填写当天之间"},
-	procedure.FieldUnit:       {"一个单位"},
-	procedure.FieldUnits:      {"几个单位"},
-	procedure.ReadersCase:     {"能看来源办件的人"},
-	procedure.ReadersPosts:    {"能看来源办件的人，和指定的岗位"},
-	procedure.ReadersDistrict: {"全区的工作人员"},
-	procedure.KeyCase:         {"每件办件各一条"},
-	procedure.KeyField:        {"证件号码相同的合为一条"},
-	procedure.KeyName:         {"名称相同的合为一条"},
 }
 
 // chineseWordsFor returns the Chinese words that a file may use for a value of an enumeration, the usual one first.
@@ -304,7 +292,7 @@ func chineseWordsFor(code any) []string {
 	if word == "" {
 		return codeWords[code]
 	}
-	return append([]string{word}, codeWords[code]...)
+	return slices.Concat([]string{word}, codeWords[code], formerTitles[code])
 }
 
 // isMoney reports whether a type, as a file writes it, is that of an amount.

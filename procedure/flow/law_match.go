@@ -80,9 +80,11 @@ func matchCounterparts(template, d *Definition) counterparts {
 	}
 
 	theirs, ours := template.Lines(), d.Lines()
+	former := formerMatchingTexts(template.Template)
 	for _, same := range []func(l, o *Line) bool{
 		func(l, o *Line) bool { return l.Name == o.Name },
 		func(l, o *Line) bool { return matchingText(l) != "" && matchingText(l) == matchingText(o) },
+		func(l, o *Line) bool { return former[l.Name] != "" && former[l.Name] == matchingText(o) },
 		func(l, o *Line) bool { return len(l.When) > 0 && sameTests(m.translateTests(l.When), o.When) },
 		func(l, o *Line) bool { return l.Wait != nil && o.Wait.Until != "" && o.Wait.Until == m[l.Wait.Until] },
 		func(l, o *Line) bool {

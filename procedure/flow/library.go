@@ -14,6 +14,7 @@ import (
 // The folder released has the templates for clients that know only the formats before 6. Each of its numbered folders
 // has those that were changed after that format. Programs depend on their steps, answers and fields, so these files
 // never change. The folder street has the editions for a street that works without the district's hotline.
+// The folder released/9 differs from the current templates only in wording, so clients of format 9 get the latter.
 //
 //go:embed library
 var library embed.FS
@@ -28,6 +29,8 @@ var (
 	format6JSON  = sync.OnceValue(func() map[string][]byte { return readTemplates("library/released/6") })
 	format7JSON  = sync.OnceValue(func() map[string][]byte { return readTemplates("library/released/7") })
 	format8JSON  = sync.OnceValue(func() map[string][]byte { return readTemplates("library/released/8") })
+	format9JSON  = sync.OnceValue(func() map[string][]byte { return readTemplates("library/released/9") })
+	street9JSON  = sync.OnceValue(func() map[string][]byte { return readTemplates("library/released/9/street") })
 	streetJSON   = sync.OnceValue(func() map[string][]byte { return readTemplates("library/street") })
 )
 
@@ -65,6 +68,8 @@ func TemplateFor(name string, format int) *Definition {
 		return decodeTemplate(format7JSON()[name])
 	case format < format9 && format8JSON()[name] != nil:
 		return decodeTemplate(format8JSON()[name])
+	case format < format9 && format9JSON()[name] != nil:
+		return decodeTemplate(format9JSON()[name])
 	}
 	return Template(name)
 }
@@ -72,8 +77,11 @@ func TemplateFor(name string, format int) *Definition {
 // StreetTemplateFor returns a fresh copy of the edition of a template that needs no post of the district. It returns
 // nil if there is none for a client that knows the formats up to format.
 func StreetTemplateFor(name string, format int) *Definition {
-	if format < format8 {
+	switch {
+	case format < format8:
 		return nil
+	case format < format9:
+		return decodeTemplate(street9JSON()[name])
 	}
 	return decodeTemplate(streetJSON()[name])
 }
@@ -84,7 +92,8 @@ func (d *Definition) Origin() *Definition {
 	var closest *Definition
 	fewest := 0
 	for _, folder := range []map[string][]byte{
-		templateJSON(), streetJSON(), format8JSON(), format7JSON(), format6JSON(), releasedJSON(),
+		templateJSON(), streetJSON(),
+		format9JSON(), street9JSON(), format8JSON(), format7JSON(), format6JSON(), releasedJSON(),
 	} {
 		edition := decodeTemplate(folder[d.Template])
 		if edition == nil {

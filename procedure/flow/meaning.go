@@ -75,6 +75,7 @@ func (d *Definition) borrowMeanings() {
 	if format6JSON()[d.Template] == nil {
 		released = TemplateFor(d.Template, 0)
 	}
+	current := Template(d.Template)
 
 	for _, l := range d.Lines() {
 		model := template.Line(l.Name)
@@ -86,7 +87,8 @@ func (d *Definition) borrowMeanings() {
 			continue
 		}
 		for i, a := range l.Ask.Answers {
-			isKept := model.Ask.offersSame(a) || released.Stage(l.Name).offersSame(a)
+			isKept := model.Ask.offersSame(a) || released.Stage(l.Name).offersSame(a) ||
+				current.Stage(l.Name).offersSame(a)
 			if same := model.Ask.Answer(a.Answer); a.Means == "" && same != nil && isKept {
 				l.Ask.Answers[i].Means, l.Ask.Answers[i].Overrules = same.Means, a.Overrules || same.Overrules
 			}

@@ -138,4 +138,4 @@ order:
         - {answer: again, label: 继续筹备, means: done, opinion: true, then: draft}
         - {answer: dissolve, label: 解散筹备组, means: refusal, opinion: true, danger: true}
   - {name: dissolved, end: {state: rejected, text: 业主大会未成立，筹备组已解散}}
-  - {name: refused, end: {state: refused, text: 尚不符合成立业主大会的条件}}
+  - {name: refused, end: {state: refused, text: 暂不符合成立业主大会的条件}}

@@ -1,0 +1,67 @@
+package flow
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"testing"
+
+	"github.com/stretchr/testify/assert"
+	"github.com/stretchr/testify/require"
+
+	"gongzhi/procedure"
+)
+
+func TestAChoiceIsPassedToALinkedCaseByItsFormerTitle(t *testing.T) {
+	t.Parallel()
+	child := procedure.Procedure{Schema: []byte(
+		`{"properties":{"proposer":{"oneOf":[{"const":"owners_committee","title":"业委会或物管会"}]}}}`,
+	)}
+	require.JSONEq(t, `"owners_committee"`, string(ToChildValue(child, "proposer", []byte(`"业委会或者物管会"`))))
+	require.JSONEq(t, `"不用报送"`, string(ToChildValue(child, "proposer", []byte(`"不用报送"`))))
+}
+
+func TestAFileMayUseTheFormerTitlesOfValues(t *testing.T) {
+	t.Parallel()
+	for code, titles := range formerTitles {
+		require.Subset(t, chineseWordsFor(code)[1:], titles)
+	}
+}
+
+func TestTheFormerWordingOfTheTemplatesNeverChanges(t *testing.T) {
+	t.Parallel()
+	sum := sha256.New()
+	for _, folder := range []string{"library/released/9", "library/released/9/street"} {
+		for _, name := range listTemplates(folder) {
+			file, err := library.ReadFile(folder + "/" + name + ".yaml")
+			require.NoError(t, err)
+			sum.Write(file)
+		}
+	}
+	require.Equal(t, "2bd6f844a31755b9c4b90599ccf0dab768d4606f147e2a568efdb91dd12eb40c", fmt.Sprintf("%x", sum.Sum(nil)))
+}
+
+func TestACopyInTheFormerWordingIsJudgedAsItsTemplateIs(t *testing.T) {
+	t.Parallel()
+	compare := func(former, current *Definition) {
+		assert.Empty(t, Differences(former.Origin(), former), former.Template)
+		assert.Empty(t, CheckLaw(former), former.Template)
+		assert.Equal(t, former.Expand().announcements(), current.Expand().announcements(), former.Template)
+	}
+	for name, text := range format9JSON() {
+		compare(decodeTemplate(text), Template(name))
+	}
+	compare(StreetTemplateFor("report", format8), StreetTemplateFor("report", Format))
+}
+
+func TestRenamedStepsInTheFormerWordingAreRecognised(t *testing.T) {
+	t.Parallel()
+	for _, law := range templateRules() {
+		text := format9JSON()[law.template.Template]
+		renamed := decodeTemplate(text).Expand()
+		for _, l := range renamed.Lines() {
+			l.Name += "_own"
+		}
+		want := matchCounterparts(decodeTemplate(text).Expand(), renamed)
+		assert.Equal(t, want, matchCounterparts(law.template, renamed), law.template.Template)
+	}
+}

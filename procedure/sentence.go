@@ -159,10 +159,10 @@ var endings = map[CaseState]string{
 // Ending returns the label of a final state: 已办结. It is empty while the case is open.
 func (s CaseState) Ending() string { return endings[s] }
 
-// Ending returns the procedure's own label of a final state (准入后撤销), or else the default one.
+// Ending returns the procedure's own label of a final state (申请单位终止), or else the default one.
 func (p Procedure) Ending(s CaseState) string { return cmp.Or(p.Ends[s], endings[s]) }
 
-// StateName returns the Chinese label of a case's state.
+// StateName returns the Chinese label of a case's state, as programs read it.
 func (p Procedure) StateName(s CaseState) string {
 	switch {
 	case p.AtOnce && (s.Open() || s == Completed): // what is open is that others take note
@@ -171,6 +171,14 @@ func (p Procedure) StateName(s CaseState) string {
 		return "办理中"
 	case s == Executing:
 		return cmp.Or(p.ExecutionName, "执行中")
+	}
+	return cmp.Or(p.StateNames[s], p.Ending(s))
+}
+
+// EndName returns what pages show in place of StateName. It is empty if they show the same.
+func (p Procedure) EndName(s CaseState) string {
+	if p.StateNames[s] == "" {
+		return ""
 	}
 	return p.Ending(s)
 }

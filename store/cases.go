@@ -156,7 +156,9 @@ func (r *Reader) decodeCase(number, body string, unit UnitRow) (record.Case, err
 		return c, err
 	}
 	c.KindName = r.KindName(c.Kind)
-	c.StateName = r.builtIn(c.Kind).Ends[c.State]
+	if p := r.builtIn(c.Kind); p.Ends[c.State] != "" {
+		c.StateName = p.StateName(c.State)
+	}
 	c.UnitName, err = unit.nameInCase(c.ClosedAt)
 	return c, err
 }

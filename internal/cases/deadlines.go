@@ -264,7 +264,7 @@ func (s *Service) Rows(ctx context.Context, cases []record.Case) ([]CaseRow, err
 	rows := make([]CaseRow, 0, len(cases))
 	for _, c := range cases {
 		kind, _ := s.Procedure(c.Kind)
-		c.StateName = kind.StateName(c.State)
+		c.NameState(kind)
 		row := CaseRow{Case: c, Left: s.CaseLeft(c, cal)}
 		if i := slices.IndexFunc(waits, func(w record.Wait) bool { return w.Case == c.Number }); i >= 0 {
 			row.showWait(withAwaitedParty(kind, waits[i]), s.Clock.Now())

@@ -84,7 +84,7 @@ func (b *detailBuilder) load(ctx context.Context, current bool) error {
 		return err
 	}
 
-	b.loaded.Case.StateName = b.loaded.proc.StateName(b.loaded.Case.State)
+	b.loaded.Case.NameState(b.loaded.proc)
 	b.latest = b.loaded.withoutSuperseded()
 	return nil
 }

@@ -274,7 +274,7 @@ func splitRefusal(err error) (refused string, fault error) {
 	return cmp.Or(refused, procedure.FullStop(refusal.Message)), nil
 }
 
-// setStateNames fills in StateName of every case in a family. f may be nil.
+// setStateNames names the state of every case in a family. f may be nil.
 func (s *Service) setStateNames(f *record.Family) {
 	if f == nil {
 		return
@@ -282,7 +282,7 @@ func (s *Service) setStateNames(f *record.Family) {
 
 	name := func(c *record.Case) {
 		p, _ := s.Procedure(c.Kind)
-		c.StateName = p.StateName(c.State)
+		c.NameState(p)
 	}
 	if f.Parent != nil {
 		name(f.Parent)

@@ -20,7 +20,7 @@ type Case struct {
 	State         procedure.CaseState `json:"state"`
 	StateName     string              `json:"state_name,omitempty"` // in the words of its procedure
 	EndCause      procedure.EndCause  `json:"end_cause,omitempty" doc:"why approved work has ended early: finished, or delisted by a revision of the list"`
-	EndName       string              `json:"end_name,omitempty" doc:"what pages show in place of state_name: end_cause in words, or that a withdrawn case waits for its payment"`
+	EndName       string              `json:"end_name,omitempty" doc:"what pages show in place of state_name: end_cause in words, a plainer name of the state, or that a withdrawn case waits for its payment"`
 	Result        string              `json:"result,omitempty"`
 	ResultNote    string              `json:"result_note,omitempty" doc:"to be shown with the result: the case has been corrected since it ended"`
 	District      string              `json:"district"`
@@ -64,6 +64,14 @@ type Case struct {
 	WasLate bool `json:"was_late,omitempty" doc:"one of its tasks or periods has a missed deadline"`
 
 	Confined bool `json:"confined,omitempty" doc:"only its participants, auditors, supervisors and operators see it"`
+}
+
+// NameState fills in StateName, and EndName unless the case has its own, in the words of the procedure p.
+func (c *Case) NameState(p procedure.Procedure) {
+	c.StateName = p.StateName(c.State)
+	if c.EndName == "" {
+		c.EndName = p.EndName(c.State)
+	}
 }
 
 // NotedResult returns the result, and its note if it has one.

@@ -22,6 +22,7 @@ func Hooks() admitting.Hooks {
 		Rectified: Rectified,
 		FirstDay:  firstDayOfPublished,
 		StateName: Procedure().StateName,
+		EndName:   Procedure().EndName,
 	}
 }
 

@@ -54,6 +54,7 @@ type BurdenCase struct {
 	Title      string         `json:"title"`
 	Department string         `json:"department" doc:"its name"`
 	StateName  string         `json:"state_name"`
+	EndName    string         `json:"end_name,omitempty" doc:"what pages show in place of state_name"`
 	Start      string         `json:"start"`
 	End        string         `json:"end,omitempty" doc:"absent for long-term work"`
 	Figures    burden.Figures `json:"figures"`
@@ -172,6 +173,7 @@ func describeCases(entries []burden.Entry, units record.Tree) []BurdenCase {
 			Title:      e.Title,
 			Department: nameOf(units, e.Department),
 			StateName:  e.StateName,
+			EndName:    e.EndName,
 			Start:      e.Start.String(),
 			Figures:    e.Figures,
 		}

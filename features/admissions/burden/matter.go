@@ -19,6 +19,7 @@ type Matter struct {
 	Department string // unit code
 	State      procedure.CaseState
 	StateName  string
+	EndName    string // what pages show in place of StateName, if that differs
 	// Ended is the day on which the case has closed, or the work has stopped while the case stays open for its payment.
 	// It is zero until then.
 	Ended calendar.Date

@@ -49,6 +49,9 @@ func (s Source) Read(ctx context.Context, p record.CaseProgress, isSettled bool)
 		StateName:  cmp.Or(c.EndName, c.StateName, s.Hooks.StateName(c.State)),
 		receipts:   map[string]receipt{},
 	}
+	if c.EndName == "" {
+		m.EndName = s.Hooks.EndName(c.State)
+	}
 	if err := json.Unmarshal(p.Form, &m.Terms); err != nil {
 		return nil, fmt.Errorf("read the form of %s: %w", c.Number, err)
 	}

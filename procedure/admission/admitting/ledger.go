@@ -16,6 +16,8 @@ type Hooks struct {
 	FirstDay func(term Term, published calendar.Date) calendar.Date
 	// StateName returns a state in the words of the procedure.
 	StateName func(procedure.CaseState) string
+	// EndName returns what pages show in place of StateName, if that differs.
+	EndName func(procedure.CaseState) string
 }
 
 // Stages are the names of the procedure's stages.

@@ -28,7 +28,9 @@ export function CasesDrawer({ filter, row, column, onClose }: Props) {
                 <li key={item.number}>
                   <div>
                     <Link to={`/cases/${encodeURIComponent(item.number)}`}>{item.title}</Link>
-                    <span className="burden-sub">{[item.number, item.department, item.state_name].join(" · ")}</span>
+                    <span className="burden-sub">
+                      {[item.number, item.department, item.end_name ?? item.state_name].join(" · ")}
+                    </span>
                     <span className="burden-sub">
                       {plainDay(item.start)}
                       {item.end ? `至${plainDay(item.end)}` : "起，长期"}

@@ -116,7 +116,7 @@ func (dir *Directory) MarkStep(ctx context.Context, step Step, shared []record.C
 		Thing:   step.Case,
 		Name:    step.Case,
 		Area:    area,
-		Changes: []record.AuditChange{{Name: "尚未核实身份的账号", After: DescribeControls(shared)}},
+		Changes: []record.AuditChange{{Name: "还没有核实本人的账号", After: DescribeControls(shared)}},
 	}
 	if err := dir.Controls.WriteDailyAudit(ctx, entry); err != nil {
 		return err

@@ -238,7 +238,7 @@ var (
 	}
 	SecondEntry = procedure.Stage{
 		Name:       procedure.SecondEntryStage,
-		Title:      "表决票复录",
+		Title:      "录第二遍",
 		Segment:    "表决",
 		Does:       "复录已初录的表决票",
 		Binding:    true,

@@ -508,7 +508,7 @@ func (e *explorer) reportUnreachable(list []Line) {
 		case !e.reached[l.Name] && l.isAnytime():
 			e.addFlaw("order.unreachable", "本环节须在转入执行后发起。请在批准之后添加「转入执行」步骤")
 		case !e.reached[l.Name] && (i == 0 || e.reached[list[i-1].Name]):
-			e.addFlaw("order.unreachable", "任何路径均无法到达本步骤")
+			e.addFlaw("order.unreachable", "没有哪条路会走到这一步")
 		case !e.reached[l.Name]:
 		case l.Ask != nil:
 			for n, a := range l.Ask.Answers {

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -142,7 +143,10 @@ func caseWarning(c cases.CaseRow, now time.Time) string {
 	case !c.State.Open():
 		return ""
 	case len(c.Stuck) > 0:
-		return strings.Join(c.Stuck, "、")
+		causes := slicex.Filter(record.StuckCauses(), func(f record.Focus) bool {
+			return slices.Contains(c.Stuck, f.Title())
+		})
+		return strings.Join(slicex.Map(causes, record.Focus.ExportTitle), "、")
 	case isOverdue(c, now):
 		return "已超期"
 	case c.Paused:

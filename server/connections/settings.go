@@ -98,10 +98,10 @@ func auditEntry(what string, old, c record.Connection) record.AuditEntry {
 	}
 	secret := map[bool]string{true: "已更换", false: "已清除"}
 	state := map[bool]string{true: "停用", false: "启用"}
-	note(c.URL != old.URL, "接收地址（仅记录主机）", origin(old.URL), origin(c.URL))
+	note(c.URL != old.URL, "接收地址（只记主机）", origin(old.URL), origin(c.URL))
 	note(c.Secret != old.Secret, "签名密钥", "", secret[c.Secret != ""])
 	note(c.Token != old.Token, "令牌", "", secret[c.Token != ""])
-	note(c.Account != old.Account, "答复账号", old.Account, c.Account)
+	note(c.Account != old.Account, "答复用的账号", old.Account, c.Account)
 	note(c.Disabled != old.Disabled, "状态", state[old.Disabled], state[c.Disabled])
 	return e
 }

@@ -168,7 +168,7 @@ func (s *Service) orderMigration(
 		return nil, err
 	}
 
-	what := "在办件改按第 %d 版办理"
+	what := "在办的改按第 %d 版办理"
 	if second && !isOnlyStandard { // the approving posts are the second person of a new standard
 		migration.State, what = record.MigrationProposed, "提请"+what
 	}
@@ -186,7 +186,7 @@ func (s *Service) orderMigration(
 	}
 
 	if migration.NewReaders {
-		entry.Changes = append(entry.Changes, record.AuditChange{Name: "保密字段", After: "同意新的办理人查看"})
+		entry.Changes = append(entry.Changes, record.AuditChange{Name: "保密栏目", After: "同意新的办理人查看"})
 	}
 	return s.migrationView(ctx, migration), s.Definitions.SaveMigration(ctx, migration, entry)
 }
@@ -214,7 +214,7 @@ func (s *Service) reviewMigration(
 		if withdraws {
 			m.Refuse("已撤回："+m.Declined, func(record.MigrationCase) bool { return true })
 		}
-		entry := d.auditEntry(fmt.Sprintf("不同意在办件改按第 %d 版办理", m.Version))
+		entry := d.auditEntry(fmt.Sprintf("不同意在办的改按第 %d 版办理", m.Version))
 		entry.Changes = []record.AuditChange{{Name: "理由", After: m.Declined}}
 		return s.migrationView(ctx, m), s.Definitions.SaveMigration(ctx, m, entry)
 	case m.By.User == who.User.ID:
@@ -230,7 +230,7 @@ func (s *Service) reviewMigration(
 	}
 	m.State, m.Confirmed = record.MigrationRunning, who.User.Name
 	return s.migrationView(ctx, m), s.Definitions.SaveMigration(ctx, m,
-		d.auditEntry(fmt.Sprintf("同意在办件改按第 %d 版办理", m.Version)))
+		d.auditEntry(fmt.Sprintf("同意在办的改按第 %d 版办理", m.Version)))
 }
 
 // continueMigration moves the next casesPerRequest cases of a running migration and saves the progress. No

@@ -257,7 +257,7 @@ func (s *Service) settleArrears(
 	if note == "" {
 		return nil, procedure.Invalidf("settlement.note", "请写明付款日期和凭证号；无需付款的，请写明原因。")
 	}
-	entry := s.standardAuditEntry(m, "登记差额已结清", record.AuditChange{Name: "办理情况", After: note})
+	entry := s.standardAuditEntry(m, "登记差额已经结清", record.AuditChange{Name: "办理情况", After: note})
 	for _, a := range settled {
 		entry.Changes = append(entry.Changes, record.AuditChange{Name: a.Case, After: a.Describe()})
 	}

@@ -100,7 +100,7 @@ func routeAuditText(r notify.Route) string {
 	case notify.SMSAlways:
 		words = append(words, "短信")
 	case notify.SMSFallback:
-		words = append(words, "无其他渠道时发短信")
+		words = append(words, "没有别的渠道时发短信")
 	}
 	return strings.Join(words, "、")
 }

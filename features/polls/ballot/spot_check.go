@@ -61,7 +61,7 @@ const (
 
 // Label returns the outcome in Chinese, or "" if it is none.
 func (a CallAnswer) Label() string {
-	return map[CallAnswer]string{CallVoted: "确认曾投票", CallDenied: "否认曾投票", CallUnreached: "未能联系"}[a]
+	return map[CallAnswer]string{CallVoted: "确认投过", CallDenied: "否认投过", CallUnreached: "未联系上"}[a]
 }
 
 // NewSpotCheck counts the web ballots of a poll that closed at closes, and draws the voters to ask. Up to half are

@@ -155,7 +155,7 @@ func (m *Member) Invite(a Act, link Link, secret, why string) (err error) {
 		if text, err = requireReason(why, m.Name+"已评分，请写明重新发送链接的原因"); err != nil {
 			return err
 		}
-		what, m.Reissued = "评分后重新发送链接", text
+		what, m.Reissued = "打分以后重新发出链接", text
 	}
 	link.Digest, link.Browser = digest(secret), ""
 	m.Link = &link
@@ -228,7 +228,7 @@ func (m *Member) Reinstate(a Act, why string) (err error) {
 func (m *Member) Declare(a Act, cookie string) {
 	if !m.Declared() {
 		m.Link.Browser = digest(cookie)
-		m.addHistory(a, "声明无利害关系", "")
+		m.addHistory(a, "声明没有利害关系", "")
 	}
 }
 
@@ -270,7 +270,7 @@ func (m *Member) Score(a Act, sheets []purchasing.Sheet) error {
 
 	what := "打分"
 	if len(changes) == 0 {
-		what = "复核后维持原评分"
+		what = "复核以后维持原来的分"
 	}
 	m.Sheets, m.Asked = sheets, ""
 	m.addHistory(a, what, strings.Join(changes, "；"))

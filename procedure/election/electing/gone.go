@@ -21,7 +21,7 @@ const mergedStage = "merged"
 func MergedStage(segment string) procedure.Stage {
 	return procedure.Stage{
 		Name:         mergedStage,
-		Title:        "社区合并后的处理",
+		Title:        "社区合并以后",
 		Segment:      segment,
 		Does:         "决定已合并的社区是否继续办理",
 		Basis:        procedure.Basis{Text: "系统默认：社区合并时未办结的选举和罢免，由街道决定是否继续", Tag: "D"},

@@ -214,7 +214,7 @@ var (
 	}
 	None = procedure.Stage{
 		Name:       "none",
-		Title:      "无合格申报",
+		Title:      "没有合格申报",
 		Segment:    "评审",
 		Does:       "决定延长或终止征集",
 		Seat:       head,
@@ -444,7 +444,7 @@ func declareToday() procedure.Procedure {
 		Readers:   procedure.FinanceRoles(),
 		Pauses:    procedure.StreetOffice,
 		Start:     "征集公益项目",
-		Ends:      map[procedure.CaseState]string{procedure.Rejected: "未予资助"},
+		Ends:      map[procedure.CaseState]string{procedure.Rejected: "没有资助"},
 		Withdrawal: procedure.Withdrawal{
 			Sealed:    Result.Name,
 			SealedWhy: "资助名单已公布，不得撤销征集。",

@@ -74,7 +74,7 @@ export function DirectoryImport({ onTable }: { onTable: (file?: File) => void })
             <Download content={read.table} name={name} label="下载人员表" />
             <Download
               content={read.rest}
-              name={`${title}通讯录（未列入）.xlsx`}
+              name={`${title}通讯录（没有列入）.xlsx`}
               label="下载未列入人员表，补全后导入"
             />
           </div>

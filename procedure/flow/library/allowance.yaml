@@ -25,8 +25,8 @@ form:
   - {name: account, title: 开户银行和账号, type: text, only: *staff, help: 须为老人本人的账户}
   - {name: papers, title: 身份证和户口簿, type: file, only: *staff}
   - {name: earlier, title: 以前申请的次数, type: number, computed: {op: cases, of: [card]}}
-  - {name: gone_on, title: 去世或者迁出的日期, type: date, at: gone, happened: by_today}
-  - {name: moved_to, title: 新的账号或者电话, type: text, at: moved, only: *staff, help: 请在此填写号码，勿填入办理意见}
+  - {name: gone_on, title: 去世或迁出日期, type: date, at: gone, happened: by_today}
+  - {name: moved_to, title: 新账号或电话, type: text, at: moved, only: *staff, help: 请在此填写号码，勿填入办理意见}
 order:
   - name: verify
     ask:

@@ -13,7 +13,7 @@ above: {role: street.head, at: initiator}
 pauses: street.party
 form:
   - {name: year, title: 评议年度, type: text, most: 10, help: 如：2026年度}
-  - {name: places, title: 哪些社区的书记述职, type: units, level: community}
+  - {name: places, title: 述职社区, type: units, level: community}
   - {name: topics, title: 述职重点, type: long, help: 如：上年的问题是否整改、承诺是否兑现、三个清单的进展}
   - {name: day, title: 述职会日期, type: date, ahead: {n: 15, unit: day}, help: 本区设定：提前 15 日，预留撰写报告和审阅的时间}
   - {name: place, title: 述职会的钟点和地点, type: text}

@@ -13,7 +13,7 @@ above: {role: street.head, at: initiator}
 pauses: street.party
 form:
   - {name: theme, title: 会议主题, type: text, most: 50}
-  - {name: sort, title: 哪一种会议, type: choice, choices: [{title: 区域党建联席会议}, {title: 居民区联席会议}, {title: 物业联席会议}, {title: 结对支部联席会议}]}
+  - {name: sort, title: 会议类型, type: choice, choices: [{title: 区域党建联席会议}, {title: 居民区联席会议}, {title: 物业联席会议}, {title: 结对支部联席会议}]}
   - {name: places, title: 参加的社区, type: units, level: community}
   - {name: departments, title: 参加的部门, type: units, level: department, most: 30}
   - {name: others, title: 其他成员单位, type: long, optional: true, help: 驻区单位、物业、业委会等，由街道另行征集议题和通知}
@@ -162,7 +162,7 @@ order:
   - {name: done, end: {state: completed, text: "{assess}，结果已公开"}}
   - name: inquorate
     ask:
-      title: 到会单位不够
+      title: 到会单位不足
       segment: 会议
       does: 决定是否改期（到会单位未过半数）
       who: *head

@@ -17,18 +17,18 @@ form:
   - {name: proposal, title: 情况和建议, type: long, most: 500}
   - {name: community, title: 所在社区, type: unit, level: community}
   - name: source
-    title: 谁提出的
+    title: 提出方
     type: choice
     choices: [{title: 居民}, {title: 居民联名}, {title: 居民小组}, {title: 网格}, {title: 驻区单位}, {title: 社区党组织、居委会}]
   - {name: phone, title: 联系电话, type: phone, optional: true, only: [screen, prepare, talk, convene, count, plan, carry], help: 用于邀请您参加协商，仅社区书记、主任和监督委员会可查看}
   - {name: manner, title: 协商形式, type: choice, at: prepare, choices: [{title: 议事会}, {title: 听证会}, {title: 恳谈会}, {title: 居民小组协商会}]}
-  - {name: parties, title: 请哪些方面参加, type: text, most: 200, at: prepare, help: 此项将公开。如：3 号楼居民、物业、街道城管办}
+  - {name: parties, title: 参加协商的各方, type: text, most: 200, at: prepare, help: 此项将公开。如：3 号楼居民、物业、街道城管办}
   - {name: talk_day, title: 协商日期, type: date, at: prepare, ahead: {n: 3, unit: day}, help: 本区设定：提前 3 日通知}
   - {name: talk_place, title: 协商的钟点和地点, type: text, at: prepare}
   - {name: invited, title: 协商应到人数, type: number, at: talk}
   - {name: came, title: 协商实到人数, type: number, at: talk, within: invited}
   - {name: scheme, title: 项目内容, type: long, most: 1000, at: talk, help: 填写商定的方案，此项将公开；未商定的，写明分歧或会议未能召开的原因}
-  - {name: body, title: 由哪个会议表决, type: choice, at: convene, choices: [{title: 居民代表会议}, {title: 居民会议}], help: 居民代表会议须有居民会议的授权}
+  - {name: body, title: 表决会议, type: choice, at: convene, choices: [{title: 居民代表会议}, {title: 居民会议}], help: 居民代表会议须有居民会议的授权}
   - name: vote_day
     title: 表决日期
     type: date
@@ -196,7 +196,7 @@ order:
   - {name: done, end: {state: completed, text: "已落实并公开，居民评议：{judge}"}}
   - name: inquorate
     ask:
-      title: 到会人数不够
+      title: 到会人数不足
       segment: 民议
       does: 另行召集会议（到会人数不足，不得作出决定）
       who: *director

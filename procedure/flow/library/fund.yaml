@@ -19,12 +19,12 @@ form:
     type: long
     most: 1000
     help: 此项将公开。资金不得用于办公开支、人员报酬、偿还债务、改善办公条件，以及应由居民承担或已有经费的事项
-  - {name: quota, title: 本年还可使用的额度, type: money, at: allot, help: 区级下达额度扣除已安排项目后的余额}
+  - {name: quota, title: 本年剩余额度, type: money, at: allot, help: 区级下达额度扣除已安排项目后的余额}
   - {name: scheme, title: 项目内容, type: long, most: 1000, at: shortlist, help: 此项将公开。请写明意见采纳情况}
   - {name: budget, title: 预算金额, type: money, at: shortlist, within: quota}
   - {name: owner, title: 负责人, type: text, at: shortlist, help: 填写负责的单位和岗位}
   - name: body
-    title: 由哪个会议表决
+    title: 表决会议
     type: choice
     at: convene
     choices: [{title: 居民代表会议}, {title: 居民会议}, {title: 党员和居民代表议事会}]
@@ -249,7 +249,7 @@ order:
   - {name: done, end: {state: completed, text: "已支付 {spent}并公开；绩效评价：{audit}"}}
   - name: inquorate
     ask:
-      title: 到会人数不够
+      title: 到会人数不足
       segment: 议定
       does: 另行召集会议（到会人数不足，不得作出决定）
       who: *director

@@ -23,7 +23,7 @@ form:
     help: 全天请假无需选择。连续多日请假的，「上午」指末日仅上午请假，「下午」指首日仅下午请假
   - {name: days, title: 天数（含休息日）, type: number, computed: {op: days, of: [first, last]}}
   - {name: reason, title: 事由, type: long, most: 500, optional: true, only: &readers [deputy, head, early]}
-  - {name: certificate, title: 诊断书或者就诊记录, type: file, optional: true, when: [{of: sort, is: [病假]}], only: *readers, help: 暂无材料的可先请假，事后在办件页点击「更正」补交}
+  - {name: certificate, title: 诊断书或就诊记录, type: file, optional: true, when: [{of: sort, is: [病假]}], only: *readers, help: 暂无材料的可先请假，事后在办件页点击「更正」补交}
   - {name: resumed, title: 回岗日期, type: date, at: early, within: first}
 order:
   - name: deputy

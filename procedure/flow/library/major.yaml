@@ -12,7 +12,7 @@ above: {role: organisation, at: district}
 retained: 本区设定：重大事项的情况和结果随办件存档
 form:
   - name: kind
-    title: 哪一类事
+    title: 事项类别
     type: choice
     help: 须报告的外出天数和金额标准，以本区规定为准
     choices:
@@ -25,14 +25,14 @@ form:
       - {title: 纪律方面的情况, group: 个人事项}
       - {title: 应报未报，事后补报, group: 补报}
   - {name: detail, title: 具体情况, type: long, only: [review, supplement, result, archive, inspect, remind], help: 仅批示、归档和抽查人员可查看，请勿在意见中复述}
-  - {name: day, title: 打算哪天办, type: date, when: [{of: kind, is: [事前请示]}], ahead: {n: 3, unit: workday}, help: 本区设定：提前 3 个工作日}
+  - {name: day, title: 拟办理日期, type: date, when: [{of: kind, is: [事前请示]}], ahead: {n: 3, unit: workday}, help: 本区设定：提前 3 个工作日}
   - name: power
-    title: 对应小微权力清单的哪一项
+    title: 对应的小微权力清单事项
     type: text
     optional: true
     when: [{of: kind, is: [大额支出, 重大项目、合同、资产处置]}]
     help: 写明决策主体和公开方式；街道同意不能代替上述程序
-  - {name: oral, title: 何时发生、何时向谁口头报告, type: text, most: 200, when: [{of: kind, is: [突发事件]}], help: 本区设定：1 小时内口头报告，24 小时内书面报告}
+  - {name: oral, title: 发生时间和口头报告情况, type: text, most: 200, when: [{of: kind, is: [突发事件]}], help: 本区设定：1 小时内口头报告，24 小时内书面报告}
   - {name: outcome, title: 办理结果, type: long, at: result, only: [review, supplement, result, archive, inspect, remind]}
 order:
   - name: review

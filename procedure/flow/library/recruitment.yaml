@@ -207,7 +207,7 @@ order:
   - {name: done, end: {state: completed, text: "招录结束，试用期考核：{trial}"}}
   - name: shortfall
     ask:
-      title: 没有拟聘用人员
+      title: 无拟聘用人员
       segment: 考察公示
       does: 决定递补或终止招录
       who: *office

@@ -25,13 +25,13 @@ form:
     choices: [{title: 火灾、交通事故等意外}, {title: 重大疾病}, {title: 上学等必需支出突然增加}, {title: 其他特殊困难}]
   - {name: story, title: 困难情况, type: long, most: 1000, only: *staff}
   - {name: asked, title: 申请金额, type: money, least: 1}
-  - {name: pressing, title: 情况紧急，需要马上办理, type: yes}
+  - {name: pressing, title: 情况紧急，需立即办理, type: yes}
   - {name: proofs, title: 病历、票据、事故证明等, type: file, optional: true, only: *staff}
   - {name: earlier, title: 本年因同一原因申请的次数, type: number, computed: {op: cases, of: [card, cause], same_year: true}}
   - {name: advanced, title: 先行救助的金额, type: money, least: 1, most: 200000, at: advance}
   - {name: amount, title: 核定金额, type: money, least: 1, at: inquiry, help: 含已先行发放的部分，且不得少于该部分金额}
-  - {name: deducted, title: 已经先行发放的金额, type: money, at: inquiry, within: amount, computed: {op: sum, of: [advanced]}}
-  - {name: remainder, title: 还应发放的金额, type: money, at: inquiry, computed: {op: difference, of: [amount, deducted]}}
+  - {name: deducted, title: 已先行发放的金额, type: money, at: inquiry, within: amount, computed: {op: sum, of: [advanced]}}
+  - {name: remainder, title: 尚应发放的金额, type: money, at: inquiry, computed: {op: difference, of: [amount, deducted]}}
 order:
   - name: advance
     when: [{of: pressing, is: [yes]}, {of: advance, is: [paid], not: true}]

@@ -18,7 +18,7 @@ above: {role: hotline, at: district}
 pauses: hotline
 form:
   - name: topic
-    title: 哪一类事
+    title: 问题类别
     type: choice
     choices:
       - {title: 路灯、楼道灯不亮, group: 日常}
@@ -32,15 +32,15 @@ form:
       - {title: 违法建设, group: 复杂}
       - {title: 投诉单位或工作人员, group: 投诉}
       - {title: 其他, group: 一般}
-  - {name: what, title: 怎么回事, type: long, most: 5000, help: 办理人员可查看此内容，请勿填写您的姓名和电话}
-  - {name: community, title: 在哪个社区, type: unit, level: community}
+  - {name: what, title: 问题描述, type: long, most: 5000, help: 办理人员可查看此内容，请勿填写您的姓名和电话}
+  - {name: community, title: 所在社区, type: unit, level: community}
   - {name: place, title: 具体位置, type: text, most: 200, help: 如：3 号楼 1 单元门口}
   - {name: phone, title: 联系电话, type: phone, optional: true, only: [sort, dispatch, callback], shared: share, help: 用于区城运中心回访；未经您同意，办理人员无法查看}
-  - {name: share, title: 可以把电话告诉办理的人, type: "yes", when: [{of: topic, is: [投诉], not: true}]}
+  - {name: share, title: 同意将电话告知办理人员, type: "yes", when: [{of: topic, is: [投诉], not: true}]}
   - {name: again, title: 办结以后，居民反映没有解决, type: "yes"}
   - {name: still, title: 原办件和现在的情况, type: long, most: 600, when: [{of: again, is: ["yes"]}]}
   - {name: due, title: 热线要求的办结日期, type: date, optional: true, help: 仅热线转办的工单填写。该日期早于本区时限的，以该日期为准}
-  - {name: unsorted, title: 热线没有写明类别或社区, type: "yes"}
+  - {name: unsorted, title: 热线未写明类别或社区, type: "yes"}
 clocks:
   - name: total
     title: 全程时限

@@ -17,7 +17,7 @@ form:
   - {name: party_all, title: 应到会党员数, type: number, least: 1, most: 10000, at: party_meeting}
   - {name: party_present, title: 到会党员数, type: number, within: party_all, at: party_meeting}
   - {name: party_ayes, title: 同意的党员数, type: number, within: party_present, at: party_meeting}
-  - {name: forum, title: 由哪个会议决议, type: choice, at: call_residents, choices: [{title: 居民代表会议}, {title: 居民会议}]}
+  - {name: forum, title: 决议会议, type: choice, at: call_residents, choices: [{title: 居民代表会议}, {title: 居民会议}]}
   - name: forum_day
     title: 决议会议的日期
     type: date

@@ -12,10 +12,10 @@ concerned: places
 above: {role: street.head, at: initiator}
 pauses: street.office
 form:
-  - {name: theme, title: 调查哪项工作, type: text, most: 30, help: 此项将公开。如：老年助餐服务}
-  - {name: places, title: 在哪些社区调查, type: units, level: community}
+  - {name: theme, title: 调查的工作, type: text, most: 30, help: 此项将公开。如：老年助餐服务}
+  - {name: places, title: 调查的社区, type: units, level: community}
   - {name: method, title: 问卷和抽样办法, type: long, most: 1000, help: 此项将公开。写明问卷内容、抽样方式和各社区的份数}
-  - {name: least, title: 至少要收回的有效份数, type: number}
+  - {name: least, title: 有效份数下限, type: number}
   - {name: begins, title: 开始日期, type: date, ahead: {n: 3, unit: workday}, help: 本区设定：留出 3 个工作日审定方案}
   - {name: ends, title: 截止日期, type: date, within: begins}
   - {name: issued, title: 发出份数, type: number, at: tally}
@@ -124,7 +124,7 @@ order:
   - {name: done, end: {state: completed, text: "结果已公布：有效 {valid} 份，满意和基本满意 {content} 份"}}
   - name: short
     ask:
-      title: 有效份数不够
+      title: 有效份数不足
       segment: 结果
       does: 补做调查，或公告不作结论
       who: *street

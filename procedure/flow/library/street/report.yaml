@@ -17,7 +17,7 @@ above: &head {role: street.head, at: streets}
 pauses: street.head
 form:
   - name: topic
-    title: 哪一类事
+    title: 问题类别
     type: choice
     choices:
       - {title: 路灯、楼道灯不亮, group: 日常}
@@ -31,11 +31,11 @@ form:
       - {title: 违法建设, group: 复杂}
       - {title: 投诉单位或工作人员, group: 投诉}
       - {title: 其他, group: 一般}
-  - {name: what, title: 怎么回事, type: long, most: 5000, help: 办理人员可查看此内容，请勿填写您的姓名和电话}
-  - {name: community, title: 在哪个社区, type: unit, level: community}
+  - {name: what, title: 问题描述, type: long, most: 5000, help: 办理人员可查看此内容，请勿填写您的姓名和电话}
+  - {name: community, title: 所在社区, type: unit, level: community}
   - {name: place, title: 具体位置, type: text, most: 200, help: 如：3 号楼 1 单元门口}
   - {name: phone, title: 联系电话, type: phone, optional: true, only: [dispatch, callback, head_callback], shared: share, help: 用于街道回访；未经您同意，办理人员无法查看}
-  - {name: share, title: 可以把电话告诉办理的人, type: "yes", when: [{of: topic, is: [投诉], not: true}]}
+  - {name: share, title: 同意将电话告知办理人员, type: "yes", when: [{of: topic, is: [投诉], not: true}]}
   - {name: again, title: 办结以后，居民反映没有解决, type: "yes"}
   - {name: still, title: 原办件和现在的情况, type: long, most: 600, when: [{of: again, is: ["yes"]}]}
 clocks:

@@ -213,7 +213,7 @@ func setUpDemoOrRefuseIt(ctx context.Context, demo *Demo, s *stores.Store, caseC
 	if demo == nil {
 		if _, known, err := s.Setting(ctx, config.DemoClockSetting); err != nil || known {
 			return errors.Join(err, errors.New(
-				"这个数据库属于演示（虚拟时间），正式环境拒绝使用。要接着演示或者培训，请用 gongzhi up --demo",
+				"该数据库为演示数据库（虚拟时间），不得用于正式环境。如需继续演示或培训，请执行 gongzhi up --demo",
 			))
 		}
 		return nil
@@ -342,10 +342,10 @@ func listen(address string) (net.Listener, error) {
 	l, err := net.Listen("tcp", address)
 	switch {
 	case errors.Is(err, syscall.EADDRINUSE):
-		return nil, fmt.Errorf("%s 已被另一个程序占用，请换一个地址：gongzhi up --listen 127.0.0.1:8081，"+
+		return nil, fmt.Errorf("%s 已被其他程序占用，请更换地址：gongzhi up --listen 127.0.0.1:8081，"+
 			"make run LISTEN=127.0.0.1:8081，或设置 GONGZHI_LISTEN（listen.busy）", address)
 	case err != nil:
-		return nil, fmt.Errorf("不能监听 %s：%s", address, doctor.ExplainListen(err, "监听地址").Describe(nil))
+		return nil, fmt.Errorf("无法监听 %s：%s", address, doctor.ExplainListen(err, "监听地址").Describe(nil))
 	}
 	return l, nil
 }

@@ -40,7 +40,7 @@ func (a *App) waitForEngine(ctx context.Context, step func() error) (err error) 
 	})
 
 	if isEngineTimeout(err) {
-		return fmt.Errorf("流程引擎一直没有回答：%w", err)
+		return fmt.Errorf("流程引擎持续无响应：%w", err)
 	}
 	return err
 }

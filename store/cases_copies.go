@@ -71,7 +71,7 @@ func markRead(out *db.Script, c record.Command) error {
 		return err
 	}
 	if kase.Open {
-		return db.Conflict(CodeCaseOpen, "办件 %s 尚未办结，已阅由流程记入办理记录", c.Case)
+		return db.Conflict(CodeCaseOpen, "办件 %s 尚未办结，阅读情况将由流程记入办理记录", c.Case)
 	}
 
 	copied, err := db.One[copyRow](tx.Where("case_number = ? AND id = ?", c.Case, c.Task), "the copy",

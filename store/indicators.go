@@ -90,7 +90,7 @@ func (r *Reader) indicatorQuery(s record.Scope, src indicators.Source, q indicat
 		), nil
 	}
 
-	return db.Condition{}, db.Invalid(CodeFilter, "指标的来源无效")
+	return db.Condition{}, db.Invalid(CodeFilter, "指标来源无效")
 }
 
 // asJSON is the SQL that reads a text column as JSON.

@@ -206,7 +206,7 @@ func skipStoredEvents(tx *gorm.DB, chain chainRow, events []procedure.Event) ([]
 
 	first, last := events[0].Seq, events[len(events)-1].Seq
 	if first > chain.Head+1 {
-		return nil, db.Invalid(CodeGap, "记录的序号不连续：已记至第 %d 项，来件为第 %d 项", chain.Head, first)
+		return nil, db.Invalid(CodeGap, "记录的序号不连续：已记至第 %d 项，本次提交的为第 %d 项", chain.Head, first)
 	}
 	if first == chain.Head+1 {
 		return events, nil

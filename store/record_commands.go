@@ -173,7 +173,7 @@ func (r commandRow) command() (record.Command, error) {
 // sender. It does nothing if the command is unknown or no longer pending, so the first outcome is final.
 func (s *Store) SettleCommand(ctx context.Context, id string, end record.CommandEnd) error {
 	if end.State != record.CommandDone && end.State != record.CommandRefused {
-		return db.Invalid(CodeFilter, "操作的结果 %.40q 无效", end.State)
+		return db.Invalid(CodeFilter, "操作结果 %.40q 无效", end.State)
 	}
 	result := s.db.Write(ctx).Model(&commandRow{}).Where("id = ? AND state = ?", id, record.CommandPending).
 		Select("state", "refusal", "code", "reason", "kept").Updates(commandRow{

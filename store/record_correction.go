@@ -152,7 +152,7 @@ func foldCorrectionDropped(f *fold, _ procedure.Event, _ procedure.Abandoned) er
 
 func foldCaseCorrected(f *fold, e procedure.Event, p procedure.Corrected) error {
 	if len(e.Fields) == 0 {
-		return db.Invalid(CodeEvent, "记录第 %d 项（%s）没有更正后的内容", e.Seq, e.Type)
+		return db.Invalid(CodeEvent, "记录第 %d 项（%s）缺少更正后的内容", e.Seq, e.Type)
 	}
 
 	by := e.Actor

@@ -43,7 +43,7 @@ func (s *Store) SetCounter(ctx context.Context, district, prefix string, year in
 			ON CONFLICT (district, prefix, year) DO UPDATE SET n = excluded.n WHERE counters.n <= excluded.n`,
 			district, prefix, year, n)
 		return db.RequireChange(result, "set the counter",
-			db.Conflict(CodeCounter, "编号只能向前：%s-%s-%d 已编至 %d 之后", district, prefix, year, n))
+			db.Conflict(CodeCounter, "编号不得回退：%s-%s-%d 已编至 %d 之后", district, prefix, year, n))
 	})
 }
 

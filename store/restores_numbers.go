@@ -66,7 +66,7 @@ func (s *Store) StateLastNumbers(ctx context.Context, prefixes, numbers []string
 			i := slices.Index(unstated, series)
 			if i < 0 {
 				return db.Invalid(CodeCounter,
-					"「%s」不是这次恢复涉及的办件编号，或者同一类写了两个。不带编号执行这条命令，可以看到有哪些",
+					"「%s」不是本次恢复涉及的办件编号，或同一类别重复指定。不带编号执行本命令可查看涉及的编号",
 					number)
 			}
 			unstated = slices.Delete(unstated, i, i+1)
@@ -106,7 +106,7 @@ func stateLastSerial(tx *gorm.DB, restore restoreRow, series caseSeries, serial 
 		return Numbering{}, err
 	}
 	if serial < state.known {
-		return Numbering{}, db.Conflict(CodeCounter, "数据里已经编到 %s，最后发出的编号不能是更小的 %s",
+		return Numbering{}, db.Conflict(CodeCounter, "现有数据已编至 %s，最后发出的编号不得为更小的 %s",
 			series.number(state.known), series.number(serial))
 	}
 
@@ -122,7 +122,7 @@ func stateLastSerial(tx *gorm.DB, restore restoreRow, series caseSeries, serial 
 // readRestoredSeries returns the last restore, and the series of every district and prefix in the years from its
 // backup to itself.
 func readRestoredSeries(tx *gorm.DB, prefixes []string) (restoreRow, []caseSeries, error) {
-	never := db.Conflict(CodeCounter, "这份数据没有从备份恢复过，没有跳过的编号")
+	never := db.Conflict(CodeCounter, "该数据未曾从备份恢复，不存在跳号")
 	restore, err := db.One[restoreRow](tx.Order("place DESC"), "the last restore", never)
 	if err != nil {
 		return restore, nil, err

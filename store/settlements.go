@@ -86,7 +86,7 @@ func (s *Store) AddSettlement(ctx context.Context, number string, settled record
 			return err
 		}
 		if added.RowsAffected == 0 {
-			return db.Conflict("settlement.exists", "他人已登记，请刷新页面")
+			return db.Conflict("settlement.exists", "该项已由他人登记，请刷新页面")
 		}
 		return Audit(tx, record.AuditEntry{
 			Kind:    record.AuditOperation,

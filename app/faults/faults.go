@@ -24,13 +24,13 @@ const (
 )
 
 var titles = []struct{ name, title string }{
-	{Record, "写不进记录"},
+	{Record, "记录写入失败"},
 	{Code, "程序出错"},
-	{Engine, "在引擎里被结束"},
+	{Engine, "办件被引擎终止"},
 	{Notice, "公示天数不足"},
 	{Delivery, "短信被拒收"},
 	{Detector, "检测失败"},
-	{Workers, "办理程序停止"},
+	{Workers, "流程处理服务停止"},
 }
 
 // appliesToOneCase reports whether the named fault affects a single case, and so needs a case number.
@@ -73,17 +73,17 @@ func (f *Faults) Faults() []server.Fault {
 func (f *Faults) SetFault(ctx context.Context, x server.Fault, on bool) error {
 	i := slices.IndexFunc(titles, func(t struct{ name, title string }) bool { return t.name == x.Fault })
 	if i < 0 {
-		return procedure.Errorf(procedure.NotFound, "fault.unknown", "没有「%.20s」这种故障", x.Fault)
+		return procedure.Errorf(procedure.NotFound, "fault.unknown", "故障类型「%.20s」不存在", x.Fault)
 	}
 
 	x.Title = titles[i].title
 	switch {
 	case appliesToOneCase(x.Fault) && x.Case == "":
-		return procedure.Errorf(procedure.Invalid, "fault.case", "「%s」须写明是哪一件办件", x.Title)
+		return procedure.Errorf(procedure.Invalid, "fault.case", "「%s」须指定办件", x.Title)
 	case !appliesToOneCase(x.Fault) && x.Case != "":
-		return procedure.Errorf(procedure.Invalid, "fault.case", "「%s」不属于哪一件办件", x.Title)
+		return procedure.Errorf(procedure.Invalid, "fault.case", "「%s」无需指定办件", x.Title)
 	case x.Fault == Engine && !on:
-		return procedure.Errorf(procedure.Conflict, "fault.final", "在引擎里被结束的办件，请在运行监控里校正")
+		return procedure.Errorf(procedure.Conflict, "fault.final", "办件已被流程引擎终止，请在运行监控中校正")
 	case x.Fault == Engine:
 		return f.plant.End(ctx, x.Case)
 	}

@@ -14,7 +14,7 @@ func backupCommand(cfg config.Config) *cobra.Command {
 	var recordOnly bool
 	c := &cobra.Command{
 		Use:   "backup FILE.zip",
-		Short: "把记录、流程引擎和附件备份成一个文件；不用停机",
+		Short: "将记录、流程引擎数据和附件备份为一个文件，无需停机",
 		Args:  cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			return backup.WriteCluster(c.Context(), c.OutOrStdout(), cfg, args[0], recordOnly)
@@ -27,7 +27,7 @@ func backupCommand(cfg config.Config) *cobra.Command {
 func restoreCommand(cfg config.Config) *cobra.Command {
 	return &cobra.Command{
 		Use:   "restore FILE.zip",
-		Short: "把备份恢复到空的数据库，核验记录、流程引擎和密钥；也用来演练",
+		Short: "将备份恢复到空的数据库，核验记录、流程引擎和密钥；也可用于演练",
 		Args:  cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			return backup.RestoreCluster(c.Context(), c.OutOrStdout(), cfg, args[0])

@@ -27,7 +27,7 @@ func main() {
 	root := &cobra.Command{
 		Use:   "gongzhi-server",
 		Short: "共治：接口和页面",
-		Long:  "没有子命令时启动接口和页面。",
+		Long:  "未指定子命令时启动接口和页面。",
 		RunE: func(c *cobra.Command, _ []string) error {
 			app.LimitMemory(c.Context(), app.MaxCachedCases)
 			a, err := app.New(c.Context(), cfg, app.Parts{
@@ -81,7 +81,7 @@ func codecCommand(cfg config.Config) *cobra.Command {
 	var listen string
 	c := &cobra.Command{
 		Use:   "codec",
-		Short: "让 Temporal 的控制台和命令行显示明文；没有登录，只给运维人员",
+		Short: "供 Temporal 控制台和命令行显示明文；无登录验证，仅限运维人员使用",
 		Args:  cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			return codec.Serve(c.Context(), c.OutOrStdout(), cfg.PayloadKey, cfg.TemporalUIURL, listen)

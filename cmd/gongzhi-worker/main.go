@@ -17,14 +17,14 @@ import (
 func main() {
 	root := &cobra.Command{
 		Use:   "gongzhi-worker",
-		Short: "共治：办理程序",
-		Long:  "没有子命令时启动办理程序。",
+		Short: "共治：流程处理服务",
+		Long:  "未指定子命令时启动流程处理服务。",
 		RunE:  func(c *cobra.Command, _ []string) error { return runWorker(c.Context()) },
 	}
 
 	root.AddCommand(&cobra.Command{
 		Use:   "take-over",
-		Short: "把工作交回给本版本的办理程序；退回旧版本时用",
+		Short: "将任务交回本版本的流程处理服务，用于版本回退",
 		Args:  cobra.NoArgs,
 		RunE:  takeOver,
 	})
@@ -47,7 +47,7 @@ func takeOver(c *cobra.Command, _ []string) error {
 		return err
 	}
 	if err := app.TakeOver(c.Context(), cfg); err != nil {
-		return fmt.Errorf("没有交接：%w", err)
+		return fmt.Errorf("交接失败：%w", err)
 	}
 	fmt.Fprintln(c.OutOrStdout(), "已交接：办件的下一步由版本和设置与本程序相同的办理程序处理")
 	return nil

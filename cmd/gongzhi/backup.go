@@ -16,9 +16,9 @@ func backupCommand() *cobra.Command {
 	var recordOnly bool
 	c := &cobra.Command{
 		Use:   "backup FILE.zip",
-		Short: "把数据目录备份成一个文件，并核验它；不用停机",
+		Short: "将数据目录备份为一个文件并核验，无需停机",
 		Args:  cobra.ExactArgs(1),
-		Long:  "把数据目录备份成一个文件，并核验它；不用停机。设置了 GONGZHI_BACKUP_PASSPHRASE 或者 GONGZHI_BACKUP_PASSPHRASE_FILE 就加密。",
+		Long:  "将数据目录备份为一个文件并核验，无需停机。设置 GONGZHI_BACKUP_PASSPHRASE 或 GONGZHI_BACKUP_PASSPHRASE_FILE 后，备份将加密。",
 		RunE: func(c *cobra.Command, args []string) error {
 			f, err := loadBackupFolder(data)
 			if err != nil {
@@ -37,7 +37,7 @@ func restoreCommand() *cobra.Command {
 	var data string
 	c := &cobra.Command{
 		Use:   "restore FILE.zip",
-		Short: "把备份恢复到一个新目录，核验记录、流程引擎和密钥；也用来演练",
+		Short: "将备份恢复到一个新目录，核验记录、流程引擎和密钥；也可用于演练",
 		Args:  cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			f, err := loadBackupFolder(data)
@@ -48,7 +48,7 @@ func restoreCommand() *cobra.Command {
 		},
 	}
 
-	c.Flags().StringVar(&data, "data", "./data", "恢复到哪里：一个还不存在的目录，或者空目录")
+	c.Flags().StringVar(&data, "data", "./data", "恢复的目标目录，须为新目录或空目录")
 	return c
 }
 

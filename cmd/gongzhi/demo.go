@@ -20,7 +20,7 @@ func demoCommand() *cobra.Command {
 	var base string // set when the flags are parsed, so the subcommands get its address
 	command := &cobra.Command{
 		Use:   "demo",
-		Short: "在运行中的演示里演一遍",
+		Short: "在运行中的演示环境执行演示场景",
 		PersistentPreRunE: func(command *cobra.Command, _ []string) error {
 			if command.HasSubCommands() { // it only prints its help
 				return nil
@@ -32,11 +32,11 @@ func demoCommand() *cobra.Command {
 
 	command.AddCommand(
 		storyCommand(&base, demo.Admission, "admission",
-			"社区工作准入：从申请到退出，以及被负面清单拦下的反例"),
+			"社区工作准入：从申请到退出，以及因负面清单不予准入的示例"),
 		storyCommand(&base, demo.Stuck, "stuck",
-			"运行监控：每种卡点各造一件，列出清单，逐件处置，清单回到空（一两分钟）"),
+			"运行监控：模拟各类卡点各一件，列出清单并逐件处置（约 1 至 2 分钟）"),
 		storyCommand(&base, demo.Election, "election",
-			"两委换届：槐荫社区选出党组织，三个社区选出居民委员会，有一次性选满的，有另行选举的，有差一人另定选举日的"),
+			"两委换届：槐荫社区选出党组织，三个社区选出居民委员会，分别演示一次选满、另行选举和因差一人而另定选举日"),
 		storyCommand(
 			&base,
 			demo.Purchase,
@@ -45,9 +45,9 @@ func demoCommand() *cobra.Command {
 				demo.PurchaseFrom+"）",
 		),
 		storyCommand(&base, demo.Report, "report",
-			"我要报事：路灯不亮，从居民的手机到回访；再由系统管理员自己设计、发布一个事项"),
+			"我要报事：路灯不亮，从居民手机上报到回访；再由系统管理员自行设计、发布一个事项"),
 		storyCommand(&base, demo.Library, "library",
-			"事项模板：协商议事、述职评议、惠民资金等十个，各办一件"),
+			"事项模板：协商议事、述职评议、惠民资金等十个模板，各办理一件"),
 		consentCommand(&base),
 		jumpCommand(&base),
 	)
@@ -88,7 +88,7 @@ func consentCommand(base *string) *cobra.Command {
 
 	command := storyCommand(base, play, "consent",
 		"改造事项表决：听雨花园一次通过、一次差一人未通过，槐荫社区恰好四分之三")
-	command.Flags().BoolVar(&open, "open", false, "只演到槐荫社区的表决开始，打印几个投票码，供自己投票")
+	command.Flags().BoolVar(&open, "open", false, "仅演示至槐荫社区表决开始，并输出部分投票码供体验投票")
 	return command
 }
 
@@ -109,7 +109,7 @@ func jumpCommand(base *string) *cobra.Command {
 		return nil
 	}
 
-	command := storyCommand(base, play, "jump", "把演示时间快进到下一个期限")
+	command := storyCommand(base, play, "jump", "将演示时间快进到下一个期限")
 	command.Flags().StringVar(&to, "to", "next", "next，或 2026-09-28T15:00:00+08:00")
 	return command
 }
@@ -119,7 +119,7 @@ func jumpCommand(base *string) *cobra.Command {
 func requireDemoAccounts(ctx context.Context, base string) error {
 	err := apiclient.New(base).Get(ctx, "/demo/accounts", nil)
 	if problem, ok := errors.AsType[*apiclient.Problem](err); ok && problem.Status == http.StatusNotFound {
-		return fmt.Errorf("%s 不是演示的星梧区，没有这些命令要用的账号。培训的区请在页面顶上快进", base)
+		return fmt.Errorf("%s 不是星梧区演示环境，缺少命令所需的账号。培训环境请在页面顶部快进时间", base)
 	}
 	return err
 }

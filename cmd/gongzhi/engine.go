@@ -74,7 +74,7 @@ func checkEngineFile(ctx context.Context, dir string) error {
 	problem := backupfile.CheckFileIntact(ctx, file)
 
 	if info, err := os.Stat(file); err == nil && info.Size() == 0 {
-		return errDamagedEngine(dir, errors.New("文件是空的"))
+		return errDamagedEngine(dir, errors.New("文件为空"))
 	}
 	if backupfile.IsDamage(problem) {
 		return errDamagedEngine(dir, problem)
@@ -84,8 +84,8 @@ func checkEngineFile(ctx context.Context, dir string) error {
 
 func errDamagedEngine(dir string, cause error) error {
 	return fmt.Errorf(
-		"流程引擎的文件 %s 损坏了（%.200v）。办件的记录不在里面：把它连同 temporal.db-wal、temporal.db-shm 移到别处，"+
-			"再执行 gongzhi recover --data %s，在办的办件就按记录重建（engine.damaged）",
+		"流程引擎的文件 %s 已损坏（%.200v）。办理记录不在该文件中。请将其连同 temporal.db-wal、temporal.db-shm 移至其他目录，"+
+			"再执行 gongzhi recover --data %s，即可按记录重建在办件（engine.damaged）",
 		filepath.Join(dir, "temporal.db"),
 		cause,
 		dir,

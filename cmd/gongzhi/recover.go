@@ -24,7 +24,7 @@ func recoverCommand() *cobra.Command {
 	u := &up{}
 	return records.RecoverCommand(&u.data, func(ctx context.Context, out io.Writer, o repair.RecoverOptions) error {
 		if _, err := os.Stat(filepath.Join(u.data, datadir.RecordFile)); err != nil {
-			return fmt.Errorf("%s 不是数据目录，里面读不到 gongzhi.db：%w", u.data, err)
+			return fmt.Errorf("%s 不是数据目录，无法读取 gongzhi.db：%w", u.data, err)
 		}
 		if err := datadir.CheckNotMoved(u.data); err != nil {
 			return err

@@ -51,7 +51,7 @@ func upCommand() *cobra.Command {
 	u := &up{}
 	command := &cobra.Command{
 		Use:   "up",
-		Short: "在一个目录里启动全部：流程引擎、数据库、办理程序、接口和页面",
+		Short: "使用单个数据目录启动全部组件：流程引擎、数据库、流程处理服务、接口和页面",
 		Args:  cobra.NoArgs,
 		RunE:  func(command *cobra.Command, _ []string) error { return u.run(command) },
 	}
@@ -60,13 +60,13 @@ func upCommand() *cobra.Command {
 	flags.SortFlags = false // the everyday ones first
 	flags.StringVar(&u.data, "data", "./data", "数据目录")
 	flags.StringVar(&u.listen, "listen", "127.0.0.1:8080", "监听地址")
-	flags.StringVar(&u.metrics, "metrics", "", "指标和健康检查的监听地址，如 127.0.0.1:9464；空则不开")
-	flags.StringVar(&u.log, "log", "", "把日志追加到这个文件；空则写到标准错误")
-	flags.BoolVar(&u.accounts, "accounts", false, "列出全部演示账号，而不只是建议先用的五个（仅 --demo）")
-	flags.BoolVar(&u.demo, "demo", false, "演示：装入虚构的星梧区，使用虚拟时间")
-	flags.BoolVar(&u.empty, "empty", false, "培训：不装入星梧区，用自己的单位和人员演练，时间可以快进（仅 --demo）")
-	flags.BoolVar(&u.past, "past", false, "第一次启动时补上前五个月的办件（仅 --demo）")
-	flags.StringVar(&u.now, "now", demo.Present, "演示的起始时间；加 --empty 的默认是现在（仅 --demo）")
+	flags.StringVar(&u.metrics, "metrics", "", "指标和健康检查的监听地址，如 127.0.0.1:9464；留空则不启用")
+	flags.StringVar(&u.log, "log", "", "日志文件（追加写入）；留空则输出到标准错误")
+	flags.BoolVar(&u.accounts, "accounts", false, "列出全部演示账号，默认仅列出五个推荐账号（仅 --demo）")
+	flags.BoolVar(&u.demo, "demo", false, "演示：载入虚构的星梧区，使用虚拟时间")
+	flags.BoolVar(&u.empty, "empty", false, "培训：不载入星梧区，使用自建的单位和人员演练，时间可快进（仅 --demo）")
+	flags.BoolVar(&u.past, "past", false, "首次启动时生成前五个月的办件（仅 --demo）")
+	flags.StringVar(&u.now, "now", demo.Present, "演示的起始时间；使用 --empty 时默认为当前时间（仅 --demo）")
 	flags.Int64Var(&u.speed, "speed", 1, "演示的时间倍速（仅 --demo）")
 	return command
 }
@@ -153,26 +153,26 @@ func (u *up) validateFlags(command *cobra.Command) error {
 
 	var errs []error
 	if !u.demo && setsClock {
-		errs = append(errs, errors.New("--now 和 --speed 是虚拟时间，只能与 --demo 一起使用"))
+		errs = append(errs, errors.New("--now 和 --speed 用于设置虚拟时间，只能与 --demo 一起使用"))
 	}
 	if u.past && (!u.demo || setsClock) {
-		errs = append(errs, errors.New("--past 要与 --demo 一起使用，不能再加 --now 或 --speed"))
+		errs = append(errs, errors.New("--past 须与 --demo 一起使用，且不得同时指定 --now 或 --speed"))
 	}
 	if u.empty && !u.demo {
-		errs = append(errs, errors.New("--empty 是培训用的，只能与 --demo 一起使用"))
+		errs = append(errs, errors.New("--empty 用于培训，只能与 --demo 一起使用"))
 	}
 	if u.empty && (u.past || u.accounts) {
-		errs = append(errs, errors.New("培训的区没有演示的办件和账号，--empty 不能再加 --past 或 --accounts"))
+		errs = append(errs, errors.New("培训环境不含演示办件和账号，--empty 不得与 --past 或 --accounts 同时使用"))
 	}
 	if u.accounts && !u.demo {
-		errs = append(errs, errors.New("--accounts 要与 --demo 一起使用"))
+		errs = append(errs, errors.New("--accounts 须与 --demo 一起使用"))
 	}
 
 	if u.speed < 1 || u.speed > 1_000_000 {
 		errs = append(errs, errors.New("--speed 须在 1 至 1000000 之间"))
 	}
 	if _, err := parseStart(u.now); err != nil {
-		errs = append(errs, errors.New("--now 应写作 2026-09-07 或者 2026-09-07T09:00:00+08:00"))
+		errs = append(errs, errors.New("--now 的格式应为 2026-09-07 或 2026-09-07T09:00:00+08:00"))
 	}
 	errs = append(errs, config.CheckListen("--listen", config.NormalizeListen(u.listen)))
 	return errors.Join(errs...)

@@ -224,7 +224,7 @@ func (d dataFile) readStamp(ctx context.Context) (s stamp, err error) {
 	}
 	if tables == 0 {
 		return stamp{}, newError(CodeForeign, nil,
-			"文件 %s 不是本系统建立的引擎数据文件，请把它移走。这个目录里已经有办件的，再执行 gongzhi recover 按记录重建",
+			"文件 %s 不是本系统建立的引擎数据文件，请将其移走。如该目录中已有办件，请再执行 gongzhi recover 按记录重建",
 			d.path())
 	}
 

@@ -38,7 +38,7 @@ func lockFolder(dir string) (*folderLock, error) {
 	}
 	_ = syscall.Close(descriptor) // never held, so nothing can be lost
 	if errors.Is(err, syscall.EWOULDBLOCK) {
-		return nil, newError(CodeLocked, nil, "数据目录 %s 正被另一个进程使用，请先停止那个进程，或另选数据目录", dir)
+		return nil, newError(CodeLocked, nil, "数据目录 %s 正被另一个进程使用，请先停止该进程，或另选数据目录", dir)
 	}
 
 	return nil, newError(CodeStorage, err, "无法锁定数据目录 %s", dir)

@@ -27,7 +27,7 @@ func (d dataFile) migrate(ctx context.Context, have stamp) error {
 		var lost lostData
 		if err := step(); errors.As(err, &lost) {
 			return newError(CodeMigration, os.Remove(d.temporaryPath()),
-				"引擎数据文件 %s 不能升级：新版引擎没有 %s，而其中有数据。原文件未改动，请继续使用原来的程序，并把这段话告诉开发者",
+				"引擎数据文件 %s 无法升级：新版引擎没有 %s，而其中有数据。原文件未改动，请继续使用原程序，并将本提示反馈给开发者",
 				d.path(), strings.Join(lost, "、"))
 		} else if err != nil {
 			return newError(CodeMigration, err, "引擎数据文件 %s 升级失败，原文件未改动", d.path())

@@ -165,7 +165,7 @@ func checkColumns(ctx context.Context, tx pgx.Tx, t table) error {
 	}
 	slices.Sort(columns)
 	if !slices.Equal(columns, slices.Sorted(slices.Values(t.columns))) {
-		return Conflict(CodeDiffers, "表 %s 在两个数据库里的结构不同：它不是本程序建的，或者被手工改过", t.name)
+		return Conflict(CodeDiffers, "表 %s 在两个数据库中的结构不一致：该表非本程序创建，或曾被手工修改", t.name)
 	}
 	return nil
 }
@@ -194,7 +194,7 @@ func sortByForeignKeys(ctx context.Context, tx pgx.Tx, tables []table) (sorted [
 			return nil, err
 		}
 		if !there {
-			return nil, Conflict(CodeDiffers, "表 %s 不是本程序建的，PostgreSQL 里没有它", t.name)
+			return nil, Conflict(CodeDiffers, "表 %s 非本程序创建，PostgreSQL 中无此表", t.name)
 		}
 		parents[t.name] = refers
 	}
@@ -251,7 +251,7 @@ func CheckEmpty(ctx context.Context, url string, files fs.FS) error {
 		if err != nil || len(others) == 0 {
 			return err
 		}
-		return errNotEmpty("别的程序的表", others)
+		return errNotEmpty("其他程序的表", others)
 	})
 }
 
@@ -261,7 +261,7 @@ func errNotEmpty(what string, tables []string) error {
 	if len(tables) > shown {
 		list += " 等"
 	}
-	return Conflict(CodeNotEmpty, "目标数据库不是空的，里面有%s（%s）", what, list)
+	return Conflict(CodeNotEmpty, "目标数据库不为空，其中已有%s（%s）", what, list)
 }
 
 // seededRows returns how many rows the migrations up to a version put into each table. It runs them on a

@@ -86,7 +86,7 @@ func listTables(ctx context.Context, db *sql.DB) (all []table, _ error) {
 			return nil, err
 		}
 		if !slices.Contains([]string{"TEXT", "BLOB", "BIGINT", "INTEGER", "BOOLEAN"}, declared) { // see convertValue
-			return nil, Conflict(CodeDiffers, "表 %s 不是本程序建的，或者被手工改过：%s 的类型是 %s",
+			return nil, Conflict(CodeDiffers, "表 %s 非本程序创建，或曾被手工修改：%s 的类型是 %s",
 				name, column, declared)
 		}
 		if len(all) == 0 || all[len(all)-1].name != name {
@@ -138,7 +138,7 @@ func (r *tableReader) next() (_ []any, err error) {
 
 	for i, declared := range r.types {
 		if row[i], err = convertValue(declared, row[i]); err != nil {
-			return nil, Invalid(CodeValue, "表 %s 第 %d 行的 %s 不能存入 PostgreSQL：%v",
+			return nil, Invalid(CodeValue, "表 %s 第 %d 行的 %s 无法存入 PostgreSQL：%v",
 				r.name, r.sum.Rows+1, r.columns[i], err)
 		}
 	}
@@ -161,7 +161,7 @@ func convertValue(declared string, value any) (any, error) {
 		return nil, nil
 	case declared == "TEXT" && isText:
 		if CheckText(text) != nil {
-			return nil, errors.New("含有空字符，或者不是 UTF-8")
+			return nil, errors.New("含有空字符，或不是 UTF-8 编码")
 		}
 		return text, nil
 	case declared == "BLOB" && isText:
@@ -172,7 +172,7 @@ func convertValue(declared string, value any) (any, error) {
 		return number == 1, nil
 	}
 
-	return nil, fmt.Errorf("%s 类型的列里不能有这个 %T 值", declared, value)
+	return nil, fmt.Errorf("%s 类型的列无法存储该 %T 值", declared, value)
 }
 
 // Sums returns the row count and digest of every table of a SQLite database, and so finds the values that
@@ -221,7 +221,7 @@ func openSource(ctx context.Context, url string) (*sql.DB, []table, error) {
 func parseURLOfKind(url string, want kind) (database, error) {
 	d, err := parseURL(url)
 	if err == nil && d.kind != want {
-		err = Invalid(CodeURL, "数据库地址无效：这里要用 %s 的地址", want)
+		err = Invalid(CodeURL, "数据库地址无效：此处须使用 %s 的地址", want)
 	}
 	return d, err
 }

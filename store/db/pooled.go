@@ -70,7 +70,7 @@ func (l *migrationLock) SessionLock(ctx context.Context, _ *sql.Conn) error {
 		select {
 		case <-again:
 		case <-limit:
-			return errors.New("另一个 migrate 还在执行，等了 5 分钟仍没有结束")
+			return errors.New("另一个 migrate 命令正在执行，等待 5 分钟后仍未结束")
 		case <-ctx.Done():
 			return ctx.Err()
 		}

@@ -52,7 +52,7 @@ func (m *Moment) Take(ctx context.Context, engine string, all []string) error {
 			`BEGIN; SET LOCAL lock_timeout = '3s'; SET LOCAL idle_in_transaction_session_timeout = '3s';
 			LOCK TABLE shards IN EXCLUSIVE MODE`)
 		if err != nil {
-			return fmt.Errorf("没能让流程引擎的数据库停一瞬：%w", err)
+			return fmt.Errorf("无法暂停流程引擎数据库的写入：%w", err)
 		}
 		return errors.Join(m.exportSnapshots(ctx, all), conn.Ping(ctx)) // the lock has held until now
 	}
@@ -96,7 +96,7 @@ func CheckEmpty(ctx context.Context, address string) error {
 	if err := conn.QueryRow(ctx, "SELECT count(*) FROM pg_stat_user_tables").Scan(&n); err != nil || n == 0 {
 		return err
 	}
-	return fmt.Errorf("数据库 %s 里已经有 %d 张表。恢复不覆盖任何东西，请用新建的空库", conn.Config().Database, n)
+	return fmt.Errorf("数据库 %s 中已有 %d 张表。恢复不会覆盖现有数据，请使用新建的空库", conn.Config().Database, n)
 }
 
 // Restore loads the dump r into the database at address in one transaction; the connecting role owns the tables. It
@@ -151,7 +151,7 @@ func runTool(ctx context.Context, address string, in io.Reader, out io.Writer, p
 	cmd.Stdin, cmd.Stdout, cmd.Stderr, cmd.Env = in, out, &said, append(os.Environ(), "PGPASSWORD="+config.Password)
 	switch err := cmd.Run(); {
 	case errors.Is(err, exec.ErrNotFound):
-		return fmt.Errorf("找不到 %s，请安装与数据库同一版本的 postgresql-client", program)
+		return fmt.Errorf("未找到 %s，请安装与数据库同一版本的 postgresql-client", program)
 	case err != nil:
 		return fmt.Errorf("%s：%w：%s", program, err, &said)
 	}

@@ -225,5 +225,5 @@ func (s *Store) RetryDelivery(ctx context.Context, number, id string, now time.T
 			"next_at":  db.Micros(now),
 			"reason":   "",
 		})
-	return db.RequireChange(result, "queue the delivery", db.Conflict(CodeDelivery, "该通知不处于发送失败状态，无需重发"))
+	return db.RequireChange(result, "queue the delivery", db.Conflict(CodeDelivery, "仅发送失败的通知可以重发"))
 }

@@ -171,7 +171,7 @@ func (s *Store) DecideProposal(
 		case p.State != ops.Pending && p.Second == by && p.State == state: // the same again
 			return nil
 		case p.State != ops.Pending:
-			return db.Conflict(CodeDecided, "%s已先行复核", p.Named)
+			return db.Conflict(CodeDecided, "%s已完成复核", p.Named)
 		case by == row.ByUser:
 			return db.Conflict(CodeSame, "提出人不得复核本人提出的处置，请由他人确认")
 		}
@@ -287,7 +287,7 @@ func (s *Store) withdraw(tx *gorm.DB, row proposalRow, name string) error {
 		return err
 	}
 	if p.State != ops.Pending {
-		return db.Conflict(CodeDecided, "%s已先行处理该项", p.Named)
+		return db.Conflict(CodeDecided, "%s已处理该项", p.Named)
 	}
 
 	p.State = ops.Declined

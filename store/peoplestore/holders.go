@@ -102,7 +102,7 @@ func (r *Reader) seatUnits(ctx context.Context, q record.HolderQuery) ([]store.U
 	case procedure.AtNamed:
 		return r.currentUnits(ctx, q.Seat.Units.Codes())
 	}
-	return nil, db.Invalid(store.CodeSeat, "岗位所在 %.40q 无效", q.Seat.Where)
+	return nil, db.Invalid(store.CodeSeat, "岗位所属范围 %.40q 无效", q.Seat.Where)
 }
 
 // initiatorUnits returns the unit that has filed a case or, if that is a community and the seat is a street's

@@ -110,7 +110,7 @@ func Write(ctx context.Context, to, passphrase string, fill func(*Writer) error)
 		return nil, err
 	}
 	if passphrase == "" && strings.HasSuffix(to, ".age") {
-		return nil, errors.New("文件名以 .age 结尾，却没有设置 GONGZHI_BACKUP_PASSPHRASE，没有备份")
+		return nil, errors.New("文件名以 .age 结尾，但未设置 GONGZHI_BACKUP_PASSPHRASE，未执行备份")
 	}
 
 	scratch, err := NewScratch(filepath.Dir(to))
@@ -130,7 +130,7 @@ func Write(ctx context.Context, to, passphrase string, fill func(*Writer) error)
 
 	a, err := Open(ctx, name, passphrase)
 	if err != nil {
-		return nil, fmt.Errorf("写出的文件读不回来：%w", err)
+		return nil, fmt.Errorf("无法读取已生成的文件：%w", err)
 	}
 	if err := errors.Join(a.Close(), requireAbsent(to)); err != nil {
 		return nil, err
@@ -141,7 +141,7 @@ func Write(ctx context.Context, to, passphrase string, fill func(*Writer) error)
 
 func requireAbsent(name string) error {
 	if _, err := os.Lstat(name); err == nil {
-		return fmt.Errorf("%s 已经存在，没有覆盖", name)
+		return fmt.Errorf("%s 已存在，未覆盖", name)
 	}
 	return nil
 }

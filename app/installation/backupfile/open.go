@@ -33,7 +33,7 @@ type Archive struct {
 func Open(ctx context.Context, name, passphrase string) (*Archive, error) {
 	f, err := os.Open(name)
 	if err != nil {
-		return nil, fmt.Errorf("%s 打不开：%w", name, err)
+		return nil, fmt.Errorf("%s 无法打开：%w", name, err)
 	}
 	info, err := f.Stat()
 	if err != nil {
@@ -64,25 +64,25 @@ func readArchive(ctx context.Context, file io.ReaderAt, size int64, passphrase s
 		switch {
 		case strings.HasSuffix(f.Name, "/"): // a folder, after repacking by hand
 		case !fs.ValidPath(f.Name):
-			return nil, fmt.Errorf("不是本系统的备份：里面有 %q", f.Name)
+			return nil, fmt.Errorf("不是本系统的备份：其中含有 %q", f.Name)
 		case f.Name != manifestName:
 			a.members = append(a.members, f)
 		default:
 			a.Manifest = new(Manifest)
 			if err := readMember(ctx, f, func(r io.Reader) error { return decodeManifest(r, a.Manifest) }); err != nil {
-				return nil, fmt.Errorf("已经损坏：%w", err)
+				return nil, fmt.Errorf("已损坏：%w", err)
 			}
 			if a.Manifest.Format > format {
-				return nil, fmt.Errorf("是更新的程序（%s）做的，请用它恢复", a.Manifest.Version)
+				return nil, fmt.Errorf("由较新版本的程序（%s）生成，请使用该版本恢复", a.Manifest.Version)
 			}
 		}
 	}
 
 	if err := a.verify(ctx); err != nil {
 		if ctx.Err() != nil {
-			return nil, fmt.Errorf("没有读完：%w", ctx.Err())
+			return nil, fmt.Errorf("读取未完成：%w", ctx.Err())
 		}
-		return nil, fmt.Errorf("已经损坏：%w", err)
+		return nil, fmt.Errorf("已损坏：%w", err)
 	}
 
 	return a, nil
@@ -103,7 +103,7 @@ func decrypt(file io.ReaderAt, size int64, passphrase string) (io.ReaderAt, int6
 		return file, size, nil
 	}
 	if passphrase == "" {
-		return nil, 0, errors.New("是加密的，请用 GONGZHI_BACKUP_PASSPHRASE_FILE 给出口令")
+		return nil, 0, errors.New("已加密，请通过 GONGZHI_BACKUP_PASSPHRASE_FILE 提供口令")
 	}
 
 	identity, err := age.NewScryptIdentity(passphrase)
@@ -114,7 +114,7 @@ func decrypt(file io.ReaderAt, size int64, passphrase string) (io.ReaderAt, int6
 	plain, size, err := age.DecryptReaderAt(file, size, identity)
 	switch {
 	case errors.As(err, new(*age.NoIdentityMatchError)):
-		return nil, 0, errors.New("解不开：GONGZHI_BACKUP_PASSPHRASE 不是备份时的口令")
+		return nil, 0, errors.New("无法解密：GONGZHI_BACKUP_PASSPHRASE 不是备份时的口令")
 	case err != nil:
 		return nil, 0, fmt.Errorf("不是完整的备份：%w", err)
 	}
@@ -132,7 +132,7 @@ func (a *Archive) verify(ctx context.Context) error {
 			return err
 		}
 		if seen[name] {
-			return errors.New("出现了两次")
+			return errors.New("重复出现")
 		}
 		seen[name] = true
 		if a.Manifest != nil && a.Manifest.Members[name] != got {

@@ -54,17 +54,17 @@ func Snapshot(ctx context.Context, into string, files ...string) error {
 			_, err = conns[i].ExecContext(ctx, "SELECT count(*) FROM sqlite_master")
 		}
 		if err != nil {
-			return fmt.Errorf("%s 读不出来：%w", file, err)
+			return fmt.Errorf("%s 无法读取：%w", file, err)
 		}
 	}
 
 	lock := conns[len(files)]
 	if _, err := lock.ExecContext(ctx, "BEGIN IMMEDIATE"); err != nil {
-		return fmt.Errorf("没能让 %s 的写入停一瞬：%w", files[0], err)
+		return fmt.Errorf("无法暂停 %s 的写入：%w", files[0], err)
 	}
 	for i, file := range files {
 		if _, err := conns[i].ExecContext(ctx, "BEGIN; SELECT count(*) FROM sqlite_master"); err != nil {
-			return fmt.Errorf("%s 读不出来：%w", file, err)
+			return fmt.Errorf("%s 无法读取：%w", file, err)
 		}
 	}
 
@@ -81,7 +81,7 @@ func Snapshot(ctx context.Context, into string, files ...string) error {
 			_, err = conns[i].ExecContext(ctx, "ROLLBACK") // the file's log can be reused again
 		}
 		if err != nil {
-			return fmt.Errorf("%s 复制不出来：%w", file, err)
+			return fmt.Errorf("%s 复制失败：%w", file, err)
 		}
 	}
 

@@ -42,7 +42,7 @@ func codecHandler(keys, consoleURL string) (http.Handler, error) {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if origin := r.Header.Get("Origin"); origin != "" {
 			if origin != console.Scheme+"://"+console.Host {
-				http.Error(w, "只回答 GONGZHI_TEMPORAL_UI_URL 的页面", http.StatusForbidden)
+				http.Error(w, "仅接受来自 GONGZHI_TEMPORAL_UI_URL 页面的请求", http.StatusForbidden)
 				return
 			}
 			w.Header().Set("Access-Control-Allow-Origin", origin)

@@ -140,7 +140,7 @@ func (b Blobs) Open(ctx context.Context, key string) (io.ReadCloser, error) {
 	}
 	if sum := sha256.Sum256(content); hex.EncodeToString(sum[:]) != key {
 		return nil, procedure.Errorf(procedure.Conflict, "file.changed",
-			"这个文件提交以后，存放的内容被改动过，不能使用。请联系系统管理员，用备份恢复。")
+			"该文件在提交后被改动，无法使用。请联系系统管理员从备份恢复。")
 	}
 	return io.NopCloser(bytes.NewReader(content)), nil
 }

@@ -159,7 +159,7 @@ func KindNamed(name string) (Kind, error) {
 			return kind, nil
 		}
 	}
-	return Kind{}, errors.New("密钥只有两种：ballot（表决密钥）和 payload（引擎密钥）")
+	return Kind{}, errors.New("密钥类型须为 ballot（表决密钥）或 payload（引擎密钥）")
 }
 
 type keyStore interface {
@@ -194,11 +194,11 @@ func GiveUp(ctx context.Context, k Keys, s keyStore, name string, confirmed bool
 
 	lost := kept.MissingIndexes(given)
 	if lost == nil {
-		return "", fmt.Errorf("这个数据库用过的%s都在，没有要放弃的", kind.Title)
+		return "", fmt.Errorf("该数据库使用过的%s均未丢失，无需放弃", kind.Title)
 	}
 	if !confirmed {
 		return "",
-			fmt.Errorf("用过的 %d 个%s里缺少 %d 个。放弃以后：%s\n这一步不能撤销。请先在备份和设置里找；确实丢了的，停下所有程序，加 --yes 再执行一次。现在没有改动",
+			fmt.Errorf("使用过的 %d 个%s中缺少 %d 个。放弃的后果：%s\n此操作不可撤销，请先在备份和设置中查找。如确已丢失，请停止所有程序后加 --yes 重新执行。本次未作改动",
 				len(kept.Required()), kind.Title, len(lost), kind.Loss)
 	}
 

@@ -55,7 +55,7 @@ func VerifyAll(ctx context.Context, out io.Writer, s *stores.Store, filesAt stri
 	if filesAt != "" {
 		n, err := verifyFiles(ctx, s, filesAt, proxy, say)
 		if err != nil {
-			return fmt.Errorf("附件读不出来：%w", err)
+			return fmt.Errorf("附件无法读取：%w", err)
 		}
 		files = fmt.Sprintf("%d 个附件", n)
 	}

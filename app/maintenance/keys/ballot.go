@@ -159,5 +159,5 @@ func (r *retirement) reencryptColumn(ctx context.Context, c rolls.Column, done f
 		}
 		time.Sleep(time.Duration(pass) * 200 * time.Millisecond)
 	}
-	return fmt.Errorf("%s里一直有用旧密钥加密的内容。请确认所有程序都已用「新,旧」重启，再执行一次", c.Title)
+	return fmt.Errorf("%s中仍有使用旧密钥加密的内容。请确认所有程序均已按「新,旧」顺序配置密钥并重启，再重新执行", c.Title)
 }

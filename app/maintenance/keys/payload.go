@@ -38,7 +38,7 @@ func (r *retirement) retirePayloadKeys(ctx context.Context) error {
 	}
 	if r.cfg.TemporalAddress == "" {
 		return errors.New(
-			"要问流程引擎才知道哪些办件还在用旧密钥。单机请先启动 gongzhi up，集群请设置 GONGZHI_TEMPORAL_ADDRESS",
+			"须连接流程引擎以查询仍在使用旧密钥的办件。单机请先启动 gongzhi up，集群请设置 GONGZHI_TEMPORAL_ADDRESS",
 		)
 	}
 

@@ -55,7 +55,7 @@ func Retire(
 
 	err = run(ctx)
 	if ctx.Err() != nil && err != nil {
-		return fmt.Errorf("已中断。数据完好，再执行一次即可接着做：%w", ctx.Err())
+		return fmt.Errorf("已中断。数据完好，重新执行即可继续：%w", ctx.Err())
 	}
 	return err
 }
@@ -74,15 +74,15 @@ func (r *retirement) findFormerKeys(ctx context.Context) (err error) {
 	required := r.kept.Required()
 	switch {
 	case len(required) == 0:
-		return fmt.Errorf("这个数据库还没有用过%s，没有要停用的", r.kind.Title)
+		return fmt.Errorf("该数据库尚未使用%s，无需停用", r.kind.Title)
 	case len(r.given) == 0:
-		return fmt.Errorf("没有设置 %s。请写上新的和旧的密钥再执行，新的在前", r.kind.Variable)
+		return fmt.Errorf("未设置 %s。请依次填写新、旧密钥后重新执行", r.kind.Variable)
 	case r.kept.MissingIndexes(r.given) != nil:
 		return r.kind.Wrong
 	case !slices.Contains(required, r.given[0]):
-		return fmt.Errorf("还没有程序用写在最前面的%s启动过。请先用「新,旧」重启所有程序，再执行这条命令", r.kind.Title)
+		return fmt.Errorf("尚无程序使用排在首位的%s启动。请先按「新,旧」顺序配置密钥并重启所有程序，再执行本命令", r.kind.Title)
 	case r.given[0] != required[len(required)-1]:
-		return fmt.Errorf("写在最前面的%s不是最新的那个。请把最新的写在最前面；要停用的正是它，就先再换一个新的",
+		return fmt.Errorf("排在首位的%s不是最新密钥，请调整顺序。如需停用最新密钥，请先更换密钥",
 			r.kind.Title)
 	}
 
@@ -160,7 +160,7 @@ func (r *retirement) retireUnneeded(ctx context.Context, needs map[int][]keyNeed
 		r.printf("没有要停用的%s：程序只需要写在最前面的那一个。", r.kind.Title)
 	}
 	if left > 0 && !r.dry {
-		return fmt.Errorf("还有 %d 个%s没有停用，请留在设置里。等上面的办件办结或者终止以后，再执行一次（key.needed）",
+		return fmt.Errorf("尚有 %d 个%s未停用，请保留在设置中，待上述办件办结或终止后重新执行（key.needed）",
 			left, r.kind.Title)
 	}
 

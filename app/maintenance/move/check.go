@@ -29,19 +29,19 @@ func (m *move) checkSettings() error {
 	var errs []error
 	if !strings.HasPrefix(m.cfg.DatabaseURL, "postgres") {
 		errs = append(errs,
-			errors.New("请把 GONGZHI_DATABASE_URL 设为集群的 PostgreSQL（postgres://…），一个新建的空库"))
+			errors.New("请将 GONGZHI_DATABASE_URL 设为集群的 PostgreSQL（postgres://…），且须为新建的空库"))
 	}
 	if m.cfg.BlobURL == "" {
-		errs = append(errs, errors.New("请把 GONGZHI_BLOB_URL 设为集群放附件的地方（file:///… 或 s3://…）"))
+		errs = append(errs, errors.New("请将 GONGZHI_BLOB_URL 设为集群的附件存储位置（file:///… 或 s3://…）"))
 	}
 	if u, err := url.Parse(m.cfg.BlobURL); err == nil && u.Scheme == "file" && datadir.IsInside(m.Dir, u.Path) {
-		errs = append(errs, errors.New("GONGZHI_BLOB_URL 不能在数据目录里面：数据目录要原样留着"))
+		errs = append(errs, errors.New("GONGZHI_BLOB_URL 不得位于数据目录内：数据目录须原样保留"))
 	}
 	if m.cfg.CheckpointDir != "" && datadir.IsInside(m.Dir, m.cfg.CheckpointDir) {
-		errs = append(errs, errors.New("GONGZHI_CHECKPOINT_DIR 不能在数据目录里面：数据目录要原样留着"))
+		errs = append(errs, errors.New("GONGZHI_CHECKPOINT_DIR 不得位于数据目录内：数据目录须原样保留"))
 	}
 	if m.cfg.BallotKey == "" {
-		errs = append(errs, m.errBallotKey("没有设置 GONGZHI_BALLOT_KEY"))
+		errs = append(errs, m.errBallotKey("未设置 GONGZHI_BALLOT_KEY"))
 	}
 
 	if errs != nil {
@@ -55,13 +55,13 @@ func (m *move) ballotKeyPath() string { return filepath.Join(m.Dir, datadir.KeyF
 // errBallotKey returns an error with the cause, and advice on where to find the ballot key for the cluster. It
 // never shows a key.
 func (m *move) errBallotKey(cause string) error {
-	from := "数据目录里没有 ballot.key，所以要用单机设置里的那个 GONGZHI_BALLOT_KEY；那里也没有的，从备份里找回 ballot.key"
+	from := "数据目录中无 ballot.key，请使用单机设置中的 GONGZHI_BALLOT_KEY；如未设置该项，请从备份中找回 ballot.key"
 	if _, err := os.Stat(m.ballotKeyPath()); err == nil {
-		from = "请把 " + m.ballotKeyPath() +
-			" 里的那一行写进每台 server 和 worker 的 GONGZHI_BALLOT_KEY，或者把这个文件复制过去，用 GONGZHI_BALLOT_KEY_FILE 指向它。" +
-			"单机的设置里原来就有 GONGZHI_BALLOT_KEY 的，照抄那一项"
+		from = "请将 " + m.ballotKeyPath() +
+			" 的内容写入每台 server 和 worker 的 GONGZHI_BALLOT_KEY，或将该文件复制到各服务器，并通过 GONGZHI_BALLOT_KEY_FILE 指定。" +
+			"如单机已设置 GONGZHI_BALLOT_KEY，请沿用该值"
 	}
-	return fmt.Errorf("%s。集群必须沿用单机的表决密钥，不能新生成：%s（move.ballot_key）", cause, from)
+	return fmt.Errorf("%s。集群必须沿用单机的表决密钥，不得重新生成：%s（move.ballot_key）", cause, from)
 }
 
 // checkKeys refuses keys that are not the folder's, and stores the fingerprints of the cluster's keys in s.
@@ -82,7 +82,7 @@ func (m *move) checkKeys(ctx context.Context, s *stores.Store) error {
 	}
 
 	if _, err := keyring.OpenRing(ctx, m.cfg.Keys(), s); errors.Is(err, keyring.ErrOtherBallotKey) {
-		return m.errBallotKey("GONGZHI_BALLOT_KEY 不是这个目录用的那一个")
+		return m.errBallotKey("GONGZHI_BALLOT_KEY 与该目录使用的密钥不一致")
 	} else if err != nil {
 		return err
 	}
@@ -91,7 +91,7 @@ func (m *move) checkKeys(ctx context.Context, s *stores.Store) error {
 		return nil, nil
 	})
 	if errors.Is(err, keyring.ErrNoPayloadKey) || errors.Is(err, keyring.ErrOtherPayloadKey) {
-		return errors.New("单机用过 GONGZHI_PAYLOAD_KEY，集群的设置里却没有它。请照抄单机的这一项；要换新的，把原来的写在逗号后面（move.payload_key）")
+		return errors.New("单机使用过 GONGZHI_PAYLOAD_KEY，但集群未设置该密钥。请沿用单机的设置；如需更换，请将原密钥列在新密钥之后，以逗号分隔（move.payload_key）")
 	}
 
 	return err
@@ -104,9 +104,9 @@ func (m *move) checkDemoFlag(ctx context.Context, s *stores.Store) error {
 	case err != nil:
 		return err
 	case demo && !m.Demo:
-		return errors.New("这是演示的数据或者培训的数据：时间是虚拟的，集群不会使用它。只想演练搬迁的，加 --demo，搬到一个用完就删的库（move.demo）")
+		return errors.New("演示或培训数据使用虚拟时间，无法用于集群。如仅需演练搬迁，请加 --demo 并使用临时数据库（move.demo）")
 	case !demo && m.Demo:
-		return errors.New("这不是演示的数据，请去掉 --demo。想先看看的，用 --dry-run")
+		return errors.New("该数据不是演示数据，请去掉 --demo。如需预演，请使用 --dry-run")
 	}
 	return nil
 }
@@ -117,7 +117,7 @@ func (m *move) checkTarget(ctx context.Context) error {
 	err := store.CheckEmpty(ctx, m.cfg.DatabaseURL)
 	if refusal, ok := errors.AsType[*procedure.Error](err); ok && refusal.Code == store.CodeNotEmpty {
 		return fmt.Errorf(
-			"%s。搬迁不合并也不覆盖数据：请新建一个空库，搬完以前不要对它启动 server 和 worker（move.not_empty）",
+			"%s。搬迁不合并也不覆盖数据：请新建一个空库，搬迁完成前请勿启动 server 和 worker（move.not_empty）",
 			refusal.Message,
 		)
 	} else if err != nil {
@@ -130,7 +130,7 @@ func (m *move) checkTarget(ctx context.Context) error {
 		return fmt.Errorf("GONGZHI_TEMPORAL_ADDRESS：%w", err)
 	}
 	if len(numbers) > 0 {
-		return fmt.Errorf("集群的 Temporal 命名空间 %s 不是空的，里面有 %d 件办件（如 %s）。请新建一个命名空间，写进 GONGZHI_TEMPORAL_NAMESPACE（move.engine_not_empty）",
+		return fmt.Errorf("集群的 Temporal 命名空间 %s 中已有 %d 件办件（如 %s）。请新建一个命名空间，写入 GONGZHI_TEMPORAL_NAMESPACE（move.engine_not_empty）",
 			m.cfg.TemporalNamespace, len(numbers), numbers[0])
 	}
 
@@ -188,7 +188,7 @@ func (m *move) checkRunning(ctx context.Context, s *stores.Store) (int, error) {
 	}
 
 	if missing != nil {
-		return 0, fmt.Errorf("%d 件在办的办件不在流程引擎里，例如 %s", len(missing), missing[0])
+		return 0, fmt.Errorf("%d 件在办的办件不在流程引擎中，例如 %s", len(missing), missing[0])
 	}
 	return len(open), nil
 }

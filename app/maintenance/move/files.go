@@ -67,7 +67,7 @@ func checkNoForeignFiles(ctx context.Context, bucket *blob.Bucket, keys []string
 		}
 		if _, ours := slices.BinarySearch(keys, o.Key); !ours && isContentKey(o.Key) {
 			return errors.New(
-				"GONGZHI_BLOB_URL 指的地方不是空的，里面有别处的附件。请换一个空的目录或桶（move.files_not_empty）",
+				"GONGZHI_BLOB_URL 指定的位置已有其他附件。请改用空目录或空存储桶（move.files_not_empty）",
 			)
 		}
 	}
@@ -91,10 +91,10 @@ func copyFolderFiles(ctx context.Context, dir string, keys []string, bucket *blo
 				return nil
 			}
 			if err := (filestore.Blobs{Bucket: bucket}).Put(each, key, content, ""); err != nil {
-				return fmt.Errorf("附件 %s 写不进去：%w", key, err)
+				return fmt.Errorf("附件 %s 写入失败：%w", key, err)
 			}
 			if there, err := bucket.ReadAll(each, key); err != nil || !slices.Equal(there, content) {
-				return errors.Join(fmt.Errorf("附件 %s 读回来与原件不同", key), err)
+				return errors.Join(fmt.Errorf("附件 %s 的副本与原件不一致", key), err)
 			}
 			return nil
 		})

@@ -91,7 +91,7 @@ func Run(ctx context.Context, cfg config.Config, d Deps, out io.Writer, o Option
 
 	cases, err := cfg.Dial(cfg.TemporalNamespace, slog.New(slog.DiscardHandler), nil)
 	if err != nil {
-		return fmt.Errorf("连不上集群的 Temporal（GONGZHI_TEMPORAL_ADDRESS）：%w", err)
+		return fmt.Errorf("无法连接集群的 Temporal（GONGZHI_TEMPORAL_ADDRESS）：%w", err)
 	}
 	defer cases.Close()
 
@@ -110,7 +110,7 @@ func Run(ctx context.Context, cfg config.Config, d Deps, out io.Writer, o Option
 	if copied {
 		m.printf("上一次已经把记录、附件和检查点搬到 %s，还差核验和重建在办的办件", m.mark.To)
 	} else if err := m.checkAndCopyToCluster(ctx, work.Dir); err != nil {
-		return fmt.Errorf("没有搬迁：%w", err)
+		return fmt.Errorf("未执行搬迁：%w", err)
 	}
 
 	if m.DryRun {
@@ -119,10 +119,10 @@ func Run(ctx context.Context, cfg config.Config, d Deps, out io.Writer, o Option
 
 	switch err := m.finish(ctx); {
 	case errors.Is(err, repair.ErrUnrecovered):
-		return fmt.Errorf("%w\n其余的都已经搬好，可以启动集群。也可以回到单机办完这几件再搬。"+datadir.WayBack, err,
+		return fmt.Errorf("%w\n其余数据均已搬迁，可以启动集群。也可退回单机，办结上述办件后再搬迁。"+datadir.WayBack, err,
 			datadir.MarkPath(m.Dir))
 	case err != nil:
-		return fmt.Errorf("没有搬完：%w\n记录已经在集群的数据库里。排除原因后再执行一次，会接着做。"+datadir.WayBack,
+		return fmt.Errorf("搬迁未完成：%w\n记录已写入集群数据库，排除故障后重新执行即可继续。"+datadir.WayBack,
 			err, datadir.MarkPath(m.Dir))
 	}
 
@@ -171,7 +171,7 @@ func (m *move) checkAndCopyToCluster(ctx context.Context, work string) error {
 		return err
 	}
 	if err := doctor.CheckWritableFolder(m.cfg.CheckpointDir, true); m.cfg.CheckpointDir != "" && err != nil {
-		return fmt.Errorf("GONGZHI_CHECKPOINT_DIR 指的地方不能存放检查点：%w", err)
+		return fmt.Errorf("GONGZHI_CHECKPOINT_DIR 指定的位置无法存放检查点：%w", err)
 	}
 	bucket, err := filestore.Open(ctx, m.cfg.BlobURL, m.cfg.Proxy)
 	if err == nil {
@@ -179,7 +179,7 @@ func (m *move) checkAndCopyToCluster(ctx context.Context, work string) error {
 		err = filestore.Probe(ctx, bucket)
 	}
 	if err != nil {
-		return fmt.Errorf("GONGZHI_BLOB_URL 指的地方不能存放附件：%w",
+		return fmt.Errorf("GONGZHI_BLOB_URL 指定的位置无法存放附件：%w",
 			doctor.ExplainAddress(m.cfg, err, "GONGZHI_BLOB_URL", m.cfg.BlobURL))
 	}
 	from, err := m.loadSource(ctx, filepath.Join(work, datadir.RecordFile))
@@ -239,7 +239,7 @@ func countRows(sums []store.TableSum) int64 {
 func (m *move) loadSource(ctx context.Context, file string) (from source, err error) {
 	m.printf("核验数据目录 %s", m.Dir)
 	if err := store.CopyFile(ctx, filepath.Join(m.Dir, datadir.RecordFile), file); err != nil {
-		return from, fmt.Errorf("gongzhi.db 读不出来，或者数据目录所在的磁盘放不下它的一个副本：%w", err)
+		return from, fmt.Errorf("gongzhi.db 无法读取，或数据目录所在磁盘的空间不足以存放其副本：%w", err)
 	}
 
 	from.url = "sqlite:" + file
@@ -276,7 +276,7 @@ func (m *move) loadSource(ctx context.Context, file string) (from source, err er
 	from.whole = from.whole && changed == nil
 	if !from.whole && !m.AsIs {
 		return from,
-			errors.New("核验没有通过，问题列在上面。请先从备份补齐；补不了的，加 --as-is 照原样搬，这会写进管理记录（move.damaged）")
+			errors.New("核验未通过，问题见上文。请先从备份补齐；如无法补齐，可加 --as-is 按原样搬迁，此操作将记入操作日志（move.damaged）")
 	}
 
 	return from, nil
@@ -300,7 +300,7 @@ func (m *move) encryptPlainText(ctx context.Context, s *stores.Store) error {
 func (m *move) checkCheckpointDir(l polls.Ledgers) error {
 	if m.cfg.CheckpointDir == "" && l.Open > 0 {
 		return fmt.Errorf(
-			"有 %d 次表决正在收票，请设置 GONGZHI_CHECKPOINT_DIR：集群只在那里另存检查点（move.checkpoints）", l.Open,
+			"有 %d 次表决正在收票，请设置 GONGZHI_CHECKPOINT_DIR：集群仅在该目录另存检查点（move.checkpoints）", l.Open,
 		)
 	}
 	return nil
@@ -369,7 +369,7 @@ func (m *move) checkRecoverable(ctx context.Context, from source) error {
 	m.printf("试着重建在办的办件")
 	err := m.tryRecovery(ctx, from, io.Discard)
 	if errors.Is(err, repair.ErrUnrecovered) {
-		return errors.New("有在办的办件搬过去不能继续，加 --dry-run 看是哪几件。先在单机上办完它们；不要了的，加 --as-is（move.unrecoverable）")
+		return errors.New("部分在办件搬迁后无法继续办理，可加 --dry-run 查看明细。请先在单机上办结；如不再办理，请加 --as-is（move.unrecoverable）")
 	}
 	return err
 }
@@ -393,7 +393,7 @@ func (m *move) finish(ctx context.Context) (err error) {
 	if _, whole, err := m.verify(ctx, s, m.cfg.BlobURL); err != nil {
 		return err
 	} else if !whole && !m.mark.AsIs {
-		return errors.New("集群里的数据没有通过核验，问题列在上面")
+		return errors.New("集群中的数据未通过核验，问题见上文")
 	}
 
 	m.printf("在 Temporal 里重建在办的办件")

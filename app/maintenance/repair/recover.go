@@ -65,9 +65,9 @@ func (r *recoveryRun) run(ctx context.Context, cfg config.Config) error {
 
 	switch err := r.recoverSelectedCases(ctx); {
 	case ctx.Err() != nil:
-		return errors.New("中断了。再执行一次就接着做，做过的不会重做")
+		return errors.New("执行已中断。重新执行即可继续，已完成的部分不会重复处理")
 	case err != nil:
-		return fmt.Errorf("没有做完，排除原因以后再执行一次，做过的不会重做：%w", err)
+		return fmt.Errorf("执行未完成，请排除故障后重试，已完成的部分不会重复处理：%w", err)
 	}
 
 	if !r.DryRun { // last: until then the programs refuse to start
@@ -148,7 +148,7 @@ func (r *recoveryRun) selectCases(ctx context.Context) ([]string, error) {
 	for _, number := range r.Numbers {
 		number = strings.ToUpper(record.NormalizeName(number))
 		if last, err := r.repairer.Store.LastEvent(ctx, number); err != nil || last.Seq == 0 {
-			return nil, errors.Join(err, fmt.Errorf("记录里没有办件 %s", number))
+			return nil, errors.Join(err, fmt.Errorf("记录中未找到办件 %s", number))
 		}
 		all[number] = true
 	}
@@ -284,7 +284,7 @@ func (r *recoveryRun) printReport() error {
 	}
 
 	if len(r.failed) > 0 {
-		return fmt.Errorf("有 %d 件办件不能重建。它们会列在运行监控里。还能办理的，尽早办结；不能办理的，找回引擎的备份，或者由两个人终止以后重新发起（%w）",
+		return fmt.Errorf("有 %d 件办件无法重建，将在运行监控中列出。仍可办理的，请尽早办结；无法办理的，请找回引擎备份，或经双人确认终止后重新发起（%w）",
 			len(r.failed), ErrUnrecovered)
 	}
 	return nil

@@ -73,11 +73,11 @@ func explainFailedRebuild(err error, drift record.Drift) error {
 	if why == nil {
 		return err
 	}
-	advice := "找回引擎的备份，或者「放弃并终止」以后重新发起。"
+	advice := "请找回流程引擎的备份，或在「放弃并终止」后重新发起。"
 	if drift == record.Long {
-		advice = "请通知发起单位尽早办结，余下的另行发起；已经办不动的，「放弃并终止」。"
+		advice = "请通知发起单位尽早办结，剩余工作另行发起；如已无法办理，请选择「放弃并终止」。"
 	}
-	return procedure.Errorf(why.Kind, why.Code, "不能按记录重建：%s。办件没有改动。%s", why.Message, advice)
+	return procedure.Errorf(why.Kind, why.Code, "无法按记录重建：%s。办件未作改动。%s", why.Message, advice)
 }
 
 // refile repairs a case that has no events, if its filing is still pending: it deletes the ended workflow, so that
@@ -92,7 +92,7 @@ func (m Repairer) refile(ctx context.Context, number string) error {
 		return m.Forget(ctx, number)
 	}
 	return procedure.Errorf(procedure.Conflict, recovery.CodeUnrecoverable,
-		"记录里没有这件办件，申请和意见都不在了，不能校正。有更新的数据库备份就恢复它；没有的，「放弃并终止」以后请申请人重新发起。")
+		"记录中无本办件，申请和意见均已丢失，无法校正。如有较新的数据库备份，请从备份恢复；否则请在「放弃并终止」后通知申请人重新发起。")
 }
 
 // MayAbandon returns nil if a case may be abandoned, and a refusal if it is in step or Reconcile would repair it. A
@@ -105,7 +105,7 @@ func (m Repairer) MayAbandon(ctx context.Context, number string) error {
 	case err != nil:
 		return err
 	case drift == record.InStep:
-		return procedure.Errorf(procedure.Conflict, "machine.sound", "这件办件的记录与引擎已经一致，不必放弃。")
+		return procedure.Errorf(procedure.Conflict, "machine.sound", "本办件的记录与流程引擎已一致，无需放弃。")
 	case drift == record.Unrecorded && !waits, drift == record.Ended && in.Status == "Failed":
 		return nil
 	case !waits && drift != record.Outlived:
@@ -117,7 +117,7 @@ func (m Repairer) MayAbandon(ctx context.Context, number string) error {
 	}
 
 	return procedure.Errorf(procedure.Conflict, "machine.mendable",
-		"这件办件「校正」就能恢复，不必放弃。确实不办了的，校正以后在办件上终止。")
+		"本办件可通过「校正」恢复，无需放弃。如不再办理，请校正后在办件页面终止。")
 }
 
 // Abandon terminates a case that its workflow cannot end, in the name of by.Actor, unless MayAbandon refuses. It stops

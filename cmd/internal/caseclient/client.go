@@ -49,19 +49,19 @@ type client struct {
 // allowHTTP is set.
 func apiBase(address string, allowHTTP bool) (string, error) {
 	if address = strings.TrimSpace(address); address == "" {
-		return "", fmt.Errorf("请用 --server 或者环境变量 %s 给出服务器的地址，如 https://gongzhi.example.cn\n"+
+		return "", fmt.Errorf("请用 --server 或环境变量 %s 指定服务器地址，如 https://gongzhi.example.cn\n"+
 			"Give the server's address with --server or %[1]s. The demo's is http://127.0.0.1:8080", serverVariable)
 	}
 
 	u, err := url.Parse(address)
 	isWebAddress := err == nil && (u.Scheme == "http" || u.Scheme == "https") && u.Hostname() != ""
 	if !isWebAddress || u.User != nil || u.RawQuery != "" || u.Fragment != "" {
-		return "", errors.New("服务器的地址应是以 https:// 开头的网址，可以带路径，不带账号、? 和 #")
+		return "", errors.New("服务器地址须以 https:// 开头，可包含路径，不得包含账号、? 和 #")
 	}
 
 	ip, _ := netip.ParseAddr(u.Hostname())
 	if u.Scheme == "http" && !allowHTTP && !ip.IsLoopback() && u.Hostname() != "localhost" {
-		return "", errors.New("http:// 不加密，令牌或者密码会被别人看到。请改用 https://；内网确实没有证书的，加 --allow-http")
+		return "", errors.New("http:// 不加密，令牌或密码可能泄露。请改用 https://；如内网确无证书，请加 --allow-http")
 	}
 	site := url.URL{
 		Scheme: u.Scheme,
@@ -82,7 +82,7 @@ func readToken(file string, getenv func(string) string) (string, error) {
 	if file != "" {
 		content, err := os.ReadFile(file)
 		if err != nil { // without the name: it may be the token itself
-			return "", fmt.Errorf("令牌文件读不了：%w", cmp.Or(errors.Unwrap(err), err))
+			return "", fmt.Errorf("令牌文件无法读取：%w", cmp.Or(errors.Unwrap(err), err))
 		}
 		token = string(content)
 	}
@@ -92,11 +92,11 @@ func readToken(file string, getenv func(string) string) (string, error) {
 	)
 	switch {
 	case token == "":
-		return "", fmt.Errorf("没有令牌。请把它放进环境变量 %s，或者用 --token-file 给出存着它的文件；"+
+		return "", fmt.Errorf("未提供令牌。请设置环境变量 %s，或用 --token-file 指定令牌文件；"+
 			"工作人员请用 --login\nSign in with --login NAME, or give a token with %[1]s or --token-file", tokenVariable)
 	case !strings.HasPrefix(token, "gzs_") ||
 		strings.ContainsFunc(token, func(r rune) bool { return r <= ' ' || r > '~' }):
-		return "", errors.New("令牌的格式不对：它以 gzs_ 开头，只有一行")
+		return "", errors.New("令牌格式有误：须以 gzs_ 开头，且仅有一行")
 	}
 
 	return token, nil
@@ -203,11 +203,11 @@ func (c *client) sendOnce(ctx context.Context, r request, into any) error {
 	case status >= http.StatusBadRequest && json.Unmarshal(body, &no.Problem) == nil && no.Code != "":
 		err = no
 	case status/100 == 3:
-		err = fmt.Errorf("服务器要求转到别的地址（%d）。令牌和密码不会跟着转过去，请直接给出最终的地址", status)
+		err = fmt.Errorf("服务器要求重定向（%d）。令牌和密码不会随之转发，请直接指定最终地址", status)
 	case status >= http.StatusInternalServerError:
-		err = fmt.Errorf("服务器或者它前面的网关回答 %d", status)
+		err = fmt.Errorf("服务器或网关返回状态码 %d", status)
 	default:
-		err = fmt.Errorf("%s 的回答（%d）不是共治的接口。请核对服务器的地址，部署在子路径下的要带上路径",
+		err = fmt.Errorf("%s 的响应（%d）并非来自共治接口。请核对服务器地址；部署在子路径下时须包含路径",
 			c.base, status)
 	}
 
@@ -225,9 +225,9 @@ func explainConnectionError(host string, err error) error {
 	english := "Cannot connect to " + host + ". Check the address, and that the server is running"
 	cause := netfault.Of(err)
 	if cause == "" {
-		return transientError{error: fmt.Errorf("连不上 %s：%s\n%s", host, sanitize(err.Error()), english)}
+		return transientError{error: fmt.Errorf("无法连接 %s：%s\n%s", host, sanitize(err.Error()), english)}
 	}
-	err = fmt.Errorf("连不上 %s：%s。请检查：%s\n%s", host, cause, cause.Advice(), english)
+	err = fmt.Errorf("无法连接 %s：%s。请检查：%s\n%s", host, cause, cause.Advice(), english)
 	switch cause {
 	case netfault.Refused, netfault.DNS, netfault.Timeout, netfault.Unreachable, netfault.Closed:
 		return transientError{error: err}

@@ -50,11 +50,11 @@ func newCaseCommand(o *options) *cobra.Command {
 }
 
 func (o *options) addCommonFlags(c *cobra.Command) *cobra.Command {
-	c.Flags().StringVar(&o.server, "server", "", "服务器的地址，可以带子路径；不写则用 "+serverVariable+" / the server's address")
-	c.Flags().StringVar(&o.login, "login", "", "用这个登录名登录，不用令牌 / sign in as this person, and use no token")
-	c.Flags().StringVar(&o.tokenFile, "token-file", "", "存着令牌的文件；不写则用 "+tokenVariable+" / a file with the token")
+	c.Flags().StringVar(&o.server, "server", "", "服务器地址，可包含子路径；默认取自 "+serverVariable+" / the server's address")
+	c.Flags().StringVar(&o.login, "login", "", "以指定登录名登录，不使用令牌 / sign in as this person, and use no token")
+	c.Flags().StringVar(&o.tokenFile, "token-file", "", "令牌文件；默认取自 "+tokenVariable+" / a file with the token")
 	c.Flags().BoolVar(&o.allowHTTP, "allow-http", false,
-		"允许把令牌或者密码不加密地发给别的机器 / allow http:// to another machine")
+		"允许以明文向其他主机发送令牌或密码 / allow http:// to another machine")
 	c.Flags().BoolVar(&o.json, "json", false, "输出 JSON / print JSON")
 	return c
 }
@@ -62,7 +62,7 @@ func (o *options) addCommonFlags(c *cobra.Command) *cobra.Command {
 // newClient returns a client that has a token or, with --login, has signed in. The caller must call signOut.
 func (o *options) newClient(c *cobra.Command) (*client, error) {
 	if o.login != "" && o.tokenFile != "" {
-		return nil, errors.New("--login 和 --token-file 只能选一个\nGive either --login or --token-file")
+		return nil, errors.New("--login 和 --token-file 不得同时使用\nGive either --login or --token-file")
 	}
 
 	base, err := apiBase(cmp.Or(o.server, o.getenv(serverVariable)), o.allowHTTP)
@@ -105,7 +105,7 @@ func argumentRange(least, most int) cobra.PositionalArgs {
 func casePath(typed string) (string, error) {
 	number := strings.TrimSpace(width.Fold.String(typed))
 	if strings.Trim(number, ".") == "" || strings.Contains(number, "/") {
-		return "", errors.New("请给出办件的编号，如 XW-BS-2026-001")
+		return "", errors.New("请指定办件编号，如 XW-BS-2026-001")
 	}
 	return "/cases/" + url.PathEscape(number), nil
 }
@@ -145,12 +145,12 @@ func listCasesCommand(options *options) *cobra.Command {
 
 	c := &cobra.Command{
 		Use:   "list",
-		Short: "列出看得到的办件，最近发起的在前 / List the cases that you may see, newest first",
+		Short: "列出有权查看的办件，按发起时间倒序排列 / List the cases that you may see, newest first",
 		Long:  listHelp,
 		Args:  argumentRange(0, 0),
 		RunE: func(c *cobra.Command, _ []string) error {
 			if (open && closed) || limit < 0 {
-				return errors.New("--open 和 --closed 只能选一个，--limit 不能是负数")
+				return errors.New("--open 和 --closed 不得同时使用，--limit 不得为负数")
 			}
 
 			api, err := options.newClient(c)
@@ -182,18 +182,18 @@ func listCasesCommand(options *options) *cobra.Command {
 		},
 	}
 
-	c.Flags().StringVar(&kind, "kind", "", "只列这种事项，如 xw-report / only this kind")
-	c.Flags().StringVar(&text, "text", "", "在编号、对方编号、标题和申请表里查找 / search for these words")
-	c.Flags().BoolVar(&open, "open", false, "只列在办的 / only open cases")
-	c.Flags().BoolVar(&closed, "closed", false, "只列已结束的 / only closed cases")
-	c.Flags().IntVar(&limit, "limit", 50, "至多列多少件；0 是全部 / at most so many; 0 lists all")
+	c.Flags().StringVar(&kind, "kind", "", "按事项筛选，如 xw-report / only this kind")
+	c.Flags().StringVar(&text, "text", "", "在编号、对方编号、标题和申请表中查找 / search for these words")
+	c.Flags().BoolVar(&open, "open", false, "仅列出在办件 / only open cases")
+	c.Flags().BoolVar(&closed, "closed", false, "仅列出已结束的办件 / only closed cases")
+	c.Flags().IntVar(&limit, "limit", 50, "最多列出的件数；0 表示全部 / at most so many; 0 lists all")
 	return options.addCommonFlags(c)
 }
 
 func showCaseCommand(o *options) *cobra.Command {
 	return o.addCommonFlags(&cobra.Command{
 		Use:   "show <办件编号 CASE>",
-		Short: "一个办件的进展、答复和结果 / Show a case's state, open tasks and result",
+		Short: "查看办件的进展、答复和结果 / Show a case's state, open tasks and result",
 		Long:  showHelp,
 		Args:  argumentRange(1, 1),
 		RunE: func(c *cobra.Command, args []string) error {

@@ -4,9 +4,9 @@ package caseclient
 // begin here.
 
 const caseHelp = `发起、查看办件，办理待办。
-服务器的地址取自 --server 或者环境变量 GONGZHI_SERVER。
-工作人员用 --login 给出登录名；密码取自 GONGZHI_PASSWORD，没有设置就当场输入。命令结束时退出登录。
-对接系统的令牌取自 --token-file、GONGZHI_TOKEN 或者 GONGZHI_TOKEN_FILE 指向的文件。
+服务器地址取自 --server 或环境变量 GONGZHI_SERVER。
+工作人员用 --login 指定登录名；密码取自 GONGZHI_PASSWORD，未设置时按提示输入。命令结束时退出登录。
+对接系统的令牌取自 --token-file、GONGZHI_TOKEN 或 GONGZHI_TOKEN_FILE 指向的文件。
 
 Start and follow cases, and answer tasks, on a running server.
 The server's address comes from --server or GONGZHI_SERVER.
@@ -27,8 +27,8 @@ const caseExamples = `  # In the demo (make run), from the root of the source or
 
 ` + answerExamples
 
-const startHelp = `发起一个办件，输出它的编号。用 --body 给出完整的请求，或者给出事项代码和 --form。
-同一条命令执行两次会发起两件，除非用令牌并带着同一个 --reference。
+const startHelp = `发起办件并输出办件编号。可用 --body 提供完整请求，或指定事项代码和 --form。
+重复执行同一命令将重复发起办件，使用令牌且 --reference 相同时除外。
 
 Start a case and print its number. Give either --body, a file with the whole body of POST /api/v1/cases, or the
 procedure's kind and --form, a file with only the form. A file that has "kind" and "form", as those in examples/ do,
@@ -42,23 +42,23 @@ const startExamples = `  # Start an admission of work, a vote, an election and a
   gongzhi case start --login jd02.wei --body examples/election.json
   gongzhi case start --login jd02.wei --body examples/purchase.json`
 
-const listHelp = `列出看得到的办件，最近发起的在前。
+const listHelp = `列出有权查看的办件，按发起时间倒序排列。
 
 List the cases that you may see, newest first. The table is in Chinese, and --json gives codes:
   gongzhi case list --json | jq -c '.[] | {number, kind, state}'`
 
-const showHelp = `一个办件的进展、答复和结果。
+const showHelp = `查看办件的进展、答复和结果。
 
 Show a case's state, open tasks and result. The text is in Chinese, and --json gives codes:
   gongzhi case show CASE --json | jq -c '.case.state, (.tasks[] | [.id, .stage, .state, .holder.role, .holder.unit])'`
 
-const taskHelp = `一件待办由谁办理，有哪些答复，各需要什么。
+const taskHelp = `查看待办的办理人、可选答复及所需内容。
 
 Show who holds a task, the answers that it allows, and what each needs.
 In the demo, GET /api/v1/demo/accounts has the login for the holder's role and unit.`
 
-const answerHelp = `办理一件待办。有哪些答复、各需要什么，见 gongzhi case task。
---form 要写全这一步可以填写的栏目，没有写的会被清空。
+const answerHelp = `办理待办。可选答复及所需内容见 gongzhi case task。
+--form 须包含本环节可填写的全部字段，未包含的字段将被清空。
 
 Answer a task. "gongzhi case task" lists the codes of its answers, and the flags that each needs.
 With --form, send all fields that the task lets you write: one that you leave out is cleared.
@@ -70,7 +70,7 @@ const answerExamples = `  # List your tasks, see which answers a TASK allows, an
   gongzhi case task --login office.qian TASK
   gongzhi case answer --login office.qian TASK accept --opinion "The papers are complete."`
 
-const watchHelp = `跟着一个办件直到结束；不给编号则一直列出新的事件。用 --login 的，登录 30 分钟以后到期，命令随之结束。
+const watchHelp = `跟踪办件直至结束；未指定编号时持续列出新事件。使用 --login 时，登录在 30 分钟后到期，命令随之结束。
 
 Print the events of a case until it ends or, without a number, the new events of all cases.
 With --login, it stops when the idle session expires after 30 minutes.

@@ -33,11 +33,11 @@ type inputFiles struct {
 
 func (in *inputFiles) addInputFlags(c *cobra.Command) {
 	flags := c.Flags()
-	flags.StringVar(&in.body, "body", "", "完整的请求，JSON 文件；- 是标准输入 / a JSON file with the whole request, or -")
-	flags.StringVar(&in.form, "form", "", "申请表，JSON 文件；- 是标准输入 / a JSON file with only the form, or -")
-	flags.StringArrayVar(&in.files, "file", nil, "附件；可以写多次 / an attachment; may be repeated")
+	flags.StringVar(&in.body, "body", "", "完整的请求，JSON 文件；- 表示标准输入 / a JSON file with the whole request, or -")
+	flags.StringVar(&in.form, "form", "", "申请表，JSON 文件；- 表示标准输入 / a JSON file with only the form, or -")
+	flags.StringArrayVar(&in.files, "file", nil, "附件；可多次指定 / an attachment; may be repeated")
 	flags.StringArrayVar(&in.papers, "paper", nil,
-		"申请表里材料栏目的文件，写作 栏目=文件；可以写多次 / FIELD=FILE, for a field of the form that takes files")
+		"申请表中材料字段的文件，格式为 字段=文件；可多次指定 / FIELD=FILE, for a field of the form that takes files")
 }
 
 // read decodes the file of --body into body, and returns the form: that of --form, else that in the body, else nil.
@@ -48,10 +48,10 @@ func (in *inputFiles) read(stdin io.Reader, body any) (form map[string]json.RawM
 			return nil, err
 		}
 		if err := decodeFields(fields, body); err != nil {
-			return nil, fmt.Errorf("--body 的文件不是这个接口的请求：%w", err)
+			return nil, fmt.Errorf("--body 的文件不符合该接口的请求格式：%w", err)
 		}
 		if fields["form"] != nil && json.Unmarshal(fields["form"], &form) != nil {
-			return nil, errors.New("--body 里的 form 应是一个 JSON 对象\nThe form in --body must be a JSON object")
+			return nil, errors.New("--body 中的 form 须为 JSON 对象\nThe form in --body must be a JSON object")
 		}
 	}
 
@@ -59,7 +59,7 @@ func (in *inputFiles) read(stdin io.Reader, body any) (form map[string]json.RawM
 	case in.form == "":
 		return form, nil
 	case form != nil:
-		return nil, errors.New("--body 里已经有 form，不要再给 --form\nGive the form either in --body or with --form")
+		return nil, errors.New("--body 中已有 form，请勿同时指定 --form\nGive the form either in --body or with --form")
 	default:
 		return readObject("申请表", in.form, stdin)
 	}
@@ -81,7 +81,7 @@ func readObject(what, name string, stdin io.Reader) (map[string]json.RawMessage,
 	if name != "-" {
 		file, err := os.Open(name)
 		if err != nil {
-			return nil, fmt.Errorf("%s读不了：%w", what, err)
+			return nil, fmt.Errorf("%s无法读取：%w", what, err)
 		}
 		defer file.Close()
 		stdin = file
@@ -89,7 +89,7 @@ func readObject(what, name string, stdin io.Reader) (map[string]json.RawMessage,
 
 	text, err := io.ReadAll(io.LimitReader(stdin, maxForm+1))
 	if err != nil {
-		return nil, fmt.Errorf("%s读不了：%w", what, err)
+		return nil, fmt.Errorf("%s无法读取：%w", what, err)
 	}
 
 	object, err := parseJSONForm(text)
@@ -105,16 +105,16 @@ func parseJSONForm(text []byte) (form map[string]json.RawMessage, _ error) {
 	case len(text) > maxForm:
 		return nil, errors.New("超过 256 KiB")
 	case !utf8.Valid(text):
-		return nil, errors.New("不是 UTF-8 编码的，请另存为 UTF-8")
+		return nil, errors.New("不是 UTF-8 编码，请另存为 UTF-8")
 	}
 
 	err := json.Unmarshal(text, &form)
 	if syntax, ok := errors.AsType[*json.SyntaxError](err); ok {
-		return nil, fmt.Errorf("第 %d 行不是有效的 JSON。引号、逗号、冒号都要用半角的",
+		return nil, fmt.Errorf("第 %d 行不是有效的 JSON。引号、逗号、冒号均须使用半角字符",
 			1+bytes.Count(text[:syntax.Offset], []byte("\n")))
 	}
 	if err != nil || form == nil {
-		return nil, errors.New(`应是一个 JSON 对象：{"栏目": "内容"}`)
+		return nil, errors.New(`须为 JSON 对象：{"字段": "内容"}`)
 	}
 
 	if _, err := rest.Strict(text); err != nil { // a map has kept only the last of two fields of one name
@@ -153,7 +153,7 @@ func (in *inputFiles) formWithPapers(
 	for _, paper := range in.papers {
 		field, name, ok := strings.Cut(paper, "=")
 		if !ok || field == "" || form[field] != nil {
-			return nil, errors.New("--paper 应写作 栏目=文件，这个栏目不要再写进申请表")
+			return nil, errors.New("--paper 的格式应为 字段=文件，且该字段不得在申请表中重复填写")
 		}
 		id, err := api.upload(ctx, seed, name)
 		if err != nil {
@@ -177,13 +177,13 @@ func (in *inputFiles) formWithPapers(
 func (c *client) upload(ctx context.Context, seed, name string) (id string, _ error) {
 	file, err := os.Open(name)
 	if err != nil {
-		return "", fmt.Errorf("附件读不了：%w", err)
+		return "", fmt.Errorf("附件无法读取：%w", err)
 	}
 	defer file.Close()
 
 	content, err := io.ReadAll(io.LimitReader(file, rest.MaxFile+1))
 	if err != nil {
-		return "", fmt.Errorf("附件读不了：%w", err)
+		return "", fmt.Errorf("附件无法读取：%w", err)
 	}
 	if len(content) > rest.MaxFile {
 		return "", fmt.Errorf("附件 %s 超过 %d MiB", name, rest.MaxFile>>20)

@@ -53,7 +53,7 @@ func printValue[T any](w io.Writer, asJSON bool, value any, text func(io.Writer,
 	} else {
 		var v T
 		if err := json.Unmarshal(raw, &v); err != nil {
-			return fmt.Errorf("服务器的回答看不懂：%w", err)
+			return fmt.Errorf("无法解析服务器的响应：%w", err)
 		}
 		text(&b, v)
 	}

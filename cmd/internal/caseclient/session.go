@@ -32,7 +32,7 @@ func (o *options) signIn(ctx context.Context, api *client) (err error) {
 	fromVariable := given.Password != ""
 	if !fromVariable {
 		if given.Password, err = o.ask(ctx, "密码 / Password: "); err != nil {
-			return fmt.Errorf("没有读到密码：%w。不在终端里执行的，请把它放进环境变量 %s\n"+
+			return fmt.Errorf("未读取到密码：%w。在非终端环境执行时，请设置环境变量 %s\n"+
 				"No password was read. Without a terminal, put it into %[2]s", err, passwordVariable)
 		}
 	}
@@ -51,7 +51,7 @@ func (o *options) signIn(ctx context.Context, api *client) (err error) {
 
 	code, err := o.ask(ctx, "动态口令 / One-time code: ")
 	if err != nil {
-		return fmt.Errorf("没有读到动态口令：%w。这个账号要在终端里登录\n"+
+		return fmt.Errorf("未读取到动态口令：%w。该账号须在终端中登录\n"+
 			"This account has a second factor, so run this in a terminal", err)
 	}
 	given.Code = strings.TrimSpace(code)

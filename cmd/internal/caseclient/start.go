@@ -24,7 +24,7 @@ func startCaseCommand(o *options) *cobra.Command {
 
 	c := &cobra.Command{
 		Use:     "start [事项代码 KIND]",
-		Short:   "发起一个办件 / Start a case",
+		Short:   "发起办件 / Start a case",
 		Long:    startHelp,
 		Example: startExamples,
 		Args:    argumentRange(0, 1),
@@ -65,7 +65,7 @@ func startCaseCommand(o *options) *cobra.Command {
 
 	input.addInputFlags(c)
 	c.Flags().StringVar(&reference, "reference", "",
-		"这件事在您的系统里的编号；同一个编号只发起一次 / with a token: your own number, which starts one case only")
+		"本办件在对接系统中的编号；同一编号仅发起一次 / with a token: your own number, which starts one case only")
 	return o.addCommonFlags(c)
 }
 
@@ -81,13 +81,13 @@ func readFiling(
 	if len(args) == 1 {
 		kind := procedure.Kind(args[0])
 		if filing.Kind != "" && filing.Kind != kind {
-			return filing, nil, errors.New("事项代码和 --body 里的 kind 不同\nThe kind differs from that in --body")
+			return filing, nil, errors.New("事项代码与 --body 中的 kind 不一致\nThe kind differs from that in --body")
 		}
 		filing.Kind = kind
 	}
 
 	if filing.Kind == "" || form == nil {
-		return filing, nil, errors.New("请给出事项代码，并用 --form 给出申请表的 JSON 文件；或者用 --body 给出有 kind 和 form 的请求\n" +
+		return filing, nil, errors.New("请指定事项代码，并用 --form 提供申请表的 JSON 文件；或用 --body 提供包含 kind 和 form 的请求\n" +
 			"Give a kind and --form FILE, or --body FILE with kind and form")
 	}
 	return filing, form, nil
@@ -98,7 +98,7 @@ func (c *client) file(ctx context.Context, filing cases.CaseInput) (result cases
 	err := c.postCommand(ctx, "/cases", filing, &result)
 	if _, unknown := errors.AsType[transientError](err); unknown {
 		return result, fmt.Errorf(
-			"%w\n办件可能已经发起。带着同一个 --reference 再执行不会重复；没有带的，请先用 gongzhi case list 查看\n"+
+			"%w\n办件可能已发起。使用相同的 --reference 重试不会重复发起；如未指定该参数，请先用 gongzhi case list 查看\n"+
 				"The case may have started. Repeat with the same --reference, or check \"gongzhi case list\" first", err,
 		)
 	}

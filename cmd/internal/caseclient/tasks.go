@@ -26,7 +26,7 @@ func taskPath(typed string) (string, error) {
 	id := strings.TrimSpace(width.Fold.String(typed))
 	number, sequence, _ := strings.Cut(id, ".")
 	if number == "" || sequence == "" || strings.Contains(id, "/") {
-		return "", errors.New("请给出待办的编号，如 XW-ZR-2026-014.7\nGive a task's id, as \"gongzhi case tasks\" lists it")
+		return "", errors.New("请指定待办编号，如 XW-ZR-2026-014.7\nGive a task's id, as \"gongzhi case tasks\" lists it")
 	}
 	return "/tasks/" + url.PathEscape(id), nil
 }
@@ -36,7 +36,7 @@ func listTasksCommand(o *options) *cobra.Command {
 
 	c := &cobra.Command{
 		Use:   "tasks",
-		Short: "列出自己的待办 / List your open tasks",
+		Short: "列出本人的待办 / List your open tasks",
 		Args:  argumentRange(0, 0),
 		RunE: func(c *cobra.Command, _ []string) error {
 			api, err := o.newClient(c)
@@ -61,7 +61,7 @@ func listTasksCommand(o *options) *cobra.Command {
 		},
 	}
 
-	c.Flags().StringVar(&kind, "kind", "", "只列这种事项，如 admission / only this kind")
+	c.Flags().StringVar(&kind, "kind", "", "按事项筛选，如 admission / only this kind")
 	c.Flags().StringVar(&text, "text", "", "按办件的编号、标题查找 / search for a case's number or title")
 	return o.addCommonFlags(c)
 }
@@ -69,7 +69,7 @@ func listTasksCommand(o *options) *cobra.Command {
 func showTaskCommand(o *options) *cobra.Command {
 	return o.addCommonFlags(&cobra.Command{
 		Use:   "task <待办编号 TASK>",
-		Short: "一件待办有哪些答复，各需要什么 / Show the answers that a task allows, and what each needs",
+		Short: "查看待办的可选答复及所需内容 / Show the answers that a task allows, and what each needs",
 		Long:  taskHelp,
 		Args:  argumentRange(1, 1),
 		RunE: func(c *cobra.Command, args []string) error {
@@ -124,7 +124,7 @@ func answerTaskCommand(o *options) *cobra.Command {
 
 	c := &cobra.Command{
 		Use:     "answer <待办编号 TASK> <答复代码 ANSWER>",
-		Short:   "办理一件待办 / Answer a task",
+		Short:   "办理待办 / Answer a task",
 		Long:    answerHelp,
 		Example: answerExamples,
 		Args:    argumentRange(2, 2),
@@ -172,16 +172,16 @@ func answerTaskCommand(o *options) *cobra.Command {
 
 	input.addInputFlags(c)
 	c.Flags().StringVar(&opinion, "opinion", "", "意见 / your opinion or reason")
-	c.Flags().StringVar(&returnTo, "return-to", "", "退回到哪个环节 / the stage to which the case returns")
+	c.Flags().StringVar(&returnTo, "return-to", "", "退回的目标环节 / the stage to which the case returns")
 	c.Flags().StringVar(&mode, "mode", "",
-		"退回以后重走（rerun）还是直达（straight） / after a return, rerun the stages between or come straight back")
+		"退回后逐级重审（rerun）或直达本环节（straight） / after a return, rerun the stages between or come straight back")
 	return o.addCommonFlags(c)
 }
 
 // setAnswer makes action the answer with a code. It refuses a body that names another action or answer.
 func setAnswer(action *cases.TaskAction, code procedure.Answer) error {
 	if cmp.Or(action.Action, procedure.ActAnswer) != procedure.ActAnswer || cmp.Or(action.Answer, code) != code {
-		return errors.New("--body 里的 action 或者 answer 和命令不同\nThe action or answer in --body differs from the command")
+		return errors.New("--body 中的 action 或 answer 与命令不一致\nThe action or answer in --body differs from the command")
 	}
 	action.Action, action.Answer = procedure.ActAnswer, code
 	return nil
@@ -193,7 +193,7 @@ func (c *client) answer(ctx context.Context, path string, answer cases.TaskActio
 	var result cases.ActionResult
 	err := c.postCommand(ctx, path+"/actions", answer, &result)
 	if _, unknown := errors.AsType[transientError](err); unknown {
-		return result, fmt.Errorf("%w\n待办可能已经办理，请先用 gongzhi case task 查看\n"+
+		return result, fmt.Errorf("%w\n待办可能已办理，请先用 gongzhi case task 查看\n"+
 			"The task may have been answered. Check \"gongzhi case task\" first", err)
 	}
 	if err != nil || result.State != record.CommandPending {

@@ -30,16 +30,16 @@ func watchCaseOrFeedCommand(o *options) *cobra.Command {
 	var every, timeout time.Duration
 	c := &cobra.Command{
 		Use:   "watch [办件编号 CASE]",
-		Short: "跟着一个办件直到结束；不给编号则一直列出新的事件 / Follow a case until it ends, or all new events",
+		Short: "跟踪办件直至结束；未指定编号时持续列出新事件 / Follow a case until it ends, or all new events",
 		Long:  watchHelp,
 		Args:  argumentRange(0, 1),
 		RunE: func(c *cobra.Command, args []string) error {
 			if len(args) == 1 && (after != "" || cursorFile != "") {
-				return errors.New("--after 和 --cursor-file 用于不给办件编号的时候\n" +
+				return errors.New("--after 和 --cursor-file 仅在未指定办件编号时可用\n" +
 					"Give --after or --cursor-file only without a CASE. A case is always printed from its first event")
 			}
 			if every <= 0 || timeout < 0 {
-				return errors.New("--every 和 --timeout 应是一段时间，如 5s、2h\n--every must be above 0, and --timeout at least 0")
+				return errors.New("--every 和 --timeout 须为时长，如 5s、2h\n--every must be above 0, and --timeout at least 0")
 			}
 
 			api, err := o.newClient(c)
@@ -59,7 +59,7 @@ func watchCaseOrFeedCommand(o *options) *cobra.Command {
 			w := watcher{api: api, out: c.OutOrStdout(), json: o.json, every: every}
 			if len(args) == 1 {
 				if err = w.followCase(ctx, args[0]); err != nil && ctx.Err() != nil {
-					return errors.New("已停止等待，办件还没有结束\nStopped waiting. The case has not ended yet")
+					return errors.New("已停止等待，办件尚未结束\nStopped waiting. The case has not ended yet")
 				}
 				return err
 			}
@@ -68,7 +68,7 @@ func watchCaseOrFeedCommand(o *options) *cobra.Command {
 			if ctx.Err() != nil && api.retriesForever {
 				return nil
 			} else if ctx.Err() != nil {
-				return errors.New("已停止等待，还没有连上服务器\nStopped waiting. The server has not answered yet")
+				return errors.New("已停止等待，尚未连接到服务器\nStopped waiting. The server has not answered yet")
 			}
 
 			return err
@@ -76,11 +76,11 @@ func watchCaseOrFeedCommand(o *options) *cobra.Command {
 	}
 
 	c.Flags().StringVar(&after, "after", "",
-		"从这个位置以后读；0 是从头读；不写则从现在起 / start after this position; 0 is the start")
+		"从指定位置之后读取；0 表示从头读取；默认从当前位置开始 / start after this position; 0 is the start")
 	c.Flags().StringVar(&cursorFile, "cursor-file", "",
-		"把读到的位置记在这个文件里，下次接着读；文件里的位置先于 --after / keep the position in this file")
-	c.Flags().DurationVar(&every, "every", 2*time.Second, "隔多久问一次 / the time between polls")
-	c.Flags().DurationVar(&timeout, "timeout", 0, "至多等多久，如 30m；0 是一直等 / stop after this time")
+		"保存读取位置的文件，供下次继续读取；其中的位置优先于 --after / keep the position in this file")
+	c.Flags().DurationVar(&every, "every", 2*time.Second, "轮询间隔 / the time between polls")
+	c.Flags().DurationVar(&timeout, "timeout", 0, "最长等待时间，如 30m；0 表示不限 / stop after this time")
 	return o.addCommonFlags(c)
 }
 
@@ -145,10 +145,10 @@ func (w watcher) followFeed(ctx context.Context, after, cursorFile string) error
 	if cursorFile != "" {
 		content, err := os.ReadFile(cursorFile)
 		if err != nil && !errors.Is(err, fs.ErrNotExist) {
-			return fmt.Errorf("记位置的文件读不了：%w", err)
+			return fmt.Errorf("无法读取位置记录文件：%w", err)
 		}
 		if saved = strings.TrimSpace(string(content)); strings.Trim(saved, "0123456789") != "" {
-			return fmt.Errorf("%s 里不是本命令记下的位置，请换一个文件", cursorFile)
+			return fmt.Errorf("%s 不是本命令生成的位置记录文件，请更换文件", cursorFile)
 		}
 	}
 	for after = cmp.Or(saved, after, "now"); ; {
@@ -172,7 +172,7 @@ func (w watcher) followFeed(ctx context.Context, after, cursorFile string) error
 		if cursorFile != "" && after != saved {
 			// an empty file would mean "from now on"
 			if err := durable.WriteFile(cursorFile, []byte(after+"\n"), 0o666); err != nil {
-				return fmt.Errorf("位置记不下来：%w", err)
+				return fmt.Errorf("无法保存读取位置：%w", err)
 			}
 			saved = after
 		}

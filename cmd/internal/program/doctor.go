@@ -22,7 +22,7 @@ func Doctor(server bool, onFolder func(*doctor.Diagnosis) error) *cobra.Command 
 	d := doctor.Diagnosis{Server: server}
 	c := &cobra.Command{
 		Use:   "doctor",
-		Short: "检查设置、各项连接和备份，说明哪里不对、为什么；不改动数据",
+		Short: "检查设置、各项连接和备份，列出问题及原因；不改动数据",
 		Args:  cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			if d.Limit < time.Second || d.Limit > 10*time.Minute {
@@ -32,13 +32,13 @@ func Doctor(server bool, onFolder func(*doctor.Diagnosis) error) *cobra.Command 
 			if c.Flags().Changed("mail-to") {
 				to, err := mail.ParseAddress(d.MailTo)
 				if err != nil {
-					return fmt.Errorf("--mail-to 须是一个邮件地址，「%s」不是", d.MailTo)
+					return fmt.Errorf("--mail-to 须为邮件地址，「%s」无效", d.MailTo)
 				}
 				d.MailTo = to.Address
 			}
 
 			if c.Flags().Changed("sms-to") && len(record.Mobiles(d.SMSTo)) != 1 {
-				return fmt.Errorf("--sms-to 须是一个 11 位的手机号，「%s」不是", d.SMSTo)
+				return fmt.Errorf("--sms-to 须为 11 位手机号，「%s」无效", d.SMSTo)
 			}
 			d.Config, d.Unread = config.Load(os.Getenv)
 
@@ -53,9 +53,9 @@ func Doctor(server bool, onFolder func(*doctor.Diagnosis) error) *cobra.Command 
 		},
 	}
 
-	c.Flags().StringVar(&d.MailTo, "mail-to", "", "给这个地址发一封测试邮件")
-	c.Flags().StringVar(&d.SMSTo, "sms-to", "", "经阿里云或移动云MAS给这个手机号发三条测试短信，每种一条")
-	c.Flags().DurationVar(&d.Limit, "timeout", 15*time.Second, "至多等多久，各项同时检查")
+	c.Flags().StringVar(&d.MailTo, "mail-to", "", "向指定地址发送一封测试邮件")
+	c.Flags().StringVar(&d.SMSTo, "sms-to", "", "经阿里云或移动云MAS向指定手机号发送三条测试短信，每种一条")
+	c.Flags().DurationVar(&d.Limit, "timeout", 15*time.Second, "最长等待时间，各项同时检查")
 	if onFolder != nil {
 		c.Flags().StringVar(&d.Folder, "data", "./data", "数据目录")
 	}

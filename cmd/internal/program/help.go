@@ -21,12 +21,12 @@ type Help struct {
 var settingMeanings = map[string]string{
 	"GONGZHI_DATABASE_URL":     "数据库，postgres://…；必须设置",
 	"GONGZHI_TEMPORAL_ADDRESS": "流程引擎 Temporal 的地址，默认 127.0.0.1:7233",
-	"GONGZHI_BLOB_URL":         "附件放在哪里，file:///路径 或 s3://桶；必须设置",
-	"GONGZHI_BALLOT_KEY":       "表决密钥，64 位十六进制数；必须设置，另存一份",
-	"GONGZHI_PUBLIC_URL":       "对外的网址，用在二维码和消息里",
-	"GONGZHI_TRUSTED_PROXIES":  "前面的代理的地址；不写，别的电脑不能登录",
+	"GONGZHI_BLOB_URL":         "附件存储位置，file:///路径 或 s3://桶；必须设置",
+	"GONGZHI_BALLOT_KEY":       "表决密钥，64 位十六进制数；必须设置，并另行备份",
+	"GONGZHI_PUBLIC_URL":       "对外访问地址，用于二维码和消息",
+	"GONGZHI_TRUSTED_PROXIES":  "前置代理的地址；未设置时无法从其他计算机登录",
 	"GONGZHI_LISTEN":           "监听地址，默认 127.0.0.1:8080",
-	"GONGZHI_BACKUP_DIR":       "每天的备份放在哪个目录；不写就不备份",
+	"GONGZHI_BACKUP_DIR":       "每日备份的存放目录；未设置时不备份",
 }
 
 // addTo divides root's commands into everyday and advanced ones, and appends the settings to root's own help.
@@ -36,10 +36,10 @@ func (h Help) addTo(root *cobra.Command) {
 	root.SetHelpCommandGroupID("advanced")
 	root.AddGroup(&cobra.Group{ID: "everyday", Title: "常用命令："}, &cobra.Group{
 		ID:    "advanced",
-		Title: "高级命令（少数时候才用）：",
+		Title: "高级命令（不常用）：",
 	})
 
-	cobraOwn := map[string]string{"help": "某个命令的用法", "completion": "生成 shell 的补全脚本"}
+	cobraOwn := map[string]string{"help": "查看命令用法", "completion": "生成 shell 的补全脚本"}
 	commands := slices.Clone(root.Commands())
 	for _, c := range commands {
 		c.GroupID = "advanced"
@@ -68,14 +68,14 @@ func (h Help) addTo(root *cobra.Command) {
 // describeSettings returns the everyday settings with their meanings, and the names of all others.
 func (h Help) describeSettings() string {
 	var out strings.Builder
-	fmt.Fprintf(&out, "\n设置写在 %s/env（或者 %s 指定的文件）里，环境变量优先。每一项也可以用 名称_FILE 指向文件。\n",
+	fmt.Fprintf(&out, "\n设置写在 %s/env（或 %s 指定的文件）中，环境变量优先。各项也可用 名称_FILE 指向文件。\n",
 		settingsFolder, settingsFile)
 	out.WriteString("\n常用设置：\n")
 	for _, name := range h.Settings {
 		fmt.Fprintf(&out, "  %-25s %s\n", name, settingMeanings[name])
 	}
 
-	out.WriteString("\n高级设置（用到才写，见手册的“设置”一页）：\n")
+	out.WriteString("\n高级设置（按需设置，见手册的“设置”一页）：\n")
 	advanced := slices.DeleteFunc(config.Variables(), func(name string) bool {
 		return slices.Contains(h.Settings, name)
 	})

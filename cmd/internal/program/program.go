@@ -23,7 +23,7 @@ func Main(root *cobra.Command, help Help) {
 	root.SetVersionTemplate("{{.Name}} {{.Version}}\n")
 	root.AddCommand(&cobra.Command{
 		Use:   "version",
-		Short: "本程序的版本",
+		Short: "显示程序版本",
 		Args:  cobra.NoArgs,
 		Run:   func(c *cobra.Command, _ []string) { fmt.Fprintln(c.OutOrStdout(), root.Name(), root.Version) },
 	})
@@ -63,7 +63,7 @@ func rejectUnknownCommands(c *cobra.Command) {
 
 	c.Args = func(c *cobra.Command, args []string) error {
 		if len(args) > 0 {
-			return fmt.Errorf("没有「%s」这个命令，有哪些见 %s --help", args[0], c.CommandPath())
+			return fmt.Errorf("命令「%s」不存在，可用命令见 %s --help", args[0], c.CommandPath())
 		}
 		return nil
 	}

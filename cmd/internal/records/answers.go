@@ -34,7 +34,7 @@ var positionKey = regexp.MustCompile(`^` + assumptionKey + `?[0-9]{1,6}$`)
 func addAnswerFlag(c *cobra.Command) *answerFlag {
 	answers := &answerFlag{byID: map[string]string{}, byPosition: map[string]int{}}
 	c.Flags().Var(answers, "answer",
-		"回答读表时的问题：问题的编号=选项的值，照命令打印的写；可以写几次。也可以按序号写，如 1=2")
+		"答复导入时的待确认问题，格式为 问题编号=选项值（见命令输出），可多次指定；也可使用序号，如 1=2")
 	return answers
 }
 
@@ -59,11 +59,11 @@ func (a *answerFlag) Set(text string) error {
 		choice, err := strconv.Atoi(value)
 		switch {
 		case !hasValue || value == "":
-			return errors.New("请写成 问题的编号=选项的值")
+			return errors.New("格式应为 问题编号=选项值")
 		case !positionKey.MatchString(key):
 			a.byID[key] = value
 		case err != nil:
-			return fmt.Errorf("第 %s 问是按序号写的，选项也要写序号，如 %[1]s=2", key)
+			return fmt.Errorf("问题 %s 以序号指定，选项也须使用序号，如 %[1]s=2", key)
 		default:
 			a.byPosition[key] = choice
 		}
@@ -122,7 +122,7 @@ func (a *answerFlag) checkIDs(warnings io.Writer, s table.Summary) error {
 		if !slices.ContainsFunc(q.Choices, func(c table.Choice) bool { return c.Value == value }) {
 			fmt.Fprintln(warnings, q.Text)
 			printChoices(warnings, q)
-			return fmt.Errorf("问题 %s 没有“%s”这个选项，没有导入", id, value)
+			return fmt.Errorf("问题 %s 无“%s”选项，未导入", id, value)
 		}
 	}
 

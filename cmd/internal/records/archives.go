@@ -20,7 +20,7 @@ func verifyArchiveCommand() *cobra.Command {
 	var key string
 	c := &cobra.Command{
 		Use:   "archive FILE.zip",
-		Short: "核验一件办件的档案",
+		Short: "核验办件档案",
 		Args:  cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			a, file, err := openArchive(args[0], strings.TrimSpace(key))
@@ -37,7 +37,7 @@ func verifyArchiveCommand() *cobra.Command {
 		},
 	}
 
-	c.Flags().StringVar(&key, "key", "", "出具档案的单位的公钥")
+	c.Flags().StringVar(&key, "key", "", "档案出具单位的公钥")
 	return c
 }
 
@@ -45,7 +45,7 @@ func redactArchiveCommand() *cobra.Command {
 	var keep []string
 	c := &cobra.Command{
 		Use:   "black-out FILE.zip NEW.zip [WORD…]",
-		Short: "涂黑档案里的经办人、号码和给出的词，抽走附件；签名仍然有效",
+		Short: "遮盖档案中的经办人、号码和指定词语，并移除附件；签名仍然有效",
 		Args:  cobra.MinimumNArgs(2),
 		RunE: func(c *cobra.Command, args []string) error {
 			a, file, err := openArchive(args[0], "")
@@ -58,7 +58,7 @@ func redactArchiveCommand() *cobra.Command {
 			}
 			f, err := os.OpenFile(args[1], os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o600)
 			if err != nil {
-				return fmt.Errorf("新文件写不了，或者已经存在：%w", err)
+				return fmt.Errorf("新文件无法写入或已存在：%w", err)
 			}
 			if err = a.WriteZip(f); err == nil {
 				printArchive(c.OutOrStdout(), a)
@@ -67,7 +67,7 @@ func redactArchiveCommand() *cobra.Command {
 		},
 	}
 
-	c.Flags().StringArrayVar(&keep, "keep", nil, "留下这份附件，如 材料/001.pdf；可以给多个")
+	c.Flags().StringArrayVar(&keep, "keep", nil, "保留指定附件，如 材料/001.pdf；可指定多个")
 	return c
 }
 

@@ -42,11 +42,11 @@ func (d *database) applyChange(c *cobra.Command, f func(context.Context, *stores
 
 // fieldHints describes the valid values of each field, by its name in the API.
 var fieldHints = map[string]string{
-	"id":     "登录名以小写字母或数字开头，只含小写字母、数字、点、下划线和连字符，2 至 64 个",
-	"code":   "单位编码只含字母、数字和连字符，至多 32 个",
-	"name":   "名称不能为空，单位至多 80 个字，姓名至多 50 个字",
+	"id":     "登录名须以小写字母或数字开头，只含小写字母、数字、点、下划线和连字符，2 至 64 个字符",
+	"code":   "单位编码仅可包含字母、数字和连字符，最多 32 个字符",
+	"name":   "名称不能为空，单位最多 80 个字，姓名最多 50 个字",
 	"level":  "级别只能是 city（市）、district（区）、department（区级部门）、street（街道）或 community（社区）",
-	"parent": "上级单位的编码至多 32 个字",
+	"parent": "上级单位的编码最多 32 个字",
 }
 
 // validateLikeAPI validates a value against the API's schema, and returns one error with a hint for each invalid field.
@@ -67,7 +67,7 @@ func validateLikeAPI(in any) error {
 }
 
 func userAccountCommand(url string) *cobra.Command {
-	user := &cobra.Command{Use: "user", Short: "账号（没有管理员能登录时，由此补建）"}
+	user := &cobra.Command{Use: "user", Short: "账号管理（管理员均无法登录时可补建账号）"}
 	d := database{known: url}
 	var unit, role string
 
@@ -100,10 +100,10 @@ func addUser(
 	ctx context.Context, s *stores.Store, u admin.NewUser, unit string, role procedure.Role, password io.Reader,
 ) (string, error) {
 	if !slices.Contains(procedure.Roles(), role) {
-		return "", fmt.Errorf("没有「%s」这种岗位，--role 只能是 %s", role, formatRoleList())
+		return "", fmt.Errorf("岗位「%s」不存在，--role 须为 %s", role, formatRoleList())
 	}
 	if unit == "" {
-		return "", errors.New("请用 --unit 写明单位编码")
+		return "", errors.New("请用 --unit 指定单位编码")
 	}
 
 	at, err := s.Unit(ctx, unit)
@@ -111,7 +111,7 @@ func addUser(
 		return "", err
 	}
 	if at.Disabled {
-		return "", fmt.Errorf("「%s」已停用，不再接收任职", at.Name)
+		return "", fmt.Errorf("「%s」已停用，无法新增任职", at.Name)
 	}
 
 	text, err := io.ReadAll(io.LimitReader(password, 1<<10))

@@ -31,7 +31,7 @@ func encryptionKeyCommand(url string) *cobra.Command {
 	var yes bool
 	giveUp := d.addDatabaseFlags(&cobra.Command{
 		Use:   "give-up ballot|payload",
-		Short: "放弃丢失的表决密钥或者引擎密钥；不加 --yes 只说明后果",
+		Short: "放弃丢失的表决密钥或引擎密钥；未加 --yes 时仅说明后果",
 		Args:  cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			cfg, err := d.loadSettings()
@@ -50,7 +50,7 @@ func encryptionKeyCommand(url string) *cobra.Command {
 		},
 	})
 
-	giveUp.Flags().BoolVar(&yes, "yes", false, "已经知道后果，确实放弃")
+	giveUp.Flags().BoolVar(&yes, "yes", false, "已知悉后果，确认放弃")
 	key := &cobra.Command{Use: "key", Short: "密钥"}
 	key.AddCommand(giveUp, retireOldKeysCommand(url))
 	return key
@@ -61,7 +61,7 @@ func retireOldKeysCommand(url string) *cobra.Command {
 	var dry bool
 	retire := d.addDatabaseFlags(&cobra.Command{
 		Use:   "retire ballot|payload",
-		Short: "更换密钥以后，重新加密并停用旧的表决密钥或者引擎密钥；不用停机，可以反复执行",
+		Short: "更换密钥后，重新加密并停用旧的表决密钥或引擎密钥；无需停机，可重复执行",
 		Args:  cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			cfg, err := d.loadSettings()
@@ -83,6 +83,6 @@ func retireOldKeysCommand(url string) *cobra.Command {
 		},
 	})
 
-	retire.Flags().BoolVar(&dry, "dry-run", false, "只清点，不作改动")
+	retire.Flags().BoolVar(&dry, "dry-run", false, "仅统计，不作改动")
 	return retire
 }

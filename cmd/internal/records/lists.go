@@ -23,7 +23,7 @@ import (
 
 // listCommand returns the commands that export and import a district's list of community work, as the page 清单 does.
 func listCommand(url string) *cobra.Command {
-	list := &cobra.Command{Use: "list", Short: "社区工作清单：下载表格、核对差别、导入"}
+	list := &cobra.Command{Use: "list", Short: "社区工作清单：下载表格、核对差异、导入"}
 	list.AddCommand(exportListCommand(url), importListCommand(url))
 	return list
 }
@@ -32,7 +32,7 @@ func exportListCommand(url string) *cobra.Command {
 	d, district := database{known: url}, ""
 	c := d.addDatabaseFlags(&cobra.Command{
 		Use:   "table FILE.xlsx",
-		Short: "把现行清单写成可以修改后导入的表格；还没有清单时是空表",
+		Short: "将现行清单导出为表格，供修改后导入；尚无清单时导出空表",
 		Args:  cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			return d.withStore(c, func(s *stores.Store) error {
@@ -53,7 +53,7 @@ func exportListCommand(url string) *cobra.Command {
 		},
 	})
 
-	c.Flags().StringVar(&district, "district", "", "区的单位编码；只有一个区时可以不写")
+	c.Flags().StringVar(&district, "district", "", "区的单位编码；仅有一个区时可省略")
 	return c
 }
 
@@ -65,7 +65,7 @@ func importListCommand(url string) *cobra.Command {
 
 	c := d.addDatabaseFlags(&cobra.Command{
 		Use:   "import FILE",
-		Short: "核对一份清单（.xlsx、.csv）与现行清单的差别；加 --yes 才导入",
+		Short: "核对清单（.xlsx、.csv）与现行清单的差异；加 --yes 后执行导入",
 		Args:  cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			content, err := readFile(args[0], lists.MaxBytes)
@@ -79,10 +79,10 @@ func importListCommand(url string) *cobra.Command {
 		},
 	})
 
-	c.Flags().StringVar(&district, "district", "", "区的单位编码；只有一个区时可以不写")
-	c.Flags().StringVar(&why, "why", "", "改了什么，写进公告")
+	c.Flags().StringVar(&district, "district", "", "区的单位编码；仅有一个区时可省略")
+	c.Flags().StringVar(&why, "why", "", "修改说明，将写入公告")
 	answers = addAnswerFlag(c)
-	c.Flags().BoolVar(&yes, "yes", false, "已核对差别，导入并公布")
+	c.Flags().BoolVar(&yes, "yes", false, "已核对差异，导入并公布")
 	return c
 }
 
@@ -177,11 +177,11 @@ func loadListInForce(ctx context.Context, s *stores.Store, district string) (rec
 	})
 	switch {
 	case len(known) == 0 && district != "":
-		return record.ListVersion{}, fmt.Errorf("没有编码为 %s 的区", district)
+		return record.ListVersion{}, fmt.Errorf("未找到编码为 %s 的区", district)
 	case len(known) == 0:
-		return record.ListVersion{}, errors.New("还没有区，请先用 unit add 建立")
+		return record.ListVersion{}, errors.New("尚未建立区，请先用 unit add 建立")
 	case len(known) > 1:
-		return record.ListVersion{}, fmt.Errorf("有 %d 个区，请用 --district 写明是哪一个：%s",
+		return record.ListVersion{}, fmt.Errorf("有 %d 个区，请用 --district 指定其中之一：%s",
 			len(known), strings.Join(known, "、"))
 	}
 

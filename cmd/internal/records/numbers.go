@@ -25,10 +25,10 @@ func lastNumbersCommand(url string) *cobra.Command {
 	d := database{known: url}
 	return d.addDatabaseFlags(&cobra.Command{
 		Use:   "last-numbers [NUMBER...]",
-		Short: "恢复以后，声明各类办件最后发出的编号，接着它往下编",
+		Short: "恢复数据后，声明各类办件最后发出的编号，以便接续编号",
 		Args:  cobra.ArbitraryArgs,
-		Long: "恢复以后，办件的编号会跳过一大段。确实知道某一类最后发到几号的，启动以前写出这个编号，就接着它往下编；没有写的照旧跳号。" +
-			"写小了，同一个编号会发给两件办件。不带编号，只列出各类编到了几号。",
+		Long: "恢复数据后，办件编号将跳过一个号段。如能确定某类办件最后发出的编号，可在启动前声明，系统将接续编号；未声明的类别仍跳号。" +
+			"声明的编号小于实际编号会导致重号。未指定编号时，仅列出各类办件的当前编号。",
 		RunE: func(c *cobra.Command, numbers []string) error {
 			return d.applyChange(c, func(ctx context.Context, s *stores.Store) (string, error) {
 				return stateLastNumbers(ctx, s, numbers, c.ErrOrStderr())
@@ -69,7 +69,7 @@ func stateLastNumbers(ctx context.Context, s *stores.Store, numbers []string, wa
 
 	stated, err := s.StateLastNumbers(ctx, prefixes, numbers)
 	if err != nil {
-		return "", fmt.Errorf("编号都没有改动：%w", err)
+		return "", fmt.Errorf("编号均未改动：%w", err)
 	}
 	return strings.Join(slicex.Map(stated, describe), "\n") + "\n改动已写进管理记录。没有声明的各类照旧跳号", nil
 }

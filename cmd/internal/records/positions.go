@@ -68,7 +68,7 @@ func (n *numbering) answer(position string, q table.Question) error {
 		return nil
 	}
 	if number < 1 || number > len(q.Choices) {
-		return fmt.Errorf("第 %s 问有 %d 项可选，没有第 %d 项", position, len(q.Choices), number)
+		return fmt.Errorf("问题 %s 共有 %d 个选项，第 %d 项不存在", position, len(q.Choices), number)
 	}
 
 	choice := q.Choices[number-1]
@@ -89,7 +89,7 @@ func (n *numbering) checkSurplus(out io.Writer, s table.Summary) error {
 	case len(n.used) == len(n.given), table.CountUnanswered(s.Questions) > 0:
 		return nil
 	case len(n.used) > 0, slices.ContainsFunc(s.Questions, isOpen):
-		return fmt.Errorf("回答了 %d 问，这张表只用到 %d 问，没有导入。请去掉 --answer 再看一遍问题",
+		return fmt.Errorf("已答复 %d 个问题，但该表仅涉及 %d 个，未导入。请去掉 --answer 后重新查看问题",
 			len(n.given), len(n.used))
 	}
 

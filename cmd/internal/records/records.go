@@ -68,7 +68,7 @@ func (d *database) address() (string, error) {
 		return "", err
 	}
 	if _, err := os.Stat(dir); err != nil {
-		return "", fmt.Errorf("数据目录 %s 打不开（新的目录，请先用 gongzhi up 启动一次）：%w", dir, err)
+		return "", fmt.Errorf("数据目录 %s 无法打开（如为新目录，请先用 gongzhi up 启动一次）：%w", dir, err)
 	}
 
 	// what is written here would never reach the cluster
@@ -86,7 +86,7 @@ func (d *database) createFolder(c *cobra.Command) error {
 		return nil
 	}
 	if err := os.MkdirAll(d.data, 0o700); err != nil {
-		return fmt.Errorf("数据目录 %s 建不了：%w", d.data, err)
+		return fmt.Errorf("数据目录 %s 无法创建：%w", d.data, err)
 	}
 	fmt.Fprintf(c.OutOrStdout(), "已新建数据目录 %s\n", d.data)
 	return nil
@@ -105,7 +105,7 @@ func migrateCommand(url string) *cobra.Command {
 	d := database{known: url}
 	return d.addDatabaseFlags(&cobra.Command{
 		Use:   "migrate",
-		Short: "把数据库升级到本程序的结构",
+		Short: "将数据库结构升级至本程序的版本",
 		Args:  cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			if err := d.createFolder(c); err != nil {
@@ -143,10 +143,10 @@ func rebuildCommand(url string) *cobra.Command {
 
 func verifyCommand(url string) *cobra.Command {
 	d := database{known: url, verifies: true}
-	verify := &cobra.Command{Use: "verify", Short: "核验记录，不必相信我们"}
+	verify := &cobra.Command{Use: "verify", Short: "独立核验记录"}
 	verify.AddCommand(d.addDatabaseFlags(&cobra.Command{
 		Use:   "case NUMBER",
-		Short: "核验一件办件的记录链",
+		Short: "核验指定办件的记录链",
 		Args:  cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			return d.withUnlockedStore(c, func(s *stores.Store) error {
@@ -161,7 +161,7 @@ func verifyCommand(url string) *cobra.Command {
 
 	verify.AddCommand(d.addDatabaseFlags(&cobra.Command{
 		Use:   "deeds",
-		Short: "核验管理记录的链",
+		Short: "核验操作日志的记录链",
 		Args:  cobra.NoArgs,
 		RunE: func(c *cobra.Command, _ []string) error {
 			return d.withStore(c, func(s *stores.Store) error {
@@ -176,7 +176,7 @@ func verifyCommand(url string) *cobra.Command {
 
 	verify.AddCommand(d.addDatabaseFlags(&cobra.Command{
 		Use:   "all",
-		Short: "核验全部办件的记录链和附件，以及管理记录；列出结果不合规定的办件",
+		Short: "核验全部办件的记录链和附件，以及操作日志；列出结果不合规定的办件",
 		Args:  cobra.NoArgs,
 		RunE:  func(c *cobra.Command, _ []string) error { return d.verifyAll(c) },
 	}))

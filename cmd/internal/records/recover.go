@@ -15,18 +15,18 @@ func RecoverCommand(data *string, run func(context.Context, io.Writer, repair.Re
 	var o repair.RecoverOptions
 	c := &cobra.Command{
 		Use:   "recover [办件编号…]",
-		Short: "流程引擎的数据丢了或者旧了：按记录重建在办的办件",
-		Long: "逐件核对记录和流程引擎，把引擎里没有的、比记录旧的在办办件按记录重建。待办、期限和编号不变，通知、公告和子办件不会重发。\n" +
-			"本来就一致的不动；不能重建的列出原因，记录原样保留。中断了可以再执行。不写编号就是全部。",
+		Short: "流程引擎数据丢失或过时后，按记录重建在办件",
+		Long: "逐件核对记录和流程引擎，按记录重建引擎中缺失或进度落后的在办件。待办、期限和编号不变，通知、公告和子办件不会重发。\n" +
+			"核对一致的办件不作改动；无法重建的列出原因，记录原样保留。中断后可重新执行。未指定编号时处理全部办件。",
 		RunE: func(c *cobra.Command, numbers []string) error {
 			o.Numbers = numbers
 			return run(AsOperator(c.Context()), c.OutOrStdout(), o)
 		},
 	}
 
-	c.Flags().BoolVar(&o.DryRun, "dry-run", false, "预演：只说哪些能重建，不改动")
+	c.Flags().BoolVar(&o.DryRun, "dry-run", false, "预演：仅列出可重建的办件，不作改动")
 	if data != nil {
-		c.Short += "；程序须先停下"
+		c.Short += "；须先停止程序"
 		c.Flags().StringVar(data, "data", "./data", "数据目录")
 	}
 

@@ -13,8 +13,8 @@ import (
 // reorganiseCommands returns the commands that move and merge a unit. Unlike an administrator, they are not
 // limited to one area.
 func (d *database) reorganiseCommands() []*cobra.Command {
-	move := &cobra.Command{Use: "move CODE PARENT", Short: "把单位划到另一个上级"}
-	merge := &cobra.Command{Use: "merge CODE INTO", Short: "把单位并入同级的另一个单位"}
+	move := &cobra.Command{Use: "move CODE PARENT", Short: "将单位划转至其他上级单位"}
+	merge := &cobra.Command{Use: "merge CODE INTO", Short: "将单位并入其他同级单位"}
 	var yes bool
 
 	run := func(c *cobra.Command, args []string) error {
@@ -35,7 +35,7 @@ func (d *database) reorganiseCommands() []*cobra.Command {
 
 	for _, c := range []*cobra.Command{move, merge} {
 		c.Args, c.RunE = cobra.ExactArgs(2), run
-		c.Flags().BoolVar(&yes, "yes", false, "保存；不写则只列出会有哪些变化")
+		c.Flags().BoolVar(&yes, "yes", false, "保存变更；未指定时仅预览")
 	}
 	return []*cobra.Command{d.addDatabaseFlags(move), d.addDatabaseFlags(merge)}
 }

@@ -32,7 +32,7 @@ func staffCommand(url string) *cobra.Command {
 
 	c := d.addDatabaseFlags(&cobra.Command{
 		Use:   "import FILE",
-		Short: "预演一张表（.xlsx、.xls、.csv）会增加什么；加 --yes 才导入",
+		Short: "预览表格（.xlsx、.xls、.csv）将新增的内容；加 --yes 后执行导入",
 		Args:  cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			content, err := readFile(args[0], staff.MaxBytes)
@@ -50,7 +50,7 @@ func staffCommand(url string) *cobra.Command {
 						return c.Phone+c.Mail != ""
 					}) {
 					return "",
-						errors.New("手机和邮箱要加密保存，这里没有这个数据库的密钥（ballot.key 或 GONGZHI_BALLOT_KEY）。还没有启动过服务的，请先启动一次。没有导入")
+						errors.New("手机和邮箱须加密保存，但缺少该数据库的密钥（ballot.key 或 GONGZHI_BALLOT_KEY）。如从未启动服务，请先启动一次。本次未导入")
 				}
 				if err != nil || !yes {
 					return "还没有保存。核对无误后加上 --yes 再执行一次。", err
@@ -60,13 +60,13 @@ func staffCommand(url string) *cobra.Command {
 		},
 	})
 
-	c.Flags().StringVar(&passwords, "passwords", "", "新账号的初始密码写到哪个文件")
+	c.Flags().StringVar(&passwords, "passwords", "", "保存新账号初始密码的文件")
 	answers = addAnswerFlag(c)
-	c.Flags().BoolVar(&yes, "yes", false, "已核对，导入")
+	c.Flags().BoolVar(&yes, "yes", false, "已核对，确认导入")
 
 	all.AddCommand(c, &cobra.Command{
 		Use:   "table FILE.xlsx",
-		Short: "写出一张空表",
+		Short: "生成空白表格",
 		Args:  cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			content, err := staff.Template()
@@ -158,7 +158,7 @@ func saveStaff(ctx context.Context, s *stores.Store, change record.Staffing, to 
 		return "已导入", s.ApplyStaffing(ctx, change)
 	}
 	if to == "" {
-		return "", errors.New("有新账号，请用 --passwords 写明初始密码存到哪个文件。没有导入")
+		return "", errors.New("表中有新账号，请用 --passwords 指定保存初始密码的文件。本次未导入")
 	}
 
 	passwords, err := admin.FirstPasswords(&change)

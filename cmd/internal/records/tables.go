@@ -37,7 +37,7 @@ func printSummaryOrRefuse(out io.Writer, s answeredTable) error {
 		fmt.Fprintf(out, "%s %s「%s」：%s\n", b.At(), b.Column, b.Value, b.Why)
 	}
 	if len(s.Bad) > 0 {
-		return fmt.Errorf("表里有 %d 处须先改好，没有导入", len(s.Bad))
+		return fmt.Errorf("表中有 %d 处须先更正，未导入", len(s.Bad))
 	}
 
 	for _, q := range s.Assumed {
@@ -69,7 +69,7 @@ func (t answeredTable) requireAnswers(out io.Writer) error {
 	}
 
 	if n := table.CountUnanswered(t.Questions); n > 0 {
-		return fmt.Errorf("有 %d 处拿不准，没有导入。请把所选一项后面的 --answer 加到命令里，再执行一次", n)
+		return fmt.Errorf("有 %d 处待确认，未导入。请将所选项对应的 --answer 参数加入命令后重新执行", n)
 	}
 	return nil
 }
@@ -117,7 +117,7 @@ func readFile(name string, most int64) ([]byte, error) {
 func writeNew(name string, content []byte, mode os.FileMode) error {
 	f, err := os.OpenFile(name, os.O_WRONLY|os.O_CREATE|os.O_EXCL, mode)
 	if errors.Is(err, os.ErrExist) {
-		return fmt.Errorf("%s 已经存在，没有覆盖", name)
+		return fmt.Errorf("%s 已存在，未覆盖", name)
 	}
 	if err != nil {
 		return err

@@ -29,7 +29,7 @@ func voteCommand() *cobra.Command {
 
 	c := &cobra.Command{
 		Use:   "vote FILE",
-		Short: "只凭公开的导出文件重新计票（.ndjson、.gz，- 为标准输入）",
+		Short: "仅依据公开的导出文件重新计票（.ndjson、.gz，- 为标准输入）",
 		Args:  cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			known := verify.Known{Key: key}
@@ -59,9 +59,9 @@ func voteCommand() *cobra.Command {
 		},
 	}
 
-	c.Flags().StringVar(&key, "key", "", "签名公钥（公告上的一行），不给时用文件自带的")
-	c.Flags().StringArrayVar(&points, "checkpoint", nil, "留存的检查点：文件，或者一个目录，可以给多个")
-	c.Flags().StringArrayVar(&receipts, "receipt", nil, "您的回执文件：在公布的名单和票表里找到您的票，可以给多个")
+	c.Flags().StringVar(&key, "key", "", "签名公钥（见公告），默认使用文件自带的公钥")
+	c.Flags().StringArrayVar(&points, "checkpoint", nil, "留存的检查点文件或目录，可指定多个")
+	c.Flags().StringArrayVar(&receipts, "receipt", nil, "回执文件，用于在公布的名单和表决票明细中查找您的表决票，可指定多个")
 	c.Flags().BoolVar(&asJSON, "json", false, "输出 JSON")
 	return c
 }
@@ -115,7 +115,7 @@ func checkpointCommand() *cobra.Command {
 
 	c := &cobra.Command{
 		Use:   "checkpoint FILE",
-		Short: "把一个检查点与留存的对照：账本有没有分叉、倒退",
+		Short: "比对指定检查点与留存的检查点，核验投票记录是否分叉或回退",
 		Args:  cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			number, _, _ := strings.Cut(strings.TrimPrefix(key, "gongzhi/"), "+")
@@ -141,8 +141,8 @@ func checkpointCommand() *cobra.Command {
 		},
 	}
 
-	c.Flags().StringVar(&key, "key", "", "签名公钥（公告上的一行）")
-	c.Flags().StringArrayVar(&points, "kept", nil, "留存的检查点：文件，或者一个目录，可以给多个")
+	c.Flags().StringVar(&key, "key", "", "签名公钥（见公告）")
+	c.Flags().StringArrayVar(&points, "kept", nil, "留存的检查点文件或目录，可指定多个")
 	c.Flags().BoolVar(&asJSON, "json", false, "输出 JSON")
 
 	for _, name := range []string{"key", "kept"} {
@@ -175,7 +175,7 @@ func verifyReceiptCommand() *cobra.Command {
 	var asJSON bool
 	c := &cobra.Command{
 		Use:   "receipt FILE",
-		Short: "核验一张回执：这张票是否在签过名的账本里",
+		Short: "核验回执对应的表决票是否已记入经签名的投票记录",
 		Args:  cobra.ExactArgs(1),
 		RunE: func(c *cobra.Command, args []string) error {
 			var r verify.Receipt
@@ -190,7 +190,7 @@ func verifyReceiptCommand() *cobra.Command {
 		},
 	}
 
-	c.Flags().StringVar(&key, "key", "", "签名公钥（公告上的一行）")
+	c.Flags().StringVar(&key, "key", "", "签名公钥（见公告）")
 	c.Flags().BoolVar(&asJSON, "json", false, "输出 JSON")
 	if err := c.MarkFlagRequired("key"); err != nil {
 		panic(err) // the flag is named two lines above

@@ -196,7 +196,7 @@ func (dir *Directory) refuseStep(ctx context.Context, step Step, area string, sh
 	case len(users) == 0:
 		way, officers = "请改由其他人员办理。", nil
 	case len(officers) == 0:
-		way = "暂无可核实账号的审计或运行监控人员。请运维人员使用 gongzhi user add 补任，或改由其他人员办理。"
+		way = "暂无可核实账号的审计或运行监控人员。请运维人员使用 gongzhi user add 添加核实人员，或改由其他人员办理。"
 	}
 
 	source := "verify." + dir.Clock.Today() + "." + Fingerprint(strings.Join(users, " "))

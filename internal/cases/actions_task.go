@@ -66,7 +66,7 @@ func (loaded Loaded) sendBackAction(t record.Task) Action {
 }
 
 var reassignHints = map[procedure.Action]string{
-	procedure.ActTransfer:  "下一步：责任转给对方，您不再办理。",
+	procedure.ActTransfer:  "下一步：转由对方负责办理，您无需再办理。",
 	procedure.ActDelegate:  "下一步：对方协办后交回，仍由您决定。",
 	procedure.ActAddBefore: "下一步：对方签署后，再由您决定。",
 	procedure.ActAddAfter:  "下一步：您决定后，再由对方签署。",
@@ -78,7 +78,7 @@ func (loaded Loaded) reassignAction(t record.Task, action procedure.Action, note
 	o := Action{ActionView: ActionView{Action: action, Task: t.ID, Label: action.Title(), Needs: Needs{Target: true}}}
 	o.Next = reassignHints[action]
 	if action == procedure.ActTransfer && loaded.who.Has(procedure.Operator) && !loaded.holdsTask(t) {
-		o.Label, o.Next = procedure.Reassign, "下一步：责任转给对方，原办理人不再办理。"
+		o.Label, o.Next = procedure.Reassign, "下一步：转由对方负责办理，原办理人无需再办理。"
 	}
 	o.Next += note
 	return loaded.authorize(o, loaded.actorForTask(t))
@@ -105,7 +105,7 @@ func (loaded Loaded) takeBackAction(t record.Task) Action {
 			Action: procedure.ActTakeBack,
 			Task:   t.ID,
 			Label:  procedure.ActTakeBack.Title(),
-			Next:   "下一步：待办返回，由您重新决定。",
+			Next:   "下一步：待办撤回后，由您重新办理。",
 		},
 	}
 	return loaded.authorize(o, loaded.actorForTask(t))
@@ -117,7 +117,7 @@ func (loaded Loaded) urgeAction(t record.Task) Action {
 			Action: procedure.ActUrge,
 			Task:   t.ID,
 			Label:  procedure.ActUrge.Title(),
-			Next:   "下一步：提醒" + t.Holder.Title() + "，并记录送达。",
+			Next:   "下一步：提醒" + t.Holder.Title() + "，并记录送达情况。",
 		},
 	}
 	return loaded.authorize(o, loaded.actorForTask(t))

@@ -216,7 +216,7 @@ func (s *Service) addReassessment(ctx context.Context, loaded Loaded, t record.T
 	canDecideAgain := func(c procedure.Confirmer) bool { return c.Review != "" && t.WasOpenedFor(c.Holder) }
 	if a.Command.Answer == procedure.Reconsider && !slices.ContainsFunc(impact.Confirmers, canDecideAgain) {
 		return procedure.Conflictf("correction.passed",
-			"办件已有新进展，无法返回您已办理的环节。请选择「同意更正」或「不予更正」。")
+			"办件已有新进展，无法退回至您已办理的环节。请选择「同意更正」或「不予更正」。")
 	}
 
 	impact.addTo(a)

@@ -122,7 +122,7 @@ func (a *assessment) findHoldersOfRemoved(
 		}
 		holder, err := a.keepPrivate(ctx, procedure.Confirmer{
 			Holder: post,
-			Why:    "更正后，正在办理的「" + t.Title + "」不再办理",
+			Why:    "更正后，正在办理的「" + t.Title + "」将不再办理",
 		}, t)
 		if err != nil {
 			return nil, err
@@ -217,7 +217,7 @@ func (a *assessment) describeReliance() string {
 	case len(a.Letters) > 0:
 		return "更正涉及已出具的文书"
 	case slices.ContainsFunc(slips, slip.replacesRequiredFile):
-		return "更正将替换办理时必须上传的文件"
+		return "更正将替换办理时上传的必备附件"
 	case slices.ContainsFunc(slips, a.changesApprovedPayee):
 		return "本件已批准，更正内容涉及付款"
 	case slices.ContainsFunc(slips, a.changesSettledAmount):

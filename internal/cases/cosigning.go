@@ -25,7 +25,7 @@ func CosigningRound(t record.Task) string {
 // the stage's title.
 func ErrSecondSeat(to procedure.Holder, stage string) *procedure.Error {
 	return procedure.Invalidf("target.cosigner",
-		"「%s」须由不同人员分别签署，%s已承担其中一份，不得重复承担。请另选人员；岗位空缺的，请系统管理员任命。",
+		"「%s」须由不同人员分别签署，%s已是签署人，不得重复签署。请另选人员；岗位空缺的，请系统管理员任命。",
 		stage, to.Post())
 }
 

@@ -21,7 +21,7 @@ func (s *Service) describeHalt(ctx context.Context, c record.Case) (procedure.Se
 		return procedure.Sentence{}, err
 	}
 	what := "系统故障，办理受阻"
-	rest := "，原因不在办理人。故障已于" + calendar.DateOf(*since).Seen(s.Clock.Now()) +
+	rest := "，非办理人原因所致。故障已于" + calendar.DateOf(*since).Seen(s.Clock.Now()) +
 		"列入运行监控，修复后继续办理；如有急需，请联系运行监控岗位。"
 
 	return procedure.Sentence{

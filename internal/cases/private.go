@@ -148,7 +148,7 @@ func (loaded Loaded) privateFieldNotes(t record.Task) (transferred, shared strin
 		return "", ""
 	}
 	if t.Stage == procedure.ConfirmationStage {
-		return "接收人也可查看本次更正涉及的保密内容。", "保密字段的改动不随待办交给对方。"
+		return "接收人也可查看本次更正涉及的保密内容。", "接收人无法查看保密字段的修改内容。"
 	}
 
 	named, _ := loaded.proc.Fields()
@@ -162,7 +162,7 @@ func (loaded Loaded) privateFieldNotes(t record.Task) (transferred, shared strin
 		if len(titles) == 0 {
 			return ""
 		}
-		return "「" + strings.Join(titles, "」「") + "」仅本环节的岗位可查看，不随待办交给对方。"
+		return "「" + strings.Join(titles, "」「") + "」仅本环节的岗位可查看，接收人无法查看。"
 	}
 
 	hidden, _ := loaded.proc.Hidden([]string{t.Stage})

@@ -210,7 +210,7 @@ func (loaded Loaded) checkServerRules(c procedure.Command) *procedure.Error {
 	if c.Action == procedure.ActTransfer && t.Holder.IsMissing() && t.Sign != procedure.Single &&
 		t.Sign != procedure.Any {
 		return procedure.Conflictf("transfer.cosigned",
-			"「%s」须由每个设有「%s」岗位的单位分别办理，不得改派给单个单位。请系统管理员任命，任命后待办自动送达每个任职的单位。",
+			"「%s」须由每个设有「%s」岗位的单位分别办理，不得改派给单个单位。请系统管理员任命人员，任命后待办将自动送达相应单位。",
 			t.Title, t.Holder.Role.Title())
 	}
 

@@ -33,7 +33,7 @@ type Scheduler struct {
 // command has the definition, the period and the unit as its key.
 func (s Scheduler) Run(ctx context.Context) error {
 	designed := slicex.Filter(s.Cases.Catalog(), func(p procedure.Procedure) bool { return p.Definition != "" })
-	name := func(p procedure.Procedure) string { return "按期发起「" + p.Name + "」" }
+	name := func(p procedure.Procedure) string { return "定期发起「" + p.Name + "」" }
 	return each.Do(ctx, designed, name, func(p procedure.Procedure) error {
 		published, err := s.Cases.Definitions.Published(ctx, p.Kind, p.Version)
 		if published == nil || published.Definition.Schedule == nil {

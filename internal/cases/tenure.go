@@ -56,7 +56,7 @@ func (loaded Loaded) requirePost(c procedure.Command) *procedure.Error {
 	}
 
 	no := procedure.NotHolder(t.Holder)
-	no.Message = "您已不在" + t.Holder.UnitName + "的原岗位，无法继续办理本待办。请运行监控改派。"
+	no.Message = "您已不在" + t.Holder.UnitName + "的原岗位，无法继续办理本待办。请联系运行监控人员改派。"
 	return no
 }
 

@@ -115,7 +115,7 @@ func (s *Service) accountNotes(ctx context.Context, loaded Loaded) ([]AccountNot
 	}
 	slices.Sort(steps)
 	text := "办理「" + strings.Join(slices.Compact(steps), "」「") +
-		"」的账号和另一位经办人的账号，当时可能由同一人掌握：" + strings.Join(slices.Compact(controls), "；") + "。"
+		"」的账号和另一位经办人的账号，当时可能由同一人控制：" + strings.Join(slices.Compact(controls), "；") + "。"
 	return append(notes, AccountNote{Text: text, Warning: true}), nil
 }
 
@@ -189,6 +189,6 @@ func (s *Service) ballotEntryNotes(ctx context.Context, loaded Loaded) ([]Accoun
 		names = record.AppendOnce(names, c.Name)
 	}
 	text := "录入和监票须由两人办理。" + strings.Join(names, "、") +
-		"的账号由同一人经办，暂视为同一人。请在计票前联系审计或运行监控完成「身份核实」。"
+		"的账号由同一人新建或重置，暂视为同一人使用。请在计票前联系审计或运行监控人员完成「身份核实」。"
 	return []AccountNote{{Text: text, Warning: true, Blocks: true}}, nil
 }

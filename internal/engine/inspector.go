@@ -326,7 +326,7 @@ func (insp *Inspector) Rewind(ctx context.Context, number string, by record.Repa
 		return err
 	}
 	if !ok || in.Attempt == 0 {
-		return procedure.Errorf(procedure.Conflict, "machine.sound", "本办件的程序运行正常，无需重试")
+		return procedure.Errorf(procedure.Conflict, "machine.sound", "本办件的流程运行正常，无需重试")
 	}
 
 	failed, err := insp.lastEvent(ctx, in.Workflow, in.Run, enumspb.EVENT_TYPE_WORKFLOW_TASK_FAILED,

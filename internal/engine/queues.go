@@ -181,7 +181,7 @@ func (insp *Inspector) Namespace() string { return insp.namespace }
 // explainMissingNamespace replaces a NamespaceNotFound error with a refusal in Chinese. Other errors pass through.
 func (insp *Inspector) explainMissingNamespace(err error) error {
 	if errors.As(err, new(*serviceerror.NamespaceNotFound)) {
-		return procedure.Errorf(procedure.NotFound, "engine.namespace", "流程引擎中无命名空间 %s，办理程序尚未启动",
+		return procedure.Errorf(procedure.NotFound, "engine.namespace", "流程引擎中无命名空间 %s，流程处理服务尚未启动",
 			insp.namespace)
 	}
 	return err

@@ -130,7 +130,7 @@ func Read(ctx context.Context, r Reader, who *access.Principal, q Query) (Batch,
 	}
 	if q.After > head {
 		return Batch{}, procedure.Errorf(procedure.Conflict, "cursor.ahead",
-			"该位置超出本系统现有事件的范围，可能来自其他服务器，或数据曾从备份恢复。请从头读取，并按事件的 id 去重。")
+			"读取位置超出本系统现有事件的范围，可能来自其他服务器，或数据曾从备份恢复。请从头读取，并按事件的 id 去重。")
 	}
 
 	restore, err := r.NextRestore(ctx, q.After)

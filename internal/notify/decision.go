@@ -188,7 +188,7 @@ func (s CaseState) reportStage(e procedure.Event) ([]Message, error) {
 // does not say which.
 func (s CaseState) reportComplaint(e procedure.Event) []Message {
 	m := newMessage(e, s.Case)
-	m.Kind, m.Remark = Update, "有社区反映加码，正在核查。请勿向社区提出准入内容以外的要求"
+	m.Kind, m.Remark = Update, "有社区反映存在加码情况，正在核查。请勿向社区提出准入内容以外的要求"
 	return append(toApplicant(m, s.Case), s.toDepartmentHead(m)...)
 }
 

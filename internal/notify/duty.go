@@ -71,7 +71,7 @@ func DutyMessages(duty awaited.Duty, cal *calendar.Calendar, now time.Time) (lis
 	if rung == procedure.RungEscalate {
 		message.Who = duty.Holders[0].Post()
 		if duty.Vacant {
-			message.Remark = "该岗位当前无人可办，请系统管理员任命"
+			message.Remark = "该岗位当前无办理人，请系统管理员任命人员"
 		}
 		message.Page = lateDutiesPage
 		if message.Case != "" {

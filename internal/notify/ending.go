@@ -40,7 +40,7 @@ func (s CaseState) reportEnd(e procedure.Event) ([]Message, error) {
 	if s.Case.State == procedure.Completed {
 		add(result+"。本办件的待办无需继续办理", instructed...)
 	} else {
-		add(result+"。此前交给您的工作和待办无需继续办理", instructed...)
+		add(result+"。此前交办的工作和待办无需继续办理", instructed...)
 	}
 	if slices.ContainsFunc(s.Tasks, s.handsOutWork) {
 		add(result+s.describeLapses(), s.findAccepter()...)
@@ -65,7 +65,7 @@ func (s CaseState) reportEnd(e procedure.Event) ([]Message, error) {
 	}
 	followers := s.toFollowers(m)
 	if s.Case.State != procedure.Completed { // those left out of completed work were told when it was published
-		m.Subject = "征求过本单位意见"
+		m.Subject = "曾征求本单位意见"
 		followers = append(followers, addressTo(m, s.listHeard())...)
 	}
 	for _, other := range followers {

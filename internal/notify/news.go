@@ -82,7 +82,7 @@ func (s CaseState) News(e procedure.Event) ([]Message, error) {
 	case procedure.CaseSuspended:
 		m := newMessage(e, s.Case)
 		m.Kind, m.Except = Delayed, []string{e.Actor.User}
-		m.Remark = "已被运行监控挂起，解除前无法办理。原因请打开办件查看"
+		m.Remark = "已被运行监控人员挂起，解除前无法办理。原因请打开办件查看"
 		return toApplicant(m, s.Case), nil
 	}
 
@@ -139,7 +139,7 @@ func (s CaseState) reportTakenAway(e procedure.Event, t record.Task, why string)
 	}
 	m := newMessage(e, s.Case)
 	m.Kind, m.To = Update, t.Holder
-	m.Subject = "此前交给您"
+	m.Subject = "此前交由您办理"
 	m.Remark = fmt.Sprintf("原待办「%s」无需继续办理（%s）。如仍需您办理，将另发待办", t.Title, why)
 	return []Message{m}
 }
@@ -170,7 +170,7 @@ func (s CaseState) reportLapse(e procedure.Event, lapsed record.Task) []Message 
 			steps = record.AppendOnce(steps, "「"+t.Title+"」")
 			name := t.Holder.Title()
 			if t.Unmanned {
-				name += "（无人可办）"
+				name += "（无办理人）"
 			}
 			silent = record.AppendOnce(silent, name)
 		}

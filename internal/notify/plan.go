@@ -122,7 +122,7 @@ func (c Choice) UnreachableReason(p Plan, ready []Channel) string {
 	}
 
 	if len(missing) == 0 {
-		return "本区未为新待办选择已配置的渠道"
+		return "本区尚未为新待办通知设置可用渠道"
 	}
 	return "未填写" + strings.Join(missing, "、")
 }

@@ -31,13 +31,13 @@ const backgroundFailsFor = 5 * time.Minute
 
 var choreTitles = map[string]string{
 	"RelayCommands":  "重发未确认的操作",
-	"ReviveBatches":  "继续中断的批量处置",
-	"ClearLeftovers": "清理过期的数据",
-	"RemindTerms":    "提醒任期届满",
-	"FileScheduled":  "按期发起办件",
-	"RemindPolls":    "发送表决的提醒",
+	"ReviveBatches":  "恢复已中断的批量处置",
+	"ClearLeftovers": "清理过期数据",
+	"RemindTerms":    "发送任期届满提醒",
+	"FileScheduled":  "定期发起办件",
+	"RemindPolls":    "发送表决提醒",
 	"Reseat":         "更新待办的办理人",
-	"SweepIncidents": "检测受阻的办件",
+	"SweepIncidents": "检测受阻办件",
 	"SendDeliveries": "向各渠道发送消息",
 }
 

@@ -118,7 +118,7 @@ func (d Differing) newSharedFinding(
 	cases, err := loadAffected(ctx, d.Titles, numbers)
 	text := fmt.Sprintf("共有 %d 件办件的记录与引擎不一致", listed+len(cases))
 	if listed > 0 {
-		text += fmt.Sprintf("，其中 %d 件另列", listed)
+		text += fmt.Sprintf("，其中 %d 件已单独列出", listed)
 	}
 	text += "。常见原因为引擎数据丢失、恢复了较早的备份或引擎密钥已弃用。请运维人员执行 recover 命令，或批量「校正」。"
 	return Finding{
@@ -165,7 +165,7 @@ func (d Differing) extractEngineOnly(
 	}
 
 	if len(waiting) > 0 {
-		text := fmt.Sprintf("除另列的办件外，另有 %d 件办件仅存在于引擎中，表明数据库落后于引擎。请先查找较新的数据库备份；如无备份，请对另列的办件批量「放弃并终止」，其余办件将随后列出。",
+		text := fmt.Sprintf("除已单独列出的办件外，尚有 %d 件办件仅存在于引擎中，表明数据库数据滞后于流程引擎。请先查找较新的数据库备份；如无备份，请对已列出的办件批量「放弃并终止」，其余办件将随后列出。",
 			len(waiting))
 		found = append(found, Finding{
 			Cause:    causeEngineOnly,

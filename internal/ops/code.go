@@ -25,9 +25,9 @@ type Failing struct {
 func (Failing) Kind() Kind { return Code }
 
 var causeTitles = map[string]string{
-	"NonDeterministicError":          "新版程序与办件的历史不一致",
+	"NonDeterministicError":          "新版程序与办件的执行历史不兼容",
 	"WorkflowWorkerUnhandledFailure": "程序出错",
-	"GrpcMessageTooLarge":            "单步数据量过大",
+	"GrpcMessageTooLarge":            "单个步骤的数据量过大",
 }
 
 // maxDescribed bounds for how many failing cases a sweep reads the error text, which costs two calls to the engine

@@ -11,7 +11,7 @@ import (
 
 // This file recognises the errors of cases whose derived rows cannot be decoded.
 
-const rebuildRemedy = "通知运维人员执行 gongzhi rebuild，从记录重新生成页面数据"
+const rebuildRemedy = "通知运维人员执行 gongzhi rebuild，根据办理记录重新生成页面数据"
 
 // isOfDamagedCase reports whether a stored fault, which has only the text of its error, is that of a damaged case.
 func isOfDamagedCase(text string) bool { return strings.Contains(text, awaited.ErrDamagedCase.Error()) }

@@ -30,7 +30,7 @@ func (s *Sweep) readDuties(ctx context.Context, now time.Time) (duties awaited.D
 	duties, err := runGuarded(ctx, s.Duties)
 	if err != nil {
 		s.Logger.ErrorContext(ctx, "some duties are not watched", "error", err)
-		failed = append(failed, newFailureFinding(FactDuty, "待办以外的应办事项", err, now))
+		failed = append(failed, newFailureFinding(FactDuty, "其他应办事项", err, now))
 	}
 	return duties, failed
 }

@@ -30,9 +30,9 @@ func (d Deserted) Detect(ctx context.Context, now time.Time) ([]Finding, error) 
 		if PolledRecently(q.Seen, d.Engine()) && !HasStaleBacklog(q.Backlog, q.Oldest) {
 			continue
 		}
-		text := fmt.Sprintf("「%s」队列无程序处理，目前无积压。", q.Title)
+		text := fmt.Sprintf("「%s」队列无可用的流程处理服务，目前无积压。", q.Title)
 		if q.Backlog > 0 {
-			text = fmt.Sprintf("「%s」队列无程序处理，积压 %d 件，最长已等待 %s。",
+			text = fmt.Sprintf("「%s」队列无可用的流程处理服务，积压 %d 件，最长已等待 %s。",
 				q.Title, q.Backlog, FormatDuration(q.Oldest))
 		}
 		text += DescribeIdleVersions(q.Versions, d.Engine())

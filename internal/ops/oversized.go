@@ -109,13 +109,13 @@ func (d OversizedDetector) Detect(ctx context.Context, now time.Time) ([]Finding
 }
 
 func describeLongHistory(number string, in record.Inside) string {
-	return fmt.Sprintf("办件 %s 在流程引擎中的历史已达 %d 条、%d MB，达到引擎上限后将无法办理。请执行「校正」：历史重新计数，待办和期限不变。",
+	return fmt.Sprintf("办件 %s 在流程引擎中的执行历史已达 %d 条、%d MB，达到引擎上限后将无法办理。请执行「校正」：执行历史将重新计数，待办和期限不变。",
 		number, in.Events, in.Bytes>>20)
 }
 
 func describeManyInputs(size record.CaseSize) string {
 	return fmt.Sprintf(
-		"办件 %s 重建时需重放的步骤已达 %d 步，约 8000 步时将无法重建，随后也无法继续办理。「校正」无法减少步骤数。"+
+		"办件 %s 重建时需重新执行的步骤已达 %d 步，达到约 8000 步时将无法重建，随后也无法继续办理。「校正」无法减少步骤数。"+
 			"请通知发起单位尽早办结，剩余工作另行发起。",
 		size.Case,
 		size.Inputs,

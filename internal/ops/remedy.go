@@ -61,7 +61,7 @@ var repairSpecs = map[Remedy]repairSpec{
 	},
 	Reassign: {
 		label:         procedure.Reassign,
-		next:          "将办理责任转交选定的岗位或人员。",
+		next:          "转由选定的岗位或人员负责办理。",
 		action:        procedure.ActTransfer,
 		needsApproval: false,
 		followUp:      "",
@@ -131,14 +131,14 @@ var repairSpecs = map[Remedy]repairSpec{
 	},
 	Retry: {
 		label:         "立即重试",
-		next:          "立即重新执行失败的动作，也适用于数据更正后的重试。",
+		next:          "立即重新执行失败的操作，也适用于数据更正后的重试。",
 		action:        "",
 		needsApproval: false,
 		followUp:      "重试需要一定时间，请查看下一次检测结果（每分钟一次）。",
 	},
 	Hold: {
 		label:         "暂停重试",
-		next:          "失败的动作不再自动重试，直至执行「立即重试」。",
+		next:          "失败的操作不再自动重试，直至执行「立即重试」。",
 		action:        "",
 		needsApproval: false,
 		followUp:      "已停止自动重试；更正后请执行「立即重试」。",
@@ -152,7 +152,7 @@ var repairSpecs = map[Remedy]repairSpec{
 	},
 	Reconcile: {
 		label:         "校正",
-		next:          "按记录重新生成页面数据；引擎中丢失、落后、无法读取或历史过长的办件按记录重建，待办和期限不变。此操作不会结束办件。",
+		next:          "根据办理记录重新生成页面数据，并重建流程引擎中数据丢失、滞后、无法读取或执行历史过长的办件，待办和期限不变。此操作不会结束办件。",
 		action:        "",
 		needsApproval: false,
 		followUp:      "",

@@ -37,7 +37,7 @@ const timingRemedy = "通知运维人员按手册的「机器的时间错了」�
 // DescribeFutureTime returns the fault of an engine that has run at latest, a time that has not come yet, with its
 // remedy.
 func DescribeFutureTime(latest time.Time) string {
-	return "流程引擎中存在未来的时间记录 " + latest.In(calendar.Zone).Format("2006-01-02 15:04") +
+	return "流程引擎中存在晚于当前时间的记录 " + latest.In(calendar.Zone).Format("2006-01-02 15:04") +
 		"：服务器时间曾被调快，或当前时间偏慢。在该时刻前，期限届满时不会触发提醒或截止。" +
 		"请先校准服务器时间；如校准后本提示仍未消除，" + timingHandbook
 }

@@ -24,7 +24,7 @@ func DescribeIdleVersions(v record.Versions, now time.Time) string {
 	}
 	slices.Sort(idle)
 	return fmt.Sprintf(
-		"任务仅分配给%s的办理程序，正在运行的%s程序无法领取。请启动前者；如需改用后者，请使用后者执行 gongzhi-worker take-over。",
+		"任务仅分配给%s版本的流程处理服务，当前运行的%s版本无法接收任务。请启动指定版本；如需改用当前版本，请使用当前版本执行 gongzhi-worker take-over。",
 		quoteVersion(v.Current), strings.Join(idle, "、"),
 	)
 }

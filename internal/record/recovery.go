@@ -47,7 +47,7 @@ type RecordedInputs struct {
 }
 
 // engineLost is what a user is told about a case that the engine cannot continue.
-const engineLost = "本办件在流程引擎中的进度丢失，暂无法办理。办理记录完整，请联系运行监控「校正」后继续办理。"
+const engineLost = "本办件在流程引擎中的进度丢失，暂无法办理。办理记录完整，请联系运行监控人员「校正」后继续办理。"
 
 // ErrEngineBehind refuses a command because the case's workflow is older than its record.
 func ErrEngineBehind() *procedure.Error {

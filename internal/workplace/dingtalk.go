@@ -205,7 +205,7 @@ func (d *dingTalk) Send(ctx context.Context, account string, c Card) (string, er
 
 	lines := strings.FieldsFunc(stripControls(c.Text), func(r rune) bool { return r == '\n' })
 	if more := len(lines) - dingTalkLines; more > 0 {
-		lines, c.Footer = lines[:dingTalkLines], fmt.Sprintf("另有 %d 行，请点开查看 · %s", more, c.Footer)
+		lines, c.Footer = lines[:dingTalkLines], fmt.Sprintf("另有 %d 行，请打开查看 · %s", more, c.Footer)
 	}
 
 	message := func(text string) object {

@@ -70,7 +70,7 @@ func (s *Service) listAuditEntries(
 	f.Limit = in.Limit
 	if in.After != "" {
 		if f.Before, err = strconv.ParseInt(in.After, 10, 64); err != nil || f.Before < 1 {
-			return nil, procedure.Invalidf("cursor.invalid", "翻页标记无效，请从第一页重新打开。")
+			return nil, procedure.Invalidf("cursor.invalid", "分页参数无效，请返回第一页重新查询。")
 		}
 	}
 	return rest.ReplyOf(s.Audit.AuditEntries(ctx, f))

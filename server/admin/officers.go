@@ -104,7 +104,7 @@ func (s *Service) getOfficers(ctx context.Context, _ *rest.None) (*rest.Reply[Of
 	if officers.Apart && len(urgent) > 0 {
 		officers.Notes = append(officers.Notes, "请先核实"+strings.Join(urgent, "、")+
 			"：上述账号担任督查、区城运中心、系统管理、运行监控或审计，"+
-			"经手人可能仍可登录，并查看全区办件或保密字段。")
+			"账号的创建人或重置人可能仍可登录，并查看全区办件或保密字段。")
 	}
 
 	held := map[string][]record.Post{}

@@ -86,7 +86,7 @@ func (s *Service) routes() []rest.Route {
 		rest.Post("/founding", "found", access.Public, "创建本区和首位管理员", rest.Bind(s.found)).WithoutKey().
 			Described("secret 是程序启动时显示的启用码。已有任职记录时，返回 409 founding.done。"),
 
-		rest.Get("/officers", "officers", officers, "三员分立的情况", rest.Bind(s.getOfficers)).
+		rest.Get("/officers", "officers", officers, "三员分立情况", rest.Bind(s.getOfficers)).
 			Described("notes 为待补正事项：三个岗位未分设或空缺、账号待核实身份、一人兼任两个岗位、最后一位系统管理员任期将满。"),
 		rest.Get("/account-checks", "accountChecks", officers, "待核实身份的账号", rest.Bind(s.listAccountChecks)).
 			Described("新建或重置的账号在核实前，与经手人及其新建或重置的其他账号视为同一人，返回 409 account.same_person。审批不受限制；会签仅限制重置过的账号。"),

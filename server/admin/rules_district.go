@@ -55,7 +55,7 @@ func (s *Service) findDistrictRules(ctx context.Context, code string) (d adminis
 	slices.SortFunc(d.all, func(a, b RuleDistrict) int { return cmp.Compare(a.Code, b.Code) })
 	if len(d.all) == 0 {
 		return d, procedure.Errorf(procedure.NotFound, "rules.no_district",
-			"尚未创建区。规则按区设置，请先在「单位」中新建区。")
+			"尚未创建区级单位。规则按区设置，请先在「单位」中新建。")
 	}
 
 	i := slices.IndexFunc(d.all, func(own RuleDistrict) bool { return code == "" || own.Code == code })

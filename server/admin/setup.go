@@ -77,7 +77,7 @@ func (s *Service) getSetup(ctx context.Context, in *setupInput) (*rest.Reply[Set
 			Key:   "units",
 			Title: "单位",
 			State: setupMissing,
-			Text:  "尚未创建区。请先创建区，再创建所属部门、街道和社区，也可通过表格一次导入。",
+			Text:  "尚未创建本区。请先创建本区，再创建所属部门、街道和社区，也可通过表格一次导入。",
 			Link:  linkImport,
 		}}
 		return rest.Answer(currentSetup), nil

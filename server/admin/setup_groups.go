@@ -30,7 +30,7 @@ type SetupChange struct {
 // groupsOf returns the groups, each with whether setup uses it. Their keys are the values of cases.Service.Groups.
 func groupsOf(setup record.DistrictSetup) []ProcedureGroup {
 	groups := []ProcedureGroup{
-		{Key: "admission", Title: "社区工作准入", Summary: "部门需社区协助的工作须先申请"},
+		{Key: "admission", Title: "社区工作准入", Summary: "部门需社区协助工作的，须先申请准入"},
 		{Key: "polls", Title: "居民表决", Summary: "改造事项、居民公约"},
 		{Key: "elections", Title: "两委换届", Summary: "选举、补选、罢免"},
 		{Key: "purchases", Title: "购买服务", Summary: "采购、合同、公益创投"},

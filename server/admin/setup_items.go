@@ -162,7 +162,7 @@ func officersItem(posts []record.Post, separated bool) SetupItem {
 		Key:   "officers",
 		Title: "管理员和复核人",
 		State: setupDone,
-		Link:  SetupLink{"去任命", "/admin/users"},
+		Link:  SetupLink{"前往任命", "/admin/users"},
 	}
 
 	people := map[procedure.Role][]string{}
@@ -317,7 +317,7 @@ func leftoverItems(r *vacancy.Roster, units map[string]record.Unit) []SetupItem 
 		Title: "街道代行的区级岗位",
 		State: setupAdvised,
 		Link:  SetupLink{"查看账号", "/admin/users"},
-		Text: "区级已有人员担任，请在现有办件办结后免去：" + strings.Join(leftover, "、") +
+		Text: "以下岗位已由区级人员担任，请在现有办件办结后免去街道人员的任职：" + strings.Join(leftover, "、") +
 			"。免去部门经办人后，街道无需再任命部门负责人。",
 	}}
 }

@@ -76,7 +76,7 @@ func (s *Service) channelsItem(ctx context.Context, district record.Unit, users 
 	if n := len(item.Unreached); n > 0 {
 		item.Text += fmt.Sprintf("在任的 %d 人中，有 %d 人须登录后才能获知新待办。", len(logins), n)
 	} else {
-		item.State, item.Text = setupDone, item.Text+fmt.Sprintf("在任的 %d 人均已设置接收提醒的地址。", len(logins))
+		item.State, item.Text = setupDone, item.Text+fmt.Sprintf("在任的 %d 人均已设置提醒接收方式。", len(logins))
 	}
 	if len(mistyped) > 0 {
 		item.State, item.Unreached = setupAdvised, append(item.Unreached, mistyped...)

@@ -115,7 +115,7 @@ func peopleStep(v Setup, users []record.User, catalog []procedure.Procedure) Set
 
 	switch {
 	case step.Done && len(v.Unclaimed) > 0:
-		step.Text = fmt.Sprintf("已有人员登录，另有 %d 人尚未修改初始密码。", len(v.Unclaimed))
+		step.Text = fmt.Sprintf("部分人员已登录，另有 %d 人尚未修改初始密码。", len(v.Unclaimed))
 	case step.Done:
 		step.Text = "办理人员已可登录。"
 	case len(catalog) > 0:

@@ -113,7 +113,7 @@ func (s *Service) importStaff(ctx context.Context, in *staffInput) (*rest.Reply[
 		return nil, procedure.Invalidf("staff.bad_lines", "表中仍有内容须更正或确认，未导入。")
 	case v.Fingerprint != in.RawBody.Data().Fingerprint:
 		return nil, procedure.Conflictf("staff.moved",
-			"待导入内容与核对时不一致，可能已导入。请重新选择文件核对。")
+			"待导入内容与核对时不一致，相关数据可能已导入。请重新选择文件核对。")
 	}
 
 	if v.setsWorkplaceOfExistingUser(change) {

@@ -26,7 +26,7 @@ func (s *Service) caseDays(ctx context.Context, in *rest.CasePath) (*rest.Reply[
 		return nil, err
 	}
 	if s.Cases.Intakes[kase.Kind].PlanDays == nil {
-		return nil, procedure.Errorf(procedure.NotFound, "case.unplanned", "本办件无按日期排定的计划。")
+		return nil, procedure.Errorf(procedure.NotFound, "case.unplanned", "本办件暂无日程计划。")
 	}
 
 	cal, err := s.Reader.Calendar(ctx, "")

@@ -82,7 +82,7 @@ func (s *Service) runForecast(
 		return nil, procedure.ErrNotFound
 	}
 	if slices.ContainsFunc(assumed, s.isInThePast) {
-		return nil, procedure.Invalidf("forecast.past", "假设的日期不能早于今天。")
+		return nil, procedure.Invalidf("forecast.past", "假定日期不得早于今日。")
 	}
 
 	ctx, cancel := context.WithTimeout(ctx, forecastTimeout)

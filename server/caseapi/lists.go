@@ -190,7 +190,7 @@ func (s *Service) restrictToCommunities(
 		}
 		return ListAnswer{
 			Is:    "ask",
-			Title: "未对本社区准入",
+			Title: "本社区不在准入范围内",
 			Text:  "该项工作" + only + "准入。" + own.Name + "不在其中，部门另行申请获准前可以拒绝。",
 		}, nil
 	}
@@ -200,7 +200,7 @@ func (s *Service) restrictToCommunities(
 			!slices.Contains(bound, u.Code) {
 			return ListAnswer{
 				Is:    "ask",
-				Title: "仅对部分社区准入",
+				Title: "准入范围仅限部分社区",
 				Text:  "该项工作" + only + "准入。如需交由其他社区办理，须另行申请准入，获准前相关社区可以拒绝。",
 			}, nil
 		}
@@ -251,8 +251,8 @@ func listAnswer(question string, hits []procedure.ListHit) ListAnswer {
 
 	return ListAnswer{
 		Is:    "ask",
-		Title: "按文字检索未找到相同或相近的事项",
-		Text:  "表述不同的事项无法检出，请对照下方清单。确实不在清单上的，部门须先申请准入并备足经费，获准前社区可以拒绝。",
+		Title: "未检索到相同或相近的事项",
+		Text:  "表述不同的事项可能无法检索到，请对照下方清单。确实不在清单上的，部门须先申请准入并备足经费，获准前社区可以拒绝。",
 	}
 }
 

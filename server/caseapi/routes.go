@@ -18,14 +18,14 @@ func (s *Service) routes() []rest.Route {
 		rest.Post("/procedures/{kind}/check", "check", access.Starts, "申请前校验", rest.Bind(s.checkFilingForm)).
 			ForSystems(record.ScopeStart).WithoutKey().
 			Described("不保存任何内容。校验结果分三级：block 须修改后提交，warn 为提示，ok 为符合；stops 表示该事项不得申请。" +
-				"proposed 为未填写字段的建议值。时间表按各环节用满期限推算。"),
+				"proposed 为未填写字段的建议值。时间表按各环节的最长期限推算。"),
 		rest.Post("/procedures/{kind}/forecast", "formForecast", access.Starts, "申请前日程推算",
 			rest.Bind(s.forecastForm)).WithoutKey(),
 		rest.Get("/procedures/{kind}/standing", "standing", access.Sees, "在办件阶段分布",
 			rest.Bind(s.countCasesBySegment)),
 		rest.Get("/procedures/{kind}/graph", "procedureGraph", access.Sees, "事项的流程图",
 			rest.Bind(s.getProcedureGraph)).
-			Described("count 为该环节有权查看的在办件数，可在办件列表中按 kind 和 step 查询。"),
+			Described("count 为该环节中当前用户有权查看的在办件数，可在办件列表中按 kind 和 step 查询。"),
 
 		rest.Get("/drafts", "drafts", access.Owns, "草稿箱", rest.Bind(s.listDrafts)),
 		rest.Post("/drafts", "createDraft", access.Owns, "保存新草稿", rest.Once(s.createDraft)),

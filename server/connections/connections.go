@@ -61,7 +61,7 @@ func (s *Service) describeProblem(c record.Connection, accounts []ConnectionAcco
 	case c.URL != "" && refused != nil:
 		return fmt.Sprintf("接收地址无法使用：%s。", refused)
 	case c.Account != "" && !hasAccount(accounts, c.Account):
-		return "答复账号已停用或无权办理待办，待其答复的环节仅交由跟进岗位办理。"
+		return "答复账号已停用或无权办理待办，相关环节将改由跟进岗位办理。"
 	}
 	return ""
 }

@@ -39,7 +39,7 @@ func checkDefinition(d *flow.Definition, digest string) *checkResult {
 		c.flaws = []flow.Flaw{{
 			Code: "size",
 			Message: fmt.Sprintf(
-				"各路径合计需办理 %d 次，超过预演上限 %d 次。请减少答复或定期办理的次数，或拆分为两个事项",
+				"各路径合计需办理 %d 次，超过预演上限 %d 次。请减少答复选项或定期办理次数，或拆分为两个事项",
 				c.steps, maxSteps,
 			),
 		}}

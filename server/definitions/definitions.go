@@ -138,7 +138,7 @@ var errNoDefinition = procedure.Errorf(procedure.NotFound, "definition.not_found
 
 // errDroppedKeys refuses a draft from a client that has sent it back without the keys which it does not know.
 var errDroppedKeys = procedure.Invalidf("definition.format",
-	"本事项采用新格式，本次保存将丢失答复含义、补正和文书等设置。请刷新页面后修改；通过程序保存的，请保留无法识别的键。")
+	"本事项采用新格式，本次保存将丢失答复含义、补正和文书等设置。请刷新页面后修改；通过程序保存的，请保留无法识别的字段。")
 
 // loadedDefinition is a stored definition with its current text: the draft, or else the version in force.
 type loadedDefinition struct {

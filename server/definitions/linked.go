@@ -174,7 +174,7 @@ func (s *Service) checkChildStep(
 		flaws = append(flaws, flow.Flaw{
 			Code:    "order.open",
 			Line:    l.Name,
-			Message: fmt.Sprintf("按当前带入设置，「%s」将无法受理：%s", child.Name, refusals[0]),
+			Message: fmt.Sprintf("按当前的字段带入设置，「%s」将无法受理：%s", child.Name, refusals[0]),
 		})
 	default:
 		warnings = append(warnings, flow.Flaw{

@@ -139,7 +139,7 @@ func (s *Service) orderMigration(
 	case in.Body.Version != definition.Version:
 		return nil, errNewerVersion
 	case last.State == record.MigrationProposed || last.State == record.MigrationRunning:
-		return nil, procedure.Conflictf("migrate.busy", "上一批尚待复核或未调整完毕，请先处理。")
+		return nil, procedure.Conflictf("migrate.busy", "上一批办件尚待复核或尚未调整完毕，请先处理。")
 	}
 
 	running, err := s.Definitions.RunningCases(ctx, definition.Kind)
@@ -337,7 +337,7 @@ func (s *Service) submitMigration(
 		return cmd, procedure.Conflictf(codeDeferred, "%s", t.Refusal)
 	case t.Refusal != "":
 	case len(t.readers) > 0 && !m.NewReaders:
-		t.Refusal = "新版扩大了保密字段的查看范围，本批次未对此确认：" + strings.Join(t.readers, "；")
+		t.Refusal = "新版扩大了保密字段的查看范围，本批次尚未确认此项变更：" + strings.Join(t.readers, "；")
 	case t.standard != nil && approval != nil:
 		cmd.Fields = t.rerated.Form
 		if err := s.addStandard(ctx, &t, *approval, m.From); err != nil {

@@ -70,7 +70,7 @@ func (s *Service) validateBatch(ctx context.Context, in BatchOrder, order Remedy
 	action, _ := order.Remedy.Action()
 	switch {
 	case (in.Cases == nil) == (in.Incidents == nil):
-		return "", procedure.Invalidf("batch.choice", "请按办件或按卡点选定范围，二者选其一。")
+		return "", procedure.Invalidf("batch.choice", "请按办件或卡点中的一种方式选定范围。")
 	case in.Incidents != nil && !slices.Contains(batchableRepairs(in.Incidents.Kind), order.Remedy):
 		return "", procedure.Invalidf("remedy.kind", "「%s」类问题不支持该批量处置方式。", in.Incidents.Kind.Title())
 	case in.Cases != nil && !slices.Contains(batchableRepairs(""), order.Remedy):
@@ -97,7 +97,7 @@ func (s *Service) validateBatch(ctx context.Context, in BatchOrder, order Remedy
 		parts = append(parts, "转交 "+target.Title()+target.RoleName)
 	}
 	if order.Days > 0 {
-		parts = append(parts, fmt.Sprintf("%d 天，单位与各件的原期限相同", order.Days))
+		parts = append(parts, fmt.Sprintf("%d 天，按各办件原期限的计算方式（工作日或自然日）计算", order.Days))
 	}
 
 	return strings.Join(parts, "；"), nil

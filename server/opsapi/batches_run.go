@@ -39,14 +39,14 @@ func (s *Service) prepareAction(
 func (s *Service) planEngineRepair(ctx context.Context, remedy ops.Remedy, number string) (plan string, err error) {
 	plan = remedy.Label() + "。"
 	if remedy == ops.Reconcile { // it can be done at any time, also where the case has no row any more
-		return "按记录校正，不会结束办件。", nil
+		return "根据办理记录校正数据，办件不会因此结束。", nil
 	}
 
 	if remedy == ops.Abandon {
 		if err := s.requireImpartial(ctx, number); err != nil {
 			return "", err
 		}
-		return "无法按记录重建。办件立即终止，不可恢复；进行中的表决作废。", s.Inspector.MayAbandon(ctx, number)
+		return "无法根据办理记录重建。办件立即终止，不可恢复；进行中的表决作废。", s.Inspector.MayAbandon(ctx, number)
 	}
 
 	if _, err := s.Access.VisibleCase(ctx, number); err != nil {
@@ -70,7 +70,7 @@ func (s *Service) requireRepairable(ctx context.Context, remedy ops.Remedy, numb
 	case remedy == ops.Rewind && (!known || in.Attempt == 0):
 		return procedure.Conflictf("machine.sound", "本办件未发生程序错误，无需重试。")
 	case remedy != ops.Rewind && (!known || len(in.Pending) == 0):
-		return procedure.Conflictf("machine.idle", "引擎中未找到本办件正在重试的动作，办件可能已恢复。")
+		return procedure.Conflictf("machine.idle", "引擎中未找到本办件正在重试的操作，办件可能已恢复。")
 	}
 	return nil
 }

@@ -51,7 +51,7 @@ func (s *Service) getWorkflowState(ctx context.Context, in *rest.CasePath) (*res
 	inside, known, err := s.Inspector.Inside(ctx, in.Number)
 	if err == nil && !known {
 		err = procedure.Errorf(procedure.NotFound, "machine.unknown",
-			"引擎中未找到本办件：其历史已过保留期，或从未启动。")
+			"引擎中未找到本办件：执行历史已过保留期，或流程从未启动。")
 	}
 
 	for i, p := range inside.Pending {

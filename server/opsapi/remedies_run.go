@@ -64,7 +64,7 @@ func (s *Service) repairAndDescribe(ctx context.Context, order RemedyOrder, a op
 		s.Logger.ErrorContext(ctx, "remedy failed", "remedy", order.Remedy, "case", a.Number, "error", err)
 		result.Text = "系统出错，处置失败。请稍后重试或联系运维人员。"
 	case order.Remedy == ops.Rewind:
-		result.Text = "已重试，是否恢复以检测为准。"
+		result.Text = "已重试，是否恢复以检测结果为准。"
 	}
 	return result
 }

@@ -28,7 +28,7 @@ func (s *Service) routes() []rest.Route {
 			Roles: access.Watchers,
 		}, "程序、队列、数据库和引擎状态", rest.Bind(s.getHealth)).
 			Described("各组件分别查询，2 秒内未响应的在各自的 error 中说明；结果缓存 3 秒。lag、outbox_lag 为按服务器时间计算的秒数。" +
-				"state：taken 表示有程序领取，slow 表示未及时领取，deserted 表示无程序领取。"),
+				"state：taken 表示有流程处理服务接收任务，slow 表示未及时接收，deserted 表示无服务接收。"),
 		rest.Post("/incidents/sweep", "sweepIncidents", policy.Policy{
 			Who:   policy.InRole,
 			Roles: access.Operators,

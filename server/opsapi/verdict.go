@@ -95,7 +95,7 @@ func (v RunsView) freshness() module.Condition {
 	case lag > ops.LostAfter:
 		return module.Condition{
 			Level: module.LevelDown,
-			Text:  "数据滞后 " + ops.FormatDuration(lag) + "，清单不能作为依据",
+			Text:  "数据滞后 " + ops.FormatDuration(lag) + "，当前清单不可作为判断依据",
 		}
 	case lag > ops.LateAfter:
 		return module.Condition{Level: module.LevelDegraded, Text: "数据滞后 " + ops.FormatDuration(lag)}
@@ -152,13 +152,13 @@ func (q QueueView) troubles() []module.Condition {
 			deserted = append(deserted, l)
 			found = append(found, module.Condition{
 				Level: module.LevelDown,
-				Text:  "无程序领取" + name + describeBacklog(l) + "：此类事项将暂停流转。" + l.handover,
+				Text:  "无流程处理服务接收" + name + describeBacklog(l) + "：此类事项将暂停流转。" + l.handover,
 			})
 		case "slow":
 			found = append(found, module.Condition{
 				Level: module.LevelDegraded,
-				Text: name + "未被及时领取" + describeBacklog(l) + "：" +
-					cmp.Or(l.handover, "可能因程序数量不足、处理过慢或刚停止运行。"),
+				Text: name + "未得到及时处理" + describeBacklog(l) + "：" +
+					cmp.Or(l.handover, "可能原因为流程处理服务数量不足、处理缓慢或刚停止运行。"),
 			})
 		}
 	}
@@ -166,7 +166,7 @@ func (q QueueView) troubles() []module.Condition {
 	if len(deserted) > 0 && len(deserted) == len(q.Lanes) {
 		return []module.Condition{{
 			Level: module.LevelDown,
-			Text: "无程序领取「" + q.Title + "」的任务" + describeBacklog(deserted...) + "：" + q.Stops + "。" +
+			Text: "无流程处理服务接收「" + q.Title + "」的任务" + describeBacklog(deserted...) + "：" + q.Stops + "。" +
 				deserted[0].handover,
 		}}
 	}

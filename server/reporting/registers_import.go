@@ -146,7 +146,7 @@ func (s *Service) findTarget(ctx context.Context, in RegisterTargetChoice) (Regi
 	})
 	if i < 0 {
 		return RegisterTarget{}, registers.Register{}, procedure.Errorf(procedure.Forbidden, "register.import",
-			"您无权导入该台账。仅有权发起该台账关联事项的岗位可为本单位导入。")
+			"您无权导入该台账。台账须由本单位有权发起关联事项的岗位导入。")
 	}
 
 	t, units := list[i], access.From(ctx).Units()

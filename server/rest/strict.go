@@ -139,7 +139,7 @@ func (p *parser) parse(data []byte) (any, error) {
 		return nil, err
 	}
 	if _, err := p.d.Token(); !errors.Is(err, io.EOF) {
-		return nil, &strictError{code: "input.trailing", path: "", text: "内容之后还有多余的数据"}
+		return nil, &strictError{code: "input.trailing", path: "", text: "内容末尾存在多余数据"}
 	}
 	return v, nil
 }

@@ -186,7 +186,7 @@ func pushConcerns(v SubscriptionView, now time.Time) []concern {
 	case v.State == record.SubscriptionPaused:
 		return nil
 	case v.Failed > 0:
-		c.text = fmt.Sprintf("有 %d 个事件多次推送至 %s 均失败（%s），已放弃。请排除故障后重发",
+		c.text = fmt.Sprintf("有 %d 个事件多次推送至 %s 均失败（%s），已停止重试。请排除故障后重发",
 			v.Failed, host, v.Cause)
 	case v.Failing > 0:
 		c.text = fmt.Sprintf("有 %d 个事件无法推送至 %s（%s），正在重试", max(v.Failing, v.Waiting), host, v.Cause)

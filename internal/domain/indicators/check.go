@@ -34,9 +34,9 @@ func (s Sheet) Normalize(catalog []procedure.Procedure) (Sheet, error) {
 		kept := System{Title: strings.TrimSpace(system.Title)}
 		switch {
 		case kept.Title == "":
-			return s, newSheetError("第 %d 个体系未填写名称。", n+1)
+			return s, newSheetError("第 %d 个指标体系未填写名称。", n+1)
 		case systems[kept.Title]:
-			return s, newSheetError("体系名称「%s」重复，请修改。", kept.Title)
+			return s, newSheetError("指标体系名称「%s」重复，请修改。", kept.Title)
 		}
 
 		systems[kept.Title] = true

@@ -42,7 +42,7 @@ func Edit(entries []ListEntry, current []procedure.ListItem) ([]procedure.ListIt
 		switch {
 		case why != "":
 		case e.No != "" && !known:
-			why = "现行清单中未找到可修改的第 " + table.Shorten(e.No) + " 项。新增事项无需填写序号；经准入的事项随办件列入或移出"
+			why = "现行清单中未找到可修改的第 " + table.Shorten(e.No) + " 项。新增事项无需填写序号；准入事项由系统根据办理结果列入或移出"
 		case e.No != "" && numbers[e.No]:
 			why = "第 " + e.No + " 项重复"
 		case titles[[2]string{item.Kind, item.Title}]:

@@ -92,14 +92,14 @@ func (r *reader) noteIgnoredColumns() {
 		if r.isKeyField(c.Field) && c.Private && r.table.Has[i] {
 			r.table.Note("", 0, "“%s”仅用于识别同一条记录，号码不存入台账", c.Title)
 		} else if r.isKeyField(c.Field) && !r.table.Has[i] && len(r.table.Rows) > 0 {
-			r.table.Note("", 0, "文件中无“%s”列，每行单独生成一条记录，后续办件不会并入", c.Title)
+			r.table.Note("", 0, "文件中无“%s”列，每行单独生成一条记录，后续办件的数据不再合并至该记录", c.Title)
 		}
 	}
 	for _, i := range r.layout.ignored {
 		switch {
 		case !r.table.Has[i]:
 		case i >= len(fields):
-			r.table.Note("", 0, "“%s”是由其他事项记入的字段，该列不导入", r.table.Head(i))
+			r.table.Note("", 0, "“%s”字段的数据来自其他事项，该列不导入", r.table.Head(i))
 		case fields[i].Private:
 			r.table.Note("", 0, "“%s”为保密字段，不存入台账，该列不导入", r.table.Head(i))
 		default:

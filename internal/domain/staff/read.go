@@ -225,7 +225,7 @@ func (r *reader) readPosts(row *placedRow) {
 		if t.isGuess && len(kept) > 0 {
 			r.Same++ // the administrator has chosen a post for this title before
 			r.keepPosts(kept, placement)
-			row.Result = append(row.Result, "已有岗位，不另加"+t.text)
+			row.Result = append(row.Result, "已有岗位，不再增任"+t.text)
 			continue
 		}
 

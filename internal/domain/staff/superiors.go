@@ -27,7 +27,7 @@ func (r *reader) readSuperiors(rows []*placedRow) {
 
 	for row := r.findRowInCycle(rows, given); row != nil; row = r.findRowInCycle(rows, given) {
 		key := personUnit{row.user, row.unit.Code}
-		row.Doubt(personName, "上级关系形成循环：此人同时是%s的上级，其上级信息未读取", r.known.Users[given[key]].Name)
+		row.Doubt(personName, "上下级关系存在循环：此人同时是%s的上级，其上级信息未读取", r.known.Users[given[key]].Name)
 		delete(given, key) // his stored superior counts again
 	}
 

@@ -34,7 +34,7 @@ const (
 
 var aliyunRefusals = map[string]refusal{
 	"isv.MOBILE_NUMBER_ILLEGAL":  {thisNumber, "手机号无效"},
-	"isv.BUSINESS_LIMIT_CONTROL": {thisNumber, "向该号码发送短信的频率超过限制"},
+	"isv.BUSINESS_LIMIT_CONTROL": {thisNumber, "该号码的短信发送频率超过限制"},
 
 	"isv.SMS_TEMPLATE_ILLEGAL":        {thisText, wrongTemplate},
 	"isv.TEMPLATE_MISSING_PARAMETERS": {thisText, wrongTemplate},
@@ -56,7 +56,7 @@ var aliyunRefusals = map[string]refusal{
 	"SignatureDoesNotMatch":       {everything, wrongAccount},
 	"InvalidTimeStamp.Expired":    {everything, "服务器时钟有偏差，请校时后重发"},
 
-	"isp.SYSTEM_ERROR": {thisMoment, "对方系统出错"},
+	"isp.SYSTEM_ERROR": {thisMoment, "短信服务商系统异常"},
 	"Throttling":       {thisMoment, "请求过于频繁"},
 	"Throttling.User":  {thisMoment, "请求过于频繁"},
 	"Throttling.Api":   {thisMoment, "请求过于频繁"},

@@ -219,7 +219,7 @@ func (s *CloudSMS) sendOne(ctx context.Context, p notify.Parcel) (own, rest erro
 	case status == http.StatusTooManyRequests:
 		code, known = "429", refusal{thisMoment, "请求过于频繁"}
 	case providerCode.MatchString(code) && status < 500:
-		known.why = "原因请按代码向对方查询"
+		known.why = "请凭错误代码向服务商查询原因"
 	case status >= 300 && status < 500:
 		code, known = fmt.Sprint(status), refusal{everything, "接口地址有误，请核对 GONGZHI_SMS_URL"}
 	default:

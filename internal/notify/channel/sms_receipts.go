@@ -55,7 +55,7 @@ func (s *CloudSMS) AwaitFailure(ctx context.Context, phone, id string, n int) st
 			switch {
 			case r.OutID != id:
 			case r.SendStatus == aliyunFailed:
-				return cmp.Or(providerCode.FindString(r.ErrCode), "无代码")
+				return cmp.Or(providerCode.FindString(r.ErrCode), "无错误代码")
 			case r.SendStatus == aliyunDelivered:
 				delivered++
 			}

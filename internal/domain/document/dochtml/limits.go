@@ -48,10 +48,10 @@ func (l *limits) addIf(found bool, name string) {
 func (l *limits) checkPages(s docx.Section, first bool) {
 	l.addIf(s.Props.Child("w:pgBorders").Find("w:top", "w:left", "w:bottom", "w:right") != nil, "页面边框")
 	l.addIf(s.Props.Child("w:lnNumType") != nil, "行号")
-	l.addIf(strings.HasPrefix(s.Props.Val("w:textDirection"), "tb"), "竖排的页面")
-	l.addIf(s.Props.Child("w:vAlign") != nil && s.Props.Val("w:vAlign") != "top", "页面的垂直对齐")
+	l.addIf(strings.HasPrefix(s.Props.Val("w:textDirection"), "tb"), "竖排页面")
+	l.addIf(s.Props.Child("w:vAlign") != nil && s.Props.Val("w:vAlign") != "top", "页面垂直对齐")
 	l.addIf(!first && marginBoxes(s, docx.FirstPage) != marginBoxes(s, docx.OtherPages),
-		"后续各节或各份文书首页的页眉页脚")
+		"后续各节或各文书首页的页眉页脚")
 	numbering := s.Props.Child("w:pgNumType")
 
 	restarts := numbering.Attr("w:start") != "" && (!first || numbering.Int("w:start") != 1)
@@ -99,7 +99,7 @@ var unshownElements = map[string]string{
 	"v:textpath":  "艺术字",
 	"w:framePr":   "图文框",
 	"w:ruby":      "拼音指南",
-	"w:hMerge":    "旧式的合并单元格",
+	"w:hMerge":    "旧版格式的合并单元格",
 	"w:fldSimple": "正文中的页码",
 }
 
@@ -116,12 +116,12 @@ func (l *limits) checkBody(body *docx.Node) {
 		case "w:r":
 			l.checkRun(n)
 		case "w:tbl":
-			l.addIf(n.Child("w:tblPr", "w:tblpPr") != nil && (n != body.Kids[end] || !isFootTable(n)), "浮动的表格")
+			l.addIf(n.Child("w:tblPr", "w:tblpPr") != nil && (n != body.Kids[end] || !isFootTable(n)), "浮动表格")
 			l.addIf(l.bandedStyles[n.Child("w:tblPr").Val("w:tblStyle")], "表格样式中标题行和间隔行的格式")
 		case "w:tl2br", "w:tr2bl":
 			l.addIf(borderStyle(n) != "none", "表格中的斜线")
 		case "w:textDirection":
-			l.addIf(n.Attr("w:val") == "btLr", "旋转的文字")
+			l.addIf(n.Attr("w:val") == "btLr", "旋转文字")
 		case "w:pict":
 			l.addIf(n.Find("v:imagedata", "v:textpath") == nil, "图形或文本框")
 			l.addIf(strings.Contains(n.Find("v:shape").Attr("style"), "position:absolute"),
@@ -131,7 +131,7 @@ func (l *limits) checkBody(body *docx.Node) {
 		case "pic:pic":
 			crop := n.Find("a:srcRect")
 			cropped := crop.Int("l") != 0 || crop.Int("t") != 0 || crop.Int("r") != 0 || crop.Int("b") != 0
-			l.addIf(cropped || n.Find("a:xfrm").Int("rot") != 0, "裁剪或旋转过的图片")
+			l.addIf(cropped || n.Find("a:xfrm").Int("rot") != 0, "经裁剪或旋转的图片")
 		}
 	}
 }

@@ -281,7 +281,7 @@ func (c *compiler) compileBlock(t *tag, nodes []*docx.Node) (s *step, err error)
 
 	switch {
 	case t.layout != "" && (t.sign == "^" || !f.isList()):
-		return nil, templateError("layout", "%s：仅重复的列表可使用“%s”。", t, t.layout)
+		return nil, templateError("layout", "%s：仅列表占位符可使用“%s”。", t, t.layout)
 	case t.layout == layoutFlow && (len(nodes) != 1 || nodes[0].Child("w:tc") == nil):
 		return nil, templateError("layout", "%s 及其结束标记须位于一行的首个单元格，其余单元格留空。", t)
 	case t.sign == "^":

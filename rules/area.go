@@ -14,7 +14,7 @@ func ParseArea(text string, most int64) (area int64, why string) {
 
 	whole, part, point := strings.Cut(text, ".")
 	if !allDigits(whole) || (point && !allDigits(part)) {
-		return 0, "不是数字，仅可填写数字和小数点，如 80.00"
+		return 0, "格式有误，仅可填写数字和小数点，如 80.00"
 	}
 	part = strings.TrimRight(part, "0")
 	if len(part) > 2 {

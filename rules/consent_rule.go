@@ -140,7 +140,7 @@ func (r ConsentRule) WithSilent(s Silent) (ConsentRule, error) {
 func (r ConsentRule) WithoutQuorum() (ConsentRule, error) {
 	required := slices.DeleteFunc(slices.Clone(r.Tests), func(t ConsentTest) bool { return t.Optional })
 	if len(required) == len(r.Tests) {
-		return r, newError(CodeConsentQuorum, "规则“%s”无可取消的参与比例", r.Title)
+		return r, newError(CodeConsentQuorum, "规则“%s”未设置可取消的参与比例要求", r.Title)
 	}
 	r.Tests = required
 	return r, nil

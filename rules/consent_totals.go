@@ -27,7 +27,7 @@ func (t Totals) check() error {
 		rest = rest.minus(part)
 	}
 	if !rest.isPossible(t.Counting) {
-		return newError(CodeConsentImpossible, "票数与面积不相符：每位业主均须有面积，其他计票单位不计面积")
+		return newError(CodeConsentImpossible, "票数与面积不符：按业主计票的，每位业主均须有专有部分面积；按户或居民计票的，面积须为 0")
 	}
 	return nil
 }

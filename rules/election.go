@@ -166,7 +166,7 @@ func (e Election) Faults() []Fault {
 			f.add(CodeElection, c.Office, "", "%s应选 %d 人，候选人仅有 %d 人：候选人须多于应选名额（%s第十八条）",
 				label, c.Seats, len(c.Candidates), lawCommittee)
 		} else if more > most && !e.Second {
-			f.add(CodeElection, c.Office, "", "%s候选人比应选名额多 %d 人，最多可多 %d 人，须先预选", label, more, most)
+			f.add(CodeElection, c.Office, "", "%s候选人比应选名额多 %d 人，超过差额上限 %d 人，须先预选", label, more, most)
 		}
 		for _, name := range c.Candidates {
 			if strings.TrimSpace(name) == "" {

@@ -82,7 +82,7 @@ type figureReader struct {
 func (f *figureReader) value(key string) int64 {
 	n, ok := f.figures[key]
 	if !ok && f.err == nil {
-		f.err = newError(CodeFigureUnknown, "规则配置中未找到数值 %.60q", key)
+		f.err = newError(CodeFigureUnknown, "规则配置中未找到参数 %.60q", key)
 	}
 	return n
 }
@@ -93,7 +93,7 @@ func readOption[T any](f *figureReader, key string, options ...T) T {
 	n := f.value(key)
 	if n < 0 || n >= int64(len(options)) {
 		if f.err == nil {
-			f.err = newError(CodeFigureValue, "数值 %q 没有第 %d 个选项", key, n)
+			f.err = newError(CodeFigureValue, "参数 %q 不存在第 %d 个选项", key, n)
 		}
 		n = 0
 	}

@@ -115,7 +115,7 @@ func (k sheetCheck) findFaults(s CountSheet) faults {
 	}
 
 	if s.Issued > k.voters {
-		f.add(CodeSheetIssued, "", "", "发出选票 %s 张，%s仅有 %s 人：每人一张（%s）",
+		f.add(CodeSheetIssued, "", "", "发出选票 %s 张，%s仅有 %s 人：每人限领一张（%s）",
 			Thousands(s.Issued), k.who, Thousands(k.voters), k.roll)
 	}
 	if s.SignedIn > k.voters {
@@ -123,7 +123,7 @@ func (k sheetCheck) findFaults(s CountSheet) faults {
 			Thousands(s.SignedIn), k.who, Thousands(k.voters), k.roll)
 	}
 	if s.SignedIn > 0 && s.Issued > s.SignedIn {
-		f.add(CodeSheetIssued, "", "", "发出选票 %s 张，签到仅有 %s 人：签到后领票，每人一张（%s）",
+		f.add(CodeSheetIssued, "", "", "发出选票 %s 张，签到仅有 %s 人：签到后领票，每人限领一张（%s）",
 			Thousands(s.Issued), Thousands(s.SignedIn), k.turnout)
 	}
 	if s.Returned > s.Issued {
@@ -142,7 +142,7 @@ func (k sheetCheck) findFaults(s CountSheet) faults {
 	}
 
 	if len(s.Offices) > len(k.contests) {
-		f.add(CodeSheetOffices, "", "", "计票单上有本次不选举的职务，或同一职务重复填写（%s）", k.turnout)
+		f.add(CodeSheetOffices, "", "", "计票单含有不属于本次选举的职务，或同一职务重复填写（%s）", k.turnout)
 	}
 	return f
 }

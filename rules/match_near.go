@@ -79,7 +79,7 @@ func nearHit(item Item, given []string) (Hit, bool) {
 		}
 		word := strings.ToUpper(own[mine])
 		h.Words = append(h.Words, word)
-		reasons = append(reasons, "「"+strings.ToUpper(given[theirs])+"」与「"+word+"」意思相近")
+		reasons = append(reasons, "「"+strings.ToUpper(given[theirs])+"」与「"+word+"」含义相近")
 	}
 
 	if len(reasons) == 0 && !slices.ContainsFunc(shared, isDistinctive) {

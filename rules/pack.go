@@ -216,13 +216,13 @@ const maxFigureValue = 36_500
 // not fit its unit.
 func (f Figure) validate() error {
 	if f.Title == "" || f.Source.Article == "" || f.Source.Text == "" {
-		return newError(CodePackInvalid, "数值 %q 缺少名称或来源", f.Key)
+		return newError(CodePackInvalid, "参数 %q 缺少名称或来源", f.Key)
 	}
 	if !slices.Contains([]Confidence{TextRead, ExcerptRead, FromMemory, Practice, Default}, f.Source.Tag) {
-		return newError(CodePackInvalid, "数值 %q 的可信度 %q 无效", f.Key, f.Source.Tag)
+		return newError(CodePackInvalid, "参数 %q 的可信度 %q 无效", f.Key, f.Source.Tag)
 	}
 	if (f.Unit == UnitChoice) != (len(f.Choices) > 1) {
-		return newError(CodePackInvalid, "数值 %q 的选项无效：供选择的数值至少有两个选项，其他数值没有选项", f.Key)
+		return newError(CodePackInvalid, "参数 %q 的选项无效：选项类参数须至少有两个选项，其他参数不得设置选项", f.Key)
 	}
 	return f.checkValue(f.Value)
 }
@@ -258,10 +258,10 @@ func (f Figure) unitRange() (low, high int64, known bool) {
 func (f Figure) checkValue(value int64) error {
 	low, high, known := f.unitRange()
 	if !known {
-		return newError(CodePackInvalid, "数值 %q 的单位 %q 无效", f.Key, f.Unit)
+		return newError(CodePackInvalid, "参数 %q 的单位 %q 无效", f.Key, f.Unit)
 	}
 	if value < low || value > high {
-		return newError(CodeFigureValue, "“%s”的数值 %d 无效:应在 %d 至 %d 之间", f.Title, value, low, high)
+		return newError(CodeFigureValue, "“%s”的数值 %d 无效：应在 %d 至 %d 之间", f.Title, value, low, high)
 	}
 	return nil
 }
@@ -272,7 +272,7 @@ func (p Pack) mergeOnto(base Pack) (Pack, error) {
 	figures := maps.Clone(base.Figures)
 	for key, f := range p.Figures {
 		if old, ok := figures[key]; ok && old.Fixed {
-			return Pack{}, newError(CodeFigureFixed, "“%s”由法律规定(%s),地方不得改变", old.Title, old.Source.Article)
+			return Pack{}, newError(CodeFigureFixed, "“%s”由法律规定（%s），地方不得修改", old.Title, old.Source.Article)
 		}
 		figures[key] = f
 	}
@@ -284,7 +284,7 @@ func (p Pack) mergeOnto(base Pack) (Pack, error) {
 func (p Pack) Figure(key string) (Figure, error) {
 	f, ok := p.Figures[key]
 	if !ok {
-		return Figure{}, newError(CodeFigureUnknown, "规则配置 %s 中未找到数值 %.60q", p.ID, key)
+		return Figure{}, newError(CodeFigureUnknown, "规则配置 %s 中未找到参数 %.60q", p.ID, key)
 	}
 	return f, nil
 }
@@ -328,7 +328,7 @@ func (p Pack) Override(c Change) (Pack, error) {
 		return p, err
 	}
 	if f.Fixed {
-		return p, newError(CodeFigureFixed, "“%s”由法律规定(%s),不得改变", f.Title, f.Source.Article)
+		return p, newError(CodeFigureFixed, "“%s”由法律规定（%s），不得修改", f.Title, f.Source.Article)
 	}
 	if strings.TrimSpace(c.By) == "" || strings.TrimSpace(c.Reason) == "" {
 		return p, newError(CodeOverrideReason, "修改“%s”须写明修改人和理由", f.Title)

@@ -116,7 +116,7 @@ func (d District) checkSetting(f Figure, s Setting) error {
 	least, most := f.Range()
 	switch {
 	case f.Fixed && f.Value == 0 && len(f.Choices) == 0:
-		return newError(CodeFigureFixed, "%s规定：%s。本区不得另加“%s”：请取消该项设定",
+		return newError(CodeFigureFixed, "%s规定：%s。本区不得增设“%s”：请取消该项设定",
 			f.Source.Article, f.Source.Text, f.Title)
 	case f.Fixed:
 		return newError(CodeFigureFixed, "“%s”由%s规定为%s，本区不得另定：请取消该项设定",
@@ -191,7 +191,7 @@ func (d District) Check() ([]Objection, error) {
 			newObjection(
 				"",
 				"",
-				newError(CodePackUnknown, "尚未收录“%.20s”的规定。请勿选择省份，将本省数值作为本区设定填写",
+				newError(CodePackUnknown, "尚未收录“%.20s”的规定。请将省份留空，并在本区设定中填写本省规定的数值",
 					d.Province),
 			),
 		}, nil
@@ -217,7 +217,7 @@ func (d District) Check() ([]Objection, error) {
 		var refusal error
 		switch {
 		case !known:
-			refusal = newError(CodeFigureUnknown, "规则配置 %.60q 中未找到数值 %.60q", s.Pack, s.Key)
+			refusal = newError(CodeFigureUnknown, "规则配置 %.60q 中未找到参数 %.60q", s.Pack, s.Key)
 		case seen[[2]string{s.Pack, s.Key}]:
 			refusal = newError(CodePackInvalid, "“%s”重复设定", f.Title)
 		default:

@@ -47,7 +47,7 @@ func (d District) Import(raw []byte) (District, error) {
 		return d.importPack(raw)
 	}
 	if head.Format != districtFormat {
-		return d, newError(CodePackVersion, "文件格式为 %.40q，本程序仅支持 %s：请使用同一版本的程序导出",
+		return d, newError(CodePackVersion, "文件格式为 %.40q，本系统仅支持 %s：请使用同一版本的系统导出",
 			head.Format, districtFormat)
 	}
 
@@ -69,7 +69,7 @@ func loadVersion(id, version string) (Pack, error) {
 	p, err := Load(id)
 	if err == nil && p.Version != version {
 		err = newError(CodePackVersion,
-			"文件适用于“%s”的 %.20q 版，本程序为 %q 版。请使用同一版本的程序导出，或在页面上逐项修改",
+			"文件适用于“%s”的 %.20q 版，本系统为 %q 版。请使用同一版本的系统导出，或在页面上逐项修改",
 			p.Name, version, p.Version)
 	}
 	return p, err

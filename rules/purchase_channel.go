@@ -98,7 +98,7 @@ func ChooseChannel(p Purchase, earlier []Bought, l Limits) (ChannelChoice, error
 	case c.Total >= l.Limit*100 || p.InCatalogue:
 		c.Open = []Channel{Talks, Negotiation, SoleSource, Tender}
 		c.Article = lawOtherways + "第三条、" + lawTalks
-		c.Text = fmt.Sprintf("%s，达到采购限额 %s 元，低于公开招标数额标准 %s 元：可以竞争性磋商、竞争性谈判；符合条件的，可以单一来源采购",
+		c.Text = fmt.Sprintf("%s，达到采购限额 %s 元，低于公开招标数额标准 %s 元：可以采用竞争性磋商、竞争性谈判方式；符合条件的，可以采用单一来源方式",
 			sum, limit, tender)
 		if c.Total < l.Limit*100 {
 			c.Text = sum + "，品目列入集中采购目录，不论金额均属政府采购"
@@ -126,9 +126,9 @@ func (c ChannelChoice) Check(wanted Channel) error {
 	case slices.Contains(c.Open, wanted):
 		return nil
 	case len(c.With) > 0:
-		return newError(CodePurchaseSplit, "不能采用%s，不得化整为零：%s", wanted.Label(), c.Text)
+		return newError(CodePurchaseSplit, "不得以化整为零的方式采用%s：%s", wanted.Label(), c.Text)
 	}
-	return newError(CodePurchaseChannel, "不能采用%s：%s", wanted.Label(), c.Text)
+	return newError(CodePurchaseChannel, "不得采用%s：%s", wanted.Label(), c.Text)
 }
 
 // NamesApproval reports whether a text can be the document number of the finance department's approval: it
@@ -150,7 +150,7 @@ func CheckApproval(number string) error {
 func (p Purchase) check() error {
 	if p.Kind != Services {
 		return newError(CodePurchaseKind,
-			"政府购买服务只能购买服务，不能购买货物、工程，也不能把工程和服务打包（%s第十条）", lawServices)
+			"政府购买服务的内容不得包括货物、工程，以及将工程和服务打包的项目（%s第十条）", lawServices)
 	}
 	if strings.TrimSpace(p.Item) == "" {
 		return newError(CodePurchaseItem, "请写明采购品目：同一品目在一个财政年度内合并计算（%s第二十八条）",
@@ -212,7 +212,7 @@ func (r PurchaseRule) CheckReserve(budget, kept, small int64, why string, l Limi
 	}
 
 	return newError(CodeReserve,
-		"至少预留 %s 元给中小企业，其中 %s 元给小微企业；不预留的，请写明理由（%s第六条、第八条）",
+		"须为中小企业预留至少 %s 元，其中为小微企业预留 %s 元；不预留的，请写明理由（%s第六条、第八条）",
 		Yuan(want.Least), Yuan(want.Small), lawSmall)
 }
 
@@ -221,7 +221,7 @@ func (r PurchaseRule) CheckReserve(budget, kept, small int64, why string, l Limi
 func (r PurchaseRule) CheckReserved(n int64) error {
 	if n < r.Suppliers {
 		return newError(CodeSuppliers,
-			"专门面向中小企业的采购，符合要求的仅有 %d 家，不足 %d 家：终止采购，不再预留，重新开始（%s第十条）",
+			"专门面向中小企业的采购，符合要求的供应商仅有 %d 家，不足 %d 家：须终止本次采购，按未预留份额的项目重新组织采购（%s第十条）",
 			n, r.Suppliers, lawSmall)
 	}
 	return nil
@@ -245,7 +245,7 @@ func (r PurchaseRule) CheckSuppliers(c Channel, n int64, leftOver bool) error {
 	}
 
 	if n < least {
-		return newError(CodeSuppliers, "%s须至少有 %d 家符合要求的供应商，当前仅有 %d 家：终止采购，重新开始（%s）",
+		return newError(CodeSuppliers, "%s须至少有 %d 家符合要求的供应商，当前仅有 %d 家：须终止本次采购，重新组织采购（%s）",
 			c.Label(), least, n, article)
 	}
 	return nil

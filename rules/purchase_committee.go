@@ -62,7 +62,7 @@ func (r PurchaseRule) CheckCommittee(c Committee, suppliers []string) []Fault {
 			experts++
 		}
 		if m.Advised {
-			f.add(CodeConflict, "", m.Name, "%s参与过需求或者实施计划的编制，不得评审（%s第三十二条）",
+			f.add(CodeConflict, "", m.Name, "%s曾参与编制采购需求或实施计划，不得参加评审（%s第三十二条）",
 				m.Name, lawNeeds)
 		}
 
@@ -84,7 +84,7 @@ func (r PurchaseRule) CheckCommittee(c Committee, suppliers []string) []Fault {
 		f.add(CodeCommittee, "", "", "评审人员须为 %d 人以上单数，当前为 %d 人（%s）", least, n, article)
 	}
 	if least > 0 && !AtLeast2of3.OK(experts, n) {
-		f.add(CodeCommittee, "", "", "评审专家须占三分之二以上，当前 %d 人中有 %d 人（%s）", n, experts, article)
+		f.add(CodeCommittee, "", "", "评审专家须占三分之二以上，当前 %d 人中仅有 %d 名专家（%s）", n, experts, article)
 	}
 
 	return f

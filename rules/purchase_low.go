@@ -132,7 +132,7 @@ func CloseReview(offers []Offer, found []LowOffer, answers []LowAnswer) ([]Offer
 	for i, a := range answers {
 		if !slices.ContainsFunc(found, func(f LowOffer) bool { return f.Bidder == a.Bidder }) ||
 			slices.ContainsFunc(answers[:i], func(b LowAnswer) bool { return b.Bidder == a.Bidder }) {
-			return nil, newError(CodeLowReview, "%.60s不在审查之列，或重复审查（%s）", a.Bidder, lawLow)
+			return nil, newError(CodeLowReview, "%.60s不在异常低价审查范围内，或审查记录重复（%s）", a.Bidder, lawLow)
 		}
 		if strings.TrimSpace(a.Reason) == "" {
 			return nil, newError(CodeLowReview, "请写明对%s的审查意见和理由（%s）", a.Bidder, lawLow)
@@ -142,7 +142,7 @@ func CloseReview(offers []Offer, found []LowOffer, answers []LowAnswer) ([]Offer
 
 	for _, f := range found {
 		if _, heard := invalid[f.Bidder]; !heard {
-			return nil, newError(CodeLowReview, "%s的报价过低，须先听取说明再评分（%s）", f.Bidder, lawLow)
+			return nil, newError(CodeLowReview, "%s的报价过低，须听取其说明后方可评分（%s）", f.Bidder, lawLow)
 		}
 	}
 

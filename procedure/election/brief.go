@@ -156,7 +156,7 @@ func (f Form) briefOfVetting() procedure.Brief {
 	}
 
 	if len(excesses) > 0 {
-		b.Findings.Warn("election.nominators", "", "社区党组织提名的人数多于应选名额（%s）。请对照提名表核对提名方式。",
+		b.Findings.Warn("election.nominators", "", "社区党组织提名的人数多于应选名额（%s）。请对照提名表核对各人选的提名方式。",
 			strings.Join(excesses, "；"))
 	}
 	return b
@@ -220,7 +220,7 @@ func (f Form) briefOfPoll(s State) (b procedure.Brief) {
 
 	isFurther := s.dayAnswer.Stage == Arrange.Name || s.dayAnswer.Stage == MoveNext.Name
 	if isFurther && len(counts) > 0 {
-		b.Headline = "再次投票的日期：" + f.Next.Long()
+		b.Headline = "再次投票日期：" + f.Next.Long()
 	}
 
 	table := procedure.BriefTable{
@@ -275,7 +275,7 @@ func (i Shared) briefOfReview(ctx context.Context, in procedure.Briefing, f Form
 		if slices.ContainsFunc(last.Result.Seated, func(seat rules.Seated) bool {
 			return slices.Contains(last.Women, seat.Name)
 		}) {
-			b.Findings.Fine("election.woman", "", "有妇女成员")
+			b.Findings.Fine("election.woman", "", "居民委员会中有妇女成员")
 		} else {
 			b.Findings.Warn("election.woman", "", "居民委员会中无妇女成员。")
 		}

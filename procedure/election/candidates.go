@@ -77,7 +77,7 @@ func (ch *checker) checkVetted(h *history) {
 	for _, p := range ch.form.People {
 		at := indexOfPerson(h.vetted, p)
 		if at < 0 {
-			ch.Block("election.unvetted", "people", "%s未经提名并通过资格审查，不得列为候选人（%s第十八条）。%s",
+			ch.Block("election.unvetted", "people", "%s未经提名或未通过资格审查，不得列为候选人（%s第十八条）。%s",
 				p.Name, electing.LawCommittee, remedy)
 			continue
 		}
@@ -137,7 +137,7 @@ func (ch *checker) checkRenomination(h *history) {
 		switch {
 		case at < 0, second && p.Office != h.standing[at].Office: // who lost may stand for another office
 			added = append(added, p)
-			ch.checkNotStaffOrProxy(p, "请提名其他人选")
+			ch.checkNotStaffOrProxy(p, "请另行提名其他人选")
 		default:
 			ch.checkUnchanged(p, h.standing[at], "此处仅可增加人选")
 		}

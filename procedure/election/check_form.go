@@ -186,7 +186,7 @@ func (ch *checker) checkDistinct() {
 		})
 		if at >= 0 {
 			ch.Block(rules.CodeSheetNames, ch.form.personField(i),
-				"%s重复填写：一人只能接受一个职务的提名（%s）。如为两位同名选民，请分别填写名单编号",
+				"%s的姓名重复：一人只能接受一个职务的提名（%s）。如为两位同名选民，请分别填写名单编号",
 				p.Name, ch.sources.Cite(provisionOneOffice))
 		}
 	}

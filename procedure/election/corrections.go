@@ -49,7 +49,7 @@ func (i Shared) corrections() procedure.CorrectionRules {
 		Finals: slices.Concat(dayFinals(), peopleFinals(), BallotFinals(i.Hooks()), []procedure.Final{
 			{
 				Trigger: procedure.Trigger{Fields: []string{"mode"}, Once: i.changesOwnRoll},
-				Why:     "补选方案已公布，由居民代表补选的不登记选民，其他方式须登记",
+				Why:     "补选方案已公布，变更补选方式将影响是否进行选民登记",
 				Basis:   PlatformBasis("是否登记选民已随补选方案公告"),
 				Instead: "请撤销本次补选，重新发起",
 			},
@@ -157,13 +157,13 @@ func peopleFinals() []procedure.Final {
 		{
 			Trigger: procedure.Trigger{Fields: []string{"voters"}, Once: cutsSettledRoll},
 			Why:     "选民名单申诉期限已过，本次更正属于减少选民",
-			Basis:   PlatformBasis("除名须写明人员和原因，并予以公布"),
+			Basis:   PlatformBasis("除名须写明除名人员及原因，并予以公布"),
 			Instead: "请在办件中办理「" + CorrectRoll.Title +
 				"」，写明除名人员和原因；仅总数录入有误的，在计票时对照签领名单更正",
 		},
 		{
 			Trigger: procedure.Trigger{Fields: []string{"checks"}, Once: changes(func(f Form) any { return f.Checks })},
-			Why:     "资格审查的结论是已作出的决定",
+			Why:     "资格审查结论已正式作出",
 			Basis:   legalBasis(electing.LawCommittee+"第十八条", "T"),
 			Instead: "误判为不合格的，公布正式候选人前可以补充提名，再次审查；误判为合格的，请街道办理「" +
 				Disqualify.Title + "」；已备案的，请发起「认定选举无效」",
@@ -173,7 +173,7 @@ func peopleFinals() []procedure.Final {
 				Fields: []string{"withdrawn", "deceased"},
 				Once:   changes(func(f Form) any { return [][]string{f.Withdrawn, f.Died} }),
 			},
-			Why:   "退出或去世已公告，候选人随之变动",
+			Why:   "候选人退出或去世的情况已公告，候选人名单已相应调整",
 			Basis: PlatformBasis("撤销登记须同时恢复候选人和选票"),
 			Instead: "请在「" + Renomination.Title + "」「" + StandDown.Title + "」「" + EarlyLeave.Title + "」或「" +
 				LateLeave.Title +
@@ -204,7 +204,7 @@ func peopleFinals() []procedure.Final {
 					return changesAt(p, formAtLatestBallot(p), func(form []byte) any { return barred(readForm(form)) })
 				},
 			},
-			Why:     "缺额已按该名单再次投票",
+			Why:     "已根据该名单就缺额再次投票",
 			Basis:   legalBasis(electing.LawCommittee+"第二十二条", "T"),
 			Instead: "请先在产生该当选人的投票中点击「更正计票单」，并在重新录入期间更正名单",
 		},

@@ -112,7 +112,7 @@ func (ch *checker) removeDisqualified(h *history, p Person) {
 		ch.warnOfQuotaSeat(h, "checks", p.Name)
 		then = "当选无效，名额另行选举，结果随即重新公布"
 	case h.isBallotOpen():
-		then = "选票不作修改，得票照常记录，但不计入当选"
+		then = "选票不作修改，得票照常记录，但不作为当选依据"
 	}
 	ch.Warn("election.unfit", "checks", "%s取消资格后，%s。公告不载明情形和理由", p.Name, then)
 }

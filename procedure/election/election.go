@@ -40,7 +40,7 @@ var PaperVoting = procedure.Voting{
 }
 
 const (
-	undatedPlanned      = "日期由选举日倒排"
+	undatedPlanned      = "办理日期根据选举日倒排"
 	undatedOnPollingDay = "投票当日办理"
 )
 
@@ -413,7 +413,7 @@ var (
 		Name:        "bar",
 		Title:       "当选无效",
 		Segment:     "交接",
-		Does:        "登记当选无效人员",
+		Does:        "登记当选无效的人员名单",
 		Undated:     "法律要求及时办理",
 		RecusalRule: communityRecuses,
 		Basis:       legalBasis(electing.LawCommittee+"第二十二条", "T"),
@@ -507,7 +507,7 @@ func declareToday() procedure.Procedure {
 		Kind:      Kind,
 		Version:   1,
 		Name:      "居民委员会换届选举",
-		Summary:   "从部署到交接，日程由选举日倒排；计票单两人分别录入，当选由系统按法律判定。",
+		Summary:   "涵盖从部署到交接的全过程，日程根据选举日倒排；计票单由两人分别录入，系统依法判定当选结果。",
 		Duration:  "选举日前约 60 日开始；选举日后 10 日内移交工作，15 日内推选小组长和居务监督委员会",
 		Prepare:   []string{"选举日", "选举委员会推选方式（居民会议或居民代表会议）", "届次"},
 		Decides:   []string{"居民选举委员会组织", "居民投票", "街道备案并颁发当选证书"},

@@ -78,7 +78,7 @@ var PollRuling = procedure.Stage{
 	Does:    "对已中止的投票作出恢复、作废或重新投票的决定",
 	Undated: "法律未规定期限，应当尽快决定",
 	Basis: procedure.DefaultBasis(BoxDeciderFigure,
-		"未查到相关规定，中止的投票由街道决定恢复、作废或重新进行；决定人可在规则配置中修改"),
+		"因未查到相关规定，中止的投票由街道决定恢复、作废或重新进行；决定人可在规则配置中修改"),
 	Seat: street,
 	Editing: procedure.Editing{
 		EditsForm:   true,
@@ -102,7 +102,7 @@ var PollRuling = procedure.Stage{
 // stays for later ones.
 var (
 	AddStation = incidentStage(electing.AddStation, "增设投票站", "增设投票站或流动票箱", StationDeciderFigure,
-		"未查到相关规定，由居民选举委员会决定并公告，开始计票后不再增设", []string{"added"},
+		"因未查到相关规定，由居民选举委员会决定并公告，开始计票后不再增设", []string{"added"},
 		[]string{WaitPlace, Proxies.Name, WaitPolling, WaitNextBallot, Count.Name, PollRuling.Name},
 		"仅可在投票时间和地点公布后、开始计票前增设投票站。尚未公布的，请在公布时一并列入")
 	SuspendPoll = incidentStage(
@@ -110,7 +110,7 @@ var (
 		"中止投票",
 		"中止投票，封存票箱并报告",
 		SuspendDeciderFigure,
-		"未查到相关规定，由居民选举委员会当场封存、记录并报告，等待处理决定",
+		"因未查到相关规定，由居民选举委员会当场封存、记录并报告，等待处理决定",
 		[]string{"boxes", "every_box", "seal"},
 		[]string{Count.Name, PollRuling.Name, WaitStationPoll},
 		"仅可在投票开始后、提交监票前中止投票。投票日前需改期的，请变更投票日期；正在监票的，请先由监票人要求重新清点",
@@ -120,7 +120,7 @@ var (
 		"票箱作废",
 		"作废票箱",
 		BoxDeciderFigure,
-		"未查到相关规定，票箱作废由街道决定并公告，选举委员会不得自行决定",
+		"因未查到相关规定，票箱作废由街道决定并公告，选举委员会不得自行决定",
 		[]string{"boxes", "box_voters"},
 		untilResult,
 		afterResult,
@@ -130,13 +130,13 @@ var (
 		"投票站重新投票",
 		"决定投票站重新投票",
 		BoxDeciderFigure,
-		"未查到相关规定，投票站重新投票须有街道的决定并公告",
+		"因未查到相关规定，投票站重新投票须有街道的决定并公告",
 		[]string{"boxes", "every_box", "poll_day", "poll_hours", "poll_open"},
 		untilResult,
 		afterResult,
 	)
 	RevokeBox = incidentStage(electing.Revoke, "撤销票箱决定", "撤销票箱作废或重新投票的决定", BoxDeciderFigure,
-		"未查到相关规定，结果公布前，街道可以撤销错误的决定并公告", []string{"boxes"}, untilResult, afterResult)
+		"因未查到相关规定，结果公布前，街道可以撤销错误的决定并公告", []string{"boxes"}, untilResult, afterResult)
 )
 
 var untilResult = []string{Count.Name, Witnessing.Name, PollRuling.Name, WaitStationPoll}

@@ -61,7 +61,7 @@ var LateLeave = newLeaveStage(
 		Title:   "发票后退出或者去世",
 		Does:    "登记退出或去世的候选人、当选人",
 		Editing: procedure.Editing{Asks: []string{"reinstated"}},
-		Basis:   procedure.DefaultBasis("retired_votes", "已发放选票的，选票不作修改，得票照常记录，但不计入当选"),
+		Basis:   procedure.DefaultBasis("retired_votes", "已发放选票的，选票不作修改，得票照常记录，但不作为当选依据"),
 	},
 	"仅可在发放选票后、备案前办理。投票日前，请办理「候选人退出」；正在补充提名的，候选人在「补充提名」中勾选，当选人待审查后登记；已备案的，请发起「居民委员会成员职务终止」",
 	Count.Name,
@@ -251,7 +251,7 @@ func (ch *checker) checkLateLeavers(h *history) {
 		written = "退出须本人书面提出，请附书面材料。"
 	}
 	ch.Warn("election.retired", "withdrawn",
-		"%s选票不作修改，%s的得票照常记录，不计入当选；达到当选票数的，%s（%s）。已公布的结果因此改变的，随即重新公布",
+		"%s选票不作修改，%s的得票照常记录，不作为当选依据；达到当选票数的，%s（%s）。已公布的结果因此改变的，随即重新公布",
 		written, strings.Join(fresh, "、"), seat, ch.sources.Cite("retired_votes"))
 }
 
@@ -260,8 +260,8 @@ func (f Form) departureRows(c candidateChanges) blocks.Body {
 	return blocks.Join(
 		blocks.NamesRow("退出", except(f.Withdrawn, slices.Concat(c.leftBefore, f.Died))),
 		blocks.NamesRow("去世", except(f.Died, c.leftBefore)),
-		blocks.NamesRow("此前登记有误，现予撤销，得票照常计入当选", c.reinstated),
-		blocks.NamesRow("此前登记有误，现予撤销；选票不作修改，最近一次投票的另选得票照常计入当选", c.reinstatedStruck))
+		blocks.NamesRow("此前登记有误，现予撤销，其得票仍作为当选依据", c.reinstated),
+		blocks.NamesRow("此前登记有误，现予撤销；选票不作修改，最近一次投票的另选得票仍作为当选依据", c.reinstatedStruck))
 }
 
 // cancellationText returns the sentence that the latest LateLeave has cancelled an announced ballot, or "".

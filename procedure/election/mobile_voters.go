@@ -43,7 +43,7 @@ func (ch *checker) checkMobileVoters(ctx context.Context, r Records, h *history)
 		return nil
 	}
 	if !slices.ContainsFunc(ch.form.Stations, func(s Station) bool { return s.Mobile == 0 }) {
-		ch.Block(codeMobileVoter, "stations", "已选定选民的视为流动票箱。请至少保留一个投票站供其他选民投票")
+		ch.Block(codeMobileVoter, "stations", "已指定选民的投票点视为流动票箱。请至少保留一个投票站供其他选民投票")
 	}
 
 	voters, err := r.VotersOn(ctx, ch.number)
@@ -114,7 +114,7 @@ func (ch *checker) checkMobileProxies(ctx context.Context, r Records, _ *history
 // must send a reason with it.
 func WitnessingDroppedBox(s procedure.Stage) procedure.Stage {
 	s = s.WithReason(procedure.Agree, "该票箱不计入，写明理由，确认并公布")
-	s.Does = "流动票箱的选票多于公布人数，请决定是否不予计入（可能影响结果）；需重新投票的，请在办件页面办理「" + Repoll.Title +
+	s.Does = "流动票箱的选票多于公布人数，请决定该票箱选票是否计入结果（可能影响结果）；需重新投票的，请在办件页面办理「" + Repoll.Title +
 		"」"
 	for i, o := range s.Options {
 		if o.Answer == procedure.Agree {

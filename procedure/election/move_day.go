@@ -42,7 +42,7 @@ var MoveDay = procedure.Stage{
 	Title:   "变更选举日",
 	Segment: "投票",
 	Does:    "写明理由，另定选举日并公布",
-	Undated: "需变更时办理，截至投票日",
+	Undated: "需变更时，在投票日前办理",
 	Basis: procedure.Basis{
 		Text: "系统默认：变更选举日须公告，各项法定期限不得缩短（" + electing.LawCommittee + "第十七条）",
 		Tag:  string(rules.Default),
@@ -73,7 +73,7 @@ var MoveNext = procedure.Stage{
 	Title:       "再次投票改期",
 	Segment:     "投票",
 	Does:        "写明理由，另定再次投票的日期并公布",
-	Undated:     "需改期时办理，截至投票日",
+	Undated:     "需改期时，在投票日前办理",
 	Basis:       procedure.DefaultBasis("second_ballot", "再次投票改期须公告，期限不变"),
 	Seat:        organisers,
 	EscalateTo:  street,

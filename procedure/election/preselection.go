@@ -267,7 +267,7 @@ func (ch *checker) checkPreTies(ranked []PreVotes, places int) bool {
 		isTiedAgain := voted && v.Again == last.Again && v.Again == next.Again
 		if (v.Again > 0 && !voted) || (v.Last > 0 && !isTiedAgain) {
 			ch.Block("election.pre_tie", "pre_votes",
-				"%s不属于最后一个名额的得票相同者，无需再次投票，请清空其再次投票的票数", v.Name)
+				"%s不属于末位得票相同的人员，无需再次投票，请清空其再次投票的票数", v.Name)
 			return false
 		}
 		if compareVotes(v, last) == 0 {

@@ -25,7 +25,7 @@ func (ch *checker) reinstate(h *history) {
 		ch.Block(
 			"election.reinstated",
 			"reinstated",
-			"%s的登记无法在此撤销。可撤销的人员：%s。尚未发放选票的，请办理「发票前候选人变动」；投票日前登记退出的人员，另选的得票照常计入当选，无需撤销。"+
+			"%s的登记无法在此撤销。可撤销的人员：%s。尚未发放选票的，请办理「发票前候选人变动」；投票日前登记退出的人员，其另选得票仍作为当选依据，无需撤销。"+
 				"登记错误影响结果的，请发起「选举结果申诉」，重新选举时本人可再次被提名",
 			strings.Join(wrong, "、"),
 			cmp.Or(strings.Join(possible, "、"), "无"),
@@ -41,11 +41,11 @@ func (ch *checker) reinstate(h *history) {
 	deriveList(ch, "retired", retired)
 	if len(onBallot) > 0 {
 		ch.Warn("election.reinstated", "reinstated",
-			"%s的登记撤销后，得票照常计入当选；已公布的结果因此改变的，随即重新公布", strings.Join(onBallot, "、"))
+			"%s的登记撤销后，得票仍作为当选依据；已公布的结果因此改变的，随即重新公布", strings.Join(onBallot, "、"))
 	}
 	if len(offBallot) > 0 {
 		ch.Warn("election.reinstated", "reinstated",
-			"%s不在选票上，撤销后也不再列为候选人，最近一次投票的另选得票照常计入当选。尚未发放选票的，请改办「发票前候选人变动」；影响结果的，请发起「选举结果申诉」",
+			"%s不在选票上，撤销后也不再列为候选人，最近一次投票的另选得票仍作为当选依据。尚未发放选票的，请改办「发票前候选人变动」；影响结果的，请发起「选举结果申诉」",
 			strings.Join(offBallot, "、"))
 	}
 }

@@ -26,7 +26,7 @@ func (ch *checker) checkRollSize(h *history, imported int64) {
 		ch.checkVoterCount()
 	case !h.corrected && strings.TrimSpace(f.RollNote) == "":
 		ch.Doubt("election.voters", "voters",
-			"公布的名单为 %d 人，当前填写为 %d 人，且未填写「人数变动的原因」。更正公告随即公布，选举是否有效按 %[2]d 人计算（%[3]s第十七条、第十九条）",
+			"公布的名单为 %d 人，当前填写为 %d 人，且未填写「人数变动原因」。更正公告随即公布，选举是否有效按 %[2]d 人计算（%[3]s第十七条、第十九条）",
 			h.roll.Voters, f.Voters, electing.LawCommittee)
 	case f.Voters < h.roll.Voters:
 		ch.Doubt("election.voters", "voters",

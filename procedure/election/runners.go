@@ -82,7 +82,7 @@ func (ch *checker) applyDeclines(h *history) {
 	}
 
 	if h.leavesTooFewAtArranging(ch.form) {
-		cause := "有人取消资格"
+		cause := "有候选人被取消资格"
 		if len(declined) > 0 {
 			cause = strings.Join(declined, "、") + "不再参选"
 		}

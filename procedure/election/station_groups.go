@@ -43,10 +43,10 @@ func (ch *checker) checkStationGroups(ctx context.Context, r Records, _ *history
 	unnamed := slicex.FilterMap(fixed, func(p electing.Place) (string, bool) { return p.Name, len(p.Groups) == 0 })
 	switch rest := except(groups, named); {
 	case len(unnamed) > 1:
-		ch.Block(codeStationGroups, "stations", "请为%s选择居民小组，最多保留一个投票站供其余小组投票",
+		ch.Block(codeStationGroups, "stations", "请为%s选择居民小组，未指定小组的投票站最多只能有一个",
 			strings.Join(unnamed, "、"))
 	case len(unnamed) == 0 && len(rest) > 0:
-		ch.Block(codeStationGroups, "stations", "%s尚未分配投票站，请在其中一个投票站选择", strings.Join(rest, "、"))
+		ch.Block(codeStationGroups, "stations", "%s尚未分配投票站，请为其指定投票站", strings.Join(rest, "、"))
 	case len(unnamed) == 1 && len(rest) == 0 && len(groups) > 0:
 		ch.Warn(codeStationGroups, "stations", "各小组均已分配至其他投票站，%s无选民", unnamed[0])
 	}

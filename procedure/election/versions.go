@@ -144,7 +144,7 @@ func declareVersion(p *procedure.Procedure) {
 	})
 	p.EditStage(HandoverAfterReview, Handover, func(s *procedure.Stage) {
 		s.Seat, s.RecusalRule = organisers, candidatesRecuse
-		s.Does, s.Options = "主持新老居民委员会移交工作和选举档案", singleSubmitOption("已移交，移交清单随附")
+		s.Does, s.Options = "主持新旧两届居民委员会移交工作和选举档案", singleSubmitOption("已移交，移交清单随附")
 	})
 	p.NoAddedSigners = !p.Differences.Has(AddedSigners)
 	p.Graph = newFlowchart(*p)

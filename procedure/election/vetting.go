@@ -137,7 +137,7 @@ func (p Person) numberedName() string { return electing.WithRollNumber(p.typedNa
 func (ch *checker) recordVetting(h *history, pending []Person) (failed []Person) {
 	sources, list := ch.applicableGrounds()
 	ch.Fine("election.negative_list", "checks",
-		"有下列情形之一的不合格：%s。情形和理由仅审查、督查和审计岗位可查看，请勿写入办理意见", list)
+		"有下列情形之一的，审查结论为不合格：%s。情形和理由仅审查、督查和审计岗位可查看，请勿写入办理意见", list)
 
 	var rows, stored []Decision
 	var undecided []Person
@@ -254,7 +254,7 @@ func (ch *checker) vetNominees(h *history) {
 	ch.filterPeople(func(p Person) bool { return indexOfPerson(failed, p) < 0 })
 	then := "其余人员继续参选"
 	if !h.decided && slices.ContainsFunc(ch.form.contests(), rules.Contest.Short) {
-		then = "剩余人数不多于应选名额，选举委员会随即补充提名"
+		then = "剩余候选人人数不多于应选名额，选举委员会随即补充提名"
 		ch.next = "下一步：选举委员会补充提名，再交街道审查。"
 	}
 

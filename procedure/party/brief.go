@@ -53,7 +53,7 @@ func brief(_ context.Context, in procedure.Briefing) (b procedure.Brief, err err
 	case Disqualify.Name:
 		b = f.briefOfCandidates()
 	case MoveDay.Name:
-		b.Headline = "现定党员大会日期：" + f.Day.Long()
+		b.Headline = "当前党员大会日期：" + f.Day.Long()
 	case Assembly.Name:
 		err = f.warnOfFailedMeeting(&b, in.Events)
 		b.AddPaper("打印选票", "party.ballot", in.Number)
@@ -101,7 +101,7 @@ func (f Form) briefOfResult(in procedure.Briefing) (b procedure.Brief, err error
 
 	elected := f.electedMembers(s.Pinned.Figures, ruling)
 	b.Headline = fmt.Sprintf("应选委员 %d 人，当选 %d 人", f.Seats, len(elected))
-	b.Note = fmt.Sprintf("%s开会，%d/%d 人到会，发出选票 %d 张，收回 %d 张",
+	b.Note = fmt.Sprintf("%s召开会议，%d/%d 人到会，发出选票 %d 张，收回 %d 张",
 		f.Held.Long(), f.Present, f.Due, f.Issued, f.Returned)
 	need := rules.MoreThanHalf.Least(f.Due)
 	if ruling == procedure.Agree {
@@ -117,7 +117,7 @@ func (f Form) briefOfResult(in procedure.Briefing) (b procedure.Brief, err error
 		{"未选满名额的再次投票", f.More},
 		{"得票相同的再次投票", f.Again},
 		{"认定后对缺额的再次投票", f.Refill},
-		{"缺额得票相同的再次投票", f.RefillAgain},
+		{"缺额选举平票后再次投票", f.RefillAgain},
 	} {
 		table := f.listVotes(vote.votes, need, elected, withOffices)
 		table.Title = vote.title

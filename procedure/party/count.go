@@ -210,7 +210,7 @@ func (c *counter) countWithTieBreaks(e rules.PartyElection, sheet rules.CountShe
 func (c *counter) countSecondVote() bool {
 	for _, v := range c.More {
 		if indexOfName(slices.Concat(c.elected, c.confirm), v.Name) >= 0 {
-			return c.refuse("more", v.Name+"已获得名额，不得列入再次投票")
+			return c.refuse("more", v.Name+"已在此前的投票中入选，不得列入再次投票")
 		}
 	}
 	return c.countVote("more", c.More)

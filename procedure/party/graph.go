@@ -17,11 +17,11 @@ var (
 )
 
 var flowchart = graph.New(
-	graph.Step(Request).When("街道部署或退回的", nil),
+	graph.Step(Request).When("街道部署或退回时", nil),
 	graph.Step(Reply).By(superior).On(Amend, Request.Name).Ends(procedure.Object, procedure.Rejected, "暂不换届"),
 
-	graph.Step(Recommend).When("尚无人选的", nil),
-	graph.Step(Vetting).When("在平台上联审的", nil).On(procedure.Object, Recommend.Name),
+	graph.Step(Recommend).When("尚无人选时", nil),
+	graph.Step(Vetting).When("线上联审时", nil).On(procedure.Object, Recommend.Name),
 	graph.Step(Approve).By(superior).On(procedure.Object, Recommend.Name),
 	graph.Wait(NoticeCandidates, "人选公示"),
 	graph.Step(Disqualify).By(superior).WhenNeeded(),
@@ -37,9 +37,9 @@ var flowchart = graph.New(
 	graph.Step(Runoff).Exception().If("复核", RunoffRecheck.Name).For(enteredTwice),
 	graph.Step(RunoffRecheck).By(superior).
 		Exception().On(procedure.Object, Runoff.Name).
-		If("缺额的计票有误", Refill.Name).
+		If("缺额选举计票有误", Refill.Name).
 		For(enteredTwice),
-	graph.Step(Session).When("尚未登记书记的", nil),
+	graph.Step(Session).When("尚未登记书记时", nil),
 	graph.Step(MoveDay).By(superior).WhenNeeded(),
 
 	graph.Step(Approval).By(superior).On(procedure.Object, Session.Name),

@@ -45,7 +45,7 @@ var Unseat = procedure.Stage{
 	Name:        "unseat",
 	Title:       "当选人变动",
 	Segment:     "批准",
-	Does:        "登记当选后查出不合格、辞去或去世的人员",
+	Does:        "登记当选后经查不合格、辞职或去世的人员",
 	Undated:     "批准前有变动时办理",
 	Basis:       newBasis("系统默认：批准前的当选人变动，由街道党工委决定，名额空缺", "D"),
 	Seat:        partyOffice,

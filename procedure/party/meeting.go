@@ -92,7 +92,7 @@ func (ch *checker) checkMeeting() {
 		ch.nameEmptyFigures()
 		return
 	case t.failure != "":
-		ch.Warn("party.invalid", "present", "%s。登记后重新开会", t.failure)
+		ch.Warn("party.invalid", "present", "%s。登记后须重新召开会议", t.failure)
 		if t.countable {
 			ch.checkDoubts()
 		}
@@ -109,7 +109,7 @@ func (ch *checker) checkMeeting() {
 		ch.blockUnresolvedTie(t)
 	case len(t.tied) > 0:
 		ch.Warn("party.tied", "again",
-			"%s的得票仅超过实到会人数的一半，且票数相同、名额不足，请当场对上述人员再次投票并在此填写。未再次投票的，经街道党工委认定当选后须再次开会投票",
+			"%s的得票仅超过实到会人数的一半，且票数相同、名额不足，请当场对上述人员再次投票并在此填写。未再次投票的，经街道党工委认定当选后须再次召开会议投票",
 			strings.Join(t.tied, "、"))
 	}
 
@@ -287,11 +287,11 @@ func (ch *checker) checkRunoffMeeting() bool {
 	excess := slices.IndexFunc(f.Again, func(v Vote) bool { return *v.For > f.RunoffReturned })
 	switch {
 	case f.RunoffHeld.IsZero():
-		ch.Block("form.required", "runoff_held", "请填写再次开会的日期")
+		ch.Block("form.required", "runoff_held", "请填写再次召开会议的日期")
 	case f.RunoffHeld.After(ch.today) || f.RunoffHeld.Before(f.Held):
-		ch.Block("party.held", "runoff_held", "再次开会的日期不得晚于今天，也不得早于上一次会议（%s）", f.Held.Long())
+		ch.Block("party.held", "runoff_held", "再次召开会议的日期不得晚于今天，也不得早于上一次会议（%s）", f.Held.Long())
 	case f.RunoffPresent < 1 || f.RunoffIssued < 1 || f.RunoffReturned < 1:
-		ch.Block("form.required", "runoff_present", "请填写再次开会的实到会人数、发出和收回的选票数")
+		ch.Block("form.required", "runoff_present", "请填写再次召开会议的实到会人数、发出和收回的选票数")
 	case err != nil:
 		ch.Block("party.votes", "runoff_present", "%v", err)
 	case r.State == rules.ElectionTooFew:

@@ -93,7 +93,7 @@ func (f Form) describeCandidates() []electing.PartyCandidate {
 
 // briefOfCandidates returns the candidates to those who vet and approve them.
 func (f Form) briefOfCandidates() (b procedure.Brief) {
-	b.Headline = fmt.Sprintf("应选委员 %d 人，人选 %d 人", f.Seats, len(f.standing()))
+	b.Headline = fmt.Sprintf("应选委员 %d 人，预备人选 %d 人", f.Seats, len(f.standing()))
 	table := procedure.BriefTable{
 		Columns: []procedure.BriefColumn{
 			{Title: "姓名", Main: true},

@@ -237,8 +237,8 @@ var (
 		Fallback:    street.Role,
 		EscalateTo:  district,
 		RecusalRule: interested,
-		Basis:       newBasis(law+"的转述不一致：过半数以应到会或实到会人数为基数，由上级党组织认定", "D"),
-		Undated:     "须查对正式文本",
+		Basis:       newBasis(law+"的相关引文不一致：过半数的计算基数为应到会人数还是实到会人数，由上级党组织认定", "D"),
+		Undated:     "须核对条例正式文本后认定",
 		Options: []procedure.Option{
 			{
 				Answer:  procedure.Agree,
@@ -353,8 +353,8 @@ func declareToday() procedure.Procedure {
 		Kind:      Kind,
 		Version:   1,
 		Name:      "社区党组织换届选举",
-		Summary:   "从请示、推荐、联审到党员大会选举和批准。到会、差额、过半数由系统按规则判定。",
-		Duration:  "约两个月：批复、推荐、联审、公示 5 个工作日、开会、批准",
+		Summary:   "涵盖请示、推荐、联审、党员大会选举和批准各环节。到会人数、差额比例和得票是否过半数由系统按规则判定。",
+		Duration:  "约两个月：批复、推荐、联审、公示 5 个工作日、召开大会、批准",
 		Prepare:   []string{"届次", "委员名额", "大会日期"},
 		Decides:   []string{"街道党工委批复", "各部门联审", "党员大会选举", "街道党工委复核计票并批准"},
 		Voting:    procedure.Voting{Voters: "党员"},

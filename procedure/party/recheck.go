@@ -24,7 +24,7 @@ func newRecheck(name string, counting procedure.Stage) procedure.Stage {
 		Name:         name,
 		Title:        "复核计票",
 		Segment:      "选举",
-		Does:         "对照已签字的计票结果报告单复录数据",
+		Does:         "对照已签字的计票结果报告单再次录入数据",
 		Seat:         partyOffice,
 		Fallback:     street.Role,
 		EscalateTo:   district,

@@ -16,7 +16,7 @@ var Refill = procedure.Stage{
 	Name:       "refill",
 	Title:      "缺额再次投票",
 	Segment:    "选举",
-	Does:       "再次开会：对缺额投票，或经半数以上到会党员同意减少名额",
+	Does:       "再次召开会议，就缺额进行投票，或经半数以上到会党员同意减少名额",
 	Seat:       secretary,
 	EscalateTo: street,
 	Basis:      newBasis(law+"：当选人少于应选名额的，对不足的名额重新选举，或者经同意减少名额", "X"),
@@ -113,9 +113,9 @@ func (ch *checker) checkRefillEntries(later Form, elected []string) bool {
 	barred := without(names, without(names, slices.Concat(elected, later.droppedOut())))
 	switch {
 	case later.Held.IsZero():
-		ch.Block("form.required", "runoff_held", "请填写再次开会的日期")
+		ch.Block("form.required", "runoff_held", "请填写再次召开会议的日期")
 	case later.Held.After(ch.today) || later.Held.Before(ch.form.Held):
-		ch.Block("party.held", "runoff_held", "再次开会的日期不得晚于今天，也不得早于上一次会议（%s）",
+		ch.Block("party.held", "runoff_held", "再次召开会议的日期不得晚于今天，也不得早于上一次会议（%s）",
 			ch.form.Held.Long())
 	case later.Fewer > later.Present:
 		ch.Block("party.fewer", "refill_fewer", "同意减少名额的人数（%d 人）多于到会人数（%d 人），请核对",

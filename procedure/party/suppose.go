@@ -13,7 +13,7 @@ func (intake) Suppose(s procedure.Supposing) (procedure.Supposed, error) {
 		// One department stands for all, because they are asked in parallel.
 		return procedure.Supposed{Facts: map[string]any{"departments": []string{s.District}}}, nil
 	case Assembly.Name:
-		return procedure.Supposed{Facts: map[string]any{"valid": true}, Text: "党员大会达到规定人数，经一次投票选出"}, nil
+		return procedure.Supposed{Facts: map[string]any{"valid": true}, Text: "党员大会到会人数符合规定，且经一次投票选出委员"}, nil
 	}
 	return procedure.Supposed{}, nil
 }

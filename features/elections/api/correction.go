@@ -43,7 +43,7 @@ func (s *Service) RecountConfirmer(ctx context.Context, c record.Case, ballot in
 	})
 
 	street = append(street, procedure.NoPost(c.District, procedure.StreetOffice))
-	const why = "更正已公布的计票单，须经街道决定。后续投票尚未进行的，随即取消；已进行的，在结果改变时作废，并以街道名义公告"
+	const why = "更正已公布的计票单，须经街道决定。后续投票尚未进行的，随即取消；已进行的，在结果改变时作废，并以街道名义发布公告"
 	return procedure.Confirmer{Holder: street[0], Why: why}, err
 }
 

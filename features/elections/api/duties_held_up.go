@@ -66,7 +66,7 @@ func (s *Service) listHeldUpDutiesOf(ctx context.Context, kase record.Case) ([]a
 
 	return []awaited.Duty{{
 		Key:     "held-up/" + kase.Number + "/" + poll.day.String(),
-		Title:   "无法如期投票，请督促筹备或改期",
+		Title:   "无法如期投票，请督促筹备或变更投票日",
 		Note:    "原定" + poll.day.Long() + "投票，请通知社区和居民",
 		Case:    kase,
 		Page:    "/cases/" + url.PathEscape(kase.Number),

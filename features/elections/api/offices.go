@@ -188,7 +188,7 @@ func comparePost(office electing.Office, holders []procedure.Person, changed cal
 	case slices.ContainsFunc(holders, office.MayBeHeldBy):
 	case office.Head != "":
 		post.Elected = office.Head
-		steps = append(steps, post.Elected+"已当选，尚未任职")
+		steps = append(steps, post.Elected+"已当选，尚未办理任职")
 	case len(office.Eligible) > 0 && len(post.Leaving) == len(holders):
 		post.Eligible = office.Eligible
 		steps = append(steps, describeEligible(office))

@@ -127,7 +127,7 @@ func (s *Service) authorizeRollChange(ctx context.Context, number string) (rollA
 		return f, procedure.Errorf(procedure.Conflict, electorate.CodeSettled, "选举已办结，选民名单无法修改。")
 	case f.rules.Mode == "":
 		return f, procedure.Errorf(procedure.Conflict, electorate.CodeNone,
-			"选举方式（全体选民、每户代表或居民代表选举）尚未确定。请先在办件中登记，再导入名单。")
+			"选举方式（全体选民、每户代表或居民代表选举）尚未确定。请先在办件中登记选举方式，再导入名单。")
 	}
 	return f, s.checkRecusal(ctx, f.kase, electing.OnElectorate)
 }

@@ -17,7 +17,7 @@ func (s *Service) routes() []rest.Route {
 	return []rest.Route{
 		rest.Get("/elections/{number}/notices", "electionNotices", access.Sees,
 			"选举的全部公告（含未公布的公告）", rest.Bind(s.listNoticeSeries)).
-			Described("notice 为已公布的公告；over 表示所属环节已结束且未公布，本次选举无需该公告。"),
+			Described("notice 为已公布的公告；over 表示该公告在所属环节结束时仍未公布，本次选举无需该公告。"),
 
 		rest.Get("/elections", "elections", access.Sees, "换届选举进度", rest.Bind(s.listElections)).
 			Described("返回您可查看的未办结选举，按到期时间排序，每页最多 50 个；line 为各项日程的进度。"),
@@ -34,7 +34,7 @@ func (s *Service) routes() []rest.Route {
 		rest.Get("/elections/roll-template", "electorateTemplate", access.SignedIn, "选民名单模板",
 			rest.Bind(s.downloadRollTemplate)),
 		rest.Get("/elections/{number}/roll", "electorate", access.Sees, "选民名单", rest.Bind(s.getElectorate)),
-		rest.Get("/elections/{number}/roll/voters", "rollVoters", access.SeesVoters, "选民",
+		rest.Get("/elections/{number}/roll/voters", "rollVoters", access.SeesVoters, "选民列表",
 			rest.Bind(s.listRollVoters)),
 		rest.Post("/elections/{number}/roll/search", "searchRoll", access.SeesVoters, "填表时查询选民名单",
 			rest.Bind(s.searchRoll)).WithoutKey(),
@@ -48,10 +48,10 @@ func (s *Service) routes() []rest.Route {
 			rest.Once(s.copyPreviousRoll)),
 		rest.Post("/elections/{number}/roll/corrections", "correctElectorate", access.Organises, "更正选民名单",
 			rest.Once(s.correctElectorate)),
-		rest.Post("/elections/{number}/roll/objections", "objectToRoll", access.Organises, "登记对选民名单的申诉",
+		rest.Post("/elections/{number}/roll/objections", "objectToRoll", access.Organises, "登记选民名单申诉",
 			rest.Once(s.addRollObjection)),
 		rest.Post("/elections/{number}/roll/objections/{id}/answer", "answerRollObjection", access.Organises,
-			"答复对选民名单的申诉", rest.Once(s.answerRollObjection)),
+			"答复选民名单申诉", rest.Once(s.answerRollObjection)),
 		rest.Get("/elections/{number}/trial", "electionTrial", access.Sees, "推算其他选举日",
 			rest.Bind(s.previewElectionDay)),
 		rest.Get("/terms", "terms", access.Sees, "各社区居民委员会的任期", rest.Bind(s.listTerms)),
@@ -66,10 +66,10 @@ func (s *Service) routes() []rest.Route {
 		rest.Put("/elections/{number}/ballots/{ballot}/close", "closePolls", access.Enters, "登记投票结束",
 			rest.Once(s.closePollsEarly)).
 			Described("名单所列人员均已投票的，登记后即可录入计票单，无需等到公布的结束时间。"),
-		rest.Delete("/elections/{number}/ballots/{ballot}/close", "reopenPolls", access.Enters, "撤销投票结束的登记",
+		rest.Delete("/elections/{number}/ballots/{ballot}/close", "reopenPolls", access.Enters, "撤销投票结束登记",
 			rest.Once(s.reopenPolls)).
 			Described("仅在公布的投票时间内、提交计票前受理。其间录入的计票单作废，有关情况在结果中注明。"),
-		rest.Get("/elections/voting", "votingNow", access.Sees, "投票中社区的领票人数",
+		rest.Get("/elections/voting", "votingNow", access.Sees, "正在投票的各社区领票人数",
 			rest.Bind(s.getLiveTurnout)),
 		rest.Get("/elections/{number}/ballots/{ballot}/voters", "tableVoters", access.Enters, "领票时查找选民",
 			rest.Bind(s.searchTableVoters)),

@@ -94,7 +94,7 @@ func (b Ballot) CheckCombined(s Sheet) error {
 		return nil
 	}
 	return procedure.Errorf(procedure.Invalid, CodeBlank,
-		"您未填写的项目已由另一人填写，两人的数据合并后相互矛盾。请对照纸质计票单补填空白项。")
+		"您未填写的项目已由另一人填写，两人录入的数据合并后未通过校验。请对照纸质计票单补填空白项。")
 }
 
 // Count returns the figures of a sheet that has an entry. Where one of two agreeing entries has left a cell blank,

@@ -189,7 +189,7 @@ func (b Ballot) checkStillMixed(s Sheet) error {
 		isExcluded := b.isVoid(box.Station) || b.hasPolledAgain(box) || b.isOverfull(box.BoxPapers)
 		if isExcluded && !box.Apart {
 			return procedure.Errorf(procedure.Conflict, CodeMixed,
-				"%s的计票单含有%s的选票，该票箱已不计票。录入有误的请更正；选票已混合的，请报街道一并处理。",
+				"%s的计票单含有%s的选票，但该票箱不予计票。录入有误的请更正；选票已混合的，请报街道一并处理。",
 				s.Station, box.Station)
 		}
 	}

@@ -37,7 +37,7 @@ func (e Enrolment) Voter(o Occasion) (Elector, error) {
 	case len(r.Left) > 0:
 		return refuse("%s不得列入选民名单：%s。", e.Name, r.Left[0].Why)
 	case table.CountUnanswered(r.Questions) > 0:
-		return refuse("证件号码已隐去出生日期，无法核对年龄。请填写完整的号码。")
+		return refuse("证件号码已隐去出生日期，无法核对年龄。请填写完整的证件号码。")
 	}
 
 	return r.Voters[0], nil

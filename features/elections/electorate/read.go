@@ -236,7 +236,7 @@ func (r *reader) readIDNumber(d *draft) {
 		d.voter.Prints.Shown = r.Key.Digest("home", identity.FoldName(d.voter.Name), d.voter.Group, d.home.Key())
 	}
 	if n.IsZero() && text != "" {
-		d.row.Doubt(colID, "无法区分同名人员，按无证件号码处理")
+		d.row.Doubt(colID, "该号码无法区分同名人员，按无证件号码处理")
 	}
 
 	d.adult = roll.ReadAdulthood(d.row, n, colBorn, colAge, r.Day)

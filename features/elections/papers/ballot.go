@@ -36,7 +36,7 @@ type BallotOffice struct {
 	Seats      int64        `doc:"名额,required" help:"应选人数"`
 	Order      string       `doc:"排列" help:"如：按姓氏笔画排列"`
 	Candidates []string     `doc:"候选人,either" help:"按选票顺序排列；本项与“行”须至少使用一项"`
-	WriteIns   []string     `doc:"另选栏" help:"空白项，数量与名额相同；不得另选他人时无此项"`
+	WriteIns   []string     `doc:"另选栏" help:"供填写另选人的空白栏，数量与名额相同；不得另选他人时无此项"`
 	Rows       []BallotLine `doc:"行,either" help:"候选人和另选栏横排，每行最多 6 格"`
 }
 

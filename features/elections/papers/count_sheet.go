@@ -31,7 +31,7 @@ type SheetHead struct {
 	Mobile int64      `doc:"流动投票人数" help:"流动票箱公布的人数，不含已除名人员；投票站为 0"`
 	Note   string     `doc:"情况" help:"中止、继续或重新投票的决定，以及混合计票的要求"`
 	Boxes  []SheetBox `doc:"混合票箱" help:"与本站混合计票的流动票箱"`
-	Rows   []string   `doc:"正字行" help:"唱票记录上每位候选人的行，每行 100 票；本项为截至该行末的累计票数"`
+	Rows   []string   `doc:"正字行" help:"唱票记录中每位候选人的计票行，每行 100 票；本项为截至该行末的累计票数"`
 }
 
 // SheetBox is the line of a mobile box on the count sheet of a station.
@@ -75,7 +75,7 @@ func (e election) expectedVoters(r round, station electing.Station, groups []ele
 type SheetOffice struct {
 	Label      string   `doc:"名称" help:"如：主任（应选 1 人）"`
 	Candidates []string `doc:"候选人,required" help:"顺序与选票相同"`
-	WriteIns   []string `doc:"另选栏" help:"空白项；不得另选他人时无此项"`
+	WriteIns   []string `doc:"另选栏" help:"供填写另选人的空白栏；不得另选他人时无此项"`
 }
 
 // leastWriteInLines leaves room for the different names that voters write in for a single seat.

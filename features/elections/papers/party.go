@@ -209,8 +209,8 @@ type PartyMeeting struct {
 	Held     time.Time    `doc:"开会日期" help:"党员大会的日期"`
 	Due      int64        `doc:"应到会" help:"有选举权的党员人数"`
 	Present  int64        `doc:"实到会" help:"到会的有选举权的党员人数"`
-	Issued   int64        `doc:"发出选票" help:"张数"`
-	Returned int64        `doc:"收回选票" help:"张数"`
+	Issued   int64        `doc:"发出选票" help:"发出的选票张数"`
+	Returned int64        `doc:"收回选票" help:"收回的选票张数"`
 	Rounds   []PartyRound `doc:"投票" help:"本次会议的各次投票"`
 }
 

@@ -156,8 +156,8 @@ type PartyProfile struct {
 	Sex    string `doc:"性别" help:"根据身份证号生成"`
 	Born   string `doc:"出生年月" help:"根据身份证号生成"`
 	Card   string `doc:"身份证号" help:"未登记或打印人无权查看时为空"`
-	Joined string `doc:"入党时间" help:"同上"`
-	Post   string `doc:"单位及职务" help:"同上"`
+	Joined string `doc:"入党时间" help:"未登记或打印人无权查看时为空"`
+	Post   string `doc:"单位及职务" help:"未登记或打印人无权查看时为空"`
 }
 
 func (s Source) definePartyVetting() document.Kind {

@@ -50,7 +50,7 @@ type ReportOffice struct {
 	Label string       `doc:"名称" help:"如：主任（应选 1 人）"`
 	Need  string       `doc:"所需票数" help:"如：当选至少须 601 票"`
 	Void  int64        `doc:"无效票" help:"该职务的无效票数"`
-	Blank int64        `doc:"弃权票" help:"该职务未选任何人的票数"`
+	Blank int64        `doc:"弃权票" help:"该职务的弃权票数（未选任何人）"`
 	Votes []ReportLine `doc:"得票,required" help:"每位得票人一项，按得票数降序排列"`
 }
 

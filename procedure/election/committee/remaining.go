@@ -69,6 +69,6 @@ func loadChangesDuring(ctx context.Context, cases procedure.Cases, stated Stated
 func WarnOfCorrectedCount() procedure.Consequence {
 	return procedure.Consequence{
 		Trigger: procedure.Trigger{Fields: []string{"serving"}},
-		Warning: "成员人数请按登记本办件时的情况填写。此后在本平台办理的离任由系统自动扣减，请勿重复扣减。",
+		Warning: "成员人数请按登记本办件时的情况填写。此后在本平台办理离任的人数由系统自动扣减，请勿重复扣减。",
 	}
 }

@@ -132,7 +132,7 @@ func declareToday() procedure.Procedure {
 		Version:   1,
 		Name:      "居民委员会成员职务终止",
 		Summary:   "成员辞职的，由居民会议或居民代表会议审议；丧失行为能力、被判刑、连续两次不称职的，职务自行终止。",
-		Duration:  "辞职 6 个月内审议；职务终止后 5 日内公布并备案",
+		Duration:  "辞职申请在 6 个月内审议；职务终止后 5 日内公布并备案",
 		Prepare:   []string{"书面辞职，或证明职务终止的文书", "居民委员会现有成员人数"},
 		Decides:   []string{"居民会议或居民代表会议审议辞职", "街道核实、公布并备案"},
 		Prefix:    "ZZ",

@@ -23,7 +23,7 @@ func MergedStage(segment string) procedure.Stage {
 		Name:         mergedStage,
 		Title:        "社区合并以后",
 		Segment:      segment,
-		Does:         "决定已合并的社区是否继续办理",
+		Does:         "决定社区合并后本办件是否继续办理",
 		Basis:        procedure.Basis{Text: "系统默认：社区合并时未办结的选举和罢免，由街道决定是否继续", Tag: "D"},
 		Seat:         procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtStreets},
 		EscalateTo:   procedure.Seat{Role: procedure.GovernmentOffice, Where: procedure.AtDistrict},

@@ -10,7 +10,7 @@ import (
 // describeMatter says which communities elect, and on which days.
 func describeMatter(_ context.Context, in procedure.MatterSource) (procedure.Matter, error) {
 	line := procedure.MatterFact{
-		Text: fmt.Sprintf("%s部署 %d 个社区换届，各社区的选举分别立案办理。", in.Applicant, in.Number("communities")),
+		Text: fmt.Sprintf("%s部署 %d 个社区换届，各社区的选举分别办理。", in.Applicant, in.Number("communities")),
 	}
 	return procedure.NewMatter(
 		line,

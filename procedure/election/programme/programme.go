@@ -44,7 +44,7 @@ var (
 		Name:    "again",
 		Title:   "补部署",
 		Segment: Elections,
-		Does:    "处理部署失败的社区",
+		Does:    "处理选举部署失败的社区",
 		Basis:   basis,
 		Seat:    street,
 		Undated: "视具体原因办理，无统一期限",

@@ -10,9 +10,9 @@ import (
 func describeMatter(_ context.Context, in procedure.MatterSource) (procedure.Matter, error) {
 	return procedure.NewMatter(
 		in.Field("", "reasons"),
-		in.Field("被提出罢免", "people"),
+		in.Field("罢免对象", "people"),
 		in.Field("社区", "community"),
-		in.Count("联名", "signed", "人"),
+		in.Count("联名人数", "signed", "人"),
 		in.Field("收到日期", "received"),
 		in.Field("投票日", "day"),
 	), nil

@@ -15,7 +15,7 @@ var MoveDay = procedure.Stage{
 	Title:       "投票改期",
 	Segment:     "投票",
 	Does:        "写明理由，另定罢免投票的日期",
-	Undated:     "需改期时办理，截至投票日前一天",
+	Undated:     "需改期时办理，最迟为投票日前一日",
 	Basis:       procedure.Basis{Text: "系统默认：已公布的投票日由街道变更并公告", Tag: "D"},
 	Seat:        street,
 	Editing:     procedure.Editing{EditsForm: true, Writes: []string{"day"}},
@@ -35,7 +35,7 @@ func (ch *checker) checkNewDay() {
 	notice, latest := int(ch.Figures["meeting_notice"]), ch.lastVotingDay(ch.Figures)
 	switch {
 	case !ch.Next.IsZero():
-		ch.Block("election.day", "day", "当前正在等待重新投票，其日期请由选举委员会通过「更正」修改")
+		ch.Block("election.day", "day", "当前正在等待重新投票，投票日期须由选举委员会通过「更正」修改")
 	case !ch.Day.After(ch.Today):
 		ch.Block("election.day", "day", "请选择投票日，须晚于今天")
 	case ch.Day.After(latest):

@@ -11,7 +11,7 @@ import (
 // corrections returns the rules for correcting a mistyped value in a complaint or an annulment. No correction changes
 // which stages they go through.
 func corrections() procedure.CorrectionRules {
-	const irreversible = "认定有遗漏的，请另行发起「认定选举无效」；不应认定的，原当选人可以在重新选举中再次参选"
+	const irreversible = "认定有遗漏的，请另行发起「认定选举无效」；认定有误的，原当选人可以在重新选举中再次参选"
 	return procedure.CorrectionRules{
 		Clerical: []string{"by", "phone"},
 		Finals: []procedure.Final{

@@ -66,7 +66,7 @@ var (
 		Name:    "follow",
 		Title:   "另定日期",
 		Segment: "批复",
-		Does:    "在改期失败的选举办件中另定日期",
+		Does:    "为改期失败的选举另定日期",
 		Undated: "在原定的投票日前办理",
 		Seat:    procedure.Seat{Role: procedure.StreetOffice, Where: procedure.AtInitiator},
 		Basis:   election.MoveDay.Basis,

@@ -198,7 +198,7 @@ func Annulments() procedure.Procedure {
 	p.Kind = electing.Annulment
 	p.Name = "认定选举无效"
 	p.Prefix = "WX"
-	p.Start = "提出认定"
+	p.Start = "发起无效认定"
 	p.Summary = "街道或区级机关发现选举违反程序的，认定整个选举、部分职务的选举或个别人员的当选无效；备案、办结后仍可认定。"
 	p.Duration = "认定无效后 30 日内重新选举"
 	p.Prepare = []string{"涉及的社区和选举", "查明的事实"}

@@ -22,7 +22,7 @@ export async function awaitCommand<T extends Sent>(result: T, onPending?: () => 
     await new Promise((resolve) => setTimeout(resolve, pollEvery));
     const command = await data(api.GET("/api/v1/commands/{id}", { params: { path: { id: result.command } } }));
     if (command.state === "refused") {
-      throw new ApiError(409, command.code ?? "", command.reason || "该操作未被接受。");
+      throw new ApiError(409, command.code ?? "", command.reason || "系统未受理该操作。");
     }
     state = command.state;
   }

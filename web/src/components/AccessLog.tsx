@@ -11,7 +11,7 @@ export function AccessLog({ of }: { of: Reading[] }) {
       {of.length === 0 ? <p className="muted">暂无查阅记录。</p> : <Lines of={of.slice(0, shown)} />}
       {of.length > shown && (
         <details>
-          <summary>更早的 {of.length - shown} 次</summary>
+          <summary>更早的 {of.length - shown} 条记录</summary>
           <Lines of={of.slice(shown)} />
         </details>
       )}

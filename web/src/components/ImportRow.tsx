@@ -91,7 +91,7 @@ function RowChoice(p: { question: Question; sheet: S["GridSheet"]; onChoose: (va
       popupRender={(menu) => (
         <>
           {menu}
-          {alike() > 1 && <p className="import-alike muted">同类的 {alike()} 行将一并修改</p>}
+          {alike() > 1 && <p className="import-alike muted">存在相同问题的 {alike()} 行将一并修改</p>}
         </>
       )}
     />

@@ -17,7 +17,7 @@ export function ListHits({ hits }: { hits: ListAnswer["hits"] }) {
             第 {h.item.no} 项 {h.item.title}
           </p>
           <p className="muted">
-            {h.near && "相近，请核对："}
+            {h.near && "相似事项，请核对："}
             {h.why}
           </p>
           {h.item.communities && <p className="muted">仅对以下社区准入：{h.item.communities.join("、")}</p>}

@@ -133,7 +133,7 @@ function Item({ of: o, list }: { of: ObjectionItem; list: Props }) {
 function NewObjection({
   example,
   lineLength = 64,
-  lineLabel = "涉及的行（选填）",
+  lineLabel = "涉及行号（选填）",
   whoExample,
   add,
   onDone,

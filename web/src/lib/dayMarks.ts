@@ -9,7 +9,7 @@ export const markLabels = {
   running: "办理中",
   held: "暂停",
   failed: "未成立",
-  skipped: "不需要",
+  skipped: "无需办理",
 } satisfies Record<DayMark["state"], string>;
 
 /** The next planned day that needs action; an overdue one comes first. */

@@ -53,7 +53,7 @@ export const added: Record<string, string> = { before: "前加签", after: "后�
 
 export const tags: Record<string, string> = {
   T: "已核对条文",
-  X: "见于摘录",
+  X: "依据条文摘录",
   M: "待本地确认",
   P: "实务做法",
   D: "系统默认，可由本地调整",

@@ -15,7 +15,7 @@ export const pollStates: Labels<Schemas["PollRow"]["state"], [string, string]> =
   open: ["表决中", "accent"],
   closed: ["已截止，待计票", "yellow"],
   counted: ["初步统计结果", "accent"],
-  final: ["结果已定", "grey"],
+  final: ["结果已确定", "grey"],
   void: ["已作废", "grey"],
 };
 export const outcomeLabels: Record<string, string> = {

@@ -101,7 +101,7 @@ function Kept({ vote, tracker }: { vote: OpenedVote; tracker: string }) {
     <>
       <p>{`本机已保存回执，再次扫码即可${use}。更换手机后须输入回执号。`}</p>
       <button type="button" className="r-button" onClick={drop}>
-        借用他人手机，清除回执
+        清除本机回执
       </button>
     </>
   );

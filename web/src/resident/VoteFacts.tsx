@@ -88,7 +88,7 @@ export function Standing({ vote, onReceipt }: { vote: OpenedVote; onReceipt: () 
 
 /** Says that the household has voted, where the page may not show the ballot that counts. */
 function HiddenBallot({ vote: { poll, locked, replaced, ballots } }: { vote: OpenedVote }) {
-  const remedy = poll.state === "open" && locked ? "，并在截止前交签名的纸质票替代" : "";
+  const remedy = poll.state === "open" && locked ? "，并在截止前提交本人签名的纸质票予以替代" : "";
   return (
     <>
       <p>

@@ -69,7 +69,7 @@ export function BatchDocuments({ names, kinds }: BatchProps) {
                 <li key={kind}>
                   <span className="grow">
                     <strong>{title}</strong>
-                    {ready.length > 0 && <span className="muted">{numbers.length} 件办件可以打印</span>}
+                    {ready.length > 0 && <span className="muted">可打印 {numbers.length} 件</span>}
                     {[...new Set(waiting.map((d) => d.waits_for))].map((what) => (
                       <span key={what} className="muted">
                         {waiting.flatMap((d) => (d.waits_for === what ? (names[d.case] ?? d.case) : [])).join("、")}

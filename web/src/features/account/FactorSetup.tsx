@@ -46,7 +46,7 @@ export function FactorSetup({ again, onDone, children }: Props) {
       <ol className="factor-steps">
         <li>
           在手机上打开验证器，如微信小程序「腾讯身份验证器」、Microsoft Authenticator，扫描下方二维码。
-          <Qr text={url} label="动态口令的二维码" className="factor-qr" />
+          <Qr text={url} label="动态口令二维码" className="factor-qr" />
           如验证器在本机，可<a href={url}>直接打开验证器</a>。如无法扫码，请选择手动输入并填写以下密钥：
           <code className="factor-key">{key.replace(/(.{4})(?=.)/g, "$1 ")}</code>
         </li>

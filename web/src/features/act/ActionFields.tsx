@@ -132,7 +132,7 @@ function Display({ needs: { least, period }, days }: { needs: ActionOffer["needs
   return (
     <>
       {days && <strong>公示至 {shortDay(addDays(today, days))}。</strong>}
-      自今日起，公示当日不计，{least && `规则规定至少 ${least} 日，`}最多 {period}。
+      自今日起，公示当日不计，{least && `按规定不少于 ${least} 日，`}最多 {period}。
     </>
   );
 }

@@ -104,7 +104,7 @@ function Objections({ number, isClosed, inTask, repeated }: Place & { number: st
               <p>请提示异议人抄写查询码或扫描二维码，以便查看答复。查询码仅显示一次，请勿提供给他人。</p>
               <div style={{ width: 140 }}>
                 <Suspense>
-                  <Qr text={linkOf(code)} label="查看答复的二维码" />
+                  <Qr text={linkOf(code)} label="答复查询二维码" />
                 </Suspense>
               </div>
             </>

@@ -27,8 +27,8 @@ export function ChildResults({ detail }: { detail: CaseDetail }) {
     </li>
   );
   return (
-    <section className="said" aria-label="子办件的结果">
-      <h3>子办件的结果</h3>
+    <section className="said" aria-label="子办件办理结果">
+      <h3>子办件办理结果</h3>
       <ul className="said">{ended.slice(0, listed).map(item)}</ul>
       {ended.length > listed && (
         <details>

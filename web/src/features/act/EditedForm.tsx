@@ -46,7 +46,7 @@ export default function EditedForm(props: Props) {
         onChange={onChange}
         findings={findings}
         required={marks?.required}
-        refused={[...refused, ...open.map((f) => ({ path: `form.${f}`, message: "审查时指出：须更正" }))]}
+        refused={[...refused, ...open.map((f) => ({ path: `form.${f}`, message: "审查意见要求更正此项" }))]}
         showAll={tried}
         number={detail.case.number}
       />

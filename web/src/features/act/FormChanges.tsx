@@ -34,7 +34,7 @@ function OneChange({ change: { values, at, by, how, why } }: { change: Change })
       <Values of={values.slice(0, shownValues)} />
       {values.length > shownValues && (
         <details>
-          <summary>另修改 {values.length - shownValues} 处</summary>
+          <summary>另有 {values.length - shownValues} 处修改</summary>
           <Values of={values.slice(shownValues)} />
         </details>
       )}

@@ -159,7 +159,7 @@ export function CaseFiles({ detail, task }: { detail: CaseDetail; task?: Task })
     return null;
   }
   return (
-    <section aria-label="已有的材料">
+    <section aria-label="已有材料">
       {files.length > shown ? (
         <details>
           <summary>附件 {files.length} 份</summary>

@@ -106,9 +106,9 @@ export const opinionLabels: Record<string, string> = {
   extend: "延期的依据和理由",
   send_back: "退回理由",
   suspend: "挂起理由",
-  continue: "解除的理由",
-  republish: "补公示的理由",
-  separate: "撤销并案的理由",
+  continue: "解除理由",
+  republish: "补充公示理由",
+  separate: "撤销并案理由",
 };
 
 /** Phrases that fit an answer in any procedure. */

@@ -4,7 +4,7 @@ import { holderTitle } from "../../lib/names";
 /** What has become of a task that the user cannot answer, in a sentence; undefined while it is theirs. */
 export function outcomeOf(task: Task | undefined, user: string, abridged?: boolean): string | undefined {
   if (!task) {
-    return abridged ? "此处未列出该待办，可能因其时间较早且已结束。" : "本办件中未找到该待办。";
+    return abridged ? "该待办未在列表中显示，可能已结束。" : "本办件中未找到该待办。";
   }
   if (task.state === "done") {
     return `${task.actor_user === user ? "您" : task.actor_name}已办理：${task.label}。`;

@@ -15,7 +15,7 @@ const queryKey = ["notify", "channels"];
 
 const smsRules: { value: Route["sms"]; label: string }[] = [
   { value: "never", label: "不发短信" },
-  { value: "fallback", label: "无其他渠道时发短信" },
+  { value: "fallback", label: "无其他渠道时发送短信" },
   { value: "always", label: "始终发短信" },
 ];
 
@@ -60,21 +60,21 @@ function PlanEditor({ plan }: { plan: Plan }) {
             <li key={kind}>
               <strong>{title}</strong>
               <Checkbox
-                aria-label={`${title}发企业微信或钉钉`}
+                aria-label={`通过企业微信或钉钉发送${title}`}
                 checked={workplace}
                 onChange={(e) => change({ workplace: e.target.checked })}
               >
                 企业微信或钉钉
               </Checkbox>
               <Checkbox
-                aria-label={`${title}发邮件`}
+                aria-label={`通过邮件发送${title}`}
                 checked={mail}
                 onChange={(e) => change({ mail: e.target.checked })}
               >
                 邮件
               </Checkbox>
               <Select
-                aria-label={`${title}的短信`}
+                aria-label={`${title}短信设置`}
                 value={sms}
                 options={smsRules}
                 onChange={(rule) => change({ sms: rule })}

@@ -98,7 +98,7 @@ function Item({
       <div>
         <p>{c.url ? `发往 ${c.url.split("?")[0]}${c.has_token ? "，附带令牌" : ""}` : "不发送消息"}</p>
         <p className="muted">
-          {c.account ? `用账号「${accounts.find((a) => a.code === c.account)?.name ?? c.account}」答复` : "无需答复"} ·{" "}
+          {c.account ? `通过账号「${accounts.find((a) => a.code === c.account)?.name ?? c.account}」答复` : "无需答复"} ·{" "}
           {c.used_by.length > 0 ? `用于：${c.used_by.join("、")}` : "暂无事项使用"}
         </p>
         {c.problem && <Alert type="warning" showIcon title={c.problem} />}

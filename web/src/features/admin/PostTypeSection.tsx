@@ -144,7 +144,7 @@ function CustomForm({ post, builtIn, onClose }: { post?: CustomPost; builtIn: Bu
         <Select
           allowClear
           disabled={Boolean(post?.level)}
-          placeholder="事项不涉及该岗位时选填"
+          placeholder="选填，事项涉及该岗位时须选择"
           options={Object.entries(levelNames).map(([value, label]) => ({ value, label }))}
         />
       </Form.Item>

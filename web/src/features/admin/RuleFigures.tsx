@@ -83,7 +83,7 @@ export function RuleFigures({ packs, choices, saved, problems, locked, onEdit }:
           仅显示本区设定（{choices.settings.length} 项）
         </Checkbox>
       </div>
-      {shown.length === 0 && <p className="muted">暂无符合条件的数值。</p>}
+      {shown.length === 0 && <p className="muted">暂无符合条件的规则。</p>}
       {shown.map((p) => (
         <section key={p.id} aria-label={p.name}>
           <h3>{p.name}</h3>

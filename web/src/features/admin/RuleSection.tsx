@@ -109,7 +109,7 @@ function Editor({ rules, onDistrict }: { rules: DistrictRules; onDistrict: (code
       <div className="rule-place">
         {rules.districts.length > 1 && (
           <ChoiceField
-            label="区"
+            label="所属区"
             value={rules.district}
             disabled={draft !== undefined}
             onChange={onDistrict}

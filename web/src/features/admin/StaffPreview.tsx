@@ -35,7 +35,7 @@ export function StaffPreview({ report, people }: { report: StaffReport; people: 
       {misplaced.length > 0 && (
         <Part
           open={misplaced.length <= short}
-          title={`请注意：${misplaced.length} 个岗位的任职单位有误，可以导入，但无法收到待办`}
+          title={`请注意：${misplaced.length} 个岗位的任职单位有误，可以导入，但任职人员无法收到待办`}
         >
           <BadCells caption="任职单位有误的岗位" cells={misplaced} />
         </Part>

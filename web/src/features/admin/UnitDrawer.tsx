@@ -42,7 +42,7 @@ function Facts({ unit }: { unit: Unit }) {
       </Pair>
       <Pair label="层级">
         {levels[unit.level] ?? unit.level}
-        {alone && "。当前为街道单独使用，区级岗位也设在街道；如需加入区，请先新建区，再「划转」"}
+        {alone && "。当前由街道单独使用本系统，区级岗位也设在街道；如需纳入区级管理，请新建所属区后办理「划转」"}
       </Pair>
       <Pair label="上级">{unit.parent ? unitName(unit.parent) : "无"}</Pair>
       {pastNames.size > 0 && <Pair label="曾用名">{[...pastNames].join("、")}</Pair>}

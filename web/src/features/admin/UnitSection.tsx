@@ -98,7 +98,7 @@ const create = (body: Values) => api.POST("/api/v1/units", { params: { header: o
 function UnitForm(props: { open: boolean; onClose: () => void }) {
   return (
     <CreateModal title="新建单位" create={create} list={keys.units} {...props}>
-      <Form.Item name="parent" label="上级单位" extra="单独使用的街道新建所属区时，无需选择上级单位">
+      <Form.Item name="parent" label="上级单位" extra="为单独使用本系统的街道新建所属区时，无需选择">
         <UnitSelect label="上级单位" width="100%" forNew />
       </Form.Item>
       <Form.Item name="level" label="层级" rules={[{ required: true, message: "请选择层级" }]}>

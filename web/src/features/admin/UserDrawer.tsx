@@ -159,7 +159,7 @@ function PostItem({ post, onEnded }: { post: Post; onEnded: () => void }) {
 /** Formats the term of a post. A post that is ended on its first day has an end before its start. */
 function termOf(post: Post): string {
   if (post.to && post.to < post.from) {
-    return `${longDay(post.from)}任职，未满一日即免去`;
+    return `${longDay(post.from)}任职，当日免职`;
   }
   return `${longDay(post.from)}起${post.to ? `，至 ${longDay(post.to)}` : ""}`;
 }

@@ -105,7 +105,7 @@ function IncidentFields({ search, set }: Props) {
       />
       {assignee && <FilterTag name="assignee">跟进人：{assignee === "me" ? "我" : ` ${assignee}`}</FilterTag>}
       {search.get("case") && <FilterTag name="case">办件 {search.get("case")}</FilterTag>}
-      {search.get("stage") && <FilterTag name="stage">仅限该环节</FilterTag>}
+      {search.get("stage") && <FilterTag name="stage">仅限所选环节</FilterTag>}
       {search.get("id") && <FilterTag name="id">仅限该卡点</FilterTag>}
     </>
   );

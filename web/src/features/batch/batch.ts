@@ -12,7 +12,7 @@ export const batchStates: Record<Batch["state"], [string, string]> = {
 };
 
 export const itemStates: Record<BatchItem["state"], [string, string]> = {
-  planned: ["将处置", "accent"],
+  planned: ["拟处置", "accent"],
   sent: ["待答复", "yellow"],
   done: ["已办", "accent"],
   skipped: ["跳过", "grey"],

@@ -60,10 +60,10 @@ function Objections({ detail }: CaseProps) {
     items.length > 0 ? `${items.length} 条` : "暂无",
     items.some((o) => !o.answered) && `${items.filter((o) => !o.answered).length} 条未答复`,
     items.some((o) => o.upheld) && `${items.filter((o) => o.upheld).length} 条成立`,
-    found?.notice && `${shortDay(lastDay)}前可以提出、登记`,
+    found?.notice && `异议受理截至${shortDay(lastDay)}`,
   ];
   return (
-    <Fold title="公示的异议" summary={counts.filter(Boolean).join("，")}>
+    <Fold title="公示异议" summary={counts.filter(Boolean).join("，")}>
       <CaseObjections detail={detail} />
     </Fold>
   );

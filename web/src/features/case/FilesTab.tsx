@@ -53,7 +53,7 @@ export function FilesTab({ detail, part }: { detail: CaseDetail; part: string | 
         </>
       ),
     },
-    { key: "assignments", title: "各社区的任务书", names: batch.map((d) => d.title), rows: batch.map(documentRow) },
+    { key: "assignments", title: "社区任务书", names: batch.map((d) => d.title), rows: batch.map(documentRow) },
     {
       key: "notices",
       title: "公告",
@@ -61,7 +61,7 @@ export function FilesTab({ detail, part }: { detail: CaseDetail; part: string | 
       rows: <Notices detail={detail} />,
     },
     { key: "archive", title: "附件", names: own.map((p) => p.name), rows: own.map(paperRow) },
-    { key: "children", title: "子办件的文件", names: inChildren.map((p) => p.name), rows: inChildren.map(paperRow) },
+    { key: "children", title: "子办件文件", names: inChildren.map((p) => p.name), rows: inChildren.map(paperRow) },
   ].filter((group) => group.names.length > 0);
   const named = groups.map((group) => group.key === part);
   const open = named.includes(true) ? named : chooseOpenGroups(groups.map((group) => group.names.length));

@@ -111,7 +111,7 @@ export function History({ detail, step, part, onEveryStep }: Props) {
       </Loaded>
       {!all && lines.length > listed && (
         <button type="button" className="link-button" onClick={() => setAll(true)}>
-          更早的 {lines.length - listed} 条
+          更早的 {lines.length - listed} 条记录
         </button>
       )}
       <Abridged detail={detail} />

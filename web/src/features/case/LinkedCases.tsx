@@ -19,7 +19,7 @@ export function LinkedCases({ detail }: CaseProps) {
   const awaitsChildren = waits.some((w) => w.what === "child" && !w.closed);
   const groups: [string, Relatives["children"]][] = [
     ["子办件", children],
-    ["同批的办件", siblings],
+    ["同批办件", siblings],
     ["重新提出的办件", later],
   ];
   return (

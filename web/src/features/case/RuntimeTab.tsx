@@ -90,7 +90,7 @@ function Engine({ of }: { of: CaseRuntime }) {
         )}
       </dl>
       {of.pending.length === 0 ? (
-        <p className="muted">无进行中的动作。</p>
+        <p className="muted">暂无正在执行的后台任务。</p>
       ) : (
         <ul className="inside-lines">
           {of.pending.map((a) => (
@@ -98,7 +98,7 @@ function Engine({ of }: { of: CaseRuntime }) {
               <strong>{a.title}</strong>
               <span className="muted">
                 {unfinishedStates[a.state] ?? a.state}，第 {Math.max(1, a.attempt)} 次，自 {longMoment(a.since)}
-                {a.next && `，下次重试 ${longMoment(a.next)}`}（机器时间）
+                {a.next && `，下次重试 ${longMoment(a.next)}`}（服务器时间）
               </span>
               {a.error && <span className="pre">最近一次错误：{a.error}</span>}
             </li>

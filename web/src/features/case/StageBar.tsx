@@ -5,7 +5,7 @@ import { shareDone } from "./progress";
 
 const states: Record<string, string> = { done: "已完成", current: "进行中", ahead: "未开始" };
 /** The states that the bar cannot show without words. */
-const notes: Record<string, string> = { stopped: "到此结束", unneeded: "不再需要", unfinished: "未完成" };
+const notes: Record<string, string> = { stopped: "在此环节结束", unneeded: "无需办理", unfinished: "未完成" };
 
 /** The bar of a case's phases, filled as far as it has come. */
 export function StageBar({ detail }: CaseProps) {

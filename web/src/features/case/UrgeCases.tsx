@@ -31,7 +31,7 @@ export function UrgeCases({ cases }: { cases: { number: string }[] }) {
   }
   return (
     <Button size="small" loading={urge.isPending} onClick={() => urge.mutate()}>
-      催办这 {numbers.length} 件
+      批量催办（{numbers.length} 件）
     </Button>
   );
 }

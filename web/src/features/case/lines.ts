@@ -109,9 +109,9 @@ export function findReplaced(events: EventView[]): Map<number, string> {
     if (e.type === "case.corrected") {
       wentBack = p.goes_back ? e.seq : wentBack;
       mark("内容已更正", "task.answered", (_, seq) => seq === p.since && !p.ballot);
-      mark("已被更正代替", "ballot.counted", (of) => (of.ballot ?? 0) >= (p.ballot ?? Number.POSITIVE_INFINITY));
+      mark("以更正结果为准", "ballot.counted", (of) => (of.ballot ?? 0) >= (p.ballot ?? Number.POSITIVE_INFINITY));
     } else if (e.type === "ballot.counted") {
-      mark("已被重新计票代替", e.type, (of, seq) => of.ballot === p.ballot && !replaced.has(seq));
+      mark("以重新计票结果为准", e.type, (of, seq) => of.ballot === p.ballot && !replaced.has(seq));
     } else if (e.type === "opinion.corrected") {
       mark("意见已更正", "task.answered", (_, seq) => seq === p.answer);
     } else if (e.type === "task.reopened" || (e.type === "task.closed" && p.cause === "taken_back")) {

@@ -49,7 +49,7 @@ export function CaseTable({ rows }: { rows: Case[] }) {
       key: "more",
       width: 72,
       render: (_, c) => (
-        <Button type="link" size="small" onClick={() => setOpen(c)} aria-label={`${c.number} 的更多内容`}>
+        <Button type="link" size="small" onClick={() => setOpen(c)} aria-label={`查看 ${c.number} 详情`}>
           详情
         </Button>
       ),

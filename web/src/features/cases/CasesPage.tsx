@@ -152,9 +152,9 @@ export function Component() {
             onChange={(sort) => set({ sort: sort === "due" ? undefined : sort })}
             style={{ width: 140 }}
             options={[
-              { value: "due", label: "最近到期在前" },
-              { value: "changed", label: "最近变动在前" },
-              { value: "started", label: "最近发起在前" },
+              { value: "due", label: "按到期时间排序" },
+              { value: "changed", label: "按更新时间排序" },
+              { value: "started", label: "按发起时间排序" },
             ]}
           />
           <Checkbox checked={filter.mine === true} onChange={(e) => set({ mine: e.target.checked ? "1" : undefined })}>

@@ -54,7 +54,7 @@ export function Consequences({ preview, unchosen, onChoose }: Props) {
         </div>
       ))}
       {said}
-      <h3>更正的影响</h3>
+      <h3>更正影响</h3>
       <ChangedValues changes={preview.changes} />
       {preview.goes_back ? (
         <Effect tag="yellow" word={again ? "重办" : "调整"}>
@@ -64,7 +64,7 @@ export function Consequences({ preview, unchosen, onChoose }: Props) {
       ) : (
         <Effect tag="grey" word="不变">
           {preview.affects_result
-            ? "办件结果不变。按更正后的内容，当时的办理可能有所不同，该情况将记入办理记录。"
+            ? "办件结果不变。更正内容可能影响原办理依据，该情况将记入办理记录。"
             : "已办环节无需重办"}
         </Effect>
       )}

@@ -244,7 +244,7 @@ export function CorrectForm({ detail, view, first, keptAt, onClose }: Props) {
       <aside
         className="correct-aside"
         ref={aside}
-        aria-label="更正的影响"
+        aria-label="更正影响"
         aria-live="polite"
         aria-busy={isChanged && !isCurrent}
       >
@@ -254,7 +254,7 @@ export function CorrectForm({ detail, view, first, keptAt, onClose }: Props) {
           <Consequences preview={preview} unchosen={unchosen.filter((f) => f.allowed)} onChoose={choose} />
         ) : (
           <>
-            <h3>更正的影响</h3>
+            <h3>更正影响</h3>
             <p className="muted">填写正确内容后，此处将显示更正的影响和确认人。</p>
           </>
         )}

@@ -35,7 +35,7 @@ export function FieldPicker({ detail, fields, opinions, form, searched = "", onC
     <div className="stack">
       <Input
         allowClear
-        aria-label="查找要更正的内容"
+        aria-label="查找更正项"
         placeholder="输入字段名称或有误的内容"
         value={search}
         onChange={(e) => setSearch(e.target.value)}
@@ -60,8 +60,8 @@ export function FieldPicker({ detail, fields, opinions, form, searched = "", onC
         </section>
       ))}
       {refusals.length > 0 && (
-        <section aria-label="已无法更正的内容">
-          <h4 className="correct-step">已无法更正的内容</h4>
+        <section aria-label="不可更正的内容">
+          <h4 className="correct-step">不可更正的内容</h4>
           <ul>
             {refusals.map(({ why, titles }) => (
               <li key={why} className="correct-choice">
@@ -158,7 +158,7 @@ function Request({ number, copy, owner, title, onDone }: RequestProps) {
       )}
       <p className="row">
         <Button loading={act.isPending} onClick={send}>
-          发给{postTitle(owner)}
+          发送至{postTitle(owner)}
         </Button>
         <Button type="text" onClick={onDone}>
           取消发送

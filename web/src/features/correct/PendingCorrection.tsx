@@ -25,7 +25,7 @@ function Proposal({ detail }: { detail: CaseDetail }) {
     .filter((t) => t.stage === confirmationStage && isOpen(t))
     .map((t) => postTitle(t.holder));
   const isDay = Boolean(correction?.task); // an answer waits for the confirmation of its earlier day
-  const title = isDay ? "等待确认的办理日期" : "等待确认的更正";
+  const title = isDay ? "办理日期待确认" : "更正待确认";
   const meanwhile = correction?.holds ? "确认前，内容不变，其他待办暂不能办理。" : "确认前，内容不变。";
   const withdraw = (proposal: number) =>
     withdrawal.mutateAsync(proposal).then(
@@ -51,7 +51,7 @@ function Proposal({ detail }: { detail: CaseDetail }) {
               {pending.may_withdraw && (
                 <p>
                   <Button loading={withdrawal.isPending} onClick={() => void withdraw(pending.seq)}>
-                    {isDay ? "撤回，重新办理" : "撤回更正"}
+                    {isDay ? "撤回并重新办理" : "撤回更正"}
                   </Button>
                 </p>
               )}

@@ -74,7 +74,7 @@ function Board({ of: b, open, clear }: BoardProps) {
       {b.units.length === 0 ? (
         <div className="panel">
           <EmptyState
-            title="暂无未办理的待办"
+            title="暂无待办"
             hint="可选择其他单位。"
             action={
               <button type="button" className="link-button" onClick={clear}>

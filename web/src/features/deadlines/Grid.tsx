@@ -12,7 +12,7 @@ interface Props {
 export function Grid({ board, open }: Props) {
   const columns = columnsOf(board);
   return (
-    <section className="panel due-grid-wrap" aria-label="各单位的期限">
+    <section className="panel due-grid-wrap" aria-label="各单位办理期限">
       <table className="due-grid">
         <thead>
           <tr>

@@ -25,7 +25,7 @@ function marksOf(a: Answer): string[] {
     [a.overrules, "推翻此前的否决意见"],
     [a.opinion, "须填写意见"],
     [a.attachment, "须上传附件"],
-    [a.danger, "红色"],
+    [a.danger, "红色按钮"],
     [a.skips_form, "无需填表"],
     [a.pays, "已付款"],
     [a.when?.length, "有条件"],
@@ -70,9 +70,9 @@ export function Answers({ value: s, onChange, at }: Editing<Stage> & { at: Place
                 onChange={(label) => change({ ...a, label })}
               />
               <span className="def-then">
-                含义
+                答复类型
                 <SelectField
-                  label="答复的含义"
+                  label="答复类型"
                   value={a.means ?? guessed?.[i]}
                   options={optionsOf(meanings)}
                   onChange={(means) => edit((old) => withMeaning(old, at.name, a.answer, means))}
@@ -185,7 +185,7 @@ function Settings({ value: a, onChange, at, stage }: Editing<Answer> & { at: Pla
       </FormRow>
       <NamingInput value={a.names} onChange={(names) => put({ names })} />
       {(toStage || a.aside) && (
-        <FormRow lead="办后返回" hint="适用于申请延期等，目标环节的答复可选择「返回原环节」。">
+        <FormRow lead="办理后返回" hint="适用于申请延期等，目标环节的答复可选择「返回原环节」。">
           <CheckField label="目标环节办理后返回，本环节继续计时" value={a.aside} onChange={(aside) => put({ aside })} />
         </FormRow>
       )}
@@ -230,7 +230,7 @@ function NamingInput({ value, onChange }: Editing<Naming | undefined>) {
         }
       />
       <CheckField
-        label="答复时选定一位或几位人员"
+        label="答复时指定一名或多名人员"
         value={Boolean(value?.people)}
         onChange={(is) =>
           onChange(is ? { as: uniqueName(d, "n"), role: value?.role ?? d.starts[0] ?? "", people: 1 } : undefined)

@@ -119,7 +119,7 @@ export function Basics() {
         </FormRow>
         <FormRow lead="涉及社区" hint="办理步骤中的「所在社区」「所在街道」据此确定。">
           <SelectField
-            label="涉及的社区"
+            label="涉及社区"
             value={d.concerned}
             options={[
               { value: "", label: "发起单位" },

@@ -84,13 +84,13 @@ export function Columns({ value: columns, onChange }: Editing<Field[]>) {
           <div key={c.name} className="def-blanks def-case">
             <Part>
               <TextField
-                label={`${of}的名称`}
+                label={`${of}名称`}
                 value={c.title}
                 maxLength={30}
                 onChange={(title) => put({ ...c, title })}
               />
               <SelectField
-                label={`${of}的类型`}
+                label={`${of}类型`}
                 value={c.type}
                 options={columnTypes.map((value) => ({ value, label: fieldTypes[value] }))}
                 onChange={(type: Field["type"]) => put(withType(c, type))}
@@ -134,7 +134,7 @@ export function Columns({ value: columns, onChange }: Editing<Field[]>) {
               <Part>
                 <span>选项（以顿号分隔）</span>
                 <BlurTextField
-                  label={`${of}的选项`}
+                  label={`${of}选项`}
                   value={c.choices?.map((o) => o.title).join("、")}
                   maxLength={2000}
                   onChange={(text) => put({ ...c, choices: choicesIn(text) })}
@@ -146,7 +146,7 @@ export function Columns({ value: columns, onChange }: Editing<Field[]>) {
                 <span>下限</span>
                 <Figure
                   field={c}
-                  label={`${of}的下限`}
+                  label={`${of}下限`}
                   placeholder="0"
                   value={c.least}
                   onChange={(least) => put({ ...c, least })}
@@ -154,7 +154,7 @@ export function Columns({ value: columns, onChange }: Editing<Field[]>) {
                 <span>上限</span>
                 <Figure
                   field={c}
-                  label={`${of}的上限`}
+                  label={`${of}上限`}
                   placeholder="不限"
                   value={c.most}
                   onChange={(most) => put({ ...c, most })}

@@ -236,7 +236,7 @@ function Bands({ field, value: c, onChange }: Props) {
         const figure = (
           <Figure
             field={field}
-            label={`第 ${i + 1} 档的数值`}
+            label={`第 ${i + 1} 档数值`}
             placeholder="0"
             value={b.value || undefined}
             onChange={(value = 0) => put(replaced(bands, i, { ...b, value }))}

@@ -131,7 +131,7 @@ function Condition({ value: t, onChange, subjects, locked }: One & { subjects: O
         <>
           {holds(type === "choices" ? { holds: "包含", fails: "不含" } : { holds: "是", fails: "不是" })}
           <MultiSelectField
-            label="其中之一"
+            label="匹配任一选项"
             value={t.is}
             options={t.of === filer ? filingPosts(d, posts) : conditionOptions(d, t.of)}
             locked={locked}

@@ -137,7 +137,7 @@ function Page({ view, posts }: { view: View; posts: Post[] }) {
         </div>
         {view.declined && <Alert type="warning" showIcon title={`复核未通过：${view.declined}`} />}
         {view.oversize && <Alert type="warning" showIcon title={`草稿已保存，但无法发布：${view.oversize}。`} />}
-        <NextStarts lead="现行版本自动发起的日期" starts={view.starts} />
+        <NextStarts lead="现行版本自动发起日期" starts={view.starts} />
         {/* The picture of the order needs the whole width, so there the rehearsal stands below it. */}
         <div className={tab === "order" ? undefined : "def-columns"}>
           <div className="stack">

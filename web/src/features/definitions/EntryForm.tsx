@@ -18,7 +18,7 @@ const readersOptions: Option<Readers>[] = [
 ];
 
 const readersHints: Record<Readers, string> = {
-  "": "默认：驻区单位和三个清单的台账不含个人信息字段时，全区均可查看；其余台账仅限可查看来源办件的人员。",
+  "": "默认：驻区单位台账和「三个清单」台账不含个人信息字段时，全区均可查看；其余台账仅限可查看来源办件的人员。",
   case: "查询、导出及填表提示均适用该范围。",
   posts: "街道、社区岗位仅可查看本单位及下级单位的记录，部门岗位可查看全区记录。",
   district: "仅适用于单位、资源和项目，请勿登记个人信息。",
@@ -34,7 +34,7 @@ const keyHints: Record<Key, string> = {
   "": "默认：以单位、项目或场地命名的记录按名称合并，其余按办件单独登记。",
   case: "适用于发放、补贴等须逐笔列明的台账。",
   field: "按身份证号码或统一社会信用代码合并，同一单位的新办件更新原记录；号码不完整的单独登记。",
-  name: "同一单位的新办件更新原记录。因人员可能重名，仅适用于单位和事物。",
+  name: "同一单位的新办件更新原记录。因人员可能重名，不适用于人员台账。",
 };
 
 const settingsOf = ({ readers, posts, key, key_field }: Entry) => ({ readers, posts, key, key_field });
@@ -83,7 +83,7 @@ export function EntryForm({ value: e, onChange }: Editing<Entry>) {
       </FormRow>
       <FormRow lead="中途结束">
         <TextField
-          label="办件结束且未再更新台账时的状态"
+          label="办件中途结束时的台账状态"
           placeholder="如：已中止；留空则状态不变"
           value={e.otherwise}
           maxLength={10}

@@ -88,7 +88,7 @@ export function FieldForm({ field: f, stays }: { field: Field; stays: boolean })
         )}
       </FormRow>
       {f.type === "number" && (
-        <FormRow lead="小数和单位">
+        <FormRow lead="小数位和单位">
           <Measure
             field={f}
             locked={stays}
@@ -151,7 +151,7 @@ export function FieldForm({ field: f, stays }: { field: Field; stays: boolean })
         {((bounds.length > 0 && f.computed?.op !== "after") || f.within) && (
           <FormRow lead={f.type === "date" ? "不早于" : "不超过"}>
             <SelectField
-              label="作为限值的字段"
+              label="限值参照字段"
               value={f.within}
               options={[{ value: "", label: "不限" }, ...fieldOptions(bounds)]}
               onChange={(within) => put({ within })}
@@ -161,7 +161,7 @@ export function FieldForm({ field: f, stays }: { field: Field; stays: boolean })
         {((f.type === "date" && !f.computed && !f.ahead) || f.happened) && (
           <FormRow lead="日期限制">
             <SelectField
-              label="已发生日期的限制"
+              label="日期范围限制"
               value={f.happened}
               options={[
                 { value: "", label: "不限" },
@@ -175,7 +175,7 @@ export function FieldForm({ field: f, stays }: { field: Field; stays: boolean })
           </FormRow>
         )}
         {f.type === "date" && !f.computed && (f.ahead || !f.happened) && (
-          <FormRow lead="提前">
+          <FormRow lead="提前时长">
             <CheckField
               label="距填写当日至少"
               value={Boolean(f.ahead)}

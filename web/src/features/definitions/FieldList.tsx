@@ -17,7 +17,7 @@ const FormPreview = lazy(() => import("./FormPreview"));
 function setWords(d: Definition, f: Field): string {
   const lists = placeOf(d, f.at)?.within.map((p) => p.line) ?? [];
   const who = `${lists.some((l) => l.each) ? "每个单位" : ""}${lists.some((l) => l.every?.separate) ? "每期" : ""}`;
-  return who && `${who}各填一份`;
+  return who && `${who}分别填写`;
 }
 
 function aboutField(d: Definition, f: Field): string {

@@ -31,7 +31,7 @@ export function Leaders({ value: who, onChange }: Editing<Who>) {
           <LeaderInput role={who.role} value={leader} onChange={(next) => put(replaced(leaders, i, next))} />
           <span>分管</span>
           <MultiSelectField
-            label="分管的岗位"
+            label="分管岗位"
             value={leader.posts}
             options={options}
             onChange={(led) => put(replaced(leaders, i, { ...leader, posts: led }))}

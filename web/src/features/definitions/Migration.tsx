@@ -25,7 +25,7 @@ async function preview(kind: string, onProgress: (text: string) => void) {
     const params = { path: { kind }, query: { after } };
     const page = await data(api.GET("/api/v1/definitions/{kind}/migration/preview", { params }));
     rows.push(...page.items);
-    onProgress(`已试算 ${rows.length} 件，共 ${page.total} 件`);
+    onProgress(`已检查 ${rows.length} 件，共 ${page.total} 件`);
     after = page.next;
     if (!after) {
       return { version: page.version, imported: page.imported ?? 0, rows };
@@ -112,7 +112,7 @@ function Choice({ view, onOrdered }: { view: View; onOrdered: (order: Order) => 
     <>
       <div className="row">
         <Button loading={run.isPending} onClick={() => run.mutate()}>
-          {run.data ? "重新试算" : `试算改按第 ${view.version} 版办理的结果`}
+          {run.data ? "重新预览" : `预览改按第 ${view.version} 版办理的结果`}
         </Button>
         <span role="status">
           {run.data ? `${rows.length} 件中 ${ready.length} 件可调整` : progress}
@@ -129,7 +129,7 @@ function Choice({ view, onOrdered }: { view: View; onOrdered: (order: Order) => 
       {refused.length > 0 && list(refused)}
       {rows.some((r) => r.standard) && ready.length > 0 ? (
         <details>
-          <summary>可调整的 {ready.length} 件</summary>
+          <summary>可调整办件（{ready.length} 件）</summary>
           {list(ready)}
         </details>
       ) : (

@@ -37,7 +37,7 @@ export function ObjectionsInput({ at, value: n, onChange }: Editing<Notice> & { 
         />
         {n.objections && (
           <SelectField
-            label="核查异议的环节"
+            label="异议核查环节"
             value={n.objections}
             options={lineOptions(d, stages)}
             onChange={(objections) => onChange({ ...n, objections })}

@@ -155,7 +155,7 @@ function Taken({ value, onChange, at }: Props) {
                   />
                   {written !== undefined && (
                     <TextInput
-                      label={`${title}的文字`}
+                      label={`${title}文本内容`}
                       at={at}
                       value={written}
                       onChange={(text) => give(name, undefined, undefined, text)}
@@ -175,7 +175,7 @@ function Taken({ value, onChange, at }: Props) {
 }
 
 function Constant({ field, widget, value, onChange }: { field: Theirs; widget: string } & Editing<unknown>) {
-  const label = `${field.title}的固定值`;
+  const label = `${field.title}固定值`;
   const { oneOf: choices } = field;
   if (choices) {
     const chosen = choices.find((c) => c.const === value || c.title === value);

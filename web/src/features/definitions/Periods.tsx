@@ -21,7 +21,7 @@ export function PeriodInput(props: Editing<Period> & { label: string; not?: Peri
         onChange={(n = 0) => onChange({ ...value, n })}
       />
       <SelectField
-        label={`${label}的单位`}
+        label={`${label}单位`}
         value={value.unit}
         options={units.filter((o) => o.value === value.unit || !not.includes(o.value))}
         locked={value.fixed}

@@ -178,7 +178,7 @@ export function Review({ view, draft, proving }: Props) {
           )}
           {view.may_edit && (
             <Button loading={withdrawing.isPending} onClick={() => withdrawing.mutate()}>
-              撤回，继续修改
+              撤回并修改
             </Button>
           )}
         </div>

@@ -52,11 +52,11 @@ export function ReportingBasics() {
         </FormRow>
       )}
       {(d.public || d.triage) && (
-        <FormRow lead="待分派" hint="首个环节可更正的字段，热线可不提供。此时系统自动勾选所选字段，办件先进入该环节。">
+        <FormRow lead="待分派" hint="热线转入的办件可缺少首个环节可更正的字段，系统将自动勾选所选标记，交由该环节补填。">
           <SelectField
             label="待分派标记字段"
             value={d.triage}
-            options={[{ value: "", label: "热线须完整填写" }, ...fields("yes")]}
+            options={[{ value: "", label: "热线转入时须填写完整" }, ...fields("yes")]}
             onChange={(triage) => put({ triage: triage || undefined })}
           />
         </FormRow>
@@ -72,7 +72,7 @@ export function ReportingBasics() {
             <>
               <Part>
                 <PeriodInput
-                  label="要求重办的期限"
+                  label="申请重办期限"
                   value={reopen.within}
                   onChange={(within) => put({ reopen: { ...reopen, within } })}
                 />

@@ -30,7 +30,7 @@ export function ScheduleInput() {
   const filed = d.form.filter((f) => !f.at);
   return (
     <FormRow
-      lead="按期发起"
+      lead="定期发起"
       hint={
         s &&
         `遇休息日顺延至下一个工作日。办件登记在各单位的${post?.name ?? "发起岗位"}名下；自动发起时无人填表，其他必填字段请改在办理环节中填写。`

@@ -173,7 +173,7 @@ function Time({ value: s, onChange }: Editing<Stage>) {
   };
   const ways: Option<typeof how>[] = optionsOf({
     within: "收到后",
-    on: "跟随时限",
+    on: "按全程时限",
     due: "按表单日期",
     undated: "不设期限",
   }).filter((o) => o.value === how || !((o.value === "on" && !clocks[0]) || (o.value === "due" && !dates[0])));
@@ -189,7 +189,7 @@ function Time({ value: s, onChange }: Editing<Stage>) {
       />
       {how === "within" && <Periods value={s.within ?? []} onChange={(within) => onChange({ ...s, within })} />}
       {how === "on" && (
-        <SelectField label="跟随的时限" value={s.on} options={clocks} onChange={(on) => onChange({ ...s, on })} />
+        <SelectField label="适用时限" value={s.on} options={clocks} onChange={(on) => onChange({ ...s, on })} />
       )}
       {how === "due" && (
         <SelectField label="日期字段" value={s.due} options={dates} onChange={(due) => onChange({ ...s, due })} />

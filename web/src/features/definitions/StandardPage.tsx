@@ -35,7 +35,7 @@ function CaseLine({ row }: { row: Schemas["StandardCase"] }) {
 function describeTotal(rows: Schemas["ArrearAmount"][]) {
   const owed = rows.reduce((sum, row) => sum + Math.max(row.fen, 0), 0);
   const overpaid = rows.reduce((sum, row) => sum + Math.max(-row.fen, 0), 0);
-  const period = rows.some((row) => row.periodic) ? "每笔按一期合计，" : "";
+  const period = rows.some((row) => row.periodic) ? "每笔按一期金额计算，" : "";
   const sums = [
     owed > 0 && `应补发 ${formatYuan(owed)} 元`,
     overpaid > 0 && `多发的 ${formatYuan(overpaid)} 元请按财务制度处理`,

@@ -34,7 +34,7 @@ export function SupplementInput({ value: s, onChange, at }: Editing<Stage> & { a
         <More title="补正按钮、期限及后续流转" used={supplement.label || supplement.within || supplement.then}>
           <FormRow lead="按钮">
             <TextField
-              label="要求补正的按钮文字"
+              label="补正按钮名称"
               value={supplement.label}
               maxLength={30}
               placeholder="一次告知要补正的内容"

@@ -67,7 +67,7 @@ export function TiersInput({ at }: { at: Placed }) {
     <FormRow lead="分级" hint="每个办件仅由其中一级审批。在流程图中点击相应环节，可修改其名称、期限和答复。">
       <span>按</span>
       <SelectField
-        label="分级依据的金额"
+        label="分级金额字段"
         value={tiers.of}
         options={fieldOptions(definition.form.filter((f) => f.type === "money"))}
         onChange={(of) => put({ of })}

@@ -205,8 +205,8 @@ export const additions = {
     clock: ["时限", "起算、暂停、延长"],
     open: ["发起其他事项", "等待子办件办结"],
     phase: ["转入执行", "已批准，开始执行"],
-    change: ["随时发起的变更", "去世、迁出、调整"],
-    end: ["办结", "办件到此结束"],
+    change: ["执行期间变更", "如死亡、迁出、标准调整"],
+    end: ["办结", "结束本办件"],
   },
 } as const;
 
@@ -296,7 +296,7 @@ export function addLine(
       const of = d.form.find((f) => ["choice", "choices", "yes", "money", "number"].includes(f.type));
       return { when: [newTest(d, of?.name ?? "")], go: ends[0]?.name ?? d.order[0]?.name ?? name };
     },
-    side: () => ({ side: [{ do: inner("甲分支办理") }, { do: inner("乙分支办理") }] }),
+    side: () => ({ side: [{ do: inner("并行分支一") }, { do: inner("并行分支二") }] }),
     each: () => {
       const of = needs("units", "承办社区");
       return { each: { of, do: inner("各单位办理", unitsOf(of)) } };

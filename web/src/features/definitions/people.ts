@@ -7,9 +7,9 @@ export const filer = "case.filer";
 
 /** What stands for all staff of a level among those who may file. */
 export const allStaff: Post[] = [
-  { role: "staff.street", name: "街道的工作人员", level: "street" },
-  { role: "staff.community", name: "社区的工作人员", level: "community" },
-  { role: "staff.department", name: "部门的工作人员", level: "department" },
+  { role: "staff.street", name: "街道工作人员", level: "street" },
+  { role: "staff.community", name: "社区工作人员", level: "community" },
+  { role: "staff.department", name: "部门工作人员", level: "department" },
 ];
 
 /** The posts in which a case can be filed. */

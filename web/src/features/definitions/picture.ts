@@ -70,7 +70,7 @@ export function graphOf(d: Definition, picture: Picture, proof?: Proof, onInsert
 
 function badgeOf(line: string, proof?: Proof): Step["badge"] {
   if (proof?.flaws.some((f) => f.line === line)) {
-    return { text: "有问题", tone: "yellow" };
+    return { text: "存在问题", tone: "yellow" };
   }
-  return proof?.warnings.some((w) => w.line === line) ? { text: "有提醒", tone: "grey" } : undefined;
+  return proof?.warnings.some((w) => w.line === line) ? { text: "风险提示", tone: "grey" } : undefined;
 }

@@ -88,8 +88,8 @@ export function Component() {
               onChange={(s) => set({ sort: s === "due" ? undefined : s })}
               popupMatchSelectWidth={false}
               options={[
-                { value: "due", label: "最近到期在前" },
-                { value: "opened", label: "最近收到在前" },
+                { value: "due", label: "按到期时间排序" },
+                { value: "opened", label: "按接收时间排序" },
               ]}
             />
           )}

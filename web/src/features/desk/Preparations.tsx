@@ -27,7 +27,7 @@ export function Preparations() {
       {assists && query.error && <Failure error={query.error} onRetry={() => query.refetch()} />}
       {assists && tasks.length > 0 && (
         <details className="panel preparations">
-          <summary>可以代拟的待办</summary>
+          <summary>可代拟待办</summary>
           <ul>
             {tasks.map((t) => (
               <li key={t.id}>

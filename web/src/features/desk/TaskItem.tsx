@@ -68,7 +68,7 @@ function Item({ row, preparedBy, onDecide, ticked, onTick }: Props) {
           {post && <span className="tag tag-grey">{unit + post.role_name}</span>}
           {task.sign && signs[task.sign] ? <span>{signs[task.sign]}</span> : null}
           {task.added && added[task.added] ? <span className="tag tag-grey">{added[task.added]}</span> : null}
-          {row.halted ? <span className="tag tag-yellow">系统故障，原因不在办理人</span> : null}
+          {row.halted ? <span className="tag tag-yellow">系统故障，非办理人原因</span> : null}
           {task.late && <span className="tag tag-red">曾超期</span>}
           {task.urged ? <span className="tag tag-yellow">被催办 {task.urged} 次</span> : null}
           {open && task.for ? <ActingTag who={task.for} /> : null}

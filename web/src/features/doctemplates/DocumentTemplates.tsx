@@ -19,7 +19,7 @@ export function DocumentTemplates() {
               <div className="row doctemplate-choice">
                 {districts.length > 1 && (
                   <Select
-                    aria-label="区"
+                    aria-label="所属区"
                     value={district}
                     onChange={(code) => set({ district: code })}
                     options={districts.map((d) => ({ value: d.code, label: d.name }))}

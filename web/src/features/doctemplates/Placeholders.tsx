@@ -32,7 +32,7 @@ export function Placeholders({ of }: { of: Placeholder[] }) {
           </div>
         ))}
       </dl>
-      <h2>写法</h2>
+      <h2>占位符格式</h2>
       <dl className="placeholders">
         {syntax.map(([form, meaning]) => (
           <div key={form}>

@@ -29,7 +29,7 @@ export function BallotResult({ result: r }: { result: CountedBallot }) {
               <span className="muted">{o.office === "recalled" ? `${o.seats} 人` : `应选 ${o.seats} 人`}</span>
               {o.need ? (
                 <span className="muted num">
-                  ，{o.office === "recalled" ? "罢免" : "当选"}至少须 {o.need} 票
+                  ，{o.office === "recalled" ? "罢免" : "当选"}至少须获得 {o.need} 票
                 </span>
               ) : null}
             </caption>

@@ -19,8 +19,8 @@ export function Days({ board }: { board: ElectionBoard }) {
         {board.left > 0 && (
           <>
             <DatePicker
-              aria-label="推算其他选举日"
-              placeholder="推算其他选举日"
+              aria-label="按其他选举日推算"
+              placeholder="按其他选举日推算"
               value={day ? dayjs(day) : null}
               defaultPickerValue={dayjs(board.day)}
               format={dayFormats}

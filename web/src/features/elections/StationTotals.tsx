@@ -21,7 +21,7 @@ export function StationTotals({ of: b }: { of: ElectionBallot }) {
           <dt>{s.station}</dt>
           <dd className="num">
             收回 {s.returned ?? 0} 张{" "}
-            {!s.left_out && <span className="muted">占名单的 {share(s.returned ?? 0, b.voters)}</span>}
+            {!s.left_out && <span className="muted">占名单人数的 {share(s.returned ?? 0, b.voters)}</span>}
             {s.mismatch && <span className="day-why day-risk">{s.mismatch}</span>}
             {s.left_out && <span className="day-why day-risk">{s.left_out}</span>}
           </dd>
@@ -31,8 +31,8 @@ export function StationTotals({ of: b }: { of: ElectionBallot }) {
         <div className="pairs-row">
           <dt>合计</dt>
           <dd className="num">
-            收回 {returned} 张 <span className="muted">占名单的 {share(returned, b.voters)}</span>
-            {leftOut.length > 0 && <span className="day-why">不含不计票的{leftOut.join("、")}</span>}
+            收回 {returned} 张 <span className="muted">占名单人数的 {share(returned, b.voters)}</span>
+            {leftOut.length > 0 && <span className="day-why">以下票箱未计入：{leftOut.join("、")}</span>}
             {waiting.length > 0 && <span className="day-why">不含尚未核对一致的{waiting.join("、")}</span>}
             {b.result && b.result.returned > returned && (
               <span className="day-why">

@@ -69,7 +69,7 @@ function Terms({ list }: { list: TermList }) {
             disabled={!common}
             onClick={() => setChanged({ ...changed, ...Object.fromEntries(empty.map((t) => [t.community, common])) })}
           >
-            填入未填日期的 {empty.length} 个社区
+            批量填入（{empty.length} 个未填社区）
           </Button>
         </div>
       )}

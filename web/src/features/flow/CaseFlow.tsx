@@ -38,7 +38,7 @@ function Flow({ detail, graph, selected, onSelect }: Selection & { detail: CaseD
   return (
     <>
       <FlowPicture graph={picture} selected={selected} onSelect={select}>
-        {forecast && <span>「预计」按各环节用满期限推算</span>}
+        {forecast && <span>「预计」日期按各环节最长办理期限推算</span>}
         <TimeLinks detail={detail} part={part} onOpen={openPart} />
       </FlowPicture>
       {step && (

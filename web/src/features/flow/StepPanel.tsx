@@ -74,7 +74,7 @@ function stateOf({ mark, optional }: ServerStep, expected?: string): string {
     case "done":
       return `${shortDay(mark.day)}完成`;
     case "stopped":
-      return mark.unneeded ? "不再需要：办件已转入其他分支" : `未完成，${shortDay(mark.day)}结束`;
+      return mark.unneeded ? "无需办理：办件已转入其他分支" : `未完成，${shortDay(mark.day)}结束`;
     case "current":
       return `${mark.late ? "已超期" : "进行中"}，${shortDay(mark.from)}起${mark.day ? `，至${shortDay(mark.day)}止` : ""}`;
     default:

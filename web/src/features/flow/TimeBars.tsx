@@ -34,7 +34,7 @@ export function TimeBars({ of }: { of: Deadline[] }) {
               {today && <i className="time-today" style={{ left: today }} />}
             </span>
             <span className="time-words muted">
-              {b.allowed ? `限 ${shortDay(b.of.deadline.day)}` : "计时暂停"}
+              {b.allowed ? `期限：${shortDay(b.of.deadline.day)}` : "计时暂停"}
               {b.over ? "，已过期限" : ""}
               {b.allowed && b.pauses.length > 0 ? "，曾暂停" : ""}
             </span>

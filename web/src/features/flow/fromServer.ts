@@ -72,7 +72,7 @@ function toPhase({ name, state, from, to }: ServerGraph["phases"][number]): Phas
     case "stopped":
       return { ...phase, note: `${narrowDay(to)}结束` };
     case "unneeded":
-      return { ...phase, note: "不再需要" };
+      return { ...phase, note: "无需办理" };
     case "unfinished":
       return { ...phase, note: "未完成" };
     default:
@@ -96,7 +96,7 @@ function noteOf(step: ServerStep, forecast?: Forecast): string | undefined {
     case "current":
       return mark.day ? `${plainDay(mark.day)}截止` : "进行中";
     case "stopped":
-      return mark.unneeded ? "不再需要" : "未完成";
+      return mark.unneeded ? "无需办理" : "未完成";
     default: {
       const day = expectedDay(step, forecast);
       return day ? `预计${narrowDay(day)}` : branchOf(step) ? who : (when ?? who);

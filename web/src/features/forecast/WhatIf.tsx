@@ -36,7 +36,7 @@ export function WhatIf({ of, ask, step }: Props) {
               <Alert type="warning" showIcon title={errorMessage(tried.error)} />
             ) : (
               <p className="forecast-end" role="status">
-                {assumed.length > 0 ? "按以上假设，" : "如各单位均用满期限，"}
+                {assumed.length > 0 ? "按以上假设，" : "按各单位最长办理期限推算，"}
                 {f.sentence}
                 {late > 0 && `有 ${late} 个环节超期。`} <Shift from={base.end} to={f.end} />
               </p>
@@ -47,7 +47,7 @@ export function WhatIf({ of, ask, step }: Props) {
               ))}
             </ol>
             <p className="muted">
-              推算不改变办件。其余环节按同意且用满期限计算。
+              推算结果不影响实际办理。其余环节按期限届满时同意计算。
               {f.supposed.length > 0 && `其他假设：${f.supposed.join("；")}。`}
               {f.provisional && "部分日期所在年份的放假安排尚未公布，为暂定日期。"}
             </p>
@@ -129,7 +129,7 @@ function Step({ of: s, was }: { of: ForecastStep; was?: string }) {
       </span>
       <span className="row">
         <Shift from={was} to={s.to} />
-        {s.late && <span className="tag tag-red">超期，限 {shortDay(s.due)}</span>}
+        {s.late && <span className="tag tag-red">超期，期限为 {shortDay(s.due)}</span>}
         {s.silent && <span className="tag tag-grey">到期后记为未反馈</span>}
         {names.length > 0 && !s.due && <span className="muted">无期限</span>}
       </span>

@@ -114,7 +114,7 @@ function ChoiceEditor({ choice }: { choice: NotifyChoice }) {
               order={false}
               allowClear={false}
               needConfirm={false}
-              aria-label="免打扰的起止时间"
+              aria-label="免打扰起止时间"
               value={[dayjs(form.from, "HH:mm"), dayjs(form.to, "HH:mm")]}
               onChange={(range) =>
                 range?.[0] && range[1] && change({ from: range[0].format("HH:mm"), to: range[1].format("HH:mm") })
@@ -202,8 +202,8 @@ function Robot({ form, kept, change }: PartProps & { kept: boolean }) {
   return (
     <div className="notify-more">
       <ChoiceField
-        label="机器人种类"
-        placeholder="选择种类"
+        label="机器人类型"
+        placeholder="选择类型"
         value={form.form || undefined}
         onChange={(v: ChoiceForm["form"]) => change({ form: v })}
         options={robots}

@@ -111,7 +111,7 @@ export function missingInChoice(f: ChoiceForm, contact?: NotifyChoice["contact"]
     missing.push("请填写机器人地址");
   }
   if (f.channels.includes("webhook") && !f.form) {
-    missing.push("请选择机器人种类");
+    missing.push("请选择机器人类型");
   }
   if (f.channels.includes("sms") && !f.phone.trim() && !contact?.phone) {
     missing.push("请填写手机号");

@@ -78,7 +78,7 @@ function Editor({ district, of }: { district: string; of: Editing }) {
           disabled={drafts.length >= maxSystems}
           onClick={() => setDrafts([...drafts, { key: newKey(), title: "", lines: [blank()] }])}
         >
-          添加体系
+          添加指标体系
         </Button>
         <Button onClick={() => setDrafts(of.default.map(draftOf))}>填入默认指标</Button>
       </div>
@@ -113,11 +113,11 @@ interface SystemProps {
 function SystemFields({ of: d, choices, onChange, onRemove }: SystemProps) {
   const setLines = (lines: Draft["lines"]) => onChange({ ...d, lines });
   return (
-    <section className="panel panel-pad stack" aria-label={d.title || "新的体系"}>
+    <section className="panel panel-pad stack" aria-label={d.title || "新增指标体系"}>
       <div className="row">
         <Input
-          aria-label="体系名称"
-          placeholder="体系名称"
+          aria-label="指标体系名称"
+          placeholder="指标体系名称"
           className="indicator-system-name"
           maxLength={20}
           value={d.title}
@@ -125,7 +125,7 @@ function SystemFields({ of: d, choices, onChange, onRemove }: SystemProps) {
         />
         <span className="muted num">{weightOf(d)} 分</span>
         <Button type="text" danger disabled={!onRemove} onClick={onRemove} className="indicator-remove">
-          删除体系
+          删除指标体系
         </Button>
       </div>
       {d.lines.map((l) => (

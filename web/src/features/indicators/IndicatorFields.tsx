@@ -8,7 +8,7 @@ import { isShare, ofRegister } from "./format";
 
 const ways: { value: Way; label: string }[] = [
   { value: "cases", label: "办结件数" },
-  { value: "timely", label: "按期办理的比例" },
+  { value: "timely", label: "按期办理率" },
   { value: "answers", label: "指定答复的比例" },
   { value: "rows", label: "台账条数" },
   { value: "states", label: "台账指定状态的比例" },
@@ -42,7 +42,7 @@ export function IndicatorFields({ of: i, choices, onChange, onRemove }: Props) {
   );
   const Of = ofRegister(way) ? RegisterFields : ProcedureFields;
   return (
-    <fieldset className="indicator-fields" aria-label={i.title || "新的指标"}>
+    <fieldset className="indicator-fields" aria-label={i.title || "新增指标"}>
       <div className="indicator-what">
         <InputField label="指标名称" maxLength={30} value={i.title} onChange={(title) => onChange({ ...i, title })} />
         <ChoiceField label="来源" value={way} options={ways} onChange={setWay} />
@@ -58,7 +58,7 @@ export function IndicatorFields({ of: i, choices, onChange, onRemove }: Props) {
         </Button>
         {!share && (
           <Checkbox checked={i.each} onChange={(e) => onChange({ ...i, each: e.target.checked })}>
-            目标按每个社区计
+            目标值按单个社区设定
           </Checkbox>
         )}
       </div>
@@ -108,7 +108,7 @@ function ProcedureFields({ of: s, choices, onChange }: SourceProps) {
             placeholder={later}
             value={chosen && s.stage}
             options={stages.map((o) => ({ value: o.name, label: o.title }))}
-            notFoundContent="该事项无可选择答复的环节"
+            notFoundContent="该事项暂无可统计答复的环节"
             onChange={(stage) => onChange({ ...s, stage, answers: undefined, except: undefined })}
           />
           <Field label="计入的答复">{answers("answers")}</Field>

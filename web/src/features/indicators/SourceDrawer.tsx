@@ -30,7 +30,7 @@ export function SourceDrawer({ scores, of: i, onClose }: Props) {
   const link = (item: Item) =>
     item.case ? `/cases/${encodeURIComponent(item.case)}` : rowLink(scores.district, i.source.register ?? "", item.id);
   return (
-    <Drawer open onClose={onClose} title={`${i.title}的来源`} size={560} destroyOnHidden>
+    <Drawer open onClose={onClose} title={`${i.title}数据来源`} size={560} destroyOnHidden>
       <div className="stack">
         <p className="num">
           {scores.name}，{i.from}：

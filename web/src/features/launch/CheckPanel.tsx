@@ -151,7 +151,7 @@ function Plan({ plan }: { plan: Check["plan"] }) {
   return (
     <section className="panel panel-pad stack">
       <h2>预计办理日程</h2>
-      <p className="muted">按现在提交且各环节用满期限推算，实际可能提前。</p>
+      <p className="muted">按当前提交时间及各环节最长办理期限推算，实际可能提前。</p>
       <ol className="plan">
         {shown.map((p, i) => (
           // biome-ignore lint/suspicious/noArrayIndexKey: a stage may come twice in a plan, its place is what it is

@@ -190,7 +190,7 @@ export function FormEditor({ procedure, draft: opened, preparation, title: about
         )}
       </header>
       {preparation && <PreparationNote of={preparation} onReturned={() => navigate("/desk", { replace: true })} />}
-      {preparing && <Alert type="info" showIcon title={`您正在为${signer}代拟。填写后请交其签发，签发提交后正式发起。`} />}
+      {preparing && <Alert type="info" showIcon title={`您正在为${signer}代拟。填写后请提交签发，签发后正式发起。`} />}
       <div className="form-columns">
         <PlainForm
           className="stack"

@@ -97,7 +97,7 @@ function SelectWidget(props: Props) {
         />
         {canClear && (
           <button type="button" className="link-button" onClick={() => onChange(undefined)}>
-            不选
+            取消选择
           </button>
         )}
       </>
@@ -240,7 +240,7 @@ function useOffered({ name, options, registry }: Props) {
     options.level === "community" && !moved ? ownUnits(all, filing.length > 0 ? filing : posts).filter(fits) : near;
   const more = procedure.ui.anywhere?.includes(name) && own.length < near.length && (
     <Checkbox checked={widened} onChange={(e) => setWidened(e.target.checked)}>
-      列出全区的社区
+      显示全区社区
     </Checkbox>
   );
   return { all, offered: widened ? near : own, more };

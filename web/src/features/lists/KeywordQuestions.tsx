@@ -46,7 +46,7 @@ export function KeywordQuestions({ items, words, onChange }: Props) {
       {negative.map(ask)}
       {others.length > 0 && (
         <details open={negative.length === 0}>
-          <summary>职责和协助清单的 {others.length} 项</summary>
+          <summary>职责清单和协助清单事项（{others.length} 项）</summary>
           <div className="stack">{others.map(ask)}</div>
         </details>
       )}

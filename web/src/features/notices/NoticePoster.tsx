@@ -21,7 +21,7 @@ export function NoticePoster({ notice: n }: { notice: Notice }) {
         <footer className="notice-foot">
           {n.public_link && (
             <p className="notice-qr">
-              <Qr text={n.public_link} label="全部公告的二维码" />
+              <Qr text={n.public_link} label="公告查询二维码" />
               扫码查看全部公告
             </p>
           )}

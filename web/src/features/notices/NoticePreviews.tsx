@@ -34,7 +34,7 @@ export function NoticePreviews({ task, answer, opinion, form, day, isClosed }: P
     return null;
   }
   return (
-    <section className="notice-previews" aria-label="将公布的公告">
+    <section className="notice-previews" aria-label="拟发布公告">
       <p className="field-label">
         办理后公布 {notices.length} 份公告，张贴样式如下
         {(text !== settled || query.isPlaceholderData) && <span className="muted">正在更新…</span>}

@@ -63,7 +63,7 @@ export function AccountChecks() {
       {open && (
         <>
           <p className="muted">
-            同一人新建或重置的账号视为同一人，不得共同计票、会签、复核。请向本人核实：当前密码由其自行设置且可正常登录。未经核实的，本人修改密码满{" "}
+            由同一人新建或重置的账号视为同一人使用，不得共同计票、会签、复核。请向本人核实：当前密码由其自行设置且可正常登录。未经核实的，本人修改密码满{" "}
             {days} 天后自动解除限制。
           </p>
           <Verify accounts={accounts} />
@@ -108,7 +108,7 @@ function Verify({ accounts }: { accounts: AccountCheck[] }) {
           width={220}
         />
         <Button disabled={ready.length === 0} onClick={() => choose([...chosen, ...ready].map((a) => a.user))}>
-          选中可以核实的 {ready.length} 个
+          全选可核实账号（{ready.length} 个）
         </Button>
       </div>
       <Table<AccountCheck>

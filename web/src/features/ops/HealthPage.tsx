@@ -125,7 +125,7 @@ function RunTable({ runs, now }: { runs: Run[]; now: Date }) {
       responsive: ["md"],
       render: (_, r) => <span className="num">{r.took_ms} 毫秒</span>,
     },
-    { title: "发现", key: "found", width: 80, render: (_, r) => <span className="num">{r.found} 个</span> },
+    { title: "发现问题", key: "found", width: 80, render: (_, r) => <span className="num">{r.found} 个</span> },
     { title: "结果", key: "error", responsive: ["md"], render: (_, r) => <RunState of={r} /> },
   ];
   return (

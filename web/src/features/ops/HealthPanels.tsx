@@ -14,7 +14,7 @@ type Asked = ReturnType<typeof useSystemHealth>;
 export function HealthPanels({ machine }: { machine: Asked }) {
   return (
     <>
-      <Panel part="queues" title="程序与队列" machine={machine} rows={5}>
+      <Panel part="queues" title="服务与队列" machine={machine} rows={5}>
         {(h) => (h.queues.every((q) => q.error) ? null : <Queues of={h} />)}
       </Panel>
       <Panel part="database" title="数据库" machine={machine} rows={3}>
@@ -70,7 +70,7 @@ function Troubles({ of, part }: { of: SystemHealth; part: Trouble["part"] }) {
       ))}
       {unasked && (
         <li className="ops-trouble-degraded">
-          <WarningOutlined aria-hidden /> 流程引擎无响应，无法确认是否有程序在领取任务。
+          <WarningOutlined aria-hidden /> 流程引擎无响应，无法确认流程处理服务是否正常运行。
         </li>
       )}
     </ul>
@@ -110,7 +110,7 @@ const columns: TableColumnsType<Row> = [
     ),
   },
   {
-    title: "上次领取",
+    title: "最近获取任务",
     key: "asked",
     responsive: ["md"],
     render: (_, r) => <span className="num">{ago(r.lane.asked)}</span>,
@@ -168,7 +168,7 @@ function Programs({ of }: { of: Program[] }) {
         <li key={p.key}>
           <span className="ops-program">{p.name}</span>
           <span className="muted">
-            负责队列「{p.queues.join("」「")}」，{formatDuration(p.asked)}前曾领取任务
+            负责队列「{p.queues.join("」「")}」，最近一次获取任务：{formatDuration(p.asked)}前
             {p.build && <>，版本标识 {p.build.slice(0, 8)}</>}
           </span>
         </li>
@@ -206,7 +206,7 @@ function Database({ of: f }: { of: DatabaseFigures }) {
         ["数据滞后", formatDuration(f.lag), f.pending > 0 ? `${f.pending} 项操作尚未完成` : "操作均已完成"],
         ["提醒滞后", formatDuration(f.outbox_lag), f.outbox > 0 ? `${f.outbox} 条尚未分发` : "提醒均已分发"],
         ["响应时间", tookWords(f.took_ms), `${kinds[f.kind]} ${f.version}`],
-        ["本程序的连接", `${f.in_use}/${f.limit}`, "使用中／上限"],
+        ["本服务连接数", `${f.in_use}/${f.limit}`, "使用中／上限"],
         ...server,
         ["大小", formatBytes(f.size), "不含附件"],
         ["在办", `${f.open_cases} 件`, "未办结的办件"],
@@ -222,7 +222,7 @@ function Engine({ of: f }: { of: EngineFigures }) {
         ["响应时间", tookWords(f.took_ms), "基本请求的用时"],
         ["版本", f.version, "Temporal"],
         ["命名空间", f.namespace, "办件所在的命名空间"],
-        ["保留", formatDuration(f.retention), "办结后在引擎中的保留时长"],
+        ["保留期限", formatDuration(f.retention), "办结后在引擎中的保留时长"],
       ]}
     />
   );
@@ -231,11 +231,11 @@ function Engine({ of: f }: { of: EngineFigures }) {
 function Storage({ of: { files, disks, backup } }: { of: NonNullable<SystemHealth["storage"]> }) {
   const figures: Figure[] = [["附件存储", files ? tookWords(files.took_ms) : "无法连接", "测试文件的写入、读取和删除"]];
   for (const d of disks) {
-    figures.push([`${d.title}空闲`, formatBytes(d.free), `所在的磁盘共 ${formatBytes(d.size)}`]);
+    figures.push([`${d.title}可用空间`, formatBytes(d.free), `磁盘总容量 ${formatBytes(d.size)}`]);
   }
   if (backup) {
     const age = backup.age === undefined ? "暂无" : `${formatDuration(backup.age)}前`;
-    figures.push(["最近的备份", age, "已通过核验的备份"]);
+    figures.push(["最近备份", age, "已通过核验的备份"]);
   }
   return <Figures of={figures} />;
 }

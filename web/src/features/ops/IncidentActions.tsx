@@ -11,7 +11,7 @@ const words: Record<What, { label: string; field: string; done: string }> = {
   acknowledge: { label: "知悉", field: "说明", done: "已登记知悉" },
   assign: { label: "指定跟进人", field: "说明", done: "已指定跟进人" },
   comment: { label: "备注", field: "备注", done: "备注已保存" },
-  resolve: { label: "人工关闭", field: "关闭的理由", done: "已关闭" },
+  resolve: { label: "人工关闭", field: "关闭理由", done: "已关闭" },
 };
 
 /** The actions on an incident itself, such as assigning it or noting what was found. They do not change its cases. */

@@ -78,7 +78,7 @@ function Facts({ of }: { of: Incident }) {
       )}
       {of.basis?.text && <Pair label="依据">{of.basis.text}</Pair>}
       {of.facts?.process && <Pair label="相关程序">{of.facts.process}</Pair>}
-      {of.facts?.units && <Pair label="空缺的单位">{of.facts.units}</Pair>}
+      {of.facts?.units && <Pair label="岗位空缺单位">{of.facts.units}</Pair>}
       {of.kind === "unmanned" && of.state !== "resolved" && (
         <Pair label="解决方法">
           岗位空缺的，请系统管理员在「账号与岗位」中任命，人数较多时可使用「批量导入」。任命后，该岗位的待办将自动送达，无需逐件改派。
@@ -113,7 +113,7 @@ function Affected({ incident }: { incident: Incident }) {
             <LoadMore pages={pages} />
             {operates && incident.count > 1 && incident.state !== "resolved" && (
               <Link to={batchLink("incidents", { kind: incident.kind, id: incident.id })}>
-                批量处置这 {incident.count} 件…
+                批量处置（{incident.count} 件）…
               </Link>
             )}
           </>

@@ -21,7 +21,7 @@ interface Props {
 /** The reasons that are filled in beforehand, for remedies that only tell somebody. */
 const defaultReasons: Partial<Record<Remedy["remedy"], string>> = {
   urge: "请尽快办理。",
-  escalate: "久未办理，请督促。",
+  escalate: "该事项长期未办理，请予督促。",
 };
 
 /**

@@ -51,7 +51,7 @@ function ViewList({ query, onClose }: { query: string; onClose: () => void }) {
           onChange={(e) => setName(e.target.value)}
           maxLength={40}
           placeholder="请输入视图名称"
-          aria-label="视图的名称"
+          aria-label="视图名称"
           style={{ flex: 1 }}
           disabled={!query}
         />
@@ -88,7 +88,7 @@ function ViewLine({ of, onClose }: { of: SavedView; onClose: () => void }) {
       message.success("链接已复制");
     } catch {
       // The clipboard exists in secure contexts only; the link can be copied by hand.
-      modal.info({ title: "视图的链接", content: <span className="pre">{whole}</span>, okText: "知道了" });
+      modal.info({ title: "视图链接", content: <span className="pre">{whole}</span>, okText: "知道了" });
     }
   };
   const remove = () =>
@@ -97,7 +97,7 @@ function ViewLine({ of, onClose }: { of: SavedView; onClose: () => void }) {
       content: "删除后，已分享的链接将失效。",
       okText: "删除",
       okButtonProps: { danger: true },
-      cancelText: "不删除",
+      cancelText: "取消",
       onOk: () => drop.mutateAsync(of.id).catch((error) => void message.warning(errorMessage(error))),
     });
   return (

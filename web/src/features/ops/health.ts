@@ -15,7 +15,7 @@ export function programsOf(queues: TaskQueue[]): Program[] {
   const all = new Map<string, Program>();
   for (const q of queues) {
     for (const w of q.lanes.flatMap((l) => l.workers)) {
-      const name = w.process ? `${w.host || "未知主机"} · 进程 ${w.process}` : "标识不规范的程序";
+      const name = w.process ? `${w.host || "未知主机"} · 进程 ${w.process}` : "未识别的服务进程";
       const one = all.get(name) ?? { key: name, name, queues: [], asked: w.asked, build: w.build };
       one.asked = Math.min(one.asked, w.asked);
       if (!one.queues.includes(q.title)) {

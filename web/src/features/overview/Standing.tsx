@@ -39,7 +39,7 @@ const columns = [
   ["open", "在办"],
   ["late", "超期"],
   ["stuck", "受阻"],
-  ["soon", "7 天内"],
+  ["soon", "7 天内到期"],
 ] as const;
 
 interface Row {

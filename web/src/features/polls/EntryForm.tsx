@@ -224,7 +224,7 @@ function RefusalAlert({ refusal, isInForm, isFormFree, onTakeBack, onDismiss }: 
             <div className="row">
               {paper ? (
                 <Button size="small" disabled={!isFormFree} onClick={() => onTakeBack(paper)}>
-                  取回该表决票
+                  重新编辑该票
                 </Button>
               ) : (
                 <span>请核对原票，必要时重新录入。</span>

@@ -6,7 +6,7 @@ import { formatBuilding, grouped } from "../../lib/votes";
 export function LetterRuns({ runs }: { runs: LetterRun[] }) {
   return (
     <section className="panel panel-pad stack" aria-labelledby="letters-title">
-      <h2 id="letters-title">表决通知信的打印记录</h2>
+      <h2 id="letters-title">表决通知信打印记录</h2>
       {runs.length === 0 ? (
         <p className="muted">暂无打印记录。</p>
       ) : (

@@ -9,14 +9,14 @@ type Worded = "title" | "empty" | "hint" | "results" | "answerHint";
 
 const words: Record<About, Pick<ComponentProps<typeof ObjectionList>, Worded>> = {
   roll: {
-    title: "对清册的异议",
-    empty: "暂无对清册的异议",
+    title: "清册异议",
+    empty: "暂无清册异议",
     hint: "公示期间收到的异议，登记后在此列出；全部答复后方可确定清册。",
     answerHint: "异议人凭查询码可查看答复。采纳异议不会改动清册。清册有误的，请另行导入更正后的版本。",
   },
   result: {
-    title: "对结果的异议",
-    empty: "暂无对结果的异议",
+    title: "结果异议",
+    empty: "暂无结果异议",
     hint: "初步统计结果公布后收到的询问或异议，登记后在此列出。",
     results: ["成立", "不成立"],
     answerHint: "异议人凭查询码可查看答复，答复后不可更改。异议成立的，票数不作更改，须报街道决定结果有效或表决无效。",

@@ -49,7 +49,7 @@ function Ballots({ board }: { board: Board }) {
         ))}
       </div>
       <section className="panel panel-pad stack" aria-labelledby="turnout-title">
-        <h2 id="turnout-title">各楼参与情况</h2>
+        <h2 id="turnout-title">各楼栋参与情况</h2>
         {board.cells.length === 0 ? (
           <EmptyState title="暂无可按楼栋统计的清册" hint="清册确定、表决开始后，此处按楼栋列出参与情况。" />
         ) : (
@@ -78,9 +78,9 @@ function Terms({ board: { poll, notice } }: { board: Board }) {
         {!poll.platform && (
           <>
             <Pair label="改票">{poll.revisable ? "网上表决截止前可更改，以最后一次为准" : "提交后不可更改"}</Pair>
-            <Pair label="委托">{poll.proxies > 0 ? `一人最多代 ${poll.proxies} 票` : "不允许委托"}</Pair>
+            <Pair label="委托">{poll.proxies > 0 ? `每人最多代投 ${poll.proxies} 票` : "不允许委托"}</Pair>
             <Pair label="延长">{poll.extension ? `参与不足规定比例的，延长一次 ${poll.extension} 日` : "不延长"}</Pair>
-            <Pair label="实时票数">{poll.hidden ? "截止前不公开，且不得放宽" : "组织者可随时查看，并在公告中载明"}</Pair>
+            <Pair label="实时票数">{poll.hidden ? "截止前不公开，且不得改为公开" : "组织者可随时查看，并在公告中载明"}</Pair>
           </>
         )}
       </dl>
@@ -102,7 +102,7 @@ function Turnout({ board }: { board: Board }) {
         <div className="table-scroll">
           <PlainTable
             className="plain-table wide-table"
-            caption="各楼参与情况"
+            caption="各楼栋参与情况"
             titles={["楼栋", "已表决／应表决", "参与率", area && "面积（平方米）", totals && "同意／不同意／弃权"]}
           >
             {cells.map((c) => (
@@ -175,7 +175,7 @@ function Ledger({ board: { checkpoint, poll, witnesses } }: { board: Board }) {
         <ul>
           {witnesses.map((w) => (
             <li key={w.witness}>
-              见证 {w.witness}：{w.at ? `${moment(w.at)} 收到，截至第 ${grouped(w.size)} 条` : "尚未收到"}
+              见证方 {w.witness}：{w.at ? `${moment(w.at)} 收到，截至第 ${grouped(w.size)} 条` : "尚未收到"}
               {w.failures ? (
                 <strong>
                   ；此后 {w.failures} 次未送达，仍在重试：{w.reason}

@@ -41,7 +41,7 @@ export function PaperExtras({ name, poll, paper, needsPhoto, hasVoted, onChange,
           <summary>受托代投</summary>
           <div className="stack details-body">
             <InputField
-              label={`受托人（票号或姓名），一人最多代 ${poll.proxies} 票`}
+              label={`受托人（票号或姓名），每人最多代投 ${poll.proxies} 票`}
               value={paper.proxy}
               maxLength={50}
               onChange={(proxy) => onChange({ proxy })}

@@ -69,7 +69,7 @@ function Needs({ board: { measures, forecast } }: { board: Board }) {
         return (
           <li key={n.measure}>
             {m?.title}：尚有 {say(n.left)}未表决
-            {n.participants > 0 ? `；参与尚差 ${say(n.participants)}` : ""}
+            {n.participants > 0 ? `；距规定参与比例尚差 ${say(n.participants)}` : ""}
             {unreachable(n.yes)
               ? "；即使其余全部同意，也无法达到比例"
               : n.yes > 0

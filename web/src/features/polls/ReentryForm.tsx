@@ -36,7 +36,7 @@ export function ReentryForm({ poll }: { poll: Pick<Poll, "number" | "proxies"> }
 
   return (
     <details className="panel panel-pad">
-      <summary>已计入的票录入有误</summary>
+      <summary>更正已计入的表决票</summary>
       <PlainForm className="stack details-body" onSubmit={submit}>
         <p className="muted">
           开票前可对照原票重新录入，再由另一人复录。两次录入一致前，原录入仍然有效；如需撤回，请在「登记不计入的表决票」中登记该票号。

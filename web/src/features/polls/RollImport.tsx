@@ -45,7 +45,7 @@ function Report({ poll, first, ...brought }: CheckedFile<RollReport> & { poll: B
           {report.kept > 0 && "连同现有清册"}合计 <strong>{grouped(report.voters)}</strong> 票
           {poll.options.counting === "owner" ? `，${squareMetres(report.total.area)} 平方米` : ""}
           {report.excluded.length > 0
-            ? `；不计：${report.excluded.slice(0, 8).join("、")}${report.excluded.length > 8 ? "等" : ""}`
+            ? `；不计入表决：${report.excluded.slice(0, 8).join("、")}${report.excluded.length > 8 ? "等" : ""}`
             : ""}
           。
         </p>

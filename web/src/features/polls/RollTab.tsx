@@ -82,7 +82,7 @@ function Version({ of: v, now, frozen, area, open, onLines, number }: Props) {
       <p>
         {v.why}。{grouped(v.lines)} 行，合计 <strong className="num">{grouped(v.voters)}</strong> 票
         {area ? `，${squareMetres(v.total.area)} 平方米` : ""}
-        {v.excluded > 0 ? `，另有 ${v.excluded} 行不计` : ""}。
+        {v.excluded > 0 ? `，另有 ${v.excluded} 行不计入表决` : ""}。
       </p>
       <p className="muted">
         {v.by} · {moment(v.at)}

@@ -11,7 +11,7 @@ export default function TurnoutChart({ cells, open }: { cells: Cell[]; open: boo
   const height = cells.length * row + 70;
   const option = useMemo(() => optionOf(cells, open), [cells, open]);
   const least = [...cells].sort((a, b) => a.cast.heads * b.all.heads - b.cast.heads * a.all.heads)[0];
-  const label = `各楼参与情况，共 ${cells.length} 组${
+  const label = `各楼栋参与情况，共 ${cells.length} 组${
     least
       ? `，参与率最低的是 ${formatBuilding(least.building)}，${percentFloor(least.cast.heads, least.all.heads)}`
       : ""

@@ -133,7 +133,7 @@ function Row({ of: v, number, area, enter }: { of: Voter; number: string; area: 
       </th>
       <td className="card-title">
         {v.address}
-        {v.units.length > 1 && <span className="muted">（共 {v.units.length} 处，一票）</span>}
+        {v.units.length > 1 && <span className="muted">（共 {v.units.length} 处，合计一票）</span>}
       </td>
       <td>
         {v.names.join("、")}

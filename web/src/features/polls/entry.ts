@@ -40,5 +40,5 @@ export function whySealed({ state }: Pick<Poll, "state">): string {
   if (state === "void") {
     return "表决在截止前已作废，各选项的票数不再公开。";
   }
-  return state === "closed" ? "表决已截止，同意比例将在开票后公布。" : "同意的比例在截止前不公开，到期一并公布。";
+  return state === "closed" ? "表决已截止，同意比例将在开票后公布。" : "同意比例在截止前不公开，截止后统一公布。";
 }

@@ -56,7 +56,7 @@ function Slip({ detail: { case: c } }: { detail: CaseDetail }) {
           <>
             <p>查询码</p>
             <p className="slip-code">{grouped(slip.code)}</p>
-            <Qr className="slip-qr" text={linkOf(slip.code)} label="查询进展的二维码" />
+            <Qr className="slip-qr" text={linkOf(slip.code)} label="进展查询二维码" />
             <p>
               请用手机扫描上方二维码，或打开 {fullUrl("/bs")} 输入查询码，即可查看进展、补交材料、获取结果。
               {slip.texted ? "办理结果将以短信发送至您的手机。" : "办理进展不另发短信通知。"}

@@ -32,9 +32,9 @@ function LackingPlacements({ number }: { number: string }) {
     return null;
   }
   return (
-    <Todo title="登记公告的发布情况" note={`${lacking.length} 份公告尚未登记`}>
+    <Todo title="登记公告发布情况" note={`${lacking.length} 份公告尚未登记`}>
       <Link to="?tab=notices" replace preventScrollReset>
-        <Button tabIndex={-1} aria-label="登记公告的发布情况">
+        <Button tabIndex={-1} aria-label="登记公告发布情况">
           登记
         </Button>
       </Link>

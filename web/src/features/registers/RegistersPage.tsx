@@ -26,7 +26,7 @@ export function Component() {
   const [importing, setImporting] = useState(false);
   return (
     <div className="page">
-      <PageHead title="台账" help="由办件自动记入，原有的表格可以导入。">
+      <PageHead title="台账" help="台账根据办件自动生成，支持导入已有表格。">
         {targets.length > 0 && (
           <Button onClick={() => setImporting(!importing)}>{importing ? "收起导入" : "导入台账"}</Button>
         )}

@@ -32,7 +32,7 @@ function columns<T extends Row>(heading: string): TableColumnsType<T> {
     { title: "中位数", key: "median", width: 84, align: "right", render: number("median") },
     { title: "90%办结用时", key: "p90", width: 112, align: "right", render: number("p90") },
     {
-      title: "超期/有期限",
+      title: "超期数/限时数",
       key: "late",
       width: 150,
       align: "right",
@@ -45,7 +45,7 @@ function columns<T extends Row>(heading: string): TableColumnsType<T> {
       ),
     },
     {
-      title: "退回/办理",
+      title: "退回数/办理数",
       key: "returned",
       width: 110,
       align: "right",

@@ -77,7 +77,7 @@ export function heatOf(s: StageFigures): Heat {
 
 export const heatLabels: Record<Heat, string> = {
   none: "本期无办结记录",
-  unlimited: "不与期限比较",
+  unlimited: "不参与期限对比",
   cool: "用时占期限 50% 以内",
   warm: "用时占期限 50% 至 80%",
   hot: "用时占期限 80% 以上",
@@ -114,7 +114,7 @@ export function formatCounts(f: Pick<Figures, "count" | "silent">): string {
 
 /** The shares of late and of returned tasks, each with its base, and how long the answers took. */
 export function formatShares(f: Figures): string {
-  const late = f.late > 0 ? `有期限的 ${f.dated} 次中超期 ${f.late} 次（${f.late_percent}%）` : "无超期";
+  const late = f.late > 0 ? `限时办理 ${f.dated} 次，其中超期 ${f.late} 次（${f.late_percent}%）` : "无超期";
   if (f.count === 0) {
     return late;
   }

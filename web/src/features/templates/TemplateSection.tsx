@@ -25,7 +25,7 @@ function Chosen({ items, fields }: { items: MessageTemplate[]; fields: TemplateF
   }
   return (
     <div className="templates">
-      <nav aria-label="通知的种类" className="templates-list">
+      <nav aria-label="通知类型" className="templates-list">
         {items.map((t) => (
           <button
             key={t.kind}
@@ -40,7 +40,7 @@ function Chosen({ items, fields }: { items: MessageTemplate[]; fields: TemplateF
       </nav>
       <div className="templates-select">
         <Select
-          aria-label="通知的种类"
+          aria-label="通知类型"
           value={chosen.kind}
           virtual={false}
           onChange={choose}

@@ -139,7 +139,7 @@ export function FieldBox({ field, value, problem, communities = [], chosenNote, 
         ))}
         {field.optional && (
           <Option name={name} checked={text === ""} onChange={() => onChange("")}>
-            不选
+            取消选择
           </Option>
         )}
       </div>

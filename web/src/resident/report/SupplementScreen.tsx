@@ -139,7 +139,7 @@ export function SupplementScreen({ code, supplement: c, onDone, onLeave }: Props
       </form>
       {!sending && !busy && (
         <button type="button" className="r-button" onClick={onLeave}>
-          暂不提交，返回进展
+          暂不提交，返回进展页
         </button>
       )}
     </Screen>

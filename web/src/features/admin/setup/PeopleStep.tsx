@@ -75,7 +75,7 @@ function Notices({ setup, address }: { setup: Setup; address: string }) {
           mode="multiple"
           aria-label="通知对象"
           className="setup-people"
-          placeholder={`尚未修改初始密码的 ${setup.unclaimed.length} 人，也可选择部分人员`}
+          placeholder={`默认为未修改初始密码的 ${setup.unclaimed.length} 人，可另行选择`}
           showSearch={{ optionFilterProp: "label" }}
           value={users}
           onChange={setUsers}

@@ -85,11 +85,11 @@ export function ProceduresStep({ setup, onNext }: StepProps) {
       {error && <Alert type="warning" showIcon title={errorMessage(error)} />}
       <div className="row">
         <Button type="primary" loading={appoint.isPending} onClick={finish}>
-          {appointments.length > 0 ? `任命 ${appointments.length} 人，继续` : "继续"}
+          {appointments.length > 0 ? `任命 ${appointments.length} 人并继续` : "继续"}
         </Button>
         {vacancies.length > 0 && (
           <span className="muted">
-            空缺岗位可稍后补任，办件到达该岗位时将等待任命，听取意见和会审仅等待至期满。人员表以外的人员，请在
+            空缺岗位可稍后补任，补任前相关办件无法流转，听取意见和会审环节期满后继续流转。人员表以外的人员，请在
             <Link to="/admin/users">账号与岗位</Link>中新建账号并任职
           </span>
         )}

@@ -30,10 +30,10 @@ export function Component() {
               action={
                 current && b.may.enter ? (
                   <Link to={`/elections/${encodeURIComponent(number)}/ballots/${current.n}/voters`}>
-                    登记{current.title}的领票
+                    {current.title}领票登记
                   </Link>
                 ) : (
-                  <Link to={`/elections/${encodeURIComponent(number)}`}>返回选举</Link>
+                  <Link to={`/elections/${encodeURIComponent(number)}`}>返回选举页面</Link>
                 )
               }
             />

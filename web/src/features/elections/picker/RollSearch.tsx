@@ -64,7 +64,7 @@ function interpret(text: string, pairs: boolean, found: RollFound[] | undefined)
     const listed = entries.length === 1 || f.exact.length === 0 ? [...f.exact, ...f.similar] : f.exact;
     const offers: Offer[] = listed.map((p) => ({ key: p.no, people: [p], sure: p === one }));
     if (f.exact.length === 0 && isName(term)) {
-      offers.push({ key, people: [{ name: term }], sure: false, note: "不在名单中，按输入填写" });
+      offers.push({ key, people: [{ name: term }], sure: false, note: "未列入名单，以输入的姓名为准" });
     }
     return { text: key, times, hint: hintOf(f), offers };
   });

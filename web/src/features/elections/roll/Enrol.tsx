@@ -59,7 +59,7 @@ function EnrolForm({ number, groups, onDone }: Props & { onDone: () => void }) {
       >
         <div className="form-pair">
           <InputField label="姓名" value={who.name} maxLength={30} onChange={(name) => set({ name })} />
-          <InputField label="完整的证件号码" value={who.id} maxLength={60} onChange={(text) => set({ id: text })} />
+          <InputField label="完整证件号码" value={who.id} maxLength={60} onChange={(text) => set({ id: text })} />
           <Field label="居民小组">
             {(id) => (
               <AutoComplete

@@ -82,7 +82,7 @@ function TakeOver({ number, previous }: { number: string; previous: NonNullable<
   const take = useRollWrite(number, () => takeOverRoll(number));
   return (
     <section className="panel panel-pad stack" aria-labelledby="previous-title">
-      <h2 id="previous-title">沿用上次的名单</h2>
+      <h2 id="previous-title">沿用上次名单</h2>
       <p>
         {shortDay(previous.day)}投票时的选民名单有 <strong className="num">{grouped(previous.voters)}</strong>{" "}
         人。沿用后仍须核对：新满 18 周岁或新迁入的予以补登，已迁出或去世的予以除名。
@@ -124,7 +124,7 @@ function Objections({ number, roll }: { number: string; roll: Electorate }) {
   return (
     <ObjectionList
       id="electorate"
-      title="对选民名单的申诉"
+      title="选民名单申诉"
       empty="暂无申诉"
       hint="自名单公布之日起 5 日内可以申诉，登记后在此显示；3 日内答复，全部答复后名单方可确定。被除名人员在投票日前均可申诉。"
       example="例如 00012；漏登人员无需填写"

@@ -36,7 +36,7 @@ export function Component() {
       <LoadedList query={voters} rows={12} empty={<EmptyState title="名单暂无人员" hint="请先导入选民名单再打印。" />}>
         {(all) => (
           <main className="sheet">
-            <h1>{onlyStruck ? "选民名单的更正" : "选民名单"}</h1>
+            <h1>{onlyStruck ? "选民名单更正情况" : "选民名单"}</h1>
             <p className="roll-print-about">
               {board.data?.case.title}，共 {all.length} 人。对名单有异议的，请在公告写明的日期前向选举委员会提出。
             </p>

@@ -20,7 +20,7 @@ export function StruckVoters({ number, roll }: { number: string; roll: Electorat
   return (
     <section className="panel" aria-labelledby="struck-title">
       <div className="row panel-bar">
-        <h2 id="struck-title">公布后除名的 {struck.length} 人</h2>
+        <h2 id="struck-title">公布后除名人员（{struck.length} 人）</h2>
         <LinkButton to={`/elections/${encodeURIComponent(number)}/roll/print?only=struck`}>打印除名名单</LinkButton>
       </div>
       <div className="table-scroll">
@@ -92,7 +92,7 @@ export function StruckSheet({ struck = [] }: { struck: Electorate["struck"] }) {
   return (
     <section className="roll-print-group">
       <h2>名单公布后除名（{struck.length} 人）</h2>
-      <p>除名的原因，本人可以向选举委员会查询；有异议的，请在投票日前申诉。</p>
+      <p>被除名人员可向选举委员会查询除名原因；有异议的，请在投票日前申诉。</p>
       <ul>
         {struck.map((v) => (
           <li key={v.key}>

@@ -271,7 +271,7 @@ function finishedText(c: Contract): string {
     const stopped = c.stages.some((s) => s.items.some((i) => i.verdict === "stopped"));
     return stopped ? "资助已结算，款项已结清；未通过验收的部分不再履行。" : "资助已结算，款项已结清。";
   }
-  return c.bonds.length > 0 ? "全部验收、付清，保证金已结清。" : "全部验收、付清。";
+  return c.bonds.length > 0 ? "已全部验收并付清款项，保证金已结清。" : "已全部验收并付清款项。";
 }
 
 /** What must be done next, the latest first. */

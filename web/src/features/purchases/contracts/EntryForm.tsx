@@ -294,7 +294,7 @@ export function EntryFields({ of: c, target }: { of: Contract; target: EntryTarg
           <p className="muted">
             项目结束后登记一次。未验收、未支付的部分不再按协议支付：认定支出高于已付金额的，补付差额；低于已付金额的，退回结余。
           </p>
-          <Money name="fen" label="认定的支出" />
+          <Money name="fen" label="认定支出金额" />
           <Day name="day" label="结算日期" />
           <Long name="text" label="票据核对人及核减内容" />
         </>
@@ -313,7 +313,7 @@ export function EntryFields({ of: c, target }: { of: Contract; target: EntryTarg
     case "change":
       return (
         <>
-          <Day name="day" label="新的完成日期" />
+          <Day name="day" label="变更后完成日期" />
           <Long name="text" label="理由" />
         </>
       );
@@ -339,9 +339,9 @@ export function EntryFields({ of: c, target }: { of: Contract; target: EntryTarg
     case "fund":
       return (
         <>
-          <p className="muted">仅填写批复中属于本合同的金额，经街道负责人或其他同事复核后生效。</p>
+          <p className="muted">仅填写批复中属于本合同的金额，经街道负责人或其他工作人员复核后生效。</p>
           <People name="year" label="年度" />
-          <Money name="fen" label="增加的金额" />
+          <Money name="fen" label="追加金额" />
           <Short name="basis" label="批复文件（文号）" />
         </>
       );
@@ -355,7 +355,7 @@ export function EntryFields({ of: c, target }: { of: Contract; target: EntryTarg
           <Short name="name" label="节点名称" />
           <Day name="due" label="完成日期" />
           <Short name="item" label="服务内容" />
-          <Money name="fen" label="增加的金额" />
+          <Money name="fen" label="追加金额" />
         </>
       );
   }

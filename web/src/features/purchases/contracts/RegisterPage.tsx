@@ -193,7 +193,7 @@ function What({ f, set, known }: Part) {
         />
         {shown.approval && (
           <Text
-            label="不招标的批准文号（达到招标数额的填写）"
+            label="非招标方式批准文号（达到招标数额时填写）"
             value={f.approval}
             onChange={(approval) => set({ approval })}
           />

@@ -104,7 +104,7 @@ export const ReviewFields = ({ text, against }: { text: string; against: string 
       />
     </Form.Item>
     <Form.Item noStyle dependencies={["approved"]}>
-      {({ getFieldValue }) => getFieldValue("approved") === false && <Long name="text" label="不同意的理由" />}
+      {({ getFieldValue }) => getFieldValue("approved") === false && <Long name="text" label="不同意理由" />}
     </Form.Item>
   </>
 );
@@ -159,7 +159,7 @@ export function AcceptanceFields({ of: stage, contract: c }: { of: ContractStage
   return (
     <>
       {c.closes_tasks && !c.small && c.terms.channel !== "grant" && (
-        <p className="muted">办件正在等待本次验收的，登记后即公布验收结果；仍在征求社区意见的，待征求结束后公布。</p>
+        <p className="muted">办件处于本次验收环节的，登记后即公布验收结果；仍在征求社区意见的，待征求结束后公布。</p>
       )}
       <Day name="day" label="验收日期" />
       <Form.Item noStyle dependencies={["day"]}>
@@ -223,7 +223,7 @@ export function AcceptanceFields({ of: stage, contract: c }: { of: ContractStage
           items.some((_, i) => getFieldValue(["items", i, "verdict"]) === "passed") && (
             <Long
               name="early"
-              label="提前完成的情况"
+              label="提前完成情况"
               extra="未填写的，合同页面将持续提示在支付前核实完成情况"
               free
             />
@@ -233,14 +233,14 @@ export function AcceptanceFields({ of: stage, contract: c }: { of: ContractStage
       {belowLimit && <p className="muted">采购物品或无服务对象的，以下三项无需填写。</p>}
       <HeardFields label="参加验收的服务对象（人）" free={belowLimit} />
       {said.length > 0 && (
-        <Form.Item label="社区的意见" extra="按原文载入验收书，不可修改">
+        <Form.Item label="社区意见" extra="按原文载入验收书，不可修改">
           <p className="pre">{said.join("\n")}</p>
         </Form.Item>
       )}
       <Form.Item noStyle dependencies={["asked", "satisfied"]}>
         {({ getFieldValue }) => {
           const isUnheard = belowLimit && !isCounted(getFieldValue);
-          return <Long name="text" label="服务对象的意见" free={isUnheard || said.length > 0} />;
+          return <Long name="text" label="服务对象意见" free={isUnheard || said.length > 0} />;
         }}
       </Form.Item>
     </>
@@ -277,7 +277,7 @@ export const ReductionFields = ({ of: c }: { of: Contract }) => (
               key={`${s.name}/${item.name}`}
               name={["cuts", `${i + 1}.${j + 1}`]}
               label={`${s.name}：${item.name}，核减`}
-              rules={countOpenItems(c) === 1 ? needed("核减的金额") : []}
+              rules={countOpenItems(c) === 1 ? needed("核减金额") : []}
               extra={`当前金额 ${formatYuan(priceOf(item))} 元`}
             >
               <MoneyInput />
@@ -293,7 +293,7 @@ export const ReductionFields = ({ of: c }: { of: Contract }) => (
 /** The fields for giving up an overpayment that does not come back, or for passing it on. */
 export const WriteOffFields = ({ of: c }: { of: Contract }) => (
   <>
-    <p className="muted">街道负责人复核同意后，该笔{surplusOf(c)}不再等待退回，办件可继续办理。</p>
+    <p className="muted">街道负责人复核同意后，该笔{surplusOf(c)}不再列为待退回款项，办件可继续办理。</p>
     <Money name="fen" label="无法收回的金额" />
     <Day name="day" label="决定日期" />
     <Short name="name" label="追偿方（核销的无需填写）" free />

@@ -33,7 +33,7 @@ export function reviewPapers(c: Contract, seq: number): string {
   if (c.lines.some((l) => l.seq === seq && l.postpones)) {
     return "合同、验收材料和付款凭证";
   }
-  return isAgreement(c, seq) ? "合同和纸质的审批材料" : "批复文件";
+  return isAgreement(c, seq) ? "合同及纸质审批材料" : "批复文件";
 }
 
 /** An item's full price, with its share of the advance. */
@@ -93,7 +93,7 @@ export function formatPayments(
   const owed = s.accepted - s.paid;
   return [
     (s.paid > 0 || setOff <= 0) && `已付 ${formatYuan(s.paid)} 元`,
-    setOff > 0 && `以预付款抵 ${formatYuan(setOff)} 元`,
+    setOff > 0 && `预付款抵扣 ${formatYuan(setOff)} 元`,
     owed > 0 && (s.refused ? `${formatYuan(owed)} 元复核未通过，不得支付` : `待付 ${formatYuan(owed)} 元`),
   ]
     .filter(Boolean)

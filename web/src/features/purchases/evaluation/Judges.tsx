@@ -89,7 +89,7 @@ export function Judges({ number, report, members, bidders, call, onChange }: Pro
       <div className="row">
         <Input
           className="eval-text"
-          aria-label="评审人员的姓名"
+          aria-label="评审人员姓名"
           placeholder="姓名，多人用顿号分隔"
           value={typed}
           data-pending={typed.trim() ? "已输入的姓名尚未添加，请点击「添加」或将其删除。" : undefined}

@@ -44,7 +44,7 @@ export function MarksGrid({ criteria, rows, onChange }: Props) {
           row.marks[column]
         ) : (
           <input
-            aria-label={`${row.expert}给${row.bidder}的${criterion.name}`}
+            aria-label={`${row.expert}对${row.bidder}的${criterion.name}评分`}
             aria-invalid={Boolean(problem)}
             value={row.marks[column]}
             inputMode="decimal"

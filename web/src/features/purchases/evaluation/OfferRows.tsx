@@ -112,7 +112,7 @@ export function OfferRows({ report, bidders, fields, onChange }: Props) {
           {negotiated ? "登记退出" : "移除"}
         </Button>
         {b.low && !offer.void && <p className="eval-line eval-note">{b.low}</p>}
-        {(offer.void || b.low || offer.proof) && text("proof", offer.void ? "无效的理由" : "报价过低的说明和审查意见")}
+        {(offer.void || b.low || offer.proof) && text("proof", offer.void ? "无效理由" : "报价过低的说明和审查意见")}
         {(offer.declared || (declares && !offer.void)) && text("declared", undefined, fields.declared?.description)}
         {declares && !offer.void && !consortium && uncoded.includes(b.label) && text("code")}
         {corrected && (

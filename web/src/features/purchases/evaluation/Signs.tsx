@@ -35,7 +35,7 @@ export function Signs({ found, decided, strike, onChange }: Props) {
             <Input
               className="eval-text"
               aria-label={`理由：${text}`}
-              placeholder="认定的理由"
+              placeholder="认定理由"
               maxLength={500}
               value={own?.reason}
               onChange={(e) => set({ reason: e.target.value })}

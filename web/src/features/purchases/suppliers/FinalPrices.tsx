@@ -75,7 +75,7 @@ function Call({ detail, label }: { detail: CaseDetail; label: string }) {
   if (detail.tasks.some((t) => t.id === openTaskOf(detail, stage) && t.my)) {
     return (
       <p>
-        <Link to={form}>继续填写最后报价的通知</Link>
+        <Link to={form}>继续填写最后报价通知</Link>
       </p>
     );
   }

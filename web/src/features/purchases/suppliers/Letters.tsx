@@ -27,7 +27,7 @@ export function Letters({ number, round }: { number: string; round?: number }) {
     unfiled > 0 && `${unfiled} 件尚未登记`,
   ];
   return (
-    <Fold title="供应商的来函" summary={counts.filter(Boolean).join("，")} open={Boolean(round)}>
+    <Fold title="供应商来函" summary={counts.filter(Boolean).join("，")} open={Boolean(round)}>
       <ul className="offers">
         {letters.map((l) => (
           <Letter key={l.id} of={l} />
@@ -50,7 +50,7 @@ export function UnfiledLetters({ number }: { number: string }) {
   return data
     .filter((l) => l.may && !l.here && !l.case)
     .map((l) => (
-      <Todo key={l.id} title="登记供应商的来函" note={`${l.supplier}，${moment(l.at)} 收到`}>
+      <Todo key={l.id} title="登记供应商来函" note={`${l.supplier}，${moment(l.at)} 收到`}>
         <Button loading={register.isPending} onClick={() => void submit(l.id)}>
           {l.question ? "登记询问" : "登记质疑"}
         </Button>

@@ -23,7 +23,7 @@ export function Resets({ quiet }: { quiet: boolean }) {
   }
   return (
     <section className="panel" aria-labelledby="resets">
-      <h2 id="resets">重设密码的申请</h2>
+      <h2 id="resets">密码重设申请</h2>
       <LoadedList query={query} rows={2} empty={<p className="offers-note">暂无申请。</p>}>
         {(all) => (
           <ul className="offers">

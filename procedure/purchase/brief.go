@@ -245,7 +245,7 @@ func briefOfOpening(channel rules.Channel) procedure.Brief {
 	case UnderProcurementLaw(channel):
 		return procedure.Brief{Basis: lawOtherways}
 	}
-	return procedure.Brief{Basis: "系统默认：低于采购限额的，同样登记报价的供应商"}
+	return procedure.Brief{Basis: "系统默认：低于采购限额的，也须登记参与报价的供应商"}
 }
 
 // compareWithBudget returns the method and the budget, and by how much a price stays below that.

@@ -42,10 +42,10 @@ func (ch *checker) warnOfPriceOverLimit(b Bidder) {
 	switch {
 	case over == "" || !b.Passed:
 	case priceIsFinal(ch.form.Channel):
-		ch.Warn("purchase.over_limit", "bidders", "%s的%s：照常登记，评审时按响应无效处理（%s第六十三条）",
+		ch.Warn("purchase.over_limit", "bidders", "%s的%s：请如实登记，评审时按响应无效处理（%s第六十三条）",
 			b.Label(), over, lawTender)
 	default:
-		ch.Warn("purchase.over_limit", "bidders", "%s的首次%s：照常登记，以最后报价为准，最后报价仍超出的，响应无效",
+		ch.Warn("purchase.over_limit", "bidders", "%s的首次%s：请如实登记，以最后报价为准，最后报价仍超出的，响应无效",
 			b.Label(), over)
 	}
 }

@@ -210,7 +210,7 @@ func (f Form) refuseUnderMethod(stage string) map[procedure.Answer]*procedure.Er
 		no = procedure.Invalidf("purchase.final_channel",
 			"仅竞争性磋商和竞争性谈判征集最后报价。请在评审报告中登记价格。")
 	case stage == Count.Name && f.Channel != rules.Tender:
-		no = procedure.Invalidf("purchase.count_channel", "仅公开招标须先清点。纸质文件请在「%s」中登记。",
+		no = procedure.Invalidf("purchase.count_channel", "仅公开招标须先清点投标文件。纸质文件请在「%s」中登记。",
 			Opening.Title)
 	default:
 		return nil

@@ -450,7 +450,7 @@ func (ch *checker) checkStartDay() {
 		ch.Block("purchase.start", "start", "采购公告的日期不得早于今日。代理机构已发布公告的，请填写「采购代理机构」")
 	case f.needsIntent():
 		if s, _ := p.Step(Intent); s.Latest.Before(ch.Today) {
-			ch.Block("purchase.intent", "start", "采购意向最迟须在%s公开，该日期已过。公开后满 %d 日方可采购（%s）",
+			ch.Block("purchase.intent", "start", "采购意向最迟须在%s公开，该日期已过。意向公开满 %d 日方可采购（%s）",
 				s.Latest.Long(), ch.figure("intent"), ch.legalArticleOfFigure("intent"))
 		}
 	}

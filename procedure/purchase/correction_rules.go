@@ -175,7 +175,7 @@ func resultChanges() []procedure.Trigger {
 // termFinals returns the rules that refuse a correction of the terms which an invitation has published.
 func termFinals() []procedure.Final {
 	basis := newBasis(lawDetail+"第三十一条：采购文件发出后，通过澄清、修改的方式变更", "T")
-	const why = "采购公告已发布，供应商已据此准备"
+	const why = "采购公告已发布，供应商已据此准备响应文件"
 	published := procedure.Trigger{Fields: slices.Concat(termFields, noticeFields, openTerms), Once: areTermsPublished}
 	const start = "请撤销本次采购，按正确的内容重新发起"
 	days := procedure.Trigger{

@@ -22,7 +22,7 @@ var Count = procedure.Stage{
 	EscalateTo: head,
 	Does:       "登记截止前递交纸质投标文件的供应商，暂不拆封；在意见中写明在场清点人员",
 	Basis:      newBasis(lawTender+"第四十一条：投标人不足 3 家的，不得开标", "T"),
-	Undated:    "网上递交的家数不足时，在开标前办理",
+	Undated:    "网上递交的供应商数量不足时，在开标前办理",
 	Editing:    procedure.Editing{EditsForm: true, Asks: []string{"on_paper"}, Anew: true},
 	Optional:   true,
 	Binding:    true,
@@ -33,7 +33,7 @@ var Count = procedure.Stage{
 			Said:    "已清点",
 			Effect:  procedure.Forward,
 			Opinion: true,
-			After:   "与网上递交的合计达到规定家数后，网上文件随即开启，且无法重新密封",
+			After:   "纸质与网上递交的供应商合计达到规定数量后，网上文件随即开启，且无法重新密封",
 		},
 		{
 			Answer: procedure.Abandon,

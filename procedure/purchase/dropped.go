@@ -120,7 +120,7 @@ func (f Form) warnOfDropouts(s State) (found procedure.Findings) {
 func (f Form) briefOfDeposits(s State) procedure.Brief {
 	b := procedure.Brief{
 		Note: "不予退还的情形：" + purchasing.ForfeitGrounds + "（" + citeOtherways(f.Channel, "第二十条") +
-			"）。有不予退还的，请在意见中写明。",
+			"）。存在不予退还情形的，请在意见中写明。",
 	}
 	last := len(s.Rounds)
 	if s.currentRound().Invitation == nil {

@@ -37,7 +37,7 @@ var Retry = procedure.Stage{
 	Seat:       buyer,
 	EscalateTo: head,
 	Basis:      newBasis("系统默认：采购公告和更正公告对各采购包均有效", "D"),
-	Undated:    "供应商正在等候，请尽快办理",
+	Undated:    "为免影响供应商响应，请尽快办理",
 	Options: []procedure.Option{
 		{Answer: procedure.Submit, Label: "重试", Said: "重试", Effect: procedure.Forward},
 		{

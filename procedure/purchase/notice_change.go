@@ -60,7 +60,7 @@ func settleChange(book *purchasing.ContractBook, h procedure.History) *purchasin
 		lines, keys = append(lines, c.Text), append(keys, c.Key)
 	}
 	if len(lines) == 0 {
-		return purchasing.BlockStage("前往合同登记变更", "purchase.unchanged",
+		return purchasing.BlockStage("前往台账登记变更", "purchase.unchanged",
 			"合同台账中无待公告的变更。请先登记补充合同或变更，内容将自动填入本环节。")
 	}
 	return &purchasing.Settlement{Says: strings.Join(lines, "\n"), Covers: keys}

@@ -69,7 +69,7 @@ func sendBackOption(label string) procedure.Option {
 }
 
 // datedByPlan is the text shown in place of a deadline for a stage whose day comes from the timetable.
-const datedByPlan = "按采购计划的日期"
+const datedByPlan = "按采购计划确定的日期办理"
 
 // planFields are the fields that can be changed while no public notice is out: in the stage that settles the
 // requirements, and before a new attempt to award the contract.
@@ -254,7 +254,7 @@ var (
 				Said:    "通过",
 				Effect:  procedure.Forward,
 				Opinion: true,
-				After:   "须公开采购意向的随即公开，期满后街道发布采购公告",
+				After:   "须公开采购意向的，系统随即公开，期满后由街道发布采购公告",
 			},
 			sendBackOption("未通过，修改后再审"),
 		},
@@ -273,7 +273,7 @@ func declareToday() procedure.Procedure {
 		Version:   1,
 		Name:      "政府购买服务",
 		Summary:   "适用于金额达到采购限额的服务，采用招标、磋商、谈判或单一来源方式，自动计算从需求到归档的各项法定期限。低于限额的请办理小额采购。",
-		Duration:  "公开意向满 30 日方可采购；磋商文件发出后至少 10 日、招标文件至少 20 日；通知书发出后 30 日内签约",
+		Duration:  "采购意向公开满 30 日方可采购；文件发出至响应截止，磋商至少 10 日，招标至少 20 日；通知书发出后 30 日内签约",
 		Prepare:   []string{"服务对象、内容和标准", "预算项目和金额", "计划开始采购的时间"},
 		Decides:   []string{"区财政局核对预算", "法律顾问和采购审查小组审查", "评审小组评审，街道负责人确定供应商"},
 		Prefix:    "CG",
@@ -281,7 +281,7 @@ func declareToday() procedure.Procedure {
 		Initiator: procedure.StreetOffice,
 		Pauses:    procedure.PurchaseOffice,
 		Readers:   procedure.FinanceRoles(),
-		Start:     "购买一项服务",
+		Start:     "申请购买服务",
 		Ends:      map[procedure.CaseState]string{procedure.Revoked: "合同解除", procedure.Rejected: "不再采购"},
 		Withdrawal: procedure.Withdrawal{
 			Sealed:    Result,

@@ -118,7 +118,7 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 	}
 	if book == nil {
 		return purchasing.BlockStage("", "purchase.unregistered",
-			"合同尚未登记。验收、支付和解除在合同台账中登记，本环节直接读取。"), nil
+			"合同尚未登记。验收、支付和解除在合同台账中登记，登记结果将自动填入本环节。"), nil
 	}
 
 	if stage == Restatement.Name || stage == Payment.Name || stage == Archive.Name {
@@ -138,10 +138,10 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 			"台账登记的合同已被撤销，请先将其作废（已付款的，登记解除），再登记与%s签订的合同。",
 			signed.Provider), nil
 	case ending && book.Termination == "":
-		return purchasing.BlockStage("前往合同登记解除", "purchase.unterminated",
+		return purchasing.BlockStage("前往台账登记解除", "purchase.unterminated",
 			"请先在合同页面点击「解除合同」，登记事由、日期和结算，结果将自动填入本环节。"), nil
 	case stage == FinalAccount.Name && (book.Owed > 0 || book.Back > 0):
-		return purchasing.BlockStage("前往合同结清", "purchase.unpaid", "款项尚未结清：%s。%s",
+		return purchasing.BlockStage("前往台账结清款项", "purchase.unpaid", "款项尚未结清：%s。%s",
 			strings.Join(book.Left, "；"), book.AdviceOnDebt()), nil
 	case stage == FinalAccount.Name:
 		says := "合同台账中无应付款项。"
@@ -183,19 +183,19 @@ func (f Form) settlePart(state State, stage string, book *purchasing.ContractBoo
 			return purchasing.BlockStage("", "purchase.terminated",
 				"合同已解除，“%s”不再履行，请在本办件中办理「%s」。", m.Name, ending.Title)
 		case stage == Payment.Name && (m.Unjudged || bad): // its acceptance was reversed
-			return purchasing.BlockStage("前往合同逐项验收", "purchase.unjudged",
+			return purchasing.BlockStage("前往台账逐项验收", "purchase.unjudged",
 				"“%s”在合同台账中尚未通过验收，请先逐项验收，再登记支付。", m.Name)
 		case stage == Payment.Name:
 			owed += m.Owed
 			s.Says += strings.Join(m.Payments, "")
 		case m.Unjudged || (bad && !m.Judged.After(state.Checked)):
-			return purchasing.BlockStage("前往合同逐项验收", "purchase.unjudged",
+			return purchasing.BlockStage("前往台账逐项验收", "purchase.unjudged",
 				"请先在合同台账中逐项验收“%s”，结论将自动填入本环节。", m.Name)
 		}
 	}
 
 	if owed > 0 {
-		return purchasing.BlockStage("前往合同登记支付", "purchase.unpaid",
+		return purchasing.BlockStage("前往台账登记支付", "purchase.unpaid",
 			"第 %d 期已验收的 %s 元尚未支付，请先在合同台账中登记支付。", state.Paid+1, rules.Yuan(owed))
 	}
 	if stage == Payment.Name && f.isPartCancelled(book, state.Paid+1) {

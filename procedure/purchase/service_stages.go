@@ -58,7 +58,7 @@ var (
 			Said:   "已登记",
 			Effect: procedure.Forward,
 			Then:   []string{"payment"},
-			After:  "支付，期限按合同约定自验收之日起算；有不合格项目的，先整改",
+			After:  "转入支付环节，付款期限按合同约定自验收之日起算；有不合格项目的，先整改",
 		}},
 	}
 	Rectify = procedure.Stage{

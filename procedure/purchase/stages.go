@@ -91,7 +91,7 @@ var (
 		Name:       Open,
 		Title:      "开标",
 		Segment:    "采购",
-		Does:       "开标，登记供应商和资格审查",
+		Does:       "组织开标，登记供应商及资格审查结果",
 		Seat:       buyer,
 		EscalateTo: head,
 		Basis: newBasis(
@@ -296,7 +296,7 @@ var (
 		Name:       "contract_notice",
 		Title:      "合同公告",
 		Segment:    "签约",
-		Does:       "公告合同，附上删去秘密后的合同文本",
+		Does:       "发布合同公告，并附删除涉密内容后的合同文本",
 		Seat:       buyer,
 		EscalateTo: head,
 		Basis:      newBasis(lawDetail+"第五十条", "T"),

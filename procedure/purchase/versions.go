@@ -178,7 +178,7 @@ func declareVersion(p *procedure.Procedure) {
 		s.Title, s.Does = "解除合同", "确认合同已解除，停止后续履行"
 		s.Basis = newBasis(lawBuy+"第五十条，民法典第五百六十二条、第五百六十三条", "T")
 		s.Within, s.RemindDays = nil, 0
-		s.Optional, s.Undated = true, "解除的事由发生时办理"
+		s.Optional, s.Undated = true, "出现解除事由时办理"
 		s.Options[0] = procedure.Option{
 			Answer:  procedure.Submit,
 			Label:   "合同已解除，停止履行",

@@ -83,7 +83,7 @@ func (s *Service) excuseAcceptances(ctx context.Context, number string, dues []c
 	t, err := s.findAcceptanceInTime(ctx, number)
 	for i, d := range dues {
 		if t != nil && d.Work && d.Late {
-			dues[i].Late, dues[i].Note = false, "已期满，办件正在办理「"+t.Title+"」，尚未超过期限"
+			dues[i].Late, dues[i].Note = false, "服务已期满，办件正在办理「"+t.Title+"」，尚未超过期限"
 		}
 	}
 	return err

@@ -53,7 +53,7 @@ func (s *Service) checkTermsAgainstCase(ctx context.Context, id, replaced string
 		return err
 	case other != "" && other != id && other != replaced:
 		return procedure.Errorf(procedure.Conflict, contracts.CodePurchase,
-			"采购 %s 的合同已登记。撤销后重新签订的，请先作废原登记；已付款的，请登记解除。", terms.Case)
+			"采购 %s 的合同已登记。合同撤销后重新签订的，请先作废原登记；已付款的，请登记解除。", terms.Case)
 	}
 
 	if other, err := s.findContractByNumber(ctx, kase, signed.Number); err != nil {

@@ -322,7 +322,7 @@ func (s *Service) attemptEntry(ctx context.Context, in *rest.IDBody[ContractEntr
 		return nil, err
 	}
 	if request.countSetFields() != 1 {
-		return nil, procedure.Invalidf(contracts.CodeEntry, "每次仅可登记一项。")
+		return nil, procedure.Invalidf(contracts.CodeEntry, "每次仅可登记一项内容。")
 	}
 	work := contract.book.Subject(entry).Work
 	if work != nil && by == contract.serviceRecorder && !contract.canRecordService(work.Community) {

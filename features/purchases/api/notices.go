@@ -236,7 +236,7 @@ func (s *Service) recordPlacement(
 	}
 	if !may {
 		return nil, procedure.Errorf(procedure.Forbidden, "placement.forbidden",
-			"仅发布公告的单位或其委托的代理机构可以登记。请切换到相应的岗位。")
+			"仅发布公告的单位或其委托的代理机构可登记发布情况。请切换到相应的岗位。")
 	}
 
 	p, err := s.loadNotices(ctx, c)

@@ -27,12 +27,12 @@ func (s *Service) routes() []rest.Route {
 		rest.Get("/cases/{number}/letters", "caseLetters", access.Sees, "供应商的来函", rest.Bind(s.listCaseLetters)),
 		rest.Post("/cases/{number}/letters/{letter}", "registerLetter", openOffersPolicy, "登记供应商的来函",
 			rest.BindCommand(http.StatusCreated, s.registerLetter)),
-		rest.Post("/cases/{number}/document-drafts", "draftDocument", access.Sees, "按尚未提交的内容生成文书草稿",
+		rest.Post("/cases/{number}/document-drafts", "draftDocument", access.Sees, "根据当前填写内容生成文书草稿",
 			rest.Bind(s.draftDocument)).WithoutKey().
 			Described("不保存任何数据。仅待办理的环节提供草稿。"),
 		rest.Get("/cases/{number}/evaluation", "caseEvaluation", access.Sees, "评审结果",
 			rest.Bind(s.getCaseEvaluation)),
-		rest.Post("/cases/{number}/evaluation", "computeEvaluation", access.Acts, "按正在填写的评审结果计算得分和排名",
+		rest.Post("/cases/{number}/evaluation", "computeEvaluation", access.Acts, "根据当前填写的评审结果计算得分和排名",
 			rest.Bind(s.computeEvaluation)).WithoutKey().
 			Described(
 				"不保存任何数据。signs 为疑似串通情形：送交时，表单的 signs 须按 key 写明每一项的 decision 和 reason。",
@@ -54,7 +54,7 @@ func (s *Service) routes() []rest.Route {
 			rest.Bind(s.downloadMandate)),
 		rest.Post("/suppliers/{id}/reset", "giveResetCode", buyerPolicy, "申请重设供应商的密码",
 			rest.Bind(s.requestResetByID)).WithoutKey().
-			Described("仅限与本单位有往来的供应商。重设码经他人复核同意后方可使用。"),
+			Described("仅限与本单位有业务往来的供应商。重设码经他人复核同意后方可使用。"),
 		rest.Post("/supplier-resets", "requestSupplierReset", buyerPolicy, "按信用代码申请重设供应商的密码",
 			rest.Bind(s.requestResetByCode)).WithoutKey().
 			Described("无论该代码是否已注册，响应均相同。"),
@@ -71,9 +71,9 @@ func (s *Service) routes() []rest.Route {
 		rest.Get("/contracts/awaited", "awaitedContracts", access.Owns, "已签订但未登记的合同",
 			rest.Bind(s.listAwaitedContracts)).
 			Described("列出本单位在办采购中已签订的合同。terms 为采购办件已有的内容，其余由登记人填写。"),
-		rest.Get("/contracts/reviews", "contractsToReview", access.Sees, "可以由本人复核的合同",
+		rest.Get("/contracts/reviews", "contractsToReview", access.Sees, "本人可复核的合同",
 			rest.Bind(s.contractsToReview)),
-		rest.Get("/contracts/schedule", "scheduleTemplate", access.SignedIn, "合同节点表的模板",
+		rest.Get("/contracts/schedule", "scheduleTemplate", access.SignedIn, "合同节点表模板",
 			rest.Bind(s.scheduleTemplate)),
 		rest.Post("/contracts/schedule", "readSchedule", access.SignedIn, "读取合同节点表", rest.Bind(s.readSchedule)).
 			WithoutKey().
@@ -85,8 +85,8 @@ func (s *Service) routes() []rest.Route {
 		rest.Get("/contracts/{id}/release", "contractRelease", access.Sees, "合同的开放数据（OCDS 1.1）",
 			rest.Bind(s.contractRelease)).
 			Described("开放合同数据标准 1.1 的一个 release package，仅含最新的一个 release，不含经办人姓名。"),
-		rest.Get("/public/ocds", "publicPurchases", access.Public, "有开放数据的采购", rest.Bind(s.publicPurchases)),
-		rest.Get("/public/ocds/{purchase}", "publicReleases", access.Public, "一项采购的开放数据（OCDS 1.1）",
+		rest.Get("/public/ocds", "publicPurchases", access.Public, "已开放数据的采购项目", rest.Bind(s.publicPurchases)),
+		rest.Get("/public/ocds/{purchase}", "publicReleases", access.Public, "采购项目开放数据（OCDS 1.1）",
 			rest.Bind(s.publicReleases)).
 			Described("自首个公告起的全部 release。失败后重新采购的，每一轮一个 ocid；合同从合同公告起公开，登记合同后以同一个 id 补充节点、验收和支付。"),
 		rest.Get("/open-data", "openData", access.SignedIn, "本区的开放数据前缀", rest.Bind(s.getOpenDataSettings)),

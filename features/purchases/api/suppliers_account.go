@@ -130,7 +130,7 @@ func (s *Service) registerSupplier(ctx context.Context, visit supplierVisit) (su
 }
 
 var errSupplierLogin = rest.NewProblem(http.StatusUnauthorized, "login.failed",
-	"统一社会信用代码或密码不正确。密码被重设的，原密码已失效，请点击「忘记密码」。连续输错 5 次，15 分钟内无法从此处登录。")
+	"统一社会信用代码或密码不正确。密码被重设的，原密码已失效，请点击「忘记密码」。连续输错 5 次，15 分钟内将限制登录。")
 
 // supplierLogin checks a supplier's credit code and password, and starts its session.
 func (s *Service) supplierLogin(ctx context.Context, v supplierVisit) (supplierPage, error) {

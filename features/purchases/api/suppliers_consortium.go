@@ -83,7 +83,7 @@ func readMembers(
 ) (members []purchasing.ConsortiumMember, err error) {
 	if rows := memberRows(form); slices.ContainsFunc(rows, func(r memberRow) bool { return !r.isBlank() }) {
 		if !t.Consortia {
-			return nil, procedure.Errorf(procedure.Invalid, purchasing.CodeConsortium, "本次不接受联合体，请单独递交。")
+			return nil, procedure.Errorf(procedure.Invalid, purchasing.CodeConsortium, "本次采购不接受联合体，请单独递交。")
 		}
 		rows[0].Name, rows[0].Code = lead.Name, lead.Code
 		for _, r := range slices.DeleteFunc(rows, memberRow.isBlank) {

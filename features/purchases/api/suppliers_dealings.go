@@ -172,7 +172,7 @@ func (s *Service) loadDealtSupplier(ctx context.Context, id string) (known biddi
 	}
 	if !own.dealsWith(id) {
 		return known, procedure.Errorf(procedure.NotFound, bidding.CodeSupplier,
-			"未找到该供应商，或其与本单位尚无往来。")
+			"未找到该供应商，或其与本单位尚无业务往来。")
 	}
 
 	if known.Supplier, _, err = s.Bidding.Store.SupplierByID(ctx, id); err != nil {

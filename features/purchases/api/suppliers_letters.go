@@ -140,7 +140,7 @@ func (s *Service) sendLetter(ctx context.Context, v supplierVisit) (supplierPage
 		return page, err
 	}
 	if (l.About == purchasing.AboutCall) != (page.Tender.Call != nil) {
-		return page, procedure.Errorf(procedure.Invalid, bidding.CodeLetter, "请选择来函类型（询问或质疑对象）。")
+		return page, procedure.Errorf(procedure.Invalid, bidding.CodeLetter, "请选择来函类型。")
 	}
 	if page.Divided() && (l.About == purchasing.AboutSteps || l.About == purchasing.AboutOutcome) {
 		return page, procedure.Errorf(procedure.Invalid, bidding.CodeLetter,

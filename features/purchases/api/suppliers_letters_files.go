@@ -33,7 +33,7 @@ func checkEnclosures(page supplierPage, sent []rest.FormFile, earlier []ownLette
 		return nil, nil
 	}
 	if page.Tender.Call != nil {
-		return nil, procedure.Invalidf(bidding.CodeLetter, "此处仅接收文字。如有材料，请以书面形式提交街道。")
+		return nil, procedure.Invalidf(bidding.CodeLetter, "本页不支持上传附件。如有材料，请以书面形式提交街道。")
 	}
 
 	files, err := checkUploadedFiles(sent)

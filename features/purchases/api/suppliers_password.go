@@ -227,7 +227,7 @@ func (s *Service) matchReset(ctx context.Context, who bidding.Supplier, code, ty
 }
 
 var errResetCode = rest.NewProblem(http.StatusUnauthorized, bidding.CodeReset,
-	"统一社会信用代码或重设码不正确，或重设码已过期、尚未通过复核。连续输错 5 次，15 分钟内无法从此处重设。")
+	"统一社会信用代码或重设码不正确，或重设码已过期、尚未通过复核。连续输错 5 次，15 分钟内将限制重设密码。")
 
 // renewPassword sets a new password in exchange for a reset code, and signs the supplier in. Its earlier sessions end.
 func (s *Service) renewPassword(ctx context.Context, v supplierVisit) (supplierPage, error) {

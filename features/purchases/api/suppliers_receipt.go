@@ -104,7 +104,7 @@ func (s *Service) receiptPage(ctx context.Context, v supplierVisit) (supplierPag
 	}
 	if page.Tender.Receipt == nil {
 		return page, procedure.Errorf(procedure.NotFound, bidding.CodeNone,
-			"贵单位本次未递交或已撤回，暂无回执。")
+			"贵单位本次未递交文件或文件已撤回，暂无回执。")
 	}
 	page.Show, page.Title = "receipt", "递交回执"
 	if _, page.Saved = v.GetQuery("save"); page.Saved {

@@ -198,7 +198,7 @@ func checkResetDecider(ctx context.Context, r bidding.Recovery, known bool) *pro
 		return nil
 	case !known:
 		return procedure.Errorf(procedure.Forbidden, bidding.CodeSecond,
-			"该单位与本街道尚无往来，须由区运行监控或督查岗位的其他人员复核。")
+			"该单位与本街道尚无业务往来，须由区运行监控或督查岗位的其他人员复核。")
 	case who.Active.Role != procedure.StreetHead || who.User.ID == r.By.User:
 		return procedure.Errorf(procedure.Forbidden, bidding.CodeSecond,
 			"须由申请人以外的街道负责人，或区运行监控、督查岗位人员复核。")
@@ -363,7 +363,7 @@ func (s *Service) checkResetWithoutDealings(
 	if len(streets) > 0 {
 		unit := slices.Min(slices.Collect(maps.Keys(streets)))
 		return procedure.Conflictf(bidding.CodeArea,
-			"该单位与%s有往来，须由有往来的街道申请。请点击「不同意」，并告知对方前往该街道办理。", units[unit].Name)
+			"该单位与%s有业务往来，须由该街道提出申请。请点击「不同意」，并告知对方前往该街道办理。", units[unit].Name)
 	}
 
 	acts, err := s.offerActs(ctx, all, who.ID)

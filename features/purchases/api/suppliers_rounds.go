@@ -70,7 +70,7 @@ func describeRoundState(r purchasing.TenderRound) string {
 	case r.Taking:
 		return "正在征集"
 	}
-	return "开启前已终止，递交的内容保持加密，任何人均无法查看"
+	return "项目已在文件开启前终止，递交的内容保持加密，任何人均无法查看"
 }
 
 // ownRoundsPage shows everything that a supplier has submitted and written about a purchase, the last round first.
@@ -119,6 +119,6 @@ func (s *Service) ownRoundsPage(ctx context.Context, v supplierVisit) (supplierP
 		page.Rounds = append(page.Rounds, view)
 	}
 
-	page.Show, page.Title = "rounds", "递交和来函的记录"
+	page.Show, page.Title = "rounds", "递交和来函记录"
 	return page, nil
 }

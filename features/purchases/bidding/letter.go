@@ -45,7 +45,7 @@ const MaxLetters = 20
 // Check validates a letter and sets its id from its content and enclosures, so that sending it twice is idempotent.
 func (l Letter) Check(enclosed ...File) (Letter, error) {
 	if !slices.Contains(purchasing.LetterAbouts, l.About) {
-		return l, procedure.Errorf(procedure.Invalid, CodeLetter, "请选择来函类型（询问或质疑对象）。")
+		return l, procedure.Errorf(procedure.Invalid, CodeLetter, "请选择来函类型。")
 	}
 
 	n := utf8.RuneCountInString(l.Points)

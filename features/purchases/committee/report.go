@@ -62,7 +62,7 @@ func (r Report) Complete(members []Member, signs []purchasing.Sign) (done Report
 				done.Sheets = slices.DeleteFunc(done.Sheets, func(s purchasing.Sheet) bool {
 					same := typedFor(s) && identity.SameName(s.Bidder, own.Bidder)
 					if same && !slices.Equal(strings.Fields(s.Marks), strings.Fields(own.Marks)) {
-						found.Block(CodeOwnMarks, "sheets", "%s对%s的评分由本人在线填写，不得更改。如有疑问，请本人复核",
+						found.Block(CodeOwnMarks, "sheets", "%s对%s的评分由本人在线填写，不得更改。如有疑问，请通知该评审人员复核",
 							m.Name, own.Bidder)
 					}
 					return same

@@ -93,7 +93,7 @@ func (b *Book) checkServiceRecord(w Work, today calendar.Date) error {
 	case w.People < 0 || w.People > most:
 		return invalidf(CodeEntry, "服务人次无效。")
 	case w.Satisfied < 0 || w.Satisfied > w.Asked || w.Asked > most:
-		return invalidf(CodeOpinion, "满意人数不得超过听取意见的人数。")
+		return invalidf(CodeOpinion, "满意人数不得超过参与评价的人数。")
 	case !slices.Contains(b.Communities, w.Community):
 		return invalidf(CodeEntry, "该社区不在合同的服务范围内。")
 	}

@@ -57,7 +57,7 @@ func checkGroup(names []string) error {
 		if isBlank(name) || len([]rune(name)) > 40 || strings.ContainsAny(name, "\r\n") ||
 			slices.Contains(names[:i], name) {
 			return invalidf(CodeEntry,
-				"验收小组的第 %d 名成员的姓名未填写、超过 40 个字或重复。同名的，请在姓名后写明单位。", i+1)
+				"验收小组第 %d 名成员的姓名未填写、超过 40 个字或重复。同名的，请在姓名后写明单位。", i+1)
 		}
 	}
 	return nil

@@ -48,7 +48,7 @@ func (t Terms) MatchCase(c purchasing.SignedContract) (Terms, error) {
 		{isWithinTerm(t.Term, c.Term), "期限为 " + c.Term.From + " 至 " + c.Term.Until},
 	} {
 		if !fact.same {
-			return t, invalidf(CodePurchase, "办件 %s 中%s：登记须与办件一致，请在办件中点击「登记合同」带入%s。",
+			return t, invalidf(CodePurchase, "办件 %s 中%s：登记内容须与办件一致，请在办件中点击「登记合同」，由系统自动填入%s。",
 				t.Case, fact.is, known.cite("政府采购法第四十六条"))
 		}
 	}
@@ -60,7 +60,7 @@ func (t Terms) MatchCase(c purchasing.SignedContract) (Terms, error) {
 
 	switch {
 	case c.Earliest == c.Signed && t.Signed != c.Signed:
-		return t, invalidf(CodePurchase, "办件 %s 中的签订日期为%s：登记须与办件一致。", t.Case, c.Signed.Long())
+		return t, invalidf(CodePurchase, "办件 %s 中的签订日期为%s：登记内容须与办件一致。", t.Case, c.Signed.Long())
 	case t.Signed.Before(c.Earliest) || t.Signed.After(c.Signed):
 		return t, invalidf(CodePurchase,
 			"办件 %s 自%s起方可签订合同，并已于%s办理签订。请填写合同载明的日期，且须在上述日期之间。",
@@ -142,7 +142,7 @@ func (t Terms) matchParts(parts []Milestone) error {
 		}
 		switch {
 		case m.Advance && t.Channel == rules.Grant && !due.IsZero() && m.Due != due:
-			return invalidf(CodePurchase, "办件 %s 中首期款的拨付期限为%s：登记须与办件一致。", t.Case, due.Long())
+			return invalidf(CodePurchase, "办件 %s 中首期款的拨付期限为%s：登记内容须与办件一致。", t.Case, due.Long())
 		case m.Advance:
 			advance -= m.Sum()
 		case at >= 0:
@@ -152,7 +152,7 @@ func (t Terms) matchParts(parts []Milestone) error {
 	}
 
 	if t.Channel == rules.Grant && advance != 0 {
-		return invalidf(CodePurchase, "预付的金额与办件 %s 中的首期款不同：登记须与办件一致。", t.Case)
+		return invalidf(CodePurchase, "预付的金额与办件 %s 中的首期款不同：登记内容须与办件一致。", t.Case)
 	}
 
 	for i, p := range parts {

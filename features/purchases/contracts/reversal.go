@@ -71,13 +71,13 @@ func (b *Book) checkUndo(u Undo) error {
 	if b.isInFinalSum(e) {
 		closing := b.Entries[b.closing.seq-1]
 		return conflictf(CodeEntry,
-			"第 %d 笔%s依据本笔计算，须先予冲销。办件已确认解除或已按结算结清的，不得再冲销。",
+			"第 %d 笔%s依据本笔记录计算，须先予冲销。办件已确认解除或已按结算结清的，不得再冲销。",
 			closing.Seq, closing.What())
 	}
 
 	for _, later := range slices.Backward(b.EntriesInForce()) {
 		if later.Seq > e.Seq && b.dependsOn(later, e) {
-			return conflictf(CodeEntry, "第 %d 笔%s依据本笔登记。请先冲销第 %d 笔，改正后重新登记。",
+			return conflictf(CodeEntry, "第 %d 笔%s依据本笔记录登记。请先冲销第 %d 笔，改正后重新登记。",
 				later.Seq, later.What(), later.Seq)
 		}
 	}

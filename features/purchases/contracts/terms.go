@@ -183,7 +183,7 @@ func (t Terms) Check(r rules.PurchaseRule, maxPayDays int) error {
 		return invalidf(CodeBudget, "合同金额 %s 元超过预算 %s 元%s。",
 			rules.Yuan(t.Price), rules.Yuan(t.Budget), t.cite("政府采购法第六条：严格按照批准的预算执行"))
 	case t.Signed.IsZero() || t.Signed.After(until):
-		return invalidf(CodeDay, "签订日期不得晚于合同止日。")
+		return invalidf(CodeDay, "签订日期不得晚于合同到期日。")
 	case t.PayWithin < 1 || t.PayWithin > maxPayDays:
 		return invalidf(CodeTerms, "付款期限须在 1 至 %d 日之间%s。",
 			maxPayDays, t.cite("保障中小企业款项支付条例第九条"))

@@ -27,8 +27,8 @@ type Acceptance struct {
 	Places         string   `doc:"服务地点" help:"服务的社区"`
 	Part           string   `doc:"验收节点" help:"期次及验收次数"`
 	Items          []Item   `doc:"验收项目,required" help:"本次验收的各项内容"`
-	Agreed         string   `doc:"约定合计" help:"元"`
-	Taken          string   `doc:"认定合计" help:"元；空白表为空"`
+	Agreed         string   `doc:"约定合计" help:"单位为元"`
+	Taken          string   `doc:"认定合计" help:"单位为元；空白表中留空"`
 	Verdict        string   `doc:"验收结论" help:"空白表留空"`
 	Asked          string   `doc:"参加人数" help:"听取意见的服务对象人数；无服务对象时为空"`
 	Satisfied      string   `doc:"满意人数" help:"其中表示满意的人数"`
@@ -40,9 +40,9 @@ type Acceptance struct {
 type Item struct {
 	Name     string `doc:"内容" help:"服务内容"`
 	Standard string `doc:"标准" help:"验收标准"`
-	Agreed   string `doc:"约定金额" help:"元"`
+	Agreed   string `doc:"约定金额" help:"单位为元"`
 	Verdict  string `doc:"结果" help:"合格、整改或者减价接收"`
-	Taken    string `doc:"认定金额" help:"元；须整改的为空"`
+	Taken    string `doc:"认定金额" help:"单位为元；须整改的项目留空"`
 	Why      string `doc:"问题" help:"整改、减价的理由"`
 }
 

@@ -21,7 +21,7 @@ type Clauses struct {
 	Places    string   `doc:"服务地点" help:"服务的社区"`
 	Term      string   `doc:"服务期限" help:"起止日期"`
 	Renewal   string   `doc:"续签" help:"可续签次数或本合同所属年次；不续签时为空"`
-	Sum       string   `doc:"合同金额" help:"小写和大写；合同草案留空"`
+	Sum       string   `doc:"合同金额" help:"小写金额和大写金额；合同草案留空"`
 	Parts     []Part   `doc:"分期" help:"未填写时为空行"`
 	PayWithin string   `doc:"付款期限" help:"验收合格后的付款天数"`
 	Advance   string   `doc:"预付款" help:"金额和支付期限；无预付款时为空"`
@@ -33,7 +33,7 @@ type Clauses struct {
 type Part struct {
 	Name string `doc:"期次" help:"如：第 1 期、首期款"`
 	Due  string `doc:"日期" help:"本期服务截止日期；资助协议中为拨付条件"`
-	Sum  string `doc:"本期金额" help:"元"`
+	Sum  string `doc:"本期金额" help:"单位为元"`
 }
 
 // clauses returns the placeholders of the contract terms of project p as of act a. fen is the price (blank if 0);
@@ -61,7 +61,7 @@ type Contract struct {
 // Parties holds the placeholders of those who sign.
 type Parties struct {
 	ContractNumber string   `doc:"合同编号" help:"尚未编号时留空"`
-	Provider       string   `doc:"乙方,required" help:"联合体写明各方"`
+	Provider       string   `doc:"乙方,required" help:"单位名称；联合体列明各成员名称"`
 	Consortium     bool     `doc:"联合体" help:"乙方是否为联合体"`
 	Signers        []Signer `doc:"乙方各方,required" help:"联合体各方均须签字盖章"`
 	Address        string   `doc:"甲方地址" help:"未填写时留空"`
@@ -225,11 +225,11 @@ type Agreement struct {
 	Places  string `doc:"服务地点" help:"服务的社区"`
 	Term    string `doc:"项目期限" help:"起止日期"`
 	Midterm string `doc:"中期评估日期" help:"未填写时留空"`
-	Sum     string `doc:"资助金额,required" help:"小写和大写"`
-	Asked   string `doc:"申请金额" help:"元；全额资助时为空"`
+	Sum     string `doc:"资助金额,required" help:"小写金额和大写金额"`
+	Asked   string `doc:"申请金额" help:"单位为元；全额资助时为空"`
 	Parts   []Part `doc:"分期,required" help:"首期款、中期款、尾款"`
-	Payment int64  `doc:"拨付期限" help:"工作日"`
-	Refund  int64  `doc:"退回期限" help:"工作日"`
+	Payment int64  `doc:"拨付期限" help:"单位为工作日"`
+	Refund  int64  `doc:"退回期限" help:"单位为工作日"`
 }
 
 // instalments are the conditions on which the parts of a grant are paid.

@@ -19,9 +19,9 @@ import (
 
 // Bidder is a row of the opening or of the qualification review.
 type Bidder struct {
-	Name   string `doc:"供应商" help:"联合体写明各方"`
+	Name   string `doc:"供应商" help:"单位名称；联合体列明各成员名称"`
 	Code   string `doc:"信用代码" help:"联合体为牵头方的代码"`
-	First  string `doc:"首次报价" help:"开启时的报价，元"`
+	First  string `doc:"首次报价" help:"文件开启时的报价（元）"`
 	Review string `doc:"资格审查" help:"审查结果及未通过的理由；尚未审查时为空"`
 }
 
@@ -45,10 +45,10 @@ type Opening struct {
 	Head
 	Closes     string   `doc:"截止时间" help:"日期和时间"`
 	Place      string   `doc:"开启地点" help:"未填写时留空"`
-	Ceiling    string   `doc:"最高限价" help:"元；未另行设置时为预算金额"`
+	Ceiling    string   `doc:"最高限价" help:"单位为元；未另行设置时为预算金额"`
 	Count      string   `doc:"家数" help:"递交文件的供应商数量；草稿留空"`
 	Bidders    []Bidder `doc:"供应商名单,required" help:"草稿另设空行，供填写现场递交的供应商"`
-	Negotiated bool     `doc:"有最后报价" help:"磋商、谈判或者单一来源"`
+	Negotiated bool     `doc:"有最后报价" help:"是否采用磋商、谈判或单一来源方式"`
 	Unopened   bool     `doc:"不得开标" help:"公开招标的投标人不足法定数量"`
 }
 
@@ -216,15 +216,15 @@ func (f caseFile) scoreSheetData(e purchasing.Evaluation, member int) ScoreSheet
 // Result is a qualified bidder's row in the summary and in the report.
 type Result struct {
 	Rank       string   `doc:"名次" help:"未排名时为空"`
-	Name       string   `doc:"供应商" help:"联合体写明各方"`
-	First      string   `doc:"首次报价" help:"元"`
-	Final      string   `doc:"最后报价" help:"元；不进行谈判的为修正后的报价"`
-	Evaluated  string   `doc:"评审价" help:"扣除后的报价，元"`
-	ByMember   []string `doc:"各人打分" help:"每位评审人员的合计，一人一列"`
+	Name       string   `doc:"供应商" help:"单位名称；联合体列明各成员名称"`
+	First      string   `doc:"首次报价" help:"单位为元"`
+	Final      string   `doc:"最后报价" help:"单位为元；不进行谈判的，取修正后的报价"`
+	Evaluated  string   `doc:"评审价" help:"价格扣除后的报价（元）"`
+	ByMember   []string `doc:"各人打分" help:"各评审人员的评分合计，每人一列"`
 	OtherScore string   `doc:"平均分" help:"价格以外的得分"`
 	PriceScore string   `doc:"价格得分" help:"按评审价计算"`
-	Total      string   `doc:"总分" help:"两位小数"`
-	Note       string   `doc:"说明" help:"无效、退出的理由，报价的修正"`
+	Total      string   `doc:"总分" help:"保留两位小数"`
+	Note       string   `doc:"说明" help:"响应无效或退出的理由，以及报价修正情况"`
 }
 
 // resultRows returns a row for each bidder who was not disqualified, ranked ones first. members is the number
@@ -262,7 +262,7 @@ func resultRows(e purchasing.Evaluation, members int) (all []Result) {
 // Summary holds the placeholders of the summary of scores.
 type Summary struct {
 	Head
-	Members []string `doc:"评审人员" help:"姓名，一人一列"`
+	Members []string `doc:"评审人员" help:"评审人员姓名，每人一列"`
 	Priced  bool     `doc:"有价格分" help:"公益创投不设价格分"`
 	Weight  int64    `doc:"价格分" help:"满分 100 分中的价格分值"`
 	Results []Result `doc:"结果,required" help:"按名次排列"`

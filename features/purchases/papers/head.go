@@ -14,7 +14,7 @@ import (
 
 // Words are the terms that depend on the procurement method.
 type Words struct {
-	Documents string `doc:"采购文件" help:"招标文件、磋商文件、谈判文件等，随采购方式"`
+	Documents string `doc:"采购文件" help:"招标文件、磋商文件、谈判文件等，根据采购方式确定"`
 	Response  string `doc:"响应文件" help:"投标文件或者响应文件"`
 	Group     string `doc:"评审组织" help:"评标委员会、磋商小组、谈判小组等"`
 	Win       string `doc:"成交" help:"中标或者成交"`
@@ -49,7 +49,7 @@ type Head struct {
 	Words
 	Status  string `doc:"状态,required" help:"草稿、已作废等说明；正式有效时为空"`
 	Project string `doc:"项目名称" help:"划分采购包的，注明包号"`
-	Number  string `doc:"项目编号" help:"采购的办件编号"`
+	Number  string `doc:"项目编号" help:"采购办件编号"`
 	Method  string `doc:"采购方式" help:"如：竞争性磋商"`
 	Buyer   string `doc:"采购人" help:"成文时的单位名称"`
 	Agency  string `doc:"代理机构" help:"未委托时为空"`

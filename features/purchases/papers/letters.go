@@ -19,9 +19,9 @@ const (
 // AwardLetter holds the placeholders of the letter to the winner.
 type AwardLetter struct {
 	Head
-	Winner     string `doc:"供应商,required" help:"联合体写明各方"`
+	Winner     string `doc:"供应商,required" help:"单位名称；联合体列明各成员名称"`
 	Consortium bool   `doc:"联合体" help:"成交供应商是否为联合体"`
-	Sum        string `doc:"金额,required" help:"小写和大写"`
+	Sum        string `doc:"金额,required" help:"小写金额和大写金额"`
 	Term       string `doc:"服务期限" help:"起止日期"`
 	Places     string `doc:"服务地点" help:"服务的社区"`
 	Signing    int64  `doc:"签约期限" help:"通知书发出后的签约天数"`

@@ -23,17 +23,17 @@ type Report struct {
 	Closes     string   `doc:"截止时间" help:"日期和时间"`
 	Place      string   `doc:"开启地点" help:"未填写时留空"`
 	Met        string   `doc:"评审日期" help:"未填写时留空"`
-	Ceiling    string   `doc:"最高限价" help:"元；未另行设置时为预算金额"`
+	Ceiling    string   `doc:"最高限价" help:"单位为元；未另行设置时为预算金额"`
 	Deductions []string `doc:"中小企业政策" help:"预留份额、价格扣除"`
-	Members    []Member `doc:"成员,required" help:"每人签字；未填写时为空行"`
+	Members    []Member `doc:"成员,required" help:"须签字的评审人员；未填写时为空行"`
 	Replaced   []string `doc:"更换的成员" help:"姓名和原因"`
 	Bidders    []Bidder `doc:"供应商名单" help:"已递交响应文件的供应商"`
-	Negotiated bool     `doc:"有最后报价" help:"磋商、谈判或者单一来源"`
+	Negotiated bool     `doc:"有最后报价" help:"是否采用磋商、谈判或单一来源方式"`
 	Talks      []string `doc:"澄清和磋商" help:"每行为一段；未填写时留空"`
 	Finals     []string `doc:"最后报价经过" help:"各供应商的提交方式和时间"`
-	Collusion  []string `doc:"串通迹象" help:"迹象和评审组织的认定"`
+	Collusion  []string `doc:"串通迹象" help:"疑似串通情形及评审组织的认定结论"`
 	Results    []Result `doc:"结果,required" help:"按名次排列"`
-	Conclusion []string `doc:"结论,required" help:"推荐的候选供应商和理由，或者有效响应不足"`
+	Conclusion []string `doc:"结论,required" help:"推荐的候选供应商和理由，或有效响应不足的说明"`
 	Dissent    []string `doc:"不同意见" help:"无记录时为空"`
 }
 

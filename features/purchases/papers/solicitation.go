@@ -21,10 +21,10 @@ type Solicitation struct {
 	Scoring
 	Clauses
 	Corrections  []Correction `doc:"更正,required" help:"截至本版的历次更正"`
-	Budget       string       `doc:"预算" help:"元"`
-	Ceiling      string       `doc:"最高限价,required" help:"元；未另行设置时为预算金额。划分采购包的见各包"`
+	Budget       string       `doc:"预算" help:"单位为元"`
+	Ceiling      string       `doc:"最高限价,required" help:"单位为元；未另行设置时为预算金额。划分采购包的见各包"`
 	Lots         []Lot        `doc:"采购包,required" help:"未划分采购包时为空"`
-	Deposit      string       `doc:"保证金" help:"元；不收取的为空"`
+	Deposit      string       `doc:"保证金" help:"单位为元；不收取的为空"`
 	Account      string       `doc:"保证金账户" help:"户名、开户行和账号；未填写时为空"`
 	Forfeits     string       `doc:"不予退还的情形" help:"保证金不予退还的情形"`
 	RefundLosers int64        `doc:"未成交退还期限" help:"通知书发出后退还保证金的期限（工作日）"`
@@ -36,12 +36,12 @@ type Solicitation struct {
 	AgencyTerms  string       `doc:"代理事项" help:"代理机构的地址、电话和代理费"`
 	Special      []string     `doc:"特定资格要求" help:"法定条件以外的资格要求，每行一项"`
 	Consortia    bool         `doc:"接受联合体" help:"是否接受联合体"`
-	SmallFirms   []string     `doc:"中小企业政策" help:"预留份额、价格扣除，一项一段"`
+	SmallFirms   []string     `doc:"中小企业政策" help:"预留份额、价格扣除，每项为一段"`
 	Industry     string       `doc:"所属行业" help:"中小企业划分标准所属行业；未填写时为空"`
 	Rhythm       string       `doc:"付款方式" help:"验收和支付周期；未填写时为空"`
-	Competes     bool         `doc:"有竞争" help:"招标、磋商或者谈判"`
-	Negotiated   bool         `doc:"有最后报价" help:"磋商、谈判或者单一来源"`
-	Challenge    int64        `doc:"质疑期限" help:"工作日"`
+	Competes     bool         `doc:"有竞争" help:"是否采用招标、磋商或谈判方式"`
+	Negotiated   bool         `doc:"有最后报价" help:"是否采用磋商、谈判或单一来源方式"`
+	Challenge    int64        `doc:"质疑期限" help:"单位为工作日"`
 	Signing      int64        `doc:"签约期限" help:"通知书发出后的签约天数"`
 }
 
@@ -56,9 +56,9 @@ type Lot struct {
 	Title   string   `doc:"包名称" help:"采购包的名称"`
 	Need    []string `doc:"包需求" help:"每行为一段"`
 	Places  string   `doc:"包服务地点" help:"服务的社区"`
-	Budget  string   `doc:"包预算" help:"元"`
-	Deposit string   `doc:"包保证金" help:"元；不收取的为空"`
-	Ceiling string   `doc:"包最高限价" help:"元；未另行设置时为预算金额"`
+	Budget  string   `doc:"包预算" help:"单位为元"`
+	Deposit string   `doc:"包保证金" help:"单位为元；不收取的为空"`
+	Ceiling string   `doc:"包最高限价" help:"单位为元；未另行设置时为预算金额"`
 }
 
 // Scoring holds the placeholders of the scoring rules.
@@ -87,7 +87,7 @@ func scoredFactors(p purchasing.Project) (all []Factor) {
 	for _, c := range criteria {
 		f := Factor{Name: c.Name, Most: c.Most, Kind: "评审人员各自独立打分"}
 		if c.Objective {
-			f.Kind = "客观分，按证明材料认定，各人须一致"
+			f.Kind = "客观分，按证明材料认定，各评审人员评分须一致"
 		}
 		if standard := strings.Join(strings.Fields(c.Standard), " "); standard != "" {
 			f.Kind = procedure.FullStop(standard) + "（" + f.Kind + "）"

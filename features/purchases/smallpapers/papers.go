@@ -22,7 +22,7 @@ func Kinds(ledger contracts.Reader) []document.Kind {
 
 // Purchase holds the placeholders that all documents have.
 type Purchase struct {
-	Street   string `doc:"采购单位" help:"街道的名称"`
+	Street   string `doc:"采购单位" help:"街道名称"`
 	Title    string `doc:"名称,required" help:"采购内容的名称"`
 	Item     string `doc:"品目" help:"所属品目"`
 	Need     string `doc:"用途和要求" help:"申请时填写的数量、标准；可为空"`

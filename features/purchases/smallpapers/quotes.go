@@ -29,7 +29,7 @@ type comparison struct {
 type quote struct {
 	Name  string `doc:"报价单位,required" help:"供应商的名称"`
 	Price string `doc:"价格,required" help:"单位为元"`
-	Note  string `doc:"备注" help:"“最低”“选定”"`
+	Note  string `doc:"备注" help:"标注“最低”或“选定”"`
 }
 
 func defineQuotes() document.Kind {

@@ -46,7 +46,7 @@ func retireOffer(tx *gorm.DB, h bidding.Handover, now time.Time, replaced bool) 
 		return false, fmt.Errorf("read the withdrawn offer: %w", err)
 	}
 	if h.Once && len(old) > 0 {
-		return false, db.Conflict(bidding.CodeChanged, "贵单位已提交，不得更改。请查看下方回执。")
+		return false, db.Conflict(bidding.CodeChanged, "贵单位已提交，内容不得更改。请查看下方回执。")
 	}
 
 	if h.Replaces != "" {

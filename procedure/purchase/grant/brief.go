@@ -47,7 +47,7 @@ func brief(_ context.Context, in procedure.Briefing) (procedure.Brief, error) {
 	case Completion.Name, None.Name, Few.Name:
 		return f.briefOfProposals(), nil
 	case Selection.Name:
-		return purchase.BriefOfStandings(f.Standings(), f.Signs, "社会组织", "申请（元）"), nil
+		return purchase.BriefOfStandings(f.Standings(), f.Signs, "社会组织", "申请金额（元）"), nil
 	case Decision.Name, Objections.Name, Result.Name, Opening.Name, Succession.Name, Summary.Name, "":
 		return f.briefOfGrants(), nil
 	}
@@ -60,7 +60,7 @@ func (f Form) briefOfProposals() (b procedure.Brief) {
 		Columns: []procedure.BriefColumn{
 			{Title: "社会组织", Main: true},
 			{Title: "项目"},
-			{Title: "申请（元）", Numeric: true},
+			{Title: "申请金额（元）", Numeric: true},
 			{Title: "初审"},
 		},
 	}
@@ -93,7 +93,7 @@ func (f Form) briefOfGrants() (b procedure.Brief) {
 			{Title: "名次"},
 			{Title: "社会组织", Main: true},
 			{Title: "得分", Numeric: true},
-			{Title: "资助（元）", Numeric: true},
+			{Title: "资助金额（元）", Numeric: true},
 		},
 	}
 

@@ -182,7 +182,7 @@ func (ch *checker) checkNeeds() {
 		for _, t := range []struct {
 			name, text string
 			most       int
-		}{{name: "方向", text: n.Field, most: 30}, {name: "需求", text: n.Text, most: 1000}} {
+		}{{name: "服务方向", text: n.Field, most: 30}, {name: "需求", text: n.Text, most: 1000}} {
 			if strings.TrimSpace(t.text) == "" || utf8.RuneCountInString(t.text) > t.most {
 				ch.Block("form.required", "needs", "第 %d 项：请填写%s，最多 %d 字", i+1, t.name, t.most)
 			}
@@ -198,7 +198,7 @@ func (ch *checker) checkNeeds() {
 // call published today.
 func (ch *checker) checkTerm() {
 	if first := ch.earliestClosing(ch.Today); ch.checkProjectDates() && !ch.form.From.After(first) {
-		ch.Block("grant.term", "from", "即使今日发布公告，申报最早也于%s截止，项目须在此后开始", first.Long())
+		ch.Block("grant.term", "from", "按今日发布公告计算，申报最早于%s截止，项目须在此后开始", first.Long())
 	}
 }
 

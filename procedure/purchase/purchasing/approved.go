@@ -40,7 +40,7 @@ func (a ApprovedTerms) IsShortenedTo(from, until calendar.Date) bool {
 // DescribeConsequence says in Chinese what follows from a departure from the approved terms in the version of a case.
 func DescribeConsequence(v Versioned) string {
 	if v.Has(UnreviewedDepartures) {
-		return "付款将列为有疑点的付款"
+		return "相关付款将列为有疑点的付款"
 	}
 	return "须经街道负责人复核后方可支付"
 }

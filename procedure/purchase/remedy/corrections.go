@@ -26,7 +26,7 @@ func correctionRules(kind procedure.Kind) procedure.CorrectionRules {
 				Trigger: procedure.Trigger{Fields: []string{"purchase"}},
 				Why:     "来函已登记在本次采购项下",
 				Basis:   procedure.Basis{Text: "系统默认：每件来函仅对应一次采购", Tag: "D"},
-				Instead: "请为正确的采购另行登记；本办件请在意见中写明登记有误，予以办结",
+				Instead: "请选择正确的采购项目重新登记；本办件请在意见中写明登记有误，予以办结",
 			},
 		},
 	}

@@ -116,7 +116,7 @@ func (i intake) isResponsible(p procedure.Filed, who procedure.Filer, merged []s
 func (i intake) checkAgainstPurchase(ctx context.Context, ch *checker, who procedure.Filer) error {
 	f := ch.form
 	if f.Purchase == "" {
-		ch.Block("form.required", "purchase", "请填写采购的办件编号")
+		ch.Block("form.required", "purchase", "请填写采购办件编号")
 		return nil
 	}
 
@@ -234,7 +234,7 @@ func (i intake) checkComplaintFollowsChallenge(ctx context.Context, ch *checker,
 		return err
 	}
 	if first == nil || first.Kind != purchase.Challenge {
-		ch.Block("remedy.unchallenged", "challenge", "投诉前须先提出质疑，请填写质疑的办件编号（%s第五十五条）",
+		ch.Block("remedy.unchallenged", "challenge", "投诉前须先提出质疑，请填写质疑办件编号（%s第五十五条）",
 			lawBuy)
 		return nil
 	}

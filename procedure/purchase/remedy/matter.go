@@ -13,6 +13,6 @@ func describeMatter(_ context.Context, in procedure.MatterSource) (procedure.Mat
 		in.Field("供应商", "by"),
 		in.Field("质疑对象", "about"),
 		in.Field("收到日期", "received"),
-		in.Field("涉及的采购", "purchase"),
+		in.Field("相关采购项目", "purchase"),
 	), nil
 }

@@ -72,7 +72,7 @@ func rulingOptions(what, withdrawn string, uploaded bool) []procedure.Option {
 		say(procedure.Keep, what+"成立，不影响采购结果，继续采购", "成立，不影响结果", goesOn,
 			procedure.Forward, false),
 		say(purchase.Next, what+"成立，影响结果，由下一名候选供应商成交", "成立，改由下一名",
-			"街道负责人确定下一名；已签订的合同撤销", procedure.Forward, true),
+			"街道负责人确定下一名候选供应商；已签订的合同撤销", procedure.Forward, true),
 		say(purchase.Anew, what+"成立，影响结果，重新采购", "成立，重新采购", "本次采购终止；已签订的合同撤销",
 			procedure.Forward, true),
 		say(Compensate, what+"成立，合同已履行或解除，造成损失的由责任人赔偿", "成立，合同已履行或解除",
@@ -305,7 +305,7 @@ const (
 // Suspension is how long a purchase may be suspended at most.
 var Suspension = legalBasis(lawBuy + "第五十七条、" + lawProtests + "第二十八条：最长不超过 30 日")
 
-const noWithdrawalText = "提出后仅可由供应商撤回，请在办理时登记撤回情况。"
+const noWithdrawalText = "本事项仅可由供应商撤回，请在办理时登记撤回情况。"
 
 // Inquiries returns the procedure for a supplier's inquiry (询问).
 func Inquiries() procedure.Procedure {
@@ -315,7 +315,7 @@ func Inquiries() procedure.Procedure {
 		Name:       "采购询问",
 		Summary:    "供应商询问采购事项，3 个工作日内答复。",
 		Duration:   "收到后 3 个工作日内答复",
-		Prepare:    []string{"采购的办件编号", "询问内容及收到日期"},
+		Prepare:    []string{"采购办件编号", "询问内容及收到日期"},
 		Decides:    []string{"街道答复"},
 		Prefix:     "XN",
 		Pack:       purchase.PackID,
@@ -338,7 +338,7 @@ func Challenges() procedure.Procedure {
 		Name:       "采购质疑",
 		Summary:    "供应商认为采购损害其权益，书面提出质疑；答复前暂停签约。",
 		Duration:   "收到后 7 个工作日内答复",
-		Prepare:    []string{"采购的办件编号", "质疑函及收到日期"},
+		Prepare:    []string{"采购办件编号", "质疑函及收到日期"},
 		Decides:    []string{"街道负责人书面答复"},
 		Prefix:     "ZY",
 		Pack:       purchase.PackID,

@@ -78,7 +78,7 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 		return nil, err
 	case book == nil:
 		return purchasing.BlockStage("", "purchase.unregistered",
-			"合同尚未登记。验收、支付和解除在合同台账中登记，本环节直接读取。"), nil
+			"合同尚未登记。验收、支付和解除在合同台账中登记，登记结果将自动填入本环节。"), nil
 	}
 
 	f, err := purchasing.ReadForm[Form](ctx, i, number, Kind)
@@ -91,7 +91,7 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 		left := strings.Join(book.Left, "；")
 		s := purchasing.BlockStage("", "purchase.unsettled", "合同尚有未完成事项：%s。%s", left, book.AdviceOnDebt())
 		if book.SettleStep == purchasing.StepReview {
-			s = purchasing.BlockStage("前往合同复核", "purchase.unsettled",
+			s = purchasing.BlockStage("前往台账复核合同", "purchase.unsettled",
 				"合同尚未复核。请街道负责人在合同页面点击「复核合同」，同意后方可支付。")
 		}
 

@@ -57,7 +57,7 @@ func (i intake) Settles(ctx context.Context, number, stage string) (*purchasing.
 	}
 	if book == nil {
 		return purchasing.BlockStage("", "project.unregistered",
-			"资助协议尚未登记。拨款、验收和结算在合同台账中登记，本环节直接读取。"), nil
+			"资助协议尚未登记。拨款、验收和结算在合同台账中登记，登记结果将自动填入本环节。"), nil
 	}
 	r, err := i.readRecord(ctx, number)
 	if err != nil || r == nil {

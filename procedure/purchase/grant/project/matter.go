@@ -10,7 +10,7 @@ import (
 // describeMatter says how much a project is granted, whom it serves and when.
 func describeMatter(_ context.Context, in procedure.MatterSource) (procedure.Matter, error) {
 	line := procedure.MatterFact{
-		Text: fmt.Sprintf("公益创投 %s 的第 %d 名，签订协议后分期拨款。", in.Text("call"), in.Number("place")),
+		Text: fmt.Sprintf("本项目在公益创投 %s 中排名第 %d，签订协议后分期拨款。", in.Text("call"), in.Number("place")),
 	}
 	return procedure.NewMatter(
 		line,

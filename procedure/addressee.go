@@ -25,12 +25,12 @@ func (a Addressee) CheckAssignee(h *Holder, level Level) *Error {
 	case h == nil || h.Unit == "":
 		return Errorf(Invalid, "target.choice", "请选择接收单位。")
 	case a.People > 0 && h.User == "":
-		return Errorf(Invalid, "target.person", "请选择人员，不能只选岗位。")
+		return Errorf(Invalid, "target.person", "请选择具体人员，不得仅选择岗位。")
 	case h.Role != a.Role:
 		return Errorf(Invalid, "target.post", "仅可交给%s，%s不属于该岗位。", a.Role.Title(), h.Title())
 	case len(a.Levels) > 0 && !slices.Contains(a.Levels, level):
 		titles := slicex.Map(a.Levels, Level.Title)
-		return Errorf(Invalid, "target.level", "只能交给%s，%s是%s。",
+		return Errorf(Invalid, "target.level", "仅可交由%s办理，%s属于%s。",
 			strings.Join(titles, "、"), h.UnitName, level.Title())
 	}
 	return nil

@@ -163,7 +163,7 @@ func (d Snapshot) isDecidersAgent(by Actor, a Amendment) bool {
 // NoSignerAfter returns the refusal to add a signer after the holder (后加签) at a stage whose answer
 // takes effect at once.
 func NoSignerAfter(s Stage) *Error {
-	return Errorf(Conflict, "amend.add_after", "「%s」一经提交即生效，不能后加签。需要他人把关的，请使用前加签。",
+	return Errorf(Conflict, "amend.add_after", "「%s」一经提交即生效，不支持后加签。如需他人审核，请使用前加签。",
 		s.Title)
 }
 

@@ -102,7 +102,7 @@ func DescribeApproval(answer Moment, step, what string) string {
 
 // NewTestTable returns a table for the thresholds of a vote. Its rows come from AddTest.
 func NewTestTable() BriefTable {
-	return BriefTable{Columns: []BriefColumn{{Title: "计得", Main: true}, {Title: "须达到"}, {Title: "结论"}}}
+	return BriefTable{Columns: []BriefColumn{{Title: "统计结果", Main: true}, {Title: "规定要求"}, {Title: "结论"}}}
 }
 
 // AddTest appends a row to a table from NewTestTable: a fraction in words, the least that meets the threshold, and

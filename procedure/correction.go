@@ -320,7 +320,7 @@ func AssessmentOutdated() *Error {
 // names the remedy.
 func CannotGoBack(instead string) *Error {
 	if instead == "" {
-		instead = "请撤销本办件（无法撤销的，请运行监控终止），按正确的内容重新发起"
+		instead = "请撤销本办件（无法撤销的，请联系运行监控人员终止），按正确的内容重新发起"
 	}
 	return Conflictf("correction.final", "本次更正将影响已办理且无法重办的环节。%s", FullStop(instead))
 }
@@ -335,7 +335,7 @@ func describeProposal(e Event, p Proposal) string {
 	}
 	text := actorPrefix(e) + "提出更正" + QuoteTitles(p.Titles) + "，等待确认。"
 	if p.Holds {
-		text += "其间其他待办暂不能办理。"
+		text += "确认期间，其他待办暂停办理。"
 	}
 	return text
 }
@@ -352,7 +352,7 @@ func describeCorrection(e Event, p Corrected) string {
 		text += "此后按更正后的内容办理。"
 	}
 	if p.AffectsResult {
-		text += "按更正后的内容，当时的办理可能不同；办件已结束，结果不变。"
+		text += "更正内容可能影响原办理结论；因办件已结束，办理结果不变。"
 	}
 	return text
 }

@@ -140,7 +140,7 @@ func (r CorrectionRules) FindFinal(fields, facts []string, now Progress) *Error 
 
 // Refusal returns the refusal of a correction after the point of no return.
 func (f Final) Refusal() *Error {
-	return Conflictf("correction.final", "%s，不能再更正（%s）。%s", f.Why, f.Basis.Text, FullStop(f.Instead))
+	return Conflictf("correction.final", "%s，无法再更正（%s）。%s", f.Why, f.Basis.Text, FullStop(f.Instead))
 }
 
 // OpenSection returns the stages of the section in which a running case stands, or nil.

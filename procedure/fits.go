@@ -35,7 +35,7 @@ func (d Snapshot) CheckArguments(c Command) *Error {
 		}
 	case ActExtend:
 		if k := t.Clock; k != nil && (c.Days < 1 || c.Days > k.Most) {
-			return Errorf(Invalid, "extend.days", "延长的天数应在 1 至 %d 之间。", k.Most)
+			return Errorf(Invalid, "extend.days", "延长天数须在 1 至 %d 之间。", k.Most)
 		}
 	case ActPause:
 		if !slices.Contains(PauseGrounds(), c.Ground) {
@@ -50,7 +50,7 @@ func (d Snapshot) CheckArguments(c Command) *Error {
 		case c.Notice == nil || c.Notice.Title == "":
 			return Errorf(Invalid, "notice.choice", "请选择要补公示的公告。")
 		case c.Days < 1 || c.Days > MaxDisplay:
-			return Errorf(Invalid, "notice.days", "公示的天数应在 1 至 %d 之间。", MaxDisplay)
+			return Errorf(Invalid, "notice.days", "公示天数须在 1 至 %d 之间。", MaxDisplay)
 		}
 	}
 

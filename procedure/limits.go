@@ -58,9 +58,9 @@ func (l fieldLimits) checkRange(n int64, money bool) error {
 	}
 	switch {
 	case l.Minimum != nil && n < *l.Minimum:
-		return fmt.Errorf("不能小于 %s", format(*l.Minimum))
+		return fmt.Errorf("不得小于 %s", format(*l.Minimum))
 	case l.Maximum != nil && n > *l.Maximum:
-		return fmt.Errorf("不能大于 %s", format(*l.Maximum))
+		return fmt.Errorf("不得大于 %s", format(*l.Maximum))
 	}
 	return nil
 }

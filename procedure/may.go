@@ -153,7 +153,7 @@ func (d Snapshot) checkCaseAction(c Command) *Error {
 func (d Snapshot) checkWithdraw(by Actor) *Error {
 	i := d.Initiator
 	if i.IsSystem() && i.Name == SystemSchedule.Name {
-		return Errorf(Forbidden, "case.not_initiator", "按期自动发起的办件不能撤销；确无需办理的，请运行监控终止。")
+		return Errorf(Forbidden, "case.not_initiator", "定期自动发起的办件不得撤销；确无需办理的，请联系运行监控人员终止。")
 	}
 
 	person := i.User != "" && (by.User == i.User || by.For == i.User)
@@ -166,11 +166,11 @@ func (d Snapshot) checkWithdraw(by Actor) *Error {
 	case by.Role == Resident && d.State != Running:
 		return Errorf(Conflict, "case.sealed", "申请已批准，无法在此撤回，请联系办理单位。")
 	case i.Role == Resident && by.Role != Resident:
-		return Errorf(Forbidden, "case.not_initiator", "居民提交的事项不得撤销，须办理至答复。")
+		return Errorf(Forbidden, "case.not_initiator", "居民提交的事项不得撤销，须办理完毕并答复居民。")
 	case !person && !post && by.Role != Resident:
 		return NotInitiator(d.Applicant, i.FilesPersonally(d.Procedure.Confined))
 	case d.Withdrawn:
-		return Errorf(Conflict, "withdraw.repeated", "本件已撤销，不能重复撤销。经费结清后办件结束。")
+		return Errorf(Conflict, "withdraw.repeated", "本件已撤销，无需重复撤销。经费结清后办件结束。")
 	case d.Sealed || d.Procedure.Bound:
 		return Errorf(Conflict, "case.sealed", "%s",
 			cmp.Or(d.Procedure.SealedWhy, "本办件已无法撤销，只能由有权机关终止。"))

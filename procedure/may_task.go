@@ -53,12 +53,12 @@ func (d Snapshot) checkTaskAction(c Command) *Error {
 		return d.Objections.checkReply(c)
 	case ActTransfer, ActDelegate, ActAddBefore, ActAddAfter:
 		if (t.Owner != nil && c.Actor.Role != Operator) || (t.Parent != "" && c.Action != ActTransfer) {
-			return Errorf(Conflict, "task.added", "加签或协办的待办不能再%s。", c.Action.Title())
+			return Errorf(Conflict, "task.added", "加签或协办的待办不支持%s。", c.Action.Title())
 		}
 		// the assessment would be outdated when the signer answers
 		if c.Action == ActAddAfter && t.Stage.Name == ConfirmationStage {
 			return Errorf(Conflict, "correction.add_after",
-				"更正按确认时的情况生效，不能后加签。如需先听取他人意见，请使用「前加签」。")
+				"更正以确认时的办件情况为准，不支持后加签。如需先听取他人意见，请使用「前加签」。")
 		}
 	}
 
@@ -244,9 +244,9 @@ func (d Snapshot) checkTakeBack(t TaskSnapshot, by Actor) *Error {
 	case !given:
 		return Errorf(Forbidden, "take_back.other", "该决定由%s作出，仅其本人可撤回。", t.Name)
 	case t.Parent != "":
-		return Errorf(Conflict, "take_back.added", "加签意见不能撤回。")
+		return Errorf(Conflict, "take_back.added", "加签意见无法撤回。")
 	case t.Stage.Binding:
-		return Errorf(Conflict, "take_back.binding", "「%s」一经办理即生效，不能撤回。", t.Stage.Title)
+		return Errorf(Conflict, "take_back.binding", "「%s」一经办理即生效，无法撤回。", t.Stage.Title)
 	}
 
 	running, mine := false, slices.IndexFunc(d.Tasks, func(o TaskSnapshot) bool { return o.Task == t.Task })
@@ -273,7 +273,7 @@ func (d Snapshot) checkTakeBack(t TaskSnapshot, by Actor) *Error {
 	switch {
 	case !t.Stage.CanTakeBack:
 		return Errorf(Conflict, "take_back.binding",
-			"「%s」已结束，答复已生效，无法撤回。如需重办，请当前办理人退回，或联系运行监控。", t.Stage.Title)
+			"「%s」已结束，答复已生效，无法撤回。如需重办，请当前办理人退回，或联系运行监控人员。", t.Stage.Title)
 	case d.Passed(t):
 		return Errorf(Conflict, "take_back.late", "办件已流转至后续环节，无法撤回。")
 	}

@@ -58,14 +58,14 @@ func (p Pending) describeUnmanned(w sentenceBuilder) sentenceBuilder {
 		)
 	case p.Holder.IsMissing():
 		return w.addPlain("尚无单位设有").addStrong(role).
-			addPlain("岗位，请系统管理员任命，任命后待办自动送达每个任职的单位")
+			addPlain("岗位，请系统管理员任命，任命后待办自动送达各任职单位")
 	case p.Holder.Role == Service:
 		return w.addStrong(p.Holder.Title()).addPlain(" 已停用或无答复权限，请跟进岗位代为登记")
 	case p.Holder.User != "" && p.Disabled:
 		return w.addStrong(p.Holder.Title()).addPlain(" 的账号已停用，请系统管理员办理交接，或由运行监控改派")
 	case p.Holder.User != "":
 		return w.addStrong(p.Holder.Title()).addPlain(
-			" 已不在原岗位，请运行监控改派；该人员已无任何岗位的，也可由系统管理员办理交接",
+			" 已不在原岗位，请联系运行监控人员改派；该人员已无任何岗位的，也可由系统管理员办理交接",
 		)
 	case p.Disabled:
 		return w.addStrong(p.Holder.Title()).addPlain(

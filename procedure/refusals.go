@@ -10,7 +10,7 @@ func AnsweredBefore(user, name, label string, listener Actor) *Error {
 	if user != "" && user == listener.User {
 		return Errorf(Conflict, "task.closed", "您已办理本待办：「%s」。", label)
 	}
-	return Errorf(Conflict, "task.closed", "本待办被同时处理，%s已先行「%s」。",
+	return Errorf(Conflict, "task.closed", "本待办已由%s先行办理，办理结果为「%s」。",
 		cmp.Or(name, "同事"), label)
 }
 
@@ -62,13 +62,13 @@ func (r Role) TitleAsPost() string {
 // NotInitiator is the refusal for a withdrawal by anybody but the applicant. unit is the name of the applying unit.
 func NotInitiator(unit string, isPersonal bool) *Error {
 	if isPersonal {
-		return Errorf(Forbidden, "case.not_initiator", "只有申请人本人可以撤销。")
+		return Errorf(Forbidden, "case.not_initiator", "仅申请人本人可撤销。")
 	}
-	return Errorf(Forbidden, "case.not_initiator", "只有申请单位%s可以撤销。", unit)
+	return Errorf(Forbidden, "case.not_initiator", "仅申请单位%s可撤销。", unit)
 }
 
 // NoSigner is the refusal to remove an extra signer when none is left.
-func NoSigner() *Error { return Errorf(Conflict, "signer.none", "暂无未签署的加签人。") }
+func NoSigner() *Error { return Errorf(Conflict, "signer.none", "暂无待签署的加签人。") }
 
 // NoTask is the refusal for a task that does not exist or that the caller may not see.
 func NoTask() *Error {

@@ -305,7 +305,7 @@ func describeOtherTasks(first Pending, rest []Pending) string {
 	case n == 0:
 		return ""
 	case n > 1 && n == len(units):
-		return fmt.Sprintf("；「%s」尚有 %d 家未办理", rest[0].Title, n)
+		return fmt.Sprintf("；「%s」尚有 %d 个单位未办理", rest[0].Title, n)
 	}
 	return fmt.Sprintf("；另有 %d 项待办", len(rest))
 }

@@ -73,7 +73,7 @@ func (i intake) briefOfTask(ctx context.Context, in procedure.Briefing) (procedu
 
 	complaint := complaints[0]
 	if in.IsHidden(complaint) { // the task was handed or added to the applicant's staff
-		b.Findings.Warn("admission.complaint_hidden", "", "反映的社区和内容不向申请单位显示")
+		b.Findings.Warn("admission.complaint_hidden", "", "反映问题的社区及反映内容不向申请单位显示")
 		return b, nil
 	}
 
@@ -89,9 +89,9 @@ func (i intake) briefOfTask(ctx context.Context, in procedure.Briefing) (procedu
 	b.Headline = names[0] + "反映加码"
 	b.Note = complaint.Actor.Title() + "于" + day + "反映：\n" + complaint.Note
 
-	b.Findings.Warn("admission.complainant", "", "申请单位可查看核查意见和附件，请勿写明反映的社区和人员")
+	b.Findings.Warn("admission.complainant", "", "申请单位可查看核查意见和附件，请勿写明反映问题的社区和人员")
 	if waiting := len(complaints) - 1; waiting > 0 {
-		b.Findings.Warn("admission.complaints", "", "另有 %d 条反映，本条办结后逐条核查", waiting)
+		b.Findings.Warn("admission.complaints", "", "另有 %d 条加码问题待核查，本条办结后依次办理", waiting)
 	}
 	return b, nil
 }

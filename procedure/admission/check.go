@@ -180,7 +180,7 @@ func (ch *checker) checkLeadTime(f Form, c Context) {
 			"申请距开始日期不足 %d 个工作日%s，审批可能晚于开始日期。准入并公布前，社区不开展该项工作",
 			lead, c.Sources.Note(FilingLead))
 	case provisional:
-		ch.Warn("admission.lead_provisional", "start", "已提前 %d 个工作日申请（暂定：跨入的年份尚未公布放假安排）", lead)
+		ch.Warn("admission.lead_provisional", "start", "已提前 %d 个工作日申请（暂定：所涉年度尚未公布放假安排）", lead)
 	default:
 		ch.Fine("admission.lead_kept", "start", "已提前 %d 个工作日申请", lead)
 	}
@@ -196,7 +196,7 @@ func (ch *checker) requireLeadTime(f Form, c Context) {
 		ch.Block("admission.lead", "start", "须在开始前 %d 个工作日申请：今天申请，最早可从 %s 开始%s"+remedy, lead,
 			earliest.Long(), c.Sources.Note(FilingLead))
 	case provisional:
-		ch.Warn("admission.lead_provisional", "start", "已提前 %d 个工作日申请（暂定：跨入的年份尚未公布放假安排）", lead)
+		ch.Warn("admission.lead_provisional", "start", "已提前 %d 个工作日申请（暂定：所涉年度尚未公布放假安排）", lead)
 	default:
 		ch.Fine("admission.lead", "start", "已提前 %d 个工作日申请：最早可从 %s 开始", lead, earliest.Long())
 	}
@@ -316,7 +316,7 @@ func (ch *checker) checkRenewal(f Form, c Context) {
 	case !known:
 		ch.Block("admission.renews_unknown", "renews", "未找到本单位的办件 %s", f.Renews)
 	case e.State != procedure.Executing && e.State != procedure.Completed:
-		ch.Block("admission.renews_state", "renews", "办件 %s 不在执行中，无法续期", f.Renews)
+		ch.Block("admission.renews_state", "renews", "办件 %s 未处于执行状态，无法续期", f.Renews)
 	}
 }
 
@@ -350,13 +350,13 @@ func (ch *checker) checkLists(f Form, c Context) {
 			ch.Findings[len(ch.Findings)-1].Stops = true
 		case len(c.Uncovered[hit.Item.No]) > 0:
 			ch.Warn("admission.other_communities", "communities",
-				"清单第 %s 项「%s」仅对当时申请的社区准入。所选的社区有 %d 个不在其中，须另行申请准入",
+				"清单第 %s 项「%s」的准入范围仅限原申请的社区。所选社区中有 %d 个不在该范围内，须另行申请准入",
 				hit.Item.No, hit.Item.Title, len(c.Uncovered[hit.Item.No]))
 		case hit.Item.ValidUntil != nil && (f.End.IsZero() || f.End.String() > *hit.Item.ValidUntil):
 			ch.Warn("admission.other_days", "title", "清单第 %s 项「%s」%s到期：如属同一事项，此后的工作须申请准入",
 				hit.Item.No, hit.Item.Title, procedure.FormatLongDay(*hit.Item.ValidUntil))
 		case !f.Start.IsZero() && f.Start.String() < hit.Item.Start:
-			ch.Warn("admission.other_days", "title", "清单第 %s 项「%s」自 %s起：如属同一事项，此前的工作须申请准入",
+			ch.Warn("admission.other_days", "title", "清单第 %s 项「%s」自 %s起执行：如属同一事项，此前的工作须申请准入",
 				hit.Item.No, hit.Item.Title, procedure.FormatLongDay(hit.Item.Start))
 		default:
 			ch.Warn("admission.on_list", "title", "与清单第 %s 项「%s」相近：如属同一事项，无须申请准入",

@@ -28,7 +28,7 @@ func (f Form) isFinishedEmergency(today calendar.Date) bool {
 func InArrears(s procedure.Stage) procedure.Stage {
 	if s.Name == Funding.Name {
 		s.Does = "向社区拨付先行工作的经费并上传凭证"
-		s.Basis.Text += "；系统默认：紧急先行的，拨付的天数与「公布与下达」相同"
+		s.Basis.Text += "；系统默认：紧急先行的，拨付期限与「公布与下达」相同"
 		return s
 	}
 	s.Does = "确认先行工作的经费到位"

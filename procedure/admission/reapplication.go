@@ -107,7 +107,7 @@ func (ch *checker) checkReapplication(f Form, c Context) {
 	case !known:
 		ch.Block("admission.reapplies_unknown", "reapplies", "未找到本单位的办件 %s", f.Reapplies)
 	case e.State != procedure.Rejected:
-		ch.Block("admission.reapplies_state", "reapplies", "办件 %s 不属于未通过的办件，无须再次申请", f.Reapplies)
+		ch.Block("admission.reapplies_state", "reapplies", "办件 %s 的办理结果并非「未通过」，无须再次申请", f.Reapplies)
 	case int64(e.Reapplied) >= c.Figures[Reapplications]:
 		ch.Block("admission.reapplies_again", "reapplies", "%s。未通过的事项仅可再申请 %d 次%s，次数已达上限"+otherwise,
 			explained, c.Figures[Reapplications], c.Sources.Note(Reapplications))

@@ -53,6 +53,6 @@ func (ch *checker) checkReports(f Form) {
 	case f.Reports != "" && f.Reports.Sentence() == "":
 		ch.Block("form.reports", "reports", "请选择无需报送、结束时报送一次或每月报送")
 	case f.Reports == FinalReport && f.Term == LongTerm:
-		ch.Block("admission.no_end", "reports", "长期事项没有结束日期，请选择无需报送或每月报送")
+		ch.Block("admission.no_end", "reports", "长期事项无结束日期，请选择无需报送或每月报送")
 	}
 }

@@ -245,7 +245,7 @@ var (
 		Basis:      procedure.Basis{Text: "系统默认：纸质票和入户票由两人分别录入后方可计票", Tag: "D"},
 		Seat:       organiser,
 		EscalateTo: street,
-		Undated:    "开票前完成录入即可，未完成录入不得开票",
+		Undated:    "须在开票前完成录入，否则不得开票",
 		Options: []procedure.Option{
 			{Answer: procedure.Submit, Label: "录入完毕", Requires: procedure.OnSheets, Effect: procedure.Forward},
 		},

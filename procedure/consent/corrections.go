@@ -72,7 +72,7 @@ func corrections() procedure.CorrectionRules {
 			},
 			{
 				Trigger: procedure.Trigger{Fields: rollFields, Once: procedure.OnceEntered(Scheme.Name)},
-				Why:     "清册已按此确定",
+				Why:     "清册已按原填报内容确定",
 				Basis:   procedure.Basis{Text: "系统默认：已确定的清册不再改变", Tag: "D"},
 				Instead: "请撤销本办件，按正确的内容重新发起",
 			},

@@ -166,7 +166,7 @@ func Check(form Form, context Context) []procedure.Finding {
 		out.Warn("consent.effect", "effect", "未填写实施内容、费用及资金来源，公告中将仅注明「见张贴的方案」。")
 	}
 	if form.Extension < 0 || form.Extension > MaxExtension {
-		out.Block("consent.extension", "extension", "延长的天数为 0 至 %d 日。", MaxExtension)
+		out.Block("consent.extension", "extension", "延长天数须为 0 至 %d 日。", MaxExtension)
 	}
 
 	if form.AffectsAll && form.LegalKind != Resident {

@@ -110,7 +110,7 @@ func (c *checker) checkConnectionName(name string) {
 	if name == "" {
 		c.addFlaw("connection.missing", "请选择外部系统")
 	}
-	c.checkLength(name, "外部系统的名称", 20)
+	c.checkLength(name, "外部系统名称", 20)
 }
 
 // warnAboutCall warns of private fields that leave the platform, and of fields that are still empty when they are sent.

@@ -220,7 +220,7 @@ func (c *checker) checkAnytime(l Line, in listContext) {
 	case in.depth > 0 || len(l.When) > 0:
 		c.addFlaw("change", "随时发起的环节不得置于分支内，也不得设置条件")
 	case !isAnsweredByOnePerson || needsOtherLines:
-		c.addFlaw("change", "随时发起的环节由其发起人填写，不得设置会签、补正、退回、跟随时限或到期自动流转")
+		c.addFlaw("change", "随时发起的环节由其发起人填写，不得设置会签、补正、退回、关联时限或到期自动流转")
 	case s.Answer(procedure.Abandon) != nil ||
 		slices.ContainsFunc(s.Answers, func(a Answer) bool { return a.Resident != "" }):
 		c.addFlaw("change", "随时发起的环节不得由居民答复，答复代码也不得使用 %s", procedure.Abandon)
@@ -244,7 +244,7 @@ func (c *checker) checkUpdates(l Line) {
 	d := c.d
 	if len(l.Ask.Updates) > 0 &&
 		(d.inLane(l.Name) || l.Ask.Corrects || l.Ask.System != "" || len(l.Ask.RevisedFields()) > 0) {
-		c.addFlaw("change.updates", "同时办理、每期各填一份、补正及由外部系统答复的环节，均不得更新字段")
+		c.addFlaw("change.updates", "同时办理、按期分别填报、补正及由外部系统答复的环节，均不得更新字段")
 	}
 	for _, name := range l.Ask.Updates {
 		f := d.Field(name)

@@ -181,7 +181,7 @@ func (c *checker) checkBasis(b procedure.Basis) {
 func (c *checker) checkRole(r procedure.Role) bool {
 	known := r.Own() || (slices.Contains(procedure.Roles(), r) && !slices.Contains(procedure.SeparatedRoles(), r))
 	if !known {
-		c.addFlaw("seat.role", "请选择一个办理业务的岗位")
+		c.addFlaw("seat.role", "请选择业务办理岗位")
 	}
 	return known
 }
@@ -217,7 +217,7 @@ func (c *checker) checkStructure() {
 	}
 
 	if !IsReadableFormat(d.Format) {
-		c.addFlaw("format", "格式应为 1 至 %d", Format)
+		c.addFlaw("format", "格式版本号须为 1 至 %d", Format)
 	}
 	c.requireText(d.Name, "事项名称", 20)
 	c.checkLength(d.Summary, "简要说明", 120)
@@ -299,7 +299,7 @@ func (c *checker) checkClock(clock Clock) {
 // have no condition.
 func (c *checker) checkPeriods(all []Period) {
 	if len(all) == 0 || len(all[len(all)-1].When) > 0 {
-		c.addFlaw("wait.undated", "须在最后设置一个不带条件的期限")
+		c.addFlaw("wait.undated", "请在末尾添加一项不设条件的默认期限")
 	}
 	for i, p := range all {
 		if p.N < 1 || p.Length().Validate() != nil ||
@@ -313,7 +313,7 @@ func (c *checker) checkPeriods(all []Period) {
 			c.addFlaw("period", "期限最小为 1，最长 720 小时、500 个工作日或 5 年")
 		}
 		if len(p.When) == 0 && i < len(all)-1 {
-			c.addFlaw("period", "不带条件的期限须排在最后")
+			c.addFlaw("period", "未设条件的期限须排在最后")
 		}
 		c.checkTests(p.When)
 	}

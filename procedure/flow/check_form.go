@@ -86,7 +86,7 @@ func (c *checker) checkField(f Field) {
 	c.checkColumns(f)
 	hasNumbers := slices.ContainsFunc(f.Columns, func(column Field) bool { return column.Type == procedure.FieldID })
 	if f.Lists != "" && (!hasNumbers || !c.isEarlierField(f.Lists, f, procedure.FieldID)) {
-		c.addFlaw("form.lists", "仅含身份证号码列的表格可要求包含指定号码，且该号码字段须排在表格之前")
+		c.addFlaw("form.lists", "如要求表格包含指定人员，表格须设有身份证号码列，且该人员的身份证号码字段须排在表格之前")
 	}
 	c.checkFieldChoices(f)
 	c.checkFieldBounds(f)
@@ -178,7 +178,7 @@ func (c *checker) checkPrivacy(f Field) {
 	}
 	tick := c.d.Field(f.Shared)
 	if f.Shared != "" && (tick == nil || tick.Type != procedure.FieldYes || tick.At != f.At) {
-		c.addFlaw("form.private", "本人同意须为同一环节填写的勾选字段")
+		c.addFlaw("form.private", "用于征得本人同意的字段须为勾选字段，且在同一环节填写")
 	}
 
 	for _, l := range c.d.Lines() {

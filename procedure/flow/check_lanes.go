@@ -41,7 +41,7 @@ func (d *Definition) formDependencies(stage string) (names []string) {
 func (c *checker) checkLaneFields(l Line, in listContext) {
 	c.checkFieldsReadInLane(l)
 	if l.Enter != nil && l.Enter.Otherwise != "" && c.d.Scope(l.Name) != (procedure.Scope{}) {
-		c.addFlaw("side.sets", "按单位或按期分别登记的台账，不得设置中途结束时的状态")
+		c.addFlaw("side.sets", "按单位或按期次分别登记的台账，不得设置中途结束时的状态")
 	}
 	if l.Ask != nil {
 		c.checkFieldsAskedInLane(l, in)

@@ -24,7 +24,7 @@ type listContext struct {
 // checkList checks each line of a list, including nested lists, and adds a flaw if the list is empty.
 func (c *checker) checkList(list []Line, in listContext) {
 	if len(list) == 0 {
-		c.addFlaw("order.empty", "尚未添加内部步骤")
+		c.addFlaw("order.empty", "本步骤下尚未添加子步骤")
 	}
 	in.around = slices.Concat(list, in.around)
 	for i, l := range list {
@@ -146,11 +146,11 @@ func (c *checker) checkAutomaticLine(l Line, in listContext) {
 	if l.Go != Back || !c.d.isInChange(l.Name) {
 		c.checkTarget(l.Go, in)
 	}
-	c.checkLength(l.Phase, "转入执行的说明", 200)
+	c.checkLength(l.Phase, "转入执行说明", 200)
 	switch {
 	case l.Show != nil:
-		c.requireText(l.Show.Title, "公告的标题", 60)
-		c.requireText(l.Show.Text, "公告的正文", 2000)
+		c.requireText(l.Show.Title, "公告标题", 60)
+		c.requireText(l.Show.Text, "公告正文", 2000)
 		c.checkLength(l.Show.Signed, "落款", 40)
 		if l.Show.For != nil {
 			c.checkPeriod(*l.Show.For)
@@ -249,7 +249,7 @@ func (c *checker) checkStage(list []Line, i int, in listContext) {
 	case s.On != "" && (c.d.Clock(s.On) == nil || in.parallel):
 		c.addFlaw("clock.unknown", "该时限不存在，或不可用于同时办理的分支")
 	case s.Due != "" && !c.isDateField(s.Due):
-		c.addFlaw("wait.undated", "期限须是一个日期字段")
+		c.addFlaw("wait.undated", "请选择日期字段作为办理期限")
 	}
 
 	if in.tasks > maxTasks && slices.ContainsFunc(c.d.Form, func(f Field) bool { return f.At == l.Name }) {
@@ -290,9 +290,9 @@ func (c *checker) checkAnswer(list []Line, i, n int, in listContext) {
 		c.addFlaw("then.answer", "答复「%s」重复或代码无效", a.Label)
 	}
 
-	c.requireText(a.Label, "每个答复的按钮文字", 30)
+	c.requireText(a.Label, "答复按钮名称", 30)
 	c.checkLength(a.Said, "办理记录用语", 20)
-	c.checkLength(a.Resident, "居民答复按钮的文字", 20)
+	c.checkLength(a.Resident, "居民答复按钮名称", 20)
 	c.checkTests(a.When)
 	if a.Danger && !a.Opinion && a.Means != MeansRefusal {
 		c.addFlaw("answer.reason", "使用红色按钮的答复「%s」须要求填写理由", a.Label)

@@ -106,7 +106,7 @@ func (c *checker) checkRevisionsAndJoins(line Line, in listContext) {
 func (c *checker) checkSilenceConditions(stage *Stage) {
 	c.checkTests(stage.SilenceWhen)
 	if len(stage.SilenceWhen) > 0 && stage.Silence == "" {
-		c.addFlaw("silence", "已设置到期不再等待的条件，请选择到期后转入的步骤")
+		c.addFlaw("silence", "已设置到期自动流转的条件，请选择到期后转入的步骤")
 	}
 }
 

@@ -70,7 +70,7 @@ func (c *checker) checkQuorum(s *Stage) {
 	case q.Share == nil && (q.Count < 1 || q.Count > maxQuorum):
 		c.addFlaw("sign.quorum", "同意票数须为 1 至 %d", maxQuorum)
 	case q.Share != nil && (q.Share.Num < 1 || q.Share.Den > 1000 || !q.Share.OK(1, 1)):
-		c.addFlaw("sign.quorum", "比例须为全体同意时可达到的分数，如 1/2、2/3")
+		c.addFlaw("sign.quorum", "通过比例须为分数（如 1/2、2/3），且全体同意时应能达到")
 	case most == 1:
 		c.addFlaw("sign.quorum", "%s仅有一票，无法按票数会签。请指定多个单位，或设为岗位内每人分别办理",
 			c.d.describeWho(s.Who))

@@ -146,7 +146,7 @@ func (r *formReader) evaluate(ctx context.Context, f Field, form map[string]json
 		if i := c.matchingBand(r.values); i >= 0 {
 			return computedValue{n: c.Bands[i].Value}, nil
 		}
-		return computedValue{n: missing, why: "不符合任何一档的条件"}, nil
+		return computedValue{n: missing, why: "不符合任何分档条件"}, nil
 	case c.Op == OpCount:
 		return computedValue{n: int64(len(r.values.Get(c.Of[0]).Rows) + len(r.values.Get(c.Of[0]).Chosen))}, nil
 	case c.Column != "":

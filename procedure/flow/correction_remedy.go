@@ -10,7 +10,7 @@ import (
 // which is usually to end the case and file a new one.
 
 // askOperator advises the user to have an operator terminate the case. It is for a case that its filer cannot end.
-const askOperator = "请运行监控终止本办件，按正确的内容重新发起"
+const askOperator = "请联系运行监控人员终止本办件，按正确的内容重新发起"
 
 // describeFilingAnew returns the remedy for a path that cannot be repeated. It prefers one that needs
 // nobody but the filer.
@@ -24,7 +24,7 @@ func (tr *tracer) describeFilingAnew() string {
 	case isExecuting && end != nil:
 		return "请发起人通过「" + end.Title + "」结束本办件；仍有内容需批准的，按正确内容重新发起"
 	}
-	return "请发起人撤销本办件（无法撤销的，请运行监控终止），按正确的内容重新发起"
+	return "请发起人撤销本办件（无法撤销的，请联系运行监控人员终止），按正确的内容重新发起"
 }
 
 // findFilersEnd returns a stage with which the filer alone can end his case at any time of its execution, or nil.

@@ -448,7 +448,7 @@ func UnitValue(h procedure.Holder) Value {
 // tracePeriods follows the periods of an `every` that have their own fields, or else the last one. Only the current
 // period can be repeated.
 func (tr *tracer) tracePeriods(l Line, known Values, s stretch) stretch {
-	tr.passNoReturn(&s, "本办件已开始按期办理")
+	tr.passNoReturn(&s, "本办件已进入定期办理阶段")
 	isWaiting := slices.Contains(tr.waits, l.Name)
 	periods := countTrue(slices.Contains(tr.waited, l.Name))
 	for _, t := range tr.Tasks {

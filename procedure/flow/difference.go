@@ -65,7 +65,7 @@ func Differences(old, next *Definition) []Difference {
 		return strings.Join(kept, " ")
 	}
 	if before, after := order(old, next), order(next, old); before != after {
-		all = append(all, Difference{What: "先后次序", Before: before, After: after})
+		all = append(all, Difference{What: "排列顺序", Before: before, After: after})
 	}
 
 	return all
@@ -111,7 +111,7 @@ func (d *Definition) listStatements() []statement {
 	all.add("7", "超期上报", d.describeWho(d.Above))
 	all.add("8", "可暂停计时的岗位", d.Pauses.Title())
 	d.addReportingStatements(&all)
-	all.add("9", "按期发起", d.describeSchedule())
+	all.add("9", "定期发起", d.describeSchedule())
 	all.add("9a", "批准前可登记的变更", slicex.Map(d.Order, func(l Line) string {
 		return textIf(d.startsEarly(l), d.displayName(l.Name))
 	})...)
@@ -233,7 +233,7 @@ func (d *Definition) addLineStatements(all *statements, l Line) {
 				textIf(a.Said != "", "记录为"+a.Said),
 				textIf(a.Opinion, "须填写意见"),
 				textIf(a.Attachment, "须上传附件"),
-				textIf(a.Danger, "红色"),
+				textIf(a.Danger, "红色按钮"),
 				textIf(a.Pays, "已付款，办件不可撤回"),
 				textIf(a.Names != nil, d.describeNaming(*names)),
 				textIf(a.Told, "意见告知居民"),

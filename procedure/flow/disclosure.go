@@ -80,7 +80,7 @@ func (c *checker) warnOfDisclosures() {
 			relation = "的计算引用了"
 		}
 		if len(f.Only) > 0 {
-			readers = "但可查看本字段的环节更多"
+			readers = "但本字段的可见范围更大"
 		}
 		c.addWarning("private.derived",
 			"本字段%s保密的%s，%s%s，他人可能据此推知保密内容。无需公开的，请设置相同的「查看范围」；确需公开的，请告知填写人",

@@ -141,7 +141,7 @@ func (f Field) describeType() string {
 		details = append(details, f.Happened.Title())
 	}
 	if f.Lists != "" {
-		details = append(details, "应包含本人")
+		details = append(details, "须包含本人")
 	}
 	if f.Unique {
 		details = append(details, "各行不得重复")
@@ -165,7 +165,7 @@ func (f Field) describeChoices() string {
 // comparing two versions.
 func (f Field) addColumnStatements(all *statements) {
 	key, what := "field "+f.Name, "字段「"+f.Title+"」"
-	all.add(key+"/columns", what+"的各列", joinWords(f.Columns, func(c Field) string { return c.Title }))
+	all.add(key+"/columns", what+"的列设置", joinWords(f.Columns, func(c Field) string { return c.Title }))
 	for _, c := range f.Columns {
 		all.add(
 			key+"/!"+c.Name,

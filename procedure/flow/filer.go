@@ -143,7 +143,7 @@ func (c *checker) checkFilerAsHolder(in listContext) {
 	case !c.d.Public && c.d.Schedule == nil:
 	case first.IsAllStaff():
 		c.addFlaw("seat.nobody",
-			"居民提交或按期发起的办件，本环节由「发起岗位」中的首个岗位代办，请将具体岗位排在首位")
+			"居民提交或定期发起的办件，本环节由「发起岗位」中的首个岗位代办，请将具体岗位排在首位")
 	default:
 		c.checkWho(Who{Role: first, At: string(procedure.AtInitiator)}, in)
 	}

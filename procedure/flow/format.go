@@ -37,7 +37,7 @@ type Definition struct {
 	// Triage names a checkbox that the server ticks if another system leaves a field empty which the first
 	// stage revises (分派).
 	Triage string `json:"triage,omitempty"`
-	// Schedule has cases filed without anybody asking (按期发起).
+	// Schedule has cases filed without anybody asking (定期发起).
 	Schedule *Schedule `json:"schedule,omitempty"`
 	// Concerned is the field that names the communities concerned, or the street; empty: the unit that files.
 	Concerned string         `json:"concerned,omitempty"`

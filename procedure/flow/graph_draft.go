@@ -91,11 +91,11 @@ func (c *graphBuilder) attachChanges() {
 	}
 	for _, l := range c.d.Order {
 		if l.isAnytime() {
-			e := procedure.GraphEdge{From: execution, To: l.Name, Label: "随时"}
+			e := procedure.GraphEdge{From: execution, To: l.Name, Label: "随时发起"}
 			c.exits, c.g.Edges = append(c.exits, e), append(c.g.Edges, e)
 		}
 		if l.Go == Back {
-			c.exits = append(c.exits, procedure.GraphEdge{From: l.Name, To: execution, Label: "照常执行"})
+			c.exits = append(c.exits, procedure.GraphEdge{From: l.Name, To: execution, Label: "继续执行"})
 		}
 	}
 }

@@ -30,7 +30,7 @@ func (c *checker) checkPastDateSetting(f Field) {
 	switch bound := c.d.Field(f.Within); {
 	case f.Happened == "":
 	case f.Happened.Title() == "" || f.Type != procedure.FieldDate || f.Computed != nil || f.Ahead != nil:
-		c.addFlaw("form.happened", "仅手工填写的日期可限定为已发生，且不得同时要求提前")
+		c.addFlaw("form.happened", "仅手工填写的日期字段可限定为已发生的日期，且不得同时设置提前时长")
 	case f.Happened == DuringStage && f.At == "":
 		c.addFlaw("form.happened", "发起时填写的日期和表格中的日期，仅可限定为不晚于填写当天")
 	case bound != nil && bound.At == f.At && bound.Ahead != nil:

@@ -43,7 +43,7 @@ func (c *checker) checkStageHolder(s *Stage, in listContext) {
 		c.addFlaw("seat.office", "%s空缺时的办理人须为岗位，不得为科室", w.Leader.Title())
 	case (where != procedure.AtInitiator && where != procedure.AtStreets) || w.Everyone || w.Person != nil ||
 		len(w.Units) > 0:
-		c.addFlaw("seat.leader", "%s为单名人员，仅可在发起单位或所在街道中确定", w.Leader.Title())
+		c.addFlaw("seat.leader", "%s仅限一人，且须属于发起单位或所在街道", w.Leader.Title())
 	case w.Role != "" || where == procedure.AtStreets || c.d.Public: // the filer's own unit has a head at every level
 		c.checkWho(c.d.postOf(w), in)
 	}

@@ -183,7 +183,7 @@ func (m *migrator) planClockChanges(before map[string]Verb) {
 	}
 	for _, clock := range m.next.Clocks {
 		if m.old.Clock(clock.Name) == nil && m.clocks[clock.Name] == Start {
-			m.addNote("新增的「%s」不从此前的环节起算", clock.Title)
+			m.addNote("新增的「%s」不追溯已办理的环节", clock.Title)
 		}
 	}
 }

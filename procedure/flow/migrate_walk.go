@@ -141,7 +141,7 @@ func (r *migrationWalk) replayLine(to []Line) {
 		result.Go = line.Go
 	case line.isIncidental():
 		if done == nil && line.Clock == nil {
-			r.addNote("新版在此前设有%s，不再补办", r.next.displayName(line.Name))
+			r.addNote("新版在当前环节之前设有%s，本办件不再补办", r.next.displayName(line.Name))
 		}
 	case len(line.Lists()) > 0 && done != nil && equalJSON(old.comparablePart(), line.comparablePart()):
 		inner, result = r.migrateLanes(*old, line, done.Inner)

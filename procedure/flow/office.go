@@ -23,7 +23,7 @@ func (c *checker) checkOffice(w Who) {
 	c.checkLength(name, "科室名称", maxOfficeName)
 	switch usual := procedure.OfficeRole(w.Role.Level(), name); {
 	case usual != w.Role:
-		c.addFlaw("seat.office", "科室「%s」请写作「%s」", name, usual.Title())
+		c.addFlaw("seat.office", "科室名称「%s」请改为「%s」", name, usual.Title())
 	case w.Everyone || w.Person != nil || len(w.Leaders) > 0:
 		c.addFlaw("seat.office", "交由%s的环节，科室人员均可办理，不得再指定人员、分工或设为每人分别办理", name)
 	case procedure.Where(w.At) == procedure.AtDistrict && len(w.Units) == 0:

@@ -138,7 +138,7 @@ func (c *checker) checkOpenLine(o Open, in listContext) {
 	case o.Who != nil:
 		c.checkPlacedWho(*o.Who)
 	case c.d.Public || c.d.Schedule != nil:
-		c.addFlaw("order.open", "居民提交或按期自动发起的办件无经办人，请指定子办件的发起岗位")
+		c.addFlaw("order.open", "居民提交或定期自动发起的办件无经办人，请指定子办件的发起岗位")
 	case o.Within != nil:
 		c.addFlaw("order.open", "仅由岗位发起时可设置发起期限")
 	}

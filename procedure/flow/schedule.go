@@ -125,7 +125,7 @@ func (c *checker) checkSchedule() {
 		return
 	}
 
-	c.at = Flaw{Message: "按期发起"}
+	c.at = Flaw{Message: "定期发起"}
 	post := d.scheduledPost()
 	level := post.Role.Level()
 	period := d.Field(s.PeriodField)
@@ -139,9 +139,9 @@ func (c *checker) checkSchedule() {
 	case !s.Valid():
 		c.addFlaw("schedule", "请选择发起周期（每月、每季度或每年）、月份及日期（1 至 31 日）")
 	case post.Role.IsAllStaff():
-		c.addFlaw("schedule", "按期发起的办件登记在「发起岗位」中的首个岗位名下，请将具体岗位排在首位")
+		c.addFlaw("schedule", "定期发起的办件登记在「发起岗位」中的首个岗位名下，请将具体岗位排在首位")
 	case d.Public:
-		c.addFlaw("schedule", "居民提交的事项不得按期自动发起")
+		c.addFlaw("schedule", "居民提交的事项不得定期自动发起")
 	case level != procedure.Community && level != procedure.Street && len(s.Units) == 0:
 		c.addFlaw("schedule", "%s不是社区或街道的岗位，请指定发起范围", d.postTitle(post.Role))
 	case !plain(period, procedure.FieldText) || period.limit() < maxPeriodLength:
@@ -179,7 +179,7 @@ func (c *checker) checkScheduledForm(s *Schedule) {
 		c.at = Flaw{Field: f.Name, Message: "字段「" + f.Title + "」"}
 		switch {
 		case reader.values.Hold(f.When) && !f.Optional && f.Type != procedure.FieldYes:
-			c.addFlaw("schedule", "按期自动发起时无人填表。请改在办理环节填写，或设为选填")
+			c.addFlaw("schedule", "定期自动发起时无人填表。请改在办理环节填写，或设为选填")
 		case f.Computed != nil && isSound:
 			c.checkComputedFromNothing(reader, f)
 		}
@@ -192,7 +192,7 @@ func (c *checker) checkComputedFromNothing(reader *formReader, f Field) {
 	_ = reader.computeField(context.Background(), f, nil) // it reads nothing unless the form names a person
 	for _, found := range reader.findings[before:] {
 		if found.Level == procedure.Block {
-			c.addFlaw("schedule", "按期自动发起时无人填表，将无法发起：%s。请改在办理环节计算，或取消该限制", found.Message)
+			c.addFlaw("schedule", "定期自动发起时无人填表，将无法发起：%s。请改在办理环节计算，或取消该限制", found.Message)
 		}
 	}
 }

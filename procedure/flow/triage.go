@@ -106,6 +106,6 @@ func (c *checker) checkTriage() {
 			(to == nil || to.End == nil || len(to.When) > 0 || to.End.State == procedure.Completed)
 	}
 	if l.Ask.Silence != "" || slices.ContainsFunc(l.Ask.Answers, leavesEmpty) {
-		c.addFlaw("triage", "「%s」须补填字段或不予受理，不得留空流转", l.Ask.Title)
+		c.addFlaw("triage", "「%s」须补填字段或不予受理，不得在字段为空时继续流转", l.Ask.Title)
 	}
 }

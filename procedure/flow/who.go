@@ -78,7 +78,7 @@ type locatedWho struct {
 func (d *Definition) allWhos() []locatedWho {
 	all := []locatedWho{{d.Above, Flaw{Message: "超期上报"}}}
 	if d.Schedule != nil && len(d.Schedule.Units) > 0 {
-		all = append(all, locatedWho{d.scheduledPost(), Flaw{Message: "按期发起"}})
+		all = append(all, locatedWho{d.scheduledPost(), Flaw{Message: "定期发起"}})
 	}
 
 	for _, clock := range d.Clocks {

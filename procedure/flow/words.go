@@ -141,7 +141,7 @@ func (d *Definition) describeLine(l Line) string {
 
 var signWords = map[procedure.Sign]string{
 	procedure.All:     "会签",
-	procedure.Any:     "中的任一方",
+	procedure.Any:     "中任一方",
 	procedure.InTurn:  "依次",
 	procedure.Collect: "分别提出意见",
 }

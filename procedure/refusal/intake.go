@@ -52,7 +52,7 @@ func (i intake) Check(ctx context.Context, form Form, who procedure.Filer, now t
 			Level:   procedure.Fine,
 			Code:    "refusal.other_communities",
 			Field:   "matter",
-			Message: fmt.Sprintf("清单第 %s 项「%s」仅对其他社区准入，本社区不在其中，可以拒绝", item.No, item.Title),
+			Message: fmt.Sprintf("清单第 %s 项「%s」的准入范围不含本社区，本社区可予以拒绝", item.No, item.Title),
 		})
 	}
 

@@ -12,7 +12,7 @@ func describeMatter(_ context.Context, in procedure.MatterSource) (procedure.Mat
 	line.Text = "社区拒绝承担：" + procedure.FullStop(line.Text)
 	return procedure.NewMatter(
 		line,
-		in.Filer("拒绝的社区"),
+		in.Filer("提出拒绝的社区"),
 		in.Field("布置部门", "department"),
 		in.Field("布置日期", "demanded"),
 		in.Field("拒绝理由", "reason"),

@@ -66,7 +66,7 @@ func Check(f Form, list []procedure.ListItem) []procedure.Finding {
 		place := slices.IndexFunc(list, func(o procedure.ListItem) bool { return o.No == c.Item.No })
 		switch {
 		case c.Op != "add" && c.Op != "change" && c.Op != "remove":
-			out.Block("revision.op", field+".op", "方式须为增加、修改或删除")
+			out.Block("revision.op", field+".op", "调整方式须为增加、修改或删除")
 		case c.Op == "add" && c.Item.No != "":
 			out.Block("revision.number", field+".item.no", "增加的事项无需填写序号，由系统编号")
 		case c.Op != "add" && c.Item.No == "":

@@ -108,7 +108,7 @@ func Procedure() procedure.Procedure {
 		Name:      "年度清单调整",
 		Summary:   "汇总一年来的变化，听取街道意见，经联席会议审定后公布新版清单。",
 		Duration:  "每年一次；15 个工作日内审定",
-		Prepare:   []string{"拟增加、修改、删除的事项", "每一项的依据和牵头部门"},
+		Prepare:   []string{"拟增加、修改、删除的事项", "各事项的依据和牵头部门"},
 		Decides:   []string{"街道填报意见", "准入联席会议审定", "准入办公布"},
 		Prefix:    "QD",
 		Pack:      "local.xw.admission",

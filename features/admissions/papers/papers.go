@@ -65,7 +65,7 @@ func (f caseFile) isUndecided() bool {
 // Letter holds the placeholders that all three documents have.
 type Letter struct {
 	Standing   string    `doc:"效力说明,required" help:"关于草稿、事项已结束、已更正或已重新办理的说明；通常为空"`
-	Title      string    `doc:"事项,required" help:"事项的名称"`
+	Title      string    `doc:"事项,required" help:"事项名称"`
 	Department string    `doc:"申请单位" help:"申请准入的部门"`
 	Filed      time.Time `doc:"申请日期" help:"提交申请的日期"`
 	Signed     string    `doc:"落款" help:"出具文书的单位"`

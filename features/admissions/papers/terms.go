@@ -11,7 +11,7 @@ import (
 // Terms holds the placeholders that describe admitted work, to the applicant and to the communities alike.
 type Terms struct {
 	Decided    string `doc:"审定日期" help:"联席会议作出决定的日期（非录入日期）"`
-	Conditions string `doc:"准入条件" help:"联席会议定的条件；未附条件时为空"`
+	Conditions string `doc:"准入条件" help:"联席会议确定的条件；未附条件时为空"`
 	Content    string `doc:"工作内容" help:"社区工作内容"`
 	Legal      string `doc:"依据" help:"申请写明的法律或政策依据"`
 	Period     string `doc:"工作时间" help:"起止日期；当天完成的仅有一个日期，长期事项无结束日期"`

@@ -59,7 +59,7 @@ func publicBars(r ballot.Result) []ResultBar {
 		switch {
 		case t.Measure != rules.Area || !t.Decides:
 		case r.Withholds(t):
-			area.Tests = append(area.Tests, BarTest{Words: "同意的面积不公布，须 " + t.Ratio.String(), Met: t.Met})
+			area.Tests = append(area.Tests, BarTest{Words: "同意票面积不予公布，比例须为 " + t.Ratio.String(), Met: t.Met})
 		default:
 			area.Tests = append(area.Tests, newBarTest(t, r.Totals))
 			area.Parts = []BarPart{
@@ -128,7 +128,7 @@ func newBar(v rules.Verdict, m rules.Measure) ResultBar {
 	}
 
 	if followers > 0 {
-		add("follows", "未表决，按多数计入同意", followers)
+		add("follows", "未表决，按多数意见计为同意", followers)
 	}
 	add("no", "不同意", m.In(t.No))
 	add("abstain", "弃权", m.In(t.Abstain))

@@ -55,11 +55,11 @@ func (h *Handlers) completeBrief(ctx context.Context, kase record.Case, stage st
 	case slices.Contains([]string{"roll", "roll-objections"}, stage):
 		b.AddLink("清册和异议", "%s?tab=roll", board)
 	case slices.Contains([]string{procedure.SecondEntryStage, "count", "witness"}, stage):
-		b.AddLink("录入的表决票", "%s?tab=ballots", board)
+		b.AddLink("已录入表决票", "%s?tab=ballots", board)
 	case stage == "certify":
 		b.AddLink("录入认证结果", "%s", board)
 	case stage == "settle", stage == polling.RulingStage:
-		b.AddLink("收到的异议", "%s?tab=objections", board)
+		b.AddLink("异议记录", "%s?tab=objections", board)
 	}
 
 	if stage == "roll-objections" {
@@ -123,9 +123,9 @@ func addResult(b *procedure.Brief, r ballot.Result) {
 		switch {
 		case !t.Decides:
 		case r.Withholds(t) && t.Met:
-			tests.AddRow("同意的面积不公布", least, "达到")
+			tests.AddRow("同意票面积不予公布", least, "达到")
 		case r.Withholds(t):
-			tests.AddRow("同意的面积不公布", least, "未达到")
+			tests.AddRow("同意票面积不予公布", least, "未达到")
 		default:
 			// Left is the amount reached, and Right is the total. A threshold that cannot be reached, as with a total
 			// of zero, is a huge number. The bar gets one more than the total instead, which is still out of reach.

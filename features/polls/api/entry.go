@@ -61,7 +61,7 @@ func redactSheet(s ballot.Sheet, user string, hidden bool) ballot.Sheet {
 	s.Earlier = slices.Clone(s.Earlier)
 	for i, earlier := range s.Earlier {
 		if earlier.Counted {
-			s.Earlier[i].Aside.Reason = "原因在开票后可查看"
+			s.Earlier[i].Aside.Reason = "不计入原因在开票后方可查看"
 		}
 	}
 	return s
@@ -170,7 +170,7 @@ func (h *Handlers) SaveCertified(
 		return nil, err
 	}
 	if in.Body.Totals.Counting != m.poll.Options.Counting {
-		return nil, procedure.Invalidf("poll.counting", "本次表决按%s计票，认证结果的计票单位与此不同。",
+		return nil, procedure.Invalidf("poll.counting", "本次表决按%s计票，认证结果的计票单位与之不一致。",
 			m.poll.Options.Counting.Label())
 	}
 

@@ -47,7 +47,7 @@ func describeConsequences(p ballot.Poll) Follows {
 	}
 
 	if p.Extension > 0 && p.Extended == 0 && p.Platform == "" {
-		f.Fails = append(f.Fails, fmt.Sprintf("参与不足规定比例的，表决期延长一次，共 %d 日。", p.Extension))
+		f.Fails = append(f.Fails, fmt.Sprintf("参与表决未达到规定比例的，表决期延长一次，共 %d 日。", p.Extension))
 	}
 	f.Fails = append(f.Fails, "表决事项不予实施。")
 	if p.CoolOff > 0 {

@@ -36,7 +36,7 @@ func (h *Handlers) DoorHomes(ctx context.Context, in *doorHomesInput) (*rest.Rep
 		return nil, err
 	}
 	if !m.poll.TakesSheets() {
-		return nil, procedure.Conflictf(ballot.CodeNotOpen, "待走访住户仅在表决期内可查看。")
+		return nil, procedure.Conflictf(ballot.CodeNotOpen, "待走访住户名单仅可在表决期内查看。")
 	}
 
 	voters, err := h.loadHomes(ctx, in)

@@ -43,8 +43,8 @@ type printedPoll struct {
 	Organiser string `doc:"组织单位" help:"如：听雨花园业主委员会"`
 	Place     string `doc:"联系地点" help:"交回表决票、提出异议的地点"`
 	Phone     string `doc:"联系电话" help:"组织单位的电话"`
-	Opens     string `doc:"开始时间" help:"表决开始的日期和时刻"`
-	Closes    string `doc:"截止时间" help:"表决截止的日期和时刻"`
+	Opens     string `doc:"开始时间" help:"表决开始时间"`
+	Closes    string `doc:"截止时间" help:"表决截止时间"`
 	Rule      string `doc:"怎样算通过" help:"计票单位和各项比例"`
 	Revisable bool   `doc:"可以更改" help:"网上票在截止前可更改"`
 	ByReceipt bool   `doc:"须凭回执" help:"查看、更改网上票须凭回执"`

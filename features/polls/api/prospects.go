@@ -77,7 +77,7 @@ func (h *Handlers) assessProspects(ctx context.Context, v pollStanding) (Prospec
 
 	o.Latest = &d.Due
 	o.Text = fmt.Sprintf(
-		"在%s截止前仍有可能通过；截止时参与不足规定比例的，按公告延长一次，共 %d 日，至%s最终截止。",
+		"在%s截止前仍有可能通过；截止时参与表决未达到规定比例的，按公告延长一次，共 %d 日，至%s最终截止。",
 		end, p.Extension, formatLastDay(d.Due),
 	)
 	return o, nil
@@ -121,7 +121,7 @@ func prospectsWhenDecided(o Prospects, f rules.Forecast, end string) Prospects {
 	case f.Prospect == rules.WillFail:
 		o.Chance, o.Text = "fails", "按当前票数无法通过；表决票仍可更改，结果于"+end+"截止时确定。"
 	case f.Certain:
-		o.Chance, o.Text = "passes", "票数已确定达到规定比例，后续投票不影响结果。"
+		o.Chance, o.Text = "passes", "同意票已达到规定比例，后续投票不影响表决结果。"
 	default:
 		o.Chance, o.Text = "passes", "按当前票数预计通过；表决票仍可更改，结果于"+end+"截止时确定。"
 	}

@@ -16,7 +16,7 @@ func (h *Handlers) routes() []rest.Route {
 		rest.Get("/polls/duties", "pollDuties", access.SignedIn, "本人的入户和录票任务", rest.Bind(h.Duties)).
 			Described("仅列出尚未结束的表决，不分页。"),
 		rest.Get("/polls/{number}", "poll", access.Sees, "表决", rest.Bind(h.Board)).
-			Described("may 列出当前可执行的操作。表决人不足 10 个的楼栋合并显示；不足 10 票时仅返回参与情况，不返回表决意见（quiet）。" +
+			Described("may 列出当前可执行的操作。表决人不足 10 名的楼栋合并显示；不足 10 票时仅返回参与情况，不返回表决意见（quiet）。" +
 				"截止前隐藏结果的表决，到期后方返回 totals 和 forecast。forecast.certain 仅在已投表决票均不可更改时为真。" +
 				"面积以 0.01 平方米为单位。"),
 		rest.Get("/polls/{number}/roll", "roll", access.Sees, "清册版本", rest.Bind(h.Roll)),
@@ -42,7 +42,7 @@ func (h *Handlers) routes() []rest.Route {
 			Described("仅限 poll.needs_receipt 的表决。原投票码立即作废，此后打印的通知信使用新码；已投表决票不变。记录在看板的 reissues。"),
 		rest.Get("/polls/{number}/spot-check", "spotCheck", access.SeesVoters, "网上票抽查", rest.Bind(h.SpotCheck)).
 			Described("仅限 poll.needs_receipt 的表决，开票后可查看。名单在开票时随机抽取一次，仅向监票人和审计人员提供。"),
-		rest.Post("/polls/{number}/spot-check", "recordCall", access.Enters, "登记抽查的询问结果",
+		rest.Post("/polls/{number}/spot-check", "recordCall", access.Enters, "登记抽查回访结果",
 			rest.Bind(h.RecordCall)).WithoutKey().
 			Described("由监票人在结果确定前登记。denied 不可更改，同时记为成立的异议。"),
 		rest.Get("/polls/{number}/sheets/print", "printSheets", access.Organises, "打印表决票",
@@ -55,7 +55,7 @@ func (h *Handlers) routes() []rest.Route {
 		rest.Post("/polls/{number}/sheets/aside", "setSheetAside", access.Enters, "登记不计入的表决票",
 			rest.Once(h.SetAside)).
 			Described("无论是否已录入均可登记，已计票的除外。登记后可重新录入，期限同录入纸质票；原登记保留在 former 中。"),
-		rest.Get("/polls/{number}/door", "door", access.Enters, "入户表决的见证人和待确认的票", rest.Bind(h.Door)).
+		rest.Get("/polls/{number}/door", "door", access.Enters, "入户表决见证人及待确认表决票", rest.Bind(h.Door)).
 			Described("组织者指定的入户人员，在表决结束前也可读取，并录入本人经手的入户票。"),
 		rest.Get("/polls/{number}/door/homes", "doorHomes", access.Enters, "待走访住户", rest.Bind(h.DoorHomes)).
 			Described("仅含票号和地址，入户人员也可读取。指定 voter 时仅返回该票号的住户，不论是否已表决。"),
@@ -79,7 +79,7 @@ func (h *Handlers) routes() []rest.Route {
 		rest.Post("/polls/{number}/certified", "certified", access.Organises, "录入官方平台结果",
 			rest.Once(h.SaveCertified)).
 			Described("经第二人复录且内容一致后方可采用，file 沿用第一人上传的文件。"),
-		rest.Post("/polls/{number}/withhold-areas", "withholdAreas", access.Organises, "不公布各选项的面积",
+		rest.Post("/polls/{number}/withhold-areas", "withholdAreas", access.Organises, "设置不公布各选项面积",
 			rest.Bind(h.WithholdAreas)).WithoutKey().
 			Described("对外仅公布各选项的人数及面积是否达到比例。可在表决公告发布前设置，设置后不可撤销。"),
 		rest.Get("/polls/{number}/export", "exportFullPoll", access.SeesVoters, "下载完整的表决数据",

@@ -147,7 +147,7 @@ func warnOfSpotCheck(p ballot.Poll, stage string, b *procedure.Brief) {
 	left := slicex.Count(p.SpotCheck.Calls, func(c ballot.Call) bool { return c.Answer == "" })
 	if left > 0 {
 		b.Findings.Warn("poll.calls", "",
-			"网上票抽查尚有 %d 名未询问。请先询问并登记，询问人数随结果公布。", left)
+			"网上票抽查尚有 %d 人未回访。请先回访并登记，回访人数随结果公布。", left)
 	}
 	if denied := p.SpotCheck.CountCalls().Denied; denied > 0 {
 		b.Findings.Warn("poll.denied", "",

@@ -30,7 +30,7 @@ type tallySheet struct {
 	LegalKind string      `doc:"性质" help:"如：业主共同决定"`
 	RuleTitle string      `doc:"规则" help:"表决规则的名称"`
 	Extended  int         `doc:"延期次数" help:"未延期时为 0"`
-	Counted   string      `doc:"计票时间" help:"日期和时刻"`
+	Counted   string      `doc:"计票时间" help:"日期和时间"`
 	Internal  bool        `doc:"不得张贴,required" help:"表中含有不对外公布的面积"`
 	Heads     string      `doc:"计数名称" help:"人数或户数"`
 	ByArea    bool        `doc:"按面积" help:"同时按专有部分面积计票"`
@@ -41,14 +41,14 @@ type tallySheet struct {
 	Outcome   string      `doc:"结论,required" help:"如：通过"`
 	Remarks   []string    `doc:"附注" help:"另须满足的条件、提示和官方平台的证书"`
 	Proof     string      `doc:"核对信息" help:"清册的版本和核对码，投票记录的条数和核对码"`
-	Printed   string      `doc:"打印时间" help:"日期和时刻"`
+	Printed   string      `doc:"打印时间" help:"日期和时间"`
 }
 
 type tallyTest struct {
-	Title     string `doc:"名称" help:"比例的名称"`
+	Title     string `doc:"名称" help:"比例名称"`
 	Shown     string `doc:"数值" help:"百分比和分数"`
 	Threshold string `doc:"要求" help:"如：不少于 2/3"`
-	Decides   bool   `doc:"作为依据" help:"参与不足时，同意的比例不作依据"`
+	Decides   bool   `doc:"作为依据" help:"参与比例未达标时，同意比例不作为判定依据"`
 	Met       bool   `doc:"达到" help:"已达到要求"`
 }
 

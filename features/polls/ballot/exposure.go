@@ -45,7 +45,7 @@ func (p Poll) Reveals() bool {
 
 // Risk explains to the organiser what exact area totals would reveal on this roll.
 func (p Poll) Risk() string {
-	const several = "两三户选择同一选项且面积之和较特殊的，同样可被推算；户数更多时也无法排除该风险。"
+	const several = "少数住户选择同一选项且面积合计较特殊时，其表决意见同样可能被推算；户数较多时也无法排除该风险。"
 	switch e := p.Exposure; {
 	case p.Options.Counting != rules.ByOwner:
 		return "本次表决不按面积计票，不存在依据面积合计推算各户表决意见的风险。"
@@ -94,7 +94,7 @@ func (p Poll) describeTotals() string {
 
 // describeCode tells voters what somebody else can do with their voting code.
 func (p Poll) describeCode() string {
-	const forged = "未投票却显示已表决的，请告知监票人，并交签名的纸质票替代。监票人将抽查是否曾投票，不询问表决意见。"
+	const forged = "如您未投票却显示已表决，请告知监票人，并提交本人签名的纸质票予以替代。监票人将抽查核实是否曾投票，不询问表决意见。"
 	switch {
 	case p.NeedsReceipt() && p.Revisable:
 		return "凭投票码仅可查询是否已表决，查看、更改网上票须凭回执。" + forged

@@ -36,7 +36,7 @@ func CheckPrecondition(ctx context.Context, r Reader, number string, on procedur
 	case polling.OnUncorrectedRoll:
 		uncorrected, err := countUncorrected(ctx, r, number, shown)
 		if err == nil && uncorrected.all == 0 {
-			return refuse(procedure.Conflict, CodeNotUpheld, "无已采纳而未更正的异议，无需公布理由")
+			return refuse(procedure.Conflict, CodeNotUpheld, "暂无已采纳但尚未更正的异议，无需公布理由")
 		}
 		return err
 	case procedure.OnResult:

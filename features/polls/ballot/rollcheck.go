@@ -370,7 +370,7 @@ func (r rowReader) readDelivered() bool {
 	case text != "":
 		first, last, why := r.cell(fieldHandover).Span()
 		if why == "" && !r.Day.IsZero() && last.After(r.Day) && !first.After(r.Day) {
-			why = "须依据具体日期判断目前是否已交付，格式如 2026-03-02"
+			why = "须填写具体日期，以便判断房屋是否已交付，格式如 2026-03-02"
 		}
 		if why != "" {
 			r.reject(fieldHandover, "%s", why)

@@ -49,7 +49,7 @@ func (r rowReader) readOwners() {
 		shares = slices.Repeat(shares, min(len(names), maxOwners))
 	}
 	if slices.Contains(names, "") {
-		r.reject(fieldNames, "分号之间缺少姓名")
+		r.reject(fieldNames, "分号之间缺少姓名，请补填或删除多余的分号")
 		return
 	}
 	if len(names) > maxOwners {
@@ -71,7 +71,7 @@ func (r rowReader) readOwners() {
 			owners[i].ID, r.draft.numbers[i] = n.Shown(), n
 		}
 	case len(numbers) > 0:
-		r.reject(fieldIDs, "有 %d 个，与 %d 名业主不对应；多人之间请用分号隔开", len(numbers), len(names))
+		r.reject(fieldIDs, "填有 %d 个号码，与业主人数（%d 名）不一致；多人之间请用分号隔开", len(numbers), len(names))
 	}
 
 	r.readAges()
@@ -81,7 +81,7 @@ func (r rowReader) readOwners() {
 	if len(shares) == len(names) {
 		r.readShares(owners, shares)
 	} else if len(shares) > 0 {
-		r.reject(fieldShares, "有 %d 份，与 %d 名业主不对应", len(shares), len(names))
+		r.reject(fieldShares, "填有 %d 项份额，与业主人数（%d 名）不一致", len(shares), len(names))
 	}
 
 	for i, o := range owners {

@@ -31,7 +31,7 @@ func (ch *checker) identifyPeople() {
 	mentions, places := ch.collectMentions()
 	for _, i := range findFilledDownNumbers(mentions) {
 		ch.rejectDraft(ch.drafts[places[i].draft], fieldIDs,
-			"多名姓名不同的人员使用同一号码，可能由向下填充造成，请核对")
+			"多名姓名不同的人员使用同一号码，可能是表格自动填充所致，请核对")
 		mentions[i].Number, mentions[i].Known = identity.Number{}, ""
 	}
 

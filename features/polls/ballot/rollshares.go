@@ -85,7 +85,7 @@ func (r rowReader) readShares(owners []Owner, shares []string) {
 			r.reject(fieldShares, "“%s”的分母为零", share)
 			return
 		case n == 0 || n > d:
-			r.reject(fieldShares, "“%s”不在零与一之间", share)
+			r.reject(fieldShares, "“%s”须在 0 至 1 之间", share)
 			return
 		}
 

@@ -171,7 +171,7 @@ func newVoter(e rules.RollEntry, lines []Line, counting rules.Counting) (Voter, 
 		case speaker == "" || (v.Speaker != "" && identity.SameName(speaker, v.Speaker)):
 		case v.Speaker != "":
 			return Voter{}, refuse(procedure.Invalid, CodeRollSpeaker,
-				"%s与%s为同一买受人，但投票人不同（%s、%s），请先由其确定一人", from, l.Code, v.Speaker, speaker)
+				"%s与%s为同一买受人，但投票人不同（%s、%s），请买受人先确定一名投票人", from, l.Code, v.Speaker, speaker)
 		default:
 			v.Speaker, from = speaker, l.Code
 		}

@@ -113,7 +113,7 @@ func (r leafRow) replayReceipt(people rolls.Roll, c ballot.Cast) (ballot.Receipt
 	}
 	if r.Voter != c.Voter || r.Choice != string(c.Choice) || r.Channel != string(c.Channel) ||
 		agent != strings.TrimSpace(c.Proxy) {
-		return ballot.Receipt{}, db.Conflict(ballot.CodeAgain, "同一请求编号已用于另一张票，请换用新的编号")
+		return ballot.Receipt{}, db.Conflict(ballot.CodeAgain, "该请求编号已用于其他表决票，请更换编号")
 	}
 	return r.receipt()
 }

@@ -38,7 +38,7 @@ func (w *Writer) SaveCertified(ctx context.Context, number string, certified bal
 		return err
 	}
 	if certified.Platform == "" || certified.Document == "" || certified.By == "" || certified.By == certified.Second {
-		return db.Invalid(ballot.CodeResult, "须写明平台、证明编号和录入人，复核须由另一人")
+		return db.Invalid(ballot.CodeResult, "请填写平台名称、证明编号和录入人；复核人不得为录入人本人")
 	}
 
 	var differs error // returned once its audit entry is committed
@@ -87,8 +87,8 @@ func (w *Writer) SaveCertified(ctx context.Context, number string, certified bal
 				differs = procedure.Errorf(
 					procedure.Conflict,
 					ballot.CodeResult,
-					"您录入的内容与第一人不一致。请共同核对认证文件，待第一人改正后重新录入。"+
-						"第一人不在岗的，可由第三人复录，任意两人一致即有效。",
+					"您录入的内容与初录人不一致。请共同核对认证文件，待初录人改正后重新录入。"+
+						"初录人不在岗的，可由第三人复录，任意两人录入一致即有效。",
 				)
 				old.Differing = &certified
 				if row.Certified, err = db.Encode(old); err != nil {

@@ -97,7 +97,7 @@ func (f *rollFreezer) save(codes iter.Seq2[string, ballot.Digest], voters iter.S
 // add validates a voter, encrypts the personal data and adds the voter to the current batch and to the sums.
 func (f *rollFreezer) add(v ballot.Voter) error {
 	if v.No == "" || v.Pseudonym == "" || v.Key == "" || len(v.Units) == 0 || v.Weight.Heads < 1 || v.Weight.Area < 0 {
-		return db.Invalid(ballot.CodeRoll, "清册中第 %.20q 号不完整：须有编号、代号、户号，且计一票以上", v.No)
+		return db.Invalid(ballot.CodeRoll, "清册中第 %.20q 号信息不完整：须有编号、代号和户号，且票数至少为 1", v.No)
 	}
 	person, err := f.people.Seal(personLabel(v.No), &Person{
 		Key:       v.Key,

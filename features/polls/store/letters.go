@@ -50,7 +50,7 @@ func (w *Writer) AddLetters(ctx context.Context, number, after string, l ballot.
 		return err
 	}
 	if l.By == "" || l.First == "" || l.Last == "" || l.Letters < 1 {
-		return db.Invalid(ballot.CodeVoter, "表决通知信的登记须写明打印人和票号")
+		return db.Invalid(ballot.CodeVoter, "登记表决通知信时须填写打印人和票号")
 	}
 
 	row := letterRow{

@@ -59,7 +59,7 @@ func (w *Writer) AddObjection(ctx context.Context, number string, o ballot.Objec
 		case o.About == aboutRoll && (p.Frozen || p.State != string(ballot.Preparing)):
 			return errRollFrozen(number)
 		case o.About == aboutResult && p.State != string(ballot.Counted):
-			return db.Conflict(ballot.CodeResult, "表决 %s 不在对结果的异议期内", number)
+			return db.Conflict(ballot.CodeResult, "表决 %s 不在结果异议期内", number)
 		}
 
 		var n int64

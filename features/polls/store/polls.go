@@ -115,7 +115,7 @@ func (w *Writer) PreparePoll(ctx context.Context, t ballot.Terms) error {
 		return err
 	}
 	if t.Number == "" || t.Proxies < 0 {
-		return db.Invalid(ballot.CodeTerms, "表决的设定不完整：须有编号，代理人数不得为负")
+		return db.Invalid(ballot.CodeTerms, "表决设置不完整：编号不得为空，代理人数不得为负数")
 	}
 
 	terms, err := db.Encode(t)
@@ -147,7 +147,7 @@ func (w *Writer) PreparePoll(ctx context.Context, t ballot.Terms) error {
 			return err
 		}
 		if old.Terms != terms {
-			return db.Conflict(ballot.CodeTerms, "表决 %s 的设定已公布，不得更改", t.Number)
+			return db.Conflict(ballot.CodeTerms, "表决 %s 的设置已公布，不得更改", t.Number)
 		}
 		return nil
 	})

@@ -84,7 +84,7 @@ func (r pollRow) checkReissue() error {
 	case err != nil:
 		return err
 	case !terms.NeedsReceipt():
-		return db.Conflict(ballot.CodeTerms, "本次表决按公告的规则不更换投票码，请重新打印原通知信")
+		return db.Conflict(ballot.CodeTerms, "按公告的规则，本次表决不予更换投票码，请重新打印原通知信")
 	case r.State != string(ballot.Preparing) && r.State != string(ballot.Open):
 		return db.Conflict(ballot.CodeOver, "表决已结束，无法补发投票码")
 	}

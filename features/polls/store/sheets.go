@@ -196,7 +196,7 @@ func (p *pollBallots) isRepeatedEntry(doc sheetDoc, c ballot.Cast) (bool, error)
 	entryDiffers := known && (old.Choice != c.Choice || old.Proxy != c.Proxy || old.By != c.By.User)
 	isUsedElsewhere := other && !known
 	if entryDiffers || isUsedElsewhere {
-		return false, db.Conflict(ballot.CodeAgain, "同一请求编号已用于另一张票，请换用新的编号")
+		return false, db.Conflict(ballot.CodeAgain, "该请求编号已用于其他表决票，请更换编号")
 	}
 	return known, nil
 }

@@ -87,7 +87,7 @@ func (w *Writer) RecordCall(ctx context.Context, number string, call ballot.Call
 		case check.Calls[i].Answer == call.Answer:
 			return nil
 		case p.State != string(ballot.Counted):
-			return db.Conflict(ballot.CodeCall, "询问结果仅可在开票后、结果确定前登记")
+			return db.Conflict(ballot.CodeCall, "抽查回访结果仅可在开票后、结果确定前登记")
 		case check.Calls[i].Answer == ballot.CallDenied:
 			return db.Conflict(ballot.CodeCall, "第 %s 号已登记为否认曾投票，不得更改。登记有误的，请向街道说明", call.Voter)
 		}

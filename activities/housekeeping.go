@@ -125,7 +125,7 @@ func (r *Housekeeping) saveDraftOnRefusal(
 	return end, nil
 }
 
-// FileScheduled files the cases of scheduled definitions (按期发起) whose day has come. It is idempotent.
+// FileScheduled files the cases of scheduled definitions (定期发起) whose day has come. It is idempotent.
 func (r *Housekeeping) FileScheduled(ctx context.Context) error { return runIfSet(ctx, r.Scheduled) }
 
 // RemindTerms notifies each street of its communities' committees whose terms of office end soon.

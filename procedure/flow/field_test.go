@@ -262,7 +262,7 @@ func TestAChangedColumnIsListed(t *testing.T) {
 	t.Parallel()
 	d := household()
 	d.Field("members").Columns[2].Optional = true
-	require.Equal(t, []Difference{{"栏目「家庭成员」的「月收入」列", "月收入，金额", "月收入，金额，可以不填"}}, Differences(household(), d))
+	require.Equal(t, []Difference{{What: "栏目「家庭成员」的「月收入」列", Before: "月收入，金额", After: "月收入，金额，可以不填"}}, Differences(household(), d))
 }
 
 func TestAFileWritesDecimalsAsIntegers(t *testing.T) {

@@ -64,11 +64,11 @@ func TestDifferencesInWords(t *testing.T) {
 	d.Field("reason").Only = []string{"review"}
 	d.insert("done", ask("more"))
 	require.Equal(t, []Difference{
-		{"栏目「理由」", "理由，多行文字，可以不填", "理由，多行文字，可以不填，只有「街道审核」能看"},
-		{"「街道审核」", "街道审核（所在街道的街道社区办，5 个工作日内）", "街道审核（所在街道的街道社区办，3 个工作日内）"},
-		{"「more」", "", "more（全区的区城运中心，没有期限）"},
-		{"「more」的答复", "", "同意 → 下一步"},
-		{"「街道审核」的答复", "不同意 → 〈未通过：申请没有获得同意〉，含义是不同意，须写意见，红色", ""},
+		{What: "栏目「理由」", Before: "理由，多行文字，可以不填", After: "理由，多行文字，可以不填，只有「街道审核」能看"},
+		{What: "「街道审核」", Before: "街道审核（所在街道的街道社区办，5 个工作日内）", After: "街道审核（所在街道的街道社区办，3 个工作日内）"},
+		{What: "「more」", After: "more（全区的区城运中心，没有期限）"},
+		{What: "「more」的答复", After: "同意 → 下一步"},
+		{What: "「街道审核」的答复", Before: "不同意 → 〈未通过：申请没有获得同意〉，含义是不同意，须写意见，红色"},
 	}, Differences(old, d))
 
 	d = Template("simple")
@@ -77,7 +77,7 @@ func TestDifferencesInWords(t *testing.T) {
 
 	d = Template("simple")
 	d.Form = append(d.Form, Field{Name: "cost", Title: "预算", Type: procedure.FieldMoney, Most: 50_000})
-	require.Equal(t, []Difference{{"栏目「预算」", "", "预算，金额，上限 500.00 元"}}, Differences(old, d))
+	require.Equal(t, []Difference{{What: "栏目「预算」", After: "预算，金额，上限 500.00 元"}}, Differences(old, d))
 }
 
 // Whatever a file holds, it is refused or can be checked, read in words and compared; what is proven can be published.

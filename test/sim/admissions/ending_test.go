@@ -118,6 +118,6 @@ func TestWorkIsCalledFinishedEarlyOnlyIfItsApplicantSaysSo(t *testing.T) {
 		givenUp := passStages(sim.FileSampleAdmission(w, false), "")
 		withdraw(givenUp, "").Must()
 		require.Equal(t, procedure.Cancelled, givenUp.Case.State)
-		require.Empty(t, givenUp.Case.EndName)
+		require.Equal(t, "申请单位终止", givenUp.Case.EndName)
 	})
 }
